@@ -8,6 +8,7 @@
 
 #include "base/each.h"
 #include "base/offset-log.h"
+#include "check/transactions.h"
 #include "check/workload-private.h"
 #include "history/origin.h"
 #include "history/values.h"
@@ -29,11 +30,15 @@ typedef struct
   QuoMap followed; /* process to a GPtrArray of the logs in which it has a position */
   QuoMap polled;   /* pairs of key and message */
   QuoMap wrong;    /* the operations with an anomaly */
+  QuoMap senders;  /* pair of key and message to operation + 1, or to -1 if there are several */
+  QuoGraph graph;  /* the operations, followed by the moments of their calls */
   QuoLogResponse response;
   gboolean has_subscription;
   gboolean needs_rebalance;           /* a subscriber moves within one operation */
   guint32 last_reported[N_ANOMALIES]; /* operation + 1 */
   guint n_anomalies;
+  guint32 *components; /* of the graph */
+  guint32 last_cyclic; /* operation + 1 */
 } Kafka;
 
 static const char *
@@ -48,6 +53,16 @@ client_text (gpointer self, guint client)
   return quo_history_process_label (((Kafka *) self)->history, client);
 }
 
+static void
+reject (Kafka *self, guint32 operation, QuoValue key, const char *anomaly, const char *text)
+{
+  g_autofree char *name = quo_workload_name_operation (self->history, operation);
+
+  quo_workload_say (self->verdict, QUO_VERDICT_VIOLATED, anomaly,
+                    _ ("Response to %s, key “%s”: %s"), name, quo_history_text (self->history, key),
+                    text);
+}
+
 /* The first anomaly of each kind gets a line. An operation counts once for each kind. */
 static void
 report (gpointer data, gint64 key, QuoLogAnomaly anomaly, guint32 other, const char *text)
@@ -60,14 +75,8 @@ report (gpointer data, gint64 key, QuoLogAnomaly anomaly, guint32 other, const c
   self->last_reported[anomaly] = self->response.call + 1;
   quo_map_set (&self->wrong, self->response.call, TRUE);
   self->n_anomalies += last != self->last_reported[anomaly] ? 1 : 0;
-  if (last != 0)
-    return;
-
-  g_autofree char *name = quo_workload_name_operation (self->history, self->response.call);
-
-  quo_workload_say (self->verdict, QUO_VERDICT_VIOLATED, ids[anomaly],
-                    _ ("Response to %s, key “%s”: %s"), name,
-                    quo_history_text (self->history, (QuoValue) key), text);
+  if (last == 0)
+    reject (self, self->response.call, (QuoValue) key, ids[anomaly], text);
 }
 
 /* @pair has the text [OFFSET,MESSAGE]. The offset is negative if it is unknown. */
@@ -118,10 +127,14 @@ register_sends (Kafka *self, guint32 operation, guint32 part)
     return;
 
   gint64 message = parse_entry (self, self->parts->argument[part]).message;
+  gint64 sent = quo_map_pair (self->parts->key[part], message);
 
   quo_offset_log_request_send (log_of (self, part), message);
   if (self->o->outcome[operation] == QUO_OUTCOME_REFUSED)
     quo_offset_log_refuse_send (log_of (self, part), &self->response, message);
+  else
+    quo_map_set (&self->senders, sent,
+                 quo_map_contains (&self->senders, sent) ? -1 : (gint64) operation + 1);
 }
 
 /* With all offsets known in advance, a skip is found at the poll that skips. */
@@ -244,6 +257,94 @@ report_order (gpointer data, gint64 key, QuoLogAnomaly anomaly, guint32 other, c
     report (data, key, anomaly, other, text);
 }
 
+static guint32
+sender_of (Kafka *self, guint32 part, QuoValue pair)
+{
+  gint64 message = parse_entry (self, pair).message;
+  gint64 sender = quo_map_get (&self->senders, quo_map_pair (self->parts->key[part], message));
+
+  return sender > 0 ? (guint32) (sender - 1) : QUO_NO_OPERATION;
+}
+
+static void
+link_poll (Kafka *self, guint32 operation, guint32 part)
+{
+  guint32 n;
+  const QuoValue *pairs = pairs_of (self, part, &n);
+
+  for (guint32 i = 0; i < n && self->parts->kind[part] == QUO_OPERATION_READ; i++)
+    {
+      guint32 sender = sender_of (self, part, pairs[i]);
+
+      if (sender != QUO_NO_OPERATION)
+        quo_graph_add (&self->graph, sender, operation, QUO_EDGE_WR, 0);
+    }
+}
+
+/* A successful operation precedes all those that are called after it ends. */
+static void
+link_real_time (Kafka *self)
+{
+  const QuoOperations *o = self->o;
+
+  for (guint32 i = 0; i < o->n; i++)
+    {
+      guint32 next = i + 1;
+
+      quo_graph_add (&self->graph, o->n + i, i, QUO_ARC_TIME, 0);
+      quo_graph_add (&self->graph, o->n + i, o->n + next, QUO_ARC_TIME, 0);
+      if (o->outcome[i] != QUO_OUTCOME_OK)
+        continue;
+      while (next < o->n && o->call[next] < o->end[i])
+        next++;
+      quo_graph_add (&self->graph, i, o->n + next, QUO_ARC_TIME, 0);
+    }
+}
+
+static void
+report_cycle (Kafka *self, guint32 operation, guint32 part)
+{
+  guint32 n;
+  const QuoValue *pairs = pairs_of (self, part, &n);
+
+  for (guint32 i = 0; i < n && self->parts->kind[part] == QUO_OPERATION_READ; i++)
+    {
+      guint32 sender = sender_of (self, part, pairs[i]), last = self->last_cyclic;
+
+      if (sender == QUO_NO_OPERATION || self->components[sender] != self->components[operation])
+        continue;
+      self->last_cyclic = operation + 1;
+      self->n_anomalies += last != self->last_cyclic ? 1 : 0;
+      quo_map_set (&self->wrong, operation, TRUE);
+      if (last != 0)
+        return;
+
+      const char *anomaly = sender == operation ? "precommitted-read" : "G1c";
+      g_autofree char *name = quo_workload_name_operation (self->history, sender);
+      /* Translators: a message, an operation and Jepsen's name of the anomaly. */
+      g_autofree char *text = g_strdup_printf (
+        _ ("the poll returned the message %s from %s, which can commit only after this poll (%s)"),
+        message_text (self, parse_entry (self, pairs[i]).message), name, anomaly);
+
+      reject (self, operation, self->parts->key[part], anomaly, text);
+    }
+}
+
+/* A message is visible only after its send commits, so no path of polls and real time may lead from
+ * a poll to that send. Kafka does not isolate sends, so their offsets order no operations. */
+static void
+find_cycles (Kafka *self)
+{
+  quo_graph_init (&self->graph, 2 * self->o->n + 1);
+  for_each_part (self, link_poll);
+  if (!quo_history_is_untimed (self->history))
+    link_real_time (self);
+  self->components = quo_graph_components (&self->graph, G_MAXUINT);
+  for_each_part (self, report_cycle);
+  g_free (self->components);
+  quo_graph_clear (&self->graph);
+}
+
 /* Some client must have seen every acknowledged message that precedes a polled one, and after the
  * final polls every other. Without their results, Jepsen rejects the others as unseen, and Maelstrom
  * accepts them. */
@@ -319,6 +420,7 @@ quo_check_kafka (QuoHistory *history, QuoWorkloadVerdict *verdict)
   for_each_part (&self, learn_offsets);
   self.response.report = report_order;
   for_each_part (&self, follow);
+  find_cycles (&self);
   if (self.needs_rebalance)
     quo_workload_say (verdict, QUO_VERDICT_UNDECIDED, NULL, "%s",
                       _ ("The polls of one operation skip or repeat a message. Jepsen allows that "
@@ -328,4 +430,5 @@ quo_check_kafka (QuoHistory *history, QuoWorkloadVerdict *verdict)
   quo_map_clear_full (&self.followed, (GDestroyNotify) g_ptr_array_unref);
   quo_map_clear (&self.polled);
   quo_map_clear (&self.wrong);
+  quo_map_clear (&self.senders);
 }

@@ -168,7 +168,7 @@ void quo_events_check_last_line (QuoEventFile *file);
 /* workloads.c, drain.c, kafka.c, holes.c, repeats.c */
 gboolean quo_events_rewrite (QuoEventFile *file);
 gboolean quo_events_expand_drains (QuoEventFile *file);
-gboolean quo_events_are_kafka (const QuoEventFile *file);
+gboolean quo_events_are_kafka (QuoEventFile *file);
 gboolean quo_events_rewrite_kafka (QuoEventFile *file);
 gboolean quo_events_fill_holes (QuoEventFile *file);
 void quo_events_find_open_parts (QuoEventFile *file);

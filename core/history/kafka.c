@@ -10,17 +10,34 @@
 
 #include <glib/gi18n-lib.h>
 
+static gboolean
+has_kafka_step (QuoEventFile *file, QuoTerm steps)
+{
+  QuoTerms *terms = &file->terms;
+  QuoTerm first = quo_term_nth (terms, steps, 0);
+  const char *name = quo_term_word (terms, quo_term_nth (terms, first, 0));
+
+  return g_str_equal (name, "send") || g_str_equal (name, "poll");
+}
+
 gboolean
-quo_events_are_kafka (const QuoEventFile *file)
+quo_events_are_kafka (QuoEventFile *file)
 {
   guint workload = quo_events_choice (file, QUO_CONVENTION_WORKLOAD);
 
-  if (workload != QUO_WORKLOAD_DETECT || !quo_events_have (file, QUO_VERB_KAFKA))
+  if (workload != QUO_WORKLOAD_DETECT
+      || !(quo_events_have (file, QUO_VERB_KAFKA)
+           || quo_events_have (file, QUO_OPERATION_TRANSACTION)))
     return workload == QUO_WORKLOAD_KAFKA && file->header == NULL;
   for (guint32 i = 0; i < file->events->len; i++)
-    if (quo_event_at (file, i)->type == QUO_EVENT_INVOKE
-        && quo_event_at (file, i)->kind == QUO_VERB_KAFKA)
-      return TRUE;
+    {
+      const QuoFileEvent *call = quo_event_at (file, i);
+
+      if (call->type == QUO_EVENT_INVOKE
+          && (call->kind == QUO_VERB_KAFKA
+              || (call->kind == QUO_OPERATION_TRANSACTION && has_kafka_step (file, call->value))))
+        return TRUE;
+    }
 
   return FALSE;
 }
@@ -147,11 +164,25 @@ rewrite (QuoEventFile *file, QuoFileEvent *call, GArray *parts)
   return TRUE;
 }
 
+static gboolean
+has_polled (QuoTerms *terms, QuoTerm steps)
+{
+  for (guint i = 0; i < quo_term_length (terms, steps); i++)
+    {
+      QuoTerm results = quo_term_nth (terms, quo_term_nth (terms, steps, i), 1);
+
+      if (quo_term_kind (terms, results) == QUO_TERM_IS_MAP && quo_term_length (terms, results) > 0)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 gboolean
 quo_events_rewrite_kafka (QuoEventFile *file)
 {
   g_autoptr (GArray) parts = g_array_new (FALSE, FALSE, sizeof (QuoTerm));
-  gboolean has_sought = FALSE, has_blank_poll = FALSE;
+  gboolean has_sought = FALSE, has_blank_poll = FALSE, has_ignored_poll = FALSE;
 
   for (guint32 i = 0; i < file->events->len; i++)
     {
@@ -159,10 +190,17 @@ quo_events_rewrite_kafka (QuoEventFile *file)
 
       if (call->type != QUO_EVENT_INVOKE)
         continue;
+      if (call->partner != QUO_NO_EVENT_INDEX
+          && quo_event_completion (file, call, QUO_EVENT_OK) == NULL)
+        has_ignored_poll |= has_polled (&file->terms, quo_event_at (file, call->partner)->value);
       mark_final_poll (file, call, &has_sought, &has_blank_poll);
       if (!rewrite (file, call, g_array_set_size (parts, 0)))
         return FALSE;
     }
+  if (has_ignored_poll)
+    quo_events_note (file, "ignored-polls", "%s",
+                     _ ("Polls in failed or indeterminate operations are not checked, unlike in "
+                        "Jepsen."));
   if (has_blank_poll)
     quo_events_note (file, "blank-final-polls", "%s",
                      _ ("A final poll succeeded without a result, as in Maelstrom."));

@@ -419,6 +419,25 @@ def kafka_anomalies_are_found():
     contains(cli('check', edn(poll('[[-1 1]]')), status=1).err, ':2:1: invalid value for “poll”')
 
 
+def kafka_transactions_poll_only_committed_messages():
+    def run(verdict, *polled):
+        """Concurrent transactions. The i-th sends to the key i, and polls the key polled[i]."""
+        calls = [(i, 'invoke', 'txn', f'[[:send {i} 7] [:poll]]') for i in range(len(polled))]
+        ends = [(i, 'ok', 'txn', f'[[:send {i} [0 7]] [:poll {{{key} [[0 7]]}}]]'
+                 if key is not None else f'[[:send {i} [0 7]] [:poll {{}}]]')
+                for i, key in enumerate(polled)]
+        last = [(9, 'invoke', 'txn', '[[:poll]]'), (9, 'ok', 'txn', '[[:poll {0 [[0 7]]}]]')]
+        return workload(verdict, write_events('k.edn', calls + ends + last)).get('anomaly')
+
+    run('holds', 1, 2, None)
+    same(run('violated', 1, 2, 0), 'G1c')
+    same(run('violated', 0), 'precommitted-read')
+    send = '1 :send [[:send 0 7]] => [[:send 0 [0 7]]]'
+    poll = ':txn [[:poll]] => [[:poll {0 [[0 7]]}]]'
+    same(workload('violated', edn(f'{poll}; {send}'))['anomaly'], 'G1c')
+    contains(cli('check', edn(f'{send}; {poll}; 2 info {poll}')).out, 'Polls in failed')
+
+
 def a_counter_is_recognized_without_a_successful_read():
     file = edn(':add 1; :add 1; 1 info :read nil')
     contains(workload('undecided', file, checker='counter')['text'], 'No read succeeded')
@@ -556,6 +575,7 @@ if __name__ == '__main__':
         every_key_of_a_counter_needs_a_final_read,
         a_total_queue_may_reorder_and_redeliver,
         kafka_anomalies_are_found,
+        kafka_transactions_poll_only_committed_messages,
         a_counter_is_recognized_without_a_successful_read,
         a_counter_suggests_its_initial_value,
         a_checker_suggests_an_initial_value_that_it_accepts,
