@@ -168,7 +168,7 @@ copy_table (GHashTable **table, GHashTable *source)
  * @operations: (array length=n) (nullable): those to select; %NULL for the first @n
  * @text: as for quo_history_override_initial()
  *
- * Returns: (transfer full): a selection from @self with another initial value, and without origins
+ * Returns: (transfer full): a selection from @self with another initial value
  */
 QuoHistory *
 quo_history_with_initial (QuoHistory *self, const guint32 *operations, guint32 n, const char *text)
@@ -190,6 +190,8 @@ quo_history_with_initial (QuoHistory *self, const guint32 *operations, guint32 n
   g_array_append_vals (own->elements, shared->elements->data, shared->elements->len);
   g_array_append_vals (g_array_set_size (own->starts, 0), shared->starts->data,
                        shared->starts->len);
+  if (shared->origins != NULL)
+    own->origins = g_array_ref (shared->origins);
   own->texts = quo_names_new ();
   for (guint32 i = 0; shared->texts != NULL && i < quo_names_get_n (shared->texts); i++)
     quo_names_intern (own->texts, quo_names_get (shared->texts, i));

@@ -438,6 +438,11 @@ def kafka_transactions_poll_only_committed_messages():
     contains(cli('check', edn(f'{send}; {poll}; 2 info {poll}')).out, 'Polls in failed')
 
 
+def a_final_read_suggests_an_initial_value():
+    file = edn(':add 1; :add 2; 1 :read nil :final? true => 103 :final? true')
+    contains(model('violated', file, name='eventual')['sensitive'], '--initial 100')
+
+
 def a_counter_is_recognized_without_a_successful_read():
     file = edn(':add 1; :add 1; 1 info :read nil')
     contains(workload('undecided', file, checker='counter')['text'], 'No read succeeded')
@@ -576,6 +581,7 @@ if __name__ == '__main__':
         a_total_queue_may_reorder_and_redeliver,
         kafka_anomalies_are_found,
         kafka_transactions_poll_only_committed_messages,
+        a_final_read_suggests_an_initial_value,
         a_counter_is_recognized_without_a_successful_read,
         a_counter_suggests_its_initial_value,
         a_checker_suggests_an_initial_value_that_it_accepts,
