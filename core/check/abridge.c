@@ -188,6 +188,27 @@ select_relevant (QuoHistory *history,
     }
 }
 
+/* The two reads and the element that the sentence about a non-monotonic read names. */
+static void
+select_vanished (QuoHistory *history, const QuoVerdict *verdict, GArray *shown)
+{
+  const QuoOperations *o = quo_history_operations (history);
+  QuoValue element;
+  guint32 earlier = quo_find_vanished (history, verdict, &element);
+
+  if (earlier == QUO_NO_OPERATION)
+    return;
+  g_array_append_vals (shown, (guint32[]){ earlier, verdict->culprit }, 2);
+  for (guint32 nth = 0; nth < verdict->n_operations && shown->len == 2; nth++)
+    {
+      guint32 i = verdict->operations[nth];
+
+      if (quo_is_insertion (o->kind[i]) && o->key[i] == o->key[earlier]
+          && o->argument[i] == element)
+        g_array_append_val (shown, i);
+    }
+}
+
 /* Adds one final read for each different result to @shown, the culprit first, and lists the
  * results. Only the last read of each process counts. */
 static char *
@@ -320,6 +341,8 @@ quo_explanation_abridge (QuoExplanation *self,
     self->tally = tally_preceding (history, verdict);
   if (shown->len == 0 && self->operations->len <= N_OPERATIONS_WHOLE)
     return;
+  if (g_strcmp0 (verdict->anomaly, "non-monotonic-read") == 0)
+    select_vanished (history, verdict, shown);
   if (shown->len == 0)
     select_relevant (history, verdict, options, shown);
   if (self->impasse.operation != QUO_NO_OPERATION)

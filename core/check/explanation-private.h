@@ -99,6 +99,7 @@ char *quo_describe_impossible_read (QuoPrecedence *order, const QuoCheckOptions 
 guint32 quo_find_omission (QuoPrecedence *order);
 guint32
 quo_find_incomparable_read (QuoHistory *history, const QuoVerdict *verdict, QuoValue ret_extra[2]);
+guint32 quo_find_vanished (QuoHistory *history, const QuoVerdict *verdict, QuoValue *ret_element);
 gboolean quo_find_counter_bound (QuoHistory *history, guint32 read, int sign, gint64 *ret_bound);
 char *quo_list_lost_elements (QuoHistory *history, guint32 operation, guint *ret_n);
 

@@ -179,6 +179,40 @@ quo_find_incomparable_read (QuoHistory *history, const QuoVerdict *verdict, QuoV
   return QUO_NO_OPERATION;
 }
 
+/* Returns an earlier read by the culprit's client with an element that the culprit lacks and that
+ * nobody removed, or QUO_NO_OPERATION. */
+guint32
+quo_find_vanished (QuoHistory *history, const QuoVerdict *verdict, QuoValue *ret_element)
+{
+  const QuoOperations *o = quo_history_operations (history);
+  guint32 read = verdict->culprit;
+
+  if (o->kind[read] != QUO_OPERATION_READ || o->result[read] == QUO_VALUE_UNKNOWN
+      || !quo_missed_is_defined (history)
+      || quo_history_object (history, o->key[read]) == QUO_OBJECT_COUNTER)
+    return QUO_NO_OPERATION;
+  for (guint32 i = 0; i < o->n; i++)
+    if (o->kind[i] == QUO_OPERATION_REMOVE && o->key[i] == o->key[read])
+      return QUO_NO_OPERATION;
+  for (guint32 i = 0; i < verdict->n_operations && verdict->operations[i] < read; i++)
+    {
+      guint32 earlier = verdict->operations[i], n = 0;
+      const QuoValue *elements = NULL;
+
+      if (o->kind[earlier] == QUO_OPERATION_READ && o->key[earlier] == o->key[read]
+          && o->process[earlier] == o->process[read] && o->result[earlier] != QUO_VALUE_UNKNOWN)
+        elements = quo_elements_read (history, earlier, &n);
+      for (guint32 k = 0; k < n; k++)
+        if (quo_find_element (history, o->result[read], elements[k]) == QUO_NO_STEP)
+          {
+            *ret_element = elements[k];
+            return earlier;
+          }
+    }
+
+  return QUO_NO_OPERATION;
+}
+
 /* Lists the elements whose insertion completed before @operation began, and that are neither in
  * its result nor removed or dequeued at any time. @ret_n gets their number. */
 char *

@@ -550,38 +550,21 @@ tell_of_vanished (QuoHistory *history,
                   QuoVerdict *verdict)
 {
   const QuoOperations *o = quo_history_operations (history);
-  guint32 read = verdict->culprit;
+  QuoValue vanished;
+  guint32 earlier = quo_find_vanished (history, verdict, &vanished);
 
-  if (o->kind[read] != QUO_OPERATION_READ || o->result[read] == QUO_VALUE_UNKNOWN
-      || !quo_missed_is_defined (history)
-      || quo_history_object (history, o->key[read]) == QUO_OBJECT_COUNTER)
+  if (earlier == QUO_NO_OPERATION)
     return FALSE;
-  for (guint32 i = 0; i < o->n; i++)
-    if (o->kind[i] == QUO_OPERATION_REMOVE && o->key[i] == o->key[read])
-      return FALSE;
-  for (guint32 i = 0; i < verdict->n_operations && verdict->operations[i] < read; i++)
-    {
-      guint32 earlier = verdict->operations[i], n = 0;
-      const QuoValue *elements = NULL;
 
-      if (o->kind[earlier] == QUO_OPERATION_READ && o->key[earlier] == o->key[read]
-          && o->process[earlier] == o->process[read] && o->result[earlier] != QUO_VALUE_UNKNOWN)
-        elements = quo_elements_read (history, earlier, &n);
-      for (guint32 k = 0; k < n; k++)
-        if (quo_find_element (history, o->result[read], elements[k]) == QUO_NO_STEP)
-          {
-            g_autofree char *first = name_read (history, earlier);
-            g_autofree char *second = quo_name_value (history, o->result[read]);
-            g_autofree char *element = quo_name_value (history, elements[k]);
+  g_autofree char *first = name_read (history, earlier);
+  g_autofree char *second = quo_name_value (history, o->result[verdict->culprit]);
+  g_autofree char *element = quo_name_value (history, vanished);
 
-            /* Translators: as in “bob read [1 2] from x and then [1], which lacks 2”. */
-            tell (verdict, "non-monotonic-read",
-                  g_strdup_printf (_("%s and then %s, which lacks %s"), first, second, element));
-            return TRUE;
-          }
-    }
+  /* Translators: as in “bob read [1 2] from x and then [1], which lacks 2”. */
+  tell (verdict, "non-monotonic-read",
+        g_strdup_printf (_("%s and then %s, which lacks %s"), first, second, element));
 
-  return FALSE;
+  return TRUE;
 }
 
 /* Tells of a write that is concurrent with the write of the culprit's result. A read between the

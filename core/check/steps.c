@@ -185,8 +185,16 @@ quo_brief_value (QuoHistory *history, QuoValue value)
       quo_history_describe_value (history, elements[i], text);
       g_string_append (text, i + 1 < n ? " " : "");
     }
+  g_string_append_c (text, ']');
+  /* Different results can end alike. The steps of transactions have no room for the size. */
+  if (n > N_ELEMENTS_SHOWN && quo_history_parts (history)->n == 0)
+    {
+      g_string_append_printf (g_string_append (text, " ("),
+                              g_dngettext (GETTEXT_PACKAGE, "%u element", "%u elements", n), n);
+      g_string_append_c (text, ')');
+    }
 
-  return g_string_free (g_string_append_c (text, ']'), FALSE);
+  return g_string_free (text, FALSE);
 }
 
 /* A value as a sentence names it. */

@@ -443,6 +443,13 @@ def a_final_read_suggests_an_initial_value():
     contains(model('violated', file, name='eventual')['sensitive'], '--initial 100')
 
 
+def a_non_monotonic_read_is_shown_with_the_element_that_it_lacks():
+    file = edn('; '.join([f':add {i}' for i in range(30)] + [
+        f'1 :read nil => {result}' for result in ([*range(30)], [*range(5), *range(20, 30)])]))
+    contains(cli('check', file, '-m', 'monotonic-reads', '--explain', status=3).out,
+             'which lacks 5', ': add 5\n', '29] (30 elements)\n', '29] (15 elements)\n')
+
+
 def a_counter_is_recognized_without_a_successful_read():
     file = edn(':add 1; :add 1; 1 info :read nil')
     contains(workload('undecided', file, checker='counter')['text'], 'No read succeeded')
@@ -582,6 +589,7 @@ if __name__ == '__main__':
         kafka_anomalies_are_found,
         kafka_transactions_poll_only_committed_messages,
         a_final_read_suggests_an_initial_value,
+        a_non_monotonic_read_is_shown_with_the_element_that_it_lacks,
         a_counter_is_recognized_without_a_successful_read,
         a_counter_suggests_its_initial_value,
         a_checker_suggests_an_initial_value_that_it_accepts,
