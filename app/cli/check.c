@@ -204,8 +204,7 @@ print_text (QuoRun                   *run,
 
   if (verdicts->len == 0)
     {
-      QuoVerdict basis
-        = { .assumptions = (GPtrArray *) quo_history_assumptions (quo_run_history (run)) };
+      QuoVerdict basis = { .assumptions = workload != NULL ? workload->assumptions : NULL };
 
       print_assumptions (&(GPtrArray) { (gpointer[]) { &basis }, 1 }, TRUE);
       return;
@@ -337,7 +336,7 @@ check_run (QuoRun          *run,
       g_ptr_array_add (verdicts, by_model[i]);
 
   if (workload != NULL)
-    quo_cli_report_workload (report, quo_run_history (run), workload, workload_decides);
+    quo_cli_report_workload (report, workload, workload_decides);
   if (report->json != NULL)
     write_json (report->json, run, name, verdicts, options);
   else if (report->junit != NULL)

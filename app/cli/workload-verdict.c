@@ -49,10 +49,8 @@ quo_cli_suggest_checker (const QuoWorkloadVerdict *verdict, QuoVerdictKind decid
 }
 
 static void
-write_json (JsonBuilder *json, QuoHistory *history, const QuoWorkloadVerdict *verdict)
+write_json (JsonBuilder *json, const QuoWorkloadVerdict *verdict)
 {
-  const GPtrArray *assumptions = quo_history_assumptions (history);
-
   quo_cli_json_begin_object (json, "workload-check");
   quo_cli_json_text (json, "checker", quo_checker_ids[verdict->checker]);
   quo_cli_json_text (json, "verdict", quo_verdict_ids[verdict->kind]);
@@ -65,7 +63,7 @@ write_json (JsonBuilder *json, QuoHistory *history, const QuoWorkloadVerdict *ve
   quo_each (const QuoWorkloadCount, count, verdict->counts)
     quo_cli_json_int (json, count->id, (gint64) count->n);
   quo_cli_json_begin_array (json, "assumptions");
-  quo_each_pointer (const QuoAssumption, assumption, assumptions)
+  quo_each_pointer (const QuoAssumption, assumption, verdict->assumptions)
     {
       json_builder_begin_object (json);
       quo_cli_json_text (json, "id", assumption->id);
@@ -80,7 +78,6 @@ write_json (JsonBuilder *json, QuoHistory *history, const QuoWorkloadVerdict *ve
  * only if it @decides. */
 void
 quo_cli_report_workload (const QuoReport *report,
-                         QuoHistory *history,
                          const QuoWorkloadVerdict *verdict,
                          gboolean decides)
 {
@@ -93,7 +90,7 @@ quo_cli_report_workload (const QuoReport *report,
   g_autofree char *text = quo_workload_verdict_text (verdict);
 
   if (report->json != NULL)
-    write_json (report->json, history, verdict);
+    write_json (report->json, verdict);
   if (report->junit == NULL)
     return;
   quo_junit_add_property (report->junit, "workload.checker", id);

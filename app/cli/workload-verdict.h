@@ -13,7 +13,6 @@ gboolean quo_cli_parse_checker (const char *name, QuoChecker *ret_checker);
 void quo_cli_print_workload (const QuoWorkloadVerdict *verdict);
 void quo_cli_suggest_checker (const QuoWorkloadVerdict *verdict, QuoVerdictKind deciding);
 void quo_cli_report_workload (const QuoReport *report,
-                              QuoHistory *history,
                               const QuoWorkloadVerdict *verdict,
                               gboolean decides);
 

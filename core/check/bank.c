@@ -202,6 +202,9 @@ quo_check_totals (QuoHistory *history, QuoWorkloadVerdict *verdict)
     quo_workload_say (verdict, QUO_VERDICT_HOLDS, NULL,
                       _ ("Reads: %u, with totals from %" PRId64 " to %" PRId64), n, lowest,
                       highest);
+  if (n > 0 && !quo_bank_has_initial (history))
+    quo_assumptions_add (&verdict->assumptions, "initial",
+                         _ ("The expected total is inferred from the reads."));
   quo_workload_count (verdict, "read-count", n);
 }
 

@@ -129,6 +129,7 @@ quo_workload_verdict_free (QuoWorkloadVerdict *self)
 {
   g_ptr_array_unref (self->lines);
   g_array_unref (self->counts);
+  g_clear_pointer (&self->assumptions, g_ptr_array_unref);
   g_free (self->initial);
   g_free (self);
 }

@@ -2,6 +2,7 @@
 
 /* Selects the checker of a history's workload. */
 
+#include "base/each.h"
 #include "check/workload-private.h"
 #include "history/data-type.h"
 #include "history/initial.h"
@@ -59,6 +60,8 @@ run (QuoHistory *history, QuoChecker checker, QuoChecker family)
   *verdict = (QuoWorkloadVerdict){ is_chosen ? checker : family, QUO_VERDICT_HOLDS, NULL,
                                    g_ptr_array_new_with_free_func (g_free),
                                    g_array_new (FALSE, FALSE, sizeof (QuoWorkloadCount)) };
+  quo_each_pointer (const QuoAssumption, assumption, quo_history_assumptions (history))
+    quo_assumptions_add (&verdict->assumptions, assumption->id, assumption->text);
   if (!is_chosen && family == QUO_CHECKER_SET && !quo_sets_are_read_once (keys))
     verdict->checker = QUO_CHECKER_SET_FULL;
   if (family <= QUO_CHECKER_COUNTER && quo_history_is_untimed (history))

@@ -32,10 +32,11 @@ typedef struct
 {
   QuoChecker checker;
   QuoVerdictKind kind;
-  const char *anomaly; /* of a violation: "lost", "wrong-total"; or NULL */
-  GPtrArray *lines;    /* translated sentences, the decisive one first; at least one */
-  GArray *counts;      /* QuoWorkloadCount */
-  char *initial;       /* (nullable): an initial value that may remove the violation */
+  const char *anomaly;    /* of a violation: "lost", "wrong-total"; or NULL */
+  GPtrArray *lines;       /* translated sentences, the decisive one first; at least one */
+  GArray *counts;         /* QuoWorkloadCount */
+  char *initial;          /* (nullable): an initial value that may remove the violation */
+  GPtrArray *assumptions; /* (nullable): QuoAssumption, including those of the history */
 } QuoWorkloadVerdict;
 
 gboolean quo_checker_applies (QuoChecker checker, QuoHistory *history);

@@ -450,6 +450,13 @@ def a_non_monotonic_read_is_shown_with_the_element_that_it_lacks():
              'which lacks 5', ': add 5\n', '29] (30 elements)\n', '29] (15 elements)\n')
 
 
+def an_inferred_total_is_an_assumption():
+    file = edn(':transfer {:from 0 :to 1 :amount 1}; :read nil => {0 3 1 5}')
+    contains(' '.join(cli('check', file, '--checker=auto').out.split()), 'total is inferred')
+    contains(str(workload('holds', file)['assumptions']), 'total is inferred')
+    assert 'inferred' not in str(workload('holds', file, '--initial=4')['assumptions'])
+
+
 def a_counter_is_recognized_without_a_successful_read():
     file = edn(':add 1; :add 1; 1 info :read nil')
     contains(workload('undecided', file, checker='counter')['text'], 'No read succeeded')
@@ -590,6 +597,7 @@ if __name__ == '__main__':
         kafka_transactions_poll_only_committed_messages,
         a_final_read_suggests_an_initial_value,
         a_non_monotonic_read_is_shown_with_the_element_that_it_lacks,
+        an_inferred_total_is_an_assumption,
         a_counter_is_recognized_without_a_successful_read,
         a_counter_suggests_its_initial_value,
         a_checker_suggests_an_initial_value_that_it_accepts,
