@@ -202,6 +202,28 @@ read_time (Reader        *self,
   return TRUE;
 }
 
+/* In OTLP, 0 is the default of a time, which may be written or omitted. */
+static gboolean
+is_unset (const QuoJson *time)
+{
+  gint64 n;
+
+  return time == NULL || (quo_json_int (time, &n) ? n == 0 : g_str_equal (text_of (time), "0"));
+}
+
+/* A run that Quorate exported may really begin at 0. */
+static gboolean
+is_exported (const QuoJson *span)
+{
+  const QuoJson *attributes = quo_json_get (span, "attributes");
+
+  for (guint i = 0; i < quo_json_length (attributes); i++)
+    if (g_str_equal (text_of (quo_json_get (quo_json_nth (attributes, i), "key")), "quorate.event"))
+      return TRUE;
+
+  return FALSE;
+}
+
 /* An unfinished span lacks its end or duration. OTLP may also write the end as 0. */
 static gboolean
 read_times (Reader        *self,
@@ -211,12 +233,15 @@ read_times (Reader        *self,
 {
   gboolean is_otlp = quo_json_get (json, "spanID") == NULL;
   const char *end_key = is_otlp ? "endTimeUnixNano" : "duration";
+  const QuoJson *start = either (json, "startTimeUnixNano", "startTime");
   gint64 unit = is_otlp ? 1 : QUO_MICROSECOND;
   gint64 end = -1;
 
-  /* OTLP omits a member that is 0. Jaeger always writes the start. */
-  span->is_untimed = either (json, "startTimeUnixNano", "startTime") == NULL
-                     && (is_translated || (is_otlp && quo_json_get (json, end_key) == NULL));
+  /* Jaeger always writes the start. */
+  span->is_untimed = is_translated
+                     ? start == NULL
+                     : is_otlp && is_unset (start) && is_unset (quo_json_get (json, end_key))
+                       && (start == NULL || !is_exported (json));
   if (span->is_untimed)
     return TRUE;
   if (!read_time (self, json, is_otlp ? "startTimeUnixNano" : "startTime", unit, &span->start)
@@ -255,7 +280,7 @@ read_event (Reader        *self,
   span->events = g_slist_prepend (span->events, event);
   span->record.n_bytes += EVENT_COST + text->len;
 
-  return either (json, "timeUnixNano", "timestamp") == NULL
+  return (!is_jaeger && is_unset (quo_json_get (json, "timeUnixNano")))
          || read_time (self, json, is_jaeger ? "timestamp" : "timeUnixNano",
                        is_jaeger ? QUO_MICROSECOND : 1, &event->time);
 }

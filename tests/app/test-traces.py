@@ -125,14 +125,17 @@ def spans_without_timestamps_have_steps():
     zipkin = [{'traceId': '1', 'id': str(i), 'parentId': str(i - 1), 'name': name,
                'localEndpoint': {'serviceName': name}}
               for i, name in ((2, 'load'), (1, 'checkout'))]
-    otlp = re.sub(r', "\w+UnixNano": 0', '', span('a', 2, 0, 0, parent=1) + span('b', 1, 0, 0))
+    zeros = span('a', 2, 0, 0, parent=1) + span('b', 1, 0, 0)
+    otlp = re.sub(r', "\w+UnixNano": 0', '', zeros)
     go = Path(sample('go-without-timestamps.json')).read_text(encoding='utf-8')
     for file in ('go-without-timestamps.json', write('g.json', go.replace('00Z', '00+00:00')),
-                 write('z.json', json.dumps(zipkin)), write('o.json', otlp)):
+                 write('z.json', json.dumps(zipkin)), write('o.json', otlp), write('0.json', zeros),
+                 write('q.json', zeros.replace('Nano": 0', 'Nano": "0"'))):
         text = run(file, '--lanes', 'spans')
         assert re.search(r'no timestamps', text) and not re.search(r'\d ?ms', text), text
         assert re.search(r'(?s)step 1 .* from .*step 2 .* reply from .*step 3 .* ended', text), text
     contains(run(write('m.json', otlp + span('a', 3, 5, 9))), 'have no timestamp: 2', 'took 4 ms')
+    assert 'no timestamp' not in run(write('e.json', span('a', 1, 0, 0, event='send')))
     read = re.sub(r', "\w+UnixNano": 0', '', span('a', 1, 0, 0, operation='read'))
     refuses(write('p.json', read), 'p.json:1:', 'the span has no timestamps')
 
