@@ -5,6 +5,7 @@
 #include "models.h"
 #include "program.h"
 #include "run/record.h"
+#include "warnings.h"
 
 #include <string.h>
 
@@ -155,6 +156,21 @@ gboolean
 quo_cli_has_settings (void)
 {
   return given.settings != NULL;
+}
+
+/* For a command that only simulates. @settings: as for quo_cli_override(). */
+void
+quo_cli_warn_of_database_settings (char **settings)
+{
+  for (char **each = settings != NULL ? settings : given.settings; each != NULL && *each != NULL;
+       each++)
+    if (g_regex_match_simple ("^/?experiment[./]settings[./=]", *each, 0, 0))
+      {
+        quo_cli_file_warning ("unused-setting", NULL,
+                              _ ("warning: “experiment.settings” affects only the “try” command; "
+                                 "use “try”, or set “options” to change the simulation"));
+        return;
+      }
 }
 
 static QuoScenario *

@@ -345,6 +345,7 @@ quo_cli_read (const char    *file,
       loaded->scenario = quo_cli_override (original, settings, error);
       if (loaded->scenario == NULL)
         return NULL;
+      quo_cli_warn_of_database_settings (settings);
     }
 
   return g_steal_pointer (&loaded);

@@ -152,6 +152,9 @@ def simulation_follows_the_settings():
             '-fjson', '--set', f'experiment.settings.isolation={level}']).json
         same(report['simulation']['result'], result)
     contains(report['remarks'][0], '“isolation: serializable”')
+    assert 'unused-setting' not in str(report)
+    contains(cli('run', 'postgresql-write-skew', '--set',
+                 'experiment.settings.isolation=serializable').err, 'only the “try” command')
 
 
 def unmodelled_setting_gives_no_prediction():
