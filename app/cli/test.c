@@ -4,6 +4,7 @@
 
 #include "cli.h"
 
+#include "check/workload.h"
 #include "maelstrom.h"
 #include "outcomes.h"
 #include "program.h"
@@ -96,6 +97,38 @@ warn_of_handshake (const Options *self, QuoRun *run)
   quo_cli_file_warning ("slow-handshake", NULL, message);
 }
 
+static gboolean
+has_loss (QuoTrace *trace)
+{
+  for (guint32 i = 0; i < quo_trace_length (trace); i++)
+    {
+      QuoEvent event;
+
+      if (quo_trace_kind (trace, i) != QUO_EVENT_VIOLATION)
+        continue;
+      quo_trace_read (trace, i, &event);
+      if (g_str_equal (quo_trace_declaration (trace)->invariants[event.what].id, "nothing-lost"))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+static void
+warn_of_stricter_check (QuoRun *run)
+{
+  g_autoptr (QuoWorkloadVerdict) verdict
+    = has_loss (quo_run_trace (run))
+        ? quo_check_workload (quo_run_history (run), QUO_CHECKER_SET_FULL)
+        : NULL;
+
+  if (verdict != NULL && verdict->kind == QUO_VERDICT_HOLDS)
+    quo_cli_file_warning ("stricter-than-maelstrom", NULL,
+                          _ ("warning: Maelstrom's set-full checker accepts this history, because "
+                             "the last read has every value; “nothing-lost” requires that of every "
+                             "final read"));
+}
+
 static QuoRun *
 run_test (const Options *self, int nth, GError **error)
 {
@@ -111,6 +144,7 @@ run_test (const Options *self, int nth, GError **error)
 
   print_log (self, quo_run_trace (run));
   warn_of_handshake (self, run);
+  warn_of_stricter_check (run);
 
   return run;
 }

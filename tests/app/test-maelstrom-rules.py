@@ -60,6 +60,13 @@ def faults_wait_for_the_handshake():
     same(next(each['time'] for each in report['events'] if each['kind'] == 'crash'), 200_000_000)
 
 
+def a_loss_that_maelstrom_accepts_is_named():
+    """Only the last of the two final reads counts in Maelstrom."""
+    for node, is_accepted in ('n0', True), ('n1', False):
+        result = test('-w g-set --node-count 2 --time-limit 1 --rate 20', 'deaf', node, status=3)
+        same('set-full checker accepts' in result.err, is_accepted)
+
+
 def unusual_response_is_accepted(mode):
     test(IDS, mode)
 
@@ -156,6 +163,7 @@ def recording_in_format_2_keeps_its_run(name):
 
 sys.exit(run_claims('/app/maelstrom-rules', [
     faults_wait_for_the_handshake, a_slow_handshake_is_no_failure,
+    a_loss_that_maelstrom_accepts_is_named,
     *[(unusual_response_is_accepted, mode) for mode in ('nul', 'repeated-key', 'deep')],
     *[(message_arrives_unchanged, case) for case in ACCEPTED],
     *[(invalid_json_is_located, case) for case in tap.sample(REFUSED, 2)],

@@ -66,11 +66,13 @@ def handle(request):
         reply(request, id=f"{chr(0) if mode == 'nul' else slot}-{count}")
     elif kind == "add":
         elements.add(body["element"])
+        if mode == "deaf":
+            gossip()
         reply(request)
     elif kind == "merge":
         elements.update(body["elements"])
     elif kind == "read" and "key" not in body:
-        reply(request, value=list(elements))
+        reply(request, value=[] if mode == "deaf" and me == sys.argv[2] else list(elements))
     elif kind == "write":
         store[body["key"]] = body["value"]
         count += 1
