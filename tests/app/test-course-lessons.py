@@ -57,7 +57,7 @@ def both(*observers):
 
 
 def delivered(node):
-    return found('note', r'^delivers \S+ (.*)', node)
+    return found('note', r'^delivers “(.*)”', node)
 
 
 def uninformed(events):
@@ -128,7 +128,7 @@ CONTROLS = {
         '4500ms': 'Monday | Sunday'}),
     'counter': (lambda events: min(int(results('Bob', 6000)(events)), 6), {
         'Maximum': 5, 'Sum': 6}),
-    'reply-first': (both(found('note', r'^delivers \w+:1: (.*)', 'Carol'),
+    'reply-first': (both(found('note', r'^delivers “(.*)” \(\w+:1\)', 'Carol'),
                          found('note', '^holds back Bob:1')), {
         ('On Arrival', '80ms'): 'Lunch? Yes! / ', ('On Arrival', '200ms'): 'Yes! Lunch? / ',
         ('Causal', '80ms'): 'Lunch? Yes! / ', ('Causal', '200ms'): 'Lunch? Yes! / Carol'}),

@@ -150,7 +150,8 @@ def earlier_commits_do_not_follow_the_crash():
 
 def title_brings_its_messages():
     work = scenario('lease-lock', ['lock', 'db', 'w1'], at(10, 'acquire', 'w1'),
-                    options={'rest-time': '0s', 'renew': True, 'lease': '300ms', 'work-time': '600ms'})
+                    options={'rest-time': '0s', 'renew': True, 'lease': '300ms',
+                             'work-time': '600ms'})
     assert 'lease renewed' not in Figure(work).words
     contains(Figure({**work, 'title': 'Renewals keep the lock'}).words, 'lease renewed')
 
@@ -161,6 +162,16 @@ def concurrent_writes_share_a_caption():
                             clients=ALICE + [{'id': 'bob', 'at': 'C'}],
                             options={'conflicts': 'siblings'})).words
     contains(words, '1 alice writes x = 1. bob writes x = 2.')
+
+
+def deciding_timeout_is_marked():
+    contains(Figure(scenario('three-phase-commit', 'ABCD', at(20, 'begin', 'A', key='x', value=1),
+                             at(45, 'crash', 'C'))).words, 'responses timeout')
+
+
+def summary_selects_the_excerpt():
+    saga = json.loads((SCENARIOS / 'saga.quorate.json').read_text(encoding='utf-8'))
+    tap.same(Figure(saga).words.count('Cancel '), 2)
 
 
 def vectors_can_be_hidden():
@@ -184,4 +195,5 @@ sys.exit(run_claims('/app/short-scripts', [
     phases_split_no_instant, late_copy_keeps_its_label, vectors_can_be_hidden,
     large_focus_is_drawn_in_part, lost_broadcast_is_sent_again, title_brings_its_messages,
     earlier_commits_do_not_follow_the_crash, concurrent_writes_share_a_caption,
+    deciding_timeout_is_marked, summary_selects_the_excerpt,
 ]))

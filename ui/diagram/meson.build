@@ -18,6 +18,7 @@ diagram_lib = static_library (
   'figure/conclusion.c',
   'figure/conflict.c',
   'figure/cuts.c',
+  'figure/dots.c',
   'figure/draw.c',
   'figure/extras.c',
   'figure/figure.c',

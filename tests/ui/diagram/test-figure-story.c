@@ -227,7 +227,8 @@ nothing_is_said_twice (void)
   g_assert_null (strstr (plain.texts, "\nT1\n"));
   g_assert_nonnull (strstr (plain.texts, "\nCOMMIT\n"));
   assert_says (&refused, "P2 votes to abort T1, and then “write x = 1” fails for alice.");
-  assert_says (&skew, "C detects a deadlock between T2 and T1 on card, and then the transaction of ben");
+  assert_says (&skew,
+               "C detects a deadlock between T2 and T1 on card, and then the transaction of ben");
   assert_omits (&skew, "“transaction");
   assert_says (&silent, "heartbeat");
 }

@@ -376,8 +376,8 @@ simultaneous_notes_are_all_labelled (void)
   g_autoptr (QuoScene) chain = draw_shipped ("causal-broadcast-chain", NULL, 380);
   g_autoptr (QuoScene) commit = draw_shipped ("two-phase-commit-presumed-commit", NULL, 1830);
 
-  g_assert_true (has_text (chain, "N1:1: A"));
-  g_assert_true (has_text (chain, "N2:1: B"));
+  g_assert_true (has_text (chain, "“A” (N1:1)"));
+  g_assert_true (has_text (chain, "“B” (N2:1)"));
   g_assert_true (has_text (commit, "recovers T1"));
   g_assert_true (has_text (commit, "recovers T2"));
 }

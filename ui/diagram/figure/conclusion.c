@@ -248,8 +248,9 @@ refers_back (const char *sentence)
   return quo_figure_begins_with (sentence, openers) || g_utf8_strlen (sentence, -1) < SENTENCE_MIN;
 }
 
-static char *
-summary_text (QuoRun *run)
+/* Returns the author's conclusion, or else the end of the summary, or NULL. */
+char *
+quo_figure_own_conclusion (QuoRun *run)
 {
   const char *conclusion = quo_scenario_conclusion (quo_run_scenario (run));
 
@@ -424,7 +425,7 @@ conclude_simulation (QuoRun *run, const QuoView *view)
 {
   if (*quo_scenario_conclusion (quo_run_scenario (run)) != '\0' && quo_figure_is_narrated (run)
       && is_as_expected (run, view))
-    return summary_text (run);
+    return quo_figure_own_conclusion (run);
 
   QuoWorkloadCheck *check = quo_workload_check_new (run, quo_run_history (run));
   const QuoProblem *problem = quo_figure_problem (run, view);
@@ -444,7 +445,7 @@ conclude_simulation (QuoRun *run, const QuoView *view)
                     check->verdict.kind != QUO_VERDICT_HOLDS ? check->verdict.sentence : NULL);
   g_clear_pointer (&check, quo_workload_check_free);
   if (text == NULL && quo_figure_is_narrated (run))
-    text = summary_text (run);
+    text = quo_figure_own_conclusion (run);
   if (text == NULL)
     text = quo_run_is_cut_short (run) ? quo_run_limit_text (run) : outcome_text (run);
   return text;
@@ -471,7 +472,7 @@ quo_figure_conclusion (QuoRun *run, const QuoPicture *picture)
   /* The author's conclusion is about the model that the scenario expects. */
   if (verdict != NULL && (int) verdict->model == quo_run_model (run) && quo_figure_is_narrated (run)
       && quo_run_is_as_expected (run) && *quo_scenario_conclusion (quo_run_scenario (run)) != '\0')
-    return summary_text (run);
+    return quo_figure_own_conclusion (run);
   if (verdict != NULL)
     return locate (verdict_text (verdict), run, &view,
                    quo_run_scenario (run) != NULL && verdict->kind == QUO_VERDICT_VIOLATED

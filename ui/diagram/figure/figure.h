@@ -10,6 +10,7 @@ G_BEGIN_DECLS
 const QuoDiagramClass *quo_figure_choose (QuoRun *run, QuoPicture *picture);
 gboolean quo_figure_show_conflict (QuoRun *run, QuoPicture *picture, GStringChunk *texts);
 gboolean quo_figure_has_wrong_answer (QuoTrace *trace, const QuoProblem *problem);
+char *quo_figure_own_conclusion (QuoRun *run);
 char *quo_figure_conclusion (QuoRun *run, const QuoPicture *picture);
 const QuoVerdict *quo_figure_expected_verdict (QuoRun *run);
 const QuoProblem *quo_figure_problem (QuoRun *run, const QuoView *view);

@@ -4,7 +4,12 @@
 
 #include "diagram/figure/layout.h"
 
+#include "base/shorten.h"
 #include <math.h>
+
+/* A text that is too wide is tried at this length, and then at shorter ones. */
+#define LETTERS_MAX  160
+#define LETTERS_STEP 8
 
 #define LEAPS_MAX 5
 
@@ -156,4 +161,25 @@ quo_figure_is_leap (const QuoFigureLayout *self, guint32 before, guint32 event)
   return self->first < self->end && before != QUO_NO_EVENT
          && LEAPS_MAX * (quo_trace_time (trace, event) - quo_trace_time (trace, before))
               > quo_trace_time (trace, self->end - 1) - quo_trace_time (trace, self->first);
+}
+
+const char *
+quo_figure_keep_fitted (QuoFigureLayout *self, const char *text, double width)
+{
+  g_autofree char *shorter = g_strdup (text);
+
+  /* A list says how many items it leaves out. */
+  for (guint n = (guint) MIN (g_utf8_strlen (text, -1), LETTERS_MAX);
+       n > 2 * LETTERS_STEP && quo_figure_text_width (self, QUO_FONT_SMALL_STRONG, shorter) > width;
+       n -= LETTERS_STEP)
+    {
+      char *cut = quo_shorten_list (text, n - LETTERS_STEP);
+
+      if (cut == NULL)
+        continue;
+      g_free (shorter);
+      shorter = cut;
+    }
+  return quo_figure_keep (self, quo_metrics_fit (self->story->metrics, QUO_FONT_SMALL_STRONG, 0,
+                                                 shorter, width));
 }

@@ -17,6 +17,9 @@ G_BEGIN_DECLS
 #define QUO_FIGURE_THIN 2.25
 #define QUO_FIGURE_LINE 13.0
 
+/* A wider line of a label is shortened, px. */
+#define QUO_FIGURE_LABEL_MAX 330.0
+
 /* The room below the lanes for a time without a leader. */
 #define QUO_FIGURE_VACANCY 16.0
 
@@ -213,6 +216,7 @@ typedef struct
 /* frame.c */
 double quo_figure_text_width (const QuoFigureLayout *self, QuoFont font, const char *text);
 const char *quo_figure_keep (QuoFigureLayout *self, char *text);
+const char *quo_figure_keep_fitted (QuoFigureLayout *self, const char *text, double width);
 guint quo_figure_lane (const QuoFigureLayout *self, guint participant);
 guint32 quo_figure_earlier_call (const QuoFigureLayout *self, guint lane);
 guint quo_figure_moment (const QuoFigureLayout *self, guint32 event);
@@ -241,6 +245,10 @@ guint quo_figure_add_phases (QuoFigureLayout *self, const QuoSelection *selectio
 char **
 quo_figure_wrap_caption (const QuoFigureLayout *self, const QuoFigurePhase *phase, double width);
 double quo_figure_caption_width (const QuoFigureLayout *self, const QuoFigurePhase *phase);
+
+/* dots.c */
+void quo_figure_add_dot (QuoFigureLayout *self, GArray *picks, guint nth, const QuoEvent *event);
+void quo_figure_add_held_value (QuoFigureLayout *self, const QuoFigureArrow *reply);
 
 /* items.c */
 void quo_figure_add_items (QuoFigureLayout *self, GArray *picks);

@@ -354,7 +354,7 @@ pick_last_word (QuoChooser *self, guint32 index)
 }
 
 /* Picks what a node sends when it begins to wait at @start, and what its other timers of that moment
- * lead to, until it gives up at @end. */
+ * lead to, until it gives up at @end. Further attempts that arrive only after that are context. */
 static void
 pick_probe (QuoChooser *self, guint32 start, guint32 end)
 {
@@ -369,7 +369,11 @@ pick_probe (QuoChooser *self, guint32 start, guint32 end)
           && (quo_story_moment (story, i) == start
               || (quo_trace_kind (story->trace, root) == QUO_EVENT_TIMEOUT && setter != QUO_NO_EVENT
                   && quo_story_moment (story, setter) == start)))
-        quo_chooser_push (self, i, QUO_LEVEL_SUBJECT);
+        quo_chooser_push (self, i,
+                          quo_story_moment (story, i) != start
+                              && quo_trace_peer (story->trace, i) > end
+                            ? QUO_LEVEL_CONTEXT
+                            : QUO_LEVEL_SUBJECT);
     }
 }
 
@@ -392,6 +396,19 @@ sends_at (const QuoStory *story, guint32 step)
     if (quo_trace_kind (story->trace, i) == QUO_EVENT_SEND)
       return TRUE;
   return FALSE;
+}
+
+/* Picks @timeout if it makes a node announce the next stage of a transaction, at @event. */
+static void
+pick_deciding_timeout (QuoChooser *self, guint32 timeout, guint32 event)
+{
+  const QuoStory *story = self->story;
+  guint node = quo_trace_node (story->trace, timeout);
+
+  if (self->figure != NULL && self->figure->has_one_transaction && story->palette->epoch < 0
+      && sends_at (story, quo_story_moment (story, event))
+      && quo_trace_index_span_at (story->index, node, event + 1).event >= timeout)
+    quo_chooser_push (self, timeout, QUO_LEVEL_SUBJECT);
 }
 
 /* Picks the messages that lead to @event and those that it sends. A timeout is explained by the
@@ -425,6 +442,7 @@ quo_chooser_pick_causes (QuoChooser *self, guint32 event)
           && quo_trace_node (story->trace, cause) == quo_trace_node (story->trace, step))
         {
           pick_wait (self, cause, step);
+          pick_deciding_timeout (self, step, event);
           if ((self->selection.picks->len == n_first || event == story->reaction) && !sends)
             pick_last_word (self, event);
         }

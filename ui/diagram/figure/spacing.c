@@ -185,6 +185,9 @@ lost_y (const QuoFigureLayout *self, const QuoFigureArrow *arrow, double from, d
   QuoEvent loss;
 
   quo_trace_read (self->story->trace, quo_trace_peer (self->story->trace, arrow->send), &loss);
+  /* Other messages still reach the receiver of a dropped one, and the cross keeps clear of them. */
+  if (loss.what == QUO_LOSS_DROPPED && arrow->from != arrow->to)
+    y = quo_figure_gap_y (self, arrow->to - (arrow->to > arrow->from ? 1 : 0));
   for (guint i = 0; loss.what == QUO_LOSS_CUT && i < self->cuts->len; i++)
     {
       const QuoFigureCut *cut = QUO_FIGURE_CUT (self, i);
@@ -268,20 +271,15 @@ moment_y (const QuoFigureLayout *self, guint moment)
   return lane != QUO_FIGURE_NONE ? QUO_FIGURE_Y (self, lane) : -1;
 }
 
-/* As measure_crowding() for the event at @moment. A dot needs more room, and may lie on either edge of a band. */
+/* As measure_crowding(), but also for the edges of a band, where dots and arrows end. */
 static double
 event_crowding (const QuoFigureLayout *self, guint moment, double x, double y)
 {
-  for (guint i = 0; self->clears_events && i < self->labels->len; i++)
-    {
-      const QuoFigureLabel *label = QUO_FIGURE_LABEL (self, i);
+  double middle = measure_crowding (self, moment, x, y);
 
-      if (label->anchor == QUO_ANCHOR_EVENT && label->moment == moment)
-        return measure_crowding (self, moment, x, y - QUO_FIGURE_BAR)
-               + 4 * measure_crowding (self, moment, x, y)
-               + measure_crowding (self, moment, x, y + QUO_FIGURE_BAR);
-    }
-  return measure_crowding (self, moment, x, y);
+  return !self->clears_events ? middle
+                              : 4 * middle + measure_crowding (self, moment, x, y - QUO_FIGURE_BAR)
+                                  + measure_crowding (self, moment, x, y + QUO_FIGURE_BAR);
 }
 
 /* Whether @moment can move to @x without passing a neighbour or squeezing a name. */

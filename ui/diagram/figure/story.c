@@ -4,6 +4,7 @@
 
 #include "diagram/figure/story-private.h"
 
+#include "diagram/figure/figure.h"
 #include "diagram/figure/final-data.h"
 #include "diagram/figure/outcome.h"
 #include "diagram/figure/sentences.h"
@@ -321,8 +322,8 @@ add_cause (const QuoStory *self, QuoBeat *beat)
 static gboolean
 find_conclusive (QuoStory *self)
 {
-  const char *conclusion = quo_scenario_conclusion (quo_run_scenario (self->run));
-  g_auto (GStrv) words = g_str_tokenize_and_fold (conclusion, NULL, NULL);
+  g_autofree char *conclusion = quo_figure_own_conclusion (self->run);
+  g_auto (GStrv) words = g_str_tokenize_and_fold (conclusion != NULL ? conclusion : "", NULL, NULL);
   guint most = 0;
 
   for (guint i = 0; i < self->beats->len; i++)

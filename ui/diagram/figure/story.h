@@ -85,7 +85,7 @@ gboolean quo_story_is_essential (const QuoStory *self, guint32 event);
 gboolean quo_story_is_unheeded (const QuoStory *self, guint32 event);
 gboolean quo_story_admits (const QuoStory *self, guint32 event);
 gboolean quo_story_mentions (const QuoBeat *beat, const char *word);
-gboolean quo_story_is_in_title (const QuoStory *self, guint32 event);
+gboolean quo_story_is_in_title (const QuoStory *self, guint32 index);
 gboolean quo_story_is_fault (const QuoStory *self, guint32 event);
 gboolean quo_story_is_onset (const QuoStory *self, guint32 index);
 

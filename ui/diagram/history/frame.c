@@ -259,3 +259,12 @@ quo_excerpt_x (const QuoExcerpt *self, QuoTime time)
 
   return edge->x + scale * (double) (time - edge->time);
 }
+
+/* At zoom 1 the time range fills the view. */
+double
+quo_history_content_width (const QuoHistoryFrame *frame)
+{
+  if (frame->shows_cycle)
+    return frame->width;
+  return frame->gutter + (frame->width - frame->gutter) * MAX (frame->view->zoom, 1);
+}

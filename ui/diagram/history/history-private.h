@@ -211,6 +211,7 @@ char *quo_history_footnote (const QuoHistoryFrame *frame);
 void quo_history_report_omissions (QuoHistoryFrame *frame);
 
 /* frame.c */
+double quo_history_content_width (const QuoHistoryFrame *frame);
 double quo_history_lane_top (const QuoHistoryFrame *frame, guint32 row);
 const QuoExcerptBar *quo_excerpt_find (const QuoExcerpt *self, guint32 operation);
 double quo_excerpt_x (const QuoExcerpt *self, QuoTime time);
@@ -238,7 +239,6 @@ gboolean quo_history_bar    (const QuoHistoryFrame *frame,
 /* layout.c */
 void quo_history_frame_init (QuoHistoryFrame *frame, QuoHistoryDiagram *self, const QuoView *view);
 void quo_history_frame_clear (QuoHistoryFrame *frame);
-double quo_history_content_width (const QuoHistoryFrame *frame);
 QuoModelMap quo_history_map (const QuoHistoryFrame *frame);
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (QuoHistoryFrame, quo_history_frame_clear)

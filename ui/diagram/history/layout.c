@@ -144,15 +144,6 @@ natural_width (QuoHistoryDiagram *self)
                 NATURAL_WIDTH, CLAMP (o->n * OPERATION_ROOM, NATURAL_WIDTH, WIDEST));
 }
 
-/* At zoom 1 the time range fills the view. */
-double
-quo_history_content_width (const QuoHistoryFrame *frame)
-{
-  if (frame->shows_cycle)
-    return frame->width;
-  return frame->gutter + (frame->width - frame->gutter) * MAX (frame->view->zoom, 1);
-}
-
 /* The hierarchy has the verdicts on the whole history. */
 static gboolean
 wants_map (const QuoHistoryFrame *frame)
