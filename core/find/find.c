@@ -196,7 +196,13 @@ check_field (QuoFind      *self,
 
       g_ptr_array_set_size (fields, (int) fields->len - 1);
       for (guint i = 0; i < G_N_ELEMENTS (fixed); i++)
-        g_ptr_array_add (fields, (gpointer) fixed[i]);
+        {
+          guint at;
+
+          if (g_ptr_array_find_with_equal_func (fields, fixed[i], g_str_equal, &at))
+            g_ptr_array_remove_index (fields, at);
+          g_ptr_array_add (fields, (gpointer) fixed[i]);
+        }
       g_ptr_array_add (fields, NULL);
       refuse (error, QUO_FIND_ERROR_NAME, _("unknown field %s"), word->name,
               fields, G_MAXUINT);

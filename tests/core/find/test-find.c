@@ -220,6 +220,7 @@ mistakes_are_told_with_their_place (void)
     { "kind:AppendEntry", 6, QUO_FIND_ERROR_VALUE, "RequestVote, RequestVoteReply" },
     { "kind:xyzzy", 6, QUO_FIND_ERROR_VALUE, "valid choices: RequestVote, " },
     { "xyzzy:1", 1, QUO_FIND_ERROR_NAME, "kind, from, to, at, client, time" },
+    { "xyzzy:1", 1, QUO_FIND_ERROR_NAME, "command, serial" }, /* no second “client” */
     { "to:Zoe", 4, QUO_FIND_ERROR_VALUE, "A, B, C, alice" },
     { "term:three", 6, QUO_FIND_ERROR_VALUE, "a number or a time" },
     { "term:>three", 6, QUO_FIND_ERROR_VALUE, "only a number" },
