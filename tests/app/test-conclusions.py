@@ -59,6 +59,15 @@ def diagram_names_its_races():
     assert race(*chat, *late, 'A->>B: copy', 'B->>C: reply', *chat).count('reply') == 2
 
 
+def diagram_with_blocks_is_only_counted():
+    for block in 'alt', 'opt', 'break', 'par', 'loop', 'critical', 'rect':
+        for arrow in '->>', '-x':
+            shown = words(write('block.mmd', 'sequenceDiagram', 'A->>B: put', f'{block} red',
+                                f'B{arrow}C: copy', 'end'))
+            assert ('The diagram has 2 messages.' in shown) == (block != 'rect'), shown
+            assert ('“copy”' in shown) == (block == 'rect'), shown
+
+
 def log_has_its_longest_chain():
     name = write('relay.log', 'a {"a":1}', 'to b', 'a {"a":2}', 'to c',
                  'b {"a":1,"b":1}', 'from a', 'b {"a":1,"b":2}', 'to c',
@@ -120,7 +129,7 @@ def cycle_explains_its_version_order():
 
 
 sys.exit(run_claims('/app/conclusions', [
-    diagram_names_its_races,
+    diagram_names_its_races, diagram_with_blocks_is_only_counted,
     diagram_names_its_loss, log_has_its_longest_chain, spans_name_the_slowest_call,
     (sample_is_summed_up, SAMPLES / 'lock.tlc.json', 'TLC counterexample: lock.tlc.json',
      'loops forever (4 steps, ending with “Leave(1)”).', 'back to 2: Leave(1)'),

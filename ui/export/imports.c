@@ -2,6 +2,7 @@
 
 #include "export/imports.h"
 
+#include "base/each.h"
 #include "sim/describe.h"
 #include "sim/trace-annotations.h"
 
@@ -243,13 +244,27 @@ describe_exchange (QuoTrace *trace, const Messages *messages)
   return g_strdup_printf (_ ("the exchange begins with %s and ends with %s"), first, last);
 }
 
+/* A block may skip, repeat or reorder its lines. */
+static gboolean
+is_one_execution (const QuoEvidenceInfo *info)
+{
+  quo_each (const QuoStatement, statement, info->statements)
+    if (statement->kind == QUO_STATEMENT_BEGIN)
+      return FALSE;
+  return TRUE;
+}
+
 static char *
-conclude_diagram (QuoTrace *trace)
+conclude_diagram (QuoTrace *trace, const QuoEvidenceInfo *info)
 {
   Messages messages = survey_messages (trace);
 
   if (messages.n == 0)
     return g_strdup (_ ("The diagram has no messages."));
+  if (!is_one_execution (info))
+    return g_strdup_printf (ngettext ("The diagram has %u message.", "The diagram has %u messages.",
+                                      messages.n),
+                            messages.n);
   find_races (&messages, trace);
 
   g_autofree char *clause = messages.n_lost > 0 || messages.n_races > 0
@@ -413,7 +428,7 @@ conclude (QuoTrace *trace, const QuoEvidenceInfo *info)
     case QUO_EVIDENCE_SPANS:
       return conclude_spans (trace, info);
     case QUO_EVIDENCE_MERMAID:
-      return conclude_diagram (trace);
+      return conclude_diagram (trace, info);
     case QUO_EVIDENCE_TLC:
       return conclude_behaviour (trace, info);
     case QUO_EVIDENCE_NONE:
