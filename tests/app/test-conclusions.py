@@ -57,6 +57,9 @@ def diagram_names_its_races():
     # The excerpt of a long diagram is the part with the race.
     chat = [f'A->>B: chat{i}' for i in range(30)]
     assert race(*chat, *late, 'A->>B: copy', 'B->>C: reply', *chat).count('reply') == 2
+    # A loss comes first, in the conclusion and for the excerpt.
+    shown = race(*late, 'A->>B: copy', 'B->>C: reply', *chat, 'A-xC: put', *chat, 'A-xC: get')
+    assert shown.count('put') == 2, shown
 
 
 def diagram_with_blocks_is_only_counted():

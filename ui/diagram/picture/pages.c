@@ -214,17 +214,22 @@ lay_out_overview (Pages *self)
   find_strip (self);
 }
 
-/* Returns the first arrival in a Mermaid diagram that another has overtaken at its recipient, or
- * else the first late arrival, or QUO_NO_EVENT. */
+/* Returns the first send in a Mermaid diagram that is lost, or else the first arrival that another
+ * has overtaken at its recipient, or else the first late arrival, or QUO_NO_EVENT. */
 static guint32
-find_late_arrival (QuoRun *run)
+find_loss_or_race (QuoRun *run)
 {
   const QuoEvidenceInfo *info = quo_run_evidence (run);
   QuoTrace *trace = quo_run_trace (run);
-  guint32 latest = 0, first_late = QUO_NO_EVENT;
+  guint32 latest = 0, first_late = QUO_NO_EVENT, first_lost = QUO_NO_EVENT;
 
   if (info == NULL || info->options.format != QUO_EVIDENCE_MERMAID)
     return QUO_NO_EVENT;
+  for (guint32 i = 0; i < quo_trace_length (trace); i++)
+    if (quo_trace_kind (trace, i) == QUO_EVENT_LOSE)
+      first_lost = MIN (first_lost, quo_trace_cause (trace, i));
+  if (first_lost != QUO_NO_EVENT)
+    return first_lost;
 
   g_autofree guint32 *latest_of_lane = g_new0 (guint32, info->lanes->len);
 
@@ -246,7 +251,7 @@ find_late_arrival (QuoRun *run)
   return first_late;
 }
 
-/* Narrows the strip to one page: that of the run's first problem or race, or else the first. */
+/* Narrows the strip to one page: that of the first problem, loss or race, or else the first. */
 static void
 choose_excerpt (Pages *self)
 {
@@ -255,7 +260,7 @@ choose_excerpt (Pages *self)
   g_autoptr(QuoProblems) problems
     = quo_problems_new_for_model (run, verdicts, (int) self->view.model - 1);
   guint32 event = quo_problems_count (problems) > 0 ? quo_problems_nth (problems, 0)->event
-                                                    : find_late_arrival (run);
+                                                    : find_loss_or_race (run);
   double from = self->strip.from;
   QuoStrip rest;
 
