@@ -244,6 +244,17 @@ stores_show_what_logs_came_to (void)
   g_assert_cmpuint (count_marked (scene, "A") + count_marked (scene, "B"), ==, 0);
 }
 
+static void
+a_key_that_the_others_removed_is_marked (void)
+{
+  g_autoptr(QuoRun) run = fixture_shipped ("quorum-tombstone-dropped");
+  g_autoptr(QuoDiagram) diagram = fixture_diagram ("logs", run);
+  QuoView view = { .width = 800, .height = 400, .zoom = 1, .time = 1450 * QUO_MILLISECOND };
+  g_autoptr(QuoScene) scene = fixture_draw (diagram, &view);
+
+  g_assert_cmpuint (count_marked (scene, "C"), ==, 1);
+}
+
 /* Panels (a) to (d) of figure 8 in Ongaro and Ousterhout 2014. */
 static void
 panels_are_those_of_the_paper (void)
@@ -341,6 +352,7 @@ main (int    argc,
   ADD ("siblings-stand-apart-and-the-stale-replica-is-marked",
        siblings_stand_apart_and_the_stale_replica_is_marked);
   ADD ("stores-show-what-logs-came-to", stores_show_what_logs_came_to);
+  ADD ("a-key-that-the-others-removed-is-marked", a_key_that_the_others_removed_is_marked);
   ADD ("only-what-is-in-sight-is-drawn", only_what_is_in_sight_is_drawn);
   ADD ("an-entry-stands-for-the-event-that-wrote-it",
        an_entry_stands_for_the_event_that_wrote_it);

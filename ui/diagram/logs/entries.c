@@ -118,14 +118,25 @@ judge (const QuoLogs *self, const Variant *variants, guint n_variants)
   };
 }
 
+/* Whether a running @node that lacks a key of the store had it earlier. */
+static gboolean
+has_removed (const QuoLogs *self, guint node, guint place)
+{
+  guint32 position = quo_replay_position (self->replay);
+
+  return !self->is_log && quo_replay_life (self->replay, node) != QUO_LIFE_DOWN
+         && quo_log_writes_event (self->writes, node, place, position) != QUO_NO_EVENT;
+}
+
 /* Finds out whether replicas differ at @place, including replicas that are out of sight.
- * A replica that lacks an entry does not differ: it is behind. */
+ * A replica that lacks an entry does not differ: it is behind. But if more replicas have removed
+ * a key than still hold it, those that hold it differ. */
 QuoLogsPlace
 quo_logs_judge_place (const QuoLogs *self, guint place)
 {
   gint64 key = quo_log_writes_key (self->writes, place);
   Variant variants[VARIANTS_MAX];
-  guint n_variants = 0;
+  guint n_variants = 0, n_held = 0, n_removed = 0;
 
   for (guint node = 0; node < self->n_nodes; node++)
     {
@@ -135,7 +146,11 @@ quo_logs_judge_place (const QuoLogs *self, guint place)
       if (columns != NULL)
         count_variant (self, variants, &n_variants, columns,
                        quo_logs_is_committed (self, node, key));
+      n_held += columns != NULL;
+      n_removed += columns == NULL && has_removed (self, node, place);
     }
+  if (n_held > 0 && n_removed > n_held)
+    return (QuoLogsPlace){ .is_held = TRUE };
   return judge (self, variants, n_variants);
 }
 

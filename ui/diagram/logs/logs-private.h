@@ -100,7 +100,7 @@ typedef struct
 {
   const gint64 *usual;       /* the committed or most frequent value; or NULL */
   gboolean      is_held;     /* by any replica */
-  gboolean      is_equal;    /* all replicas that have a value agree */
+  gboolean      is_equal;    /* no replica differs */
   gboolean      is_conflict; /* two entries are committed at the same place */
 } QuoLogsPlace;
 
