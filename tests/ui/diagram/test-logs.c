@@ -255,6 +255,22 @@ a_key_that_the_others_removed_is_marked (void)
   g_assert_cmpuint (count_marked (scene, "C"), ==, 1);
 }
 
+/* A overwrites two entries of B, and adds another. */
+static void
+an_earlier_overwrite_names_its_index (void)
+{
+  g_autoptr(QuoRun) run = fixture_run (
+    "{ \"quorate\": 1, \"protocol\": \"raft\", \"until\": \"1s\", \"nodes\": [\"A\", \"B\"],"
+    "  \"initial\": { \"A\": { \"term\": 3, \"log\": [1, 3, 3, 3] },"
+    "    \"B\": { \"term\": 3, \"log\": [1, 2, 2] } } }");
+  g_autoptr(QuoDiagram) diagram = fixture_diagram ("logs", run);
+  QuoView view = { .width = 800, .height = 400, .is_picture = TRUE, .time = QUO_SECOND };
+  g_autoptr(QuoScene) scene = fixture_draw (diagram, &view);
+  g_autofree char *note = read_row (scene, "B", FALSE);
+
+  g_assert_cmpstr (note, ==, "#2–3 was term 2\n");
+}
+
 /* Panels (a) to (d) of figure 8 in Ongaro and Ousterhout 2014. */
 static void
 panels_are_those_of_the_paper (void)
@@ -356,6 +372,7 @@ main (int    argc,
   ADD ("only-what-is-in-sight-is-drawn", only_what_is_in_sight_is_drawn);
   ADD ("an-entry-stands-for-the-event-that-wrote-it",
        an_entry_stands_for_the_event_that_wrote_it);
+  ADD ("an-earlier-overwrite-names-its-index", an_earlier_overwrite_names_its_index);
   ADD ("panels-are-those-of-the-paper", panels_are_those_of_the_paper);
   ADD ("a-picture-has-every-entry-or-says-so", a_picture_has_every_entry_or_says_so);
   ADD ("the-end-of-a-long-log-is-followed", the_end_of_a_long_log_is_followed);

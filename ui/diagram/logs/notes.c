@@ -47,9 +47,26 @@ quo_logs_overwrites (const QuoLogs *self, const QuoView *view, guint node, guint
   return *ret_n > 0 ? &all[first] : NULL;
 }
 
-/* Returns "was term 2", or "replaced term 2" if other entries follow, or NULL. */
+/* Returns "3" or "3–5", or NULL if there may be a gap. */
 static char *
-overwrite_text (const QuoLogs *self, const QuoView *view, guint node)
+index_range (const QuoOverwrite *all, guint n)
+{
+  gint64 low = all[0].key, high = low;
+
+  for (guint i = 1; i < n; i++)
+    {
+      if (all[i].key < low - 1 || all[i].key > high + 1)
+        return NULL;
+      low = MIN (low, all[i].key);
+      high = MAX (high, all[i].key);
+    }
+  return low == high ? g_strdup_printf ("%" G_GINT64_FORMAT, low)
+                     : g_strdup_printf ("%" G_GINT64_FORMAT "–%" G_GINT64_FORMAT, low, high);
+}
+
+/* Returns "#3 was term 2", or "was term 2" right after that entry, or NULL. */
+static char *
+overwrite_text (const QuoLogs *self, const QuoView *view, guint node, gboolean has_status)
 {
   guint n = 0, n_epochs = 0;
   const QuoOverwrite *all = quo_logs_overwrites (self, view, node, &n);
@@ -65,13 +82,16 @@ overwrite_text (const QuoLogs *self, const QuoView *view, guint node)
       quo_palette_epoch_text (&self->palette, self->trace, all[i].epoch, epochs);
     else if (all[i].epoch != all[i - 1].epoch && ++n_epochs < EPOCHS_MAX)
       g_string_append_printf (epochs, ", %" G_GINT64_FORMAT, all[i].epoch);
-  if (self->schema.epoch < 0 || n_epochs >= EPOCHS_MAX)
+
+  g_autofree char *range = index_range (all, n);
+
+  if (self->schema.epoch < 0 || n_epochs >= EPOCHS_MAX || range == NULL)
     return g_strdup_printf (ngettext ("%u overwritten", "%u overwritten", n), n);
-  if (all[n - 1].key == last)
+  if (all[n - 1].key == last && !has_status)
     /* Translators: %s lists the terms of the overwritten log entries, as in “term 2, 3”. */
     return g_strdup_printf (_ ("was %s"), epochs->str);
-  /* Translators: %s lists the terms of the overwritten log entries, as in “term 2, 3”. */
-  return g_strdup_printf (_ ("replaced %s"), epochs->str);
+  /* Translators: the indices and terms of overwritten entries, as in “#3–5 was term 2, 3”. */
+  return g_strdup_printf (_ ("#%s was %s"), range, epochs->str);
 }
 
 static gint64
@@ -182,7 +202,7 @@ quo_logs_notes_width (const QuoLogs *self, const QuoView *view, gboolean is_stac
   for (guint node = 0; node < self->n_nodes; node++)
     {
       g_autofree char *status = status_text (self, node);
-      g_autofree char *overwrite = overwrite_text (self, view, node);
+      g_autofree char *overwrite = overwrite_text (self, view, node, status != NULL);
 
       width = MAX (width, note_width (self, status, overwrite, is_stacked));
     }
@@ -234,7 +254,7 @@ draw_note (QuoLogsFrame *frame, guint node)
 {
   QuoLogs *self = frame->self;
   g_autofree char *status = status_text (self, node);
-  g_autofree char *overwrite = overwrite_text (self, frame->view, node);
+  g_autofree char *overwrite = overwrite_text (self, frame->view, node, status != NULL);
   gboolean is_stacked = frame->layout->row >= 2 * LINE + 2;
   /* A panel of stores keeps the columns of the other panels free. */
   gboolean is_aligned = !self->is_log && frame->view->n_panels > 1;
