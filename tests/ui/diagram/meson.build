@@ -64,7 +64,7 @@ foreach name : [
   )
 endforeach
 
-foreach name : ['figure', 'figure-story', 'steps']
+foreach name : ['figure', 'figure-story', 'sequence-moments', 'steps']
   test (
     name,
     executable (

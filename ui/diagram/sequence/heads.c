@@ -17,6 +17,7 @@
 #define BADGE_PADDING 10.0
 #define CROWN_WIDTH   12.0
 #define LEGEND_ARROW  28.0
+#define KEYS_MAX      256 /* of a node that are compared with the next node's */
 
 typedef struct
 {
@@ -183,6 +184,36 @@ holds_any (QuoSequenceFrame *frame, const QuoHeldValue *held)
   return FALSE;
 }
 
+/* If no operation selects the key, prefers one on which two replicas differ. */
+static void
+prefer_difference (QuoSequence *self, QuoHeldValue *held)
+{
+  guint n = quo_trace_n_nodes (self->trace), n_invokes = 0;
+
+  quo_trace_index_marks (self->index, QUO_EVENT_INVOKE, &n_invokes);
+  for (guint node = 0; held->field >= 0 && n_invokes == 0 && node < n; node++)
+    {
+      guint next = (node + 1) % n;
+      const QuoTable *own = quo_replay_table (self->replay, node, (guint) held->field);
+      const QuoTable *other = quo_replay_table (self->replay, next, (guint) held->field);
+
+      if (own == NULL || other == NULL || quo_replay_life (self->replay, node) == QUO_LIFE_DOWN
+          || quo_replay_life (self->replay, next) == QUO_LIFE_DOWN)
+        continue;
+      for (guint i = 0; i < MIN (quo_table_n_rows (own), KEYS_MAX); i++)
+        {
+          gint64 key = 0;
+          const gint64 *row = quo_table_nth (own, i, &key), *copy = quo_table_get (other, key);
+
+          if (copy == NULL || copy[0] != row[0])
+            {
+              held->key = key;
+              return;
+            }
+        }
+    }
+}
+
 static QuoRoleSpan
 find_span (QuoSequenceFrame *frame, guint node, guint32 n_events)
 {
@@ -207,6 +238,8 @@ quo_sequence_draw_heads (QuoSequenceFrame *frame)
 
   if (has_values)
     quo_held_value_look (&held, self->run, self->index, self->replay, view);
+  if (quo_view_ends_at_time (view))
+    prefer_difference (self, &held);
   if (view->hides_future)
     has_values = holds_any (frame, &held);
   quo_scene_add_rectangle (frame->scene, QUO_PEN (.style = QUO_STYLE_HEAD, .paint = QUO_PAINT_WASH),

@@ -19,6 +19,7 @@
 #define CROSS_SIZE     9.0
 #define SHARE_MIN      0.3 /* of its way that a picture draws of a message in flight */
 #define SHARE_MAX      0.9
+#define DOT_CLEARANCE  0.3 /* columns between its dot and a lifeline that it passes */
 #define DROP_MIN       8.0
 #define HEAD_CORE      3.0f /* px of an arrowhead that no label covers */
 #define COPY_SAG       14.0
@@ -52,6 +53,23 @@ end_lost (const QuoSequenceFrame *frame,
   arrow->x2 = arrow->x1 + way * share;
 }
 
+/* Returns @share of @arrow, moved off the lifelines between its ends: a dot there would look
+ * like a delivery. */
+static double
+avoid_lifelines (const QuoSequenceFrame *frame,
+                 const QuoArrow         *arrow,
+                 double                  share)
+{
+  double length = fabs (arrow->x2 - arrow->x1) / frame->spacing;
+  double start = (QUO_SEQUENCE_STRIP + 1.5) / frame->spacing;
+  double at = start + share * length, lifeline = round (at);
+
+  if (arrow->is_loop || lifeline <= start || lifeline >= start + length ||
+      fabs (at - lifeline) >= DOT_CLEARANCE)
+    return share;
+  return CLAMP ((lifeline + copysign (DOT_CLEARANCE, at - lifeline) - start) / length, 0, 1);
+}
+
 /* Ends the arrow at the time shown, without revealing whether it will arrive. */
 static void
 end_in_flight (const QuoSequenceFrame *frame,
@@ -74,6 +92,8 @@ end_in_flight (const QuoSequenceFrame *frame,
 
       share = SHARE_MIN + (SHARE_MAX - SHARE_MIN) * (double) (frame->view->time - sent)
                           / (double) MAX (quo_trace_time (trace, arrival) - sent, 1);
+      if (quo_view_ends_at_time (frame->view))
+        share = avoid_lifelines (frame, &whole, share);
       arrow->goal_x = arrow->x2;
       arrow->goal_y = MAX (quo_view_ends_at_time (frame->view) ? frame->now : arrow->y2,
                            whole.y1 + DROP_MIN);

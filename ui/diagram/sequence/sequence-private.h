@@ -145,6 +145,7 @@ typedef enum
 typedef struct
 {
   gboolean     is_story;
+  gboolean     is_links;      /* a change of the network that no action announces */
   const char  *title;         /* of a callout, else NULL */
   guint        nth;           /* of the script or the story */
   const char  *text;          /* of a callout or a step, unbroken */

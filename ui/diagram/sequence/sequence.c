@@ -265,6 +265,16 @@ cursor_text (const QuoSequenceFrame *frame)
   QuoTime step = frame->tick_step > 0 ? MIN (frame->tick_step, QUO_MILLISECOND) : QUO_MILLISECOND;
   char text[QUO_AXIS_TEXT];
 
+  /* A still picture has the digits of its ticks, so that none of them seems to be later. */
+  if (quo_view_ends_at_time (frame->view) && !quo_moment_is_step (run))
+    {
+      int n_digits = 3;
+
+      for (QuoTime rest = time / step; rest >= 1000 && n_digits < 12; rest /= 10)
+        n_digits++;
+      return time < QUO_MINUTE ? quo_moment_text (run, time, n_digits)
+                               : g_strdup_printf ("%.*g s", n_digits, (double) time / QUO_SECOND);
+    }
   if (quo_moment_is_step (run) || (frame->view->hides_future && time < 10 * QUO_SECOND))
     return quo_moment_text (run, time, time < QUO_SECOND ? 3 : 4);
   if (frame->view->hides_future)

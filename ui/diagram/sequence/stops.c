@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The lines across a sequence diagram: actions of the script and steps of the story. */
+/* The lines across a sequence diagram: script actions, network changes and story steps. */
 
 #include "diagram/sequence/sequence-private.h"
+
+#include "run/traits.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -11,6 +13,7 @@
 #define ACTION_ROOM  24.0
 #define QUIET_HALF   12.0
 #define STOPS_MAX    2000
+#define CHANGES_MAX  12 /* of the network; beyond these, only a new kind of change is named */
 
 static void
 stop_free (gpointer data)
@@ -111,6 +114,117 @@ add_actions (QuoSequence   *self,
       add_action (self, firsts[i], n_times[i]);
 }
 
+/* Reads the first of @events, and returns how many in a row have its kind and time. */
+static guint
+read_change (QuoTrace      *trace,
+             const guint32 *events,
+             guint          n_events,
+             QuoEvent      *ret_change)
+{
+  guint n = 1;
+
+  quo_trace_read (trace, events[0], ret_change);
+  for (; n < n_events && ret_change->what != QUO_LINKS_PARTITION; n++)
+    {
+      QuoEvent next;
+
+      quo_trace_read (trace, events[n], &next);
+      if (next.what != ret_change->what || next.time != ret_change->time ||
+          events[n] != events[0] + n)
+        break;
+    }
+  return n;
+}
+
+/* Names the @n events from @change on. If they precede the time range, they stand at its top. */
+static void
+add_change (QuoSequence    *self,
+            const QuoEvent *change,
+            guint           n)
+{
+  g_autofree char *brief = quo_describe_link_changes (self->trace, change->index,
+                                                      change->index + n - 1, n);
+  g_autofree char *time = quo_moment_text (self->run, change->time, 5);
+  g_autoptr(GString) text = g_string_new (brief);
+  QuoStop *stop = g_new0 (QuoStop, 1);
+
+  if (change->what == QUO_LINKS_PARTITION)
+    quo_describe_event (self->trace, change, g_string_truncate (text, 0));
+  *stop = (QuoStop) { .is_links = TRUE, .event = change->index, .style = QUO_STYLE_TEXT_STRONG,
+                      .n_lines = 1, .lines = g_new0 (char *, 2) };
+  if (change->time < self->shape.from)
+    /* Translators: a fault and a time, as in “partition A | B, C since 200 ms”. */
+    stop->lines[0] = g_strdup_printf (_("%s since %s"), text->str, time);
+  else
+    stop->lines[0] = g_strdup (text->str);
+  quo_sequence_add_stop (self, stop, MAX (change->time, self->shape.from),
+                         self->shape.row >= QUO_SEQUENCE_LABEL_ROW ? ACTION_ROOM : 0);
+}
+
+/* Names the partition and the cuts that are still active after the changes in @events. */
+static void
+add_active_faults (QuoSequence   *self,
+                   const guint32 *events,
+                   guint          n)
+{
+  g_autoptr(GHashTable) seen = g_hash_table_new_full (g_int64_hash, g_int64_equal, g_free, NULL);
+  g_autoptr(GArray) cuts = g_array_new (FALSE, FALSE, sizeof (guint32));
+  gboolean has_partition = FALSE;
+  QuoEvent change;
+
+  while (n-- > 0)
+    {
+      quo_trace_read (self->trace, events[n], &change);
+      if (change.what == QUO_LINKS_HEAL)
+        break;
+      if (change.what == QUO_LINKS_PARTITION && !has_partition)
+        add_change (self, &change, 1);
+      has_partition |= change.what == QUO_LINKS_PARTITION;
+      if (change.what != QUO_LINKS_CUT && change.what != QUO_LINKS_RESTORE)
+        continue;
+      gint64 link = change.values[0] * G_MAXINT32 + change.values[1];
+      if (g_hash_table_add (seen, g_memdup2 (&link, sizeof link)) && change.what == QUO_LINKS_CUT)
+        g_array_prepend_val (cuts, events[n]);
+    }
+  for (guint i = 0, n_named = 0; i < cuts->len && n_named < CHANGES_MAX; i += n, n_named++)
+    {
+      n = read_change (self->trace, &g_array_index (cuts, guint32, i), cuts->len - i, &change);
+      add_change (self, &change, n);
+    }
+}
+
+static gboolean
+announces (gconstpointer data,
+           gconstpointer event)
+{
+  const QuoStop *stop = data;
+
+  return stop->text == NULL && !stop->is_links && stop->style == QUO_STYLE_TEXT_STRONG &&
+         stop->event + 1 == *(const guint32 *) event;
+}
+
+/* Names the changes in @events that have no action's line, such as the end of a timed fault. */
+static void
+add_unannounced (QuoSequence   *self,
+                 const guint32 *events,
+                 guint          n_events)
+{
+  for (guint i = 0, n, n_named = 0, kinds = 0; i < n_events; i += n)
+    {
+      QuoEvent change;
+
+      n = read_change (self->trace, events + i, n_events - i, &change);
+      if (self->shape.to > 0 && change.time > self->shape.to)
+        break;
+      if (change.what > QUO_LINKS_HEAL || (n_named >= CHANGES_MAX && kinds & 1u << change.what) ||
+          g_ptr_array_find_with_equal_func (self->stops, &events[i], announces, NULL))
+        continue;
+      add_change (self, &change, n);
+      kinds |= 1u << change.what;
+      n_named++;
+    }
+}
+
 /**
  * quo_sequence_make_stops:
  * @rows: (inout): gets the gaps
@@ -123,6 +237,10 @@ quo_sequence_make_stops (QuoSequence   *self,
                          QuoRows       *rows)
 {
   QuoScenario *scenario = quo_run_scenario (self->run);
+  guint n_changes;
+  const guint32 *changes = quo_trace_index_marks (self->index, QUO_EVENT_LINKS, &n_changes);
+  guint n_earlier = view->from > 0
+                    ? quo_trace_index_marks_until (self->index, QUO_EVENT_LINKS, view->from - 1) : 0;
 
   g_array_set_size (self->gaps, 0);
   g_ptr_array_set_free_func (self->stops, stop_free);
@@ -130,8 +248,12 @@ quo_sequence_make_stops (QuoSequence   *self,
   guint n_story = self->shape.has_story ? quo_scenario_n_story (scenario) : 0;
   for (guint i = 0; i < n_story && i < STOPS_MAX; i++)
     quo_sequence_add_story (self, rows, i);
+  add_active_faults (self, changes, n_earlier);
   if (scenario != NULL)
     add_actions (self, view);
+  /* The changes of a recording are drawn as events. */
+  if (n_earlier < n_changes && !quo_run_has_unscripted_faults (self->run))
+    add_unannounced (self, changes + n_earlier, n_changes - n_earlier);
   quo_sequence_add_callouts (self, view, rows);
   g_array_sort (self->gaps, compare_gaps);
   quo_rows_prepare (rows, (QuoGap *) self->gaps->data, self->gaps->len);
@@ -204,7 +326,8 @@ draw_action (QuoSequenceFrame *frame,
 {
   QuoSequence *self = frame->self;
   double height = quo_labels_height (frame->self->labels, QUO_FONT_SMALL_STRONG);
-  guint64 id = quo_thing_id (QUO_THING_ACTION, stop->nth);
+  guint64 id = stop->is_links ? quo_thing_id (QUO_THING_EVENT, stop->event)
+                              : quo_thing_id (QUO_THING_ACTION, stop->nth);
   /* In its gap the text stands on its line. */
   double line = frame->rows.is_to_scale || !frame->has_labels ? y : y + ACTION_ROOM - 5;
   double width;

@@ -63,6 +63,22 @@ draw_tick (QuoSequenceFrame *frame,
   quo_labeler_block (frame->self->labeler, &box);
 }
 
+/* Returns the coarsest step for the time of an event: a millisecond, up to six digits. It is
+ * finer if rounding would move the event past the time at which a picture ends. */
+static QuoTime
+coarsest_step (const QuoView *view,
+               QuoTime        time)
+{
+  QuoTime step = QUO_MILLISECOND;
+
+  while (time / step >= 1000000)
+    step *= 10;
+  while (quo_view_ends_at_time (view) && time <= view->time && step > view->time / 100 &&
+         (time + step / 2) / step * step > view->time)
+    step /= 10;
+  return step;
+}
+
 static QuoTime
 draw_times (QuoSequenceFrame *frame,
             QuoTime           step,
@@ -94,7 +110,7 @@ draw_times (QuoSequenceFrame *frame,
       if (is_drawn)
         draw_tick (frame, y, time, step);
       else
-        step = quo_axis_refine (time, step, least);
+        step = quo_axis_refine (time, step, MIN (least, coarsest_step (frame->view, time)));
     }
   return step;
 }
@@ -133,7 +149,7 @@ draw_row_ticks (QuoSequenceFrame *frame)
         break;
       QuoTime time = quo_trace_time (self->trace,
                                      quo_trace_index_row_event (self->index, row));
-      draw_tick (frame, y, time, step);
+      draw_tick (frame, y, time, MIN (step, coarsest_step (frame->view, time)));
     }
 }
 
