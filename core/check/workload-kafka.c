@@ -425,6 +425,10 @@ quo_check_kafka (QuoHistory *history, QuoWorkloadVerdict *verdict)
     quo_workload_say (verdict, QUO_VERDICT_UNDECIDED, NULL, "%s",
                       _ ("The polls of one operation skip or repeat a message. Jepsen allows that "
                          "only after a rebalance, which Quorate does not read"));
+  if (quo_history_assumes (history, "ignored-results"))
+    quo_workload_say (verdict, QUO_VERDICT_UNDECIDED, NULL, "%s",
+                      _ ("Jepsen also checks the polls and offsets of failed or indeterminate "
+                         "operations, which Quorate does not read"));
   find_unseen (&self);
   quo_map_clear_full (&self.logs, free_log);
   quo_map_clear_full (&self.followed, (GDestroyNotify) g_ptr_array_unref);

@@ -164,14 +164,20 @@ rewrite (QuoEventFile *file, QuoFileEvent *call, GArray *parts)
   return TRUE;
 }
 
+/* Whether @end has polled messages, or offsets of sends that may have committed. */
 static gboolean
-has_polled (QuoTerms *terms, QuoTerm steps)
+has_results (QuoTerms *terms, const QuoFileEvent *end)
 {
+  QuoTerm steps = end->value;
+
   for (guint i = 0; i < quo_term_length (terms, steps); i++)
     {
       QuoTerm results = quo_term_nth (terms, quo_term_nth (terms, steps, i), 1);
 
       if (quo_term_kind (terms, results) == QUO_TERM_IS_MAP && quo_term_length (terms, results) > 0)
+        return TRUE;
+      if (end->type != QUO_EVENT_FAIL
+          && is_entry (terms, quo_term_nth (terms, quo_term_nth (terms, steps, i), 2)))
         return TRUE;
     }
 
@@ -182,7 +188,7 @@ gboolean
 quo_events_rewrite_kafka (QuoEventFile *file)
 {
   g_autoptr (GArray) parts = g_array_new (FALSE, FALSE, sizeof (QuoTerm));
-  gboolean has_sought = FALSE, has_blank_poll = FALSE, has_ignored_poll = FALSE;
+  gboolean has_sought = FALSE, has_blank_poll = FALSE, ignores_results = FALSE;
 
   for (guint32 i = 0; i < file->events->len; i++)
     {
@@ -192,15 +198,14 @@ quo_events_rewrite_kafka (QuoEventFile *file)
         continue;
       if (call->partner != QUO_NO_EVENT_INDEX
           && quo_event_completion (file, call, QUO_EVENT_OK) == NULL)
-        has_ignored_poll |= has_polled (&file->terms, quo_event_at (file, call->partner)->value);
+        ignores_results |= has_results (&file->terms, quo_event_at (file, call->partner));
       mark_final_poll (file, call, &has_sought, &has_blank_poll);
       if (!rewrite (file, call, g_array_set_size (parts, 0)))
         return FALSE;
     }
-  if (has_ignored_poll)
-    quo_events_note (file, "ignored-polls", "%s",
-                     _ ("Polls in failed or indeterminate operations are not checked, unlike in "
-                        "Jepsen."));
+  if (ignores_results)
+    quo_events_note (file, "ignored-results", "%s",
+                     _ ("The results of failed or indeterminate operations are ignored."));
   if (has_blank_poll)
     quo_events_note (file, "blank-final-polls", "%s",
                      _ ("A final poll succeeded without a result, as in Maelstrom."));

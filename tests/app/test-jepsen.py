@@ -435,7 +435,11 @@ def kafka_transactions_poll_only_committed_messages():
     send = '1 :send [[:send 0 7]] => [[:send 0 [0 7]]]'
     poll = ':txn [[:poll]] => [[:poll {0 [[0 7]]}]]'
     same(workload('violated', edn(f'{poll}; {send}'))['anomaly'], 'G1c')
-    contains(cli('check', edn(f'{send}; {poll}; 2 info {poll}')).out, 'Polls in failed')
+    other = ':txn [[:send 1 8]] => [[:send 1 [0 8]]]'
+    for unread in f'info {poll}', f'fail {poll}', f'info {other}':
+        contains(workload('undecided', edn(f'{send}; {poll}; 2 {unread}'))['text'], 'Jepsen also')
+    workload('holds', edn(f'{send}; {poll}; 2 fail {other}'))
+    workload('violated', edn(f'{poll}; {send}; 2 info {other}'))
 
 
 def a_final_read_suggests_an_initial_value():
