@@ -545,10 +545,11 @@ warn_of_late_times (QuoRun          *run,
                     const QuoFigureSpec *figure)
 {
   g_autofree char *end = quo_moment_text (run, quo_run_end (run), 6);
+  QuoTime first = figure->n_times == 1 ? figure->times[0] : figure->from;
 
-  if (figure->n_times == 1 && figure->times[0] > quo_run_end (run))
+  if (first > quo_run_end (run))
     {
-      g_autofree char *time = quo_moment_text (run, figure->times[0], 6);
+      g_autofree char *time = quo_moment_text (run, first, 6);
       g_autofree char *text
         = g_strdup_printf (_("the time %s is never reached: the run ends at %s"), time, end);
 

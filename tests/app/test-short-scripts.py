@@ -174,6 +174,22 @@ def summary_selects_the_excerpt():
     tap.same(Figure(saga).words.count('Cancel '), 2)
 
 
+def quiet_range_keeps_its_state():
+    quiet = scenario('two-phase-commit', 'ABCD', at(20, 'begin', 'A', key='x', value=1),
+                     at(200, 'crash', 'D'), split(300, 'AB', 'CD'), at(900, 'heal'))
+    texts = Figure(quiet, '--from=500ms', '--to=600ms').texts
+    assert {'crashed', 'partition', 'committed', '600 ms'} <= set(texts), texts
+    assert 'crashed' in Figure(quiet, '--from=9s').texts
+    contains(cli('export', 's.json', '--from=9s', '-o', 'x.svg').err, 'the run ends at 2')
+
+
+def superseded_warning_is_no_conclusion():
+    words = Figure(scenario('two-phase-commit', 'ABC', at(20, 'begin', 'A', key='x', value=1),
+                            at(300, 'isolate', 'C', lasts='800ms'),
+                            at(320, 'begin', 'A', key='x', value=2))).words
+    assert 'A aborts T2' in words and 'B is in doubt' not in words, words
+
+
 def vectors_can_be_hidden():
     sent = scenario('vector-clocks', 'AB', at(10, 'send', 'A', to='B', name='hello'))
     contains(Figure(sent, '--view=figure', '--hide=narration').words, '[1,0]')
@@ -196,4 +212,5 @@ sys.exit(run_claims('/app/short-scripts', [
     large_focus_is_drawn_in_part, lost_broadcast_is_sent_again, title_brings_its_messages,
     earlier_commits_do_not_follow_the_crash, concurrent_writes_share_a_caption,
     deciding_timeout_is_marked, summary_selects_the_excerpt,
+    quiet_range_keeps_its_state, superseded_warning_is_no_conclusion,
 ]))

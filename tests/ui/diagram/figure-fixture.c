@@ -156,6 +156,30 @@ check_messages (const Figure *self)
     g_assert_cmpuint (n_drawn + n_counted, <=, n_sent);
 }
 
+/* No arrow runs through the text @label if that names a message. */
+static void
+check_label_is_clear (const Figure *self, guint label)
+{
+  guint64 id = quo_scene_get_id (self->scene, label);
+  const QuoItem *text = quo_scene_item (self->scene, label);
+  float y = (text->top + text->bottom) / 2;
+  QuoPoint a, b;
+
+  if (quo_scene_get_primitive (self->scene, label) != QUO_PRIMITIVE_TEXT
+      || quo_thing_kind (id) != QUO_THING_EVENT
+      || quo_trace_kind (quo_run_trace (self->run), (guint32) quo_thing_index (id))
+           != QUO_EVENT_SEND)
+    return;
+  for (guint i = 0; i < quo_scene_get_n_items (self->scene); i++)
+    if (message_of (self, i) != QUO_NO_EVENT && quo_scene_get_ends (self->scene, i, &a, &b)
+        && (a.y - y) * (b.y - y) < 0)
+      {
+        float x = a.x + (b.x - a.x) * (y - a.y) / (b.y - a.y);
+
+        g_assert_true (x < text->left + 2 || x > text->right - 2);
+      }
+}
+
 void
 check_slide (const Figure *self)
 {
@@ -181,8 +205,11 @@ check_slide (const Figure *self)
   for (const char *const *omission = quo_scene_get_omissions (self->scene); *omission != NULL;
        omission++)
     g_assert_cmpstr (*omission, ==, "some captions have only their first sentence");
-  if (self->view == quo_diagram_class_find ("figure"))
-    check_messages (self);
+  if (self->view != quo_diagram_class_find ("figure"))
+    return;
+  check_messages (self);
+  for (guint i = 0; i < quo_scene_get_n_items (self->scene); i++)
+    check_label_is_clear (self, i);
 }
 
 guint

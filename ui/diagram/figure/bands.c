@@ -110,7 +110,7 @@ begin_band (QuoFigureLayout *self, guint lane, guint moment, QuoFigureBand band)
 static void
 tidy_names (QuoFigureLayout *self)
 {
-  gboolean is_common = TRUE, is_constant = TRUE;
+  gboolean is_common = self->moments->len > 2, is_constant = TRUE;
   const char *text = NULL;
 
   for (guint i = 0; i < self->bands->len; i++)

@@ -123,8 +123,13 @@ find_period (QuoFigureLayout *self,
       self->first = MIN (self->first, quo_story_moment (story, event));
       self->end = MAX (self->end, (peer < (is_send ? last_arrival : limit) ? peer : event) + 1);
     }
-  self->end = MAX (self->end, selection->covers_range ? story->end : selection->end);
-  self->first = selection->covers_range ? story->first : self->first;
+
+  /* If nothing happens, the lanes still show their state. */
+  gboolean covers_range = selection->covers_range
+                          || (picks->len == 0 && (story->view->from > 0 || story->view->to > 0));
+
+  self->end = MAX (self->end, covers_range ? story->end : selection->end);
+  self->first = covers_range ? story->first : self->first;
   finish_changes (self);
   while (self->end > 0 && self->end < story->end && quo_story_moment (story, self->end) < self->end)
     self->end++;

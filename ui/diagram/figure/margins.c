@@ -64,6 +64,17 @@ draw_tick (QuoScene *scene, const Tick *tick, double y)
                   tick->at, y + 13, tick->text);
 }
 
+/* Returns the end of a period in which no event is drawn. */
+static QuoTime
+quiet_end (const QuoFigureLayout *self)
+{
+  const QuoStory *story = self->story;
+
+  if (self->end < story->end)
+    return quo_trace_time (story->trace, self->end - 1);
+  return MIN (story->view->to > 0 ? story->view->to : QUO_TIME_NEVER, quo_run_end (story->run));
+}
+
 /* A time is written where a phase begins and after each pause, which breaks the axis. */
 static void
 draw_axis (QuoFigureLayout *self, QuoScene *scene)
@@ -91,7 +102,7 @@ draw_axis (QuoFigureLayout *self, QuoScene *scene)
           || (i + 1 == self->moments->len && quo_trace_time (trace, event) - before <= pause))
         continue;
 
-      QuoTime time = quo_trace_time (trace, event);
+      QuoTime time = self->moments->len > 2 ? quo_trace_time (trace, event) : quiet_end (self);
       double x = MIN (QUO_FIGURE_X (self, i), self->area.x + self->area.width - 4),
              middle = (QUO_FIGURE_X (self, last) + x) / 2;
       gboolean is_paused = before >= 0 && time - before > pause;

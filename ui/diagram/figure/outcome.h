@@ -40,6 +40,7 @@ typedef struct
 /* reaction.c */
 gboolean quo_figure_is_disruption (QuoTrace *trace, guint32 index);
 gboolean quo_figure_is_warning (QuoTrace *trace, guint32 index);
+gboolean quo_figure_is_superseded (QuoTrace *trace, guint32 index);
 gboolean quo_figure_is_failure (QuoTraceIndex *index, guint32 call, QuoTime end);
 guint quo_figure_count_agreeing (QuoTraceIndex *all, guint32 index, gboolean is_recent);
 guint32 quo_figure_find_repair (QuoTrace *trace, QuoReaction reaction);

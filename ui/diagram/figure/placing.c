@@ -62,7 +62,7 @@ touches (const QuoFigureArrow *arrow, const QuoBox *box)
   return MAX (one, other) >= box->x && MIN (one, other) <= box->x + box->width;
 }
 
-/* A label may hide a piece of a faint arrow, and should be nearer to its own than to others. */
+/* A note may hide a piece of a faint arrow. A label should be nearer to its own than to others. */
 static double
 arrow_cost (const Search *self, QuoBox box, gboolean *ret_has_plate)
 {
@@ -77,11 +77,11 @@ arrow_cost (const Search *self, QuoBox box, gboolean *ret_has_plate)
         continue;
       if (touches (arrow, &tight))
         {
-          if (!arrow->is_context)
+          /* A message's label would seem to name the arrow that it lies on. */
+          if (!arrow->is_context || self->label->anchor == QUO_ANCHOR_ARROWS)
             return NO_PLACE;
           *ret_has_plate = TRUE;
-          /* A message's label would seem to name the arrow that it lies on. */
-          cost += self->label->anchor == QUO_ANCHOR_ARROWS ? 2 * FOREIGN_COST : 30;
+          cost += 30;
         }
       else if (arrow->label != self->index && !arrow->is_context
                && self->label->anchor == QUO_ANCHOR_ARROWS)

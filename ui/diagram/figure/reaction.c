@@ -38,6 +38,24 @@ quo_figure_is_warning (QuoTrace *trace, guint32 index)
          && quo_trace_declaration (trace)->notes[note.what].tone >= QUO_TONE_WARN;
 }
 
+/* Whether @index is a warning that a message to its node supersedes in the same instant. */
+gboolean
+quo_figure_is_superseded (QuoTrace *trace, guint32 index)
+{
+  if (!quo_figure_is_warning (trace, index) || quo_trace_cause (trace, index) == QUO_NO_EVENT
+      || quo_trace_kind (trace, quo_trace_cause (trace, index)) != QUO_EVENT_TIMEOUT)
+    return FALSE;
+  for (guint32 i = index + 1; i < MIN (quo_trace_length (trace), index + NOTES_MAX)
+                              && quo_trace_time (trace, i) == quo_trace_time (trace, index);
+       i++)
+    if (quo_trace_kind (trace, i) == QUO_EVENT_NOTE
+        && quo_trace_node (trace, i) == quo_trace_node (trace, index)
+        && quo_trace_cause (trace, i) != QUO_NO_EVENT
+        && quo_trace_kind (trace, quo_trace_cause (trace, i)) == QUO_EVENT_DELIVER)
+      return TRUE;
+  return FALSE;
+}
+
 /* Returns the first event from @first on at which a node begins to lead, or QUO_NO_EVENT. */
 static guint32
 find_takeover (QuoTraceIndex *index, guint32 first)
@@ -435,7 +453,7 @@ find_sequel (QuoTrace *trace)
       if (quo_figure_is_disruption (trace, i)
           && quo_trace_time (trace, i) > quo_trace_time (trace, sequel.fault))
         break;
-      if (quo_trace_kind (trace, i) != QUO_EVENT_NOTE)
+      if (quo_trace_kind (trace, i) != QUO_EVENT_NOTE || quo_figure_is_superseded (trace, i))
         continue;
       quo_trace_read (trace, i, &note);
 

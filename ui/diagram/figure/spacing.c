@@ -282,7 +282,7 @@ event_crowding (const QuoFigureLayout *self, guint moment, double x, double y)
                                   + measure_crowding (self, moment, x, y + QUO_FIGURE_BAR);
 }
 
-/* Whether @moment can move to @x without passing a neighbour or squeezing a name. */
+/* Whether @moment can move to @x without passing or covering a neighbour, or squeezing a name. */
 static gboolean
 may_move (const QuoFigureLayout *self, guint moment, double x)
 {
@@ -294,6 +294,10 @@ may_move (const QuoFigureLayout *self, guint moment, double x)
           || (band->end == moment && x - QUO_FIGURE_X (self, band->start) < band->width - 4))
         return FALSE;
     }
+  for (guint other = moment - 1; other <= moment + 1; other += 2)
+    if (moment_y (self, other) == moment_y (self, moment)
+        && fabs (x - QUO_FIGURE_X (self, other)) < LANE_GAP)
+      return FALSE;
   return !QUO_FIGURE_MOMENT (self, moment)->is_tied
          && !QUO_FIGURE_MOMENT (self, moment + 1)->is_tied && x >= QUO_FIGURE_X (self, moment - 1)
          && x <= QUO_FIGURE_X (self, moment + 1);
@@ -321,7 +325,8 @@ dodge_arrows (QuoFigureLayout *self)
             }
         }
       for (guint i = 0; moment->x != start && i < self->arrows->len; i++)
-        if (QUO_FIGURE_ARROW (self, i)->start == m || QUO_FIGURE_ARROW (self, i)->end == m)
+        if (QUO_FIGURE_ARROW (self, i)->start == m || QUO_FIGURE_ARROW (self, i)->end == m
+            || QUO_FIGURE_ARROW (self, i)->is_lost)
           aim (self, QUO_FIGURE_ARROW (self, i));
     }
 }

@@ -108,7 +108,8 @@ quo_chooser_add_similar_warnings (QuoChooser *self)
        !story->is_narrated && i < self->figure->end && n <= WARNINGS_MAX; i++)
     {
       quo_trace_read (story->trace, i, &note);
-      if (note.kind == QUO_EVENT_NOTE && is_drawn[note.what % 256])
+      if (note.kind == QUO_EVENT_NOTE && is_drawn[note.what % 256]
+          && !quo_figure_is_superseded (story->trace, i))
         n += quo_chooser_push (self, i, QUO_LEVEL_SUBJECT) ? 1 : 0;
     }
   if (n <= WARNINGS_MAX)

@@ -269,7 +269,7 @@ is_news (const QuoStory *self, GHashTable *told, guint32 index)
     g_hash_table_remove_all (told);
   if (event.kind == QUO_EVENT_NOTE)
     return !is_unrelated (self, &event) && !anticipates_reaction (self, &event)
-           && self->suspicion == 0
+           && self->suspicion == 0 && !quo_figure_is_superseded (self->trace, index)
            && g_hash_table_add (told, GUINT_TO_POINTER (1u << 16 | event.what));
   if (event.kind != QUO_EVENT_INVOKE || quo_story_is_scripted_call (self, index))
     return TRUE;
