@@ -28,7 +28,7 @@ typedef struct
   QuoNames *messages;
   QuoMap logs;     /* key to QuoOffsetLog */
   QuoMap followed; /* process to a GPtrArray of the logs in which it has a position */
-  QuoMap polled;   /* pairs of key and message */
+  QuoMap polled;   /* pair of key and message to offset + 1 */
   QuoMap wrong;    /* the operations with an anomaly */
   QuoMap senders;  /* pair of key and message to operation + 1, or to -1 if there are several */
   QuoGraph graph;  /* the operations, followed by the moments of their calls */
@@ -59,7 +59,7 @@ reject (Kafka *self, guint32 operation, QuoValue key, const char *anomaly, const
   g_autofree char *name = quo_workload_name_operation (self->history, operation);
 
   quo_workload_say (self->verdict, QUO_VERDICT_VIOLATED, anomaly,
-                    _ ("Response to %s, key “%s”: %s"), name, quo_history_text (self->history, key),
+                    _ ("Operation of %s, key “%s”: %s"), name, quo_history_text (self->history, key),
                     text);
 }
 
@@ -151,7 +151,8 @@ learn_offsets (Kafka *self, guint32 operation, guint32 part)
       if (entry.offset >= 0)
         quo_offset_log_learn (log_of (self, part), &self->response, entry.offset, entry.message);
       if (self->parts->kind[part] == QUO_OPERATION_READ)
-        quo_map_set (&self->polled, quo_map_pair (self->parts->key[part], entry.message), TRUE);
+        quo_map_set (&self->polled, quo_map_pair (self->parts->key[part], entry.message),
+                     MAX (entry.offset, 0) + 1);
     }
 }
 
@@ -183,13 +184,13 @@ assign (Kafka *self, GPtrArray *followed, QuoValue assigned)
     }
 }
 
-/* Whether @part does not go on from where an earlier poll of its operation ended. */
+/* Whether the message @nth of @part does not follow the last one that its operation has polled. */
 static gboolean
-moves_within_operation (Kafka *self, guint32 operation, guint32 part, gint64 offset)
+moves_within_operation (Kafka *self, guint32 operation, guint32 part, guint32 nth, gint64 offset)
 {
   QuoOffsetLog *log = log_of (self, part);
   gint64 position = quo_map_get (&log->positions, self->response.client);
-  gboolean has_polled = FALSE;
+  gboolean has_polled = nth > 0;
 
   for (guint32 i = self->o->first_part[operation]; i < part; i++)
     has_polled |= self->parts->kind[i] == QUO_OPERATION_READ
@@ -200,6 +201,18 @@ moves_within_operation (Kafka *self, guint32 operation, guint32 part, gint64 off
     if (entry->offset >= position && entry->offset < offset)
       return TRUE;
   return FALSE;
+}
+
+/* A poll reveals the offset of a send that returned none, if its message is unique. */
+static QuoLogEntry
+locate_entry (Kafka *self, guint32 part, QuoValue pair)
+{
+  QuoLogEntry entry = parse_entry (self, pair);
+  gint64 sent = quo_map_pair (self->parts->key[part], entry.message);
+
+  if (entry.offset < 0 && quo_map_get (&self->senders, sent) > 0)
+    entry.offset = quo_map_get (&self->polled, sent) - 1;
+  return entry;
 }
 
 static void
@@ -215,10 +228,10 @@ follow (Kafka *self, guint32 operation, guint32 part)
   if (self->parts->kind[part] == QUO_OPERATION_WRITE
       && self->o->outcome[operation] != QUO_OUTCOME_REFUSED)
     assign (self, followed, self->parts->argument[part]);
-  for (guint32 i = 0; i < n && self->o->outcome[operation] == QUO_OUTCOME_OK; i++)
+  for (guint32 i = 0; i < n && self->o->outcome[operation] != QUO_OUTCOME_REFUSED; i++)
     {
       QuoOffsetLog *log = log_of (self, part);
-      QuoLogEntry entry = parse_entry (self, pairs[i]);
+      QuoLogEntry entry = locate_entry (self, part, pairs[i]);
       gboolean has_position = quo_map_contains (&log->positions, client);
 
       if (entry.offset < 0)
@@ -230,9 +243,9 @@ follow (Kafka *self, guint32 operation, guint32 part)
           quo_offset_log_send (log, &self->response, entry.offset, entry.message);
           continue;
         }
-      if (i == 0 && self->has_subscription)
-        self->needs_rebalance |= moves_within_operation (self, operation, part, entry.offset);
-      if (!has_position || (i == 0 && self->has_subscription))
+      if (self->has_subscription)
+        self->needs_rebalance |= moves_within_operation (self, operation, part, i, entry.offset);
+      if (!has_position || self->has_subscription)
         quo_map_set (&log->positions, client, entry.offset);
       quo_offset_log_poll (log, &self->response, entry.offset, entry.message);
     }

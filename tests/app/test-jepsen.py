@@ -461,6 +461,22 @@ def an_inferred_total_is_an_assumption():
     assert 'inferred' not in str(workload('holds', file, '--initial=4')['assumptions'])
 
 
+def kafka_polls_reveal_the_offsets_of_sends():
+    for sends in (':send [[:send 0 7]]; info :send [[:send 0 8]]',
+                  'info :txn [[:send 0 7] [:send 0 8]]', ':txn [[:send 0 7] [:send 0 8]]'):
+        poll = sends + '; 1 :poll [[:poll]] => [[:poll {0 [[0 %d] [1 %d]]}]]'
+        workload('holds', edn(poll % (7, 8)))
+        same(workload('violated', edn(poll % (8, 7)))['anomaly'], 'nonmonotonic')
+
+
+def kafka_subscriber_may_be_moved_within_a_poll():
+    rest = (':poll [[:poll]] => [[:poll {0 [[0 7] [2 9]]}]]; '
+            '2 :poll [[:poll]] => [[:poll {0 [[0 7] [1 8] [2 9]]}]]')
+    sends = '1 :txn [[:send 0 7] [:send 0 8] [:send 0 9]]'
+    contains(workload('undecided', edn(f'{sends}; :subscribe [0]; {rest}'))['text'], 'rebalance')
+    workload('violated', edn(f'{sends}; :assign [0]; {rest}'))
+
+
 def a_counter_is_recognized_without_a_successful_read():
     file = edn(':add 1; :add 1; 1 info :read nil')
     contains(workload('undecided', file, checker='counter')['text'], 'No read succeeded')
@@ -598,6 +614,8 @@ if __name__ == '__main__':
         every_key_of_a_counter_needs_a_final_read,
         a_total_queue_may_reorder_and_redeliver,
         kafka_anomalies_are_found,
+        kafka_subscriber_may_be_moved_within_a_poll,
+        kafka_polls_reveal_the_offsets_of_sends,
         kafka_transactions_poll_only_committed_messages,
         a_final_read_suggests_an_initial_value,
         a_non_monotonic_read_is_shown_with_the_element_that_it_lacks,
