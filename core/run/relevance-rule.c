@@ -74,6 +74,8 @@ struct _QuoRule
   QuoMarks marks;
   QuoLevels levels;
   const QuoDeclaration *declaration;
+  guint32 last_round;
+  gboolean has_delays;
   gboolean is_authored;  /* every event is the subject */
   QuoOutlineQuery query; /* its fields are those whose changes are outcomes */
   MessageKind kinds[256];
@@ -418,9 +420,10 @@ judge_send (QuoRule *self, guint32 event, const QuoOutline *send)
     judge_refusal (self, event, send);
   if (is_periodic (self, event, send))
     {
-      guint32 *rounds = quo_marks_rounds (&self->marks, event);
       guint32 round = self->marks.roots[event] + 1;
+      guint32 *rounds = round != self->last_round ? quo_marks_rounds (&self->marks, event) : NULL;
 
+      self->last_round = round;
       if (rounds != NULL)
         *rounds = *rounds == 0 || *rounds == round ? round : QUO_MANY_ROUNDS;
       self->marks.bits[event] |= QUO_MARK_PERIODIC;
@@ -447,11 +450,12 @@ judge_loss (QuoRule *self, guint32 event, guint32 send)
 }
 
 static void
-judge_delay (QuoRule *self, guint32 send, const QuoOutline *delivery)
+judge_delay (QuoRule *self, guint32 send)
 {
-  guint sender = quo_trace_node (self->marks.trace, send);
+  QuoEvent late;
 
-  if (add (&self->seen, mix (make_key (NEWS_ARRIVAL, sender, delivery->node, delivery->what), 1)))
+  quo_trace_read (self->marks.trace, send, &late);
+  if (add (&self->seen, mix (make_key (NEWS_ARRIVAL, late.node, late.to, late.what), 1)))
     quo_levels_raise (&self->levels, send, QUO_LEVEL_SUBJECT);
 }
 
@@ -615,8 +619,8 @@ judge (QuoRule *self, guint32 event, const QuoOutline *outline)
   else
     {
       close_span (self, outline->cause, event);
-      if (quo_trace_is_delayed (self->marks.trace, outline->cause))
-        judge_delay (self, outline->cause, outline);
+      if (self->has_delays && quo_trace_is_delayed (self->marks.trace, outline->cause))
+        judge_delay (self, outline->cause);
       if (has_mark (self, event, QUO_MARK_SCRIPTED) || self->declaration->has_programs)
         judge_delivery (self, event);
     }
@@ -652,6 +656,7 @@ quo_rule_extend (QuoRule *self)
 
   if (length == first)
     return;
+  self->has_delays = quo_trace_has_delays (self->marks.trace);
   reserve (&self->marks, length);
   memset (self->marks.bits + first, self->is_authored ? QUO_LEVEL_SUBJECT : 0, length - first);
   while (first < length)

@@ -102,6 +102,12 @@ quo_trace_mark_delayed (QuoTrace *self, guint32 send)
 }
 
 gboolean
+quo_trace_has_delays (QuoTrace *self)
+{
+  return self->delayed_sends.len > 0;
+}
+
+gboolean
 quo_trace_is_delayed (QuoTrace *self, guint32 send)
 {
   return quo_map_get (&self->delayed_sends, send) != 0;

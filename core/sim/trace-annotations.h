@@ -15,6 +15,7 @@ gboolean quo_trace_is_read (QuoTrace *self, guint client, gint64 serial);
 void quo_trace_mark_void (QuoTrace *self, guint32 index);
 gboolean quo_trace_is_void (QuoTrace *self, guint32 index);
 void quo_trace_mark_delayed (QuoTrace *self, guint32 send);
+gboolean quo_trace_has_delays (QuoTrace *self);
 gboolean quo_trace_is_delayed (QuoTrace *self, guint32 send);
 void quo_trace_set_step_length (QuoTrace *self, QuoTime step);
 QuoTime quo_trace_step_length (QuoTrace *self);

@@ -9,7 +9,7 @@
 #include "run/verdicts.h"
 
 #define N_EVENTS  1000000
-#define N_REPEATS 3
+#define N_REPEATS 7
 
 /* The targets: the share of the time to open, and the growth of the cost per event. */
 #define SHARE_MAX  0.10
