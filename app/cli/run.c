@@ -90,6 +90,12 @@ print_head (QuoRun *run)
     }
   if (scenario == NULL)
     {
+      /* An imported trace is played a little beyond its last event. */
+      if (quo_run_evidence (run)->recording == NULL && quo_trace_length (trace) > 0)
+        {
+          g_free (end);
+          end = quo_time_format_short (quo_trace_time (trace, quo_trace_length (trace) - 1), 4);
+        }
       g_print (_("%s; lanes: %u, events: %u, time: %s\n"), quo_run_summary (run),
                quo_run_evidence (run)->lanes->len, quo_trace_length (trace), end);
       return;

@@ -89,6 +89,7 @@ def spans_name_the_slowest_call():
     spans = [span(1, 'page', 0, 90), span(2, 'login', 5, 15), span(3, 'query', 20, 80)]
     contains(words(write('spans.json', json.dumps(spans))), '3 spans cover 90 ms',
              '“query”, takes 60 ms.')
+    contains(cli('run', 'spans.json').out, 'time: 90 ms')
 
 
 def write_waits_for_a_majority():

@@ -190,6 +190,17 @@ def superseded_warning_is_no_conclusion():
     assert 'A aborts T2' in words and 'B is in doubt' not in words, words
 
 
+def range_has_the_write_that_began_before_it():
+    slow = scenario('raft', 'ABCDE', at(10, 'fire', 'A', timer='election'), split(200, 'AD', 'BCE'),
+                    write(220, 2), at(700, 'write', client='bob', key='x', value=3),
+                    at(880, 'heal'), at(1400, 'read', client='bob', key='x'),
+                    clients=ALICE + [{'id': 'bob', 'at': 'C'}])
+    for end in '1300ms', '1500ms':
+        texts = Figure(slow, '--from=600ms', '--to=' + end).texts
+        assert {'alice', 'write x = 2', 'write x = 3'} <= set(texts), texts
+    contains(Figure(slow, '--from=600ms', '--only=client:bob').words, '1 operation is not drawn.')
+
+
 def vectors_can_be_hidden():
     sent = scenario('vector-clocks', 'AB', at(10, 'send', 'A', to='B', name='hello'))
     contains(Figure(sent, '--view=figure', '--hide=narration').words, '[1,0]')
@@ -213,4 +224,5 @@ sys.exit(run_claims('/app/short-scripts', [
     earlier_commits_do_not_follow_the_crash, concurrent_writes_share_a_caption,
     deciding_timeout_is_marked, summary_selects_the_excerpt,
     quiet_range_keeps_its_state, superseded_warning_is_no_conclusion,
+    range_has_the_write_that_began_before_it,
 ]))

@@ -69,6 +69,36 @@ order_by_groups (QuoFigureLayout *self, const gint64 *groups)
       }
 }
 
+/* Returns the operation that @client began before the story's range and has not ended
+ * when the drawn period begins, or QUO_NO_EVENT. */
+static guint32
+find_earlier_call (const QuoFigureLayout *self, guint client)
+{
+  const QuoStory *story = self->story;
+  guint n;
+  const guint32 *calls = quo_trace_index_marks (story->index, QUO_EVENT_INVOKE, &n);
+
+  if (client < quo_trace_n_nodes (story->trace))
+    return QUO_NO_EVENT;
+  for (guint i = quo_count_before (calls, n, sizeof *calls, self->first); i-- > 0;)
+    if (quo_trace_node (story->trace, calls[i]) == client)
+      return calls[i] < story->first && quo_trace_peer (story->trace, calls[i]) >= self->first
+               ? calls[i]
+               : QUO_NO_EVENT;
+  return QUO_NO_EVENT;
+}
+
+/* An operation that the script began before the range may take effect within it. */
+static void
+use_busy_clients (const QuoFigureLayout *self, gboolean *is_used, guint n, guint n_max)
+{
+  const QuoStory *story = self->story;
+
+  for (guint i = 0; n <= n_max && story->first > 0 && !quo_view_is_filtered (story->view) && i < n;
+       i++)
+    is_used[i] |= quo_story_is_scripted_call (story, find_earlier_call (self, i));
+}
+
 /* Returns FALSE if the picks need more than @n_max lanes. */
 gboolean
 quo_figure_choose_lanes (QuoFigureLayout *self, GArray *picks, guint n_max)
@@ -88,6 +118,7 @@ quo_figure_choose_lanes (QuoFigureLayout *self, GArray *picks, guint n_max)
       if (event.kind == QUO_EVENT_SEND)
         is_used[MIN (event.to, order->len)] = TRUE;
     }
+  use_busy_clients (self, is_used, order->len, n_max);
   for (guint i = 0; i < order->len; i++)
     {
       n_used += is_used[i] ? 1 : 0;
@@ -133,21 +164,8 @@ quo_figure_lane_kind (const QuoFigureLayout *self, guint lane)
   return NULL;
 }
 
-/* Returns the operation that the client on @lane began before the story's range and has not ended
- * when the drawn period begins, or QUO_NO_EVENT. */
 guint32
 quo_figure_earlier_call (const QuoFigureLayout *self, guint lane)
 {
-  const QuoStory *story = self->story;
-  guint n, client = g_array_index (self->participants, guint, lane);
-  const guint32 *calls = quo_trace_index_marks (story->index, QUO_EVENT_INVOKE, &n);
-
-  if (client < quo_trace_n_nodes (story->trace))
-    return QUO_NO_EVENT;
-  for (guint i = quo_count_before (calls, n, sizeof *calls, self->first); i-- > 0;)
-    if (quo_trace_node (story->trace, calls[i]) == client)
-      return calls[i] < story->first && quo_trace_peer (story->trace, calls[i]) >= self->first
-               ? calls[i]
-               : QUO_NO_EVENT;
-  return QUO_NO_EVENT;
+  return find_earlier_call (self, g_array_index (self->participants, guint, lane));
 }

@@ -5,7 +5,6 @@
 #include "diagram/figure/layout.h"
 
 #include "diagram/shared/glyphs.h"
-#include "diagram/shared/lookup.h"
 #include "diagram/shared/wrap.h"
 #include "sim/trace-annotations.h"
 
@@ -64,14 +63,14 @@ draw_tick (QuoScene *scene, const Tick *tick, double y)
                   tick->at, y + 13, tick->text);
 }
 
-/* Returns the end of a period in which no event is drawn. */
+/* Returns the time of @event, or the end of a range in which no event is drawn. */
 static QuoTime
-quiet_end (const QuoFigureLayout *self)
+tick_time (const QuoFigureLayout *self, guint32 event)
 {
   const QuoStory *story = self->story;
 
-  if (self->end < story->end)
-    return quo_trace_time (story->trace, self->end - 1);
+  if (self->moments->len > 2 || self->end < story->end)
+    return quo_trace_time (story->trace, event);
   return MIN (story->view->to > 0 ? story->view->to : QUO_TIME_NEVER, quo_run_end (story->run));
 }
 
@@ -102,7 +101,7 @@ draw_axis (QuoFigureLayout *self, QuoScene *scene)
           || (i + 1 == self->moments->len && quo_trace_time (trace, event) - before <= pause))
         continue;
 
-      QuoTime time = self->moments->len > 2 ? quo_trace_time (trace, event) : quiet_end (self);
+      QuoTime time = tick_time (self, event);
       double x = MIN (QUO_FIGURE_X (self, i), self->area.x + self->area.width - 4),
              middle = (QUO_FIGURE_X (self, last) + x) / 2;
       gboolean is_paused = before >= 0 && time - before > pause;
@@ -223,18 +222,27 @@ omitted_text (QuoFigureLayout *self)
   return omitted.n_periodic + omitted.n_other > 0 ? quo_omitted_text (&omitted) : NULL;
 }
 
-/* Returns how many operations begin in the drawn period and have no bar, or NULL. */
+static gboolean
+is_in_period (const QuoFigureLayout *self, guint32 call)
+{
+  guint32 event = call >= self->first ? call : quo_trace_peer (self->story->trace, call);
+
+  return event >= self->first && event < self->end;
+}
+
+/* Returns how many operations begin or end in the drawn period and have no bar, or NULL. */
 static char *
 operations_text (QuoFigureLayout *self)
 {
   guint n_calls;
   const guint32 *calls = quo_trace_index_marks (self->story->index, QUO_EVENT_INVOKE, &n_calls);
-  guint n = quo_count_before (calls, n_calls, sizeof *calls, self->end)
-            - quo_count_before (calls, n_calls, sizeof *calls, self->first);
+  guint n = 0;
 
+  for (guint i = 0; i < n_calls; i++)
+    n += is_in_period (self, calls[i]) ? 1 : 0;
   for (guint i = 0; i < self->bands->len; i++)
     if (QUO_FIGURE_BAND (self, i)->kind == QUO_BAND_OPERATION
-        && QUO_FIGURE_BAND (self, i)->event >= self->first)
+        && is_in_period (self, QUO_FIGURE_BAND (self, i)->event))
       n--;
   return n > 0 ? g_strdup_printf (ngettext ("%u operation is not drawn.",
                                             "%u operations are not drawn.", n),

@@ -466,7 +466,7 @@ find_sequel (QuoTrace *trace)
       sequel.event = i;
       first_good = first_good == 0 && spec->tone == QUO_TONE_GOOD ? i : first_good;
       last_warning = spec->tone >= QUO_TONE_WARN ? i : last_warning;
-      n_warnings += spec->tone >= QUO_TONE_WARN ? 1 : 0;
+      n_warnings += spec->tone >= QUO_TONE_WARN;
     }
   /* What goes wrong in the end matters more than the routine that follows. */
   sequel.event = n_warnings > 1 ? last_warning : sequel.event;

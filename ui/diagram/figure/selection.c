@@ -401,7 +401,16 @@ clear_events (QuoChooser *self)
   refine (self, &self->selection.clears_events);
 }
 
-/* Whether @event is a match of the filter, or else a message that is not periodic. */
+static gboolean
+is_routine_loss (const QuoStory *story, guint32 send)
+{
+  guint32 end = quo_trace_peer (story->trace, send);
+
+  return end != QUO_NO_EVENT && quo_trace_kind (story->trace, end) == QUO_EVENT_LOSE
+         && quo_relevance_level (story->levels, send) == QUO_LEVEL_ROUTINE;
+}
+
+/* Whether @event is a match of the filter, or else a message that is no mere repetition. */
 static gboolean
 is_asked_for (const QuoStory *story, guint32 event)
 {
@@ -409,7 +418,8 @@ is_asked_for (const QuoStory *story, guint32 event)
     return FALSE;
   return story->is_search
          || (quo_trace_kind (story->trace, event) == QUO_EVENT_SEND
-             && !quo_relevance_is_periodic (story->levels, event));
+             && !quo_relevance_is_periodic (story->levels, event)
+             && !is_routine_loss (story, event));
 }
 
 /* Adds what the user asks for in order, step by step, and returns whether all of it fits. The
@@ -437,6 +447,14 @@ add_asked (QuoChooser *self)
     return FALSE;
   refine (self, &self->selection.covers_range);
   return TRUE;
+}
+
+/* If every beat is told, the lanes go on to the end of the range even where messages are left out. */
+static void
+fill_range (QuoChooser *self)
+{
+  if (!add_asked (self) && !self->figure->is_excerpt)
+    refine (self, &self->selection.covers_range);
 }
 
 /* Returns the fullest figure of @story that fits its view, and lasts at least up to @end. If values
@@ -485,7 +503,7 @@ select_within (QuoStory *story, guint32 end, guint *n_minor_max)
   quo_chooser_add_background (&self);
   quo_chooser_add_extras (&self);
   if (!story->is_narrated && (story->view->from > 0 || story->view->to > 0))
-    add_asked (&self);
+    fill_range (&self);
   restore_captions (&self);
   add_aftermath (&self);
   if (quo_figure_read_link_change (self.figure, 1, &(QuoEvent){ 0 }))
