@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* A frame of every diagram at 1920x1080, offscreen, at random times of a run with
- * 10^6 events: the replay's seek, the scene and the painting, each by itself. And the
+ * 10^6 events: the scene, with its seek, and the painting, each by itself. And the
  * picture of a whole sequence of 20,000 messages as SVG, from the run to the text. */
 
-#include "common/replay.h"
 #include "bench.h"
 
 #include "base/random.h"
@@ -58,7 +57,6 @@ frames (const char            *what,
                                            lowest > QUO_LEVEL_ROUTINE ? " with counts" : "");
   const QuoTheme *theme = quo_theme_get (QUO_THEME_LIGHT);
   QuoStream stream = { 1, 0 };
-  double seek[N_FRAMES];
   double draw[N_FRAMES];
   double paint[N_FRAMES];
   double whole[N_FRAMES];
@@ -69,13 +67,10 @@ frames (const char            *what,
       cairo_t *cr = cairo_create (surface);
       double start;
       double drawn;
-      double sought;
 
       view.time = (QuoTime) quo_stream_bounded (&stream,
                                                 (guint64) quo_run_end (run));
       start = bench_now ();
-      quo_replay_seek_time (replay_of (run), view.time);
-      sought = bench_now ();
       quo_diagram_follow (diagram, &view);
       quo_scene_clear (scene);
       quo_diagram_draw (diagram, &view, scene);
@@ -88,15 +83,13 @@ frames (const char            *what,
       if (i >= 0)
         {
           whole[i] = bench_now () - start;
-          seek[i] = sought - start;
-          draw[i] = drawn - sought;
+          draw[i] = drawn - start;
           paint[i] = bench_now () - drawn;
         }
       cairo_destroy (cr);
     }
   bench_print (name, bench_quantile (whole, N_FRAMES, .5) * 1e3, "ms, median");
   bench_print ("  95 % within", whole[N_FRAMES * 95 / 100] * 1e3, "ms");
-  bench_print ("  seek", bench_quantile (seek, N_FRAMES, .5) * 1e3, "ms");
   bench_print ("  scene", bench_quantile (draw, N_FRAMES, .5) * 1e3, "ms");
   bench_print ("  first scene, with what is made for it", first * 1e3, "ms");
   bench_print ("  painting", bench_quantile (paint, N_FRAMES, .5) * 1e3, "ms");
@@ -112,6 +105,8 @@ all_diagrams (const char *what,
     cairo_image_surface_create (CAIRO_FORMAT_ARGB32, 1920, 1080);
   const QuoDiagramClass * const *classes = quo_diagram_classes ();
 
+  /* The window does this when it opens a run. */
+  quo_run_prepare_replay (run, NULL);
   bench_print (what, quo_trace_length (quo_run_trace (run)) / 1e6,
                "million events");
   for (guint i = 0; classes[i] != NULL; i++)
