@@ -59,8 +59,8 @@ reject (Kafka *self, guint32 operation, QuoValue key, const char *anomaly, const
   g_autofree char *name = quo_workload_name_operation (self->history, operation);
 
   quo_workload_say (self->verdict, QUO_VERDICT_VIOLATED, anomaly,
-                    _ ("Operation of %s, key “%s”: %s"), name, quo_history_text (self->history, key),
-                    text);
+                    _ ("Operation of %s, key “%s”: %s"), name,
+                    quo_history_text (self->history, key), text);
 }
 
 /* The first anomaly of each kind gets a line. An operation counts once for each kind. */
