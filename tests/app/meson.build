@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 cli_env = test_env
-cli_env.set ('QUORATE_CLI', quorate_cli.full_path ())
 foreach name : ['cli', 'cli-evidence', 'cli-explore', 'cli-judge']
   test (
     name,
@@ -26,6 +25,7 @@ foreach name : ['advice', 'advice-experiments',
                 'applications', 'monitoring', 'pairs', 'prompt-answers', 'protocol-limits',
                 'reports', 'recorded-runs',
                 'answers', 'first-attempts', 'guesses',
+                'faults', 'foreign-files', 'generated', 'outcomes', 'portable-exports',
                 'recovery', 'resources', 'results', 'trace-fidelity', 'traces', 'wording']
   test (
     name,

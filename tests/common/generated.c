@@ -1,0 +1,66 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "generated.h"
+#include "sample.h"
+
+typedef struct
+{
+  GeneratedProperty holds;
+  guint seed;
+  char *scenario;
+} Case;
+
+static void
+free_case (gpointer data)
+{
+  Case *self = data;
+
+  g_free (self->scenario);
+  g_free (self);
+}
+
+/* A failed assertion aborts, so the scenario is printed first. */
+static void
+run_case (gconstpointer data)
+{
+  const Case *self = data;
+
+  g_test_message ("QUORATE_SEEDS=%u: %s", self->seed, self->scenario);
+  self->holds (self->seed, self->scenario);
+}
+
+static char *
+generate (const char *seeds)
+{
+  const char *argv[] = { g_getenv ("QUORATE_TEST_PYTHON"), "-m", "generator", seeds, NULL };
+  g_autoptr (GError) error = NULL;
+  char *output = NULL;
+  int status = 0;
+
+  g_assert_nonnull (argv[0]);
+  if (g_spawn_sync (NULL, (char **) argv, NULL, 0, NULL, NULL, &output, NULL, &status, &error))
+    g_spawn_check_wait_status (status, &error);
+  g_assert_no_error (error);
+  return g_strchomp (output);
+}
+
+/* Adds the case PATH/SEED for the first @n_sample or @n_full seeds, or those of QUORATE_SEEDS. */
+void
+generated_add_cases (const char *path, guint n_sample, guint n_full, GeneratedProperty holds)
+{
+  const char *requested = g_getenv ("QUORATE_SEEDS");
+  g_autofree char *usual = g_strdup_printf ("1..%u", sample_size (n_sample, n_full));
+  g_autofree char *output = generate (requested != NULL && *requested != '\0' ? requested : usual);
+  g_auto (GStrv) lines = g_strsplit (output, "\n", -1);
+
+  for (char **line = lines; *line != NULL; line++)
+    {
+      char *tab = NULL;
+      guint seed = (guint) g_ascii_strtoull (*line, &tab, 10);
+      g_autofree char *name = g_strdup_printf ("%s/%u", path, seed);
+      Case *self = g_new (Case, 1);
+
+      *self = (Case){ holds, seed, g_strdup (tab + 1) };
+      g_test_add_data_func_full (name, self, run_case, free_case);
+    }
+}

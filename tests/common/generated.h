@@ -1,0 +1,10 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* The scenarios of tests/generator.py. A test that uses them depends on quorate_cli. */
+
+#include <glib.h>
+
+typedef void (*GeneratedProperty) (guint seed, const char *scenario);
+
+void generated_add_cases (const char *path, guint n_sample, guint n_full, GeneratedProperty holds);

@@ -1,0 +1,301 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Generates scenarios as users write them: one valid scenario for each seed.
+
+Consecutive seeds go through every built-in protocol. A test states a property like this:
+
+    def runs_twice_alike():
+        def holds(case):    # case.seed, case.path and case.scenario, a dict
+            ...
+        generator.check(holds)
+
+QUORATE_SEEDS=FIRST..LAST replaces the seeds of every property. As a program, this file writes
+SEED.quorate.json for each seed. It learns the protocols from the quorate-cli in QUORATE_CLI.
+"""
+
+import argparse
+import functools
+import json
+import os
+import random
+import re
+import subprocess
+import tempfile
+from pathlib import Path
+from typing import NamedTuple
+
+import tap
+
+MAX_ATTEMPTS = 200
+
+NODE_NAMES = [
+    list('ABCDEFGHI'),
+    [f'n{i}' for i in range(1, 10)],
+    [f'replica-{i}' for i in range(1, 10)],
+    [f'payments-db-eu-west-1{zone}-{i}' for i in (1, 2, 3) for zone in 'abc'],
+    [f'etcd-{site}-{i}' for i in (0, 1, 2) for site in ('us-east', 'eu-west', 'ap-south')],
+    ['Frankfurt', 'Virginia', 'São Paulo', 'Singapore', 'Zürich', 'Oregon', 'Mumbai', 'Cape Town',
+     'Sydney'],
+    ['orders', 'inventory-service', 'payment-gateway-adapter', 'shipping', 'db', 'search_index',
+     'WAREHOUSE-MANAGEMENT', 'ledger', 'notifications'],
+    [f'узел{i}' for i in range(1, 10)],
+]
+CLIENT_NAMES = [
+    ['alice', 'bob', 'carol', 'dan'],
+    ['web', 'mobile-app', 'nightly-reconciliation-1', 'checkout-service'],
+    ['Zoë', 'Maximilian', 'support agent', 'Li'],
+]
+KEYS = [
+    ['x', 'y', 'z'],
+    ['balance', 'cart', 'shipping-address'],
+    ['user:1042:profile:avatar', 'user:1042:profile:email', 'config/feature-flags'],
+]
+VALUES = [
+    [1, 2, 3, 4, 5, 6],
+    [100, 250, 40, 1999, 75, 1000000],
+    ['draft', 'paid', 'shipped', 'cancelled', 'refunded', 'on hold'],
+    ['221B Baker Street London', 'alice@example.org', 'Tom & Jerry <3', 'crème brûlée',
+     'awaiting-manual-review-1', 'awaiting-manual-review-2'],
+]
+MODELS = ['linearizable', 'linearizable', 'sequential', 'causal', 'eventual', 'serializable']
+NETWORK = {
+    'loss': [.05, .05, .3, 1], 'duplicate': [.1], 'reorder': [True],
+    'client-latency': ['0ms', '2ms', '30ms'],
+}
+LATENCIES = ['0ms', '1ms', '10ms', '10ms', '40ms', '300ms', {'uniform': ['5ms', '20ms']},
+             {'uniform': ['1ms', '80ms']}, {'normal': {'mean': '20ms', 'deviation': '5ms'}}]
+
+
+class Case(NamedTuple):
+    seed: int
+    path: str
+    scenario: dict
+
+
+def ask(*words):
+    done = subprocess.run([os.environ['QUORATE_CLI'], *words, '-f', 'json'], capture_output=True,
+                          check=False)
+    assert done.stdout, f'{words}: exit status {done.returncode}: {done.stderr.decode()}'
+    return json.loads(done.stdout)
+
+
+@functools.cache
+def protocol_ids():
+    return [each['id'] for each in ask('describe')['protocols'] if each['id'] != 'program']
+
+
+@functools.cache
+def describe(protocol):
+    return ask('describe', protocol)
+
+
+class Draft:
+    """One attempt at a scenario, which the protocol may refuse."""
+
+    def __init__(self, protocol, seed, attempt):
+        self.random = random.Random(f'{seed}/{attempt}')
+        self.pick = pick = self.random.choice
+        self.protocol, self.seed = describe(protocol), seed
+        self.nodes = pick(NODE_NAMES)[:pick([1, 2, 2, 3, 3, 3, 3, 3, 4, 4, 5, 5, 6, 7, 8, 9])]
+        self.clients = pick(CLIENT_NAMES)[:pick([0, 1, 1, 2, 2, 2, 2, 3, 3, 4])]
+        if not self.protocol['operations']:
+            self.clients = []
+        self.keys, self.values = pick(KEYS)[:pick([1, 2, 3])], pick(VALUES)
+        self.end = pick([100, 1000, 1000, 2000, 2000, 3000, 3000, 5000])
+        # Few kinds, so that a data type that refuses some still gets a long script.
+        others = [kind for kind in self.protocol['operations'] if kind != 'read']
+        if 'add' in others:
+            others.append('increment')
+        self.updates = self.random.choices(others + ['write'] * 2, k=2) if others else ['read']
+
+    def chance(self, share):
+        return self.random.random() < share
+
+    def one_of(self, table):
+        return self.pick(self.protocol[table])['id']
+
+    def instant(self):
+        """Mostly round times, so that some actions and ends of faults coincide."""
+        if self.chance(.7):
+            return f'{self.random.randrange(18) * self.end // 20}ms'
+        return f'{self.random.randint(0, self.end)}ms'
+
+    def duration(self):
+        return f'{self.pick([1, 2, 4, 6, 10, 14, 30]) * self.end // 20}ms'
+
+    def target(self):
+        if self.chance(.85):
+            return self.pick(self.nodes)
+        return '@' + self.pick(['all', 'random', self.one_of('roles')])
+
+    def options(self):
+        chosen = {}
+        for option in self.protocol['options']:
+            values = {'boolean': [True, False], 'enum': option.get('values'), 'node': self.nodes,
+                      'integer': [1, 2, 3], 'duration': ['20ms', '100ms', '1s']}.get(option['type'])
+            if values and self.chance(.35 if option['type'] == 'enum' else .08):
+                chosen[option['id']] = self.pick(values)
+        return chosen
+
+    def network(self):
+        chosen = {key: self.pick(values) for key, values in NETWORK.items() if self.chance(.12)}
+        return {'latency': self.pick(LATENCIES), **chosen} if self.chance(.7) else chosen
+
+    def client(self, name, has_workload):
+        client = {'id': name, 'at': self.pick(self.nodes)}
+        if has_workload:
+            client['workload'] = {'rate': self.pick(['2/s', '8/s']), 'keys': self.pick([1, 3])}
+        return client
+
+    def operation(self):
+        pick = self.pick
+        kind = 'read' if self.chance(.4) else pick(self.updates)
+        action = {'do': kind, 'client': pick(self.clients)}
+        if kind == 'transaction':
+            steps = pick(['read {0}, read {1}', 'read {0}, write {1} {2}',
+                          'write {0} {2}, write {1} {2}'])
+            number = self.random.randint(1, 500)
+            return {**action, 'value': steps.format(pick(self.keys), pick(self.keys), number)}
+        action['key'] = pick(self.keys)
+        if kind not in ('read', 'increment'):
+            action['value'] = pick(self.values)
+        if kind == 'compare-and-set':
+            action['expected'] = pick(self.values)
+        return action
+
+    def command(self):
+        pick = self.pick
+        command = pick(self.protocol['actions'])
+        fields = {'key': pick(self.keys), 'value': pick(self.values), 'amount': pick([5, 20]),
+                  'name': pick(['a', 'b', 'order placed', 'payment-authorization-ok']),
+                  'members': ','.join(self.nodes[:2])}
+        return {'do': command['id'], 'node': pick(self.nodes),
+                **{name: fields.get(name, pick(self.nodes)) for name in command['fields']}}
+
+    def lasting_fault(self):
+        kinds = [*({'do': kind, 'node': self.target()}
+                   for kind in ('crash', 'crash', 'pause', 'isolate')),
+                 {'do': 'loss', 'amount': self.pick([.3, 1])}]
+        if len(self.nodes) > 1:
+            order = self.random.sample(self.nodes, len(self.nodes))
+            split = self.random.randrange(1, len(order))
+            kinds += 2 * [{'do': 'partition', 'groups': [order[:split], order[split:]]}]
+            kinds += [{'do': 'cut', 'from': order[0], 'to': order[1], 'one-way': self.chance(.3)}]
+        return {**self.pick(kinds), **({'lasts': self.duration()} if self.chance(.7) else {})}
+
+    def other_fault(self):
+        pick, message = self.pick, {'kind': self.one_of('messages')}
+        kinds = [{'do': pick(['restart', 'resume', 'lose-disk']), 'node': self.target()},
+                 {'do': 'heal'},
+                 {'do': 'skew', 'node': self.target(), 'by': pick(['-2s', '50ms'])},
+                 {'do': pick(['drop', 'duplicate', 'hold', 'deliver']), 'message': message},
+                 {'do': 'delay', 'message': message, 'by': self.duration()}]
+        if len(self.nodes) > 1:
+            first, second = self.random.sample(self.nodes, 2)
+            kinds.append({'do': 'restore', 'from': first, 'to': second})
+        if self.protocol['timers']:
+            kinds.append({'do': 'fire', 'node': pick(self.nodes), 'timer': self.one_of('timers')})
+        return pick(kinds)
+
+    def script(self):
+        pick = self.pick
+        work = [self.operation] * 6 * bool(self.clients)
+        work += [self.command] * bool(self.protocol['actions'])
+        makers = self.random.choices(work, k=pick([0, 1, 2, 3, 4, 4, 6, 6, 8, 12])) if work else []
+        makers += [self.lasting_fault] * pick([0, 0, 1, 1, 2, 2, 3, 4])
+        makers += [self.other_fault] * pick([0, 0, 0, 1, 2])
+        actions = [{'at': self.instant(), **make()} for make in makers]
+        return sorted(actions, key=lambda a: int(a['at'][:-2])) if self.chance(.8) else actions
+
+    def expectations(self):
+        expected = []
+        if self.protocol['invariants'] and self.chance(.4):
+            expected.append({'invariant': self.one_of('invariants')})
+        if self.clients and self.chance(.4):
+            expected.append({'model': self.pick(MODELS)})
+            if self.chance(.2):
+                expected[-1]['verdict'] = 'violated'
+        return expected
+
+    def scenario(self):
+        has_workloads = self.chance(.3)
+        made = {'quorate': 1, 'protocol': self.protocol['id'], 'seed': self.seed,
+                'until': f'{self.end}ms', 'nodes': self.nodes, 'options': self.options(),
+                'network': self.network(),
+                'clients': [self.client(name, has_workloads and self.chance(.8))
+                            for name in self.clients],
+                'script': self.script(), 'expect': self.expectations()}
+        if self.protocol['faults'] and self.chance(.1):
+            made['fault'] = self.one_of('faults')
+        if self.chance(.12):
+            made['chaos'] = [{'do': self.pick(['crash', 'pause', 'partition', 'cut']),
+                              'rate': '2/s', 'lasts': self.duration()}]
+        if self.clients and self.chance(.12):
+            made['ending'] = {'at': made['until'], 'wait': f'{self.end // 2}ms'}
+            made['until'] = f'{2 * self.end}ms'
+        return {key: value for key, value in made.items() if value not in ([], {})}
+
+
+def parse_seeds(text):
+    match = re.fullmatch(r'(\d+)(?:\.\.(\d+))?', text)
+    chosen = match and range(int(match[1]), int(match[2] or match[1]) + 1)
+    if not chosen:
+        raise ValueError(f'"{text}" is neither a seed nor a range such as 1..100')
+    return chosen
+
+
+def seeds(n_sample=42, n_full=210):
+    return parse_seeds(os.environ.get('QUORATE_SEEDS') or f'1..{tap.sample_size(n_sample, n_full)}')
+
+
+def generate(folder, chosen, protocols=None):
+    """Writes a scenario for each chosen seed, and returns the cases in that order."""
+    protocols = protocols or protocol_ids()
+    cases, pending = {}, list(chosen)
+    for attempt in range(MAX_ATTEMPTS):
+        for seed in pending:
+            scenario = Draft(protocols[(seed - 1) % len(protocols)], seed, attempt).scenario()
+            path = Path(folder, f'{seed}.quorate.json')
+            path.write_text(json.dumps(scenario, ensure_ascii=False) + '\n', encoding='utf-8')
+            cases[seed] = Case(seed, str(path), scenario)
+        paths = [cases[seed].path for seed in pending]
+        valid = {file['path'] for i in range(0, len(paths), 1000)
+                 for file in ask('validate', *paths[i:i + 1000])['files'] if file['valid']}
+        pending = [seed for seed in pending if cases[seed].path not in valid]
+        if not pending:
+            return list(cases.values())
+    raise AssertionError(f'no valid scenario for the seeds {pending}')
+
+
+def check(holds, n_sample=42, n_full=210, protocols=None):
+    """Returns the results of holds (case) for all seeds. A failure gives its seed and scenario."""
+    results = []
+    with tempfile.TemporaryDirectory() as folder:
+        for case in generate(folder, seeds(n_sample, n_full), protocols):
+            text = Path(case.path).read_text(encoding='utf-8')
+            try:
+                results.append(holds(case))
+            except tap.Skip:
+                raise
+            except Exception as error:
+                raise AssertionError(f'QUORATE_SEEDS={case.seed} fails: {text}') from error
+    return results
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
+    parser.add_argument('seeds', type=parse_seeds, metavar='FIRST..LAST')
+    parser.add_argument('folder', type=Path, nargs='?',
+                        help='default: print each seed, a tab and its scenario')
+    options = parser.parse_args()
+    if options.folder:
+        options.folder.mkdir(parents=True, exist_ok=True)
+        generate(options.folder, options.seeds)
+        return
+    with tempfile.TemporaryDirectory() as folder:
+        for case in generate(folder, options.seeds):
+            print(case.seed, json.dumps(case.scenario, ensure_ascii=False), sep='\t')
+
+
+if __name__ == '__main__':
+    main()
