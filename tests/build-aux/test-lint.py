@@ -6,6 +6,7 @@ The results depend on linter versions, so .ci/run runs this and build-aux/check 
 """
 
 import json
+import os
 import re
 import shutil
 import sys
@@ -27,11 +28,11 @@ FAULTS = {
 }
 
 
-def lint(files, *options, exempt=(), status=0):
+def lint(files, *options, exempt=(), status=0, flags='', prepare=lambda tree: None):
     """Lints a tree that has only these files, and returns the tools that failed."""
-    with tempfile.TemporaryDirectory() as directory:
+    with tempfile.TemporaryDirectory(' tree') as directory:
         tree = Path(directory)
-        database = [{'file': f'../{name}', 'command': f'wrapper cc -c ../{name}'}
+        database = [{'file': f'../{name}', 'command': f'wrapper cc {flags} -c ../{name}'}
                     for name in files if name.endswith('new.c')]
         for name, text in {**files, '_build/compile_commands.json': json.dumps(database),
                            'build-aux/lint-exempt.txt': '\n'.join(['build-aux/lint', *exempt])
@@ -40,6 +41,7 @@ def lint(files, *options, exempt=(), status=0):
             (tree / name).write_text(text)
         for name in '.clang-format', '.clang-tidy', '.flake8', 'build-aux/lint':
             shutil.copy(ROOT / name, tree / name)
+        prepare(tree)
         output = tap.call(tree / 'build-aux/lint', *options, status=status)
     return re.findall('^== (.*)', output, re.MULTILINE)
 
@@ -72,11 +74,63 @@ def stale_exemption_fails():
     lint({}, exempt=['removed.c'], status=1)
 
 
-sys.exit(tap.run('/build-aux/lint', [
-    *((fails_unless_exempt, tool) for tool in FAULTS),
-    fix_reformats,
-    checks_headers_unless_exempt,
-    tests_are_linted_but_not_type_checked,
-    source_outside_the_build_is_an_error,
-    stale_exemption_fails,
-]))
+def stages_share_the_linters():
+    files = {**FAULTS['flake8'], **FAULTS['gcc']}
+    tap.same(lint(files, '--only=style', status=1), ['flake8'])
+    tap.same(lint(files, '--only=analysis', status=1), ['gcc'])
+
+
+def another_clone_gets_the_findings_from_the_cache():
+    def entries():
+        return {path: path.stat().st_ino for path in Path(cache).rglob('*') if path.is_file()}
+
+    files = {'new.c': NARROWING.replace('value', 'cached')}
+    n_before = len(entries())
+    tap.same(lint(files, status=1), ['gcc'])
+    written = entries()
+    tap.same(len(written), n_before + 2)
+    tap.same(lint(files, status=1), ['gcc'])
+    tap.same(entries(), written)
+
+
+def the_cache_follows_headers_flags_and_configuration():
+    def tighten(tree):
+        path = tree / '.clang-tidy'
+        path.write_text(path.read_text().replace('value: 70', 'value: 1'))
+
+    files = {'new.c': '#include "type.h"\n\n' + CLEAN.replace('int\n', 'Result\n'),
+             'type.h': 'typedef TYPE Result;\n'}
+    tap.same(lint(files, flags='-DTYPE=int'), [])
+    tap.same(lint(files, flags='-DTYPE=unsigned', status=1), ['gcc'])
+    tap.same(lint(files, flags='-DTYPE=int', prepare=tighten, status=1), ['clang-tidy'])
+    files['type.h'] = 'typedef unsigned Result;\n'
+    tap.same(lint(files, flags='-DTYPE=int', status=1), ['gcc'])
+
+
+def changed_files_are_those_of_the_branch_and_the_work_tree():
+    def commit(tree):
+        for words in ('init -b main', 'add new.py', 'commit -m old', 'switch -c topic',
+                      'add new.c', 'commit -m new'):
+            tap.call('git', '-c', 'user.name=test', '-c', 'user.email=test@example.org',
+                     *words.split(), cwd=tree)
+
+    files = {**FAULTS['flake8'], **FAULTS['gcc'], **FAULTS['shellcheck']}
+    tap.same(lint(files, '--changed', prepare=commit, status=1), ['shellcheck', 'gcc'])
+    tap.same(lint(files, '--since=HEAD', prepare=commit, status=1), ['shellcheck'])
+    lint(files, '--since=missing', prepare=commit, status=2)
+
+
+with tempfile.TemporaryDirectory() as cache:
+    os.environ['XDG_CACHE_HOME'] = cache
+    sys.exit(tap.run('/build-aux/lint', [
+        *((fails_unless_exempt, tool) for tool in FAULTS),
+        fix_reformats,
+        checks_headers_unless_exempt,
+        tests_are_linted_but_not_type_checked,
+        source_outside_the_build_is_an_error,
+        stale_exemption_fails,
+        stages_share_the_linters,
+        another_clone_gets_the_findings_from_the_cache,
+        the_cache_follows_headers_flags_and_configuration,
+        changed_files_are_those_of_the_branch_and_the_work_tree,
+    ]))
