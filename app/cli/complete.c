@@ -221,8 +221,8 @@ offer_value (Line               *self,
   else if (g_str_equal (option, "figure"))
     offer_figures (self);
   else if (g_str_equal (option, "theme"))
-    for (guint i = 0; i < QUO_N_THEMES; i++)
-      offer (self, quo_theme_kind_to_name (i), NULL);
+    for (guint i = 0; i <= QUO_N_THEMES; i++)
+      offer (self, i < QUO_N_THEMES ? quo_theme_kind_to_name (i) : "auto", NULL);
   else if (g_str_equal (option, "model") || g_str_equal (option, "for"))
     for (guint i = 0; i < QUO_N_MODELS; i++)
       offer (self, quo_model_spec (i)->id, quo_model_spec (i)->title);

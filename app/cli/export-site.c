@@ -48,7 +48,6 @@ quo_cli_export_site (const char *file, const char *output, const char *theme)
   g_autofree char *bundled = quo_shipped_path ("scenarios/" QUO_COURSE_BUNDLED QUO_COURSE_SUFFIX);
   QuoExportRequest request = { .path = output, .options.progress = show_progress };
   g_autoptr (GError) error = NULL;
-  QuoThemeKind kind;
 
   if (names_picture (output))
     return quo_cli_usage (_ ("a course is exported as a site, so -o must name a folder, not “%s”"),
@@ -61,8 +60,8 @@ quo_cli_export_site (const char *file, const char *output, const char *theme)
   if (loaded == NULL)
     return quo_cli_refuse (error);
   request.course = loaded->course;
-  if (theme != NULL && quo_theme_kind_by_name (theme, &kind))
-    request.options.theme = quo_theme_get (kind);
+  if (theme != NULL)
+    quo_export_set_theme (&request.options, theme);
 
   g_autoptr (QuoExportResult) result = quo_export (&request, &error);
 

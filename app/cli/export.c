@@ -207,14 +207,12 @@ static gboolean
 parse_theme (const char *name,
              QuoFigureSpec  *figure)
 {
-  QuoThemeKind kind;
-
   if (name == NULL)
     return TRUE;
-  if (!quo_theme_kind_by_name (name, &kind))
+  if (!quo_export_set_theme (&(QuoExportOptions) { 0 }, name))
     {
       quo_cli_usage (_("--theme must be one of light, dark, high-contrast, "
-                       "high-contrast-dark, not “%s”"), name);
+                       "high-contrast-dark, auto, not “%s”"), name);
       return FALSE;
     }
   figure->theme = name;
@@ -482,6 +480,11 @@ say_what_is_left_out (const QuoPicture      *picture,
 
   for (guint i = 0; !result->is_overview && result->omissions[i] != NULL; i++)
     g_printerr (_("quorate-cli: warning: %s\n"), result->omissions[i]);
+  if (result->glyph_warning != NULL)
+    g_printerr (_("quorate-cli: warning: %s\n"), result->glyph_warning);
+  if (result->is_split)
+    g_printerr (_("quorate-cli: warning: %s\n"),
+                _("the image is too large for one PNG file, so it was split into strips"));
   if (result->is_overview)
     g_printerr ("%s\n", _("The run is too large for one image, so an overview was drawn; use "
                           "--from and --to to select a time range"));
@@ -538,6 +541,9 @@ say_what_is_ignored (QuoRun                 *run,
                   klass);
   if (options->scale != 1 && (export->format != QUO_EXPORT_PNG || is_page (options)))
     g_printerr ("%s\n", _("--scale has an effect only on PNG output"));
+  if (g_strcmp0 (options->theme, "auto") == 0 && export->format != QUO_EXPORT_SVG
+      && !is_page (options))
+    g_printerr ("%s\n", _("--theme auto has an effect only on SVG and HTML output"));
 }
 
 static void
@@ -658,7 +664,8 @@ read_arguments (Options   *options,
     { "all", 0, 0, G_OPTION_ARG_NONE, &options->is_all,
       N_("Draw every message and operation instead of counting the routine ones"), NULL },
     { "theme", 0, 0, G_OPTION_ARG_STRING, &options->theme,
-      N_("Colour theme: light, dark, high-contrast or high-contrast-dark"), "THEME" },
+      N_("Colour theme: light, dark, high-contrast, high-contrast-dark, or auto to follow the "
+         "viewer of an SVG"), "THEME" },
     { "to-scale", 0, 0, G_OPTION_ARG_NONE, &options->is_to_scale,
       N_("Sequence diagram: draw the time axis to scale"), NULL },
     { "format", 'f', 0, G_OPTION_ARG_STRING, &options->format,

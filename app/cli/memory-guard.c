@@ -2,7 +2,7 @@
 
 /*
  * The engine stops a simulation at its memory limit, but it cannot know what a command derives
- * from the run: replay, monitor, history, checks and pictures. While a simulation exists, a thread
+ * from the run: replay, monitor, history, checks and layouts. While a simulation exists, a thread
  * therefore compares the resident memory of the whole process with a ceiling.
  */
 
@@ -222,12 +222,13 @@ quo_cli_guard_memory (void)
     quo_budget_set_observer (on_simulation);
 }
 
-/* Raises the ceiling by @n_bytes while the current simulation exists. */
+/* Raises the ceiling by @n_bytes while the current simulation exists. The largest request counts,
+ * because the ceiling also applies to the peak. */
 void
 quo_cli_allow_memory (double n_bytes)
 {
   g_mutex_lock (&guard.lock);
-  guard.extra_bytes = n_bytes;
+  guard.extra_bytes = MAX (guard.extra_bytes, n_bytes);
   g_mutex_unlock (&guard.lock);
 }
 

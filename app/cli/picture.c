@@ -4,6 +4,8 @@
 
 #include "picture.h"
 
+#include "memory-guard.h"
+
 #include <string.h>
 #include <unistd.h>
 
@@ -35,7 +37,7 @@ write_file (const char  *path,
   return quo_cli_output (path, markup, strlen (markup), error);
 }
 
-const QuoExportSink quo_cli_sink = { accept_file, write_file };
+const QuoExportSink quo_cli_sink = { accept_file, write_file, quo_cli_allow_memory };
 
 /* Chooses the format by @name, or else by the suffix of @path. Standard output defaults to SVG.
  * Returns FALSE after it has reported an error. */
@@ -88,10 +90,15 @@ quo_cli_draw (QuoScene        *scene,
               const char      *path)
 {
   g_autoptr (GError) error = NULL;
+  g_autofree char *warning = NULL;
   const QuoExportOptions options = {
-    .format = format, .info.title = quo_scene_get_title (scene), .sink = &quo_cli_sink
+    .format = format, .info.title = quo_scene_get_title (scene), .sink = &quo_cli_sink,
+    .glyph_warning = &warning
   };
   g_auto (GStrv) paths = quo_export_scene_to_file (scene, &options, path, &error);
+
+  if (paths != NULL && warning != NULL)
+    g_printerr (_("quorate-cli: warning: %s\n"), warning);
 
   return paths != NULL ? QUO_EXIT_OK : quo_cli_fail (error);
 }

@@ -207,7 +207,7 @@ def background_is_white_or_absent():
     assert max(corner_of_png('--theme=dark')) < 64
     opaque = Picture('two-phase-commit', '--view=sequence').source
     clear = Picture('two-phase-commit', '--view=sequence', '--transparent').source
-    for mark in ('class="background', 'paint-order', 'prefers-color-scheme'):
+    for mark in ('class="background', 'class="plate'):
         assert mark in opaque and mark not in clear, mark
 
 

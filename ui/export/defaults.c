@@ -341,12 +341,11 @@ quo_export_request_set_figure (QuoExportRequest *self, const QuoFigureSpec *figu
 {
   QuoPicture *picture = &self->picture;
   g_autoptr (QuoScenario) narrated = quo_record_told (quo_run_scenario (self->run));
-  QuoThemeKind theme;
 
   self->view = figure->view != NULL ? quo_diagram_class_find (figure->view) : NULL;
   self->filter = figure->only;
-  if (figure->theme != NULL && quo_theme_kind_by_name (figure->theme, &theme))
-    self->options.theme = quo_theme_get (theme);
+  if (figure->theme != NULL)
+    quo_export_set_theme (&self->options, figure->theme);
   *picture = (QuoPicture){
     .width = figure->width,
     .height = figure->height,
@@ -392,8 +391,8 @@ quo_export_take_stored_default (QuoExportRequest *request)
       || !quo_scenario_find_figure (scenario, "default", &figure, NULL) || is_changed (asked.run))
     return;
   quo_export_request_set_figure (request, &figure);
-  if (asked.options.theme != NULL)
-    request->options.theme = asked.options.theme;
+  if (asked.options.theme != NULL || asked.options.follows_viewer)
+    request->options = asked.options;
   if (own->width > 0)
     {
       picture->width = own->width;
@@ -456,6 +455,6 @@ quo_export_fill_in (QuoExportRequest *request, GStringChunk *texts)
     }
   picture->is_vector = request->options.format == QUO_EXPORT_SVG;
   /* Without a background, colours that follow the viewer's preference may be invisible. */
-  if (picture->is_transparent && request->options.theme == NULL)
+  if (picture->is_transparent && request->options.theme == NULL && !request->options.follows_viewer)
     request->options.theme = quo_theme_get (QUO_THEME_LIGHT);
 }

@@ -17,6 +17,9 @@
 /* A strip takes four bytes a px: 256 MiB at the most. */
 #define STRIP_PIXELS_MAX (64 * 1024 * 1024)
 
+/* Four for the surface, and at most one for the encoded file. */
+#define BYTES_PER_PIXEL 5.0
+
 /* One picture is split into at most this many files. */
 #define STRIPS_MAX 1000
 
@@ -81,6 +84,26 @@ quo_export_format_by_path (const char       *path,
   return FALSE;
 }
 
+/**
+ * quo_export_set_theme:
+ * @name: that of a theme, or "auto" to follow the viewer's light or dark preference
+ *
+ * Returns: whether @name is valid
+ */
+gboolean
+quo_export_set_theme (QuoExportOptions *options,
+                      const char       *name)
+{
+  gboolean is_auto = g_str_equal (name, "auto");
+  QuoThemeKind kind = QUO_THEME_LIGHT;
+
+  if (!is_auto && !quo_theme_kind_by_name (name, &kind))
+    return FALSE;
+  options->follows_viewer = is_auto;
+  options->theme = is_auto ? NULL : quo_theme_get (kind);
+  return TRUE;
+}
+
 static const QuoTheme *
 theme_of (const QuoExportOptions *options)
 {
@@ -104,6 +127,9 @@ paint_part (QuoScene               *scene,
   cairo_scale (cr, scale, scale);
   cairo_translate (cr, -part->x, -part->y);
   quo_painter_paint (scene, cr, theme, QUO_LAYERS_ALL, part);
+  if (options->glyph_warning != NULL && *options->glyph_warning == NULL
+      && part->x == 0 && part->y == 0)
+    *options->glyph_warning = quo_scene_check_glyphs (scene);
 }
 
 /* How a PNG too large for one is cut into strips, all but the last of one size. */
@@ -116,6 +142,7 @@ typedef struct
   gint64 strip_height;
   gint64 n_columns;
   gint64 n_rows;
+  gsize n_bytes_held;  /* by encoded files that are not written yet */
 } Strips;
 
 static gboolean
@@ -179,6 +206,9 @@ draw_strip (QuoScene                *scene,
     (float) (left / strips->scale), (float) (top / strips->scale),
     (float) (width / strips->scale), (float) (height / strips->scale)
   };
+
+  if (options->sink != NULL)
+    options->sink->reserve (BYTES_PER_PIXEL * width * height + (double) strips->n_bytes_held);
 
   cairo_surface_t *surface
     = cairo_image_surface_create (quo_scene_is_transparent (scene) ? CAIRO_FORMAT_ARGB32
@@ -343,7 +373,8 @@ quo_export_scene_to_bytes (QuoScene                *scene,
   if (options->format == QUO_EXPORT_SVG)
     {
       GString *out = g_string_new (NULL);
-      quo_svg_write (scene, options->theme, &options->info, out);
+      quo_svg_write (scene, options->follows_viewer ? options->theme : theme_of (options),
+                     &options->info, out);
       return g_string_free_to_bytes (out);
     }
   if (options->format == QUO_EXPORT_PDF)
@@ -488,6 +519,8 @@ draw_files (QuoScene                *scene,
 
   gint64 n = strips.n_rows * strips.n_columns;
 
+  for (guint i = 0; i < files->len; i++)
+    strips.n_bytes_held += g_bytes_get_size (g_array_index (files, File, i).bytes);
   for (gint64 i = 0; i < n; i++)
     {
       if (quo_export_is_stopped (options, done + share * (double) i / (double) n, error))
@@ -501,6 +534,7 @@ draw_files (QuoScene                *scene,
 
       if (file.bytes == NULL)
         return FALSE;
+      strips.n_bytes_held += g_bytes_get_size (file.bytes);
       file.path = quo_export_numbered_path (path, i + 1, n);
       g_array_append_val (files, file);
     }

@@ -36,6 +36,8 @@ typedef struct
   /* Called for each numbered @path that is derived from @requested, before any is written. */
   gboolean (*accept) (const char *requested, const char *path, GError **error);
   gboolean (*write) (const char *path, const void *data, gsize length, GError **error);
+  /* Called before a PNG is painted, with the memory that its pixels and earlier pages take. */
+  void (*reserve) (double n_bytes);
 } QuoExportSink;
 
 /* All zero is a good default: PNG, one px for each px of the scene, light. */
@@ -43,7 +45,11 @@ typedef struct
 {
   QuoExportFormat format;
   double scale;          /* of PNG; 0 counts as 1 */
-  const QuoTheme *theme; /* NULL: light, and in SVG dark where that is preferred */
+  const QuoTheme *theme; /* NULL: light; animations and web pages follow the viewer */
+  gboolean follows_viewer; /* without a theme, a still SVG does so too */
+  /* Gets a warning if a PNG or PDF lacks a glyph, unless it has one already; or NULL. The caller
+   * frees the text. quo_export() returns it in its result instead. */
+  char **glyph_warning;
   QuoPictureInfo info;
   /* The one file that may be replaced. Numbered files beside it are then never overwritten.
    * NULL allows replacing all of them. */
@@ -62,6 +68,8 @@ gboolean    quo_export_format_by_name (const char              *name,
 gboolean    quo_export_format_by_path (const char              *path,
                                        QuoExportFormat         *ret_format,
                                        GError                 **error);
+gboolean    quo_export_set_theme      (QuoExportOptions        *options,
+                                       const char              *name);
 
 GPtrArray  *quo_export_draw           (QuoDiagram              *diagram,
                                        const QuoPicture        *picture,

@@ -31,6 +31,7 @@ quo_export_result_free (QuoExportResult *self)
   g_strfreev (self->paths);
   g_clear_pointer (&self->bytes, g_bytes_unref);
   g_free (self->warning);
+  g_free (self->glyph_warning);
   g_free (self->tally);
   g_strfreev (self->omissions);
   g_strfreev (self->failures);
@@ -188,6 +189,29 @@ limit_times (QuoPicture *picture, QuoTime end)
     picture->panels[i] = MIN (picture->panels[i], end);
 }
 
+static QuoExportResult *
+write_request (QuoExportRequest self, GError **error)
+{
+  g_autoptr (QuoExportResult) result = g_new0 (QuoExportResult, 1);
+  g_autoptr (GPtrArray) drawn = self.scene != NULL ? only_scene (quo_scene_ref (self.scene)) : NULL;
+  g_autofree char *glyph_warning = NULL;
+
+  self.options.glyph_warning = &glyph_warning;
+  result->scale = 1;
+  result->view = self.view;
+  result->omissions = g_new0 (char *, 1);
+  if (drawn != NULL)
+    quo_picture_set_background (&self.picture, self.scene);
+  if (drawn != NULL      ? !quo_export_write_scenes (&self, drawn, result, error)
+      : self.is_in_steps ? !quo_export_steps (&self, result, error)
+                         : !draw_and_write (&self, result, error))
+    return NULL;
+  if (is_numbered (&self, result->paths))
+    result->warning = quo_export_describe_leftovers (self.path, result->paths);
+  result->glyph_warning = g_steal_pointer (&glyph_warning);
+  return g_steal_pointer (&result);
+}
+
 /**
  * quo_export:
  * @request: what to draw, and where to write it
@@ -213,8 +237,6 @@ quo_export (const QuoExportRequest *request, GError **error)
   limit_times (&self.picture, quo_run_end (self.run));
 
   QuoScenario *scenario = quo_run_scenario (self.run);
-  g_autoptr (QuoExportResult) result = g_new0 (QuoExportResult, 1);
-  g_autoptr (GPtrArray) drawn = self.scene != NULL ? only_scene (quo_scene_ref (self.scene)) : NULL;
   g_autofree char *seed = scenario != NULL
                             ? g_strdup_printf ("%" G_GUINT64_FORMAT, quo_scenario_seed (scenario))
                             : NULL;
@@ -223,7 +245,7 @@ quo_export (const QuoExportRequest *request, GError **error)
   g_autoptr (GStringChunk) texts = g_string_chunk_new (256);
   g_autoptr (QuoFind) only = NULL;
 
-  if (drawn == NULL && !check_view (&self, error))
+  if (self.scene == NULL && !check_view (&self, error))
     return NULL;
   if (self.filter != NULL && self.picture.only == NULL)
     {
@@ -231,7 +253,7 @@ quo_export (const QuoExportRequest *request, GError **error)
       if (only == NULL)
         return NULL;
     }
-  if (drawn == NULL && !self.is_in_steps && !check_ahead (&self, error))
+  if (self.scene == NULL && !self.is_in_steps && !check_ahead (&self, error))
     return NULL;
   if (!self.is_in_steps)
     quo_export_fill_in (&self, texts);
@@ -243,16 +265,5 @@ quo_export (const QuoExportRequest *request, GError **error)
     .time = quo_moment_is_step (self.run) ? NULL : time,
     .source = self.source,
   };
-  result->scale = 1;
-  result->view = self.view;
-  result->omissions = g_new0 (char *, 1);
-  if (drawn != NULL)
-    quo_picture_set_background (&self.picture, self.scene);
-  if (drawn != NULL      ? !quo_export_write_scenes (&self, drawn, result, error)
-      : self.is_in_steps ? !quo_export_steps (&self, result, error)
-                         : !draw_and_write (&self, result, error))
-    return NULL;
-  if (is_numbered (&self, result->paths))
-    result->warning = quo_export_describe_leftovers (self.path, result->paths);
-  return g_steal_pointer (&result);
+  return write_request (self, error);
 }

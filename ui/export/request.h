@@ -32,6 +32,8 @@ typedef struct
   char **paths;                /* the files that were written; NULL without a path */
   GBytes *bytes;               /* NULL with a path */
   char *warning;               /* about numbered files of an earlier export, or NULL */
+  char *glyph_warning;         /* about characters that a PNG or PDF draws as boxes, or NULL */
+  gboolean is_split;           /* a PNG was too large for one file */
   char *tally;                 /* what a still picture leaves out, or NULL */
   gboolean is_overview;        /* the run was too large for its details to be drawn */
   double scale;                /* below 1 if the diagram was shrunk to fit a page */

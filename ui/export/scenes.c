@@ -25,6 +25,7 @@ quo_export_write_scenes (const QuoExportRequest *request,
     result->bytes = quo_export_scene_to_bytes (scenes->pdata[0], &request->options, error);
   else
     result->paths = quo_export_scenes_to_file (scenes, &request->options, request->path, error);
+  result->is_split = result->paths != NULL && g_strv_length (result->paths) > scenes->len;
   return result->bytes != NULL || result->paths != NULL;
 }
 

@@ -69,6 +69,15 @@ quo_scene_get_background (QuoScene *self, const QuoTheme *theme)
   return quo_theme_get_rule (theme, is_white ? QUO_STYLE_PANEL : QUO_STYLE_BACKGROUND)->wash;
 }
 
+/* Returns the plate of @text before it is rotated. */
+QuoBox
+quo_scene_plate_box (QuoScene *self, const QuoItem *text)
+{
+  QuoBox box = quo_scene_text_box (self, text);
+
+  return (QuoBox){ box.x - PLATE_PAD, box.y, box.width + 2 * PLATE_PAD, box.height };
+}
+
 QuoColor
 quo_scene_get_wash (QuoScene *self, const QuoTheme *theme, QuoStyle style)
 {
@@ -135,11 +144,7 @@ find_covers (Cutter *self)
       QuoBox box;
 
       if (item->primitive == QUO_PRIMITIVE_TEXT && item->plate)
-        {
-          box = quo_scene_text_box (scene, item);
-          box.x -= PLATE_PAD;
-          box.width += 2 * PLATE_PAD;
-        }
+        box = quo_scene_plate_box (scene, item);
       else if (is_mask (item))
         box = (QuoBox){ p[0].x, p[0].y, p[1].x, p[1].y };
       else

@@ -24,5 +24,6 @@ gboolean quo_scene_is_transparent (QuoScene *self);
 void quo_scene_set_tally (QuoScene *self, const char *text);
 const char *quo_scene_get_tally (QuoScene *self);
 void quo_scene_check_texts (QuoScene *self, QuoCoverage coverage);
+char *quo_scene_check_glyphs (QuoScene *self);
 
 G_END_DECLS

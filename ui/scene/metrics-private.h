@@ -19,6 +19,7 @@ PangoLayout *quo_metrics_get_layout   (QuoMetrics *self,
                                        double      size,
                                        const char *text);
 guint        quo_metrics_get_n_layouts (QuoMetrics *self);
+char        *quo_metrics_dup_custom_family (QuoMetrics *self);
 gboolean     quo_font_is_bold         (QuoFont     font);
 
 G_END_DECLS

@@ -255,6 +255,27 @@ describe_font (QuoMetrics *self,
   return description;
 }
 
+/*< private >
+ * quo_metrics_dup_custom_family:
+ *
+ * The requested family may be an alias such as "Sans", or not be installed.
+ *
+ * Returns: (transfer full) (nullable): the family that is really used; %NULL for the usual one
+ */
+char *
+quo_metrics_dup_custom_family (QuoMetrics *self)
+{
+  if (g_str_equal (self->family, QUO_FONT_FAMILY))
+    return NULL;
+
+  g_autoptr (PangoFontDescription) wanted = describe_font (self, QUO_FONT_BODY, REFERENCE_SIZE);
+  g_autoptr (PangoFont) font = pango_context_load_font (get_context (self), wanted);
+  g_autoptr (PangoFontDescription) found = font != NULL ? pango_font_describe (font) : NULL;
+  const char *family = found != NULL ? pango_font_description_get_family (found) : NULL;
+
+  return g_strcmp0 (family, "DejaVu Sans") != 0 ? g_strdup (family) : NULL;
+}
+
 static PangoLayout *
 make_layout (QuoMetrics *self,
              QuoFont     font,

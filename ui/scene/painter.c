@@ -11,9 +11,6 @@
 #include "scene/metrics-private.h"
 #include "scene/sprite-private.h"
 
-/* How much of what lies behind a text's plate is hidden. */
-#define PLATE_ALPHA 0.86f
-
 typedef struct
 {
   QuoScene *scene;
@@ -464,12 +461,12 @@ paint_text (Painter       *self,
     }
   if (item->plate)
     {
-      QuoBox box = quo_scene_text_box (self->scene, item);
+      QuoBox box = quo_scene_plate_box (self->scene, item);
 
       set_color (self,
                  quo_scene_get_wash (self->scene, self->theme, QUO_STYLE_BACKGROUND),
-                 PLATE_ALPHA * item->opacity);
-      cairo_rectangle (self->cr, box.x - 2, box.y, box.width + 4, box.height);
+                 QUO_PLATE_ALPHA * item->opacity);
+      cairo_rectangle (self->cr, box.x, box.y, box.width, box.height);
       cairo_fill (self->cr);
     }
 

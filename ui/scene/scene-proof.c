@@ -3,6 +3,7 @@
 /* Finds the texts and shapes that a reader cannot see in full, whichever layout drew them. */
 
 #include "scene/finish.h"
+#include "scene/metrics-private.h"
 #include "scene/scene-private.h"
 
 #include <glib/gi18n-lib.h>
@@ -155,4 +156,43 @@ quo_scene_check_texts (QuoScene *self, QuoCoverage coverage)
         count (&cut, text);
     }
   report (self, &shortened, &cut);
+}
+
+/**
+ * quo_scene_check_glyphs:
+ *
+ * Returns: (transfer full) (nullable): a warning about the first visible text in which the painter
+ *   draws a box instead of a character
+ */
+char *
+quo_scene_check_glyphs (QuoScene *self)
+{
+  g_return_val_if_fail (self != NULL, NULL);
+
+  gboolean has_ascii = FALSE;
+
+  for (guint i = 0; i < self->items->len; i++)
+    {
+      const QuoItem *item = quo_scene_item (self, i);
+      const char *text = quo_scene_string (self, item->text);
+
+      /* Laying out is slow, so one ASCII text stands for all of them. */
+      if (item->primitive != QUO_PRIMITIVE_TEXT || *text == '\0'
+          || (has_ascii && g_str_is_ascii (text)))
+        continue;
+
+      QuoBox window = window_of (self, item), bounds = quo_scene_get_bounds (self, i);
+
+      if (!quo_boxes_overlap (&window, &bounds))
+        continue;
+
+      PangoLayout *layout = quo_metrics_get_layout (self->metrics, item->font, item->size, text);
+
+      if (pango_layout_get_unknown_glyphs_count (layout) > 0)
+        return g_strdup_printf (_ ("characters without a font are drawn as boxes, as in “%s”; "
+                                   "install a font that has them, or export as SVG"),
+                                text);
+      has_ascii |= g_str_is_ascii (text);
+    }
+  return NULL;
 }

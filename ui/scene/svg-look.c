@@ -76,7 +76,7 @@ quo_svg_look_of (QuoSvg        *self,
     {
       look.font = item->font;
       look.align = item->align;
-      look.plate = item->plate;
+      look.plate = item->plate && !self->is_still;
       look.size
         = item->size > 0
             ? item->size
@@ -172,6 +172,12 @@ put_look_shape (QuoSvg     *self,
         put (self, "paint-order:stroke;stroke-width:4;");
       return;
     }
+  if (look->plate)
+    {
+      put (self, "fill-opacity:");
+      put_number (self, QUO_PLATE_ALPHA);
+      put_character (self, ';');
+    }
   if (look->inside == QUO_INSIDE_NONE && !look->is_head)
     put (self, "fill:none;");
   if (look->width > 0)
@@ -209,6 +215,20 @@ put_rules (QuoSvg         *self,
     }
 }
 
+/* Names the font in which the scene was measured. The substitute for an interface font is
+ * narrow, so that texts stay in their boxes on a system without that font. */
+static void
+put_families (QuoSvg *self)
+{
+  g_autofree char *family = quo_metrics_dup_custom_family (self->scene->metrics);
+
+  if (family == NULL)
+    put (self, QUO_FONT_FAMILY);
+  else
+    g_string_append_printf (self->out, "'%s', Arial, sans-serif",
+                            g_strdelimit (family, "'\\<>&\n", ' '));
+}
+
 /*< private >
  * quo_svg_put_style:
  *
@@ -217,8 +237,9 @@ put_rules (QuoSvg         *self,
 void
 quo_svg_put_style (QuoSvg *self)
 {
-  put (self, "<style>\ntext{font-family:" QUO_FONT_FAMILY ";white-space:pre;"
-             "stroke-linejoin:round}\npath,polyline{stroke-linejoin:round}\n");
+  put (self, "<style>\ntext{font-family:");
+  put_families (self);
+  put (self, ";white-space:pre;stroke-linejoin:round}\npath,polyline{stroke-linejoin:round}\n");
   if (self->theme != NULL)
     put_rules (self, self->theme, FALSE);
   else

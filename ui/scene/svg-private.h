@@ -20,7 +20,7 @@ typedef struct
   guint8 font;
   guint8 align;
   guint8 is_head; /* filled with the ink, and without a stroke */
-  guint8 plate;
+  guint8 plate;   /* a text has a halo; a shape is the plate of a text */
 } QuoLook;
 
 typedef struct
@@ -35,6 +35,9 @@ typedef struct
   GError **error;
   gboolean is_untitled;   /* elements have neither title nor id */
   gboolean measures_texts; /* a text has its width in the attribute data-room */
+  /* Plates are rectangles, because office programs ignore paint-order. Only browsers play
+   * animations, where a halo saves an element for each label. */
+  gboolean is_still;
   gboolean has_failed;
 } QuoSvg;
 

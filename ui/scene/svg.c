@@ -4,6 +4,7 @@
 
 #include "scene/svg-private.h"
 
+#include "scene/background-private.h"
 #include "scene/direction.h"
 
 #include <math.h>
@@ -21,6 +22,16 @@ put_attribute (QuoSvg     *self,
   put (self, "=\"");
   put_number (self, value);
   put_character (self, '"');
+}
+
+static void
+put_box (QuoSvg       *self,
+         const QuoBox *box)
+{
+  put_attribute (self, "x", box->x);
+  put_attribute (self, "y", box->y);
+  put_attribute (self, "width", box->width);
+  put_attribute (self, "height", box->height);
 }
 
 static void
@@ -363,21 +374,10 @@ put_mark (QuoSvg         *self,
 }
 
 static void
-put_text (QuoSvg        *self,
-          const QuoItem *item,
-          const QuoLook *look,
-          QuoPoint       at)
+put_rotation (QuoSvg        *self,
+              const QuoItem *item,
+              QuoPoint       at)
 {
-  const char *text = quo_scene_string (self->scene, item->text);
-  gboolean is_right_to_left = text != NULL && quo_text_is_right_to_left (text);
-
-  put (self, "<text");
-  put_class (self, item, look);
-  if (self->measures_texts && text != NULL)
-    put_attribute (self, "data-room",
-                   ceil (quo_metrics_get_width (self->scene->metrics, item->font, look->size, text)));
-  put_attribute (self, "x", at.x);
-  put_attribute (self, "y", at.y);
   if (item->turns != 0)
     {
       /* The leading space makes a reel treat the numbers as coordinates. */
@@ -386,6 +386,47 @@ put_text (QuoSvg        *self,
       put_point (self, ' ', at.x, at.y);
       put (self, ")\"");
     }
+}
+
+static const QuoLook plate_look
+  = { .style = QUO_STYLE_BACKGROUND, .inside = QUO_INSIDE_WASH, .plate = TRUE };
+
+static void
+put_plate (QuoSvg        *self,
+           const QuoItem *text,
+           QuoPoint       at)
+{
+  QuoBox box = quo_scene_plate_box (self->scene, text);
+
+  put (self, "<rect class=\"plate a");
+  put_integer (self, quo_svg_number_look (self, &plate_look));
+  put_character (self, '"');
+  if (text->opacity < 1)
+    put_attribute (self, "opacity", text->opacity);
+  put_box (self, &box);
+  put_rotation (self, text, at);
+  put (self, "/>\n");
+}
+
+static void
+put_text (QuoSvg        *self,
+          const QuoItem *item,
+          const QuoLook *look,
+          QuoPoint       at)
+{
+  const char *text = quo_scene_string (self->scene, item->text);
+  gboolean is_right_to_left = text != NULL && quo_text_is_right_to_left (text);
+
+  if (item->plate && self->is_still)
+    put_plate (self, item, at);
+  put (self, "<text");
+  put_class (self, item, look);
+  if (self->measures_texts && text != NULL)
+    put_attribute (self, "data-room",
+                   ceil (quo_metrics_get_width (self->scene->metrics, item->font, look->size, text)));
+  put_attribute (self, "x", at.x);
+  put_attribute (self, "y", at.y);
+  put_rotation (self, item, at);
   put_character (self, '>');
   put_element (self, "title", quo_scene_string (self->scene, item->title));
   /* A browser would order the words from the left. Unlike the property "direction", an
@@ -594,6 +635,8 @@ collect_looks (QuoSvg *self)
       if (is_plain_arrow (item, &look))
         look.inside = QUO_INSIDE_INK;
       quo_svg_number_look (self, &look);
+      if (item->plate)
+        quo_svg_number_look (self, &plate_look);
       if (item->head == QUO_HEAD_NONE && item->tail == QUO_HEAD_NONE)
         continue;
       QuoLook head = quo_svg_look_of_head (item);
@@ -615,10 +658,7 @@ quo_svg_put_content (QuoSvg *self)
       const QuoBox *clip = quo_scene_clip (scene, i);
       g_string_append_printf (self->out, "<clipPath id=\"quo-clip-%u\"><rect",
                               i);
-      put_attribute (self, "x", clip->x);
-      put_attribute (self, "y", clip->y);
-      put_attribute (self, "width", clip->width);
-      put_attribute (self, "height", clip->height);
+      put_box (self, clip);
       put (self, "/></clipPath>\n");
     }
   if (!scene->is_transparent)
@@ -637,6 +677,7 @@ write_picture (QuoSvg               *self,
                const QuoPictureInfo *info)
 {
   QuoScene *scene = self->scene;
+  self->is_still = TRUE;
   quo_svg_init_looks (self);
   collect_looks (self);
 

@@ -20,7 +20,7 @@ static const QuoForm view_form = {
   .expected = N_ ("a view such as “network” or “sequence”"),
 };
 static const char *const themes[] = {
-  "light", "dark", "high-contrast", "high-contrast-dark", NULL,
+  "light", "dark", "high-contrast", "high-contrast-dark", "auto", NULL,
 };
 static const QuoForm theme_form = {
   .kind = QUO_FORM_ENUM,

@@ -407,7 +407,7 @@ test_svg (Fixture       *fixture,
   g_assert_cmpstr (paths[0], ==, path);
   g_autofree char *contents = NULL;
   g_assert_true (g_file_get_contents (path, &contents, NULL, NULL));
-  g_assert_nonnull (strstr (contents, "prefers-color-scheme"));
+  g_assert_null (strstr (contents, "prefers-color-scheme"));
   g_assert_nonnull (strstr (contents, ">leader</text>"));
   g_assert_nonnull (strstr (contents, "<title>Raft, 5 nodes</title>"));
 }
