@@ -2,6 +2,7 @@
 
 /* Reads a scenario from text, which it keeps for the writer. */
 
+#include "scenario/migrate.h"
 #include "scenario/reader/reader-private.h"
 #include "json/scan.h"
 
@@ -14,23 +15,27 @@ new_from_text (const char *name, char *text, gsize length, GError **error)
   g_autofree char *own = text;
   g_autoptr (GError) json_error = NULL;
   g_autoptr (QuoJson) root = quo_json_scan_jsonc (name, text, length, &json_error);
+  g_autoptr (QuoScenario) written = NULL;
   QuoScenario *self;
 
   if (root == NULL)
     return quo_scenario_fail_json (name, g_steal_pointer (&json_error), error);
 
-  self = quo_scenario_new_from_tree (name, root, error);
-  if (self == NULL)
+  written = quo_scenario_new_from_tree (name, root, error);
+  if (written == NULL)
     {
       quo_reader_find_more_errors (name, root, length, error);
       return NULL;
     }
+  self = quo_scenario_migrate (written, error);
+  if (self == NULL)
+    return NULL;
 
   self->source = g_new0 (QuoSource, 1);
   g_atomic_ref_count_init (&self->source->ref_count);
   self->source->text = g_steal_pointer (&own);
   self->source->length = length;
-  self->source->root = quo_json_ref (self->root);
+  self->source->root = quo_json_ref (written->root);
 
   return self;
 }

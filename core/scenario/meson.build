@@ -49,6 +49,7 @@ scenario_sources = files (
   'lint/warnings.c',
   'load.c',
   'measures.c',
+  'migrate.c',
   'participants.c',
   'program.c',
   'reader/check.c',

@@ -173,6 +173,8 @@ static const QuoKey remove_keys[] = {
   ASK_KEYS, LEVEL_KEY,
   { "key", &quo_form_name, OPT, N_("key to modify (default: x)") },
   { "value", &text_or_number, OPT, N_("element to remove (default: the whole key)") },
+  { "evict", &quo_form_bool, OPT,
+    N_("if “node” is a cache, evict its entry instead of deleting the key (default: true)") },
   { NULL }
 };
 static const QuoKey cas_keys[] = {

@@ -372,6 +372,7 @@ add_operation (QuoReader *reader,
 {
   const QuoJson *client = quo_json_get (item->json, "client");
   const QuoJson *node = quo_json_get (item->json, "node");
+  const QuoJson *evict = quo_json_get (item->json, "evict");
   QuoAction *action = add_action (reader, item, QUO_ACTION_OP);
 
   if (action == NULL)
@@ -403,7 +404,8 @@ add_operation (QuoReader *reader,
   action->has_node = TRUE;
   if (!read_one (reader, node, &action->node))
     return FALSE;
-  quo_reader_eviction (reader, action);
+  if (evict == NULL || quo_json_truth (evict))
+    quo_reader_eviction (reader, action);
 
   return TRUE;
 }
