@@ -9,6 +9,7 @@
 #include "program.h"
 #include "reading.h"
 #include "run/record.h"
+#include "scenario/migrate.h"
 #include "scenario/program.h"
 #include "warnings.h"
 
@@ -64,7 +65,8 @@ quo_cli_load (const char  *file,
 
   /* No variant can tell whether the saved run has changed. */
   record = quo_json_get (quo_scenario_json (scenario), "saved-with");
-  if (quo_json_get (record, "run") != NULL && is_self_contained (scenario))
+  if ((quo_json_get (record, "run") != NULL || quo_scenario_is_saved_before (scenario, 4))
+      && !quo_scenario_has_programs (scenario))
     quo_run_unref (quo_cli_simulate (scenario, file));
 
   return scenario;

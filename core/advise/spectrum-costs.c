@@ -4,6 +4,7 @@
 
 #include "advise/spectrum-private.h"
 #include "run/verdicts.h"
+#include "sim/links.h"
 
 #include <math.h>
 
@@ -108,7 +109,7 @@ read_trace (Reader *self)
           self->cut.from = event.time;
           read_sides (self, &event);
         }
-      else if (kind == QUO_EVENT_LINKS && event.what == QUO_LINKS_HEAL
+      else if (kind == QUO_EVENT_LINKS && quo_links_unites (&event)
                && self->cut.from != QUO_TIME_NEVER)
         self->cut.to = MIN (self->cut.to, event.time);
       else if (kind == QUO_EVENT_CRASH && crashed == G_MAXUINT)

@@ -4,6 +4,7 @@
 
 #include "base/each.h"
 #include "experiment/plan-private.h"
+#include "sim/links.h"
 
 #include <string.h>
 
@@ -38,6 +39,8 @@ change_network (QuoExperimentWalk *walk, const QuoEvent *event)
 
       for (guint i = 0; i < walk->planner->plan.n_nodes + walk->planner->plan.n_clients; i++)
         walk->network.groups[i] = rows[i];
+      if (quo_links_is_repair (walk->trace, event))
+        return "restore";
       return action != NULL && action->kind == QUO_ACTION_ISOLATE ? "isolate" : "partition";
     }
   if (event->what == QUO_LINKS_HEAL)

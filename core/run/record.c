@@ -9,10 +9,12 @@
 #include "run/record.h"
 
 #include "json/scan.h"
+#include "scenario/migrate.h"
 #include "scenario/program.h"
 #include "run/record-private.h"
 #include "run/run-private.h"
 #include "scenario/scenario-private.h"
+#include "sim/faults.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -216,7 +218,7 @@ quo_record_warning (QuoRun *run)
  * @run: a run
  *
  * Returns: (transfer full) (nullable): a sentence if the scenario is unchanged since it
- *   was saved, but its run differs
+ *   was saved, but its run differs, or if the version that saved it ran its faults differently
  */
 char *
 quo_record_check (QuoRun *run)
@@ -228,6 +230,14 @@ quo_record_check (QuoRun *run)
   g_return_val_if_fail (run != NULL, NULL);
 
   scenario = quo_run_scenario (run);
+  /* This needs no digest, which a file from a search or without "until" lacks. */
+  if (scenario != NULL && quo_scenario_is_saved_before (scenario, 4)
+      && quo_sim_departs_from_former_faults (quo_run_sim (run)))
+    return g_strdup_printf (
+      _("This scenario ran differently when it was saved with Quorate %s. Each timed fault now "
+        "ends independently, before other actions at that time. The narration and expectations "
+        "may no longer apply."),
+      recorded (scenario, "version"));
   /* A program that has changed is told by quo_run_program_warning(). */
   if (scenario == NULL || recorded (scenario, "run") == NULL || scenario->command != NULL)
     return NULL;

@@ -85,13 +85,17 @@ event_text (Chain   *self,
   return g_string_free (text, FALSE);
 }
 
-/* Finds the latest change of the network that cut this link. */
+/* Finds the change of the network since which this link was cut. A fault that ended before the
+ * message was sent is not the cause, nor is one that only divided a partition further. */
 static guint32
 find_cut (Chain   *self,
           guint32  loss,
           guint    from,
           guint    to)
 {
+  guint32 send = quo_trace_cause (self->trace, loss), partition = QUO_NO_EVENT;
+  gboolean is_restored = FALSE, is_joined = FALSE;
+
   for (guint32 i = loss; i-- > 0 && loss - i < SEARCHED_MAX;)
     {
       QuoEvent links;
@@ -102,14 +106,24 @@ find_cut (Chain   *self,
 
       g_autofree gint64 *rows = quo_event_rows (&links);
 
-      if (links.what == QUO_LINKS_PARTITION && links.n_rows > MAX (from, to)
-          && rows[from] != rows[to])
-        return i;
-      if (links.what == QUO_LINKS_CUT && links.values[0] == from && links.values[1] == to)
-        return i;
+      if (links.what == QUO_LINKS_PARTITION || links.what == QUO_LINKS_HEAL)
+        {
+          if (!is_joined && links.n_rows > MAX (from, to) && rows[from] != rows[to])
+            partition = i;
+          else if (partition != QUO_NO_EVENT)
+            break;
+          else
+            is_joined = i < send;
+        }
+      else if (links.values[0] == from && links.values[1] == to)
+        {
+          if (links.what == QUO_LINKS_CUT && !is_restored && partition == QUO_NO_EVENT)
+            return i;
+          is_restored |= links.what == QUO_LINKS_RESTORE && i < send;
+        }
     }
 
-  return QUO_NO_EVENT;
+  return partition;
 }
 
 static guint32

@@ -116,6 +116,21 @@ resolve (QuoSim            *self,
     }
 }
 
+/* Returns the fault that @action begins now. */
+static QuoFault
+fault_of (QuoSim          *self,
+          const QuoAction *action,
+          guint            node,
+          guint32          cause)
+{
+  return (QuoFault) {
+    .kind = action->kind == QUO_ACTION_LOSE_DISK ? QUO_ACTION_CRASH : action->kind,
+    .node = node, .is_one_way = action->is_one_way, .amount = action->number,
+    .end = action->lasts > 0 ? self->now + action->lasts : QUO_TIME_NEVER,
+    .cause = cause, .action = self->outcomes.running,
+  };
+}
+
 /* Nodes that no group names are together on a side of their own. */
 static QuoMissReason
 partition (QuoSim          *self,
@@ -124,7 +139,8 @@ partition (QuoSim          *self,
 {
   guint32 *groups = g_new (guint32, self->n_participants);
   guint n_groups = action->groups->len;
-  QuoMissReason reason = QUO_MISS_ONE_SIDE;
+  QuoFault fault = fault_of (self, action, 0, cause);
+  gboolean lacks_node = FALSE;
 
   for (guint i = 0; i < self->n_participants; i++)
     groups[i] = n_groups;
@@ -138,7 +154,7 @@ partition (QuoSim          *self,
                               &g_array_index (group, QuoSelector, i), i);
 
           if (node < 0)
-            reason = QUO_MISS_NO_NODE;
+            lacks_node = TRUE;
           else if (groups[node] == n_groups)
             groups[node] = g;
         }
@@ -146,56 +162,11 @@ partition (QuoSim          *self,
   for (guint i = self->n_nodes; i < self->n_participants; i++)
     if (groups[i] == n_groups)
       groups[i] = groups[self->config->clients[i - self->n_nodes].home];
-  for (guint i = 1; i < self->n_participants && reason == QUO_MISS_ONE_SIDE; i++)
-    if (groups[i] != groups[0])
-      reason = QUO_MISS_NONE;
-  quo_network_partition (self, groups, cause);
+  fault.sides = groups;
 
-  return reason;
-}
+  QuoMissReason reason = quo_fault_begin (self, fault);
 
-static QuoMissReason
-isolate (QuoSim  *self,
-         guint    node,
-         guint32  cause)
-{
-  guint32 *groups = g_new0 (guint32, self->n_participants);
-  guint32 highest = 0;
-  guint32 side;
-  QuoMissReason reason = self->n_nodes > 1 ? QUO_MISS_ALREADY_CUT : QUO_MISS_ONE_SIDE;
-
-  for (guint i = 0; self->groups != NULL && i < self->n_participants; i++)
-    groups[i] = self->groups[i];
-
-  /* Numbers stay small: they are shown. */
-  for (guint i = 0; i < self->n_participants; i++)
-    if (i != node)
-      highest = MAX (highest, groups[i]);
-  side = groups[node];
-  groups[node] = highest + 1;
-  /* The clients beside it go with it, unless a partition set them apart. */
-  for (guint i = self->n_nodes; i < self->n_participants; i++)
-    if (self->config->clients[i - self->n_nodes].home == node && groups[i] == side)
-      groups[i] = highest + 1;
-  for (guint i = 0; i < self->n_participants; i++)
-    if (groups[i] == side && side != groups[node])
-      reason = QUO_MISS_NONE;
-  quo_network_partition (self, groups, cause);
-
-  return reason;
-}
-
-static void
-cut (QuoSim   *self,
-     guint     from,
-     guint     to,
-     gboolean  is_one_way,
-     gboolean  is_cut,
-     guint32   cause)
-{
-  quo_network_cut (self, from, to, is_cut, cause);
-  if (!is_one_way)
-    quo_network_cut (self, to, from, is_cut, cause);
+  return lacks_node ? QUO_MISS_NO_NODE : reason;
 }
 
 /* Returns why a node cannot take a step, or QUO_MISS_NONE if it can. */
@@ -284,23 +255,6 @@ operate (QuoSim          *self,
   return task.increment != QUO_INCREMENT_NONE ? QUO_MISS_NOT_READ : QUO_MISS_NONE;
 }
 
-/* @node may be QUO_ALL_NODES. */
-static QuoMissReason
-set_loss (QuoSim          *self,
-          const QuoAction *action,
-          guint            node,
-          guint32          cause)
-{
-  double before = node == QUO_ALL_NODES ? self->extra_loss
-                  : self->node_loss != NULL ? self->node_loss[node] : 0;
-
-  quo_network_set_loss (self, node, action->number, cause);
-  if (action->lasts > 0)
-    quo_effect_after (self, action->lasts, &(QuoEffect) { QUO_ACTION_LOSS, node, .cause = cause });
-
-  return before > 0 || action->number > 0 ? QUO_MISS_NONE : QUO_MISS_NO_CHANGE;
-}
-
 /* At time 0 the options are in force already: see quo_actions_preset (). */
 static QuoMissReason
 set_option (QuoSim          *self,
@@ -321,46 +275,29 @@ act_on_node (QuoSim          *self,
              guint            node,
              guint32          cause)
 {
-  QuoEffect effect = { QUO_ACTION_RESTART, node, 0, 0, FALSE, cause };
-
   if (node >= self->n_nodes)
     return QUO_MISS_NO_NODE;
 
-  QuoLife life = quo_sim_node (self, node)->life;
   QuoMissReason reason = QUO_MISS_NONE;
 
   switch (action->kind)
     {
     case QUO_ACTION_CRASH:
-      quo_life_crash (self, node, cause);
-      reason = life == QUO_LIFE_DOWN ? QUO_MISS_NODE_DOWN : QUO_MISS_NONE;
-      break;
-    case QUO_ACTION_RESTART:
-      quo_life_restart (self, node, cause);
-      reason = life == QUO_LIFE_DOWN ? QUO_MISS_NONE : QUO_MISS_NOT_DOWN;
-      break;
     case QUO_ACTION_PAUSE:
-      quo_life_pause (self, node, cause);
-      reason = miss_unless_up (life);
-      effect.kind = QUO_ACTION_RESUME;
-      break;
-    case QUO_ACTION_RESUME:
-      quo_life_resume (self, node, cause);
-      reason = life == QUO_LIFE_PAUSED ? QUO_MISS_NONE : QUO_MISS_NOT_PAUSED;
-      break;
     case QUO_ACTION_ISOLATE:
-      reason = isolate (self, node, cause);
-      effect.kind = QUO_ACTION_HEAL;
-      break;
     case QUO_ACTION_LOSS:
-      return set_loss (self, action, node, cause);
+      return quo_fault_begin (self, fault_of (self, action, node, cause));
+    case QUO_ACTION_RESTART:
+      return quo_fault_restart (self, node, cause);
+    case QUO_ACTION_RESUME:
+      return quo_fault_resume (self, node, cause);
     case QUO_ACTION_SKEW:
       if (action->duration == 0 && action->number == quo_node_drift (quo_sim_node (self, node)))
         reason = QUO_MISS_NO_CHANGE;
       quo_life_skew (self, node, action->duration, action->number, cause);
       break;
     case QUO_ACTION_LOSE_DISK:
-      quo_life_crash (self, node, cause);
+      quo_fault_begin (self, fault_of (self, action, node, cause));
       quo_disk_lose (quo_sim_node (self, node), cause);
       break;
     case QUO_ACTION_FIRE:
@@ -372,9 +309,6 @@ act_on_node (QuoSim          *self,
     default:
       break;
     }
-
-  if (action->lasts > 0)
-    quo_effect_after (self, action->lasts, &effect);
 
   return reason;
 }
@@ -395,12 +329,6 @@ act_on_selected (QuoSim          *self,
   return reason;
 }
 
-static guint
-n_cuts (const QuoSim *self)
-{
-  return self->cuts != NULL ? g_hash_table_size (self->cuts) : 0;
-}
-
 static QuoMissReason
 act_on_links (QuoSim          *self,
               const QuoAction *action,
@@ -408,8 +336,6 @@ act_on_links (QuoSim          *self,
 {
   int from = resolve (self, action, &action->from, 0);
   int to = resolve (self, action, &action->to, 1);
-  QuoEffect effect = { QUO_ACTION_RESTORE, 0, 0, 0, FALSE, cause };
-  guint n_cuts_before = n_cuts (self);
 
   if (from < 0 || to < 0)
     return QUO_MISS_NO_NODE;
@@ -424,23 +350,12 @@ act_on_links (QuoSim          *self,
       return QUO_MISS_NONE;
     }
 
-  cut (self, (guint) from, (guint) to, action->is_one_way,
-       action->kind == QUO_ACTION_CUT, cause);
-  if (action->lasts > 0)
-    {
-      effect.from = (guint) from;
-      effect.to = (guint) to;
-      effect.is_one_way = action->is_one_way;
-      quo_effect_after (self, action->lasts, &effect);
-    }
+  QuoFault link = fault_of (self, action, (guint) from, cause);
 
-  if (n_cuts (self) != n_cuts_before)
-    return QUO_MISS_NONE;
-  if (action->kind == QUO_ACTION_CUT)
-    return QUO_MISS_ALREADY_CUT;
+  link.to = (guint) to;
 
-  return quo_network_is_cut (self, (guint) from, (guint) to) ? QUO_MISS_PARTITIONED
-                                                             : QUO_MISS_NOT_CUT;
+  return action->kind == QUO_ACTION_CUT ? quo_fault_begin (self, link)
+                                        : quo_fault_restore (self, &link);
 }
 
 /* Unlike a crash, these faults change no node's state. */
@@ -457,23 +372,20 @@ act (QuoSim  *self,
      guint32  cause)
 {
   const QuoAction *action = action_at (self, index);
-  QuoEffect heal = { QUO_ACTION_HEAL, 0, 0, 0, FALSE, cause };
   QuoMissReason reason;
 
   switch (action->kind)
     {
     case QUO_ACTION_PARTITION:
       reason = partition (self, action, cause);
-      if (action->lasts > 0)
-        quo_effect_after (self, action->lasts, &heal);
       break;
     case QUO_ACTION_HEAL:
-      reason = self->groups != NULL || self->cuts != NULL ? QUO_MISS_NONE : QUO_MISS_NOT_CUT;
-      quo_network_heal (self, cause);
+      reason = quo_fault_heal (self, cause);
       break;
     case QUO_ACTION_LOSS:
-      reason = action->has_node ? act_on_selected (self, action, cause)
-                                : set_loss (self, action, QUO_ALL_NODES, cause);
+      reason = action->has_node
+               ? act_on_selected (self, action, cause)
+               : quo_fault_begin (self, fault_of (self, action, QUO_ALL_NODES, cause));
       break;
     case QUO_ACTION_CUT:
     case QUO_ACTION_RESTORE:
@@ -523,6 +435,7 @@ quo_action_do (QuoSim *self,
   const QuoAction *action = action_at (self, index);
   guint32 event;
 
+  quo_fault_expire_due (self);
   event = quo_sim_append (self, QUO_EVENT_ACTION, G_MAXUINT, QUO_NO_EVENT);
   quo_trace_put (self->trace, action->script_index);
   self->step = event;
@@ -532,80 +445,4 @@ quo_action_do (QuoSim *self,
   if (action->every > 0 && self->now + action->every < action->repeat_until)
     quo_queue_push (self->queue, self->now + action->every, index,
                     QUO_DUE (QUO_DUE_ACTION, 0));
-}
-
-/* Changes whenever another takes the place of what the effect is to take back. */
-static guint32
-mark_of (QuoSim          *self,
-         const QuoEffect *effect)
-{
-  switch (effect->kind)
-    {
-    case QUO_ACTION_RESTART:
-      return quo_sim_record (self, effect->node)->incarnation;
-    case QUO_ACTION_RESUME:
-      return quo_sim_node (self, effect->node)->n_pauses;
-    case QUO_ACTION_HEAL:
-      return self->n_partitions;
-    case QUO_ACTION_LOSS:
-      return effect->node == QUO_ALL_NODES ? self->n_losses
-                                           : quo_sim_record (self, effect->node)->n_losses;
-    default:
-      return 0;
-    }
-}
-
-/**
- * quo_effect_after:
- * @self: a simulation
- * @delay: ns
- * @effect: what is to be taken back then, unless it is over by itself or another
- *   has taken its place
- */
-void
-quo_effect_after (QuoSim          *self,
-                  QuoTime          delay,
-                  const QuoEffect *effect)
-{
-  QuoEffect marked = *effect;
-
-  marked.mark = mark_of (self, effect);
-  quo_queue_push (self->queue, self->now + delay, self->effects->len,
-                  QUO_DUE (QUO_DUE_UNDO, 0));
-  g_array_append_val (self->effects, marked);
-}
-
-/**
- * quo_effect_undo:
- * @self: a simulation
- * @slot: of an effect that ends
- */
-void
-quo_effect_undo (QuoSim  *self,
-                 guint32  slot)
-{
-  QuoEffect effect = g_array_index (self->effects, QuoEffect, slot);
-
-  if (effect.mark != mark_of (self, &effect))
-    return;
-
-  switch (effect.kind)
-    {
-    case QUO_ACTION_RESTART:
-      quo_life_restart (self, effect.node, effect.cause);
-      break;
-    case QUO_ACTION_RESUME:
-      quo_life_resume (self, effect.node, effect.cause);
-      break;
-    case QUO_ACTION_RESTORE:
-      cut (self, effect.from, effect.to, effect.is_one_way, FALSE, effect.cause);
-      break;
-    case QUO_ACTION_LOSS:
-      quo_network_set_loss (self, effect.node, 0, effect.cause);
-      break;
-    case QUO_ACTION_HEAL:
-    default:
-      quo_network_heal (self, effect.cause);
-      break;
-    }
 }

@@ -4,6 +4,7 @@
 
 #include "sim/outside.h"
 #include "sim/sim-private.h"
+#include "sim/trace-annotations.h"
 
 enum
 {
@@ -94,7 +95,7 @@ pick (QuoSim *self,
 
 /* Each listed node goes to one of two sides; when all nodes are on one, the picked one
  * leaves. */
-static void
+static guint32 *
 split (QuoSim *self,
        guint   index)
 {
@@ -117,20 +118,23 @@ split (QuoSim *self,
     groups[pick (self, index, DRAW_NODE)] ^= 1;
   for (guint i = self->n_nodes; i < self->n_participants; i++)
     groups[i] = groups[self->config->clients[i - self->n_nodes].home];
-  quo_network_partition (self, groups, QUO_NO_EVENT);
+
+  return groups;
 }
 
 static void
-plan_end (QuoSim    *self,
-          guint      index,
-          QuoEffect  effect)
+begin (QuoSim   *self,
+       guint     index,
+       QuoFault  fault)
 {
   const QuoDistribution *lasts = chaos_at (self, index)->lasts;
 
-  effect.cause = QUO_NO_EVENT;
-  if (lasts != NULL)
-    quo_effect_after (self, quo_distribution_sample (lasts, draw (self, index, DRAW_LASTS)),
-                      &effect);
+  fault.cause = QUO_NO_EVENT;
+  fault.end = lasts != NULL
+              ? self->now + quo_distribution_sample (lasts, draw (self, index, DRAW_LASTS))
+              : QUO_TIME_NEVER;
+  quo_trace_mark_strike (self->trace, fault.end, fault.sides);
+  quo_fault_begin (self, fault);
 }
 
 static QuoMissReason
@@ -148,14 +152,9 @@ stop_node (QuoSim *self,
   if (chaos->max_down > 0 && self->n_down >= chaos->max_down)
     return QUO_MISS_MAX_DOWN;
 
-  if (is_pause)
-    quo_life_pause (self, node, QUO_NO_EVENT);
-  else
-    quo_life_crash (self, node, QUO_NO_EVENT);
+  begin (self, index, (QuoFault) { is_pause ? QUO_ACTION_PAUSE : QUO_ACTION_CRASH, node });
   if (chaos->kind == QUO_CHAOS_LOSE_DISK)
     quo_disk_lose (quo_sim_node (self, node), QUO_NO_EVENT);
-  plan_end (self, index,
-            (QuoEffect) { is_pause ? QUO_ACTION_RESUME : QUO_ACTION_RESTART, node });
 
   return QUO_MISS_NONE;
 }
@@ -172,9 +171,7 @@ cut_link (QuoSim *self,
 
   if (from == to)
     return QUO_MISS_SAME_NODE;
-  quo_network_cut (self, from, to, TRUE, QUO_NO_EVENT);
-  plan_end (self, index,
-            (QuoEffect) { QUO_ACTION_RESTORE, .from = from, .to = to, .is_one_way = TRUE });
+  begin (self, index, (QuoFault) { QUO_ACTION_CUT, from, to, .is_one_way = TRUE });
 
   return QUO_MISS_NONE;
 }
@@ -190,8 +187,7 @@ begin_loss (QuoSim *self,
     {
       guint node = n > 0 ? g_array_index (chaos->nodes, guint, i) : QUO_ALL_NODES;
 
-      quo_network_set_loss (self, node, chaos->amount, QUO_NO_EVENT);
-      plan_end (self, index, (QuoEffect) { QUO_ACTION_LOSS, node });
+      begin (self, index, (QuoFault) { QUO_ACTION_LOSS, node, .amount = chaos->amount });
     }
 }
 
@@ -209,8 +205,7 @@ strike (QuoSim *self,
     case QUO_CHAOS_PAUSE:
       return stop_node (self, index, node);
     case QUO_CHAOS_PARTITION:
-      split (self, index);
-      plan_end (self, index, (QuoEffect) { QUO_ACTION_HEAL });
+      begin (self, index, (QuoFault) { QUO_ACTION_PARTITION, .sides = split (self, index) });
       return self->n_nodes > 1 ? QUO_MISS_NONE : QUO_MISS_ONE_SIDE;
     case QUO_CHAOS_CUT:
       return cut_link (self, index, node);
@@ -222,6 +217,7 @@ strike (QuoSim *self,
       {
         double share = 2 * quo_unit (draw (self, index, DRAW_AMOUNT)) - 1;
 
+        quo_trace_mark_strike (self->trace, QUO_TIME_NEVER, NULL);
         quo_life_skew (self, node,
                        (QuoTime) (share * chaos->amount * (double) QUO_SECOND),
                        quo_node_drift (quo_sim_node (self, node)), QUO_NO_EVENT);
@@ -241,6 +237,7 @@ void
 quo_chaos_strike (QuoSim *self,
                   guint   index)
 {
+  quo_fault_expire_due (self);
   quo_outcome_add (&self->outcomes.chaos[index], strike (self, index));
   plan_next (self, index, self->now);
 }

@@ -5,6 +5,7 @@
 #include "base/error.h"
 #include "sim/display-names.h"
 #include "sim/label-private.h"
+#include "sim/links.h"
 #include "sim/trace-annotations.h"
 
 #include <glib/gi18n-lib.h>
@@ -123,6 +124,43 @@ describe_loss (QuoTrace       *trace,
 }
 
 static void
+describe_partition (QuoTrace       *trace,
+                    const QuoEvent *event,
+                    GString        *out)
+{
+  gboolean is_easing = quo_trace_is_easing (trace, event->index);
+  guint n_nodes = quo_trace_n_nodes (trace);
+  gint64 last = 0;
+  const char *separator = "";
+  g_autofree gint64 *rows = quo_event_rows (event);
+
+  if (is_easing && quo_links_unites (event))
+    {
+      g_string_append (out, _("partition heals"));
+      return;
+    }
+  /* Translators: a noun. The groups of nodes follow, as in “partition A | B, C”. */
+  g_string_append (out, is_easing ? _("remaining partition ") : _("partition "));
+  for (guint i = 0; i < event->n_rows; i++)
+    last = MAX (last, rows[i]);
+  for (gint64 group = 0; group <= last; group++)
+    {
+      gboolean has_node = FALSE;
+
+      if (*separator != 0)
+        separator = " | ";
+      /* Clients are named only in a group that has no node. */
+      for (guint i = 0; i < event->n_rows && out->len < 200; i++)
+        if (rows[i] == group && (i < n_nodes || !has_node))
+          {
+            has_node |= i < n_nodes;
+            quo_describe_participant (trace, i, g_string_append (out, separator));
+            separator = ", ";
+          }
+    }
+}
+
+static void
 describe_links (QuoTrace       *trace,
                 const QuoEvent *event,
                 GString        *out)
@@ -130,34 +168,7 @@ describe_links (QuoTrace       *trace,
   switch ((QuoLinksChange) event->what)
     {
     case QUO_LINKS_PARTITION:
-      {
-        guint n_nodes = quo_trace_n_nodes (trace);
-        gint64 last = 0;
-        g_autofree gint64 *rows = quo_event_rows (event);
-
-        /* Translators: a noun. The groups of nodes follow, as in “partition A | B, C”. */
-        g_string_append (out, _("partition "));
-        for (guint i = 0; i < event->n_rows; i++)
-          last = MAX (last, rows[i]);
-        for (gint64 group = 0; group <= last; group++)
-          {
-            gboolean is_first = TRUE;
-            gboolean has_node = FALSE;
-
-            if (group > 0)
-              g_string_append (out, " | ");
-            /* Clients are named only in a group that has no node. */
-            for (guint i = 0; i < event->n_rows && out->len < 200; i++)
-              if (rows[i] == group && (i < n_nodes || !has_node))
-                {
-                  has_node |= i < n_nodes;
-                  if (!is_first)
-                    g_string_append (out, ", ");
-                  quo_describe_participant (trace, i, out);
-                  is_first = FALSE;
-                }
-          }
-      }
+      describe_partition (trace, event, out);
       break;
     case QUO_LINKS_CUT:
     case QUO_LINKS_RESTORE:
@@ -192,6 +203,9 @@ quo_describe_link_changes (QuoTrace *trace, guint32 first, guint32 last, guint n
   char one[32], other[32];
 
   quo_trace_read (trace, first, &event);
+  if (quo_trace_is_easing (trace, first) && first == last)
+    return g_strdup (quo_links_unites (&event) ? _ ("partition heals")
+                                               : _ ("partition partly heals"));
   if (event.what == QUO_LINKS_PARTITION || event.what == QUO_LINKS_HEAL)
     return g_strdup (event.what == QUO_LINKS_HEAL ? _ ("network heals") : _ ("partition"));
   if (event.what != QUO_LINKS_CUT && event.what != QUO_LINKS_RESTORE)

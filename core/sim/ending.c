@@ -28,17 +28,7 @@ quo_ending_init (QuoSim *self)
 static void
 mend (QuoSim *self)
 {
-  quo_network_heal (self, QUO_NO_EVENT);
-  if (self->extra_loss > 0)
-    quo_network_set_loss (self, QUO_ALL_NODES, 0, QUO_NO_EVENT);
-  for (guint i = 0; self->node_loss != NULL && i < self->n_nodes; i++)
-    if (self->node_loss[i] > 0)
-      quo_network_set_loss (self, i, 0, QUO_NO_EVENT);
-  for (guint i = 0; i < self->n_nodes; i++)
-    {
-      quo_life_resume (self, i, QUO_NO_EVENT);
-      quo_life_restart (self, i, QUO_NO_EVENT);
-    }
+  quo_fault_end_all (self);
   for (guint i = 0; i < self->config->n_clients; i++)
     quo_client_forget (self, i);
   quo_queue_push (self->queue, self->now + self->config->ending_wait, STEP_READ,

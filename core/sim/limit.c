@@ -166,7 +166,7 @@ pending_bytes (const QuoSim *self)
          + self->n_deferred * sizeof (QuoQueueItem)
          + self->n_in_line * (sizeof (QuoQueueItem) + sizeof (GList))
          + self->traps->len * sizeof (QuoTrap)
-         + self->effects->len * sizeof (QuoEffect)
+         + quo_fault_set_bytes (self)
          + (self->wakes.items->len + self->syncs.items->len) * sizeof (QuoPending);
 }
 

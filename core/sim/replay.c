@@ -13,6 +13,7 @@
 
 #include "sim/replay.h"
 
+#include "sim/links.h"
 #include "sim/trace-private.h"
 
 #include <string.h>
@@ -375,7 +376,9 @@ change_links (QuoReplay *self,
       {
         g_autofree gint64 *groups = quo_event_rows (&e);
 
-        g_free (links->groups);
+        g_clear_pointer (&links->groups, g_free);
+        if (quo_links_unites (&e))
+          break;
         links->groups = g_new (guint32, n);
         for (guint i = 0; i < n; i++)
           links->groups[i] = (guint32) groups[i];

@@ -3,6 +3,7 @@
 
 #include "base/random.h"
 #include "sim/caps-private.h"
+#include "sim/faults-private.h"
 #include "sim/misses-private.h"
 #include "sim/queue.h"
 #include "sim/replay.h"
@@ -28,7 +29,7 @@ typedef enum
   QUO_DUE_WAKE,           /* ref: slot */
   QUO_DUE_SYNC,           /* ref: slot */
   QUO_DUE_ACTION,         /* ref: action */
-  QUO_DUE_UNDO,           /* ref: slot of an effect that lasts for a time */
+  QUO_DUE_UNDO,           /* ref: a fault that expires */
   QUO_DUE_CHAOS,          /* ref: position */
   QUO_DUE_CLIENT,         /* ref: client; its workload's next operation */
   QUO_DUE_CLIENT_TIMEOUT, /* ref: client; detail: low bits of the try */
@@ -300,17 +301,6 @@ typedef struct
   gboolean is_by_hand; /* it comes when the script says so, not when its link does */
 } QuoTamper;
 
-typedef struct
-{
-  QuoActionKind kind; /* of the action that takes it back */
-  guint         node;
-  guint         from;
-  guint         to;
-  gboolean      is_one_way;
-  guint32       cause; /* action that lasts, or QUO_NO_EVENT: chaos */
-  guint32       mark;  /* tells what it did from what was done since */
-} QuoEffect;
-
 struct _QuoSim
 {
   QuoCluster            cluster;
@@ -419,7 +409,7 @@ struct _QuoSim
   GArray               *in_flight; /* guint32: the sends that the last trap found in flight */
   guint32               n_scanned; /* events that traps have searched for sends */
   GHashTable           *tampered; /* send -> QuoTamper */
-  GArray               *effects;  /* QuoEffect */
+  QuoFaultSet           faults;
   guint                 n_down;
   QuoOutcomes           outcomes;
 
@@ -828,11 +818,6 @@ void quo_actions_init   (QuoSim          *self);
 void quo_actions_preset (QuoSim          *self);
 void quo_action_do      (QuoSim          *self,
                          guint            index);
-void quo_effect_after   (QuoSim          *self,
-                         QuoTime          delay,
-                         const QuoEffect *effect);
-void quo_effect_undo    (QuoSim          *self,
-                         guint32          slot);
 
 /* chaos.c */
 void quo_chaos_init   (QuoSim *self);

@@ -204,7 +204,7 @@ quo_sim_new (QuoSimConfig *config)
   self->instant = g_array_new (FALSE, FALSE, sizeof (QuoPending));
   self->facts = g_byte_array_new ();
   self->traps = g_array_new (FALSE, FALSE, sizeof (QuoTrap));
-  self->effects = g_array_new (FALSE, FALSE, sizeof (QuoEffect));
+  quo_fault_set_init (self);
   self->violations = g_array_new (FALSE, FALSE, sizeof (QuoViolation));
   self->measures = g_new0 (QuoSamples *,
                            quo_declaration_n_measures (self->declaration) + 1);
@@ -288,7 +288,7 @@ quo_sim_free (QuoSim *self)
   g_free (self->spare_held);
   g_byte_array_unref (self->facts);
   g_array_unref (self->traps);
-  g_array_unref (self->effects);
+  quo_fault_set_clear (self);
   g_clear_pointer (&self->postponed, g_array_unref);
   g_free (self->outcomes.actions);
   g_free (self->outcomes.chaos);
@@ -333,7 +333,7 @@ dispatch (QuoSim             *self,
       quo_action_do (self, item->ref);
       break;
     case QUO_DUE_UNDO:
-      quo_effect_undo (self, item->ref);
+      quo_fault_expire (self, item->ref);
       break;
     case QUO_DUE_CHAOS:
       quo_chaos_strike (self, item->ref);

@@ -78,8 +78,8 @@ quo_trace_is_read (QuoTrace *self, guint client, gint64 serial)
 /**
  * quo_trace_mark_void:
  * @self: a trace
- * @index: the send of a response that its client discards as too old, or a note that the rest of
- *   its step has made untrue
+ * @index: the send of a response that its client discards as too old, a note that the rest of
+ *   its step has made untrue, or the expiry of a cut that had already ended
  */
 void
 quo_trace_mark_void (QuoTrace *self, guint32 index)
@@ -111,6 +111,38 @@ gboolean
 quo_trace_is_delayed (QuoTrace *self, guint32 send)
 {
   return quo_map_get (&self->delayed_sends, send) != 0;
+}
+
+/* Records that the latest event, a partition, is what remains after a fault has expired. */
+void
+quo_trace_mark_easing (QuoTrace *self)
+{
+  quo_map_set (&self->easings, self->length - 1, TRUE);
+}
+
+gboolean
+quo_trace_is_easing (QuoTrace *self, guint32 index)
+{
+  return quo_map_contains (&self->easings, index);
+}
+
+/* Records that the next event begins a random fault. @sides is NULL except for a partition. */
+void
+quo_trace_mark_strike (QuoTrace *self, QuoTime end, const guint32 *sides)
+{
+  guint n = sides != NULL ? self->n_nodes : 0;
+  QuoStrike *strike = quo_map_ensure (&self->strikes, self->length, sizeof (QuoStrike) + n);
+
+  strike->end = end;
+  for (guint i = 0; i < n; i++)
+    strike->sides[i] = (guint8) sides[i];
+}
+
+/* Returns the random fault that an event begins, or NULL. */
+const QuoStrike *
+quo_trace_strike (QuoTrace *self, guint32 index)
+{
+  return quo_map_lookup (&self->strikes, index);
 }
 
 /**

@@ -67,6 +67,8 @@ struct _QuoTrace
   QuoMap                reads;
   QuoMap                void_events;
   QuoMap                delayed_sends;
+  QuoMap                easings;
+  QuoMap                strikes; /* event -> QuoStrike */
   QuoMap                waits; /* see waits.c */
   GArray               *polls; /* QuoPoll, or NULL; see card-spec.c */
   QuoTime               step;

@@ -116,9 +116,17 @@ find_healing (QuoScenario *scenario, guint nth, JsonObject *action)
   if (lasts != NULL && quo_time_parse (lasts, &until, NULL))
     until += from;
   for (guint i = 0; i < quo_scenario_n_actions (scenario); i++)
-    if (g_str_equal (quo_scenario_action_id (scenario, i), "heal")
-        && !quo_scenario_action_is_off (scenario, i) && quo_scenario_action_time (scenario, i) >= from)
-      until = MIN (until, quo_scenario_action_time (scenario, i));
+    {
+      const QuoJson *other = quo_json_nth (quo_json_get (quo_scenario_json (scenario), "script"), i);
+      const char *id = quo_scenario_action_id (scenario, i);
+      QuoTime at = quo_scenario_action_time (scenario, i);
+      gboolean replaces = g_str_equal (id, "partition") && quo_json_get (other, "lasts") == NULL
+                          && (lasts == NULL || g_str_equal (what, "partition"));
+
+      if ((replaces || g_str_equal (id, "heal")) && !quo_scenario_action_is_off (scenario, i)
+          && (at > from || (at == from && i > nth)))
+        until = MIN (until, at);
+    }
   return until;
 }
 

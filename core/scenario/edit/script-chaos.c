@@ -3,6 +3,7 @@
 /* What chaos did, as actions that can be read, moved and deleted one by one. */
 
 #include "scenario/scenario-private.h"
+#include "sim/trace-annotations.h"
 
 static QuoJson *
 participant (QuoTrace *trace,
@@ -31,17 +32,14 @@ partition (QuoTrace       *trace,
 {
   QuoJson *action = action_at (event->time, "partition");
   QuoJson *groups = quo_json_new_array ();
-  gint64 last = 0;
-  g_autofree gint64 *rows = quo_event_rows (event);
+  const guint8 *sides = quo_trace_strike (trace, event->index)->sides;
 
-  for (guint i = 0; i < quo_trace_n_nodes (trace); i++)
-    last = MAX (last, rows[i]);
-  for (gint64 g = 0; g <= last; g++)
+  for (guint g = 0; g < 2; g++)
     {
       QuoJson *group = quo_json_new_array ();
 
       for (guint i = 0; i < quo_trace_n_nodes (trace); i++)
-        if (rows[i] == g)
+        if (sides[i] == g)
           quo_json_append (group, participant (trace, i));
       if (quo_json_length (group) > 0)
         quo_json_append (groups, group);
@@ -64,9 +62,7 @@ links (QuoTrace       *trace,
     case QUO_LINKS_PARTITION:
       return partition (trace, event);
     case QUO_LINKS_CUT:
-    case QUO_LINKS_RESTORE:
-      action = action_at (event->time,
-                          event->what == QUO_LINKS_CUT ? "cut" : "restore");
+      action = action_at (event->time, "cut");
       quo_json_add (action, "from", participant (trace, event->values[0]));
       quo_json_add (action, "to", participant (trace, event->values[1]));
       quo_json_add (action, "one-way", quo_json_new_bool (TRUE));
@@ -79,13 +75,12 @@ links (QuoTrace       *trace,
       quo_json_add (action, "amount",
                     quo_json_new_double ((double) event->values[0] / 1e6));
       return action;
-    case QUO_LINKS_HEAL:
     default:
-      return action_at (event->time, "heal");
+      g_assert_not_reached ();
     }
 }
 
-/* The action that does what the event records; NULL when chaos does no such thing. */
+/* The action for the random fault that the event begins. */
 static QuoJson *
 action_for (QuoTrace       *trace,
             const QuoEvent *event)
@@ -98,17 +93,8 @@ action_for (QuoTrace       *trace,
     case QUO_EVENT_CRASH:
       id = "crash";
       break;
-    case QUO_EVENT_RESTART:
-      id = "restart";
-      break;
     case QUO_EVENT_PAUSE:
       id = "pause";
-      break;
-    case QUO_EVENT_RESUME:
-      id = "resume";
-      break;
-    case QUO_EVENT_DISK_LOST:
-      id = "lose-disk";
       break;
     case QUO_EVENT_SKEW:
       id = "skew";
@@ -116,7 +102,7 @@ action_for (QuoTrace       *trace,
     case QUO_EVENT_LINKS:
       return links (trace, event);
     default:
-      return NULL;
+      g_assert_not_reached ();
     }
 
   action = action_at (event->time, id);
@@ -180,8 +166,8 @@ quo_scenario_has_chaos (QuoScenario *self)
  * @error: where to say that there are more actions than a script may have
  *
  * Replaces the chaos with actions that do exactly what it did in that run. The run
- * stays the same, and each fault can be edited. The ends of the script's own actions
- * with "lasts" are not added.
+ * stays the same, and each fault can be edited. A fault ends by "lasts", because an
+ * action such as "heal" would also end others.
  *
  * Returns: (transfer full) (nullable): the scenario without chaos
  */
@@ -202,19 +188,21 @@ quo_scenario_with_chaos_scripted (QuoScenario  *self,
   length = quo_trace_length (trace);
   for (guint32 i = 0; i < length; i++)
     {
+      const QuoStrike *strike = quo_trace_strike (trace, i);
       QuoJson *action;
       QuoEvent event;
 
-      if (quo_trace_cause (trace, i) != QUO_NO_EVENT)
+      /* An empty disk comes with a crash at the same moment: one action. */
+      if (quo_trace_kind (trace, i) == QUO_EVENT_DISK_LOST && found->len > 0
+          && quo_trace_cause (trace, i) == QUO_NO_EVENT)
+        quo_json_replace ((QuoJson **) &found->pdata[found->len - 1], "do",
+                          quo_json_new_string ("lose-disk"));
+      if (strike == NULL)
         continue;
       quo_trace_read (trace, i, &event);
       action = action_for (trace, &event);
-      if (action == NULL)
-        continue;
-
-      /* An empty disk comes with a crash at the same moment: one action. */
-      if (event.kind == QUO_EVENT_DISK_LOST && found->len > 0)
-        g_ptr_array_set_size (found, (int) found->len - 1);
+      if (strike->end != QUO_TIME_NEVER)
+        quo_json_add (action, "lasts", quo_json_new_time (MAX (1, strike->end - event.time)));
       g_ptr_array_add (found, action);
     }
 

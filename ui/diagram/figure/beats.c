@@ -5,6 +5,7 @@
 #include "diagram/figure/story-private.h"
 
 #include "diagram/figure/sentences.h"
+#include "sim/links.h"
 
 /* Only so many events of a beat can be drawn. */
 #define BEAT_EVENTS_MAX 256
@@ -219,5 +220,5 @@ quo_story_is_onset (const QuoStory *self, guint32 index)
   return quo_story_is_fault (self, index) && event.kind != QUO_EVENT_RESTART
          && event.kind != QUO_EVENT_RESUME
          && (event.kind != QUO_EVENT_LINKS
-             || (event.what != QUO_LINKS_HEAL && event.what != QUO_LINKS_RESTORE));
+             || !quo_links_is_repair (self->trace, &event));
 }

@@ -61,7 +61,12 @@ cuts_several (QuoTrace *trace, const QuoEvent *cut)
 
   for (guint32 i = cut->index;
        i < quo_trace_length (trace) && quo_trace_time (trace, i) == cut->time; i++)
-    n += quo_trace_kind (trace, i) == QUO_EVENT_LINKS ? 1 : 0;
+    {
+      QuoEvent event;
+
+      quo_trace_read (trace, i, &event);
+      n += event.kind == QUO_EVENT_LINKS && event.what == QUO_LINKS_CUT ? 1 : 0;
+    }
   return n > 2;
 }
 
@@ -99,7 +104,12 @@ quo_figure_repair_clause (QuoTrace *trace, guint32 repair)
 {
   QuoEventKind kind = quo_trace_kind (trace, repair);
   char buffer[32];
+  QuoEvent event;
 
+  quo_trace_read (trace, repair, &event);
+  if (kind == QUO_EVENT_LINKS && event.what != QUO_LINKS_HEAL)
+    return g_strdup (event.what == QUO_LINKS_RESTORE ? C_ ("after", "a cut link is restored")
+                                                     : C_ ("after", "a partition heals"));
   if (kind == QUO_EVENT_LINKS)
     return g_strdup (C_ ("after", "the network is repaired"));
   return g_strdup_printf (kind == QUO_EVENT_RESTART ? C_ ("after", "%s restarts")

@@ -6,6 +6,7 @@
 
 #include "diagram/figure/sentences.h"
 #include "sim/describe.h"
+#include "sim/links.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -141,13 +142,13 @@ add_link_changes (QuoFigureLayout *self, guint nth, const QuoEvent *event)
 void
 quo_figure_add_cuts (QuoFigureLayout *self)
 {
-  gboolean is_cut = FALSE;
+  gboolean is_cut = FALSE, has_line = FALSE;
   QuoEvent event;
 
   for (guint i = 0; quo_figure_read_link_change (self, i, &event); i++)
     {
       gboolean is_loss = event.what > QUO_LINKS_HEAL;
-      gboolean is_repair = event.what == QUO_LINKS_HEAL || event.what == QUO_LINKS_RESTORE
+      gboolean is_repair = quo_links_unites (&event) || event.what == QUO_LINKS_RESTORE
                            || (is_loss && event.values[0] == 0);
       guint32 repair = is_repair ? event.index : find_repair (self, i, &event);
       /* The end of a line says that a partition heals or that loss ends. */
@@ -158,7 +159,12 @@ quo_figure_add_cuts (QuoFigureLayout *self)
         continue;
       is_cut |= event.what == QUO_LINKS_CUT;
       if (event.what == QUO_LINKS_PARTITION)
-        is_cut |= !add_partition (self, &event, repair);
+        {
+          if (is_repair && has_line)
+            continue;
+          has_line = add_partition (self, &event, repair);
+          is_cut |= !has_line;
+        }
       else if (is_loss && !is_repair)
         add_loss (self, &event, repair);
       else if (needs_label)

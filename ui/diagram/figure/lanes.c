@@ -7,6 +7,7 @@
 #include "diagram/shared/lookup.h"
 #include "run/lifelines.h"
 #include "sim/describe.h"
+#include "sim/links.h"
 #include "sim/machines.h"
 
 /* A larger cluster has lanes only for the nodes that take part. */
@@ -22,10 +23,10 @@ find_groups (const QuoFigureLayout *self)
     {
       if (event.index >= self->first && partition.index != QUO_NO_EVENT)
         break;
-      if (event.what == QUO_LINKS_PARTITION)
-        partition = event;
-      else if (event.what == QUO_LINKS_HEAL)
+      if (quo_links_unites (&event))
         partition.index = QUO_NO_EVENT;
+      else if (event.what == QUO_LINKS_PARTITION)
+        partition = event;
     }
   return partition.index != QUO_NO_EVENT ? quo_event_rows (&partition) : NULL;
 }

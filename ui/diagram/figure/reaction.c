@@ -7,6 +7,8 @@
 #include "diagram/figure/final-data.h"
 #include "diagram/figure/sentences.h"
 #include "diagram/shared/lookup.h"
+#include "sim/links.h"
+#include "sim/trace-annotations.h"
 
 #include <string.h>
 
@@ -25,7 +27,7 @@ quo_figure_is_disruption (QuoTrace *trace, guint32 index)
   if (kind == QUO_EVENT_LINKS)
     quo_trace_read (trace, index, &event);
   return kind == QUO_EVENT_CRASH || kind == QUO_EVENT_PAUSE || event.what == QUO_LINKS_CUT
-         || event.what == QUO_LINKS_PARTITION;
+         || (event.what == QUO_LINKS_PARTITION && !quo_links_is_repair (trace, &event));
 }
 
 gboolean
@@ -326,21 +328,25 @@ find_reorder (QuoTrace *trace)
 }
 
 /* Returns the last repair between the two events of @reaction, or QUO_NO_EVENT. If the first event is
- * a disruption, only a repair of its node, or of the network, counts. */
+ * a disruption, only a repair of its node, or of its links, counts. */
 guint32
 quo_figure_find_repair (QuoTrace *trace, QuoReaction reaction)
 {
   for (guint32 i = reaction.event; i-- > reaction.fault;)
     {
       QuoEventKind kind = quo_trace_kind (trace, i);
-      QuoEvent event = { .what = QUO_LINKS_CUT };
+      QuoEvent event, fault;
 
-      if (kind == QUO_EVENT_LINKS)
-        quo_trace_read (trace, i, &event);
-      if ((kind == QUO_EVENT_RESTART || kind == QUO_EVENT_RESUME || event.what == QUO_LINKS_HEAL
-           || event.what == QUO_LINKS_RESTORE)
-          && (!quo_figure_is_disruption (trace, reaction.fault)
-              || quo_trace_node (trace, i) == quo_trace_node (trace, reaction.fault)))
+      if (kind != QUO_EVENT_RESTART && kind != QUO_EVENT_RESUME && kind != QUO_EVENT_LINKS)
+        continue;
+      quo_trace_read (trace, i, &event);
+      quo_trace_read (trace, reaction.fault, &fault);
+      if (kind == QUO_EVENT_LINKS
+          && (!quo_links_is_repair (trace, &event) || quo_trace_is_void (trace, i)))
+        continue;
+      if (!quo_figure_is_disruption (trace, reaction.fault)
+          || (event.node == fault.node
+              && (kind != QUO_EVENT_LINKS || quo_links_undoes (&event, &fault))))
         return i;
     }
   return QUO_NO_EVENT;

@@ -9,6 +9,7 @@
 #include "scenario/program.h"
 #include "sim/describe.h"
 #include "sim/display-names.h"
+#include "sim/links.h"
 #include "sim/trace-annotations.h"
 
 #include <glib/gi18n-lib.h>
@@ -296,7 +297,8 @@ quo_figure_stall_sentence (QuoTrace *trace, guint32 call)
                           label);
 }
 
-/* Names the groups if there are two, and else counts them. Returns NULL for one group. */
+/* Names the groups if there are two, and else counts them. Returns NULL for a new partition with
+ * one group. */
 static char *
 partition_sentence (QuoTrace *trace, const QuoEvent *event)
 {
@@ -312,6 +314,9 @@ partition_sentence (QuoTrace *trace, const QuoEvent *event)
       g_string_append (side, side->len > 0 ? ", " : "");
       quo_describe_participant (trace, node, side);
     }
+  if (quo_links_is_repair (trace, event))
+    return g_strdup (quo_links_unites (event) ? _ ("The partition heals.")
+                                              : _ ("The partition partly heals."));
   if (seen.len > 2)
     return g_strdup_printf (ngettext ("A partition splits the nodes into %u group.",
                                       "A partition splits the nodes into %u groups.", seen.len),
@@ -447,6 +452,11 @@ links_sentence (QuoTrace *trace, const QuoEvent *event)
        i < quo_trace_length (trace) && quo_trace_time (trace, i) == event->time; i++)
     if (quo_trace_kind (trace, i) == QUO_EVENT_LINKS)
       {
+        QuoEvent next;
+
+        quo_trace_read (trace, i, &next);
+        if (next.what != event->what)
+          break;
         last = i;
         n++;
       }

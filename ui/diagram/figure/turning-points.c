@@ -259,6 +259,8 @@ is_news (const QuoStory *self, GHashTable *told, guint32 index)
   /* A figure explains one violation, which is essential. */
   if (event.kind == QUO_EVENT_VIOLATION)
     return FALSE;
+  if (event.kind == QUO_EVENT_LINKS && quo_trace_is_void (self->trace, index))
+    return FALSE;
   /* Message loss is told once, and a heal only after a cut. */
   if (event.kind == QUO_EVENT_LINKS && event.what > QUO_LINKS_HEAL)
     return event.values[0] > 0
@@ -630,6 +632,7 @@ repeats (const QuoStory *self, const Headline *before, const Headline *headline)
     return quo_story_moment (self, before->event) == quo_story_moment (self, headline->event);
   return quo_trace_kind (self->trace, headline->event) == QUO_EVENT_LINKS
          && quo_trace_kind (self->trace, before->event) == QUO_EVENT_LINKS
+         && quo_story_is_onset (self, before->event) == quo_story_is_onset (self, headline->event)
          && quo_trace_time (self->trace, before->event)
               == quo_trace_time (self->trace, headline->event);
 }

@@ -7,6 +7,7 @@
 #include "diagram/shared/lookup.h"
 #include "history/origin.h"
 #include "sim/describe.h"
+#include "sim/links.h"
 
 /* A bar is at least this wide, so that a fault without a duration is visible. */
 #define INSTANT 4.0
@@ -130,12 +131,8 @@ ends_fault (const QuoEvent *event, const QuoEvent *fault)
     return TRUE;
   if (fault->kind != QUO_EVENT_LINKS)
     return event->node == fault->node;
-  if (event->what == QUO_LINKS_HEAL)
-    return TRUE;
-  if (fault->what == QUO_LINKS_PARTITION)
-    return event->what == QUO_LINKS_PARTITION;
-  return event->what == QUO_LINKS_RESTORE && event->values[0] == fault->values[0]
-         && event->values[1] == fault->values[1];
+  return quo_links_undoes (event, fault)
+         || (fault->what == QUO_LINKS_PARTITION && event->what == QUO_LINKS_PARTITION);
 }
 
 /* The first event of @kind that ends @fault, or QUO_NO_EVENT. */
@@ -186,7 +183,7 @@ draw_all (Bars *bars)
         {
           QuoEvent event;
           quo_trace_read (quo_run_trace (frame->self->run), marks[i], &event);
-          if (kind == 0 && event.what != QUO_LINKS_PARTITION && event.what != QUO_LINKS_CUT)
+          if (kind == 0 && (event.what > QUO_LINKS_CUT || quo_links_unites (&event)))
             continue;
           if (event.kind == QUO_EVENT_BREAKER && event.what != QUO_BREAKER_OPENS)
             continue;

@@ -5,9 +5,11 @@
 #include "diagram/monitor/monitor-private.h"
 
 #include "base/each.h"
+#include "base/map.h"
 #include "diagram/shared/axis.h"
 #include "diagram/shared/glyphs.h"
 #include "diagram/shared/staging.h"
+#include "sim/links.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -120,7 +122,8 @@ draw_outages (const Plot *plot)
   QuoTrace *trace = plot->self->trace;
   guint32 end = quo_trace_find (trace, plot->view->time);
   QuoSpell spell = { -1, QUO_TIME_NEVER };
-  int n_cuts = 0;
+  g_auto (QuoMap) cuts = { 0 };
+  gboolean is_split = FALSE;
 
   for (guint32 i = 0; i <= end; i++)
     {
@@ -130,13 +133,18 @@ draw_outages (const Plot *plot)
         continue;
       if (i < end)
         quo_trace_read (trace, i, &event);
-      n_cuts = event.what == QUO_LINKS_HEAL
-                 ? 0
-                 : n_cuts + (event.what <= QUO_LINKS_CUT) - (event.what == QUO_LINKS_RESTORE);
+      if (event.what == QUO_LINKS_PARTITION || event.what == QUO_LINKS_HEAL)
+        is_split = !quo_links_unites (&event);
+      if (event.what == QUO_LINKS_HEAL)
+        quo_map_clear (&cuts);
+      else if (event.what == QUO_LINKS_CUT)
+        quo_map_set (&cuts, quo_map_pair (event.values[0], event.values[1]), TRUE);
+      else if (event.what == QUO_LINKS_RESTORE)
+        quo_map_remove (&cuts, quo_map_pair (event.values[0], event.values[1]));
       spell.to = event.time;
-      if (n_cuts > 0 && spell.from < 0)
+      if ((is_split || cuts.len > 0) && spell.from < 0)
         spell.from = event.time;
-      if (n_cuts > 0 || spell.from < 0)
+      if (is_split || cuts.len > 0 || spell.from < 0)
         continue;
       draw_spell (plot, spell, (QuoPen){ .style = QUO_STYLE_TEXT_MUTED, .opacity = 0.1F }, 2,
                   _ ("link cut"));

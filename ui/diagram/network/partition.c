@@ -4,7 +4,9 @@
 
 #include "diagram/network/network-private.h"
 
+#include "base/map.h"
 #include "diagram/shared/axis.h"
+#include "sim/links.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -46,13 +48,16 @@ find_gap (QuoNetworkFrame *frame, guint group, double *ret_angle, double *ret_pl
   return widest;
 }
 
+/* Returns when the partition began, or without one, the oldest cut that remains. */
 static QuoTime
 cut_since (QuoNetworkFrame *frame)
 {
   QuoTraceIndex *index = frame->self->index;
   guint n, n_all;
   const guint32 *links = quo_trace_index_marks (index, QUO_EVENT_LINKS, &n_all);
-  QuoTime since = frame->time;
+  QuoTime cut = frame->time, split = -1;
+  gboolean was_split = TRUE, has_eased = FALSE;
+  g_auto (QuoMap) restored = { 0 };
 
   n = quo_trace_index_marks_until (index, QUO_EVENT_LINKS, frame->time);
   for (guint i = n; i > 0; i--)
@@ -61,12 +66,20 @@ cut_since (QuoNetworkFrame *frame)
       quo_trace_read (frame->self->trace, links[i - 1], &event);
       if (event.what == QUO_LINKS_HEAL)
         break;
-      if (event.what == QUO_LINKS_PARTITION || event.what == QUO_LINKS_CUT)
-        since = event.time;
-      if (event.what == QUO_LINKS_PARTITION)
+      if (event.what == QUO_LINKS_RESTORE)
+        quo_map_set (&restored, quo_map_pair (event.values[0], event.values[1]), TRUE);
+      if (event.what == QUO_LINKS_CUT
+          && !quo_map_contains (&restored, quo_map_pair (event.values[0], event.values[1])))
+        cut = event.time;
+      was_split &= !quo_links_unites (&event);
+      if (event.what != QUO_LINKS_PARTITION || !was_split)
+        continue;
+      split = event.time;
+      has_eased |= quo_links_is_repair (frame->self->trace, &event);
+      if (!has_eased)
         break;
     }
-  return since;
+  return split >= 0 ? split : cut;
 }
 
 /* Finds a line for each group that a line can part from the others. Two groups share one. */

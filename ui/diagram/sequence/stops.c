@@ -5,6 +5,7 @@
 #include "diagram/sequence/sequence-private.h"
 
 #include "run/traits.h"
+#include "sim/links.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -177,7 +178,7 @@ add_active_faults (QuoSequence   *self,
       quo_trace_read (self->trace, events[n], &change);
       if (change.what == QUO_LINKS_HEAL)
         break;
-      if (change.what == QUO_LINKS_PARTITION && !has_partition)
+      if (change.what == QUO_LINKS_PARTITION && !has_partition && !quo_links_unites (&change))
         add_change (self, &change, 1);
       has_partition |= change.what == QUO_LINKS_PARTITION;
       if (change.what != QUO_LINKS_CUT && change.what != QUO_LINKS_RESTORE)

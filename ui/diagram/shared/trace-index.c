@@ -2,6 +2,7 @@
 #include "diagram/shared/trace-index.h"
 
 #include "diagram/shared/lookup.h"
+#include "sim/trace-annotations.h"
 
 #define BLOCK_BITS   6
 #define BLOCK_EVENTS (1u << BLOCK_BITS)
@@ -104,7 +105,7 @@ index_event (QuoTraceIndex *self,
     }
   if (kind == QUO_EVENT_DELIVER || kind == QUO_EVENT_LOSE)
     index_arrival (self, event, quo_trace_cause (self->trace, event), time);
-  else if (is_marked (kind))
+  else if (is_marked (kind) && !quo_trace_is_void (self->trace, event))
     {
       if (self->marks[kind] == NULL)
         self->marks[kind] = g_array_new (FALSE, FALSE, sizeof (guint32));

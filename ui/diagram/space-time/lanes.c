@@ -6,6 +6,7 @@
 
 #include "diagram/shared/lookup.h"
 #include "diagram/shared/roles.h"
+#include "sim/links.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -371,7 +372,7 @@ draw_link_change (QuoSpaceFrame *frame,
   QuoEvent read;
 
   quo_trace_read (self->trace, event, &read);
-  gboolean is_good = read.what == QUO_LINKS_HEAL || read.what == QUO_LINKS_RESTORE;
+  gboolean is_good = quo_links_is_repair (self->trace, &read);
   quo_describe_event (self->trace, &read, text);
   guint64 id = quo_thing_id (QUO_THING_EVENT, event);
   QuoStyle style = is_good ? QUO_STYLE_GOOD : QUO_STYLE_WARN;

@@ -3,6 +3,7 @@
 #include "diagram/spread/outcome.h"
 
 #include "diagram/spread/rounds.h"
+#include "sim/links.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -75,7 +76,7 @@ describe_partition (const QuoRounds *rounds)
         continue;
       quo_trace_read (rounds->trace, i, &change);
       is_split |= change.what == QUO_LINKS_PARTITION;
-      if (!is_split || change.what != QUO_LINKS_HEAL)
+      if (!is_split || !quo_links_unites (&change))
         continue;
       while (n < rounds->contacts->len && g_array_index (rounds->contacts, QuoContact, n).event < i)
         n++;

@@ -9,6 +9,7 @@
 #include "diagram/shared/cursor.h"
 #include "diagram/shared/lookup.h"
 #include "sim/describe.h"
+#include "sim/links.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -140,13 +141,13 @@ draw_links (QuoStrips *strip)
   QuoStatesView *self = strip->frame->self;
   guint n_all = 0, n = quo_trace_index_marks_until (self->index, QUO_EVENT_LINKS, strip->until);
   const guint32 *marks = quo_trace_index_marks (self->index, QUO_EVENT_LINKS, &n_all);
-  QuoEvent event, next;
+  QuoEvent event, next = { 0 };
 
   for (guint i = 0, end = 0; i < n && n <= LINKS_MAX; i = end)
     {
       quo_trace_read (self->trace, marks[i], &event);
 
-      gboolean is_healed = event.what == QUO_LINKS_HEAL || event.what == QUO_LINKS_RESTORE
+      gboolean is_healed = quo_links_is_repair (self->trace, &event)
                            || (event.what >= QUO_LINKS_LOSS && event.values[0] == 0);
 
       for (end = i + 1; end < n && event.what < QUO_LINKS_LOSS; end++)
@@ -155,6 +156,10 @@ draw_links (QuoStrips *strip)
           if (next.time != event.time || next.what != event.what)
             break;
         }
+      /* A fault that begins as another ends needs the room for its own label. */
+      if (is_healed && end < n && event.what < QUO_LINKS_LOSS && next.time == event.time
+          && next.what <= QUO_LINKS_CUT)
+        continue;
 
       QuoStyle style = is_healed ? QUO_STYLE_TEXT : QUO_STYLE_WARN;
       double x = quo_timeline_x (&strip->line, event.time), y = strip->rows.y - NOTES_HEIGHT / 2;

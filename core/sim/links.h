@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* What an event of the kind QUO_EVENT_LINKS means. A partition event has the groups that all active
+ * faults leave, so it can also be the end of one. */
+
+#include "sim/trace.h"
+
+G_BEGIN_DECLS
+
+gboolean quo_links_unites (const QuoEvent *change);
+gboolean quo_links_is_repair (QuoTrace *trace, const QuoEvent *change);
+gboolean quo_links_undoes (const QuoEvent *change, const QuoEvent *onset);
+
+G_END_DECLS
