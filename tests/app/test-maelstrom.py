@@ -171,6 +171,14 @@ def reports_traffic_and_latency():
     assert 80e6 < measures['stable-latency-max'] <= 100e6, measures
 
 
+def messages_are_counted_until_the_final_reads():
+    """The final reads follow 1 s of load and 10 s of recovery, so three nodes gossip five times."""
+    result = test(BROADCAST, '--log-stderr', '-f', 'json', 'every=2000')
+    n_broadcasts = len(re.findall(r' n\d: .*got \d+', result.err))
+    same(round(result.json['measures']['messages-per-operation']['max']
+               * result.json['counts']['invoke']), 2 * n_broadcasts + 3 * 2 * 5)
+
+
 def partitions_have_the_shapes_of_jepsen():
     script = scenario_of('-w echo --node-count 7 --rate 0 --time-limit 60 --nemesis partition '
                          '--nemesis-interval 1')['script']
@@ -322,7 +330,7 @@ def search_warns_of_an_oversized_recording():
 sys.exit(run_claims('/app/maelstrom', [
     has_the_defaults_of_maelstrom, options_reach_the_scenario, refuses_by_name,
     examples_of_the_help_pass, a_failure_is_saved_and_replays, reports_traffic_and_latency,
-    partitions_have_the_shapes_of_jepsen,
+    messages_are_counted_until_the_final_reads, partitions_have_the_shapes_of_jepsen,
     *[(a_test_without_requests_is_undecided, workload) for workload in WORKLOADS],
     a_check_without_evidence_is_undecided,
     *[(stage_matches_its_command_line, stage) for stage in STAGES],

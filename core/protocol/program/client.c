@@ -47,6 +47,7 @@ quo_program_ask (QuoCluster *cluster,
   asking.workload = clients->workload;
   asking.is_generated = asking.origin != QUO_ORIGIN_SCRIPT && !quo_cluster_is_format_1 (cluster);
   clients->n_invoked++;
+  clients->n_begun++;
   workloads[asking.workload]->ask (&asking);
   quo_json_add (body, "msg_id", quo_json_new_int (op->serial));
   op->context = quo_body_intern (cluster, body);

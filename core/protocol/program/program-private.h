@@ -251,6 +251,10 @@ typedef struct
   guint        n_available;
   guint64      n_forwarded; /* messages between nodes whose "src" is a client */
   guint64      n_handshake_messages;
+  guint        n_begun;           /* requests */
+  gboolean     is_scripted_last;  /* the script made the request that ended last */
+  guint64      n_server_messages; /* sent before that request ended */
+  guint64      n_all_messages;    /* the same, including those of clients */
   gint64       next_id;     /* of a message that a program receives */
   gint64       next_value;
   GArray      *active_keys; /* ActiveKey */
@@ -393,7 +397,7 @@ char *quo_schema_check (WorkloadKind   workload,
 void quo_results_add    (Hearing       *hearing,
                          gboolean       is_available);
 void quo_results_finish (QuoCluster    *cluster,
-                         const Clients *clients);
+                         Clients       *clients);
 
 /* workloads/keys.c */
 gboolean quo_asking_has_key_pool (const Asking *self);

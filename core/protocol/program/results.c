@@ -48,6 +48,19 @@ may_fail (Hearing *self)
               != op->expected;
 }
 
+static void
+count_messages (QuoCluster *cluster, Clients *clients)
+{
+  guint64 n_between_nodes = 0;
+
+  for (guint kind = MESSAGE_MESSAGE; kind <= MESSAGE_SERVICE_RESPONSE; kind++)
+    n_between_nodes += quo_cluster_n_sent (cluster, kind);
+  clients->n_server_messages = n_between_nodes - clients->n_forwarded;
+  clients->n_all_messages = n_between_nodes + quo_cluster_n_sent (cluster, QUO_MESSAGE_REQUEST)
+                            + quo_cluster_n_sent (cluster, QUO_MESSAGE_REPLY)
+                            + clients->n_handshake_messages;
+}
+
 /* Counts an operation that has ended. @is_available says whether Maelstrom counts it as a
  * success. */
 void
@@ -56,27 +69,28 @@ quo_results_add (Hearing *hearing, gboolean is_available)
   Clients *clients = hearing->clients;
 
   clients->n_ended++;
+  clients->is_scripted_last
+    = quo_cluster_op_origin (hearing->cluster, hearing->answer->op.client) == QUO_ORIGIN_SCRIPT;
+  count_messages (hearing->cluster, clients);
   clients->n_ok += hearing->answer->status == QUO_STATUS_OK;
   clients->n_available += is_available ? 1 : 0;
   if (!may_fail (hearing))
     add_to_tally (hearing);
 }
 
+/* Maelstrom stops the nodes when the last operation has ended, which is a final read if the
+ * workload has any. The messages that a scripted request causes may follow its response. */
 static void
-measure (QuoCluster *cluster, const Clients *clients)
+measure (QuoCluster *cluster, Clients *clients)
 {
   double n_operations = clients->n_invoked;
-  guint64 n_between_nodes = 0;
-  guint64 n_of_clients = quo_cluster_n_sent (cluster, QUO_MESSAGE_REQUEST)
-                         + quo_cluster_n_sent (cluster, QUO_MESSAGE_REPLY)
-                         + clients->n_handshake_messages;
 
-  for (guint kind = MESSAGE_MESSAGE; kind <= MESSAGE_SERVICE_RESPONSE; kind++)
-    n_between_nodes += quo_cluster_n_sent (cluster, kind);
+  if (clients->is_scripted_last || clients->n_ended < clients->n_begun)
+    count_messages (cluster, clients);
   quo_cluster_sample (cluster, MEASURE_MESSAGES,
-                      (double) (n_between_nodes - clients->n_forwarded) / n_operations);
+                      (double) clients->n_server_messages / n_operations);
   quo_cluster_sample (cluster, MEASURE_ALL_MESSAGES,
-                      (double) (n_between_nodes + n_of_clients) / n_operations);
+                      (double) clients->n_all_messages / n_operations);
   quo_cluster_sample (cluster, MEASURE_AVAILABILITY, clients->n_available / n_operations);
 }
 
@@ -102,7 +116,7 @@ check_tally (QuoCluster *cluster, const Tally *tally)
 
 /* A program that refuses its requests returns no wrong result, but it must not pass. */
 void
-quo_results_finish (QuoCluster *cluster, const Clients *clients)
+quo_results_finish (QuoCluster *cluster, Clients *clients)
 {
   if (clients->n_invoked > 0)
     measure (cluster, clients);
