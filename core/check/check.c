@@ -303,7 +303,9 @@ judge (QuoHistory            *history,
           quo_explain_transactions (history, verdict);
           break;
         }
-      if (options->explains && model != QUO_MODEL_EVENTUAL)
+      if (!options->explains)
+        break;
+      if (model != QUO_MODEL_EVENTUAL)
         find_edges (history, options, verdict);
       quo_explain_in_words (history, options, first_failure, verdict);
       break;

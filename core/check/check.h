@@ -41,7 +41,8 @@ typedef struct
   QuoTime              final_reads;  /* QUO_MODEL_EVENTUAL: if positive, only reads from this
                                       * time on count; writes stopped @quiet before it */
   gboolean             explains;     /* a violation names the fewest operations;
-                                      * else what was found first */
+                                      * else what was found first, and it may lack
+                                      * a sentence and a culprit */
   const volatile gint *is_cancelled; /* (nullable): then it is undecided */
   gboolean             persists;     /* quo_check_models() repeats a search that runs out of
                                       * steps with more, until it is cancelled */

@@ -262,7 +262,7 @@ tell_of_regression (QuoPrecedence *order,
   QuoHistory *history = order->history;
   const QuoOperations *o = quo_history_operations (history);
 
-  for (guint32 i = 0; i < verdict->n_operations; i++)
+  for (guint32 i = 0; i < verdict->n_operations && verdict->n_operations <= N_OPERATIONS_FEW; i++)
     {
       guint32 earlier = verdict->operations[i];
       guint32 newer;
@@ -770,6 +770,7 @@ quo_explain_in_words (QuoHistory            *history,
   for (guint32 i = 0; i < verdict->n_operations && verdict->reason != QUO_REASON_DIVERGED
                       && (order.is_real_time || verdict->n_operations <= N_OPERATIONS_FEW); i++)
     if (o->kind[verdict->operations[i]] == QUO_OPERATION_READ
+        && (verdict->n_operations <= N_OPERATIONS_FEW || verdict->operations[i] == verdict->culprit)
         && quo_history_object (history, o->key[verdict->operations[i]])
              == QUO_OBJECT_REGISTER
         && tell_of_read (&order, verdict, verdict->operations[i]))
