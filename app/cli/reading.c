@@ -173,23 +173,27 @@ tell_what_was_read (QuoRun *run)
 {
   const QuoEvidenceInfo *info = quo_run_evidence (run);
   g_autofree char *resume = g_strdup_printf ("%" G_GINT64_FORMAT, info->resume);
+  guint n_offered = 0;
 
   for (guint i = 0; i < info->remarks->len; i++)
     tell ("", info->remarks->pdata[i]);
   if (info->resume > 0)
     g_printerr (_("Use --resume %s to read the next chunk.\n"), resume);
-  if (info->sections->len < 2 || options.section > 0
+  for (guint i = 0; i < info->sections->len; i++)
+    n_offered += info->sections->pdata[i] != NULL;
+  if (n_offered < 2 || options.section > 0
       || (reads_all_runs && quo_run_n_repetitions (run) > 0))
     return;
   g_printerr ("%s\n", _("Use --section to select one of:"));
-  for (guint i = 0; i < MIN (info->sections->len, SECTIONS_LISTED); i++)
+  for (guint i = 0, n_listed = 0; i < info->sections->len; i++)
     {
       g_autofree char *number =
         g_strdup_printf ("%c %2u  ", i + 1 == info->options.section ? '*' : ' ', i + 1);
 
-      tell (number, info->sections->pdata[i]);
+      if (info->sections->pdata[i] != NULL && n_listed++ < SECTIONS_LISTED)
+        tell (number, info->sections->pdata[i]);
     }
-  if (info->sections->len > SECTIONS_LISTED)
+  if (n_offered > SECTIONS_LISTED)
     g_printerr ("   … %u\n", info->sections->len);
 }
 

@@ -105,7 +105,8 @@ struct _QuoEvidenceInfo
   GPtrArray         *declared;  /* its lanes in the order of the text */
   GPtrArray         *lanes;     /* names: the nodes, then the clients */
   guint              n_nodes;
-  GPtrArray         *sections;  /* names of what the file has to choose from */
+  GPtrArray         *sections;  /* names of what the file has to choose from; NULL for a
+                                 * section that cannot be read */
   GPtrArray         *remarks;   /* sentences on what was estimated or left out */
   guint64            n_records; /* events, spans, statements or states in the section */
   guint64            n_kept;    /* those of them that are shown */

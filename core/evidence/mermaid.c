@@ -114,6 +114,56 @@ kind_of (const Diagram *diagram)
   return g_strndup (diagram->kind, MIN (length, (gsize) (diagram->end - diagram->kind)));
 }
 
+/* Returns: (nullable): the text of the last Markdown heading from @line to @end, or else @heading.
+ * @fence: (inout): the fence of the open code block, in which "#" begins a comment */
+static const char *
+find_heading (const char  *line,
+              const char  *end,
+              const char  *heading,
+              const char **fence)
+{
+  for (const char *above = NULL; line < end; line = behind (line, end, "\n"))
+    {
+      const char *p = line + strspn (line, " \t>");
+      gsize n_marks = strspn (p, (const char[]) { *p, '\0' });
+      gboolean is_alone = p[n_marks + strspn (p + n_marks, " \t\r")] == '\n';
+      gboolean is_prose = *fence == NULL && p - line < 4;
+
+      if ((*p == '`' || *p == '~') && n_marks >= 3)
+        *fence = *fence == NULL ? p : **fence == *p && is_alone ? NULL : *fence;
+      else if (is_prose && *p == '#' && p[n_marks] == ' ')
+        heading = p + n_marks;
+      else if (is_prose && (*p == '=' || *p == '-') && is_alone && above != NULL)
+        heading = above;
+      above = is_prose && strchr ("#-*=|\r\n", *p) == NULL ? p : NULL;
+    }
+
+  return heading;
+}
+
+/* Every block has a number, but only sequence diagrams have names and are offered. */
+static void
+list_sections (QuoEvidence *evidence,
+               const char  *text,
+               GArray      *diagrams)
+{
+  const char *heading = NULL, *fence = NULL;
+
+  for (guint i = 0; i < MIN (diagrams->len, QUO_SECTIONS_MAX); i++)
+    {
+      const Diagram *diagram = &g_array_index (diagrams, Diagram, i);
+      g_autofree char *kind = kind_of (diagram);
+      g_autofree char *name = NULL;
+
+      heading = find_heading (i > 0 ? diagram[-1].end : text, diagram->start, heading, &fence);
+      name = heading != NULL ? g_strndup (heading, strcspn (heading, "\n")) : g_strdup (kind);
+      if (g_str_equal (kind, KIND))
+        quo_evidence_section (evidence, g_strstrip (name));
+      else
+        g_ptr_array_add (evidence->info.sections, NULL);
+    }
+}
+
 static gboolean
 refuse (QuoInput   *input,
         const char *kind)
@@ -231,12 +281,7 @@ quo_mermaid_read (QuoEvidence *evidence)
     return FALSE;
   text = input->window->str + input->at;
   diagrams = find_diagrams (text, text + strlen (text));
-  for (guint i = 0; i < diagrams->len; i++)
-    {
-      g_autofree char *name = kind_of (&g_array_index (diagrams, Diagram, i));
-
-      quo_evidence_section (evidence, name);
-    }
+  list_sections (evidence, text, diagrams);
   if (*section == 0)
     *section = choose_diagram (diagrams, evidence->info.options.before);
   if (!quo_evidence_has_section (evidence, diagrams->len))

@@ -3,7 +3,8 @@
 /*
  * Messages from vector clocks. An entry that has risen since the host's event before
  * names an event that this one has learnt of. There is a message from each of those,
- * unless another of them knew of it already.
+ * unless another of them knew of it already. If the log lacks that event, the host's last
+ * event before it takes its place, which preserves the causal order of the logged events.
  */
 
 #include "evidence/shiviz-private.h"
@@ -19,7 +20,8 @@ typedef struct
 typedef struct
 {
   QuoEvidence *evidence;
-  GPtrArray   *hosts;    /* for each lane its events so far, in their order */
+  GPtrArray   *hosts;    /* for each lane its events, in their order */
+  guint32     *reached;  /* for each lane, the count of the last event that has its edges */
   gboolean     is_timed; /* every event has a timestamp */
   gint64       origin;   /* the earliest of them */
 } Graph;
@@ -46,15 +48,49 @@ count_of (const QuoLogged *event,
   return 0;
 }
 
+/* Returns: (nullable): the last event of @host up to its @count */
 static QuoLogged *
-find_event (Graph   *self,
-            guint32  lane,
-            guint32  count)
+find_event (GPtrArray *host,
+            guint32    count)
 {
-  GPtrArray *host = self->hosts->pdata[lane];
-  guint32 nth = host->len > 0 ? count - ((QuoLogged *) host->pdata[0])->own.count : 0;
+  QuoLogged **events = (QuoLogged **) host->pdata;
+  guint low = 0, high = host->len;
 
-  return nth < host->len ? host->pdata[nth] : NULL;
+  while (low < high)
+    {
+      guint middle = (low + high) / 2;
+
+      if (events[middle]->own.count <= count)
+        low = middle + 1;
+      else
+        high = middle;
+    }
+
+  return low > 0 ? events[low - 1] : NULL;
+}
+
+static const QuoLogged *
+find_previous (Graph           *self,
+               const QuoLogged *event)
+{
+  return find_event (self->hosts->pdata[event->own.lane], event->own.count - 1);
+}
+
+/* A missing event may have been a write, so no verdict stands. Only the first gap is reported. */
+void
+quo_shiviz_report_gap (QuoEvidence *evidence,
+                       guint32      lane,
+                       guint        line)
+{
+  if (evidence->variants.doubt == QUO_DOUBT_TRUNCATED)
+    return;
+  evidence->variants.doubt = QUO_DOUBT_TRUNCATED;
+  quo_evidence_remark (evidence,
+                       _("Warning: the vector clock on line %u counts events of “%.80s” that are "
+                         "missing from the log. An arrow next to a gap shows causal order, and "
+                         "may not be a single message."),
+                       line, quo_names_get (evidence->names, QUO_LANE (evidence, lane)->name));
+  evidence->doubt_remark = evidence->info.remarks->pdata[evidence->info.remarks->len - 1];
 }
 
 static const char *
@@ -79,7 +115,10 @@ join_host (Graph     *self,
   const QuoLogged *before = host->len > 0 ? host->pdata[host->len - 1] : NULL;
   guint32 expected = before != NULL ? before->own.count + 1 : 1;
 
-  if (event->own.count != expected && (before != NULL || has_beginning (self)))
+  self->evidence->input->name = event->file;
+  if (event->own.count > expected && (before != NULL || has_beginning (self)))
+    quo_shiviz_report_gap (self->evidence, event->own.lane, event->record.place.line);
+  if (event->own.count < expected)
     return quo_input_fail (self->evidence->input, event->record.place,
                            _("the vector clock entry for “%.80s” must be %u here, not %u"),
                            host_name (self, event->own.lane), expected, event->own.count);
@@ -94,7 +133,7 @@ is_told_by_another (const QuoLogged *sender,
 {
   for (guint i = 0; i < senders->len; i++)
     if (senders->pdata[i] != sender
-        && count_of (senders->pdata[i], sender->own.lane) == sender->own.count)
+        && count_of (senders->pdata[i], sender->own.lane) >= sender->own.count)
       return TRUE;
 
   return FALSE;
@@ -104,7 +143,7 @@ static gboolean
 find_edges (Graph     *self,
             QuoLogged *event)
 {
-  const QuoLogged *before = find_event (self, event->own.lane, event->own.count - 1);
+  const QuoLogged *before = find_previous (self, event);
   g_autoptr (GPtrArray) senders = g_ptr_array_new ();
 
   for (guint i = 0; i < event->n_entries; i++)
@@ -114,8 +153,12 @@ find_edges (Graph     *self,
 
       if (entry.lane == event->own.lane || entry.count <= count_of (before, entry.lane))
         continue;
-      sender = find_event (self, entry.lane, entry.count);
-      if (sender != NULL)
+      sender = find_event (self->hosts->pdata[entry.lane], entry.count);
+      if (has_beginning (self) && (sender == NULL || sender->own.count < entry.count))
+        quo_shiviz_report_gap (self->evidence, entry.lane, event->record.place.line);
+      if (sender == NULL || sender->own.count <= count_of (before, entry.lane))
+        continue;
+      if (sender->own.count <= self->reached[entry.lane])
         g_ptr_array_add (senders, sender);
       else if (has_beginning (self))
         return quo_input_fail (self->evidence->input, event->record.place,
@@ -160,7 +203,7 @@ set_clock (Graph           *self,
            const QuoLogged *event,
            guint32          item)
 {
-  const QuoLogged *before = find_event (self, event->own.lane, event->own.count - 1);
+  const QuoLogged *before = find_previous (self, event);
 
   for (guint i = 0; i < event->n_entries; i++)
     if (event->clock[i].count != count_of (before, event->clock[i].lane))
@@ -225,6 +268,8 @@ add_skew_variant (QuoEvidence *evidence,
 {
   QuoEvidence *variant = NULL;
 
+  if (evidence->variants.doubt == QUO_DOUBT_TRUNCATED)
+    return TRUE;
   for (guint i = 0; variant == NULL && evidence->n_moved > 0 && i < evidence->lanes->len; i++)
     if (QUO_LANE (evidence, i)->is_client)
       variant = quo_evidence_add_variant (evidence, 0);
@@ -251,15 +296,20 @@ quo_shiviz_add_events (QuoEvidence *evidence,
                        GPtrArray   *events)
 {
   g_autoptr (GPtrArray) hosts = new_hosts (evidence);
-  Graph graph = { evidence, hosts, .origin = G_MAXINT64 };
+  g_autofree guint32 *reached = g_new0 (guint32, hosts->len);
+  Graph graph = { evidence, hosts, reached, .origin = G_MAXINT64 };
 
+  for (guint i = 0; i < events->len; i++)
+    if (!join_host (&graph, events->pdata[i]))
+      return FALSE;
   for (guint i = 0; i < events->len; i++)
     {
       QuoLogged *event = events->pdata[i];
 
       evidence->input->name = event->file;
-      if (!join_host (&graph, event) || !find_edges (&graph, event))
+      if (!find_edges (&graph, event))
         return FALSE;
+      reached[event->own.lane] = event->own.count;
       event->logged = event->timestamp;
       graph.origin = MIN (graph.origin, event->timestamp);
     }
@@ -276,27 +326,6 @@ quo_shiviz_add_events (QuoEvidence *evidence,
                                    "possible order, and operations are not checked."));
 
   return TRUE;
-}
-
-/* Returns: the timestamp of the last event of @host up to its @count; 0 without one */
-static gint64
-latest_timestamp (GPtrArray *host,
-                  guint32    count)
-{
-  QuoLogged **events = (QuoLogged **) host->pdata;
-  guint low = 0, high = host->len;
-
-  while (low < high)
-    {
-      guint middle = (low + high) / 2;
-
-      if (events[middle]->own.count <= count)
-        low = middle + 1;
-      else
-        high = middle;
-    }
-
-  return low > 0 ? events[low - 1]->timestamp : 0;
 }
 
 /* Adds only the operations among @events, which are sorted by rank and have gaps. None
@@ -323,10 +352,11 @@ quo_shiviz_add_operations (QuoEvidence *evidence,
                                "timestamp");
       for (guint k = 0; k < event->n_entries; k++)
         {
-          gint64 known = latest_timestamp (hosts->pdata[event->clock[k].lane],
-                                           event->clock[k].count);
+          const QuoLogged *known = find_event (hosts->pdata[event->clock[k].lane],
+                                               event->clock[k].count);
 
-          event->timestamp = MAX (event->timestamp, known);
+          if (known != NULL)
+            event->timestamp = MAX (event->timestamp, known->timestamp);
         }
       evidence->n_moved += event->timestamp > logged;
       g_ptr_array_add (hosts->pdata[event->own.lane], event);

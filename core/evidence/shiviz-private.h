@@ -36,6 +36,9 @@ const char *quo_shiviz_detect_layout   (const char *text,
 GRegex     *quo_shiviz_prefix_regex    (void);
 gint64      quo_shiviz_parse_timestamp (const char *text);
 
+void     quo_shiviz_report_gap     (QuoEvidence *evidence,
+                                    guint32      lane,
+                                    guint        line);
 gboolean quo_shiviz_add_events     (QuoEvidence *evidence,
                                     GPtrArray   *events);
 gboolean quo_shiviz_add_operations (QuoEvidence *evidence,

@@ -369,12 +369,14 @@ tally_event (Log             *self,
     }
 }
 
-/* A verdict would be wrong if a write were missing from the log. */
+/* A verdict would be wrong if a write were missing from the log, or repeated. */
 static gboolean
-is_complete (Log *self)
+check_tallies (Log *self)
 {
   for (guint i = 0; i < self->evidence->lanes->len; i++)
-    if (self->tallies[i].n_events != self->tallies[i].highest)
+    if (self->tallies[i].n_events < self->tallies[i].highest)
+      quo_shiviz_report_gap (self->evidence, i, self->tallies[i].place.line);
+    else if (self->tallies[i].n_events > self->tallies[i].highest)
       {
         self->input->name = self->tallies[i].file;
         return quo_input_fail (self->input, self->tallies[i].place,
@@ -657,6 +659,6 @@ quo_shiviz_read (QuoEvidence *evidence)
   remark_on_layout (&log);
 
   return quo_evidence_has_only_operations (evidence)
-         ? is_complete (&log) && quo_shiviz_add_operations (evidence, log.sieve.records)
+         ? check_tallies (&log) && quo_shiviz_add_operations (evidence, log.sieve.records)
          : quo_shiviz_add_events (evidence, log.sieve.records);
 }

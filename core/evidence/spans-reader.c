@@ -386,12 +386,20 @@ read_attributes (const QuoJson *json,
 }
 
 /* Hexadecimal IDs are case-insensitive (OTLP, "JSON Protobuf Encoding"). Tempo writes Base64,
- * which is not. */
+ * which is not. Rust's serde writes a list of bytes. */
 static char *
 read_id (const QuoJson *json)
 {
   const char *text = text_of (json);
   const char *digits = text + (g_str_has_prefix (text, "0x") ? 2 : 0);
+  GString *hex = quo_json_length (json) > 0 ? g_string_new (NULL) : NULL;
+  gint64 byte;
+
+  for (guint i = 0; i < MIN (quo_json_length (json), 32); i++)
+    if (quo_json_int (quo_json_nth (json, i), &byte))
+      g_string_append_printf (hex, "%02x", (guint8) byte);
+  if (hex != NULL)
+    return g_string_free (hex, FALSE);
 
   return digits[strspn (digits, G_CSET_DIGITS "abcdefABCDEF")] == '\0'
          ? g_ascii_strdown (digits, (gssize) MIN (strlen (digits), 64)) : g_strndup (text, 64);
@@ -508,14 +516,44 @@ add_span (Reader        *self,
   return quo_sieve_add (&self->sieve, &g_steal_pointer (&span)->record);
 }
 
+/* Protobuf's JSON printers can keep the field names of the .proto file. Returns a span, an event,
+ * a link or a list of these with the names of OTLP. */
+static QuoJson *
+to_camel_case (const QuoJson *json)
+{
+  gboolean is_object = quo_json_kind (json) == QUO_JSON_OBJECT;
+  QuoJson *copy;
+
+  if (quo_json_length (json) == 0)
+    return quo_json_ref (json);
+  copy = is_object ? quo_json_new_object () : quo_json_new_array ();
+  quo_json_set_place (copy, quo_json_place (json));
+  for (guint i = 0; !is_object && i < quo_json_length (json); i++)
+    quo_json_append (copy, to_camel_case (quo_json_nth (json, i)));
+  for (guint i = 0; is_object && i < quo_json_length (json); i++)
+    {
+      g_autoptr (GString) key = g_string_new (NULL);
+      const QuoJson *value = quo_json_nth (json, i);
+
+      for (const char *p = quo_json_key (json, i); *p != '\0'; p++)
+        g_string_append_c (key, *p == '_' && p[1] != '\0' ? g_ascii_toupper (*++p) : *p);
+      quo_json_append_member (copy, key->str, quo_json_key_place (json, i),
+                              g_str_equal (key->str, "attributes") ? quo_json_ref (value)
+                                                                   : to_camel_case (value));
+    }
+
+  return copy;
+}
+
 static gboolean
 on_span (const char *key,
          gpointer    user_data)
 {
   Reader *self = user_data;
   g_autoptr (QuoJson) json = quo_input_value (self->input);
+  g_autoptr (QuoJson) renamed = quo_json_get (json, "span_id") != NULL ? to_camel_case (json) : NULL;
 
-  return add_span (self, json, FALSE);
+  return add_span (self, renamed != NULL ? renamed : json, FALSE);
 }
 
 static gboolean
@@ -570,10 +608,13 @@ on_member (const char *key,
     QuoInputFunc func;
   } lists[] = {
     { "resourceSpans", "[]", on_batch },
+    { "resource_spans", "[]", on_batch },
     { "batches", "[]", on_batch },
     { "data", "[]", on_batch },
     { "scopeSpans", "[]", on_object },
     { "instrumentationLibrarySpans", "[]", on_object },
+    { "scope_spans", "[]", on_object },
+    { "instrumentation_library_spans", "[]", on_object },
     { "spans", "[]", on_span },
     { "processes", "{}", on_recorder },
   };

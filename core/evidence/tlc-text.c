@@ -4,6 +4,7 @@
  * The counterexamples in TLC's console output. With -tool, as the Toolbox and the VS Code
  * extension run it, each message stands between marker lines and has no prefix such as "Error:"
  * or "State". With -continue there are several counterexamples, which are the sections.
+ * With "-simulate file=NAME", TLC writes each behaviour as a module that defines STATE_1 and so on.
  */
 
 #include "evidence/tlc-private.h"
@@ -28,6 +29,7 @@ typedef struct
   gboolean is_state; /* the next line is the heading of a state, which may be only a number */
   guint n_behaviours;
   gint64 number; /* of the latest state */
+  char *comment; /* in a module, the action that leads to the next state */
 } Text;
 
 /* Output that was copied from a web page or a CI log has no-break spaces and colour codes.
@@ -179,6 +181,28 @@ read_error (Text *self, const char *message)
     read_state (self, 1, "");
 }
 
+/* Returns whether @line belongs to the heading of a state in a module. */
+static gboolean
+read_definition (Text *self, const char *line)
+{
+  g_autofree char *action = g_steal_pointer (&self->comment);
+  char *rest;
+
+  if (g_str_has_prefix (line, "\\* <"))
+    self->comment = g_strdup (strchr (line, '<'));
+  if (!g_str_has_prefix (line, "STATE_"))
+    return self->comment != NULL;
+
+  gint64 number = g_ascii_strtoll (line + strlen ("STATE_"), &rest, 10);
+
+  if (number < 1 || number >= G_MAXINT32 || !g_str_equal (rest + strspn (rest, " \t"), "=="))
+    return FALSE;
+  self->reader->is_example = TRUE;
+  read_state (self, number, action != NULL ? action : "");
+
+  return TRUE;
+}
+
 static void
 read_line (Text *self, const char *line)
 {
@@ -217,7 +241,7 @@ gboolean
 quo_tlc_read_text (QuoTlcReader *reader)
 {
   QuoInput *input = reader->input;
-  Text self = { reader, input, reader->sieve.evidence, NULL, FALSE, FALSE, 0, 0 };
+  Text self = { reader, input, reader->sieve.evidence, NULL, FALSE, FALSE, 0, 0, NULL };
   gsize length;
 
   self.evidence->info.options.section = MAX (self.evidence->info.options.section, 1);
@@ -226,9 +250,11 @@ quo_tlc_read_text (QuoTlcReader *reader)
       g_autofree char *line = g_strstrip (g_strndup (quo_input_text (input), length));
 
       quo_input_skip (input, length);
-      read_line (&self, line);
+      if (!read_definition (&self, line))
+        read_line (&self, line);
     }
   g_free (self.error);
+  g_free (self.comment);
   if (self.n_behaviours == 0)
     quo_input_fail (input, QUO_NOWHERE, _ ("this output of TLC contains no counterexample"));
 

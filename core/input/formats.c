@@ -32,7 +32,11 @@
 
 #define EXTRACT \
   N_ ("extract the contents first; only single gzip-compressed files can be read directly")
-#define USE_OTLP N_ ("export the spans as OTLP JSON or Jaeger JSON instead")
+#define USE_OTLP    N_ ("export the spans as OTLP JSON or Jaeger JSON instead")
+#define USE_MERMAID N_ ("diagrams can be read only as Mermaid sequence diagrams")
+#define USE_HISTORY N_ ("open “history.edn” from the same test instead")
+#define USE_EVENTS  N_ ("write the operations as a history in JSON Lines or EDN format")
+#define USE_TRACE   N_ ("open a trace that TLC, Apalache or Quint has produced instead")
 #define SUPPORTED                                                                              \
   N_ ("expected a scenario, a strategy, a history, or a trace (ShiViz, OTLP, Jaeger, Zipkin, " \
       "Mermaid, TLC, ITF)")
@@ -156,6 +160,10 @@ static const QuoInputFormat formats[] = {
   { N_ ("an image"), NULL, QUO_PROBE_BYTES,
     "(?s)\\A(\\x89PNG|\\xff\\xd8\\xff|GIF8[79]a|RIFF....WEBP)", SUPPORTED },
   { N_ ("a PDF document"), NULL, QUO_PROBE_BYTES, "\\A%PDF-", SUPPORTED },
+  { N_ ("a spreadsheet"), NULL, QUO_PROBE_BYTES,
+    "(?s)\\APK\\x03\\x04.*?(xl/workbook|opendocument\\.spreadsheet)", USE_EVENTS },
+  { N_ ("an SQLite database"), NULL, QUO_PROBE_BYTES, "\\ASQLite format 3\\x00", USE_EVENTS },
+  { N_ ("a binary Jepsen test file"), NULL, QUO_PROBE_BYTES, "\\AJEPSEN\\x00", USE_HISTORY },
   { N_ ("a ZIP archive"), NULL, QUO_PROBE_BYTES, "\\APK(\\x03\\x04|\\x05\\x06)", EXTRACT },
   { N_ ("a tar archive"), NULL, QUO_PROBE_BYTES, "(?s)\\A.{257}ustar *\\x00", EXTRACT },
   { N_ ("a 7z archive"), NULL, QUO_PROBE_BYTES, "\\A7z\\xbc\\xaf", EXTRACT },
@@ -175,7 +183,8 @@ static const QuoInputFormat formats[] = {
   { HISTORY, QUO_PROBE_KEYS,
     RECORD "quorate-history$|" BOTH (RECORD "type", RECORD "(f|process)") },
   { SPANS, QUO_PROBE_KEYS,
-    SPAN_WRAPPERS "((resource|scope|instrumentationLibrary)Spans|spans\\[\\]\\.spanID)$" },
+    SPAN_WRAPPERS
+    "((resource|scope|instrumentation(L|_l)ibrary)(S|_s)pans|spans\\[\\]\\.spanID)$" },
   { TLC, QUO_PROBE_KEYS,
     "^(\\.counterexample\\.(state|action)$|\\.(state|action)(\\[\\]){2,3}\\.)" },
   { N_ ("a part file from a sweep or search"), NULL, QUO_PROBE_KEYS, BOTH ("^\\.part", "^\\.parts"),
@@ -205,7 +214,7 @@ static const QuoInputFormat formats[] = {
   { SHIVIZ, QUO_PROBE_BYTES, "\\A[^\\r\\n]*\\(\\?P?<clock>" },
   { MERMAID, QUO_PROBE_LINES, "^[ \\t>]*+(```|~~~|:::)[`~: {]*+mermaid\\b" },
   { MERMAID, QUO_PROBE_LINES, "\\A\\s*+(?>---(?s:.*?)---\\s*+)?(%%.*+\\s*+)*+sequenceDiagram\\b" },
-  { TLC, QUO_PROBE_LINES, "^(@!@!@STARTMSG |TLC2 Version )" },
+  { TLC, QUO_PROBE_LINES, "^(@!@!@STARTMSG |TLC2 Version |STATE_1[ \\t]++==[ \\t]*+$)" },
   { SHIVIZ, QUO_PROBE_LINES, "^(\\S{1,200}+) \\{.*\"\\1\" *+: *+\\d" },
   { HISTORY, QUO_PROBE_LINES,
     "(^| - )[ \\t]*+\\S++[ \\t,]++:invoke\\b|(^|\\s)\\d++\\s++:(invoke|ok|fail|info)\\s++:" },
@@ -214,6 +223,13 @@ static const QuoInputFormat formats[] = {
   { N_ ("an HTML page"), NULL, QUO_PROBE_START, "(?i)\\A<(!doctype html|html\\b)",
     N_ ("if the page contains a Mermaid diagram, save the diagram as a separate file") },
   { MERMAID, QUO_PROBE_LINES, "^[ \\t]*+sequenceDiagram\\b" },
+  /* The labels of these diagrams may look like vector clocks. */
+  { N_ ("a PlantUML diagram"), NULL, QUO_PROBE_LINES,
+    "^[ \\t]*+(@startuml\\b|```(plantuml|puml)\\b)", USE_MERMAID },
+  { N_ ("an MscGen chart"), NULL, QUO_PROBE_START, "\\A(#.*+\\s*+)*+msc\\s*+\\{(?!\")",
+    USE_MERMAID },
+  { N_ ("a Graphviz graph"), NULL, QUO_PROBE_START,
+    "\\A(strict\\s++)?(di)?graph\\b[^{\\n]*+\\s*+\\{(?!\")", USE_MERMAID },
   { N_ ("a Markdown code block"), NULL, QUO_PROBE_START, "\\A```\\w*+\\s++[[{]",
     N_ ("remove the ``` lines around the content") },
   /* A scenario with stray text before it, or without its opening brace. */
@@ -231,12 +247,36 @@ static const QuoInputFormat formats[] = {
 };
 
 /* For content that is still inconclusive when the look-ahead is exhausted. The file name
- * only chooses which reader reports the error. */
+ * only chooses which error is reported. */
 static const QuoInputFormat fallbacks[] = {
+  { N_ ("a Fressian file"), NULL, QUO_PROBE_NAME, "(?i)\\.fressian\\z", USE_HISTORY },
+  { N_ ("a Protocol Buffers file"), NULL, QUO_PROBE_NAME, "(?i)\\.(pb|binpb|pftrace)\\z",
+    USE_OTLP },
   { N_ ("a binary file"), NULL, QUO_PROBE_BYTES, "(?s)\\A.{0,1024}?[\\x00-\\x06\\x0e-\\x19]",
     SUPPORTED },
   { N_ ("an export of OpenTelemetry logs or metrics"), NULL, QUO_PROBE_KEYS,
-    "^\\.resource(Logs|Metrics)$", USE_OTLP },
+    "(?i)^\\.resource_?(logs|metrics)$", USE_OTLP },
+  { N_ ("a Chrome trace"), NULL, QUO_PROBE_KEYS,
+    "^\\.traceEvents$|" BOTH (RECORD "ph", RECORD "pid"), USE_OTLP },
+  { N_ ("an HTTP archive (HAR)"), NULL, QUO_PROBE_KEYS, "^\\.log\\.entries$", USE_OTLP },
+  { N_ ("the result of a Jepsen test"), NULL, QUO_PROBE_START, "\\A\\{:(?s:.*?)(?<=:)valid\\?\\s",
+    USE_HISTORY },
+  { N_ ("a log of Maelstrom messages"), NULL, QUO_PROBE_KEYS,
+    BOTH (RECORD "dest", RECORD "body\\.type"), USE_HISTORY },
+  { N_ ("a TLA+ specification"), NULL, QUO_PROBE_LINES, "^-{4,}+ *+MODULE\\b", USE_TRACE },
+  { N_ ("a Quint specification"), NULL, QUO_PROBE_NAME, "(?i)\\.qnt\\z", USE_TRACE },
+  { N_ ("a draw.io diagram"), NULL, QUO_PROBE_START,
+    "\\A(<\\?[^>]*+>\\s*+)?<(mxfile|mxGraphModel)\\b", USE_MERMAID },
+  { N_ ("an Excalidraw drawing"), NULL, QUO_PROBE_START,
+    "\\A\\{\\s*+\"type\"\\s*+:\\s*+\"excalidraw", USE_MERMAID },
+  { N_ ("a D2 diagram"), NULL, QUO_PROBE_NAME, "(?i)\\.d2\\z", USE_MERMAID },
+  { N_ ("a PlantUML diagram"), NULL, QUO_PROBE_NAME, "(?i)\\.(puml|plantuml)\\z", USE_MERMAID },
+  { N_ ("an XML document"), NULL, QUO_PROBE_START, "\\A<\\?xml\\b", SUPPORTED },
+  { N_ ("a CSV or TSV table"), NULL, QUO_PROBE_NAME, "(?i)\\.[ct]sv(\\.gz)?\\z", USE_EVENTS },
+  { N_ ("a YAML or TOML file"), NULL, QUO_PROBE_NAME, "(?i)\\.(ya?ml|toml)\\z",
+    N_ ("scenarios, strategies and courses are written in JSON") },
+  { N_ ("a Markdown document without a Mermaid block"), NULL, QUO_PROBE_NAME,
+    "(?i)\\.(md|markdown)\\z", USE_MERMAID },
   { SCENARIO, QUO_PROBE_NAME, "(?i)\\.quorate\\.json(\\.gz)?\\z" },
   { STRATEGY, QUO_PROBE_NAME, "(?i)\\Q" QUO_STRATEGY_SUFFIX "\\E(\\.gz)?\\z" },
   { COURSE, QUO_PROBE_NAME, "(?i)\\Q" QUO_COURSE_SUFFIX "\\E(\\.gz)?\\z" },

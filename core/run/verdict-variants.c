@@ -199,7 +199,7 @@ conclude (QuoRun *self, Tally *tally, QuoVerdict **verdict)
     replace (verdict, conclude_branches (variants, tally, model));
   else if (variants->doubt == QUO_DOUBT_TRUNCATED)
     replace (verdict, new_undecided (model, QUO_REASON_CUT_SHORT,
-                                     _ ("The file is truncated, so operations may be missing")));
+                                     _ ("The trace is incomplete, so operations may be missing")));
   for (gsize i = 0; i < G_N_ELEMENTS (tally->by_kind); i++)
     g_clear_pointer (&tally->by_kind[i], quo_verdict_free);
   g_clear_pointer (&tally->vacuous, quo_verdict_free);
@@ -242,7 +242,7 @@ apply_assumptions (QuoRun *self, QuoVerdict **verdict)
       N_ ("This file was exported from a diagram with branches; check the original diagram "
           "instead") },
     { QUO_DOUBT_TRUNCATED, QUO_REASON_CUT_SHORT,
-      N_ ("This file was exported from a truncated trace, so operations may be missing") },
+      N_ ("This file was exported from an incomplete trace, so operations may be missing") },
   };
   QuoHistory *history = quo_run_history (self);
   QuoModel model = (*verdict)->model;

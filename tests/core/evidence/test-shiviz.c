@@ -93,7 +93,7 @@ mistakes_have_their_place (void)
 {
   assert_refused ("a {\"a\":1}\nx\nä {\"ä\":1,}\ny\n", NULL, "f:3:*");
   assert_refused ("a {\"a\":1}\nx\nä {\"ä\":-1}\ny\n", NULL, "f:3:8: expected an integer*");
-  assert_refused ("a {\"a\":1}\nx\na {\"a\":3}\ny\n", NULL, "f:3:3: *must be 2 here, not 3");
+  assert_refused ("a {\"a\":1}\nx\na {\"a\":1}\ny\n", NULL, "f:3:3: *must be 2 here, not 1");
   assert_refused ("a {\"b\":1}\nx\n", NULL, "f:1:3: *own host*");
   assert_refused ("a {\"a\":1,\"b\":1}\nx\nb {\"a\":1,\"b\":1}\ny\n", NULL,
                   "f:1:3: *event 1 of “b”*");
@@ -199,12 +199,13 @@ whole_file_is_judged_by_its_clocks_or_refused (void)
   };
   g_autoptr (QuoRun) run = run_text (log, &options);
   g_autofree char *gap = g_strconcat (log, "70 a {\"a\":5} idle\n", NULL);
+  g_autoptr (QuoRun) incomplete = run_text (gap, &options);
   g_autofree char *idle = g_strndup (log, (gsize) (strstr (log, "50") - log));
 
   g_assert_cmpuint (info_of (run)->n_kept, ==, 4);
   g_assert_cmpint (verdict_of (run, "linearizable"), ==, QUO_VERDICT_HOLDS);
   assert_refused (idle, &options, "f: the file has no client operations*");
-  assert_refused (gap, &options, "f:8:6: the vector clock entry for “a” must be 3 here, not 5");
+  g_assert_cmpint (verdict_of (incomplete, "linearizable"), ==, QUO_VERDICT_UNDECIDED);
   options.parser = strchr (options.parser, ' ');
   assert_refused (log, &options, "f:1:5: “timestamp” is missing");
   options.n_bytes_max = 200;

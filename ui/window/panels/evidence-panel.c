@@ -87,8 +87,11 @@ read_soon (QuoEvidencePanel *self, gint64 resume)
 static void
 on_section (GtkDropDown *choice, GParamSpec *pspec, QuoEvidencePanel *self)
 {
-  self->wanted.section
-    = gtk_drop_down_get_selected (choice) + (self->wanted.format != QUO_EVIDENCE_SPANS);
+  const GPtrArray *sections = info_of (self)->sections;
+  guint n_left = gtk_drop_down_get_selected (choice) + (self->wanted.format != QUO_EVIDENCE_SPANS);
+
+  for (self->wanted.section = 0; n_left > 0 && self->wanted.section < sections->len;)
+    n_left -= sections->pdata[self->wanted.section++] != NULL;
   self->wanted.is_judged = FALSE;
   read_soon (self, 0);
 }
@@ -156,18 +159,24 @@ add_sections (QuoEvidencePanel *self, const QuoEvidenceInfo *info)
 {
   gboolean has_all = info->options.format == QUO_EVIDENCE_SPANS;
   GtkStringList *items = gtk_string_list_new (NULL);
+  guint selected = 0;
 
   if (has_all)
     gtk_string_list_append (items, _ ("All traces"));
   for (guint i = 0; i < info->sections->len; i++)
     {
-      g_autofree char *name = quo_shorten_text (info->sections->pdata[i], 18);
+      if (info->sections->pdata[i] == NULL)
+        continue;
+      if (i + 1 == info->options.section)
+        selected = g_list_model_get_n_items (G_LIST_MODEL (items));
+
+      g_autofree char *name = quo_shorten_text (info->sections->pdata[i], info->text != NULL ? 28 : 18);
 
       gtk_string_list_take (items, quo_run_n_repetitions (run_of (self)) > 0
                                      ? g_steal_pointer (&name)
                                      : g_strdup_printf ("%u  %s", i + 1, name));
     }
-  add_choice (self, _ ("Section of the file"), items, info->options.section - !has_all,
+  add_choice (self, _ ("Section of the file"), items, selected,
               G_CALLBACK (on_section));
 }
 
