@@ -17,6 +17,8 @@ quo_run_forget_verdicts (QuoRun *self)
 {
   forget (&self->preview, (GDestroyNotify) quo_verdicts_unref);
   forget (&self->verdicts, (GDestroyNotify) quo_verdicts_unref);
+  for (guint i = 0; i < QUO_N_MODELS; i++)
+    forget (&self->single[i], (GDestroyNotify) quo_verdicts_unref);
 }
 
 /* Drops the parts that cannot be continued when the trace grows. */

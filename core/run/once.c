@@ -41,6 +41,8 @@ quo_run_for_each_lock (QuoRun *self, void (*func) (GRecMutex *))
 
   for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
     func (&parts[i]->lock);
+  for (guint i = 0; i < QUO_N_MODELS; i++)
+    func (&self->single[i].lock);
   for (guint i = 0; i < QUO_N_GENERAL; i++)
     func (&self->figures[i].lock);
 }

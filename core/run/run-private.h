@@ -38,6 +38,7 @@ struct _QuoRun
   QuoOnce             keyframes; /* QuoReplay, which readers copy and never move */
   QuoOnce             preview;   /* QuoVerdicts, found with a small budget */
   QuoOnce             verdicts;  /* QuoVerdicts */
+  QuoOnce             single[QUO_N_MODELS]; /* QuoVerdicts, of one model each */
   QuoOnce             relevance; /* QuoRelevance */
   QuoOnce             figures[QUO_N_GENERAL]; /* QuoSamples */
 };

@@ -52,7 +52,7 @@ quo_run_check_all (QuoRun *self, const volatile gint *is_cancelled, volatile gin
 
   if (verdicts == NULL)
     {
-      verdicts = quo_verdicts_new_with_progress (self, 0, is_cancelled, progress);
+      verdicts = quo_verdicts_new_with_progress (self, G_MAXUINT32, 0, is_cancelled, progress);
       if (is_set (is_cancelled))
         {
           quo_once_leave (&self->verdicts, NULL);
@@ -80,6 +80,26 @@ quo_run_verdicts (QuoRun *self)
   if (quo_once_enter (&self->verdicts))
     quo_once_leave (&self->verdicts, quo_verdicts_new (self, 0, NULL));
   return quo_once_get (&self->verdicts);
+}
+
+/**
+ * quo_run_verdicts_on:
+ *
+ * Like quo_run_verdicts(), for a caller that needs only @model. The other verdicts may be missing.
+ *
+ * Returns: (transfer none): the verdicts, until the run is extended
+ */
+QuoVerdicts *
+quo_run_verdicts_on (QuoRun *self, QuoModel model)
+{
+  g_return_val_if_fail (self != NULL && model < QUO_N_MODELS, NULL);
+
+  if (quo_once_get (&self->verdicts) != NULL)
+    return quo_once_get (&self->verdicts);
+  if (quo_once_enter (&self->single[model]))
+    quo_once_leave (&self->single[model],
+                    quo_verdicts_new_with_progress (self, QUO_MODEL_BIT (model), 0, NULL, NULL));
+  return quo_once_get (&self->single[model]);
 }
 
 /**

@@ -23,7 +23,7 @@ struct _QuoVerdicts
   gatomicrefcount  ref_count;
   QuoScope         scope;
   QuoModel         model;                     /* the one that matters most here */
-  Judgement       *judgements[QUO_N_MODELS];  /* NULL: of the other scope */
+  Judgement       *judgements[QUO_N_MODELS];  /* NULL: of the other scope, or not asked for */
   GPtrArray       *violations[QUO_N_MODELS];  /* of Judgement; NULL: only the
                                                * one above is known */
 };
@@ -124,17 +124,19 @@ quo_verdicts_new (QuoRun              *run,
                   guint64              n_steps_max,
                   const volatile gint *is_cancelled)
 {
-  return quo_verdicts_new_with_progress (run, n_steps_max, is_cancelled, NULL);
+  return quo_verdicts_new_with_progress (run, G_MAXUINT32, n_steps_max, is_cancelled, NULL);
 }
 
 /**
  * quo_verdicts_new_with_progress:
+ * @models: a QUO_MODEL_BIT() for each model to check if it applies
  * @progress: (nullable): set atomically to the #QuoModel that is being checked, plus 1
  *
  * Returns: (transfer full): see quo_verdicts_new()
  */
 QuoVerdicts *
 quo_verdicts_new_with_progress (QuoRun              *run,
+                                guint32              models,
                                 guint64              n_steps_max,
                                 const volatile gint *is_cancelled,
                                 volatile gint       *progress)
@@ -158,7 +160,7 @@ quo_verdicts_new_with_progress (QuoRun              *run,
   else
     watchdog = watch (is_cancelled, &options);
 
-  quo_run_check_models (run, quo_run_models (run), &options, verdicts);
+  quo_run_check_models (run, models & quo_run_models (run), &options, verdicts);
   for (guint i = 0; i < QUO_N_MODELS; i++)
     if (verdicts[i] != NULL)
       self->judgements[i] = judgement_new (run, verdicts[i], &options);

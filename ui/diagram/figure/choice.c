@@ -8,6 +8,7 @@
 #include "diagram/figure/outcome.h"
 #include "diagram/figure/sentences.h"
 #include "diagram/spread/rounds.h"
+#include "run/explanations.h"
 #include "run/traits.h"
 
 /* A larger cluster does not fit into lanes. */
@@ -64,6 +65,22 @@ has_versions (QuoRun *run)
   return FALSE;
 }
 
+static const QuoVerdict *
+get_verdict (QuoRun *run, const QuoPicture *picture, QuoModel model)
+{
+  return quo_verdicts_get (picture->verdicts != NULL ? picture->verdicts
+                                                     : quo_run_verdicts_on (run, model),
+                           model);
+}
+
+static QuoModel
+strongest_model (QuoRun *run)
+{
+  return (quo_run_models (run) & QUO_MODEL_BIT (QUO_MODEL_LINEARIZABLE)) != 0
+           ? QUO_MODEL_LINEARIZABLE
+           : QUO_MODEL_STRICT_SERIALIZABLE;
+}
+
 /* A cycle of transactions lies in what they read and wrote, and not in any message. So does the
  * absence of one, if the user asks for that model. */
 static gboolean
@@ -71,9 +88,7 @@ is_about_cycles (QuoRun *run, const QuoPicture *picture)
 {
   if (picture->model > 0)
     {
-      const QuoVerdict *verdict
-        = quo_verdicts_get (picture->verdicts != NULL ? picture->verdicts : quo_run_verdicts (run),
-                            picture->model - 1);
+      const QuoVerdict *verdict = get_verdict (run, picture, picture->model - 1);
 
       return verdict != NULL && (verdict->n_edges > 0 || verdict->kind == QUO_VERDICT_HOLDS)
              && quo_model_spec (verdict->model)->scope == QUO_SCOPE_TRANSACTIONS;
@@ -96,9 +111,7 @@ violates_unchecked_model (QuoRun *run, const QuoPicture *picture)
   if (quo_run_model (run) < 0 || quo_figure_expected_verdict (run) != NULL)
     return FALSE;
 
-  const QuoVerdict *verdict
-    = quo_verdicts_get (picture->verdicts != NULL ? picture->verdicts : quo_run_verdicts (run),
-                        (QuoModel) quo_run_model (run));
+  const QuoVerdict *verdict = get_verdict (run, picture, (QuoModel) quo_run_model (run));
 
   return verdict != NULL && verdict->kind == QUO_VERDICT_VIOLATED;
 }
@@ -136,18 +149,18 @@ has_spread (QuoRun *run)
 /* A cycle explains more than one wrong read. Returns the number + 1 of the weakest level whose
  * violation is a cycle, if that of the history's own model is none, and else 0. */
 static guint
-find_cycle_model (QuoVerdicts *verdicts)
+find_cycle_model (QuoRun *run, const QuoPicture *picture)
 {
   static const QuoModel levels[] = { QUO_MODEL_READ_UNCOMMITTED, QUO_MODEL_READ_COMMITTED,
                                      QUO_MODEL_SNAPSHOT_ISOLATION, QUO_MODEL_SERIALIZABLE };
-  const QuoVerdict *own = quo_verdicts_get (verdicts, quo_verdicts_model (verdicts));
+  const QuoVerdict *own = get_verdict (run, picture, strongest_model (run));
 
   if (own == NULL || own->kind != QUO_VERDICT_VIOLATED || own->n_edges > 1
       || quo_model_spec (own->model)->scope != QUO_SCOPE_TRANSACTIONS)
     return 0;
   for (guint i = 0; i < G_N_ELEMENTS (levels); i++)
     {
-      const QuoVerdict *verdict = quo_verdicts_get (verdicts, levels[i]);
+      const QuoVerdict *verdict = get_verdict (run, picture, levels[i]);
 
       if (verdict != NULL && verdict->kind == QUO_VERDICT_VIOLATED && verdict->n_edges > 1)
         return levels[i] + 1;
@@ -162,8 +175,7 @@ choose_view (QuoRun *run, QuoPicture *picture)
   const QuoEvidenceInfo *info = quo_run_evidence (run);
 
   if (trace == NULL && picture->model == 0 && !picture->never_checks)
-    picture->model
-      = find_cycle_model (picture->verdicts != NULL ? picture->verdicts : quo_run_verdicts (run));
+    picture->model = find_cycle_model (run, picture);
   if (trace == NULL || quo_run_has_unobserved_messages (run))
     return &quo_history_diagram;
   if (is_about_clocks (run))
@@ -187,7 +199,8 @@ choose_view (QuoRun *run, QuoPicture *picture)
 
 /**
  * quo_figure_choose:
- * @picture: (inout): gets the parts to hide, and the model to explain
+ * @picture: (inout): gets the parts to hide, the model to explain, and its verdict, which
+ *   @run owns
  *
  * Returns: the view for the default figure of @run
  */
@@ -198,6 +211,11 @@ quo_figure_choose (QuoRun *run, QuoPicture *picture)
 
   const QuoDiagramClass *klass = choose_view (run, picture);
 
+  /* The figure shows one model, and the others can take far longer to check. */
+  if (picture->verdicts == NULL && !picture->never_checks
+      && (picture->model > 0 || quo_run_scenario (run) == NULL))
+    picture->verdicts
+      = quo_run_verdicts_on (run, picture->model > 0 ? picture->model - 1 : strongest_model (run));
   if (klass == &quo_history_diagram || klass == &quo_space_time_diagram)
     picture->hidden |= QUO_FIGURE_MODELS | QUO_FIGURE_CARDS;
   /* One kind of clock is enough: version vectors if there are any, and else vector clocks. */
