@@ -308,7 +308,8 @@ check_run (QuoRun          *run,
                                                                 options->checker);
   gboolean workload_decides
     = workload != NULL
-      && (options->has_checker || (n_named == 0 && workload->checker == QUO_CHECKER_KAFKA));
+      && (options->has_checker
+          || (n_named == 0 && quo_checker_replaces_models (quo_run_history (run))));
   guint n_deciding = workload_decides ? n_named : MAX (1, n_named);
   g_autofree QuoModel *named = g_new (QuoModel, n_named);
   QuoVerdict *by_model[QUO_N_MODELS] = { NULL };
@@ -448,6 +449,7 @@ check_file (const char       *file,
   g_autofree char *name = g_filename_display_basename (file);
   g_autoptr (QuoRun) run = NULL;
   g_autofree char *lines = NULL;
+  const char *strongest[] = { NULL, NULL };
   QuoExit status;
 
   if (quo_cli_was_interrupted ())
@@ -455,7 +457,14 @@ check_file (const char       *file,
   run = quo_cli_load_within (file, &options.limits, &status, error);
   if (run == NULL)
     return status;
-  if (options.has_checker && !quo_checker_applies (options.checker, quo_run_history (run)))
+  if (options.has_checker && options.checker == QUO_CHECKER_AUTO && options.models == NULL
+      && !quo_checker_applies (options.checker, quo_run_history (run)))
+    {
+      strongest[0] = quo_model_spec (quo_cli_strongest_model (run))->id;
+      options.models = (char **) strongest;
+    }
+  if (options.checker != QUO_CHECKER_AUTO
+      && !quo_checker_applies (options.checker, quo_run_history (run)))
     {
       g_set_error (error, QUO_HISTORY_ERROR, QUO_HISTORY_ERROR_WORKLOAD,
                    _("%s: “--checker %s” does not apply to these operations; if their data "
@@ -476,9 +485,14 @@ check_file (const char       *file,
       const QuoEvidenceInfo *info = quo_run_evidence (run);
 
       g_set_error (error, QUO_HISTORY_ERROR, QUO_HISTORY_ERROR_FORM,
-                   info->options.section > 0 && info->sections->len > 1
+                   info->options.format == QUO_EVIDENCE_SPANS && info->options.section > 0
+                       && info->sections->len > 1
                      ? _("%s: no operations can be checked in this section; annotated spans "
                          "are checked only without --section")
+                   : info->options.format == QUO_EVIDENCE_MERMAID
+                     ? _("%s: the diagram has no client operations to check; annotate them with "
+                         "notes such as “invoke read key=x” and “return ok result=1”, or draw "
+                         "the diagram with “export”")
                      : _("%s: the trace has no client operations to check; the manual "
                          "explains how to annotate operations"), file);
       return QUO_EXIT_INPUT;
@@ -507,7 +521,7 @@ quo_command_check (int    argc,
       N_("Consistency model to check (default: all)"), "MODEL" },
     { "checker", 0, 0, G_OPTION_ARG_STRING, &checker_name,
       N_("Check the history as its Jepsen workload does, instead of against all models"),
-      "auto|set|set-full|counter|pn-counter|bank|total-queue|kafka" },
+      "auto|set|set-full|counter|pn-counter|bank|total-queue|kafka|unique-ids" },
     { "explain", 'e', 0, G_OPTION_ARG_NONE, &explains,
       N_("List the operations of each violation"), NULL },
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &output,

@@ -62,6 +62,7 @@ check_sources = files (
   'workload-queue.c',
   'workload-report.c',
   'workload-set.c',
+  'workload-unique-ids.c',
   'workload.c',
 )
 

@@ -49,6 +49,7 @@ gboolean quo_sets_are_read_once (const GArray *keys);
 void quo_check_sets (const GArray *keys, QuoWorkloadVerdict *verdict);
 void quo_check_queues (const GArray *keys, gboolean is_chosen, QuoWorkloadVerdict *verdict);
 void quo_check_counters (const GArray *keys, gboolean is_chosen, QuoWorkloadVerdict *verdict);
+void quo_check_unique_ids (const GArray *keys, QuoWorkloadVerdict *verdict);
 void quo_check_totals (QuoHistory *history, QuoWorkloadVerdict *verdict);
 void quo_check_kafka (QuoHistory *history, QuoWorkloadVerdict *verdict);
 

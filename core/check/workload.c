@@ -11,7 +11,8 @@
 #include <glib/gi18n-lib.h>
 
 const char *const quo_checker_ids[]
-  = { "set", "set-full", "counter", "pn-counter", "bank", "total-queue", "kafka", "auto", NULL };
+  = { "set",         "set-full", "counter",    "pn-counter", "bank",
+      "total-queue", "kafka",    "unique-ids", "auto",       NULL };
 
 /* Returns the first checker for such an operation, or QUO_CHECKER_AUTO if there is none. */
 static QuoChecker
@@ -30,7 +31,7 @@ checker_of_operation (QuoHistory *history, guint32 operation)
       || (kind == QUO_OPERATION_READ && object == QUO_OBJECT_COUNTER))
     return QUO_CHECKER_COUNTER;
 
-  return QUO_CHECKER_AUTO;
+  return kind == QUO_OPERATION_GENERATE ? QUO_CHECKER_UNIQUE_IDS : QUO_CHECKER_AUTO;
 }
 
 static QuoChecker
@@ -74,6 +75,8 @@ run (QuoHistory *history, QuoChecker checker, QuoChecker family)
     quo_check_counters (keys, is_chosen, verdict);
   else if (family == QUO_CHECKER_TOTAL_QUEUE)
     quo_check_queues (keys, is_chosen, verdict);
+  else if (family == QUO_CHECKER_UNIQUE_IDS)
+    quo_check_unique_ids (keys, verdict);
   else if (family == QUO_CHECKER_BANK)
     quo_check_totals (history, verdict);
   else
@@ -112,6 +115,19 @@ quo_checker_applies (QuoChecker checker, QuoHistory *history)
     return quo_history_assumes (history, "workload") && detect (history) != QUO_CHECKER_AUTO;
 
   return detect (history) == (is_variant ? checker - 1 : checker);
+}
+
+/**
+ * quo_checker_replaces_models:
+ *
+ * Returns: whether @history belongs to a workload that has a checker but no consistency model
+ */
+gboolean
+quo_checker_replaces_models (QuoHistory *history)
+{
+  QuoChecker checker = detect (history);
+
+  return checker == QUO_CHECKER_KAFKA || checker == QUO_CHECKER_UNIQUE_IDS;
 }
 
 /**

@@ -17,6 +17,7 @@ typedef enum
   QUO_CHECKER_BANK,
   QUO_CHECKER_TOTAL_QUEUE,
   QUO_CHECKER_KAFKA,
+  QUO_CHECKER_UNIQUE_IDS,
   QUO_CHECKER_AUTO /* the one that fits the history */
 } QuoChecker;
 
@@ -40,6 +41,7 @@ typedef struct
 } QuoWorkloadVerdict;
 
 gboolean quo_checker_applies (QuoChecker checker, QuoHistory *history);
+gboolean quo_checker_replaces_models (QuoHistory *history);
 QuoWorkloadVerdict *quo_check_workload (QuoHistory *history, QuoChecker checker);
 char *quo_workload_verdict_text (const QuoWorkloadVerdict *self);
 void quo_workload_verdict_free (QuoWorkloadVerdict *self);

@@ -37,7 +37,7 @@ static const struct
   { "set-full", QUO_WORKLOAD_SET },          { "g-set", QUO_WORKLOAD_SET },
   { "g-counter", QUO_WORKLOAD_COUNTER },     { "pn-counter", QUO_WORKLOAD_COUNTER },
   { "list-append", QUO_WORKLOAD_LIST },      { "mutex", QUO_WORKLOAD_LOCK },
-  { "broadcast", QUO_WORKLOAD_SET },
+  { "broadcast", QUO_WORKLOAD_SET },         { "unique-ids", QUO_WORKLOAD_REGISTER },
 };
 
 /**

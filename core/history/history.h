@@ -46,6 +46,7 @@ typedef enum
   QUO_OPERATION_DEQUEUE,     /* result; QUO_VALUE_NONE: the queue was empty */
   QUO_OPERATION_ACQUIRE,     /* a lock */
   QUO_OPERATION_RELEASE,
+  QUO_OPERATION_GENERATE,    /* result: an ID that must be unique */
   QUO_OPERATION_TRANSACTION, /* several of the above, see QuoParts */
   QUO_N_OPERATION_KINDS
 } QuoOperationKind;

@@ -3,9 +3,9 @@
 #include "history/data-type.h"
 
 const char *const quo_operation_ids[]
-  = { "read",    "write",   "compare-and-set", "differs",     "add",
-      "remove",  "append",  "increment",       "decrement",   "enqueue",
-      "dequeue", "acquire", "release",         "transaction", NULL };
+  = { "read",    "write",     "compare-and-set", "differs", "add",     "remove",
+      "append",  "increment", "decrement",       "enqueue", "dequeue", "acquire",
+      "release", "generate",  "transaction",     NULL };
 
 G_STATIC_ASSERT (G_N_ELEMENTS (quo_operation_ids) == QUO_N_OPERATION_KINDS + 1);
 
@@ -25,5 +25,6 @@ const QuoOperationSpec quo_operation_specs[QUO_N_OPERATION_KINDS] = {
   = { QUO_OBJECT_QUEUE, QUO_HAS_RESULT | QUO_CONSUMES | QUO_IS_CONDITIONAL, .joiner = "→" },
   [QUO_OPERATION_ACQUIRE] = { QUO_OBJECT_LOCK, QUO_IS_CONDITIONAL },
   [QUO_OPERATION_RELEASE] = { QUO_OBJECT_LOCK, QUO_IS_CONDITIONAL },
+  [QUO_OPERATION_GENERATE] = { QUO_N_OBJECTS, QUO_HAS_RESULT | QUO_IS_CONDITIONAL, .joiner = "→" },
   [QUO_OPERATION_TRANSACTION] = { QUO_N_OBJECTS, 0, { "txn" } },
 };

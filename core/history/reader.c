@@ -119,7 +119,7 @@ add_part (Reader *self, const QuoFileEvent *event, QuoTerm part)
                             _("expected three elements: an operation, a key and a value"));
   if ((guint) kind == QUO_VERB_UNKNOWN)
     return quo_events_refuse_name (self->file, event->place, name);
-  if (kind >= QUO_OPERATION_TRANSACTION
+  if (kind >= QUO_OPERATION_GENERATE
       || (self->file->header == NULL && quo_operation_is (kind, QUO_IS_CONDITIONAL)))
     return quo_events_fail (self->file, event->place,
                             _("“%s” is not supported inside a transaction"),
@@ -388,7 +388,8 @@ find_objects (Reader *self)
 static void
 report_workload (Reader *self, guint objects)
 {
-  const char *name = self->file->is_bank ? "bank" : self->file->is_kafka ? "kafka" : NULL;
+  const char *name = self->file->is_bank ? "bank" : self->file->is_kafka ? "kafka"
+                     : quo_events_have (self->file, QUO_OPERATION_GENERATE) ? "unique-ids" : NULL;
   g_autoptr (GString) types = g_string_new (name);
   g_autofree char *text = NULL;
 
@@ -443,8 +444,9 @@ report_conventions (Reader *self)
     choice[QUO_CONVENTION_WORKLOAD] = QUO_WORKLOAD_BANK;
   if (file->is_kafka)
     choice[QUO_CONVENTION_WORKLOAD] = QUO_WORKLOAD_KAFKA;
-  /* A poll returns only a part of a log, so the consistency models do not apply. */
-  history->has_hidden_writes |= file->is_kafka;
+  /* A poll returns only a part of a log, and nobody writes a generated ID, so the consistency
+   * models do not apply. */
+  history->has_hidden_writes |= file->is_kafka || quo_events_have (file, QUO_OPERATION_GENERATE);
   if (choice[QUO_CONVENTION_WORKLOAD] == QUO_WORKLOAD_BANK)
     decide (self, QUO_CONVENTION_NEGATIVE_BALANCES,
             choice[QUO_CONVENTION_NEGATIVE_BALANCES] == QUO_READING_YES);

@@ -227,6 +227,8 @@ quo_events_check_type (QuoEventFile *file,
   gboolean is_state
     = kind == QUO_OPERATION_READ || kind == QUO_OPERATION_WRITE || object == QUO_OBJECT_COUNTER;
 
+  if (kind == QUO_OPERATION_GENERATE)
+    return TRUE;
   /* An exported run may mix the updates of several types. */
   if (!quo_data_type_has (type, kind) && (file->header == NULL || kind == QUO_OPERATION_READ))
     return quo_events_fail (file, event->place,

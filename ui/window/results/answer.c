@@ -90,7 +90,7 @@ add_workload (QuoAnswer *self, QuoHistory *history)
 {
   g_autoptr (QuoWorkloadVerdict) verdict
     = quo_history_operations (history)->n <= EXERCISED_OPERATIONS_MAX
-          || quo_checker_applies (QUO_CHECKER_KAFKA, history)
+          || quo_checker_replaces_models (history)
         ? quo_check_workload (history, QUO_CHECKER_AUTO)
         : NULL;
 
@@ -104,7 +104,7 @@ add_workload (QuoAnswer *self, QuoHistory *history)
        (QuoFinding){ QUO_FINDING_WORKLOAD, marks[verdict->kind], .model = -1,
                      .event = QUO_NO_EVENT },
        name, text);
-  return verdict->checker == QUO_CHECKER_KAFKA;
+  return quo_checker_replaces_models (history);
 }
 
 static const QuoViolation *
