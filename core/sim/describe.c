@@ -136,7 +136,7 @@ describe_partition (QuoTrace       *trace,
 
   if (is_easing && quo_links_unites (event))
     {
-      g_string_append (out, _("partition heals"));
+      g_string_append (out, _("partition heals, except for cut links"));
       return;
     }
   /* Translators: a noun. The groups of nodes follow, as in “partition A | B, C”. */

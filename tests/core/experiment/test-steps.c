@@ -32,6 +32,10 @@ static const FaultCase faults[] = {
       "{'at': '1s', 'do': 'isolate', 'node': 'C'}, {'at': '2s', 'do': 'cut', 'from': "
       "'A', 'to': 'C', 'lasts': '1s'}"),
     "A", "1000 isolate AC BC CA CB" },
+  { "cut-outlives-an-isolation",
+    POSTGRESQL SCRIPT ("{'at': '1s', 'do': 'cut', 'from': 'A', 'to': 'B'}, {'at': '2s', 'do': "
+                       "'isolate', 'node': 'C', 'lasts': '1s'}"),
+    "A", "1000 cut AB BA; 2000 isolate AB AC BA BC CA CB; 3000 restore AB BA" },
   { "every-and-lasts-repeat",
     POSTGRESQL SCRIPT ("{'at': '1s', 'every': '1s', 'until': '2500ms', 'do': 'pause', 'node': 'B', "
                        "'lasts': '200ms'}"),

@@ -315,7 +315,7 @@ partition_sentence (QuoTrace *trace, const QuoEvent *event)
       quo_describe_participant (trace, node, side);
     }
   if (quo_links_is_repair (trace, event))
-    return g_strdup (quo_links_unites (event) ? _ ("The partition heals.")
+    return g_strdup (quo_links_unites (event) ? _ ("The partition heals, except for cut links.")
                                               : _ ("The partition partly heals."));
   if (seen.len > 2)
     return g_strdup_printf (ngettext ("A partition splits the nodes into %u group.",
