@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Faults are independent, and files of earlier versions keep their meaning or say otherwise.
 
-In cases/faults, version 0.3.0 wrote the recording, and the digests of random_script() by seed.
+In the folder faults, version 0.3.0 wrote the recording, and the digests of random_script() by seed.
 """
 
 import json
@@ -19,7 +19,7 @@ import generator
 import tap
 
 CLI = os.environ['QUORATE_CLI']
-CASES = Path(__file__).parent / 'cases' / 'faults'
+CASES = Path(__file__).parent / 'faults'
 NODES = list('ABCD')
 SLOT = 100  # ms; faults begin and end between slots
 N_SLOTS = 12
