@@ -431,20 +431,36 @@ static QuoStrategy *
 ask_about (QuoStrategy *strategy,
            const char  *name)
 {
-  guint nth = 0;
   QuoDataKind kind;
+  int nth = quo_strategy_look_up (strategy, name, &kind);
 
-  quo_strategy_look_up (strategy, name, &kind);
   if (kind.is_decided || !isatty (STDIN_FILENO) || !isatty (STDOUT_FILENO))
     return quo_strategy_ref (strategy);
 
   quo_cli_line (_("The requirements for “%s” are incomplete."), name);
   ask (&kind.answers);
-  while (nth < quo_strategy_n_kinds (strategy)
-         && strcmp (quo_strategy_kind (strategy, nth)->name, name) != 0)
-    nth++;
 
-  return quo_strategy_with_kind (strategy, nth, name, kind.why, &kind.answers);
+  return quo_strategy_with_kind (strategy, nth >= 0 ? (guint) nth : quo_strategy_n_kinds (strategy),
+                                 kind.name, kind.why, &kind.answers);
+}
+
+static void
+warn_if_unknown (QuoStrategy *strategy,
+                 const char  *name)
+{
+  g_autoptr (GString) known = g_string_new (NULL);
+  g_autofree char *message = NULL;
+  QuoDataKind kind;
+
+  if (quo_strategy_look_up (strategy, name, &kind) >= 0 || quo_strategy_n_kinds (strategy) == 0)
+    return;
+
+  for (guint i = 0; i < quo_strategy_n_kinds (strategy); i++)
+    g_string_append_printf (known, "%s%s", i > 0 ? ", " : "",
+                            quo_strategy_translate (quo_strategy_kind (strategy, i)->name));
+  message = g_strdup_printf (_("“%s” is treated as new data with unknown requirements. The "
+                               "strategy's data sets are: %s"), name, known->str);
+  quo_cli_file_warning ("unknown-data", NULL, message);
 }
 
 static void
@@ -548,6 +564,8 @@ advise_file (const char         *path,
 
   if (database != NULL)
     override_database (&strategy, database);
+  if (kind != NULL)
+    warn_if_unknown (strategy, kind);
   if (kind != NULL && !is_json)
     {
       QuoStrategy *asked = ask_about (strategy, kind);

@@ -33,6 +33,7 @@ static const QuoFileKey root_keys[] = {
 
 static const QuoFileKey kind_keys[] = {
   { "name", QUO_JSON_STRING, TRUE },
+  { "aliases", QUO_JSON_ARRAY, FALSE },
   { "why", QUO_JSON_STRING, FALSE },
   { "needs", QUO_JSON_ARRAY, FALSE },
   { "model", QUO_JSON_STRING, FALSE },
@@ -45,6 +46,7 @@ clear_kind (gpointer data)
   QuoDataKind *kind = data;
 
   g_free ((char *) kind->name);
+  g_strfreev (kind->aliases);
   g_free ((char *) kind->why);
   g_free ((char *) kind->database);
 }
@@ -68,6 +70,7 @@ add_kind (QuoStrategy       *self,
 {
   QuoDataKind kind = {
     .name = g_strdup (other->name), .why = g_strdup (other->why),
+    .aliases = g_strdupv (other->aliases),
     .database = g_strdup (other->database), .answers = other->answers, .meaning = other->meaning
   };
 
@@ -157,10 +160,27 @@ read_model (const QuoReading *reading,
 }
 
 static gboolean
+read_aliases (const QuoReading   *reading,
+              const QuoJson      *list,
+              char             ***ret_aliases)
+{
+  *ret_aliases = g_new0 (char *, quo_json_length (list) + 1);
+  for (guint i = 0; i < quo_json_length (list); i++)
+    {
+      if (!quo_reading_kind (reading, quo_json_nth (list, i), QUO_JSON_STRING))
+        return FALSE;
+      (*ret_aliases)[i] = g_strdup (quo_json_text (quo_json_nth (list, i)));
+    }
+
+  return TRUE;
+}
+
+static gboolean
 read_kind (QuoStrategy      *self,
            const QuoReading *reading,
            const QuoJson    *object)
 {
+  g_auto (GStrv) aliases = NULL;
   const QuoJson *needs, *model;
   const QuoModelWord *word;
   const char *name;
@@ -175,6 +195,9 @@ read_kind (QuoStrategy      *self,
       return quo_reading_fail (reading, quo_json_get (object, "name"),
                                _("duplicate name “%s”"), name);
 
+  if (quo_json_get (object, "aliases") != NULL
+      && !read_aliases (reading, quo_json_get (object, "aliases"), &aliases))
+    return FALSE;
   needs = quo_json_get (object, "needs");
   model = quo_json_get (object, "model");
   if (needs != NULL && !read_needs (reading, needs, &answers))
@@ -186,7 +209,7 @@ read_kind (QuoStrategy      *self,
     word = NULL;
   add_kind (self, self->kinds->len,
             &(QuoDataKind) {
-              .name = name, .why = quo_json_get_text (object, "why"),
+              .name = name, .aliases = aliases, .why = quo_json_get_text (object, "why"),
               .database = quo_json_get_text (object, "database"),
               .answers = answers, .meaning = word != NULL ? word->meaning : NULL });
 
@@ -344,6 +367,12 @@ quo_strategy_to_json (QuoStrategy *self)
 
       g_string_append_printf (out, "%s\n    { \"name\": ", i > 0 ? "," : "");
       quo_json_print_string (out, kind->name);
+      for (char **alias = kind->aliases; alias != NULL && *alias != NULL; alias++)
+        {
+          g_string_append (out, alias == kind->aliases ? ", \"aliases\": [" : "");
+          quo_json_print_string (out, *alias);
+          g_string_append (out, alias[1] != NULL ? ", " : "]");
+        }
       add_needs (out, kind);
       if (kind->is_decided)
         {
@@ -442,30 +471,90 @@ quo_strategy_kind (QuoStrategy *self,
   return &g_array_index (self->kinds, QuoDataKind, nth);
 }
 
+/* Removes case, spaces and punctuation. */
+static char *
+fold_name (const char *name)
+{
+  g_autofree char *valid = g_utf8_make_valid (name, -1);
+  g_autofree char *lower = g_utf8_casefold (valid, -1);
+  g_autofree char *normal = g_utf8_normalize (lower, -1, G_NORMALIZE_ALL_COMPOSE);
+  GString *folded = g_string_new (NULL);
+
+  for (const char *at = normal; *at != '\0'; at = g_utf8_next_char (at))
+    if (!g_unichar_isspace (g_utf8_get_char (at)) && !g_unichar_ispunct (g_utf8_get_char (at)))
+      g_string_append_unichar (folded, g_utf8_get_char (at));
+
+  return g_string_free (folded, FALSE);
+}
+
+static gboolean
+are_alike (const char *name,
+           const char *other)
+{
+  g_autofree char *folded = fold_name (name);
+  g_autofree char *other_folded = fold_name (other);
+
+  return folded[0] != '\0' && g_str_equal (folded, other_folded);
+}
+
+/* An exact name wins. Any other spelling must fit exactly one kind. */
+static int
+find_kind (QuoStrategy *self,
+           const char  *name)
+{
+  int found = -1, n_found = 0;
+
+  for (guint i = 0; i < self->kinds->len; i++)
+    {
+      const QuoDataKind *kind = quo_strategy_kind (self, i);
+      const char *shown = quo_strategy_translate (kind->name);
+      gboolean fits = are_alike (name, kind->name) || are_alike (name, shown);
+
+      if (g_str_equal (shown, quo_strategy_translate (name)))
+        return (int) i;
+      for (char **alias = kind->aliases; alias != NULL && *alias != NULL; alias++)
+        fits = fits || are_alike (name, *alias);
+      if (fits)
+        {
+          found = (int) i;
+          n_found++;
+        }
+    }
+
+  return n_found == 1 ? found : -1;
+}
+
 /**
  * quo_strategy_look_up:
  * @self: a strategy
  * @name: a kind of data, perhaps unknown; as long-lived as @ret_kind
  * @ret_kind: (out): what is known of it; an unknown kind gets the strongest model and
  *   is not decided
+ *
+ * Names and aliases match regardless of case and separators.
+ *
+ * Returns: the index of the kind, or -1 if it is unknown
  */
-void
+int
 quo_strategy_look_up (QuoStrategy *self,
                       const char  *name,
                       QuoDataKind *ret_kind)
 {
-  g_return_if_fail (self != NULL && name != NULL && ret_kind != NULL);
+  int nth;
 
-  for (guint i = 0; i < self->kinds->len; i++)
-    if (strcmp (quo_strategy_translate (quo_strategy_kind (self, i)->name),
-                quo_strategy_translate (name)) == 0)
-      {
-        *ret_kind = *quo_strategy_kind (self, i);
-        return;
-      }
+  g_return_val_if_fail (self != NULL && name != NULL && ret_kind != NULL, -1);
+
+  nth = find_kind (self, name);
+  if (nth >= 0)
+    {
+      *ret_kind = *quo_strategy_kind (self, (guint) nth);
+      return nth;
+    }
   *ret_kind = (QuoDataKind) { .name = name };
   quo_answers_init (&ret_kind->answers);
   decide (ret_kind);
+
+  return -1;
 }
 
 static QuoStrategy *
@@ -543,7 +632,7 @@ quo_strategy_with_database (QuoStrategy *self,
  * @why: (nullable): a reason
  * @answers: what it needs, perhaps not all of it
  *
- * Returns: (transfer full): another strategy; what replaces data keeps its database
+ * Returns: (transfer full): another strategy; what replaces data keeps its database and aliases
  */
 QuoStrategy *
 quo_strategy_with_kind (QuoStrategy      *self,
@@ -560,7 +649,10 @@ quo_strategy_with_kind (QuoStrategy      *self,
 
   kind.answers = *answers;
   if (nth < self->kinds->len)
-    kind.database = quo_strategy_kind (self, nth)->database;
+    {
+      kind.database = quo_strategy_kind (self, nth)->database;
+      kind.aliases = quo_strategy_kind (self, nth)->aliases;
+    }
   copy = copy_without (self, nth);
   add_kind (copy, nth, &kind);
 

@@ -19,6 +19,7 @@ typedef struct _QuoStrategy QuoStrategy;
 typedef struct
 {
   const char *name;
+  char      **aliases;    /* other names, such as that of its table; or NULL */
   const char *why;        /* or NULL */
   const char *database;   /* its id; NULL: that of the strategy */
   const char *meaning;    /* of "strong" or "weak" in the file, to be translated; or NULL */
@@ -46,7 +47,7 @@ const char        *quo_strategy_database      (QuoStrategy        *self);
 guint              quo_strategy_n_kinds       (QuoStrategy        *self);
 const QuoDataKind *quo_strategy_kind          (QuoStrategy        *self,
                                                guint               nth);
-void               quo_strategy_look_up       (QuoStrategy        *self,
+int                quo_strategy_look_up       (QuoStrategy        *self,
                                                const char         *name,
                                                QuoDataKind        *ret_kind);
 const QuoDatabase *quo_strategy_find_database (QuoStrategy        *self,

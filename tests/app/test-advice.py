@@ -131,10 +131,38 @@ def spectrum_explains_its_order():
     contains(prose('spectrum', 'practice-degrade-own-write', '--seeds=1'), 'voids a guarantee')
 
 
+def data_is_found_by_any_spelling():
+    models = {'user_accounts': 'linearizable', 'payment_transactions': 'serializable',
+              'inventory_counts': 'serializable', 'product_reviews': 'eventual',
+              'user_activity_feed': 'eventual', 'recommendation_cache': 'best-effort',
+              'shopping_cart': 'causal-merged', 'wishlist': 'causal-merged'}
+    found = set()
+    for name, model in models.items():
+        for spelling in name, name.upper().replace('_', ' '), name.title().replace('_', ''):
+            result = cli('advise', 'e-commerce', '--data', spelling, '-fjson')
+            [data] = result.json['data']
+            same((data['model'], data['decided'], result.err), (model, True, ''))
+            found.add(data['name'])
+    same(len(found), len(models))
+
+
+def unknown_or_ambiguous_data_lists_the_known_names():
+    data = [{'name': 'Größe', 'model': 'causal'}, {'name': 'log-in', 'model': 'linearizable'},
+            {'name': 'login', 'model': 'eventual'}]
+    Path('s.strategy.json').write_text(json.dumps({'quorate-strategy': 1, 'title': 's',
+                                                   'data': data}))
+    for name, model in {'GRÖSSE': 'causal', 'log-in': 'linearizable', 'login': 'eventual'}.items():
+        same(cli('advise', 's.strategy.json', '--data', name, '-fjson').json['data'][0]['model'],
+             model)
+    for name in 'LOGIN', 'log', '_':
+        contains(cli('advise', 's.strategy.json', '--data', name).err, 'Größe, log-in, login')
+
+
 if __name__ == '__main__':
     sys.exit(run_claims('/app/advice', [
         general_terms_are_explained, strategy_accepts_general_terms, names_and_ids_are_equivalent,
         *((shop_is_short_and_complete, database) for database in DATABASES),
         cart_stays_writable, payments_need_serializability, cache_may_lose_writes,
         caveats_belong_to_their_step, spectrum_is_short, spectrum_explains_its_order,
+        data_is_found_by_any_spelling, unknown_or_ambiguous_data_lists_the_known_names,
     ]))

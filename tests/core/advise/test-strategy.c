@@ -75,6 +75,7 @@ mistakes_are_told_with_their_place (void)
       "/data/0/model: the requirements imply the model “linearizable”, not “eventual”" },
     { "{ \"name\": \"a\", \"model\": \"eventuel\" }", "did you mean “eventual”?" },
     { "{ \"name\": \"a\" }, { \"name\": \"a\" }", "/data/1/name: duplicate name “a”" },
+    { "{ \"name\": \"a\", \"aliases\": [\"b\", 1] }", "s:3:33: /data/0/aliases/1: " },
     { "{ \"nam\": \"a\" }", "s:3:3: /data/0/nam: unknown key “nam”" },
   };
 
