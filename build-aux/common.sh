@@ -6,6 +6,11 @@
 # have set $source to the root of the tree.
 : "${source:?}"
 
+# Meson uses ccache if it is installed. These settings let clones share its entries, and let it
+# cache the files that use a precompiled header.
+export CCACHE_BASEDIR="$source" CCACHE_NOHASHDIR=1 CCACHE_INODECACHE=1
+export CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime,locale
+
 say ()
 {
   printf '%s\n' "$*" >&2
@@ -25,7 +30,7 @@ die ()
 #   header NAME            the C compiler finds the header
 #   file PATTERN           a file of that name exists
 #   gi NAMESPACE           Debian's own python3 can import the namespace
-#   font FAMILY            fontconfig has the family
+#   font FAMILY            fontconfig has the family, a regular expression
 
 build_needs ()
 {
@@ -63,7 +68,7 @@ window_needs ()
   cat << 'NEEDS'
 file /usr/share/icons/Adwaita/index.theme      adwaita-icon-theme adwaita-icon-theme adwaita-icon-theme
 file /usr/lib*/*/gdk-pixbuf-2.0/*/loaders/libpixbufloader*svg.so|/usr/lib*/gdk-pixbuf-2.0/*/loaders/libpixbufloader*svg.so|/usr/lib*/libglycin* librsvg2-common librsvg2 librsvg
-font DejaVu Sans            fonts-dejavu-core   dejavu-sans-fonts      ttf-dejavu
+font DejaVu.Sans            fonts-dejavu-core   dejavu-sans-fonts      ttf-dejavu
 NEEDS
 }
 
@@ -71,6 +76,7 @@ check_needs ()
 {
   cat << 'NEEDS'
 command xvfb-run            xvfb                xorg-x11-server-Xvfb   xorg-server-xvfb
+font Cantarell              fonts-cantarell     abattis-cantarell-fonts cantarell-fonts
 command xdotool             xdotool             xdotool                xdotool
 command xauth               xauth               xorg-x11-xauth         xorg-xauth
 command dbus-daemon         dbus-daemon         dbus-daemon            dbus
@@ -86,11 +92,12 @@ gi Atspi                    gir1.2-atspi-2.0,python3-gi at-spi2-core,python3-gob
 NEEDS
 }
 
-# The linters, the browser and the PDF reader, which only .ci/run requires.
+# The compiler cache, the linters, the browser and the PDF reader, which only .ci/run requires.
 ci_needs ()
 {
   cat << 'NEEDS'
 command gcc                 gcc                 gcc                    gcc
+command ccache              ccache              ccache                 ccache
 command clang-format-14/clang-format clang-format clang-tools-extra    clang
 command clang-tidy-14/clang-tidy clang-tidy     clang-tools-extra      clang
 command shellcheck          shellcheck          ShellCheck             shellcheck
@@ -203,11 +210,6 @@ package_manager ()
 missing_packages ()
 {
   while read -r kind subject rest; do
-    # A font's name has a space in it.
-    if [ "$kind" = font ]; then
-      subject="$subject ${rest%% *}"
-      rest=${rest#* }
-    fi
     is_there "$kind" "$subject" < /dev/null && continue
     # The rest is a list of words on purpose.
     # shellcheck disable=SC2086
@@ -477,7 +479,7 @@ known = json.load (sys.stdin)
 core = [t for t in known["tests"]
         if "/tests/core/" in t["cmd"][0] or "/tests/fuzz/" in t["cmd"][0]]
 if what == "suite":
-  print (*sorted ({"--suite=" + s.split (":")[-1] for t in core for s in t["suite"]}))
+  print (*sorted ({"--suite=" + t["suite"][0].split (":")[-1] for t in core}))
 else:
   core += [t for t in known["tests"] if "/tests/ui/export/" in t["cmd"][0]]
   core = [t for t in core if matches (t["suite"], chosen.suite) and matches ([t["name"]], names)]

@@ -19,6 +19,14 @@ endforeach
 test_timeout = get_option ('b_sanitize') == 'none' ? 900 : 1800
 bench_timeout = 4 * 3600
 
+# Adds the tests that slow.txt lists to the suite "slow": suite: slow.get ('app/' + name, 'app').
+slow = {}
+foreach line : fs.read ('slow.txt').split ('\n')
+  if line != '' and not line.startswith ('#')
+    slow += {line: [line.split ('/')[0], 'slow']}
+  endif
+endforeach
+
 test_env = environment ()
 
 # The scripts' "env python3" may otherwise find a wrapper, such as pyenv's, that takes ten times as

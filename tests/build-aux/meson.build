@@ -13,7 +13,7 @@ test (
   find_program ('test-configure.sh'),
   args: [meson.project_source_root () / 'build-aux' / 'common.sh'],
   protocol: 'tap',
-  suite: 'build-aux',
+  suite: slow.get ('build-aux/configure', 'build-aux'),
   timeout: test_timeout,
 )
 
@@ -52,7 +52,7 @@ test (
 )
 
 foreach name, args : {
-  'check': [],
+  'check': [meson.project_build_root ()],
   'start': [quorate_cli],
   'timeouts': [meson.project_build_root (), test_timeout.to_string ()],
 }

@@ -46,6 +46,19 @@ def introspection(build):
     }
 
 
+def write_build_info(build):
+    parts = {'tests': [{'suite': ['quorate:a'], 'depends': ['tests/quick', 'tests/both']},
+                       {'suite': ['quorate:a', 'quorate:slow'],
+                        'depends': ['tests/slow', 'tests/both', 'app/cli']}],
+             'benchmarks': [{'depends': ['tests/bench']}],
+             'targets': [{'id': name, 'filename': [f'{build}/{name}'], 'build_by_default': True}
+                         for name in ('app/cli', 'tests/quick', 'tests/slow', 'tests/both',
+                                      'tests/bench')]}
+    (build / 'meson-info').mkdir(parents=True)
+    for name, part in parts.items():
+        (build / f'meson-info/intro-{name}.json').write_text(json.dumps(part))
+
+
 def run_script(script, *words, status=0, **variables):
     """Returns the lines of output, Meson's command line and the targets that were built."""
     with tempfile.TemporaryDirectory() as directory:
@@ -57,6 +70,7 @@ def run_script(script, *words, status=0, **variables):
             (tree / name).write_text(f'#!/bin/sh\n{body}\n')
             (tree / name).chmod(0o755)
         (tree / 'introspection.json').write_text(json.dumps(introspection(tree / '_build_tsan')))
+        write_build_info(tree / '_build_check')
         for name in 'call', 'targets':
             (tree / name).touch()
         output = tap.call(tree / 'build-aux' / script, *words, cwd=tree, status=status,
@@ -69,6 +83,22 @@ def says_that_it_ran_a_sample():
     lines, call, _ = run_script('check', 'queue')
     tap.same((call[0], call[-1], lines[-1]), ('full=', 'queue', SUMMARY))
     assert lines[-2].startswith('sample: ') and '--full' in lines[-2], lines
+
+
+def slow_tests_are_built_and_run_on_request():
+    for words, expected in {'': (['--no-suite=slow'], ['app/cli', 'tests/quick', 'tests/both']),
+                            '--slow': (['--suite=slow'], []),
+                            '--full': ([], []), 'queue': ([], [])}.items():
+        _, call, targets = run_script('check', *words.split())
+        tap.same(([word for word in call if 'slow' in word], targets), expected)
+
+
+def the_suite_slow_has_the_listed_tests():
+    tests = json.loads(Path(sys.argv[1], 'meson-info/intro-tests.json').read_bytes())
+    suites = {f'{test["suite"][0].split(":")[1]}/{test["name"]}': test['suite'] for test in tests}
+    listed = set((ROOT / 'tests/slow.txt').read_text().splitlines()) & suites.keys()
+    assert listed
+    tap.same({name for name in suites if 'quorate:slow' in suites[name]}, listed)
 
 
 def runs_everything(words):
@@ -131,6 +161,8 @@ warning: the output of a test
 
 sys.exit(tap.run('/build-aux/check', [
     says_that_it_ran_a_sample,
+    slow_tests_are_built_and_run_on_request,
+    the_suite_slow_has_the_listed_tests,
     *((runs_everything, words) for words in ('--full queue', 'queue --full', 'queue')),
     python_sample_follows_the_variable,
     sanitize_builds_only_the_selected_tests,

@@ -27,7 +27,7 @@ foreach name, needs : fuzz_targets
       dependencies: needs[1],
     ),
     args: fuzz_args.get (name, []),
-    suite: 'fuzz',
+    suite: slow.get ('fuzz/fuzz-' + name, 'fuzz'),
     env: test_env,
     protocol: 'tap',
     timeout: test_timeout,

@@ -18,6 +18,10 @@ if desktop_enabled
   groups += [['window', 'gtk', ['widget', 'window'], [gtk_dep, sourceview_link_dep]]]
 endif
 
+# Where it is installed, gold links these programs in a quarter of the time.
+quick_linker = get_option ('b_sanitize') == 'none' ? ['-fuse-ld=gold'] : []
+quick_linker = cc.get_supported_link_arguments (quick_linker)
+
 shared_layers = []
 system_deps = []
 foreach group : groups
@@ -39,6 +43,7 @@ foreach group : groups
       layer + '_dep',
       declare_dependency (
         include_directories: '..',
+        link_args: quick_linker,
         link_with: shared_layers,
         dependencies: [headers, pch[group[1]], system_deps],
       ),

@@ -1,8 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # These tests start real database servers. build-aux/check leaves them out, and
 # build-aux/check-servers runs them. They run one at a time, because clusters are heavy.
-real_env = test_env
-real_env.set ('QUORATE_CLI', quorate_cli.full_path ())
 real_depends = [quorate_cli]
 if is_variable ('quorate_lab')
   real_depends += quorate_lab
@@ -19,7 +17,7 @@ foreach name : real_tests
     name,
     find_program ('test-' + name + '.py'),
     suite: 'real',
-    env: real_env,
+    env: test_env,
     depends: real_depends,
     is_parallel: false,
     protocol: 'tap',
@@ -32,7 +30,7 @@ benchmark (
   'recipes-mongodb',
   find_program ('test-recipes.py'),
   args: ['mongodb'],
-  env: real_env,
+  env: test_env,
   depends: quorate_cli,
   protocol: 'tap',
   timeout: bench_timeout,

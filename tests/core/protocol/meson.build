@@ -81,7 +81,7 @@ foreach protocol : protocol_names
       link_with: helpers,
       dependencies: deps,
     )
-    test (name, program, suite: protocol, kwargs: as_test)
+    test (name, program, suite: slow.get (protocol / name, protocol), kwargs: as_test)
     if name in with_schedules
       benchmark (title, program, args: many_schedules, suite: 'schedules', kwargs: as_bench)
     endif
