@@ -42,6 +42,7 @@ sim_sources = files (
   'label-message.c',
   'label-template.c',
   'label.c',
+  'late-writes.c',
   'life.c',
   'limit.c',
   'links.c',

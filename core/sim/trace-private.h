@@ -71,6 +71,7 @@ struct _QuoTrace
   QuoMap                strikes; /* event -> QuoStrike */
   QuoMap                waits; /* see waits.c */
   GArray               *polls; /* QuoPoll, or NULL; see card-spec.c */
+  GArray               *late_writes; /* QuoLateWrite, or NULL; see late-writes.c */
   QuoTime               step;
 };
 

@@ -122,6 +122,7 @@ quo_trace_unref (QuoTrace *self)
   quo_map_clear_full (&self->strikes, g_free);
   quo_map_clear (&self->waits);
   g_clear_pointer (&self->polls, g_array_unref);
+  g_clear_pointer (&self->late_writes, g_array_unref);
   g_free (self);
 }
 
