@@ -23,7 +23,7 @@ gboolean
 quo_cli_names_course (const char *file, const char *output)
 {
   if (g_file_test (file, G_FILE_TEST_IS_REGULAR) && !names_picture (output)
-      && !g_str_has_suffix (file, QUO_SCENARIO_SUFFIX) && g_str_has_suffix (file, ".json"))
+      && !g_str_has_suffix (file, QUO_SCENARIO_SUFFIX))
     {
       g_autoptr (QuoLoader) loader = quo_loader_open (file, NULL, NULL);
 

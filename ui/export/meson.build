@@ -24,6 +24,7 @@ export_lib = static_library (
   'request.c',
   'scenes.c',
   'settings.c',
+  'site-files.c',
   'site.c',
   'steps.c',
   player_resources,

@@ -1,10 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/*
- * A course as a static site. Each page ends with a seal, which is a checksum of its name and its
- * content. Only a regular file with an intact seal is ever replaced, and nothing is deleted. All
- * pages are made before the first is written.
- */
+/* A course as a static site. All pages are made before the first is written. */
 
 #include "base/data-path.h"
 #include "base/file.h"
@@ -12,17 +8,13 @@
 #include "export/lesson-page.h"
 #include "export/markup.h"
 #include "export/settings.h"
+#include "export/site-private.h"
 #include "export/steps.h"
 #include "scenario/lesson.h"
 #include "scene/metrics-standard.h"
 
 #include <errno.h>
 #include <glib/gi18n-lib.h>
-#include <string.h>
-
-#define NAME_LETTERS_MAX 48
-#define SEAL_FORMAT      "<!-- Quorate %s -->\n"
-#define SEAL_LENGTH      (sizeof SEAL_FORMAT - sizeof "%s" + 64)
 
 typedef struct
 {
@@ -45,88 +37,26 @@ typedef struct
   GStrvBuilder *failures;
 } Site;
 
-/* Keeps letters and digits. They are in lower case, because some file systems ignore case. */
-static char *
-make_stem (const char *entry)
-{
-  g_autofree char *base = g_path_get_basename (entry);
-  g_autofree char *valid = g_utf8_make_valid (base, -1);
-  g_autofree char *name = g_utf8_normalize (valid, -1, G_NORMALIZE_ALL_COMPOSE);
-  GString *stem = g_string_new (NULL);
-
-  if (g_str_has_suffix (name, ".json"))
-    name[strlen (name)
-         - strlen (g_str_has_suffix (name, QUO_SCENARIO_SUFFIX) ? QUO_SCENARIO_SUFFIX : ".json")]
-      = '\0';
-
-  const char *at = name;
-
-  for (guint i = 0; *at != '\0' && i < NAME_LETTERS_MAX; i++, at = g_utf8_next_char (at))
-    if (g_unichar_isalnum (g_utf8_get_char (at)))
-      g_string_append_unichar (stem, g_unichar_tolower (g_utf8_get_char (at)));
-    else if (stem->len > 0)
-      g_string_append_c (stem, '-');
-  if (stem->len == 0)
-    g_string_append (stem, "lesson");
-  return g_string_free (stem, FALSE);
-}
-
-/* A name that is taken gets a number. */
 static void
 name_pages (Site *self)
 {
-  g_autoptr (GHashTable) taken = g_hash_table_new (g_str_hash, g_str_equal);
+  g_auto (GStrv) names = quo_site_name_pages (self->course, self->request->path);
 
-  self->pages[self->n].name = g_strdup ("index");
-  g_hash_table_add (taken, self->pages[self->n].name);
-  for (guint i = 0; i < self->n; i++)
+  for (guint i = 0; i <= self->n; i++)
     {
-      g_autofree char *stem = make_stem (quo_course_entry (self->course, i)->name);
-      char *name = g_strdup (stem);
+      g_autofree char *file = g_strconcat (names[i], ".html", NULL);
 
-      for (guint number = 2; g_hash_table_contains (taken, name); number++)
-        {
-          g_free (name);
-          name = g_strdup_printf ("%s-%u", stem, number);
-        }
-      g_hash_table_add (taken, name);
-      self->pages[i].name = name;
+      self->pages[i].name = g_strdup (names[i]);
+      self->pages[i].path = g_build_filename (self->request->path, file, NULL);
     }
-  for (Page *page = self->pages; page <= self->pages + self->n; page++)
-    {
-      g_autofree char *file = g_strconcat (page->name, ".html", NULL);
-
-      page->path = g_build_filename (self->request->path, file, NULL);
-    }
-}
-
-static char *
-make_seal (const Page *page, const char *html, gsize length)
-{
-  g_autoptr (GChecksum) sum = g_checksum_new (G_CHECKSUM_SHA256);
-
-  g_checksum_update (sum, (const guchar *) page->name, (gssize) strlen (page->name) + 1);
-  g_checksum_update (sum, (const guchar *) html, (gssize) length);
-  return g_strdup_printf (SEAL_FORMAT, g_checksum_get_string (sum));
 }
 
 static gboolean
 is_replaceable (const Page *page)
 {
-  g_autofree char *html = NULL;
-  gsize length = 0;
+  g_autofree char *html = quo_site_read_page (page->path, page->name);
 
-  if (g_file_test (page->path, G_FILE_TEST_IS_SYMLINK))
-    return FALSE;
-  if (!g_file_test (page->path, G_FILE_TEST_EXISTS))
-    return TRUE;
-  if (!g_file_test (page->path, G_FILE_TEST_IS_REGULAR)
-      || !g_file_get_contents (page->path, &html, &length, NULL) || length < SEAL_LENGTH)
-    return FALSE;
-
-  g_autofree char *seal = make_seal (page, html, length - SEAL_LENGTH);
-
-  return memcmp (seal, html + length - SEAL_LENGTH, SEAL_LENGTH) == 0;
+  return html != NULL || !g_file_test (page->path, G_FILE_TEST_EXISTS | G_FILE_TEST_IS_SYMLINK);
 }
 
 static gboolean
@@ -326,7 +256,6 @@ make_index (Site *self, const Page *first)
   return out;
 }
 
-/* Each file is renamed into place, so it is always whole, and a hard link keeps the old one. */
 static char **
 write_pages (Site *self, GError **error)
 {
@@ -337,16 +266,17 @@ write_pages (Site *self, GError **error)
       fail_to_write (self->request->path, g_strerror (errno), error);
       return NULL;
     }
-  for (Page *page = self->pages; page <= self->pages + self->n; page++)
+  quo_site_tidy (self->request->path, self->omissions);
+  for (guint i = 0; i <= self->n; i++)
     {
+      const Page *page = &self->pages[i];
       g_autoptr (GError) cause = NULL;
-      g_autofree char *seal
-        = page->html != NULL ? make_seal (page, page->html->str, page->html->len) : NULL;
 
-      if (seal == NULL)
+      if (page->html == NULL)
         continue;
-      g_string_append (page->html, seal);
-      if (!g_file_set_contents (page->path, page->html->str, (gssize) page->html->len, &cause))
+      quo_site_seal (page->html, page->name,
+                     i < self->n ? quo_course_entry (self->course, i) : NULL);
+      if (!quo_site_write_page (page->path, page->html, &cause))
         {
           fail_to_write (page->path, cause->message, error);
           return NULL;
