@@ -3,6 +3,7 @@
 /* The styles of a scene as the classes of an SVG file. */
 
 #include "scene/background-private.h"
+#include "scene/direction.h"
 #include "scene/metrics-private.h"
 #include "scene/svg-private.h"
 
@@ -76,6 +77,9 @@ quo_svg_look_of (QuoSvg        *self,
     {
       look.font = item->font;
       look.align = item->align;
+      /* Programs disagree on which side such a text starts, but not on its middle. */
+      if (self->is_still && quo_text_is_right_to_left (quo_scene_string (self->scene, item->text)))
+        look.align = QUO_ALIGN_MIDDLE;
       look.plate = item->plate && !self->is_still;
       look.size
         = item->size > 0

@@ -424,7 +424,16 @@ put_text (QuoSvg        *self,
   if (self->measures_texts && text != NULL)
     put_attribute (self, "data-room",
                    ceil (quo_metrics_get_width (self->scene->metrics, item->font, look->size, text)));
-  put_attribute (self, "x", at.x);
+  if (is_right_to_left && self->is_still)
+    {
+      QuoBox box = quo_scene_text_box (self->scene, item);
+
+      /* Inkscape ignores the embedding below. */
+      put (self, " direction=\"rtl\"");
+      put_attribute (self, "x", box.x + box.width / 2);
+    }
+  else
+    put_attribute (self, "x", at.x);
   put_attribute (self, "y", at.y);
   put_rotation (self, item, at);
   put_character (self, '>');
@@ -683,7 +692,7 @@ write_picture (QuoSvg               *self,
 
   put (self, "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
              "<svg xmlns=\"http://www.w3.org/2000/svg\" "
-             "role=\"graphics-document document\"");
+             "xml:space=\"preserve\" role=\"graphics-document document\"");
   put_attribute (self, "width", scene->width * quo_scene_get_scale (scene));
   put_attribute (self, "height", scene->height * quo_scene_get_scale (scene));
   put (self, " viewBox=\"0 0 ");

@@ -154,6 +154,15 @@ test_right_to_left (void)
 }
 
 static void
+test_names_measured_font (void)
+{
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new ("No Such Font, DejaVu Sans Mono");
+  g_autoptr (QuoScene) scene = quo_scene_new (metrics);
+  g_autofree char *svg = write_svg (scene, NULL, NULL);
+  g_assert_nonnull (strstr (svg, "text{font-family:'DejaVu Sans Mono',"));
+}
+
+static void
 test_hostile_text (void)
 {
   g_autoptr (QuoScene) scene = sample_scene_new ();
@@ -360,5 +369,6 @@ main (int   argc,
   g_test_add_func ("/ui/scene/svg/groups-nest-as-in-the-scene", test_groups);
   g_test_add_func ("/ui/scene/svg/librsvg-sees-what-is-painted", test_rendered);
   g_test_add_func ("/ui/scene/svg/arabic-keeps-its-direction", test_right_to_left);
+  g_test_add_func ("/ui/scene/svg/names-the-measured-font", test_names_measured_font);
   return g_test_run ();
 }

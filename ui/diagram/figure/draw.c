@@ -176,11 +176,13 @@ arrow_pen (const QuoFigureLayout *self, const QuoFigureArrow *arrow)
              : arrow->is_refusal ? QUO_STYLE_WARN
                                  : QUO_STYLE_MESSAGE,
     .tint = arrow->is_wrong ? QUO_TINT_NEUTRAL : arrow->tint,
-    .dash = arrow->is_reply ? QUO_DASH_DASHED : QUO_DASH_SOLID,
-    .width = arrow->is_context ? 0.9f
-             : arrow->is_wrong ? 1.8f
-             : arrow->is_reply ? 1.15f
-                               : 1.4f,
+    .dash = arrow->is_refusal ? QUO_DASH_DOTTED
+            : arrow->is_reply ? QUO_DASH_DASHED
+                              : QUO_DASH_SOLID,
+    .width = arrow->is_context                      ? 0.9f
+             : arrow->is_wrong || arrow->is_refusal ? 1.8f
+             : arrow->is_reply                      ? 1.15f
+                                                    : 1.4f,
     .opacity = arrow->is_context ? CONTEXT_OPACITY : 1,
   };
 }

@@ -179,8 +179,8 @@ draw_legend (QuoFigureLayout *self, QuoScene *scene, double y)
                     C_ ("legend", "context"), x, y);
   if (has_refusal)
     x = draw_entry (scene,
-                    QUO_PEN (.style = QUO_STYLE_WARN, .head = pen.head, .width = pen.width,
-                             .dash = QUO_DASH_DASHED),
+                    QUO_PEN (.style = QUO_STYLE_WARN, .head = pen.head, .width = 1.8f,
+                             .dash = QUO_DASH_DOTTED),
                     C_ ("legend", "refusal"), x, y);
   if (has_reply)
     {
