@@ -490,8 +490,8 @@ say_what_is_left_out (const QuoPicture      *picture,
                           "--from and --to to select a time range"));
   else if (tally != NULL)
     g_printerr (picture->only != NULL ? "%s\n" : _("%s Use --all to draw everything.\n"), tally);
-  if (picture->is_whole && result->scale < 1)
-    g_printerr (result->view->rows != NULL
+  if (result->scale < 1)
+    g_printerr (result->view->rows != NULL && picture->is_whole
                   ? _("The diagram was scaled to %.0f %% to fit on one page; use --pages "
                       "to split it\n")
                   : _("The diagram was scaled to %.0f %% to fit on one page; choose a larger "

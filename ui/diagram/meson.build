@@ -118,6 +118,7 @@ diagram_lib = static_library (
   'picture/panels.c',
   'picture/picture.c',
   'picture/sheet.c',
+  'picture/shrink.c',
   'picture/step.c',
   'registry.c',
   'sequence/body.c',

@@ -176,7 +176,8 @@ quo_history_report_omissions (QuoHistoryFrame *frame)
     quo_scene_add_omission (frame->scene, _ ("the hierarchy of models does not fit"));
   if ((frame->dropped & QUO_FIGURE_CARDS) != 0)
     quo_scene_add_omission (frame->scene, _ ("the card with the verdict does not fit"));
-  else if (frame->is_card_short)
+  /* A missing card must count as more omissions than a short one when a page is fitted. */
+  if (frame->is_card_short || (frame->dropped & QUO_FIGURE_CARDS) != 0)
     quo_scene_add_omission (frame->scene, _ ("the details of the verdict do not fit"));
   if (frame->height > frame->view->height + QUO_HISTORY_MARGIN)
     quo_scene_add_omission (frame->scene, _ ("the lowest lanes do not fit"));

@@ -32,8 +32,7 @@
 /* A narration step that does not fit is drawn smaller by this factor at a time. */
 #define STEP_SHRINK    0.88
 
-/* Nobody reads a page that is drawn smaller. It becomes an overview. */
-#define SCALE_MIN      0.4
+#define SCALE_MIN      QUO_PAGE_SCALE_MIN
 /* Up to this many pages, one of them explains more than an overview of all. */
 #define EXCERPT_PAGES_MAX 8
 #define OVERVIEW_TEXT  N_("Overview only: there are too many messages to show individually.")
@@ -56,6 +55,8 @@ typedef struct
   gboolean           cuts_end;   /* that part ends before the strip does */
   QuoPictureStep    *step;  /* that the page illustrates; or NULL */
   gboolean           cuts_step; /* its subject does not fit */
+  double             first_scale; /* 0: the natural one */
+  guint              n_periods;   /* as in QuoPageAttempt */
 } Pages;
 
 static void
@@ -181,8 +182,9 @@ fill_page (Pages *self)
 static void
 lay_out_readable (Pages *self)
 {
-  lay_out (self, quo_picture_natural_scale (self->picture));
-  if (may_scale (self) && self->picture->is_whole && !self->is_paged)
+  lay_out (self, self->first_scale > 0 ? self->first_scale
+                                       : quo_picture_natural_scale (self->picture));
+  if (may_scale (self) && self->picture->is_whole && !self->is_paged && self->first_scale <= 0)
     grow (self);
   fit_across (self);
   if (self->step != NULL && quo_diagram_class (self->diagram)->rows != NULL)
@@ -351,8 +353,9 @@ describe_period (Pages *self)
   return g_strdup_printf (_("Only the part from %s to %s fits at this text size."), from, to);
 }
 
-/* Reports the period that is left if @view has scrolled past events to reach its moment. */
-void
+/* Reports the period that is left if @view has scrolled past events to reach its moment. Returns
+ * the number of new omissions. */
+guint
 quo_picture_report_scrolling (QuoDiagram    *diagram,
                               const QuoView *view,
                               QuoScene      *scene)
@@ -361,20 +364,22 @@ quo_picture_report_scrolling (QuoDiagram    *diagram,
   QuoStrip strip;
 
   if (view->is_whole || !quo_diagram_strip (diagram, view, 0, 0, &strip))
-    return;
+    return 0;
 
   QuoTime first = quo_diagram_time_at (diagram, view,
                                        strip.head + (strip.is_sideways ? view->x : view->y));
 
   if (first <= MAX (quo_diagram_time_at (diagram, view, strip.head), quo_moment_step_length (run)))
-    return;
+    return 0;
 
   g_autofree char *from = quo_moment_text (run, MIN (first, view->time), 3);
   g_autofree char *to = quo_moment_text (run, view->time, 3);
   g_autofree char *text
     = g_strdup_printf (_("Only the part from %s to %s fits at this text size."), from, to);
+  gboolean is_new = !g_strv_contains (quo_scene_get_omissions (scene), text);
 
   quo_scene_add_omission (scene, text);
+  return is_new ? 1 : 0;
 }
 
 /* Returns a sentence if only a part of the diagram is on the page, or else NULL. */
@@ -463,7 +468,7 @@ draw_page (Pages  *self,
   if (self->cuts_step)
     quo_picture_step_report (scene);
   else if (excerpt == NULL)
-    quo_picture_report_scrolling (self->diagram, &view, scene);
+    self->n_periods = quo_picture_report_scrolling (self->diagram, &view, scene);
   quo_scene_shift (scene, self->sheet.margin, self->sheet.head);
   if (n_pages > 1)
     {
@@ -496,6 +501,34 @@ find_step (QuoDiagram       *diagram,
   return quo_picture_step_new (diagram, picture, picture->time);
 }
 
+static QuoScene *
+draw_single (QuoDiagram       *diagram,
+             const QuoPicture *picture,
+             QuoPageAttempt   *attempt)
+{
+  g_auto(Pages) self = { .diagram = diagram, .picture = picture, .metrics = attempt->metrics,
+                         .first_scale = attempt->scale, .step = find_step (diagram, picture) };
+
+  /* The footnote depends on the layout, and the layout on the height of the footnote. */
+  for (guint i = 0; i < 3; i++)
+    {
+      lay_out_single (&self);
+
+      QuoView view = crop (&self, self.strip.from, self.strip.to);
+      g_autofree char *footnote = describe_foot (&self, &view, NULL);
+      if (quo_sheet_foot (&self.sheet, footnote) <= quo_sheet_foot (&self.sheet, self.footnote))
+        break;
+      g_free (self.footnote);
+      self.footnote = g_steal_pointer (&footnote);
+    }
+
+  QuoScene *scene = draw_page (&self, self.strip.from, self.strip.to, 0, 1);
+
+  attempt->n_periods = self.n_periods;
+  attempt->is_partial = self.is_excerpt || self.view.is_overview;
+  return scene;
+}
+
 /**
  * quo_picture_draw_page:
  * @picture: with a size; its title and subtitle stand above the diagram
@@ -514,22 +547,7 @@ quo_picture_draw_page (QuoDiagram       *diagram,
   g_return_val_if_fail (diagram != NULL && picture != NULL && metrics != NULL, NULL);
   g_return_val_if_fail (picture->width > 0 && picture->height > 0, NULL);
 
-  g_auto(Pages) self = { .diagram = diagram, .picture = picture, .metrics = metrics,
-                         .step = find_step (diagram, picture) };
-
-  /* The footnote depends on the layout, and the layout on the height of the footnote. */
-  for (guint i = 0; i < 3; i++)
-    {
-      lay_out_single (&self);
-
-      QuoView view = crop (&self, self.strip.from, self.strip.to);
-      g_autofree char *footnote = describe_foot (&self, &view, NULL);
-      if (quo_sheet_foot (&self.sheet, footnote) <= quo_sheet_foot (&self.sheet, self.footnote))
-        break;
-      g_free (self.footnote);
-      self.footnote = g_steal_pointer (&footnote);
-    }
-  return draw_page (&self, self.strip.from, self.strip.to, 0, 1);
+  return quo_picture_shrink_to_fit (diagram, picture, metrics, draw_single);
 }
 
 /* Draws one page. A cut seldom falls at the page's end, so the rows are spread to fill

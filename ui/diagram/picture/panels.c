@@ -51,6 +51,7 @@ typedef struct
   guint n_lines;
   double tally_height;                          /* 0 if no panel leaves anything out */
   QuoPictureStep *steps[QUO_FIGURE_PANELS_MAX]; /* that the panels illustrate; or NULL */
+  guint n_periods;                              /* as in QuoPageAttempt */
 } Grid;
 
 static void
@@ -382,7 +383,7 @@ report_hidden_tally (const Grid *self, const QuoView *view, QuoScene *scene)
 }
 
 static void
-draw_panel (const Grid *self, guint nth, QuoScene *scene, QuoPoint origin)
+draw_panel (Grid *self, guint nth, QuoScene *scene, QuoPoint origin)
 {
   guint column = nth % self->n_columns, row = nth / self->n_columns;
   guint n_beside = MIN (self->picture->n_panels - row * self->n_columns, self->n_columns);
@@ -399,7 +400,7 @@ draw_panel (const Grid *self, guint nth, QuoScene *scene, QuoPoint origin)
 
   report_overflow (self, &view, scene);
   report_hidden_tally (self, &view, scene);
-  quo_picture_report_scrolling (self->diagram, &view, scene);
+  self->n_periods += quo_picture_report_scrolling (self->diagram, &view, scene);
   draw_card (self, nth, scene, (QuoPoint){ (float) x, (float) y });
   quo_scene_push_clip (body, -PAD, 0, view.width + 2 * PAD, view.height);
   quo_diagram_draw (self->diagram, &view, body);
@@ -464,21 +465,13 @@ draw_legend (const Grid *self, QuoScene *scene)
   return height > 0 ? height + LEGEND_GAP : 0;
 }
 
-/**
- * quo_picture_draw_panels:
- * @picture: with at least two panels. Without a size, it gets that of the default figure, and
- *   becomes higher if the panels need that.
- *
- * Returns: (transfer full): the scene
- */
-QuoScene *
-quo_picture_draw_panels (QuoDiagram *diagram, const QuoPicture *picture, QuoMetrics *metrics)
+static QuoScene *
+draw_grid (QuoDiagram *diagram, const QuoPicture *picture, QuoPageAttempt *attempt)
 {
-  g_return_val_if_fail (diagram != NULL && picture != NULL && metrics != NULL, NULL);
-  g_return_val_if_fail (picture->n_panels >= 2 && picture->n_panels <= QUO_FIGURE_PANELS_MAX, NULL);
-
+  QuoMetrics *metrics = attempt->metrics;
   gboolean has_size = picture->width > 0 && picture->height > 0;
-  double scale = has_size || picture->text_size > 0
+  double scale = attempt->scale > 0 ? attempt->scale
+                 : has_size || picture->text_size > 0
                    ? quo_picture_natural_scale (picture)
                    : QUO_PICTURE_TEXT_SIZE / QUO_PICTURE_SMALL_TEXT;
   double width = (has_size ? picture->width : QUO_PICTURE_WIDTH) / scale;
@@ -514,5 +507,22 @@ quo_picture_draw_panels (QuoDiagram *diagram, const QuoPicture *picture, QuoMetr
   quo_scene_append (scene, legend, sheet.margin, sheet.head + body + LEGEND_GAP);
   quo_sheet_draw (&sheet, scene, round ((frame + body) * scale) / scale, NULL);
   quo_scene_set_scale (scene, scale);
+  attempt->n_periods = grid.n_periods;
   return scene;
+}
+
+/**
+ * quo_picture_draw_panels:
+ * @picture: with at least two panels. Without a size, it gets that of the default figure, and
+ *   becomes higher if the panels need that.
+ *
+ * Returns: (transfer full): the scene
+ */
+QuoScene *
+quo_picture_draw_panels (QuoDiagram *diagram, const QuoPicture *picture, QuoMetrics *metrics)
+{
+  g_return_val_if_fail (diagram != NULL && picture != NULL && metrics != NULL, NULL);
+  g_return_val_if_fail (picture->n_panels >= 2 && picture->n_panels <= QUO_FIGURE_PANELS_MAX, NULL);
+
+  return quo_picture_shrink_to_fit (diagram, picture, metrics, draw_grid);
 }

@@ -5,6 +5,26 @@
 
 G_BEGIN_DECLS
 
+/* Nobody reads a page that is drawn smaller. It becomes an excerpt or an overview. */
+#define QUO_PAGE_SCALE_MIN 0.4
+
+typedef struct
+{
+  QuoMetrics *metrics;
+  double      scale;      /* the largest to use; 0: the natural one */
+  guint       n_periods;  /* out: omissions that only name the period around a moment */
+  gboolean    is_partial; /* out: the page is an excerpt or an overview */
+} QuoPageAttempt;
+
+typedef QuoScene *(*QuoPageFunc) (QuoDiagram       *diagram,
+                                  const QuoPicture *picture,
+                                  QuoPageAttempt   *attempt);
+
+QuoScene *quo_picture_shrink_to_fit (QuoDiagram       *diagram,
+                                     const QuoPicture *picture,
+                                     QuoMetrics       *metrics,
+                                     QuoPageFunc       draw);
+
 QuoView quo_picture_view          (QuoDiagram       *diagram,
                                    const QuoPicture *picture);
 void    quo_picture_fit           (QuoDiagram       *diagram,
@@ -22,7 +42,7 @@ char   *quo_picture_footnote      (QuoDiagram       *diagram,
                                    QuoScene         *scene);
 char   *quo_picture_join          (const char       *first,
                                    const char       *second);
-void    quo_picture_report_scrolling (QuoDiagram    *diagram,
+guint   quo_picture_report_scrolling (QuoDiagram    *diagram,
                                       const QuoView *view,
                                       QuoScene      *scene);
 
