@@ -51,13 +51,19 @@ def play(suffix, *options, motion='reduce', view='network'):
 
 
 def drawn(root, style):
-    """Each shape with its geometry, its text and the rules of its class."""
+    """Each shape with its geometry, its text and the rules of its class. A still's plate and an
+    animation's halo count as the same."""
     shapes = []
     for element in root.iter():
-        if look := re.search(r' (a\d+)$', element.attrib.pop('class', '')):
+        if element.get('class', '').startswith('plate '):
+            shapes.append('plate')
+        elif look := re.search(r' (a\d+)$', element.attrib.pop('class', '')):
             text = (element[0].tail if len(element) else element.text) or ''
-            shapes.append((element.tag, element.attrib, text,
-                           re.findall(rf'\.{look[1]}{{(.*?)}}', style)))
+            rules = re.findall(rf'\.{look[1]}{{(.*?)}}', style)
+            if 'paint-order' in rules[0]:
+                shapes.append('plate')
+                rules = [re.sub('(paint-order|stroke).*?;', '', rule) for rule in rules]
+            shapes.append((element.tag, element.attrib, text, rules))
     assert len(shapes) > 10
     return shapes
 
@@ -65,7 +71,8 @@ def drawn(root, style):
 def shows_what_the_still_pictures_show(suffix, view):
     stretch = '--from=150ms', '--to=230ms' if view == 'network' else '--to=1s'
     browser = play(suffix, *stretch, view=view)
-    export('still.svg', '--frames', '--duration=1s', '--rate=20', *stretch, view=view)
+    export('still.svg', '--frames', '--theme=auto', '--duration=1s', '--rate=20', *stretch,
+           view=view)
     style = browser.value('document.querySelector("svg > style").textContent')
     for number in range(1, 22):
         still = ElementTree.parse(folder / f'still-{number:02}.svg').getroot()

@@ -262,7 +262,8 @@ def moments_report_what_is_cut_off():
 def panels_report_shapes_that_they_clip():
     warning = 'the diagram does not fit'
     cards = 'causal-store', '--view=network', '--at=50ms,100ms,400ms'
-    contains(Picture(*cards, '--size=800x400').err, warning)
+    contains(Picture(*cards, '--size=800x400', '--text-size=11').err, warning)
+    assert warning not in Picture(*cards, '--size=800x400').err
     assert warning not in Picture(*cards).err
     # The top of the candidate's loop is above the panel.
     Path('seven.json').write_text(json.dumps({
