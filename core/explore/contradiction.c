@@ -20,7 +20,7 @@ search_briefly (QuoScenario         *scenario,
                 gboolean            *ret_holds)
 {
   const QuoSearchPlan plan = { .scenario = scenario, .only = model, .seed = 1, .is_raw = TRUE,
-                               .n_runs = QUO_SEARCH_PIECE, .n_threads = 1 };
+                               .n_runs = 2 * QUO_SEARCH_PIECE, .n_threads = 1 };
   g_auto (QuoSearchResult) found = { 0 };
 
   quo_search (&plan, is_cancelled, NULL, NULL, &found, NULL);
