@@ -9,7 +9,7 @@ const ScheduleFault schedule_mistakes[] = {
   { "ack-before-sync", "acknowledged-kept" },
   { "truncate-without-conflict", "acknowledged-kept" },
   { "accept-stale-leader", "acknowledged-kept" },
-  { "commit-earlier-term", "leader-completeness", 5900, "restless" },
+  { "commit-earlier-term", "leader-completeness", 17870, "restless" },
 };
 const guint schedule_n_mistakes = G_N_ELEMENTS (schedule_mistakes);
 
@@ -17,7 +17,7 @@ const guint schedule_n_mistakes = G_N_ELEMENTS (schedule_mistakes);
 const ScheduleFault schedule_read_mistakes[] = {
   { "read-without-round", "read-latest", 0, "read-index" },
   { "read-before-own-entry", "read-latest", 0, "read-index" },
-  { "long-lease", "read-latest", 1000, "lease" },
+  { "long-lease", "read-latest", 1120, "lease" },
 };
 const guint schedule_n_read_mistakes = G_N_ELEMENTS (schedule_read_mistakes);
 

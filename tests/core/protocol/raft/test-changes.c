@@ -277,7 +277,7 @@ test_learners (void)
 }
 
 static const ScheduleFault mistakes[] = {
-  { "count-learners", "leader-completeness", 585 },
+  { "count-learners", "leader-completeness", 1090 },
   { "change-without-joint", "election-safety" },
   { "snapshot-keeps-conflicting-log", "log-matching", 1780 },
   { "install-old-snapshot", "commit-forward" },

@@ -30,6 +30,8 @@ make_restless (Cluster *cluster)
   for (guint i = 0; i < cluster->config->n_clients; i++)
     cluster->config->clients[i].rate = 30;
   cluster->config->network.base.loss = .3;
+  /* The crashes below take the place of the random faults. */
+  g_array_set_size (cluster->config->chaos, 0);
   for (QuoTime at = 150 * MS; at < CALM_FROM; at += 60 * MS)
     {
       QuoAction *action = cluster_at (cluster, at, QUO_ACTION_CRASH, 0);
