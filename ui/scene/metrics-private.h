@@ -14,6 +14,7 @@ G_BEGIN_DECLS
 /* The cache holds this many layouts, and drops the least recently used. */
 #define QUO_LAYOUTS_MAX 4096
 
+const char  *quo_metrics_get_family   (QuoMetrics *self);
 PangoLayout *quo_metrics_get_layout   (QuoMetrics *self,
                                        QuoFont     font,
                                        double      size,

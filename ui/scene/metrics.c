@@ -203,6 +203,13 @@ quo_metrics_unref (QuoMetrics *self)
   g_free (self);
 }
 
+/* Returns the font families that are tried in order, separated by commas. */
+const char *
+quo_metrics_get_family (QuoMetrics *self)
+{
+  return self->family;
+}
+
 /*< private >
  * quo_metrics_get_sprites:
  *
