@@ -10,7 +10,7 @@
 
 /* A view that scrolls has already shrunk for its lanes and its length. What it still lacks is
  * labels, which are not worth smaller text than this. */
-#define LABELS_SCALE_MIN 0.7
+#define LABELS_SCALE_MIN 0.75
 
 /* A page with more items is too crowded to become complete, and slow to draw again. */
 #define ITEMS_MAX 20000
