@@ -304,7 +304,7 @@ describe_result (QuoRun *run, const GArray *caveats, gboolean is_short, guint *r
     {
       const QuoOutcome *outcome = quo_run_outcome (run, i);
 
-      n_met += outcome->is_met && !outcome->is_skipped && !quo_run_is_unexercised (run, i);
+      n_met += outcome->is_met && quo_run_has_evidence (run, i);
       n_violated += outcome->verdict == QUO_VERDICT_VIOLATED;
     }
   if (unchecked != NULL)

@@ -5,6 +5,7 @@
 #include "base/each.h"
 #include "base/map.h"
 #include "history/data-type.h"
+#include "run/refusal.h"
 #include "run/run-private.h"
 #include "sim/conditions.h"
 #include "sim/exercise.h"
@@ -60,8 +61,15 @@ add_access (Tally *self, guint32 client, QuoValue key, gboolean is_read)
     self->all |= DID_WRITE_THEN_WRITE;
 }
 
+/* @run: (nullable): the run of the history, which tells what was refused */
+static gboolean
+is_refused (QuoRun *run, const QuoOperations *o, guint32 i)
+{
+  return run != NULL && quo_run_is_refused (run, o->call_event[i]);
+}
+
 static gint64
-tally_history (QuoHistory *history)
+tally_history (QuoHistory *history, QuoRun *run)
 {
   const QuoOperations *o = quo_history_operations (history);
   const QuoParts *parts = quo_history_parts (history);
@@ -70,6 +78,7 @@ tally_history (QuoHistory *history)
   for (guint32 i = 0; i < o->n; i++)
     {
       gboolean is_ok = o->outcome[i] == QUO_OUTCOME_OK;
+      gboolean counts = is_ok || is_refused (run, o, i);
 
       if (o->n_parts[i] > 1 || o->kind[i] == QUO_OPERATION_INCREMENT
           || o->kind[i] == QUO_OPERATION_CAS)
@@ -77,12 +86,12 @@ tally_history (QuoHistory *history)
       /* A failed write counts, because no read may return it. */
       for (guint32 k = o->first_part[i]; k < o->first_part[i] + o->n_parts[i]; k++)
         if (parts->kind[k] != QUO_OPERATION_READ
-            || (is_ok && parts->result[k] != QUO_VALUE_UNKNOWN))
+            || (is_ok ? parts->result[k] != QUO_VALUE_UNKNOWN : counts))
           add_access (&tally, o->process[i], parts->key[k], parts->kind[k] == QUO_OPERATION_READ);
       if (o->kind[i] == QUO_OPERATION_TRANSACTION)
         continue;
 
-      if (is_ok
+      if (counts
           && (quo_operation_is (o->kind[i], QUO_HAS_RESULT | QUO_IS_CONDITIONAL)
               || quo_data_type_is_queue (quo_history_type (history, o->key[i]))))
         add_access (&tally, o->process[i], o->key[i], TRUE);
@@ -96,16 +105,8 @@ tally_history (QuoHistory *history)
   return tally.all;
 }
 
-/**
- * quo_history_explain_unexercised:
- * @history: what the clients saw
- * @model: a model that holds for it
- *
- * Returns: (transfer none) (nullable): a translated clause that names the operations without
- *   which the model is not tested; %NULL if the history has them
- */
-const char *
-quo_history_explain_unexercised (QuoHistory *history, QuoModel model)
+static const char *
+explain_missing (gint64 did, QuoModel model)
 {
   static const struct
   {
@@ -123,7 +124,6 @@ quo_history_explain_unexercised (QuoHistory *history, QuoModel model)
     { QUO_MODEL_WRITES_FOLLOW_READS, DID_READ_THEN_WRITE,
       N_ ("no client wrote after a successful read") },
   };
-  gint64 did = tally_history (history);
 
   for (guint i = 0; i < G_N_ELEMENTS (needs); i++)
     if ((needs[i].model == QUO_N_MODELS || needs[i].model == model) && (did & needs[i].did) == 0)
@@ -132,18 +132,32 @@ quo_history_explain_unexercised (QuoHistory *history, QuoModel model)
   return NULL;
 }
 
+/**
+ * quo_history_explain_unexercised:
+ * @history: what the clients saw
+ * @model: a model that holds for it
+ *
+ * Returns: (transfer none) (nullable): a translated clause that names the operations without
+ *   which the model is not tested; %NULL if the history has them
+ */
+const char *
+quo_history_explain_unexercised (QuoHistory *history, QuoModel model)
+{
+  return explain_missing (tally_history (history, NULL), model);
+}
+
 /* Whether any read began late enough after a write to exceed @bound. */
 static gboolean
-spans_bound (QuoHistory *history, QuoTime bound)
+spans_bound (QuoRun *run, QuoTime bound)
 {
-  const QuoOperations *o = quo_history_operations (history);
+  const QuoOperations *o = quo_history_operations (quo_run_history (run));
   QuoTime first_write = QUO_TIME_NEVER;
 
   for (guint32 i = 0; i < o->n; i++)
     if (o->kind[i] != QUO_OPERATION_READ)
       first_write = MIN (first_write, o->called_at[i]);
-    else if (o->outcome[i] == QUO_OUTCOME_OK && first_write != QUO_TIME_NEVER
-             && o->called_at[i] - first_write >= bound)
+    else if (first_write != QUO_TIME_NEVER && o->called_at[i] - first_write >= bound
+             && (o->outcome[i] == QUO_OUTCOME_OK || is_refused (run, o, i)))
       return TRUE;
 
   return FALSE;
@@ -216,16 +230,16 @@ quo_run_explain_unused_route (QuoRun *self, guint client)
 static const char *
 explain_model (QuoRun *self, const QuoVerdict *verdict)
 {
-  QuoHistory *history = quo_run_history (self);
-  const char *reason = quo_history_explain_unexercised (history, verdict->model);
+  gint64 did = tally_history (quo_run_history (self), self);
+  const char *reason = explain_missing (did, verdict->model);
 
   /* Single operations can violate an isolation level, but they do not test isolation. */
   if (reason == NULL && quo_model_spec (verdict->model)->scope == QUO_SCOPE_TRANSACTIONS
-      && (tally_history (history) & DID_GROUP) == 0)
+      && (did & DID_GROUP) == 0)
     return _ ("no transaction has more than one operation; use “increment” to test a read and a "
               "write as one transaction");
   if (reason == NULL && verdict->model == QUO_MODEL_BOUNDED_TIME
-      && !spans_bound (history, verdict->within))
+      && !spans_bound (self, verdict->within))
     return _ ("no read began late enough after a write to exceed the bound");
   for (guint i = 0; reason == NULL && i < quo_sim_get_config (self->sim)->n_clients; i++)
     reason = quo_run_explain_unused_route (self, i);
@@ -269,6 +283,26 @@ gboolean
 quo_run_is_unexercised (QuoRun *self, guint nth)
 {
   return quo_run_explain_unexercised (self, nth) != NULL;
+}
+
+/**
+ * quo_run_has_evidence:
+ * @self: a run
+ * @nth: an expectation, in the scenario's order
+ *
+ * A refused operation counts as if it had been served. For a model, the operation itself tells what
+ * it exercises. Which invariants it would have reached is unknown, so it is evidence for each.
+ *
+ * Returns: whether the run tested the expectation
+ */
+gboolean
+quo_run_has_evidence (QuoRun *self, guint nth)
+{
+  if (!quo_run_is_unexercised (self, nth))
+    return !g_array_index (self->outcomes, QuoOutcome, nth).is_skipped;
+
+  return quo_scenario_expectation (self->scenario, nth)->kind == QUO_EXPECT_INVARIANT
+         && quo_run_has_refusal (self);
 }
 
 /**

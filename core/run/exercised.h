@@ -3,14 +3,15 @@
 
 /*
  * An expectation is not exercised if its invariant or model holds only because the run gave it
- * nothing to check. Its caption and finding say so. It is still met if another expectation was
- * exercised, and is undecided otherwise.
+ * nothing to check. Its caption and finding say so. It is still met if the run has evidence for
+ * any expectation, and is undecided otherwise.
  */
 
 #include "run/run.h"
 
 G_BEGIN_DECLS
 
+gboolean quo_run_has_evidence (QuoRun *self, guint nth);
 gboolean quo_run_is_unexercised (QuoRun *self, guint nth);
 const char *quo_run_explain_unexercised (QuoRun *self, guint nth);
 const char *quo_run_explain_unused_route (QuoRun *self, guint client);

@@ -37,6 +37,7 @@ run_lib = static_library (
   'record-digest.c',
   'record-story.c',
   'record.c',
+  'refusal.c',
   'relevance-causes.c',
   'relevance-rule.c',
   'relevance-step.c',

@@ -128,15 +128,15 @@ judge (QuoRun *self, const QuoExpectation *expectation, gboolean applies, QuoOut
     outcome->finding = g_strdup ("");
 }
 
-/* Reports the expectations from @first to before @end that hold only vacuously. If there are no
- * others, they are undecided. */
+/* Reports the expectations from @first to before @end that hold only vacuously. Without evidence
+ * for any, they are undecided. */
 static void
 mark_unexercised (QuoRun *self, guint first, guint end)
 {
   gboolean has_evidence = FALSE;
 
-  for (guint i = first; i < end; i++)
-    has_evidence |= !quo_run_outcome (self, i)->is_skipped && !quo_run_is_unexercised (self, i);
+  for (guint i = first; i < end && !has_evidence; i++)
+    has_evidence = quo_run_has_evidence (self, i);
   for (guint i = first; i < end; i++)
     {
       QuoOutcome *outcome = &g_array_index (self->outcomes, QuoOutcome, i);

@@ -1,0 +1,102 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Finds the scripted operations that a node received and did not serve. They are evidence, because
+ * a faulty protocol could have served them with a wrong result. */
+
+#include "run/refusal.h"
+
+#include "run/caveats.h"
+
+/* What happened between the invocation of an operation and its return, or the end of the run. */
+typedef struct
+{
+  gboolean is_received;
+  gboolean is_served;    /* a node sent a result, even if the client did not get it */
+  gboolean is_denied;    /* the client got a response or timed out */
+  gboolean is_in_flight; /* a message that the operation caused has not arrived */
+} Attempt;
+
+static void
+add_message (Attempt *self, QuoTrace *trace, const QuoEvent *call, guint32 index, gboolean follows)
+{
+  QuoEvent send;
+
+  quo_trace_read (trace, index, &send);
+  if (send.what == QUO_MESSAGE_REPLY && send.to == call->node)
+    self->is_served |= send.values[0] == QUO_STATUS_OK && send.values[1] == call->values[0];
+  if (send.peer == QUO_NO_EVENT)
+    self->is_in_flight |= follows;
+  else if (send.node == call->node)
+    self->is_received |= quo_trace_kind (trace, send.peer) == QUO_EVENT_DELIVER;
+}
+
+static Attempt
+follow_attempt (QuoTrace *trace, const QuoEvent *call)
+{
+  guint32 first = call->index;
+  guint32 end = MIN (call->peer, quo_trace_length (trace));
+  g_autofree guint8 *follows = g_new0 (guint8, end - first);
+  Attempt attempt = { 0 };
+
+  follows[0] = TRUE;
+  for (guint32 i = first + 1; i < end; i++)
+    {
+      QuoEventKind kind = quo_trace_kind (trace, i);
+      guint32 cause = quo_trace_cause (trace, i);
+
+      follows[i - first]
+        = kind != QUO_EVENT_TIMEOUT && cause >= first && cause < i && follows[cause - first];
+      if (kind == QUO_EVENT_SEND)
+        add_message (&attempt, trace, call, i, follows[i - first]);
+      else if (kind == QUO_EVENT_DELIVER || kind == QUO_EVENT_TIMEOUT)
+        attempt.is_denied |= quo_trace_node (trace, i) == call->node;
+    }
+
+  return attempt;
+}
+
+/**
+ * quo_run_is_refused:
+ * @self: a run of a scenario
+ * @invocation: an event, or %QUO_NO_EVENT
+ *
+ * Returns: whether the event begins a scripted operation that a node received and then rejected or
+ *   left unanswered. An operation that the end of the run merely interrupts is not refused.
+ */
+gboolean
+quo_run_is_refused (QuoRun *self, guint32 invocation)
+{
+  QuoTrace *trace = quo_run_trace (self);
+  QuoEvent call;
+  QuoEvent end = { .what = QUO_STATUS_UNKNOWN };
+
+  if (invocation == QUO_NO_EVENT || quo_trace_kind (trace, invocation) != QUO_EVENT_INVOKE
+      || quo_trace_cause (trace, invocation) == QUO_NO_EVENT)
+    return FALSE;
+  quo_trace_read (trace, invocation, &call);
+  if (call.peer != QUO_NO_EVENT)
+    quo_trace_read (trace, call.peer, &end);
+  if (end.what == QUO_STATUS_OK)
+    return FALSE;
+
+  Attempt attempt = follow_attempt (trace, &call);
+
+  return attempt.is_received && !attempt.is_served
+         && (attempt.is_denied || (!attempt.is_in_flight && quo_run_has_faults (self)));
+}
+
+/**
+ * quo_run_has_refusal:
+ * @self: a run of a scenario
+ *
+ * Returns: whether quo_run_is_refused() holds for any event
+ */
+gboolean
+quo_run_has_refusal (QuoRun *self)
+{
+  for (guint32 i = 0; i < quo_trace_length (quo_run_trace (self)); i++)
+    if (quo_run_is_refused (self, i))
+      return TRUE;
+
+  return FALSE;
+}
