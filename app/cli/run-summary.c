@@ -5,6 +5,7 @@
 #include "outcomes.h"
 #include "overrides.h"
 #include "program.h"
+#include "run/blame-timestamp.h"
 #include "run/caveats.h"
 #include "run/exercised.h"
 #include "run/verdicts.h"
@@ -271,6 +272,15 @@ quo_cli_print_defaults (QuoRun *run, const GArray *caveats)
 }
 
 void
+quo_cli_print_saved_writes (QuoRun *run)
+{
+  g_autofree char *text = quo_run_describe_saved_writes (run);
+
+  if (text != NULL)
+    quo_cli_item ("! ", "%s", text);
+}
+
+void
 quo_cli_summarize_run (QuoRun *run, const GArray *caveats)
 {
   guint n_told = quo_cli_print_result (run, caveats, TRUE);
@@ -295,6 +305,7 @@ quo_cli_summarize_run (QuoRun *run, const GArray *caveats)
       && !quo_scenario_has_programs (quo_run_scenario (run)))
     quo_cli_item ("– ", "%s", _ ("No expectation on a consistency model was checked."));
   print_held (run);
+  quo_cli_print_saved_writes (run);
   print_unsuccessful (run);
   if (progress != NULL)
     quo_cli_item ("", "%s", progress);

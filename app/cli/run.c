@@ -316,7 +316,22 @@ write_events (QuoTrace      *trace,
   json_builder_end_array (json);
 }
 
-/* Scripts expect the lag and the divergence even if no replica lagged or diverged. */
+/* Scripts expect the lag and the divergence even if no replica lagged or diverged, and the
+ * staleness even if no read has a known age. */
+static gboolean
+is_reported_when_empty (QuoRun     *run,
+                        const char *id)
+{
+  QuoSamples *reads;
+  const char *unit;
+
+  if (g_str_equal (id, "read-staleness"))
+    return quo_run_measure (run, "read-latency", &reads, &unit) && quo_samples_get_n (reads) > 0;
+
+  return (g_str_equal (id, "divergence") || g_str_equal (id, "replica-lag"))
+         && quo_run_monitor (run) != NULL;
+}
+
 static void
 write_zero_duration (JsonBuilder *json,
                      const char  *id)
@@ -347,8 +362,7 @@ write_measures (QuoRun      *run,
         continue;
       if (quo_samples_get_n (samples) == 0)
         {
-          if ((g_str_equal (ids[i], "divergence") || g_str_equal (ids[i], "replica-lag"))
-              && quo_run_monitor (run) != NULL)
+          if (is_reported_when_empty (run, ids[i]))
             write_zero_duration (json, ids[i]);
           continue;
         }
@@ -582,6 +596,7 @@ print_text (QuoRun        *run,
   quo_cli_print_caveats (listing->caveats, quo_cli_print_result (run, listing->caveats, FALSE),
                          FALSE);
   quo_cli_print_defaults (run, listing->caveats);
+  quo_cli_print_saved_writes (run);
   print_violations (run);
   quo_cli_print_stderr (run, FALSE);
   quo_cli_print_outcomes (run);

@@ -149,7 +149,8 @@ quo_register_read_ages (QuoHistory *history)
 
       if (seen != NULL && (seen->key != read.key || seen->value != read.value))
         seen = NULL;
-      if (seen == NULL && read.value != quo_history_initial (history, read.key))
+      if (seen == NULL && read.value != quo_history_initial (history, read.key)
+          && !quo_history_has_hidden_writes (history))
         continue;
       read.call = seen == NULL ? 0 : seen->end == QUO_RANK_NEVER ? seen->end
                                                                  : seen->end + 1;
@@ -183,9 +184,10 @@ collection_age (QuoHistory *history,
  * quo_read_ages:
  * @history: what clients saw
  *
- * Siblings, values that nobody wrote and reads within transactions have no age. Reads of sets,
- * lists and counters take quadratic time, and have no age once a check's budget is used up. A sum
- * does not say which updates it lacks, so a counter's age is the smallest that explains the result.
+ * Siblings, reads within transactions and, unless the system writes by itself, values that no
+ * client wrote have no age. Reads of sets, lists and counters take quadratic time, and have no age
+ * once a check's budget is used up. A sum does not say which updates it lacks, so a
+ * counter's age is the smallest that explains the result.
  *
  * Returns: (transfer full): for each operation, the time in ns from the acknowledgement of the
  *   oldest change that it missed to its invocation, %QUO_AGE_FRESH or %QUO_AGE_NONE

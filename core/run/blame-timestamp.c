@@ -5,6 +5,9 @@
 
 #include "run/blame-timestamp.h"
 
+#include "base/each.h"
+#include "sim/late-writes.h"
+
 #include <float.h>
 #include <glib/gi18n-lib.h>
 
@@ -24,6 +27,7 @@ typedef struct
   gboolean is_known;
   gint64 value;
   gint64 stamp;
+  gboolean is_reading; /* the stamp is a raw clock reading, which may be 0 or less */
 } Version;
 
 static int
@@ -46,11 +50,12 @@ read_version (const Table *self,
   int key_column = find_column (columns, n, "key");
   int value = find_column (columns, n, "value");
   int stamp = find_column (columns, n, self->id);
+  int counter = find_column (columns, n, "counter");
 
   if (value < 0 || stamp < 0 || (key_column >= 0 ? values[key_column] : key) != self->key)
     return (Version){ 0 };
 
-  return (Version){ TRUE, values[value], values[stamp] };
+  return (Version){ TRUE, values[value], values[stamp], counter >= 0 && values[counter] < 0 };
 }
 
 /* Updates @version with what @event stores for the key. */
@@ -78,12 +83,36 @@ read_changes (const Table *self, guint32 event, Version *version)
     }
 }
 
+static int
+compare_steps (gconstpointer step, gconstpointer write)
+{
+  guint32 a = *(const guint32 *) step;
+  guint32 b = ((const QuoLateWrite *) write)->step;
+
+  return (a > b) - (a < b);
+}
+
+/* Returns the write that a node stamped and discarded in @step, or NULL. */
+static const QuoLateWrite *
+find_discarded (QuoTrace *trace, guint32 step)
+{
+  const GArray *writes = quo_trace_late_writes (trace);
+  const QuoLateWrite *write
+    = writes != NULL ? bsearch (&step, writes->data, writes->len, sizeof *write, compare_steps)
+                     : NULL;
+
+  return write != NULL && !write->is_saved ? write : NULL;
+}
+
 static Version
 read_event (const Table *self, guint32 index)
 {
   Version version = { 0 };
+  const QuoLateWrite *discarded = find_discarded (self->trace, index);
   QuoEvent event;
 
+  if (discarded != NULL && discarded->key == self->key)
+    return (Version){ TRUE, discarded->value, discarded->reading, TRUE };
   if (quo_trace_kind (self->trace, index) != QUO_EVENT_SEND)
     {
       read_changes (self, index, &version);
@@ -142,49 +171,62 @@ format_stamp (gint64 stamp, gboolean is_time, int n_digits)
                  : g_strdup_printf ("%" G_GINT64_FORMAT, stamp);
 }
 
+/* Formats two timestamps with enough digits to tell them apart. */
+static void
+format_stamps (gint64 a, gint64 b, gboolean is_time, char **ret_a, char **ret_b)
+{
+  for (int n_digits = 4;; n_digits++)
+    {
+      *ret_a = format_stamp (a, is_time, n_digits);
+      *ret_b = format_stamp (b, is_time, n_digits);
+      if (a == b || !g_str_equal (*ret_a, *ret_b) || n_digits == DBL_DIG)
+        return;
+      g_free (*ret_a);
+      g_free (*ret_b);
+    }
+}
+
 static char *
-tell (const Table *self,
+quote_value (QuoTrace *trace, gint64 value)
+{
+  return value == 0
+           ? g_strdup (_ ("the deletion"))
+           : g_strdup_printf (_ ("“%s”"), quo_names_get (quo_trace_names (trace), (guint32) value));
+}
+
+static char *
+tell (QuoTrace *trace,
       guint node,
       const Version *written,
       const Version *held,
+      gboolean is_time,
       gboolean has_arrived)
 {
-  const QuoColumn *columns = quo_trace_declaration (self->trace)->fields[self->field].columns;
-  int column = find_column (columns, quo_columns_count (columns, QUO_MAX_COLUMNS), self->id);
-  gboolean is_time = columns[column].type == QUO_TYPE_DURATION && held->stamp >= COUNTED_MAX;
-  g_autofree char *winner
-    = held->value == 0 ? g_strdup (_ ("the deletion"))
-                       : g_strdup_printf (_ ("“%s”"), quo_names_get (quo_trace_names (self->trace),
-                                                                     (guint32) held->value));
+  g_autofree char *winner = quote_value (trace, held->value);
+  g_autofree char *own = NULL;
+  g_autofree char *other = NULL;
   char buffer[32];
-  const char *name = quo_trace_label (self->trace, node, buffer);
+  const char *name = quo_trace_label (trace, node, buffer);
 
-  for (int n_digits = 4;; n_digits++)
-    {
-      g_autofree char *own = format_stamp (written->stamp, is_time, n_digits);
-      g_autofree char *other = format_stamp (held->stamp, is_time, n_digits);
+  format_stamps (written->stamp, held->stamp, is_time, &own, &other);
+  if (written->stamp == held->stamp)
+    /* Translators: a node, a quoted value or “the deletion”, and a timestamp. */
+    return g_strdup_printf (_ ("The write lost a tie: %s kept %s, which has the same "
+                               "timestamp, %s"),
+                            name, winner, own);
+  if (!has_arrived)
+    /* Translators: a timestamp, a quoted value or “the deletion”, and a timestamp. */
+    return g_strdup_printf (_ ("The write would have lost on its timestamp, %s, to %s, whose "
+                               "timestamp is %s"),
+                            own, winner, other);
 
-      if (written->stamp == held->stamp)
-        /* Translators: a node, a quoted value or “the deletion”, and a timestamp. */
-        return g_strdup_printf (_ ("The write lost a tie: %s kept %s, which has the same "
-                                   "timestamp, %s"),
-                                name, winner, own);
-      if (g_str_equal (own, other) && n_digits < DBL_DIG)
-        continue;
-      if (!has_arrived)
-        /* Translators: a timestamp, a quoted value or “the deletion”, and a timestamp. */
-        return g_strdup_printf (_ ("The write would have lost on its timestamp, %s, to %s, whose "
-                                   "timestamp is %s"),
-                                own, winner, other);
-
-      /* Translators: a timestamp, a node, a quoted value or “the deletion”, and a timestamp. */
-      return g_strdup_printf (written->value == 0
-                                ? _ ("The deletion lost on its timestamp, %s: %s kept %s, whose "
-                                     "timestamp is %s")
-                                : _ ("The write lost on its timestamp, %s: %s kept %s, whose "
-                                     "timestamp is %s"),
-                              own, name, winner, other);
-    }
+  /* Translators: a timestamp, a node, a quoted value or “the deletion”, and a timestamp. */
+  return g_strdup_printf (written->value == 0
+                            ? _ ("The deletion lost on its timestamp, %s: %s kept %s, whose "
+                                 "timestamp is %s")
+                            : _ ("The write lost on its timestamp, %s: %s kept %s, whose "
+                                 "timestamp is %s"),
+                          own, name, winner, other);
 }
 
 /* Returns a sentence with both timestamps if @node answered @read, in the step @answer, with a
@@ -218,12 +260,76 @@ quo_blame_timestamp (QuoRun *run,
     if (quo_trace_node (table.trace, i) == node)
       read_changes (&table, i, &held);
   if (!held.is_known || held.value != o->result[read] || held.value == value
-      || held.stamp < written.stamp || held.stamp == 0)
+      || held.stamp < written.stamp || (held.stamp == 0 && !held.is_reading))
     return NULL;
   *has_arrived |= quo_trace_node (table.trace, *ret_event) == node;
   /* A tie is known to be lost only if the node had both versions. */
   if (held.stamp == written.stamp && !*has_arrived)
     return NULL;
 
-  return tell (&table, node, &written, &held, *has_arrived);
+  const QuoColumn *columns = declaration->fields[table.field].columns;
+  int column = find_column (columns, quo_columns_count (columns, QUO_MAX_COLUMNS), table.id);
+  gboolean is_time
+    = columns[column].type == QUO_TYPE_DURATION && (held.is_reading || held.stamp >= COUNTED_MAX);
+
+  return tell (table.trace, node, &written, &held, is_time, *has_arrived);
+}
+
+/* Returns a sentence with both timestamps if a node discarded a client's write in @step; otherwise
+ * NULL. */
+char *
+quo_blame_discarded_write (QuoRun *run, guint32 step)
+{
+  QuoTrace *trace = quo_run_trace (run);
+  const QuoLateWrite *write = find_discarded (trace, step);
+
+  if (write == NULL)
+    return NULL;
+
+  Version written = { TRUE, write->value, write->reading, TRUE };
+  Version held = { TRUE, write->rival_value, write->rival_reading, TRUE };
+
+  return tell (trace, quo_trace_node (trace, step), &written, &held, TRUE, TRUE);
+}
+
+/**
+ * quo_run_describe_saved_writes:
+ * @self: a run with a trace
+ *
+ * Returns: (transfer full) (nullable): translated sentences on the writes that their nodes stored
+ *   only because timestamps never decrease; %NULL if there is none
+ */
+char *
+quo_run_describe_saved_writes (QuoRun *self)
+{
+  QuoTrace *trace = quo_run_trace (self);
+  const QuoLateWrite *first = NULL;
+  guint n = 0;
+
+  quo_each (const QuoLateWrite, write, quo_trace_late_writes (trace))
+    if (write->is_saved && n++ == 0)
+      first = write;
+  if (first == NULL)
+    return NULL;
+
+  g_autofree char *value = quote_value (trace, first->value);
+  g_autofree char *rival = quote_value (trace, first->rival_value);
+  g_autofree char *own = NULL;
+  g_autofree char *other = NULL;
+  char buffer[32];
+
+  format_stamps (first->reading, first->rival_reading, TRUE, &own, &other);
+
+  /* Translators: a count, a quoted value or “the deletion”, a node, a time, a value and a time. */
+  return g_strdup_printf (
+    g_dngettext (GETTEXT_PACKAGE,
+                 "With clock=wall, timestamps never decrease, which saved %u write. "
+                 "With clock=raw-wall, %s at %s (timestamp %s) would lose "
+                 "to %s (timestamp %s).",
+                 "With clock=wall, timestamps never decrease, which saved %u writes. "
+                 "With clock=raw-wall, %s at %s (timestamp %s) would lose "
+                 "to %s (timestamp %s).",
+                 n),
+    n, value, quo_trace_label (trace, quo_trace_node (trace, first->step), buffer), own, rival,
+    other);
 }

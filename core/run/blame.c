@@ -643,6 +643,20 @@ light (QuoBlame *self,
     g_array_append_val (self->events, event);
 }
 
+/* Takes @sentence. */
+static QuoBlame *
+blame_new (char    *sentence,
+           guint32  event)
+{
+  QuoBlame *self = g_new0 (QuoBlame, 1);
+
+  self->events = g_array_new (FALSE, FALSE, sizeof (guint32));
+  self->sentence = sentence;
+  light (self, event);
+
+  return self;
+}
+
 /**
  * quo_run_blame:
  * @self: a run
@@ -694,10 +708,7 @@ quo_run_blame (QuoRun           *self,
   if (sentence == NULL)
     return NULL;
 
-  blame = g_new0 (QuoBlame, 1);
-  blame->events = g_array_new (FALSE, FALSE, sizeof (guint32));
-  blame->sentence = sentence;
-  light (blame, event);
+  blame = blame_new (sentence, event);
   if (quo_trace_kind (search.trace, event) == QUO_EVENT_LOSE
       || quo_trace_kind (search.trace, event) == QUO_EVENT_DELIVER)
     light (blame, quo_trace_cause (search.trace, event));
@@ -764,7 +775,7 @@ tell_lost (QuoTrace *trace,
  * @self: a run
  * @violation: one of its violations
  *
- * Returns: (transfer full) (nullable): the lost message or the crash that kept a write
+ * Returns: (transfer full) (nullable): the timestamp, lost message or crash that kept a write
  *   from a wrong answer; %NULL for other violations, and if nothing was lost
  */
 QuoBlame *
@@ -772,10 +783,13 @@ quo_run_blame_violation (QuoRun             *self,
                          const QuoViolation *violation)
 {
   Search search = { .trace = quo_run_trace (self), .call = violation->missed };
-  guint32 event;
+  guint32 event = quo_trace_step (search.trace, violation->event);
+  char *discarded = quo_blame_discarded_write (self, event);
   guint32 crash;
   QuoBlame *blame;
 
+  if (discarded != NULL)
+    return blame_new (discarded, event);
   if (search.call == QUO_NO_EVENT || !find_answer (&search, violation->event)
       || search.call >= search.answer)
     return NULL;
@@ -788,11 +802,8 @@ quo_run_blame_violation (QuoRun             *self,
   if (event == QUO_NO_EVENT)
     return NULL;
 
-  blame = g_new0 (QuoBlame, 1);
-  blame->events = g_array_new (FALSE, FALSE, sizeof (guint32));
-  blame->sentence = event == crash ? tell (&search, event)
-                                   : tell_lost (search.trace, event);
-  light (blame, event);
+  blame = blame_new (event == crash ? tell (&search, event) : tell_lost (search.trace, event),
+                     event);
   light (blame, search.reply);
   light (blame, search.call);
 

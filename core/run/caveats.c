@@ -8,6 +8,7 @@
 #include "run/verdicts.h"
 #include "run/warnings.h"
 #include "scenario/program.h"
+#include "sim/late-writes.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -202,7 +203,8 @@ add_calm (GArray *caveats, QuoRun *run)
                      _ ("there was no fault, and no two operations overlapped"));
 }
 
-/* Without a leader or an origin, a read can be stale only while the replicas differ. */
+/* Without a leader or an origin, a read can be stale only while the replicas differ, or if a
+ * write loses on its timestamp. */
 static void
 add_settled_reads (GArray *caveats, QuoRun *run)
 {
@@ -213,7 +215,8 @@ add_settled_reads (GArray *caveats, QuoRun *run)
   if (declaration->replicas == NULL || quo_declaration_find_use (declaration, QUO_USE_EPOCH) >= 0
       || quo_declaration_find_option (declaration, "origin") >= 0 || quo_run_model (run) < 0
       || quo_run_model (run) == QUO_MODEL_EVENTUAL || quo_run_has_faults (run)
-      || find_answers (run).has_updates || quo_run_monitor (run) == NULL)
+      || find_answers (run).has_updates || quo_run_monitor (run) == NULL
+      || quo_trace_late_writes (quo_run_trace (run)) != NULL)
     return;
 
   const QuoSpell *spells = quo_monitor_divergences (quo_run_monitor (run), &n_spells);

@@ -227,7 +227,7 @@ quo_replicated_cell_merge (QuoNode                 *node,
     {
     case QUO_REPLICATED_REGISTER:
       /* The later stamp wins (Shapiro et al. 2011, section 3.2.1). */
-      return quo_lww_register_merge (&cell->lww, &other->lww);
+      return quo_replicated_merge_register (&cell->lww, &other->lww);
     case QUO_REPLICATED_COUNTS:
       if (quo_node_has_fault (node, FAULT_MERGE_BY_SUM))
         return merge_by_sum (cell->counter, other->counter);

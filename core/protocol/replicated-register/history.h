@@ -25,6 +25,7 @@ struct _QuoReplicatedUpdate
   QuoOpKind kind;
   gint64 value;
   QuoStamp stamp;
+  QuoLwwRegister raw_winner;        /* by raw clocks, among this write and those that it follows */
   const QuoReplicatedUpdate *alike; /* an earlier write of a register with this value and stamp */
 
   /* These cover this update and the earlier ones of its run in the same history. */

@@ -11,5 +11,6 @@ protocol_sources += files (
   'rows.c',
   'show.c',
   'sync.c',
+  'timestamps.c',
   'update.c',
 )

@@ -174,11 +174,15 @@ watch_update (QuoCluster              *cluster,
               QuoReplicatedView       *view,
               const QuoReplicatedFact *fact)
 {
+  const QuoReplicatedOptions *options = quo_cluster_options (cluster);
   g_autoptr (GArray) saw = replaced_by (cluster, self, fact, view->seen);
   QuoReplicatedUpdate update = {
     .kind = fact->op, .value = fact->value, .stamp = fact->stamp, .order = self->n_updates++
   };
 
+  if (options->type == QUO_REPLICATED_LWW)
+    update.raw_winner = quo_replicated_watch_stamp (
+      cluster, quo_map_lookup (&self->keys, fact->key), view->seen, fact);
   self->last_update = quo_cluster_now (cluster);
   if (view->run < 0)
     {

@@ -149,7 +149,8 @@ typedef enum
 {
   QUO_REPLICATED_WALL,
   QUO_REPLICATED_LAMPORT,
-  QUO_REPLICATED_HYBRID
+  QUO_REPLICATED_HYBRID,
+  QUO_REPLICATED_RAW_WALL
 } QuoReplicatedClock;
 
 typedef enum
@@ -249,6 +250,10 @@ typedef struct
   guint                 from;
   gint64                session;
   gint64                upto;
+  /* Of an update of a last-writer-wins register. */
+  QuoLwwRegister        held;      /* before the update */
+  QuoStamp              raw_stamp; /* with the clock "wall" */
+  gboolean              is_stored;
 } QuoReplicatedFact;
 
 typedef struct
@@ -423,5 +428,15 @@ gsize quo_replicated_ghost_bytes (gconstpointer ghost,
 
 /* initial.c */
 void quo_replicated_read_initial (QuoInitialDisk *disk);
+
+/* timestamps.c */
+QuoStamp       quo_replicated_raw_stamp      (QuoNode                    *node,
+                                              guint                       replica);
+gboolean       quo_replicated_merge_register (QuoLwwRegister             *self,
+                                              const QuoLwwRegister       *other);
+QuoLwwRegister quo_replicated_watch_stamp    (QuoCluster                 *cluster,
+                                              const QuoReplicatedHistory *history,
+                                              const GArray               *seen,
+                                              const QuoReplicatedFact    *fact);
 
 G_END_DECLS

@@ -24,7 +24,7 @@ static const char * const type_names[] = {
   "last-writer-wins", "multi-value", "g-counter", "pn-counter", "or-set", "rw-set",
   NULL
 };
-static const char * const clock_names[] = { "wall", "lamport", "hybrid", NULL };
+static const char * const clock_names[] = { "wall", "lamport", "hybrid", "raw-wall", NULL };
 static const char * const sync_names[] = { "state", "delta", NULL };
 static const char * const context_names[] = { "replica", "client", NULL };
 static const char * const mark_names[] = {
@@ -138,8 +138,10 @@ static const QuoReplicaSpec replicas[] = {
   { NULL }
 };
 
-/* A Lamport timestamp has no time, and a hybrid one has both parts. */
+/* A Lamport timestamp has no time, and a hybrid one has both parts. The counter of a raw one
+ * stands for its writer. */
 static const QuoLabelCase registers[] = {
+  { "counter<0", "{key} = {value} at {time}" },
   { "time=0", "{key} = {value} at time {counter}" },
   { "counter=0", "{key} = {value} at {time}" },
   { "", "{key} = {value} at ({time}, {counter})" },
@@ -301,8 +303,10 @@ static const QuoOptionSpec options[] = {
                "(grow-only or PN) or a set (add-wins or remove-wins). An increment that is "
                "retried at another replica may be counted twice"),
     QUO_OPTION_ENUM, OFFSET (type), "last-writer-wins", 0, 0, type_names },
-  { "clock", N_("The clock that orders writes for last-writer-wins: wall clock, Lamport clock or "
-                "hybrid logical clock"),
+  { "clock", N_("The clock that orders writes for last-writer-wins: a wall clock whose timestamps "
+                "never decrease (a write is stamped above the value that it replaces), a Lamport "
+                "clock, a hybrid logical clock, or the raw wall clock, with ties won by the "
+                "greater node ID"),
     QUO_OPTION_ENUM, OFFSET (clock), "hybrid", 0, 0, clock_names,
     .needs = "type=last-writer-wins" },
   { "resolution", N_("Resolution of the nodes' clocks"),
@@ -541,8 +545,8 @@ static const QuoCardSpec card = {
   .disk = { "registers", "dots" },
   .stamped = "registers",
   .shares = "counts",
-  .stamps = QUO_CASES ({ "time=0 counter!=0", "{counter}" }, { "time!=0 counter=0", "{time}" },
-                       { "time!=0", "({time}, {counter})" }),
+  .stamps = QUO_CASES ({ "counter<0", "{time}" }, { "time=0 counter!=0", "{counter}" },
+                       { "time!=0 counter=0", "{time}" }, { "time!=0", "({time}, {counter})" }),
   .ignored = QUO_CASES ({ "mark=removal", .is_refusal = TRUE }, { "mark!=value" }),
   .merged = (1 << MESSAGE_NOTHING_NEW) - 1,
   .deltas = 1 << MESSAGE_REGISTERS_DELTA | 1 << MESSAGE_COUNTS_DELTA | 1 << MESSAGE_DOTS_DELTA,

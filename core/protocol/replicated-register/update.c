@@ -30,6 +30,8 @@ next_stamp (QuoNode                 *node,
                                                                : &self->latest;
   gboolean is_plain = quo_node_has_fault (node, FAULT_CLOCK_AS_IS);
 
+  if (options->clock == QUO_REPLICATED_RAW_WALL)
+    return quo_replicated_raw_stamp (node, replica);
   if (options->resolution > 1)
     reading -= reading % options->resolution;
   if (options->clock == QUO_REPLICATED_LAMPORT)
@@ -57,7 +59,7 @@ write_register (QuoNode           *node,
   if (quo_node_has_fault (node, FAULT_EQUAL_STAMPS))
     cell->lww = delta->lww;
   else
-    quo_lww_register_merge (&cell->lww, &delta->lww);
+    quo_replicated_merge_register (&cell->lww, &delta->lww);
 }
 
 /* An append joins all siblings and the new text into one value. */
@@ -276,6 +278,7 @@ update (QuoNode              *node,
   g_autoptr (GPtrArray) deltas = quo_replicated_cells_new ();
   guint replica = quo_replicated_id (node, quo_node_index (node), self->life);
   gint64 value = op->value;
+  QuoLwwRegister held = cell->lww;
   gboolean is_taken;
 
   g_assert (self->is_ready);
@@ -293,9 +296,18 @@ update (QuoNode              *node,
       return;
     }
 
-  quo_node_tell (node, &(QuoReplicatedFact) {
-    FACT_UPDATED, op->key, value, op->context, op->kind, delta->lww.stamp
-  });
+  QuoReplicatedFact fact = {
+    FACT_UPDATED, op->key, value, op->context, op->kind, delta->lww.stamp, .held = held,
+    .is_stored = cell->lww.value == value
+                 && quo_stamp_compare (&cell->lww.stamp, &delta->lww.stamp) == 0
+  };
+
+  if (options->clock == QUO_REPLICATED_WALL)
+    fact.raw_stamp = quo_replicated_raw_stamp (node, replica);
+  /* A write that lost a tie with an earlier one of this node must not win elsewhere. */
+  if (options->clock == QUO_REPLICATED_RAW_WALL)
+    delta->lww = cell->lww;
+  quo_node_tell (node, &fact);
   finish (node, self, op, cell, pending, deltas);
 }
 
