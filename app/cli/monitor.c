@@ -139,6 +139,18 @@ count_alerts (const Report *report)
   return report->alerts->len + report->safety->len + report->violations->len;
 }
 
+/* Counts the alerts that fail --fail-on-alert. */
+static guint
+count_failures (const Report *report)
+{
+  guint n = count_alerts (report);
+
+  quo_each (const QuoViolationAlert, alert, report->violations)
+    n -= alert->is_expected;
+
+  return n;
+}
+
 static gboolean
 is_undecided (const Report *report)
 {
@@ -275,7 +287,7 @@ print_text (const Report *report)
                 report->n_safety[QUO_ALERT_NO_CONVERGENCE], report->alerts->len,
                 report->violations->len);
   quo_each (const QuoViolationAlert, alert, report->violations)
-    quo_cli_line ("  %s", alert->text);
+    quo_cli_line (alert->is_expected ? _("  As expected, %s") : "  %s", alert->text);
   print_safety (report);
   print_undecided (report);
   if (report->monitor == NULL)
@@ -462,6 +474,7 @@ write_violations (const Report *report,
       quo_cli_json_text (json, "id", alert->id);
       quo_cli_json_int (json, "at", alert->time);
       quo_cli_json_bool (json, "exact", alert->is_exact);
+      quo_cli_json_bool (json, "expected", alert->is_expected);
       quo_cli_json_text (json, "message", alert->text);
       json_builder_end_object (json);
     }
@@ -577,14 +590,14 @@ watch (const char *file,
     print_text (&report);
 
   status = quo_cli_limit (run);
-  if (!fails_on_alert || (count_alerts (&report) == 0 && !is_undecided (&report)))
+  if (!fails_on_alert || (count_failures (&report) == 0 && !is_undecided (&report)))
     return status;
-  if (count_alerts (&report) + report.unchecked.n_undecided == 0)
+  if (count_failures (&report) + report.unchecked.n_undecided == 0)
     {
       g_printerr ("%s", _("quorate-cli: a monitored model is undecided\n"));
       return QUO_EXIT_CUT_SHORT;
     }
-  if (count_alerts (&report) == 0)
+  if (count_failures (&report) == 0)
     {
       g_printerr (g_dngettext (GETTEXT_PACKAGE,
                                "quorate-cli: the loss of %u acknowledged write is undecided\n",
@@ -594,8 +607,9 @@ watch (const char *file,
       return QUO_EXIT_CUT_SHORT;
     }
   g_printerr (g_dngettext (GETTEXT_PACKAGE, "quorate-cli: the monitor raised %u alert\n",
-                           "quorate-cli: the monitor raised %u alerts\n", count_alerts (&report)),
-              count_alerts (&report));
+                           "quorate-cli: the monitor raised %u alerts\n",
+                           count_failures (&report)),
+              count_failures (&report));
 
   return QUO_EXIT_UNEXPECTED;
 }
@@ -616,7 +630,8 @@ quo_command_monitor (int    argc,
     { "format", 'f', 0, G_OPTION_ARG_STRING, &name,
       N_("Output format (default: text)"), "text|json|openmetrics" },
     { "fail-on-alert", 0, 0, G_OPTION_ARG_NONE, &fails_on_alert,
-      N_("Exit with status 3 if there is any alert, or else 4 if a result is undecided"), NULL },
+      N_("Exit with status 3 for any alert but an expected violation, or else 4 if a result is "
+         "undecided"), NULL },
     { NULL }
   };
   guint format = FORMAT_TEXT;

@@ -2,6 +2,7 @@
 
 #include "run/violation-alerts.h"
 
+#include "run/blame-timestamp.h"
 #include "run/first-violation.h"
 #include "run/verdicts.h"
 #include "scenario/reader/reader-private.h"
@@ -24,19 +25,47 @@ add (GArray *alerts, QuoViolationAlert alert, const char *details)
   alert.text = g_strdup_printf (alert.is_exact ? _ ("%s is violated at %s: %s")
                                                : _ ("%s is violated no later than %s: %s"),
                                 quo_declared_name (alert.id), at, details);
-  /* Of several expectations on one model, the one that is violated first raises the alert. */
+  /* Of several expectations on one model, an unexpected violation raises the alert, and then the
+   * earliest. */
   for (guint i = 0; alert.is_model && i < alerts->len; i++)
     {
       QuoViolationAlert *other = &g_array_index (alerts, QuoViolationAlert, i);
 
       if (!other->is_model || !g_str_equal (other->id, alert.id))
         continue;
-      clear_alert (alert.time < other->time ? other : &alert);
-      if (alert.time < other->time)
+
+      gboolean replaces
+        = alert.is_expected != other->is_expected ? other->is_expected : alert.time < other->time;
+
+      clear_alert (replaces ? other : &alert);
+      if (replaces)
         *other = alert;
       return;
     }
   g_array_append_val (alerts, alert);
+}
+
+/* Whether the scenario declares that an invariant, or a model for all keys and clients, is
+ * violated, and no expectation on it has failed. */
+static gboolean
+expects_violation (QuoRun *run, QuoExpectKind kind, guint what)
+{
+  gboolean is_expected = FALSE;
+
+  for (guint i = 0; i < quo_run_n_outcomes (run); i++)
+    {
+      const QuoExpectation *expectation = quo_scenario_expectation (quo_run_scenario (run), i);
+
+      if (expectation->kind != kind || expectation->what != (int) what
+          || quo_json_get (expectation->json, "key") != NULL
+          || quo_json_get (expectation->json, "client") != NULL)
+        continue;
+      if (!quo_run_outcome (run, i)->is_met)
+        return FALSE;
+      is_expected |= !expectation->is_held;
+    }
+
+  return is_expected;
 }
 
 /* @expectation: (nullable): may limit @verdict to a key or a client
@@ -63,9 +92,13 @@ add_verdict (GArray *alerts,
   g_autoptr (QuoVerdict) first
     = quo_run_first_violation (run, verdict, key, expectation != NULL ? expectation->node : -1,
                                &time);
+  gboolean is_expected = expectation != NULL
+                           ? !expectation->is_held
+                           : expects_violation (run, QUO_EXPECT_MODEL, verdict->model);
 
   add (alerts,
-       (QuoViolationAlert){ TRUE, quo_model_spec (verdict->model)->id, time, first != NULL, NULL },
+       (QuoViolationAlert){ TRUE, quo_model_spec (verdict->model)->id, time, first != NULL, NULL,
+                            is_expected },
        (first != NULL ? first : verdict)->sentence);
 }
 
@@ -91,10 +124,15 @@ quo_run_violation_alerts (QuoRun *self, guint32 models, guint32 *ret_undecided)
     {
       const QuoViolation *violation = quo_sim_violation (quo_run_sim (self), i);
       const char *id = quo_trace_declaration (trace)->invariants[violation->invariant].id;
+      g_autofree char *cause
+        = quo_blame_discarded_write (self, quo_trace_step (trace, violation->event));
+      g_autofree char *details = g_strjoin (". ", violation->text, cause, NULL);
 
       add (alerts,
-           (QuoViolationAlert){ FALSE, id, quo_trace_time (trace, violation->event), TRUE, NULL },
-           violation->text);
+           (QuoViolationAlert){
+             FALSE, id, quo_trace_time (trace, violation->event), TRUE, NULL,
+             expects_violation (self, QUO_EXPECT_INVARIANT, violation->invariant) },
+           details);
     }
   for (guint i = 0; i < quo_run_n_outcomes (self); i++)
     if (quo_run_outcome (self, i)->check != NULL && !quo_run_outcome (self, i)->is_cut_short)

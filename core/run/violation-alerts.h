@@ -14,6 +14,7 @@ typedef struct
   QuoTime time;
   gboolean is_exact; /* otherwise the first violation may be earlier than @time */
   char *text;        /* translated: "linearizable is violated at 5 s: Stale read: …" */
+  gboolean is_expected;
 } QuoViolationAlert;
 
 GArray *quo_run_violation_alerts (QuoRun *self, guint32 models, guint32 *ret_undecided);

@@ -76,9 +76,8 @@ def three_primaries_are_three_pairs():
 def deposed_raft_leader_is_no_split_brain():
     same(monitor('raft-stale-read')['safety-alerts'], [])
     # Its stale read is the only alert.
-    result = cli('monitor', 'raft-stale-read', '--fail-on-alert', status=3)
-    contains(result.err, 'raised 1 alert')
-    contains(result.out, 'linearizable is violated')
+    result = cli('monitor', 'raft-stale-read', '--fail-on-alert')
+    contains(result.out, 'Alerts: 1 ', 'linearizable is violated')
 
 
 def equal_versions_can_diverge():
