@@ -195,12 +195,14 @@ quo_part_key_clear (QuoPartKey *self)
   g_free (self->request);
 }
 
-/* Prints the part, and takes @content. */
+/* Prints the part, and takes @content and @digests. For each row of a sweep, @digests has the
+ * digest of a QuoSameness; a search has NULL. */
 void
 quo_part_write (QuoJobPart        part,
                 const QuoPartKey *key,
                 gboolean          is_partial,
-                JsonNode         *content)
+                JsonNode         *content,
+                JsonArray        *digests)
 {
   g_autoptr (JsonNode) root = json_node_new (JSON_NODE_OBJECT);
   JsonObject *object = json_object_new ();
@@ -216,6 +218,8 @@ quo_part_write (QuoJobPart        part,
   if (key->request != NULL)
     json_object_set_string_member (object, "request", key->request);
   json_object_set_boolean_member (object, "partial", is_partial);
+  if (digests != NULL)
+    json_object_set_array_member (object, "event-digests", digests);
   json_object_set_member (object, "content", content);
   json_node_take_object (root, object);
   text = json_to_string (root, FALSE);

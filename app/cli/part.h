@@ -49,7 +49,8 @@ void         quo_part_key_clear (QuoPartKey         *self);
 void         quo_part_write     (QuoJobPart          part,
                                  const QuoPartKey   *key,
                                  gboolean            is_partial,
-                                 JsonNode           *content);
+                                 JsonNode           *content,
+                                 JsonArray          *digests);
 GPtrArray   *quo_part_read      (char              **files,
                                  const QuoPartKey   *key,
                                  GError            **error);

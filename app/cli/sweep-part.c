@@ -92,6 +92,24 @@ read_trial (const QuoJson *run,
   return quo_json_length (run) == n;
 }
 
+/* Parts written before 0.4.0 have no digests. Returns FALSE if they are damaged. */
+static gboolean
+read_digest (const QuoPartFile *file,
+             guint              n_rows,
+             QuoTrial          *trial)
+{
+  const QuoJson *digests = quo_json_get (file->root, "event-digests");
+
+  if (digests == NULL)
+    return TRUE;
+  if (!quo_part_holds (digests, QUO_JSON_ARRAY) || quo_json_length (digests) != n_rows
+      || !quo_part_holds (quo_json_nth (digests, trial->scenario), QUO_JSON_STRING))
+    return FALSE;
+  trial->digest = (char *) quo_json_text (quo_json_nth (digests, trial->scenario));
+
+  return TRUE;
+}
+
 /* @index counts the runs of the undivided sweep. */
 static gboolean
 tell_run (const QuoPartFile    *file,
@@ -112,7 +130,8 @@ tell_run (const QuoPartFile    *file,
     g_ptr_array_add (samples, quo_samples_new ());
   trial.samples = (QuoSamples **) samples->pdata;
   if (!quo_part_holds (file->content, QUO_JSON_ARRAY) || nth >= quo_json_length (file->content)
-      || !read_trial (quo_json_nth (file->content, nth), samples->len, &trial))
+      || !read_trial (quo_json_nth (file->content, nth), samples->len, &trial)
+      || !read_digest (file, plan->n_scenarios, &trial))
     return FALSE;
   if (!file->is_versioned && trial.finding != NULL)
     trial.finding = finding = quo_part_recaption (plan->scenarios[trial.scenario], trial.finding);

@@ -281,6 +281,22 @@ write_runs (const QuoSweep *self,
 }
 
 static void
+write_identical (const QuoSweep *self,
+                 JsonBuilder    *json)
+{
+  quo_cli_json_begin_array (json, "identical-seeds");
+  for (guint row = 0; row < quo_grid_n_rows (self->grid); row++)
+    if (quo_sameness_holds (&self->sameness[row]))
+      {
+        json_builder_begin_object (json);
+        write_settings (self, row, json);
+        quo_cli_json_int (json, "runs", self->sameness[row].n_runs);
+        json_builder_end_object (json);
+      }
+  json_builder_end_array (json);
+}
+
+static void
 print_json (const QuoSweep *self)
 {
   g_autoptr (JsonBuilder) json = json_builder_new ();
@@ -299,6 +315,7 @@ print_json (const QuoSweep *self)
   json_builder_end_array (json);
   write_runs (self, "findings", self->failures, json);
   write_runs (self, "undecided-runs", self->undecided, json);
+  write_identical (self, json);
   json_builder_end_object (json);
   quo_cli_json_print (json);
 }

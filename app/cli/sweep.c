@@ -14,6 +14,7 @@
 #include "models.h"
 
 #define RUNS_MAX G_GUINT64_CONSTANT (10000000)
+#define IDENTICAL_ROWS_LISTED 10
 
 static const char * const formats[] = { "text", "tsv", "json", NULL };
 
@@ -39,6 +40,7 @@ sweep_clear (QuoSweep *self)
   g_clear_pointer (&self->undecided, g_array_unref);
   g_clear_pointer (&self->grid, quo_grid_free);
   g_free (self->units);
+  g_free (self->sameness);
   quo_checklist_clear (&self->checklist);
   quo_totals_clear (&self->totals);
 }
@@ -173,6 +175,7 @@ add_trial (const QuoTrial *trial,
   GArray *listed = result == QUO_TRIAL_FAILED ? self->failures : self->undecided;
 
   print_warnings (trial);
+  quo_sameness_add (&self->sameness[trial->scenario], trial->digest);
   quo_totals_add (&self->totals, result, 1, trial->reason);
   self->totals.n_writes_only += trial->is_writes_only;
   self->n_cut_short += trial->is_cut_short;
@@ -205,19 +208,53 @@ show_progress (guint    n_done,
   quo_cli_progress (_("Sweeping"), (double) n_done / n_total);
 }
 
+/* Returns the settings of a row, each after a comma and a space. */
+static char *
+describe_row (const QuoSweep *self,
+              guint           row)
+{
+  g_autoptr (GString) text = g_string_new (NULL);
+
+  for (guint i = 0; i < quo_grid_n_paths (self->grid); i++)
+    g_string_append_printf (text, ", %s=%s", quo_grid_path (self->grid, i),
+                            quo_grid_value (self->grid, row, i));
+
+  return quo_cli_plain (text->str);
+}
+
 static void
 print_first_undecided (const QuoSweep *self)
 {
   const QuoSweepFailure *first = &g_array_index (self->undecided, QuoSweepFailure, 0);
-  g_autoptr (GString) run = g_string_new (NULL);
-  g_autofree char *plain = NULL;
+  g_autofree char *settings = describe_row (self, first->row);
+  g_autofree char *run = g_strdup_printf ("%" G_GUINT64_FORMAT "%s", first->seed, settings);
 
-  g_string_printf (run, "%" G_GUINT64_FORMAT, first->seed);
-  for (guint i = 0; i < quo_grid_n_paths (self->grid); i++)
-    g_string_append_printf (run, ", %s=%s", quo_grid_path (self->grid, i),
-                            quo_grid_value (self->grid, first->row, i));
-  plain = quo_cli_plain (run->str);
-  g_printerr (_("quorate-cli: the first undecided run has seed %s\n"), plain);
+  g_printerr (_("quorate-cli: the first undecided run has seed %s\n"), run);
+}
+
+static void
+print_identical (const QuoSweep *self)
+{
+  guint n_rows = quo_grid_n_rows (self->grid);
+  guint n = 0;
+
+  for (guint row = 0; row < n_rows; row++)
+    n += quo_sameness_holds (&self->sameness[row]);
+  if (n == 0)
+    return;
+  if (n_rows == 1)
+    g_printerr (_("All seeds gave the same events, so this sweep repeated one run.\n"));
+  else
+    g_printerr (_("All seeds gave the same events for %u of %u settings.\n"), n, n_rows);
+  for (guint row = 0, n_listed = 0;
+       n < n_rows && row < n_rows && n_listed <= IDENTICAL_ROWS_LISTED; row++)
+    if (quo_sameness_holds (&self->sameness[row]))
+      {
+        g_autofree char *settings = describe_row (self, row);
+
+        g_printerr ("  %s\n", n_listed++ < IDENTICAL_ROWS_LISTED ? settings + strlen (", ") : "…");
+      }
+  g_printerr (_("To vary the runs, give “network.latency” a range, or add “chaos”.\n"));
 }
 
 /* Reports the result on standard error, because scripts read standard output. */
@@ -252,6 +289,7 @@ conclude (const QuoSweep *self)
       if (!self->is_listing_failed)
         g_printerr (_("Use --failed to list all failed seeds.\n"));
     }
+  print_identical (self);
   if (has_undecided)
     print_first_undecided (self);
   if (self->is_testing || is_incomplete || n_failed > 0 || groups[QUO_CHECKLIST_FACTS].length > 0)
@@ -269,6 +307,7 @@ typedef struct
 {
   JsonBuilder *json;
   guint        n_measures;
+  QuoSameness *sameness;
   guint        n_runs;
 } Writer;
 
@@ -280,6 +319,7 @@ write_trial (const QuoTrial *trial,
 
   print_warnings (trial);
   writer->n_runs++;
+  quo_sameness_add (&writer->sameness[trial->scenario], trial->digest);
   quo_sweep_write_trial (trial, writer->n_measures, writer->json);
 }
 
@@ -314,7 +354,8 @@ sweep_part (const QuoSweep       *self,
   g_autoptr (JsonBuilder) json = json_builder_new ();
   g_auto (QuoPartKey) key = { 0 };
   g_autoptr (GError) error = NULL;
-  Writer writer = { json, self->n_measures, 0 };
+  Writer writer = { json, self->n_measures, self->sameness, 0 };
+  JsonArray *digests;
   gboolean is_whole;
 
   if (!make_key (base, self, plan, &key, &error))
@@ -323,8 +364,11 @@ sweep_part (const QuoSweep       *self,
   is_whole = quo_explore (plan, quo_cli_catch_interrupts (), write_trial, NULL, &writer);
   json_builder_end_array (json);
   quo_cli_report_misses (writer.n_runs);
+  digests = json_array_new ();
+  for (guint row = 0; row < plan->n_scenarios; row++)
+    json_array_add_string_element (digests, self->sameness[row].digest);
   quo_part_write ((QuoJobPart) { plan->part, plan->n_parts }, &key, !is_whole,
-                  json_builder_get_root (json));
+                  json_builder_get_root (json), digests);
 
   return QUO_EXIT_OK;
 }
@@ -397,6 +441,8 @@ sweep (QuoSweep       *self,
   plan->scenarios = (QuoScenario * const *) scenarios->pdata;
   plan->n_scenarios = n_rows;
   plan->measures = (const char * const *) self->measures;
+  plan->compares_seeds = plan->n_seeds > 1;
+  self->sameness = g_new0 (QuoSameness, n_rows);
   self->n_planned = n_rows * plan->n_seeds;
   if (plan->n_parts > 0)
     return sweep_part (self, base, plan);

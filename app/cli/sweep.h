@@ -7,6 +7,7 @@
 #include "explore/estimate.h"
 #include "explore/explore.h"
 #include "explore/grid.h"
+#include "explore/sameness.h"
 
 #include <json-glib/json-glib.h>
 
@@ -43,6 +44,7 @@ typedef struct
   GPtrArray   *values;            /* arrays of QuoSweepValue, likewise; or NULL */
   GArray      *failures;          /* QuoSweepFailure: all, or only the first */
   GArray      *undecided;         /* likewise, without findings */
+  QuoSameness *sameness;          /* of each row */
   QuoChecklist checklist;
   QuoTotals    totals;
   guint        n_cut_short;       /* including runs that failed before the limit */

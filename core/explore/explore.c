@@ -4,6 +4,7 @@
 
 #include "explore/goals.h"
 #include "explore/parallel.h"
+#include "explore/sameness.h"
 #include "scenario/program.h"
 #include "run/run.h"
 
@@ -15,6 +16,8 @@ typedef struct
   QuoTrialFunc            trial;
   QuoExploreProgressFunc  progress;
   gpointer                user_data;
+  QuoSameness            *sameness; /* by scenario */
+  gint                   *varies;   /* by scenario, atomic: further digests are not needed */
 } Work;
 
 static void
@@ -33,6 +36,7 @@ clear_trial (gpointer result,
   g_free (self->caption);
   g_free (self->reason);
   g_free (self->warning);
+  g_free (self->digest);
   g_free (self);
 }
 
@@ -83,6 +87,9 @@ make_trial (guint                nth,
                          && quo_goals_is_writes_only (goals, run);
   self->event = breach != NULL ? breach->event : QUO_NO_EVENT;
   self->warning = quo_run_program_warning (run);
+  if (plan->compares_seeds && !self->is_cut_short
+      && !g_atomic_int_get (&work->varies[self->scenario]))
+    self->digest = quo_sameness_digest (quo_run_trace (run));
 
   return self;
 }
@@ -93,7 +100,11 @@ tell_trial (guint    index,
             gpointer user_data)
 {
   const Work *work = user_data;
+  const QuoTrial *trial = result;
+  QuoSameness *sameness = &work->sameness[trial->scenario];
 
+  quo_sameness_add (sameness, trial->digest);
+  g_atomic_int_set (&work->varies[trial->scenario], sameness->digest[0] == '\0');
   work->trial (result, work->user_data);
 
   return TRUE;
@@ -141,6 +152,11 @@ quo_explore (const QuoExplorePlan   *plan,
   g_return_val_if_fail (plan->n_seeds == 0
                         || plan->n_scenarios <= G_MAXINT / plan->n_seeds, FALSE);
 
+  g_autofree QuoSameness *sameness = g_new0 (QuoSameness, plan->n_scenarios);
+  g_autofree gint *varies = g_new0 (gint, plan->n_scenarios);
+
+  work.sameness = sameness;
+  work.varies = varies;
   work.n_measures = g_strv_length ((char **) plan->measures);
   work.n_total = quo_parallel_share (plan->part, plan->n_parts,
                                      plan->n_scenarios * plan->n_seeds);

@@ -28,6 +28,7 @@ typedef struct
   QuoExamineFunc       examine;    /* (nullable) */
   gpointer             examine_data;
   GDestroyNotify       free_note;  /* of what @examine returns */
+  gboolean             compares_seeds;
 } QuoExplorePlan;
 
 /* What is kept of one run. */
@@ -44,6 +45,8 @@ typedef struct
   char        *warning;      /* why a program's run may not repeat, or NULL */
   QuoSamples **samples;      /* one for each measure of the plan */
   gpointer     note;         /* of the plan's examine, or NULL */
+  char        *digest;       /* for quo_sameness_add(), if the plan compares seeds; may be NULL
+                              * once two runs of the scenario have differed */
 } QuoTrial;
 
 typedef void (*QuoTrialFunc)           (const QuoTrial *trial,

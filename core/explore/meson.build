@@ -25,6 +25,7 @@ explore_lib = static_library (
   'novelty.c',
   'orders.c',
   'parallel.c',
+  'sameness.c',
   'search.c',
   'shrink.c',
   'tolerance.c',

@@ -5,6 +5,7 @@
 #include "document/job.h"
 #include "explore/explore.h"
 #include "explore/goals.h"
+#include "explore/sameness.h"
 #include "run/captions.h"
 
 #include <math.h>
@@ -21,6 +22,7 @@ typedef struct
   guint64 first_seed;
   guint n_seeds;
   GAsyncQueue *fresh; /* QuoSeed, not handed over yet */
+  QuoSameness sameness; /* used by the job only */
 } Work;
 
 struct _QuoSeeds
@@ -108,6 +110,8 @@ on_trial (const QuoTrial *trial, gpointer user_data)
   guint n_measures = g_strv_length (work->measures);
   QuoSeed *seed = g_new0 (QuoSeed, 1);
 
+  quo_sameness_add (&work->sameness, trial->digest);
+  seed->is_repeat = quo_sameness_holds (&work->sameness);
   seed->seed = trial->seed;
   seed->failure = trial->caption != NULL ? quo_caption_for_display (trial->caption) : NULL;
   seed->event = trial->event;
@@ -136,6 +140,7 @@ explore (QuoJob *job, gpointer input, GError **error)
     .first_seed = work->first_seed,
     .n_seeds = work->n_seeds,
     .model = work->model,
+    .compares_seeds = TRUE,
   };
 
   quo_explore (&plan, quo_job_cancel_flag (job), on_trial, NULL, work);

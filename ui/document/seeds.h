@@ -25,6 +25,7 @@ typedef struct
   char *warning;  /* why the run of a program may not repeat, or NULL */
   QuoTrialResult result;
   gboolean is_writes_only; /* as in QuoTrial */
+  gboolean is_repeat;      /* there are earlier seeds, and all gave the events of this one */
   double *values; /* the largest of each measure; NAN where nothing was measured */
 } QuoSeed;
 

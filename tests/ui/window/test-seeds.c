@@ -429,6 +429,25 @@ a_question_shields_its_parent_from_tooltips (Fixture *fixture, gconstpointer dat
   g_assert_nonnull (gtk_widget_pick (window, 200, 200, GTK_PICK_INSENSITIVE));
 }
 
+static void
+identical_seeds_are_called_one_run (Fixture *fixture, gconstpointer data)
+{
+  const char *latencies[] = { "\"1ms\"", "{ \"uniform\": [\"1ms\", \"2ms\"] }" };
+
+  for (guint i = 0; i < G_N_ELEMENTS (latencies); i++)
+    {
+      g_autofree char *text = g_strdup_printf (
+        "{ \"quorate\": 1, \"protocol\": \"quorum-store\", \"until\": \"20ms\","
+        "  \"nodes\": [\"A\", \"B\", \"C\"], \"network\": { \"latency\": %s },"
+        "  \"clients\": [ { \"id\": \"bob\", \"at\": \"A\" } ],"
+        "  \"script\": [ { \"at\": \"1ms\", \"do\": \"read\", \"client\": \"bob\" } ] }",
+        latencies[i]);
+      GtkWidget *panel = try_seeds (fixture, text);
+
+      g_assert_cmpint (shows (panel, "All seeds gave the same events"), ==, i == 0);
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -436,6 +455,7 @@ main (int argc, char **argv)
     { "a-failing-seed-opens-where-it-fails", a_failing_seed_opens_where_it_fails },
     { "every-scenario-tests-its-first-expected-model",
       every_scenario_tests_its_first_expected_model },
+    { "identical-seeds-are-called-one-run", identical_seeds_are_called_one_run },
     { "visiting-a-page-keeps-the-model", visiting_a_page_keeps_the_model },
     { "an-expected-violation-is-not-called-absent", an_expected_violation_is_not_called_absent },
     { "the-red-area-is-the-share-of-failures", the_red_area_is_the_share_of_failures },

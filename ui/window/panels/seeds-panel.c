@@ -262,7 +262,11 @@ static void
 show_results (QuoSeedsPanel *self)
 {
   g_autoptr (GArray) failures = count_failures (self);
-  g_autofree char *headline = headline_text (self, failures);
+  guint n = quo_seeds_n (self->seeds);
+  gboolean is_one_run = n > 0 && quo_seeds_get (self->seeds, n - 1)->is_repeat;
+  g_autofree char *verdict = headline_text (self, failures);
+  g_autofree char *headline = g_strjoin (
+    "\n", verdict, is_one_run ? _ ("All seeds gave the same events: this is one run") : NULL, NULL);
   g_autoptr (GStrvBuilder) lines = g_strv_builder_new ();
   g_autofree char *counts = summary_text (quo_seeds_totals (self->seeds));
   guint first = (guint) self->first_seed;
@@ -273,6 +277,8 @@ show_results (QuoSeedsPanel *self)
   g_auto (QuoChecklist) named = { 0 };
 
   quo_checklist_add_for_display (&named, quo_seeds_checklist (self->seeds));
+  if (is_one_run)
+    g_strv_builder_add (lines, _ ("To vary the runs, give the latency a range or add random faults"));
   add_first_warning (self->seeds, lines);
   /* The headline names a single kind of failure. */
   if (failures->len > 1)
