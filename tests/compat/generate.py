@@ -5,6 +5,8 @@
 import argparse
 import gzip
 import io
+import json
+import lzma
 import os
 import re
 import shutil
@@ -14,7 +16,10 @@ import tempfile
 import time
 from pathlib import Path
 
+import generator
 from release import Workspace
+
+N_GENERATED = 200
 
 # A value other than the default for every key.
 SETTINGS = {
@@ -24,40 +29,52 @@ SETTINGS = {
     'inspector-visible': 'false', 'theme': 'dark', 'motion': 'reduced', 'speed': '0.5',
     'stop-at-violation': 'false', 'recent-folder': 'file:///scenarios',
     'completed-lessons': "['raft-election']", 'current-lesson': 'raft-leader-crash',
-    'current-lesson-step': '2',
+    'current-lesson-step': '2', 'earlier-lessons': "['3 raft-election']",
     'recent-program': './node', 'export-format': 'pdf', 'export-scale': '4.0',
 }
 
 
-def archive_bundled_files(release, data):
-    paths = sorted([*data.glob('scenarios/**/*.json'), *data.glob('strategies/*.json')])
+def write_archive(target, root, *patterns):
+    paths = sorted(path for pattern in patterns for path in root.glob(pattern))
     buffer = io.BytesIO()
     with tarfile.open(fileobj=buffer, mode='w') as archive:
         for path in paths:
-            member = tarfile.TarInfo(str(path.relative_to(data)))
+            member = tarfile.TarInfo(str(path.relative_to(root)))
             member.size = path.stat().st_size
             archive.addfile(member, io.BytesIO(path.read_bytes()))
-    (release / 'bundled.tar.gz').write_bytes(gzip.compress(buffer.getvalue(), mtime=0))
+    target.write_bytes(gzip.compress(buffer.getvalue(), mtime=0))
 
 
 def record_outcomes(release, workspace):
     scenarios = workspace.directory / 'scenarios'
     with (release / 'outcomes.tsv').open('w') as file:
-        for path in sorted(scenarios.rglob('*.json')):
+        for path in sorted(scenarios.rglob('*.quorate.json')):
             name = str(path.relative_to(scenarios)).removesuffix('.quorate.json')
             print(name, *workspace.outcome(name), sep='\t', file=file)
+
+
+def record_generated(release, workspace):
+    """Stores the scenarios with their results, because the generator may change."""
+    os.environ['QUORATE_CLI'] = str(workspace.build / 'app/quorate-cli')
+    cases = {case.seed: {'scenario': case.scenario, 'results': workspace.results(case.scenario)}
+             for case in generator.generate(workspace.directory, range(1, N_GENERATED + 1))}
+    (release / 'generated.json.xz').write_bytes(lzma.compress(json.dumps(cases).encode()))
 
 
 def write_file(release, workspace, line):
     command, _, output = line.partition(' > ')
     name = output or re.search(r' (?:-o|--save) (\S+)', command)[1]
-    if (release / 'files' / name).exists():
+    archive = release / 'files' / f'{name}.tar.gz'
+    if (release / 'files' / name).exists() or archive.exists():
         return
     done = workspace.call(command)
     assert done.returncode in (0, 3), f'{command}: {done.stderr}'
     if output:
         (workspace.directory / output).write_text(done.stdout, encoding='utf-8')
-    shutil.copyfile(workspace.directory / name, release / 'files' / name)
+    if (workspace.directory / name).is_dir():
+        write_archive(archive, workspace.directory, f'{name}/*')
+    else:
+        shutil.copyfile(workspace.directory / name, release / 'files' / name)
 
 
 def record_interface(release, workspace):
@@ -115,6 +132,8 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument('--journals', action='store_true',
                         help='also write recovery journals; needs a display and a session bus')
+    parser.add_argument('--generated', action='store_true',
+                        help='also record the results of newly generated scenarios')
     parser.add_argument('release', type=Path, help='the directory that has commands.txt')
     parser.add_argument('source', type=Path, help="the release's source tree")
     parser.add_argument('build', type=Path, help="the release's build directory")
@@ -124,13 +143,16 @@ def main():
     app_id = next(build.glob('data/*.gschema.xml')).name.removesuffix('.gschema.xml')
 
     (release / 'files').mkdir(exist_ok=True)
-    archive_bundled_files(release, source / 'data')
+    write_archive(release / 'bundled.tar.gz', source / 'data', 'scenarios/**/*.json',
+                  'strategies/*.json')
     with tempfile.TemporaryDirectory() as directory:
         workspace = Workspace(release, source, build, Path(directory))
         shutil.copy(source / 'tests/core/extern/node.py', directory)
         record_interface(release, workspace)
         record_outcomes(release, workspace)
         write_settings(release, workspace, app_id)
+        if arguments.generated:
+            record_generated(release, workspace)
         if arguments.journals:
             write_journal(release, workspace, app_id, 'scenario', ['reseed'])
             write_journal(release, workspace, app_id, 'strategy', ['guide', 'add-to-strategy'])

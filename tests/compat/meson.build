@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-foreach release : ['816006e', '2ebdc53', '0a43d3d0']
+foreach release : ['816006e', '2ebdc53', '0a43d3d0', '6ac0d90a']
   foreach part : ['interface', 'scenarios']
     test (
       release + '-' + part,
@@ -14,7 +14,7 @@ foreach release : ['816006e', '2ebdc53', '0a43d3d0']
   endforeach
 endforeach
 
-foreach name : ['digests', 'parts', 'recordings', 'values']
+foreach name : ['digests', 'generated', 'parts', 'recordings', 'values']
   test (
     name,
     find_program ('test-' + name + '.py'),

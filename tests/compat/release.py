@@ -26,6 +26,9 @@ REPLAY_KEYS = {'digest', 'met', 'n-operations', 'name', 'seed'}
 JSON_TYPES = {dict: 'object', list: 'array', str: 'string', int: 'number', float: 'number',
               bool: 'boolean'}
 
+GENERATED_COMMANDS = {'run': '', 'check': '', 'monitor': '--fail-on-alert',
+                      'sweep': '--seeds 1..2 --failed --measure sent --jobs 1'}
+
 
 def is_enumerated(path, value):
     keys = path.replace('[]', '').split('.')
@@ -53,6 +56,25 @@ def json_facts(node, is_replay=False, path=''):
                 yield f'{path}.{key}'
                 key = '*'
             yield from json_facts(value, is_replay, f'{path}.{key}')
+
+
+def key_facts(node, path=''):
+    """The path and type of every value except null."""
+    if node is not None:
+        yield f'{path}:{JSON_TYPES[type(node)]}'
+    if isinstance(node, list):
+        for element in node:
+            yield from key_facts(element, path + '[]')
+    elif isinstance(node, dict):
+        for key, value in node.items():
+            yield from key_facts(value, f'{path}.{key}')
+
+
+def page_facts(site):
+    """The addresses that the index links, and the names under which progress is stored."""
+    index = (site / 'index.html').read_text(encoding='utf-8')
+    return [*re.findall(r'\b(?:href|data-page)="[\w.%-]+"', index),
+            *(page.name for page in site.iterdir())]
 
 
 def tsv_facts(text):
@@ -111,9 +133,10 @@ class Workspace:
                             'QUORATE_DATA_DIR': str(source / 'data')}
         for files in HERE / 'inputs', release / 'files':
             shutil.copytree(files, directory, dirs_exist_ok=True)
-        with tarfile.open(release / 'bundled.tar.gz') as archive:
-            archive.extraction_filter = getattr(tarfile, 'data_filter', None)
-            archive.extractall(directory)
+        for path in release.rglob('*.tar.gz'):
+            with tarfile.open(path) as archive:
+                archive.extraction_filter = getattr(tarfile, 'data_filter', None)
+                archive.extractall(directory)
 
     def call(self, command, **environment):
         return subprocess.run([self.build / 'app' / 'quorate-cli', *shlex.split(command)],
@@ -127,8 +150,21 @@ class Workspace:
         if kind == 'schema':
             return set(schema_facts(json.loads((self.build / command).read_bytes()))), ''
         done = self.call(command)
-        facts = EXTRACTORS[kind](done.stdout) if done.stdout else []
+        if kind == 'pages':
+            facts = page_facts(self.directory / command.split()[-1])
+        else:
+            facts = EXTRACTORS[kind](done.stdout) if done.stdout else []
         return {f'exit {done.returncode}', *facts}, done.stderr
+
+    def results(self, scenario):
+        """Returns the exit status and JSON keys of each of GENERATED_COMMANDS."""
+        (self.directory / 'generated.quorate.json').write_text(json.dumps(scenario))
+        results = {}
+        for command, options in GENERATED_COMMANDS.items():
+            done = self.call(f'{command} generated.quorate.json --format json {options}')
+            results[command] = {'status': done.returncode,
+                                'keys': sorted(set(key_facts(json.loads(done.stdout or 'null'))))}
+        return results
 
     def outcome(self, name):
         """Returns a scenario's exit status, a + or - per expectation, and its digest."""
