@@ -5,8 +5,6 @@
 
 #include "run/refusal.h"
 
-#include "run/caveats.h"
-
 /* What happened between the invocation of an operation and its return, or the end of the run. */
 typedef struct
 {
@@ -14,6 +12,7 @@ typedef struct
   gboolean is_served;    /* a node sent a result, even if the client did not get it */
   gboolean is_denied;    /* the client got a response or timed out */
   gboolean is_in_flight; /* a message that the operation caused has not arrived */
+  gboolean has_fault;    /* any message was lost, or any node crashed or paused */
 } Attempt;
 
 static void
@@ -50,6 +49,8 @@ follow_attempt (QuoTrace *trace, const QuoEvent *call)
         add_message (&attempt, trace, call, i, follows[i - first]);
       else if (kind == QUO_EVENT_DELIVER || kind == QUO_EVENT_TIMEOUT)
         attempt.is_denied |= quo_trace_node (trace, i) == call->node;
+      else if (kind == QUO_EVENT_LOSE || kind == QUO_EVENT_CRASH || kind == QUO_EVENT_PAUSE)
+        attempt.has_fault = TRUE;
     }
 
   return attempt;
@@ -80,9 +81,10 @@ quo_run_is_refused (QuoRun *self, guint32 invocation)
     return FALSE;
 
   Attempt attempt = follow_attempt (trace, &call);
+  gboolean has_fault = attempt.has_fault || quo_scenario_n_faults (quo_run_scenario (self)) > 0;
 
   return attempt.is_received && !attempt.is_served
-         && (attempt.is_denied || (!attempt.is_in_flight && quo_run_has_faults (self)));
+         && (attempt.is_denied || (!attempt.is_in_flight && has_fault));
 }
 
 /**
