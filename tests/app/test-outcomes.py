@@ -191,6 +191,15 @@ def identical_seeds_are_reported():
     assert SAME_EVENTS not in cli(*sweep[:2], '--seed=1', '--failed').err
     # The seed changes only the deadlines of timers that never fire.
     contains(cli('sweep', 'raft-figure-8', '--seeds=1..3', '--failed').err, SAME_EVENTS)
+    # A restarted node numbers its requests at random.
+    crash = '--set=script=[{"at":"1s","do":"crash","node":"A","lasts":"1s"}]'
+    contains(cli(*sweep, crash, '--failed', status=ANY).err, SAME_EVENTS)
+    # The random operations stay queued behind the scripted one.
+    file = write({'protocol': 'quorum-store', 'nodes': ['A'], 'until': '900ms',
+                  'clients': [{'id': 'c', 'at': 'A', 'workload': {'rate': '20/s'}}],
+                  'script': [{'at': '0s', 'do': 'crash', 'node': 'A'},
+                             {'at': '0s', 'do': 'read', 'client': 'c'}]})
+    contains(cli('sweep', file, '--seeds=1..5', '--failed', status=4).err, SAME_EVENTS)
 
 
 def each_setting_is_compared_also_across_parts():

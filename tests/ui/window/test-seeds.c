@@ -102,6 +102,7 @@ marks_say_what_each_seed_gives (Fixture *fixture, gconstpointer data)
   guint n_failed = 0;
 
   g_assert_cmpuint (quo_seeds_n (seeds), ==, 1000);
+  g_assert_false (shows (panel, "same events"));
   for (guint i = 0; i < N_AGAIN; i++)
     {
       const QuoSeed *seed = quo_seeds_get (seeds, i);
@@ -432,20 +433,13 @@ a_question_shields_its_parent_from_tooltips (Fixture *fixture, gconstpointer dat
 static void
 identical_seeds_are_called_one_run (Fixture *fixture, gconstpointer data)
 {
-  const char *latencies[] = { "\"1ms\"", "{ \"uniform\": [\"1ms\", \"2ms\"] }" };
+  GtkWidget *panel = try_seeds (
+    fixture, "{ \"quorate\": 1, \"protocol\": \"quorum-store\", \"until\": \"20ms\","
+             "  \"nodes\": [\"A\", \"B\", \"C\"], \"network\": { \"latency\": \"1ms\" },"
+             "  \"clients\": [ { \"id\": \"bob\", \"at\": \"A\" } ],"
+             "  \"script\": [ { \"at\": \"1ms\", \"do\": \"read\", \"client\": \"bob\" } ] }");
 
-  for (guint i = 0; i < G_N_ELEMENTS (latencies); i++)
-    {
-      g_autofree char *text = g_strdup_printf (
-        "{ \"quorate\": 1, \"protocol\": \"quorum-store\", \"until\": \"20ms\","
-        "  \"nodes\": [\"A\", \"B\", \"C\"], \"network\": { \"latency\": %s },"
-        "  \"clients\": [ { \"id\": \"bob\", \"at\": \"A\" } ],"
-        "  \"script\": [ { \"at\": \"1ms\", \"do\": \"read\", \"client\": \"bob\" } ] }",
-        latencies[i]);
-      GtkWidget *panel = try_seeds (fixture, text);
-
-      g_assert_cmpint (shows (panel, "All seeds gave the same events"), ==, i == 0);
-    }
+  g_assert_true (shows (panel, "All seeds gave the same events"));
 }
 
 int

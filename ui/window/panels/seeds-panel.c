@@ -278,7 +278,8 @@ show_results (QuoSeedsPanel *self)
 
   quo_checklist_add_for_display (&named, quo_seeds_checklist (self->seeds));
   if (is_one_run)
-    g_strv_builder_add (lines, _ ("To vary the runs, give the latency a range or add random faults"));
+    g_strv_builder_add (lines,
+                        _ ("To vary the runs, give the latency a range or add random faults"));
   add_first_warning (self->seeds, lines);
   /* The headline names a single kind of failure. */
   if (failures->len > 1)
@@ -292,7 +293,8 @@ show_results (QuoSeedsPanel *self)
 
   g_autofree char *tip = g_strconcat (reasons, "\n\n", details, NULL);
 
-  if (quo_seeds_n (self->seeds) > 0)
+  quo_set_css_class (GTK_WIDGET (self->headline), "tone-warn", is_one_run && failures->len == 0);
+  if (n > 0)
     gtk_label_set_text (self->headline, headline);
   if (!quo_seeds_is_running (self->seeds) && gtk_widget_get_mapped (GTK_WIDGET (self)))
     quo_say (GTK_WIDGET (self), headline);
