@@ -143,6 +143,15 @@ def slow_clock_loses_its_write_only_if_raw():
     contains(text('describe', 'replicated-register'), 'timestamps never decrease', 'raw-wall')
 
 
+def lost_write_is_drawn_although_the_model_holds():
+    offline = {'at': '5min', 'do': 'isolate', 'node': 'watch', 'lasts': '210s'}
+    file = write_variant('s.json', 'slow-clock.json',
+                         script=[offline, *read('slow-clock.json')['script']])
+    for clock in ('--set=options.clock=wall', '--set=options.clock=raw-wall'):
+        contains(text('run', file, clock), 'Cause: The write lost on its timestamp, 3 min')
+        contains(text('export', file, clock, '-fsvg', '-o', '-'), 'Linearizability is violated')
+
+
 def wall_clocks_follow_their_definitions(seed):
     """Each write reaches every node before the next, unless the nodes are partitioned."""
     pick = random.Random(seed)
@@ -240,6 +249,7 @@ sys.exit(run_claims('/app/outcomes', [
     staleness_is_reported_with_every_read,
     slow_clock_loses_its_write_only_if_raw,
     *((wall_clocks_follow_their_definitions, seed) for seed in generator.seeds(9, 90)),
+    lost_write_is_drawn_although_the_model_holds,
     raw_clocks_converge,
     identical_seeds_are_reported,
     each_setting_is_compared_also_across_parts,

@@ -10,12 +10,16 @@
 #include "diagram/spread/rounds.h"
 #include "run/explanations.h"
 #include "run/traits.h"
+#include "scenario/focus.h"
 
 /* A larger cluster does not fit into lanes. */
 #define LANES_MAX 12
 
 /* So many lanes leave room for labels. */
 #define LANES_GOOD 8
+
+/* Bounds a check that no expectation asked for. */
+#define UNASKED_STEPS_MAX 20000
 
 static guint
 count_steps_showing (QuoRun *run, const char *id)
@@ -116,6 +120,26 @@ violates_unchecked_model (QuoRun *run, const QuoPicture *picture)
   return verdict != NULL && verdict->kind == QUO_VERDICT_VIOLATED;
 }
 
+/* A weak model can hold although an acknowledged write is lost, which matters more. */
+static gboolean
+hides_lost_write (QuoRun *run, const QuoPicture *picture)
+{
+  const QuoVerdict *expected = quo_figure_expected_verdict (run);
+  QuoCheckOptions options;
+
+  if (picture->never_checks || expected == NULL || expected->kind != QUO_VERDICT_HOLDS
+      || expected->model == strongest_model (run)
+      || *quo_scenario_conclusion (quo_run_scenario (run)) != '\0' || !quo_run_is_as_expected (run)
+      || quo_sim_n_violations (quo_run_sim (run)) > 0)
+    return FALSE;
+  quo_run_check_options (run, &options);
+  options.n_steps_max = UNASKED_STEPS_MAX;
+
+  g_autoptr (QuoVerdict) verdict = quo_run_check (run, strongest_model (run), NULL, -1, &options);
+
+  return g_strcmp0 (verdict->anomaly, "lost-write") == 0;
+}
+
 /* Unless a narration or a violation has another point, that of an epidemic is how it spreads. */
 static gboolean
 is_about_spread (QuoRun *run)
@@ -184,6 +208,8 @@ choose_view (QuoRun *run, QuoPicture *picture)
     return &quo_sequence_diagram;
   if (info == NULL && picture->model == 0 && violates_unchecked_model (run, picture))
     picture->model = (guint) quo_run_model (run) + 1;
+  if (info == NULL && picture->model == 0 && hides_lost_write (run, picture))
+    picture->model = strongest_model (run) + 1;
   if (info == NULL && is_about_cycles (run, picture))
     {
       if (picture->model == 0)
