@@ -12,16 +12,16 @@ from tap import same
 
 # A protocol, one setting, and the digest.
 RUNS = '''
-multi-paxos seed=2 b9831d96c2209cfcc01283567232ecf9
-multi-paxos seed=3 e7d5d5f6a96c6126681c64f1c2bfed7a
-multi-paxos fault=break-promise bcb6cc2c43b0860cbbf7b9e94e5ffbd9
-multi-paxos fault=learn-any-ballot a01bc2338ecbe3a4ff028a45cb5e3b2a
-causal-broadcast options.order=causal c0ecab876cebba2dfb0797e587341333
-causal-broadcast options.order=none bd14c6cc81e726ab407e5dbc0f77b112
-causal-broadcast options.order=total bbd06a3e2d218fa2d43d3d0e3b0f6af8
-causal-broadcast options.recovery=request 4d8edb3e7b78fa310b37f9e2121a2e54
-causal-broadcast fault=restart-from-zero 4baf9a481449ca15eb0014ad457f81f3
-causal-broadcast fault=count-duplicate 7023ecac03fca040e4c9732f432c9bf1
+multi-paxos seed=2 1a1e5d2ed381818f4eb783be6f204f35
+multi-paxos seed=3 73e1a7284d9cbcf1834daccdc524ed5f
+multi-paxos fault=break-promise c235a187e6e834d712656a39a3ffdde1
+multi-paxos fault=learn-any-ballot 72e4711cc2ae0edb23ffc89f9c4d2580
+causal-broadcast options.order=causal 006194e991d6d9d521dcd076d991dd1a
+causal-broadcast options.order=none 343cc5235c17fdab82bec736e7367c91
+causal-broadcast options.order=total 14f4ac81d44c5ef067e6ac51b99601ff
+causal-broadcast options.recovery=request 8f0a1ed7cc6a7c2105e024c789db0caf
+causal-broadcast fault=restart-from-zero 0d8c20473ad693779c52d8827722d9fc
+causal-broadcast fault=count-duplicate a00f60b25557ea8971dc233afe2a86fc
 '''
 DIGESTS = {(protocol, setting): digest
            for protocol, setting, digest in map(str.split, RUNS.strip().splitlines())}
@@ -32,9 +32,12 @@ def restarts_keep_the_digest(protocol, setting):
         'quorate': 1, 'protocol': protocol, 'nodes': 3, 'until': '20s', 'disk': {'sync': '20ms'},
         'network': {'duplicate': 0.1},
         'clients': [{'id': f'c{i}', 'workload': {'rate': '10/s', 'keys': 3}} for i in range(3)],
-        'script': [{'at': '12s', 'do': 'lose-disk', 'node': 'n2', 'lasts': '100ms'}],
-        'chaos': [{'do': 'crash', 'rate': '2/s', 'lasts': '200ms'},
-                  {'do': 'partition', 'rate': '1/s', 'lasts': '400ms'}],
+        # No two partitions overlap, nor two crashes of a node, since 0.2.0 ends those differently.
+        'script': [{'at': '12s', 'do': 'lose-disk', 'node': 'n2', 'lasts': '100ms'},
+                   {'at': '300ms', 'every': '1s', 'do': 'isolate', 'node': '@random',
+                    'lasts': '400ms'}],
+        'chaos': [{'do': 'crash', 'rate': '2/s', 'lasts': '200ms', **period}
+                  for period in ({'to': '11.7s'}, {'from': '12s'})],
     }), encoding='utf-8')
     report = cli('run', 'crashes.json', '--set', setting, '-fjson', status=(0, 3)).json
     assert report['counts']['restart'] > 20
