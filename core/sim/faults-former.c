@@ -12,7 +12,7 @@
 guint32
 quo_former_mark (QuoSim *self, const QuoFault *fault)
 {
-  switch (fault->kind)
+  switch ((int) fault->kind)
     {
     case QUO_ACTION_CRASH:
       return quo_sim_record (self, fault->node)->incarnation;
@@ -39,29 +39,6 @@ quo_former_would_undo (QuoSim *self, const QuoFault *fault, guint32 mark)
 
   return fault->kind != QUO_ACTION_PAUSE
          || quo_sim_node (self, fault->node)->life == QUO_LIFE_PAUSED;
-}
-
-void
-quo_former_undo (QuoSim *self, const QuoFault *fault)
-{
-  switch (fault->kind)
-    {
-    case QUO_ACTION_CRASH:
-      quo_fault_restart (self, fault->node, fault->cause);
-      break;
-    case QUO_ACTION_PAUSE:
-      quo_fault_resume (self, fault->node, fault->cause);
-      break;
-    case QUO_ACTION_LOSS:
-      quo_network_set_loss (self, fault->node, 0, fault->cause);
-      break;
-    case QUO_ACTION_CUT:
-      quo_fault_restore (self, fault);
-      break;
-    default:
-      quo_fault_heal (self, fault->cause);
-      break;
-    }
 }
 
 /**

@@ -37,6 +37,7 @@ typedef struct
   QuoMap cuts;       /* likewise, by QUO_PAIR () */
   QuoMap losses;     /* node, or QUO_ALL_NODES, to its latest active loss */
   QuoMap expiries;   /* time to the latest fault that ends then */
+  gsize all_bytes;
   gboolean has_former_rules;
   gboolean departs; /* from the run that the former rules would give */
 } QuoFaultSet;
@@ -44,24 +45,22 @@ typedef struct
 /* faults.c */
 void quo_fault_set_init (QuoSim *self);
 void quo_fault_set_clear (QuoSim *self);
-gsize quo_fault_set_bytes (const QuoSim *self);
 QuoMissReason quo_fault_begin (QuoSim *self, QuoFault fault);
 void quo_fault_expire (QuoSim *self, guint32 index);
 void quo_fault_expire_due (QuoSim *self);
 QuoMissReason quo_fault_restart (QuoSim *self, guint node, guint32 cause);
 QuoMissReason quo_fault_resume (QuoSim *self, guint node, guint32 cause);
 QuoMissReason quo_fault_restore (QuoSim *self, const QuoFault *link);
-QuoMissReason quo_fault_heal (QuoSim *self, guint32 cause);
 void quo_fault_end_all (QuoSim *self);
 
 /* faults-split.c */
 QuoMissReason quo_split_partition (QuoSim *self, QuoFault *fault);
 QuoMissReason quo_split_isolate (QuoSim *self, QuoFault *fault);
+QuoMissReason quo_fault_heal (QuoSim *self, guint32 cause);
 QuoExpiry quo_split_expire (QuoSim *self, QuoFault *fault);
 
 /* faults-former.c */
 guint32 quo_former_mark (QuoSim *self, const QuoFault *fault);
 gboolean quo_former_would_undo (QuoSim *self, const QuoFault *fault, guint32 mark);
-void quo_former_undo (QuoSim *self, const QuoFault *fault);
 
 G_END_DECLS

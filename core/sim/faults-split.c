@@ -147,6 +147,19 @@ quo_split_isolate (QuoSim *self, QuoFault *fault)
   return reason;
 }
 
+/* Ends all partitions, isolations and cuts. */
+QuoMissReason
+quo_fault_heal (QuoSim *self, guint32 cause)
+{
+  gboolean was_cut = self->faults.splits->len > 0 || self->faults.cuts.len > 0;
+
+  g_ptr_array_set_size (self->faults.splits, 0);
+  quo_map_clear (&self->faults.cuts);
+  quo_network_heal (self, cause);
+
+  return was_cut ? QUO_MISS_NONE : QUO_MISS_NOT_CUT;
+}
+
 static gboolean
 has_lasting_cut (const QuoSim *self)
 {

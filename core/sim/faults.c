@@ -49,17 +49,6 @@ quo_fault_set_clear (QuoSim *self)
   quo_map_clear (&self->faults.expiries);
 }
 
-gsize
-quo_fault_set_bytes (const QuoSim *self)
-{
-  const QuoFaultSet *set = &self->faults;
-
-  return set->all->len * (sizeof (Entry) + sizeof (Entry *))
-         + set->splits->len * sizeof (guint32) * self->n_participants
-         + quo_map_bytes (&set->crashes) + quo_map_bytes (&set->pauses) + quo_map_bytes (&set->cuts)
-         + quo_map_bytes (&set->losses) + quo_map_bytes (&set->expiries);
-}
-
 /* Returns when the last fault of @target ends, or -1 if it has none. */
 static QuoTime
 held_until (const QuoMap *holders, gint64 target)
@@ -145,7 +134,7 @@ apply (QuoSim *self, Entry *entry)
 {
   QuoFault *fault = &entry->fault;
 
-  switch (fault->kind)
+  switch ((int) fault->kind)
     {
     case QUO_ACTION_CRASH:
       quo_life_crash (self, fault->node, fault->cause);
@@ -184,6 +173,7 @@ quo_fault_begin (QuoSim *self, QuoFault fault)
       quo_queue_push (self->queue, fault.end, self->faults.all->len, QUO_DUE (QUO_DUE_UNDO, 0));
     }
   g_ptr_array_add (self->faults.all, entry);
+  self->faults.all_bytes += sizeof (Entry) + sizeof (gpointer);
 
   return reason;
 }
@@ -260,7 +250,7 @@ expire (QuoSim *self, QuoFault *fault)
 {
   g_assert (fault->end == self->now);
 
-  switch (fault->kind)
+  switch ((int) fault->kind)
     {
     case QUO_ACTION_CRASH:
       return expire_crash (self, fault);
@@ -272,6 +262,30 @@ expire (QuoSim *self, QuoFault *fault)
       return expire_loss (self, fault);
     default:
       return quo_split_expire (self, fault);
+    }
+}
+
+/* Ends @fault by the former rules. */
+static void
+undo (QuoSim *self, const QuoFault *fault)
+{
+  switch ((int) fault->kind)
+    {
+    case QUO_ACTION_CRASH:
+      quo_fault_restart (self, fault->node, fault->cause);
+      break;
+    case QUO_ACTION_PAUSE:
+      quo_fault_resume (self, fault->node, fault->cause);
+      break;
+    case QUO_ACTION_LOSS:
+      quo_network_set_loss (self, fault->node, 0, fault->cause);
+      break;
+    case QUO_ACTION_CUT:
+      quo_fault_restore (self, fault);
+      break;
+    default:
+      quo_fault_heal (self, fault->cause);
+      break;
     }
 }
 
@@ -287,7 +301,7 @@ quo_fault_expire (QuoSim *self, guint32 index)
   if (self->faults.has_former_rules)
     {
       if (was_undone)
-        quo_former_undo (self, &entry->fault);
+        undo (self, &entry->fault);
       return;
     }
   if (entry->expiry == QUO_EXPIRY_PENDING)
@@ -354,19 +368,6 @@ quo_fault_restore (QuoSim *self, const QuoFault *link)
     return QUO_MISS_NONE;
 
   return quo_network_is_cut (self, link->node, link->to) ? QUO_MISS_PARTITIONED : QUO_MISS_NOT_CUT;
-}
-
-/* Ends all partitions, isolations and cuts. */
-QuoMissReason
-quo_fault_heal (QuoSim *self, guint32 cause)
-{
-  gboolean was_cut = self->faults.splits->len > 0 || self->faults.cuts.len > 0;
-
-  g_ptr_array_set_size (self->faults.splits, 0);
-  quo_map_clear (&self->faults.cuts);
-  quo_network_heal (self, cause);
-
-  return was_cut ? QUO_MISS_NONE : QUO_MISS_NOT_CUT;
 }
 
 static void

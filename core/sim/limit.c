@@ -157,6 +157,16 @@ nodes_bytes (const QuoSim *self)
             + self->n_disk_scalars * sizeof (gint64));
 }
 
+static gsize
+fault_bytes (const QuoSim *self)
+{
+  const QuoFaultSet *set = &self->faults;
+
+  return set->all_bytes + set->splits->len * sizeof (guint32) * self->n_participants
+         + quo_map_bytes (&set->crashes) + quo_map_bytes (&set->pauses) + quo_map_bytes (&set->cuts)
+         + quo_map_bytes (&set->losses) + quo_map_bytes (&set->expiries);
+}
+
 /* What is yet to happen takes memory too, and need not be in the trace at all. */
 static gsize
 pending_bytes (const QuoSim *self)
@@ -166,7 +176,7 @@ pending_bytes (const QuoSim *self)
          + self->n_deferred * sizeof (QuoQueueItem)
          + self->n_in_line * (sizeof (QuoQueueItem) + sizeof (GList))
          + self->traps->len * sizeof (QuoTrap)
-         + quo_fault_set_bytes (self)
+         + fault_bytes (self)
          + (self->wakes.items->len + self->syncs.items->len) * sizeof (QuoPending);
 }
 

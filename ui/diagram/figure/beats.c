@@ -219,6 +219,5 @@ quo_story_is_onset (const QuoStory *self, guint32 index)
   quo_trace_read (self->trace, index, &event);
   return quo_story_is_fault (self, index) && event.kind != QUO_EVENT_RESTART
          && event.kind != QUO_EVENT_RESUME
-         && (event.kind != QUO_EVENT_LINKS
-             || !quo_links_is_repair (self->trace, &event));
+         && (event.kind != QUO_EVENT_LINKS || !quo_links_is_repair (self->trace, &event));
 }
