@@ -5,11 +5,13 @@
 
 #include "check/abridge.h"
 
+#include "base/map.h"
 #include "check/explanation-private.h"
 
 #include <glib/gi18n-lib.h>
 
 #define N_OPERATIONS_WHOLE 12 /* a shorter counterexample of another type is a readable proof */
+#define N_OPERATIONS_NEAR  32
 #define N_READS_SHOWN      4
 #define N_UPDATES_SHOWN    3
 #define N_STEPS            100000 /* for each check of a part of a counterexample */
@@ -21,13 +23,13 @@ is_counter_update (const QuoOperations *o, guint32 i)
 }
 
 /* Whether the update @i bears on the result of @read: it wrote the register's value, inserted an
- * element that the result lacks or repeats, or is the reader's own update of a counter. */
+ * element that the result lacks or repeats, or is the reader's own update of a counter.
+ * @counts: how often the result has each element */
 static gboolean
-is_relevant (QuoHistory *history, guint32 i, guint32 read, gboolean may_be_later)
+is_relevant (QuoHistory *history, guint32 i, guint32 read, QuoMap *counts, gboolean may_be_later)
 {
   const QuoOperations *o = quo_history_operations (history);
-  guint32 n, n_found = 0;
-  const QuoValue *elements = quo_elements_of (history, &o->result[read], &n);
+  gint64 n_found = quo_map_get (counts, o->argument[i]);
 
   if (o->key[i] != o->key[read] || o->kind[i] == QUO_OPERATION_READ || i == read
       || (o->call[i] > o->end[read] && !may_be_later))
@@ -37,8 +39,6 @@ is_relevant (QuoHistory *history, guint32 i, guint32 read, gboolean may_be_later
   if (!quo_is_insertion (o->kind[i]))
     return o->argument[i]
            == (o->kind[read] == QUO_OPERATION_CAS ? o->expected[read] : o->result[read]);
-  for (guint32 k = 0; k < n; k++)
-    n_found += elements[k] == o->argument[i];
 
   return n_found > 1 || (n_found == 0 && o->end[i] < o->call[read]);
 }
@@ -86,6 +86,42 @@ is_violated_by (QuoHistory *history,
   return other->kind == QUO_VERDICT_VIOLATED;
 }
 
+/* Whether the operations on a register just before the culprit are not linearizable, whatever
+ * happened earlier. They follow a successful write, which hides all that had ended before it. */
+gboolean
+quo_violation_is_local (QuoHistory *history,
+                        const QuoVerdict *verdict,
+                        const QuoCheckOptions *options)
+{
+  const QuoOperations *o = quo_history_operations (history);
+  QuoValue key = o->key[verdict->culprit];
+  g_autoptr (GArray) near = g_array_new (FALSE, FALSE, sizeof (guint32));
+  guint32 first = verdict->culprit, last = first, write = QUO_NO_OPERATION, end = 0;
+
+  if (verdict->model != QUO_MODEL_LINEARIZABLE || quo_history_parts (history)->n > 0
+      || quo_history_is_untimed (history)
+      || quo_history_object (history, key) != QUO_OBJECT_REGISTER)
+    return FALSE;
+  for (guint n = 0; first > 0 && n < N_OPERATIONS_NEAR;)
+    n += o->key[--first] == key;
+  for (guint32 i = 0; i < o->n && o->call[i] < o->end[verdict->culprit]; last = i++)
+    if (o->key[i] == key && o->outcome[i] == QUO_OUTCOME_OK)
+      {
+        write = quo_replaces_value (o, i) && o->end[i] < o->call[first] ? i : write;
+        end = MAX (end, o->end[i]);
+      }
+  if (write == QUO_NO_OPERATION)
+    return FALSE;
+  for (guint32 i = 0; i < o->n && o->call[i] < end; i++)
+    if (o->key[i] == key && (o->end[i] > o->call[write] || o->outcome[i] == QUO_OUTCOME_UNKNOWN))
+      g_array_append_val (near, i);
+
+  QuoVerdict part
+    = { .model = verdict->model, .operations = (gpointer) near->data, .n_operations = near->len };
+
+  return is_violated_by (history, &part, first, last, *options);
+}
+
 /* Bisects the counterexample for the earliest observation with which it is violated. If @last is an
  * operation, finds the latest observation from which those up to @last suffice. */
 static guint32
@@ -113,6 +149,8 @@ bisect (QuoHistory *history,
       guint middle = MIN ((low + high) / 2, 2 * low);
       guint32 i = g_array_index (all, guint32, middle);
 
+      if (quo_check_is_cancelled (options))
+        return QUO_NO_OPERATION;
       if (is_violated_by (history, verdict, is_forward ? 0 : i, is_forward ? i : last, *options))
         high = middle;
       else
@@ -177,11 +215,16 @@ select_relevant (QuoHistory *history,
   n_reads = shown->len;
   for (guint k = 0; k < n_reads && shown->len < n_reads + N_UPDATES_SHOWN; k++)
     {
-      guint32 read = g_array_index (shown, guint32, k), best = QUO_NO_OPERATION;
+      guint32 read = g_array_index (shown, guint32, k), best = QUO_NO_OPERATION, n;
+      const QuoValue *elements = quo_elements_of (history, &o->result[read], &n);
+      g_auto (QuoMap) counts = { 0 };
 
+      for (guint32 i = 0; i < n; i++)
+        quo_map_set (&counts, elements[i], quo_map_get (&counts, elements[i]) + 1);
       /* The last update that began before the read ended, or else the first. */
       for (guint32 nth = 0; nth < verdict->n_operations; nth++)
-        if (is_relevant (history, verdict->operations[nth], read, best == QUO_NO_OPERATION))
+        if (is_relevant (history, verdict->operations[nth], read, &counts,
+                         best == QUO_NO_OPERATION))
           best = verdict->operations[nth];
       if (best != QUO_NO_OPERATION)
         g_array_append_val (shown, best);

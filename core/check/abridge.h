@@ -12,5 +12,8 @@ void quo_explanation_abridge (QuoExplanation *self,
                               QuoHistory *history,
                               const QuoVerdict *verdict,
                               const QuoCheckOptions *options);
+gboolean quo_violation_is_local (QuoHistory *history,
+                                 const QuoVerdict *verdict,
+                                 const QuoCheckOptions *options);
 
 G_END_DECLS

@@ -191,7 +191,7 @@ decide_by_others (QuoHistory            *history,
     QUO_MODEL_WRITES_FOLLOW_READS, QUO_MODEL_CAUSAL, QUO_MODEL_SEQUENTIAL, QUO_MODEL_PRAM
   };
 
-  for (guint i = 0; i < G_N_ELEMENTS (others); i++)
+  for (guint i = 0; i < G_N_ELEMENTS (others) && !quo_check_is_cancelled (options); i++)
     {
       QuoBudget budget = { n_steps_max / OTHER_MODEL_DIVISOR, options->is_cancelled };
       gboolean is_stronger = quo_model_implies (others[i], model);
@@ -265,7 +265,8 @@ judge (QuoHistory            *history,
     search (history, options, &budget, &finding);
   if (options->shared != NULL)
     options->shared->n_left -= MIN (options->shared->n_left, n_steps_max - budget.n_left);
-  if (search != NULL && finding.kind == QUO_VERDICT_UNDECIDED
+  /* Models that share their steps are checked together, and inherit each other's verdicts. */
+  if (search != NULL && finding.kind == QUO_VERDICT_UNDECIDED && options->shared == NULL
       && finding.reason != QUO_REASON_NEVER_QUIET)
     search = decide_by_others (history, model, options, n_steps_max, &finding);
   if (search != NULL && finding.kind == QUO_VERDICT_VIOLATED && options->explains)
@@ -305,7 +306,7 @@ judge (QuoHistory            *history,
         }
       if (!options->explains)
         break;
-      if (model != QUO_MODEL_EVENTUAL)
+      if (model != QUO_MODEL_EVENTUAL && !quo_check_is_cancelled (options))
         find_edges (history, options, verdict);
       quo_explain_in_words (history, options, first_failure, verdict);
       break;

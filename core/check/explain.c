@@ -450,8 +450,6 @@ quo_explain (QuoHistory            *history,
       /* From the end: what came last is needed least often. */
       for (guint32 from = core->len; from > 0 && core->len > 1;)
         {
-          if (options->is_cancelled != NULL && g_atomic_int_get (options->is_cancelled))
-            return;
           if (!quo_budget_spend (&budget, core->len))
             return;
           from = from > size ? from - size : 0;

@@ -101,6 +101,9 @@ copy_prefix (const Key *self, guint32 last, QuoValue read, GArray *originals)
 static QuoVerdictKind
 check_prefix (const Key *self, guint32 last, QuoValue read)
 {
+  if (!quo_budget_spend (self->budget, 0))
+    return QUO_VERDICT_UNDECIDED;
+
   g_autoptr (QuoHistory) prefix = copy_prefix (self, last, read, NULL);
 
   return check (prefix, self->budget);

@@ -186,6 +186,7 @@ quo_find_vanished (QuoHistory *history, const QuoVerdict *verdict, QuoValue *ret
 {
   const QuoOperations *o = quo_history_operations (history);
   guint32 read = verdict->culprit;
+  g_auto (QuoIndex) accounted = { 0 };
 
   if (o->kind[read] != QUO_OPERATION_READ || o->result[read] == QUO_VALUE_UNKNOWN
       || !quo_missed_is_defined (history)
@@ -194,6 +195,7 @@ quo_find_vanished (QuoHistory *history, const QuoVerdict *verdict, QuoValue *ret
   for (guint32 i = 0; i < o->n; i++)
     if (o->kind[i] == QUO_OPERATION_REMOVE && o->key[i] == o->key[read])
       return QUO_NO_OPERATION;
+  index_accounted (&accounted, history, read);
   for (guint32 i = 0; i < verdict->n_operations && verdict->operations[i] < read; i++)
     {
       guint32 earlier = verdict->operations[i], n = 0;
@@ -203,7 +205,7 @@ quo_find_vanished (QuoHistory *history, const QuoVerdict *verdict, QuoValue *ret
           && o->process[earlier] == o->process[read] && o->result[earlier] != QUO_VALUE_UNKNOWN)
         elements = quo_elements_read (history, earlier, &n);
       for (guint32 k = 0; k < n; k++)
-        if (quo_find_element (history, o->result[read], elements[k]) == QUO_NO_STEP)
+        if (quo_index_find (&accounted, elements[k]) == QUO_NO_INDEX)
           {
             *ret_element = elements[k];
             return earlier;

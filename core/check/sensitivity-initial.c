@@ -5,6 +5,7 @@
 
 #include "check/sensitivity.h"
 
+#include "check/abridge.h"
 #include "check/bank.h"
 #include "check/explanation-private.h"
 #include "history/initial.h"
@@ -16,7 +17,8 @@
 #define N_CHECKS_MAX  3 /* of the whole history */
 
 /* The check of a counterexample only rules guesses out, so it gets few steps. */
-#define N_STEPS_FILTER 100000
+#define N_STEPS_FILTER      100000
+#define N_OPERATIONS_FILTER (N_STEPS_FILTER / 10)
 
 /* A value that was also written is seldom right, and makes the weaker models hard to check. */
 #define N_STEPS_WRITTEN 500000
@@ -228,7 +230,9 @@ may_resolve (QuoHistory *history,
   g_autoptr (QuoHistory) part = NULL;
   g_autoptr (QuoVerdict) other = NULL;
 
-  if (quo_history_parts (history)->n > 0)
+  if (quo_check_is_cancelled (&options))
+    return FALSE;
+  if (quo_history_parts (history)->n > 0 || verdict->n_operations > N_OPERATIONS_FILTER)
     return TRUE;
   part = quo_history_with_initial (history, verdict->operations, verdict->n_operations, text);
   options.n_steps_max = N_STEPS_FILTER;
@@ -238,16 +242,18 @@ may_resolve (QuoHistory *history,
   return other->kind != QUO_VERDICT_VIOLATED;
 }
 
-/* Removes from @models each one whose counterexample, or that of a weaker one, survives @text. */
+/* Removes from @models each one whose counterexample, or that of a weaker one, survives @text.
+ * That of @passed is known not to. */
 static guint32
 filter (QuoHistory *history,
         const char *text,
         guint32 models,
+        QuoModel passed,
         const QuoCheckOptions *options,
         QuoVerdict *verdicts[QUO_N_MODELS])
 {
   for (QuoModel weaker = QUO_N_MODELS; weaker-- > 0;)
-    if ((models & QUO_MODEL_BIT (weaker)) != 0
+    if ((models & QUO_MODEL_BIT (weaker)) != 0 && weaker != passed
         && !may_resolve (history, verdicts[weaker], text, *options))
       for (QuoModel model = 0; model < QUO_N_MODELS; model++)
         if (quo_model_implies (model, weaker))
@@ -326,9 +332,10 @@ quo_check_initial (QuoHistory *history,
 
   for (QuoModel model = 0; model < QUO_N_MODELS; model++)
     if (verdicts[model] != NULL && verdicts[model]->kind == QUO_VERDICT_VIOLATED
-        && verdicts[model]->culprit != QUO_NO_OPERATION)
+        && verdicts[model]->culprit != QUO_NO_OPERATION
+        && !quo_violation_is_local (history, verdicts[model], options))
       open |= QUO_MODEL_BIT (model);
-  if (open == 0 || quo_is_bank (history))
+  if (open == 0 || quo_check_is_cancelled (options) || quo_is_bank (history))
     return;
   silent.explains = FALSE;
   silent.persists = FALSE;
@@ -349,7 +356,7 @@ quo_check_initial (QuoHistory *history,
               || g_ptr_array_find_with_equal_func (tried, text, g_str_equal, NULL)
               || !may_resolve (history, verdicts[model], text, silent))
             continue;
-          models = filter (history, text, open, &silent, verdicts);
+          models = filter (history, text, open, model, &silent, verdicts);
           if ((models & QUO_MODEL_BIT (model)) == 0)
             continue;
           g_ptr_array_add (tried, g_strdup (text));

@@ -68,6 +68,18 @@ def a_late_violation_is_found_and_drawn(kind):
     contains(' '.join(ElementTree.parse('late.svg').getroot().itertext()), 'violated')
 
 
+def an_initial_value_is_suggested_only_if_it_helps(seed):
+    """A slow read of 99 is right only with that initial value. The last read may be stale too."""
+    rand = random.Random(seed)
+    lines = list(late.history(rand.choice(['stale', 'cas', 'keys']), 80))[:None if seed % 2 else -2]
+    begin = rand.choice([0, rand.randrange(100)]) if seed else 0
+    lines.insert(rand.randrange(begin, 160), '{:process 9 :type :ok :f :read :key 0 :value 99}\n')
+    lines.insert(begin, '{:process 9 :type :invoke :f :read :key 0 :value nil}\n')
+    words = 'check', write('initial.edn', ''.join(lines)), '-m', 'linearizable'
+    same('--initial 99' in cli(*words, status=3).out,
+         cli(*words, '--initial=99', status=(0, 3)).status == 0)
+
+
 def unique_ids_are_counted(seed):
     rand, lines, returned = random.Random(seed), [], collections.Counter()
     shape = ('{}', '"n1-{}"', '["n1" {}]', '{{:node 1, :n {}}}', '900719925474099300{}')[seed % 5]
@@ -169,6 +181,8 @@ def unsupported_formats_are_refused_by_name():
 
 sys.exit(run_claims('/app/foreign-files', [
     *[(a_late_violation_is_found_and_drawn, kind) for kind in tap.sample(late.KINDS, 5)],
+    *[(an_initial_value_is_suggested_only_if_it_helps, seed)
+      for seed in range(tap.sample_size(4, 60))],
     *[(unique_ids_are_counted, seed) for seed in range(tap.sample_size(4, 30))],
     *[(arrows_across_gaps_keep_the_causal_order, seed) for seed in range(tap.sample_size(4, 60))],
     checker_auto_falls_back_to_the_strongest_model, a_gap_leaves_verdicts_undecided,

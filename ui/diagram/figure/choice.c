@@ -184,10 +184,17 @@ find_cycle_model (QuoRun *run, const QuoPicture *picture)
     return 0;
   for (guint i = 0; i < G_N_ELEMENTS (levels); i++)
     {
-      const QuoVerdict *verdict = get_verdict (run, picture, levels[i]);
+      /* Only the level that is chosen needs an explanation. */
+      g_autoptr (QuoVerdict) bare
+        = picture->verdicts == NULL ? quo_run_check (run, levels[i], NULL, -1, NULL) : NULL;
+      const QuoVerdict *verdict = bare != NULL ? bare : get_verdict (run, picture, levels[i]);
 
       if (verdict != NULL && verdict->kind == QUO_VERDICT_VIOLATED && verdict->n_edges > 1)
         return levels[i] + 1;
+      /* The stronger levels fail at the same read. */
+      if (verdict != NULL && verdict->kind == QUO_VERDICT_VIOLATED
+          && verdict->culprit == own->culprit)
+        break;
     }
   return 0;
 }
