@@ -221,7 +221,8 @@ cut (Cut     *self,
      guint32  from,
      guint32  to)
 {
-  GArray *left = g_array_new (FALSE, FALSE, sizeof (guint32));
+  const QuoOperations *o = quo_history_operations (self->history);
+  GArray *left = g_array_sized_new (FALSE, FALSE, sizeof (guint32), self->n);
   gboolean has_changed = TRUE;
 
   quo_index_init (&self->gone, to - from);
@@ -238,7 +239,8 @@ cut (Cut     *self,
         if (self->keep[i] && is_orphan (self, self->operations[i]))
           {
             take_out (self, i);
-            has_changed = TRUE;
+            /* Nothing depends on a read. */
+            has_changed |= o->kind[self->operations[i]] != QUO_OPERATION_READ;
           }
     }
   for (guint32 i = 0; i < self->n; i++)
@@ -383,6 +385,23 @@ violating_part (QuoHistory            *history,
   return part;
 }
 
+/* Unconditional updates alone violate no model. */
+static gboolean
+has_observation (const QuoOperations *o,
+                 const GArray        *operations)
+{
+  for (guint nth = 0; nth < operations->len; nth++)
+    {
+      guint8 kind = o->kind[g_array_index (operations, guint32, nth)];
+
+      if (kind == QUO_OPERATION_TRANSACTION
+          || quo_operation_is (kind, QUO_HAS_RESULT | QUO_IS_CONDITIONAL))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 /* Returns: whether @core got smaller by taking out some of its operations. */
 static gboolean
 shrink (QuoHistory            *history,
@@ -405,7 +424,7 @@ shrink (QuoHistory            *history,
 
   left = cut (&self, from, MIN (from + size, core->len));
   g_free (self.keep);
-  if (left->len == 0)
+  if (!has_observation (quo_history_operations (history), left))
     return FALSE;
 
   part = violating_part (history, search, options, left, total, &finding->reason);

@@ -56,8 +56,8 @@ def main():
                         help=f'{", ".join(NAMES)} (default: all)')
     parser.add_argument('--runs', type=int, default=5,
                         help='runs of each task and build; the lowest result counts (default: 5)')
-    parser.add_argument('--operations', type=int, default=50_000,
-                        help='length of the histories of late-KIND (default: 50000)')
+    parser.add_argument('--operations', type=int, default=20_000,
+                        help='length of the histories of late-KIND (default: 20000)')
     options = parser.parse_args()
     if not set(options.names) <= set(NAMES):
         parser.error(f'the tasks are {", ".join(NAMES)}')
