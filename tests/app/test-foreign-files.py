@@ -95,6 +95,8 @@ def unique_ids_are_counted(seed):
         same([found['workload-check'][f'{each}-count']
               for each in ('attempted', 'acknowledged', 'duplicated')],
              [12, sum(returned.values()), n_duplicated])
+    cli('export', 'ids.edn', '-o', 'ids.svg')
+    same('was returned to both' in Path('ids.svg').read_text('utf-8'), n_duplicated > 0)
     cli('check', 'ids.edn', '-m', 'linearizable', status=4)
     cli('check', write('ids.edn', ''.join(lines[:2])), status=4)
 

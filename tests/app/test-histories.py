@@ -171,7 +171,7 @@ def quoted_timestamps_are_read():
 
 def unknown_shapes_are_refused_by_name():
     for events, message in (
-            (serial(':generate nil => 7'), ':1:30: unknown operation “generate”'),
+            (serial(':shuffle nil => 7'), ':1:30: unknown operation “shuffle”'),
             (serial(':write 1; :read nil => #{1}'), ':4:1: the value of “read” is a set'),
             (serial(':write 1; :read nil => {:v 1}'), ':4:1: the value of “read” is a map'),
             (serial(':append 1; :read nil => 1'), 'is invalid for the data type “list”'),

@@ -200,12 +200,14 @@ whole_file_is_judged_by_its_clocks_or_refused (void)
   g_autoptr (QuoRun) run = run_text (log, &options);
   g_autofree char *gap = g_strconcat (log, "70 a {\"a\":5} idle\n", NULL);
   g_autoptr (QuoRun) incomplete = run_text (gap, &options);
+  g_autoptr (QuoVerdict) verdict
+    = quo_run_check (incomplete, QUO_MODEL_LINEARIZABLE, NULL, -1, NULL);
   g_autofree char *idle = g_strndup (log, (gsize) (strstr (log, "50") - log));
 
   g_assert_cmpuint (info_of (run)->n_kept, ==, 4);
   g_assert_cmpint (verdict_of (run, "linearizable"), ==, QUO_VERDICT_HOLDS);
   assert_refused (idle, &options, "f: the file has no client operations*");
-  g_assert_cmpint (verdict_of (incomplete, "linearizable"), ==, QUO_VERDICT_UNDECIDED);
+  g_assert_cmpint (verdict->kind, ==, QUO_VERDICT_UNDECIDED);
   options.parser = strchr (options.parser, ' ');
   assert_refused (log, &options, "f:1:5: “timestamp” is missing");
   options.n_bytes_max = 200;

@@ -6,6 +6,7 @@
 
 #include "check/explanation.h"
 #include "check/sensitivity.h"
+#include "check/workload.h"
 #include "diagram/figure/clauses.h"
 #include "diagram/figure/final-data.h"
 #include "diagram/figure/outcome.h"
@@ -489,6 +490,14 @@ quo_figure_conclusion (QuoRun *run, const QuoPicture *picture)
     }
   if (quo_history_operations (quo_run_history (run))->n == 0)
     return NULL;
+
+  g_autoptr (QuoWorkloadVerdict) workload
+    = quo_checker_replaces_models (quo_run_history (run))
+        ? quo_check_workload (quo_run_history (run), QUO_CHECKER_AUTO)
+        : NULL;
+
+  if (workload != NULL)
+    return g_strconcat (workload->lines->pdata[0], ".", NULL);
 
   QuoVerdicts *verdicts = picture->verdicts != NULL ? picture->verdicts : quo_run_verdicts (run);
 

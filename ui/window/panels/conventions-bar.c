@@ -48,7 +48,7 @@ detect_workload (QuoHistory *history)
         = o->n_parts[i] > 0 ? quo_history_parts (history)->key[o->first_part[i]] : o->key[i];
       guint own = QUO_WORKLOAD_REGISTER + quo_history_object (history, key);
 
-      if (workload != 0 && own != workload)
+      if ((workload != 0 && own != workload) || o->kind[i] == QUO_OPERATION_GENERATE)
         return 0;
       workload = own;
     }
