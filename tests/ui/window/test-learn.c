@@ -381,6 +381,57 @@ long_choices_and_controls_are_shown_in_full (Fixture *fixture, gconstpointer dat
   g_assert_cmpint (gtk_widget_get_width (GTK_WIDGET (fixture->window)), <=, 1024);
 }
 
+static guint
+count_wrapped_labels (GtkWidget *widget, gboolean only_within_words)
+{
+  PangoLayout *layout = GTK_IS_LABEL (widget) ? gtk_label_get_layout (GTK_LABEL (widget)) : NULL;
+  guint n = 0;
+
+  for (int i = 1; layout != NULL && i < pango_layout_get_line_count (layout); i++)
+    {
+      int start = pango_layout_get_line_readonly (layout, i)->start_index;
+
+      n |= !only_within_words || pango_layout_get_text (layout)[start - 1] != ' ';
+    }
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL;
+       child = gtk_widget_get_next_sibling (child))
+    n += gtk_widget_get_mapped (child) ? count_wrapped_labels (child, only_within_words) : 0;
+  return n;
+}
+
+static void
+choices_wrap_only_without_room (Fixture *fixture, gconstpointer data)
+{
+  static const char *const choices[] = {
+    "'Saturday', 'Sunday'],",
+    "'The old value', 'Linearizability'],",
+    ("'Linearizability', 'Sunday, because the copy has reached West before the read does',"
+     "'Neither, because West waits for an acknowledgement from East before it answers'],"),
+  };
+  static const int sizes[][2] = { { 1200, 760 }, { 1024, 600 }, { 1366, 768 }, { 1900, 1000 } };
+
+  for (guint i = 0; i < G_N_ELEMENTS (choices); i++)
+    {
+      g_autoptr (GString) json = g_string_new (LESSON);
+
+      g_string_replace (json, "'Sun'],", choices[i], 1);
+
+      g_autoptr (GFile) file
+        = write_file (fixture, "choices.quorate.json", g_strdelimit (json->str, "'", '"'));
+
+      open_file (fixture, file);
+      go_to_question (fixture);
+      for (guint k = 0; k < sample_size (1, G_N_ELEMENTS (sizes)); k++)
+        {
+          resize_window (fixture, sizes[k][0], sizes[k][1]);
+          wait_for_frames (fixture, 3);
+          g_test_message ("%s at %d px", choices[i], sizes[k][0]);
+          g_assert_cmpuint (count_wrapped_labels (find (fixture, QUO_TYPE_CAPTION_BAR), i == 2), ==,
+                            0);
+        }
+    }
+}
+
 /* Only with a short delay does Bob read "Sun". */
 static void
 export_takes_the_step_with_its_setting (Fixture *fixture, gconstpointer data)
@@ -639,6 +690,7 @@ main (int argc, char **argv)
     { "the-last-step-outlasts-investigate-and-is-judged",
       the_last_step_outlasts_investigate_and_is_judged },
     { "long-choices-and-controls-are-shown-in-full", long_choices_and_controls_are_shown_in_full },
+    { "choices-wrap-only-without-room", choices_wrap_only_without_room },
     { "export-takes-the-step-with-its-setting", export_takes_the_step_with_its_setting },
     { "a-dragged-node-stays-and-prompts-no-save", a_dragged_node_stays_and_prompts_no_save },
     { "steps-that-an-edit-has-spoiled-are-not-played",

@@ -55,8 +55,10 @@ quo_learn_fill_choices (GtkWidget *box, QuoLessonPlayer *player, const char *con
       gtk_widget_add_css_class (quo_box_add (row, g_object_new (GTK_TYPE_LABEL, "label", number,
                                                                 "valign", GTK_ALIGN_CENTER, NULL)),
                                 "key");
+      /* By default, a label asks for the least width at which its lines fit the button's height. */
       quo_box_add (row, g_object_new (GTK_TYPE_LABEL, "label", choices[i], "wrap", TRUE,
-                                      "wrap-mode", PANGO_WRAP_WORD_CHAR, "xalign", 0.0, NULL));
+                                      "wrap-mode", PANGO_WRAP_WORD_CHAR, "natural-wrap-mode",
+                                      GTK_NATURAL_WRAP_NONE, "xalign", 0.0, NULL));
       quo_set_index (button, i);
       quo_set_name (button, name);
       g_signal_connect (button, "clicked", G_CALLBACK (on_choice), player);
