@@ -584,6 +584,48 @@ error_in_the_last_line_is_in_sight (Fixture *fixture, gconstpointer data)
   wait_until (shows_cursor (view));
 }
 
+/* Whether a tag at the start of @part sets @property. */
+static gboolean
+is_styled (GtkTextBuffer *buffer, const char *part, const char *property)
+{
+  GtkTextIter start, at;
+  gboolean is_set = FALSE;
+
+  gtk_text_buffer_get_start_iter (buffer, &start);
+  g_assert_true (gtk_text_iter_forward_search (&start, part, 0, &at, NULL, NULL));
+
+  g_autoptr (GSList) tags = gtk_text_iter_get_tags (&at);
+
+  for (GSList *l = tags; l != NULL && !is_set; l = l->next)
+    g_object_get (l->data, property, &is_set, NULL);
+  return is_set;
+}
+
+static void
+valid_text_is_not_underlined (Fixture *fixture, gconstpointer data)
+{
+  static const char json[]
+    = "// a \"line\n{ /* a\nblock */ \"quorate\": /**/ 1, \"title\": \"a \\\" /* b\" ,\n"
+      "\"nodes\": [\"A\", // one\n], \"until\": \"1s\", \"script\": [{ \"at\": \"1ms\",\n"
+      "\"do\": \"heal\", \"off\": True }], \"protocol\": \"raft\", }";
+  QuoClusterText *text = open_text (fixture);
+  GtkTextBuffer *buffer = quo_cluster_text_buffer (text);
+
+  if (G_OBJECT_TYPE (buffer) == GTK_TYPE_TEXT_BUFFER)
+    {
+      g_test_skip ("built without GtkSourceView");
+      return;
+    }
+  gtk_text_buffer_set_text (buffer, json, -1);
+  wait_until (is_styled (buffer, "raft", "foreground-set"));
+  for (const char *rest = json; *rest != '\0'; rest++)
+    g_assert_false (is_styled (buffer, rest, "underline-set"));
+  g_assert_true (is_styled (buffer, "block", "foreground-set"));
+  g_assert_true (is_styled (buffer, "True", "foreground-set"));
+  g_assert_false (is_styled (buffer, " ,", "foreground-set"));
+  g_assert_true (quo_cluster_text_apply (text));
+}
+
 static gboolean
 is_chosen (Fixture *fixture, const char *setting, const char *value)
 {
@@ -658,6 +700,7 @@ main (int argc, char **argv)
     { "overload-is-explained-once", overload_is_explained_once },
     { "undecided-expectation-has-no-cross", undecided_expectation_has_no_cross },
     { "error-in-the-last-line-is-in-sight", error_in_the_last_line_is_in_sight },
+    { "valid-text-is-not-underlined", valid_text_is_not_underlined },
     { "preset-keeps-its-names-through-a-file", preset_keeps_its_names_through_a_file },
     { "only-the-screen-follows-the-interface-font", only_the_screen_follows_the_interface_font },
     { "typed-value-is-one-step-that-says-what-it-did",

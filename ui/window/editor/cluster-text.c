@@ -398,7 +398,7 @@ quo_cluster_text_new (QuoDocument *document)
 
   self->document = g_object_ref (document);
   self->kind = quo_draft_kind (QUO_DRAFT (document));
-  self->view = quo_source_view_new (self->kind == &quo_scenario_content ? "json" : NULL);
+  self->view = quo_source_view_new (self->kind == &quo_scenario_content ? "quorate-json" : NULL);
   self->buffer = g_object_ref (gtk_text_view_get_buffer (self->view));
   gtk_text_buffer_create_tag (self->buffer, "wrong", "underline", PANGO_UNDERLINE_ERROR,
                               NULL);

@@ -17,7 +17,18 @@ follow_theme (GtkSourceBuffer *buffer)
                                                 is_dark ? "Adwaita-dark" : "Adwaita"));
 }
 
-/* @language is an identifier such as "json", or NULL for no highlighting. */
+static GtkSourceLanguage *
+find_language (const char *id)
+{
+  static const char path[] = "resource:///io/github/quorate/Quorate/editor/";
+  GtkSourceLanguageManager *manager = gtk_source_language_manager_get_default ();
+
+  if (!g_strv_contains (gtk_source_language_manager_get_search_path (manager), path))
+    gtk_source_language_manager_append_search_path (manager, path);
+  return gtk_source_language_manager_get_language (manager, id);
+}
+
+/* @language is an identifier such as "quorate-json", or NULL for no highlighting. */
 GtkTextView *
 quo_source_view_new (const char *language)
 {
@@ -28,9 +39,7 @@ quo_source_view_new (const char *language)
   GtkSourceView *view = GTK_SOURCE_VIEW (gtk_source_view_new_with_buffer (buffer));
 
   if (language != NULL)
-    gtk_source_buffer_set_language (
-      buffer, gtk_source_language_manager_get_language (gtk_source_language_manager_get_default (),
-                                                        language));
+    gtk_source_buffer_set_language (buffer, find_language (language));
   g_signal_connect_object (gtk_settings_get_default (), "notify::gtk-application-prefer-dark-theme",
                            G_CALLBACK (follow_theme), buffer, G_CONNECT_SWAPPED);
   follow_theme (buffer);
