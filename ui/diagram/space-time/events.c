@@ -6,6 +6,7 @@
 
 #include "base/each.h"
 #include "diagram/shared/moment.h"
+#include "diagram/shared/wrap.h"
 #include "run/traits.h"
 
 #include <glib/gi18n-lib.h>
@@ -42,6 +43,36 @@ place_of (const QuoSpaceFrame *frame,
           guint32              event)
 {
   return quo_cones_place (frame->self->cones, event);
+}
+
+/* Wraps the stamp of the selected event between its entries, and keeps it within the lanes. It
+ * stands above the event at @y if its lines do not fit below. */
+static void
+put_selected_stamp (QuoSpaceFrame *frame,
+                    QuoLabel       label,
+                    QuoBox         box,
+                    double         y)
+{
+  QuoMetrics *metrics = frame->self->metrics;
+  double left = frame->lanes->gutter + 2, right = frame->view->width - 2;
+  double x = box.x + box.width / 2;
+  g_autoptr (GString) text = g_string_new (label.text);
+  guint n = 0;
+
+  if (box.width > right - left)
+    g_string_replace (text, ",", ", ", 0);
+
+  g_auto (GStrv) lines = quo_wrap_text (metrics, label.font, text->str, right - left - 2, 6, &n);
+
+  if (n > 1 && box.y + n * box.height > frame->view->height - frame->foot)
+    box.y = (float) (y - 7 - n * box.height);
+  for (guint i = 0; i < n; i++, box.y += box.height)
+    {
+      label.text = lines[i];
+      box.width = (float) quo_metrics_get_width (metrics, label.font, 0, lines[i]) + 2;
+      box.x = (float) CLAMP (x - box.width / 2, left, right - box.width);
+      quo_labels_put (frame->self->labels, &label, &box);
+    }
 }
 
 static void
@@ -87,7 +118,10 @@ label_stamp (QuoSpaceFrame       *frame,
         quo_labeler_insist (self->labeler);
       return;
     }
-  quo_labels_put (self->labels, &label, &box);
+  if (place == QUO_CONE_SELF && x >= frame->lanes->gutter && x <= frame->view->width)
+    put_selected_stamp (frame, label, box, y);
+  else
+    quo_labels_put (self->labels, &label, &box);
 }
 
 /* Whether @text only repeats the name in the disc of an event of @node: "B2" for "b2" or "2". */

@@ -17,6 +17,7 @@
 #define QUIET_ROW   1.3
 
 #define STAMP_ROOM  10.0 /* px between two stamps of one participant */
+#define MARGIN      30.0 /* px before the first row and after the last, at least */
 #define EDGE_ROW    2.0
 #define QUIET_WIDTH 14.0
 #define CELLS_FLIGHT 64.0 /* px of a message that carries cells */
@@ -48,6 +49,15 @@ quo_space_stamp_half (QuoSpaceTime *self,
                              + STAMP_ROOM) / 2;
 }
 
+/* How many rows a stamp needs between its event and either end of the lane. The margins have
+ * room for cells. */
+static double
+overhang (QuoSpaceTime *self,
+          double        half)
+{
+  return self->n_cells > 0 ? 0 : (half - MARGIN) / self->offsets_row;
+}
+
 /* Where the events from @from to @to may stand at the earliest. */
 static double
 find_place (QuoSpaceTime  *self,
@@ -63,7 +73,9 @@ find_place (QuoSpaceTime  *self,
       guint node = quo_trace_node (self->trace, i);
       if (!quo_stamps_is_visible (kind) || node == G_MAXUINT || !quo_rows_shows (rows, i))
         continue;
-      double apart = (last[node].half + quo_space_stamp_half (self, i)) / self->offsets_row;
+      double half = quo_space_stamp_half (self, i);
+      double apart = (last[node].half + half) / self->offsets_row;
+      x = MAX (x, overhang (self, half));
       if (last[node].x >= 0)
         x = MAX (x, last[node].x + MAX (apart, SAME_ROW));
       guint32 send = quo_trace_cause (self->trace, i);
@@ -144,6 +156,8 @@ quo_space_place_rows (QuoSpaceTime *self,
           g_array_append_val (self->offsets, x);
         }
       x += 1;
+      for (guint i = 0; i < n_all; i++)
+        x = MAX (x, last[i].x + overhang (self, last[i].half));
       g_array_append_val (self->offsets, x);
       self->offsets_of = rows->fold;
       self->offsets_length = length;
