@@ -3,6 +3,7 @@ scene_lib = static_library (
   'quo-scene',
   'background.c',
   'canvas.c',
+  'capture.c',
   'direction.c',
   'geometry.c',
   'labeler.c',

@@ -40,6 +40,7 @@ typedef struct
   guint8 plate;
   guint8 layer;
   guint8 mark;
+  guint8 is_control; /* see quo_scene_mark_controls() */
 } QuoItem;
 
 typedef struct

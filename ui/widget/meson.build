@@ -6,6 +6,7 @@ widget_lib = static_library (
   'checker-bar.c',
   'checker.c',
   'clock-text.c',
+  'diagram-view-capture.c',
   'diagram-view-compare.c',
   'diagram-view-faults.c',
   'diagram-view-focus.c',

@@ -25,8 +25,8 @@ quo_text_scale (void)
 /**
  * quo_screen_metrics_new:
  *
- * Call this in the main thread. Exports use quo_metrics_new() instead, so that they do not depend
- * on the desktop's settings.
+ * Call this in the main thread. Exports other than captures of the screen use quo_metrics_new()
+ * instead, so that they do not depend on the desktop's settings.
  *
  * Returns: (transfer full): metrics for the font family of the widgets
  */

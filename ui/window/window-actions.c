@@ -538,19 +538,25 @@ on_export (GSimpleAction *action, GVariant *parameter, gpointer user_data)
   quo_lesson_player_set_automatic (quo_run_page_lesson (self->page), FALSE);
 
   QuoExportDialog *dialog = quo_export_dialog_present (
-    GTK_WINDOW (self), self->document, quo_pane_diagram_view (pane), self->settings);
+    GTK_WINDOW (self), self->document, quo_run_page_shown_view (self->page, pane), self->settings);
 
+  for (guint i = 0; i < 2; i++)
+    quo_export_dialog_offer_view (
+      dialog, quo_run_page_shown_view (self->page, quo_run_page_pane (self->page, i)));
   if (g_str_equal (which, "figure"))
     quo_export_dialog_select_figure (dialog);
 
   const QuoLessonState *lesson = quo_lesson_player_state (quo_run_page_lesson (self->page));
-  g_autoptr (QuoScene) scene = lesson->beat != NULL ? quo_window_draw_in_use (self) : NULL;
+  QuoRun *run = quo_document_run (self->document);
+  g_autoptr (QuoScene) scene
+    = lesson->beat != NULL || self->presentation != NULL ? quo_window_draw_in_use (self) : NULL;
+  QuoShownStep step = lesson->beat != NULL
+                        ? (QuoShownStep){ scene, lesson->run, lesson->time }
+                        : (QuoShownStep){ scene, run, quo_document_time (self->document) };
 
   /* Only the step shows what the controls have changed. */
   if (scene != NULL)
-    quo_export_dialog_offer_step (dialog, &(QuoShownStep){ scene, lesson->run, lesson->time },
-                                  !g_str_equal (which, "figure")
-                                    || lesson->run != quo_document_run (self->document));
+    quo_export_dialog_offer_step (dialog, &step, !g_str_equal (which, "figure") || step.run != run);
 }
 
 static void

@@ -7,6 +7,7 @@
 #include "base/file.h"
 #include "document/reading.h"
 #include "scene/words.h"
+#include "widget/diagram-view-capture.h"
 #include "widget/names.h"
 #include "window/common/alert.h"
 #include "window/common/file-chooser.h"
@@ -34,12 +35,12 @@ draw (QuoWindow *self)
 
 /* Exported pictures do not follow the window's theme. */
 static QuoExportOptions
-options_for (QuoExportFormat format)
+options_for (QuoExportFormat format, char **ret_warning)
 {
   return (QuoExportOptions){
     .format = format,
     .scale = SCALE,
-    .theme = format == QUO_EXPORT_SVG ? NULL : quo_theme_get (QUO_THEME_LIGHT),
+    .glyph_warning = ret_warning,
   };
 }
 
@@ -62,6 +63,7 @@ quo_window_save_drawing (QuoWindow *self, const char *path)
 {
   g_autoptr (QuoScene) scene = draw (self);
   QuoExportFormat format = QUO_EXPORT_SVG;
+  g_autofree char *warning = NULL;
   QuoExportOptions options;
   g_autoptr (GError) error = NULL;
   g_auto (GStrv) written = NULL;
@@ -78,7 +80,7 @@ quo_window_save_drawing (QuoWindow *self, const char *path)
                          g_object_unref);
       return FALSE;
     }
-  options = options_for (format);
+  options = options_for (format, &warning);
   if (quo_draft_can_export (self->drafts[QUO_DRAFT_STRATEGY], path, &error)
       && quo_draft_can_export (self->drafts[QUO_DRAFT_SCENARIO], path, &error))
     written = quo_export_scene_to_file (scene, &options, path, &error);
@@ -86,6 +88,8 @@ quo_window_save_drawing (QuoWindow *self, const char *path)
     quo_window_show_error (self, error->message);
   else
     quo_window_confirm_export (self, (const char *const *) written);
+  if (written != NULL && warning != NULL)
+    quo_window_warn_of_export (self, warning);
   return written != NULL;
 }
 
@@ -119,8 +123,7 @@ quo_window_draw_in_use (QuoWindow *self)
   if (quo_window_place (self) == QUO_PLACE_PAGE && quo_run_page_shown_lesson (self->page) != NULL)
     return quo_learn_page_draw (quo_run_page_shown_lesson (self->page));
   if (quo_window_place (self) == QUO_PLACE_PAGE)
-    return quo_export_in_sight (
-      quo_pane_diagram_view (quo_run_page_active_pane (self->page)));
+    return quo_diagram_view_capture (quo_run_page_shown_view (self->page, NULL), TRUE, 0);
   return draw (self);
 }
 
@@ -129,7 +132,8 @@ on_copy_picture (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
   QuoWindow *self = user_data;
   g_autoptr (QuoScene) scene = quo_window_draw_in_use (self);
-  QuoExportOptions options = options_for (QUO_EXPORT_PNG);
+  g_autofree char *warning = NULL;
+  QuoExportOptions options = options_for (QUO_EXPORT_PNG, &warning);
   g_autoptr (GError) error = NULL;
   g_autoptr (GBytes) png = NULL;
   g_autoptr (GdkContentProvider) provider = NULL;
@@ -147,6 +151,8 @@ on_copy_picture (GSimpleAction *action, GVariant *parameter, gpointer user_data)
   provider = gdk_content_provider_new_for_bytes ("image/png", png);
   gdk_clipboard_set_content (gtk_widget_get_clipboard (GTK_WIDGET (self)), provider);
   quo_say (GTK_WIDGET (self), _ ("Image copied to the clipboard."));
+  if (warning != NULL)
+    quo_window_show_error (self, warning);
 }
 
 static void

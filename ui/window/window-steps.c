@@ -100,6 +100,7 @@ on_done (gpointer data, const GError *error, gpointer user_data)
       warn (window, result->failures);
       warn (window, result->omissions);
       warn (window, (char *[]){ result->warning, NULL });
+      warn (window, (char *[]){ result->glyph_warning, NULL });
     }
   gtk_window_destroy (GTK_WINDOW (((Progress *) user_data)->dialog));
 }

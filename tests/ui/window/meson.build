@@ -121,6 +121,30 @@ if gtk_x11_dep.found () and xvfb_run.found ()
       timeout: test_timeout,
     )
   endforeach
+
+  # It reads the clipboard, which all programs on a display share. The pointer starts in the
+  # middle of the screen, which is large enough to keep it off the windows.
+  capture_env = window_env
+  capture_env.set ('FONTCONFIG_FILE', meson.current_source_dir () / 'cantarell.conf')
+  capture_env.set ('FONTCONFIG_PATH', meson.project_source_root () / 'tests')
+  test (
+    'capture',
+    xvfb_run,
+    args: [
+      ['-n', '880', '-a', '-s', '-screen 0 3000x1800x24'],
+      executable (
+        'test-window-capture',
+        'capture-check.c',
+        'test-capture.c',
+        dependencies: [window_dep, test_common.partial_dependency (links: true)],
+      ),
+    ],
+    depends: quorate_cli,
+    suite: 'window',
+    env: capture_env,
+    protocol: 'tap',
+    timeout: test_timeout,
+  )
 endif
 
 # It starts the real program and kills it.

@@ -359,6 +359,41 @@ preview_warns_as_the_command_does (Fixture *fixture, gconstpointer data)
 }
 
 static void
+only_the_automatic_theme_follows_the_viewer (Fixture *fixture, gconstpointer data)
+{
+  g_autofree char *light = compare (fixture, open_dialog (fixture, "figure"), fixture->file, "");
+  QuoExportDialog *dialog = open_dialog (fixture, "figure");
+
+  choose (dialog, "theme", QUO_N_THEMES);
+
+  g_autofree char *automatic = compare (fixture, dialog, fixture->file, "--theme auto");
+
+  g_assert_null (strstr (light, "@media"));
+  g_assert_nonnull (strstr (automatic, "@media"));
+}
+
+static void
+missing_glyphs_are_reported (Fixture *fixture, gconstpointer data)
+{
+  g_autoptr (GFile) file = write_file (fixture, "tokyo.mmd", "sequenceDiagram\nA->>B: 東京\n");
+
+  open_file (fixture, file, NULL);
+  quo_pane_set_view (active_pane (fixture), "sequence");
+  wait_for_frames (fixture, 2);
+  do_action (fixture, "win.copy-picture");
+  g_assert_true (shows (fixture->window, "drawn as boxes"));
+
+  g_autoptr (QuoExportDialog) dialog = open_dialog (fixture, "active");
+
+  choose (dialog, "format", 0);
+  wait_until (shows (dialog, "drawn as boxes"));
+  choose (dialog, "format", 1);
+  wait_until (shows (dialog, "units, scalable"));
+  g_assert_false (shows (dialog, "drawn as boxes"));
+  gtk_window_destroy (GTK_WINDOW (dialog));
+}
+
+static void
 invalid_entries_are_refused (Fixture *fixture, gconstpointer data)
 {
   static const char *const cases[][3] = {
@@ -533,6 +568,8 @@ main (int argc, char **argv)
     { "controls-match-the-options", controls_match_the_options },
     { "stored-figure-is-the-same", stored_figure_is_the_same },
     { "preview-warns-as-the-command-does", preview_warns_as_the_command_does },
+    { "only-the-automatic-theme-follows-the-viewer", only_the_automatic_theme_follows_the_viewer },
+    { "missing-glyphs-are-reported", missing_glyphs_are_reported },
     { "invalid-entries-are-refused", invalid_entries_are_refused },
     { "dialog-fits-its-window", dialog_fits_its_window },
     { "steps-are-exported-in-each-format", steps_are_exported_in_each_format },

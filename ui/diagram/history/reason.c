@@ -6,6 +6,7 @@
 
 #include "diagram/history/models.h"
 #include "diagram/shared/wrap.h"
+#include "scene/capture.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -217,6 +218,7 @@ quo_history_add_button (QuoHistoryFrame *frame,
   QuoMetrics *metrics = frame->self->metrics;
   double width = quo_metrics_get_width (metrics, QUO_FONT_SMALL, 0, text) + 2 * BUTTON_ROOM;
   double left = x - align * width;
+  guint first = quo_scene_get_n_items (frame->scene);
 
   quo_scene_begin_group (frame->scene, QUO_STYLE_PANEL, id, text);
   quo_scene_add_rectangle (frame->scene,
@@ -231,6 +233,7 @@ quo_history_add_button (QuoHistoryFrame *frame,
                                .align = QUO_ALIGN_MIDDLE),
                       left + width / 2, y + BUTTON / 2 + 4, text);
   quo_scene_end_group (frame->scene);
+  quo_scene_mark_controls (frame->scene, first);
   return width;
 }
 
@@ -380,7 +383,11 @@ quo_history_draw_card (QuoHistoryFrame *frame)
                         QUO_HISTORY_MARGIN + CARD_PADDING + 20, y, card.title[i]);
   draw_lines (frame, card.sentence, card.n_sentence, QUO_STYLE_TEXT, card.line, &y);
   draw_lines (frame, card.notes, card.n_notes, QUO_STYLE_TEXT_MUTED, card.line, &y);
+  guint more = quo_scene_get_n_items (frame->scene);
   draw_lines (frame, card.more, card.n_more, QUO_STYLE_TEXT_MUTED, card.line, &y);
+  /* This paragraph is then the hint to select a model. */
+  if (frame->blame == NULL && frame->view->model == 0)
+    quo_scene_mark_controls (frame->scene, more);
   draw_lines (frame, card.basis, card.n_basis, QUO_STYLE_TEXT_MUTED, card.line, &y);
   quo_scene_end_group (frame->scene);
   add_show_message (frame, QUO_HISTORY_MARGIN + width - CARD_PADDING,

@@ -4,6 +4,8 @@
 
 #include "diagram/sequence/sequence-private.h"
 
+#include "scene/capture.h"
+
 /* Px. */
 #define HEIGHT  20.0
 #define CHEVRON 24.0 /* the room before the text */
@@ -70,6 +72,7 @@ draw_count (QuoSequenceFrame *frame, const QuoFoldRow *row, const char *text, co
                            box->x, box->y, box->width, box->height, box->height / 2);
   quo_scene_add_polyline (frame->scene, QUO_PEN (.style = style, .width = 1.5F),
                           quo_fold_quiet (frame->rows.fold, row)->is_open ? down : right, 3);
+  quo_scene_mark_controls (frame->scene, quo_scene_get_n_items (frame->scene) - 1);
   quo_scene_add_text (frame->scene, QUO_PEN (.style = style, .font = QUO_FONT_SMALL),
                       box->x + CHEVRON, y + 4, text);
   quo_scene_end_group (frame->scene);

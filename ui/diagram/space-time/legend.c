@@ -5,6 +5,7 @@
 #include "diagram/space-time/space-time-private.h"
 
 #include "diagram/shared/moment.h"
+#include "scene/capture.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -29,34 +30,36 @@ event_of (QuoSpaceTime *self,
            ? event : QUO_NO_EVENT;
 }
 
-/* The legend explains the stamps that the protocol has. A picture asks for no click. */
+/* The legend explains the stamps that the protocol has. */
 static const char *
-legend_text (QuoSpaceTime  *self,
-             const QuoView *view)
+legend_text (QuoSpaceTime *self)
 {
   const QuoPalette *palette = quo_trace_index_palette (self->index);
   gboolean has_stamps = quo_stamps_are_own (self->stamps) &&
                         (self->hidden & QUO_FIGURE_VECTORS) == 0;
   gboolean has_lamport = palette->lamport >= 0 && (self->hidden & QUO_FIGURE_LAMPORT) == 0;
-  gboolean is_picture = view->is_picture || view->is_whole;
-  gint64 counts[QUO_STAMPS_PARTICIPANTS_MAX];
 
   if (self->n_cells > 0 && g_hash_table_size (self->versions) > 0)
     return _("box: version vector and values; each sibling has a dot (write ID)");
   if (self->n_cells > 0)
-    return is_picture ? (has_stamps || has_lamport ? "" : NULL)
-                      : _("select an event to see its causal past");
+    return has_stamps || has_lamport ? "" : NULL;
   if (has_stamps && has_lamport)
-    return is_picture
-             ? _("number: Lamport timestamp · braces: vector clock")
-             : _("number: Lamport timestamp · braces: vector clock · select an event to see its "
-                 "causal past");
-  if (has_stamps)
-    return is_picture
-             ? _("braces: vector clock")
-             : _("braces: vector clock · select an event to see its causal past");
-  if (is_picture)
+    return _("number: Lamport timestamp · braces: vector clock");
+  return has_stamps ? _("braces: vector clock") : NULL;
+}
+
+/* Returns the usage hint that follows the legend in the window, or NULL. */
+static const char *
+hint_text (QuoSpaceTime  *self,
+           const QuoView *view)
+{
+  gint64 counts[QUO_STAMPS_PARTICIPANTS_MAX];
+
+  if (view->is_picture || view->is_whole ||
+      (self->n_cells > 0 && g_hash_table_size (self->versions) > 0))
     return NULL;
+  if (self->n_cells > 0 || legend_text (self) != NULL)
+    return _("select an event to see its causal past");
   return quo_trace_length (self->trace) > 0 && quo_stamps_get (self->stamps, 0, counts)
            ? _("select an event to see its vector clock and causal past, or two events to compare "
                "them")
@@ -74,7 +77,7 @@ quo_space_foot_height (QuoSpaceTime  *self,
 
   if (!quo_view_shows (view, QUO_FIGURE_LEGEND))
     return quo_space_cards_height (self, view);
-  if (!has_one && legend_text (self, view) == NULL)
+  if (!has_one && legend_text (self) == NULL && hint_text (self, view) == NULL)
     return 0;
   return quo_space_cards_height (self, view) + (has_two ? 2 * LINE + 10 : LINE + 6);
 }
@@ -134,7 +137,8 @@ static void
 draw_legend (QuoSpaceFrame *frame,
              double         y)
 {
-  const char *text = legend_text (frame->self, frame->view);
+  const char *text = legend_text (frame->self), *hint = hint_text (frame->self, frame->view);
+  const QuoPen pen = { .style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL };
   double x = INDENT;
 
   if (frame->selected != QUO_NO_EVENT)
@@ -147,9 +151,16 @@ draw_legend (QuoSpaceFrame *frame,
     }
   if (frame->has_colors)
     add_cell_entries (frame, &x, y);
-  if (frame->selected == QUO_NO_EVENT && text != NULL && x + 120 < frame->view->width)
-    quo_glyph_fit (frame->scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL),
-                   x, y, text, frame->view->width - x - INDENT);
+  if (frame->selected != QUO_NO_EVENT)
+    return;
+  if (text != NULL && *text != '\0' && x + 120 < frame->view->width)
+    x += GAP + quo_glyph_fit (frame->scene, &pen, x, y, text, frame->view->width - x - INDENT);
+
+  guint first = quo_scene_get_n_items (frame->scene);
+
+  if (hint != NULL && x + 120 < frame->view->width)
+    quo_glyph_fit (frame->scene, &pen, x, y, hint, frame->view->width - x - INDENT);
+  quo_scene_mark_controls (frame->scene, first);
 }
 
 /* "A at 120 ms {A:2}" */

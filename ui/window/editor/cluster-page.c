@@ -214,6 +214,13 @@ quo_cluster_page_set_theme (QuoClusterPage *self, QuoThemeKind theme)
   quo_diagram_view_set_theme (self->picture, theme);
 }
 
+QuoDiagramView *
+quo_cluster_page_view (QuoClusterPage *self)
+{
+  g_return_val_if_fail (QUO_IS_CLUSTER_PAGE (self), NULL);
+  return self->picture;
+}
+
 QuoClusterText *
 quo_cluster_page_text (QuoClusterPage *self)
 {

@@ -4,6 +4,7 @@
 /* The open scenario as a form, beside the picture that it makes, and as its text. */
 
 #include "scene/theme.h"
+#include "widget/diagram-view.h"
 #include "window/editor/cluster-text.h"
 
 G_BEGIN_DECLS
@@ -18,5 +19,6 @@ void            quo_cluster_page_set_theme (QuoClusterPage *self,
 void            quo_cluster_page_show_part (QuoClusterPage *self,
                                             const char     *part);
 QuoClusterText *quo_cluster_page_text      (QuoClusterPage *self);
+QuoDiagramView *quo_cluster_page_view      (QuoClusterPage *self);
 
 G_END_DECLS

@@ -49,14 +49,16 @@ struct _QuoExportDialog
   GtkWidget *export_button;
 
   QuoDocument *document;
-  QuoDiagramView *view;
+  GPtrArray *views;     /* of QuoDiagramView: those on screen; the first is the default */
+  QuoDiagramView *view; /* the one for the chosen picture */
   QuoSettings *settings;
   QuoScenario *scenario; /* owns the texts of @figures; or NULL */
   GArray *figures;       /* of QuoFigureSpec, by row of @source; NULL until the form is filled */
   guint n_figures;       /* the rows that precede the views */
-  gboolean was_stored;   /* the controls were last set from a stored figure */
-  guint controls;        /* bits of QuoExportControl */
-  QuoShownStep step;     /* the last row of @source, if it has a scene */
+  gboolean suggests_selection; /* the default of that check button for the chosen picture */
+  gboolean was_stored;         /* the controls were last set from a stored figure */
+  guint controls;              /* bits of QuoExportControl */
+  QuoShownStep step;           /* the last row of @source, if it has a scene */
   GtkNativeDialog *chooser;
 
   guint preview_source;

@@ -3,6 +3,7 @@
 #include "window/export/export-dialog-private.h"
 
 #include "base/file.h"
+#include "scene/capture.h"
 #include "widget/names.h"
 #include "widget/text-size.h"
 #include "window/common/alert.h"
@@ -30,6 +31,23 @@ get_choice (QuoExportDialog *self)
   return choice;
 }
 
+/* The selection is part of the picture on screen. Other pictures have it by default only if two
+ * events are selected, because their comparison is the subject. */
+static void
+suggest_selection (QuoExportDialog *self)
+{
+  QuoPictureChoice choice = get_choice (self);
+  gboolean is_suggested = quo_export_is_in_sight (self->view, &choice)
+                          || quo_document_second_selection (self->document) != 0;
+
+  gtk_widget_set_visible (GTK_WIDGET (self->selection),
+                          choice.step == NULL && quo_diagram_view_view (self->view)->selected != 0);
+  if (is_suggested == self->suggests_selection)
+    return;
+  self->suggests_selection = is_suggested;
+  gtk_check_button_set_active (self->selection, is_suggested);
+}
+
 void
 quo_export_dialog_changed (QuoExportDialog *self)
 {
@@ -44,6 +62,7 @@ quo_export_dialog_changed (QuoExportDialog *self)
   for (guint i = 0; i < QUO_EXPORT_N_CONTROLS; i++)
     if (((before ^ self->controls) & 1U << i) != 0)
       g_object_notify_by_pspec (G_OBJECT (self), props[i + 1]);
+  suggest_selection (self);
 
   gboolean is_valid = quo_export_form_read (self, &choice, NULL);
 
@@ -103,6 +122,8 @@ on_copied (gpointer data, const GError *error, gpointer user_data)
   gdk_clipboard_set_content (gtk_widget_get_clipboard (GTK_WIDGET (self)),
                              provider);
   quo_export_dialog_say (self, _ ("Image copied to the clipboard."), FALSE);
+  if (result->glyph_warning != NULL)
+    quo_export_dialog_say (self, result->glyph_warning, TRUE);
 }
 
 static void
@@ -301,7 +322,7 @@ quo_export_dialog_dispose (GObject *object)
   g_clear_pointer (&self->step.run, quo_run_unref);
   g_clear_object (&self->chooser);
   g_clear_object (&self->document);
-  g_clear_object (&self->view);
+  g_clear_pointer (&self->views, g_ptr_array_unref);
   g_clear_object (&self->settings);
   G_OBJECT_CLASS (quo_export_dialog_parent_class)->dispose (object);
 }
@@ -415,7 +436,9 @@ quo_export_dialog_present (GtkWindow *parent,
     = g_object_new (QUO_TYPE_EXPORT_DIALOG, "transient-for", parent, NULL);
 
   self->document = g_object_ref (document);
-  self->view = g_object_ref (view);
+  self->view = view;
+  self->views = g_ptr_array_new_with_free_func (g_object_unref);
+  quo_export_dialog_offer_view (self, view);
   self->settings = g_object_ref (settings);
   g_object_get (document, "scenario", &self->scenario, NULL);
   fit_to_parent (self, GTK_WIDGET (parent));
@@ -437,11 +460,18 @@ quo_export_dialog_select_figure (QuoExportDialog *self)
   gtk_drop_down_set_selected (self->source, 0);
 }
 
+/* Adds a view that is on screen. Choosing its diagram then exports what it shows. */
+void
+quo_export_dialog_offer_view (QuoExportDialog *self, QuoDiagramView *view)
+{
+  g_ptr_array_add (self->views, g_object_ref (view));
+}
+
 /* Adds a copy of a lesson's picture to the list of pictures. To be called at most once. */
 void
 quo_export_dialog_offer_step (QuoExportDialog *self, const QuoShownStep *step, gboolean is_selected)
 {
   self->step
-    = (QuoShownStep){ quo_export_copy_scene (step->scene), quo_run_ref (step->run), step->time };
+    = (QuoShownStep){ quo_scene_capture (step->scene), quo_run_ref (step->run), step->time };
   quo_export_form_add_step (self, is_selected);
 }

@@ -17,6 +17,8 @@ QuoExportDialog *quo_export_dialog_present (GtkWindow       *parent,
                                             QuoSettings     *settings);
 
 void             quo_export_dialog_select_figure (QuoExportDialog *self);
+void             quo_export_dialog_offer_view (QuoExportDialog    *self,
+                                               QuoDiagramView     *view);
 void             quo_export_dialog_offer_step (QuoExportDialog    *self,
                                                const QuoShownStep *step,
                                                gboolean            is_selected);

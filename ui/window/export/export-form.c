@@ -17,6 +17,9 @@ enum
   EXTENT_PAGES
 };
 
+/* The list of themes has this row after those of QuoThemeKind. */
+#define THEME_AUTOMATIC QUO_N_THEMES
+
 /* The rows of the list of formats. */
 static const struct
 {
@@ -230,6 +233,7 @@ quo_export_form_read (QuoExportDialog *self, QuoPictureChoice *ret_choice, GErro
 {
   guint row = gtk_drop_down_get_selected (self->format);
   guint extent = get_extent (self);
+  guint theme = gtk_drop_down_get_selected (self->theme);
   QuoFigureSpec *figure = &ret_choice->figure;
 
   *ret_choice = (QuoPictureChoice){
@@ -239,7 +243,8 @@ quo_export_form_read (QuoExportDialog *self, QuoPictureChoice *ret_choice, GErro
     .format = formats[row].format,
     .animation = { formats[row].animation, gtk_spin_button_get_value (self->duration) },
     .scale = gtk_spin_button_get_value (self->scale),
-    .theme = gtk_drop_down_get_selected (self->theme),
+    .theme = theme == THEME_AUTOMATIC ? QUO_THEME_LIGHT : theme,
+    .follows_viewer = theme == THEME_AUTOMATIC,
     .is_whole = extent != EXTENT_IN_SIGHT,
     .page = extent == EXTENT_SLIDES  ? "slide"
             : extent == EXTENT_PAGES ? "a4"
@@ -318,7 +323,8 @@ set_controls (QuoExportDialog *self, const QuoFigureSpec *figure)
   gtk_check_button_set_active (self->transparent, figure->is_transparent);
   if (figure->theme != NULL)
     quo_theme_kind_by_name (figure->theme, &theme);
-  gtk_drop_down_set_selected (self->theme, theme);
+  gtk_drop_down_set_selected (self->theme,
+                              g_strcmp0 (figure->theme, "auto") == 0 ? THEME_AUTOMATIC : theme);
 }
 
 /* A stored figure brings its own settings. The others share those that the user has made. */
@@ -327,6 +333,10 @@ quo_export_form_show_source (QuoExportDialog *self)
 {
   const QuoFigureSpec *figure = get_source (self);
 
+  self->view = self->views->pdata[0];
+  for (guint i = self->views->len; !is_figure (self) && i-- > 0;)
+    if (g_strcmp0 (figure->view, quo_diagram_view_diagram_class (self->views->pdata[i])->id) == 0)
+      self->view = self->views->pdata[i];
   if (figure->name != NULL || self->was_stored)
     set_controls (self, figure);
   self->was_stored = figure->name != NULL;
@@ -396,11 +406,6 @@ quo_export_form_fill (QuoExportDialog *self)
     if (g_str_equal (format, formats[i].setting))
       gtk_drop_down_set_selected (self->format, i);
   gtk_spin_button_set_value (self->scale, quo_settings_get_double (self->settings, "export-scale"));
-  /* Two events are selected to be compared, and the comparison is the picture. */
-  gtk_check_button_set_active (self->selection,
-                               quo_document_second_selection (self->document) != 0);
-  gtk_widget_set_visible (GTK_WIDGET (self->selection),
-                          quo_document_selection (self->document) != 0);
   quo_diagram_view_get_stretch (self->view, &from, &to);
   set_time (self->from, from);
   set_time (self->to, to);

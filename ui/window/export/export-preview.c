@@ -79,6 +79,9 @@ quo_export_dialog_list_warnings (QuoExportDialog *self,
                     "shorter time range"));
   for (guint i = 0; !result->is_overview && result->omissions[i] != NULL; i++)
     add_warning (warnings, separator, result->omissions[i]);
+  /* The preview is always a PNG, but an SVG uses the fonts of its viewer. */
+  if (result->glyph_warning != NULL && (choice.format != QUO_EXPORT_SVG || result->paths != NULL))
+    add_warning (warnings, separator, result->glyph_warning);
   return g_string_free (warnings, FALSE);
 }
 

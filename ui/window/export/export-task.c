@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* Turns what a view shows into an export request, and runs it as a job. The visible part of a
- * view is drawn at once, and only written by the job. */
+ * view is captured at once, and only written by the job. */
 
 #include "window/export/export-task.h"
 
 #include "document/reading.h"
 #include "run/record.h"
-#include "scene/finish.h"
+#include "scene/capture.h"
+#include "widget/diagram-view-capture.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -51,57 +52,11 @@ keep_text (Export *self, const char *text)
   return text != NULL ? g_string_chunk_insert (self->texts, text) : NULL;
 }
 
-/* What is in sight, drawn once more, with what is selected if that is wanted. */
-static QuoScene *
-draw_in_sight (QuoDiagramView *widget, gboolean has_selection, guint hidden)
-{
-  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
-  QuoScene *scene = quo_scene_new (metrics);
-  QuoView view = *quo_diagram_view_view (widget);
-
-  view.hovered = 0;
-  view.hidden = hidden;
-  view.is_picture = TRUE;
-  view.has_buttons = FALSE;
-  if (!has_selection)
-    {
-      view.selected = view.selected_second = 0;
-      view.emphasized = NULL;
-    }
-  quo_diagram_draw (quo_diagram_view_diagram (widget), &view, scene);
-  return scene;
-}
-
-/* Returns a copy with metrics of its own, which a job may change and paint. */
-QuoScene *
-quo_export_copy_scene (QuoScene *scene)
-{
-  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
-  QuoScene *copy = quo_scene_new (metrics);
-
-  quo_scene_set_size (copy, quo_scene_get_width (scene), quo_scene_get_height (scene));
-  quo_scene_set_title (copy, quo_scene_get_title (scene));
-  quo_scene_append (copy, scene, 0, 0);
-  return copy;
-}
-
 static gboolean
 shows_something (QuoDiagramView *widget)
 {
   return quo_diagram_view_diagram (widget) != NULL && quo_diagram_view_view (widget)->width > 0
          && quo_diagram_view_view (widget)->height > 0;
-}
-
-/**
- * quo_export_in_sight:
- *
- * Returns: (transfer full) (nullable): what @widget shows, without the selection; %NULL
- *   while it shows nothing
- */
-QuoScene *
-quo_export_in_sight (QuoDiagramView *widget)
-{
-  return shows_something (widget) ? draw_in_sight (widget, FALSE, 0) : NULL;
 }
 
 /**
@@ -213,14 +168,15 @@ export_new (QuoDocument *document,
     follow_widget (&self->request, widget, choice);
   if (choice->step != NULL)
     {
-      self->request.scene = quo_export_copy_scene (choice->step->scene);
+      self->request.scene = quo_scene_capture (choice->step->scene);
       self->request.filter = NULL;
       picture->time = choice->step->time;
     }
   else if (quo_export_is_in_sight (widget, choice))
-    self->request.scene = draw_in_sight (widget, choice->has_selection, picture->hidden);
+    self->request.scene = quo_diagram_view_capture (widget, choice->has_selection, picture->hidden);
   keep_texts (self);
-  self->request.options.theme = quo_theme_get (choice->theme);
+  self->request.options.theme = choice->follows_viewer ? NULL : quo_theme_get (choice->theme);
+  self->request.options.follows_viewer = choice->follows_viewer;
   self->request.options.agreed_path = self->request.path;
   picture->is_bare = view->is_bare;
   picture->selected = choice->has_selection ? view->selected : 0;
@@ -362,7 +318,7 @@ quo_export_preview (QuoDocument *document,
 static char *
 dump_in_sight (QuoDiagramView *widget, const QuoPictureChoice *choice, guint hidden)
 {
-  g_autoptr (QuoScene) scene = draw_in_sight (widget, choice->has_selection, hidden);
+  g_autoptr (QuoScene) scene = quo_diagram_view_capture (widget, choice->has_selection, hidden);
 
   return quo_scene_to_text (scene);
 }

@@ -25,6 +25,7 @@ typedef struct
   QuoExportFormat format;
   double          scale;
   QuoThemeKind    theme;
+  gboolean        follows_viewer; /* an SVG is light or dark as its viewer prefers */
   gboolean        is_whole; /* all of the run or the figure's times, not what the widget shows */
   const char     *page;     /* of a whole run, as in quo_export_set_page(); NULL: one picture */
   gboolean        has_selection; /* lit as in the window, and compared */
@@ -32,8 +33,6 @@ typedef struct
   QuoAnimation    animation; /* of a whole run; in memory it is its poster */
 } QuoPictureChoice;
 
-QuoScene *quo_export_copy_scene  (QuoScene               *scene);
-QuoScene *quo_export_in_sight    (QuoDiagramView         *widget);
 gboolean  quo_export_is_in_sight (QuoDiagramView         *widget,
                                   const QuoPictureChoice *choice);
 QuoJob   *quo_export_start       (QuoDocument            *document,

@@ -36,6 +36,9 @@ on_written (gpointer data, const GError *error, gpointer user_data)
     gtk_widget_activate_action (GTK_WIDGET (self), "win.exported", "^aay", result->paths);
   if (*warning != '\0')
     gtk_widget_activate_action (GTK_WIDGET (self), "win.export-warning", "s", warning);
+  if (result != NULL && result->glyph_warning != NULL)
+    gtk_widget_activate_action (GTK_WIDGET (self), "win.export-warning", "s",
+                                result->glyph_warning);
 }
 
 static void

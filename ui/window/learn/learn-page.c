@@ -474,7 +474,7 @@ QuoScene *
 quo_learn_page_draw (QuoLearnPage *self)
 {
   if (self->checked_run == NULL)
-    return quo_scene_ref (quo_lesson_pane_scene (self->pane, NULL));
+    return quo_lesson_pane_capture (self->pane);
 
   QuoScene *scene = quo_scene_new (self->state->metrics);
 

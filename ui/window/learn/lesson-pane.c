@@ -3,6 +3,7 @@
 #include "window/learn/lesson-pane.h"
 
 #include "diagram/network/pin.h"
+#include "scene/capture.h"
 #include "widget/mosaic.h"
 #include "widget/names.h"
 #include "widget/text-size.h"
@@ -87,6 +88,22 @@ quo_lesson_pane_scene (QuoLessonPane *self, double *ret_scale)
   self->view.selected = self->selected;
   quo_lesson_beat_draw (picture, &self->view, self->scene);
   return self->scene;
+}
+
+/* Returns a copy of the scene on screen, without the pointer's highlight. */
+QuoScene *
+quo_lesson_pane_capture (QuoLessonPane *self)
+{
+  guint64 hovered = self->hovered;
+
+  self->hovered = 0;
+  invalidate (self);
+
+  QuoScene *capture = quo_scene_capture (quo_lesson_pane_scene (self, NULL));
+
+  self->hovered = hovered;
+  invalidate (self);
+  return capture;
 }
 
 static void

@@ -18,5 +18,6 @@ G_DECLARE_FINAL_TYPE (QuoLessonPane, quo_lesson_pane, QUO, LESSON_PANE, GtkWidge
 void quo_lesson_pane_set_player (QuoLessonPane *self, QuoLessonPlayer *player);
 void quo_lesson_pane_set_theme (QuoLessonPane *self, QuoThemeKind theme);
 QuoScene *quo_lesson_pane_scene (QuoLessonPane *self, double *ret_scale);
+QuoScene *quo_lesson_pane_capture (QuoLessonPane *self);
 
 G_END_DECLS

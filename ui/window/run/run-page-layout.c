@@ -143,6 +143,24 @@ quo_run_page_investigate (QuoRunPage *self)
   quo_run_page_set_layout (self, self->tool);
 }
 
+/**
+ * quo_run_page_shown_view:
+ * @pane: (nullable): the preferred pane
+ *
+ * Returns: (transfer none): the view of @pane if it is on screen, or else the page's active view
+ */
+QuoDiagramView *
+quo_run_page_shown_view (QuoRunPage *self, QuoPane *pane)
+{
+  g_return_val_if_fail (QUO_IS_RUN_PAGE (self), NULL);
+
+  if (self->form != NULL && gtk_widget_get_mapped (GTK_WIDGET (quo_cluster_page_view (self->form))))
+    return quo_cluster_page_view (self->form);
+  if (pane == NULL || !gtk_widget_is_visible (GTK_WIDGET (pane)))
+    pane = quo_run_page_active_pane (self);
+  return quo_pane_diagram_view (pane);
+}
+
 static void
 pop_up_details (QuoRunPage *self, QuoDiagramView *view)
 {

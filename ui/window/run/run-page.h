@@ -36,6 +36,8 @@ void            quo_run_page_make_room    (QuoRunPage   *self,
 QuoPane        *quo_run_page_pane         (QuoRunPage   *self,
                                            guint         nth);
 QuoPane        *quo_run_page_active_pane  (QuoRunPage   *self);
+QuoDiagramView *quo_run_page_shown_view   (QuoRunPage   *self,
+                                           QuoPane      *pane);
 void            quo_run_page_toggle_only  (QuoRunPage   *self,
                                            guint         nth);
 QuoStoryStrip  *quo_run_page_story        (QuoRunPage   *self);

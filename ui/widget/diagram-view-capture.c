@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Captures a view for export. The code that draws the screen also draws the capture. */
+
+#include "widget/diagram-view-capture.h"
+
+#include "scene/capture.h"
+#include "widget/diagram-view-private.h"
+
+/* Hiding a part moves the others, so this scrolls @view to the time at which @shown begins. */
+static void
+keep_position (QuoDiagram *diagram, const QuoView *shown, QuoView *view)
+{
+  QuoStrip before, after;
+  double width = 0, height = 0;
+
+  if (quo_diagram_strip (diagram, shown, 0, 0, &before))
+    {
+      double *offset = before.is_sideways ? &view->x : &view->y;
+      QuoTime time = quo_diagram_time_at (diagram, shown, *offset + before.head);
+
+      if (*offset > 0 && time >= 0 && quo_diagram_strip (diagram, shown, time, 0, &before)
+          && quo_diagram_strip (diagram, view, time, 0, &after))
+        *offset = MAX (*offset + (after.from - before.from), 0);
+    }
+  quo_diagram_extent (diagram, view, &width, &height);
+  view->x = MIN (view->x, MAX (width - view->width, 0));
+  view->y = MIN (view->y, MAX (height - view->height, 0));
+}
+
+/**
+ * quo_diagram_view_capture:
+ * @has_selection: whether the selection stays highlighted
+ * @hidden: a set of #QuoFigurePart to hide, in addition to those that the view hides
+ *
+ * Returns: (transfer full) (nullable): the scene on screen, as from quo_scene_capture() and without
+ *   the pointer's highlight; %NULL while the view shows nothing
+ */
+QuoScene *
+quo_diagram_view_capture (QuoDiagramView *self, gboolean has_selection, guint hidden)
+{
+  g_return_val_if_fail (QUO_IS_DIAGRAM_VIEW (self), NULL);
+
+  if (quo_diagram_view_diagram (self) == NULL || self->view.width <= 0 || self->view.height <= 0)
+    return NULL;
+
+  const QuoView shown = self->view;
+
+  self->view.hovered = 0;
+  self->view.hidden |= hidden;
+  if (!has_selection)
+    self->view.selected = self->view.selected_second = 0;
+  if (self->view.hidden != shown.hidden || self->view.selected != shown.selected)
+    keep_position (self->diagram, &shown, &self->view);
+  quo_diagram_view_invalidate (self);
+
+  QuoScene *capture = quo_scene_capture (quo_diagram_view_scene (self));
+
+  self->view = shown;
+  quo_diagram_view_invalidate (self);
+  return capture;
+}
