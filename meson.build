@@ -54,6 +54,7 @@ gtk_dep = dependency (
 desktop_enabled = gtk_dep.found ()
 sourceview_dep = dependency (
   'gtksourceview-5',
+  version: '>= 5.4',
   required: get_option ('sourceview').disable_auto_if (not desktop_enabled),
 )
 
