@@ -4,6 +4,7 @@
 
 #include "run/exercised.h"
 #include "run/problems.h"
+#include "run/refusal.h"
 #include "run/run-private.h"
 #include "run/verdicts.h"
 #include "run/warnings.h"
@@ -80,6 +81,21 @@ add_idle_parts (GArray *caveats, QuoRun *run)
                      _ ("no expectation detected the bug in “fault”"));
 }
 
+/* After a fault, refusing a read is how a protocol keeps its model, so such a read tests it. */
+static guint
+count_refused_reads (QuoRun *run)
+{
+  const QuoOperations *o = quo_history_operations (quo_run_history (run));
+  guint32 fault = quo_find_first_fault (quo_run_trace (run));
+  guint n = 0;
+
+  for (guint32 i = 0; i < o->n; i++)
+    n += o->kind[i] == QUO_OPERATION_READ && o->call_event[i] > fault
+         && quo_run_is_refused (run, o->call_event[i]);
+
+  return n;
+}
+
 /* A rejected transaction or comparison is a result, and so is a failure that the scenario expects. */
 static void
 add_unsuccessful (GArray *caveats, QuoRun *run)
@@ -99,7 +115,8 @@ add_unsuccessful (GArray *caveats, QuoRun *run)
                && quo_trace_cause (quo_run_trace (run), o->call_event[i]) != QUO_NO_EVENT
                && (o->kind[i] == QUO_OPERATION_READ || o->kind[i] == QUO_OPERATION_WRITE
                    || o->outcome[i] == QUO_OUTCOME_UNKNOWN);
-  if (matters && n_bad > 0 && !quo_run_has_item_with (run, "expect", "status"))
+  if (matters && n_bad > count_refused_reads (run)
+      && !quo_run_has_item_with (run, "expect", "status"))
     quo_caveats_add (caveats, QUO_CAVEAT_UNTESTED,
                      g_dngettext (GETTEXT_PACKAGE, "%u of %u operation did not succeed",
                                   "%u of %u operations did not succeed", n_ok + n_bad),
@@ -160,7 +177,7 @@ add_unobserved (GArray *caveats, QuoRun *run)
   guint32 fault = quo_find_first_fault (trace);
   char buffer[32];
 
-  if (answers.first == G_MAXUINT
+  if (answers.first == G_MAXUINT || count_refused_reads (run) > 0
       || (!quo_run_has_item_with (run, "expect", "model") && !quo_run_expects_fresh_values (run)))
     return;
   if (fault != QUO_NO_EVENT && answers.last_read < fault)

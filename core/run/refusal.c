@@ -5,15 +5,25 @@
 
 #include "run/refusal.h"
 
+#include "scenario/program.h"
+
 /* What happened between the invocation of an operation and its return, or the end of the run. */
 typedef struct
 {
   gboolean is_received;
   gboolean is_served;    /* a node sent a result, even if the client did not get it */
+  gboolean is_invalid;   /* a node failed it on receipt */
   gboolean is_denied;    /* the client got a response or timed out */
   gboolean is_in_flight; /* a message that the operation caused has not arrived */
   gboolean has_fault;    /* any message was lost, or any node crashed or paused */
 } Attempt;
+
+static gboolean
+is_receipt_from (QuoTrace *trace, guint32 event, guint client)
+{
+  return event != QUO_NO_EVENT && quo_trace_kind (trace, event) == QUO_EVENT_DELIVER
+         && quo_trace_node (trace, quo_trace_cause (trace, event)) == client;
+}
 
 static void
 add_message (Attempt *self, QuoTrace *trace, const QuoEvent *call, guint32 index, gboolean follows)
@@ -21,8 +31,12 @@ add_message (Attempt *self, QuoTrace *trace, const QuoEvent *call, guint32 index
   QuoEvent send;
 
   quo_trace_read (trace, index, &send);
-  if (send.what == QUO_MESSAGE_REPLY && send.to == call->node)
-    self->is_served |= send.values[0] == QUO_STATUS_OK && send.values[1] == call->values[0];
+  if (send.what == QUO_MESSAGE_REPLY && send.to == call->node && send.values[1] == call->values[0])
+    {
+      self->is_served |= send.values[0] == QUO_STATUS_OK;
+      self->is_invalid
+        |= send.values[0] == QUO_STATUS_FAILED && is_receipt_from (trace, send.cause, call->node);
+    }
   if (send.peer == QUO_NO_EVENT)
     self->is_in_flight |= follows;
   else if (send.node == call->node)
@@ -82,6 +96,11 @@ quo_run_is_refused (QuoRun *self, guint32 invocation)
 
   Attempt attempt = follow_attempt (trace, &call);
   gboolean has_fault = attempt.has_fault || quo_scenario_n_faults (quo_run_scenario (self)) > 0;
+
+  /* A built-in protocol fails an operation on receipt only if it cannot apply it at all. A program
+   * may also say that way that it is unavailable. */
+  if (attempt.is_invalid && !quo_scenario_has_programs (quo_run_scenario (self)))
+    return FALSE;
 
   return attempt.is_received && !attempt.is_served
          && (attempt.is_denied || (!attempt.is_in_flight && has_fault));

@@ -32,7 +32,7 @@ def text(*words, **options):
 def refused_read_tells_the_fix_from_the_bug():
     file = 'refused-read.json'
     cli('run', file, '--set=options.reads=local', status=3)
-    contains(text('run', file), 'Holds: linearizable')
+    assert text('run', file).startswith('Passed: 1 expectation met')
     cli('run', write_variant('s.json', file, expect=[{'invariant': 'read-latest'}]))
     # C is the leader under some seeds, and then leaves the read unanswered.
     for timeout in ('1s', '1min'):
@@ -50,6 +50,13 @@ def read_that_tests_nothing_is_no_evidence():
         report = cli('run', 'refused-read.json', *(f'--set={each}' for each in settings), '-fjson',
                      status=3).json
         assert report['expectations'][0]['unexercised'], settings
+
+
+def operation_of_another_data_type_is_no_evidence():
+    cli('run', write({'protocol': 'replicated-register', 'nodes': ['A', 'B'], 'until': '2s',
+                      'clients': ['alice'], 'expect': [{'invariant': 'no-resurfacing'}],
+                      'script': [{'at': '1s', 'do': 'add', 'client': 'alice', 'value': 1}]}),
+        status=3)
 
 
 def unexercised_scenario_keeps_its_statuses():
@@ -241,6 +248,7 @@ def sweep_agrees_with_the_listed_events():
 sys.exit(run_claims('/app/outcomes', [
     refused_read_tells_the_fix_from_the_bug,
     read_that_tests_nothing_is_no_evidence,
+    operation_of_another_data_type_is_no_evidence,
     unexercised_scenario_keeps_its_statuses,
     bundled_bugs_pass_once_removed,
     expected_violation_is_listed_without_failing,
