@@ -202,6 +202,21 @@ find_box (QuoScene *scene, guint index, QuoPoint anchor, double height)
   return NULL;
 }
 
+/* Returns how far @letters reach beyond a rounded corner of @box. */
+static double
+corner_excess (QuoScene *scene, const QuoItem *box, QuoBox letters)
+{
+  if (box->primitive != QUO_PRIMITIVE_RECTANGLE)
+    return 0;
+
+  const QuoPoint *p = quo_scene_points (scene, box);
+  double radius = p[2].x;
+  double x = radius - fminf (letters.x - p[0].x, p[0].x + p[1].x - letters.x - letters.width);
+  double y = radius - fminf (letters.y - p[0].y, p[0].y + p[1].y - letters.y - letters.height);
+
+  return x > 0 && y > 0 ? hypot (x, y) - radius : 0;
+}
+
 void
 check_text_boxes (const char *name, QuoScene *scene, gboolean scrolls_sideways)
 {
@@ -228,6 +243,10 @@ check_text_boxes (const char *name, QuoScene *scene, gboolean scrolls_sideways)
       double excess = fmax (fmaxf (box->left - line.x, line.x + line.width - box->right),
                             fmax (box->top - (at.y - CAP_HEIGHT * size), at.y - box->bottom));
 
+      line.height = (float) (CAP_HEIGHT * size);
+      line.y = at.y - line.height;
+      if (corner_excess (scene, box, line) > TOLERANCE / 3)
+        FAIL (name, "“%s” crosses a corner of its box", quo_scene_get_text (scene, i));
       if (excess > TOLERANCE)
         FAIL (name, "“%s” at %.0f,%.0f leaves its %s box by %.1f px", quo_scene_get_text (scene, i),
               at.x, at.y, quo_style_get_name (box->style), excess);

@@ -41,10 +41,12 @@ draw_crown (QuoScene *scene, double x, double y)
                          points, G_N_ELEMENTS (points));
 }
 
-/* A leader's badge is filled. The others have an outline in the colour of their role or term. */
+/* A leader's badge is filled. The others have an outline in the colour of their role or term.
+ * A badge that its @content fills has smaller corners. */
 static void
-draw_badge (QuoSequenceFrame *frame, const Head *head, gboolean is_leading, double width)
+draw_badge (QuoSequenceFrame *frame, const Head *head, gboolean is_leading, double content)
 {
+  double width = MIN (content + 2 * BADGE_PADDING, head->room + 4);
   const QuoPalette *palette = quo_trace_index_palette (frame->self->index);
   double height = head->has_second_line ? frame->head - 3 : 24;
   QuoPen pen = { .style = QUO_STYLE_PANEL, .width = 1 };
@@ -68,7 +70,7 @@ draw_badge (QuoSequenceFrame *frame, const Head *head, gboolean is_leading, doub
   pen.id = quo_thing_id (QUO_THING_PARTICIPANT, head->participant);
   quo_scene_add_rectangle (frame->scene, &pen,
                            quo_sequence_x (frame, head->participant) - width / 2,
-                           (frame->head - height) / 2, width, height, 12);
+                           (frame->head - height) / 2, width, height, MIN (width - content, 12));
 }
 
 /* Returns FALSE if the name needs no second line, or there is no room for one. */
@@ -95,7 +97,7 @@ draw_long_head (QuoSequenceFrame *frame, Head head)
     width = MAX (width, quo_metrics_get_width (self->metrics, pen.font, 0, lines[i]));
   head.has_second_line = TRUE;
   quo_scene_begin_group (frame->scene, QUO_STYLE_HEAD, 0, name);
-  draw_badge (frame, &head, FALSE, MIN (width + 2 * BADGE_PADDING, head.room + 4));
+  draw_badge (frame, &head, FALSE, width);
   for (guint i = 0; lines[i] != NULL; i++)
     quo_scene_add_text (frame->scene, &pen, quo_sequence_x (frame, head.participant), 15 + 14 * i,
                         lines[i]);
@@ -135,8 +137,7 @@ draw_head (QuoSequenceFrame *frame, const Head *head)
 
   quo_scene_begin_group (frame->scene, QUO_STYLE_HEAD, 0, name);
   if (has_badge)
-    draw_badge (frame, head, is_leading,
-                MIN (MAX (width + crown, value) + 2 * BADGE_PADDING, head->room + 4));
+    draw_badge (frame, head, is_leading, MAX (width + crown, value));
   if (crown > 0)
     draw_crown (frame->scene, x - (width + crown) / 2, y);
   quo_scene_add_text (frame->scene, &pen, x + crown / 2, y, text);
