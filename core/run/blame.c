@@ -420,7 +420,7 @@ tell (const Search *self,
                       "node was lost at %s (%s)")
                   : _("%s responded at %s; the message carrying the write to that node was lost "
                       "at %s (%s)"),
-        node, answered, then, quo_describe_loss (loss.what));
+        node, answered, then, quo_describe_loss (self->trace, &loss));
     case QUO_EVENT_CRASH:
     case QUO_EVENT_DISK_LOST:
       for (guint32 i = event; i < self->answer; i++)

@@ -21,6 +21,7 @@
 #include "run/traits.h"
 #include "sim/describe.h"
 #include "sim/label.h"
+#include "sim/links.h"
 #include "sim/trace-annotations.h"
 #include "sim/trace-outline.h"
 
@@ -85,6 +86,7 @@ struct _QuoRule
   QuoMap turns;         /* the turning points of the whole run */
   QuoMap seen;          /* outcomes since the last turning point */
   QuoMap seen_workload; /* those of the workload; a scripted operation does not renew them */
+  QuoMap unrepaired;    /* nodes, or G_MAXUINT for the network, whose last fault was news */
   QuoMap lost;          /* links that lost a message since the last fault */
   guint32 workload_since;
   QuoTime next_sample; /* QUO_TIME_NEVER if the run has an end */
@@ -238,14 +240,28 @@ judge_action (QuoRule *self, guint32 event)
         !has_effect || quo_trace_kind (trace, event + 1) != QUO_EVENT_INVOKE);
 }
 
-/* A fault that the script lists again is news. One that repeats by itself is context. */
+static gboolean
+is_repair (QuoTrace *trace, const QuoEvent *fault)
+{
+  if (fault->kind != QUO_EVENT_LINKS)
+    return fault->kind == QUO_EVENT_RESTART || fault->kind == QUO_EVENT_RESUME;
+
+  return fault->what > QUO_LINKS_HEAL ? fault->values[0] == 0 : quo_links_is_repair (trace, fault);
+}
+
+/* A fault that the script lists again is news. One that repeats by itself is context, but the
+ * repair that follows news is news too. */
 static void
 judge_fault (QuoRule *self, guint32 event)
 {
   QuoEvent fault;
 
+  if (quo_trace_is_void (self->marks.trace, event))
+    return;
   quo_trace_read (self->marks.trace, event, &fault);
 
+  gboolean is_onset = !is_repair (self->marks.trace, &fault);
+  gboolean is_awaited = !is_onset && quo_map_remove (&self->unrepaired, fault.node);
   g_autofree gint64 *rows = quo_event_rows (&fault);
   gint64 key = make_key (NEWS_EVENT, fault.node, fault.what, fault.kind);
 
@@ -253,11 +269,13 @@ judge_fault (QuoRule *self, guint32 event)
   key = mix_values (key, rows, (gsize) fault.n_rows * fault.row_width);
   if (add (&self->turns, key))
     turn (self, event, TRUE);
-  if (!add (&self->seen, key))
+  if (!add (&self->seen, key) && !is_awaited)
     {
       quo_levels_raise (&self->levels, event, QUO_LEVEL_CONTEXT);
       return;
     }
+  if (is_onset)
+    add (&self->unrepaired, fault.node);
   quo_levels_raise (&self->levels, event, QUO_LEVEL_SUBJECT);
   quo_map_clear (&self->lost);
 }
@@ -797,6 +815,7 @@ quo_rule_free (QuoRule *self)
   quo_map_clear (&self->seen);
   quo_map_clear (&self->seen_workload);
   quo_map_clear (&self->lost);
+  quo_map_clear (&self->unrepaired);
   g_free (self);
 }
 

@@ -282,7 +282,7 @@ tell_loss (Chain   *self,
   add (self, QUO_WHY_MISSING, loss,
        g_strdup_printf (_("“%s” from %s did not reach %s at %s: %s"), message,
                         name_of (self, event.to, from), name_of (self, event.node, to),
-                        time, quo_describe_loss ((QuoLoss) event.what)));
+                        time, quo_describe_loss (self->trace, &event)));
 }
 
 /* Whether @event follows closely from a request that @step sent. */

@@ -50,17 +50,22 @@ quo_event_kind_name (QuoEventKind kind)
 
 /**
  * quo_describe_loss:
- * @loss: a reason
+ * @trace: a trace
+ * @loss: the loss of one of its messages
  *
  * Returns: (transfer none): why a message did not arrive, in a word or two,
  *   translated
  */
 const char *
-quo_describe_loss (QuoLoss loss)
+quo_describe_loss (QuoTrace       *trace,
+                   const QuoEvent *loss)
 {
-  g_return_val_if_fail (loss < QUO_N_LOSSES, "");
+  g_return_val_if_fail (loss->what < QUO_N_LOSSES, "");
 
-  return g_dpgettext2 (GETTEXT_PACKAGE, "loss", loss_texts[loss]);
+  if (quo_links_is_cut_only (trace, loss))
+    return _("link cut");
+
+  return g_dpgettext2 (GETTEXT_PACKAGE, "loss", loss_texts[loss->what]);
 }
 
 /* Fills a participant's name into words with one place for it. */
@@ -119,8 +124,8 @@ describe_loss (QuoTrace       *trace,
   tell_of (_(" to %s"), trace, send.to, out);
   g_string_append (out, ": ");
   if (event->what == QUO_LOSS_DOWN)
-    g_string_append_printf (out, "%s, ", quo_describe_loss (QUO_LOSS_DROPPED));
-  g_string_append (out, quo_describe_loss (event->what));
+    g_string_append_printf (out, "%s, ", C_("loss", "dropped"));
+  g_string_append (out, quo_describe_loss (trace, event));
 }
 
 static void
@@ -176,6 +181,10 @@ describe_links (QuoTrace       *trace,
       tell_of (event->what == QUO_LINKS_CUT ? _("cut link from %s") : _("restore link from %s"),
                trace, event->values[0], out);
       tell_of (_(" to %s"), trace, event->values[1], out);
+      if (quo_trace_is_void (trace, event->index))
+        g_string_append_printf (out, " (%s)", _("it was not cut"));
+      else if (quo_links_stay_partitioned (trace, event->index, event->index))
+        g_string_append_printf (out, " (%s)", _("a partition still blocks it"));
       break;
     case QUO_LINKS_LOSS:
     case QUO_LINKS_NODE_LOSS:
@@ -210,6 +219,8 @@ quo_describe_link_changes (QuoTrace *trace, guint32 first, guint32 last, guint n
     return g_strdup (event.what == QUO_LINKS_HEAL ? _ ("network heals") : _ ("partition"));
   if (event.what != QUO_LINKS_CUT && event.what != QUO_LINKS_RESTORE)
     return g_strdup (event.values[0] > 0 ? _ ("message loss") : _ ("message loss ends"));
+  if (quo_links_stay_partitioned (trace, first, last))
+    return g_strdup (_ ("cut ends, partition remains"));
 
   gint64 from = event.values[0], to = event.values[1];
   gboolean is_cut = event.what == QUO_LINKS_CUT;
@@ -515,7 +526,7 @@ quo_describe_send (QuoTrace       *trace,
     {
       QuoEvent loss;
       quo_trace_read (trace, arrival, &loss);
-      g_string_append_printf (text, ", %s", quo_describe_loss (loss.what));
+      g_string_append_printf (text, ", %s", quo_describe_loss (trace, &loss));
     }
   return g_string_free (g_steal_pointer (&text), FALSE);
 }

@@ -25,7 +25,8 @@ void quo_describe_fallback (QuoTrace *trace, const QuoEvent *fallback, GString *
 void quo_describe_event (QuoTrace *trace, const QuoEvent *event, GString *out);
 char *quo_describe_link_changes (QuoTrace *trace, guint32 first, guint32 last, guint n);
 char *quo_describe_send (QuoTrace *trace, const QuoEvent *send, guint32 arrival);
-const char *quo_describe_loss      (QuoLoss          loss);
+const char *quo_describe_loss      (QuoTrace        *trace,
+                                    const QuoEvent  *loss);
 const char *quo_event_kind_id      (QuoEventKind     kind);
 const char *quo_event_kind_name    (QuoEventKind     kind);
 void quo_describe_with_node (QuoTrace *trace, guint32 index, GString *out);

@@ -8,7 +8,6 @@
 
 #include "sim/outside.h"
 #include "sim/sim-private.h"
-#include "sim/trace-annotations.h"
 
 typedef struct _Entry Entry;
 
@@ -216,8 +215,7 @@ expire_cut (QuoSim *self, const QuoFault *fault)
       if (held_until (&self->faults.cuts, link_of (fault, i)) > self->now)
         continue;
       /* Stored digests include this event even if the link was restored earlier. */
-      if (!quo_map_remove (&self->faults.cuts, link_of (fault, i)))
-        quo_trace_mark_void (self->trace, quo_trace_length (self->trace));
+      quo_map_remove (&self->faults.cuts, link_of (fault, i));
       set_cut (self, link_of (fault, i), FALSE, fault->cause);
       n++;
     }

@@ -3,6 +3,79 @@
 #include "sim/links.h"
 
 #include "sim/trace-annotations.h"
+#include "sim/trace-private.h"
+
+/* Writes the kind of the change that the simulation has just appended. */
+void
+quo_links_record (QuoTrace *trace, QuoLinksChange change)
+{
+  guint32 event = quo_trace_length (trace) - 1;
+
+  quo_trace_put (trace, change);
+  trace->has_cuts |= change == QUO_LINKS_CUT;
+  if (change != QUO_LINKS_PARTITION && change != QUO_LINKS_HEAL)
+    return;
+  if (trace->splits == NULL)
+    trace->splits = g_array_new (FALSE, FALSE, sizeof event);
+  g_array_append_val (trace->splits, event);
+}
+
+/* Whether a simulated partition separates two participants at @event. */
+static gboolean
+separates (QuoTrace *trace, guint32 event, gint64 one, gint64 other)
+{
+  guint low = 0, high = trace->splits != NULL ? trace->splits->len : 0;
+  QuoEvent split;
+
+  while (low < high)
+    {
+      guint middle = (low + high) / 2;
+
+      if (g_array_index (trace->splits, guint32, middle) < event)
+        low = middle + 1;
+      else
+        high = middle;
+    }
+  if (low == 0)
+    return FALSE;
+  quo_trace_read (trace, g_array_index (trace->splits, guint32, low - 1), &split);
+
+  g_autofree gint64 *groups = quo_event_rows (&split);
+
+  return split.what == QUO_LINKS_PARTITION && groups[one] != groups[other];
+}
+
+/* Whether a cut link, and no partition, has caused @loss. */
+gboolean
+quo_links_is_cut_only (QuoTrace *trace, const QuoEvent *loss)
+{
+  if (loss->what != QUO_LOSS_CUT || !trace->has_cuts)
+    return FALSE;
+
+  guint sender = quo_trace_node (trace, loss->cause);
+
+  return !separates (trace, loss->cause, sender, loss->node)
+         && !separates (trace, loss->index, sender, loss->node);
+}
+
+/* Whether the events from @first to @last restore a link that a partition goes on blocking. */
+gboolean
+quo_links_stay_partitioned (QuoTrace *trace, guint32 first, guint32 last)
+{
+  guint32 settled = quo_trace_find (trace, quo_trace_time (trace, last));
+
+  for (guint32 i = first; i <= last; i++)
+    {
+      QuoEvent event;
+
+      quo_trace_read (trace, i, &event);
+      if (event.kind == QUO_EVENT_LINKS && event.what == QUO_LINKS_RESTORE
+          && separates (trace, settled, event.values[0], event.values[1]))
+        return TRUE;
+    }
+
+  return FALSE;
+}
 
 /* Whether @change puts all participants into one group. Only a heal also restores cut links. */
 gboolean

@@ -8,6 +8,9 @@
 
 G_BEGIN_DECLS
 
+void quo_links_record (QuoTrace *trace, QuoLinksChange change);
+gboolean quo_links_is_cut_only (QuoTrace *trace, const QuoEvent *loss);
+gboolean quo_links_stay_partitioned (QuoTrace *trace, guint32 first, guint32 last);
 gboolean quo_links_unites (const QuoEvent *change);
 gboolean quo_links_is_repair (QuoTrace *trace, const QuoEvent *change);
 gboolean quo_links_undoes (const QuoEvent *change, const QuoEvent *onset);

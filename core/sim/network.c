@@ -2,6 +2,7 @@
 
 /* What becomes of a message: when it arrives, or where and why it is lost. */
 
+#include "sim/links.h"
 #include "sim/sim-private.h"
 #include "sim/trace-annotations.h"
 
@@ -575,9 +576,12 @@ quo_network_partition (QuoSim  *self,
 {
   g_free (self->groups);
   self->groups = groups;
+  /* Adjoining faults leave the network whole for no time. */
+  if (self->plain_heal != 0 && quo_trace_time (self->trace, self->plain_heal) == self->now)
+    quo_trace_mark_void (self->trace, self->plain_heal);
   self->n_partitions++;
   quo_sim_append (self, QUO_EVENT_LINKS, G_MAXUINT, cause);
-  quo_trace_put (self->trace, QUO_LINKS_PARTITION);
+  quo_links_record (self->trace, QUO_LINKS_PARTITION);
   for (guint i = 0; i < self->n_participants; i++)
     quo_trace_put (self->trace, groups[i]);
 }
@@ -605,12 +609,12 @@ quo_network_cut (QuoSim   *self,
     self->cuts = g_hash_table_new_full (g_int64_hash, g_int64_equal, g_free, NULL);
   if (is_cut)
     g_hash_table_add (self->cuts, g_memdup2 (&pair, sizeof pair));
-  else
-    g_hash_table_remove (self->cuts, &pair);
+  else if (!g_hash_table_remove (self->cuts, &pair))
+    quo_trace_mark_void (self->trace, quo_trace_length (self->trace));
   if (g_hash_table_size (self->cuts) == 0)
     g_clear_pointer (&self->cuts, g_hash_table_unref);
   quo_sim_append (self, QUO_EVENT_LINKS, G_MAXUINT, cause);
-  quo_trace_put (self->trace, is_cut ? QUO_LINKS_CUT : QUO_LINKS_RESTORE);
+  quo_links_record (self->trace, is_cut ? QUO_LINKS_CUT : QUO_LINKS_RESTORE);
   quo_trace_put (self->trace, from);
   quo_trace_put (self->trace, to);
 }
@@ -661,11 +665,13 @@ void
 quo_network_heal (QuoSim  *self,
                   guint32  cause)
 {
+  if (self->groups != NULL && self->cuts == NULL)
+    self->plain_heal = quo_trace_length (self->trace);
   g_clear_pointer (&self->groups, g_free);
   g_clear_pointer (&self->cuts, g_hash_table_unref);
   self->n_partitions++;
   quo_sim_append (self, QUO_EVENT_LINKS, G_MAXUINT, cause);
-  quo_trace_put (self->trace, QUO_LINKS_HEAL);
+  quo_links_record (self->trace, QUO_LINKS_HEAL);
 }
 
 /**

@@ -410,6 +410,7 @@ struct _QuoSim
   guint32               n_scanned; /* events that traps have searched for sends */
   GHashTable           *tampered; /* send -> QuoTamper */
   QuoFaultSet           faults;
+  guint32               plain_heal; /* the latest event that ended a partition and no cut, or 0 */
   guint                 n_down;
   QuoOutcomes           outcomes;
 

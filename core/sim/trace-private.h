@@ -68,6 +68,8 @@ struct _QuoTrace
   QuoMap                void_events;
   QuoMap                delayed_sends;
   QuoMap                easings;
+  GArray               *splits;   /* guint32: the simulated partitions and heals, or NULL */
+  gboolean              has_cuts; /* a simulated link was ever cut */
   QuoMap                strikes; /* event -> QuoStrike */
   QuoMap                waits; /* see waits.c */
   GArray               *polls; /* QuoPoll, or NULL; see card-spec.c */

@@ -105,7 +105,7 @@ def state(script, slot, node):
     return 'paused' if holds(script, slot, lambda f: does(f, 'pause'), ends_pause) else 'up'
 
 
-def is_blocked(script, slot, link):
+def is_blocked(script, slot, link, verbs=('partition', 'isolate', 'cut')):
     def names_link(action):
         ends = action['from'], action['to']
         return ends == link or (ends[::-1] == link and not action.get('one-way'))
@@ -121,12 +121,12 @@ def is_blocked(script, slot, link):
         return action['do'] == 'heal' or ((fault['do'], action['do']) == ('cut', 'restore')
                                           and names_link(action))
 
-    return holds(script, slot, separates, ends)
+    return holds(script, slot, lambda fault: fault['do'] in verbs and separates(fault), ends)
 
 
 def fate(script, slot, link):
     if is_blocked(script, slot, link):
-        return 'blocked'
+        return 'blocked' if is_blocked(script, slot, link, ('partition', 'isolate')) else 'link'
     latest = {fault.get('node'): fault['amount'] for fault in script
               if fault['do'] == 'loss' and start(fault) <= slot < end(fault)}
     if any(latest.get(target) for target in (None, *link)):
@@ -154,6 +154,12 @@ def check_against_model(script):
                 for slot in range(N_SLOTS) for one in NODES for other in NODES
                 if one != other and state(script, slot, one) == 'up'}
     assert found == expected, (json.dumps(probe(script)), sorted(found ^ expected))
+    for event in report['events']:
+        if match := re.fullmatch(r'restore link from (.) to (.)( \(a partition.*)?', event['text']):
+            slot, link = event['time'] // 10**6 // SLOT, (match[1], match[2])
+            is_new = any(action['do'] == 'cut' and start(action) == slot for action in script)
+            assert is_new or is_blocked(script, slot - 1, link, ('cut',)), (script, event)
+            assert bool(match[3]) == (fate(script, slot, link) == 'blocked'), (script, event)
     return report
 
 
@@ -232,6 +238,37 @@ def pictures_show_the_cut_that_remains():
     assert 'cut since 1' in late and 'since 2' not in late, late
 
 
+def figure_text(*faults, view='figure'):
+    script = [act(5, 'write', client='alice', value=1), act(42, 'write', client='alice', value=2),
+              act(65, 'read', client='bob'), *faults]
+    svg = call('export', {**probe(script), 'protocol': 'primary-backup', 'until': '10s',
+                          'options': {'replication': 'asynchronous', 'reads': 'local',
+                                      'fail-over': 'manual'},
+                          'clients': [{'id': 'alice', 'at': 'A'}, {'id': 'bob', 'at': 'B'}]},
+               '--view', view, '-o', '-').stdout
+    return ' '.join(' '.join(re.findall(r'>([^<]+)</text>', svg)).split())
+
+
+def figures_tell_only_repairs_that_take_effect():
+    text = figure_text(act(10, 'isolate', 10, node='B', every='1s', until='6s'))
+    assert text.count('heals') == 1 and text.rindex('separates') < text.index('heals'), text
+    text = figure_text(act(10, 'isolate', 5, node='B', every='1s', until='6s'))
+    assert text.rindex('separates') < text.rindex('heals'), text
+    for repair in act(35, 'restore', **A_B), act(30, 'cut', 5, **A_B):
+        text = figure_text(act(10, 'isolate', node='B'), repair)
+        assert 'separates' in text and 'restored' not in text, text
+
+
+def figures_tell_overlapping_losses_apart():
+    text = figure_text(act(10, 'loss', 70, amount=1), act(20, 'loss', 10, amount=.2))
+    assert '100 % of messages are lost (3 s – 8 s)' in text and 'loss ends' in text, text
+
+
+def history_names_two_way_cuts_and_loss():
+    text = figure_text(act(4, 'cut', 30, **A_B), act(50, 'loss', 30, amount=.2), view='history')
+    assert 'A ↔ B cut' in text and 'from B to A' not in text and '20 % of' in text, text
+
+
 def only_a_changed_run_says_so():
     digests = (CASES / 'digests.txt').read_text(encoding='utf-8').split()
     changes = []
@@ -283,6 +320,8 @@ if __name__ == '__main__':
         random_scripts_match_the_interval_model, verdicts_are_right,
         random_faults_leave_scripted_ones_alone, scripted_chaos_runs_the_same,
         a_loss_is_blamed_on_its_own_fault, pictures_show_the_cut_that_remains,
+        figures_tell_only_repairs_that_take_effect, figures_tell_overlapping_losses_apart,
+        history_names_two_way_cuts_and_loss,
         only_a_changed_run_says_so, saving_ends_the_warning, recording_replays_by_its_own_rules,
         remove_at_a_cache_keeps_its_meaning,
     ]))

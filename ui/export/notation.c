@@ -193,7 +193,7 @@ put_message (Writer         *self,
     g_string_append (text, _(", in flight"));
   else if (end->kind == QUO_EVENT_LOSE)
     {
-      g_string_append_printf (text, ", %s", quo_describe_loss (end->what));
+      g_string_append_printf (text, ", %s", quo_describe_loss (self->trace, end));
       arrow = 2;
     }
   if (quo_is_duplicate (self->trace, end->index))

@@ -83,13 +83,36 @@ add_partition (QuoFigureLayout *self, const QuoEvent *event, guint32 repair)
   return TRUE;
 }
 
+/* Losses of different rates or targets share one line, so each of their labels has its period. */
+static char *
+describe_loss (const QuoFigureLayout *self, const QuoEvent *event, guint32 repair)
+{
+  QuoTrace *trace = self->story->trace;
+  g_autofree char *text = quo_figure_event_label (trace, event->index);
+  gboolean has_others = FALSE;
+  QuoEvent other;
+
+  for (guint i = 0; !has_others && quo_figure_read_link_change (self, i, &other); i++)
+    has_others = other.what > QUO_LINKS_HEAL && other.values[0] > 0
+                 && (other.what != event->what || other.values[0] != event->values[0]
+                     || (other.what == QUO_LINKS_NODE_LOSS && other.values[1] != event->values[1]));
+  if (!has_others)
+    return g_steal_pointer (&text);
+
+  g_autofree char *from = quo_time_format_short (event->time, 4);
+  g_autofree char *to
+    = repair != QUO_NO_EVENT ? quo_time_format_short (quo_trace_time (trace, repair), 4) : NULL;
+
+  return g_strdup_printf ("%s (%s – %s)", text, from, to != NULL ? to : "…");
+}
+
 /* A time of message loss is a dotted line below the lanes. */
 static void
 add_loss (QuoFigureLayout *self, const QuoEvent *event, guint32 repair)
 {
   QuoFigureCut cut = { self->participants->len - 1, quo_figure_moment (self, event->index),
                        quo_figure_moment (self, repair), TRUE };
-  g_autofree char *text = quo_figure_event_label (self->story->trace, event->index);
+  g_autofree char *text = describe_loss (self, event, repair);
   gboolean is_named = FALSE;
 
   for (guint i = 0; i < self->cuts->len; i++)
@@ -104,7 +127,8 @@ add_loss (QuoFigureLayout *self, const QuoEvent *event, guint32 repair)
 static char *
 describe_changes (const QuoFigureLayout *self, const QuoEvent *event, guint32 last, guint n)
 {
-  if (!self->lists_links || event->what == QUO_LINKS_HEAL || n > 2 * QUO_FIGURE_LINKS_MAX)
+  if (!self->lists_links || event->what == QUO_LINKS_HEAL || n > 2 * QUO_FIGURE_LINKS_MAX
+      || quo_links_stay_partitioned (self->story->trace, event->index, last))
     return quo_describe_link_changes (self->story->trace, event->index, last, n);
 
   g_autofree char *list = quo_figure_list_links (self->story->trace, event, last);

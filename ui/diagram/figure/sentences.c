@@ -407,7 +407,8 @@ link_sentence (QuoTrace *trace, const QuoEvent *event, guint32 last, guint n)
   QuoEvent back;
 
   quo_trace_read (trace, last, &back);
-  if ((!is_cut && event->what != QUO_LINKS_RESTORE) || back.what != event->what)
+  if ((!is_cut && event->what != QUO_LINKS_RESTORE) || back.what != event->what
+      || quo_links_stay_partitioned (trace, event->index, last))
     return NULL;
 
   g_autofree char *clique = list_clique (trace, event->index, last);

@@ -261,10 +261,11 @@ is_news (const QuoStory *self, GHashTable *told, guint32 index)
     return FALSE;
   if (event.kind == QUO_EVENT_LINKS && quo_trace_is_void (self->trace, index))
     return FALSE;
-  /* Message loss is told once, and a heal only after a cut. */
+  /* Random message loss is told once, and a heal only after a cut. */
   if (event.kind == QUO_EVENT_LINKS && event.what > QUO_LINKS_HEAL)
-    return event.values[0] > 0
-           && !has_changed_links (self, index, QUO_LINKS_LOSS, QUO_LINKS_NODE_LOSS);
+    return has_changed_links (self, index, QUO_LINKS_LOSS, QUO_LINKS_NODE_LOSS)
+             ? event.cause != QUO_NO_EVENT
+             : event.values[0] > 0;
   if (event.kind == QUO_EVENT_LINKS && event.what == QUO_LINKS_HEAL)
     return has_changed_links (self, index, QUO_LINKS_PARTITION, QUO_LINKS_CUT);
   if (quo_story_is_fault (self, index))

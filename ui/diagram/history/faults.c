@@ -63,9 +63,9 @@ draw_bar (Bars *bars, QuoTime from, QuoTime to, guint64 id, const char *text)
   quo_scene_end_group (frame->scene);
 }
 
-/* @from and @to are the events that begin and end the fault. */
+/* @from and @to are the events that begin and end the fault. @n is 2 for a two-way cut. */
 static void
-draw_fault (Bars *bars, guint32 from, guint32 to)
+draw_fault (Bars *bars, guint32 from, guint32 to, guint n)
 {
   const QuoHistoryFrame *frame = bars->frame;
   QuoTrace *trace = quo_run_trace (frame->self->run);
@@ -77,11 +77,14 @@ draw_fault (Bars *bars, guint32 from, guint32 to)
   if (event.kind == QUO_EVENT_CRASH || event.kind == QUO_EVENT_PAUSE)
     g_string_printf (text, "%s: ", quo_trace_label (trace, event.node, buffer));
   quo_describe_event (trace, &event, text);
+
+  g_autofree char *both = n > 1 ? quo_describe_link_changes (trace, from, from + 1, n) : NULL;
+
   /* A fault is a state, which a filter does not hide. */
   draw_bar (bars, quo_trace_time (trace, from),
             to != QUO_NO_EVENT ? quo_trace_time (trace, to) : QUO_TIME_NEVER,
             quo_view_is_filtered (frame->view) ? 0 : quo_thing_id (QUO_THING_EVENT, from),
-            text->str);
+            both != NULL ? both : text->str);
 }
 
 /* Appends JSON without its quotes, and sets as {a,b}. */
@@ -131,6 +134,9 @@ ends_fault (const QuoEvent *event, const QuoEvent *fault)
     return TRUE;
   if (fault->kind != QUO_EVENT_LINKS)
     return event->node == fault->node;
+  if (fault->what > QUO_LINKS_HEAL)
+    return event->what == fault->what
+           && (event->what == QUO_LINKS_LOSS || event->values[1] == fault->values[1]);
   return quo_links_undoes (event, fault)
          || (fault->what == QUO_LINKS_PARTITION && event->what == QUO_LINKS_PARTITION);
 }
@@ -160,6 +166,30 @@ typedef struct
   guint32 to;
 } Fault;
 
+static gboolean
+begins_link_fault (const QuoEvent *event)
+{
+  return event->what > QUO_LINKS_HEAL ? event->values[0] > 0
+                                      : event->what <= QUO_LINKS_CUT && !quo_links_unites (event);
+}
+
+/* Whether two faults cut the two directions of a link, and begin and end together. */
+static gboolean
+is_two_way (QuoTrace *trace, const Fault faults[2])
+{
+  QuoEvent one, other;
+
+  quo_trace_read (trace, faults[0].from, &one);
+  quo_trace_read (trace, faults[1].from, &other);
+  if (one.kind != QUO_EVENT_LINKS || one.what != QUO_LINKS_CUT || other.kind != one.kind
+      || other.what != one.what || other.index != one.index + 1 || other.time != one.time
+      || other.values[0] != one.values[1] || other.values[1] != one.values[0])
+    return FALSE;
+  if (MAX (faults[0].to, faults[1].to) == QUO_NO_EVENT)
+    return faults[0].to == faults[1].to;
+  return quo_trace_time (trace, faults[0].to) == quo_trace_time (trace, faults[1].to);
+}
+
 static void
 draw_all (Bars *bars)
 {
@@ -183,7 +213,7 @@ draw_all (Bars *bars)
         {
           QuoEvent event;
           quo_trace_read (quo_run_trace (frame->self->run), marks[i], &event);
-          if (kind == 0 && (event.what > QUO_LINKS_CUT || quo_links_unites (&event)))
+          if (kind == 0 && !begins_link_fault (&event))
             continue;
           if (event.kind == QUO_EVENT_BREAKER && event.what != QUO_BREAKER_OPENS)
             continue;
@@ -195,8 +225,13 @@ draw_all (Bars *bars)
         }
     }
   /* Each label stands behind the one before, so they are drawn in the order of time. */
-  for (guint i = 0; i < faults->len; i++)
-    draw_fault (bars, g_array_index (faults, Fault, i).from, g_array_index (faults, Fault, i).to);
+  for (guint i = 0, n; i < faults->len; i += n)
+    {
+      const Fault *fault = &g_array_index (faults, Fault, i);
+
+      n = i + 1 < faults->len && is_two_way (quo_run_trace (frame->self->run), fault) ? 2 : 1;
+      draw_fault (bars, fault->from, fault->to, n);
+    }
 }
 
 /* Returns the number of faults in sight. */

@@ -321,7 +321,7 @@ draw_loss (Traffic *self, guint32 index, QuoTime shown)
   g_autoptr (GString) title = g_string_new (NULL);
 
   quo_network_describe_message (frame, &send, FALSE, title);
-  g_string_append_printf (title, ", %s", quo_describe_loss (loss.what));
+  g_string_append_printf (title, ", %s", quo_describe_loss (frame->self->trace, &loss));
   quo_scene_add_mark (frame->scene,
                       QUO_PEN (.style = QUO_STYLE_MESSAGE_LOST, .width = 2, .id = id,
                                .opacity = (float) (is_faint ? MIN (strength, FAINT) : strength),

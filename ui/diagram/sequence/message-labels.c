@@ -307,7 +307,7 @@ add_fate (const Group *group, const char *text, const char *separator)
 {
   const QuoArrow *arrow = &group->members[0]->arrow;
   const char *fate = arrow->is_duplicate    ? _ ("duplicate")
-                     : !group->is_delivered ? quo_describe_loss (arrow->loss)
+                     : !group->is_delivered ? arrow->loss
                                             : NULL;
 
   if (fate == NULL)

@@ -34,7 +34,7 @@ end_lost (const QuoSequenceFrame *frame,
 
   quo_trace_read (trace, arrival, &loss);
   arrow->is_lost = TRUE;
-  arrow->loss = loss.what;
+  arrow->loss = quo_describe_loss (trace, &loss);
   arrow->head = QUO_HEAD_CROSS;
   if (frame->rows.is_sketch)
     return;

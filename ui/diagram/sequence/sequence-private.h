@@ -212,7 +212,7 @@ typedef struct
   gboolean is_loop;
   gboolean is_duplicate;
   gboolean is_in_flight; /* it ends at the time shown */
-  QuoLoss  loss;
+  const char *loss; /* the reason */
 } QuoArrow;
 
 /* The problems to mark, or NULL. */

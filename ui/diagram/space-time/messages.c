@@ -55,7 +55,7 @@ typedef struct
   double radius; /* of the event at its head, or 0 */
   gboolean is_lost;
   gboolean is_duplicate;
-  QuoLoss loss;
+  const char *loss; /* the reason */
 } Slope;
 
 static void
@@ -66,7 +66,7 @@ end_lost (const QuoSpaceFrame *frame, guint32 arrival, Slope *slope)
 
   quo_trace_read (trace, arrival, &loss);
   slope->is_lost = TRUE;
-  slope->loss = loss.what;
+  slope->loss = quo_describe_loss (trace, &loss);
   double share = quo_trace_index_lost_at (frame->self->index, &loss);
   /* A message that is lost at once still gets a slope. */
   if (slope->x2 - slope->x1 < 6)
@@ -416,9 +416,7 @@ draw_message (QuoSpaceFrame *frame, guint32 send, guint32 arrival)
     = quo_describe_send (self->trace, &event, is_under_way ? QUO_NO_EVENT : arrival);
   g_autofree char *title = slope.is_duplicate ? g_strdup_printf (_ ("%s, duplicate"), told) : NULL;
   const QuoProblem *problem = quo_problems_answer (view->problems, send);
-  const char *fate = slope.is_lost        ? quo_describe_loss (slope.loss)
-                     : slope.is_duplicate ? _ ("duplicate")
-                                          : NULL;
+  const char *fate = slope.is_lost ? slope.loss : slope.is_duplicate ? _ ("duplicate") : NULL;
   QuoSpaceArrow arrow = { .send = send,
                           .from = quo_glyph_point (slope.x1, slope.y1),
                           .to = quo_glyph_point (slope.x2, slope.y2),

@@ -418,7 +418,7 @@ add_fate (QuoInspector *self, QuoTrace *trace, const QuoEvent *send)
 
   if (end.kind == QUO_EVENT_LOSE)
     {
-      text = g_strdup_printf (_ ("%s, %s"), quo_describe_loss (end.what), time);
+      text = g_strdup_printf (_ ("%s, %s"), quo_describe_loss (trace, &end), time);
       quo_inspector_field (self, _ ("lost"), text, NULL, "tone-bad");
       return;
     }
