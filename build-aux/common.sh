@@ -440,11 +440,12 @@ run_suite ()
   # Meson adds the name of a wrapper to the names of the logs.
   rm -f "$logs"/testlog*.junit.xml "$logs"/testlog*.json
 
+  # Many tests wait for frames or other processes, so one more runs than there are processors.
   status=0
   env -u WAYLAND_DISPLAY -u DBUS_SESSION_BUS_ADDRESS \
-    XDG_RUNTIME_DIR="$runtime" \
+    XDG_RUNTIME_DIR="$runtime" MESON_TESTTHREADS="${MESON_TESTTHREADS:-$(($(nproc) + 1))}" \
     dbus-run-session -- \
-    xvfb-run -a -s '-screen 0 1920x1080x24' \
+    xvfb-run -n "${QUORATE_FIRST_DISPLAY:-99}" -a -s '-screen 0 1920x1080x24' \
     meson test -C "$build" --no-rebuild --print-errorlogs \
     --timeout-multiplier "${QUORATE_TIMEOUT_MULTIPLIER:-1}" "$@" \
     < /dev/null || status=$?

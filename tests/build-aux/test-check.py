@@ -18,7 +18,7 @@ ROOT = Path(__file__).resolve().parents[2]
 SUMMARY = '1 passed, 0 failed, 0 skipped'
 MOCKS = {
     'dbus-run-session': 'shift; exec "$@"',
-    'xvfb-run': 'shift 3; exec "$@"',
+    'xvfb-run': 'shift 5; exec "$@"',
     'meson': '''
         [ "$1" = test ] || exec cat introspection.json
         echo "full=${QUORATE_FULL-} $*" > call
