@@ -85,11 +85,14 @@ quo_shiviz_report_gap (QuoEvidence *evidence,
   if (evidence->variants.doubt == QUO_DOUBT_TRUNCATED)
     return;
   evidence->variants.doubt = QUO_DOUBT_TRUNCATED;
-  quo_evidence_remark (evidence,
-                       _("Warning: the vector clock on line %u counts events of “%.80s” that are "
-                         "missing from the log. An arrow next to a gap shows causal order, and "
-                         "may not be a single message."),
-                       line, quo_names_get (evidence->names, QUO_LANE (evidence, lane)->name));
+
+  g_autofree char *file = g_filename_display_basename (evidence->input->name);
+  g_autofree char *text = g_strdup_printf (
+    _("Warning: the vector clock on line %u counts events of “%.80s” that are missing from the "
+      "log. An arrow next to a gap shows causal order, and may not be a single message."),
+    line, quo_names_get (evidence->names, QUO_LANE (evidence, lane)->name));
+
+  quo_evidence_remark (evidence, "%s: %s", file, text);
   evidence->doubt_remark = evidence->info.remarks->pdata[evidence->info.remarks->len - 1];
 }
 

@@ -375,7 +375,10 @@ check_tallies (Log *self)
 {
   for (guint i = 0; i < self->evidence->lanes->len; i++)
     if (self->tallies[i].n_events < self->tallies[i].highest)
-      quo_shiviz_report_gap (self->evidence, i, self->tallies[i].place.line);
+      {
+        self->input->name = self->tallies[i].file;
+        quo_shiviz_report_gap (self->evidence, i, self->tallies[i].place.line);
+      }
     else if (self->tallies[i].n_events > self->tallies[i].highest)
       {
         self->input->name = self->tallies[i].file;

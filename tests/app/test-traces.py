@@ -312,6 +312,8 @@ def govector_files_open_together():
         contains(run(path), 'ping to b', 'read together from this folder: 2')
     write('logs/c-Log.txt', 'c {"c":1}\nstarts\nc {"c":3}\nskips\n')
     write('logs/d-Log.txt', 'd {"d":1}\nstarts\n')
+    contains(run('logs'), 'c-Log.txt: Warning: the vector clock on line 3')
+    write('logs/c-Log.txt', 'c {"c":1}\nstarts\nc {"c":1}\nrepeats\n')
     refuses('logs', 'logs/c-Log.txt:3:3: ')
 
 
