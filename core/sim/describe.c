@@ -182,7 +182,7 @@ describe_links (QuoTrace       *trace,
                trace, event->values[0], out);
       tell_of (_(" to %s"), trace, event->values[1], out);
       if (quo_trace_is_void (trace, event->index))
-        g_string_append_printf (out, " (%s)", _("it was not cut"));
+        g_string_append_printf (out, " (%s)", _("without effect"));
       else if (quo_links_stay_partitioned (trace, event->index, event->index))
         g_string_append_printf (out, " (%s)", _("a partition still blocks it"));
       break;

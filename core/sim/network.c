@@ -586,6 +586,25 @@ quo_network_partition (QuoSim  *self,
     quo_trace_put (self->trace, groups[i]);
 }
 
+/* Adjoining cuts restore their link for no time. */
+static void
+void_restoration (QuoSim *self,
+                  guint   from,
+                  guint   to)
+{
+  for (guint32 i = quo_trace_length (self->trace);
+       self->now > 0 && i-- > 0 && quo_trace_time (self->trace, i) == self->now;)
+    {
+      QuoEvent event;
+
+      if (quo_trace_kind (self->trace, i) != QUO_EVENT_LINKS)
+        continue;
+      quo_trace_read (self->trace, i, &event);
+      if (event.what == QUO_LINKS_RESTORE && event.values[0] == from && event.values[1] == to)
+        quo_trace_mark_void (self->trace, i);
+    }
+}
+
 /**
  * quo_network_cut:
  * @self: a simulation
@@ -608,7 +627,10 @@ quo_network_cut (QuoSim   *self,
   if (self->cuts == NULL)
     self->cuts = g_hash_table_new_full (g_int64_hash, g_int64_equal, g_free, NULL);
   if (is_cut)
-    g_hash_table_add (self->cuts, g_memdup2 (&pair, sizeof pair));
+    {
+      g_hash_table_add (self->cuts, g_memdup2 (&pair, sizeof pair));
+      void_restoration (self, from, to);
+    }
   else if (!g_hash_table_remove (self->cuts, &pair))
     quo_trace_mark_void (self->trace, quo_trace_length (self->trace));
   if (g_hash_table_size (self->cuts) == 0)

@@ -159,6 +159,7 @@ def check_against_model(script):
             slot, link = event['time'] // 10**6 // SLOT, (match[1], match[2])
             is_new = any(action['do'] == 'cut' and start(action) == slot for action in script)
             assert is_new or is_blocked(script, slot - 1, link, ('cut',)), (script, event)
+            assert not is_blocked(script, slot, link, ('cut',)), (script, event)
             assert bool(match[3]) == (fate(script, slot, link) == 'blocked'), (script, event)
     return report
 
@@ -269,6 +270,19 @@ def history_names_two_way_cuts_and_loss():
     assert 'A ↔ B cut' in text and 'from B to A' not in text and '20 % of' in text, text
 
 
+def sequence_ends_a_fault_before_the_next_begins():
+    text = figure_text(act(10, 'cut', 10, **A_B), act(20, 'isolate', node='C'), view='sequence')
+    assert text.index('restored') < text.index('isolate C'), text
+
+
+def a_removed_server_is_not_said_to_be_in_the_chain():
+    report = run({'quorate': 1, 'protocol': 'chain-replication', 'until': '4s', 'nodes': NODES,
+                  'script': [act(10, 'pause', 10, node='B')]}, '--events', 'all')
+    notes = [e['text'] for e in report['events'] if e['kind'] == 'note' and e['at'] == 'B']
+    assert 'is in the chain in epoch 2' not in notes, notes
+    assert any('not in the chain' in note for note in notes), notes
+
+
 def only_a_changed_run_says_so():
     digests = (CASES / 'digests.txt').read_text(encoding='utf-8').split()
     changes = []
@@ -321,7 +335,8 @@ if __name__ == '__main__':
         random_faults_leave_scripted_ones_alone, scripted_chaos_runs_the_same,
         a_loss_is_blamed_on_its_own_fault, pictures_show_the_cut_that_remains,
         figures_tell_only_repairs_that_take_effect, figures_tell_overlapping_losses_apart,
-        history_names_two_way_cuts_and_loss,
+        history_names_two_way_cuts_and_loss, sequence_ends_a_fault_before_the_next_begins,
+        a_removed_server_is_not_said_to_be_in_the_chain,
         only_a_changed_run_says_so, saving_ends_the_warning, recording_replays_by_its_own_rules,
         remove_at_a_cache_keeps_its_meaning,
     ]))

@@ -248,7 +248,8 @@ static const QuoNoteSpec notes[] = {
     /* Translators: a diagram label. A server learns that it is a member of the chain. */
     = { "configured", N_("is in the chain in epoch {epoch}"),
         N_("A server learns its position in the chain"), QUO_TONE_INFO, TRUE,
-        { { "epoch", QUO_TYPE_INT } } },
+        { { "epoch", QUO_TYPE_INT } },
+        .cases = QUO_CASES ({ "", N_("is not in the chain in epoch {epoch}"), .if_void = TRUE }) },
   [NOTE_REMOVED]
     = { "removed", N_("removes {server}"),
         N_("The master removes an unresponsive server from the chain"),

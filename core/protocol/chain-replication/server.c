@@ -3,6 +3,7 @@
 /* Updates travel towards the tail, and acknowledgements towards the head. */
 
 #include "protocol/chain-replication/chain-private.h"
+#include "sim/void-note.h"
 
 static void
 send_ack (QuoNode  *node,
@@ -180,6 +181,8 @@ quo_chain_on_configure (QuoNode          *node,
   quo_node_set (node, FIELD_SUCCESSOR, self->successor);
   quo_node_set (node, FIELD_ROLE, role_in (self, is_member));
   quo_node_note (node, NOTE_CONFIGURED, &note);
+  if (!is_member)
+    quo_node_void_note (node, NOTE_CONFIGURED);
   quo_node_tell (node, &(QuoChainFact) { FACT_CONFIGURED });
 
   if (!self->is_complete)

@@ -389,7 +389,7 @@ faults_stand_where_they_were (void)
   float half_second = fixture_find_text (scene, "n3: crash").x - pause;
   guint n = 0;
 
-  g_assert_cmpfloat_with_epsilon (fixture_find_text (scene, "cut link from n1 to n2").x,
+  g_assert_cmpfloat_with_epsilon (fixture_find_text (scene, "n1 ↔ n2 cut").x,
                                   pause + 3 * half_second, 1);
   for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
     if (quo_scene_get_style (scene, i) == QUO_STYLE_WARN

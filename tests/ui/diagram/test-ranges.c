@@ -104,7 +104,7 @@ a_range_omits_earlier_events (void)
       g_assert_false (has_text (scene, "cut *"));
       fixture_find_text (scene, "steps down in term 1*");
       fixture_find_text (scene, "RequestVote*");
-      fixture_find_text (scene, "*blocked by partition");
+      fixture_find_text (scene, "*link cut");
     }
 }
 

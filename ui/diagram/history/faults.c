@@ -47,6 +47,11 @@ draw_bar (Bars *bars, QuoTime from, QuoTime to, guint64 id, const char *text)
                                     .opacity = 0.4f),
                            left, y, right - left, 5, 2);
   double begin = MAX (left, bars->last_x + 10), room = frame->view->width - 8 - begin;
+
+  /* A label that another has pushed aside must not seem to name a later fault. */
+  if (begin > left)
+    room = MIN (room, right - begin);
+
   g_autofree char *shown
     = quo_metrics_fit (frame->self->metrics, QUO_FONT_SMALL, 0, text,
                        MIN (room, MAX (right - begin, frame->view->is_picture ? 440 : 220)));

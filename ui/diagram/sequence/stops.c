@@ -75,12 +75,18 @@ add_action (QuoSequence *self,
 
 static int
 compare_gaps (gconstpointer a,
-              gconstpointer b)
+              gconstpointer b,
+              gpointer      stops)
 {
   const QuoGap *one = a, *other = b;
+  const QuoStop *first = ((QuoStop **) stops)[one->what];
+  const QuoStop *second = ((QuoStop **) stops)[other->what];
 
   if (one->at != other->at)
     return one->at < other->at ? -1 : 1;
+  /* A fault expires before the actions at that time. */
+  if (first->text == NULL && second->text == NULL && first->event != second->event)
+    return first->event < second->event ? -1 : 1;
   return one->what < other->what ? -1 : one->what > other->what;
 }
 
@@ -256,7 +262,7 @@ quo_sequence_make_stops (QuoSequence   *self,
   if (n_earlier < n_changes && !quo_run_has_unscripted_faults (self->run))
     add_unannounced (self, changes + n_earlier, n_changes - n_earlier);
   quo_sequence_add_callouts (self, view, rows);
-  g_array_sort (self->gaps, compare_gaps);
+  g_array_sort_with_data (self->gaps, compare_gaps, self->stops->pdata);
   quo_rows_prepare (rows, (QuoGap *) self->gaps->data, self->gaps->len);
   rows->gaps = (const QuoGap *) self->gaps->data;
   rows->n_gaps = self->gaps->len;

@@ -27,7 +27,7 @@ static const Case cases[] = {
   { "node", "unique-ids", "right" },
   { "node", "unique-ids", "clock", "the ID 1704067200 was already issued" },
   { "node", "broadcast", "right" },
-  { "node", "broadcast", "once", "nothing-lost", "from n1 to n0: blocked by partition" },
+  { "node", "broadcast", "once", "nothing-lost", "from n1 to n0: link cut" },
   { "node", "lin-kv", "right" },
   { "node", "lin-kv", "local", "linearizable", "responded at" },
   { "node.py", "unique-ids", "right" },
