@@ -9,6 +9,7 @@ window_env.prepend (
 )
 
 # These need a display; without one they say so and are skipped.
+commands = {}
 foreach name : [
   'action-value',
   'choose',
@@ -40,13 +41,30 @@ foreach name : [
   'window',
   'workbench',
 ]
+  program = executable ('test-window-' + name, 'test-' + name + '.c', dependencies: window_dep)
+  commands += {name: [program]}
+endforeach
+
+program = executable ('test-window-exporting', 'test-exporting.c', dependencies: window_dep)
+commands += {'exporting': [program, quorate_cli]}
+
+# Every shipped scenario in every view: one program would take longer than all the rest.
+program = executable ('test-window-scenarios', 'test-scenarios.c', dependencies: window_dep)
+foreach part : ['0', '1', '2', '3']
+  commands += {'scenarios-' + part: [program, 'part=' + part]}
+endforeach
+
+# On a shared display, one program's window or grab can close another's popover.
+xvfb_run = find_program ('xvfb-run', required: false)
+launcher = xvfb_run.found () ? xvfb_run : find_program ('env')
+display = 1000
+foreach name, command : commands
+  display += 10
+  own_display = ['-n', display.to_string (), '-a', '-s', '-screen 0 1920x1080x24']
   test (
     name,
-    executable (
-      'test-window-' + name,
-      'test-' + name + '.c',
-      dependencies: window_dep,
-    ),
+    launcher,
+    args: [xvfb_run.found () ? own_display : [], command],
     depends: [manual, node_programs],
     suite: slow.get ('window/' + name, 'window'),
     env: window_env,
@@ -55,37 +73,8 @@ foreach name : [
   )
 endforeach
 
-test (
-  'exporting',
-  executable ('test-window-exporting', 'test-exporting.c', dependencies: window_dep),
-  args: quorate_cli,
-  suite: slow.get ('window/exporting', 'window'),
-  env: window_env,
-  protocol: 'tap',
-  timeout: test_timeout,
-)
-
-# Every shipped scenario in every view: one program would take longer than all the rest.
-test_scenarios = executable (
-  'test-window-scenarios',
-  'test-scenarios.c',
-  dependencies: window_dep,
-)
-foreach part : ['0', '1', '2', '3']
-  test (
-    'scenarios-' + part,
-    test_scenarios,
-    args: ['part=' + part],
-    suite: slow.get ('window/scenarios-' + part, 'window'),
-    env: window_env,
-    protocol: 'tap',
-    timeout: test_timeout,
-  )
-endforeach
-
 # These move the pointer and press keys, so each has a display of its own.
 gtk_x11_dep = dependency ('gtk4-x11', required: false)
-xvfb_run = find_program ('xvfb-run', required: false)
 if gtk_x11_dep.found () and xvfb_run.found ()
   x11_dep = dependency ('x11')
   foreach name, display : {
