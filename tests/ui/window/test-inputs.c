@@ -221,7 +221,6 @@ pages_report_what_was_checked (Fixture *fixture, gconstpointer data)
   wait_for_frames (fixture, 2);
   g_assert_true (shows (quo_run_page_form (quo_window_page (fixture->window)),
                         "⚠ “crash” did not take effect: the selector matched no node"));
-  quo_document_wait_for_verdicts (fixture->document);
   go_to_page (fixture, "results");
   g_assert_true (was_checked (fixture, "2 operations"));
   g_assert_true (shows (fixture->window, "not met"));
