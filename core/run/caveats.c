@@ -89,6 +89,8 @@ count_refused_reads (QuoRun *run)
   guint32 fault = quo_find_first_fault (quo_run_trace (run));
   guint n = 0;
 
+  if (!quo_run_has_item_with (run, "expect", "model"))
+    return 0;
   for (guint32 i = 0; i < o->n; i++)
     n += o->kind[i] == QUO_OPERATION_READ && o->call_event[i] > fault
          && quo_run_is_refused (run, o->call_event[i]);
