@@ -235,7 +235,10 @@ paint_line (Painter        *self,
 
   cairo_move_to (self->cr, x1, y1);
   cairo_line_to (self->cr, x2, y2);
+  /* A line has no joints, but cairo's fast path for upright and level lines requires mitres. */
+  cairo_set_line_join (self->cr, CAIRO_LINE_JOIN_MITER);
   stroke (self, item, width);
+  cairo_set_line_join (self->cr, CAIRO_LINE_JOIN_ROUND);
   paint_heads (self, item, p);
 }
 

@@ -342,7 +342,9 @@ quo_scrubber_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
   if (self->ground == NULL)
     self->ground = draw_ground (self);
 
-  double x = quo_scrubber_x_at (self, MIN (quo_document_time (self->document), get_end (self)));
+  /* At whole pixels, the timeline is not repainted in most frames. */
+  double x
+    = round (quo_scrubber_x_at (self, MIN (quo_document_time (self->document), get_end (self))));
   double y = track_y (self), hole = KNOB_RADIUS - (gtk_widget_has_visible_focus (widget) ? 5 : 2.5);
   GdkRGBA accent = ink (self, QUO_STYLE_TIME_LINE, 1);
 

@@ -18,6 +18,8 @@
 #define FINE_BELOW 0.009
 /* In a narrower bar the buttons are icons, px. */
 #define NARROW 900
+/* The least room for the time, in widths of a digit. */
+#define TIME_CHARS 7
 
 struct _QuoTimelineBar
 {
@@ -26,7 +28,7 @@ struct _QuoTimelineBar
   GtkWidget *box;
   GtkWidget *controls;
   GtkButton *play_button;
-  GtkLabel *time_label;
+  GtkInscription *time_label; /* a GtkLabel would lay out the window in every frame */
   QuoScrubber *scrubber;
   GtkWidget *add_button;
   GtkWidget *script_button;
@@ -50,7 +52,8 @@ on_time (QuoTimelineBar *self)
                               quo_player_tempo (self->player) == 0
                                 && quo_player_speed (self->player) < FINE_BELOW);
 
-  gtk_label_set_text (self->time_label, text);
+  gtk_inscription_set_min_chars (self->time_label, (guint) MAX (g_utf8_strlen (text, -1), TIME_CHARS));
+  gtk_inscription_set_text (self->time_label, text);
 }
 
 static void
