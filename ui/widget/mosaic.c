@@ -4,8 +4,9 @@
 
 #include "widget/snapshot.h"
 
-/* The side of a block, in the widget's px. */
-#define BLOCK 96
+/* In the widget's px. GTK 4.8 visits every block in every frame, so they must be few. */
+#define BLOCK_WIDTH  192
+#define BLOCK_HEIGHT 64
 
 struct _QuoMosaic
 {
@@ -135,14 +136,14 @@ quo_mosaic_snapshot (QuoMosaic *self,
   ensure_canvas (self, theme, scale);
 
   cairo_region_t *damage = quo_canvas_update (self->canvas, scene);
-  int side = BLOCK * self->factor;
+  int width = BLOCK_WIDTH * self->factor, height = BLOCK_HEIGHT * self->factor;
   guint nth = 0;
 
-  for (int y = 0; y < self->height; y += side)
-    for (int x = 0; x < self->width; x += side, nth++)
+  for (int y = 0; y < self->height; y += height)
+    for (int x = 0; x < self->width; x += width, nth++)
       {
         cairo_rectangle_int_t box
-          = { x, y, MIN (side, self->width - x), MIN (side, self->height - y) };
+          = { x, y, MIN (width, self->width - x), MIN (height, self->height - y) };
 
         if (nth == self->blocks->len)
           g_ptr_array_add (self->blocks, copy_block (self, &box));

@@ -304,7 +304,8 @@ quo_deck_draw (QuoDeck *self, QuoNetworkFrame *frame)
 
   g_autoptr (GArray) trips = quo_deck_find_trips (self);
 
-  quo_scene_set_layer (self->scene, QUO_LAYER_MOVING);
+  /* A message that moves does not repaint the links under it. */
+  quo_scene_set_layer (self->scene, view->is_picture ? QUO_LAYER_MOVING : QUO_LAYER_STILL);
   quo_network_draw_regions (frame, quo_deck_small (self));
   quo_deck_draw_bands (self);
   draw_halos (self);
@@ -313,6 +314,7 @@ quo_deck_draw (QuoDeck *self, QuoNetworkFrame *frame)
   quo_deck_draw_walls (self);
   if (view->has_buttons && !view->is_picture && !self->is_lesson)
     draw_homes (self);
+  quo_scene_set_layer (self->scene, QUO_LAYER_MOVING);
   if (!is_topology)
     quo_deck_draw_arrows (self, trips);
   for (guint who = 0; who < self->n_seats; who++)

@@ -62,7 +62,7 @@ struct _QuoRunPage
   QuoTime explained_time; /* at which a model was selected, until the time moves */
   QuoTime left_time; /* shown when the form came */
   guint tick;
-  gint64 frame_us; /* when playback last advanced */
+  guint next_tick; /* a timeout, between two frames of software rendering */
   int split_width; /* for which the split was placed */
   int sides_width; /* the same of the side panels */
   int asked_width; /* at which the user docked the details */

@@ -21,7 +21,7 @@
 #define SIDEBAR_WIDTH   220
 #define TEXT_WIDTH      380
 /* Without a graphics card, playback draws every second frame of a 60 Hz display. */
-#define SOFTWARE_FRAME_US 28000
+#define SOFTWARE_FRAME_MS 32
 
 G_DEFINE_FINAL_TYPE (QuoRunPage, quo_run_page, GTK_TYPE_WIDGET)
 
@@ -133,24 +133,37 @@ follow_width (GtkWidget *widget)
   place_split (widget);
 }
 
+static void on_playing (QuoRunPage *self);
+
+static gboolean
+on_next_tick (gpointer self)
+{
+  QUO_RUN_PAGE (self)->next_tick = 0;
+  on_playing (self);
+  return G_SOURCE_REMOVE;
+}
+
 static gboolean
 on_tick (GtkWidget *widget, GdkFrameClock *clock, gpointer user_data)
 {
   QuoRunPage *self = user_data;
-  gint64 now_us = gdk_frame_clock_get_frame_time (clock);
-  GskRenderer *renderer = gtk_native_get_renderer (gtk_widget_get_native (widget));
+  gboolean is_software
+    = GSK_IS_CAIRO_RENDERER (gtk_native_get_renderer (gtk_widget_get_native (widget)));
 
-  if (GSK_IS_CAIRO_RENDERER (renderer) && now_us - self->frame_us < SOFTWARE_FRAME_US)
-    return G_SOURCE_CONTINUE;
-  self->frame_us = now_us;
-  quo_player_frame (self->player, now_us);
-  return G_SOURCE_CONTINUE;
+  /* Even a frame that draws nothing has a cost, so the clock stops until the next is due. */
+  if (is_software)
+    {
+      self->tick = 0;
+      self->next_tick = g_timeout_add (SOFTWARE_FRAME_MS, on_next_tick, self);
+    }
+  quo_player_frame (self->player, gdk_frame_clock_get_frame_time (clock));
+  return is_software ? G_SOURCE_REMOVE : G_SOURCE_CONTINUE;
 }
 
 static void
 on_playing (QuoRunPage *self)
 {
-  if (quo_player_is_playing (self->player) == (self->tick != 0))
+  if (self->next_tick != 0 || quo_player_is_playing (self->player) == (self->tick != 0))
     return;
   if (self->tick != 0)
     {
@@ -292,6 +305,7 @@ quo_run_page_dispose (GObject *object)
     g_signal_handlers_disconnect_by_data (self->lesson, self);
   if (self->learn_page != NULL)
     gtk_widget_unparent (GTK_WIDGET (g_steal_pointer (&self->learn_page)));
+  g_clear_handle_id (&self->next_tick, g_source_remove);
   g_clear_object (&self->lesson);
   g_clear_object (&self->document);
   g_clear_object (&self->player);
