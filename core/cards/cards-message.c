@@ -6,6 +6,7 @@
 
 #include "sim/describe.h"
 #include "sim/parts.h"
+#include "sim/row-effects.h"
 #include "sim/trace-annotations.h"
 
 #include <glib/gi18n-lib.h>
@@ -147,6 +148,28 @@ read_data (QuoCards *self,
           return;
         }
       quo_cards_add_values (self, &row, key, self->spec->has_joined_values, items);
+    }
+}
+
+/* Reads the data of all keys, beginning with those that the delivery changes. */
+static void
+read_all_data (QuoCards *self, const Message *message, QuoCargo *cargo)
+{
+  read_data (self, message, NULL, &cargo->items, &cargo->cells);
+
+  g_autofree guint8 *effects
+    = cargo->items.n > 1 ? quo_message_row_effects (self->trace, &message->send) : NULL;
+  QuoCardRow row;
+
+  if (effects == NULL)
+    return;
+  cargo->items.n = cargo->items.n_omitted = 0;
+  for (int is_changed = TRUE; is_changed >= FALSE; is_changed--)
+    {
+      cargo->n_changing = cargo->items.n;
+      for (guint i = 0; message_row (message, i, &row); i++)
+        if ((effects[i] != QUO_ROW_NO_EFFECT) == is_changed)
+          quo_cards_add_values (self, &row, NULL, self->spec->has_joined_values, &cargo->items);
     }
 }
 
@@ -312,7 +335,7 @@ quo_cards_cargo (QuoCards *self, guint32 send, QuoCargo *ret_cargo)
   else if (read_entries (self, &message, &ret_cargo->items))
     ret_cargo->is_log = TRUE;
   else
-    read_data (self, &message, NULL, &ret_cargo->items, &ret_cargo->cells);
+    read_all_data (self, &message, ret_cargo);
   read_fields (self, &message, ret_cargo);
   for (guint i = 0; i < ret_cargo->items.n && message_is (&message, self->spec->proposals); i++)
     {

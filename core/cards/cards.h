@@ -101,8 +101,9 @@ typedef struct
 {
   const char *word; /* never NULL: "YES", "vote granted", "read picnic", "done" */
   gboolean is_refusal;
-  gboolean is_log; /* @items are log entries */
-  QuoItems items;  /* if there are none and no cells, draw @word */
+  gboolean is_log;  /* @items are log entries */
+  QuoItems items;   /* if there are none and no cells, draw @word */
+  guint n_changing; /* the first items, whose keys the delivery changes; 0 if not known */
   QuoCells cells;
 } QuoCargo;
 

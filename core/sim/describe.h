@@ -14,6 +14,7 @@ void
 quo_describe_value (QuoTrace *trace, const QuoColumn *column, gint64 value, GString *out);
 void quo_describe_label (QuoTrace *trace, const QuoColumn *column, gint64 value, GString *out);
 void quo_describe_message (QuoTrace *trace, const QuoEvent *send, GString *out);
+void quo_describe_arrow (QuoTrace *trace, const QuoEvent *send, GString *out);
 void quo_describe_message_parts (QuoTrace *trace, const QuoEvent *send, GString *head,
                                  GString *detail);
 gboolean quo_message_is_refusal (QuoTrace *trace, const QuoEvent *send);

@@ -140,12 +140,13 @@ add_count (const char *items, guint n_more)
                           items, n_more);
 }
 
-/* Writes as many items as fit in @room characters, and at least one. */
-void
+/* Writes as many items as fit in @room characters, and at least one. Returns whether that is all. */
+gboolean
 quo_label_list_write (const QuoLabelList *self, glong room, GString *out)
 {
   g_autoptr (GString) joined = g_string_new (NULL);
   g_autofree char *best = NULL;
+  guint n_written = 0;
 
   for (guint i = 0; i < MIN (self->n, ITEMS_MAX); i++)
     {
@@ -162,10 +163,12 @@ quo_label_list_write (const QuoLabelList *self, glong room, GString *out)
         {
           g_free (best);
           best = text;
+          n_written = i + 1;
         }
       else
         g_free (text);
     }
   if (best != NULL)
     g_string_append (out, best);
+  return n_written == self->n;
 }

@@ -9,6 +9,7 @@
 #include "sim/describe.h"
 #include "sim/flights.h"
 #include "sim/parts.h"
+#include "sim/row-effects.h"
 #include "sim/trace-annotations.h"
 
 #include <string.h>
@@ -23,6 +24,7 @@ typedef struct
   QuoLabelValues fields;
   glong room; /* for the detail */
   gboolean is_one_line;
+  gboolean keeps_order;       /* even of rows that do not all fit */
   const char *const *omitted; /* pairs: a piece of the template, and what remains of it */
 } Message;
 
@@ -96,8 +98,12 @@ highest_rank (const QuoLabelCase *cases)
   return rank;
 }
 
+/* With @effects, the rows that changed the receiver come first. */
 static void
-list_rows (const Message *self, const QuoLabelCase *choice, QuoLabelList *ret_list)
+list_rows (const Message *self,
+           const QuoLabelCase *choice,
+           const guint8 *effects,
+           QuoLabelList *ret_list)
 {
   const QuoLabelCase every_row[] = { { "", self->spec->item }, { NULL } };
   const QuoLabelCase *cases = choice->rows != NULL ? choice->rows : every_row;
@@ -108,15 +114,40 @@ list_rows (const Message *self, const QuoLabelCase *choice, QuoLabelList *ret_li
 
   g_autofree gint64 *rows = quo_event_rows (send);
 
-  for (guint rank = highest_rank (cases) + 1; rank-- > 0;)
-    {
-      if (choice->has_row_in_fields)
-        add_row (ret_list, cases, rank, &self->fields);
-      for (guint i = 0; i < send->n_rows; i++)
-        add_row (ret_list, cases, rank,
-                 &(QuoLabelValues){ self->fields.trace, send, self->spec->row,
-                                    &rows[(gsize) i * send->row_width], send->row_width });
-    }
+  for (int effect = effects != NULL ? QUO_ROW_STORED : 0; effect >= 0; effect--)
+    for (guint rank = highest_rank (cases) + 1; rank-- > 0;)
+      {
+        if (choice->has_row_in_fields && (effects == NULL || effects[0] == effect))
+          add_row (ret_list, cases, rank, &self->fields);
+        for (guint i = 0; i < send->n_rows; i++)
+          if (effects == NULL || effects[i + 1] == effect)
+            add_row (ret_list, cases, rank,
+                     &(QuoLabelValues){ self->fields.trace, send, self->spec->row,
+                                        &rows[(gsize) i * send->row_width], send->row_width });
+      }
+}
+
+/* If not all @rows fit, the label keeps those that had an effect. */
+static void
+fill_part (const Message *self,
+           const QuoLabelCase *choice,
+           const char *label,
+           const QuoLabelList *rows,
+           glong room,
+           GString *out)
+{
+  gsize start = out->len;
+
+  if (quo_label_fill (label, &self->fields, rows, room, out) || self->keeps_order)
+    return;
+
+  g_autofree guint8 *effects = quo_message_row_effects (self->fields.trace, self->fields.event);
+  g_auto (QuoLabelList) sorted = { 0 };
+
+  if (effects == NULL)
+    return;
+  list_rows (self, choice, effects, &sorted);
+  quo_label_fill (label, &self->fields, &sorted, room, g_string_truncate (out, start));
 }
 
 /* Returns FALSE, and adds nothing, if @choice turns out not to apply. */
@@ -135,22 +166,21 @@ fill_parts (const Message *self, const QuoLabelCase *choice, GString *head, GStr
   gsize start = detail->len;
 
   if (choice->rows != NULL || strstr (label, "{*}") != NULL)
-    list_rows (self, choice, &rows);
+    list_rows (self, choice, NULL, &rows);
   if (choice->rows != NULL && rows.n == 0)
     return FALSE;
   if (open != NULL)
     {
       label[strlen (label) - 1] = '\0';
       *open = '\0';
-      quo_label_fill (open + 2, &self->fields, &rows, choice->must_fit ? UNLIMITED : self->room,
-                      detail);
+      fill_part (self, choice, open + 2, &rows, choice->must_fit ? UNLIMITED : self->room, detail);
     }
   if (choice->must_fit && g_utf8_strlen (detail->str + start, -1) > self->room)
     {
       g_string_truncate (detail, start);
       return FALSE;
     }
-  quo_label_fill (label, &self->fields, &rows, self->room, head);
+  fill_part (self, choice, label, &rows, self->room, head);
   return TRUE;
 }
 
@@ -249,23 +279,39 @@ append_object (gint64 operation, const GString *detail, GString *out)
     g_string_append_printf (out, operation == QUO_OP_TRANSACTION ? ": %s" : " %s", detail->str);
 }
 
-/**
- * quo_describe_message:
- * @send: a send or a delivery
- * @out: where the whole label is added: "AppendEntries (x = 2)"
- */
-void
-quo_describe_message (QuoTrace *trace, const QuoEvent *send, GString *out)
+static void
+describe_line (QuoTrace *trace, const QuoEvent *send, gboolean keeps_order, GString *out)
 {
   g_autoptr (GString) detail = g_string_new (NULL);
   Message message = message_of (trace, send);
 
   message.is_one_line = TRUE;
+  message.keeps_order = keeps_order;
   describe_message (&message, out, detail);
   if (send->what == QUO_MESSAGE_REQUEST && !quo_trace_declaration (trace)->has_programs)
     append_object (send->values[0], detail, out);
   else if (detail->len > 0)
     g_string_append_printf (out, " (%s)", detail->str);
+}
+
+/**
+ * quo_describe_message:
+ * @send: a send or a delivery
+ * @out: where the whole label is added: "AppendEntries (x = 2)"
+ *
+ * The text depends only on what was sent, because filters match it.
+ */
+void
+quo_describe_message (QuoTrace *trace, const QuoEvent *send, GString *out)
+{
+  describe_line (trace, send, TRUE, out);
+}
+
+/* The same for a picture. A list that does not fit begins with what changed the receiver. */
+void
+quo_describe_arrow (QuoTrace *trace, const QuoEvent *send, GString *out)
+{
+  describe_line (trace, send, FALSE, out);
 }
 
 /* Returns the label of a message without its vector, and without a value that equals its name. */
@@ -341,7 +387,7 @@ quo_message_is_refusal (QuoTrace *trace, const QuoEvent *send)
         g_auto (QuoLabelList) rows = { 0 };
 
         if (each->rows != NULL)
-          list_rows (&message, each, &rows);
+          list_rows (&message, each, NULL, &rows);
         if (each->rows == NULL || rows.n > 0)
           return TRUE;
       }

@@ -33,16 +33,16 @@ gboolean quo_label_list_wants (const QuoLabelList *self);
 void quo_label_list_take (QuoLabelList *self, char *item);
 void quo_label_list_add_text (QuoLabelList *self, const char *text);
 void quo_label_list_add_pairs (QuoLabelList *self, const char *keys, const char *values);
-void quo_label_list_write (const QuoLabelList *self, glong room, GString *out);
+gboolean quo_label_list_write (const QuoLabelList *self, glong room, GString *out);
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (QuoLabelList, quo_label_list_clear)
 
 /* label-template.c */
-void quo_label_fill (const char *label,
-                     const QuoLabelValues *values,
-                     const QuoLabelList *rows,
-                     glong room,
-                     GString *out);
+gboolean quo_label_fill (const char *label,
+                         const QuoLabelValues *values,
+                         const QuoLabelList *rows,
+                         glong room,
+                         GString *out);
 
 /* label-body.c */
 void quo_label_body (const char *line, GString *head, GString *detail);

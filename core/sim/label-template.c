@@ -87,8 +87,10 @@ fill_placeholder (const char *name, const QuoLabelValues *values, QuoLabelList *
  * @label: a translated template with at most one list
  * @rows: (nullable): what {*} stands for
  * @room: characters for the whole text, to which the list is summarized
+ *
+ * Returns: whether no item of the list was left out
  */
-void
+gboolean
 quo_label_fill (const char *label,
                 const QuoLabelValues *values,
                 const QuoLabelList *rows,
@@ -98,6 +100,7 @@ quo_label_fill (const char *label,
   g_auto (QuoLabelList) own = { 0 };
   gsize start = out->len;
   gssize list_at = -1;
+  gboolean is_whole = TRUE;
 
   for (const char *p = label; *p != '\0'; p++)
     {
@@ -123,10 +126,11 @@ quo_label_fill (const char *label,
     {
       g_autoptr (GString) list = g_string_new (NULL);
 
-      quo_label_list_write (own.n > 0 ? &own : rows, room - g_utf8_strlen (out->str + start, -1),
-                            list);
+      is_whole = quo_label_list_write (own.n > 0 ? &own : rows,
+                                       room - g_utf8_strlen (out->str + start, -1), list);
       g_string_insert (out, list_at, list->str);
     }
   while (out->len > start && out->str[out->len - 1] == ' ')
     g_string_truncate (out, out->len - 1);
+  return is_whole;
 }

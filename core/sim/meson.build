@@ -22,6 +22,7 @@ sim_sources = files (
   'conditions.c',
   'config.c',
   'contents.c',
+  'row-effects.c',
   'declaration-check.c',
   'declaration.c',
   'describe-labels.c',

@@ -316,7 +316,7 @@ message_sentence (QuoTrace *trace, const QuoClaim *claim, const char *from)
   QuoEvent send;
 
   quo_trace_read (trace, claim->event, &send);
-  quo_describe_message (trace, &send, message);
+  quo_describe_arrow (trace, &send, message);
   quo_describe_participant (trace, send.to, to);
   if (claim->kind != QUO_CLAIM_LOSS)
     /* Translators: a message, its sender and its receiver. */

@@ -175,7 +175,7 @@ send_sentence (QuoTrace *trace, const QuoEvent *send, const char *sender)
   QuoEvent end = { 0 };
   char buffer[32];
 
-  quo_describe_message (trace, send, message);
+  quo_describe_arrow (trace, send, message);
   if (send->peer != QUO_NO_EVENT)
     quo_trace_read (trace, send->peer, &end);
   if (end.kind == QUO_EVENT_LOSE && end.what == QUO_LOSS_DROPPED)

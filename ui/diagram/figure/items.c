@@ -245,9 +245,12 @@ describe_missed_write (const QuoFigureContent *figure, const QuoFlight *flight, 
     return FALSE;
   quo_cards_cargo (figure->cards, flight->send, &cargo);
 
-  const QuoItem *item = &cargo.items.at[MAX (cargo.items.n, 1) - 1];
+  const QuoItem *item = NULL;
 
-  if (cargo.items.n == 0 || *item->key == '\0' || *item->value == '\0')
+  for (guint i = 0; i < cargo.items.n; i++)
+    if (finding->key == NULL || g_str_equal (finding->key, cargo.items.at[i].key))
+      item = &cargo.items.at[i];
+  if (item == NULL || *item->key == '\0' || *item->value == '\0')
     return FALSE;
   /* Translators: a key, its value, and a node. */
   g_string_printf (head, _ ("%s = %s does not reach %s"), item->key, item->value,

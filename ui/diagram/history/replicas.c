@@ -269,7 +269,7 @@ draw_message (QuoHistoryFrame *frame, guint32 arrival)
   QuoEvent send;
 
   quo_trace_read (trace, quo_trace_cause (trace, arrival), &send);
-  quo_describe_message (trace, &send, text);
+  quo_describe_arrow (trace, &send, text);
 
   g_autofree char *title = quo_describe_send (trace, &send, arrival);
   double from = replica_y (frame, send.node), to = replica_y (frame, send.to);

@@ -526,7 +526,7 @@ quo_track_name_arrow (QuoTrack *self, const QuoArrow *arrow)
   if (name != NULL)
     g_string_assign (text, *name != '\0' ? name : _ ("message"));
   else
-    quo_describe_message (self->trace, &send, text);
+    quo_describe_arrow (self->trace, &send, text);
   /* The label of an arrow that has mostly scrolled away must not crowd out those in sight. */
   Candidate candidate = {
     .arrow = *arrow,

@@ -174,7 +174,7 @@ tell_event (QuoLessonBeats *self, guint32 index, gboolean is_late)
              : NULL;
   quo_trace_read (self->trace,
                   kind == QUO_EVENT_SEND ? index : quo_trace_cause (self->trace, index), &send);
-  quo_describe_message (self->trace, &send, message);
+  quo_describe_arrow (self->trace, &send, message);
 
   const char *from = quo_trace_label (self->trace, send.node, buffers[0]);
   const char *to = quo_trace_label (self->trace, send.to, buffers[1]);

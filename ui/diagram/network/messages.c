@@ -101,7 +101,7 @@ quo_network_describe_message (QuoNetworkFrame *frame,
 {
   char from[32], to[32];
 
-  quo_describe_message (frame->self->trace, send, out);
+  quo_describe_arrow (frame->self->trace, send, out);
   g_string_append_printf (out, ", %s → %s", quo_trace_label (frame->self->trace, send->node, from),
                           quo_trace_label (frame->self->trace, send->to, to));
   if (is_duplicate)
@@ -205,7 +205,7 @@ caption_message (Traffic *self, const QuoEvent *send, Caption caption, QuoPoint 
 {
   GString *text = g_string_new (NULL);
 
-  quo_describe_message (self->frame->self->trace, send, text);
+  quo_describe_arrow (self->frame->self->trace, send, text);
   caption.text = g_string_free (text, FALSE);
 
   Caption *added = add_caption (self, caption, at);
@@ -334,7 +334,7 @@ draw_loss (Traffic *self, guint32 index, QuoTime shown)
   if (level < QUO_LEVEL_SUBJECT && !self->labels_all)
     return;
   g_string_truncate (title, 0);
-  quo_describe_message (frame->self->trace, &send, title);
+  quo_describe_arrow (frame->self->trace, &send, title);
   add_caption (self,
                (Caption){ .text = g_strdup_printf (_ ("lost: %s"), title->str),
                           .head = g_strdup (_ ("lost")),

@@ -154,7 +154,7 @@ quo_writers_call_tint (QuoWriters *self, const QuoTraceCall *call)
   return quo_writers_trace_tint (self, call->key, call->status == QUO_STATUS_OK ? call->result : 0);
 }
 
-/* Returns the tint of the message's term, or else that of the one writer whose data it carries. */
+/* Returns the tint of the message's term, or else that of the one writer whose data it delivers. */
 guint
 quo_writers_flight_tint (QuoWriters *self, const QuoFlight *flight)
 {
@@ -180,7 +180,7 @@ quo_writers_flight_tint (QuoWriters *self, const QuoFlight *flight)
   if (self->cards == NULL)
     self->cards = quo_cards_new (self->run);
   quo_cards_cargo (self->cards, flight->send, &cargo);
-  for (guint i = 0; i < cargo.items.n; i++)
+  for (guint i = 0; i < (cargo.n_changing > 0 ? cargo.n_changing : cargo.items.n); i++)
     if (i == 0)
       tint = quo_writers_item_tint (self, cargo.items.at);
     else if (tint != quo_writers_item_tint (self, &cargo.items.at[i]))

@@ -131,7 +131,7 @@ measure (const Survey *survey, guint32 index)
     return item;
   if (event.kind == QUO_EVENT_SEND)
     {
-      quo_describe_message (self->trace, &event, note);
+      quo_describe_arrow (self->trace, &event, note);
       text = quo_space_wrap (self, note->str);
       if (self->labels_senders)
         item.note = text_width (self, text) / 2 + 4;

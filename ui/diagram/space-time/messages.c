@@ -87,7 +87,7 @@ label_sender (QuoSpaceFrame *frame, const QuoArrow *arrow)
   if (flight->send < frame->from || arrow->is_faint)
     return;
   quo_trace_read (frame->self->trace, flight->send, &send);
-  quo_describe_message (frame->self->trace, &send, text);
+  quo_describe_arrow (frame->self->trace, &send, text);
   QuoLabel label = { .text = text->str,
                      .style = QUO_STYLE_TEXT,
                      .tint = arrow->mark.ink.tint,

@@ -226,7 +226,7 @@ name_message (const QuoLaneView *self, const QuoEvent *send, gboolean is_subject
     return quo_message_name (self->trace, send->index);
   if (MAX (send->node, send->to) >= quo_trace_n_nodes (self->trace)
       || (is_subject && !self->is_terse))
-    quo_describe_message (self->trace, send, head);
+    quo_describe_arrow (self->trace, send, head);
   else
     quo_message_describe_briefly (self->trace, send, head, detail);
 
