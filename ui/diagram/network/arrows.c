@@ -28,9 +28,10 @@ typedef struct
   Fate fate;
   gboolean is_faint;
   gboolean is_duplicate;
-  gboolean is_waiting; /* it has reached a node that is paused or busy */
-  gboolean is_beat;    /* periodic, or context without a value: only a dot */
-  guint n_later;       /* drawn messages on the same lane that rank before it */
+  gboolean is_abridged; /* its label lacks some of its cargo */
+  gboolean is_waiting;  /* it has reached a node that is paused or busy */
+  gboolean is_beat;     /* periodic, or context without a value: only a dot */
+  guint n_later;        /* drawn messages on the same lane that rank before it */
   guint tint;
   double share;  /* of the way that it has come */
   double end;    /* the share at which it arrives or is lost */
@@ -300,9 +301,10 @@ build_label (QuoDeck *self, const Trip *trip, QuoPhrase *phrase)
 {
   const QuoCargo *cargo = &trip->cargo;
   double size = MAX (0.95 * self->seating.unit, quo_deck_small (self));
+  double room = MAX (17 * size, self->seated.width / (self->surveyed.still >= 0 ? 2 : 3));
   gboolean has_cells = (self->parts & QUO_CARD_CELLS) != 0 && cargo->cells.n > 0;
 
-  phrase->n = 0;
+  phrase->n = phrase->n_upper = 0;
   /* A counter's shares make its total. */
   for (guint i = 0; i < cargo->items.n && (self->has_vectors || !has_cells); i++)
     add_cargo_item (self, trip, cargo->items.at[i], size, phrase);
@@ -314,7 +316,8 @@ build_label (QuoDeck *self, const Trip *trip, QuoPhrase *phrase)
                     cargo->word, quo_deck_small (self))
       ->chip.tint
       = trip->tint;
-  quo_phrase_fit (phrase, self->network->metrics, quo_deck_label_room (self, 17 * size), FALSE);
+  while (quo_phrase_width (phrase, self->network->metrics) > room && quo_phrase_drop (phrase))
+    continue;
 }
 
 static double
@@ -555,6 +558,40 @@ has_labelled_twin (const Trip *trips, const Trip *trip)
   return FALSE;
 }
 
+/* Tries two lines. A request may also stand beside its person. */
+static gboolean
+try_elsewhere (QuoDeck *self, Trip *trip, const QuoPhrase *phrase)
+{
+  QuoPhrase broken = *phrase;
+  QuoBox sender = self->seating.boxes[trip->send.node];
+
+  if (quo_deck_break_phrase (self, &broken) && try_label (self, trip, &broken, FALSE))
+    return TRUE;
+  return phrase->at[0].chip.kind == QUO_CHIP_PERSON
+         && (quo_deck_put_beside (self, phrase, sender, (QuoPoint){ 0, -1 }, 1)
+             || quo_deck_put_beside (self, &broken, sender, (QuoPoint){ 0, -1 }, 1));
+}
+
+/* Tries fewer values, and then only the message's word. A text is cut only if that fails too. */
+static gboolean
+try_abridged (QuoDeck *self, Trip *trip, QuoPhrase *phrase)
+{
+  QuoPhrase word = { .n = 0 };
+
+  while (phrase->at[0].is_value && quo_phrase_drop (phrase))
+    if (try_label (self, trip, phrase, FALSE))
+      return TRUE;
+  quo_phrase_add (&word, QUO_CHIP_MESSAGE, trip->cargo.word, quo_deck_small (self))->chip.tint
+    = trip->tint;
+  if (try_label (self, trip, &word, FALSE))
+    return TRUE;
+  for (int width = 18; width > 0 && self->surveyed.still < 0; width -= 6)
+    if (!quo_phrase_fit (phrase, self->network->metrics, width * self->seating.unit, FALSE)
+        && try_label (self, trip, phrase, FALSE))
+      return TRUE;
+  return FALSE;
+}
+
 /* Context is labelled only with the values in flight. */
 static void
 place_label (QuoDeck *self, const Trip *trips, Trip *trip)
@@ -566,16 +603,10 @@ place_label (QuoDeck *self, const Trip *trips, Trip *trip)
       || try_label (self, trip, &phrase, TRUE) || try_label (self, trip, &phrase, FALSE)
       || trip->is_faint || (!self->is_lesson && has_labelled_twin (trips, trip)))
     return;
-  /* A proposal loses its value before its kind is shortened. */
-  if (phrase.n > 1 && phrase.at[0].chip.kind == QUO_CHIP_MESSAGE)
-    phrase.n = 1;
-  else if (self->surveyed.still >= 0)
-    phrase = (QuoPhrase){ 1,
-                          { { .chip = { QUO_CHIP_MESSAGE, trip->cargo.word, .tint = trip->tint,
-                                        .size = quo_deck_small (self) } } } };
-  else
-    quo_phrase_fit (&phrase, self->network->metrics, 6 * self->seating.unit, FALSE);
-  if (!try_label (self, trip, &phrase, FALSE))
+  if (try_elsewhere (self, trip, &phrase))
+    return;
+  trip->is_abridged = TRUE;
+  if (!try_abridged (self, trip, &phrase))
     quo_network_omit (self->frame, _ ("There is no room for the labels of some messages."));
 }
 
@@ -590,7 +621,8 @@ find_remark (QuoDeck *self, const Trip *trip, const QuoPhrase *label)
     return trip->fate == LOST ? _ ("lost") : _ ("duplicate");
   if (trip->is_waiting)
     return _ ("queued");
-  if (label->at[0].chip.text == trip->cargo.word || trip->send.to >= self->n_nodes)
+  if (label->at[0].chip.text == trip->cargo.word || trip->is_abridged
+      || trip->send.to >= self->n_nodes)
     return NULL;
   if (trip->send.node >= self->n_nodes || !self->is_lesson
       || ((self->parts & QUO_CARD_TALLY) != 0 && !trip->cargo.is_log))
@@ -628,8 +660,9 @@ add_remark (QuoDeck *self, Trip *trip, GPtrArray *said)
   phrase.n = 0;
   if (invoke != QUO_NO_EVENT && quo_network_find_reply (self->frame, invoke) == trip->send.index)
     {
-      if (!quo_deck_judge (self, invoke, &phrase)
-          || quo_deck_put_beside (self, &phrase, trip->box, right, 1))
+      if (!trip->is_abridged
+          && (!quo_deck_judge (self, invoke, &phrase)
+              || quo_deck_put_beside (self, &phrase, trip->box, right, 1)))
         self->answered |= 1U << trip->send.to;
       return;
     }

@@ -240,7 +240,7 @@ quo_deck_wrap_row (QuoDeck *self, QuoFace *face, QuoFaceRow *row, double room)
 {
   guint n = row->phrase.n;
 
-  if (self->surveyed.still < 0 || face->n_rows == QUO_DECK_ROWS || (row->part & READINGS) != 0
+  if (self->is_lesson || face->n_rows == QUO_DECK_ROWS || (row->part & READINGS) != 0
       || (row->part == QUO_CARD_LOG && face->card.log.n > QUO_DECK_SHORT_LOG))
     return;
   while (row->phrase.n > 1 && quo_phrase_width (&row->phrase, self->network->metrics) > room)

@@ -53,6 +53,7 @@ typedef struct
 {
   guint n;
   QuoPiece at[QUO_ITEMS_MAX + 4];
+  guint n_upper; /* the pieces on the first line of a label that has two; otherwise 0 */
 } QuoPhrase;
 
 typedef struct
@@ -137,6 +138,7 @@ struct _QuoDeck
   gboolean has_vectors;          /* cells are vector clocks, and not the shares of counters */
   guint32 writers;               /* a bit for each person who writes */
   guint anchors[QUO_DECK_SEATS]; /* the node beside which a person stands */
+  double cargo;                  /* the widest label between a person and a node, in units */
 
   QuoSeatingKey seated;
   QuoSeating seating;
@@ -201,13 +203,6 @@ quo_deck_small (const QuoDeck *self)
   return unit > 16 ? unit - 2 : unit > 14 ? 14 : unit;
 }
 
-/* Returns the width to which a label is cut, px. One that does not move may exceed @usual. */
-static inline double
-quo_deck_label_room (const QuoDeck *self, double usual)
-{
-  return self->surveyed.still >= 0 ? MAX (usual, 0.5 * self->seated.width) : usual;
-}
-
 /* arrows.c */
 void quo_deck_draw_arrows (QuoDeck *self, GArray *array);
 void quo_deck_label_arrows (QuoDeck *self, GArray *array);
@@ -257,8 +252,12 @@ void quo_deck_add_cells (QuoDeck *self,
                          double size);
 double quo_piece_width (const QuoPiece *piece, QuoMetrics *metrics);
 double quo_phrase_width (const QuoPhrase *self, QuoMetrics *metrics);
+gboolean quo_phrase_drop (QuoPhrase *self);
 gboolean quo_phrase_fit (QuoPhrase *self, QuoMetrics *metrics, double room, gboolean keeps_end);
 void quo_phrase_draw (const QuoPhrase *self, QuoScene *scene, QuoPoint left, float opacity);
+
+/* placing.c */
+gboolean quo_deck_break_phrase (QuoDeck *self, QuoPhrase *phrase);
 QuoBox quo_deck_phrase_box (QuoDeck *self, const QuoPhrase *phrase);
 gboolean quo_deck_put (QuoDeck *self, const QuoPhrase *phrase, QuoBox box, float opacity);
 gboolean quo_deck_put_beside (QuoDeck *self,

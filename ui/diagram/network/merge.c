@@ -130,7 +130,7 @@ build_rows (QuoDeck *self, const QuoMerge *merge, QuoPhrase rows[3])
 
   for (guint i = 0; i < 3; i++)
     {
-      rows[i].n = 0;
+      rows[i] = (QuoPhrase){ 0 };
       if ((data[i]->values.n > 0 && self->has_vectors) || !has_cells)
         quo_deck_add_values (self, &rows[i], &data[i]->values, unit);
       if (has_cells)

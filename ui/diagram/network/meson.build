@@ -20,6 +20,7 @@ diagram_sources += files (
   'phrase.c',
   'pin.c',
   'places.c',
+  'placing.c',
   'regions.c',
   'routes.c',
   'seating.c',

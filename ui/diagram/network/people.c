@@ -7,6 +7,7 @@
 #include "sim/lookup.h"
 
 #include <glib/gi18n-lib.h>
+#include <math.h>
 
 #define LOOK_BACK 4096 /* operations that are searched for a write */
 
@@ -211,6 +212,41 @@ label_cache (QuoDeck *self, guint who, gint64 key)
     }
 }
 
+static gboolean
+put_near (QuoDeck *self, const QuoPhrase *phrase, QuoBox box, QuoPoint side, float opacity)
+{
+  return quo_deck_put_beside (self, phrase, box, side, opacity)
+         || quo_deck_put_beside (self, phrase, quo_box_grow (box, self->seating.unit), side,
+                                 opacity);
+}
+
+/* Draws an outcome and its verdict near @box. The value is cut only if it fits nowhere. */
+static gboolean
+put_outcome (QuoDeck *self,
+             const QuoPhrase *outcome,
+             const QuoPhrase *verdict,
+             QuoBox box,
+             QuoPoint side,
+             float opacity)
+{
+  /* In units. The first is no limit. */
+  static const double widths[] = { INFINITY, 20, 15, 10 };
+
+  for (guint i = 0; i < (self->surveyed.still >= 0 ? 1 : G_N_ELEMENTS (widths)); i++)
+    {
+      QuoPhrase phrase = *outcome;
+
+      quo_phrase_fit (&phrase, self->network->metrics, widths[i] * self->seating.unit, FALSE);
+      if (verdict->n > 0)
+        phrase.at[phrase.n++] = verdict->at[0];
+      if (put_near (self, &phrase, box, side, opacity)
+          || (i == 0 && quo_deck_break_phrase (self, &phrase)
+              && put_near (self, &phrase, box, side, opacity)))
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* Says how a person's latest operation stands, unless its arrows or the strip do. */
 void
 quo_deck_label_person (QuoDeck *self, guint who)
@@ -242,8 +278,6 @@ quo_deck_label_person (QuoDeck *self, guint who)
   if (!self->is_lesson || !is_past)
     quo_deck_judge (self, invoke, &verdict);
   quo_network_describe_operation (self->frame, invoke, title, &outcome, &length);
-  quo_phrase_fit (&phrase, self->network->metrics,
-                  quo_deck_label_room (self, 15 * self->seating.unit), FALSE);
   quo_scene_begin_group (self->scene, QUO_STYLE_CLIENT, quo_thing_id (QUO_THING_EVENT, invoke),
                          title->str);
 
@@ -254,11 +288,8 @@ quo_deck_label_person (QuoDeck *self, guint who)
                     ? (QuoPoint){ 0, 1 }
                     : (QuoPoint){ (box.x < self->seated.width / 2) == is_banded ? 1 : -1, 0 };
 
-  if (verdict.n > 0)
-    phrase.at[phrase.n++] = verdict.at[0];
-  /* If there is no room even farther away, the verdict matters most. */
-  if (!quo_deck_put_beside (self, &phrase, box, side, opacity)
-      && !quo_deck_put_beside (self, &phrase, quo_box_grow (box, self->seating.unit), side, opacity)
+  /* If there is no room for both, the verdict matters most. */
+  if (!put_outcome (self, &phrase, &verdict, box, side, opacity)
       && (verdict.n == 0 || !quo_deck_put_beside (self, &verdict, box, side, opacity))
       && (call.end >= self->first || !self->has_step))
     quo_network_omit (self->frame,

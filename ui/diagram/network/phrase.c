@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Rows of chips and icons: building, fitting, placing and drawing them. */
+/* Rows of chips and icons: building, fitting and drawing them. */
 
 #include "diagram/network/deck-private.h"
 
@@ -177,6 +177,19 @@ shorten (QuoPhrase *self, QuoMetrics *metrics, double room, double least)
   return quo_phrase_width (self, metrics) <= room + 0.5;
 }
 
+/* Replaces one more piece at the end with an ellipsis. Returns FALSE if only the first is left. */
+gboolean
+quo_phrase_drop (QuoPhrase *self)
+{
+  guint n = self->n - (self->at[self->n - 1].chip.kind == QUO_CHIP_MUTED);
+
+  if (n < 2)
+    return FALSE;
+  self->n = n - 1;
+  quo_phrase_add (self, QUO_CHIP_MUTED, "…", self->at[0].chip.size);
+  return TRUE;
+}
+
 /* Shortens texts, and replaces the last pieces with an ellipsis, or the first ones if @keeps_end.
  * Returns whether the phrase has fitted as it was. */
 gboolean
@@ -332,102 +345,4 @@ quo_phrase_draw (const QuoPhrase *self, QuoScene *scene, QuoPoint left, float op
                             x, left.y + 1, x + width, left.y + 1);
       x += width + GAP * chip.size;
     }
-}
-
-/* Returns the size of a phrase, as a box at the origin. */
-QuoBox
-quo_deck_phrase_box (QuoDeck *self, const QuoPhrase *phrase)
-{
-  double height = 0;
-
-  for (guint i = 0; i < phrase->n; i++)
-    height = MAX (height, phrase->at[i].chip.kind == QUO_CHIP_PERSON
-                              || phrase->at[i].chip.kind >= QUO_CHIP_GOOD
-                            ? 1.4 * phrase->at[i].chip.size
-                            : quo_chip_height (phrase->at[i].chip.size));
-  return quo_glyph_box (0, 0, quo_phrase_width (phrase, self->network->metrics), height);
-}
-
-/* Draws a phrase in @box if that is free, and then keeps others out of it. */
-gboolean
-quo_deck_put (QuoDeck *self, const QuoPhrase *phrase, QuoBox box, float opacity)
-{
-  if (!quo_labeler_is_free (self->network->labeler, &box))
-    return FALSE;
-  quo_labeler_block (self->network->labeler, &box);
-  /* Plain text hides the lines behind it, but not a band. */
-  if (self->banded == 0
-      && (phrase->at[0].chip.kind == QUO_CHIP_PERSON || phrase->at[0].chip.kind >= QUO_CHIP_GOOD))
-    quo_glyph_rectangle (self->scene,
-                         QUO_PEN (.style = QUO_STYLE_BACKGROUND, .paint = QUO_PAINT_WASH,
-                                  .opacity = 0.8F),
-                         box, 4);
-  quo_phrase_draw (phrase, self->scene, (QuoPoint){ box.x, box.y + box.height / 2 }, opacity);
-  return TRUE;
-}
-
-/* Whether a label in @box for the person in @owner would stand nearer to someone else. */
-static gboolean
-suggests_other_person (const QuoDeck *self, QuoBox owner, QuoBox box)
-{
-  QuoPoint middle = quo_box_center (box), own = quo_box_center (owner);
-  gboolean is_person = FALSE, is_nearer = FALSE;
-
-  for (guint who = self->n_nodes; !self->is_lesson && who < self->n_seats; who++)
-    {
-      QuoPoint at = quo_box_center (self->seating.boxes[who]);
-
-      if (!quo_deck_has_seat (self, who))
-        continue;
-      if (hypotf (at.x - own.x, at.y - own.y) < 1)
-        is_person = TRUE;
-      else
-        is_nearer |= hypotf (at.x - middle.x, at.y - middle.y)
-                     < hypotf (own.x - middle.x, own.y - middle.y);
-    }
-  return is_person && is_nearer;
-}
-
-/* Draws a phrase on a free side of @other, preferably one without lines, and the one in
- * @direction. */
-gboolean
-quo_deck_put_beside (QuoDeck *self,
-                     const QuoPhrase *phrase,
-                     QuoBox other,
-                     QuoPoint direction,
-                     float opacity)
-{
-  QuoBox size = quo_deck_phrase_box (self, phrase);
-  QuoPoint middle = quo_box_center (other);
-  double gap = 0.3 * self->seating.unit, slide = fabsf (size.width - other.width) / 2;
-  double dx = copysign ((other.width + size.width) / 2 + gap, direction.x);
-  double dy = copysign ((other.height + size.height) / 2 + gap, direction.y);
-  gboolean is_sideways = fabsf (direction.x) > 1.5F * fabsf (direction.y);
-  const double offsets[][2] = { { is_sideways ? dx : 0, is_sideways ? 0 : dy },
-                                { 0, dy },
-                                { slide, dy },
-                                { -slide, dy },
-                                { dx, 0 },
-                                { -dx, 0 },
-                                { 0, -dy },
-                                { slide, -dy },
-                                { -slide, -dy },
-                                { dx, dy },
-                                { -dx, dy },
-                                { dx, -dy },
-                                { -dx, -dy } };
-
-  for (guint pass = 0; pass < 2; pass++)
-    for (guint i = 0; i < G_N_ELEMENTS (offsets); i++)
-      {
-        QuoBox box
-          = quo_box_around (quo_glyph_point (middle.x + offsets[i][0], middle.y + offsets[i][1]),
-                            size.width, size.height);
-
-        if ((pass == 1 || !quo_deck_covers_line (self, box, TRUE))
-            && !suggests_other_person (self, other, box)
-            && quo_deck_put (self, phrase, box, opacity))
-          return TRUE;
-      }
-  return FALSE;
 }

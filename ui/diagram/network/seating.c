@@ -18,9 +18,13 @@
 #define TURN_FREE   (G_PI / 6)
 
 /* In units. */
-#define EDGE    1.0
-#define GAP_MIN 1.1
-#define NAME    1.9 /* the height of a person's name */
+#define EDGE        1.0
+#define GAP_MIN     1.1
+#define NAME_CUT    8.0 /* the width of a name that has no room */
+#define CARGO_PAD   4.0 /* of an arrow, beyond the text of its label */
+#define STRETCH_MAX 20.0
+#define AMPLE       15  /* the margin for a person with ample arrows */
+#define NAME        1.9 /* the height of a person's name */
 
 /* The room for the arrows between a person and a card: from ample to minimal, and its cost. */
 static const double arms[2][4] = { { 10.5, 8.4, 6.5, 2.5 }, { 5.5, 4.4, 3.4, 1.2 } };
@@ -29,9 +33,9 @@ static const double arm_costs[] = { 0, 2, 9, 30 };
 /* Room to leave at the left, right, top and bottom for people or a callout. */
 static const float margins[][4] = {
   { 0, 0, 0, 0 },
-  { 15, 15, 0, 0 },
-  { 15, 0, 0, 0 },
-  { 0, 15, 0, 0 },
+  { AMPLE, AMPLE, 0, 0 },
+  { AMPLE, 0, 0, 0 },
+  { 0, AMPLE, 0, 0 },
   { 12.4F, 12.4F, 0, 0 },
   { 11, 11, 0, 0 },
   { 11, 0, 0, 0 },
@@ -43,13 +47,20 @@ static const float margins[][4] = {
   { 0, 0, 6.8F, 0 },
   { 0, 0, 6.8F, 6.8F },
   { 0, 0, 0, 11.5F },
-  { 15, 15, 0, 9 },
-  { 15, 15, 0, 11.5F },
+  { AMPLE, AMPLE, 0, 9 },
+  { AMPLE, AMPLE, 0, 11.5F },
   { 12.4F, 12.4F, 0, 9 },
   { 12.4F, 12.4F, 0, 11.5F },
   { 11, 11, 0, 9 },
   { 11, 11, 0, 11.5F },
 };
+
+/* Returns how much longer than ample the arrows of people must be for their labels, in units. */
+static double
+stretch (const QuoDeck *self)
+{
+  return self->cargo > arms[0][1] ? MIN (self->cargo + CARGO_PAD - arms[0][0], STRETCH_MAX) : 0;
+}
 
 /* A lesson on a phone. It departs from the scenario's positions, which are meant for a wide pane. */
 static gboolean
@@ -177,7 +188,8 @@ static gboolean
 find_map (const QuoDeck *self, QuoSeating *seating, const float margin[4])
 {
   const double pane[2] = { self->seated.width, self->seated.height },
-               reach[2] = { quo_deck_label_room (self, 20 * seating->unit) / seating->unit, 12 };
+               reach[2]
+               = { self->surveyed.still >= 0 ? fmax (20, pane[0] / 2 / seating->unit) : 20, 12 };
   double unit = seating->unit, size[2] = { seating->boxes[0].width, 0 }, origin[2], scale[2];
 
   seating->map = quo_glyph_box (0, 0, pane[0], pane[1]);
@@ -387,7 +399,10 @@ rate_side (const QuoDeck *self, guint who, guint side, guint arm, double outward
   /* The band of a write opens upwards, and that of a read downwards. */
   if ((self->surveyed.parts & QUO_CARD_QUORUM) != 0)
     return (side == ((self->writers >> who & 1) != 0 ? 2U : 3U) ? 0 : 40) + (arm == 2 ? 0 : 8);
-  return (side < 2 ? 0 : upright) + arm_costs[arm] + (is_outside ? 0 : inside);
+  /* Beside a card, a label must fit along its arrow. */
+  double cramped = arm > 0 && stretch (self) > 0 ? 20 : 0;
+
+  return (side < 2 ? cramped : upright) + arm_costs[arm] + (is_outside ? 0 : inside);
 }
 
 /* Returns the cost of the best seat for a person, who gets none if there is no room. */
@@ -399,8 +414,8 @@ seat_person (const QuoDeck *self, QuoSeating *seating, guint who)
   double unit = seating->unit, best = 30 + 150.0 / (self->n_seats - self->n_nodes);
   double name = quo_metrics_get_width (self->network->metrics, QUO_FONT_STRONG, 1.1 * unit,
                                        quo_trace_label (self->network->trace, who, buffer));
-  double width = CLAMP (name + 2, 2 * QUO_PERSON_RADIUS * unit,
-                        seating->is_whole ? MAX (self->seated.width / 3, 8 * unit) : 8 * unit);
+  double width
+    = CLAMP (name + 2, 2 * QUO_PERSON_RADIUS * unit, MAX (self->seated.width / 2, NAME_CUT * unit));
   QuoPoint home = seating->centers[self->anchors[who]], mean = { 0, 0 }, center = { 0, 0 };
   QuoBox box = { 0 };
 
@@ -410,14 +425,23 @@ seat_person (const QuoDeck *self, QuoSeating *seating, guint who)
   for (guint i = 0; i < 16 * G_N_ELEMENTS (slides); i++)
     {
       guint side = i % 4, arm = i / 4 % 4;
+      double length = arms[side / 2][arm] + (side < 2 && arm == 0 ? stretch (self) : 0);
       double slide = slides[i / 16], outwards = side < 2 ? home.x - mean.x : home.y - mean.y;
       double cost = (self->surveyed.is_topology ? 16 : 4) * fabs (slide)
                     + rate_side (self, who, side, arm, outwards / unit);
 
       if (cost >= best)
         continue;
-      put_person (self, seating, who, side, arms[side / 2][arm], slide, width);
-      cost += rate_person (self, seating, who);
+      put_person (self, seating, who, side, length, slide, width);
+
+      double hindrance = rate_person (self, seating, who);
+
+      if (hindrance >= IMPOSSIBLE && !seating->is_whole && width > NAME_CUT * unit)
+        {
+          put_person (self, seating, who, side, length, slide, NAME_CUT * unit);
+          hindrance = 20 + rate_person (self, seating, who);
+        }
+      cost += hindrance;
       if (cost >= best)
         continue;
       best = cost;
@@ -479,7 +503,11 @@ try_margins (QuoDeck *self, QuoSeating *seating, double base, double *best)
   put_cards (self, seating, G_MAXUINT);
   for (guint i = 0; i < (seating->is_pinned ? 1 : n); i++)
     {
-      if (!find_map (self, seating, margins[i]) || !put_cards (self, seating, G_MAXUINT))
+      float margin[4];
+
+      for (guint k = 0; k < 4; k++)
+        margin[k] = margins[i][k] + (margins[i][k] == AMPLE ? (float) stretch (self) : 0);
+      if (!find_map (self, seating, margin) || !put_cards (self, seating, G_MAXUINT))
         continue;
 
       double cost = base + rate_cards (self, seating) + (has_callout ? margins[i][2] / 2 : 0);
@@ -531,7 +559,7 @@ static void
 try_sizes (QuoDeck *self, gboolean is_pinned, double regridding, const QuoSeating *most)
 {
   double best = IMPOSSIBLE, weight = firmness (self, is_pinned);
-  double cutting = weight * (self->surveyed.still >= 0 ? 150 : 40);
+  double cutting = weight * (self->surveyed.still >= 0 ? 150 : 100);
   QuoSeating seating = { .is_pinned = is_pinned };
 
   self->seating = seating;

@@ -10,13 +10,14 @@
 
 #include <string.h>
 
-#define EVENTS_MAX 16384 /* that are surveyed */
-#define SAMPLES    40
-#define KEYS_MAX   64
-#define LOGGED_MAX 12   /* operations */
-#define LOOK_BACK  600  /* events that are searched for the keys in use */
-#define LINE       24.0 /* units, beyond which a row wraps or drops pieces */
-#define SIZE       16.0 /* px, at which widths are measured */
+#define EVENTS_MAX  16384 /* that are surveyed */
+#define SAMPLES     40
+#define CARGOES_MAX 200
+#define KEYS_MAX    64
+#define LOGGED_MAX  12   /* operations */
+#define LOOK_BACK   600  /* events that are searched for the keys in use */
+#define LINE        24.0 /* units, beyond which a row wraps or drops pieces */
+#define SIZE        16.0 /* px, at which widths are measured */
 
 #define HEADER_PARTS (QUO_CARD_ROLE | QUO_CARD_TERM | QUO_CARD_STAMP)
 
@@ -58,10 +59,11 @@ measure_face (QuoDeck *self, guint level, guint node)
                       status_max[level]));
   self->has_vectors |= face.card.cells.n > 0;
   needs->holders |= (guint32) (face.card.held.n > 0) << node;
-  needs->whole = MAX (needs->whole, name / SIZE + 1
-                                      + (level == 0 || self->surveyed.still >= 0
-                                           ? status
-                                           : MIN (status, status_max[level])));
+  needs->whole
+    = MAX (needs->whole, name / SIZE + 1
+                           + (level == 0 || self->surveyed.still >= 0 || face.card.term_text == NULL
+                                ? status
+                                : MIN (status, status_max[level])));
   for (QuoFaceRow *row = face.rows; row < face.rows + face.n_rows; row++)
     {
       if (level == 0)
@@ -285,6 +287,33 @@ measure_faces (QuoDeck *self, const GArray *times)
     }
 }
 
+/* Returns the width of the widest label of a request or a response, in units. */
+static double
+measure_cargo (QuoDeck *self)
+{
+  QuoTrace *trace = self->network->trace;
+  guint32 first = quo_trace_find (trace, self->surveyed.from - 1);
+  guint32 end = MIN (quo_trace_find (trace, self->surveyed.to), first + EVENTS_MAX);
+  double widest = 0;
+  QuoEvent send;
+  QuoCargo cargo;
+
+  for (guint32 i = first, n = 0; i < end && n < CARGOES_MAX; i++)
+    {
+      if (quo_trace_kind (trace, i) != QUO_EVENT_SEND)
+        continue;
+      quo_trace_read (trace, i, &send);
+      if (MAX (send.node, send.to) < self->n_nodes)
+        continue;
+      quo_cards_cargo (self->cards, i, &cargo);
+      widest = fmax (widest, quo_metrics_get_width (self->network->metrics, QUO_FONT_STRONG, SIZE,
+                                                    cargo.items.n > 0 ? cargo.items.at[0].text
+                                                                      : cargo.word));
+      n++;
+    }
+  return widest / SIZE;
+}
+
 /* A control's outcome also has room for all that the lesson's own run needs. */
 static void
 measure_base (QuoDeck *self, const QuoStaging *staging)
@@ -311,6 +340,7 @@ measure (QuoDeck *self, const QuoStaging *staging)
   find_anchors (self, MIN (quo_trace_find (trace, self->surveyed.to),
                            quo_trace_find (trace, self->surveyed.from - 1) + EVENTS_MAX));
   list_keys (self, staging != NULL ? staging->all_keys : NULL, times);
+  self->cargo = self->is_lesson || self->surveyed.is_play ? 0 : measure_cargo (self);
   self->parts = parts;
   self->in_both = 0;
   self->needs[0]

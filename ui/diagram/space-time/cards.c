@@ -244,7 +244,9 @@ quo_space_draw_cards (QuoSpaceFrame *frame, double top, guint32 second)
   QuoTime last = view->to > 0 ? view->to : QUO_TIME_MAX;
   guint32 now = quo_trace_find (self->trace, view->is_whole ? last : view->time);
   guint32 end = view->hides_future || view->is_whole ? now : quo_trace_length (self->trace);
-  guint n = view->width >= 2 * card_width (self) + 3 * GAP ? 2 : 1;
+  double title = quo_glyph_width (frame->scene, QUO_FONT_STRONG,
+                                  _ ("Element-wise comparison of vector clocks"));
+  guint n = view->width >= 2 * fmax (card_width (self), title + 2 * QUO_CARD_PAD) + 3 * GAP ? 2 : 1;
   double width = MIN ((view->width - (n + 1) * GAP) / n, MAX (620, card_width (self)));
   QuoBox card = quo_glyph_box (GAP, top + GAP, width, HEIGHT - GAP - 2);
 

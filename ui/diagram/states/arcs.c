@@ -136,6 +136,12 @@ break_line (QuoStatesView *self,
     is_wide |= quo_metrics_get_width (self->metrics, font, 0, lines[i]) > room;
   if (is_wide && arc->room > 0)
     {
+      g_auto(GStrv) words = g_strsplit (text, " ", -1);
+
+      /* A word stays whole, even if the label then needs another place. */
+      for (guint i = 0; words[i] != NULL; i++)
+        if (!g_unichar_iswide (g_utf8_get_char (words[i])))
+          room = fmax (room, ceil (quo_metrics_get_width (self->metrics, font, 0, words[i])));
       g_strfreev (lines);
       lines = quo_wrap_text (self->metrics, font, text, room, LINES_MAX, &n);
     }

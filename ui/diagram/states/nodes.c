@@ -65,15 +65,15 @@ quo_states_chip_height (const QuoStatesView *self)
                                       self->format.has_pauses);
 }
 
-static double
-widest_chip (const QuoStatesView *self)
+double
+quo_states_chip_width (const QuoStatesView *self)
 {
   double width = has_values (self) ? VALUE_WIDTH : CHIP_HEIGHT;
   char buffer[32];
 
   if (has_epochs (self))
     width = MAX (width, self->survey.epoch_width + 8);
-  if (has_values (self) && self->format.is_picture)
+  if (has_values (self) && (self->format.is_picture || self->is_whole))
     width = MAX (width, self->format.value_width + 8);
   if (self->format.has_pauses)
     width = MAX (width, quo_metrics_get_width (self->metrics, QUO_FONT_SMALL_STRONG, 0,
@@ -82,6 +82,8 @@ widest_chip (const QuoStatesView *self)
     width = MAX (width, 12 + quo_metrics_get_width (self->metrics, QUO_FONT_SMALL_STRONG, 0,
                                                     quo_trace_label (self->trace, i, buffer)));
 
+  if (self->is_whole)
+    return ceil (width);
   return MIN (ceil (width), MAX (self->format.is_picture ? 2 * CHIP_MAX : CHIP_MAX,
                                  floor (self->format.width / 5)));
 }
@@ -103,7 +105,7 @@ box_height (const QuoStatesView *self,
   if (self->n_nodes > QUO_STATES_NAMES_MAX)
     return HEAD_HEIGHT + ceil (n / MAX (floor (inner / DOT_PITCH), 1)) * DOT_PITCH + PAD;
 
-  double a_row = MAX (floor ((inner + CHIP_GAP) / (widest_chip (self) + CHIP_GAP)), 1);
+  double a_row = MAX (floor ((inner + CHIP_GAP) / (quo_states_chip_width (self) + CHIP_GAP)), 1);
 
   return HEAD_HEIGHT + ceil (n / a_row) * (quo_states_chip_height (self) + CHIP_GAP) + PAD - 3;
 }
@@ -124,7 +126,7 @@ quo_states_size_boxes (QuoStatesView *self,
       guint n = MIN (self->survey.most[self->role_of[s]], n_across);
       double name = quo_metrics_get_width (self->metrics, name_font (self), 0,
                                            quo_states_name (self, s));
-      double inside = has_chips ? n * (widest_chip (self) + CHIP_GAP) - CHIP_GAP
+      double inside = has_chips ? n * (quo_states_chip_width (self) + CHIP_GAP) - CHIP_GAP
                                 : (2 * n_across + 3) * DOT_PITCH;
 
       if (!self->format.has_nodes)
@@ -291,7 +293,7 @@ draw_chips (QuoStatesFrame *frame,
             const QuoBox   *box)
 {
   QuoStatesView *self = frame->self;
-  double width = widest_chip (self);
+  double width = quo_states_chip_width (self);
   guint a_row = (guint) MAX (floor ((box->width + CHIP_GAP) / (width + CHIP_GAP)), 1);
   guint n = frame->population[state];
   double indent = (box->width - MIN (n, a_row) * (width + CHIP_GAP) + CHIP_GAP) / 2;
@@ -652,7 +654,7 @@ quo_states_draw_down (const QuoStates *states,
                                                           self->down.height));
   guint n = frame->population[self->n_states];
   double name = quo_glyph_width (frame->scene, QUO_FONT_STRONG, _("crashed")) + 2 * PAD + 4;
-  double chips = MAX (n, 1) * (widest_chip (self) + CHIP_GAP);
+  double chips = MAX (n, 1) * (quo_states_chip_width (self) + CHIP_GAP);
   gboolean has_chips = self->n_nodes <= QUO_STATES_NAMES_MAX && name + chips < area.width - 60;
   double width = name + (has_chips ? chips + CHIP_GAP : 60);
   QuoBox box = quo_glyph_box (area.x + (area.width - width) / 2, area.y + 10, width,

@@ -257,7 +257,7 @@ fit_machines (QuoStates *self, gboolean has_strip, gboolean is_stacked, gboolean
 }
 
 static void
-set_detail (QuoStates *self, QuoStatesDetail detail, gboolean is_numbered)
+set_detail (QuoStates *self, QuoStatesDetail detail, gboolean is_numbered, gboolean is_whole)
 {
   for (guint i = 0; i <= self->n_machines; i++)
     {
@@ -265,6 +265,7 @@ set_detail (QuoStates *self, QuoStatesDetail detail, gboolean is_numbered)
 
       machine->detail = detail;
       machine->is_numbered = is_numbered;
+      machine->is_whole = is_whole;
     }
 }
 
@@ -284,8 +285,8 @@ is_repeated (QuoStatesView *self, QuoStatesDetail detail)
 }
 
 /* Returns the number of labels that are missing, as try_grids() does. Later attempts give up the
- * details of the nodes, then rows, the natural order of the panels, the strip, and finally the
- * names beside the arcs. */
+ * details of the nodes, then rows, the natural order of the panels, the whole texts of chips, the
+ * strip, and finally the names beside the arcs. */
 static guint
 attempt (QuoStates *self, guint nth)
 {
@@ -293,12 +294,19 @@ attempt (QuoStates *self, guint nth)
   QuoStatesDetail detail = (QuoStatesDetail) (nth % QUO_N_DETAILS);
   guint choices = nth / QUO_N_DETAILS;
   gboolean needs_rows = (choices & 1) == 0, is_turned = (choices & 2) != 0;
-  gboolean has_strip = (choices & 4) == 0, is_numbered = (choices & 8) != 0;
+  gboolean is_whole = (choices & 4) == 0, has_strip = (choices & 8) == 0;
+  gboolean is_numbered = (choices & 16) != 0;
 
   if ((is_turned && self->n_machines == 1) || is_repeated (self->all, detail)
       || (has_strip && (!format->has_strip || format->width < QUO_STRIP_WIDTH_MIN)))
     return G_MAXUINT;
-  set_detail (self, detail, is_numbered);
+  set_detail (self, detail, is_numbered, TRUE);
+
+  double whole = quo_states_chip_width (self->all);
+
+  set_detail (self, detail, is_numbered, is_whole);
+  if (!is_whole && quo_states_chip_width (self->all) >= whole)
+    return G_MAXUINT;
   return fit_machines (self, has_strip, (format->width < 1.05 * format->height) != is_turned,
                        needs_rows);
 }
@@ -331,7 +339,7 @@ quo_states_lay_out (QuoStates *self, const QuoStatesFormat *format)
   if (is_laid_out)
     return;
 
-  for (guint nth = 0; nth < 16 * QUO_N_DETAILS; nth++)
+  for (guint nth = 0; nth < 32 * QUO_N_DETAILS; nth++)
     {
       guint n_missing = attempt (self, nth);
 
@@ -348,7 +356,7 @@ quo_states_lay_out (QuoStates *self, const QuoStatesFormat *format)
       attempt (self, best);
       return;
     }
-  set_detail (self, QUO_DETAIL_NONE, format->height > 2 * TINY);
+  set_detail (self, QUO_DETAIL_NONE, format->height > 2 * TINY, FALSE);
   divide (self, 0, format->width < format->height);
   for (guint i = 0; i < self->n_machines; i++)
     {

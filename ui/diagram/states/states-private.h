@@ -118,7 +118,7 @@ typedef struct
 {
   double   width;
   double   height;
-  double   value_width; /* of the widest value in a picture; -1: it shows none */
+  double   value_width; /* of the widest value; -1: none is shown */
   gboolean has_down;
   gboolean has_nodes;  /* FALSE: only the machines are drawn */
   gboolean has_counts; /* FALSE: nothing tells which transitions the run took */
@@ -152,6 +152,7 @@ typedef struct
   QuoStatesFormat  format;     /* what it was laid out for */
   QuoStatesDetail detail;
   gboolean        has_restart_arc; /* it reaches the initial state */
+  gboolean        is_whole;    /* chips are as wide as their texts */
   gboolean        is_numbered; /* arcs have numbers, and their names are listed below */
   double          spare;       /* height that the layout does not need, px */
   QuoBox          panel;       /* of the machine, content px */
@@ -169,6 +170,8 @@ typedef struct
   gboolean        has_votes;   /* the protocol declares them */
   GArray         *votes;       /* of guint32 */
   guint32         n_scanned;   /* events that were searched for votes */
+  guint32         n_measured;  /* events that were searched for values */
+  double          value_width; /* of the widest of those */
   QuoLabeler      *labeler;
   guint8          role_of_phase[QUO_STATES_MAX]; /* see narrated.c; 0: unknown, else role + 1 */
   gboolean        has_phases;
@@ -321,6 +324,7 @@ void     quo_states_travel        (const QuoStatesFrame  *frame,
 
 /* nodes.c */
 gboolean quo_states_are_counted   (const QuoStatesView   *self);
+double   quo_states_chip_width    (const QuoStatesView   *self);
 double   quo_states_chip_height   (const QuoStatesView   *self);
 void     quo_states_size_boxes    (QuoStatesView         *self,
                                    guint                  n_across,

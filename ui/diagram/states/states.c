@@ -7,6 +7,7 @@
 #include "diagram/shared/selection.h"
 #include "sim/describe.h"
 #include "sim/meaning.h"
+#include "sim/describe.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -16,6 +17,8 @@
 #define NATURAL_LOW    480.0 /* without the strip */
 #define PANEL_WIDTH    660.0
 #define PANEL_HEIGHT   270.0
+
+#define SURVEYED_MAX 16384 /* events */
 
 static gboolean
 states_is_offered (QuoRun *run)
@@ -208,6 +211,30 @@ measure_values (QuoStatesView *self,
   return ceil (width);
 }
 
+/* Returns the width of the widest value in the run, so that chips keep their size as it plays. */
+static double
+survey_values (QuoStatesView *self)
+{
+  const QuoDeclaration *declaration = quo_trace_declaration (self->trace);
+  int store = quo_declaration_find_use (declaration, QUO_USE_STORE);
+  guint32 end = store >= 0 ? MIN (quo_trace_length (self->trace), SURVEYED_MAX) : 0;
+  g_autoptr(GString) text = g_string_new (NULL);
+  QuoChangeReader reader;
+  QuoChange change;
+
+  for (; self->n_measured < end; self->n_measured++)
+    for (quo_trace_changes (self->trace, self->n_measured, &reader);
+         quo_change_reader_next (&reader, &change);)
+      if ((int) change.field == store && change.kind == QUO_CHANGE_ROW)
+        {
+          quo_describe_value (self->trace, declaration->fields[store].columns, change.columns[0],
+                              g_string_truncate (text, 0));
+          self->value_width = fmax (self->value_width,
+                                    quo_metrics_get_width (self->metrics, QUO_FONT_SMALL, 0, text->str));
+        }
+  return ceil (self->value_width);
+}
+
 /* Whether a node has @life at any time that the steps of this view show. */
 static gboolean
 is_ever (QuoStatesView *self,
@@ -244,7 +271,7 @@ find_format (QuoStatesView *self,
   return (QuoStatesFormat) {
     .width = width,
     .height = height,
-    .value_width = view->is_picture ? measure_values (self, view) : 0,
+    .value_width = view->is_picture ? measure_values (self, view) : survey_values (self),
     .has_down = has_nodes && (view->staging != NULL
                                 ? is_ever (self, view, QUO_LIFE_DOWN)
                                 : view->hides_future || self->survey.most[self->n_roles] > 0),

@@ -1,0 +1,204 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The panes of the window cannot grow as a page does. They keep texts whole where there is room,
+ * and an abridged label keeps what matters. */
+
+#include "fixture.h"
+
+#include "common/generated.h"
+#include "run/index.h"
+#include "sim/flights.h"
+#include "story/story.h"
+
+#include <string.h>
+
+#define N_MOMENTS 8
+
+static guint n_panes, n_cut;
+
+static QuoScene *
+draw_pane (QuoDiagram *diagram, double width, double height, QuoTime time)
+{
+  QuoView view
+    = { width, height, .zoom = 1, .time = time, .has_buttons = TRUE, .lowest = QUO_LEVEL_CONTEXT };
+
+  quo_diagram_follow (diagram, &view);
+  return fixture_draw (diagram, &view);
+}
+
+/* Returns the texts of @thing, or all for 0, each followed by @separator. */
+static char *
+read_texts (QuoScene *scene, guint64 thing, const char *separator)
+{
+  GString *texts = g_string_new (NULL);
+
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    if (quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_TEXT
+        && (thing == 0 || quo_scene_get_id (scene, i) == thing))
+      g_string_append_printf (texts, "%s%s", quo_scene_get_text (scene, i), separator);
+  return g_string_free (texts, FALSE);
+}
+
+static gboolean
+cuts_text (QuoRun *run, const char *view, double width, double height)
+{
+  g_autoptr (QuoDiagram) diagram = fixture_diagram (view, run);
+  QuoTrace *trace = quo_run_trace (run);
+
+  for (guint i = 1; i <= N_MOMENTS; i++)
+    {
+      QuoTime time = quo_trace_time (trace, (quo_trace_length (trace) - 1) * i / N_MOMENTS);
+      g_autoptr (QuoScene) scene = draw_pane (diagram, width, height, time);
+      g_autofree char *texts = read_texts (scene, 0, "\n");
+
+      if (g_regex_match_simple ("\\S…", texts, 0, 0))
+        {
+          g_test_message ("%s is cut at %" G_GINT64_FORMAT " ns", view, time);
+          return TRUE;
+        }
+    }
+  return FALSE;
+}
+
+/* The pane fills a window of 1366 × 768. */
+static void
+count_cuts (guint seed, const char *text)
+{
+  static const char *const views[] = { "network", "states" };
+  g_autoptr (QuoRun) run = fixture_run (text);
+
+  for (guint i = 0; i < G_N_ELEMENTS (views) && quo_run_is_short (run); i++)
+    if (quo_diagram_class_find (views[i])->is_offered (run))
+      {
+        n_panes++;
+        n_cut += (guint) cuts_text (run, views[i], 1360, 550);
+      }
+}
+
+/* Nine cards with long names can fill even that pane. */
+static void
+few_are_cut (void)
+{
+  g_test_message ("%u of %u panes", n_cut, n_panes);
+  g_assert_cmpuint (n_cut, <=, (3 * n_panes + 99) / 100);
+}
+
+static const char *const keys[] = { "email", "theme", "language", "address" };
+
+/* A type of replica, and its update. */
+static const char *const types[][2] = {
+  { "last-writer-wins", "write" },
+  { "multi-value", "write" },
+  { "or-set", "add" },
+};
+
+/* Three clients update random keys, and replicas exchange their whole states. */
+static QuoRun *
+run_profile (guint seed)
+{
+  static const char *const clients[] = { "phone", "laptop", "tablet" };
+  const char *const *type = types[seed % G_N_ELEMENTS (types)];
+  g_autoptr (GRand) rand = g_rand_new_with_seed (seed);
+  g_autoptr (GString) json = g_string_new (NULL);
+
+  g_string_printf (json,
+                   "{'quorate': 1, 'protocol': 'replicated-register', 'seed': %u, 'until': '2s',"
+                   " 'nodes': ['west', 'east', 'south'], 'options': {'type': '%s'},"
+                   " 'clients': ['phone', 'laptop', 'tablet'], 'script': [",
+                   seed, type[0]);
+  for (guint i = 0; i < 5; i++)
+    g_string_append_printf (
+      json,
+      "{'at': '%ums', 'do': '%s', 'client': '%s', 'key': '%s',"
+      " 'value': 'ana%u@example.org'}, ",
+      20 + 300 * i, type[1], clients[i % 3],
+      keys[i < 2 ? i : (guint) g_rand_int_range (rand, 0, G_N_ELEMENTS (keys))], i);
+  g_string_append (json, "{'at': '1900ms', 'do': 'read', 'client': 'phone', 'key': 'email'}]}");
+  return fixture_run (json->str);
+}
+
+static gint64
+read_store (QuoReplay *replay, guint node, const char *key, QuoTime time)
+{
+  QuoTrace *trace = quo_replay_trace (replay);
+  int store = quo_declaration_find_use (quo_trace_declaration (trace), QUO_USE_STORE);
+
+  quo_replay_seek_time (replay, time);
+
+  const QuoTable *table = quo_replay_table (replay, node, (guint) store);
+  const gint64 *row
+    = table != NULL ? quo_table_get (table, quo_names_lookup (quo_trace_names (trace), key)) : NULL;
+
+  return row != NULL ? row[0] : 0;
+}
+
+/* If a delivery changes keys and its label names any, it names one of those. Returns whether so. */
+static gboolean
+check_label (QuoScene *scene, QuoReplay *replay, const QuoFlight *flight)
+{
+  g_autofree char *label = read_texts (scene, quo_thing_id (QUO_THING_EVENT, flight->send), " ");
+  guint changed = 0, named = 0;
+
+  for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
+    {
+      named |= (guint) (strstr (label, keys[i]) != NULL) << i;
+      changed |= (guint) (read_store (replay, flight->to, keys[i], flight->ended - 1)
+                          != read_store (replay, flight->to, keys[i], flight->ended))
+                 << i;
+    }
+  if (changed != 0 && named != 0 && (changed & named) == 0)
+    g_error ("“%s” changes %s", label, keys[g_bit_nth_lsf (changed, -1)]);
+  return (changed & named) != 0;
+}
+
+static void
+labels_name_what_changes (gconstpointer view)
+{
+  guint n_checked = 0;
+
+  for (guint seed = 1; seed <= 9; seed++)
+    {
+      g_autoptr (QuoRun) run = run_profile (seed);
+      g_autoptr (QuoDiagram) diagram = fixture_diagram (view, run);
+      g_autoptr (QuoReplay) replay = quo_run_new_replay (run);
+      QuoFlight flight;
+
+      for (guint32 i = 0; i < quo_run_n_events (run); i++)
+        if (quo_trace_kind (quo_run_trace (run), i) == QUO_EVENT_DELIVER
+            && quo_trace_flight (quo_run_index (run), i, &flight)
+            && MAX (flight.from, flight.to) < 3)
+          {
+            g_autoptr (QuoScene) scene
+              = draw_pane (diagram, 1360, 550, (flight.sent + flight.ended) / 2);
+
+            n_checked += (guint) check_label (scene, replay, &flight);
+          }
+    }
+  g_assert_cmpuint (n_checked, >=, 30);
+}
+
+static void
+half_window_has_room_for_three_clients (void)
+{
+  for (guint seed = 1; seed <= 9; seed++)
+    {
+      g_autoptr (QuoRun) run = run_profile (seed);
+
+      g_assert_false (cuts_text (run, "network", 650, 550));
+    }
+}
+
+int
+main (int argc, char **argv)
+{
+  g_test_init (&argc, &argv, NULL);
+  g_test_add_data_func ("/panes/labels-name-what-changes/sequence", "sequence",
+                        labels_name_what_changes);
+  g_test_add_data_func ("/panes/labels-name-what-changes/network", "network",
+                        labels_name_what_changes);
+  g_test_add_func ("/panes/half-a-window-has-room-for-three-clients",
+                   half_window_has_room_for_three_clients);
+  generated_add_cases ("/panes/generated", 21, 168, count_cuts);
+  g_test_add_func ("/panes/total/few-are-cut", few_are_cut);
+  return g_test_run ();
+}
