@@ -351,6 +351,22 @@ def a_long_outage_is_harm_after_it_has_ended():
             same([f['until'] // SECOND for f in run.harms(kind)], [] if lasts == 2 else [9])
 
 
+def an_expected_failure_hides_no_earlier_outage():
+    write = {'do': 'write', 'client': 'ann', 'key': 'x', 'value': 1}
+    for lasts in 2, 8:
+        run = confirm_script(
+            'replicated-register',
+            [{'at': '1s', 'do': 'pause', 'node': 'A', 'lasts': f'{lasts}s'},
+             {'at': '1100ms', **write},
+             *[{'at': '12s', 'do': 'crash', 'node': node} for node in 'ABCD'],
+             {'at': '13s', **write}],
+            until='25s', clients=[{'id': 'ann', 'at': 'A', 'timeout': '10s'}],
+            expect=[{'measure': 'operations-unknown', 'is': 1}])
+        same([f['time'] for f in run.found('service-interrupted')], [13 * SECOND])
+        same([f['until'] // SECOND for f in run.found('was-without-service')],
+             [] if lasts == 2 else [9])
+
+
 # The kind and standing of a finding, its sentence, and a part of its cause.
 KNOWN = {
     'in-doubt': ('in-doubt', 'harm', 'p2 has been in doubt about T1 since 1.011 s',
@@ -426,6 +442,7 @@ sys.exit(tap.run('/app/control-findings', [
     the_trace_confirms_every_finding,
     the_trace_confirms_the_findings_on_long_faults,
     a_long_outage_is_harm_after_it_has_ended,
+    an_expected_failure_hides_no_earlier_outage,
     *[(says_what_happened, name) for name in KNOWN],
     (an_early_end_is_no_harm, 'two-phase-commit', 200),
     (an_early_end_is_no_harm, 'paxos-commit', 200),

@@ -107,7 +107,8 @@ add_outage (QuoSurvey *c, const QuoWait *wait)
   blame_call (c, finding, wait->first);
 }
 
-static void
+/* Returns whether it is harm. */
+static gboolean
 add_unserved (QuoSurvey *c, const QuoFindingKind *kind, Streak streak)
 {
   QuoFinding *finding = quo_survey_add (c, kind, kind == &kind_unserved, streak.first);
@@ -136,6 +137,7 @@ add_unserved (QuoSurvey *c, const QuoFindingKind *kind, Streak streak)
       finding->standing = QUO_STANDING_OUTCOME;
     }
   blame_call (c, finding, streak.first);
+  return finding->kind == &kind_unserved;
 }
 
 void
@@ -145,21 +147,26 @@ quo_control_service (QuoSurvey *control)
   g_autofree Streak *streaks = g_new0 (Streak, n_clients + 1);
   g_autofree Streak *updates = g_new0 (Streak, n_clients + 1);
   Streak all = { 0 }, lasting = { QUO_NO_EVENT };
-  QuoWait longest = { 0 };
+  g_autofree QuoWait *waits = g_new0 (QuoWait, n_clients + 1);
+  QuoWait longest = { 0 }, recovered = { 0 };
 
   quo_each_call (call, control->trace, 0)
     {
       gboolean served = is_served (control, &call);
       Streak *own = &streaks[call.client - control->n_nodes];
+      QuoWait *wait = &waits[call.client - control->n_nodes];
 
       if (call.end == QUO_NO_EVENT && !is_overdue (control, call.client, call.began))
         continue;
       if (served || !is_rightly_refused (control, &call))
         extend (own, call.call, served);
       if (call.end != QUO_NO_EVENT)
-        quo_control_keep_longer (control, &longest,
+        quo_control_keep_longer (control, wait,
                                  (QuoWait){ own->n >= STREAK_MIN ? own->first : call.call, call.end,
                                             call.client });
+      quo_control_keep_longer (control, &longest, *wait);
+      if (served)
+        quo_control_keep_longer (control, &recovered, *wait);
       if (call.kind != QUO_OP_READ)
         extend (&updates[call.client - control->n_nodes], call.call, served);
       if (!served)
@@ -172,10 +179,8 @@ quo_control_service (QuoSurvey *control)
       if (streak.n > 0)
         lasting = (Streak){ MIN (lasting.first, streak.first), lasting.n + streak.n };
     }
-  if (lasting.n > 0)
-    add_unserved (control, &kind_unserved, lasting);
-  else
-    add_outage (control, &longest);
+  if (lasting.n == 0 || !add_unserved (control, &kind_unserved, lasting))
+    add_outage (control, lasting.n == 0 ? &longest : &recovered);
   if (lasting.n == 0 && all.n > 0)
     add_unserved (control, &kind_interrupted, all);
 }
