@@ -175,6 +175,16 @@ stale_read_has_its_operations (void)
   g_assert_cmpuint (count_red_texts (&figure, "write x"), ==, 0);
 }
 
+/* The write is lost on its way to B and to C, whose lanes are below A's in that order. */
+static void
+missed_write_stands_at_its_own_arrow (void)
+{
+  g_auto (Figure) figure = draw (fixture_shipped ("primary-backup-lost-write"), (QuoPicture){ 0 });
+
+  g_assert_cmpfloat (fixture_find_text (figure.scene, "x = 2 does not reach*").y, <,
+                     fixture_find_text (figure.scene, "B").y);
+}
+
 /* S2 crashes at 1 s, and the scenario expects S1 to lead from 1216 ms. */
 static void
 failover_shows_the_time_without_a_leader (void)
@@ -452,6 +462,8 @@ main (int argc, char **argv)
                            reseeded_scenario_is_legible);
     }
   g_test_add_func ("/figure/stale-read-has-its-operations", stale_read_has_its_operations);
+  g_test_add_func ("/figure/missed-write-stands-at-its-own-arrow",
+                   missed_write_stands_at_its_own_arrow);
   g_test_add_func ("/figure/failover-shows-the-time-without-a-leader",
                    failover_shows_the_time_without_a_leader);
   g_test_add_func ("/figure/lanes-of-a-store-show-its-values", lanes_of_a_store_show_its_values);

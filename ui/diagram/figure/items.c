@@ -163,8 +163,7 @@ find_shared_label (const QuoFigureRow *self,
 
       if (other->label != QUO_FIGURE_NONE
           && QUO_FIGURE_LABEL (self, other->label)->whole == label->whole
-          && (QUO_FIGURE_LABEL (self, other->label)->ink.style == label->ink.style
-              || (arrow->is_lost && other->is_lost))
+          && QUO_FIGURE_LABEL (self, other->label)->ink.style == label->ink.style
           && may_share_label (self, arrow, other, i + 1 == self->arrows->len))
         return other->label;
     }

@@ -176,7 +176,7 @@ draw_name (QuoLaneView *self, QuoScene *scene, guint participant)
                  name);
 }
 
-/* Says which way time runs. */
+/* Says which way time runs, unless the name of a lane is in the way. */
 static void
 draw_direction (QuoLaneView *self, const QuoView *view, QuoScene *scene)
 {
@@ -184,7 +184,12 @@ draw_direction (QuoLaneView *self, const QuoView *view, QuoScene *scene)
   double width = quo_glyph_width (scene, pen.font, _ ("time"));
   double x = self->space != NULL ? view->width - width - 34 : 2;
   double y = self->space != NULL ? view->height - 7 : 12;
+  QuoBox room = quo_glyph_box (x, y - 6, width + 12, 12);
 
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    if (quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_TEXT
+        && quo_boxes_overlap (&room, (QuoBox[]){ quo_scene_get_bounds (scene, i) }))
+      return;
   quo_glyph_text (scene, &pen, x, y, _ ("time"));
   pen.head = QUO_HEAD_FILLED;
   if (self->space != NULL)
