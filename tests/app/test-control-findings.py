@@ -361,7 +361,7 @@ def an_expected_failure_hides_no_earlier_outage():
              *[{'at': '12s', 'do': 'crash', 'node': node} for node in 'ABCD'],
              {'at': '13s', **write}],
             until='25s', clients=[{'id': 'ann', 'at': 'A', 'timeout': '10s'}],
-            expect=[{'measure': 'operations-unknown', 'is': 1}])
+            expect=[{'measure': 'operations-unanswered', 'is': 1}])
         same([f['time'] for f in run.found('service-interrupted')], [13 * SECOND])
         same([f['until'] // SECOND for f in run.found('was-without-service')],
              [] if lasts == 2 else [9])

@@ -94,7 +94,7 @@ is_labelled (QuoScene *scene, QuoTrace *trace, const QuoEvent *send, gboolean ma
   g_autoptr (GString) wanted = g_string_new (NULL), label = g_string_new (NULL);
   g_autoptr (GString) drawn = g_string_new (NULL);
 
-  quo_describe_message (trace, send, wanted);
+  quo_describe_arrow (trace, send, wanted);
   for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
     {
       guint32 message = message_of (scene, trace, i, TRUE);
@@ -103,7 +103,7 @@ is_labelled (QuoScene *scene, QuoTrace *trace, const QuoEvent *send, gboolean ma
       if (message == QUO_NO_EVENT)
         continue;
       quo_trace_read (trace, message, &other);
-      quo_describe_message (trace, &other, g_string_truncate (label, 0));
+      quo_describe_arrow (trace, &other, g_string_truncate (label, 0));
       if (g_string_equal (label, wanted) && (other.node == send->node || other.to == send->to))
         g_string_append (drawn, quo_scene_get_text (scene, i));
     }

@@ -73,6 +73,9 @@ has_label (GtkWidget *root, const char *text)
   gboolean is_found = GTK_IS_LABEL (root)
                       && g_str_equal (gtk_label_get_text (GTK_LABEL (root)), text);
 
+  if (GTK_IS_INSCRIPTION (root))
+    return g_strcmp0 (gtk_inscription_get_text (GTK_INSCRIPTION (root)), text) == 0;
+
   for (GtkWidget *w = gtk_widget_get_first_child (root); w != NULL && !is_found;
        w = gtk_widget_get_next_sibling (w))
     is_found = has_label (w, text);

@@ -340,7 +340,10 @@ measure (QuoDeck *self, const QuoStaging *staging)
   find_anchors (self, MIN (quo_trace_find (trace, self->surveyed.to),
                            quo_trace_find (trace, self->surveyed.from - 1) + EVENTS_MAX));
   list_keys (self, staging != NULL ? staging->all_keys : NULL, times);
-  self->cargo = self->is_lesson || self->surveyed.is_play ? 0 : measure_cargo (self);
+  /* A page grows instead, and the outcome of a control or a move must not shift the cards. */
+  self->cargo = self->surveyed.still >= 0 || self->is_lesson || self->surveyed.is_play
+                  ? 0
+                  : measure_cargo (self);
   self->parts = parts;
   self->in_both = 0;
   self->needs[0]

@@ -394,7 +394,6 @@ draw (gpointer data, const QuoView *view, QuoScene *scene)
   QuoRows rows = { .trace = self->trace, .index = self->index };
 
   lay_out (self, view, quo_scene_get_metrics (scene));
-  draw_direction (self, view, scene);
   quo_scene_set_layer (scene, QUO_LAYER_MOVING);
   if (self->space != NULL)
     quo_cones_select (self->space->cones, self->compared);
@@ -405,6 +404,7 @@ draw (gpointer data, const QuoView *view, QuoScene *scene)
   quo_each (const guint, participant, self->order)
     if (quo_lanes_has (self, view, *participant))
       draw_name (self, scene, *participant);
+  draw_direction (self, view, scene);
   draw_calls (self, view);
   for (guint pass = 0; pass < 3; pass++)
     quo_each (const QuoLaneMoment, moment, self->moments)
