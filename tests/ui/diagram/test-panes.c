@@ -188,6 +188,25 @@ half_window_has_room_for_three_clients (void)
     }
 }
 
+static void
+short_log_wraps (void)
+{
+  g_autoptr (QuoRun) run = fixture_run (
+    "{'quorate': 1, 'protocol': 'raft', 'nodes': 3, 'clients': ['ann'], 'until': '2s', 'script': ["
+    " {'at': '500ms', 'do': 'write', 'client': 'ann', 'key': 'image', 'value': 'v1.4'},"
+    " {'at': '800ms', 'do': 'write', 'client': 'ann', 'key': 'replicas', 'value': 5},"
+    " {'at': '1100ms', 'do': 'write', 'client': 'ann', 'key': 'image', 'value': 'v1.5'}]}");
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
+  g_autoptr (QuoScene) scene = draw_pane (diagram, 650, 550, quo_run_end (run));
+
+  for (guint node = 0; node < 3; node++)
+    {
+      g_autofree char *texts = read_texts (scene, quo_thing_id (QUO_THING_PARTICIPANT, node), " ");
+
+      g_assert_nonnull (strstr (texts, "1 no-op 2 image = v1.4 3 replicas = 5 4 image = v1.5"));
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -198,6 +217,7 @@ main (int argc, char **argv)
                         labels_name_what_changes);
   g_test_add_func ("/panes/half-a-window-has-room-for-three-clients",
                    half_window_has_room_for_three_clients);
+  g_test_add_func ("/panes/a-short-log-wraps", short_log_wraps);
   generated_add_cases ("/panes/generated", 21, 168, count_cuts);
   g_test_add_func ("/panes/total/few-are-cut", few_are_cut);
   return g_test_run ();

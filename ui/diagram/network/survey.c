@@ -17,6 +17,7 @@
 #define LOGGED_MAX  12   /* operations */
 #define LOOK_BACK   600  /* events that are searched for the keys in use */
 #define LINE        24.0 /* units, beyond which a row wraps or drops pieces */
+#define PANE_LINE   18.0 /* a pane is narrower than a page */
 #define SIZE        16.0 /* px, at which widths are measured */
 
 #define HEADER_PARTS (QUO_CARD_ROLE | QUO_CARD_TERM | QUO_CARD_STAMP)
@@ -67,7 +68,7 @@ measure_face (QuoDeck *self, guint level, guint node)
   for (QuoFaceRow *row = face.rows; row < face.rows + face.n_rows; row++)
     {
       if (level == 0)
-        quo_deck_wrap_row (self, &face, row, LINE * SIZE);
+        quo_deck_wrap_row (self, &face, row, (self->surveyed.still >= 0 ? LINE : PANE_LINE) * SIZE);
 
       double label = quo_metrics_get_width (metrics, QUO_FONT_BODY, SIZE, row->label) / SIZE;
       double width = quo_phrase_width (&row->phrase, metrics) / SIZE;

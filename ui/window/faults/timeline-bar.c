@@ -13,6 +13,7 @@
 #include "window/faults/speed-choice.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
 /* Below this speed the time is given to the microsecond. */
 #define FINE_BELOW 0.009
@@ -52,7 +53,8 @@ on_time (QuoTimelineBar *self)
                               quo_player_tempo (self->player) == 0
                                 && quo_player_speed (self->player) < FINE_BELOW);
 
-  gtk_inscription_set_min_chars (self->time_label, (guint) MAX (g_utf8_strlen (text, -1), TIME_CHARS));
+  /* Counting bytes leaves room for wide characters. */
+  gtk_inscription_set_min_chars (self->time_label, (guint) MAX (strlen (text), TIME_CHARS));
   gtk_inscription_set_text (self->time_label, text);
 }
 
