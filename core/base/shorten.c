@@ -152,6 +152,10 @@ quo_shorten_value (const char *text, guint n_max)
   char *cut = quo_shorten_list (text, n_max);
   const char *separator = strchr (text, '|') == NULL && strstr (text, " + ") != NULL ? "+" : "|";
 
+  /* Appended elements have commas without spaces. */
+  if (strstr (text, separator) == NULL && strstr (text, ", ") == NULL
+      && strpbrk (text, "[{") == NULL)
+    separator = ",";
   if (cut == NULL && strstr (text, separator) != NULL && (gsize) g_utf8_strlen (text, -1) > n_max
       && *skip_item (text, "") == '\0')
     cut = cut_list (text, text, text + strlen (text), separator, n_max);

@@ -108,6 +108,8 @@ quo_teller_open_lanes (QuoTeller *self)
     return;
   if (story->finding != NULL)
     add_key (self, story->finding->key);
+  else if (story->answer->main != NULL)
+    add_key (self, story->answer->main->key);
   for (guint i = 0; i < self->evidence->len; i++)
     add_key_of (self, QUO_EVENT_AT (self->evidence, i));
   for (guint i = 0; i < self->changes->len; i++)

@@ -172,6 +172,20 @@ lane_of (QuoScene *scene, guint item)
   float least = INFINITY;
   guint lane = 0;
 
+  /* Siblings are stacked, and centred on their lane together. */
+  for (int way = -1; way <= 1; way += 2)
+    for (guint i = item; i < quo_scene_get_n_items (scene)
+                         && quo_scene_get_id (scene, i) == quo_scene_get_id (scene, item);
+         i += (guint) way)
+      {
+        QuoBox box = quo_scene_get_bounds (scene, i);
+        float bottom = MAX (own.y + own.height, box.y + box.height);
+
+        if (quo_scene_get_primitive (scene, i) != QUO_PRIMITIVE_RECTANGLE || box.x != own.x)
+          continue;
+        own.y = MIN (own.y, box.y);
+        own.height = bottom - own.y;
+      }
   for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
     if (quo_scene_item (scene, i)->align == QUO_ALIGN_END
         && quo_thing_kind (quo_scene_get_id (scene, i)) == QUO_THING_PARTICIPANT)
@@ -211,13 +225,15 @@ is_stored (QuoReplay *replay, guint node, char **chip)
 {
   g_auto (GStrv) parts = g_regex_split_simple ("[{}]|, | \\| | and \\d+ more", chip[1], 0, 0);
   const char *held = replayed_value (replay, node, chip[0]);
+  g_auto (GStrv) siblings = g_strsplit (held, " + ", -1);
 
   /* A counter without a row is 0. */
   if (*held == '\0' && g_str_equal (chip[1], "0"))
     return TRUE;
   for (guint i = 0; parts[i] != NULL; i++)
     if (strpbrk (held, ",|{") != NULL ? strstr (held, parts[i]) == NULL
-                                      : *parts[i] != '\0' && !g_str_equal (held, parts[i]))
+                                      : *parts[i] != '\0' && !g_str_equal (held, parts[i])
+                                          && !g_strv_contains ((const char **) siblings, parts[i]))
       return FALSE;
   return TRUE;
 }
@@ -236,6 +252,25 @@ position_of (QuoTrace *trace, QuoScene *scene, guint item, guint32 first)
       || quo_trace_kind (trace, event) == QUO_EVENT_NOTE)
     return 0;
   return end_of_step (trace, event);
+}
+
+/* If the headline says that replicas differ, lanes show that key. */
+static void
+check_disputed_key (const QuoStory *story, QuoScene *scene)
+{
+  const QuoFinding *finding = story->answer->main;
+
+  if (story->is_narrated || finding == NULL
+      || !g_str_equal (finding->kind->id, "not-yet-converged"))
+    return;
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    {
+      g_auto (GStrv) chip = read_chip (scene, i);
+
+      if (chip != NULL && g_str_equal (chip[0], finding->key))
+        return;
+    }
+  g_error ("no lane shows %s", finding->key);
 }
 
 static void
@@ -413,6 +448,7 @@ figure_is_complete (guint seed, const char *text)
     check_legible (scene);
   check_counts (run, story, scene);
   check_crosses (scene);
+  check_disputed_key (story, scene);
   check_states (run, story, scene);
   if (story->is_short)
     {
@@ -581,7 +617,7 @@ main (int argc, char **argv)
   g_test_add_func ("/figure/overlap-is-reported", overlap_is_reported);
   g_test_add_func ("/figure/small-pane-scrolls-to-the-time", small_pane_scrolls_to_the_time);
   generated_add_seeds ("/figure/messages-across-rows", "400919,401929,501613", figure_is_complete);
-  generated_add_seeds ("/figure/long-siblings", "601327", figure_is_complete);
+  generated_add_seeds ("/figure/long-siblings", "601327,901456,914059", figure_is_complete);
   generated_add_seeds ("/figure/repeated-value", "711476", figure_is_complete);
   generated_add_seeds ("/figure/many-losses", "720555", figure_is_complete);
   generated_add_cases ("/figure/generated-is-complete", 21, 168, figure_is_complete);

@@ -108,7 +108,12 @@ check_values (QuoReplay *replay, guint node, char **lines, gboolean has_rows)
 
       const char *held = quo_names_get (quo_trace_names (trace), (guint32) row[0]);
 
-      if (strpbrk (held, ",|{") == NULL)
+      /* On a card, each conflicting value has its own chip. */
+      g_auto (GStrv) siblings = g_strsplit (held, " + ", has_rows ? -1 : 1);
+
+      if (g_strv_length (siblings) > 1 && !g_str_equal (drawn, held))
+        g_assert_true (g_strv_contains ((const char **) siblings, drawn));
+      else if (strpbrk (held, ",|{") == NULL)
         g_assert_cmpstr (drawn, ==, held);
       else if (!g_str_equal (held, "{}"))
         g_assert_nonnull (strstr (held, drawn));
@@ -320,6 +325,7 @@ main (int argc, char **argv)
   g_test_add_func ("/graphs/partition-adds-no-links", partition_adds_no_links);
   g_test_add_func ("/graphs/removal-names-its-key", removal_names_its_key);
   generated_add_seeds ("/graphs/long-entry", "100381,601327", views_are_true);
+  generated_add_seeds ("/graphs/conflict", "901456", views_are_true);
   generated_add_cases ("/graphs/generated-are-true", 21, 168, views_are_true);
   g_test_add_func ("/graphs/total/few-are-illegible", few_are_illegible);
   return g_test_run ();

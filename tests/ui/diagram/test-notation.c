@@ -61,6 +61,26 @@ is_on_lane (const Drawing *self, const QuoItem *item, guint node)
               < 8;
 }
 
+/* Joined chips are centred on their lane together. */
+static gboolean
+is_chip_on_lane (const Drawing *self, const QuoItem *chip, guint node)
+{
+  QuoItem all = *chip;
+
+  for (guint i = 0; i < self->shot.scene->items->len; i++)
+    {
+      const QuoItem *item = quo_scene_item (self->shot.scene, i);
+
+      if (item->group != chip->group || !is_stored_chip (self->shot.scene, item))
+        continue;
+      all.left = MIN (all.left, item->left);
+      all.top = MIN (all.top, item->top);
+      all.right = MAX (all.right, item->right);
+      all.bottom = MAX (all.bottom, item->bottom);
+    }
+  return is_on_lane (self, &all, node);
+}
+
 /* Returns the table of named keys that @node stores after the step @event, or NULL. */
 static const QuoTable *
 replay_store (const Drawing *self, guint node, guint32 event)
@@ -86,6 +106,7 @@ check_chips (const Drawing *self, guint32 step, const char *key, const char *val
   g_autofree char *prefix = g_strconcat (key, " = ", NULL);
   g_autoptr (GString) shown = g_string_new (NULL);
   gboolean is_start = quo_trace_kind (self->trace, step) == QUO_EVENT_START, is_found = FALSE;
+  guint group = 0;
 
   for (guint i = 0; i < scene->items->len; i++)
     {
@@ -94,12 +115,13 @@ check_chips (const Drawing *self, guint32 step, const char *key, const char *val
 
       if (!is_stored_chip (scene, item) || event_of (item) != (is_start ? QUO_NO_EVENT : step)
           || !g_str_has_prefix (text, prefix)
-          || !is_on_lane (self, item, quo_trace_node (self->trace, step)))
+          || !is_chip_on_lane (self, item, quo_trace_node (self->trace, step)))
         continue;
       /* Each of several conflicting values has its own chip. */
-      if (!g_str_equal (shown->str, text + strlen (prefix)))
+      if (item->group == group || !g_str_equal (shown->str, text + strlen (prefix)))
         g_string_append_printf (shown, "%s%s", is_found ? " + " : "", text + strlen (prefix));
       is_found = TRUE;
+      group = item->group;
     }
   if (is_found && !g_str_equal (shown->str, value))
     shot_fail (&self->shot, "event %u shows “%s%s”, but stores %s", step, prefix, shown->str,
@@ -477,8 +499,9 @@ main (int argc, char **argv)
   generated_add_seeds ("/ui/diagram/notation/crowded",
                        "100036,100845,100872,101040,200002,200167,200246,201107,201187,301567",
                        holds);
-  generated_add_seeds ("/ui/diagram/notation/long-values", "500845,601327", holds);
-  generated_add_seeds ("/ui/diagram/notation/one-lane", "710460,710922,711783", holds);
+  generated_add_seeds ("/ui/diagram/notation/long-values", "500845,601327,914729,915685", holds);
+  generated_add_seeds ("/ui/diagram/notation/one-lane", "710460,710922,711783,900923", holds);
+  generated_add_seeds ("/ui/diagram/notation/conflict", "901456,910885", holds);
   generated_add_cases ("/ui/diagram/notation/agrees-with-replay", 24, 160, holds);
   g_test_add_func ("/ui/diagram/notation/arrows-grow-and-the-future-has-no-labels", test_playback);
   g_test_add_func ("/ui/diagram/notation/a-conflict-shows-its-timestamps", test_conflict);

@@ -355,6 +355,22 @@ typedef struct
   double seam;  /* no chip crosses it */
 } Front;
 
+/* Returns the first event that is drawn in @row. Where time runs down, a timer or a disk write
+ * stands with what it causes. */
+static guint32
+find_first (const QuoChips *self, const QuoRows *rows, guint32 row)
+{
+  guint32 first = quo_rows_event_of (rows, row);
+
+  if (self->notation.is_sideways || first == 0 || first >= quo_trace_length (self->trace)
+      || quo_trace_time (self->trace, first - 1) != quo_trace_time (self->trace, first))
+    return first;
+
+  QuoEventKind kind = quo_trace_kind (self->trace, first - 1);
+
+  return kind == QUO_EVENT_TIMEOUT || kind == QUO_EVENT_SYNC ? first - 1 : first;
+}
+
 /* Returns the place of @row, which is at least @at. */
 static double
 place_row (QuoChips *self, const QuoRows *rows, guint32 row, double at, double above, Front *front)
@@ -362,7 +378,7 @@ place_row (QuoChips *self, const QuoRows *rows, guint32 row, double at, double a
   guint busy = at - front->seam > (self->notation.is_sideways ? 2 : 1) * SEAM_ROOM
                  ? G_MAXUINT
                  : find_busy (self, rows, row);
-  guint32 from = quo_rows_event_of (rows, row), to = quo_rows_event_of (rows, row + 1);
+  guint32 from = find_first (self, rows, row), to = find_first (self, rows, row + 1);
   QuoPoint rooms[NODES_MAX] = { { 0 } };
   double half = 0;
 

@@ -231,8 +231,10 @@ put_outcome (QuoDeck *self,
 {
   /* In units. The first is no limit. */
   static const double widths[] = { INFINITY, 20, 15, 10 };
+  gboolean may_grow
+    = self->surveyed.still >= 0 && quo_deck_phrase_box (self, outcome).width < self->seated.width;
 
-  for (guint i = 0; i < (self->surveyed.still >= 0 ? 1 : G_N_ELEMENTS (widths)); i++)
+  for (guint i = 0; i < (may_grow ? 1 : G_N_ELEMENTS (widths)); i++)
     {
       QuoPhrase phrase = *outcome;
 

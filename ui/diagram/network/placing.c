@@ -24,6 +24,8 @@ quo_deck_break_phrase (QuoDeck *self, QuoPhrase *phrase)
 {
   const QuoPhrase whole = *phrase;
 
+  if (quo_deck_phrase_box (self, phrase).width > 2 * self->seated.width)
+    return FALSE;
   for (guint i = 0; i < whole.n && whole.n < G_N_ELEMENTS (whole.at); i++)
     for (const char *text = whole.at[i].chip.text, *at = text; at != NULL && *at != '\0';)
       {

@@ -202,7 +202,10 @@ find_bands (QuoDiagram       *diagram,
     {
       double even = ret_strip->from + i * length;
       double cut = quo_diagram_cut (diagram, view, even - length / 10, even + length / 20);
-      g_array_append_val (cuts, cut);
+
+      /* A short band would have no room for its labels. */
+      if (cut - g_array_index (cuts, double, cuts->len - 1) >= length / 3)
+        g_array_append_val (cuts, cut);
     }
   g_array_append_val (cuts, ret_strip->to);
   return cuts;
