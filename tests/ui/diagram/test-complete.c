@@ -254,13 +254,13 @@ position_of (QuoTrace *trace, QuoScene *scene, guint item, guint32 first)
   return end_of_step (trace, event);
 }
 
-/* If the headline says that replicas differ, lanes show that key. */
+/* If the headline says that replicas differ, lanes that have values show that key. */
 static void
 check_disputed_key (const QuoStory *story, QuoScene *scene)
 {
   const QuoFinding *finding = story->answer->main;
 
-  if (story->is_narrated || finding == NULL
+  if (story->is_narrated || story->keys[0] == NULL || finding == NULL
       || !g_str_equal (finding->kind->id, "not-yet-converged"))
     return;
   for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
