@@ -15,6 +15,7 @@
 #define N_FULL_FRAMES   20
 #define N_CHANGES       10
 #define PAUSE_MS        1000
+#define FADE_MS         4000 /* until GTK has hidden the scrollbar of a pane that has scrolled */
 
 static guint n_frames;
 static guint n_paints;
@@ -97,7 +98,8 @@ play (QuoWindow *window, const char *scenario)
   bench_print ("  playing", 100 * used / lasted, "% of a core");
   bench_print ("  a frame", 100 * frame_s / full_frame_s (quo_window_page (window)),
                "% of a full repaint");
-  idle ();
+  for (guint ms = 0; ms < FADE_MS; ms += PAUSE_MS)
+    idle ();
   bench_print ("  paused", 100 * idle (), "% of a core");
 }
 
