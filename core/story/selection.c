@@ -483,6 +483,29 @@ offer_details (QuoTeller *self)
   remove_repetitions (self);
 }
 
+/* A value without its write looks invented. Those that drawn reads return always have theirs, and those on the lanes if the budget allows. */
+static void
+take_writers (QuoTeller *self)
+{
+  QuoNames *names = quo_trace_names (self->trace);
+  QuoTraceCall call;
+  gint64 event, level;
+
+  for (guint at = 0; quo_map_next (&self->picks, &at, &event, &level);)
+    if (quo_trace_call (self->index, (guint32) event, &call) && call.kind == QUO_OP_READ)
+      quo_group_add_writer (self, call.end, call.key, call.result);
+  quo_teller_take (self, QUO_NO_BUDGET);
+  for (guint i = 0; i < self->changes->len; i++)
+    {
+      const QuoValueChange *change = QUO_CHANGE (self, i);
+
+      for (guint k = 0; k < change->now.values.n; k++)
+        quo_group_add_writer (self, change->event, quo_names_lookup (names, change->now.key),
+                              quo_names_lookup (names, change->now.values.at[k].value));
+    }
+  quo_teller_take (self, self->budget + SPARE_BUDGET);
+}
+
 /* Takes what the filter matches, or else everything, in order and up to about @n_max events. */
 static void
 take_in_order (QuoTeller *self, guint n_max)
@@ -567,6 +590,8 @@ quo_teller_select (QuoTeller *self)
   offer_routine (self);
   fix_period (self);
   offer_details (self);
+  if (!self->story->is_narrated)
+    take_writers (self);
   /* A reply is not drawn without its request. */
   for (guint at = 0; quo_map_next (&self->picks, &at, &event, &level);)
     quo_group_add (self, quo_teller_request_of (self, (guint32) event), QUO_LEVEL_CONTEXT);

@@ -107,6 +107,7 @@ void quo_group_add (QuoTeller *self, guint32 event, QuoLevel level);
 void quo_group_add_whole (QuoTeller *self, guint32 event);
 void quo_group_add_causes (QuoTeller *self, guint32 event);
 void quo_group_add_exchange (QuoTeller *self, guint32 event);
+void quo_group_add_writer (QuoTeller *self, guint32 event, gint64 key, gint64 value);
 void quo_group_add_connections (QuoTeller *self);
 
 /* selection.c */

@@ -403,6 +403,34 @@ check_actions (QuoRun *run, QuoScene *scene)
     }
 }
 
+/* A drawn read does not return a value out of nowhere: if the period has its write, so has the figure. */
+static void
+check_reads (QuoRun *run, const QuoStory *story, QuoScene *scene)
+{
+  g_autofree guint16 *drawn = find_drawn (run, &scene, 1);
+  guint n;
+  const guint32 *calls = quo_trace_index_marks (quo_run_index (run), QUO_EVENT_INVOKE, &n);
+
+  for (guint i = 0; i < n && !story->is_narrated; i++)
+    {
+      QuoTraceCall read, write;
+      guint n_hidden = 0, n_drawn = 0;
+
+      if (drawn[calls[i]] == 0 || !quo_trace_call (quo_run_index (run), calls[i], &read)
+          || read.kind != QUO_OP_READ || read.status != QUO_STATUS_OK || read.result == 0)
+        continue;
+      for (guint k = 0; k < n && calls[k] < MIN (read.end, story->end); k++)
+        if (calls[k] >= story->first && quo_trace_call (quo_run_index (run), calls[k], &write)
+            && write.key == read.key && write.argument == read.result)
+          {
+            n_drawn += drawn[calls[k]] != 0;
+            n_hidden += drawn[calls[k]] == 0 && write.status == QUO_STATUS_OK;
+          }
+      if (n_hidden > 0 && n_drawn == 0)
+        g_error ("the read %u is drawn without its write", read.call);
+    }
+}
+
 static void
 check_legible (QuoScene *scene)
 {
@@ -449,6 +477,7 @@ figure_is_complete (guint seed, const char *text)
   check_counts (run, story, scene);
   check_crosses (scene);
   check_disputed_key (story, scene);
+  check_reads (run, story, scene);
   check_states (run, story, scene);
   if (story->is_short)
     {
@@ -620,6 +649,7 @@ main (int argc, char **argv)
   generated_add_seeds ("/figure/long-siblings", "601327,901456,914059", figure_is_complete);
   generated_add_seeds ("/figure/repeated-value", "711476", figure_is_complete);
   generated_add_seeds ("/figure/many-losses", "720555", figure_is_complete);
+  generated_add_seeds ("/figure/reads-in-an-excerpt", "920103,920122", figure_is_complete);
   generated_add_cases ("/figure/generated-is-complete", 21, 168, figure_is_complete);
   g_test_add_func ("/figure/generated-is-complete/few-excerpts-warn", few_excerpts_warn);
   return g_test_run ();
