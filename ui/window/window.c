@@ -286,12 +286,27 @@ quo_window_dispose (GObject *object)
   G_OBJECT_CLASS (quo_window_parent_class)->dispose (object);
 }
 
+/* Since GTK 4.16, hinted glyphs may exceed their unhinted bounds. The cairo renderer then leaves
+ * the tops of replaced text on the screen. */
+static void
+quo_window_realize (GtkWidget *widget)
+{
+  const int manual = 1; /* GTK_FONT_RENDERING_MANUAL */
+
+  GTK_WIDGET_CLASS (quo_window_parent_class)->realize (widget);
+  if (gtk_check_version (4, 16, 0) == NULL
+      && GSK_IS_CAIRO_RENDERER (gtk_native_get_renderer (GTK_NATIVE (widget))))
+    g_object_set (gtk_widget_get_settings (widget), "gtk-font-rendering", manual,
+                  "gtk-hint-font-metrics", TRUE, NULL);
+}
+
 static void
 quo_window_class_init (QuoWindowClass *klass)
 {
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
   G_OBJECT_CLASS (klass)->dispose = quo_window_dispose;
+  widget_class->realize = quo_window_realize;
   widget_class->unmap = quo_window_unmap;
   GTK_WINDOW_CLASS (klass)->close_request = quo_window_close_request;
   quo_reveal_menu_buttons ();
