@@ -466,6 +466,24 @@ a_caption_goes_where_the_user_points (Fixture *fixture, gconstpointer data)
 }
 
 static void
+h_heals_outside_network (Fixture *fixture, gconstpointer data)
+{
+  hands_focus (fixture->window);
+  starter_open (fixture, "quorum-store");
+  quo_document_set_time (fixture->document, 10 * QUO_MILLISECOND);
+  gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.act", "s",
+                              "{\"do\": \"isolate\", \"node\": \"A\"}");
+  quo_document_wait_for_verdicts (fixture->document);
+  quo_document_set_time (fixture->document, 50 * QUO_MILLISECOND);
+  g_assert_true (quo_replay_has_cuts (quo_document_replay (fixture->document)));
+  gtk_widget_grab_focus (GTK_WIDGET (starter_view (fixture, "sequence")));
+  hands_press (fixture->window, "h");
+  quo_document_wait_for_verdicts (fixture->document);
+  quo_document_set_time (fixture->document, 60 * QUO_MILLISECOND);
+  g_assert_false (quo_replay_has_cuts (quo_document_replay (fixture->document)));
+}
+
+static void
 every_view_takes_a_caption (Fixture *fixture, gconstpointer data)
 {
   for (guint i = 0; quo_diagram_classes ()[i] != NULL; i++)
@@ -713,6 +731,7 @@ main (int argc, char **argv)
     { "a-long-run-gets-a-message", a_long_run_gets_a_message },
     { "plus-below-the-playhead-is-later", plus_below_the_playhead_is_later },
     { "an-impossible-edit-changes-nothing", an_impossible_edit_changes_nothing },
+    { "h-heals-outside-network", h_heals_outside_network },
     { "keys-add-and-send", keys_add_and_send },
     { "a-caption-takes-time-view-and-selection", a_caption_takes_time_view_and_selection },
     { "a-caption-goes-where-the-user-points", a_caption_goes_where_the_user_points },

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The actions "edit.…", which open a popover on a diagram: for a caption, or for a lane's "+". */
+/* The page's actions and keys that edit the scenario: captions, a lane's "+", and healing. */
 
 #include "window/run/run-page-private.h"
 
@@ -135,13 +135,28 @@ on_add_action (GSimpleAction *action, GVariant *parameter, gpointer data)
                                 time);
 }
 
+static gboolean
+is_editable (QuoRunPage *self)
+{
+  return gtk_widget_get_mapped (GTK_WIDGET (self)) && self->layout != QUO_LAYOUT_LEARN
+         && quo_document_run (self->document) != NULL
+         && quo_document_scenario (self->document) != NULL;
+}
+
+/* Healing needs no selection, so its key also works outside Network. */
+static gboolean
+on_heal_key (GtkWidget *page, GVariant *arguments, gpointer data)
+{
+  QuoRunPage *self = QUO_RUN_PAGE (page);
+
+  return is_editable (self) && quo_replay_has_cuts (quo_document_replay (self->document))
+         && gtk_widget_activate_action (page, "win.act", "s", "{\"do\": \"heal\"}");
+}
+
 static void
 enable_captions (QuoRunPage *self)
 {
-  gboolean is_offered = gtk_widget_get_mapped (GTK_WIDGET (self))
-                        && self->layout != QUO_LAYOUT_LEARN
-                        && quo_document_run (self->document) != NULL
-                        && quo_document_scenario (self->document) != NULL;
+  gboolean is_offered = is_editable (self);
 
   g_object_set (g_action_map_lookup_action (self->edits, "add-caption"), "enabled", is_offered,
                 NULL);
@@ -165,6 +180,8 @@ quo_run_page_init_edits (QuoRunPage *self)
                                        gtk_named_action_new ("edit.add-caption"), "x", (gint64) -1);
   GtkShortcut *change = gtk_shortcut_new (gtk_shortcut_trigger_parse_string ("<Shift>t"),
                                           gtk_named_action_new ("edit.change-caption"));
+  GtkShortcut *heal = gtk_shortcut_new (gtk_shortcut_trigger_parse_string ("h"),
+                                        gtk_callback_action_new (on_heal_key, NULL, NULL));
 
   self->edits = G_ACTION_MAP (group);
   g_action_map_add_action_entries (self->edits, entries, G_N_ELEMENTS (entries), self);
@@ -173,6 +190,7 @@ quo_run_page_init_edits (QuoRunPage *self)
                                   G_ACTION_GROUP (group));
   gtk_shortcut_controller_add_shortcut (GTK_SHORTCUT_CONTROLLER (keys), add);
   gtk_shortcut_controller_add_shortcut (GTK_SHORTCUT_CONTROLLER (keys), change);
+  gtk_shortcut_controller_add_shortcut (GTK_SHORTCUT_CONTROLLER (keys), heal);
   gtk_widget_add_controller (GTK_WIDGET (self), keys);
   g_signal_connect_swapped (self->document, "notify", G_CALLBACK (enable_captions), self);
   g_signal_connect (self, "map", G_CALLBACK (enable_captions), NULL);
