@@ -12,9 +12,12 @@
 #include <glib/gi18n-lib.h>
 #include <math.h>
 
-#define NOTE_REACH 12   /* events around a change of role that are searched for its note */
-#define CHANGE_MIN 12.0 /* px that a change must last to be marked, unless its event is drawn */
-#define WALLED_MAX 32   /* lanes */
+#define NOTE_REACH 12 /* events around a change of role that are searched for its note */
+
+/* A crown is at most this far from the start of its band. */
+#define CROWN_REACH 200
+#define CHANGE_MIN  12.0 /* px that a change must last to be marked, unless its event is drawn */
+#define WALLED_MAX  32   /* lanes */
 
 /* Returns the data of @node after @n_events. @ret_next gets the step that changes it next. */
 static QuoLaneData
@@ -135,6 +138,19 @@ change_at (const QuoTrack *self, guint32 event)
            : self->along (self->data, event);
 }
 
+/* A crown stands after the chips with which its band begins. */
+static void
+draw_role (QuoTrack *self, guint node, QuoBandMark band, double from, double to)
+{
+  double start = fmax (from, self->start);
+
+  while (band.kind == QUO_LANE_LEADER && band.covered < CROWN_REACH
+         && (quo_track_chip_at (self, node, start + band.covered) != NULL
+             || quo_track_chip_at (self, node, start + band.covered + self->notation.size) != NULL))
+    band.covered++;
+  draw_band (self, band, from, to);
+}
+
 static void
 draw_node (QuoTrack *self, guint node)
 {
@@ -157,7 +173,7 @@ draw_node (QuoTrack *self, guint node)
           && (now.kind != band.kind || now.ink.tint != band.ink.tint
               || now.ink.title != band.ink.title))
         {
-          draw_band (self, band, from, at);
+          draw_role (self, node, band, from, at);
           from = at;
         }
       band = now;
@@ -166,7 +182,7 @@ draw_node (QuoTrack *self, guint node)
       if (next >= self->to)
         break;
     }
-  draw_band (self, band, from, self->end);
+  draw_role (self, node, band, from, self->end);
 }
 
 /* Whether a notable note tells of the change of role already. */

@@ -219,9 +219,9 @@ quo_mark_band (const QuoNotation *lanes, const QuoBandMark *mark)
   double length = mark->to - mark->from, emblem = emblem_room (lanes, mark);
   QuoPoint a = quo_mark_point (lanes, mark->across - half, mark->from);
   QuoPoint b = quo_mark_point (lanes, mark->across + half, mark->to);
-  QuoPoint start = quo_mark_point (lanes, mark->across, mark->from + 0.62 * emblem);
+  QuoPoint start = quo_mark_point (lanes, mark->across, mark->from + mark->covered + 0.62 * emblem);
   QuoPen pen = band_pen (mark), text = inner_pen (&pen);
-  gboolean has_emblem = length >= 1.2 * emblem && 2 * half >= lanes->size;
+  gboolean has_emblem = length - mark->covered >= 1.2 * emblem && 2 * half >= lanes->size;
 
   if (length <= 0)
     return FALSE;

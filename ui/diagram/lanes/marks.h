@@ -83,6 +83,7 @@ typedef struct
   double from, to;  /* along the time axis */
   const char *text; /* inside it, if time runs to the right and it fits; or NULL */
   double thickness; /* 0: see quo_mark_band_thickness() */
+  double covered;   /* the length at its start that chips hide; its emblem follows */
 } QuoBandMark;
 
 typedef enum
