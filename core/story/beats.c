@@ -205,6 +205,19 @@ list_told (const QuoTeller *self)
   return told;
 }
 
+/* Beside an author's caption, generated sentences would mostly repeat it. */
+static void
+prefer_steps (GArray *claims)
+{
+  gboolean has_step = FALSE;
+
+  quo_each (const QuoClaim, claim, claims)
+    has_step |= claim->kind == QUO_CLAIM_STEP;
+  for (guint i = claims->len; has_step && i-- > 0;)
+    if (g_array_index (claims, QuoClaim, i).kind != QUO_CLAIM_STEP)
+      g_array_remove_index (claims, i);
+}
+
 void
 quo_teller_add_beats (QuoTeller *self)
 {
@@ -234,4 +247,7 @@ quo_teller_add_beats (QuoTeller *self)
     QUO_STORY_BEAT (story, story->decisive)->is_wrong = !self->request->hides_verdict;
   if (!self->request->has_all_beats)
     join_beats (self);
+  quo_each (QuoStoryBeat, beat, story->beats)
+    if (story->is_short && !beat->is_wrong)
+      prefer_steps (beat->claims);
 }

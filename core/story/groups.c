@@ -247,26 +247,6 @@ quo_group_add_exchange (QuoTeller *self, guint32 event)
       quo_group_add_whole (self, i);
 }
 
-/* Adds the period's latest operation before @event that may have written @value to @key, with the messages that it waits for. */
-void
-quo_group_add_writer (QuoTeller *self, guint32 event, gint64 key, gint64 value)
-{
-  guint n;
-  const guint32 *calls = quo_trace_index_marks (self->index, QUO_EVENT_INVOKE, &n);
-  QuoTraceCall call;
-
-  for (guint i = quo_count_before (calls, n, sizeof *calls, MIN (event, self->story->end));
-       value != 0 && i-- > 0 && calls[i] >= self->story->first;)
-    if (quo_trace_call (self->index, calls[i], &call) && call.key == key && call.argument == value
-        && (call.status == QUO_STATUS_OK || call.status == QUO_STATUS_UNKNOWN))
-      {
-        if (!quo_map_contains (&self->picks, call.call))
-          quo_group_add_causes (self, call.call);
-        add_operation (self, call.call);
-        return;
-      }
-}
-
 /* Collects the steps at which the figure shows something. */
 static void
 find_drawn_steps (const QuoTeller *self, QuoMap *steps)

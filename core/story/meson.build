@@ -9,6 +9,7 @@ story_lib = static_library (
   'lesson-outcome.c',
   'lifelines.c',
   'omitted.c',
+  'origins.c',
   'pace.c',
   'play-pace.c',
   'relevance-causes.c',

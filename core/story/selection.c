@@ -483,27 +483,43 @@ offer_details (QuoTeller *self)
   remove_repetitions (self);
 }
 
-/* A value without its write looks invented. Those that drawn reads return always have theirs, and those on the lanes if the budget allows. */
 static void
-take_writers (QuoTeller *self)
+take_origins (QuoTeller *self)
 {
-  QuoNames *names = quo_trace_names (self->trace);
-  QuoTraceCall call;
-  gint64 event, level;
-
-  for (guint at = 0; quo_map_next (&self->picks, &at, &event, &level);)
-    if (quo_trace_call (self->index, (guint32) event, &call) && call.kind == QUO_OP_READ)
-      quo_group_add_writer (self, call.end, call.key, call.result);
-  quo_teller_take (self, QUO_NO_BUDGET);
-  for (guint i = 0; i < self->changes->len; i++)
+  if (!self->story->is_narrated)
     {
-      const QuoValueChange *change = QUO_CHANGE (self, i);
-
-      for (guint k = 0; k < change->now.values.n; k++)
-        quo_group_add_writer (self, change->event, quo_names_lookup (names, change->now.key),
-                              quo_names_lookup (names, change->now.values.at[k].value));
+      quo_group_add_writes_read (self);
+      quo_teller_take (self, QUO_NO_BUDGET);
+      quo_group_add_writes_stored (self);
+      quo_teller_take (self, self->budget + SPARE_BUDGET);
     }
-  quo_teller_take (self, self->budget + SPARE_BUDGET);
+  quo_group_add_carriers (self);
+  quo_teller_take (self, QUO_NO_BUDGET);
+}
+
+/* Offers the requests and replies with which nodes take a new role, and the refusals of those. A candidate that loses, or a participant that votes late, would otherwise seem to stay silent. */
+static void
+offer_announcements (QuoTeller *self)
+{
+  guint budget = quo_teller_cost (self) + SPARE_BUDGET / 2;
+  QuoFlight flight;
+
+  for (guint32 i = self->story->first; i < self->story->end; i++)
+    {
+      if (!quo_teller_is (self, i, QUO_KINDS (SEND)) || quo_relevance_is_periodic (self->levels, i)
+          || !quo_trace_flight (self->index, i, &flight)
+          || MAX (flight.from, flight.to) >= self->n_nodes)
+        continue;
+
+      guint32 request = quo_teller_request_of (self, i);
+      gboolean is_direct = quo_event_trigger (self->trace, i) == QUO_NO_EVENT
+                           || quo_map_contains (&self->picks, request);
+
+      if ((is_direct && quo_teller_changes_role (self, i))
+          || (flight.is_refusal && quo_map_contains (&self->group, request)))
+        quo_group_add (self, i, QUO_LEVEL_CONTEXT);
+    }
+  quo_teller_take (self, budget);
 }
 
 /* Takes what the filter matches, or else everything, in order and up to about @n_max events. */
@@ -590,8 +606,9 @@ quo_teller_select (QuoTeller *self)
   offer_routine (self);
   fix_period (self);
   offer_details (self);
-  if (!self->story->is_narrated)
-    take_writers (self);
+  take_origins (self);
+  if (self->story->is_short && self->story->has_roles)
+    offer_announcements (self);
   /* A reply is not drawn without its request. */
   for (guint at = 0; quo_map_next (&self->picks, &at, &event, &level);)
     quo_group_add (self, quo_teller_request_of (self, (guint32) event), QUO_LEVEL_CONTEXT);

@@ -107,8 +107,12 @@ void quo_group_add (QuoTeller *self, guint32 event, QuoLevel level);
 void quo_group_add_whole (QuoTeller *self, guint32 event);
 void quo_group_add_causes (QuoTeller *self, guint32 event);
 void quo_group_add_exchange (QuoTeller *self, guint32 event);
-void quo_group_add_writer (QuoTeller *self, guint32 event, gint64 key, gint64 value);
 void quo_group_add_connections (QuoTeller *self);
+
+/* origins.c */
+void quo_group_add_writes_read (QuoTeller *self);
+void quo_group_add_writes_stored (QuoTeller *self);
+void quo_group_add_carriers (QuoTeller *self);
 
 /* selection.c */
 void quo_teller_select (QuoTeller *self);

@@ -286,7 +286,7 @@ tell (QuoTeller *self)
   gboolean is_chosen = story->is_narrated && (request->from > 0 || request->to > 0);
 
   for (guint i = 0; i < self->turns->len; i++)
-    is_chosen |= QUO_TURN (self, i)->has_focus || QUO_TURN (self, i)->is_marked;
+    is_chosen |= QUO_TURN (self, i)->is_marked;
   if (has_turns && !is_chosen)
     self->changes = read_if_short (story->run, self->cards, self->first, self->end);
   story->is_short = self->changes != NULL;

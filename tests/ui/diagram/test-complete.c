@@ -11,6 +11,7 @@
 #include "scene/finish.h"
 #include "scene/scene-private.h"
 #include "sim/describe.h"
+#include "sim/lookup.h"
 #include "story/story.h"
 
 #include <math.h>
@@ -431,6 +432,54 @@ check_reads (QuoRun *run, const QuoStory *story, QuoScene *scene)
     }
 }
 
+/* Drawn arrows lead from a write to each node that stores its value, and arrive in time. */
+static void
+check_route (QuoTrace *trace, QuoScene *scene, const guint16 *drawn, const QuoTraceCall *write)
+{
+  guint n = quo_trace_n_nodes (trace) + quo_trace_n_clients (trace);
+  g_autofree guint32 *reached = g_new (guint32, n);
+
+  for (guint i = 0; i < n; i++)
+    reached[i] = i == write->client ? write->call : QUO_NO_EVENT;
+  for (guint32 i = write->call; i < quo_trace_length (trace); i++)
+    {
+      guint32 send = quo_trace_cause (trace, i);
+
+      if (quo_trace_kind (trace, i) == QUO_EVENT_DELIVER && drawn[send] != 0
+          && reached[quo_trace_node (trace, send)] < send)
+        reached[quo_trace_node (trace, i)] = MIN (i, reached[quo_trace_node (trace, i)]);
+    }
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    {
+      g_auto (GStrv) chip = read_chip (scene, i);
+      guint32 event = event_of (scene, i);
+
+      if (chip != NULL && event != QUO_NO_EVENT && reached[quo_trace_node (trace, event)] > event
+          && g_str_equal (chip[0], quo_trace_name (trace, write->key))
+          && g_str_equal (chip[1], quo_trace_name (trace, write->argument)))
+        g_error ("no arrows bring %s = %s to event %u", chip[0], chip[1], event);
+    }
+}
+
+/* Only a value that occurs once in the scenario's @text has a known origin. */
+static void
+check_routes (QuoRun *run, QuoScene *scene, const char *text)
+{
+  QuoTrace *trace = quo_run_trace (run);
+  g_autofree guint16 *drawn = find_drawn (run, &scene, 1);
+  QuoTraceCall call;
+
+  for (guint32 i = 0; i < quo_trace_length (trace); i++)
+    if (quo_trace_kind (trace, i) == QUO_EVENT_INVOKE
+        && quo_trace_call (quo_run_index (run), i, &call) && call.kind == QUO_OP_WRITE)
+      {
+        const char *value = quo_trace_name (trace, call.argument);
+
+        if (strstr (text, value) != NULL && strstr (text, value) == g_strrstr (text, value))
+          check_route (trace, scene, drawn, &call);
+      }
+}
+
 static void
 check_legible (QuoScene *scene)
 {
@@ -483,6 +532,7 @@ figure_is_complete (guint seed, const char *text)
     {
       check_whole (run, scene);
       check_actions (run, scene);
+      check_routes (run, scene, text);
     }
   for (guint i = 0; i < quo_trace_n_nodes (trace) + quo_trace_n_clients (trace); i++)
     {
@@ -496,6 +546,56 @@ figure_is_complete (guint seed, const char *text)
   if (!warns)
     check_legible (renamed);
   assert_same_events (run, scene, &renamed, 1);
+}
+
+static void
+caption_removes_nothing (guint seed, const char *text)
+{
+  g_autofree char *captioned = g_strconcat (
+    "{\"story\": [{\"at\": \"100ms\", \"text\": \"Look.\", \"focus\": [\"time:>=80ms\"]}], ",
+    strchr (text, '{') + 1, NULL);
+  g_autoptr (QuoRun) run = fixture_run (captioned);
+
+  if (!quo_run_is_short (run))
+    return;
+
+  g_autoptr (QuoScene) scene = draw (run, (QuoPicture){ 0 });
+
+  check_whole (run, scene);
+  check_actions (run, scene);
+}
+
+/* A replica keeps a write that overtakes another, and stores it when some other message arrives. */
+static void
+reordered_writes_have_arrows (void)
+{
+  static const char *const protocols[] = {
+    "'primary-backup', 'options': {'replication': 'asynchronous'}",
+    "'causal-broadcast', 'options': {'order': 'total'}",
+    "'causal-broadcast'",
+    "'causal-store'",
+    "'chain-replication'",
+    "'quorum-store'",
+  };
+
+  for (guint seed = 0; seed < 2 * G_N_ELEMENTS (protocols); seed++)
+    {
+      g_autoptr (GString) text = g_string_new (NULL);
+
+      g_string_printf (
+        text,
+        "{'quorate': 1, 'protocol': %s, 'seed': %u, 'until': '2s',"
+        " 'nodes': ['A', 'B', 'C', 'D'],"
+        " 'network': {'latency': {'uniform': ['1ms', '60ms']}},"
+        " 'clients': [{'id': 'c0', 'at': 'A'}, {'id': 'c1', 'at': 'A'}], 'script': [",
+        protocols[seed / 2], seed);
+      for (guint i = 0; i < 10; i++)
+        g_string_append_printf (text,
+                                "{'at': '%ums', 'do': 'write', 'client': 'c%u', 'key': 'x',"
+                                " 'value': 'v%u'}%s",
+                                200 + 5 * i, i % 2, i, i < 9 ? "," : "]}");
+      figure_is_complete (seed, g_strdelimit (text->str, "'", '"'));
+    }
 }
 
 static void
@@ -546,6 +646,27 @@ realistic_names_lose_nothing (gconstpointer data)
   for (guint i = 1; i < G_N_ELEMENTS (cases[0]) && patterns[i] != NULL; i++)
     if (!g_regex_match_simple (patterns[i], prose, 0, 0))
       g_error ("“%s” is missing from: %s", patterns[i], prose);
+}
+
+static void
+failed_election_has_its_requests (void)
+{
+  g_autofree char *text = read_case ("split-vote");
+  g_autoptr (QuoRun) run = fixture_run (text);
+  g_autoptr (QuoScene) scene = draw (run, (QuoPicture){ 0 });
+  g_autofree guint16 *drawn = find_drawn (run, &scene, 1);
+  const QuoDeclaration *raft = quo_trace_declaration (quo_run_trace (run));
+  guint n = 0;
+  QuoEvent send;
+
+  for (guint32 i = 0; i < quo_run_n_events (run); i++)
+    {
+      quo_trace_read (quo_run_trace (run), i, &send);
+      n += send.kind == QUO_EVENT_SEND && drawn[i] != 0
+           && g_str_equal (quo_declaration_message (raft, send.what)->id, "RequestVote");
+    }
+  /* Terms 1 and 3 have one candidate, and term 2 has two. Each asks two nodes. */
+  g_assert_cmpuint (n, ==, 8);
 }
 
 static void
@@ -642,6 +763,8 @@ main (int argc, char **argv)
       g_test_add_data_func (path, cases[i], realistic_names_lose_nothing);
     }
   g_test_add_func ("/figure/size-and-pages-lose-nothing", size_and_pages_lose_nothing);
+  g_test_add_func ("/figure/reordered-writes-have-arrows", reordered_writes_have_arrows);
+  g_test_add_func ("/figure/failed-election-has-its-requests", failed_election_has_its_requests);
   g_test_add_func ("/figure/refusal-names-pages", refusal_names_pages);
   g_test_add_func ("/figure/overlap-is-reported", overlap_is_reported);
   g_test_add_func ("/figure/small-pane-scrolls-to-the-time", small_pane_scrolls_to_the_time);
@@ -651,6 +774,7 @@ main (int argc, char **argv)
   generated_add_seeds ("/figure/many-losses", "720555", figure_is_complete);
   generated_add_seeds ("/figure/reads-in-an-excerpt", "920103,920122", figure_is_complete);
   generated_add_cases ("/figure/generated-is-complete", 21, 168, figure_is_complete);
+  generated_add_cases ("/figure/caption-removes-nothing", 21, 42, caption_removes_nothing);
   g_test_add_func ("/figure/generated-is-complete/few-excerpts-warn", few_excerpts_warn);
   return g_test_run ();
 }
