@@ -180,7 +180,7 @@ find_teller (const QuoTeller *self, const QuoTurn *turn)
     return turn;
   quo_each (const QuoTurn, step, self->turns)
     if (step->claim.kind == QUO_CLAIM_STEP && step->end >= turn->end && step->events->len > 0
-        && QUO_EVENT_AT (step->events, 0) < turn->end)
+        && quo_event_origin (self->trace, QUO_EVENT_AT (step->events, 0)) < turn->end)
       return step;
   return turn;
 }

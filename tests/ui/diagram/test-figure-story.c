@@ -8,6 +8,9 @@
 
 #include <string.h>
 
+/* Within a range, the narration selects the events even of a short run. */
+#define EXCERPT ((QuoPicture){ .to = QUO_MINUTE })
+
 static void
 conclusion_follows_from_the_crash (void)
 {
@@ -435,12 +438,11 @@ static void
 arrows_can_be_told_apart (void)
 {
   g_auto (Figure) late = draw (fixture_shipped ("saga-late-step"), (QuoPicture){ 0 });
-  g_auto (Figure) relayed = draw (fixture_shipped ("causal-store-partition"), (QuoPicture){ 0 });
+  g_auto (Figure) relayed = draw (fixture_shipped ("causal-store-partition"), EXCERPT);
   g_auto (Figure) skew
     = draw (fixture_shipped ("experiments/postgresql-write-skew-prevented"), (QuoPicture){ 0 });
   g_auto (Figure) tied = draw (fixture_shipped ("replicated-equal-stamps"), (QuoPicture){ 0 });
-  g_auto (Figure) slow
-    = draw (fixture_shipped ("experiments/postgresql-slow-replay"), (QuoPicture){ 0 });
+  g_auto (Figure) slow = draw (fixture_shipped ("experiments/postgresql-slow-replay"), EXCERPT);
 
   /* One request goes to the airline, and a delayed one to the hotel. */
   g_assert_cmpuint (fixture_count (late.texts, "^Book"), ==, 2);

@@ -11,6 +11,9 @@
 #include <math.h>
 #include <string.h>
 
+/* Within a range, the narration selects the events even of a short run. */
+#define EXCERPT ((QuoPicture){ .to = QUO_MINUTE })
+
 static void
 bundled_scenario_fits_a_slide (gconstpointer path)
 {
@@ -57,8 +60,7 @@ position_agrees_with_time (void)
 {
   g_auto (Figure) vote
     = draw (fixture_shipped ("raft-split-vote"), (QuoPicture){ .to = QUO_SECOND });
-  g_auto (Figure) commit
-    = draw (fixture_shipped ("three-phase-commit-partition"), (QuoPicture){ 0 });
+  g_auto (Figure) commit = draw (fixture_shipped ("three-phase-commit-partition"), EXCERPT);
   QuoTrace *trace = quo_run_trace (vote.run);
   double left = G_MAXDOUBLE, right = 0;
   guint senders = 0;
@@ -99,7 +101,7 @@ panels_of_local_logs_show_the_network (void)
 static void
 role_comes_with_its_amount (void)
 {
-  g_auto (Figure) figure = draw (fixture_shipped ("chandy-lamport"), (QuoPicture){ 0 });
+  g_auto (Figure) figure = draw (fixture_shipped ("chandy-lamport"), EXCERPT);
 
   assert_says (&figure, "balance of 100");
   assert_says (&figure, "balance of 70");
@@ -216,8 +218,7 @@ static void
 concurrent_transactions_have_no_roles (void)
 {
   g_auto (Figure) one = draw (fixture_shipped ("two-phase-commit"), (QuoPicture){ 0 });
-  g_auto (Figure) two
-    = draw (fixture_shipped ("two-phase-commit-long-fork-prevented"), (QuoPicture){ 0 });
+  g_auto (Figure) two = draw (fixture_shipped ("two-phase-commit-long-fork-prevented"), EXCERPT);
 
   g_assert_nonnull (strstr (one.texts, "\nprepared\n"));
   g_assert_null (strstr (two.texts, "\nprepared\n"));

@@ -12,10 +12,8 @@
 #include <glib/gi18n-lib.h>
 #include <math.h>
 
-#define NOTE_REACH 12 /* events around a change of role that are searched for its note */
-
-/* A crown is at most this far from the start of its band. */
-#define CROWN_REACH 200
+#define NOTE_REACH  12   /* events around a change of role that are searched for its note */
+#define CROWN_REACH 200  /* px from the start of its band */
 #define CHANGE_MIN  12.0 /* px that a change must last to be marked, unless its event is drawn */
 #define WALLED_MAX  32   /* lanes */
 
