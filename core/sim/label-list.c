@@ -140,7 +140,8 @@ add_count (const char *items, guint n_more)
                           items, n_more);
 }
 
-/* Writes as many items as fit in @room characters, and at least one. Returns whether that is all. */
+/* Writes as many items as fit in @room characters, and at least one. Returns whether that is
+ * all. */
 gboolean
 quo_label_list_write (const QuoLabelList *self, glong room, GString *out)
 {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* A row of a message and a stored row are compared by the columns that have the same id and type. */
+/* A row of a message and a stored row are compared by the columns that have the same id and
+ * type. */
 
 #include "sim/row-effects.h"
 

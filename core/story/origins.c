@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Where a drawn value comes from. Without its write and the messages that carry it, it looks invented. */
+/* Where a drawn value comes from. Without its write and the messages that carry it, it looks
+ * invented. */
 
 #include "story/story-private.h"
 
@@ -64,7 +65,8 @@ carries (const QuoTeller *self, guint32 send, const QuoItem *item)
   return FALSE;
 }
 
-/* Returns the send of a message that has brought @item to the node of @event by then: a drawn one, or else the latest, or QUO_NO_EVENT. */
+/* Returns the send of a message that has brought @item to the node of @event by then: a drawn one,
+ * or else the latest, or QUO_NO_EVENT. */
 static guint32
 find_carrier (const QuoTeller *self, guint32 event, const QuoItem *item)
 {
@@ -88,7 +90,8 @@ find_carrier (const QuoTeller *self, guint32 event, const QuoItem *item)
   return latest;
 }
 
-/* A node may keep a value aside, and store it when another message arrives. Adds the one that brought it. */
+/* A node may keep a value aside, and store it when another message arrives. Adds the one that
+ * brought it. */
 void
 quo_group_add_carriers (QuoTeller *self)
 {

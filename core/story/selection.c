@@ -497,7 +497,8 @@ take_origins (QuoTeller *self)
   quo_teller_take (self, QUO_NO_BUDGET);
 }
 
-/* Offers the requests and replies with which nodes take a new role, and the refusals of those. A candidate that loses, or a participant that votes late, would otherwise seem to stay silent. */
+/* Offers the requests and replies with which nodes take a new role, and the refusals of those. A
+ * candidate that loses, or a participant that votes late, would otherwise seem to stay silent. */
 static void
 offer_announcements (QuoTeller *self)
 {

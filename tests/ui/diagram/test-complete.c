@@ -404,7 +404,8 @@ check_actions (QuoRun *run, QuoScene *scene)
     }
 }
 
-/* A drawn read does not return a value out of nowhere: if the period has its write, so has the figure. */
+/* A drawn read does not return a value out of nowhere: if the period has its write, so has the
+ * figure. */
 static void
 check_reads (QuoRun *run, const QuoStory *story, QuoScene *scene)
 {
