@@ -8,6 +8,8 @@
 #include "scenario/lesson.h"
 #include "sim/lookup.h"
 
+#include <math.h>
+
 #include <string.h>
 
 #define EVENTS_MAX  16384 /* that are surveyed */

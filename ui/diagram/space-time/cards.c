@@ -6,6 +6,7 @@
 #include "diagram/space-time/space-time-private.h"
 
 #include <glib/gi18n-lib.h>
+#include <math.h>
 #include <string.h>
 
 #define HEIGHT     132.0
