@@ -9,7 +9,6 @@
 #include "sim/lookup.h"
 
 #include <math.h>
-
 #include <string.h>
 
 #define EVENTS_MAX  16384 /* that are surveyed */
