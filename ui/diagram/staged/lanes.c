@@ -397,7 +397,7 @@ draw (gpointer data, const QuoView *view, QuoScene *scene)
   quo_scene_set_layer (scene, QUO_LAYER_MOVING);
   if (self->space != NULL)
     quo_cones_select (self->space->cones, self->compared);
-  if (self->compared < quo_trace_find (self->trace, view->time))
+  if (self->space != NULL && self->compared < quo_trace_find (self->trace, view->time))
     draw_past (self, view, scene);
   begin_track (self, view, &rows, scene);
   quo_track_draw_lanes (&self->track);
