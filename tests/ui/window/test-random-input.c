@@ -310,6 +310,29 @@ every_page_survives_any_size (Fixture *fixture, gconstpointer data)
     }
 }
 
+static gboolean
+is_card_grid (GtkWidget *widget)
+{
+  return gtk_widget_get_mapped (widget) && gtk_widget_has_css_class (widget, "cards");
+}
+
+static void
+every_category_opens_without_a_warning (Fixture *fixture, gconstpointer data)
+{
+  g_autoptr (GPtrArray) grids = g_ptr_array_new_with_free_func (g_object_unref);
+
+  resize_window (fixture, 1366, 768);
+  show_page (fixture, &pages[0]);
+  /* The categories are the rows of the sidebar. */
+  for (int y = 142; y < 740; y += 28)
+    {
+      hands_click_at (fixture->window, GDK_BUTTON_PRIMARY, 200, y);
+      hands_rest (fixture->window);
+    }
+  collect_widgets (GTK_WIDGET (fixture->window), is_card_grid, grids);
+  g_assert_cmpuint (grids->len, ==, 1);
+}
+
 static void
 every_dialog_opens_without_a_warning (Fixture *fixture, gconstpointer data)
 {
@@ -342,6 +365,7 @@ main (int argc, char **argv)
     { "every-page-survives-random-input", every_page_survives_random_input },
     { "starters-survive-random-drags", starters_survive_random_drags },
     { "every-page-survives-any-size", every_page_survives_any_size },
+    { "every-category-opens-without-a-warning", every_category_opens_without_a_warning },
     { "every-dialog-opens-without-a-warning", every_dialog_opens_without_a_warning },
   };
 

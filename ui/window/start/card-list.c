@@ -215,9 +215,10 @@ arrange_cards (QuoCardList *self)
   int n = MAX ((self->width - SIDES_WIDTH) / COLUMN_WIDTH, 1);
   int n_cards = (int) self->cards->len;
 
-  /* Less than a row of cards is not stretched. */
-  gtk_widget_set_halign (self->box, n_cards < n ? GTK_ALIGN_START : GTK_ALIGN_FILL);
-  gtk_widget_set_size_request (self->box, n_cards < n ? n_cards * COLUMN_WIDTH : -1, -1);
+  /* Less than a row of cards is not stretched. To align the grid instead, GTK 4.18 would measure it
+   * for a height below the minimum that it reports. */
+  gtk_widget_set_margin_end (self->box,
+                             MAX (n - n_cards, 0) * MAX (self->width - SIDES_WIDTH, 0) / n);
   for (int i = 0; i < n_cards; i++)
     quo_start_place (gtk_widget_get_parent (g_array_index (self->cards, Card, i).footer),
                      (GdkRectangle){ i % n, i / n, 1, 1 });
