@@ -734,7 +734,8 @@ press_plain (QuoDiagramView *self, guint keyval)
     case GDK_KEY_Escape:
       quo_document_select (self->document, 0);
       quo_document_select_second (self->document, 0);
-      return TRUE;
+      /* The page also closes what it has open. */
+      return FALSE;
     case GDK_KEY_F2:
       return quo_operation_edit_open (self, self->view.selected);
     case GDK_KEY_f:

@@ -82,14 +82,12 @@ on_key (GtkEventControllerKey *controller,
         GdkModifierType state,
         QuoWindow *self)
 {
-  QuoClusterPage *form = quo_run_page_form (self->page);
   gboolean is_space
     = keyval == GDK_KEY_space && (state & gtk_accelerator_get_default_mod_mask ()) == 0;
   gboolean is_on_clicked_button = GTK_IS_BUTTON (gtk_window_get_focus (GTK_WINDOW (self)))
                                   && !gtk_window_get_focus_visible (GTK_WINDOW (self));
-  gboolean shows_form = form != NULL && gtk_widget_get_mapped (GTK_WIDGET (form));
 
-  if (!is_space || !is_on_clicked_button || shows_form)
+  if (!is_space || !is_on_clicked_button || quo_run_page_shows_text (self->page))
     return GDK_EVENT_PROPAGATE;
   return gtk_widget_activate_action (GTK_WIDGET (self), "win.play", NULL);
 }

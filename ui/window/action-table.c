@@ -60,17 +60,17 @@ static const QuoWindowAction actions[] = {
   { "win.find-rule-example", quo_window_on_find_rule_example, .parameter_type = "u" },
   { "win.open-found", quo_window_on_open_found, .parameter_type = "(su)" },
 
-  /* Pages and panels */
+  /* The layout and the sidebar */
   { "win.present", quo_window_on_present, QUO_NEEDS_RUN, "F11", QUO_KEYS_WINDOW,
     N_ ("Start the presentation (Esc exits)") },
   { "win.page('cluster')", quo_window_on_page, .keys = "<Alt>1 F4", QUO_KEYS_WINDOW,
-    N_ ("Show the Cluster page"), "F4", .parameter_type = "s", .state = "''" },
+    N_ ("Go to the scenario in the sidebar"), "F4", .parameter_type = "s", .state = "''" },
   { "win.inspector", quo_window_on_panel, .keys = "F9", QUO_KEYS_WINDOW,
-    N_ ("Dock or hide the details"), .state = "true" },
+    N_ ("Show or hide the sidebar"), .state = "true" },
   { "win.switch-layout", quo_window_on_switch_layout, .keys = "F6", QUO_KEYS_WINDOW,
     N_ ("Switch between Learn and Investigate") },
   { "win.page('simulation')", .keys = "<Alt>2", QUO_KEYS_WINDOW,
-    N_ ("Cluster, Simulation or Results"), "<Alt>1...3" },
+    N_ ("Go to the scenario, the canvas or the answer"), "<Alt>1...3" },
   { "win.page('results')", .keys = "<Alt>3" },
   { "win.layout", quo_window_on_layout, .parameter_type = "s", .state = "''" },
   { "win.sidebar", quo_window_on_panel, .state = "true" },

@@ -17,11 +17,16 @@
     <file preprocess="xml-stripblanks">run/program-dialog.ui</file>
     <file preprocess="xml-stripblanks">run/run-page.ui</file>
     <file preprocess="xml-stripblanks">run/runs-strip.ui</file>
+    <file preprocess="xml-stripblanks">run/sidebar.ui</file>
     <file preprocess="xml-stripblanks">run/story-strip.ui</file>
     <file preprocess="xml-stripblanks">faults/action-popover.ui</file>
     <file preprocess="xml-stripblanks">faults/timeline-bar.ui</file>
     <file preprocess="xml-stripblanks">window.ui</file>
     <file>editor/quorate-json.lang</file>
+    <file>sidebar-answer.css</file>
+    <file>sidebar-scenario.css</file>
+    <file>sidebar-selection.css</file>
+    <file>sidebar.css</file>
     <file>style-dark.css</file>
     <file>style-high-contrast-dark.css</file>
     <file>style-high-contrast.css</file>

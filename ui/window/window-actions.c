@@ -28,9 +28,9 @@ get_lesson (QuoWindow *self)
 static void
 leave_lesson (QuoWindow *self)
 {
-  if (get_lesson (self) != NULL || quo_run_page_layout (self->page) == QUO_LAYOUT_VERDICTS)
+  if (get_lesson (self) != NULL)
     quo_run_page_set_layout (self->page, QUO_LAYOUT_SCENARIO);
-  quo_run_page_hide_form (self->page);
+  quo_run_page_hide_text (self->page);
 }
 
 static gboolean
@@ -123,8 +123,12 @@ quo_window_on_seek (GSimpleAction *action, GVariant *parameter, gpointer user_da
 void
 quo_window_on_select (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
-  quo_document_select (QUO_WINDOW (user_data)->document,
-                       g_variant_get_uint64 (parameter));
+  QuoWindow *self = user_data;
+  guint64 thing = g_variant_get_uint64 (parameter);
+
+  quo_document_select (self->document, thing);
+  if (thing != 0 && gtk_widget_get_visible (GTK_WIDGET (quo_run_page_sidebar (self->page))))
+    quo_run_page_show_details (self->page);
 }
 
 /* Opens the history at the verdict on a model. */
@@ -137,7 +141,7 @@ quo_window_on_explain_model (GSimpleAction *action, GVariant *parameter, gpointe
   if (model >= QUO_N_MODELS)
     return;
   if (get_lesson (self) != NULL || quo_run_page_layout (self->page) != QUO_LAYOUT_LEARN)
-    quo_run_page_set_layout (self->page, QUO_LAYOUT_VERDICTS);
+    quo_run_page_show_sidebar (self->page, QUO_SIDEBAR_ANSWER);
   else
     quo_run_page_show_view (self->page, "history");
   quo_document_set_model (self->document, model + 1);
@@ -152,6 +156,7 @@ quo_window_on_show_message (GSimpleAction *action, GVariant *parameter, gpointer
 
   quo_player_pause (self->player);
   leave_lesson (self);
+  quo_run_page_leave_answer (self->page);
   quo_run_page_show_beside (self->page, "sequence");
   quo_document_go_to_message (self->document, g_variant_get_uint32 (parameter));
 }
@@ -209,8 +214,7 @@ quo_window_on_why (GSimpleAction *action, GVariant *parameter, gpointer user_dat
     return;
   leave_lesson (self);
   quo_document_select (self->document, quo_thing_id (QUO_THING_EVENT, event));
-  if (!gtk_widget_get_visible (quo_run_page_panel (self->page, 1)))
-    quo_run_page_show_details (self->page);
+  quo_run_page_show_details (self->page);
   reasons = quo_run_why (run, event);
   for (guint i = 0; i < reasons->len; i++)
     g_string_append_printf (text, "%s. ", ((const QuoWhy *) reasons->pdata[i])->sentence);
@@ -409,7 +413,7 @@ quo_window_on_edit_part (GSimpleAction *action, GVariant *parameter, gpointer us
 void
 quo_window_on_watch (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
-  quo_run_page_hide_form (QUO_WINDOW (user_data)->page);
+  quo_run_page_hide_text (QUO_WINDOW (user_data)->page);
 }
 
 void
@@ -460,34 +464,13 @@ quo_window_on_story_back (GSimpleAction *action, GVariant *parameter, gpointer u
 void
 quo_window_on_panel (GSimpleAction *action, GVariant *state, gpointer user_data)
 {
-  QuoWindow *self = user_data;
-  gboolean is_sidebar
-    = g_str_equal (g_action_get_name (G_ACTION (action)), "sidebar");
-
-  /* The Cluster page has what a scenario's panel had. */
-  if (g_variant_get_boolean (state) && is_sidebar && quo_document_scenario (self->document) != NULL)
-    quo_run_page_show_form (self->page, NULL);
-  else if (g_variant_get_boolean (state))
-    quo_run_page_make_room (self->page, is_sidebar ? 0 : 1);
-  quo_settings_set_boolean (self->settings,
-                            is_sidebar ? "side-panel-visible"
-                                       : "inspector-visible",
-                            g_variant_get_boolean (state));
+  quo_run_page_set_sidebar_visible (QUO_WINDOW (user_data)->page, g_variant_get_boolean (state));
 }
 
 void
 quo_window_on_panels (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
-  QuoWindow *self = user_data;
-  gboolean shows
-    = !gtk_widget_get_visible (quo_run_page_panel (self->page, 0))
-      && !gtk_widget_get_visible (quo_run_page_panel (self->page, 1));
-
-  if (quo_document_evidence (self->document) != NULL)
-    g_action_group_change_action_state (G_ACTION_GROUP (self), "sidebar",
-                                        g_variant_new_boolean (shows));
-  g_action_group_change_action_state (G_ACTION_GROUP (self), "inspector",
-                                      g_variant_new_boolean (shows));
+  g_action_group_activate_action (user_data, "sidebar", NULL);
 }
 
 void
@@ -559,7 +542,7 @@ quo_window_on_export_warning (GSimpleAction *action, GVariant *parameter, gpoint
   quo_window_warn_of_export (user_data, g_variant_get_string (parameter, NULL));
 }
 
-/* The menu ticks a panel only while it is visible. A narrow window may hide it. */
+/* The actions are active only while the sidebar is visible. A narrow window may hide it. */
 static void
 tick_panel (GtkWidget *panel, GParamSpec *pspec, GSimpleAction *action)
 {
@@ -571,7 +554,7 @@ quo_window_watch_panels (QuoWindow *self)
 {
   for (guint side = 0; side < 2; side++)
     {
-      GtkWidget *panel = quo_run_page_panel (self->page, side);
+      GtkWidget *panel = GTK_WIDGET (quo_run_page_sidebar (self->page));
       GAction *action = g_action_map_lookup_action (G_ACTION_MAP (self),
                                                     side == 0 ? "sidebar" : "inspector");
 

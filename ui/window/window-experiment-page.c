@@ -265,12 +265,8 @@ describe (QuoWindow *self, const QuoExperimentDatabase *database)
     return g_strdup_printf (_ ("These runs were recorded earlier on %s %s. No server is running."),
                             status->summary->name, status->summary->version);
 
-  GtkWidget *form = GTK_WIDGET (quo_run_page_form (self->page));
-
-  /* The other pages of a scenario leave the room to their diagrams. */
-  if (database != NULL
-      && (quo_window_place (self) != QUO_PLACE_PAGE
-          || (form != NULL && gtk_widget_get_visible (form))))
+  /* The page of a scenario leaves the room to its diagrams. */
+  if (database != NULL && quo_window_place (self) != QUO_PLACE_PAGE)
     return g_strdup_printf (_ ("This scenario can run on a temporary local %s cluster."),
                             database->name);
   return NULL;

@@ -10,7 +10,6 @@
 #include "window/common/help.h"
 #include "window/panels/search-panel.h"
 #include "window/panels/seeds-panel.h"
-#include "window/results/results-page.h"
 #include "window/run/runs-strip.h"
 
 static gboolean
@@ -24,17 +23,20 @@ has_focus_in (QuoWindow *self, GType type)
 static char *
 page_for_scenario (QuoWindow *self)
 {
-  GtkWidget *form = GTK_WIDGET (quo_run_page_form (self->page));
+  QuoSidebarPanel panel = quo_sidebar_shown (quo_run_page_sidebar (self->page));
+  gboolean is_in_sidebar = has_focus_in (self, QUO_TYPE_SIDEBAR);
   const QuoEvidenceInfo *evidence = quo_document_evidence (self->document);
 
-  if (has_focus_in (self, QUO_TYPE_RESULTS_PAGE) && !has_focus_in (self, QUO_TYPE_SEARCH_PANEL))
+  if (is_in_sidebar && panel == QUO_SIDEBAR_ANSWER && !has_focus_in (self, QUO_TYPE_SEARCH_PANEL))
     return g_strdup ("window-results");
   if (self->presentation != NULL || has_focus_in (self, QUO_TYPE_FIND_BAR)
       || has_focus_in (self, QUO_TYPE_SEEDS_PANEL) || has_focus_in (self, QUO_TYPE_RUNS_STRIP))
     return g_strdup ("window");
   if (has_focus_in (self, QUO_TYPE_SEARCH_PANEL))
     return g_strdup ("testing");
-  if (form != NULL && gtk_widget_get_mapped (form))
+  if (is_in_sidebar && panel == QUO_SIDEBAR_SELECTION)
+    return g_strdup ("window-editing");
+  if ((is_in_sidebar && panel == QUO_SIDEBAR_SCENARIO) || quo_run_page_shows_text (self->page))
     return g_strdup ("window-cluster");
   if (evidence != NULL)
     return g_strdup (quo_run_is_foreign_trace (quo_document_run (self->document))

@@ -21,8 +21,7 @@ enum
 {
   OVERFLOW_FILES = 1 << 0,
   OVERFLOW_EDITS = 1 << 1,
-  OVERFLOW_LEARN = 1 << 2,
-  OVERFLOW_IMPORT = 1 << 3
+  OVERFLOW_LEARN = 1 << 2
 };
 
 static void
@@ -55,30 +54,31 @@ quo_window_on_page (GSimpleAction *action, GVariant *state, gpointer user_data)
   QuoWindow *self = user_data;
   const char *name = g_variant_get_string (state, NULL);
 
-  /* "scenario", "verdicts" and "runs" are the names of earlier releases. */
+  /* These are the names of the pages of earlier releases. */
   if (g_str_equal (name, "cluster"))
     quo_run_page_show_form (self->page, NULL);
   else if (g_str_equal (name, "learn"))
     quo_run_page_set_layout (self->page, QUO_LAYOUT_LEARN);
   else if (g_strv_contains ((const char *[]){ "results", "verdicts", "runs", NULL }, name))
-    quo_run_page_set_layout (self->page, QUO_LAYOUT_VERDICTS);
+    {
+      quo_run_page_show_sidebar (self->page, QUO_SIDEBAR_ANSWER);
+      quo_sidebar_focus (quo_run_page_sidebar (self->page));
+    }
   else if (g_strv_contains ((const char *[]){ "simulation", "scenario", NULL }, name))
     {
       quo_run_page_set_layout (self->page, QUO_LAYOUT_SCENARIO);
-      quo_run_page_hide_form (self->page);
+      quo_run_page_hide_text (self->page);
+      quo_run_page_leave_answer (self->page);
+      quo_run_page_focus_picture (self->page);
     }
 }
 
 static const char *
 page_name (QuoWindow *self)
 {
-  QuoLayout layout = quo_run_page_layout (self->page);
-  GtkWidget *form = GTK_WIDGET (quo_run_page_form (self->page));
-
-  return layout == QUO_LAYOUT_LEARN                      ? "learn"
-         : layout == QUO_LAYOUT_VERDICTS                 ? "results"
-         : form != NULL && gtk_widget_get_visible (form) ? "cluster"
-                                                         : "simulation";
+  if (quo_run_page_layout (self->page) == QUO_LAYOUT_LEARN)
+    return "learn";
+  return quo_run_page_is_explaining (self->page) ? "results" : "simulation";
 }
 
 static void
@@ -141,28 +141,6 @@ fill_overflow (QuoWindow *self, guint overflow)
     }
   if (overflow & OVERFLOW_LEARN)
     g_menu_append (menu, _ ("Learn"), "win.switch-layout");
-  if (overflow & OVERFLOW_IMPORT)
-    g_menu_append (menu, _ ("_Import Panel"), "win.sidebar");
-}
-
-static void
-show_page_switcher (QuoWindow *self, gboolean is_shown)
-{
-  const char *name = page_name (self);
-  const char *label = g_str_equal (name, "cluster")   ? _ ("Cluster")
-                      : g_str_equal (name, "results") ? _ ("Results")
-                                                      : _ ("Simulation");
-  /* An imported file has no cluster, and its two tabs always fit. */
-  gboolean has_cluster = quo_document_scenario (self->document) != NULL;
-  gboolean is_folded = self->is_narrow && has_cluster;
-
-  gtk_widget_set_visible (self->page_switcher, is_shown && !is_folded);
-  gtk_widget_set_visible (gtk_widget_get_first_child (self->page_switcher), has_cluster);
-  gtk_widget_set_visible (self->page_button, is_shown && is_folded);
-  /* GTK would lay out the window again for the same label. */
-  if (g_strcmp0 (gtk_menu_button_get_label (GTK_MENU_BUTTON (self->page_button)), label) != 0)
-    gtk_menu_button_set_label (GTK_MENU_BUTTON (self->page_button), label);
-  quo_set_name (self->page_button, label);
 }
 
 void
@@ -170,22 +148,19 @@ quo_window_update_header (QuoWindow *self)
 {
   QuoPlace place = quo_window_place (self);
   QuoDraft *draft = quo_window_draft (self);
-  QuoRun *run = quo_document_run (self->document);
   gboolean is_page = place == QUO_PLACE_PAGE;
   gboolean is_learning = quo_run_page_layout (self->page) == QUO_LAYOUT_LEARN;
   gboolean is_offered = has_layouts (self);
-  gboolean has_pages
-    = is_page && self->presentation == NULL && (run == NULL || quo_run_trace (run) != NULL);
+  gboolean has_sidebar = is_page && self->presentation == NULL;
   gboolean is_folded = self->is_narrow && is_page && !is_learning;
   gboolean has_edits = quo_draft_undo_name (draft) != NULL || quo_draft_redo_name (draft) != NULL;
   gboolean has_undo
     = place == QUO_PLACE_STRATEGY || (is_page && !is_folded && (!is_learning || has_edits));
-  gboolean is_imported = is_page && quo_document_evidence (self->document) != NULL;
 
   update_action (self, "layout", is_offered, is_learning ? "learn" : "investigate");
-  update_action (self, "page", has_pages, page_name (self));
+  update_action (self, "page", has_sidebar, page_name (self));
   update_action (self, "switch-layout", is_offered, NULL);
-  show_page_switcher (self, has_pages && !is_learning);
+  gtk_widget_set_visible (self->sidebar_button, has_sidebar && !is_learning);
   gtk_widget_set_visible (self->layout_switcher, is_offered && !is_folded);
   gtk_widget_set_visible (self->open_button, !is_page);
   gtk_widget_set_visible (self->new_button, !is_page);
@@ -194,15 +169,14 @@ quo_window_update_header (QuoWindow *self)
   gtk_widget_set_visible (self->export_button,
                           !is_folded && place != QUO_PLACE_START && place != QUO_PLACE_EXPERIMENT);
   fill_overflow (self, (is_page ? OVERFLOW_FILES : 0U) | (is_folded ? OVERFLOW_EDITS : 0U)
-                         | (is_folded && is_offered ? OVERFLOW_LEARN : 0U)
-                         | (is_imported ? OVERFLOW_IMPORT : 0U));
+                         | (is_folded && is_offered ? OVERFLOW_LEARN : 0U));
 }
 
 /* GTK gives the title its width first, and would shorten the buttons instead. */
 static void
 shorten_title (QuoWindow *self, int room)
 {
-  GtkWidget *parts[] = { gtk_widget_get_parent (self->back_button), self->page_switcher,
+  GtkWidget *parts[] = { gtk_widget_get_parent (self->back_button),
                          gtk_widget_get_parent (self->export_button) };
 
   for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
@@ -253,8 +227,9 @@ quo_window_set_up_header (QuoWindow *self)
                             self);
   g_signal_connect_swapped (self->page, "layout-changed", G_CALLBACK (quo_window_update_title),
                             self);
+  g_signal_connect_swapped (self->page, "sidebar-changed", G_CALLBACK (quo_window_update_header),
+                            self);
   set_up_switcher (self->layout_switcher);
-  set_up_switcher (self->page_switcher);
   gtk_widget_set_focus_on_click (self->undo_button, FALSE);
   gtk_widget_set_focus_on_click (self->redo_button, FALSE);
   quo_after_each_frame (GTK_WIDGET (self), follow_width);

@@ -52,8 +52,7 @@ struct _QuoWindow
   GtkLabel *subtitle_label;
   GtkWidget *back_button;
   GtkWidget *layout_switcher;
-  GtkWidget *page_switcher;
-  GtkWidget *page_button; /* replaces @page_switcher in a narrow window */
+  GtkWidget *sidebar_button;
   GMenuModel *open_menu;
   GMenuModel *overflow_menu; /* the commands that the header bar does not show */
   guint overflow;            /* which those are */

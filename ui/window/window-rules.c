@@ -69,6 +69,6 @@ quo_window_on_find_rule_example (GSimpleAction *action, GVariant *parameter, gpo
   g_autoptr (QuoScenario) scenario
     = quo_bug_prepare_search (quo_run_scenario (quo_document_run (self->document)), fault);
 
-  quo_run_page_set_layout (self->page, QUO_LAYOUT_VERDICTS);
+  quo_run_page_show_sidebar (self->page, QUO_SIDEBAR_ANSWER);
   quo_search_panel_start (find_search_panel (GTK_WIDGET (self->page)), scenario);
 }

@@ -195,16 +195,6 @@ on_violation_setting (QuoWindow *self)
     self->player, quo_settings_get_boolean (self->settings, "stop-at-violation"));
 }
 
-static void
-on_panels (QuoWindow *self)
-{
-  quo_run_page_set_panels (self->page,
-                           quo_settings_get_boolean (self->settings,
-                                                     "side-panel-visible"),
-                           quo_settings_get_boolean (self->settings,
-                                                     "inspector-visible"));
-}
-
 static gboolean
 quo_window_close_request (GtkWindow *window)
 {
@@ -335,8 +325,7 @@ quo_window_class_init (QuoWindowClass *klass)
                                         subtitle_label);
   gtk_widget_class_bind_template_child (widget_class, QuoWindow, back_button);
   gtk_widget_class_bind_template_child (widget_class, QuoWindow, layout_switcher);
-  gtk_widget_class_bind_template_child (widget_class, QuoWindow, page_switcher);
-  gtk_widget_class_bind_template_child (widget_class, QuoWindow, page_button);
+  gtk_widget_class_bind_template_child (widget_class, QuoWindow, sidebar_button);
   gtk_widget_class_bind_template_child (widget_class, QuoWindow, open_menu);
   gtk_widget_class_bind_template_child (widget_class, QuoWindow, overflow_menu);
   gtk_widget_class_bind_template_child (widget_class, QuoWindow, open_button);
@@ -401,10 +390,6 @@ connect_all (QuoWindow *self)
                             G_CALLBACK (quo_window_show_failure), self);
   g_signal_connect_swapped (self->settings, "changed::stop-at-violation",
                             G_CALLBACK (on_violation_setting), self);
-  g_signal_connect_swapped (self->settings, "changed::side-panel-visible",
-                            G_CALLBACK (on_panels), self);
-  g_signal_connect_swapped (self->settings, "changed::inspector-visible",
-                            G_CALLBACK (on_panels), self);
   g_signal_connect_swapped (self->appearance, "notify::theme",
                             G_CALLBACK (on_theme), self);
   g_signal_connect_swapped (self->stack, "notify::visible-child",
@@ -471,7 +456,6 @@ quo_window_new (GtkApplication *application,
   quo_run_page_set_document (self->page, self->document, self->player, settings);
   g_signal_connect_object (quo_run_page_lesson (self->page), "changed",
                            G_CALLBACK (quo_window_enable_exports), self, G_CONNECT_SWAPPED);
-  on_panels (self);
   on_theme (self);
   on_history (self);
   quo_window_fill_recent (self);

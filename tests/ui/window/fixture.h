@@ -65,6 +65,7 @@ static inline void
 set_up (Fixture *fixture, gconstpointer data)
 {
   quo_settings_set_boolean (quo_settings_get_default (), "inspector-visible", FALSE);
+  quo_settings_set_boolean (quo_settings_get_default (), "side-panel-visible", TRUE);
   quo_settings_set_double (quo_settings_get_default (), "tempo", 1);
   fixture->folder = g_dir_make_tmp ("quorate-window-XXXXXX", NULL);
   fixture->file = write_file (fixture, "three.quorate.json", SCENARIO);

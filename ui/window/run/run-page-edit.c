@@ -89,7 +89,7 @@ ask_for_text (QuoRunPage *page, QuoJson *step, int nth)
   g_signal_connect_object (page->document, "notify::scenario", G_CALLBACK (gtk_popover_popdown),
                            self->popover, G_CONNECT_SWAPPED);
   quo_player_pause (page->player);
-  quo_run_page_hide_form (page);
+  quo_run_page_hide_text (page);
   quo_diagram_view_ask (quo_run_page_shown_view (page, NULL), self->popover);
 }
 

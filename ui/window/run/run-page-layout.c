@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Switches a page between Learn and the pages of Investigate. They share the document and the
- * panes, so the time, the selection and the views carry over. */
+/* Switches a page between Learn and Investigate. They share the document and the panes,
+ * so the time, the selection and the views carry over. */
 
 #include "window/run/run-page-private.h"
 
@@ -11,6 +11,7 @@
 #include "widget/hidden-parts.h"
 #include "widget/parts.h"
 #include "window/common/layout.h"
+#include "window/panels/inspector.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -42,8 +43,7 @@ hide_parts_of_panes (QuoRunPage *self)
 void
 quo_run_page_show_bars (QuoRunPage *self)
 {
-  gboolean is_results = self->layout == QUO_LAYOUT_VERDICTS;
-  gboolean has_views = !is_results && gtk_widget_get_visible (GTK_WIDGET (self->end_side));
+  gboolean has_views = !self->lacks_trace && !quo_run_page_shows_text (self);
   gboolean is_learning = self->layout == QUO_LAYOUT_LEARN;
   gboolean has_own_bar = quo_run_page_show_play (self, self->is_free);
 
@@ -58,32 +58,6 @@ quo_run_page_show_bars (QuoRunPage *self)
   hide_parts_of_panes (self);
 }
 
-static gboolean on_activated (QuoDiagramView *view, guint64 thing, QuoRunPage *self);
-
-static void
-show_results (QuoRunPage *self, gboolean is_shown)
-{
-  if (is_shown && self->results == NULL)
-    {
-      self->results = quo_results_page_new (self->document);
-      quo_results_page_set_theme (QUO_RESULTS_PAGE (self->results), self->theme);
-      g_signal_connect (quo_pane_diagram_view (
-                          quo_results_page_pane (QUO_RESULTS_PAGE (self->results))),
-                        "activated", G_CALLBACK (on_activated), self);
-      gtk_widget_set_vexpand (self->results, TRUE);
-      gtk_box_insert_child_after (GTK_BOX (self->box), self->results, GTK_WIDGET (self->sides));
-    }
-  if (is_shown)
-    quo_player_pause (self->player);
-  if (self->results != NULL)
-    gtk_widget_set_visible (self->results, is_shown);
-  gtk_widget_set_visible (GTK_WIDGET (self->sides), TRUE);
-  if (self->results != NULL && quo_child_with_focus (GTK_WIDGET (self)) != NULL)
-    quo_run_page_focus_picture (self);
-  gtk_widget_set_visible (GTK_WIDGET (self->sides), !is_shown);
-  quo_verdict_bar_set_on_results (QUO_VERDICT_BAR (self->verdict), is_shown);
-}
-
 static void
 apply (QuoRunPage *self)
 {
@@ -92,7 +66,6 @@ apply (QuoRunPage *self)
   quo_pane_set_learning (self->left, is_learning);
   quo_pane_set_learning (self->right, is_learning);
   quo_lesson_player_set_active (self->lesson, is_learning);
-  show_results (self, self->layout == QUO_LAYOUT_VERDICTS);
   quo_run_page_choose_page (self);
   quo_run_page_stack_panes (self);
   quo_run_page_show_panels (self);
@@ -120,7 +93,7 @@ quo_run_page_layout (QuoRunPage *self)
 
 /**
  * quo_run_page_set_layout:
- * @layout: an imported file has no %QUO_LAYOUT_LEARN, and a history has only Results
+ * @layout: an imported file has no %QUO_LAYOUT_LEARN
  */
 void
 quo_run_page_set_layout (QuoRunPage *self, QuoLayout layout)
@@ -129,20 +102,18 @@ quo_run_page_set_layout (QuoRunPage *self, QuoLayout layout)
 
   if (quo_document_scenario (self->document) == NULL && layout == QUO_LAYOUT_LEARN)
     layout = QUO_LAYOUT_SCENARIO;
-  if (quo_document_run (self->document) != NULL && self->lacks_trace)
-    layout = QUO_LAYOUT_VERDICTS;
   if (layout == self->layout)
     return;
 
   GtkWidget *focus = gtk_root_get_focus (gtk_widget_get_root (GTK_WIDGET (self)));
   g_autoptr (GtkWidget) focused = focus != NULL ? g_object_ref (focus) : NULL;
   g_autofree char *notice = NULL;
-  gboolean needs_sides = self->layout == QUO_LAYOUT_LEARN || layout == QUO_LAYOUT_SCENARIO;
 
   /* GTK 4.8 never frees a widget that has the focus while two of its ancestors are hidden. */
   quo_run_page_focus_picture (self);
   quo_run_page_adopt_lesson_view (self);
-  quo_run_page_hide_form (self);
+  quo_run_page_hide_text (self);
+  quo_run_page_leave_answer (self);
   quo_runs_strip_end_comparison (self->runs);
   self->is_narrating = quo_scenario_n_own_steps (quo_document_scenario (self->document)) > 0;
   if (self->crowded != NULL)
@@ -158,7 +129,6 @@ quo_run_page_set_layout (QuoRunPage *self, QuoLayout layout)
     {
       g_autofree char *setting = quo_lesson_player_hand_over (self->lesson);
 
-      self->tool = layout;
       if (setting != NULL)
         /* TRANSLATORS: the positions of a lesson's controls, such as "Delay: 200 ms" */
         notice = g_strdup_printf (_ ("This is the lesson's run with “%s”."), setting);
@@ -167,9 +137,6 @@ quo_run_page_set_layout (QuoRunPage *self, QuoLayout layout)
   g_signal_emit_by_name (self, "layout-changed");
   if (notice != NULL)
     g_signal_emit_by_name (self, "notice", notice);
-  /* Panels that were hidden get their stored widths after the next frame. */
-  if (needs_sides)
-    self->are_sides_stale = TRUE;
   if (focused != NULL && gtk_widget_get_mapped (focused))
     gtk_widget_grab_focus (focused);
 }
@@ -177,13 +144,13 @@ quo_run_page_set_layout (QuoRunPage *self, QuoLayout layout)
 /**
  * quo_run_page_investigate:
  *
- * Returns to the page of Investigate that was used last.
+ * Leaves Learn.
  */
 void
 quo_run_page_investigate (QuoRunPage *self)
 {
   g_return_if_fail (QUO_IS_RUN_PAGE (self));
-  quo_run_page_set_layout (self, self->tool);
+  quo_run_page_set_layout (self, QUO_LAYOUT_SCENARIO);
 }
 
 /**
@@ -197,8 +164,6 @@ quo_run_page_shown_view (QuoRunPage *self, QuoPane *pane)
 {
   g_return_val_if_fail (QUO_IS_RUN_PAGE (self), NULL);
 
-  if (self->form != NULL && gtk_widget_get_mapped (GTK_WIDGET (quo_cluster_page_view (self->form))))
-    return quo_cluster_page_view (self->form);
   if (pane == NULL || !gtk_widget_is_visible (GTK_WIDGET (pane)))
     pane = quo_run_page_active_pane (self);
   return quo_pane_diagram_view (pane);
@@ -221,13 +186,17 @@ pop_up_details (QuoRunPage *self, QuoDiagramView *view)
 /**
  * quo_run_page_show_details:
  *
- * Opens the details of the selection in a popover.
+ * Shows the selection in the sidebar, or in a popover in Learn.
  */
 void
 quo_run_page_show_details (QuoRunPage *self)
 {
   g_return_if_fail (QUO_IS_RUN_PAGE (self));
-  pop_up_details (self, quo_pane_diagram_view (quo_run_page_active_pane (self)));
+
+  if (self->layout == QUO_LAYOUT_LEARN)
+    pop_up_details (self, quo_pane_diagram_view (quo_run_page_active_pane (self)));
+  else
+    quo_run_page_show_sidebar (self, QUO_SIDEBAR_SELECTION);
 }
 
 static gboolean
@@ -236,11 +205,13 @@ on_activated (QuoDiagramView *view, guint64 thing, QuoRunPage *self)
   g_autoptr (QuoDocument) document = NULL;
 
   g_object_get (view, "document", &document, NULL);
-  /* In Investigate, the first click selects and the second opens the details, unless docked. */
-  if (self->layout != QUO_LAYOUT_LEARN
-      && !(self->lacks_trace && quo_thing_kind (thing) == QUO_THING_OPERATION)
-      && (gtk_widget_get_visible (GTK_WIDGET (self->inspector))
-          || thing != quo_document_selection (document)))
+  if (self->layout != QUO_LAYOUT_LEARN && document == self->document)
+    {
+      quo_run_page_show_clicked (self, thing);
+      return FALSE;
+    }
+  /* The sidebar does not show the other run of a comparison, so a second click opens a popover. */
+  if (self->layout != QUO_LAYOUT_LEARN && thing != quo_document_selection (document))
     return FALSE;
   quo_document_select (document, thing);
   pop_up_details (self, view);
@@ -268,7 +239,8 @@ static void
 on_comparing (QuoRunPage *self)
 {
   quo_run_page_set_layout (self, QUO_LAYOUT_SCENARIO);
-  quo_run_page_hide_form (self);
+  quo_run_page_hide_text (self);
+  quo_run_page_leave_answer (self);
   quo_run_page_set_pane_visible (self, self->left, TRUE);
   quo_run_page_set_pane_visible (self, self->right, TRUE);
 }
@@ -277,7 +249,7 @@ on_comparing (QuoRunPage *self)
 void
 quo_run_page_init_layouts (QuoRunPage *self)
 {
-  self->verdict = quo_box_add (self->verdict_box, quo_verdict_bar_new (self->document));
+  quo_run_page_init_answer (self);
   for (guint i = 0; i < 2; i++)
     {
       QuoDiagramView *view = quo_pane_diagram_view (quo_run_page_pane (self, i));

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Which side panels a page has room for. */
+/* Which panes a page has room for, and the dividers between them. */
 
 #include "window/run/run-page-private.h"
 
@@ -9,21 +9,20 @@
 #include "widget/parts.h"
 #include "widget/wrap-layout.h"
 
-/* Narrower pages have no room for the docked details, and for a second view, px at the usual size
- * of text. */
-#define INSPECTOR_ROOM 1000
+/* A narrower page has no room for two views side by side, px at the usual size of text. */
 #define TWO_VIEWS_ROOM 1100
 
-/* A narrow Simulation page shows only the pane in use, except in a comparison. */
+/* A narrow page shows only the pane in use, unless they are stacked or compare two runs. */
 static void
 give_way (QuoRunPage *self)
 {
   QuoPane *other = self->active == self->left ? self->right : self->left;
-  gboolean is_crowded
-    = self->sides_width > 0 && self->sides_width < TWO_VIEWS_ROOM * self->text_scale
-      && self->layout == QUO_LAYOUT_SCENARIO && !gtk_widget_get_visible (GTK_WIDGET (self->runs));
+  gboolean is_narrow
+    = self->sides_width > 0 && self->sides_width < TWO_VIEWS_ROOM * self->text_scale;
+  gboolean keeps_both = self->layout == QUO_LAYOUT_LEARN || quo_run_page_is_stacked (self)
+                        || gtk_widget_get_visible (GTK_WIDGET (self->runs));
+  gboolean is_crowded = is_narrow && !keeps_both;
 
-  gtk_paned_set_shrink_end_child (self->end_side, !is_crowded);
   if (!is_crowded && self->crowded != NULL)
     gtk_widget_set_visible (GTK_WIDGET (g_steal_pointer (&self->crowded)), TRUE);
   if (!is_crowded || !gtk_widget_get_visible (GTK_WIDGET (self->left))
@@ -33,84 +32,13 @@ give_way (QuoRunPage *self)
   quo_run_page_set_pane_visible (self, other, FALSE);
 }
 
-/* A narrow window and the Algorithm view hide the docked details. If the user asks for them, they
- * stay until the width changes. */
-static void
-show_sides (QuoRunPage *self)
-{
-  int width = self->sides_width;
-  gboolean has_views = self->layout == QUO_LAYOUT_SCENARIO;
-  gboolean has_sidebar
-    = has_views && self->shows_sidebar && quo_document_evidence (self->document) != NULL;
-  gboolean has_room
-    = width >= INSPECTOR_ROOM * self->text_scale && !quo_document_is_stepping (self->document);
-  gboolean has_inspector
-    = has_views && self->shows_inspector && (has_room || width == self->asked_width);
-
-  /* A panel that appears gets its stored width after the next frame. */
-  if (has_sidebar > gtk_widget_get_visible (self->sidebar)
-      || has_inspector > gtk_widget_get_visible (GTK_WIDGET (self->inspector)))
-    self->are_sides_stale = TRUE;
-  gtk_widget_set_visible (self->sidebar, has_sidebar);
-  gtk_widget_set_visible (GTK_WIDGET (self->inspector), has_inspector);
-}
-
 void
 quo_run_page_show_panels (QuoRunPage *self)
 {
   if (self->document == NULL)
     return;
-  show_sides (self);
+  quo_run_page_fit_sidebar (self);
   give_way (self);
-}
-
-/**
- * quo_run_page_set_panels:
- * @shows_sidebar: whether an imported file has its panel
- * @shows_inspector: whether the inspector is there
- */
-void
-quo_run_page_set_panels (QuoRunPage *self,
-                         gboolean shows_sidebar,
-                         gboolean shows_inspector)
-{
-  g_return_if_fail (QUO_IS_RUN_PAGE (self));
-
-  self->shows_sidebar = shows_sidebar;
-  self->shows_inspector = shows_inspector;
-  quo_run_page_show_panels (self);
-}
-
-/**
- * quo_run_page_panel:
- * @side: 0: the panel of an imported file; 1: the inspector
- *
- * Returns: (transfer none): the panel; it is not visible where there is no room for it
- */
-GtkWidget *
-quo_run_page_panel (QuoRunPage *self, guint side)
-{
-  g_return_val_if_fail (QUO_IS_RUN_PAGE (self), NULL);
-  return side == 0 ? GTK_WIDGET (self->sidebar) : GTK_WIDGET (self->inspector);
-}
-
-/**
- * quo_run_page_make_room:
- * @side: as for quo_run_page_panel()
- *
- * Shows that panel, if it is switched on, however narrow the page is. Leaves a layout that
- * does not have it.
- */
-void
-quo_run_page_make_room (QuoRunPage *self, guint side)
-{
-  g_return_if_fail (QUO_IS_RUN_PAGE (self) && side < 2);
-
-  quo_run_page_set_layout (self, QUO_LAYOUT_SCENARIO);
-  quo_run_page_hide_form (self);
-  if (side == 1)
-    self->asked_width = self->sides_width;
-  quo_run_page_show_panels (self);
 }
 
 /* A pane hands the focus to the other one before it is hidden. GTK would move the focus
@@ -169,15 +97,15 @@ update_stepping (QuoRunPage *self)
     return;
   quo_document_set_stepping (self->document, is_stepping);
   if (is_stepping)
-    self->asked_width = -1;
-  show_sides (self);
+    self->is_sidebar_asked = FALSE;
+  quo_run_page_fit_sidebar (self);
 }
 
 void
 quo_run_page_init_dividers (QuoRunPage *self)
 {
   GtkLayoutManager *layout = gtk_widget_get_layout_manager (GTK_WIDGET (self));
-  GtkPaned *paneds[] = { self->sides, self->end_side, self->split };
+  GtkPaned *paneds[] = { self->sides, self->split };
   QuoPane *panes[] = { self->left, self->right };
 
   for (guint i = 0; i < 4; i++)
@@ -196,6 +124,8 @@ quo_run_page_init_dividers (QuoRunPage *self)
                                G_CONNECT_SWAPPED);
     }
   update_stepping (self);
+  g_signal_connect_object (self->split, "notify::orientation", G_CALLBACK (quo_run_page_show_panels),
+                           self, G_CONNECT_SWAPPED);
   for (guint i = 0; i < G_N_ELEMENTS (paneds); i++)
     {
       quo_wrap_layout_watch_paned (QUO_WRAP_LAYOUT (layout), paneds[i]);

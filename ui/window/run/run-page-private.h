@@ -3,9 +3,6 @@
 
 #include "window/run/run-page.h"
 
-#include "window/panels/evidence-panel.h"
-#include "window/panels/inspector.h"
-#include "window/results/results-page.h"
 #include "window/results/verdict-bar.h"
 #include "window/run/runs-strip.h"
 
@@ -16,23 +13,20 @@ struct _QuoRunPage
   GtkWidget parent_instance;
 
   GtkWidget *box;
-  GtkWidget *sidebar; /* scrolls @evidence, the panel of an imported file */
-  GtkWidget *evidence;
-  GtkPaned *sides;    /* the sidebar and all that is right of it */
-  GtkWidget *content; /* what is right of it: the views, or the form */
-  GtkPaned *end_side; /* the panes and the inspector */
+  GtkPaned *sides;   /* the canvas and the sidebar */
+  GtkWidget *canvas; /* the panes or the text, and the bars below them */
+  QuoSidebar *sidebar;
   GtkPaned *split;
   QuoPane *left;
   QuoPane *right;
   GtkWidget *states_button;
   GtkWidget *algorithm_button;
-  QuoInspector *inspector;
   QuoTimelineBar *transport;
   GtkWidget *runs_box;
   QuoRunsStrip *runs;
   GtkWidget *verdict_box;
   GtkWidget *verdict;
-  GtkWidget *results; /* NULL until it is asked for */
+  gboolean is_explaining; /* the answer is open */
   gboolean is_narrating; /* Investigate shows the narration */
   GtkWidget *play_head; /* above and below the panes, while they run freely in Learn */
   GtkWidget *play_foot;
@@ -45,7 +39,7 @@ struct _QuoRunPage
   GtkLabel *progress_label;
   QuoStoryStrip *story;
   QuoFindBar *find_bar;
-  QuoClusterPage *form; /* NULL until it is asked for */
+  QuoClusterText *text; /* NULL until it is asked for */
 
   GActionMap *edits; /* owned by the window */
   QuoPane *active; /* the one that was used last */
@@ -55,31 +49,37 @@ struct _QuoRunPage
   QuoSettings *settings;
   QuoThemeKind theme;
   QuoLayout layout;
-  QuoLayout tool;    /* the page of Investigate that was used last */
   int followed_step; /* of the narration, whose view was shown last */
   QuoRun *focused_run;    /* not owned: the run of the next two steps */
   int focused_step;       /* whose levels the panes have, or -1 */
   int emphasized_step;    /* whose participants they emphasize, or -1 */
   QuoTime visited_time;   /* of the step that the user went to, until the time moves */
   QuoTime explained_time; /* at which a model was selected, until the time moves */
-  QuoTime left_time; /* shown when the form came */
   guint tick;
   guint next_tick; /* a timeout, between two frames of software rendering */
   int split_length; /* for which the split was placed */
   double stacked_share; /* of the height, for the upper pane */
-  int sides_width; /* the same of the side panels */
-  int asked_width; /* at which the user docked the details */
-  double text_scale; /* for which the side panels were placed */
-  gboolean are_sides_stale; /* a change of layout has shown a panel again */
+  int sides_width; /* for which the sidebar was placed */
+  double text_scale; /* the same */
+  gboolean is_sidebar_stale; /* it gets its stored width after the next frame */
+  gboolean is_sidebar_asked; /* it is shown even without room */
+  guint selection_idle;
+  guint opening_timeout; /* between a click and the opening of the sidebar */
   gboolean is_placing;
   gboolean is_choosing; /* the views, for a file that was just opened */
   gboolean is_folded_by_file; /* the open file was saved with only one pane */
-  gboolean shows_sidebar;
-  gboolean shows_inspector;
   gboolean has_free_text; /* its long texts get the room of both panes */
   gboolean lacks_trace; /* a history alone: there is nothing to play or to change */
 };
 
+void quo_run_page_init_answer (QuoRunPage *self);
+void quo_run_page_update_answer (QuoRunPage *self);
+void quo_run_page_init_sidebar (QuoRunPage *self);
+void quo_run_page_fit_sidebar (QuoRunPage *self);
+void quo_run_page_place_sidebar (QuoRunPage *self);
+void quo_run_page_reset_sidebar (QuoRunPage *self);
+void quo_run_page_show_clicked (QuoRunPage *self, guint64 thing);
+void quo_run_page_show_text (QuoRunPage *self);
 void quo_run_page_init_dividers (QuoRunPage *self);
 void quo_run_page_init_edits (QuoRunPage *self);
 void quo_run_page_init_focus (QuoRunPage *self);

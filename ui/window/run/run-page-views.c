@@ -112,6 +112,7 @@ void
 quo_run_page_show_algorithm (QuoRunPage *self)
 {
   quo_run_page_set_layout (self, QUO_LAYOUT_SCENARIO);
+  quo_run_page_leave_answer (self);
   quo_player_pause (self->player);
   self->is_choosing = TRUE;
   quo_pane_set_view (self->left, "sequence");

@@ -8,16 +8,11 @@
 #include "scenario/origin.h"
 #include "widget/names.h"
 #include "widget/parts.h"
-#include "widget/text-size.h"
 #include "widget/wrap-layout.h"
 #include "window/common/shipped.h"
 
 #include <glib/gi18n-lib.h>
 
-/* Of a side panel, px at the default text size. */
-#define PANEL_WIDTH_MIN 140
-#define SIDEBAR_WIDTH   220
-#define TEXT_WIDTH      380
 /* Without a graphics card, playback draws every second frame of a 60 Hz display. */
 #define SOFTWARE_FRAME_MS 32
 
@@ -40,75 +35,6 @@ on_split (QuoRunPage *self)
     quo_settings_set_double (self->settings, "split-position", share);
 }
 
-/* A panel that is dragged out of sight could not be brought back by its key. */
-static void
-keep_panels_in_sight (QuoRunPage *self)
-{
-  int least = (int) (PANEL_WIDTH_MIN * self->text_scale);
-  int start = 0, end = 0;
-
-  g_object_get (self->sides, "max-position", &start, NULL);
-  g_object_get (self->end_side, "min-position", &end, NULL);
-  start = MIN (start, least);
-  end = MAX (end, gtk_widget_get_width (GTK_WIDGET (self->end_side)) - least);
-  if (gtk_widget_get_visible (GTK_WIDGET (self->sidebar))
-      && gtk_paned_get_position (self->sides) < start)
-    gtk_paned_set_position (self->sides, start);
-  if (gtk_widget_get_mapped (GTK_WIDGET (self->inspector))
-      && gtk_paned_get_position (self->end_side) > end)
-    gtk_paned_set_position (self->end_side, end);
-}
-
-static void
-on_sides (QuoRunPage *self)
-{
-  int width = gtk_widget_get_width (GTK_WIDGET (self->sides));
-
-  if (self->is_placing || self->settings == NULL || width <= 0
-      || width != self->sides_width || self->are_sides_stale)
-    return;
-  keep_panels_in_sight (self);
-  if (gtk_widget_get_visible (GTK_WIDGET (self->sidebar)) && !self->has_free_text)
-    quo_settings_set_int (self->settings, "sidebar-width",
-                          (int) (gtk_paned_get_position (self->sides) / self->text_scale));
-  if (gtk_widget_get_visible (GTK_WIDGET (self->inspector))
-      && gtk_widget_get_visible (GTK_WIDGET (self->end_side)))
-    quo_settings_set_int (self->settings, "inspector-width",
-                          (int) ((gtk_widget_get_width (GTK_WIDGET (self->end_side))
-                                  - gtk_paned_get_position (self->end_side))
-                                 / self->text_scale));
-}
-
-/* A window that grows or shrinks leaves the side panels as wide as they were, so
- * they are placed only once for each size of text. */
-static void
-place_sides (GtkWidget *widget)
-{
-  QuoRunPage *self = QUO_RUN_PAGE (widget);
-  int width = gtk_widget_get_width (GTK_WIDGET (self->sides));
-  double scale = quo_text_scale ();
-  gboolean is_first = self->sides_width == 0 || scale != self->text_scale || self->are_sides_stale;
-
-  if (width <= 0 || (width == self->sides_width && !is_first))
-    return;
-  self->sides_width = width;
-  self->text_scale = scale;
-  self->are_sides_stale = FALSE;
-  quo_run_page_show_panels (self);
-  if (!is_first)
-    return;
-
-  self->is_placing = TRUE;
-  gtk_paned_set_position (self->sides,
-                          (int) (scale * quo_settings_get_int (self->settings,
-                                                               "sidebar-width")));
-  gtk_paned_set_position (self->end_side,
-                          gtk_widget_get_width (GTK_WIDGET (self->end_side))
-                            - (int) (scale * quo_settings_get_int (self->settings,
-                                                                   "inspector-width")));
-  self->is_placing = FALSE;
-}
-
 static void
 place_split (GtkWidget *widget)
 {
@@ -126,7 +52,7 @@ place_split (GtkWidget *widget)
 static void
 follow_width (GtkWidget *widget)
 {
-  place_sides (widget);
+  quo_run_page_place_sidebar (QUO_RUN_PAGE (widget));
   place_split (widget);
 }
 
@@ -212,31 +138,30 @@ on_file (QuoRunPage *self)
   /* A save names another file too, but the run stays. */
   if (!quo_document_is_empty (self->document) && quo_document_run (self->document) == NULL)
     {
-      self->left_time = 0;
       self->is_narrating = quo_scenario_n_own_steps (scenario) > 0;
-      self->tool = QUO_LAYOUT_SCENARIO;
-      quo_run_page_hide_form (self);
+      self->lacks_trace = FALSE;
+      quo_run_page_hide_text (self);
+      quo_run_page_reset_sidebar (self);
       quo_run_page_set_layout (self, is_lesson (self->document) ? QUO_LAYOUT_LEARN
                                                                 : QUO_LAYOUT_SCENARIO);
       quo_run_page_open_views (self);
     }
 }
 
-/* A recorded history has no nodes, so Results is its only page. */
+/* A recorded history has no nodes, so it opens with its answer. */
 static void
 on_run (QuoRunPage *self)
 {
   QuoRun *run = quo_document_run (self->document);
   const QuoEvidenceInfo *evidence = quo_document_evidence (self->document);
-  gboolean has_text = evidence != NULL && evidence->text != NULL;
   gboolean has_free_text = quo_run_is_foreign_trace (run);
 
   self->lacks_trace = run != NULL && quo_run_trace (run) == NULL;
   if (self->lacks_trace || (evidence != NULL && self->layout == QUO_LAYOUT_LEARN))
     quo_run_page_set_layout (self, QUO_LAYOUT_SCENARIO);
-  /* The text of a diagram needs a wider panel. */
-  gtk_paned_set_shrink_start_child (self->sides, !has_text);
-  gtk_widget_set_size_request (self->sidebar, has_text ? TEXT_WIDTH : SIDEBAR_WIDTH, -1);
+  if (self->lacks_trace && !self->is_explaining)
+    quo_run_page_reset_sidebar (self);
+  quo_run_page_show_bars (self);
   if (has_free_text != self->has_free_text)
     {
       self->has_free_text = has_free_text;
@@ -276,6 +201,8 @@ quo_run_page_dispose (GObject *object)
   if (self->learn_page != NULL)
     gtk_widget_unparent (GTK_WIDGET (g_steal_pointer (&self->learn_page)));
   g_clear_handle_id (&self->next_tick, g_source_remove);
+  g_clear_handle_id (&self->selection_idle, g_source_remove);
+  g_clear_handle_id (&self->opening_timeout, g_source_remove);
   g_clear_object (&self->lesson);
   g_clear_object (&self->document);
   g_clear_object (&self->player);
@@ -292,9 +219,11 @@ quo_run_page_class_init (QuoRunPageClass *klass)
   G_OBJECT_CLASS (klass)->dispose = quo_run_page_dispose;
   g_signal_new ("layout-changed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL,
                 NULL, G_TYPE_NONE, 0);
+  g_signal_new ("sidebar-changed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL,
+                NULL, G_TYPE_NONE, 0);
   g_signal_new ("notice", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
                 G_TYPE_NONE, 1, G_TYPE_STRING);
-  g_type_ensure (QUO_TYPE_INSPECTOR);
+  g_type_ensure (QUO_TYPE_SIDEBAR);
   g_type_ensure (QUO_TYPE_PANE);
   g_type_ensure (QUO_TYPE_STORY_STRIP);
   g_type_ensure (QUO_TYPE_TIMELINE_BAR);
@@ -305,12 +234,10 @@ quo_run_page_class_init (QuoRunPageClass *klass)
   gtk_widget_class_bind_template_child (widget_class, QuoRunPage, box);
   gtk_widget_class_bind_template_child (widget_class, QuoRunPage, sidebar);
   gtk_widget_class_bind_template_child (widget_class, QuoRunPage, sides);
-  gtk_widget_class_bind_template_child (widget_class, QuoRunPage, content);
-  gtk_widget_class_bind_template_child (widget_class, QuoRunPage, end_side);
+  gtk_widget_class_bind_template_child (widget_class, QuoRunPage, canvas);
   gtk_widget_class_bind_template_child (widget_class, QuoRunPage, split);
   gtk_widget_class_bind_template_child (widget_class, QuoRunPage, left);
   gtk_widget_class_bind_template_child (widget_class, QuoRunPage, right);
-  gtk_widget_class_bind_template_child (widget_class, QuoRunPage, inspector);
   gtk_widget_class_bind_template_child (widget_class, QuoRunPage, transport);
   gtk_widget_class_bind_template_child (widget_class, QuoRunPage, runs);
   gtk_widget_class_bind_template_child (widget_class, QuoRunPage, progress_revealer);
@@ -321,7 +248,6 @@ quo_run_page_class_init (QuoRunPageClass *klass)
   gtk_widget_class_bind_template_child (widget_class, QuoRunPage, play_foot);
   gtk_widget_class_bind_template_child (widget_class, QuoRunPage, runs_box);
   gtk_widget_class_bind_template_child (widget_class, QuoRunPage, verdict_box);
-  gtk_widget_class_bind_template_callback (widget_class, on_sides);
   gtk_widget_class_bind_template_callback (widget_class, on_split);
   gtk_widget_class_set_css_name (widget_class, "page");
 }
@@ -330,12 +256,14 @@ static void
 on_left_used (QuoRunPage *self)
 {
   self->active = self->left;
+  g_clear_handle_id (&self->opening_timeout, g_source_remove);
 }
 
 static void
 on_right_used (QuoRunPage *self)
 {
   self->active = self->right;
+  g_clear_handle_id (&self->opening_timeout, g_source_remove);
 }
 
 /* Calls @used when any part of the pane gets the focus or a click. */
@@ -389,10 +317,7 @@ quo_run_page_set_document (QuoRunPage *self,
   self->document = g_object_ref (document);
   self->player = g_object_ref (player);
   self->settings = g_object_ref (settings);
-  self->evidence = quo_evidence_panel_new (document);
-  gtk_widget_add_css_class (self->evidence, "import-panel");
-  gtk_scrolled_window_set_child (GTK_SCROLLED_WINDOW (self->sidebar), self->evidence);
-  quo_inspector_set_document (self->inspector, document);
+  quo_run_page_init_sidebar (self);
   quo_story_strip_set_document (self->story, document);
   quo_timeline_bar_set_document (self->transport, document, player);
   self->find_bar = QUO_FIND_BAR (quo_find_bar_new (document));
@@ -439,14 +364,10 @@ quo_run_page_set_theme (QuoRunPage *self, QuoThemeKind theme)
   g_return_if_fail (QUO_IS_RUN_PAGE (self));
 
   self->theme = theme;
-  if (self->form != NULL)
-    quo_cluster_page_set_theme (self->form, theme);
   quo_learn_page_set_theme (self->learn_page, theme);
   quo_pane_set_theme (self->left, theme);
   quo_pane_set_theme (self->right, theme);
-  if (self->results != NULL)
-    quo_results_page_set_theme (QUO_RESULTS_PAGE (self->results), theme);
-  quo_inspector_set_theme (self->inspector, theme);
+  quo_sidebar_set_theme (self->sidebar, theme);
   quo_timeline_bar_set_theme (self->transport, theme);
 }
 
@@ -473,8 +394,6 @@ quo_run_page_active_pane (QuoRunPage *self)
 {
   g_return_val_if_fail (QUO_IS_RUN_PAGE (self), NULL);
 
-  if (self->layout == QUO_LAYOUT_VERDICTS && self->results != NULL)
-    return quo_results_page_pane (QUO_RESULTS_PAGE (self->results));
   if (gtk_widget_get_visible (GTK_WIDGET (self->active)))
     return self->active;
   return self->active == self->left ? self->right : self->left;
@@ -623,8 +542,7 @@ quo_run_page_show_step (QuoRunPage *self, guint step)
 
   const QuoStoryStep *shown = quo_scenario_story (scenario, step);
 
-  if (self->layout != QUO_LAYOUT_LEARN)
-    quo_run_page_set_layout (self, QUO_LAYOUT_SCENARIO);
+  quo_run_page_leave_answer (self);
   quo_player_pause (self->player);
   self->is_narrating = TRUE;
   quo_run_page_show_bars (self);
@@ -647,98 +565,4 @@ quo_run_page_show_step (QuoRunPage *self, guint step)
         quo_document_select (self->document,
                              quo_thing_id (QUO_THING_PARTICIPANT, participant));
     }
-}
-
-static void
-set_form_shown (QuoRunPage *self, gboolean is_shown)
-{
-  gtk_widget_set_visible (GTK_WIDGET (self->end_side), !is_shown);
-  gtk_widget_set_visible (GTK_WIDGET (self->form), is_shown);
-  quo_run_page_show_bars (self);
-  quo_run_page_show_panels (self);
-  g_signal_emit_by_name (self, "layout-changed");
-}
-
-/**
- * quo_run_page_show_form:
- * @part: (nullable): which part of the form has the focus
- *
- * Shows the open scenario as a form, with the cluster as it is at the beginning.
- */
-void
-quo_run_page_show_form (QuoRunPage *self, const char *part)
-{
-  g_return_if_fail (QUO_IS_RUN_PAGE (self));
-
-  if (quo_document_scenario (self->document) == NULL)
-    return;
-  quo_run_page_set_layout (self, QUO_LAYOUT_SCENARIO);
-  if (self->form == NULL)
-    {
-      self->form = QUO_CLUSTER_PAGE (quo_cluster_page_new (self->document));
-      quo_cluster_page_set_theme (self->form, self->theme);
-      gtk_widget_set_visible (GTK_WIDGET (self->form), FALSE);
-      gtk_widget_set_vexpand (GTK_WIDGET (self->form), TRUE);
-      gtk_box_append (GTK_BOX (self->content), GTK_WIDGET (self->form));
-    }
-  if (!gtk_widget_get_visible (GTK_WIDGET (self->form)))
-    {
-      quo_player_pause (self->player);
-      self->left_time = quo_document_time (self->document);
-      quo_document_set_time (self->document, 0);
-      set_form_shown (self, TRUE);
-    }
-  quo_cluster_page_show_part (self->form, part);
-}
-
-/**
- * quo_run_page_hide_form:
- *
- * Shows the views again, at the time that they were left at.
- */
-void
-quo_run_page_hide_form (QuoRunPage *self)
-{
-  g_return_if_fail (QUO_IS_RUN_PAGE (self));
-
-  if (self->form == NULL || !gtk_widget_get_visible (GTK_WIDGET (self->form)))
-    return;
-  set_form_shown (self, FALSE);
-  quo_document_set_time (self->document, self->left_time);
-  gtk_widget_grab_focus (
-    GTK_WIDGET (quo_pane_diagram_view (quo_run_page_active_pane (self))));
-}
-
-/**
- * quo_run_page_form:
- *
- * Returns: (transfer none) (nullable): the form, once it was asked for
- */
-QuoClusterPage *
-quo_run_page_form (QuoRunPage *self)
-{
-  g_return_val_if_fail (QUO_IS_RUN_PAGE (self), NULL);
-  return self->form;
-}
-
-/**
- * quo_run_page_may_close:
- *
- * Shows the scenario's text when something was typed there and neither applied nor
- * discarded.
- *
- * Returns: whether nothing would be lost
- */
-gboolean
-quo_run_page_may_close (QuoRunPage *self)
-{
-  g_return_val_if_fail (QUO_IS_RUN_PAGE (self), TRUE);
-
-  if (!quo_evidence_panel_settle (QUO_EVIDENCE_PANEL (self->evidence)))
-    return FALSE;
-  if (self->form == NULL || quo_document_scenario (self->document) == NULL
-      || !quo_cluster_text_is_changed (quo_cluster_page_text (self->form)))
-    return TRUE;
-  quo_run_page_show_form (self, "text");
-  return FALSE;
 }

@@ -1,15 +1,16 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* An open document: its verdict, and the lesson or a page of Investigate. */
+/* An open document: its verdict, and the lesson or the canvas and sidebar of Investigate. */
 
 #include "document/player.h"
 #include "widget/pane.h"
 #include "window/common/layout.h"
 #include "window/common/settings.h"
-#include "window/editor/cluster-page.h"
+#include "window/editor/cluster-text.h"
 #include "window/learn/learn-page.h"
 #include "window/run/find-bar.h"
+#include "window/run/sidebar.h"
 #include "window/run/story-strip.h"
 #include "window/faults/timeline-bar.h"
 
@@ -18,7 +19,8 @@ G_BEGIN_DECLS
 #define QUO_TYPE_RUN_PAGE (quo_run_page_get_type ())
 G_DECLARE_FINAL_TYPE (QuoRunPage, quo_run_page, QUO, RUN_PAGE, GtkWidget)
 
-/* Signals: "layout-changed", and "notice" (a text) when a change of layout changes the run. */
+/* Signals: "layout-changed", "sidebar-changed", and "notice" (a text) when a change of layout
+ * changes the run. */
 
 void            quo_run_page_set_document (QuoRunPage   *self,
                                            QuoDocument  *document,
@@ -26,13 +28,6 @@ void            quo_run_page_set_document (QuoRunPage   *self,
                                            QuoSettings  *settings);
 void            quo_run_page_set_theme    (QuoRunPage   *self,
                                            QuoThemeKind  theme);
-void            quo_run_page_set_panels   (QuoRunPage   *self,
-                                           gboolean      shows_sidebar,
-                                           gboolean      shows_inspector);
-GtkWidget      *quo_run_page_panel        (QuoRunPage   *self,
-                                           guint         side);
-void            quo_run_page_make_room    (QuoRunPage   *self,
-                                           guint         side);
 QuoPane        *quo_run_page_pane         (QuoRunPage   *self,
                                            guint         nth);
 QuoPane        *quo_run_page_active_pane  (QuoRunPage   *self);
@@ -47,11 +42,6 @@ void            quo_run_page_show_view    (QuoRunPage   *self,
                                            const char   *view);
 void            quo_run_page_show_beside  (QuoRunPage   *self,
                                            const char   *view);
-/* The form in the place of the views, or the views again. */
-void            quo_run_page_show_form    (QuoRunPage   *self,
-                                           const char   *part);
-void            quo_run_page_hide_form    (QuoRunPage   *self);
-QuoClusterPage *quo_run_page_form         (QuoRunPage   *self);
 gboolean        quo_run_page_may_close    (QuoRunPage   *self);
 void            quo_run_page_show_step    (QuoRunPage   *self,
                                            guint         step);
@@ -61,6 +51,17 @@ void            quo_run_page_set_layout   (QuoRunPage   *self,
                                            QuoLayout     layout);
 void            quo_run_page_investigate  (QuoRunPage   *self);
 void            quo_run_page_show_details (QuoRunPage   *self);
+
+QuoSidebar *quo_run_page_sidebar (QuoRunPage *self);
+void quo_run_page_show_sidebar (QuoRunPage *self, QuoSidebarPanel panel);
+void quo_run_page_set_sidebar_visible (QuoRunPage *self, gboolean is_visible);
+void quo_run_page_show_form (QuoRunPage *self, const char *part);
+gboolean quo_run_page_is_explaining (QuoRunPage *self);
+void quo_run_page_leave_answer (QuoRunPage *self);
+
+QuoClusterText *quo_run_page_text (QuoRunPage *self);
+gboolean quo_run_page_shows_text (QuoRunPage *self);
+void quo_run_page_hide_text (QuoRunPage *self);
 
 QuoLessonPlayer *quo_run_page_lesson (QuoRunPage *self);
 QuoLearnPage *quo_run_page_shown_lesson (QuoRunPage *self);
