@@ -2,8 +2,6 @@
 <!-- SPDX-License-Identifier: LGPL-2.1-or-later -->
 <gresources>
   <gresource prefix="/io/github/quorate/Quorate">
-    <file preprocess="xml-stripblanks">editor/cluster-page.ui</file>
-    <file preprocess="xml-stripblanks">editor/form-group.ui</file>
     <file preprocess="xml-stripblanks">export/export-dialog.ui</file>
     <file preprocess="xml-stripblanks">learn/learn-page.ui</file>
     <file preprocess="xml-stripblanks">pane.ui</file>

@@ -141,3 +141,21 @@ quo_sidebar_row_new (const char *label, const char *value, const char *value_cla
   quo_describe (row, value);
   return row;
 }
+
+/* Changes the texts of a row. Its tooltip has them in full. */
+void
+quo_sidebar_row_set (GtkWidget *row, const char *label, const char *value, const char *value_class)
+{
+  GtkWidget *start = gtk_widget_get_first_child (gtk_button_get_child (GTK_BUTTON (row)));
+  GtkWidget *end = gtk_widget_get_next_sibling (start);
+  g_autofree char *both = g_strconcat (label, *value != '\0' ? "\n" : "", value, NULL);
+
+  if (g_strcmp0 (both, gtk_widget_get_tooltip_text (row)) == 0)
+    return;
+  gtk_widget_set_tooltip_text (row, both);
+  gtk_label_set_text (GTK_LABEL (start), label);
+  gtk_label_set_text (GTK_LABEL (end), value);
+  gtk_widget_set_css_classes (end, (const char *[]){ value_class, NULL });
+  gtk_accessible_update_property (GTK_ACCESSIBLE (row), GTK_ACCESSIBLE_PROPERTY_LABEL, label, -1);
+  quo_describe (row, value);
+}

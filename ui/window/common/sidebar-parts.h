@@ -21,5 +21,7 @@ void quo_sidebar_section_reveal (GtkWidget *descendant);
 GtkWidget *quo_sidebar_column_new (GtkWidget **ret_box);
 GtkWidget *quo_sidebar_block_new (void);
 GtkWidget *quo_sidebar_row_new (const char *label, const char *value, const char *value_class);
+void
+quo_sidebar_row_set (GtkWidget *row, const char *label, const char *value, const char *value_class);
 
 G_END_DECLS

@@ -1,12 +1,15 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Says which guarantees the latest change of settings has lost, or what a change of protocol has
- * removed. */
+/* Says which guarantees the settings lack, which ones their latest change has lost, or what a
+ * change of protocol has removed. */
 
 #include "check/explanation.h"
+#include "document/preview.h"
 #include "scenario/preset.h"
+#include "scenario/program.h"
 #include "scenario/removed.h"
 #include "sim/conditions.h"
+#include "widget/names.h"
 #include "widget/parts.h"
 #include "window/editor/cluster-private.h"
 
@@ -62,6 +65,37 @@ add_models (const Change *self, GString *text)
     g_string_append_printf (text, _ ("⚠ Lost with this change: %s"), names->str);
 }
 
+/* Returns the protocol's own reason why the invariant @spec need not hold, or NULL. */
+static char *
+explain_lack (const QuoSimConfig *config, const QuoInvariantSpec *spec)
+{
+  if (spec->explain_unchecked == NULL || !quo_condition_holds (config, spec->needs))
+    return NULL;
+  return spec->explain_unchecked (config);
+}
+
+/* Lists the guarantees that the values of several options rule out together. */
+static void
+add_lacks (QuoRun *run, GString *text)
+{
+  const QuoSimConfig *config = quo_sim_get_config (quo_run_sim (run));
+
+  for (const QuoInvariantSpec *spec = config->declaration->invariants;
+       spec != NULL && spec->id != NULL; spec++)
+    {
+      g_autofree char *reason = explain_lack (config, spec);
+
+      if (reason == NULL)
+        continue;
+
+      g_autofree char *start = quo_capitalise (reason), *name = quo_words_of (spec->id);
+
+      g_string_append (text, text->len > 0 ? "\n" : "");
+      /* TRANSLATORS: a reason such as "R + W ≤ N", and the name of an invariant */
+      g_string_append_printf (text, _ ("%s, so “%s” is not guaranteed."), start, name);
+    }
+}
+
 /* Lists the invariants whose conditions the settings no longer meet, even if the run keeps them. */
 static void
 add_invariants (const Change *self, GString *text)
@@ -74,8 +108,9 @@ add_invariants (const Change *self, GString *text)
     {
       g_autofree char *unmet_before = quo_invariant_unmet_condition (before, i);
       g_autofree char *unmet_now = quo_invariant_unmet_condition (now, i);
+      g_autofree char *lack = explain_lack (now, &specs[i]);
 
-      if (unmet_before != NULL || unmet_now == NULL)
+      if (unmet_before != NULL || unmet_now == NULL || lack != NULL)
         continue;
       g_string_append (text, text->len > 0 ? "\n" : "");
       /* TRANSLATORS: the statement of an invariant */
@@ -106,7 +141,7 @@ add_removed (const Change *self, GString *text)
   g_string_append_printf (text, _ ("⚠ Removed with the change to %s:"),
                           _ (quo_scenario_protocol (scenario)->declaration.title));
   for (guint i = 0; i < MIN (n, REMOVED_MAX); i++)
-    g_string_append_printf (text, "%s %s", i > 0 ? ";" : "", removed[i]);
+    g_string_append_printf (text, "\n• %s", removed[i]);
   if (n > REMOVED_MAX)
     g_string_append_printf (text, _ (" and %u more"), n - REMOVED_MAX);
 }
@@ -118,6 +153,8 @@ update (GtkWidget *label)
   QuoRun *run = quo_document_run (self->document);
   g_autoptr (GString) text = g_string_new (NULL);
 
+  if (quo_document_is_previewing (self->document))
+    return;
   if (run != self->now)
     {
       g_autoptr (QuoRun) last = self->now;
@@ -125,7 +162,7 @@ update (GtkWidget *label)
       g_clear_pointer (&self->before, quo_run_unref);
       self->now = run != NULL && quo_run_scenario (run) != NULL ? quo_run_ref (run) : NULL;
       /* A database's settings stand for options, and for the routing and levels of clients. */
-      if (last != NULL && self->now != NULL
+      if (last != NULL && self->now != NULL && quo_document_undo_name (self->document) != NULL
           && (differ_at (last, run, "/protocol") || differ_at (last, run, "/options")
               || differ_at (last, run, "/clients")))
         self->before = g_steal_pointer (&last);
@@ -138,6 +175,9 @@ update (GtkWidget *label)
       add_settings (self, text);
       add_invariants (self, text);
     }
+  /* A program guarantees nothing by its options. */
+  if (self->now != NULL && !quo_scenario_has_programs (quo_run_scenario (self->now)))
+    add_lacks (self->now, text);
   gtk_label_set_text (GTK_LABEL (label), text->str);
   gtk_widget_set_visible (label, text->len > 0);
 }
@@ -149,12 +189,12 @@ quo_cluster_losses_new (QuoDocument *document)
   Change *self = g_new0 (Change, 1);
 
   self->document = document;
-  gtk_widget_add_css_class (label, "form-card");
-  gtk_widget_add_css_class (label, "form-row");
+  gtk_widget_add_css_class (label, "form-warning");
   g_object_set_data_full (G_OBJECT (label), "quo-change", self, change_free);
   g_signal_connect_object (document, "notify::run", G_CALLBACK (update), label, G_CONNECT_SWAPPED);
   g_signal_connect_object (document, "notify::verdicts", G_CALLBACK (update), label,
                            G_CONNECT_SWAPPED);
+  g_signal_connect_object (document, "preview", G_CALLBACK (update), label, G_CONNECT_SWAPPED);
   update (label);
   return label;
 }

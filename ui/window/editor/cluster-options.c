@@ -9,13 +9,16 @@
 #include "scenario/preset.h"
 #include "sim/meaning.h"
 #include "widget/names.h"
+#include "widget/parts.h"
 #include "window/editor/action-value.h"
 #include "window/editor/distribution-field.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
-/* A protocol that is not in the option guide leads with this many of its options. */
+/* At most OPTIONS_MAX options are unfolded. A longer option guide, or a protocol without one,
+ * leads with its first OPTIONS_SHOWN. */
+#define OPTIONS_MAX   4
 #define OPTIONS_SHOWN 3
 
 static const QuoDeclaration *
@@ -24,25 +27,6 @@ declaration_of (QuoFormSection *self)
   QuoScenario *scenario = quo_form_section_scenario (self);
 
   return &quo_scenario_protocol (scenario)->declaration;
-}
-
-/* Adds an expander, and returns the box for its rows. */
-static GtkWidget *
-add_folded (QuoFormSection *self, const char *title)
-{
-  GtkWidget *expander = gtk_expander_new (title);
-  GtkWidget *rows = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
-
-  gtk_expander_set_child (GTK_EXPANDER (expander), rows);
-  quo_form_section_add (self, expander);
-  return rows;
-}
-
-static void
-append (GtkWidget *rows, GtkWidget *field)
-{
-  gtk_widget_add_css_class (field, "form-row");
-  gtk_box_append (GTK_BOX (rows), field);
 }
 
 static QuoScenario *
@@ -104,7 +88,7 @@ explain_option (QuoScenario *scenario, const char *path, const char *value)
 }
 
 static void
-add_option (QuoFormSection *self, const QuoOptionSpec *option)
+add_option (QuoFormSection *self, const QuoOptionSpec *option, gboolean is_brief)
 {
   g_autofree char *path = g_strconcat ("/options/", option->id, NULL);
   g_autofree char *title = quo_title_of (option->id);
@@ -120,10 +104,11 @@ add_option (QuoFormSection *self, const QuoOptionSpec *option)
                                       .choices = (const char *const *) nodes,
                                       .initial = option->initial != NULL ? option->initial : "",
                                       .explain = explain_option,
+                                      .is_brief = is_brief,
                                     });
 }
 
-/* Returns the options of the first card. It has none if it shows a preset's settings. */
+/* Returns the unfolded options. A preset's settings replace them. */
 static GPtrArray *
 leading_options (QuoFormSection *self)
 {
@@ -142,6 +127,8 @@ leading_options (QuoFormSection *self)
       if (!g_ptr_array_find (leading, &options[nth], NULL))
         g_ptr_array_add (leading, (gpointer) &options[nth]);
     }
+  if (leading->len > OPTIONS_MAX)
+    g_ptr_array_set_size (leading, OPTIONS_SHOWN);
   if (leading->len > 0)
     return leading;
   for (guint i = 0; i < OPTIONS_SHOWN && options[i].id != NULL; i++)
@@ -178,6 +165,7 @@ add_setting (QuoFormSection *self, const char *setting)
                                            .edit = quo_preset_set,
                                            .read = quo_preset_get,
                                            .explain = explain_setting,
+                                           .is_wide = TRUE,
                                          });
 
   gtk_widget_set_tooltip_text (field, equivalents);
@@ -188,81 +176,28 @@ static char *
 sign_options (QuoScenario *scenario, gconstpointer data)
 {
   g_autofree char *preset = quo_scenario_value_json (scenario, "/preset");
+  g_autofree char *names = quo_cluster_sign_names (scenario, NULL);
 
-  return g_strconcat (quo_scenario_protocol (scenario)->declaration.id, preset, NULL);
+  return g_strconcat (names, preset, NULL);
 }
 
 static void
-fill_consistency (QuoFormSection *self, gconstpointer data)
-{
-  g_auto (GStrv) settings = quo_preset_settings (quo_form_section_scenario (self));
-  g_autoptr (GPtrArray) leading = leading_options (self);
-
-  for (guint i = 0; settings[i] != NULL; i++)
-    add_setting (self, settings[i]);
-  for (guint i = 0; i < leading->len; i++)
-    add_option (self, leading->pdata[i]);
-  if (settings[0] == NULL && leading->len == 0)
-    quo_form_section_add (self, quo_form_label (_ ("This protocol has no options."), "muted"));
-}
-
-GtkWidget *
-quo_cluster_consistency_section (QuoDocument *document)
-{
-  GtkWidget *self = quo_form_section_new (
-    document,
-    &(QuoSectionSpec){ "consistency", N_ ("Consistency"), sign_options, fill_consistency, NULL });
-
-  quo_form_section_hide_title (QUO_FORM_SECTION (self));
-  return self;
-}
-
-static void
-add_faults (QuoFormSection *self)
-{
-  const QuoFaultSpec *faults = declaration_of (self)->faults;
-  GtkWidget *rows = NULL;
-
-  if (faults == NULL || faults[0].id == NULL)
-    return;
-  rows = add_folded (self, _ ("Injected bugs"));
-  for (guint i = 0; faults[i].id != NULL; i++)
-    {
-      static const QuoForm truth = { .kind = QUO_FORM_BOOL };
-      g_autofree char *path = g_strconcat ("/fault/", faults[i].id, NULL);
-      g_autofree char *title = quo_title_of (faults[i].id);
-
-      append (rows, quo_form_field_new (quo_form_section_document (self),
-                                        &(QuoEntrySpec){
-                                          .path = path,
-                                          .title = title,
-                                          .help = faults[i].summary,
-                                          .form = &truth,
-                                          .edit = edit_fault,
-                                          .read = read_fault,
-                                        }));
-    }
-}
-
-static char *
-sign_protocol (QuoScenario *scenario, gconstpointer data)
-{
-  return g_strdup (quo_scenario_protocol (scenario)->declaration.id);
-}
-
-static void
-fill_protocol (QuoFormSection *self, gconstpointer data)
+add_protocol (QuoFormSection *self)
 {
   const QuoDeclaration *declaration = declaration_of (self);
-  const QuoOptionSpec *options = declaration->options;
   g_autoptr (GPtrArray) ids = g_ptr_array_new ();
   g_autoptr (GPtrArray) titles = g_ptr_array_new ();
-  g_autoptr (GPtrArray) leading = leading_options (self);
 
   for (guint i = 0; quo_protocols ()[i] != NULL; i++)
     {
       g_ptr_array_add (ids, (gpointer) quo_protocols ()[i]->declaration.id);
       g_ptr_array_add (titles, (gpointer) _ (quo_protocols ()[i]->declaration.title));
+    }
+  /* A scenario may have a protocol that cannot be chosen, such as a program. */
+  if (!g_ptr_array_find_with_equal_func (ids, declaration->id, g_str_equal, NULL))
+    {
+      g_ptr_array_add (ids, (gpointer) declaration->id);
+      g_ptr_array_add (titles, (gpointer) _ (declaration->title));
     }
   g_ptr_array_add (ids, NULL);
 
@@ -278,16 +213,70 @@ fill_protocol (QuoFormSection *self, gconstpointer data)
                                       .initial = declaration->id,
                                       .edit = edit_protocol,
                                       .read = quo_scenario_value_text,
+                                      .is_brief = TRUE,
                                     });
-  for (guint i = 0; options != NULL && options[i].id != NULL; i++)
-    if (!g_ptr_array_find (leading, &options[i], NULL))
-      add_option (self, &options[i]);
-  add_faults (self);
 }
 
 static void
-on_defaults (QuoFormSection *self)
+fill_consistency (QuoFormSection *self, gconstpointer data)
 {
+  g_auto (GStrv) settings = quo_preset_settings (quo_form_section_scenario (self));
+  g_autoptr (GPtrArray) leading = leading_options (self);
+
+  add_protocol (self);
+  for (guint i = 0; i < OPTIONS_MAX && settings[i] != NULL; i++)
+    add_setting (self, settings[i]);
+  for (guint i = 0; i < leading->len; i++)
+    add_option (self, leading->pdata[i], TRUE);
+}
+
+GtkWidget *
+quo_cluster_consistency_section (QuoDocument *document)
+{
+  return quo_form_section_new (
+    document, &(QuoSectionSpec){ "consistency", N_ ("Protocol"), sign_options, fill_consistency });
+}
+
+static void
+fill_faults (QuoFormSection *self, gconstpointer data)
+{
+  static const QuoForm truth = { .kind = QUO_FORM_BOOL };
+
+  for (const QuoFaultSpec *fault = data; fault->id != NULL; fault++)
+    {
+      g_autofree char *path = g_strconcat ("/fault/", fault->id, NULL);
+      g_autofree char *title = quo_title_of (fault->id);
+
+      quo_form_section_add_field (self, &(QuoEntrySpec){
+                                          .path = path,
+                                          .title = title,
+                                          .help = fault->summary,
+                                          .form = &truth,
+                                          .edit = edit_fault,
+                                          .read = read_fault,
+                                        });
+    }
+}
+
+static void
+fill_preset_limits (QuoFormSection *self, gconstpointer data)
+{
+  g_auto (GStrv) limits = quo_preset_limits (quo_form_section_scenario (self));
+  g_autofree char *text = g_strjoinv ("\n\n", limits);
+
+  quo_form_section_add (self, quo_paragraph_new (text, "muted"));
+}
+
+static char *
+sign_protocol (QuoScenario *scenario, gconstpointer data)
+{
+  return g_strdup (quo_scenario_protocol (scenario)->declaration.id);
+}
+
+static void
+on_defaults (GtkWidget *button)
+{
+  QuoFormSection *self = quo_form_section_of (button);
   QuoScenario *scenario = quo_form_section_scenario (self);
   GError *error = NULL;
 
@@ -299,17 +288,39 @@ on_defaults (QuoFormSection *self)
   quo_form_section_edit (self, next, error, _ ("Reset all options"));
 }
 
-GtkWidget *
-quo_cluster_protocol_section (QuoDocument *document)
+static void
+fill_options (QuoFormSection *self, gconstpointer data)
 {
-  GtkWidget *self
-    = quo_form_section_new (document, &(QuoSectionSpec){ "options", N_ ("Protocol"),
-                                                         sign_options, fill_protocol,
-                                                         NULL });
+  const QuoOptionSpec *options = declaration_of (self)->options;
+  const QuoFaultSpec *faults = declaration_of (self)->faults;
+  g_auto (GStrv) settings = quo_preset_settings (quo_form_section_scenario (self));
+  g_auto (GStrv) limits = quo_preset_limits (quo_form_section_scenario (self));
+  g_autoptr (GPtrArray) leading = leading_options (self);
 
-  quo_form_section_add_button (QUO_FORM_SECTION (self), _ ("Defa_ults"),
-                               G_CALLBACK (on_defaults));
-  return self;
+  for (guint i = OPTIONS_MAX; i < g_strv_length (settings); i++)
+    add_setting (self, settings[i]);
+  if (limits[0] != NULL)
+    quo_form_section_add_folded (
+      self, &(QuoSectionSpec){ NULL, N_ ("Not modelled"), NULL, fill_preset_limits });
+  if (faults != NULL && faults[0].id != NULL)
+    quo_form_section_add_folded (
+      self, &(QuoSectionSpec){ NULL, N_ ("Injected bugs"), NULL, fill_faults, faults });
+  if (options == NULL || options[0].id == NULL)
+    {
+      quo_form_section_add (self, quo_paragraph_new (_ ("This protocol has no options."), "muted"));
+      return;
+    }
+  for (guint i = 0; options[i].id != NULL; i++)
+    if (!g_ptr_array_find (leading, &options[i], NULL))
+      add_option (self, &options[i], FALSE);
+  quo_form_section_add_button (self, _ ("Defa_ults"), G_CALLBACK (on_defaults));
+}
+
+GtkWidget *
+quo_cluster_options_section (QuoDocument *document)
+{
+  return quo_form_section_new (
+    document, &(QuoSectionSpec){ "options", N_ ("More options"), sign_options, fill_options });
 }
 
 /* The kinds of topology, each with its initial parameters. */
@@ -375,38 +386,54 @@ edit_topology (QuoScenario *scenario, const char *path, const char *text, GError
 static char *
 sign_network (QuoScenario *scenario, gconstpointer data)
 {
-  return g_strdup_printf ("%s\n%s", quo_scenario_protocol (scenario)->declaration.id,
-                          topology_of (scenario));
+  g_autofree char *names = quo_cluster_sign_names (scenario, NULL);
+
+  return g_strconcat (names, topology_of (scenario), NULL);
 }
 
-/* Adds a field for each entry of @table. An entry has @width bytes, begins with its id,
- * and has its help text at offset @summary. */
+/* Adds the latency of the message or write type @id. */
 static void
-add_kinds (QuoFormSection *self,
-           const char *title,
-           const char *path,
-           gconstpointer table,
-           gsize width,
-           gsize summary)
+add_kind (QuoFormSection *self, const char *parent, const char *id, const char *summary)
 {
   const QuoKey *latency = quo_scenario_key (quo_form_section_scenario (self), "/network/latency");
-  GtkWidget *rows = NULL;
+  g_autofree char *path = quo_cluster_path (parent, id);
+  QuoEntrySpec spec = { .path = path, .title = id, .help = summary, .form = latency->form };
 
-  for (const char *at = table; at != NULL && *(const char *const *) at != NULL; at += width)
-    {
-      const char *id = *(const char *const *) at;
-      g_autofree char *own_path = quo_cluster_path (path, id);
+  quo_form_section_add (self, quo_distribution_field_new (quo_form_section_document (self), &spec));
+}
 
-      if (rows == NULL)
-        rows = add_folded (self, title);
-      append (rows, quo_distribution_field_new (quo_form_section_document (self),
-                                                &(QuoEntrySpec){
-                                                  .path = own_path,
-                                                  .title = id,
-                                                  .help = *(const char *const *) (at + summary),
-                                                  .form = latency->form,
-                                                }));
-    }
+static void
+fill_messages (QuoFormSection *self, gconstpointer data)
+{
+  for (const QuoMessageSpec *message = data; message->id != NULL; message++)
+    add_kind (self, "/network/messages", message->id, message->summary);
+}
+
+static void
+fill_latency (QuoFormSection *self, gconstpointer data)
+{
+  const QuoMessageSpec *messages = declaration_of (self)->messages;
+
+  quo_form_section_add_key (self, "/network/latency", NULL);
+  quo_form_section_add_key (self, "/network/client-latency", NULL);
+  quo_form_section_add (self, quo_cluster_medians_new (quo_form_section_document (self)));
+  if (messages != NULL)
+    quo_form_section_add_folded (self, &(QuoSectionSpec){ NULL, N_ ("Settings by message type"),
+                                                          NULL, fill_messages, messages });
+}
+
+GtkWidget *
+quo_cluster_latency_section (QuoDocument *document)
+{
+  return quo_form_section_new (
+    document, &(QuoSectionSpec){ "network", N_ ("Latency"), sign_protocol, fill_latency });
+}
+
+static void
+fill_writes (QuoFormSection *self, gconstpointer data)
+{
+  for (const QuoWriteSpec *write = data; write->id != NULL; write++)
+    add_kind (self, "/disk/writes", write->id, write->summary);
 }
 
 /* "A, B | B, C" as pairs of nodes. */
@@ -422,19 +449,18 @@ edit_pairs (QuoScenario *scenario, const char *path, const char *text, GError **
 static void
 fill_network (QuoFormSection *self, gconstpointer data)
 {
-  static const char *const hidden[] = { "topology", "links", "messages", NULL };
+  static const char *const hidden[]
+    = { "latency", "client-latency", "topology", "links", "messages", NULL };
   static const char *ids[G_N_ELEMENTS (topologies) + 1];
   static const QuoForm form = { .kind = QUO_FORM_ENUM, .values = ids };
   QuoDocument *document = quo_form_section_document (self);
-  const QuoMessageSpec *messages = declaration_of (self)->messages;
-  GtkWidget *rows = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
+  const QuoWriteSpec *writes = declaration_of (self)->writes;
   const char *kind = topology_of (quo_document_scenario (document));
   g_autofree char *path = g_strconcat ("/network/topology/", kind, NULL);
 
   for (guint i = 0; i < G_N_ELEMENTS (topologies); i++)
     ids[i] = topologies[i].id;
-  quo_form_add_keys (document, rows, "/network", hidden);
-  quo_form_section_add (self, rows);
+  quo_form_section_add_keys (self, "/network", hidden);
   quo_form_section_add_field (self, &(QuoEntrySpec){
                                       .path = "/network/topology",
                                       .title = _ ("Neighbours"),
@@ -450,80 +476,57 @@ fill_network (QuoFormSection *self, gconstpointer data)
                                         .title = _ ("Pairs"),
                                         .help = N_ ("Pairs of neighbours, for example A, B | B, C"),
                                         .edit = edit_pairs,
+                                        .is_wide = TRUE,
                                       });
   else
-    {
-      rows = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
-      quo_form_add_keys (document, rows, path, NULL);
-      if (gtk_widget_get_first_child (rows) != NULL)
-        quo_form_section_add (self, rows);
-      else
-        g_object_unref (g_object_ref_sink (rows));
-    }
-  if (messages != NULL)
-    add_kinds (self, _ ("Settings by message type"), "/network/messages", messages,
-               sizeof *messages, G_STRUCT_OFFSET (QuoMessageSpec, summary));
+    quo_form_section_add_keys (self, path, NULL);
+  quo_form_section_add_key (self, "/disk/sync", _ ("Disk latency"));
+  if (writes != NULL)
+    quo_form_section_add_folded (
+      self, &(QuoSectionSpec){ NULL, N_ ("Settings by write type"), NULL, fill_writes, writes });
 }
 
 GtkWidget *
 quo_cluster_network_section (QuoDocument *document)
 {
-  return quo_form_section_new (document, &(QuoSectionSpec){ "network", N_ ("Network"),
-                                                            sign_network, fill_network,
-                                                            NULL });
+  return quo_form_section_new (document, &(QuoSectionSpec){ "disk", N_ ("Network and disks"),
+                                                            sign_network, fill_network });
 }
 
 static void
-fill_disk (QuoFormSection *self, gconstpointer data)
+fill_limits (QuoFormSection *self, gconstpointer data)
 {
-  static const char *const hidden[] = { "writes", NULL };
-  const QuoWriteSpec *writes = declaration_of (self)->writes;
-  GtkWidget *rows = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
+  static const char *const shown[] = { "limits", "monitor", "ending", NULL };
+  const QuoKey *keys = quo_scenario_keys (quo_form_section_scenario (self), "");
+  g_autoptr (GPtrArray) hidden = g_ptr_array_new ();
 
-  quo_form_add_keys (quo_form_section_document (self), rows, "/disk", hidden);
-  quo_form_section_add (self, rows);
-  if (writes != NULL)
-    add_kinds (self, _ ("Settings by write type"), "/disk/writes", writes, sizeof *writes,
-               G_STRUCT_OFFSET (QuoWriteSpec, summary));
-}
-
-GtkWidget *
-quo_cluster_disk_section (QuoDocument *document)
-{
-  return quo_form_section_new (document, &(QuoSectionSpec){ "disk", N_ ("Disks"),
-                                                            sign_protocol, fill_disk, NULL });
+  for (; keys->name != NULL; keys++)
+    if (!g_strv_contains (shown, keys->name))
+      g_ptr_array_add (hidden, (gpointer) keys->name);
+  g_ptr_array_add (hidden, NULL);
+  quo_form_section_add_keys (self, "", (const char *const *) hidden->pdata);
 }
 
 static void
 fill_title (QuoFormSection *self, gconstpointer data)
 {
-  static const char *const shown[] = { "title", "summary", "until", "seed", NULL };
-  static const char *const later[] = { "limits", "monitor", "ending", NULL };
-  QuoDocument *document = quo_form_section_document (self);
-  const QuoKey *keys = quo_scenario_keys (quo_document_scenario (document), "");
-  g_autoptr (GPtrArray) hidden = g_ptr_array_new ();
-  GtkWidget *rows = NULL;
+  static const char *const texts[] = { "/title", "/summary" };
 
-  for (guint i = 0; shown[i] != NULL; i++)
+  for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
     {
-      g_autofree char *path = g_strconcat ("/", shown[i], NULL);
-      g_autofree char *title = quo_title_of (shown[i]);
-      const QuoKey *key = quo_scenario_key (quo_document_scenario (document), path);
+      const QuoKey *key = quo_scenario_key (quo_form_section_scenario (self), texts[i]);
+      g_autofree char *title = quo_title_of (key->name);
 
-      quo_form_section_add_field (self, &(QuoEntrySpec){
-                                          .path = path,
-                                          .title = title,
-                                          .help = i < 2 ? NULL : key->summary,
-                                          .form = key->form,
-                                          .width = i < 2 ? 24 : 0,
-                                        });
+      quo_form_section_add_field (
+        self, &(QuoEntrySpec){ texts[i], title, .form = key->form, .is_wide = TRUE });
     }
-  for (; keys->name != NULL; keys++)
-    if (!g_strv_contains (later, keys->name))
-      g_ptr_array_add (hidden, (gpointer) keys->name);
-  g_ptr_array_add (hidden, NULL);
-  rows = add_folded (self, _ ("Limits and end-of-run settings"));
-  quo_form_add_keys (document, rows, "", (const char *const *) hidden->pdata);
+  quo_form_section_add_key (self, "/seed", NULL);
+  gtk_actionable_set_action_name (
+    GTK_ACTIONABLE (quo_form_section_add_button (self, _ ("Another Seed"), NULL)), "win.reseed");
+  quo_form_section_add_key (self, "/until", _ ("Duration"));
+  quo_form_section_add_key (self, "/automatic-until", _ ("Run until it settles"));
+  quo_form_section_add_folded (
+    self, &(QuoSectionSpec){ NULL, N_ ("Limits and end-of-run settings"), NULL, fill_limits });
 }
 
 GtkWidget *

@@ -1,18 +1,18 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* How long a message takes from region to region: a small table. */
+/* The regions, each with how long a message takes from there to the others. */
 
 #include "window/editor/cluster-private.h"
 
-#include "widget/names.h"
+#include "widget/parts.h"
+#include "window/editor/form-group.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define REGIONS "/network/topology/regions"
 
-/* Tables beyond this are changed in the text. */
-#define REGIONS_MAX 12
+#define ROWS_MAX 8
 
 static char *
 cell_path (const char *from, const char *to)
@@ -81,7 +81,7 @@ read_region (QuoScenario *scenario, const char *path)
 }
 
 static char *
-sign (QuoScenario *scenario, gconstpointer data)
+sign_names (QuoScenario *scenario, gconstpointer data)
 {
   g_autoptr (GString) names = g_string_new (NULL);
 
@@ -104,85 +104,91 @@ on_remove (GtkWidget *button)
 }
 
 static void
-add_row (QuoFormSection *self, GtkGrid *grid, guint row, guint n)
+add_latency (QuoFormSection *self, guint nth, gconstpointer data)
+{
+  const char *from = data;
+  const char *to = quo_scenario_value_name (quo_form_section_scenario (self), REGIONS, nth);
+  gboolean is_local = g_str_equal (from, to);
+  g_autofree char *path = cell_path (from, to);
+  g_autofree char *name = is_local
+                            ? g_strdup_printf (_ ("One-way latency within %s"), from)
+                            : g_strdup_printf (_ ("One-way latency from %s to %s"), from, to);
+
+  quo_form_section_add_field (self, &(QuoEntrySpec){
+                                      .path = path,
+                                      .title = name,
+                                      .label = to,
+                                      .help = name,
+                                      .hint = "ms, s",
+                                      .edit = edit_cell,
+                                      .read = read_cell,
+                                      .is_brief = TRUE,
+                                    });
+}
+
+static void
+fill_region (QuoFormSection *self, gconstpointer data)
+{
+  QuoScenario *scenario = quo_form_section_scenario (self);
+  const char *region = quo_scenario_value_name (scenario, REGIONS, quo_get_index (self));
+
+  if (region == NULL)
+    return;
+
+  g_autofree char *number = g_strdup_printf ("%u", quo_get_index (self));
+  g_autofree char *title = g_strdup_printf (_ ("Name of region %s"), region);
+
+  quo_form_section_add_field (self, &(QuoEntrySpec){ number, title, .label = _ ("Name"),
+                                                     .edit = edit_region, .read = read_region });
+  quo_form_section_add (self, quo_paragraph_new (_ ("One-Way Latency"), "form-note"));
+  quo_form_section_add_page (self, quo_scenario_n_values (scenario, REGIONS), ROWS_MAX, add_latency,
+                             region);
+
+  GtkWidget *button = quo_form_section_add_button (self, _ ("Remove"), G_CALLBACK (on_remove));
+
+  g_object_set_data_full (G_OBJECT (button), "quo-region", g_strdup (region), g_free);
+}
+
+static void
+describe_region (GtkWidget *row, QuoDocument *document)
+{
+  const char *name
+    = quo_scenario_value_name (quo_document_scenario (document), REGIONS, quo_get_index (row));
+
+  if (name != NULL)
+    quo_form_group_show (QUO_FORM_GROUP (row), name, _ ("Region"), "muted");
+}
+
+static void
+add_row (QuoFormSection *self, guint nth, gconstpointer data)
 {
   QuoDocument *document = quo_form_section_document (self);
-  QuoScenario *scenario = quo_document_scenario (document);
-  const char *from = quo_scenario_value_name (scenario, REGIONS, row);
-  g_autofree char *number = g_strdup_printf ("%u", row);
-  g_autofree char *title = g_strdup_printf (_ ("Name of region %s"), from);
-  g_autofree char *removal = g_strdup_printf (_ ("Remove %s"), from);
-  GtkWidget *button = quo_form_icon_button ("user-trash-symbolic", removal);
-  GtkWidget *head = quo_form_label (from, "field-title");
+  GtkWidget *fields = quo_form_section_new (
+    document, &(QuoSectionSpec){ NULL, N_ ("Region"), sign_names, fill_region });
+  GtkWidget *row = quo_form_section_add (self, quo_form_group_new (fields));
 
-  gtk_label_set_xalign (GTK_LABEL (head), 0.5);
-  gtk_grid_attach (grid, head, (int) row + 1, 0, 1, 1);
-  gtk_grid_attach (grid,
-                   quo_form_field_new (document, &(QuoEntrySpec){
-                                                   .path = number,
-                                                   .title = title,
-                                                   .edit = edit_region,
-                                                   .read = read_region,
-                                                   .is_bare = TRUE,
-                                                   .width = 8,
-                                                 }),
-                   0, (int) row + 1, 1, 1);
-  for (guint column = 0; column < n; column++)
-    {
-      const char *to = quo_scenario_value_name (scenario, REGIONS, column);
-      g_autofree char *path = cell_path (from, to);
-      g_autofree char *name
-        = row == column ? g_strdup_printf (_ ("One-way latency within %s"), from)
-                        : g_strdup_printf (_ ("One-way latency from %s to %s"), from, to);
+  quo_set_index (fields, nth);
+  quo_set_index (row, nth);
+  quo_form_follow (row, document, describe_region);
+}
 
-      gtk_grid_attach (grid,
-                       quo_form_field_new (document, &(QuoEntrySpec){
-                                                       .path = path,
-                                                       .title = name,
-                                                       .edit = edit_cell,
-                                                       .read = read_cell,
-                                                       .is_bare = TRUE,
-                                                       .width = 6,
-                                                     }),
-                       (int) column + 1, (int) row + 1, 1, 1);
-    }
-  g_object_set_data_full (G_OBJECT (button), "quo-region", g_strdup (from), g_free);
-  g_signal_connect (button, "clicked", G_CALLBACK (on_remove), NULL);
-  gtk_grid_attach (grid, button, (int) n + 1, (int) row + 1, 1, 1);
+static char *
+sign (QuoScenario *scenario, gconstpointer data)
+{
+  return g_strdup_printf ("%u", quo_scenario_n_values (scenario, REGIONS));
 }
 
 static void
 fill (QuoFormSection *self, gconstpointer data)
 {
-  QuoScenario *scenario = quo_form_section_scenario (self);
-  guint n = quo_scenario_n_values (scenario, REGIONS);
-  GtkWidget *scroller = NULL;
-  GtkWidget *grid = NULL;
+  guint n = quo_scenario_n_values (quo_form_section_scenario (self), REGIONS);
 
-  if (n == 0 || n > REGIONS_MAX)
-    {
-      quo_form_section_add (
-        self, quo_form_label (n == 0 ? _ ("All nodes are in one region.")
-                                     : _ ("There are too many regions to show in a table. Edit "
-                                          "them in the JSON tab."),
-                              "muted"));
-      return;
-    }
-  grid = gtk_grid_new ();
-  gtk_grid_set_row_spacing (GTK_GRID (grid), 4);
-  gtk_grid_set_column_spacing (GTK_GRID (grid), 4);
-  for (guint i = 0; i < n; i++)
-    add_row (self, GTK_GRID (grid), i, n);
-  scroller = gtk_scrolled_window_new ();
-  gtk_scrolled_window_set_policy (GTK_SCROLLED_WINDOW (scroller), GTK_POLICY_AUTOMATIC,
-                                  GTK_POLICY_NEVER);
-  gtk_scrolled_window_set_child (GTK_SCROLLED_WINDOW (scroller), grid);
-  quo_form_section_add (self, scroller);
+  quo_form_section_add_page (self, n, ROWS_MAX, add_row, NULL);
 }
 
 /* The first region takes all nodes. A topology given by name becomes an object first. */
-static void
-on_add (QuoFormSection *self)
+void
+quo_cluster_add_region (QuoFormSection *self)
 {
   QuoScenario *scenario = quo_form_section_scenario (self);
   guint n = quo_scenario_n_values (scenario, REGIONS);
@@ -210,19 +216,17 @@ on_add (QuoFormSection *self)
   g_autofree char *edit = g_strdup_printf (_ ("Add %s"), name);
   QuoScenario *next
     = room != NULL ? quo_scenario_with_value_json (room, path, "\"1ms\"", &error) : NULL;
+  g_autofree char *part = g_strdup_printf ("regions#%u", n);
 
-  quo_form_section_edit (self, next, error, edit);
+  if (!quo_form_section_edit (self, next, error, edit))
+    return;
+  quo_form_section_turn_to (self, n);
+  gtk_widget_activate_action (GTK_WIDGET (self), "win.edit-part", "s", part);
 }
 
 GtkWidget *
 quo_cluster_regions_section (QuoDocument *document)
 {
-  GtkWidget *self
-    = quo_form_section_new (document, &(QuoSectionSpec){ "regions",
-                                                         N_ ("One-Way Latency"),
-                                                         sign, fill, NULL });
-
-  quo_form_section_add_button (QUO_FORM_SECTION (self), _ ("Add _Region"),
-                               G_CALLBACK (on_add));
-  return self;
+  return quo_form_section_new (document,
+                               &(QuoSectionSpec){ "regions", N_ ("Regions"), sign, fill });
 }

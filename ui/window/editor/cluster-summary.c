@@ -5,47 +5,45 @@
 #include "window/editor/cluster-private.h"
 
 #include "base/quantile.h"
-#include "check/explanation.h"
 #include "document/job.h"
 #include "explore/meaning.h"
-#include "scenario/preset.h"
+#include "json/members.h"
 #include "scenario/program.h"
-#include "widget/names.h"
 #include "widget/parts.h"
+#include "window/editor/form-group.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
 
+/* Trials wait for a pause in the editing, ms. */
+#define TRIAL_DELAY 400
+
+/* A larger cluster is only tried once its row is unfolded. */
+#define UNASKED_NODES_MAX 5
+
 typedef struct
 {
   QuoDocument *document; /* not owned */
+  GtkWidget *group;
   GtkWidget *rows;
+  guint timer;
   QuoJob *work;
-  gboolean is_trying;
-  gboolean shows_limits;
-  QuoMeaning *tried;               /* or NULL */
-  QuoContradiction *contradiction; /* or NULL */
+  guint64 cluster; /* the hash of what is being tried or was tried, or 0 */
 } Meaning;
 
 static void
-add (Meaning *self, const char *title, const char *value, const char *css_class)
+add (GtkWidget *rows, const char *title, const char *value)
 {
-  GtkWidget *line = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 12);
-  GtkWidget *name = quo_form_label (title, NULL);
-  GtkWidget *figure = quo_form_label (value, "field-title");
+  GtkWidget *line = quo_box_add (rows, gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 8));
 
-  if (css_class != NULL)
-    gtk_widget_add_css_class (figure, css_class);
-  gtk_label_set_xalign (GTK_LABEL (figure), 1);
-  gtk_widget_set_hexpand (name, TRUE);
-  gtk_box_append (GTK_BOX (line), name);
-  gtk_box_append (GTK_BOX (line), figure);
-  gtk_widget_add_css_class (line, "form-row");
-  gtk_box_append (GTK_BOX (self->rows), line);
+  gtk_widget_add_css_class (line, "form-fact");
+  quo_box_add (line, quo_paragraph_new (title, NULL));
+  g_object_set (quo_box_add (line, quo_label_new (value, "muted")), "ellipsize",
+                PANGO_ELLIPSIZE_END, "max-width-chars", 14, "tooltip-text", value, NULL);
 }
 
 static void
-add_median (Meaning *self, QuoRun *run, const char *id, const char *title)
+add_median (GtkWidget *rows, QuoRun *run, const char *id, const char *title)
 {
   QuoSamples *samples = NULL;
   const char *unit = NULL;
@@ -56,7 +54,28 @@ add_median (Meaning *self, QuoRun *run, const char *id, const char *title)
   g_autofree char *value
     = quo_time_format_short (llround (quo_samples_get_quantile (samples, 0.5)), 3);
 
-  add (self, title, value, NULL);
+  add (rows, title, value);
+}
+
+static void
+update_medians (GtkWidget *rows, QuoDocument *document)
+{
+  QuoRun *run = quo_document_run (document);
+
+  quo_box_clear (rows);
+  if (run == NULL)
+    return;
+  add_median (rows, run, "write-latency", _ ("Typical write latency"));
+  add_median (rows, run, "read-latency", _ ("Typical read latency"));
+}
+
+GtkWidget *
+quo_cluster_medians_new (QuoDocument *document)
+{
+  GtkWidget *rows = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
+
+  quo_form_follow (rows, document, update_medians);
+  return rows;
 }
 
 static char *
@@ -85,7 +104,7 @@ may_fail_text (const QuoMeaning *tried, guint n_nodes)
 }
 
 static void
-add_regions (Meaning *self, GArray *regions)
+add_regions (GtkWidget *rows, GArray *regions)
 {
   g_autoptr (GPtrArray) spared = g_ptr_array_new ();
 
@@ -95,125 +114,38 @@ add_regions (Meaning *self, GArray *regions)
 
   g_autofree char *names = join (spared);
 
-  add (self, _ ("Tolerates region failure"),
-       spared->len == 0 ? _ ("no region") : spared->len == regions->len ? _ ("any region") : names,
-       NULL);
+  add (rows, _ ("Tolerates region failure"),
+       spared->len == 0 ? _ ("no region") : spared->len == regions->len ? _ ("any region") : names);
   for (guint i = 0; i < regions->len; i++)
     {
       const QuoRegionMeaning *region = &g_array_index (regions, QuoRegionMeaning, i);
       g_autofree char *title = g_strdup_printf (_ ("Write latency from %s"), region->name);
       g_autofree char *time = quo_time_format_short (MAX (region->write_time, 0), 3);
 
-      add (self, title, region->write_time >= 0 ? time : _ ("no response"), NULL);
+      add (rows, title, region->write_time >= 0 ? time : _ ("no response"));
     }
 }
 
 static void
-add_tried (Meaning *self, guint n_nodes)
+show (Meaning *self, const char *may_fail)
 {
-  guint n = self->tried->n_needed;
+  quo_form_group_show (QUO_FORM_GROUP (self->group), _ ("Tolerates failure of"), may_fail, "muted");
+}
+
+static void
+add_tried (Meaning *self, const QuoMeaning *tried, guint n_nodes)
+{
+  guint n = tried->n_needed;
   /* "2 of 5" means any two, which is untrue if only some nodes store the key or can lead. */
-  g_autofree char *needed = n + self->tried->n_may_fail == n_nodes
+  g_autofree char *needed = n + tried->n_may_fail == n_nodes
                               ? g_strdup_printf (_ ("%u of %u"), n, n_nodes)
                               : g_strdup_printf (ngettext ("%u node", "%u nodes", n), n);
-  g_autofree char *may_fail = may_fail_text (self->tried, n_nodes);
+  g_autofree char *may_fail = may_fail_text (tried, n_nodes);
 
-  add (self, _ ("Write quorum"), needed, NULL);
-  add (self, _ ("Tolerates failure of"), may_fail, NULL);
-  if (self->tried->regions->len > 1)
-    add_regions (self, self->tried->regions);
-}
-
-static void
-on_remedy (Meaning *self, GtkButton *button)
-{
-  g_autofree char *path = g_strconcat ("/options/", self->contradiction->option, NULL);
-  g_autoptr (QuoScenario) next = quo_scenario_with_value (
-    quo_document_scenario (self->document), path, self->contradiction->value, NULL);
-
-  if (next != NULL)
-    quo_document_edit (self->document, next, gtk_button_get_label (button), TRUE);
-}
-
-static void
-add_contradiction (Meaning *self)
-{
-  const QuoContradiction *found = self->contradiction;
-  GtkWidget *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 6);
-  g_autofree char *text = g_strdup_printf (
-    _ ("⚠ A short search found a run that violates the expectation “%s”."),
-    quo_model_noun ((QuoModel) quo_model_find (found->model)));
-  GtkWidget *label = quo_form_label (text, "tone-warn");
-
-  gtk_label_set_max_width_chars (GTK_LABEL (label), 30);
-  gtk_widget_add_css_class (box, "form-row");
-  gtk_box_append (GTK_BOX (box), label);
-  gtk_box_prepend (GTK_BOX (self->rows), box);
-  if (found->option == NULL)
-    return;
-
-  g_autofree char *option = quo_title_of (found->option);
-  g_autofree char *value = quo_words_of (found->value);
-  g_autofree char *change
-    = g_str_equal (found->value, "true")    ? g_strdup_printf (_ ("Enable “%s”"), option)
-      : g_str_equal (found->value, "false") ? g_strdup_printf (_ ("Disable “%s”"), option)
-                                            : g_strdup_printf (_ ("Set “%s” to “%s”"), option,
-                                                               value);
-  GtkWidget *button = gtk_button_new_with_label (change);
-
-  gtk_widget_set_halign (button, GTK_ALIGN_START);
-  quo_name_controls (button);
-  g_signal_connect_swapped (button, "clicked", G_CALLBACK (on_remedy), self);
-  gtk_box_append (GTK_BOX (box), button);
-}
-
-static void
-on_limits (GtkExpander *expander, GParamSpec *property, Meaning *self)
-{
-  self->shows_limits = gtk_expander_get_expanded (expander);
-}
-
-static void
-add_limits (Meaning *self, QuoScenario *scenario)
-{
-  g_auto (GStrv) limits = quo_preset_limits (scenario);
-
-  if (limits[0] == NULL)
-    return;
-
-  g_autofree char *text = g_strjoinv ("\n\n", limits);
-  GtkWidget *expander = quo_box_add (self->rows, gtk_expander_new (_ ("Not modelled")));
-
-  gtk_widget_add_css_class (expander, "form-row");
-  gtk_expander_set_child (GTK_EXPANDER (expander), quo_paragraph_new (text, "muted"));
-  gtk_expander_set_expanded (GTK_EXPANDER (expander), self->shows_limits);
-  g_signal_connect (expander, "notify::expanded", G_CALLBACK (on_limits), self);
-}
-
-static void
-fill (Meaning *self)
-{
-  QuoRun *run = quo_document_run (self->document);
-
-  quo_box_clear (self->rows);
-  if (run == NULL || quo_run_scenario (run) == NULL)
-    return;
-
-  if (self->contradiction != NULL)
-    add_contradiction (self);
-  if (self->tried != NULL)
-    add_tried (self, quo_scenario_n_nodes (quo_run_scenario (run)));
-  else if (self->is_trying)
-    add (self, _ ("Tolerates failure of"), _ ("not known yet"), "muted");
-  add_median (self, run, "write-latency", _ ("Typical write latency"));
-  add_median (self, run, "read-latency", _ ("Typical read latency"));
-  add_limits (self, quo_run_scenario (run));
-}
-
-static gpointer
-find_contradiction (QuoJob *work, gpointer scenario, GError **error)
-{
-  return quo_contradiction_find (scenario, quo_job_cancel_flag (work));
+  show (self, may_fail);
+  add (self->rows, _ ("Write quorum"), needed);
+  if (tried->regions->len > 1)
+    add_regions (self->rows, tried->regions);
 }
 
 static gpointer
@@ -223,79 +155,112 @@ try_crashes (QuoJob *work, gpointer scenario, GError **error)
 }
 
 static void
-start (Meaning *self, QuoJobFunc func, GDestroyNotify free_result, QuoJobDone done)
-{
-  QuoScenario *scenario = quo_run_scenario (quo_document_run (self->document));
-
-  g_clear_pointer (&self->work, quo_job_stop);
-  self->work
-    = quo_job_start (func, quo_scenario_ref (scenario),
-                     (GDestroyNotify) quo_scenario_unref, free_result, done, self);
-}
-
-static void
-on_contradiction (gpointer result, const GError *error, gpointer user_data)
-{
-  Meaning *self = user_data;
-
-  self->contradiction = result;
-  fill (self);
-}
-
-static void
 on_tried (gpointer result, const GError *error, gpointer user_data)
 {
   Meaning *self = user_data;
+  g_autoptr (QuoMeaning) tried = result;
+  QuoScenario *scenario = quo_document_scenario (self->document);
 
-  self->tried = result;
-  self->is_trying = FALSE;
-  fill (self);
-  start (self, find_contradiction, (GDestroyNotify) quo_contradiction_free, on_contradiction);
+  g_clear_pointer (&self->work, quo_job_stop);
+  if (tried != NULL && scenario != NULL)
+    {
+      add_tried (self, tried, quo_scenario_n_nodes (scenario));
+      return;
+    }
+  show (self, _ ("unknown"));
+  quo_box_add (self->rows,
+               quo_paragraph_new (_ ("The trial writes failed even without a crash, or reached the "
+                                     "event limit."), "form-note"));
 }
 
-static void
-forget (Meaning *self)
+static gboolean
+start (gpointer data)
 {
-  g_clear_pointer (&self->work, quo_job_stop);
-  g_clear_pointer (&self->tried, quo_meaning_free);
-  g_clear_pointer (&self->contradiction, quo_contradiction_free);
+  Meaning *self = data;
+  QuoScenario *scenario = quo_document_scenario (self->document);
+
+  self->timer = 0;
+  if (scenario != NULL)
+    self->work = quo_job_start (try_crashes, quo_scenario_ref (scenario),
+                                (GDestroyNotify) quo_scenario_unref,
+                                (GDestroyNotify) quo_meaning_free, on_tried, self);
+  return G_SOURCE_REMOVE;
 }
 
 /* Trials are made only while somebody can see what comes of them. */
 static void
-on_run (Meaning *self)
+stop (Meaning *self)
 {
-  QuoRun *run = quo_document_run (self->document);
+  if (self->timer != 0 || self->work != NULL)
+    self->cluster = 0;
+  g_clear_handle_id (&self->timer, g_source_remove);
+  g_clear_pointer (&self->work, quo_job_stop);
+}
 
-  forget (self);
-  self->is_trying = run != NULL && quo_run_scenario (run) != NULL
-                    && !quo_scenario_has_programs (quo_run_scenario (run))
-                    && gtk_widget_get_mapped (self->rows);
-  if (self->is_trying)
-    start (self, try_crashes, (GDestroyNotify) quo_meaning_free, on_tried);
-  fill (self);
+/* The trials have their own script and clients, so most edits of a sketch need no new ones. */
+static guint64
+hash_cluster (QuoScenario *scenario)
+{
+  static const char *const keys[]
+    = { "protocol", "options", "fault", "nodes", "network", "disk", "initial", "seed" };
+  guint64 hash = 1;
+
+  for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
+    {
+      const QuoJson *value = quo_json_get (quo_scenario_json (scenario), keys[i]);
+
+      hash = hash * 31 + (value != NULL ? quo_json_hash (value) : 0);
+    }
+  /* A long run gives the trials more time to settle. */
+  return hash * 31 + (guint64) (quo_scenario_until (scenario) / QUO_SECOND);
 }
 
 static void
-free_meaning (gpointer data, GClosure *closure)
+update_tolerance (GtkWidget *box, QuoDocument *document)
 {
-  forget (data);
-  g_free (data);
+  Meaning *self = g_object_get_data (G_OBJECT (box), "quo-meaning");
+  QuoScenario *scenario = quo_document_scenario (document);
+  guint n_nodes = quo_scenario_n_nodes (scenario);
+  gboolean has_updates
+    = (quo_scenario_protocol (scenario)->declaration.ops & ~QUO_TAKES (QUO_OP_READ)) != 0;
+  gboolean applies
+    = has_updates && n_nodes <= QUO_MEANING_NODES_MAX && !quo_scenario_has_programs (scenario);
+  gboolean is_wanted = n_nodes <= UNASKED_NODES_MAX || gtk_widget_get_visible (self->rows);
+
+  gtk_widget_set_visible (self->group, applies);
+  if (applies && hash_cluster (scenario) == self->cluster)
+    return;
+  stop (self);
+  self->cluster = 0;
+  quo_box_clear (self->rows);
+  if (!is_wanted)
+    quo_form_group_show (QUO_FORM_GROUP (self->group), _ ("Tolerated failures"), "", "muted");
+  if (!applies || !is_wanted)
+    return;
+  show (self, "…");
+  self->cluster = hash_cluster (scenario);
+  self->timer = g_timeout_add (TRIAL_DELAY, start, self);
+}
+
+static void
+on_unfolded (Meaning *self)
+{
+  if (quo_document_scenario (self->document) != NULL)
+    update_tolerance (gtk_widget_get_parent (self->group), self->document);
 }
 
 GtkWidget *
-quo_cluster_summary_new (QuoDocument *document)
+quo_cluster_tolerance_new (QuoDocument *document)
 {
   Meaning *self = g_new0 (Meaning, 1);
-  GClosure *closure = g_cclosure_new_swap (G_CALLBACK (on_run), self, free_meaning);
+  GtkWidget *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
 
   self->document = document;
   self->rows = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
-  gtk_widget_add_css_class (self->rows, "form-card");
-  g_object_watch_closure (G_OBJECT (self->rows), closure);
-  g_signal_connect_closure (document, "notify::run", closure, FALSE);
-  g_signal_connect_swapped (self->rows, "map", G_CALLBACK (on_run), self);
-  g_signal_connect_swapped (self->rows, "unmap", G_CALLBACK (forget), self);
-  on_run (self);
-  return self->rows;
+  self->group = quo_box_add (box, quo_form_group_new (self->rows));
+  g_object_set_data_full (G_OBJECT (box), "quo-meaning", self, g_free);
+  g_signal_connect_swapped (self->rows, "show", G_CALLBACK (on_unfolded), self);
+  g_signal_connect_swapped (box, "unmap", G_CALLBACK (stop), self);
+  quo_form_follow (box, document, update_tolerance);
+  return box;
 }

@@ -91,9 +91,8 @@ add_parameter (QuoDistributionField *self, const char *key, const char *name, co
 {
   g_autofree char *path = g_strconcat (self->shown, key != NULL ? "/" : NULL, key, NULL);
   g_autofree char *title = g_strdup_printf ("%s: %s", self->title, name);
-  QuoEntrySpec spec = { .path = path, .title = title, .form = form, .heading = name, .width = 7 };
+  QuoEntrySpec spec = { .path = path, .title = title, .form = form, .label = name };
 
-  spec.is_bare = TRUE;
   quo_box_add (self->parameters, quo_form_field_new (self->document, &spec));
 }
 
@@ -128,7 +127,7 @@ add_parameters (QuoDistributionField *self, const Kind *kind)
       }
   else
     quo_box_add (self->parameters,
-                 quo_form_label (_ ("Edit the parameters in the source text."), "muted"));
+                 quo_paragraph_new (_ ("Edit the parameters in the source text."), "muted"));
 }
 
 static gboolean
@@ -215,9 +214,8 @@ quo_distribution_field_new (QuoDocument *document, const QuoEntrySpec *spec)
   self->path = g_strdup (spec->path);
   self->title = g_strdup (spec->title);
   quo_box_add (GTK_WIDGET (self), quo_form_field_new (document, &choice));
-  self->parameters = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 6);
-  gtk_widget_set_halign (quo_box_add (GTK_WIDGET (self), quo_form_column_new (self->parameters)),
-                         GTK_ALIGN_END);
+  self->parameters = quo_box_add (GTK_WIDGET (self), gtk_box_new (GTK_ORIENTATION_VERTICAL, 0));
+  gtk_widget_add_css_class (self->parameters, "form-parameters");
   refill (self);
   g_signal_connect_swapped (document, "notify::scenario", G_CALLBACK (on_scenario), self);
   return GTK_WIDGET (self);

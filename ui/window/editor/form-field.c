@@ -7,6 +7,7 @@
 #include "widget/names.h"
 #include "widget/parts.h"
 #include "window/editor/action-value.h"
+#include "window/editor/form-section.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -20,7 +21,11 @@
 
 /* More values, or longer ones in total, get a drop-down. */
 #define SEGMENTS_MAX      4
-#define SEGMENT_CHARS_MAX 34
+#define SEGMENT_CHARS_MAX 28
+
+/* The widths of the editors beside a title, px. */
+#define EDITOR_WIDTH  150
+#define STEPPER_WIDTH 112
 
 struct _QuoFormField
 {
@@ -30,6 +35,7 @@ struct _QuoFormField
   GtkWidget *editor;  /* an entry, a combo box with one, a drop-down, a switch or segments */
   GtkWidget *help;    /* or NULL */
   GtkWidget *reset;   /* or NULL */
+  GtkWidget *less, *more; /* step a whole number, or NULL */
   GtkWidget *error_label;
 
   QuoDocument *document;
@@ -50,8 +56,8 @@ struct _QuoFormField
 G_DEFINE_FINAL_TYPE (QuoFormField, quo_form_field, GTK_TYPE_WIDGET)
 
 /* Returns a copy of @words with a capital first letter. */
-static char *
-capitalise (const char *words)
+char *
+quo_capitalise (const char *words)
 {
   g_autoptr (GString) title = g_string_new (NULL);
 
@@ -77,16 +83,7 @@ quo_title_of (const char *id)
 
   g_autofree char *words = quo_words_of (id);
 
-  return capitalise (words);
-}
-
-GtkWidget *
-quo_form_label (const char *text, const char *css_class)
-{
-  GtkWidget *label = quo_label_new (text, css_class);
-
-  quo_label_wrap (label, LINES_MAX);
-  return label;
+  return quo_capitalise (words);
 }
 
 static gboolean
@@ -149,9 +146,11 @@ share_from_text (const char *text)
 static QuoScenario *
 make (QuoFormField *self, const char *text, GError **error)
 {
-  QuoScenario *scenario = quo_document_scenario (self->document);
+  g_autoptr (QuoScenario) scenario = quo_form_prepare (GTK_WIDGET (self), self->document, error);
   g_autofree char *stripped = g_strstrip (g_strdup (text));
 
+  if (scenario == NULL)
+    return NULL;
   if (self->edit != NULL)
     return self->edit (scenario, self->path, stripped, error);
   if (*stripped == '\0')
@@ -208,15 +207,29 @@ show_error (QuoFormField *self, const char *message)
   gtk_accessible_update_property (editor, GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, message, -1);
 }
 
-/* Shows the scenario's value, unless the field holds a wrong text. */
+static gboolean
+has_typed_text (QuoFormField *self)
+{
+  return GTK_IS_EDITABLE (focus_of (self))
+         && g_strcmp0 (gtk_editable_get_text (GTK_EDITABLE (focus_of (self))), self->shown) != 0;
+}
+
+static void
+enable_step (QuoFormField *self, GtkWidget *button, gboolean is_enabled)
+{
+  if (!is_enabled && gtk_widget_is_focus (button))
+    gtk_widget_grab_focus (self->editor);
+  gtk_widget_set_sensitive (button, is_enabled);
+}
+
+/* Shows the scenario's value. Typed text stays until that value changes. */
 static void
 fill (QuoFormField *self)
 {
   g_autofree char *text = NULL;
   const char *effective = NULL;
 
-  if (quo_document_scenario (self->document) == NULL
-      || gtk_widget_get_visible (self->error_label))
+  if (quo_document_scenario (self->document) == NULL)
     return;
   text = read_value (self);
   effective = text != NULL ? text : self->initial != NULL ? self->initial : "";
@@ -226,12 +239,23 @@ fill (QuoFormField *self)
                                                text != NULL ? text : self->initial);
 
       gtk_label_set_text (GTK_LABEL (self->help), effect != NULL ? effect : self->summary);
+      gtk_widget_set_visible (self->help, effect != NULL || *self->summary != '\0');
     }
   if (self->reset != NULL)
     gtk_widget_set_visible (self->reset,
                             text != NULL && g_strcmp0 (text, self->initial) != 0);
-  if (self->shown != NULL && g_str_equal (self->shown, effective))
-    return;
+  if (g_strcmp0 (self->shown, effective) == 0)
+    {
+      if (!has_typed_text (self) && gtk_widget_get_visible (self->error_label))
+        show_error (self, NULL);
+      return;
+    }
+  show_error (self, NULL);
+  if (self->less != NULL)
+    {
+      enable_step (self, self->less, g_ascii_strtod (effective, NULL) > self->option->minimum);
+      enable_step (self, self->more, g_ascii_strtod (effective, NULL) < self->option->maximum);
+    }
   g_free (self->shown);
   self->shown = g_strdup (effective);
 
@@ -281,6 +305,12 @@ quo_form_field_enter (QuoFormField *self, const char *text)
   g_autoptr (QuoScenario) next = make (self, text, &error);
   g_autofree char *name = name_edit (self, text);
 
+  /* A refused choice or switch returns to the scenario's value. */
+  if (next == NULL && !GTK_IS_EDITABLE (focus_of (self)))
+    {
+      g_clear_pointer (&self->shown, g_free);
+      fill (self);
+    }
   show_error (self, error != NULL ? quo_scenario_error_words (error) : NULL);
   if (next == NULL)
     return FALSE;
@@ -302,7 +332,8 @@ enter_typed (QuoFormField *self)
     = g_strdup (gtk_editable_get_text (GTK_EDITABLE (focus_of (self))));
 
   /* What is wrong has been said while it was typed. */
-  if (!self->is_filling && self->document != NULL && g_strcmp0 (text, self->shown) != 0)
+  if (!self->is_filling && self->document != NULL && has_typed_text (self)
+      && quo_document_scenario (self->document) != NULL)
     quo_form_field_enter (self, text);
 }
 
@@ -357,6 +388,17 @@ on_segment (GtkToggleButton *segment, QuoFormField *self)
 }
 
 static void
+on_step (GtkWidget *button, QuoFormField *self)
+{
+  enter_typed (self);
+
+  gint64 value = g_ascii_strtoll (self->shown, NULL, 10) + (button == self->more ? 1 : -1);
+  g_autofree char *text = g_strdup_printf ("%" G_GINT64_FORMAT, value);
+
+  quo_form_field_enter (self, text);
+}
+
+static void
 on_reset (QuoFormField *self)
 {
   quo_form_field_enter (self, "");
@@ -371,9 +413,7 @@ on_key (GtkEventControllerKey *controller,
         GdkModifierType state,
         QuoFormField *self)
 {
-  if (keyval != GDK_KEY_Escape || !GTK_IS_EDITABLE (focus_of (self))
-      || g_strcmp0 (gtk_editable_get_text (GTK_EDITABLE (focus_of (self))), self->shown)
-           == 0)
+  if (keyval != GDK_KEY_Escape || !has_typed_text (self))
     return GDK_EVENT_PROPAGATE;
   show_error (self, NULL);
   g_clear_pointer (&self->shown, g_free);
@@ -459,6 +499,25 @@ make_segments (QuoFormField *self, const char *const *values, const char *const 
   return self->editor;
 }
 
+static void
+on_setup_choice (GtkListItemFactory *factory, GtkListItem *item)
+{
+  gtk_label_set_max_width_chars (GTK_LABEL (gtk_list_item_get_child (item)), 1);
+  gtk_widget_set_hexpand (gtk_list_item_get_child (item), TRUE);
+}
+
+/* The button ellipsizes its value, and the list shows all values in full. */
+static void
+shorten_choice (GtkDropDown *choice)
+{
+  g_autoptr (GtkListItemFactory) whole = g_object_ref (gtk_drop_down_get_factory (choice));
+  g_autoptr (GtkListItemFactory) shortened = quo_short_names_new ();
+
+  g_signal_connect (shortened, "setup", G_CALLBACK (on_setup_choice), NULL);
+  gtk_drop_down_set_list_factory (choice, whole);
+  gtk_drop_down_set_factory (choice, shortened);
+}
+
 static GtkWidget *
 make_choice (QuoFormField *self,
              const char *const *values,
@@ -467,8 +526,6 @@ make_choice (QuoFormField *self,
   g_autoptr (GtkStringList) titles = gtk_string_list_new (NULL);
   g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
 
-  if (self->explain != NULL && fits_segments (values))
-    return make_segments (self, values, own_titles);
   /* An optional value gets an entry that removes it. */
   if (self->initial == NULL)
     {
@@ -485,6 +542,7 @@ make_choice (QuoFormField *self,
     }
   self->values = g_strv_builder_end (builder);
   self->editor = gtk_drop_down_new (G_LIST_MODEL (g_steal_pointer (&titles)), NULL);
+  shorten_choice (GTK_DROP_DOWN (self->editor));
   g_signal_connect_swapped (self->editor, "notify::selected", G_CALLBACK (on_selected),
                             self);
   return self->editor;
@@ -536,9 +594,8 @@ make_entry (QuoFormField *self, const QuoEntrySpec *spec)
 
   gtk_entry_set_placeholder_text (GTK_ENTRY (entry),
                                   spec->hint != NULL ? spec->hint : unit_hint (self));
-  gtk_editable_set_width_chars (GTK_EDITABLE (entry), spec->width > 0 ? spec->width : 9);
-  gtk_editable_set_max_width_chars (GTK_EDITABLE (entry),
-                                    spec->width > 0 ? spec->width : 14);
+  gtk_editable_set_width_chars (GTK_EDITABLE (entry), 2);
+  gtk_editable_set_max_width_chars (GTK_EDITABLE (entry), 2);
   g_signal_connect_swapped (entry, "changed", G_CALLBACK (on_typed), self);
   g_signal_connect_swapped (entry, "activate", G_CALLBACK (enter_typed), self);
   g_signal_connect_swapped (focus, "leave", G_CALLBACK (enter_typed), self);
@@ -560,6 +617,9 @@ make_editor (QuoFormField *self, const QuoEntrySpec *spec)
     }
   else if (option != NULL && option->type == QUO_OPTION_ENUM)
     make_choice (self, option->values, NULL);
+  else if (form != NULL && form->kind == QUO_FORM_ENUM && spec->is_wide
+           && fits_segments (form->values))
+    make_segments (self, form->values, spec->titles);
   else if (form != NULL && form->kind == QUO_FORM_ENUM)
     make_choice (self, form->values, spec->titles);
   else
@@ -589,85 +649,116 @@ range_text (const QuoOptionSpec *option)
   return g_strdup_printf ("\u2066%.10g – %.10g\u2069", option->minimum, option->maximum);
 }
 
-/* The column has the same width in every row, whatever it contains. */
 static GtkWidget *
-make_value_column (QuoFormField *self, const QuoEntrySpec *spec)
+make_reset (QuoFormField *self)
 {
-  GtkWidget *line = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 8);
-  g_autofree char *range = range_text (spec->option);
+  g_autofree char *tip = g_strdup_printf (_ ("Reset to %s"), *self->initial != '\0'
+                                                              ? self->initial
+                                                              : _ ("the default"));
+  g_autofree char *name = g_strdup_printf ("%s: %s", self->title, tip);
+  GtkWidget *button = quo_form_icon_button ("edit-undo-symbolic", tip);
 
-  gtk_box_append (GTK_BOX (line), self->editor);
-  if (range != NULL)
-    gtk_widget_add_css_class (quo_box_add (line, quo_label_new (range, "muted")), "small");
-  if (self->initial != NULL && !GTK_IS_BOX (self->editor))
-    {
-      g_autofree char *tip = g_strdup_printf (_ ("Reset to %s"), *self->initial != '\0'
-                                                                  ? self->initial
-                                                                  : _ ("the default"));
-      g_autofree char *name = g_strdup_printf ("%s: %s", self->title, tip);
-
-      self->reset = gtk_button_new_from_icon_name ("edit-undo-symbolic");
-      gtk_widget_add_css_class (self->reset, "flat");
-      gtk_widget_add_css_class (self->reset, "row-button");
-      gtk_widget_set_valign (self->reset, GTK_ALIGN_CENTER);
-      gtk_widget_set_tooltip_text (self->reset, tip);
-      quo_set_name (self->reset, name);
-      g_signal_connect_swapped (self->reset, "clicked", G_CALLBACK (on_reset), self);
-      gtk_box_append (GTK_BOX (line), self->reset);
-    }
-  return quo_form_column_new (line);
+  quo_set_name (button, name);
+  g_signal_connect_swapped (button, "clicked", G_CALLBACK (on_reset), self);
+  return button;
 }
 
-/* Returns a container of @child that is as wide as the column of values. */
-GtkWidget *
-quo_form_column_new (GtkWidget *child)
+static GtkWidget *
+make_step (QuoFormField *self, const char *icon, const char *name)
 {
-  GtkWidget *column = g_object_new (GTK_TYPE_BOX, "width-request", QUO_FORM_VALUE_WIDTH, "hexpand",
-                                    FALSE, "valign", GTK_ALIGN_CENTER, NULL);
+  GtkWidget *button = gtk_button_new_from_icon_name (icon);
 
-  gtk_widget_set_hexpand (child, TRUE);
-  gtk_box_append (GTK_BOX (column), child);
-  return column;
+  quo_set_name (button, name);
+  gtk_widget_set_tooltip_text (button, name);
+  gtk_widget_set_focus_on_click (button, FALSE);
+  g_signal_connect (button, "clicked", G_CALLBACK (on_step), self);
+  return button;
+}
+
+/* A spin button would clamp an invalid number without an explanation. */
+static GtkWidget *
+make_stepper (QuoFormField *self)
+{
+  GtkWidget *box = g_object_new (GTK_TYPE_BOX, "width-request", STEPPER_WIDTH, "hexpand", FALSE,
+                                 "valign", GTK_ALIGN_CENTER, NULL);
+  g_autofree char *less = g_strdup_printf (_ ("Decrease “%s”"), self->title);
+  g_autofree char *more = g_strdup_printf (_ ("Increase “%s”"), self->title);
+
+  gtk_widget_add_css_class (box, "stepper");
+  gtk_widget_set_hexpand (quo_box_add (box, self->editor), TRUE);
+  self->less = quo_box_add (box, make_step (self, "list-remove-symbolic", less));
+  self->more = quo_box_add (box, make_step (self, "list-add-symbolic", more));
+  return box;
+}
+
+static void
+add_line (QuoFormField *self, const QuoEntrySpec *spec)
+{
+  GtkWidget *line = quo_box_add (self->box, gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 8));
+  const QuoOptionSpec *option = spec->option;
+
+  quo_box_add (line, quo_paragraph_new (spec->label != NULL ? spec->label : self->title, NULL));
+  /* An option declares its symbol at the start of its summary: "R: the number of …". */
+  if (option != NULL && g_ascii_isupper (option->summary[0]) && option->summary[1] == ':')
+    quo_box_add (line, quo_label_new ((char[]){ option->summary[0], '\0' }, "field-symbol"));
+  if (spec->is_wide)
+    quo_box_add (self->box, self->editor);
+  else if (option != NULL && option->type == QUO_OPTION_INT && spec->is_brief)
+    quo_box_add (line, make_stepper (self));
+  else if (GTK_IS_SWITCH (self->editor))
+    quo_box_add (line, self->editor);
+  else
+    g_object_set (quo_box_add (line, self->editor), "width-request", EDITOR_WIDTH, "hexpand", FALSE,
+                  NULL);
+}
+
+static void
+add_help (QuoFormField *self, const QuoEntrySpec *spec)
+{
+  g_autofree char *words
+    = quo_capitalise (spec->help != NULL && *spec->help != '\0' ? _ (spec->help) : "");
+  g_autofree char *range = range_text (spec->option);
+  g_autofree char *help
+    = range != NULL ? g_strdup_printf ("%s (%s)", words, range) : g_strdup (words);
+
+  self->summary = g_strdup (spec->is_brief ? "" : help);
+  if (spec->is_brief && *help != '\0')
+    gtk_widget_set_tooltip_text (GTK_WIDGET (self), help);
+  if (*self->summary == '\0' && self->explain == NULL)
+    return;
+  self->help = quo_paragraph_new (self->summary, "muted");
+  gtk_widget_add_css_class (self->help, "small");
+  if (self->initial == NULL || spec->is_brief)
+    {
+      quo_box_add (self->box, self->help);
+      return;
+    }
+
+  GtkWidget *line = quo_box_add (self->box, gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 4));
+
+  quo_box_add (line, self->help);
+  self->reset = quo_box_add (line, make_reset (self));
 }
 
 static void
 build (QuoFormField *self, const QuoEntrySpec *spec)
 {
-  self->box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 2);
-  self->error_label = quo_form_label ("", "tone-bad");
-  gtk_widget_add_css_class (self->error_label, "small");
-  gtk_label_set_max_width_chars (GTK_LABEL (self->error_label), spec->is_bare ? 12 : 40);
-  gtk_widget_set_visible (self->error_label, FALSE);
+  self->box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 3);
   make_editor (self, spec);
-  if (spec->is_bare)
-    {
-      gtk_widget_set_tooltip_text (self->editor, self->title);
-      if (spec->heading != NULL)
-        gtk_widget_add_css_class (quo_box_add (self->box, quo_label_new (spec->heading, "muted")),
-                                  "small");
-      gtk_box_append (GTK_BOX (self->box), self->editor);
-    }
-  else
-    {
-      GtkWidget *line = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 12);
-      GtkWidget *words = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
-      GtkWidget *title = quo_paragraph_new (self->title, "field-title");
-
-      gtk_box_append (GTK_BOX (words), title);
-      self->summary = capitalise (spec->help != NULL && *spec->help != '\0' ? _ (spec->help) : "");
-      if (*self->summary != '\0' || self->explain != NULL)
-        {
-          self->help = quo_box_add (words, quo_paragraph_new (self->summary, "muted"));
-          gtk_widget_add_css_class (self->help, "small");
-        }
-      gtk_widget_set_hexpand (words, TRUE);
-      gtk_widget_set_valign (words, GTK_ALIGN_CENTER);
-      gtk_box_append (GTK_BOX (line), words);
-      gtk_box_append (GTK_BOX (line), make_value_column (self, spec));
-      gtk_box_append (GTK_BOX (self->box), line);
-    }
-  gtk_box_append (GTK_BOX (self->box), self->error_label);
+  add_line (self, spec);
+  self->error_label = quo_box_add (self->box, quo_paragraph_new ("", "tone-bad"));
+  quo_label_wrap (self->error_label, LINES_MAX);
+  gtk_widget_add_css_class (self->error_label, "small");
+  gtk_widget_set_visible (self->error_label, FALSE);
+  add_help (self, spec);
   gtk_widget_set_parent (self->box, GTK_WIDGET (self));
+}
+
+static void
+on_scenario (QuoFormField *self)
+{
+  if (gtk_widget_get_mapped (GTK_WIDGET (self)))
+    fill (self);
 }
 
 /**
@@ -700,7 +791,8 @@ quo_form_field_new (QuoDocument *document, const QuoEntrySpec *spec)
   gtk_event_controller_set_propagation_phase (keys, GTK_PHASE_CAPTURE);
   g_signal_connect (keys, "key-pressed", G_CALLBACK (on_key), self);
   gtk_widget_add_controller (GTK_WIDGET (self), keys);
-  g_signal_connect_swapped (document, "notify::scenario", G_CALLBACK (fill), self);
+  g_signal_connect_swapped (document, "notify::scenario", G_CALLBACK (on_scenario), self);
+  g_signal_connect (self, "map", G_CALLBACK (fill), NULL);
   return GTK_WIDGET (self);
 }
 

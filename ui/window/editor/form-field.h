@@ -27,9 +27,6 @@ typedef char        *(*QuoFieldExplain) (QuoScenario *scenario,
                                          const char  *path,
                                          const char  *value);
 
-/* The width of the column of values, px. */
-#define QUO_FORM_VALUE_WIDTH 316
-
 typedef struct
 {
   const char          *path;    /* of the value, a JSON Pointer */
@@ -42,11 +39,11 @@ typedef struct
   const char          *initial; /* what holds without a value, or NULL */
   QuoFieldEdit         edit;    /* or NULL */
   QuoFieldRead         read;    /* or NULL */
-  QuoFieldExplain      explain; /* replaces the help, and shows few values side by side; or NULL */
+  QuoFieldExplain      explain; /* replaces the help; or NULL */
   const char          *hint;    /* in the place of a missing value, or NULL */
-  const char          *heading; /* a short name above a bare field, or NULL */
-  gboolean             is_bare; /* without its name and its help beside it */
-  int                  width;   /* in characters; 0: as usual */
+  const char          *label;   /* shown in the place of a long title, or NULL */
+  gboolean             is_brief; /* has its help only as a tooltip, and no reset button */
+  gboolean             is_wide; /* stands below its title, and shows few values side by side */
 } QuoEntrySpec;
 
 GtkWidget  *quo_form_field_new   (QuoDocument        *document,
@@ -58,9 +55,7 @@ gboolean    quo_form_field_enter (QuoFormField       *self,
 
 /* "Election timeout", where a file says "election-timeout". */
 char      *quo_title_of       (const char        *id);
-GtkWidget *quo_form_label     (const char        *text,
-                               const char        *css_class);
-GtkWidget *quo_form_column_new (GtkWidget        *child);
+char      *quo_capitalise     (const char        *words);
 GtkWidget *quo_form_entry_new (const char *const *choices);
 
 G_END_DECLS

@@ -2,77 +2,82 @@
 
 #include "window/editor/form-group.h"
 
-#include "window/editor/form-field.h"
+#include "widget/parts.h"
+#include "window/common/sidebar-parts.h"
 
 struct _QuoFormGroup
 {
   GtkBox parent_instance;
 
-  GtkToggleButton *head;
-  GtkLabel *title;
-  GtkLabel *summary;
-  GtkLabel *warnings;
-  GtkBox *sections;
+  GtkWidget *head;
+  GtkWidget *details;
 };
 
 G_DEFINE_FINAL_TYPE (QuoFormGroup, quo_form_group, GTK_TYPE_BOX)
 
 static void
+set_unfolded (QuoFormGroup *self, gboolean is_unfolded)
+{
+  gtk_widget_set_visible (self->details, is_unfolded);
+  quo_set_css_class (self->head, "unfolded", is_unfolded);
+  gtk_accessible_update_state (GTK_ACCESSIBLE (self->head), GTK_ACCESSIBLE_STATE_EXPANDED,
+                               is_unfolded, -1);
+}
+
+static void
+on_clicked (QuoFormGroup *self)
+{
+  set_unfolded (self, !gtk_widget_get_visible (self->details));
+}
+
+static void
 quo_form_group_class_init (QuoFormGroupClass *klass)
 {
-  GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
-
-  gtk_widget_class_set_template_from_resource (widget_class,
-                                               "/io/github/quorate/Quorate/editor/form-group.ui");
-  gtk_widget_class_bind_template_child (widget_class, QuoFormGroup, head);
-  gtk_widget_class_bind_template_child (widget_class, QuoFormGroup, title);
-  gtk_widget_class_bind_template_child (widget_class, QuoFormGroup, summary);
-  gtk_widget_class_bind_template_child (widget_class, QuoFormGroup, warnings);
-  gtk_widget_class_bind_template_child (widget_class, QuoFormGroup, sections);
-  gtk_widget_class_set_css_name (widget_class, "formgroup");
+  gtk_widget_class_set_css_name (GTK_WIDGET_CLASS (klass), "formgroup");
 }
 
 static void
 quo_form_group_init (QuoFormGroup *self)
 {
-  gtk_widget_init_template (GTK_WIDGET (self));
-  gtk_widget_set_size_request (GTK_WIDGET (self->summary), QUO_FORM_VALUE_WIDTH, -1);
+  gtk_orientable_set_orientation (GTK_ORIENTABLE (self), GTK_ORIENTATION_VERTICAL);
+  self->head = quo_box_add (GTK_WIDGET (self), quo_sidebar_row_new ("", "", NULL));
+  g_signal_connect_swapped (self->head, "clicked", G_CALLBACK (on_clicked), self);
 }
 
-QuoFormGroup *
-quo_form_group_new (const char *title)
+GtkWidget *
+quo_form_group_new (GtkWidget *details)
 {
   QuoFormGroup *self = g_object_new (QUO_TYPE_FORM_GROUP, NULL);
 
-  gtk_label_set_text (self->title, title);
-  gtk_accessible_update_property (GTK_ACCESSIBLE (self->head), GTK_ACCESSIBLE_PROPERTY_LABEL, title,
-                                  -1);
-  return self;
+  self->details = quo_box_add (GTK_WIDGET (self), details);
+  gtk_widget_add_css_class (details, "form-details");
+  set_unfolded (self, FALSE);
+  return GTK_WIDGET (self);
 }
 
 void
-quo_form_group_add (QuoFormGroup *self, GtkWidget *section)
+quo_form_group_show (QuoFormGroup *self, const char *title, const char *value, const char *value_class)
 {
-  gtk_box_append (self->sections, section);
+  quo_sidebar_row_set (self->head, title, value, value_class);
 }
 
-/* @warnings has one line for each, and may be empty. */
-void
-quo_form_group_show (QuoFormGroup *self, const char *summary, const char *warnings)
-{
-  gtk_label_set_text (self->summary, summary);
-  gtk_label_set_text (self->warnings, warnings);
-  gtk_widget_set_visible (GTK_WIDGET (self->warnings), *warnings != '\0');
-  gtk_accessible_update_property (GTK_ACCESSIBLE (self->head), GTK_ACCESSIBLE_PROPERTY_DESCRIPTION,
-                                  summary, -1);
-}
-
-/* Expands the group that contains @descendant, if there is one. */
+/* Unfolds every row and section that contains @descendant. */
 void
 quo_form_group_open (GtkWidget *descendant)
 {
-  GtkWidget *group = gtk_widget_get_ancestor (descendant, QUO_TYPE_FORM_GROUP);
+  for (GtkWidget *at = descendant; at != NULL; at = gtk_widget_get_parent (at))
+    if (QUO_IS_FORM_GROUP (at))
+      set_unfolded (QUO_FORM_GROUP (at), TRUE);
+  quo_sidebar_section_reveal (descendant);
+}
 
-  if (group != NULL)
-    gtk_toggle_button_set_active (QUO_FORM_GROUP (group)->head, TRUE);
+/* Returns a plain heading, such as "More options", that unfolds @details. */
+GtkWidget *
+quo_form_fold_new (const char *title, GtkWidget *details)
+{
+  GtkWidget *fold = quo_sidebar_section_new (title, FALSE);
+
+  gtk_widget_add_css_class (fold, "minor");
+  quo_box_add (quo_sidebar_section_body (QUO_SIDEBAR_SECTION (fold)), details);
+  return fold;
 }

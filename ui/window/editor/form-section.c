@@ -2,6 +2,7 @@
 
 #include "window/editor/form-section.h"
 
+#include "document/preview.h"
 #include "document/selector.h"
 #include "widget/names.h"
 #include "widget/parts.h"
@@ -19,13 +20,13 @@ struct _QuoFormSection
   GtkWidget parent_instance;
 
   GtkWidget *box;
-  GtkWidget *head;
   GtkWidget *rows;
   GtkWidget *error_label;
 
   QuoDocument *document;
   QuoSectionSpec spec;
   char *signature;
+  guint wanted; /* an item of the page to show, in a long list */
   guint refill; /* the source that makes the rows anew, or 0 */
 };
 
@@ -63,11 +64,50 @@ focused_path (QuoFormSection *self)
   return field != NULL ? g_strdup (quo_form_field_path (QUO_FORM_FIELD (field))) : NULL;
 }
 
+/* Returns the index of each widget on the way from the rows down to the focus. */
+static GArray *
+locate_focus (QuoFormSection *self)
+{
+  GArray *way = g_array_new (FALSE, FALSE, sizeof (guint));
+
+  for (GtkWidget *at = quo_child_with_focus (self->rows); at != NULL;
+       at = quo_child_with_focus (at))
+    {
+      guint index = 0;
+
+      for (GtkWidget *earlier = at; (earlier = gtk_widget_get_prev_sibling (earlier)) != NULL;)
+        index++;
+      g_array_append_val (way, index);
+    }
+  return way;
+}
+
+/* Focuses the control that is nearest to the end of @way. */
+static void
+restore_focus (QuoFormSection *self, GArray *way)
+{
+  GtkWidget *at = self->rows;
+
+  for (guint i = 0; i < way->len && gtk_widget_get_first_child (at) != NULL; i++)
+    {
+      at = gtk_widget_get_first_child (at);
+      for (guint k = g_array_index (way, guint, i);
+           k > 0 && gtk_widget_get_next_sibling (at) != NULL; k--)
+        at = gtk_widget_get_next_sibling (at);
+    }
+  while (at != NULL
+         && !(gtk_widget_get_mapped (at) && gtk_widget_child_focus (at, GTK_DIR_TAB_FORWARD)))
+    at = gtk_widget_get_parent (at);
+}
+
 static void
 refill (QuoFormSection *self)
 {
   g_autofree char *focused = focused_path (self);
+  g_autoptr (GArray) way = locate_focus (self);
 
+  if (way->len > 0)
+    gtk_root_set_focus (gtk_widget_get_root (self->rows), NULL);
   quo_box_clear (self->rows);
   self->spec.fill (self, self->spec.data);
 
@@ -75,6 +115,24 @@ refill (QuoFormSection *self)
 
   if (field != NULL)
     gtk_widget_child_focus (GTK_WIDGET (field), GTK_DIR_TAB_FORWARD);
+  else if (way->len > 0)
+    restore_focus (self, way);
+}
+
+/* Brings the rows up to date at once, even if they do not show. */
+void
+quo_form_section_update (QuoFormSection *self)
+{
+  QuoScenario *scenario = quo_document_scenario (self->document);
+  g_autofree char *old = g_steal_pointer (&self->signature);
+
+  g_clear_handle_id (&self->refill, g_source_remove);
+  if (scenario == NULL)
+    return;
+  self->signature = self->spec.sign != NULL ? self->spec.sign (scenario, self->spec.data)
+                                            : g_strdup ("");
+  if (g_strcmp0 (old, self->signature) != 0)
+    refill (self);
 }
 
 static gboolean
@@ -83,10 +141,7 @@ on_refill (gpointer data)
   QuoFormSection *self = data;
 
   self->refill = 0;
-  if (quo_document_scenario (self->document) != NULL)
-    refill (self);
-  else
-    g_clear_pointer (&self->signature, g_free);
+  quo_form_section_update (self);
   return G_SOURCE_REMOVE;
 }
 
@@ -95,19 +150,16 @@ on_refill (gpointer data)
 static void
 on_scenario (QuoFormSection *self)
 {
-  QuoScenario *scenario = quo_document_scenario (self->document);
-  g_autofree char *signature = NULL;
-
-  if (scenario == NULL)
-    return;
-  signature = self->spec.sign != NULL ? self->spec.sign (scenario, self->spec.data)
-                                      : g_strdup ("");
-  if (g_strcmp0 (signature, self->signature) == 0)
-    return;
-  g_free (self->signature);
-  self->signature = g_steal_pointer (&signature);
-  if (self->refill == 0)
+  gtk_widget_set_visible (self->error_label, FALSE);
+  if (self->refill == 0 && gtk_widget_get_mapped (GTK_WIDGET (self)))
     self->refill = g_idle_add_full (G_PRIORITY_HIGH_IDLE, on_refill, self, NULL);
+}
+
+static void
+quo_form_section_map (GtkWidget *widget)
+{
+  quo_form_section_update (QUO_FORM_SECTION (widget));
+  GTK_WIDGET_CLASS (quo_form_section_parent_class)->map (widget);
 }
 
 static void
@@ -130,6 +182,7 @@ quo_form_section_class_init (QuoFormSectionClass *klass)
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
   G_OBJECT_CLASS (klass)->dispose = quo_form_section_dispose;
+  widget_class->map = quo_form_section_map;
   gtk_widget_class_set_layout_manager_type (widget_class, GTK_TYPE_BIN_LAYOUT);
   gtk_widget_class_set_css_name (widget_class, "formsection");
   gtk_widget_class_set_accessible_role (widget_class, GTK_ACCESSIBLE_ROLE_GROUP);
@@ -145,7 +198,7 @@ quo_form_section_init (QuoFormSection *self)
  * @document: has a scenario
  * @spec: copied; its texts must last
  *
- * Returns: (transfer floating): the card, filled
+ * Returns: (transfer floating): the section, which is empty until it shows
  */
 GtkWidget *
 quo_form_section_new (QuoDocument *document, const QuoSectionSpec *spec)
@@ -153,38 +206,19 @@ quo_form_section_new (QuoDocument *document, const QuoSectionSpec *spec)
   g_return_val_if_fail (QUO_IS_DOCUMENT (document) && spec != NULL, NULL);
 
   QuoFormSection *self = g_object_new (QUO_TYPE_FORM_SECTION, NULL);
-  GtkWidget *title = quo_form_label (_ (spec->title), "muted");
 
   self->document = g_object_ref (document);
   self->spec = *spec;
   self->box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 6);
-  self->head = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 6);
   self->rows = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
-  self->error_label = quo_form_label ("", "tone-bad");
+  self->error_label = quo_paragraph_new ("", "tone-bad");
   gtk_widget_set_visible (self->error_label, FALSE);
-  gtk_widget_add_css_class (self->rows, "form-card");
-  gtk_widget_set_hexpand (title, TRUE);
-  gtk_box_append (GTK_BOX (self->head), title);
-  gtk_box_append (GTK_BOX (self->box), self->head);
   gtk_box_append (GTK_BOX (self->box), self->error_label);
   gtk_box_append (GTK_BOX (self->box), self->rows);
   gtk_widget_set_parent (self->box, GTK_WIDGET (self));
   quo_set_name (GTK_WIDGET (self), _ (spec->title));
-  on_scenario (self);
-  g_clear_handle_id (&self->refill, g_source_remove);
-  refill (self);
   g_signal_connect_swapped (document, "notify::scenario", G_CALLBACK (on_scenario), self);
   return GTK_WIDGET (self);
-}
-
-/* For a section that has a heading above it already. */
-void
-quo_form_section_hide_title (QuoFormSection *self)
-{
-  GtkWidget *title = gtk_widget_get_first_child (self->head);
-
-  gtk_widget_set_visible (title, FALSE);
-  gtk_widget_set_visible (self->head, gtk_widget_get_next_sibling (title) != NULL);
 }
 
 const char *
@@ -214,13 +248,11 @@ quo_form_section_of (GtkWidget *widget)
   return QUO_FORM_SECTION (gtk_widget_get_ancestor (widget, QUO_TYPE_FORM_SECTION));
 }
 
-void
+/* Returns @row. */
+GtkWidget *
 quo_form_section_add (QuoFormSection *self, GtkWidget *row)
 {
-  g_return_if_fail (QUO_IS_FORM_SECTION (self));
-
-  gtk_widget_add_css_class (row, "form-row");
-  gtk_box_append (GTK_BOX (self->rows), row);
+  return quo_box_add (self->rows, row);
 }
 
 void
@@ -229,34 +261,124 @@ quo_form_section_add_field (QuoFormSection *self, const QuoEntrySpec *spec)
   quo_form_section_add (self, quo_form_field_new (self->document, spec));
 }
 
-/* Beside the title. */
-void
-quo_form_section_add_head (QuoFormSection *self, GtkWidget *control)
-{
-  g_return_if_fail (QUO_IS_FORM_SECTION (self));
-
-  gtk_widget_add_css_class (control, "small-button");
-  gtk_box_append (GTK_BOX (self->head), control);
-}
-
-/**
- * quo_form_section_add_button:
- * @label: with a mnemonic
- * @clicked: takes the section
- *
- * Returns: (transfer none): a button beside the title
- */
+/* Adds a button with the translated @label. @clicked takes the button, and may be NULL. */
 GtkWidget *
 quo_form_section_add_button (QuoFormSection *self, const char *label, GCallback clicked)
 {
-  g_return_val_if_fail (QUO_IS_FORM_SECTION (self), NULL);
+  GtkWidget *button = quo_form_section_add (self, quo_button_new (label, "form-button"));
 
-  GtkWidget *button = gtk_button_new_with_mnemonic (label);
-
-  quo_set_name (button, label);
-  g_signal_connect_swapped (button, "clicked", clicked, self);
-  quo_form_section_add_head (self, button);
+  gtk_label_set_ellipsize (GTK_LABEL (gtk_button_get_child (GTK_BUTTON (button))),
+                           PANGO_ELLIPSIZE_END);
+  if (clicked != NULL)
+    g_signal_connect (button, "clicked", clicked, NULL);
   return button;
+}
+
+/* Adds a row with the title of @spec, which unfolds that section. */
+void
+quo_form_section_add_folded (QuoFormSection *self, const QuoSectionSpec *spec)
+{
+  quo_form_section_add (self, quo_form_fold_new (_ (spec->title),
+                                                 quo_form_section_new (self->document, spec)));
+}
+
+/* Shows the page of a long list that has the item @nth. */
+void
+quo_form_section_turn_to (QuoFormSection *self, guint nth)
+{
+  if (self->wanted == nth)
+    return;
+  self->wanted = nth;
+  g_clear_pointer (&self->signature, g_free);
+  on_scenario (self);
+}
+
+static void
+on_turn (GtkWidget *button)
+{
+  quo_form_section_turn_to (quo_form_section_of (button), quo_get_index (button));
+}
+
+static GtkWidget *
+add_turn (GtkWidget *line, const char *icon, const char *name, guint nth)
+{
+  GtkWidget *button = quo_box_add (line, quo_form_icon_button (icon, name));
+
+  quo_set_index (button, nth);
+  g_signal_connect (button, "clicked", G_CALLBACK (on_turn), NULL);
+  return button;
+}
+
+/* Calls @add_row for one page of a list of @n items, below buttons that lead to the other pages. */
+void
+quo_form_section_add_page (QuoFormSection *self,
+                           guint n,
+                           guint n_per_page,
+                           QuoFormRowFunc add_row,
+                           gconstpointer data)
+{
+  guint first = MIN (self->wanted, MAX (n, 1) - 1) / n_per_page * n_per_page;
+  guint end = MIN (n, first + n_per_page);
+
+  if (n > n_per_page)
+    {
+      GtkWidget *line = quo_form_section_add (self, gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 4));
+      /* Translators: the part of a long list that is shown, as in "11 to 20 of 300". */
+      g_autofree char *text = g_strdup_printf (_ ("%u to %u of %u"), first + 1, end, n);
+
+      gtk_widget_add_css_class (line, "form-pager");
+      quo_box_add (line, quo_paragraph_new (text, "muted"));
+      gtk_widget_set_sensitive (
+        add_turn (line, "go-previous-symbolic", _ ("Previous page"), MAX (first, 1) - 1), first > 0);
+      gtk_widget_set_sensitive (add_turn (line, "go-next-symbolic", _ ("Next page"), end), end < n);
+    }
+  for (guint i = first; i < end; i++)
+    add_row (self, i, data);
+}
+
+/* Returns a reference to the scenario that @field edits, or NULL with an error. */
+QuoScenario *
+quo_form_prepare (GtkWidget *field, QuoDocument *document, GError **error)
+{
+  QuoFormSection *self = quo_form_section_of (field);
+
+  if (self == NULL || self->spec.prepare == NULL)
+    return quo_scenario_ref (quo_document_scenario (document));
+  return self->spec.prepare (quo_document_scenario (document), self->spec.data, error);
+}
+
+typedef struct
+{
+  QuoDocument *document; /* not owned */
+  QuoFormUpdate update;
+} FormFollower;
+
+static void
+on_followed (GtkWidget *widget)
+{
+  const FormFollower *follower = g_object_get_data (G_OBJECT (widget), "quo-follower");
+
+  if (gtk_widget_get_mapped (widget) && quo_document_scenario (follower->document) != NULL
+      && !quo_document_is_previewing (follower->document))
+    follower->update (widget, follower->document);
+}
+
+/* Calls @update when @widget appears, and whenever the scenario or its results change while it
+ * shows, except during a drag. */
+void
+quo_form_follow (GtkWidget *widget, QuoDocument *document, QuoFormUpdate update)
+{
+  static const char *const signals[]
+    = { "notify::scenario", "notify::run", "notify::verdicts", "preview" };
+  FormFollower follower = { document, update };
+
+  g_object_set_data_full (G_OBJECT (widget), "quo-follower", g_memdup2 (&follower, sizeof follower),
+                          g_free);
+  g_signal_connect (widget, "map", G_CALLBACK (on_followed), NULL);
+  for (guint i = 0; i < G_N_ELEMENTS (signals); i++)
+    g_signal_connect_object (document, signals[i], G_CALLBACK (on_followed), widget,
+                             G_CONNECT_SWAPPED);
+  on_followed (widget);
 }
 
 /**
@@ -372,13 +494,15 @@ quo_form_choices (QuoScenario *scenario, const char *key)
   return list;
 }
 
-/* "at" is a node for a client, and a time for an action. */
+/* "at", "from" and "to" are nodes in some places, and times in others. */
 static char **
 choices_at (QuoScenario *scenario, const QuoKey *key)
 {
-  return g_str_equal (key->name, "at") && key->form->kind == QUO_FORM_STRING
-           ? quo_form_choices (scenario, "node")
-           : quo_form_choices (scenario, key->name);
+  static const char *const of_clients[] = { "at", "read-from", "write-to", NULL };
+
+  if (key->form->kind == QUO_FORM_TIME)
+    return NULL;
+  return quo_form_choices (scenario, g_strv_contains (of_clients, key->name) ? "node" : key->name);
 }
 
 /* Returns the path of the "reorder" key beside "fifo", which says the opposite. */
@@ -412,62 +536,76 @@ edit_fifo (QuoScenario *scenario, const char *path, const char *text, GError **e
 }
 
 static void
-add_key (QuoDocument *document,
-         GtkWidget *box,
-         const char *path,
-         const char *parent,
-         const QuoKey *key)
+add_value (QuoFormSection *self, const QuoKey *key, QuoEntrySpec spec)
 {
-  QuoScenario *scenario = quo_document_scenario (document);
-  g_autofree char *own_path = g_strconcat (path, "/", key->name, NULL);
-  gboolean is_fifo = g_str_equal (key->name, "fifo");
-  g_autofree char *own_title = is_fifo ? g_strdup (_ ("FIFO delivery")) : quo_title_of (key->name);
-  g_autofree char *title = parent != NULL ? g_strdup_printf ("%s: %s", parent, own_title)
-                                          : g_strdup (own_title);
-  g_auto (GStrv) choices = choices_at (scenario, key);
-  QuoEntrySpec spec = {
-    .path = own_path,
-    .title = title,
-    .help = key->summary,
-    .form = key->form,
-    .choices = (const char *const *) choices,
-    .edit = is_fifo ? edit_fifo : NULL,
-    .read = is_fifo ? read_fifo : NULL,
-  };
+  g_auto (GStrv) choices = choices_at (quo_form_section_scenario (self), key);
 
+  spec.help = key->summary;
+  spec.form = key->form;
+  spec.choices = (const char *const *) choices;
+  if (g_str_equal (key->name, "fifo"))
+    {
+      spec.title = _ ("FIFO delivery");
+      spec.edit = edit_fifo;
+      spec.read = read_fifo;
+    }
+  if (g_strcmp0 (key->form->id, "distribution") == 0)
+    quo_form_section_add (self, quo_distribution_field_new (self->document, &spec));
+  else
+    quo_form_section_add_field (self, &spec);
+}
+
+/* Adds the field of a value, or those of an object's members. */
+static void
+add_key (QuoFormSection *self, const QuoKey *key, QuoEntrySpec spec)
+{
   if (g_str_equal (key->name, "reorder"))
     return;
-  if (key->form->kind == QUO_FORM_OBJECT)
+  if (key->form->kind != QUO_FORM_OBJECT)
     {
-      for (const QuoKey *inner = key->form->keys; inner->name != NULL; inner++)
-        add_key (document, box, own_path, title, inner);
+      add_value (self, key, spec);
       return;
     }
+  for (const QuoKey *inner = key->form->keys; inner->name != NULL; inner++)
+    {
+      g_autofree char *path = g_strconcat (spec.path, "/", inner->name, NULL);
+      g_autofree char *name = quo_title_of (inner->name);
+      g_autofree char *title = g_strdup_printf ("%s: %s", spec.title, name);
 
-  GtkWidget *field = g_strcmp0 (key->form->id, "distribution") == 0
-                       ? quo_distribution_field_new (document, &spec)
-                       : quo_form_field_new (document, &spec);
+      add_key (self, inner, (QuoEntrySpec){ path, title, .is_brief = spec.is_brief });
+    }
+}
 
-  gtk_widget_add_css_class (field, "form-row");
-  gtk_box_append (GTK_BOX (box), field);
+/* Adds a brief field for the declared value at @path. Without a @title, its key names it. */
+void
+quo_form_section_add_key (QuoFormSection *self, const char *path, const char *title)
+{
+  const QuoKey *key = quo_scenario_key (quo_form_section_scenario (self), path);
+
+  g_return_if_fail (key != NULL);
+
+  g_autofree char *name = title != NULL ? g_strdup (title) : quo_title_of (key->name);
+
+  add_key (self, key, (QuoEntrySpec){ .path = path, .title = name, .is_brief = TRUE });
 }
 
 /**
- * quo_form_add_keys:
- * @box: takes a row for each member
+ * quo_form_section_add_keys:
+ * @self: takes a row for each member
  * @path: of an object; it need not be there yet
  * @hidden: (nullable): members that are left out
  */
 void
-quo_form_add_keys (QuoDocument *document,
-                   GtkWidget *box,
-                   const char *path,
-                   const char *const *hidden)
+quo_form_section_add_keys (QuoFormSection *self, const char *path, const char *const *hidden)
 {
-  QuoScenario *scenario = quo_document_scenario (document);
-  const QuoKey *keys = quo_scenario_keys (scenario, path);
+  const QuoKey *keys = quo_scenario_keys (quo_form_section_scenario (self), path);
 
   for (; keys != NULL && keys->name != NULL; keys++)
     if (hidden == NULL || !g_strv_contains (hidden, keys->name))
-      add_key (document, box, path, NULL, keys);
+      {
+        g_autofree char *own = g_strconcat (path, "/", keys->name, NULL);
+        g_autofree char *title = quo_title_of (keys->name);
+
+        add_key (self, keys, (QuoEntrySpec){ own, title });
+      }
 }

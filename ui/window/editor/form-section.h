@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* A card of a form: a title, buttons beside it, and rows that are made anew only when
- * other things stand there. A field that is typed into keeps the focus. */
+/* The rows of a part of a form. They are made when they first show, and anew only when other
+ * things stand there. A field that is typed into keeps the focus. */
 
 #include "window/editor/form-field.h"
 
@@ -13,45 +13,43 @@ G_DECLARE_FINAL_TYPE (QuoFormSection, quo_form_section, QUO, FORM_SECTION, GtkWi
 
 typedef struct
 {
-  const char *id;    /* by which the rows of the side panel find it */
-  const char *title; /* to be translated */
-  /* (transfer full): what the rows depend on, but for the values in them. */
-  char       *(*sign) (QuoScenario    *scenario,
-                       gconstpointer   data);
-  void        (*fill) (QuoFormSection *self,
-                       gconstpointer   data);
+  const char *id;    /* by which win.edit-part finds it, or NULL */
+  const char *title; /* its accessible name, to be translated */
+  /* (transfer full): what the rows depend on, but for the values in them. May be NULL. */
+  char *(*sign) (QuoScenario *scenario, gconstpointer data);
+  void (*fill) (QuoFormSection *self, gconstpointer data);
   gconstpointer data;
+  /* (transfer full): @scenario with the item that the fields edit, which the file may not list
+   * yet. May be NULL. */
+  QuoScenario *(*prepare) (QuoScenario *scenario, gconstpointer data, GError **error);
 } QuoSectionSpec;
 
-GtkWidget      *quo_form_section_new        (QuoDocument          *document,
-                                             const QuoSectionSpec *spec);
-void            quo_form_section_hide_title (QuoFormSection       *self);
-const char     *quo_form_section_id         (QuoFormSection       *self);
-QuoDocument    *quo_form_section_document   (QuoFormSection       *self);
-QuoScenario    *quo_form_section_scenario   (QuoFormSection       *self);
-QuoFormSection *quo_form_section_of         (GtkWidget            *widget);
-void            quo_form_section_add        (QuoFormSection       *self,
-                                             GtkWidget            *row);
-void            quo_form_section_add_field  (QuoFormSection       *self,
-                                             const QuoEntrySpec   *spec);
-void            quo_form_section_add_head   (QuoFormSection       *self,
-                                             GtkWidget            *control);
-GtkWidget      *quo_form_section_add_button (QuoFormSection       *self,
-                                             const char           *label,
-                                             GCallback             clicked);
-gboolean        quo_form_section_edit       (QuoFormSection       *self,
-                                             QuoScenario          *next,
-                                             GError               *error,
-                                             const char           *name);
+typedef void (*QuoFormRowFunc) (QuoFormSection *section, guint nth, gconstpointer data);
+typedef void (*QuoFormUpdate) (GtkWidget *widget, QuoDocument *document);
 
-/* Rows for the declared members of an object; @hidden: those left out, or NULL. */
-void         quo_form_add_keys           (QuoDocument          *document,
-                                          GtkWidget            *box,
-                                          const char           *path,
-                                          const char * const   *hidden);
-char       **quo_form_choices            (QuoScenario          *scenario,
-                                          const char           *key);
-GtkWidget   *quo_form_icon_button        (const char           *icon,
-                                          const char           *name);
+GtkWidget *quo_form_section_new (QuoDocument *document, const QuoSectionSpec *spec);
+const char *quo_form_section_id (QuoFormSection *self);
+QuoDocument *quo_form_section_document (QuoFormSection *self);
+QuoScenario *quo_form_section_scenario (QuoFormSection *self);
+QuoFormSection *quo_form_section_of (GtkWidget *widget);
+void quo_form_section_update (QuoFormSection *self);
+void quo_form_section_turn_to (QuoFormSection *self, guint nth);
+gboolean
+quo_form_section_edit (QuoFormSection *self, QuoScenario *next, GError *error, const char *name);
+
+/* For the function that fills a section. */
+GtkWidget *quo_form_section_add (QuoFormSection *self, GtkWidget *row);
+void quo_form_section_add_field (QuoFormSection *self, const QuoEntrySpec *spec);
+void quo_form_section_add_key (QuoFormSection *self, const char *path, const char *title);
+void quo_form_section_add_keys (QuoFormSection *self, const char *path, const char *const *hidden);
+GtkWidget *quo_form_section_add_button (QuoFormSection *self, const char *label, GCallback clicked);
+void quo_form_section_add_folded (QuoFormSection *self, const QuoSectionSpec *spec);
+void quo_form_section_add_page (QuoFormSection *self, guint n, guint n_per_page,
+                                QuoFormRowFunc add_row, gconstpointer data);
+
+QuoScenario *quo_form_prepare (GtkWidget *field, QuoDocument *document, GError **error);
+void quo_form_follow (GtkWidget *widget, QuoDocument *document, QuoFormUpdate update);
+char **quo_form_choices (QuoScenario *scenario, const char *key);
+GtkWidget *quo_form_icon_button (const char *icon, const char *name);
 
 G_END_DECLS
