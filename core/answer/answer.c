@@ -256,6 +256,37 @@ add_model (QuoAnswer *self, QuoRun *run, QuoModel model)
                          : NULL;
 }
 
+/* Whether the caller's verdicts have chosen another violation of the model of @finding. */
+static gboolean
+has_other_violation (const QuoAnswer *self, const QuoFinding *finding)
+{
+  const QuoVerdict *own = finding->verdict;
+  gboolean covers_history = own != NULL && finding->key == NULL && finding->nodes->len == 0;
+
+  if (self->verdicts == NULL || !covers_history || own->kind != QUO_VERDICT_VIOLATED)
+    return FALSE;
+  return quo_verdicts_n_violations (self->verdicts, own->model) > 0
+         && quo_verdicts_get (self->verdicts, own->model)->culprit != own->culprit;
+}
+
+/* Pictures draw the chosen violation, so the sentence and the cause must be about that one too. */
+static void
+add_shared (QuoAnswer *self, QuoRun *run, const QuoFinding *finding)
+{
+  if (!has_other_violation (self, finding))
+    {
+      quo_findings_add_copy (self->findings, finding);
+      return;
+    }
+
+  QuoFinding *chosen = add_model (self, run, finding->verdict->model);
+
+  g_assert (chosen != NULL);
+  chosen->expectation = finding->expectation;
+  chosen->is_expected = finding->is_expected;
+  chosen->is_required = finding->is_required;
+}
+
 /* An imported run has the verdict that "check" gives first. A trace promises no model, so only a
  * history fails, or names a model that it does not test. */
 static void
@@ -430,7 +461,7 @@ quo_answer_new (QuoRun *run, int model, QuoVerdicts *verdicts)
     add_imported (self, run, shared->workload);
   quo_each (const QuoFinding, finding, findings)
     if (verdict == NULL || finding->kind != &quo_kind_model || finding->is_required)
-      quo_findings_add_copy (self->findings, finding);
+      add_shared (self, run, finding);
   add_sum (self->findings, run);
   rank (self, verdict);
   self->cause = quo_findings_take_causes (self->findings, run, self->cause);

@@ -55,6 +55,23 @@ quo_document_forget_experiments (QuoDocument *self)
   quo_document_notify (self, QUO_DOCUMENT_ANSWER);
 }
 
+/* Returns the model whose verdict explains the main finding, or -1. An expectation about one key or
+ * client may be violated by another operation than the one that the whole history's verdict names. */
+static int
+find_explaining_model (QuoDocument *self)
+{
+  const QuoFinding *first = self->answer->main;
+
+  if (first->verdict == NULL)
+    return -1;
+
+  QuoModel model = first->verdict->model;
+  const QuoVerdict *whole = self->verdicts != NULL ? quo_verdicts_get (self->verdicts, model) : NULL;
+  gboolean is_partial = first->key != NULL || first->nodes->len > 0;
+
+  return is_partial && whole != NULL && whole->culprit != first->verdict->culprit ? -1 : (int) model;
+}
+
 /* Returns whether an experiment has added something that pictures show. */
 static gboolean
 replace_answer (QuoDocument *self)
@@ -62,10 +79,7 @@ replace_answer (QuoDocument *self)
   g_autoptr (QuoAnswer) old = self->answer;
 
   self->answer = quo_answer_new (self->run, quo_document_asked_model (self), self->verdicts);
-
-  const QuoFinding *first = self->answer->main;
-
-  self->answer_model = first->verdict != NULL ? (int) first->verdict->model : -1;
+  self->answer_model = find_explaining_model (self);
   return old != NULL
          && (old->recovery != self->answer->recovery || old->cause != self->answer->cause);
 }

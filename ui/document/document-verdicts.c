@@ -56,15 +56,18 @@ quo_document_has_chosen_violation (QuoDocument *self)
   return verdict != NULL && self->culprit != QUO_NO_OPERATION && verdict->culprit == self->culprit;
 }
 
-/* Returns the violation that a person chose, or else the first. Returns -1 if @verdicts does not
- * list them. */
+/* Returns the violation that a person chose. Otherwise a simulation keeps the reported one, whose
+ * cause the reruns seek, and an import begins with the first. Returns -1 if none is listed. */
 static int
 choose_violation (QuoDocument *self, QuoVerdicts *verdicts, QuoModel model)
 {
   guint n = quo_verdicts_n_violations (verdicts, model);
+  guint32 wanted = self->culprit;
 
+  if (n > 0 && wanted == QUO_NO_OPERATION && quo_run_scenario (self->run) != NULL)
+    wanted = quo_verdicts_get (verdicts, model)->culprit;
   for (guint i = 0; i < n; i++)
-    if (quo_verdicts_violation (verdicts, model, i)->culprit == self->culprit)
+    if (quo_verdicts_violation (verdicts, model, i)->culprit == wanted)
       return (int) i;
   return n > 0 ? 0 : -1;
 }

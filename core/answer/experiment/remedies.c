@@ -10,7 +10,7 @@
 #include "scenario/settings.h"
 #include "sim/scan.h"
 
-#define N_OTHER_SEEDS 5
+#define N_OTHER_SEEDS (QUO_REMEDY_N_SEEDS - 1)
 #define REMEDIES_MAX  2
 
 typedef struct

@@ -7,6 +7,9 @@
 
 G_BEGIN_DECLS
 
+/* A remedy must help with this many seeds, including that of the run. */
+#define QUO_REMEDY_N_SEEDS 6U
+
 GPtrArray *quo_run_find_remedies (QuoRun *run, QuoEffort effort, const volatile gint *is_cancelled);
 
 G_END_DECLS

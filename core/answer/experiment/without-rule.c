@@ -2,6 +2,7 @@
 
 #include "answer/experiment/without-rule.h"
 
+#include "answer/observe/grades.h"
 #include "answer/experiment/investigate.h"
 #include "base/each.h"
 #include "run/algorithm/bugs.h"
@@ -67,8 +68,9 @@ find_harm (QuoRun *buggy,
     = quo_run_investigate (buggy, QUO_DEPTH_RECOVERY, QUO_EFFORT_DEFAULT, is_cancelled);
   const QuoAnswer *with_rule
     = quo_run_investigate (restored, QUO_DEPTH_RECOVERY, QUO_EFFORT_DEFAULT, is_cancelled);
-  gboolean is_stuck = with_bug->facts[QUO_ASPECT_RECOVERY].grade >= QUO_GRADE_IMPAIRED
-                      && with_rule->facts[QUO_ASPECT_RECOVERY].grade == QUO_GRADE_GOOD;
+  gboolean is_stuck = quo_recovery_has_failed (with_bug->recovery)
+                      && !quo_recovery_has_failed (with_rule->recovery)
+                      && with_rule->facts[QUO_ASPECT_RECOVERY].grade != QUO_GRADE_UNKNOWN;
   QuoTime known_until = quo_run_is_cut_short (restored) ? quo_run_end (restored) : QUO_TIME_NEVER;
   const QuoFinding *first = NULL;
 

@@ -40,20 +40,29 @@ grade_availability (const QuoAnswer *self, gboolean is_tested)
                                                                            : QUO_GRADE_GOOD;
 }
 
+/* Whether the system is stuck or fails a probe. @recovery is NULL if it is untested. */
+gboolean
+quo_recovery_has_failed (const QuoRecovery *recovery)
+{
+  if (recovery == NULL || recovery->state == QUO_RECOVERY_UNKNOWN)
+    return FALSE;
+  return recovery->state == QUO_RECOVERY_STUCK || recovery->n_reads_served < recovery->n_reads
+         || recovery->n_writes_served < recovery->n_writes;
+}
+
 /* @recovery: NULL if it is untested */
 static QuoGrade
-grade_recovery (const QuoRecovery *recovery, const QuoSurveyTotals *observed)
+grade_recovery (const QuoRecovery *recovery, const QuoSurveyTotals *observed, QuoGrade consistency)
 {
   if (recovery != NULL && recovery->state == QUO_RECOVERY_UNKNOWN && recovery->work->len > 0)
     return QUO_GRADE_UNKNOWN;
   if (recovery == NULL || recovery->state == QUO_RECOVERY_UNKNOWN)
     return observed->has_open_work || observed->is_stopped ? QUO_GRADE_UNKNOWN : QUO_GRADE_GOOD;
-
-  gboolean has_failed_probe = recovery->n_reads_served < recovery->n_reads
-                              || recovery->n_writes_served < recovery->n_writes;
-
-  return recovery->state == QUO_RECOVERY_STUCK || has_failed_probe ? QUO_GRADE_IMPAIRED
-                                                                   : QUO_GRADE_GOOD;
+  /* Reads may agree on a wrong value, so they excuse differing replicas only if the data is right. */
+  quo_each (const QuoWork, work, recovery->work)
+    if (consistency == QUO_GRADE_WRONG && work->is_harmless && work->nodes->len > 0)
+      return QUO_GRADE_IMPAIRED;
+  return quo_recovery_has_failed (recovery) ? QUO_GRADE_IMPAIRED : QUO_GRADE_GOOD;
 }
 
 /* Sets the counts and the grades of an answer that has its result. */
@@ -70,7 +79,8 @@ quo_answer_grade (QuoAnswer *self, const QuoSurveyTotals *observed)
   self->service = is_tested ? self->recovery->service : observed->service;
   self->facts[QUO_ASPECT_CONSISTENCY].grade = grade_consistency (self);
   self->facts[QUO_ASPECT_AVAILABILITY].grade = grade_availability (self, is_tested);
-  self->facts[QUO_ASPECT_RECOVERY].grade = grade_recovery (self->recovery, observed);
+  self->facts[QUO_ASPECT_RECOVERY].grade
+    = grade_recovery (self->recovery, observed, self->facts[QUO_ASPECT_CONSISTENCY].grade);
   self->grade = at_least[self->result];
   for (guint i = 0; i < QUO_N_ASPECTS; i++)
     self->grade = MAX (self->grade, self->facts[i].grade);

@@ -6,6 +6,7 @@
 
 G_BEGIN_DECLS
 
+gboolean quo_recovery_has_failed (const QuoRecovery *recovery);
 void quo_answer_grade (QuoAnswer *self, const QuoSurveyTotals *observed);
 
 G_END_DECLS

@@ -3,6 +3,7 @@
 #include "answer/wording/headline.h"
 
 #include "answer/observe/forecasts.h"
+#include "answer/observe/grades.h"
 #include "answer/wording/availability-text.h"
 #include "answer/wording/check-text.h"
 #include "answer/wording/consistency-text.h"
@@ -269,8 +270,7 @@ choose_sentence (QuoAnswer *self, QuoRun *run)
     self->sentence = describe_service (self, run);
   if (self->sentence != NULL)
     return FALSE;
-  if (self->facts[QUO_ASPECT_RECOVERY].grade == QUO_GRADE_IMPAIRED && self->recovery != NULL
-      && (has_passed || is_unavailable))
+  if (quo_recovery_has_failed (self->recovery) && (has_passed || is_unavailable))
     {
       self->sentence = quo_recovery_describe_problem (self->recovery, run);
       return TRUE;

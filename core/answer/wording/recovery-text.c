@@ -2,6 +2,7 @@
 
 #include "answer/wording/recovery-text.h"
 
+#include "answer/observe/grades.h"
 #include "answer/observe/work.h"
 #include "answer/wording/lasting-faults.h"
 #include "base/each.h"
@@ -272,7 +273,7 @@ quo_answer_word_recovery (QuoAnswer *self, QuoRun *run, gboolean is_stated)
                  ? _ ("Unknown, because the run was cut short")
                  : _ ("Unknown, because continuing the run reached a limit"),
                _ ("unknown"));
-  else if (fact->grade == QUO_GRADE_IMPAIRED)
+  else if (quo_recovery_has_failed (self->recovery))
     word_impaired (fact, self->recovery, run, is_stated);
   else
     word_settled (fact, self->recovery, run,
