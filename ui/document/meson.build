@@ -23,6 +23,7 @@ document_sources = files (
   'player.c',
   'preview.c',
   'reading.c',
+  'remedy-preview.c',
   'run-jobs.c',
   'script-defaults.c',
   'script.c',

@@ -6,6 +6,7 @@ widget_lib = static_library (
   'checker-bar.c',
   'checker.c',
   'clock-text.c',
+  'diagram-view-align.c',
   'diagram-view-capture.c',
   'diagram-view-changes.c',
   'diagram-view-compare.c',

@@ -9,7 +9,6 @@
     <file preprocess="xml-stripblanks">panels/search-panel.ui</file>
     <file preprocess="xml-stripblanks">panels/seeds-panel.ui</file>
     <file preprocess="xml-stripblanks">preferences.ui</file>
-    <file preprocess="xml-stripblanks">results/results-page.ui</file>
     <file preprocess="xml-stripblanks">results/verdict-bar.ui</file>
     <file preprocess="xml-stripblanks">run/caption-popover.ui</file>
     <file preprocess="xml-stripblanks">run/program-dialog.ui</file>

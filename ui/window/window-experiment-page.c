@@ -12,6 +12,7 @@
 #include "widget/parts.h"
 #include "window/common/file-chooser.h"
 #include "window/common/shipped.h"
+#include "window/results/answer-panel.h"
 #include "window/start/recent-files.h"
 
 #include <glib/gi18n-lib.h>
@@ -39,6 +40,16 @@ visible_recording (QuoWindow *self)
   return quo_window_place (self) == QUO_PLACE_PAGE && quo_run_database (run, NULL) != NULL
            ? quo_run_evidence (run)
            : NULL;
+}
+
+/* On the page of a scenario, the number of runs is in the answer. */
+static guint
+count_runs (QuoWindow *self)
+{
+  if (quo_window_place (self) != QUO_PLACE_PAGE)
+    return quo_experiment_bar_n_runs (self->experiment_bar);
+  return quo_answer_panel_n_database_runs (
+    QUO_ANSWER_PANEL (quo_sidebar_panel (quo_run_page_sidebar (self->page), QUO_SIDEBAR_ANSWER)));
 }
 
 static char *
@@ -76,7 +87,7 @@ record (QuoWindow *self, QuoScenario *scenario)
   if (!quo_window_may_drop_experiment (self))
     return;
   quo_experiment_task_record (self->experiment, scenario,
-                              quo_experiment_bar_n_runs (self->experiment_bar));
+                              count_runs (self));
   show_experiment (self);
 }
 
@@ -336,7 +347,8 @@ quo_window_update_experiment (QuoWindow *self)
   quo_window_enable (self, "open-trial-scenario", status->scenario != NULL);
   quo_window_enable (self, "save-recording", status->recording != NULL);
   place_bar (self);
-  quo_experiment_bar_show (self->experiment_bar, text, label);
+  quo_experiment_bar_show (self->experiment_bar, text,
+                           quo_window_place (self) != QUO_PLACE_PAGE ? label : NULL);
   set_menu_item (self->experiment_menu, label);
 }
 

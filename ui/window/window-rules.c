@@ -4,7 +4,7 @@
 
 #include "document/stepping.h"
 #include "run/algorithm/bugs.h"
-#include "window/panels/search-panel.h"
+#include "window/results/answer-panel.h"
 #include "window/run/run-page-algorithm.h"
 #include "window/window-handlers.h"
 #include "window/window-private.h"
@@ -46,17 +46,6 @@ quo_window_on_show_rule_example (GSimpleAction *action, GVariant *parameter, gpo
   gtk_window_present (GTK_WINDOW (other));
 }
 
-static QuoSearchPanel *
-find_search_panel (GtkWidget *root)
-{
-  QuoSearchPanel *found = QUO_IS_SEARCH_PANEL (root) ? QUO_SEARCH_PANEL (root) : NULL;
-
-  for (GtkWidget *child = gtk_widget_get_first_child (root); child != NULL && found == NULL;
-       child = gtk_widget_get_next_sibling (child))
-    found = find_search_panel (child);
-  return found;
-}
-
 void
 quo_window_on_find_rule_example (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
@@ -68,7 +57,8 @@ quo_window_on_find_rule_example (GSimpleAction *action, GVariant *parameter, gpo
 
   g_autoptr (QuoScenario) scenario
     = quo_bug_prepare_search (quo_run_scenario (quo_document_run (self->document)), fault);
+  GtkWidget *answer = quo_sidebar_panel (quo_run_page_sidebar (self->page), QUO_SIDEBAR_ANSWER);
 
   quo_run_page_show_sidebar (self->page, QUO_SIDEBAR_ANSWER);
-  quo_search_panel_start (find_search_panel (GTK_WIDGET (self->page)), scenario);
+  quo_search_panel_start (quo_answer_panel_search (QUO_ANSWER_PANEL (answer)), scenario);
 }

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 diagram_sources += files (
+  'align.c',
   'arrange.c',
   'arrow-labels.c',
   'bands.c',

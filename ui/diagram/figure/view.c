@@ -7,6 +7,7 @@
 #include "base/each.h"
 #include "diagram/captions/captions.h"
 #include "diagram/classes-private.h"
+#include "diagram/figure/align.h"
 #include "diagram/figure/live.h"
 #include "diagram/figure/timeline.h"
 #include "diagram/figure/touch-ups.h"
@@ -35,6 +36,7 @@ typedef struct
   QuoFigureContent *figure;
   QuoPoint room; /* what @row was made for */
   QuoFigureRow *row;
+  QuoLaneMap *guide; /* of the figure with which @row is aligned, or NULL */
   QuoScene *scene;
   QuoScenario *edited; /* has later touch-ups than the run's scenario; or NULL */
   char *subtitle;      /* NULL if the pane shows no title */
@@ -89,6 +91,7 @@ figure_destroy (gpointer data)
 
   forget (self);
   g_clear_pointer (&self->edited, quo_scenario_unref);
+  g_clear_pointer (&self->guide, quo_lane_map_free);
   g_array_unref (self->kept);
   g_free (self);
 }
@@ -190,6 +193,8 @@ figure_prepare (gpointer data, const QuoView *view)
     shown.hidden |= QUO_FIGURE_NARRATION;
   self->figure = quo_figure_new_touched (self->run, &edits, self->metrics, &shown);
   self->subtitle = find_subtitle (self->run, view, !self->is_pinned);
+  if (self->guide != NULL)
+    quo_figure_add_guide_lanes (self->figure, self->guide);
 }
 
 /* A legend that is wider than the pane shows its end here. */
@@ -226,9 +231,11 @@ make_row (Pane *self, const QuoView *view, double scale)
       return;
     }
   self->top = quo_scene_get_height (self->headline);
-  self->row
-    = quo_figure_fit_row (self->figure, story->first, story->end,
-                          (QuoPoint){ self->room.x, fmaxf (self->room.y - (float) self->top, 1) });
+
+  QuoPoint room = { self->room.x, fmaxf (self->room.y - (float) self->top, 1) };
+
+  self->row = self->guide != NULL ? quo_figure_align_row (self->figure, self->guide, room)
+                                  : quo_figure_fit_row (self->figure, story->first, story->end, room);
   if (!self->figure->is_live)
     return;
   self->map = quo_figure_map_row (self->row);
@@ -508,6 +515,24 @@ quo_figure_view_keep (QuoDiagram *diagram, GArray *events)
 
   g_assert (self->figure == NULL);
   g_array_append_vals (self->kept, events->data, events->len);
+}
+
+/* Aligns @diagram with the latest layout of the live figure @guide, whose subjects it then draws
+ * too. Returns whether it must be prepared again. */
+gboolean
+quo_figure_view_set_guide (QuoDiagram *diagram, QuoDiagram *guide)
+{
+  Pane *self = pane_of (diagram);
+  const QuoLaneMap *map = pane_of (guide)->map;
+
+  if (map == NULL || (self->guide != NULL && self->guide->layout == map->layout))
+    return FALSE;
+  forget (self);
+  g_clear_pointer (&self->guide, quo_lane_map_free);
+  self->guide = quo_lane_map_transform (map, 1, 0, 0);
+  g_array_set_size (self->kept, 0);
+  quo_figure_pin_find_subjects (quo_figure_pin_of (map), quo_run_trace (self->run), self->kept);
+  return TRUE;
 }
 
 /* Returns the scenario of quo_diagram_arrange(), or NULL. */

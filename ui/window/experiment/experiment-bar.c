@@ -48,6 +48,17 @@ add_button (GtkWidget *box, const char *label, const char *action)
   return button;
 }
 
+/* Returns a spin button for the number of runs. */
+GtkWidget *
+quo_experiment_runs_field_new (void)
+{
+  GtkWidget *field = gtk_spin_button_new_with_range (1, QUO_EXPERIMENT_RUNS_MAX, 1);
+
+  gtk_spin_button_set_value (GTK_SPIN_BUTTON (field), RUNS_DEFAULT);
+  quo_set_name (field, _ ("Number of runs on real servers"));
+  return field;
+}
+
 static void
 quo_experiment_bar_class_init (QuoExperimentBarClass *klass)
 {
@@ -72,10 +83,7 @@ quo_experiment_bar_init (QuoExperimentBar *self)
 
   self->start = quo_box_add (box, gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 8));
   quo_box_add (self->start, quo_label_new (_ ("Runs"), "muted"));
-  self->n_runs
-    = quo_box_add (self->start, gtk_spin_button_new_with_range (1, QUO_EXPERIMENT_RUNS_MAX, 1));
-  gtk_spin_button_set_value (GTK_SPIN_BUTTON (self->n_runs), RUNS_DEFAULT);
-  quo_set_name (self->n_runs, _ ("Number of runs on real servers"));
+  self->n_runs = quo_box_add (self->start, quo_experiment_runs_field_new ());
   /* This button stays while it is disabled, so that a double click cannot land on Cancel. */
   self->try_button = quo_box_add (self->start, quo_button_new ("", "suggested-action"));
   gtk_actionable_set_action_name (GTK_ACTIONABLE (self->try_button), "win.try");

@@ -15,5 +15,6 @@ G_DECLARE_FINAL_TYPE (QuoExperimentBar, quo_experiment_bar, QUO, EXPERIMENT_BAR,
 QuoExperimentBar *quo_experiment_bar_new (QuoExperimentTask *task);
 void quo_experiment_bar_show (QuoExperimentBar *self, const char *text, const char *try_label);
 guint quo_experiment_bar_n_runs (QuoExperimentBar *self);
+GtkWidget *quo_experiment_runs_field_new (void);
 
 G_END_DECLS

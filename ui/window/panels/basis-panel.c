@@ -20,11 +20,10 @@ add_row (GtkGrid *grid, int *row, const char *name, char *value)
   if (text == NULL)
     return;
   label = quo_label_new (name, "muted");
-  gtk_widget_set_valign (label, GTK_ALIGN_START);
-  gtk_grid_attach (grid, label, 0, *row, 1, 1);
+  gtk_grid_attach (grid, label, 0, (*row)++, 1, 1);
   label = quo_paragraph_new (text, NULL);
-  gtk_label_set_width_chars (GTK_LABEL (label), 40);
-  gtk_grid_attach (grid, label, 1, (*row)++, 1, 1);
+  gtk_widget_set_margin_bottom (label, 6);
+  gtk_grid_attach (grid, label, 0, (*row)++, 1, 1);
 }
 
 /* The window has no control for the option --initial, so it names only the value. */
@@ -221,7 +220,7 @@ fill (GtkWidget *widget)
 GtkWidget *
 quo_basis_panel_new (QuoDocument *document)
 {
-  GtkWidget *self = g_object_new (GTK_TYPE_GRID, "column-spacing", 16, "row-spacing", 4, NULL);
+  GtkWidget *self = g_object_new (GTK_TYPE_GRID, NULL);
 
   g_object_set_data_full (G_OBJECT (self), "quo-document", g_object_ref (document), g_object_unref);
   g_signal_connect_object (document, "notify::verdicts", G_CALLBACK (fill), self,

@@ -139,7 +139,7 @@ add_choice (QuoConventionsBar *self, GtkWidget *row, QuoConvention convention)
   GtkWidget *group = gtk_box_new (GTK_ORIENTATION_VERTICAL, 2);
   GtkWidget *choice = gtk_drop_down_new_from_strings ((const char *const *) names);
 
-  quo_box_add (group, quo_label_new (_ (spec->title), "muted"));
+  quo_box_add (group, quo_paragraph_new (_ (spec->title), "muted"));
   self->choices[convention] = GTK_DROP_DOWN (quo_box_add (group, choice));
   quo_set_choice (self->choices[convention], _ (spec->title));
   gtk_widget_set_tooltip_text (choice, _ (spec->description));
@@ -184,8 +184,7 @@ quo_conventions_bar_new (QuoDocument *document)
   static const char *const signals[] = { "notify::run", "failed" };
   QuoConventionsBar *self
     = g_object_new (QUO_TYPE_CONVENTIONS_BAR, "orientation", GTK_ORIENTATION_VERTICAL,
-                    "margin-start", SPACING, "margin-end", SPACING, "margin-top", 2 * SPACING,
-                    "margin-bottom", SPACING / 2, NULL);
+                    "margin-top", SPACING, NULL);
 
   self->document = g_object_ref (document);
   for (guint i = 0; i < G_N_ELEMENTS (signals); i++)

@@ -286,6 +286,7 @@ quo_search_panel_new (QuoDocument *document)
   g_signal_connect_swapped (document, "notify::verdicts", G_CALLBACK (on_model), self);
   g_signal_connect_swapped (self->goal, "notify::selected", G_CALLBACK (on_goal), self);
   on_scenario (self);
+  on_model (self);
   return GTK_WIDGET (self);
 }
 

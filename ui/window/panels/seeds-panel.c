@@ -264,12 +264,16 @@ show_chips (QuoSeedsPanel *self)
 
       guint64 seed = quo_seeds_get (self->seeds, g_array_index (failed, guint, i))->seed;
       g_autofree char *number = g_strdup_printf ("%" G_GUINT64_FORMAT, seed);
-      g_autofree char *name = g_strdup_printf (_ ("Open failing seed %s"), number);
+      const QuoSeed *tried = quo_seeds_get (self->seeds, g_array_index (failed, guint, i));
+      gboolean is_anomalous = tried->result != QUO_TRIAL_FAILED;
+      g_autofree char *name = g_strdup_printf (
+        is_anomalous ? _ ("Open anomalous seed %s") : _ ("Open failing seed %s"), number);
 
       gtk_button_set_label (GTK_BUTTON (chip), number);
       quo_set_name (chip, name);
       gtk_widget_set_tooltip_text (chip, name);
       quo_set_index (chip, g_array_index (failed, guint, i));
+      quo_set_css_class (chip, "anomalous", is_anomalous);
       quo_set_css_class (chip, "shown", seed == shown);
     }
 }
@@ -356,7 +360,7 @@ update (QuoSeedsPanel *self)
   quo_set_css_class (GTK_WIDGET (self->headline), "tone-bad", n_failed > 0);
   gtk_widget_set_visible (self->failures, n_harmful > 0);
   gtk_widget_set_visible (GTK_WIDGET (self->measures), has_seeds);
-  gtk_label_set_text (self->heading, _ ("Other seeds"));
+  gtk_widget_set_visible (GTK_WIDGET (self->heading), has_seeds);
   gtk_label_set_text (self->headline, "");
   label = is_running
             ? g_strdup_printf (_ ("_Stop at %u of %u"), n,

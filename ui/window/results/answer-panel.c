@@ -2,159 +2,90 @@
 
 #include "window/results/answer-panel.h"
 
-#include "base/each.h"
-#include "document/investigation.h"
-#include "scenario/program.h"
-#include "widget/label-direction.h"
+#include "experiment/session.h"
 #include "widget/names.h"
-#include "widget/parts.h"
-#include "window/results/fact-label.h"
+#include "window/common/sidebar-parts.h"
+#include "window/experiment/experiment-bar.h"
+#include "window/panels/seeds-panel.h"
+#include "window/results/answer-parts.h"
+#include "window/results/cause-block.h"
+#include "window/results/earlier-runs.h"
+#include "window/results/fact-section.h"
+#include "window/results/remedy-block.h"
+#include "window/results/short-search.h"
 
 #include <glib/gi18n-lib.h>
 
-/* The facts come first. Rows are reused, so that a deeper answer takes away no focus or click. */
-enum
-{
-  ROW_CAUSE = QUO_N_ASPECTS,
-  ROW_FIRST_REMEDY
-};
-
-typedef struct
-{
-  GtkWidget *box;
-  GtkWidget *sign;
-  GtkWidget *title;
-  GtkWidget *text;
-  GtkWidget *button;
-} AnswerRow;
+#define SPACING 6
 
 struct _QuoAnswerPanel
 {
   GtkBox parent_instance;
 
+  GtkWidget *scroller;
+  GtkWidget *column;
+  GtkWidget *tests;
+  QuoSeedsPanel *seeds;
+  GtkWidget *search;
+  GtkWidget *database;
+  GtkWidget *try_button;
+  GtkWidget *n_runs;
+  GtkWidget *earlier;
+
   QuoDocument *document;
-  GArray *rows; /* AnswerRow */
-  GtkSizeGroup *titles;
+  int height; /* of @column in the latest frame */
 };
 
 G_DEFINE_FINAL_TYPE (QuoAnswerPanel, quo_answer_panel, GTK_TYPE_BOX)
 
-/* Returns the event of the first fault, or else that of the deciding step. */
-static guint32
-find_event (const QuoAnswerCause *cause)
-{
-  quo_each (const QuoCauseMember, member, cause->members)
-    if (member->event != QUO_NO_EVENT)
-      return member->event;
-  return cause->decision;
-}
-
 static void
-on_clicked (QuoAnswerPanel *self, GtkWidget *button)
+update (GtkWidget *widget)
 {
-  const QuoAnswer *answer = quo_document_answer (self->document);
-  guint row = quo_get_index (button);
+  QuoAnswerPanel *self = QUO_ANSWER_PANEL (widget);
+  QuoScenario *scenario = quo_document_scenario (self->document);
+  const QuoExperimentDatabase *database = scenario != NULL ? quo_experiment_database_of (scenario) : NULL;
+  g_autofree char *label = database != NULL ? g_strdup_printf (_ ("Try on %s"), database->name) : NULL;
 
-  if (row >= ROW_FIRST_REMEDY)
-    quo_document_try_remedy (self->document, row - ROW_FIRST_REMEDY);
-  else if (quo_document_can_request_cause (self->document))
-    quo_document_request_cause (self->document);
-  else if (answer != NULL && answer->cause != NULL)
-    gtk_widget_activate_action (button, "results.show-event", "u", find_event (answer->cause));
+  quo_answer_part_set_visible (self->tests, scenario != NULL);
+  quo_answer_part_set_visible (self->earlier, scenario != NULL);
+  quo_answer_part_set_visible (self->database, database != NULL);
+  quo_answer_part_set_text (self->try_button, label);
 }
 
+/* Returns the tool that has the focus, or NULL. */
+static GtkWidget *
+find_used_tool (QuoAnswerPanel *self)
+{
+  return quo_child_with_focus (self->earlier) != NULL ? self->earlier : quo_child_with_focus (self->tests);
+}
+
+/* The tools are at the bottom, where their results or a longer answer would push them out of sight. */
 static void
-add_row (QuoAnswerPanel *self)
+keep_tool_in_sight (GtkWidget *widget)
 {
-  AnswerRow row = { quo_box_add (GTK_WIDGET (self), gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 8)) };
+  QuoAnswerPanel *self = QUO_ANSWER_PANEL (widget);
+  GtkAdjustment *scroll = gtk_scrolled_window_get_vadjustment (GTK_SCROLLED_WINDOW (self->scroller));
+  graphene_rect_t box;
 
-  row.sign = quo_box_add (row.box, g_object_new (GTK_TYPE_LABEL, "width-chars", 2, NULL));
-  row.title = quo_box_add (row.box, quo_label_new ("", "muted"));
-  row.text = quo_box_add (row.box, quo_paragraph_new ("", NULL));
-  row.button = quo_box_add (row.box, gtk_button_new_with_label (""));
-  gtk_widget_add_css_class (row.sign, "fact-sign");
-  gtk_widget_set_valign (row.button, GTK_ALIGN_CENTER);
-  gtk_size_group_add_widget (self->titles, row.title);
-  quo_set_index (row.button, self->rows->len);
-  g_signal_connect_swapped (row.button, "clicked", G_CALLBACK (on_clicked), self);
-  g_array_append_val (self->rows, row);
-}
-
-/* A row without @text is hidden. @action is the label of its button, or NULL. */
-static const AnswerRow *
-set_row (QuoAnswerPanel *self, guint nth, const char *title, const char *text, const char *action)
-{
-  if (nth == self->rows->len)
-    add_row (self);
-
-  const AnswerRow *row = &g_array_index (self->rows, AnswerRow, nth);
-
-  if (action == NULL && gtk_widget_is_focus (row->button))
-    gtk_widget_child_focus (GTK_WIDGET (gtk_widget_get_root (row->button)), GTK_DIR_TAB_BACKWARD);
-  gtk_widget_set_visible (row->box, text != NULL);
-  gtk_widget_set_visible (row->button, action != NULL);
-  gtk_label_set_text (GTK_LABEL (row->title), text != NULL ? title : "");
-  quo_label_set_sentence (GTK_LABEL (row->text), text != NULL ? text : "");
-  if (action != NULL)
-    {
-      gtk_button_set_label (GTK_BUTTON (row->button), action);
-      quo_set_name (row->button, action);
-      quo_describe (row->button, text);
-    }
-  return row;
-}
-
-static void
-show_cause (QuoAnswerPanel *self, const QuoAnswer *answer)
-{
-  const char *text = NULL, *action = NULL;
-  gboolean is_harmful = answer != NULL && answer->grade >= QUO_GRADE_IMPAIRED;
-
-  if (is_harmful && quo_document_can_request_cause (self->document))
-    {
-      gboolean has_programs = quo_scenario_has_programs (quo_document_scenario (self->document));
-
-      text = has_programs ? _ ("Finding the cause runs your program several more times.")
-                          : _ ("Finding the cause repeats this large run several times.");
-      action = has_programs ? _ ("Rerun Program") : _ ("Find Cause");
-    }
-  else if (answer != NULL && answer->cause != NULL)
-    {
-      text = answer->cause->text;
-      action = find_event (answer->cause) != QUO_NO_EVENT ? _ ("Show Event") : NULL;
-    }
-  else if (is_harmful && quo_document_is_investigating (self->document))
-    text = _ ("Searching…");
-  set_row (self, ROW_CAUSE, _ ("Cause"), text, action);
-}
-
-static void
-update (QuoAnswerPanel *self)
-{
-  const QuoRemedy *remedy = NULL;
-  guint nth = ROW_FIRST_REMEDY;
-
-  if (!gtk_widget_get_mapped (GTK_WIDGET (self)))
+  if (gtk_widget_get_height (self->column) == self->height)
     return;
-  for (QuoAnswerAspect aspect = 0; aspect < QUO_N_ASPECTS; aspect++)
-    {
-      QuoShownFact fact = quo_shown_fact (self->document, aspect);
-      GtkWidget *sign = set_row (self, aspect, fact.title, fact.text, NULL)->sign;
+  self->height = gtk_widget_get_height (self->column);
 
-      gtk_label_set_text (GTK_LABEL (sign), fact.sign);
-      gtk_widget_set_css_classes (sign, (const char *[]){ "fact-sign", fact.tone, NULL });
-    }
-  show_cause (self, quo_document_answer (self->document));
-  for (; (remedy = quo_document_remedy (self->document, nth - ROW_FIRST_REMEDY)) != NULL; nth++)
-    {
-      /* TRANSLATORS: "Try R = 2, W = 2: bob reads 1, but the longest wait grows" */
-      g_autofree char *text = g_strdup_printf (_ ("Try %s: %s"), remedy->label, remedy->text);
+  GtkWidget *tool = find_used_tool (self);
 
-      gtk_widget_set_tooltip_text (set_row (self, nth, _ ("Remedy"), text, _ ("Try This"))->button,
-                                   remedy->arguments);
-    }
-  for (; nth < self->rows->len; nth++)
-    set_row (self, nth, NULL, NULL, NULL);
+  if (tool != NULL && gtk_widget_compute_bounds (tool, self->column, &box))
+    gtk_adjustment_clamp_page (scroll, box.origin.y, box.origin.y + box.size.height + SPACING);
+}
+
+/* A long translation must not widen the sidebar. */
+static void
+shorten_buttons (GtkWidget *root)
+{
+  if (GTK_IS_LABEL (root) && gtk_widget_get_ancestor (root, GTK_TYPE_BUTTON) != NULL)
+    gtk_label_set_ellipsize (GTK_LABEL (root), PANGO_ELLIPSIZE_END);
+  for (GtkWidget *child = gtk_widget_get_first_child (root);
+       child != NULL && !GTK_IS_POPOVER (root); child = gtk_widget_get_next_sibling (child))
+    shorten_buttons (child);
 }
 
 static void
@@ -162,9 +93,7 @@ quo_answer_panel_finalize (GObject *object)
 {
   QuoAnswerPanel *self = QUO_ANSWER_PANEL (object);
 
-  g_array_unref (self->rows);
-  g_object_unref (self->titles);
-  g_clear_object (&self->document);
+  g_object_unref (self->document);
   G_OBJECT_CLASS (quo_answer_panel_parent_class)->finalize (object);
 }
 
@@ -178,20 +107,75 @@ quo_answer_panel_class_init (QuoAnswerPanelClass *klass)
 static void
 quo_answer_panel_init (QuoAnswerPanel *self)
 {
-  self->rows = g_array_new (FALSE, FALSE, sizeof (AnswerRow));
-  self->titles = gtk_size_group_new (GTK_SIZE_GROUP_HORIZONTAL);
+  self->scroller = quo_box_add (GTK_WIDGET (self), quo_sidebar_column_new (&self->column));
+  quo_after_each_frame (GTK_WIDGET (self), keep_tool_in_sight);
 }
 
-/* The button of the cause activates "results.show-event". */
+static void
+add_database (QuoAnswerPanel *self)
+{
+  GtkWidget *row = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, SPACING);
+  GtkWidget *recorded = quo_answer_link_new (_ ("View Recorded Run"));
+
+  self->database = quo_box_add (self->tests, gtk_box_new (GTK_ORIENTATION_VERTICAL, SPACING));
+  self->try_button = quo_box_add (self->database, quo_answer_button_new (_ ("Try This")));
+  gtk_actionable_set_action_name (GTK_ACTIONABLE (self->try_button), "win.try");
+  quo_box_add (quo_box_add (self->database, row), quo_paragraph_new (_ ("Number of runs on real servers"), "muted"));
+  self->n_runs = quo_box_add (row, quo_experiment_runs_field_new ());
+  gtk_widget_set_valign (self->n_runs, GTK_ALIGN_CENTER);
+  gtk_actionable_set_action_name (GTK_ACTIONABLE (quo_box_add (self->database, recorded)), "win.view-recorded");
+  g_object_bind_property (recorded, "sensitive", recorded, "visible", G_BINDING_SYNC_CREATE);
+  quo_name_controls (row);
+}
+
+static void
+add_tests (QuoAnswerPanel *self)
+{
+  self->tests = quo_box_add (self->column, quo_sidebar_block_new ());
+  gtk_widget_set_vexpand (self->tests, TRUE);
+  quo_box_add (self->tests, quo_paragraph_new (_ ("Test further"), "strong"));
+  self->seeds = QUO_SEEDS_PANEL (quo_box_add (self->tests, g_object_new (QUO_TYPE_SEEDS_PANEL, NULL)));
+  quo_seeds_panel_set_document (self->seeds, self->document);
+  self->search = quo_box_add (self->tests, quo_search_panel_new (self->document));
+  shorten_buttons (self->tests);
+  add_database (self);
+  quo_short_search_add (self->tests, self->document);
+}
+
+/* The panel activates the actions of a #QuoAnswerCanvas. */
 GtkWidget *
 quo_answer_panel_new (QuoDocument *document)
 {
-  QuoAnswerPanel *self = g_object_new (QUO_TYPE_ANSWER_PANEL, "orientation",
-                                       GTK_ORIENTATION_VERTICAL, "spacing", 3, NULL);
+  QuoAnswerPanel *self = g_object_new (QUO_TYPE_ANSWER_PANEL, "orientation", GTK_ORIENTATION_VERTICAL, NULL);
 
   self->document = g_object_ref (document);
-  g_signal_connect_object (document, "notify::answer", G_CALLBACK (update), self,
-                           G_CONNECT_SWAPPED);
-  g_signal_connect_after (self, "map", G_CALLBACK (update), NULL);
+  for (QuoAnswerAspect aspect = 0; aspect < QUO_N_ASPECTS; aspect++)
+    quo_fact_section_add (self->column, document, aspect);
+  quo_cause_block_add (self->column, document);
+  quo_remedy_block_add (self->column, document);
+  add_tests (self);
+  self->earlier = quo_box_add (self->column, quo_sidebar_section_new (_ ("Compare with earlier runs"), FALSE));
+  quo_box_add (quo_sidebar_section_body (QUO_SIDEBAR_SECTION (self->earlier)), quo_earlier_runs_new (document));
+  quo_follow_answer (GTK_WIDGET (self), GTK_WIDGET (self), document, update);
   return GTK_WIDGET (self);
+}
+
+void
+quo_answer_panel_set_theme (QuoAnswerPanel *self, QuoThemeKind theme)
+{
+  quo_seeds_panel_set_theme (self->seeds, theme);
+}
+
+QuoSearchPanel *
+quo_answer_panel_search (QuoAnswerPanel *self)
+{
+  return QUO_SEARCH_PANEL (self->search);
+}
+
+/* Returns the number of runs on real servers, including one that was typed but not yet confirmed. */
+guint
+quo_answer_panel_n_database_runs (QuoAnswerPanel *self)
+{
+  gtk_spin_button_update (GTK_SPIN_BUTTON (self->n_runs));
+  return (guint) gtk_spin_button_get_value_as_int (GTK_SPIN_BUTTON (self->n_runs));
 }

@@ -4,9 +4,11 @@
 
 #include "answer/captions.h"
 #include "answer/observe/checks.h"
+#include "answer/wording/headline.h"
 #include "base/each.h"
 #include "check/explanation.h"
 #include "document/answer.h"
+#include "document/preview.h"
 #include "history/data-type.h"
 #include "run/exercised.h"
 #include "sim/display-names.h"
@@ -43,14 +45,14 @@ typedef struct
   gboolean is_main;
 } Item;
 
-/* In the order of the list. Models without a title have a row each. */
+/* In the order of the list. The members of a group without a title have a row each. */
 static const struct
 {
   const char *title;
   Kind kind;
   int first, last; /* models */
 } groups[] = {
-  { N_ ("Outcomes"), KIND_OUTCOME, -1, QUO_N_MODELS },
+  { NULL, KIND_OUTCOME, -1, QUO_N_MODELS },
   { NULL, KIND_MODEL, QUO_MODEL_STRICT_SERIALIZABLE, QUO_MODEL_SNAPSHOT_ISOLATION },
   { N_ ("Other isolation levels"), KIND_MODEL, QUO_MODEL_REPEATABLE_READ,
     QUO_MODEL_READ_UNCOMMITTED },
@@ -74,12 +76,13 @@ struct _QuoCheckList
 
   GtkListBox *list;
   QuoDocument *document;
+  QuoAnswerAspect aspect;
   GArray *items;
   gboolean is_pending;
   guint opened;      /* groups, a bit each */
   int selected;      /* model, or -1 */
-  int failure;       /* the item that the page explains instead of a model, or -1 */
-  gboolean is_fresh; /* the page explains the answer, because the user has chosen nothing else */
+  int failure;       /* the item that the canvas explains instead of a model, or -1 */
+  gboolean is_fresh; /* the canvas explains the answer, because the user has chosen nothing else */
 };
 
 G_DEFINE_FINAL_TYPE (QuoCheckList, quo_check_list, GTK_TYPE_BOX)
@@ -94,10 +97,11 @@ clear_item (gpointer data)
 static void
 add_item (QuoCheckList *self, Kind kind, const QuoFinding *finding, const char *name)
 {
+  /* An outcome is no check, and may be unwelcome, so it has no tick. */
   static const Mark marks[] = {
     [QUO_STANDING_HOLDS] = MARK_HOLDS,         [QUO_STANDING_VIOLATED] = MARK_VIOLATED,
     [QUO_STANDING_UNDECIDED] = MARK_UNDECIDED, [QUO_STANDING_UNEXERCISED] = MARK_NONE,
-    [QUO_STANDING_HARM] = MARK_VIOLATED,       [QUO_STANDING_OUTCOME] = MARK_HOLDS,
+    [QUO_STANDING_HARM] = MARK_VIOLATED,       [QUO_STANDING_OUTCOME] = MARK_NONE,
   };
   Item item = { kind,
                 marks[finding->standing],
@@ -136,20 +140,35 @@ matters_without_reads (const QuoAnswer *answer, const QuoVerdict *verdict)
   return verdict->kind == QUO_VERDICT_VIOLATED || !quo_verdict_needs_reads (verdict);
 }
 
-/* Lists the findings of the answer, and the models that the run can test. */
+/* Returns the fact under which @finding is listed. Consistency stands in for one that is missing. */
+static QuoAnswerAspect
+find_aspect (const QuoAnswer *answer, const QuoFinding *finding)
+{
+  QuoAnswerAspect aspect = QUO_ASPECT_CONSISTENCY;
+
+  if (quo_finding_is_about_service (finding))
+    aspect = QUO_ASPECT_AVAILABILITY;
+  else if (finding->kind->rank == QUO_CLASS_LIVENESS || finding->kind->rank == QUO_CLASS_PURPOSE)
+    aspect = QUO_ASPECT_RECOVERY;
+  return answer->facts[aspect].text != NULL ? aspect : QUO_ASPECT_CONSISTENCY;
+}
+
+/* Lists the findings of the fact, and the models that the run can test. */
 static void
 list_items (QuoCheckList *self, const QuoAnswer *answer)
 {
   QuoRun *run = quo_document_run (self->document);
   QuoVerdicts *verdicts = quo_document_verdicts (self->document);
   g_autoptr (GArray) models = quo_findings_new ();
-  gboolean has_models = verdicts != NULL && quo_history_operations (quo_run_history (run))->n > 0
+  gboolean has_models = self->aspect == QUO_ASPECT_CONSISTENCY && verdicts != NULL && quo_history_operations (quo_run_history (run))->n > 0
                         && !quo_checker_replaces_models (quo_run_history (run));
   gboolean lists_all = has_models && has_reads (quo_run_history (run));
 
   g_array_set_size (self->items, 0);
   quo_each (const QuoFinding, finding, answer->findings)
     {
+      if (find_aspect (answer, finding) != self->aspect)
+        continue;
       if (finding->expectation >= 0 && (guint) finding->expectation < quo_run_n_outcomes (run))
         {
           g_autofree char *name
@@ -214,7 +233,6 @@ add_group_row (QuoCheckList *self, guint group, Mark worst, guint n)
 {
   gboolean is_open = (self->opened >> group & 1) != 0;
   g_autofree char *state = worst == MARK_HOLDS && groups[group].kind != KIND_EXPECTATION
-                               && groups[group].kind != KIND_OUTCOME
                              ? g_strdup_printf (ngettext ("%u holds", "%u hold", n), n)
                              : g_strdup_printf ("%u %s", n, name_mark (groups[group].kind, worst));
   GtkWidget *row = add_row (self, GROUP_ROW | group, worst, _ (groups[group].title), state);
@@ -226,7 +244,7 @@ add_group_row (QuoCheckList *self, guint group, Mark worst, guint n)
   gtk_accessible_update_state (GTK_ACCESSIBLE (row), GTK_ACCESSIBLE_STATE_EXPANDED, is_open, -1);
 }
 
-/* A closed group still shows what the page explains, and the first outcome. */
+/* A closed group still shows what the canvas explains. */
 static void
 add_group (QuoCheckList *self, guint group)
 {
@@ -234,7 +252,6 @@ add_group (QuoCheckList *self, guint group)
   guint counts[MARK_VIOLATED + 1] = { 0 };
   Mark worst = MARK_NONE;
   gboolean is_open = groups[group].title == NULL || (self->opened >> group & 1) != 0;
-  gboolean lacks_row = groups[group].kind == KIND_OUTCOME;
 
   quo_each (const Item, item, items)
     if (is_in_group (item, group))
@@ -251,9 +268,8 @@ add_group (QuoCheckList *self, guint group)
                                ? (int) i == self->failure
                                : item->kind == KIND_MODEL && item->model == self->selected;
 
-      if (!is_in_group (item, group) || (!is_open && !is_selected && !lacks_row))
+      if (!is_in_group (item, group) || (!is_open && !is_selected))
         continue;
-      lacks_row = FALSE;
 
       GtkWidget *row
         = add_row (self, i, item->mark, item->name, name_mark (item->kind, item->mark));
@@ -293,7 +309,7 @@ fill (QuoCheckList *self)
   guint focused = focus != NULL ? quo_get_index (focus) : G_MAXUINT;
   const QuoAnswer *answer = quo_document_answer (self->document);
 
-  if (!gtk_widget_get_mapped (GTK_WIDGET (self)))
+  if (!gtk_widget_get_mapped (GTK_WIDGET (self)) || quo_document_is_previewing (self->document))
     return;
   /* Outdated rows keep their room, so that the buttons below stay under the pointer. */
   gtk_widget_set_opacity (GTK_WIDGET (self->list), answer == NULL ? 0 : 1);
@@ -352,24 +368,25 @@ on_activated (QuoCheckList *self, GtkListBoxRow *row)
     }
 
   Item item = g_array_index (self->items, Item, index);
+  gboolean is_asked = item.kind == KIND_MODEL && item.model == quo_document_asked_model (self->document);
 
-  if (item.model >= 0)
+  if (item.model >= 0 && !is_asked)
     {
       quo_document_set_model (self->document, (guint) item.model + 1);
       quo_document_explain (self->document);
-      gtk_widget_activate_action (GTK_WIDGET (self), "results.show-model", NULL);
+      gtk_widget_activate_action (GTK_WIDGET (self), "answer.show-model", NULL);
       choose (self, -1);
     }
-  else if (item.is_main
+  else if (item.is_main || is_asked
            || (item.kind == KIND_OUTCOME && quo_document_asked_model (self->document) >= 0))
     {
       quo_document_set_model (self->document, 0);
-      gtk_widget_activate_action (GTK_WIDGET (self), "results.show-answer", NULL);
+      gtk_widget_activate_action (GTK_WIDGET (self), "answer.show-answer", NULL);
       refresh (self);
     }
   else if (item.event != QUO_NO_EVENT)
     {
-      gtk_widget_activate_action (GTK_WIDGET (self), "results.show-event", "u", item.event);
+      gtk_widget_activate_action (GTK_WIDGET (self), "answer.show-event", "u", item.event);
       choose (self, (int) index);
     }
 }
@@ -400,13 +417,14 @@ quo_check_list_init (QuoCheckList *self)
   g_signal_connect_after (self, "map", G_CALLBACK (refresh), NULL);
 }
 
-/* A row activates "results.show-model", "results.show-answer" or "results.show-event". */
+/* A row activates "answer.show-model", "answer.show-answer" or "answer.show-event". */
 GtkWidget *
-quo_check_list_new (QuoDocument *document)
+quo_check_list_new (QuoDocument *document, QuoAnswerAspect aspect)
 {
   QuoCheckList *self = g_object_new (QUO_TYPE_CHECK_LIST, NULL);
 
   self->document = g_object_ref (document);
+  self->aspect = aspect;
   g_signal_connect_object (document, "notify::answer", G_CALLBACK (fill), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (document, "notify::model", G_CALLBACK (on_model), self,
                            G_CONNECT_SWAPPED);

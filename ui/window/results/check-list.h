@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Lists the models, invariants and expectations of a run, each once and in groups. */
+/* Lists the outcomes, models, invariants and expectations of one fact, each once and in groups. */
 
-#include "document/document.h"
+#include "document/answer.h"
 
 #include <gtk/gtk.h>
 
@@ -12,6 +12,6 @@ G_BEGIN_DECLS
 #define QUO_TYPE_CHECK_LIST (quo_check_list_get_type ())
 G_DECLARE_FINAL_TYPE (QuoCheckList, quo_check_list, QUO, CHECK_LIST, GtkBox)
 
-GtkWidget *quo_check_list_new (QuoDocument *document);
+GtkWidget *quo_check_list_new (QuoDocument *document, QuoAnswerAspect aspect);
 
 G_END_DECLS

@@ -7,6 +7,7 @@
 #include "diagram/lanes/marks.h"
 #include "document/investigation.h"
 #include "document/preview.h"
+#include "document/remedy-preview.h"
 #include "history/origin.h"
 #include "history/threads.h"
 #include "run/explanations.h"
@@ -40,9 +41,9 @@
 /* The font size of .verdict-title in a bar that is not compact. */
 #define TITLE_SCALE 1.12
 
-/* Results does not repeat the sentences, so the bar has more room there. */
+/* The sidebar does not repeat the sentences, so the bar has more room while the answer is open. */
 #define LINES            3
-#define LINES_ON_RESULTS 10
+#define LINES_EXPLAINING 10
 
 struct _QuoVerdictBar
 {
@@ -64,8 +65,9 @@ struct _QuoVerdictBar
   GtkWidget *button;
 
   QuoDocument *document;
+  QuoRemedyPreview *remedies;
   QuoVerdictSpeech speech;
-  gboolean is_on_results;
+  gboolean is_explaining;
   int arranged_width;
   guint arranged_serial; /* of the Pango context */
 };
@@ -82,7 +84,7 @@ is_in_headline (const QuoAnswer *answer, const char *text)
 }
 
 /* Returns the details of a check that the headline lacks. Beside a simulation, they are shown only
- * for a model or a violation that the user has chosen. */
+ * for a model that the user has chosen. */
 static char *
 describe_check (QuoVerdictBar *self, const QuoAnswer *answer)
 {
@@ -102,7 +104,7 @@ describe_check (QuoVerdictBar *self, const QuoAnswer *answer)
     = explanation != NULL && quo_finding_is_bad (first) ? explanation->summary : first->sentence;
 
   if (!quo_finding_is_check (first)
-      || (is_simulated && !self->is_on_results && !is_chosen && first != answer->asked))
+      || (is_simulated && first != answer->asked))
     return g_strdup ("");
   if (is_whole && first->standing == QUO_STANDING_HOLDS)
     {
@@ -172,18 +174,18 @@ show_result (QuoVerdictBar *self, const QuoAnswer *answer, gboolean has_doubts)
 static void
 show_cause (QuoVerdictBar *self, const QuoAnswer *answer)
 {
-  gboolean has_cause = answer != NULL && answer->cause != NULL && !self->is_on_results;
+  gboolean has_cause = answer != NULL && answer->cause != NULL && !self->is_explaining;
   g_autofree char *text
     = has_cause ? g_strdup_printf (_ ("Cause: %s"), answer->cause->brief) : g_strdup ("");
 
   quo_label_set_sentence (self->cause, text);
 }
 
-/* Results lists all remedies itself. */
+/* The button is for the remedy that is chosen in the sidebar. */
 static void
 show_remedy (QuoVerdictBar *self)
 {
-  const QuoRemedy *remedy = self->is_on_results ? NULL : quo_document_remedy (self->document, 0);
+  const QuoRemedy *remedy = quo_remedy_preview_remedy (self->remedies);
 
   if (remedy == NULL && gtk_widget_is_focus (self->try_button))
     gtk_widget_grab_focus (self->button);
@@ -351,8 +353,8 @@ limit_height (QuoVerdictBar *self)
                                is_held ? gtk_widget_get_height (self->column) : -1);
   if (is_dragging)
     return;
-  gtk_label_set_lines (self->title, self->is_on_results ? LINES_ON_RESULTS : LINES);
-  gtk_label_set_lines (self->sentence, self->is_on_results ? LINES_ON_RESULTS : LINES);
+  gtk_label_set_lines (self->title, self->is_explaining ? LINES_EXPLAINING : LINES);
+  gtk_label_set_lines (self->sentence, self->is_explaining ? LINES_EXPLAINING : LINES);
   gtk_widget_set_visible (GTK_WIDGET (self->sentence),
                           *gtk_label_get_text (self->sentence) != '\0');
 }
@@ -398,15 +400,20 @@ on_preview (QuoVerdictBar *self)
 static void
 on_try (QuoVerdictBar *self)
 {
-  quo_document_try_remedy (self->document, 0);
+  quo_document_try_remedy (self->document, quo_remedy_preview_choice (self->remedies));
 }
 
-/* A user's program is rerun only by the button on Results that says so. */
+/* A user's program is rerun only by the button in the sidebar that says so. */
 static void
-on_switch_page (QuoVerdictBar *self)
+on_toggled (QuoVerdictBar *self)
 {
-  gboolean asks_why = !self->is_on_results;
+  gboolean asks_why = gtk_toggle_button_get_active (GTK_TOGGLE_BUTTON (self->button));
 
+  if (asks_why == self->is_explaining)
+    return;
+  /* Otherwise the sidebar would turn to the finding that the answer has selected. */
+  if (!asks_why)
+    quo_document_select (self->document, 0);
   gtk_widget_activate_action (GTK_WIDGET (self), "win.page", "s",
                               asks_why ? "results" : "simulation");
   if (asks_why && !quo_scenario_has_programs (quo_document_scenario (self->document)))
@@ -421,6 +428,7 @@ quo_verdict_bar_dispose (GObject *object)
   if (self->document != NULL)
     g_signal_handlers_disconnect_by_data (self->document, self);
   quo_verdict_speech_clear (&self->speech);
+  g_clear_object (&self->remedies);
   g_clear_object (&self->document);
   g_clear_pointer (&self->row, gtk_widget_unparent);
   G_OBJECT_CLASS (quo_verdict_bar_parent_class)->dispose (object);
@@ -460,10 +468,11 @@ quo_verdict_bar_init (QuoVerdictBar *self)
   /* Otherwise the label would ask for the width of a single line. */
   gtk_widget_set_layout_manager (self->try_button, g_object_new (QUO_TYPE_WRAP_LAYOUT, NULL));
   quo_set_name (self->try_button, _ ("Try This"));
+  quo_set_name (self->button, _ ("Show Why"));
   quo_wrap_tooltip (GTK_WIDGET (self));
   quo_after_each_frame (GTK_WIDGET (self), follow_width);
   g_signal_connect_swapped (self->try_button, "clicked", G_CALLBACK (on_try), self);
-  g_signal_connect_swapped (self->button, "clicked", G_CALLBACK (on_switch_page), self);
+  g_signal_connect_swapped (self->button, "toggled", G_CALLBACK (on_toggled), self);
   g_signal_connect_swapped (self->button, "notify::has-focus", G_CALLBACK (describe_button), self);
 }
 
@@ -481,19 +490,18 @@ quo_verdict_bar_new (QuoDocument *document)
                                 GTK_WIDGET (self->note));
     }
   g_signal_connect_swapped (document, "preview", G_CALLBACK (on_preview), self);
-  g_signal_connect_swapped (document, "notify::answer", G_CALLBACK (update), self);
-  quo_verdict_bar_set_on_results (self, FALSE);
+  /* This signal also follows each change of the answer. */
+  self->remedies = quo_remedy_preview_of (document);
+  g_signal_connect_object (self->remedies, "changed", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
+  quo_verdict_bar_set_explaining (self, FALSE);
   return GTK_WIDGET (self);
 }
 
-/* On the Results page, the button leads to the simulation. */
+/* Show Why is pressed while the answer is open. */
 void
-quo_verdict_bar_set_on_results (QuoVerdictBar *self, gboolean is_on_results)
+quo_verdict_bar_set_explaining (QuoVerdictBar *self, gboolean is_explaining)
 {
-  const char *label = is_on_results ? _ ("Show in Simulation") : _ ("Show Why");
-
-  self->is_on_results = is_on_results;
-  gtk_button_set_label (GTK_BUTTON (self->button), label);
-  quo_set_name (self->button, label);
+  self->is_explaining = is_explaining;
+  gtk_toggle_button_set_active (GTK_TOGGLE_BUTTON (self->button), is_explaining);
   update (self);
 }

@@ -14,6 +14,6 @@ G_BEGIN_DECLS
 G_DECLARE_FINAL_TYPE (QuoVerdictBar, quo_verdict_bar, QUO, VERDICT_BAR, GtkWidget)
 
 GtkWidget *quo_verdict_bar_new (QuoDocument *document);
-void quo_verdict_bar_set_on_results (QuoVerdictBar *self, gboolean is_on_results);
+void quo_verdict_bar_set_explaining (QuoVerdictBar *self, gboolean is_explaining);
 
 G_END_DECLS

@@ -240,7 +240,6 @@ on_comparing (QuoRunPage *self)
 {
   quo_run_page_set_layout (self, QUO_LAYOUT_SCENARIO);
   quo_run_page_hide_text (self);
-  quo_run_page_leave_answer (self);
   quo_run_page_set_pane_visible (self, self->left, TRUE);
   quo_run_page_set_pane_visible (self, self->right, TRUE);
 }

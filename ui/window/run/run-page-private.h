@@ -3,6 +3,7 @@
 
 #include "window/run/run-page.h"
 
+#include "window/results/answer-canvas.h"
 #include "window/results/verdict-bar.h"
 #include "window/run/runs-strip.h"
 
@@ -27,6 +28,8 @@ struct _QuoRunPage
   GtkWidget *verdict_box;
   GtkWidget *verdict;
   gboolean is_explaining; /* the answer is open */
+  QuoAnswerCanvas *answer; /* NULL until the answer is opened */
+  gboolean was_sidebar_asked; /* before the answer was opened */
   gboolean is_narrating; /* Investigate shows the narration */
   GtkWidget *play_head; /* above and below the panes, while they run freely in Learn */
   GtkWidget *play_foot;
@@ -74,6 +77,7 @@ struct _QuoRunPage
 
 void quo_run_page_init_answer (QuoRunPage *self);
 void quo_run_page_update_answer (QuoRunPage *self);
+QuoPane *quo_run_page_answer_pane (QuoRunPage *self);
 void quo_run_page_init_sidebar (QuoRunPage *self);
 void quo_run_page_fit_sidebar (QuoRunPage *self);
 void quo_run_page_place_sidebar (QuoRunPage *self);

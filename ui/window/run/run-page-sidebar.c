@@ -131,11 +131,11 @@ is_preferred (QuoRunPage *self)
 static int
 measure_page (QuoRunPage *self)
 {
-  int width = self->sides_width;
+  int width = self->sides_width, height = 0;
 
   if (width == 0)
     gtk_window_get_default_size (GTK_WINDOW (gtk_widget_get_root (GTK_WIDGET (self))), &width,
-                                 NULL);
+                                 &height);
   return width;
 }
 

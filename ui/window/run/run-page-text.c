@@ -18,7 +18,8 @@ gboolean
 quo_run_page_shows_text (QuoRunPage *self)
 {
   g_return_val_if_fail (QUO_IS_RUN_PAGE (self), FALSE);
-  return !gtk_widget_get_visible (GTK_WIDGET (self->split));
+  return !gtk_widget_get_visible (GTK_WIDGET (self->split))
+         && (self->answer == NULL || !gtk_widget_get_visible (GTK_WIDGET (self->answer)));
 }
 
 void

@@ -367,6 +367,8 @@ quo_run_page_set_theme (QuoRunPage *self, QuoThemeKind theme)
   quo_learn_page_set_theme (self->learn_page, theme);
   quo_pane_set_theme (self->left, theme);
   quo_pane_set_theme (self->right, theme);
+  if (self->answer != NULL)
+    quo_answer_canvas_set_theme (self->answer, theme);
   quo_sidebar_set_theme (self->sidebar, theme);
   quo_timeline_bar_set_theme (self->transport, theme);
 }
@@ -394,6 +396,8 @@ quo_run_page_active_pane (QuoRunPage *self)
 {
   g_return_val_if_fail (QUO_IS_RUN_PAGE (self), NULL);
 
+  if (quo_run_page_answer_pane (self) != NULL)
+    return quo_run_page_answer_pane (self);
   if (gtk_widget_get_visible (GTK_WIDGET (self->active)))
     return self->active;
   return self->active == self->left ? self->right : self->left;
@@ -439,6 +443,17 @@ quo_run_page_transport (QuoRunPage *self)
   return self->transport;
 }
 
+/* The answer's only pane shows every view that is asked for. */
+static gboolean
+show_in_answer (QuoRunPage *self, const char *view)
+{
+  QuoPane *pane = quo_run_page_answer_pane (self);
+
+  if (pane != NULL)
+    quo_pane_set_view (pane, view);
+  return pane != NULL;
+}
+
 static gboolean
 is_in_sight (QuoRunPage *self, const char *view)
 {
@@ -474,7 +489,7 @@ quo_run_page_show_view (QuoRunPage *self, const char *view)
 {
   g_return_if_fail (QUO_IS_RUN_PAGE (self));
 
-  if (view == NULL || is_in_sight (self, view))
+  if (view == NULL || show_in_answer (self, view) || is_in_sight (self, view))
     return;
   /* In a lesson or a narrow window, the only pane shows every view that is asked for. */
   if ((self->layout == QUO_LAYOUT_LEARN || self->crowded != NULL)
@@ -498,7 +513,7 @@ quo_run_page_show_beside (QuoRunPage *self, const char *view)
 
   QuoPane *other = quo_run_page_active_pane (self) == self->left ? self->right : self->left;
 
-  if (is_in_sight (self, view))
+  if (show_in_answer (self, view) || is_in_sight (self, view))
     return;
   if (other == self->crowded)
     other = quo_run_page_active_pane (self);

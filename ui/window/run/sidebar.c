@@ -141,6 +141,8 @@ quo_sidebar_set_theme (QuoSidebar *self, QuoThemeKind theme)
   self->theme = theme;
   if (self->panels[QUO_SIDEBAR_SELECTION] != NULL)
     quo_selection_panel_set_theme (self->panels[QUO_SIDEBAR_SELECTION], theme);
+  if (self->panels[QUO_SIDEBAR_ANSWER] != NULL)
+    quo_answer_panel_set_theme (QUO_ANSWER_PANEL (self->panels[QUO_SIDEBAR_ANSWER]), theme);
 }
 
 /* Tells the heading whether the scenario's text covers the canvas. */
