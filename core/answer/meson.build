@@ -14,6 +14,7 @@ answer_lib = static_library (
   'caveats.c',
   'finding.c',
   'problems.c',
+  'reason.c',
   'violation-alerts.c',
   'warnings.c',
   'why.c',

@@ -6,7 +6,6 @@
 #include "document/selector.h"
 #include "run/index.h"
 #include "sim/flights.h"
-#include "sim/meaning.h"
 #include "sim/misses.h"
 #include "json/members.h"
 
@@ -114,34 +113,6 @@ quo_document_add (QuoDocument *self, JsonObject *action, GError **error)
   quo_document_apply (self, added.scenario, added.run, added.name);
   quo_document_reveal (self, added.settled);
   return TRUE;
-}
-
-/* Appends the static ids of the actions for the participant @lane, the most typical first. */
-void
-quo_lane_list_actions (QuoScenario *scenario, guint lane, GPtrArray *ids)
-{
-  static const char *const faults[] = { "crash", "restart", "pause", "resume", "isolate", "skew" };
-  const QuoDeclaration *declaration = &quo_scenario_protocol (scenario)->declaration;
-  gboolean is_node = lane < quo_scenario_n_nodes (scenario);
-  int n_first = 0;
-
-  for (guint op = 0; op < QUO_N_OPS; op++)
-    if ((declaration->ops & QUO_TAKES (op)) != 0)
-      g_ptr_array_insert (ids, op == QUO_OP_WRITE ? 0 : -1, (gpointer) quo_op_names[op]);
-  if (!is_node)
-    return;
-  if (declaration->timers != NULL && declaration->timers[0].id != NULL)
-    g_ptr_array_insert (ids,
-                        quo_declaration_is_about (declaration,
-                                                  QUO_ABOUT_LEADER | QUO_ABOUT_FAILURES)
-                          ? 0
-                          : -1,
-                        (gpointer) "fire");
-  for (const QuoCommandSpec *each = declaration->commands; each != NULL && each->id != NULL; each++)
-    g_ptr_array_insert (ids, each->is_unsafe || quo_command_is_for_leader (each) ? -1 : n_first++,
-                        (gpointer) each->id);
-  for (guint i = 0; i < G_N_ELEMENTS (faults); i++)
-    g_ptr_array_add (ids, (gpointer) faults[i]);
 }
 
 /* Returns the command with which @lane sends to the node in its field "to", or NULL. */
@@ -256,24 +227,16 @@ quo_script_drop_of (QuoRun *run, guint32 event)
   return -1;
 }
 
-/* Returns the first action of @lane that is possible at @time, or NULL if it offers none. */
-JsonObject *
-quo_lane_default_action (QuoDocument *document, guint lane, QuoTime time)
+/* Returns the command that a node is most likely to be given next, or NULL if none is usual. */
+const char *
+quo_lane_usual_command (QuoScenario *scenario)
 {
-  QuoScenario *scenario = quo_document_scenario (document);
-  g_autoptr (GPtrArray) ids = g_ptr_array_new ();
+  const char *last = last_command (scenario), *usual = NULL;
 
-  quo_lane_list_actions (scenario, lane, ids);
-  if (lane < quo_scenario_n_nodes (scenario) && last_command (scenario) != NULL)
-    g_ptr_array_insert (ids, 0, (gpointer) last_command (scenario));
-  for (guint i = 0; i < ids->len; i++)
-    {
-      g_autoptr (JsonObject) action = quo_lane_action_new (document, lane, time, ids->pdata[i]);
-      g_auto (QuoAddition) added = { 0 };
-
-      if (i + 1 == ids->len
-          || quo_addition_init (&added, scenario, quo_document_run (document), action, NULL, NULL))
-        return g_steal_pointer (&action);
-    }
-  return NULL;
+  for (const QuoCommandSpec *each = quo_scenario_protocol (scenario)->declaration.commands;
+       each != NULL && each->id != NULL; each++)
+    if (!each->is_unsafe && !quo_command_is_for_leader (each)
+        && (usual == NULL || g_strcmp0 (each->id, last) == 0))
+      usual = each->id;
+  return usual;
 }

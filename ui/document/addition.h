@@ -26,11 +26,10 @@ void quo_addition_clear (QuoAddition *self);
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (QuoAddition, quo_addition_clear)
 
-void quo_lane_list_actions (QuoScenario *scenario, guint lane, GPtrArray *ids);
+const char *quo_lane_usual_command (QuoScenario *scenario);
 const char *quo_lane_send_command (QuoScenario *scenario, guint lane);
 gboolean quo_lane_adds_local_event (QuoScenario *scenario, guint lane);
 JsonObject *quo_lane_action_new (QuoDocument *document, guint lane, QuoTime time, const char *id);
-JsonObject *quo_lane_default_action (QuoDocument *document, guint lane, QuoTime time);
 JsonObject *quo_lane_request_new (QuoDocument *document,
                                   guint client,
                                   guint node,

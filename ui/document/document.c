@@ -5,7 +5,7 @@
 #include "document/detour.h"
 #include "document/document-private.h"
 #include "document/reading.h"
-#include "document/script.h"
+#include "document/selected-action.h"
 #include "history/reader.h"
 #include "record/record.h"
 #include "scenario/program.h"
@@ -47,71 +47,6 @@ quo_document_notify (QuoDocument *self, guint property)
     g_object_notify_by_pspec (G_OBJECT (self), quo_document_props[QUO_DOCUMENT_ANSWER]);
 }
 
-/* Returns the next event of @trace that is like @old: from the script action @action, or else at the
- * same time. The messages of a broadcast differ only in their recipients. */
-static guint32
-next_alike (QuoTrace *trace, guint32 from, const QuoEvent *old, int action)
-{
-  guint32 end = action >= 0 ? quo_trace_length (trace) : quo_trace_find (trace, old->time);
-  QuoEvent event;
-
-  for (guint32 i = MAX (from, action >= 0 ? 0 : quo_trace_find (trace, old->time - 1)); i < end; i++)
-    if (quo_trace_kind (trace, i) == old->kind && quo_trace_node (trace, i) == old->node
-        && (action < 0 || quo_script_action_of (trace, i) == action))
-      {
-        quo_trace_read (trace, i, &event);
-        if (event.what == old->what && (old->kind != QUO_EVENT_SEND || event.to == old->to))
-          return i;
-      }
-  return QUO_NO_EVENT;
-}
-
-/* Returns what @thing is in the new run, or 0. @is_moved: a gesture has changed only times. */
-static guint64
-kept_selection (QuoTrace *before, QuoTrace *after, guint64 thing, gboolean is_moved)
-{
-  QuoThing kind = quo_thing_kind (thing);
-  guint32 event = (guint32) thing;
-  guint n_participants
-    = after != NULL ? quo_trace_n_nodes (after) + quo_trace_n_clients (after) : 0;
-
-  if (kind == QUO_THING_ACTION)
-    return is_moved ? thing : 0;
-  if (kind == QUO_THING_PARTICIPANT)
-    return quo_thing_index (thing) < n_participants ? thing : 0;
-  if (kind == QUO_THING_LINK)
-    return MAX (quo_thing_link_from (thing), quo_thing_link_to (thing)) < n_participants
-             ? thing
-             : 0;
-  if (kind != QUO_THING_EVENT)
-    return thing;
-  if (before == NULL || after == NULL || event >= quo_trace_length (before))
-    return 0;
-
-  int action = is_moved ? quo_script_action_of (before, event) : -1;
-  QuoEvent old;
-
-  quo_trace_read (before, event, &old);
-
-  guint32 kept = next_alike (after, 0, &old, action);
-
-  for (guint32 i = next_alike (before, 0, &old, action); i < event && kept != QUO_NO_EVENT;
-       i = next_alike (before, i + 1, &old, action))
-    kept = next_alike (after, kept + 1, &old, action);
-  return kept != QUO_NO_EVENT ? quo_thing_id (QUO_THING_EVENT, kept) : 0;
-}
-
-static gboolean
-has_same_actions (QuoScenario *one, QuoScenario *other)
-{
-  guint n = quo_scenario_n_actions (one), i = 0;
-
-  while (i < n && n == quo_scenario_n_actions (other)
-         && g_str_equal (quo_scenario_action_id (one, i), quo_scenario_action_id (other, i)))
-    i++;
-  return i == n;
-}
-
 /* A recorded run of a program is opened to see why the program failed. */
 static void
 go_to_recorded_failure (QuoDocument *self)
@@ -130,12 +65,8 @@ go_to_recorded_failure (QuoDocument *self)
 void
 quo_document_show_run (QuoDocument *self, QuoRun *run)
 {
-  QuoTrace *before = self->run != NULL ? quo_run_trace (self->run) : NULL;
-  gboolean is_moved = self->preview.original != NULL
-                      && has_same_actions (quo_run_scenario (self->run), quo_run_scenario (run));
-  guint64 first = kept_selection (before, quo_run_trace (run), self->selection, is_moved);
-  guint64 second
-    = kept_selection (before, quo_run_trace (run), self->second_selection, is_moved);
+  guint64 second = quo_document_carry_over (self, run, self->second_selection);
+  guint64 first = quo_document_carry_over (self, run, self->selection);
   /* Lives until every widget shows the new one. */
   g_autoptr (QuoRun) old = g_steal_pointer (&self->run);
 
@@ -596,6 +527,7 @@ quo_document_class_init (QuoDocumentClass *klass)
 static void
 on_content (QuoDocument *self)
 {
+  quo_document_follow_script (self);
   quo_document_notify (self, QUO_DOCUMENT_SCENARIO);
 }
 

@@ -29,6 +29,7 @@ document_sources = files (
   'script.c',
   'search-job.c',
   'seeds.c',
+  'selected-action.c',
   'selector.c',
   'stepping.c',
   'storyline.c',

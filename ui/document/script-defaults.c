@@ -45,6 +45,23 @@ quo_action_keys (const QuoDeclaration *declaration, const char *id)
   return quo_find_command (declaration, id) != NULL ? quo_command_keys : NULL;
 }
 
+/* Whether the action @id takes the key or the field @name. */
+gboolean
+quo_action_has_key (const QuoDeclaration *declaration, const char *id, const char *name)
+{
+  const QuoCommandSpec *command = quo_find_command (declaration, id);
+  guint n_fields = command != NULL ? quo_columns_count (command->fields, QUO_MAX_COLUMNS) : 0;
+
+  for (const QuoKey *key = quo_action_keys (declaration, id); key != NULL && key->name != NULL;
+       key++)
+    if (g_str_equal (key->name, name))
+      return TRUE;
+  for (guint i = 0; i < n_fields; i++)
+    if (g_str_equal (command->fields[i].id, name))
+      return TRUE;
+  return FALSE;
+}
+
 /* Returns the selected message, or QUO_NO_EVENT. */
 guint32
 quo_document_selected_message (QuoDocument *self)
@@ -354,4 +371,37 @@ quo_action_complete_for (QuoDocument *self, JsonObject *action, guint64 thing)
       suggest_message (self, action, send);
     else
       suggest_key (&start, id, key);
+}
+
+/* Returns the node that @action is about, or 0 if it names none or several. */
+static guint64
+find_subject (QuoScenario *scenario, JsonObject *action)
+{
+  JsonNode *name
+    = json_object_get_member (action, json_object_has_member (action, "server") ? "server" : "node");
+  gboolean is_name = name != NULL && json_node_get_value_type (name) == G_TYPE_STRING;
+  int node = is_name ? quo_scenario_find (scenario, json_node_get_string (name)) : -1;
+
+  return node >= 0 ? quo_thing_id (QUO_THING_PARTICIPANT, (guint) node) : 0;
+}
+
+/* Makes @action one of the kind @id. It keeps the keys that both kinds have, and gets the rest. */
+void
+quo_action_convert (QuoDocument *self, JsonObject *action, const char *id)
+{
+  static const char *const own_values[] = { "transaction", "set-option", NULL };
+  QuoScenario *scenario = quo_document_scenario (self);
+  guint64 subject = find_subject (scenario, action);
+  g_autoptr (GList) keys = json_object_get_members (action);
+
+  for (GList *l = keys; l != NULL; l = l->next)
+    if (!quo_action_has_key (&quo_scenario_protocol (scenario)->declaration, id, l->data))
+      json_object_remove_member (action, l->data);
+  if (g_strv_contains (own_values, id)
+      || g_strv_contains (own_values, json_object_get_string_member (action, "do")))
+    json_object_remove_member (action, "value");
+  if (!json_object_has_member (action, "at"))
+    json_object_set_string_member (action, "at", "0s");
+  json_object_set_string_member (action, "do", id);
+  quo_action_complete_for (self, action, subject);
 }

@@ -34,6 +34,8 @@ int quo_script_action_of (QuoTrace *trace, guint32 event);
 /* script-defaults.c */
 void quo_action_complete (QuoDocument *self, JsonObject *action);
 const QuoKey *quo_action_keys (const QuoDeclaration *declaration, const char *id);
+gboolean quo_action_has_key (const QuoDeclaration *declaration, const char *id, const char *name);
+void quo_action_convert (QuoDocument *self, JsonObject *action, const char *id);
 guint32 quo_document_selected_message (QuoDocument *self);
 const QuoCommandSpec *quo_find_command (const QuoDeclaration *declaration, const char *id);
 gboolean quo_command_is_membership (const QuoCommandSpec *command);

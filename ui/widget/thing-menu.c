@@ -6,6 +6,7 @@
 #include "document/causality.h"
 #include "sim/describe.h"
 #include "sim/display-names.h"
+#include "sim/meaning.h"
 #include "widget/clock-text.h"
 #include "widget/names.h"
 
@@ -30,6 +31,8 @@ typedef struct
   const char *key; /* "node" or "client" */
   const char *name;
   const char *at;  /* NULL: at the time shown */
+  QuoDocument *document;
+  guint participant;
 } Subject;
 
 static JsonObject *
@@ -142,25 +145,41 @@ quo_action_title (const QuoDeclaration *declaration, const char *id)
   return g_steal_pointer (&words);
 }
 
+static JsonObject *
+suggest (const char *id, const Subject *subject)
+{
+  JsonObject *action
+    = g_strv_contains (quo_op_names, id) ? act_for (id, subject) : act_at (id, subject);
+
+  quo_action_complete_for (subject->document, action,
+                           quo_thing_id (QUO_THING_PARTICIPANT, subject->participant));
+  if (subject->at == NULL)
+    json_object_remove_member (action, "at");
+  return action;
+}
+
 static void
 add_question (GMenu *menu, const QuoDeclaration *declaration, const char *id, const Subject *subject)
 {
   g_autofree char *title = quo_action_title (declaration, id);
   g_autofree char *label = g_strdup_printf (_ ("%s…"), title);
 
-  /* The form takes the node from the selection, which a leader's command is only about. */
-  add (menu, label, "win.ask", subject != NULL ? act_at (id, subject) : act (id));
+  add (menu, label, "win.ask", subject != NULL ? suggest (id, subject) : act (id));
 }
 
-/* The membership commands share one item. */
+/* The membership commands share one item. @omitted may be NULL. */
 static void
-add_commands (GMenu *menu, const QuoDeclaration *declaration, const Subject *subject)
+add_commands (GMenu *menu,
+              const QuoDeclaration *declaration,
+              const Subject *subject,
+              const char *omitted)
 {
   gboolean has_membership = FALSE;
 
   for (const QuoCommandSpec *each = declaration->commands; each != NULL && each->id != NULL; each++)
     {
-      if (!has_membership || !quo_command_is_membership (each))
+      if (g_strcmp0 (each->id, omitted) != 0
+          && (!has_membership || !quo_command_is_membership (each)))
         add_question (menu, declaration, each->id, subject);
       has_membership |= quo_command_is_membership (each);
     }
@@ -176,6 +195,30 @@ takes (const QuoDeclaration *declaration, const char *id)
     return declaration->timers != NULL && declaration->timers[0].id != NULL;
   return !g_str_equal (id, "set-option")
          || (declaration->options != NULL && declaration->options[0].id != NULL);
+}
+
+/* Returns the ids of the actions that @id can be changed into, including itself. */
+GStrv
+quo_action_list_alternatives (const QuoDeclaration *declaration, const char *id)
+{
+  const QuoCommandSpec *command = quo_find_command (declaration, id);
+  g_autoptr (GStrvBuilder) ids = g_strv_builder_new ();
+  guint menu = G_MAXUINT;
+
+  for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
+    if (command == NULL && g_str_equal (kinds[i].id, id))
+      menu = kinds[i].menu;
+  for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
+    if (kinds[i].menu == menu && takes (declaration, kinds[i].id))
+      g_strv_builder_add (ids, kinds[i].id);
+  for (const QuoCommandSpec *each = declaration->commands; command != NULL && each->id != NULL;
+       each++)
+    if (quo_command_is_membership (each) == quo_command_is_membership (command)
+        && quo_command_is_for_leader (each) == quo_command_is_for_leader (command))
+      g_strv_builder_add (ids, each->id);
+  if (command == NULL && menu == G_MAXUINT)
+    g_strv_builder_add (ids, id);
+  return g_strv_builder_end (ids);
 }
 
 /* Returns a menu of every action that the protocol of the open scenario takes. */
@@ -199,31 +242,30 @@ quo_add_action_menu_new (QuoDocument *document)
       else if (g_menu_model_get_n_items (G_MENU_MODEL (items)) > 0)
         g_menu_append_submenu (rest, titles[part], G_MENU_MODEL (items));
     }
-  add_commands (commands, declaration, NULL);
+  add_commands (commands, declaration, NULL, NULL);
   add_section (menu, NULL, rest);
   add_section (menu, NULL, commands);
   return G_MENU_MODEL (menu);
 }
 
+/* Where a protocol takes writes, the operations other than reads and writes go to @rare. */
 static void
-add_operations (GMenu *menu, QuoRun *run, const Subject *subject)
+add_operations (GMenu *usual, GMenu *rare, const QuoDeclaration *declaration, const Subject *subject)
 {
-  guint ops = quo_trace_declaration (quo_run_trace (run))->ops;
-  GMenu *section = g_menu_new ();
-
-  if (ops & QUO_TAKES (QUO_OP_WRITE))
-    add (section, _ ("Send a _Write…"), "win.ask", act_for ("write", subject));
-  if (ops & QUO_TAKES (QUO_OP_READ))
-    add (section, _ ("Send a _Read…"), "win.ask", act_for ("read", subject));
-  add_section (menu, NULL, section);
+  if (takes (declaration, "write"))
+    add (usual, _ ("Send a _Write…"), "win.ask", suggest ("write", subject));
+  if (takes (declaration, "read"))
+    add (usual, _ ("Send a _Read…"), "win.ask", suggest ("read", subject));
+  for (guint op = 0; op < QUO_N_OPS; op++)
+    if (op != QUO_OP_READ && op != QUO_OP_WRITE && takes (declaration, quo_op_names[op]))
+      add_question (takes (declaration, "write") ? rare : usual, declaration, quo_op_names[op],
+                    subject);
 }
 
 static void
 add_life (GMenu *menu, QuoReplay *replay, guint node, const Subject *subject)
 {
   GMenu *section = g_menu_new ();
-  JsonObject *partition = act_at ("partition", subject);
-  JsonArray *groups = json_array_new (), *group = json_array_new ();
 
   switch (quo_replay_life (replay, node))
     {
@@ -241,10 +283,6 @@ add_life (GMenu *menu, QuoReplay *replay, guint node, const Subject *subject)
       break;
     }
   add (section, _ ("_Isolate"), "win.act", act_for ("isolate", subject));
-  json_array_add_string_element (group, subject->name);
-  json_array_add_array_element (groups, group);
-  json_object_set_array_member (partition, "groups", groups);
-  add (section, _ ("Partitio_n…"), "win.ask", partition);
   if (quo_replay_has_cuts (replay))
     add (section, _ ("_Heal All Links"), "win.act", act_at ("heal", subject));
   add_section (menu, NULL, section);
@@ -267,35 +305,53 @@ add_timers (GMenu *menu, const QuoDeclaration *declaration, const Subject *subje
     g_menu_append_submenu (menu, _ ("_Fire Timer"), G_MENU_MODEL (timers));
 }
 
+/* A lane's menu begins with the node's work, and any other with its faults. A stopped node does no
+ * work, although a client may still try it. */
 static void
-add_node (GMenu *menu, QuoRun *run, QuoReplay *replay, guint node, const Subject *subject)
+add_node (GMenu *menu, QuoRun *run, QuoReplay *replay, const Subject *subject)
 {
-  const QuoDeclaration *declaration
-    = quo_trace_declaration (quo_run_trace (run));
-  GMenu *more = g_menu_new ();
-  JsonObject *skew = act_for ("skew", subject);
+  const QuoDeclaration *declaration = quo_trace_declaration (quo_run_trace (run));
+  gboolean is_up = quo_replay_life (replay, subject->participant) == QUO_LIFE_UP;
+  const char *command = is_up ? quo_lane_usual_command (quo_run_scenario (run)) : NULL;
+  gboolean has_elections = quo_declaration_is_about (declaration, QUO_ABOUT_LEADER);
+  GMenu *usual = g_menu_new (), *rare = g_menu_new (), *last = g_menu_new ();
+  g_autoptr (GMenu) more = g_menu_new ();
 
-  add_life (menu, replay, node, subject);
-  add_operations (menu, run, subject);
-
-  add_timers (more, declaration, subject);
-  json_object_set_string_member (skew, "by", "50ms");
-  add (more, _ ("_Skew Clock…"), "win.ask", skew);
+  if (command != NULL)
+    add_question (usual, declaration, command, subject);
+  add_operations (is_up ? usual : rare, rare, declaration, subject);
+  add_commands (rare, declaration, subject, command);
+  add (more, _ ("Partitio_n…"), "win.ask", suggest ("partition", subject));
+  add (more, _ ("_Skew Clock…"), "win.ask", suggest ("skew", subject));
   add (more, _ ("_Lose Disk"), "win.act", act_for ("lose-disk", subject));
-  add_commands (more, declaration, subject);
-  add_section (menu, NULL, more);
+  add_timers (is_up && has_elections ? last : more, declaration, subject);
+  add_section (more, NULL, rare);
+  g_menu_append_submenu (last, _ ("_More Actions"), G_MENU_MODEL (more));
+
+  if (subject->at == NULL)
+    add_life (menu, replay, subject->participant, subject);
+  add_section (menu, NULL, usual);
+  if (subject->at != NULL)
+    add_life (menu, replay, subject->participant, subject);
+  add_section (menu, NULL, last);
 }
 
 /* @replay is at the time @at, which is NULL for the time shown. */
 static void
-add_participant (GMenu *menu, QuoRun *run, QuoReplay *replay, guint participant, const char *at)
+add_participant (GMenu *menu,
+                 QuoDocument *document,
+                 QuoReplay *replay,
+                 guint participant,
+                 const char *at)
 {
+  QuoRun *run = quo_document_run (document);
   g_autofree char *name = quo_scenario_participant (quo_run_scenario (run), participant);
 
   if (participant < quo_scenario_n_nodes (quo_run_scenario (run)))
-    add_node (menu, run, replay, participant, &(Subject){ "node", name, at });
+    add_node (menu, run, replay, &(Subject){ "node", name, at, document, participant });
   else
-    add_operations (menu, run, &(Subject){ "client", name, at });
+    add_operations (menu, menu, quo_trace_declaration (quo_run_trace (run)),
+                    &(Subject){ "client", name, at, document, participant });
 }
 
 static void
@@ -387,7 +443,7 @@ add_for_message (GMenu *section, const char *label, const char *what, guint32 se
 }
 
 static void
-add_message (GMenu *section, QuoDocument *document, guint32 send)
+add_message (GMenu *section, QuoDocument *document, guint32 send, gboolean offers_delay)
 {
   QuoTrace *trace = quo_run_trace (quo_document_run (document));
   guint32 end = quo_trace_peer (trace, send);
@@ -407,15 +463,30 @@ add_message (GMenu *section, QuoDocument *document, guint32 send)
     }
   if (arrives || is_in_flight || end == QUO_NO_EVENT)
     add_for_message (section, _ ("_Drop"), "drop", send);
+  if (arrives && offers_delay)
+    add_for_message (section, _ ("D_elay…"), "delay", send);
   if (arrives)
     {
-      add_for_message (section, _ ("D_elay…"), "delay", send);
       add_for_message (section, _ ("D_uplicate"), "duplicate", send);
       add_for_message (section, _ ("_Hold"), "hold", send);
     }
   if (is_in_flight)
     add_for_message (section, end == QUO_NO_EVENT ? _ ("_Release Now") : _ ("Deliver _Now"),
                      "deliver", send);
+}
+
+/* Returns the actions on a message whose delay has a field of its own. */
+GMenuModel *
+quo_message_menu_new (QuoDocument *document, guint32 send)
+{
+  int operation = quo_script_operation_of (quo_document_run (document), send);
+  g_autofree char *edit = g_strdup_printf ("win.edit-action(uint32 %d)", operation);
+  GMenu *menu = g_menu_new ();
+
+  add_message (menu, document, send, FALSE);
+  if (operation >= 0)
+    g_menu_append (menu, _ ("Edit Operation"), edit);
+  return G_MENU_MODEL (menu);
 }
 
 static void
@@ -438,7 +509,8 @@ add_event (GMenu *menu, QuoDocument *document, guint64 thing)
 
   quo_trace_read (quo_run_trace (run), quo_thing_index (thing), &event);
   if (event.kind == QUO_EVENT_SEND || event.kind == QUO_EVENT_LOSE)
-    add_message (section, document, event.kind == QUO_EVENT_SEND ? event.index : event.cause);
+    add_message (section, document, event.kind == QUO_EVENT_SEND ? event.index : event.cause,
+                 TRUE);
   add_section (menu, NULL, section);
 
   section = g_menu_new ();
@@ -454,7 +526,7 @@ add_event (GMenu *menu, QuoDocument *document, guint64 thing)
 
   g_menu_item_set_action_and_target (go, "win.seek", "x", event.time);
   g_menu_append_item (section, go);
-  if (event.cause != QUO_NO_EVENT)
+  if (event.cause != QUO_NO_EVENT || event.kind == QUO_EVENT_INVOKE)
     {
       g_autoptr (GMenuItem) why = g_menu_item_new (_ ("_Why?"), NULL);
 
@@ -537,7 +609,7 @@ quo_thing_menu_new (QuoDocument *document, guint64 thing)
     {
     case QUO_THING_PARTICIPANT:
       if (index < n_participants)
-        add_participant (menu, run, replay, index, NULL);
+        add_participant (menu, document, replay, index, NULL);
       break;
     case QUO_THING_LINK:
       if (quo_thing_link_from (index) < n_participants
@@ -571,7 +643,7 @@ quo_lane_menu_new (QuoDocument *document, guint participant, QuoTime time)
   GMenu *menu = g_menu_new (), *section = g_menu_new ();
 
   quo_replay_seek_time (replay, time);
-  add_participant (section, run, replay, participant, at);
+  add_participant (section, document, replay, participant, at);
   add_section (menu, title, section);
   return G_MENU_MODEL (menu);
 }

@@ -19,7 +19,9 @@ char       *quo_thing_title      (QuoDocument *document,
                                   guint64      thing);
 gboolean    quo_thing_in_flight  (QuoDocument *document,
                                   guint64      thing);
+GMenuModel *quo_message_menu_new (QuoDocument *document, guint32 send);
 GMenuModel *quo_add_action_menu_new (QuoDocument *document);
 char *quo_action_title (const QuoDeclaration *declaration, const char *id);
+GStrv quo_action_list_alternatives (const QuoDeclaration *declaration, const char *id);
 
 G_END_DECLS

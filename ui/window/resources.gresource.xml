@@ -16,7 +16,6 @@
     <file preprocess="xml-stripblanks">run/runs-strip.ui</file>
     <file preprocess="xml-stripblanks">run/sidebar.ui</file>
     <file preprocess="xml-stripblanks">run/story-strip.ui</file>
-    <file preprocess="xml-stripblanks">faults/action-popover.ui</file>
     <file preprocess="xml-stripblanks">faults/timeline-bar.ui</file>
     <file preprocess="xml-stripblanks">window.ui</file>
     <file>editor/quorate-json.lang</file>

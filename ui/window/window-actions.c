@@ -5,10 +5,10 @@
 #include "window/window-handlers.h"
 #include "window/window-private.h"
 
-#include "document/script.h"
 #include "widget/diagram-view-steps.h"
 #include "window/export/export-dialog.h"
 #include "window/faults/speed-choice.h"
+#include "window/selection/selection-panel.h"
 
 #include "answer/why.h"
 #include "widget/names.h"
@@ -215,6 +215,9 @@ quo_window_on_why (GSimpleAction *action, GVariant *parameter, gpointer user_dat
   leave_lesson (self);
   quo_document_select (self->document, quo_thing_id (QUO_THING_EVENT, event));
   quo_run_page_show_details (self->page);
+  if (quo_run_page_layout (self->page) != QUO_LAYOUT_LEARN)
+    g_string_printf (text, "%s ", quo_selection_panel_explain (quo_sidebar_panel (
+                                    quo_run_page_sidebar (self->page), QUO_SIDEBAR_SELECTION)));
   reasons = quo_run_why (run, event);
   for (guint i = 0; i < reasons->len; i++)
     g_string_append_printf (text, "%s. ", ((const QuoWhy *) reasons->pdata[i])->sentence);
@@ -316,76 +319,6 @@ void
 quo_window_on_cancel (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
   quo_document_cancel (QUO_WINDOW (user_data)->document);
-}
-
-static JsonObject *
-parse_action (GVariant *parameter)
-{
-  g_autoptr (JsonNode) node
-    = json_from_string (g_variant_get_string (parameter, NULL), NULL);
-
-  return node != NULL && JSON_NODE_HOLDS_OBJECT (node)
-           ? json_node_dup_object (node)
-           : NULL;
-}
-
-void
-quo_window_on_act (GSimpleAction *action, GVariant *parameter, gpointer user_data)
-{
-  QuoWindow *self = user_data;
-  g_autoptr (JsonObject) what = parse_action (parameter);
-  g_autoptr (GError) error = NULL;
-
-  g_return_if_fail (what != NULL);
-  if (!quo_document_act (self->document, what, &error))
-    quo_window_show_error (self, quo_scenario_error_words (error));
-  else
-    say_change (self);
-}
-
-void
-quo_window_on_ask (GSimpleAction *action, GVariant *parameter, gpointer user_data)
-{
-  QuoWindow *self = user_data;
-  g_autoptr (JsonObject) what = parse_action (parameter);
-
-  g_return_if_fail (what != NULL);
-  quo_player_pause (self->player);
-  quo_lesson_player_set_automatic (quo_run_page_lesson (self->page), FALSE);
-  quo_timeline_bar_ask (quo_run_page_transport (self->page), what, -1);
-}
-
-void
-quo_window_on_edit_action (GSimpleAction *action, GVariant *parameter, gpointer user_data)
-{
-  QuoWindow *self = user_data;
-  QuoScenario *scenario = quo_document_scenario (self->document);
-  guint nth = g_variant_get_uint32 (parameter);
-  g_autoptr (JsonObject) what = NULL;
-
-  if (scenario == NULL || nth >= quo_scenario_n_actions (scenario))
-    return;
-  what = quo_scenario_action_json (scenario, nth);
-  quo_player_pause (self->player);
-  quo_timeline_bar_ask (quo_run_page_transport (self->page), what, (int) nth);
-}
-
-void
-quo_window_on_delete_action (GSimpleAction *action, GVariant *parameter, gpointer user_data)
-{
-  QuoWindow *self = user_data;
-  QuoScenario *scenario = quo_document_scenario (self->document);
-  guint nth = g_variant_get_uint32 (parameter);
-
-  if (scenario == NULL || nth >= quo_scenario_n_actions (scenario))
-    return;
-
-  g_autofree char *text = quo_scenario_action_text (scenario, nth);
-  g_autofree char *name = g_strdup_printf (_ ("Delete “%s”"), text);
-  QuoRun *run = quo_document_is_running (self->document) ? NULL : quo_document_run (self->document);
-  g_autoptr (QuoScenario) next = quo_script_without_action (scenario, run, nth);
-
-  quo_document_edit (self->document, next, name, TRUE);
 }
 
 void

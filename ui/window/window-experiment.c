@@ -13,50 +13,6 @@
 
 #include <glib/gi18n-lib.h>
 
-/* A message is hit at the time shown while it is under way, and else when it is sent. */
-void
-quo_window_on_act_on_message (GSimpleAction *action, GVariant *parameter, gpointer user_data)
-{
-  QuoWindow *self = user_data;
-  QuoRun *run = quo_document_run (self->document);
-  g_autoptr (GError) error = NULL;
-  const char *what = NULL;
-  guint32 send = 0;
-
-  g_variant_get (parameter, "(&su)", &what, &send);
-  if (run == NULL || send >= quo_run_n_events (run)
-      || quo_trace_kind (quo_run_trace (run), send) != QUO_EVENT_SEND)
-    return;
-
-  QuoTime time = quo_thing_in_flight (self->document, quo_thing_id (QUO_THING_EVENT, send))
-                   ? quo_document_time (self->document)
-                   : quo_trace_time (quo_run_trace (run), send);
-  g_autoptr (JsonObject) made = quo_message_action (run, send, what, time);
-
-  if (g_str_equal (what, "delay"))
-    {
-      json_object_set_string_member (made, "by", "50ms");
-      quo_player_pause (self->player);
-      quo_timeline_bar_ask (quo_run_page_transport (self->page), made, -1);
-    }
-  else if (quo_document_act (self->document, made, &error))
-    quo_say (GTK_WIDGET (self), quo_document_undo_name (self->document));
-  else
-    quo_window_show_error (self, quo_scenario_error_words (error));
-}
-
-void
-quo_window_on_switch_action (GSimpleAction *action, GVariant *parameter, gpointer user_data)
-{
-  QuoWindow *self = user_data;
-  QuoScenario *scenario = quo_document_scenario (self->document);
-  guint nth = g_variant_get_uint32 (parameter);
-
-  if (scenario != NULL && nth < quo_scenario_n_actions (scenario)
-      && quo_document_switch_action (self->document, nth))
-    quo_say (GTK_WIDGET (self), quo_document_undo_name (self->document));
-}
-
 void
 quo_window_on_fold_lifeline (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {

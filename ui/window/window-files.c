@@ -9,6 +9,7 @@
 #include "window/common/file-chooser.h"
 #include "window/common/shipped.h"
 #include "window/editor/form-field.h"
+#include "window/faults/action-field.h"
 #include "window/panels/log-form.h"
 #include "window/panels/conventions-bar.h"
 #include "window/start/new-dialog.h"
@@ -113,6 +114,7 @@ quo_window_commit_field (QuoWindow *self)
 
   if (GTK_IS_TEXT (focus)
       && (gtk_widget_get_ancestor (focus, QUO_TYPE_FORM_FIELD) != NULL
+          || gtk_widget_get_ancestor (focus, quo_action_field_get_type ()) != NULL
           || gtk_widget_get_ancestor (focus, QUO_TYPE_STRATEGY_PAGE) != NULL))
     g_signal_emit_by_name (focus, "activate");
 }

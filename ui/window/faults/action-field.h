@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The control for one value of an action: node toggles, a drop-down or an entry. */
-
-#include "scenario/scenario.h"
+/* A row with the name of a value, its control, and what is wrong with it. It emits "entered" after a
+ * choice, and when a changed text is confirmed or left. "stepped" (int) comes from its − and +. */
 
 #include <gtk/gtk.h>
 
@@ -12,10 +11,27 @@ G_BEGIN_DECLS
 /* A longer text can be kept but not edited: GTK needs seconds to measure it, and may cut it. */
 #define QUO_ACTION_FIELD_MAX 5000
 
-GtkWidget *quo_action_field_new (QuoScenario *scenario,
-                                 const char *key,
-                                 JsonNode *value,
-                                 const char *const *choices);
-char *quo_action_field_changed_text (GtkWidget *field);
+typedef enum
+{
+  QUO_ACTION_FIELD_TEXT,
+  QUO_ACTION_FIELD_STEPS,
+  QUO_ACTION_FIELD_CHOICE,
+  QUO_ACTION_FIELD_TOGGLES, /* its text is the chosen values, separated by spaces */
+} QuoActionFieldKind;
+
+G_DECLARE_FINAL_TYPE (QuoActionField, quo_action_field, QUO, ACTION_FIELD, GtkBox)
+
+QuoActionField *quo_action_field_new (QuoActionFieldKind kind, const char *key, const char *title);
+void quo_action_field_offer (QuoActionField *self, const char *value, const char *title);
+void quo_action_field_set_text (QuoActionField *self, const char *text);
+void quo_action_field_set_hint (QuoActionField *self, const char *hint);
+void quo_action_field_set_help (QuoActionField *self, const char *help);
+void quo_action_field_revert (QuoActionField *self);
+void quo_action_field_flush (QuoActionField *self);
+void quo_action_field_refuse (QuoActionField *self, const char *problem);
+char *quo_action_field_changed_text (QuoActionField *self);
+gboolean quo_action_field_focus (QuoActionField *self);
+
+char *quo_action_field_format_time (gint64 time);
 
 G_END_DECLS

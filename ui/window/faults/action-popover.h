@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Asks for what an action of the script needs, and adds or changes the action. */
+/* The form of an action where there is no sidebar: in Learn, playgrounds and exercises. */
 
 #include "document/document.h"
 
@@ -10,6 +10,5 @@
 G_BEGIN_DECLS
 
 GtkPopover *quo_action_popover_new (QuoDocument *document, JsonObject *action, int nth);
-GtkPopover *quo_action_popover_new_for_lane (QuoDocument *document, guint lane, QuoTime time);
 
 G_END_DECLS

@@ -41,6 +41,7 @@ struct _QuoTimelineBar
 
   QuoDocument *document;
   QuoPlayer *player;
+  gboolean has_script; /* or else the sidebar has it */
 };
 
 G_DEFINE_FINAL_TYPE (QuoTimelineBar, quo_timeline_bar, GTK_TYPE_WIDGET)
@@ -62,7 +63,8 @@ static void
 update (QuoTimelineBar *self)
 {
   quo_play_button_update (self->play_button, quo_player_is_playing (self->player));
-  gtk_widget_set_visible (self->add_button, quo_document_scenario (self->document) != NULL);
+  gtk_widget_set_visible (self->add_button,
+                          self->has_script && quo_document_scenario (self->document) != NULL);
   gtk_widget_set_sensitive (self->add_button, quo_document_run (self->document) != NULL);
   on_time (self);
 }
@@ -131,7 +133,10 @@ on_marker_menu (QuoTimelineBar *self, int nth)
 {
   if (nth < 0)
     {
-      gtk_menu_button_popup (GTK_MENU_BUTTON (self->script_button));
+      if (self->has_script)
+        gtk_menu_button_popup (GTK_MENU_BUTTON (self->script_button));
+      else
+        gtk_widget_activate_action (GTK_WIDGET (self), "win.edit-part", "s", "script");
       return;
     }
 
@@ -226,6 +231,15 @@ quo_timeline_bar_set_theme (QuoTimelineBar *self, QuoThemeKind theme)
   quo_scrubber_set_theme (self->scrubber, theme);
 }
 
+/* Shows Add Action and Script, for a page without a sidebar. */
+void
+quo_timeline_bar_set_has_script (QuoTimelineBar *self, gboolean has_script)
+{
+  self->has_script = has_script;
+  if (self->document != NULL)
+    update (self);
+}
+
 QuoScrubber *
 quo_timeline_bar_scrubber (QuoTimelineBar *self)
 {
@@ -247,8 +261,7 @@ find_view (GtkWidget *widget)
 
 /**
  * quo_timeline_bar_ask:
- * @action: (transfer none): what is known of an action. Without "do", a selected message is
- *   delayed, and otherwise all kinds of action are offered.
+ * @action: (transfer none): what is known of an action. Without "do", all kinds are offered.
  * @nth: the action of the script that it replaces, or -1 for a new one
  *
  * Opens the action's popover: at the selection if a diagram has the focus, or else at the timeline.
@@ -273,9 +286,6 @@ quo_timeline_bar_ask (QuoTimelineBar *self, JsonObject *action, int nth)
     view = is_mapped ? NULL : find_view (GTK_WIDGET (root));
   if (view == NULL && !is_mapped)
     return;
-  if (!json_object_has_member (action, "do")
-      && quo_document_selected_message (self->document) != QUO_NO_EVENT)
-    json_object_set_string_member (action, "do", "delay");
 
   gboolean is_known = json_object_has_member (action, "do");
   g_autoptr (GMenuModel) menu = is_known ? NULL : quo_add_action_menu_new (self->document);

@@ -10,19 +10,17 @@ struct _QuoInspector
 {
   GtkWidget parent_instance;
 
-  GtkWidget *scroller;
+  GtkWidget *column;
   GtkLabel *title;
   GtkLabel *when;
   GtkLabel *hint;
   GtkBox *lines;
-  GtkWidget *actions_box;
-  GtkWidget *actions;
+  GtkWidget *actions; /* NULL outside a popover */
 
   QuoDocument *document;
   QuoThemeKind theme;
   gboolean hides_future; /* says nothing about events after the current time */
   GtkWidget *cursor;     /* the line that comes next, of those made earlier */
-  char *actions_key;     /* what the buttons were made for */
   GPtrArray *reasons;    /* of QuoWhy, for @reasons_event; or NULL */
   QuoTrace *reasons_trace; /* not owned: only compared */
   guint32 reasons_event;

@@ -7,6 +7,7 @@
 #include "base/error.h"
 #include "diagram/diagram.h"
 #include "document/causality.h"
+#include "document/selected-action.h"
 #include "document/stepping.h"
 #include "document/storyline.h"
 #include "sim/contents.h"
@@ -502,6 +503,9 @@ fill_event (QuoInspector *self, QuoTrace *trace, guint32 index)
   else if (is_message)
     add_message (self, trace, &event);
   add_stepped_node (self, trace);
+  /* An operation is explained by the messages that led to its result. */
+  if (event.kind == QUO_EVENT_INVOKE && event.peer < quo_trace_length (trace) && !self->hides_future)
+    index = event.peer;
   add_reasons (self, quo_document_run (self->document), index);
 }
 
@@ -685,15 +689,20 @@ fill_model (QuoInspector *self, QuoRun *run, guint model)
 }
 
 static void
-fill_action (QuoInspector *self, QuoScenario *scenario, guint nth)
+fill_action (QuoInspector *self, QuoRun *run, guint nth)
 {
-  g_autofree char *text = NULL;
+  QuoScenario *scenario = quo_document_scenario (self->document);
+  guint32 mark = quo_document_selected_event (self->document);
 
-  if (nth >= quo_scenario_n_actions (scenario))
-    return;
-  text = quo_scenario_action_text (scenario, nth);
-  quo_inspector_text (self, text, NULL);
-  add_time (self, _ ("time"), quo_scenario_action_time (scenario, nth));
+  if (mark != QUO_NO_EVENT && !self->hides_future)
+    fill_event (self, quo_run_trace (run), mark);
+  else if (nth < quo_scenario_n_actions (scenario))
+    {
+      g_autofree char *text = quo_scenario_action_text (scenario, nth);
+
+      quo_inspector_text (self, text, NULL);
+      add_time (self, _ ("time"), quo_scenario_action_time (scenario, nth));
+    }
 }
 
 /* Lists the nodes with their roles, while nothing is selected. */
@@ -766,7 +775,7 @@ quo_inspector_fill (QuoInspector *self)
       fill_model (self, run, index);
       break;
     case QUO_THING_ACTION:
-      fill_action (self, quo_document_scenario (self->document), index);
+      fill_action (self, run, index);
       break;
     default:
       break;

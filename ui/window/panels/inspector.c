@@ -4,6 +4,7 @@
 
 #include "diagram/diagram.h"
 #include "diagram/shared/palette.h"
+#include "document/preview.h"
 #include "run/index.h"
 #include "sim/describe.h"
 #include "widget/cells.h"
@@ -13,6 +14,7 @@
 #include "widget/thing-menu.h"
 #include "window/panels/inspector-private.h"
 #include "window/panels/json-tree.h"
+#include "window/panels/menu-buttons.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -23,6 +25,7 @@
 #define POPOVER_WIDTH  290
 #define POPOVER_HEIGHT 420
 #define POPOVER_CHARS  30
+#define KEY_CHARS      22
 /* The end of a log is what changes; this many entries of it are shown. */
 #define LOG_CELLS_MAX 12
 
@@ -123,7 +126,7 @@ quo_inspector_field (QuoInspector *self,
       gtk_widget_set_hexpand (label, TRUE);
       /* The value asks for no width, so the column keeps its own. */
       gtk_label_set_max_width_chars (GTK_LABEL (label), 1);
-      gtk_label_set_ellipsize (GTK_LABEL (key), PANGO_ELLIPSIZE_NONE);
+      gtk_label_set_max_width_chars (GTK_LABEL (key), KEY_CHARS);
       gtk_box_append (GTK_BOX (line), key);
       gtk_box_append (GTK_BOX (line), label);
       put_line (self, "field", line);
@@ -207,7 +210,7 @@ quo_inspector_link (QuoInspector *self, const char *text, guint32 event)
 
       line = gtk_button_new ();
       gtk_label_set_max_width_chars (GTK_LABEL (label), 1);
-      quo_label_wrap (label, 2);
+      quo_label_wrap (label, 3);
       gtk_button_set_child (GTK_BUTTON (line), label);
       gtk_button_set_has_frame (GTK_BUTTON (line), FALSE);
       gtk_widget_add_css_class (line, "link-button");
@@ -331,103 +334,17 @@ on_run (QuoInspector *self)
   g_clear_pointer (&self->reasons, g_ptr_array_unref);
 }
 
-static void
-add_buttons (QuoInspector *self, GMenuModel *menu)
-{
-  for (int i = 0; i < g_menu_model_get_n_items (menu); i++)
-    {
-      g_autoptr (GMenuModel) section
-        = g_menu_model_get_item_link (menu, i, G_MENU_LINK_SECTION);
-      g_autoptr (GMenuModel) submenu
-        = g_menu_model_get_item_link (menu, i, G_MENU_LINK_SUBMENU);
-      g_autofree char *label = NULL;
-      g_autofree char *action = NULL;
-      g_autoptr (GVariant) target
-        = g_menu_model_get_item_attribute_value (menu, i,
-                                                 G_MENU_ATTRIBUTE_TARGET, NULL);
-      GtkWidget *button = NULL;
-
-      if (section != NULL)
-        {
-          add_buttons (self, section);
-          continue;
-        }
-      g_menu_model_get_item_attribute (menu, i, G_MENU_ATTRIBUTE_LABEL, "s",
-                                       &label);
-      g_menu_model_get_item_attribute (menu, i, G_MENU_ATTRIBUTE_ACTION, "s",
-                                       &action);
-      if (submenu != NULL)
-        {
-          button = gtk_menu_button_new ();
-          gtk_menu_button_set_label (GTK_MENU_BUTTON (button), label);
-          gtk_menu_button_set_use_underline (GTK_MENU_BUTTON (button), TRUE);
-          gtk_menu_button_set_menu_model (GTK_MENU_BUTTON (button), submenu);
-        }
-      else
-        {
-          button = gtk_button_new_with_mnemonic (label);
-          gtk_actionable_set_action_name (GTK_ACTIONABLE (button), action);
-          gtk_actionable_set_action_target_value (GTK_ACTIONABLE (button),
-                                                  target);
-        }
-      gtk_widget_add_css_class (button, "small-button");
-      quo_name_controls (button);
-      gtk_flow_box_append (GTK_FLOW_BOX (self->actions), button);
-      gtk_widget_set_focusable (gtk_widget_get_parent (button), FALSE);
-    }
-}
-
-/* The buttons mirror the context menu. They are rebuilt only when it changes, because a
- * rebuild would swallow a click. */
+/* A popover has the first items of the context menu. Roles and transitions have none. */
 static void
 fill_actions (QuoInspector *self)
 {
-  QuoRun *run = quo_document_run (self->document);
   guint64 thing = quo_document_selection (self->document);
-  g_autofree char *key = NULL;
-  GtkFlowBoxChild *extra = NULL;
-  guint64 index = quo_thing_index (thing);
+  gboolean has_actions = quo_document_run (self->document) != NULL && thing != 0
+                         && quo_thing_kind (thing) != QUO_THING_ROLE
+                         && quo_thing_kind (thing) != QUO_THING_TRANSITION;
+  g_autoptr (GMenuModel) menu = has_actions ? quo_thing_menu_new (self->document, thing) : NULL;
 
-  /* Roles and transitions have no actions. */
-  if (run != NULL && quo_run_scenario (run) != NULL && thing != 0
-      && quo_thing_kind (thing) != QUO_THING_ROLE
-      && quo_thing_kind (thing) != QUO_THING_TRANSITION)
-    {
-      QuoReplay *replay = quo_document_replay (self->document);
-      guint from = quo_thing_link_from (index), to = quo_thing_link_to (index);
-      gboolean is_node = quo_thing_kind (thing) == QUO_THING_PARTICIPANT
-                         && index < quo_trace_n_nodes (quo_run_trace (run));
-      gboolean is_link = quo_thing_kind (thing) == QUO_THING_LINK;
-
-      key
-        = g_strdup_printf ("%p %" G_GUINT64_FORMAT " %d %d %d %d",
-                           (gpointer) run, thing,
-                           is_node ? (int) quo_replay_life (replay, index) : -1,
-                           quo_replay_has_cuts (replay),
-                           is_link
-                             ? quo_replay_is_cut (replay, from, to)
-                                 + 2 * quo_replay_is_cut (replay, to, from)
-                             : -1,
-                           quo_thing_in_flight (self->document, thing));
-    }
-  if (g_strcmp0 (key, self->actions_key) == 0)
-    return;
-
-  g_free (self->actions_key);
-  self->actions_key = g_steal_pointer (&key);
-  quo_box_clear (self->actions);
-  if (self->actions_key != NULL)
-    {
-      g_autoptr (GMenuModel) menu = quo_thing_menu_new (self->document, thing);
-
-      add_buttons (self, menu);
-    }
-  while (is_in_popover (self)
-         && (extra = gtk_flow_box_get_child_at_index (GTK_FLOW_BOX (self->actions),
-                                                      POPOVER_ACTIONS)) != NULL)
-    gtk_flow_box_remove (GTK_FLOW_BOX (self->actions), GTK_WIDGET (extra));
-  gtk_widget_set_visible (self->actions_box,
-                          gtk_widget_get_first_child (self->actions) != NULL);
+  quo_menu_buttons_fill (self->actions, menu, POPOVER_ACTIONS);
 }
 
 /* Only a scenario can be edited. */
@@ -478,7 +395,21 @@ update (QuoInspector *self)
         quo_inspector_fill (self);
     }
   quo_inspector_end (self);
-  fill_actions (self);
+  if (self->actions != NULL)
+    fill_actions (self);
+}
+
+static gboolean
+is_active (QuoInspector *self)
+{
+  return gtk_widget_get_mapped (GTK_WIDGET (self)) && !quo_document_is_previewing (self->document);
+}
+
+static void
+on_changed (QuoInspector *self)
+{
+  if (is_active (self))
+    update (self);
 }
 
 static gboolean
@@ -487,7 +418,7 @@ on_update_due (gpointer user_data)
   QuoInspector *self = user_data;
 
   self->update_source = 0;
-  update (self);
+  on_changed (self);
   return G_SOURCE_REMOVE;
 }
 
@@ -496,7 +427,7 @@ on_time (QuoInspector *self)
 {
   gint64 passed_us = g_get_monotonic_time () - self->updated_us;
 
-  if (self->update_source != 0 || !gtk_widget_get_visible (GTK_WIDGET (self)))
+  if (self->update_source != 0 || !is_active (self))
     return;
   if (passed_us >= UPDATE_EVERY_US)
     update (self);
@@ -515,9 +446,8 @@ quo_inspector_dispose (GObject *object)
     g_signal_handlers_disconnect_by_data (self->document, self);
   g_clear_object (&self->document);
   g_clear_handle_id (&self->update_source, g_source_remove);
-  g_clear_pointer (&self->actions_key, g_free);
   g_clear_pointer (&self->reasons, g_ptr_array_unref);
-  g_clear_pointer (&self->scroller, gtk_widget_unparent);
+  g_clear_pointer (&self->column, gtk_widget_unparent);
   G_OBJECT_CLASS (quo_inspector_parent_class)->dispose (object);
 }
 
@@ -529,14 +459,11 @@ quo_inspector_class_init (QuoInspectorClass *klass)
   G_OBJECT_CLASS (klass)->dispose = quo_inspector_dispose;
   gtk_widget_class_set_template_from_resource (
     widget_class, "/io/github/quorate/Quorate/panels/inspector.ui");
-  gtk_widget_class_bind_template_child (widget_class, QuoInspector, scroller);
+  gtk_widget_class_bind_template_child (widget_class, QuoInspector, column);
   gtk_widget_class_bind_template_child (widget_class, QuoInspector, title);
   gtk_widget_class_bind_template_child (widget_class, QuoInspector, when);
   gtk_widget_class_bind_template_child (widget_class, QuoInspector, hint);
   gtk_widget_class_bind_template_child (widget_class, QuoInspector, lines);
-  gtk_widget_class_bind_template_child (widget_class, QuoInspector,
-                                        actions_box);
-  gtk_widget_class_bind_template_child (widget_class, QuoInspector, actions);
   gtk_widget_class_set_css_name (widget_class, "inspector");
 }
 
@@ -560,12 +487,13 @@ quo_inspector_set_document (QuoInspector *self, QuoDocument *document)
   g_signal_connect_swapped (document, "notify::time", G_CALLBACK (on_time),
                             self);
   g_signal_connect_swapped (document, "notify::run", G_CALLBACK (on_run), self);
-  g_signal_connect_swapped (document, "notify::run", G_CALLBACK (update), self);
-  g_signal_connect_swapped (document, "notify::selection", G_CALLBACK (update),
+  g_signal_connect_swapped (document, "notify::run", G_CALLBACK (on_changed), self);
+  g_signal_connect_swapped (document, "notify::selection", G_CALLBACK (on_changed),
                             self);
   g_signal_connect_swapped (document, "notify::second-selection",
-                            G_CALLBACK (update), self);
-  g_signal_connect (self, "show", G_CALLBACK (update), NULL);
+                            G_CALLBACK (on_changed), self);
+  g_signal_connect_swapped (document, "preview", G_CALLBACK (on_changed), self);
+  g_signal_connect_after (self, "map", G_CALLBACK (on_changed), NULL);
   update (self);
 }
 
@@ -580,15 +508,17 @@ quo_inspector_set_document (QuoInspector *self, QuoDocument *document)
 GtkPopover *
 quo_inspector_popover_new (QuoDocument *document, QuoThemeKind theme, gboolean hides_future)
 {
-  QuoInspector *self = g_object_new (QUO_TYPE_INSPECTOR, "width-request", POPOVER_WIDTH, NULL);
-  GtkPopover *popover = g_object_new (GTK_TYPE_POPOVER, "child", self, NULL);
+  QuoInspector *self = g_object_new (QUO_TYPE_INSPECTOR, NULL);
+  GtkWidget *scroller
+    = g_object_new (GTK_TYPE_SCROLLED_WINDOW, "child", self, "width-request", POPOVER_WIDTH,
+                    "propagate-natural-height", TRUE, "max-content-height", POPOVER_HEIGHT,
+                    "hscrollbar-policy", GTK_POLICY_NEVER, NULL);
+  GtkPopover *popover = g_object_new (GTK_TYPE_POPOVER, "child", scroller, NULL);
 
   self->theme = theme;
   self->hides_future = hides_future;
-  g_object_set (self->scroller, "propagate-natural-height", TRUE, "max-content-height",
-                POPOVER_HEIGHT, "hscrollbar-policy", GTK_POLICY_NEVER, NULL);
-  gtk_box_reorder_child_after (GTK_BOX (gtk_widget_get_parent (self->actions_box)),
-                               self->actions_box, GTK_WIDGET (self->hint));
+  self->actions = quo_menu_buttons_new ();
+  gtk_box_insert_child_after (GTK_BOX (self->column), self->actions, GTK_WIDGET (self->hint));
   quo_inspector_set_document (self, document);
   /* The title takes the focus, so that a second Enter does not inject a fault. */
   gtk_label_set_selectable (self->title, TRUE);

@@ -9,7 +9,8 @@
 #include "widget/clock-text.h"
 #include "widget/gesture.h"
 #include "widget/names.h"
-#include "window/faults/action-popover.h"
+#include "widget/thing-menu.h"
+#include "window/run/run-page-algorithm.h"
 #include "json/members.h"
 
 #include <glib/gi18n-lib.h>
@@ -130,9 +131,29 @@ on_add_action (GSimpleAction *action, GVariant *parameter, gpointer data)
 
   g_variant_get (parameter, "(ux)", &lane, &time);
   quo_player_pause (self->player);
-  quo_diagram_view_ask_on_lane (quo_run_page_shown_view (self, NULL),
-                                quo_action_popover_new_for_lane (self->document, lane, time), lane,
-                                time);
+
+  g_autoptr (GMenuModel) menu = quo_lane_menu_new (self->document, lane, time);
+  GtkPopover *popover = GTK_POPOVER (gtk_popover_menu_new_from_model (menu));
+
+  /* Beside the lane, a long menu slides up instead of being cut off. */
+  gtk_popover_set_position (popover, GTK_POS_RIGHT);
+  quo_diagram_view_ask_on_lane (quo_run_page_shown_view (self, NULL), popover, lane, time);
+}
+
+static void
+on_show_step (GSimpleAction *action, GVariant *parameter, gpointer data)
+{
+  QuoRunPage *self = data;
+  guint32 step = g_variant_get_uint32 (parameter);
+
+  quo_run_page_show_algorithm (self);
+  quo_document_go_to_event (self->document, step);
+}
+
+static void
+place_script (QuoRunPage *self)
+{
+  quo_timeline_bar_set_has_script (self->transport, self->layout == QUO_LAYOUT_LEARN);
 }
 
 static gboolean
@@ -174,6 +195,7 @@ quo_run_page_init_edits (QuoRunPage *self)
     { .name = "add-action", .activate = on_add_action, .parameter_type = "(ux)" },
     { .name = "add-caption", .activate = on_add_caption, .parameter_type = "x" },
     { .name = "change-caption", .activate = on_change_caption },
+    { .name = "show-step", .activate = on_show_step, .parameter_type = "u" },
   };
   g_autoptr (GSimpleActionGroup) group = g_simple_action_group_new ();
   GtkEventController *keys = gtk_shortcut_controller_new ();
@@ -198,4 +220,6 @@ quo_run_page_init_edits (QuoRunPage *self)
   g_signal_connect (self, "map", G_CALLBACK (enable_captions), NULL);
   g_signal_connect (self, "unmap", G_CALLBACK (enable_captions), NULL);
   g_signal_connect (self, "layout-changed", G_CALLBACK (enable_captions), NULL);
+  g_signal_connect (self, "layout-changed", G_CALLBACK (place_script), NULL);
+  place_script (self);
 }

@@ -1,0 +1,170 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "answer/reason.h"
+
+#include "base/each.h"
+#include "run/algorithm/brief.h"
+#include "run/algorithm/stepper.h"
+#include "run/index.h"
+#include "sim/describe.h"
+#include "sim/flights.h"
+#include "sim/scan.h"
+#include "sim/trace-annotations.h"
+
+#include <glib/gi18n-lib.h>
+
+typedef struct
+{
+  QuoTrace *trace;
+  QuoTraceIndex *index;
+  QuoStepper *stepper;
+  QuoBriefReader *briefs;
+  const volatile gint *is_cancelled;
+  QuoEventReason *reason;
+} ReasonSearch;
+
+/* This and the following functions return whether they have found the reason. */
+static gboolean
+take (ReasonSearch *self, const char *text, guint32 step)
+{
+  g_assert (self->reason->text == NULL);
+
+  if (text != NULL)
+    *self->reason = (QuoEventReason){ g_strdup (text), step };
+  return text != NULL;
+}
+
+/* A step may run several handlers, so a send is explained by the one that made it. */
+static gboolean
+explain_step (ReasonSearch *self, guint32 event)
+{
+  g_autoptr (QuoAlgorithmStep) step = quo_stepper_read (self->stepper, event, self->is_cancelled);
+  QuoBrief brief;
+
+  if (step == NULL)
+    return FALSE;
+  quo_each (const QuoStepMessage, message, step->sent)
+    if (message->event == event && take (self, message->why, step->first))
+      return TRUE;
+  if (quo_trace_kind (self->trace, event) == QUO_EVENT_SEND && step->further->len > 0)
+    return FALSE;
+  if (take (self, step->sentence.text, step->first))
+    return TRUE;
+  return quo_brief_of_step (self->briefs, event, NULL, &brief)
+         && take (self, brief.text, brief.step);
+}
+
+static gboolean
+explain_loss (ReasonSearch *self, const QuoFlight *flight)
+{
+  g_autoptr (GString) message = g_string_new (NULL);
+  g_autofree char *time = quo_trace_time_text (self->trace, flight->ended, 4);
+  char from[32], to[32];
+  QuoEvent send, loss;
+
+  quo_trace_read (self->trace, flight->send, &send);
+  quo_trace_read (self->trace, flight->end, &loss);
+  quo_describe_message (self->trace, &send, message);
+
+  g_autofree char *clause
+    = g_strdup_printf (_ ("“%s” from %s did not reach %s at %s: %s"), message->str,
+                       quo_trace_label (self->trace, flight->from, from),
+                       quo_trace_label (self->trace, flight->to, to), time,
+                       quo_describe_loss (self->trace, &loss));
+  g_autofree char *sentence = g_strdup_printf (C_ ("sentence", "%s."), clause);
+
+  return take (self, sentence, QUO_NO_EVENT);
+}
+
+/* A reply is explained by its sender's decision, and any other message by its receiver's. */
+static gboolean
+explain_message (ReasonSearch *self, const QuoFlight *flight)
+{
+  gboolean has_arrived = flight->fate == QUO_FLIGHT_DELIVERED;
+
+  if (flight->fate == QUO_FLIGHT_LOST)
+    return explain_loss (self, flight);
+  if (flight->is_reply || !has_arrived)
+    return explain_step (self, flight->send) || (has_arrived && explain_step (self, flight->end));
+  return explain_step (self, flight->end) || explain_step (self, flight->send);
+}
+
+/* Explains an operation without a reply by what became of its last request. */
+static gboolean
+explain_silence (ReasonSearch *self, const QuoTraceCall *call)
+{
+  g_autoptr (GArray) requests = quo_trace_requests (self->index, call);
+  QuoFlight request, reply;
+
+  if (requests->len == 0
+      || !quo_trace_flight (self->index, g_array_index (requests, guint32, requests->len - 1),
+                            &request)
+      || request.end >= call->end)
+    return FALSE;
+  if (request.fate == QUO_FLIGHT_LOST)
+    return explain_loss (self, &request);
+  quo_each_event (send, self->trace, QUO_EVENT_SEND, request.end, call->end)
+    if (send.to == call->client && quo_trace_flight (self->index, send.index, &reply)
+        && reply.operation == call->call)
+      return reply.fate == QUO_FLIGHT_LOST && explain_loss (self, &reply);
+  return explain_step (self, request.end);
+}
+
+static gboolean
+explain_operation (ReasonSearch *self, const QuoTraceCall *call)
+{
+  QuoBrief brief;
+
+  if (call->end != QUO_NO_EVENT && explain_step (self, call->end))
+    return TRUE;
+  if (call->reply != QUO_NO_EVENT
+      && explain_step (self, quo_trace_cause (self->trace, call->reply)))
+    return TRUE;
+  if (quo_brief_of_operation (self->briefs, call->call, &brief))
+    return take (self, brief.text, brief.step);
+  return call->reply == QUO_NO_EVENT && explain_silence (self, call);
+}
+
+/**
+ * quo_event_reason_new:
+ * @event: of @run. A call or a return stands for its operation, and a send or a loss for its message.
+ * @is_cancelled: (nullable): stops the work, after which the result must be discarded
+ *
+ * Simulates the scenario again up to the deciding step, unless its nodes are programs.
+ *
+ * Returns: (transfer full): the reason
+ */
+QuoEventReason *
+quo_event_reason_new (QuoRun *run, guint32 event, const volatile gint *is_cancelled)
+{
+  g_return_val_if_fail (event < quo_run_n_events (run), NULL);
+
+  QuoEventReason *reason = g_new0 (QuoEventReason, 1);
+
+  reason->step = QUO_NO_EVENT;
+  if (quo_run_scenario (run) == NULL)
+    return reason;
+
+  g_autoptr (QuoStepper) stepper = quo_stepper_new (run);
+  g_autoptr (QuoBriefReader) briefs = quo_brief_reader_new (run);
+  ReasonSearch search
+    = { quo_run_trace (run), quo_run_index (run), stepper, briefs, is_cancelled, reason };
+  gboolean is_delivery = quo_trace_kind (search.trace, event) == QUO_EVENT_DELIVER;
+  QuoTraceCall call;
+  QuoFlight flight;
+
+  if (quo_trace_call (search.index, event, &call))
+    explain_operation (&search, &call);
+  else if (!is_delivery && quo_trace_flight (search.index, event, &flight))
+    explain_message (&search, &flight);
+  else
+    explain_step (&search, event);
+  return reason;
+}
+
+void
+quo_event_reason_free (QuoEventReason *self)
+{
+  g_free (self->text);
+  g_free (self);
+}

@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* The fields that the form of an action has, in their order. */
+
+#include "document/script.h"
+#include "window/faults/action-field.h"
+
+G_BEGIN_DECLS
+
+typedef struct
+{
+  const char *parent; /* the object that has the key, or NULL for the action itself */
+  QuoKey key;         /* a field of a protocol's command has no form */
+  QuoActionFieldKind kind;
+  char *title;
+  GStrv choices;    /* or NULL */
+  gboolean is_main; /* or else it is under More options */
+} QuoActionKey;
+
+GArray *quo_action_keys_list (QuoScenario *scenario, JsonObject *action);
+gboolean quo_action_keys_equal (GArray *keys, GArray *others);
+char *quo_action_key_read (const QuoActionKey *self, JsonObject *action);
+void quo_action_key_write (const QuoActionKey *self, JsonObject *action, const char *text);
+
+G_END_DECLS

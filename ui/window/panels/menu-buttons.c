@@ -1,0 +1,149 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "window/panels/menu-buttons.h"
+
+#include "widget/names.h"
+#include "widget/parts.h"
+
+#define N_COLUMNS 2
+#define ITEM_KEY  "quo-menu-item"
+
+GtkWidget *
+quo_menu_buttons_new (void)
+{
+  GtkWidget *self = g_object_new (GTK_TYPE_GRID, "column-homogeneous", TRUE, "row-spacing", 6,
+                                  "column-spacing", 6, "visible", FALSE, NULL);
+
+  gtk_widget_add_css_class (self, "menu-buttons");
+  return self;
+}
+
+static void
+list_items (GMenuModel *menu, GPtrArray *items)
+{
+  for (int i = 0; menu != NULL && i < g_menu_model_get_n_items (menu); i++)
+    {
+      g_autoptr (GMenuModel) section = g_menu_model_get_item_link (menu, i, G_MENU_LINK_SECTION);
+
+      if (section != NULL)
+        list_items (section, items);
+      else
+        g_ptr_array_add (items, g_menu_item_new_from_model (menu, i));
+    }
+}
+
+static void
+make_submenu (GtkMenuButton *button, gpointer unused)
+{
+  g_autoptr (GMenuModel) submenu
+    = g_menu_item_get_link (g_object_get_data (G_OBJECT (button), ITEM_KEY), G_MENU_LINK_SUBMENU);
+
+  if (submenu != gtk_menu_button_get_menu_model (button))
+    gtk_menu_button_set_menu_model (button, submenu);
+}
+
+static GtkWidget *
+make_button (gboolean has_submenu)
+{
+  GtkWidget *label = g_object_new (GTK_TYPE_LABEL, "justify", GTK_JUSTIFY_CENTER, "max-width-chars",
+                                   1, "hexpand", TRUE, NULL);
+
+  quo_label_wrap (label, 2);
+  if (!has_submenu)
+    return g_object_new (GTK_TYPE_BUTTON, "child", label, NULL);
+
+  GtkWidget *button
+    = g_object_new (GTK_TYPE_MENU_BUTTON, "child", label, "always-show-arrow", TRUE, NULL);
+
+  gtk_widget_set_halign (gtk_widget_get_parent (label), GTK_ALIGN_FILL);
+  gtk_menu_button_set_create_popup_func (GTK_MENU_BUTTON (button), make_submenu, NULL, NULL);
+  return button;
+}
+
+/* A menu's mnemonics would clash with those of the window. */
+static char *
+get_plain_label (GMenuItem *item)
+{
+  g_autofree char *label = NULL;
+  GString *plain = g_string_new (NULL);
+
+  g_menu_item_get_attribute (item, G_MENU_ATTRIBUTE_LABEL, "s", &label);
+  for (const char *at = label; *at != '\0'; at++)
+    {
+      if (*at == '_' && at[1] != '\0')
+        at++;
+      g_string_append_c (plain, *at);
+    }
+  return g_string_free (plain, FALSE);
+}
+
+static void
+bind_item (GtkWidget *button, GMenuItem *item)
+{
+  g_autofree char *text = get_plain_label (item), *action = NULL;
+  g_autoptr (GVariant) target = g_menu_item_get_attribute_value (item, G_MENU_ATTRIBUTE_TARGET, NULL);
+  g_autoptr (GtkLabel) label = NULL;
+
+  g_object_get (button, "child", &label, NULL);
+  g_object_set_data_full (G_OBJECT (button), ITEM_KEY, g_object_ref (item), g_object_unref);
+  if (!g_str_equal (text, gtk_label_get_text (label)))
+    {
+      gtk_label_set_text (label, text);
+      quo_set_name (button, text);
+      if (GTK_IS_MENU_BUTTON (button))
+        quo_set_name (gtk_widget_get_first_child (button), text);
+    }
+  if (!g_menu_item_get_attribute (item, G_MENU_ATTRIBUTE_ACTION, "s", &action))
+    return;
+  /* GTK warns if the new target does not suit the old action. */
+  if (g_strcmp0 (action, gtk_actionable_get_action_name (GTK_ACTIONABLE (button))) != 0)
+    gtk_actionable_set_action_name (GTK_ACTIONABLE (button), NULL);
+  gtk_actionable_set_action_target_value (GTK_ACTIONABLE (button), target);
+  gtk_actionable_set_action_name (GTK_ACTIONABLE (button), action);
+}
+
+static GtkWidget *
+get_button (GtkWidget *self, int nth)
+{
+  return gtk_grid_get_child_at (GTK_GRID (self), nth % N_COLUMNS, nth / N_COLUMNS);
+}
+
+static void
+remove_button (GtkWidget *self, GtkWidget *button)
+{
+  /* GTK 4.8 never frees a widget that is removed while it has the focus. */
+  if (quo_child_with_focus (self) == button)
+    gtk_root_set_focus (gtk_widget_get_root (self), NULL);
+  gtk_grid_remove (GTK_GRID (self), button);
+}
+
+/* Shows the first @n_max items of @menu, which may be NULL. Buttons are reused, so that neither the
+ * focus nor a click in progress is lost. */
+void
+quo_menu_buttons_fill (GtkWidget *self, GMenuModel *menu, guint n_max)
+{
+  g_autoptr (GPtrArray) items = g_ptr_array_new_with_free_func (g_object_unref);
+  gboolean had_focus = quo_child_with_focus (self) != NULL;
+
+  list_items (menu, items);
+
+  int n = (int) MIN (items->len, n_max);
+
+  for (int i = 0; i < n; i++)
+    {
+      g_autoptr (GMenuModel) submenu = g_menu_item_get_link (items->pdata[i], G_MENU_LINK_SUBMENU);
+      GtkWidget *old = get_button (self, i);
+
+      if (old != NULL && GTK_IS_MENU_BUTTON (old) != (submenu != NULL))
+        remove_button (self, old);
+      if (get_button (self, i) == NULL)
+        gtk_grid_attach (GTK_GRID (self), make_button (submenu != NULL), i % N_COLUMNS,
+                         i / N_COLUMNS, 1, 1);
+      bind_item (get_button (self, i), items->pdata[i]);
+    }
+  for (int i = n; get_button (self, i) != NULL; i++)
+    remove_button (self, get_button (self, i));
+  gtk_widget_set_visible (self, n > 0);
+  if (had_focus && n > 0 && quo_child_with_focus (self) == NULL)
+    gtk_widget_grab_focus (get_button (self, 0));
+}

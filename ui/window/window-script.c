@@ -1,0 +1,198 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The window's actions that change the script. Investigate edits an action in its sidebar, and Learn
+ * asks for it in a popover. */
+
+#include "document/script.h"
+#include "document/selected-action.h"
+#include "widget/names.h"
+#include "widget/thing-menu.h"
+#include "window/selection/selection-panel.h"
+#include "window/window-handlers.h"
+#include "window/window-private.h"
+
+#include <glib/gi18n-lib.h>
+
+static JsonObject *
+parse_action (GVariant *parameter)
+{
+  g_autoptr (JsonNode) node
+    = json_from_string (g_variant_get_string (parameter, NULL), NULL);
+
+  return node != NULL && JSON_NODE_HOLDS_OBJECT (node)
+           ? json_node_dup_object (node)
+           : NULL;
+}
+
+static gboolean
+has_sidebar (QuoWindow *self)
+{
+  return quo_run_page_layout (self->page) != QUO_LAYOUT_LEARN;
+}
+
+/* Returns FALSE if the selection has no value that could take the focus. */
+static gboolean
+edit_selection (QuoWindow *self)
+{
+  quo_player_pause (self->player);
+  quo_run_page_show_sidebar (self->page, QUO_SIDEBAR_SELECTION);
+  return quo_selection_panel_focus_value (
+    quo_sidebar_panel (quo_run_page_sidebar (self->page), QUO_SIDEBAR_SELECTION));
+}
+
+static gboolean
+add_action (QuoWindow *self, JsonObject *action)
+{
+  g_autoptr (GError) error = NULL;
+
+  if (!quo_document_act (self->document, action, &error))
+    {
+      quo_window_show_error (self, quo_scenario_error_words (error));
+      return FALSE;
+    }
+  quo_say (GTK_WIDGET (self), quo_document_undo_name (self->document));
+  return TRUE;
+}
+
+static gboolean
+add_and_select (QuoWindow *self, JsonObject *action)
+{
+  g_autoptr (QuoScenario) before = quo_scenario_ref (quo_document_scenario (self->document));
+
+  if (!add_action (self, action))
+    return FALSE;
+  quo_document_select_added (self->document, before);
+  return TRUE;
+}
+
+/* Without "do" in @action, offers every kind of action. */
+static void
+ask (QuoWindow *self, JsonObject *action)
+{
+  quo_player_pause (self->player);
+  quo_lesson_player_set_automatic (quo_run_page_lesson (self->page), FALSE);
+  if (!has_sidebar (self) || !json_object_has_member (action, "do"))
+    {
+      quo_timeline_bar_ask (quo_run_page_transport (self->page), action, -1);
+      return;
+    }
+  quo_action_complete (self->document, action);
+  if (add_and_select (self, action))
+    edit_selection (self);
+}
+
+/* An action on a lane has its own time, and becomes selected. Any other leaves its node or link
+ * selected, so that the same key or button can end it. */
+void
+quo_window_on_act (GSimpleAction *action, GVariant *parameter, gpointer user_data)
+{
+  QuoWindow *self = user_data;
+  g_autoptr (JsonObject) what = parse_action (parameter);
+
+  g_return_if_fail (what != NULL);
+  if (has_sidebar (self) && json_object_has_member (what, "at"))
+    add_and_select (self, what);
+  else
+    add_action (self, what);
+}
+
+/* Without "do", a selected message is delayed. */
+void
+quo_window_on_ask (GSimpleAction *action, GVariant *parameter, gpointer user_data)
+{
+  QuoWindow *self = user_data;
+  g_autoptr (JsonObject) what = parse_action (parameter);
+
+  g_return_if_fail (what != NULL);
+
+  gboolean delays = !json_object_has_member (what, "do")
+                    && quo_document_selected_message (self->document) != QUO_NO_EVENT;
+
+  if (delays && !has_sidebar (self))
+    json_object_set_string_member (what, "do", "delay");
+  else if (delays && edit_selection (self))
+    return;
+  ask (self, what);
+}
+
+/* A message is hit at the time shown while it is under way, and else when it is sent. */
+void
+quo_window_on_act_on_message (GSimpleAction *action, GVariant *parameter, gpointer user_data)
+{
+  QuoWindow *self = user_data;
+  QuoRun *run = quo_document_run (self->document);
+  const char *what = NULL;
+  guint32 send = 0;
+
+  g_variant_get (parameter, "(&su)", &what, &send);
+  if (run == NULL || send >= quo_run_n_events (run)
+      || quo_trace_kind (quo_run_trace (run), send) != QUO_EVENT_SEND)
+    return;
+
+  QuoTime time = quo_thing_in_flight (self->document, quo_thing_id (QUO_THING_EVENT, send))
+                   ? quo_document_time (self->document)
+                   : quo_trace_time (quo_run_trace (run), send);
+  g_autoptr (JsonObject) made = quo_message_action (run, send, what, time);
+
+  if (!g_str_equal (what, "delay"))
+    {
+      add_action (self, made);
+      return;
+    }
+  quo_document_select (self->document, quo_thing_id (QUO_THING_EVENT, send));
+  if (!has_sidebar (self) || !edit_selection (self))
+    ask (self, made);
+}
+
+void
+quo_window_on_edit_action (GSimpleAction *action, GVariant *parameter, gpointer user_data)
+{
+  QuoWindow *self = user_data;
+  QuoScenario *scenario = quo_document_scenario (self->document);
+  guint nth = g_variant_get_uint32 (parameter);
+
+  if (scenario == NULL || nth >= quo_scenario_n_actions (scenario))
+    return;
+  if (has_sidebar (self))
+    {
+      if (quo_document_selected_action (self->document) != (int) nth)
+        quo_document_select_action (self->document, nth);
+      edit_selection (self);
+      return;
+    }
+
+  g_autoptr (JsonObject) what = quo_scenario_action_json (scenario, nth);
+
+  quo_player_pause (self->player);
+  quo_timeline_bar_ask (quo_run_page_transport (self->page), what, (int) nth);
+}
+
+void
+quo_window_on_switch_action (GSimpleAction *action, GVariant *parameter, gpointer user_data)
+{
+  QuoWindow *self = user_data;
+  QuoScenario *scenario = quo_document_scenario (self->document);
+  guint nth = g_variant_get_uint32 (parameter);
+
+  if (scenario != NULL && nth < quo_scenario_n_actions (scenario)
+      && quo_document_switch_action (self->document, nth))
+    quo_say (GTK_WIDGET (self), quo_document_undo_name (self->document));
+}
+
+void
+quo_window_on_delete_action (GSimpleAction *action, GVariant *parameter, gpointer user_data)
+{
+  QuoWindow *self = user_data;
+  QuoScenario *scenario = quo_document_scenario (self->document);
+  guint nth = g_variant_get_uint32 (parameter);
+
+  if (scenario == NULL || nth >= quo_scenario_n_actions (scenario))
+    return;
+
+  g_autofree char *text = quo_scenario_action_text (scenario, nth);
+  g_autofree char *name = g_strdup_printf (_ ("Delete “%s”"), text);
+  QuoRun *run = quo_document_is_running (self->document) ? NULL : quo_document_run (self->document);
+  g_autoptr (QuoScenario) next = quo_script_without_action (scenario, run, nth);
+
+  quo_document_edit (self->document, next, name, TRUE);
+}
