@@ -692,6 +692,7 @@ static const char *const cases[][5] = {
   { "load", "Excerpt" },
   { "spaces", "^(?!.*: no value)", "write x = 1 x = 1 x = 1 " },
   { "one", "crashed" },
+  { "restart-stores", "crashed" },
   { "rejected", "acquire the lock \\(rejected\\)", "The worker asks" },
 };
 

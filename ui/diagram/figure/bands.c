@@ -30,6 +30,7 @@ typedef struct
   QuoStateFacts facts; /* those of the latest band */
   QuoRoleSpan span;
   QuoRoleSpan drawn; /* that of the latest band */
+  guint32 life_event; /* its latest crash, restart, pause or resumption in the row */
   QuoLaneValues *values;
   gint64 transaction;   /* that its role belongs to, if there are several */
   gboolean is_fleeting; /* @span has no band */
@@ -260,8 +261,8 @@ show_state (Walk *self, guint moment, guint64 id)
     add_tag (self, moment,
              (QuoFigureTag){
                .symbol = symbols[self->span.life],
-               .ink
-               = { .id = id, .is_strong = quo_figure_is_strong (row->figure, self->span.event) } });
+               .ink = { .id = quo_figure_id (row->figure, self->life_event),
+                        .is_strong = quo_figure_is_strong (row->figure, self->life_event) } });
   if (word != NULL)
     add_tag (self, moment, (QuoFigureTag){ .word = word, .ink = band.mark.ink });
   band.mark.thickness = kind == QUO_LANE_THIN ? 2 * QUO_FIGURE_THIN : 0;
@@ -348,6 +349,7 @@ walk (QuoFigureRow *row, guint lane, guint node)
                 node,
                 facts,
                 quo_trace_index_span_at (figure->index, node, row->first),
+                .life_event = QUO_NO_EVENT,
                 .values = values };
   guint n;
   const QuoRoleSpan *spans = quo_trace_index_spans (figure->index, node, row->end, &n);
@@ -372,6 +374,8 @@ walk (QuoFigureRow *row, guint lane, guint node)
           self.is_fleeting = next + 1 < n && is_fleeting (&self, &spans[next]);
           if (figure->story->has_roles || spans[next].life != self.span.life)
             event = quo_event_moment (trace, spans[next].event);
+          if (spans[next].life != self.span.life)
+            self.life_event = event;
           self.span = spans[next];
           read_fold (&self, spans, next + 1, n);
           self.is_fleeting &= self.fold == NULL;
