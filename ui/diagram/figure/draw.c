@@ -189,6 +189,16 @@ draw_arrow (const QuoFigureRow *self, const QuoNotation *notation, const QuoFigu
   quo_mark_message (notation, &mark);
 }
 
+/* Returns where the dot or the partition of @label is nearest to @x. Other marks pass through their
+ * labels. */
+static double
+find_mark_x (const QuoFigureRow *self, const QuoFigureLabel *label, double x)
+{
+  if (label->anchor == QUO_ANCHOR_GAP)
+    return CLAMP (x, QUO_FIGURE_X (self, label->moment), QUO_FIGURE_X (self, label->last));
+  return label->anchor == QUO_ANCHOR_LANE ? QUO_FIGURE_X (self, label->moment) : x;
+}
+
 static void
 draw_label (const QuoFigureRow *self, const QuoNotation *notation, const QuoFigureLabel *label)
 {
@@ -224,11 +234,14 @@ draw_label (const QuoFigureRow *self, const QuoNotation *notation, const QuoFigu
       quo_mark_values (notation, values, label->n_values, (QuoPoint){ at.x - size.x / 2, box.y });
       at.y += size.y;
     }
-  /* Every line begins or ends at the dot. */
-  if (label->anchor == QUO_ANCHOR_LANE && fabsf (dot.x - at.x) > 1)
+
+  /* The lines are aligned towards the mark, so that a short one reaches it too. */
+  float aside = (float) find_mark_x (self, label, at.x) - at.x;
+
+  if (fabsf (aside) > 1)
     {
-      pen.align = dot.x < at.x ? QUO_ALIGN_START : QUO_ALIGN_END;
-      at.x += copysignf (box.width / 2, dot.x - at.x);
+      pen.align = aside < 0 ? QUO_ALIGN_START : QUO_ALIGN_END;
+      at.x += copysignf (box.width / 2, aside);
     }
   quo_mark_text (notation, &pen, at, text);
   pen.font = QUO_FONT_BODY;
