@@ -102,6 +102,14 @@ add_data (QuoChips *self, const QuoValueChange *change)
   g_array_append_val (self->data->pdata[change->node], data);
 }
 
+/* A short run has its values however many heartbeats it takes, unless it still grows with playback. */
+static gboolean
+is_worth_reading (QuoRun *run)
+{
+  return quo_run_n_events (run) <= EVENTS_MAX
+         || (quo_run_status (run) != QUO_SIM_MORE && quo_run_is_short (run));
+}
+
 /* Reads the changes in the new part of the run. */
 void
 quo_chips_extend (QuoChips *self)
@@ -111,7 +119,7 @@ quo_chips_extend (QuoChips *self)
 
   self->width = 0;
   self->has_drawn = FALSE;
-  if (self->data->len > 0 && length <= EVENTS_MAX)
+  if (self->data->len > 0 && is_worth_reading (self->run))
     {
       self->cards = self->cards != NULL ? self->cards : quo_cards_new (self->run);
       changes = quo_cards_changes (self->cards, NULL, self->n_read, length, CHANGES_MAX);

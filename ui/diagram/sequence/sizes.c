@@ -255,6 +255,9 @@ quo_sequence_moves_rows (QuoSequence *self, const QuoView *view, const QuoRows *
     return FALSE;
   if (rows->is_sketch)
     return self->sketch->n_delayed > 0 || n <= PICTURE_EVENTS_MAX;
+  /* The picture of a short run shows every value, so it must make room for them. */
+  if (view->is_picture && rows->fold != NULL && self->chips->steps.are_subject)
+    return TRUE;
   return view->is_picture ? n <= PICTURE_EVENTS_MAX : rows->fold != NULL && n <= WINDOW_EVENTS_MAX;
 }
 
