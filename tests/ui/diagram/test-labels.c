@@ -356,6 +356,32 @@ footer_stays_in_a_scrolled_pane (void)
 }
 
 static void
+legend_wraps_in_a_narrow_pane (void)
+{
+  static const char *const entries[] = { "response", "refusal", "lost" };
+  g_autoptr (QuoRun) run = fixture_shipped ("raft-stale-read");
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("figure", run);
+
+  for (guint x = 0; x <= 100; x += 100)
+    {
+      QuoView view = { .width = 260, .height = 900, .x = x };
+      g_autoptr (QuoScene) scene = fixture_draw (diagram, &view);
+
+      for (guint k = 0; k < G_N_ELEMENTS (entries); k++)
+        {
+          QuoBox topmost = { 0 };
+
+          for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+            if (g_strcmp0 (quo_scene_get_text (scene, i), entries[k]) == 0)
+              topmost = quo_scene_get_bounds (scene, i);
+          g_assert_cmpfloat (topmost.x, >, 0);
+          g_assert_cmpfloat (topmost.x + topmost.width, <=, view.width);
+          g_assert_cmpfloat (topmost.y + topmost.height, <=, view.height);
+        }
+    }
+}
+
+static void
 labels_touch_in_file (gconstpointer file)
 {
   g_autofree char *path = g_test_build_filename (G_TEST_DIST, "ui/diagram/figures", file, NULL);
@@ -381,6 +407,7 @@ main (int argc, char **argv)
                    axis_breaks_only_at_long_idle_gaps);
   g_test_add_func ("/labels/emphasized-role-stays-visible", emphasized_role_stays_visible);
   g_test_add_func ("/labels/footer-stays-in-a-scrolled-pane", footer_stays_in_a_scrolled_pane);
+  g_test_add_func ("/labels/legend-wraps-in-a-narrow-pane", legend_wraps_in_a_narrow_pane);
   generated_add_seeds ("/labels/lines-of-unequal-length", "6000758", labels_touch_and_are_visible);
   generated_add_seeds ("/labels/between-tall-chips", "6000766", labels_touch_and_are_visible);
   generated_add_seeds ("/labels/long-name-of-a-bracket", "6000797", labels_touch_and_are_visible);

@@ -493,7 +493,6 @@ quo_figure_draw (QuoFigureRow *const *rows, guint n)
       size = (QuoPoint){ MAX (size.x, rows[i]->size.x), size.y + ROW_GAP + rows[i]->size.y };
       keys |= quo_figure_legend_keys (rows[i]);
     }
-  size.x = (float) fmax (size.x, quo_mark_legend (&figure->notation, keys, size));
   quo_scene_set_size (scene, size.x, size.y + quo_figure_draw_foot (figure, scene, keys, size));
   return scene;
 }

@@ -11,6 +11,7 @@
 #include <math.h>
 
 #define AXIS_HEIGHT 28.0
+#define LEGEND_LINE 22.0
 
 /* Times that begin no phase and end no pause are this far from the others. */
 #define TICK_DISTANCE 110
@@ -207,6 +208,31 @@ footnote_text (const QuoFigureContent *self, QuoScene *scene)
   return g_strchug (g_string_free (text, FALSE));
 }
 
+/* Draws the legend from @top in lines that end at @width, and returns its height. */
+static double
+draw_legend (const QuoFigureContent *self, QuoScene *scene, guint keys, double width, double top)
+{
+  QuoNotation notation = self->notation;
+  double y = top;
+
+  notation.scene = scene;
+  while (keys != 0)
+    {
+      guint line = keys;
+      double length = quo_mark_legend (&self->notation, line, (QuoPoint){ 0 });
+
+      while (length > width && g_bit_nth_msf (line, -1) != g_bit_nth_lsf (line, -1))
+        {
+          line &= ~(1U << (g_bit_storage (line) - 1));
+          length = quo_mark_legend (&self->notation, line, (QuoPoint){ 0 });
+        }
+      quo_mark_legend (&notation, line, quo_glyph_point (width - length, y + LEGEND_LINE / 2));
+      keys &= ~line;
+      y += LEGEND_LINE;
+    }
+  return y - top;
+}
+
 /* Draws the footnote and the legend below rows of the size @above, side by side if there is room.
  * Returns their height. Without @scene, they are only measured. */
 double
@@ -216,21 +242,20 @@ quo_figure_draw_foot (const QuoFigureContent *self, QuoScene *scene, guint keys,
   g_autofree char *text = footnote_text (self, scene);
   double legend = quo_mark_legend (&notation, keys, (QuoPoint){ 0 });
   double width = self->foot_width > 0 ? fminf (above.x, self->foot_width) : above.x;
-  double legend_end = fmin (above.x, fmax (width, legend)), beside = width - legend - 20;
+  double beside = width - legend - 20;
   gboolean is_stacked
     = keys != 0 && quo_mark_text_size (&notation, QUO_FONT_BODY, text).x > 1.8 * beside;
   g_autofree char *lines
     = *text != '\0' ? quo_mark_wrap (&notation, QUO_FONT_BODY, text, is_stacked ? width : beside)
                     : NULL;
   double height = quo_mark_text_size (&notation, QUO_FONT_BODY, lines).y;
-  double total = is_stacked ? height + 22 : MAX (height + 2, keys != 0 ? 22 : 0);
+  double legend_height = draw_legend (self, NULL, keys, width, 0);
+  double total = is_stacked ? height + legend_height : MAX (height + 2, legend_height);
 
   notation.scene = scene;
   if (scene == NULL)
     return total;
-  quo_mark_legend (&notation, keys,
-                   quo_glyph_point (legend_end - legend,
-                                    above.y + (is_stacked ? 11 : total / 2 + 1)));
+  draw_legend (self, scene, keys, width, above.y + (is_stacked ? 0 : (total - legend_height) / 2 + 1));
   quo_mark_text (&notation, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED),
                  quo_glyph_point (0, above.y + (is_stacked ? total - height / 2 : total / 2 + 1)),
                  lines);

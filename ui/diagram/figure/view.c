@@ -197,7 +197,6 @@ figure_prepare (gpointer data, const QuoView *view)
     quo_figure_add_guide_lanes (self->figure, self->guide);
 }
 
-/* A legend that is wider than the pane shows its end here. */
 static QuoScene *
 draw_fixed_foot (const Pane *self)
 {
