@@ -661,6 +661,25 @@ minority_shares_bands (void)
 }
 
 static void
+events_have_their_vector_clocks (void)
+{
+  g_autoptr (QuoRun) run = fixture_run (
+    "{'quorate': 1, 'protocol': 'vector-clocks', 'nodes': ['A', 'B', 'C'], 'until': '200ms',"
+    " 'network': {'latency': '20ms'}, 'script': ["
+    " {'at': '20ms', 'do': 'send', 'node': 'A', 'to': 'B'},"
+    " {'at': '50ms', 'do': 'local', 'node': 'C'},"
+    " {'at': '90ms', 'do': 'send', 'node': 'B', 'to': 'C'}]}");
+  g_autoptr (QuoScene) scene = draw (run, (QuoPicture){ 0 });
+  g_autoptr (QuoScene) plain = draw (run, (QuoPicture){ .hidden = QUO_FIGURE_VECTORS });
+  g_autofree char *prose = read_prose (scene), *plain_prose = read_prose (plain);
+
+  /* The clocks are drawn lane by lane. */
+  g_assert_nonnull (strstr (prose, "[1,0,0] [1,1,0] [1,2,0] [0,0,1] [1,2,2]"));
+  g_assert_null (strchr (plain_prose, '['));
+  check_legible (scene);
+}
+
+static void
 few_excerpts_warn (void)
 {
   g_test_message ("%u of %u figures", n_warning, n_figures);
@@ -829,6 +848,7 @@ main (int argc, char **argv)
   g_test_add_func ("/figure/reordered-writes-have-arrows", reordered_writes_have_arrows);
   g_test_add_func ("/figure/failed-election-has-its-requests", failed_election_has_its_requests);
   g_test_add_func ("/figure/minority-shares-bands", minority_shares_bands);
+  g_test_add_func ("/figure/events-have-their-vector-clocks", events_have_their_vector_clocks);
   g_test_add_func ("/figure/refusal-names-pages", refusal_names_pages);
   g_test_add_func ("/figure/overlap-is-reported", overlap_is_reported);
   g_test_add_func ("/figure/small-pane-scrolls-to-the-time", small_pane_scrolls_to_the_time);

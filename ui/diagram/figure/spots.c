@@ -54,7 +54,7 @@ add_marks_on_lanes (const QuoFigureRow *self, GArray *spots)
       const QuoValueMark *chip
         = tag->n_values > 0 ? QUO_FIGURE_VALUE (self, tag->first_value) : NULL;
 
-      if (chip == NULL || (chip->kind != QUO_STORED_SKIPPED && chip->ink.id != 0))
+      if (chip != NULL ? chip->kind != QUO_STORED_SKIPPED && chip->ink.id != 0 : tag->ink.id != 0)
         add (spots,
              (QuoFigureSpot){ QUO_SPOT_MARK, quo_figure_tag_mark (self, tag),
                               quo_figure_tag_box (self, tag), chip != NULL ? chip->text : tag->word,

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* The chips of stored values, at the start of a lane and at each change. Skipped and hidden changes
- * leave a "…" chip, and the true value reappears before the next drawn event of the lane. */
+ * leave a "…" chip, and the true value reappears before the next drawn event of the lane. Where
+ * vector clocks are the subject, each drawn event is also followed by its clock. */
 
 #include "diagram/figure/values.h"
 
@@ -9,6 +10,7 @@
 #include "cards/waits.h"
 #include "diagram/figure/touch-ups.h"
 #include "sim/lookup.h"
+#include "sim/meaning.h"
 
 /* The chips of one moment stand above each other up to this height. */
 #define COLUMN_HEIGHT 40
@@ -16,6 +18,12 @@
 
 /* Between an event and a chip that does not belong to it. */
 #define CLEARANCE 6.0F
+
+/* On either side of an event that has a vector clock. */
+#define CLOCK_GAP 8.0F
+
+/* A longer vector would not be read. */
+#define CLOCK_NODES_MAX 9
 
 typedef struct
 {
@@ -34,6 +42,7 @@ struct _QuoLaneValues
   guint lane, node;
   GArray *slots;       /* by key of the figure */
   guint32 *steps;      /* by moment: the drawn step of the node, or QUO_NO_EVENT */
+  QuoReplay *replay;   /* NULL unless the lane shows vector clocks */
   guint next;          /* of the figure's changes */
   gboolean is_silent;  /* the lane has not begun, or the node is down */
   gboolean holds_lock; /* at its latest drawn step, on a key that may not be drawn */
@@ -462,6 +471,58 @@ show_all (QuoLaneValues *self, guint moment)
     }
 }
 
+static gboolean
+shows_clocks (const QuoFigureContent *figure)
+{
+  return quo_declaration_is_about (figure->palette.declaration, QUO_ABOUT_CLOCKS)
+         && figure->palette.stamp >= 0 && (figure->hidden & QUO_FIGURE_VECTORS) == 0
+         && quo_trace_n_nodes (figure->trace) <= CLOCK_NODES_MAX;
+}
+
+/* Returns the vector clock of the node after @n_events, in the form that messages have. */
+static char *
+read_clock (QuoLaneValues *self, guint32 n_events)
+{
+  GString *text = g_string_new (NULL);
+
+  quo_replay_seek (self->replay, n_events);
+
+  const QuoTable *clock
+    = quo_replay_table (self->replay, self->node, (guint) self->figure->palette.stamp);
+
+  for (guint i = 0; i < quo_trace_n_nodes (self->figure->trace); i++)
+    {
+      const gint64 *count = clock != NULL ? quo_table_get (clock, i) : NULL;
+
+      g_string_append_printf (text, "%c%" G_GINT64_FORMAT, i == 0 ? '[' : ',',
+                              count != NULL ? *count : 0);
+    }
+  return g_string_free (g_string_append_c (text, ']'), FALSE);
+}
+
+/* Writes the vector clock on the lane if the node's step at @moment changes it. */
+static void
+show_clock (QuoLaneValues *self, guint moment)
+{
+  guint32 step = self->steps[moment], end = step + 1;
+
+  while (end < self->row->end && quo_event_moment (self->figure->trace, end) == step)
+    end++;
+
+  g_autofree char *before = read_clock (self, step);
+  const char *after = quo_figure_keep (self->row, read_clock (self, end));
+
+  if (g_str_equal (before, after))
+    return;
+
+  QuoPoint size = quo_figure_text_size (self->row, QUO_FONT_BODY, after);
+  QuoBox room = { -CLOCK_GAP, -size.y / 2, size.x + 2 * CLOCK_GAP, size.y };
+  double x = quo_figure_reserve (self->row, self->lane, moment, room) + 2 * CLOCK_GAP;
+  QuoFigureTag tag = { self->lane, moment, quo_glyph_box (x, room.y, size.x, size.y), after };
+
+  g_array_append_val (self->row->tags, tag);
+}
+
 /* Adds the chips of @moment, after which the node has @life. */
 void
 quo_lane_values_leave (QuoLaneValues *self, guint moment, QuoLife life)
@@ -471,6 +532,8 @@ quo_lane_values_leave (QuoLaneValues *self, guint moment, QuoLife life)
   else if (self->is_silent)
     show_all (self, moment);
   show_changes (self, moment, QUO_FIGURE_MOMENT (self->row, moment + 1)->event);
+  if (self->replay != NULL && life == QUO_LIFE_UP && self->steps[moment] != QUO_NO_EVENT)
+    show_clock (self, moment);
 }
 
 static void
@@ -529,6 +592,7 @@ quo_lane_values_new (QuoFigureRow *row, guint lane)
     .steps = g_new (guint32, row->moments->len),
     .next = quo_count_before (figure->changes->data, figure->changes->len, sizeof (QuoValueChange),
                               row->first),
+    .replay = shows_clocks (figure) ? quo_run_new_replay (figure->story->run) : NULL,
     .is_silent = TRUE,
   };
   for (guint i = 0; figure->keys[i] != NULL; i++)
@@ -547,6 +611,7 @@ void
 quo_lane_values_free (QuoLaneValues *self)
 {
   g_array_unref (self->slots);
+  g_clear_pointer (&self->replay, quo_replay_free);
   g_free (self->steps);
   g_free (self);
 }
