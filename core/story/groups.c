@@ -72,8 +72,21 @@ quo_group_add (QuoTeller *self, guint32 event, QuoLevel level)
     quo_map_set (&self->group, event, level);
 }
 
-/* Whether the message @send is a redirect, or a request that gets one. It is then only counted,
- * unless it is lost, is evidence or is asked for, or its operation does not succeed. */
+/* Whether @flight belongs to a scripted read of a short run, and its node stores the key. If that node
+ * redirects the read, the figure must show why its value is not the result. */
+static gboolean
+is_read_at_replica (const QuoTeller *self, const QuoFlight *flight)
+{
+  QuoTraceCall call;
+
+  return self->story->is_short && quo_trace_call (self->index, flight->operation, &call)
+         && call.kind == QUO_OP_READ && call.action != QUO_NO_EVENT
+         && quo_cards_node_has_key (self->cards, MIN (flight->from, flight->to),
+                                    quo_trace_name (self->trace, call.key));
+}
+
+/* Whether the message @send is a redirect, or a request that gets one, and is only counted. It is drawn
+ * if it is lost, is evidence or is asked for, or if its operation fails or is a read at a replica. */
 static gboolean
 is_detour (const QuoTeller *self, guint32 send)
 {
@@ -82,7 +95,7 @@ is_detour (const QuoTeller *self, guint32 send)
 
   if (self->is_literal || self->has_range || !quo_trace_flight (self->index, send, &flight)
       || flight.fate != QUO_FLIGHT_DELIVERED || MAX (flight.from, flight.to) < self->n_nodes
-      || quo_events_contain (self->evidence, send))
+      || quo_events_contain (self->evidence, send) || is_read_at_replica (self, &flight))
     return FALSE;
   if (!quo_trace_call (self->index, flight.operation, &call) || call.status != QUO_STATUS_OK)
     return FALSE;
@@ -95,7 +108,7 @@ is_detour (const QuoTeller *self, guint32 send)
   return FALSE;
 }
 
-/* A request that is redirected is only context. */
+/* A request that is redirected is only context, except for a read at a replica. */
 static void
 add_request (QuoTeller *self, guint32 request)
 {
@@ -107,7 +120,8 @@ add_request (QuoTeller *self, guint32 request)
     if (quo_teller_request_of (self, i) == request && quo_trace_flight (self->index, i, &reply)
         && reply.status != QUO_STATUS_OK)
       {
-        level = reply.status == QUO_STATUS_REDIRECT ? QUO_LEVEL_CONTEXT : level;
+        if (reply.status == QUO_STATUS_REDIRECT && !is_read_at_replica (self, &reply))
+          level = QUO_LEVEL_CONTEXT;
         quo_group_add (self, i, level);
       }
   quo_group_add (self, request, level);
