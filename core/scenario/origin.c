@@ -6,6 +6,7 @@
 
 #include "scenario/automatic-until.h"
 #include "scenario/lesson-private.h"
+#include "scenario/preset.h"
 #include "json/print.h"
 
 #include <stdlib.h>
@@ -210,6 +211,15 @@ copy_figures (const QuoJson *figures)
   return quo_json_length (copies) > 0 ? g_steal_pointer (&copies) : NULL;
 }
 
+/* Whether the title names a database that @self still models. It then applies to any run. */
+gboolean
+quo_scenario_has_preset_title (QuoScenario *self)
+{
+  g_auto (GStrv) settings = quo_preset_settings (self);
+
+  return settings[0] != NULL && *quo_scenario_title (self) != '\0';
+}
+
 /**
  * quo_scenario_without_supplied_texts:
  * @self: a scenario with captions of the user's own
@@ -229,7 +239,10 @@ quo_scenario_without_supplied_texts (QuoScenario *self)
       quo_json_replace (&root, "story", copy_own_steps (self));
       quo_json_replace (&root, "lesson", NULL);
     }
-  for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
+
+  gboolean keeps_title = !is_from_search && quo_scenario_has_preset_title (self);
+
+  for (guint i = keeps_title ? 1 : 0; i < G_N_ELEMENTS (keys); i++)
     if (is_from_search || is_bundled ("prose", quo_json_get_text (root, keys[i])))
       quo_json_replace (&root, keys[i], NULL);
   return quo_scenario_with_root (self, root, NULL);

@@ -13,6 +13,7 @@ G_BEGIN_DECLS
 gboolean *quo_scenario_own_steps (QuoScenario *self);
 guint quo_scenario_n_own_steps (QuoScenario *self);
 gboolean quo_scenario_has_supplied_texts (QuoScenario *self);
+gboolean quo_scenario_has_preset_title (QuoScenario *self);
 QuoScenario *quo_scenario_without_supplied_texts (QuoScenario *self);
 const char *quo_scenario_current_summary (QuoScenario *self);
 QuoScenario *quo_scenario_without_starter_summary (QuoScenario *self);

@@ -457,6 +457,14 @@ def advise_fails_only_on_request():
     contains(cli('advise', 'bank', '--fail-on-violation', status=2).err, 'requires --run')
 
 
+def a_changed_preset_keeps_its_title():
+    cli('export', 'redis', '--set', 'options.replication=synchronous', '-o', 'changed.svg',
+        status=(0, 1))
+    picture = Path('changed.svg').read_text(encoding='utf-8')
+    contains(picture, '>Redis with Sentinel</text>')
+    assert 'keeps serving Alice' not in picture
+
+
 if __name__ == '__main__':
     sys.exit(run_claims('presets', [
         advise_keeps_incomplete_answers, advise_states_a_lossless_failover,
@@ -472,5 +480,5 @@ if __name__ == '__main__':
         retries_stay_on_the_route, each_operation_has_its_level, bad_routes_and_levels_are_refused,
         overlapping_levels_read_the_latest_write, raft_loses_only_unflushed_entries,
         retried_write_takes_effect_twice, advise_takes_seed_and_set,
-        a_change_names_couplings_and_lost_guarantees,
+        a_change_names_couplings_and_lost_guarantees, a_changed_preset_keeps_its_title,
     ], sample_step=2))

@@ -9,6 +9,7 @@
 #include "diagram/lesson/still.h"
 #include "diagram/shared/roles.h"
 #include "record/record.h"
+#include "scenario/origin.h"
 #include "run/touch-ups.h"
 #include "scenario/focus.h"
 
@@ -178,8 +179,9 @@ is_changed (QuoRun *run)
 const char *
 quo_export_run_title (QuoRun *run)
 {
-  return is_changed (run) ? _ (quo_trace_declaration (quo_run_trace (run))->title)
-                          : quo_run_title (run);
+  if (is_changed (run) && !quo_scenario_has_preset_title (quo_run_scenario (run)))
+    return _ (quo_trace_declaration (quo_run_trace (run))->title);
+  return quo_run_title (run);
 }
 
 /* Returns NULL for a changed scenario, whose summary was written for another run. */
