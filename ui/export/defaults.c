@@ -9,9 +9,9 @@
 #include "diagram/lesson/still.h"
 #include "diagram/shared/roles.h"
 #include "record/record.h"
-#include "scenario/origin.h"
 #include "run/touch-ups.h"
 #include "scenario/focus.h"
+#include "scenario/origin.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>

@@ -62,13 +62,14 @@ operation_is_drawn_whole (void)
 static void
 replica_is_seen_to_redirect_a_read (void)
 {
-  g_auto (Figure) figure = draw (
-    run_text ("{'quorate': 1, 'protocol': 'primary-backup', 'options': {'reads': 'primary'},"
+  g_auto (Figure) figure
+    = draw (run_text (
+              "{'quorate': 1, 'protocol': 'primary-backup', 'options': {'reads': 'primary'},"
               " 'until': '200ms', 'nodes': ['A', 'B'],"
               " 'clients': [{'id': 'ann', 'at': 'A'}, {'id': 'bob', 'at': 'B'}], 'script': ["
               " {'at': '20ms', 'do': 'write', 'client': 'ann', 'key': 'x', 'value': 1},"
               " {'at': '130ms', 'do': 'read', 'client': 'bob', 'key': 'x'}]}"),
-    (QuoPicture){ 0 });
+            (QuoPicture){ 0 });
 
   assert_says (&figure, "redirect");
   assert_says (&figure, "ask A");
@@ -527,6 +528,7 @@ main (int argc, char **argv)
   g_test_add_func ("/figure/view-suits-the-run", view_suits_the_run);
   g_test_add_func ("/figure/lesson-shows-its-decisive-step", lesson_shows_its_decisive_step);
   g_test_add_func ("/figure/lesson-honours-the-options", lesson_honours_the_options);
-  g_test_add_func ("/figure/replica-is-seen-to-redirect-a-read", replica_is_seen_to_redirect_a_read);
+  g_test_add_func ("/figure/replica-is-seen-to-redirect-a-read",
+                   replica_is_seen_to_redirect_a_read);
   return g_test_run ();
 }

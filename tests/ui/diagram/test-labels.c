@@ -411,7 +411,8 @@ main (int argc, char **argv)
   generated_add_seeds ("/labels/lines-of-unequal-length", "6000758", labels_touch_and_are_visible);
   generated_add_seeds ("/labels/between-tall-chips", "6000766", labels_touch_and_are_visible);
   generated_add_seeds ("/labels/long-name-of-a-bracket", "6000797", labels_touch_and_are_visible);
-  g_test_add_data_func ("/labels/name-beyond-the-end-of-a-cut", "name-beyond-cut.quorate.json", labels_touch_in_file);
+  g_test_add_data_func ("/labels/name-beyond-the-end-of-a-cut", "name-beyond-cut.quorate.json",
+                        labels_touch_in_file);
   generated_add_cases ("/labels/generated", 21, 63, labels_touch_and_are_visible);
   return g_test_run ();
 }

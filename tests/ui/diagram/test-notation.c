@@ -496,7 +496,8 @@ main (int argc, char **argv)
   generated_add_seeds ("/ui/diagram/notation/long-values", "500845,601327,914729,915685", holds);
   generated_add_seeds ("/ui/diagram/notation/one-lane", "710460,710922,711783,900923", holds);
   generated_add_seeds ("/ui/diagram/notation/conflict", "901456,910885", holds);
-  g_test_add_data_func ("/ui/diagram/notation/heartbeats-hide-no-value", "many-heartbeats.quorate.json", holds_in_file);
+  g_test_add_data_func ("/ui/diagram/notation/heartbeats-hide-no-value",
+                        "many-heartbeats.quorate.json", holds_in_file);
   generated_add_cases ("/ui/diagram/notation/agrees-with-replay", 24, 160, holds);
   g_test_add_func ("/ui/diagram/notation/arrows-grow-and-the-future-has-no-labels", test_playback);
   g_test_add_func ("/ui/diagram/notation/a-conflict-shows-its-timestamps", test_conflict);

@@ -29,7 +29,7 @@ typedef struct
   guint node;
   QuoStateFacts facts; /* those of the latest band */
   QuoRoleSpan span;
-  QuoRoleSpan drawn; /* that of the latest band */
+  QuoRoleSpan drawn;  /* that of the latest band */
   guint32 life_event; /* its latest crash, restart, pause or resumption in the row */
   QuoLaneValues *values;
   gint64 transaction;   /* that its role belongs to, if there are several */

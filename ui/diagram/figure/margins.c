@@ -255,7 +255,8 @@ quo_figure_draw_foot (const QuoFigureContent *self, QuoScene *scene, guint keys,
   notation.scene = scene;
   if (scene == NULL)
     return total;
-  draw_legend (self, scene, keys, width, above.y + (is_stacked ? 0 : (total - legend_height) / 2 + 1));
+  draw_legend (self, scene, keys, width,
+               above.y + (is_stacked ? 0 : (total - legend_height) / 2 + 1));
   quo_mark_text (&notation, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED),
                  quo_glyph_point (0, above.y + (is_stacked ? total - height / 2 : total / 2 + 1)),
                  lines);
