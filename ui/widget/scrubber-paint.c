@@ -7,6 +7,7 @@
 #include "diagram/lanes/marks.h"
 #include "diagram/shared/axis.h"
 #include "diagram/shared/moment.h"
+#include "document/selected-action.h"
 #include "run/index.h"
 #include "widget/label-direction.h"
 #include "widget/snapshot.h"
@@ -184,6 +185,7 @@ draw_marker (QuoScrubber *self, GtkSnapshot *snapshot, const Marker *marker)
   const QuoTimeMark *mark = action_of (self, marker);
   GdkRGBA color = quo_theme_rgba (self->theme, QUO_STYLE_TEXT, 0);
   double height = marker_height (), width = 0;
+  int selected = quo_document_selected_action (self->document);
   gboolean is_selected = FALSE;
   int text_height = 0;
 
@@ -199,7 +201,7 @@ draw_marker (QuoScrubber *self, GtkSnapshot *snapshot, const Marker *marker)
     {
       const QuoTimeMark *each = self->actions->pdata[i];
 
-      is_selected |= thing_of (each) == quo_document_selection (self->document);
+      is_selected |= each->action == selected;
       fill (snapshot, ink (self, QUO_STYLE_TEXT_MUTED, 1),
             round (quo_scrubber_x_at (self, each->time)) - 1, height, 1.5, track_y (self) - height,
             0);

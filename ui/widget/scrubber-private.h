@@ -42,7 +42,6 @@ struct _QuoScrubber
   GArray *markers;       /* of Marker, as last drawn */
   GskRenderNode *ground; /* all but the current time, or NULL */
   QuoTimeMark *held;     /* the action under the pressed button, or NULL */
-  guint64 edited;        /* the action to select again when its run arrives, or 0 */
   gboolean was_selected;
   gboolean is_on_count;
   gboolean has_moved;
@@ -112,12 +111,6 @@ static inline QuoTimeMark *
 action_of (QuoScrubber *self, const Marker *marker)
 {
   return self->actions->pdata[marker->first];
-}
-
-static inline guint64
-thing_of (const QuoTimeMark *mark)
-{
-  return quo_thing_id (QUO_THING_ACTION, (guint) mark->action);
 }
 
 void quo_scrubber_add_scrolling (QuoScrubber *self);

@@ -9,6 +9,7 @@
 #include "diagram/shared/moment.h"
 #include "document/preview.h"
 #include "document/script.h"
+#include "document/selected-action.h"
 #include "document/stepping.h"
 #include "widget/clock-text.h"
 #include "widget/names.h"
@@ -70,13 +71,9 @@ on_time (QuoScrubber *self)
   quo_describe (GTK_WIDGET (self), text);
 }
 
-/* A new run clears the selection, but the next key should reach the same marker. */
 static void
 on_run (QuoScrubber *self)
 {
-  if (self->edited != 0 && quo_document_run (self->document) != NULL)
-    quo_document_select (self->document, self->edited);
-  self->edited = 0;
   if (quo_document_run (self->document) == NULL)
     self->length = 0;
   on_time (self);
@@ -196,10 +193,10 @@ static void
 select_action (QuoScrubber *self, const QuoTimeMark *mark)
 {
   g_autofree char *text = describe (self, mark);
-  guint64 thing = thing_of (mark);
+  guint nth = (guint) mark->action;
 
   quo_document_set_time (self->document, mark->time);
-  quo_document_select (self->document, thing);
+  quo_document_select_action (self->document, nth);
   quo_say (GTK_WIDGET (self), text);
 }
 
@@ -222,7 +219,6 @@ move_action (QuoScrubber *self, guint nth, QuoTime time)
   g_autoptr (QuoScenario) next = with_action_at (self, nth, time, &error);
   g_autofree char *name = quo_script_name_move (quo_document_scenario (self->document), nth, time);
 
-  self->edited = next != NULL ? quo_thing_id (QUO_THING_ACTION, nth) : 0;
   if (next != NULL)
     quo_document_set_time (self->document, time);
   quo_document_end_preview (self->document, next, name);
@@ -254,7 +250,7 @@ on_drag_begin (GtkGesture *gesture, double x, double y, QuoScrubber *self)
     }
   self->held = self->is_on_count ? NULL : action_of (self, found);
   self->was_selected
-    = thing_of (action_of (self, found)) == quo_document_selection (self->document);
+    = action_of (self, found)->action == quo_document_selected_action (self->document);
   select_action (self, action_of (self, found));
 }
 
@@ -353,10 +349,7 @@ press_marker_key (QuoScrubber *self, QuoTimeMark mark, guint key, GdkModifierTyp
   else if ((state & (quo_primary_mask () | GDK_ALT_MASK)) == 0
            && (key == GDK_KEY_Return || key == GDK_KEY_F2 || key == GDK_KEY_Delete
                || key == GDK_KEY_o))
-    {
-      self->edited = key == GDK_KEY_o ? thing_of (&mark) : 0;
-      gtk_widget_activate_action (GTK_WIDGET (self), action, "u", mark.action);
-    }
+    gtk_widget_activate_action (GTK_WIDGET (self), action, "u", mark.action);
   else
     return FALSE;
   return TRUE;
@@ -366,8 +359,9 @@ static gboolean
 on_key (QuoScrubber *self, guint key, guint keycode, GdkModifierType state)
 {
   int at = (int) self->actions->len - 1;
+  int selected = quo_document_selected_action (self->document);
 
-  while (at >= 0 && thing_of (self->actions->pdata[at]) != quo_document_selection (self->document))
+  while (at >= 0 && ((QuoTimeMark *) self->actions->pdata[at])->action != selected)
     at--;
   if (key == GDK_KEY_Escape && self->held != NULL)
     {

@@ -5,6 +5,7 @@
 #include "window/window-handlers.h"
 #include "window/window-private.h"
 
+#include "document/selected-action.h"
 #include "widget/diagram-view-steps.h"
 #include "window/export/export-dialog.h"
 #include "window/faults/speed-choice.h"
@@ -127,6 +128,9 @@ quo_window_on_select (GSimpleAction *action, GVariant *parameter, gpointer user_
   guint64 thing = g_variant_get_uint64 (parameter);
 
   quo_document_select (self->document, thing);
+  if (quo_thing_kind (thing) == QUO_THING_ACTION
+      && quo_document_selected_action (self->document) >= 0)
+    quo_document_select_action (self->document, (guint) quo_thing_index (thing));
   if (thing != 0 && gtk_widget_get_visible (GTK_WIDGET (quo_run_page_sidebar (self->page))))
     quo_run_page_show_details (self->page);
 }

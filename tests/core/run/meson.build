@@ -12,6 +12,7 @@ foreach name : [
   'sharing',
   'sketch-edits',
   'step',
+  'reason',
   'task',
   'values',
   'verdict-service',

@@ -128,6 +128,7 @@ if gtk_x11_dep.found () and xvfb_run.found ()
     'remedies': '940',
     'rules': '975',
     'seed-journey': '850',
+    'selection': '995',
     'sketching': '990',
     'touch-up': '985',
     'verdict-bar': '975',

@@ -172,7 +172,9 @@ plus_continues_the_script (Fixture *fixture, gconstpointer data)
       QuoDiagramView *view = starter_view (fixture, lane_views[i]);
       QuoTime time = click_plus (view, 4, 30);
 
-      type_and_enter (fixture, view, i == 0 ? "" : "tea");
+      type_and_enter (fixture, view, "");
+      if (i > 0)
+        hands_press (fixture->window, "t e a Return");
 
       QuoEvent call = scripted_event (fixture, 4, time);
       QuoNames *names = quo_trace_names (starter_trace (fixture));
@@ -180,7 +182,8 @@ plus_continues_the_script (Fixture *fixture, gconstpointer data)
       g_assert_cmpuint (call.kind, ==, QUO_EVENT_INVOKE);
       g_assert_cmpstr (quo_names_get (names, call.values[1]), ==, "cart");
       g_assert_cmpstr (quo_names_get (names, call.values[2]), ==, i == 0 ? "v8" : "tea");
-      starter_check_edits (fixture, 1);
+      g_assert_cmpuint (quo_document_selection (fixture->document), ==, quo_thing_id (QUO_THING_EVENT, call.index));
+      starter_check_edits (fixture, i == 0 ? 1 : 2);
     }
 }
 

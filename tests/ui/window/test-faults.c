@@ -7,8 +7,8 @@
 #include "widget/thing-menu.h"
 #include "window/faults/action-popover.h"
 
-#include "journey.h"
 #include "new.h"
+#include "selection.h"
 
 #define MS QUO_MILLISECOND
 /* The height of the markers and of the track on the timeline, px. */
@@ -76,26 +76,12 @@ assert_action (Fixture *fixture, guint nth, const char *text, QuoTime time)
   g_assert_cmpint (quo_scenario_action_time (scenario_of (fixture), nth), ==, time);
 }
 
-/* Returns the mapped widget of that name below @root, or NULL. */
-static gpointer
-find_named (gpointer root, const char *name)
-{
-  gpointer found = g_str_equal (gtk_widget_get_name (root), name) ? root : NULL;
-
-  if (!gtk_widget_get_mapped (root))
-    return NULL;
-  for (GtkWidget *child = gtk_widget_get_first_child (root); child != NULL && found == NULL;
-       child = gtk_widget_get_next_sibling (child))
-    found = find_named (child, name);
-  return found;
-}
-
 static GtkWidget *
 wait_for_form (Fixture *fixture)
 {
-  wait_until (hands_find (fixture->window, "Advanced") != NULL);
+  wait_until (hands_find (fixture->window, "More options") != NULL);
   hands_rest (fixture->window);
-  return gtk_widget_get_ancestor (hands_find (fixture->window, "Advanced"), GTK_TYPE_POPOVER);
+  return gtk_widget_get_ancestor (hands_find (fixture->window, "More options"), GTK_TYPE_POPOVER);
 }
 
 static GtkWidget *
@@ -150,9 +136,8 @@ a_partitioned_leader_serves_a_stale_read (Fixture *fixture, gconstpointer data)
   guint n_before = hands_n_actions ();
 
   open_cluster (fixture, "one-site");
-  click_label (fixture, "Cluster");
-  click_label (fixture, "local");
-  click_label (fixture, "Simulation");
+  click_label (fixture, "read index");
+  click_item (fixture, fixture->window, "local");
   g_assert_false (has_stale_read (fixture));
   stroke_at (fixture, 2 * QUO_SECOND);
   g_assert_true (has_stale_read (fixture));
@@ -181,7 +166,7 @@ a_partitioned_leader_serves_a_stale_read (Fixture *fixture, gconstpointer data)
   g_test_message ("%u clicks and gestures", hands_n_actions () - n_before + 1);
   g_assert_cmpuint (hands_n_actions () - n_before + 1, <=, 12);
 
-  click_label (fixture, "Simulation");
+  hands_press (fixture->window, "Escape");
   for (QuoTime time = 0; time <= 5 * QUO_SECOND; time += sample_size (1250, 100) * MS)
     {
       do_action (fixture, "win.undo");
@@ -198,7 +183,6 @@ a_stroke_through_a_card_splits_it_off (Fixture *fixture, gconstpointer data)
 {
   start_afresh (fixture);
   open_cluster (fixture, "one-site");
-  click_label (fixture, "Simulation");
   click_timeline (fixture, GDK_BUTTON_PRIMARY, 0, TRACK_Y);
 
   QuoBox box = box_of (fixture, 0);
@@ -239,20 +223,13 @@ hover_controls_act_and_a_click_only_selects (Fixture *fixture, gconstpointer dat
                     quo_thing_id (QUO_THING_EVENT, send));
   g_assert_cmpuint (quo_scenario_n_actions (scenario_of (fixture)), ==, 1);
 
-  /* Delay asks for one duration. */
   hands_press (fixture->window, "ctrl+k");
-
-  GtkWidget *form = wait_for_form (fixture);
-
-  g_assert_true (gtk_widget_is_ancestor (gtk_window_get_focus (GTK_WINDOW (fixture->window)),
-                                         find_named (form, "by")));
-  g_assert_null (find_named (form, "at"));
-  g_assert_null (find_named (form, "kind"));
-  hands_press (fixture->window, "7 0 m s");
-  g_assert_cmpstr (gtk_editable_get_text (find_named (form, "by")), ==, "70ms");
-  hands_click (find_button (form, "_Add"));
-  assert_action (fixture, 1, "delay Request from alice to A by 70ms",
-                 quo_document_time (fixture->document));
+  selection_assert_focus (fixture, "delay");
+  hands_press (fixture->window, "7 0 m s Return");
+  g_assert_cmpstr (quo_scenario_action_id (scenario_of (fixture), 1), ==, "delay");
+  trace = quo_run_trace (quo_document_run (fixture->document));
+  send = quo_document_selected_message (fixture->document);
+  g_assert_cmpint (quo_trace_time (trace, quo_trace_peer (trace, send)), ==, 570 * MS);
 
   quo_document_set_time (fixture->document, QUO_SECOND);
   box = box_of (fixture, 1);
@@ -274,16 +251,12 @@ a_partition_needs_no_typing (Fixture *fixture, gconstpointer data)
 {
   quo_document_set_time (fixture->document, QUO_SECOND);
   quo_document_select (fixture->document, quo_thing_id (QUO_THING_PARTICIPANT, 1));
-  click_label (fixture, "Add Action");
-  click_in_bar (fixture, "Partition…");
-
-  GtkWidget *form = wait_for_form (fixture);
-
-  hands_click (hands_find (find_named (form, "groups"), "B"));
-  g_assert_false (apply (fixture, form));
-  g_assert_true (shows (form, "select some of the nodes"));
-  hands_click (hands_find (find_named (form, "groups"), "C"));
-  g_assert_true (apply (fixture, form));
+  hands_press (fixture->window, "ctrl+k");
+  click_item (fixture, fixture->window, "Partition…");
+  click_item (fixture, selection_field (fixture, "groups"), "B");
+  g_assert_true (shows (selection_panel (fixture), "select some of the nodes"));
+  assert_action (fixture, 1, "partition B", QUO_SECOND);
+  click_item (fixture, selection_field (fixture, "groups"), "C");
   assert_action (fixture, 1, "partition C", QUO_SECOND);
 }
 
@@ -306,11 +279,12 @@ markers_move_and_have_menus (Fixture *fixture, gconstpointer data)
   g_assert_true (quo_scenario_action_is_off (scenario_of (fixture), 0));
 
   /* Two actions at one time share a marker, which opens the script. */
-  g_assert_true (apply (fixture, ask (fixture, "{\"do\": \"crash\"}")));
+  gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.ask", "s", "{\"do\": \"crash\"}");
+  quo_document_wait (fixture->document);
+  g_assert_null (hands_find (bar_of (fixture), "Script"));
   click_timeline (fixture, GDK_BUTTON_PRIMARY, time + 10 * MS, MARKER_Y);
-  wait_until (hands_find (bar_of (fixture), "crash A") != NULL);
-  hands_click (gtk_widget_get_next_sibling (hands_find (bar_of (fixture), "crash A")));
-  click_in_bar (fixture, "Delete");
+  hands_click (hands_find (quo_run_page_sidebar (fixture->window->page), "crash A"));
+  selection_click (fixture, "Delete");
   g_assert_cmpuint (quo_scenario_n_actions (scenario_of (fixture)), ==, 1);
   assert_action (fixture, 0, "alice writes x = 1", time + 10 * MS);
 }
@@ -318,6 +292,10 @@ markers_move_and_have_menus (Fixture *fixture, gconstpointer data)
 static void
 a_popover_adds_and_changes_an_action (Fixture *fixture, gconstpointer data)
 {
+  quo_run_page_set_layout (fixture->window->page, QUO_LAYOUT_LEARN);
+  hands_rest (fixture->window);
+  g_assert_nonnull (hands_find (bar_of (fixture), "Add Action"));
+
   GtkWidget *form = ask (fixture, "{\"do\": \"write\", \"at\": \"900ms\", \"lasts\": \"1s\"}");
 
   g_assert_false (apply (fixture, form));
@@ -337,7 +315,7 @@ a_popover_adds_and_changes_an_action (Fixture *fixture, gconstpointer data)
   form = wait_for_form (fixture);
   gtk_editable_set_text (find_named (form, "at"), "soon");
   g_assert_false (apply (fixture, form));
-  g_assert_true (shows (form, "Time: "));
+  g_assert_true (shows (form, "soon"));
   g_assert_false (shows (form, "/"));
   gtk_editable_set_text (find_named (form, "at"), "1.1s");
   g_assert_true (apply (fixture, form));
@@ -358,13 +336,10 @@ a_long_value_is_kept_whole_or_refused (Fixture *fixture, gconstpointer data)
   g_assert_true (quo_document_act (fixture->document, start, NULL));
   quo_document_wait (fixture->document);
   gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.edit-action", "u", 1);
-
-  GtkWidget *form = wait_for_form (fixture);
-
-  gtk_editable_set_text (find_named (form, "key"), value + 30000);
-  g_assert_false (apply (fixture, form));
-  gtk_editable_set_text (find_named (form, "key"), "y");
-  g_assert_true (apply (fixture, form));
+  gtk_editable_set_text (selection_field (fixture, "key"), value + 30000);
+  g_signal_emit_by_name (selection_field (fixture, "key"), "activate");
+  g_assert_true (shows (selection_panel (fixture), "too long"));
+  selection_type (fixture, "key", "y\r");
 
   g_autoptr (JsonObject) changed = quo_scenario_action_json (scenario_of (fixture), 1);
   g_autofree char *text = quo_scenario_action_text (scenario_of (fixture), 1);
@@ -379,17 +354,12 @@ one_command_changes_the_membership (Fixture *fixture, gconstpointer data)
 {
   quo_document_set_time (fixture->document, QUO_SECOND);
   quo_document_select (fixture->document, quo_thing_id (QUO_THING_PARTICIPANT, 2));
-  click_label (fixture, "Add Action");
+  hands_press (fixture->window, "ctrl+k");
   g_assert_nonnull (hands_find (fixture->window, "Transfer Leadership…"));
   g_assert_null (hands_find (fixture->window, "Add learner"));
-  click_in_bar (fixture, "Change Membership…");
-
-  GtkWidget *form = wait_for_form (fixture);
-
-  gtk_drop_down_set_selected (find_named (form, "do"), 3);
-  wait_until (find_named (form, "members") != NULL);
-  hands_click (hands_find (find_named (form, "members"), "A"));
-  g_assert_true (apply (fixture, form));
+  click_item (fixture, fixture->window, "Change Membership…");
+  selection_choose (fixture, "do", "Change members");
+  click_item (fixture, selection_field (fixture, "members"), "A");
 
   g_autoptr (JsonObject) made = quo_scenario_action_json (scenario_of (fixture), 1);
 

@@ -10,6 +10,7 @@
 #include "window/editor/form-field.h"
 
 #include "new.h"
+#include "selection.h"
 #include "starters.h"
 
 #include <math.h>
@@ -281,6 +282,7 @@ an_operation_is_edited_in_place (Fixture *fixture, gconstpointer data)
       guint32 event = i == 0 ? request : quo_trace_cause (starter_trace (fixture), request);
 
       quo_document_select (fixture->document, quo_thing_id (QUO_THING_EVENT, event));
+      gtk_widget_grab_focus (GTK_WIDGET (view));
       hands_press (fixture->window, i == 0 ? "F2" : "Return");
       type_and_enter (fixture, "jam");
       wait_for_edit (fixture);
@@ -315,15 +317,15 @@ an_invalid_value_changes_nothing (Fixture *fixture, gconstpointer data)
 {
   QuoDiagramView *view = open_sketch (fixture, "last-writer-wins", "space-time");
 
-  choose (fixture, view, point_on_lane (view, NODE_B, &(QuoTime){ 65 * MS }), "Skew Clock");
-  wait_until (hands_find (view, "Time") != NULL);
+  choose (fixture, view, point_on_lane (view, NODE_B, &(QuoTime){ 65 * MS }), "More Actions");
+  click_item (fixture, view, "Skew Clock");
   type_and_enter (fixture, "soon");
-  wait_until (shows (view, "Time: "));
+  wait_until (shows (selection_panel (fixture), "soon"));
   g_assert_true (gtk_widget_has_css_class (gtk_widget_get_parent (
                                              gtk_window_get_focus (GTK_WINDOW (fixture->window))),
                                            "error"));
-  starter_check_unchanged (fixture);
-  hands_send (fixture->window, "key Escape");
+  assert_value (fixture, "script.2.by", "50ms");
+  starter_check_edits (fixture, 1);
 }
 
 /* Both writes have their timestamps by then. */

@@ -403,11 +403,16 @@ fill (QuoActionForm *self)
     quo_action_field_focus (focused);
 }
 
+/* Discards the texts that were refused or not confirmed. */
 static void
-leave_field (gpointer field, gpointer unused)
+discard (QuoActionForm *self)
 {
-  quo_action_field_flush (field);
-  quo_action_field_revert (field);
+  for (guint i = 0; i < self->fields->len; i++)
+    quo_action_field_revert (self->fields->pdata[i]);
+  if (self->new_key == NULL)
+    return;
+  quo_action_field_revert (self->new_key);
+  gtk_widget_set_visible (GTK_WIDGET (self->new_key), FALSE);
 }
 
 /* Shows the selected action @nth. For the same action, the focus and what is being typed stay. */
@@ -417,11 +422,11 @@ quo_action_form_show (QuoActionForm *self, guint nth)
   g_return_if_fail (!self->is_draft);
 
   if (self->nth != (int) nth)
-    g_ptr_array_foreach (self->fields, leave_field, NULL);
-  if (self->nth != (int) nth && self->new_key != NULL)
     {
-      leave_field (self->new_key, NULL);
-      gtk_widget_set_visible (GTK_WIDGET (self->new_key), FALSE);
+      for (guint i = 0; i < self->fields->len; i++)
+        if (quo_child_with_focus (self->fields->pdata[i]) != NULL)
+          quo_action_field_flush (self->fields->pdata[i]);
+      discard (self);
     }
   self->nth = (int) nth;
   take_action (self, quo_scenario_action_json (quo_document_scenario (self->document), nth));
@@ -531,6 +536,7 @@ quo_action_form_init (QuoActionForm *self)
   self->problem = quo_box_add (box, quo_paragraph_new ("", "tone-bad"));
   gtk_widget_set_visible (self->problem, FALSE);
   gtk_widget_add_css_class (self->more, "minor");
+  g_signal_connect (self, "map", G_CALLBACK (discard), NULL);
 }
 
 QuoActionForm *

@@ -5,7 +5,8 @@
 #include "widget/names.h"
 #include "widget/parts.h"
 
-#define N_COLUMNS 2
+/* Three labels of this length fit into one row. */
+#define SHORT_CHARS 9
 #define ITEM_KEY  "quo-menu-item"
 
 GtkWidget *
@@ -102,10 +103,19 @@ bind_item (GtkWidget *button, GMenuItem *item)
   gtk_actionable_set_action_name (GTK_ACTIONABLE (button), action);
 }
 
-static GtkWidget *
-get_button (GtkWidget *self, int nth)
+static int
+count_columns (GPtrArray *items, int n)
 {
-  return gtk_grid_get_child_at (GTK_GRID (self), nth % N_COLUMNS, nth / N_COLUMNS);
+  if (n != 3)
+    return 2;
+  for (int i = 0; i < n; i++)
+    {
+      g_autofree char *label = get_plain_label (items->pdata[i]);
+
+      if (g_utf8_strlen (label, -1) > SHORT_CHARS)
+        return 2;
+    }
+  return 3;
 }
 
 static void
@@ -127,23 +137,31 @@ quo_menu_buttons_fill (GtkWidget *self, GMenuModel *menu, guint n_max)
 
   list_items (menu, items);
 
-  int n = (int) MIN (items->len, n_max);
+  int n = (int) MIN (items->len, n_max), n_columns = count_columns (items, n);
+  GtkLayoutManager *layout = gtk_widget_get_layout_manager (self);
+  GtkWidget *next = gtk_widget_get_first_child (self);
 
   for (int i = 0; i < n; i++)
     {
       g_autoptr (GMenuModel) submenu = g_menu_item_get_link (items->pdata[i], G_MENU_LINK_SUBMENU);
-      GtkWidget *old = get_button (self, i);
+      gboolean is_reusable = next != NULL && GTK_IS_MENU_BUTTON (next) == (submenu != NULL);
+      GtkWidget *button = is_reusable ? next : make_button (submenu != NULL);
 
-      if (old != NULL && GTK_IS_MENU_BUTTON (old) != (submenu != NULL))
-        remove_button (self, old);
-      if (get_button (self, i) == NULL)
-        gtk_grid_attach (GTK_GRID (self), make_button (submenu != NULL), i % N_COLUMNS,
-                         i / N_COLUMNS, 1, 1);
-      bind_item (get_button (self, i), items->pdata[i]);
+      if (!is_reusable)
+        gtk_widget_insert_before (button, self, next);
+      g_object_set (gtk_layout_manager_get_layout_child (layout, button), "column", i % n_columns,
+                    "row", i / n_columns, NULL);
+      bind_item (button, items->pdata[i]);
+      next = gtk_widget_get_next_sibling (button);
     }
-  for (int i = n; get_button (self, i) != NULL; i++)
-    remove_button (self, get_button (self, i));
+  while (next != NULL)
+    {
+      GtkWidget *unused = next;
+
+      next = gtk_widget_get_next_sibling (unused);
+      remove_button (self, unused);
+    }
   gtk_widget_set_visible (self, n > 0);
   if (had_focus && n > 0 && quo_child_with_focus (self) == NULL)
-    gtk_widget_grab_focus (get_button (self, 0));
+    gtk_widget_grab_focus (gtk_widget_get_first_child (self));
 }

@@ -8,6 +8,7 @@
 #include "document/stepping.h"
 #include "run/index.h"
 #include "sim/flights.h"
+#include "widget/clock-text.h"
 #include "widget/graph-edit.h"
 #include "widget/names.h"
 #include "widget/parts.h"
@@ -37,7 +38,7 @@ struct _QuoSelectionPanel
   QuoActionForm *action_form;
   QuoMessageForm *message_form;
   GtkWidget *thing_form; /* for @formed, or NULL */
-  GtkWidget *buttons;
+  GtkWidget *moment, *buttons;
   QuoOutcomeBlock *outcome;
   GtkWidget *causes, *state; /* the inspector is in one of these */
   GtkWidget *inspector;
@@ -174,6 +175,13 @@ fill_buttons (QuoSelectionPanel *self)
 {
   g_autoptr (GMenuModel) actions = list_actions (self->document);
 
+  if (actions != NULL && is_of_cluster (self->document))
+    {
+      g_autofree char *now = quo_clock_text_in (self->document, quo_document_time (self->document));
+      g_autofree char *moment = g_strdup_printf (_ ("Add at %s"), now);
+
+      gtk_label_set_text (GTK_LABEL (self->moment), moment);
+    }
   quo_menu_buttons_fill (self->buttons, actions, G_MAXUINT);
   fill_appearance (self);
   gtk_widget_set_visible (self->foot, gtk_widget_get_visible (self->enabling) || can_delete_thing (self));
@@ -264,6 +272,7 @@ refresh (QuoSelectionPanel *self)
   fill_thing_form (self);
   quo_message_form_show (self->message_form, send);
   gtk_widget_set_visible (self->fields, nth >= 0 || send != QUO_NO_EVENT || self->formed != 0);
+  gtk_widget_set_visible (self->moment, self->formed != 0);
   if (nth >= 0)
     quo_menu_buttons_fill (self->buttons, NULL, 0);
   if (!quo_document_is_running (document))
@@ -436,6 +445,7 @@ quo_selection_panel_init (QuoSelectionPanel *self)
 
   quo_box_add (GTK_WIDGET (self), quo_sidebar_column_new (&column));
   self->fields = quo_box_add (column, quo_sidebar_block_new ());
+  self->moment = quo_box_add (self->fields, quo_paragraph_new ("", "muted"));
   self->buttons = quo_box_add (self->fields, quo_menu_buttons_new ());
   self->outcome = quo_outcome_block_new ();
   quo_box_add (column, GTK_WIDGET (self->outcome));
