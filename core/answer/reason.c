@@ -89,24 +89,51 @@ explain_message (ReasonSearch *self, const QuoFlight *flight)
   return explain_step (self, flight->end) || explain_step (self, flight->send);
 }
 
-/* Explains an operation without a reply by what became of its last request. */
+/* @flight is a request or a reply that has not arrived during @call. */
+static gboolean
+explain_absence (ReasonSearch *self, const QuoTraceCall *call, const QuoFlight *flight)
+{
+  char from[32], to[32];
+
+  if (flight->fate == QUO_FLIGHT_LOST && flight->end < call->end)
+    return explain_loss (self, flight);
+
+  g_autofree char *sentence
+    = g_strdup_printf (flight->is_request ? _ ("The request from %s had not yet reached %s.")
+                                          : _ ("The reply from %s had not yet reached %s."),
+                       quo_trace_label (self->trace, flight->from, from),
+                       quo_trace_label (self->trace, flight->to, to));
+
+  return take (self, sentence, QUO_NO_EVENT);
+}
+
+static gboolean
+arrives_during (const QuoTraceCall *call, const QuoFlight *flight)
+{
+  return flight->fate == QUO_FLIGHT_DELIVERED && flight->end < call->end;
+}
+
+/* Explains an operation that no reply has ended by what became of its last request. */
 static gboolean
 explain_silence (ReasonSearch *self, const QuoTraceCall *call)
 {
   g_autoptr (GArray) requests = quo_trace_requests (self->index, call);
+  guint32 last
+    = requests->len > 0 ? g_array_index (requests, guint32, requests->len - 1) : QUO_NO_EVENT;
   QuoFlight request, reply;
+  QuoBrief brief;
 
-  if (requests->len == 0
-      || !quo_trace_flight (self->index, g_array_index (requests, guint32, requests->len - 1),
-                            &request)
-      || request.end >= call->end)
+  if (!quo_trace_flight (self->index, last, &request))
     return FALSE;
-  if (request.fate == QUO_FLIGHT_LOST)
-    return explain_loss (self, &request);
+  if (!arrives_during (call, &request))
+    return explain_absence (self, call, &request);
   quo_each_event (send, self->trace, QUO_EVENT_SEND, request.end, call->end)
     if (send.to == call->client && quo_trace_flight (self->index, send.index, &reply)
         && reply.operation == call->call)
-      return reply.fate == QUO_FLIGHT_LOST && explain_loss (self, &reply);
+      return arrives_during (call, &reply) ? explain_step (self, reply.send)
+                                           : explain_absence (self, call, &reply);
+  if (quo_brief_of_step (self->briefs, request.end, NULL, &brief))
+    return take (self, brief.text, brief.step);
   return explain_step (self, request.end);
 }
 
@@ -117,12 +144,12 @@ explain_operation (ReasonSearch *self, const QuoTraceCall *call)
 
   if (call->end != QUO_NO_EVENT && explain_step (self, call->end))
     return TRUE;
-  if (call->reply != QUO_NO_EVENT
-      && explain_step (self, quo_trace_cause (self->trace, call->reply)))
+  if (call->reply == QUO_NO_EVENT)
+    return explain_silence (self, call);
+  if (explain_step (self, quo_trace_cause (self->trace, call->reply)))
     return TRUE;
-  if (quo_brief_of_operation (self->briefs, call->call, &brief))
-    return take (self, brief.text, brief.step);
-  return call->reply == QUO_NO_EVENT && explain_silence (self, call);
+  return quo_brief_of_operation (self->briefs, call->call, &brief)
+         && take (self, brief.text, brief.step);
 }
 
 /**

@@ -2,7 +2,7 @@
 #pragma once
 
 /* The one reason for an operation, a message or a step. It is a decision that the protocol has
- * reported, or the recorded loss of a message. */
+ * reported, or a message that has not arrived. */
 
 #include "run/run.h"
 

@@ -35,9 +35,9 @@ a_write_is_explained_by_what_decided_it (void)
     { "'do': 'crash', 'node': 'C'", "A commits x = 1: a majority", TRUE },
     { "'do': 'crash', 'node': 'A'", "from alice did not reach A at 125 ms", FALSE },
     { "'do': 'drop', 'message': { 'to': 'alice' }", "from A did not reach alice", FALSE },
-    { "'do': 'crash', 'node': ['B', 'C']", "A ", TRUE },
-    { "'do': 'hold', 'message': { 'to': 'alice' }", "", FALSE },
-    { "'do': 'hold', 'message': { 'from': 'alice' }", "", FALSE },
+    { "'do': 'crash', 'node': ['B', 'C']", "only once a majority stores entry 2", TRUE },
+    { "'do': 'hold', 'message': { 'to': 'alice' }", "reply from A had not yet reached", FALSE },
+    { "'do': 'hold', 'message': { 'from': 'alice' }", "request from alice had not yet reached A", FALSE },
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
@@ -45,8 +45,8 @@ a_write_is_explained_by_what_decided_it (void)
       g_autoptr (QuoEventReason) reason = explain_write (cases[i].fault);
 
       g_test_message ("%s: %s", cases[i].fault, reason->text);
-      //g_assert_nonnull (strstr (reason->text, cases[i].reason));
-      //g_assert_cmpint (reason->step != QUO_NO_EVENT, ==, cases[i].has_step);
+      g_assert_nonnull (strstr (reason->text, cases[i].reason));
+      g_assert_cmpint (reason->step != QUO_NO_EVENT, ==, cases[i].has_step);
     }
 }
 

@@ -5,6 +5,7 @@
 
 #include "document/stepping.h"
 #include "sim/scan.h"
+#include "widget/diagram-view-private.h"
 #include "window/faults/action-field.h"
 
 #include "selection.h"
@@ -75,7 +76,8 @@ click_mark (QuoDiagramView *view, guint32 event)
 
   for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
     {
-      QuoPoint at = quo_box_center (quo_scene_get_bounds (scene, i));
+      QuoBox box = quo_scene_get_bounds (scene, i);
+      QuoPoint at = { box.x + box.width / 2, box.y + box.height / 2 };
 
       if (quo_scene_get_id (scene, i) == thing && quo_diagram_view_hit (view, at.x, at.y) == thing)
         {
