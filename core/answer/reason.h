@@ -14,7 +14,8 @@ typedef struct
   guint32 step; /* the first event of the step that has decided, or QUO_NO_EVENT */
 } QuoEventReason;
 
-QuoEventReason *quo_event_reason_new (QuoRun *run, guint32 event, const volatile gint *is_cancelled);
+QuoEventReason *
+quo_event_reason_new (QuoRun *run, guint32 event, const volatile gint *is_cancelled);
 void quo_event_reason_free (QuoEventReason *self);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoEventReason, quo_event_reason_free)

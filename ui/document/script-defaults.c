@@ -378,7 +378,8 @@ static guint64
 find_subject (QuoScenario *scenario, JsonObject *action)
 {
   JsonNode *name
-    = json_object_get_member (action, json_object_has_member (action, "server") ? "server" : "node");
+    = json_object_get_member (action,
+                              json_object_has_member (action, "server") ? "server" : "node");
   gboolean is_name = name != NULL && json_node_get_value_type (name) == G_TYPE_STRING;
   int node = is_name ? quo_scenario_find (scenario, json_node_get_string (name)) : -1;
 

@@ -16,12 +16,9 @@
 static JsonObject *
 parse_action (GVariant *parameter)
 {
-  g_autoptr (JsonNode) node
-    = json_from_string (g_variant_get_string (parameter, NULL), NULL);
+  g_autoptr (JsonNode) node = json_from_string (g_variant_get_string (parameter, NULL), NULL);
 
-  return node != NULL && JSON_NODE_HOLDS_OBJECT (node)
-           ? json_node_dup_object (node)
-           : NULL;
+  return node != NULL && JSON_NODE_HOLDS_OBJECT (node) ? json_node_dup_object (node) : NULL;
 }
 
 static gboolean

@@ -21,7 +21,8 @@ explain_write (const char *fault)
     fault);
   g_autoptr (QuoRun) run = scenario_run_text (g_strdelimit (text, "'", '"'));
 
-  return quo_event_reason_new (run, quo_trace_next (quo_run_trace (run), QUO_EVENT_INVOKE, 0), NULL);
+  return quo_event_reason_new (run, quo_trace_next (quo_run_trace (run), QUO_EVENT_INVOKE, 0),
+                               NULL);
 }
 
 static void
@@ -37,7 +38,8 @@ a_write_is_explained_by_what_decided_it (void)
     { "'do': 'drop', 'message': { 'to': 'alice' }", "from A did not reach alice", FALSE },
     { "'do': 'crash', 'node': ['B', 'C']", "only once a majority stores entry 2", TRUE },
     { "'do': 'hold', 'message': { 'to': 'alice' }", "reply from A had not yet reached", FALSE },
-    { "'do': 'hold', 'message': { 'from': 'alice' }", "request from alice had not yet reached A", FALSE },
+    { "'do': 'hold', 'message': { 'from': 'alice' }", "request from alice had not yet reached A",
+      FALSE },
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)

@@ -44,7 +44,8 @@ selection_assert_focus (Fixture *fixture, const char *key)
 {
   GtkWidget *field = selection_field (fixture, key);
 
-  g_assert_true (gtk_widget_is_ancestor (gtk_window_get_focus (GTK_WINDOW (fixture->window)), field));
+  g_assert_true (
+    gtk_widget_is_ancestor (gtk_window_get_focus (GTK_WINDOW (fixture->window)), field));
 }
 
 /* Replaces the text of a field. In @text, \r is Enter and \t is Tab. */

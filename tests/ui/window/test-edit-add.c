@@ -182,7 +182,8 @@ plus_continues_the_script (Fixture *fixture, gconstpointer data)
       g_assert_cmpuint (call.kind, ==, QUO_EVENT_INVOKE);
       g_assert_cmpstr (quo_names_get (names, call.values[1]), ==, "cart");
       g_assert_cmpstr (quo_names_get (names, call.values[2]), ==, i == 0 ? "v8" : "tea");
-      g_assert_cmpuint (quo_document_selection (fixture->document), ==, quo_thing_id (QUO_THING_EVENT, call.index));
+      g_assert_cmpuint (quo_document_selection (fixture->document), ==,
+                        quo_thing_id (QUO_THING_EVENT, call.index));
       starter_check_edits (fixture, i == 0 ? 1 : 2);
     }
 }

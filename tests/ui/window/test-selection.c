@@ -36,7 +36,8 @@ enum
 static QuoDiagramView *
 open_script (Fixture *fixture, const char *extra)
 {
-  g_autofree char *last = extra != NULL ? g_strdup_printf (",\n{ 'at': '300ms', %s }", extra) : g_strdup ("");
+  g_autofree char *last
+    = extra != NULL ? g_strdup_printf (",\n{ 'at': '300ms', %s }", extra) : g_strdup ("");
   g_autofree char *text = g_strdup_printf (
     "{ 'quorate': 1, 'protocol': 'raft', 'until': '500ms',\n"
     "'options': { 'heartbeat-interval': '100ms' },\n"
@@ -56,7 +57,8 @@ open_script (Fixture *fixture, const char *extra)
 static void
 assert_value (Fixture *fixture, const char *path, const char *text)
 {
-  g_autofree char *found = quo_scenario_value_text (quo_document_scenario (fixture->document), path);
+  g_autofree char *found
+    = quo_scenario_value_text (quo_document_scenario (fixture->document), path);
 
   g_assert_cmpstr (found, ==, text);
 }
@@ -233,13 +235,15 @@ each_shape_of_fault_is_changed (Fixture *fixture, gconstpointer data)
     { "'do': 'crash', 'node': 'B', 'lasts': '1s'", "do", "Isolate", "do", "isolate" },
     { "'do': 'partition', 'groups': [['A']]", "groups", "C", "groups.0.1", "C" },
     { "'do': 'cut', 'from': 'A', 'to': 'B'", "to", "C", "to", "C" },
-    { "'do': 'set-link', 'from': 'A', 'to': 'B', 'loss': 0.1", "latency", "9ms\r", "latency", "9ms" },
+    { "'do': 'set-link', 'from': 'A', 'to': 'B', 'loss': 0.1", "latency", "9ms\r", "latency",
+      "9ms" },
     { "'do': 'loss', 'amount': '10%'", "amount", "90%\r", "amount", "90%" },
     { "'do': 'skew', 'node': 'B', 'by': '5ms'", "by", "-7ms\r", "by", "-7ms" },
     { "'do': 'heal'", "at", "310ms\t", "at", "310ms" },
     { "'do': 'drop', 'message': { 'to': 'B' }", "to", "C", "message.to", "C" },
     { "'do': 'delay', 'message': { 'to': 'B' }, 'by': '5ms'", "by", "8ms\r", "by", "8ms" },
-    { "'do': 'set-option', 'option': 'heartbeat-interval', 'value': '90ms'", "value", "40ms\r", "value", "40ms" },
+    { "'do': 'set-option', 'option': 'heartbeat-interval', 'value': '90ms'", "value", "40ms\r",
+      "value", "40ms" },
     { "'do': 'transfer', 'node': 'A', 'to': 'B'", "to", "C", "to", "C" },
   };
 
@@ -394,9 +398,11 @@ int
 main (int argc, char **argv)
 {
   static const Claim claims[] = {
-    { "an-operation-stays-selected-while-it-changes", an_operation_stays_selected_while_it_changes },
+    { "an-operation-stays-selected-while-it-changes",
+      an_operation_stays_selected_while_it_changes },
     { "a-typed-value-goes-to-its-own-action", a_typed_value_goes_to_its_own_action },
-    { "an-invalid-value-is-explained-beside-its-field", an_invalid_value_is_explained_beside_its_field },
+    { "an-invalid-value-is-explained-beside-its-field",
+      an_invalid_value_is_explained_beside_its_field },
     { "a-key-is-renamed-everywhere", a_key_is_renamed_everywhere },
     { "an-action-is-disabled-and-deleted", an_action_is_disabled_and_deleted },
     { "each-shape-of-fault-is-changed", each_shape_of_fault_is_changed },

@@ -33,7 +33,8 @@ get_text (QuoActionField *self)
   if (GTK_IS_EDITABLE (self->editor))
     return g_strdup (gtk_editable_get_text (GTK_EDITABLE (self->editor)));
   if (GTK_IS_DROP_DOWN (self->editor))
-    return g_strdup (self->values->pdata[gtk_drop_down_get_selected (GTK_DROP_DOWN (self->editor))]);
+    return g_strdup (
+      self->values->pdata[gtk_drop_down_get_selected (GTK_DROP_DOWN (self->editor))]);
 
   GString *text = g_string_new (NULL);
 
@@ -238,9 +239,8 @@ quo_action_field_refuse (QuoActionField *self, const char *problem)
 gboolean
 quo_action_field_focus (QuoActionField *self)
 {
-  return gtk_widget_grab_focus (GTK_IS_GRID (self->editor)
-                                  ? gtk_widget_get_first_child (self->editor)
-                                  : self->editor);
+  return gtk_widget_grab_focus (
+    GTK_IS_GRID (self->editor) ? gtk_widget_get_first_child (self->editor) : self->editor);
 }
 
 /* Returns @time in a form that can be typed without losing a digit: "120 ms". */
@@ -357,7 +357,8 @@ quo_action_field_new (QuoActionFieldKind kind, const char *key, const char *titl
                                        GTK_ORIENTATION_VERTICAL, "spacing", 3, NULL);
   GtkWidget *row = quo_box_add (GTK_WIDGET (self), gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 6));
   GtkWidget *label = quo_box_add (row, quo_label_new (title, NULL));
-  GtkWidget *controls = quo_box_add (row, g_object_new (GTK_TYPE_BOX, "valign", GTK_ALIGN_CENTER, NULL));
+  GtkWidget *controls
+    = quo_box_add (row, g_object_new (GTK_TYPE_BOX, "valign", GTK_ALIGN_CENTER, NULL));
 
   self->label = label;
   quo_label_wrap (label, 2);

@@ -119,7 +119,8 @@ move_action (QuoActionForm *self, const char *text)
 
   g_autofree char *name = quo_script_name_move (scenario, nth, time);
   g_autoptr (QuoScenario) next
-    = quo_script_with_shift (scenario, run, nth, time - quo_scenario_action_time (scenario, nth), NULL);
+    = quo_script_with_shift (scenario, run, nth, time - quo_scenario_action_time (scenario, nth),
+                             NULL);
 
   if (next != NULL)
     quo_document_edit (self->document, next, name, TRUE);
@@ -339,7 +340,8 @@ rebuild (QuoActionForm *self, GArray *keys)
       focused = key_at (self, i)->key.name;
   g_ptr_array_set_size (self->fields, 0);
   if (quo_child_with_focus (GTK_WIDGET (self)) != NULL)
-    gtk_widget_grab_focus (GTK_WIDGET (quo_sidebar_section_toggle (QUO_SIDEBAR_SECTION (self->more))));
+    gtk_widget_grab_focus (
+      GTK_WIDGET (quo_sidebar_section_toggle (QUO_SIDEBAR_SECTION (self->more))));
   quo_box_clear (self->main);
   quo_box_clear (self->extras);
   self->rename_button = NULL;
@@ -482,8 +484,9 @@ quo_action_form_submit (QuoActionForm *self)
       if (refused != NULL)
         return FALSE;
     }
-  if (self->nth < 0 ? quo_document_act (self->document, self->action, &error)
-                    : quo_document_change_action (self->document, (guint) self->nth, self->action, &error))
+  if (self->nth < 0
+        ? quo_document_act (self->document, self->action, &error)
+        : quo_document_change_action (self->document, (guint) self->nth, self->action, &error))
     return TRUE;
   refuse_draft (self, error);
   return FALSE;
@@ -493,10 +496,12 @@ quo_action_form_submit (QuoActionForm *self)
 void
 quo_action_form_focus_value (QuoActionForm *self)
 {
-  static const char *const preferred[] = { "value", "by", "key", "amount", "groups", "latency", "loss" };
+  static const char *const preferred[]
+    = { "value", "by", "key", "amount", "groups", "latency", "loss" };
 
   for (guint i = 0; i < G_N_ELEMENTS (preferred); i++)
-    if (json_object_has_member (self->action, preferred[i]) && find_field (self, preferred[i]) != NULL
+    if (json_object_has_member (self->action, preferred[i])
+        && find_field (self, preferred[i]) != NULL
         && quo_action_field_focus (find_field (self, preferred[i])))
       return;
   if (self->fields->len > 0)

@@ -133,7 +133,8 @@ list_toggles (QuoScenario *scenario, const char *text)
 static gboolean
 is_main (KeyList *self, const char *parent, const QuoKey *key)
 {
-  static const char *const usual[] = { "at", "key", "value", "by", "lasts", "latency", "loss", NULL };
+  static const char *const usual[]
+    = { "at", "key", "value", "by", "lasts", "latency", "loss", NULL };
 
   if (parent != NULL)
     return !g_str_equal (key->name, "nth") && !g_str_equal (key->name, "triggered-at");
@@ -184,8 +185,9 @@ add_keys (KeyList *self, const char *parent, const QuoKey *keys)
 static int
 rank (const QuoActionKey *item, const KeyList *self)
 {
-  const char *const order[]
-    = { self->is_operation ? "client" : "node", "do", NULL, "node", "at", "lasts", "every", "until" };
+  const char *const order[] = {
+    self->is_operation ? "client" : "node", "do", NULL, "node", "at", "lasts", "every", "until"
+  };
   int of_others = 0;
 
   for (int i = 0; i < (int) G_N_ELEMENTS (order); i++)
@@ -218,7 +220,11 @@ quo_action_keys_list (QuoScenario *scenario, JsonObject *action)
   const QuoDeclaration *declaration = &quo_scenario_protocol (scenario)->declaration;
   const char *id = json_object_get_string_member (action, "do");
   const QuoCommandSpec *command = quo_find_command (declaration, id);
-  KeyList self = { scenario, declaration, action, id, command,
+  KeyList self = { scenario,
+                   declaration,
+                   action,
+                   id,
+                   command,
                    quo_action_has_key (declaration, id, "client"),
                    g_array_new (FALSE, FALSE, sizeof (QuoActionKey)) };
   guint n_columns = command != NULL ? quo_columns_count (command->fields, QUO_MAX_COLUMNS) : 0;
@@ -252,7 +258,8 @@ quo_action_keys_equal (GArray *keys, GArray *others)
           || one->key.form != other->key.form || one->is_main != other->is_main)
         return FALSE;
       if (one->choices != NULL
-          && !g_strv_equal ((const char *const *) one->choices, (const char *const *) other->choices))
+          && !g_strv_equal ((const char *const *) one->choices,
+                            (const char *const *) other->choices))
         return FALSE;
     }
   return TRUE;
@@ -292,7 +299,8 @@ quo_action_key_write (const QuoActionKey *self, JsonObject *action, const char *
   const char *name = self->key.name;
   gboolean selects_another = self->parent != NULL || g_str_equal (name, "every");
   QuoTime time = 0;
-  g_autofree char *plain = parse_time (self, text, &time) ? quo_time_format (time) : g_strdup (text);
+  g_autofree char *plain
+    = parse_time (self, text, &time) ? quo_time_format (time) : g_strdup (text);
 
   if (selects_another && json_object_has_member (action, "message"))
     json_object_remove_member (json_object_get_object_member (action, "message"), "origin");

@@ -7,7 +7,7 @@
 
 /* Three labels of this length fit into one row. */
 #define SHORT_CHARS 9
-#define ITEM_KEY  "quo-menu-item"
+#define ITEM_KEY    "quo-menu-item"
 
 GtkWidget *
 quo_menu_buttons_new (void)
@@ -82,7 +82,8 @@ static void
 bind_item (GtkWidget *button, GMenuItem *item)
 {
   g_autofree char *text = get_plain_label (item), *action = NULL;
-  g_autoptr (GVariant) target = g_menu_item_get_attribute_value (item, G_MENU_ATTRIBUTE_TARGET, NULL);
+  g_autoptr (GVariant) target
+    = g_menu_item_get_attribute_value (item, G_MENU_ATTRIBUTE_TARGET, NULL);
   g_autoptr (GtkLabel) label = NULL;
 
   g_object_get (button, "child", &label, NULL);

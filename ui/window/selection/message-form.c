@@ -44,12 +44,15 @@ arrive_at (QuoMessageForm *self, QuoActionField *field, QuoTime time)
   g_autofree char *when = quo_time_format_short (time, 6);
   g_autofree char *name = g_strdup_printf (_ ("Change %s to %s"), _ ("Arrival"), when);
   g_autoptr (GError) error = NULL;
-  g_autoptr (QuoScenario) next = quo_script_with_arrival (quo_document_scenario (self->document),
-                                                          self->run, self->flight.send, time, NULL, &error);
+  g_autoptr (QuoScenario) next
+    = quo_script_with_arrival (quo_document_scenario (self->document), self->run, self->flight.send,
+                               time, NULL, &error);
 
   if (error != NULL)
     {
-      quo_action_field_refuse (field, error->domain == QUO_SCENARIO_ERROR ? quo_scenario_error_words (error) : error->message);
+      quo_action_field_refuse (field, error->domain == QUO_SCENARIO_ERROR
+                                        ? quo_scenario_error_words (error)
+                                        : error->message);
       return;
     }
   quo_action_field_revert (field);
@@ -99,9 +102,9 @@ fill (QuoMessageForm *self)
   g_autoptr (GString) name = g_string_new (NULL);
   g_autofree char *sent = quo_clock_text_in (self->document, flight->sent);
   char from[32], to[32];
-  g_autofree char *route = g_strdup_printf (_ ("From %s to %s, sent at %s"),
-                                            quo_trace_label (trace, flight->from, from),
-                                            quo_trace_label (trace, flight->to, to), sent);
+  g_autofree char *route
+    = g_strdup_printf (_ ("From %s to %s, sent at %s"), quo_trace_label (trace, flight->from, from),
+                       quo_trace_label (trace, flight->to, to), sent);
   QuoEvent send;
 
   quo_trace_read (trace, flight->send, &send);
@@ -111,7 +114,8 @@ fill (QuoMessageForm *self)
   show_time (self, self->delay, flight->sent);
   show_time (self, self->arrival, 0);
   /* At another time, a message may miss the crash or the partition that has lost it. */
-  gtk_widget_set_visible (self->times, flight->fate != QUO_FLIGHT_LOST || flight->loss == QUO_LOSS_DOWN
+  gtk_widget_set_visible (self->times, flight->fate != QUO_FLIGHT_LOST
+                                         || flight->loss == QUO_LOSS_DOWN
                                          || flight->loss == QUO_LOSS_CUT);
 }
 

@@ -72,7 +72,8 @@ head_operation (QuoOutcomeBlock *self, QuoTrace *trace, const QuoTraceCall *call
     }
 
   g_autofree char *span = quo_time_format_short (call->ended - call->began, 3);
-  g_autofree char *result = quo_shorten_text (quo_trace_name (trace, call->result), QUO_SHOWN_VALUE);
+  g_autofree char *result
+    = quo_shorten_text (quo_trace_name (trace, call->result), QUO_SHOWN_VALUE);
 
   if (call->status == QUO_STATUS_UNKNOWN)
     set_heading (self, MARK_DOUBTFUL, g_strdup_printf (_ ("Indeterminate after %s"), span));
@@ -137,7 +138,8 @@ head_miss (QuoOutcomeBlock *self, QuoDocument *document, guint nth)
     if (miss->source == QUO_MISS_SCRIPT && miss->index == nth)
       {
         set_heading (self, MARK_DOUBTFUL,
-                     g_strdup_printf (_ ("No effect here: %s"), quo_miss_reason_text (miss->reason)));
+                     g_strdup_printf (_ ("No effect here: %s"),
+                                      quo_miss_reason_text (miss->reason)));
         return TRUE;
       }
   return FALSE;
@@ -159,7 +161,8 @@ on_found (gpointer result, const GError *error, gpointer data)
   QuoTraceCall call;
   QuoFlight flight;
   gboolean is_call = quo_trace_call (quo_run_index (self->run), self->event, &call);
-  gboolean needs_reason = is_call || quo_trace_flight (quo_run_index (self->run), self->event, &flight);
+  gboolean needs_reason
+    = is_call || quo_trace_flight (quo_run_index (self->run), self->event, &flight);
 
   g_clear_pointer (&self->job, quo_job_stop);
   quo_set_css_class (self->reason, "muted", reason->text == NULL);

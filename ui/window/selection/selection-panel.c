@@ -88,7 +88,8 @@ selected_kind (QuoDocument *document)
 static gboolean
 is_of_cluster (QuoDocument *document)
 {
-  return selected_kind (document) == QUO_THING_PARTICIPANT || selected_kind (document) == QUO_THING_LINK;
+  return selected_kind (document) == QUO_THING_PARTICIPANT
+         || selected_kind (document) == QUO_THING_LINK;
 }
 
 static gboolean
@@ -101,8 +102,9 @@ is_editable (QuoDocument *document)
 static guint32
 find_message (QuoDocument *document)
 {
-  guint32 event = selected_kind (document) == QUO_THING_EVENT ? quo_document_selected_event (document)
-                                                              : QUO_NO_EVENT;
+  guint32 event = selected_kind (document) == QUO_THING_EVENT
+                    ? quo_document_selected_event (document)
+                    : QUO_NO_EVENT;
   QuoFlight flight;
 
   if (event == QUO_NO_EVENT
@@ -161,7 +163,8 @@ fill_appearance (QuoSelectionPanel *self)
 static gboolean
 can_delete_thing (QuoSelectionPanel *self)
 {
-  QuoDiagramView *view = is_of_cluster (self->document) ? find_view (self, quo_graph_edit_is_allowed) : NULL;
+  QuoDiagramView *view
+    = is_of_cluster (self->document) ? find_view (self, quo_graph_edit_is_allowed) : NULL;
   g_autoptr (GMenu) edits = g_menu_new ();
 
   if (view != NULL)
@@ -184,7 +187,8 @@ fill_buttons (QuoSelectionPanel *self)
     }
   quo_menu_buttons_fill (self->buttons, actions, G_MAXUINT);
   fill_appearance (self);
-  gtk_widget_set_visible (self->foot, gtk_widget_get_visible (self->enabling) || can_delete_thing (self));
+  gtk_widget_set_visible (self->foot,
+                          gtk_widget_get_visible (self->enabling) || can_delete_thing (self));
 }
 
 static void
@@ -214,7 +218,8 @@ fill_action (QuoSelectionPanel *self, int nth)
     return;
   quo_action_form_show (self->action_form, (guint) nth);
   gtk_switch_set_active (GTK_SWITCH (self->enabled),
-                         !quo_scenario_action_is_off (quo_document_scenario (self->document), (guint) nth));
+                         !quo_scenario_action_is_off (quo_document_scenario (self->document),
+                                                      (guint) nth));
   gtk_widget_set_visible (self->foot, TRUE);
 }
 
@@ -344,7 +349,8 @@ watch_views (QuoSelectionPanel *self, GtkWidget *widget)
 static void
 unfold_if_needed (QuoSelectionPanel *self)
 {
-  if (quo_document_second_selection (self->document) != 0 || quo_document_is_stepping (self->document))
+  if (quo_document_second_selection (self->document) != 0
+      || quo_document_is_stepping (self->document))
     quo_sidebar_section_reveal (self->causes);
 }
 
@@ -417,7 +423,8 @@ static void
 quo_selection_panel_class_init (QuoSelectionPanelClass *klass)
 {
   G_OBJECT_CLASS (klass)->dispose = quo_selection_panel_dispose;
-  gtk_widget_class_install_action (GTK_WIDGET_CLASS (klass), "selection.touch-up", "s", on_touch_up);
+  gtk_widget_class_install_action (GTK_WIDGET_CLASS (klass), "selection.touch-up", "s",
+                                   on_touch_up);
   gtk_widget_class_set_css_name (GTK_WIDGET_CLASS (klass), "selectionpanel");
 }
 
@@ -428,8 +435,8 @@ add_foot (QuoSelectionPanel *self)
 
   self->foot = quo_box_add (GTK_WIDGET (self), g_object_new (GTK_TYPE_BOX, "visible", FALSE, NULL));
   self->enabling = quo_box_add (self->foot, gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 10));
-  self->enabled
-    = quo_box_add (self->enabling, g_object_new (GTK_TYPE_SWITCH, "valign", GTK_ALIGN_CENTER, NULL));
+  self->enabled = quo_box_add (self->enabling,
+                               g_object_new (GTK_TYPE_SWITCH, "valign", GTK_ALIGN_CENTER, NULL));
   quo_box_add (self->enabling, quo_label_new (_ ("Enabled"), NULL));
   quo_set_name (self->enabled, _ ("Enabled"));
   g_object_set (quo_box_add (self->foot, delete), "hexpand", TRUE, "halign", GTK_ALIGN_END, NULL);
@@ -476,7 +483,8 @@ quo_selection_panel_new (QuoDocument *document)
   for (guint i = 0; i < G_N_ELEMENTS (changes); i++)
     g_signal_connect_swapped (document, changes[i], G_CALLBACK (queue_refresh), self);
   g_signal_connect_swapped (document, "notify::time", G_CALLBACK (queue_buttons), self);
-  g_signal_connect_swapped (document, "notify::second-selection", G_CALLBACK (unfold_if_needed), self);
+  g_signal_connect_swapped (document, "notify::second-selection", G_CALLBACK (unfold_if_needed),
+                            self);
   g_signal_connect_after (self, "map", G_CALLBACK (on_map), NULL);
   g_signal_connect_after (self, "unmap", G_CALLBACK (on_unmap), NULL);
   return GTK_WIDGET (self);
@@ -531,7 +539,8 @@ name_event (QuoDocument *document)
 
   if (find_message (document) != QUO_NO_EVENT)
     return _ ("Message");
-  if (quo_trace_call (quo_run_index (quo_document_run (document)), quo_document_selected_event (document), &call))
+  if (quo_trace_call (quo_run_index (quo_document_run (document)),
+                      quo_document_selected_event (document), &call))
     return _ ("Operation");
   return _ ("Event");
 }
