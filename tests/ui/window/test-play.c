@@ -538,7 +538,7 @@ an_exercise_step_keeps_its_subject (Fixture *fixture, gconstpointer data)
 }
 
 static void
-ratios_are_listed_only_on_request (Fixture *fixture, gconstpointer data)
+a_ratio_is_listed_only_while_in_use (Fixture *fixture, gconstpointer data)
 {
   QuoPlayer *player = fixture->window->player;
 
@@ -551,17 +551,13 @@ ratios_are_listed_only_on_request (Fixture *fixture, gconstpointer data)
     = gtk_widget_get_ancestor (hands_find (fixture->window, "Normal"), GTK_TYPE_DROP_DOWN);
   GListModel *rows = gtk_drop_down_get_model (GTK_DROP_DOWN (choice));
 
+  g_assert_cmpuint (g_list_model_get_n_items (rows), ==, 4);
+  quo_player_set_tempo (player, 0);
   g_assert_cmpuint (g_list_model_get_n_items (rows), ==, 5);
-  click_label (fixture, "Normal");
-  click_label (fixture, "Proportional");
-  wait_until (quo_player_tempo (player) == 0);
   g_assert_cmpfloat (quo_player_speed (player), ==, 0.02);
-  g_assert_cmpuint (g_list_model_get_n_items (rows), ==, 21);
   click_label (fixture, "1/50×");
-  click_label (fixture, "1/100×");
-  wait_until (quo_player_speed (player) == 0.01);
-  quo_player_set_tempo (player, 2);
-  g_assert_cmpuint (g_list_model_get_n_items (rows), ==, 5);
+  click_label (fixture, "Fast");
+  wait_until (g_list_model_get_n_items (rows) == 4);
   wait_until (hands_find (choice, "Fast") != NULL);
   g_assert_cmpfloat (quo_player_tempo (player), ==, 2);
 }
@@ -573,7 +569,7 @@ main (int argc, char **argv)
     { "playgrounds-open-running-and-slow-down-for-elections",
       playgrounds_open_running_and_slow_down_for_elections },
     { "the-pointer-injects-and-repairs-faults", the_pointer_injects_and_repairs_faults },
-    { "ratios-are-listed-only-on-request", ratios_are_listed_only_on_request },
+    { "a-ratio-is-listed-only-while-in-use", a_ratio_is_listed_only_while_in_use },
     { "the-playground-responds", the_playground_responds },
     { "an-exercise-step-keeps-its-subject", an_exercise_step_keeps_its_subject },
     { "keys-do-the-same", keys_do_the_same, FULL_ONLY },

@@ -16,6 +16,7 @@ quo_figure_is_live (const QuoView *view)
   return view->has_buttons && !view->is_picture && (view->hidden & QUO_HIDDEN_PLAYBACK) == 0;
 }
 
+gboolean quo_diagram_class_tells_story (const QuoDiagramClass *klass);
 void quo_figure_view_keep (QuoDiagram *diagram, GArray *events);
 
 G_END_DECLS

@@ -497,6 +497,13 @@ const QuoDiagramClass quo_figure_diagram = {
   .extended = figure_extended,
 };
 
+/* Whether @klass, which may be NULL, draws a story: a selection of events that follows the answer. */
+gboolean
+quo_diagram_class_tells_story (const QuoDiagramClass *klass)
+{
+  return klass == &quo_figure_diagram;
+}
+
 static Pane *
 pane_of (QuoDiagram *diagram)
 {

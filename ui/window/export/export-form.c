@@ -4,6 +4,7 @@
 
 #include "window/export/export-dialog-private.h"
 
+#include "diagram/figure/live.h"
 #include "diagram/registry.h"
 #include "widget/parts.h"
 
@@ -45,16 +46,40 @@ static const char *const part_labels[] = {
 
 G_STATIC_ASSERT (G_N_ELEMENTS (part_labels) == QUO_N_FIGURE_PARTS);
 
+static gboolean
+is_moving (QuoExportDialog *self)
+{
+  return formats[gtk_drop_down_get_selected (self->format)].animation != QUO_ANIMATION_NONE;
+}
+
+/* The first row is the Figure that is on screen. Without one, and for an animation, it is the run's
+ * default figure, which may be any view. */
+static gboolean
+is_figure_on_screen (QuoExportDialog *self)
+{
+  if (gtk_drop_down_get_selected (self->source) != 0 || is_moving (self))
+    return FALSE;
+  for (guint i = 0; i < self->views->len; i++)
+    if (gtk_widget_get_mapped (self->views->pdata[i])
+        && quo_diagram_class_tells_story (quo_diagram_view_diagram_class (self->views->pdata[i])))
+      return TRUE;
+  return FALSE;
+}
+
 static const QuoFigureSpec *
 get_source (QuoExportDialog *self)
 {
+  static const QuoFigureSpec on_screen = { .view = "figure" };
+
+  if (is_figure_on_screen (self))
+    return &on_screen;
   return &g_array_index (self->figures, QuoFigureSpec, gtk_drop_down_get_selected (self->source));
 }
 
 static gboolean
 is_figure (QuoExportDialog *self)
 {
-  return gtk_drop_down_get_selected (self->source) < self->n_figures;
+  return gtk_drop_down_get_selected (self->source) < self->n_figures && !is_figure_on_screen (self);
 }
 
 static gboolean
@@ -62,12 +87,6 @@ is_step (QuoExportDialog *self)
 {
   return self->step.scene != NULL
          && gtk_drop_down_get_selected (self->source) + 1 == self->figures->len;
-}
-
-static gboolean
-is_moving (QuoExportDialog *self)
-{
-  return formats[gtk_drop_down_get_selected (self->format)].animation != QUO_ANIMATION_NONE;
 }
 
 static guint
@@ -333,10 +352,11 @@ void
 quo_export_form_show_source (QuoExportDialog *self)
 {
   const QuoFigureSpec *figure = get_source (self);
+  const char *id = gtk_drop_down_get_selected (self->source) == 0 ? "figure" : figure->view;
 
   self->view = self->views->pdata[0];
-  for (guint i = self->views->len; !is_figure (self) && i-- > 0;)
-    if (g_strcmp0 (figure->view, quo_diagram_view_diagram_class (self->views->pdata[i])->id) == 0)
+  for (guint i = self->views->len; figure->name == NULL && i-- > 0;)
+    if (g_strcmp0 (id, quo_diagram_view_diagram_class (self->views->pdata[i])->id) == 0)
       self->view = self->views->pdata[i];
   if (figure->name != NULL || self->was_stored)
     set_controls (self, figure);
@@ -364,14 +384,14 @@ list_sources (QuoExportDialog *self, GArray *figures, GtkStringList *titles)
     {
       const QuoDiagramClass *klass = quo_diagram_pane_class (i);
 
+      if (quo_diagram_class_tells_story (klass))
+        continue;
       if (klass == quo_diagram_view_diagram_class (self->view))
         row = figures->len;
       else if (diagram == NULL || !klass->is_offered (quo_diagram_run (diagram)))
         continue;
       g_array_append_vals (figures, &(QuoFigureSpec){ .view = klass->id }, 1);
-      /* The default figure may be any view. */
-      gtk_string_list_append (titles, g_str_equal (klass->id, "figure") ? _ ("Figure view")
-                                                                        : _ (klass->title));
+      gtk_string_list_append (titles, _ (klass->title));
     }
   return row;
 }
@@ -435,16 +455,18 @@ quo_export_form_fill (QuoExportDialog *self)
 gboolean
 quo_export_form_select_view (QuoExportDialog *self, const QuoDiagramClass *klass)
 {
-  for (guint row = self->n_figures; row < self->figures->len; row++)
-    if (g_strcmp0 (g_array_index (self->figures, QuoFigureSpec, row).view, klass->id) == 0)
-      {
-        gtk_drop_down_set_selected (self->source, row);
-        adopt_range (self);
-        if (klass->strip == NULL)
-          gtk_drop_down_set_selected (self->extent, EXTENT_WHOLE);
-        return TRUE;
-      }
-  return FALSE;
+  guint row = quo_diagram_class_tells_story (klass) ? 0 : G_MAXUINT;
+
+  for (guint i = self->n_figures; i < self->figures->len; i++)
+    if (g_strcmp0 (g_array_index (self->figures, QuoFigureSpec, i).view, klass->id) == 0)
+      row = i;
+  if (row == G_MAXUINT)
+    return FALSE;
+  gtk_drop_down_set_selected (self->source, row);
+  adopt_range (self);
+  if (klass->strip == NULL)
+    gtk_drop_down_set_selected (self->extent, EXTENT_WHOLE);
+  return TRUE;
 }
 
 /* The panes are out of sight during a lesson, so its views start with the whole run. */

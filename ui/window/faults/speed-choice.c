@@ -9,8 +9,6 @@
 
 /* The first speeds are paced by events, and the others are proportional to simulated time. */
 #define N_PACED 4
-/* The row between the two kinds, which leads to the latest proportional speed. */
-#define PROPORTIONAL_ROW N_PACED
 static const double speeds[] = { 0.5, 1,   2,   5, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05,
                                  0.1, 0.2, 0.5, 1, 2,     5,     10,    20,   50,   100 };
 static const char *const paces[N_PACED]
@@ -42,7 +40,7 @@ choose_speed (QuoPlayer *player, guint nth)
     (nth < N_PACED ? quo_player_set_tempo : quo_player_set_speed) (player, speeds[nth]);
 }
 
-/* Returns the nearest proportional speed that the drop-down offers. */
+/* Returns the nearest proportional speed that the drop-down can show. */
 double
 quo_speed_round (double speed)
 {
@@ -64,45 +62,35 @@ on_chosen (GtkDropDown *self, GParamSpec *pspec, QuoPlayer *player)
 {
   guint row = gtk_drop_down_get_selected (self);
 
-  if (row == PROPORTIONAL_ROW)
-    quo_player_set_tempo (player, 0);
-  else if (row != GTK_INVALID_LIST_POSITION)
-    choose_speed (player, row < PROPORTIONAL_ROW ? row : row - 1);
+  if (row < N_PACED)
+    choose_speed (player, row);
 }
 
-/* The ratios are listed only while one of them is chosen. */
+/* A ratio comes from the settings, and is listed only while it is in use. */
 static void
 on_speed (QuoPlayer *player, GParamSpec *pspec, GtkDropDown *self)
 {
-  GtkSliceListModel *rows = GTK_SLICE_LIST_MODEL (gtk_drop_down_get_model (self));
+  GtkStringList *rows = GTK_STRING_LIST (gtk_drop_down_get_model (self));
   guint nth = find_speed (player);
 
+  g_signal_handlers_block_by_func (self, on_chosen, player);
+  if (gtk_string_list_get_string (rows, N_PACED) != NULL)
+    gtk_string_list_remove (rows, N_PACED);
   if (nth >= N_PACED)
-    gtk_slice_list_model_set_size (rows, G_N_ELEMENTS (speeds) + 1);
-  gtk_drop_down_set_selected (self, nth < N_PACED ? nth : nth + 1);
-  if (nth < N_PACED)
-    gtk_slice_list_model_set_size (rows, PROPORTIONAL_ROW + 1);
-}
-
-static GListModel *
-list_names (void)
-{
-  GtkStringList *names = gtk_string_list_new (NULL);
-
-  for (guint i = 0; i < N_PACED; i++)
-    gtk_string_list_append (names, _ (paces[i]));
-  /* Translators: a speed of playback that is in proportion to simulated time. */
-  gtk_string_list_append (names, _ ("Proportional"));
-  for (guint i = N_PACED; i < G_N_ELEMENTS (speeds); i++)
-    gtk_string_list_take (names, speeds[i] < 1 ? g_strdup_printf ("1/%.0f×", 1 / speeds[i])
-                                               : g_strdup_printf ("%.0f×", speeds[i]));
-  return G_LIST_MODEL (names);
+    gtk_string_list_take (rows, speeds[nth] < 1 ? g_strdup_printf ("1/%.0f×", 1 / speeds[nth])
+                                                : g_strdup_printf ("%.0f×", speeds[nth]));
+  gtk_drop_down_set_selected (self, MIN (nth, N_PACED));
+  g_signal_handlers_unblock_by_func (self, on_chosen, player);
 }
 
 GtkWidget *
 quo_speed_choice_new (QuoPlayer *player)
 {
-  GtkSliceListModel *rows = gtk_slice_list_model_new (list_names (), 0, PROPORTIONAL_ROW + 1);
+  GtkStringList *rows = gtk_string_list_new (NULL);
+
+  for (guint i = 0; i < N_PACED; i++)
+    gtk_string_list_append (rows, _ (paces[i]));
+
   GtkWidget *self = gtk_drop_down_new (G_LIST_MODEL (rows), NULL);
 
   gtk_widget_set_valign (self, GTK_ALIGN_CENTER);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* A figure needs the whole width, so the network of a small cluster stands above it. The head of
- * that pane then has buttons for the views that explain the same run in more detail. */
+/* Figure and Space-time need the whole width, so the network of a small cluster stands above them.
+ * Its head then has buttons for the views that explain the same run in more detail. */
 
 #include "window/run/run-page-private.h"
 
@@ -28,11 +28,12 @@ static gboolean
 wants_stack (QuoRunPage *self)
 {
   QuoScenario *scenario = quo_document_scenario (self->document);
+  const char *lower = quo_pane_view (self->right);
 
   return self->layout != QUO_LAYOUT_LEARN && scenario != NULL
          && quo_scenario_n_nodes (scenario) <= STACKED_NODES_MAX
          && g_strcmp0 (quo_pane_view (self->left), "network") == 0
-         && g_strcmp0 (quo_pane_view (self->right), "figure") == 0;
+         && (g_strcmp0 (lower, "figure") == 0 || g_strcmp0 (lower, "space-time") == 0);
 }
 
 gboolean
@@ -77,6 +78,7 @@ quo_run_page_stack_panes (QuoRunPage *self)
                                                                   : GTK_ORIENTATION_HORIZONTAL);
   /* GtkPaned scales its position from the length that it had last. */
   gtk_paned_set_position (self->split, (int) (old_length * quo_run_page_split_share (self)));
+  quo_run_page_show_panels (self);
 }
 
 static void

@@ -39,9 +39,9 @@ static const struct
 } pages[] = {
   [FEATURED] = { N_ ("New Scenario"), NULL,
                  N_ ("Choose a starter. It opens playing, and you can edit it on the diagram."),
-                 "starters", 4, FEATURED },
+                 "starters", 5, FEATURED },
   [PROTOCOLS] = { N_ ("Other Protocols"),
-                  N_ ("Paxos, primary-backup, SWIM, sagas and more, or your own program"),
+                  N_ ("Paxos, chain replication, SWIM, sagas and more, or your own program"),
                   N_ ("Choose a starter. It opens playing, and you can edit it on the diagram."),
                   "starters", 3, FEATURED },
   [PRESETS] = { N_ ("Database Presets"), N_ ("Cassandra, etcd, Kafka, MongoDB, PostgreSQL, Redis"),

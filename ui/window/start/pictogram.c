@@ -131,7 +131,7 @@ static const Shape pictograms[N_PICTOGRAMS][SHAPES_MAX] = {
 
 const char *const quo_featured_starters[]
   = { "two-phase-commit",     "raft",         "vector-clocks", "gossip", "last-writer-wins",
-      "multi-value-register", "causal-store", "quorum-store",  NULL };
+      "multi-value-register", "causal-store", "quorum-store", "primary-backup", "best-effort", NULL };
 
 /* In the order of quo_featured_starters. */
 static const Shape starters[][SHAPES_MAX] = {
@@ -234,6 +234,17 @@ static const Shape starters[][SHAPES_MAX] = {
     { RING, GREY, 186, 67, 16, 0, "0" },
     { LABEL, GREEN, 86, 21, 170, 0, N_ ("write quorum") },
     { LABEL, PURPLE, 154, 114, 170, 0, N_ ("read quorum") } },
+  { { ARROW, GREEN, 56, 62, 164, 32 },
+    { ARROW, GREEN, 56, 62, 164, 92 },
+    { DISC, GREEN, 56, 62, 21, 0, "★" },
+    { DISC, GREEN, 184, 28, 17, 0, "1" },
+    { RING, GREY, 184, 96, 16, 0, "0" },
+    { LABEL, GREEN, 56, 100, 100, 0, N_ ("primary") } },
+  { { FRAME, GREEN, 42, 60, 64, 40, "x = 2" },
+    { DASHED_ARROW, GREEN, 80, 60, 160, 60 },
+    { FRAME, ORANGE, 198, 60, 64, 40, "x = 1" },
+    { LABEL, GREEN, 42, 98, 80, 0, N_ ("origin") },
+    { LABEL, ORANGE, 198, 98, 80, 0, N_ ("cache") } },
 };
 
 static void
