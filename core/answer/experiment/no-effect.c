@@ -3,8 +3,10 @@
 #include "answer/experiment/no-effect.h"
 
 #include "base/each.h"
+#include "run/index.h"
 #include "scenario/program.h"
 #include "sim/conditions.h"
+#include "sim/flights.h"
 #include "sim/misses.h"
 #include "json/members.h"
 
@@ -13,6 +15,7 @@
 /* An editor waits for the result, so only small runs and scripts are compared. */
 #define EVENTS_MAX  20000
 #define ACTIONS_MAX 1000
+#define DELAYS_MAX 8
 
 static const QuoJson *
 get_script (QuoRun *run)
@@ -49,13 +52,13 @@ explain_miss (QuoRun *run, QuoRun *before)
 
 /* Skips the events that only record an action or a condition, which matters if others follow. */
 static guint32
-next_effect (QuoTrace *trace, guint32 event)
+next_effect (QuoTrace *trace, guint32 event, gboolean skips_losses)
 {
   for (; event < quo_trace_length (trace); event++)
     {
       QuoEventKind kind = quo_trace_kind (trace, event);
 
-      if (kind != QUO_EVENT_ACTION && kind != QUO_EVENT_SKEW && kind != QUO_EVENT_LINKS)
+      if (kind != QUO_EVENT_ACTION && kind != QUO_EVENT_SKEW && kind != QUO_EVENT_LINKS && !(skips_losses && kind == QUO_EVENT_LOSE))
         return event;
     }
   return QUO_NO_EVENT;
@@ -114,14 +117,14 @@ have_same_names (QuoTrace *one, QuoTrace *other)
 }
 
 static gboolean
-have_same_effects (QuoTrace *one, QuoTrace *other)
+have_same_effects (QuoTrace *one, QuoTrace *other, gboolean skips_losses)
 {
   g_autoptr (GArray) first = g_array_new (FALSE, FALSE, sizeof (gint64));
   g_autoptr (GArray) second = g_array_new (FALSE, FALSE, sizeof (gint64));
-  guint32 i = next_effect (one, 0), k = next_effect (other, 0);
+  guint32 i = next_effect (one, 0, skips_losses), k = next_effect (other, 0, skips_losses);
 
   for (; i != QUO_NO_EVENT && k != QUO_NO_EVENT;
-       i = next_effect (one, i + 1), k = next_effect (other, k + 1))
+       i = next_effect (one, i + 1, skips_losses), k = next_effect (other, k + 1, skips_losses))
     {
       describe_event (one, i, first);
       describe_event (other, k, second);
@@ -134,7 +137,7 @@ have_same_effects (QuoTrace *one, QuoTrace *other)
 
 /* The edit may have changed the duration too, so the earlier scenario runs again for as long. */
 static gboolean
-runs_alike (QuoRun *run, QuoScenario *before)
+runs_alike (QuoRun *run, QuoScenario *before, gboolean skips_losses)
 {
   g_autoptr (QuoSimConfig) config = quo_scenario_config (before);
 
@@ -143,7 +146,7 @@ runs_alike (QuoRun *run, QuoScenario *before)
   g_autoptr (QuoSim) sim = quo_sim_new (config);
 
   quo_sim_run (sim, quo_run_end (run), (guint64) 2 * EVENTS_MAX, NULL);
-  return have_same_effects (quo_run_trace (run), quo_sim_trace (sim));
+  return have_same_effects (quo_run_trace (run), quo_sim_trace (sim), skips_losses);
 }
 
 /* Names the first changed option that the other options disable. */
@@ -183,9 +186,62 @@ explain_action (QuoRun *run, QuoRun *before)
       guint32 first = quo_trace_find (trace, quo_scenario_action_time (scenario, i) - 1);
 
       return g_strdup_printf (_ ("“%s” has no effect: %s"), text,
-                              next_effect (trace, first) == QUO_NO_EVENT
+                              next_effect (trace, first, FALSE) == QUO_NO_EVENT
                                 ? _ ("nothing happens after it")
                                 : _ ("no later message, operation or state depends on it"));
+    }
+  return NULL;
+}
+
+static gboolean
+loses_to_crash (QuoRun *run)
+{
+  QuoFlight flight;
+
+  for (guint32 i = 0; i < quo_run_n_events (run); i++)
+    if (quo_trace_kind (quo_run_trace (run), i) == QUO_EVENT_LOSE
+        && quo_trace_flight (quo_run_index (run), i, &flight) && flight.loss == QUO_LOSS_DOWN)
+      return TRUE;
+  return FALSE;
+}
+
+/* Whether @run has @delay, and that changes nothing but the time at which its message is lost. */
+static gboolean
+is_moot (QuoRun *run, const QuoJson *delay)
+{
+  for (guint i = 0; i < quo_json_length (get_script (run)); i++)
+    if (quo_json_equal (quo_json_nth (get_script (run), i), delay))
+      {
+        g_autoptr (QuoScenario) without = quo_scenario_without_action (quo_run_scenario (run), i);
+
+        return runs_alike (run, without, TRUE) && !runs_alike (run, without, FALSE);
+      }
+  return FALSE;
+}
+
+/* Names the first delay that has become moot, whether the edit added the delay or the crash. */
+static char *
+explain_moot_delay (QuoRun *run, QuoRun *before)
+{
+  static const char *const delays[] = { "delay", "deliver", NULL };
+  QuoScenario *scenario = quo_run_scenario (run);
+
+  if (!loses_to_crash (run))
+    return NULL;
+  for (guint i = 0, n = 0; i < quo_scenario_n_actions (scenario) && n < DELAYS_MAX; i++)
+    {
+      const QuoJson *action = quo_json_nth (get_script (run), i);
+
+      if (!g_strv_contains (delays, quo_scenario_action_id (scenario, i)))
+        continue;
+      n++;
+      if (!is_moot (run, action) || is_moot (before, action))
+        continue;
+
+      g_autofree char *text = quo_scenario_action_text (scenario, i);
+
+      return g_strdup_printf (_ ("“%s” has no effect: %s"), text,
+                              _ ("the message is lost with or without it"));
     }
   return NULL;
 }
@@ -196,7 +252,7 @@ explain_action (QuoRun *run, QuoRun *before)
  * @before: the simulation before the edit
  *
  * Returns: (transfer full) (nullable): a translated sentence without a final period; %NULL if the edit
- *   has an effect, or if the run is too large to tell
+ *   has an effect and leaves every delay its own, or if the run is too large to tell
  */
 char *
 quo_run_explain_no_effect (QuoRun *run, QuoRun *before)
@@ -212,9 +268,10 @@ quo_run_explain_no_effect (QuoRun *run, QuoRun *before)
   char *reason = explain_miss (run, before);
 
   if (reason != NULL || quo_scenario_has_programs (scenario) || quo_run_is_cut_short (run)
-      || MAX (quo_run_n_events (run), quo_run_n_events (before)) > EVENTS_MAX
-      || !runs_alike (run, original))
+      || MAX (quo_run_n_events (run), quo_run_n_events (before)) > EVENTS_MAX)
     return reason;
+  if (!runs_alike (run, original, FALSE))
+    return explain_moot_delay (run, before);
   reason = explain_option (run, before);
   if (reason == NULL)
     reason = explain_action (run, before);

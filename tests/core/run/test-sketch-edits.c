@@ -294,6 +294,47 @@ only_an_edit_without_effect_is_explained (void)
     }
 }
 
+/* The write reaches B at 135 ms, or at 165 ms with the delay. */
+static QuoRun *
+run_replica (const char *actions)
+{
+  g_autofree char *text = g_strdup_printf (
+    "{'quorate': 1, 'protocol': 'primary-backup', 'until': '200ms', 'nodes': ['A', 'B'],"
+    " 'options': {'replication': 'asynchronous', 'heartbeat-interval': '200ms'},"
+    " 'network': {'latency': '10ms', 'client-latency': '5ms'}, 'clients': [{'id': 'c', 'at': 'A'}],"
+    " 'script': [{'at': '120ms', 'do': 'write', 'client': 'c', 'value': 1}%s]}", actions);
+  g_autoptr (QuoScenario) scenario = parse (text);
+
+  return scenario_run (scenario);
+}
+
+#define DELAY ", {'at': '121ms', 'do': 'delay', 'message': {'from': 'A', 'to': 'B'}, 'by': '30ms'}"
+#define CRASH(at) ", {'at': '" at "', 'do': 'crash', 'node': 'B'}"
+
+static void
+a_crash_makes_a_delay_moot (void)
+{
+  static const struct
+  {
+    const char *before, *after;
+    gboolean is_reported;
+  } cases[] = {
+    { DELAY, DELAY CRASH ("130ms"), TRUE },
+    { CRASH ("130ms"), DELAY CRASH ("130ms"), TRUE },
+    { DELAY, DELAY CRASH ("150ms"), FALSE },
+    { DELAY CRASH ("131ms"), DELAY CRASH ("130ms"), FALSE },
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autoptr (QuoRun) before = run_replica (cases[i].before), after = run_replica (cases[i].after);
+      g_autofree char *reason = quo_run_explain_no_effect (after, before);
+
+      g_assert_cmpint (reason != NULL, ==, cases[i].is_reported);
+      g_assert_true (reason == NULL || strstr (reason, "lost with or without it") != NULL);
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -310,6 +351,7 @@ main (int argc, char **argv)
     { "every-starter-runs-under-every-protocol", every_starter_runs_under_every_protocol },
     { "an-operation-outlives-its-consistency-level", an_operation_outlives_its_consistency_level },
     { "only-an-edit-without-effect-is-explained", only_an_edit_without_effect_is_explained },
+    { "a-crash-makes-a-delay-moot", a_crash_makes_a_delay_moot },
   };
 
   g_test_init (&argc, &argv, NULL);
