@@ -44,8 +44,8 @@ list_changed_actions (QuoScenario *scenario, QuoScenario *before)
 }
 
 /* Returns the message that the action @nth selects, or else its first effect, or QUO_NO_EVENT. */
-static guint32
-find_subject (QuoRun *run, guint nth)
+guint32
+quo_run_find_action_subject (QuoRun *run, guint nth)
 {
   QuoScenario *scenario = quo_run_scenario (run);
   const QuoJson *action = quo_json_nth (script_of (scenario), nth);
@@ -72,7 +72,7 @@ quo_diagram_view_list_edited (QuoDiagramView *self, QuoRun *run)
 
   for (guint i = 0; changed != NULL && i < changed->len; i++)
     {
-      guint32 event = find_subject (run, g_array_index (changed, guint, i));
+      guint32 event = quo_run_find_action_subject (run, g_array_index (changed, guint, i));
 
       if (event != QUO_NO_EVENT)
         g_array_append_val (events, event);

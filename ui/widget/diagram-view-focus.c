@@ -16,6 +16,12 @@ quo_diagram_view_toggle_quiet (QuoDiagramView *self, guint32 event)
 {
   g_return_if_fail (QUO_IS_DIAGRAM_VIEW (self));
 
+  if (quo_diagram_class_tells_story (self->klass))
+    {
+      quo_unfolding_open (self->unfolding, event);
+      return;
+    }
+
   GArray *expanded = g_array_new (FALSE, FALSE, sizeof (guint32));
   gboolean was_open = FALSE;
 

@@ -84,6 +84,16 @@ quo_diagram_view_thaw (QuoDiagramView *self)
   quo_diagram_view_scroll_to (self, thaw->from.x, thaw->from.y);
 }
 
+/* A figure keeps the layout in which a mark was released, until the next edit of another kind. */
+static void
+keep_layout (QuoDiagramView *self)
+{
+  g_clear_pointer (&self->steady.map, quo_lane_map_free);
+  if (self->frozen != NULL && self->frozen->layout != NULL && self->thaw.anchor >= 0)
+    self->steady = (QuoSteadyLayout){ quo_lane_map_transform (self->frozen, 1, 0, 0),
+                                      self->thaw.anchor, self->view.width, self->view.zoom };
+}
+
 /* Called when a preview begins or ends. */
 void
 quo_diagram_view_follow_preview (QuoDiagramView *self)
@@ -98,6 +108,7 @@ quo_diagram_view_follow_preview (QuoDiagramView *self)
   /* An applied edit keeps the layout until it has been simulated. */
   if (quo_document_is_running (self->document))
     {
+      keep_layout (self);
       self->view.thaw = THAW_MIN;
       return;
     }

@@ -8,7 +8,6 @@
 #include "widget/diagram-view-steps.h"
 #include "widget/text-size.h"
 
-#include "diagram/figure/live.h"
 #include "diagram/network/pin.h"
 #include "diagram/shared/lane-map.h"
 #include "widget/tone.h"
@@ -30,7 +29,6 @@ typedef struct
   QuoDocument *previewer; /* whose preview is held; or NULL */
   gpointer seating;       /* that the cards keep during that preview; or NULL */
   QuoLaneMap *frozen;     /* owns view.frozen */
-  GArray *edited;         /* see list_edited() */
 } Layout;
 
 static void
@@ -47,7 +45,6 @@ layout_free (gpointer data)
   g_clear_pointer (&layout->previewer, quo_document_release_preview);
   g_free (layout->seating);
   g_clear_pointer (&layout->frozen, quo_lane_map_free);
-  g_clear_pointer (&layout->edited, g_array_unref);
   quo_metrics_unref (layout->metrics);
   quo_run_release (layout->run);
   g_free (layout);
@@ -57,24 +54,6 @@ static gboolean
 is_graph (const QuoDiagramClass *klass)
 {
   return klass == quo_diagram_class_find ("network");
-}
-
-/* Returns the events that a new diagram must draw, or NULL if it takes none. */
-static GArray *
-list_edited (QuoDiagramView *self, QuoRun *run)
-{
-  return self->klass == quo_diagram_class_find ("figure") ? quo_diagram_view_list_edited (self, run)
-                                                          : NULL;
-}
-
-static QuoDiagram *
-new_diagram (const QuoDiagramClass *klass, QuoRun *run, QuoMetrics *metrics, GArray *edited)
-{
-  QuoDiagram *diagram = quo_diagram_new (klass, run, metrics);
-
-  if (edited != NULL)
-    quo_figure_view_keep (diagram, edited);
-  return diagram;
 }
 
 /* The graph keeps the routes that it has drawn. The view's time, selection and search may still
@@ -98,7 +77,7 @@ work (QuoJob *job, gpointer input, GError **error)
   Layout *layout = input;
 
   if (layout->diagram == NULL)
-    layout->diagram = new_diagram (layout->klass, layout->run, layout->metrics, layout->edited);
+    layout->diagram = quo_diagram_new (layout->klass, layout->run, layout->metrics);
   quo_diagram_arrange (layout->diagram, layout->scenario);
   if (layout->seating != NULL)
     quo_network_reuse_seating (layout->diagram, layout->seating);
@@ -147,7 +126,6 @@ start (QuoDiagramView *self, QuoRun *run, gboolean follows)
   if (layout->view.expanded != NULL)
     g_array_ref (layout->view.expanded);
   layout->view.emphasized = NULL;
-  layout->edited = list_edited (self, run);
   /* Only a figure is prepared differently during a drag. */
   if (self->view.frozen != NULL && self->view.frozen->layout != NULL)
     layout->frozen = quo_lane_map_transform (self->view.frozen, 1, 0, 0);
@@ -196,11 +174,7 @@ quo_diagram_view_lay_out (QuoDiagramView *self, gboolean follows)
       return;
     }
   if (is_offered && self->diagram == NULL)
-    {
-      g_autoptr (GArray) edited = list_edited (self, run);
-
-      self->diagram = new_diagram (self->klass, run, self->metrics, edited);
-    }
+    self->diagram = quo_diagram_new (self->klass, run, self->metrics);
   self->laid_out = is_offered ? self->klass : NULL;
   quo_diagram_view_settle (self, follows);
 }

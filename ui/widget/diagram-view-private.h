@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "diagram/figure/live.h"
 #include "document/job.h"
 #include "document/preview.h"
 #include "widget/diagram-view.h"
@@ -18,6 +19,7 @@ typedef struct
   QuoTime anchor; /* keeps its position in the view; -1 for none */
 } QuoThaw;
 
+typedef struct _QuoUnfolding QuoUnfolding;
 typedef struct _QuoGestures QuoGestures;
 typedef struct _QuoFaultInput QuoFaultInput;
 
@@ -64,9 +66,12 @@ struct _QuoDiagramView
   QuoScenario *unedited; /* against which edited events are found, or NULL */
   gpointer seating;      /* of the graph's cards when the preview began, or NULL */
   QuoThaw thaw;
+  QuoSteadyLayout steady; /* of the latest drag; owns its map */
+  QuoUnfolding *unfolding;
   GskRenderNode *backdrop; /* the latest picture, shown while a preview is laid out */
   gboolean is_gesturing; /* the button went down on a handle */
   QuoFaultInput *faults; /* NULL if gestures inject no faults */
+  gboolean is_playing;
   gboolean is_playground;
   gboolean is_stroking;
   gboolean is_stroke_cancelled;
@@ -131,8 +136,18 @@ void     quo_diagram_view_show_selection_menu (QuoDiagramView *self);
 void     quo_diagram_view_mark_differences (QuoDiagramView   *self);
 
 /* diagram-view-edited.c */
+guint32 quo_run_find_action_subject (QuoRun *run, guint nth);
 GArray *quo_diagram_view_list_edited (QuoDiagramView *self, QuoRun *run);
 void quo_diagram_view_track_edits (QuoDiagramView *self, QuoRun *run);
+
+/* diagram-view-excerpt.c */
+QuoUnfolding *quo_unfolding_new (QuoDiagramView *view);
+void quo_unfolding_free (QuoUnfolding *self);
+void quo_unfolding_adopt_run (QuoUnfolding *self, QuoRun *run);
+void quo_unfolding_follow_layout (QuoUnfolding *self);
+void quo_unfolding_follow_time (QuoUnfolding *self);
+void quo_unfolding_follow_selection (QuoUnfolding *self);
+void quo_unfolding_open (QuoUnfolding *self, guint32 event);
 
 /* diagram-view-layout.c */
 void     quo_diagram_view_lay_out       (QuoDiagramView      *self,

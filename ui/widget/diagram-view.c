@@ -147,7 +147,7 @@ fit (QuoDiagramView *self)
     return;
 
   /* The figure fills the pane by itself, and scrolls rather than shrinking its text. */
-  if (self->klass->fills || self->klass == quo_diagram_class_find ("figure"))
+  if (self->klass->fills || quo_diagram_class_tells_story (self->klass))
     {
       quo_diagram_view_set_zoom (self, 1);
       quo_diagram_view_scroll_to (self, self->view.x, self->view.y);
@@ -203,6 +203,8 @@ quo_diagram_view_settle (QuoDiagramView *self, gboolean follows)
     quo_diagram_arrange (self->diagram, quo_document_scenario (self->document));
   if (self->diagram != NULL && self->seating != NULL && quo_document_is_previewing (self->document))
     quo_network_reuse_seating (self->diagram, self->seating);
+  if (self->diagram != NULL && self->steady.map != NULL)
+    quo_figure_view_steady (self->diagram, &self->steady);
   quo_diagram_view_invalidate (self);
   if (self->is_fitted && follows)
     fit (self);
@@ -211,6 +213,7 @@ quo_diagram_view_settle (QuoDiagramView *self, gboolean follows)
     follow (self);
   quo_diagram_view_thaw (self);
   quo_diagram_view_tell (self);
+  quo_unfolding_follow_layout (self->unfolding);
   g_signal_emit_by_name (self, "content-changed");
 }
 
@@ -232,6 +235,7 @@ make_diagram (QuoDiagramView *self)
   g_clear_pointer (&self->diagram, quo_diagram_free);
   adopt_verdicts (self);
   quo_diagram_view_track_edits (self, run);
+  quo_unfolding_adopt_run (self->unfolding, run);
   /* The story is left out if it does not fit this run. */
   self->view.is_bare = run != NULL && !quo_document_is_told (self->document);
   self->view.hovered = 0;
@@ -240,6 +244,8 @@ make_diagram (QuoDiagramView *self)
   self->dragged = 0;
   if (run == NULL || self->thaw.tick != 0)
     quo_diagram_view_unfreeze (self);
+  if (self->frozen == NULL)
+    g_clear_pointer (&self->steady.map, quo_lane_map_free);
   quo_diagram_view_lay_out (self, TRUE);
 }
 
@@ -265,7 +271,7 @@ on_scenario (QuoDiagramView *self)
       || !quo_diagram_arrange (self->diagram, quo_document_scenario (self->document)))
     return;
   quo_diagram_view_invalidate (self);
-  if (self->klass == quo_diagram_class_find ("figure")
+  if (quo_diagram_class_tells_story (self->klass)
       && quo_diagram_run (self->diagram) == quo_document_run (self->document))
     quo_diagram_view_lay_out (self, FALSE);
 }
@@ -276,6 +282,7 @@ on_run_extended (QuoDiagramView *self)
   if (self->diagram == NULL)
     return;
   quo_diagram_extended (self->diagram);
+  quo_unfolding_follow_layout (self->unfolding);
   quo_diagram_view_invalidate (self);
   quo_diagram_view_scroll_to (self, self->view.x, self->view.y);
 }
@@ -285,6 +292,7 @@ on_time (QuoDiagramView *self)
 {
   self->view.time = quo_document_time (self->document);
   quo_diagram_view_follow_step (self, TRUE);
+  quo_unfolding_follow_time (self->unfolding);
   if (self->thaw.tick != 0)
     quo_diagram_view_unfreeze (self);
   quo_diagram_view_invalidate (self);
@@ -300,6 +308,7 @@ on_selection (QuoDiagramView *self)
   self->view.selected = quo_document_selection (self->document);
   self->view.selected_second = quo_document_second_selection (self->document);
   quo_diagram_view_follow_step (self, FALSE);
+  quo_unfolding_follow_selection (self->unfolding);
   quo_diagram_view_invalidate (self);
   quo_diagram_view_tell (self);
 }
@@ -318,7 +327,7 @@ on_verdicts (QuoDiagramView *self)
   self->view.model = quo_document_model (self->document);
   adopt_verdicts (self);
   /* The figure tells another story then, which takes long for a long run. */
-  if (self->klass == quo_diagram_class_find ("figure") && (self->diagram != NULL || self->job != NULL))
+  if (quo_diagram_class_tells_story (self->klass) && (self->diagram != NULL || self->job != NULL))
     quo_diagram_view_lay_out (self, FALSE);
   quo_diagram_view_invalidate (self);
   quo_diagram_view_scroll_to (self, self->view.x, self->view.y);
@@ -332,7 +341,7 @@ on_answer_deepened (QuoDiagramView *self)
 {
   if (self->klass == quo_diagram_class_find ("sequence"))
     on_verdicts (self);
-  if (self->klass != quo_diagram_class_find ("figure") || (self->diagram == NULL && self->job == NULL))
+  if (!quo_diagram_class_tells_story (self->klass) || (self->diagram == NULL && self->job == NULL))
     return;
   g_clear_pointer (&self->diagram, quo_diagram_free);
   quo_diagram_view_lay_out (self, FALSE);
@@ -404,6 +413,7 @@ resize (QuoDiagramView *self, int width, int height)
 
   self->view.width = width / self->scale;
   self->view.height = height / self->scale;
+  quo_unfolding_follow_layout (self->unfolding);
   quo_diagram_view_invalidate (self);
   if (self->is_fitted)
     fit (self);
@@ -539,6 +549,7 @@ quo_diagram_view_dispose (GObject *object)
   g_clear_pointer (&self->diagram, quo_diagram_free);
   g_clear_pointer (&self->scene, quo_scene_unref);
   g_clear_pointer (&self->told, g_free);
+  g_clear_pointer (&self->steady.map, quo_lane_map_free);
   g_clear_pointer (&self->metrics, quo_metrics_unref);
   g_clear_pointer (&self->mosaic, quo_mosaic_free);
   g_clear_pointer (&self->backdrop, gsk_render_node_unref);
@@ -550,6 +561,7 @@ static void
 quo_diagram_view_finalize (GObject *object)
 {
   quo_gestures_free (QUO_DIAGRAM_VIEW (object)->gestures);
+  quo_unfolding_free (QUO_DIAGRAM_VIEW (object)->unfolding);
   G_OBJECT_CLASS (quo_diagram_view_parent_class)->finalize (object);
 }
 
@@ -601,6 +613,8 @@ quo_diagram_view_class_init (QuoDiagramViewClass *klass)
   /* After a new layout, and when the Algorithm view may show another step. */
   g_signal_new ("content-changed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL,
                 NULL, G_TYPE_NONE, 0);
+  g_signal_new ("excerpt-changed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL,
+                NULL, G_TYPE_NONE, 0);
   gtk_widget_class_install_action (widget_class, "diagram.later", NULL, on_walk);
   gtk_widget_class_install_action (widget_class, "diagram.earlier", NULL, on_walk);
   quo_graph_edit_install (widget_class);
@@ -615,6 +629,7 @@ quo_diagram_view_init (QuoDiagramView *self)
 {
   self->faults = quo_fault_input_new ();
   self->gestures = quo_gestures_new (self);
+  self->unfolding = quo_unfolding_new (self);
   self->metrics = quo_screen_metrics_new ();
   self->scene = quo_scene_new (self->metrics);
   self->mosaic = quo_mosaic_new (GTK_WIDGET (self));
@@ -718,6 +733,8 @@ quo_diagram_view_set_diagram (QuoDiagramView *self, const char *id)
   /* The Algorithm view may have left the selection behind. */
   if (self->document != NULL)
     self->view.selected = quo_document_selection (self->document);
+  if (quo_diagram_class_tells_story (self->klass))
+    g_clear_pointer (&self->view.expanded, g_array_unref);
   self->klass = klass;
   self->is_fitted = TRUE;
   self->view.x = 0;

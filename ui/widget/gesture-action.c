@@ -11,6 +11,10 @@
 #include <glib/gi18n-lib.h>
 #include <math.h>
 
+/* The room that a grip takes at the start of a bar, px. */
+#define GRIP_WIDTH  11.0F
+#define GRIP_HEIGHT 14.0F
+
 typedef struct
 {
   guint nth;         /* in the script */
@@ -91,6 +95,7 @@ move_to (QuoGesture *self, const Mark *mark, QuoTime time)
   g_autofree char *text = quo_scenario_action_text (self->scenario, mark->nth);
   g_autofree char *length = quo_time_format_short (duration, 4);
 
+  self->target_time = time;
   if (mark->duration > 0)
     {
       g_autoptr (QuoScenario) bound = quo_selectors_bind (self->scenario, self->run);
@@ -150,6 +155,59 @@ draw (const QuoGesture *self, QuoScene *scene)
   quo_gesture_draw_handle (scene, QUO_HANDLE_RING, at);
 }
 
+/* Draws the grip of @bar in a colour that suits its text, unless that text is in the way. */
+static void
+draw_grip (QuoScene *drawn, QuoBox bar, QuoScene *scene)
+{
+  QuoBox grip = { bar.x + 3, bar.y + bar.height / 2 - 1, GRIP_WIDTH - 3, 2 };
+  QuoStyle style = QUO_STYLE_TEXT_MUTED;
+
+  for (guint i = 0; i < quo_scene_get_n_items (drawn); i++)
+    {
+      if (quo_scene_get_primitive (drawn, i) != QUO_PRIMITIVE_TEXT)
+        continue;
+
+      QuoBox text = quo_scene_get_bounds (drawn, i);
+
+      if (quo_boxes_overlap (&text, &grip))
+        return;
+      if (quo_boxes_overlap (&text, &bar) && quo_scene_get_style (drawn, i) == QUO_STYLE_INVERSE)
+        style = QUO_STYLE_INVERSE;
+    }
+  quo_gesture_draw_grip (scene, style, (QuoPoint){ grip.x + grip.width / 2, grip.y + 1 });
+}
+
+static void
+draw_grips (const QuoGesture *self, const QuoGesture *hovered, QuoScene *scene)
+{
+  QuoScene *drawn = self->view->scene;
+  QuoGesture probe = *self;
+  guint64 gripped = 0;
+  QuoBox area;
+  Mark mark;
+
+  if (!quo_gesture_lanes_box (self->view, &area))
+    return;
+  for (guint i = 0; i < quo_scene_get_n_items (drawn); i++)
+    {
+      probe.thing = quo_scene_get_id (drawn, i);
+      if (quo_scene_get_primitive (drawn, i) != QUO_PRIMITIVE_RECTANGLE
+          || quo_thing_kind (probe.thing) != QUO_THING_EVENT || probe.thing == gripped)
+        continue;
+
+      QuoBox bar = quo_scene_get_bounds (drawn, i);
+      gboolean has_room = bar.width >= GRIP_WIDTH && bar.height >= GRIP_HEIGHT
+                          && quo_boxes_overlap (&area, &(QuoBox){ bar.x, bar.y + bar.height / 2 });
+
+      if (!has_room
+          || quo_trace_kind (quo_run_trace (self->run), (guint32) probe.thing) != QUO_EVENT_INVOKE
+          || !get_mark (&probe, &mark))
+        continue;
+      gripped = probe.thing;
+      draw_grip (drawn, bar, scene);
+    }
+}
+
 /* Delete on a message drops it instead. */
 static gboolean
 press_key (QuoGesture *self, guint key, GdkModifierType modifiers)
@@ -181,6 +239,7 @@ const QuoGestureClass quo_action_gesture = {
   .is_live = TRUE,
   .find = find,
   .draw = draw,
+  .draw_resting = draw_grips,
   .move = move,
   .key = press_key,
 };

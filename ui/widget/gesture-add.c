@@ -5,6 +5,7 @@
 
 #include "widget/gesture.h"
 
+#include "base/each.h"
 #include "document/addition.h"
 #include "widget/clock-text.h"
 #include "widget/diagram-view-private.h"
@@ -12,6 +13,7 @@
 #include "widget/operation-edit.h"
 
 #include <glib/gi18n-lib.h>
+#include <math.h>
 
 /* A request was begun with Shift and a key. */
 #define WRITES (G_GUINT64_CONSTANT (1) << 32)
@@ -29,6 +31,21 @@ offers_actions (QuoGesture *self)
 }
 
 static gboolean
+take_spot (QuoGesture *self, const QuoLaneSpot *spot)
+{
+  g_autofree char *time = quo_clock_text_in (self->view->document, spot->time);
+
+  self->handle = spot->point;
+  self->detail = spot->participant;
+  self->time = spot->time;
+  self->label = g_strdup_printf (quo_lane_adds_local_event (self->scenario, spot->participant)
+                                   ? _ ("Add a local event at %s")
+                                   : _ ("Add at %s"),
+                                 time);
+  return offers_actions (self);
+}
+
+static gboolean
 find (QuoGesture *self)
 {
   QuoLaneSpot spot;
@@ -37,21 +54,41 @@ find (QuoGesture *self)
       || spot.distance > QUO_GESTURE_REACH)
     return FALSE;
 
-  guint64 hit = quo_diagram_view_hit (self->view, self->pointer.x, self->pointer.y);
-  g_autofree char *time = quo_clock_text_in (self->view->document, spot.time);
+  QuoThing hit = quo_thing_kind (quo_diagram_view_hit (self->view, self->pointer.x, self->pointer.y));
 
-  self->handle = spot.point;
-  self->detail = spot.participant;
-  self->time = spot.time;
-  if (!offers_actions (self)
-      || (hit != 0 && quo_thing_kind (hit) != QUO_THING_PARTICIPANT
-          && quo_thing_kind (hit) != QUO_THING_ACTION))
+  return (hit == QUO_THING_NONE || hit == QUO_THING_PARTICIPANT || hit == QUO_THING_ACTION)
+         && take_spot (self, &spot);
+}
+
+/* The "+" at the end of a lane covers whatever lasts until then. */
+static gboolean
+find_resting (QuoGesture *self)
+{
+  if (!quo_gesture_shows_resting (self->view))
     return FALSE;
-  self->label = g_strdup_printf (quo_lane_adds_local_event (self->scenario, spot.participant)
-                                   ? _ ("Add a local event at %s")
-                                   : _ ("Add at %s"),
-                                 time);
-  return TRUE;
+
+  g_autoptr (GArray) ends = quo_gesture_lane_ends (self->view);
+
+  quo_each (const QuoLaneSpot, spot, ends)
+    if (hypotf (spot->point.x - self->pointer.x, spot->point.y - self->pointer.y) < QUO_GESTURE_REACH)
+      return take_spot (self, spot);
+  return FALSE;
+}
+
+/* The "+" of the lane under the pointer has left its end. */
+static void
+draw_resting (const QuoGesture *self, const QuoGesture *hovered, QuoScene *scene)
+{
+  g_autoptr (GArray) ends = quo_gesture_lane_ends (self->view);
+  gboolean is_adding = hovered != NULL && hovered->klass->click == self->klass->click;
+  QuoGesture lane = *self;
+
+  quo_each (const QuoLaneSpot, spot, ends)
+    {
+      lane.detail = spot->participant;
+      if (offers_actions (&lane) && !(is_adding && hovered->detail == lane.detail))
+        quo_gesture_draw_resting (scene, QUO_HANDLE_PLUS, spot->point);
+    }
 }
 
 static void
@@ -239,4 +276,15 @@ const QuoGestureClass quo_add_gesture = {
   .end = end,
   .click = click,
   .key = press_key,
+};
+
+const QuoGestureClass quo_append_gesture = {
+  .cursor = "pointer",
+  .is_live = TRUE,
+  .find = find_resting,
+  .draw = draw,
+  .draw_resting = draw_resting,
+  .move = move,
+  .end = end,
+  .click = click,
 };

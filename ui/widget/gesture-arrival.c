@@ -12,6 +12,11 @@
 #include <glib/gi18n-lib.h>
 #include <math.h>
 
+/* Among more arrows, a ring shows only under the pointer. */
+#define RINGED_ARROWS_MAX 20
+/* A ring rests this far beyond the tip of its arrow, px. */
+#define RING_OFFSET 2.5F
+
 static gboolean
 get_flight (const QuoGesture *self, guint64 thing, QuoFlight *ret_flight)
 {
@@ -87,6 +92,7 @@ move_to (QuoGesture *self, const QuoFlight *flight, QuoTime time)
   g_autofree char *when = quo_time_format_short (time, 4);
   g_autofree char *shift = quo_time_format_short (ABS (time - flight->ended), 3);
 
+  self->target_time = time;
   self->edited = quo_script_with_arrival (self->scenario, self->run, flight->send, time,
                                           self->trial, &self->error);
   /* Translators: a kind of message, and a time. */
@@ -196,6 +202,43 @@ draw_selection (const QuoGesture *self, QuoScene *scene)
     quo_gesture_draw_handle (scene, QUO_HANDLE_RING, head);
 }
 
+/* A client's arrows end at its operation, which has a grip, so only those between nodes have rings. */
+static void
+draw_rings (const QuoGesture *self, const QuoGesture *hovered, QuoScene *scene)
+{
+  QuoScene *drawn = self->view->scene;
+  g_autoptr (GHashTable) sends = g_hash_table_new (NULL, NULL);
+  QuoPoint rings[RINGED_ARROWS_MAX], tail, head;
+  guint n_rings = 0;
+  QuoFlight flight;
+  QuoBox area;
+
+  if (!quo_gesture_lanes_box (self->view, &area))
+    return;
+  for (guint i = 0; i < quo_scene_get_n_items (drawn); i++)
+    {
+      guint64 thing = quo_scene_get_id (drawn, i);
+      gboolean is_arrow = quo_scene_get_ends (drawn, i, &tail, &head)
+                          && get_flight (self, thing, &flight)
+                          && flight.send == quo_thing_index (thing);
+
+      if (!is_arrow || !g_hash_table_add (sends, GUINT_TO_POINTER (flight.send)))
+        continue;
+      if (g_hash_table_size (sends) > RINGED_ARROWS_MAX)
+        return;
+
+      float share = RING_OFFSET / fmaxf (hypotf (head.x - tail.x, head.y - tail.y), 1);
+
+      if (flight.fate == QUO_FLIGHT_DELIVERED
+          && MAX (flight.from, flight.to) < quo_scenario_n_nodes (self->scenario)
+          && quo_boxes_overlap (&area, &(QuoBox){ head.x, head.y, 0, 0 }))
+        rings[n_rings++]
+          = (QuoPoint){ head.x + share * (head.x - tail.x), head.y + share * (head.y - tail.y) };
+    }
+  for (guint i = 0; i < n_rings; i++)
+    quo_gesture_draw_resting (scene, QUO_HANDLE_RING, rings[i]);
+}
+
 static gboolean
 press_key (QuoGesture *self, guint key, GdkModifierType modifiers)
 {
@@ -214,6 +257,7 @@ const QuoGestureClass quo_arrival_gesture = {
   .find = find,
   .draw = draw,
   .draw_idle = draw_selection,
+  .draw_resting = draw_rings,
   .move = move,
   .key = press_key,
 };

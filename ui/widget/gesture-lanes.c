@@ -71,6 +71,47 @@ quo_gesture_lane_point (QuoDiagramView *view, guint participant, QuoTime time, Q
   return FALSE;
 }
 
+/* Returns the QuoLaneSpot at the end of each lane, as far as they are in sight. */
+GArray *
+quo_gesture_lane_ends (QuoDiagramView *view)
+{
+  g_autoptr (QuoLaneMap) owned = NULL;
+  const QuoLaneMap *map = get_map (view, &owned);
+  GArray *ends = g_array_new (FALSE, FALSE, sizeof (QuoLaneSpot));
+
+  if (map == NULL)
+    return ends;
+
+  double edge = map->is_sideways ? view->view.x + map->area.x + map->area.width
+                                 : view->view.y + map->area.y + map->area.height;
+  double along = round (fmin (map->end + QUO_GESTURE_REACH, edge - QUO_GESTURE_REACH));
+
+  for (guint i = 0; map->end <= edge + 1 && i < map->lanes->len; i++)
+    {
+      QuoLaneSpot spot = { .participant = g_array_index (map->lanes, guint, i),
+                           .time = quo_lane_map_time (map, along),
+                           .point = make_point (&view->view, map, i, along),
+                           .is_inside = TRUE,
+                           .is_sideways = map->is_sideways };
+
+      if (quo_boxes_overlap (&map->area, &(QuoBox){ spot.point.x, spot.point.y, 0, 0 }))
+        g_array_append_val (ends, spot);
+    }
+  return ends;
+}
+
+/* Returns the visible part of the lanes, or FALSE if the view has none. */
+gboolean
+quo_gesture_lanes_box (QuoDiagramView *view, QuoBox *ret_box)
+{
+  g_autoptr (QuoLaneMap) owned = NULL;
+  const QuoLaneMap *map = get_map (view, &owned);
+
+  if (map != NULL)
+    *ret_box = map->area;
+  return map != NULL;
+}
+
 /* Returns the box of the time axis, or FALSE unless the view's map has it. */
 gboolean
 quo_gesture_axis_box (QuoDiagramView *view, QuoBox *ret_box)

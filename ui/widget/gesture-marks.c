@@ -41,6 +41,33 @@ quo_gesture_draw_handle (QuoScene *scene, QuoHandle kind, QuoPoint at)
     }
 }
 
+/* Draws the lighter form that a ring or a plus has without the pointer. */
+void
+quo_gesture_draw_resting (QuoScene *scene, QuoHandle kind, QuoPoint at)
+{
+  QuoPen pen = { .style = QUO_STYLE_SELECTION, .paint = QUO_PAINT_STROKE, .width = 1.4F };
+  double radius = kind == QUO_HANDLE_PLUS ? 9.5 : 4;
+
+  quo_scene_add_ellipse (scene, QUO_PEN (.style = QUO_STYLE_BACKGROUND, .paint = QUO_PAINT_WASH),
+                         at.x, at.y, radius, radius);
+  quo_scene_add_ellipse (scene, &pen, at.x, at.y, radius, radius);
+  if (kind != QUO_HANDLE_PLUS)
+    return;
+  pen.paint = QUO_PAINT_FILL;
+  quo_scene_add_rectangle (scene, &pen, at.x - 5, at.y - 1, 10, 2, 0);
+  quo_scene_add_rectangle (scene, &pen, at.x - 1, at.y - 5, 2, 10, 0);
+}
+
+/* Draws six dots around @at. */
+void
+quo_gesture_draw_grip (QuoScene *scene, QuoStyle style, QuoPoint at)
+{
+  for (int dx = -3; dx <= 1; dx += 4)
+    for (int dy = -5; dy <= 3; dy += 4)
+      quo_scene_add_rectangle (scene, QUO_PEN (.style = style, .paint = QUO_PAINT_FILL),
+                               roundf (at.x) + (float) dx, roundf (at.y) + (float) dy, 2, 2, 0);
+}
+
 /* Draws @text on a plate of the colour of @style, below and beside @near, within the scene. */
 void
 quo_gesture_draw_label (QuoScene *scene, QuoStyle style, QuoPoint near, const char *text)

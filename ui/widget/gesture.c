@@ -3,7 +3,9 @@
 #include "widget/gesture-private.h"
 
 #include "base/each.h"
+#include "diagram/shared/edit-controls.h"
 #include "diagram/shared/lane-map.h"
+#include "diagram/shared/playhead.h"
 #include "document/selector.h"
 #include "scenario/lesson.h"
 #include "widget/names.h"
@@ -18,7 +20,7 @@
 #define SCROLL_MAX      24.0 /* px in each step */
 
 extern const QuoGestureClass quo_arrival_gesture, quo_lifeline_gesture, quo_action_gesture,
-  quo_add_gesture, quo_range_gesture, quo_link_gesture, quo_client_gesture;
+  quo_add_gesture, quo_append_gesture, quo_range_gesture, quo_link_gesture, quo_client_gesture;
 
 /* In order of precedence. */
 static const QuoGestureClass *const classes[] = {
@@ -27,6 +29,7 @@ static const QuoGestureClass *const classes[] = {
   &quo_link_gesture,     /* the handle of a node */
   &quo_client_gesture,   /* a client on the graph */
   &quo_lifeline_gesture, /* the name of a lifeline */
+  &quo_append_gesture,   /* the end of a lane */
   &quo_action_gesture,   /* an operation, an event or a fault */
   &quo_add_gesture,      /* a free part of a lane */
   NULL,
@@ -142,6 +145,21 @@ quo_gesture_can_edit (QuoDiagramView *view)
          && quo_run_trace (quo_diagram_run (view->diagram)) != NULL
          && !quo_document_is_running (view->document)
          && !quo_document_is_previewing (view->document);
+}
+
+/* Whether handles show without the pointer. Stepping through an algorithm is playback too. */
+gboolean
+quo_gesture_shows_resting (QuoDiagramView *view)
+{
+  return !view->is_playing && view->frozen == NULL && quo_view_has_edit_controls (&view->view)
+         && !quo_view_is_stepping (&view->view);
+}
+
+void
+quo_diagram_view_set_playing (QuoDiagramView *self, gboolean is_playing)
+{
+  self->is_playing = is_playing;
+  gtk_widget_queue_draw (GTK_WIDGET (self));
 }
 
 /* An exercise that is solved by dragging offers only the gestures that it asks for. */
@@ -314,7 +332,7 @@ finish (QuoGestures *self, gboolean is_cancelled)
   if (gesture.klass->is_live && (is_cancelled || gesture.edited == NULL))
     quo_document_end_preview (view->document, NULL, NULL);
   else if (gesture.klass->is_live && quo_gesture_lane_at (view, gesture.pointer, &spot))
-    view->thaw.anchor = spot.time;
+    view->thaw.anchor = gesture.target_time > 0 ? gesture.target_time : spot.time;
   if (!is_cancelled)
     conclude (&gesture);
   g_clear_pointer (&gesture.scenario, quo_scenario_unref);
@@ -444,17 +462,31 @@ quo_gestures_are_shown (QuoGestures *self)
          || (self->has_handle && find (self, &gesture) && gesture.label != NULL);
 }
 
+static void
+draw_resting (QuoDiagramView *view, const QuoGesture *hovered, QuoScene *scene)
+{
+  g_auto (QuoGesture) gesture = { 0 };
+
+  for (const QuoGestureClass *const *klass = classes; *klass != NULL; klass++)
+    if ((*klass)->draw_resting != NULL && prepare (view, *klass, &gesture))
+      (*klass)->draw_resting (&gesture, hovered, scene);
+}
+
 /* Returns the handles, ghosts and labels that lie above the diagram. */
 QuoScene *
 quo_diagram_view_gesture_scene (QuoDiagramView *self)
 {
   QuoGestures *gestures = self->gestures;
   QuoScene *scene = quo_scene_new (gestures->metrics);
-  g_auto (QuoGesture) idle = { 0 };
+  g_auto (QuoGesture) idle = { 0 }, hovered = { 0 };
   const QuoGesture *shown = gestures->held.klass != NULL ? &gestures->held : NULL;
   gboolean is_idle = shown == NULL && !self->has_moved && !self->is_panning;
 
   quo_scene_set_size (scene, self->view.width, self->view.height);
+  if (is_idle && gestures->has_pointer && self->menu == NULL && find (gestures, &hovered))
+    shown = &hovered;
+  if (is_idle && quo_gesture_shows_resting (self))
+    draw_resting (self, shown, scene);
   for (const QuoGestureClass *const *klass = classes; is_idle && *klass != NULL; klass++)
     if ((*klass)->draw_idle != NULL && prepare (self, *klass, &idle))
       {
@@ -462,8 +494,6 @@ quo_diagram_view_gesture_scene (QuoDiagramView *self)
         idle.time = self->view.time;
         (*klass)->draw_idle (&idle, scene);
       }
-  if (is_idle && gestures->has_pointer && self->menu == NULL && find (gestures, &idle))
-    shown = &idle;
   if (shown != NULL && shown->klass->draw != NULL)
     shown->klass->draw (shown, scene);
   if (gestures->refusal != NULL)

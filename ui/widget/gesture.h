@@ -45,7 +45,7 @@ typedef struct
   char *name;          /* owned; of the undo step */
   char *label;         /* owned; shown beside the pointer. find() may set it too. */
   guint64 target;      /* for the class */
-  QuoTime target_time; /* for the class */
+  QuoTime target_time; /* of the moved mark, which keeps its place after the release */
 } QuoGesture;
 
 /* All functions are optional. */
@@ -60,6 +60,8 @@ struct _QuoGestureClass
   void (*draw) (const QuoGesture *self, QuoScene *scene);
   /* Draws in every frame without a drag, such as the handle of the selection. */
   void (*draw_idle) (const QuoGesture *self, QuoScene *scene);
+  /* Draws the handles that show without the pointer. @hovered has found a handle, or is NULL. */
+  void (*draw_resting) (const QuoGesture *self, const QuoGesture *hovered, QuoScene *scene);
   /* Makes the edit for the pointer's position. */
   void (*move) (QuoGesture *self);
   /* Called after an edit, or after a drag that was not cancelled. */
@@ -77,6 +79,8 @@ void quo_gesture_choose_target (QuoGesture *self, const QuoPoint *targets, guint
 void quo_gesture_apply (QuoDiagramView *view, QuoScenario *edited, const char *name);
 void quo_gesture_refuse (QuoDiagramView *view, const char *reason);
 gboolean quo_gesture_can_edit (QuoDiagramView *view);
+gboolean quo_gesture_shows_resting (QuoDiagramView *view);
+void quo_diagram_view_set_playing (QuoDiagramView *self, gboolean is_playing);
 void quo_gesture_fail (QuoGesture *self, const char *reason);
 void
 quo_diagram_view_ask_on_lane (QuoDiagramView *self, GtkPopover *popover, guint lane, QuoTime time);
@@ -90,6 +94,8 @@ typedef enum
 } QuoHandle;
 
 void quo_gesture_draw_handle (QuoScene *scene, QuoHandle kind, QuoPoint at);
+void quo_gesture_draw_resting (QuoScene *scene, QuoHandle kind, QuoPoint at);
+void quo_gesture_draw_grip (QuoScene *scene, QuoStyle style, QuoPoint at);
 void quo_gesture_draw_label (QuoScene *scene, QuoStyle style, QuoPoint near, const char *text);
 
 /* gesture-lanes.c: Sequence, Space-time and Figure. The results do not change during a drag. */
@@ -106,6 +112,8 @@ typedef struct
 gboolean quo_gesture_lane_at (QuoDiagramView *view, QuoPoint point, QuoLaneSpot *ret_spot);
 gboolean
 quo_gesture_lane_point (QuoDiagramView *view, guint participant, QuoTime time, QuoPoint *ret_point);
+GArray *quo_gesture_lane_ends (QuoDiagramView *view);
+gboolean quo_gesture_lanes_box (QuoDiagramView *view, QuoBox *ret_box);
 gboolean quo_gesture_axis_box (QuoDiagramView *view, QuoBox *ret_box);
 QuoTime quo_gesture_key_step (const QuoGesture *self, guint key, GdkModifierType modifiers);
 

@@ -11,6 +11,7 @@ widget_lib = static_library (
   'diagram-view-changes.c',
   'diagram-view-compare.c',
   'diagram-view-edited.c',
+  'diagram-view-excerpt.c',
   'diagram-view-faults.c',
   'diagram-view-focus.c',
   'diagram-view-freeze.c',

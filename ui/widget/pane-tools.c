@@ -4,6 +4,7 @@
 
 #include "scenario/initial-log.h"
 #include "sim/step-bounds.h"
+#include "widget/diagram-view-excerpt.h"
 #include "widget/diagram-view-private.h"
 #include "widget/diagram-view-steps.h"
 #include "widget/edit-controls.h"
@@ -30,6 +31,7 @@ struct _QuoPaneTools
   GtkWidget *steps; /* NULL until the Algorithm view is shown */
   StepButton previous, next;
   GtkWidget *initial;
+  GtkWidget *excerpt, *fold; /* NULL until they are shown */
   guint tick;
 };
 
@@ -166,6 +168,33 @@ update (QuoPaneTools *self)
 }
 
 static void
+on_fold (QuoPaneTools *self)
+{
+  gtk_widget_grab_focus (GTK_WIDGET (self->view));
+  quo_diagram_view_fold_excerpt (self->view);
+}
+
+static void
+update_excerpt (QuoPaneTools *self)
+{
+  gboolean is_excerpt = quo_diagram_view_drawn_periods (self->view)->len > 0;
+  gboolean is_unfolded = quo_diagram_view_is_unfolded (self->view);
+
+  if (self->excerpt == NULL && !is_excerpt && !is_unfolded)
+    return;
+  if (self->excerpt == NULL)
+    {
+      self->excerpt = quo_box_add (GTK_WIDGET (self), quo_label_new (_ ("Excerpt"), "strong"));
+      g_object_set (self->excerpt, "margin-start", 8, "margin-end", 8, "tooltip-text",
+                    _ ("The timeline outlines the drawn periods. Go to another time to add it."), NULL);
+      self->fold = quo_box_add (GTK_WIDGET (self), quo_button_new (_ ("Fold Again"), NULL));
+      g_signal_connect_swapped (self->fold, "clicked", G_CALLBACK (on_fold), self);
+    }
+  gtk_widget_set_visible (self->excerpt, is_excerpt);
+  gtk_widget_set_visible (self->fold, is_unfolded);
+}
+
+static void
 quo_pane_tools_class_init (QuoPaneToolsClass *klass)
 {
 }
@@ -186,6 +215,7 @@ quo_pane_tools_new (QuoDiagramView *view)
 
   self->view = view;
   g_signal_connect_object (view, "content-changed", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (view, "excerpt-changed", G_CALLBACK (update_excerpt), self, G_CONNECT_SWAPPED);
   update (self);
   return GTK_WIDGET (self);
 }

@@ -9,6 +9,7 @@
 #include "diagram/shared/moment.h"
 #include "document/selected-action.h"
 #include "run/index.h"
+#include "widget/diagram-view-excerpt.h"
 #include "widget/label-direction.h"
 #include "widget/snapshot.h"
 #include "widget/tone.h"
@@ -338,6 +339,33 @@ draw_faults (QuoScrubber *self, GtkSnapshot *snapshot)
     }
 }
 
+static void
+draw_outlines (QuoScrubber *self, GtkSnapshot *snapshot)
+{
+  GdkRGBA color = ink (self, QUO_STYLE_ACCENT, 1);
+
+  for (guint i = 0; self->outlined != NULL && i < self->outlined->len; i++)
+    {
+      QuoDrawnPeriod period = g_array_index (self->outlined, QuoDrawnPeriod, i);
+      float from = floorf ((float) track_x (self, period.from)) - 2;
+      float to = ceilf ((float) track_x (self, period.to)) + 2;
+
+      if (period.to >= get_start (self) && period.from <= get_start (self) + get_length (self))
+        quo_snapshot_outline (snapshot, &GRAPHENE_RECT_INIT (from, (float) track_y (self) - 7, to - from, 14), 2, 1, &color);
+    }
+}
+
+/* Outlines @periods (QuoDrawnPeriod) on the track, or nothing if that is NULL. */
+void
+quo_scrubber_outline (QuoScrubber *self, GArray *periods)
+{
+  if (periods == NULL && self->outlined == NULL)
+    return;
+  g_clear_pointer (&self->outlined, g_array_unref);
+  self->outlined = periods != NULL ? g_array_copy (periods) : NULL;
+  redraw (self);
+}
+
 static GskRenderNode *
 draw_ground (QuoScrubber *self)
 {
@@ -346,6 +374,7 @@ draw_ground (QuoScrubber *self)
   draw_faults (self, snapshot);
   fill (snapshot, ink (self, QUO_STYLE_TEXT_MUTED, 0.45F), track_x (self, 0), track_y (self) - 2,
         track_x (self, get_end (self)) - track_x (self, 0), 4, 2);
+  draw_outlines (self, snapshot);
   place_markers (self);
   for (guint i = 0; i < self->markers->len; i++)
     draw_marker (self, snapshot, &g_array_index (self->markers, Marker, i));

@@ -40,6 +40,7 @@ struct _QuoScrubber
   GArray *marks;         /* of QuoTimeMark, by time */
   GPtrArray *actions;    /* those of the marks that are actions */
   GArray *markers;       /* of Marker, as last drawn */
+  GArray *outlined;      /* of QuoDrawnPeriod, or NULL */
   GskRenderNode *ground; /* all but the current time, or NULL */
   QuoTimeMark *held;     /* the action under the pressed button, or NULL */
   gboolean was_selected;

@@ -391,6 +391,7 @@ static void
 quo_scrubber_finalize (GObject *object)
 {
   g_array_unref (QUO_SCRUBBER (object)->marks);
+  g_clear_pointer (&QUO_SCRUBBER (object)->outlined, g_array_unref);
   g_array_unref (QUO_SCRUBBER (object)->markers);
   g_ptr_array_unref (QUO_SCRUBBER (object)->actions);
   G_OBJECT_CLASS (quo_scrubber_parent_class)->finalize (object);

@@ -1,9 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The view "figure" in the window, where it plays and can be edited. */
+/* The view "figure" in the window, where it plays and can be edited.
+ *
+ * It draws the events of QuoView.expanded in addition to its story. A break of the axis that hides
+ * messages is a QUO_THING_QUIET with the first of them, and the count is one with the story's end. */
 
 #include "diagram/diagram.h"
+#include "story/story.h"
 
 G_BEGIN_DECLS
 
@@ -16,7 +20,23 @@ quo_figure_is_live (const QuoView *view)
   return view->has_buttons && !view->is_picture && (view->hidden & QUO_HIDDEN_PLAYBACK) == 0;
 }
 
+static inline gboolean
+quo_figure_omits_message (const QuoStory *story, guint32 event)
+{
+  return quo_trace_kind (quo_run_trace (story->run), event) == QUO_EVENT_SEND
+         && quo_story_lookup (story, event) == NULL;
+}
+
+/* The layout in which a drag has ended. */
+typedef struct
+{
+  QuoLaneMap *map;    /* NULL for none */
+  QuoTime anchor;     /* of the released mark */
+  double width, zoom; /* of the view; with others, the layout does not apply */
+} QuoSteadyLayout;
+
 gboolean quo_diagram_class_tells_story (const QuoDiagramClass *klass);
-void quo_figure_view_keep (QuoDiagram *diagram, GArray *events);
+const QuoStory *quo_figure_view_story (QuoDiagram *diagram, const QuoView *view);
+void quo_figure_view_steady (QuoDiagram *diagram, const QuoSteadyLayout *steady);
 
 G_END_DECLS

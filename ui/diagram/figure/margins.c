@@ -5,6 +5,8 @@
 #include "diagram/figure/layout.h"
 
 #include "diagram/captions/captions.h"
+#include "diagram/figure/live.h"
+#include "scene/capture.h"
 #include "sim/trace-annotations.h"
 
 #include <glib/gi18n-lib.h>
@@ -117,6 +119,34 @@ quo_figure_has_break (const QuoFigureRow *self, guint before, guint moment)
          && (double) quo_figure_idle_time (self, before, moment) > BREAK_SHARE * (double) period;
 }
 
+/* Draws a button of the window over @box, which unfolds messages. */
+static void
+draw_unfolder (QuoScene *scene, QuoBox box, guint32 event, const char *title)
+{
+  QuoPen pen = { .style = QUO_STYLE_SELECTION, .paint = QUO_PAINT_FILL, .opacity = 0.1F,
+                 .id = quo_thing_id (QUO_THING_QUIET, event), .title = title };
+
+  quo_scene_mark_controls (scene, quo_scene_add_rectangle (scene, &pen, box.x, box.y, box.width, box.height, 4));
+}
+
+static void
+draw_break (const QuoFigureRow *self, const QuoNotation *notation, const QuoFigureMoment *before, const QuoFigureMoment *after, double y)
+{
+  QuoTrace *trace = self->figure->trace;
+  double x = (before->x + after->x) / 2;
+
+  quo_mark_break (notation, y, x);
+  if (!self->figure->is_live)
+    return;
+
+  guint32 event = quo_trace_find (trace, quo_trace_time (trace, before->event));
+
+  while (event < after->event && !quo_figure_omits_message (self->figure->story, event))
+    event++;
+  if (event < after->event)
+    draw_unfolder (notation->scene, quo_glyph_box (x - 10, y - 7, 20, 14), event, _ ("Show the messages in this break"));
+}
+
 /* Times are written after the pauses, which break the axis, then where phases begin, and then wherever
  * there is much room. */
 void
@@ -142,7 +172,7 @@ quo_figure_draw_axis (const QuoFigureRow *self, const QuoNotation *notation)
           || quo_figure_has_break (self, (guint) (before - QUO_FIGURE_MOMENT (self, 0)), m))
         {
           if (before != NULL)
-            quo_mark_break (notation, y, (before->x + moment->x) / 2);
+            draw_break (self, notation, before, moment, y);
           draw_tick (self, notation, ticks, m, 8);
         }
       before = moment;
@@ -257,8 +287,11 @@ quo_figure_draw_foot (const QuoFigureContent *self, QuoScene *scene, guint keys,
     return total;
   draw_legend (self, scene, keys, width,
                above.y + (is_stacked ? 0 : (total - legend_height) / 2 + 1));
-  quo_mark_text (&notation, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED),
-                 quo_glyph_point (0, above.y + (is_stacked ? total - height / 2 : total / 2 + 1)),
-                 lines);
+
+  double middle = above.y + (is_stacked ? total - height / 2 : total / 2 + 1);
+
+  quo_mark_text (&notation, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED), quo_glyph_point (0, middle), lines);
+  if (self->is_live && lines != NULL && self->story->omitted.n_periodic + self->story->omitted.n_other > 0)
+    draw_unfolder (scene, quo_glyph_box (-4, middle - height / 2 - 1, quo_mark_text_size (&notation, QUO_FONT_BODY, lines).x + 8, height + 2), self->story->end, _ ("Show more messages"));
   return total;
 }

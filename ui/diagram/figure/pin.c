@@ -2,7 +2,7 @@
 
 /* Lays out the run of a drag on the axis and the lanes that the figure had when the drag began.
  * Nothing is arranged or untangled, so the picture is steady and quick to make. After the drag, the
- * marks move to the run's own layout. */
+ * marks move only as far as they need room. */
 
 #include "diagram/figure/timeline.h"
 
@@ -12,6 +12,9 @@
 
 /* The room after a moment that is dragged beyond the end of the row. */
 #define OVERHANG 40.0
+
+/* The labels of a steady layout may cost this much more than those of the run's own. */
+#define TOLERATED_COST (2 * QUO_FIGURE_CROSSING)
 
 /* Identifies an event in another run, as long as the edit does not change its time. */
 typedef struct
@@ -136,6 +139,18 @@ find_until (QuoTrace *trace, const QuoLaneMap *map, GArray *edited)
   return until;
 }
 
+/* Places the marks and labels at the present moments and lanes. Returns the cost of the labels. */
+static double
+place_marks (QuoFigureRow *row)
+{
+  double tracks = quo_figure_place_brackets (row);
+
+  quo_figure_locate (row);
+  quo_each (QuoFigureBand, band, row->bands)
+    quo_figure_slide_text (row, band);
+  return quo_figure_place_labels (row, INFINITY) + (tracks > row->tracks ? QUO_FIGURE_NO_PLACE : 0);
+}
+
 /* Returns the row of @figure, which has the lanes of @map, in the period and the layout of @map. */
 QuoFigureRow *
 quo_figure_pin_row (QuoFigureContent *figure, const QuoLaneMap *map, GArray *edited)
@@ -161,12 +176,88 @@ quo_figure_pin_row (QuoFigureContent *figure, const QuoLaneMap *map, GArray *edi
   row->area = pin->area;
   row->area.width = row->size.x - row->area.x;
   row->tracks = pin->tracks;
-  quo_figure_place_brackets (row);
-  quo_figure_locate (row);
-  quo_each (QuoFigureBand, band, row->bands)
-    quo_figure_slide_text (row, band);
-  quo_figure_place_labels (row, INFINITY);
+  place_marks (row);
   return row;
+}
+
+/* Returns the step of @row that is nearest to @time, or 0 if it has none. */
+static guint
+find_nearest_moment (const QuoFigureRow *row, QuoTime time)
+{
+  QuoTime least = QUO_TIME_NEVER;
+  guint nearest = 0;
+
+  for (guint m = 1; m < QUO_FIGURE_LAST (row); m++)
+    {
+      if (QUO_FIGURE_MOMENT (row, m)->is_border)
+        continue;
+
+      QuoTime offset = quo_trace_time (row->figure->trace, QUO_FIGURE_MOMENT (row, m)->event) - time;
+
+      if (ABS (offset) < least)
+        nearest = m;
+      least = MIN (least, ABS (offset));
+    }
+  return nearest;
+}
+
+/* Whether @map has the lanes of @row, with room for what stands on them. */
+static gboolean
+fits_lanes (const QuoFigureRow *row, const QuoLaneMap *map)
+{
+  double top = row->area.y;
+
+  if (map->lanes->len != row->lanes->len)
+    return FALSE;
+  for (guint lane = 0; lane < row->lanes->len; lane++)
+    {
+      double y = quo_lane_map_across (map, lane), reach = QUO_FIGURE_LANE (row, lane)->reach;
+
+      if (g_array_index (map->lanes, guint, lane) != QUO_FIGURE_WHO (row, lane) || y - reach < top - 1
+          || y + reach > row->area.y + row->area.height)
+        return FALSE;
+      top = y + reach + QUO_FIGURE_LANE_ROOM;
+    }
+  return TRUE;
+}
+
+/* What a row takes from the layout of a drag. */
+typedef enum
+{
+  KEEPS_ALL,
+  KEEPS_AXIS,
+  KEEPS_ANCHOR,
+  KEEPS_NOTHING
+} Steadiness;
+
+/* Moves the finished @row to as much of the layout of @map as leaves its labels a good place. The
+ * moment at @anchor moves last, so the others make way for it. */
+void
+quo_figure_steady_row (QuoFigureRow *row, const QuoLaneMap *map, QuoTime anchor)
+{
+  guint n = row->moments->len, held = find_nearest_moment (row, anchor);
+  g_autofree double *wanted = find_positions (row, map);
+  g_autofree double *earliest = g_new0 (double, n), *latest = g_new0 (double, n);
+  g_autoptr (GArray) moments = g_array_copy (row->moments), lanes = g_array_copy (row->lanes);
+  double limit = place_marks (row) + TOLERATED_COST;
+
+  quo_figure_find_bounds (row, earliest, latest);
+  for (guint m = 0; m < n; m++)
+    wanted[m] = CLAMP (wanted[m], earliest[m], latest[m]);
+  for (Steadiness keeps = fits_lanes (row, map) ? KEEPS_ALL : KEEPS_AXIS; keeps <= KEEPS_NOTHING; keeps++)
+    {
+      memcpy (row->moments->data, moments->data, n * sizeof (QuoFigureMoment));
+      for (guint i = 0; i < lanes->len; i++)
+        QUO_FIGURE_Y (row, i) = keeps == KEEPS_ALL ? quo_lane_map_across (map, i) : g_array_index (lanes, QuoFigureLane, i).y;
+      for (guint m = 1; keeps <= KEEPS_AXIS && m < QUO_FIGURE_LAST (row); m++)
+        if (!QUO_FIGURE_MOMENT (row, m)->is_border)
+          quo_figure_move_moment (row, m, wanted[m]);
+      if (keeps <= KEEPS_ANCHOR && held > 0)
+        quo_figure_move_moment (row, held, wanted[held]);
+      if (place_marks (row) < (keeps < KEEPS_ANCHOR ? limit : QUO_FIGURE_NO_PLACE))
+        break;
+    }
+  quo_figure_move_notes (row);
 }
 
 /* Moves each label of @moved as far as its moments and its lane have moved from @row. */

@@ -18,6 +18,12 @@
 /* The greatest distance between the middles of two lanes. */
 #define LANE_MAX 140.0
 
+/* The least such distance in the window, where it is magnified to 44 px. */
+#define LIVE_LANE_MIN 38.0
+
+/* An operation that can be dragged is longer by this much, which leaves room for its grip. */
+#define GRIP_ROOM 10.0
+
 /* Names are larger than the other texts by this factor. */
 #define NAME_SCALE (13.0 / 11)
 
@@ -83,6 +89,8 @@ require_lengths (QuoFigureRow *self)
                      : band->mark.kind >= QUO_LANE_COMPLETED ? -3
                                                              : 0;
 
+      if (self->figure->is_editable && band->mark.kind >= QUO_LANE_COMPLETED)
+        after += GRIP_ROOM;
       if (band->mark.kind >= QUO_LANE_ROLE)
         quo_figure_require (self, band->start, band->end, band->offset + band->sizes[1].x + after);
     }
@@ -195,6 +203,13 @@ quo_figure_place_brackets (QuoFigureRow *self)
   return tracks;
 }
 
+/* Returns the least distance from the middle of @lane to that of the next, with @extra for labels. */
+static double
+least_pitch (const QuoFigureRow *self, const QuoFigureLane *lane, double extra)
+{
+  return fmax (lane->reach + lane[1].reach + QUO_FIGURE_LANE_ROOM + extra, self->figure->is_live ? LIVE_LANE_MIN : 0);
+}
+
 /* Puts the lanes at least @pitch apart from @top on, and returns the height that they take. */
 static double
 stack_lanes (QuoFigureRow *self, double top, double pitch)
@@ -207,7 +222,7 @@ stack_lanes (QuoFigureRow *self, double top, double pitch)
 
       lane->y = round (y);
       if (i + 1 < self->lanes->len)
-        y += fmax (lane->reach + lane[1].reach + QUO_FIGURE_LANE_ROOM + lane->extra,
+        y += fmax (least_pitch (self, lane, lane->extra),
                    pitch + (lane->reach + lane[1].reach + lane->extra) / 2 - 9);
       else
         y += lane->reach + MAX (5 + lane->extra, 0.4 * pitch - 9);
@@ -346,9 +361,9 @@ spare_height (const QuoFigureRow *self, guint lane)
 
   if (lane == self->lanes->len)
     return fmax (self->area.y + self->area.height - top - 5, 0);
-  return fmax (all[lane].y - all[lane].reach - top
-                 - (lane > 0 ? QUO_FIGURE_LANE_ROOM + all[lane - 1].extra / 2 : 4),
-               0);
+  if (lane == 0)
+    return fmax (all[0].y - all[0].reach - top - 4, 0);
+  return fmax (all[lane].y - all[lane - 1].y - least_pitch (self, &all[lane - 1], all[lane - 1].extra / 2), 0);
 }
 
 /* Moves @lane down by @distance, which may be negative. The spaces on that side shrink in

@@ -34,6 +34,7 @@ GBytes *quo_figure_pin_new (const QuoFigureRow *row, double top);
 const QuoFigurePin *quo_figure_pin_of (const QuoLaneMap *map);
 void quo_figure_pin_find_subjects (const QuoFigurePin *self, QuoTrace *trace, GArray *events);
 QuoFigureRow *quo_figure_pin_row (QuoFigureContent *figure, const QuoLaneMap *map, GArray *edited);
+void quo_figure_steady_row (QuoFigureRow *row, const QuoLaneMap *map, QuoTime anchor);
 QuoScene *quo_figure_draw_thawing (const QuoFigureRow *row, const QuoLaneMap *frozen, double thaw);
 
 /* playback.c */

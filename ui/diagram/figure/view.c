@@ -27,6 +27,9 @@
 
 #define MARGIN 10.0
 
+/* A lower pane gives the room of the title and the subtitle to the lanes. */
+#define TITLED_HEIGHT_MIN 420.0
+
 typedef struct
 {
   QuoRun *run;
@@ -46,9 +49,10 @@ typedef struct
   GArray *spots;       /* likewise, in @scene; NULL until needed */
   double scale;        /* of the latest layout */
   double top;          /* the room of @headline */
-  GArray *kept;        /* of guint32: the edited events */
+  GArray *kept;        /* of guint32: a copy of the expanded events */
   QuoLaneMap *map;     /* of @row, in its px; NULL unless the figure is live */
   gboolean is_pinned;  /* @figure is made for the frozen map of a drag */
+  QuoSteadyLayout steady;
 } Pane;
 
 static gpointer
@@ -93,6 +97,7 @@ figure_destroy (gpointer data)
   g_clear_pointer (&self->edited, quo_scenario_unref);
   g_clear_pointer (&self->guide, quo_lane_map_free);
   g_array_unref (self->kept);
+  g_clear_pointer (&self->steady.map, quo_lane_map_free);
   g_free (self);
 }
 
@@ -164,6 +169,14 @@ needs_pinning (const Pane *self, const QuoView *view)
   return self->is_pinned || self->map == NULL || self->map->layout != view->frozen->layout;
 }
 
+static gboolean
+has_same_events (GArray *kept, GArray *expanded)
+{
+  guint n = expanded != NULL ? expanded->len : 0;
+
+  return kept->len == n && (n == 0 || memcmp (kept->data, expanded->data, n * sizeof (guint32)) == 0);
+}
+
 static void
 figure_prepare (gpointer data, const QuoView *view)
 {
@@ -175,7 +188,7 @@ figure_prepare (gpointer data, const QuoView *view)
       && told->find == filter && told->model == view->model && told->verdicts == view->verdicts
       && told->hidden == view->hidden && told->is_bare == view->is_bare
       && told->has_all_lifelines == view->has_all_lifelines && is_same_setting (told, view)
-      && self->is_pinned == needs_pinning (self, view))
+      && has_same_events (self->kept, view->expanded) && self->is_pinned == needs_pinning (self, view))
     return;
   forget (self);
   self->told = *view;
@@ -184,6 +197,9 @@ figure_prepare (gpointer data, const QuoView *view)
     quo_verdicts_ref (view->verdicts);
   self->n_events = quo_run_n_events (self->run);
   self->is_pinned = needs_pinning (self, view);
+  g_array_set_size (self->kept, 0);
+  if (view->expanded != NULL)
+    g_array_append_vals (self->kept, view->expanded->data, view->expanded->len);
 
   QuoFigureEdits edits = { self->edited, self->kept, self->is_pinned ? view->frozen : NULL };
   QuoView shown = *view;
@@ -210,11 +226,11 @@ draw_fixed_foot (const Pane *self)
   return foot;
 }
 
-/* Returns the frozen map of @view in the px of a row that stands @top px below the margin. */
+/* Returns the @map of a view in the px of a row that stands @top px below the margin. */
 static QuoLaneMap *
-unscale_frozen (const QuoView *view, double scale, double top)
+unscale (const QuoLaneMap *map, double scale, double top)
 {
-  return quo_lane_map_transform (view->frozen, 1 / scale, -MARGIN / scale, -MARGIN / scale - top);
+  return quo_lane_map_transform (map, 1 / scale, -MARGIN / scale, -MARGIN / scale - top);
 }
 
 static void
@@ -225,7 +241,7 @@ make_row (Pane *self, const QuoView *view, double scale)
   if (self->is_pinned)
     {
       self->top = quo_figure_pin_of (view->frozen)->top;
-      self->map = unscale_frozen (view, scale, self->top);
+      self->map = unscale (view->frozen, scale, self->top);
       self->row = quo_figure_pin_row (self->figure, self->map, self->kept);
       return;
     }
@@ -237,6 +253,12 @@ make_row (Pane *self, const QuoView *view, double scale)
                                   : quo_figure_fit_row (self->figure, story->first, story->end, room);
   if (!self->figure->is_live)
     return;
+  if (self->steady.map != NULL && self->steady.width == view->width && self->steady.zoom == view->zoom)
+    {
+      g_autoptr (QuoLaneMap) steady = unscale (self->steady.map, scale, self->top);
+
+      quo_figure_steady_row (self->row, steady, self->steady.anchor);
+    }
   self->map = quo_figure_map_row (self->row);
   self->map->layout = quo_figure_pin_new (self->row, self->top);
 }
@@ -250,6 +272,7 @@ lay_out (Pane *self, const QuoView *view)
   double scale = CLAMP (fmin (width / NATURAL_WIDTH, height / NATURAL_HEIGHT),
                         view->is_picture ? 1 : GROWTH_MIN, GROWTH_MAX);
   QuoPoint room = quo_glyph_point (floor (width / scale), floor (height / scale));
+  gboolean is_low = quo_figure_is_live (view) && height < TITLED_HEIGHT_MIN;
 
   figure_prepare (self, view);
   if (self->row == NULL || room.x != self->room.x || room.y != self->room.y)
@@ -259,7 +282,7 @@ lay_out (Pane *self, const QuoView *view)
       self->figure->foot_width = view->is_picture ? 0 : room.x;
       self->head_spots = g_array_new (FALSE, FALSE, sizeof (QuoFigureSpot));
       self->headline
-        = quo_figure_draw_headline (self->figure, view, self->subtitle, room.x, self->head_spots);
+        = quo_figure_draw_headline (self->figure, view, is_low ? NULL : self->subtitle, room.x, self->head_spots);
       make_row (self, view, scale * quo_view_zoom (view));
       self->scene = quo_figure_draw (&self->row, 1);
       self->foot = draw_fixed_foot (self);
@@ -434,7 +457,7 @@ draw_body (Pane *self, const QuoView *view, double scale, double now, QuoScene *
     }
   if (is_frozen (view) && view->thaw > 0)
     {
-      g_autoptr (QuoLaneMap) frozen = unscale_frozen (view, scale, self->top);
+      g_autoptr (QuoLaneMap) frozen = unscale (view->frozen, scale, self->top);
       g_autoptr (QuoScene) moved = quo_figure_draw_thawing (self->row, frozen, view->thaw);
 
       quo_scene_append (body, moved, 0, 0);
@@ -513,14 +536,26 @@ pane_of (QuoDiagram *diagram)
   return self;
 }
 
-/* Draws @events (guint32) too. To be called before the diagram is prepared. */
+/* The result is valid until the diagram changes. */
+const QuoStory *
+quo_figure_view_story (QuoDiagram *diagram, const QuoView *view)
+{
+  quo_diagram_prepare (diagram, view);
+  return pane_of (diagram)->figure->story;
+}
+
+/* Keeps the marks where @steady has them, as far as they have room. */
 void
-quo_figure_view_keep (QuoDiagram *diagram, GArray *events)
+quo_figure_view_steady (QuoDiagram *diagram, const QuoSteadyLayout *steady)
 {
   Pane *self = pane_of (diagram);
 
-  g_assert (self->figure == NULL);
-  g_array_append_vals (self->kept, events->data, events->len);
+  if (self->steady.map != NULL && self->steady.map->layout == steady->map->layout)
+    return;
+  forget_layout (self);
+  g_clear_pointer (&self->steady.map, quo_lane_map_free);
+  self->steady = *steady;
+  self->steady.map = quo_lane_map_transform (steady->map, 1, 0, 0);
 }
 
 /* Aligns @diagram with the latest layout of the live figure @guide, whose subjects it then draws

@@ -124,6 +124,7 @@ typedef struct
   double width, height, unit_max;
   double x[QUO_DECK_NODES], y[QUO_DECK_NODES];
   gboolean is_pinned;
+  gboolean is_flat; /* the pane is so low that a card has a single row, beside its name */
 } QuoSeatingKey;
 
 typedef struct

@@ -5,6 +5,7 @@
 
 #include "window/run/run-page-private.h"
 
+#include "widget/diagram-view-excerpt.h"
 #include "widget/parts.h"
 #include "window/run/run-page-algorithm.h"
 
@@ -102,6 +103,30 @@ add_button (QuoRunPage *self, GtkWidget *box, const char *view, void (*show) (Qu
   return quo_box_add (box, button);
 }
 
+static void
+outline_excerpt (QuoRunPage *self)
+{
+  GArray *outlined = NULL;
+
+  for (guint i = 0; i < 2 && outlined == NULL; i++)
+    {
+      QuoPane *pane = quo_run_page_pane (self, i);
+      GArray *periods = quo_diagram_view_drawn_periods (quo_pane_diagram_view (pane));
+
+      if (gtk_widget_get_visible (GTK_WIDGET (pane)) && periods->len > 0)
+        outlined = periods;
+    }
+  quo_scrubber_outline (quo_timeline_bar_scrubber (self->transport), outlined);
+}
+
+static void
+watch_pane (QuoRunPage *self, QuoPane *pane)
+{
+  g_signal_connect_object (pane, "notify::view", G_CALLBACK (quo_run_page_stack_panes), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (pane, "notify::visible", G_CALLBACK (outline_excerpt), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (quo_pane_diagram_view (pane), "excerpt-changed", G_CALLBACK (outline_excerpt), self, G_CONNECT_SWAPPED);
+}
+
 void
 quo_run_page_init_stack (QuoRunPage *self)
 {
@@ -113,8 +138,7 @@ quo_run_page_init_stack (QuoRunPage *self)
   self->states_button = add_button (self, box, "states", show_states);
   self->algorithm_button = add_button (self, box, "algorithm", quo_run_page_show_algorithm);
   for (guint i = 0; i < 2; i++)
-    g_signal_connect_object (quo_run_page_pane (self, i), "notify::view",
-                             G_CALLBACK (quo_run_page_stack_panes), self, G_CONNECT_SWAPPED);
+    watch_pane (self, quo_run_page_pane (self, i));
   g_signal_connect_swapped (self->document, "notify::run", G_CALLBACK (quo_run_page_stack_panes),
                             self);
   quo_run_page_stack_panes (self);
