@@ -6,7 +6,9 @@
 #include "diagram/shared/lane-map.h"
 #include "document/investigation.h"
 #include "document/script.h"
+#include "widget/diagram-view-excerpt.h"
 #include "widget/gesture.h"
+#include "widget/scrubber-private.h"
 #include "window/export/export-dialog-private.h"
 
 #include "new.h"
@@ -262,6 +264,17 @@ an_edited_message_is_drawn (Fixture *fixture, gconstpointer data)
   g_assert_false (find_arrow (view, send, ends));
 }
 
+static guint
+count_figure_rows (QuoExportDialog *dialog)
+{
+  GtkStringList *rows = GTK_STRING_LIST (gtk_drop_down_get_model (dialog->source));
+  guint n = 0;
+
+  for (guint i = 0; gtk_string_list_get_string (rows, i) != NULL; i++)
+    n += g_str_has_prefix (gtk_string_list_get_string (rows, i), "Figure");
+  return n;
+}
+
 /* Returns the view that Ctrl+E offers to export, or NULL for the default figure. */
 static const char *
 find_exported_view (Fixture *fixture)
@@ -277,6 +290,7 @@ find_exported_view (Fixture *fixture)
     if (QUO_IS_EXPORT_DIALOG (l->data) && gtk_widget_get_visible (l->data))
       {
         g_assert_true (quo_export_form_read (l->data, &choice, NULL));
+        g_assert_cmpuint (count_figure_rows (l->data), ==, 1);
         gtk_window_close (l->data);
         return choice.figure.view;
       }
@@ -338,6 +352,204 @@ raft_opens_with_the_network_above_the_figure (Fixture *fixture, gconstpointer da
                      share);
 }
 
+/* Counts the shapes of handles that are at most @width wide. @ret_last gets the middle of the last. */
+static guint
+count_handles (QuoDiagramView *view, QuoPrimitive shape, float width, QuoPoint *ret_last)
+{
+  g_autoptr (QuoScene) scene = quo_diagram_view_gesture_scene (view);
+  guint n = 0;
+
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    {
+      QuoBox box = quo_scene_get_bounds (scene, i);
+
+      if (quo_scene_get_primitive (scene, i) != shape || MAX (box.width, box.height) > width
+          || box.width < width / 2.5 || quo_scene_get_style (scene, i) == QUO_STYLE_BACKGROUND)
+        continue;
+      *ret_last = (QuoPoint){ box.x + box.width / 2, box.y + box.height / 2 };
+      n++;
+    }
+  return n;
+}
+
+#define COUNT_RINGS(view, at)  count_handles (view, QUO_PRIMITIVE_ELLIPSE, 14, at)
+#define COUNT_PLUSES(view, at) count_handles (view, QUO_PRIMITIVE_ELLIPSE, 36, at)
+#define COUNT_GRIPS(view, at)  (count_handles (view, QUO_PRIMITIVE_RECTANGLE, 5, at) / 6)
+
+static void
+handles_show_only_at_rest (Fixture *fixture, gconstpointer data)
+{
+  starter_open_text (fixture, "replica", replica);
+
+  QuoDiagramView *view = show_figure (fixture);
+  QuoPlayer *player = quo_window_player (fixture->window);
+  QuoPoint plus = { 0 }, at, ends[2];
+
+  hands_glide (view, 2, 2);
+  g_assert_cmpuint (COUNT_GRIPS (view, &at), ==, 2);
+  g_assert_cmpuint (COUNT_RINGS (view, &at), >, 0);
+  g_assert_cmpuint (COUNT_PLUSES (view, &plus), ==, 4);
+  quo_player_play (player);
+  g_assert_cmpuint (COUNT_GRIPS (view, &at) + COUNT_RINGS (view, &at) + COUNT_PLUSES (view, &at), ==, 0);
+  quo_player_pause (player);
+
+  /* The last lane is bob's. */
+  g_assert_true (find_arrow (view, find_send (fixture, 0, 1, 125 * MS), ends));
+  hands_drag (view, plus.x, plus.y, plus.x, ends[1].y);
+  hands_release (view);
+  wait_until (quo_scenario_n_actions (quo_document_scenario (fixture->document)) == 3);
+  g_assert_cmpint (quo_scenario_action_time (quo_document_scenario (fixture->document), 2), >, 160 * MS);
+  starter_check_edits (fixture, 1);
+}
+
+static void
+a_released_mark_stays_under_the_pointer (Fixture *fixture, gconstpointer data)
+{
+  starter_open_text (fixture, "replica", replica);
+
+  QuoDiagramView *view = show_figure (fixture);
+  QuoPoint write[2], read[2], after[2];
+
+  g_assert_true (find_arrow (view, find_send (fixture, 0, 1, 125 * MS), write));
+  g_assert_true (find_arrow (view, find_send (fixture, 3, 1, 150 * MS), read));
+  hands_drag (view, write[1].x, write[1].y, write[1].x + 50, write[1].y);
+  hands_release (view);
+  wait_until (quo_diagram_view_view (view)->frozen == NULL);
+  quo_document_wait_for_verdicts (fixture->document);
+  show_figure (fixture);
+  g_assert_true (find_arrow (view, find_send (fixture, 0, 1, 125 * MS), after));
+  g_assert_cmpfloat_with_epsilon (after[1].x, write[1].x + 50, 4);
+  g_assert_cmpfloat_with_epsilon (after[0].x, write[0].x, 1);
+  g_assert_true (find_arrow (view, find_send (fixture, 3, 1, 150 * MS), after));
+  g_assert_cmpfloat_with_epsilon (after[1].x, read[1].x, 1);
+  starter_check_edits (fixture, 1);
+}
+
+/* Returns the number of drawn messages that are sent between @from and @to. */
+static guint
+count_arrows (Fixture *fixture, QuoDiagramView *view, QuoTime from, QuoTime to)
+{
+  QuoTrace *trace = starter_trace (fixture);
+  QuoPoint ends[2];
+  guint n = 0;
+
+  for (guint32 i = quo_trace_find (trace, from); i < quo_trace_find (trace, to); i++)
+    n += quo_trace_kind (trace, i) == QUO_EVENT_SEND && find_arrow (view, i, ends);
+  return n;
+}
+
+/* Only heartbeats are sent between the write and the read at 10 s. */
+static void
+a_break_and_the_count_unfold (Fixture *fixture, gconstpointer data)
+{
+  g_autoptr (GString) text = g_string_new (replica);
+
+  g_string_replace (text, "200ms", "10.1s", 1);
+  g_string_replace (text, "150ms", "10s", 1);
+  starter_open_text (fixture, "idle", text->str);
+
+  QuoDiagramView *view = show_figure (fixture);
+  QuoPoint at;
+  QuoBox axis;
+
+  for (guint way = 0; way < 3; way++)
+    {
+      g_assert_cmpuint (count_arrows (fixture, view, 200 * MS, 9 * QUO_SECOND), ==, 0);
+      g_assert_true (quo_gesture_axis_box (view, &axis));
+      if (way == 0 && quo_gesture_lane_point (view, 0, 5 * QUO_SECOND, &at))
+        hands_click_at (view, GDK_BUTTON_PRIMARY, at.x, axis.y + 8);
+      else if (way == 1 && find_text (view, "Not drawn", &at))
+        hands_click_at (view, GDK_BUTTON_PRIMARY, at.x, at.y);
+      else if (way == 2)
+        hands_send (view, "key q key Return");
+      wait_until (count_arrows (fixture, view, 200 * MS, 9 * QUO_SECOND) > 10);
+      hands_glide (view, 2, 2);
+      g_assert_cmpuint (COUNT_RINGS (view, &at), ==, 0);
+      click_label (fixture, "Fold Again");
+      hands_rest (view);
+    }
+  starter_check_unchanged (fixture);
+}
+
+static gboolean
+is_outlined (QuoScrubber *slider, QuoTime time)
+{
+  for (guint i = 0; slider->outlined != NULL && i < slider->outlined->len; i++)
+    if (g_array_index (slider->outlined, QuoDrawnPeriod, i).from <= time
+        && time <= g_array_index (slider->outlined, QuoDrawnPeriod, i).to)
+      return TRUE;
+  return FALSE;
+}
+
+static void
+on_exported (gpointer result, const GError *error, gpointer ret_text)
+{
+  g_assert_nonnull (result);
+
+  g_autoptr (QuoExportResult) exported = result;
+
+  *(char **) ret_text = g_strndup (g_bytes_get_data (exported->bytes, NULL), g_bytes_get_size (exported->bytes));
+}
+
+static gboolean
+export_has (Fixture *fixture, QuoDiagramView *view, const char *part)
+{
+  QuoPictureChoice choice = { .format = QUO_EXPORT_SVG, .scale = 1, .is_whole = TRUE };
+  g_autofree char *text = NULL;
+  QuoJob *job = quo_export_start (fixture->document, view, &choice, NULL, on_exported, &text, NULL);
+
+  wait_until (text != NULL);
+  quo_job_stop (job);
+  return strstr (text, part) != NULL;
+}
+
+/* From 1 s on, alice writes 7001, 7002 and so on, once a second. */
+static void
+an_excerpt_gains_the_visited_periods (Fixture *fixture, gconstpointer data)
+{
+  g_autoptr (GString) text = g_string_new_len (replica, sizeof replica - sizeof "]}\n");
+
+  g_string_replace (text, "200ms", "41s", 1);
+  for (guint i = 1; i <= 40; i++)
+    g_string_append_printf (text, ", {\"at\": \"%us\", \"do\": \"write\", \"client\": \"alice\", \"value\": %u}", i, 7000 + i);
+  starter_open_text (fixture, "long", g_string_append (text, "]}\n")->str);
+
+  QuoDiagramView *view = show_figure (fixture);
+  QuoScrubber *slider = QUO_SCRUBBER (find_widget (GTK_WIDGET (fixture->window), QUO_TYPE_SCRUBBER));
+
+  g_assert_true (shows (fixture->window, "Excerpt"));
+  g_assert_false (has_text (view, "write x = 7020") || is_outlined (slider, 20 * QUO_SECOND));
+  g_assert_false (export_has (fixture, view, "7020"));
+  quo_document_select (fixture->document, quo_thing_id (QUO_THING_ACTION, 21));
+  wait_until (has_text (view, "write x = 7020") && is_outlined (slider, 20 * QUO_SECOND));
+  g_assert_true (export_has (fixture, view, "7020"));
+
+  g_assert_cmpuint (count_arrows (fixture, view, 28 * QUO_SECOND, 29 * QUO_SECOND), ==, 0);
+  hands_click_at (slider, GDK_BUTTON_PRIMARY, quo_scrubber_x_at (slider, 28500 * MS), track_y (slider));
+  wait_until (count_arrows (fixture, view, 28 * QUO_SECOND, 29 * QUO_SECOND) > 0);
+  wait_until (is_outlined (slider, quo_document_time (fixture->document)));
+  starter_view (fixture, "sequence");
+  g_assert_false (shows (fixture->window, "Excerpt") || is_outlined (slider, 20 * QUO_SECOND));
+}
+
+static void
+a_low_window_has_one_line_cards_and_distant_lanes (Fixture *fixture, gconstpointer data)
+{
+  starter_open (fixture, "quorum-store");
+  resize_window (fixture, 1024, 600);
+
+  QuoDiagramView *view = show_figure (fixture), *graph = starter_view (fixture, "network");
+  g_autoptr (QuoLaneMap) map = quo_diagram_map_lanes (quo_diagram_view_diagram (view), quo_diagram_view_view (view));
+  QuoBox card;
+
+  g_assert_cmpfloat_with_epsilon (locate_pane (fixture, 0).size.height, 140, 10);
+  g_assert_true (quo_scene_get_id_bounds (quo_diagram_view_scene (graph), quo_thing_id (QUO_THING_PARTICIPANT, 0), &card));
+  g_assert_true (card.height < 44 && card.width > 2 * card.height);
+  g_assert_true (has_text (graph, "alice") && has_text (graph, "bob"));
+  for (guint i = 1; i < map->lanes->len; i++)
+    g_assert_cmpfloat (quo_lane_map_across (map, i) - quo_lane_map_across (map, i - 1), >=, 43.5);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -345,6 +557,11 @@ main (int argc, char **argv)
     { "arrows-grow-and-the-future-has-no-text", arrows_grow_and_the_future_has_no_text },
     { "playback-keeps-the-layout-and-follows", playback_keeps_the_layout_and_follows },
     { "results-has-a-still-figure", results_has_a_still_figure },
+    { "handles-show-only-at-rest", handles_show_only_at_rest },
+    { "a-released-mark-stays-under-the-pointer", a_released_mark_stays_under_the_pointer },
+    { "a-break-and-the-count-unfold", a_break_and_the_count_unfold },
+    { "an-excerpt-gains-the-visited-periods", an_excerpt_gains_the_visited_periods },
+    { "a-low-window-has-one-line-cards-and-distant-lanes", a_low_window_has_one_line_cards_and_distant_lanes },
     { "lanes-are-reordered", lanes_are_reordered },
     { "the-menu-edits-the-run", the_menu_edits_the_run },
     { "an-edited-message-is-drawn", an_edited_message_is_drawn },
