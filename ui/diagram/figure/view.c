@@ -49,7 +49,7 @@ typedef struct
   GArray *spots;       /* likewise, in @scene; NULL until needed */
   double scale;        /* of the latest layout */
   double top;          /* the room of @headline */
-  GArray *kept;        /* of guint32: a copy of the expanded events */
+  GArray *kept;        /* of guint32: the expanded events, and the subjects of @guide */
   QuoLaneMap *map;     /* of @row, in its px; NULL unless the figure is live */
   gboolean is_pinned;  /* @figure is made for the frozen map of a drag */
   QuoSteadyLayout steady;
@@ -84,6 +84,7 @@ forget (Pane *self)
   forget_layout (self);
   g_clear_pointer (&self->subtitle, g_free);
   g_clear_pointer (&self->figure, quo_figure_free);
+  g_clear_pointer (&self->told.expanded, g_array_unref);
   g_clear_pointer (&self->told.find, quo_find_unref);
   g_clear_pointer (&self->told.verdicts, quo_verdicts_unref);
 }
@@ -169,14 +170,6 @@ needs_pinning (const Pane *self, const QuoView *view)
   return self->is_pinned || self->map == NULL || self->map->layout != view->frozen->layout;
 }
 
-static gboolean
-has_same_events (GArray *kept, GArray *expanded)
-{
-  guint n = expanded != NULL ? expanded->len : 0;
-
-  return kept->len == n && (n == 0 || memcmp (kept->data, expanded->data, n * sizeof (guint32)) == 0);
-}
-
 static void
 figure_prepare (gpointer data, const QuoView *view)
 {
@@ -188,7 +181,7 @@ figure_prepare (gpointer data, const QuoView *view)
       && told->find == filter && told->model == view->model && told->verdicts == view->verdicts
       && told->hidden == view->hidden && told->is_bare == view->is_bare
       && told->has_all_lifelines == view->has_all_lifelines && is_same_setting (told, view)
-      && has_same_events (self->kept, view->expanded) && self->is_pinned == needs_pinning (self, view))
+      && told->expanded == view->expanded && self->is_pinned == needs_pinning (self, view))
     return;
   forget (self);
   self->told = *view;
@@ -199,7 +192,12 @@ figure_prepare (gpointer data, const QuoView *view)
   self->is_pinned = needs_pinning (self, view);
   g_array_set_size (self->kept, 0);
   if (view->expanded != NULL)
-    g_array_append_vals (self->kept, view->expanded->data, view->expanded->len);
+    {
+      self->told.expanded = g_array_ref (view->expanded);
+      g_array_append_vals (self->kept, view->expanded->data, view->expanded->len);
+    }
+  if (self->guide != NULL)
+    quo_figure_pin_find_subjects (quo_figure_pin_of (self->guide), quo_run_trace (self->run), self->kept);
 
   QuoFigureEdits edits = { self->edited, self->kept, self->is_pinned ? view->frozen : NULL };
   QuoView shown = *view;
@@ -571,8 +569,6 @@ quo_figure_view_set_guide (QuoDiagram *diagram, QuoDiagram *guide)
   forget (self);
   g_clear_pointer (&self->guide, quo_lane_map_free);
   self->guide = quo_lane_map_transform (map, 1, 0, 0);
-  g_array_set_size (self->kept, 0);
-  quo_figure_pin_find_subjects (quo_figure_pin_of (map), quo_run_trace (self->run), self->kept);
   return TRUE;
 }
 
