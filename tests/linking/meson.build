@@ -25,6 +25,9 @@ quick_linker = cc.get_supported_link_arguments (quick_linker)
 
 shared_layers = []
 system_deps = []
+# A test sees the headers of all earlier layers. partial_dependency () would select them exactly, but
+# it copies a layer once for each path that leads to it, which makes Meson slow.
+headers = []
 foreach group : groups
   objects = []
   foreach layer : group[2]
@@ -39,14 +42,15 @@ foreach group : groups
     dependencies: system_deps,
   )
   foreach layer : group[2]
-    headers = get_variable (layer + '_dep').partial_dependency (compile_args: true, includes: true)
+    headers += include_args[layer]
     set_variable (
       layer + '_dep',
       declare_dependency (
+        compile_args: headers,
         include_directories: '..',
         link_args: quick_linker,
         link_with: shared_layers,
-        dependencies: [headers, pch[group[1]], system_deps],
+        dependencies: [pch[group[1]], system_deps],
       ),
     )
   endforeach
