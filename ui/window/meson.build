@@ -57,6 +57,7 @@ window_lib = static_library (
   'editor/form-field.c',
   'editor/form-group.c',
   'editor/form-section.c',
+  'editor/form-words.c',
   'editor/scenario-panel.c',
   'editor/scenario-warnings.c',
   'editor/thing-form.c',

@@ -127,6 +127,7 @@ if gtk_x11_dep.found () and xvfb_run.found ()
     'random-input': '780',
     'remedies': '940',
     'rules': '975',
+    'scenario-panel': '855',
     'seed-journey': '850',
     'selection': '995',
     'sketching': '990',

@@ -4,114 +4,95 @@
 
 #include "window/editor/cluster-private.h"
 #include "window/editor/form-group.h"
+#include "window/common/sidebar-parts.h"
 
 #include "base/quantile.h"
 #include "window/common/shipped.h"
 
 #include <string.h>
 
-#include "fixture.h"
+#include "form.h"
 
-typedef gboolean (*Match) (GtkWidget *widget, gconstpointer data);
-
-static GtkWidget *
-find (GtkWidget *widget, Match match, gconstpointer data)
-{
-  if (match (widget, data))
-    return widget;
-  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL;
-       child = gtk_widget_get_next_sibling (child))
-    {
-      GtkWidget *found = find (child, match, data);
-
-      if (found != NULL)
-        return found;
-    }
-  return NULL;
-}
-
-static gboolean
-is_field (GtkWidget *widget, gconstpointer path)
-{
-  return QUO_IS_FORM_FIELD (widget)
-         && g_str_equal (quo_form_field_path (QUO_FORM_FIELD (widget)), path);
-}
-
-static gboolean
-is_labelled (GtkWidget *widget, gconstpointer label)
-{
-  return GTK_IS_BUTTON (widget)
-         && g_strcmp0 (gtk_button_get_label (GTK_BUTTON (widget)), label) == 0;
-}
-
+/* Shows the field of @path. Those of nodes and clients belong to the selection. */
 static QuoFormField *
 field (Fixture *fixture, const char *path)
 {
-  GtkWidget *page = GTK_WIDGET (quo_window_page (fixture->window));
-  GtkWidget *found = NULL;
+  GtkWidget *window = GTK_WIDGET (fixture->window);
+  guint n_nodes = quo_scenario_n_nodes (quo_document_scenario (fixture->document)), nth = 0;
+  gboolean is_client = sscanf (path, "/clients/%u", &nth) == 1;
+  g_autofree char *part = g_strconcat ("#", path, NULL);
 
-  if (quo_run_page_form (QUO_RUN_PAGE (page)) == NULL)
-    quo_run_page_show_form (QUO_RUN_PAGE (page), NULL);
-  settle ();
-  found = find (GTK_WIDGET (quo_run_page_form (QUO_RUN_PAGE (page))), is_field, path);
-  g_assert_nonnull (found);
-  quo_form_group_open (found);
-  return QUO_FORM_FIELD (found);
+  quo_document_wait (fixture->document);
+  quo_run_page_investigate (quo_window_page (fixture->window));
+  if (is_client || sscanf (path, "/nodes/%u", &nth) == 1)
+    gtk_widget_activate_action (window, "win.select", "t",
+                                quo_thing_id (QUO_THING_PARTICIPANT, nth + is_client * n_nodes));
+  else
+    gtk_widget_activate_action (window, "win.edit-part", "s", part);
+  wait_for_frames (fixture, 3);
+  g_assert_nonnull (find_form_field (window, path));
+  return QUO_FORM_FIELD (find_form_field (window, path));
 }
 
+/* Activates an item of a + menu. */
 static void
-assert_value (Fixture *fixture, const char *path, const char *value)
+add (Fixture *fixture, const char *detailed_action)
 {
-  g_autofree char *text
-    = quo_scenario_value_text (quo_document_scenario (fixture->document), path);
+  g_autofree char *action = NULL;
+  g_autoptr (GVariant) target = NULL;
 
-  g_assert_cmpstr (text, ==, value);
-}
-
-static void
-click_in_form (Fixture *fixture, const char *label)
-{
-  GtkWidget *page = GTK_WIDGET (quo_window_page (fixture->window));
-  GtkWidget *button
-    = find (GTK_WIDGET (quo_run_page_form (QUO_RUN_PAGE (page))), is_labelled, label);
-
-  g_assert_nonnull (button);
-  g_signal_emit_by_name (button, "clicked");
+  g_assert_true (g_action_parse_detailed_name (detailed_action, &action, &target, NULL));
+  g_assert_true (gtk_widget_activate_action_variant (scenario_panel_of (fixture), action, target));
   settle ();
 }
 
 static void
-each_row_of_the_panel_opens_its_part (Fixture *fixture, gconstpointer data)
+each_released_part_takes_the_focus (Fixture *fixture, gconstpointer data)
 {
-  QuoRunPage *page = quo_window_page (fixture->window);
-  g_auto (GStrv) facts = quo_scenario_facts (quo_document_scenario (fixture->document));
-  guint n = 0;
+  /* The part, and the field that takes the focus or else the heading above it. */
+  static const char *const parts[][2] = {
+    { "consistency", "/protocol" },
+    { "options", "More options" },
+    { "options#/options/reads", "/options/reads" },
+    { "options#/options/batch", "/options/batch" },
+    { "options#/fault", "Injected bugs" },
+    { "nodes", "Nodes and clients" },
+    { "network", "/network/latency" },
+    { "clients", "Nodes and clients" },
+    { "links", "Network" },
+    { "regions", "Nodes and clients" },
+    { "network#/network/loss", "/network/loss" },
+    { "network#/network/topology", "/network/topology" },
+    { "disk", "/disk/sync" },
+    { "script", "Script" },
+    { "expect", "Expectations" },
+    { "chaos", "Script" },
+    { "title", "/title" },
+    { "title#/seed", "/seed" },
+    { "title#/until", "/until" },
+    { "unknown#/unknown", "/protocol" },
+  };
+  GtkWidget *window = GTK_WIDGET (fixture->window);
 
-  for (; facts[3 * n] != NULL; n++)
+  for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
     {
-      GtkWidget *focus = NULL;
-      GtkWidget *section = NULL;
+      graphene_rect_t bounds;
 
-      g_assert_true (gtk_widget_activate_action (GTK_WIDGET (page), "win.edit-part", "s",
-                                                 facts[3 * n + 2]));
+      g_test_message ("part %s", parts[i][0]);
+      g_assert_true (gtk_widget_activate_action (window, "win.edit-part", "s", parts[i][0]));
       wait_for_frames (fixture, 5);
-      g_assert_true (gtk_widget_get_visible (GTK_WIDGET (quo_run_page_form (page))));
-      focus = gtk_window_get_focus (GTK_WINDOW (fixture->window));
-      g_assert_nonnull (focus);
-      section = gtk_widget_get_ancestor (focus, QUO_TYPE_FORM_SECTION);
-      g_assert_nonnull (section);
 
-      g_auto (GStrv) names = g_strsplit (facts[3 * n + 2], "#", 2);
+      GtkWidget *at = gtk_window_get_focus (GTK_WINDOW (window));
 
-      g_assert_cmpstr (quo_form_section_id (QUO_FORM_SECTION (section)), ==, names[0]);
-      if (g_str_equal (facts[3 * n], "Seed"))
-        g_assert_true (gtk_widget_is_ancestor (focus, GTK_WIDGET (field (fixture, "/seed"))));
-      if (g_str_equal (facts[3 * n], "Ends at"))
-        g_assert_true (gtk_widget_is_ancestor (focus, GTK_WIDGET (field (fixture, "/until"))));
+      g_assert_true (gtk_widget_compute_bounds (at, scenario_panel_of (fixture), &bounds));
+      g_assert_cmpfloat (bounds.origin.y, >=, 0);
+      g_assert_cmpfloat (bounds.origin.y, <, gtk_widget_get_height (scenario_panel_of (fixture)));
+      while (at != NULL && at != find_form_field (window, parts[i][1])
+             && !(QUO_IS_SIDEBAR_SECTION (at)
+                  && shows (quo_sidebar_section_toggle (QUO_SIDEBAR_SECTION (at)), parts[i][1])))
+        at = gtk_widget_get_parent (at);
+      g_assert_nonnull (at);
     }
-  g_assert_cmpuint (n, >=, 6);
-  do_action (fixture, "win.watch");
-  g_assert_false (gtk_widget_get_visible (GTK_WIDGET (quo_run_page_form (page))));
 }
 
 static void
@@ -136,10 +117,12 @@ wrong_value_is_told_at_its_field_and_changes_nothing (Fixture *fixture, gconstpo
 {
   QuoScenario *before = quo_document_scenario (fixture->document);
   QuoFormField *name = field (fixture, "/nodes/0/id");
-  QuoFormField *seed = field (fixture, "/seed");
 
   g_assert_false (quo_form_field_enter (name, "B"));
   g_assert_cmpstr (quo_form_field_error (name), ==, "the name “B” is already in use");
+
+  QuoFormField *seed = field (fixture, "/seed");
+
   g_assert_false (quo_form_field_enter (seed, "soon"));
   g_assert_nonnull (quo_form_field_error (seed));
   g_assert_null (strstr (quo_form_field_error (seed), "/seed"));
@@ -154,20 +137,20 @@ cluster_is_described_without_json (Fixture *fixture, gconstpointer data)
   g_assert_true (quo_form_field_enter (field (fixture, "/nodes/0/id"), "eu1"));
   assert_value (fixture, "/clients/0/at", "eu1");
   assert_value (fixture, "/story/0/look-at", "[\"eu1\"]");
-  click_in_form (fixture, "_Add Node");
+  add (fixture, "scenario.add-node");
   g_assert_cmpuint (quo_scenario_n_nodes (quo_document_scenario (fixture->document)), ==, 4);
-  click_in_form (fixture, "Add _Region");
-  click_in_form (fixture, "Add _Region");
+  add (fixture, "scenario.add-region");
+  add (fixture, "scenario.add-region");
   g_assert_true (quo_form_field_enter (field (fixture, "0"), "Europe"));
   g_assert_true (quo_form_field_enter (
     field (fixture, "/network/topology/regions/Europe/region 2"), "80 ms"));
   g_assert_true (quo_form_field_enter (field (fixture, "/nodes/0/region"), "Europe"));
   /* The way back is the same until it has its own time. */
   assert_value (fixture, "/network/topology/regions/region 2/Europe", NULL);
-  click_in_form (fixture, "Add _Client");
+  add (fixture, "scenario.add-client(true)");
   g_assert_true (quo_form_field_enter (field (fixture, "/clients/1/workload/reads"), "80 %"));
   assert_value (fixture, "/clients/1/workload/reads", "0.8");
-  click_in_form (fixture, "Add _Latency Override");
+  add (fixture, "scenario.add-item(('links', uint32 0))");
   g_assert_true (quo_form_field_enter (field (fixture, "/network/topology"), "ring"));
   g_assert_true (quo_form_field_enter (field (fixture, "/network/topology"), "links"));
   assert_value (fixture, "/network/topology/links/3", "[\"C\", \"D\"]");
@@ -194,7 +177,7 @@ a_new_node_joins_an_even_ring_unless_nodes_were_dragged (Fixture *fixture, gcons
 
       quo_document_edit (fixture->document, two, "Two nodes", FALSE);
       field (fixture, "/nodes/0/id");
-      click_in_form (fixture, "_Add Node");
+      add (fixture, "scenario.add-node");
       g_assert_cmpuint (quo_scenario_n_nodes (quo_document_scenario (fixture->document)), ==, 3);
       g_assert_cmpint (quo_scenario_position (quo_document_scenario (fixture->document), 0, &x, &y),
                        ==, is_pinned);
@@ -243,7 +226,7 @@ open_text (Fixture *fixture)
 
   quo_run_page_show_form (page, "text");
   settle ();
-  return quo_cluster_page_text (quo_run_page_form (page));
+  return quo_run_page_text (page);
 }
 
 static gboolean
@@ -377,19 +360,19 @@ removed_node_takes_its_selected_link_along (Fixture *fixture, gconstpointer data
 {
   g_autoptr (QuoScenario) fewer = quo_scenario_new_empty (quo_protocol_find ("raft"), 2);
 
-  dock_details (fixture);
+  go_to_page (fixture, "cluster");
   quo_document_select (fixture->document, quo_thing_id (QUO_THING_LINK, 1 << 28 | 2));
-  g_assert_true (shows (fixture->window, "Link B – C"));
+  wait_for_frames (fixture, 3);
+  g_assert_nonnull (find_form_field (fixture->window, "/network/links/0/extra"));
   quo_document_edit (fixture->document, fewer, "Fewer", TRUE);
   quo_document_wait (fixture->document);
   g_assert_cmpuint (quo_document_selection (fixture->document), ==, 0);
 }
 
 static GtkWidget *
-first_field (Fixture *fixture)
+first_option (Fixture *fixture)
 {
-  return find_widget (GTK_WIDGET (quo_run_page_form (quo_window_page (fixture->window))),
-                      QUO_TYPE_FORM_FIELD);
+  return gtk_widget_get_next_sibling (find_form_field (fixture->window, "/protocol"));
 }
 
 static void
@@ -397,39 +380,65 @@ reads_lead_and_describe_their_value (Fixture *fixture, gconstpointer data)
 {
   QuoFormField *reads = field (fixture, "/options/reads");
 
-  g_assert_true (first_field (fixture) == GTK_WIDGET (reads));
+  g_assert_true (first_option (fixture) == GTK_WIDGET (reads));
   g_assert_true (shows (reads, "committed as a log entry"));
-  click (find_button (GTK_WIDGET (reads), "local"));
+  g_assert_true (quo_form_field_enter (reads, "local"));
   assert_value (fixture, "/options/reads", "local");
   g_assert_true (shows (reads, "may be stale"));
   g_assert_false (shows (reads, "committed as a log entry"));
 }
 
 static void
-columns_stay_while_the_cluster_changes (Fixture *fixture, gconstpointer data)
+unfold_all (GtkWidget *widget)
 {
-  GtkWidget *root = GTK_WIDGET (fixture->window);
-  GtkWidget *reads = GTK_WIDGET (field (fixture, "/options/reads"));
-  GtkWidget *add = find_button (root, "Add _Client");
-  graphene_rect_t before, after;
+  if (QUO_IS_FORM_SECTION (widget))
+    quo_form_group_open (widget);
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL;
+       child = gtk_widget_get_next_sibling (child))
+    unfold_all (child);
+}
 
-  gtk_window_set_default_size (GTK_WINDOW (root), 1366, 768);
-  wait_while (gtk_widget_get_width (root) < 1300);
-  wait_for_frames (fixture, 5);
+static guint
+count_fields (GtkWidget *widget)
+{
+  guint n = QUO_IS_FORM_FIELD (widget);
 
-  int width = gtk_widget_get_width (reads);
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL;
+       child = gtk_widget_get_next_sibling (child))
+    n += count_fields (child);
+  return n;
+}
 
-  g_assert_true (gtk_widget_compute_bounds (add, root, &before));
-  click (add);
-  click (add);
-  field (fixture, "/clients/2/read-from");
-  field (fixture, "/options/batch");
-  field (fixture, "/title");
-  quo_document_wait (fixture->document);
-  wait_for_frames (fixture, 5);
-  g_assert_true (gtk_widget_compute_bounds (add, root, &after));
-  g_assert_cmpfloat (after.origin.x, ==, before.origin.x);
-  g_assert_cmpint (gtk_widget_get_width (reads), ==, width);
+static void
+every_protocol_has_its_options_and_fits (Fixture *fixture, gconstpointer data)
+{
+  go_to_page (fixture, "cluster");
+  wait_for_frames (fixture, 3);
+  /* Folded sections have no fields yet. */
+  g_assert_cmpuint (count_fields (scenario_panel_of (fixture)), <=, 1 + 4);
+  for (guint i = 0; quo_protocols ()[i] != NULL; i += sample_size (6, 1))
+    {
+      g_autoptr (QuoScenario) empty = quo_scenario_new_empty (quo_protocols ()[i], 3);
+      g_autoptr (QuoScenario) brief = quo_scenario_with_value (empty, "/until", "1ms", NULL);
+      GtkWidget *panel = scenario_panel_of (fixture);
+      int width = 0;
+
+      g_test_message ("%s", quo_protocols ()[i]->declaration.id);
+      quo_document_edit (fixture->document, brief, "Replace", TRUE);
+      settle ();
+      g_assert_cmpuint (count_fields (find_widget (panel, QUO_TYPE_FORM_SECTION)), <=, 1 + 4);
+      unfold_all (panel);
+      for (const QuoOptionSpec *option = quo_protocols ()[i]->declaration.options;
+           option != NULL && option->id != NULL; option++)
+        {
+          g_autofree char *path = g_strconcat ("/options/", option->id, NULL);
+
+          g_assert_nonnull (find_form_field (panel, path));
+        }
+      gtk_widget_measure (find_widget (panel, GTK_TYPE_VIEWPORT), GTK_ORIENTATION_HORIZONTAL, -1,
+                          &width, NULL, NULL, NULL);
+      g_assert_cmpint (width, <, 300);
+    }
 }
 
 static void
@@ -453,17 +462,17 @@ overload_is_explained_once (Fixture *fixture, gconstpointer data)
 }
 
 static void
-collapsed_group_shows_its_summary_and_warnings (Fixture *fixture, gconstpointer data)
+collapsed_group_shows_its_warnings (Fixture *fixture, gconstpointer data)
 {
   GtkWidget *drift = GTK_WIDGET (field (fixture, "/options/lease-drift"));
-  GtkWidget *group = gtk_widget_get_ancestor (drift, QUO_TYPE_FORM_GROUP);
+  GtkWidget *fold = gtk_widget_get_ancestor (drift, QUO_TYPE_SIDEBAR_SECTION);
+  GtkWidget *group = gtk_widget_get_parent (fold);
 
   g_assert_false (shows (group, "⚠"));
   g_assert_true (quo_form_field_enter (QUO_FORM_FIELD (drift), "0.5"));
-  click (gtk_widget_get_first_child (group));
+  click (GTK_WIDGET (quo_sidebar_section_toggle (QUO_SIDEBAR_SECTION (fold))));
   quo_document_wait (fixture->document);
   g_assert_false (gtk_widget_is_visible (drift));
-  g_assert_true (shows (group, "Protocol: Raft"));
   wait_until (shows (group, "⚠ “lease-drift” has no effect"));
 }
 
@@ -489,7 +498,7 @@ undecided_expectation_has_no_cross (Fixture *fixture, gconstpointer data)
   g_assert_true (quo_run_outcome (quo_document_run (fixture->document), 0)->is_undecided);
   g_assert_nonnull (field (fixture, "/until"));
   wait_for_frames (fixture, 3);
-  g_assert_true (shows (fixture->window, "? 0 of 1 met"));
+  g_assert_true (shows (scenario_panel_of (fixture), "? undecided"));
 }
 
 static gboolean
@@ -563,8 +572,13 @@ valid_text_is_not_underlined (Fixture *fixture, gconstpointer data)
 static gboolean
 is_chosen (Fixture *fixture, const char *setting, const char *value)
 {
-  return gtk_toggle_button_get_active (
-    GTK_TOGGLE_BUTTON (find_labelled (GTK_WIDGET (field (fixture, setting)), value, TRUE)));
+  GtkWidget *row = GTK_WIDGET (field (fixture, setting));
+  GtkDropDown *choice = GTK_DROP_DOWN (find_widget (row, GTK_TYPE_DROP_DOWN));
+
+  if (choice != NULL)
+    return g_str_equal (gtk_string_object_get_string (gtk_drop_down_get_selected_item (choice)),
+                        value);
+  return gtk_toggle_button_get_active (GTK_TOGGLE_BUTTON (find_labelled (row, value, TRUE)));
 }
 
 static void
@@ -596,7 +610,9 @@ preset_keeps_its_names_through_a_file (Fixture *fixture, gconstpointer data)
   g_assert_false (is_chosen (fixture, "synchronous_standby_names", "empty"));
   /* PostgreSQL's names mean nothing for another protocol. */
   g_assert_true (quo_form_field_enter (field (fixture, "/protocol"), "raft"));
-  g_assert_true (GTK_WIDGET (field (fixture, "/options/reads")) == first_field (fixture));
+  settle ();
+  g_assert_cmpstr (quo_form_field_path (QUO_FORM_FIELD (first_option (fixture))), ==,
+                   "/options/reads");
 }
 
 static gboolean
@@ -612,8 +628,8 @@ only_the_screen_follows_the_interface_font (Fixture *fixture, gconstpointer data
   g_object_set (gtk_settings_get_default (), "gtk-font-name", "DejaVu Sans Mono 10", NULL);
   field (fixture, "/seed");
 
-  GtkWidget *form = GTK_WIDGET (quo_run_page_form (quo_window_page (fixture->window)));
-  QuoDiagramView *view = QUO_DIAGRAM_VIEW (find_widget (form, QUO_TYPE_DIAGRAM_VIEW));
+  QuoDiagramView *view
+    = quo_pane_diagram_view (quo_run_page_pane (quo_window_page (fixture->window), 0));
   g_autoptr (QuoMetrics) exported = quo_metrics_new (NULL);
 
   g_assert_true (is_monospaced (quo_scene_get_metrics (quo_diagram_view_scene (view))));
@@ -625,11 +641,11 @@ int
 main (int argc, char **argv)
 {
   static const Claim claims[] = {
-    { "each-row-of-the-panel-opens-its-part", each_row_of_the_panel_opens_its_part, FULL_ONLY },
+    { "each-released-part-takes-the-focus", each_released_part_takes_the_focus, FULL_ONLY },
     { "reads-lead-and-describe-their-value", reads_lead_and_describe_their_value },
-    { "columns-stay-while-the-cluster-changes", columns_stay_while_the_cluster_changes },
-    { "collapsed-group-shows-its-summary-and-warnings",
-      collapsed_group_shows_its_summary_and_warnings },
+    { "every-protocol-has-its-options-and-fits", every_protocol_has_its_options_and_fits },
+    { "collapsed-group-shows-its-warnings",
+      collapsed_group_shows_its_warnings },
     { "overload-is-explained-once", overload_is_explained_once },
     { "undecided-expectation-has-no-cross", undecided_expectation_has_no_cross },
     { "error-in-the-last-line-is-in-sight", error_in_the_last_line_is_in_sight },

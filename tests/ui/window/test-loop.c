@@ -73,7 +73,7 @@ from_a_cluster_to_the_picture_of_a_fault (Fixture *fixture, gconstpointer data)
   g_test_timer_start ();
   open_cluster (fixture, "three-regions");
   sequence_of (window);
-  hands_click (wait_for_label (window, "Other protocol options"));
+  hands_click (wait_for_label (window, "More options"));
   hands_rest (window);
   hands_click (hands_find (window, "Injected bugs"));
   hands_click (find_widget (gtk_widget_get_ancestor (hands_find (window, "Ack before sync"),
@@ -110,7 +110,7 @@ a_search_stops_and_orders_are_counted (Fixture *fixture, gconstpointer data)
 
   quo_document_set_scenario (fixture->document, slow, NULL);
   sequence_of (fixture->window);
-  hands_click (hands_find (fixture->window, "Results"));
+  hands_press (fixture->window, "alt+3");
   hands_click (hands_find (fixture->window, "Find a Counterexa"));
   g_assert_nonnull (hands_find (fixture->window, "Run "));
   hands_click (hands_find (fixture->window, "Stop"));

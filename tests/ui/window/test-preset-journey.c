@@ -40,15 +40,16 @@ stale_reads_go_in_twelve_clicks (Fixture *fixture, gconstpointer data)
   quo_document_wait (fixture->document);
   g_assert_cmpint (own_writes (fixture), ==, QUO_VERDICT_VIOLATED);
   click_label (fixture, "Investigate");
-  click_label (fixture, "Cluster");
   g_assert_nonnull (hands_find (fixture->window, "synchronous_standby_names"));
+  click_label (fixture, "empty");
   click_label (fixture, "FIRST 2");
   /* The standbys have the write on disk, but may not have replayed it. */
   g_assert_cmpint (own_writes (fixture), ==, QUO_VERDICT_VIOLATED);
   click_label (fixture, "remote_apply");
   g_assert_cmpint (own_writes (fixture), ==, QUO_VERDICT_HOLDS);
-  click_label (fixture, "Results");
-  click_label (fixture, "Compare With First Run");
+  click_label (fixture, "Show Why");
+  click_label (fixture, "Compare with earlier runs");
+  click_label (fixture, "Run 1");
 
   QuoRunPage *page = quo_window_page (fixture->window);
   guint n_changed = 0;

@@ -92,7 +92,7 @@ add_lacks (QuoRun *run, GString *text)
 
       g_string_append (text, text->len > 0 ? "\n" : "");
       /* TRANSLATORS: a reason such as "R + W ≤ N", and the name of an invariant */
-      g_string_append_printf (text, _ ("%s, so “%s” is not guaranteed."), start, name);
+      g_string_append_printf (text, _ ("⚠ %s, so “%s” is not guaranteed."), start, name);
     }
 }
 

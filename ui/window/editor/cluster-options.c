@@ -21,6 +21,9 @@
 #define OPTIONS_MAX   4
 #define OPTIONS_SHOWN 3
 
+/* The titles of protocols are longer than most values, px. */
+#define PROTOCOL_WIDTH 184
+
 static const QuoDeclaration *
 declaration_of (QuoFormSection *self)
 {
@@ -214,6 +217,7 @@ add_protocol (QuoFormSection *self)
                                       .edit = edit_protocol,
                                       .read = quo_scenario_value_text,
                                       .is_brief = TRUE,
+                                      .width = PROTOCOL_WIDTH,
                                     });
 }
 
@@ -222,8 +226,16 @@ fill_consistency (QuoFormSection *self, gconstpointer data)
 {
   g_auto (GStrv) settings = quo_preset_settings (quo_form_section_scenario (self));
   g_autoptr (GPtrArray) leading = leading_options (self);
+  g_autofree char *database
+    = quo_scenario_value_text (quo_form_section_scenario (self), "/preset/database");
 
   add_protocol (self);
+  if (database != NULL && settings[0] != NULL)
+    {
+      g_autofree char *heading = g_strdup_printf (_ ("%s settings"), database);
+
+      quo_form_section_add (self, quo_paragraph_new (heading, "form-heading"));
+    }
   for (guint i = 0; i < OPTIONS_MAX && settings[i] != NULL; i++)
     add_setting (self, settings[i]);
   for (guint i = 0; i < leading->len; i++)

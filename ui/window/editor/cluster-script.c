@@ -30,7 +30,7 @@ on_clicked (GtkWidget *row)
   if (nth >= quo_scenario_n_actions (scenario))
     return;
   gtk_widget_activate_action (row, "win.seek", "x", quo_scenario_action_time (scenario, nth));
-  gtk_widget_activate_action (row, "win.select", "t", quo_thing_id (QUO_THING_ACTION, nth));
+  gtk_widget_activate_action (row, "win.edit-action", "u", nth);
 }
 
 static void

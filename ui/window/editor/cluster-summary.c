@@ -38,8 +38,8 @@ add (GtkWidget *rows, const char *title, const char *value)
 
   gtk_widget_add_css_class (line, "form-fact");
   quo_box_add (line, quo_paragraph_new (title, NULL));
-  g_object_set (quo_box_add (line, quo_label_new (value, "muted")), "ellipsize",
-                PANGO_ELLIPSIZE_END, "max-width-chars", 14, "tooltip-text", value, NULL);
+  g_object_set (quo_box_add (line, quo_paragraph_new (value, "muted")), "hexpand", FALSE,
+                "width-chars", 10, "xalign", 1.0, "justify", GTK_JUSTIFY_RIGHT, NULL);
 }
 
 static void
@@ -127,9 +127,9 @@ add_regions (GtkWidget *rows, GArray *regions)
 }
 
 static void
-show (Meaning *self, const char *may_fail)
+show (Meaning *self, const char *count)
 {
-  quo_form_group_show (QUO_FORM_GROUP (self->group), _ ("Tolerates failure of"), may_fail, "muted");
+  quo_form_group_show (QUO_FORM_GROUP (self->group), _ ("Tolerated failures"), count, "muted");
 }
 
 static void
@@ -141,8 +141,13 @@ add_tried (Meaning *self, const QuoMeaning *tried, guint n_nodes)
                               ? g_strdup_printf (_ ("%u of %u"), n, n_nodes)
                               : g_strdup_printf (ngettext ("%u node", "%u nodes", n), n);
   g_autofree char *may_fail = may_fail_text (tried, n_nodes);
+  /* The row keeps its one line, so the exceptions stand in its details. */
+  gboolean has_exceptions = tried->indispensable->len > 0 && tried->indispensable->len < n_nodes;
+  g_autofree char *count
+    = g_strdup_printf (ngettext ("%u node", "%u nodes", tried->n_may_fail), tried->n_may_fail);
 
-  show (self, may_fail);
+  show (self, has_exceptions ? _ ("some nodes") : count);
+  add (self->rows, _ ("Tolerates failure of"), may_fail);
   add (self->rows, _ ("Write quorum"), needed);
   if (tried->regions->len > 1)
     add_regions (self->rows, tried->regions);
@@ -234,7 +239,7 @@ update_tolerance (GtkWidget *box, QuoDocument *document)
   self->cluster = 0;
   quo_box_clear (self->rows);
   if (!is_wanted)
-    quo_form_group_show (QUO_FORM_GROUP (self->group), _ ("Tolerated failures"), "", "muted");
+    show (self, "");
   if (!applies || !is_wanted)
     return;
   show (self, "…");

@@ -10,7 +10,6 @@
 #include "window/editor/form-section.h"
 
 #include <glib/gi18n-lib.h>
-#include <math.h>
 #include <string.h>
 
 /* Above this many nodes a scenario is judged when the field is left, not at each key. */
@@ -24,7 +23,7 @@
 #define SEGMENT_CHARS_MAX 28
 
 /* The widths of the editors beside a title, px. */
-#define EDITOR_WIDTH  150
+#define EDITOR_WIDTH  136
 #define STEPPER_WIDTH 112
 
 struct _QuoFormField
@@ -32,6 +31,7 @@ struct _QuoFormField
   GtkWidget parent_instance;
 
   GtkWidget *box;
+  GtkWidget *label;
   GtkWidget *editor;  /* an entry, a combo box with one, a drop-down, a switch or segments */
   GtkWidget *help;    /* or NULL */
   GtkWidget *reset;   /* or NULL */
@@ -54,37 +54,6 @@ struct _QuoFormField
 };
 
 G_DEFINE_FINAL_TYPE (QuoFormField, quo_form_field, GTK_TYPE_WIDGET)
-
-/* Returns a copy of @words with a capital first letter. */
-char *
-quo_capitalise (const char *words)
-{
-  g_autoptr (GString) title = g_string_new (NULL);
-
-  if (*words == '\0')
-    return g_strdup ("");
-  g_string_append_unichar (title, g_unichar_toupper (g_utf8_get_char (words)));
-  g_string_append (title, g_utf8_next_char (words));
-  return g_strdup (title->str);
-}
-
-/**
- * quo_title_of:
- * @id: of something that a protocol or a scenario declares
- *
- * Returns: (transfer full): its name in the person's language, as a title
- */
-char *
-quo_title_of (const char *id)
-{
-  /* The quorum store has an unrelated field with this identifier, so it has no display name. */
-  if (g_str_equal (id, "floor"))
-    return g_strdup (_ ("Session token"));
-
-  g_autofree char *words = quo_words_of (id);
-
-  return quo_capitalise (words);
-}
 
 static gboolean
 is_share (const QuoFormField *self)
@@ -631,24 +600,6 @@ make_editor (QuoFormField *self, const QuoEntrySpec *spec)
     quo_set_name (focus_of (self), self->title);
 }
 
-/* "1 µs – 1 day", which reads from left to right in every language. */
-static char *
-range_text (const QuoOptionSpec *option)
-{
-  if (option == NULL || option->maximum <= option->minimum)
-    return NULL;
-  if (option->type == QUO_OPTION_DURATION || option->type == QUO_OPTION_RANGE)
-    {
-      g_autofree char *low = quo_time_format_short ((QuoTime) llround (option->minimum * 1e9),
-                                                    3);
-      g_autofree char *high = quo_time_format_short ((QuoTime) llround (option->maximum * 1e9),
-                                                     3);
-
-      return g_strdup_printf ("\u2066%s – %s\u2069", low, high);
-    }
-  return g_strdup_printf ("\u2066%.10g – %.10g\u2069", option->minimum, option->maximum);
-}
-
 static GtkWidget *
 make_reset (QuoFormField *self)
 {
@@ -669,7 +620,6 @@ make_step (QuoFormField *self, const char *icon, const char *name)
   GtkWidget *button = gtk_button_new_from_icon_name (icon);
 
   quo_set_name (button, name);
-  gtk_widget_set_tooltip_text (button, name);
   gtk_widget_set_focus_on_click (button, FALSE);
   g_signal_connect (button, "clicked", G_CALLBACK (on_step), self);
   return button;
@@ -697,7 +647,8 @@ add_line (QuoFormField *self, const QuoEntrySpec *spec)
   GtkWidget *line = quo_box_add (self->box, gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 8));
   const QuoOptionSpec *option = spec->option;
 
-  quo_box_add (line, quo_paragraph_new (spec->label != NULL ? spec->label : self->title, NULL));
+  self->label
+    = quo_box_add (line, quo_paragraph_new (spec->label != NULL ? spec->label : self->title, NULL));
   /* An option declares its symbol at the start of its summary: "R: the number of …". */
   if (option != NULL && g_ascii_isupper (option->summary[0]) && option->summary[1] == ':')
     quo_box_add (line, quo_label_new ((char[]){ option->summary[0], '\0' }, "field-symbol"));
@@ -708,8 +659,8 @@ add_line (QuoFormField *self, const QuoEntrySpec *spec)
   else if (GTK_IS_SWITCH (self->editor))
     quo_box_add (line, self->editor);
   else
-    g_object_set (quo_box_add (line, self->editor), "width-request", EDITOR_WIDTH, "hexpand", FALSE,
-                  NULL);
+    g_object_set (quo_box_add (line, self->editor), "hexpand", FALSE, "width-request",
+                  spec->width > 0 ? spec->width : EDITOR_WIDTH, NULL);
 }
 
 static void
@@ -717,13 +668,13 @@ add_help (QuoFormField *self, const QuoEntrySpec *spec)
 {
   g_autofree char *words
     = quo_capitalise (spec->help != NULL && *spec->help != '\0' ? _ (spec->help) : "");
-  g_autofree char *range = range_text (spec->option);
+  g_autofree char *range = quo_option_range_text (spec->option);
   g_autofree char *help
     = range != NULL ? g_strdup_printf ("%s (%s)", words, range) : g_strdup (words);
 
   self->summary = g_strdup (spec->is_brief ? "" : help);
   if (spec->is_brief && *help != '\0')
-    gtk_widget_set_tooltip_text (GTK_WIDGET (self), help);
+    gtk_widget_set_tooltip_text (self->label, help);
   if (*self->summary == '\0' && self->explain == NULL)
     return;
   self->help = quo_paragraph_new (self->summary, "muted");

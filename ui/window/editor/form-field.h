@@ -5,6 +5,7 @@
  * judged at once, and each change is one step of the document's history. */
 
 #include "document/document.h"
+#include "window/editor/form-words.h"
 
 #include <gtk/gtk.h>
 
@@ -44,6 +45,7 @@ typedef struct
   const char          *label;   /* shown in the place of a long title, or NULL */
   gboolean             is_brief; /* has its help only as a tooltip, and no reset button */
   gboolean             is_wide; /* stands below its title, and shows few values side by side */
+  int                  width;   /* of the editor, px; 0: as usual */
 } QuoEntrySpec;
 
 GtkWidget  *quo_form_field_new   (QuoDocument        *document,
@@ -53,9 +55,6 @@ const char *quo_form_field_error (QuoFormField       *self);
 gboolean    quo_form_field_enter (QuoFormField       *self,
                                   const char         *text);
 
-/* "Election timeout", where a file says "election-timeout". */
-char      *quo_title_of       (const char        *id);
-char      *quo_capitalise     (const char        *words);
 GtkWidget *quo_form_entry_new (const char *const *choices);
 
 G_END_DECLS

@@ -179,6 +179,15 @@ add_part (QuoScenarioPanel *self, QuoScenarioPart part, const char *title, const
   return body;
 }
 
+/* @fact has a title, a value and a part. Regions have their own rows. */
+static gboolean
+is_listed (char **fact, const char *prefix)
+{
+  g_autofree char *regions = quo_words_of ("regions");
+
+  return g_str_has_prefix (fact[2], prefix) && !g_str_equal (fact[1], regions);
+}
+
 static char *
 sign_facts (QuoScenario *scenario, gconstpointer prefix)
 {
@@ -186,7 +195,7 @@ sign_facts (QuoScenario *scenario, gconstpointer prefix)
   GString *text = g_string_new (NULL);
 
   for (guint i = 0; facts[i] != NULL; i += 3)
-    if (g_str_has_prefix (facts[i + 2], prefix))
+    if (is_listed (&facts[i], prefix))
       g_string_append_printf (text, "%s %s\n", facts[i], facts[i + 1]);
   return g_string_free (text, FALSE);
 }
@@ -198,7 +207,7 @@ fill_facts (QuoFormSection *section, gconstpointer prefix)
   g_auto (GStrv) facts = quo_scenario_facts (quo_form_section_scenario (section));
 
   for (guint i = 0; facts[i] != NULL; i += 3)
-    if (g_str_has_prefix (facts[i + 2], prefix))
+    if (is_listed (&facts[i], prefix))
       {
         GtkWidget *row = quo_form_section_add (section, quo_sidebar_row_new (facts[i], facts[i + 1], NULL));
 

@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* The titles and ranges that a form shows for declared values. */
+
+#include "sim/declaration.h"
+
+G_BEGIN_DECLS
+
+char *quo_title_of (const char *id);
+char *quo_capitalise (const char *words);
+char *quo_option_range_text (const QuoOptionSpec *option);
+
+G_END_DECLS
