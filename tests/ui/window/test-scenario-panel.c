@@ -131,6 +131,10 @@ a_client_is_changed (Fixture *fixture, gconstpointer data)
   open_quorums (fixture);
   click_button (fixture, "bob");
   type_value (fixture, "/clients/1/at", "B", "Return");
+  /* The wheel changes no value. */
+  g_object_set (find_widget (find_form_field (fixture->window, "/clients/1/at"), GTK_TYPE_COMBO_BOX), "active", 1, NULL);
+  hands_hover (find_widget (find_form_field (fixture->window, "/clients/1/at"), GTK_TYPE_TEXT));
+  hands_send (fixture->window, "click 5");
   type_value (fixture, "/clients/1/workload/rate", "8/s", "Return");
   assert_value (fixture, "/clients/1/at", "B");
   assert_value (fixture, "/clients/1/workload/rate", "8/s");

@@ -21,8 +21,9 @@
 #define OPTIONS_MAX   4
 #define OPTIONS_SHOWN 3
 
-/* The titles of protocols are longer than most values, px. */
+/* The titles of protocols and the choices of options are longer than most values, px. */
 #define PROTOCOL_WIDTH 184
+#define OPTION_WIDTH   156
 
 static const QuoDeclaration *
 declaration_of (QuoFormSection *self)
@@ -108,6 +109,7 @@ add_option (QuoFormSection *self, const QuoOptionSpec *option, gboolean is_brief
                                       .initial = option->initial != NULL ? option->initial : "",
                                       .explain = explain_option,
                                       .is_brief = is_brief,
+                                      .width = OPTION_WIDTH,
                                     });
 }
 

@@ -517,6 +517,22 @@ make_choice (QuoFormField *self,
   return self->editor;
 }
 
+/* A combo box would change its value while the form scrolls past the pointer. */
+static void
+ignore_wheel (GtkWidget *widget)
+{
+  g_autoptr (GListModel) controllers = gtk_widget_observe_controllers (widget);
+
+  for (guint i = 0; i < g_list_model_get_n_items (controllers); i++)
+    {
+      g_autoptr (GObject) controller = g_list_model_get_item (controllers, i);
+
+      if (GTK_IS_EVENT_CONTROLLER_SCROLL (controller))
+        gtk_event_controller_set_propagation_phase (GTK_EVENT_CONTROLLER (controller),
+                                                    GTK_PHASE_NONE);
+    }
+}
+
 /* Returns an entry, or with @choices a combo box that has one. */
 GtkWidget *
 quo_form_entry_new (const char *const *choices)
@@ -526,6 +542,7 @@ quo_form_entry_new (const char *const *choices)
 
   for (guint i = 0; choices != NULL && choices[i] != NULL; i++)
     gtk_combo_box_text_append_text (GTK_COMBO_BOX_TEXT (self), choices[i]);
+  ignore_wheel (self);
   return self;
 }
 

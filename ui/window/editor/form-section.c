@@ -498,11 +498,21 @@ quo_form_choices (QuoScenario *scenario, const char *key)
 static char **
 choices_at (QuoScenario *scenario, const QuoKey *key)
 {
-  static const char *const of_clients[] = { "at", "read-from", "write-to", NULL };
+  gboolean is_route = g_str_equal (key->name, "read-from") || g_str_equal (key->name, "write-to");
 
   if (key->form->kind == QUO_FORM_TIME)
     return NULL;
-  return quo_form_choices (scenario, g_strv_contains (of_clients, key->name) ? "node" : key->name);
+  if (!is_route && !g_str_equal (key->name, "at"))
+    return quo_form_choices (scenario, key->name);
+
+  g_auto (GStrv) all = quo_form_choices (scenario, "node");
+  g_autoptr (GStrvBuilder) choices = g_strv_builder_new ();
+
+  /* A client sends to no other client, and only its routes may name a role. */
+  for (guint i = 0; all[i] != NULL; i++)
+    if (all[i][0] == '@' ? is_route : i < quo_scenario_n_nodes (scenario))
+      g_strv_builder_add (choices, all[i]);
+  return g_strv_builder_end (choices);
 }
 
 /* Returns the path of the "reorder" key beside "fifo", which says the opposite. */
