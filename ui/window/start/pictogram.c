@@ -12,6 +12,7 @@
 /* The same for a starter, whose pictogram shrinks with its card. */
 #define STARTER_WIDTH  240
 #define STARTER_HEIGHT 136
+#define STARTER_ROOM   116 /* the height that it has on a card */
 
 /* These have enough contrast on both light and dark backgrounds. */
 #define BLUE   0x1a7ab8ffU
@@ -322,9 +323,9 @@ draw_outline (cairo_t *cr, const Shape *shape)
 static void
 draw (GtkDrawingArea *area, cairo_t *cr, int width, int height, gpointer user_data)
 {
-  double full_height = gtk_drawing_area_get_content_height (area);
+  double full_height = gtk_drawing_area_get_content_height (area) == SIZE ? SIZE : STARTER_HEIGHT;
   double full_width = full_height == SIZE ? SIZE : STARTER_WIDTH;
-  double scale = fmin (1, width / full_width);
+  double scale = fmin (1, fmin (width / full_width, height / full_height));
 
   cairo_push_group (cr);
   cairo_translate (cr, (width - scale * full_width) / 2, (height - scale * full_height) / 2);
@@ -385,5 +386,5 @@ GtkWidget *
 quo_pictogram_new_for_starter (guint nth)
 {
   g_return_val_if_fail (nth < G_N_ELEMENTS (starters), NULL);
-  return make_area (starters[nth], STARTER_HEIGHT);
+  return make_area (starters[nth], STARTER_ROOM);
 }
