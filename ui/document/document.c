@@ -515,6 +515,9 @@ quo_document_class_init (QuoDocumentClass *klass)
                 NULL, G_TYPE_NONE, 0);
   g_signal_new ("preview", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
                 G_TYPE_NONE, 0);
+  /* With whether a player has begun to move the time, or has paused. */
+  g_signal_new ("playback", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
+                G_TYPE_NONE, 1, G_TYPE_BOOLEAN);
   /* Says why the latest edit has no effect. The text is NULL once that no longer applies. */
   g_signal_new ("no-effect", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
                 G_TYPE_NONE, 1, G_TYPE_STRING);

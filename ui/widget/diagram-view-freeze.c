@@ -89,7 +89,10 @@ static void
 keep_layout (QuoDiagramView *self)
 {
   g_clear_pointer (&self->steady.map, quo_lane_map_free);
-  if (self->frozen != NULL && self->frozen->layout != NULL && self->thaw.anchor >= 0)
+  g_clear_pointer (&self->steadied, quo_scenario_unref);
+  if (self->frozen == NULL || self->frozen->layout == NULL || self->thaw.anchor < 0)
+    return;
+  self->steadied = quo_scenario_ref (quo_document_scenario (self->document));
     self->steady = (QuoSteadyLayout){ quo_lane_map_transform (self->frozen, 1, 0, 0),
                                       self->thaw.anchor, self->view.width, self->view.zoom };
 }

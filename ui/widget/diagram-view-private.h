@@ -67,6 +67,7 @@ struct _QuoDiagramView
   gpointer seating;      /* of the graph's cards when the preview began, or NULL */
   QuoThaw thaw;
   QuoSteadyLayout steady; /* of the latest drag; owns its map */
+  QuoScenario *steadied;  /* the result of that drag, or NULL */
   QuoUnfolding *unfolding;
   GskRenderNode *backdrop; /* the latest picture, shown while a preview is laid out */
   gboolean is_gesturing; /* the button went down on a handle */

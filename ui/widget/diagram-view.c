@@ -244,7 +244,8 @@ make_diagram (QuoDiagramView *self)
   self->dragged = 0;
   if (run == NULL || self->thaw.tick != 0)
     quo_diagram_view_unfreeze (self);
-  if (self->frozen == NULL)
+  if (run == NULL || !quo_diagram_class_tells_story (self->klass)
+      || self->steadied != quo_document_scenario (self->document))
     g_clear_pointer (&self->steady.map, quo_lane_map_free);
   quo_diagram_view_lay_out (self, TRUE);
 }
@@ -298,6 +299,13 @@ on_time (QuoDiagramView *self)
   quo_diagram_view_invalidate (self);
   follow (self);
   quo_diagram_view_tell (self);
+}
+
+static void
+on_playback (QuoDiagramView *self, gboolean is_playing)
+{
+  self->is_playing = is_playing;
+  gtk_widget_queue_draw (GTK_WIDGET (self));
 }
 
 static void
@@ -549,6 +557,7 @@ quo_diagram_view_dispose (GObject *object)
   g_clear_pointer (&self->diagram, quo_diagram_free);
   g_clear_pointer (&self->scene, quo_scene_unref);
   g_clear_pointer (&self->told, g_free);
+  g_clear_pointer (&self->steadied, quo_scenario_unref);
   g_clear_pointer (&self->steady.map, quo_lane_map_free);
   g_clear_pointer (&self->metrics, quo_metrics_unref);
   g_clear_pointer (&self->mosaic, quo_mosaic_free);
@@ -706,6 +715,8 @@ quo_diagram_view_set_document (QuoDiagramView *self, QuoDocument *document)
                             G_CALLBACK (on_verdicts), self);
   g_signal_connect_swapped (document, "answer-deepened", G_CALLBACK (on_answer_deepened), self);
   g_signal_connect_swapped (document, "notify::find", G_CALLBACK (on_find), self);
+  g_signal_connect_swapped (document, "playback", G_CALLBACK (on_playback), self);
+  self->is_playing = FALSE;
   quo_diagram_view_watch_effects (self);
   self->view.model = quo_document_model (document);
   make_diagram (self);

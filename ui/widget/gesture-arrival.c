@@ -15,7 +15,7 @@
 /* Among more arrows, a ring shows only under the pointer. */
 #define RINGED_ARROWS_MAX 20
 /* A ring rests this far beyond the tip of its arrow, px. */
-#define RING_OFFSET 2.5F
+#define RING_OFFSET 1.0F
 
 static gboolean
 get_flight (const QuoGesture *self, guint64 thing, QuoFlight *ret_flight)

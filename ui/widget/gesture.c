@@ -155,13 +155,6 @@ quo_gesture_shows_resting (QuoDiagramView *view)
          && !quo_view_is_stepping (&view->view);
 }
 
-void
-quo_diagram_view_set_playing (QuoDiagramView *self, gboolean is_playing)
-{
-  self->is_playing = is_playing;
-  gtk_widget_queue_draw (GTK_WIDGET (self));
-}
-
 /* An exercise that is solved by dragging offers only the gestures that it asks for. */
 static gboolean
 is_allowed (QuoDiagramView *view, const QuoGestureClass *klass)

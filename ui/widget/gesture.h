@@ -80,7 +80,6 @@ void quo_gesture_apply (QuoDiagramView *view, QuoScenario *edited, const char *n
 void quo_gesture_refuse (QuoDiagramView *view, const char *reason);
 gboolean quo_gesture_can_edit (QuoDiagramView *view);
 gboolean quo_gesture_shows_resting (QuoDiagramView *view);
-void quo_diagram_view_set_playing (QuoDiagramView *self, gboolean is_playing);
 void quo_gesture_fail (QuoGesture *self, const char *reason);
 void
 quo_diagram_view_ask_on_lane (QuoDiagramView *self, GtkPopover *popover, guint lane, QuoTime time);

@@ -4,7 +4,6 @@
 
 #include "widget/touch-up.h"
 
-#include "diagram/figure/live.h"
 #include "run/event-selector.h"
 #include "widget/diagram-view-private.h"
 #include "widget/parts.h"
@@ -181,9 +180,6 @@ update (QuoTouchUpTools *self)
   const QuoTouchUps *all = has_any ? quo_touch_up_list (self->view) : NULL;
 
   gtk_widget_set_visible (GTK_WIDGET (self), is_offered);
-  gtk_label_set_text (self->hint, quo_figure_is_live (&self->view->view)
-                                    ? _ ("Drag an arrowhead, click a lane, or right-click a mark")
-                                    : _ ("Right-click a mark, or double-click a title or note"));
   if (self->hidden == NULL && !has_any)
     return;
   if (self->hidden == NULL)
@@ -204,7 +200,7 @@ quo_touch_up_tools_class_init (QuoTouchUpToolsClass *klass)
 static void
 quo_touch_up_tools_init (QuoTouchUpTools *self)
 {
-  self->hint = GTK_LABEL (quo_box_add (GTK_WIDGET (self), quo_label_new ("", "muted")));
+  self->hint = GTK_LABEL (quo_box_add (GTK_WIDGET (self), quo_label_new (_ ("Drag an arrowhead, click a lane, or right-click a mark"), "muted")));
   gtk_widget_add_css_class (GTK_WIDGET (self), "pane-tools");
   gtk_label_set_ellipsize (self->hint, PANGO_ELLIPSIZE_END);
 }

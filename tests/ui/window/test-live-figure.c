@@ -172,22 +172,6 @@ playback_keeps_the_layout_and_follows (Fixture *fixture, gconstpointer data)
   g_assert_cmpfloat (playhead_x (view), <, shown->width);
 }
 
-static void
-results_has_a_still_figure (Fixture *fixture, gconstpointer data)
-{
-  starter_open_text (fixture, "replica", replica);
-  go_to_page (fixture, "results");
-
-  QuoPane *pane = quo_run_page_active_pane (quo_window_page (fixture->window));
-
-  quo_pane_set_view (pane, "figure");
-  hands_rest (pane);
-  quo_document_set_time (fixture->document, 126 * MS);
-  g_assert_true (has_text (quo_pane_diagram_view (pane), "read x → 1"));
-  g_assert_true (shows (pane, "Right-click a mark"));
-  g_assert_false (shows (pane, "Drag an arrowhead"));
-}
-
 static gboolean
 is_above (QuoDiagramView *view, const char *one, const char *other)
 {
@@ -536,6 +520,7 @@ static void
 a_low_window_has_one_line_cards_and_distant_lanes (Fixture *fixture, gconstpointer data)
 {
   starter_open (fixture, "quorum-store");
+  show_figure (fixture);
   resize_window (fixture, 1024, 600);
 
   QuoDiagramView *view = show_figure (fixture), *graph = starter_view (fixture, "network");
@@ -556,7 +541,6 @@ main (int argc, char **argv)
   static const Claim claims[] = {
     { "arrows-grow-and-the-future-has-no-text", arrows_grow_and_the_future_has_no_text },
     { "playback-keeps-the-layout-and-follows", playback_keeps_the_layout_and_follows },
-    { "results-has-a-still-figure", results_has_a_still_figure },
     { "handles-show-only-at-rest", handles_show_only_at_rest },
     { "a-released-mark-stays-under-the-pointer", a_released_mark_stays_under_the_pointer },
     { "a-break-and-the-count-unfold", a_break_and_the_count_unfold },

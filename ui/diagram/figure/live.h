@@ -11,13 +11,10 @@
 
 G_BEGIN_DECLS
 
-/* In QuoView.hidden, for a pane without playback controls. Its figure is a still picture. */
-#define QUO_HIDDEN_PLAYBACK (1U << 28)
-
 static inline gboolean
 quo_figure_is_live (const QuoView *view)
 {
-  return view->has_buttons && !view->is_picture && (view->hidden & QUO_HIDDEN_PLAYBACK) == 0;
+  return view->has_buttons && !view->is_picture;
 }
 
 static inline gboolean

@@ -135,7 +135,7 @@ card_width (const QuoDeck *self, guint level, gboolean is_whole)
     = fmax (fmax (needs->head, needs->label + 0.7 + needs->content), is_whole ? needs->whole : 0);
 
   if (self->seated.is_flat)
-    inner = needs->head + (needs->content > 0 ? needs->label + 1.6 + needs->content : 0);
+    inner = needs->head + (needs->content > 0 ? fmax (needs->label + 0.7 + needs->content, is_whole ? needs->whole_row : 0) + 0.9 : 0);
   return fmax (inner + 1.9, level > 0 || self->surveyed.is_topology ? 6 : 10.5);
 }
 

@@ -7,7 +7,6 @@
 #include "scenario/lesson.h"
 #include "scenario/program.h"
 #include "sim/meaning.h"
-#include "widget/gesture.h"
 #include "widget/parts.h"
 #include "window/play/exercise-bar.h"
 #include "window/play/playground-bar.h"
@@ -68,21 +67,12 @@ restore_speed (QuoRunPage *self)
   quo_player_set_tempo (self->player, quo_settings_get_double (self->settings, "tempo"));
 }
 
-static void
-show_playing (QuoRunPage *self)
-{
-  for (guint i = 0; i < 2; i++)
-    quo_diagram_view_set_playing (quo_pane_diagram_view (quo_run_page_pane (self, i)),
-                                  quo_player_is_playing (self->player));
-}
-
 /* To be called once the page has its player. */
 void
 quo_run_page_init_speed (QuoRunPage *self)
 {
   restore_speed (self);
   g_signal_connect_swapped (self->player, "notify::speed", G_CALLBACK (store_speed), self);
-  g_signal_connect_swapped (self->player, "notify::playing", G_CALLBACK (show_playing), self);
 }
 
 static const char *
