@@ -33,96 +33,49 @@ make_layout (QuoScrubber *self, const char *text, gboolean is_bold, int room, do
   return layout;
 }
 
-static PangoLayout *
-marker_layout (QuoScrubber *self, const Marker *marker, double *ret_width)
+static Marker
+make_marker (QuoScrubber *self, guint nth)
 {
-  g_autofree char *count = g_strdup_printf ("%u", marker->n);
+  const QuoTimeMark *mark = self->actions->pdata[nth];
 
-  return make_layout (self, marker->n > 1 ? count : action_of (self, marker)->label, TRUE,
-                      LABEL_WIDTH, ret_width);
+  return (Marker){ nth, 1, round (quo_scrubber_x_at (self, mark->time) - TICK_ROOM / 2), TICK_ROOM };
 }
 
-static void
-place_marker (QuoScrubber *self, Marker *marker)
-{
-  const QuoTimeMark *last = self->actions->pdata[marker->first + marker->n - 1];
-  double middle = quo_scrubber_x_at (self, action_of (self, marker)->time / 2 + last->time / 2);
-  double width = ICON - 4;
-
-  if (!marker->is_icon || marker->n > 1)
-    g_object_unref (marker_layout (self, marker, &width));
-  marker->width = MAX (width, ICON - 4) + 2 * PADDING;
-  marker->x = round (CLAMP (middle - marker->width / 2, 0,
-                            MAX (gtk_widget_get_width (GTK_WIDGET (self)) - marker->width, 0)));
-}
-
-/* An action on a message often has the time of the operation that sends it. Returns whether the two
- * markers fit side by side, each still at its time. */
+/* An action on a message often has the time of the operation that sends it, so the two may stand
+ * side by side. */
 static gboolean
-slide_apart (QuoScrubber *self, Marker *before, Marker *marker)
+has_room (QuoScrubber *self, const Marker *before, const Marker *marker)
 {
-  double least
-    = fmax (quo_scrubber_x_at (self, action_of (self, before)->time) - before->width - GAP / 2,
-            self->markers->len > 1 ? before[-1].x + before[-1].width + GAP : 0);
-  double left = fmax (marker->x - GAP - before->width, least), right = left + before->width + GAP;
+  gboolean may_slide = action_of (self, before)->has_message || action_of (self, marker)->has_message;
 
-  if ((!action_of (self, before)->has_message && !action_of (self, marker)->has_message)
-      || right > quo_scrubber_x_at (self, action_of (self, marker)->time) + GAP
-      || right + marker->width > gtk_widget_get_width (GTK_WIDGET (self)))
-    return FALSE;
-  before->x = round (left);
-  marker->x = round (right);
-  return TRUE;
+  return marker->x >= before->x + (may_slide ? 0 : before->width);
 }
 
-/* Markers that would overlap become icons, and icons that would overlap merge into a count. */
+/* Markers without room merge. The marker that is dragged is above the others. */
 static void
 place_markers (QuoScrubber *self)
 {
-  gboolean is_narrow = gtk_widget_get_width (GTK_WIDGET (self)) < NARROW;
+  guint held = 0;
 
   g_array_set_size (self->markers, 0);
   for (guint i = 0; i < self->actions->len; i++)
     {
-      Marker marker = { .first = i, .n = 1, .is_icon = is_narrow };
+      Marker marker = make_marker (self, i);
+      Marker *before = self->markers->len > 0 ? &g_array_index (self->markers, Marker, self->markers->len - 1) : NULL;
 
-      /* The marker that is dragged is placed last, above the others. */
-      if (self->actions->pdata[i] == self->held
-          || !is_in_range (self, action_of (self, &marker)->time))
+      if (self->actions->pdata[i] == self->held || !is_in_range (self, action_of (self, &marker)->time))
         continue;
-      place_marker (self, &marker);
-      while (self->markers->len > 0)
+      if (before != NULL && !has_room (self, before, &marker))
         {
-          Marker *before = &g_array_index (self->markers, Marker, self->markers->len - 1);
-
-          if (before->x + before->width + GAP <= marker.x || slide_apart (self, before, &marker))
-            break;
-          if (!marker.is_icon && (before->is_icon || marker.width >= before->width))
-            marker.is_icon = TRUE;
-          else if (!before->is_icon)
-            {
-              double left = before->x;
-
-              before->is_icon = TRUE;
-              place_marker (self, before);
-              before->x = fmax (before->x, left);
-            }
-          else
-            {
-              marker = (Marker){ before->first, i + 1 - before->first, .is_icon = TRUE };
-              g_array_set_size (self->markers, self->markers->len - 1);
-            }
-          place_marker (self, &marker);
+          before->n = i + 1 - before->first;
+          continue;
         }
+      if (before != NULL)
+        marker.x = fmax (marker.x, before->x + before->width);
       g_array_append_val (self->markers, marker);
     }
-
-  Marker held = { .n = 1, .is_icon = is_narrow };
-
-  if (self->held == NULL || !g_ptr_array_find (self->actions, self->held, &held.first))
-    return;
-  place_marker (self, &held);
-  g_array_append_val (self->markers, held);
+  if (self->held != NULL && g_ptr_array_find (self->actions, self->held, &held))
+    g_array_append_vals (self->markers, (Marker[]){ make_marker (self, held) }, 1);
 }
 
 static void
@@ -162,33 +115,14 @@ paper (QuoScrubber *self)
   return (GdkRGBA){ color.red, color.green, color.blue, 1 };
 }
 
-static void
-draw_icon (QuoScrubber *self, GtkSnapshot *snapshot, const Marker *marker, GdkRGBA color)
-{
-  GtkWidget *widget = GTK_WIDGET (self);
-  g_autoptr (GtkIconPaintable) icon
-    = gtk_icon_theme_lookup_icon (gtk_icon_theme_get_for_display (gtk_widget_get_display (widget)),
-                                  action_of (self, marker)->icon, NULL, (int) ICON,
-                                  gtk_widget_get_scale_factor (widget), GTK_TEXT_DIR_LTR, 0);
-
-  gtk_snapshot_save (snapshot);
-  gtk_snapshot_translate (snapshot,
-                          &GRAPHENE_POINT_INIT ((float) (marker->x + (marker->width - ICON) / 2),
-                                                (float) (2 + (marker_height () - ICON) / 2)));
-  gtk_symbolic_paintable_snapshot_symbolic (GTK_SYMBOLIC_PAINTABLE (icon), snapshot, ICON, ICON,
-                                            (GdkRGBA[]){ color, color, color, color }, 4);
-  gtk_snapshot_restore (snapshot);
-}
-
+/* A tick has the colour of its client, and is wider if it stands for several actions. */
 static void
 draw_marker (QuoScrubber *self, GtkSnapshot *snapshot, const Marker *marker)
 {
   const QuoTimeMark *mark = action_of (self, marker);
-  GdkRGBA color = quo_theme_rgba (self->theme, QUO_STYLE_TEXT, 0);
-  double height = marker_height (), width = 0;
+  GdkRGBA color = ink (self, mark->lacks_message ? QUO_STYLE_WARN : QUO_STYLE_TEXT, 1);
   int selected = quo_document_selected_action (self->document);
-  gboolean is_selected = FALSE;
-  int text_height = 0;
+  double width = marker->n > 1 ? 8 : 4;
 
   if (marker->n == 1 && mark->tint != 0)
     {
@@ -199,34 +133,9 @@ draw_marker (QuoScrubber *self, GtkSnapshot *snapshot, const Marker *marker)
     }
   color.alpha *= marker->n == 1 && mark->is_off ? 0.45F : 1;
   for (guint i = marker->first; i < marker->first + marker->n; i++)
-    {
-      const QuoTimeMark *each = self->actions->pdata[i];
-
-      is_selected |= each->action == selected;
-      fill (snapshot, ink (self, QUO_STYLE_TEXT_MUTED, 1),
-            round (quo_scrubber_x_at (self, each->time)) - 1, height, 1.5, track_y (self) - height,
-            0);
-    }
-  fill (snapshot, paper (self), marker->x, 2, marker->width, height, 6);
-
-  GdkRGBA edge = is_selected ? ink (self, QUO_STYLE_ACCENT, 1) : color;
-
-  edge.alpha *= is_selected ? 1 : 0.7F;
-  quo_snapshot_outline (snapshot,
-                        &GRAPHENE_RECT_INIT ((float) marker->x, 2, (float) marker->width,
-                                             (float) height),
-                        6, is_selected ? 2.0F : 1.0F, &edge);
-  if (marker->is_icon && marker->n == 1)
-    {
-      draw_icon (self, snapshot, marker, color);
-      return;
-    }
-
-  g_autoptr (PangoLayout) layout = marker_layout (self, marker, &width);
-
-  pango_layout_get_pixel_size (layout, NULL, &text_height);
-  quo_snapshot_text (snapshot, layout, marker->x + (marker->width - width) / 2,
-                     2 + (height - text_height) / 2, &color);
+    if (((const QuoTimeMark *) self->actions->pdata[i])->action == selected)
+      fill (snapshot, ink (self, QUO_STYLE_SELECTION, 0.45F), marker->x - 1, 0, marker->width + 2, TICK_HEIGHT + 4, 3);
+  fill (snapshot, color, marker->x + (marker->width - width) / 2, 2, width, TICK_HEIGHT, 1.5);
 }
 
 /* Writes @text below @time, unless a text in @taken, an array of ranges, is in the way. */
@@ -252,7 +161,7 @@ draw_below (QuoScrubber *self,
       }
 
   g_autoptr (PangoLayout) layout
-    = make_layout (self, text, style == QUO_STYLE_BAD, 2 * LABEL_WIDTH, &width);
+    = make_layout (self, text, style == QUO_STYLE_BAD, LABEL_WIDTH, &width);
 
   /* The cross of a violation and the diamond of a change stand at their times. */
   if (ends_at_time)
@@ -263,7 +172,7 @@ draw_below (QuoScrubber *self,
     if (x + width > g_array_index (taken, double, i) && x < g_array_index (taken, double, i + 1))
       return;
   g_array_append_vals (taken, ((double[]){ x - 10, x + width + 10 }), 2);
-  quo_snapshot_text (snapshot, layout, x, track_y (self) + KNOB_RADIUS + 3, &color);
+  quo_snapshot_text (snapshot, layout, x, track_y (self) + KNOB_RADIUS + 1, &color);
 }
 
 /* The verdict's violation is named first, then each other finding once; ticks fill the rest. */

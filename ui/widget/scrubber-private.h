@@ -10,11 +10,9 @@
 /* All in px. */
 #define MARGIN      14.0
 #define KNOB_RADIUS 8.0
-#define ICON        16.0
-#define PADDING     7.0
-#define GAP         3.0
-#define LABEL_WIDTH 150
-#define NARROW      380 /* below this width the markers are icons */
+#define TICK_ROOM   10.0 /* the width of a marker's target */
+#define TICK_HEIGHT 11.0
+#define LABEL_WIDTH 300
 #define SNAP        6.0
 
 /* Stands for @n neighbours in the array of actions. */
@@ -24,7 +22,6 @@ typedef struct
   guint n;
   double x;
   double width;
-  gboolean is_icon;
 } Marker;
 
 struct _QuoScrubber
@@ -97,15 +94,9 @@ get_span (QuoScrubber *self)
 }
 
 static inline double
-marker_height (void)
-{
-  return round (24 * quo_text_scale ());
-}
-
-static inline double
 track_y (QuoScrubber *self)
 {
-  return self->player != NULL ? KNOB_RADIUS + 2 : marker_height () + 16;
+  return self->player != NULL ? KNOB_RADIUS + 2 : TICK_HEIGHT + KNOB_RADIUS + 2;
 }
 
 static inline QuoTimeMark *

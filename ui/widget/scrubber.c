@@ -89,7 +89,7 @@ quo_scrubber_measure (GtkWidget *widget,
                       int *natural_baseline)
 {
   QuoScrubber *self = QUO_SCRUBBER (widget);
-  double below = self->player != NULL ? 2 : 21 * quo_text_scale ();
+  double below = self->player != NULL ? 2 : 17 * quo_text_scale ();
 
   *minimum = *natural = orientation == GTK_ORIENTATION_HORIZONTAL
                           ? 160
@@ -112,7 +112,7 @@ quo_scrubber_css_changed (GtkWidget *widget, GtkCssStyleChange *change)
 static const Marker *
 marker_at (QuoScrubber *self, double x, double y)
 {
-  for (guint i = 0; i < self->markers->len && y <= marker_height () + 4; i++)
+  for (guint i = 0; i < self->markers->len && y <= TICK_HEIGHT + 4; i++)
     {
       const Marker *marker = &g_array_index (self->markers, Marker, i);
 
@@ -145,7 +145,7 @@ describe (QuoScrubber *self, const QuoTimeMark *mark)
 {
   g_autofree char *time = quo_clock_text_in (self->document, mark->time);
   g_autofree char *text
-    = mark->action >= 0
+    = mark->action >= 0 && !mark->lacks_message
         ? quo_scenario_action_text (quo_document_scenario (self->document), (guint) mark->action)
         : g_strdup (mark->label);
 

@@ -49,7 +49,7 @@ compare_marks (gconstpointer a, gconstpointer b)
 static QuoTimeMark *
 add_mark (Marks *self, QuoTime time, QuoTone tone, int rank, const char *label)
 {
-  QuoTimeMark mark = { time, tone, rank, g_strdup (label), -1, FALSE, NULL, NULL, 0, FALSE };
+  QuoTimeMark mark = { time, tone, rank, g_strdup (label), .action = -1 };
 
   g_array_append_val (self->marks, mark);
   return &g_array_index (self->marks, QuoTimeMark, self->marks->len - 1);
@@ -88,30 +88,6 @@ short_text (const char *what, JsonObject *action)
                       NULL);
 }
 
-static const char *
-icon_of (const char *what)
-{
-  static const char *const icons[][2] = {
-    { " crash lose-disk ", "system-shutdown-symbolic" },
-    { " restart ", "view-refresh-symbolic" },
-    { " pause hold ", "media-playback-pause-symbolic" },
-    { " resume deliver ", "media-playback-start-symbolic" },
-    { " partition isolate cut ", "edit-cut-symbolic" },
-    { " heal restore ", "object-select-symbolic" },
-    { " drop loss ", "window-close-symbolic" },
-    { " delay skew fire ", "document-open-recent-symbolic" },
-    { " duplicate ", "edit-copy-symbolic" },
-    { " read ", "edit-find-symbolic" },
-  };
-  g_autofree char *word = g_strconcat (" ", what, " ", NULL);
-
-  for (guint i = 0; i < G_N_ELEMENTS (icons); i++)
-    if (strstr (icons[i][0], word) != NULL)
-      return icons[i][1];
-  return quo_tone_of_action (what) == QUO_TONE_INFO ? "document-edit-symbolic"
-                                                    : "emblem-system-symbolic";
-}
-
 /* Marks the actions whose message is not in @run. */
 static void
 mark_misses (Marks *self, QuoRun *run)
@@ -125,7 +101,7 @@ mark_misses (Marks *self, QuoRun *run)
           g_free (mark->label);
           /* Translators: an action, such as “delay”, whose message is never sent. */
           mark->label = g_strdup_printf (_ ("%s: no message"), quo_scenario_action_id (quo_run_scenario (run), miss->index));
-          mark->icon = "dialog-warning-symbolic";
+          mark->lacks_message = TRUE;
         }
 }
 
@@ -159,7 +135,6 @@ collect_actions (Marks *self)
       mark->action = (int) i;
       mark->is_off = is_off;
       mark->has_message = json_object_has_member (action, "message");
-      mark->icon = icon_of (quo_scenario_action_id (scenario, i));
       if (writers != NULL && client >= (int) quo_scenario_n_nodes (scenario))
         mark->tint = quo_writers_client_tint (writers, client - quo_scenario_n_nodes (scenario));
     }

@@ -17,10 +17,10 @@ typedef struct
   int     action; /* of the script, or -1 */
   gboolean is_off;
   const char *brief; /* a shorter label, or NULL */
-  const char *icon;  /* of an action */
   guint tint;        /* of an action's client, or 0 */
   gboolean is_repeat; /* another mark shows the same label */
   gboolean has_message; /* the action applies to a message */
+  gboolean lacks_message; /* that message is never sent */
   gboolean ends_at_time; /* its label stands before it, and leaves room for what follows */
 } QuoTimeMark;
 

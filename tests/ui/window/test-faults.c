@@ -13,7 +13,7 @@
 #define MS QUO_MILLISECOND
 /* The height of the markers and of the track on the timeline, px. */
 #define MARKER_Y 14
-#define TRACK_Y  40
+#define TRACK_Y  21
 
 static QuoScenario *
 scenario_of (Fixture *fixture)

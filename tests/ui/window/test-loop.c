@@ -183,7 +183,7 @@ a_held_message_waits_until_it_is_released (Fixture *fixture, gconstpointer data)
   hands_click (hands_find (view, "Hold"));
   g_assert_cmpint (arrival (fixture, 1, &head), ==, -1);
 
-  hands_click_at (line, GDK_BUTTON_PRIMARY, quo_scrubber_x_at (line, 700 * MS), 40);
+  hands_click_at (line, GDK_BUTTON_PRIMARY, quo_scrubber_x_at (line, 700 * MS), 21);
   hands_click_at (view, GDK_BUTTON_SECONDARY, head.x - 2, head.y);
   hands_click (hands_find (view, "Release Now"));
   g_assert_cmpfloat_with_epsilon (arrival (fixture, 1, &head), 700 * MS, 3 * MS);

@@ -2,6 +2,7 @@
 
 /* An author touches up the figure with a real pointer and keyboard. */
 
+#include "widget/touch-up.h"
 #include "document/investigation.h"
 #include "document/kept-runs.h"
 #include "document/script.h"
@@ -219,9 +220,14 @@ the_keyboard_suffices (Fixture *fixture, gconstpointer data)
   type_words (fixture, "M i n e Return");
 
   QuoPoint at = find_drawn ("Mine");
+  QuoBox chosen = { 0 };
 
-  for (guint i = 0; i < 20 && find_drawn ("Mine").x == at.x; i++)
-    hands_press (fixture->window, "Down ctrl+Right");
+  for (guint i = 0; i < 20 && !quo_boxes_overlap (&chosen, &(QuoBox){ at.x, at.y, 1, 1 }); i++)
+    {
+      hands_press (fixture->window, "Down");
+      g_assert_true (quo_touch_up_locate (figure, &chosen));
+    }
+  hands_press (fixture->window, "ctrl+Right");
   g_assert_cmpfloat_with_epsilon (find_drawn ("Mine").x, at.x + 12, 2);
 }
 
