@@ -165,6 +165,13 @@ def a_refusal_is_served_but_a_timeout_is_not(protocol):
              (1, n_served))
 
 
+def differing_replicas_are_good_only_beside_right_data():
+    for name, grade in ('short-log-leader', 'impaired'), ('quorum-masks', 'good'):
+        recovery = run(load(name))['answer']['recovery']
+        assert any(work['harmless'] for work in recovery['work']), recovery
+        same((recovery['state'], recovery['grade']), ('settled', grade))
+
+
 def the_grade_follows_from_the_facts():
     def holds(case):
         report = run(case.scenario)
@@ -195,5 +202,6 @@ sys.exit(tap.run('/app/grades', [
     an_update_is_lost_exactly_if_the_sum_is_wrong,
     *((a_refusal_is_served_but_a_timeout_is_not, protocol)
       for protocol in ('two-phase-commit', 'three-phase-commit', 'paxos-commit', 'saga')),
+    differing_replicas_are_good_only_beside_right_data,
     the_grade_follows_from_the_facts,
 ]))

@@ -198,3 +198,11 @@ quo_document_shows_future (QuoDocument *self)
 {
   return self->shows_future;
 }
+
+/* Draws later events in full until the time changes. */
+void
+quo_document_show_future (QuoDocument *self)
+{
+  self->shows_future = TRUE;
+  quo_document_notify (self, QUO_DOCUMENT_TIME);
+}

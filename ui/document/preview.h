@@ -24,5 +24,6 @@ gboolean quo_document_is_previewing (QuoDocument *self);
 QuoRun *quo_document_original_run (QuoDocument *self);
 gboolean quo_document_preview_causes_finding (QuoDocument *self);
 gboolean quo_document_shows_future (QuoDocument *self);
+void quo_document_show_future (QuoDocument *self);
 
 G_END_DECLS

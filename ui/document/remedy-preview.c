@@ -2,6 +2,7 @@
 
 #include "document/remedy-preview.h"
 
+#include "document/preview.h"
 #include "scenario/settings.h"
 
 #define SHARED "quo-remedy-preview"
@@ -28,9 +29,12 @@ emit_changed (QuoRemedyPreview *self)
 static void
 follow_time (QuoRemedyPreview *self)
 {
-  if (self->remedied != NULL)
-    quo_document_set_time (self->remedied, MIN (quo_document_time (self->document),
+  if (self->remedied == NULL)
+    return;
+  quo_document_set_time (self->remedied, MIN (quo_document_time (self->document),
                                                 quo_document_end (self->remedied)));
+  if (quo_document_shows_future (self->document))
+    quo_document_show_future (self->remedied);
 }
 
 static void

@@ -271,10 +271,42 @@ popover_shows (Fixture *fixture, const char *label, const char *text, GtkWidget 
   return is_shown;
 }
 
+/* Unfolds the first section or fact below @root whose heading contains @title. */
+static inline gboolean
+unfold_heading (gpointer root, const char *title)
+{
+  if (GTK_IS_TOGGLE_BUTTON (root) && shows (root, title))
+    {
+      gtk_toggle_button_set_active (root, TRUE);
+      return TRUE;
+    }
+  for (GtkWidget *child = gtk_widget_get_first_child (root); child != NULL;
+       child = gtk_widget_get_next_sibling (child))
+    if (gtk_widget_get_mapped (child) && unfold_heading (child, title))
+      return TRUE;
+  return FALSE;
+}
+
+/* Opens the answer, and unfolds @title unless that is NULL. Returns the answer's panel. */
+static inline GtkWidget *
+open_answer (Fixture *fixture, const char *title)
+{
+  go_to_page (fixture, "results");
+
+  GtkWidget *panel
+    = quo_sidebar_panel (quo_run_page_sidebar (quo_window_page (fixture->window)), QUO_SIDEBAR_ANSWER);
+
+  g_assert_true (title == NULL || unfold_heading (panel, title));
+  return panel;
+}
+
 static inline gboolean
 was_checked (Fixture *fixture, const char *text)
 {
-  return popover_shows (fixture, "What Was Checked", text, GTK_WIDGET (fixture->window));
+  GtkWidget *details = open_answer (fixture, "Consistency");
+
+  g_assert_true (unfold_heading (details, "What Was Checked"));
+  return shows (find_widget (details, GTK_TYPE_GRID), text);
 }
 
 typedef struct

@@ -130,6 +130,7 @@ if gtk_x11_dep.found () and xvfb_run.found ()
     'scenario-panel': '855',
     'seed-journey': '850',
     'selection': '995',
+    'show-why': '855',
     'sketching': '990',
     'touch-up': '985',
     'verdict-bar': '975',

@@ -183,7 +183,8 @@ results_has_the_caveats (Fixture *fixture, gconstpointer data)
     shows (open_text (fixture, QUORUM ("'do': 'write', 'value': 2")), "not exercised"));
   g_assert_true (shows (open_text (fixture, QUORUM ("'do': 'read'")), "Passed"));
   go_to_page (fixture, "results");
-  wait_until (shows (fixture->window, "Caveat:"));
+  wait_until (shows (fixture->window, "Caveats apply"));
+  g_assert_true (shows (open_answer (fixture, "Consistency"), "Caveat:"));
   g_assert_true (shows (fixture->window, "latency"));
   do_action (fixture, "win.reseed");
   g_assert_false (shows (fixture->window, "Caveat:") || shows (fixture->window, "Passed"));

@@ -8,7 +8,6 @@
 #include "widget/parts.h"
 #include "window/editor/cluster-text.h"
 #include "window/panels/evidence-panel.h"
-#include "window/panels/inspector.h"
 #include "window/panels/conventions-bar.h"
 #include "window/faults/timeline-bar.h"
 #include "window/window-private.h"
@@ -85,7 +84,7 @@ has_label (GtkWidget *root, const char *text)
 static void
 inspector_has_the_variables (Fixture *fixture, gconstpointer data)
 {
-  GtkWidget *inspector = find_widget (GTK_WIDGET (fixture->window), QUO_TYPE_INSPECTOR);
+  GtkWidget *inspector = GTK_WIDGET (quo_run_page_sidebar (quo_window_page (fixture->window)));
 
   dock_details (fixture);
   open_sample (fixture, "commit.tlc.json");
@@ -283,7 +282,7 @@ conventions_of_a_history_are_overridden (Fixture *fixture, gconstpointer data)
   g_autoptr (GFile) file = g_file_new_for_path (
     g_test_get_filename (G_TEST_DIST, "app", "histories", "lost-write.edn", NULL));
 
-  go_to_page (fixture, "results");
+  open_answer (fixture, "Consistency");
 
   GtkWidget *bar = find_widget (GTK_WIDGET (fixture->window), QUO_TYPE_CONVENTIONS_BAR);
 

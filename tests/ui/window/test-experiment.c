@@ -5,7 +5,6 @@
 #include "window/common/file-chooser.h"
 #include "window/common/shipped.h"
 #include "window/editor/cluster-text.h"
-#include "window/panels/inspector.h"
 #include "window/results/verdict-bar.h"
 #include "window/start/recent-files.h"
 #include "window/window-private.h"
@@ -85,7 +84,7 @@ open_file (Fixture *fixture, GFile *file)
   g_assert_true (quo_window_open (fixture->window, file));
   quo_document_wait (fixture->document);
   if (quo_document_scenario (fixture->document) != NULL)
-    go_to_page (fixture, "cluster");
+    go_to_page (fixture, "results");
   g_object_unref (file);
 }
 
@@ -96,10 +95,14 @@ open_experiment (Fixture *fixture, const char *mode)
   open_file (fixture, write_file (fixture, "standby.quorate.json", EXPERIMENT ("")));
 }
 
+/* On the page of a scenario, the buttons that start an experiment are in the answer. */
 static GtkWidget *
 bar_button (QuoWindow *window, const char *label)
 {
-  return find_button (GTK_WIDGET (window->experiment_bar), label);
+  GtkWidget *button = find_button (GTK_WIDGET (window->experiment_bar), label);
+  GtkWidget *sidebar = GTK_WIDGET (quo_run_page_sidebar (window->page));
+
+  return button == NULL && gtk_widget_get_mapped (sidebar) ? find_button (sidebar, label) : button;
 }
 
 static GtkWidget *
@@ -145,7 +148,7 @@ edited_scenario_runs_as_often_as_typed (Fixture *fixture, gconstpointer data)
 {
   open_experiment (fixture, "record");
   do_action (fixture, "win.reseed");
-  gtk_editable_set_text (GTK_EDITABLE (find_widget (GTK_WIDGET (fixture->window->experiment_bar),
+  gtk_editable_set_text (GTK_EDITABLE (find_widget (gtk_widget_get_parent (bar_button (fixture->window, "Try on")),
                                                     GTK_TYPE_SPIN_BUTTON)),
                          "3");
   click_and_wait (fixture, bar_button (fixture->window, TRY));
@@ -323,7 +326,7 @@ remarks_of_a_recording_leave_the_verdict_in_view (Fixture *fixture, gconstpointe
 {
   open_recording (fixture, "redis-sentinel");
 
-  GtkWidget *sidebar = quo_run_page_panel (quo_window_page (fixture->window), 0);
+  GtkWidget *sidebar = GTK_WIDGET (quo_run_page_sidebar (quo_window_page (fixture->window)));
   GtkWidget *bar = find_widget (GTK_WIDGET (fixture->window), QUO_TYPE_VERDICT_BAR);
 
   quo_document_wait_for_verdicts (fixture->document);
@@ -361,29 +364,31 @@ first_event_of (QuoTrace *trace, guint node)
 static void
 inspector_claims_no_edit_or_concurrency_in_a_recording (Fixture *fixture, gconstpointer data)
 {
-  GtkWidget *inspector = find_widget (GTK_WIDGET (fixture->window), QUO_TYPE_INSPECTOR);
+  GtkWidget *inspector = GTK_WIDGET (quo_run_page_sidebar (quo_window_page (fixture->window)));
 
   dock_details (fixture);
   open_recording (fixture, "postgresql-async-standby");
-  g_assert_true (shows (inspector, "Click a node"));
-  g_assert_false (shows (inspector, "Shift-drag"));
 
   /* The standby's first change replays the first write at the primary. */
   QuoTrace *trace = quo_run_trace (quo_document_run (fixture->document));
 
   quo_document_select (fixture->document, first_event_of (trace, 0));
   quo_document_select_second (fixture->document, first_event_of (trace, 1));
+  settle ();
   g_assert_true (shows (inspector, "The causal order is unknown"));
 
   /* The current time heads a node's state, but not an event, which has its own. */
   quo_document_set_time (fixture->document, 0);
   quo_document_select (fixture->document, quo_thing_id (QUO_THING_PARTICIPANT, 0));
-  g_assert_true (shows (inspector, "at 0.00 ms"));
+  wait_until (shows (inspector, "at 0.00 ms"));
+  g_assert_false (shows (inspector, "Crash"));
   quo_document_select (fixture->document, first_event_of (trace, 0));
   g_assert_false (shows (inspector, "at 0.000"));
 
   open_experiment (fixture, "record");
-  g_assert_true (shows (inspector, "Shift-drag around nodes to partition"));
+  go_to_page (fixture, "cluster");
+  quo_document_select (fixture->document, quo_thing_id (QUO_THING_PARTICIPANT, 0));
+  wait_until (shows (inspector, "Crash"));
 }
 
 static void

@@ -68,7 +68,7 @@ why_shows_the_reasons_beside_the_views (Fixture *fixture, gconstpointer data)
                                              end));
   g_assert_cmpuint (quo_document_selection (fixture->document), ==,
                     quo_thing_id (QUO_THING_EVENT, end));
-  g_assert_true (shows (quo_run_page_active_pane (quo_window_page (fixture->window)), "Why?"));
+  g_assert_true (shows (quo_run_page_sidebar (quo_window_page (fixture->window)), "Why?"));
 }
 
 int

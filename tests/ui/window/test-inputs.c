@@ -187,7 +187,7 @@ inspector_has_room_after_a_history (Fixture *fixture, gconstpointer data)
   wait_for_frames (&other, 5);
   open_text (&other, "scenario", SCENARIO);
   wait_for_frames (&other, 5);
-  g_assert_cmpint (gtk_widget_get_width (quo_run_page_panel (quo_window_page (other.window), 1)), >,
+  g_assert_cmpint (gtk_widget_get_width (GTK_WIDGET (quo_run_page_sidebar (quo_window_page (other.window)))), >,
                    150);
   gtk_window_destroy (GTK_WINDOW (other.window));
 }
@@ -201,8 +201,9 @@ run_cut_short_is_not_a_pass (Fixture *fixture, gconstpointer data)
 
   quo_document_edit (fixture->document, limited, "Limit", TRUE);
   quo_document_wait (fixture->document);
-  go_to_page (fixture, "results");
-  g_assert_true (shows_anywhere (fixture->window, "? Run 2: Limit"));
+  quo_document_undo (fixture->document);
+  quo_document_wait (fixture->document);
+  g_assert_true (shows (open_answer (fixture, "earlier runs"), "? Run 2: Limit"));
 }
 
 static void
@@ -219,7 +220,7 @@ pages_report_what_was_checked (Fixture *fixture, gconstpointer data)
   open_text (fixture, "a.quorate.json", g_strdelimit (text, "'", '"'));
   go_to_page (fixture, "cluster");
   wait_for_frames (fixture, 2);
-  g_assert_true (shows (quo_run_page_form (quo_window_page (fixture->window)),
+  g_assert_true (shows (quo_run_page_sidebar (quo_window_page (fixture->window)),
                         "⚠ “crash” did not take effect: the selector matched no node"));
   go_to_page (fixture, "results");
   g_assert_true (was_checked (fixture, "2 operations"));

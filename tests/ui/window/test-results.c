@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The verdict bar and the Results page, each bound to nothing but a document. */
+/* The verdict bar and the details of the answer. */
 
+#include "answer/answer.h"
+#include "run/explanations.h"
 #include "widget/time-marks.h"
 #include "window/common/shipped.h"
-#include "window/panels/inspector.h"
-#include "window/results/results-page.h"
 #include "window/results/verdict-bar.h"
 
 #include "fixture.h"
@@ -20,41 +20,41 @@
   " {\"at\": \"50ms\", \"do\": \"read\", \"client\": \"U\", \"node\": \"" reads "\"}],"    \
   " \"expect\": [" expect "]}"
 
+/* @page holds the canvas and the sidebar, but not @bar. */
 static GtkWidget *bar, *page;
+static QuoPane *pane;
 
-static GtkWindow *
+static void
 open_file (Fixture *fixture, GFile *given)
 {
   g_autoptr (GFile) file = given;
-  GtkWidget *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
-  GtkWindow *window = g_object_new (GTK_TYPE_WINDOW, "child", box, "default-width", 1366,
-                                    "default-height", 720, NULL);
 
+  gtk_window_set_default_size (GTK_WINDOW (fixture->window), 1366, 768);
   g_assert_true (quo_window_open (fixture->window, file));
-  gtk_box_append (GTK_BOX (box), bar = quo_verdict_bar_new (fixture->document));
-  gtk_box_append (GTK_BOX (box), page = quo_results_page_new (fixture->document));
-  gtk_window_present (window);
+  quo_document_wait_for_verdicts (fixture->document);
+  bar = find_widget (GTK_WIDGET (fixture->window), QUO_TYPE_VERDICT_BAR);
+  page = gtk_widget_get_ancestor (open_answer (fixture, "Consistency"), GTK_TYPE_PANED);
+  pane = quo_run_page_active_pane (quo_window_page (fixture->window));
   quo_document_wait_for_verdicts (fixture->document);
   wait_for_frames (fixture, 3);
-  return window;
 }
 
-static GtkWindow *
+static void
 open_text (Fixture *fixture, const char *text)
 {
-  return open_file (fixture, write_file (fixture, "results.quorate.json", text));
+  open_file (fixture, write_file (fixture, "results.quorate.json", text));
 }
 
 static void
 show_history (void)
 {
-  quo_pane_set_view (quo_results_page_pane (QUO_RESULTS_PAGE (page)), "history");
+  quo_pane_set_view (pane, "history");
 }
 
 static void
 an_edit_withdraws_the_verdict (Fixture *fixture, gconstpointer data)
 {
-  GtkWindow *window = open_text (fixture, STALE ("B", ""));
+  open_text (fixture, STALE ("B", ""));
   g_autoptr (QuoScenario) fixed
     = quo_scenario_with_value (quo_document_scenario (fixture->document), "/script/1/node", "\"A\"",
                                NULL);
@@ -70,13 +70,12 @@ an_edit_withdraws_the_verdict (Fixture *fixture, gconstpointer data)
   g_assert_true (gtk_widget_has_css_class (bar, "holds"));
   quo_document_set_model (fixture->document, QUO_MODEL_EVENTUAL + 1);
   g_assert_true (shows (bar, "Passed: Eventual consistency holds"));
-  gtk_window_destroy (window);
 }
 
 static void
 a_model_that_holds_hides_no_failure (Fixture *fixture, gconstpointer data)
 {
-  GtkWindow *window = open_text (
+  open_text (
     fixture,
     STALE ("A", "{\"measure\": \"write-latency\", \"statistic\": \"max\", \"at-least\": \"1s\"}"));
 
@@ -84,20 +83,18 @@ a_model_that_holds_hides_no_failure (Fixture *fixture, gconstpointer data)
   g_assert_true (shows (bar, "Failed: The expectation"));
   g_assert_true (gtk_widget_has_css_class (bar, "violated"));
   g_assert_true (shows (page, "1 not met"));
-  gtk_window_destroy (window);
 
-  window = open_file (fixture, quo_bundled_file ("raft-commit-earlier-term"));
+  open_file (fixture, quo_bundled_file ("raft-commit-earlier-term"));
   quo_document_set_model (fixture->document, QUO_MODEL_MONOTONIC_WRITES + 1);
   g_assert_true (shows (bar, "is violated"));
   g_assert_false (gtk_widget_has_css_class (bar, "holds"));
-  gtk_window_destroy (window);
 }
 
 /* The client writes once and reads once. */
 static void
 the_list_names_unexercised_models_and_the_bar_its_bound (Fixture *fixture, gconstpointer data)
 {
-  GtkWindow *window = open_text (fixture, STALE ("A", ""));
+  open_text (fixture, STALE ("A", ""));
 
   g_assert_false (shows (page, "not exercised"));
   g_assert_true (shows (page, "1 holds"));
@@ -105,45 +102,41 @@ the_list_names_unexercised_models_and_the_bar_its_bound (Fixture *fixture, gcons
   g_assert_true (shows (page, "not exercised"));
   quo_document_set_model (fixture->document, QUO_MODEL_BOUNDED_VERSIONS + 1);
   g_assert_true (shows (bar, "2 operations checked; bound: 1 version"));
-  gtk_window_destroy (window);
 }
 
 static void
 a_run_without_operations_claims_no_model (Fixture *fixture, gconstpointer data)
 {
-  GtkWindow *window
-    = open_text (fixture,
+  open_text (fixture,
                  "{\"quorate\": 1, \"protocol\": \"raft\", \"nodes\": 3, \"until\": \"1s\"}");
 
   g_assert_true (shows (bar, "Passed"));
-  g_assert_false (shows (window, "Linearizability"));
-  gtk_window_destroy (window);
+  g_assert_false (shows (fixture->window, "Linearizability"));
 }
 
 static void
 a_run_without_reads_lists_a_model_on_request (Fixture *fixture, gconstpointer data)
 {
-  GtkWindow *window
-    = open_text (fixture,
+  open_text (fixture,
                  "{\"quorate\": 1, \"protocol\": \"quorum-store\", \"nodes\": 3, \"until\": \"1s\","
                  " \"clients\": [{\"id\": \"U\"}], \"script\":"
                  " [{\"at\": \"10ms\", \"do\": \"write\", \"client\": \"U\", \"value\": 1}]}");
 
-  g_assert_true (shows (page, "Outcomes"));
-  g_assert_false (shows (window, "Linearizability"));
+  g_assert_true (unfold_heading (page, "Recovery") && shows (page, "onverged"));
+  g_assert_false (shows (fixture->window, "Linearizability"));
   quo_document_set_model (fixture->document, QUO_MODEL_LINEARIZABLE + 1);
   g_assert_true (shows (page, "Linearizability"));
-  gtk_window_destroy (window);
 }
 
 static void
 the_violation_fills_the_page_and_models_appear_once (Fixture *fixture, gconstpointer data)
 {
-  GtkWindow *window = open_text (fixture, STALE ("B", ""));
-  QuoDiagramView *view = quo_pane_diagram_view (quo_results_page_pane (QUO_RESULTS_PAGE (page)));
+  open_text (fixture, STALE ("B", ""));
+  QuoDiagramView *view = quo_pane_diagram_view (pane);
 
   g_assert_cmpstr (quo_diagram_view_diagram_class (view)->id, ==, "figure");
   show_history ();
+  wait_for_frames (fixture, 2);
 
   g_autofree char *scene = quo_scene_to_text (quo_diagram_view_scene (view));
   QuoBox replica;
@@ -157,14 +150,12 @@ the_violation_fills_the_page_and_models_appear_once (Fixture *fixture, gconstpoi
   g_assert_cmpfloat (quo_diagram_view_view (view)->height, >, 0.55 * 720);
   g_assert_cmpfloat (replica.y, <, quo_diagram_view_view (view)->height);
   g_assert_cmpfloat (replica.y, >, quo_diagram_view_view (view)->height / 2);
-  gtk_window_destroy (window);
 }
 
 static void
 a_history_names_its_detected_workload (Fixture *fixture, gconstpointer data)
 {
-  GtkWindow *window
-    = open_file (fixture, write_file (fixture, "history.edn",
+  open_file (fixture, write_file (fixture, "history.edn",
                                       "{:process 0 :type :invoke :f :write :value 1}\n"
                                       "{:process 0 :type :ok :f :write :value 1}\n"));
 
@@ -173,15 +164,14 @@ a_history_names_its_detected_workload (Fixture *fixture, gconstpointer data)
   g_assert_true (shows (bar, "Linearizability was not exercised"));
   g_assert_false (shows (bar, "Not exercised"));
   g_assert_true (gtk_widget_has_css_class (bar, "undecided"));
-  gtk_window_destroy (window);
 }
 
 static void
 each_client_stands_beside_its_replica (Fixture *fixture, gconstpointer data)
 {
   static const char *const order[] = { "alice", "A", "C", "bob" };
-  GtkWindow *window = open_file (fixture, quo_bundled_file ("quorum-stale-read"));
-  QuoDiagramView *view = quo_pane_diagram_view (quo_results_page_pane (QUO_RESULTS_PAGE (page)));
+  open_file (fixture, quo_bundled_file ("quorum-stale-read"));
+  QuoDiagramView *view = quo_pane_diagram_view (pane);
   QuoBox above = { 0 }, box;
 
   show_history ();
@@ -193,15 +183,13 @@ each_client_stands_beside_its_replica (Fixture *fixture, gconstpointer data)
                                               quo_thing_id (QUO_THING_PARTICIPANT, index), &box));
       g_assert_cmpfloat (box.y, >, above.y + above.height);
     }
-  gtk_window_destroy (window);
 }
 
 /* The read is wrong only if nil means that the register was empty. */
 static void
 a_deciding_assumption_is_in_sight (Fixture *fixture, gconstpointer data)
 {
-  GtkWindow *window
-    = open_file (fixture, write_file (fixture, "nil.edn",
+  open_file (fixture, write_file (fixture, "nil.edn",
                                       "{:process 0 :type :invoke :f :write :value 1}\n"
                                       "{:process 0 :type :ok :f :write :value 1}\n"
                                       "{:process 0 :type :invoke :f :read}\n"
@@ -211,7 +199,6 @@ a_deciding_assumption_is_in_sight (Fixture *fixture, gconstpointer data)
 
   g_assert_true (shows (bar, "Depends on an assumption"));
   g_assert_true (shows (page, "--nil-reads"));
-  gtk_window_destroy (window);
 }
 
 static void
@@ -249,13 +236,15 @@ the_timeline_labels_the_shown_violation (Fixture *fixture, gconstpointer data)
               "{'at': '300ms', 'do': 'read', 'client': 'bob', 'key': 'x'},"
               "{'at': '400ms', 'do': 'read', 'client': 'bob', 'key': 'x'}]}"),
     "'", '"');
-  GtkWindow *window = open_text (fixture, text);
+  open_text (fixture, text);
   QuoDocument *document = fixture->document;
   g_autoptr (QuoScenario) longer
     = quo_scenario_with_value (quo_document_scenario (document), "/until", "3s", NULL);
 
   quo_document_wait_for_verdicts (document);
-  g_assert_true (shows (page, "1 of 3"));
+  g_assert_true (shows (page, " of 3"));
+  g_assert_cmpuint (quo_document_verdict (document)->culprit, ==,
+                    quo_run_answer (quo_document_run (document))->main->verdict->culprit);
   for (guint i = 0; i < 3; i++)
     {
       assert_label_is_at_shown_violation (document);
@@ -267,14 +256,13 @@ the_timeline_labels_the_shown_violation (Fixture *fixture, gconstpointer data)
   quo_document_wait_for_verdicts (document);
   assert_label_is_at_shown_violation (document);
   g_assert_true (shows (page, " of 3"));
-  gtk_window_destroy (window);
 }
 
 /* The new action precedes the broadcast, so each of its messages gets the next one's index. */
 static void
 an_edit_selects_no_other_message (Fixture *fixture, gconstpointer data)
 {
-  GtkWindow *window = open_file (fixture, quo_bundled_file ("two-phase-commit"));
+  open_file (fixture, quo_bundled_file ("two-phase-commit"));
   QuoDocument *document = fixture->document;
   QuoTrace *trace = quo_run_trace (quo_document_run (document));
   guint last = (guint) quo_scenario_find (quo_document_scenario (document), "P3");
@@ -292,15 +280,14 @@ an_edit_selects_no_other_message (Fixture *fixture, gconstpointer data)
                   (guint32) quo_thing_index (quo_document_selection (document)), &event);
   g_assert_cmpint (event.kind, ==, QUO_EVENT_SEND);
   g_assert_cmpuint (event.to, ==, last);
-  gtk_window_destroy (window);
 }
 
 /* The cause names D, whose value the coordinator C passes on to the client. */
 static void
 a_relayed_answer_starts_at_the_named_replica (Fixture *fixture, gconstpointer data)
 {
-  GtkWindow *window = open_file (fixture, quo_bundled_file ("quorum-sloppy"));
-  QuoDiagramView *view = QUO_DIAGRAM_VIEW (find_widget (page, QUO_TYPE_DIAGRAM_VIEW));
+  open_file (fixture, quo_bundled_file ("quorum-sloppy"));
+  QuoDiagramView *view = quo_pane_diagram_view (pane);
 
   show_history ();
 
@@ -308,7 +295,6 @@ a_relayed_answer_starts_at_the_named_replica (Fixture *fixture, gconstpointer da
 
   g_assert_true (shows (page, "D responded"));
   g_assert_nonnull (strstr (scene, "value (cart = milk at 100 ms)"));
-  gtk_window_destroy (window);
 }
 
 static GtkLabel *
@@ -321,12 +307,12 @@ title_of_bar (void)
 static void
 a_narrow_window_keeps_to_the_verdict (Fixture *fixture, gconstpointer data)
 {
-  GtkWindow *window = open_file (fixture, quo_bundled_file ("primary-backup-read-goes-back"));
+  open_file (fixture, quo_bundled_file ("primary-backup-read-goes-back"));
   GtkLabel *sentence = title_of_bar ();
   g_autoptr (GArray) marks = quo_time_marks_new (fixture->document);
   const QuoTimeMark *first = NULL;
 
-  gtk_widget_set_margin_end (bar, gtk_widget_get_width (GTK_WIDGET (window)) - 683);
+  gtk_widget_set_margin_end (bar, gtk_widget_get_width (GTK_WIDGET (fixture->window)) - 683);
   wait_for_frames (fixture, 4);
   g_assert_false (pango_layout_is_ellipsized (gtk_label_get_layout (sentence)));
   for (guint i = 0; i < marks->len; i++)
@@ -337,15 +323,13 @@ a_narrow_window_keeps_to_the_verdict (Fixture *fixture, gconstpointer data)
         first = mark;
     }
   g_assert_true (first != NULL && first->brief != NULL && shows (bar, first->brief));
-  gtk_window_destroy (window);
 }
 
 /* Only the read of 2 orders the two writes. */
 static void
 the_sentence_names_the_write_that_a_read_observed (Fixture *fixture, gconstpointer data)
 {
-  GtkWindow *window
-    = open_file (fixture, write_file (fixture, "observed.edn",
+  open_file (fixture, write_file (fixture, "observed.edn",
                                       "{:process 0 :type :invoke :f :write :value 1}\n"
                                       "{:process 1 :type :invoke :f :write :value 2}\n"
                                       "{:process 1 :type :ok :f :write :value 2}\n"
@@ -358,27 +342,24 @@ the_sentence_names_the_write_that_a_read_observed (Fixture *fixture, gconstpoint
                                       "{:process 1 :type :ok :f :write :value 3}\n"));
 
   g_assert_true (shows (bar, "had written 2"));
-  gtk_window_destroy (window);
 }
 
 static void
 a_narrow_bar_shows_its_whole_title (Fixture *fixture, gconstpointer data)
 {
-  GtkWindow *window = open_file (fixture, quo_bundled_file ("primary-backup-lost-write"));
+  open_file (fixture, quo_bundled_file ("primary-backup-lost-write"));
   GtkLabel *title = title_of_bar ();
 
-  gtk_widget_set_margin_end (bar, gtk_widget_get_width (GTK_WIDGET (window)) - 520);
+  gtk_widget_set_margin_end (bar, gtk_widget_get_width (GTK_WIDGET (fixture->window)) - 520);
   wait_for_frames (fixture, 4);
   g_assert_cmpint (pango_layout_get_line_count (gtk_label_get_layout (title)), ==, 2);
   g_assert_false (pango_layout_is_ellipsized (gtk_label_get_layout (title)));
-  gtk_window_destroy (window);
 }
 
 static void
 an_initial_value_is_named_without_its_option (Fixture *fixture, gconstpointer data)
 {
-  GtkWindow *window
-    = open_file (fixture, write_file (fixture, "three.edn",
+  open_file (fixture, write_file (fixture, "three.edn",
                                       "{:process 0 :type :invoke :f :read}\n"
                                       "{:process 0 :type :ok :f :read :value 3}\n"
                                       "{:process 0 :type :invoke :f :write :value 1}\n"
@@ -386,7 +367,6 @@ an_initial_value_is_named_without_its_option (Fixture *fixture, gconstpointer da
 
   g_assert_true (shows (page, "if the initial value is 3."));
   g_assert_false (shows (page, "--initial"));
-  gtk_window_destroy (window);
 }
 
 static GtkWidget *
@@ -403,7 +383,7 @@ find_row (GtkWidget *root, const char *text)
 static void
 the_list_highlights_what_the_page_explains (Fixture *fixture, gconstpointer data)
 {
-  GtkWindow *window = open_file (fixture, quo_bundled_file ("chain-replication-dirty-read"));
+  open_file (fixture, quo_bundled_file ("chain-replication-dirty-read"));
   GtkWidget *group = find_row (page, "Invariants");
 
   g_assert_true (shows (bar, "Anomaly reproduced: B served a read of x from uncommitted update"));
@@ -411,8 +391,7 @@ the_list_highlights_what_the_page_explains (Fixture *fixture, gconstpointer data
   g_assert_true (gtk_widget_has_css_class (gtk_widget_get_next_sibling (group), "chosen"));
   gtk_widget_activate (find_row (page, "Linearizability"));
   g_assert_true (gtk_widget_has_css_class (find_row (page, "Linearizability"), "chosen"));
-  g_assert_cmpstr (quo_pane_view (quo_results_page_pane (QUO_RESULTS_PAGE (page))), ==, "history");
-  gtk_window_destroy (window);
+  g_assert_cmpstr (quo_pane_view (pane), ==, "history");
 }
 
 /* Processes 1 and 2 each miss one of 14 increments. */
@@ -430,7 +409,7 @@ the_footer_adds_to_the_bar (Fixture *fixture, gconstpointer data)
                             "{:process %u :type :ok :f :read :value 13}\n",
                             i, i);
 
-  GtkWindow *window = open_file (fixture, write_file (fixture, "counter.edn", log->str));
+  open_file (fixture, write_file (fixture, "counter.edn", log->str));
 
   g_assert_true (shows (bar, "process 1 (line 30) read 13"));
   g_assert_true (shows (page, "Operations shown: 5 of 16"));
@@ -444,39 +423,38 @@ the_footer_adds_to_the_bar (Fixture *fixture, gconstpointer data)
   g_assert_false (shows (page, "process 2 read 13"));
   g_assert_true (shows (page, "(process 2, line 32)"));
   g_assert_true (shows (page, "has 15 operations. Only the most relevant ones are shown."));
-  gtk_window_destroy (window);
 }
 
-/* Results has no other place for the sentence. */
+/* The headline has no room for the cycle. */
 static void
-the_bar_on_results_shows_its_whole_sentence (Fixture *fixture, gconstpointer data)
+the_answer_has_the_whole_sentence (Fixture *fixture, gconstpointer data)
 {
-  GtkWindow *window = open_file (fixture, quo_bundled_file ("two-phase-commit-write-skew"));
+  open_file (fixture, quo_bundled_file ("two-phase-commit-write-skew"));
+
+  QuoModel model = quo_document_verdict (fixture->document)->model;
   GtkLabel *sentence
     = GTK_LABEL (gtk_widget_get_template_child (bar, QUO_TYPE_VERDICT_BAR, "sentence"));
 
-  quo_verdict_bar_set_on_results (QUO_VERDICT_BAR (bar), TRUE);
-  gtk_widget_set_margin_end (bar, gtk_widget_get_width (GTK_WIDGET (window)) - 683);
+  g_assert_true (shows (page, quo_verdicts_explanation (quo_document_verdicts (fixture->document), model)->summary));
+  quo_document_set_model (fixture->document, model + 1);
+  gtk_widget_set_margin_end (bar, gtk_widget_get_width (GTK_WIDGET (fixture->window)) - 520);
   wait_for_frames (fixture, 4);
   g_assert_cmpint (pango_layout_get_line_count (gtk_label_get_layout (sentence)), >, 2);
   g_assert_false (pango_layout_is_ellipsized (gtk_label_get_layout (sentence)));
-  gtk_window_destroy (window);
 }
 
 static void
 the_details_of_an_operation_give_its_result (Fixture *fixture, gconstpointer data)
 {
-  GtkWindow *window = open_file (fixture, quo_bundled_file ("quorum-stale-read"));
-  GtkWidget *details = g_object_new (QUO_TYPE_INSPECTOR, NULL);
+  open_file (fixture, quo_bundled_file ("quorum-stale-read"));
+  GtkWidget *details = GTK_WIDGET (quo_run_page_sidebar (quo_window_page (fixture->window)));
 
-  quo_inspector_set_document (QUO_INSPECTOR (details), fixture->document);
-  gtk_box_append (GTK_BOX (gtk_widget_get_first_child (bar)), details);
-  quo_document_explain (fixture->document);
+  quo_run_page_show_details (quo_window_page (fixture->window));
   wait_for_frames (fixture, 3);
+  unfold_heading (details, "Messages and causes");
   g_assert_true (shows (details, "read x"));
   g_assert_true (shows (details, "ok: old"));
   g_assert_true (shows (details, "completed"));
-  gtk_window_destroy (window);
 }
 
 int
@@ -497,7 +475,7 @@ main (int argc, char **argv)
       an_initial_value_is_named_without_its_option },
     { "the-list-highlights-what-the-page-explains", the_list_highlights_what_the_page_explains },
     { "the-footer-adds-to-the-bar", the_footer_adds_to_the_bar },
-    { "the-bar-on-results-shows-its-whole-sentence", the_bar_on_results_shows_its_whole_sentence },
+    { "the-answer-has-the-whole-sentence", the_answer_has_the_whole_sentence },
     { "the-details-of-an-operation-give-its-result", the_details_of_an_operation_give_its_result },
     { "an-edit-selects-no-other-message", an_edit_selects_no_other_message },
     { "a-deciding-assumption-is-in-sight", a_deciding_assumption_is_in_sight },

@@ -370,7 +370,7 @@ an_edit_keeps_the_other_logs (Fixture *fixture, gconstpointer data)
 static void
 every_pane_shows_the_step (Fixture *fixture, gconstpointer data)
 {
-  GtkWidget *details = quo_run_page_panel (quo_window_page (fixture->window), 1);
+  GtkWidget *details = GTK_WIDGET (quo_run_page_sidebar (quo_window_page (fixture->window)));
   QuoDiagramView *graph = quo_pane_diagram_view (get_pane (fixture->window, 0));
 
   dock_details (fixture);

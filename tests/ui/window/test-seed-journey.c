@@ -2,7 +2,7 @@
 
 /* From the start page to the figure of a failing seed, with the pointer alone. */
 
-#include "window/results/results-page.h"
+#include "window/results/answer-panel.h"
 
 #include "journey.h"
 
@@ -41,12 +41,12 @@ a_failing_seed_becomes_a_figure_in_eight_clicks (Fixture *fixture, gconstpointer
   click_label (fixture, "Cassandra");
   assert_open (fixture, "presets/cassandra");
   click_label (fixture, "Investigate");
-  click_label (fixture, "Results");
+  click_label (fixture, "Show Why");
   quo_document_wait_for_verdicts (fixture->document);
   click_label (fixture, "Try 1");
   wait_while (hands_find (fixture->window, "Try 1000 More") == NULL);
 
-  GtkWidget *page = find_widget (GTK_WIDGET (fixture->window), QUO_TYPE_RESULTS_PAGE);
+  GtkWidget *page = find_widget (GTK_WIDGET (fixture->window), QUO_TYPE_ANSWER_PANEL);
   GtkWidget *chips = gtk_widget_get_prev_sibling (find_button (page, "Next failing seed"));
   GtkWidget *chip = gtk_widget_get_last_child (chips);
   guint64 seed = g_ascii_strtoull (gtk_button_get_label (GTK_BUTTON (chip)), NULL, 10);

@@ -317,13 +317,12 @@ every_scenario_tests_its_first_expected_model (Fixture *fixture, gconstpointer d
 static void
 visiting_a_page_keeps_the_model (Fixture *fixture, gconstpointer data)
 {
-  static const QuoLayout visits[] = { QUO_LAYOUT_VERDICTS, QUO_LAYOUT_SCENARIO, QUO_LAYOUT_VERDICTS };
+  static const char *const visits[] = { "results", "simulation", "results" };
 
   open_bundled (fixture, "primary-backup-lost-write");
   for (guint i = 0; i < G_N_ELEMENTS (visits); i++)
     {
-      quo_run_page_set_layout (quo_window_page (fixture->window), visits[i]);
-      settle ();
+      go_to_page (fixture, visits[i]);
       g_assert_cmpstr (quo_document_model_to_test (fixture->document), ==, "read-your-writes");
     }
 }
@@ -356,7 +355,6 @@ the_red_area_is_the_share_of_failures (Fixture *fixture, gconstpointer data)
   GtkSnapshot *snapshot = gtk_snapshot_new ();
   double red = 0;
 
-  quo_run_page_set_layout (quo_window_page (fixture->window), QUO_LAYOUT_VERDICTS);
   wait_while (gtk_widget_get_width (map) == 0);
   GTK_WIDGET_GET_CLASS (map)->snapshot (map, snapshot);
 

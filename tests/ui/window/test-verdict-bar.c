@@ -273,6 +273,7 @@ an_exercise_or_a_prediction_hides_the_remedy (Fixture *fixture, gconstpointer da
   click_label (fixture, "Learn");
   click_label (fixture, "Not yet");
   click_label (fixture, "Investigate");
+  click_label (fixture, "Show Why");
   g_assert_true (shows (fixture->window, "Remedy"));
 }
 
@@ -289,7 +290,7 @@ show_why_finds_the_cause_of_a_large_run (Fixture *fixture, gconstpointer data)
   g_assert_true (
     shows (find_widget (GTK_WIDGET (fixture->window), QUO_TYPE_ANSWER_PANEL), "crashed"));
   quo_document_set_time (document, 0);
-  click_label (fixture, "Show Event");
+  hands_click (hands_find (open_answer (fixture, NULL), "B crashed"));
   g_assert_cmpint (quo_document_time (document), ==, 120 * QUO_SECOND);
 }
 
@@ -340,6 +341,14 @@ a_sweep_counts_runs_that_do_not_recover (Fixture *fixture, gconstpointer data)
   wait_until (shows (fixture->window, "! Anomaly found in"));
   g_assert_true (shows_anywhere (fixture->window, "with an anomaly, 0 passed"));
   g_assert_true (shows_anywhere (fixture->window, " × "));
+  wait_until (shows (fixture->window, "More Seeds"));
+
+  GtkWidget *next = find_button (GTK_WIDGET (fixture->window), "Next failing seed");
+
+  hands_click (gtk_widget_get_last_child (gtk_widget_get_prev_sibling (next)));
+  finish (fixture);
+  g_assert_cmpuint (quo_scenario_seed (quo_document_scenario (fixture->document)), ==, 4);
+  g_assert_true (shows (bar, "Stuck") && shows (fixture->window, "! Anomaly found in"));
 }
 
 static void

@@ -42,18 +42,19 @@ origin (Fixture *fixture, gpointer widget)
 }
 
 static void
-tabs_and_verdict_stay_in_place (Fixture *fixture, gconstpointer data)
+the_verdict_stays_in_place (Fixture *fixture, gconstpointer data)
 {
   open_preset (fixture, "simulation");
 
-  float x = origin (fixture, fixture->window->page_switcher).x;
+  GtkWidget *why = find_button (GTK_WIDGET (fixture->window), "Show Why");
+  float x = origin (fixture, why).x;
   float y = origin (fixture, fixture->window->stack).y;
 
   edit (fixture, "/title", "\"A\"");
-  go_to_page (fixture, "cluster");
+  click (why);
   wait_for_frames (fixture, 3);
   g_assert_true (shows (fixture->window, "Try on PostgreSQL"));
-  g_assert_cmpfloat (origin (fixture, fixture->window->page_switcher).x, ==, x);
+  g_assert_cmpfloat (origin (fixture, why).x, ==, x);
   g_assert_cmpfloat (origin (fixture, fixture->window->stack).y, ==, y);
 }
 
@@ -61,7 +62,7 @@ static void
 the_cause_leads_back_to_the_history (Fixture *fixture, gconstpointer data)
 {
   open_preset (fixture, "results");
-  click (find_button (GTK_WIDGET (fixture->window), "Show Cause"));
+  quo_pane_set_view (quo_run_page_active_pane (fixture->window->page), "sequence");
   click (find_button (GTK_WIDGET (fixture->window), "Show Figure"));
   quo_pane_set_view (quo_run_page_active_pane (fixture->window->page), "history");
   click (find_button (GTK_WIDGET (fixture->window), "Show Cause"));
@@ -168,10 +169,14 @@ an_edited_preset_shows_its_clients_and_no_narration_warning (Fixture *fixture, g
   edit (fixture, "/options/replication", "\"synchronous\"");
   edit (fixture, "/options/backup-ack", "\"apply\"");
 
-  GtkWidget *form = GTK_WIDGET (quo_run_page_form (quo_window_page (fixture->window)));
-  QuoDiagramView *view = QUO_DIAGRAM_VIEW (find_widget (form, QUO_TYPE_DIAGRAM_VIEW));
+  QuoRunPage *page = quo_window_page (fixture->window);
+  QuoSidebar *form = quo_run_page_sidebar (page);
+  QuoDiagramView *view = quo_pane_diagram_view (quo_run_page_pane (page, 0));
 
-  wait_until (gtk_widget_get_width (GTK_WIDGET (view)) < 350);
+  quo_pane_set_view (quo_run_page_pane (page, 0), "network");
+  quo_pane_set_view (quo_run_page_pane (page, 1), "figure");
+  go_to_page (fixture, "cluster");
+  wait_until (gtk_widget_get_height (GTK_WIDGET (view)) < 200);
   g_assert_false (shows (form, "matches nothing"));
   g_assert_cmpfloat (find_text (view, "alice"), >=, 0);
   g_assert_cmpfloat (find_text (view, "bob"), >=, 0);
@@ -194,7 +199,7 @@ int
 main (int argc, char **argv)
 {
   static const Claim claims[] = {
-    { "tabs-and-verdict-stay-in-place", tabs_and_verdict_stay_in_place },
+    { "the-verdict-stays-in-place", the_verdict_stays_in_place },
     { "the-cause-leads-back-to-the-history", the_cause_leads_back_to_the_history },
     { "a-comparison-names-the-model-that-holds", a_comparison_names_the_model_that_holds },
     { "a-model-without-reads-is-not-said-to-hold", a_model_without_reads_is_not_said_to_hold },

@@ -10,6 +10,13 @@
 
 #include <math.h>
 
+#define NOTES_MAX 2
+#define EFFORT    0.5
+
+/* An operation may miss its position by the first, and a row exceed its guide by the second, px. */
+#define SLACK         0.4
+#define EXCESS_HEIGHT 24
+
 static gboolean
 has_lane (const GArray *lanes, guint participant)
 {
@@ -101,27 +108,91 @@ move_moments (QuoFigureRow *row, const QuoLaneMap *guide)
 }
 
 static gboolean
-is_readable (QuoFigureRow *row)
+begins_operation (const QuoFigureRow *row, guint moment)
+{
+  quo_each (const QuoFigureBand, band, row->bands)
+    if (band->mark.kind >= QUO_LANE_COMPLETED && band->start == moment)
+      return TRUE;
+  return FALSE;
+}
+
+/* Readers compare the operations, so their distances from both edges are fixed before labels get room. */
+static void
+fix_operations (QuoFigureRow *row, const QuoLaneMap *guide)
+{
+  g_autofree double *anchors = find_anchors (row, guide);
+  g_autofree double *earliest = g_new0 (double, row->moments->len);
+  g_autofree double *latest = g_new0 (double, row->moments->len);
+
+  quo_figure_find_bounds (row, earliest, latest);
+  for (guint m = 1; m < QUO_FIGURE_LAST (row); m++)
+    {
+      gboolean has_room = anchors[m] >= earliest[m] - SLACK && anchors[m] <= latest[m] + SLACK;
+
+      if (!has_room || !begins_operation (row, m))
+        continue;
+      quo_figure_require (row, 0, m, anchors[m] - row->area.x - SLACK);
+      quo_figure_require (row, m, QUO_FIGURE_LAST (row), row->size.x - anchors[m] - SLACK);
+      quo_figure_find_bounds (row, earliest, latest);
+    }
+}
+
+static gboolean
+has_all_labels (const QuoFigureRow *row)
 {
   quo_each (const QuoFigureLabel, label, row->labels)
     if (!label->is_placed)
       return FALSE;
-  return quo_figure_place_brackets (row) <= row->tracks;
+  return TRUE;
 }
 
-/* Returns the row of @figure on the axis of @guide, which is in the px of a row. If a label has no
- * place there, the row has an axis of its own. */
+/* Returns the aligned row, or NULL if it does not fit the size of @guide. With @moves_all, more than
+ * the operations are aligned. */
+static QuoFigureRow *
+try_row (QuoFigureContent *figure, const QuoLaneMap *guide, gboolean moves_all)
+{
+  const QuoFigurePin *pin = quo_figure_pin_of (guide);
+  g_autoptr (QuoFigureRow) row = quo_figure_row_new (figure, figure->story->first, figure->story->end, pin->form);
+
+  if (row->size.x > pin->size.x)
+    return NULL;
+  quo_figure_space (row, pin->size);
+  fix_operations (row, guide);
+  quo_figure_arrange (row, pin->size, EFFORT);
+  if (row->size.x > pin->size.x + 1 || row->size.y > pin->size.y + EXCESS_HEIGHT)
+    return NULL;
+  if (moves_all)
+    move_moments (row, guide);
+  quo_figure_untangle (row, EFFORT);
+  quo_figure_move_notes (row);
+  return has_all_labels (row) && quo_figure_place_brackets (row) <= row->tracks ? g_steal_pointer (&row) : NULL;
+}
+
+/* The runs differ least at their start, so the latest @n notes say most. */
+static void
+keep_latest_notes (GArray *notes, guint n)
+{
+  while (notes->len > n)
+    {
+      guint earliest = 0;
+
+      for (guint i = 1; i < notes->len; i++)
+        if (g_array_index (notes, QuoFigureNote, i).event < g_array_index (notes, QuoFigureNote, earliest).event)
+          earliest = i;
+      g_array_remove_index (notes, earliest);
+    }
+}
+
+/* Returns the row of @figure on the axis of @guide, which is in the px of a row. If its labels have no
+ * room there, it has an axis of its own in @room. */
 QuoFigureRow *
 quo_figure_align_row (QuoFigureContent *figure, const QuoLaneMap *guide, QuoPoint room)
 {
-  const QuoStory *story = figure->story;
-  g_autoptr (QuoFigureRow) row
-    = quo_figure_fit_row (figure, story->first, story->end, (QuoPoint){ (float) guide->end, room.y });
+  keep_latest_notes (figure->notes, NOTES_MAX);
 
-  move_moments (row, guide);
-  quo_figure_untangle (row, 1);
-  quo_figure_move_notes (row);
-  if (is_readable (row))
-    return g_steal_pointer (&row);
-  return quo_figure_fit_row (figure, story->first, story->end, room);
+  QuoFigureRow *row = try_row (figure, guide, TRUE);
+
+  if (row == NULL)
+    row = try_row (figure, guide, FALSE);
+  return row != NULL ? row : quo_figure_fit_row (figure, figure->story->first, figure->story->end, room);
 }

@@ -7,6 +7,9 @@
 
 G_BEGIN_DECLS
 
+/* In QuoView.hidden, for two figures above each other. In a low pane, their text is not magnified. */
+#define QUO_HIDDEN_SPARE_ROOM (1U << 26)
+
 void quo_figure_add_guide_lanes (QuoFigureContent *figure, const QuoLaneMap *guide);
 QuoFigureRow *quo_figure_align_row (QuoFigureContent *figure, const QuoLaneMap *guide, QuoPoint room);
 

@@ -22,6 +22,7 @@
 /* The room on a slide. A larger pane has larger text, up to that of an export. */
 #define NATURAL_WIDTH  945.0
 #define NATURAL_HEIGHT 470.0
+#define COMPACT_HEIGHT 280.0
 #define GROWTH_MIN     (13.0 / 11)
 #define GROWTH_MAX     (14.0 / 11)
 
@@ -261,6 +262,14 @@ make_row (Pane *self, const QuoView *view, double scale)
   self->map->layout = quo_figure_pin_new (self->row, self->top);
 }
 
+static double
+least_scale (const QuoView *view)
+{
+  if ((view->hidden & QUO_HIDDEN_SPARE_ROOM) != 0)
+    return CLAMP (view->height / COMPACT_HEIGHT, 1, GROWTH_MIN);
+  return view->is_picture ? 1 : GROWTH_MIN;
+}
+
 /* Returns the px of @view for each px of the layout. */
 static double
 lay_out (Pane *self, const QuoView *view)
@@ -268,7 +277,7 @@ lay_out (Pane *self, const QuoView *view)
   double width = view->width > 0 ? MAX (view->width - 2 * MARGIN, 1) : NATURAL_WIDTH;
   double height = view->height > 0 ? MAX (view->height - 2 * MARGIN, 1) : NATURAL_HEIGHT;
   double scale = CLAMP (fmin (width / NATURAL_WIDTH, height / NATURAL_HEIGHT),
-                        view->is_picture ? 1 : GROWTH_MIN, GROWTH_MAX);
+                        least_scale (view), GROWTH_MAX);
   QuoPoint room = quo_glyph_point (floor (width / scale), floor (height / scale));
   gboolean is_low = quo_figure_is_live (view) && height < TITLED_HEIGHT_MIN;
 

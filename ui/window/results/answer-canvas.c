@@ -3,6 +3,7 @@
 #include "window/results/answer-canvas.h"
 
 #include "base/each.h"
+#include "diagram/figure/align.h"
 #include "document/preview.h"
 #include "document/remedy-preview.h"
 #include "run/explanations.h"
@@ -19,6 +20,9 @@
 
 /* In a lower canvas, Now and Preview share one pane, px at the default text size. */
 #define TWO_PANES_HEIGHT 520
+
+/* The axis and the footer of a figure, which may be out of sight, px. */
+#define FOOT_HEIGHT 56
 
 #define NOTE_LINES 5
 
@@ -45,7 +49,8 @@ struct _QuoAnswerCanvas
   gboolean has_remedy;    /* or had one before the edit whose answer is incomplete */
   gboolean is_preview_closed;
   gboolean is_preview_in_front;
-  gboolean is_low;
+  gboolean is_low; /* it has room for only one figure */
+  int crowded_height; /* at which two figures did not fit, or 0 */
 };
 
 G_DEFINE_FINAL_TYPE (QuoAnswerCanvas, quo_answer_canvas, GTK_TYPE_BOX)
@@ -73,12 +78,28 @@ set_visible (QuoAnswerCanvas *self, GtkWidget *part, gboolean is_visible)
   gtk_widget_set_visible (part, is_visible);
 }
 
+/* The history's card and hierarchy would repeat the sidebar, and narration would distract from it. */
+static void
+hide_parts (QuoAnswerCanvas *self, gboolean is_paired)
+{
+  guint of_figure = QUO_FIGURE_TITLE | (is_paired ? QUO_FIGURE_LEGEND | QUO_HIDDEN_SPARE_ROOM : 0);
+  guint parts = QUO_FIGURE_NARRATION;
+
+  if (shows_view (self, "history"))
+    parts = QUO_FIGURE_CARDS | QUO_FIGURE_MODELS;
+  else if (shows_view (self, "figure"))
+    parts = of_figure;
+  quo_diagram_view_hide_parts (quo_pane_diagram_view (self->pane), parts);
+  quo_diagram_view_hide_parts (quo_preview_pane_view (QUO_PREVIEW_PANE (self->preview_pane)), of_figure);
+}
+
 static void
 arrange_panes (QuoAnswerCanvas *self)
 {
   gboolean has_preview = self->has_remedy && !self->is_preview_closed && shows_view (self, "figure");
   gboolean is_shared = has_preview && self->is_low;
 
+  hide_parts (self, has_preview && !is_shared);
   self->is_preview_in_front &= is_shared;
   if (!self->is_preview_in_front)
     set_visible (self, GTK_WIDGET (self->pane), TRUE);
@@ -112,14 +133,32 @@ update_preview (QuoAnswerCanvas *self)
   arrange_panes (self);
 }
 
+static gboolean
+cuts_off_lane (QuoDiagramView *view)
+{
+  GtkAdjustment *scroll = gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (view));
+
+  return quo_diagram_view_view (view)->zoom <= 1
+         && gtk_adjustment_get_upper (scroll) - gtk_adjustment_get_page_size (scroll) > FOOT_HEIGHT;
+}
+
+/* Two figures that have proved too high for the canvas share one pane until it grows. */
 static void
 follow_height (GtkWidget *widget)
 {
   QuoAnswerCanvas *self = QUO_ANSWER_CANVAS (widget);
   int height = gtk_widget_get_height (widget);
-  gboolean is_low = height < TWO_PANES_HEIGHT * quo_text_scale ();
+  gboolean is_paired = !self->is_low && gtk_widget_get_visible (self->preview_pane);
 
-  if (height == 0 || is_low == self->is_low)
+  if (height == 0 || quo_document_is_previewing (self->document))
+    return;
+  if (is_paired && (cuts_off_lane (quo_pane_diagram_view (self->pane))
+                    || cuts_off_lane (quo_preview_pane_view (QUO_PREVIEW_PANE (self->preview_pane)))))
+    self->crowded_height = height;
+
+  gboolean is_low = height < TWO_PANES_HEIGHT * quo_text_scale () || height <= self->crowded_height;
+
+  if (is_low == self->is_low)
     return;
   self->is_low = is_low;
   arrange_panes (self);
@@ -139,6 +178,7 @@ choose_view (QuoAnswerCanvas *self, const QuoVerdict *verdict)
     self->explaining = "history";
   else
     self->explaining = "sequence";
+  quo_document_show_future (self->document);
   quo_pane_set_view (self->pane, self->explaining);
   g_object_set (quo_pane_diagram_view (self->pane), "folded", TRUE, NULL);
 }
@@ -229,20 +269,6 @@ on_model (QuoAnswerCanvas *self)
   update (self);
 }
 
-/* The history's card and hierarchy would repeat the sidebar, and narration would distract from it. */
-static void
-on_view (QuoAnswerCanvas *self)
-{
-  guint parts = QUO_FIGURE_NARRATION;
-
-  if (shows_view (self, "history"))
-    parts = QUO_FIGURE_CARDS | QUO_FIGURE_MODELS;
-  else if (shows_view (self, "figure"))
-    parts = QUO_FIGURE_TITLE;
-  quo_diagram_view_hide_parts (quo_pane_diagram_view (self->pane), parts);
-  update (self);
-}
-
 /* The history shows all operations while one that the violation does not involve is selected. */
 static void
 on_selection (QuoAnswerCanvas *self)
@@ -286,6 +312,16 @@ show_answer (GSimpleAction *action, GVariant *unused, gpointer user_data)
 }
 
 static void
+go_back (GSimpleAction *action, GVariant *unused, gpointer user_data)
+{
+  QuoAnswerCanvas *self = user_data;
+
+  quo_pane_set_view (self->pane, self->explaining);
+  quo_document_go_to_answer (self->document);
+  quo_document_show_future (self->document);
+}
+
+static void
 show_model (GSimpleAction *action, GVariant *unused, gpointer self)
 {
   on_model (self);
@@ -300,6 +336,9 @@ show_event (GSimpleAction *action, GVariant *event, gpointer user_data)
 
   self->is_preview_in_front = FALSE;
   quo_document_go_to_message (self->document, g_variant_get_uint32 (event));
+  quo_document_show_future (self->document);
+  if (shows_view (self, "history"))
+    self->explaining = "history";
   if (!shows_view (self, "figure")
       || !quo_scene_get_id_bounds (quo_diagram_view_scene (quo_pane_diagram_view (self->pane)),
                                    quo_document_selection (self->document), &box))
@@ -347,7 +386,8 @@ change_extent (GSimpleAction *action, GVariant *extent, gpointer user_data)
 static void
 on_map (QuoAnswerCanvas *self)
 {
-  self->is_preview_closed = FALSE;
+  self->is_preview_closed = self->is_low = FALSE;
+  self->crowded_height = 0;
   show_answer (NULL, NULL, self);
   quo_pane_set_document (self->pane, self->document);
 }
@@ -412,7 +452,7 @@ add_tools (QuoAnswerCanvas *self)
   add_toggle (self->extent, _ ("Violation"), "answer.extent::violation");
   add_toggle (self->extent, _ ("All Operations"), "answer.extent::all");
   self->back_button = quo_button_new (_ ("Show Figure"), NULL);
-  g_object_set (self->back_button, "action-name", "answer.show-answer", "valign", GTK_ALIGN_CENTER, NULL);
+  g_object_set (self->back_button, "action-name", "answer.back", "valign", GTK_ALIGN_CENTER, NULL);
   quo_pane_add_tool (self->pane, self->back_button);
   quo_pane_add_tool (self->pane, self->extent);
 }
@@ -422,6 +462,7 @@ quo_answer_canvas_init (QuoAnswerCanvas *self)
 {
   static const GActionEntry entries[] = {
     { "show-answer", show_answer },
+    { "back", go_back },
     { "show-model", show_model },
     { "show-event", show_event, "u" },
     { "show-preview", show_preview },
@@ -433,11 +474,10 @@ quo_answer_canvas_init (QuoAnswerCanvas *self)
   self->actions = g_simple_action_group_new ();
   g_action_map_add_action_entries (G_ACTION_MAP (self->actions), entries, G_N_ELEMENTS (entries), self);
   self->panes = quo_box_add (GTK_WIDGET (self), gtk_box_new (GTK_ORIENTATION_VERTICAL, 0));
-  gtk_box_set_homogeneous (GTK_BOX (self->panes), TRUE);
+  g_object_set (self->panes, "homogeneous", TRUE, "vexpand", TRUE, NULL);
   self->pane = QUO_PANE (quo_box_add (self->panes, g_object_new (QUO_TYPE_PANE, NULL)));
   add_tools (self);
   self->preview_pane = quo_box_add (self->panes, quo_preview_pane_new (quo_pane_diagram_view (self->pane), self->switchers[1]));
-  quo_diagram_view_hide_parts (quo_preview_pane_view (QUO_PREVIEW_PANE (self->preview_pane)), QUO_FIGURE_TITLE);
   self->notes = quo_box_add (GTK_WIDGET (self), quo_paragraph_new ("", "diagram-notes"));
   quo_label_wrap (self->notes, NOTE_LINES);
   arrange_panes (self);
@@ -466,7 +506,7 @@ quo_answer_canvas_new (QuoDocument *document)
   self->blank = quo_document_new ();
   self->preview = quo_remedy_preview_of (document);
   add_last_tools (self);
-  g_signal_connect_object (self->pane, "notify::view", G_CALLBACK (on_view), self, flags);
+  g_signal_connect_object (self->pane, "notify::view", G_CALLBACK (update), self, flags);
   g_signal_connect_object (quo_pane_diagram_view (self->pane), "notify::folded", G_CALLBACK (update), self, flags);
   g_signal_connect_object (document, "notify::model", G_CALLBACK (on_model), self, flags);
   g_signal_connect_object (document, "notify::selection", G_CALLBACK (on_selection), self, flags);

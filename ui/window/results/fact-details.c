@@ -2,6 +2,7 @@
 
 #include "window/results/fact-details.h"
 
+#include "document/preview.h"
 #include "run/explanations.h"
 #include "scenario/program.h"
 #include "widget/names.h"
@@ -42,8 +43,9 @@ describe_violation (QuoDocument *document, const QuoAnswer *answer)
 
   const QuoExplanation *explanation
     = verdict != NULL ? quo_verdicts_explanation (quo_document_verdicts (document), verdict->model) : NULL;
+  const char *details = explanation != NULL ? explanation->summary : first->sentence;
 
-  return g_strdup (explanation != NULL ? explanation->summary : first->sentence);
+  return strstr (answer->headline, details) == NULL ? g_strdup (details) : NULL;
 }
 
 static char *
@@ -106,8 +108,10 @@ step (GtkWidget *widget, const char *name, GVariant *direction)
   int n = (int) quo_document_n_violations (document);
   int nth = MAX (quo_document_shown_violation (document), 0) + g_variant_get_int32 (direction);
 
-  if (n > 0)
-    quo_document_show_violation (document, (guint) ((nth + n) % n));
+  if (n == 0)
+    return;
+  quo_document_show_violation (document, (guint) ((nth + n) % n));
+  quo_document_show_future (document);
 }
 
 static void

@@ -33,13 +33,15 @@ align (GtkWidget *widget)
     quo_diagram_view_align (self->view, self->guide);
 }
 
-/* The window's actions would apply to the present run, whose events differ. */
+/* The window's actions would apply to the present run, whose events differ. Only unfolding needs none. */
 static gboolean
-swallow_press (GtkEventController *controller, GdkEvent *event)
+swallow_press (GtkEventController *controller, GdkEvent *event, QuoDiagramView *view)
 {
   GdkEventType type = gdk_event_get_event_type (event);
+  gboolean unfolds = quo_thing_kind (quo_diagram_view_view (view)->hovered) == QUO_THING_QUIET
+                     && !gdk_event_triggers_context_menu (event);
 
-  return type == GDK_BUTTON_PRESS || type == GDK_TOUCH_BEGIN;
+  return (type == GDK_BUTTON_PRESS && !unfolds) || type == GDK_TOUCH_BEGIN;
 }
 
 static void
@@ -84,7 +86,7 @@ quo_preview_pane_init (QuoPreviewPane *self)
   quo_diagram_view_compare (self->view, NULL, QUO_TIME_NEVER, TRUE);
   gtk_widget_set_focusable (GTK_WIDGET (self->view), FALSE);
   gtk_event_controller_set_propagation_phase (presses, GTK_PHASE_CAPTURE);
-  g_signal_connect (presses, "event", G_CALLBACK (swallow_press), NULL);
+  g_signal_connect (presses, "event", G_CALLBACK (swallow_press), self->view);
   gtk_widget_add_controller (GTK_WIDGET (self->view), presses);
   quo_after_each_frame (GTK_WIDGET (self), align);
 }
@@ -107,8 +109,8 @@ quo_preview_pane_new (QuoDiagramView *guide, GtkWidget *tool)
 void
 quo_preview_pane_show (QuoPreviewPane *self, QuoDocument *remedied, const char *remedy)
 {
-  /* TRANSLATORS: a remedy, as in "With R = 2, W = 2" */
-  g_autofree char *name = g_strdup_printf (_ ("With %s"), remedy);
+  /* TRANSLATORS: a remedy, as in "Remedy: R = 2, W = 2" */
+  g_autofree char *name = g_strdup_printf (_ ("Remedy: %s"), remedy);
 
   self->is_outdated = FALSE;
   gtk_label_set_text (GTK_LABEL (self->name), name);

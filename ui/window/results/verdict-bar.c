@@ -408,6 +408,7 @@ static void
 on_toggled (QuoVerdictBar *self)
 {
   gboolean asks_why = gtk_toggle_button_get_active (GTK_TOGGLE_BUTTON (self->button));
+  gboolean had_focus = gtk_widget_is_focus (self->button);
 
   if (asks_why == self->is_explaining)
     return;
@@ -416,6 +417,8 @@ on_toggled (QuoVerdictBar *self)
     quo_document_select (self->document, 0);
   gtk_widget_activate_action (GTK_WIDGET (self), "win.page", "s",
                               asks_why ? "results" : "simulation");
+  if (had_focus)
+    gtk_widget_grab_focus (self->button);
   if (asks_why && !quo_scenario_has_programs (quo_document_scenario (self->document)))
     quo_document_request_cause (self->document);
 }
@@ -469,6 +472,7 @@ quo_verdict_bar_init (QuoVerdictBar *self)
   gtk_widget_set_layout_manager (self->try_button, g_object_new (QUO_TYPE_WRAP_LAYOUT, NULL));
   quo_set_name (self->try_button, _ ("Try This"));
   quo_set_name (self->button, _ ("Show Why"));
+  gtk_widget_set_tooltip_text (self->button, _ ("Show or hide the answer"));
   quo_wrap_tooltip (GTK_WIDGET (self));
   quo_after_each_frame (GTK_WIDGET (self), follow_width);
   g_signal_connect_swapped (self->try_button, "clicked", G_CALLBACK (on_try), self);

@@ -1,0 +1,301 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Show Why, the preview of a remedy and the tools of the answer, with the real pointer and keyboard. */
+
+#include "diagram/shared/lane-map.h"
+#include "document/investigation.h"
+#include "document/preview.h"
+#include "window/results/answer-canvas.h"
+#include "window/results/cause-block.h"
+#include "window/results/preview-pane.h"
+#include "window/results/remedy-block.h"
+#include "window/results/verdict-bar.h"
+
+#include "journey.h"
+
+/* B and C are cut off before the writes. Bob then reads x at B, and carol reads y at C. */
+#define TWO_STALE_READS(expect) \
+  "{'quorate': 1, 'protocol': 'primary-backup', 'nodes': ['A', 'B', 'C'], 'until': '500ms'," \
+  " 'options': {'replication': 'asynchronous', 'reads': 'local', 'fail-over': 'manual'}," \
+  " 'clients': [{'id': 'alice', 'at': 'A'}, {'id': 'bob', 'at': 'B'}, {'id': 'carol', 'at': 'C'}]," \
+  " 'script': [{'at': '40ms', 'do': 'partition', 'groups': [['A'], ['B', 'C']]}," \
+  "  {'at': '100ms', 'do': 'write', 'client': 'alice', 'key': 'y', 'value': 2}," \
+  "  {'at': '150ms', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': 1}," \
+  "  {'at': '200ms', 'do': 'read', 'client': 'bob', 'key': 'x'}," \
+  "  {'at': '300ms', 'do': 'read', 'client': 'carol', 'key': 'y'}], 'expect': [" expect "]}"
+
+static gpointer
+find (Fixture *fixture, GType type)
+{
+  return find_widget (GTK_WIDGET (fixture->window), type);
+}
+
+static void
+finish (Fixture *fixture)
+{
+  quo_document_wait_for_verdicts (fixture->document);
+  hands_rest (fixture->window);
+}
+
+/* @text may have single quotes for JSON's double ones. */
+static void
+open_text (Fixture *fixture, const char *text)
+{
+  g_autofree char *json = g_strdelimit (g_strdup (text), "'", '"');
+  g_autofree char *name = g_strdup_printf ("%u.quorate.json", g_str_hash (json));
+  g_autoptr (GFile) file = write_file (fixture, name, json);
+
+  gtk_window_set_default_size (GTK_WINDOW (fixture->window), 1366, 768);
+  g_assert_true (quo_window_open (fixture->window, file));
+  finish (fixture);
+  hands_focus (fixture->window);
+}
+
+static void
+open_copy (Fixture *fixture, const char *name)
+{
+  g_autofree char *text = NULL;
+
+  g_assert_true (g_file_get_contents (g_test_get_filename (G_TEST_DIST, "app", name, NULL), &text, NULL, NULL));
+  open_text (fixture, text);
+}
+
+static QuoDiagramView *
+now_view (Fixture *fixture)
+{
+  return quo_run_page_shown_view (quo_window_page (fixture->window), NULL);
+}
+
+static gboolean
+draws (QuoDiagramView *view, const char *text)
+{
+  g_autofree char *scene = quo_scene_to_text (quo_diagram_view_scene (view));
+
+  return strstr (scene, text) != NULL;
+}
+
+static QuoDiagramView *
+show_preview (Fixture *fixture)
+{
+  click_label (fixture, "Show Why");
+  wait_while (shows (find (fixture, QUO_TYPE_REMEDY_BLOCK), "…"));
+  wait_for_frames (fixture, 3);
+  return quo_preview_pane_view (find (fixture, QUO_TYPE_PREVIEW_PANE));
+}
+
+static char *
+digest_of (QuoDiagramView *view)
+{
+  return quo_trace_digest (quo_run_trace (quo_diagram_run (quo_diagram_view_diagram (view))));
+}
+
+static void
+the_preview_is_the_run_that_try_gives (Fixture *fixture, gconstpointer data)
+{
+  open_copy (fixture, "grades/standby-down.quorate.json");
+
+  QuoDiagramView *preview = show_preview (fixture);
+  GtkWidget *table = find_widget (find (fixture, QUO_TYPE_REMEDY_BLOCK), GTK_TYPE_GRID);
+  g_autofree char *previewed = digest_of (preview);
+
+  g_assert_true (shows (table, "3 of 5") && shows (table, "5 of 5"));
+  g_assert_true (draws (preview, "read x → 3"));
+  g_assert_true (draws (now_view (fixture), "read x → 1"));
+  hands_click_at (preview, GDK_BUTTON_SECONDARY, 300, 30);
+  g_assert_null (find_widget (GTK_WIDGET (preview), GTK_TYPE_POPOVER));
+  g_assert_false (quo_document_is_modified (fixture->document));
+  click_label (fixture, "B crashed at 1");
+  g_assert_cmpint (quo_diagram_view_view (preview)->time, ==, QUO_SECOND);
+  g_assert_true (gtk_widget_get_mapped (GTK_WIDGET (preview)));
+  click_action (fixture, "answer.close-preview");
+  g_assert_false (gtk_widget_get_mapped (GTK_WIDGET (preview)));
+  click_label (fixture, "Show Preview");
+  g_assert_true (gtk_widget_get_mapped (GTK_WIDGET (preview)));
+
+  click_label (fixture, "Try waiting");
+  finish (fixture);
+
+  g_autofree char *tried = digest_of (now_view (fixture));
+
+  g_assert_cmpstr (tried, ==, previewed);
+  g_assert_true (draws (now_view (fixture), "REPLICATE"));
+  g_assert_false (gtk_widget_get_mapped (GTK_WIDGET (preview)));
+}
+
+static QuoLaneMap *
+map_lanes (QuoDiagramView *view)
+{
+  return quo_diagram_map_lanes (quo_diagram_view_diagram (view), quo_diagram_view_view (view));
+}
+
+/* Alice writes at 1 s, and bob reads at 1.05 s. */
+static void
+both_figures_share_their_lanes_and_axis (Fixture *fixture, gconstpointer data)
+{
+  open_copy (fixture, "causes/quorum-one.quorate.json");
+
+  QuoDiagramView *preview = show_preview (fixture);
+  g_autoptr (QuoLaneMap) above = map_lanes (now_view (fixture)), below = map_lanes (preview);
+
+  g_assert_true (gtk_widget_get_mapped (GTK_WIDGET (preview)));
+  g_assert_cmpmem (above->lanes->data, above->lanes->len * sizeof (guint), below->lanes->data, 5 * sizeof (guint));
+  g_assert_cmpfloat (quo_lane_map_across (below, 4), <, quo_diagram_view_view (preview)->height);
+  for (QuoTime ms = 1000; ms <= 1050; ms += 50)
+    g_assert_cmpfloat_with_epsilon (quo_lane_map_place (above, ms * QUO_MILLISECOND, 0),
+                                    quo_lane_map_place (below, ms * QUO_MILLISECOND, 0), 1);
+
+  int height = gtk_widget_get_height (GTK_WIDGET (now_view (fixture)));
+
+  quo_document_begin_preview (fixture->document);
+  wait_for_frames (fixture, 3);
+  g_assert_false (shows (fixture->window, "R = 2"));
+  g_assert_cmpint (gtk_widget_get_height (GTK_WIDGET (now_view (fixture))), ==, height);
+  quo_document_end_preview (fixture->document, NULL, NULL);
+  wait_until (shows (find (fixture, QUO_TYPE_PREVIEW_PANE), "R = 2"));
+}
+
+static char *
+save (Fixture *fixture)
+{
+  char *text = NULL;
+
+  hands_press (fixture->window, "ctrl+s");
+  g_assert_true (g_file_load_contents (quo_document_file (fixture->document), NULL, &text, NULL, NULL, NULL));
+  return text;
+}
+
+static void
+the_users_views_are_saved_and_restored (Fixture *fixture, gconstpointer data)
+{
+  QuoRunPage *page = quo_window_page (fixture->window);
+  QuoPane *right = quo_run_page_pane (page, 1);
+
+  open_copy (fixture, "grades/standby-down.quorate.json");
+  quo_pane_set_view (right, "states");
+  do_action (fixture, "win.reseed");
+  finish (fixture);
+  show_preview (fixture);
+  g_assert_false (gtk_widget_get_mapped (GTK_WIDGET (right)));
+
+  g_autofree char *saved = save (fixture);
+  g_autofree char *setting = quo_settings_get_string (quo_settings_get_default (), "right-view");
+
+  g_assert_nonnull (strstr (saved, "\"right\": \"states\""));
+  g_assert_null (strstr (saved, "figure"));
+  g_assert_cmpstr (setting, ==, "states");
+  click_label (fixture, "Show Why");
+  g_assert_true (gtk_widget_get_mapped (GTK_WIDGET (right)));
+  g_assert_cmpint (quo_sidebar_shown (quo_run_page_sidebar (page)), ==, QUO_SIDEBAR_SCENARIO);
+  hands_press (fixture->window, "Return");
+  wait_until (quo_run_page_is_explaining (page));
+  hands_press (fixture->window, "Escape");
+  g_assert_true (gtk_widget_get_mapped (GTK_WIDGET (right)));
+  g_assert_cmpstr (quo_pane_view (right), ==, "states");
+}
+
+static void
+a_small_window_toggles_the_preview (Fixture *fixture, gconstpointer data)
+{
+  open_copy (fixture, "grades/standby-down.quorate.json");
+  gtk_window_set_default_size (GTK_WINDOW (fixture->window), 1024, 600);
+  wait_while (gtk_widget_get_mapped (find (fixture, QUO_TYPE_SIDEBAR)));
+
+  GtkWidget *preview = GTK_WIDGET (show_preview (fixture)), *now = GTK_WIDGET (now_view (fixture));
+
+  g_assert_false (shows (find (fixture, QUO_TYPE_VERDICT_BAR), "one copy"));
+  g_assert_true (shows (find (fixture, QUO_TYPE_SIDEBAR), "one copy"));
+  g_assert_true (gtk_widget_get_mapped (now) && !gtk_widget_get_mapped (preview));
+  click_label (fixture, "Preview");
+  g_assert_true (!gtk_widget_get_mapped (now) && gtk_widget_get_mapped (preview));
+  hands_press (fixture->window, "Return");
+  wait_until (gtk_widget_get_mapped (now));
+  g_assert_cmpint (gtk_widget_get_height (GTK_WIDGET (fixture->window)), <=, 600);
+  click_label (fixture, "Show Why");
+  wait_while (gtk_widget_get_mapped (find (fixture, QUO_TYPE_SIDEBAR)));
+}
+
+/* Returns whether the bar is about bob's read, and not carol's. */
+static gboolean
+assert_one_violation (Fixture *fixture)
+{
+  GtkWidget *bar = find (fixture, QUO_TYPE_VERDICT_BAR), *cause = find (fixture, QUO_TYPE_CAUSE_BLOCK);
+
+  finish (fixture);
+
+  gboolean is_bob = shows (bar, "bob");
+
+  g_assert_cmpint (shows (bar, "carol"), !=, is_bob);
+  g_assert_true (shows (cause, is_bob ? "B responded" : "C responded"));
+  g_assert_false (shows (cause, is_bob ? "C responded" : "B responded"));
+  g_assert_true (draws (now_view (fixture), is_bob ? "✗ read x" : "✗ read y"));
+  g_assert_cmpint (quo_document_time (fixture->document) < 300 * QUO_MILLISECOND, ==, is_bob);
+  return is_bob;
+}
+
+static void
+sentence_cause_and_figure_are_about_one_violation (Fixture *fixture, gconstpointer data)
+{
+  open_text (fixture, TWO_STALE_READS ("{'model': 'linearizable'}"));
+
+  GtkWidget *panel = open_answer (fixture, "Consistency");
+  gboolean was_bob = assert_one_violation (fixture);
+
+  g_assert_true (shows (panel, "partition"));
+  hands_click (find_button (panel, "Next violation"));
+  g_assert_cmpint (assert_one_violation (fixture), !=, was_bob);
+  g_assert_true (shows (find (fixture, QUO_TYPE_VERDICT_BAR), "Failed"));
+
+  open_text (fixture, TWO_STALE_READS ("{'model': 'linearizable', 'key': 'x'}"));
+  click_label (fixture, "Show Why");
+  g_assert_true (assert_one_violation (fixture));
+  open_text (fixture, TWO_STALE_READS ("{'model': 'linearizable', 'key': 'y'}"));
+  click_label (fixture, "Show Why");
+  g_assert_false (assert_one_violation (fixture));
+}
+
+static void
+an_earlier_run_is_compared_and_restored (Fixture *fixture, gconstpointer data)
+{
+  open_copy (fixture, "causes/quorum-one.quorate.json");
+  click_label (fixture, "Try R = 2");
+  click_label (fixture, "Show Why");
+  finish (fixture);
+  click_label (fixture, "Compare with earlier");
+  click_label (fixture, "✗ Run 1");
+  g_assert_true (shows (fixture->window, "The runs are identical until"));
+  g_assert_false (gtk_widget_get_mapped (find (fixture, QUO_TYPE_ANSWER_CANVAS)));
+  hands_click (find_button (find (fixture, QUO_TYPE_SIDEBAR), "Restore Run 1"));
+  wait_until (shows (find (fixture, QUO_TYPE_VERDICT_BAR), "bob read 0"));
+  g_assert_true (gtk_widget_get_mapped (find (fixture, QUO_TYPE_ANSWER_CANVAS)));
+}
+
+static void
+the_short_search_suggests_an_option (Fixture *fixture, gconstpointer data)
+{
+  open_text (fixture, "{'quorate': 1, 'protocol': 'raft', 'nodes': ['A', 'B', 'C'], 'until': '2s',"
+                      " 'options': {'reads': 'local'}, 'expect': [{'model': 'linearizable'}],"
+                      " 'clients': [{'id': 'a', 'at': 'A', 'workload': {'rate': '20/s', 'reads': 0}}]}");
+  click_label (fixture, "Show Why");
+  click_label (fixture, "Set “Reads”");
+
+  g_autofree char *saved = save (fixture);
+
+  g_assert_null (strstr (saved, "local"));
+  g_assert_false (shows (fixture->window, "A short search"));
+}
+
+int
+main (int argc, char **argv)
+{
+  static const Claim claims[] = {
+    { "the-preview-is-the-run-that-try-gives", the_preview_is_the_run_that_try_gives },
+    { "both-figures-share-their-lanes-and-axis", both_figures_share_their_lanes_and_axis },
+    { "the-users-views-are-saved-and-restored", the_users_views_are_saved_and_restored, FULL_ONLY },
+    { "a-small-window-toggles-the-preview", a_small_window_toggles_the_preview, FULL_ONLY },
+    { "sentence-cause-and-figure-are-about-one-violation", sentence_cause_and_figure_are_about_one_violation },
+    { "an-earlier-run-is-compared-and-restored", an_earlier_run_is_compared_and_restored, FULL_ONLY },
+    { "the-short-search-suggests-an-option", the_short_search_suggests_an_option, FULL_ONLY },
+  };
+
+  return run_journeys (argc, argv, "/ui/window/show-why/", claims, G_N_ELEMENTS (claims));
+}
