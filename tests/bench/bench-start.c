@@ -86,13 +86,13 @@ main (int   argc,
   window = quo_application_new_window (application);
   path = g_build_filename (g_getenv ("QUORATE_DATA_DIR"), "scenarios",
                            "raft-leader-crash.quorate.json", NULL);
-  file = g_file_new_for_path (path);
+  file = g_file_new_for_path (argc > 1 && !is_spectrum ? argv[1] : path);
   if (!quo_window_open (window, file))
     return 1;
   quo_document_wait (quo_window_document (window));
   bench_print ("scenario read and simulated", (bench_now () - ready) * 1e3, "ms");
   wait_for_frame (window);
-  bench_print ("first frame with a scenario", (bench_now () - start) * 1e3, "ms");
+  print_since ("first frame with a scenario", start, 0);
   if (is_spectrum)
     measure_spectrum (window);
   gtk_window_destroy (GTK_WINDOW (window));

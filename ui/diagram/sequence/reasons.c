@@ -51,21 +51,24 @@ typedef struct
   double cost;
 } NoteSearch;
 
+/* Stops counting once the place, which costs @known without obstacles, cannot be the best. */
 static double
-rate_obstacles (const NoteSearch *search, QuoBox box, QuoPoint base, QuoPoint target)
+rate_obstacles (const NoteSearch *search, double known, QuoBox box, QuoPoint base, QuoPoint target)
 {
   QuoTrack *track = &search->frame->track;
   QuoBox room = quo_glyph_box (box.x - CLEARANCE, box.y - CLEARANCE, box.width + 2 * CLEARANCE,
                                box.height + 2 * CLEARANCE);
   double cost = quo_track_covers_lane (track, &box) ? COST_LIFELINE : 0;
 
+  if (known + cost >= search->cost)
+    return INFINITY;
   if (!quo_labeler_is_free (track->labeler, &room))
     {
       if (search->cost < COST_COVER || !quo_labeler_is_clear (track->labeler, &box))
         return INFINITY;
       cost += COST_COVER;
     }
-  for (guint i = 0; i < N_SAMPLES; i++)
+  for (guint i = 0; i < N_SAMPLES && known + cost < search->cost; i++)
     {
       double share = i / (N_SAMPLES + 1.0);
       double half = fmax ((1 - share) * POINTER_HALF * track->notation.size, 2);
@@ -116,8 +119,8 @@ try_place (NoteSearch *search, const char *text, QuoBox box, QuoPoint target)
 
   if (length < POINTER || cost >= search->cost)
     return;
-  cost += rate_obstacles (search, box, find_base (&search->frame->track.notation, box, target),
-                          target);
+  cost += rate_obstacles (search, cost, box,
+                          find_base (&search->frame->track.notation, box, target), target);
   if (cost >= search->cost)
     return;
   search->cost = cost;

@@ -95,10 +95,14 @@ update (QuoAppearance *self)
     return;
 
   g_autofree char *path = g_strconcat (STYLE_PATH, files[theme], NULL);
+  gboolean was_dark = FALSE;
 
   self->theme = theme;
   gtk_css_provider_load_from_resource (self->colors, path);
-  g_object_set (self->gtk, "gtk-application-prefer-dark-theme", is_dark, NULL);
+  /* GTK parses its theme again even for the same value. */
+  g_object_get (self->gtk, "gtk-application-prefer-dark-theme", &was_dark, NULL);
+  if (was_dark != is_dark)
+    g_object_set (self->gtk, "gtk-application-prefer-dark-theme", is_dark, NULL);
   g_object_notify_by_pspec (G_OBJECT (self), props[PROP_THEME]);
 }
 
