@@ -176,8 +176,8 @@ quo_window_update_header (QuoWindow *self)
 static void
 shorten_title (QuoWindow *self, int room)
 {
-  GtkWidget *parts[] = { gtk_widget_get_parent (self->back_button),
-                         gtk_widget_get_parent (self->export_button) };
+  GtkWidget *parts[]
+    = { gtk_widget_get_parent (self->back_button), gtk_widget_get_parent (self->export_button) };
 
   for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
     {

@@ -16,6 +16,7 @@ struct _QuoRunPage
   GtkWidget *box;
   GtkPaned *sides;   /* the canvas and the sidebar */
   GtkWidget *canvas; /* the panes or the text, and the bars below them */
+  GtkWidget *bars;   /* the progress, the narration and the timeline */
   QuoSidebar *sidebar;
   GtkPaned *split;
   QuoPane *left;

@@ -151,6 +151,19 @@ choose_width_key (QuoRunPage *self)
   return find_home (self) == QUO_SIDEBAR_IMPORT ? "sidebar-width" : "inspector-width";
 }
 
+/* Moves the divider to @position, or as far as the canvas can shrink. */
+static void
+move_divider (QuoRunPage *self, int position)
+{
+  int least = 0, most = 0;
+
+  gtk_widget_measure (self->canvas, GTK_ORIENTATION_HORIZONTAL, -1, &least, NULL, NULL, NULL);
+  g_object_get (self->sides, "max-position", &most, NULL);
+  position = MAX (position, MIN (least, most));
+  if (position != gtk_paned_get_position (self->sides))
+    gtk_paned_set_position (self->sides, position);
+}
+
 /* Only a width that the user has chosen is stored, not one that a resize brings about. */
 static void
 store_width (QuoRunPage *self)
@@ -158,10 +171,26 @@ store_width (QuoRunPage *self)
   int width = gtk_widget_get_width (GTK_WIDGET (self->sides));
   gboolean is_settled = width > 0 && width == self->sides_width && !self->is_sidebar_stale;
 
-  if (is_settled && gtk_widget_get_visible (GTK_WIDGET (self->sidebar)))
-    quo_settings_set_int (self->settings, choose_width_key (self),
-                          (int) ((width - gtk_paned_get_position (self->sides))
-                                 / self->text_scale));
+  if (!is_settled || !gtk_widget_get_visible (GTK_WIDGET (self->sidebar)))
+    return;
+  move_divider (self, gtk_paned_get_position (self->sides));
+  quo_settings_set_int (self->settings, choose_width_key (self),
+                        (int) ((width - gtk_paned_get_position (self->sides)) / self->text_scale));
+}
+
+/* On a narrow page, the timeline continues below the sidebar. */
+static void
+place_bars (QuoRunPage *self)
+{
+  GtkWidget *parent = is_wide (self) ? self->canvas : self->box;
+  g_autoptr (GtkWidget) bars = g_object_ref (self->bars);
+
+  if (gtk_widget_get_parent (bars) == parent)
+    return;
+  if (quo_child_with_focus (bars) != NULL)
+    quo_run_page_focus_picture (self);
+  gtk_box_remove (GTK_BOX (gtk_widget_get_parent (bars)), bars);
+  gtk_box_append (GTK_BOX (parent), bars);
 }
 
 /* Shows the sidebar if the user has asked for it, or prefers it and the page has room. */
@@ -182,6 +211,9 @@ quo_run_page_fit_sidebar (QuoRunPage *self)
   /* The divider takes one pixel. */
   gtk_widget_set_size_request (sidebar, (int) (least * self->text_scale) - 1, -1);
   gtk_widget_set_visible (sidebar, is_visible);
+  /* The minimum of the wide arrangement would keep the window from being tiled. */
+  gtk_paned_set_shrink_start_child (self->sides, is_visible && is_wide (self));
+  place_bars (self);
 }
 
 /* To be called after each frame. A resize leaves the sidebar as wide as it was. */
@@ -206,7 +238,7 @@ quo_run_page_place_sidebar (QuoRunPage *self)
   int least = 0, stored = quo_settings_get_int (self->settings, choose_width_key (self));
 
   gtk_widget_get_size_request (GTK_WIDGET (self->sidebar), &least, NULL);
-  gtk_paned_set_position (self->sides, width - MAX (least + 1, (int) (stored * self->text_scale)));
+  move_divider (self, width - MAX (least + 1, (int) (stored * self->text_scale)));
   self->is_sidebar_stale = FALSE;
 }
 

@@ -235,6 +235,7 @@ quo_run_page_class_init (QuoRunPageClass *klass)
   gtk_widget_class_bind_template_child (widget_class, QuoRunPage, sidebar);
   gtk_widget_class_bind_template_child (widget_class, QuoRunPage, sides);
   gtk_widget_class_bind_template_child (widget_class, QuoRunPage, canvas);
+  gtk_widget_class_bind_template_child (widget_class, QuoRunPage, bars);
   gtk_widget_class_bind_template_child (widget_class, QuoRunPage, split);
   gtk_widget_class_bind_template_child (widget_class, QuoRunPage, left);
   gtk_widget_class_bind_template_child (widget_class, QuoRunPage, right);
