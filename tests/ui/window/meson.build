@@ -131,6 +131,7 @@ if gtk_x11_dep.found () and xvfb_run.found ()
     'seed-journey': '850',
     'selection': '995',
     'show-why': '855',
+    'sidebar-frame': '860',
     'sketching': '990',
     'touch-up': '985',
     'verdict-bar': '975',

@@ -3,7 +3,6 @@
 /* What the window's controls do to each other. */
 
 #include "widget/thing-menu.h"
-#include "window/panels/inspector.h"
 
 #include <string.h>
 
@@ -42,46 +41,6 @@ folded_pane_comes_back_as_wide (Fixture *fixture, gconstpointer data)
     }
   g_assert_cmpfloat (quo_settings_get_double (settings, "split-position"), ==,
                      split);
-}
-
-static void
-side_panels_can_be_widened (Fixture *fixture, gconstpointer data)
-{
-  GtkWidget *page = GTK_WIDGET (quo_window_page (fixture->window));
-  GtkWidget *sidebar = quo_run_page_panel (QUO_RUN_PAGE (page), 0);
-  GtkWidget *inspector = find_widget (page, QUO_TYPE_INSPECTOR);
-  GtkPaned *sides = GTK_PANED (gtk_widget_get_parent (sidebar));
-  GtkPaned *end_side = GTK_PANED (gtk_widget_get_parent (inspector));
-  int start_width = 0, end_width = 0;
-  g_autoptr (QuoScenario) scenario = quo_scenario_ref (quo_document_scenario (fixture->document));
-  QuoWindow *next = NULL;
-
-  dock_details (fixture);
-  open_sentinel_recording (fixture->window);
-  wait_for_frames (fixture, 5);
-  start_width = gtk_widget_get_width (sidebar);
-  end_width = gtk_widget_get_width (inspector);
-  gtk_paned_set_position (sides, gtk_paned_get_position (sides) + 60);
-  wait_for_frames (fixture, 5);
-  gtk_paned_set_position (end_side, gtk_paned_get_position (end_side) - 40);
-  wait_for_frames (fixture, 5);
-  g_assert_cmpint (gtk_widget_get_width (sidebar), ==, start_width + 60);
-  /* The handle between them may take a pixel. */
-  g_assert_cmpint (ABS (gtk_widget_get_width (inspector) - end_width - 40), <=, 1);
-
-  /* The next window is like it. */
-  next = quo_application_new_window (application);
-  quo_document_set_scenario (fixture->document, scenario, NULL);
-  open_sentinel_recording (next);
-  gtk_window_present (GTK_WINDOW (next));
-  page = GTK_WIDGET (quo_window_page (next));
-  wait_while (gtk_widget_get_width (quo_run_page_panel (QUO_RUN_PAGE (page), 0))
-                != start_width + 60
-              || ABS (gtk_widget_get_width (find_widget (page, QUO_TYPE_INSPECTOR))
-                      - end_width - 40)
-                   > 1);
-  quo_document_wait (quo_window_document (next));
-  gtk_window_destroy (GTK_WINDOW (next));
 }
 
 /* Returns: whether somebody on the way down took the key */
@@ -198,7 +157,7 @@ menu_of_several_nodes_names_them (Fixture *fixture, gconstpointer data)
 static void
 find_now (GtkWidget *widget, GPtrArray *rows)
 {
-  if (GTK_IS_LIST_BOX_ROW (widget) && gtk_widget_has_css_class (widget, "now"))
+  if (GTK_IS_BUTTON (widget) && gtk_widget_has_css_class (widget, "now"))
     g_ptr_array_add (rows, widget);
   for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL;
        child = gtk_widget_get_next_sibling (child))
@@ -209,21 +168,21 @@ find_now (GtkWidget *widget, GPtrArray *rows)
 static void
 time_marks_a_row_and_selects_none (Fixture *fixture, gconstpointer data)
 {
-  GtkWidget *bar = GTK_WIDGET (quo_run_page_transport (quo_window_page (fixture->window)));
+  GtkWidget *bar = GTK_WIDGET (quo_run_page_sidebar (quo_window_page (fixture->window)));
   g_autoptr (GPtrArray) before = g_ptr_array_new ();
   g_autoptr (GPtrArray) after = g_ptr_array_new ();
 
   quo_document_set_time (fixture->document, 400 * QUO_MILLISECOND);
-  g_assert_true (popover_shows (fixture, "Script", "alice", bar));
+  wait_for_frames (fixture, 2);
   find_now (bar, before);
   g_assert_cmpuint (before->len, ==, 0);
   /* Alice has written. */
   quo_document_set_time (fixture->document, 600 * QUO_MILLISECOND);
-  g_assert_true (popover_shows (fixture, "Script", "alice", bar));
+  wait_for_frames (fixture, 2);
   find_now (bar, after);
   g_assert_cmpuint (after->len, ==, 1);
-  for (guint i = 0; i < after->len; i++)
-    g_assert_false (gtk_list_box_row_is_selected (g_ptr_array_index (after, i)));
+  g_assert_true (shows (after->pdata[0], "alice"));
+  g_assert_cmpuint (quo_document_selection (fixture->document), ==, 0);
 }
 
 static gboolean
@@ -244,6 +203,13 @@ idle_window_asks_for_no_frames (Fixture *fixture, gconstpointer data)
   quo_run_page_show_form (quo_window_page (fixture->window), NULL);
   wait_for_frames (fixture, 5);
   wait_until (is_resting (fixture));
+  quo_run_page_show_view (quo_window_page (fixture->window), "figure");
+  quo_document_select (fixture->document, quo_thing_id (QUO_THING_ACTION, 0));
+  wait_for_frames (fixture, 5);
+  wait_until (is_resting (fixture));
+  go_to_page (fixture, "results");
+  wait_for_frames (fixture, 5);
+  wait_until (is_resting (fixture));
   do_action (fixture, "win.present");
   wait_for_frames (fixture, 5);
   wait_until (is_resting (fixture));
@@ -255,13 +221,12 @@ node_offers_only_operations_of_its_protocol (Fixture *fixture, gconstpointer dat
   g_autoptr (QuoScenario) election
     = quo_scenario_new_empty (quo_protocol_find ("bully"), 3);
 
-  dock_details (fixture);
   quo_document_select (fixture->document, quo_thing_id (QUO_THING_PARTICIPANT, 0));
   wait_until (shows (fixture->window, "Send a Write"));
   quo_document_edit (fixture->document, election, "Bully", TRUE);
   quo_document_wait (fixture->document);
+  wait_while (shows (fixture->window, "Send a Write"));
   g_assert_true (shows (fixture->window, "Isolate"));
-  g_assert_false (shows (fixture->window, "Send a Write"));
 }
 
 static void
@@ -281,7 +246,6 @@ main (int argc, char **argv)
   static const Claim claims[] = {
     { "folded-pane-comes-back-as-wide", folded_pane_comes_back_as_wide, FULL_ONLY },
     { "time-marks-a-row-and-selects-none", time_marks_a_row_and_selects_none },
-    { "side-panels-can-be-widened", side_panels_can_be_widened, FULL_ONLY },
     { "space-plays-after-a-click-on-a-button",
       space_plays_after_a_click_on_a_button },
     { "last-view-used-is-the-active-one", last_view_used_is_the_active_one, FULL_ONLY },

@@ -163,7 +163,6 @@ static void
 details_open_beside_the_diagram (Fixture *fixture, gconstpointer data)
 {
   QuoDiagramView *view = view_at (fixture, 1);
-  GdkRectangle anchor;
 
   open_text (fixture, NARRATED, "learn");
   gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.page", "s", "simulation");
@@ -172,15 +171,11 @@ details_open_beside_the_diagram (Fixture *fixture, gconstpointer data)
   g_signal_emit_by_name (view, "activated", quo_thing_id (QUO_THING_PARTICIPANT, 2),
                          &(gboolean){ FALSE });
 
-  GtkPopover *popover = GTK_POPOVER (find_widget (GTK_WIDGET (view), GTK_TYPE_POPOVER));
-
-  g_assert_true (gtk_popover_get_pointing_to (popover, &anchor));
-  g_assert_cmpint (anchor.x, ==, 0);
-  g_assert_cmpint (gtk_popover_get_position (popover), ==, GTK_POS_LEFT);
-  gtk_popover_popdown (popover);
+  wait_until (shows (quo_run_page_sidebar (quo_window_page (fixture->window)), "Crash"));
+  g_assert_null (find_widget (GTK_WIDGET (view), GTK_TYPE_POPOVER));
 }
 
-/* The Verdicts page selects the violation, and gives the panes other widths and views. */
+/* The answer selects the violation, and gives the panes other widths and views. */
 static void
 the_violation_stays_in_sight (Fixture *fixture, gconstpointer data)
 {

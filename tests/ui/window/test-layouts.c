@@ -5,10 +5,12 @@
 #include "document/kept-runs.h"
 #include "widget/seed-map.h"
 #include "window/common/shipped.h"
+#include "window/common/sidebar-parts.h"
 #include "window/editor/distribution-field.h"
 #include "window/editor/form-group.h"
 #include "window/export/export-dialog.h"
 #include "window/run/presentation.h"
+#include "window/window-private.h"
 
 #include "fixture.h"
 #include "hands.h"
@@ -177,7 +179,6 @@ investigate_works_by_keyboard_and_is_announced (Fixture *fixture, gconstpointer 
 {
   QuoRunPage *page = quo_window_page (fixture->window);
 
-  dock_details (fixture);
   open_bundled (fixture, "raft-leader-crash");
   hands_press (fixture->window, "F6 n");
 
@@ -212,7 +213,7 @@ a_verdict_leads_to_a_failing_seed (Fixture *fixture, gconstpointer data)
   graphene_rect_t before, after;
 
   open_text (fixture, LOCAL_READ);
-  click_label (fixture, "Results");
+  click_label (fixture, "Show Why");
 
   GtkWidget *map = find_widget (window, QUO_TYPE_SEED_MAP);
   GtkWidget *pane = GTK_WIDGET (quo_run_page_active_pane (quo_window_page (fixture->window)));
@@ -233,7 +234,7 @@ a_verdict_leads_to_a_failing_seed (Fixture *fixture, gconstpointer data)
   g_assert_true (gtk_widget_compute_bounds (map, window, &after));
   g_assert_true (graphene_rect_equal (&before, &after));
 
-  click_label (fixture, "Simulation");
+  click_label (fixture, "Show Why");
 
   g_autoptr (QuoKeptRuns) runs = quo_kept_runs_of (fixture->document);
 
@@ -331,19 +332,25 @@ the_form_has_fields_for_a_distribution (Fixture *fixture, gconstpointer data)
                       " 'clients': [{'id': 'alice', 'at': 'A'}],"
                       " 'network': {'latency': {'uniform': ['8ms', '14ms']}, 'reorder': true}}");
   hands_press (fixture->window, "F4");
-  click_label (fixture, "Clients");
-  g_assert_nonnull (hands_find (fixture->window, "Local node"));
-  click_label (fixture, "Clients");
-  click_label (fixture, "Network and disks");
-  g_assert_null (hands_find (fixture->window, "Reorder"));
+  hands_click (hands_find (quo_run_page_sidebar (quo_window_page (fixture->window)), "alice"));
+  wait_for_label (fixture->window, "Local node");
+  hands_press (fixture->window, "Escape");
+  click_label (fixture, "Latency");
 
   GtkWidget *maximum
     = gtk_widget_get_ancestor (hands_find (fixture->window, "Maximum"), QUO_TYPE_FORM_FIELD);
-  GtkWidget *fifo
-    = gtk_widget_get_ancestor (hands_find (fixture->window, "FIFO"), QUO_TYPE_FORM_FIELD);
 
   hands_click (find_widget (maximum, GTK_TYPE_ENTRY));
   hands_press (fixture->window, "ctrl+a 2 0 m s Return");
+  click_label (fixture, "Latency");
+  click_label (fixture, "Loss, topology and disks");
+  g_assert_null (hands_find (fixture->window, "Reorder"));
+
+  GtkWidget *fifo
+    = gtk_widget_get_ancestor (hands_find (fixture->window, "FIFO"), QUO_TYPE_FORM_FIELD);
+
+  gtk_widget_grab_focus (find_widget (fifo, GTK_TYPE_SWITCH));
+  rest (fixture);
   hands_click (find_widget (fifo, GTK_TYPE_SWITCH));
   wait_until (gtk_switch_get_active (GTK_SWITCH (find_widget (fifo, GTK_TYPE_SWITCH))));
 
@@ -363,20 +370,18 @@ a_key_opens_a_menu_that_has_scrolled_away (Fixture *fixture, gconstpointer data)
   GtkWidget *window = GTK_WIDGET (fixture->window);
   graphene_rect_t box;
 
-  hands_press (window, "F4");
+  GtkWidget *section
+    = gtk_widget_get_ancestor (wait_for_label (window, "Expectations"), QUO_TYPE_SIDEBAR_SECTION);
+  GtkWidget *button = find_widget (section, GTK_TYPE_MENU_BUTTON);
 
-  click_label (fixture, "Expectations");
-
-  GtkWidget *button = wait_for_label (window, "Add Expectation");
-
-  /* The expanded groups push the button off the screen. */
-  for (GtkWidget *group = gtk_widget_get_ancestor (button, QUO_TYPE_FORM_GROUP); group != NULL;
-       group = gtk_widget_get_prev_sibling (group))
-    quo_form_group_open (group);
+  /* The unfolded rows push the focused button off the screen. */
+  gtk_widget_grab_focus (button);
+  quo_form_group_open (wait_for_label (window, "Loss, topology and disks"));
+  quo_sidebar_section_reveal (wait_for_label (window, "More options"));
   hands_rest (window);
   g_assert_true (gtk_widget_compute_bounds (button, window, &box));
   g_assert_cmpfloat (box.origin.y, >, 1080);
-  hands_press (window, "alt+x");
+  hands_press (window, "Return");
   wait_for_label (window, "A consistency model");
   g_assert_true (gtk_widget_compute_bounds (button, window, &box));
   g_assert_cmpfloat (box.origin.y, <, gtk_widget_get_height (window));
@@ -417,32 +422,15 @@ the_window_closes_with_the_pointer_on_a_popover (Fixture *fixture, gconstpointer
 }
 
 static void
-the_inspector_lists_roles_until_something_is_selected (Fixture *fixture, gconstpointer data)
-{
-  GtkWidget *inspector = quo_run_page_panel (quo_window_page (fixture->window), 1);
-
-  dock_details (fixture);
-  open_bundled (fixture, "raft-election");
-  click_label (fixture, "Investigate");
-  g_assert_null (hands_find (inspector, "leader"));
-  quo_document_set_time (fixture->document, 300 * MS);
-
-  GtkWidget *name = gtk_widget_get_prev_sibling (wait_for_label (inspector, "leader"));
-
-  g_assert_cmpstr (gtk_label_get_text (GTK_LABEL (name)), ==, "S2");
-}
-
-static void
 idle_clients_are_not_counted (Fixture *fixture, gconstpointer data)
 {
   open_text (fixture, "{'quorate': 1, 'protocol': 'raft', 'nodes': ['A', 'B', 'C'],"
                       " 'clients': [{'id': 'idle', 'at': 'A'}, {'id': 'bob', 'at': 'B'}],"
                       " 'script': [{'at': '1s', 'do': 'write', 'client': 'bob', 'value': 1},"
                       "            {'at': '2s', 'do': 'read', 'client': 'bob'}]}");
-  g_assert_true (popover_shows (fixture, "Script", "1 s", GTK_WIDGET (fixture->window)));
-  click_label (fixture, "Results");
-  click_label (fixture, "What Was Checked");
-  g_assert_nonnull (hands_find (fixture->window, "2 operations (1 read) by 1 client"));
+  g_assert_true (shows (quo_run_page_sidebar (quo_window_page (fixture->window)), "1 s"));
+  click_label (fixture, "Show Why");
+  g_assert_true (was_checked (fixture, "2 operations (1 read) by 1 client"));
 }
 
 /* A diagram with a scrollbar gets a new width in the frame that also allocates an outer widget.
@@ -459,62 +447,12 @@ dividers_move_in_one_frame (Fixture *fixture, gconstpointer data)
   rest (fixture);
   for (int i = 0; i < 4; i++)
     {
-      int position = i % 2 == 0 ? 1000 : 400;
+      int position = i % 2 == 0 ? 700 : 400;
 
-      gtk_paned_set_position (GTK_PANED (sides), 230 + i);
+      gtk_widget_queue_allocate (sides);
       gtk_paned_set_position (GTK_PANED (split), position);
       rest (fixture);
       g_assert_cmpint (gtk_widget_get_width (GTK_WIDGET (view_at (fixture, 0))), ==, position);
-    }
-}
-
-static void
-a_hidden_divider_cannot_be_dragged (Fixture *fixture, gconstpointer data)
-{
-  GtkWidget *paned
-    = gtk_widget_get_parent (quo_run_page_panel (quo_window_page (fixture->window), 1));
-
-  open_text (fixture, LOCAL_READ);
-  hands_press (fixture->window, "F9");
-  rest (fixture);
-
-  int position = gtk_paned_get_position (GTK_PANED (paned));
-
-  hands_press (fixture->window, "F9");
-  hands_drag (paned, position, 15, position - 60, 15);
-  hands_release (paned);
-  g_assert_cmpint (gtk_paned_get_position (GTK_PANED (paned)), ==, position);
-  hands_press (fixture->window, "F9");
-  rest (fixture);
-  hands_drag (paned, position, 15, position - 60, 15);
-  hands_release (paned);
-  g_assert_cmpint (gtk_paned_get_position (GTK_PANED (paned)), <, position - 50);
-  gtk_paned_set_position (GTK_PANED (paned), position);
-}
-
-static void
-panels_cannot_be_dragged_out_of_sight (Fixture *fixture, gconstpointer data)
-{
-  QuoRunPage *page = quo_window_page (fixture->window);
-
-  dock_details (fixture);
-  open_sentinel_recording (fixture->window);
-  rest (fixture);
-  for (guint side = 0; side < 2; side++)
-    {
-      GtkWidget *paned = gtk_widget_get_parent (quo_run_page_panel (page, side));
-      int position = gtk_paned_get_position (GTK_PANED (paned));
-      int width = gtk_widget_get_width (paned);
-
-      hands_drag (paned, position, 60, side == 0 ? 1 : width - 2, 60);
-      hands_release (paned);
-
-      int now = gtk_paned_get_position (GTK_PANED (paned));
-
-      g_assert_cmpint (now, !=, position);
-      g_assert_cmpint (side == 0 ? now : width - now, >, 120);
-      gtk_paned_set_position (GTK_PANED (paned), position);
-      rest (fixture);
     }
 }
 
@@ -568,15 +506,18 @@ typing_searches_the_start_page (Fixture *fixture, gconstpointer data)
 static void
 arrows_pass_a_collapsed_expander (Fixture *fixture, gconstpointer data)
 {
-  hands_press (fixture->window, "F4");
-  click_label (fixture, "Clients");
+  do_action (fixture, "win.guide");
+  quo_questionnaire_go_to (quo_guide_page_questionnaire (fixture->window->guide_page),
+                           QUO_END_QUORUM);
+  rest (fixture);
 
-  GtkWidget *group
-    = gtk_widget_get_ancestor (hands_find (fixture->window, "Local node"), QUO_TYPE_FORM_GROUP);
-  GtkWidget *expander = find_widget (group, GTK_TYPE_EXPANDER);
+  GtkWidget *expander = find_widget (GTK_WIDGET (fixture->window->guide_page), GTK_TYPE_EXPANDER);
 
   g_assert_true (gtk_widget_grab_focus (expander));
-  hands_press (fixture->window, "Down");
+  /* It gets its child when it is first expanded. */
+  hands_press (fixture->window, "Return Return");
+  g_assert_nonnull (gtk_expander_get_child (GTK_EXPANDER (expander)));
+  hands_press (fixture->window, "Down Up");
   g_assert_false (gtk_widget_is_focus (expander));
 }
 
@@ -598,17 +539,13 @@ main (int argc, char **argv)
     { "details-do-not-reveal-the-future", details_do_not_reveal_the_future },
     { "the-window-closes-with-the-pointer-on-a-popover",
       the_window_closes_with_the_pointer_on_a_popover },
-    { "the-inspector-lists-roles-until-something-is-selected",
-      the_inspector_lists_roles_until_something_is_selected, FULL_ONLY },
     { "idle-clients-are-not-counted", idle_clients_are_not_counted },
-    { "panels-cannot-be-dragged-out-of-sight", panels_cannot_be_dragged_out_of_sight },
     { "the-cards-describe-the-selected-model", the_cards_describe_the_selected_model },
     { "space-plays-after-a-click-in-the-header", space_plays_after_a_click_in_the_header,
       FULL_ONLY },
     { "typing-searches-the-start-page", typing_searches_the_start_page, FULL_ONLY },
     { "arrows-pass-a-collapsed-expander", arrows_pass_a_collapsed_expander, FULL_ONLY },
     { "dividers-move-in-one-frame", dividers_move_in_one_frame },
-    { "a-hidden-divider-cannot-be-dragged", a_hidden_divider_cannot_be_dragged },
     { "a-key-opens-a-menu-that-has-scrolled-away", a_key_opens_a_menu_that_has_scrolled_away },
   };
   g_autofree char *xdotool = g_find_program_in_path ("xdotool");

@@ -21,7 +21,7 @@ every_template_instantiates (Fixture *fixture, gconstpointer data)
     QUO_TYPE_INSPECTOR,   QUO_TYPE_TIMELINE_BAR,
     QUO_TYPE_PANE,          QUO_TYPE_CELLS,       QUO_TYPE_THUMBNAIL,
     QUO_TYPE_SCRUBBER,    QUO_TYPE_EXPORT_DIALOG,
-    QUO_TYPE_NEW_DIALOG,    QUO_TYPE_PREFERENCES,
+    QUO_TYPE_NEW_DIALOG,    QUO_TYPE_PREFERENCES, QUO_TYPE_SIDEBAR,
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (types); i++)
@@ -297,10 +297,13 @@ every_control_of_the_form_has_a_name (Fixture *fixture, gconstpointer data)
 
   quo_run_page_show_form (page, NULL);
   settle ();
-  g_assert_cmpuint (count_nameless (GTK_WIDGET (quo_run_page_form (page))), ==, 0);
+  g_assert_cmpuint (count_nameless (GTK_WIDGET (page)), ==, 0);
+  go_to_page (fixture, "results");
+  wait_for_frames (fixture, 3);
+  g_assert_cmpuint (count_nameless (GTK_WIDGET (page)), ==, 0);
   quo_run_page_show_form (page, "text");
   settle ();
-  g_assert_cmpuint (count_nameless (GTK_WIDGET (quo_run_page_form (page))), ==, 0);
+  g_assert_cmpuint (count_nameless (GTK_WIDGET (page)), ==, 0);
 }
 
 static void
@@ -308,16 +311,16 @@ every_control_has_a_name (Fixture *fixture, gconstpointer data)
 {
   QuoDiagramView *view = quo_pane_diagram_view (
     quo_run_page_pane (quo_window_page (fixture->window), 0));
-  g_autoptr (JsonObject) start = json_object_new ();
   GtkWidget *dialogs[3] = { NULL };
 
   quo_document_set_time (fixture->document, QUO_SECOND);
   quo_document_select (fixture->document,
                        quo_thing_id (QUO_THING_PARTICIPANT, 0));
   settle ();
-  json_object_set_string_member (start, "do", "set-link");
-  quo_timeline_bar_ask (
-    QUO_TIMELINE_BAR (find_widget (GTK_WIDGET (fixture->window), QUO_TYPE_TIMELINE_BAR)), start, -1);
+  wait_for_frames (fixture, 3);
+  g_assert_cmpuint (count_nameless (GTK_WIDGET (fixture->window)), ==, 0);
+  gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.edit-action", "u", 0);
+  wait_for_frames (fixture, 3);
   g_assert_cmpuint (count_nameless (GTK_WIDGET (fixture->window)), ==, 0);
   dialogs[1] = GTK_WIDGET (
     quo_export_dialog_present (GTK_WINDOW (fixture->window), fixture->document,

@@ -290,6 +290,56 @@ starters_survive_random_drags (Fixture *fixture, gconstpointer data)
   starters_each (fixture, 11, NULL, drag_at_random);
 }
 
+/* Visits the scenario, a participant, an action, an event and the answer. */
+static void
+use_sidebar_at_random (Fixture *fixture, const char *name)
+{
+  const char *seed = g_getenv ("QUORATE_INPUT_SEED");
+  g_autoptr (GRand) random
+    = g_rand_new_with_seed (g_str_hash (name) + (seed != NULL ? g_str_hash (seed) : 0));
+  GtkWidget *window = GTK_WIDGET (fixture->window);
+  GtkWidget *sidebar = GTK_WIDGET (quo_run_page_sidebar (fixture->window->page));
+  static const QuoThing kinds[]
+    = { QUO_THING_NONE, QUO_THING_PARTICIPANT, QUO_THING_ACTION, QUO_THING_EVENT };
+
+  hands_focus (window);
+  for (guint i = 0; i <= G_N_ELEMENTS (kinds); i++)
+    {
+      guint event = g_rand_int (random) % quo_trace_length (starter_trace (fixture));
+
+      go_to_page (fixture, i < G_N_ELEMENTS (kinds) ? "cluster" : "results");
+      if (i < G_N_ELEMENTS (kinds))
+        quo_document_select (fixture->document,
+                             quo_thing_id (kinds[i], kinds[i] == QUO_THING_EVENT ? event : 0));
+      hands_rest (window);
+      for (guint k = 0; k < 5 && gtk_widget_get_mapped (sidebar); k++)
+        {
+          g_autoptr (GtkWidget) front = g_object_ref (find_front (window));
+
+          if (g_rand_int_range (random, 0, 3) == 0)
+            use_keyboard (fixture, random, front);
+          else
+            use_pointer (fixture, random, front == window ? sidebar : front);
+        }
+      close_popovers (fixture);
+      quo_window_show_page (fixture->window);
+    }
+}
+
+static void
+the_sidebar_survives_random_input (Fixture *fixture, gconstpointer data)
+{
+  static const char *const names[] = { "quorum-store", "raft", "two-phase-commit", "gossip" };
+
+  for (guint i = 0; i < sample_size (1, G_N_ELEMENTS (names)); i++)
+    {
+      starter_open (fixture, names[i]);
+      use_sidebar_at_random (fixture, names[i]);
+      tear_down (fixture, NULL);
+      set_up (fixture, NULL);
+    }
+}
+
 /* GTK warns if a widget is measured or allocated below the minimum that it reports. */
 static void
 every_page_survives_any_size (Fixture *fixture, gconstpointer data)
@@ -364,6 +414,7 @@ main (int argc, char **argv)
   static const Claim claims[] = {
     { "every-page-survives-random-input", every_page_survives_random_input },
     { "starters-survive-random-drags", starters_survive_random_drags },
+    { "the-sidebar-survives-random-input", the_sidebar_survives_random_input },
     { "every-page-survives-any-size", every_page_survives_any_size },
     { "every-category-opens-without-a-warning", every_category_opens_without_a_warning },
     { "every-dialog-opens-without-a-warning", every_dialog_opens_without_a_warning },
