@@ -313,13 +313,14 @@ add_node (GMenu *menu, QuoRun *run, QuoReplay *replay, const Subject *subject)
   const QuoDeclaration *declaration = quo_trace_declaration (quo_run_trace (run));
   gboolean is_up = quo_replay_life (replay, subject->participant) == QUO_LIFE_UP;
   const char *command = is_up ? quo_lane_usual_command (quo_run_scenario (run)) : NULL;
+  gboolean serves_clients = command == NULL || quo_scenario_n_clients (quo_run_scenario (run)) > 0;
   gboolean has_elections = quo_declaration_is_about (declaration, QUO_ABOUT_LEADER);
   GMenu *usual = g_menu_new (), *rare = g_menu_new (), *last = g_menu_new ();
   g_autoptr (GMenu) more = g_menu_new ();
 
   if (command != NULL)
     add_question (usual, declaration, command, subject);
-  add_operations (is_up ? usual : rare, rare, declaration, subject);
+  add_operations (is_up && serves_clients ? usual : rare, rare, declaration, subject);
   add_commands (rare, declaration, subject, command);
   add (more, _ ("Partitio_n…"), "win.ask", suggest ("partition", subject));
   add (more, _ ("_Skew Clock…"), "win.ask", suggest ("skew", subject));

@@ -362,7 +362,7 @@ quo_action_field_new (QuoActionFieldKind kind, const char *key, const char *titl
 
   self->label = label;
   quo_label_wrap (label, 2);
-  g_object_set (label, "width-request", TITLE_WIDTH, "max-width-chars", 1, NULL);
+  g_object_set (label, "width-request", TITLE_WIDTH, "max-width-chars", 9, NULL);
   self->editor = quo_box_add (controls, make_editor (self, kind));
   self->problem = quo_box_add (GTK_WIDGET (self), quo_paragraph_new ("", "tone-bad"));
   g_object_set (self->editor, "hexpand", TRUE, "name", key, NULL);

@@ -45,7 +45,7 @@ quo_action_popover_new (QuoDocument *document, JsonObject *action, int nth)
   quo_action_form_show_draft (form, action, nth);
   gtk_widget_set_size_request (box, FORM_WIDTH, -1);
   quo_box_add (box, GTK_WIDGET (form));
-  gtk_widget_set_halign (quo_box_add (box, apply), GTK_ALIGN_END);
+  g_object_set (quo_box_add (box, apply), "halign", GTK_ALIGN_END, "valign", GTK_ALIGN_END, NULL);
   gtk_popover_set_default_widget (GTK_POPOVER (self), apply);
   gtk_widget_add_css_class (self, "action");
   quo_set_name (self, title);
