@@ -82,3 +82,16 @@ selection_click (Fixture *fixture, const char *text)
 {
   click_item (fixture, selection_panel (fixture), text);
 }
+
+/* Goes to Learn without the fixture's narration, so that the page has a timeline but no sidebar. */
+static inline void
+run_freely (Fixture *fixture)
+{
+  g_autoptr (QuoScenario) plain
+    = quo_scenario_without_value (quo_document_scenario (fixture->document), "/story", NULL);
+
+  quo_document_set_scenario (fixture->document, plain, NULL);
+  quo_document_wait (fixture->document);
+  quo_run_page_set_layout (fixture->window->page, QUO_LAYOUT_LEARN);
+  hands_rest (fixture->window);
+}

@@ -136,7 +136,7 @@ a_partitioned_leader_serves_a_stale_read (Fixture *fixture, gconstpointer data)
   guint n_before = hands_n_actions ();
 
   open_cluster (fixture, "one-site");
-  click_label (fixture, "read index");
+  click_label (fixture, "log");
   click_item (fixture, fixture->window, "local");
   g_assert_false (has_stale_read (fixture));
   stroke_at (fixture, 2 * QUO_SECOND);
@@ -292,8 +292,7 @@ markers_move_and_have_menus (Fixture *fixture, gconstpointer data)
 static void
 a_popover_adds_and_changes_an_action (Fixture *fixture, gconstpointer data)
 {
-  quo_run_page_set_layout (fixture->window->page, QUO_LAYOUT_LEARN);
-  hands_rest (fixture->window);
+  run_freely (fixture);
   g_assert_nonnull (hands_find (bar_of (fixture), "Add Action"));
 
   GtkWidget *form = ask (fixture, "{\"do\": \"write\", \"at\": \"900ms\", \"lasts\": \"1s\"}");

@@ -6,6 +6,7 @@
 #include "common/sample.h"
 
 #include "pages.h"
+#include "selection.h"
 
 /* The pointer crosses each part of this many rows of a list, and enters the others. */
 #define SLOW_ROWS sample_size (2, 4)
@@ -221,7 +222,7 @@ a_script_row_is_deleted_with_the_pointer (Fixture *fixture, gconstpointer data)
 {
   GtkWidget *bar = GTK_WIDGET (quo_run_page_transport (quo_window_page (fixture->window)));
 
-  quo_run_page_set_layout (quo_window_page (fixture->window), QUO_LAYOUT_LEARN);
+  run_freely (fixture);
   resize_window (fixture, 1366, 768);
   hands_click (hands_find (bar, "Script"));
   wait_until (find_widget (bar, GTK_TYPE_LIST_BOX_ROW) != NULL);

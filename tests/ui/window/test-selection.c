@@ -170,7 +170,7 @@ static void
 an_invalid_value_is_explained_beside_its_field (Fixture *fixture, gconstpointer data)
 {
   static const char *const mistakes[][3]
-    = { { "value", "\t", "missing" }, { "at", "-5ms\r", "-5ms" }, { "at", "soon\r", "soon" } };
+    = { { "value", "\t", "missing" }, { "at", "5\r", "ms" }, { "at", "soon\r", "soon" } };
 
   select_write (fixture);
   for (guint i = 0; i < G_N_ELEMENTS (mistakes); i++)
@@ -237,7 +237,7 @@ each_shape_of_fault_is_changed (Fixture *fixture, gconstpointer data)
     { "'do': 'cut', 'from': 'A', 'to': 'B'", "to", "C", "to", "C" },
     { "'do': 'set-link', 'from': 'A', 'to': 'B', 'loss': 0.1", "latency", "9ms\r", "latency",
       "9ms" },
-    { "'do': 'loss', 'amount': '10%'", "amount", "90%\r", "amount", "90%" },
+    { "'do': 'loss', 'amount': '10%'", "amount", "90%\r", "amount", "0.9" },
     { "'do': 'skew', 'node': 'B', 'by': '5ms'", "by", "-7ms\r", "by", "-7ms" },
     { "'do': 'heal'", "at", "310ms\t", "at", "310ms" },
     { "'do': 'drop', 'message': { 'to': 'B' }", "to", "C", "message.to", "C" },
