@@ -319,7 +319,7 @@ a_popover_adds_and_changes_an_action (Fixture *fixture, gconstpointer data)
   gtk_editable_set_text (find_named (form, "at"), "1.1s");
   g_assert_true (apply (fixture, form));
   assert_action (fixture, 1, "alice writes y = 7", 1100 * MS);
-  click_timeline (fixture, GDK_BUTTON_PRIMARY, 1100 * MS, MARKER_Y);
+  g_assert_cmpint (quo_document_selected_action (fixture->document), ==, 1);
   hands_press (fixture->window, "Delete");
   g_assert_cmpuint (quo_scenario_n_actions (scenario_of (fixture)), ==, 1);
 }

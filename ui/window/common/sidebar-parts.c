@@ -102,6 +102,16 @@ quo_sidebar_section_reveal (GtkWidget *descendant)
       gtk_toggle_button_set_active (quo_sidebar_section_toggle (QUO_SIDEBAR_SECTION (at)), TRUE);
 }
 
+/* Takes the focus from @part before hiding it. GTK 4.8 never frees a widget that is hidden with the
+ * focus inside, if one of its ancestors is hidden before the next frame. */
+void
+quo_sidebar_set_part_visible (GtkWidget *part, gboolean is_visible)
+{
+  if (!is_visible && (gtk_widget_is_focus (part) || quo_child_with_focus (part) != NULL))
+    gtk_root_set_focus (gtk_widget_get_root (part), NULL);
+  gtk_widget_set_visible (part, is_visible);
+}
+
 /* Returns a scrolled window that follows the focus. @ret_box takes its blocks and sections. */
 GtkWidget *
 quo_sidebar_column_new (GtkWidget **ret_box)

@@ -18,6 +18,8 @@ GtkToggleButton *quo_sidebar_section_toggle (QuoSidebarSection *self);
 void quo_sidebar_section_add_tool (QuoSidebarSection *self, GtkWidget *tool);
 void quo_sidebar_section_reveal (GtkWidget *descendant);
 
+void quo_sidebar_set_part_visible (GtkWidget *part, gboolean is_visible);
+
 GtkWidget *quo_sidebar_column_new (GtkWidget **ret_box);
 GtkWidget *quo_sidebar_block_new (void);
 GtkWidget *quo_sidebar_row_new (const char *label, const char *value, const char *value_class);

@@ -238,7 +238,7 @@ on_rename_clicked (QuoActionForm *self)
 {
   gboolean opens = !gtk_widget_get_visible (GTK_WIDGET (self->new_key));
 
-  gtk_widget_set_visible (GTK_WIDGET (self->new_key), opens);
+  quo_sidebar_set_part_visible (GTK_WIDGET (self->new_key), opens);
   if (opens)
     quo_action_field_focus (self->new_key);
 }
@@ -272,7 +272,7 @@ add_renaming (QuoActionForm *self)
   gtk_label_set_ellipsize (GTK_LABEL (gtk_button_get_child (GTK_BUTTON (self->rename_button))),
                            PANGO_ELLIPSIZE_END);
   gtk_widget_set_halign (self->rename_button, GTK_ALIGN_START);
-  gtk_widget_set_visible (quo_box_add (self->main, GTK_WIDGET (self->new_key)), FALSE);
+  quo_sidebar_set_part_visible (quo_box_add (self->main, GTK_WIDGET (self->new_key)), FALSE);
   g_signal_connect_swapped (self->rename_button, "clicked", G_CALLBACK (on_rename_clicked), self);
   g_signal_connect (self->new_key, "entered", G_CALLBACK (on_renamed), self);
 }
@@ -285,12 +285,12 @@ fill_renaming (QuoActionForm *self)
   g_autofree char *typed = quo_action_field_changed_text (self->new_key);
 
   quo_action_field_set_text (self->new_key, key != NULL ? key : "");
-  gtk_widget_set_visible (self->rename_button, key != NULL);
+  quo_sidebar_set_part_visible (self->rename_button, key != NULL);
   if (key != NULL && (typed == NULL || !g_str_equal (g_strstrip (typed), key)))
     return;
   if (quo_child_with_focus (GTK_WIDGET (self->new_key)) != NULL)
     gtk_widget_grab_focus (self->rename_button);
-  gtk_widget_set_visible (GTK_WIDGET (self->new_key), FALSE);
+  quo_sidebar_set_part_visible (GTK_WIDGET (self->new_key), FALSE);
 }
 
 static char *
@@ -414,7 +414,7 @@ discard (QuoActionForm *self)
   if (self->new_key == NULL)
     return;
   quo_action_field_revert (self->new_key);
-  gtk_widget_set_visible (GTK_WIDGET (self->new_key), FALSE);
+  quo_sidebar_set_part_visible (GTK_WIDGET (self->new_key), FALSE);
 }
 
 /* Shows the selected action @nth. For the same action, the focus and what is being typed stay. */
@@ -539,7 +539,7 @@ quo_action_form_init (QuoActionForm *self)
   self->more = quo_box_add (box, quo_sidebar_section_new (_ ("More options"), FALSE));
   self->extras = quo_sidebar_section_body (QUO_SIDEBAR_SECTION (self->more));
   self->problem = quo_box_add (box, quo_paragraph_new ("", "tone-bad"));
-  gtk_widget_set_visible (self->problem, FALSE);
+  quo_sidebar_set_part_visible (self->problem, FALSE);
   gtk_widget_add_css_class (self->more, "minor");
   g_signal_connect (self, "map", G_CALLBACK (discard), NULL);
 }

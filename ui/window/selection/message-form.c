@@ -9,6 +9,7 @@
 #include "widget/clock-text.h"
 #include "widget/names.h"
 #include "widget/parts.h"
+#include "window/common/sidebar-parts.h"
 #include "window/faults/action-field.h"
 #include "window/faults/action-form.h"
 
@@ -114,7 +115,7 @@ fill (QuoMessageForm *self)
   show_time (self, self->delay, flight->sent);
   show_time (self, self->arrival, 0);
   /* At another time, a message may miss the crash or the partition that has lost it. */
-  gtk_widget_set_visible (self->times, flight->fate != QUO_FLIGHT_LOST
+  quo_sidebar_set_part_visible (self->times, flight->fate != QUO_FLIGHT_LOST
                                          || flight->loss == QUO_LOSS_DOWN
                                          || flight->loss == QUO_LOSS_CUT);
 }
@@ -144,7 +145,7 @@ quo_message_form_show (QuoMessageForm *self, guint32 send)
   g_clear_pointer (&self->run, quo_run_unref);
   self->flight = flight;
   self->wanted = -1;
-  gtk_widget_set_visible (GTK_WIDGET (self), is_shown);
+  quo_sidebar_set_part_visible (GTK_WIDGET (self), is_shown);
   if (!is_shown)
     return;
   self->run = quo_run_ref (run);

@@ -13,6 +13,7 @@
 #include "sim/misses.h"
 #include "widget/clock-text.h"
 #include "widget/parts.h"
+#include "window/common/sidebar-parts.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -150,7 +151,7 @@ show_reason (QuoOutcomeBlock *self, const char *text, guint32 step)
 {
   g_object_set (self->reason, "label", text != NULL ? text : "", "visible", text != NULL, NULL);
   gtk_actionable_set_action_target (GTK_ACTIONABLE (self->button), "u", step);
-  gtk_widget_set_visible (self->button, step != QUO_NO_EVENT);
+  quo_sidebar_set_part_visible (self->button, step != QUO_NO_EVENT);
 }
 
 static void
@@ -230,7 +231,7 @@ quo_outcome_block_show (QuoOutcomeBlock *self, QuoDocument *document)
   QuoTraceCall call;
   QuoFlight flight;
 
-  gtk_widget_set_visible (GTK_WIDGET (self), has_outcome);
+  quo_sidebar_set_part_visible (GTK_WIDGET (self), has_outcome);
   if (!has_outcome)
     {
       quo_outcome_block_forget (self);

@@ -157,7 +157,7 @@ fill_appearance (QuoSelectionPanel *self)
       list_touch_ups (offered, menu);
     }
   quo_menu_buttons_fill (self->touch_ups, G_MENU_MODEL (menu), G_MAXUINT);
-  gtk_widget_set_visible (self->appearance, gtk_widget_get_visible (self->touch_ups));
+  quo_sidebar_set_part_visible (self->appearance, gtk_widget_get_visible (self->touch_ups));
 }
 
 static gboolean
@@ -187,7 +187,7 @@ fill_buttons (QuoSelectionPanel *self)
     }
   quo_menu_buttons_fill (self->buttons, actions, G_MAXUINT);
   fill_appearance (self);
-  gtk_widget_set_visible (self->foot,
+  quo_sidebar_set_part_visible (self->foot,
                           gtk_widget_get_visible (self->enabling) || can_delete_thing (self));
 }
 
@@ -212,15 +212,15 @@ fill_thing_form (QuoSelectionPanel *self)
 static void
 fill_action (QuoSelectionPanel *self, int nth)
 {
-  gtk_widget_set_visible (GTK_WIDGET (self->action_form), nth >= 0);
-  gtk_widget_set_visible (self->enabling, nth >= 0);
+  quo_sidebar_set_part_visible (GTK_WIDGET (self->action_form), nth >= 0);
+  quo_sidebar_set_part_visible (self->enabling, nth >= 0);
   if (nth < 0)
     return;
   quo_action_form_show (self->action_form, (guint) nth);
   gtk_switch_set_active (GTK_SWITCH (self->enabled),
                          !quo_scenario_action_is_off (quo_document_scenario (self->document),
                                                       (guint) nth));
-  gtk_widget_set_visible (self->foot, TRUE);
+  quo_sidebar_set_part_visible (self->foot, TRUE);
 }
 
 /* The details are folded below a reason. Otherwise they are what the user has come for. */
@@ -246,8 +246,8 @@ place_inspector (QuoSelectionPanel *self)
       gtk_box_remove (GTK_BOX (parent), inspector);
       gtk_box_append (GTK_BOX (place), inspector);
     }
-  gtk_widget_set_visible (self->causes, has_summary && !is_bare_action);
-  gtk_widget_set_visible (self->state, !has_summary && !is_bare_action);
+  quo_sidebar_set_part_visible (self->causes, has_summary && !is_bare_action);
+  quo_sidebar_set_part_visible (self->state, !has_summary && !is_bare_action);
 }
 
 static gboolean
@@ -276,8 +276,8 @@ refresh (QuoSelectionPanel *self)
   fill_action (self, nth);
   fill_thing_form (self);
   quo_message_form_show (self->message_form, send);
-  gtk_widget_set_visible (self->fields, nth >= 0 || send != QUO_NO_EVENT || self->formed != 0);
-  gtk_widget_set_visible (self->moment, self->formed != 0);
+  quo_sidebar_set_part_visible (self->fields, nth >= 0 || send != QUO_NO_EVENT || self->formed != 0);
+  quo_sidebar_set_part_visible (self->moment, self->formed != 0);
   if (nth >= 0)
     quo_menu_buttons_fill (self->buttons, NULL, 0);
   if (!quo_document_is_running (document))
@@ -289,7 +289,7 @@ refresh (QuoSelectionPanel *self)
   if (had_focus && !has_visible_focus (GTK_WIDGET (self)))
     {
       gtk_root_set_focus (gtk_widget_get_root (GTK_WIDGET (self)), NULL);
-      gtk_widget_child_focus (GTK_WIDGET (self), GTK_DIR_TAB_FORWARD);
+      gtk_widget_child_focus (gtk_widget_get_parent (GTK_WIDGET (self)), GTK_DIR_TAB_FORWARD);
     }
 }
 
@@ -462,7 +462,7 @@ quo_selection_panel_init (QuoSelectionPanel *self)
   self->appearance = quo_box_add (column, quo_sidebar_section_new (_ ("Appearance"), TRUE));
   self->touch_ups = quo_box_add (quo_sidebar_section_body (QUO_SIDEBAR_SECTION (self->appearance)),
                                  quo_menu_buttons_new ());
-  gtk_widget_set_visible (self->state, FALSE);
+  quo_sidebar_set_part_visible (self->state, FALSE);
   add_foot (self);
 }
 
