@@ -6,6 +6,7 @@
 #include "diagram/shared/lane-map.h"
 #include "document/investigation.h"
 #include "document/script.h"
+#include "sim/meaning.h"
 #include "widget/diagram-view-excerpt.h"
 #include "widget/gesture.h"
 #include "widget/scrubber-private.h"
@@ -535,6 +536,35 @@ a_low_window_has_one_line_cards_and_distant_lanes (Fixture *fixture, gconstpoint
     g_assert_cmpfloat (quo_lane_map_across (map, i) - quo_lane_map_across (map, i - 1), >=, 43.5);
 }
 
+static void
+check_in_sight (Fixture *fixture, const char *name)
+{
+  QuoDiagramView *view = show_figure (fixture);
+  const QuoView *shown = quo_diagram_view_view (view);
+  g_autoptr (QuoLaneMap) map = quo_diagram_map_lanes (quo_diagram_view_diagram (view), shown);
+  double bottom = quo_lane_map_across (map, map->lanes->len - 1) + 10;
+
+  g_test_message ("%.0f × %.0f in %.0f × %.0f", map->end, bottom, shown->width, shown->height);
+  if (map->end > shown->width + 2 || bottom > shown->height)
+    g_test_fail_printf ("%s must be scrolled", name);
+}
+
+static gboolean
+is_store (QuoScenario *scenario)
+{
+  const QuoDeclaration *declaration = &quo_scenario_protocol (scenario)->declaration;
+
+  return quo_declaration_is_about (declaration, QUO_ABOUT_REPLICAS)
+         && !quo_declaration_is_about (declaration, QUO_ABOUT_SPREAD | QUO_ABOUT_COMMIT | QUO_ABOUT_BROADCAST);
+}
+
+static void
+stores_fit_beside_the_sidebar (Fixture *fixture, gconstpointer data)
+{
+  resize_window (fixture, 1366, 768);
+  starters_each (fixture, 5, is_store, check_in_sight);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -546,6 +576,7 @@ main (int argc, char **argv)
     { "a-break-and-the-count-unfold", a_break_and_the_count_unfold },
     { "an-excerpt-gains-the-visited-periods", an_excerpt_gains_the_visited_periods },
     { "a-low-window-has-one-line-cards-and-distant-lanes", a_low_window_has_one_line_cards_and_distant_lanes },
+    { "stores-fit-beside-the-sidebar", stores_fit_beside_the_sidebar },
     { "lanes-are-reordered", lanes_are_reordered },
     { "the-menu-edits-the-run", the_menu_edits_the_run },
     { "an-edited-message-is-drawn", an_edited_message_is_drawn },

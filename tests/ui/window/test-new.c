@@ -139,7 +139,9 @@ presets_open_with_their_settings (Fixture *fixture, gconstpointer data)
       g_assert_null (quo_document_file (fixture->document));
       g_assert_false (quo_player_is_playing (quo_window_player (fixture->window)));
       wait_until (hands_find (fixture->window, presets[i][1]) != NULL);
-      g_assert_true (shows_anywhere (fixture->window, "Not modelled"));
+      if (!shows_anywhere (fixture->window, "Not modelled"))
+        click_label (fixture, "More options");
+      wait_until (shows_anywhere (fixture->window, "Not modelled"));
     }
 }
 
@@ -163,10 +165,10 @@ a_setting_names_the_lost_guarantee (Fixture *fixture, gconstpointer data)
 
       quo_document_edit (fixture->document, weaker, cases[i][1], TRUE);
       quo_document_wait_for_verdicts (fixture->document);
-      g_assert_true (shows (fixture->window, cases[i][3]));
+      wait_until (shows (fixture->window, cases[i][3]));
       do_action (fixture, "win.undo");
       quo_document_wait_for_verdicts (fixture->document);
-      g_assert_false (shows (fixture->window, cases[i][3]));
+      wait_while (shows (fixture->window, cases[i][3]));
     }
 }
 

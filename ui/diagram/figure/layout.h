@@ -82,6 +82,7 @@ typedef struct
   gboolean shows_stamps;
   gboolean omits_keys; /* it has @keys, but a drawn operation updates another one */
   float foot_width;    /* that of the pane in which the lanes scroll; or 0 */
+  double lane_pitch;   /* the least distance between the middles of two lanes, or 0 */
   gboolean is_live;    /* see quo_figure_is_live() */
   gboolean is_editable;
 

@@ -46,7 +46,7 @@ pin_free (gpointer data)
 
 /* Returns the layout for the map of @row, above which the headline takes @top px. */
 GBytes *
-quo_figure_pin_new (const QuoFigureRow *row, double top)
+quo_figure_pin_new (const QuoFigureRow *row, double top, double growth)
 {
   QuoFigurePin *self = g_new (QuoFigurePin, 1);
   QuoNotation notation = row->figure->notation;
@@ -57,7 +57,7 @@ quo_figure_pin_new (const QuoFigureRow *row, double top)
                           .area = row->area,
                           .size = row->size,
                           .tracks = row->tracks,
-                          .top = top,
+                          .top = top, .growth = growth,
                           .axis = notation.scene,
                           .subjects = g_array_new (FALSE, FALSE, sizeof (PinnedEvent)) };
   quo_each (const QuoStoryEvent, told, row->figure->story->events)

@@ -18,11 +18,8 @@
 /* The greatest distance between the middles of two lanes. */
 #define LANE_MAX 140.0
 
-/* The least such distance in the window, where it is magnified to 44 px. */
-#define LIVE_LANE_MIN 38.0
-
 /* An operation that can be dragged is longer by this much, which leaves room for its grip. */
-#define GRIP_ROOM 10.0
+#define GRIP_ROOM 16.0
 
 /* Names are larger than the other texts by this factor. */
 #define NAME_SCALE (13.0 / 11)
@@ -207,7 +204,7 @@ quo_figure_place_brackets (QuoFigureRow *self)
 static double
 least_pitch (const QuoFigureRow *self, const QuoFigureLane *lane, double extra)
 {
-  return fmax (lane->reach + lane[1].reach + QUO_FIGURE_LANE_ROOM + extra, self->figure->is_live ? LIVE_LANE_MIN : 0);
+  return fmax (lane->reach + lane[1].reach + QUO_FIGURE_LANE_ROOM + extra, self->figure->lane_pitch);
 }
 
 /* Puts the lanes at least @pitch apart from @top on, and returns the height that they take. */

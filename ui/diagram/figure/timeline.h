@@ -17,6 +17,7 @@ typedef struct
   QuoPoint size;
   double tracks;
   double top;       /* the height of the headline */
+  double growth; /* the magnification, without the zoom */
   QuoScene *axis;   /* as it was drawn */
   GArray *subjects; /* private: the labelled events, in a form that fits any run */
 } QuoFigurePin;
@@ -30,7 +31,7 @@ double quo_figure_playhead_x (const QuoFigureRow *self,
                               guint32 n_events);
 
 /* pin.c */
-GBytes *quo_figure_pin_new (const QuoFigureRow *row, double top);
+GBytes *quo_figure_pin_new (const QuoFigureRow *row, double top, double growth);
 const QuoFigurePin *quo_figure_pin_of (const QuoLaneMap *map);
 void quo_figure_pin_find_subjects (const QuoFigurePin *self, QuoTrace *trace, GArray *events);
 QuoFigureRow *quo_figure_pin_row (QuoFigureContent *figure, const QuoLaneMap *map, GArray *edited);

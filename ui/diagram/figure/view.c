@@ -28,6 +28,12 @@
 
 #define MARGIN 10.0
 
+/* A row that gets more width needs less height for its labels, by up to this factor. */
+#define SQUEEZE 1.15
+
+/* The least distance between lanes that take gestures, px. */
+#define LANE_PITCH 44.0
+
 /* A lower pane gives the room of the title and the subtitle to the lanes. */
 #define TITLED_HEIGHT_MIN 420.0
 
@@ -38,7 +44,9 @@ typedef struct
   QuoView told; /* what @figure was made for; it holds the filter and the verdicts */
   guint32 n_events;
   QuoFigureContent *figure;
-  QuoPoint room; /* what @row was made for */
+  QuoPoint size; /* what @row was made for */
+  double growth; /* its magnification, without the zoom */
+  QuoPoint room; /* @size in the px of @row */
   QuoFigureRow *row;
   QuoLaneMap *guide; /* of the figure with which @row is aligned, or NULL */
   QuoScene *scene;
@@ -259,7 +267,7 @@ make_row (Pane *self, const QuoView *view, double scale)
       quo_figure_steady_row (self->row, steady, self->steady.anchor);
     }
   self->map = quo_figure_map_row (self->row);
-  self->map->layout = quo_figure_pin_new (self->row, self->top);
+  self->map->layout = quo_figure_pin_new (self->row, self->top, self->growth);
 }
 
 static double
@@ -270,34 +278,55 @@ least_scale (const QuoView *view)
   return view->is_picture ? 1 : GROWTH_MIN;
 }
 
+static void
+fill_room (Pane *self, const QuoView *view, double growth)
+{
+  gboolean is_low = quo_figure_is_live (view) && self->size.y < TITLED_HEIGHT_MIN;
+  gboolean has_spare_room = quo_figure_is_live (view) && (view->hidden & QUO_HIDDEN_SPARE_ROOM) == 0;
+
+  forget_layout (self);
+  self->growth = growth;
+  self->room = quo_glyph_point (floor (self->size.x / growth), floor (self->size.y / growth));
+  self->figure->foot_width = view->is_picture ? 0 : self->room.x;
+  self->figure->lane_pitch = has_spare_room ? ceil (LANE_PITCH / growth) : 0;
+  self->head_spots = g_array_new (FALSE, FALSE, sizeof (QuoFigureSpot));
+  self->headline = quo_figure_draw_headline (self->figure, view, is_low ? NULL : self->subtitle, self->room.x, self->head_spots);
+  make_row (self, view, growth * quo_view_zoom (view));
+}
+
+/* Whether some marks are out of sight, but all would be in sight without magnification. */
+static gboolean
+fits_only_unmagnified (const Pane *self)
+{
+  double right = self->row->size.x, bottom = self->top + self->row->area.y + self->row->area.height;
+
+  return (right > self->room.x + MARGIN || bottom > self->room.y + MARGIN)
+         && right <= self->size.x + MARGIN && bottom <= SQUEEZE * self->size.y;
+}
+
 /* Returns the px of @view for each px of the layout. */
 static double
 lay_out (Pane *self, const QuoView *view)
 {
   double width = view->width > 0 ? MAX (view->width - 2 * MARGIN, 1) : NATURAL_WIDTH;
   double height = view->height > 0 ? MAX (view->height - 2 * MARGIN, 1) : NATURAL_HEIGHT;
-  double scale = CLAMP (fmin (width / NATURAL_WIDTH, height / NATURAL_HEIGHT),
-                        least_scale (view), GROWTH_MAX);
-  QuoPoint room = quo_glyph_point (floor (width / scale), floor (height / scale));
-  gboolean is_low = quo_figure_is_live (view) && height < TITLED_HEIGHT_MIN;
+  double growth = CLAMP (fmin (width / NATURAL_WIDTH, height / NATURAL_HEIGHT), least_scale (view), GROWTH_MAX);
+  QuoPoint size = quo_glyph_point (width, height);
 
   figure_prepare (self, view);
-  if (self->row == NULL || room.x != self->room.x || room.y != self->room.y)
+  if (self->row == NULL || size.x != self->size.x || size.y != self->size.y)
     {
-      forget_layout (self);
-      self->room = room;
-      self->figure->foot_width = view->is_picture ? 0 : room.x;
-      self->head_spots = g_array_new (FALSE, FALSE, sizeof (QuoFigureSpot));
-      self->headline
-        = quo_figure_draw_headline (self->figure, view, is_low ? NULL : self->subtitle, room.x, self->head_spots);
-      make_row (self, view, scale * quo_view_zoom (view));
+      self->size = size;
+      fill_room (self, view, self->is_pinned ? quo_figure_pin_of (view->frozen)->growth : growth);
+      if (view->is_beside_graph && !self->is_pinned && fits_only_unmagnified (self))
+        fill_room (self, view, 1);
       self->scene = quo_figure_draw (&self->row, 1);
       self->foot = draw_fixed_foot (self);
     }
   if (view->is_picture && view->width > 0 && view->height > 0)
     return fmin (width / quo_scene_get_width (self->scene),
                  height / quo_scene_get_height (self->scene));
-  return scale * quo_view_zoom (view);
+  return self->growth * quo_view_zoom (view);
 }
 
 static void
