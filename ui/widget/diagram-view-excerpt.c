@@ -38,7 +38,8 @@ get_story (QuoDiagramView *view)
                       && view->diagram != NULL && view->view.width > 0
                       && quo_diagram_run (view->diagram) == quo_document_run (view->document);
 
-  return is_ready && quo_figure_is_live (&view->view) && !quo_document_is_previewing (view->document)
+  return is_ready && quo_figure_is_live (&view->view)
+             && !quo_document_is_previewing (view->document)
            ? quo_figure_view_story (view->diagram, &view->view)
            : NULL;
 }
@@ -100,8 +101,8 @@ refresh (gpointer data)
 void
 quo_unfolding_follow_layout (QuoUnfolding *self)
 {
-  gboolean matters = quo_diagram_class_tells_story (self->view->klass)
-                     || self->drawn->len + self->added->len > 0;
+  gboolean matters
+    = quo_diagram_class_tells_story (self->view->klass) || self->drawn->len + self->added->len > 0;
 
   if (matters && self->refresh_source == 0)
     self->refresh_source = g_idle_add_full (G_PRIORITY_HIGH_IDLE, refresh, self, NULL);

@@ -93,8 +93,8 @@ keep_layout (QuoDiagramView *self)
   if (self->frozen == NULL || self->frozen->layout == NULL || self->thaw.anchor < 0)
     return;
   self->steadied = quo_scenario_ref (quo_document_scenario (self->document));
-    self->steady = (QuoSteadyLayout){ quo_lane_map_transform (self->frozen, 1, 0, 0),
-                                      self->thaw.anchor, self->view.width, self->view.zoom };
+  self->steady = (QuoSteadyLayout){ quo_lane_map_transform (self->frozen, 1, 0, 0),
+                                    self->thaw.anchor, self->view.width, self->view.zoom };
 }
 
 /* Called when a preview begins or ends. */

@@ -54,7 +54,8 @@ find (QuoGesture *self)
       || spot.distance > QUO_GESTURE_REACH)
     return FALSE;
 
-  QuoThing hit = quo_thing_kind (quo_diagram_view_hit (self->view, self->pointer.x, self->pointer.y));
+  QuoThing hit
+    = quo_thing_kind (quo_diagram_view_hit (self->view, self->pointer.x, self->pointer.y));
 
   return (hit == QUO_THING_NONE || hit == QUO_THING_PARTICIPANT || hit == QUO_THING_ACTION)
          && take_spot (self, &spot);
@@ -70,7 +71,8 @@ find_resting (QuoGesture *self)
   g_autoptr (GArray) ends = quo_gesture_lane_ends (self->view);
 
   quo_each (const QuoLaneSpot, spot, ends)
-    if (hypotf (spot->point.x - self->pointer.x, spot->point.y - self->pointer.y) < QUO_GESTURE_REACH)
+    if (hypotf (spot->point.x - self->pointer.x, spot->point.y - self->pointer.y)
+        < QUO_GESTURE_REACH)
       return take_spot (self, spot);
   return FALSE;
 }

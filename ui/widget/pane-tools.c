@@ -186,7 +186,8 @@ update_excerpt (QuoPaneTools *self)
     {
       self->excerpt = quo_box_add (GTK_WIDGET (self), quo_label_new (_ ("Excerpt"), "strong"));
       g_object_set (self->excerpt, "margin-start", 8, "margin-end", 8, "tooltip-text",
-                    _ ("The timeline outlines the drawn periods. Go to another time to add it."), NULL);
+                    _ ("The timeline outlines the drawn periods. Go to another time to add it."),
+                    NULL);
       self->fold = quo_box_add (GTK_WIDGET (self), quo_button_new (_ ("Fold Again"), NULL));
       g_signal_connect_swapped (self->fold, "clicked", G_CALLBACK (on_fold), self);
     }
@@ -215,7 +216,8 @@ quo_pane_tools_new (QuoDiagramView *view)
 
   self->view = view;
   g_signal_connect_object (view, "content-changed", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
-  g_signal_connect_object (view, "excerpt-changed", G_CALLBACK (update_excerpt), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (view, "excerpt-changed", G_CALLBACK (update_excerpt), self,
+                           G_CONNECT_SWAPPED);
   update (self);
   return GTK_WIDGET (self);
 }

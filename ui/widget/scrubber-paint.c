@@ -38,7 +38,8 @@ make_marker (QuoScrubber *self, guint nth)
 {
   const QuoTimeMark *mark = self->actions->pdata[nth];
 
-  return (Marker){ nth, 1, round (quo_scrubber_x_at (self, mark->time) - TICK_ROOM / 2), TICK_ROOM };
+  return (Marker){ nth, 1, round (quo_scrubber_x_at (self, mark->time) - TICK_ROOM / 2),
+                   TICK_ROOM };
 }
 
 /* An action on a message often has the time of the operation that sends it, so the two may stand
@@ -46,7 +47,8 @@ make_marker (QuoScrubber *self, guint nth)
 static gboolean
 has_room (QuoScrubber *self, const Marker *before, const Marker *marker)
 {
-  gboolean may_slide = action_of (self, before)->has_message || action_of (self, marker)->has_message;
+  gboolean may_slide
+    = action_of (self, before)->has_message || action_of (self, marker)->has_message;
 
   return marker->x >= before->x + (may_slide ? 0 : before->width);
 }
@@ -61,9 +63,12 @@ place_markers (QuoScrubber *self)
   for (guint i = 0; i < self->actions->len; i++)
     {
       Marker marker = make_marker (self, i);
-      Marker *before = self->markers->len > 0 ? &g_array_index (self->markers, Marker, self->markers->len - 1) : NULL;
+      Marker *before = self->markers->len > 0
+                         ? &g_array_index (self->markers, Marker, self->markers->len - 1)
+                         : NULL;
 
-      if (self->actions->pdata[i] == self->held || !is_in_range (self, action_of (self, &marker)->time))
+      if (self->actions->pdata[i] == self->held
+          || !is_in_range (self, action_of (self, &marker)->time))
         continue;
       if (before != NULL && !has_room (self, before, &marker))
         {
@@ -134,7 +139,8 @@ draw_marker (QuoScrubber *self, GtkSnapshot *snapshot, const Marker *marker)
   color.alpha *= marker->n == 1 && mark->is_off ? 0.45F : 1;
   for (guint i = marker->first; i < marker->first + marker->n; i++)
     if (((const QuoTimeMark *) self->actions->pdata[i])->action == selected)
-      fill (snapshot, ink (self, QUO_STYLE_SELECTION, 0.45F), marker->x - 1, 0, marker->width + 2, TICK_HEIGHT + 4, 3);
+      fill (snapshot, ink (self, QUO_STYLE_SELECTION, 0.45F), marker->x - 1, 0, marker->width + 2,
+            TICK_HEIGHT + 4, 3);
   fill (snapshot, color, marker->x + (marker->width - width) / 2, 2, width, TICK_HEIGHT, 1.5);
 }
 
@@ -260,7 +266,9 @@ draw_outlines (QuoScrubber *self, GtkSnapshot *snapshot)
       float to = ceilf ((float) track_x (self, period.to)) + 2;
 
       if (period.to >= get_start (self) && period.from <= get_start (self) + get_length (self))
-        quo_snapshot_outline (snapshot, &GRAPHENE_RECT_INIT (from, (float) track_y (self) - 7, to - from, 14), 2, 1, &color);
+        quo_snapshot_outline (snapshot,
+                              &GRAPHENE_RECT_INIT (from, (float) track_y (self) - 7, to - from, 14),
+                              2, 1, &color);
     }
 }
 

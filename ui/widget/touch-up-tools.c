@@ -200,7 +200,10 @@ quo_touch_up_tools_class_init (QuoTouchUpToolsClass *klass)
 static void
 quo_touch_up_tools_init (QuoTouchUpTools *self)
 {
-  self->hint = GTK_LABEL (quo_box_add (GTK_WIDGET (self), quo_label_new (_ ("Drag an arrowhead, click a lane, or right-click a mark"), "muted")));
+  self->hint = GTK_LABEL (
+    quo_box_add (GTK_WIDGET (self),
+                 quo_label_new (_ ("Drag an arrowhead, click a lane, or right-click a mark"),
+                                "muted")));
   gtk_widget_add_css_class (GTK_WIDGET (self), "pane-tools");
   gtk_label_set_ellipsize (self->hint, PANGO_ELLIPSIZE_END);
 }

@@ -15,7 +15,7 @@
 /* An editor waits for the result, so only small runs and scripts are compared. */
 #define EVENTS_MAX  20000
 #define ACTIONS_MAX 1000
-#define DELAYS_MAX 8
+#define DELAYS_MAX  8
 
 static const QuoJson *
 get_script (QuoRun *run)
@@ -58,7 +58,8 @@ next_effect (QuoTrace *trace, guint32 event, gboolean skips_losses)
     {
       QuoEventKind kind = quo_trace_kind (trace, event);
 
-      if (kind != QUO_EVENT_ACTION && kind != QUO_EVENT_SKEW && kind != QUO_EVENT_LINKS && !(skips_losses && kind == QUO_EVENT_LOSE))
+      if (kind != QUO_EVENT_ACTION && kind != QUO_EVENT_SKEW && kind != QUO_EVENT_LINKS
+          && !(skips_losses && kind == QUO_EVENT_LOSE))
         return event;
     }
   return QUO_NO_EVENT;

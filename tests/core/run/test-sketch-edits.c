@@ -302,13 +302,14 @@ run_replica (const char *actions)
     "{'quorate': 1, 'protocol': 'primary-backup', 'until': '200ms', 'nodes': ['A', 'B'],"
     " 'options': {'replication': 'asynchronous', 'heartbeat-interval': '200ms'},"
     " 'network': {'latency': '10ms', 'client-latency': '5ms'}, 'clients': [{'id': 'c', 'at': 'A'}],"
-    " 'script': [{'at': '120ms', 'do': 'write', 'client': 'c', 'value': 1}%s]}", actions);
+    " 'script': [{'at': '120ms', 'do': 'write', 'client': 'c', 'value': 1}%s]}",
+    actions);
   g_autoptr (QuoScenario) scenario = parse (text);
 
   return scenario_run (scenario);
 }
 
-#define DELAY ", {'at': '121ms', 'do': 'delay', 'message': {'from': 'A', 'to': 'B'}, 'by': '30ms'}"
+#define DELAY     ", {'at': '121ms', 'do': 'delay', 'message': {'from': 'A', 'to': 'B'}, 'by': '30ms'}"
 #define CRASH(at) ", {'at': '" at "', 'do': 'crash', 'node': 'B'}"
 
 static void
@@ -327,7 +328,8 @@ a_crash_makes_a_delay_moot (void)
 
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
     {
-      g_autoptr (QuoRun) before = run_replica (cases[i].before), after = run_replica (cases[i].after);
+      g_autoptr (QuoRun) before = run_replica (cases[i].before),
+                         after = run_replica (cases[i].after);
       g_autofree char *reason = quo_run_explain_no_effect (after, before);
 
       g_assert_cmpint (reason != NULL, ==, cases[i].is_reported);

@@ -375,7 +375,8 @@ handles_show_only_at_rest (Fixture *fixture, gconstpointer data)
   g_assert_cmpuint (COUNT_RINGS (view, &at), >, 0);
   g_assert_cmpuint (COUNT_PLUSES (view, &plus), ==, 4);
   quo_player_play (player);
-  g_assert_cmpuint (COUNT_GRIPS (view, &at) + COUNT_RINGS (view, &at) + COUNT_PLUSES (view, &at), ==, 0);
+  g_assert_cmpuint (COUNT_GRIPS (view, &at) + COUNT_RINGS (view, &at) + COUNT_PLUSES (view, &at),
+                    ==, 0);
   quo_player_pause (player);
 
   /* The last lane is bob's. */
@@ -383,7 +384,8 @@ handles_show_only_at_rest (Fixture *fixture, gconstpointer data)
   hands_drag (view, plus.x, plus.y, plus.x, ends[1].y);
   hands_release (view);
   wait_until (quo_scenario_n_actions (quo_document_scenario (fixture->document)) == 3);
-  g_assert_cmpint (quo_scenario_action_time (quo_document_scenario (fixture->document), 2), >, 160 * MS);
+  g_assert_cmpint (quo_scenario_action_time (quo_document_scenario (fixture->document), 2), >,
+                   160 * MS);
   starter_check_edits (fixture, 1);
 }
 
@@ -473,7 +475,8 @@ on_exported (gpointer result, const GError *error, gpointer ret_text)
 
   g_autoptr (QuoExportResult) exported = result;
 
-  *(char **) ret_text = g_strndup (g_bytes_get_data (exported->bytes, NULL), g_bytes_get_size (exported->bytes));
+  *(char **) ret_text
+    = g_strndup (g_bytes_get_data (exported->bytes, NULL), g_bytes_get_size (exported->bytes));
 }
 
 static gboolean
@@ -496,11 +499,14 @@ an_excerpt_gains_the_visited_periods (Fixture *fixture, gconstpointer data)
 
   g_string_replace (text, "200ms", "41s", 1);
   for (guint i = 1; i <= 40; i++)
-    g_string_append_printf (text, ", {\"at\": \"%us\", \"do\": \"write\", \"client\": \"alice\", \"value\": %u}", i, 7000 + i);
+    g_string_append_printf (
+      text, ", {\"at\": \"%us\", \"do\": \"write\", \"client\": \"alice\", \"value\": %u}", i,
+      7000 + i);
   starter_open_text (fixture, "long", g_string_append (text, "]}\n")->str);
 
   QuoDiagramView *view = show_figure (fixture);
-  QuoScrubber *slider = QUO_SCRUBBER (find_widget (GTK_WIDGET (fixture->window), QUO_TYPE_SCRUBBER));
+  QuoScrubber *slider
+    = QUO_SCRUBBER (find_widget (GTK_WIDGET (fixture->window), QUO_TYPE_SCRUBBER));
 
   g_assert_true (shows (fixture->window, "Excerpt"));
   g_assert_false (has_text (view, "write x = 7020") || is_outlined (slider, 20 * QUO_SECOND));
@@ -510,7 +516,8 @@ an_excerpt_gains_the_visited_periods (Fixture *fixture, gconstpointer data)
   g_assert_true (export_has (fixture, view, "7020"));
 
   g_assert_cmpuint (count_arrows (fixture, view, 28 * QUO_SECOND, 29 * QUO_SECOND), ==, 0);
-  hands_click_at (slider, GDK_BUTTON_PRIMARY, quo_scrubber_x_at (slider, 28500 * MS), track_y (slider));
+  hands_click_at (slider, GDK_BUTTON_PRIMARY, quo_scrubber_x_at (slider, 28500 * MS),
+                  track_y (slider));
   wait_until (count_arrows (fixture, view, 28 * QUO_SECOND, 29 * QUO_SECOND) > 0);
   wait_until (is_outlined (slider, quo_document_time (fixture->document)));
   starter_view (fixture, "sequence");
@@ -525,11 +532,13 @@ a_low_window_has_one_line_cards_and_distant_lanes (Fixture *fixture, gconstpoint
   resize_window (fixture, 1024, 600);
 
   QuoDiagramView *view = show_figure (fixture), *graph = starter_view (fixture, "network");
-  g_autoptr (QuoLaneMap) map = quo_diagram_map_lanes (quo_diagram_view_diagram (view), quo_diagram_view_view (view));
+  g_autoptr (QuoLaneMap) map
+    = quo_diagram_map_lanes (quo_diagram_view_diagram (view), quo_diagram_view_view (view));
   QuoBox card;
 
   g_assert_cmpfloat_with_epsilon (locate_pane (fixture, 0).size.height, 140, 10);
-  g_assert_true (quo_scene_get_id_bounds (quo_diagram_view_scene (graph), quo_thing_id (QUO_THING_PARTICIPANT, 0), &card));
+  g_assert_true (quo_scene_get_id_bounds (quo_diagram_view_scene (graph),
+                                          quo_thing_id (QUO_THING_PARTICIPANT, 0), &card));
   g_assert_true (card.height < 44 && card.width > 2 * card.height);
   g_assert_true (has_text (graph, "alice") && has_text (graph, "bob"));
   for (guint i = 1; i < map->lanes->len; i++)
@@ -555,7 +564,8 @@ is_store (QuoScenario *scenario)
   const QuoDeclaration *declaration = &quo_scenario_protocol (scenario)->declaration;
 
   return quo_declaration_is_about (declaration, QUO_ABOUT_REPLICAS)
-         && !quo_declaration_is_about (declaration, QUO_ABOUT_SPREAD | QUO_ABOUT_COMMIT | QUO_ABOUT_BROADCAST);
+         && !quo_declaration_is_about (declaration,
+                                       QUO_ABOUT_SPREAD | QUO_ABOUT_COMMIT | QUO_ABOUT_BROADCAST);
 }
 
 static void
@@ -575,7 +585,8 @@ main (int argc, char **argv)
     { "a-released-mark-stays-under-the-pointer", a_released_mark_stays_under_the_pointer },
     { "a-break-and-the-count-unfold", a_break_and_the_count_unfold },
     { "an-excerpt-gains-the-visited-periods", an_excerpt_gains_the_visited_periods },
-    { "a-low-window-has-one-line-cards-and-distant-lanes", a_low_window_has_one_line_cards_and_distant_lanes },
+    { "a-low-window-has-one-line-cards-and-distant-lanes",
+      a_low_window_has_one_line_cards_and_distant_lanes },
     { "stores-fit-beside-the-sidebar", stores_fit_beside_the_sidebar },
     { "lanes-are-reordered", lanes_are_reordered },
     { "the-menu-edits-the-run", the_menu_edits_the_run },

@@ -2,11 +2,11 @@
 
 /* An author touches up the figure with a real pointer and keyboard. */
 
-#include "widget/touch-up.h"
 #include "document/investigation.h"
 #include "document/kept-runs.h"
 #include "document/script.h"
 #include "scenario/touch-ups.h"
+#include "widget/touch-up.h"
 #include "window/window-private.h"
 
 #include "export.h"

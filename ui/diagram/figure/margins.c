@@ -123,14 +123,22 @@ quo_figure_has_break (const QuoFigureRow *self, guint before, guint moment)
 static void
 draw_unfolder (QuoScene *scene, QuoBox box, guint32 event, const char *title)
 {
-  QuoPen pen = { .style = QUO_STYLE_SELECTION, .paint = QUO_PAINT_FILL, .opacity = 0.1F,
-                 .id = quo_thing_id (QUO_THING_QUIET, event), .title = title };
+  QuoPen pen = { .style = QUO_STYLE_SELECTION,
+                 .paint = QUO_PAINT_FILL,
+                 .opacity = 0.1F,
+                 .id = quo_thing_id (QUO_THING_QUIET, event),
+                 .title = title };
 
-  quo_scene_mark_controls (scene, quo_scene_add_rectangle (scene, &pen, box.x, box.y, box.width, box.height, 4));
+  quo_scene_mark_controls (scene, quo_scene_add_rectangle (scene, &pen, box.x, box.y, box.width,
+                                                           box.height, 4));
 }
 
 static void
-draw_break (const QuoFigureRow *self, const QuoNotation *notation, const QuoFigureMoment *before, const QuoFigureMoment *after, double y)
+draw_break (const QuoFigureRow *self,
+            const QuoNotation *notation,
+            const QuoFigureMoment *before,
+            const QuoFigureMoment *after,
+            double y)
 {
   QuoTrace *trace = self->figure->trace;
   double x = (before->x + after->x) / 2;
@@ -144,7 +152,8 @@ draw_break (const QuoFigureRow *self, const QuoNotation *notation, const QuoFigu
   while (event < after->event && !quo_figure_omits_message (self->figure->story, event))
     event++;
   if (event < after->event)
-    draw_unfolder (notation->scene, quo_glyph_box (x - 10, y - 7, 20, 14), event, _ ("Show the messages in this break"));
+    draw_unfolder (notation->scene, quo_glyph_box (x - 10, y - 7, 20, 14), event,
+                   _ ("Show the messages in this break"));
 }
 
 /* Times are written after the pauses, which break the axis, then where phases begin, and then wherever
@@ -290,8 +299,14 @@ quo_figure_draw_foot (const QuoFigureContent *self, QuoScene *scene, guint keys,
 
   double middle = above.y + (is_stacked ? total - height / 2 : total / 2 + 1);
 
-  quo_mark_text (&notation, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED), quo_glyph_point (0, middle), lines);
-  if (self->is_live && lines != NULL && self->story->omitted.n_periodic + self->story->omitted.n_other > 0)
-    draw_unfolder (scene, quo_glyph_box (-4, middle - height / 2 - 1, quo_mark_text_size (&notation, QUO_FONT_BODY, lines).x + 8, height + 2), self->story->end, _ ("Show more messages"));
+  quo_mark_text (&notation, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED), quo_glyph_point (0, middle),
+                 lines);
+  if (self->is_live && lines != NULL
+      && self->story->omitted.n_periodic + self->story->omitted.n_other > 0)
+    draw_unfolder (scene,
+                   quo_glyph_box (-4, middle - height / 2 - 1,
+                                  quo_mark_text_size (&notation, QUO_FONT_BODY, lines).x + 8,
+                                  height + 2),
+                   self->story->end, _ ("Show more messages"));
   return total;
 }

@@ -192,7 +192,8 @@ quo_figure_draw_pages (QuoDiagram *diagram,
   QuoView view = quo_picture_view (diagram, picture);
   g_autoptr (QuoFigureContent) figure
     = quo_figure_new_touched (quo_diagram_run (diagram),
-                              &(QuoFigureEdits){ quo_figure_view_scenario (diagram), view.expanded },
+                              &(QuoFigureEdits){ quo_figure_view_scenario (diagram),
+                                                 view.expanded },
                               quo_diagram_metrics (diagram), &view);
   g_autoptr (GPtrArray) pages = g_ptr_array_new_with_free_func ((GDestroyNotify) quo_scene_unref);
   g_auto (QuoSheet) sheet = { 0 };

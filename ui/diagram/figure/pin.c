@@ -57,7 +57,8 @@ quo_figure_pin_new (const QuoFigureRow *row, double top, double growth)
                           .area = row->area,
                           .size = row->size,
                           .tracks = row->tracks,
-                          .top = top, .growth = growth,
+                          .top = top,
+                          .growth = growth,
                           .axis = notation.scene,
                           .subjects = g_array_new (FALSE, FALSE, sizeof (PinnedEvent)) };
   quo_each (const QuoStoryEvent, told, row->figure->story->events)
@@ -192,7 +193,8 @@ find_nearest_moment (const QuoFigureRow *row, QuoTime time)
       if (QUO_FIGURE_MOMENT (row, m)->is_border)
         continue;
 
-      QuoTime offset = quo_trace_time (row->figure->trace, QUO_FIGURE_MOMENT (row, m)->event) - time;
+      QuoTime offset
+        = quo_trace_time (row->figure->trace, QUO_FIGURE_MOMENT (row, m)->event) - time;
 
       if (ABS (offset) < least)
         nearest = m;
@@ -213,8 +215,8 @@ fits_lanes (const QuoFigureRow *row, const QuoLaneMap *map)
     {
       double y = quo_lane_map_across (map, lane), reach = QUO_FIGURE_LANE (row, lane)->reach;
 
-      if (g_array_index (map->lanes, guint, lane) != QUO_FIGURE_WHO (row, lane) || y - reach < top - 1
-          || y + reach > row->area.y + row->area.height)
+      if (g_array_index (map->lanes, guint, lane) != QUO_FIGURE_WHO (row, lane)
+          || y - reach < top - 1 || y + reach > row->area.y + row->area.height)
         return FALSE;
       top = y + reach + QUO_FIGURE_LANE_ROOM;
     }
@@ -244,11 +246,13 @@ quo_figure_steady_row (QuoFigureRow *row, const QuoLaneMap *map, QuoTime anchor)
   quo_figure_find_bounds (row, earliest, latest);
   for (guint m = 0; m < n; m++)
     wanted[m] = CLAMP (wanted[m], earliest[m], latest[m]);
-  for (Steadiness keeps = fits_lanes (row, map) ? KEEPS_ALL : KEEPS_AXIS; keeps <= KEEPS_NOTHING; keeps++)
+  for (Steadiness keeps = fits_lanes (row, map) ? KEEPS_ALL : KEEPS_AXIS; keeps <= KEEPS_NOTHING;
+       keeps++)
     {
       memcpy (row->moments->data, moments->data, n * sizeof (QuoFigureMoment));
       for (guint i = 0; i < lanes->len; i++)
-        QUO_FIGURE_Y (row, i) = keeps == KEEPS_ALL ? quo_lane_map_across (map, i) : g_array_index (lanes, QuoFigureLane, i).y;
+        QUO_FIGURE_Y (row, i) = keeps == KEEPS_ALL ? quo_lane_map_across (map, i)
+                                                   : g_array_index (lanes, QuoFigureLane, i).y;
       for (guint m = 1; keeps <= KEEPS_AXIS && m < QUO_FIGURE_LAST (row); m++)
         if (!QUO_FIGURE_MOMENT (row, m)->is_border)
           quo_figure_move_moment (row, m, wanted[m]);

@@ -204,7 +204,8 @@ quo_figure_place_brackets (QuoFigureRow *self)
 static double
 least_pitch (const QuoFigureRow *self, const QuoFigureLane *lane, double extra)
 {
-  return fmax (lane->reach + lane[1].reach + QUO_FIGURE_LANE_ROOM + extra, self->figure->lane_pitch);
+  return fmax (lane->reach + lane[1].reach + QUO_FIGURE_LANE_ROOM + extra,
+               self->figure->lane_pitch);
 }
 
 /* Puts the lanes at least @pitch apart from @top on, and returns the height that they take. */
@@ -360,7 +361,9 @@ spare_height (const QuoFigureRow *self, guint lane)
     return fmax (self->area.y + self->area.height - top - 5, 0);
   if (lane == 0)
     return fmax (all[0].y - all[0].reach - top - 4, 0);
-  return fmax (all[lane].y - all[lane - 1].y - least_pitch (self, &all[lane - 1], all[lane - 1].extra / 2), 0);
+  return fmax (all[lane].y - all[lane - 1].y
+                 - least_pitch (self, &all[lane - 1], all[lane - 1].extra / 2),
+               0);
 }
 
 /* Moves @lane down by @distance, which may be negative. The spaces on that side shrink in

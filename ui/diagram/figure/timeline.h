@@ -17,7 +17,7 @@ typedef struct
   QuoPoint size;
   double tracks;
   double top;       /* the height of the headline */
-  double growth; /* the magnification, without the zoom */
+  double growth;    /* the magnification, without the zoom */
   QuoScene *axis;   /* as it was drawn */
   GArray *subjects; /* private: the labelled events, in a form that fits any run */
 } QuoFigurePin;

@@ -206,7 +206,8 @@ figure_prepare (gpointer data, const QuoView *view)
       g_array_append_vals (self->kept, view->expanded->data, view->expanded->len);
     }
   if (self->guide != NULL)
-    quo_figure_pin_find_subjects (quo_figure_pin_of (self->guide), quo_run_trace (self->run), self->kept);
+    quo_figure_pin_find_subjects (quo_figure_pin_of (self->guide), quo_run_trace (self->run),
+                                  self->kept);
 
   QuoFigureEdits edits = { self->edited, self->kept, self->is_pinned ? view->frozen : NULL };
   QuoView shown = *view;
@@ -256,11 +257,13 @@ make_row (Pane *self, const QuoView *view, double scale)
 
   QuoPoint room = { self->room.x, fmaxf (self->room.y - (float) self->top, 1) };
 
-  self->row = self->guide != NULL ? quo_figure_align_row (self->figure, self->guide, room)
-                                  : quo_figure_fit_row (self->figure, story->first, story->end, room);
+  self->row = self->guide != NULL
+                ? quo_figure_align_row (self->figure, self->guide, room)
+                : quo_figure_fit_row (self->figure, story->first, story->end, room);
   if (!self->figure->is_live)
     return;
-  if (self->steady.map != NULL && self->steady.width == view->width && self->steady.zoom == view->zoom)
+  if (self->steady.map != NULL && self->steady.width == view->width
+      && self->steady.zoom == view->zoom)
     {
       g_autoptr (QuoLaneMap) steady = unscale (self->steady.map, scale, self->top);
 
@@ -282,7 +285,8 @@ static void
 fill_room (Pane *self, const QuoView *view, double growth)
 {
   gboolean is_low = quo_figure_is_live (view) && self->size.y < TITLED_HEIGHT_MIN;
-  gboolean has_spare_room = quo_figure_is_live (view) && (view->hidden & QUO_HIDDEN_SPARE_ROOM) == 0;
+  gboolean has_spare_room
+    = quo_figure_is_live (view) && (view->hidden & QUO_HIDDEN_SPARE_ROOM) == 0;
 
   forget_layout (self);
   self->growth = growth;
@@ -290,7 +294,8 @@ fill_room (Pane *self, const QuoView *view, double growth)
   self->figure->foot_width = view->is_picture ? 0 : self->room.x;
   self->figure->lane_pitch = has_spare_room ? ceil (LANE_PITCH / growth) : 0;
   self->head_spots = g_array_new (FALSE, FALSE, sizeof (QuoFigureSpot));
-  self->headline = quo_figure_draw_headline (self->figure, view, is_low ? NULL : self->subtitle, self->room.x, self->head_spots);
+  self->headline = quo_figure_draw_headline (self->figure, view, is_low ? NULL : self->subtitle,
+                                             self->room.x, self->head_spots);
   make_row (self, view, growth * quo_view_zoom (view));
 }
 
@@ -310,7 +315,8 @@ lay_out (Pane *self, const QuoView *view)
 {
   double width = view->width > 0 ? MAX (view->width - 2 * MARGIN, 1) : NATURAL_WIDTH;
   double height = view->height > 0 ? MAX (view->height - 2 * MARGIN, 1) : NATURAL_HEIGHT;
-  double growth = CLAMP (fmin (width / NATURAL_WIDTH, height / NATURAL_HEIGHT), least_scale (view), GROWTH_MAX);
+  double growth
+    = CLAMP (fmin (width / NATURAL_WIDTH, height / NATURAL_HEIGHT), least_scale (view), GROWTH_MAX);
   QuoPoint size = quo_glyph_point (width, height);
 
   figure_prepare (self, view);

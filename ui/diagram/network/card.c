@@ -705,7 +705,8 @@ quo_deck_draw_card (QuoDeck *self, guint node)
     {
       head.width = (float) ((needs->head + 2 * PAD) * unit);
       quo_scene_add_line (self->scene, QUO_PEN (.style = QUO_STYLE_AXIS, .opacity = 0.7F * opacity),
-                          box.x + head.width - PAD / 2 * unit, box.y + 2, box.x + head.width - PAD / 2 * unit, box.y + box.height - 2);
+                          box.x + head.width - PAD / 2 * unit, box.y + 2,
+                          box.x + head.width - PAD / 2 * unit, box.y + box.height - 2);
       draw_row (self, node, &face, &face.rows[0], box.y + box.height / 2, opacity);
     }
   else if (face.n_rows > 0)

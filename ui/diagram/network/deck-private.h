@@ -84,7 +84,7 @@ typedef struct
   guint n_keys;
   double head, label, content; /* if long texts are cut */
   double whole;                /* the inner width at which nothing is cut */
-  double whole_row; /* likewise, without the header */
+  double whole_row;            /* likewise, without the header */
   guint n_rows[QUO_DECK_NODES];
   guint32 holders; /* a bit for each node that ever holds a message back */
 } QuoNeeds;

@@ -135,7 +135,10 @@ card_width (const QuoDeck *self, guint level, gboolean is_whole)
     = fmax (fmax (needs->head, needs->label + 0.7 + needs->content), is_whole ? needs->whole : 0);
 
   if (self->seated.is_flat)
-    inner = needs->head + (needs->content > 0 ? fmax (needs->label + 0.7 + needs->content, is_whole ? needs->whole_row : 0) + 0.9 : 0);
+    inner = needs->head
+            + (needs->content > 0
+                 ? fmax (needs->label + 0.7 + needs->content, is_whole ? needs->whole_row : 0) + 0.9
+                 : 0);
   return fmax (inner + 1.9, level > 0 || self->surveyed.is_topology ? 6 : 10.5);
 }
 
@@ -614,7 +617,8 @@ void
 quo_deck_seat (QuoDeck *self, gboolean keeps_places)
 {
   const QuoSeatingKey key = self->seated;
-  QuoSeating any = { .unit = key.unit_max, .level = key.is_flat ? QUO_DECK_LEVELS - 1 : 0 }, most = any;
+  QuoSeating any = { .unit = key.unit_max, .level = key.is_flat ? QUO_DECK_LEVELS - 1 : 0 },
+             most = any;
 
   if (keeps_places)
     size_cards (self, &self->seating);

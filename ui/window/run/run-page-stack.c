@@ -122,9 +122,12 @@ outline_excerpt (QuoRunPage *self)
 static void
 watch_pane (QuoRunPage *self, QuoPane *pane)
 {
-  g_signal_connect_object (pane, "notify::view", G_CALLBACK (quo_run_page_stack_panes), self, G_CONNECT_SWAPPED);
-  g_signal_connect_object (pane, "notify::visible", G_CALLBACK (outline_excerpt), self, G_CONNECT_SWAPPED);
-  g_signal_connect_object (quo_pane_diagram_view (pane), "excerpt-changed", G_CALLBACK (outline_excerpt), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (pane, "notify::view", G_CALLBACK (quo_run_page_stack_panes), self,
+                           G_CONNECT_SWAPPED);
+  g_signal_connect_object (pane, "notify::visible", G_CALLBACK (outline_excerpt), self,
+                           G_CONNECT_SWAPPED);
+  g_signal_connect_object (quo_pane_diagram_view (pane), "excerpt-changed",
+                           G_CALLBACK (outline_excerpt), self, G_CONNECT_SWAPPED);
 }
 
 void

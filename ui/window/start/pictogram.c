@@ -130,9 +130,17 @@ static const Shape pictograms[N_PICTOGRAMS][SHAPES_MAX] = {
                  { DISC, ORANGE, 55, 23, 4 } },
 };
 
-const char *const quo_featured_starters[]
-  = { "two-phase-commit",     "raft",         "vector-clocks", "gossip", "last-writer-wins",
-      "multi-value-register", "causal-store", "quorum-store", "primary-backup", "best-effort", NULL };
+const char *const quo_featured_starters[] = { "two-phase-commit",
+                                              "raft",
+                                              "vector-clocks",
+                                              "gossip",
+                                              "last-writer-wins",
+                                              "multi-value-register",
+                                              "causal-store",
+                                              "quorum-store",
+                                              "primary-backup",
+                                              "best-effort",
+                                              NULL };
 
 /* In the order of quo_featured_starters. */
 static const Shape starters[][SHAPES_MAX] = {
