@@ -101,10 +101,24 @@ term_length (const char *text)
   return n;
 }
 
-/* Returns the length of “from:” if @term is “from:@participant” or the like, and otherwise 0.
- * Without a @declaration, @participant is a key, and the term must be “key:@participant”. */
+/* Whether the terms called @name, such as “from”, take the kind of value that is being renamed. */
+typedef gboolean (*TermTest) (const char *name, gconstpointer data);
+
+static gboolean
+is_participant_term (const char *name, gconstpointer declaration)
+{
+  return takes_participant (declaration, name);
+}
+
+static gboolean
+is_key_term (const char *name, gconstpointer unused)
+{
+  return g_ascii_strcasecmp (name, "key") == 0;
+}
+
+/* Returns the length of “from:” if @term is “from:@old_name” or the like, and otherwise 0. */
 static gsize
-match_term (const char *term, const QuoDeclaration *declaration, const char *participant)
+match_term (const char *term, TermTest test, gconstpointer data, const char *old_name)
 {
   const char *begin = term + (*term == '-');
   const char *colon = strchr (begin, ':');
@@ -116,28 +130,13 @@ match_term (const char *term, const QuoDeclaration *declaration, const char *par
   g_auto (GStrv) pieces = g_strsplit (colon + 1, "\"", -1);
   g_autofree char *value = g_strjoinv ("", pieces);
   g_autofree char *found = g_utf8_casefold (value, -1);
-  g_autofree char *wanted = g_utf8_casefold (participant, -1);
-  gboolean has_type = declaration != NULL ? takes_participant (declaration, name)
-                                          : g_ascii_strcasecmp (name, "key") == 0;
+  g_autofree char *wanted = g_utf8_casefold (old_name, -1);
 
-  return has_type && g_str_equal (found, wanted) ? (gsize) (colon + 1 - term) : 0;
+  return test (name, data) && g_str_equal (found, wanted) ? (gsize) (colon + 1 - term) : 0;
 }
 
-/**
- * quo_focus_rename:
- * @filter: a valid filter
- * @declaration: (nullable): the protocol that it is written for; %NULL renames a key instead
- * @old_name: a node or client
- * @new_name: (nullable): its new name; %NULL if it is removed
- *
- * Returns: (transfer full) (nullable): the filter after the change; %NULL if it needs the removed
- *   participant, or had no other term
- */
-char *
-quo_focus_rename (const char *filter,
-                  const QuoDeclaration *declaration,
-                  const char *old_name,
-                  const char *new_name)
+static char *
+rename_terms (const char *filter, TermTest test, gconstpointer data, const char *old_name, const char *new_name)
 {
   g_autoptr (GString) changed = g_string_new (NULL);
 
@@ -146,7 +145,7 @@ quo_focus_rename (const char *filter,
   while (*filter != '\0')
     {
       g_autofree char *term = g_strndup (filter, MAX (term_length (filter), 1));
-      gsize n_kept = match_term (term, declaration, old_name);
+      gsize n_kept = match_term (term, test, data, old_name);
 
       filter += strlen (term);
       if (n_kept == 0)
@@ -160,6 +159,34 @@ quo_focus_rename (const char *filter,
         filter += strspn (filter, " ");
     }
   return *g_strchomp (changed->str) != '\0' ? g_strdup (changed->str) : NULL;
+}
+
+/**
+ * quo_focus_rename:
+ * @filter: a valid filter
+ * @declaration: the protocol that it is written for
+ * @old_name: a node or client
+ * @new_name: (nullable): its new name; %NULL if it is removed
+ *
+ * Returns: (transfer full) (nullable): the filter after the change; %NULL if it needs the removed
+ *   participant, or had no other term
+ */
+char *
+quo_focus_rename (const char *filter,
+                  const QuoDeclaration *declaration,
+                  const char *old_name,
+                  const char *new_name)
+{
+  g_return_val_if_fail (declaration != NULL, NULL);
+
+  return rename_terms (filter, is_participant_term, declaration, old_name, new_name);
+}
+
+/* Like quo_focus_rename(), for a key of the data. */
+char *
+quo_focus_rename_key (const char *filter, const char *old_name, const char *new_name)
+{
+  return rename_terms (filter, is_key_term, NULL, old_name, new_name);
 }
 
 /* Returns @step without its dependence on @key, which an edit elsewhere has made invalid. Returns

@@ -19,5 +19,6 @@ char *quo_focus_rename (const char *filter,
                         const QuoDeclaration *declaration,
                         const char *old_name,
                         const char *new_name);
+char *quo_focus_rename_key (const char *filter, const char *old_name, const char *new_name);
 
 G_END_DECLS

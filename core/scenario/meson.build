@@ -70,6 +70,7 @@ scenario_sources = files (
   'reader/figures.c',
   'reader/initial.c',
   'reader/inputs.c',
+  'reader/key-names.c',
   'reader/lesson.c',
   'reader/network.c',
   'reader/operation.c',

@@ -184,7 +184,7 @@ draw_key (const QuoClientConfig *config,
   return low;
 }
 
-/* Keys are x, y, z and then k4, k5, ... */
+/* Keys are x, y, z and then k4, k5, ..., unless the scenario names them. */
 static gint64
 key_name (QuoSim *self,
           guint   key)
@@ -197,7 +197,12 @@ key_name (QuoSim *self,
     return name;
 
   g_snprintf (text, sizeof text, "k%u", key + 1);
-  name = quo_names_intern (self->config->names, key < G_N_ELEMENTS (few) ? few[key] : text);
+
+  const char *usual = key < G_N_ELEMENTS (few) ? few[key] : text;
+  const char *own = self->config->key_names != NULL
+                      ? g_hash_table_lookup (self->config->key_names, usual) : NULL;
+
+  name = quo_names_intern (self->config->names, own != NULL ? own : usual);
   quo_map_set (&self->key_names, key, name);
 
   return name;
@@ -262,13 +267,13 @@ new_parts (QuoSim  *self,
                                         (guint32) key_name (self, key));
 
       g_string_append (text, i > 0 ? ", " : "");
-      if (i < (n + 1) / 2)
-        g_string_append_printf (text, "read %s", name);
-      else
+      g_string_append (text, i < (n + 1) / 2 ? "read " : "write ");
+      quo_parts_append_word (text, name);
+      if (i >= (n + 1) / 2)
         {
           gint64 value = new_value (self, client, QUO_OP_WRITE);
 
-          g_string_append_printf (text, "write %s ", name);
+          g_string_append_c (text, ' ');
           quo_parts_append_word (text, quo_names_get (self->config->names, (guint32) value));
         }
     }

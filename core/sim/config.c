@@ -159,6 +159,7 @@ quo_sim_config_unref (QuoSimConfig *self)
       g_clear_pointer (&self->clients[i].write_route, g_array_unref);
       g_clear_pointer (&self->clients[i].think, quo_distribution_unref);
     }
+  g_clear_pointer (&self->key_names, g_hash_table_unref);
   g_clear_pointer (&self->programs, quo_extern_free);
   g_free (self->prefix);
   g_free (self->nodes);

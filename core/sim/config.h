@@ -276,6 +276,7 @@ struct _QuoSimConfig
   GArray               *chaos;   /* QuoChaos */
   GArray               *initial; /* QuoInitial */
   QuoExtern            *programs; /* owned, for one run; NULL where nodes are simulated */
+  GHashTable           *key_names; /* a workload's key to the name that replaces it; or NULL */
 };
 
 QuoSimConfig *quo_sim_config_new   (const QuoDeclaration *declaration,

@@ -144,7 +144,9 @@ declared_at (QuoScenario *self,
 
   for (; at.form != NULL && steps[0] != NULL; steps++)
     {
-      const QuoForm *form = choose (at.form, at.value);
+      /* A node that a rule generates has the keys of a listed one. */
+      gboolean is_node = g_strcmp0 (at.form->id, "nodes") == 0 && g_ascii_isdigit (steps[0][0]);
+      const QuoForm *form = choose (at.form, is_node ? NULL : at.value);
 
       /* A keyword has the same length in any letter case. */
       if (form != NULL)

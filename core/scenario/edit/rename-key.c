@@ -6,6 +6,7 @@
 
 #include "scenario/focus.h"
 #include "scenario/lesson-private.h"
+#include "scenario/reader/key-names.h"
 #include "scenario/reader/operation.h"
 #include "sim/parts.h"
 #include "sim/result.h"
@@ -325,7 +326,7 @@ rename_in_filter (const Renaming *self, const char *name, const QuoJson *value, 
     return map (self, value, FALSE, rename_in_filter, NULL);
 
   g_autofree char *text
-    = quo_focus_rename (quo_json_text (value), NULL, self->old_name, self->new_name);
+    = quo_focus_rename_key (quo_json_text (value), self->old_name, self->new_name);
 
   return text != NULL ? with_text (value, text) : quo_json_ref (value);
 }
@@ -368,12 +369,27 @@ rename_in_section (const Renaming *self, const char *name, const QuoJson *value,
                                           : quo_json_ref (value);
 }
 
+/* A key that gets its usual name back leaves "key-names". */
+static void
+name_workload_key (QuoJson **root, const char *key, const char *name)
+{
+  const QuoJson *old = quo_json_get (*root, QUO_KEY_NAMES);
+  g_autoptr (QuoJson) names = old != NULL ? quo_json_ref (old) : quo_json_new_object ();
+
+  quo_json_replace (&names, key, g_str_equal (key, name) ? NULL : quo_json_new_string (name));
+  quo_json_replace (root, QUO_KEY_NAMES, quo_json_length (names) > 0 ? quo_json_ref (names) : NULL);
+}
+
 static QuoJson *
 rename_in_scenario (QuoScenario *self, const char *old_name, const char *new_name)
 {
   Renaming renaming = { &self->protocol->declaration, old_name, new_name };
+  QuoJson *root = map (&renaming, self->root, FALSE, rename_in_section, NULL);
+  const char *generated = quo_workload_find_key (self->root, old_name);
 
-  return map (&renaming, self->root, FALSE, rename_in_section, NULL);
+  if (generated != NULL)
+    name_workload_key (&root, generated, new_name);
+  return root;
 }
 
 /* A renamed fact still describes the run that it was written for. That may differ from the new one,
@@ -390,33 +406,13 @@ with_renamed_key (QuoScenario *self, const char *old_name, const char *new_name,
   return next;
 }
 
-/* A workload's keys are x, y, z, and then k4, k5 and so on. */
-static gboolean
-is_workload_key (QuoScenario *self, const char *name)
-{
-  const QuoJson *clients = quo_json_get (self->root, "clients");
-  gint64 number = strlen (name) == 1 && *name >= 'x' && *name <= 'z' ? *name - 'x' + 1 : 0;
-
-  if (number == 0
-      && (*name != 'k' || !g_ascii_string_to_signed (name + 1, 10, 4, G_MAXINT, &number, NULL)))
-    return FALSE;
-  for (guint i = 0; i < quo_json_length (clients); i++)
-    {
-      const QuoJson *workload = quo_json_get (quo_json_nth (clients, i), "workload");
-
-      if (workload != NULL && number <= quo_reader_int (workload, "keys", 1))
-        return TRUE;
-    }
-  return FALSE;
-}
-
 static gboolean
 is_in_use (QuoScenario *self, const char *name)
 {
   g_autofree char *other = g_strconcat (name, "2", NULL);
   g_autoptr (QuoJson) renamed = rename_in_scenario (self, name, other);
 
-  return renamed != self->root || is_workload_key (self, name);
+  return renamed != self->root;
 }
 
 /* Returns the one key that the action @nth reads or writes, or NULL. */
@@ -433,11 +429,10 @@ quo_scenario_action_key (QuoScenario *self, guint nth)
  * quo_scenario_with_key_name:
  * @error: return location, in the domain %QUO_SCENARIO_ERROR
  *
- * Renames a key in operations, transactions, commands, the initial state, expectations, filters,
- * cards and touch-ups.
+ * Renames a key in operations, transactions, workloads, commands, the initial state, expectations,
+ * filters, cards and touch-ups.
  *
- * Returns: (transfer full) (nullable): the new scenario; %NULL if @new_name is invalid or in use, or
- *   if a workload generates @old_name
+ * Returns: (transfer full) (nullable): the new scenario; %NULL if @new_name is invalid or in use
  */
 QuoScenario *
 quo_scenario_with_key_name (QuoScenario *self,
@@ -452,9 +447,6 @@ quo_scenario_with_key_name (QuoScenario *self,
   if (*new_name == '\0')
     g_set_error_literal (error, QUO_SCENARIO_ERROR, QUO_SCENARIO_ERROR_RANGE,
                          _ ("a key needs a name"));
-  else if (is_workload_key (self, old_name))
-    g_set_error (error, QUO_SCENARIO_ERROR, QUO_SCENARIO_ERROR_RANGE,
-                 _ ("a workload uses the key “%s”, and its keys have fixed names"), old_name);
   else if (is_in_use (self, new_name))
     g_set_error (error, QUO_SCENARIO_ERROR, QUO_SCENARIO_ERROR_DUPLICATE,
                  _ ("the name “%s” is already in use"), new_name);

@@ -423,6 +423,10 @@ const QuoForm quo_form_clients = {
   .kind = QUO_FORM_ARRAY, .item = &client_form, .n_max = QUO_MAX_CLIENTS,
   .expected = N_("an array of clients"),
 };
+static const QuoForm key_names_form = {
+  .kind = QUO_FORM_MAP, .item = &quo_form_name, .n_max = 1000,
+  .expected = N_("an object such as {\"x\": \"cart\"}"),
+};
 
 /* The whole. */
 static const QuoForm version_form = {
@@ -513,6 +517,8 @@ static const QuoForm monitor_form = {
   { "services", &quo_form_services, OPT, N_("groups of clients that share a concurrency " \
                                             "limit and a circuit breaker") }, \
   { "clients", &quo_form_clients, OPT, N_("clients that send requests to the nodes") }, \
+  { "key-names", &key_names_form, OPT, N_("names that replace the keys x, y, z, k4, … in all " \
+                                          "workloads") }, \
   { "initial", &initial_form, OPT, N_("initial durable state of each node") }, \
   { "script", &quo_form_script, OPT, N_("scheduled faults and client operations") }, \
   { "chaos", &quo_form_chaos, OPT, N_("random faults, injected at given rates") }, \

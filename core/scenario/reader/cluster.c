@@ -3,6 +3,7 @@
 /* "nodes", "clients", "options", "fault", "disk" and "limits". */
 
 #include "scenario/reader/operation.h"
+#include "scenario/reader/key-names.h"
 #include "scenario/reader/reader-private.h"
 
 #include "sim/conditions.h"
@@ -341,6 +342,8 @@ quo_reader_clients (QuoReader *reader)
     }
   if (reader->scenario->has_operator)
     config->clients[ids->len - 1].is_operator = TRUE;
+  if (!quo_reader_key_names (reader))
+    return FALSE;
   quo_reader_ending (reader);
 
   return TRUE;

@@ -215,6 +215,21 @@ hash_client (const QuoClientConfig *c)
                c->has_floor, c->service);
 }
 
+/* The result does not depend on the order of the table. */
+static gint64
+hash_key_names (GHashTable *names)
+{
+  GHashTableIter iter;
+  gpointer key = NULL, name = NULL;
+  gint64 hash = 0;
+
+  g_hash_table_iter_init (&iter, names);
+  while (g_hash_table_iter_next (&iter, &key, &name))
+    hash ^= HASH (hash_text (key), hash_text (name));
+
+  return hash;
+}
+
 static gint64
 hash_clients (const QuoSimConfig *config)
 {
@@ -225,6 +240,8 @@ hash_clients (const QuoSimConfig *config)
   for (guint i = 0; i < config->n_services; i++)
     hash = HASH (hash, config->services[i].n_in_flight_max, config->services[i].n_failures_max,
                  config->services[i].open_time);
+  if (config->key_names != NULL)
+    hash = HASH (hash, hash_key_names (config->key_names));
 
   return hash;
 }

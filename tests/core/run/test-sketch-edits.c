@@ -83,7 +83,7 @@ a_renaming_never_merges_or_splits_keys (void)
   static const char *const cases[][3] = {
     { "a", "b", "already in use" },
     { "a", "y", "already in use" },
-    { "x", "c", "workload" },
+    { "x", "y", "already in use" },
     { "a", "", "needs a name" },
   };
   g_autoptr (QuoScenario) scenario = parse (
@@ -97,6 +97,36 @@ a_renaming_never_merges_or_splits_keys (void)
 
       g_assert_null (quo_scenario_with_key_name (scenario, cases[i][0], cases[i][1], &error));
       g_assert_nonnull (strstr (error->message, cases[i][2]));
+    }
+}
+
+static void
+a_workload_key_is_renamed (void)
+{
+  static const char *const cases[][3] = {
+    { "raft", "'read': 1, 'write': 1", "my cart" },
+    { "two-phase-commit", "'transaction': 1", "\"my cart\"" },
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autofree char *text = g_strdup_printf ("{'quorate': 1, 'protocol': '%s', 'nodes': 3, 'until': '3s', 'clients': [{'id': 'c',"
+        " 'workload': {'rate': '5/s', 'keys': 2, 'mix': {%s}}}]}", cases[i][0], cases[i][1]);
+      g_autoptr (QuoScenario) before = parse (text);
+      g_autoptr (QuoScenario) after = quo_scenario_with_key_name (before, "y", "my cart", NULL);
+      g_autoptr (QuoScenario) back = quo_scenario_with_key_name (after, "my cart", "y", NULL);
+      g_autoptr (QuoRun) run = scenario_run (after);
+      g_autoptr (GString) calls = g_string_new (NULL);
+
+      quo_each_call (call, quo_run_trace (run), 0)
+        g_string_append_printf (calls, " %s %s", quo_trace_name (quo_run_trace (run), call.key), quo_trace_name (quo_run_trace (run), call.argument));
+      g_assert_nonnull (strstr (calls->str, cases[i][2]));
+      g_assert_nonnull (strstr (calls->str, " x"));
+      g_assert_null (strstr (calls->str, " y"));
+      g_assert_true (quo_scenario_equal (before, back));
+      g_assert_null (quo_scenario_with_key_name (after, "x", "my cart", NULL));
+      g_assert_null (quo_scenario_with_value (after, "key-names.y", "x", NULL));
+      g_assert_null (quo_scenario_with_value (after, "key-names.k1", "shelf", NULL));
     }
 }
 
@@ -155,11 +185,9 @@ bundled_scenarios_run_alike_with_another_key (void)
 
       g_autoptr (QuoScenario) after = quo_scenario_with_key_name (before, key, "my-cart", &error);
 
-      if (after == NULL)
-        g_assert_nonnull (strstr (error->message, "a workload uses"));
-      else
-        check_bundled_renaming (paths->pdata[i], before, after, key);
-      n_renamed += after != NULL ? 1 : 0;
+      g_assert_no_error (error);
+      check_bundled_renaming (paths->pdata[i], before, after, key);
+      n_renamed++;
     }
   g_assert_cmpuint (n_renamed, >, 10);
 }
@@ -347,6 +375,7 @@ main (int argc, char **argv)
   } cases[] = {
     { "a-key-is-renamed-everywhere", a_key_is_renamed_everywhere },
     { "the-default-key-is-renamed", the_default_key_is_renamed },
+    { "a-workload-key-is-renamed", a_workload_key_is_renamed },
     { "a-renaming-never-merges-or-splits-keys", a_renaming_never_merges_or_splits_keys },
     { "bundled-scenarios-run-alike-with-another-key",
       bundled_scenarios_run_alike_with_another_key },
