@@ -136,7 +136,11 @@ match_term (const char *term, TermTest test, gconstpointer data, const char *old
 }
 
 static char *
-rename_terms (const char *filter, TermTest test, gconstpointer data, const char *old_name, const char *new_name)
+rename_terms (const char *filter,
+              TermTest test,
+              gconstpointer data,
+              const char *old_name,
+              const char *new_name)
 {
   g_autoptr (GString) changed = g_string_new (NULL);
 

@@ -60,8 +60,9 @@ quo_reader_key_names (QuoReader *reader)
       const char *key = quo_json_key (names, i), *name = quo_json_text (value);
 
       if (number_of (key) == 0)
-        return quo_reader_fail (reader, QUO_SCENARIO_ERROR_UNKNOWN, value,
-                                _ ("“%s” is not a key of workloads; those are x, y, z, k4, k5 and so on"), key);
+        return quo_reader_fail (
+          reader, QUO_SCENARIO_ERROR_UNKNOWN, value,
+          _ ("“%s” is not a key of workloads; those are x, y, z, k4, k5 and so on"), key);
       if (g_strcmp0 (quo_workload_find_key (root, name), key) != 0)
         return quo_reader_fail (reader, QUO_SCENARIO_ERROR_DUPLICATE, value,
                                 _ ("the name “%s” is already in use"), name);

@@ -110,8 +110,10 @@ a_workload_key_is_renamed (void)
 
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
     {
-      g_autofree char *text = g_strdup_printf ("{'quorate': 1, 'protocol': '%s', 'nodes': 3, 'until': '3s', 'clients': [{'id': 'c',"
-        " 'workload': {'rate': '5/s', 'keys': 2, 'mix': {%s}}}]}", cases[i][0], cases[i][1]);
+      g_autofree char *text = g_strdup_printf (
+        "{'quorate': 1, 'protocol': '%s', 'nodes': 3, 'until': '3s', 'clients': [{'id': 'c',"
+        " 'workload': {'rate': '5/s', 'keys': 2, 'mix': {%s}}}]}",
+        cases[i][0], cases[i][1]);
       g_autoptr (QuoScenario) before = parse (text);
       g_autoptr (QuoScenario) after = quo_scenario_with_key_name (before, "y", "my cart", NULL);
       g_autoptr (QuoScenario) back = quo_scenario_with_key_name (after, "my cart", "y", NULL);
@@ -119,7 +121,8 @@ a_workload_key_is_renamed (void)
       g_autoptr (GString) calls = g_string_new (NULL);
 
       quo_each_call (call, quo_run_trace (run), 0)
-        g_string_append_printf (calls, " %s %s", quo_trace_name (quo_run_trace (run), call.key), quo_trace_name (quo_run_trace (run), call.argument));
+        g_string_append_printf (calls, " %s %s", quo_trace_name (quo_run_trace (run), call.key),
+                                quo_trace_name (quo_run_trace (run), call.argument));
       g_assert_nonnull (strstr (calls->str, cases[i][2]));
       g_assert_nonnull (strstr (calls->str, " x"));
       g_assert_null (strstr (calls->str, " y"));

@@ -26,7 +26,8 @@ find_form_field (gpointer root, const char *path)
 static inline GtkWidget *
 scenario_panel_of (Fixture *fixture)
 {
-  return quo_sidebar_panel (quo_run_page_sidebar (quo_window_page (fixture->window)), QUO_SIDEBAR_SCENARIO);
+  return quo_sidebar_panel (quo_run_page_sidebar (quo_window_page (fixture->window)),
+                            QUO_SIDEBAR_SCENARIO);
 }
 
 static inline void

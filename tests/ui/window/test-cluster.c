@@ -20,8 +20,9 @@ field (Fixture *fixture, const char *path)
   GtkWidget *window = GTK_WIDGET (fixture->window);
   guint n_nodes = quo_scenario_n_nodes (quo_document_scenario (fixture->document)), nth = 0;
   gboolean is_client = sscanf (path, "/clients/%u", &nth) == 1;
-  g_autofree char *part = g_strconcat ("#", path, NULL);
+  g_autofree char *part = g_strconcat ("network#", path, NULL);
 
+  g_test_message ("field %s", path);
   quo_document_wait (fixture->document);
   quo_run_page_investigate (quo_window_page (fixture->window));
   if (is_client || sscanf (path, "/nodes/%u", &nth) == 1)
@@ -626,7 +627,8 @@ static void
 only_the_screen_follows_the_interface_font (Fixture *fixture, gconstpointer data)
 {
   g_object_set (gtk_settings_get_default (), "gtk-font-name", "DejaVu Sans Mono 10", NULL);
-  field (fixture, "/seed");
+  tear_down (fixture, data);
+  set_up (fixture, data);
 
   QuoDiagramView *view
     = quo_pane_diagram_view (quo_run_page_pane (quo_window_page (fixture->window), 0));

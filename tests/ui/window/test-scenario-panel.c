@@ -62,7 +62,8 @@ type_value (Fixture *fixture, const char *path, const char *text, const char *ke
 static void
 add_to (Fixture *fixture, const char *heading, const char *item)
 {
-  GtkWidget *section = gtk_widget_get_ancestor (hands_find (sidebar_of (fixture), heading), QUO_TYPE_SIDEBAR_SECTION);
+  GtkWidget *section = gtk_widget_get_ancestor (hands_find (sidebar_of (fixture), heading),
+                                                QUO_TYPE_SIDEBAR_SECTION);
 
   sidebar_choose (fixture, find_widget (section, GTK_TYPE_MENU_BUTTON), item);
 }
@@ -84,7 +85,6 @@ an_option_is_stepped_and_typed (Fixture *fixture, gconstpointer data)
   g_assert_true (shows (panel, "R + W ≤ N (1 + 1 ≤ 3)"));
   g_assert_true (shows (panel, "✗ violated"));
   /* With W = 1, one of the three replicas is enough. */
-  click_row (fixture, "Tolerated failures");
   wait_until (shows (panel, "any 2 nodes"));
   starter_check_edits (fixture, 2);
   g_assert_false (shows (panel, "R + W"));
@@ -132,7 +132,9 @@ a_client_is_changed (Fixture *fixture, gconstpointer data)
   click_button (fixture, "bob");
   type_value (fixture, "/clients/1/at", "B", "Return");
   /* The wheel changes no value. */
-  g_object_set (find_widget (find_form_field (fixture->window, "/clients/1/at"), GTK_TYPE_COMBO_BOX), "active", 1, NULL);
+  g_object_set (find_widget (find_form_field (fixture->window, "/clients/1/at"),
+                             GTK_TYPE_COMBO_BOX),
+                "active", 1, NULL);
   hands_hover (find_widget (find_form_field (fixture->window, "/clients/1/at"), GTK_TYPE_TEXT));
   hands_send (fixture->window, "click 5");
   type_value (fixture, "/clients/1/workload/rate", "8/s", "Return");
@@ -217,10 +219,13 @@ the_plus_buttons_add (Fixture *fixture, gconstpointer data)
 static void
 a_long_script_is_paged_in_time_order (Fixture *fixture, gconstpointer data)
 {
-  g_autoptr (GString) text = g_string_new ("{'quorate': 1, 'protocol': 'quorum-store', 'nodes': 3, 'until': '3s', 'clients': ['c'], 'script': [");
+  g_autoptr (GString) text = g_string_new ("{'quorate': 1, 'protocol': 'quorum-store', 'nodes': 3, "
+                                           "'until': '3s', 'clients': ['c'], 'script': [");
 
   for (guint i = 23; i > 0; i--)
-    g_string_append_printf (text, "{'at': '%u00ms', 'do': 'read', 'client': 'c', 'key': 'key%02u'}%s", i, i, i > 1 ? "," : "]}\n");
+    g_string_append_printf (text,
+                            "{'at': '%u00ms', 'do': 'read', 'client': 'c', 'key': 'key%02u'}%s", i,
+                            i, i > 1 ? "," : "]}\n");
   open_text (fixture, text->str);
   quo_document_set_time (fixture->document, 0);
   hands_press (fixture->window, "F9");
@@ -231,9 +236,18 @@ a_long_script_is_paged_in_time_order (Fixture *fixture, gconstpointer data)
   click_row (fixture, "c reads key12");
   g_assert_cmpint (quo_document_time (fixture->document), ==, 1200 * QUO_MILLISECOND);
   g_assert_cmpint (quo_document_selected_action (fixture->document), ==, 23 - 12);
-  g_assert_cmpint (quo_sidebar_shown (QUO_SIDEBAR (sidebar_of (fixture))), ==, QUO_SIDEBAR_SELECTION);
+  g_assert_cmpint (quo_sidebar_shown (QUO_SIDEBAR (sidebar_of (fixture))), ==,
+                   QUO_SIDEBAR_SELECTION);
   hands_press (fixture->window, "F4");
   g_assert_nonnull (hands_find (sidebar_of (fixture), "11 to 20 of 23"));
+
+  GtkWidget *row
+    = gtk_widget_get_ancestor (hands_find (sidebar_of (fixture), "c reads key12"), GTK_TYPE_BUTTON);
+
+  g_assert_true (gtk_widget_has_css_class (row, "now"));
+  quo_document_set_time (fixture->document, 1300 * QUO_MILLISECOND);
+  g_assert_false (gtk_widget_has_css_class (row, "now"));
+  g_assert_true (gtk_widget_has_css_class (gtk_widget_get_next_sibling (row), "now"));
 }
 
 int

@@ -4,9 +4,9 @@
 
 #include "window/editor/cluster-private.h"
 
-#include "json/members.h"
 #include "widget/parts.h"
 #include "window/common/sidebar-parts.h"
+#include "json/members.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -30,19 +30,48 @@ on_clicked (GtkWidget *row)
   if (nth >= quo_scenario_n_actions (scenario))
     return;
   gtk_widget_activate_action (row, "win.seek", "x", quo_scenario_action_time (scenario, nth));
-  gtk_widget_activate_action (row, "win.edit-action", "u", nth);
+  gtk_widget_activate_action (row, "win.select", "t", quo_thing_id (QUO_THING_ACTION, nth));
+}
+
+/* The times at which a row's action is the last one so far. */
+typedef struct
+{
+  QuoTime from, to;
+} ScriptRowSpan;
+
+static void
+mark_if_current (GtkWidget *row)
+{
+  const ScriptRowSpan *span = g_object_get_data (G_OBJECT (row), "quo-span");
+
+  if (!gtk_widget_get_mapped (row))
+    return;
+
+  QuoTime now = quo_document_time (quo_form_section_document (quo_form_section_of (row)));
+  gboolean is_current = span->from <= now && now < span->to;
+
+  if (is_current != gtk_widget_has_css_class (row, "now"))
+    quo_set_css_class (row, "now", is_current);
 }
 
 static void
-add_action (QuoFormSection *self, guint place, gconstpointer order)
+add_action (QuoFormSection *self, guint place, gconstpointer data)
 {
+  const guint *order = data;
   QuoScenario *scenario = quo_form_section_scenario (self);
-  guint nth = ((const guint *) order)[place];
+  guint nth = order[place];
+  ScriptRowSpan span = { quo_scenario_action_time (scenario, nth), QUO_TIME_NEVER };
   gboolean is_off = quo_scenario_action_is_off (scenario, nth);
   g_autofree char *text = quo_scenario_action_text (scenario, nth);
-  g_autofree char *when = quo_time_format_short (quo_scenario_action_time (scenario, nth), 5);
+  g_autofree char *when = quo_time_format_short (span.from, 5);
   GtkWidget *row = quo_sidebar_row_new (text, is_off ? _ ("disabled") : when, NULL);
 
+  if (place + 1 < quo_scenario_n_actions (scenario))
+    span.to = quo_scenario_action_time (scenario, order[place + 1]);
+  g_object_set_data_full (G_OBJECT (row), "quo-span", g_memdup2 (&span, sizeof span), g_free);
+  g_signal_connect (row, "map", G_CALLBACK (mark_if_current), NULL);
+  g_signal_connect_object (quo_form_section_document (self), "notify::time",
+                           G_CALLBACK (mark_if_current), row, G_CONNECT_SWAPPED);
   quo_set_css_class (row, "disabled-action", is_off);
   quo_set_index (row, nth);
   gtk_widget_set_tooltip_text (row, text);

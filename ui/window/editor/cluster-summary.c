@@ -127,9 +127,9 @@ add_regions (GtkWidget *rows, GArray *regions)
 }
 
 static void
-show (Meaning *self, const char *count)
+show (Meaning *self, const char *sentence)
 {
-  quo_form_group_show (QUO_FORM_GROUP (self->group), _ ("Tolerated failures"), count, "muted");
+  quo_form_group_show (QUO_FORM_GROUP (self->group), sentence, "", "muted");
 }
 
 static void
@@ -141,13 +141,10 @@ add_tried (Meaning *self, const QuoMeaning *tried, guint n_nodes)
                               ? g_strdup_printf (_ ("%u of %u"), n, n_nodes)
                               : g_strdup_printf (ngettext ("%u node", "%u nodes", n), n);
   g_autofree char *may_fail = may_fail_text (tried, n_nodes);
-  /* The row keeps its one line, so the exceptions stand in its details. */
-  gboolean has_exceptions = tried->indispensable->len > 0 && tried->indispensable->len < n_nodes;
-  g_autofree char *count
-    = g_strdup_printf (ngettext ("%u node", "%u nodes", tried->n_may_fail), tried->n_may_fail);
+  /* Translators: the placeholder is "any 2 nodes", "no node" or the like. */
+  g_autofree char *sentence = g_strdup_printf (_ ("Tolerates the failure of %s."), may_fail);
 
-  show (self, has_exceptions ? _ ("some nodes") : count);
-  add (self->rows, _ ("Tolerates failure of"), may_fail);
+  show (self, sentence);
   add (self->rows, _ ("Write quorum"), needed);
   if (tried->regions->len > 1)
     add_regions (self->rows, tried->regions);
@@ -172,7 +169,7 @@ on_tried (gpointer result, const GError *error, gpointer user_data)
       add_tried (self, tried, quo_scenario_n_nodes (scenario));
       return;
     }
-  show (self, _ ("unknown"));
+  show (self, _ ("The tolerated failures are unknown."));
   quo_box_add (self->rows,
                quo_paragraph_new (_ ("The trial writes failed even without a crash, or reached the "
                                      "event limit."), "form-note"));
@@ -239,10 +236,10 @@ update_tolerance (GtkWidget *box, QuoDocument *document)
   self->cluster = 0;
   quo_box_clear (self->rows);
   if (!is_wanted)
-    show (self, "");
+    show (self, _ ("Find the tolerated failures"));
   if (!applies || !is_wanted)
     return;
-  show (self, "…");
+  show (self, _ ("Finding the tolerated failures…"));
   self->cluster = hash_cluster (scenario);
   self->timer = g_timeout_add (TRIAL_DELAY, start, self);
 }
@@ -263,6 +260,7 @@ quo_cluster_tolerance_new (QuoDocument *document)
   self->document = document;
   self->rows = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
   self->group = quo_box_add (box, quo_form_group_new (self->rows));
+  gtk_widget_add_css_class (self->group, "form-tolerance");
   g_object_set_data_full (G_OBJECT (box), "quo-meaning", self, g_free);
   g_signal_connect_swapped (self->rows, "show", G_CALLBACK (on_unfolded), self);
   g_signal_connect_swapped (box, "unmap", G_CALLBACK (stop), self);

@@ -138,7 +138,8 @@ make (QuoFormField *self, const char *text, GError **error)
 
   /* A number stays as it is spelt. */
   if (self->form != NULL
-      && (self->form->kind == QUO_FORM_INT || self->form->kind == QUO_FORM_NUMBER))
+      && (self->form->kind == QUO_FORM_INT || self->form->kind == QUO_FORM_NUMBER
+          || self->form->takes_time))
     return quo_scenario_with_value (scenario, self->path, typed, error);
 
   g_autoptr (JsonNode) node

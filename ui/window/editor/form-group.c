@@ -56,7 +56,10 @@ quo_form_group_new (GtkWidget *details)
 }
 
 void
-quo_form_group_show (QuoFormGroup *self, const char *title, const char *value, const char *value_class)
+quo_form_group_show (QuoFormGroup *self,
+                     const char *title,
+                     const char *value,
+                     const char *value_class)
 {
   quo_sidebar_row_set (self->head, title, value, value_class);
 }

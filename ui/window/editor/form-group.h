@@ -11,7 +11,10 @@ G_BEGIN_DECLS
 G_DECLARE_FINAL_TYPE (QuoFormGroup, quo_form_group, QUO, FORM_GROUP, GtkBox)
 
 GtkWidget *quo_form_group_new (GtkWidget *details);
-void quo_form_group_show (QuoFormGroup *self, const char *title, const char *value, const char *value_class);
+void quo_form_group_show (QuoFormGroup *self,
+                          const char *title,
+                          const char *value,
+                          const char *value_class);
 void quo_form_group_open (GtkWidget *descendant);
 GtkWidget *quo_form_fold_new (const char *title, GtkWidget *details);
 

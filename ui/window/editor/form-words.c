@@ -46,10 +46,8 @@ quo_option_range_text (const QuoOptionSpec *option)
     return NULL;
   if (option->type == QUO_OPTION_DURATION || option->type == QUO_OPTION_RANGE)
     {
-      g_autofree char *low = quo_time_format_short ((QuoTime) llround (option->minimum * 1e9),
-                                                    3);
-      g_autofree char *high = quo_time_format_short ((QuoTime) llround (option->maximum * 1e9),
-                                                     3);
+      g_autofree char *low = quo_time_format_short ((QuoTime) llround (option->minimum * 1e9), 3);
+      g_autofree char *high = quo_time_format_short ((QuoTime) llround (option->maximum * 1e9), 3);
 
       return g_strdup_printf ("\u2066%s – %s\u2069", low, high);
     }

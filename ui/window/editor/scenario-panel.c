@@ -130,8 +130,9 @@ static void
 make_menu (GtkMenuButton *button, gpointer document)
 {
   QuoScenarioPart part = (QuoScenarioPart) quo_get_index (button);
-  g_autoptr (GMenu) menu
-    = part == QUO_SCENARIO_PART_SCRIPT ? G_MENU (quo_add_action_menu_new (document)) : g_menu_new ();
+  g_autoptr (GMenu) menu = part == QUO_SCENARIO_PART_SCRIPT
+                             ? G_MENU (quo_add_action_menu_new (document))
+                             : g_menu_new ();
 
   if (part == QUO_SCENARIO_PART_NODES)
     append_node_menu (menu, quo_document_scenario (document));
@@ -160,7 +161,8 @@ add_warnings (QuoScenarioPanel *self, QuoScenarioPart part, GtkWidget *box)
 static GtkWidget *
 add_part (QuoScenarioPanel *self, QuoScenarioPart part, const char *title, const char *addition)
 {
-  GtkWidget *section = quo_box_add (self->column, quo_sidebar_section_new (title, addition != NULL));
+  GtkWidget *section
+    = quo_box_add (self->column, quo_sidebar_section_new (title, addition != NULL));
   GtkWidget *body = quo_sidebar_section_body (QUO_SIDEBAR_SECTION (section));
 
   gtk_box_set_spacing (GTK_BOX (body), 0);
@@ -168,7 +170,8 @@ add_part (QuoScenarioPanel *self, QuoScenarioPart part, const char *title, const
   if (addition == NULL)
     return body;
 
-  GtkWidget *plus = g_object_new (GTK_TYPE_MENU_BUTTON, "icon-name", "list-add-symbolic", "tooltip-text", addition, NULL);
+  GtkWidget *plus = g_object_new (GTK_TYPE_MENU_BUTTON, "icon-name", "list-add-symbolic",
+                                  "tooltip-text", addition, NULL);
 
   gtk_widget_add_css_class (body, "form-list");
   quo_set_index (plus, part);
@@ -209,7 +212,8 @@ fill_facts (QuoFormSection *section, gconstpointer prefix)
   for (guint i = 0; facts[i] != NULL; i += 3)
     if (is_listed (&facts[i], prefix))
       {
-        GtkWidget *row = quo_form_section_add (section, quo_sidebar_row_new (facts[i], facts[i + 1], NULL));
+        GtkWidget *row
+          = quo_form_section_add (section, quo_sidebar_row_new (facts[i], facts[i + 1], NULL));
 
         gtk_widget_set_tooltip_text (row, facts[i + 1]);
         gtk_actionable_set_action_target (GTK_ACTIONABLE (row), "s", facts[i + 2]);
@@ -220,7 +224,8 @@ fill_facts (QuoFormSection *section, gconstpointer prefix)
 static GtkWidget *
 make_facts (QuoDocument *document, const char *prefix)
 {
-  return quo_form_section_new (document, &(QuoSectionSpec){ NULL, N_ ("Settings"), sign_facts, fill_facts, prefix });
+  return quo_form_section_new (document, &(QuoSectionSpec){ NULL, N_ ("Settings"), sign_facts,
+                                                            fill_facts, prefix });
 }
 
 static void
@@ -235,7 +240,8 @@ build (QuoScenarioPanel *self, QuoDocument *document)
   add_warnings (self, QUO_SCENARIO_PART_PROTOCOL, box);
   quo_box_add (box, quo_form_fold_new (_ ("More options"), quo_cluster_options_section (document)));
 
-  box = add_part (self, QUO_SCENARIO_PART_NODES, _ ("Nodes and clients"), _ ("Add a node, client or region"));
+  box = add_part (self, QUO_SCENARIO_PART_NODES, _ ("Nodes and clients"),
+                  _ ("Add a node, client or region"));
   quo_box_add (box, quo_cluster_nodes_section (document));
   quo_box_add (box, quo_cluster_regions_section (document));
   quo_box_add (box, quo_cluster_tolerance_new (document));
@@ -251,7 +257,8 @@ build (QuoScenarioPanel *self, QuoDocument *document)
   quo_box_add (box, quo_cluster_script_section (document));
   quo_box_add (box, quo_cluster_list_section (document, QUO_CLUSTER_CHAOS));
 
-  box = add_part (self, QUO_SCENARIO_PART_EXPECTATIONS, _ ("Expectations"), _ ("Add an expectation"));
+  box
+    = add_part (self, QUO_SCENARIO_PART_EXPECTATIONS, _ ("Expectations"), _ ("Add an expectation"));
   quo_box_add (box, quo_cluster_list_section (document, QUO_CLUSTER_EXPECTATIONS));
 
   box = add_part (self, QUO_SCENARIO_PART_GENERAL, _ ("Title, seed and duration"), NULL);
@@ -308,8 +315,10 @@ quo_scenario_panel_new (QuoDocument *document)
 static gboolean
 scroll_to (GtkWidget *target, GdkFrameClock *clock, gpointer n_frames)
 {
-  QuoScenarioPanel *self = QUO_SCENARIO_PANEL (gtk_widget_get_ancestor (target, QUO_TYPE_SCENARIO_PANEL));
-  GtkAdjustment *adjustment = gtk_scrolled_window_get_vadjustment (GTK_SCROLLED_WINDOW (self->scroller));
+  QuoScenarioPanel *self
+    = QUO_SCENARIO_PANEL (gtk_widget_get_ancestor (target, QUO_TYPE_SCENARIO_PANEL));
+  GtkAdjustment *adjustment
+    = gtk_scrolled_window_get_vadjustment (GTK_SCROLLED_WINDOW (self->scroller));
   graphene_rect_t bounds;
 
   if ((*(guint *) n_frames)++ == 0)
@@ -345,7 +354,8 @@ quo_scenario_panel_show_part (GtkWidget *panel, const char *part)
   if (g_str_equal (id, "disk") && path == NULL)
     path = "/disk";
   /* The nearest sections come first, so that few folded ones are filled. */
-  for (GtkWidget *at = target; path != NULL && field == NULL && at != panel; at = gtk_widget_get_parent (at))
+  for (GtkWidget *at = target; path != NULL && field == NULL && at != panel;
+       at = gtk_widget_get_parent (at))
     field = find_field (at, path);
   if (field != NULL)
     target = field;

@@ -2,10 +2,10 @@
 
 #include "window/editor/thing-form.h"
 
-#include "json/members.h"
 #include "scenario/graph.h"
 #include "widget/parts.h"
 #include "window/editor/cluster-private.h"
+#include "json/members.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -71,7 +71,8 @@ on_remove (GtkWidget *button)
   QuoFormSection *section = quo_form_section_of (button);
   const char *path = g_object_get_data (G_OBJECT (button), "quo-path");
   GError *error = NULL;
-  QuoScenario *next = quo_scenario_without_value (quo_form_section_scenario (section), path, &error);
+  QuoScenario *next
+    = quo_scenario_without_value (quo_form_section_scenario (section), path, &error);
 
   quo_form_section_edit (section, next, error, gtk_button_get_label (GTK_BUTTON (button)));
 }
@@ -81,7 +82,8 @@ update_removal (GtkWidget *button, QuoDocument *document)
 {
   const char *path = g_object_get_data (G_OBJECT (button), "quo-path");
 
-  gtk_widget_set_sensitive (button, quo_scenario_n_values (quo_document_scenario (document), path) > 0);
+  gtk_widget_set_sensitive (button,
+                            quo_scenario_n_values (quo_document_scenario (document), path) > 0);
 }
 
 /* Adds a button that removes the object at @path. */
@@ -147,8 +149,9 @@ add_region (QuoFormSection *self, const char *parent)
   for (guint i = 0; i < n; i++)
     names[i] = quo_scenario_value_name (scenario, REGIONS, i);
   if (n > 0)
-    quo_form_section_add_field (self, &(QuoEntrySpec){ path, _ ("Region"), .choices = names,
-      .form = quo_scenario_key (scenario, path)->form });
+    quo_form_section_add_field (self,
+                                &(QuoEntrySpec){ path, _ ("Region"), .choices = names,
+                                                 .form = quo_scenario_key (scenario, path)->form });
 }
 
 /* The file does not list the client that runs the operations without one. */
@@ -202,7 +205,8 @@ fill_participant (QuoFormSection *self, gconstpointer thing)
 
   if (participant >= count_participants (scenario))
     return;
-  quo_form_section_add_field (self, &(QuoEntrySpec){ id, _ ("Name"), .edit = edit_name, .read = read_name });
+  quo_form_section_add_field (self, &(QuoEntrySpec){ id, _ ("Name"), .edit = edit_name,
+                                                     .read = read_name });
   if (participant < quo_scenario_n_nodes (scenario))
     {
       add_region (self, path);
@@ -215,8 +219,11 @@ fill_participant (QuoFormSection *self, gconstpointer thing)
   add_member (self, path, "read-from", _ ("Reads from"));
   add_member (self, path, "workload/rate", _ ("Rate"));
   add_member (self, path, "workload/reads", _ ("Reads"));
-  quo_form_section_add_folded (self, &(QuoSectionSpec){ NULL, N_ ("Workload"), NULL, fill_workload, thing, prepare_participant });
-  quo_form_section_add_folded (self, &(QuoSectionSpec){ NULL, N_ ("More options"), NULL, fill_policies, thing, prepare_participant });
+  quo_form_section_add_folded (self, &(QuoSectionSpec){ NULL, N_ ("Workload"), NULL, fill_workload,
+                                                        thing, prepare_participant });
+  quo_form_section_add_folded (self,
+                               &(QuoSectionSpec){ NULL, N_ ("More options"), NULL, fill_policies,
+                                                  thing, prepare_participant });
 }
 
 static gboolean
@@ -230,7 +237,8 @@ has_ends (QuoScenario *scenario, guint64 link)
 static GArray *
 find_overrides (QuoScenario *scenario, guint64 link)
 {
-  const QuoJson *links = quo_json_get (quo_json_get (quo_scenario_json (scenario), "network"), "links");
+  const QuoJson *links
+    = quo_json_get (quo_json_get (quo_scenario_json (scenario), "network"), "links");
   GArray *found = g_array_new (FALSE, FALSE, sizeof (guint));
   int a = (int) quo_thing_link_from (link), b = (int) quo_thing_link_to (link);
   guint n = quo_json_length (links);
@@ -254,12 +262,14 @@ prepare_link (QuoScenario *scenario, gconstpointer thing, GError **error)
 {
   guint64 link = index_of (thing);
   g_autoptr (GArray) overrides = find_overrides (scenario, link);
-  gboolean is_listed = g_array_index (overrides, guint, 0) < quo_scenario_n_values (scenario, LINKS);
+  gboolean is_listed
+    = g_array_index (overrides, guint, 0) < quo_scenario_n_values (scenario, LINKS);
 
   if (is_listed || !has_ends (scenario, link))
     return quo_scenario_ref (scenario);
 
-  g_autofree char *json = quo_cluster_link_json (scenario, quo_thing_link_from (link), quo_thing_link_to (link));
+  g_autofree char *json
+    = quo_cluster_link_json (scenario, quo_thing_link_from (link), quo_thing_link_to (link));
 
   return quo_scenario_with_item (scenario, LINKS, G_MAXUINT, json, error);
 }
@@ -285,13 +295,15 @@ update_link_heading (GtkWidget *label, QuoDocument *document)
   /* Translators: the ends of a link, as in "A → B". */
   g_autofree char *text = g_strdup_printf (_ ("Overrides for %s"), ends);
 
-  gtk_label_set_text (GTK_LABEL (label), nth < quo_scenario_n_values (scenario, LINKS) ? text : _ ("No overrides"));
+  gtk_label_set_text (GTK_LABEL (label),
+                      nth < quo_scenario_n_values (scenario, LINKS) ? text : _ ("No overrides"));
 }
 
 static void
 fill_link (QuoFormSection *self, gconstpointer thing)
 {
-  static const char *const keys[] = { "latency", "loss", "duplicate", "bandwidth", "fifo", "one-way" };
+  static const char *const keys[]
+    = { "latency", "loss", "duplicate", "bandwidth", "fifo", "one-way" };
   QuoScenario *scenario = quo_form_section_scenario (self);
   g_autoptr (GArray) overrides = find_overrides (scenario, index_of (thing));
 
@@ -313,11 +325,14 @@ fill_link (QuoFormSection *self, gconstpointer thing)
 GtkWidget *
 quo_thing_form_new (QuoDocument *document, guint64 thing)
 {
-  static const QuoSectionSpec participant = { NULL, N_ ("Settings"), sign_participant, fill_participant, NULL, prepare_participant };
-  static const QuoSectionSpec link = { NULL, N_ ("Link Overrides"), sign_link, fill_link, NULL, prepare_link };
+  static const QuoSectionSpec participant
+    = { NULL, N_ ("Settings"), sign_participant, fill_participant, NULL, prepare_participant };
+  static const QuoSectionSpec link
+    = { NULL, N_ ("Link Overrides"), sign_link, fill_link, NULL, prepare_link };
   QuoThing kind = quo_thing_kind (thing);
 
-  if (quo_document_scenario (document) == NULL || (kind != QUO_THING_PARTICIPANT && kind != QUO_THING_LINK))
+  if (quo_document_scenario (document) == NULL
+      || (kind != QUO_THING_PARTICIPANT && kind != QUO_THING_LINK))
     return NULL;
 
   QuoSectionSpec spec = kind == QUO_THING_LINK ? link : participant;
