@@ -62,13 +62,39 @@ find_drawn (QuoRun *run, QuoScene *const *scenes, guint n)
   return drawn;
 }
 
+/* Whether @event has a chip in @scene, and a row of @other begins that lane with the same chip. */
+static gboolean
+begins_row (QuoRun *run, guint32 event, QuoScene *scene, QuoScene *other)
+{
+  guint64 lane = quo_thing_id (QUO_THING_PARTICIPANT, quo_trace_node (quo_run_trace (run), event));
+  const char *chip = NULL;
+
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    if (event_of (scene, i) == event && quo_scene_item (scene, i)->title != 0)
+      chip = quo_scene_get_label (scene, i);
+  for (guint i = 0; chip != NULL && i < quo_scene_get_n_items (other); i++)
+    if (quo_scene_get_id (other, i) == lane && g_strcmp0 (quo_scene_get_label (other, i), chip) == 0)
+      return TRUE;
+  return FALSE;
+}
+
+/* A skipped value reappears before its lane's next event, or else where the next row begins. */
+static gboolean
+reappears_elsewhere (QuoRun *run, guint32 event, QuoScene *one, QuoScene *another)
+{
+  g_autoptr (QuoStory) story = quo_story_new (run, &(QuoStoryRequest){ 0 });
+
+  return quo_story_skips_change (story, event)
+         && (begins_row (run, event, one, another) || begins_row (run, event, another, one));
+}
+
 static void
 assert_same_events (QuoRun *run, QuoScene *scene, QuoScene *const *others, guint n)
 {
   g_autofree guint16 *one = find_drawn (run, &scene, 1), *other = find_drawn (run, others, n);
 
   for (guint32 i = 0; i < quo_run_n_events (run); i++)
-    if ((one[i] != 0) != (other[i] != 0))
+    if ((one[i] != 0) != (other[i] != 0) && !reappears_elsewhere (run, i, scene, others[0]))
       g_error ("event %u is drawn in only one of the figures", i);
 }
 
@@ -462,7 +488,20 @@ check_route (QuoTrace *trace, QuoScene *scene, const guint16 *drawn, const QuoTr
     }
 }
 
-/* Only a value that occurs once in the scenario's @text has a known origin. */
+static guint
+count_equal_writes (QuoRun *run, const QuoTraceCall *write)
+{
+  QuoTraceCall call;
+  guint n = 0;
+
+  for (guint32 i = 0; i < quo_run_n_events (run); i++)
+    n += quo_trace_kind (quo_run_trace (run), i) == QUO_EVENT_INVOKE
+         && quo_trace_call (quo_run_index (run), i, &call) && call.key == write->key
+         && call.argument == write->argument;
+  return n;
+}
+
+/* A value has a known origin if it occurs once in the scenario's @text, and no increment computes it too. */
 static void
 check_routes (QuoRun *run, QuoScene *scene, const char *text)
 {
@@ -476,7 +515,7 @@ check_routes (QuoRun *run, QuoScene *scene, const char *text)
       {
         const char *value = quo_trace_name (trace, call.argument);
 
-        if (strstr (text, value) != NULL && strstr (text, value) == g_strrstr (text, value))
+        if (strstr (text, value) != NULL && strstr (text, value) == g_strrstr (text, value) && count_equal_writes (run, &call) == 1)
           check_route (trace, scene, drawn, &call);
       }
 }
@@ -711,6 +750,8 @@ static const char *const cases[][5] = {
   { "load", "Excerpt" },
   { "spaces", "^(?!.*: no value)", "write x = 1 x = 1 x = 1 " },
   { "one", "crashed" },
+  { "skip-across-rows", "… .*y = dan.8" },
+  { "computed-value", "write x = 2 .*write x = 2 " },
   { "restart-stores", "crashed" },
   { "rejected", "acquire the lock \\(rejected\\)", "The worker asks" },
 };
