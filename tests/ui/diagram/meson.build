@@ -2,7 +2,9 @@
 diagram_fixture_lib = static_library (
   'test-diagram-fixture',
   'apart.c',
+  'drawn-events.c',
   'fixture.c',
+  'regression.c',
   dependencies: [diagram_dep, test_common],
 )
 foreach name : [

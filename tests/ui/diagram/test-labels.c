@@ -3,6 +3,7 @@
 /* The labels, notes and crossings of an exported figure, judged by the shapes in its scene. */
 
 #include "fixture.h"
+#include "regression.h"
 #include "scene-check.h"
 
 #include "answer/experiment/investigate.h"
@@ -381,16 +382,6 @@ legend_wraps_in_a_narrow_pane (void)
     }
 }
 
-static void
-labels_touch_in_file (gconstpointer file)
-{
-  g_autofree char *path = g_test_build_filename (G_TEST_DIST, "ui/diagram/figures", file, NULL);
-  g_autofree char *text = NULL;
-
-  g_assert_true (g_file_get_contents (path, &text, NULL, NULL));
-  labels_touch_and_are_visible (0, text);
-}
-
 int
 main (int argc, char **argv)
 {
@@ -411,8 +402,8 @@ main (int argc, char **argv)
   generated_add_seeds ("/labels/lines-of-unequal-length", "6000758", labels_touch_and_are_visible);
   generated_add_seeds ("/labels/between-tall-chips", "6000766", labels_touch_and_are_visible);
   generated_add_seeds ("/labels/long-name-of-a-bracket", "6000797", labels_touch_and_are_visible);
-  g_test_add_data_func ("/labels/name-beyond-the-end-of-a-cut", "name-beyond-cut.quorate.json",
-                        labels_touch_in_file);
+  regression_add ("/labels/name-beyond-the-end-of-a-cut", "name-beyond-cut",
+                  labels_touch_and_are_visible);
   generated_add_cases ("/labels/generated", 21, 63, labels_touch_and_are_visible);
   return g_test_run ();
 }

@@ -3,6 +3,7 @@
 /* What Sequence and Space-time draw of generated runs, compared with a plain replay. */
 
 #include "fixture.h"
+#include "regression.h"
 #include "scene-check.h"
 
 #include "common/generated.h"
@@ -476,16 +477,6 @@ test_recorded_values (void)
   g_assert_cmpuint (fixture_count (text, "text .*\"x ?= ?[12]\""), ==, 4);
 }
 
-static void
-holds_in_file (gconstpointer file)
-{
-  g_autofree char *path = g_test_build_filename (G_TEST_DIST, "ui/diagram/figures", file, NULL);
-  g_autofree char *text = NULL;
-
-  g_assert_true (g_file_get_contents (path, &text, NULL, NULL));
-  holds (0, text);
-}
-
 int
 main (int argc, char **argv)
 {
@@ -496,8 +487,7 @@ main (int argc, char **argv)
   generated_add_seeds ("/ui/diagram/notation/long-values", "500845,601327,914729,915685", holds);
   generated_add_seeds ("/ui/diagram/notation/one-lane", "710460,710922,711783,900923", holds);
   generated_add_seeds ("/ui/diagram/notation/conflict", "901456,910885", holds);
-  g_test_add_data_func ("/ui/diagram/notation/heartbeats-hide-no-value",
-                        "many-heartbeats.quorate.json", holds_in_file);
+  regression_add ("/ui/diagram/notation/heartbeats-hide-no-value", "many-heartbeats", holds);
   generated_add_cases ("/ui/diagram/notation/agrees-with-replay", 24, 160, holds);
   g_test_add_func ("/ui/diagram/notation/arrows-grow-and-the-future-has-no-labels", test_playback);
   g_test_add_func ("/ui/diagram/notation/a-conflict-shows-its-timestamps", test_conflict);

@@ -1,0 +1,142 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "drawn-events.h"
+
+#include "run/index.h"
+#include "scene/scene-private.h"
+#include "story/story.h"
+
+#include <string.h>
+
+guint32
+event_of (QuoScene *scene, guint item)
+{
+  guint64 id = quo_scene_get_id (scene, item);
+
+  return quo_thing_kind (id) == QUO_THING_EVENT ? (guint32) quo_thing_index (id) : QUO_NO_EVENT;
+}
+
+/* Returns by event the primitives that stand for it, as bits. */
+guint16 *
+find_drawn (QuoRun *run, QuoScene *const *scenes, guint n)
+{
+  guint16 *drawn = g_new0 (guint16, quo_run_n_events (run) + 1);
+
+  for (guint page = 0; page < n; page++)
+    for (guint i = 0; i < quo_scene_get_n_items (scenes[page]); i++)
+      if (event_of (scenes[page], i) != QUO_NO_EVENT)
+        drawn[event_of (scenes[page], i)] |= 1 << quo_scene_get_primitive (scenes[page], i);
+  return drawn;
+}
+
+/* Whether @event has a chip in @scene, and a row of @other begins that lane with the same chip. */
+static gboolean
+begins_row (QuoRun *run, guint32 event, QuoScene *scene, QuoScene *other)
+{
+  guint64 lane = quo_thing_id (QUO_THING_PARTICIPANT, quo_trace_node (quo_run_trace (run), event));
+  const char *chip = NULL;
+
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    if (event_of (scene, i) == event && quo_scene_item (scene, i)->title != 0)
+      chip = quo_scene_get_label (scene, i);
+  for (guint i = 0; chip != NULL && i < quo_scene_get_n_items (other); i++)
+    if (quo_scene_get_id (other, i) == lane
+        && g_strcmp0 (quo_scene_get_label (other, i), chip) == 0)
+      return TRUE;
+  return FALSE;
+}
+
+/* A skipped value reappears before its lane's next event, or else where the next row begins. */
+static gboolean
+reappears_elsewhere (QuoRun *run, guint32 event, QuoScene *one, QuoScene *another)
+{
+  g_autoptr (QuoStory) story = quo_story_new (run, &(QuoStoryRequest){ 0 });
+
+  return quo_story_skips_change (story, event)
+         && (begins_row (run, event, one, another) || begins_row (run, event, another, one));
+}
+
+void
+assert_same_events (QuoRun *run, QuoScene *scene, QuoScene *const *others, guint n)
+{
+  g_autofree guint16 *one = find_drawn (run, &scene, 1), *other = find_drawn (run, others, n);
+
+  for (guint32 i = 0; i < quo_run_n_events (run); i++)
+    if ((one[i] != 0) != (other[i] != 0) && !reappears_elsewhere (run, i, scene, others[0]))
+      g_error ("event %u is drawn in only one of the figures", i);
+}
+
+/* Returns the key and the value of the chip @item, or NULL if it is none. */
+char **
+read_chip (QuoScene *scene, guint item)
+{
+  const char *title = quo_scene_get_label (scene, item);
+
+  if (quo_scene_get_primitive (scene, item) != QUO_PRIMITIVE_RECTANGLE
+      || quo_scene_get_style (scene, item) != QUO_STYLE_SOLID || title == NULL
+      || strstr (title, " = ") == NULL)
+    return NULL;
+  return g_strsplit (title, " = ", 2);
+}
+
+/* Drawn arrows lead from a write to each node that stores its value, and arrive in time. */
+static void
+check_route (QuoTrace *trace, QuoScene *scene, const guint16 *drawn, const QuoTraceCall *write)
+{
+  guint n = quo_trace_n_nodes (trace) + quo_trace_n_clients (trace);
+  g_autofree guint32 *reached = g_new (guint32, n);
+
+  for (guint i = 0; i < n; i++)
+    reached[i] = i == write->client ? write->call : QUO_NO_EVENT;
+  for (guint32 i = write->call; i < quo_trace_length (trace); i++)
+    {
+      guint32 send = quo_trace_cause (trace, i);
+
+      if (quo_trace_kind (trace, i) == QUO_EVENT_DELIVER && drawn[send] != 0
+          && reached[quo_trace_node (trace, send)] < send)
+        reached[quo_trace_node (trace, i)] = MIN (i, reached[quo_trace_node (trace, i)]);
+    }
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    {
+      g_auto (GStrv) chip = read_chip (scene, i);
+      guint32 event = event_of (scene, i);
+
+      if (chip != NULL && event != QUO_NO_EVENT && reached[quo_trace_node (trace, event)] > event
+          && g_str_equal (chip[0], quo_trace_name (trace, write->key))
+          && g_str_equal (chip[1], quo_trace_name (trace, write->argument)))
+        g_error ("no arrows bring %s = %s to event %u", chip[0], chip[1], event);
+    }
+}
+
+static guint
+count_equal_writes (QuoRun *run, const QuoTraceCall *write)
+{
+  QuoTraceCall call;
+  guint n = 0;
+
+  for (guint32 i = 0; i < quo_run_n_events (run); i++)
+    n += quo_trace_kind (quo_run_trace (run), i) == QUO_EVENT_INVOKE
+         && quo_trace_call (quo_run_index (run), i, &call) && call.key == write->key
+         && call.argument == write->argument;
+  return n;
+}
+
+/* A value has a known origin if it occurs once in the scenario's @text, and no increment computes it too. */
+void
+check_routes (QuoRun *run, QuoScene *scene, const char *text)
+{
+  QuoTrace *trace = quo_run_trace (run);
+  g_autofree guint16 *drawn = find_drawn (run, &scene, 1);
+  QuoTraceCall call;
+
+  for (guint32 i = 0; i < quo_trace_length (trace); i++)
+    if (quo_trace_kind (trace, i) == QUO_EVENT_INVOKE
+        && quo_trace_call (quo_run_index (run), i, &call) && call.kind == QUO_OP_WRITE)
+      {
+        const char *value = quo_trace_name (trace, call.argument);
+
+        if (strstr (text, value) != NULL && strstr (text, value) == g_strrstr (text, value)
+            && count_equal_writes (run, &call) == 1)
+          check_route (trace, scene, drawn, &call);
+      }
+}
