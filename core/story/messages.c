@@ -175,16 +175,20 @@ label_each_kind (QuoTeller *self)
       }
 }
 
-/* A change is not skipped if its message is drawn after all. */
+/* A change is not skipped if its message, or anything else of its step, is drawn after all. */
 static void
 restore_changes (QuoTeller *self)
 {
   g_auto (QuoMap) skipped = self->story->skipped;
-  gint64 step, value;
+  g_auto (QuoMap) drawn = { 0 };
+  gint64 event, step, value;
 
+  for (guint at = 0; quo_map_next (&self->picks, &at, &event, &value);)
+    quo_map_set (&drawn, quo_event_moment (self->trace, (guint32) event), TRUE);
   self->story->skipped = (QuoMap){ 0 };
   for (guint at = 0; quo_map_next (&skipped, &at, &step, &value);)
-    if (!quo_map_contains (&self->picks, quo_event_trigger (self->trace, (guint32) step)))
+    if (!quo_map_contains (&self->picks, quo_event_trigger (self->trace, (guint32) step))
+        && !quo_map_contains (&drawn, quo_event_moment (self->trace, (guint32) step)))
       quo_map_set (&self->story->skipped, step, TRUE);
 }
 

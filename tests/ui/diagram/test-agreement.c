@@ -3,6 +3,7 @@
 /* The chips of a lane agree with a plain replay, and the views agree with each other. */
 
 #include "fixture.h"
+#include "regression.h"
 
 #include "base/each.h"
 #include "common/generated.h"
@@ -641,6 +642,7 @@ main (int argc, char **argv)
   generated_add_seeds ("/agreement/lock-of-an-undrawn-key", "174,258", holds);
   generated_add_seeds ("/agreement/write-of-an-undrawn-key", "731016", holds);
   generated_add_seeds ("/agreement/leader-with-a-lock", "6000567", holds);
+  regression_add ("/agreement/sender-shows-what-it-has-just-stored", "undrawn-write", holds);
   generated_add_cases ("/agreement/generated", 21, 42, holds);
   g_test_add_func ("/agreement/results-follow-the-answer", results_follow_the_answer);
   g_test_add_func ("/agreement/successive-values-differ-in-colour", successive_values_differ);
