@@ -3,6 +3,7 @@
 /* Sequence says each thing once, says why, and keeps every text with its mark and uncovered. */
 
 #include "fixture.h"
+#include "regression.h"
 #include "scene-check.h"
 
 #include "answer/experiment/investigate.h"
@@ -478,6 +479,8 @@ main (int argc, char **argv)
   generated_add_seeds ("/ui/diagram/sequence-calm/crowded",
                        "27,119,146,5011,5236,5270,6129,6000085,6000118,6001207",
                        labels_are_legible);
+  regression_add ("/ui/diagram/sequence-calm/endless-suspicions-are-folded", "many-suspicions",
+                  labels_are_legible);
   generated_add_cases ("/ui/diagram/sequence-calm/labels-touch-their-marks", 24, 160,
                        labels_are_legible);
   g_test_add_func ("/ui/diagram/sequence-calm/starters-have-no-crossings", test_starters);

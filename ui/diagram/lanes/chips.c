@@ -17,6 +17,10 @@
 #define CLEARANCE   10.0 /* between a chip and another event of its lane, px */
 #define WORD_SLACK  0.11 /* of its width, by which a chip may grow into the gap between lanes */
 
+/* A short run has at most so many changes of stored values, and each gets a row. Whom its nodes suspect
+ * or follow may change far more often. */
+#define SUBJECTS_MAX 240
+
 /* Takes @text. */
 static const char *
 keep (QuoChips *self, char *text)
@@ -151,7 +155,8 @@ quo_chips_extend (QuoChips *self)
   self->outcomes = 0;
   for (guint node = 0; node < self->data->len; node++)
     self->outcomes |= quo_chips_show_outcomes (self->run, self->cards, node) ? 1U << node : 0;
-  self->steps.are_subject = self->changes->len > 0 && quo_run_is_short (self->run);
+  self->steps.are_subject
+    = self->changes->len > 0 && self->values->len <= SUBJECTS_MAX && quo_run_is_short (self->run);
 }
 
 /* The arguments must outlive the result. Without @writers, there are no chips. */
