@@ -11,6 +11,7 @@
 #include "run/index.h"
 #include "scene/scene-private.h"
 #include "sim/flights.h"
+#include "sim/increment.h"
 #include "story/story.h"
 
 #include <math.h>
@@ -438,6 +439,23 @@ compare_band (const Drawing *self, GHashTable *looks, const QuoItem *arrow)
     }
 }
 
+/* History draws the read and the write of an increment as one bar, which ends as the write does. */
+static void
+compare_bar (const Drawing *self, GHashTable *looks, const QuoItem *bar)
+{
+  guint32 write = QUO_NO_EVENT;
+  QuoEvent call;
+
+  quo_trace_read (self->trace, event_of (bar), &call);
+  if (g_str_equal (self->view, "history"))
+    write = quo_increment_find_write (self->trace, &call);
+  agree (self, looks, g_strdup_printf ("operation %u", call.index),
+         g_strdup (quo_style_get_name (bar->style)));
+  agree (self, looks,
+         g_strdup_printf ("the outcome of %u", write != QUO_NO_EVENT ? write : call.index),
+         g_strdup (bar->dash == QUO_DASH_DASHED ? "dashed" : "solid"));
+}
+
 static void
 compare_marks (const Drawing *self, GHashTable *looks, gboolean is_short)
 {
@@ -452,8 +470,7 @@ compare_marks (const Drawing *self, GHashTable *looks, gboolean is_short)
           || quo_trace_peer (self->trace, event_of (item)) >= self->end || continues (self, i, 1))
         continue;
       if (is_bar (self, item))
-        agree (self, looks, g_strdup_printf ("operation %u", event_of (item)),
-               g_strdup_printf ("%s, dashed %d", quo_style_get_name (item->style), is_dashed));
+        compare_bar (self, looks, item);
       else
         agree (self, looks, g_strdup_printf ("message %u", event_of (item)),
                g_strdup_printf ("%s, dashed %d, head %u", severity_of (item), is_dashed,
@@ -643,6 +660,7 @@ main (int argc, char **argv)
   generated_add_seeds ("/agreement/write-of-an-undrawn-key", "731016", holds);
   generated_add_seeds ("/agreement/leader-with-a-lock", "6000567", holds);
   regression_add ("/agreement/sender-shows-what-it-has-just-stored", "undrawn-write", holds);
+  regression_add ("/agreement/increment-ends-as-its-write", "unanswered-increment", holds);
   generated_add_cases ("/agreement/generated", 21, 42, holds);
   g_test_add_func ("/agreement/results-follow-the-answer", results_follow_the_answer);
   g_test_add_func ("/agreement/successive-values-differ-in-colour", successive_values_differ);

@@ -126,6 +126,20 @@ find_lifeline (QuoScene *scene, guint node, float x)
   return nearest;
 }
 
+/* Siblings are joined side by side, so only one of them need cover the lifeline. */
+static gboolean
+is_chip_on (QuoScene *scene, const QuoItem *chip, const QuoBox *lifeline)
+{
+  for (guint i = 0; is_chip (scene, chip) && i < scene->items->len; i++)
+    {
+      QuoBox box = quo_scene_get_bounds (scene, i);
+
+      if (quo_scene_item (scene, i)->group == chip->group && quo_boxes_overlap (&box, lifeline))
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* A message has its arrow. Any other event has its own shapes, its lifeline and the chips on that. */
 static gboolean
 touches_mark (const Shot *shot, const QuoItem *text, QuoBox label)
@@ -140,9 +154,9 @@ touches_mark (const Shot *shot, const QuoItem *text, QuoBox label)
     {
       const QuoItem *mark = quo_scene_item (scene, i);
       QuoBox box = quo_scene_get_bounds (scene, i);
-      gboolean is_own
-        = mark->id == text->id
-          || (!is_message && quo_boxes_overlap (&box, &lifeline) && is_chip (scene, mark));
+      gboolean is_own = mark->id == text->id
+                        || (!is_message && quo_boxes_overlap (&box, &near)
+                            && is_chip_on (scene, mark, &lifeline));
 
       if (is_own && mark->primitive != QUO_PRIMITIVE_TEXT
           && (is_arrow (shot, mark) ? passes (scene, mark, near) : quo_boxes_overlap (&box, &near)))
@@ -480,6 +494,8 @@ main (int argc, char **argv)
                        "27,119,146,5011,5236,5270,6129,6000085,6000118,6001207",
                        labels_are_legible);
   regression_add ("/ui/diagram/sequence-calm/endless-suspicions-are-folded", "many-suspicions",
+                  labels_are_legible);
+  regression_add ("/ui/diagram/sequence-calm/label-beside-unequal-siblings", "unequal-siblings",
                   labels_are_legible);
   generated_add_cases ("/ui/diagram/sequence-calm/labels-touch-their-marks", 24, 160,
                        labels_are_legible);
