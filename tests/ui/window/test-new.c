@@ -158,6 +158,7 @@ a_setting_names_the_lost_guarantee (Fixture *fixture, gconstpointer data)
   for (guint i = 0; i < sample_size (2, G_N_ELEMENTS (cases)); i++)
     {
       show_page (fixture, &(Page){ .bundled = cases[i][0], .action = "win.page::cluster" });
+      hands_rest (fixture->window);
       g_assert_false (shows (fixture->window, cases[i][3]));
 
       g_autoptr (QuoScenario) weaker = quo_preset_set (quo_document_scenario (fixture->document),
@@ -165,10 +166,11 @@ a_setting_names_the_lost_guarantee (Fixture *fixture, gconstpointer data)
 
       quo_document_edit (fixture->document, weaker, cases[i][1], TRUE);
       quo_document_wait_for_verdicts (fixture->document);
-      wait_until (shows (fixture->window, cases[i][3]));
+      hands_rest (fixture->window);
+      g_assert_true (shows (fixture->window, cases[i][3]));
       do_action (fixture, "win.undo");
       quo_document_wait_for_verdicts (fixture->document);
-      wait_while (shows (fixture->window, cases[i][3]));
+      g_assert_false (shows (fixture->window, cases[i][3]));
     }
 }
 

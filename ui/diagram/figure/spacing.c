@@ -62,6 +62,18 @@ compare_pairs (gconstpointer a, gconstpointer b)
   return (int) ((const QuoFigurePair *) a)->to - (int) ((const QuoFigurePair *) b)->to;
 }
 
+/* Returns the length that @band needs beyond that of its text. */
+static double
+added_length (const QuoFigureRow *self, const QuoFigureBand *band)
+{
+  gboolean is_operation = band->mark.kind >= QUO_LANE_COMPLETED;
+  double grip = is_operation && self->figure->is_editable ? GRIP_ROOM : 0;
+
+  if (band->end == QUO_FIGURE_LAST (self))
+    return grip + QUO_FIGURE_INSET;
+  return is_operation ? grip - 3 : 0;
+}
+
 static void
 require_lengths (QuoFigureRow *self)
 {
@@ -82,12 +94,8 @@ require_lengths (QuoFigureRow *self)
   for (guint i = 0; i < self->bands->len; i++)
     {
       const QuoFigureBand *band = QUO_FIGURE_BAND (self, i);
-      double after = band->end == QUO_FIGURE_LAST (self)     ? QUO_FIGURE_INSET
-                     : band->mark.kind >= QUO_LANE_COMPLETED ? -3
-                                                             : 0;
+      double after = added_length (self, band);
 
-      if (self->figure->is_editable && band->mark.kind >= QUO_LANE_COMPLETED)
-        after += GRIP_ROOM;
       if (band->mark.kind >= QUO_LANE_ROLE)
         quo_figure_require (self, band->start, band->end, band->offset + band->sizes[1].x + after);
     }

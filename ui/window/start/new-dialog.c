@@ -15,7 +15,7 @@
 
 /* The largest size, and the least margin within the parent window, px. */
 #define WIDTH  1184
-#define HEIGHT 680
+#define HEIGHT 640
 #define MARGIN 16
 /* A narrower dialog has half as many columns, px. */
 #define WIDE 860
