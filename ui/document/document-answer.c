@@ -66,10 +66,12 @@ find_explaining_model (QuoDocument *self)
     return -1;
 
   QuoModel model = first->verdict->model;
-  const QuoVerdict *whole = self->verdicts != NULL ? quo_verdicts_get (self->verdicts, model) : NULL;
+  const QuoVerdict *whole
+    = self->verdicts != NULL ? quo_verdicts_get (self->verdicts, model) : NULL;
   gboolean is_partial = first->key != NULL || first->nodes->len > 0;
 
-  return is_partial && whole != NULL && whole->culprit != first->verdict->culprit ? -1 : (int) model;
+  return is_partial && whole != NULL && whole->culprit != first->verdict->culprit ? -1
+                                                                                  : (int) model;
 }
 
 /* Returns whether an experiment has added something that pictures show. */

@@ -32,7 +32,7 @@ follow_time (QuoRemedyPreview *self)
   if (self->remedied == NULL)
     return;
   quo_document_set_time (self->remedied, MIN (quo_document_time (self->document),
-                                                quo_document_end (self->remedied)));
+                                              quo_document_end (self->remedied)));
   if (quo_document_shows_future (self->document))
     quo_document_show_future (self->remedied);
 }
@@ -89,7 +89,8 @@ update (QuoRemedyPreview *self)
   if (self->is_active && remedy != NULL && self->base == NULL)
     simulate (self, remedy);
   if (self->remedied != NULL)
-    quo_document_set_model (self->remedied, (guint) (quo_document_asked_model (self->document) + 1));
+    quo_document_set_model (self->remedied,
+                            (guint) (quo_document_asked_model (self->document) + 1));
   emit_changed (self);
 }
 
@@ -128,9 +129,11 @@ quo_remedy_preview_of (QuoDocument *document)
   self = g_object_new (QUO_TYPE_REMEDY_PREVIEW, NULL);
   self->document = g_object_ref (document);
   g_object_set_data (G_OBJECT (document), SHARED, self);
-  g_signal_connect_object (document, "notify::answer", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (document, "notify::answer", G_CALLBACK (update), self,
+                           G_CONNECT_SWAPPED);
   g_signal_connect_object (document, "preview", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
-  g_signal_connect_object (document, "notify::time", G_CALLBACK (follow_time), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (document, "notify::time", G_CALLBACK (follow_time), self,
+                           G_CONNECT_SWAPPED);
   return self;
 }
 

@@ -86,8 +86,7 @@ record (QuoWindow *self, QuoScenario *scenario)
 {
   if (!quo_window_may_drop_experiment (self))
     return;
-  quo_experiment_task_record (self->experiment, scenario,
-                              count_runs (self));
+  quo_experiment_task_record (self->experiment, scenario, count_runs (self));
   show_experiment (self);
 }
 

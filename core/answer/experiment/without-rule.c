@@ -2,8 +2,8 @@
 
 #include "answer/experiment/without-rule.h"
 
-#include "answer/observe/grades.h"
 #include "answer/experiment/investigate.h"
+#include "answer/observe/grades.h"
 #include "base/each.h"
 #include "run/algorithm/bugs.h"
 #include "run/algorithm/first-change.h"

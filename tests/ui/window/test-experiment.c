@@ -148,7 +148,8 @@ edited_scenario_runs_as_often_as_typed (Fixture *fixture, gconstpointer data)
 {
   open_experiment (fixture, "record");
   do_action (fixture, "win.reseed");
-  gtk_editable_set_text (GTK_EDITABLE (find_widget (gtk_widget_get_parent (bar_button (fixture->window, "Try on")),
+  gtk_editable_set_text (GTK_EDITABLE (find_widget (gtk_widget_get_parent (
+                                                      bar_button (fixture->window, "Try on")),
                                                     GTK_TYPE_SPIN_BUTTON)),
                          "3");
   click_and_wait (fixture, bar_button (fixture->window, TRY));
@@ -213,6 +214,7 @@ every_view_shows_both_runs (Fixture *fixture, gconstpointer data)
     }
 
   /* A button in a diagram acts on its own run, not on the open scenario. */
+  quo_document_select (fixture->document, 0);
   quo_diagram_view_press (real, quo_thing_id (QUO_THING_MESSAGE, 5));
   g_assert_cmpstr (quo_diagram_view_diagram_class (simulated)->id, ==, "sequence");
   g_assert_cmpuint (quo_document_selection (fixture->document), ==, 0);
@@ -222,11 +224,12 @@ static void
 unapplied_source_text_is_not_ignored (Fixture *fixture, gconstpointer data)
 {
   open_experiment (fixture, "record");
-  gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.edit-part", "s", "nodes");
+  gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.edit-part", "s", "text");
 
   GtkWidget *editor = find_widget (GTK_WIDGET (fixture->window), QUO_TYPE_CLUSTER_TEXT);
 
   gtk_text_buffer_insert_at_cursor (quo_cluster_text_buffer (QUO_CLUSTER_TEXT (editor)), "?", -1);
+  open_answer (fixture, NULL);
   click (bar_button (fixture->window, TRY));
   g_assert_nonnull (strstr (quo_window_error (fixture->window), "unapplied changes"));
   g_assert_cmpint (quo_experiment_task_status (fixture->window->experiment)->state, ==,

@@ -187,8 +187,9 @@ inspector_has_room_after_a_history (Fixture *fixture, gconstpointer data)
   wait_for_frames (&other, 5);
   open_text (&other, "scenario", SCENARIO);
   wait_for_frames (&other, 5);
-  g_assert_cmpint (gtk_widget_get_width (GTK_WIDGET (quo_run_page_sidebar (quo_window_page (other.window)))), >,
-                   150);
+  g_assert_cmpint (gtk_widget_get_width (
+                     GTK_WIDGET (quo_run_page_sidebar (quo_window_page (other.window)))),
+                   >, 150);
   gtk_window_destroy (GTK_WINDOW (other.window));
 }
 

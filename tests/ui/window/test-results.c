@@ -107,8 +107,7 @@ the_list_names_unexercised_models_and_the_bar_its_bound (Fixture *fixture, gcons
 static void
 a_run_without_operations_claims_no_model (Fixture *fixture, gconstpointer data)
 {
-  open_text (fixture,
-                 "{\"quorate\": 1, \"protocol\": \"raft\", \"nodes\": 3, \"until\": \"1s\"}");
+  open_text (fixture, "{\"quorate\": 1, \"protocol\": \"raft\", \"nodes\": 3, \"until\": \"1s\"}");
 
   g_assert_true (shows (bar, "Passed"));
   g_assert_false (shows (fixture->window, "Linearizability"));
@@ -118,9 +117,9 @@ static void
 a_run_without_reads_lists_a_model_on_request (Fixture *fixture, gconstpointer data)
 {
   open_text (fixture,
-                 "{\"quorate\": 1, \"protocol\": \"quorum-store\", \"nodes\": 3, \"until\": \"1s\","
-                 " \"clients\": [{\"id\": \"U\"}], \"script\":"
-                 " [{\"at\": \"10ms\", \"do\": \"write\", \"client\": \"U\", \"value\": 1}]}");
+             "{\"quorate\": 1, \"protocol\": \"quorum-store\", \"nodes\": 3, \"until\": \"1s\","
+             " \"clients\": [{\"id\": \"U\"}], \"script\":"
+             " [{\"at\": \"10ms\", \"do\": \"write\", \"client\": \"U\", \"value\": 1}]}");
 
   g_assert_true (unfold_heading (page, "Recovery") && shows (page, "onverged"));
   g_assert_false (shows (fixture->window, "Linearizability"));
@@ -156,8 +155,8 @@ static void
 a_history_names_its_detected_workload (Fixture *fixture, gconstpointer data)
 {
   open_file (fixture, write_file (fixture, "history.edn",
-                                      "{:process 0 :type :invoke :f :write :value 1}\n"
-                                      "{:process 0 :type :ok :f :write :value 1}\n"));
+                                  "{:process 0 :type :invoke :f :write :value 1}\n"
+                                  "{:process 0 :type :ok :f :write :value 1}\n"));
 
   g_assert_true (shows (page, "Detected: register"));
   g_assert_null (find_button (page, "Seeds"));
@@ -190,12 +189,12 @@ static void
 a_deciding_assumption_is_in_sight (Fixture *fixture, gconstpointer data)
 {
   open_file (fixture, write_file (fixture, "nil.edn",
-                                      "{:process 0 :type :invoke :f :write :value 1}\n"
-                                      "{:process 0 :type :ok :f :write :value 1}\n"
-                                      "{:process 0 :type :invoke :f :read}\n"
-                                      "{:process 0 :type :ok :f :read :value 1}\n"
-                                      "{:process 0 :type :invoke :f :read}\n"
-                                      "{:process 0 :type :ok :f :read :value nil}\n"));
+                                  "{:process 0 :type :invoke :f :write :value 1}\n"
+                                  "{:process 0 :type :ok :f :write :value 1}\n"
+                                  "{:process 0 :type :invoke :f :read}\n"
+                                  "{:process 0 :type :ok :f :read :value 1}\n"
+                                  "{:process 0 :type :invoke :f :read}\n"
+                                  "{:process 0 :type :ok :f :read :value nil}\n"));
 
   g_assert_true (shows (bar, "Depends on an assumption"));
   g_assert_true (shows (page, "--nil-reads"));
@@ -330,16 +329,16 @@ static void
 the_sentence_names_the_write_that_a_read_observed (Fixture *fixture, gconstpointer data)
 {
   open_file (fixture, write_file (fixture, "observed.edn",
-                                      "{:process 0 :type :invoke :f :write :value 1}\n"
-                                      "{:process 1 :type :invoke :f :write :value 2}\n"
-                                      "{:process 1 :type :ok :f :write :value 2}\n"
-                                      "{:process 0 :type :ok :f :write :value 1}\n"
-                                      "{:process 0 :type :invoke :f :read}\n"
-                                      "{:process 0 :type :ok :f :read :value 2}\n"
-                                      "{:process 1 :type :invoke :f :write :value 3}\n"
-                                      "{:process 2 :type :invoke :f :read}\n"
-                                      "{:process 2 :type :ok :f :read :value 1}\n"
-                                      "{:process 1 :type :ok :f :write :value 3}\n"));
+                                  "{:process 0 :type :invoke :f :write :value 1}\n"
+                                  "{:process 1 :type :invoke :f :write :value 2}\n"
+                                  "{:process 1 :type :ok :f :write :value 2}\n"
+                                  "{:process 0 :type :ok :f :write :value 1}\n"
+                                  "{:process 0 :type :invoke :f :read}\n"
+                                  "{:process 0 :type :ok :f :read :value 2}\n"
+                                  "{:process 1 :type :invoke :f :write :value 3}\n"
+                                  "{:process 2 :type :invoke :f :read}\n"
+                                  "{:process 2 :type :ok :f :read :value 1}\n"
+                                  "{:process 1 :type :ok :f :write :value 3}\n"));
 
   g_assert_true (shows (bar, "had written 2"));
 }
@@ -360,10 +359,10 @@ static void
 an_initial_value_is_named_without_its_option (Fixture *fixture, gconstpointer data)
 {
   open_file (fixture, write_file (fixture, "three.edn",
-                                      "{:process 0 :type :invoke :f :read}\n"
-                                      "{:process 0 :type :ok :f :read :value 3}\n"
-                                      "{:process 0 :type :invoke :f :write :value 1}\n"
-                                      "{:process 0 :type :ok :f :write :value 1}\n"));
+                                  "{:process 0 :type :invoke :f :read}\n"
+                                  "{:process 0 :type :ok :f :read :value 3}\n"
+                                  "{:process 0 :type :invoke :f :write :value 1}\n"
+                                  "{:process 0 :type :ok :f :write :value 1}\n"));
 
   g_assert_true (shows (page, "if the initial value is 3."));
   g_assert_false (shows (page, "--initial"));
@@ -425,7 +424,7 @@ the_footer_adds_to_the_bar (Fixture *fixture, gconstpointer data)
   g_assert_true (shows (page, "has 15 operations. Only the most relevant ones are shown."));
 }
 
-/* The headline has no room for the cycle. */
+/* The sidebar has the cycle, and so does the bar once its model is selected. */
 static void
 the_answer_has_the_whole_sentence (Fixture *fixture, gconstpointer data)
 {
@@ -435,10 +434,15 @@ the_answer_has_the_whole_sentence (Fixture *fixture, gconstpointer data)
   GtkLabel *sentence
     = GTK_LABEL (gtk_widget_get_template_child (bar, QUO_TYPE_VERDICT_BAR, "sentence"));
 
-  g_assert_true (shows (page, quo_verdicts_explanation (quo_document_verdicts (fixture->document), model)->summary));
+  g_assert_true (
+    shows (page,
+           quo_verdicts_explanation (quo_document_verdicts (fixture->document), model)->summary));
   quo_document_set_model (fixture->document, model + 1);
-  gtk_widget_set_margin_end (bar, gtk_widget_get_width (GTK_WIDGET (fixture->window)) - 520);
-  wait_for_frames (fixture, 4);
+  for (int width = 1000; width >= 600; width -= 200)
+    {
+      gtk_widget_set_margin_end (bar, gtk_widget_get_width (GTK_WIDGET (fixture->window)) - width);
+      wait_for_frames (fixture, 4);
+    }
   g_assert_cmpint (pango_layout_get_line_count (gtk_label_get_layout (sentence)), >, 2);
   g_assert_false (pango_layout_is_ellipsized (gtk_label_get_layout (sentence)));
 }

@@ -14,14 +14,15 @@
 #include "journey.h"
 
 /* B and C are cut off before the writes. Bob then reads x at B, and carol reads y at C. */
-#define TWO_STALE_READS(expect) \
-  "{'quorate': 1, 'protocol': 'primary-backup', 'nodes': ['A', 'B', 'C'], 'until': '500ms'," \
-  " 'options': {'replication': 'asynchronous', 'reads': 'local', 'fail-over': 'manual'}," \
-  " 'clients': [{'id': 'alice', 'at': 'A'}, {'id': 'bob', 'at': 'B'}, {'id': 'carol', 'at': 'C'}]," \
-  " 'script': [{'at': '40ms', 'do': 'partition', 'groups': [['A'], ['B', 'C']]}," \
-  "  {'at': '100ms', 'do': 'write', 'client': 'alice', 'key': 'y', 'value': 2}," \
-  "  {'at': '150ms', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': 1}," \
-  "  {'at': '200ms', 'do': 'read', 'client': 'bob', 'key': 'x'}," \
+#define TWO_STALE_READS(expect)                                                               \
+  "{'quorate': 1, 'protocol': 'primary-backup', 'nodes': ['A', 'B', 'C'], 'until': '500ms',"  \
+  " 'options': {'replication': 'asynchronous', 'reads': 'local', 'fail-over': 'manual'},"     \
+  " 'clients': [{'id': 'alice', 'at': 'A'}, {'id': 'bob', 'at': 'B'}, {'id': 'carol', 'at': " \
+  "'C'}],"                                                                                    \
+  " 'script': [{'at': '40ms', 'do': 'partition', 'groups': [['A'], ['B', 'C']]},"             \
+  "  {'at': '100ms', 'do': 'write', 'client': 'alice', 'key': 'y', 'value': 2},"              \
+  "  {'at': '150ms', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': 1},"              \
+  "  {'at': '200ms', 'do': 'read', 'client': 'bob', 'key': 'x'},"                             \
   "  {'at': '300ms', 'do': 'read', 'client': 'carol', 'key': 'y'}], 'expect': [" expect "]}"
 
 static gpointer
@@ -56,7 +57,8 @@ open_copy (Fixture *fixture, const char *name)
 {
   g_autofree char *text = NULL;
 
-  g_assert_true (g_file_get_contents (g_test_get_filename (G_TEST_DIST, "app", name, NULL), &text, NULL, NULL));
+  g_assert_true (
+    g_file_get_contents (g_test_get_filename (G_TEST_DIST, "app", name, NULL), &text, NULL, NULL));
   open_text (fixture, text);
 }
 
@@ -138,7 +140,8 @@ both_figures_share_their_lanes_and_axis (Fixture *fixture, gconstpointer data)
   g_autoptr (QuoLaneMap) above = map_lanes (now_view (fixture)), below = map_lanes (preview);
 
   g_assert_true (gtk_widget_get_mapped (GTK_WIDGET (preview)));
-  g_assert_cmpmem (above->lanes->data, above->lanes->len * sizeof (guint), below->lanes->data, 5 * sizeof (guint));
+  g_assert_cmpmem (above->lanes->data, above->lanes->len * sizeof (guint), below->lanes->data,
+                   5 * sizeof (guint));
   g_assert_cmpfloat (quo_lane_map_across (below, 4), <, quo_diagram_view_view (preview)->height);
   for (QuoTime ms = 1000; ms <= 1050; ms += 50)
     g_assert_cmpfloat_with_epsilon (quo_lane_map_place (above, ms * QUO_MILLISECOND, 0),
@@ -154,13 +157,41 @@ both_figures_share_their_lanes_and_axis (Fixture *fixture, gconstpointer data)
   wait_until (shows (find (fixture, QUO_TYPE_PREVIEW_PANE), "R = 2"));
 }
 
+/* With the second remedy, alice's read begins later, since her write waits for the standbys. */
+static void
+a_chosen_remedy_previews_the_same_operation (Fixture *fixture, gconstpointer data)
+{
+  gtk_window_set_default_size (GTK_WINDOW (fixture->window), 1366, 600);
+  open_bundled (fixture, "presets/postgresql");
+  go_to_page (fixture, "simulation");
+  finish (fixture);
+
+  QuoDiagramView *preview = show_preview (fixture);
+
+  g_assert_true (draws (now_view (fixture), "The primary crashes"));
+  click_label (fixture, "Preview");
+  click_label (fixture, "synchronous_standby_names");
+  wait_until (draws (preview, "read x → alice.1\""));
+  g_assert_false (draws (preview, "The primary crashes"));
+
+  g_autofree char *previewed = digest_of (preview);
+
+  click_label (fixture, "Try synchronous");
+  finish (fixture);
+
+  g_autofree char *tried = digest_of (now_view (fixture));
+
+  g_assert_cmpstr (tried, ==, previewed);
+}
+
 static char *
 save (Fixture *fixture)
 {
   char *text = NULL;
 
   hands_press (fixture->window, "ctrl+s");
-  g_assert_true (g_file_load_contents (quo_document_file (fixture->document), NULL, &text, NULL, NULL, NULL));
+  g_assert_true (
+    g_file_load_contents (quo_document_file (fixture->document), NULL, &text, NULL, NULL, NULL));
   return text;
 }
 
@@ -218,7 +249,8 @@ a_small_window_toggles_the_preview (Fixture *fixture, gconstpointer data)
 static gboolean
 assert_one_violation (Fixture *fixture)
 {
-  GtkWidget *bar = find (fixture, QUO_TYPE_VERDICT_BAR), *cause = find (fixture, QUO_TYPE_CAUSE_BLOCK);
+  GtkWidget *bar = find (fixture, QUO_TYPE_VERDICT_BAR),
+            *cause = find (fixture, QUO_TYPE_CAUSE_BLOCK);
 
   finish (fixture);
 
@@ -272,9 +304,10 @@ an_earlier_run_is_compared_and_restored (Fixture *fixture, gconstpointer data)
 static void
 the_short_search_suggests_an_option (Fixture *fixture, gconstpointer data)
 {
-  open_text (fixture, "{'quorate': 1, 'protocol': 'raft', 'nodes': ['A', 'B', 'C'], 'until': '2s',"
-                      " 'options': {'reads': 'local'}, 'expect': [{'model': 'linearizable'}],"
-                      " 'clients': [{'id': 'a', 'at': 'A', 'workload': {'rate': '20/s', 'reads': 0}}]}");
+  open_text (fixture,
+             "{'quorate': 1, 'protocol': 'raft', 'nodes': ['A', 'B', 'C'], 'until': '2s',"
+             " 'options': {'reads': 'local'}, 'expect': [{'model': 'linearizable'}],"
+             " 'clients': [{'id': 'a', 'at': 'A', 'workload': {'rate': '20/s', 'reads': 0}}]}");
   click_label (fixture, "Show Why");
   click_label (fixture, "Set “Reads”");
 
@@ -290,10 +323,14 @@ main (int argc, char **argv)
   static const Claim claims[] = {
     { "the-preview-is-the-run-that-try-gives", the_preview_is_the_run_that_try_gives },
     { "both-figures-share-their-lanes-and-axis", both_figures_share_their_lanes_and_axis },
+    { "a-chosen-remedy-previews-the-same-operation", a_chosen_remedy_previews_the_same_operation,
+      FULL_ONLY },
     { "the-users-views-are-saved-and-restored", the_users_views_are_saved_and_restored, FULL_ONLY },
     { "a-small-window-toggles-the-preview", a_small_window_toggles_the_preview, FULL_ONLY },
-    { "sentence-cause-and-figure-are-about-one-violation", sentence_cause_and_figure_are_about_one_violation },
-    { "an-earlier-run-is-compared-and-restored", an_earlier_run_is_compared_and_restored, FULL_ONLY },
+    { "sentence-cause-and-figure-are-about-one-violation",
+      sentence_cause_and_figure_are_about_one_violation },
+    { "an-earlier-run-is-compared-and-restored", an_earlier_run_is_compared_and_restored,
+      FULL_ONLY },
     { "the-short-search-suggests-an-option", the_short_search_suggests_an_option, FULL_ONLY },
   };
 

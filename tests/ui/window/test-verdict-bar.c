@@ -348,7 +348,8 @@ a_sweep_counts_runs_that_do_not_recover (Fixture *fixture, gconstpointer data)
   hands_click (gtk_widget_get_last_child (gtk_widget_get_prev_sibling (next)));
   finish (fixture);
   g_assert_cmpuint (quo_scenario_seed (quo_document_scenario (fixture->document)), ==, 4);
-  g_assert_true (shows (bar, "Stuck") && shows (fixture->window, "! Anomaly found in"));
+  g_assert_true (shows (bar, "stuck"));
+  g_assert_true (shows (fixture->window, "! Anomaly found in"));
 }
 
 static void

@@ -6,6 +6,7 @@
 #include "diagram/figure/align.h"
 
 #include "base/each.h"
+#include "sim/scan.h"
 #include "story/lifelines.h"
 
 #include <math.h>
@@ -16,6 +17,33 @@
 /* An operation may miss its position by the first, and a row exceed its guide by the second, px. */
 #define SLACK         0.4
 #define EXCESS_HEIGHT 24
+
+static void
+add_same_operation (GArray *events, QuoTrace *trace, const QuoTraceCall *wanted)
+{
+  quo_each_call (call, trace, 0)
+    if (call.client == wanted->client && call.serial == wanted->serial)
+      {
+        g_array_append_val (events, call.call);
+        return;
+      }
+}
+
+/* Returns the events (guint32) of @run for the subjects of @guide, whose lanes are in @map. An
+ * operation is found by its client and number, because it may begin at another time. */
+GArray *
+quo_figure_find_counterparts (const QuoFigureContent *guide, const QuoLaneMap *map, QuoRun *run)
+{
+  GArray *events = g_array_new (FALSE, FALSE, sizeof (guint32));
+  QuoTraceCall call;
+
+  quo_figure_pin_find_subjects (quo_figure_pin_of (map), quo_run_trace (run), events);
+  quo_each (const QuoStoryEvent, told, guide->story->events)
+    if (quo_trace_kind (guide->trace, told->event) == QUO_EVENT_INVOKE
+        && quo_trace_call (guide->index, told->event, &call))
+      add_same_operation (events, quo_run_trace (run), &call);
+  return events;
+}
 
 static gboolean
 has_lane (const GArray *lanes, guint participant)
@@ -59,7 +87,8 @@ find_anchors (const QuoFigureRow *row, const QuoLaneMap *guide)
   for (guint m = 1; m < QUO_FIGURE_LAST (row); m++)
     {
       const QuoFigureMoment *moment = QUO_FIGURE_MOMENT (row, m);
-      QuoTime time = moment->is_border ? before : quo_trace_time (row->figure->trace, moment->event);
+      QuoTime time
+        = moment->is_border ? before : quo_trace_time (row->figure->trace, moment->event);
 
       anchors[m] = time != before ? find_knot (guide, time) : NAN;
       before = time;
@@ -152,7 +181,8 @@ static QuoFigureRow *
 try_row (QuoFigureContent *figure, const QuoLaneMap *guide, gboolean moves_all)
 {
   const QuoFigurePin *pin = quo_figure_pin_of (guide);
-  g_autoptr (QuoFigureRow) row = quo_figure_row_new (figure, figure->story->first, figure->story->end, pin->form);
+  g_autoptr (QuoFigureRow) row
+    = quo_figure_row_new (figure, figure->story->first, figure->story->end, pin->form);
 
   if (row->size.x > pin->size.x)
     return NULL;
@@ -165,7 +195,9 @@ try_row (QuoFigureContent *figure, const QuoLaneMap *guide, gboolean moves_all)
     move_moments (row, guide);
   quo_figure_untangle (row, EFFORT);
   quo_figure_move_notes (row);
-  return has_all_labels (row) && quo_figure_place_brackets (row) <= row->tracks ? g_steal_pointer (&row) : NULL;
+  return has_all_labels (row) && quo_figure_place_brackets (row) <= row->tracks
+           ? g_steal_pointer (&row)
+           : NULL;
 }
 
 /* The runs differ least at their start, so the latest @n notes say most. */
@@ -177,7 +209,8 @@ keep_latest_notes (GArray *notes, guint n)
       guint earliest = 0;
 
       for (guint i = 1; i < notes->len; i++)
-        if (g_array_index (notes, QuoFigureNote, i).event < g_array_index (notes, QuoFigureNote, earliest).event)
+        if (g_array_index (notes, QuoFigureNote, i).event
+            < g_array_index (notes, QuoFigureNote, earliest).event)
           earliest = i;
       g_array_remove_index (notes, earliest);
     }
@@ -194,5 +227,6 @@ quo_figure_align_row (QuoFigureContent *figure, const QuoLaneMap *guide, QuoPoin
 
   if (row == NULL)
     row = try_row (figure, guide, FALSE);
-  return row != NULL ? row : quo_figure_fit_row (figure, figure->story->first, figure->story->end, room);
+  return row != NULL ? row
+                     : quo_figure_fit_row (figure, figure->story->first, figure->story->end, room);
 }

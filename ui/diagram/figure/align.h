@@ -10,8 +10,11 @@ G_BEGIN_DECLS
 /* In QuoView.hidden, for two figures above each other. In a low pane, their text is not magnified. */
 #define QUO_HIDDEN_SPARE_ROOM (1U << 26)
 
+GArray *
+quo_figure_find_counterparts (const QuoFigureContent *guide, const QuoLaneMap *map, QuoRun *run);
 void quo_figure_add_guide_lanes (QuoFigureContent *figure, const QuoLaneMap *guide);
-QuoFigureRow *quo_figure_align_row (QuoFigureContent *figure, const QuoLaneMap *guide, QuoPoint room);
+QuoFigureRow *
+quo_figure_align_row (QuoFigureContent *figure, const QuoLaneMap *guide, QuoPoint room);
 
 /* view.c */
 gboolean quo_figure_view_set_guide (QuoDiagram *diagram, QuoDiagram *guide);

@@ -49,6 +49,7 @@ typedef struct
   QuoPoint room; /* @size in the px of @row */
   QuoFigureRow *row;
   QuoLaneMap *guide; /* of the figure with which @row is aligned, or NULL */
+  GArray *guided;    /* of guint32: the events that @guide asks for, or NULL */
   QuoScene *scene;
   QuoScenario *edited; /* has later touch-ups than the run's scenario; or NULL */
   char *subtitle;      /* NULL if the pane shows no title */
@@ -58,7 +59,7 @@ typedef struct
   GArray *spots;       /* likewise, in @scene; NULL until needed */
   double scale;        /* of the latest layout */
   double top;          /* the room of @headline */
-  GArray *kept;        /* of guint32: the expanded events, and the subjects of @guide */
+  GArray *kept;        /* of guint32: the expanded events, and @guided */
   QuoLaneMap *map;     /* of @row, in its px; NULL unless the figure is live */
   gboolean is_pinned;  /* @figure is made for the frozen map of a drag */
   QuoSteadyLayout steady;
@@ -106,6 +107,7 @@ figure_destroy (gpointer data)
   forget (self);
   g_clear_pointer (&self->edited, quo_scenario_unref);
   g_clear_pointer (&self->guide, quo_lane_map_free);
+  g_clear_pointer (&self->guided, g_array_unref);
   g_array_unref (self->kept);
   g_clear_pointer (&self->steady.map, quo_lane_map_free);
   g_free (self);
@@ -206,8 +208,7 @@ figure_prepare (gpointer data, const QuoView *view)
       g_array_append_vals (self->kept, view->expanded->data, view->expanded->len);
     }
   if (self->guide != NULL)
-    quo_figure_pin_find_subjects (quo_figure_pin_of (self->guide), quo_run_trace (self->run),
-                                  self->kept);
+    g_array_append_vals (self->kept, self->guided->data, self->guided->len);
 
   QuoFigureEdits edits = { self->edited, self->kept, self->is_pinned ? view->frozen : NULL };
   QuoView shown = *view;
@@ -215,6 +216,8 @@ figure_prepare (gpointer data, const QuoView *view)
   /* Notes, headings and the conclusion would jump with every move. */
   if (self->is_pinned)
     shown.hidden |= QUO_FIGURE_NARRATION;
+  /* The scenario's captions are about the run of the guide. */
+  shown.is_bare |= self->guide != NULL;
   self->figure = quo_figure_new_touched (self->run, &edits, self->metrics, &shown);
   self->subtitle = find_subtitle (self->run, view, !self->is_pinned);
   if (self->guide != NULL)
@@ -612,7 +615,9 @@ quo_figure_view_set_guide (QuoDiagram *diagram, QuoDiagram *guide)
     return FALSE;
   forget (self);
   g_clear_pointer (&self->guide, quo_lane_map_free);
+  g_clear_pointer (&self->guided, g_array_unref);
   self->guide = quo_lane_map_transform (map, 1, 0, 0);
+  self->guided = quo_figure_find_counterparts (pane_of (guide)->figure, map, self->run);
   return TRUE;
 }
 

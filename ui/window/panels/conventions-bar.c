@@ -182,9 +182,8 @@ GtkWidget *
 quo_conventions_bar_new (QuoDocument *document)
 {
   static const char *const signals[] = { "notify::run", "failed" };
-  QuoConventionsBar *self
-    = g_object_new (QUO_TYPE_CONVENTIONS_BAR, "orientation", GTK_ORIENTATION_VERTICAL,
-                    "margin-top", SPACING, NULL);
+  QuoConventionsBar *self = g_object_new (QUO_TYPE_CONVENTIONS_BAR, "orientation",
+                                          GTK_ORIENTATION_VERTICAL, "margin-top", SPACING, NULL);
 
   self->document = g_object_ref (document);
   for (guint i = 0; i < G_N_ELEMENTS (signals); i++)

@@ -147,7 +147,12 @@ add_choice (QuoEvidencePanel *self,
             GCallback chosen)
 {
   GtkWidget *choice = gtk_drop_down_new (G_LIST_MODEL (items), NULL);
+  g_autoptr (GtkListItemFactory) shortened = quo_short_names_new ();
 
+  /* A long name must not widen the sidebar, but the list has room for it. */
+  gtk_drop_down_set_list_factory (GTK_DROP_DOWN (choice),
+                                  gtk_drop_down_get_factory (GTK_DROP_DOWN (choice)));
+  gtk_drop_down_set_factory (GTK_DROP_DOWN (choice), shortened);
   gtk_drop_down_set_selected (GTK_DROP_DOWN (choice), selected);
   quo_set_choice (GTK_DROP_DOWN (choice), name);
   g_signal_connect (choice, "notify::selected", chosen, self);

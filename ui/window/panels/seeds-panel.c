@@ -598,7 +598,8 @@ on_scenario (QuoSeedsPanel *self)
   if (self->seeds == NULL)
     return;
 
-  QuoScenario *tried = quo_seeds_scenario (self->seeds);
+  /* A file may leave its seed out, so both scenarios get the same one. */
+  g_autoptr (QuoScenario) tried = quo_scenario_with_seed (quo_seeds_scenario (self->seeds), 0);
   g_autofree char *until
     = g_strdup_printf ("%" G_GINT64_FORMAT "ns", quo_scenario_until (tried));
   g_autoptr (QuoScenario) same

@@ -21,6 +21,9 @@
 /* In a lower canvas, Now and Preview share one pane, px at the default text size. */
 #define TWO_PANES_HEIGHT 520
 
+/* A narrower canvas leaves exporting to the header bar. */
+#define EXPORT_WIDTH 600
+
 /* The axis and the footer of a figure, which may be out of sight, px. */
 #define FOOT_HEIGHT 56
 
@@ -36,6 +39,7 @@ struct _QuoAnswerCanvas
   GtkWidget *switchers[2]; /* between Now and Preview, in the head of each */
   GtkWidget *extent;       /* between the violation and all operations */
   GtkWidget *back_button;
+  GtkWidget *export_button;
   GtkWidget *notes;
 
   QuoDocument *document;
@@ -49,7 +53,7 @@ struct _QuoAnswerCanvas
   gboolean has_remedy;    /* or had one before the edit whose answer is incomplete */
   gboolean is_preview_closed;
   gboolean is_preview_in_front;
-  gboolean is_low; /* it has room for only one figure */
+  gboolean is_low;    /* it has room for only one figure */
   int crowded_height; /* at which two figures did not fit, or 0 */
 };
 
@@ -90,13 +94,15 @@ hide_parts (QuoAnswerCanvas *self, gboolean is_paired)
   else if (shows_view (self, "figure"))
     parts = of_figure;
   quo_diagram_view_hide_parts (quo_pane_diagram_view (self->pane), parts);
-  quo_diagram_view_hide_parts (quo_preview_pane_view (QUO_PREVIEW_PANE (self->preview_pane)), of_figure);
+  quo_diagram_view_hide_parts (quo_preview_pane_view (QUO_PREVIEW_PANE (self->preview_pane)),
+                               of_figure);
 }
 
 static void
 arrange_panes (QuoAnswerCanvas *self)
 {
-  gboolean has_preview = self->has_remedy && !self->is_preview_closed && shows_view (self, "figure");
+  gboolean has_preview
+    = self->has_remedy && !self->is_preview_closed && shows_view (self, "figure");
   gboolean is_shared = has_preview && self->is_low;
 
   hide_parts (self, has_preview && !is_shared);
@@ -110,7 +116,8 @@ arrange_panes (QuoAnswerCanvas *self)
   quo_pane_set_run_name (self->pane, has_preview && !is_shared ? _ ("Now") : "");
   g_simple_action_set_state (find_action (self, "front"),
                              g_variant_new_string (self->is_preview_in_front ? "preview" : "now"));
-  g_simple_action_set_enabled (find_action (self, "show-preview"), self->has_remedy && !has_preview);
+  g_simple_action_set_enabled (find_action (self, "show-preview"),
+                               self->has_remedy && !has_preview);
 }
 
 static void
@@ -128,7 +135,8 @@ update_preview (QuoAnswerCanvas *self)
   else
     {
       self->has_remedy = remedy != NULL;
-      quo_preview_pane_show (pane, remedy != NULL ? remedied : self->blank, remedy != NULL ? remedy->label : "");
+      quo_preview_pane_show (pane, remedy != NULL ? remedied : self->blank,
+                             remedy != NULL ? remedy->label : "");
     }
   arrange_panes (self);
 }
@@ -144,7 +152,7 @@ cuts_off_lane (QuoDiagramView *view)
 
 /* Two figures that have proved too high for the canvas share one pane until it grows. */
 static void
-follow_height (GtkWidget *widget)
+follow_size (GtkWidget *widget)
 {
   QuoAnswerCanvas *self = QUO_ANSWER_CANVAS (widget);
   int height = gtk_widget_get_height (widget);
@@ -152,8 +160,11 @@ follow_height (GtkWidget *widget)
 
   if (height == 0 || quo_document_is_previewing (self->document))
     return;
-  if (is_paired && (cuts_off_lane (quo_pane_diagram_view (self->pane))
-                    || cuts_off_lane (quo_preview_pane_view (QUO_PREVIEW_PANE (self->preview_pane)))))
+  set_visible (self, self->export_button,
+               gtk_widget_get_width (widget) >= EXPORT_WIDTH * quo_text_scale ());
+  if (is_paired
+      && (cuts_off_lane (quo_pane_diagram_view (self->pane))
+          || cuts_off_lane (quo_preview_pane_view (QUO_PREVIEW_PANE (self->preview_pane)))))
     self->crowded_height = height;
 
   gboolean is_low = height < TWO_PANES_HEIGHT * quo_text_scale () || height <= self->crowded_height;
@@ -189,7 +200,8 @@ go_to_answer (QuoAnswerCanvas *self)
 {
   const QuoAnswer *answer = quo_document_answer (self->document);
   gboolean is_edited_figure = g_strcmp0 (self->explaining, "figure") == 0;
-  gboolean ignores_model = is_edited_figure || (answer->grade == QUO_GRADE_IMPAIRED && answer->asked == NULL);
+  gboolean ignores_model
+    = is_edited_figure || (answer->grade == QUO_GRADE_IMPAIRED && answer->asked == NULL);
 
   self->is_fresh = FALSE;
   self->was_harmless = !quo_finding_is_bad (answer->main);
@@ -204,7 +216,8 @@ update_tools (QuoAnswerCanvas *self)
   gboolean is_history = shows_view (self, "history"), is_folded = FALSE;
   gboolean has_left = self->explaining != NULL && !shows_view (self, self->explaining)
                       && !g_str_equal (self->explaining, "sequence");
-  const char *back = g_strcmp0 (self->explaining, "history") == 0 ? _ ("Show History") : _ ("Show Figure");
+  const char *back
+    = g_strcmp0 (self->explaining, "history") == 0 ? _ ("Show History") : _ ("Show Figure");
 
   g_object_get (quo_pane_diagram_view (self->pane), "folded", &is_folded, NULL);
 
@@ -212,8 +225,10 @@ update_tools (QuoAnswerCanvas *self)
 
   gtk_label_set_text (GTK_LABEL (self->notes), notes);
   gtk_widget_set_visible (self->notes, *notes != '\0');
-  set_visible (self, self->extent, is_history && answer != NULL && quo_finding_is_bad (answer->main));
-  g_simple_action_set_state (find_action (self, "extent"), g_variant_new_string (is_folded ? "violation" : "all"));
+  set_visible (self, self->extent,
+               is_history && answer != NULL && quo_finding_is_bad (answer->main));
+  g_simple_action_set_state (find_action (self, "extent"),
+                             g_variant_new_string (is_folded ? "violation" : "all"));
   gtk_button_set_label (GTK_BUTTON (self->back_button), back);
   quo_set_name (self->back_button, back);
   set_visible (self, self->back_button, has_left);
@@ -368,7 +383,8 @@ close_preview (GSimpleAction *action, GVariant *unused, gpointer self)
 static void
 change_front (GSimpleAction *action, GVariant *front, gpointer self)
 {
-  QUO_ANSWER_CANVAS (self)->is_preview_in_front = g_str_equal (g_variant_get_string (front, NULL), "preview");
+  QUO_ANSWER_CANVAS (self)->is_preview_in_front
+    = g_str_equal (g_variant_get_string (front, NULL), "preview");
   arrange_panes (self);
 }
 
@@ -425,7 +441,8 @@ add_toggle (GtkWidget *switcher, const char *label, const char *action)
 {
   GtkWidget *button = quo_box_add (switcher, gtk_toggle_button_new_with_label (label));
 
-  gtk_label_set_ellipsize (GTK_LABEL (gtk_button_get_child (GTK_BUTTON (button))), PANGO_ELLIPSIZE_END);
+  gtk_label_set_ellipsize (GTK_LABEL (gtk_button_get_child (GTK_BUTTON (button))),
+                           PANGO_ELLIPSIZE_END);
   gtk_actionable_set_detailed_action_name (GTK_ACTIONABLE (button), action);
   quo_set_name (button, label);
 }
@@ -472,26 +489,29 @@ quo_answer_canvas_init (QuoAnswerCanvas *self)
   };
 
   self->actions = g_simple_action_group_new ();
-  g_action_map_add_action_entries (G_ACTION_MAP (self->actions), entries, G_N_ELEMENTS (entries), self);
+  g_action_map_add_action_entries (G_ACTION_MAP (self->actions), entries, G_N_ELEMENTS (entries),
+                                   self);
   self->panes = quo_box_add (GTK_WIDGET (self), gtk_box_new (GTK_ORIENTATION_VERTICAL, 0));
   g_object_set (self->panes, "homogeneous", TRUE, "vexpand", TRUE, NULL);
   self->pane = QUO_PANE (quo_box_add (self->panes, g_object_new (QUO_TYPE_PANE, NULL)));
   add_tools (self);
-  self->preview_pane = quo_box_add (self->panes, quo_preview_pane_new (quo_pane_diagram_view (self->pane), self->switchers[1]));
+  self->preview_pane
+    = quo_box_add (self->panes,
+                   quo_preview_pane_new (quo_pane_diagram_view (self->pane), self->switchers[1]));
   self->notes = quo_box_add (GTK_WIDGET (self), quo_paragraph_new ("", "diagram-notes"));
   quo_label_wrap (self->notes, NOTE_LINES);
   arrange_panes (self);
-  quo_after_each_frame (GTK_WIDGET (self), follow_height);
+  quo_after_each_frame (GTK_WIDGET (self), follow_size);
 }
 
 /* The switcher is last, so that it has the same place in both heads. */
 static void
 add_last_tools (QuoAnswerCanvas *self)
 {
-  GtkWidget *export = quo_figure_button_new (self->document, quo_pane_diagram_view (self->pane));
-
-  gtk_label_set_ellipsize (GTK_LABEL (gtk_button_get_child (GTK_BUTTON (export))), PANGO_ELLIPSIZE_END);
-  quo_pane_add_tool (self->pane, export);
+  self->export_button = quo_figure_button_new (self->document, quo_pane_diagram_view (self->pane));
+  gtk_label_set_ellipsize (GTK_LABEL (gtk_button_get_child (GTK_BUTTON (self->export_button))),
+                           PANGO_ELLIPSIZE_END);
+  quo_pane_add_tool (self->pane, self->export_button);
   quo_pane_add_tool (self->pane, self->switchers[0]);
 }
 
@@ -499,7 +519,8 @@ add_last_tools (QuoAnswerCanvas *self)
 QuoAnswerCanvas *
 quo_answer_canvas_new (QuoDocument *document)
 {
-  QuoAnswerCanvas *self = g_object_new (QUO_TYPE_ANSWER_CANVAS, "orientation", GTK_ORIENTATION_VERTICAL, "visible", FALSE, NULL);
+  QuoAnswerCanvas *self = g_object_new (QUO_TYPE_ANSWER_CANVAS, "orientation",
+                                        GTK_ORIENTATION_VERTICAL, "visible", FALSE, NULL);
   GConnectFlags flags = G_CONNECT_SWAPPED | G_CONNECT_AFTER;
 
   self->document = g_object_ref (document);
@@ -507,7 +528,8 @@ quo_answer_canvas_new (QuoDocument *document)
   self->preview = quo_remedy_preview_of (document);
   add_last_tools (self);
   g_signal_connect_object (self->pane, "notify::view", G_CALLBACK (update), self, flags);
-  g_signal_connect_object (quo_pane_diagram_view (self->pane), "notify::folded", G_CALLBACK (update), self, flags);
+  g_signal_connect_object (quo_pane_diagram_view (self->pane), "notify::folded",
+                           G_CALLBACK (update), self, flags);
   g_signal_connect_object (document, "notify::model", G_CALLBACK (on_model), self, flags);
   g_signal_connect_object (document, "notify::selection", G_CALLBACK (on_selection), self, flags);
   g_signal_connect_object (document, "notify::run", G_CALLBACK (on_run), self, flags);

@@ -43,8 +43,10 @@ update (GtkWidget *widget)
 {
   QuoAnswerPanel *self = QUO_ANSWER_PANEL (widget);
   QuoScenario *scenario = quo_document_scenario (self->document);
-  const QuoExperimentDatabase *database = scenario != NULL ? quo_experiment_database_of (scenario) : NULL;
-  g_autofree char *label = database != NULL ? g_strdup_printf (_ ("Try on %s"), database->name) : NULL;
+  const QuoExperimentDatabase *database
+    = scenario != NULL ? quo_experiment_database_of (scenario) : NULL;
+  g_autofree char *label
+    = database != NULL ? g_strdup_printf (_ ("Try on %s"), database->name) : NULL;
 
   quo_answer_part_set_visible (self->tests, scenario != NULL);
   quo_answer_part_set_visible (self->earlier, scenario != NULL);
@@ -56,7 +58,8 @@ update (GtkWidget *widget)
 static GtkWidget *
 find_used_tool (QuoAnswerPanel *self)
 {
-  return quo_child_with_focus (self->earlier) != NULL ? self->earlier : quo_child_with_focus (self->tests);
+  return quo_child_with_focus (self->earlier) != NULL ? self->earlier
+                                                      : quo_child_with_focus (self->tests);
 }
 
 /* The tools are at the bottom, where their results or a longer answer would push them out of sight. */
@@ -64,7 +67,8 @@ static void
 keep_tool_in_sight (GtkWidget *widget)
 {
   QuoAnswerPanel *self = QUO_ANSWER_PANEL (widget);
-  GtkAdjustment *scroll = gtk_scrolled_window_get_vadjustment (GTK_SCROLLED_WINDOW (self->scroller));
+  GtkAdjustment *scroll
+    = gtk_scrolled_window_get_vadjustment (GTK_SCROLLED_WINDOW (self->scroller));
   graphene_rect_t box;
 
   if (gtk_widget_get_height (self->column) == self->height)
@@ -115,16 +119,17 @@ static void
 add_database (QuoAnswerPanel *self)
 {
   GtkWidget *row = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, SPACING);
-  GtkWidget *recorded = quo_answer_link_new (_ ("View Recorded Run"));
 
   self->database = quo_box_add (self->tests, gtk_box_new (GTK_ORIENTATION_VERTICAL, SPACING));
   self->try_button = quo_box_add (self->database, quo_answer_button_new (_ ("Try This")));
   gtk_actionable_set_action_name (GTK_ACTIONABLE (self->try_button), "win.try");
-  quo_box_add (quo_box_add (self->database, row), quo_paragraph_new (_ ("Number of runs on real servers"), "muted"));
+  quo_box_add (quo_box_add (self->database, row),
+               quo_paragraph_new (_ ("Number of runs on real servers"), "muted"));
   self->n_runs = quo_box_add (row, quo_experiment_runs_field_new ());
   gtk_widget_set_valign (self->n_runs, GTK_ALIGN_CENTER);
-  gtk_actionable_set_action_name (GTK_ACTIONABLE (quo_box_add (self->database, recorded)), "win.view-recorded");
-  g_object_bind_property (recorded, "sensitive", recorded, "visible", G_BINDING_SYNC_CREATE);
+  quo_box_add (self->database, quo_answer_action_link_new (_ ("Show Result"), "win.show-trial"));
+  quo_box_add (self->database,
+               quo_answer_action_link_new (_ ("View Recorded Run"), "win.view-recorded"));
   quo_name_controls (row);
 }
 
@@ -134,7 +139,8 @@ add_tests (QuoAnswerPanel *self)
   self->tests = quo_box_add (self->column, quo_sidebar_block_new ());
   gtk_widget_set_vexpand (self->tests, TRUE);
   quo_box_add (self->tests, quo_paragraph_new (_ ("Test further"), "strong"));
-  self->seeds = QUO_SEEDS_PANEL (quo_box_add (self->tests, g_object_new (QUO_TYPE_SEEDS_PANEL, NULL)));
+  self->seeds
+    = QUO_SEEDS_PANEL (quo_box_add (self->tests, g_object_new (QUO_TYPE_SEEDS_PANEL, NULL)));
   quo_seeds_panel_set_document (self->seeds, self->document);
   self->search = quo_box_add (self->tests, quo_search_panel_new (self->document));
   shorten_buttons (self->tests);
@@ -146,7 +152,8 @@ add_tests (QuoAnswerPanel *self)
 GtkWidget *
 quo_answer_panel_new (QuoDocument *document)
 {
-  QuoAnswerPanel *self = g_object_new (QUO_TYPE_ANSWER_PANEL, "orientation", GTK_ORIENTATION_VERTICAL, NULL);
+  QuoAnswerPanel *self
+    = g_object_new (QUO_TYPE_ANSWER_PANEL, "orientation", GTK_ORIENTATION_VERTICAL, NULL);
 
   self->document = g_object_ref (document);
   for (QuoAnswerAspect aspect = 0; aspect < QUO_N_ASPECTS; aspect++)
@@ -154,8 +161,10 @@ quo_answer_panel_new (QuoDocument *document)
   quo_cause_block_add (self->column, document);
   quo_remedy_block_add (self->column, document);
   add_tests (self);
-  self->earlier = quo_box_add (self->column, quo_sidebar_section_new (_ ("Compare with earlier runs"), FALSE));
-  quo_box_add (quo_sidebar_section_body (QUO_SIDEBAR_SECTION (self->earlier)), quo_earlier_runs_new (document));
+  self->earlier
+    = quo_box_add (self->column, quo_sidebar_section_new (_ ("Compare with earlier runs"), FALSE));
+  quo_box_add (quo_sidebar_section_body (QUO_SIDEBAR_SECTION (self->earlier)),
+               quo_earlier_runs_new (document));
   quo_follow_answer (GTK_WIDGET (self), GTK_WIDGET (self), document, update);
   return GTK_WIDGET (self);
 }

@@ -80,8 +80,8 @@ quo_answer_button_new (const char *text)
 {
   GtkWidget *button = gtk_button_new_with_label (text);
 
-  g_object_set (gtk_button_get_child (GTK_BUTTON (button)), "wrap", TRUE, "wrap-mode", PANGO_WRAP_WORD_CHAR,
-                "max-width-chars", 1, "hexpand", TRUE, NULL);
+  g_object_set (gtk_button_get_child (GTK_BUTTON (button)), "wrap", TRUE, "wrap-mode",
+                PANGO_WRAP_WORD_CHAR, "max-width-chars", 1, "hexpand", TRUE, NULL);
   quo_name_controls (button);
   return button;
 }
@@ -95,4 +95,15 @@ quo_answer_link_new (const char *text)
   gtk_widget_set_css_classes (button, (const char *[]){ "flat", "answer-link", NULL });
   gtk_widget_set_cursor_from_name (button, "pointer");
   return button;
+}
+
+/* Returns a link that is visible only while @action is enabled. */
+GtkWidget *
+quo_answer_action_link_new (const char *text, const char *action)
+{
+  GtkWidget *link = quo_answer_link_new (text);
+
+  gtk_actionable_set_action_name (GTK_ACTIONABLE (link), action);
+  g_object_bind_property (link, "sensitive", link, "visible", G_BINDING_SYNC_CREATE);
+  return link;
 }

@@ -13,9 +13,9 @@ struct _QuoCauseBlock
 {
   GtkBox parent_instance;
 
-  GtkWidget *link;      /* to the first fault, or to the deciding step */
-  GtkWidget *text;      /* the rest of what the reruns have found */
-  GtkWidget *blame;     /* what the trace adds to that */
+  GtkWidget *link;  /* to the first fault, or to the deciding step */
+  GtkWidget *text;  /* the rest of what the reruns have found */
+  GtkWidget *blame; /* what the trace adds to that */
   GtkWidget *blame_link;
   GtkWidget *request_button;
 
@@ -88,13 +88,19 @@ show_blame (QuoCauseBlock *self, const QuoAnswer *answer)
   guint32 event = QUO_NO_EVENT;
 
   if (answer != NULL && quo_finding_is_bad (answer->main))
-    event = answer->main->cause_event != QUO_NO_EVENT ? answer->main->cause_event : answer->main->event;
+    event
+      = answer->main->cause_event != QUO_NO_EVENT ? answer->main->cause_event : answer->main->event;
   if (cause != NULL && text != NULL && strstr (cause->text, text) != NULL)
     text = NULL;
   if (cause != NULL && find_event (cause) == event)
     event = QUO_NO_EVENT;
-  quo_answer_part_set_text (self->blame, text);
-  set_link (self->blame_link, _ ("Show Cause"), event);
+
+  gboolean is_unexplained = cause == NULL && text == NULL && event != QUO_NO_EVENT
+                            && !gtk_widget_get_visible (self->text);
+
+  quo_answer_part_set_text (self->blame,
+                            is_unexplained ? _ ("No fault or deciding step was identified") : text);
+  set_link (self->blame_link, is_unexplained ? _ ("Show Event") : _ ("Show Cause"), event);
 }
 
 static void
@@ -152,9 +158,11 @@ quo_cause_block_init (QuoCauseBlock *self)
 void
 quo_cause_block_add (GtkWidget *column, QuoDocument *document)
 {
-  QuoCauseBlock *self = g_object_new (QUO_TYPE_CAUSE_BLOCK, "orientation", GTK_ORIENTATION_VERTICAL, "spacing", 3, NULL);
+  QuoCauseBlock *self = g_object_new (QUO_TYPE_CAUSE_BLOCK, "orientation", GTK_ORIENTATION_VERTICAL,
+                                      "spacing", 3, NULL);
 
   self->document = g_object_ref (document);
-  g_signal_connect_swapped (self->request_button, "clicked", G_CALLBACK (quo_document_request_cause), document);
+  g_signal_connect_swapped (self->request_button, "clicked",
+                            G_CALLBACK (quo_document_request_cause), document);
   quo_follow_answer (quo_box_add (column, GTK_WIDGET (self)), column, document, update);
 }

@@ -43,7 +43,8 @@ static void
 show_text (QuoCaveatLabel *self)
 {
   gboolean has_answer = quo_document_answer (self->document) != NULL;
-  g_autofree char *doubts = quo_basis_describe_doubts (quo_document_explained_verdict (self->document));
+  g_autofree char *doubts
+    = quo_basis_describe_doubts (quo_document_explained_verdict (self->document));
   g_autofree char *text = g_strjoin ("\n", doubts, has_answer ? self->caveats : NULL, NULL);
 
   gtk_label_set_text (GTK_LABEL (self->label), g_strstrip (text));

@@ -160,7 +160,8 @@ list_items (QuoCheckList *self, const QuoAnswer *answer)
   QuoRun *run = quo_document_run (self->document);
   QuoVerdicts *verdicts = quo_document_verdicts (self->document);
   g_autoptr (GArray) models = quo_findings_new ();
-  gboolean has_models = self->aspect == QUO_ASPECT_CONSISTENCY && verdicts != NULL && quo_history_operations (quo_run_history (run))->n > 0
+  gboolean has_models = self->aspect == QUO_ASPECT_CONSISTENCY && verdicts != NULL
+                        && quo_history_operations (quo_run_history (run))->n > 0
                         && !quo_checker_replaces_models (quo_run_history (run));
   gboolean lists_all = has_models && has_reads (quo_run_history (run));
 
@@ -368,7 +369,8 @@ on_activated (QuoCheckList *self, GtkListBoxRow *row)
     }
 
   Item item = g_array_index (self->items, Item, index);
-  gboolean is_asked = item.kind == KIND_MODEL && item.model == quo_document_asked_model (self->document);
+  gboolean is_asked
+    = item.kind == KIND_MODEL && item.model == quo_document_asked_model (self->document);
 
   if (item.model >= 0 && !is_asked)
     {

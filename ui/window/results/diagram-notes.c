@@ -94,8 +94,8 @@ quo_diagram_notes (QuoDocument *document, gboolean is_cropped_history)
     return g_strdup (_ (quo_model_spec (verdict->model)->summary));
   /* The sidebar has only the cause of the main finding. */
   if (blame != NULL && verdict != quo_document_answer_verdict (document))
-    g_ptr_array_add (sentences,
-                     g_strdup_printf (_ ("%s: %s"), quo_model_noun (verdict->model), blame->sentence));
+    g_ptr_array_add (sentences, g_strdup_printf (_ ("%s: %s"), quo_model_noun (verdict->model),
+                                                 blame->sentence));
   else if (blame == NULL && explanation != NULL)
     add_notes (sentences, explanation, quo_run_history (quo_document_run (document)));
   if (is_cropped_history && explanation != NULL)

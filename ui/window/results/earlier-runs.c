@@ -39,8 +39,9 @@ add_row (QuoEarlierRuns *self, guint nth)
   GtkWidget *row = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 4);
   GtkWidget *compare = quo_box_add (row, quo_answer_link_new (""));
   g_autofree char *name = g_strdup_printf (_ ("Restore Run %d"), (int) nth + 1);
-  GtkWidget *restore = g_object_new (GTK_TYPE_BUTTON, "icon-name", "edit-undo-symbolic", "has-frame", FALSE,
-                                     "tooltip-text", name, "valign", GTK_ALIGN_CENTER, NULL);
+  GtkWidget *restore
+    = g_object_new (GTK_TYPE_BUTTON, "icon-name", "edit-undo-symbolic", "has-frame", FALSE,
+                    "tooltip-text", name, "valign", GTK_ALIGN_CENTER, NULL);
 
   quo_set_name (quo_box_add (row, restore), name);
   quo_set_index (row, nth);
@@ -102,7 +103,8 @@ quo_earlier_runs_init (QuoEarlierRuns *self)
 GtkWidget *
 quo_earlier_runs_new (QuoDocument *document)
 {
-  QuoEarlierRuns *self = g_object_new (QUO_TYPE_EARLIER_RUNS, "orientation", GTK_ORIENTATION_VERTICAL, "spacing", 4, NULL);
+  QuoEarlierRuns *self = g_object_new (QUO_TYPE_EARLIER_RUNS, "orientation",
+                                       GTK_ORIENTATION_VERTICAL, "spacing", 4, NULL);
 
   self->runs = quo_kept_runs_of (document);
   g_signal_connect_object (self->runs, "changed", G_CALLBACK (update), self, G_CONNECT_SWAPPED);

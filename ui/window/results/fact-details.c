@@ -36,13 +36,15 @@ describe_violation (QuoDocument *document, const QuoAnswer *answer)
   QuoScenario *scenario = quo_document_scenario (document);
   const QuoVerdict *verdict = quo_document_answer_verdict (document);
   const QuoFinding *first = answer->main;
-  gboolean is_in_bar = scenario == NULL || quo_scenario_has_programs (scenario) || first == answer->asked;
+  gboolean is_in_bar
+    = scenario == NULL || quo_scenario_has_programs (scenario) || first == answer->asked;
 
   if (is_in_bar || !quo_finding_is_check (first) || first->standing == QUO_STANDING_HOLDS)
     return NULL;
 
   const QuoExplanation *explanation
-    = verdict != NULL ? quo_verdicts_explanation (quo_document_verdicts (document), verdict->model) : NULL;
+    = verdict != NULL ? quo_verdicts_explanation (quo_document_verdicts (document), verdict->model)
+                      : NULL;
   const char *details = explanation != NULL ? explanation->summary : first->sentence;
 
   return strstr (answer->headline, details) == NULL ? g_strdup (details) : NULL;
@@ -52,14 +54,16 @@ static char *
 describe_service (const QuoServiceCount *service)
 {
   return g_strdup_printf (_ ("Served: %u\nNot served: %u\nStill pending: %u"), service->n_served,
-                          service->n_operations - service->n_served - service->n_pending, service->n_pending);
+                          service->n_operations - service->n_served - service->n_pending,
+                          service->n_pending);
 }
 
 static char *
 describe_recovery (const QuoRecovery *recovery)
 {
   if (recovery == NULL || recovery->state == QUO_RECOVERY_UNKNOWN)
-    return g_strdup (_ ("Recovery is tested by continuing a simulation without new load or faults."));
+    return g_strdup (
+      _ ("Recovery is tested by continuing a simulation without new load or faults."));
 
   GString *text = g_string_new (_ ("The run was continued without new load or faults."));
 
@@ -93,9 +97,12 @@ update (GtkWidget *widget)
   if (self->stepper == NULL)
     return;
 
-  guint n = quo_document_explained_verdict (self->document) != NULL ? quo_document_n_violations (self->document) : 0;
+  guint n = quo_document_explained_verdict (self->document) != NULL
+              ? quo_document_n_violations (self->document)
+              : 0;
   g_autofree char *position
-    = g_strdup_printf (_ ("Violation %d of %u"), quo_document_shown_violation (self->document) + 1, n);
+    = g_strdup_printf (_ ("Violation %d of %u"), quo_document_shown_violation (self->document) + 1,
+                       n);
 
   gtk_label_set_text (GTK_LABEL (self->position), position);
   quo_answer_part_set_visible (self->stepper, n > 1);
@@ -139,7 +146,8 @@ quo_fact_details_init (QuoFactDetails *self)
 static void
 add_step_button (QuoFactDetails *self, const char *icon, const char *name, const char *action)
 {
-  GtkWidget *button = g_object_new (GTK_TYPE_BUTTON, "icon-name", icon, "tooltip-text", name, "has-frame", FALSE, NULL);
+  GtkWidget *button = g_object_new (GTK_TYPE_BUTTON, "icon-name", icon, "tooltip-text", name,
+                                    "has-frame", FALSE, NULL);
 
   gtk_actionable_set_detailed_action_name (GTK_ACTIONABLE (button), action);
   quo_set_name (quo_box_add (self->stepper, button), name);
@@ -148,10 +156,12 @@ add_step_button (QuoFactDetails *self, const char *icon, const char *name, const
 static void
 add_checks (QuoFactDetails *self)
 {
-  GtkWidget *basis = quo_box_add (GTK_WIDGET (self), quo_sidebar_section_new (_ ("What Was Checked"), FALSE));
+  GtkWidget *basis
+    = quo_box_add (GTK_WIDGET (self), quo_sidebar_section_new (_ ("What Was Checked"), FALSE));
 
   gtk_widget_add_css_class (basis, "minor");
-  quo_box_add (quo_sidebar_section_body (QUO_SIDEBAR_SECTION (basis)), quo_basis_panel_new (self->document));
+  quo_box_add (quo_sidebar_section_body (QUO_SIDEBAR_SECTION (basis)),
+               quo_basis_panel_new (self->document));
   quo_box_add (GTK_WIDGET (self), quo_conventions_bar_new (self->document));
   self->stepper = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 0);
   self->position = quo_box_add (self->stepper, quo_paragraph_new ("", NULL));
@@ -163,7 +173,8 @@ add_checks (QuoFactDetails *self)
 GtkWidget *
 quo_fact_details_new (QuoDocument *document, QuoAnswerAspect aspect)
 {
-  QuoFactDetails *self = g_object_new (QUO_TYPE_FACT_DETAILS, "orientation", GTK_ORIENTATION_VERTICAL, "spacing", 6, NULL);
+  QuoFactDetails *self = g_object_new (QUO_TYPE_FACT_DETAILS, "orientation",
+                                       GTK_ORIENTATION_VERTICAL, "spacing", 6, NULL);
 
   self->document = g_object_ref (document);
   self->aspect = aspect;

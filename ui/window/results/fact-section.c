@@ -41,7 +41,8 @@ show_body (QuoFactSection *self)
     self->details = quo_box_add (self->body, quo_fact_details_new (self->document, self->aspect));
   gtk_widget_set_visible (self->body, is_unfolded);
   gtk_widget_set_visible (self->warning, has_caveats && !is_unfolded);
-  gtk_accessible_update_state (GTK_ACCESSIBLE (self->toggle), GTK_ACCESSIBLE_STATE_EXPANDED, is_unfolded, -1);
+  gtk_accessible_update_state (GTK_ACCESSIBLE (self->toggle), GTK_ACCESSIBLE_STATE_EXPANDED,
+                               is_unfolded, -1);
 }
 
 /* Consistency is always shown, because it lists the checks. */
@@ -113,8 +114,8 @@ quo_fact_section_init (QuoFactSection *self)
   self->title = quo_box_add (quo_box_add (row, texts), quo_paragraph_new ("", "strong"));
   self->text = quo_box_add (texts, quo_paragraph_new ("", NULL));
   self->warning = quo_box_add (texts, quo_paragraph_new (_ ("Caveats apply"), "tone-warn"));
-  quo_box_add (row, g_object_new (GTK_TYPE_IMAGE, "icon-name", "go-next-symbolic", "accessible-role",
-                                  GTK_ACCESSIBLE_ROLE_PRESENTATION, NULL));
+  quo_box_add (row, g_object_new (GTK_TYPE_IMAGE, "icon-name", "go-next-symbolic",
+                                  "accessible-role", GTK_ACCESSIBLE_ROLE_PRESENTATION, NULL));
   self->toggle = g_object_new (GTK_TYPE_TOGGLE_BUTTON, "child", row, "has-frame", FALSE, NULL);
   quo_box_add (GTK_WIDGET (self), GTK_WIDGET (self->toggle));
   self->body = quo_box_add (GTK_WIDGET (self), gtk_box_new (GTK_ORIENTATION_VERTICAL, 6));
@@ -126,8 +127,10 @@ quo_fact_section_init (QuoFactSection *self)
 void
 quo_fact_section_add (GtkWidget *column, QuoDocument *document, QuoAnswerAspect aspect)
 {
-  static const char *const titles[QUO_N_ASPECTS] = { N_ ("Consistency"), N_ ("Availability"), N_ ("Recovery") };
-  QuoFactSection *self = g_object_new (QUO_TYPE_FACT_SECTION, "orientation", GTK_ORIENTATION_VERTICAL, NULL);
+  static const char *const titles[QUO_N_ASPECTS]
+    = { N_ ("Consistency"), N_ ("Availability"), N_ ("Recovery") };
+  QuoFactSection *self
+    = g_object_new (QUO_TYPE_FACT_SECTION, "orientation", GTK_ORIENTATION_VERTICAL, NULL);
 
   self->document = g_object_ref (document);
   self->aspect = aspect;

@@ -61,9 +61,10 @@ quo_preview_pane_class_init (QuoPreviewPaneClass *klass)
 static void
 add_head (QuoPreviewPane *self)
 {
-  GtkWidget *close = g_object_new (GTK_TYPE_BUTTON, "icon-name", "window-close-symbolic", "has-frame", FALSE,
-                                   "tooltip-text", _ ("Close Preview"), "valign", GTK_ALIGN_CENTER,
-                                   "action-name", "answer.close-preview", NULL);
+  GtkWidget *close
+    = g_object_new (GTK_TYPE_BUTTON, "icon-name", "window-close-symbolic", "has-frame", FALSE,
+                    "tooltip-text", _ ("Close Preview"), "valign", GTK_ALIGN_CENTER, "action-name",
+                    "answer.close-preview", NULL);
 
   self->head = quo_box_add (GTK_WIDGET (self), gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 2));
   gtk_widget_add_css_class (self->head, "pane-head");
@@ -80,7 +81,9 @@ quo_preview_pane_init (QuoPreviewPane *self)
 
   add_head (self);
   self->view = QUO_DIAGRAM_VIEW (quo_diagram_view_new ());
-  self->scroller = quo_box_add (GTK_WIDGET (self), g_object_new (GTK_TYPE_SCROLLED_WINDOW, "child", self->view, "vexpand", TRUE, NULL));
+  self->scroller
+    = quo_box_add (GTK_WIDGET (self), g_object_new (GTK_TYPE_SCROLLED_WINDOW, "child", self->view,
+                                                    "vexpand", TRUE, NULL));
   quo_set_name (self->scroller, _ ("Preview"));
   quo_diagram_view_set_diagram (self->view, "figure");
   quo_diagram_view_compare (self->view, NULL, QUO_TIME_NEVER, TRUE);
@@ -95,7 +98,8 @@ quo_preview_pane_init (QuoPreviewPane *self)
 GtkWidget *
 quo_preview_pane_new (QuoDiagramView *guide, GtkWidget *tool)
 {
-  QuoPreviewPane *self = g_object_new (QUO_TYPE_PREVIEW_PANE, "orientation", GTK_ORIENTATION_VERTICAL, NULL);
+  QuoPreviewPane *self
+    = g_object_new (QUO_TYPE_PREVIEW_PANE, "orientation", GTK_ORIENTATION_VERTICAL, NULL);
 
   g_set_weak_pointer (&self->guide, guide);
   gtk_box_insert_child_after (GTK_BOX (self->head), tool, self->name);

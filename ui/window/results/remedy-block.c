@@ -41,7 +41,8 @@ measure_consistency (const QuoAnswer *answer)
     return (RemedyCell){ NULL, NAN };
   if (fact->grade == QUO_GRADE_UNKNOWN)
     return (RemedyCell){ g_strdup (_ ("undecided")), NAN };
-  return (RemedyCell){ g_strdup (fact->grade == QUO_GRADE_GOOD ? _ ("holds") : _ ("violated")), fact->grade };
+  return (RemedyCell){ g_strdup (fact->grade == QUO_GRADE_GOOD ? _ ("holds") : _ ("violated")),
+                       fact->grade };
 }
 
 static RemedyCell
@@ -84,7 +85,8 @@ add_cell (QuoRemedyBlock *self, int column, int row, const char *text, const cha
 {
   GtkWidget *label = quo_label_new (text != NULL ? text : "–", css_class);
 
-  g_object_set (label, "ellipsize", PANGO_ELLIPSIZE_END, "hexpand", column == 0, "tooltip-text", text, NULL);
+  g_object_set (label, "ellipsize", PANGO_ELLIPSIZE_END, "hexpand", column == 0, "tooltip-text",
+                text, NULL);
   quo_set_css_class (label, "striped", row % 2 == 1);
   gtk_grid_attach (GTK_GRID (self->table), label, column, row, 1, 1);
 }
@@ -146,8 +148,8 @@ on_chosen (QuoRemedyBlock *self, GtkCheckButton *button)
 static GtkWidget *
 add_choice (QuoRemedyBlock *self, guint nth)
 {
-  GtkWidget *button = g_object_new (GTK_TYPE_CHECK_BUTTON, "child", quo_paragraph_new ("", NULL), "group",
-                                    gtk_widget_get_first_child (self->choices), NULL);
+  GtkWidget *button = g_object_new (GTK_TYPE_CHECK_BUTTON, "child", quo_paragraph_new ("", NULL),
+                                    "group", gtk_widget_get_first_child (self->choices), NULL);
 
   quo_set_index (button, nth);
   g_signal_connect_swapped (button, "toggled", G_CALLBACK (on_chosen), self);
@@ -166,9 +168,12 @@ fill_choices (QuoRemedyBlock *self)
     {
       if (button == NULL)
         button = add_choice (self, n);
-      gtk_label_set_text (GTK_LABEL (gtk_check_button_get_child (GTK_CHECK_BUTTON (button))), remedy->label);
-      gtk_accessible_update_property (GTK_ACCESSIBLE (button), GTK_ACCESSIBLE_PROPERTY_LABEL, remedy->label, -1);
-      g_object_set (button, "visible", TRUE, "active", n == quo_remedy_preview_choice (self->preview), NULL);
+      gtk_label_set_text (GTK_LABEL (gtk_check_button_get_child (GTK_CHECK_BUTTON (button))),
+                          remedy->label);
+      gtk_accessible_update_property (GTK_ACCESSIBLE (button), GTK_ACCESSIBLE_PROPERTY_LABEL,
+                                      remedy->label, -1);
+      g_object_set (button, "visible", TRUE, "active",
+                    n == quo_remedy_preview_choice (self->preview), NULL);
       button = gtk_widget_get_next_sibling (button);
     }
   for (; button != NULL; button = gtk_widget_get_next_sibling (button))
@@ -189,8 +194,8 @@ update (QuoRemedyBlock *self)
     return;
 
   /* TRANSLATORS: the effect and the price of a remedy, then two numbers that are at least 6 */
-  g_autofree char *price = g_strdup_printf (_ ("%s. The finding was absent with %u of %u seeds."), remedy->text,
-                                            QUO_REMEDY_N_SEEDS, QUO_REMEDY_N_SEEDS);
+  g_autofree char *price = g_strdup_printf (_ ("%s. The finding was absent with %u of %u seeds."),
+                                            remedy->text, QUO_REMEDY_N_SEEDS, QUO_REMEDY_N_SEEDS);
 
   quo_answer_part_set_text (self->price, price);
   gtk_widget_set_tooltip_text (self->price, remedy->arguments);
@@ -217,26 +222,27 @@ quo_remedy_block_class_init (QuoRemedyBlockClass *klass)
 static void
 quo_remedy_block_init (QuoRemedyBlock *self)
 {
-  GtkWidget *box = GTK_WIDGET (self), *link = quo_answer_link_new (_ ("Show Preview"));
+  GtkWidget *box = GTK_WIDGET (self);
 
   gtk_widget_add_css_class (box, "sidebar-block");
   self->table = quo_box_add (box, gtk_grid_new ());
   gtk_widget_add_css_class (self->table, "remedy-table");
   self->choices = quo_box_add (box, gtk_box_new (GTK_ORIENTATION_VERTICAL, 0));
   self->price = quo_box_add (box, quo_paragraph_new ("", "muted"));
-  gtk_actionable_set_action_name (GTK_ACTIONABLE (quo_box_add (box, link)), "answer.show-preview");
-  g_object_bind_property (link, "sensitive", link, "visible", G_BINDING_SYNC_CREATE);
+  quo_box_add (box, quo_answer_action_link_new (_ ("Show Preview"), "answer.show-preview"));
 }
 
 /* Appends the block to @column. */
 void
 quo_remedy_block_add (GtkWidget *column, QuoDocument *document)
 {
-  QuoRemedyBlock *self = g_object_new (QUO_TYPE_REMEDY_BLOCK, "orientation", GTK_ORIENTATION_VERTICAL, "spacing", 6, NULL);
+  QuoRemedyBlock *self = g_object_new (QUO_TYPE_REMEDY_BLOCK, "orientation",
+                                       GTK_ORIENTATION_VERTICAL, "spacing", 6, NULL);
 
   self->document = g_object_ref (document);
   self->preview = quo_remedy_preview_of (document);
   quo_box_add (column, GTK_WIDGET (self));
   g_signal_connect_object (self->preview, "changed", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
-  g_signal_connect_object (column, "map", G_CALLBACK (update), self, G_CONNECT_SWAPPED | G_CONNECT_AFTER);
+  g_signal_connect_object (column, "map", G_CALLBACK (update), self,
+                           G_CONNECT_SWAPPED | G_CONNECT_AFTER);
 }

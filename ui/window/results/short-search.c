@@ -21,7 +21,7 @@ struct _QuoShortSearch
   GtkWidget *button;
 
   QuoDocument *document;
-  QuoJob *job; /* has searched the present scenario, or is searching it; or NULL */
+  QuoJob *job;             /* has searched the present scenario, or is searching it; or NULL */
   QuoContradiction *found; /* or NULL */
 };
 
@@ -45,7 +45,8 @@ on_clicked (QuoShortSearch *self)
 {
   g_autofree char *path = g_strconcat ("/options/", self->found->option, NULL);
   g_autofree char *name = name_change (self->found);
-  g_autoptr (QuoScenario) next = quo_scenario_with_value (quo_document_scenario (self->document), path, self->found->value, NULL);
+  g_autoptr (QuoScenario) next = quo_scenario_with_value (quo_document_scenario (self->document),
+                                                          path, self->found->value, NULL);
 
   if (next != NULL)
     quo_document_edit (self->document, next, name, TRUE);
@@ -67,8 +68,9 @@ on_done (gpointer result, const GError *error, gpointer user_data)
     return;
 
   g_autofree char *change = self->found->option != NULL ? name_change (self->found) : NULL;
-  g_autofree char *text = g_strdup_printf (_ ("⚠ A short search found a run that violates the expectation “%s”."),
-    quo_model_noun ((QuoModel) quo_model_find (self->found->model)));
+  g_autofree char *text
+    = g_strdup_printf (_ ("⚠ A short search found a run that violates the expectation “%s”."),
+                       quo_model_noun ((QuoModel) quo_model_find (self->found->model)));
 
   quo_answer_part_set_text (self->warning, text);
   quo_answer_part_set_text (self->button, change);
@@ -93,8 +95,10 @@ update (GtkWidget *widget)
   gboolean is_simulated = scenario != NULL && !quo_scenario_has_programs (scenario);
   gboolean is_complete = answer != NULL && !quo_document_is_investigating (self->document);
 
-  if (self->job == NULL && is_simulated && is_complete && quo_document_remedy (self->document, 0) == NULL)
-    self->job = quo_job_start (find_contradiction, quo_scenario_ref (scenario), (GDestroyNotify) quo_scenario_unref,
+  if (self->job == NULL && is_simulated && is_complete
+      && quo_document_remedy (self->document, 0) == NULL)
+    self->job = quo_job_start (find_contradiction, quo_scenario_ref (scenario),
+                               (GDestroyNotify) quo_scenario_unref,
                                (GDestroyNotify) quo_contradiction_free, on_done, self);
 }
 
@@ -127,7 +131,9 @@ quo_short_search_init (QuoShortSearch *self)
 void
 quo_short_search_add (GtkWidget *block, QuoDocument *document)
 {
-  QuoShortSearch *self = g_object_new (QUO_TYPE_SHORT_SEARCH, "orientation", GTK_ORIENTATION_VERTICAL, "spacing", 6, "visible", FALSE, NULL);
+  QuoShortSearch *self
+    = g_object_new (QUO_TYPE_SHORT_SEARCH, "orientation", GTK_ORIENTATION_VERTICAL, "spacing", 6,
+                    "visible", FALSE, NULL);
 
   self->document = g_object_ref (document);
   g_signal_connect_object (document, "notify::run", G_CALLBACK (forget), self, G_CONNECT_SWAPPED);

@@ -103,8 +103,7 @@ describe_check (QuoVerdictBar *self, const QuoAnswer *answer)
   const char *details
     = explanation != NULL && quo_finding_is_bad (first) ? explanation->summary : first->sentence;
 
-  if (!quo_finding_is_check (first)
-      || (is_simulated && first != answer->asked))
+  if (!quo_finding_is_check (first) || (is_simulated && first != answer->asked))
     return g_strdup ("");
   if (is_whole && first->standing == QUO_STANDING_HOLDS)
     {

@@ -18,7 +18,8 @@ on_activated (QuoRunPage *self, guint64 thing)
 static void
 follow_sidebar (QuoRunPage *self)
 {
-  quo_answer_canvas_set_following (self->answer, quo_sidebar_shown (self->sidebar) == QUO_SIDEBAR_ANSWER);
+  quo_answer_canvas_set_following (self->answer,
+                                   quo_sidebar_shown (self->sidebar) == QUO_SIDEBAR_ANSWER);
 }
 
 static void
@@ -26,10 +27,11 @@ make_answer (QuoRunPage *self)
 {
   self->answer = quo_answer_canvas_new (self->document);
   quo_answer_canvas_set_theme (self->answer, self->theme);
-  gtk_widget_insert_action_group (GTK_WIDGET (self->sides), "answer", quo_answer_canvas_actions (self->answer));
+  gtk_widget_insert_action_group (GTK_WIDGET (self->sides), "answer",
+                                  quo_answer_canvas_actions (self->answer));
   gtk_box_prepend (GTK_BOX (self->canvas), GTK_WIDGET (self->answer));
-  g_signal_connect_swapped (quo_pane_diagram_view (quo_answer_canvas_pane (self->answer)), "activated",
-                            G_CALLBACK (on_activated), self);
+  g_signal_connect_swapped (quo_pane_diagram_view (quo_answer_canvas_pane (self->answer)),
+                            "activated", G_CALLBACK (on_activated), self);
   g_signal_connect (self, "sidebar-changed", G_CALLBACK (follow_sidebar), NULL);
 }
 
@@ -39,7 +41,9 @@ quo_run_page_answer_pane (QuoRunPage *self)
 {
   gboolean is_comparing = gtk_widget_get_visible (GTK_WIDGET (self->runs));
 
-  return self->is_explaining && self->answer != NULL && !is_comparing ? quo_answer_canvas_pane (self->answer) : NULL;
+  return self->is_explaining && self->answer != NULL && !is_comparing
+           ? quo_answer_canvas_pane (self->answer)
+           : NULL;
 }
 
 /* Shows the answer's panes or the user's, unless the text covers the canvas. */
@@ -63,7 +67,8 @@ void
 quo_run_page_init_answer (QuoRunPage *self)
 {
   self->verdict = quo_box_add (self->verdict_box, quo_verdict_bar_new (self->document));
-  g_signal_connect_object (self->runs, "notify::visible", G_CALLBACK (swap_panes), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (self->runs, "notify::visible", G_CALLBACK (swap_panes), self,
+                           G_CONNECT_SWAPPED);
 }
 
 /* Follows a change of @is_explaining. A sidebar that has opened only for the answer closes with it. */
