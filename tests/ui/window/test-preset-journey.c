@@ -2,8 +2,9 @@
 
 /* From the start page to PostgreSQL without stale reads, with the pointer alone. */
 
-#include "journey.h"
+#include "form.h"
 #include "new.h"
+#include "sidebar.h"
 
 static void
 click_in (GtkWidget *root, const char *text)
@@ -41,11 +42,13 @@ stale_reads_go_in_twelve_clicks (Fixture *fixture, gconstpointer data)
   g_assert_cmpint (own_writes (fixture), ==, QUO_VERDICT_VIOLATED);
   click_label (fixture, "Investigate");
   g_assert_nonnull (hands_find (fixture->window, "synchronous_standby_names"));
-  click_label (fixture, "empty");
-  click_label (fixture, "FIRST 2");
+  sidebar_choose (fixture, find_form_field (fixture->window, "synchronous_standby_names"),
+                  "FIRST 2");
+  assert_value (fixture, "/options/replication", "synchronous");
   /* The standbys have the write on disk, but may not have replayed it. */
   g_assert_cmpint (own_writes (fixture), ==, QUO_VERDICT_VIOLATED);
   click_label (fixture, "remote_apply");
+  assert_value (fixture, "/options/backup-ack", "apply");
   g_assert_cmpint (own_writes (fixture), ==, QUO_VERDICT_HOLDS);
   click_label (fixture, "Show Why");
   click_label (fixture, "Compare with earlier runs");

@@ -91,6 +91,7 @@ inspector_shows_the_body_as_a_tree (Fixture       *fixture,
     event++;
   dock_details (fixture);
   quo_document_select (fixture->document, quo_thing_id (QUO_THING_EVENT, event));
+  wait_until (unfold_heading (fixture->window, "Messages and causes"));
   wait_until (shows (fixture->window, "Why?"));
   g_assert_true (shows (fixture->window, "type: \"gossip\""));
   g_assert_true (shows (fixture->window, "[0]: 2"));

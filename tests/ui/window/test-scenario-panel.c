@@ -110,6 +110,18 @@ an_invalid_value_changes_nothing (Fixture *fixture, gconstpointer data)
 }
 
 static void
+another_protocol_lists_what_it_removed (Fixture *fixture, gconstpointer data)
+{
+  open_quorums (fixture);
+  sidebar_choose (fixture, find_form_field (fixture->window, "/protocol"), "Raft");
+  assert_value (fixture, "/protocol", "raft");
+  assert_value (fixture, "/script/1/client", "bob");
+  g_assert_true (shows (sidebar_of (fixture), "Removed with the change to Raft"));
+  starter_check_edits (fixture, 1);
+  g_assert_false (shows (sidebar_of (fixture), "Removed with"));
+}
+
+static void
 a_node_is_changed (Fixture *fixture, gconstpointer data)
 {
   open_quorums (fixture);
@@ -256,6 +268,7 @@ main (int argc, char **argv)
   static const Claim claims[] = {
     { "an-option-is-stepped-and-typed", an_option_is_stepped_and_typed },
     { "an-invalid-value-changes-nothing", an_invalid_value_changes_nothing },
+    { "another-protocol-lists-what-it-removed", another_protocol_lists_what_it_removed },
     { "a-node-is-changed", a_node_is_changed },
     { "a-client-is-changed", a_client_is_changed },
     { "unlisted-participants-are-changed", unlisted_participants_are_changed },

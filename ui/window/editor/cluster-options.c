@@ -198,12 +198,6 @@ add_protocol (QuoFormSection *self)
       g_ptr_array_add (ids, (gpointer) quo_protocols ()[i]->declaration.id);
       g_ptr_array_add (titles, (gpointer) _ (quo_protocols ()[i]->declaration.title));
     }
-  /* A scenario may have a protocol that cannot be chosen, such as a program. */
-  if (!g_ptr_array_find_with_equal_func (ids, declaration->id, g_str_equal, NULL))
-    {
-      g_ptr_array_add (ids, (gpointer) declaration->id);
-      g_ptr_array_add (titles, (gpointer) _ (declaration->title));
-    }
   g_ptr_array_add (ids, NULL);
 
   const QuoForm form = { .kind = QUO_FORM_ENUM,

@@ -95,12 +95,14 @@ may_fail_text (const QuoMeaning *tried, guint n_nodes)
   guint n = tried->n_may_fail;
 
   if (tried->indispensable->len == n_nodes)
-    return g_strdup (_ ("no node"));
+    return g_strdup (_ ("Tolerates no node failure."));
   if (n == 0)
-    return g_strdup_printf (_ ("any one node except %s"), names);
+    return g_strdup_printf (_ ("Tolerates the failure of any one node except %s."), names);
   if (tried->is_sampled)
-    return g_strdup_printf (ngettext ("%u node (sampled)", "%u nodes (sampled)", n), n);
-  return g_strdup_printf (ngettext ("any %u node", "any %u nodes", n), n);
+    return g_strdup_printf (ngettext ("Tolerates the failure of %u node (sampled).",
+                                      "Tolerates the failure of %u nodes (sampled).", n), n);
+  return g_strdup_printf (ngettext ("Tolerates the failure of any %u node.",
+                                    "Tolerates the failure of any %u nodes.", n), n);
 }
 
 static void
@@ -141,10 +143,8 @@ add_tried (Meaning *self, const QuoMeaning *tried, guint n_nodes)
                               ? g_strdup_printf (_ ("%u of %u"), n, n_nodes)
                               : g_strdup_printf (ngettext ("%u node", "%u nodes", n), n);
   g_autofree char *may_fail = may_fail_text (tried, n_nodes);
-  /* Translators: the placeholder is "any 2 nodes", "no node" or the like. */
-  g_autofree char *sentence = g_strdup_printf (_ ("Tolerates the failure of %s."), may_fail);
 
-  show (self, sentence);
+  show (self, may_fail);
   add (self->rows, _ ("Write quorum"), needed);
   if (tried->regions->len > 1)
     add_regions (self->rows, tried->regions);

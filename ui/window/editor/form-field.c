@@ -689,8 +689,10 @@ add_help (QuoFormField *self, const QuoEntrySpec *spec)
   g_autofree char *range = quo_option_range_text (spec->option);
   g_autofree char *help
     = range != NULL ? g_strdup_printf ("%s (%s)", words, range) : g_strdup (words);
+  /* A default of 0 stands for something else, such as a majority, which only the help says. */
+  const char *brief = g_strcmp0 (self->initial, "0") == 0 ? words : "";
 
-  self->summary = g_strdup (spec->is_brief ? "" : help);
+  self->summary = g_strdup (spec->is_brief ? brief : help);
   if (spec->is_brief && *help != '\0')
     gtk_widget_set_tooltip_text (self->label, help);
   if (*self->summary == '\0' && self->explain == NULL)
