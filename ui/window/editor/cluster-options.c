@@ -165,6 +165,7 @@ add_setting (QuoFormSection *self, const char *setting)
                                          &(QuoEntrySpec){
                                            .path = setting,
                                            .title = setting,
+                                           .tooltip = equivalents,
                                            .form = values[0] != NULL ? &form : NULL,
                                            .titles = form.values,
                                            .edit = quo_preset_set,
@@ -173,7 +174,6 @@ add_setting (QuoFormSection *self, const char *setting)
                                            .is_wide = TRUE,
                                          });
 
-  gtk_widget_set_tooltip_text (field, equivalents);
   quo_form_section_add (self, field);
 }
 

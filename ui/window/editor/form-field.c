@@ -667,6 +667,7 @@ add_line (QuoFormField *self, const QuoEntrySpec *spec)
 
   self->label
     = quo_box_add (line, quo_paragraph_new (spec->label != NULL ? spec->label : self->title, NULL));
+  gtk_widget_set_tooltip_text (self->label, spec->tooltip);
   /* An option declares its symbol at the start of its summary: "R: the number of …". */
   if (option != NULL && g_ascii_isupper (option->summary[0]) && option->summary[1] == ':')
     quo_box_add (line, quo_label_new ((char[]){ option->summary[0], '\0' }, "field-symbol"));

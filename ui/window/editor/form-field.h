@@ -43,6 +43,7 @@ typedef struct
   QuoFieldExplain      explain; /* replaces the help; or NULL */
   const char          *hint;    /* in the place of a missing value, or NULL */
   const char          *label;   /* shown in the place of a long title, or NULL */
+  const char          *tooltip; /* of the title, or NULL */
   gboolean             is_brief; /* has its help only as a tooltip, and no reset button */
   gboolean             is_wide; /* stands below its title, and shows few values side by side */
   int                  width;   /* of the editor, px; 0: as usual */
