@@ -7,6 +7,7 @@
 
 #include "base/each.h"
 #include "document/addition.h"
+#include "document/selected-action.h"
 #include "widget/clock-text.h"
 #include "widget/diagram-view-private.h"
 #include "widget/names.h"
@@ -216,6 +217,8 @@ end (QuoGesture *self)
 {
   if (self->edited != NULL)
     quo_document_reveal (self->view->document, self->target_time);
+  if (self->edited != NULL && is_client (self))
+    quo_document_select_added (self->view->document, self->scenario);
 }
 
 static gboolean

@@ -318,9 +318,9 @@ add_node (GMenu *menu, QuoRun *run, QuoReplay *replay, const Subject *subject)
   GMenu *usual = g_menu_new (), *rare = g_menu_new (), *last = g_menu_new ();
   g_autoptr (GMenu) more = g_menu_new ();
 
+  add_operations (is_up && serves_clients ? usual : rare, rare, declaration, subject);
   if (command != NULL)
     add_question (usual, declaration, command, subject);
-  add_operations (is_up && serves_clients ? usual : rare, rare, declaration, subject);
   add_commands (rare, declaration, subject, command);
   add (more, _ ("Partitio_n…"), "win.ask", suggest ("partition", subject));
   add (more, _ ("_Skew Clock…"), "win.ask", suggest ("skew", subject));

@@ -142,14 +142,19 @@ a_partitioned_leader_serves_a_stale_read (Fixture *fixture, gconstpointer data)
   stroke_at (fixture, 2 * QUO_SECOND);
   g_assert_true (has_stale_read (fixture));
   g_assert_cmpuint (quo_document_n_violations (fixture->document), >, 1);
-  g_assert_cmpint (quo_document_shown_violation (fixture->document), ==, 0);
+
+  /* The violation that the checker has reported stays, wherever it is in the list. */
+  int reported = quo_document_shown_violation (fixture->document);
+
+  g_assert_cmpint (reported, >=, 0);
+  g_assert_false (quo_document_has_chosen_violation (fixture->document));
   click_label (fixture, "Show Why");
 
   guint64 read = 0;
 
   g_assert_true (quo_document_violation (fixture->document, NULL, &read));
   g_assert_cmpuint (quo_document_selection (fixture->document), ==, read);
-  g_assert_cmpint (quo_document_shown_violation (fixture->document), ==, 0);
+  g_assert_cmpint (quo_document_shown_violation (fixture->document), ==, reported);
   g_assert_true (shows (fixture->window, "stale read"));
   g_assert_true (shows (fixture->window, "alice read"));
   quo_pane_set_view (quo_run_page_active_pane (fixture->window->page), "history");

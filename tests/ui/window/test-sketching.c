@@ -151,6 +151,7 @@ assert_request (Fixture *fixture, QuoTime time, QuoOpKind kind)
 
   g_assert_cmpint (request.time, ==, time);
   g_assert_cmpint (request.values[0], ==, kind);
+  g_assert_cmpuint (quo_document_selected_event (fixture->document), ==, request.cause);
   g_assert_cmpuint (quo_scenario_n_actions (scenario_of (fixture)), ==, 4);
   starter_check_edits (fixture, 1);
 }
@@ -368,7 +369,7 @@ a_change_of_protocol_lists_what_it_removed (Fixture *fixture, gconstpointer data
   assert_value (fixture, "title", "Raft");
   g_assert_true (enter (fixture, "/protocol", "quorum-store"));
   assert_value (fixture, "title", NULL);
-  wait_until (shows (fixture->window, "options.heartbeat-interval; the action “"));
+  wait_until (shows (fixture->window, "options.heartbeat-interval\n• the action “"));
   assert_value (fixture, "script.0.do", "write");
   assert_value (fixture, "script.1.do", "read");
   starter_check_edits (fixture, 1);

@@ -116,8 +116,8 @@ fill (QuoMessageForm *self)
   show_time (self, self->arrival, 0);
   /* At another time, a message may miss the crash or the partition that has lost it. */
   quo_sidebar_set_part_visible (self->times, flight->fate != QUO_FLIGHT_LOST
-                                         || flight->loss == QUO_LOSS_DOWN
-                                         || flight->loss == QUO_LOSS_CUT);
+                                               || flight->loss == QUO_LOSS_DOWN
+                                               || flight->loss == QUO_LOSS_CUT);
 }
 
 static gboolean

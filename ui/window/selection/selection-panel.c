@@ -188,7 +188,7 @@ fill_buttons (QuoSelectionPanel *self)
   quo_menu_buttons_fill (self->buttons, actions, G_MAXUINT);
   fill_appearance (self);
   quo_sidebar_set_part_visible (self->foot,
-                          gtk_widget_get_visible (self->enabling) || can_delete_thing (self));
+                                gtk_widget_get_visible (self->enabling) || can_delete_thing (self));
 }
 
 static void
@@ -276,7 +276,8 @@ refresh (QuoSelectionPanel *self)
   fill_action (self, nth);
   fill_thing_form (self);
   quo_message_form_show (self->message_form, send);
-  quo_sidebar_set_part_visible (self->fields, nth >= 0 || send != QUO_NO_EVENT || self->formed != 0);
+  quo_sidebar_set_part_visible (self->fields,
+                                nth >= 0 || send != QUO_NO_EVENT || self->formed != 0);
   quo_sidebar_set_part_visible (self->moment, self->formed != 0);
   if (nth >= 0)
     quo_menu_buttons_fill (self->buttons, NULL, 0);
