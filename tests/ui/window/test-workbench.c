@@ -174,9 +174,11 @@ an_edited_preset_shows_its_clients_and_no_narration_warning (Fixture *fixture, g
   QuoDiagramView *view = quo_pane_diagram_view (quo_run_page_pane (page, 0));
 
   quo_pane_set_view (quo_run_page_pane (page, 0), "network");
-  quo_pane_set_view (quo_run_page_pane (page, 1), "figure");
+  quo_document_set_time (fixture->document, 0);
   go_to_page (fixture, "cluster");
-  wait_until (gtk_widget_get_height (GTK_WIDGET (view)) < 200);
+  wait_for_frames (fixture, 3);
+  gtk_widget_set_margin_end (GTK_WIDGET (view), gtk_widget_get_width (GTK_WIDGET (view)) - 330);
+  wait_until (gtk_widget_get_width (GTK_WIDGET (view)) < 350);
   g_assert_false (shows (form, "matches nothing"));
   g_assert_cmpfloat (find_text (view, "alice"), >=, 0);
   g_assert_cmpfloat (find_text (view, "bob"), >=, 0);

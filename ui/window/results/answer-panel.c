@@ -2,6 +2,7 @@
 
 #include "window/results/answer-panel.h"
 
+#include "document/preview.h"
 #include "experiment/session.h"
 #include "widget/names.h"
 #include "window/common/sidebar-parts.h"
@@ -16,7 +17,8 @@
 
 #include <glib/gi18n-lib.h>
 
-#define SPACING 6
+#define SPACING     6
+#define DIM_OPACITY 0.3
 
 struct _QuoAnswerPanel
 {
@@ -52,6 +54,15 @@ update (GtkWidget *widget)
   quo_answer_part_set_visible (self->earlier, scenario != NULL);
   quo_answer_part_set_visible (self->database, database != NULL);
   quo_answer_part_set_text (self->try_button, label);
+}
+
+/* During a drag only the verdict bar follows the edit, so the panel is outdated. */
+static void
+on_preview (QuoAnswerPanel *self)
+{
+  gboolean is_outdated = quo_document_is_previewing (self->document);
+
+  gtk_widget_set_opacity (GTK_WIDGET (self), is_outdated ? DIM_OPACITY : 1);
 }
 
 /* Returns the tool that has the focus, or NULL. */
@@ -165,6 +176,7 @@ quo_answer_panel_new (QuoDocument *document)
     = quo_box_add (self->column, quo_sidebar_section_new (_ ("Compare with earlier runs"), FALSE));
   quo_box_add (quo_sidebar_section_body (QUO_SIDEBAR_SECTION (self->earlier)),
                quo_earlier_runs_new (document));
+  g_signal_connect_object (document, "preview", G_CALLBACK (on_preview), self, G_CONNECT_SWAPPED);
   quo_follow_answer (GTK_WIDGET (self), GTK_WIDGET (self), document, update);
   return GTK_WIDGET (self);
 }
