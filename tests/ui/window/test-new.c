@@ -152,7 +152,7 @@ a_setting_names_the_lost_guarantee (Fixture *fixture, gconstpointer data)
     { "presets/etcd", "--consistency", "s", "Lost with this change: Linearizability" },
     { "presets/kafka", "acks", "1", "unclean.leader.election.enable is now “true”" },
     { "presets/mongodb", "w", "1", "a new primary has every acknowledged write" },
-    { "presets/cassandra", "CONSISTENCY", "ONE", "No longer guaranteed: “With strict quorums" },
+    { "presets/cassandra", "CONSISTENCY", "ONE", "R + W ≤ N (1 + 1 ≤ 3), so" },
   };
 
   for (guint i = 0; i < sample_size (2, G_N_ELEMENTS (cases)); i++)

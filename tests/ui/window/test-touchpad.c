@@ -201,14 +201,18 @@ the_time_under_the_pointer_stays (Fixture *fixture, gconstpointer data)
 
   QuoDiagramView *widget = show_view (fixture, "sequence");
   const QuoView *view = quo_diagram_view_view (widget);
-  QuoPoint pointer = { (float) view->width / 2, (float) view->height / 2 }, after;
+  QuoPoint pointer = { (float) view->width / 2, (float) view->height / 2 }, before, after;
+  double zoom = view->zoom;
   QuoLaneSpot spot;
 
   g_assert_true (quo_gesture_lane_at (widget, pointer, &spot));
+  /* The time is rounded, and zooming magnifies its distance from the pointer. */
+  g_assert_true (quo_gesture_lane_point (widget, spot.participant, spot.time, &before));
   send_input (fixture, "pinch 6");
   g_assert_cmpfloat (view->zoom, >, 3);
   g_assert_true (quo_gesture_lane_point (widget, spot.participant, spot.time, &after));
-  g_assert_cmpfloat_with_epsilon (after.y, pointer.y, 10);
+  g_assert_cmpfloat_with_epsilon (after.y, pointer.y + (before.y - pointer.y) * view->zoom / zoom,
+                                  10);
 }
 
 static double
