@@ -368,12 +368,13 @@ keys_and_menus_edit_the_graph (Fixture *fixture, gconstpointer data)
   g_assert_cmpuint (config_of (fixture)->clients[0].home, ==, 1);
   choose (fixture, 2, "Add Client");
   g_assert_cmpuint (config_of (fixture)->clients[1].home, ==, 2);
-  choose (fixture, 1, "Skew Clock");
-  hands_click (hands_find (graph, "Add"));
-  g_assert_cmpstr (quo_scenario_action_id (scenario_of (fixture), 0), ==, "skew");
-  click_on (1, GDK_BUTTON_SECONDARY);
+  choose (fixture, 1, "More Actions");
   wait_until (hands_find (fixture->window, "Delete Key…") != NULL);
-  click_label (fixture, "Delete Node");
+  hands_rest (graph);
+  click_label (fixture, "Skew Clock");
+  await_run (fixture);
+  g_assert_cmpstr (quo_scenario_action_id (scenario_of (fixture), 0), ==, "skew");
+  choose (fixture, 1, "Delete Node");
   assert_name (fixture, 1, "n3");
   g_assert_cmpuint (quo_scenario_n_actions (scenario_of (fixture)), ==, 0);
   starter_check_edits (fixture, 7);
