@@ -7,6 +7,7 @@
 #include "run/algorithm/wording.h"
 #include "run/index.h"
 #include "sim/describe.h"
+#include "sim/flights.h"
 #include "sim/scan.h"
 #include "sim/step-bounds.h"
 #include "sim/trace-annotations.h"
@@ -237,14 +238,20 @@ quo_brief_of_step (QuoBriefReader *self, guint32 event, const char *key, QuoBrie
   return TRUE;
 }
 
+/* Whether the node that gets a request of @call at the event @arrival sends a reply during @call. */
 static gboolean
-sends_to (QuoBriefReader *self, guint32 step, guint participant)
+is_answered (QuoBriefReader *self, const QuoTraceCall *call, guint32 arrival)
 {
-  guint32 end = quo_sim_step_last (quo_run_sim (self->run), step) + 1;
+  QuoFlight reply;
 
-  quo_each_event (send, self->trace, QUO_EVENT_SEND, step, end)
-    if (send.to == participant)
-      return TRUE;
+  quo_each_event (send, self->trace, QUO_EVENT_SEND, arrival, call->end)
+    {
+      gboolean is_back = send.to == call->client && send.node == quo_trace_node (self->trace, arrival);
+
+      if (is_back && quo_trace_flight (quo_run_index (self->run), send.index, &reply)
+          && reply.operation == call->call)
+        return TRUE;
+    }
   return FALSE;
 }
 
@@ -278,9 +285,9 @@ quo_brief_of_operation (QuoBriefReader *self, guint32 event, QuoBrief *ret_brief
       guint32 arrival = quo_trace_peer (self->trace, g_array_index (requests, guint32, i));
       QuoBrief brief;
 
-      /* A step that has sent a reply does not explain why none arrived. */
+      /* A node that has sent a reply does not explain why none arrived. */
       if (arrival < call.end && quo_brief_of_step (self, arrival, NULL, &brief)
-          && !sends_to (self, arrival, call.client))
+          && !is_answered (self, &call, arrival))
         {
           *ret_brief = brief;
           return TRUE;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 #include "answer/reason.h"
+#include "run/algorithm/brief.h"
 #include "sim/scan.h"
 
 #include "common/scenario-fixture.h"
@@ -8,8 +9,8 @@
 #include <string.h>
 
 /* alice writes to the leader A at 120 ms, after @fault. */
-static QuoEventReason *
-explain_write (const char *fault)
+static QuoRun *
+run_write (const char *fault)
 {
   g_autofree char *text = g_strdup_printf (
     "{ 'quorate': 1, 'protocol': 'raft', 'until': '200ms',"
@@ -19,10 +20,8 @@ explain_write (const char *fault)
     "'script': [{ 'at': '20ms', 'do': 'fire', 'node': 'A', 'timer': 'election' },"
     "{ 'at': '110ms', %s }, { 'at': '120ms', 'do': 'write', 'client': 'alice', 'value': 1 }] }",
     fault);
-  g_autoptr (QuoRun) run = scenario_run_text (g_strdelimit (text, "'", '"'));
 
-  return quo_event_reason_new (run, quo_trace_next (quo_run_trace (run), QUO_EVENT_INVOKE, 0),
-                               NULL);
+  return scenario_run_text (g_strdelimit (text, "'", '"'));
 }
 
 static void
@@ -44,11 +43,17 @@ a_write_is_explained_by_what_decided_it (void)
 
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
     {
-      g_autoptr (QuoEventReason) reason = explain_write (cases[i].fault);
+      g_autoptr (QuoRun) run = run_write (cases[i].fault);
+      guint32 call = quo_trace_next (quo_run_trace (run), QUO_EVENT_INVOKE, 0);
+      g_autoptr (QuoEventReason) reason = quo_event_reason_new (run, call, NULL);
+      g_autoptr (QuoBriefReader) notes = quo_brief_reader_new (run);
+      QuoBrief note;
 
       g_test_message ("%s: %s", cases[i].fault, reason->text);
       g_assert_nonnull (strstr (reason->text, cases[i].reason));
       g_assert_cmpint (reason->step != QUO_NO_EVENT, ==, cases[i].has_step);
+      /* Nor does a figure blame a decision for a message that has not arrived. */
+      g_assert_cmpint (quo_brief_of_operation (notes, call, &note), ==, cases[i].has_step);
     }
 }
 
