@@ -109,6 +109,8 @@ struct _QuoDocument
   guint extend_source;
   guint64 selection;
   guint64 second_selection;
+  QuoScenario *indexed; /* whose script a selected action is an index of; or NULL */
+  guint64 awaiting;     /* a selected action that gives way to its mark once the run has one */
 
   QuoVerdicts *verdicts; /* those that are shown; or NULL */
   QuoJob *judge;         /* NULL: nothing is being judged */

@@ -436,6 +436,7 @@ quo_document_dispose (GObject *object)
   g_clear_pointer (&self->preview.original, quo_run_unref);
   quo_edit_effect_clear (&self->effect);
   g_clear_pointer (&self->found, g_array_unref);
+  g_clear_pointer (&self->indexed, quo_scenario_unref);
   quo_document_stop_reading (self);
   g_clear_pointer (&self->job, quo_job_stop);
   quo_document_stop_judging (self);

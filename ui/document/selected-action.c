@@ -5,9 +5,6 @@
 #include "document/addition.h"
 #include "document/document-private.h"
 
-#define SCRIPT_KEY  "quo-followed-script"
-#define AWAITED_KEY "quo-awaited-mark"
-
 static gboolean
 is_same_action (QuoScenario *one, guint i, QuoScenario *other, guint j)
 {
@@ -128,12 +125,6 @@ quo_document_selected_event (QuoDocument *self)
   return nth >= 0 ? quo_script_mark_of (self->run, (guint) nth) : QUO_NO_EVENT;
 }
 
-static void
-await_mark (QuoDocument *self, guint64 thing)
-{
-  g_object_set_data_full (G_OBJECT (self), AWAITED_KEY, g_memdup2 (&thing, sizeof thing), g_free);
-}
-
 /* Selects the action @nth, and its mark instead as soon as the run has one. */
 void
 quo_document_select_action (QuoDocument *self, guint nth)
@@ -143,7 +134,7 @@ quo_document_select_action (QuoDocument *self, guint nth)
   gboolean has_run = self->run != NULL && !quo_document_is_running (self);
   guint64 thing = has_run ? thing_of_action (self->run, nth) : quo_thing_id (QUO_THING_ACTION, nth);
 
-  await_mark (self, thing);
+  self->awaiting = thing;
   quo_document_select_second (self, 0);
   quo_document_select (self, thing);
 }
@@ -168,12 +159,11 @@ quo_document_select_added (QuoDocument *self, QuoScenario *before)
 void
 quo_document_follow_script (QuoDocument *self)
 {
-  g_autoptr (QuoScenario) before = g_object_steal_data (G_OBJECT (self), SCRIPT_KEY);
+  g_autoptr (QuoScenario) before = g_steal_pointer (&self->indexed);
   QuoScenario *after = quo_document_scenario (self);
 
   if (after != NULL)
-    g_object_set_data_full (G_OBJECT (self), SCRIPT_KEY, quo_scenario_ref (after),
-                            (GDestroyNotify) quo_scenario_unref);
+    self->indexed = quo_scenario_ref (after);
   if (quo_thing_kind (self->selection) != QUO_THING_ACTION)
     return;
 
@@ -235,7 +225,7 @@ carry_event (QuoDocument *self, QuoRun *next, guint32 event)
     {
       guint64 thing = thing_of_action (next, (guint) action);
 
-      await_mark (self, thing);
+      self->awaiting = thing;
       return thing;
     }
 
@@ -254,16 +244,15 @@ quo_document_carry_over (QuoDocument *self, QuoRun *next, guint64 thing)
 {
   QuoTrace *trace = quo_run_trace (next);
   guint n = trace != NULL ? quo_trace_n_nodes (trace) + quo_trace_n_clients (trace) : 0;
-  const guint64 *awaited = g_object_get_data (G_OBJECT (self), AWAITED_KEY);
   guint32 index = (guint32) quo_thing_index (thing);
 
   switch ((int) quo_thing_kind (thing))
     {
     case QUO_THING_ACTION:
-      if (awaited == NULL || *awaited != thing || self->preview.is_active)
+      if (self->awaiting != thing || self->preview.is_active)
         return thing;
       thing = thing_of_action (next, index);
-      await_mark (self, thing);
+      self->awaiting = thing;
       return thing;
     case QUO_THING_PARTICIPANT:
       return index < n ? thing : 0;

@@ -8,7 +8,7 @@
 static gboolean
 has_figure (QuoDiagramView *self)
 {
-  return self->diagram != NULL && self->klass == quo_diagram_class_find ("figure");
+  return self->diagram != NULL && quo_diagram_class_tells_story (self->klass);
 }
 
 /* Adopts the lanes and the axis of @guide. This is cheap unless they have changed. */
