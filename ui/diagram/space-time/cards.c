@@ -16,6 +16,10 @@
 #define ROW        28.0
 #define SEARCH_MAX 400 /* events on either side that are searched for an example */
 
+/* The least height of a lane above the cards, px. A pane shares the window's height with others. */
+#define LANE_MIN      90.0
+#define PANE_LANE_MIN 72.0
+
 static double
 card_width (const QuoSpaceTime *self)
 {
@@ -35,11 +39,13 @@ quo_space_cards_width (QuoSpaceTime *self)
 double
 quo_space_cards_height (QuoSpaceTime *self, const QuoView *view)
 {
+  double lane = view->has_buttons ? PANE_LANE_MIN : LANE_MIN;
+
   if (!quo_view_shows (view, QUO_FIGURE_CARDS | QUO_FIGURE_VECTORS) || self->n_cells == 0
       || (view->is_presented && view->hides_future)
       || quo_trace_index_palette (self->index)->lamport < 0
       || (view->width > 0 && view->width < quo_space_cards_width (self))
-      || (view->height > 0 && view->height < 90.0 * self->lanes.n + HEIGHT + 50))
+      || (view->height > 0 && view->height < lane * self->lanes.n + HEIGHT + 50))
     return 0;
   return HEIGHT;
 }

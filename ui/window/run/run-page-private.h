@@ -62,7 +62,7 @@ struct _QuoRunPage
   guint tick;
   guint next_tick; /* a timeout, between two frames of software rendering */
   int split_length; /* for which the split was placed */
-  double stacked_share; /* of the height, for the upper pane */
+  double stacked_share; /* of the height, for the upper pane; 0 until the user sets it */
   int sides_width; /* for which the sidebar was placed */
   double text_scale; /* the same */
   gboolean is_sidebar_stale; /* it gets its stored width after the next frame */

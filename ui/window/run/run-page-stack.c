@@ -5,6 +5,7 @@
 
 #include "window/run/run-page-private.h"
 
+#include "sim/meaning.h"
 #include "widget/diagram-view-excerpt.h"
 #include "widget/parts.h"
 #include "window/run/run-page-algorithm.h"
@@ -14,8 +15,10 @@
 /* More nodes do not fit into a low pane. */
 #define STACKED_NODES_MAX 5
 
-/* The network's share of the height, until the user moves the divider. */
-#define NETWORK_SHARE (1.0 / 3)
+/* The network's share of the height, until the user moves the divider. Space-time needs room for
+ * the cards that explain a clock. */
+#define NETWORK_SHARE     (1.0 / 3)
+#define LOW_NETWORK_SHARE 0.24
 
 static gboolean
 is_offered (QuoRunPage *self, const char *view)
@@ -51,13 +54,25 @@ quo_run_page_measure_split (QuoRunPage *self)
                               gtk_orientable_get_orientation (GTK_ORIENTABLE (self->split)));
 }
 
+static gboolean
+explains_clocks (QuoRunPage *self)
+{
+  QuoScenario *scenario = quo_document_scenario (self->document);
+
+  return scenario != NULL && g_strcmp0 (quo_pane_view (self->right), "space-time") == 0
+         && quo_declaration_is_about (&quo_scenario_protocol (scenario)->declaration,
+                                      QUO_ABOUT_CLOCKS);
+}
+
 /* Returns the first pane's share of that length. */
 double
 quo_run_page_split_share (QuoRunPage *self)
 {
-  return quo_run_page_is_stacked (self)
-           ? self->stacked_share
-           : quo_settings_get_double (self->settings, "split-position");
+  if (!quo_run_page_is_stacked (self))
+    return quo_settings_get_double (self->settings, "split-position");
+  if (self->stacked_share > 0)
+    return self->stacked_share;
+  return explains_clocks (self) ? LOW_NETWORK_SHARE : NETWORK_SHARE;
 }
 
 /* Puts the panes above or beside each other, as their views require. */
@@ -119,11 +134,18 @@ outline_excerpt (QuoRunPage *self)
   quo_scrubber_outline (quo_timeline_bar_scrubber (self->transport), outlined);
 }
 
+/* The split is placed again after the next frame. */
+static void
+restack (QuoRunPage *self)
+{
+  self->split_length = 0;
+  quo_run_page_stack_panes (self);
+}
+
 static void
 watch_pane (QuoRunPage *self, QuoPane *pane)
 {
-  g_signal_connect_object (pane, "notify::view", G_CALLBACK (quo_run_page_stack_panes), self,
-                           G_CONNECT_SWAPPED);
+  g_signal_connect_object (pane, "notify::view", G_CALLBACK (restack), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (pane, "notify::visible", G_CALLBACK (outline_excerpt), self,
                            G_CONNECT_SWAPPED);
   g_signal_connect_object (quo_pane_diagram_view (pane), "excerpt-changed",
@@ -137,11 +159,11 @@ quo_run_page_init_stack (QuoRunPage *self)
 
   gtk_widget_add_css_class (box, "pane-tools");
   quo_pane_add_tool (self->left, box);
-  self->stacked_share = NETWORK_SHARE;
   self->states_button = add_button (self, box, "states", show_states);
   self->algorithm_button = add_button (self, box, "algorithm", quo_run_page_show_algorithm);
   for (guint i = 0; i < 2; i++)
     watch_pane (self, quo_run_page_pane (self, i));
+  g_signal_connect_swapped (self->document, "notify::file", G_CALLBACK (restack), self);
   g_signal_connect_swapped (self->document, "notify::run", G_CALLBACK (quo_run_page_stack_panes),
                             self);
   quo_run_page_stack_panes (self);
