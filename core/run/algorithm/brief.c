@@ -246,7 +246,8 @@ is_answered (QuoBriefReader *self, const QuoTraceCall *call, guint32 arrival)
 
   quo_each_event (send, self->trace, QUO_EVENT_SEND, arrival, call->end)
     {
-      gboolean is_back = send.to == call->client && send.node == quo_trace_node (self->trace, arrival);
+      gboolean is_back
+        = send.to == call->client && send.node == quo_trace_node (self->trace, arrival);
 
       if (is_back && quo_trace_flight (quo_run_index (self->run), send.index, &reply)
           && reply.operation == call->call)

@@ -33,5 +33,7 @@ sidebar_choose (Fixture *fixture, GtkWidget *control, const char *label)
   wait_until (gtk_widget_get_mapped (popover));
   hands_click (hands_find (popover, label));
   quo_document_wait_for_verdicts (fixture->document);
+  /* GTK 4.8 misses a click that follows the popover after only one jump of the pointer. */
+  hands_glide (quo_run_page_sidebar (fixture->window->page), 8, 8);
   hands_rest (fixture->window);
 }

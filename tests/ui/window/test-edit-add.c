@@ -2,6 +2,7 @@
 
 /* Adds actions, messages and captions on the diagram, and selects ranges, with real events. */
 
+#include "base/each.h"
 #include "document/caption.h"
 #include "run/narration.h"
 #include "scenario/focus.h"
@@ -43,6 +44,12 @@ wait_for_edit (Fixture *fixture)
 static gboolean
 is_free (QuoDiagramView *view, QuoPoint point)
 {
+  g_autoptr (GArray) ends = quo_gesture_lane_ends (view);
+
+  /* The "+" that rests at the end of a lane has its own time. */
+  quo_each (const QuoLaneSpot, end, ends)
+    if (hypotf (end->point.x - point.x, end->point.y - point.y) <= QUO_GESTURE_REACH + 1)
+      return FALSE;
   for (int dx = -9; dx <= 9; dx += 9)
     for (int dy = -9; dy <= 9; dy += 9)
       {
@@ -472,9 +479,13 @@ a_caption_goes_where_the_user_points (Fixture *fixture, gconstpointer data)
   hands_click_at (view, GDK_BUTTON_SECONDARY, at.x + 30, at.y);
   choose (fixture, view, "Add Caption Here");
   type_and_enter (fixture, view, "two");
-  g_assert_cmpint (ABS (quo_document_story (fixture->document, 1)->at - 120 * QUO_MILLISECOND), <,
+
+  /* The captions are in the order of their times. */
+  guint nth = quo_trace_time (starter_trace (fixture), send.peer) < 120 * QUO_MILLISECOND ? 1 : 0;
+
+  g_assert_cmpint (ABS (quo_document_story (fixture->document, nth)->at - 120 * QUO_MILLISECOND), <,
                    10 * QUO_MILLISECOND);
-  g_assert_null (quo_document_story (fixture->document, 1)->look_at[0]);
+  g_assert_null (quo_document_story (fixture->document, nth)->look_at[0]);
 }
 
 static void

@@ -52,7 +52,7 @@ stale_reads_go_in_twelve_clicks (Fixture *fixture, gconstpointer data)
   g_assert_cmpint (own_writes (fixture), ==, QUO_VERDICT_HOLDS);
   click_label (fixture, "Show Why");
   click_label (fixture, "Compare with earlier runs");
-  click_label (fixture, "Run 1");
+  click_label (fixture, "✗ Run 1");
 
   QuoRunPage *page = quo_window_page (fixture->window);
   guint n_changed = 0;
