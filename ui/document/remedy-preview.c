@@ -2,6 +2,7 @@
 
 #include "document/remedy-preview.h"
 
+#include "answer/experiment/settling.h"
 #include "document/preview.h"
 #include "scenario/settings.h"
 
@@ -46,16 +47,19 @@ forget (QuoRemedyPreview *self)
   g_clear_pointer (&self->base, quo_scenario_unref);
 }
 
-/* A run without an end is previewed as far as its answer goes. */
+/* A sketch gets the duration that applying the remedy would give it. A run without an end is
+ * previewed as far as its answer goes. */
 static QuoScenario *
 apply_remedy (QuoRemedyPreview *self, const QuoRemedy *remedy)
 {
   g_autoptr (QuoScenario) edited = quo_scenario_with_settings (self->base, remedy->settings, NULL);
   g_autofree char *end = quo_time_format (quo_document_answer_end (self->document));
 
-  if (edited != NULL && quo_document_is_endless (edited))
+  if (edited == NULL)
+    return NULL;
+  if (quo_document_is_endless (edited))
     return quo_scenario_with_value (edited, "/until", end, NULL);
-  return g_steal_pointer (&edited);
+  return quo_scenario_with_settled_until (edited);
 }
 
 static void

@@ -124,6 +124,43 @@ the_preview_is_the_run_that_try_gives (Fixture *fixture, gconstpointer data)
   g_assert_false (gtk_widget_get_mapped (GTK_WIDGET (preview)));
 }
 
+static const char *
+previewed_value (Fixture *fixture, int row)
+{
+  GtkWidget *table = find_widget (find (fixture, QUO_TYPE_REMEDY_BLOCK), GTK_TYPE_GRID);
+
+  return gtk_label_get_text (GTK_LABEL (gtk_grid_get_child_at (GTK_GRID (table), 2, row)));
+}
+
+/* Alice is cut off with A until the end. Her read would fall back to a stale value at 3.04 s. */
+static void
+a_sketch_is_previewed_until_it_settles (Fixture *fixture, gconstpointer data)
+{
+  open_text (
+    fixture,
+    "{'quorate': 1, 'protocol': 'raft', 'until': '2.6s', 'automatic-until': true, 'seed': 1,"
+    " 'options': {'heartbeat-interval': '100ms', 'reads': 'read-index'}, 'nodes': ['A', 'B', 'C'],"
+    " 'network': {'latency': {'uniform': ['16ms', '24ms']}, 'client-latency': '5ms'},"
+    " 'clients': [{'id': 'alice', 'at': 'A', 'timeout': '250ms'}, {'id': 'bob', 'at': 'C'}],"
+    " 'script': [{'at': '20ms', 'do': 'fire', 'node': 'A', 'timer': 'election'},"
+    "  {'at': '120ms', 'do': 'write', 'client': 'alice', 'value': 1},"
+    "  {'at': '200ms', 'do': 'read', 'client': 'alice'},"
+    "  {'at': '900ms', 'do': 'partition', 'groups': [['A'], ['B', 'C']]},"
+    "  {'at': '1.29s', 'do': 'write', 'client': 'bob', 'value': 2},"
+    "  {'at': '1.79s', 'do': 'read', 'client': 'alice'}]}");
+
+  g_autofree char *previewed = digest_of (show_preview (fixture));
+
+  g_assert_cmpstr (previewed_value (fixture, 1), ==, "violated");
+  g_assert_cmpstr (previewed_value (fixture, 3), ==, "no");
+  click_label (fixture, "Try a fallback");
+  finish (fixture);
+
+  g_autofree char *tried = digest_of (now_view (fixture));
+
+  g_assert_cmpstr (tried, ==, previewed);
+}
+
 static QuoLaneMap *
 map_lanes (QuoDiagramView *view)
 {
@@ -322,6 +359,7 @@ main (int argc, char **argv)
 {
   static const Claim claims[] = {
     { "the-preview-is-the-run-that-try-gives", the_preview_is_the_run_that_try_gives },
+    { "a-sketch-is-previewed-until-it-settles", a_sketch_is_previewed_until_it_settles },
     { "both-figures-share-their-lanes-and-axis", both_figures_share_their_lanes_and_axis },
     { "a-chosen-remedy-previews-the-same-operation", a_chosen_remedy_previews_the_same_operation,
       FULL_ONLY },

@@ -58,12 +58,11 @@ measure_service (const QuoAnswer *answer)
 static RemedyCell
 measure_recovery (const QuoAnswer *answer)
 {
-  if (answer->recovery == NULL || answer->recovery->state == QUO_RECOVERY_UNKNOWN)
+  QuoGrade grade = answer->facts[QUO_ASPECT_RECOVERY].grade;
+
+  if (grade == QUO_GRADE_UNKNOWN)
     return (RemedyCell){ g_strdup (_ ("unknown")), NAN };
-
-  gboolean is_stuck = answer->recovery->state == QUO_RECOVERY_STUCK;
-
-  return (RemedyCell){ g_strdup (is_stuck ? _ ("yes") : _ ("no")), is_stuck };
+  return (RemedyCell){ g_strdup (grade == QUO_GRADE_GOOD ? _ ("yes") : _ ("no")), grade };
 }
 
 static RemedyCell
@@ -134,7 +133,7 @@ fill_table (QuoRemedyBlock *self)
   add_cell (self, 2, 0, _ ("Preview"), "muted");
   row += add_row (self, row, _ ("Consistency"), measure_consistency);
   row += add_row (self, row, _ ("Succeeded"), measure_service);
-  row += add_row (self, row, C_ ("result", "Stuck"), measure_recovery);
+  row += add_row (self, row, _ ("Recovers"), measure_recovery);
   add_row (self, row, _ ("Longest wait"), measure_wait);
 }
 

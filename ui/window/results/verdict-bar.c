@@ -194,9 +194,11 @@ show_remedy (QuoVerdictBar *self)
 
   g_autofree char *label = g_strdup_printf (_ ("Try %s"), remedy->label);
   g_autofree char *whole = g_strdup_printf (_ ("%s: %s"), label, remedy->text);
+  /* TRANSLATORS: the effect and the price of a remedy that has not been applied */
+  g_autofree char *effect = g_strdup_printf (_ ("If applied: %s"), remedy->brief);
 
   gtk_label_set_text (self->try_label, label);
-  quo_label_set_sentence (self->effect, remedy->brief);
+  quo_label_set_sentence (self->effect, effect);
   gtk_widget_set_tooltip_text (self->try_button, whole);
   quo_set_name (self->try_button, label);
   quo_describe (self->try_button, remedy->text);
