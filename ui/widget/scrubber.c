@@ -196,6 +196,7 @@ select_action (QuoScrubber *self, const QuoTimeMark *mark)
   guint nth = (guint) mark->action;
 
   quo_document_set_time (self->document, mark->time);
+  quo_document_show_future (self->document);
   quo_document_select_action (self->document, nth);
   quo_say (GTK_WIDGET (self), text);
 }

@@ -45,7 +45,7 @@ choose_new (Fixture *fixture, const char *path)
   g_assert_null (find_new_dialog ());
 }
 
-/* Opens a scenario of the folder "clusters" on the Cluster page. These have workloads. */
+/* Opens a scenario of the folder "clusters" in the sidebar. These have workloads. */
 static inline void
 open_cluster (Fixture *fixture, const char *name)
 {

@@ -30,7 +30,7 @@ starter_save (Fixture *fixture)
   return text;
 }
 
-/* Opens any scenario from a new file on the Simulation page, paused at its end. */
+/* Opens any scenario from a new file in Investigate, paused at its end. */
 static inline void
 starter_open_text (Fixture *fixture, const char *name, const char *text)
 {

@@ -107,6 +107,21 @@ a_small_window_opens_it_on_a_click_but_not_on_a_drag (Fixture *fixture, gconstpo
 }
 
 static void
+a_row_of_the_script_leaves_its_consequences_drawn (Fixture *fixture, gconstpointer data)
+{
+  starter_open (fixture, "quorum-store");
+
+  QuoDiagramView *view = starter_view (fixture, "figure");
+
+  click_label (fixture, "alice writes");
+  assert_panel (fixture, QUO_SIDEBAR_SELECTION);
+
+  g_autofree char *drawn = quo_scene_to_text (quo_diagram_view_scene (view));
+
+  g_assert_nonnull (strstr (drawn, "read x → 1"));
+}
+
+static void
 algorithm_and_learn_hide_it (Fixture *fixture, gconstpointer data)
 {
   resize_window (fixture, 1366, 768);
@@ -212,6 +227,8 @@ main (int argc, char **argv)
     { "a-hidden-sidebar-opens-on-the-second-click", a_hidden_sidebar_opens_on_the_second_click },
     { "a-small-window-opens-it-on-a-click-but-not-on-a-drag",
       a_small_window_opens_it_on_a_click_but_not_on_a_drag },
+    { "a-row-of-the-script-leaves-its-consequences-drawn",
+      a_row_of_the_script_leaves_its_consequences_drawn },
     { "algorithm-and-learn-hide-it", algorithm_and_learn_hide_it },
     { "the-json-covers-the-canvas", the_json_covers_the_canvas },
     { "its-width-is-kept-and-has-a-minimum", its_width_is_kept_and_has_a_minimum },

@@ -4,6 +4,7 @@
 
 #include "window/editor/cluster-private.h"
 
+#include "document/preview.h"
 #include "widget/parts.h"
 #include "window/common/sidebar-parts.h"
 #include "json/members.h"
@@ -30,6 +31,7 @@ on_clicked (GtkWidget *row)
   if (nth >= quo_scenario_n_actions (scenario))
     return;
   gtk_widget_activate_action (row, "win.seek", "x", quo_scenario_action_time (scenario, nth));
+  quo_document_show_future (quo_form_section_document (quo_form_section_of (row)));
   gtk_widget_activate_action (row, "win.select", "t", quo_thing_id (QUO_THING_ACTION, nth));
 }
 
