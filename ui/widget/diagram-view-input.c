@@ -432,12 +432,7 @@ on_click (GtkGestureClick *gesture,
       return;
     }
   quo_document_select_second (self->document, 0);
-
-  /* The details of a selected operation would swallow the second click of a double click. */
-  gboolean awaits_double_click
-    = thing == self->view.selected && quo_operation_edit_applies (self, thing);
-
-  if (n_press == 1 && !awaits_double_click && activate (self, thing))
+  if (n_press == 1 && activate (self, thing))
     return;
   quo_document_select (self->document, thing);
   if (quo_view_is_stepping (&self->view) && !self->view.hides_future

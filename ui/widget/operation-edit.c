@@ -22,12 +22,6 @@ find_action (QuoDiagramView *view, guint64 thing)
                                   (guint32) quo_thing_index (thing));
 }
 
-gboolean
-quo_operation_edit_applies (QuoDiagramView *view, guint64 thing)
-{
-  return find_action (view, thing) >= 0;
-}
-
 /* Opens the form of the operation or command. Returns FALSE if @thing stands for neither. Keys also
  * bubble up from a form that is open. */
 gboolean

@@ -9,7 +9,6 @@ G_BEGIN_DECLS
 
 void quo_operation_edit_install (QuoDiagramView *view);
 void quo_operation_edit_offer (QuoDiagramView *view, GMenu *menu, guint64 thing);
-gboolean quo_operation_edit_applies (QuoDiagramView *view, guint64 thing);
 gboolean quo_operation_edit_open (QuoDiagramView *view, guint64 thing);
 
 /* diagram-view-input.c */

@@ -2,6 +2,9 @@
 
 /* When the sidebar is shown, which panel it has, and how wide it is. */
 
+#include "document/preview.h"
+#include "window/results/remedy-block.h"
+
 #include "starters.h"
 
 static GtkWidget *
@@ -121,6 +124,37 @@ a_row_of_the_script_leaves_its_consequences_drawn (Fixture *fixture, gconstpoint
   g_assert_nonnull (strstr (drawn, "read x → 1"));
 }
 
+/* The answer has selected the stale read already. */
+static void
+the_explained_operation_opens_on_a_click (Fixture *fixture, gconstpointer data)
+{
+  QuoBox box;
+
+  resize_window (fixture, 1366, 768);
+  show_page (fixture, &(Page){ .bundled = "course/stale-read", .action = "win.page::results" });
+  assert_panel (fixture, QUO_SIDEBAR_ANSWER);
+  wait_while (shows (find_widget (get_sidebar (fixture), QUO_TYPE_REMEDY_BLOCK), "…"));
+  hands_rest (fixture->window);
+
+  QuoDiagramView *view = quo_run_page_shown_view (fixture->window->page, NULL);
+
+  g_assert_true (quo_scene_get_id_bounds (quo_diagram_view_scene (view),
+                                          quo_document_selection (fixture->document), &box));
+  hands_click_at (view, GDK_BUTTON_PRIMARY, box.x + box.width / 2, box.y + box.height / 2);
+  assert_panel (fixture, QUO_SIDEBAR_SELECTION);
+}
+
+static void
+a_drag_shows_no_outdated_result (Fixture *fixture, gconstpointer data)
+{
+  starter_open (fixture, "primary-backup");
+  wait_until (shows (get_sidebar (fixture), "✓ holds"));
+  quo_document_begin_preview (fixture->document);
+  g_assert_false (shows (get_sidebar (fixture), "✓ holds"));
+  quo_document_end_preview (fixture->document, NULL, NULL);
+  wait_until (shows (get_sidebar (fixture), "✓ holds"));
+}
+
 static void
 algorithm_and_learn_hide_it (Fixture *fixture, gconstpointer data)
 {
@@ -229,6 +263,8 @@ main (int argc, char **argv)
       a_small_window_opens_it_on_a_click_but_not_on_a_drag },
     { "a-row-of-the-script-leaves-its-consequences-drawn",
       a_row_of_the_script_leaves_its_consequences_drawn },
+    { "the-explained-operation-opens-on-a-click", the_explained_operation_opens_on_a_click },
+    { "a-drag-shows-no-outdated-result", a_drag_shows_no_outdated_result },
     { "algorithm-and-learn-hide-it", algorithm_and_learn_hide_it },
     { "the-json-covers-the-canvas", the_json_covers_the_canvas },
     { "its-width-is-kept-and-has-a-minimum", its_width_is_kept_and_has_a_minimum },

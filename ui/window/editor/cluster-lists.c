@@ -5,6 +5,7 @@
 
 #include "window/editor/cluster-private.h"
 
+#include "document/preview.h"
 #include "check/explanation.h"
 #include "json/members.h"
 #include "widget/names.h"
@@ -234,7 +235,7 @@ describe_expectation (GtkWidget *row, QuoDocument *document)
   QuoRun *run = quo_document_run (document);
   guint nth = quo_get_index (row);
 
-  if (nth >= quo_scenario_n_values (scenario, "/expect"))
+  if (scenario == NULL || nth >= quo_scenario_n_values (scenario, "/expect"))
     return;
 
   int model = find_plain_model (scenario, nth);
@@ -244,7 +245,8 @@ describe_expectation (GtkWidget *row, QuoDocument *document)
   const QuoOutcome *outcome
     = run != NULL && nth < quo_run_n_outcomes (run) ? quo_run_outcome (run, nth) : NULL;
   /* Until the rerun ends, the document has the run of the previous expectations. */
-  gboolean is_known = outcome != NULL && g_str_equal (outcome->text, text);
+  gboolean is_known = outcome != NULL && g_str_equal (outcome->text, text)
+                      && !quo_document_is_previewing (document);
   const char *tone = "muted";
   g_autofree char *value = is_known ? word_outcome (outcome, model >= 0, &tone) : g_strdup ("…");
 
@@ -335,6 +337,10 @@ add_item (QuoFormSection *self, guint nth, gconstpointer data)
   g_object_set_data_full (G_OBJECT (fields), "quo-path", path, g_free);
   quo_set_index (row, nth);
   quo_form_follow (row, document, spec->describe);
+  /* The rows do not follow a drag, so they withdraw their results when it begins. */
+  if (spec == &lists[QUO_CLUSTER_EXPECTATIONS])
+    g_signal_connect_object (document, "preview", G_CALLBACK (spec->describe), row,
+                             G_CONNECT_SWAPPED);
 }
 
 static char *
