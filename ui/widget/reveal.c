@@ -80,3 +80,22 @@ quo_guard_expanders (void)
   focus_expander = klass->focus;
   klass->focus = focus_shown_part;
 }
+
+/* To be called before a window closes. In GTK 4.8, a popover that is still open is never freed, and
+ * its grab keeps all input from the other windows. */
+void
+quo_close_popovers (GtkWidget *root)
+{
+  GtkWidget *next = gtk_widget_get_first_child (root);
+
+  while (next != NULL)
+    {
+      GtkWidget *child = next;
+
+      next = gtk_widget_get_next_sibling (child);
+      if (gtk_widget_get_mapped (child))
+        quo_close_popovers (child);
+    }
+  if (GTK_IS_POPOVER (root))
+    gtk_popover_popdown (GTK_POPOVER (root));
+}

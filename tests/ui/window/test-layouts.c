@@ -272,6 +272,24 @@ export_whole (Fixture *fixture, guint side, const char *name)
 }
 
 static void
+an_export_ends_while_a_list_is_open (Fixture *fixture, gconstpointer data)
+{
+  g_autofree char *path = g_build_filename (fixture->folder, "open.svg", NULL);
+  QuoExportDialog *dialog
+    = quo_export_dialog_present (GTK_WINDOW (fixture->window), fixture->document,
+                                 view_at (fixture, 1), quo_settings_get_default ());
+  GtkWidget *list = find_widget (GTK_WIDGET (dialog), GTK_TYPE_DROP_DOWN);
+
+  hands_click (list);
+  wait_until (gtk_widget_get_mapped (find_widget (list, GTK_TYPE_POPOVER)));
+  quo_export_dialog_save (dialog, path);
+  wait_for_label (fixture->window, "Exported to");
+  hands_glide (fixture->window, 300, 300);
+  click_label (fixture, "Show Why");
+  g_assert_true (quo_run_page_is_explaining (quo_window_page (fixture->window)));
+}
+
+static void
 presentation_and_export_follow_a_dragged_node (Fixture *fixture, gconstpointer data)
 {
   QuoDiagramView *view = view_at (fixture, 0);
@@ -534,6 +552,7 @@ main (int argc, char **argv)
     { "a-verdict-leads-to-a-failing-seed", a_verdict_leads_to_a_failing_seed, FULL_ONLY },
     { "presentation-and-export-follow-a-dragged-node",
       presentation_and_export_follow_a_dragged_node, FULL_ONLY },
+    { "an-export-ends-while-a-list-is-open", an_export_ends_while_a_list_is_open },
     { "an-export-keeps-the-users-captions", an_export_keeps_the_users_captions, FULL_ONLY },
     { "the-form-has-fields-for-a-distribution", the_form_has_fields_for_a_distribution, FULL_ONLY },
     { "details-do-not-reveal-the-future", details_do_not_reveal_the_future },

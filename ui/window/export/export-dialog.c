@@ -5,6 +5,7 @@
 #include "base/file.h"
 #include "scene/capture.h"
 #include "widget/names.h"
+#include "widget/reveal.h"
 #include "widget/text-size.h"
 #include "window/common/alert.h"
 #include "window/common/file-chooser.h"
@@ -167,6 +168,7 @@ on_written (gpointer data, const GError *error, gpointer user_data)
   gboolean was_warned = *gtk_label_get_text (self->warnings) != '\0';
   GtkWindow *parent = gtk_window_get_transient_for (GTK_WINDOW (self));
 
+  quo_close_popovers (GTK_WIDGET (self));
   gtk_window_destroy (GTK_WINDOW (self));
   /* Two windows go at once, after which some window managers focus none. */
   if (parent == NULL)
