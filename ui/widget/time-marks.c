@@ -159,10 +159,12 @@ collect_violations (Marks *self)
     {
       const QuoViolation *violation = quo_sim_violation (sim, i);
 
+      /* An invariant is named for what should hold, as in “no lost write”. */
+      g_autofree char *label = g_strdup_printf (
+        _("violates “%s”"), quo_invariant_name (declaration->invariants[violation->invariant].id));
+
       if (violation->event < quo_trace_length (trace))
-        add_mark (self, quo_trace_time (trace, violation->event), QUO_TONE_BAD,
-                  0,
-                  quo_invariant_name (declaration->invariants[violation->invariant].id));
+        add_mark (self, quo_trace_time (trace, violation->event), QUO_TONE_BAD, 0, label);
     }
 }
 
