@@ -139,6 +139,22 @@ def generated_causes_are_minimal():
     assert n_open <= 1 + len(causes) // 10
 
 
+def a_lost_message_is_not_blamed_on_its_slow_link():
+    for fault in ({'do': 'drop', 'message': {'kind': 'Write', 'to': 'C'}},
+                  {'do': 'cut', 'from': 'A', 'to': 'C'}):
+        scenario = load('quorum-store')
+        scenario['options']['read-quorum'] = 1
+        scenario['script'].insert(0, {'at': '10ms', **fault})
+        same(paths(verify(scenario)['members']), {'script.0'})
+
+
+def the_latest_leader_is_not_blamed_for_an_uncommitted_write():
+    """The isolated primary A shows alice a write that its successor C never gets."""
+    answer = cli('run', 'presets/redis', '--set', 'WAIT=1 0', '-fjson').json['answer']
+    contains(answer['text'], 'after alice had already read')
+    same(answer['cause']['text'], 'A was isolated at 2 s')
+
+
 def a_late_prepare_is_a_timeout():
     scenario = load('two-phase-commit')
     scenario['until'] = '5s'
@@ -258,6 +274,8 @@ def other_harm_and_figures_have_the_cause():
 
 sys.exit(run_claims('/app/causes', [
     *((known_cause_is_named, name) for name in KNOWN), generated_causes_are_minimal,
+    a_lost_message_is_not_blamed_on_its_slow_link,
+    the_latest_leader_is_not_blamed_for_an_uncommitted_write,
     a_late_prepare_is_a_timeout, a_quorum_store_names_its_tombstone,
     a_bug_is_blamed_only_if_it_is_needed, a_fault_goes_with_its_repair, a_selector_stays_symbolic,
     a_race_also_occurs_with_other_seeds, a_fact_about_one_seed_is_judged_in_reruns,

@@ -7,7 +7,11 @@
 #include "answer/observe/kinds.h"
 #include "answer/wording/cause-text.h"
 #include "base/each.h"
+#include "run/index.h"
+#include "sim/flights.h"
+#include "sim/scan.h"
 #include "sim/trace-annotations.h"
+#include "json/members.h"
 
 #define N_OTHER_SEEDS 10
 
@@ -60,12 +64,44 @@ remove_groups (CauseSearch *self, guint size)
   return has_removed;
 }
 
+/* Whether @run loses a message on the link whose settings are @link. */
+static gboolean
+loses_on_link (QuoRun *run, const QuoJson *link)
+{
+  int from = quo_scenario_find (quo_run_scenario (run), quo_json_get_text (link, "from"));
+  int to = quo_scenario_find (quo_run_scenario (run), quo_json_get_text (link, "to"));
+  QuoFlight flight;
+
+  quo_each_of (loss, quo_run_trace (run), 1U << QUO_EVENT_LOSE)
+    if (quo_trace_flight (quo_run_index (run), loss, &flight)
+        && (int) MIN (flight.from, flight.to) == MIN (from, to)
+        && (int) MAX (flight.from, flight.to) == MAX (from, to))
+      return TRUE;
+  return FALSE;
+}
+
+/* A slow link does not delay a message that is lost. If either suffices, the loss must remain. */
+static void
+remove_preempted_links (CauseSearch *self)
+{
+  for (guint i = 0; i < self->n && !self->trials->is_exhausted; i++)
+    {
+      const QuoSuspect *suspect = &g_array_index (self->trials->suspects, QuoSuspect, i);
+      gboolean is_reliable_link
+        = suspect->kind == QUO_SUSPECT_LINK && quo_json_get (suspect->json, "loss") == NULL;
+
+      if (self->is_kept[i] && is_reliable_link && loses_on_link (self->trials->run, suspect->json))
+        self->is_kept[i] = !recurs_without (self, i, i + 1, 0);
+    }
+}
+
 /* Returns whether each remaining suspect is known to be necessary. */
 static gboolean
 minimize (CauseSearch *self)
 {
   memset (self->is_kept, TRUE, self->n);
   remove_groups (self, self->n);
+  remove_preempted_links (self);
   for (guint size = self->n / 2; self->n > SINGLY_MAX && size > 1; size /= 2)
     remove_groups (self, size);
   /* A removal can make a fault unnecessary that was necessary before. */

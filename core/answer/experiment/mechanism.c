@@ -186,6 +186,19 @@ reports_loss (MechanismSearch *self, const QuoFinding *violation, const QuoFindi
   return FALSE;
 }
 
+/* Whether the evidence of @violation has a read that another node than that of @read has answered. */
+static gboolean
+has_read_elsewhere (MechanismSearch *self, const QuoFinding *violation, const QuoTraceCall *read)
+{
+  QuoTraceCall other;
+
+  quo_each (const guint32, event, violation->evidence)
+    if (read_call (self, *event, &other) && other.kind == QUO_OP_READ
+        && quo_trace_server (self->trace, &other) != quo_trace_server (self->trace, read))
+      return TRUE;
+  return FALSE;
+}
+
 /* A read is not at fault if the write that it misses is gone. Returns the finding that is explained. */
 static const QuoFinding *
 explain_violation (MechanismSearch *self, const QuoFinding *finding)
@@ -205,6 +218,10 @@ explain_violation (MechanismSearch *self, const QuoFinding *finding)
     {
       query.key = quo_trace_name (self->trace, read.key);
       if (explain_revival (self, finding, query.key, quo_trace_server (self->trace, &read)))
+        return finding;
+      /* The other node may have shown a write that was never committed. */
+      if (is_answered_by_latest_leader (self, finding->event)
+          && has_read_elsewhere (self, finding, &read))
         return finding;
       choose_causes (self, read.call, read.end);
     }

@@ -126,7 +126,7 @@ add_divergence (QuoSurvey *self, const QuoFinalKey *key, guint n_keys, QuoProspe
                           quo_survey_time (self, key->diverged), list);
   else if (prospect == QUO_PROSPECT_UNSEEN)
     quo_finding_describe (finding, _ ("Replica behind"),
-                          _ ("The replicas of key %s differ, but new reads agree: %s"),
+                          _ ("New reads of key %s agree, although its replicas differ: %s"),
                           finding->key, list);
   else
     quo_finding_describe (finding, _ ("Not yet converged"),
