@@ -88,7 +88,7 @@ work_digest (QuoScenario *scenario,
 {
   static const char * const first_keys[] = {
     "seed", "until", "limits", "protocol", "options", "fault", "nodes", "network", "disk",
-    "capacity", "services", "clients", "key-names", "initial", "script", "chaos", "ending", NULL
+    "capacity", "services", "clients", "initial", "script", "chaos", "ending", NULL
   };
   const QuoJson *root = quo_scenario_json (scenario);
   QuoDigest digest;
