@@ -28,7 +28,7 @@ msgid "node"
 msgid_plural "nodes"
 msgstr[0] ""
 msgstr[1] ""
-#: data/scenarios/raft-election.quorate.json
+#: data/scenarios/course/election.quorate.json
 msgid "An election"
 msgstr ""
 #: data/scenarios/swim-1000.quorate.json
@@ -52,13 +52,13 @@ msgstr ""
 '''
 
 
-def run(catalog, *arguments):
+def run(catalog, *arguments, template=TEMPLATE):
     """Gives both languages the catalog. Returns the status, the output and es.po."""
     with tempfile.TemporaryDirectory() as name:
         root = Path(name)
         (root / 'po').mkdir()
         shutil.copy(Path(sys.argv[1]) / 'po/coverage', root / 'po')
-        for path, text in (('LINGUAS', '# A comment\nde\nes\n'), ('quorate.pot', HEADER + TEMPLATE),
+        for path, text in (('LINGUAS', '# A comment\nde\nes\n'), ('quorate.pot', HEADER + template),
                            ('de.po', HEADER + catalog), ('es.po', HEADER + catalog)):
             (root / 'po' / path).write_text(text, encoding='utf-8')
         done = subprocess.run([sys.executable, root / 'po/coverage', *arguments],
@@ -71,6 +71,19 @@ def only_german_needs_every_text():
                                   'es: 4 texts, 0 missing, 0 fuzzy\n')
     assert run(WINDOW, '--require')[0] == 1
     assert run(WINDOW, '--require', 'es')[0] == 0
+
+
+def file_decides_whether_a_text_is_required():
+    required = ('data/scenarios/course/rumor.quorate.json', 'data/starters/raft.quorate.json',
+                'data/scenarios/course.quorate-course.json', 'core/protocol/raft/rules.c',
+                'core/answer/wording/headline.c', 'core/history/describe.c',
+                'core/json/scan.c ui/diagram/figure/draw.c')
+    optional = ('data/scenarios/raft-election.quorate.json', 'core/scenario/reader/script.c',
+                'core/history/edn.c', 'app/experiment/etcd.c app/cli/run.c')
+    for files in required + optional:
+        n = int(files in required)
+        assert (run('', template=f'#: {files}\nmsgid "Text"\nmsgstr ""\n')[1]
+                == f'de: 1 texts, 1 missing, 0 fuzzy\nes: {n} texts, {n} missing, 0 fuzzy\n'), files
 
 
 def fuzzy_text_is_refused():
@@ -117,7 +130,8 @@ def mnemonics_clash_only_where_labels_meet():
 
 
 def main():
-    cases = (only_german_needs_every_text, fuzzy_text_is_refused, context_and_plural_must_match,
+    cases = (only_german_needs_every_text, file_decides_whether_a_text_is_required,
+             fuzzy_text_is_refused, context_and_plural_must_match,
              update_keeps_what_is_required_or_translated, broken_catalog_is_refused_and_left_alone,
              mnemonics_clash_only_where_labels_meet)
     print(f'1..{len(cases)}')
