@@ -7,7 +7,6 @@
 #include "sim/describe.h"
 #include "sim/parts.h"
 #include "sim/row-effects.h"
-#include "sim/trace-annotations.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -287,8 +286,7 @@ read_reply (QuoCards *self, const QuoEvent *send, QuoCargo *cargo)
   QuoTraceCall call;
 
   if (!quo_trace_flight (quo_run_index (self->run), send->index, &reply)
-      || !quo_trace_call (quo_run_index (self->run), reply.operation, &call)
-      || quo_trace_is_void (self->trace, send->index))
+      || !quo_trace_call (quo_run_index (self->run), reply.operation, &call))
     return;
   if (call.kind != QUO_OP_READ)
     {

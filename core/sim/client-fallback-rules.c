@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The rules that client-fallback.c reports, and their listings. */
+/* The rules that client.c and client-fallback.c report, and their listings. */
 
 #include "sim/client-fallback-rules.h"
 
@@ -164,6 +164,27 @@ static const QuoRuleSpec rules[N_RULES] = {
                 "cached value remains"),
     .is_else = TRUE,
   },
+  [RULE_BEHIND_TOKEN] = {
+    .kind = QUO_RULE_TEST,
+    .line = N_ ("*if* I read from a node that is behind my token: reject the result"),
+    .operands = { { "position", QUO_OPERAND_INT, "{from}" },
+                  { "floor", QUO_OPERAND_INT, N_ ("token") } },
+    .says = N_ ("{node} rejects the result: {from} is only at position {position}, and the "
+                "session token requires {floor}"),
+    .source = N_ ("Terry et al. 1994"),
+    .then = QUO_THEN_STOP,
+  },
+  [RULE_RAISE_TOKEN] = {
+    .kind = QUO_RULE_TEST,
+    .line = N_ ("*if* the node is ahead of my token: raise the token to its position"),
+    .operands = { { "position", QUO_OPERAND_INT, "{from}" },
+                  { "floor", QUO_OPERAND_INT, N_ ("token") } },
+    .says = N_ ("{node} raises its session token from {floor} to {position}: it has accepted a "
+                "result from that position"),
+    .otherwise = N_ ("{node} keeps its session token at {floor}: it has accepted a result from "
+                     "position {position}"),
+    .source = N_ ("Terry et al. 1994"),
+  },
 };
 
 static const QuoListingSpec listings[] = {
@@ -223,6 +244,13 @@ static const QuoListingSpec listings[] = {
       QUO_INDENT (RULE_RETURN_CACHED),
       RULE_GIVE_UP),
     .operands = { { "key", QUO_OPERAND_NAME } },
+  },
+  [LISTING_TOKEN] = {
+    .id = "session-token",
+    .title = N_ ("A client with a session token receives a result"),
+    .lines = QUO_RULES (
+      RULE_BEHIND_TOKEN,
+      RULE_RAISE_TOKEN),
   },
   { NULL },
 };

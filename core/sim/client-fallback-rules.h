@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The rules and listings of a client's fallback read, which are the same for every protocol. */
+/* The rules and listings of a client's fallback read and session token, for every protocol. */
 
 #include "sim/decide.h"
 
@@ -32,6 +32,8 @@ enum
   RULE_ASK_NEXT,
   RULE_HAS_CACHED,
   RULE_GIVE_UP,
+  RULE_BEHIND_TOKEN,
+  RULE_RAISE_TOKEN,
   N_RULES,
 };
 
@@ -42,6 +44,7 @@ enum
   LISTING_BREAKER_OPEN,
   LISTING_FALLBACK_RESPONSE,
   LISTING_FALLBACK_TIMEOUT,
+  LISTING_TOKEN,
 };
 
 extern const QuoAlgorithm quo_fallback_algorithm;

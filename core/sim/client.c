@@ -6,6 +6,7 @@
  * a new operation. The files client-*.c have the other parts of a client.
  */
 
+#include "sim/client-fallback-rules.h"
 #include "sim/sim-private.h"
 #include "sim/trace-annotations.h"
 
@@ -165,16 +166,27 @@ be_sent_away (QuoSim         *self,
   try_again (self, client, self->step);
 }
 
-/* Whether the answer comes from behind what the session has seen. */
+/* Whether the answer comes from behind what the session has seen. If not, it raises the token. */
 static gboolean
-is_behind (QuoSim         *self,
-           guint           client,
-           const QuoEvent *reply)
+token_rejects (QuoSim         *self,
+               guint           client,
+               const QuoEvent *reply)
 {
-  return quo_sim_client (self, client)->has_floor
-         && self->clients[client].op.kind == QUO_OP_READ
-         && reply->values[0] == QUO_STATUS_OK
-         && quo_floor_position (self, reply->index) < self->clients[client].floor;
+  QuoClient *c = &self->clients[client];
+
+  if (!quo_sim_client (self, client)->has_floor || reply->values[0] != QUO_STATUS_OK)
+    return FALSE;
+
+  gint64 position = quo_floor_position (self, reply->index);
+
+  QUO_BEGIN_IN (self, &quo_fallback_algorithm, LISTING_TOKEN);
+  if (QUO_CHECK (self, RULE_BEHIND_TOKEN, c->op.kind == QUO_OP_READ && position < c->floor,
+                 position, c->floor))
+    return TRUE;
+  if (QUO_TEST (self, RULE_RAISE_TOKEN, position, >, c->floor))
+    c->floor = position;
+
+  return FALSE;
 }
 
 /* To be sent on is no try: nobody was asked in vain. */
@@ -216,7 +228,6 @@ take_answer (QuoSim         *self,
     quo_map_set (&c->contexts, c->op.key, reply->values[4]);
   if (status == QUO_STATUS_OK)
     {
-      c->floor = MAX (c->floor, quo_floor_position (self, reply->index));
       if (is_hedge)
         cause = quo_fallback_mark_hedge (self, client, reply->values[2]);
       quo_fallback_remember (self, client, reply->values[2]);
@@ -258,15 +269,13 @@ quo_client_receive (QuoSim         *self,
   if (quo_fallback_receive (self, client, reply))
     return;
 
-  if (is_behind (self, client, reply))
-    quo_trace_mark_void (self->trace, reply->index);
-
   /* Only an answer of the hedged node counts. Its failures are left to the first node. */
   is_hedge = (int) reply->node == c->hedged && reply->node != c->target;
-  if (is_hedge && (status != QUO_STATUS_OK || is_behind (self, client, reply)))
+  if (is_hedge && status != QUO_STATUS_OK)
     return;
-  if (is_behind (self, client, reply))
+  if (token_rejects (self, client, reply))
     {
+      quo_trace_mark_void (self->trace, reply->index);
       if (reply->node == c->target)
         try_again (self, client, self->step);
       return;

@@ -28,7 +28,7 @@ can_report (QuoRun *run)
   if (quo_run_scenario (run) == NULL || config->declaration->has_programs)
     return FALSE;
   for (guint i = 0; i < config->n_clients; i++)
-    if (config->clients[i].fallback != QUO_FALLBACK_NONE)
+    if (config->clients[i].fallback != QUO_FALLBACK_NONE || config->clients[i].has_floor)
       return TRUE;
   return quo_algorithm_of (config->declaration) != NULL;
 }

@@ -8,6 +8,7 @@
 #include "diagram/shared/playhead.h"
 #include "sim/label.h"
 #include "sim/meaning.h"
+#include "sim/trace-annotations.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -699,6 +700,9 @@ find_remark (QuoDeck *self, const Trip *trip, const QuoPhrase *label)
     return trip->fate == LOST ? _ ("lost") : _ ("duplicate");
   if (trip->is_waiting)
     return _ ("queued");
+  if (trip->fate != FLYING && quo_trace_is_void (self->network->trace, trip->send.index))
+    /* Translators: the client does not accept a response, because it has seen a later state. */
+    return C_ ("response", "rejected");
   if (label->at[0].chip.text == trip->cargo.word || trip->is_abridged
       || trip->send.to >= self->n_nodes)
     return NULL;
