@@ -28,7 +28,7 @@ is_repeated (QuoNode      *node,
   if (!quo_raft_options (node)->has_sessions)
     return FALSE;
 
-  if (QUO_TEST (node, RULE_APPLIED, op->serial, ==, reply->serial))
+  if (QUO_TEST (node, RULE_APPLIED, op->serial, ==, reply->serial, reply->value))
     {
       quo_node_reply (node, op->client, op->serial, (QuoStatus) reply->status,
                       reply->value);
@@ -93,6 +93,6 @@ quo_raft_request (QuoNode     *node,
 
   reply->asked = op->serial;
   reply->appended = self->log.length + 1;
-  QUO_DID (node, RULE_PROPOSE, reply->appended, self->term, command);
+  QUO_DID (node, RULE_PROPOSE, reply->appended, self->term, command, op->serial);
   quo_raft_leader_append (node, self, command, (int) op->client, op->serial);
 }

@@ -652,7 +652,8 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .then = QUO_THEN_STOP,
     .needs = "sessions=true",
     .operands = { { "serial", QUO_OPERAND_INT, N_ ("request"), "message.serial" },
-                  { "saved", QUO_OPERAND_INT } },
+                  { "saved", QUO_OPERAND_INT, N_ ("saved") },
+                  { "result", QUO_OPERAND_NAME, N_ ("result") } },
     .says = N_ ("{node} repeats the saved result: it has already applied {from}'s request "
                 "{serial}"),
     .source = SESSIONS,
@@ -689,7 +690,8 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .line = N_ ("append it to my log, replicate it, and answer when it commits"),
     .operands = { { "index", QUO_OPERAND_INT, N_ ("index") },
                   { "term", QUO_OPERAND_EPOCH, N_ ("term"), "term" },
-                  { "command", QUO_OPERAND_NAME } },
+                  { "command", QUO_OPERAND_NAME },
+                  { "serial", QUO_OPERAND_INT, N_ ("request"), "message.serial" } },
     .says = N_ ("{node} appends {command} as entry {index}: it leads term {term}, and answers"
                 " once a majority stores the entry"),
     .source = REPLICATION,

@@ -111,6 +111,21 @@ quo_2pc_give_up (QuoNode           *node,
   quo_2pc_execute_release (node, state, id);
 }
 
+/* Returns an operand with the keys that transaction @id has locked. */
+static gint64
+list_locks (QuoNode           *node,
+            const Quo2pcState *state,
+            gint64             id)
+{
+  GString *keys = g_string_new (NULL);
+
+  quo_each (const Quo2pcLock, lock, state->locks)
+    if (lock->transaction == id)
+      quo_result_append (keys, quo_node_text (node, lock->key), ", ");
+
+  return quo_operand_take (node, g_string_free (keys, FALSE));
+}
+
 /* Returns FALSE when the transaction has to wait, or was aborted and freed. */
 static gboolean
 get_lock (QuoNode           *node,
@@ -129,7 +144,8 @@ get_lock (QuoNode           *node,
     if (waits_for (state, holder, transaction->id))
       {
         QUO_ANSWERED (node, RULE_BLOCKED, TRUE);
-        QUO_DID (node, RULE_DEADLOCK, holder);
+        QUO_ANSWERED (node, RULE_DEADLOCK, TRUE, holder, list_locks (node, state, holder),
+                      list_locks (node, state, transaction->id));
         quo_node_note (node, NOTE_DEADLOCK, &(DeadlockNote) {
           .transaction = transaction->id, .key = key, .holder = holder
         });
@@ -222,13 +238,29 @@ fetch (QuoNode           *node,
                    quo_2pc_options (node)->vote_timeout, transaction->id);
 }
 
+/* Returns an operand with the values that the transaction has read so far. */
+static gint64
+list_reads (QuoNode                 *node,
+            const Quo2pcTransaction *transaction)
+{
+  GString *reads = g_string_new (NULL);
+
+  for (guint i = 0; i < transaction->n_done; i++)
+    if (!part_of (transaction, i)->is_write)
+      quo_parts_add_answer (reads, part_of (transaction, i)->key, part_of (transaction, i)->value);
+
+  return quo_operand_take (node, g_string_free (reads, FALSE));
+}
+
 /* The first committer wins under snapshot isolation (Berenson et al. 1995). */
 static gboolean
-was_changed (Quo2pcState             *state,
+was_changed (QuoNode                 *node,
+             Quo2pcState             *state,
              const Quo2pcTransaction *transaction,
              gint64                   key)
 {
-  return quo_map_get (&state->changes, key) > transaction->began_after;
+  return QUO_TEST (node, RULE_OVERTAKEN, quo_map_get (&state->changes, key), >,
+                   transaction->began_after, list_reads (node, transaction));
 }
 
 /* Does the next part. Returns FALSE when the transaction waits, or was aborted and
@@ -255,8 +287,7 @@ do_part (QuoNode           *node,
 
   if (QUO_CHECK (node, RULE_IS_WRITE, part->is_write))
     {
-      if ((isolation == ISOLATION_SNAPSHOT
-           && QUO_CHECK (node, RULE_OVERTAKEN, was_changed (state, transaction, key)))
+      if ((isolation == ISOLATION_SNAPSHOT && was_changed (node, state, transaction, key))
           || QUO_CHECK (node, RULE_NOT_A_NUMBER,
                         !quo_parts_compute (transaction->parts, transaction->n_done)))
         {

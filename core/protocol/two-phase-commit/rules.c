@@ -320,8 +320,12 @@ const QuoRuleSpec quo_2pc_rules[N_RULES] = {
     .says = N_ ("{node} makes T{id} wait: T{holder} holds a lock on {key}"),
   },
   [RULE_DEADLOCK] = {
+    .kind = QUO_RULE_TEST,
+    .line = N_ ("Would they wait for each other?"),
     .parent = RULE_BLOCKED,
-    .operands = { { "holder", QUO_OPERAND_INT } },
+    .operands = { { "holder", QUO_OPERAND_INT },
+                  { "their-locks", QUO_OPERAND_TEXT, N_ ("locks of T{holder}") },
+                  { "own-locks", QUO_OPERAND_TEXT, N_ ("locks of T{id}") } },
     .says = N_ ("{node} aborts T{id}: it needs T{holder}'s lock on {key}, but T{holder} is "
                 "waiting for T{id}, directly or through others"),
   },
@@ -334,6 +338,9 @@ const QuoRuleSpec quo_2pc_rules[N_RULES] = {
     .line = N_ ("*if* the key has changed since the transaction began: abort"),
     .then = QUO_THEN_STOP,
     .needs = "isolation=snapshot",
+    .operands = { { "changed", QUO_OPERAND_INT, N_ ("changed by commit") },
+                  { "began", QUO_OPERAND_INT, N_ ("began after commit") },
+                  { "snapshot", QUO_OPERAND_TEXT, N_ ("snapshot") } },
     .says = N_ ("{node} aborts T{id}: another transaction has committed {key} since T{id} "
                 "began, and the first committer wins"),
     .source = BERENSON,
