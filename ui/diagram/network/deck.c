@@ -340,13 +340,16 @@ begin_frame (QuoDeck *self, QuoNetworkFrame *frame)
   g_ptr_array_set_size (self->arrows, 0);
   g_string_chunk_clear (self->texts);
   quo_deck_choose_keys (self);
-  if (self->has_step
-      && (staging == NULL || staging->serial == 0 || staging->serial != self->remembered))
+
+  /* A changed setting may be replayed from before its step, when nothing has changed yet. */
+  gboolean is_lasting = staging != NULL && staging->serial != 0 && view->time >= since;
+
+  if (self->has_step && (!is_lasting || staging->serial != self->remembered))
     {
-      quo_deck_remember (self, MAX (since, 0));
-      quo_deck_remember_groups (self, MAX (since, 0));
+      quo_deck_remember (self, MAX (MIN (since, view->time), 0));
+      quo_deck_remember_groups (self, MAX (MIN (since, view->time), 0));
     }
-  self->remembered = staging != NULL ? staging->serial : 0;
+  self->remembered = is_lasting ? staging->serial : 0;
   quo_cards_seek_event (self->cards, view->time, quo_playhead_n_events (self->network->run, view));
   quo_labels_clear (self->network->labels, &(QuoBox){ 2, 2, (float) self->seated.width - 4,
                                                       (float) self->seated.height - 4 });
