@@ -9,7 +9,8 @@
 
 #include <string.h>
 
-extern const QuoDiagramClass quo_ladder_diagram, quo_decision_tree_diagram;
+extern const QuoDiagramClass quo_ladder_diagram, quo_decision_tree_diagram,
+  quo_settings_tree_diagram;
 
 static const QuoDiagramClass * const classes[] = {
   &quo_network_diagram,
@@ -52,11 +53,13 @@ quo_diagram_class_find (const char *id)
   for (guint i = 0; classes[i] != NULL; i++)
     if (strcmp (classes[i]->id, id) == 0)
       return classes[i];
-  /* These two are only for lessons, and the figure cannot be the view of a step. */
+  /* These three are only for lessons, and the figure cannot be the view of a step. */
   if (strcmp (id, quo_ladder_diagram.id) == 0)
     return &quo_ladder_diagram;
   if (strcmp (id, quo_decision_tree_diagram.id) == 0)
     return &quo_decision_tree_diagram;
+  if (strcmp (id, quo_settings_tree_diagram.id) == 0)
+    return &quo_settings_tree_diagram;
   return strcmp (id, quo_figure_diagram.id) == 0 ? &quo_figure_diagram : NULL;
 }
 
@@ -70,7 +73,8 @@ quo_diagram_class_has_axis (const QuoDiagramClass *klass)
 gboolean
 quo_diagram_class_shows_run (const QuoDiagramClass *klass)
 {
-  return klass != &quo_ladder_diagram && klass != &quo_decision_tree_diagram;
+  return klass != &quo_ladder_diagram && klass != &quo_decision_tree_diagram
+         && klass != &quo_settings_tree_diagram;
 }
 
 /* Returns the views that a pane offers: quo_diagram_classes(), then the figure, and then NULL. */

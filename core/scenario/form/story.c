@@ -105,7 +105,9 @@ const QuoForm quo_form_task = {
 };
 
 /* Story. The views of the window: a picture that a step opens. */
-static const char * const show_values[] = { QUO_VIEW_IDS, "ladder", "decision-tree", NULL };
+static const char * const show_values[] = {
+  QUO_VIEW_IDS, "ladder", "decision-tree", "settings-tree", NULL
+};
 static const QuoForm view_form = {
   .kind = QUO_FORM_ENUM, .values = show_values,
   .expected = N_("a view such as “network” or “sequence”"),

@@ -338,7 +338,8 @@ quo_reader_story (QuoReader *reader)
       };
 
       /* These are pictures of lessons, not views of the window. */
-      if (g_strcmp0 (step.show, "ladder") == 0 || g_strcmp0 (step.show, "decision-tree") == 0)
+      if (g_strcmp0 (step.show, "ladder") == 0 || g_strcmp0 (step.show, "decision-tree") == 0
+          || g_strcmp0 (step.show, "settings-tree") == 0)
         step.show = NULL;
 
       /* A step with “set” may name what only its own run has, so controls.c reports its errors. */

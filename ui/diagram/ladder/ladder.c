@@ -216,38 +216,73 @@ draw_card (QuoScene *scene, QuoBox box, const char *title, const char *note)
   quo_wrap_draw (scene, &pen, note, line, (guint) MAX (1, (box.y + box.height - line.y + 10) / 14));
 }
 
-static void
-draw_tree (gpointer data, const QuoView *view, QuoScene *scene)
-{
-  /* A question and its explanation, then the model for “yes” and typical data. */
-  static const char *const rows[][4] = {
-    { N_ ("Must it be exact?"), N_ ("ACID, or never a stale read"), N_ ("Strong"),
-      N_ ("Accounts, payments, stock") },
-    { N_ ("Does order matter?"), N_ ("Causes come before effects"), N_ ("Causal"),
-      N_ ("Carts, wish lists") },
-    { N_ ("Must it stay available?"), N_ ("Even in a partition"), N_ ("Eventual"),
-      N_ ("Reviews, feeds, recommendations") },
-  };
-  QuoPen pen = { .style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL, .head = QUO_HEAD_FILLED };
-  gboolean is_narrow = view->width < BESIDE_MIN;
-  double gap = is_narrow ? 30 : 70, width = MIN ((view->width - gap) / 2 - 1, 230);
-  double pitch = MIN ((view->height - 20) / 3, is_narrow ? 100 : 76);
-  double height = MIN (pitch - 16, is_narrow ? 76 : 44);
-  double right = (view->width + gap) / 2, left = right - gap - width;
-  double y = (view->height - 3 * pitch - 16) / 2;
+#define N_SETTINGS 3
 
-  for (guint r = 0; r < G_N_ELEMENTS (rows); r++)
+/* The settings are excerpts from the code in advise/databases.json. */
+static const struct
+{
+  const char *question, *explanation;
+  const char *model, *data; /* for “yes” */
+  const char *settings[N_SETTINGS][2];
+} branches[] = {
+  { N_ ("Must it be exact?"),
+    N_ ("ACID, or never a stale read"),
+    N_ ("Strong"),
+    N_ ("Accounts, payments, stock"),
+    { { "MongoDB", "w: \"majority\"" },
+      { "", "readConcern(\"linearizable\")" },
+      { "PostgreSQL", "ISOLATION LEVEL SERIALIZABLE" } } },
+  { N_ ("Does order matter?"),
+    N_ ("Causes come before effects"),
+    N_ ("Causal"),
+    N_ ("Carts, wish lists"),
+    { { "MongoDB", "w: \"majority\"" },
+      { "", "readConcern(\"majority\")" },
+      { "", "causalConsistency: true" } } },
+  { N_ ("Must it stay available?"),
+    N_ ("Even in a partition"),
+    N_ ("Eventual"),
+    N_ ("Reviews, feeds, recommendations"),
+    { { "MongoDB", "readPref(\"secondaryPreferred\")" },
+      { "Cassandra", "CONSISTENCY LOCAL_ONE" } } },
+};
+
+/* Draws the questions in a column that begins with @box, and their models @gap to its right. */
+static void
+draw_branches (QuoScene *scene, QuoBox box, double gap, double pitch)
+{
+  QuoPen pen = { .style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL, .head = QUO_HEAD_FILLED };
+  double left = box.x, y = box.y, width = box.width, height = box.height;
+  double right = left + width + gap;
+
+  for (guint r = 0; r < G_N_ELEMENTS (branches); r++)
     {
-      draw_card (scene, quo_glyph_box (left, y, width, height), _ (rows[r][0]), _ (rows[r][1]));
+      draw_card (scene, quo_glyph_box (left, y, width, height), _ (branches[r].question),
+                 _ (branches[r].explanation));
       quo_scene_add_line (scene, &pen, right - gap, y + height / 2, right - 2, y + height / 2);
       quo_glyph_text (scene, &pen, right - gap / 2 - 10, y + height / 2 - 10, _ ("yes"));
-      draw_card (scene, quo_glyph_box (right, y, width, height), _ (rows[r][2]), _ (rows[r][3]));
+      draw_card (scene, quo_glyph_box (right, y, width, height), _ (branches[r].model),
+                 _ (branches[r].data));
       quo_scene_add_line (scene, &pen, left + 24, y + height, left + 24, y + pitch - 2);
       quo_glyph_text (scene, &pen, left + 32, y + (height + pitch) / 2, _ ("no"));
       y += pitch;
     }
   quo_glyph_fit (scene, QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_STRONG), left + 8, y + 8,
                  _ ("Weigh speed against staleness"), 2 * width + gap - 8);
+}
+
+static void
+draw_tree (gpointer data, const QuoView *view, QuoScene *scene)
+{
+  gboolean is_narrow = view->width < BESIDE_MIN;
+  double gap = is_narrow ? 30 : 70, width = MIN ((view->width - gap) / 2 - 1, 230);
+  double pitch = MIN ((view->height - 20) / 3, is_narrow ? 100 : 76);
+
+  draw_branches (scene,
+                 quo_glyph_box ((view->width - gap) / 2 - width,
+                                (view->height - 3 * pitch - 16) / 2, width,
+                                MIN (pitch - 16, is_narrow ? 76 : 44)),
+                 gap, pitch);
 }
 
 static void
@@ -265,4 +300,68 @@ const QuoDiagramClass quo_decision_tree_diagram = {
   .destroy = g_free,
   .extent = ladder_extent,
   .draw = tree_draw,
+};
+
+/* Lists the settings of a branch in lines of 15 px, the first of which is centred on @y. */
+static void
+draw_settings (QuoScene *scene, guint branch, double x, double y, double width)
+{
+  const double indent = 82;
+
+  for (guint i = 0; i < N_SETTINGS && branches[branch].settings[i][0] != NULL; i++)
+    {
+      const char *const *setting = branches[branch].settings[i];
+
+      if (*setting[0] != '\0')
+        quo_glyph_fit (scene, QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL_STRONG), x,
+                       y + 15.0 * i, setting[0], indent - 4);
+      quo_glyph_fit (scene, QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL), x + indent,
+                     y + 15.0 * i, setting[1], width - indent);
+    }
+}
+
+/* A narrow view omits the questions, and puts the settings under their model. */
+static void
+draw_settings_tree (gpointer data, const QuoView *view, QuoScene *scene)
+{
+  const double gap = 44, column = 220, listed = 290, whole = 2 * column + gap + 14 + listed;
+  gboolean is_narrow = view->width < whole;
+  double pitch = is_narrow ? MIN (view->height / 3, 84) : MIN ((view->height - 20) / 3, 76);
+  double width = MIN (view->width - 2, 400), left = (view->width - (is_narrow ? width : whole)) / 2;
+  double top = (view->height - 3 * pitch - (is_narrow ? 0 : 16)) / 2;
+
+  if (!is_narrow)
+    draw_branches (scene, quo_glyph_box (left, top, column, MIN (pitch - 16, 46)), gap, pitch);
+  for (guint r = 0; r < G_N_ELEMENTS (branches); r++)
+    {
+      double y = top + r * pitch;
+
+      if (!is_narrow)
+        {
+          draw_settings (scene, r, left + whole - listed, y + 8, listed);
+          continue;
+        }
+      quo_scene_add_rectangle (scene, QUO_PEN (.style = QUO_STYLE_PANEL), left, y + 1, width,
+                               pitch - 4, 7);
+      quo_glyph_fit (scene, QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_STRONG), left + 8,
+                     y + 13, _ (branches[r].model), width - 16);
+      draw_settings (scene, r, left + 8, y + 30, width - 16);
+    }
+}
+
+static void
+settings_tree_draw (gpointer data, const QuoView *view, QuoScene *scene)
+{
+  quo_staged_enlarge (data, view, scene, draw_settings_tree, (QuoPoint){ 800, 240 });
+}
+
+const QuoDiagramClass quo_settings_tree_diagram = {
+  .id = "settings-tree",
+  .title = N_ ("Decision Tree"),
+  .summary = N_ ("Three consistency models, with database settings for each"),
+  .is_offered = quo_diagram_is_always_offered,
+  .create = ladder_create,
+  .destroy = g_free,
+  .extent = ladder_extent,
+  .draw = settings_tree_draw,
 };
