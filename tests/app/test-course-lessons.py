@@ -10,6 +10,8 @@ import itertools
 import json
 import re
 import sys
+import tarfile
+from pathlib import Path
 
 import tap
 from command import DATA, cli, run_claims, write_variant
@@ -18,6 +20,8 @@ COURSE = json.loads((DATA / 'scenarios/course.quorate-course.json').read_bytes()
 NAMES = [entry.removeprefix('course/') for chapter in COURSE['chapters']
          for entry in chapter['lessons']]
 MS = 1_000_000
+COMPAT = Path(__file__).resolve().parents[1] / 'compat'
+RELEASES = '6ac0d90a', '2fc7a0c6'  # those with a course
 
 
 def path_of(name):
@@ -70,6 +74,13 @@ def majority(events):
     return sorted(set(found('deliver', r'index 2\) from (\w+)', 'S1')(before).split()))
 
 
+def first_election(events):
+    """Returns the leader of five servers, or else why there is none."""
+    running = 5 - len(found('crash', '', end=500)(events).split())
+    return found('note', 'becomes leader', end=500)(events) or (
+        'split' if running >= 3 else 'too few')
+
+
 def entry_for_a(events):
     return found('deliver', r'^\[(\d)', 'C')(events)
 
@@ -114,13 +125,16 @@ CONTROLS = {
         'Unlimited': 'Saturday Saturday', '10 s': 'Saturday Sunday', '2 s': 'Sunday Sunday'}),
     'cap': (both(results('Bob', 0, 2000), results('Bob', 2000)), {
         'Answer Anyway': 'Saturday ok / ', 'Wait': ' / Sunday ok'}),
-    'all-or-nothing': (found('note', '^commits T2'), {
-        'Before Voting': '', 'After Voting': 'Coordinator A B C'}),
+    'all-or-nothing': (both(found('note', '^commits T2'), found('note', '^aborts T2')), {
+        'Objects': ' / B Coordinator A C', 'Objects Too Late': 'Coordinator A B C / ',
+        'Crashes': ' / Coordinator A C'}),
     'coordinator-crash': (both(COMMITTED, found('note', 'in doubt')), {
         '25ms': ' / ', '45ms': ' / ', '55ms': ' / A B C', '125ms': ' / A B C',
         '135ms': 'Coordinator A B C / ', '175ms': 'Coordinator A B C / '}),
-    'election': (found('note', 'becomes leader', end=500), {
-        '1': 'S1', '2': 'S1', '3': '', '4': ''}),
+    'election': (first_election, {
+        ('1', 'Random'): 'S1', ('2', 'Random'): 'S1', ('3', 'Random'): 'too few',
+        ('4', 'Random'): 'too few', ('1', 'Equal'): 'split', ('2', 'Equal'): 'split',
+        ('3', 'Equal'): 'too few', ('4', 'Equal'): 'too few'}),
     'log-replication': (majority, {
         '30ms': ['S2', 'S3'], '100ms': ['S2', 'S3'], '110ms': ['S2', 'S4'],
         '200ms': ['S2', 'S4']}),
@@ -211,15 +225,6 @@ REMEDIES = {'eventual': '2 s', 'cap': 'Wait', 'deposed-leader': 'Confirmed',
             'changing-replicas': 'On', 'isolation': 'Serializable', 'retries': 'On',
             'who-may-lead': 'On', 'when-committed': 'Own Term, New Write', 'lamport': 'Catches Up',
             'unfinished-write': 'On', 'shop': 'majority, linearizable'}
-
-RELEASED_STEPS = {
-    'one-server': 8, 'stale-read': 8, 'be-the-checker': 6, 'sequential': 8, 'causal': 9,
-    'eventual': 7, 'cap': 8, 'all-or-nothing': 7, 'coordinator-crash': 7, 'leave-one-behind': 4,
-    'election': 9, 'log-replication': 8, 'leader-crash': 8, 'two-leaders': 8, 'deposed-leader': 6,
-    'lose-a-write': 5, 'happened-before': 7, 'concurrent-writes': 7, 'pass-it-on': 6, 'rumor': 6,
-    'last-writer-wins': 7, 'keep-both': 7, 'counter': 7, 'reply-first': 7,
-    'independent-messages': 5, 'last-ticket': 6, 'quorums': 6, 'replication-lag': 8, 'degrade': 7,
-}
 
 
 def delay(at, by, sender, receiver):
@@ -404,11 +409,44 @@ def remedies_are_narrated():
             tap.same([step.get('set') for step in story if 'controls' in step], [setting])
 
 
-def released_steps_keep_their_ids():
-    """Saved progress and the site's addresses name a step by its id."""
-    for name, count in RELEASED_STEPS.items():
-        ids = [step.get('id', 0) for step in load(name)['story']]
-        tap.same((name, sum(each <= count for each in ids)), (name, count))
+def steps_by_id(story):
+    """Steps without an id take the lowest unused numbers."""
+    taken = {step['id'] for step in story if 'id' in step}
+    unused = (number for number in itertools.count(1) if number not in taken)
+    return {step.get('id') or next(unused): step for step in story}
+
+
+def released_lessons(release):
+    with tarfile.open(release / 'bundled.tar.gz') as archive:
+        course = json.load(archive.extractfile('scenarios/course.quorate-course.json'))
+        return {entry.removeprefix('course/'):
+                json.load(archive.extractfile(f'scenarios/{entry}.quorate.json'))
+                for chapter in course['chapters'] for entry in chapter['lessons']}
+
+
+def likeness(one, other):
+    words = [set(re.findall(r'\w+', plain(step['text']).lower())) for step in (one, other)]
+    return len(words[0] & words[1]) / len(words[0] | words[1])
+
+
+def released_steps_keep_their_ids(release):
+    """Saved progress and the site's addresses consist of a lesson's name and a step's id."""
+    for name, released in released_lessons(COMPAT / release).items():
+        assert name in NAMES, name
+        steps = steps_by_id(load(name)['story'])
+        for number, old in steps_by_id(released['story']).items():
+            assert number in steps, (name, number)
+            if release == RELEASES[-1]:
+                closest = max(steps, key=lambda each: likeness(old, steps[each]))
+                tap.same((name, closest), (name, number))
+
+
+def site_keeps_released_addresses():
+    lessons = released_lessons(COMPAT / RELEASES[-1])
+    for name in tap.sample(sorted(lessons), 8):
+        cli('export', path_of(name), '--steps', '-o', 'page.html')
+        links = set(re.findall(r'data-link="step-(\d+)"', Path('page.html').read_text('utf-8')))
+        assert links >= set(map(str, steps_by_id(lessons[name]['story']))), name
 
 
 def participant_left_behind_keeps_its_lock_and_commits():
@@ -455,7 +493,7 @@ sys.exit(run_claims('course-lessons', [
     captions_ask_for_no_gesture, participant_left_behind_keeps_its_lock_and_commits,
     larger_read_quorum_gives_no_answer, vanished_write_was_never_confirmed,
     chapters_end_with_an_exercise_and_a_starter, remedies_are_narrated,
-    released_steps_keep_their_ids,
+    site_keeps_released_addresses, *[(released_steps_keep_their_ids, each) for each in RELEASES],
     *[(control_gives_the_pinned_results, name) for name in LESSONS],
     *[(prediction_agrees_with_the_run, name) for name in LESSONS],
     *[(exercise_judges_other_attempts, name) for name in NAMES if name not in LESSONS]]))
