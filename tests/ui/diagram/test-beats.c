@@ -5,6 +5,8 @@
 #include "apart.h"
 #include "fixture.h"
 
+#include "advise/databases.h"
+#include "base/data-path.h"
 #include "common/sample.h"
 #include "diagram/lesson/caption.h"
 #include "diagram/lesson/slide.h"
@@ -214,6 +216,92 @@ future_is_not_drawn (void)
     }
 }
 
+/* The outcome's step begins at the last read, but its replay begins at the retry. */
+static void
+replay_strikes_out_no_future_value (void)
+{
+  g_autoptr (QuoScenario) scenario = scenario_shipped ("course/retries");
+  g_autoptr (QuoRun) run = scenario_run (scenario);
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+  g_autoptr (QuoLessonBeats) lesson = quo_lesson_beats_new (run, metrics, NULL, 0);
+  QuoControls *controls = quo_run_controls (run, NULL);
+  g_autoptr (QuoLessonBeats) beats
+    = quo_lesson_beats_new_for_outcome (lesson, quo_scenario_n_story (scenario) - 1, run,
+                                        quo_lesson_outcome_new (run, controls,
+                                                                quo_controls_initial (controls)));
+  QuoLessonBeat *beat = quo_lesson_beats_nth (beats, 0);
+  g_autofree char *early = draw_text (beat, 550 * MS);
+  g_autofree char *late = draw_text (beat, QUO_TIME_NEVER);
+
+  g_assert_cmpint (quo_lesson_beat_time_at (beat, 0), <, 550 * MS);
+  g_assert_null (strstr (early, "tea,tea"));
+  g_assert_nonnull (strstr (late, "tea,tea"));
+}
+
+static void
+response_is_rejected_on_arrival (void)
+{
+  g_autoptr (QuoScenario) scenario = scenario_shipped ("course/changing-replicas");
+  g_autoptr (QuoRun) run = scenario_run (scenario);
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+  g_autoptr (QuoLessonBeats) lesson = quo_lesson_beats_new (run, metrics, NULL, 0);
+  QuoLessonBeat *beat = quo_lesson_beats_nth (lesson, 5);
+  g_autofree char *flying = draw_text (beat, 440 * MS);
+  g_autofree char *arrived = draw_text (beat, 450 * MS);
+
+  g_assert_null (strstr (flying, "rejected"));
+  g_assert_nonnull (strstr (arrived, "rejected"));
+}
+
+static gboolean
+has_code (const QuoDatabase *database, const char *code)
+{
+  for (guint i = 0; database != NULL && i < database->n_settings; i++)
+    if (strstr (database->settings[i].setting, code) != NULL)
+      return TRUE;
+  return FALSE;
+}
+
+/* What the tree with settings adds to the plain tree is code from the table of databases. */
+static void
+tree_quotes_the_table_of_databases (void)
+{
+  g_autofree char *path = quo_data_path ("advise/databases.json");
+  g_autoptr (QuoDatabases) table = quo_databases_new_from_file (path, NULL);
+  g_autoptr (QuoRun) run = fixture_shipped ("course/shop");
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+  g_autoptr (QuoLessonBeats) lesson = quo_lesson_beats_new (run, metrics, NULL, 0);
+  g_autofree char *plain = draw_text (quo_lesson_beats_nth (lesson, 0), 0);
+  QuoLessonBeat *beat = quo_lesson_beats_nth (lesson, quo_lesson_beats_count (lesson) - 2);
+
+  for (guint width = 366; width <= 1366; width += 1000)
+    {
+      g_autoptr (QuoScene) scene = draw (beat, 0, width, 400);
+      const QuoDatabase *database = NULL;
+      guint n_settings = 0;
+
+      fixture_count_texts_apart (scene, 1, 1);
+      for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+        {
+          if (quo_scene_get_primitive (scene, i) != QUO_PRIMITIVE_TEXT)
+            continue;
+
+          const char *text = quo_scene_get_text (scene, i);
+          g_autofree char *id = g_ascii_strdown (text, -1);
+          const QuoDatabase *named = quo_databases_find (table, id, NULL);
+
+          if (named != NULL)
+            database = named;
+          else if (strstr (plain, text) == NULL)
+            {
+              g_assert_true (has_code (database, text));
+              n_settings++;
+            }
+        }
+      g_assert_cmpuint (n_settings, ==, 8);
+    }
+}
+
 static QuoScene *
 caption (QuoLessonBeats *beats, const char *marked, double width)
 {
@@ -377,7 +465,7 @@ bundled_steps_are_paced (gconstpointer path)
       played = beat->staging.to;
       if (quo_lesson_beat_duration (beat) < 6 && quo_scenario_n_nodes (scenario) <= 16
           && !g_strv_contains ((const char *[]){ "spread", "models", "ladder", "decision-tree",
-                                                 NULL },
+                                                 "settings-tree", NULL },
                                beat->view->id))
         check_hops (beat, quo_run_trace (beat->run), frames);
     }
@@ -446,6 +534,9 @@ main (int argc, char **argv)
   g_test_add_func ("/beats/strip-end", strip_ends_with_the_run);
   g_test_add_func ("/beats/strip-label", strip_label_follows_its_bar);
   g_test_add_func ("/beats/no-future", future_is_not_drawn);
+  g_test_add_func ("/beats/no-future-in-a-replay", replay_strikes_out_no_future_value);
+  g_test_add_func ("/beats/rejected-response", response_is_rejected_on_arrival);
+  g_test_add_func ("/beats/settings-tree", tree_quotes_the_table_of_databases);
   g_test_add_func ("/beats/caption/punctuation", captions_keep_punctuation_with_chips);
   g_test_add_func ("/beats/caption/captions-keep-units-with-numbers",
                    captions_keep_units_with_numbers);

@@ -231,7 +231,7 @@ static const struct
     N_ ("Accounts, payments, stock"),
     { { "MongoDB", "w: \"majority\"" },
       { "", "readConcern(\"linearizable\")" },
-      { "PostgreSQL", "ISOLATION LEVEL SERIALIZABLE" } } },
+      { "PostgreSQL", "SERIALIZABLE" } } },
   { N_ ("Does order matter?"),
     N_ ("Causes come before effects"),
     N_ ("Causal"),
@@ -306,7 +306,7 @@ const QuoDiagramClass quo_decision_tree_diagram = {
 static void
 draw_settings (QuoScene *scene, guint branch, double x, double y, double width)
 {
-  const double indent = 82;
+  const double indent = 78;
 
   for (guint i = 0; i < N_SETTINGS && branches[branch].settings[i][0] != NULL; i++)
     {
@@ -345,7 +345,7 @@ draw_settings_tree (gpointer data, const QuoView *view, QuoScene *scene)
                                pitch - 4, 7);
       quo_glyph_fit (scene, QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_STRONG), left + 8,
                      y + 13, _ (branches[r].model), width - 16);
-      draw_settings (scene, r, left + 8, y + 30, width - 16);
+      draw_settings (scene, r, left + 8, y + 30, width - 10);
     }
 }
 

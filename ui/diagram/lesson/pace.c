@@ -131,8 +131,8 @@ find_claims (const QuoBeatState *self)
   QuoPalette palette;
 
   quo_field_uses_init (&palette, quo_trace_declaration (self->all->trace));
-  if (is_view (self, "ladder") || is_view (self, "decision-tree")
-      || is_view (self, "settings-tree") || is_view (self, "models"))
+  if (is_view (self, "ladder") || is_view (self, "decision-tree") || is_view (self, "settings-tree")
+      || is_view (self, "models"))
     return claims;
   if (is_view (self, "spread") || quo_trace_n_nodes (self->all->trace) > HOPS_NODES_MAX)
     claim_spread (self, &palette, claims);
