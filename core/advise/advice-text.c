@@ -4,7 +4,7 @@
 
 #include "advise/advice.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 static const char *const isolation_titles[] = {
   [QUO_ISOLATES_UNSTATED] = N_ ("none"),

@@ -4,11 +4,11 @@
 
 #include "advise/reading-private.h"
 #include "base/error.h"
+#include "base/gettext.h"
 #include "base/suggest.h"
 #include "json/members.h"
 #include "json/scan.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 const char * const quo_covers_ids[] = { "reads", "writes", "transactions", NULL };

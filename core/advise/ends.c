@@ -5,7 +5,8 @@
 
 #include "advise/guide.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
+
 #include <string.h>
 
 #define HOLDS    QUO_VERDICT_HOLDS

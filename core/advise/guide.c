@@ -4,8 +4,8 @@
 
 #include "advise/databases.h"
 #include "base/error.h"
+#include "base/gettext.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 static const QuoQuestionSpec questions[] = {

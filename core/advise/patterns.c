@@ -4,7 +4,7 @@
 
 #include "advise/spectrum.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 const QuoModel quo_spectrum_models[QUO_SPECTRUM_N_MODELS] = {
   QUO_MODEL_LINEARIZABLE, QUO_MODEL_SEQUENTIAL, QUO_MODEL_CAUSAL,

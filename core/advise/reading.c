@@ -6,8 +6,8 @@
 
 #include "advise/databases.h"
 #include "base/error.h"
+#include "base/gettext.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 G_DEFINE_QUARK (quo-advise-error-quark, quo_advise_error)

@@ -4,10 +4,9 @@
 
 #include "advise/recipe-scenario.h"
 
+#include "base/gettext.h"
 #include "json/members.h"
 #include "json/scan.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Every preset has the nodes A, B and C, and A leads at first if any node does. The partition
  * outlasts the staleness bound, and the ending waits longer than the quiet period, that the runs

@@ -4,10 +4,10 @@
 
 #include "advise/rehearsal.h"
 
+#include "base/gettext.h"
 #include "sim/meaning.h"
 #include "json/members.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 static const char *

@@ -5,12 +5,12 @@
 #include "advise/recipe-scenario.h"
 #include "advise/showing.h"
 #include "advise/spectrum-private.h"
+#include "base/gettext.h"
 #include "json/members.h"
 #include "run/verdicts.h"
 #include "sim/caps.h"
 #include "sim/meaning.h"
 
-#include <glib/gi18n-lib.h>
 #include <json-glib/json-glib.h>
 #include <math.h>
 #include <string.h>

@@ -6,9 +6,8 @@
 #include "advise/spectrum-private.h"
 
 #include "advise/databases.h"
+#include "base/gettext.h"
 #include "json/members.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Every pattern keeps all data on every node, which is not realistic for more nodes
  * than this. */

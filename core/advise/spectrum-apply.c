@@ -4,10 +4,10 @@
 
 #include "advise/spectrum-private.h"
 #include "advise/databases.h"
+#include "base/gettext.h"
 #include "json/members.h"
 #include "json/scan.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* The latency within a region. */

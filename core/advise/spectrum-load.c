@@ -5,10 +5,9 @@
 #include "advise/spectrum-private.h"
 
 #include "advise/databases.h"
+#include "base/gettext.h"
 #include "json/members.h"
 #include "json/scan.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Before the cut everything is calm, and latencies are measured; after it a node is
  * down for a while, and then all faults end and every key is read. These times and the

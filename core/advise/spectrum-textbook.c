@@ -4,7 +4,8 @@
 
 #include "advise/spectrum-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
+
 #include <math.h>
 
 /* The textbook's words in numbers, in the order of the patterns. */

@@ -3,10 +3,10 @@
 #include "advise/spectrum-private.h"
 
 #include "advise/databases.h"
+#include "base/gettext.h"
 #include "explore/estimate.h"
 #include "json/members.h"
 
-#include <glib/gi18n-lib.h>
 #include <json-glib/json-glib.h>
 #include <math.h>
 #include <string.h>

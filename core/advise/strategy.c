@@ -4,11 +4,11 @@
 
 #include "advise/reading-private.h"
 #include "base/file.h"
+#include "base/gettext.h"
 #include "json/members.h"
 #include "json/print.h"
 #include "json/scan.h"
 
-#include <glib/gi18n-lib.h>
 #include <json-glib/json-glib.h>
 #include <string.h>
 

@@ -4,10 +4,10 @@
 
 #include "advise/databases.h"
 #include "advise/spectrum-private.h"
+#include "base/gettext.h"
 #include "json/members.h"
 #include "explore/estimate.h"
 
-#include <glib/gi18n-lib.h>
 #include <json-glib/json-glib.h>
 #include <math.h>
 

@@ -10,6 +10,7 @@
 #include "answer/vacancies.h"
 #include "answer/wording/headline.h"
 #include "base/each.h"
+#include "base/gettext.h"
 #include "run/derived.h"
 #include "run/explanations.h"
 #include "run/run-private.h"
@@ -17,8 +18,6 @@
 #include "scenario/program.h"
 #include "sim/meaning.h"
 #include "json/members.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Bounds a check that nobody asked for. */
 #define PROBE_STEPS_MAX 200000
@@ -432,6 +431,8 @@ quo_answer_new (QuoRun *run, int model, QuoVerdicts *verdicts)
 {
   g_return_val_if_fail (run != NULL && model < QUO_N_MODELS, NULL);
 
+  QUO_IN_RUN_LANGUAGE (run);
+
   Shared *shared = get_shared (run);
   QuoAnswer *self = g_new0 (QuoAnswer, 1);
 
@@ -538,6 +539,8 @@ can_change_findings (const QuoRecovery *recovery, const QuoSurveyTotals *observe
 void
 quo_run_add_recovery (QuoRun *run, QuoRecovery *recovery, GDestroyNotify destroy)
 {
+  QUO_IN_RUN_LANGUAGE (run);
+
   Shared *shared = get_shared (run);
   QuoSurveyTotals totals;
   g_autoptr (GArray) tested = can_change_findings (recovery, &shared->totals)

@@ -5,10 +5,10 @@
 
 #include "answer/captions.h"
 
+#include "base/gettext.h"
 #include "check/explanation.h"
 #include "sim/describe.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define N_STATEMENTS 5

@@ -4,12 +4,11 @@
 
 #include "answer/caveats.h"
 #include "base/each.h"
+#include "base/gettext.h"
 #include "run/run-private.h"
 #include "sim/conditions.h"
 #include "sim/meaning.h"
 #include "sim/scan.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Bounds on the work that no expectation asked for. */
 #define RERUN_EVENTS_MAX 20000

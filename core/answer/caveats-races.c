@@ -3,10 +3,9 @@
 /* Finds races that a run missed, and races that occurred although no model or invariant shows them. */
 
 #include "answer/caveats.h"
+#include "base/gettext.h"
 #include "sim/increment.h"
 #include "sim/scan.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Bounds the search for separate reads and writes, which is quadratic. */
 #define SCRIPTED_OPERATIONS_MAX 200

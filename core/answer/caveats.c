@@ -6,6 +6,7 @@
 #include "answer/problems.h"
 #include "answer/warnings.h"
 #include "base/each.h"
+#include "base/gettext.h"
 #include "run/run-private.h"
 #include "run/service.h"
 #include "run/verdicts.h"
@@ -13,8 +14,6 @@
 #include "sim/late-writes.h"
 #include "sim/meaning.h"
 #include "sim/scan.h"
-
-#include <glib/gi18n-lib.h>
 
 static void
 add_unexercised (GArray *caveats, QuoRun *run)

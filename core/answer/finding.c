@@ -2,7 +2,7 @@
 
 #include "answer/finding.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 /* Of more participants, a sentence names one fewer than this and counts the rest. */
 #define NAMED_MAX 4

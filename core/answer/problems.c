@@ -5,6 +5,7 @@
 #include "answer/observe/checks.h"
 #include "answer/observe/kinds.h"
 #include "base/each.h"
+#include "base/gettext.h"
 #include "check/stale-reads.h"
 #include "evidence/variants.h"
 #include "run/derived.h"
@@ -17,8 +18,6 @@
 #include "sim/lookup.h"
 #include "sim/scan.h"
 #include "sim/trace-annotations.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Answers are judged while a picture is made, so the work has limits: operations whose age
  * is computed, operations that are searched, steps of a search, and searches. */

@@ -3,6 +3,7 @@
 #include "answer/reason.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "run/algorithm/brief.h"
 #include "run/algorithm/stepper.h"
 #include "run/index.h"
@@ -10,8 +11,6 @@
 #include "sim/flights.h"
 #include "sim/scan.h"
 #include "sim/trace-annotations.h"
-
-#include <glib/gi18n-lib.h>
 
 typedef struct
 {

@@ -2,13 +2,12 @@
 
 #include "answer/violation-alerts.h"
 
+#include "base/gettext.h"
 #include "run/blame-timestamp.h"
 #include "run/first-violation.h"
 #include "run/verdicts.h"
 #include "scenario/reader/reader-private.h"
 #include "sim/describe.h"
-
-#include <glib/gi18n-lib.h>
 
 static void
 clear_alert (gpointer data)

@@ -3,6 +3,7 @@
 #include "answer/warnings.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "record/record.h"
 #include "run/exercised.h"
 #include "run/index.h"
@@ -18,7 +19,6 @@
 #include "sim/scan.h"
 
 #include <float.h>
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 static void

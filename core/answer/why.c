@@ -3,13 +3,12 @@
 #include "answer/why.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "run/algorithm/stepper.h"
 #include "run/index.h"
 #include "sim/describe.h"
 #include "sim/scan.h"
 #include "sim/trace-annotations.h"
-
-#include <glib/gi18n-lib.h>
 
 /* A longer chain explains nothing to anybody. */
 #define REASONS_MAX 40

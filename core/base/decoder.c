@@ -10,12 +10,12 @@
 
 #include "base/decoder.h"
 
+#include "base/gettext.h"
 #include "base/system.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <gio/gio.h>
-#include <glib/gi18n-lib.h>
 #include <glib/gstdio.h>
 #include <string.h>
 #include <sys/stat.h>

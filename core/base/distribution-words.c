@@ -4,7 +4,8 @@
 
 #include "base/distribution-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
+
 #include <string.h>
 
 /* "150–300 ms": a unit that both have is written once. */

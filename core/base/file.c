@@ -5,9 +5,10 @@
 
 #include "base/file-private.h"
 
+#include "base/gettext.h"
+
 #include <errno.h>
 #include <fcntl.h>
-#include <glib/gi18n-lib.h>
 #include <glib/gstdio.h>
 #include <signal.h>
 #include <stdlib.h>

@@ -9,7 +9,7 @@ base_sources = files (
   'error.c',
   'exact.c',
   'file.c',
-  'gettext.c',
+  'language.c',
   'map.c',
   'memory.c',
   'names.c',

@@ -3,8 +3,8 @@
 #include "base/offset-log.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 
-#include <glib/gi18n-lib.h>
 #include <inttypes.h>
 
 /* The range excludes its end. */

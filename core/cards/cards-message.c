@@ -4,11 +4,11 @@
 
 #include "cards/cards-private.h"
 
+#include "base/gettext.h"
 #include "sim/describe.h"
 #include "sim/parts.h"
 #include "sim/row-effects.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define MERGES_CACHED 64

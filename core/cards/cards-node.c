@@ -5,11 +5,11 @@
 #include "cards/cards-private.h"
 #include "cards/commit.h"
 
+#include "base/gettext.h"
 #include "cards/vote.h"
 #include "sim/describe.h"
 #include "sim/display-names.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* A table that has to be searched row by row is left out if it is longer than this. */

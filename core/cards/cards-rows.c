@@ -5,10 +5,10 @@
 #include "cards/cards-private.h"
 
 #include "base/error.h"
+#include "base/gettext.h"
 #include "cards/vote.h"
 #include "sim/describe.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define KEY_SEPARATOR ", "

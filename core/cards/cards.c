@@ -4,12 +4,12 @@
 
 #include "cards/cards-private.h"
 
+#include "base/gettext.h"
 #include "protocol/placement.h"
 #include "sim/describe.h"
 #include "sim/lookup.h"
 #include "sim/machines.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* Parts, keys and timestamps are taken from this many events, so a long run opens at once. */

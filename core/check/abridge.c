@@ -5,10 +5,9 @@
 
 #include "check/abridge.h"
 
+#include "base/gettext.h"
 #include "base/map.h"
 #include "check/explanation-private.h"
-
-#include <glib/gi18n-lib.h>
 
 #define N_OPERATIONS_WHOLE 12 /* a shorter counterexample of another type is a readable proof */
 #define N_OPERATIONS_NEAR  32

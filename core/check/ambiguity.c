@@ -2,10 +2,9 @@
 
 /* Matches reads to writes where a register repeats a value, or says why that is not possible. */
 
+#include "base/gettext.h"
 #include "check/explanation-private.h"
 #include "check/transactions.h"
-
-#include <glib/gi18n-lib.h>
 
 /* A guess looks at no more than this many writes. */
 #define N_GUESSED_MAX 64

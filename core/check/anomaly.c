@@ -8,9 +8,9 @@
 
 #include "check/anomaly.h"
 
+#include "base/gettext.h"
 #include "check/explanation-private.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* Setting invalid reads aside can expose others, in the next longest list. */

@@ -10,10 +10,10 @@
 #include "check/bank.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "check/workload-private.h"
 #include "history/origin.h"
 
-#include <glib/gi18n-lib.h>
 #include <inttypes.h>
 
 gboolean

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "base/gettext.h"
 #include "check/bank.h"
 #include "check/explanation-private.h"
 #include "check/transactions.h"
 #include "history/origin.h"
 
-#include <glib/gi18n-lib.h>
 #include <inttypes.h>
 
 /* A history that is longer than this gets more steps in proportion. */

@@ -2,10 +2,9 @@
 
 #include "check/client-sentence.h"
 
+#include "base/gettext.h"
 #include "check/explanation-private.h"
 #include "history/origin.h"
-
-#include <glib/gi18n-lib.h>
 
 /* A write may be in progress during two reads, of which only the first sees it. Returns that read
  * if this is the whole violation, or else QUO_NO_OPERATION. */

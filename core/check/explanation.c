@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "check/abridge.h"
 #include "check/bank.h"
 #include "check/explanation-private.h"
 #include "history/origin.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define N_KEYS_LISTED      20

@@ -6,11 +6,10 @@
  * on demand, so a verdict does not depend on which other models were requested.
  */
 
+#include "base/gettext.h"
 #include "check/abridge.h"
 #include "check/explanation-private.h"
 #include "history/origin.h"
-
-#include <glib/gi18n-lib.h>
 
 /* With QuoCheckOptions.persists, each pass has this many times the steps of the one before. */
 #define GROWTH       8

@@ -8,7 +8,8 @@
 
 #include "check/explanation-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
+
 #include <string.h>
 
 #define N_CANDIDATES_MAX 32

@@ -5,7 +5,7 @@
 
 #include "check/explanation-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 typedef struct
 {

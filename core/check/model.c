@@ -2,7 +2,8 @@
 
 #include "check/model.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
+
 #include <string.h>
 
 const char * const quo_availability_ids[] = {

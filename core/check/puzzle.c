@@ -2,9 +2,8 @@
 
 #include "check/puzzle.h"
 
+#include "base/gettext.h"
 #include "check/check-private.h"
-
-#include <glib/gi18n-lib.h>
 
 #define CYCLE_MAX 6
 

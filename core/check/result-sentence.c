@@ -3,10 +3,9 @@
 /* Says what is wrong with the result of an operation on a set, list, counter, queue or lock. Each
  * text is a clause that follows "but". */
 
+#include "base/gettext.h"
 #include "check/explanation-private.h"
 #include "history/origin.h"
-
-#include <glib/gi18n-lib.h>
 
 /* A subset sum that takes longer than this is assumed to have a solution. */
 #define N_SUM_STEPS_MAX 1000000

@@ -5,12 +5,12 @@
 
 #include "check/sensitivity.h"
 
+#include "base/gettext.h"
 #include "check/abridge.h"
 #include "check/bank.h"
 #include "check/explanation-private.h"
 #include "history/initial.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define N_GUESSES_MAX 6 /* for one violation */

@@ -5,9 +5,8 @@
 
 #include "check/sensitivity.h"
 
+#include "base/gettext.h"
 #include "history/origin.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Prefers the culprit of the violation, and then its other operations. */
 static guint32

@@ -4,10 +4,9 @@
 
 #include "check/explanation-private.h"
 
+#include "base/gettext.h"
 #include "check/culprit.h"
 #include "history/origin.h"
-
-#include <glib/gi18n-lib.h>
 
 /* A write that is still invisible after this long is unlikely to be merely delayed. */
 #define LOST_AFTER (5 * QUO_SECOND)

@@ -4,9 +4,9 @@
 
 #include "check/explanation-private.h"
 
+#include "base/gettext.h"
 #include "history/origin.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* The end of a list identifies its version, so the start is elided. */

@@ -4,7 +4,8 @@
 
 #include "check/explanation-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
+
 #include <stdlib.h>
 
 /* A sentence about a longer cycle would not be read. */

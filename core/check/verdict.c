@@ -2,7 +2,7 @@
 
 #include "check/verdict.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 const char * const quo_verdict_ids[] = {
   "holds", "violated", "undecided", NULL

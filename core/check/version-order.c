@@ -2,9 +2,8 @@
 
 #include "check/version-order.h"
 
+#include "base/gettext.h"
 #include "check/explanation-private.h"
-
-#include <glib/gi18n-lib.h>
 
 /* A longer chain of versions would not be read. */
 #define CHAIN_MAX 6

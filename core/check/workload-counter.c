@@ -7,10 +7,10 @@
  */
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "check/workload-private.h"
 #include "history/origin.h"
 
-#include <glib/gi18n-lib.h>
 #include <inttypes.h>
 
 /* Keys, or reads, that get a line of their own. */

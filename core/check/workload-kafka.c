@@ -7,13 +7,13 @@
  */
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "base/offset-log.h"
 #include "check/transactions.h"
 #include "check/workload-private.h"
 #include "history/origin.h"
 #include "history/values.h"
 
-#include <glib/gi18n-lib.h>
 #include <inttypes.h>
 #include <string.h>
 

@@ -4,10 +4,9 @@
  * that was not enqueued. Reordering and redelivery are allowed. */
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "check/workload-private.h"
 #include "history/data-type.h"
-
-#include <glib/gi18n-lib.h>
 
 typedef struct
 {

@@ -3,10 +3,9 @@
 /* What the checkers of workloads share: the keys of a history, and the text of a verdict. */
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "check/workload-private.h"
 #include "history/origin.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Returns a QuoKeyOperations for each key. They point into @ret_storage, which the caller frees. */
 GArray *

@@ -7,10 +7,9 @@
  */
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "check/workload-private.h"
 #include "history/origin.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Reads are given by the rank of their call plus 1, and 0 means none. */
 typedef struct

@@ -3,9 +3,8 @@
 /* The checker unique-ids of jepsen.checker: no two successful operations return the same ID. */
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "check/workload-private.h"
-
-#include <glib/gi18n-lib.h>
 
 static void
 report_duplicate (QuoHistory *history, guint32 first, guint32 second, QuoWorkloadVerdict *verdict)

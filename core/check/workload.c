@@ -3,12 +3,11 @@
 /* Selects the checker of a history's workload. */
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "check/workload-private.h"
 #include "history/data-type.h"
 #include "history/initial.h"
 #include "history/origin.h"
-
-#include <glib/gi18n-lib.h>
 
 const char *const quo_checker_ids[]
   = { "set",         "set-full", "counter",    "pn-counter", "bank",

@@ -8,8 +8,8 @@
 #include "evidence/evidence-private.h"
 
 #include "base/error.h"
+#include "base/gettext.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 static gboolean

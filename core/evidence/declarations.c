@@ -2,10 +2,9 @@
 
 /* What views need to know of each format. They read it as they read a protocol's. */
 
+#include "base/gettext.h"
 #include "evidence/recording-private.h"
 #include "sim/parts.h"
-
-#include <glib/gi18n-lib.h>
 
 #define WORDS { { "text", QUO_TYPE_NAME }, { "details", QUO_TYPE_NAME } }
 

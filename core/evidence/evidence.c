@@ -5,8 +5,8 @@
 #include "evidence/evidence-private.h"
 
 #include "base/error.h"
+#include "base/gettext.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define BYTES_MAX_DEFAULT (128u << 20)

@@ -8,9 +8,8 @@
 #include "evidence/input-private.h"
 
 #include "base/error.h"
+#include "base/gettext.h"
 #include "json/scan.h"
-
-#include <glib/gi18n-lib.h>
 
 #define VALUE_BYTES_MAX (4u << 20)
 

@@ -13,8 +13,8 @@
 
 #include "base/each.h"
 #include "base/error.h"
+#include "base/gettext.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define SPACE  " \t"

@@ -4,7 +4,8 @@
 
 #include "evidence/mermaid-reader-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
+
 #include <string.h>
 
 /* An arrow ends at the activations that are open at it, or that begin directly after it. */

@@ -12,7 +12,7 @@
 
 #include "evidence/mermaid-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 #define PATHS_MAX  64
 #define ORDERS_MAX 256

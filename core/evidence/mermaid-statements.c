@@ -10,8 +10,8 @@
 #include "evidence/mermaid-reader-private.h"
 
 #include "base/digits.h"
+#include "base/gettext.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define SPACE " \t\r"

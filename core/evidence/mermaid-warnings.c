@@ -5,8 +5,7 @@
 #include "evidence/mermaid-private.h"
 
 #include "base/each.h"
-
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 void
 quo_mermaid_ignore (QuoEvidence *evidence, guint line, const char *word)

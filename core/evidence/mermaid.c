@@ -7,7 +7,8 @@
 
 #include "evidence/mermaid-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
+
 #include <string.h>
 
 #define BYTES_MAX (8u << 20)

@@ -11,10 +11,10 @@
 #include "evidence/evidence-private.h"
 
 #include "base/error.h"
+#include "base/gettext.h"
 #include "evidence/semantics.h"
 #include "sim/parts.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 const char * const quo_said_ids[] = {

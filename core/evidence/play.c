@@ -4,10 +4,9 @@
 
 #include "evidence/recording-private.h"
 
+#include "base/gettext.h"
 #include "sim/adopt.h"
 #include "sim/trace-annotations.h"
-
-#include <glib/gi18n-lib.h>
 
 typedef struct
 {

@@ -4,7 +4,8 @@
 
 #include "evidence/evidence-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
+
 #include <string.h>
 
 static gboolean (* const readers[]) (QuoEvidence *evidence) = {

@@ -7,9 +7,8 @@
 
 #include "evidence/recording-private.h"
 
+#include "base/gettext.h"
 #include "sim/parts.h"
-
-#include <glib/gi18n-lib.h>
 
 /* What became of a request. These are the values of "request". */
 typedef enum

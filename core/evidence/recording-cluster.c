@@ -4,10 +4,10 @@
 
 #include "evidence/recording-private.h"
 
+#include "base/gettext.h"
 #include "sim/describe.h"
 #include "sim/parts.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define POLL_INTERVAL (20 * QUO_MILLISECOND)

@@ -4,9 +4,8 @@
 
 #include "evidence/recording-private.h"
 
+#include "base/gettext.h"
 #include "sim/parts.h"
-
-#include <glib/gi18n-lib.h>
 
 /* The monitor finds the polls by the name of their first field. */
 /* clang-format off */

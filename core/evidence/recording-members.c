@@ -5,8 +5,7 @@
 #include "evidence/recording-private.h"
 
 #include "base/error.h"
-
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 static gboolean
 fail_expected (QuoRecordingReader *self, const QuoJson *value, const char *expected)

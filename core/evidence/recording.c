@@ -5,11 +5,11 @@
 #include "evidence/recording-private.h"
 
 #include "base/error.h"
+#include "base/gettext.h"
 #include "json/members.h"
 #include "json/print.h"
 #include "json/scan.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define FORMAT_VERSION 1

@@ -10,8 +10,7 @@
 #include "evidence/shiviz-private.h"
 
 #include "base/each.h"
-
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 typedef struct
 {

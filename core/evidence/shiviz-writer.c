@@ -5,9 +5,8 @@
 #include "evidence/evidence-private.h"
 
 #include "base/error.h"
+#include "base/gettext.h"
 #include "sim/describe.h"
-
-#include <glib/gi18n-lib.h>
 
 #define HEAD "(?<timestamp>\\d+) (?<host>\\S+) (?<clock>{.*})\\n(?<event>.*)\n\n"
 /* Every host has a clock with an entry for every host. */

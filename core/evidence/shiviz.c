@@ -9,9 +9,9 @@
 
 #include "evidence/shiviz-private.h"
 
+#include "base/gettext.h"
 #include "evidence/folder.h"
 
-#include <glib/gi18n-lib.h>
 #include <stdlib.h>
 #include <string.h>
 

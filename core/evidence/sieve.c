@@ -11,7 +11,8 @@
 
 #include "evidence/evidence-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
+
 #include <stdlib.h>
 
 /* The operations of a file may take as much memory as so many stretches. */

@@ -14,8 +14,7 @@
 #include "evidence/spans-private.h"
 
 #include "base/each.h"
-
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 #define UNBOUNDED   (QUO_TIME_MAX / 2)
 #define REMARKS_MAX 20

@@ -7,9 +7,8 @@
 
 #include "evidence/spans-private.h"
 
+#include "base/gettext.h"
 #include "json/members.h"
-
-#include <glib/gi18n-lib.h>
 
 static const QuoJson *
 get (const QuoJson *object, const char *key)

@@ -4,7 +4,7 @@
 
 #include "evidence/spans-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 /* Exporters resend a batch that was not acknowledged (OTLP, "Duplicate Data"). A finished copy
  * replaces an unfinished one. */

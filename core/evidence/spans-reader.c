@@ -9,8 +9,8 @@
 #include "evidence/spans-private.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* What a span and one of its events take beside their texts, until they are shown. */

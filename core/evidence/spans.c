@@ -7,7 +7,8 @@
 
 #include "evidence/spans-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
+
 #include <string.h>
 
 /* More spans than these cannot be read side by side. */

@@ -4,7 +4,8 @@
 
 #include "evidence/tlc-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
+
 #include <string.h>
 
 /* A set or sequence of at most this many characters is shown whole. */

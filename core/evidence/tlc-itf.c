@@ -4,9 +4,9 @@
 
 #include "evidence/tlc-private.h"
 
+#include "base/gettext.h"
 #include "json/members.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 static QuoJson *convert (QuoInput *input, const QuoJson *json);

@@ -14,7 +14,8 @@
 
 #include "evidence/tlc-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
+
 #include <string.h>
 
 typedef struct

@@ -6,7 +6,8 @@
 
 #include "evidence/tlc-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
+
 #include <string.h>
 
 #define RECEIVES "(?i)rcv|recv|receive|handle|deliver"

@@ -4,7 +4,7 @@
 
 #include "evidence/tlc-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 /* A tree takes about so many times the bytes of its text. */
 #define TREE_COST 24

@@ -4,9 +4,9 @@
 
 #include "evidence/tlc-private.h"
 
+#include "base/gettext.h"
 #include "json/members.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define NAME_CHARACTERS G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "_!"

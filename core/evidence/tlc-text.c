@@ -10,8 +10,8 @@
 #include "evidence/tlc-private.h"
 
 #include "base/error.h"
+#include "base/gettext.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define STATE_BYTES_MAX (4u << 20)

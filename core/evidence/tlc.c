@@ -8,7 +8,7 @@
 
 #include "evidence/tlc-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 typedef QuoTlcReader Reader;
 

@@ -6,9 +6,8 @@
 #include "evidence/traces.h"
 
 #include "base/error.h"
+#include "base/gettext.h"
 #include "evidence/spans-private.h"
-
-#include <glib/gi18n-lib.h>
 
 #define COMPARE(a, b) (((a) > (b)) - ((a) < (b)))
 

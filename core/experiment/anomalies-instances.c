@@ -10,10 +10,9 @@
 
 #include "base/each.h"
 #include "base/error.h"
+#include "base/gettext.h"
 #include "base/shorten.h"
 #include "experiment/anomalies-private.h"
-
-#include <glib/gi18n-lib.h>
 
 typedef struct
 {

@@ -5,9 +5,8 @@
 #include "experiment/anomalies-private.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "run/verdicts.h"
-
-#include <glib/gi18n-lib.h>
 
 static void
 add_access (GArray *all, guint32 operation, guint8 kind, QuoValue key, QuoValue in, QuoValue out)

@@ -5,9 +5,8 @@
 
 #include "experiment/databases.h"
 
+#include "base/gettext.h"
 #include "json/members.h"
-
-#include <glib/gi18n-lib.h>
 
 static const char *const postgresql_programs[] = { "postgres", "initdb", "pg_basebackup", NULL };
 static const char *const etcd_programs[] = { "etcd", NULL };

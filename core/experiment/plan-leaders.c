@@ -7,11 +7,10 @@
  */
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "experiment/plan-private.h"
 #include "sim/meaning.h"
 #include "sim/misses.h"
-
-#include <glib/gi18n-lib.h>
 
 /* @verb is the "do" of the action, or NULL for a failover that no action started. */
 static gboolean

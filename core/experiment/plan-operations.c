@@ -3,12 +3,12 @@
 /* Translates a client's operation: the server that receives it, and the keys that it accesses. */
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "evidence/semantics.h"
 #include "experiment/plan-private.h"
 #include "sim/meaning.h"
 #include "sim/parts.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* Every sample in a recording repeats all keys and values. */

@@ -7,12 +7,11 @@
  */
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "experiment/plan-private.h"
 #include "experiment/summary.h"
 #include "sim/meaning.h"
 #include "sim/misses.h"
-
-#include <glib/gi18n-lib.h>
 
 #define MISSES_SHOWN 10
 

@@ -3,10 +3,9 @@
 /* Refuses the parts of a scenario that real servers cannot perform, whatever the seed. */
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "experiment/plan-private.h"
 #include "sim/meaning.h"
-
-#include <glib/gi18n-lib.h>
 
 static gboolean
 refuse_name (QuoPlanner *self, const QuoJson *value, const char *name)

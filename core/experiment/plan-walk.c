@@ -4,7 +4,7 @@
 
 #include "experiment/plan-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 /* Returns the scripted action that @event is, or NULL. @event may be QUO_NO_EVENT. */
 const QuoAction *

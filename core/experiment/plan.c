@@ -6,11 +6,10 @@
  */
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "experiment/plan-private.h"
 #include "run/run.h"
 #include "scenario/experiment.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Five servers with the default timers need about 50000 events for the longest script. */
 #define EVENTS_MAX 1000000

@@ -2,7 +2,7 @@
 
 #include "experiment/process-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 #ifdef __linux__
 

@@ -3,10 +3,9 @@
 #include "experiment/responses-private.h"
 
 #include "base/error.h"
+#include "base/gettext.h"
 #include "experiment/anomalies-private.h"
 #include "experiment/summary.h"
-
-#include <glib/gi18n-lib.h>
 
 static void
 append_access (QuoHistory *history, guint8 kind, QuoValue key, QuoValue argument, GString *out)

@@ -3,12 +3,11 @@
 #include "experiment/result-private.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "check/explanation.h"
 #include "experiment/anomalies-private.h"
 #include "experiment/responses-private.h"
 #include "run/verdicts.h"
-
-#include <glib/gi18n-lib.h>
 
 static const char *const titles[][2] = {
   [QUO_EXPERIMENT_STALE_READ] = { N_ ("Stale read seen"), N_ ("Stale read not seen") },

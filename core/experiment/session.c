@@ -2,13 +2,13 @@
 
 #include "experiment/session.h"
 
+#include "base/gettext.h"
 #include "experiment/plan.h"
 #include "experiment/process-private.h"
 #include "scenario/focus.h"
 #include "json/members.h"
 #include "json/scan.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define RECORDING_BYTES_MAX (256U << 20)

@@ -3,11 +3,11 @@
 #include "experiment/summary.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "experiment/plan.h"
 #include "experiment/responses-private.h"
 #include "experiment/result-private.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* A longer delay of the script is reported. */

@@ -4,8 +4,7 @@
 
 #include "answer/experiment/investigate.h"
 #include "base/each.h"
-
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 static void
 clear_anomaly (gpointer data)

@@ -3,9 +3,9 @@
 #include "explore/checklist.h"
 
 #include "answer/captions.h"
+#include "base/gettext.h"
 #include "check/explanation.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /**

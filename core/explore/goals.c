@@ -2,6 +2,7 @@
 
 #include "explore/goals.h"
 
+#include "base/gettext.h"
 #include "check/explanation.h"
 #include "explore/harm-goal.h"
 #include "explore/tolerance.h"
@@ -15,7 +16,6 @@
 #include "sim/display-names.h"
 #include "sim/exercise.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 struct _QuoGoals

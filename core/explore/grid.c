@@ -3,8 +3,8 @@
 #include "explore/grid.h"
 
 #include "base/error.h"
+#include "base/gettext.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 typedef struct

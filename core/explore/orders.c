@@ -13,6 +13,7 @@
 #include "explore/orders.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "base/map.h"
 #include "base/random.h"
 #include "explore/goals.h"
@@ -21,7 +22,6 @@
 #include "explore/variant.h"
 #include "json/members.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define LATENCY      QUO_HOUR

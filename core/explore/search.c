@@ -8,6 +8,7 @@
 
 #include "explore/search.h"
 
+#include "base/gettext.h"
 #include "explore/faults.h"
 #include "explore/goals.h"
 #include "explore/parallel.h"
@@ -15,8 +16,6 @@
 #include "explore/variant.h"
 #include "json/members.h"
 #include "answer/warnings.h"
-
-#include <glib/gi18n-lib.h>
 
 /* How far a scenario without an end is run. */
 #define HORIZON (5 * QUO_SECOND)

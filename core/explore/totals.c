@@ -2,7 +2,7 @@
 
 #include "explore/totals.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 /**
  * quo_totals_add:

@@ -5,9 +5,9 @@
 #include "find/find-private.h"
 
 #include "base/error.h"
+#include "base/gettext.h"
 #include "find/names.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define WORDS_MAX 64

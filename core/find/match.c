@@ -5,6 +5,7 @@
 #include "find/find-private.h"
 
 #include "base/gettext.h"
+#include "base/language.h"
 #include "find/names.h"
 #include "sim/describe.h"
 #include "sim/former-labels.h"
@@ -323,14 +324,12 @@ says (const QuoFind     *self,
 
   const char *language = g_get_language_names ()[0];
 
-  if (language[0] == 'C' || g_str_has_prefix (language, "en"))
+  if (language[0] == 'C' || g_str_has_prefix (language, "en") || quo_language_is_english ())
     return FALSE;
 
-  quo_gettext_use_english (TRUE);
-  gboolean is_found = shows (self, term, event);
-  quo_gettext_use_english (FALSE);
+  QUO_LANGUAGE_SCOPE (TRUE);
 
-  return is_found;
+  return shows (self, term, event);
 }
 
 static gboolean

@@ -3,6 +3,7 @@
 #include "find/names.h"
 
 #include "base/gettext.h"
+#include "base/language.h"
 #include "sim/describe.h"
 #include "sim/label.h"
 
@@ -65,12 +66,9 @@ quo_event_printed_name (QuoTrace *trace, guint32 event)
 char *
 quo_event_english_name (QuoTrace *trace, guint32 event)
 {
-  quo_gettext_use_english (TRUE);
+  QUO_LANGUAGE_SCOPE (TRUE);
 
-  char *name = quo_event_printed_name (trace, event);
-
-  quo_gettext_use_english (FALSE);
-  return name;
+  return quo_event_printed_name (trace, event);
 }
 
 static gboolean

@@ -2,10 +2,9 @@
 
 /* What verdicts on a history depend on besides its operations. */
 
+#include "base/gettext.h"
 #include "history/history-private.h"
 #include "history/origin.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Initial values that a sentence lists. */
 #define N_LISTED_MAX 4

@@ -10,8 +10,8 @@
 #include "history/reader-private.h"
 
 #include "base/error.h"
+#include "base/gettext.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define TRANSACTION_END "-----"

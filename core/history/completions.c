@@ -4,7 +4,7 @@
 
 #include "history/events.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 /* Larger sets and maps are not compared, because that takes quadratic time. */
 #define N_UNORDERED_MAX 64

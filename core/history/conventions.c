@@ -2,7 +2,7 @@
 
 #include "history/conventions.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 static const QuoConventionSpec specs[QUO_N_CONVENTIONS] = {
   { "workload", N_ ("Workload"), N_ ("Histories: data type of every key (default: detected)"),

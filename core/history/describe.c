@@ -4,9 +4,9 @@
 
 #include "history/data-type.h"
 
+#include "base/gettext.h"
 #include "json/print.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* A longer list is cut, to keep sentences readable. */

@@ -11,7 +11,7 @@
 
 #include "history/events.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 static gboolean
 is_client (const QuoEventFile *file, guint32 position)

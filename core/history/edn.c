@@ -8,9 +8,9 @@
 
 #include "history/edn.h"
 
+#include "base/gettext.h"
 #include "history/reader.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* Converting a longer number to decimal would take too long. */

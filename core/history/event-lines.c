@@ -11,7 +11,8 @@
 
 #include "history/events.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
+
 #include <string.h>
 
 #define TIMESTAMP  "0000-00-00 00:00:00,000"

@@ -2,11 +2,11 @@
 
 /* Scans events that are EDN or JSON maps, with or without an enclosing list. */
 
+#include "base/gettext.h"
 #include "history/events.h"
 #include "history/reader-private.h"
 #include "json/print.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* More digits could overflow. */

@@ -5,8 +5,8 @@
 #include "history/events.h"
 
 #include "base/error.h"
+#include "base/gettext.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* Besides the ids and aliases of the operations. */

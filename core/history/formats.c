@@ -2,11 +2,11 @@
 
 /* Detects the notation of a history, and streams its text through the stages of reading. */
 
+#include "base/gettext.h"
 #include "history/events.h"
 #include "history/reader-private.h"
 
 #include <gio/gio.h>
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* Keeps every position and count within 32 bits. */

@@ -5,11 +5,10 @@
  * the operations. Its members are part of the first event, so that every line is an event.
  */
 
+#include "base/gettext.h"
 #include "history/history-private.h"
 #include "history/reader-private.h"
 #include "json/print.h"
-
-#include <glib/gi18n-lib.h>
 
 #define FORMAT_VERSION 1
 

@@ -6,10 +6,9 @@
  * that agrees with its invocation. Where the results leave a choice, a violation is not certain.
  */
 
+#include "base/gettext.h"
 #include "history/events.h"
 #include "json/print.h"
-
-#include <glib/gi18n-lib.h>
 
 typedef struct
 {

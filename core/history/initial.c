@@ -4,10 +4,10 @@
 
 #include "history/initial.h"
 
+#include "base/gettext.h"
 #include "history/history-private.h"
 #include "history/values.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* Parses EDN or JSON, or the spelling of traces: {a, b} for a set and a,b for a list. */

@@ -8,7 +8,7 @@
 
 #include "history/events.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 static gboolean
 has_kafka_step (QuoEventFile *file, QuoTerm steps)

@@ -2,9 +2,9 @@
 
 #include "history/origin.h"
 
+#include "base/gettext.h"
 #include "history/history-private.h"
 
-#include <glib/gi18n-lib.h>
 #include <stdlib.h>
 
 const char *const quo_assumed_ids[] = { "nil-reads", "failed-cas", "whole-line", NULL };

@@ -2,13 +2,12 @@
 
 /* Builds a history from paired events, and reports the conventions that it applied. */
 
+#include "base/gettext.h"
 #include "history/events.h"
 #include "history/history-private.h"
 #include "history/origin.h"
 #include "history/reader-private.h"
 #include "json/print.h"
-
-#include <glib/gi18n-lib.h>
 
 #define EVENTS_BETWEEN_PROGRESS 10000
 

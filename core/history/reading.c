@@ -4,7 +4,7 @@
 
 #include "history/reader-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 G_DEFINE_QUARK (quo-history-error-quark, quo_history_error)
 

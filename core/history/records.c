@@ -8,7 +8,7 @@
 
 #include "history/events.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 typedef struct
 {

@@ -2,10 +2,9 @@
 
 /* A read of a set may list an element twice. Jepsen's checkers count it once. */
 
+#include "base/gettext.h"
 #include "history/events.h"
 #include "history/history-private.h"
-
-#include <glib/gi18n-lib.h>
 
 typedef struct
 {

@@ -5,10 +5,9 @@
 
 #include "history/threads.h"
 
+#include "base/gettext.h"
 #include "history/events.h"
 #include "history/history-private.h"
-
-#include <glib/gi18n-lib.h>
 
 #define THREADS_MAX 4096
 #define NO_NUMBER   G_MAXUINT64

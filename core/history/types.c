@@ -4,9 +4,8 @@
 
 #include "history/events.h"
 
+#include "base/gettext.h"
 #include "base/map.h"
-
-#include <glib/gi18n-lib.h>
 
 #define AS(object) ((guint) QUO_USE_AS_REGISTER << (object))
 #define UPDATES    (AS (QUO_N_OBJECTS) - AS (0))

@@ -4,9 +4,8 @@
 
 #include "history/events.h"
 
+#include "base/gettext.h"
 #include "base/map.h"
-
-#include <glib/gi18n-lib.h>
 
 typedef gboolean (*Rewrite) (QuoEventFile *file, QuoFileEvent *call, QuoFileEvent *ok);
 

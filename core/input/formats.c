@@ -4,10 +4,10 @@
 
 #include "input/formats-private.h"
 
+#include "base/gettext.h"
 #include "input/outline-private.h"
 #include "json/scan.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* The look-ahead grows until a probe matches. JSON may need QUO_JSON_MAX_BYTES. */

@@ -2,10 +2,10 @@
 
 #include "input/loader.h"
 
+#include "base/gettext.h"
 #include "evidence/folder.h"
 #include "input/formats-private.h"
 
-#include <glib/gi18n-lib.h>
 #include <glib/gstdio.h>
 
 #define LARGE_BYTES (1 << 20)

@@ -4,10 +4,10 @@
 
 #include "json/scan.h"
 
+#include "base/gettext.h"
 #include "base/system.h"
 
 #include <errno.h>
-#include <glib/gi18n-lib.h>
 #include <glib/gstdio.h>
 
 /**

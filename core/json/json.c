@@ -3,8 +3,8 @@
 #include "json/json.h"
 
 #include "base/error.h"
+#include "base/gettext.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
 

@@ -11,9 +11,9 @@
 #include "json/scan.h"
 
 #include "base/error.h"
+#include "base/gettext.h"
 #include "json/trivia.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
 

@@ -2,7 +2,7 @@
 
 #include "json/trivia.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 /**
  * quo_json_skip_comment:

@@ -5,8 +5,7 @@
 #include "monitor/monitor-private.h"
 
 #include "base/each.h"
-
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 static void
 add_divergent_keys (QuoMonitor *self, QuoTime threshold, GArray *alerts)

@@ -2,9 +2,8 @@
 
 #include "protocol/mechanisms.h"
 
+#include "base/gettext.h"
 #include "sim/client-fallback-rules.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Clients fall back in the same way with every protocol. */
 static const QuoMechanismSpec specs[] = {

@@ -2,10 +2,9 @@
 
 #include "record/lost-captions.h"
 
+#include "base/gettext.h"
 #include "run/steps.h"
 #include "scenario/origin.h"
-
-#include <glib/gi18n-lib.h>
 
 /**
  * quo_run_lost_captions:

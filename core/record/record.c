@@ -8,6 +8,7 @@
 
 #include "record/record.h"
 
+#include "base/gettext.h"
 #include "json/scan.h"
 #include "scenario/migrate.h"
 #include "scenario/origin.h"
@@ -17,7 +18,6 @@
 #include "scenario/scenario-private.h"
 #include "sim/faults.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* A file that is too large to be read again would lose the scenario as well. */

@@ -5,9 +5,8 @@
 #include "run/run-private.h"
 #include "scenario/origin.h"
 
+#include "base/gettext.h"
 #include "extern/extern.h"
-
-#include <glib/gi18n-lib.h>
 
 /**
  * quo_run_scenario:

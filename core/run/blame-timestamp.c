@@ -6,11 +6,11 @@
 #include "run/blame-timestamp.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "base/map.h"
 #include "sim/late-writes.h"
 
 #include <float.h>
-#include <glib/gi18n-lib.h>
 
 /* Until its clock has advanced, a writer counts its timestamps from 1. */
 #define COUNTED_MAX 1000

@@ -11,13 +11,12 @@
 
 #include "run/blame.h"
 
+#include "base/gettext.h"
 #include "run/blame-timestamp.h"
 #include "sim/conditions.h"
 #include "sim/describe.h"
 #include "sim/meaning.h"
 #include "sim/scan.h"
-
-#include <glib/gi18n-lib.h>
 
 typedef struct
 {

@@ -50,6 +50,8 @@ quo_run_derive (QuoRun *self, const QuoDerivedClass *klass)
 
   if (quo_once_enter (once))
     {
+      QUO_IN_RUN_LANGUAGE (self);
+
       self->classes[klass->slot] = klass;
       quo_once_leave (once, klass->create (self));
     }

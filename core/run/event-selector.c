@@ -2,12 +2,11 @@
 
 #include "run/event-selector.h"
 
+#include "base/gettext.h"
 #include "find/names.h"
 #include "scenario/message-origin.h"
 #include "sim/describe.h"
 #include "json/members.h"
-
-#include <glib/gi18n-lib.h>
 
 enum
 {

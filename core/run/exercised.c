@@ -3,6 +3,7 @@
 #include "run/exercised.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "base/map.h"
 #include "history/data-type.h"
 #include "run/run-private.h"
@@ -10,8 +11,6 @@
 #include "sim/exercise.h"
 #include "sim/meaning.h"
 #include "sim/scan.h"
-
-#include <glib/gi18n-lib.h>
 
 /* What the clients did. A pair is two operations of one client, in that order. */
 typedef enum

@@ -7,11 +7,11 @@
 #include "run/run-private.h"
 #include "run/workload-coverage.h"
 
+#include "base/gettext.h"
 #include "sim/caps.h"
 #include "sim/conditions.h"
 #include "sim/describe.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
 

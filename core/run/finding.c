@@ -4,12 +4,11 @@
 
 #include "run/run.h"
 
+#include "base/gettext.h"
 #include "run/run-private.h"
 
 #include "sim/describe.h"
 #include "sim/trace-annotations.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Whether an expectation names the invariant. That expectation then decides, since it
  * may expect a violation. */

@@ -4,11 +4,11 @@
 
 #include "run/first-failure.h"
 
+#include "base/gettext.h"
 #include "sim/describe.h"
 #include "sim/scan.h"
 #include "sim/trace-annotations.h"
 
-#include <glib/gi18n-lib.h>
 #include <inttypes.h>
 
 /* Returns a hint if a response with another "in_reply_to" was sent while @call was open, or else

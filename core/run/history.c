@@ -10,13 +10,13 @@
 
 #include "run/run-private.h"
 
+#include "base/gettext.h"
 #include "evidence/semantics.h"
 #include "run/history-values.h"
 #include "run/history.h"
 #include "sim/increment.h"
 #include "sim/scan.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 typedef struct
@@ -726,6 +726,7 @@ quo_run_history (QuoRun *self)
   if (!quo_once_enter (&self->history))
     return quo_once_get (&self->history);
 
+  QUO_IN_RUN_LANGUAGE (self);
   g_auto (QuoOpSemantics) semantics;
   QuoHistory *history;
 

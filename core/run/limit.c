@@ -4,12 +4,11 @@
 
 #include "run/run.h"
 
+#include "base/gettext.h"
 #include "extern/extern.h"
 #include "run/traits.h"
 #include "scenario/reader/reader-private.h"
 #include "run/run-private.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Says which limit was reached, and how to raise it. */
 static char *

@@ -4,12 +4,12 @@
 
 #include "run/run-private.h"
 
+#include "base/gettext.h"
 #include "check/stale-reads.h"
 #include "json/members.h"
 #include "json/print.h"
 #include "run/traits.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
 
@@ -117,7 +117,11 @@ quo_run_monitor (QuoRun *self)
   g_return_val_if_fail (self != NULL, NULL);
 
   if (self->sim != NULL && quo_once_enter (&self->monitor))
-    quo_once_leave (&self->monitor, quo_monitor_new (self->sim));
+    {
+      QUO_IN_RUN_LANGUAGE (self);
+
+      quo_once_leave (&self->monitor, quo_monitor_new (self->sim));
+    }
   return quo_once_get (&self->monitor);
 }
 

@@ -56,8 +56,16 @@ quo_run_alloc (void)
   QuoRun *self = g_new0 (QuoRun, 1);
 
   g_atomic_ref_count_init (&self->ref_count);
+  self->is_english = quo_language_is_english ();
   self->status = QUO_SIM_DONE;
   self->outcomes = g_array_new (FALSE, TRUE, sizeof (QuoOutcome));
   quo_run_for_each_lock (self, g_rec_mutex_init);
   return self;
+}
+
+/* Returns whether @self is shown in English although the interface has another language. */
+gboolean
+quo_run_is_english (QuoRun *self)
+{
+  return self->is_english;
 }

@@ -5,11 +5,11 @@
 #include "run/run-private.h"
 
 #include "base/error.h"
+#include "base/gettext.h"
 #include "run/exercised.h"
 #include "scenario/reader/reader-private.h"
 #include "sim/describe.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 /* Characters of a key or client name in a caption. */
@@ -177,6 +177,8 @@ judge_conditions (QuoRun *self)
 void
 quo_run_judge (QuoRun *self)
 {
+  QUO_IN_RUN_LANGUAGE (self);
+
   g_array_set_clear_func (self->outcomes, outcome_clear);
   g_array_set_size (self->outcomes, 0);
   g_clear_pointer (&self->conditions, g_array_unref);

@@ -4,7 +4,7 @@
 
 #include "run/run-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 static QuoTime
 length_of (QuoRun           *self,

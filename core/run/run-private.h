@@ -2,6 +2,7 @@
 #pragma once
 
 #include "run/derived.h"
+#include "run/language.h"
 #include "scenario/scenario-private.h"
 #include "run/verdicts.h"
 
@@ -39,6 +40,7 @@ struct _QuoRun
   QuoOverrides        overrides; /* its text is interned */
   QuoEvidence        *evidence; /* what the trace was read from, or NULL */
   char               *title;    /* of a run without a scenario */
+  gboolean            is_english; /* see language.h */
   QuoTime             history_end; /* of a run without a trace */
 
   QuoOnce             history;   /* QuoHistory */

@@ -2,10 +2,9 @@
 
 #include "run/run.h"
 
+#include "base/gettext.h"
 #include "scenario/program.h"
 #include "run/run-private.h"
-
-#include <glib/gi18n-lib.h>
 
 /* How many events are simulated before progress is told: some milliseconds. */
 #define SLICE_EVENTS 50000
@@ -98,6 +97,7 @@ quo_run_new_unjudged (QuoScenario         *scenario,
                       QuoProgressFunc      progress,
                       gpointer             user_data)
 {
+  QUO_IN_SCENARIO_LANGUAGE (scenario);
   g_autoptr (QuoSimConfig) config = NULL;
   QuoTime last;
   QuoRun *self;
@@ -263,6 +263,8 @@ quo_run_extend (QuoRun  *self,
   length = quo_run_n_events (self);
   if (self->status != QUO_SIM_MORE || until <= end || quo_run_is_held (self))
     return FALSE;
+
+  QUO_IN_RUN_LANGUAGE (self);
 
   n_violations = quo_sim_n_violations (self->sim);
   self->horizon = MIN (until, MIN (self->scenario->until,

@@ -2,11 +2,10 @@
 
 #include "run/touch-ups.h"
 
+#include "base/gettext.h"
 #include "find/names.h"
 #include "run/event-selector.h"
 #include "json/members.h"
-
-#include <glib/gi18n-lib.h>
 
 /* The key that stores QuoMarkRef.name. */
 static const char *const name_keys[QUO_N_TOUCH_KINDS]

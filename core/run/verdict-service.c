@@ -2,6 +2,7 @@
 
 /* The one route from a run to a verdict. */
 
+#include "base/gettext.h"
 #include "check/sensitivity.h"
 #include "evidence/variants.h"
 #include "history/origin.h"
@@ -11,8 +12,6 @@
 #include "run/traits.h"
 #include "run/verdict-stores.h"
 #include "run/verdict-variants.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Bounds on each check of a prefix. */
 #define PREFIX_RANK_MAX  40000

@@ -10,6 +10,7 @@
 #include "run/verdict-stores.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "base/map.h"
 #include "monitor/stores.h"
 #include "run/history-values.h"
@@ -17,8 +18,6 @@
 #include "run/run-private.h"
 #include "sim/meaning.h"
 #include "sim/outlook.h"
-
-#include <glib/gi18n-lib.h>
 
 typedef struct
 {

@@ -5,12 +5,11 @@
 #include "run/verdict-stores.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "base/map.h"
 #include "check/anomaly.h"
 #include "monitor/stores.h"
 #include "sim/scan.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Returns a replica whose value of @key no read after @from returned or was served with. */
 static guint

@@ -4,11 +4,10 @@
 
 #include "run/verdict-variants.h"
 
+#include "base/gettext.h"
 #include "evidence/variants.h"
 #include "run/history.h"
 #include "run/run-private.h"
-
-#include <glib/gi18n-lib.h>
 
 /* What the groups so far say about one model. */
 typedef struct
@@ -261,6 +260,8 @@ apply_assumptions (QuoRun *self, QuoVerdict **verdict)
 void
 quo_run_decide (QuoRun *self, const QuoVerdictQuery *query, QuoVerdict *ret_verdicts[QUO_N_MODELS])
 {
+  QUO_IN_RUN_LANGUAGE (self);
+
   query->answer (self, query, ret_verdicts);
   if (self->evidence != NULL)
     compare_variants (self, query, ret_verdicts);

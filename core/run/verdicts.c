@@ -142,6 +142,7 @@ quo_verdicts_new_with_progress (QuoRun              *run,
                                 const volatile gint *is_cancelled,
                                 volatile gint       *progress)
 {
+  QUO_IN_RUN_LANGUAGE (run);
   g_autoptr (QuoWatchdog) watchdog = NULL;
   QuoVerdicts *self;
   const QuoExpectation *expected;

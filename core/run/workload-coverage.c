@@ -4,13 +4,12 @@
 
 #include "run/workload-coverage.h"
 
+#include "base/gettext.h"
 #include "run/first-failure.h"
 #include "scenario/program.h"
 #include "sim/config.h"
 #include "sim/parts.h"
 #include "sim/scan.h"
-
-#include <glib/gi18n-lib.h>
 
 /* All counts except the first include only successful operations. */
 typedef struct

@@ -2,11 +2,12 @@
 
 #include "scenario/controls.h"
 
+#include "base/gettext.h"
+#include "scenario/language.h"
 #include "scenario/lesson-private.h"
 #include "sim/describe.h"
 #include "json/print.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 typedef struct
@@ -335,6 +336,7 @@ quo_controls_new (QuoScenario *lesson, GError **error)
 {
   g_return_val_if_fail (lesson != NULL, NULL);
 
+  QUO_IN_SCENARIO_LANGUAGE (lesson);
   const QuoJson *controls = quo_json_get (quo_json_get (lesson->root, "lesson"), "controls");
   g_autoptr (QuoControls) self = g_new0 (QuoControls, 1);
   QuoReader reader = { .scenario = lesson, .error = error };

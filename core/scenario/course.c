@@ -2,11 +2,10 @@
 
 #include "scenario/course.h"
 
+#include "base/gettext.h"
 #include "scenario/controls.h"
 #include "scenario/lesson-private.h"
 #include "json/scan.h"
-
-#include <glib/gi18n-lib.h>
 
 struct _QuoCourse
 {

@@ -2,9 +2,8 @@
 
 #include "scenario/figure-parts.h"
 
+#include "base/gettext.h"
 #include "scenario/scenario.h"
-
-#include <glib/gi18n-lib.h>
 
 const char *const quo_figure_part_ids[] = {
   "title",   "legend",  "axis",    "narration", "cards", "models",

@@ -4,9 +4,9 @@
 
 #include "scenario/figures.h"
 
+#include "base/gettext.h"
+#include "scenario/language.h"
 #include "scenario/reader/reader-private.h"
-
-#include <glib/gi18n-lib.h>
 
 /**
  * quo_scenario_n_figures:
@@ -59,6 +59,7 @@ quo_scenario_figure (QuoScenario *self, guint nth)
 {
   g_return_val_if_fail (nth < quo_scenario_n_figures (self), (QuoFigureSpec){ 0 });
 
+  QUO_IN_SCENARIO_LANGUAGE (self);
   const QuoJson *json = quo_json_nth (quo_json_get (self->root, "figures"), nth);
   const QuoJson *hide = quo_json_get (json, "hide");
   QuoFigureSpec figure = {

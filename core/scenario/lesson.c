@@ -2,6 +2,8 @@
 
 #include "scenario/lesson-private.h"
 
+#include "scenario/language.h"
+
 /**
  * quo_scenario_is_lesson:
  * @self: (nullable): a scenario
@@ -23,6 +25,8 @@ const char *
 quo_scenario_question (QuoScenario *self)
 {
   g_return_val_if_fail (self != NULL, "");
+
+  QUO_IN_SCENARIO_LANGUAGE (self);
 
   return quo_reader_prose (quo_json_get (self->root, "lesson"), "question");
 }
@@ -84,6 +88,8 @@ quo_scenario_task_view (QuoScenario *self)
 const char *
 quo_scenario_task_because (QuoScenario *self)
 {
+  QUO_IN_SCENARIO_LANGUAGE (self);
+
   return quo_reader_prose (quo_json_get (self->root, "task"), "because");
 }
 
@@ -91,6 +97,7 @@ quo_scenario_task_because (QuoScenario *self)
 gboolean
 quo_scenario_lesson_link (QuoScenario *self, guint nth, QuoLessonLink *ret_link)
 {
+  QUO_IN_SCENARIO_LANGUAGE (self);
   const QuoJson *links = quo_json_get (quo_json_get (self->root, "lesson"), "links");
   const QuoJson *link = nth < quo_json_length (links) ? quo_json_nth (links, nth) : NULL;
 

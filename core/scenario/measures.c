@@ -4,9 +4,8 @@
 
 #include "scenario/scenario-private.h"
 
+#include "base/gettext.h"
 #include "sim/sim.h"
-
-#include <glib/gi18n-lib.h>
 
 /* In the order of QuoFigure, then the latencies and what the monitor measures. A test
  * holds the first ones against the engine's list. */

@@ -211,6 +211,45 @@ copy_figures (const QuoJson *figures)
   return quo_json_length (copies) > 0 ? g_steal_pointer (&copies) : NULL;
 }
 
+static gboolean
+has_bundled_caption (const QuoJson *figure)
+{
+  const QuoJson *captions = quo_json_get (figure, "captions");
+
+  return is_bundled ("prose", quo_json_get_text (figure, "caption"))
+         || (quo_json_length (captions) > 0
+             && is_bundled ("prose", quo_json_text (quo_json_nth (captions, 0))));
+}
+
+/* Returns: (transfer full) (nullable): the tree without the texts that a user may have added; NULL
+ * unless @self is a bundled scenario or a copy of one */
+QuoJson *
+quo_scenario_bundled_part (QuoScenario *self)
+{
+  static const char *const keys[] = { "title", "summary", "conclusion" };
+
+  if (!has_bundled_texts (self))
+    return NULL;
+
+  const QuoJson *all_figures = quo_json_get (self->root, "figures");
+  QuoJson *root = quo_json_without (self->root, "touch-ups");
+  QuoJson *story = quo_json_new_array ();
+  QuoJson *figures = quo_json_new_array ();
+
+  for (guint i = 0; i < self->story->len; i++)
+    if (is_bundled_step (quo_scenario_step_json (self, i)))
+      quo_json_append (story, quo_json_ref (quo_json_nth (quo_json_get (root, "story"), i)));
+  for (guint i = 0; i < quo_json_length (all_figures); i++)
+    if (has_bundled_caption (quo_json_nth (all_figures, i)))
+      quo_json_append (figures, quo_json_ref (quo_json_nth (all_figures, i)));
+  quo_json_replace (&root, "story", story);
+  quo_json_replace (&root, "figures", figures);
+  for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
+    if (!is_bundled ("prose", quo_json_get_text (root, keys[i])))
+      quo_json_replace (&root, keys[i], NULL);
+  return root;
+}
+
 /* Whether the title names a database that @self still models. It then applies to any run. */
 gboolean
 quo_scenario_has_preset_title (QuoScenario *self)

@@ -2,9 +2,10 @@
 
 #include "scenario/rich-text.h"
 
+#include "base/gettext.h"
+#include "scenario/language.h"
 #include "scenario/lesson-private.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* Longer names are found only in brackets. */
@@ -330,6 +331,8 @@ quo_rich_text_new_plain (QuoScenario *scenario, const char *text)
 QuoRichText *
 quo_rich_text_new_for_step (QuoScenario *scenario, guint step)
 {
+  QUO_IN_SCENARIO_LANGUAGE (scenario);
+
   return quo_rich_text_new (scenario,
                             quo_reader_prose (quo_scenario_step_json (scenario, step), "text"));
 }
@@ -342,6 +345,8 @@ quo_rich_text_new_for_step (QuoScenario *scenario, guint step)
 QuoRichText *
 quo_rich_text_new_for_because (QuoScenario *scenario, guint step)
 {
+  QUO_IN_SCENARIO_LANGUAGE (scenario);
+
   return quo_rich_text_new (scenario,
                             quo_reader_prose (quo_json_get (quo_scenario_step_json (scenario, step),
                                                             "ask"),
@@ -362,8 +367,7 @@ quo_rich_text_new_for_choice (QuoScenario *scenario, guint step, guint choice)
 
   g_return_val_if_fail (text != NULL, NULL);
 
-  return quo_rich_text_new (scenario,
-                            *text != '\0' ? g_dpgettext2 (GETTEXT_PACKAGE, "scenario", text) : "");
+  return quo_rich_text_new (scenario, quo_scenario_translate (scenario, text));
 }
 
 /**

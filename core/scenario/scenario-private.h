@@ -84,6 +84,7 @@ struct _QuoScenario
   QuoSource         *source; /* NULL: a program made it */
   const QuoProtocol *protocol;
   char             **command; /* see program.h; NULL: nothing is started */
+  gboolean           is_english; /* see language.h */
 
   const char        *title;
   const char        *summary;
@@ -139,6 +140,9 @@ void                  quo_scenario_set_error   (GError      **error,
                                                 const char   *words);
 const QuoExpectation *quo_scenario_expectation   (QuoScenario  *self,
                                                   guint         nth);
+
+/* origin.c */
+QuoJson              *quo_scenario_bundled_part  (QuoScenario  *self);
 
 /* facts.c */
 void                  quo_facts_inherit          (QuoScenario  *self,

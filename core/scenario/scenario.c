@@ -2,13 +2,14 @@
 
 #include "scenario/scenario.h"
 
+#include "base/gettext.h"
 #include "json/scan.h"
 #include "monitor/monitor.h"
 #include "scenario/focus.h"
 #include "scenario/form/canonical.h"
+#include "scenario/language.h"
 #include "scenario/lesson-private.h"
 
-#include <glib/gi18n-lib.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -29,6 +30,7 @@ quo_scenario_alloc (const char *name,
   g_atomic_ref_count_init (&self->ref_count);
   self->name = g_strdup (name);
   self->root = quo_json_ref (root);
+  self->is_english = quo_language_is_english ();
   self->by_id = g_hash_table_new (g_str_hash, g_str_equal);
   self->clients = g_ptr_array_new ();
   self->script = g_array_new (FALSE, TRUE, sizeof (QuoScriptEntry));
@@ -226,6 +228,13 @@ quo_scenario_new_from_tree (const char  *name,
 {
   g_return_val_if_fail (name != NULL && root != NULL, NULL);
 
+  g_autoptr (QuoScenario) self = read_tree (name, root, FALSE, error);
+
+  if (self == NULL || self->is_english || !quo_scenario_lacks_translation (self))
+    return g_steal_pointer (&self);
+
+  QUO_LANGUAGE_SCOPE (TRUE);
+
   return read_tree (name, root, FALSE, error);
 }
 
@@ -246,8 +255,17 @@ read_edit (QuoScenario  *self,
            gboolean      has_valid_form,
            GError      **error)
 {
-  QuoScenario *scenario = read_tree (self->name, root, has_valid_form, error);
+  QuoScenario *scenario = NULL;
 
+  if (self->is_english)
+    {
+      QUO_LANGUAGE_SCOPE (TRUE);
+
+      scenario = read_tree (self->name, root, has_valid_form, NULL);
+    }
+  /* An error is reported in the caller's language. */
+  if (scenario == NULL)
+    scenario = read_tree (self->name, root, has_valid_form, error);
   if (scenario == NULL)
     return NULL;
   scenario->command = g_strdupv (self->command);
@@ -481,6 +499,8 @@ const char *
 quo_scenario_conclusion (QuoScenario *self)
 {
   g_return_val_if_fail (self != NULL, "");
+
+  QUO_IN_SCENARIO_LANGUAGE (self);
 
   return quo_reader_prose (self->root, "conclusion");
 }

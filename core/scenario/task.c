@@ -2,13 +2,12 @@
 
 /* A scenario's task, its solution and the faults that it counts. */
 
+#include "base/gettext.h"
 #include "scenario/faults.h"
 #include "scenario/lesson-private.h"
 #include "scenario/reader/reader-private.h"
 #include "scenario/scenario-private.h"
 #include "sim/describe.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Actions that break nothing: they mend, or ask for what clients ask for anyway. */
 static const char * const harmless[] = {

@@ -2,11 +2,10 @@
 
 #include "sim/caps.h"
 
+#include "base/gettext.h"
 #include "sim/conditions.h"
 #include "sim/exercise.h"
 #include "sim/sim-private.h"
-
-#include <glib/gi18n-lib.h>
 
 /**
  * quo_cluster_reach_cap:

@@ -2,11 +2,10 @@
 
 #include "sim/card-spec.h"
 
+#include "base/gettext.h"
 #include "sim/label-private.h"
 #include "sim/sim-private.h"
 #include "sim/trace-private.h"
-
-#include <glib/gi18n-lib.h>
 
 /**
  * quo_node_show_poll:

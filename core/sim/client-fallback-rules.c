@@ -4,7 +4,7 @@
 
 #include "sim/client-fallback-rules.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 /* clang-format off */
 static const QuoRuleSpec rules[N_RULES] = {

@@ -2,10 +2,9 @@
 
 /* What invariants and measures see: everything, to look at. */
 
+#include "base/gettext.h"
 #include "sim/sim-private.h"
 #include "sim/trace-annotations.h"
-
-#include <glib/gi18n-lib.h>
 
 #include <stdarg.h>
 

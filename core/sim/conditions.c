@@ -3,9 +3,9 @@
 #include "sim/conditions.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "sim/option.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* One term of QuoOptionSpec.needs. */

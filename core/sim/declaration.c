@@ -2,9 +2,8 @@
 
 #include "sim/declaration.h"
 
+#include "base/gettext.h"
 #include "sim/label.h"
-
-#include <glib/gi18n-lib.h>
 
 const char * const quo_op_names[] = {
   "read", "write", "compare-and-set", "add", "remove", "append", "transaction",

@@ -2,10 +2,9 @@
 
 #include "sim/fault-log.h"
 
+#include "base/gettext.h"
 #include "sim/links.h"
 #include "sim/trace-private.h"
-
-#include <glib/gi18n-lib.h>
 
 const QuoFaultSpan *const *
 quo_trace_faults (QuoTraceIndex *index, guint *ret_n)

@@ -10,9 +10,8 @@
  */
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "sim/config.h"
-
-#include <glib/gi18n-lib.h>
 
 G_BEGIN_DECLS
 

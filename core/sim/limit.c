@@ -4,10 +4,9 @@
 
 #include "sim/sim-private.h"
 
+#include "base/gettext.h"
 #include "extern/extern.h"
 #include "sim/budget.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Texts that are left when a run stops: before the next look none may be missing. */
 #define NAMES_SPARE 65536

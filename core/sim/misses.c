@@ -2,9 +2,8 @@
 
 #include "sim/misses.h"
 
+#include "base/gettext.h"
 #include "sim/sim-private.h"
-
-#include <glib/gi18n-lib.h>
 
 static const struct
 {

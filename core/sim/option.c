@@ -3,9 +3,9 @@
 #include "sim/option.h"
 
 #include "base/error.h"
+#include "base/gettext.h"
 #include "base/suggest.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 G_DEFINE_QUARK (quo-option-error-quark, quo_option_error)

@@ -3,9 +3,8 @@
 #include "sim/remedy-spec.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "sim/meaning.h"
-
-#include <glib/gi18n-lib.h>
 
 const QuoPreventable quo_preventables[] = {
   { QUO_PREVENTS_STALE_READ,

@@ -3,12 +3,11 @@
 #include "story/emphasis.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "cards/values.h"
 #include "run/index.h"
 #include "sim/scan.h"
 #include "story/reasons-harm.h"
-
-#include <glib/gi18n-lib.h>
 
 /* At most this many changes of values are considered. */
 #define CHANGES_MAX 512

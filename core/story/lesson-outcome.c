@@ -194,6 +194,7 @@ quo_lesson_outcome_new (QuoRun *run, QuoControls *controls, QuoControlSetting se
 {
   g_return_val_if_fail (run != NULL && run->scenario != NULL && controls != NULL, NULL);
 
+  QUO_IN_RUN_LANGUAGE (run);
   const QuoJson *outcomes = quo_json_get (quo_json_get (run->scenario->root, "lesson"), "outcomes");
   QuoLessonOutcome *self = g_new0 (QuoLessonOutcome, 1);
   Moment moment = { -1, QUO_NO_EVENT };

@@ -4,7 +4,7 @@
 
 #include "story/relevance-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 /**
  * quo_omitted_add:

@@ -3,11 +3,10 @@
 #include "story/phases.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "protocol/commentary.h"
 #include "run/index.h"
 #include "sim/scan.h"
-
-#include <glib/gi18n-lib.h>
 
 /* More phases would be repetition instead of structure. */
 #define PHASES_MAX 8

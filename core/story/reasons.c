@@ -11,6 +11,7 @@
 
 #include "answer/observe/kinds.h"
 #include "base/each.h"
+#include "base/gettext.h"
 #include "cards/values.h"
 #include "run/algorithm/brief.h"
 #include "run/index.h"
@@ -18,8 +19,6 @@
 #include "sim/lookup.h"
 #include "sim/step-bounds.h"
 #include "story/reasons-harm.h"
-
-#include <glib/gi18n-lib.h>
 
 /* At most this many changes of values are considered. */
 #define CHANGES_MAX 240

@@ -5,6 +5,7 @@
 #include "diagram/shared/rows.h"
 #include "diagram/shared/run-names.h"
 #include "diagram/staged/lanes.h"
+#include "run/language.h"
 #include "run/steps.h"
 #include "scenario/touch-ups.h"
 #include "story/play-pace.h"
@@ -79,6 +80,7 @@ quo_diagram_new (const QuoDiagramClass *klass,
 {
   g_return_val_if_fail (klass != NULL && run != NULL && metrics != NULL, NULL);
 
+  QUO_IN_RUN_LANGUAGE (run);
   QuoDiagram *self = g_new0 (QuoDiagram, 1);
   self->klass = klass;
   self->run = quo_run_ref (run);
@@ -282,6 +284,8 @@ void
 quo_diagram_prepare (QuoDiagram    *self,
                      const QuoView *view)
 {
+  QUO_IN_RUN_LANGUAGE (self->run);
+
   if (self->klass->prepare == NULL)
     return;
 
@@ -295,6 +299,8 @@ quo_diagram_problems (QuoDiagram    *self,
                       const QuoView *view)
 {
   g_return_val_if_fail (self != NULL && view != NULL, NULL);
+
+  QUO_IN_RUN_LANGUAGE (self->run);
 
   return complete (self, view).problems;
 }
@@ -366,6 +372,7 @@ quo_diagram_extent (QuoDiagram    *self,
   g_return_if_fail (self != NULL && view != NULL);
   g_return_if_fail (ret_width != NULL && ret_height != NULL);
 
+  QUO_IN_RUN_LANGUAGE (self->run);
   QuoView full = complete (self, view);
   self->klass->extent (self->self, &full, ret_width, ret_height);
 }
@@ -384,6 +391,8 @@ quo_diagram_draw (QuoDiagram    *self,
                   QuoScene      *scene)
 {
   g_return_if_fail (self != NULL && view != NULL && scene != NULL);
+
+  QUO_IN_RUN_LANGUAGE (self->run);
 
   quo_scene_set_size (scene, view->width, view->height);
   QuoView full = complete (self, view);
@@ -415,6 +424,8 @@ quo_diagram_follow (QuoDiagram *self,
 {
   g_return_val_if_fail (self != NULL && view != NULL, FALSE);
 
+  QUO_IN_RUN_LANGUAGE (self->run);
+
   if (self->klass->follow == NULL)
     return FALSE;
   QuoView full = complete (self, view);
@@ -445,6 +456,8 @@ quo_diagram_drag (QuoDiagram    *self,
 {
   g_return_val_if_fail (self != NULL && view != NULL, FALSE);
   g_return_val_if_fail (ret_x != NULL && ret_y != NULL, FALSE);
+
+  QUO_IN_RUN_LANGUAGE (self->run);
 
   if (self->klass->drag == NULL)
     return FALSE;
@@ -489,6 +502,7 @@ quo_diagram_arrange (QuoDiagram  *self,
 {
   g_return_val_if_fail (self != NULL, FALSE);
 
+  QUO_IN_RUN_LANGUAGE (self->run);
   QuoScenario *drawn = self->arranged != NULL ? self->arranged : quo_run_scenario (self->run);
 
   if (self->klass->arrange == NULL || scenario == NULL || drawn == NULL
@@ -520,6 +534,8 @@ quo_diagram_strip (QuoDiagram    *self,
 {
   g_return_val_if_fail (self != NULL && view != NULL && ret_strip != NULL, FALSE);
 
+  QUO_IN_RUN_LANGUAGE (self->run);
+
   if (self->klass->strip == NULL)
     return FALSE;
   QuoView full = complete (self, view);
@@ -533,6 +549,8 @@ lay_out_rows (QuoDiagram    *self,
               const QuoView *view,
               QuoRows       *ret_rows)
 {
+  QUO_IN_RUN_LANGUAGE (self->run);
+
   if (self->klass->rows == NULL)
     return FALSE;
 
@@ -567,6 +585,8 @@ QuoLaneMap *
 quo_diagram_map_lanes (QuoDiagram    *self,
                        const QuoView *view)
 {
+  QUO_IN_RUN_LANGUAGE (self->run);
+
   if (self->klass->map_lanes == NULL)
     return NULL;
 
@@ -629,6 +649,7 @@ quo_diagram_tally (QuoDiagram    *self,
 {
   g_return_val_if_fail (self != NULL && view != NULL, NULL);
 
+  QUO_IN_RUN_LANGUAGE (self->run);
   QuoView full = complete (self, view);
   if (self->klass->tally == NULL || !quo_view_shows (view, QUO_FIGURE_COUNTS))
     return NULL;
@@ -649,6 +670,8 @@ quo_diagram_walk (QuoDiagram *self,
 {
   g_return_val_if_fail (self != NULL && view != NULL, 0);
 
+  QUO_IN_RUN_LANGUAGE (self->run);
+
   return self->klass->walk != NULL ? self->klass->walk (self->self, view, walk) : 0;
 }
 
@@ -662,6 +685,8 @@ void
 quo_diagram_extended (QuoDiagram *self)
 {
   g_return_if_fail (self != NULL);
+
+  QUO_IN_RUN_LANGUAGE (self->run);
 
   forget_problems (self);
   forget_filter (self);
@@ -683,6 +708,7 @@ quo_diagram_legend (QuoDiagram    *self,
 {
   g_return_val_if_fail (self != NULL && view != NULL && scene != NULL, 0);
 
+  QUO_IN_RUN_LANGUAGE (self->run);
   QuoView full = complete (self, view);
   return self->klass->legend != NULL ? self->klass->legend (self->self, &full, scene) : 0;
 }
@@ -700,6 +726,7 @@ quo_diagram_row_names (QuoDiagram    *self,
 {
   g_return_val_if_fail (self != NULL && view != NULL && scene != NULL, 0);
 
+  QUO_IN_RUN_LANGUAGE (self->run);
   QuoView full = complete (self, view);
   return self->klass->row_names != NULL ? self->klass->row_names (self->self, &full, scene) : 0;
 }

@@ -2,14 +2,13 @@
 
 #include "document/addition.h"
 
+#include "base/gettext.h"
 #include "document/document-private.h"
 #include "document/selector.h"
 #include "run/index.h"
 #include "sim/flights.h"
 #include "sim/misses.h"
 #include "json/members.h"
-
-#include <glib/gi18n-lib.h>
 
 static gboolean
 check_possible (QuoRun *run, guint nth, GError **error)

@@ -2,6 +2,7 @@
 
 #include "document/caption.h"
 
+#include "base/gettext.h"
 #include "document/document-private.h"
 #include "find/exact.h"
 #include "run/steps.h"
@@ -12,7 +13,6 @@
 #include "json/members.h"
 #include "json/print.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* A message is represented by its send, and an operation by its invocation. */

@@ -4,9 +4,8 @@
 
 #include "document/draft.h"
 
+#include "base/gettext.h"
 #include "input/loader.h"
-
-#include <glib/gi18n-lib.h>
 
 typedef gpointer (*RefFunc) (gpointer content);
 typedef void (*UnrefFunc) (gpointer content);

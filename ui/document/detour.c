@@ -2,10 +2,9 @@
 
 #include "document/detour.h"
 
+#include "base/gettext.h"
 #include "document/document-private.h"
 #include "scenario/lesson-private.h"
-
-#include <glib/gi18n-lib.h>
 
 /* The tag stays with a variant through edits, undo and crash recovery. */
 #define VARIANT_TAG "lesson-variant"

@@ -4,8 +4,8 @@
 
 #include "base/digest.h"
 #include "base/file.h"
+#include "base/gettext.h"
 
-#include <glib/gi18n-lib.h>
 #include <glib/gstdio.h>
 #include <string.h>
 

@@ -4,14 +4,13 @@
 
 #include "document/document-private.h"
 
+#include "base/gettext.h"
 #include "document/caption.h"
 #include "record/record.h"
 #include "run/steps.h"
 #include "scenario/origin.h"
 #include "scenario/program.h"
 #include "scenario/touch-ups.h"
-
-#include <glib/gi18n-lib.h>
 
 static gboolean
 is_own_step (QuoDocument *self, guint nth)

@@ -2,6 +2,7 @@
 
 #include "document/document.h"
 
+#include "base/gettext.h"
 #include "document/detour.h"
 #include "document/document-private.h"
 #include "document/reading.h"
@@ -10,7 +11,6 @@
 #include "record/record.h"
 #include "scenario/program.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* Work that is over sooner shows no progress, ms. */

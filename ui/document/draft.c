@@ -2,7 +2,7 @@
 
 #include "document/draft.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 typedef struct
 {

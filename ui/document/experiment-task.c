@@ -3,11 +3,11 @@
 #include "document/experiment-task.h"
 
 #include "base/file.h"
+#include "base/gettext.h"
 #include "document/job.h"
 #include "experiment/session.h"
 
 #include <errno.h>
-#include <glib/gi18n-lib.h>
 
 #define PROGRESS_INTERVAL_MS 100
 

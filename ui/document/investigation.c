@@ -3,10 +3,9 @@
 #include "document/investigation.h"
 
 #include "answer/experiment/rerun.h"
+#include "base/gettext.h"
 #include "document/document-private.h"
 #include "scenario/settings.h"
-
-#include <glib/gi18n-lib.h>
 
 /* During a drag, experiments wait until the pointer rests, so that they delay no picture. */
 #define REST_MS 150

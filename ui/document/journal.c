@@ -3,11 +3,11 @@
 #include "document/journal.h"
 
 #include "base/file.h"
+#include "base/gettext.h"
 #include "document/job.h"
 
 #include <errno.h>
 #include <fcntl.h>
-#include <glib/gi18n-lib.h>
 #include <glib/gstdio.h>
 #include <string.h>
 #include <sys/file.h>

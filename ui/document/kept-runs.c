@@ -2,12 +2,11 @@
 
 #include "document/kept-runs.h"
 
+#include "base/gettext.h"
 #include "document/investigation.h"
 #include "document/preview.h"
 #include "document/job.h"
 #include "story/lifelines.h"
-
-#include <glib/gi18n-lib.h>
 
 /* More would not be told apart. */
 #define KEPT_RUNS_MAX 50

@@ -4,9 +4,8 @@
 
 #include "document/reading.h"
 
+#include "base/gettext.h"
 #include "document/document-private.h"
-
-#include <glib/gi18n-lib.h>
 
 typedef struct
 {

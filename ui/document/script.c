@@ -2,6 +2,7 @@
 
 #include "document/script.h"
 
+#include "base/gettext.h"
 #include "document/selector.h"
 #include "json/members.h"
 #include "scenario/json-glib.h"
@@ -9,8 +10,6 @@
 #include "sim/flights.h"
 #include "sim/trigger.h"
 #include "run/index.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Returns -1 if @key is missing, or is not a fixed time. */
 static QuoTime

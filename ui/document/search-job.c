@@ -2,13 +2,12 @@
 
 #include "document/search-job.h"
 
+#include "base/gettext.h"
 #include "explore/goals.h"
 #include "explore/orders.h"
 #include "explore/search.h"
 #include "answer/captions.h"
 #include "run/run.h"
-
-#include <glib/gi18n-lib.h>
 
 typedef struct
 {

@@ -2,12 +2,11 @@
 
 #include "document/storyline.h"
 
+#include "base/gettext.h"
 #include "run/index.h"
 #include "run/steps.h"
 #include "scenario/origin.h"
 #include "sim/describe.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Only this many notable events of a run are kept. */
 #define BEATS_MAX 20000

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "export/animation.h"
 
+#include "base/gettext.h"
 #include "diagram/shared/moment.h"
 #include "export/export-private.h"
 #include "export/markup.h"
 #include "scene/reel.h"
 #include "scene/svg-names.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define CONTROLS_HEIGHT 44

@@ -4,6 +4,7 @@
 
 #include "export/defaults-private.h"
 
+#include "base/gettext.h"
 #include "diagram/captions/captions.h"
 #include "diagram/captions/choice.h"
 #include "diagram/lesson/still.h"
@@ -13,7 +14,6 @@
 #include "scenario/focus.h"
 #include "scenario/origin.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* Panels of logs have a row for each node. */

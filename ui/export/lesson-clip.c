@@ -2,12 +2,12 @@
 
 /* Records the frames of a beat twice: for a wide screen, and laid out anew for a phone. */
 
+#include "base/gettext.h"
 #include "export/lesson-private.h"
 #include "scene/finish.h"
 #include "scene/words.h"
 #include "sim/thing.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 /* px */

@@ -2,11 +2,10 @@
 
 /* The controls of a lesson page, with the outcome of each setting that they offer. */
 
+#include "base/gettext.h"
 #include "export/export-private.h"
 #include "export/lesson-private.h"
 #include "export/settings.h"
-
-#include <glib/gi18n-lib.h>
 
 /* With more settings than this, each has fewer frames, down to half. */
 #define SMOOTH_SETTINGS_MAX 25

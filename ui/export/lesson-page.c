@@ -3,6 +3,7 @@
 /* Writes the beats of a lesson, and the page around them. lesson.js plays it. */
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "diagram/shared/moment.h"
 #include "export/defaults-private.h"
 #include "export/export-private.h"
@@ -12,7 +13,6 @@
 #include "scene/metrics-standard.h"
 #include "sim/thing.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* Frames a second. The page computes the pictures between them. */

@@ -2,10 +2,10 @@
 
 #include "export/markup.h"
 
+#include "base/gettext.h"
 #include "scene/direction.h"
 
 #include <gio/gio.h>
-#include <glib/gi18n-lib.h>
 #include <pango/pango.h>
 
 /* Its generated header does not exist before the build, when lint runs. */

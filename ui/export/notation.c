@@ -10,6 +10,7 @@
 
 #include "base/each.h"
 #include "base/error.h"
+#include "base/gettext.h"
 #include "diagram/shared/fold.h"
 #include "evidence/mermaid.h"
 #include "export/defaults-private.h"
@@ -19,7 +20,6 @@
 #include "sim/describe.h"
 #include "sim/machines.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* Mermaid refuses more than 50,000 characters, and a page has room for fewer lines. */

@@ -2,6 +2,7 @@
 
 #include "export/own-captions.h"
 
+#include "base/gettext.h"
 #include "diagram/picture/sheet.h"
 #include "diagram/shared/moment.h"
 #include "diagram/shared/wrap.h"
@@ -13,7 +14,6 @@
 #include "story/phases.h"
 #include "json/members.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
 

@@ -11,6 +11,7 @@
 #include "export/own-captions.h"
 #include "export/settings.h"
 #include "export/steps.h"
+#include "run/language.h"
 #include "run/touch-ups.h"
 #include "scene/finish.h"
 #include "scene/metrics-standard.h"
@@ -292,6 +293,7 @@ quo_export (const QuoExportRequest *request, GError **error)
   if (request->course != NULL)
     return quo_export_site (request, error);
 
+  QUO_IN_RUN_LANGUAGE (request->run);
   QuoExportRequest self = *request;
 
   quo_declare_run_names (self.run);

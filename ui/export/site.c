@@ -4,6 +4,7 @@
 
 #include "base/data-path.h"
 #include "base/file.h"
+#include "base/gettext.h"
 #include "export/export-private.h"
 #include "export/lesson-page.h"
 #include "export/markup.h"
@@ -14,7 +15,6 @@
 #include "scene/metrics-standard.h"
 
 #include <errno.h>
-#include <glib/gi18n-lib.h>
 
 typedef struct
 {

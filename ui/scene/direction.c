@@ -13,7 +13,8 @@
 
 #include "scene/direction.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
+
 #include <pango/pango.h>
 #include <string.h>
 

@@ -28,12 +28,12 @@ scene_lib = static_library (
   'theme.c',
   'words.c',
   c_args: include_args['scene'],
-  dependencies: [gio_dep, pangocairo_dep, math_dep, pch['glib']],
+  dependencies: [base_dep, gio_dep, pangocairo_dep, math_dep, pch['glib']],
   implicit_include_directories: false,
 )
 
 scene_dep = declare_dependency (
   compile_args: include_args['scene'],
-  dependencies: [gio_dep, pangocairo_dep, math_dep],
+  dependencies: [base_dep, gio_dep, pangocairo_dep, math_dep],
   link_with: scene_lib,
 )

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "base/language.h"
 #include "scene/direction.h"
 #include "scene/metrics-private.h"
 #include "scene/metrics-standard.h"
@@ -26,6 +27,7 @@ struct _QuoMetrics
   PangoFontMap    *font_map;
   PangoContext    *context;
   char            *family;
+  gboolean         is_english;              /* the locale does not choose the fonts */
   GHashTable      *layouts;                 /* set of CachedLayout */
   GQueue           by_use;                  /* of CachedLayout, the latest first */
   float            ascent[QUO_N_FONTS];     /* in sizes; 0: not asked for yet */
@@ -119,6 +121,7 @@ quo_metrics_new (const char *family)
   QuoMetrics *self = g_new0 (QuoMetrics, 1);
   g_atomic_ref_count_init (&self->ref_count);
   self->family = g_strdup (family != NULL ? family : QUO_FONT_FAMILY);
+  self->is_english = quo_language_is_english ();
   self->layouts
     = g_hash_table_new_full (hash_layout, equal_layouts, NULL, free_layout);
   g_queue_init (&self->by_use);
@@ -158,6 +161,8 @@ get_context (QuoMetrics *self)
   pango_cairo_font_map_set_resolution (PANGO_CAIRO_FONT_MAP (self->font_map),
                                        72);
   self->context = pango_font_map_create_context (self->font_map);
+  if (self->is_english)
+    pango_context_set_language (self->context, pango_language_from_string ("en"));
   /* Hinted advances would differ by zoom and machine, and labels would jump. */
   cairo_font_options_t *options = cairo_font_options_create ();
   cairo_font_options_set_hint_metrics (options, CAIRO_HINT_METRICS_OFF);

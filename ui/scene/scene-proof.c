@@ -2,12 +2,12 @@
 
 /* Finds the texts and shapes that a reader cannot see in full, whichever layout drew them. */
 
+#include "base/gettext.h"
 #include "scene/finish.h"
 #include "scene/metrics-private.h"
 #include "scene/scene-private.h"
 #include "scene/words.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* Widths ignore kerning, and the box of a line is higher than its letters. */

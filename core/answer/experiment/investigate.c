@@ -6,6 +6,7 @@
 #include "answer/experiment/cause-search.h"
 #include "answer/experiment/recovery-test.h"
 #include "answer/experiment/remedies.h"
+#include "run/language.h"
 
 static gboolean
 is_set (const volatile gint *flag)
@@ -72,6 +73,8 @@ quo_run_investigate (QuoRun *run,
                      QuoEffort effort,
                      const volatile gint *is_cancelled)
 {
+  QUO_IN_RUN_LANGUAGE (run);
+
   if (depth >= QUO_DEPTH_RECOVERY && !add_recovery (run, is_cancelled))
     return quo_run_answer (run);
 

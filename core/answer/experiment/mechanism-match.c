@@ -3,11 +3,10 @@
 #include "answer/experiment/mechanism-match.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "run/algorithm/wording.h"
 #include "sim/flights.h"
 #include "sim/step-bounds.h"
-
-#include <glib/gi18n-lib.h>
 
 typedef struct
 {

@@ -7,12 +7,11 @@
 #include "answer/experiment/mechanism-match.h"
 #include "answer/observe/kinds.h"
 #include "base/each.h"
+#include "base/gettext.h"
 #include "run/index.h"
 #include "run/service.h"
 #include "sim/scan.h"
 #include "sim/step-bounds.h"
-
-#include <glib/gi18n-lib.h>
 
 typedef struct
 {

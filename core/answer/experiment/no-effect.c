@@ -3,14 +3,13 @@
 #include "answer/experiment/no-effect.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "run/index.h"
 #include "scenario/program.h"
 #include "sim/conditions.h"
 #include "sim/flights.h"
 #include "sim/misses.h"
 #include "json/members.h"
-
-#include <glib/gi18n-lib.h>
 
 /* An editor waits for the result, so only small runs and scripts are compared. */
 #define EVENTS_MAX  20000

@@ -3,6 +3,7 @@
 #include "answer/experiment/remedy-plan.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "run/index.h"
 #include "scenario/preset.h"
 #include "scenario/settings.h"
@@ -12,7 +13,6 @@
 #include "sim/scan.h"
 #include "json/members.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define CLIENT_PREFIX "clients."

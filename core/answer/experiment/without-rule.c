@@ -5,11 +5,10 @@
 #include "answer/experiment/investigate.h"
 #include "answer/observe/grades.h"
 #include "base/each.h"
+#include "base/gettext.h"
 #include "run/algorithm/bugs.h"
 #include "run/algorithm/first-change.h"
 #include "run/algorithm/stepper.h"
-
-#include <glib/gi18n-lib.h>
 
 static gboolean
 is_set (const volatile gint *flag)

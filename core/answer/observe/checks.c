@@ -3,6 +3,7 @@
 #include "answer/observe/checks.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "check/explanation.h"
 #include "run/exercised.h"
 #include "run/run-private.h"
@@ -13,8 +14,6 @@
 #include "sim/exercise.h"
 #include "sim/meaning.h"
 #include "json/members.h"
-
-#include <glib/gi18n-lib.h>
 
 /* A longer history is not searched for what it lacks, which would delay a frame. */
 #define EXERCISED_OPERATIONS_MAX 20000

@@ -6,6 +6,7 @@
 #include "answer/observe/kinds.h"
 #include "answer/recovery.h"
 #include "base/each.h"
+#include "base/gettext.h"
 #include "base/map.h"
 #include "monitor/stores.h"
 #include "run/index.h"
@@ -13,8 +14,6 @@
 #include "sim/data-meaning.h"
 #include "sim/outlook.h"
 #include "sim/scan.h"
-
-#include <glib/gi18n-lib.h>
 
 G_BEGIN_DECLS
 

@@ -3,11 +3,10 @@
 #include "answer/wording/availability-text.h"
 
 #include "answer/recovery-private.h"
+#include "base/gettext.h"
 #include "sim/continuation-clients.h"
 #include "sim/meaning.h"
 #include "sim/trace-annotations.h"
-
-#include <glib/gi18n-lib.h>
 
 /* A transaction that a NO vote aborts, or a saga that a failing step undoes, is served although it
  * does not succeed. */

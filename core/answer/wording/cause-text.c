@@ -3,10 +3,9 @@
 #include "answer/wording/cause-text.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "scenario/faults.h"
 #include "json/members.h"
-
-#include <glib/gi18n-lib.h>
 
 /* More members get only labels, and even more are counted by kind. */
 #define NAMED_MAX    3

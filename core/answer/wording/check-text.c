@@ -3,12 +3,11 @@
 #include "answer/wording/check-text.h"
 
 #include "answer/observe/kinds.h"
+#include "base/gettext.h"
 #include "check/client-sentence.h"
 #include "check/explanation.h"
 #include "run/run-private.h"
 #include "sim/conditions.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Returns what the invariant requires: "At most one leader in a term". */
 const char *

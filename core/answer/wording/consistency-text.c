@@ -4,9 +4,8 @@
 
 #include "answer/wording/check-text.h"
 #include "base/each.h"
+#include "base/gettext.h"
 #include "check/explanation.h"
-
-#include <glib/gi18n-lib.h>
 
 /* The checks of one kind and standing. */
 typedef struct

@@ -10,10 +10,9 @@
 #include "answer/wording/lasting-faults.h"
 #include "answer/wording/recovery-text.h"
 #include "base/each.h"
+#include "base/gettext.h"
 #include "sim/fault-spans.h"
 #include "sim/scan.h"
-
-#include <glib/gi18n-lib.h>
 
 const char *
 quo_answer_result_title (QuoAnswerResult result)

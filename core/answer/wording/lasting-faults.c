@@ -4,10 +4,9 @@
 
 #include "answer/finding.h"
 #include "base/each.h"
+#include "base/gettext.h"
 #include "run/index.h"
 #include "sim/fault-spans.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Returns "A, B and C". */
 char *

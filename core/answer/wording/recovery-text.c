@@ -6,12 +6,11 @@
 #include "answer/observe/work.h"
 #include "answer/wording/lasting-faults.h"
 #include "base/each.h"
+#include "base/gettext.h"
 #include "scenario/program.h"
 #include "sim/fault-spans.h"
 #include "sim/outlook.h"
 #include "sim/scan.h"
-
-#include <glib/gi18n-lib.h>
 
 static const char *const open_work[] = {
   [QUO_WORK_TRANSACTION] = N_ ("A transaction stays undecided"),

@@ -3,12 +3,11 @@
 #include "answer/wording/remedy-text.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "check/explanation.h"
 #include "run/index.h"
 #include "sim/flights.h"
 #include "sim/scan.h"
-
-#include <glib/gi18n-lib.h>
 
 /* A smaller growth is within the variation between seeds. */
 #define NOTABLE_GROWTH  1.1

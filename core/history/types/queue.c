@@ -5,7 +5,7 @@
 
 #include "history/machine-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 static gboolean
 take (QuoMachine *self, guint32 i, GArray *row)

@@ -2,6 +2,7 @@
 
 /* This file declares best effort and hands each event to its rule. */
 
+#include "base/gettext.h"
 #include "protocol/best-effort/cache-private.h"
 #include "protocol/registry-private.h"
 #include "protocol/remedies.h"
@@ -10,8 +11,6 @@
 #include "sim/initial-disk.h"
 #include "sim/label.h"
 #include "sim/misses.h"
-
-#include <glib/gi18n-lib.h>
 
 static const char * const sources[] = {
   "R. Fielding, M. Nottingham, J. Reschke, HTTP Caching, RFC 9111, 2022",

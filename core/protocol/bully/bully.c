@@ -3,13 +3,12 @@
 /* In the bully election a later node of the scenario has a higher priority. Nodes may
  * crash, but a node that is up must answer within the timeout (Garcia-Molina 1982). */
 
+#include "base/gettext.h"
 #include "protocol/protocol.h"
 #include "protocol/remedies.h"
 #include "sim/card-spec.h"
 #include "sim/exercise.h"
 #include "sim/meaning.h"
-
-#include <glib/gi18n-lib.h>
 
 enum { ROLE_CANDIDATE, ROLE_WAITING, ROLE_HALTING, ROLE_LEADER, ROLE_FOLLOWER };
 enum { FIELD_ROLE, FIELD_LEADER, FIELD_HALTED_BY };

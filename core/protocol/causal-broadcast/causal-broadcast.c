@@ -6,13 +6,12 @@
 #include "protocol/registry-private.h"
 
 #include "base/exact.h"
+#include "base/gettext.h"
 #include "protocol/remedies.h"
 #include "sim/card-spec.h"
 #include "sim/data-meaning.h"
 #include "sim/label.h"
 #include "sim/work-meaning.h"
-
-#include <glib/gi18n-lib.h>
 
 static const char * const sources[] = {
   "K. Birman, A. Schiper, P. Stephenson, Lightweight Causal and Atomic Group "

@@ -8,10 +8,10 @@
  * arrives, so it needs no room. The dropped messages will be sent again.
  */
 
+#include "base/gettext.h"
 #include "protocol/causal-broadcast/broadcast-private.h"
 #include "sim/void-note.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define NO_FAULT G_MAXUINT

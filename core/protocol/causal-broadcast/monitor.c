@@ -10,9 +10,9 @@
 
 #include "protocol/causal-broadcast/broadcast-private.h"
 
+#include "base/gettext.h"
 #include "sim/exercise.h"
 
-#include <glib/gi18n-lib.h>
 #include <inttypes.h>
 
 typedef struct

@@ -4,7 +4,7 @@
 
 #include "protocol/causal-broadcast/broadcast-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 /* clang-format off */
 #define STEP_1    N_ ("Birman, Schiper and Stephenson 1991, CBCAST, step 1")

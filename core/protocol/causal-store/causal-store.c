@@ -2,6 +2,7 @@
 
 /* This file declares the causal store. */
 
+#include "base/gettext.h"
 #include "protocol/causal-store/ghost-private.h"
 #include "protocol/registry-private.h"
 #include "protocol/remedies.h"
@@ -9,8 +10,6 @@
 #include "sim/label.h"
 #include "sim/meaning.h"
 #include "sim/work-meaning.h"
-
-#include <glib/gi18n-lib.h>
 
 static const char * const sources[] = {
   "W. Lloyd, M. Freedman, M. Kaminsky, D. Andersen, Don't Settle for Eventual: "

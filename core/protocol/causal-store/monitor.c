@@ -5,10 +5,9 @@
 
 #include "protocol/causal-store/ghost-private.h"
 
+#include "base/gettext.h"
 #include "base/random.h"
 #include "sim/exercise.h"
-
-#include <glib/gi18n-lib.h>
 
 static void
 write_free (gpointer write)

@@ -2,7 +2,7 @@
 
 #include "protocol/causal-store/operands.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 static char *
 describe_version (QuoNode *node, QuoCausalVersion version)

@@ -9,9 +9,9 @@
 
 #include "protocol/causal-store/ghost-private.h"
 
+#include "base/gettext.h"
 #include "base/keys.h"
 
-#include <glib/gi18n-lib.h>
 #include <inttypes.h>
 
 /* Returns the key's newest version in @past if that is above @version, or else 0. */

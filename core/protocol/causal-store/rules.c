@@ -4,7 +4,7 @@
 
 #include "protocol/causal-store/causal-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 /* clang-format off */
 #define LIBRARY   N_ ("Lloyd et al. 2011, section 4.3")

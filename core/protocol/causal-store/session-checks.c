@@ -5,9 +5,8 @@
 
 #include "protocol/causal-store/ghost-private.h"
 
+#include "base/gettext.h"
 #include "sim/exercise.h"
-
-#include <glib/gi18n-lib.h>
 
 void
 quo_causal_watched_free (gpointer watched)

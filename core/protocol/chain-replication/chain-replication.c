@@ -2,13 +2,12 @@
 
 /* This file declares chain replication and hands each event to its rule. */
 
+#include "base/gettext.h"
 #include "protocol/chain-replication/chain-private.h"
 #include "protocol/remedies.h"
 #include "sim/card-spec.h"
 #include "sim/label.h"
 #include "sim/meaning.h"
-
-#include <glib/gi18n-lib.h>
 
 static const char * const sources[] = {
   "R. van Renesse, F. Schneider, Chain Replication for Supporting High Throughput "

@@ -2,13 +2,12 @@
 
 /* This file declares the snapshot and hands each event to its rule. */
 
+#include "base/gettext.h"
 #include "protocol/chandy-lamport/snapshot-private.h"
 #include "protocol/remedies.h"
 #include "sim/card-spec.h"
 #include "sim/data-meaning.h"
 #include "sim/work-meaning.h"
-
-#include <glib/gi18n-lib.h>
 
 enum { PURPOSE_WAIT, PURPOSE_PEER, PURPOSE_AMOUNT };
 

@@ -5,9 +5,9 @@
 
 #include "protocol/chandy-lamport/snapshot-private.h"
 
+#include "base/gettext.h"
 #include "sim/exercise.h"
 
-#include <glib/gi18n-lib.h>
 #include <inttypes.h>
 
 typedef struct

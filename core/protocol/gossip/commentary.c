@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "base/gettext.h"
 #include "protocol/commentary.h"
 #include "protocol/gossip/rules.h"
-
-#include <glib/gi18n-lib.h>
 
 static const QuoBriefSpec briefs[] = {
   { QUO_BRIEF_OBSTACLE, RULE_EXPIRED,

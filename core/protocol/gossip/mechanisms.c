@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 #include "protocol/mechanisms.h"
+#include "base/gettext.h"
 #include "protocol/gossip/rules.h"
-
-#include <glib/gi18n-lib.h>
 
 static const QuoMechanismSpec specs[] = {
   { QUO_EXPLAINS_REVIVAL, RULE_EXPIRED,

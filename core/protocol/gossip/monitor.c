@@ -4,10 +4,9 @@
 
 #include "protocol/gossip/gossip-private.h"
 
+#include "base/gettext.h"
 #include "base/keys.h"
 #include "sim/exercise.h"
-
-#include <glib/gi18n-lib.h>
 
 /* This is a site's latest version of a key. The counter is 0 if there is none. */
 typedef struct

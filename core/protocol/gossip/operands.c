@@ -4,7 +4,7 @@
 
 #include "protocol/gossip/gossip-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 gint64
 quo_gossip_update_text (QuoNode *node, gint64 key, gint64 value)

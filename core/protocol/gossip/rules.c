@@ -4,7 +4,7 @@
 
 #include "protocol/gossip/gossip-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 /* clang-format off */
 #define VERSIONS     N_ ("Demers et al. 1987, section 1.1")

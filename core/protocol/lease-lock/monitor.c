@@ -2,9 +2,9 @@
 
 #include "protocol/lease-lock/lease-lock-private.h"
 
+#include "base/gettext.h"
 #include "sim/exercise.h"
 
-#include <glib/gi18n-lib.h>
 #include <inttypes.h>
 
 /* Returns whether a worker's lease still runs, in true time. */

@@ -2,9 +2,9 @@
 
 #include "protocol/multi-paxos/multi-paxos-private.h"
 
+#include "base/gettext.h"
 #include "sim/exercise.h"
 
-#include <glib/gi18n-lib.h>
 #include <inttypes.h>
 
 static void

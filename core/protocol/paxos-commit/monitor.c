@@ -4,9 +4,9 @@
 
 #include "protocol/paxos-commit/paxos-commit-private.h"
 
+#include "base/gettext.h"
 #include "sim/exercise.h"
 
-#include <glib/gi18n-lib.h>
 #include <inttypes.h>
 
 /* These acceptors have accepted one value in one ballot. */

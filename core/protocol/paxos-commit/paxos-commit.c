@@ -2,14 +2,13 @@
 
 /* This file declares Paxos Commit and hands each event to its rule. */
 
+#include "base/gettext.h"
 #include "protocol/paxos-commit/paxos-commit-private.h"
 #include "protocol/remedies.h"
 #include "sim/card-spec.h"
 #include "sim/initial-disk.h"
 #include "sim/label.h"
 #include "sim/data-meaning.h"
-
-#include <glib/gi18n-lib.h>
 
 static const char * const sources[] = {
   "J. Gray, L. Lamport, Consensus on Transaction Commit, TODS 2006",

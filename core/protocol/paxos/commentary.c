@@ -2,7 +2,7 @@
 
 #include "protocol/commentary.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 static const QuoBriefSpec briefs[] = {
   { QUO_BRIEF_OBSTACLE, .note = "adopted",

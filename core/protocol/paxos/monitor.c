@@ -2,9 +2,8 @@
 
 #include "protocol/paxos/synod-private.h"
 
+#include "base/gettext.h"
 #include "sim/exercise.h"
-
-#include <glib/gi18n-lib.h>
 
 void
 quo_synod_check (QuoCluster *cluster,

@@ -2,9 +2,9 @@
 
 #include "protocol/paxos/tally.h"
 
+#include "base/gettext.h"
 #include "sim/exercise.h"
 
-#include <glib/gi18n-lib.h>
 #include <inttypes.h>
 
 typedef struct

@@ -5,9 +5,9 @@
 
 #include "protocol/phi-accrual/phi-private.h"
 
+#include "base/gettext.h"
 #include "sim/exercise.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 typedef struct

@@ -4,7 +4,7 @@
 
 #include "protocol/primary-backup/backup-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 /* clang-format off */
 #define FOLLOW_LINES \

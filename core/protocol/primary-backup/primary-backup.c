@@ -2,14 +2,13 @@
 
 /* This file declares primary-backup replication and hands each event to its rule. */
 
+#include "base/gettext.h"
 #include "protocol/primary-backup/backup-private.h"
 #include "protocol/remedies.h"
 #include "sim/card-spec.h"
 #include "sim/label.h"
 #include "sim/meaning.h"
 #include "sim/misses.h"
-
-#include <glib/gi18n-lib.h>
 
 static const char * const sources[] = {
   "P. Alsberg, J. Day, A Principle for Resilient Sharing of Distributed Resources, "

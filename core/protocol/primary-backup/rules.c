@@ -4,7 +4,7 @@
 
 #include "protocol/primary-backup/backup-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 const char *const quo_backup_replication_names[] = {
   "asynchronous", "semi-synchronous", "synchronous", "majority", "in-sync", NULL,

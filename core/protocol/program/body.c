@@ -5,8 +5,8 @@
 #include "protocol/program/program-private.h"
 
 #include "base/error.h"
+#include "base/gettext.h"
 
-#include <glib/gi18n-lib.h>
 #include <inttypes.h>
 #include <string.h>
 

@@ -4,10 +4,9 @@
 
 #include "protocol/program/program-private.h"
 
+#include "base/gettext.h"
 #include "protocol/program/diagnosis.h"
 #include "protocol/program/storm.h"
-
-#include <glib/gi18n-lib.h>
 
 static const Workload * const workloads[] = {
   [WORKLOAD_ECHO] = &quo_program_echo,

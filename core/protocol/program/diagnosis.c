@@ -5,10 +5,9 @@
 #include "protocol/program/diagnosis.h"
 
 #include "base/error.h"
+#include "base/gettext.h"
 #include "extern/log.h"
 #include "protocol/program/storm.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Returns a program's text in a form that fits into a message. */
 static char *

@@ -6,7 +6,7 @@
 
 #include "protocol/program/diagnosis.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 #define INIT_TIMEOUT_S     10
 #define TOPOLOGY_TIMEOUT_S 5

@@ -5,10 +5,10 @@
 #include "protocol/program/program-private.h"
 
 #include "base/error.h"
+#include "base/gettext.h"
 #include "protocol/program/diagnosis.h"
 #include "protocol/program/wire-json.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define STATE_PREFIX "quorate:"

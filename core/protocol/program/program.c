@@ -4,11 +4,10 @@
 
 #include "protocol/program/program-private.h"
 
+#include "base/gettext.h"
 #include "sim/config.h"
 #include "sim/meaning.h"
 #include "sim/parts.h"
-
-#include <glib/gi18n-lib.h>
 
 static const char * const sources[] = {
   "Kingsbury: Maelstrom, its protocol, workloads and services",

@@ -6,8 +6,7 @@
 #include "protocol/program/diagnosis.h"
 
 #include "base/error.h"
-
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 #define ERROR_LENGTH_MAX 120
 

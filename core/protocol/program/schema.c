@@ -5,7 +5,7 @@
 
 #include "protocol/program/program-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 /* Returns why @message cannot be delivered, or NULL. */
 char *

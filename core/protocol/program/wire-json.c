@@ -12,9 +12,9 @@
 
 #include "protocol/program/wire-json.h"
 
+#include "base/gettext.h"
 #include "protocol/program/canonical.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define MARK      "␛"

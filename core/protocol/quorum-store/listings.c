@@ -4,7 +4,7 @@
 
 #include "protocol/quorum-store/quorum-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 /* clang-format off */
 static const QuoListingSpec listings[] = {

@@ -5,9 +5,8 @@
 
 #include "protocol/quorum-store/quorum-private.h"
 
+#include "base/gettext.h"
 #include "sim/exercise.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Walks @commits backwards from @position over those acknowledged by @time. Returns
  * NULL at the end. */

@@ -4,10 +4,10 @@
 
 #include "protocol/quorum-store/quorum-private.h"
 
+#include "base/gettext.h"
 #include "base/keys.h"
 #include "sim/exercise.h"
 
-#include <glib/gi18n-lib.h>
 #include <inttypes.h>
 
 /* A stamp and its writer, or a dot, are the name of one write. */

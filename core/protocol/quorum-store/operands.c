@@ -4,7 +4,7 @@
 
 #include "protocol/quorum-store/quorum-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 gint64
 quo_quorum_version_operand (QuoNode *node, gint64 key, const QuoQuorumRecord *record)

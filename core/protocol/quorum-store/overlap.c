@@ -5,9 +5,8 @@
 #include "protocol/quorum-store/quorum-private.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "sim/config.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Whether a client or an action can use other quorums than those of the initial options. */
 static gboolean

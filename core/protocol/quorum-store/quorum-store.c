@@ -2,6 +2,7 @@
 
 /* This file declares the quorum store and hands each event to its rule. */
 
+#include "base/gettext.h"
 #include "protocol/quorum-store/quorum-private.h"
 #include "protocol/registry-private.h"
 #include "protocol/remedies.h"
@@ -9,8 +10,6 @@
 #include "sim/data-meaning.h"
 #include "sim/label.h"
 #include "sim/work-meaning.h"
-
-#include <glib/gi18n-lib.h>
 
 static const char * const sources[] = {
   "G. DeCandia et al., Dynamo: Amazon's Highly Available Key-value Store, "

@@ -4,7 +4,7 @@
 
 #include "protocol/raft/raft-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 /* Returns the operand that names an entry. An entry of an initial log may have no command, and the
  * command of a read, "x?", would turn the sentence into a question. */

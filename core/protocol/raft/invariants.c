@@ -11,9 +11,9 @@
 
 #include "protocol/raft/ghost-private.h"
 
+#include "base/gettext.h"
 #include "sim/exercise.h"
 
-#include <glib/gi18n-lib.h>
 #include <inttypes.h>
 
 static void

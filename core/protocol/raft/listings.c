@@ -4,7 +4,7 @@
 
 #include "protocol/raft/raft-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 /* clang-format off */
 static const QuoListingSpec listings[] = {

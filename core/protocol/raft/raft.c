@@ -2,13 +2,12 @@
 
 /* This file declares Raft. */
 
+#include "base/gettext.h"
 #include "protocol/raft/ghost-private.h"
 #include "protocol/remedies.h"
 #include "sim/card-spec.h"
 #include "sim/data-meaning.h"
 #include "sim/label.h"
-
-#include <glib/gi18n-lib.h>
 
 static const char * const sources[] = {
   "Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm, 2014",

@@ -2,7 +2,7 @@
 
 #include "protocol/remedies.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 const QuoRemedySpec quo_raft_remedies[] = {
   {

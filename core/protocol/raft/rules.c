@@ -4,7 +4,7 @@
 
 #include "protocol/raft/raft-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 /* clang-format off */
 #define FIGURE_2    N_ ("Raft paper, figure 2")

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "base/gettext.h"
 #include "protocol/mechanisms.h"
 #include "protocol/replicated-register/rules.h"
-
-#include <glib/gi18n-lib.h>
 
 static const QuoMechanismSpec specs[] = {
   { QUO_EXPLAINS_LOSS, RULE_STORE,

@@ -6,10 +6,10 @@
 
 #include "protocol/replicated-register/replicated-private.h"
 
+#include "base/gettext.h"
 #include "base/keys.h"
 #include "sim/exercise.h"
 
-#include <glib/gi18n-lib.h>
 #include <inttypes.h>
 
 /* What one node's copy of a set should contain. */

@@ -6,10 +6,9 @@
 
 #include "protocol/replicated-register/replicated-private.h"
 
+#include "base/gettext.h"
 #include "base/keys.h"
 #include "sim/exercise.h"
-
-#include <glib/gi18n-lib.h>
 
 /* A node knew of these updates when it began to write a change to disk. */
 typedef struct

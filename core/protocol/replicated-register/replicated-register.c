@@ -2,13 +2,12 @@
 
 /* This file declares the replicated data types and hands each event to its rule. */
 
+#include "base/gettext.h"
 #include "protocol/replicated-register/replicated-private.h"
 #include "protocol/remedies.h"
 #include "sim/card-spec.h"
 #include "sim/label.h"
 #include "sim/meaning.h"
-
-#include <glib/gi18n-lib.h>
 
 static const char * const sources[] = {
   "Shapiro, Preguiça, Baquero, Zawirski: A Comprehensive Study of Convergent and "

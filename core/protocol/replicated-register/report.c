@@ -2,7 +2,7 @@
 
 #include "protocol/replicated-register/replicated-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 #define STAMP_DIGITS 4
 

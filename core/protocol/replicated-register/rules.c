@@ -4,7 +4,7 @@
 
 #include "protocol/replicated-register/replicated-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 /* clang-format off */
 #define SHAPIRO "Shapiro et al. 2011"

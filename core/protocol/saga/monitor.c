@@ -4,10 +4,10 @@
 
 #include "protocol/saga/saga-private.h"
 
+#include "base/gettext.h"
 #include "base/random.h"
 #include "sim/exercise.h"
 
-#include <glib/gi18n-lib.h>
 #include <inttypes.h>
 
 static void

@@ -2,6 +2,7 @@
 
 /* This file declares sagas and hands each event to its rule. */
 
+#include "base/gettext.h"
 #include "protocol/saga/saga-private.h"
 #include "protocol/remedies.h"
 #include "sim/card-spec.h"
@@ -9,8 +10,6 @@
 #include "sim/label.h"
 #include "sim/meaning.h"
 #include "sim/work-meaning.h"
-
-#include <glib/gi18n-lib.h>
 
 static const char * const sources[] = {
   "H. Garcia-Molina, K. Salem, Sagas, SIGMOD 1987",

@@ -5,9 +5,9 @@
 
 #include "protocol/swim/swim-private.h"
 
+#include "base/gettext.h"
 #include "sim/exercise.h"
 
-#include <glib/gi18n-lib.h>
 #include <inttypes.h>
 
 static void

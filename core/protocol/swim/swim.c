@@ -2,6 +2,7 @@
 
 /* This file declares SWIM and hands each event to its rule. */
 
+#include "base/gettext.h"
 #include "protocol/registry-private.h"
 #include "protocol/swim/swim-private.h"
 #include "protocol/remedies.h"
@@ -9,8 +10,6 @@
 #include "sim/initial-disk.h"
 #include "sim/label.h"
 #include "sim/meaning.h"
-
-#include <glib/gi18n-lib.h>
 
 #define SWIM "Das et al. 2002, section "
 

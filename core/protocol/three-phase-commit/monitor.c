@@ -4,9 +4,9 @@
 
 #include "protocol/three-phase-commit/three-phase-private.h"
 
+#include "base/gettext.h"
 #include "sim/exercise.h"
 
-#include <glib/gi18n-lib.h>
 #include <inttypes.h>
 
 /* No site commits while another that is operational cannot infer that all voted YES

@@ -2,14 +2,13 @@
 
 /* This file declares three-phase commit and starts its nodes. */
 
+#include "base/gettext.h"
 #include "protocol/three-phase-commit/three-phase-private.h"
 #include "protocol/remedies.h"
 #include "sim/card-spec.h"
 #include "sim/initial-disk.h"
 #include "sim/label.h"
 #include "sim/data-meaning.h"
-
-#include <glib/gi18n-lib.h>
 
 static const char * const sources[] = {
   "D. Skeen, Nonblocking Commit Protocols, SIGMOD 1981",

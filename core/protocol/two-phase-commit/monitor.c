@@ -4,9 +4,9 @@
 
 #include "protocol/two-phase-commit/two-phase-private.h"
 
+#include "base/gettext.h"
 #include "sim/exercise.h"
 
-#include <glib/gi18n-lib.h>
 #include <inttypes.h>
 
 static void

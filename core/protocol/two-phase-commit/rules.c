@@ -4,7 +4,7 @@
 
 #include "protocol/two-phase-commit/two-phase-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 /* clang-format off */
 #define GRAY      "Gray 1978"

@@ -2,14 +2,13 @@
 
 /* This file declares two-phase commit and starts its nodes. */
 
+#include "base/gettext.h"
 #include "protocol/two-phase-commit/two-phase-private.h"
 #include "protocol/remedies.h"
 #include "sim/card-spec.h"
 #include "sim/initial-disk.h"
 #include "sim/label.h"
 #include "sim/data-meaning.h"
-
-#include <glib/gi18n-lib.h>
 
 static const char * const sources[] = {
   "J. Gray, Notes on Data Base Operating Systems, 1978, section 5.8.3.3",

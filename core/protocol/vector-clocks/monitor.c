@@ -4,11 +4,11 @@
  * counts the events of each process in an event's past, and checks the stamps
  * against that. */
 
+#include "base/gettext.h"
 #include "protocol/vector-clocks/clocks-private.h"
 #include "sim/describe.h"
 #include "sim/exercise.h"
 
-#include <glib/gi18n-lib.h>
 #include <inttypes.h>
 
 typedef struct

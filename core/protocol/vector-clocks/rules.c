@@ -4,7 +4,7 @@
 
 #include "protocol/vector-clocks/clocks-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 /* clang-format off */
 #define IR1      N_ ("Lamport 1978, rule IR1")

@@ -2,14 +2,13 @@
 
 /* This file declares Lamport, vector and hybrid clocks, and version vectors. */
 
+#include "base/gettext.h"
 #include "protocol/registry-private.h"
 #include "protocol/vector-clocks/clocks-private.h"
 #include "sim/card-spec.h"
 #include "sim/data-meaning.h"
 #include "sim/label.h"
 #include "sim/work-meaning.h"
-
-#include <glib/gi18n-lib.h>
 
 static const char * const sources[] = {
   "L. Lamport, Time, Clocks, and the Ordering of Events in a Distributed System, "

@@ -3,6 +3,7 @@
 #include "run/algorithm/brief.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "run/algorithm/stepper.h"
 #include "run/algorithm/wording.h"
 #include "run/index.h"
@@ -11,8 +12,6 @@
 #include "sim/scan.h"
 #include "sim/step-bounds.h"
 #include "sim/trace-annotations.h"
-
-#include <glib/gi18n-lib.h>
 
 /* A decision is read by simulating the run again up to its step, so later ones cost too much. */
 #define RERUN_EVENTS_MAX 250000

@@ -3,10 +3,9 @@
 #include "run/algorithm/bugs.h"
 
 #include "base/data-path.h"
+#include "base/gettext.h"
 #include "run/run-private.h"
 #include "sim/algorithm.h"
-
-#include <glib/gi18n-lib.h>
 
 #define SEARCH_SYNC "5ms"
 

@@ -5,9 +5,9 @@
 #include "run/algorithm/step-private.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "sim/conditions.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 typedef struct

@@ -4,10 +4,10 @@
 
 #include "run/algorithm/step-private.h"
 
+#include "base/gettext.h"
 #include "sim/describe.h"
 #include "sim/display-names.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 typedef struct

@@ -5,10 +5,9 @@
 #include "run/algorithm/step-private.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "sim/describe.h"
 #include "sim/step-bounds.h"
-
-#include <glib/gi18n-lib.h>
 
 /* @index is a send or a delivery. */
 static QuoStepMessage

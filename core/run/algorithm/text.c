@@ -5,8 +5,7 @@
 #include "run/algorithm/step.h"
 
 #include "base/each.h"
-
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 /* Returns a new string such as "yes (A: 3 < E: 4)". It is empty for an action without values. */
 char *

@@ -3,10 +3,10 @@
 #include "run/algorithm/wording.h"
 
 #include "base/error.h"
+#include "base/gettext.h"
 #include "base/shorten.h"
 #include "sim/describe.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define MESSAGE_PREFIX "message."

@@ -2,10 +2,10 @@
 
 /* Edits: each makes a new tree that shares what did not change, and reads it. */
 
+#include "base/gettext.h"
 #include "scenario/graph.h"
 #include "scenario/lesson-private.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
 

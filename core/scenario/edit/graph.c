@@ -2,10 +2,10 @@
 
 #include "scenario/graph.h"
 
+#include "base/gettext.h"
 #include "scenario/reader/operation.h"
 #include "scenario/scenario-private.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* A longer list would add hundreds of kilobytes to the file. */

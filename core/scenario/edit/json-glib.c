@@ -4,7 +4,8 @@
 
 #include "scenario/scenario-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
+
 #include <math.h>
 
 static QuoJson *from_node (JsonNode  *node,

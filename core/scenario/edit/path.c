@@ -8,10 +8,10 @@
 #include "scenario/writer/writer-private.h"
 
 #include "base/error.h"
+#include "base/gettext.h"
 #include "scenario/form/canonical.h"
 #include "scenario/lesson-private.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* Nodes that are numbered become named ones when one of them is changed. With more of

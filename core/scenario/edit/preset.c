@@ -7,9 +7,9 @@
 
 #include "scenario/preset.h"
 
+#include "base/gettext.h"
 #include "scenario/scenario-private.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define ALL_CLIENTS G_MAXUINT

@@ -4,6 +4,7 @@
 
 #include "scenario/keys.h"
 
+#include "base/gettext.h"
 #include "scenario/focus.h"
 #include "scenario/lesson-private.h"
 #include "scenario/reader/key-names.h"
@@ -11,7 +12,6 @@
 #include "sim/parts.h"
 #include "sim/result.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define DEFAULT_KEY "x"

@@ -2,11 +2,11 @@
 
 /* Renames or removes a node, a client or a region, wherever the scenario names it. */
 
+#include "base/gettext.h"
 #include "scenario/focus.h"
 #include "scenario/graph.h"
 #include "scenario/lesson-private.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 typedef struct

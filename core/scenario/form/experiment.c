@@ -5,10 +5,9 @@
  * or a bounded number or duration. The default is the first word, false or zero.
  */
 
+#include "base/gettext.h"
 #include "scenario/experiment.h"
 #include "scenario/form/form-private.h"
-
-#include <glib/gi18n-lib.h>
 
 #define WORDS(...)                                                         \
   (&(const QuoForm){ .kind = QUO_FORM_ENUM,                                \

@@ -2,10 +2,9 @@
 
 /* The keys of "figures". */
 
+#include "base/gettext.h"
 #include "scenario/figures.h"
 #include "scenario/form/form-private.h"
-
-#include <glib/gi18n-lib.h>
 
 #define OPT QUO_KEY_OPTIONAL
 #define REQ QUO_KEY_REQUIRED

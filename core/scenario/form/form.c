@@ -2,12 +2,11 @@
 
 #include "scenario/form.h"
 
+#include "base/gettext.h"
 #include "base/time.h"
 #include "json/members.h"
 #include "scenario/form/form-private.h"
 #include "scenario/touch-ups.h"
-
-#include <glib/gi18n-lib.h>
 
 #define OPT QUO_KEY_OPTIONAL
 #define REQ QUO_KEY_REQUIRED

@@ -2,10 +2,9 @@
 
 /* What may stand in "lesson", and in a course file. */
 
+#include "base/gettext.h"
 #include "scenario/controls.h"
 #include "scenario/form/form-private.h"
-
-#include <glib/gi18n-lib.h>
 
 #define OPT QUO_KEY_OPTIONAL
 #define REQ QUO_KEY_REQUIRED

@@ -4,7 +4,7 @@
 
 #include "scenario/form/form-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 static const QuoForm code_form = {
   .kind = QUO_FORM_STRING,

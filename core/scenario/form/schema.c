@@ -5,10 +5,10 @@
 
 #include "scenario/schema.h"
 
+#include "base/gettext.h"
 #include "protocol/protocol.h"
 #include "scenario/form/canonical.h"
 
-#include <glib/gi18n-lib.h>
 #include <json-glib/json-glib.h>
 #include <math.h>
 #include <string.h>

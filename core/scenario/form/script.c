@@ -2,12 +2,11 @@
 
 /* What may stand in "script", "chaos" and "expect". */
 
+#include "base/gettext.h"
 #include "base/time.h"
 #include "scenario/form/form-private.h"
 #include "scenario/touch-ups.h"
 #include "sim/declaration.h"
-
-#include <glib/gi18n-lib.h>
 
 #define OPT QUO_KEY_OPTIONAL
 #define REQ QUO_KEY_REQUIRED

@@ -5,7 +5,7 @@
 
 #include "scenario/form/form-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 #define OPT QUO_KEY_OPTIONAL
 #define REQ QUO_KEY_REQUIRED

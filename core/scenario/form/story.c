@@ -2,11 +2,10 @@
 
 /* What may stand in "story" and "task". */
 
+#include "base/gettext.h"
 #include "scenario/form/form-private.h"
 #include "scenario/lesson.h"
 #include "scenario/view.h"
-
-#include <glib/gi18n-lib.h>
 
 #define OPT QUO_KEY_OPTIONAL
 #define REQ QUO_KEY_REQUIRED

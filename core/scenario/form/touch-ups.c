@@ -4,9 +4,8 @@
 
 #include "scenario/touch-ups.h"
 
+#include "base/gettext.h"
 #include "scenario/form/form-private.h"
-
-#include <glib/gi18n-lib.h>
 
 #define OPT QUO_KEY_OPTIONAL
 #define REQ QUO_KEY_REQUIRED

@@ -2,10 +2,9 @@
 
 /* The values and distributions that all parts of a scenario are made of. */
 
+#include "base/gettext.h"
 #include "base/time.h"
 #include "scenario/form/form-private.h"
-
-#include <glib/gi18n-lib.h>
 
 #define REQ QUO_KEY_REQUIRED
 #define ONE QUO_KEY_ONE_OF

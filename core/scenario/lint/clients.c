@@ -3,10 +3,9 @@
 /* Checks "clients" and "services". */
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "scenario/lint/lint-private.h"
 #include "sim/meaning.h"
-
-#include <glib/gi18n-lib.h>
 
 static void
 lint_workload (QuoReader *reader, const QuoClientConfig *client, const QuoJson *json)

@@ -3,12 +3,11 @@
 /* Checks "options", "fault", "network", "disk", "capacity" and "monitor". */
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "monitor/monitor.h"
 #include "scenario/lint/lint-private.h"
 #include "sim/conditions.h"
 #include "sim/meaning.h"
-
-#include <glib/gi18n-lib.h>
 
 static void
 lint_options (QuoReader *reader)

@@ -4,7 +4,7 @@
 
 #include "scenario/lint/lint-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 static void
 lint_model (QuoReader *reader, const QuoExpectation *expectation)

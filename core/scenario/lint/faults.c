@@ -3,9 +3,8 @@
 /* Checks "script", "chaos" and "ending". */
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "scenario/lint/lint-private.h"
-
-#include <glib/gi18n-lib.h>
 
 static void
 lint_action (QuoReader *reader, const QuoAction *action, const QuoJson *json)

@@ -2,10 +2,9 @@
 
 /* Checks "lesson" and the marks in its narration. */
 
+#include "base/gettext.h"
 #include "scenario/lesson-private.h"
 #include "scenario/lint/lint-private.h"
-
-#include <glib/gi18n-lib.h>
 
 static void
 lint_marks (QuoReader *reader, const QuoJson *text)

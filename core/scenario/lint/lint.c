@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "base/gettext.h"
 #include "scenario/lint/lint-private.h"
 #include "scenario/warnings.h"
-
-#include <glib/gi18n-lib.h>
 
 /* The tree has the model's own name, so only the text shows that the user wrote "strong". */
 static void

@@ -4,7 +4,7 @@
 
 #include "scenario/lint/lint-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 /* Warns if @object has @key. @reason is translated. */
 void

@@ -5,9 +5,8 @@
 #include "scenario/warnings.h"
 
 #include "base/error.h"
+#include "base/gettext.h"
 #include "scenario/scenario-private.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Locating a value takes a pass over the scenario, so the number of warnings is limited. */
 #define WARNINGS_MAX 100u

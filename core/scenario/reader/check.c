@@ -4,12 +4,12 @@
  * readers check what depends on several values, such as the names of nodes. */
 
 #include "base/error.h"
+#include "base/gettext.h"
 #include "base/time.h"
 #include "scenario/form/form-private.h"
 #include "scenario/reader/reader-private.h"
 #include "scenario/reader/remedy.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 static gboolean

@@ -6,10 +6,10 @@
 #include "scenario/reader/key-names.h"
 #include "scenario/reader/reader-private.h"
 
+#include "base/gettext.h"
 #include "sim/conditions.h"
 #include "sim/option.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define CLIENT_TIMEOUT (QUO_SECOND)

@@ -4,7 +4,8 @@
 
 #include "scenario/reader/reader-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
+
 #include <string.h>
 
 static QuoDistribution *read_distribution (QuoReader     *reader,

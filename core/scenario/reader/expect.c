@@ -4,11 +4,11 @@
 
 #include "scenario/reader/reader-private.h"
 
+#include "base/gettext.h"
 #include "sim/conditions.h"
 #include "sim/sim.h"
 #include "sim/trace.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
 

@@ -4,9 +4,9 @@
 
 #include "scenario/experiment.h"
 
+#include "base/gettext.h"
 #include "scenario/reader/reader-private.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 static gboolean

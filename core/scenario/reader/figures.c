@@ -2,10 +2,9 @@
 
 /* "figures" and "touch-ups": the checks that the form cannot express. */
 
+#include "base/gettext.h"
 #include "scenario/figures.h"
 #include "scenario/reader/reader-private.h"
-
-#include <glib/gi18n-lib.h>
 
 static gboolean
 check_name (QuoReader *reader, const QuoJson *figures, guint nth)

@@ -4,11 +4,11 @@
 
 #include "scenario/reader/reader-private.h"
 
+#include "base/gettext.h"
 #include "scenario/program.h"
 #include "sim/conditions.h"
 #include "sim/initial-disk.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* Protocols count on from initial numbers, and must not overflow. */

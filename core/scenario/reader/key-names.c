@@ -2,7 +2,7 @@
 
 #include "scenario/reader/key-names.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 /* Returns the number of a workload's key, from 1, or 0 for any other name. */
 static guint64

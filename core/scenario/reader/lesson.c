@@ -3,10 +3,10 @@
 /* "lesson", and the keys that it adds to steps. What a control's values do to the scenario is
  * checked in controls.c, so that no edit fails because of a control. */
 
+#include "base/gettext.h"
 #include "scenario/controls.h"
 #include "scenario/lesson-private.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
 

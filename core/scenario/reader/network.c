@@ -4,7 +4,7 @@
 
 #include "scenario/reader/reader-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 static gboolean
 read_order (QuoReader     *reader,

@@ -4,11 +4,10 @@
 
 #include "scenario/reader/operation.h"
 
+#include "base/gettext.h"
 #include "sim/increment.h"
 #include "sim/machines.h"
 #include "sim/parts.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Whether @id names an action of a client. */
 gboolean

@@ -5,11 +5,11 @@
 #include "scenario/reader/reader-private.h"
 
 #include "base/error.h"
+#include "base/gettext.h"
 #include "base/suggest.h"
 #include "json/trivia.h"
 #include "scenario/warnings.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* No list of keywords is this long, but a list of nodes may be. */

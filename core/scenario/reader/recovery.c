@@ -7,10 +7,10 @@
  * identify them in every copy.
  */
 
+#include "base/gettext.h"
 #include "scenario/form/canonical.h"
 #include "scenario/reader/reader-private.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define N_ERRORS_MAX 30

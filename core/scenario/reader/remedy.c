@@ -2,11 +2,10 @@
 
 #include "scenario/reader/remedy.h"
 
+#include "base/gettext.h"
 #include "base/suggest.h"
 #include "scenario/form.h"
 #include "json/members.h"
-
-#include <glib/gi18n-lib.h>
 
 /* A key with more places is too common for a list of them to help. */
 #define PLACES_MAX 4

@@ -8,11 +8,11 @@
 #include "sim/origin.h"
 #include "sim/trigger.h"
 
+#include "base/gettext.h"
 #include "base/random.h"
 #include "sim/option.h"
 #include "sim/parts.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 typedef struct

@@ -4,7 +4,7 @@
 
 #include "scenario/reader/reader-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 #define RETRY_FACTOR 2.0
 #define RETRY_MOST   (10 * QUO_SECOND)

@@ -2,12 +2,12 @@
 
 /* "story" and "task": what a viewer is told, is asked, and has to bring about. */
 
+#include "base/gettext.h"
 #include "find/find.h"
 #include "scenario/lesson-private.h"
 #include "scenario/rich-text.h"
 #include "scenario/view.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* Returns @text without the marks of a lesson. The scenario owns the result. */

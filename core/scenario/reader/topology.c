@@ -2,10 +2,10 @@
 
 /* "network": {"topology": ...}: who is whose neighbour. */
 
+#include "base/gettext.h"
 #include "scenario/reader/reader-private.h"
 #include "scenario/topology.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* In the order of QuoTopologyKind. */

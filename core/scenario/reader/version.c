@@ -2,10 +2,9 @@
 
 /* Refuses files from a newer version of Quorate, and files that name a program. */
 
+#include "base/gettext.h"
 #include "extern/recording.h"
 #include "scenario/reader/reader-private.h"
-
-#include <glib/gi18n-lib.h>
 
 /* This precedes all other checks, because a newer format may have any keys. */
 gboolean

@@ -2,10 +2,9 @@
 
 /* What clients do by themselves, and what they can ask of a protocol at all. */
 
+#include "base/gettext.h"
 #include "scenario/reader/operation.h"
 #include "scenario/reader/reader-private.h"
-
-#include <glib/gi18n-lib.h>
 
 #define ENDING_WAIT QUO_SECOND
 

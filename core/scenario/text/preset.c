@@ -2,9 +2,8 @@
 
 #include "scenario/preset.h"
 
+#include "base/gettext.h"
 #include "scenario/scenario-private.h"
-
-#include <glib/gi18n-lib.h>
 
 static const char *
 translate (const char *text)

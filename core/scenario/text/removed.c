@@ -2,9 +2,8 @@
 
 #include "scenario/removed.h"
 
+#include "base/gettext.h"
 #include "scenario/scenario-private.h"
-
-#include <glib/gi18n-lib.h>
 
 /* An item that is kept may have lost members, and an action's message may have gained an origin. */
 static gboolean

@@ -6,10 +6,10 @@
 #include "scenario/reader/operation.h"
 #include "scenario/reader/reader-private.h"
 
+#include "base/gettext.h"
 #include "sim/describe.h"
 #include "sim/label.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
 

@@ -3,10 +3,10 @@
 /* A whole scenario as text, and as a file. */
 
 #include "base/file.h"
+#include "base/gettext.h"
 #include "scenario/focus.h"
 #include "scenario/writer/writer-private.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /**

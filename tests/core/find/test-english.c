@@ -4,6 +4,7 @@
  * takes part in a description fails this test unless it includes base/gettext.h. */
 
 #include "base/gettext.h"
+#include "base/language.h"
 #include "common/generated.h"
 #include "common/scenario-fixture.h"
 #include "sim/describe.h"
@@ -22,7 +23,7 @@ describe_events (QuoTrace *trace, const char *locale, gboolean is_english)
   GStrv texts = g_new0 (char *, n + 1);
 
   setlocale (LC_MESSAGES, locale); /* NOLINT(concurrency-mt-unsafe): the test has one thread */
-  quo_gettext_use_english (is_english);
+  quo_language_enter (is_english);
   for (guint i = 0; i < n; i++)
     {
       GString *text = g_string_new (NULL);

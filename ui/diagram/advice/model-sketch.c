@@ -2,7 +2,7 @@
 
 #include "diagram/advice/model-sketch.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 #define N_LANES     3
 #define EVENTS_MAX  10

@@ -2,10 +2,9 @@
 
 #include "diagram/advice/strategy-map.h"
 
+#include "base/gettext.h"
 #include "diagram/shared/wrap.h"
 #include "scene/words.h"
-
-#include <glib/gi18n-lib.h>
 
 #define MARGIN       24.0
 #define GAP          14.0

@@ -6,13 +6,13 @@
 
 #include "answer/experiment/without-rule.h"
 #include "base/each.h"
+#include "base/gettext.h"
 #include "diagram/classes-private.h"
 #include "diagram/shared/edit-controls.h"
 #include "scene/finish.h"
 #include "scene/magnify.h"
 #include "scene/words.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define NATURAL_WIDTH  760.0

@@ -4,14 +4,13 @@
 
 #include "diagram/algorithm/algorithm-private.h"
 
+#include "base/gettext.h"
 #include "diagram/lanes/marks.h"
 #include "diagram/shared/chip.h"
 #include "diagram/shared/glyphs.h"
 #include "diagram/shared/palette.h"
 #include "diagram/shared/playhead.h"
 #include "scene/finish.h"
-
-#include <glib/gi18n-lib.h>
 
 #define LEFT            (QUO_STEP_MARGIN + QUO_STEP_PADDING)
 #define LOG_ROW         31.0

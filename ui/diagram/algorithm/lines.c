@@ -5,8 +5,7 @@
 #include "diagram/algorithm/algorithm-private.h"
 
 #include "base/each.h"
-
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 #define PATH_X   (QUO_STEP_MARGIN + 16)
 #define NUMBER_X (PATH_X + 26)

@@ -5,11 +5,10 @@
 #include "diagram/algorithm/algorithm-private.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "diagram/shared/chip.h"
 #include "diagram/shared/edit-controls.h"
 #include "scene/capture.h"
-
-#include <glib/gi18n-lib.h>
 
 #define SWITCH_WIDTH  30.0
 #define SWITCH_HEIGHT 18.0

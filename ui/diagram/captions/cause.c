@@ -2,11 +2,10 @@
 
 #include "diagram/captions/cause.h"
 
+#include "base/gettext.h"
 #include "sim/describe.h"
 #include "sim/scan.h"
 #include "story/reasons-harm.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Returns how many transactions have a note with @meaning, and gives the last of them. */
 static guint

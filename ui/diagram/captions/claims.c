@@ -5,6 +5,7 @@
 #include "diagram/captions/claims.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "base/shorten.h"
 #include "cards/values.h"
 #include "diagram/captions/sentences.h"
@@ -12,8 +13,6 @@
 #include "run/index.h"
 #include "sim/describe.h"
 #include "sim/meaning.h"
-
-#include <glib/gi18n-lib.h>
 
 /* A longer list in a caption says how many items it leaves out. */
 #define LIST_LETTERS 80

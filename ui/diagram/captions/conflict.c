@@ -4,10 +4,10 @@
 
 #include "diagram/captions/choice.h"
 
+#include "base/gettext.h"
 #include "diagram/captions/sentences.h"
 #include "story/story.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* Panels of logs have a row for each node, and a column for each entry. */

@@ -2,12 +2,12 @@
 
 #include "diagram/captions/sentences.h"
 
+#include "base/gettext.h"
 #include "sim/contents.h"
 #include "sim/describe.h"
 #include "sim/display-names.h"
 #include "sim/trace-annotations.h"
 
-#include <glib/gi18n-lib.h>
 #include <pango/pango.h>
 #include <string.h>
 

@@ -10,13 +10,13 @@
 #include "answer/wording/check-text.h"
 #include "answer/wording/headline.h"
 #include "base/each.h"
+#include "base/gettext.h"
 #include "check/explanation.h"
 #include "check/sensitivity.h"
 #include "diagram/captions/cause.h"
 #include "scenario/focus.h"
 #include "sim/trace-annotations.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 static void add_sentence (GString *text, const char *format, ...) G_GNUC_PRINTF (2, 3);

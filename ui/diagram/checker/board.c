@@ -4,9 +4,9 @@
 
 #include "diagram/checker/board-private.h"
 
+#include "base/gettext.h"
 #include "diagram/shared/glyphs.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
 

@@ -4,12 +4,12 @@
 
 #include "diagram/checker/board-private.h"
 
+#include "base/gettext.h"
 #include "diagram/lanes/choice.h"
 #include "diagram/shared/axis.h"
 #include "diagram/shared/glyphs.h"
 #include "sim/thing.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 typedef struct

@@ -8,9 +8,9 @@
 
 #include "diagram/checker/board-private.h"
 
+#include "base/gettext.h"
 #include "evidence/variants.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <stdlib.h>
 

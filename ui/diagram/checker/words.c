@@ -5,8 +5,7 @@
 #include "diagram/checker/board-private.h"
 
 #include "base/error.h"
-
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 #define VALUE_CHARS 20
 

@@ -2,9 +2,9 @@
 
 #include "diagram/cost/cost-private.h"
 
+#include "base/gettext.h"
 #include "diagram/shared/axis.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 /* Times to answer, on a logarithmic scale. */

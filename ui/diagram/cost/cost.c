@@ -4,10 +4,10 @@
 
 #include "diagram/cost/cost-private.h"
 
+#include "base/gettext.h"
 #include "diagram/shared/wrap.h"
 #include "scene/words.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define ROW_HEIGHT  27

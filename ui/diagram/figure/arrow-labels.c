@@ -5,12 +5,11 @@
 #include "diagram/figure/layout.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "sim/describe.h"
 #include "sim/lookup.h"
 #include "sim/meaning.h"
 #include "story/echo.h"
-
-#include <glib/gi18n-lib.h>
 
 /* A message that takes so many times as long as its twin has a label of its own. */
 #define FAR_FLIGHTS 5

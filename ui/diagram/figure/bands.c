@@ -5,13 +5,13 @@
 
 #include "diagram/figure/values.h"
 
+#include "base/gettext.h"
 #include "diagram/figure/touch-ups.h"
 #include "sim/describe.h"
 #include "sim/lookup.h"
 #include "sim/machines.h"
 #include "sim/meaning.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* A wider name is broken at a space or at punctuation. */

@@ -6,13 +6,13 @@
 #include "diagram/figure/layout.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "diagram/captions/sentences.h"
 #include "diagram/figure/touch-ups.h"
 #include "diagram/lanes/choice.h"
 #include "scene/finish.h"
 #include "sim/describe.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define ROW_GAP 12

@@ -7,10 +7,9 @@
 
 #include "answer/vacancies.h"
 #include "base/each.h"
+#include "base/gettext.h"
 #include "sim/lookup.h"
 #include "sim/trace-annotations.h"
-
-#include <glib/gi18n-lib.h>
 
 #define BRACKET_TEXT_MAX 520.0
 

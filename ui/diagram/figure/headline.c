@@ -5,6 +5,7 @@
 #include "diagram/figure/touch-ups.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "diagram/shared/edit-controls.h"
 #include "diagram/shared/wrap.h"
 #include "record/record.h"
@@ -12,7 +13,6 @@
 #include "scene/capture.h"
 #include "scene/finish.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define LINE_SPACING 1.35

@@ -5,11 +5,11 @@
 #include "diagram/figure/layout.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "diagram/captions/sentences.h"
 #include "diagram/lanes/choice.h"
 #include "sim/meaning.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define SHORT_BAR_MAX 100.0

@@ -4,12 +4,12 @@
 
 #include "diagram/figure/layout.h"
 
+#include "base/gettext.h"
 #include "diagram/captions/captions.h"
 #include "diagram/figure/live.h"
 #include "scene/capture.h"
 #include "sim/trace-annotations.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define AXIS_HEIGHT 28.0

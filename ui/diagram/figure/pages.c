@@ -4,13 +4,13 @@
 
 #include "diagram/figure/pages.h"
 
+#include "base/gettext.h"
 #include "diagram/classes-private.h"
 #include "diagram/figure/touch-ups.h"
 #include "diagram/picture/picture-private.h"
 #include "diagram/picture/sheet.h"
 #include "scene/finish.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 /* One picture holds at most the content of so many pages. */

@@ -5,12 +5,11 @@
 #include "diagram/figure/touch-ups.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "diagram/figure/timeline.h"
 #include "scenario/lesson.h"
 #include "story/phases.h"
 #include "json/members.h"
-
-#include <glib/gi18n-lib.h>
 
 static void
 add_emphasis (QuoTouchUps *all, const QuoMarkRef *mark)

@@ -5,6 +5,7 @@
  * is pinned to the layout that it had before. */
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "diagram/captions/captions.h"
 #include "diagram/classes-private.h"
 #include "diagram/figure/align.h"
@@ -16,7 +17,6 @@
 #include "scene/finish.h"
 #include "scene/magnify.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 /* The room on a slide. A larger pane has larger text, up to that of an export. */

@@ -9,11 +9,11 @@
 #include "diagram/history/history-private.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "diagram/shared/chip.h"
 #include "sim/describe.h"
 #include "sim/lookup.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define MERGED      3.0  /* px between calls: nearer ones are a strip */

@@ -4,11 +4,10 @@
 
 #include "diagram/history/history-private.h"
 
+#include "base/gettext.h"
 #include "check/version-order.h"
 #include "diagram/shared/glyphs.h"
 #include "diagram/shared/wrap.h"
-
-#include <glib/gi18n-lib.h>
 
 #define PADDING        16.0
 #define LANE           44.0 /* beside the columns, for edges */

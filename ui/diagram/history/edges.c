@@ -5,7 +5,8 @@
 
 #include "diagram/history/history-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
+
 #include <math.h>
 
 #define EDGES_MAX   24

@@ -5,9 +5,8 @@
 #include "diagram/history/history-private.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "diagram/shared/glyphs.h"
-
-#include <glib/gi18n-lib.h>
 
 #define LEGEND_HEIGHT 22.0
 

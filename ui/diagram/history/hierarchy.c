@@ -5,10 +5,9 @@
 
 #include "diagram/history/hierarchy.h"
 
+#include "base/gettext.h"
 #include "diagram/shared/glyphs.h"
 #include "diagram/shared/wrap.h"
-
-#include <glib/gi18n-lib.h>
 
 #define MARGIN        12.0
 #define LEGEND_HEIGHT 26.0

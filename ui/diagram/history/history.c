@@ -10,6 +10,7 @@
 #include "diagram/history/history-private.h"
 #include "diagram/history/room.h"
 
+#include "base/gettext.h"
 #include "diagram/classes-private.h"
 #include "diagram/history/lesson-form.h"
 #include "diagram/shared/cursor.h"
@@ -19,7 +20,6 @@
 #include "history/threads.h"
 #include "scenario/program.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
 

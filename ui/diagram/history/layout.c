@@ -5,9 +5,9 @@
 #include "diagram/history/history-private.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "diagram/shared/staging.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define ARROW_ROOM     26.0 /* below the last lane, for an arrow and its label */

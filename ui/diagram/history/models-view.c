@@ -2,6 +2,7 @@
 
 /* The map of models as a view of its own. Without verdicts, it is the hierarchy of all models. */
 
+#include "base/gettext.h"
 #include "diagram/classes-private.h"
 #include "diagram/history/hierarchy.h"
 #include "diagram/history/lesson-form.h"
@@ -9,8 +10,6 @@
 #include "diagram/shared/staging.h"
 #include "diagram/shared/wrap.h"
 #include "scenario/program.h"
-
-#include <glib/gi18n-lib.h>
 
 #define MARGIN  14.0
 #define NATURAL 960.0

@@ -11,11 +11,11 @@
 
 #include "diagram/history/models.h"
 
+#include "base/gettext.h"
 #include "check/explanation.h"
 #include "diagram/shared/wrap.h"
 #include "sim/thing.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
 

@@ -4,11 +4,11 @@
 
 #include "diagram/history/history-private.h"
 
+#include "base/gettext.h"
 #include "diagram/history/models.h"
 #include "diagram/shared/wrap.h"
 #include "scene/capture.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define CARD_PADDING 14.0

@@ -5,12 +5,12 @@
 
 #include "diagram/history/history-private.h"
 
+#include "base/gettext.h"
 #include "diagram/lanes/choice.h"
 #include "diagram/shared/chip.h"
 #include "protocol/placement.h"
 #include "sim/describe.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define BAND_HEIGHT (frame->is_alone ? 36.0 : 22.0)

@@ -6,14 +6,13 @@
 
 #include "base/each.h"
 #include "base/error.h"
+#include "base/gettext.h"
 #include "check/explanation.h"
 #include "history/data-type.h"
 #include "history/origin.h"
 #include "history/threads.h"
 #include "sim/describe.h"
 #include "sim/lookup.h"
-
-#include <glib/gi18n-lib.h>
 
 #define LIST_CHARS        24
 #define VALUE_CHARS       100

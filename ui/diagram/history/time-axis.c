@@ -5,10 +5,9 @@
 #include "diagram/history/history-private.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "diagram/shared/axis.h"
 #include "diagram/shared/glyphs.h"
-
-#include <glib/gi18n-lib.h>
 
 #define TICK_ROOM           86.0
 #define KNOT_ROOM           70.0

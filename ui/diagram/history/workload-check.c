@@ -4,11 +4,10 @@
 
 #include "answer/answer.h"
 #include "answer/observe/checks.h"
+#include "base/gettext.h"
 #include "run/index.h"
 #include "scenario/program.h"
 #include "sim/meaning.h"
-
-#include <glib/gi18n-lib.h>
 
 static QuoWorkloadCheck *
 check_new (QuoVerdictKind kind, const char *title, const char *sentence)

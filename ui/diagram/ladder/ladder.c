@@ -7,11 +7,11 @@
 
 #include "advise/spectrum.h"
 #include "base/data-path.h"
+#include "base/gettext.h"
 #include "diagram/shared/glyphs.h"
 #include "diagram/shared/wrap.h"
 #include "diagram/staged/enlarge.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define N_SEEDS 3

@@ -4,9 +4,9 @@
 
 #include "diagram/lanes/track.h"
 
+#include "base/gettext.h"
 #include "diagram/shared/origin.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define CROSSING_MAX 600

@@ -4,13 +4,13 @@
 
 #include "diagram/lanes/track.h"
 
+#include "base/gettext.h"
 #include "diagram/lanes/wording.h"
 #include "diagram/shared/origin.h"
 #include "diagram/shared/roles.h"
 #include "sim/describe.h"
 #include "sim/lookup.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define NOTE_REACH  12   /* events around a change of role that are searched for its note */

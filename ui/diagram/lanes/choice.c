@@ -2,11 +2,10 @@
 
 #include "diagram/lanes/choice.h"
 
+#include "base/gettext.h"
 #include "diagram/shared/problem-style.h"
 #include "sim/meaning.h"
 #include "story/story.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Returns the style of a wrong result, or 0 if there is none. */
 QuoStyle

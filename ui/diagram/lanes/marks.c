@@ -2,9 +2,9 @@
 
 #include "diagram/lanes/marks.h"
 
+#include "base/gettext.h"
 #include "diagram/shared/palette.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 /* In font sizes. */

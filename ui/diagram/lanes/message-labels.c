@@ -10,12 +10,12 @@
 
 #include "diagram/lanes/track.h"
 
+#include "base/gettext.h"
 #include "diagram/lanes/text.h"
 #include "diagram/lanes/wording.h"
 #include "sim/contents.h"
 #include "sim/describe.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
 

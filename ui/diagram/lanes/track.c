@@ -3,6 +3,7 @@
 #include "diagram/lanes/track.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "diagram/lanes/text.h"
 #include "diagram/shared/cursor.h"
 #include "diagram/shared/playhead.h"
@@ -10,7 +11,6 @@
 #include "diagram/shared/staging.h"
 #include "scene/tense.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define LABEL_WIDTH_MIN 96.0

@@ -2,6 +2,7 @@
 
 /* The scene of a beat: its view, and the strip of operations. */
 
+#include "base/gettext.h"
 #include "diagram/checker/board.h"
 #include "diagram/lesson/beats-private.h"
 #include "diagram/shared/glyphs.h"
@@ -9,7 +10,6 @@
 #include "scene/finish.h"
 #include "scene/magnify.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 /* A larger pane is scaled, px. */

@@ -5,6 +5,7 @@
  * are a simulation's turning points, or the messages and notes of an imported trace.
  */
 
+#include "base/gettext.h"
 #include "diagram/captions/captions.h"
 #include "diagram/captions/choice.h"
 #include "diagram/captions/claims.h"
@@ -17,7 +18,6 @@
 #include "sim/describe.h"
 
 #include <gio/gio.h>
-#include <glib/gi18n-lib.h>
 
 /* More nodes have no cards, and more clients have no strip. */
 #define CARDS_MAX   9

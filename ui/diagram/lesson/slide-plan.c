@@ -3,10 +3,9 @@
 /* Decides which slides a lesson has. */
 
 #include "answer/experiment/investigate.h"
+#include "base/gettext.h"
 #include "diagram/lesson/slide-private.h"
 #include "record/record.h"
-
-#include <glib/gi18n-lib.h>
 
 /* A slide between these widths is not scaled, px. */
 #define WIDTH_MIN 1024.0

@@ -2,6 +2,7 @@
 
 /* Draws a slide. */
 
+#include "base/gettext.h"
 #include "diagram/lesson/caption.h"
 #include "diagram/lesson/slide-private.h"
 #include "diagram/shared/glyphs.h"
@@ -10,7 +11,6 @@
 #include "scene/finish.h"
 #include "scene/magnify.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 /* px */

@@ -4,13 +4,13 @@
 
 #include "diagram/lesson/still.h"
 
+#include "base/gettext.h"
 #include "diagram/lesson/beats-private.h"
 #include "diagram/picture/picture.h"
 #include "diagram/registry.h"
 #include "scene/finish.h"
 #include "scene/magnify.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 /* The smallest text of a lesson, px. */

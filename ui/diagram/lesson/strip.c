@@ -3,13 +3,13 @@
 /* The strip of operations under a lesson's picture: a lane for each client, and a bar for each of
  * the latest operations. Its layout uses nothing that happens after the beat. */
 
+#include "base/gettext.h"
 #include "diagram/lanes/choice.h"
 #include "diagram/lesson/beats-private.h"
 #include "diagram/shared/axis.h"
 #include "diagram/shared/glyphs.h"
 #include "history/data-type.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
 

@@ -4,10 +4,10 @@
 
 #include "diagram/logs/logs-private.h"
 
+#include "base/gettext.h"
 #include "diagram/shared/chip.h"
 #include "sim/describe.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
 

@@ -4,12 +4,12 @@
 
 #include "diagram/logs/logs-private.h"
 
+#include "base/gettext.h"
 #include "cards/commit.h"
 #include "sim/describe.h"
 #include "sim/display-names.h"
 #include "sim/meaning.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
 

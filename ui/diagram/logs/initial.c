@@ -5,6 +5,7 @@
 #include "diagram/logs/logs-private.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "diagram/shared/chip.h"
 #include "diagram/shared/edit-controls.h"
 #include "diagram/shared/wrap.h"
@@ -13,7 +14,6 @@
 #include "scene/capture.h"
 #include "sim/card-spec.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define WARNING_MARGIN    16.0

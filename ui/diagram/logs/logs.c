@@ -7,11 +7,11 @@
 
 #include "diagram/logs/logs-private.h"
 
+#include "base/gettext.h"
 #include "diagram/shared/playhead.h"
 #include "diagram/shared/selection.h"
 #include "sim/describe.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define MARGIN         10.0

@@ -5,11 +5,11 @@
 
 #include "diagram/logs/logs-private.h"
 
+#include "base/gettext.h"
 #include "sim/describe.h"
 #include "sim/lookup.h"
 #include "sim/meaning.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
 

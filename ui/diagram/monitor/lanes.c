@@ -6,9 +6,9 @@
 #include "diagram/monitor/monitor-private.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "diagram/shared/axis.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define GRID_ROOM  26.0 /* px between help lines */

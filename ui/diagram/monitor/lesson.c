@@ -5,12 +5,12 @@
 #include "diagram/monitor/monitor-private.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "diagram/shared/axis.h"
 #include "diagram/shared/glyphs.h"
 #include "diagram/shared/staging.h"
 #include "run/index.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define N_SAMPLES 400

@@ -6,6 +6,7 @@
 #include "diagram/monitor/monitor-private.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "diagram/shared/axis.h"
 #include "diagram/shared/cursor.h"
 #include "diagram/shared/selection.h"
@@ -13,8 +14,6 @@
 #include "monitor/leaders.h"
 #include "answer/violation-alerts.h"
 #include "scenario/view.h"
-
-#include <glib/gi18n-lib.h>
 
 #define LANE_NATURAL   64.0
 #define LANE_LEAST     30.0

@@ -3,6 +3,7 @@
 /* Messages between cards. One in flight is solid behind its cargo and dotted ahead of it. Those of
  * a step's subject stay as arrows after they have arrived. */
 
+#include "base/gettext.h"
 #include "cards/values.h"
 #include "diagram/network/deck-private.h"
 #include "diagram/shared/playhead.h"
@@ -10,7 +11,6 @@
 #include "sim/meaning.h"
 #include "sim/trace-annotations.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
 

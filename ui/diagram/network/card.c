@@ -5,9 +5,9 @@
 #include "diagram/network/deck-private.h"
 
 #include "base/error.h"
+#include "base/gettext.h"
 #include "cards/vote.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
 

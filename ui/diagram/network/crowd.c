@@ -4,10 +4,9 @@
 
 #include "diagram/network/network-private.h"
 
+#include "base/gettext.h"
 #include "run/narration.h"
 #include "run/steps.h"
-
-#include <glib/gi18n-lib.h>
 
 /* At most this many nodes are named. */
 #define NAMES_MAX 12

@@ -4,10 +4,10 @@
 
 #include "diagram/network/deck-private.h"
 
+#include "base/gettext.h"
 #include "diagram/shared/playhead.h"
 #include "diagram/shared/selection.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
 

@@ -5,7 +5,8 @@
 
 #include "diagram/network/network-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
+
 #include <math.h>
 
 #define LINES_MAX    4

@@ -4,7 +4,7 @@
 
 #include "diagram/network/network-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 #include <math.h>
 

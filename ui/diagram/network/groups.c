@@ -4,9 +4,9 @@
 
 #include "diagram/network/deck-private.h"
 
+#include "base/gettext.h"
 #include "scene/words.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define ANGLES         36 /* at which a straight line is sought */

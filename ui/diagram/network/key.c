@@ -4,9 +4,8 @@
 
 #include "diagram/network/network-private.h"
 
+#include "base/gettext.h"
 #include "sim/meaning.h"
-
-#include <glib/gi18n-lib.h>
 
 static void
 add_rumor (const QuoNetworkFrame *frame, QuoSigns *key)

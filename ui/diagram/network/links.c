@@ -4,7 +4,8 @@
 
 #include "diagram/network/network-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
+
 #include <math.h>
 
 #define LINKS_MAX     1200 /* in sight; a still picture has ten times as many */

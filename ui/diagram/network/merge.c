@@ -5,7 +5,8 @@
 
 #include "diagram/network/deck-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
+
 #include <math.h>
 
 #define LOOK_BACK 2000 /* events */

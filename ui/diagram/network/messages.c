@@ -5,9 +5,9 @@
 
 #include "diagram/network/network-private.h"
 
+#include "base/gettext.h"
 #include "sim/waits.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define MESSAGES_MAX 500 /* more are sampled */

@@ -4,12 +4,12 @@
 
 #include "diagram/network/network-private.h"
 
+#include "base/gettext.h"
 #include "base/sort.h"
 #include "diagram/shared/playhead.h"
 #include "diagram/shared/selection.h"
 #include "sim/describe.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define NATURAL_WIDTH   780.0

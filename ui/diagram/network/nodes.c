@@ -4,6 +4,7 @@
 
 #include "diagram/network/network-private.h"
 
+#include "base/gettext.h"
 #include "scene/direction.h"
 #include "sim/describe.h"
 #include "sim/display-names.h"
@@ -11,7 +12,6 @@
 #include "diagram/shared/axis.h"
 #include "sim/lookup.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define PILL_HEIGHT 26.0

@@ -4,7 +4,8 @@
 
 #include "diagram/network/network-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
+
 #include <math.h>
 
 #define SIDES     48 /* directions in which a line between groups is sought */

@@ -4,10 +4,10 @@
 
 #include "diagram/network/deck-private.h"
 
+#include "base/gettext.h"
 #include "diagram/lanes/choice.h"
 #include "sim/lookup.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define LOOK_BACK 4096 /* operations that are searched for a write */

@@ -4,10 +4,10 @@
 
 #include "diagram/network/network-private.h"
 
+#include "base/gettext.h"
 #include "base/sort.h"
 #include "diagram/shared/graph-layout.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>

@@ -4,9 +4,8 @@
 
 #include "answer/problems.h"
 #include "base/each.h"
+#include "base/gettext.h"
 #include "run/traits.h"
-
-#include <glib/gi18n-lib.h>
 
 #define ROOT_NAME_MAX 40
 

@@ -3,14 +3,13 @@
 #include "diagram/picture/instant.h"
 
 #include "answer/answer.h"
+#include "base/gettext.h"
 #include "diagram/shared/moment.h"
 #include "run/index.h"
 #include "run/steps.h"
 #include "scenario/lesson.h"
 #include "sim/fault-spans.h"
 #include "story/story.h"
-
-#include <glib/gi18n-lib.h>
 
 #define DIGITS       6
 #define DIGITS_LIMIT 1000000

@@ -10,6 +10,7 @@
 
 #include "diagram/picture/picture-private.h"
 
+#include "base/gettext.h"
 #include "diagram/history/room.h"
 #include "diagram/picture/excerpt.h"
 #include "diagram/picture/instant.h"
@@ -20,7 +21,6 @@
 #include "evidence/mermaid.h"
 #include "scene/words.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 /* Rows may stand this much closer, or farther apart, to fill one page. */

@@ -2,6 +2,7 @@
 
 /* One run at several times: the panels (a), (b), (c) under one title and with one legend. */
 
+#include "base/gettext.h"
 #include "diagram/picture/picture-private.h"
 #include "diagram/picture/sheet.h"
 #include "diagram/picture/step.h"
@@ -10,7 +11,6 @@
 #include "scene/finish.h"
 #include "scene/words.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "diagram/picture/picture-private.h"
 
+#include "base/gettext.h"
 #include "diagram/classes-private.h"
 #include "diagram/picture/instant.h"
 #include "diagram/picture/sheet.h"
@@ -8,7 +9,6 @@
 #include "scene/finish.h"
 #include "story/story.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 /* Small text has 16 px on a slide of 1600 × 900. */

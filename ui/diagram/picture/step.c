@@ -4,11 +4,10 @@
 
 #include "diagram/picture/step.h"
 
+#include "base/gettext.h"
 #include "diagram/shared/subject.h"
 #include "record/record.h"
 #include "run/steps.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Rows may move this close together, and sideways this far apart. */
 #define ZOOM_MIN 0.72

@@ -9,10 +9,10 @@
 
 #include "diagram/sequence/sequence-private.h"
 
+#include "base/gettext.h"
 #include "diagram/shared/wrap.h"
 #include "run/steps.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
 

@@ -4,10 +4,9 @@
 
 #include "diagram/sequence/sequence-private.h"
 
+#include "base/gettext.h"
 #include "sim/flights.h"
 #include "story/lifelines.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Lifelines that stand closer are crowded, px. */
 #define FREE_SPACING 80.0

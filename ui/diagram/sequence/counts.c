@@ -4,10 +4,10 @@
 
 #include "diagram/sequence/sequence-private.h"
 
+#include "base/gettext.h"
 #include "diagram/shared/fold-outline.h"
 #include "scene/capture.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 /* Px. */

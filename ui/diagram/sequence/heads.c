@@ -4,9 +4,9 @@
 
 #include "diagram/sequence/sequence-private.h"
 
+#include "base/gettext.h"
 #include "diagram/shared/held-value.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
 

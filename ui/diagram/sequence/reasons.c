@@ -5,12 +5,12 @@
 #include "diagram/sequence/sequence-private.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "diagram/captions/sentences.h"
 #include "diagram/lanes/text.h"
 #include "diagram/shared/fold-outline.h"
 #include "diagram/shared/harm-style.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 /* Px. */

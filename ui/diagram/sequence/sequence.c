@@ -4,11 +4,11 @@
 
 #include "diagram/sequence/sequence-private.h"
 
+#include "base/gettext.h"
 #include "diagram/shared/fold-outline.h"
 #include "diagram/shared/selection.h"
 #include "record/record.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
 

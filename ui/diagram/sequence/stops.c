@@ -5,11 +5,11 @@
 #include "diagram/sequence/sequence-private.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "diagram/shared/wrap.h"
 #include "run/traits.h"
 #include "sim/misses.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define ACTION_ROOM  24.0

@@ -5,10 +5,10 @@
 #include "diagram/shared/fold-private.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "sim/lookup.h"
 #include "story/relevance-private.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* In heights of a row. */

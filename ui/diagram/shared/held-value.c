@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "diagram/shared/held-value.h"
 
+#include "base/gettext.h"
 #include "diagram/shared/playhead.h"
 #include "protocol/placement.h"
 #include "sim/describe.h"
 #include "sim/machines.h"
 #include "sim/meaning.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Operations that are looked through for the key that was used last. */
 #define LOOK_BACK 64

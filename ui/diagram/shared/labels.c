@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "diagram/shared/labels.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
+
 #include <math.h>
 #include <string.h>
 

@@ -2,9 +2,8 @@
 
 #include "diagram/shared/moment.h"
 
+#include "base/gettext.h"
 #include "sim/trace-annotations.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Returns the length of one step of a run without times, or 0 if it has times. A history without
  * timestamps numbers its events. @run may be NULL. */

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "diagram/shared/palette.h"
 
+#include "base/gettext.h"
 #include "sim/contents.h"
 #include "sim/describe.h"
 #include "sim/display-names.h"
-
-#include <glib/gi18n-lib.h>
 
 /**
  * quo_palette_term_tint:

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "diagram/shared/rows.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
+
 #include <math.h>
 
 /* A lane map has this many rows before and after those in sight. */

@@ -3,10 +3,10 @@
 /* Cards below the lanes explain one event's vector: how it was computed, and how it compares
  * with those of other events. The event is the selected one, or else the latest. */
 
+#include "base/gettext.h"
 #include "diagram/shared/playhead.h"
 #include "diagram/space-time/space-time-private.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
 

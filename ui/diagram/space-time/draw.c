@@ -5,9 +5,9 @@
 #include "diagram/space-time/space-time-private.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "diagram/shared/selection.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define OUTER_ROOM          34.0 /* for the labels of the outer lanes */

@@ -5,12 +5,12 @@
 #include "diagram/space-time/space-time-private.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "diagram/lanes/wording.h"
 #include "diagram/shared/moment.h"
 #include "diagram/shared/wrap.h"
 #include "run/traits.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
 

@@ -9,10 +9,10 @@
 #include "diagram/space-time/space-time-private.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "diagram/shared/moment.h"
 #include "sim/lookup.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define ITEMS_MAX      700 /* events that are measured */

@@ -4,11 +4,11 @@
 
 #include "diagram/space-time/space-time-private.h"
 
+#include "base/gettext.h"
 #include "sim/display-names.h"
 #include "sim/links.h"
 #include "sim/lookup.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define MARKS_MAX    300

@@ -4,10 +4,10 @@
 
 #include "diagram/space-time/space-time-private.h"
 
+#include "base/gettext.h"
 #include "diagram/shared/moment.h"
 #include "scene/capture.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define LINE   22.0

@@ -6,10 +6,10 @@
 
 #include "answer/answer.h"
 #include "answer/concurrency.h"
+#include "base/gettext.h"
 #include "scenario/focus.h"
 #include "sim/meaning.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define SEARCHED_MAX 1000 /* events */

@@ -4,7 +4,8 @@
 
 #include "diagram/space-time/space-time-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
+
 #include <math.h>
 
 #define SHADE 0.11F

@@ -4,11 +4,11 @@
 
 #include "diagram/space-time/space-time-private.h"
 
+#include "base/gettext.h"
 #include "run/traits.h"
 #include "story/lifelines.h"
 #include "story/story.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define START_ROOM     30.0  /* between the names and time 0 */

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "diagram/space-time/stamps.h"
 
+#include "base/gettext.h"
 #include "clock/vector.h"
 #include "sim/data-meaning.h"
 #include "sim/lookup.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Stamps are counted only within these limits of time and memory. */
 #define EVENTS_MAX  600000

@@ -5,10 +5,10 @@
 
 #include "diagram/space-time/space-time-private.h"
 
+#include "base/gettext.h"
 #include "diagram/lanes/wording.h"
 #include "sim/data-meaning.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 /* Only this many changes are labelled. */

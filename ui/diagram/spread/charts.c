@@ -4,12 +4,12 @@
 
 #include "diagram/spread/spread-private.h"
 
+#include "base/gettext.h"
 #include "diagram/shared/axis.h"
 #include "diagram/shared/wrap.h"
 #include "sim/describe.h"
 #include "sim/lookup.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define LINE       16.0

@@ -4,7 +4,8 @@
 
 #include "diagram/spread/spread-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
+
 #include <math.h>
 
 #define LISTED_MAX 5

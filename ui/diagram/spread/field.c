@@ -5,10 +5,10 @@
 
 #include "diagram/spread/spread-private.h"
 
+#include "base/gettext.h"
 #include "diagram/shared/graph-layout.h"
 #include "diagram/shared/staging.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define RING_MAX   16 /* nodes */

@@ -10,7 +10,8 @@
 
 #include "diagram/spread/mean-field.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
+
 #include <math.h>
 
 #define NODES_MIN  16

@@ -2,13 +2,13 @@
 
 #include "diagram/spread/rounds.h"
 
+#include "base/gettext.h"
 #include "diagram/spread/broadcasts.h"
 #include "scenario/program.h"
 #include "sim/describe.h"
 #include "sim/lookup.h"
 #include "sim/thing.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define ROUND_MAX  1000000000

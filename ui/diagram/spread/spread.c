@@ -5,6 +5,7 @@
 
 #include "diagram/spread/spread-private.h"
 
+#include "base/gettext.h"
 #include "diagram/shared/chart.h"
 #include "diagram/shared/playhead.h"
 #include "diagram/shared/selection.h"
@@ -14,7 +15,6 @@
 #include "scenario/program.h"
 #include "sim/lookup.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
 

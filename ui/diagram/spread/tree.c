@@ -4,10 +4,10 @@
 
 #include "diagram/spread/spread-private.h"
 
+#include "base/gettext.h"
 #include "diagram/shared/selection.h"
 #include "diagram/shared/wrap.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define HEAD_HEIGHT  32.0

@@ -2,9 +2,9 @@
 
 #include "diagram/spread/updates.h"
 
+#include "base/gettext.h"
 #include "sim/describe.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 static guint

@@ -3,8 +3,8 @@
 #include "diagram/staged/lanes-private.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define FAINT QUO_CHIP_CONTEXT

@@ -5,6 +5,7 @@
 #include "diagram/staged/lanes-private.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "diagram/lanes/wording.h"
 #include "diagram/shared/moment.h"
 #include "sim/card-part.h"
@@ -12,7 +13,6 @@
 #include "sim/display-names.h"
 #include "sim/lookup.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
 

@@ -4,10 +4,10 @@
 
 #include "diagram/states/states-private.h"
 
+#include "base/gettext.h"
 #include "diagram/shared/wrap.h"
 #include "sim/describe.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
 

@@ -5,9 +5,9 @@
 
 #include "diagram/states/states-private.h"
 
+#include "base/gettext.h"
 #include "sim/describe.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define VOTES_MAX      200

@@ -4,13 +4,13 @@
 
 #include "diagram/states/states-private.h"
 
+#include "base/gettext.h"
 #include "diagram/shared/playhead.h"
 #include "diagram/shared/selection.h"
 #include "sim/describe.h"
 #include "sim/meaning.h"
 #include "sim/describe.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define NATURAL_WIDTH  1040.0

@@ -4,6 +4,7 @@
 
 #include "diagram/states/states-private.h"
 
+#include "base/gettext.h"
 #include "base/map.h"
 #include "diagram/shared/axis.h"
 #include "diagram/shared/cursor.h"
@@ -11,7 +12,6 @@
 #include "sim/lookup.h"
 #include "sim/meaning.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define CARD_HEAD      30.0

@@ -5,7 +5,7 @@
 
 #include "protocol/program/canonical.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 static void
 ask_for (Asking     *self,

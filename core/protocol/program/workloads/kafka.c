@@ -10,8 +10,8 @@
 #include "protocol/program/workloads/kafka.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 
-#include <glib/gi18n-lib.h>
 #include <inttypes.h>
 #include <string.h>
 

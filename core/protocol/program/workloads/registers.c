@@ -5,9 +5,9 @@
 
 #include "protocol/program/program-private.h"
 
+#include "base/gettext.h"
 #include "sim/parts.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* The writes of operation 7 are 700, 701, ... */

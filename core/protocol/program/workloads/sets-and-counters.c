@@ -5,7 +5,8 @@
 
 #include "protocol/program/program-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
+
 #include <inttypes.h>
 #include <math.h>
 

@@ -6,7 +6,7 @@
 
 #include "protocol/program/program-private.h"
 
-#include <glib/gi18n-lib.h>
+#include "base/gettext.h"
 
 /* Records a successful read that returned the interned elements in @present. */
 void
