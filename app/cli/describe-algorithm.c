@@ -7,13 +7,10 @@
 #include "run/algorithm/step.h"
 #include "sim/client-fallback-rules.h"
 
-/* The engine's clients can fall back in any simulated protocol that has reads. */
 static GPtrArray *
 client_listings (const QuoDeclaration *protocol)
 {
-  gboolean has_fallback = (protocol->ops & QUO_TAKES (QUO_OP_READ)) != 0 && !protocol->has_programs;
-
-  return quo_algorithm_listings (has_fallback ? &quo_fallback_algorithm : NULL, protocol);
+  return quo_algorithm_listings (quo_fallback_algorithm_of (protocol), protocol);
 }
 
 static void
@@ -46,7 +43,7 @@ print_notes (const QuoListingLine *line, guint number)
 static void
 print_listing (const QuoListing *listing)
 {
-  g_autofree char *lines = quo_listing_to_text (listing);
+  g_autofree char *lines = quo_listing_to_text (listing, TRUE);
   guint number = 0;
 
   g_print ("\n%s\n%s", listing->title, lines);
@@ -88,6 +85,7 @@ add_line (JsonBuilder *json, const QuoListingLine *line)
   quo_each (const QuoLineBug, bug, line->bugs)
     json_builder_add_string_value (json, bug->id);
   json_builder_end_array (json);
+  quo_cli_json_text (json, "id", line->id);
   json_builder_end_object (json);
 }
 

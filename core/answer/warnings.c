@@ -5,6 +5,7 @@
 #include "base/each.h"
 #include "base/gettext.h"
 #include "record/record.h"
+#include "run/algorithm/ruling.h"
 #include "run/exercised.h"
 #include "run/index.h"
 #include "run/narration.h"
@@ -249,6 +250,30 @@ add_unmatched_filters (GPtrArray *warnings, QuoRun *run, guint step)
     }
 }
 
+/* @owner is a step or its “ask”, whose picture holds at @until. */
+static void
+add_unmatched_rule (GPtrArray *warnings, QuoRun *run, const QuoJson *owner, QuoTime until)
+{
+  const QuoJson *value = quo_json_get (owner, "rule");
+  QuoRulingQuery query = { .until = until };
+
+  if (!quo_scenario_named_rule (run->scenario, value, &query.rule))
+    return;
+
+  g_autoptr (QuoStepper) stepper = quo_stepper_new (run);
+  g_autoptr (QuoRuling) ruling = quo_ruling_find (run, stepper, &query);
+
+  if (ruling != NULL)
+    return;
+
+  g_autofree char *time = quo_time_format_short (until, 6);
+  g_autofree char *message
+    = g_strdup_printf (_ ("the rule “%s” matches no decision up to %s"),
+                       query.rule.algorithm->rules[query.rule.index].id, time);
+
+  quo_warnings_add (warnings, run->scenario, "unmatched-rule", value, message);
+}
+
 /* The time @key of @object is in order if it lies between @earliest and @latest. */
 static void
 add_anchor (GPtrArray *warnings,
@@ -312,6 +337,9 @@ add_step (GPtrArray *warnings, QuoRun *run, guint step)
   add_anchor (warnings, run, json, "from", 0, at);
   add_anchor (warnings, run, quo_json_get (json, "ask"), "until", at, QUO_TIME_NEVER);
   add_unmatched_filters (warnings, run, step);
+  add_unmatched_rule (warnings, run, json, at);
+  add_unmatched_rule (warnings, run, quo_json_get (json, "ask"),
+                      quo_run_story (run, step)->question.until);
 }
 
 /* The lesson's own scenario cannot check the marks and times of a step with “set”. */
@@ -346,7 +374,7 @@ add_changed_step (GPtrArray *warnings, QuoRun *lesson, guint step)
  * @self: a finished run
  * @warnings: (element-type QuoWarning): from quo_run_warnings()
  *
- * Adds the filters, anchors and expectations of steps that do not fit their run. A narration
+ * Adds the filters, rules, anchors and expectations of steps that do not fit their run. A narration
  * describes one run, so this does not apply to the runs of a sweep or a search, and adds nothing if
  * the scenario was changed.
  */

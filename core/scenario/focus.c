@@ -205,7 +205,7 @@ loosen_step (const QuoJson *step, const char *key, const QuoJson *old)
     is_old |= quo_json_get (quo_json_nth (old, i), key) == value;
   if (!is_old)
     return NULL;
-  if (g_str_equal (key, "show") || g_str_equal (key, "look-at"))
+  if (g_str_equal (key, "show") || g_str_equal (key, "look-at") || g_str_equal (key, "rule"))
     return quo_json_without (step, key);
   if (quo_anchor_filter (value) == NULL || quo_json_truth (quo_json_get (value, "unchecked")))
     return NULL;
@@ -245,19 +245,21 @@ quo_scenario_without_outdated_focus (QuoScenario *self, const QuoJson *root, con
   if (path[4] == NULL)
     return NULL;
 
-  gboolean is_answer = g_str_equal (path[3], "ask") && g_str_has_prefix (path[4], "focus/");
+  gboolean is_answer = g_str_equal (path[3], "ask");
+  g_autofree char *key
+    = is_answer ? g_strndup (path[4], strcspn (path[4], "/")) : g_strdup (path[3]);
+  gboolean gives_way = g_str_equal (key, "focus") || g_str_equal (key, "rule");
   const QuoJson *owner = is_answer ? quo_json_get (step, "ask") : step;
 
-  for (guint i = 0; (is_answer || g_str_equal (path[3], "focus")) && i < quo_json_length (old); i++)
+  for (guint i = 0; gives_way && i < quo_json_length (old); i++)
     {
       const QuoJson *before = quo_json_nth (old, i);
-      const QuoJson *focus
-        = quo_json_get (is_answer ? quo_json_get (before, "ask") : before, "focus");
+      const QuoJson *value = quo_json_get (is_answer ? quo_json_get (before, "ask") : before, key);
 
-      if (focus == NULL || !quo_json_equal (focus, quo_json_get (owner, "focus")))
+      if (value == NULL || !quo_json_equal (value, quo_json_get (owner, key)))
         continue;
 
-      QuoJson *less = quo_json_without (owner, "focus");
+      QuoJson *less = quo_json_without (owner, key);
 
       return quo_json_with (root, "story",
                             quo_json_with_nth (story, nth,

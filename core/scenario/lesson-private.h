@@ -32,6 +32,9 @@ gboolean quo_reader_subject (QuoReader *reader, const QuoJson *object, QuoTrace 
 /* focus.c */
 GPtrArray *quo_focus_new (const QuoJson *focus, QuoTrace *trace);
 
+/* named-rule.c */
+gboolean quo_reader_rule (QuoReader *reader, const QuoJson *value);
+
 /* rich-text.c */
 GPtrArray *quo_marked_text_unknown (QuoScenario *scenario, const char *text);
 

@@ -59,6 +59,7 @@ scenario_sources = files (
   'measures.c',
   'message-origin.c',
   'migrate.c',
+  'named-rule.c',
   'origin.c',
   'participants.c',
   'program.c',

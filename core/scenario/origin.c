@@ -167,7 +167,7 @@ quo_scenario_n_own_steps (QuoScenario *self)
 static QuoJson *
 copy_own_steps (QuoScenario *self)
 {
-  static const char *const keys[] = { "at", "from", "look-at", "focus", "show", "ask" };
+  static const char *const keys[] = { "at", "from", "look-at", "focus", "rule", "show", "ask" };
   g_autofree gboolean *is_own = quo_scenario_own_steps (self);
   QuoJson *story = quo_json_new_array ();
 

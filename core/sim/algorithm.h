@@ -64,6 +64,7 @@ typedef enum
 
 typedef struct
 {
+  const char *id; /* by which a narration step names it: "log-behind"; NULL for a remark */
   QuoRuleKind kind;
   const char *line; /* "*if* its log is behind mine: refuse"; asterisks mark a leading keyword */
   /* A rule with a parent is part of that rule's line. It is a sub-test if it has a @line, and

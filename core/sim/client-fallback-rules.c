@@ -8,37 +8,37 @@
 
 /* clang-format off */
 static const QuoRuleSpec rules[N_RULES] = {
-  [RULE_NO_SOURCE] = {
+  [RULE_NO_SOURCE] = { .id = "client-no-source",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* my fallback has no cached value or other node to use: give up; stop"),
     .says = N_ ("{node} gives up reading {key}: {reason}, and its fallback has no cached value or "
                 "other node to use"),
     .then = QUO_THEN_STOP,
   },
-  [RULE_ONLY_TIMEOUTS] = {
+  [RULE_ONLY_TIMEOUTS] = { .id = "client-only-timeouts",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* a node reported an error, and I fall back only on timeouts: give up; stop"),
     .says = N_ ("{node} gives up reading {key}: {from} reported an error, and the fallback "
                 "applies only to timeouts"),
     .then = QUO_THEN_STOP,
   },
-  [RULE_DELAY] = {
+  [RULE_DELAY] = { .id = "client-delay",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* my fallback has a delay after a failure: wait for it; stop"),
     .operands = { { "delay", QUO_OPERAND_TIME, N_ ("delay") } },
     .says = N_ ("{node} will fall back in {delay}: {reason}"),
     .then = QUO_THEN_STOP,
   },
-  [RULE_BREAKER_OPEN] = {
+  [RULE_BREAKER_OPEN] = { .id = "client-breaker-open",
     .line = N_ ("send no ordinary request"),
     .says = N_ ("its circuit breaker has opened, and blocks the ordinary request"),
     .clause = "reason",
   },
-  [RULE_USES_CACHE] = {
+  [RULE_USES_CACHE] = { .id = "client-uses-cache",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* my fallback is my own cache:"),
   },
-  [RULE_RETURN_CACHED] = {
+  [RULE_RETURN_CACHED] = { .id = "client-return-cached",
     .line = N_ ("return my cached value"),
     .operands = { { "cached", QUO_OPERAND_NAME, N_ ("value") } },
     .says = N_ ("{node} returns {key} = {cached} from its own cache: {reason}"),
@@ -60,13 +60,13 @@ static const QuoRuleSpec rules[N_RULES] = {
     .operands = { { "bound", QUO_OPERAND_TIME } },
     .also = N_ ("it reports a staleness bound of {bound}"),
   },
-  [RULE_ASK] = {
+  [RULE_ASK] = { .id = "client-ask",
     .line = N_ ("*else* ask my local node or the next node, as configured"),
     .operands = { { "target", QUO_OPERAND_NODE, N_ ("node") } },
     .says = N_ ("{node} falls back to {target} for {key}: {reason}"),
     .is_else = TRUE,
   },
-  [RULE_ORIGINAL] = {
+  [RULE_ORIGINAL] = { .id = "client-original",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* it must be the reply to my original request: use it only if it succeeded; "
                 "stop"),
@@ -80,20 +80,20 @@ static const QuoRuleSpec rules[N_RULES] = {
     .says = N_ ("{node} treats the response as an ordinary one: it answers the original request, "
                 "and no fallback result came first"),
   },
-  [RULE_SUCCEEDED] = {
+  [RULE_SUCCEEDED] = { .id = "client-succeeded",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the read succeeded there:"),
     .otherwise = N_ ("{from} could not serve the read"),
     .clause = "reason",
   },
-  [RULE_ACCEPT] = {
+  [RULE_ACCEPT] = { .id = "client-accept",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* my session allows the value: return it; stop"),
     .says = N_ ("{node} accepts {key} = {value} from {from}: {reason}"),
     .source = N_ ("Terry et al. 1994"),
     .then = QUO_THEN_STOP,
   },
-  [RULE_FLOOR] = {
+  [RULE_FLOOR] = { .id = "client-floor",
     .kind = QUO_RULE_TEST,
     .parent = RULE_ACCEPT,
     .line = N_ ("With a session token, has the node reached it?"),
@@ -122,7 +122,7 @@ static const QuoRuleSpec rules[N_RULES] = {
     .says = N_ ("it does not know the result of its own update, so {from}'s value could be older"),
     .clause = "reason",
   },
-  [RULE_SAME] = {
+  [RULE_SAME] = { .id = "client-same",
     .kind = QUO_RULE_TEST,
     .parent = RULE_ACCEPT,
     .line = N_ ("Without a token, is it the value that I saw last?"),
@@ -133,7 +133,7 @@ static const QuoRuleSpec rules[N_RULES] = {
                      "{seen}"),
     .clause = "reason",
   },
-  [RULE_MOVED_ON] = {
+  [RULE_MOVED_ON] = { .id = "client-moved-on",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am waiting for another node: stop"),
     .operands = { { "sender", QUO_OPERAND_NODE, N_ ("sender") },
@@ -141,30 +141,30 @@ static const QuoRuleSpec rules[N_RULES] = {
     .says = N_ ("{node} keeps waiting for {target}: {reason}"),
     .then = QUO_THEN_STOP,
   },
-  [RULE_BUSY] = {
+  [RULE_BUSY] = { .id = "client-busy",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the node is busy: wait for my timeout; stop"),
     .says = N_ ("{node} waits for its timeout: {from} is busy"),
     .then = QUO_THEN_STOP,
   },
-  [RULE_ASK_NEXT] = {
+  [RULE_ASK_NEXT] = { .id = "client-ask-next",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* a fallback node remains: ask it; stop"),
     .operands = { { "remaining", QUO_OPERAND_INT, N_ ("remaining") } },
     .says = N_ ("{node} asks the next node for {key}: {reason}"),
     .then = QUO_THEN_STOP,
   },
-  [RULE_HAS_CACHED] = {
+  [RULE_HAS_CACHED] = { .id = "client-has-cached",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have a cached value:"),
   },
-  [RULE_GIVE_UP] = {
+  [RULE_GIVE_UP] = { .id = "client-give-up",
     .line = N_ ("*else* give up"),
     .says = N_ ("{node} gives up reading {key}: {reason}, and neither a fallback node nor a "
                 "cached value remains"),
     .is_else = TRUE,
   },
-  [RULE_BEHIND_TOKEN] = {
+  [RULE_BEHIND_TOKEN] = { .id = "client-behind-token",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I read from a node that is behind my token: reject the result"),
     .operands = { { "position", QUO_OPERAND_INT, "{from}" },
@@ -174,7 +174,7 @@ static const QuoRuleSpec rules[N_RULES] = {
     .source = N_ ("Terry et al. 1994"),
     .then = QUO_THEN_STOP,
   },
-  [RULE_RAISE_TOKEN] = {
+  [RULE_RAISE_TOKEN] = { .id = "client-raise-token",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the node is ahead of my token: raise the token to its position"),
     .operands = { { "position", QUO_OPERAND_INT, "{from}" },
@@ -257,3 +257,12 @@ static const QuoListingSpec listings[] = {
 /* clang-format on */
 
 const QuoAlgorithm quo_fallback_algorithm = { rules, N_RULES, listings, NULL };
+
+/* The engine's clients can fall back in any simulated protocol that has reads. Otherwise NULL. */
+const QuoAlgorithm *
+quo_fallback_algorithm_of (const QuoDeclaration *protocol)
+{
+  gboolean has_reads = (protocol->ops & QUO_TAKES (QUO_OP_READ)) != 0;
+
+  return has_reads && !protocol->has_programs ? &quo_fallback_algorithm : NULL;
+}

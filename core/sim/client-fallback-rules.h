@@ -48,3 +48,5 @@ enum
 };
 
 extern const QuoAlgorithm quo_fallback_algorithm;
+
+const QuoAlgorithm *quo_fallback_algorithm_of (const QuoDeclaration *protocol);

@@ -141,13 +141,24 @@ have_same_names (const char *const *one, const char *const *other)
   return one == NULL || other == NULL ? one == other : g_strv_equal (one, other);
 }
 
+/* Both beats are about the same run. */
+static gboolean
+have_same_rule (const QuoLessonBeat *one, const QuoLessonBeat *other)
+{
+  QuoScenario *scenario = quo_run_scenario (one->run);
+  const QuoJson *first = quo_json_get (quo_scenario_step_json (scenario, one->step), "rule");
+  const QuoJson *second = quo_json_get (quo_scenario_step_json (scenario, other->step), "rule");
+
+  return first == NULL || second == NULL ? first == second : quo_json_equal (first, second);
+}
+
 static gboolean
 look_alike (const QuoLessonBeat *one, const QuoLessonBeat *other)
 {
   return one->run == other->run && one->told->check < 0 && one->view == other->view
          && one->told->check == other->told->check && one->staging.parts == other->staging.parts
          && one->staging.has_strip == other->staging.has_strip
-         && have_same_names (one->told->keys, other->told->keys)
+         && have_same_rule (one, other) && have_same_names (one->told->keys, other->told->keys)
          && have_same_names (one->told->absent, other->told->absent);
 }
 

@@ -11,13 +11,13 @@
 #define LEASES    N_ ("Nishtala et al. 2013, section 3.2.1")
 
 const QuoRuleSpec quo_cache_rules[N_RULES] = {
-  [RULE_HAS_ENTRY] = {
+  [RULE_HAS_ENTRY] = { .id = "has-entry",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have an entry for the key:"),
     .otherwise = N_ ("{node} has no entry for {key}"),
     .clause = "miss",
   },
-  [RULE_FRESH] = {
+  [RULE_FRESH] = { .id = "fresh",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* its TTL has not expired: return its value; stop"),
     .operands = { { "age", QUO_OPERAND_TIME, N_ ("age") },
@@ -38,7 +38,7 @@ const QuoRuleSpec quo_cache_rules[N_RULES] = {
     .says = N_ ("the entry is too old to serve, at {age} against a limit of {limit}"),
     .clause = "miss",
   },
-  [RULE_REVALIDATE] = {
+  [RULE_REVALIDATE] = { .id = "revalidate",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* stale-while-revalidate allows its age: return it as stale, and refresh it; "
                 "stop"),
@@ -49,14 +49,14 @@ const QuoRuleSpec quo_cache_rules[N_RULES] = {
     .source = N_ ("RFC 5861, section 3"),
     .then = QUO_THEN_STOP,
   },
-  [RULE_READ_WAITS] = {
+  [RULE_READ_WAITS] = { .id = "read-waits",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* this read is already waiting: stop"),
     .says = N_ ("{node} ignores the repeated read: it is already fetching {key} for it"),
     .is_rare = TRUE,
     .then = QUO_THEN_STOP,
   },
-  [RULE_READS_FULL] = {
+  [RULE_READS_FULL] = { .id = "reads-full",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* too many reads are waiting: reply that I am busy; stop"),
     .operands = { { "waiting", QUO_OPERAND_INT, N_ ("waiting") },
@@ -65,7 +65,7 @@ const QuoRuleSpec quo_cache_rules[N_RULES] = {
     .is_rare = TRUE,
     .then = QUO_THEN_STOP,
   },
-  [RULE_JOIN] = {
+  [RULE_JOIN] = { .id = "join",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* a fetch of the key has a valid lease: wait for that fetch; stop"),
     .says = N_ ("{node} lets the read wait for an earlier fetch: that fetch holds the lease on "
@@ -74,29 +74,29 @@ const QuoRuleSpec quo_cache_rules[N_RULES] = {
     .source = LEASES,
     .then = QUO_THEN_STOP,
   },
-  [RULE_FETCHES_FULL] = {
+  [RULE_FETCHES_FULL] = { .id = "fetches-full",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* too many fetches are pending: reply that I am busy; stop"),
     .says = N_ ("{node} refuses the read: it has reached its limit of pending fetches"),
     .is_rare = TRUE,
     .then = QUO_THEN_STOP,
   },
-  [RULE_FETCH] = {
+  [RULE_FETCH] = { .id = "fetch",
     .line = N_ ("fetch the key from the origin, and let the read wait"),
     .operands = { { "origin", QUO_OPERAND_NODE, N_ ("origin") } },
     .says = N_ ("{node} fetches {key} from {origin}: {miss}"),
   },
-  [RULE_READ_OWN] = {
+  [RULE_READ_OWN] = { .id = "read-own",
     .line = N_ ("return my own value, without asking another node"),
     .says = N_ ("{node} returns {key} = {value}: a node that accepts writes answers from its own "
                 "data"),
   },
-  [RULE_REDIRECT] = {
+  [RULE_REDIRECT] = { .id = "redirect",
     .line = N_ ("redirect the client to the origin"),
     .operands = { { "origin", QUO_OPERAND_NODE, N_ ("origin") } },
     .says = N_ ("{node} redirects {from} to {origin}: a cache accepts no writes"),
   },
-  [RULE_REPEATED] = {
+  [RULE_REPEATED] = { .id = "repeated",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I accepted this write or a later one of this client: do not apply it; stop"),
     .says = N_ ("{node} does not apply the request: it has already accepted this write or a later "
@@ -107,7 +107,7 @@ const QuoRuleSpec quo_cache_rules[N_RULES] = {
     .parent = RULE_APPLY,
     .also = N_ ("it repeats its confirmation"),
   },
-  [RULE_WRITES_FULL] = {
+  [RULE_WRITES_FULL] = { .id = "writes-full",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* too many writes are waiting: reply that I am busy; stop"),
     .operands = { { "waiting", QUO_OPERAND_INT, N_ ("waiting") },
@@ -117,71 +117,71 @@ const QuoRuleSpec quo_cache_rules[N_RULES] = {
     .is_rare = TRUE,
     .then = QUO_THEN_STOP,
   },
-  [RULE_KEYS_FULL] = {
+  [RULE_KEYS_FULL] = { .id = "keys-full",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have no room for another key: fail; stop"),
     .says = N_ ("{node} refuses to write {key}: it has reached its limit of keys"),
     .is_rare = TRUE,
     .then = QUO_THEN_STOP,
   },
-  [RULE_NUMBER] = {
+  [RULE_NUMBER] = { .id = "number",
     .line = N_ ("give the write my next version number"),
     .operands = { { "version", QUO_OPERAND_INT, N_ ("version"), "sequence" } },
   },
-  [RULE_SAVE] = {
+  [RULE_SAVE] = { .id = "save",
     .line = N_ ("*wait* until the value is on disk"),
     .says = N_ ("{node} saves {key} = {value} as version {version}: the origin confirms a write "
                 "only when it is on disk"),
     .waits_for = 1 << WRITE_VALUE,
   },
-  [RULE_APPLY] = {
+  [RULE_APPLY] = { .id = "apply",
     .line = N_ ("store the value, and confirm the write"),
   },
-  [RULE_SILENT] = {
+  [RULE_SILENT] = { .id = "silent",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* propagation is off: stop"),
     .says = N_ ("{node} confirms {key} = {value} and tells no other node: propagation is off"),
     .then = QUO_THEN_STOP,
   },
-  [RULE_PUSH] = {
+  [RULE_PUSH] = { .id = "push",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I propagate values: send the value once to every other node"),
     .says = N_ ("{node} confirms {key} = {value} and sends it once to every other node: it has "
                 "stored version {version}, and waits for no acknowledgement"),
   },
-  [RULE_INVALIDATE] = {
+  [RULE_INVALIDATE] = { .id = "invalidate",
     .line = N_ ("*else* send an invalidation once to every other node"),
     .says = N_ ("{node} confirms {key} = {value} and sends one invalidation to every cache: it "
                 "has stored version {version}, and waits for no acknowledgement"),
     .is_else = TRUE,
   },
-  [RULE_NOT_ORIGIN] = {
+  [RULE_NOT_ORIGIN] = { .id = "not-origin",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am not the origin: stop"),
     .says = N_ ("{node} ignores the fetch: it is not the origin"),
     .is_rare = TRUE,
     .then = QUO_THEN_STOP,
   },
-  [RULE_FOUND] = {
+  [RULE_FOUND] = { .id = "found",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the key has a value: send it with its version"),
     .says = N_ ("{node} sends {key} = {value} to {from}: that is its current value"),
   },
-  [RULE_NOT_FOUND] = {
+  [RULE_NOT_FOUND] = { .id = "not-found",
     .line = N_ ("*else* reply that the key is absent"),
     .says = N_ ("{node} tells {from} that {key} is absent: it has no value for that key"),
     .is_else = TRUE,
   },
-  [RULE_LATE] = {
+  [RULE_LATE] = { .id = "late",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the fetch is no longer pending: stop"),
     .says = N_ ("{node} ignores the response: its fetch of {key} is no longer pending"),
     .then = QUO_THEN_STOP,
   },
-  [RULE_KEEP] = {
+  [RULE_KEEP] = { .id = "keep",
     .line = N_ ("try to cache the response:"),
   },
-  [RULE_LEASE_VOID] = {
+  [RULE_LEASE_VOID] = { .id = "lease-void",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the fetch had a lease that was invalidated: store nothing"),
     .says = N_ ("{node} does not cache {key} = {value}: its lease was invalidated during the "
@@ -189,14 +189,14 @@ const QuoRuleSpec quo_cache_rules[N_RULES] = {
     .then = QUO_THEN_LEAVE,
     .source = LEASES,
   },
-  [RULE_SEEN_FULL] = {
+  [RULE_SEEN_FULL] = { .id = "seen-full",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I cannot track another key: store nothing"),
     .says = N_ ("{node} does not store {key} = {value}: it has reached its limit of tracked keys"),
     .then = QUO_THEN_LEAVE,
     .is_rare = TRUE,
   },
-  [RULE_OLD_UPDATE] = {
+  [RULE_OLD_UPDATE] = { .id = "old-update",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I accepted this version or a later one from this writer: stop"),
     .operands = { { "version", QUO_OPERAND_INT, "{from}", "message.sequence" },
@@ -206,7 +206,7 @@ const QuoRuleSpec quo_cache_rules[N_RULES] = {
     .needs = "order=newest",
     .then = QUO_THEN_STOP,
   },
-  [RULE_OLD_FILL] = {
+  [RULE_OLD_FILL] = { .id = "old-fill",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I accepted a later version: store nothing"),
     .operands = { { "version", QUO_OPERAND_INT, "{from}", "message.sequence" },
@@ -216,7 +216,7 @@ const QuoRuleSpec quo_cache_rules[N_RULES] = {
     .needs = "order=newest",
     .then = QUO_THEN_LEAVE,
   },
-  [RULE_UNCACHEABLE] = {
+  [RULE_UNCACHEABLE] = { .id = "uncacheable",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the origin lacks the key and negative caching is off: only drop my entry"),
     .says = N_ ("{node} keeps no entry for {key}: {from} reports that the key is absent, and "
@@ -225,14 +225,14 @@ const QuoRuleSpec quo_cache_rules[N_RULES] = {
     .needs = "writers=origin",
     .source = N_ ("RFC 2308, section 5"),
   },
-  [RULE_MAKE_ROOM] = {
+  [RULE_MAKE_ROOM] = { .id = "make-room",
     .kind = QUO_RULE_LOOP,
     .line = N_ ("*while* my cache is full: evict the entry that was filled first"),
     .operands = { { "evicted", QUO_OPERAND_NAME, N_ ("key") } },
     .also = N_ ("it evicts {evicted} to make room"),
     .is_rare = TRUE,
   },
-  [RULE_STORE] = {
+  [RULE_STORE] = { .id = "store",
     .line = N_ ("store the value"),
     .says = N_ ("{node} stores {key} = {value}: {order}"),
   },
@@ -249,7 +249,7 @@ const QuoRuleSpec quo_cache_rules[N_RULES] = {
     .says = N_ ("the last value to arrive wins, whatever its version"),
     .clause = "order",
   },
-  [RULE_START_TTL] = {
+  [RULE_START_TTL] = { .id = "start-ttl",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* it has a TTL: count its age on my own clock"),
     .operands = { { "left", QUO_OPERAND_TIME, N_ ("time left") } },
@@ -257,11 +257,11 @@ const QuoRuleSpec quo_cache_rules[N_RULES] = {
     .needs = "writers=origin",
     .source = FRESHNESS,
   },
-  [RULE_OVERTAKEN] = {
+  [RULE_OVERTAKEN] = { .id = "overtaken",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* my entry is newer than the response: use its value instead"),
   },
-  [RULE_RELEASE] = {
+  [RULE_RELEASE] = { .id = "release",
     .line = N_ ("answer the reads that wait for this fetch"),
     .operands = { { "result", QUO_OPERAND_NAME, N_ ("value") } },
   },
@@ -269,13 +269,13 @@ const QuoRuleSpec quo_cache_rules[N_RULES] = {
     .parent = RULE_RELEASE,
     .also = N_ ("each waiting read returns {result}"),
   },
-  [RULE_DROP] = {
+  [RULE_DROP] = { .id = "drop",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have an entry for the key: drop it"),
     .says = N_ ("{node} drops its entry for {key}: {from} reports a write to that key"),
     .otherwise = N_ ("{node} drops nothing: it has no entry for {key}"),
   },
-  [RULE_VOID_LEASE] = {
+  [RULE_VOID_LEASE] = { .id = "void-lease",
     .kind = QUO_RULE_LOOP,
     .line = N_ ("*for each* pending fetch of the key: invalidate its lease"),
     .operands = { { "fetch", QUO_OPERAND_INT, N_ ("fetch") } },
@@ -284,18 +284,18 @@ const QuoRuleSpec quo_cache_rules[N_RULES] = {
     .needs = "leases=true",
     .source = LEASES,
   },
-  [RULE_ANSWERED] = {
+  [RULE_ANSWERED] = { .id = "answered",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the fetch is no longer pending: stop"),
     .says = N_ ("{node} ignores the timer: that fetch is no longer pending"),
     .then = QUO_THEN_STOP,
   },
-  [RULE_TIMED_OUT] = {
+  [RULE_TIMED_OUT] = { .id = "timed-out",
     .line = N_ ("abandon the fetch"),
     .operands = { { "key", QUO_OPERAND_NAME, N_ ("key") },
                   { "value", QUO_OPERAND_NAME, NULL, "store[key].value" } },
   },
-  [RULE_IF_ERROR] = {
+  [RULE_IF_ERROR] = { .id = "if-error",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* it is unexpired, or stale-if-error allows its age: return its value; stop"),
     .operands = { { "age", QUO_OPERAND_TIME, N_ ("age") },
@@ -311,19 +311,19 @@ const QuoRuleSpec quo_cache_rules[N_RULES] = {
     .says = N_ ("{node} answers any waiting reads with {key} = {value}: the fetch timed out, but "
                 "it now has an unexpired entry"),
   },
-  [RULE_FAIL] = {
+  [RULE_FAIL] = { .id = "fail",
     .line = N_ ("fail the reads that wait for this fetch"),
     .says = N_ ("{node} fails any reads that wait for this fetch: the origin did not respond in "
                 "time, and {miss}"),
   },
-  [RULE_REPLACED] = {
+  [RULE_REPLACED] = { .id = "replaced",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the entry was replaced or dropped, or has no TTL now: stop"),
     .says = N_ ("{node} ignores the timer: the entry for which it was set is gone or no longer "
                 "expires"),
     .then = QUO_THEN_STOP,
   },
-  [RULE_EARLY] = {
+  [RULE_EARLY] = { .id = "early",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* its TTL has not expired on my clock: set the timer again"),
     .operands = { { "age", QUO_OPERAND_TIME, N_ ("age") },
@@ -334,23 +334,23 @@ const QuoRuleSpec quo_cache_rules[N_RULES] = {
     .otherwise = N_ ("{node} lets {key} expire: the entry's age is {age}, and the TTL is {limit}"),
     .source = FRESHNESS,
   },
-  [RULE_EXPIRE] = {
+  [RULE_EXPIRE] = { .id = "expire",
     .line = N_ ("*else* keep it as an expired entry"),
     .is_else = TRUE,
   },
-  [RULE_NOT_CACHE] = {
+  [RULE_NOT_CACHE] = { .id = "not-cache",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am not a cache: stop"),
     .says = N_ ("{node} evicts nothing: it is not a cache"),
     .then = QUO_THEN_STOP,
   },
-  [RULE_EVICT_KEY] = {
+  [RULE_EVICT_KEY] = { .id = "evict-key",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* a key is given: drop its entry, and invalidate its leases"),
     .says = N_ ("{node} evicts {key}: the application asks for it"),
     .otherwise = N_ ("{node} evicts all keys: the application asks for it"),
   },
-  [RULE_EVICT_ALL] = {
+  [RULE_EVICT_ALL] = { .id = "evict-all",
     .line = N_ ("*else* do so for every key"),
     .is_else = TRUE,
   },
@@ -358,13 +358,13 @@ const QuoRuleSpec quo_cache_rules[N_RULES] = {
     .parent = RULE_EVICT_KEY,
     .says = N_ ("{node} evicts nothing: it has no matching entry or lease"),
   },
-  [RULE_START_EMPTY] = {
+  [RULE_START_EMPTY] = { .id = "start-empty",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am a cache: start without entries; stop"),
     .says = N_ ("{node} restarts empty: a cache keeps nothing on disk"),
     .then = QUO_THEN_STOP,
   },
-  [RULE_RELOAD] = {
+  [RULE_RELOAD] = { .id = "reload",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am the origin: load the values on my disk"),
     .says = N_ ("{node} reloads whatever is on its disk: the origin saves each write before "
@@ -372,7 +372,7 @@ const QuoRuleSpec quo_cache_rules[N_RULES] = {
     .otherwise = N_ ("{node} restarts empty: a peer saves no writes, and no other node resends "
                      "them"),
   },
-  [RULE_RENUMBER] = {
+  [RULE_RENUMBER] = { .id = "renumber",
     .line = N_ ("continue my version numbers from my clock, or from my disk if that is higher"),
     .operands = { { "version", QUO_OPERAND_INT, N_ ("version") } },
   },

@@ -14,12 +14,12 @@
 #define STABILITY N_ ("Birman, Schiper and Stephenson 1991")
 
 const QuoRuleSpec quo_broadcast_rules[N_RULES] = {
-  [RULE_STOPPED] = {
+  [RULE_STOPPED] = { .id = "stopped",
     .line = N_ ("take no part"),
     .says = N_ ("{node} takes no part: it has stopped, because it does not know which message "
                 "IDs it has used"),
   },
-  [RULE_WINDOW] = {
+  [RULE_WINDOW] = { .id = "window",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* too many of my messages are unstable: refuse; stop"),
     .operands = { { "unstable", QUO_OPERAND_INT, N_ ("unstable") },
@@ -29,7 +29,7 @@ const QuoRuleSpec quo_broadcast_rules[N_RULES] = {
     .then = QUO_THEN_STOP,
     .needs = "recovery!=off",
   },
-  [RULE_STAMP] = {
+  [RULE_STAMP] = { .id = "stamp",
     .line = N_ ("stamp the message with my vector, counting it in my own entry"),
     .operands = { { "id", QUO_OPERAND_NAME, N_ ("message") },
                   { "stamp", QUO_OPERAND_VECTOR, N_ ("timestamp") } },
@@ -39,27 +39,27 @@ const QuoRuleSpec quo_broadcast_rules[N_RULES] = {
     .weight = 1,
     .names = "VT(m)",
   },
-  [RULE_SAVE] = {
+  [RULE_SAVE] = { .id = "save",
     .line = N_ ("wait until the message is on disk"),
     .waits_for = 1 << WRITE_LOG,
   },
-  [RULE_SEND] = {
+  [RULE_SEND] = { .id = "send",
     .line = N_ ("send it to all others"),
     .says = N_ ("{node} sends {id} to all others: the message is on disk, so its ID will not be "
                 "used again"),
     .also = N_ ("it sends {id} to all others"),
   },
-  [RULE_AWAIT_NUMBER] = {
+  [RULE_AWAIT_NUMBER] = { .id = "await-number",
     .line = N_ ("keep it undelivered until the sequencer has numbered it"),
     .also = N_ ("its own delivery needs the sequencer's number"),
     .source = ABCAST,
   },
-  [RULE_LEARN] = {
+  [RULE_LEARN] = { .id = "learn",
     .line = N_ ("note what the sender has delivered; what all have delivered is stable"),
     .needs = "recovery!=off",
     .source = STABILITY,
   },
-  [RULE_DUPLICATE] = {
+  [RULE_DUPLICATE] = { .id = "duplicate",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I already have a message with this ID: discard it; stop"),
     .then = QUO_THEN_STOP,
@@ -77,7 +77,7 @@ const QuoRuleSpec quo_broadcast_rules[N_RULES] = {
     .parent = RULE_DUPLICATE,
     .says = N_ ("{node} discards this copy of {id}: it is already holding that message back"),
   },
-  [RULE_GAP] = {
+  [RULE_GAP] = { .id = "gap",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* it is not the next message of its original sender: it must wait"),
     .operands = { { "count", QUO_OPERAND_INT, N_ ("message"), "message.count" },
@@ -91,7 +91,7 @@ const QuoRuleSpec quo_broadcast_rules[N_RULES] = {
     .source = STEP_2,
     .relations = { "=", "≠" },
   },
-  [RULE_CAUSE] = {
+  [RULE_CAUSE] = { .id = "cause",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*else if* another entry of its timestamp exceeds mine: it must wait"),
     .operands = { { "stamp", QUO_OPERAND_VECTOR, N_ ("message") },
@@ -106,7 +106,7 @@ const QuoRuleSpec quo_broadcast_rules[N_RULES] = {
     .needs = "order=causal|total",
     .source = STEP_2,
   },
-  [RULE_NO_NUMBER] = {
+  [RULE_NO_NUMBER] = { .id = "no-number",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I do not know that it has the next number: it must wait"),
     .says = N_ ("{node} must deliver number {number} next, and has not heard that this message "
@@ -115,13 +115,13 @@ const QuoRuleSpec quo_broadcast_rules[N_RULES] = {
     .clause = "order",
     .source = ABCAST,
   },
-  [RULE_WAITS] = {
+  [RULE_WAITS] = { .id = "waits",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* it must wait:"),
     .then = QUO_THEN_STOP,
     .needs = "order!=none",
   },
-  [RULE_FULL] = {
+  [RULE_FULL] = { .id = "full",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* my buffer is full: drop it; stop"),
     .operands = { { "held", QUO_OPERAND_INT, N_ ("held") },
@@ -132,7 +132,7 @@ const QuoRuleSpec quo_broadcast_rules[N_RULES] = {
     .is_rare = TRUE,
     .needs = "order!=none",
   },
-  [RULE_HOLD] = {
+  [RULE_HOLD] = { .id = "hold",
     .line = N_ ("hold it back, leaving my vector unchanged; stop"),
     .says = N_ ("{node} holds back {id}: {order}"),
     .then = QUO_THEN_STOP,
@@ -140,7 +140,7 @@ const QuoRuleSpec quo_broadcast_rules[N_RULES] = {
     .source = STEP_2,
     .names = "delay queue",
   },
-  [RULE_ACCEPT] = {
+  [RULE_ACCEPT] = { .id = "accept",
     .line = N_ ("append it to my log, and count it in my vector"),
     .says = N_ ("{node} accepts {id} for delivery: {order}"),
     .weight = 1,
@@ -152,18 +152,18 @@ const QuoRuleSpec quo_broadcast_rules[N_RULES] = {
     .clause = "order",
     .needs = "order=none",
   },
-  [RULE_NOTE_NUMBERS] = {
+  [RULE_NOTE_NUMBERS] = { .id = "note-numbers",
     .line = N_ ("note the new numbers, as far as my buffer reaches"),
     .operands = { { "first", QUO_OPERAND_INT, N_ ("from number"), "message.number" } },
     .source = ABCAST,
   },
-  [RULE_RELEASE] = {
+  [RULE_RELEASE] = { .id = "release",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* waiting messages are now due: append them to my log"),
     .operands = { { "released", QUO_OPERAND_TEXT, N_ ("due") } },
     .also = N_ ("this releases {released}"),
   },
-  [RULE_RELEASE_NUMBERED] = {
+  [RULE_RELEASE_NUMBERED] = { .id = "release-numbered",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have the messages with the next numbers: append them to my log"),
     .operands = { { "released", QUO_OPERAND_TEXT, N_ ("due") } },
@@ -173,32 +173,32 @@ const QuoRuleSpec quo_broadcast_rules[N_RULES] = {
                      "that number or its message"),
     .source = ABCAST,
   },
-  [RULE_SAVE_LOG] = {
+  [RULE_SAVE_LOG] = { .id = "save-log",
     .line = N_ ("wait until each new entry is on disk"),
     .waits_for = 1 << WRITE_LOG,
   },
-  [RULE_DELIVER] = {
+  [RULE_DELIVER] = { .id = "deliver",
     .line = N_ ("deliver it"),
     .operands = { { "delivered", QUO_OPERAND_NAME, N_ ("message") },
                   { "position", QUO_OPERAND_INT, N_ ("position"), "delivered" } },
     .says = N_ ("{node} delivers {delivered}: entry {position} of its log is now on disk"),
     .weight = -1,
   },
-  [RULE_ANNOUNCE] = {
+  [RULE_ANNOUNCE] = { .id = "announce",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am the sequencer: send its number to all others"),
     .also = N_ ("as the sequencer, {node} gives {delivered} number {position}"),
     .needs = "order=total",
     .source = ABCAST,
   },
-  [RULE_READ] = {
+  [RULE_READ] = { .id = "read",
     .line = N_ ("answer from the writes that I have delivered"),
     .operands = { { "key", QUO_OPERAND_NAME, N_ ("key") },
                   { "value", QUO_OPERAND_NAME, N_ ("value"), "store[key].value" } },
     .says = N_ ("{node} answers the read of {key} with {value}: it uses only the writes that it "
                 "has delivered, and asks nobody"),
   },
-  [RULE_QUIET] = {
+  [RULE_QUIET] = { .id = "quiet",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* nothing is unstable, waiting or left to report: stop"),
     .says = N_ ("{node} sends no STATUS: all that it has delivered is stable, and nothing is "
@@ -206,13 +206,13 @@ const QuoRuleSpec quo_broadcast_rules[N_RULES] = {
     .then = QUO_THEN_STOP,
     .source = STABILITY,
   },
-  [RULE_STATUS] = {
+  [RULE_STATUS] = { .id = "status",
     .line = N_ ("tell all others what I have, and what I have delivered"),
     .operands = { { "vector", QUO_OPERAND_VECTOR, N_ ("delivered"), "clock" } },
     .says = N_ ("{node} reports that it has delivered {vector}: the processes compare these "
                 "counts to find lost and stable messages"),
   },
-  [RULE_ASK] = {
+  [RULE_ASK] = { .id = "ask",
     .line = N_ ("ask for messages that have been missing for an interval, and for missing "
                 "numbers"),
     .needs = "recovery=request",
@@ -222,11 +222,11 @@ const QuoRuleSpec quo_broadcast_rules[N_RULES] = {
     .operands = { { "to", QUO_OPERAND_NODE } },
     .also = N_ ("it asks {to} for what it lacks"),
   },
-  [RULE_HELP] = {
+  [RULE_HELP] = { .id = "help",
     .line = N_ ("find what the sender still lacks of my messages and, in my turn, of the others'"),
     .needs = "recovery=status",
   },
-  [RULE_NOTE_STATUS] = {
+  [RULE_NOTE_STATUS] = { .id = "note-status",
     .line = N_ ("note which messages the sender has"),
     .operands = { { "has", QUO_OPERAND_VECTOR, "{from}" } },
     .says = N_ ("{node} notes that {from} has {has}, and resends nothing: it resends only what "
@@ -237,11 +237,11 @@ const QuoRuleSpec quo_broadcast_rules[N_RULES] = {
     .says = N_ ("{node} notes that {from} has {has}, and resends nothing: with these options, a "
                 "STATUS causes no retransmission"),
   },
-  [RULE_SUPPLY] = {
+  [RULE_SUPPLY] = { .id = "supply",
     .line = N_ ("look up what the sender asks for"),
     .says = N_ ("{node} sends nothing to {from}: it has no saved copy of what {from} asks for"),
   },
-  [RULE_RESEND] = {
+  [RULE_RESEND] = { .id = "resend",
     .kind = QUO_RULE_LOOP,
     .line = N_ ("*for each* such message that I keep: send it again"),
     .operands = { { "resent", QUO_OPERAND_NAME, N_ ("message") } },
@@ -249,7 +249,7 @@ const QuoRuleSpec quo_broadcast_rules[N_RULES] = {
                 "that message"),
     .weight = 1,
   },
-  [RULE_RESEND_NUMBERS] = {
+  [RULE_RESEND_NUMBERS] = { .id = "resend-numbers",
     .line = N_ ("send the numbers that follow the sender's log"),
     .operands = { { "first", QUO_OPERAND_INT, N_ ("from number") } },
     .says = N_ ("{node} sends {from} the order from number {first}: {from} has not reported "
@@ -257,7 +257,7 @@ const QuoRuleSpec quo_broadcast_rules[N_RULES] = {
     .also = N_ ("it also sends the order from number {first}"),
     .is_rare = TRUE,
   },
-  [RULE_INTACT] = {
+  [RULE_INTACT] = { .id = "intact",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* my disk shows that I have joined: restore my log and vector"),
   },
@@ -268,7 +268,7 @@ const QuoRuleSpec quo_broadcast_rules[N_RULES] = {
     .operands = { { "vector", QUO_OPERAND_VECTOR, NULL, "clock" },
                   { "n", QUO_OPERAND_INT, NULL, "delivered" } },
   },
-  [RULE_HALT] = {
+  [RULE_HALT] = { .id = "halt",
     .line = N_ ("*else* halt"),
     .says = N_ ("{node} halts: its disk does not show that it has joined, so it cannot "
                 "know which message IDs it has used"),

@@ -15,14 +15,14 @@
 
 const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
   /* Requests */
-  [RULE_OUT] = {
+  [RULE_OUT] = { .id = "out",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have lost my disk: turn the client away; stop"),
     .then = QUO_THEN_STOP,
     .is_rare = TRUE,
     .says = N_ ("{node} turns {client} away: it has lost its disk"),
   },
-  [RULE_REPEATED] = {
+  [RULE_REPEATED] = { .id = "repeated",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the request is not new: repeat my answer, if it is the latest; stop"),
     .then = QUO_THEN_STOP,
@@ -30,7 +30,7 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
     .says = N_ ("{node} does not carry out {client}'s request: it has already received this "
                 "request or a later one"),
   },
-  [RULE_KEY_OUT] = {
+  [RULE_KEY_OUT] = { .id = "key-out",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the key's node has lost its disk: turn the client away; stop"),
     .then = QUO_THEN_STOP,
@@ -38,7 +38,7 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
     .says = N_ ("{node} turns {client} away: the node that stores {key} in this data centre has "
                 "lost its disk"),
   },
-  [RULE_FORWARD] = {
+  [RULE_FORWARD] = { .id = "forward",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* another node of my data centre stores the key: ask it; stop"),
     .then = QUO_THEN_STOP,
@@ -51,7 +51,7 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
   },
 
   /* Reads */
-  [RULE_BLOCKED] = {
+  [RULE_BLOCKED] = { .id = "blocked",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* a newer write of the key is not visible yet: make the read wait; stop"),
     .then = QUO_THEN_STOP,
@@ -63,7 +63,7 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
     .parent = RULE_BLOCKED,
     .says = N_ ("{node} answers “busy”: too many reads are waiting"),
   },
-  [RULE_GONE] = {
+  [RULE_GONE] = { .id = "gone",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I lack the requested version: say so; stop"),
     .then = QUO_THEN_STOP,
@@ -71,7 +71,7 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
     .says = N_ ("{node} cannot return the requested version of {key}: it does not hold that "
                 "version"),
   },
-  [RULE_LOOK_UP] = {
+  [RULE_LOOK_UP] = { .id = "look-up",
     .line = N_ ("take the visible value, unless a version is requested"),
     .operands = { { "value", QUO_OPERAND_NAME, "{key}" },
                   { "counter", QUO_OPERAND_INT, N_ ("version") } },
@@ -90,7 +90,7 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
     .says = N_ ("{node} reads {key} = {value} for {client}: the transaction asks for version "
                 "{counter}"),
   },
-  [RULE_DEPEND] = {
+  [RULE_DEPEND] = { .id = "depend",
     .line = N_ ("add that version to the client's context, unless it is stable"),
     .source = LIBRARY,
     .names = "context",
@@ -99,45 +99,45 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
     .parent = RULE_DEPEND,
     .also = N_ ("{client}'s next write will depend on this version of {key}"),
   },
-  [RULE_CONTEXT_FULL] = {
+  [RULE_CONTEXT_FULL] = { .id = "context-full",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the context is full: answer “busy”; stop"),
     .then = QUO_THEN_STOP,
     .is_rare = TRUE,
     .says = N_ ("{node} answers “busy”: {client}'s context is full"),
   },
-  [RULE_SAVE_CONTEXT] = {
+  [RULE_SAVE_CONTEXT] = { .id = "save-context",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the context has changed: wait until it is on disk"),
     .waits_for = 1 << WRITE_CONTEXT,
   },
-  [RULE_ANSWER_LATER] = {
+  [RULE_ANSWER_LATER] = { .id = "answer-later",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the request is still open: answer"),
     .says = N_ ("{node} answers {client}: the client's context is now on disk"),
     .otherwise = N_ ("{node} sends no answer: {client}'s request ended during the disk write"),
     .weight = -1,
   },
-  [RULE_ANSWER_NOW] = {
+  [RULE_ANSWER_NOW] = { .id = "answer-now",
     .line = N_ ("*else* answer at once"),
     .is_else = TRUE,
   },
 
   /* Local writes */
-  [RULE_DEPENDENCIES] = {
+  [RULE_DEPENDENCIES] = { .id = "dependencies",
     .line = N_ ("dependencies = the client's last write and later reads, unless stable"),
     .operands = { { "deps", QUO_OPERAND_TEXT, N_ ("depends on") } },
     .source = LIBRARY,
     .names = "nearest",
   },
-  [RULE_DEPS_FULL] = {
+  [RULE_DEPS_FULL] = { .id = "deps-full",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* they are too many: answer “busy”; stop"),
     .then = QUO_THEN_STOP,
     .is_rare = TRUE,
     .says = N_ ("{node} answers “busy”: the write of {key} has too many dependencies"),
   },
-  [RULE_KNOWN_PUT] = {
+  [RULE_KNOWN_PUT] = { .id = "known-put",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have stored this write or a later one of the client: stop"),
     .then = QUO_THEN_STOP,
@@ -145,7 +145,7 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
     .says = N_ ("{node} stores nothing: it has already accepted this write or a later one from "
                 "{client}"),
   },
-  [RULE_OUTBOX_FULL] = {
+  [RULE_OUTBOX_FULL] = { .id = "outbox-full",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* too many writes are unacknowledged: answer “busy”; stop"),
     .then = QUO_THEN_STOP,
@@ -154,12 +154,12 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
                   { "limit", QUO_OPERAND_INT, N_ ("limit") } },
     .says = N_ ("{node} answers “busy”: {owed} of its writes are still unacknowledged"),
   },
-  [RULE_CATCH_UP] = {
+  [RULE_CATCH_UP] = { .id = "catch-up",
     .line = N_ ("raise my clock to the versions that the write depends on"),
     .operands = { { "clock", QUO_OPERAND_INT, N_ ("clock") } },
     .source = WRITES,
   },
-  [RULE_VERSION] = {
+  [RULE_VERSION] = { .id = "version",
     .line = N_ ("add 1 to my clock, and use that as the version"),
     .operands = { { "counter", QUO_OPERAND_INT, N_ ("version") },
                   { "deps", QUO_OPERAND_TEXT } },
@@ -173,7 +173,7 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
     .says = N_ ("{node} stores {key} = {value} as version {counter}: {client}'s context is empty "
                 "and adds no dependency"),
   },
-  [RULE_PREVIOUS] = {
+  [RULE_PREVIOUS] = { .id = "previous",
     .line = N_ ("make it depend on, and overwrite, all visible values of the key"),
     .needs = "mode=cops-cd",
     .operands = { { "previous", QUO_OPERAND_INT, N_ ("values") } },
@@ -184,11 +184,11 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
     .also = N_ ("the write also names {previous|# visible value|# visible values} as "
                 "overwritten"),
   },
-  [RULE_SAVE_PUT] = {
+  [RULE_SAVE_PUT] = { .id = "save-put",
     .line = N_ ("wait until the write is on disk"),
     .waits_for = 1 << WRITE_PUT,
   },
-  [RULE_COMMIT] = {
+  [RULE_COMMIT] = { .id = "commit",
     .line = N_ ("make it visible here, unless a higher version wins"),
     .says = N_ ("{node} applies {key} = {value}: it is now on disk, and a local write waits for "
                 "no other data centre"),
@@ -202,7 +202,7 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
                 "loses to {winner}"),
     .weight = 1,
   },
-  [RULE_CONFIRM] = {
+  [RULE_CONFIRM] = { .id = "confirm",
     .line = N_ ("confirm it, so that it becomes the client's context"),
     .source = LIBRARY,
   },
@@ -217,33 +217,33 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
     .otherwise = N_ ("{node} sends no answer: {client}'s request ended during the disk write"),
     .weight = -1,
   },
-  [RULE_REPLICATE] = {
+  [RULE_REPLICATE] = { .id = "replicate",
     .line = N_ ("send it, with its dependencies, to the other data centres"),
     .source = WRITES,
   },
 
   /* Remote writes */
-  [RULE_RAISE_CLOCK] = {
+  [RULE_RAISE_CLOCK] = { .id = "raise-clock",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the version is above my clock: raise my clock"),
     .operands = { { "counter", QUO_OPERAND_INT, N_ ("version"), "message.counter" },
                   { "clock", QUO_OPERAND_INT, N_ ("clock") } },
     .source = WRITES,
   },
-  [RULE_HAS_WRITE] = {
+  [RULE_HAS_WRITE] = { .id = "has-write",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have applied this write: acknowledge it; stop"),
     .then = QUO_THEN_STOP,
     .says = N_ ("{node} only acknowledges {key} = {value}: it has already applied that write"),
   },
-  [RULE_HOLDING] = {
+  [RULE_HOLDING] = { .id = "holding",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am holding it already: stop"),
     .then = QUO_THEN_STOP,
     .says = N_ ("{node} ignores this copy of {key} = {value}: it already holds the write, and "
                 "will acknowledge it after applying it"),
   },
-  [RULE_NO_ROOM] = {
+  [RULE_NO_ROOM] = { .id = "no-room",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have no room to hold it: stop"),
     .then = QUO_THEN_STOP,
@@ -251,14 +251,14 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
     .says = N_ ("{node} drops {key} = {value}: too many writes have arrived out of order, so "
                 "{from} must send it again"),
   },
-  [RULE_EACH_DEPENDENCY] = {
+  [RULE_EACH_DEPENDENCY] = { .id = "each-dependency",
     .kind = QUO_RULE_LOOP,
     .line = N_ ("*for each* write that it directly depends on:"),
     .operands = { { "needs", QUO_OPERAND_TEXT, N_ ("write") } },
     .source = WRITES,
     .names = "nearest",
   },
-  [RULE_ASK_KEEPER] = {
+  [RULE_ASK_KEEPER] = { .id = "ask-keeper",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* another node stores that key: ask it, and count the write as missing"),
     .then = QUO_THEN_LEAVE,
@@ -270,7 +270,7 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
     .source = WRITES,
     .names = "dep_check",
   },
-  [RULE_MISSING] = {
+  [RULE_MISSING] = { .id = "missing",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have not applied that write: it is missing"),
     .operands = { { "needs", QUO_OPERAND_TEXT, N_ ("needs") },
@@ -280,7 +280,7 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
     .source = WRITES,
     .names = "dep_check",
   },
-  [RULE_COMPLETE] = {
+  [RULE_COMPLETE] = { .id = "complete",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* nothing is missing:"),
     .operands = { { "missing", QUO_OPERAND_INT, N_ ("missing") },
@@ -291,7 +291,7 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
     .weight = -1,
     .source = WRITES,
   },
-  [RULE_APPLY] = {
+  [RULE_APPLY] = { .id = "apply",
     .line = N_ ("once the write is on disk, make it visible and acknowledge it"),
     .waits_for = 1 << WRITE_REMOTE,
     .source = WRITES,
@@ -317,7 +317,7 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
                 "now here"),
     .weight = 1,
   },
-  [RULE_SUPERSEDED] = {
+  [RULE_SUPERSEDED] = { .id = "superseded",
     .kind = QUO_RULE_TEST,
     .parent = RULE_APPLY,
     .line = N_ ("Does my value stay, because its version is higher?"),
@@ -331,7 +331,7 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
     .weight = 3,
     .source = WRITES,
   },
-  [RULE_CONCURRENT] = {
+  [RULE_CONCURRENT] = { .id = "concurrent",
     .kind = QUO_RULE_TEST,
     .parent = RULE_APPLY,
     .line = N_ ("Does my value stay too, because the writer had not seen it?"),
@@ -345,7 +345,7 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
     .weight = 3,
     .source = CONFLICTS,
   },
-  [RULE_RELEASE] = {
+  [RULE_RELEASE] = { .id = "release",
     .parent = RULE_APPLY,
     .line = N_ ("do the same for each held write that now lacks nothing"),
     .waits_for = 1 << WRITE_REMOTE,
@@ -353,12 +353,12 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
                   { "held-key", QUO_OPERAND_NAME } },
     .also = N_ ("{held-key} = {held-value} is no longer held back"),
   },
-  [RULE_HOLD] = {
+  [RULE_HOLD] = { .id = "hold",
     .line = N_ ("*else* hold it back"),
     .is_else = TRUE,
     .source = WRITES,
   },
-  [RULE_NOT_YET] = {
+  [RULE_NOT_YET] = { .id = "not-yet",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have not applied that write: answer when I have"),
     .operands = { { "needs", QUO_OPERAND_TEXT, N_ ("needs") },
@@ -372,20 +372,20 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
     .says = N_ ("{node} drops {from}'s check: too many checks are waiting, so {from} must ask "
                 "again"),
   },
-  [RULE_MET] = {
+  [RULE_MET] = { .id = "met",
     .line = N_ ("*else* confirm the dependency"),
     .is_else = TRUE,
     .says = N_ ("{node} confirms the dependency to {from}: it has applied {needs}"),
     .source = WRITES,
   },
-  [RULE_NOT_HELD] = {
+  [RULE_NOT_HELD] = { .id = "not-held",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the write that needed it is no longer held back: stop"),
     .then = QUO_THEN_STOP,
     .says = N_ ("{node} ignores {from}'s answer: it is no longer holding back the write that "
                 "needed it"),
   },
-  [RULE_CHECK_OFF] = {
+  [RULE_CHECK_OFF] = { .id = "check-off",
     .line = N_ ("count the dependency as met"),
     .operands = { { "key", QUO_OPERAND_NAME },
                   { "value", QUO_OPERAND_NAME } },
@@ -393,7 +393,7 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
   },
 
   /* Acknowledgements and retries */
-  [RULE_OWED] = {
+  [RULE_OWED] = { .id = "owed",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am waiting for it: stop resending that write to the sender"),
     .says = N_ ("{node} will not resend version {message.counter} of {message.key} to {from}: "
@@ -401,18 +401,18 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
     .otherwise = N_ ("{node} ignores the acknowledgement: it no longer owes {from} version "
                      "{message.counter} of {message.key}"),
   },
-  [RULE_PLAN] = {
+  [RULE_PLAN] = { .id = "plan",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* more of my writes are everywhere, and no checkpoint is planned: plan one"),
     .source = CLEANUP,
   },
-  [RULE_RETRY_REQUEST] = {
+  [RULE_RETRY_REQUEST] = { .id = "retry-request",
     .kind = QUO_RULE_LOOP,
     .line = N_ ("*for each* overdue request of a client: try it again"),
     .operands = { { "client", QUO_OPERAND_NODE, N_ ("client") } },
     .says = N_ ("{node} retries its overdue requests: {client}'s has not finished"),
   },
-  [RULE_RETRY_CHECK] = {
+  [RULE_RETRY_CHECK] = { .id = "retry-check",
     .kind = QUO_RULE_LOOP,
     .line = N_ ("*for each* overdue dependency check: ask again"),
     .operands = { { "needs", QUO_OPERAND_TEXT, N_ ("write") },
@@ -421,7 +421,7 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
                 "{needs} from {keeper}"),
     .also = N_ ("it also repeats its overdue dependency checks"),
   },
-  [RULE_RESEND] = {
+  [RULE_RESEND] = { .id = "resend",
     .kind = QUO_RULE_LOOP,
     .line = N_ ("*for each* write with an overdue acknowledgement: send it again"),
     .operands = { { "value", QUO_OPERAND_NAME, "{key}" },
@@ -430,7 +430,7 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
     .says = N_ ("{node} resends its overdue writes: it has no acknowledgement of {key} = "
                 "{value} from {to}"),
   },
-  [RULE_KEEP_TRYING] = {
+  [RULE_KEEP_TRYING] = { .id = "keep-trying",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* anything still waits: restart my retry timer"),
     .says = N_ ("{node} resends nothing, and restarts its timer: something still waits, but no "
@@ -438,7 +438,7 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
     .otherwise = N_ ("{node} resends nothing: it is waiting for no answer"),
     .weight = -1,
   },
-  [RULE_ANNOUNCE] = {
+  [RULE_ANNOUNCE] = { .id = "announce",
     .line = N_ ("tell all nodes, including myself, which of my writes are stable"),
     .operands = { { "stable", QUO_OPERAND_INT, N_ ("up to version") } },
     .says = N_ ("{node} declares any writes of its own up to version {stable} stable: every "
@@ -446,7 +446,7 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
                 "run out"),
     .source = CLEANUP,
   },
-  [RULE_OLD_CHECKPOINT] = {
+  [RULE_OLD_CHECKPOINT] = { .id = "old-checkpoint",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I know this checkpoint or a later one: stop"),
     .then = QUO_THEN_STOP,
@@ -455,7 +455,7 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
     .says = N_ ("{node} ignores the checkpoint: it already knows that {from}'s writes up to "
                 "version {known} are stable"),
   },
-  [RULE_PRUNE] = {
+  [RULE_PRUNE] = { .id = "prune",
     .line = N_ ("drop the stable writes from my clients' contexts"),
     .operands = { { "origin", QUO_OPERAND_NODE } },
     .says = N_ ("{node} leaves {origin}'s writes up to version {stable} out of its clients' "
@@ -464,24 +464,24 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
   },
 
   /* Restarting */
-  [RULE_DISK_LOST] = {
+  [RULE_DISK_LOST] = { .id = "disk-lost",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have lost my disk: stay out of service; stop"),
     .then = QUO_THEN_STOP,
     .says = N_ ("{node} stays out of service: it has lost its disk, with any writes that it had "
                 "acknowledged"),
   },
-  [RULE_RELOAD] = {
+  [RULE_RELOAD] = { .id = "reload",
     .line = N_ ("read my clock and my writes from disk"),
     .operands = { { "versions", QUO_OPERAND_INT, N_ ("writes") },
                   { "clock", QUO_OPERAND_INT, N_ ("clock") } },
     .says = N_ ("{node} restarts with {versions|# write|# writes}: its disk keeps applied "
                 "writes, but any that it was holding back must be sent again"),
   },
-  [RULE_RELOAD_CONTEXTS] = {
+  [RULE_RELOAD_CONTEXTS] = { .id = "reload-contexts",
     .line = N_ ("read my clients' contexts from disk"),
   },
-  [RULE_RESUME] = {
+  [RULE_RESUME] = { .id = "resume",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* a write of mine is unacknowledged: start my retry timer"),
     .operands = { { "owed", QUO_OPERAND_INT, N_ ("unacknowledged") },

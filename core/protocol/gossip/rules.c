@@ -14,7 +14,7 @@
 #define DELETION     N_ ("Demers et al. 1987, section 2")
 
 const QuoRuleSpec quo_gossip_rules[N_RULES] = {
-  [RULE_REFUSE] = {
+  [RULE_REFUSE] = { .id = "refuse",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have reached my connection limit: refuse; stop"),
     .operands = { { "accepted", QUO_OPERAND_INT, N_ ("accepted") },
@@ -25,19 +25,19 @@ const QuoRuleSpec quo_gossip_rules[N_RULES] = {
     .needs = "connection-limit!=0",
     .source = RUMORS,
   },
-  [RULE_EACH_UPDATE] = {
+  [RULE_EACH_UPDATE] = { .id = "each-update",
     .kind = QUO_RULE_LOOP,
     .line = N_ ("*for each* update in the message:"),
     .operands = { { "update", QUO_OPERAND_TEXT, N_ ("update") } },
   },
-  [RULE_USELESS] = {
+  [RULE_USELESS] = { .id = "useless",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* it is an expiring tombstone for a key that I lack, or has no key: skip it"),
     .says = N_ ("{node} ignores {update}: it has no such key to change"),
     .also = N_ ("it does not store {update}, because it has no such key"),
     .is_rare = TRUE,
   },
-  [RULE_NEWER] = {
+  [RULE_NEWER] = { .id = "newer",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the update is newer than my version: store it"),
     .operands = { { "new", QUO_OPERAND_TEXT, N_ ("update") },
@@ -63,7 +63,7 @@ const QuoRuleSpec quo_gossip_rules[N_RULES] = {
     .says = N_ ("{node} stores {update}: it had no version of that key"),
     .weight = 1,
   },
-  [RULE_ANSWER] = {
+  [RULE_ANSWER] = { .id = "answer",
     .line = N_ ("tell the sender which updates were new to me"),
     .needs = "strategy=rumor feedback=feedback stop!=never",
     .source = RUMORS,
@@ -73,33 +73,33 @@ const QuoRuleSpec quo_gossip_rules[N_RULES] = {
     .also = N_ ("it still reports {update} as new, because its own version arrived only in this "
                 "cycle"),
   },
-  [RULE_PUSH_BACK] = {
+  [RULE_PUSH_BACK] = { .id = "push-back",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am spreading other updates: reply with them"),
     .operands = { { "updates", QUO_OPERAND_TEXT, N_ ("updates") } },
     .also = N_ ("it replies with {updates}"),
     .needs = "mode=push-pull strategy!=none",
   },
-  [RULE_REPLY] = {
+  [RULE_REPLY] = { .id = "reply",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am spreading updates: reply with them"),
     .operands = { { "updates", QUO_OPERAND_TEXT, N_ ("updates") } },
     .says = N_ ("{node} replies with {updates}: {from} has asked for what it is spreading"),
     .otherwise = N_ ("{node} does not reply to {from}: it has no update to spread in this cycle"),
   },
-  [RULE_EACH_ANSWER] = {
+  [RULE_EACH_ANSWER] = { .id = "each-answer",
     .kind = QUO_RULE_LOOP,
     .line = N_ ("*for each* update that the feedback names:"),
     .operands = { { "key", QUO_OPERAND_NAME, N_ ("key") } },
   },
-  [RULE_OUTDATED] = {
+  [RULE_OUTDATED] = { .id = "outdated",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I no longer hold that version: skip it"),
     .says = N_ ("{node} ignores {from}'s feedback on {key}: it no longer holds that version"),
     .then = QUO_THEN_LEAVE,
     .weight = -1,
   },
-  [RULE_NEEDED] = {
+  [RULE_NEEDED] = { .id = "needed",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* it was new to my partner: the contact was useful"),
     .operands = { { "knew", QUO_OPERAND_BOOL },
@@ -114,21 +114,21 @@ const QuoRuleSpec quo_gossip_rules[N_RULES] = {
     .says = N_ ("{from} reports it as new"),
     .clause = "contact",
   },
-  [RULE_NOTE_USEFUL] = {
+  [RULE_NOTE_USEFUL] = { .id = "note-useful",
     .line = N_ ("note a useful contact for my next cycle"),
     .needs = "mode!=push",
   },
-  [RULE_NOTE_WASTED] = {
+  [RULE_NOTE_WASTED] = { .id = "note-wasted",
     .line = N_ ("*else* note an unnecessary contact for my next cycle"),
     .needs = "mode!=push",
   },
-  [RULE_EACH_RUMOR] = {
+  [RULE_EACH_RUMOR] = { .id = "each-rumor",
     .kind = QUO_RULE_LOOP,
     .line = N_ ("*for each* update that I hold:"),
     .operands = { { "update", QUO_OPERAND_TEXT, N_ ("update") } },
     .needs = "strategy=rumor stop!=never",
   },
-  [RULE_WAS_NEEDED] = {
+  [RULE_WAS_NEEDED] = { .id = "was-needed",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* a partner needed it in the last cycle:"),
     .says = N_ ("a partner needed it in the last cycle"),
@@ -136,14 +136,14 @@ const QuoRuleSpec quo_gossip_rules[N_RULES] = {
     .needs = "strategy=rumor stop!=never",
     .source = RUMORS,
   },
-  [RULE_RESET] = {
+  [RULE_RESET] = { .id = "reset",
     .line = N_ ("reset its count of unnecessary contacts"),
     .operands = { { "wasted", QUO_OPERAND_INT, N_ ("count") } },
     .says = N_ ("{node} sets its count of unnecessary contacts for {update} to 0: {contact}"),
     .needs = "strategy=rumor stop=counter",
     .source = RUMORS,
   },
-  [RULE_EACH_WASTED] = {
+  [RULE_EACH_WASTED] = { .id = "each-wasted",
     .kind = QUO_RULE_LOOP,
     .line = N_ ("*for each* unnecessary contact in the last cycle:"),
     .says = N_ ("a contact in the last cycle counted as unnecessary"),
@@ -151,7 +151,7 @@ const QuoRuleSpec quo_gossip_rules[N_RULES] = {
     .needs = "strategy=rumor stop=coin",
     .source = RUMORS,
   },
-  [RULE_ALL_WASTED] = {
+  [RULE_ALL_WASTED] = { .id = "all-wasted",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* there were contacts, and none counted as useful:"),
     .says = N_ ("no contact in the last cycle counted as useful"),
@@ -159,7 +159,7 @@ const QuoRuleSpec quo_gossip_rules[N_RULES] = {
     .needs = "strategy=rumor stop=counter",
     .source = RUMORS,
   },
-  [RULE_EACH_BLIND] = {
+  [RULE_EACH_BLIND] = { .id = "each-blind",
     .kind = QUO_RULE_LOOP,
     .line = N_ ("*for each* update that I push without feedback:"),
     .operands = { { "update", QUO_OPERAND_TEXT, N_ ("update") } },
@@ -168,13 +168,13 @@ const QuoRuleSpec quo_gossip_rules[N_RULES] = {
     .needs = "mode=push strategy=rumor feedback=blind stop!=never",
     .source = RUMORS,
   },
-  [RULE_WASTED] = {
+  [RULE_WASTED] = { .id = "wasted",
     .line = N_ ("*else* the contact was unnecessary:"),
     .needs = "mode=push",
     .says = N_ ("{from} was already up to date"),
     .clause = "contact",
   },
-  [RULE_COLD] = {
+  [RULE_COLD] = { .id = "cold",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am not spreading it: skip it"),
     .says = N_ ("{node} does not count this contact: it is not spreading {update}"),
@@ -182,7 +182,7 @@ const QuoRuleSpec quo_gossip_rules[N_RULES] = {
     .is_rare = TRUE,
     .needs = "strategy=rumor stop!=never",
   },
-  [RULE_COIN] = {
+  [RULE_COIN] = { .id = "coin",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* a draw with probability 1/k succeeds: stop spreading it"),
     .operands = { { "draw", QUO_OPERAND_INT },
@@ -199,7 +199,7 @@ const QuoRuleSpec quo_gossip_rules[N_RULES] = {
     .says = N_ ("{node} keeps spreading {update}: {contact}, but a draw with probability 1/{k} "
                 "does not end its interest"),
   },
-  [RULE_LIMIT] = {
+  [RULE_LIMIT] = { .id = "limit",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* that raises its count to k: stop spreading it"),
     .operands = { { "wasted", QUO_OPERAND_INT, N_ ("count"), "wasted" },
@@ -216,7 +216,7 @@ const QuoRuleSpec quo_gossip_rules[N_RULES] = {
     .says = N_ ("{node} keeps spreading {update}: {contact}, but that raises its count of "
                 "unnecessary contacts only to {wasted}, and the limit k is {k}"),
   },
-  [RULE_EXPIRE] = {
+  [RULE_EXPIRE] = { .id = "expire",
     .line = N_ ("keep each tombstone until it expires, if it ever does"),
     .source = DELETION,
     .operands = { { "dropped", QUO_OPERAND_NAME } },
@@ -236,7 +236,7 @@ const QuoRuleSpec quo_gossip_rules[N_RULES] = {
     .parent = RULE_EXPIRE,
     .says = N_ ("{node} contacts nobody: its strategy is “none”"),
   },
-  [RULE_GIVE_UP] = {
+  [RULE_GIVE_UP] = { .id = "give-up",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have used all my retries in this cycle: stop"),
     .operands = { { "hunts", QUO_OPERAND_INT, N_ ("used") },
@@ -247,7 +247,7 @@ const QuoRuleSpec quo_gossip_rules[N_RULES] = {
     .source = RUMORS,
     .names = "hunt limit",
   },
-  [RULE_EACH_PARTNER] = {
+  [RULE_EACH_PARTNER] = { .id = "each-partner",
     .kind = QUO_RULE_LOOP,
     .line = N_ ("*for each* partner, chosen at random:"),
     .operands = { { "partner", QUO_OPERAND_NODE, N_ ("partner") },
@@ -257,7 +257,7 @@ const QuoRuleSpec quo_gossip_rules[N_RULES] = {
     .parent = RULE_EACH_PARTNER,
     .says = N_ ("{node} contacts nobody: it has no neighbour"),
   },
-  [RULE_TREE] = {
+  [RULE_TREE] = { .id = "tree",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* anti-entropy is due: send only my root hash"),
     .says = N_ ("{node} sends its root hash to {partners}: anti-entropy compares whole replicas "
@@ -267,7 +267,7 @@ const QuoRuleSpec quo_gossip_rules[N_RULES] = {
     .needs = "compare=merkle strategy=anti-entropy;compare=merkle backup!=0",
     .source = ANTI_ENTROPY,
   },
-  [RULE_DIGEST] = {
+  [RULE_DIGEST] = { .id = "digest",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* anti-entropy is due: send only a digest of my versions"),
     .says = N_ ("{node} sends a digest to {partners}: anti-entropy compares whole replicas with "
@@ -277,7 +277,7 @@ const QuoRuleSpec quo_gossip_rules[N_RULES] = {
     .needs = "compare=digest strategy=anti-entropy;compare!=merkle strategy=rumor backup!=0",
     .source = ANTI_ENTROPY,
   },
-  [RULE_PUSH] = {
+  [RULE_PUSH] = { .id = "push",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am spreading updates: push them"),
     .operands = { { "updates", QUO_OPERAND_TEXT, N_ ("updates") } },
@@ -288,14 +288,14 @@ const QuoRuleSpec quo_gossip_rules[N_RULES] = {
     .then = QUO_THEN_LEAVE,
     .needs = "mode!=pull",
   },
-  [RULE_PULL] = {
+  [RULE_PULL] = { .id = "pull",
     .line = N_ ("ask for updates, if I have sent nothing"),
     .says = N_ ("{node} asks {partners} for updates: it cannot tell what it lacks, so it pulls "
                 "from partners chosen at random"),
     .also = N_ ("it asks {partners} for updates"),
     .needs = "mode!=push",
   },
-  [RULE_TELL] = {
+  [RULE_TELL] = { .id = "tell",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I hold any updates: push them all"),
     .operands = { { "updates", QUO_OPERAND_TEXT, N_ ("updates") } },
@@ -303,13 +303,13 @@ const QuoRuleSpec quo_gossip_rules[N_RULES] = {
     .otherwise = N_ ("{node} sends nothing to {partner}: it holds no update"),
     .also = N_ ("in this step it still pushes {updates}"),
   },
-  [RULE_EACH_OWN_KEY] = {
+  [RULE_EACH_OWN_KEY] = { .id = "each-own-key",
     .kind = QUO_RULE_LOOP,
     .line = N_ ("*for each* key that I can pass on in this cycle:"),
     .operands = { { "key", QUO_OPERAND_NAME, N_ ("key") } },
     .needs = "mode!=push",
   },
-  [RULE_GIVE] = {
+  [RULE_GIVE] = { .id = "give",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* my version is newer than the sender's: send the update"),
     .operands = { { "new", QUO_OPERAND_TEXT, "{node}" },
@@ -320,13 +320,13 @@ const QuoRuleSpec quo_gossip_rules[N_RULES] = {
     .needs = "mode!=push",
     .source = ANTI_ENTROPY,
   },
-  [RULE_EACH_DIGEST_KEY] = {
+  [RULE_EACH_DIGEST_KEY] = { .id = "each-digest-key",
     .kind = QUO_RULE_LOOP,
     .line = N_ ("*for each* key in the digest:"),
     .operands = { { "key", QUO_OPERAND_NAME, N_ ("key") } },
     .needs = "mode!=pull",
   },
-  [RULE_ASK] = {
+  [RULE_ASK] = { .id = "ask",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the sender's version is newer than mine: ask for the update"),
     .operands = { { "new", QUO_OPERAND_TEXT, "{from}" },
@@ -348,7 +348,7 @@ const QuoRuleSpec quo_gossip_rules[N_RULES] = {
                 "its own"),
     .weight = -1,
   },
-  [RULE_SUPPLY] = {
+  [RULE_SUPPLY] = { .id = "supply",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I still hold any of the wanted keys: send their updates"),
     .operands = { { "updates", QUO_OPERAND_TEXT, N_ ("updates") } },
@@ -356,7 +356,7 @@ const QuoRuleSpec quo_gossip_rules[N_RULES] = {
     .otherwise = N_ ("{node} does not reply to {from}: it no longer holds the wanted keys"),
     .source = ANTI_ENTROPY,
   },
-  [RULE_NUMBER] = {
+  [RULE_NUMBER] = { .id = "number",
     .line = N_ ("choose a counter above the key's, and above all that I have issued"),
     .operands = { { "known", QUO_OPERAND_INT, N_ ("key") },
                   { "issued", QUO_OPERAND_INT, N_ ("issued"), "issued" },
@@ -365,28 +365,28 @@ const QuoRuleSpec quo_gossip_rules[N_RULES] = {
                 "key's counter ({known}) and all that {node} has issued ({issued})"),
     .weight = 2,
   },
-  [RULE_SAVE] = {
+  [RULE_SAVE] = { .id = "save",
     .line = N_ ("wait until the update and its counter are on disk"),
     .waits_for = 1 << WRITE_ISSUED,
   },
-  [RULE_MAIL] = {
+  [RULE_MAIL] = { .id = "mail",
     .line = N_ ("mail it to all my neighbours"),
     .also = N_ ("it mails the update to all its neighbours"),
     .needs = "direct-mail=true",
     .source = MAIL,
   },
-  [RULE_CONFIRM] = {
+  [RULE_CONFIRM] = { .id = "confirm",
     .line = N_ ("answer the client"),
     .is_rare = TRUE,
   },
-  [RULE_READ] = {
+  [RULE_READ] = { .id = "read",
     .line = N_ ("answer from my own replica"),
     .operands = { { "key", QUO_OPERAND_NAME, N_ ("key") },
                   { "value", QUO_OPERAND_NAME, N_ ("value"), "data[key].value" } },
     .says = N_ ("{node} answers the read of {key} with {value}: it looks only at its own "
                 "replica, which may be stale"),
   },
-  [RULE_RELOAD] = {
+  [RULE_RELOAD] = { .id = "reload",
     .line = N_ ("read my own updates from disk; all others are lost"),
     .operands = { { "n", QUO_OPERAND_INT, N_ ("updates") } },
     .says = N_ ("{node} restarts with {n|# update|# updates}: its disk holds only its own "

@@ -19,32 +19,32 @@ const char *const quo_backup_replication_names[] = {
 
 const QuoRuleSpec quo_backup_rules[N_RULES] = {
   /* Requests */
-  [RULE_NO_PRIMARY] = {
+  [RULE_NO_PRIMARY] = { .id = "no-primary",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I know no primary: reject the request"),
     .then = QUO_THEN_STOP,
     .operands = { { "primary", QUO_OPERAND_NODE, N_ ("primary"), "primary" } },
     .says = N_ ("{node} rejects the request: it is not the primary, and knows of none"),
   },
-  [RULE_READ_ONLY] = {
+  [RULE_READ_ONLY] = { .id = "read-only",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* it is a write: reject it"),
     .then = QUO_THEN_STOP,
     .needs = "read-only-backups=true",
     .says = N_ ("{node} rejects the write: it is a read-only backup"),
   },
-  [RULE_FORWARD] = {
+  [RULE_FORWARD] = { .id = "forward",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* clients may use any node: forward the write to the primary"),
     .says = N_ ("{node} forwards the write to {primary}: only the primary orders writes"),
     .otherwise = N_ ("{node} redirects the client to {primary}: only the primary serves requests"),
     .source = ORIGINAL,
   },
-  [RULE_REDIRECT] = {
+  [RULE_REDIRECT] = { .id = "redirect",
     .line = N_ ("*else* redirect the client to the primary"),
     .is_else = TRUE,
   },
-  [RULE_CATCHING_UP] = {
+  [RULE_CATCHING_UP] = { .id = "catching-up",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* clients may have seen more than I can show: hold the read"),
     .then = QUO_THEN_STOP,
@@ -53,7 +53,7 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
     .says = N_ ("{node} holds the read: it can show entries only up to index {visible}, but "
                 "before the restart or failover, clients may have seen entry {required}"),
   },
-  [RULE_NO_LEASE] = {
+  [RULE_NO_LEASE] = { .id = "no-lease",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* too few nodes back my lease: hold the read"),
     .then = QUO_THEN_STOP,
@@ -65,7 +65,7 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
                 "only {grants|# has|# have} confirmed a heartbeat from the last {lease}"),
     .source = LEASES,
   },
-  [RULE_READ] = {
+  [RULE_READ] = { .id = "read",
     .line = N_ ("answer from my own store"),
     .operands = { { "key", QUO_OPERAND_NAME },
                   { "value", QUO_OPERAND_NAME, N_ ("value"), "store[key].value" },
@@ -84,14 +84,14 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
     .says = N_ ("{node} returns {value} for {key}: its lease is valid by its own clock, with "
                 "{grants|# node|# nodes} behind it and {needed} needed"),
   },
-  [RULE_NOT_PRIMARY] = {
+  [RULE_NOT_PRIMARY] = { .id = "not-primary",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am not the primary: stop"),
     .then = QUO_THEN_STOP,
     .is_rare = TRUE,
     .says = N_ ("{node} does nothing: it is not the primary"),
   },
-  [RULE_REPEATED] = {
+  [RULE_REPEATED] = { .id = "repeated",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have ordered this request before: do not order it again"),
     .then = QUO_THEN_STOP,
@@ -104,7 +104,7 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
     .parent = RULE_REPEATED,
     .operands = { { "earlier", QUO_OPERAND_INT } },
   },
-  [RULE_FEW_IN_SYNC] = {
+  [RULE_FEW_IN_SYNC] = { .id = "few-in-sync",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* too few replicas are in sync: reject the write"),
     .then = QUO_THEN_STOP,
@@ -120,7 +120,7 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
     .operands = { { "members", QUO_OPERAND_INT },
                   { "minimum", QUO_OPERAND_INT } },
   },
-  [RULE_CAS_FAILS] = {
+  [RULE_CAS_FAILS] = { .id = "cas-fails",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* a compare-and-set expects another value: make it a no-op"),
     .is_rare = TRUE,
@@ -130,7 +130,7 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
                 "latest value of {key} is {latest}"),
     .weight = 1,
   },
-  [RULE_APPEND] = {
+  [RULE_APPEND] = { .id = "append",
     .line = N_ ("append the write to my log"),
     .operands = { { "index", QUO_OPERAND_INT, N_ ("index"), "log[]" },
                   { "key", QUO_OPERAND_NAME },
@@ -138,7 +138,7 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
     .source = REVISITED,
     .names = "op-number",
   },
-  [RULE_REPLICATE] = {
+  [RULE_REPLICATE] = { .id = "replicate",
     .line = N_ ("send the entry to every backup"),
     .operands = { { "needed", QUO_OPERAND_INT, N_ ("copies needed") },
                   { "mode", QUO_OPERAND_ENUM, NULL, NULL, quo_backup_replication_names } },
@@ -152,22 +152,22 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
     .needs = "replication=in-sync",
     .also = N_ ("a safe commit also needs an ack from every in-sync backup"),
   },
-  [RULE_WRITE_LOG] = {
+  [RULE_WRITE_LOG] = { .id = "write-log",
     .line = N_ ("write my log to disk"),
     .needs = "flush-interval=0s",
   },
-  [RULE_FLUSH_LATER] = {
+  [RULE_FLUSH_LATER] = { .id = "flush-later",
     .line = N_ ("count the entry as written, and flush it later"),
     .needs = "flush-interval!=0s",
     .operands = { { "interval", QUO_OPERAND_TIME, N_ ("interval") } },
     .also = N_ ("the entry counts as written, although the next flush may be {interval} away"),
   },
-  [RULE_FLUSH] = {
+  [RULE_FLUSH] = { .id = "flush",
     .line = N_ ("write my log to disk"),
     .operands = { { "length", QUO_OPERAND_INT, N_ ("last index"), "log[]" } },
     .says = N_ ("{node} flushes its log up to index {length}: the periodic flush is due"),
   },
-  [RULE_NOT_APPLIED] = {
+  [RULE_NOT_APPLIED] = { .id = "not-applied",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the write is not committed and applied here: hold the answer"),
     .operands = { { "index", QUO_OPERAND_INT, N_ ("entry"), "message.index" },
@@ -177,13 +177,13 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
     .otherwise = N_ ("{node} answers {message.client}: it has applied entry {index} itself, so "
                      "reads here reflect it"),
   },
-  [RULE_RELAY] = {
+  [RULE_RELAY] = { .id = "relay",
     .line = N_ ("*else* answer the client"),
     .is_else = TRUE,
   },
 
   /* The primary */
-  [RULE_STEP_DOWN] = {
+  [RULE_STEP_DOWN] = { .id = "step-down",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the reply has a later epoch: enter it as a backup; stop"),
     .then = QUO_THEN_STOP,
@@ -193,13 +193,13 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
                 "which replaces epoch {epoch}"),
     .source = REVISITED,
   },
-  [RULE_NOT_LEADING] = {
+  [RULE_NOT_LEADING] = { .id = "not-leading",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am not the primary of the reply's epoch: stop"),
     .then = QUO_THEN_STOP,
     .says = N_ ("{node} ignores the reply: it is not the primary of epoch {message.epoch}"),
   },
-  [RULE_RENEW] = {
+  [RULE_RENEW] = { .id = "renew",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the reply lets me serve waiting reads: answer them"),
     .is_rare = TRUE,
@@ -209,7 +209,7 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
     .also = N_ ("its renewed lease lets it answer the waiting reads"),
     .source = LEASES,
   },
-  [RULE_GAP] = {
+  [RULE_GAP] = { .id = "gap",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the backup reports a gap: resend, once per heartbeat; stop"),
     .then = QUO_THEN_STOP,
@@ -225,7 +225,7 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
                 "heartbeat interval"),
     .weight = 1,
   },
-  [RULE_EXPAND] = {
+  [RULE_EXPAND] = { .id = "expand",
     .line = N_ ("add the backup to the in-sync set, because it has caught up"),
     .is_rare = TRUE,
     .needs = "replication=in-sync",
@@ -234,7 +234,7 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
     .weight = 1,
     .also = N_ ("{from} rejoins the in-sync set"),
   },
-  [RULE_NOTHING_NEW] = {
+  [RULE_NOTHING_NEW] = { .id = "nothing-new",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the reply confirms nothing new: stop"),
     .then = QUO_THEN_STOP,
@@ -243,15 +243,15 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
     .says = N_ ("{node} commits nothing: {from} confirms no entry beyond index {confirmed}, "
                 "which {node} already knew"),
   },
-  [RULE_CONFIRMED] = {
+  [RULE_CONFIRMED] = { .id = "confirmed",
     .line = N_ ("note how much of my log the backup has"),
     .operands = { { "confirmed", QUO_OPERAND_INT, "{from}", "confirmed[from].index" } },
   },
-  [RULE_OWN_COPY] = {
+  [RULE_OWN_COPY] = { .id = "own-copy",
     .line = N_ ("count my own copy"),
     .operands = { { "written", QUO_OPERAND_INT, N_ ("last index") } },
   },
-  [RULE_BEAT] = {
+  [RULE_BEAT] = { .id = "beat",
     .line = N_ ("send heartbeats, and resend to backups that made no progress"),
     .operands = { { "length", QUO_OPERAND_INT, N_ ("last index"), "log[]" },
                   { "epoch", QUO_OPERAND_EPOCH, N_ ("epoch"), "epoch" } },
@@ -265,7 +265,7 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
                   { "first", QUO_OPERAND_INT } },
     .also = N_ ("it resends from entry {first}, which {stalled} has not confirmed"),
   },
-  [RULE_SHRINK] = {
+  [RULE_SHRINK] = { .id = "shrink",
     .kind = QUO_RULE_LOOP,
     .line = N_ ("*for each* backup that lags too long: remove it from the in-sync set"),
     .needs = "replication=in-sync",
@@ -277,7 +277,7 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
     .weight = 1,
     .also = N_ ("it has removed {lagging} from the in-sync set after a lag of {lag}"),
   },
-  [RULE_UNCOMMITTED] = {
+  [RULE_UNCOMMITTED] = { .id = "uncommitted",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* my log has uncommitted entries:"),
     .operands = { { "length", QUO_OPERAND_INT, N_ ("last index"), "log[]" },
@@ -285,7 +285,7 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
     .otherwise = N_ ("{node} has nothing to commit: its log ends at index {length}, which is "
                      "already its commit index"),
   },
-  [RULE_FIND_KEPT] = {
+  [RULE_FIND_KEPT] = { .id = "find-kept",
     .line = N_ ("find the last entry that enough nodes have written"),
     .operands = { { "kept", QUO_OPERAND_INT, N_ ("index") } },
     .source = REVISITED,
@@ -315,7 +315,7 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
     .clause = "copies",
     .says = N_ ("an in-sync backup has not confirmed it"),
   },
-  [RULE_NOT_KEPT] = {
+  [RULE_NOT_KEPT] = { .id = "not-kept",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* that entry is already committed: keep waiting"),
     .then = QUO_THEN_LEAVE,
@@ -324,7 +324,7 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
                   { "next", QUO_OPERAND_INT } },
     .says = N_ ("{node} does not commit entry {next}: {copies}"),
   },
-  [RULE_INHERITED] = {
+  [RULE_INHERITED] = { .id = "inherited",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* it precedes the last entry that I took over: keep waiting"),
     .then = QUO_THEN_LEAVE,
@@ -334,14 +334,14 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
     .says = N_ ("{node} does not commit entry {kept} yet: the entries that it took over, up to "
                 "index {start}, commit only together"),
   },
-  [RULE_COMMIT] = {
+  [RULE_COMMIT] = { .id = "commit",
     .line = N_ ("commit and apply up to it, and answer the clients"),
     .says = N_ ("{node} commits up to entry {kept}: {copies}"),
     .weight = 2,
     .source = REVISITED,
     .names = "commit-number",
   },
-  [RULE_NOT_WAITING] = {
+  [RULE_NOT_WAITING] = { .id = "not-waiting",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* no entry is waiting for backups: stop"),
     .then = QUO_THEN_STOP,
@@ -349,14 +349,14 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
                   { "commit", QUO_OPERAND_INT, N_ ("committed"), "commit" } },
     .says = N_ ("{node} has no wait to cancel: everything that it has written is committed"),
   },
-  [RULE_CANCEL] = {
+  [RULE_CANCEL] = { .id = "cancel",
     .line = N_ ("commit what I have written without the backups, and answer the clients"),
     .says = N_ ("{node} commits up to entry {written}: its wait for the backups was cancelled, "
                 "so a failover may lose the entries after index {commit}"),
   },
 
   /* Backups */
-  [RULE_USURPER] = {
+  [RULE_USURPER] = { .id = "usurper",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the sender restarted as primary after a failover: stop"),
     .then = QUO_THEN_STOP,
@@ -364,7 +364,7 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
     .says = N_ ("{node} ignores {from}: {from} is configured to restart as primary, but {node} "
                 "has already joined a failover"),
   },
-  [RULE_UNELECTED] = {
+  [RULE_UNELECTED] = { .id = "unelected",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I restarted as primary: stop"),
     .then = QUO_THEN_STOP,
@@ -372,7 +372,7 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
     .says = N_ ("{node} ignores {from}: it restarted as primary by configuration, and follows no "
                 "other node"),
   },
-  [RULE_OLD_EPOCH] = {
+  [RULE_OLD_EPOCH] = { .id = "old-epoch",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the sender's epoch is earlier than mine: refuse"),
     .then = QUO_THEN_STOP,
@@ -382,7 +382,7 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
                 "in epoch {epoch}"),
     .source = REVISITED,
   },
-  [RULE_NEW_EPOCH] = {
+  [RULE_NEW_EPOCH] = { .id = "new-epoch",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the sender's epoch is later: enter it as a backup"),
     .operands = { { "their-epoch", QUO_OPERAND_EPOCH, "{from}", "message.epoch" },
@@ -393,17 +393,17 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
     .parent = RULE_NEW_EPOCH,
     .also = N_ ("{node} also steps down, because epoch {their-epoch} replaces its epoch {epoch}"),
   },
-  [RULE_RIVAL] = {
+  [RULE_RIVAL] = { .id = "rival",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am a primary too: stop"),
     .then = QUO_THEN_STOP,
     .is_rare = TRUE,
     .says = N_ ("{node} ignores {from}: it is a primary itself"),
   },
-  [RULE_FOLLOW] = {
+  [RULE_FOLLOW] = { .id = "follow",
     .line = N_ ("follow this primary, and restart any failover timer"),
   },
-  [RULE_EARLY] = {
+  [RULE_EARLY] = { .id = "early",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* earlier entries are missing: hold this one back"),
     .then = QUO_THEN_STOP,
@@ -417,7 +417,7 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
     .says = N_ ("{node} drops entry {index}: entry {next} must come first, and too many entries "
                 "are already waiting"),
   },
-  [RULE_PREVIOUS_DIFFERS] = {
+  [RULE_PREVIOUS_DIFFERS] = { .id = "previous-differs",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* my previous entry is from another epoch: report a gap"),
     .then = QUO_THEN_STOP,
@@ -427,7 +427,7 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
     .says = N_ ("{node} refuses entry {index}: its entry {previous} is from epoch {mine}, but "
                 "{from}'s is from epoch {theirs}"),
   },
-  [RULE_CUT] = {
+  [RULE_CUT] = { .id = "cut",
     .line = N_ ("delete my entries that the primary's log does not have"),
     .is_rare = TRUE,
     .operands = { { "first", QUO_OPERAND_INT, N_ ("from index") },
@@ -437,13 +437,13 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
     .weight = 1,
     .source = VIEW_CHANGE,
   },
-  [RULE_KNOWN] = {
+  [RULE_KNOWN] = { .id = "known",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* my log needs no change: repeat my ack; stop"),
     .then = QUO_THEN_STOP,
     .says = N_ ("{node} appends nothing: it already has entry {index}"),
   },
-  [RULE_ACCEPT] = {
+  [RULE_ACCEPT] = { .id = "accept",
     .line = N_ ("keep the entry, and any held entries that follow it"),
     .operands = { { "length", QUO_OPERAND_INT, N_ ("last index"), "log[]" } },
     .says = N_ ("{node} accepts entry {index}: it fits onto {node}'s log without a gap"),
@@ -454,10 +454,10 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
     .operands = { { "released", QUO_OPERAND_INT } },
     .also = N_ ("the held entry {released} can now follow"),
   },
-  [RULE_ACK_LATER] = {
+  [RULE_ACK_LATER] = { .id = "ack-later",
     .line = N_ ("send no ack until the entry is written"),
   },
-  [RULE_BEHIND] = {
+  [RULE_BEHIND] = { .id = "behind",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the primary's log is longer than mine: report a gap"),
     .then = QUO_THEN_STOP,
@@ -466,7 +466,7 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
     .says = N_ ("{node} reports a gap: {from}'s log ends at index {index}, but its own ends at "
                 "index {length}"),
   },
-  [RULE_LAST_DIFFERS] = {
+  [RULE_LAST_DIFFERS] = { .id = "last-differs",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the primary's last entry differs from mine at that index: report a gap"),
     .then = QUO_THEN_STOP,
@@ -475,12 +475,12 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
     .says = N_ ("{node} reports a gap: its entry {index} is from epoch {mine}, but {from}'s is "
                 "from epoch {theirs}"),
   },
-  [RULE_MATCH] = {
+  [RULE_MATCH] = { .id = "match",
     .line = N_ ("acknowledge, after saving my log if this primary is new"),
     .says = N_ ("{node} accepts the heartbeat: it lacks nothing of {from}'s log, which ended at "
                 "index {index}"),
   },
-  [RULE_UNMATCHED] = {
+  [RULE_UNMATCHED] = { .id = "unmatched",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* my log is not yet known to match this primary's: stop"),
     .then = QUO_THEN_STOP,
@@ -489,7 +489,7 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
     .says = N_ ("{node} commits nothing: it has not yet matched its log with the primary of "
                 "epoch {current}"),
   },
-  [RULE_FOLLOW_COMMIT] = {
+  [RULE_FOLLOW_COMMIT] = { .id = "follow-commit",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the primary has committed more of my log: commit it too"),
     .operands = { { "bound", QUO_OPERAND_INT, "{from}" },
@@ -500,7 +500,7 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
     .weight = -1,
     .also = N_ ("it commits up to entry {bound}, as {from} has"),
   },
-  [RULE_APPLY] = {
+  [RULE_APPLY] = { .id = "apply",
     .line = N_ ("apply the entries that are ready, and answer waiting clients"),
     .operands = { { "applied", QUO_OPERAND_INT, N_ ("applied"), "executed" } },
     .says = N_ ("{node} applies nothing: no entry after index {applied} is ready"),
@@ -524,7 +524,7 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
     .parent = RULE_APPLY,
     .also = N_ ("it can now answer the waiting reads"),
   },
-  [RULE_REPORT] = {
+  [RULE_REPORT] = { .id = "report",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I follow a primary: acknowledge my progress"),
     .otherwise = N_ ("{node} sends no ack: it follows no primary at present"),
@@ -541,12 +541,12 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
     .says = N_ ("{node} acknowledges up to index {acked}: it acknowledges only entries that it "
                 "has applied"),
   },
-  [RULE_REPORT_APPLIED] = {
+  [RULE_REPORT_APPLIED] = { .id = "report-applied",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* no disk write is in progress: acknowledge what I have applied"),
     .needs = "backup-ack=apply",
   },
-  [RULE_MEASURE] = {
+  [RULE_MEASURE] = { .id = "measure",
     .line = N_ ("compare what I have applied with the primary's last known position"),
     .operands = { { "known", QUO_OPERAND_INT, N_ ("primary") },
                   { "applied", QUO_OPERAND_INT, "{node}", "executed" },
@@ -556,7 +556,7 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
   },
 
   /* Failover */
-  [RULE_SILENCE] = {
+  [RULE_SILENCE] = { .id = "silence",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am a backup:"),
     .clause = "cause",
@@ -564,35 +564,35 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
                   { "role", QUO_OPERAND_INT } },
     .says = N_ ("its failover timer has run out after {silence} without hearing a primary"),
   },
-  [RULE_NO_BACKUP] = {
+  [RULE_NO_BACKUP] = { .id = "no-backup",
     .line = N_ ("*else* do nothing"),
     .is_else = TRUE,
     .is_rare = TRUE,
     .says = N_ ("{node} starts no failover: it is not a backup"),
   },
-  [RULE_PROMOTED] = {
+  [RULE_PROMOTED] = { .id = "promoted",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am not the primary:"),
     .clause = "cause",
     .says = N_ ("an operator has promoted it"),
   },
-  [RULE_ALREADY_PRIMARY] = {
+  [RULE_ALREADY_PRIMARY] = { .id = "already-primary",
     .line = N_ ("*else* reject the command"),
     .is_else = TRUE,
     .says = N_ ("{node} starts no failover: it is already the primary"),
   },
-  [RULE_CHOSEN] = {
+  [RULE_CHOSEN] = { .id = "chosen",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am a backup in the sender's epoch:"),
     .clause = "cause",
     .says = N_ ("{from} found no log more up to date than {node}'s among the nodes that answered"),
   },
-  [RULE_OUTDATED_CHOICE] = {
+  [RULE_OUTDATED_CHOICE] = { .id = "outdated-choice",
     .line = N_ ("*else* ignore the message"),
     .is_else = TRUE,
     .says = N_ ("{node} starts no failover: it is no longer a backup in epoch {message.epoch}"),
   },
-  [RULE_NEXT_EPOCH] = {
+  [RULE_NEXT_EPOCH] = { .id = "next-epoch",
     .line = N_ ("enter the next epoch that belongs to me"),
     .operands = { { "next", QUO_OPERAND_EPOCH, N_ ("new epoch") },
                   { "epoch", QUO_OPERAND_EPOCH, NULL, "epoch" } },
@@ -600,16 +600,16 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
     .source = VIEW_CHANGE,
     .names = "view-number",
   },
-  [RULE_SAVE_EPOCH] = {
+  [RULE_SAVE_EPOCH] = { .id = "save-epoch",
     .line = N_ ("save the epoch before I ask for promises"),
   },
-  [RULE_NO_FAILOVER] = {
+  [RULE_NO_FAILOVER] = { .id = "no-failover",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am not taking over: stop"),
     .then = QUO_THEN_STOP,
     .says = N_ ("{node} asks for no promises: it is not taking over"),
   },
-  [RULE_INSIST] = {
+  [RULE_INSIST] = { .id = "insist",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I may not go on without the silent nodes:"),
     .operands = { { "answers", QUO_OPERAND_INT, N_ ("promises") },
@@ -619,14 +619,14 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
                      "timed out, and may lose writes that only the silent nodes have"),
     .weight = 1,
   },
-  [RULE_OWN_LEASE] = {
+  [RULE_OWN_LEASE] = { .id = "own-lease",
     .line = N_ ("withhold my own promise until any lease that I granted expires"),
     .is_rare = TRUE,
     .operands = { { "left", QUO_OPERAND_TIME, N_ ("remaining") } },
     .also = N_ ("its own promise must wait {left} for a lease to expire"),
     .source = LEASES,
   },
-  [RULE_ASK] = {
+  [RULE_ASK] = { .id = "ask",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have too few promises: ask the silent nodes; stop"),
     .then = QUO_THEN_STOP,
@@ -638,18 +638,18 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
                 "write may be on as few as {copies} of the {nodes|# node|# nodes}"),
     .source = VIEW_CHANGE,
   },
-  [RULE_STILL_PRIMARY] = {
+  [RULE_STILL_PRIMARY] = { .id = "still-primary",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am still a primary: report my log position; stop"),
     .then = QUO_THEN_STOP,
     .is_rare = TRUE,
     .says = N_ ("{node} answers but remains a primary: it has entered no later epoch"),
   },
-  [RULE_PROMISE] = {
+  [RULE_PROMISE] = { .id = "promise",
     .line = N_ ("save the epoch before I answer"),
     .says = N_ ("{node} joins {from}'s failover: it has seen no epoch later than {their-epoch}"),
   },
-  [RULE_LEASE_LEFT] = {
+  [RULE_LEASE_LEFT] = { .id = "lease-left",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* a lease that I granted may still be valid: wait for its end"),
     .then = QUO_THEN_STOP,
@@ -659,7 +659,7 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
                 "reads under its lease"),
     .source = LEASES,
   },
-  [RULE_TELL] = {
+  [RULE_TELL] = { .id = "tell",
     .line = N_ ("send my promise, with my log position"),
     .operands = { { "asker", QUO_OPERAND_NODE },
                   { "log-epoch", QUO_OPERAND_EPOCH, N_ ("log epoch"), "log-epoch" },
@@ -668,24 +668,24 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
                 "epoch {log-epoch} with {length|# entry|# entries}"),
     .source = VIEW_CHANGE,
   },
-  [RULE_OLD_PROMISE] = {
+  [RULE_OLD_PROMISE] = { .id = "old-promise",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am not taking over in that epoch: stop"),
     .then = QUO_THEN_STOP,
     .says = N_ ("{node} ignores the promise: it is not taking over in epoch {message.epoch}"),
   },
-  [RULE_SAME_PROMISE] = {
+  [RULE_SAME_PROMISE] = { .id = "same-promise",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have already counted this node: stop"),
     .then = QUO_THEN_STOP,
     .says = N_ ("{node} ignores the duplicate: it has already counted {from}'s promise"),
   },
-  [RULE_BETTER] = {
+  [RULE_BETTER] = { .id = "better",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the sender's log is the most up to date so far: remember that"),
     .source = VIEW_CHANGE,
   },
-  [RULE_LATER_LOG] = {
+  [RULE_LATER_LOG] = { .id = "later-log",
     .kind = QUO_RULE_TEST,
     .line = N_ ("Is its log epoch later?"),
     .parent = RULE_BETTER,
@@ -694,7 +694,7 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
                   { "best-log", QUO_OPERAND_EPOCH, N_ ("best") } },
     .says = N_ ("{from}'s log is from epoch {their-log}, which is later than {best-log}"),
   },
-  [RULE_LONGER_LOG] = {
+  [RULE_LONGER_LOG] = { .id = "longer-log",
     .kind = QUO_RULE_TEST,
     .line = N_ ("With equal log epochs, is it longer?"),
     .parent = RULE_BETTER,
@@ -703,7 +703,7 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
                   { "best-length", QUO_OPERAND_INT, N_ ("best") } },
     .says = N_ ("{from} has {their-length|# entry|# entries}, against {best-length}"),
   },
-  [RULE_FEW_PROMISES] = {
+  [RULE_FEW_PROMISES] = { .id = "few-promises",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have too few promises: keep waiting"),
     .then = QUO_THEN_STOP,
@@ -712,7 +712,7 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
     .says = N_ ("{node} keeps waiting: it has {answers} of the {needed} promises that it needs"),
     .source = VIEW_CHANGE,
   },
-  [RULE_LEAD] = {
+  [RULE_LEAD] = { .id = "lead",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I know of no better log than mine: become the primary"),
     .operands = { { "best", QUO_OPERAND_NODE, N_ ("best log") },
@@ -725,7 +725,7 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
     .also = N_ ("it becomes the primary with {length|# entry|# entries}"),
     .source = VIEW_CHANGE,
   },
-  [RULE_DEFER] = {
+  [RULE_DEFER] = { .id = "defer",
     .line = N_ ("*else* tell the node with the best log to take over"),
     .is_else = TRUE,
     .operands = { { "best-log", QUO_OPERAND_EPOCH, N_ ("log epoch") },
@@ -736,12 +736,12 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
                 "{length}"),
     .also = N_ ("it defers to {best}, whose log is more up to date"),
   },
-  [RULE_RELOAD] = {
+  [RULE_RELOAD] = { .id = "reload",
     .line = N_ ("read my epoch and log from disk"),
     .operands = { { "epoch", QUO_OPERAND_EPOCH, N_ ("epoch"), "epoch" },
                   { "length", QUO_OPERAND_INT, N_ ("last index"), "log[]" } },
   },
-  [RULE_RESUME] = {
+  [RULE_RESUME] = { .id = "resume",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I was the first primary: lead a new epoch at once; stop"),
     .then = QUO_THEN_STOP,
@@ -749,12 +749,12 @@ const QuoRuleSpec quo_backup_rules[N_RULES] = {
     .says = N_ ("{node} restarts as primary with {length|# entry|# entries}: it is configured to "
                 "lead without asking whether another node has more"),
   },
-  [RULE_REJOIN] = {
+  [RULE_REJOIN] = { .id = "rejoin",
     .line = N_ ("start as a backup, and wait for a primary"),
     .says = N_ ("{node} restarts as a backup in epoch {epoch}: its disk holds {length|# entry|# "
                 "entries}, but not its role or commit index"),
   },
-  [RULE_RECLAIM] = {
+  [RULE_RECLAIM] = { .id = "reclaim",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* my last epoch was my own: set the failover timer"),
     .needs = "fail-over=manual",

@@ -19,24 +19,24 @@
 
 const QuoRuleSpec quo_quorum_rules[N_RULES] = {
   /* Starting a request */
-  [RULE_REDIRECT] = {
+  [RULE_REDIRECT] = { .id = "redirect",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am not a replica of the key: redirect the client"),
     .then = QUO_THEN_STOP,
     .says = N_ ("{node} redirects the client: only a replica of {key} can number a new version"),
     .source = QUORUMS,
   },
-  [RULE_QUORUM] = {
+  [RULE_QUORUM] = { .id = "quorum",
     .line = N_ ("take the quorum's size from the consistency level"),
     .operands = { { "needed", QUO_OPERAND_INT, N_ ("quorum") },
                   { "n", QUO_OPERAND_INT, "N" } },
     .source = QUORUMS,
   },
-  [RULE_STAMP] = {
+  [RULE_STAMP] = { .id = "stamp",
     .line = N_ ("give the version the client's timestamp"),
     .operands = { { "stamp", QUO_OPERAND_TIME, N_ ("timestamp") } },
   },
-  [RULE_SUPERSEDE] = {
+  [RULE_SUPERSEDE] = { .id = "supersede",
     .line = N_ ("replace only the siblings that the client has read"),
     .operands = { { "seen", QUO_OPERAND_INT },
                   { "own", QUO_OPERAND_INT } },
@@ -54,20 +54,20 @@ const QuoRuleSpec quo_quorum_rules[N_RULES] = {
     .operands = { { "context", QUO_OPERAND_NAME } },
     .says = N_ ("the request replaces only what its client has read, which is {context}"),
   },
-  [RULE_FULL] = {
+  [RULE_FULL] = { .id = "full",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* too many siblings remain: give up"),
     .then = QUO_THEN_STOP,
     .is_rare = TRUE,
     .says = N_ ("{node} gives up the write: {key} has too many siblings"),
   },
-  [RULE_PUT] = {
+  [RULE_PUT] = { .id = "put",
     .line = N_ ("save the result, with my next dot on a new value, before I send it"),
     .operands = { { "version", QUO_OPERAND_TEXT, N_ ("version") } },
     .says = N_ ("{node} stores {version}: {replaced}"),
     .source = DOTS,
   },
-  [RULE_ASK] = {
+  [RULE_ASK] = { .id = "ask",
     .line = N_ ("choose replicas of the key, and send them the request"),
     .operands = { { "asked", QUO_OPERAND_TEXT, N_ ("nodes") } },
     .says = N_ ("{node} asks {asked} for {key}: the read needs answers from R = {needed} of N = "
@@ -86,34 +86,34 @@ const QuoRuleSpec quo_quorum_rules[N_RULES] = {
     .operands = { { "suspect", QUO_OPERAND_NODE } },
     .also = N_ ("it leaves out {suspect}, which recently failed to answer"),
   },
-  [RULE_OWN_COPY] = {
+  [RULE_OWN_COPY] = { .id = "own-copy",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am one of those replicas:"),
     .is_rare = TRUE,
   },
 
   /* Gathering a quorum */
-  [RULE_CLOSED] = {
+  [RULE_CLOSED] = { .id = "closed",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the request is closed: stop"),
     .then = QUO_THEN_STOP,
     .says = N_ ("{node} ignores {replica}'s reply: the request has finished, timed out or been "
                 "lost in a crash"),
   },
-  [RULE_SAME_ACK] = {
+  [RULE_SAME_ACK] = { .id = "same-ack",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* this node has acknowledged before: stop"),
     .then = QUO_THEN_STOP,
     .says = N_ ("{node} ignores the duplicate: {replica} has already acknowledged this write"),
   },
-  [RULE_SPREAD] = {
+  [RULE_SPREAD] = { .id = "spread",
     .line = N_ ("now that my own copy is on disk, send it to the other replicas"),
     .is_rare = TRUE,
     .operands = { { "asked", QUO_OPERAND_TEXT, N_ ("nodes") } },
     .also = N_ ("other replicas may now receive the version, because a crash can no longer make "
                 "{node} reuse a dot"),
   },
-  [RULE_UNCOUNTED] = {
+  [RULE_UNCOUNTED] = { .id = "uncounted",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* this node does not count for the quorum: keep waiting"),
     .then = QUO_THEN_LEAVE,
@@ -131,13 +131,13 @@ const QuoRuleSpec quo_quorum_rules[N_RULES] = {
     .operands = { { "home", QUO_OPERAND_NODE } },
     .says = N_ ("{home} and its fallback node count only once"),
   },
-  [RULE_LATE_ACK] = {
+  [RULE_LATE_ACK] = { .id = "late-ack",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have already answered the client: stop"),
     .then = QUO_THEN_STOP,
     .says = N_ ("{node} no longer needs {replica}'s ack: it has already acknowledged the write"),
   },
-  [RULE_FEW_ACKS] = {
+  [RULE_FEW_ACKS] = { .id = "few-acks",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have fewer than W acks: keep waiting"),
     .then = QUO_THEN_STOP,
@@ -147,7 +147,7 @@ const QuoRuleSpec quo_quorum_rules[N_RULES] = {
                 "{needed}"),
     .source = QUORUMS,
   },
-  [RULE_WRITTEN] = {
+  [RULE_WRITTEN] = { .id = "written",
     .line = N_ ("acknowledge the write to the client"),
     .operands = { { "version", QUO_OPERAND_TEXT },
                   { "n", QUO_OPERAND_INT, "N" } },
@@ -155,25 +155,25 @@ const QuoRuleSpec quo_quorum_rules[N_RULES] = {
                 "and W is {needed} of N = {n}"),
     .source = QUORUMS,
   },
-  [RULE_SAME_ANSWER] = {
+  [RULE_SAME_ANSWER] = { .id = "same-answer",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* this node has answered before: stop"),
     .then = QUO_THEN_STOP,
     .says = N_ ("{node} ignores the answer: {replica} has already replied during this read"),
   },
-  [RULE_MERGE] = {
+  [RULE_MERGE] = { .id = "merge",
     .line = N_ ("merge the answer with the others, keeping what is newest"),
     .operands = { { "answer", QUO_OPERAND_TEXT, "{replica}" },
                   { "newest", QUO_OPERAND_TEXT, N_ ("newest") } },
     .source = QUORUMS,
   },
-  [RULE_READING] = {
+  [RULE_READING] = { .id = "reading",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the read still lacks its quorum:"),
     .otherwise = N_ ("{node} leaves {replica}'s answer out of the result: the read already had "
                      "its quorum"),
   },
-  [RULE_FEW_ANSWERS] = {
+  [RULE_FEW_ANSWERS] = { .id = "few-answers",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have fewer than R answers: keep waiting"),
     .then = QUO_THEN_LEAVE,
@@ -183,7 +183,7 @@ const QuoRuleSpec quo_quorum_rules[N_RULES] = {
                 "is {needed}"),
     .source = QUORUMS,
   },
-  [RULE_WRITE_BACK] = {
+  [RULE_WRITE_BACK] = { .id = "write-back",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* too few replicas have the result: write it back, and wait"),
     .then = QUO_THEN_LEAVE,
@@ -192,7 +192,7 @@ const QuoRuleSpec quo_quorum_rules[N_RULES] = {
                 "have it, so a later read could return an older version"),
     .source = WRITE_BACK,
   },
-  [RULE_RETURN] = {
+  [RULE_RETURN] = { .id = "return",
     .line = N_ ("return the merged result to the client"),
     .says = N_ ("{node} completes the read with {newest}: it found nothing newer in R = "
                 "{needed|# answer|# answers}; {overlap}"),
@@ -221,12 +221,12 @@ const QuoRuleSpec quo_quorum_rules[N_RULES] = {
     .clause = "overlap",
     .says = N_ ("a local quorum need not overlap with another region's quorums"),
   },
-  [RULE_WRITING_BACK] = {
+  [RULE_WRITING_BACK] = { .id = "writing-back",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the read is waiting for its write-back:"),
     .otherwise = N_ ("{node} no longer needs {replica}'s ack: it has already answered the read"),
   },
-  [RULE_WRITTEN_BACK] = {
+  [RULE_WRITTEN_BACK] = { .id = "written-back",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* enough replicas have the result: return it"),
     .says = N_ ("{node} completes the read: {copies}"),
@@ -251,7 +251,7 @@ const QuoRuleSpec quo_quorum_rules[N_RULES] = {
     .says = N_ ("every stale replica that it found has acknowledged the repair"),
     .otherwise = N_ ("a stale replica has yet to acknowledge its repair"),
   },
-  [RULE_REPAIR] = {
+  [RULE_REPAIR] = { .id = "repair",
     .kind = QUO_RULE_LOOP,
     .line = N_ ("*for each* stale replica, once the read is closed: repair it"),
     .needs = "read-repair!=off",
@@ -264,19 +264,19 @@ const QuoRuleSpec quo_quorum_rules[N_RULES] = {
   },
 
   /* Missing answers */
-  [RULE_IN_TIME] = {
+  [RULE_IN_TIME] = { .id = "in-time",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the request is closed: stop"),
     .then = QUO_THEN_STOP,
     .says = N_ ("{node} ignores the deadline: the request is already closed"),
   },
-  [RULE_UNANSWERED] = {
+  [RULE_UNANSWERED] = { .id = "unanswered",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the client is still waiting:"),
     .otherwise = N_ ("{node} stops waiting for the remaining replicas: the deadline of {timeout} "
                      "has passed, and the client already has its answer"),
   },
-  [RULE_READ_FAILS] = {
+  [RULE_READ_FAILS] = { .id = "read-fails",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* it is a read: report a failure"),
     .operands = { { "answers", QUO_OPERAND_INT, N_ ("replies") },
@@ -294,27 +294,27 @@ const QuoRuleSpec quo_quorum_rules[N_RULES] = {
                 "acknowledged the write-back within {timeout}"),
     .weight = 2,
   },
-  [RULE_WRITE_UNKNOWN] = {
+  [RULE_WRITE_UNKNOWN] = { .id = "write-unknown",
     .line = N_ ("*else* report an unknown outcome, and undo nothing"),
     .is_else = TRUE,
     .says = N_ ("{node} gives up writing {key}: after {timeout}, it has {answers|# ack|# acks}, "
                 "but W is {needed}; replicas that have the write keep it"),
     .weight = 1,
   },
-  [RULE_FIND_SILENT] = {
+  [RULE_FIND_SILENT] = { .id = "find-silent",
     .line = N_ ("check which nodes have answered the request"),
     .operands = { { "timeout", QUO_OPERAND_TIME, N_ ("limit") } },
     .says = N_ ("{node} needs no fallback: this request is not waiting for any other node"),
     .weight = -1,
   },
-  [RULE_SUSPECT] = {
+  [RULE_SUSPECT] = { .id = "suspect",
     .kind = QUO_RULE_LOOP,
     .line = N_ ("*for each* node that has not: suspect it"),
     .operands = { { "silent", QUO_OPERAND_NODE, N_ ("node") } },
     .says = N_ ("{node} suspects {silent}: it has had no answer within {timeout}"),
     .source = SUSPICION,
   },
-  [RULE_FALL_BACK] = {
+  [RULE_FALL_BACK] = { .id = "fall-back",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the quorum is sloppy and a fallback node is free: ask that one"),
     .operands = { { "fallback", QUO_OPERAND_NODE, N_ ("fallback") } },
@@ -323,7 +323,7 @@ const QuoRuleSpec quo_quorum_rules[N_RULES] = {
     .weight = 1,
     .source = HINTS,
   },
-  [RULE_HINT_HERE] = {
+  [RULE_HINT_HERE] = { .id = "hint-here",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*else if* it is a write with a strict quorum: keep a hint"),
     .is_else = TRUE,
@@ -331,7 +331,7 @@ const QuoRuleSpec quo_quorum_rules[N_RULES] = {
                 "does not count towards W"),
     .weight = 1,
   },
-  [RULE_TRUST] = {
+  [RULE_TRUST] = { .id = "trust",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the suspicion was not renewed: use the node again"),
     .says = N_ ("{node} treats {suspect} as reachable: a suspicion lasts at most {timeout}"),
@@ -341,7 +341,7 @@ const QuoRuleSpec quo_quorum_rules[N_RULES] = {
   },
 
   /* Replicas */
-  [RULE_NEWER] = {
+  [RULE_NEWER] = { .id = "newer",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* merging the version changes mine: store the result"),
     .says = N_ ("{node} stores {theirs}: {versions}"),
@@ -357,7 +357,7 @@ const QuoRuleSpec quo_quorum_rules[N_RULES] = {
     .clause = "versions",
     .says = N_ ("it had {mine}"),
   },
-  [RULE_LATER_STAMP] = {
+  [RULE_LATER_STAMP] = { .id = "later-stamp",
     .kind = QUO_RULE_TEST,
     .line = N_ ("Is its timestamp higher than mine?"),
     .parent = RULE_NEWER,
@@ -401,20 +401,20 @@ const QuoRuleSpec quo_quorum_rules[N_RULES] = {
     .says = N_ ("it had {mine}, and keeping every value that neither side has replaced gives "
                 "{merged}"),
   },
-  [RULE_DISCARD] = {
+  [RULE_DISCARD] = { .id = "discard",
     .line = N_ ("*else* keep my version"),
     .is_else = TRUE,
     .says = N_ ("{node} discards {theirs}: {versions}"),
     .also = N_ ("{node} itself discards the version, because {versions}"),
     .source = VERSIONS,
   },
-  [RULE_UNAWAITED] = {
+  [RULE_UNAWAITED] = { .id = "unawaited",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the sender wants no ack: save any change; stop"),
     .then = QUO_THEN_STOP,
     .is_rare = TRUE,
   },
-  [RULE_KEEP_HINT] = {
+  [RULE_KEEP_HINT] = { .id = "keep-hint",
     .line = N_ ("keep the version as a hint, apart from my own data"),
     .operands = { { "version", QUO_OPERAND_TEXT },
                   { "home", QUO_OPERAND_NODE, N_ ("replica"), "message.for" } },
@@ -422,7 +422,7 @@ const QuoRuleSpec quo_quorum_rules[N_RULES] = {
                 "should store it"),
     .source = HINTS,
   },
-  [RULE_SAVE] = {
+  [RULE_SAVE] = { .id = "save",
     .line = N_ ("wait until what I hold is on disk"),
     .waits_for = 1 << WRITE_VALUE | 1 << WRITE_HINT | 1 << WRITE_REPAIR,
   },
@@ -430,13 +430,13 @@ const QuoRuleSpec quo_quorum_rules[N_RULES] = {
     .parent = RULE_SAVE,
     .also = N_ ("the sender gets an ack all the same"),
   },
-  [RULE_ACKNOWLEDGE] = {
+  [RULE_ACKNOWLEDGE] = { .id = "acknowledge",
     .line = N_ ("acknowledge"),
     .says = N_ ("{node} sends {from} an ack: what it holds for {message.key} is now on disk"),
     .weight = -1,
     .source = QUORUMS,
   },
-  [RULE_UNSETTLED] = {
+  [RULE_UNSETTLED] = { .id = "unsettled",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the key has a disk write in progress: wait for it"),
     .waits_for = 1 << WRITE_REPAIR,
@@ -444,20 +444,20 @@ const QuoRuleSpec quo_quorum_rules[N_RULES] = {
     .says = N_ ("{node} delays its answer: its siblings of {message.key} must be on disk first, "
                 "or a crash could make it reuse their dots"),
   },
-  [RULE_ANSWER] = {
+  [RULE_ANSWER] = { .id = "answer",
     .line = N_ ("answer with my version, merged with my hints for the key"),
     .operands = { { "version", QUO_OPERAND_TEXT, N_ ("version") } },
     .says = N_ ("{node} answers with {version}: a replica reports what it holds, and leaves the "
                 "comparison to the coordinator"),
     .source = QUORUMS,
   },
-  [RULE_NO_TOMBSTONE] = {
+  [RULE_NO_TOMBSTONE] = { .id = "no-tombstone",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the key has no tombstone: stop"),
     .then = QUO_THEN_STOP,
     .says = N_ ("{node} drops nothing: it holds no tombstone for {key}"),
   },
-  [RULE_YOUNG_TOMBSTONE] = {
+  [RULE_YOUNG_TOMBSTONE] = { .id = "young-tombstone",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the tombstone has not expired: keep it"),
     .then = QUO_THEN_STOP,
@@ -467,31 +467,31 @@ const QuoRuleSpec quo_quorum_rules[N_RULES] = {
                 "for {life}"),
     .source = TOMBSTONES,
   },
-  [RULE_BURY] = {
+  [RULE_BURY] = { .id = "bury",
     .line = N_ ("drop the tombstone, and forget the key"),
     .says = N_ ("{node} drops the tombstone of {key}: its age of {age} has reached the lifetime "
                 "of {life}; a replica that missed the deletion could now bring the value back"),
     .source = TOMBSTONES,
   },
-  [RULE_RELOAD] = {
+  [RULE_RELOAD] = { .id = "reload",
     .line = N_ ("read my data and hints from disk, and set their timers"),
     .operands = { { "keys", QUO_OPERAND_INT, N_ ("keys") },
                   { "hints", QUO_OPERAND_INT, N_ ("hints") } },
   },
-  [RULE_REJOIN] = {
+  [RULE_REJOIN] = { .id = "rejoin",
     .line = N_ ("serve requests at once, without catching up"),
     .says = N_ ("{node} serves requests again: its disk holds {keys|# key|# keys} and {hints|# "
                 "hint|# hints}, and it does not first ask for writes that it missed"),
   },
 
   /* Hinted handoff and anti-entropy */
-  [RULE_HAS_HINTS] = {
+  [RULE_HAS_HINTS] = { .id = "has-hints",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I hold hints:"),
     .operands = { { "hints", QUO_OPERAND_INT, N_ ("hints") } },
     .otherwise = N_ ("{node} hands nothing off: it holds no hints"),
   },
-  [RULE_HAND_OFF] = {
+  [RULE_HAND_OFF] = { .id = "hand-off",
     .kind = QUO_RULE_LOOP,
     .line = N_ ("*for each* hint of this round: send it to its replica"),
     .operands = { { "home", QUO_OPERAND_NODE, N_ ("replica") },
@@ -500,26 +500,26 @@ const QuoRuleSpec quo_quorum_rules[N_RULES] = {
                 "acknowledges it"),
     .source = HINTS,
   },
-  [RULE_NO_HINT] = {
+  [RULE_NO_HINT] = { .id = "no-hint",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I no longer hold the hint: stop"),
     .then = QUO_THEN_STOP,
     .says = N_ ("{node} ignores the ack: it no longer holds that hint"),
   },
-  [RULE_DROP_HINT] = {
+  [RULE_DROP_HINT] = { .id = "drop-hint",
     .line = N_ ("delete the hint"),
     .operands = { { "key", QUO_OPERAND_NAME, N_ ("key") } },
     .says = N_ ("{node} deletes its hint for {key}: {from} has acknowledged it"),
     .source = HINTS,
   },
-  [RULE_NO_NEIGHBOUR] = {
+  [RULE_NO_NEIGHBOUR] = { .id = "no-neighbour",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* no neighbour stores data: stop"),
     .then = QUO_THEN_STOP,
     .is_rare = TRUE,
     .says = N_ ("{node} compares nothing: none of its neighbours stores data"),
   },
-  [RULE_SEND_DIGEST] = {
+  [RULE_SEND_DIGEST] = { .id = "send-digest",
     .line = N_ ("send a random neighbour the versions of the next keys that we share"),
     .operands = { { "peer", QUO_OPERAND_NODE, N_ ("neighbour") },
                   { "keys", QUO_OPERAND_INT, N_ ("keys") } },
@@ -527,7 +527,7 @@ const QuoRuleSpec quo_quorum_rules[N_RULES] = {
                 "it chose {peer} at random"),
     .source = EXCHANGE,
   },
-  [RULE_COMPARE] = {
+  [RULE_COMPARE] = { .id = "compare",
     .line = N_ ("compare the digest with my versions"),
     .operands = { { "keys", QUO_OPERAND_INT, N_ ("keys") } },
     .says = N_ ("{node} sends nothing: it finds nothing to exchange in {from}'s digest of "
@@ -535,7 +535,7 @@ const QuoRuleSpec quo_quorum_rules[N_RULES] = {
     .weight = -1,
     .source = EXCHANGE,
   },
-  [RULE_GIVE] = {
+  [RULE_GIVE] = { .id = "give",
     .kind = QUO_RULE_LOOP,
     .line = N_ ("*for each* version of mine that the sender may lack: send it"),
     .operands = { { "version", QUO_OPERAND_TEXT, N_ ("version") } },
@@ -543,7 +543,7 @@ const QuoRuleSpec quo_quorum_rules[N_RULES] = {
     .weight = 1,
     .source = EXCHANGE,
   },
-  [RULE_WANT] = {
+  [RULE_WANT] = { .id = "want",
     .kind = QUO_RULE_LOOP,
     .line = N_ ("*for each* version of the sender's that I may lack: ask for it"),
     .operands = { { "key", QUO_OPERAND_NAME, N_ ("key") } },
@@ -552,12 +552,12 @@ const QuoRuleSpec quo_quorum_rules[N_RULES] = {
     .also = N_ ("it also asks for {from}'s version of {key}"),
     .source = EXCHANGE,
   },
-  [RULE_LOOK_UP] = {
+  [RULE_LOOK_UP] = { .id = "look-up",
     .line = N_ ("look up the requested keys"),
     .says = N_ ("{node} sends nothing: the requested versions are gone, or not yet on its disk"),
     .weight = -1,
   },
-  [RULE_SUPPLY] = {
+  [RULE_SUPPLY] = { .id = "supply",
     .kind = QUO_RULE_LOOP,
     .line = N_ ("*for each* version that is ready: send it"),
     .operands = { { "version", QUO_OPERAND_TEXT, N_ ("version") } },

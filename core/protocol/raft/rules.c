@@ -25,7 +25,7 @@
 
 const QuoRuleSpec quo_raft_rules[N_RULES] = {
   /* All servers */
-  [RULE_HIGHER_TERM] = {
+  [RULE_HIGHER_TERM] = { .id = "higher-term",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the sender's term is higher: take it, as a follower with no vote"),
     .operands = { THEIR_TERM,
@@ -42,7 +42,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .also = N_ ("the higher term {their-term} also ends {node}'s leadership and clears its "
                 "old vote"),
   },
-  [RULE_RELOAD] = {
+  [RULE_RELOAD] = { .id = "reload",
     .line = N_ ("read my term, vote and log from disk"),
     .operands = { { "term", QUO_OPERAND_EPOCH, N_ ("term"), "term" },
                   { "vote", QUO_OPERAND_NODE, N_ ("vote"), "voted-for" },
@@ -50,7 +50,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .source = FIGURE_2,
     .names = "currentTerm, votedFor, log[]",
   },
-  [RULE_REJOIN] = {
+  [RULE_REJOIN] = { .id = "rejoin",
     .line = N_ ("start as a follower, and wait for a leader"),
     .operands = { { "commit", QUO_OPERAND_INT, N_ ("commit index"), "commit-index" } },
     .says = N_ ("{node} restarts as a follower in term {term}: its disk holds its term, any vote "
@@ -60,7 +60,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
   },
 
   /* Candidates */
-  [RULE_ALREADY_LEADER] = {
+  [RULE_ALREADY_LEADER] = { .id = "already-leader",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am the leader: stop"),
     .then = QUO_THEN_STOP,
@@ -68,7 +68,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .operands = { MY_ROLE },
     .says = N_ ("{node} starts no election: it is already the leader"),
   },
-  [RULE_NO_VOTER] = {
+  [RULE_NO_VOTER] = { .id = "no-voter",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am not a voting member: stop"),
     .then = QUO_THEN_STOP,
@@ -76,7 +76,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .says = N_ ("{node} starts no election: it is not a voting member"),
     .source = N_ ("Raft dissertation, section 4.2"),
   },
-  [RULE_PRE_VOTE] = {
+  [RULE_PRE_VOTE] = { .id = "pre-vote",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am not a majority alone: ask for pre-votes; stop"),
     .then = QUO_THEN_STOP,
@@ -86,7 +86,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
                 "term {term} until a majority would vote for it"),
     .source = N_ ("Raft dissertation, section 9.6"),
   },
-  [RULE_STAND] = {
+  [RULE_STAND] = { .id = "stand",
     .line = N_ ("raise my term, vote for myself and restart my election timer"),
     .operands = { MY_TERM },
     .says = N_ ("{node} starts an election: its election timer has run out, so it votes for "
@@ -94,12 +94,12 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .source = ELECTION,
     .names = "currentTerm, votedFor",
   },
-  [RULE_SAVE_CANDIDACY] = {
+  [RULE_SAVE_CANDIDACY] = { .id = "save-candidacy",
     .line = N_ ("wait until the term and vote are on disk"),
     .waits_for = 1 << WRITE_REQUEST_VOTE,
     .source = FIGURE_2,
   },
-  [RULE_CANDIDACY_OVER] = {
+  [RULE_CANDIDACY_OVER] = { .id = "candidacy-over",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* that election is over: stop"),
     .then = QUO_THEN_STOP,
@@ -109,7 +109,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .says = N_ ("{node} asks for no votes: its election for term {election} ended during the "
                 "disk write"),
   },
-  [RULE_MAJORITY] = {
+  [RULE_MAJORITY] = { .id = "majority",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* this vote makes a majority: become leader"),
     .operands = { { "votes", QUO_OPERAND_INT, N_ ("votes") },
@@ -135,7 +135,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .says = N_ ("it has a majority of each set of voting members"),
     .otherwise = N_ ("it still lacks a majority in a set of voting members"),
   },
-  [RULE_ASK_FOR_VOTES] = {
+  [RULE_ASK_FOR_VOTES] = { .id = "ask-for-votes",
     .line = N_ ("*else* ask the others for their votes"),
     .is_else = TRUE,
     .says = N_ ("{node} asks for votes: its own vote for term {term} is now on disk"),
@@ -143,7 +143,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .source = ELECTION,
     .names = "RequestVote",
   },
-  [RULE_OLD_REPLY] = {
+  [RULE_OLD_REPLY] = { .id = "old-reply",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the reply is from an earlier term: stop"),
     .then = QUO_THEN_STOP,
@@ -154,7 +154,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .source = TERMS,
     .names = "term, currentTerm",
   },
-  [RULE_NOT_CANDIDATE] = {
+  [RULE_NOT_CANDIDATE] = { .id = "not-candidate",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am not a candidate: stop"),
     .then = QUO_THEN_STOP,
@@ -163,7 +163,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .weight = -1,
     .source = ELECTION,
   },
-  [RULE_VOTE_REFUSED] = {
+  [RULE_VOTE_REFUSED] = { .id = "vote-refused",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the vote was refused: stop"),
     .then = QUO_THEN_STOP,
@@ -173,7 +173,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .source = FIGURE_2,
     .names = "voteGranted",
   },
-  [RULE_COUNTED] = {
+  [RULE_COUNTED] = { .id = "counted",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have already counted this voter: stop"),
     .then = QUO_THEN_STOP,
@@ -183,7 +183,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
   },
 
   /* Voters */
-  [RULE_LEADER_ALIVE] = {
+  [RULE_LEADER_ALIVE] = { .id = "leader-alive",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I believe a leader is alive, and this is no transfer: ignore it"),
     .then = QUO_THEN_STOP,
@@ -192,7 +192,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
                 "heard a leader or restarted within the minimum election timeout"),
     .source = N_ ("Raft dissertation, section 4.2.3"),
   },
-  [RULE_STALE_CANDIDATE] = {
+  [RULE_STALE_CANDIDATE] = { .id = "stale-candidate",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the candidate's term is lower than mine: refuse"),
     .then = QUO_THEN_STOP,
@@ -203,7 +203,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .source = TERMS,
     .names = "term, currentTerm",
   },
-  [RULE_VOTED] = {
+  [RULE_VOTED] = { .id = "voted",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I voted for another in this term: refuse"),
     .then = QUO_THEN_STOP,
@@ -213,7 +213,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .source = ELECTION,
     .names = "votedFor, candidateId",
   },
-  [RULE_LOG_BEHIND] = {
+  [RULE_LOG_BEHIND] = { .id = "log-behind",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the candidate's log is behind mine: refuse"),
     .then = QUO_THEN_STOP,
@@ -221,7 +221,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .source = RESTRICTION,
     .names = "lastLogTerm, lastLogIndex",
   },
-  [RULE_OLDER_LOG] = {
+  [RULE_OLDER_LOG] = { .id = "older-log",
     .kind = QUO_RULE_TEST,
     .line = N_ ("Is its last term lower?"),
     .parent = RULE_LOG_BEHIND,
@@ -236,7 +236,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .source = RESTRICTION,
     .names = "lastLogTerm",
   },
-  [RULE_SHORTER_LOG] = {
+  [RULE_SHORTER_LOG] = { .id = "shorter-log",
     .kind = QUO_RULE_TEST,
     .line = N_ ("With equal last terms, is it shorter?"),
     .parent = RULE_LOG_BEHIND,
@@ -255,7 +255,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .clause = "logs",
     .says = N_ ("{from} cannot be behind {node}'s empty log"),
   },
-  [RULE_SAME_VOTE] = {
+  [RULE_SAME_VOTE] = { .id = "same-vote",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* it has my vote already: repeat the vote if saved; stop"),
     .then = QUO_THEN_STOP,
@@ -266,19 +266,19 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .source = FIGURE_2,
     .names = "votedFor, candidateId",
   },
-  [RULE_VOTE] = {
+  [RULE_VOTE] = { .id = "vote",
     .line = N_ ("vote for it, and restart my election timer"),
     .says = N_ ("{node} grants its vote: it has not voted in term {term}, and {logs}"),
     .source = FIGURE_2,
     .names = "votedFor",
   },
-  [RULE_SAVE_VOTE] = {
+  [RULE_SAVE_VOTE] = { .id = "save-vote",
     .line = N_ ("wait until the vote is on disk"),
     .waits_for = 1 << WRITE_VOTE,
     .source = FIGURE_2,
     .names = "votedFor",
   },
-  [RULE_SEND_VOTE] = {
+  [RULE_SEND_VOTE] = { .id = "send-vote",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* my term is still the same: send the vote"),
     .operands = { { "vote-term", QUO_OPERAND_EPOCH, N_ ("vote") },
@@ -292,7 +292,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
   },
 
   /* Followers */
-  [RULE_STALE_LEADER] = {
+  [RULE_STALE_LEADER] = { .id = "stale-leader",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the leader's term is lower than mine: refuse"),
     .then = QUO_THEN_STOP,
@@ -303,7 +303,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .source = TERMS,
     .names = "term, currentTerm",
   },
-  [RULE_RIVAL] = {
+  [RULE_RIVAL] = { .id = "rival",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am a leader too: stop"),
     .then = QUO_THEN_STOP,
@@ -311,7 +311,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .operands = { MY_ROLE },
     .says = N_ ("{node} ignores {from}: it leads term {term} itself"),
   },
-  [RULE_FOLLOW] = {
+  [RULE_FOLLOW] = { .id = "follow",
     .line = N_ ("follow this leader, and restart my election timer"),
     .source = ELECTION,
     .names = "leaderId",
@@ -321,7 +321,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .also = N_ ("{node} also gives up its election, but keeps its vote, because the term is "
                 "still {term}"),
   },
-  [RULE_MISMATCH] = {
+  [RULE_MISMATCH] = { .id = "mismatch",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I lack the entry before the new ones: refuse"),
     .then = QUO_THEN_STOP,
@@ -329,7 +329,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .source = REPLICATION,
     .names = "prevLogIndex, prevLogTerm",
   },
-  [RULE_GAP] = {
+  [RULE_GAP] = { .id = "gap",
     .kind = QUO_RULE_TEST,
     .line = N_ ("Is its index beyond my log?"),
     .parent = RULE_MISMATCH,
@@ -341,7 +341,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .source = REPLICATION,
     .names = "prevLogIndex",
   },
-  [RULE_OTHER_TERM] = {
+  [RULE_OTHER_TERM] = { .id = "other-term",
     .kind = QUO_RULE_TEST,
     .line = N_ ("Does my entry there have another term?"),
     .parent = RULE_MISMATCH,
@@ -362,7 +362,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .says = N_ ("{from} sends from the start of the log, so no earlier entry has to match"),
     .otherwise = N_ ("entry {prev} is in its snapshot, so it is committed and matches"),
   },
-  [RULE_EACH_ENTRY] = {
+  [RULE_EACH_ENTRY] = { .id = "each-entry",
     .kind = QUO_RULE_LOOP,
     .line = N_ ("*for each* entry in the message:"),
     .operands = { { "index", QUO_OPERAND_INT, N_ ("index") },
@@ -370,13 +370,13 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .source = FIGURE_2,
     .names = "entries[]",
   },
-  [RULE_HAS_ENTRY] = {
+  [RULE_HAS_ENTRY] = { .id = "has-entry",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have it, with the same term: keep it"),
     .says = N_ ("{node} appends nothing: it already has entry {index} of term {entry-term}"),
     .source = FIGURE_2,
   },
-  [RULE_APPEND] = {
+  [RULE_APPEND] = { .id = "append",
     .line = N_ ("*else* delete my entries from that index on, and append it"),
     .is_else = TRUE,
     .says = N_ ("{node} appends up to entry {index}: {previous}"),
@@ -391,7 +391,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
                 "{own-term}, but the leader's has term {entry-term}"),
     .weight = 1,
   },
-  [RULE_KEEP_REST] = {
+  [RULE_KEEP_REST] = { .id = "keep-rest",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* my log is longer: keep the rest"),
     .operands = { { "length", QUO_OPERAND_INT, "{node}", "log[]" },
@@ -400,7 +400,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
                 "{last-sent}, but only a conflict deletes entries"),
     .source = FIGURE_2,
   },
-  [RULE_NOTHING_NEW] = {
+  [RULE_NOTHING_NEW] = { .id = "nothing-new",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* nothing was new: acknowledge"),
     .says = N_ ("{node} acknowledges the heartbeat: {previous}"),
@@ -408,7 +408,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .source = FIGURE_2,
     .names = "success",
   },
-  [RULE_FOLLOW_COMMIT] = {
+  [RULE_FOLLOW_COMMIT] = { .id = "follow-commit",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* more is committed, up to the message's end: commit it"),
     .operands = { { "bound", QUO_OPERAND_INT, N_ ("message") },
@@ -425,7 +425,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .says = N_ ("{node} commits nothing new after index {last-sent}: {from} has committed up "
                 "to {message.commit}, but {node}'s later entries may differ from {from}'s"),
   },
-  [RULE_SAVE_ENTRIES] = {
+  [RULE_SAVE_ENTRIES] = { .id = "save-entries",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* anything was new: wait until it is on disk"),
     .waits_for = 1 << WRITE_APPEND,
@@ -433,7 +433,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .source = FIGURE_2,
     .names = "log[]",
   },
-  [RULE_ACKNOWLEDGE] = {
+  [RULE_ACKNOWLEDGE] = { .id = "acknowledge",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have deleted nothing since, and follow a leader: acknowledge"),
     .needs = "flush-interval=0s",
@@ -444,18 +444,18 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .source = FIGURE_2,
     .names = "success",
   },
-  [RULE_BUFFER_ENTRIES] = {
+  [RULE_BUFFER_ENTRIES] = { .id = "buffer-entries",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* anything was new: buffer it until the next flush"),
     .is_rare = TRUE,
     .needs = "flush-interval!=0s",
   },
-  [RULE_COUNT_BUFFERED] = {
+  [RULE_COUNT_BUFFERED] = { .id = "count-buffered",
     .line = N_ ("count the buffered entries as stored"),
     .operands = { { "last", QUO_OPERAND_INT, N_ ("last entry") },
                   { "interval", QUO_OPERAND_TIME, N_ ("flush interval") } },
   },
-  [RULE_ACKNOWLEDGE_BUFFERED] = {
+  [RULE_ACKNOWLEDGE_BUFFERED] = { .id = "acknowledge-buffered",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I follow a leader: acknowledge them"),
     .says = N_ ("{node} acknowledges without waiting for the disk: it flushes its log only "
@@ -464,7 +464,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
   },
 
   /* Leaders */
-  [RULE_NOT_LEADING] = {
+  [RULE_NOT_LEADING] = { .id = "not-leading",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am not the leader: stop"),
     .then = QUO_THEN_STOP,
@@ -473,25 +473,25 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .weight = -1,
     .source = FIGURE_2,
   },
-  [RULE_NO_MEMBER] = {
+  [RULE_NO_MEMBER] = { .id = "no-member",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the sender is not a member: stop"),
     .then = QUO_THEN_STOP,
     .is_rare = TRUE,
     .says = N_ ("{node} ignores the reply: {from} is no longer a member"),
   },
-  [RULE_APPEND_REFUSED] = {
+  [RULE_APPEND_REFUSED] = { .id = "append-refused",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the follower refused:"),
     .operands = { { "success", QUO_OPERAND_BOOL, NULL, "message.success" } },
     .source = REPLICATION,
     .names = "success",
   },
-  [RULE_LATE_REFUSAL] = {
+  [RULE_LATE_REFUSAL] = { .id = "late-refusal",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the refusal is out of date: ignore it"),
   },
-  [RULE_KNOWN_MATCH] = {
+  [RULE_KNOWN_MATCH] = { .id = "known-match",
     .kind = QUO_RULE_TEST,
     .line = N_ ("Is that entry already known to match?"),
     .parent = RULE_LATE_REFUSAL,
@@ -507,7 +507,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .parent = RULE_LATE_REFUSAL,
     .says = N_ ("{node} ignores the refusal: it has already sent {from} a snapshot"),
   },
-  [RULE_OTHER_PROBE] = {
+  [RULE_OTHER_PROBE] = { .id = "other-probe",
     .kind = QUO_RULE_TEST,
     .line = N_ ("Am I already trying another index?"),
     .parent = RULE_LATE_REFUSAL,
@@ -517,7 +517,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
                 "already trying index {probe}"),
     .names = "nextIndex[]",
   },
-  [RULE_BACK_UP] = {
+  [RULE_BACK_UP] = { .id = "back-up",
     .line = N_ ("*else* lower its next index, and retry"),
     .is_else = TRUE,
     .operands = { { "next", QUO_OPERAND_INT, N_ ("next index"), "next-index[from].index" } },
@@ -526,14 +526,14 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .source = REPLICATION,
     .names = "nextIndex[]",
   },
-  [RULE_MATCH] = {
+  [RULE_MATCH] = { .id = "match",
     .line = N_ ("*else* note how much it stores, and send any further entries"),
     .is_else = TRUE,
     .operands = { { "stored", QUO_OPERAND_INT, "{from}", "message.index" } },
     .source = FIGURE_2,
     .names = "matchIndex[], nextIndex[]",
   },
-  [RULE_INSTALLING] = {
+  [RULE_INSTALLING] = { .id = "installing",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* it still needs my snapshot: keep waiting"),
     .then = QUO_THEN_LEAVE,
@@ -543,7 +543,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .says = N_ ("{node} keeps waiting: {from} has not yet installed the snapshot up to entry "
                 "{snapshot}"),
   },
-  [RULE_ALL_COMMITTED] = {
+  [RULE_ALL_COMMITTED] = { .id = "all-committed",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* my whole log is committed: do nothing"),
     .operands = { { "commit", QUO_OPERAND_INT, N_ ("committed"), "commit-index" },
@@ -553,7 +553,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .source = FIGURE_2,
     .names = "commitIndex",
   },
-  [RULE_NO_MAJORITY] = {
+  [RULE_NO_MAJORITY] = { .id = "no-majority",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*else if* n, the last index on a majority, is already committed: wait"),
     .is_else = TRUE,
@@ -565,7 +565,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .source = FIGURE_2,
     .names = "N, matchIndex[], commitIndex",
   },
-  [RULE_EARLIER_TERM] = {
+  [RULE_EARLIER_TERM] = { .id = "earlier-term",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*else if* entry n is not from my term: leave it"),
     .is_else = TRUE,
@@ -577,7 +577,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .source = N_ ("Raft paper, section 5.4.2"),
     .names = "log[N].term, currentTerm",
   },
-  [RULE_COMMIT] = {
+  [RULE_COMMIT] = { .id = "commit",
     .line = N_ ("*else* commit and apply up to n"),
     .is_else = TRUE,
     .says = N_ ("{node} commits {entry}: a majority stores the log up to index {n}, and that "
@@ -585,7 +585,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .source = FIGURE_2,
     .names = "commitIndex, lastApplied",
   },
-  [RULE_OUTDATED_WRITE] = {
+  [RULE_OUTDATED_WRITE] = { .id = "outdated-write",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I deleted entries during the write: stop"),
     .then = QUO_THEN_STOP,
@@ -593,7 +593,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .says = N_ ("{node} ignores the finished disk write: it has deleted entries since the "
                 "write began"),
   },
-  [RULE_OWN_COPY] = {
+  [RULE_OWN_COPY] = { .id = "own-copy",
     .line = N_ ("count my own copy"),
     .operands = { { "saved", QUO_OPERAND_INT, N_ ("stored") } },
     .source = N_ ("Raft dissertation, section 10.2.1"),
@@ -603,7 +603,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .needs = "flush-interval!=0s",
     .also = N_ ("its own entries count even before they are flushed to disk"),
   },
-  [RULE_NO_QUORUM] = {
+  [RULE_NO_QUORUM] = { .id = "no-quorum",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* no majority has answered lately: step down"),
     .then = QUO_THEN_STOP,
@@ -612,7 +612,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
                 "within the maximum election timeout"),
     .source = CLIENTS,
   },
-  [RULE_HEARTBEAT] = {
+  [RULE_HEARTBEAT] = { .id = "heartbeat",
     .line = N_ ("send each follower its next entries, or a heartbeat"),
     .operands = { MY_TERM,
                   { "interval", QUO_OPERAND_TIME, N_ ("interval") } },
@@ -623,7 +623,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
   },
 
   /* Requests of clients */
-  [RULE_REDIRECT] = {
+  [RULE_REDIRECT] = { .id = "redirect",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am not the leader: name the leader, or refuse"),
     .then = QUO_THEN_STOP,
@@ -637,7 +637,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .parent = RULE_REDIRECT,
     .says = N_ ("{node} redirects {from} to {leader}: only the leader serves this request"),
   },
-  [RULE_HANDING_OVER] = {
+  [RULE_HANDING_OVER] = { .id = "handing-over",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am transferring leadership: refuse"),
     .then = QUO_THEN_STOP,
@@ -646,7 +646,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .says = N_ ("{node} turns {from} away: it is transferring leadership to {successor}"),
     .source = N_ ("Raft dissertation, section 3.10"),
   },
-  [RULE_APPLIED] = {
+  [RULE_APPLIED] = { .id = "applied",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have applied this request: repeat its result"),
     .then = QUO_THEN_STOP,
@@ -659,7 +659,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .source = SESSIONS,
     .names = "clientId, sequenceNum",
   },
-  [RULE_FORGOTTEN] = {
+  [RULE_FORGOTTEN] = { .id = "forgotten",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* its result has been discarded: answer “unknown”"),
     .then = QUO_THEN_STOP,
@@ -671,7 +671,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
                 "has replaced it"),
     .source = SESSIONS,
   },
-  [RULE_IN_LOG] = {
+  [RULE_IN_LOG] = { .id = "in-log",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have already appended it: answer when it commits"),
     .then = QUO_THEN_STOP,
@@ -679,14 +679,14 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .says = N_ ("{node} does not append the retry: {from}'s request {serial} is already in "
                 "its log"),
   },
-  [RULE_TOO_LARGE] = {
+  [RULE_TOO_LARGE] = { .id = "too-large",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* it exceeds a limit: fail"),
     .then = QUO_THEN_STOP,
     .is_rare = TRUE,
     .says = N_ ("{node} fails the request: it exceeds the limit on values or clients"),
   },
-  [RULE_PROPOSE] = {
+  [RULE_PROPOSE] = { .id = "propose",
     .line = N_ ("append it to my log, replicate it, and answer when it commits"),
     .operands = { { "index", QUO_OPERAND_INT, N_ ("index") },
                   { "term", QUO_OPERAND_EPOCH, N_ ("term"), "term" },
@@ -698,7 +698,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
   },
 
   /* Reads that are not in the log */
-  [RULE_CATCHING_UP] = {
+  [RULE_CATCHING_UP] = { .id = "catching-up",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* my copy is not saved, or older than before my restart: wait"),
     .operands = { { "applied", QUO_OPERAND_INT, N_ ("applied"), "last-applied" },
@@ -707,13 +707,13 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .says = N_ ("{node} delays the read: it has applied up to index {applied}, which must be "
                 "stored and at least {shown}"),
   },
-  [RULE_READ_COPY] = {
+  [RULE_READ_COPY] = { .id = "read-copy",
     .line = N_ ("*else* answer from my own copy"),
     .is_else = TRUE,
     .says = N_ ("{node} answers from its own copy: it has applied {applied|# entry|# "
                 "entries}, and a local read does not check for newer ones"),
   },
-  [RULE_COMMIT_UNKNOWN] = {
+  [RULE_COMMIT_UNKNOWN] = { .id = "commit-unknown",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* no entry of my term is committed: serve no read until one is"),
     .operands = { { "commit-term", QUO_OPERAND_EPOCH, N_ ("committed") },
@@ -724,13 +724,13 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .source = READS,
     .names = "readIndex",
   },
-  [RULE_USE_LEASE] = {
+  [RULE_USE_LEASE] = { .id = "use-lease",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have not told a successor to take over:"),
     .needs = "reads=lease",
     .source = LEASES,
   },
-  [RULE_NO_LEASE] = {
+  [RULE_NO_LEASE] = { .id = "no-lease",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I may not serve reads, or have no valid lease: refuse"),
     .then = QUO_THEN_STOP,
@@ -739,7 +739,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
                 "leader"),
     .source = LEASES,
   },
-  [RULE_READ_LEASED] = {
+  [RULE_READ_LEASED] = { .id = "read-leased",
     .line = N_ ("answer from my own copy"),
     .then = QUO_THEN_STOP,
     .needs = "reads=lease",
@@ -749,14 +749,14 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
                 "{until}"),
     .source = LEASES,
   },
-  [RULE_CONFIRM] = {
+  [RULE_CONFIRM] = { .id = "confirm",
     .line = N_ ("send heartbeats, and hold the read until a majority answers"),
     .operands = { { "round", QUO_OPERAND_INT, N_ ("round") } },
     .says = N_ ("{node} holds the read: a majority must first confirm that it still leads "
                 "term {term}"),
     .source = READS,
   },
-  [RULE_SERVE_READS] = {
+  [RULE_SERVE_READS] = { .id = "serve-reads",
     .line = N_ ("answer the reads that a majority has confirmed"),
     .needs = "reads=read-index|lease",
     .source = READS,

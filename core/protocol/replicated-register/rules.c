@@ -13,20 +13,20 @@
 
 const QuoRuleSpec quo_replicated_rules[N_RULES] = {
   /* Requests */
-  [RULE_NOT_READY] = {
+  [RULE_NOT_READY] = { .id = "not-ready",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* my replica ID is not on disk yet: answer “busy”; stop"),
     .then = QUO_THEN_STOP,
     .is_rare = TRUE,
     .says = N_ ("{node} answers “busy”: its replica ID is not on disk yet"),
   },
-  [RULE_READ] = {
+  [RULE_READ] = { .id = "read",
     .line = N_ ("answer from my own copy"),
     .operands = { { "value", QUO_OPERAND_NAME, "{key}" } },
     .says = N_ ("{node} returns {value} for {key}: it reads its own copy, and asks no other "
                 "replica"),
   },
-  [RULE_REPEATED] = {
+  [RULE_REPEATED] = { .id = "repeated",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have seen this request: only answer again; stop"),
     .then = QUO_THEN_STOP,
@@ -35,7 +35,7 @@ const QuoRuleSpec quo_replicated_rules[N_RULES] = {
     .says = N_ ("{node} does not apply the update of {key}: it is {from}'s request {serial}, "
                 "and {node} has already applied request {done}"),
   },
-  [RULE_REFUSED] = {
+  [RULE_REFUSED] = { .id = "refused",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the data type cannot take the update: fail; stop"),
     .then = QUO_THEN_STOP,
@@ -49,13 +49,13 @@ const QuoRuleSpec quo_replicated_rules[N_RULES] = {
                 "simulator"),
     .weight = 1,
   },
-  [RULE_RAW_CLOCK] = {
+  [RULE_RAW_CLOCK] = { .id = "raw-clock",
     .line = N_ ("timestamp = my clock's reading"),
     .needs = "clock=raw-wall",
     .clause = "clock",
     .says = N_ ("that is what its own clock reads, whether or not the clock is right"),
   },
-  [RULE_WALL_CLOCK] = {
+  [RULE_WALL_CLOCK] = { .id = "wall-clock",
     .line = N_ ("timestamp = my clock's reading, but above that of my value"),
     .needs = "clock=wall",
     .clause = "clock",
@@ -64,14 +64,14 @@ const QuoRuleSpec quo_replicated_rules[N_RULES] = {
     .says = N_ ("its clock reads {reading}, and a write must be stamped above any value that it "
                 "replaces"),
   },
-  [RULE_LAMPORT_CLOCK] = {
+  [RULE_LAMPORT_CLOCK] = { .id = "lamport-clock",
     .line = N_ ("timestamp = the highest that I have seen + 1"),
     .needs = "clock=lamport",
     .clause = "clock",
     .operands = { { "last", QUO_OPERAND_INT, N_ ("highest") } },
     .says = N_ ("its Lamport clock was at {last}, and a write adds 1"),
   },
-  [RULE_HYBRID_CLOCK] = {
+  [RULE_HYBRID_CLOCK] = { .id = "hybrid-clock",
     .line = N_ ("timestamp = my clock's reading, but above all that I have seen"),
     .needs = "clock=hybrid",
     .clause = "clock",
@@ -80,7 +80,7 @@ const QuoRuleSpec quo_replicated_rules[N_RULES] = {
     .says = N_ ("its clock reads {reading}, and a write must be stamped above all that {node} "
                 "has seen"),
   },
-  [RULE_STORE] = {
+  [RULE_STORE] = { .id = "store",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* that is later than my value's timestamp: store the write"),
     .operands = { { "stamp", QUO_OPERAND_TEXT, "{value}" },
@@ -93,7 +93,7 @@ const QuoRuleSpec quo_replicated_rules[N_RULES] = {
                      "{stamp} does not beat that of {own} ({own-stamp})"),
     .source = SHAPIRO,
   },
-  [RULE_REPLACE_ALL] = {
+  [RULE_REPLACE_ALL] = { .id = "replace-all",
     .line = N_ ("drop all my values of the key"),
     .needs = "context=replica",
     .clause = "replaced",
@@ -101,7 +101,7 @@ const QuoRuleSpec quo_replicated_rules[N_RULES] = {
     .says = N_ ("an update replaces all that its replica holds, here {dropped|# value|# values}"),
     .source = SHAPIRO,
   },
-  [RULE_REPLACE_READ] = {
+  [RULE_REPLACE_READ] = { .id = "replace-read",
     .line = N_ ("drop the values that the client has seen, or all for an append"),
     .needs = "context=client",
     .clause = "replaced",
@@ -111,7 +111,7 @@ const QuoRuleSpec quo_replicated_rules[N_RULES] = {
                 "go} and {kept|# stays|# stay}"),
     .source = "Preguiça et al. 2010",
   },
-  [RULE_NEW_SIBLING] = {
+  [RULE_NEW_SIBLING] = { .id = "new-sibling",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* it is not a deletion: store the value under a new write ID"),
     .operands = { { "dot", QUO_OPERAND_TEXT, N_ ("ID") },
@@ -121,7 +121,7 @@ const QuoRuleSpec quo_replicated_rules[N_RULES] = {
     .source = ALMEIDA,
     .names = "dot",
   },
-  [RULE_COUNT] = {
+  [RULE_COUNT] = { .id = "count",
     .line = N_ ("record the amount in my own count only"),
     .operands = { { "count", QUO_OPERAND_TEXT, "{replica}" },
                   { "replica", QUO_OPERAND_TEXT },
@@ -130,14 +130,14 @@ const QuoRuleSpec quo_replicated_rules[N_RULES] = {
                 "and the counts that {node} knows add up to {total}"),
     .source = SHAPIRO,
   },
-  [RULE_DROP_TAGS] = {
+  [RULE_DROP_TAGS] = { .id = "drop-tags",
     .line = N_ ("drop the updates of this element that I hold"),
     .operands = { { "value", QUO_OPERAND_TEXT, N_ ("element") } },
     .says = N_ ("{node} drops any additions of {value} that it holds in {key}: a removal "
                 "affects only the additions that it has seen"),
     .source = SETS,
   },
-  [RULE_ADD] = {
+  [RULE_ADD] = { .id = "add",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* it is an addition: store it under a new write ID"),
     .operands = { { "dot", QUO_OPERAND_TEXT, N_ ("ID") } },
@@ -146,7 +146,7 @@ const QuoRuleSpec quo_replicated_rules[N_RULES] = {
     .source = ALMEIDA,
     .names = "dot",
   },
-  [RULE_MARK_REMOVAL] = {
+  [RULE_MARK_REMOVAL] = { .id = "mark-removal",
     .line = N_ ("*else* store the removal under a new write ID"),
     .is_else = TRUE,
     .needs = "type=rw-set",
@@ -156,11 +156,11 @@ const QuoRuleSpec quo_replicated_rules[N_RULES] = {
     .names = "dot",
     .source = ALMEIDA,
   },
-  [RULE_SAVE_UPDATE] = {
+  [RULE_SAVE_UPDATE] = { .id = "save-update",
     .line = N_ ("wait until my state is on disk"),
     .waits_for = 1 << WRITE_STATE,
   },
-  [RULE_CONFIRM] = {
+  [RULE_CONFIRM] = { .id = "confirm",
     .line = N_ ("answer, without waiting for any other replica"),
     .says = N_ ("{node} can confirm the update of {key}: its state is now on disk, and it waits "
                 "for no other replica"),
@@ -168,14 +168,14 @@ const QuoRuleSpec quo_replicated_rules[N_RULES] = {
   },
 
   /* Sending */
-  [RULE_ALONE] = {
+  [RULE_ALONE] = { .id = "alone",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have no neighbour: stop"),
     .then = QUO_THEN_STOP,
     .is_rare = TRUE,
     .says = N_ ("{node} sends nothing: it has no neighbour"),
   },
-  [RULE_PICK] = {
+  [RULE_PICK] = { .id = "pick",
     .line = N_ ("pick a neighbour at random"),
     .operands = { { "peer", QUO_OPERAND_NODE, N_ ("neighbour") } },
   },
@@ -183,7 +183,7 @@ const QuoRuleSpec quo_replicated_rules[N_RULES] = {
     .parent = RULE_PICK,
     .also = N_ ("the message leaves once the latest change is on disk"),
   },
-  [RULE_EMPTY] = {
+  [RULE_EMPTY] = { .id = "empty",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I hold no update: stop"),
     .then = QUO_THEN_STOP,
@@ -194,13 +194,13 @@ const QuoRuleSpec quo_replicated_rules[N_RULES] = {
     .says = N_ ("{node} sends no data to {peer}: the updates that it would send had no effect"),
     .weight = 1,
   },
-  [RULE_SEND_STATE] = {
+  [RULE_SEND_STATE] = { .id = "send-state",
     .line = N_ ("send my whole state"),
     .needs = "sync=state",
     .says = N_ ("{node} sends its whole state to {peer}: it does not track what its neighbours "
                 "already have"),
   },
-  [RULE_NO_DELTAS] = {
+  [RULE_NO_DELTAS] = { .id = "no-deltas",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* my buffer may lack a change that the neighbour needs: send my whole state"),
     .needs = "sync=delta",
@@ -210,7 +210,7 @@ const QuoRuleSpec quo_replicated_rules[N_RULES] = {
                 "back to what {peer} has"),
     .source = ALMEIDA,
   },
-  [RULE_SEND_DELTAS] = {
+  [RULE_SEND_DELTAS] = { .id = "send-deltas",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*else if* it has not acknowledged every change: send those as a delta"),
     .is_else = TRUE,
@@ -221,28 +221,28 @@ const QuoRuleSpec quo_replicated_rules[N_RULES] = {
                 "counts changes as acknowledged only up to number {acked}"),
     .source = ALMEIDA,
   },
-  [RULE_SEND_EMPTY] = {
+  [RULE_SEND_EMPTY] = { .id = "send-empty",
     .line = N_ ("*else* send an empty delta"),
     .is_else = TRUE,
     .needs = "sync=delta",
     .says = N_ ("{node} sends an empty delta to {peer}: it counts all its changes as "
                 "acknowledged"),
   },
-  [RULE_OLD_SESSION] = {
+  [RULE_OLD_SESSION] = { .id = "old-session",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* it answers a message from before my restart: stop"),
     .then = QUO_THEN_STOP,
     .says = N_ ("{node} ignores {from}'s answer: it refers to changes from before {node} "
                 "restarted"),
   },
-  [RULE_ACKED] = {
+  [RULE_ACKED] = { .id = "acked",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* it is an acknowledgement: stop sending those changes"),
     .says = N_ ("{node} leaves changes up to number {message.upto} out of its deltas to {from}: "
                 "{from} has acknowledged them"),
     .source = ALMEIDA,
   },
-  [RULE_REWIND] = {
+  [RULE_REWIND] = { .id = "rewind",
     .line = N_ ("*else* send the missing changes again in a later round"),
     .is_else = TRUE,
     .says = N_ ("{node} will send earlier changes to {from} again: {from} reports that some are "
@@ -250,7 +250,7 @@ const QuoRuleSpec quo_replicated_rules[N_RULES] = {
   },
 
   /* Merging */
-  [RULE_GAP] = {
+  [RULE_GAP] = { .id = "gap",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I lack the sender's earlier changes: report the gap; stop"),
     .then = QUO_THEN_STOP,
@@ -261,22 +261,22 @@ const QuoRuleSpec quo_replicated_rules[N_RULES] = {
                 "{node} has no record of receiving that from {from}"),
     .source = ALMEIDA,
   },
-  [RULE_UP_TO_DATE] = {
+  [RULE_UP_TO_DATE] = { .id = "up-to-date",
     .line = N_ ("do nothing"),
     .says = N_ ("{node} changes nothing: the delta is empty, and {node} has {from}'s changes up "
                 "to number {since}"),
   },
-  [RULE_ACKNOWLEDGE] = {
+  [RULE_ACKNOWLEDGE] = { .id = "acknowledge",
     .line = N_ ("acknowledge the message"),
     .needs = "sync=delta",
     .source = ALMEIDA,
   },
-  [RULE_EACH_KEY] = {
+  [RULE_EACH_KEY] = { .id = "each-key",
     .kind = QUO_RULE_LOOP,
     .line = N_ ("*for each* key in the message:"),
     .operands = { { "key", QUO_OPERAND_NAME, N_ ("key") } },
   },
-  [RULE_KEEP_MINE] = {
+  [RULE_KEEP_MINE] = { .id = "keep-mine",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the received timestamp is not later: keep my value"),
     .operands = { { "stamp", QUO_OPERAND_TEXT, "{value}" },
@@ -304,7 +304,7 @@ const QuoRuleSpec quo_replicated_rules[N_RULES] = {
     .says = N_ ("{node} keeps {own} in {key} and discards {value}: {stamps}"),
     .weight = 1,
   },
-  [RULE_TAKE_THEIRS] = {
+  [RULE_TAKE_THEIRS] = { .id = "take-theirs",
     .line = N_ ("*else* take the received value and its timestamp"),
     .is_else = TRUE,
     .source = SHAPIRO,
@@ -319,12 +319,12 @@ const QuoRuleSpec quo_replicated_rules[N_RULES] = {
     .says = N_ ("{node} replaces {own} with {value} in {key}: {stamps}"),
     .weight = 3,
   },
-  [RULE_EACH_COUNT] = {
+  [RULE_EACH_COUNT] = { .id = "each-count",
     .kind = QUO_RULE_LOOP,
     .line = N_ ("*for each* replica's count in it:"),
     .operands = { { "replica", QUO_OPERAND_TEXT, N_ ("replica") } },
   },
-  [RULE_HIGHER_COUNT] = {
+  [RULE_HIGHER_COUNT] = { .id = "higher-count",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the received count has grown past mine: take it"),
     .operands = { { "count", QUO_OPERAND_TEXT, N_ ("received") },
@@ -336,14 +336,14 @@ const QuoRuleSpec quo_replicated_rules[N_RULES] = {
     .weight = 1,
     .source = SHAPIRO,
   },
-  [RULE_KEEP_COUNT] = {
+  [RULE_KEEP_COUNT] = { .id = "keep-count",
     .line = N_ ("*else* keep mine"),
     .is_else = TRUE,
     .says = N_ ("{node} keeps {replica}'s count of {key} at {own}: the received count, {count}, "
                 "is not ahead of it"),
     .source = SHAPIRO,
   },
-  [RULE_EACH_VALUE] = {
+  [RULE_EACH_VALUE] = { .id = "each-value",
     .kind = QUO_RULE_LOOP,
     .line = N_ ("*for each* value on either side, by write ID:"),
     .operands = { { "value", QUO_OPERAND_TEXT, "{dot}" },
@@ -351,13 +351,13 @@ const QuoRuleSpec quo_replicated_rules[N_RULES] = {
     .source = ALMEIDA,
     .names = "dot",
   },
-  [RULE_BOTH_HOLD] = {
+  [RULE_BOTH_HOLD] = { .id = "both-hold",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* both sides hold it: keep it"),
     .says = N_ ("{node} keeps {value} in {key}: the message has the same write ID, {dot}"),
     .source = ALMEIDA,
   },
-  [RULE_UNSEEN] = {
+  [RULE_UNSEEN] = { .id = "unseen",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*else if* the other side has not seen it: keep it"),
     .is_else = TRUE,
@@ -393,7 +393,7 @@ const QuoRuleSpec quo_replicated_rules[N_RULES] = {
                 "the removal wins"),
     .weight = 5,
   },
-  [RULE_REPLACED] = {
+  [RULE_REPLACED] = { .id = "replaced",
     .line = N_ ("*else* drop it, as it was overwritten or removed"),
     .is_else = TRUE,
     .source = ALMEIDA,
@@ -411,7 +411,7 @@ const QuoRuleSpec quo_replicated_rules[N_RULES] = {
     .weight = 2,
     .also = N_ ("it drops what {from} counts as overwritten or removed, such as {value}"),
   },
-  [RULE_JOIN_SEEN] = {
+  [RULE_JOIN_SEEN] = { .id = "join-seen",
     .line = N_ ("add the write IDs that the message lists as seen to mine"),
     .source = ALMEIDA,
     .names = "causal context",
@@ -422,7 +422,7 @@ const QuoRuleSpec quo_replicated_rules[N_RULES] = {
                 "simulator"),
     .weight = 6,
   },
-  [RULE_SAVE_MERGE] = {
+  [RULE_SAVE_MERGE] = { .id = "save-merge",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* anything changed: save it"),
     .waits_for = 1 << WRITE_STATE,
@@ -438,7 +438,7 @@ const QuoRuleSpec quo_replicated_rules[N_RULES] = {
   },
 
   /* Restarting */
-  [RULE_NEW_ID] = {
+  [RULE_NEW_ID] = { .id = "new-id",
     .line = N_ ("take a replica ID that I have never used"),
   },
   [RULE_HAS_ID] = {
@@ -449,16 +449,16 @@ const QuoRuleSpec quo_replicated_rules[N_RULES] = {
     .otherwise = N_ ("{node} draws the random replica ID {replica}: its disk does not say which "
                      "IDs it has used"),
   },
-  [RULE_RELOAD] = {
+  [RULE_RELOAD] = { .id = "reload",
     .line = N_ ("read my state from disk"),
     .operands = { { "keys", QUO_OPERAND_INT, N_ ("keys") } },
   },
-  [RULE_SAVE_ID] = {
+  [RULE_SAVE_ID] = { .id = "save-id",
     .line = N_ ("wait until the ID is on disk"),
     .waits_for = 1 << WRITE_STATE,
     .operands = { { "replica", QUO_OPERAND_TEXT, N_ ("ID") } },
   },
-  [RULE_SERVE] = {
+  [RULE_SERVE] = { .id = "serve",
     .line = N_ ("serve clients, and start my gossip timer"),
     .says = N_ ("{node} can serve clients: its replica ID {replica} is now on disk"),
     .weight = -1,

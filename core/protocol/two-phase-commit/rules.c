@@ -17,17 +17,17 @@
 
 const QuoRuleSpec quo_2pc_rules[N_RULES] = {
   /* Requests and commands */
-  [RULE_AT_PARTICIPANT] = {
+  [RULE_AT_PARTICIPANT] = { .id = "at-participant",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am a participant:"),
     .then = QUO_THEN_STOP,
   },
-  [RULE_NOT_A_READ] = {
+  [RULE_NOT_A_READ] = { .id = "not-a-read",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* it is not a read: name the coordinator"),
     .says = N_ ("{node} redirects {from}: only the coordinator begins transactions"),
   },
-  [RULE_READ_LOCKED] = {
+  [RULE_READ_LOCKED] = { .id = "read-locked",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*else if* the key is locked: refuse for now"),
     .is_else = TRUE,
@@ -35,32 +35,32 @@ const QuoRuleSpec quo_2pc_rules[N_RULES] = {
     .says = N_ ("{node} cannot answer the read: T{holder} has locked {message.key}, and its "
                 "outcome is not known here"),
   },
-  [RULE_READ_VALUE] = {
+  [RULE_READ_VALUE] = { .id = "read-value",
     .line = N_ ("*else* answer with the committed value"),
     .is_else = TRUE,
     .says = N_ ("{node} answers the read: no transaction has locked {message.key}"),
   },
-  [RULE_READ_ELSEWHERE] = {
+  [RULE_READ_ELSEWHERE] = { .id = "read-elsewhere",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* it is a read: name a participant"),
     .then = QUO_THEN_STOP,
     .says = N_ ("{node} redirects {from}: the coordinator stores no data"),
   },
-  [RULE_UNSUPPORTED] = {
+  [RULE_UNSUPPORTED] = { .id = "unsupported",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* it is neither a write nor a transaction: fail"),
     .then = QUO_THEN_STOP,
     .is_rare = TRUE,
     .says = N_ ("{node} fails the request: the coordinator takes only writes and transactions"),
   },
-  [RULE_REPEATED] = {
+  [RULE_REPEATED] = { .id = "repeated",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I know this request: repeat its outcome, if any; stop"),
     .then = QUO_THEN_STOP,
     .says = N_ ("{node} begins no new transaction: it has already accepted {from}'s request "
                 "{message.serial}"),
   },
-  [RULE_NO_NUMBER] = {
+  [RULE_NO_NUMBER] = { .id = "no-number",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have no transaction number: postpone it"),
     .then = QUO_THEN_STOP,
@@ -68,24 +68,24 @@ const QuoRuleSpec quo_2pc_rules[N_RULES] = {
     .says = N_ ("{node} cannot begin the transaction yet: new transaction numbers must first be "
                 "reserved on disk"),
   },
-  [RULE_RESERVED] = {
+  [RULE_RESERVED] = { .id = "reserved",
     .line = N_ ("use the reserved transaction numbers"),
     .operands = { { "next", QUO_OPERAND_INT, N_ ("next") } },
     .says = N_ ("{node} can begin transactions from T{next} on: their numbers are reserved on"
                 " disk, so no restart reuses them"),
   },
-  [RULE_ENDED] = {
+  [RULE_ENDED] = { .id = "ended",
     .line = N_ ("do nothing more"),
     .operands = { { "id", QUO_OPERAND_INT } },
     .says = N_ ("{node} has nothing left to do: a record of T{id} is now on disk, and it has "
                 "already forgotten the transaction"),
   },
-  [RULE_WILL_OBJECT] = {
+  [RULE_WILL_OBJECT] = { .id = "will-object",
     .line = N_ ("object to the next transaction that I vote on"),
     .says = N_ ("{node} will object at its next vote: a vote that it has already given still "
                 "stands"),
   },
-  [RULE_OBJECTS] = {
+  [RULE_OBJECTS] = { .id = "objects",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I cannot commit it: abort"),
     .then = QUO_THEN_STOP,
@@ -101,21 +101,21 @@ const QuoRuleSpec quo_2pc_rules[N_RULES] = {
   },
 
   /* The coordinator */
-  [RULE_KEY_BUSY] = {
+  [RULE_KEY_BUSY] = { .id = "key-busy",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* a running transaction holds the key: refuse for now"),
     .then = QUO_THEN_STOP,
     .is_rare = TRUE,
     .says = N_ ("{node} turns the write away: a running transaction has locked its key"),
   },
-  [RULE_HAS_PARTS] = {
+  [RULE_HAS_PARTS] = { .id = "has-parts",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* it is a list of operations: execute them first"),
     .then = QUO_THEN_STOP,
     .operands = { { "id", QUO_OPERAND_INT } },
     .says = N_ ("{node} begins T{id}: it executes the reads and writes before any vote"),
   },
-  [RULE_COLLECT] = {
+  [RULE_COLLECT] = { .id = "collect",
     .line = N_ ("wait until a COLLECTING record is on disk"),
     .needs = "variant=presumed-commit",
     .waits_for = 1 << WRITE_COLLECTING,
@@ -124,32 +124,32 @@ const QuoRuleSpec quo_2pc_rules[N_RULES] = {
     .source = MOHAN,
     .names = "collecting record",
   },
-  [RULE_ASK_FOR_VOTES] = {
+  [RULE_ASK_FOR_VOTES] = { .id = "ask-for-votes",
     .line = N_ ("send PREPARE to all, and start the vote timer"),
     .operands = { { "needed", QUO_OPERAND_INT, N_ ("participants") } },
     .says = N_ ("{node} asks for votes on T{id}: a commit needs the consent of {needed|# "
                 "participant|# participants}"),
     .source = GRAY,
   },
-  [RULE_LATE_VOTE] = {
+  [RULE_LATE_VOTE] = { .id = "late-vote",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am not waiting for votes on it: stop"),
     .then = QUO_THEN_STOP,
     .says = N_ ("{node} ignores {from}'s vote: it is no longer collecting votes on T{id}"),
   },
-  [RULE_COUNTED] = {
+  [RULE_COUNTED] = { .id = "counted",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have already counted this voter: stop"),
     .then = QUO_THEN_STOP,
     .says = N_ ("{node} ignores the duplicate: it has already counted {from}'s vote on T{id}"),
   },
-  [RULE_VETO] = {
+  [RULE_VETO] = { .id = "veto",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the vote is NO: decide to abort"),
     .says = N_ ("{node} aborts T{id}: {from} voted NO, and one NO is enough"),
     .source = GRAY,
   },
-  [RULE_VOTES_MISSING] = {
+  [RULE_VOTES_MISSING] = { .id = "votes-missing",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*else if* votes are missing: keep waiting"),
     .is_else = TRUE,
@@ -160,27 +160,27 @@ const QuoRuleSpec quo_2pc_rules[N_RULES] = {
                 "commit needs all"),
     .source = GRAY,
   },
-  [RULE_OWN_VETO] = {
+  [RULE_OWN_VETO] = { .id = "own-veto",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*else if* I object myself: decide to abort"),
     .is_else = TRUE,
     .says = N_ ("{node} aborts T{id}: all votes are in, but it has been told to object"),
   },
-  [RULE_UNANIMOUS] = {
+  [RULE_UNANIMOUS] = { .id = "unanimous",
     .line = N_ ("*else* decide to commit"),
     .is_else = TRUE,
     .says = N_ ("{node} decides to commit T{id}: it has {votes} of {needed} votes, and counts "
                 "none against"),
     .source = GRAY,
   },
-  [RULE_READ_OVERDUE] = {
+  [RULE_READ_OVERDUE] = { .id = "read-overdue",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* it is still executing: abort it; stop"),
     .then = QUO_THEN_STOP,
     .is_rare = TRUE,
     .says = N_ ("{node} aborts T{id}: a read was not answered in time"),
   },
-  [RULE_VOTES_OVERDUE] = {
+  [RULE_VOTES_OVERDUE] = { .id = "votes-overdue",
     .line = N_ ("decide to abort"),
     .operands = { { "votes", QUO_OPERAND_INT, N_ ("votes") },
                   { "needed", QUO_OPERAND_INT, N_ ("participants") } },
@@ -188,19 +188,19 @@ const QuoRuleSpec quo_2pc_rules[N_RULES] = {
                 "may commit before its decision"),
     .source = BERNSTEIN,
   },
-  [RULE_PRESUMED] = {
+  [RULE_PRESUMED] = { .id = "presumed",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* it is an abort: announce it without a record; stop"),
     .then = QUO_THEN_STOP,
     .needs = "variant=presumed-abort",
     .source = MOHAN,
   },
-  [RULE_SAVE_DECISION] = {
+  [RULE_SAVE_DECISION] = { .id = "save-decision",
     .line = N_ ("wait until the decision is on disk"),
     .waits_for = 1 << WRITE_COMMIT | 1 << WRITE_ABORT,
     .source = GRAY,
   },
-  [RULE_ANNOUNCE] = {
+  [RULE_ANNOUNCE] = { .id = "announce",
     .line = N_ ("tell the client and the participants"),
     .operands = { OUTCOME },
     .says = N_ ("{node} announces its decision on T{id}: “{outcome}” is now on disk, so a "
@@ -208,13 +208,13 @@ const QuoRuleSpec quo_2pc_rules[N_RULES] = {
     .weight = -1,
     .source = GRAY,
   },
-  [RULE_UNEXPECTED_ACK] = {
+  [RULE_UNEXPECTED_ACK] = { .id = "unexpected-ack",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am not waiting for this acknowledgement: stop"),
     .then = QUO_THEN_STOP,
     .says = N_ ("{node} ignores the acknowledgement: it expects none from {from} for T{id}"),
   },
-  [RULE_ACKS_MISSING] = {
+  [RULE_ACKS_MISSING] = { .id = "acks-missing",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* others are missing: keep the transaction"),
     .operands = { { "missing", QUO_OPERAND_INT, N_ ("missing") } },
@@ -222,7 +222,7 @@ const QuoRuleSpec quo_2pc_rules[N_RULES] = {
                 "acknowledge the decision"),
     .source = MOHAN,
   },
-  [RULE_END] = {
+  [RULE_END] = { .id = "end",
     .line = N_ ("*else* log END, and forget the transaction"),
     .is_else = TRUE,
     .says = N_ ("{node} forgets T{id}: the last acknowledgement has arrived, so nobody is in "
@@ -230,7 +230,7 @@ const QuoRuleSpec quo_2pc_rules[N_RULES] = {
     .source = MOHAN,
     .names = "end record",
   },
-  [RULE_RESEND] = {
+  [RULE_RESEND] = { .id = "resend",
     .line = N_ ("send the decision to those that have not acknowledged it"),
     .operands = { OUTCOME,
                   { "missing", QUO_OPERAND_INT, N_ ("missing") } },
@@ -238,21 +238,21 @@ const QuoRuleSpec quo_2pc_rules[N_RULES] = {
                 "participants have} not acknowledged it, and may still be in doubt"),
     .source = MOHAN,
   },
-  [RULE_UNDECIDED] = {
+  [RULE_UNDECIDED] = { .id = "undecided",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have no durable decision yet: do not answer"),
     .then = QUO_THEN_STOP,
     .says = N_ ("{node} does not answer {from} yet: it has no decision on T{id} on disk"),
     .source = BERNSTEIN,
   },
-  [RULE_REMEMBERED] = {
+  [RULE_REMEMBERED] = { .id = "remembered",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I know the transaction: send my decision"),
     .says = N_ ("{node} tells {from} the outcome of T{id}: it has decided, and still "
                 "remembers the transaction"),
     .source = MOHAN,
   },
-  [RULE_PRESUME] = {
+  [RULE_PRESUME] = { .id = "presume",
     .line = N_ ("*else* send the presumed outcome"),
     .is_else = TRUE,
     .operands = { OUTCOME },
@@ -260,33 +260,33 @@ const QuoRuleSpec quo_2pc_rules[N_RULES] = {
                 "presumed outcome"),
     .source = MOHAN,
   },
-  [RULE_READ_DECISIONS] = {
+  [RULE_READ_DECISIONS] = { .id = "read-decisions",
     .line = N_ ("read my log"),
     .says = N_ ("{node} has nothing to resume: its log has no unfinished transaction, and any "
                 "that it never logged gets the presumed outcome"),
     .weight = -1,
     .source = MOHAN,
   },
-  [RULE_EACH_UNFINISHED] = {
+  [RULE_EACH_UNFINISHED] = { .id = "each-unfinished",
     .kind = QUO_RULE_LOOP,
     .line = N_ ("*for each* transaction without an END record:"),
     .operands = { { "id", QUO_OPERAND_INT, N_ ("transaction") } },
     .source = MOHAN,
   },
-  [RULE_NEVER_DECIDED] = {
+  [RULE_NEVER_DECIDED] = { .id = "never-decided",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* it has no decision: abort it"),
     .says = N_ ("{node} aborts T{id}: its log has no decision, and a commit must be logged "
                 "before it is announced"),
     .source = MOHAN,
   },
-  [RULE_NEEDS_NO_ACK] = {
+  [RULE_NEEDS_NO_ACK] = { .id = "needs-no-ack",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*else if* its outcome needs no acknowledgement: forget it"),
     .is_else = TRUE,
     .source = MOHAN,
   },
-  [RULE_TELL_AGAIN] = {
+  [RULE_TELL_AGAIN] = { .id = "tell-again",
     .line = N_ ("*else* send the decision again"),
     .is_else = TRUE,
     .operands = { OUTCOME },
@@ -296,19 +296,19 @@ const QuoRuleSpec quo_2pc_rules[N_RULES] = {
   },
 
   /* Executing a transaction */
-  [RULE_LATE_VALUES] = {
+  [RULE_LATE_VALUES] = { .id = "late-values",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am not waiting for these values: stop"),
     .is_rare = TRUE,
     .then = QUO_THEN_STOP,
     .says = N_ ("{node} ignores the values: T{id} is not waiting for them"),
   },
-  [RULE_EACH_PART] = {
+  [RULE_EACH_PART] = { .id = "each-part",
     .kind = QUO_RULE_LOOP,
     .line = N_ ("*for each* remaining operation:"),
     .operands = { { "key", QUO_OPERAND_NAME, N_ ("key") } },
   },
-  [RULE_BLOCKED] = {
+  [RULE_BLOCKED] = { .id = "blocked",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* it needs a lock that another holds: wait, or abort on deadlock"),
     .then = QUO_THEN_STOP,
@@ -319,7 +319,7 @@ const QuoRuleSpec quo_2pc_rules[N_RULES] = {
     .operands = { { "holder", QUO_OPERAND_INT } },
     .says = N_ ("{node} makes T{id} wait: T{holder} holds a lock on {key}"),
   },
-  [RULE_DEADLOCK] = {
+  [RULE_DEADLOCK] = { .id = "deadlock",
     .kind = QUO_RULE_TEST,
     .line = N_ ("Would they wait for each other?"),
     .parent = RULE_BLOCKED,
@@ -329,11 +329,11 @@ const QuoRuleSpec quo_2pc_rules[N_RULES] = {
     .says = N_ ("{node} aborts T{id}: it needs T{holder}'s lock on {key}, but T{holder} is "
                 "waiting for T{id}, directly or through others"),
   },
-  [RULE_IS_WRITE] = {
+  [RULE_IS_WRITE] = { .id = "is-write",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* it is a write: hold it back until the commit"),
   },
-  [RULE_OVERTAKEN] = {
+  [RULE_OVERTAKEN] = { .id = "overtaken",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the key has changed since the transaction began: abort"),
     .then = QUO_THEN_STOP,
@@ -346,7 +346,7 @@ const QuoRuleSpec quo_2pc_rules[N_RULES] = {
     .source = BERENSON,
     .names = "first-committer-wins",
   },
-  [RULE_NOT_A_NUMBER] = {
+  [RULE_NOT_A_NUMBER] = { .id = "not-a-number",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* its value cannot be computed: abort"),
     .then = QUO_THEN_STOP,
@@ -354,25 +354,25 @@ const QuoRuleSpec quo_2pc_rules[N_RULES] = {
     .says = N_ ("{node} aborts T{id}: the new value of {key} cannot be computed from what it "
                 "read"),
   },
-  [RULE_FETCH] = {
+  [RULE_FETCH] = { .id = "fetch",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*else if* I lack the value: ask a participant, and wait"),
     .is_else = TRUE,
     .then = QUO_THEN_STOP,
     .says = N_ ("{node} fetches {key} for T{id}: only participants store data"),
   },
-  [RULE_ONLY_READ] = {
+  [RULE_ONLY_READ] = { .id = "only-read",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* it wrote nothing: answer the client; stop"),
     .then = QUO_THEN_STOP,
     .says = N_ ("{node} completes T{id} without a vote: it only read"),
   },
-  [RULE_EACH_KEY] = {
+  [RULE_EACH_KEY] = { .id = "each-key",
     .kind = QUO_RULE_LOOP,
     .line = N_ ("*for each* requested key:"),
     .operands = { { "key", QUO_OPERAND_NAME, N_ ("key") } },
   },
-  [RULE_KEY_IN_DOUBT] = {
+  [RULE_KEY_IN_DOUBT] = { .id = "key-in-doubt",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* a transaction has locked it: answer after its decision"),
     .then = QUO_THEN_STOP,
@@ -380,19 +380,19 @@ const QuoRuleSpec quo_2pc_rules[N_RULES] = {
     .says = N_ ("{node} delays the read: T{holder} has locked {key}, and may already have "
                 "committed elsewhere"),
   },
-  [RULE_SEND_VALUES] = {
+  [RULE_SEND_VALUES] = { .id = "send-values",
     .line = N_ ("send the committed values"),
     .says = N_ ("{node} answers T{id}'s read: no transaction has locked {message.keys} here"),
   },
 
   /* Participants */
-  [RULE_SEEN] = {
+  [RULE_SEEN] = { .id = "seen",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I know the transaction: repeat any vote that still stands; stop"),
     .then = QUO_THEN_STOP,
     .says = N_ ("{node} takes no new vote: it already has a record of T{id}"),
   },
-  [RULE_READER] = {
+  [RULE_READER] = { .id = "reader",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I only read: vote READ; stop"),
     .then = QUO_THEN_STOP,
@@ -402,24 +402,24 @@ const QuoRuleSpec quo_2pc_rules[N_RULES] = {
     .source = MOHAN,
     .names = "READ VOTE",
   },
-  [RULE_NO_AT_ONCE] = {
+  [RULE_NO_AT_ONCE] = { .id = "no-at-once",
     .line = N_ ("vote NO at once"),
     .needs = "variant=presumed-abort",
     .source = MOHAN,
   },
-  [RULE_LOCK] = {
+  [RULE_LOCK] = { .id = "lock",
     .line = N_ ("lock its keys, and log PREPARED"),
     .says = N_ ("{node} prepares T{id}: its keys are free, but a YES must first be on disk"),
     .source = MOHAN,
     .names = "prepare record",
   },
-  [RULE_SAVE_VOTE] = {
+  [RULE_SAVE_VOTE] = { .id = "save-vote",
     .line = N_ ("wait until PREPARED is on disk"),
     .waits_for = 1 << WRITE_PREPARED,
     .source = MOHAN,
     .names = "force-write",
   },
-  [RULE_VOTE_YES] = {
+  [RULE_VOTE_YES] = { .id = "vote-yes",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* it is still undecided: vote YES"),
     .says = N_ ("{node} votes YES on T{id}: it holds the locks and PREPARED is on disk, so it"
@@ -427,13 +427,13 @@ const QuoRuleSpec quo_2pc_rules[N_RULES] = {
     .otherwise = N_ ("{node} does not vote: T{id} was decided during the disk write"),
     .source = GRAY,
   },
-  [RULE_SAVE_OUTCOME] = {
+  [RULE_SAVE_OUTCOME] = { .id = "save-outcome",
     .line = N_ ("wait until the outcome is on disk"),
     .waits_for = 1 << WRITE_COMMIT | 1 << WRITE_ABORT
                  | 1 << WRITE_LAZY_COMMIT | 1 << WRITE_LAZY_ABORT,
     .source = MOHAN,
   },
-  [RULE_CONFIRM] = {
+  [RULE_CONFIRM] = { .id = "confirm",
     .line = N_ ("send any NO, acknowledgement or answer that I owe"),
     .says = N_ ("{node} sends nothing: the outcome of T{id} is on disk, and a presumed "
                 "outcome needs no acknowledgement"),
@@ -456,27 +456,27 @@ const QuoRuleSpec quo_2pc_rules[N_RULES] = {
     .says = N_ ("{node} answers {asker}: the outcome of T{id} is now on disk"),
     .weight = -1,
   },
-  [RULE_NO_WORK] = {
+  [RULE_NO_WORK] = { .id = "no-work",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have no work for it: acknowledge if required; stop"),
     .then = QUO_THEN_STOP,
     .is_rare = TRUE,
     .says = N_ ("{node} changes nothing: it has no record of T{id}"),
   },
-  [RULE_FINISHED] = {
+  [RULE_FINISHED] = { .id = "finished",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have the outcome already: repeat any acknowledgement; stop"),
     .then = QUO_THEN_STOP,
     .says = N_ ("{node} changes nothing: it already has an outcome for T{id}"),
     .source = MOHAN,
   },
-  [RULE_EARLY_ABORT] = {
+  [RULE_EARLY_ABORT] = { .id = "early-abort",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have no record of PREPARE: remember the abort"),
     .says = N_ ("{node} records the abort of T{id}: otherwise it could vote YES on a late "
                 "PREPARE"),
   },
-  [RULE_CARRY_OUT] = {
+  [RULE_CARRY_OUT] = { .id = "carry-out",
     .line = N_ ("*else* commit or abort as told, and release the locks"),
     .is_else = TRUE,
     .operands = { OUTCOME },
@@ -484,42 +484,42 @@ const QuoRuleSpec quo_2pc_rules[N_RULES] = {
                 "which {from} has sent"),
     .source = GRAY,
   },
-  [RULE_NOT_PREPARED] = {
+  [RULE_NOT_PREPARED] = { .id = "not-prepared",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am not prepared: stop"),
     .then = QUO_THEN_STOP,
     .operands = { PHASE },
     .says = N_ ("{node} does nothing: it is not in doubt about T{id}"),
   },
-  [RULE_STAY_IN_DOUBT] = {
+  [RULE_STAY_IN_DOUBT] = { .id = "stay-in-doubt",
     .line = N_ ("*stay in doubt*; never decide alone"),
     .says = N_ ("{node} can only ask and wait: it voted YES, so T{id} may have committed or "
                 "aborted elsewhere"),
     .source = BERNSTEIN,
     .names = "uncertainty period",
   },
-  [RULE_ASK_COORDINATOR] = {
+  [RULE_ASK_COORDINATOR] = { .id = "ask-coordinator",
     .line = N_ ("ask the coordinator"),
     .source = BERNSTEIN,
     .names = "DECISION-REQ",
   },
-  [RULE_ASK_PEERS] = {
+  [RULE_ASK_PEERS] = { .id = "ask-peers",
     .line = N_ ("ask the other participants"),
     .needs = "cooperative-termination=true",
     .source = BERNSTEIN,
     .names = "cooperative termination protocol",
   },
-  [RULE_ASK_LATER] = {
+  [RULE_ASK_LATER] = { .id = "ask-later",
     .line = N_ ("restart my timer"),
   },
-  [RULE_READER_ASKED] = {
+  [RULE_READER_ASKED] = { .id = "reader-asked",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I only read: do not answer"),
     .then = QUO_THEN_STOP,
     .is_rare = TRUE,
     .says = N_ ("{node} cannot help {from}: a read-only participant never learns the outcome"),
   },
-  [RULE_NOT_VOTED] = {
+  [RULE_NOT_VOTED] = { .id = "not-voted",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have no record of a vote: abort"),
     .then = QUO_THEN_STOP,
@@ -527,14 +527,14 @@ const QuoRuleSpec quo_2pc_rules[N_RULES] = {
                 "YES"),
     .source = BERNSTEIN,
   },
-  [RULE_ALSO_IN_DOUBT] = {
+  [RULE_ALSO_IN_DOUBT] = { .id = "also-in-doubt",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I do not know the outcome either: do not answer"),
     .operands = { PHASE },
     .says = N_ ("{node} cannot help {from}: it is waiting for the decision on T{id} too"),
     .source = BERNSTEIN,
   },
-  [RULE_SHARE] = {
+  [RULE_SHARE] = { .id = "share",
     .line = N_ ("*else* send the outcome, once it is on disk"),
     .is_else = TRUE,
     .operands = { OUTCOME },
@@ -542,26 +542,26 @@ const QuoRuleSpec quo_2pc_rules[N_RULES] = {
                 "“{outcome}”"),
     .source = BERNSTEIN,
   },
-  [RULE_READ_VOTES] = {
+  [RULE_READ_VOTES] = { .id = "read-votes",
     .line = N_ ("read my log"),
     .says = N_ ("{node} has nothing to resume: its log has no PREPARED record without an "
                 "outcome"),
     .weight = -1,
     .source = MOHAN,
   },
-  [RULE_EACH_PREPARED] = {
+  [RULE_EACH_PREPARED] = { .id = "each-prepared",
     .kind = QUO_RULE_LOOP,
     .line = N_ ("*for each* transaction that is PREPARED but undecided:"),
     .operands = { { "id", QUO_OPERAND_INT, N_ ("transaction") } },
     .source = MOHAN,
   },
-  [RULE_RELOCK] = {
+  [RULE_RELOCK] = { .id = "relock",
     .line = N_ ("take its locks again"),
     .says = N_ ("{node} is in doubt about T{id} again: PREPARED on its disk still binds it, "
                 "so it takes the locks and asks for the decision"),
     .source = MOHAN,
   },
-  [RULE_ASK_AGAIN] = {
+  [RULE_ASK_AGAIN] = { .id = "ask-again",
     .line = N_ ("ask for the decision on each"),
     .source = MOHAN,
   },

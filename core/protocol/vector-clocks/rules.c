@@ -17,46 +17,46 @@
 static const char *const order_names[] = { "equal", "before", "after", "concurrent", NULL };
 
 const QuoRuleSpec quo_clocks_rules[N_RULES] = {
-  [RULE_STOPPED] = {
+  [RULE_STOPPED] = { .id = "stopped",
     .line = N_ ("do nothing"),
     .says = N_ ("{node} does nothing: it has stopped, because it lost its clocks in a crash"),
   },
-  [RULE_TICK] = {
+  [RULE_TICK] = { .id = "tick",
     .line = N_ ("add 1 to my own entry of my vector"),
     .operands = { { "vector", QUO_OPERAND_VECTOR, N_ ("vector"), "clock" } },
     .source = MATTERN,
   },
-  [RULE_TICK_LAMPORT] = {
+  [RULE_TICK_LAMPORT] = { .id = "tick-lamport",
     .line = N_ ("add 1 to my Lamport clock"),
     .operands = { { "lamport", QUO_OPERAND_INT, N_ ("clock"), "lamport" } },
     .source = IR1,
   },
-  [RULE_TICK_HYBRID] = {
+  [RULE_TICK_HYBRID] = { .id = "tick-hybrid",
     .line = N_ ("advance my hybrid clock, at least to my physical time"),
     .operands = { { "hybrid", QUO_OPERAND_TIME, N_ ("time") },
                   { "counter", QUO_OPERAND_INT, N_ ("counter") } },
     .source = KULKARNI,
   },
-  [RULE_STAMP] = {
+  [RULE_STAMP] = { .id = "stamp",
     .line = N_ ("stamp the event with my clocks"),
     .says = N_ ("{node} stamps a local event with {vector} and Lamport time {lamport}: an event "
                 "adds 1 to its own entry and to its Lamport clock"),
   },
-  [RULE_SEND] = {
+  [RULE_SEND] = { .id = "send",
     .line = N_ ("send my timestamps, and any values that I hold"),
     .operands = { { "to", QUO_OPERAND_NODE, N_ ("to") } },
     .says = N_ ("{node} sends {vector} and Lamport time {lamport} to {to}: sending is an event, "
                 "so it first adds 1 to its own entry and to its Lamport clock"),
     .source = IR2,
   },
-  [RULE_FULL] = {
+  [RULE_FULL] = { .id = "full",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have no room for another sibling: reject the write; stop"),
     .says = N_ ("{node} rejects “{value}”: it has reached its limit of siblings"),
     .is_rare = TRUE,
     .then = QUO_THEN_STOP,
   },
-  [RULE_HAS_READ] = {
+  [RULE_HAS_READ] = { .id = "has-read",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the writer has read my values: replace them all"),
     .operands = { { "has-read", QUO_OPERAND_BOOL },
@@ -70,32 +70,32 @@ const QuoRuleSpec quo_clocks_rules[N_RULES] = {
     .says = N_ ("{node} writes “{value}” and replaces nothing: it knows of no other value"),
     .weight = 1,
   },
-  [RULE_BLIND] = {
+  [RULE_BLIND] = { .id = "blind",
     .line = N_ ("*else* keep them as siblings"),
     .says = N_ ("{node} writes “{value}” beside {n|# other value|# other values}: the writer has "
                 "read nothing, so it replaces nothing"),
     .is_else = TRUE,
     .source = DOTS,
   },
-  [RULE_STORE] = {
+  [RULE_STORE] = { .id = "store",
     .line = N_ ("store the value under my next dot (update ID)"),
     .operands = { { "dot", QUO_OPERAND_TEXT, N_ ("dot") } },
     .source = DOTS,
   },
-  [RULE_COMPARE] = {
+  [RULE_COMPARE] = { .id = "compare",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I have had an event: compare my vector with the message's"),
     .operands = { { "order", QUO_OPERAND_ENUM, N_ ("mine is"), NULL, order_names },
                   { "mistaken", QUO_OPERAND_ENUM, NULL, NULL, order_names } },
     .source = MATTERN,
   },
-  [RULE_MERGE] = {
+  [RULE_MERGE] = { .id = "merge",
     .line = N_ ("take the maximum of the two vectors, entry by entry"),
     .operands = { { "mine", QUO_OPERAND_VECTOR, "{node}", "clock" },
                   { "theirs", QUO_OPERAND_VECTOR, N_ ("message") } },
     .source = MATTERN,
   },
-  [RULE_COUNT] = {
+  [RULE_COUNT] = { .id = "count",
     .line = N_ ("add 1 to my own entry, because a receipt is an event"),
     .operands = { { "vector", QUO_OPERAND_VECTOR, N_ ("vector") } },
     .says = N_ ("{node} advances from {mine} to {vector}: it takes the maximum with the "
@@ -103,34 +103,34 @@ const QuoRuleSpec quo_clocks_rules[N_RULES] = {
                 "is later than both"),
     .source = MATTERN,
   },
-  [RULE_LAMPORT] = {
+  [RULE_LAMPORT] = { .id = "lamport",
     .line = N_ ("set my Lamport clock to 1 + the maximum of mine and the message's"),
     .operands = { { "lamport", QUO_OPERAND_INT, "{node}", "lamport" },
                   { "their-lamport", QUO_OPERAND_INT, N_ ("message"), "message.lamport" } },
     .source = IR2,
   },
-  [RULE_HYBRID] = {
+  [RULE_HYBRID] = { .id = "hybrid",
     .line = N_ ("advance my hybrid clock past the message's, and at least to my physical time"),
     .operands = { { "hybrid", QUO_OPERAND_TIME, "{node}", "hybrid" },
                   { "their-hybrid", QUO_OPERAND_TIME, N_ ("message"), "message.hybrid" } },
     .source = KULKARNI,
   },
-  [RULE_NO_VALUES] = {
+  [RULE_NO_VALUES] = { .id = "no-values",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the sender knew of no write: stop"),
     .then = QUO_THEN_STOP,
   },
-  [RULE_EACH_VALUE] = {
+  [RULE_EACH_VALUE] = { .id = "each-value",
     .kind = QUO_RULE_LOOP,
     .line = N_ ("*for each* value that I hold or the message carries:"),
     .operands = { { "value", QUO_OPERAND_NAME, N_ ("value") } },
   },
-  [RULE_SHARED] = {
+  [RULE_SHARED] = { .id = "shared",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* both have it: keep it"),
     .source = DOTS,
   },
-  [RULE_OVERWRITTEN] = {
+  [RULE_OVERWRITTEN] = { .id = "overwritten",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*else if* the side that lacks it has seen its write: drop it"),
     .operands = { { "dot", QUO_OPERAND_TEXT, N_ ("write") },
@@ -144,7 +144,7 @@ const QuoRuleSpec quo_clocks_rules[N_RULES] = {
     .weight = 2,
     .source = DOTS,
   },
-  [RULE_KEEP] = {
+  [RULE_KEEP] = { .id = "keep",
     .line = N_ ("*else* keep it"),
     .is_else = TRUE,
     .source = DOTS,
@@ -162,12 +162,12 @@ const QuoRuleSpec quo_clocks_rules[N_RULES] = {
     .operands = { { "values", QUO_OPERAND_TEXT } },
     .weight = 3,
   },
-  [RULE_JOIN] = {
+  [RULE_JOIN] = { .id = "join",
     .line = N_ ("take the maximum of the two version vectors"),
     .operands = { { "versions", QUO_OPERAND_VECTOR, N_ ("writes seen") } },
     .source = DOTS,
   },
-  [RULE_HALT] = {
+  [RULE_HALT] = { .id = "halt",
     .line = N_ ("halt, because my clocks are lost"),
     .says = N_ ("{node} halts: it has lost its clocks, and counting from 0 again could "
                 "give two events the same timestamp"),

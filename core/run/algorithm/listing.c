@@ -100,6 +100,7 @@ add_line (QuoListing *self, const Source *source, guint rule, guint number, guin
   const QuoRuleSpec *spec = &source->algorithm->rules[rule];
   QuoListingLine line = {
     .rule = rule,
+    .id = spec->id,
     .number = number,
     .depth = depth,
     .kind = spec->kind,
@@ -267,14 +268,14 @@ mark_line (QuoListingLine *line, const QuoExecution *execution, guint nth)
       bug->took_effect = !line->is_earlier;
 }
 
+/* @deciding is the decision whose line is marked, and whose iteration of a loop is kept. */
 QuoListing *
-quo_listing_new_executed (const QuoExecution *execution, QuoTrace *trace)
+quo_listing_new_executed (const QuoExecution *execution, guint deciding, QuoTrace *trace)
 {
   const Source source = { quo_trace_declaration (trace), execution->algorithm, execution };
   const QuoRuleSpec *rules = execution->algorithm->rules;
   QuoListing *self = make_listing (&source, execution->listing);
   g_autofree gboolean *is_hidden = g_new0 (gboolean, execution->decisions->len);
-  guint deciding = quo_execution_deciding (execution);
   guint rule = quo_execution_decision (execution, deciding)->rule;
 
   for (guint i = 0; execution->listing->lines[i] != 0; i++)

@@ -47,6 +47,7 @@ typedef struct
 typedef struct
 {
   guint rule;
+  const char *id; /* of the rule: "log-behind" */
   guint number; /* from 1; 0 for a sub-test of the numbered line above */
   guint depth;  /* of indentation */
   QuoRuleKind kind;
@@ -151,7 +152,7 @@ char *quo_algorithm_step_to_text (const QuoAlgorithmStep *self);
 
 GPtrArray *quo_algorithm_listings (const QuoAlgorithm *self, const QuoDeclaration *declaration);
 void quo_listing_free (QuoListing *self);
-char *quo_listing_to_text (const QuoListing *self);
+char *quo_listing_to_text (const QuoListing *self, gboolean has_ids);
 char *quo_line_result_to_text (const QuoLineResult *self);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoAlgorithmStep, quo_algorithm_step_free)

@@ -29,7 +29,7 @@ quo_line_result_to_text (const QuoLineResult *self)
 }
 
 static void
-append_line (GString *out, const QuoListingLine *line)
+append_line (GString *out, const QuoListingLine *line, gboolean has_id)
 {
   const char *mark = line->is_executed ? "•" : " ";
   int indent = 2 * (int) line->depth;
@@ -37,6 +37,8 @@ append_line (GString *out, const QuoListingLine *line)
   /* A precision of zero prints nothing for a sub-test's number. */
   g_string_append_printf (out, "%s %2.0u %*s%s", line->is_deciding ? "▶" : mark, line->number,
                           indent, "", line->text);
+  if (has_id)
+    g_string_append_printf (out, " [%s]", line->id);
   if (line->is_struck)
     g_string_append_printf (out, " [%s]", _ ("rule off"));
   quo_each (const QuoLineResult, result, line->results)
@@ -55,12 +57,12 @@ append_line (GString *out, const QuoListingLine *line)
 
 /* Returns a new string with the lines, each with its mark, its results and a newline. */
 char *
-quo_listing_to_text (const QuoListing *self)
+quo_listing_to_text (const QuoListing *self, gboolean has_ids)
 {
   GString *out = g_string_new (NULL);
 
   quo_each (const QuoListingLine, line, self->lines)
-    append_line (out, line);
+    append_line (out, line, has_ids);
   return g_string_free (out, FALSE);
 }
 
@@ -91,7 +93,7 @@ quo_algorithm_step_to_text (const QuoAlgorithmStep *self)
   g_string_append_printf (out, "%s\n", self->heading);
   if (self->listing != NULL)
     {
-      g_autofree char *lines = quo_listing_to_text (self->listing);
+      g_autofree char *lines = quo_listing_to_text (self->listing, FALSE);
 
       g_string_append_printf (out, "%s\n%s", self->sentence.text, lines);
     }

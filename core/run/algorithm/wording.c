@@ -262,9 +262,16 @@ is_overridden (const QuoExecution *self, guint nth)
 guint
 quo_execution_deciding (const QuoExecution *self)
 {
+  return quo_execution_deciding_among (self, self->n_earlier, self->decisions->len);
+}
+
+/* Like quo_execution_deciding(), for the decisions from @first up to but excluding @end. */
+guint
+quo_execution_deciding_among (const QuoExecution *self, guint first, guint end)
+{
   guint best = 0;
 
-  for (guint i = self->n_earlier; i < self->decisions->len; i++)
+  for (guint i = first; i < end; i++)
     {
       if (template_at (self, i) == NULL)
         continue;
@@ -302,27 +309,33 @@ add_asides (const QuoRuleScope *deciding, const char *reason, GStringChunk *text
   return reason;
 }
 
-/* Returns the sentence of the deciding rule. Its strings belong to @texts. */
+/* Returns the sentence of the scope's decision, which is 0 or has one. It belongs to @texts. */
 QuoStepSentence
-quo_execution_sentence (const QuoExecution *self, QuoTrace *trace, GStringChunk *texts)
+quo_scope_sentence (const QuoRuleScope *self, GStringChunk *texts)
 {
-  const QuoRuleScope scope = { trace, self, quo_execution_deciding (self) };
   QuoStepSentence sentence = { NULL };
 
-  if (scope.at == 0)
+  if (self->at == 0)
     return sentence;
 
   /* The template is split before it is filled, because values may contain colons. */
-  const char *template = _ (template_at (self, scope.at));
+  const char *template = _ (template_at (self->execution, self->at));
   const char *rest = NULL;
   const char *colon = quo_wording_colon (template, &rest);
   g_autofree char *head = g_strndup (template, (gsize) (colon - template));
   g_autofree char *separator = g_strndup (colon, (gsize) (rest - colon));
-  const char *reason = add_asides (&scope, quo_scope_fill (&scope, rest, texts), texts);
+  const char *reason = add_asides (self, quo_scope_fill (self, rest, texts), texts);
 
-  sentence.conclusion = quo_scope_fill (&scope, head, texts);
+  sentence.conclusion = quo_scope_fill (self, head, texts);
   sentence.reason = quo_wording_keep (texts, g_strdup_printf (C_ ("sentence", "%s."), reason));
   sentence.text
     = quo_wording_keep (texts, g_strconcat (sentence.conclusion, separator, sentence.reason, NULL));
   return sentence;
+}
+
+/* Returns the sentence of the deciding rule. Its strings belong to @texts. */
+QuoStepSentence
+quo_execution_sentence (const QuoExecution *self, QuoTrace *trace, GStringChunk *texts)
+{
+  return quo_scope_sentence (&(QuoRuleScope){ trace, self, quo_execution_deciding (self) }, texts);
 }

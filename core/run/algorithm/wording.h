@@ -20,6 +20,8 @@ const char *quo_scope_fill (const QuoRuleScope *self, const char *template, GStr
 const char *quo_scope_operand (const QuoRuleScope *self, guint nth, GStringChunk *texts);
 
 guint quo_execution_deciding (const QuoExecution *self);
+guint quo_execution_deciding_among (const QuoExecution *self, guint first, guint end);
+QuoStepSentence quo_scope_sentence (const QuoRuleScope *self, GStringChunk *texts);
 QuoStepSentence
 quo_execution_sentence (const QuoExecution *self, QuoTrace *trace, GStringChunk *texts);
 

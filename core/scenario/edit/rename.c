@@ -99,7 +99,7 @@ can_do_without (const char *key)
 {
   static const char * const keys[] = {
     "at", "look-at", "roaming", "centre", "ask", "order", "folded", "read-from", "write-to",
-    "focus", "absent", "hold", "outcomes", "only", "expect", NULL
+    "focus", "absent", "hold", "outcomes", "only", "expect", "rule", NULL
   };
 
   return g_strv_contains (keys, key);

@@ -48,6 +48,7 @@ extern const QuoForm quo_form_ask;
 extern const QuoForm quo_form_task;
 extern const QuoForm quo_form_look_at;
 extern const QuoForm quo_form_focus;
+extern const QuoForm quo_form_rule;
 extern const QuoForm quo_form_parts;
 extern const QuoForm quo_form_lesson;
 extern const QuoForm quo_form_setting;

@@ -84,6 +84,8 @@ static const QuoKey outcome_keys[] = {
   { "look-at", &quo_form_look_at, OPT, N_ ("nodes and clients to highlight") },
   { "focus", &quo_form_focus, OPT,
     N_ ("filters for the messages and operations that the outcome is about") },
+  { "rule", &quo_form_rule, OPT,
+    N_ ("rule whose decision appears under the picture (default: that of the step)") },
   { NULL },
 };
 static const QuoForm outcome_form = {

@@ -47,6 +47,22 @@ static const QuoForm moment_form = {
   .expected = N_("a time such as “150ms”, or an object with “after”, “before” or “during”"),
 };
 
+static const QuoKey rule_keys[] = {
+  { "id", &quo_form_name, REQ, N_("id of the rule, as “describe --algorithm” lists it") },
+  { "node", &quo_form_name, OPT, N_("node or client that applies the rule (default: any)") },
+  { "answer", &quo_form_bool, OPT, N_("result of the rule's test (default: either)") },
+  { NULL }
+};
+static const QuoForm rule_form = {
+  .kind = QUO_FORM_OBJECT, .id = "rule", .keys = rule_keys,
+  .expected = N_("an object with “id”"),
+};
+static const QuoForm * const rule_choices[] = { &quo_form_name, &rule_form, NULL };
+const QuoForm quo_form_rule = {
+  .kind = QUO_FORM_CHOICE, .choices = rule_choices,
+  .expected = N_("the id of a rule, or an object with “id”"),
+};
+
 static const QuoForm choices_form = {
   .kind = QUO_FORM_ARRAY, .item = &quo_form_text, .n_min = 2, .n_max = 6,
   .expected = N_("an array of two to six answers"),
@@ -65,6 +81,7 @@ static const QuoKey ask_keys[] = {
   { "look-at", &quo_form_look_at, OPT, N_("nodes and clients to highlight with the answer") },
   { "focus", &quo_form_focus, OPT,
     N_("filters for the messages and operations that the answer is about") },
+  { "rule", &quo_form_rule, OPT, N_("rule whose decision appears with the answer") },
   { NULL }
 };
 const QuoForm quo_form_ask = {
@@ -168,6 +185,7 @@ static const QuoKey story_keys[] = {
   { "look-at", &quo_form_look_at, OPT, N_("nodes and clients to highlight") },
   { "focus", &quo_form_focus, OPT,
     N_("filters for the messages and operations that the step is about") },
+  { "rule", &quo_form_rule, OPT, N_("rule whose decision appears under the picture") },
   { "show", &view_form, OPT, N_("view to show") },
   { "parts", &quo_form_parts, OPT, N_("what the nodes' cards show in this step") },
   { "keys", &quo_form_names, OPT, N_("keys whose values the cards show in this step") },

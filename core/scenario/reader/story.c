@@ -274,7 +274,7 @@ check_focus (QuoReader     *reader,
   return TRUE;
 }
 
-/* Checks "focus" and "look-at" in @object, which may be NULL. */
+/* Checks "focus", "look-at" and "rule" in @object, which may be NULL. */
 gboolean
 quo_reader_subject (QuoReader     *reader,
                     const QuoJson *object,
@@ -295,7 +295,7 @@ quo_reader_subject (QuoReader     *reader,
         return FALSE;
     }
 
-  return TRUE;
+  return quo_reader_rule (reader, quo_json_get (object, "rule"));
 }
 
 static gboolean

@@ -2,6 +2,7 @@
 
 #include "checks.h"
 #include "common/scenario-fixture.h"
+#include "sim/client-fallback-rules.h"
 
 typedef struct
 {
@@ -129,6 +130,22 @@ check_bug (const Check *self, const QuoBugSpec *bug)
            "an example of another protocol", id);
 }
 
+/* A narration step names a rule of the nodes or of the clients by its id alone. */
+static void
+check_id (const Check *self, guint index)
+{
+  const QuoRuleSpec *rule = &self->algorithm->rules[index];
+  gboolean is_client = self->algorithm == &quo_fallback_algorithm;
+
+  require (self, (rule->id != NULL) == (rule->line != NULL), "every line has an id, and no remark",
+           rule_text (rule));
+  if (rule->id == NULL)
+    return;
+  require (self, g_str_has_prefix (rule->id, "client-") == is_client, "wrong prefix", rule->id);
+  for (guint i = 1; i < index; i++)
+    require (self, g_strcmp0 (self->algorithm->rules[i].id, rule->id) != 0, "used twice", rule->id);
+}
+
 char *
 check_declaration (const QuoAlgorithm *algorithm, const QuoDeclaration *declaration)
 {
@@ -146,7 +163,10 @@ check_declaration (const QuoAlgorithm *algorithm, const QuoDeclaration *declarat
           }
     }
   for (guint i = 1; i < algorithm->n_rules; i++)
-    require (&self, is_listed[i], "in no listing", rule_text (&algorithm->rules[i]));
+    {
+      require (&self, is_listed[i], "in no listing", rule_text (&algorithm->rules[i]));
+      check_id (&self, i);
+    }
   for (const QuoBugSpec *bug = algorithm->bugs; bug != NULL && bug->rule != 0; bug++)
     check_bug (&self, bug);
   return g_string_free (self.mistakes, self.mistakes->len == 0);

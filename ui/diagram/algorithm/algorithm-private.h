@@ -53,6 +53,9 @@ void quo_text_flow_add_item (QuoTextFlow *self, const QuoPen *pen, const char *t
 void quo_text_flow_add_value (QuoTextFlow *self, const char *label, const char *text);
 
 /* lines.c */
+void quo_text_flow_add_line (QuoTextFlow *self, const QuoListingLine *line);
+void quo_text_flow_add_result (QuoTextFlow *self, QuoRun *run, const QuoLineResult *result);
+void quo_text_flow_add_bug (QuoTextFlow *self, const QuoLineBug *bug);
 void quo_step_card_draw_lines (QuoStepCard *self);
 void quo_step_card_draw_bugs (QuoStepCard *self, GArray *bugs, double left);
 

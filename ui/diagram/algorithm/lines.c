@@ -47,9 +47,9 @@ answer_pen (gboolean answer)
 
 /* A term is written as on log entries, which sets it apart from an index. */
 static char *
-format_value (const LineWriter *self, const QuoLineValue *value)
+format_value (QuoRun *run, const QuoLineValue *value)
 {
-  const QuoDeclaration *declaration = quo_trace_declaration (quo_run_trace (self->card->run));
+  const QuoDeclaration *declaration = quo_trace_declaration (quo_run_trace (run));
   gboolean is_term = value->kind == QUO_OPERAND_EPOCH && g_ascii_isdigit (*value->text)
                      && quo_declaration_find_field (declaration, "term") >= 0;
 
@@ -57,14 +57,13 @@ format_value (const LineWriter *self, const QuoLineValue *value)
 }
 
 static double
-measure_result (const LineWriter *self, const QuoLineResult *result)
+measure_values (QuoScene *scene, QuoRun *run, const QuoLineResult *result)
 {
-  QuoScene *scene = self->card->front;
-  double width = self->answer_width;
+  double width = 0;
 
   for (const QuoLineValue *at = result->values; at < result->values + result->n_values; at++)
     {
-      g_autofree char *text = format_value (self, at);
+      g_autofree char *text = format_value (run, at);
 
       width += quo_text_flow_measure_value (scene, at->label, text) + QUO_STEP_GAP;
     }
@@ -73,17 +72,37 @@ measure_result (const LineWriter *self, const QuoLineResult *result)
   return width;
 }
 
+static double
+measure_result (const LineWriter *self, const QuoLineResult *result)
+{
+  return self->answer_width + measure_values (self->card->front, self->card->run, result);
+}
+
 static void
-add_values (const LineWriter *self, QuoTextFlow *flow, const QuoLineResult *result)
+add_values (QuoTextFlow *flow, QuoRun *run, const QuoLineResult *result)
 {
   for (guint i = 0; i < result->n_values; i++)
     {
-      g_autofree char *text = format_value (self, &result->values[i]);
+      g_autofree char *text = format_value (run, &result->values[i]);
 
       if (i == 1 && result->relation != NULL)
         quo_text_flow_add_item (flow, QUO_STEP_PLAIN, result->relation);
       quo_text_flow_add_value (flow, result->values[i].label, text);
     }
+}
+
+/* Adds the answer of a test and its values, in one row if possible. */
+void
+quo_text_flow_add_result (QuoTextFlow *self, QuoRun *run, const QuoLineResult *result)
+{
+  const QuoPen *pen = answer_pen (result->answer);
+  const char *answer = result->has_answer ? answer_text (result->answer) : "";
+
+  quo_text_flow_reserve (self, quo_text_flow_measure (self->scene, pen, answer)
+                                 + measure_values (self->scene, run, result));
+  if (result->has_answer)
+    quo_text_flow_add_item (self, pen, answer);
+  add_values (self, run, result);
 }
 
 /* Returns a new string such as "(2 = 2)" or "index: 1". */
@@ -124,7 +143,7 @@ draw_beside (const LineWriter *self, const QuoLineResult *result, QuoTextFlow *t
     quo_text_flow_add (&flow, QUO_STEP_MUTED, brief);
   flow.x = flow.left + self->answer_width;
   if (has_boxes)
-    add_values (self, &flow, result);
+    add_values (&flow, self->card->run, result);
   if (result->has_answer || is_brief || (has_boxes && result->n_values > 0))
     text->right = flow.left - QUO_STEP_GAP;
   return has_boxes || is_brief || result->n_values == 0;
@@ -151,7 +170,7 @@ draw_beneath (const LineWriter *self, const QuoListingLine *line, double left)
       quo_text_flow_reserve (&flow, measure_result (self, result));
       if (result->has_answer && line->results->len > 1)
         quo_text_flow_add_item (&flow, answer_pen (result->answer), answer_text (result->answer));
-      add_values (self, &flow, result);
+      add_values (&flow, self->card->run, result);
       flow.x += 2 * QUO_STEP_GAP;
     }
   if (line->kind == QUO_RULE_LOOP && line->n_executions > line->results->len)
@@ -178,10 +197,10 @@ strike (QuoScene *scene, guint first)
     }
 }
 
-static void
-add_text (QuoTextFlow *flow, const QuoListingLine *line)
+void
+quo_text_flow_add_line (QuoTextFlow *self, const QuoListingLine *line)
 {
-  guint first = quo_scene_get_n_items (flow->scene);
+  guint first = quo_scene_get_n_items (self->scene);
   gsize split = MAX (line->consequence, line->keyword_length);
   g_autofree char *keyword = g_strndup (line->text, line->keyword_length);
   g_autofree char *condition
@@ -191,22 +210,33 @@ add_text (QuoTextFlow *flow, const QuoListingLine *line)
 
   if (!line->is_executed || line->is_struck)
     {
-      quo_text_flow_add (flow, QUO_STEP_MUTED, line->text);
+      quo_text_flow_add (self, QUO_STEP_MUTED, line->text);
       if (line->is_struck)
-        strike (flow->scene, first);
+        strike (self->scene, first);
       return;
     }
   quo_each (const QuoLineResult, result, line->results)
     is_taken |= result->answer;
-  quo_text_flow_add (flow, QUO_STEP_STRONG, keyword);
-  quo_text_flow_add (flow, line->kind == QUO_RULE_ACTION ? taken : QUO_STEP_PLAIN, condition);
-  quo_text_flow_add (flow, is_taken ? taken : QUO_STEP_MUTED, line->text + split);
-  flow->x += QUO_STEP_GAP;
+  quo_text_flow_add (self, QUO_STEP_STRONG, keyword);
+  quo_text_flow_add (self, line->kind == QUO_RULE_ACTION ? taken : QUO_STEP_PLAIN, condition);
+  quo_text_flow_add (self, is_taken ? taken : QUO_STEP_MUTED, line->text + split);
+  self->x += QUO_STEP_GAP;
   if (line->is_waiting)
-    quo_text_flow_add_item (flow, QUO_STEP_MUTED, _ ("(still waiting)"));
+    quo_text_flow_add_item (self, QUO_STEP_MUTED, _ ("(still waiting)"));
 }
 
-/* Names each injected one of @bugs, followed by the line that it runs. */
+/* Names @bug, followed by the line that it runs. */
+void
+quo_text_flow_add_bug (QuoTextFlow *self, const QuoLineBug *bug)
+{
+  g_autofree char *name = g_strdup_printf (_ ("Injected bug “%s”"), bug->id);
+
+  quo_text_flow_add_item (self, QUO_PEN (.style = QUO_STYLE_BAD, .font = QUO_FONT_STRONG), name);
+  if (bug->line != NULL)
+    quo_text_flow_add_item (self, QUO_PEN (.style = QUO_STYLE_BAD), bug->line);
+}
+
+/* Gives each injected one of @bugs a row. */
 void
 quo_step_card_draw_bugs (QuoStepCard *self, GArray *bugs, double left)
 {
@@ -214,12 +244,8 @@ quo_step_card_draw_bugs (QuoStepCard *self, GArray *bugs, double left)
     if (bug->is_injected)
       {
         QuoTextFlow flow = begin_row (self, left);
-        g_autofree char *name = g_strdup_printf (_ ("Injected bug “%s”"), bug->id);
 
-        quo_text_flow_add_item (&flow, QUO_PEN (.style = QUO_STYLE_BAD, .font = QUO_FONT_STRONG),
-                                name);
-        if (bug->line != NULL)
-          quo_text_flow_add_item (&flow, QUO_PEN (.style = QUO_STYLE_BAD), bug->line);
+        quo_text_flow_add_bug (&flow, bug);
         self->y = flow.y + self->row / 2;
       }
 }
@@ -294,7 +320,7 @@ draw_line (LineWriter *self, const QuoListingLine *line)
     = line->results->len == 1
       && draw_beside (self, &g_array_index (line->results, QuoLineResult, 0), &flow);
 
-  add_text (&flow, line);
+  quo_text_flow_add_line (&flow, line);
   card->y = flow.y + card->row / 2;
   if (!is_complete)
     draw_beneath (self, line, flow.left + INDENT);

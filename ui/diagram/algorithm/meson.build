@@ -5,5 +5,6 @@ diagram_sources += files (
   'choice.c',
   'flow.c',
   'lines.c',
+  'rule-card.c',
   'switches.c',
 )

@@ -6,12 +6,22 @@
 #include "diagram/lesson/beats.h"
 #include "diagram/shared/chip.h"
 #include "diagram/shared/writers.h"
+#include "run/algorithm/ruling.h"
 #include "run/narration.h"
+
+#include <math.h>
 
 G_BEGIN_DECLS
 
 /* The margin at the sides of a pane of its natural width, px. */
-#define QUO_LESSON_MARGIN 40.0
+#define QUO_LESSON_MARGIN        40.0
+#define QUO_LESSON_NATURAL_WIDTH 1366.0
+
+static inline double
+quo_lesson_margin (double width)
+{
+  return round (QUO_LESSON_MARGIN * MIN (width / QUO_LESSON_NATURAL_WIDTH, 1));
+}
 
 typedef struct _QuoLessonStrip QuoLessonStrip;
 
@@ -35,6 +45,7 @@ struct _QuoLessonBeats
   QuoLessonStep derived;   /* what every derived step shows */
   QuoLessonBeat *decisive; /* of derived steps */
   gboolean is_cut;         /* the time range of an export omits the end */
+  GPtrArray *rules;        /* of the whole lesson, see rule-band.c; NULL: no rule is shown */
 };
 
 typedef struct
@@ -51,6 +62,10 @@ typedef struct
   guint32 subject; /* its first event, or the first after the beat */
   GArray *pace;
   QuoLessonStrip *strip;
+
+  const QuoRuling *ruling; /* the decision that it shows, or NULL; it belongs to the @rules of @all */
+  double band_width;       /* of the pane for which @band_height was measured, px */
+  double band_height;
 } QuoBeatState;
 
 QuoLessonBeats *quo_lesson_beats_new_empty (QuoRun *run, QuoScenario *lesson, QuoMetrics *metrics);
@@ -64,6 +79,11 @@ quo_lesson_beats_keep_layout (QuoLessonBeats *self, QuoLessonBeats *lesson, QuoS
 void quo_lesson_beats_share_staging (QuoLessonBeats *self, QuoTime from, QuoTime to);
 QuoBeatState *quo_lesson_beat_prepare (QuoLessonBeat *beat);
 QuoChip quo_lesson_value_chip (QuoBeatState *self, const char *key, const char *value);
+
+void quo_lesson_beats_find_rules (QuoLessonBeats *self);
+void quo_lesson_beats_find_outcome_rule (QuoLessonBeats *self, QuoLessonBeats *lesson);
+double quo_lesson_band_height (QuoBeatState *beat, double width);
+void quo_lesson_band_draw (QuoBeatState *beat, const QuoView *view, QuoScene *scene);
 
 double quo_lesson_strip_height (QuoLessonBeats *all, gboolean is_compact);
 void quo_lesson_strip_draw (QuoBeatState *beat, QuoScene *scene, QuoBox box, QuoTime time);

@@ -378,6 +378,7 @@ quo_lesson_beats_new (QuoRun *run, QuoMetrics *metrics, const QuoTime *times, gu
   quo_lesson_beats_share_staging (self, QUO_TIME_NEVER, 0);
   find_talks (self);
   stage_others (self);
+  quo_lesson_beats_find_rules (self);
   return self;
 }
 
@@ -390,6 +391,7 @@ quo_lesson_beats_free (QuoLessonBeats *self)
   g_ptr_array_unref (self->others);
   g_ptr_array_unref (self->beats);
   g_ptr_array_unref (self->keys);
+  g_clear_pointer (&self->rules, g_ptr_array_unref);
   g_string_chunk_free (self->texts);
   g_clear_pointer (&self->outcome, quo_lesson_outcome_free);
   quo_problems_unref (self->problems);

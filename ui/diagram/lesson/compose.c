@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The scene of a beat: its view, and the strip of operations. */
+/* The scene of a beat: its view, the card of its rule, and the strip of operations. */
 
 #include "base/gettext.h"
 #include "diagram/checker/board.h"
@@ -13,7 +13,7 @@
 #include <math.h>
 
 /* A larger pane is scaled, px. */
-#define NATURAL_WIDTH  1366.0
+#define NATURAL_WIDTH  QUO_LESSON_NATURAL_WIDTH
 #define NATURAL_HEIGHT 500.0
 
 /* A diagram that is lower than this has a compact strip, px. */
@@ -76,6 +76,7 @@ quo_lesson_beat_view (QuoLessonBeat *self, QuoTime time, double width, double he
                     : staging->to;
   double strip = staging->has_strip ? quo_lesson_strip_height (all, FALSE) : 0;
 
+  height -= quo_lesson_band_height (state, width);
   if (staging->has_strip && height - strip < ROOMY_HEIGHT)
     strip = MAX (quo_lesson_strip_height (all, TRUE), height - ROOMY_HEIGHT + 1);
   return (QuoView){
@@ -181,25 +182,26 @@ draw_view (QuoBeatState *self, const QuoView *view, QuoScene *scene)
  * @view: from quo_lesson_beat_view()
  * @scene: an empty scene; gets the size of the pane
  *
- * Draws the diagram, and under it the strip of operations.
+ * Draws the diagram, and under it the card of its rule and the strip of operations.
  */
 void
 quo_lesson_beat_draw (QuoLessonBeat *self, const QuoView *view, QuoScene *scene)
 {
   QuoBeatState *state = quo_lesson_beat_prepare (self);
-  double margin = round (QUO_LESSON_MARGIN * MIN (view->width / NATURAL_WIDTH, 1));
+  double margin = quo_lesson_margin (view->width);
+  double top = view->height + quo_lesson_band_height (state, view->width);
 
   quo_scene_push_clip (scene, 0, 0, view->width, view->height);
   draw_view (state, view, scene);
   quo_scene_pop_clip (scene);
+  quo_lesson_band_draw (state, view, scene);
   if (!self->staging.has_strip)
     return;
 
   double height = quo_lesson_strip_height (state->all, view->height < ROOMY_HEIGHT);
 
-  quo_scene_set_size (scene, view->width, view->height + height);
-  quo_lesson_strip_draw (state, scene,
-                         quo_glyph_box (margin, view->height, view->width - 2 * margin, height),
+  quo_scene_set_size (scene, view->width, top + height);
+  quo_lesson_strip_draw (state, scene, quo_glyph_box (margin, top, view->width - 2 * margin, height),
                          view->time);
 }
 
@@ -243,7 +245,7 @@ quo_lesson_beat_draw_puzzle (QuoLessonBeat *self,
  * quo_lesson_beat_describe:
  *
  * Returns: (transfer full): the held picture in words, a line for each thing: the view, the latest
- *   events of the subject and the operations of the strip
+ *   events of the subject, the decision of its rule and the operations of the strip
  */
 char *
 quo_lesson_beat_describe (QuoLessonBeat *self)
@@ -275,6 +277,8 @@ quo_lesson_beat_describe (QuoLessonBeat *self)
       g_string_append_printf (out, "\n%s", label);
       n_events += is_event ? 1 : 0;
     }
+  if (state->all->rules != NULL && state->ruling != NULL)
+    g_string_append_printf (out, "\n%s", state->ruling->text);
   if (self->staging.has_strip)
     quo_lesson_strip_describe (state, out);
   return g_string_free (out, FALSE);

@@ -6,6 +6,7 @@ diagram_sources += files (
   'derive.c',
   'outcome.c',
   'pace.c',
+  'rule-band.c',
   'slide-fit.c',
   'slide-plan.c',
   'slide.c',

@@ -18,8 +18,7 @@
 #define FOOT   30.0 /* above the caption, with the progress bar */
 #define BOTTOM 14.0
 #define SPACE  12.0
-#define WORDS  88.0   /* the room for the caption, unless it needs more */
-#define WIDE   1366.0 /* a slide that has the full margin */
+#define WORDS  88.0 /* the room for the caption, unless it needs more */
 
 /* Boxes that flow over the lines of a scene. */
 typedef struct
@@ -138,7 +137,7 @@ flow_outcome (Flow *flow, QuoControls *controls, const QuoSlide *slide, gboolean
 static double
 get_margin (const QuoSlides *self)
 {
-  return round (QUO_LESSON_MARGIN * MIN (self->width / WIDE, 1));
+  return quo_lesson_margin (self->width);
 }
 
 /* Returns the caption, with the choices or the controls under it. The solution of a puzzle

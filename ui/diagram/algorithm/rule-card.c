@@ -1,0 +1,151 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "diagram/algorithm/rule-card.h"
+
+#include "base/each.h"
+#include "diagram/algorithm/algorithm-private.h"
+#include "scene/finish.h"
+
+#include <string.h>
+
+/* px */
+#define PADDING     10.0
+#define TEXT_MARGIN 12.0 /* between the middle of a row of text and the edge of its part */
+#define LINE_MARGIN 14.0 /* likewise, for a row with values */
+#define INDENT      15.0
+
+#define COLUMN_SHARE 0.55 /* of the width, at most, lies before aligned results */
+
+/* Each takes less room than the one before. The compared values always stay. */
+typedef enum
+{
+  FORM_FULL,
+  FORM_WITHOUT_REASON,
+  FORM_RUN_ON, /* the lines follow each other in a row */
+  FORM_BRIEF,  /* a sub-test is left out if another one follows it */
+  N_FORMS
+} RuleCardForm;
+
+/* Returns the bottom of the sentence. */
+static double
+draw_sentence (QuoScene *scene, const QuoStepSentence *sentence, double width, RuleCardForm form)
+{
+  QuoTextFlow flow = quo_text_flow_begin (scene, PADDING, width - PADDING, TEXT_MARGIN + 1);
+
+  if (sentence->text == NULL)
+    return 0;
+  quo_text_flow_add (&flow, QUO_STEP_STRONG, sentence->conclusion);
+  if (form == FORM_FULL)
+    quo_text_flow_add (&flow, QUO_STEP_PLAIN, sentence->text + strlen (sentence->conclusion));
+  return flow.y + TEXT_MARGIN;
+}
+
+/* The results begin at @column, if they have room there. */
+static void
+add_line (QuoTextFlow *flow, QuoRun *run, const QuoListingLine *line, double column)
+{
+  quo_text_flow_reserve (flow, quo_text_flow_measure (flow->scene, QUO_STEP_STRONG, line->text));
+  quo_text_flow_add_line (flow, line);
+  flow->x = MAX (flow->x + 2 * QUO_STEP_GAP, column);
+  quo_each (const QuoLineResult, result, line->results)
+    quo_text_flow_add_result (flow, run, result);
+  quo_each (const QuoLineBug, bug, line->bugs)
+    if (bug->took_effect)
+      quo_text_flow_add_bug (flow, bug);
+  flow->x += 2 * QUO_STEP_GAP;
+}
+
+static double
+indent (GPtrArray *lines, const QuoListingLine *line)
+{
+  return PADDING + INDENT * (line->depth - ((const QuoListingLine *) lines->pdata[0])->depth);
+}
+
+/* Returns where the results of all lines begin, or 0 if that would leave them too little room. */
+static double
+find_column (const QuoTextFlow *flow, GPtrArray *lines)
+{
+  double column = 0;
+
+  quo_each_pointer (const QuoListingLine, line, lines)
+    column = MAX (column, indent (lines, line) + 3 * QUO_STEP_GAP
+                            + quo_text_flow_measure (flow->scene, QUO_STEP_STRONG, line->text));
+  return column <= COLUMN_SHARE * flow->right ? column : 0;
+}
+
+/* Returns the bottom of the lines. */
+static double
+draw_lines (QuoTextFlow *flow, QuoRun *run, GPtrArray *lines, RuleCardForm form)
+{
+  double column = form < FORM_RUN_ON ? find_column (flow, lines) : 0;
+
+  flow->leading = QUO_STEP_ROW;
+  for (guint i = 0; i < lines->len; i++)
+    {
+      const QuoListingLine *line = lines->pdata[i];
+      const QuoListingLine *next = i + 1 < lines->len ? lines->pdata[i + 1] : NULL;
+
+      if (form == FORM_BRIEF && line->number == 0 && next != NULL && next->number == 0)
+        continue;
+      if (form < FORM_RUN_ON && i > 0)
+        {
+          flow->x = flow->left = indent (lines, line);
+          flow->y += QUO_STEP_ROW;
+        }
+      add_line (flow, run, line, column);
+    }
+  return flow->y + LINE_MARGIN;
+}
+
+static QuoScene *
+draw_form (QuoRun *run, const QuoRuling *ruling, QuoMetrics *metrics, double width, guint form)
+{
+  QuoScene *scene = quo_scene_new (metrics);
+  g_autoptr (QuoScene) front = quo_scene_new (metrics);
+
+  quo_scene_set_layer (scene, QUO_LAYER_MOVING);
+  quo_scene_set_layer (front, QUO_LAYER_MOVING);
+  quo_scene_begin_group (front, QUO_STYLE_TEXT, 0, ruling->sentence.text);
+
+  double top = draw_sentence (front, &ruling->sentence, width, form);
+  QuoTextFlow flow = quo_text_flow_begin (front, PADDING, width - PADDING, top + LINE_MARGIN);
+  double bottom = draw_lines (&flow, run, ruling->lines, form);
+
+  quo_scene_end_group (front);
+  quo_scene_add_rectangle (scene, QUO_PEN (.style = QUO_STYLE_PANEL), 0.5, 0.5, width - 1, bottom,
+                           7);
+  quo_scene_add_rectangle (scene, QUO_PEN (.style = QUO_STYLE_SELECTION, .paint = QUO_PAINT_WASH),
+                           2, top + 1, width - 4, bottom - top - 2, 5);
+  quo_scene_append (scene, front, 0, 0);
+  quo_scene_set_size (scene, width, bottom + 1);
+  return scene;
+}
+
+/**
+ * quo_rule_card_new:
+ * @run: of the same protocol as @ruling
+ * @height: px; the card gives up words to stay within it, but no values
+ *
+ * Returns: (transfer full): the card, as high as it needs to be
+ */
+QuoScene *
+quo_rule_card_new (QuoRun *run,
+                   const QuoRuling *ruling,
+                   QuoMetrics *metrics,
+                   double width,
+                   double height)
+{
+  QuoScene *best = draw_form (run, ruling, metrics, width, FORM_FULL);
+
+  for (guint form = FORM_FULL + 1; form < N_FORMS && quo_scene_get_height (best) > height; form++)
+    {
+      g_autoptr (QuoScene) other = draw_form (run, ruling, metrics, width, form);
+
+      if (quo_scene_get_height (other) < quo_scene_get_height (best))
+        {
+          quo_scene_unref (best);
+          best = g_steal_pointer (&other);
+        }
+    }
+  return best;
+}
