@@ -86,12 +86,11 @@ is_counted (QuoNode                *node,
   return TRUE;
 }
 
-/* Returns whether a write quorum has the record that a read is about to return. */
-static gboolean
-is_written_back (QuoNode                *node,
-                 const QuoQuorumRequest *request)
+/* Counts the replicas that are known to have the record that a read is about to return. */
+static guint
+count_holders (QuoNode                *node,
+               const QuoQuorumRequest *request)
 {
-  const QuoQuorumOptions *options = quo_quorum_options (node);
   QuoQuorumWorld world = { node, NULL };
   guint n = 0;
 
@@ -101,10 +100,39 @@ is_written_back (QuoNode                *node,
         && is_counted (node, request, asked))
       n++;
 
-  guint w = quo_quorum_needed (options, FALSE, options->write_level, request->n_homes,
-                               request->n_homes);
+  return n;
+}
 
-  return QUO_TEST (node, RULE_COPIES, n, >=, w);
+static guint
+holders_needed (QuoNode                *node,
+                const QuoQuorumRequest *request)
+{
+  const QuoQuorumOptions *options = quo_quorum_options (node);
+
+  return quo_quorum_needed (options, FALSE, options->write_level, request->n_homes,
+                            request->n_homes);
+}
+
+static gboolean
+is_written_back (QuoNode                *node,
+                 const QuoQuorumRequest *request)
+{
+  return QUO_TEST (node, RULE_COPIES, count_holders (node, request), >=,
+                   holders_needed (node, request));
+}
+
+/* Reports and returns @answer. Read repair waits for certain replicas, and not for a number. */
+static gboolean
+report_holders (QuoNode                *node,
+                const QuoQuorumRequest *request,
+                guint                   rule,
+                gboolean                answer)
+{
+  if (quo_quorum_options (node)->has_write_back && request->phase == PHASE_WRITING_BACK)
+    return QUO_CHECK (node, rule, answer, count_holders (node, request),
+                      holders_needed (node, request));
+
+  return QUO_CHECK (node, rule, answer);
 }
 
 static gboolean
@@ -317,7 +345,7 @@ written_back (QuoNode          *node,
                      ? is_written_back (node, request)
                      : QUO_CHECK (node, RULE_REPAIRED, is_repaired (request));
 
-  if (QUO_CHECK (node, RULE_WRITTEN_BACK, is_done))
+  if (report_holders (node, request, RULE_WRITTEN_BACK, is_done))
     answer_read (node, self, request);
 }
 
@@ -349,7 +377,7 @@ count (QuoNode          *node,
     show (node, self, request);
   else if (request->kind != QUO_OP_READ)
     answer_write (node, self, request);
-  else if (!QUO_CHECK (node, RULE_WRITE_BACK, write_back (node, self, request)))
+  else if (!report_holders (node, request, RULE_WRITE_BACK, write_back (node, self, request)))
     answer_read (node, self, request);
 }
 

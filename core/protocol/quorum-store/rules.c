@@ -188,6 +188,8 @@ const QuoRuleSpec quo_quorum_rules[N_RULES] = {
     .line = N_ ("*if* too few replicas have the result: write it back, and wait"),
     .then = QUO_THEN_LEAVE,
     .needs = "write-back=true;read-repair=synchronous",
+    .operands = { { "holders", QUO_OPERAND_INT, N_ ("nodes") },
+                  { "w", QUO_OPERAND_INT, "W" } },
     .says = N_ ("{node} writes back {newest} before it answers: too few replicas are known to "
                 "have it, so a later read could return an older version"),
     .source = WRITE_BACK,
@@ -229,6 +231,8 @@ const QuoRuleSpec quo_quorum_rules[N_RULES] = {
   [RULE_WRITTEN_BACK] = { .id = "written-back",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* enough replicas have the result: return it"),
+    .operands = { { "holders", QUO_OPERAND_INT, N_ ("nodes") },
+                  { "w", QUO_OPERAND_INT, "W" } },
     .says = N_ ("{node} completes the read: {copies}"),
     .otherwise = N_ ("{node} keeps the reader waiting: {copies}"),
     .weight = 1,

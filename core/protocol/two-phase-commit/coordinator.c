@@ -233,7 +233,7 @@ receive_vote (QuoNode       *node,
   quo_2pc_show (node, state, transaction);
 
   /* One NO aborts; to commit takes every vote (Gray 1978, section 5.8.3.3). */
-  if (QUO_CHECK (node, RULE_VETO, vote == QUO_COMMIT_VOTE_NO)
+  if (QUO_CHECK (node, RULE_VETO, vote == QUO_COMMIT_VOTE_NO, vote)
       && !QUO_BUG (node, RULE_VETO, FAULT_IGNORE_NO_VOTE))
     decide (node, state, transaction, FALSE);
   else

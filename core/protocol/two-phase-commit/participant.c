@@ -425,7 +425,7 @@ timeout (QuoNode  *node,
       return;
     }
 
-  QUO_DID (node, RULE_STAY_IN_DOUBT);
+  QUO_DID (node, RULE_STAY_IN_DOUBT, transaction->phase);
   if (!transaction->has_asked)
     quo_commit_note (node, NOTE_IN_DOUBT, transaction->id);
   transaction->has_asked = TRUE;

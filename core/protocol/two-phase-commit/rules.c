@@ -15,6 +15,11 @@
 #define OUTCOME { "outcome", QUO_OPERAND_ENUM, N_ ("decision"), NULL, quo_2pc_outcome_names }
 #define PHASE   { "phase", QUO_OPERAND_ENUM, "T{id}", NULL, quo_2pc_phase_names }
 
+static const char *const vote_names[] = {
+  [QUO_COMMIT_VOTE_NONE] = "none", [QUO_COMMIT_VOTE_YES] = "YES", [QUO_COMMIT_VOTE_NO] = "NO",
+  [QUO_COMMIT_VOTE_READ] = "READ", NULL
+};
+
 const QuoRuleSpec quo_2pc_rules[N_RULES] = {
   /* Requests and commands */
   [RULE_AT_PARTICIPANT] = { .id = "at-participant",
@@ -146,6 +151,7 @@ const QuoRuleSpec quo_2pc_rules[N_RULES] = {
   [RULE_VETO] = { .id = "veto",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the vote is NO: decide to abort"),
+    .operands = { { "vote", QUO_OPERAND_ENUM, "{from}", NULL, vote_names } },
     .says = N_ ("{node} aborts T{id}: {from} voted NO, and one NO is enough"),
     .source = GRAY,
   },
@@ -493,6 +499,7 @@ const QuoRuleSpec quo_2pc_rules[N_RULES] = {
   },
   [RULE_STAY_IN_DOUBT] = { .id = "stay-in-doubt",
     .line = N_ ("*stay in doubt*; never decide alone"),
+    .operands = { PHASE },
     .says = N_ ("{node} can only ask and wait: it voted YES, so T{id} may have committed or "
                 "aborted elsewhere"),
     .source = BERNSTEIN,

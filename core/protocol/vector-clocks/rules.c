@@ -107,6 +107,9 @@ const QuoRuleSpec quo_clocks_rules[N_RULES] = {
     .line = N_ ("set my Lamport clock to 1 + the maximum of mine and the message's"),
     .operands = { { "lamport", QUO_OPERAND_INT, "{node}", "lamport" },
                   { "their-lamport", QUO_OPERAND_INT, N_ ("message"), "message.lamport" } },
+    .says = N_ ("{node} moves its Lamport clock past {lamport} and {their-lamport}: a receipt "
+                "follows both its own last event and the send"),
+    .weight = -1,
     .source = IR2,
   },
   [RULE_HYBRID] = { .id = "hybrid",
