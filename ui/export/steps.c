@@ -62,7 +62,7 @@ play_slide (QuoLoop *loop, QuoSlides *slides, guint nth, double frame, double st
          + FRAME * ceil (MAX (quo_slides_reading_time (slides, nth) - lead, HOLD_MIN) / FRAME);
 }
 
-/* The description of the file lists the captions, for those who cannot see it. */
+/* The description of the file lists the captions and decisions, for those who cannot see it. */
 static gboolean
 write_loop (const QuoExportRequest *request,
             QuoSlides *slides,
@@ -75,18 +75,23 @@ write_loop (const QuoExportRequest *request,
   g_autoptr (GString) captions = g_string_new (NULL);
   QuoScene *poster = stills->pdata[quo_slides_decisive (slides)];
   QuoPictureInfo info = options->info;
+  const char *previous = NULL;
   double time = 0;
 
   for (guint i = 0; i < stills->len; i++)
     {
       const char *caption = quo_scene_get_title (stills->pdata[i]);
+      const char *decision = quo_slides_decision (slides, i);
       gboolean is_crowded = quo_scene_get_n_items (stills->pdata[i]) > CROWD;
 
       if (quo_export_is_stopped (options, (double) i / stills->len, error))
         return FALSE;
       time = play_slide (loop, slides, i, is_crowded ? CROWD_EVERY * FRAME : FRAME, time);
-      if (caption != NULL && !g_str_has_suffix (captions->str, caption))
+      if (caption != NULL && g_strcmp0 (previous, caption) != 0)
         g_string_append_printf (captions, "%s%s", i > 0 ? " " : "", caption);
+      if (decision != NULL)
+        g_string_append_printf (captions, " %s", decision);
+      previous = caption;
       if (quo_loop_n_elements (loop) <= ELEMENTS_MAX)
         continue;
       g_set_error (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_SIZE,

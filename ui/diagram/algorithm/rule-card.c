@@ -16,14 +16,14 @@
 
 #define COLUMN_SHARE 0.55 /* of the width, at most, lies before aligned results */
 
-/* Each takes less room than the one before. The compared values always stay. */
+/* The ways to save room. A form is a set of them, and a lower number is preferred. */
 typedef enum
 {
-  FORM_FULL,
-  FORM_WITHOUT_REASON,
-  FORM_RUN_ON, /* the lines follow each other in a row */
-  FORM_BRIEF,  /* a sub-test is left out if another one follows it */
-  N_FORMS
+  FORM_FULL = 0,
+  FORM_WITHOUT_REASON = 1 << 0,
+  FORM_RUN_ON = 1 << 1, /* the lines follow each other in a row */
+  FORM_BRIEF = 1 << 2,  /* only the last sub-test of a line, which settles it, is drawn */
+  N_FORMS = 1 << 3
 } RuleCardForm;
 
 /* Returns the bottom of the sentence. */
@@ -35,7 +35,7 @@ draw_sentence (QuoScene *scene, const QuoStepSentence *sentence, double width, R
   if (sentence->text == NULL)
     return 0;
   quo_text_flow_add (&flow, QUO_STEP_STRONG, sentence->conclusion);
-  if (form == FORM_FULL)
+  if ((form & FORM_WITHOUT_REASON) == 0)
     quo_text_flow_add (&flow, QUO_STEP_PLAIN, sentence->text + strlen (sentence->conclusion));
   return flow.y + TEXT_MARGIN;
 }
@@ -77,17 +77,19 @@ find_column (const QuoTextFlow *flow, GPtrArray *lines)
 static double
 draw_lines (QuoTextFlow *flow, QuoRun *run, GPtrArray *lines, RuleCardForm form)
 {
-  double column = form < FORM_RUN_ON ? find_column (flow, lines) : 0;
+  gboolean has_rows = (form & FORM_RUN_ON) == 0;
+  double column = has_rows ? find_column (flow, lines) : 0;
 
   flow->leading = QUO_STEP_ROW;
   for (guint i = 0; i < lines->len; i++)
     {
       const QuoListingLine *line = lines->pdata[i];
       const QuoListingLine *next = i + 1 < lines->len ? lines->pdata[i + 1] : NULL;
+      gboolean is_passed = line->number == 0 && next != NULL && next->number == 0;
 
-      if (form == FORM_BRIEF && line->number == 0 && next != NULL && next->number == 0)
+      if ((form & FORM_BRIEF) != 0 && is_passed)
         continue;
-      if (form < FORM_RUN_ON && i > 0)
+      if (has_rows && i > 0)
         {
           flow->x = flow->left = indent (lines, line);
           flow->y += QUO_STEP_ROW;
@@ -124,7 +126,7 @@ draw_form (QuoRun *run, const QuoRuling *ruling, QuoMetrics *metrics, double wid
 /**
  * quo_rule_card_new:
  * @run: of the same protocol as @ruling
- * @height: px; the card gives up words to stay within it, but no values
+ * @height: px; the card is shortened to stay within it, but keeps the deciding values
  *
  * Returns: (transfer full): the card, as high as it needs to be
  */

@@ -48,6 +48,15 @@ struct _QuoLessonBeats
   GPtrArray *rules;        /* of the whole lesson, see rule-band.c; NULL: no rule is shown */
 };
 
+/* The room for the card of a rule under a beat's diagram, in the pane of its latest view. In px. */
+typedef struct
+{
+  double pane_width, pane_height;
+  double card_width;
+  double card_height; /* 0: there is no such room */
+  gboolean is_beside; /* the card shares the row of the strip */
+} QuoLessonFoot;
+
 typedef struct
 {
   QuoLessonBeat beat;
@@ -64,8 +73,7 @@ typedef struct
   QuoLessonStrip *strip;
 
   const QuoRuling *ruling; /* the decision that it shows, or NULL; it belongs to the @rules of @all */
-  double band_width;       /* of the pane for which @band_height was measured, px */
-  double band_height;
+  QuoLessonFoot foot;
 } QuoBeatState;
 
 QuoLessonBeats *quo_lesson_beats_new_empty (QuoRun *run, QuoScenario *lesson, QuoMetrics *metrics);
@@ -83,7 +91,8 @@ QuoChip quo_lesson_value_chip (QuoBeatState *self, const char *key, const char *
 void quo_lesson_beats_find_rules (QuoLessonBeats *self);
 void quo_lesson_beats_find_outcome_rule (QuoLessonBeats *self, QuoLessonBeats *lesson);
 double quo_lesson_band_height (QuoBeatState *beat, double width);
-void quo_lesson_band_draw (QuoBeatState *beat, const QuoView *view, QuoScene *scene);
+const QuoRuling *quo_lesson_beat_ruling (QuoBeatState *beat);
+void quo_lesson_band_draw (QuoBeatState *beat, QuoScene *scene, QuoBox band, QuoTime time);
 
 double quo_lesson_strip_height (QuoLessonBeats *all, gboolean is_compact);
 void quo_lesson_strip_draw (QuoBeatState *beat, QuoScene *scene, QuoBox box, QuoTime time);

@@ -19,6 +19,13 @@
 /* A diagram that is lower than this has a compact strip, px. */
 #define ROOMY_HEIGHT 300
 
+/* The card of a rule stands beside the strip rather than make the diagram lower than this, px. */
+#define CRAMPED_HEIGHT 240
+/* It then takes this share of a row that is at least so wide, with a gap of so many px. */
+#define BESIDE_SHARE 0.55
+#define BESIDE_WIDTH 800.0
+#define BESIDE_GAP   10.0
+
 #define SPOKEN_EVENTS_MAX 8
 
 /* A sequence without times is enlarged by a factor between these, unless its columns are too many. */
@@ -57,6 +64,26 @@ quo_lesson_beat_diagram (QuoLessonBeat *self)
   return diagram;
 }
 
+static const QuoLessonFoot *
+lay_out_foot (QuoBeatState *self, double width, double height)
+{
+  QuoLessonFoot *foot = &self->foot;
+  double row = floor (width - 2 * quo_lesson_margin (width));
+
+  if (foot->pane_width == width && foot->pane_height == height)
+    return foot;
+  *foot = (QuoLessonFoot){ width, height, row, quo_lesson_band_height (self, row) };
+  if (foot->card_height <= 0 || !self->beat.staging.has_strip || row < BESIDE_WIDTH)
+    return foot;
+  if (height - foot->card_height - quo_lesson_strip_height (self->all, TRUE) < CRAMPED_HEIGHT)
+    {
+      foot->is_beside = TRUE;
+      foot->card_width = round (BESIDE_SHARE * row);
+      foot->card_height = quo_lesson_band_height (self, foot->card_width);
+    }
+  return foot;
+}
+
 /**
  * quo_lesson_beat_view:
  * @time: is limited to the beat's interval
@@ -75,10 +102,13 @@ quo_lesson_beat_view (QuoLessonBeat *self, QuoTime time, double width, double he
                     ? quo_trace_time (all->trace, state->subject)
                     : staging->to;
   double strip = staging->has_strip ? quo_lesson_strip_height (all, FALSE) : 0;
+  const QuoLessonFoot *foot = lay_out_foot (state, width, height);
 
-  height -= quo_lesson_band_height (state, width);
+  height -= foot->is_beside ? 0 : foot->card_height;
   if (staging->has_strip && height - strip < ROOMY_HEIGHT)
     strip = MAX (quo_lesson_strip_height (all, TRUE), height - ROOMY_HEIGHT + 1);
+  if (foot->is_beside)
+    strip = MAX (strip, foot->card_height);
   return (QuoView){
     .width = width,
     .height = MAX (height - strip, 1),
@@ -179,7 +209,7 @@ draw_view (QuoBeatState *self, const QuoView *view, QuoScene *scene)
 
 /**
  * quo_lesson_beat_draw:
- * @view: from quo_lesson_beat_view()
+ * @view: from the latest quo_lesson_beat_view()
  * @scene: an empty scene; gets the size of the pane
  *
  * Draws the diagram, and under it the card of its rule and the strip of operations.
@@ -189,20 +219,28 @@ quo_lesson_beat_draw (QuoLessonBeat *self, const QuoView *view, QuoScene *scene)
 {
   QuoBeatState *state = quo_lesson_beat_prepare (self);
   double margin = quo_lesson_margin (view->width);
-  double top = view->height + quo_lesson_band_height (state, view->width);
+  const QuoLessonFoot *foot = &state->foot;
+  double strip = self->staging.has_strip
+                   ? quo_lesson_strip_height (state->all, view->height < ROOMY_HEIGHT)
+                   : 0;
+  QuoBox row = quo_glyph_box (margin, view->height, view->width - 2 * margin, strip);
+  QuoBox band = quo_glyph_box (margin, view->height, foot->card_width, foot->card_height);
 
+  if (!foot->is_beside)
+    row.y += band.height;
+  else if (quo_lesson_beat_ruling (state) != NULL)
+    {
+      band.x += row.width - band.width;
+      row.width -= band.width + (float) BESIDE_GAP;
+    }
   quo_scene_push_clip (scene, 0, 0, view->width, view->height);
   draw_view (state, view, scene);
   quo_scene_pop_clip (scene);
-  quo_lesson_band_draw (state, view, scene);
-  if (!self->staging.has_strip)
-    return;
-
-  double height = quo_lesson_strip_height (state->all, view->height < ROOMY_HEIGHT);
-
-  quo_scene_set_size (scene, view->width, top + height);
-  quo_lesson_strip_draw (state, scene, quo_glyph_box (margin, top, view->width - 2 * margin, height),
-                         view->time);
+  if (row.height > 0 || band.height > 0)
+    quo_scene_set_size (scene, view->width, MAX (row.y + row.height, band.y + band.height));
+  quo_lesson_band_draw (state, scene, band, view->time);
+  if (self->staging.has_strip)
+    quo_lesson_strip_draw (state, scene, row, view->time);
 }
 
 /**
@@ -277,8 +315,8 @@ quo_lesson_beat_describe (QuoLessonBeat *self)
       g_string_append_printf (out, "\n%s", label);
       n_events += is_event ? 1 : 0;
     }
-  if (state->all->rules != NULL && state->ruling != NULL)
-    g_string_append_printf (out, "\n%s", state->ruling->text);
+  if (quo_lesson_beat_ruling (state) != NULL)
+    g_string_append_printf (out, "\n%s", quo_lesson_beat_ruling (state)->text);
   if (self->staging.has_strip)
     quo_lesson_strip_describe (state, out);
   return g_string_free (out, FALSE);

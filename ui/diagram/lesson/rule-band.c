@@ -16,12 +16,12 @@
 
 typedef struct
 {
-  double pane_width; /* the least, px */
-  double zoom;       /* 1.1 makes the text 14 px high */
-  double height;     /* that a card should not exceed, px before the zoom */
+  double least_width; /* of the card, px */
+  double zoom;        /* 1.1 makes the text 14 px high */
+  double height;      /* that a card should not exceed, px before the zoom */
 } BandSize;
 
-static const BandSize sizes[] = { { 1200, 1.25, 102 }, { 800, 1.1, 56 }, { 0, 1.1, 102 } };
+static const BandSize sizes[] = { { 1150, 1.25, 102 }, { 750, 1.1, 56 }, { 0, 1.1, 102 } };
 
 /* A rule that a beat shows. It is shared between a lesson and its outcomes. */
 typedef struct
@@ -144,34 +144,31 @@ get_size (double width)
 {
   const BandSize *size = sizes;
 
-  while (width < size->pane_width && size->pane_width > 0)
+  while (width < size->least_width && size->least_width > 0)
     size++;
   return size;
 }
 
-/* @width is that of the pane. The scene is not yet zoomed. */
+/* The scene is not yet zoomed. */
 static QuoScene *
 draw_card (QuoBeatState *beat, QuoRun *run, const QuoRuling *ruling, double width)
 {
   const BandSize *size = get_size (width);
 
-  return quo_rule_card_new (run, ruling, beat->all->metrics,
-                            (width - 2 * quo_lesson_margin (width)) / size->zoom, size->height);
+  return quo_rule_card_new (run, ruling, beat->all->metrics, width / size->zoom, size->height);
 }
 
-/* Returns the height of the band in a pane of @width, px; 0 if the beat has none. */
+/* Returns the room that @beat keeps for cards of @width, px; 0 if it keeps none. */
 double
 quo_lesson_band_height (QuoBeatState *beat, double width)
 {
   const BandSize *size = get_size (width);
   double height = 0;
 
-  if (beat->all->rules == NULL)
-    return 0;
-  if (beat->band_width == width)
-    return beat->band_height;
-  quo_each_pointer (const ShownRule, shown, beat->all->rules)
+  for (guint i = 0; beat->all->rules != NULL && i < beat->all->rules->len; i++)
     {
+      const ShownRule *shown = beat->all->rules->pdata[i];
+
       if (shown->view != beat->beat.view || shown->has_strip != beat->beat.staging.has_strip)
         continue;
 
@@ -180,26 +177,29 @@ quo_lesson_band_height (QuoBeatState *beat, double width)
 
       height = MAX (height, card != NULL ? quo_scene_get_height (card) : size->height);
     }
-  beat->band_width = width;
-  beat->band_height = height > 0 ? ceil (height * size->zoom) + GAP : 0;
-  return beat->band_height;
+  return height > 0 ? ceil (height * size->zoom) + GAP : 0;
 }
 
-/* Extends @scene by the band. The card appears when the decision has been made. */
-void
-quo_lesson_band_draw (QuoBeatState *beat, const QuoView *view, QuoScene *scene)
+/* Returns the decision that @beat shows when it holds, or NULL. */
+const QuoRuling *
+quo_lesson_beat_ruling (QuoBeatState *beat)
 {
-  double height = quo_lesson_band_height (beat, view->width), zoom = get_size (view->width)->zoom;
+  return beat->all->rules != NULL ? beat->ruling : NULL;
+}
 
-  if (height <= 0)
-    return;
-  quo_scene_set_size (scene, view->width, view->height + height);
-  if (beat->ruling == NULL || view->time < beat->ruling->time)
+/* Draws the card at the bottom of @band, if its decision has been made by @time. */
+void
+quo_lesson_band_draw (QuoBeatState *beat, QuoScene *scene, QuoBox band, QuoTime time)
+{
+  const QuoRuling *ruling = quo_lesson_beat_ruling (beat);
+  double zoom = get_size (band.width)->zoom;
+
+  if (ruling == NULL || time < ruling->time)
     return;
 
-  g_autoptr (QuoScene) card = draw_card (beat, beat->beat.run, beat->ruling, view->width);
-  double spare = height - GAP - quo_scene_get_height (card) * zoom;
+  g_autoptr (QuoScene) card = draw_card (beat, beat->beat.run, ruling, band.width);
+  double spare = band.height - GAP - quo_scene_get_height (card) * zoom;
 
   quo_scene_magnify (card, zoom);
-  quo_scene_append (scene, card, quo_lesson_margin (view->width), view->height + floor (spare));
+  quo_scene_append (scene, card, band.x, band.y + floor (spare));
 }

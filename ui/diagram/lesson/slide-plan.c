@@ -303,6 +303,16 @@ quo_slides_decisive (QuoSlides *self)
   return nth;
 }
 
+/* Returns the sentence on the card of the slide's rule, or NULL. */
+const char *
+quo_slides_decision (QuoSlides *self, guint nth)
+{
+  const QuoSlide *slide = quo_slides_nth (self, nth);
+  const QuoRuling *ruling = quo_lesson_beat_ruling ((QuoBeatState *) slide->shown);
+
+  return ruling != NULL && !slide->has_puzzle ? ruling->sentence.text : NULL;
+}
+
 /* Returns the seconds for which the picture of a slide moves. */
 double
 quo_slides_duration (QuoSlides *self, guint nth)
@@ -326,6 +336,8 @@ quo_slides_reading_time (QuoSlides *self, guint nth)
 
   if (slide->shown != beat)
     g_string_append (text, slide->shown->text->text);
+  if (quo_slides_decision (self, nth) != NULL)
+    g_string_append (text, quo_slides_decision (self, nth));
   for (guint i = 0; beat->staging.is_question && beat->question->kind == QUO_ASK_CHOICE
                     && beat->question->answers[i] != NULL;
        i++)

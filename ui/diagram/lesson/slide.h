@@ -27,6 +27,7 @@ guint quo_slides_count (QuoSlides *self);
 guint quo_slides_decisive (QuoSlides *self);
 double quo_slides_duration (QuoSlides *self, guint nth);
 double quo_slides_reading_time (QuoSlides *self, guint nth);
+const char *quo_slides_decision (QuoSlides *self, guint nth);
 QuoScene *quo_slides_draw (QuoSlides *self, guint nth, double seconds);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoSlides, quo_slides_free)
