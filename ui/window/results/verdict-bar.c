@@ -248,6 +248,20 @@ measure_line (QuoVerdictBar *self, GtkLabel *label, PangoWeight weight, double s
   return width;
 }
 
+/* Limits @label to about @width px. A size request would instead raise the window's minimum width,
+ * and keep a wide window from being tiled. */
+static void
+limit_width (GtkLabel *label, int width)
+{
+  PangoContext *context = gtk_widget_get_pango_context (GTK_WIDGET (label));
+  PangoFontMetrics *font = pango_context_get_metrics (context, NULL, NULL);
+  int character = MAX (pango_font_metrics_get_approximate_char_width (font),
+                       pango_font_metrics_get_approximate_digit_width (font));
+
+  gtk_label_set_max_width_chars (label, width * PANGO_SCALE / MAX (character, 1) + 1);
+  pango_font_metrics_unref (font);
+}
+
 static void
 arrange_remedy (QuoVerdictBar *self, int width)
 {
@@ -259,8 +273,7 @@ arrange_remedy (QuoVerdictBar *self, int width)
   int line = has_remedy ? measure_line (self, self->effect, PANGO_WEIGHT_NORMAL, 1) : 0;
   int wrapped = line / 2 + (int) (WORD_WIDTH * scale);
 
-  gtk_widget_set_size_request (GTK_WIDGET (self->effect),
-                               MIN (wrapped, (int) (EFFECT_WIDTH * scale)), -1);
+  limit_width (self->effect, MIN (wrapped, (int) (EFFECT_WIDTH * scale)));
   gtk_widget_set_visible (GTK_WIDGET (self->effect), has_remedy && width >= WIDE * scale);
   gtk_label_set_max_width_chars (self->try_label, n_chars);
   /* GTK would also wrap a short label, to fill the height of the bar. */
