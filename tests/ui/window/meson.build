@@ -130,11 +130,11 @@ if gtk_x11_dep.found () and xvfb_run.found ()
     'scenario-panel': '855',
     'seed-journey': '850',
     'selection': '995',
-    'show-why': '855',
+    'show-why': '825',
     'sidebar-frame': '860',
-    'sketching': '990',
+    'sketching': '835',
     'touch-up': '985',
-    'verdict-bar': '975',
+    'verdict-bar': '890',
   }
     args = [
       ['-n', display, '-a', '-s', '-screen 0 1920x1080x24'],

@@ -120,9 +120,9 @@ a_long_partition_keeps_its_captions (Fixture *fixture, gconstpointer data)
   quo_player_set_tempo (quo_window_player (fixture->window), 0);
   quo_player_set_speed (quo_window_player (fixture->window), 4);
   do_action (fixture, "win.play");
-  wait_until (shows (fixture->window, FIRST));
+  wait_until (shows (quo_run_page_story (page_of (fixture)), FIRST));
   do_action (fixture, "win.story-next");
-  g_assert_true (shows (fixture->window, SECOND));
+  g_assert_true (shows (quo_run_page_story (page_of (fixture)), SECOND));
   g_assert_true (figure_has (fixture, FIRST "</"));
   g_assert_true (figure_has (fixture, SECOND "</"));
 

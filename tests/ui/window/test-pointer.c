@@ -255,11 +255,13 @@ a_click_tells_that_a_transaction_failed (Fixture *fixture, gconstpointer data)
   g_assert_true (quo_scene_get_id_bounds (quo_diagram_view_scene (view),
                                           quo_thing_id (QUO_THING_OPERATION, 0), &box));
   hands_click_at (view, GDK_BUTTON_PRIMARY, box.x + box.width / 2, box.y + box.height / 2);
-  wait_until (hands_find (view, "Transaction") != NULL);
-  g_assert_nonnull (hands_find (view, "failed"));
-  g_assert_nonnull (hands_find (view, "append 5 to key 1"));
-  g_assert_nonnull (hands_find (view, "process 0, :index 1"));
-  g_assert_null (hands_find (view, "invoked"));
+
+  GtkWidget *panel = selection_panel (fixture);
+
+  wait_until (hands_find (panel, "append 5 to key 1") != NULL);
+  g_assert_nonnull (hands_find (panel, "failed"));
+  g_assert_nonnull (hands_find (panel, "process 0, :index 1"));
+  g_assert_null (hands_find (panel, "invoked"));
 }
 
 int
