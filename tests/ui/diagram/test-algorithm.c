@@ -68,6 +68,23 @@ picture_shows_the_bug (void)
   shot_require_text (&(Shot){ .name = "bug", .scene = scene }, "First change");
 }
 
+/* The second read applies the same rule, but returns the new value. */
+static void
+picture_shows_the_stale_read (void)
+{
+  g_autoptr (QuoRun) run
+    = fixture_run ("{'quorate': 1, 'protocol': 'primary-backup', 'until': '1s',"
+                   " 'nodes': ['A', 'B'], 'network': {'latency': '50ms', 'client-latency': '1ms'},"
+                   " 'options': {'replication': 'asynchronous', 'reads': 'local'},"
+                   " 'clients': [{'id': 'u', 'at': 'A'}, {'id': 'v', 'at': 'B'}], 'script': ["
+                   "  {'at': '200ms', 'do': 'write', 'client': 'u', 'key': 'x', 'value': 1},"
+                   "  {'at': '220ms', 'do': 'read', 'client': 'v', 'key': 'x'},"
+                   "  {'at': '700ms', 'do': 'read', 'client': 'v', 'key': 'x'}]}");
+  g_autoptr (QuoScene) scene = fixture_picture ("algorithm", run);
+
+  g_assert_true (fixture_says (scene, "221 ms"));
+}
+
 /* The bug also applies to the first broadcast, whose timestamp is the same either way. */
 static void
 picture_shows_the_first_change (void)
@@ -280,6 +297,7 @@ main (int argc, char **argv)
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/algorithm/follows-time-and-selection", follows_time_and_selection);
   g_test_add_func ("/algorithm/a-picture-shows-the-bug", picture_shows_the_bug);
+  g_test_add_func ("/algorithm/a-picture-shows-the-stale-read", picture_shows_the_stale_read);
   g_test_add_func ("/algorithm/first-change", picture_shows_the_first_change);
   g_test_add_func ("/algorithm/buffered-entries", buffered_entries_are_not_on_disk);
   g_test_add_func ("/algorithm/a-logged-read", logged_read_is_no_question);

@@ -10,6 +10,7 @@
 #include "diagram/shared/staging.h"
 #include "sim/decision-log.h"
 #include "sim/step-bounds.h"
+#include "story/reasons.h"
 
 /* The events that are searched for a picture's or a lesson's step. */
 #define SEARCHED_MAX 20000U
@@ -65,6 +66,33 @@ find_best (QuoRun *run, QuoStepper *stepper, const QuoView *view, guint32 first,
   return best;
 }
 
+/* Returns the step that the default figure names as deciding the harm, or QUO_NO_EVENT. */
+static guint32
+find_harmful_decision (QuoRun *run)
+{
+  g_autoptr (QuoStory) story = quo_story_new (run, &(QuoStoryRequest){ 0 });
+  g_autoptr (GArray) reasons = quo_story_find_reasons (story);
+
+  quo_each (const QuoStoryReason, reason, reasons)
+    if (reason->kind == QUO_WHY_DECISION)
+      return quo_sim_step_at (quo_run_sim (run), reason->event, -1);
+  return QUO_NO_EVENT;
+}
+
+/* A bug or a violated invariant comes before the harm that it does to a client. */
+static guint32
+find_picture_step (QuoRun *run, QuoStepper *stepper, const QuoView *view, guint32 end)
+{
+  guint32 best = find_best (run, stepper, view, 0, MIN (end, SEARCHED_MAX));
+
+  if (best != QUO_NO_EVENT && rate_step (run, stepper, view, best) >= MERIT_HARM)
+    return best;
+
+  guint32 harmful = find_harmful_decision (run);
+
+  return harmful != QUO_NO_EVENT ? harmful : best;
+}
+
 static guint32
 find_lesson_start (QuoTrace *trace, const QuoView *view, guint32 end)
 {
@@ -110,7 +138,7 @@ quo_algorithm_choose_step (QuoRun *run, QuoStepper *stepper, const QuoView *view
   if (view->staging != NULL)
     step = find_best (run, stepper, view, find_lesson_start (trace, view, end), end);
   else if (view->is_whole && view->selected == 0)
-    step = find_best (run, stepper, view, 0, MIN (end, SEARCHED_MAX));
+    step = find_picture_step (run, stepper, view, end);
   return step != QUO_NO_EVENT ? step : quo_playhead_last_step (run, view->time, view->selected);
 }
 
