@@ -60,8 +60,20 @@ def links_resolve(name):
             assert anchor in [heading.lower().replace(' ', '-') for heading in headings], anchor
 
 
+def diagrams_are_readable():
+    """The page's column is 838 px wide, and a cell of a table with two columns 392 px."""
+    pictures = [(path, 392 if line.startswith('|') else 838) for line in README.splitlines()
+                for path in re.findall(r'\]\((\S+\.svg)\)', line)]
+    assert len(pictures) >= 6, pictures
+    for path, room in pictures:
+        svg = (SOURCE / path).read_text(encoding='utf-8')
+        width, units = re.search(r'width="([\d.]+)"[^>]*viewBox="0 0 ([\d.]+)', svg).groups()
+        smallest = min(map(float, re.findall(r'font-size:([\d.]+)px', svg)))
+        assert smallest * min(float(width), room) / float(units) >= 10, path
+
+
 tap.run('/app/readme', [
-    commands_succeed, output_is_as_shown,
+    commands_succeed, output_is_as_shown, diagrams_are_readable,
     *[(links_resolve, name) for name in ('README.md', 'NEWS.md', 'CONTRIBUTING.md',
                                          'tests/README.md', 'tests/compat/README.md')],
 ])
