@@ -445,6 +445,39 @@ check_hops (QuoLessonBeat *beat, QuoTrace *trace, GArray *frames)
     }
 }
 
+/* Exceptions are the view's title, the strip's gap, and parentheses, which stand for icons. */
+static void
+descriptions_use_only_drawn_words (gconstpointer path)
+{
+  g_autoptr (QuoScenario) scenario = quo_scenario_new_from_file (path, NULL);
+  g_autoptr (QuoRun) run = scenario_run (scenario);
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+  g_autoptr (QuoLessonBeats) beats = quo_lesson_beats_new (run, metrics, NULL, 0);
+  g_autoptr (GRegex) word
+    = g_regex_new ("(?:^.*|later|\\(.*?\\))(*SKIP)(*FAIL)|\\b\\pL{3,}", 0, 0, NULL);
+
+  for (guint i = 0; i < quo_lesson_beats_count (beats); i++)
+    {
+      QuoLessonBeat *beat = quo_lesson_beats_nth (beats, i);
+      g_autoptr (QuoScene) scene = draw (beat, beat->staging.to, 1366, 500);
+      g_autofree char *spoken = quo_lesson_beat_describe (beat);
+      g_autoptr (GString) drawn = g_string_new (NULL);
+      g_autoptr (GMatchInfo) match = NULL;
+
+      for (guint item = 0; item < quo_scene_get_n_items (scene); item++)
+        g_string_append_printf (drawn, "%s ", quo_scene_get_text (scene, item));
+      g_assert_nonnull (strchr (spoken, '\n'));
+      for (g_regex_match (word, spoken, 0, &match); g_match_info_matches (match);
+           g_match_info_next (match, NULL))
+        {
+          g_autofree char *term = g_match_info_fetch (match, 0);
+
+          if (strstr (drawn->str, term) == NULL)
+            g_test_fail_printf ("beat %u does not show %s: %s", i, term, spoken);
+        }
+    }
+}
+
 static void
 bundled_steps_are_paced (gconstpointer path)
 {
@@ -524,7 +557,7 @@ main (int argc, char **argv)
   g_test_init (&argc, &argv, NULL);
 
   g_autoptr (GPtrArray) paths = scenario_paths ("scenarios");
-  guint n_narrated = 0, n_lessons = 0;
+  guint n_narrated = 0, n_lessons = 0, n_in_course = 0;
 
   g_ptr_array_extend_and_steal (paths, scenario_paths ("scenarios/course"));
   g_test_add_func ("/beats/causal-past", look_at_chooses_the_causal_past);
@@ -550,6 +583,9 @@ main (int argc, char **argv)
 
       if (quo_scenario_n_story (scenario) > 0 && sample_has (n_narrated++, 12))
         scenario_add_case ("/beats", paths->pdata[i], "pace", bundled_steps_are_paced);
+      if (strstr (paths->pdata[i], "/course/") != NULL && sample_has (n_in_course++, 6))
+        scenario_add_case ("/beats", paths->pdata[i], "description",
+                           descriptions_use_only_drawn_words);
       if (quo_scenario_is_lesson (scenario) && sample_has (n_lessons++, 5))
         scenario_add_case ("/beats", paths->pdata[i], "slides", bundled_slides_are_legible);
     }

@@ -26,8 +26,6 @@
 #define BESIDE_WIDTH 800.0
 #define BESIDE_GAP   10.0
 
-#define SPOKEN_EVENTS_MAX 8
-
 /* A sequence without times is enlarged by a factor between these, unless its columns are too many. */
 #define SKETCH_FACTOR_MIN 1.25
 #define SKETCH_FACTOR_MAX 1.7
@@ -198,8 +196,9 @@ draw_sketch (QuoBeatState *self, const QuoView *view, QuoScene *scene)
   quo_scene_append (scene, part, 0, 0);
 }
 
-static void
-draw_view (QuoBeatState *self, const QuoView *view, QuoScene *scene)
+/* Draws the beat without its card and its strip. */
+void
+quo_lesson_beat_draw_view (QuoBeatState *self, const QuoView *view, QuoScene *scene)
 {
   if (quo_moment_is_step (self->all->run) && g_str_equal (self->beat.view->id, "sequence"))
     draw_sketch (self, view, scene);
@@ -234,7 +233,7 @@ quo_lesson_beat_draw (QuoLessonBeat *self, const QuoView *view, QuoScene *scene)
       row.width -= band.width + (float) BESIDE_GAP;
     }
   quo_scene_push_clip (scene, 0, 0, view->width, view->height);
-  draw_view (state, view, scene);
+  quo_lesson_beat_draw_view (state, view, scene);
   quo_scene_pop_clip (scene);
   if (row.height > 0 || band.height > 0)
     quo_scene_set_size (scene, view->width, MAX (row.y + row.height, band.y + band.height));
@@ -277,47 +276,4 @@ quo_lesson_beat_draw_puzzle (QuoLessonBeat *self,
   quo_board_select (board, QUO_NO_OPERATION);
   quo_board_draw (board, scene);
   return sentence;
-}
-
-/**
- * quo_lesson_beat_describe:
- *
- * Returns: (transfer full): the held picture in words, a line for each thing: the view, the latest
- *   events of the subject, the decision of its rule and the operations of the strip
- */
-char *
-quo_lesson_beat_describe (QuoLessonBeat *self)
-{
-  QuoBeatState *state = quo_lesson_beat_prepare (self);
-  QuoTrace *trace = state->all->trace;
-  QuoView view = quo_lesson_beat_view (self, self->staging.to, NATURAL_WIDTH, NATURAL_HEIGHT);
-  g_autoptr (QuoScene) scene = quo_scene_new (state->all->metrics);
-  g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
-  GString *out = g_string_new (_ (self->view->title));
-  guint n_events = 0;
-
-  draw_view (state, &view, scene);
-  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
-    {
-      guint64 id = quo_scene_get_id (scene, i);
-      guint index = (guint) quo_thing_index (id);
-      gboolean is_event = quo_thing_kind (id) == QUO_THING_EVENT;
-      gboolean is_spoken = is_event
-                             ? n_events < SPOKEN_EVENTS_MAX
-                                 && quo_relevance_level (state->levels, index) == QUO_LEVEL_SUBJECT
-                             : quo_thing_kind (id) == QUO_THING_PARTICIPANT
-                                 && (quo_view_emphasizes (&view, index)
-                                     || quo_trace_n_nodes (trace) <= SPOKEN_EVENTS_MAX);
-      const char *label = is_spoken ? quo_scene_get_id_label (scene, id) : NULL;
-
-      if (label == NULL || !g_hash_table_add (seen, (gpointer) label))
-        continue;
-      g_string_append_printf (out, "\n%s", label);
-      n_events += is_event ? 1 : 0;
-    }
-  if (quo_lesson_beat_ruling (state) != NULL)
-    g_string_append_printf (out, "\n%s", quo_lesson_beat_ruling (state)->text);
-  if (self->staging.has_strip)
-    quo_lesson_strip_describe (state, out);
-  return g_string_free (out, FALSE);
 }

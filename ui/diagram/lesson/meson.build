@@ -4,6 +4,7 @@ diagram_sources += files (
   'caption.c',
   'compose.c',
   'derive.c',
+  'describe.c',
   'outcome.c',
   'pace.c',
   'rule-band.c',
