@@ -41,6 +41,7 @@ add_project_arguments (
 glib_dep = dependency ('glib-2.0', version: '>= 2.72')
 gobject_dep = dependency ('gobject-2.0')
 gio_dep = dependency ('gio-2.0')
+gmodule_dep = dependency ('gmodule-no-export-2.0')
 json_glib_dep = dependency ('json-glib-1.0', version: '>= 1.6')
 math_dep = cc.find_library ('m', required: false)
 

@@ -16,7 +16,7 @@ groups = [
   ['drawing', 'glib', ['scene', 'diagram', 'export', 'document'], [cairo_pdf_dep, pangocairo_dep]],
 ]
 if desktop_enabled
-  groups += [['window', 'gtk', ['widget', 'window'], [gtk_dep, sourceview_link_dep]]]
+  groups += [['window', 'gtk', ['widget', 'window'], [gtk_dep, gmodule_dep, sourceview_link_dep]]]
 endif
 
 # Where it is installed, gold links these programs in a quarter of the time.

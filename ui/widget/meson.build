@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 widget_lib = static_library (
   'quorate-widget',
+  'announce.c',
   'beside.c',
   'cells.c',
   'checker-bar.c',
@@ -76,5 +77,5 @@ widget_lib = static_library (
 widget_dep = declare_dependency (
   compile_args: include_args['widget'],
   link_with: widget_lib,
-  dependencies: [document_dep, diagram_dep, gtk_dep],
+  dependencies: [document_dep, diagram_dep, gtk_dep, gmodule_dep],
 )

@@ -3,6 +3,7 @@
 #include "widget/names.h"
 
 #include "sim/display-names.h"
+#include "widget/announce.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -121,11 +122,26 @@ quo_describe (GtkWidget *widget, const char *text)
     tell_description (widget);
 }
 
-/* What was said is no longer true when the focus comes back. */
+static gboolean
+restore_description (gpointer widget)
+{
+  if (!gtk_widget_is_focus (widget))
+    tell_description (widget);
+  return G_SOURCE_REMOVE;
+}
+
+/* What was said is no longer true when the focus comes back. A screen reader would say the widget's
+ * own description if that returned before the new focus is reported. */
 static void
 on_left (GtkEventController *controller)
 {
-  tell_description (gtk_event_controller_get_widget (controller));
+  GtkWidget *widget = gtk_event_controller_get_widget (controller);
+
+  g_object_set_data (G_OBJECT (widget), "quo-said", NULL);
+  if (g_object_get_data (G_OBJECT (widget), "quo-description") == NULL)
+    tell_description (widget);
+  else
+    g_idle_add_full (G_PRIORITY_LOW, restore_description, g_object_ref (widget), g_object_unref);
 }
 
 static void
@@ -141,13 +157,22 @@ forget_when_left (GtkWidget *widget)
   gtk_widget_add_controller (widget, focus);
 }
 
+static GtkWidget *
+find_speaker (GtkWidget *widget)
+{
+  GtkRoot *root = gtk_widget_get_root (widget);
+  GtkWidget *focus = root != NULL ? gtk_root_get_focus (root) : NULL;
+
+  return focus != NULL ? focus : widget;
+}
+
 /**
  * quo_say:
  * @widget: in the window that speaks
  * @text: what happened
  *
- * Has a screen reader say something. GTK 4.8 has no announcements; what is said is a
- * change of what has the focus.
+ * Has a screen reader say @text, unless it was the last thing said since the focus moved. Without
+ * announcements, @text becomes the description of the focused widget.
  */
 void
 quo_say (GtkWidget *widget, const char *text)
@@ -155,14 +180,46 @@ quo_say (GtkWidget *widget, const char *text)
   g_return_if_fail (GTK_IS_WIDGET (widget));
   g_return_if_fail (text != NULL);
 
-  GtkRoot *root = gtk_widget_get_root (widget);
-  GtkWidget *focus = root != NULL ? gtk_root_get_focus (root) : NULL;
+  GtkWidget *focus = find_speaker (widget);
+  gboolean is_new = g_strcmp0 (g_object_get_data (G_OBJECT (focus), "quo-said"), text) != 0;
 
-  if (focus == NULL)
-    focus = widget;
   forget_when_left (focus);
-  gtk_accessible_update_property (GTK_ACCESSIBLE (focus),
-                                  GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, text, -1);
+  if (!quo_reader_hears_announcements ())
+    gtk_accessible_update_property (GTK_ACCESSIBLE (focus),
+                                    GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, text, -1);
+  else if (is_new)
+    quo_announce (focus, text);
+  g_object_set_data_full (G_OBJECT (focus), "quo-said", g_strdup (text), g_free);
+}
+
+/* Like quo_say(), but also repeats the last text. */
+void
+quo_say_on_request (GtkWidget *widget, const char *text)
+{
+  GtkWidget *focus = find_speaker (widget);
+
+  g_object_set_data (G_OBJECT (focus), "quo-said", NULL);
+  if (!quo_reader_hears_announcements ())
+    gtk_accessible_update_property (GTK_ACCESSIBLE (focus),
+                                    GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, "", -1);
+  quo_say (widget, text);
+}
+
+/* Reports the focus to a screen reader again, with the last text that was said through it. */
+void
+quo_repeat_focus (GtkWindow *window)
+{
+  GtkWidget *focus = gtk_window_get_focus (window);
+
+  g_return_if_fail (focus != NULL);
+
+  g_autofree char *said = g_strdup (g_object_get_data (G_OBJECT (focus), "quo-said"));
+
+  gtk_window_set_focus (window, NULL);
+  if (said != NULL)
+    gtk_accessible_update_property (GTK_ACCESSIBLE (focus),
+                                    GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, said, -1);
+  gtk_window_set_focus (window, focus);
 }
 
 /* Returns the name from quo_set_choice(), or that of the label beside the drop-down. */

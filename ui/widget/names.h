@@ -13,6 +13,9 @@ void  quo_say           (GtkWidget   *widget,
                          const char  *text);
 void  quo_describe      (GtkWidget   *widget,
                          const char  *text);
+void  quo_say_on_request (GtkWidget  *widget,
+                          const char *text);
+void  quo_repeat_focus  (GtkWindow   *window);
 void  quo_name_controls (GtkWidget   *root);
 void  quo_set_name      (GtkWidget   *widget,
                          const char  *name);

@@ -51,6 +51,8 @@ static const QuoWindowAction actions[] = {
   { "win.zoom-out", quo_window_on_zoom_out, QUO_NEEDS_RUN,
     "minus KP_Subtract <Primary>minus <Primary>KP_Subtract", QUO_KEYS_VIEW, N_ ("Zoom out") },
   { "win.fit", quo_window_on_fit, QUO_NEEDS_RUN, "0 KP_0 <Primary>0", QUO_KEYS_VIEW, N_ ("Fit") },
+  { "win.describe", quo_window_on_describe, QUO_NEEDS_PICTURE, "<Primary>d", QUO_KEYS_DIAGRAM,
+    N_ ("Describe the diagram to a screen reader") },
   { "win.select", quo_window_on_select, .parameter_type = "t" },
   { "win.why", quo_window_on_why, .parameter_type = "u" },
   { "win.explain-model", quo_window_on_explain_model, QUO_NEEDS_RUN, .parameter_type = "u" },

@@ -8,6 +8,7 @@
 #include "resources.h"
 #include "widget/primary-key.h"
 #include "window/action-map.h"
+#include "window/common/menu-names.h"
 #include "window/preferences.h"
 #include "window/start/recovery-dialog.h"
 
@@ -104,6 +105,7 @@ quo_application_startup (GApplication *application)
                                    G_N_ELEMENTS (entries), self);
   quo_application_bind_keys (GTK_APPLICATION (self));
   quo_primary_adapt_widgets ();
+  quo_name_menu_items ();
 }
 
 static void

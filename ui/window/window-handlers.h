@@ -76,6 +76,9 @@ QuoActionHandler quo_window_on_save, quo_window_on_save_as, quo_window_on_reload
 /* window-shortcuts.c */
 QuoActionHandler quo_window_on_show_shortcuts;
 
+/* window-speech.c */
+QuoActionHandler quo_window_on_describe;
+
 /* window-steps.c */
 QuoActionHandler quo_window_on_export_steps;
 

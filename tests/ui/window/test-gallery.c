@@ -4,6 +4,7 @@
 
 #include "window/common/shipped.h"
 #include "window/start/card-list.h"
+#include "window/start/course-page.h"
 #include "window/start/course.h"
 #include "window/start/gallery-search.h"
 #include "window/start/gallery-sections.h"
@@ -225,6 +226,32 @@ a_laptop_shows_nine_scenarios (Fixture *fixture, gconstpointer data)
   g_assert_cmpuint (count_whole_cards (list, list), >=, 9);
 }
 
+static void
+sections_are_one_tab_stop (Fixture *fixture, gconstpointer data)
+{
+  GtkWidget *window = GTK_WIDGET (fixture->window);
+
+  show_gallery (fixture);
+  settle ();
+  quo_start_page_search (quo_window_start_page (fixture->window));
+  for (guint is_back = FALSE; is_back <= TRUE; is_back++)
+    {
+      GtkDirectionType direction = is_back ? GTK_DIR_TAB_BACKWARD : GTK_DIR_TAB_FORWARD;
+
+      g_signal_emit_by_name (window, "move-focus", direction);
+
+      GtkWidget *row = gtk_window_get_focus (GTK_WINDOW (window));
+
+      g_assert_true (GTK_IS_LIST_BOX_ROW (row));
+      g_assert_cmpint (gtk_list_box_row_get_index (GTK_LIST_BOX_ROW (row)), ==, 0);
+      g_signal_emit_by_name (window, "move-focus", direction);
+      g_assert_nonnull (
+        gtk_widget_get_ancestor (gtk_window_get_focus (GTK_WINDOW (window)),
+                                 is_back ? GTK_TYPE_SEARCH_ENTRY : QUO_TYPE_COURSE_PAGE));
+      g_assert_true (gtk_list_box_row_is_selected (GTK_LIST_BOX_ROW (row)));
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -235,6 +262,7 @@ main (int argc, char **argv)
     { "search-ranks-the-right-scenario-first", search_ranks_the_right_scenario_first },
     { "search-finds-other-names", search_finds_other_names },
     { "every-lesson-is-narrated-within-its-run", every_lesson_is_narrated_within_its_run },
+    { "sections-are-one-tab-stop", sections_are_one_tab_stop },
     { "a-laptop-shows-nine-scenarios", a_laptop_shows_nine_scenarios },
     { "only-visible-thumbnails-are-drawn", only_visible_thumbnails_are_drawn, FULL_ONLY },
   };

@@ -519,7 +519,9 @@ note_height (GdkFrameClock *clock, Fixture *fixture)
 {
   GtkWidget *bar = find (fixture, QUO_TYPE_CAPTION_BAR);
 
-  if (bar != NULL && g_object_get_data (G_OBJECT (bar), "first-height") == NULL)
+  /* On a busy machine, a frame can precede the end of the simulation. */
+  if (bar != NULL && *caption (fixture) != '\0'
+      && g_object_get_data (G_OBJECT (bar), "first-height") == NULL)
     g_object_set_data (G_OBJECT (bar), "first-height",
                        GINT_TO_POINTER (gtk_widget_get_height (bar)));
 }

@@ -21,6 +21,7 @@
 #define WINDOW QUO_APPLICATION_PATH "/window/1"
 
 #define ACCESSIBLE "org.a11y.atspi.Accessible"
+#define ROOT       "/org/a11y/atspi/accessible/root"
 #define REGISTRY   "org.a11y.atspi.Registry"
 
 #define SCENARIO                                                              \
@@ -51,6 +52,9 @@ typedef struct
   char *application;       /* its name on that bus */
   char *views[N_VIEWS];    /* paths of the diagrams */
   char *said;              /* the last description that changed */
+  GString *heard;          /* what a reader would have said of the focus, a line each */
+  char *focus;             /* the path of the object that last reported the focus */
+  guint n_announcements;
   char *names[N_VIEWS];    /* what the diagrams are called, as last told */
 } Reader;
 
@@ -66,17 +70,23 @@ ask (Reader *reader, const char *name, const char *path, const char *interface,
 }
 
 static char *
-name_of (Reader *reader, const char *name, const char *path)
+property_of (Reader *reader, const char *name, const char *path, const char *property)
 {
   g_autoptr (GVariant) reply
     = ask (reader, name, path, "org.freedesktop.DBus.Properties", "Get",
-           g_variant_new ("(ss)", ACCESSIBLE, "Name"));
+           g_variant_new ("(ss)", ACCESSIBLE, property));
   g_autoptr (GVariant) value = NULL;
 
   if (reply == NULL)
     return g_strdup ("");
   g_variant_get (reply, "(v)", &value);
   return g_variant_dup_string (value, NULL);
+}
+
+static char *
+name_of (Reader *reader, const char *name, const char *path)
+{
+  return property_of (reader, name, path, "Name");
 }
 
 /* The program among those that have told the registry of themselves. */
@@ -146,6 +156,8 @@ on_change (GDBusConnection *bus, const char *sender, const char *path,
 
   if (!g_variant_is_of_type (value, G_VARIANT_TYPE_STRING))
     return;
+  if (g_strcmp0 (path, reader->focus) == 0)
+    g_string_append_printf (reader->heard, "%s\n", g_variant_get_string (value, NULL));
   if (g_str_equal (property, "accessible-description"))
     {
       g_free (reader->said);
@@ -176,8 +188,7 @@ act (Reader *reader, const char *action, GVariant *parameter)
     G_DBUS_CALL_FLAGS_NO_AUTO_START, -1, NULL, NULL);
   g_assert_nonnull (reply);
   /* On one connection answers do not overtake signals. */
-  answered = ask (reader, reader->application, reader->views[NETWORK], ACCESSIBLE,
-                  "GetRoleName", NULL);
+  answered = ask (reader, reader->application, ROOT, ACCESSIBLE, "GetRoleName", NULL);
   g_assert_nonnull (answered);
   while (g_main_context_iteration (NULL, FALSE))
     ;
@@ -211,23 +222,63 @@ walk (Reader *reader, const char *action)
 }
 
 static void
+on_state (GDBusConnection *bus, const char *sender, const char *path, const char *interface,
+          const char *signal, GVariant *arguments, gpointer user_data)
+{
+  Reader *reader = user_data;
+  const char *state = NULL;
+  int is_set = 0;
+
+  g_variant_get_child (arguments, 0, "&s", &state);
+  g_variant_get_child (arguments, 1, "i", &is_set);
+  if (!g_str_equal (state, "focused") || !is_set || g_strcmp0 (path, reader->focus) == 0)
+    return;
+
+  g_autofree char *name = name_of (reader, sender, path);
+  g_autofree char *description = property_of (reader, sender, path, "Description");
+
+  g_free (reader->focus);
+  reader->focus = g_strdup (path);
+  g_string_append_printf (reader->heard, "%s\n%s\n", name, description);
+}
+
+static void
+on_announcement (GDBusConnection *bus, const char *sender, const char *path, const char *interface,
+                 const char *signal, GVariant *arguments, gpointer user_data)
+{
+  Reader *reader = user_data;
+  g_autoptr (GVariant) text = NULL;
+
+  g_variant_get_child (arguments, 3, "v", &text);
+  g_string_append_printf (reader->heard, "%s\n", g_variant_get_string (text, NULL));
+  reader->n_announcements++;
+}
+
+static void
+register_event (Reader *reader, const char *event)
+{
+  g_autoptr (GVariant) reply
+    = ask (reader, REGISTRY, "/org/a11y/atspi/registry", REGISTRY, "RegisterEvent",
+           g_variant_new ("(sass)", event, NULL, ""));
+
+  g_assert_nonnull (reply);
+}
+
+static void
 listen (Reader *reader)
 {
   static const char *const events[]
     = { "object:property-change:accessible-name",
-        "object:property-change:accessible-description" };
+        "object:property-change:accessible-description", "object:state-changed:focused" };
 
   g_dbus_connection_signal_subscribe (reader->bus, NULL, "org.a11y.atspi.Event.Object",
                                       "PropertyChange", NULL, NULL, G_DBUS_SIGNAL_FLAGS_NONE,
                                       on_change, reader, NULL);
+  g_dbus_connection_signal_subscribe (reader->bus, NULL, "org.a11y.atspi.Event.Object",
+                                      "StateChanged", NULL, NULL, G_DBUS_SIGNAL_FLAGS_NONE,
+                                      on_state, reader, NULL);
   for (guint i = 0; i < G_N_ELEMENTS (events); i++)
-    {
-      g_autoptr (GVariant) reply
-        = ask (reader, REGISTRY, "/org/a11y/atspi/registry", REGISTRY, "RegisterEvent",
-               g_variant_new ("(sass)", events[i], NULL, ""));
-
-      g_assert_nonnull (reply);
-    }
+    register_event (reader, events[i]);
 }
 
 static GDBusConnection *
@@ -244,8 +295,9 @@ connect_to (const char *address)
   return bus;
 }
 
+/* Opens @lesson, or SCENARIO if that is NULL. */
 static void
-start (Reader *reader, const char *program, const char *address)
+start (Reader *reader, const char *program, const char *address, const char *lesson)
 {
   g_autoptr (GSubprocessLauncher) launcher
     = g_subprocess_launcher_new (G_SUBPROCESS_FLAGS_STDOUT_SILENCE
@@ -259,7 +311,8 @@ start (Reader *reader, const char *program, const char *address)
   g_subprocess_launcher_setenv (launcher, "DISPLAY", display, TRUE);
   g_subprocess_launcher_setenv (launcher, "XDG_STATE_HOME", folder, TRUE);
   g_subprocess_launcher_unsetenv (launcher, "GTK_A11Y");
-  reader->process = g_subprocess_launcher_spawn (launcher, &error, program, path, NULL);
+  reader->process = g_subprocess_launcher_spawn (launcher, &error, program,
+                                                 lesson != NULL ? lesson : path, NULL);
   g_assert_no_error (error);
 }
 
@@ -290,7 +343,7 @@ is_alive (Reader *reader)
 }
 
 static void
-set_up (Reader *reader, gconstpointer program)
+launch (Reader *reader, const char *program, const char *lesson)
 {
   g_autoptr (GVariant) reply = NULL;
   g_autoptr (GError) error = NULL;
@@ -304,10 +357,17 @@ set_up (Reader *reader, gconstpointer program)
   g_assert_no_error (error);
   g_variant_get (reply, "(&s)", &address);
   reader->bus = connect_to (address);
+  reader->heard = g_string_new (NULL);
   listen (reader);
-  start (reader, program, address);
+  start (reader, program, address, lesson);
   while (is_alive (reader) && !find_application (reader))
     g_usleep (20000);
+}
+
+static void
+set_up (Reader *reader, gconstpointer program)
+{
+  launch (reader, program, NULL);
   while (is_alive (reader)
          && (reader->views[SEQUENCE] == NULL || reader->views[NETWORK] == NULL))
     {
@@ -328,6 +388,8 @@ tear_down (Reader *reader, gconstpointer program)
       g_free (reader->views[i]);
       g_free (reader->names[i]);
     }
+  g_string_free (reader->heard, TRUE);
+  g_free (reader->focus);
   g_free (reader->said);
   g_free (reader->application);
   g_clear_object (&reader->bus);
@@ -425,6 +487,139 @@ walk_goes_on_past_the_edge_of_the_view (Reader *reader, gconstpointer program)
   g_assert_cmpfloat (seconds_of (reader->names[SEQUENCE]), <=, last);
 }
 
+/* Parts of the first captions of course/stale-read. */
+#define FIRST_CAPTION  "so we add West"
+#define SECOND_CAPTION "Rain is forecast"
+#define THIRD_CAPTION  "East sends a copy"
+
+static void
+wait_to_hear (Reader *reader, const char *text)
+{
+  gint64 end = g_get_monotonic_time () + 30 * G_USEC_PER_SEC;
+
+  while (strstr (reader->heard->str, text) == NULL && g_get_monotonic_time () < end)
+    if (!g_main_context_iteration (NULL, FALSE))
+      g_usleep (10000);
+  g_assert_nonnull (strstr (reader->heard->str, text));
+}
+
+static guint
+count_heard (Reader *reader, const char *text)
+{
+  g_auto (GStrv) parts = g_strsplit (reader->heard->str, text, -1);
+
+  return MAX (g_strv_length (parts), 1) - 1;
+}
+
+/* The focus must be reported without a key press. */
+static void
+set_up_lesson (Reader *reader, gconstpointer program)
+{
+  launch (reader, program, "course/stale-read");
+  wait_to_hear (reader, FIRST_CAPTION);
+}
+
+/* The first request may only finish the animation of the current step. */
+static void
+go_to_caption (Reader *reader, const char *text)
+{
+  for (guint i = 0; i < 2 && count_heard (reader, text) == 0; i++)
+    act (reader, "story-next", NULL);
+}
+
+static void
+captions_are_said_once_and_the_diagram_on_request (Reader *reader, gconstpointer program)
+{
+  go_to_caption (reader, SECOND_CAPTION);
+  go_to_caption (reader, THIRD_CAPTION);
+  g_assert_cmpuint (count_heard (reader, "West: picnic = Saturday"), ==, 0);
+  act (reader, "describe", NULL);
+  act (reader, "describe", NULL);
+  g_test_message ("%s", reader->heard->str);
+  g_assert_cmpuint (count_heard (reader, FIRST_CAPTION), ==, 1);
+  g_assert_cmpuint (count_heard (reader, SECOND_CAPTION), ==, 1);
+  g_assert_cmpuint (count_heard (reader, THIRD_CAPTION), ==, 1);
+  g_assert_cmpuint (count_heard (reader, "West: picnic = Saturday"), ==, 2);
+  g_assert_cmpuint (count_heard (reader, "East → West: Sunday, on its way"), ==, 2);
+  g_assert_cmpuint (count_heard (reader, "REPLICATE") + count_heard (reader, "epoch"), ==, 0);
+}
+
+/* Like a newer Orca, this reader also listens for announcements, which GTK has since 4.14. */
+static void
+announcements_replace_descriptions (Reader *reader, gconstpointer program)
+{
+  g_autoptr (GVariant) reply = NULL;
+  g_autoptr (GVariant) version = NULL;
+
+  g_dbus_connection_signal_subscribe (reader->bus, NULL, "org.a11y.atspi.Event.Object",
+                                      "Announcement", NULL, NULL, G_DBUS_SIGNAL_FLAGS_NONE,
+                                      on_announcement, reader, NULL);
+  register_event (reader, "object:announcement");
+  reply = ask (reader, reader->application, ROOT, "org.freedesktop.DBus.Properties", "Get",
+               g_variant_new ("(ss)", "org.a11y.atspi.Application", "Version"));
+  g_variant_get (reply, "(v)", &version);
+
+  guint64 minor = g_ascii_strtoull (g_variant_get_string (version, NULL) + strlen ("4."), NULL, 10);
+
+  captions_are_said_once_and_the_diagram_on_request (reader, program);
+  g_assert_cmpint (reader->n_announcements > 0, ==, minor >= 14);
+}
+
+/* Collects the paths of the objects below @path whose role contains @role. */
+static void
+find_by_role (Reader *reader, const char *path, const char *role, GPtrArray *found)
+{
+  g_autoptr (GVariant) own = ask (reader, reader->application, path, ACCESSIBLE, "GetRoleName", NULL);
+  g_autoptr (GVariant) reply
+    = ask (reader, reader->application, path, ACCESSIBLE, "GetChildren", NULL);
+  g_autoptr (GVariantIter) iter = NULL;
+  const char *word = NULL, *child = NULL;
+
+  if (own == NULL || reply == NULL)
+    return;
+  g_variant_get (own, "(&s)", &word);
+  if (strstr (word, role) != NULL)
+    g_ptr_array_add (found, g_strdup (path));
+  g_variant_get (reply, "(a(so))", &iter);
+  while (g_variant_iter_next (iter, "(&s&o)", NULL, &child))
+    find_by_role (reader, child, role, found);
+}
+
+static void
+menu_items_have_names (Reader *reader, gconstpointer program)
+{
+  g_autoptr (GPtrArray) buttons = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GPtrArray) items = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GString) names = g_string_new (NULL);
+
+  find_by_role (reader, ROOT, "button", buttons);
+  /* The inner button of a menu button has the action. */
+  for (guint i = buttons->len; i > 0; i--)
+    {
+      g_autofree char *name = name_of (reader, reader->application, buttons->pdata[i - 1]);
+
+      if (!g_str_equal (name, "Main Menu"))
+        continue;
+
+      g_autoptr (GVariant) reply = ask (reader, reader->application, buttons->pdata[i - 1],
+                                        "org.a11y.atspi.Action", "DoAction", g_variant_new ("(i)", 0));
+
+      g_assert_nonnull (reply);
+      break;
+    }
+  wait_to_hear (reader, "\nNew");
+  find_by_role (reader, ROOT, "menu item", items);
+  for (guint i = 0; i < items->len; i++)
+    {
+      g_autofree char *name = name_of (reader, reader->application, items->pdata[i]);
+
+      g_string_append_printf (names, "<%s>", name);
+    }
+  g_test_message ("%s", names->str);
+  g_assert_nonnull (strstr (names->str, "<Preferences>"));
+  g_assert_null (strstr (names->str, "<>"));
+}
+
 /* A folder with the one service that is wanted, not all that the machine has. */
 static char *
 find_service (void)
@@ -471,6 +666,12 @@ main (int argc, char **argv)
               set_up, every_step_tells_the_event_and_the_time, tear_down);
   g_test_add ("/ui/window/reader/moved-time-tells-the-new-state", Reader, argv[1], set_up,
               moved_time_tells_the_new_state, tear_down);
+  g_test_add ("/ui/window/reader/captions-are-said-once-and-the-diagram-on-request", Reader, argv[1],
+              set_up_lesson, captions_are_said_once_and_the_diagram_on_request, tear_down);
+  g_test_add ("/ui/window/reader/announcements-replace-descriptions", Reader, argv[1],
+              set_up_lesson, announcements_replace_descriptions, tear_down);
+  g_test_add ("/ui/window/reader/menu-items-have-names", Reader, argv[1], set_up_lesson,
+              menu_items_have_names, tear_down);
   if (sample_is_full ())
     g_test_add ("/ui/window/reader/walk-goes-on-past-the-edge-of-the-view", Reader, argv[1],
                 set_up, walk_goes_on_past_the_edge_of_the_view, tear_down);

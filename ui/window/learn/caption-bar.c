@@ -418,6 +418,7 @@ static void
 quo_caption_bar_init (QuoCaptionBar *self)
 {
   self->spoken = g_strdup ("");
+  quo_set_name (GTK_WIDGET (self), _ ("Narration"));
 }
 
 /* To be called once. */
@@ -503,7 +504,6 @@ quo_caption_bar_update (QuoCaptionBar *self, const char *reply, gboolean hides_o
     }
   self->spoken = g_strjoin (" ", self->caption.text != NULL ? self->caption.text->text : "",
                             self->remark.text != NULL ? self->remark.text->text : NULL, NULL);
-  quo_set_name (GTK_WIDGET (self), *self->spoken != '\0' ? self->spoken : _ ("Narration"));
   gtk_widget_queue_allocate (GTK_WIDGET (self));
   gtk_widget_queue_draw (GTK_WIDGET (self));
 }

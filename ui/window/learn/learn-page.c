@@ -232,9 +232,10 @@ update_buttons (QuoLearnPage *self)
   set_shown (self, self->checker_bar, is_judging (self));
 }
 
-/* Says the caption, with the choices or the setting that a sighted student sees beside it. */
+/* Says the caption, with the choices or the setting that a sighted student sees beside it. It is
+ * also the picture's description, which a screen reader says when the focus arrives there. */
 static void
-announce (QuoLearnPage *self)
+announce (QuoLearnPage *self, gboolean is_aloud)
 {
   const QuoLessonState *state = self->state;
   g_autoptr (GString) text = g_string_new (quo_caption_bar_text (self->bar));
@@ -247,9 +248,9 @@ announce (QuoLearnPage *self)
     g_string_append_printf (text, " (%s: %s)", quo_controls_nth (state->controls, i)->label,
                             quo_controls_nth (state->controls, i)
                               ->labels[state->setting.positions[i]]);
-  if (!gtk_widget_get_mapped (GTK_WIDGET (self)) || g_strcmp0 (text->str, self->said) == 0)
-    return;
-  quo_say (GTK_WIDGET (self), text->str);
+  if (is_aloud && g_strcmp0 (text->str, self->said) != 0)
+    quo_say (GTK_WIDGET (self), text->str);
+  quo_describe (get_picture (self), text->str);
   g_free (self->said);
   self->said = g_strdup (text->str);
 }
@@ -286,7 +287,7 @@ update (QuoLearnPage *self)
   update_controls (self);
   update_buttons (self);
   quo_caption_bar_update (self->bar, self->reply, is_judging (self));
-  announce (self);
+  announce (self, gtk_widget_get_mapped (GTK_WIDGET (self)));
 }
 
 static void
@@ -392,7 +393,7 @@ quo_learn_page_map (GtkWidget *widget)
 
   GTK_WIDGET_CLASS (quo_learn_page_parent_class)->map (widget);
   g_clear_pointer (&self->said, g_free);
-  announce (self);
+  announce (self, gtk_widget_is_focus (get_picture (self)));
 }
 
 static void

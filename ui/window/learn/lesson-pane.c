@@ -40,7 +40,6 @@ struct _QuoLessonPane
   gboolean has_moved;
   gboolean is_waiting; /* for a thread that reads the step of an algorithm */
   guint tick;
-  guint describe_source;
 };
 
 static guint pointed_signal;
@@ -140,23 +139,6 @@ on_tick (GtkWidget *widget, GdkFrameClock *clock, gpointer user_data)
   return G_SOURCE_CONTINUE;
 }
 
-/* The description takes a scene of its own, so it waits until the picture is on the screen. */
-static gboolean
-on_idle (gpointer user_data)
-{
-  QuoLessonPane *self = user_data;
-
-  quo_lesson_pane_scene (self, NULL);
-  if (self->is_waiting)
-    return G_SOURCE_CONTINUE;
-
-  g_autofree char *text = quo_lesson_beat_describe (self->state->picture);
-
-  self->describe_source = 0;
-  quo_set_name (GTK_WIDGET (self), text);
-  return G_SOURCE_REMOVE;
-}
-
 /* A held picture has no tick callback. */
 static void
 follow_motion (QuoLessonPane *self)
@@ -172,9 +154,6 @@ follow_motion (QuoLessonPane *self)
       gtk_widget_remove_tick_callback (widget, self->tick);
       self->tick = 0;
     }
-  g_clear_handle_id (&self->describe_source, g_source_remove);
-  if (is_shown && !is_moving)
-    self->describe_source = g_timeout_add_full (G_PRIORITY_LOW, 100, on_idle, self, NULL);
 }
 
 static const char *
@@ -417,7 +396,6 @@ quo_lesson_pane_finalize (GObject *object)
 {
   QuoLessonPane *self = QUO_LESSON_PANE (object);
 
-  g_clear_handle_id (&self->describe_source, g_source_remove);
   g_clear_pointer (&self->scene, quo_scene_unref);
   quo_mosaic_free (self->mosaic);
   g_clear_object (&self->player);

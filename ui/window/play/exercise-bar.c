@@ -302,7 +302,11 @@ show_texts (QuoExerciseBar *self, QuoRun *run, guint step, gboolean is_judged)
     = g_strjoin (" ", gtk_label_get_text (GTK_LABEL (self->text)),
                  *because != '\0' ? gtk_label_get_text (GTK_LABEL (self->because)) : own, NULL);
 
-  quo_say (GTK_WIDGET (self), speech);
+  gboolean is_opening = step <= 1 && self->first_action == QUO_TIME_NEVER && own == NULL;
+  g_autofree char *with_goal
+    = g_strjoin (" ", quo_scenario_task (self->original)->text, speech, NULL);
+
+  quo_say (GTK_WIDGET (self), is_opening ? with_goal : speech);
 }
 
 static void

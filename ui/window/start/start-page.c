@@ -11,6 +11,7 @@
 #include "window/start/gallery-search.h"
 #include "window/start/gallery-sections.h"
 #include "window/start/start-widgets.h"
+#include "window/start/tab-stop.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -253,7 +254,8 @@ build (QuoStartPage *self)
   self->index = GTK_LIST_BOX (gtk_list_box_new ());
   self->course = g_object_new (QUO_TYPE_COURSE_PAGE, NULL);
   self->cards = g_object_new (QUO_TYPE_CARD_LIST, NULL);
-  quo_box_add (sidebar, quo_start_scroller_new (GTK_WIDGET (self->index)));
+  quo_box_add (sidebar,
+               quo_tab_stop_new (quo_start_scroller_new (GTK_WIDGET (self->index)), self->index));
   gtk_widget_set_hexpand (sidebar, FALSE);
   quo_box_add (GTK_WIDGET (self), GTK_WIDGET (self->course));
   quo_box_add (GTK_WIDGET (self), GTK_WIDGET (self->cards));
