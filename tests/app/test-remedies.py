@@ -189,6 +189,22 @@ def a_change_that_only_hides_the_finding_is_not_offered():
     same((report['answer']['result'], report['answer']['remedies']), ('failed', []))
 
 
+def a_change_that_postpones_the_finding_is_not_offered():
+    """The primary has crashed, so a read sent to it waits for a backup that lacks the write."""
+    scenario = cluster(
+        {'replication': 'asynchronous', 'reads': 'local', 'fail-over': 'manual',
+         'fail-over-loss': 'accepted'},
+        act('60ms', 'isolate', node='A'), write('70ms'), act('120ms', 'crash', node='A'),
+        read('130ms'), act('400ms', 'promote', node='C'),
+        protocol='primary-backup', until='730ms', expect=[{'model': 'linearizable'}])
+    stale = ('model', 'linearizable')
+    postponing = (save(scenario), '--set', 'options.reads=primary')
+    assert stale in harms(run(postponing[0])) and stale not in harms(run(*postponing))
+    assert stale in harms(run(*postponing, '--set', 'until=5s'))
+    assert ['options.reads=primary'] not in [each['settings']
+                                             for each in check_remedies(postponing[0])]
+
+
 def set_edits_every_client_and_removes_keys():
     cli('run', save(STALE_READ, clients=clients(hedge='1s')), '--set', 'clients.*.tries=2',
         '--set', 'clients.bob.hedge=null', '--save', 'saved.json', status=3)
@@ -204,4 +220,4 @@ sys.exit(run_claims('/app/remedies', [
     every_remedy_helps_its_case, the_report_prints_options_and_a_price,
     a_remedy_wins_over_every_override, a_preset_uses_the_settings_of_its_database,
     exercises_and_bugs_get_none, a_change_that_only_hides_the_finding_is_not_offered,
-    set_edits_every_client_and_removes_keys]))
+    a_change_that_postpones_the_finding_is_not_offered, set_edits_every_client_and_removes_keys]))

@@ -105,6 +105,38 @@ helps_with_other_seed (RemedySearch *self, QuoScenario *scenario, guint nth)
 }
 
 static guint
+count_open_operations (QuoRun *run)
+{
+  guint n = 0;
+
+  quo_each_of (event, quo_run_trace (run), 1U << QUO_EVENT_INVOKE)
+    n += quo_trace_peer (quo_run_trace (run), event) == QUO_NO_EVENT;
+  return n;
+}
+
+/* A remedy can delay an operation beyond the end of the run, where nothing checks its result. */
+static gboolean
+postpones_problem (RemedySearch *self, QuoRun *rerun)
+{
+  const QuoAnswer *before = self->before.answer;
+  const QuoRecovery *recovery = quo_run_answer (rerun)->recovery;
+  gboolean is_about_data
+    = quo_finding_is_bad (before->main) && before->main->kind->rank != QUO_CLASS_LIVENESS;
+
+  if (!is_about_data || recovery == NULL || recovery->watched_until <= quo_run_end (rerun)
+      || count_open_operations (rerun) <= count_open_operations (self->before.run))
+    return FALSE;
+
+  g_autofree char *until = quo_time_format (recovery->watched_until);
+  g_autoptr (QuoScenario) longer
+    = quo_scenario_with_value (quo_run_scenario (rerun), "until", until, NULL);
+  g_autoptr (QuoRun) continued
+    = longer != NULL ? quo_reruns_run (self->reruns, longer, QUO_DEPTH_RECOVERY) : NULL;
+
+  return continued == NULL || quo_rerun_has_problem (continued, before);
+}
+
+static guint
 count_harms (const QuoAnswer *answer)
 {
   guint n = 0;
@@ -147,7 +179,7 @@ try_plan (RemedySearch *self,
   if (rerun == NULL || quo_run_is_cut_short (rerun) || quo_rerun_has_problem (rerun, before)
       || quo_rerun_find_prevented (rerun, before, spec->prevents) == NULL
       || quo_rerun_adds_harm (rerun, before, before->result == QUO_ANSWER_REPRODUCED)
-      || quo_rerun_hides_problem (rerun, before))
+      || quo_rerun_hides_problem (rerun, before) || postpones_problem (self, rerun))
     return FALSE;
 
   guint n_harms = count_harms (quo_run_answer (rerun));
