@@ -95,14 +95,14 @@ may_fail_text (const QuoMeaning *tried, guint n_nodes)
   guint n = tried->n_may_fail;
 
   if (tried->indispensable->len == n_nodes)
-    return g_strdup (_ ("Tolerates no node failure."));
+    return g_strdup (_ ("Writes tolerate no node failure."));
   if (n == 0)
-    return g_strdup_printf (_ ("Tolerates the failure of any one node except %s."), names);
+    return g_strdup_printf (_ ("Writes tolerate the failure of any one node except %s."), names);
   if (tried->is_sampled)
-    return g_strdup_printf (ngettext ("Tolerates the failure of %u node (sampled).",
-                                      "Tolerates the failure of %u nodes (sampled).", n), n);
-  return g_strdup_printf (ngettext ("Tolerates the failure of any %u node.",
-                                    "Tolerates the failure of any %u nodes.", n), n);
+    return g_strdup_printf (ngettext ("Writes tolerate the failure of %u node (sampled).",
+                                      "Writes tolerate the failure of %u nodes (sampled).", n), n);
+  return g_strdup_printf (ngettext ("Writes tolerate the failure of any %u node.",
+                                    "Writes tolerate the failure of any %u nodes.", n), n);
 }
 
 static void
