@@ -43,6 +43,14 @@ add_item (GPtrArray *lines, QuoScenario *before, const char *path, const QuoJson
     g_ptr_array_add (lines, g_strdup_printf ("%s.%u", path, nth));
 }
 
+static char *
+name_setting (const char *path)
+{
+  if (g_str_has_prefix (path, "options."))
+    return g_strdup_printf (_ ("the option “%s”"), path + strlen ("options."));
+  return g_str_equal (path, "title") ? g_strdup (_ ("the title")) : g_strdup (path);
+}
+
 /* @kept may be NULL. @path is in the form of the option --set, and empty for the whole scenario. */
 static void
 compare (GPtrArray *lines,
@@ -55,7 +63,7 @@ compare (GPtrArray *lines,
 
   if (kept == NULL && (!is_section || quo_json_length (old) == 0))
     {
-      g_ptr_array_add (lines, g_strdup (path));
+      g_ptr_array_add (lines, name_setting (path));
       return;
     }
   for (guint i = 0, next = 0; old != kept && i < quo_json_length (old); i++)
@@ -79,8 +87,8 @@ compare (GPtrArray *lines,
  * quo_scenario_list_removed:
  * @after: @before with another protocol
  *
- * Returns: (transfer full): a translated phrase for each action and expectation that @after lacks,
- *   and the path of each other setting
+ * Returns: (transfer full): a translated phrase for each action, expectation and option that @after
+ *   lacks, and the path of each other setting
  */
 GStrv
 quo_scenario_list_removed (QuoScenario *before, QuoScenario *after)

@@ -243,8 +243,9 @@ check_protocol_change (QuoScenario *before, const QuoProtocol *protocol)
     {
       g_autofree char *path = g_strconcat ("options.", quo_json_key (options, i), NULL);
       g_autofree char *kept = quo_scenario_value_json (after, path);
+      g_autofree char *line = g_strdup_printf ("the option “%s”", quo_json_key (options, i));
 
-      g_assert_cmpint (kept == NULL, ==, g_strv_contains ((const char *const *) removed, path));
+      g_assert_cmpint (kept == NULL, ==, g_strv_contains ((const char *const *) removed, line));
     }
   quo_run_unref (scenario_run (after));
 }

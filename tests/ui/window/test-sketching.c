@@ -369,7 +369,7 @@ a_change_of_protocol_lists_what_it_removed (Fixture *fixture, gconstpointer data
   assert_value (fixture, "title", "Raft");
   g_assert_true (enter (fixture, "/protocol", "quorum-store"));
   assert_value (fixture, "title", NULL);
-  wait_until (shows (fixture->window, "options.heartbeat-interval\n• the action “"));
+  wait_until (shows (fixture->window, "“heartbeat-interval”\n• the action “"));
   assert_value (fixture, "script.0.do", "write");
   assert_value (fixture, "script.1.do", "read");
   starter_check_edits (fixture, 1);
