@@ -86,7 +86,7 @@ static const QuoEndSpec ends[] = {
     { N_("Readers do not block writers"),
       N_("The writes of a transaction become visible atomically") },
     { N_("Two individually valid transactions can together violate an invariant (write skew)") },
-    { N_("reports"), N_("order forms"), N_("multi-part content") },
+    { N_("business reports"), N_("order forms"), N_("multi-part content") },
     { INVARIANT ("causal-store-torn-read",
                  N_("Read skew: two separate reads return values that never existed at the same "
                     "time."),

@@ -210,7 +210,7 @@ quo_spectrum_new_for (const char         *patterns_path,
       "applies to the first node. The Sequential and Causal patterns require sticky sessions, so "
       "their clients stay at one replica."),
     quo_json_length (quo_json_get (base, "nodes")), count_clients (base),
-    changes != NULL && *changes != '\0' ? changes : _("none"));
+    changes != NULL && *changes != '\0' ? changes : C_("changed settings", "none"));
   self->outline = g_strdup (self->workload);
   explain_shards (self, base);
   self->damaged_workload = g_strconcat (

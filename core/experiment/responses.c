@@ -54,7 +54,7 @@ describe_response (QuoHistory *history, guint32 i)
   if (o->kind[i] == QUO_OPERATION_READ)
     quo_history_describe_value (history, o->result[i], out);
   else
-    g_string_append (out, is_transaction ? _ ("committed") : _ ("ok"));
+    g_string_append (out, is_transaction ? C_ ("transaction", "committed") : _ ("ok"));
   for (guint32 k = 0; is_transaction && k < o->n_parts[i]; k++)
     if (p->kind[o->first_part[i] + k] == QUO_OPERATION_READ)
       {

@@ -163,7 +163,9 @@ list_actions (QuoDiagramView *self, guint64 node, Button *ret_buttons)
   QuoLife life
     = quo_replay_life (quo_document_replay (self->document), (guint) quo_thing_index (node));
 
-  ret_buttons[0] = life == QUO_LIFE_DOWN ? (Button){ "restart", _ ("Restart"), "C", node }
+  const char *restart = C_ ("button", "Restart");
+
+  ret_buttons[0] = life == QUO_LIFE_DOWN ? (Button){ "restart", restart, "C", node }
                                          : (Button){ "crash", C_ ("verb", "Crash"), "C", node };
   ret_buttons[1] = life == QUO_LIFE_PAUSED ? (Button){ "resume", C_ ("verb", "Resume"), "Z", node }
                                            : (Button){ "pause", C_ ("verb", "Pause"), "Z", node };

@@ -56,7 +56,7 @@ event_title (QuoTrace *trace, guint64 index)
     case QUO_EVENT_DELIVER:
       return g_strdup (_ ("Delivery"));
     case QUO_EVENT_LOSE:
-      return g_strdup (_ ("Loss"));
+      return g_strdup (C_ ("event of a message", "Loss"));
     case QUO_EVENT_TIMEOUT:
       return g_strdup (_ ("Timeout"));
     case QUO_EVENT_SYNC:

@@ -57,6 +57,7 @@ quo_survey_value (QuoSurvey *self, gint64 value)
                             quo_survey_keep (self, g_utf8_substring (text, 0, LETTERS_MAX / 2)),
                             g_utf8_offset_to_pointer (text, length - LETTERS_MAX / 2 + 1));
 
+  /* Translators: the object of a sentence, as in “Alice read no value”. */
   return value == 0 ? _ ("no value") : quo_survey_text (self, _ ("“%s”"), text);
 }
 

@@ -193,9 +193,9 @@ draw_logs (QuoStepCard *self)
         quo_text_flow_add_item (&flow, QUO_STEP_MUTED, _ ("no log entries"));
       else if (log->entries[log->n_entries - 1].index < log->length)
         {
+          guint n_more = (guint) (log->length - log->entries[log->n_entries - 1].index);
           g_autofree char *more
-            = g_strdup_printf (_ ("and %u more"),
-                               (guint) (log->length - log->entries[log->n_entries - 1].index));
+            = g_strdup_printf (ngettext ("and %u more", "and %u more", n_more), n_more);
 
           quo_text_flow_add_item (&flow, QUO_STEP_MUTED, more);
         }

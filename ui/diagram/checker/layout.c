@@ -57,8 +57,8 @@ make_label (QuoBoard *self, guint32 i)
   gboolean has_failed = o->outcome[i] == QUO_OUTCOME_REFUSED || kind == QUO_OPERATION_DIFFERS;
   g_autofree char *key = self->n_keys > 1 ? quo_history_key_text (self->history, o->key[i]) : NULL;
   g_autofree char *verb = g_strjoin (" ",
-                                     kind == QUO_OPERATION_READ     ? _ ("read")
-                                     : kind == QUO_OPERATION_WRITE  ? _ ("write")
+                                     kind == QUO_OPERATION_READ     ? C_ ("operation", "read")
+                                     : kind == QUO_OPERATION_WRITE  ? C_ ("operation", "write")
                                      : kind == QUO_OPERATION_REMOVE ? _ ("delete")
                                                                     : "CAS",
                                      key, NULL);

@@ -80,7 +80,8 @@ draw_answers (const Charts *charts,
       if (marks[i].latency < 0 || marks[i].is_write != is_write)
         continue;
       latency = quo_time_format_short (marks[i].latency, 3);
-      title = g_strdup_printf ("%s, %s", is_write ? _("write") : _("read"), latency);
+      title = g_strdup_printf ("%s, %s", is_write ? C_("operation", "write")
+                                                  : C_("operation", "read"), latency);
 
       QuoPen pen = { .style = is_write ? QUO_STYLE_WARN : QUO_STYLE_ACCENT,
                      .paint = is_write ? QUO_PAINT_FILL : QUO_PAINT_STROKE,
@@ -152,7 +153,8 @@ draw_ages (const Charts *charts,
     quo_scene_add_text (charts->frame.scene,
                         QUO_PEN (.style = QUO_STYLE_GOOD, .font = QUO_FONT_STRONG,
                                  .align = QUO_ALIGN_MIDDLE),
-                        left + charts->frame.column / 2, top + AGE_HEIGHT / 2 + 5, _("none"));
+                        left + charts->frame.column / 2, top + AGE_HEIGHT / 2 + 5,
+                        C_("stale reads", "none"));
 }
 
 /* Draws one bar for the minority side during the partition. The bar is dashed if any request
@@ -238,11 +240,11 @@ draw_legend (const Charts *charts,
   quo_scene_add_mark (scene, QUO_PEN (.style = QUO_STYLE_ACCENT), QUO_MARK_RING,
                       QUO_COST_MARGIN + 6, top + 40, 7, 0);
   quo_scene_add_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT), QUO_COST_MARGIN + 18,
-                      top + 45, _("read"));
+                      top + 45, C_("operation", "read"));
   quo_scene_add_mark (scene, QUO_PEN (.style = QUO_STYLE_WARN), QUO_MARK_TRIANGLE,
                       QUO_COST_MARGIN + 6, top + 60, 7, 0);
   quo_scene_add_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT), QUO_COST_MARGIN + 18,
-                      top + 65, _("write"));
+                      top + 65, C_("operation", "write"));
   for (double tick = QUO_MILLISECOND; tick < SLOWEST; tick *= 10)
     {
       g_autofree char *text = quo_time_format_short ((QuoTime) tick, 2);

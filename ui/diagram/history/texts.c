@@ -112,7 +112,10 @@ add_access (const QuoHistoryFrame *frame, guint32 operation, GString *out)
   gboolean has_key = o->key[operation] != QUO_VALUE_NONE;
 
   if (frame->has_verbs)
-    g_string_append_printf (out, "%s ", is_cas ? "CAS" : is_read ? _ ("read") : _ ("write"));
+    g_string_append_printf (out, "%s ",
+                            is_cas    ? "CAS"
+                            : is_read ? C_ ("operation", "read")
+                                      : C_ ("operation", "write"));
   if (has_key)
     {
       add_key (history, o->key[operation], out);

@@ -273,7 +273,7 @@ quo_choose_values (const QuoValueWording *wording,
       return 1;
     }
   if (items->n == 0)
-    ret_marks[0] = make_value (wording, QUO_STORED_NOTHING, key, _ ("no value"));
+    ret_marks[0] = make_value (wording, QUO_STORED_NOTHING, key, C_ ("stored value", "no value"));
   for (guint i = 0; i < items->n; i++)
     {
       ret_marks[i] = make_value (wording, kind, key, text_of (&items->at[i]));

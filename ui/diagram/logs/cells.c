@@ -298,7 +298,8 @@ quo_logs_draw_cells (QuoLogsFrame *frame, guint node)
       else if (!self->is_log && frame->places[place - frame->first_place].is_held)
         quo_glyph_rectangle (frame->scene,
                              QUO_PEN (.style = QUO_STYLE_AXIS, .paint = QUO_PAINT_STROKE,
-                                      .dash = QUO_DASH_DASHED, .title = _ ("no value")),
+                                      .dash = QUO_DASH_DASHED,
+                                      .title = C_ ("stored value", "no value")),
                              cell.box, corner_radius (&cell.box));
     }
   if (n_compacted > 0)

@@ -190,7 +190,7 @@ read_log (QuoDeck *self, const QuoItems *log, double unit, QuoPhrase *phrase)
     quo_phrase_add (phrase, QUO_CHIP_MUTED,
                     quo_deck_printf (self, _ ("snapshot to %u"), log->n_omitted), unit);
   else if (log->n == 0 || log->n_omitted > 0)
-    quo_phrase_add (phrase, QUO_CHIP_MUTED, log->n == 0 ? _ ("empty") : "…", unit);
+    quo_phrase_add (phrase, QUO_CHIP_MUTED, log->n == 0 ? C_ ("log", "empty") : "…", unit);
   for (guint i = 0; i < log->n; i++)
     if (!self->is_lesson || !log->at[i].is_bookkeeping)
       quo_deck_add_entry (self, phrase, &log->at[i], unit)->index
@@ -474,7 +474,7 @@ fit_row (QuoDeck *self, const QuoCard *card, QuoFaceRow *row, double room)
     for (guint i = 0; i < phrase->n; i++)
       phrase->at[i].chip.stamp = NULL;
   if (row->is_lost)
-    phrase->at[0].chip.text = _ ("lost");
+    phrase->at[0].chip.text = C_ ("stored value", "lost");
   if (!quo_phrase_fit (phrase, metrics, room, is_log)
       && (!is_log || (self->view->is_whole && card->log.n <= QUO_DECK_SHORT_LOG)))
     quo_network_omit (self->frame, _ ("There is no room for all the data of some nodes."));

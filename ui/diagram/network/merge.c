@@ -144,9 +144,9 @@ build_rows (QuoDeck *self, const QuoMerge *merge, QuoPhrase rows[3])
 
       quo_phrase_add (&rows[i], QUO_CHIP_MUTED, " ", unit);
       quo_phrase_add (&rows[i], is_lost ? QUO_CHIP_BAD : QUO_CHIP_PERSON,
-                      is_lost               ? _ ("lost")
-                      : has_loser (data[i]) ? _ ("discarded")
-                                            : _ ("kept"),
+                      is_lost               ? C_ ("stored value", "lost")
+                      : has_loser (data[i]) ? C_ ("stored value", "discarded")
+                                            : C_ ("stored value", "kept"),
                       unit);
     }
   return has_winner;
@@ -176,7 +176,8 @@ draw_frame (QuoDeck *self, QuoBox box, QuoBox card)
 void
 quo_deck_draw_merge (QuoDeck *self)
 {
-  const char *labels[] = { _ ("arrived"), _ ("stored"), _ ("result") };
+  const char *labels[] = { C_ ("stored value", "arrived"), C_ ("stored value", "stored"),
+                           _ ("result") };
   QuoMetrics *metrics = self->network->metrics;
   double unit = self->seating.unit, indent = 0;
   QuoPhrase rows[3];

@@ -151,7 +151,7 @@ describe_outcome (QuoDeck *self, const QuoTraceCall *call, QuoPhrase *phrase)
   if (call->end >= self->now || call->status != QUO_STATUS_OK)
     {
       quo_phrase_add (phrase, QUO_CHIP_TEXT,
-                      call->end >= self->now               ? _ ("waiting")
+                      call->end >= self->now               ? C_ ("client", "waiting")
                       : call->status == QUO_STATUS_UNKNOWN ? _ ("outcome unknown")
                                                            : _ ("failed"),
                       size);
@@ -172,7 +172,7 @@ describe_outcome (QuoDeck *self, const QuoTraceCall *call, QuoPhrase *phrase)
   if (is_read || is_write || is_add)
     quo_deck_add_value (self, phrase, &item, size);
   if (is_read && (self->banded >> call->client & 1) != 0 && count_newer (self, call) == 0)
-    quo_phrase_add (phrase, QUO_CHIP_GOOD, _ ("latest"), size);
+    quo_phrase_add (phrase, QUO_CHIP_GOOD, C_ ("result of a read", "latest"), size);
 }
 
 /* Whether an operation has ended and is not what the step is about. */

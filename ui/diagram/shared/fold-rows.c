@@ -500,7 +500,8 @@ quo_fold_quiet_text (QuoFold          *self,
       g_autofree char *from = quo_time_format_short (quo_trace_time (self->trace, quiet->first), 4);
       g_autofree char *to = quo_time_format_short (quiet->until, 4);
 
-      g_string_append_printf (g_string_append_c (text, ' '), _("from %s to %s"), from, to);
+      g_string_append_printf (g_string_append_c (text, ' '),
+                              C_("time range", "from %s to %s"), from, to);
     }
   if (quiet->n_lost > 0)
     g_string_append_printf (text, ngettext (", %u lost", ", %u lost", quiet->n_lost),

@@ -17,6 +17,7 @@ typedef struct
 static const Kind kinds[] = {
   { "constant", N_ ("Constant"), "\"10ms\"" },
   { "uniform", N_ ("Uniform"), "{\"uniform\": [\"5ms\", \"15ms\"]}" },
+  /* Translators: the normal distribution. */
   { "normal", N_ ("Normal"), "{\"normal\": {\"mean\": \"10ms\", \"deviation\": \"2ms\"}}" },
   { "log-normal", N_ ("Log-normal"), "{\"log-normal\": {\"median\": \"10ms\", \"sigma\": 0.4}}" },
   { "exponential", N_ ("Exponential"), "{\"exponential\": {\"mean\": \"10ms\"}}" },

@@ -128,7 +128,7 @@ add_order (QuoFormSection *self, guint node)
 {
   guint n = quo_scenario_n_nodes (quo_form_section_scenario (self));
   GtkWidget *line = quo_form_section_add (self, gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 4));
-  g_autofree char *place = g_strdup_printf (_ ("%u of %u"), node + 1, n);
+  g_autofree char *place = g_strdup_printf (C_ ("position in a list", "%u of %u"), node + 1, n);
 
   quo_set_index (self, node);
   gtk_widget_add_css_class (line, "form-pager");

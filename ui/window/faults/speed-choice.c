@@ -11,8 +11,12 @@
 #define N_PACED 4
 static const double speeds[] = { 0.5, 1,   2,   5, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05,
                                  0.1, 0.2, 0.5, 1, 2,     5,     10,    20,   50,   100 };
-static const char *const paces[N_PACED]
-  = { N_ ("Slow"), N_ ("Normal"), N_ ("Fast"), N_ ("Fastest") };
+static const char *const paces[N_PACED] = {
+  NC_ ("playback speed", "Slow"),
+  NC_ ("playback speed", "Normal"),
+  NC_ ("playback speed", "Fast"),
+  NC_ ("playback speed", "Fastest"),
+};
 
 static guint
 find_nearest (double speed, gboolean is_paced)
@@ -89,7 +93,7 @@ quo_speed_choice_new (QuoPlayer *player)
   GtkStringList *rows = gtk_string_list_new (NULL);
 
   for (guint i = 0; i < N_PACED; i++)
-    gtk_string_list_append (rows, _ (paces[i]));
+    gtk_string_list_append (rows, g_dpgettext2 (GETTEXT_PACKAGE, "playback speed", paces[i]));
 
   GtkWidget *self = gtk_drop_down_new (G_LIST_MODEL (rows), NULL);
 

@@ -67,7 +67,7 @@ quo_inspector_fill_operation (QuoInspector *self, QuoHistory *history, guint64 i
   guint8 outcome = o->outcome[operation];
 
   quo_inspector_text (self, source, "muted");
-  quo_inspector_field (self, _ ("outcome"), _ (outcomes[outcome].name), NULL,
+  quo_inspector_field (self, C_ ("operation", "outcome"), _ (outcomes[outcome].name), NULL,
                        outcomes[outcome].css_class);
   if (outcomes[outcome].meaning != NULL)
     quo_inspector_text (self, _ (outcomes[outcome].meaning), "muted");

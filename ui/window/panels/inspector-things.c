@@ -579,7 +579,8 @@ fill_link (QuoInspector *self, QuoRun *run, guint from, guint to)
                            quo_trace_label (trace, i == 0 ? to : from,
                                             names[1]));
 
-      quo_inspector_field (self, way, is_cut ? _ ("cut") : _ ("connected"), NULL,
+      quo_inspector_field (self, way,
+                           is_cut ? C_ ("state of a link", "cut") : _ ("connected"), NULL,
                            is_cut ? "tone-bad" : NULL);
     }
   quo_replay_in_flight (replay, sends);

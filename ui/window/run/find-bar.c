@@ -38,7 +38,7 @@ show_note (QuoFindBar *self)
   else if (n == 0)
     text = g_strdup (_ ("No matches"));
   else if (nth > 0)
-    text = g_strdup_printf (_ ("%u of %u"), nth, n);
+    text = g_strdup_printf (C_ ("position in a list", "%u of %u"), nth, n);
   else
     text = g_strdup_printf (ngettext ("%u found", "%u found", n), n);
   gtk_label_set_text (self->note, text);
