@@ -10,6 +10,7 @@
 
 #include "answer/experiment/recovery-fork.h"
 #include "base/error.h"
+#include "base/language.h"
 #include "diagram/shared/moment.h"
 #include "export/request.h"
 #include "record/record.h"
@@ -25,6 +26,7 @@ typedef struct
   char    *caption;
   char    *text_size;
   gboolean is_transparent;
+  gboolean is_english;
   char    *theme;
   char    *format;
   char    *size;
@@ -655,6 +657,8 @@ read_arguments (Options   *options,
       N_("Size of the smallest text, in pixels"), "PX" },
     { "transparent", 0, 0, G_OPTION_ARG_NONE, &options->is_transparent,
       N_("Leave out the background"), NULL },
+    { "english", 0, 0, G_OPTION_ARG_NONE, &options->is_english,
+      N_("Write the picture’s texts in English instead of the user’s language"), NULL },
     { "scale", 0, 0, G_OPTION_ARG_DOUBLE, &options->scale,
       N_("Scale factor for PNG output (default: 1)"), "S" },
     { "size", 0, 0, G_OPTION_ARG_STRING, &options->size,
@@ -713,6 +717,9 @@ quo_command_export (int    argc,
     return status;
   if (argc != 2)
     return quo_cli_usage ("%s", _("“export” requires exactly one file"));
+
+  QUO_LANGUAGE_SCOPE (options.is_english);
+
   if (options.output != NULL && quo_cli_names_course (argv[1], options.output))
     return check_steps (&options, TRUE) && parse_theme (options.theme, &(QuoFigureSpec) { 0 })
            ? quo_cli_export_site (argv[1], options.output, options.theme) : QUO_EXIT_USAGE;

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 input_lib = static_library (
   'quo-input',
+  'english.c',
   'formats.c',
   'loader.c',
   'outline.c',

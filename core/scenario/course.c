@@ -168,6 +168,18 @@ quo_course_chapter (QuoCourse *self, guint nth)
   return &g_array_index (self->chapters, QuoCourseChapter, nth);
 }
 
+/* Like quo_course_chapter(), but in the language that the calling thread writes now. */
+QuoCourseChapter
+quo_course_translate_chapter (QuoCourse *self, guint nth)
+{
+  QuoCourseChapter chapter = *quo_course_chapter (self, nth);
+  const QuoJson *json = quo_json_nth (quo_json_get (self->file->root, "chapters"), nth);
+
+  chapter.title = quo_reader_prose (json, "title");
+  chapter.summary = quo_reader_prose (json, "summary");
+  return chapter;
+}
+
 /* Returns the number of lessons in all chapters. */
 guint
 quo_course_n_entries (QuoCourse *self)

@@ -49,6 +49,7 @@ const char *quo_course_title (QuoCourse *self);
 const char *quo_course_summary (QuoCourse *self);
 guint quo_course_n_chapters (QuoCourse *self);
 const QuoCourseChapter *quo_course_chapter (QuoCourse *self, guint nth);
+QuoCourseChapter quo_course_translate_chapter (QuoCourse *self, guint nth);
 guint quo_course_n_entries (QuoCourse *self);
 const QuoCourseEntry *quo_course_entry (QuoCourse *self, guint nth);
 int quo_course_index_of (QuoCourse *self, const char *id);

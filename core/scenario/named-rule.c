@@ -2,10 +2,9 @@
 
 #include "scenario/named-rule.h"
 
+#include "base/gettext.h"
 #include "scenario/lesson-private.h"
 #include "sim/client-fallback-rules.h"
-
-#include <glib/gi18n-lib.h>
 
 /* @value is the id itself, or an object that has it. */
 static const QuoJson *

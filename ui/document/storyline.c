@@ -4,6 +4,7 @@
 
 #include "base/gettext.h"
 #include "run/index.h"
+#include "run/language.h"
 #include "run/steps.h"
 #include "scenario/origin.h"
 #include "sim/describe.h"
@@ -108,6 +109,7 @@ quo_storyline_new (QuoRun *run)
 {
   g_return_val_if_fail (run != NULL, NULL);
 
+  QUO_IN_RUN_LANGUAGE (run);
   QuoStoryline *self = g_new0 (QuoStoryline, 1);
   QuoTrace *trace = quo_run_trace (run);
   g_autoptr (GHashTable) counts = g_hash_table_new (g_str_hash, g_str_equal);

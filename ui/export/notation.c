@@ -16,6 +16,7 @@
 #include "export/defaults-private.h"
 #include "export/races.h"
 #include "run/algorithm/bugs.h"
+#include "run/language.h"
 #include "run/traits.h"
 #include "sim/describe.h"
 #include "sim/machines.h"
@@ -646,6 +647,8 @@ quo_notation_write (QuoRun                   *run,
   const QuoEvidenceInfo *info;
 
   g_return_val_if_fail (run != NULL && notation < QUO_N_NOTATIONS, NULL);
+
+  QUO_IN_RUN_LANGUAGE (run);
 
   if (quo_run_trace (run) == NULL)
     {

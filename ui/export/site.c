@@ -11,6 +11,7 @@
 #include "export/settings.h"
 #include "export/site-private.h"
 #include "export/steps.h"
+#include "run/language.h"
 #include "scenario/lesson.h"
 #include "scene/metrics-standard.h"
 
@@ -24,6 +25,7 @@ typedef struct
   char *question;
   GString *html; /* NULL for a lesson that has failed */
   gsize link_at;
+  gboolean is_english;
 } Page;
 
 typedef struct
@@ -104,12 +106,14 @@ report_progress (double done, gpointer data)
 static gboolean
 draw_lesson (Site *self, QuoScenario *lesson, GStrvBuilder *omissions, GError **error)
 {
+  QUO_IN_SCENARIO_LANGUAGE (lesson);
+
   Page *page = &self->pages[self->current];
   guint nth = quo_course_entry (self->course, self->current)->chapter;
-  const QuoCourseChapter *chapter = quo_course_chapter (self->course, nth);
+  QuoCourseChapter chapter = quo_course_translate_chapter (self->course, nth);
   g_autofree char *where
-    = g_strdup_printf (_ ("Chapter %u: %s · lesson %u of %u"), nth + 1, chapter->title,
-                       self->current - chapter->first + 1, chapter->n_entries);
+    = g_strdup_printf (_ ("Chapter %u: %s · lesson %u of %u"), nth + 1, chapter.title,
+                       self->current - chapter.first + 1, chapter.n_entries);
   QuoLessonPlace place = { page->name, where };
   g_autoptr (QuoRun) run = quo_export_simulate (lesson, &self->request->options, error);
   g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
@@ -133,6 +137,7 @@ draw_lesson (Site *self, QuoScenario *lesson, GStrvBuilder *omissions, GError **
   page->html
     = beats != NULL ? quo_export_lesson_page (&request, beats, &place, omissions, error) : NULL;
   page->link_at = place.link_at;
+  page->is_english = quo_scenario_is_english (lesson);
   page->title = g_strdup (*quo_run_title (run) != '\0' ? quo_run_title (run) : page->name);
   page->question
     = g_strdup (*quo_scenario_question (lesson) != '\0' ? quo_scenario_question (lesson)
@@ -186,6 +191,7 @@ link_lessons (Site *self)
   for (guint i = self->n; i-- > 0;)
     if (self->pages[i].html != NULL)
       {
+        QUO_LANGUAGE_SCOPE (self->pages[i].is_english);
         g_autoptr (GString) link = g_string_new (NULL);
 
         open_link (link, next, "button main");
@@ -201,10 +207,10 @@ link_lessons (Site *self)
 static guint
 put_chapter (Site *self, GString *out, guint nth)
 {
-  const QuoCourseChapter *chapter = quo_course_chapter (self->course, nth);
+  QuoCourseChapter chapter = quo_course_translate_chapter (self->course, nth);
   guint n = 0;
 
-  for (guint i = chapter->first; i < chapter->first + chapter->n_entries; i++)
+  for (guint i = chapter.first; i < chapter.first + chapter.n_entries; i++)
     {
       const Page *page = &self->pages[i];
 
@@ -212,7 +218,7 @@ put_chapter (Site *self, GString *out, guint nth)
         continue;
       if (n++ == 0)
         quo_markup_put (out, "<h2 dir=\"auto\">%u. %s</h2>\n<p dir=\"auto\">%s</p>\n<ol>\n",
-                        nth + 1, chapter->title, chapter->summary);
+                        nth + 1, chapter.title, chapter.summary);
       g_string_append (out, "<li>");
       open_link (out, page, "button");
       quo_markup_put (out,

@@ -7,6 +7,7 @@
 #include "diagram/shared/glyphs.h"
 #include "diagram/shared/wrap.h"
 #include "run/algorithm/bugs.h"
+#include "run/language.h"
 #include "scene/capture.h"
 #include "widget/diagram-view-private.h"
 #include "widget/diagram-view-steps.h"
@@ -39,6 +40,7 @@ keep_position (QuoDiagram *diagram, const QuoView *shown, QuoView *view)
 static void
 add_bug_notice (QuoScene *scene, QuoRun *run)
 {
+  QUO_IN_RUN_LANGUAGE (run);
   g_autofree char *notice = quo_scenario_bug_notice (quo_run_scenario (run));
   double width = quo_scene_get_width (scene), top = quo_scene_get_height (scene);
   QuoBox line

@@ -9,7 +9,9 @@
 #include "document/job.h"
 #include "document/reading.h"
 #include "export/request.h"
+#include "input/english.h"
 #include "record/record.h"
+#include "scenario/language.h"
 #include "scenario/origin.h"
 #include "scenario/program.h"
 #include "window/common/alert.h"
@@ -17,7 +19,8 @@
 
 #include <glib/gi18n-lib.h>
 
-#define PROGRESS_MS 100
+#define PROGRESS_MS    100
+#define ENGLISH_CHOICE "english"
 
 /* The job's input, which owns everything that its request refers to. */
 typedef struct
@@ -26,6 +29,7 @@ typedef struct
   QuoScenario *scenario; /* is simulated if the request has neither a run nor a course */
   char *path;
   char *source;
+  gboolean is_english; /* a course is exported in English */
 } Export;
 
 /* It lives until its dialog closes. */
@@ -56,6 +60,7 @@ work (QuoJob *job, gpointer input, GError **error)
 {
   Export *self = input;
   QuoExportRequest request = self->request;
+  QUO_LANGUAGE_SCOPE (self->is_english);
   g_autoptr (QuoScenario) captioned = quo_record_own_captions (self->scenario);
   QuoScenario *scenario = captioned != NULL ? captioned : self->scenario;
   g_autoptr (QuoRun) run = scenario != NULL ? quo_run_new (scenario, QUO_TIME_NEVER,
@@ -151,16 +156,16 @@ start (QuoWindow *window, Export *export)
   quo_job_watch (self->job, PROGRESS_MS, on_progress);
 }
 
-/**
- * quo_window_export_steps:
- * @suffix: "html", "pdf", "png" or "svg"
- * @path: the file to replace
- *
- * A scenario is simulated as it would be saved, so the result is that of quorate-cli, and an edited
- * run is not told by a narration that no longer fits. Only programs are not started again.
- */
-void
-quo_window_export_steps (QuoWindow *self, const char *suffix, const char *path)
+static QuoScenario *
+record_scenario (QuoWindow *self, gboolean is_english)
+{
+  g_autoptr (QuoScenario) recorded = quo_document_recorded_scenario (self->document);
+
+  return is_english ? quo_scenario_in_english (recorded) : g_steal_pointer (&recorded);
+}
+
+static void
+export_steps (QuoWindow *self, const char *suffix, const char *path, gboolean is_english)
 {
   QuoScenario *scenario = quo_document_scenario (self->document);
   GFile *source = quo_document_source (self->document);
@@ -180,7 +185,7 @@ quo_window_export_steps (QuoWindow *self, const char *suffix, const char *path)
   if (!quo_export_format_by_name (suffix, &export->request.options.format, NULL))
     export->request.animation.kind = QUO_ANIMATION_PAGE;
   if (scenario != NULL && !quo_scenario_has_programs (scenario))
-    export->scenario = quo_document_recorded_scenario (self->document);
+    export->scenario = record_scenario (self, is_english);
   else
     export->request.run = quo_run_hold (quo_document_run (self->document));
   export->path = g_strdup (path);
@@ -188,9 +193,22 @@ quo_window_export_steps (QuoWindow *self, const char *suffix, const char *path)
   start (self, export);
 }
 
-/* Writes the start page's course as a site into @folder. */
+/**
+ * quo_window_export_steps:
+ * @suffix: "html", "pdf", "png" or "svg"
+ * @path: the file to replace
+ *
+ * A scenario is simulated as it would be saved, so the result is that of quorate-cli, and an edited
+ * run is not told by a narration that no longer fits. Only programs are not started again.
+ */
 void
-quo_window_export_course (QuoWindow *self, const char *folder)
+quo_window_export_steps (QuoWindow *self, const char *suffix, const char *path)
+{
+  export_steps (self, suffix, path, FALSE);
+}
+
+static void
+export_course (QuoWindow *self, const char *folder, gboolean is_english)
 {
   g_autoptr (GError) error = NULL;
   QuoOpenCourse *course = quo_start_page_course (self->start_page, &error);
@@ -205,13 +223,23 @@ quo_window_export_course (QuoWindow *self, const char *folder)
 
   export->request.course = quo_course_ref (course->course);
   export->path = g_strdup (folder);
+  export->is_english = is_english;
   start (self, export);
+}
+
+/* Writes the start page's course as a site into @folder. */
+void
+quo_window_export_course (QuoWindow *self, const char *folder)
+{
+  export_course (self, folder, FALSE);
 }
 
 typedef struct
 {
   QuoWindow *window;
   const char *suffix; /* NULL for the course */
+  GtkFileChooser *chooser; /* if it offers English, until it has been answered; or NULL */
+  gboolean is_english;
 } Choice;
 
 static void
@@ -220,7 +248,7 @@ on_replace (gboolean is_agreed, const char *path, gpointer user_data)
   const Choice *choice = user_data;
 
   if (is_agreed)
-    quo_window_export_steps (choice->window, choice->suffix, path);
+    export_steps (choice->window, choice->suffix, path, choice->is_english);
 }
 
 /* Slides may also be PNG files. Any other name gets the format's suffix. */
@@ -230,8 +258,11 @@ on_chosen (GFile *file, gpointer user_data)
   Choice choice = *(const Choice *) user_data;
   const char *path = g_file_peek_path (file);
 
+  choice.is_english
+    = choice.chooser != NULL
+      && g_strcmp0 (gtk_file_chooser_get_choice (choice.chooser, ENGLISH_CHOICE), "true") == 0;
   if (path != NULL && choice.suffix == NULL)
-    quo_window_export_course (choice.window, path);
+    export_course (choice.window, path, choice.is_english);
   if (path == NULL || choice.suffix == NULL)
     return;
 
@@ -239,14 +270,24 @@ on_chosen (GFile *file, gpointer user_data)
   g_autofree char *full = g_strconcat (path, ".", choice.suffix, NULL);
 
   if (g_str_equal (choice.suffix, "pdf") && g_str_has_suffix (lower, ".png"))
-    quo_window_export_steps (choice.window, "png", path);
+    export_steps (choice.window, "png", path, choice.is_english);
   else if (g_str_has_suffix (lower, full + strlen (path)) || quo_file_is_granted_alone (path))
-    quo_window_export_steps (choice.window, choice.suffix, path);
+    export_steps (choice.window, choice.suffix, path, choice.is_english);
   else if (g_file_test (full, G_FILE_TEST_EXISTS))
     quo_alert_replace (GTK_WINDOW (choice.window), full, on_replace,
                        g_memdup2 (&choice, sizeof choice), g_free);
   else
-    quo_window_export_steps (choice.window, choice.suffix, full);
+    export_steps (choice.window, choice.suffix, full, choice.is_english);
+}
+
+static gboolean
+offers_english (QuoWindow *self, gboolean is_course)
+{
+  QuoRun *run = quo_document_run (self->document);
+
+  if (is_course)
+    return quo_language_has_catalog ();
+  return run != NULL && quo_run_scenario (run) != NULL && quo_run_can_be_english (run, NULL);
 }
 
 void
@@ -262,6 +303,12 @@ quo_window_on_export_steps (GSimpleAction *action, GVariant *parameter, gpointer
 
   if (name == NULL)
     gtk_file_chooser_set_action (GTK_FILE_CHOOSER (chooser), GTK_FILE_CHOOSER_ACTION_SELECT_FOLDER);
+  if (offers_english (self, name == NULL))
+    {
+      choice.chooser = GTK_FILE_CHOOSER (chooser);
+      /* Translators: a check button that exports with English texts. */
+      gtk_file_chooser_add_choice (choice.chooser, ENGLISH_CHOICE, _ ("In English"), NULL, NULL);
+    }
   quo_file_chooser_show (chooser, &self->chooser, on_chosen, g_memdup2 (&choice, sizeof choice),
                          g_free);
 }

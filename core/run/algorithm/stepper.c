@@ -3,6 +3,7 @@
 #include "run/algorithm/stepper.h"
 
 #include "run/algorithm/step-private.h"
+#include "run/language.h"
 #include "sim/step-bounds.h"
 
 /* In events: the records kept before a step, and what can be simulated within a frame. */
@@ -147,6 +148,7 @@ quo_stepper_executions (QuoStepper *self, guint32 event, const volatile gint *is
 QuoAlgorithmStep *
 quo_stepper_read (QuoStepper *self, guint32 event, const volatile gint *is_cancelled)
 {
+  QUO_IN_RUN_LANGUAGE (self->run);
   g_autoptr (GPtrArray) executions = quo_stepper_executions (self, event, is_cancelled);
 
   if (self->replay == NULL)

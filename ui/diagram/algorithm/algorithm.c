@@ -9,6 +9,7 @@
 #include "base/gettext.h"
 #include "diagram/classes-private.h"
 #include "diagram/shared/edit-controls.h"
+#include "run/language.h"
 #include "scene/finish.h"
 #include "scene/magnify.h"
 #include "scene/words.h"
@@ -121,6 +122,8 @@ quo_algorithm_view_read (QuoDiagram *diagram,
                          const QuoView *view,
                          const volatile gint *is_cancelled)
 {
+  QUO_IN_RUN_LANGUAGE (quo_diagram_run (diagram));
+
   return read_step (quo_diagram_get_state (diagram, &quo_algorithm_diagram), view, is_cancelled);
 }
 
@@ -149,6 +152,8 @@ quo_algorithm_view_swap_stepper (QuoDiagram *diagram, QuoStepper *stepper)
 QuoAlgorithmStep *
 quo_algorithm_view_peek (QuoDiagram *diagram, guint32 event)
 {
+  QUO_IN_RUN_LANGUAGE (quo_diagram_run (diagram));
+
   AlgorithmView *self = quo_diagram_get_state (diagram, &quo_algorithm_diagram);
 
   return quo_stepper_is_quick (self->stepper, event) ? quo_stepper_read (self->stepper, event, NULL)

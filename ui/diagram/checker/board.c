@@ -6,6 +6,7 @@
 
 #include "base/gettext.h"
 #include "diagram/shared/glyphs.h"
+#include "run/language.h"
 
 #include <math.h>
 #include <string.h>
@@ -42,6 +43,8 @@ spread (QuoBoard *self, guint32 pinned)
 void
 quo_board_drop (QuoBoard *self)
 {
+  QUO_IN_RUN_LANGUAGE (self->run);
+
   memcpy (self->rest, self->x, sizeof self->x);
 }
 
@@ -74,6 +77,7 @@ reset (QuoBoard *self)
 QuoBoard *
 quo_board_new (QuoRun *run, QuoModel model, QuoMetrics *metrics, GError **error)
 {
+  QUO_IN_RUN_LANGUAGE (run);
   QuoHistory *history = quo_run_history (run);
   QuoPuzzle *puzzle = quo_puzzle_new (history, model, error);
 
@@ -129,6 +133,7 @@ list_edges (QuoBoard *self, double *ret_edges)
 void
 quo_board_resize (QuoBoard *self, double width, double height)
 {
+  QUO_IN_RUN_LANGUAGE (self->run);
   double old[G_N_ELEMENTS (self->knots) + 2] = { 0 }, new[G_N_ELEMENTS (old)] = { 0 };
 
   if (width == self->width && height == self->height)
@@ -271,6 +276,8 @@ place (QuoBoard *self, guint32 i, double x)
 void
 quo_board_drag (QuoBoard *self, double x)
 {
+  QUO_IN_RUN_LANGUAGE (self->run);
+
   if (self->selected != QUO_NO_OPERATION)
     place (self, self->selected, x);
 }
@@ -329,6 +336,7 @@ share_gap (QuoBoard *self, guint32 moved, double x)
 gboolean
 quo_board_step (QuoBoard *self, int direction)
 {
+  QUO_IN_RUN_LANGUAGE (self->run);
   guint32 i = self->selected;
   double low, high;
 
@@ -355,6 +363,7 @@ quo_board_step (QuoBoard *self, int direction)
 gboolean
 quo_board_toggle (QuoBoard *self)
 {
+  QUO_IN_RUN_LANGUAGE (self->run);
   QuoOrder old = self->order;
   guint32 i = self->selected;
 
@@ -369,6 +378,7 @@ quo_board_toggle (QuoBoard *self)
 char *
 quo_board_check (QuoBoard *self)
 {
+  QUO_IN_RUN_LANGUAGE (self->run);
   QuoJudgement judgement;
 
   if (quo_puzzle_judge (self->puzzle, &self->order, &judgement))
@@ -389,6 +399,7 @@ quo_board_check (QuoBoard *self)
 char *
 quo_board_claim_none (QuoBoard *self)
 {
+  QUO_IN_RUN_LANGUAGE (self->run);
   const QuoVerdict *verdict = quo_puzzle_verdict (self->puzzle);
 
   if (verdict->kind == QUO_VERDICT_HOLDS)
@@ -476,6 +487,7 @@ find_last_move (QuoBoard *self, QuoOrder *order)
 char *
 quo_board_hint (QuoBoard *self)
 {
+  QUO_IN_RUN_LANGUAGE (self->run);
   const QuoVerdict *verdict = quo_puzzle_verdict (self->puzzle);
   QuoOrder order = self->order;
   QuoJudgement judgement;
@@ -513,6 +525,8 @@ quo_board_hint (QuoBoard *self)
 char *
 quo_board_reveal (QuoBoard *self)
 {
+  QUO_IN_RUN_LANGUAGE (self->run);
+
   reset (self);
   if (quo_puzzle_verdict (self->puzzle)->kind != QUO_VERDICT_HOLDS)
     return quo_board_claim_none (self);

@@ -8,6 +8,7 @@
 #include "diagram/lanes/choice.h"
 #include "diagram/shared/axis.h"
 #include "diagram/shared/glyphs.h"
+#include "run/language.h"
 #include "sim/thing.h"
 
 #include <math.h>
@@ -493,6 +494,8 @@ begin_operation (const Drawing *self, guint32 i)
 void
 quo_board_draw (QuoBoard *self, QuoScene *scene)
 {
+  QUO_IN_RUN_LANGUAGE (self->run);
+
   Drawing drawing = { .board = self, .scene = scene };
   const QuoOrder *order = &self->order;
 

@@ -6,6 +6,7 @@
 
 #include "base/error.h"
 #include "base/gettext.h"
+#include "run/language.h"
 
 #define VALUE_CHARS 20
 
@@ -104,6 +105,7 @@ quo_board_tell_place (QuoBoard *self, guint32 operation, int direction)
 char *
 quo_board_describe (QuoBoard *self, guint32 operation)
 {
+  QUO_IN_RUN_LANGUAGE (self->run);
   g_autofree char *place = quo_board_tell_place (self, operation, 1);
   QuoJudgement judgement;
 
@@ -129,6 +131,7 @@ quo_board_describe (QuoBoard *self, guint32 operation)
 char *
 quo_board_count (QuoBoard *self)
 {
+  QUO_IN_RUN_LANGUAGE (self->run);
   gboolean has_cas = FALSE;
   QuoJudgement judgement;
 
@@ -146,6 +149,8 @@ quo_board_count (QuoBoard *self)
 const char *
 quo_board_task (QuoBoard *self)
 {
+  QUO_IN_RUN_LANGUAGE (self->run);
+
   return self->is_real_time
            ? _ ("Each operation takes effect at one instant within its bar. Drag the points until "
                 "every result fits the value below it.")

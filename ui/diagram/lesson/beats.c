@@ -5,6 +5,7 @@
 #include "base/each.h"
 #include "diagram/lesson/beats-private.h"
 #include "diagram/shared/subject.h"
+#include "run/language.h"
 #include "run/traits.h"
 #include "scenario/focus.h"
 
@@ -360,6 +361,7 @@ quo_lesson_beats_new (QuoRun *run, QuoMetrics *metrics, const QuoTime *times, gu
 {
   g_return_val_if_fail (run != NULL && quo_run_scenario (run) != NULL && metrics != NULL, NULL);
 
+  QUO_IN_RUN_LANGUAGE (run);
   QuoScenario *scenario = quo_run_scenario (run);
   QuoLessonBeats *self = quo_lesson_beats_new_empty (run, scenario, metrics);
   guint n = MIN (quo_scenario_n_story (scenario), times != NULL ? n_times : G_MAXUINT);
@@ -505,6 +507,7 @@ raise_events (QuoBeatState *self, guint32 end)
 QuoBeatState *
 quo_lesson_beat_prepare (QuoLessonBeat *beat)
 {
+  QUO_IN_RUN_LANGUAGE (beat->run);
   QuoBeatState *self = (QuoBeatState *) beat;
   QuoLessonBeats *all = self->all;
   g_auto (QuoNarration) narration = { 0 };

@@ -10,6 +10,7 @@
 
 #include "diagram/lesson/beats-private.h"
 #include "diagram/shared/origin.h"
+#include "run/language.h"
 #include "scene/direction.h"
 
 #include <math.h>
@@ -421,6 +422,7 @@ quo_lesson_caption_new (QuoLessonBeat *beat, const QuoRichText *text, double wid
 {
   g_return_val_if_fail (beat != NULL && text != NULL && size > 0, NULL);
 
+  QUO_IN_RUN_LANGUAGE (beat->run);
   g_autoptr (GArray) characters = g_array_new (FALSE, FALSE, sizeof (gunichar));
   g_autoptr (GArray) spans = g_array_new (FALSE, FALSE, sizeof (guint));
   g_autoptr (GArray) lines = g_array_new (FALSE, FALSE, sizeof (Run));

@@ -7,6 +7,7 @@
 #include "diagram/lesson/beats-private.h"
 #include "diagram/shared/glyphs.h"
 #include "diagram/shared/moment.h"
+#include "run/language.h"
 #include "scene/finish.h"
 #include "scene/magnify.h"
 
@@ -93,6 +94,7 @@ lay_out_foot (QuoBeatState *self, double width, double height)
 QuoView
 quo_lesson_beat_view (QuoLessonBeat *self, QuoTime time, double width, double height)
 {
+  QUO_IN_RUN_LANGUAGE (self->run);
   QuoBeatState *state = quo_lesson_beat_prepare (self);
   QuoLessonBeats *all = state->all;
   const QuoStaging *staging = &self->staging;
@@ -216,6 +218,7 @@ quo_lesson_beat_draw_view (QuoBeatState *self, const QuoView *view, QuoScene *sc
 void
 quo_lesson_beat_draw (QuoLessonBeat *self, const QuoView *view, QuoScene *scene)
 {
+  QUO_IN_RUN_LANGUAGE (self->run);
   QuoBeatState *state = quo_lesson_beat_prepare (self);
   double margin = quo_lesson_margin (view->width);
   const QuoLessonFoot *foot = &state->foot;

@@ -4,6 +4,7 @@
 
 #include "base/gettext.h"
 #include "diagram/lesson/beats-private.h"
+#include "run/language.h"
 
 /* A larger cluster is described only by the participants to look at. */
 #define NODES_MAX  8
@@ -183,6 +184,7 @@ add_others (Description *self)
 char *
 quo_lesson_beat_describe (QuoLessonBeat *self)
 {
+  QUO_IN_RUN_LANGUAGE (self->run);
   QuoBeatState *state = quo_lesson_beat_prepare (self);
   g_autoptr (QuoScene) scene = quo_scene_new (state->all->metrics);
   g_autoptr (GArray) things = g_array_new (FALSE, FALSE, sizeof (guint64));

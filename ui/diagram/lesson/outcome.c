@@ -4,6 +4,7 @@
 
 #include "diagram/lesson/beats-private.h"
 
+#include "run/language.h"
 #include "run/steps.h"
 
 /**
@@ -21,6 +22,7 @@ quo_lesson_beats_new_for_outcome (QuoLessonBeats *lesson,
                                   QuoRun *run,
                                   QuoLessonOutcome *outcome)
 {
+  QUO_IN_RUN_LANGUAGE (run);
   QuoLessonBeats *self = quo_lesson_beats_new_empty (run, lesson->lesson, lesson->metrics);
   QuoBeatState *state = quo_lesson_beats_add (self, QUO_LESSON_BEAT_OUTCOME, step,
                                               MAX (outcome->from, 0), outcome->hold);

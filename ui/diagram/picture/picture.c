@@ -6,6 +6,7 @@
 #include "diagram/picture/instant.h"
 #include "diagram/picture/sheet.h"
 #include "diagram/picture/step.h"
+#include "run/language.h"
 #include "scene/finish.h"
 #include "story/story.h"
 
@@ -427,6 +428,7 @@ quo_picture_draw (QuoDiagram       *diagram,
 {
   g_return_val_if_fail (diagram != NULL && picture != NULL && metrics != NULL, NULL);
 
+  QUO_IN_RUN_LANGUAGE (quo_diagram_run (diagram));
   gboolean has_size = picture->width > 0 || picture->height > 0;
   double scale = picture->is_whole && has_size ? 1 : quo_picture_natural_scale (picture);
   QuoScene *scene = quo_scene_new (metrics);

@@ -4,6 +4,7 @@
 
 #include "answer/captions.h"
 #include "base/each.h"
+#include "scenario/language.h"
 #include "scenario/lesson.h"
 
 #include <glib/gi18n-lib.h>
@@ -17,7 +18,7 @@ describe_goal (QuoRun *run, guint index, gboolean may_reveal)
   g_autofree char *own = quo_scenario_value_text (quo_run_scenario (run), path);
 
   if (own != NULL && *own != '\0')
-    return g_strdup (g_dpgettext2 (GETTEXT_PACKAGE, "scenario", own));
+    return g_strdup (quo_scenario_translate (quo_run_scenario (run), own));
   if (!may_reveal)
     return g_strdup (_ ("part of the goal"));
 

@@ -18,6 +18,7 @@ typedef enum
   QUO_EXPORT_HAS_PAGES,
   QUO_EXPORT_HAS_SCALE,
   QUO_EXPORT_HAS_DURATION,
+  QUO_EXPORT_HAS_LANGUAGE,
   QUO_EXPORT_N_CONTROLS
 } QuoExportControl;
 
@@ -41,6 +42,7 @@ struct _QuoExportDialog
   GtkCheckButton *lifelines;
   GtkCheckButton *selection;
   GtkCheckButton *transparent;
+  GtkCheckButton *english;
   GtkDropDown *format;
   GtkDropDown *theme;
   GtkSpinButton *scale;

@@ -350,6 +350,7 @@ install_properties (GObjectClass *object_class)
     [QUO_EXPORT_HAS_PAGES] = "has-pages",
     [QUO_EXPORT_HAS_SCALE] = "has-scale",
     [QUO_EXPORT_HAS_DURATION] = "has-duration",
+    [QUO_EXPORT_HAS_LANGUAGE] = "has-language",
   };
 
   object_class->get_property = quo_export_dialog_get_property;
@@ -388,6 +389,7 @@ quo_export_dialog_class_init (QuoExportDialogClass *klass)
   gtk_widget_class_bind_template_child (widget_class, QuoExportDialog, lifelines);
   gtk_widget_class_bind_template_child (widget_class, QuoExportDialog, selection);
   gtk_widget_class_bind_template_child (widget_class, QuoExportDialog, transparent);
+  gtk_widget_class_bind_template_child (widget_class, QuoExportDialog, english);
   gtk_widget_class_bind_template_child (widget_class, QuoExportDialog, format);
   gtk_widget_class_bind_template_child (widget_class, QuoExportDialog, theme);
   gtk_widget_class_bind_template_child (widget_class, QuoExportDialog, scale);

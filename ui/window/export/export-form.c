@@ -98,6 +98,19 @@ get_extent (QuoExportDialog *self)
                                               : gtk_drop_down_get_selected (self->extent);
 }
 
+/* The current step has been drawn already. */
+static gboolean
+offers_english (QuoExportDialog *self)
+{
+  return !is_step (self) && quo_export_can_be_english (self->view);
+}
+
+static gboolean
+is_english (QuoExportDialog *self)
+{
+  return offers_english (self) && gtk_check_button_get_active (self->english);
+}
+
 /* Returns NULL for an empty entry. */
 static const char *
 get_text (GtkEntry *entry)
@@ -126,7 +139,11 @@ quo_export_form_controls (QuoExportDialog *self)
 
   guint extent = get_extent (self);
   const char *view = get_source (self)->view;
-  QuoPictureChoice choice = { .figure.view = view, .is_whole = extent != EXTENT_IN_SIGHT };
+  QuoPictureChoice choice = {
+    .figure.view = view,
+    .is_whole = extent != EXTENT_IN_SIGHT,
+    .is_english = is_english (self),
+  };
   gboolean has_times = extent == EXTENT_WHOLE && !is_moving (self);
   gboolean has_frame = !quo_export_is_in_sight (self->view, &choice);
   gboolean has_axis = is_figure (self) || is_moving (self)
@@ -140,6 +157,7 @@ quo_export_form_controls (QuoExportDialog *self)
     [QUO_EXPORT_HAS_PAGES] = extent == EXTENT_SLIDES || extent == EXTENT_PAGES,
     [QUO_EXPORT_HAS_SCALE] = is_png,
     [QUO_EXPORT_HAS_DURATION] = is_moving (self),
+    [QUO_EXPORT_HAS_LANGUAGE] = offers_english (self),
   };
   guint controls = 0;
 
@@ -269,6 +287,7 @@ quo_export_form_read (QuoExportDialog *self, QuoPictureChoice *ret_choice, GErro
     .page = extent == EXTENT_SLIDES  ? "slide"
             : extent == EXTENT_PAGES ? "a4"
                                      : NULL,
+    .is_english = is_english (self),
     .has_selection = gtk_check_button_get_active (self->selection),
     .has_all_lifelines = extent > EXTENT_WHOLE && gtk_check_button_get_active (self->lifelines),
   };

@@ -6,7 +6,9 @@
 #include "window/export/export-task.h"
 
 #include "document/reading.h"
+#include "input/english.h"
 #include "record/record.h"
+#include "scenario/language.h"
 #include "scenario/origin.h"
 #include "scene/capture.h"
 #include "widget/diagram-view-capture.h"
@@ -25,6 +27,9 @@ typedef struct
   QuoExportRequest request;
   QuoScenario *edited; /* to be simulated and drawn instead of the run on screen, or NULL */
   QuoRun *shown; /* the run on screen, once it has been replaced in the request */
+  gboolean is_english; /* the run on screen is replaced with an English one */
+  const char *history_path;   /* that the run on screen was read from, or NULL */
+  QuoConventions conventions; /* of that file */
   GStringChunk *texts;
   int width; /* that a preview fits into, px */
   int height;
@@ -70,8 +75,53 @@ quo_export_is_in_sight (QuoDiagramView *widget, const QuoPictureChoice *choice)
 {
   const char *view = choice->figure.view;
 
-  return !choice->is_whole && !choice->is_figure
+  return !choice->is_whole && !choice->is_figure && !choice->is_english
          && (view == NULL || g_str_equal (view, quo_diagram_view_diagram_class (widget)->id));
+}
+
+/* Returns the path of the file that @widget shows, or NULL. In a comparison, each view has its own
+ * document. */
+static const char *
+find_drawn_path (QuoDiagramView *widget)
+{
+  g_autoptr (QuoDocument) drawn = NULL;
+
+  g_object_get (widget, "document", &drawn, NULL);
+
+  GFile *file = drawn != NULL ? quo_document_source (drawn) : NULL;
+
+  return file != NULL ? g_file_peek_path (file) : NULL;
+}
+
+/* Returns whether @widget shows a run in another language that can be exported in English. */
+gboolean
+quo_export_can_be_english (QuoDiagramView *widget)
+{
+  QuoDiagram *diagram = quo_diagram_view_diagram (widget);
+
+  return diagram != NULL
+         && quo_run_can_be_english (quo_diagram_run (diagram), find_drawn_path (widget));
+}
+
+static const char *
+choose_text (const char *given, const char *translated, const char *english)
+{
+  return g_strcmp0 (given, translated) == 0 ? english : given;
+}
+
+/* Replaces the texts that @figure has from a stored figure. Those that the user typed stay. */
+static void
+use_english_texts (QuoFigureSpec *figure, QuoScenario *scenario, QuoScenario *english)
+{
+  QuoFigureSpec from, to;
+
+  if (!quo_scenario_find_figure (scenario, figure->name, &from, NULL)
+      || !quo_scenario_find_figure (english, figure->name, &to, NULL))
+    return;
+  figure->title = choose_text (figure->title, from.title, to.title);
+  figure->caption = choose_text (figure->caption, from.caption, to.caption);
+  for (guint i = 0; i < QUO_FIGURE_PANELS_MAX; i++)
+    figure->captions[i] = choose_text (figure->captions[i], from.captions[i], to.captions[i]);
 }
 
 static void
@@ -172,7 +222,13 @@ export_new (QuoDocument *document,
 
   QuoFigureSpec figure
     = choice->step != NULL ? choice->figure : record_edits (self, document, choice->figure);
+  QuoScenario *scenario = quo_run_scenario (self->request.run);
+  g_autoptr (QuoScenario) english = choice->is_english && figure.name != NULL && scenario != NULL
+                                      ? quo_scenario_in_english (scenario)
+                                      : NULL;
 
+  if (english != NULL)
+    use_english_texts (&figure, scenario, english);
   quo_export_request_set_figure (&self->request, &figure);
   if (!choice->is_figure)
     follow_widget (&self->request, widget, choice);
@@ -193,6 +249,9 @@ export_new (QuoDocument *document,
   picture->selected_second = choice->has_selection ? view->selected_second : 0;
   g_object_get (widget, "document", &drawn, NULL);
   g_object_get (drawn, "scenario", &self->request.positions, NULL);
+  self->is_english = choice->is_english;
+  self->history_path = keep_text (self, find_drawn_path (widget));
+  self->conventions = *quo_document_conventions (drawn);
   /* A stored figure names its own model. */
   if (choice->figure.name != NULL)
     return self;
@@ -202,18 +261,55 @@ export_new (QuoDocument *document,
   return self;
 }
 
+/* Returns the run to draw instead of the one on screen, or NULL with @error set. */
+static QuoRun *
+make_run (Export *self, const volatile gint *is_cancelled, GError **error)
+{
+  QuoReadingOptions reading = { .conventions = self->conventions, .is_cancelled = is_cancelled };
+
+  if (self->edited == NULL)
+    return quo_run_new_in_english (self->request.run, self->history_path, &reading, error);
+
+  g_autoptr (QuoScenario) scenario
+    = self->is_english ? quo_scenario_in_english (self->edited) : quo_scenario_ref (self->edited);
+  QuoTime until = quo_document_is_endless (scenario) ? quo_run_end (self->request.run)
+                                                     : quo_scenario_until (scenario);
+
+  return quo_run_new (scenario, until, is_cancelled, NULL, NULL);
+}
+
+/* The verdicts with the violation that the user chose have the language of the run on screen. */
+static void
+choose_violation_again (Export *self, const volatile gint *is_cancelled)
+{
+  QuoPicture *picture = &self->request.picture;
+  g_autoptr (QuoVerdicts) chosen = g_steal_pointer (&picture->verdicts);
+  QuoModel model = picture->model > 0 ? picture->model - 1 : quo_verdicts_model (chosen);
+  g_autoptr (QuoVerdicts) first = quo_run_check_all (self->request.run, is_cancelled, NULL);
+  const QuoVerdict *verdict = quo_verdicts_get (first, model);
+
+  if (verdict == NULL || verdict->kind != QUO_VERDICT_VIOLATED)
+    return;
+
+  g_autoptr (QuoVerdicts) all
+    = quo_verdicts_find_violations (first, self->request.run, model, is_cancelled);
+
+  for (guint i = 0; picture->verdicts == NULL && i < quo_verdicts_n_violations (all, model); i++)
+    if (quo_verdicts_violation (all, model, i)->culprit == quo_verdicts_get (chosen, model)->culprit)
+      picture->verdicts = quo_verdicts_with_violation (all, model, i);
+}
+
 static gpointer
 work (QuoJob *job, gpointer input, GError **error)
 {
   Export *self = input;
 
-  if (self->edited != NULL && self->shown == NULL)
+  if ((self->edited != NULL || self->is_english) && self->shown == NULL)
     {
-      QuoTime until = quo_document_is_endless (self->edited) ? quo_run_end (self->request.run)
-                                                             : quo_scenario_until (self->edited);
-      g_autoptr (QuoRun) run
-        = quo_run_new (self->edited, until, quo_job_cancel_flag (job), NULL, NULL);
+      g_autoptr (QuoRun) run = make_run (self, quo_job_cancel_flag (job), error);
 
+      if (run == NULL)
+        return NULL;
       if (quo_job_is_cancelled (job))
         {
           g_cancellable_cancel (quo_job_cancellable (job));
@@ -222,6 +318,8 @@ work (QuoJob *job, gpointer input, GError **error)
         }
       self->shown = self->request.run;
       self->request.run = quo_run_hold (run);
+      if (self->is_english && self->request.picture.verdicts != NULL)
+        choose_violation_again (self, quo_job_cancel_flag (job));
     }
   self->request.options.cancellable = quo_job_cancellable (job);
   self->request.options.progress = quo_job_report_fraction;

@@ -31,8 +31,10 @@ typedef struct
   gboolean        has_selection; /* lit as in the window, and compared */
   gboolean        has_all_lifelines; /* of pages; see QuoPicture */
   QuoAnimation    animation; /* of a whole run; in memory it is its poster */
+  gboolean        is_english; /* only if quo_export_can_be_english(); the view is drawn anew */
 } QuoPictureChoice;
 
+gboolean  quo_export_can_be_english (QuoDiagramView      *widget);
 gboolean  quo_export_is_in_sight (QuoDiagramView         *widget,
                                   const QuoPictureChoice *choice);
 QuoJob   *quo_export_start       (QuoDocument            *document,

@@ -4,6 +4,7 @@
 
 #include "diagram/lesson/caption.h"
 #include "diagram/shared/chip.h"
+#include "run/language.h"
 #include "scene/finish.h"
 #include "scene/painter.h"
 #include "widget/names.h"
@@ -90,8 +91,9 @@ static QuoRichText *
 make_caption (QuoLessonBeat *beat, QuoPrediction prediction)
 {
   /* TRANSLATORS: the student's prediction was right, or wrong; the explanation follows */
-  const char *verdict = prediction == QUO_PREDICTION_RIGHT ? _ ("Right!") : _ ("Not quite.");
-  g_autofree char *lead = g_strconcat (verdict, " ", NULL);
+  const char *verdict = prediction == QUO_PREDICTION_RIGHT ? N_ ("Right!") : N_ ("Not quite.");
+  g_autofree char *lead
+    = g_strconcat (quo_run_is_english (beat->run) ? verdict : _ (verdict), " ", NULL);
 
   return join (prediction != QUO_PREDICTION_NONE ? lead : "", TRUE, beat->text);
 }
