@@ -98,6 +98,7 @@ ICONS = {
     'go-up': rotate(NEXT, -90),
     'list-add': union(line(8, 2, 8, 14), line(2, 8, 14, 8)),
     'list-drag-handle': union(*(disc(x, y, 1.4) for x in (5.5, 10.5) for y in (3, 8, 13))),
+    'list-remove': line(2, 8, 14, 8),
     'media-playback-pause': union(*(polygon(x, 2, x + 4, 2, x + 4, 14, x, 14) for x in (3, 9))),
     'media-playback-start': polygon(3, 1.5, 14.5, 8, 3, 14.5),
     'media-skip-backward': mirror(SKIP),
@@ -106,6 +107,8 @@ ICONS = {
     'open-menu': union(*(line(2, y, 14, y) for y in (3, 8, 13))),
     'pan-down': rotate(PAN, 90),
     'pan-end': PAN,
+    'sidebar-show-right': union(line(2, 3, 14, 3, 14, 13, 2, 13, 2, 3),
+                                polygon(10, 3, 14, 3, 14, 13, 10, 13)),
     'system-shutdown': union(arc(8, 8.5, 6, -50, 230), line(8, 1, 8, 7)),
     'user-trash': union(line(2, 4, 14, 4), line(6, 2, 10, 2), line(4, 7, 4, 14, 12, 14, 12, 7),
                         line(8, 7, 8, 11)),
@@ -117,7 +120,7 @@ ICONS = {
 }
 # These are mirrored in languages that are written from right to left.
 DIRECTIONAL = ['edit-redo', 'edit-undo', 'go-next', 'go-previous', 'media-skip-backward',
-               'media-skip-forward', 'pan-end', 'view-list']
+               'media-skip-forward', 'pan-end', 'sidebar-show-right', 'view-list']
 
 
 def chunk(kind: bytes, data: bytes) -> bytes:
