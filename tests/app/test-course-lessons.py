@@ -6,6 +6,7 @@ Results are read from the event listing, so they do not depend on what a lesson 
 """
 
 import functools
+import html
 import itertools
 import json
 import re
@@ -226,6 +227,33 @@ REMEDIES = {'eventual': '2 s', 'cap': 'Wait', 'deposed-leader': 'Confirmed',
             'who-may-lead': 'On', 'when-committed': 'Own Term, New Write', 'lamport': 'Catches Up',
             'unfinished-write': 'On', 'shop': 'majority, linearizable'}
 
+# For each pattern, a lesson and a step's id, a line of its listing, and that line's values. The
+# values follow from the lesson's script.
+ALGORITHMS = {
+    'two-phase-commit': ('all-or-nothing', 9, 'decide to abort', 'votes: 2, participants: 3'),
+    'raft': ('election', 3, 'makes a majority: become leader', 'votes: 3 = majority: 3'),
+    'vector-clocks': ('happened-before', 3, 'maximum of the two vectors',
+                      'B: [0,0,0], message: [2,0,0]'),
+    'gossip': ('rumor', 3, 'stop spreading it', 'count: 2 = k: 2'),
+    'anti-entropy': ('rumor', 5, 'ask for the update', 'version 1 by n500'),
+    'last-writer-wins': ('last-writer-wins', 4, 'timestamp is not later',
+                         '“Sunday”: 6 s > “Monday”: 3 s'),
+    'multi-value-register': ('keep-both', 3, 'has not seen it: keep it', '“Sunday”: East:1'),
+    'causal-consistency': ('causal', 7, 'it is missing', "West's version 3 of Bob's dish"),
+    'causal-delivery': ('reply-first', 5, 'exceeds mine', 'message: [2,2,0], Carol: [1,1,0]'),
+    'replication-lag': ('replication-lag', 3, "primary's last known position",
+                        'primary: 2, West: 2'),
+    'fallback-read': ('degrade', 4, 'return my cached value', 'value: 10'),
+    'session-token': ('changing-replicas', 6, 'reject the result', 'West: 1, token: 2'),
+    'snapshot-isolation': ('isolation', 5, 'since the transaction began', 'snapshot: seats=10'),
+    'read-locks': ('isolation', 9, 'wait for each other',
+                   'locks of T3: front, back, locks of T4: front, back'),
+    'deduplication': ('retries', 6, 'repeat its result', 'request: 1 = saved: 1, result: tea'),
+    'previous-entry': ('who-may-lead', 8, 'another term', 'S2: 3 > S3: 2'),
+    'next-index': ('who-may-lead', 9, 'lower its next index', 'next index: 2'),
+    'read-concern': ('shop', 9, 'hold the read', 'nodes: 1 < needed: 2'),
+}
+
 
 def delay(at, by, sender, receiver):
     return {'at': at, 'do': 'delay', 'message': {'from': sender, 'to': receiver}, 'by': by}
@@ -441,11 +469,23 @@ def released_steps_keep_their_ids(release):
                 tap.same((name, closest), (name, number))
 
 
+@functools.cache
+def page_of(name):
+    cli('export', path_of(name), '--steps', '-o', 'page.html')
+    return Path('page.html').read_text('utf-8')
+
+
+def lesson_shows_the_algorithm(pattern):
+    name, step, rule, values = ALGORITHMS[pattern]
+    beats = re.findall(rf'<div class="beat[^>]* data-link="step-{step}\D[^>]*>', page_of(name))
+    lines = html.unescape('\n'.join(beats)).splitlines()
+    assert any(rule in line and values in line for line in lines), lines
+
+
 def site_keeps_released_addresses():
     lessons = released_lessons(COMPAT / RELEASES[-1])
     for name in tap.sample(sorted(lessons), 8):
-        cli('export', path_of(name), '--steps', '-o', 'page.html')
-        links = set(re.findall(r'data-link="step-(\d+)"', Path('page.html').read_text('utf-8')))
+        links = set(re.findall(r'data-link="step-(\d+)"', page_of(name)))
         assert links >= set(map(str, steps_by_id(lessons[name]['story']))), name
 
 
@@ -494,6 +534,7 @@ sys.exit(run_claims('course-lessons', [
     larger_read_quorum_gives_no_answer, vanished_write_was_never_confirmed,
     chapters_end_with_an_exercise_and_a_starter, remedies_are_narrated,
     site_keeps_released_addresses, *[(released_steps_keep_their_ids, each) for each in RELEASES],
+    *[(lesson_shows_the_algorithm, pattern) for pattern in ALGORITHMS],
     *[(control_gives_the_pinned_results, name) for name in LESSONS],
     *[(prediction_agrees_with_the_run, name) for name in LESSONS],
     *[(exercise_judges_other_attempts, name) for name in NAMES if name not in LESSONS]]))
