@@ -175,6 +175,7 @@ play_on (QuoLessonPage *self, QuoLessonBeat *last, QuoRun *solved, QuoTime start
   quo_passage_init (&passage, solved, last->step);
   passage.from = outcome->from = MAX (start - 1, 0);
   passage.to = outcome->hold = quo_run_end (solved);
+  outcome->index = -1;
   outcome->text = quo_rich_text_new_plain (quo_run_scenario (solved), "");
   outcome->look_at = g_new0 (char *, 1);
   outcome->relevance = quo_relevance_new_for_passage (solved, &passage);
