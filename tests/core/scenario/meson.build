@@ -16,6 +16,7 @@ foreach name : [
   'focus',
   'graph',
   'layout',
+  'named-rule',
   'path',
   'preset',
   'reader',

@@ -36,6 +36,7 @@ foreach name : [
   'picture',
   'ranges',
   'rows',
+  'rule-cards',
   'sequence',
   'sequence-figures',
   'sketch',

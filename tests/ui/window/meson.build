@@ -126,6 +126,7 @@ if gtk_x11_dep.found () and xvfb_run.found ()
     'preset-journey': '840',
     'random-input': '780',
     'remedies': '940',
+    'rule-cards': '965',
     'rules': '975',
     'scenario-panel': '855',
     'seed-journey': '850',

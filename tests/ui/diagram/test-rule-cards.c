@@ -1,0 +1,186 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The cards of rules in the bundled lessons, in a large window, a small one and on a phone. */
+
+#include "fixture.h"
+
+#include "base/each.h"
+#include "diagram/lesson/beats-private.h"
+
+#define TEXT_MIN 14.0
+
+static const QuoPoint panes[] = { { 1366, 500 }, { 1024, 340 }, { 440, 620 } };
+
+static gboolean
+names_rule (QuoScenario *lesson, const QuoLessonBeat *beat)
+{
+  const QuoJson *step = quo_scenario_step_json (lesson, beat->step);
+
+  return quo_json_get (beat->kind == QUO_LESSON_BEAT_ANSWER ? quo_json_get (step, "ask") : step,
+                       "rule")
+         != NULL;
+}
+
+static QuoScene *
+draw (QuoLessonBeat *beat, QuoMetrics *metrics, QuoTime time, QuoPoint pane, QuoView *ret_view)
+{
+  QuoScene *scene = quo_scene_new (metrics);
+
+  *ret_view = quo_lesson_beat_view (beat, time, pane.x, pane.y);
+  quo_lesson_beat_draw (beat, ret_view, scene);
+  return scene;
+}
+
+/* The card's texts are those that read out its sentence. */
+static gboolean
+is_on_card (QuoScene *scene, guint item, const QuoRuling *ruling)
+{
+  return quo_scene_get_primitive (scene, item) == QUO_PRIMITIVE_TEXT
+         && g_strcmp0 (quo_scene_get_label (scene, item), ruling->sentence.text) == 0;
+}
+
+static gboolean
+card_has_text (QuoScene *scene, const QuoRuling *ruling, const char *suffix)
+{
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    if (is_on_card (scene, i, ruling) && g_str_has_suffix (quo_scene_get_text (scene, i), suffix))
+      return TRUE;
+  return FALSE;
+}
+
+static guint
+count_drawn_values (QuoScene *scene, const QuoRuling *ruling)
+{
+  guint n = 0;
+
+  quo_each_pointer (const QuoListingLine, line, ruling->lines)
+    quo_each (const QuoLineResult, result, line->results)
+      for (guint i = 0; i < result->n_values; i++)
+        n += card_has_text (scene, ruling, result->values[i].label)
+             && card_has_text (scene, ruling, result->values[i].text);
+  return n;
+}
+
+static void
+check_place (QuoScene *scene, guint item, const QuoRuling *ruling, QuoPoint pane, double top)
+{
+  QuoBox box = quo_scene_get_bounds (scene, item);
+
+  g_assert_cmpfloat (box.height + 0.01, >=,
+                     quo_metrics_get_height (quo_scene_get_metrics (scene), QUO_FONT_BODY, 100)
+                       * TEXT_MIN / 100);
+  g_assert_true (box.x >= 0 && box.x + box.width <= pane.x);
+  g_assert_true (box.y >= top && box.y + box.height <= pane.y);
+
+  /* The diagram is clipped at @top, but the strip is not. */
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    {
+      QuoBox other = quo_scene_get_bounds (scene, i);
+      gboolean is_text = quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_TEXT;
+
+      if (is_text && !is_on_card (scene, i, ruling) && other.y >= top)
+        g_assert_false (quo_boxes_overlap (&box, &other));
+    }
+}
+
+static void
+check_card (QuoLessonBeat *beat, QuoMetrics *metrics, QuoPoint pane)
+{
+  const QuoRuling *ruling = quo_lesson_beat_ruling ((QuoBeatState *) beat);
+  QuoView view;
+  g_autoptr (QuoScene) held = draw (beat, metrics, beat->staging.to, pane, &view);
+
+  g_test_message ("step %u at %.0f px", beat->step + 1, pane.x);
+  g_assert_nonnull (ruling);
+  g_assert_nonnull (ruling->sentence.text);
+  g_assert_cmpuint (count_drawn_values (held, ruling), >, 0);
+  g_assert_cmpfloat (view.height, >=, 0.5 * pane.y);
+  for (guint i = 0; i < quo_scene_get_n_items (held); i++)
+    if (is_on_card (held, i, ruling))
+      check_place (held, i, ruling, pane, view.height);
+  if (ruling->time <= beat->staging.from)
+    return;
+
+  g_autoptr (QuoScene) before = draw (beat, metrics, ruling->time - 1, pane, &view);
+
+  g_assert_cmpuint (count_drawn_values (before, ruling), ==, 0);
+}
+
+/* A diagram of the same size has its nodes in the same places. */
+static void
+check_room (QuoLessonBeats *beats, QuoLessonBeat *beat, QuoPoint pane)
+{
+  double height = quo_lesson_beat_view (beat, 0, pane.x, pane.y).height;
+
+  for (guint i = 0; i < quo_lesson_beats_count (beats); i++)
+    {
+      QuoLessonBeat *other = quo_lesson_beats_nth (beats, i);
+
+      if (other->view == beat->view && other->staging.has_strip == beat->staging.has_strip)
+        g_assert_cmpfloat (quo_lesson_beat_view (other, 0, pane.x, pane.y).height, ==, height);
+    }
+}
+
+static void
+steps_with_a_rule_draw_its_values (gconstpointer path)
+{
+  g_autoptr (QuoScenario) lesson = quo_scenario_new_from_file (path, NULL);
+  g_autoptr (QuoRun) run = scenario_run (lesson);
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+  g_autoptr (QuoLessonBeats) beats = quo_lesson_beats_new (run, metrics, NULL, 0);
+  guint n_cards = 0;
+
+  for (guint i = 0; i < quo_lesson_beats_count (beats); i++)
+    {
+      QuoLessonBeat *beat = quo_lesson_beats_nth (beats, i);
+
+      if (!names_rule (lesson, beat))
+        {
+          g_assert_null (quo_lesson_beat_ruling ((QuoBeatState *) beat));
+          continue;
+        }
+      for (guint k = 0; k < G_N_ELEMENTS (panes); k++)
+        {
+          check_card (beat, metrics, panes[k]);
+          check_room (beats, beat, panes[k]);
+        }
+      n_cards++;
+    }
+  g_assert_cmpuint (n_cards, >, 0);
+}
+
+static gboolean
+has_rule (QuoScenario *scenario)
+{
+  for (guint i = 0; i < quo_scenario_n_story (scenario); i++)
+    {
+      const QuoJson *step = quo_scenario_step_json (scenario, i);
+
+      if (quo_json_get (step, "rule") != NULL
+          || quo_json_get (quo_json_get (step, "ask"), "rule") != NULL)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+int
+main (int argc, char **argv)
+{
+  g_test_init (&argc, &argv, NULL);
+
+  g_autoptr (GPtrArray) paths = scenario_paths ("scenarios/course");
+  guint n_lessons = 0;
+
+  g_ptr_array_extend_and_steal (paths, scenario_paths ("scenarios"));
+  quo_each_pointer (const char, path, paths)
+    {
+      g_autoptr (QuoScenario) scenario = quo_scenario_new_from_file (path, NULL);
+
+      if (!has_rule (scenario))
+        continue;
+      scenario_add_case ("/rule-cards", path, "values", steps_with_a_rule_draw_its_values);
+      n_lessons++;
+    }
+  g_assert_cmpuint (n_lessons, >, 0);
+  return g_test_run ();
+}
