@@ -230,9 +230,14 @@ add_result (QuoListingLine *line, const QuoRuleScope *scope, guint deciding, GSt
   g_array_append_val (line->results, result);
 }
 
-/* Keeps the first iteration of the loop at @position, and the deciding or else the second one. */
+/* Keeps the first iteration of the loop at @position, and the deciding or else the second one. If
+ * @is_single, it keeps only the deciding or else the first one. */
 static void
-hide_iterations (const QuoExecution *execution, guint position, guint deciding, gboolean *is_hidden)
+hide_iterations (const QuoExecution *execution,
+                 guint position,
+                 guint deciding,
+                 gboolean is_single,
+                 gboolean *is_hidden)
 {
   const QuoListingSpec *listing = execution->listing;
   g_autofree guint *iterations = g_new0 (guint, execution->decisions->len);
@@ -250,8 +255,12 @@ hide_iterations (const QuoExecution *execution, guint position, guint deciding, 
         n_begun++;
       iterations[i] = n_begun;
     }
+
+  guint n_leading = is_single ? 0 : 1;
+
   for (guint i = 1; i < execution->decisions->len; i++)
-    is_hidden[i] |= iterations[i] > 1 && iterations[i] != MAX (2, iterations[deciding]);
+    is_hidden[i]
+      |= iterations[i] > n_leading && iterations[i] != MAX (n_leading + 1, iterations[deciding]);
 }
 
 static void
@@ -268,19 +277,21 @@ mark_line (QuoListingLine *line, const QuoExecution *execution, guint nth)
       bug->took_effect = !line->is_earlier;
 }
 
-/* @deciding is the decision whose line is marked, and whose iteration of a loop is kept. */
+/* @chosen is a decision that the listing is about, so other iterations of its loops do not count.
+ * With 0, it is about the whole execution. */
 QuoListing *
-quo_listing_new_executed (const QuoExecution *execution, guint deciding, QuoTrace *trace)
+quo_listing_new_executed (const QuoExecution *execution, guint chosen, QuoTrace *trace)
 {
   const Source source = { quo_trace_declaration (trace), execution->algorithm, execution };
   const QuoRuleSpec *rules = execution->algorithm->rules;
   QuoListing *self = make_listing (&source, execution->listing);
   g_autofree gboolean *is_hidden = g_new0 (gboolean, execution->decisions->len);
+  guint deciding = chosen != 0 ? chosen : quo_execution_deciding (execution);
   guint rule = quo_execution_decision (execution, deciding)->rule;
 
   for (guint i = 0; execution->listing->lines[i] != 0; i++)
     if (rules[quo_listing_rule (execution->listing, i)].kind == QUO_RULE_LOOP)
-      hide_iterations (execution, i, deciding, is_hidden);
+      hide_iterations (execution, i, deciding, chosen != 0, is_hidden);
 
   quo_each (QuoListingLine, line, self->lines)
     {
@@ -289,7 +300,7 @@ quo_listing_new_executed (const QuoExecution *execution, guint deciding, QuoTrac
         {
           const QuoDecision *decision = quo_execution_decision (execution, i);
 
-          if (decision->rule != line->rule)
+          if (decision->rule != line->rule || (chosen != 0 && is_hidden[i]))
             continue;
           mark_line (line, execution, i);
           if (decision->bug != NULL || decision->is_resumption)

@@ -182,23 +182,72 @@ compare_lines (gconstpointer a, gconstpointer b)
   return (one > other) - (one < other);
 }
 
-/* An “else” needs its test, and so does a line without values. */
+/* After a no, the “else” of the test at @position says what happens instead. */
+static gboolean
+add_alternative (GPtrArray *lines,
+                 const QuoListing *listing,
+                 const QuoAlgorithm *algorithm,
+                 guint position)
+{
+  guint depth = line_at (listing, position)->depth, next = position + 1;
+
+  while (next < listing->lines->len && line_at (listing, next)->depth > depth)
+    next++;
+  if (next == listing->lines->len)
+    return FALSE;
+
+  const QuoListingLine *line = line_at (listing, next);
+  gboolean is_alternative = line->depth == depth && algorithm->rules[line->rule].is_else
+                            && line->kind == QUO_RULE_ACTION;
+
+  return is_alternative && line->is_executed && add_line (lines, listing, next);
+}
+
+/* Without the tests before it, an “else if” takes the keyword of the first of them. */
+static void
+open_with_plain_test (QuoListing *listing, const QuoAlgorithm *algorithm, QuoListingLine *line)
+{
+  int position = (int) (line - line_at (listing, 0));
+
+  while (position >= 0 && algorithm->rules[line_at (listing, (guint) position)->rule].is_else)
+    position = find_governing (listing, algorithm, (guint) position);
+  if (position < 0 || line->kind != QUO_RULE_TEST || line->keyword_length == 0)
+    return;
+
+  const QuoListingLine *first = line_at (listing, (guint) position);
+  gsize length = first->keyword_length;
+
+  if (length == 0 || first->depth != line->depth)
+    return;
+  line->text = quo_wording_keep (listing->texts, g_strdup_printf ("%.*s%s", (int) length, first->text,
+                                                                  line->text + line->keyword_length));
+  line->consequence = line->consequence + length - line->keyword_length;
+  line->keyword_length = length;
+}
+
+/* A plain “else” needs its test, and so does a line without values. */
 static void
 choose_lines (QuoRuling *self, const QuoAlgorithm *algorithm, guint rule)
 {
-  for (guint i = 0; i < self->listing->lines->len; i++)
-    {
-      if (line_at (self->listing, i)->rule != rule)
-        continue;
+  QuoListing *listing = self->listing;
+  guint position = 0;
 
-      gboolean has_values = add_line (self->lines, self->listing, i);
-      int governing = find_governing (self->listing, algorithm, i);
+  while (position < listing->lines->len && line_at (listing, position)->rule != rule)
+    position++;
+  if (position == listing->lines->len)
+    return;
 
-      has_values |= add_block (self->lines, self->listing, i);
-      if (governing >= 0 && (!has_values || algorithm->rules[rule].is_else))
-        add_line (self->lines, self->listing, (guint) governing);
-    }
+  gboolean is_plain_else
+    = algorithm->rules[rule].is_else && algorithm->rules[rule].kind != QUO_RULE_TEST;
+  gboolean has_values = add_line (self->lines, listing, position);
+  int governing = find_governing (listing, algorithm, position);
+
+  has_values |= add_block (self->lines, listing, position);
+  has_values |= add_alternative (self->lines, listing, algorithm, position);
+  if (governing >= 0 && (!has_values || is_plain_else))
+    add_line (self->lines, listing, (guint) governing);
   g_ptr_array_sort (self->lines, compare_lines);
+  open_with_plain_test (listing, algorithm, self->lines->pdata[0]);
 }
 
 static char *

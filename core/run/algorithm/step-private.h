@@ -8,8 +8,7 @@
 G_BEGIN_DECLS
 
 /* listing.c */
-QuoListing *
-quo_listing_new_executed (const QuoExecution *execution, guint deciding, QuoTrace *trace);
+QuoListing *quo_listing_new_executed (const QuoExecution *execution, guint chosen, QuoTrace *trace);
 GArray *quo_unlisted_bugs (const QuoSimConfig *config);
 
 /* state.c */

@@ -138,7 +138,7 @@ add_decisions (QuoAlgorithmStep *self, QuoReplay *replay, GPtrArray *executions)
   if (shown != NULL)
     {
       self->origin = shown->origin;
-      self->listing = quo_listing_new_executed (shown, quo_execution_deciding (shown), trace);
+      self->listing = quo_listing_new_executed (shown, 0, trace);
       quo_algorithm_step_add_logs (self, replay, shown);
     }
   if (self->node < quo_trace_n_nodes (trace))

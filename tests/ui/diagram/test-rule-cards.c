@@ -7,7 +7,9 @@
 #include "base/each.h"
 #include "diagram/lesson/beats-private.h"
 
-#define TEXT_MIN 14.0
+/* px */
+#define TEXT_MIN           14.0
+#define DIAGRAM_HEIGHT_MIN 200.0
 
 static const QuoPoint panes[] = { { 1366, 500 }, { 1024, 340 }, { 440, 620 } };
 
@@ -94,7 +96,7 @@ check_card (QuoLessonBeat *beat, QuoMetrics *metrics, QuoPoint pane)
   g_assert_nonnull (ruling);
   g_assert_nonnull (ruling->sentence.text);
   g_assert_cmpuint (count_drawn_values (held, ruling), >, 0);
-  g_assert_cmpfloat (view.height, >=, 0.5 * pane.y);
+  g_assert_cmpfloat (view.height, >=, DIAGRAM_HEIGHT_MIN);
   for (guint i = 0; i < quo_scene_get_n_items (held); i++)
     if (is_on_card (held, i, ruling))
       check_place (held, i, ruling, pane, view.height);

@@ -48,12 +48,14 @@ struct _QuoLessonBeats
   GPtrArray *rules;        /* of the whole lesson, see rule-band.c; NULL: no rule is shown */
 };
 
-/* The room for the card of a rule under a beat's diagram, in the pane of its latest view. In px. */
+/* What lies under a beat's diagram, in the pane of its latest view. Lengths are in px. */
 typedef struct
 {
-  double pane_width, pane_height;
+  double pane_width;
+  double full_height;  /* of the room for a card that has the whole row */
+  double strip_height; /* 0 without a strip */
   double card_width;
-  double card_height; /* 0: there is no such room */
+  double card_height; /* 0: there is no room for the card of a rule */
   gboolean is_beside; /* the card shares the row of the strip */
 } QuoLessonFoot;
 

@@ -17,7 +17,7 @@
 #define NATURAL_WIDTH  QUO_LESSON_NATURAL_WIDTH
 #define NATURAL_HEIGHT 500.0
 
-/* A diagram that is lower than this has a compact strip, px. */
+/* The strip is compact rather than make the diagram lower than this, px. */
 #define ROOMY_HEIGHT 300
 
 /* The card of a rule stands beside the strip rather than make the diagram lower than this, px. */
@@ -63,18 +63,31 @@ quo_lesson_beat_diagram (QuoLessonBeat *self)
   return diagram;
 }
 
+static double
+measure_foot (const QuoLessonFoot *foot)
+{
+  return foot->is_beside ? MAX (foot->card_height, foot->strip_height)
+                         : foot->card_height + foot->strip_height;
+}
+
 static const QuoLessonFoot *
 lay_out_foot (QuoBeatState *self, double width, double height)
 {
   QuoLessonFoot *foot = &self->foot;
   double row = floor (width - 2 * quo_lesson_margin (width));
 
-  if (foot->pane_width == width && foot->pane_height == height)
-    return foot;
-  *foot = (QuoLessonFoot){ width, height, row, quo_lesson_band_height (self, row) };
-  if (foot->card_height <= 0 || !self->beat.staging.has_strip || row < BESIDE_WIDTH)
-    return foot;
-  if (height - foot->card_height - quo_lesson_strip_height (self->all, TRUE) < CRAMPED_HEIGHT)
+  if (foot->pane_width != width)
+    *foot = (QuoLessonFoot){ width, quo_lesson_band_height (self, row) };
+  foot->card_width = row;
+  foot->card_height = foot->full_height;
+  foot->is_beside = FALSE;
+  foot->strip_height = self->beat.staging.has_strip ? quo_lesson_strip_height (self->all, FALSE) : 0;
+  if (foot->strip_height > 0 && height - measure_foot (foot) < ROOMY_HEIGHT)
+    foot->strip_height = quo_lesson_strip_height (self->all, TRUE);
+
+  gboolean has_both = foot->card_height > 0 && foot->strip_height > 0;
+
+  if (has_both && row >= BESIDE_WIDTH && height - measure_foot (foot) < CRAMPED_HEIGHT)
     {
       foot->is_beside = TRUE;
       foot->card_width = round (BESIDE_SHARE * row);
@@ -101,17 +114,10 @@ quo_lesson_beat_view (QuoLessonBeat *self, QuoTime time, double width, double he
   QuoTime began = state->subject < quo_trace_length (all->trace)
                     ? quo_trace_time (all->trace, state->subject)
                     : staging->to;
-  double strip = staging->has_strip ? quo_lesson_strip_height (all, FALSE) : 0;
-  const QuoLessonFoot *foot = lay_out_foot (state, width, height);
 
-  height -= foot->is_beside ? 0 : foot->card_height;
-  if (staging->has_strip && height - strip < ROOMY_HEIGHT)
-    strip = MAX (quo_lesson_strip_height (all, TRUE), height - ROOMY_HEIGHT + 1);
-  if (foot->is_beside)
-    strip = MAX (strip, foot->card_height);
   return (QuoView){
     .width = width,
-    .height = MAX (height - strip, 1),
+    .height = MAX (height - measure_foot (lay_out_foot (state, width, height)), 1),
     .zoom = 1,
     .time = CLAMP (time, MIN (state->start, staging->from), staging->to),
     .emphasized = state->looked_at,
@@ -222,10 +228,7 @@ quo_lesson_beat_draw (QuoLessonBeat *self, const QuoView *view, QuoScene *scene)
   QuoBeatState *state = quo_lesson_beat_prepare (self);
   double margin = quo_lesson_margin (view->width);
   const QuoLessonFoot *foot = &state->foot;
-  double strip = self->staging.has_strip
-                   ? quo_lesson_strip_height (state->all, view->height < ROOMY_HEIGHT)
-                   : 0;
-  QuoBox row = quo_glyph_box (margin, view->height, view->width - 2 * margin, strip);
+  QuoBox row = quo_glyph_box (margin, view->height, view->width - 2 * margin, foot->strip_height);
   QuoBox band = quo_glyph_box (margin, view->height, foot->card_width, foot->card_height);
 
   if (!foot->is_beside)
@@ -238,8 +241,8 @@ quo_lesson_beat_draw (QuoLessonBeat *self, const QuoView *view, QuoScene *scene)
   quo_scene_push_clip (scene, 0, 0, view->width, view->height);
   quo_lesson_beat_draw_view (state, view, scene);
   quo_scene_pop_clip (scene);
-  if (row.height > 0 || band.height > 0)
-    quo_scene_set_size (scene, view->width, MAX (row.y + row.height, band.y + band.height));
+  if (measure_foot (foot) > 0)
+    quo_scene_set_size (scene, view->width, view->height + measure_foot (foot));
   quo_lesson_band_draw (state, scene, band, view->time);
   if (self->staging.has_strip)
     quo_lesson_strip_draw (state, scene, row, view->time);

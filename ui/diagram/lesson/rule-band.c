@@ -11,8 +11,8 @@
 #include "scene/finish.h"
 #include "scene/magnify.h"
 
-/* Between the card and what is under it, px. */
-#define GAP 6.0
+/* Above and below the card, px. */
+#define GAP 5.0
 
 typedef struct
 {
@@ -177,7 +177,7 @@ quo_lesson_band_height (QuoBeatState *beat, double width)
 
       height = MAX (height, card != NULL ? quo_scene_get_height (card) : size->height);
     }
-  return height > 0 ? ceil (height * size->zoom) + GAP : 0;
+  return height > 0 ? ceil (height * size->zoom) + 2 * GAP : 0;
 }
 
 /* Returns the decision that @beat shows when it holds, or NULL. */
