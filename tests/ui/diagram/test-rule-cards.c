@@ -123,6 +123,21 @@ check_room (QuoLessonBeats *beats, QuoLessonBeat *beat, QuoPoint pane)
     }
 }
 
+/* The card leaves five logs too little height for two lines in a cell. */
+static void
+low_logs_keep_their_commands (void)
+{
+  g_autoptr (QuoRun) run = fixture_shipped ("course/when-committed");
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+  g_autoptr (QuoLessonBeats) beats = quo_lesson_beats_new (run, metrics, NULL, 0);
+  QuoLessonBeat *first = quo_lesson_beats_nth (beats, 0);
+  QuoView view;
+  g_autoptr (QuoScene) scene = draw (first, metrics, first->staging.to, panes[1], &view);
+
+  g_assert_true (fixture_says (scene, "3 door = locked"));
+  g_assert_cmpfloat (fixture_find_text (scene, "S5").y, >, fixture_find_text (scene, "S3").y);
+}
+
 static void
 steps_with_a_rule_draw_its_values (gconstpointer path)
 {
@@ -173,6 +188,7 @@ main (int argc, char **argv)
   g_autoptr (GPtrArray) paths = scenario_paths ("scenarios/course");
   guint n_lessons = 0;
 
+  g_test_add_func ("/rule-cards/low-logs", low_logs_keep_their_commands);
   g_ptr_array_extend_and_steal (paths, scenario_paths ("scenarios"));
   quo_each_pointer (const char, path, paths)
     {

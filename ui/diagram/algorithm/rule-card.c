@@ -22,7 +22,7 @@ typedef enum
   FORM_FULL = 0,
   FORM_WITHOUT_REASON = 1 << 0,
   FORM_RUN_ON = 1 << 1, /* the lines follow each other in a row */
-  FORM_BRIEF = 1 << 2,  /* only the last sub-test of a line, which settles it, is drawn */
+  FORM_BRIEF = 1 << 2,  /* the lines that is_dispensable() names are left out */
   N_FORMS = 1 << 3
 } RuleCardForm;
 
@@ -34,9 +34,14 @@ draw_sentence (QuoScene *scene, const QuoStepSentence *sentence, double width, R
 
   if (sentence->text == NULL)
     return 0;
-  quo_text_flow_add (&flow, QUO_STEP_STRONG, sentence->conclusion);
-  if ((form & FORM_WITHOUT_REASON) == 0)
-    quo_text_flow_add (&flow, QUO_STEP_PLAIN, sentence->text + strlen (sentence->conclusion));
+
+  gboolean has_reason = (form & FORM_WITHOUT_REASON) == 0;
+  g_autofree char *with_colon
+    = g_strndup (sentence->text, strlen (sentence->text) - strlen (sentence->reason));
+
+  quo_text_flow_add (&flow, QUO_STEP_STRONG, has_reason ? with_colon : sentence->conclusion);
+  if (has_reason)
+    quo_text_flow_add (&flow, QUO_STEP_PLAIN, sentence->reason);
   return flow.y + TEXT_MARGIN;
 }
 
@@ -73,6 +78,21 @@ find_column (const QuoTextFlow *flow, GPtrArray *lines)
   return column <= COLUMN_SHARE * flow->right ? column : 0;
 }
 
+/* The last sub-test of a line settles it, and the sentence tells what follows from the rule. */
+static gboolean
+is_dispensable (GPtrArray *lines, guint nth)
+{
+  const QuoListingLine *line = lines->pdata[nth];
+  const QuoListingLine *next = nth + 1 < lines->len ? lines->pdata[nth + 1] : NULL;
+
+  if (line->number == 0)
+    return next != NULL && next->number == 0;
+  quo_each (const QuoLineResult, result, line->results)
+    if (result->has_answer || result->n_values > 0)
+      return FALSE;
+  return nth > 0 && !line->is_deciding;
+}
+
 /* Returns the bottom of the lines. */
 static double
 draw_lines (QuoTextFlow *flow, QuoRun *run, GPtrArray *lines, RuleCardForm form)
@@ -84,10 +104,8 @@ draw_lines (QuoTextFlow *flow, QuoRun *run, GPtrArray *lines, RuleCardForm form)
   for (guint i = 0; i < lines->len; i++)
     {
       const QuoListingLine *line = lines->pdata[i];
-      const QuoListingLine *next = i + 1 < lines->len ? lines->pdata[i + 1] : NULL;
-      gboolean is_passed = line->number == 0 && next != NULL && next->number == 0;
 
-      if ((form & FORM_BRIEF) != 0 && is_passed)
+      if ((form & FORM_BRIEF) != 0 && is_dispensable (lines, i))
         continue;
       if (has_rows && i > 0)
         {

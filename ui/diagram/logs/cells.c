@@ -90,6 +90,25 @@ draw_siblings (QuoLogsFrame *frame, const Cell *cell, QuoPen pen, double y)
   return TRUE;
 }
 
+static void
+draw_side_by_side (QuoLogsFrame *frame,
+                   const Cell *cell,
+                   QuoPen pen,
+                   const char *term,
+                   const char *command)
+{
+  double y = cell->box.y + cell->box.height / 2;
+  Cell left = *cell, right = *cell;
+
+  left.box.width = (float) (frame->layout->term_width + PADDING);
+  right.box.x += (float) frame->layout->term_width;
+  right.box.width -= (float) frame->layout->term_width;
+  draw_line (frame, &left, pen, y, term);
+  pen.font = QUO_FONT_SMALL;
+  pen.size = (float) (11 * frame->layout->scale);
+  draw_line (frame, &right, pen, y, command);
+}
+
 /* The first line is the term or the value, and the second the command or the version. */
 static void
 draw_texts (QuoLogsFrame *frame, const Cell *cell, const char *value)
@@ -108,6 +127,11 @@ draw_texts (QuoLogsFrame *frame, const Cell *cell, const char *value)
                  .font = QUO_FONT_STRONG,
                  .size = (float) (13 * layout->scale) };
 
+  if (layout->term_width > 0 && *second != '\0')
+    {
+      draw_side_by_side (frame, cell, pen, first, second);
+      return;
+    }
   if (has_epochs && !has_second)
     pen.size = (float) MAX (0.44 * MIN (cell->box.width, cell->box.height), 11);
   if (has_epochs

@@ -23,6 +23,7 @@
 #define NATURAL_HEIGHT    675.0
 #define PANE_LEGEND_LINES 2
 #define NOTES_LESSON      150.0
+#define TERM_WIDTH        20.0
 
 /* What a picture has to fit. */
 typedef struct
@@ -100,6 +101,7 @@ size_cells (const QuoLogs *self, QuoLogsLayout *layout, double cell, double text
   layout->row = cell >= CELL_SINGLE ? round (1.22 * cell) : cell + 2;
   layout->has_texts = text_width > 0;
   layout->column = MAX (cell + 3, ceil ((text_width + (self->is_log ? 13 : 24)) * layout->scale));
+  layout->column += layout->term_width;
   if (!layout->has_texts)
     layout->column = cell + 3;
 }
@@ -160,6 +162,22 @@ try_sizes (const Room *room, double least, gboolean has_texts, QuoLogsLayout *la
       return TRUE;
   for (guint cell = (guint) CELL; cell >= least; cell--)
     if (try_cells (room, cell, has_texts, !room->is_panel, layout))
+      return TRUE;
+  return FALSE;
+}
+
+/* A lesson compares logs row by row, and its captions name the commands. So if the rows are too low
+ * for two lines, each command stands beside its term. */
+static gboolean
+try_low_cells (const Room *room, QuoLogsLayout *layout)
+{
+  Room low = *room;
+
+  if (try_cells (room, QUO_LOGS_TWO_LINES, TRUE, FALSE, layout))
+    return FALSE;
+  low.base.term_width = TERM_WIDTH;
+  for (guint cell = (guint) QUO_LOGS_TWO_LINES; cell >= CELL_PANE_MIN; cell--)
+    if (try_cells (&low, cell, TRUE, FALSE, layout))
       return TRUE;
   return FALSE;
 }
@@ -257,6 +275,8 @@ lay_out_picture (const QuoLogs *self, const QuoView *view, QuoLogsLayout *layout
   if (self->text_width > TEXT_PICTURE_MAX && try_sizes (&room, QUO_LOGS_TWO_LINES, TRUE, layout))
     return;
   room.text_max = TEXT_PICTURE_MAX;
+  if (has_epochs && view->staging != NULL && try_low_cells (&room, layout))
+    return;
   /* Panels compare terms, and need their width for that. */
   if (!(has_epochs && room.is_panel)
       && try_sizes (&room, has_epochs || self->has_versions ? QUO_LOGS_TWO_LINES : CELL_MIN, TRUE,

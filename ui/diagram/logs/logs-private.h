@@ -99,6 +99,7 @@ typedef struct
   double   cell;        /* the height of one */
   double   scale;       /* of the texts in cells */
   gboolean has_texts;   /* cells show commands or values */
+  double term_width;    /* before a command on the same line, px; 0: they have a line each */
 } QuoLogsLayout;
 
 /* What the replicas have in one place. */
