@@ -95,5 +95,6 @@ quo_scenario_named_rule (QuoScenario *self, const QuoJson *value, QuoNamedRule *
                               .has_answer = answer != NULL,
                               .answer = quo_json_truth (answer) };
   return (node == NULL || ret_rule->participant >= 0)
-         && find_rule (&self->protocol->declaration, quo_json_text (get_id (value)), ret_rule, NULL);
+         && find_rule (&self->protocol->declaration, quo_json_text (get_id (value)), ret_rule,
+                       NULL);
 }

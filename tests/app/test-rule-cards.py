@@ -109,10 +109,10 @@ def a_page_shows_and_describes_the_card():
             browser.resize(width, height)
             browser.open(Path('page.html').resolve())
             browser.wait_for('document.body.dataset.state')
-            assert 'C refuses its vote' not in browser.value(SIZES)
+            assert 'C refuses its vote:' not in browser.value(SIZES)
             browser.value('show(1, false)')
             sizes = browser.value(SIZES)
-            for text in 'C refuses its vote', '<', '5':
+            for text in 'C refuses its vote:', '<', '5':
                 assert sizes[text] >= least, (width, text, sizes)
             contains(browser.value('document.querySelector(".beat.on").dataset.seen'),
                      REFUSAL, 'yes (A: 2 < C: 5)')
@@ -122,7 +122,8 @@ def an_unmatched_rule_is_a_warning():
     tap.same(cli('run', write(), '-fjson').json['warnings'], [])
     for step, rule in (0, 'log-behind'), (2, {'id': 'log-behind', 'node': 'B', 'answer': True}):
         path = write(with_rule(step, rule))
-        tap.same([(each['id'], each['pointer']) for each in cli('run', path, '-fjson').json['warnings']],
+        warnings = cli('run', path, '-fjson').json['warnings']
+        tap.same([(each['id'], each['pointer']) for each in warnings],
                  [('unmatched-rule', f'/story/{step}/rule')])
         contains(cli('export', path, '--steps', '-o', 'slides.pdf').err,
                  'the rule “log-behind” matches no decision up to')
@@ -137,7 +138,7 @@ def an_invalid_rule_is_refused_with_its_place():
             (7, '/story/2/rule:', 'the id of a rule')):
         contains(cli('run', write(with_rule(2, rule)), status=1).err, place, message)
     bully = {'quorate': 1, 'protocol': 'bully', 'nodes': 3, 'until': '1s',
-            'story': [{'at': '1s', 'text': 'Look.', 'rule': 'vote'}]}
+             'story': [{'at': '1s', 'text': 'Look.', 'rule': 'vote'}]}
     contains(cli('run', write(bully), status=1).err, 'bully has no listings')
 
 

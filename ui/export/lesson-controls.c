@@ -157,8 +157,8 @@ look_alike (const QuoLessonBeat *one, const QuoLessonBeat *other)
 {
   return one->run == other->run && one->told->check < 0 && one->view == other->view
          && one->told->check == other->told->check && one->staging.parts == other->staging.parts
-         && one->staging.has_strip == other->staging.has_strip
-         && have_same_rule (one, other) && have_same_names (one->told->keys, other->told->keys)
+         && one->staging.has_strip == other->staging.has_strip && have_same_rule (one, other)
+         && have_same_names (one->told->keys, other->told->keys)
          && have_same_names (one->told->absent, other->told->absent);
 }
 

@@ -61,8 +61,9 @@ search_execution (const QuoExecution *execution,
       if (!matches (rule, decision))
         continue;
       match.decision = i;
-      match.merit = merit | (decision->answer ? MERIT_YES : 0U)
-                    | (line_of (execution, i) == line_of (execution, deciding) ? MERIT_DECIDING : 0U);
+      match.merit
+        = merit | (decision->answer ? MERIT_YES : 0U)
+          | (line_of (execution, i) == line_of (execution, deciding) ? MERIT_DECIDING : 0U);
       if (match.merit >= best->merit)
         *best = match;
     }
@@ -197,8 +198,8 @@ add_alternative (GPtrArray *lines,
     return FALSE;
 
   const QuoListingLine *line = line_at (listing, next);
-  gboolean is_alternative = line->depth == depth && algorithm->rules[line->rule].is_else
-                            && line->kind == QUO_RULE_ACTION;
+  gboolean is_alternative
+    = line->depth == depth && algorithm->rules[line->rule].is_else && line->kind == QUO_RULE_ACTION;
 
   return is_alternative && line->is_executed && add_line (lines, listing, next);
 }
@@ -219,8 +220,9 @@ open_with_plain_test (QuoListing *listing, const QuoAlgorithm *algorithm, QuoLis
 
   if (length == 0 || first->depth != line->depth)
     return;
-  line->text = quo_wording_keep (listing->texts, g_strdup_printf ("%.*s%s", (int) length, first->text,
-                                                                  line->text + line->keyword_length));
+  line->text
+    = quo_wording_keep (listing->texts, g_strdup_printf ("%.*s%s", (int) length, first->text,
+                                                         line->text + line->keyword_length));
   line->consequence = line->consequence + length - line->keyword_length;
   line->keyword_length = length;
 }

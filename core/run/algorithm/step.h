@@ -48,8 +48,8 @@ typedef struct
 {
   guint rule;
   const char *id; /* of the rule: "log-behind" */
-  guint number; /* from 1; 0 for a sub-test of the numbered line above */
-  guint depth;  /* of indentation */
+  guint number;   /* from 1; 0 for a sub-test of the numbered line above */
+  guint depth;    /* of indentation */
   QuoRuleKind kind;
   const char *text;     /* "if its log is behind mine: refuse" */
   gsize keyword_length; /* the bytes of "if", which is bold */

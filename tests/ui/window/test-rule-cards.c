@@ -6,8 +6,8 @@
 
 #include "lesson.h"
 
-#define STALE "West returns Sat for day"
-#define FRESH "West returns Sun for day"
+#define STALE "West returns Sat for day:"
+#define FRESH "West returns Sun for day:"
 
 /* Returns the height on the screen of the picture's @text, or 0 if it is not drawn. */
 static double

@@ -74,7 +74,8 @@ typedef struct
   GArray *pace;
   QuoLessonStrip *strip;
 
-  const QuoRuling *ruling; /* the decision that it shows, or NULL; it belongs to the @rules of @all */
+  const QuoRuling
+    *ruling; /* the decision that it shows, or NULL; it belongs to the @rules of @all */
   QuoLessonFoot foot;
 } QuoBeatState;
 

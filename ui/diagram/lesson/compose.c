@@ -81,7 +81,8 @@ lay_out_foot (QuoBeatState *self, double width, double height)
   foot->card_width = row;
   foot->card_height = foot->full_height;
   foot->is_beside = FALSE;
-  foot->strip_height = self->beat.staging.has_strip ? quo_lesson_strip_height (self->all, FALSE) : 0;
+  foot->strip_height
+    = self->beat.staging.has_strip ? quo_lesson_strip_height (self->all, FALSE) : 0;
   if (foot->strip_height > 0 && height - measure_foot (foot) < ROOMY_HEIGHT)
     foot->strip_height = quo_lesson_strip_height (self->all, TRUE);
 
