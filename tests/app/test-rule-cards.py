@@ -43,7 +43,8 @@ LESSON = {
 REFUSAL = 'C refuses its vote: both logs end in term 3, but A has 2 entries and C has 5.'
 # The size on the screen of each text in the picture.
 SIZES = """Object.fromEntries([...document.querySelectorAll('#reel text')].map(text =>
-  [text.textContent, parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a]))"""
+  [text.textContent.replace(/:$/, ''),
+   parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a]))"""
 
 
 def write(lesson=LESSON):
@@ -109,10 +110,10 @@ def a_page_shows_and_describes_the_card():
             browser.resize(width, height)
             browser.open(Path('page.html').resolve())
             browser.wait_for('document.body.dataset.state')
-            assert 'C refuses its vote:' not in browser.value(SIZES)
+            assert 'C refuses its vote' not in browser.value(SIZES)
             browser.value('show(1, false)')
             sizes = browser.value(SIZES)
-            for text in 'C refuses its vote:', '<', '5':
+            for text in 'C refuses its vote', '<', '5':
                 assert sizes[text] >= least, (width, text, sizes)
             contains(browser.value('document.querySelector(".beat.on").dataset.seen'),
                      REFUSAL, 'yes (A: 2 < C: 5)')
