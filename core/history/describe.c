@@ -67,11 +67,14 @@ describe_action (QuoHistory       *self,
                  QuoValue          key,
                  QuoValue          argument,
                  QuoValue          result,
+                 gboolean          is_translated,
                  GString          *out)
 {
   const QuoOperationSpec *spec = &quo_operation_specs[kind];
 
-  g_string_append (out, quo_operation_ids[kind]);
+  g_string_append (out, is_translated
+                          ? g_dpgettext2 (GETTEXT_PACKAGE, "name", quo_operation_ids[kind])
+                          : quo_operation_ids[kind]);
   if (spec->preposition != NULL && argument != QUO_VALUE_NONE)
     {
       quo_history_describe_value (self, argument, g_string_append_c (out, ' '));
@@ -89,16 +92,11 @@ describe_action (QuoHistory       *self,
     }
 }
 
-/**
- * quo_history_describe:
- * @self: a history
- * @operation: one of its operations
- * @out: what was done is added to this, without the process: "read x → 3"
- */
-void
-quo_history_describe (QuoHistory *self,
-                      guint32     operation,
-                      GString    *out)
+static void
+describe_operation (QuoHistory *self,
+                    guint32     operation,
+                    gboolean    is_translated,
+                    GString    *out)
 {
   const QuoOperations *o = quo_history_operations (self);
   const QuoParts *parts = quo_history_parts (self);
@@ -117,18 +115,32 @@ quo_history_describe (QuoHistory *self,
             g_string_append (out, "; ");
           describe_action (self, (QuoOperationKind) parts->kind[part],
                            parts->key[part], parts->argument[part],
-                           parts->result[part], out);
+                           parts->result[part], is_translated, out);
         }
       return;
     }
 
   describe_action (self, kind, o->key[operation], o->argument[operation],
-                   o->result[operation], out);
+                   o->result[operation], is_translated, out);
   if (kind == QUO_OPERATION_CAS || kind == QUO_OPERATION_DIFFERS)
     {
       g_string_append (out, kind == QUO_OPERATION_CAS ? " if " : " from ");
       quo_history_describe_value (self, o->expected[operation], out);
     }
+}
+
+/**
+ * quo_history_describe:
+ * @self: a history
+ * @operation: one of its operations
+ * @out: what was done is added to this, without the process: "read x → 3"
+ */
+void
+quo_history_describe (QuoHistory *self,
+                      guint32     operation,
+                      GString    *out)
+{
+  describe_operation (self, operation, TRUE, out);
 }
 
 static gboolean
@@ -191,7 +203,8 @@ quo_history_operation_text (QuoHistory *self,
 
   text = g_string_new (quo_history_process_label (self, o->process[operation]));
   g_string_append (text, ": ");
-  quo_history_describe (self, operation, text);
+  /* Stored filters match this text, so its verbs are not translated. */
+  describe_operation (self, operation, FALSE, text);
 
   return g_string_free (text, FALSE);
 }

@@ -394,7 +394,7 @@ find_note (const QuoFigureContent *figure, guint node, const char *name)
   for (guint other = 0; machine != NULL && other < quo_trace_n_nodes (figure->trace); other++)
     if (machine_of (figure, other) != machine
         && !g_str_equal (quo_declared_name (machine->id), name))
-      return quo_declared_name (machine->id);
+      return _ (machine->id);
   return NULL;
 }
 

@@ -9,6 +9,7 @@
 #include "diagram/shared/axis.h"
 #include "diagram/shared/glyphs.h"
 #include "history/data-type.h"
+#include "sim/describe.h"
 
 #include <math.h>
 #include <string.h>
@@ -207,7 +208,7 @@ fill_bar (Bar *bar, QuoBeatState *beat, QuoHistory *history, gboolean names_key)
   const char *key = quo_history_text (history, o->key[op]);
   const char *verb = kind == QUO_OPERATION_READ    ? C_ ("operation", "read")
                      : kind == QUO_OPERATION_WRITE ? C_ ("operation", "write")
-                                                   : quo_operation_ids[kind];
+                                                   : quo_declared_name (quo_operation_ids[kind]);
 
   bar->is_result = is_query;
   bar->from = o->called_at[op];
