@@ -42,6 +42,17 @@ foreach name : ['advice', 'advice-experiments',
 endforeach
 
 test (
+  'languages',
+  find_program ('test-languages.py'),
+  args: list_texts.full_path (),
+  suite: slow.get ('app/languages', 'app'),
+  env: test_env,
+  depends: [quorate_cli, list_texts],
+  protocol: 'tap',
+  timeout: test_timeout,
+)
+
+test (
   'agreement',
   find_program ('test-agreement.py'),
   args: executable ('document-verdicts', 'document-verdicts.c', dependencies: document_dep),

@@ -47,6 +47,15 @@ test (
 )
 
 test (
+  'shared-words',
+  find_program ('test-shared-words.py'),
+  env: test_env,
+  protocol: 'tap',
+  suite: 'data',
+  timeout: test_timeout,
+)
+
+test (
   'potfiles',
   find_program ('test-potfiles.py'),
   args: [meson.project_source_root ()],

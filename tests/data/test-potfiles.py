@@ -18,6 +18,11 @@ MARKED = {
 }
 # xgettext ends a text at such a macro, and what it lists is then never looked up.
 CUT_OFF = re.compile(r'\b(?:_|N_) ?\((?:\s*"(?:[^"\\]|\\.)*")+\s*G_\w+_FORMAT')
+# These folders draw, or write what is drawn, so their texts must follow the thread's language.
+DRAWN = ('core/', 'ui/scene/', 'ui/diagram/', 'ui/export/', 'ui/document/')
+# These only report errors and warnings, which keep the user's language.
+REPORTING = {f'ui/export/{name}.c' for name in (
+    'draw', 'export', 'leftovers', 'request', 'scenes', 'site-files', 'steps')}
 FOLDERS = ('app', 'core', 'data', 'ui')
 
 
@@ -48,6 +53,12 @@ def cut_off_texts(root, listed):
             and CUT_OFF.search((root / name).read_text(encoding='utf-8'))]
 
 
+def with_fixed_language(root, listed):
+    return [name for name in listed
+            if name.startswith(DRAWN) and name not in REPORTING and (root / name).is_file()
+            and '#include <glib/gi18n' in (root / name).read_text(encoding='utf-8')]
+
+
 def report(number, claim, wrong):
     for name in wrong:
         print(f'# {name}')
@@ -57,7 +68,7 @@ def report(number, claim, wrong):
 def main():
     root = Path(sys.argv[1])
     listed = listed_files(root)
-    print('1..4')
+    print('1..5')
     report(1, 'has-every-file-with-marked-text',
            sorted(marked_files(root) - set(listed + declarations(root))))
     report(2, 'has-only-files-that-exist',
@@ -67,6 +78,8 @@ def main():
             if name != next_name])
     report(4, 'has-no-text-cut-off-at-a-format-macro',
            cut_off_texts(root, listed + declarations(root)))
+    report(5, 'drawn-texts-include-base-gettext',
+           with_fixed_language(root, listed + declarations(root)))
 
 
 if __name__ == '__main__':

@@ -3,7 +3,11 @@
 /* The export dialog and quorate-cli write the same files. */
 
 #include "fixture.h"
+#include "speak.h"
 
+#include "diagram/registry.h"
+#include "widget/diagram-view-capture.h"
+#include "window/common/file-chooser.h"
 #include "window/export/export-dialog.h"
 #include "window/window-private.h"
 
@@ -566,6 +570,125 @@ course_is_exported_as_a_site (Fixture *fixture, gconstpointer data)
   g_assert_nonnull (strstr (index, "Do two servers behave like one?"));
 }
 
+/* quorate-cli runs in English. */
+static void
+compare_in_english (Fixture *fixture, GFile *file, guint source, const char *options)
+{
+  QuoExportDialog *dialog = open_default_figure (fixture);
+  g_autofree char *path = g_build_filename (fixture->folder, "translated.svg", NULL);
+
+  choose (dialog, "source", source);
+  choose (dialog, "extent", WHOLE);
+  g_assert_true (gtk_widget_get_visible (control (dialog, "english")));
+  gtk_check_button_set_active (control (dialog, "english"), TRUE);
+
+  g_autofree char *english = compare (fixture, dialog, file, options);
+  g_autoptr (QuoExportDialog) again = open_default_figure (fixture);
+
+  choose (again, "source", source);
+  choose (again, "extent", WHOLE);
+  save (again, path);
+
+  g_autofree char *translated = read_export (fixture, "translated.svg");
+
+  g_assert_false (g_str_equal (translated, english));
+}
+
+static void
+english_is_offered_in_other_languages (Fixture *fixture, gconstpointer data)
+{
+  static const char *const locales[] = { "zh_CN.UTF-8", "ar_EG.UTF-8", "de_DE.UTF-8" };
+  g_autofree char *text = g_strdelimit (g_strdup (STALE), "'", '"');
+  g_autoptr (GFile) own = write_file (fixture, "stale.quorate.json", text);
+  g_autoptr (GFile) history = write_file (fixture, "thin-air.txt", HISTORY);
+  g_autoptr (QuoExportDialog) dialog = open_default_figure (fixture);
+
+  g_assert_false (gtk_widget_get_visible (control (dialog, "english")));
+  gtk_window_destroy (GTK_WINDOW (dialog));
+  for (guint i = 0; i < G_N_ELEMENTS (locales); i++)
+    {
+      if (!speak (fixture, locales[i]))
+        {
+          g_test_skip ("there is no catalog or no locale for it");
+          return;
+        }
+      open_file (fixture, own, NULL);
+      compare_in_english (fixture, own, 0, "");
+      open_file (fixture, history, "linearizable");
+      compare_in_english (fixture, history, 0, "--model linearizable");
+    }
+
+  g_autoptr (GFile) bundled = open_bundled (fixture, "raft-figure-8");
+
+  compare_in_english (fixture, bundled, 1, "--figure overwritten");
+  gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.export-steps", "s", "html");
+  g_assert_nonnull (
+    gtk_file_chooser_get_choice (GTK_FILE_CHOOSER (fixture->window->chooser), "english"));
+  quo_file_chooser_dismiss (&fixture->window->chooser);
+  speak (fixture, "C");
+}
+
+static gboolean
+has_chinese (const char *text)
+{
+  for (; *text != '\0'; text = g_utf8_next_char (text))
+    if (g_unichar_get_script (g_utf8_get_char (text)) == G_UNICODE_SCRIPT_HAN)
+      return TRUE;
+  return FALSE;
+}
+
+/* Returns the number of views that draw a Chinese text at the end of the run. */
+static guint
+count_chinese_views (Fixture *fixture)
+{
+  guint n = 0;
+
+  quo_document_set_time (fixture->document, quo_document_end (fixture->document));
+  for (guint i = 0; quo_diagram_pane_class (i) != NULL; i++)
+    {
+      const QuoDiagramClass *klass = quo_diagram_pane_class (i);
+      QuoDiagramView *view = quo_pane_diagram_view (active_pane (fixture));
+
+      if (!klass->is_offered (quo_document_run (fixture->document)))
+        continue;
+      quo_pane_set_view (active_pane (fixture), klass->id);
+      wait_for_frames (fixture, 2);
+      wait_while (quo_diagram_view_diagram (view) == NULL
+                  || quo_diagram_class (quo_diagram_view_diagram (view)) != klass
+                  || quo_diagram_view_view (view)->width <= 0);
+
+      g_autoptr (QuoScene) scene = quo_diagram_view_capture (view, FALSE, 0);
+      g_autofree char *text = quo_scene_to_text (scene);
+
+      g_test_message ("%s: %s", klass->id, has_chinese (text) ? "Chinese" : "English");
+      n += has_chinese (text) ? 1 : 0;
+    }
+  return n;
+}
+
+static void
+untranslated_scenario_is_drawn_in_english (Fixture *fixture, gconstpointer data)
+{
+  if (!speak (fixture, "zh_CN.UTF-8"))
+    {
+      g_test_skip ("there is no catalog or no locale for it");
+      return;
+    }
+
+  g_autoptr (GFile) file = open_bundled (fixture, "raft-stale-read");
+  QuoExportDialog *dialog = open_default_figure (fixture);
+
+  g_assert_true (has_chinese (gtk_window_get_title (GTK_WINDOW (dialog))));
+  g_assert_false (gtk_widget_get_visible (control (dialog, "english")));
+  choose (dialog, "extent", WHOLE);
+  g_free (compare (fixture, dialog, file, ""));
+  g_assert_cmpuint (count_chinese_views (fixture), ==, 0);
+
+  open_file (fixture, fixture->file, NULL);
+  g_assert_cmpuint (count_chinese_views (fixture), >, 3);
+  speak (fixture, "C");
+}
+
 int
 main (int argc, char **argv)
 {
@@ -586,6 +709,8 @@ main (int argc, char **argv)
     { "unfinished-steps-leave-earlier-files", unfinished_steps_leave_earlier_files },
     { "course-is-exported-as-a-site", course_is_exported_as_a_site },
     { "earlier-pages-are-reported-and-kept", earlier_pages_are_reported_and_kept },
+    { "english-is-offered-in-other-languages", english_is_offered_in_other_languages },
+    { "untranslated-scenario-is-drawn-in-english", untranslated_scenario_is_drawn_in_english },
   };
 
   cli = argv[1];

@@ -4,26 +4,7 @@
 
 #include "window/window-private.h"
 
-#include <glib/gi18n-lib.h>
-#include <locale.h>
-
-#include "fixture.h"
-
-/* Newer C libraries translate nothing under C.UTF-8, so it gets another name. */
-static gboolean
-speak_german (Fixture *fixture)
-{
-  g_autoptr (GFile) locale
-    = g_file_new_build_filename (fixture->folder, "de_DE.UTF-8", NULL);
-
-  g_file_make_symbolic_link (locale, "/usr/lib/locale/C.utf8", NULL, NULL);
-  g_setenv ("LOCPATH", fixture->folder, TRUE);
-  setlocale (LC_MESSAGES, "de_DE.UTF-8");
-  g_unsetenv ("LOCPATH");
-  bindtextdomain (GETTEXT_PACKAGE, g_getenv ("QUORATE_LOCALE_DIR"));
-  bind_textdomain_codeset (GETTEXT_PACKAGE, "UTF-8");
-  return !g_str_equal (g_dgettext (GETTEXT_PACKAGE, "Undo"), "Undo");
-}
+#include "speak.h"
 
 static guint
 confirm_entries (GtkWidget *widget)
@@ -44,7 +25,7 @@ translated_strategy_is_not_an_edit (Fixture *fixture, gconstpointer data)
   g_autoptr (GFile) file = g_file_new_build_filename (
     g_getenv ("QUORATE_DATA_DIR"), "strategies", "bank.strategy.json", NULL);
 
-  if (!speak_german (fixture))
+  if (!speak (fixture, "de_DE.UTF-8"))
     {
       g_test_skip ("there is no German catalog or no locale for it");
       return;

@@ -1,0 +1,192 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""An export has one language. No claim fails because a real catalog lacks a translation.
+
+Argument: list-texts.
+"""
+
+import functools
+import gettext
+import html
+import json
+import os
+import re
+import sys
+import tempfile
+from pathlib import Path
+
+import catalogs
+import generator
+import tap
+from command import DATA, cli, run_claims, write_variant
+
+LIST_TEXTS = os.path.abspath(sys.argv[1])
+LANGUAGES = re.sub('#.*', '', (catalogs.SOURCE / 'po/LINGUAS').read_text()).split()
+LESSONS = sorted(f'course/{path.name.split(".")[0]}'
+                 for path in (DATA / 'scenarios/course').glob('*.quorate.json'))
+GALLERY = sorted(path.name.split('.')[0] for path in (DATA / 'scenarios').glob('*.quorate.json')
+                 if not re.search('00|-64', path.name))
+FIGURE = ('--format=svg',)
+PAGE = ('--steps', '--format=html')
+# Units, and values that protocols store. Cards call the key of a single value “value”.
+VALUES = {'ms', 'ns', 'no', 'op', 'aborted', 'committed', 'value'}
+
+
+def messages():
+    return catalogs.template(LIST_TEXTS)
+
+
+def speaking(language):
+    return {**os.environ, 'LANGUAGE': language}
+
+
+def export(name, options, environment):
+    return cli('export', name, *options, '-o', '-', env=environment).bytes
+
+
+@functools.cache
+def english(name, options):
+    return export(name, options, speaking('en'))
+
+
+def own_texts(name):
+    return [key for key, entry in messages().items()
+            if f'data/scenarios/{name}.quorate.json' in entry.files]
+
+
+def translated(environment):
+    """Returns the environment, or skips the claim if the C library ignores it."""
+    if export('never-heals.json', FIGURE, environment) == english('never-heals.json', FIGURE):
+        raise tap.Skip('this C library translates nothing in the locale C.UTF-8')
+    return environment
+
+
+@functools.cache
+def real(language):
+    return translated(speaking(language))
+
+
+@functools.cache
+def cyrillic(*omitted, also=None):
+    """Has exactly what po/coverage requires of every language, and the scenario “also”."""
+    keys = [key for key, entry in messages().items()
+            if catalogs.COVERAGE['is_required']('ru', entry.files)]
+    keys = dict.fromkeys(keys + (own_texts(also) if also is not None else []))
+    return translated(catalogs.install(tempfile.mkdtemp(dir='.'),
+                                       [key for key in keys if key not in omitted]))
+
+
+def assert_english_on_request(name, options, language):
+    chosen = export(name, (*options, '--english'), real(language))
+    assert chosen == english(name, options), (name, options, language)
+
+
+def generated_scenarios_are_english_on_request():
+    def holds(case):
+        language = ('de', 'zh_CN', 'ar')[case.seed % 3]
+        assert_english_on_request(case.path, FIGURE, language)
+        assert export(case.path, FIGURE, real(language)) != english(case.path, FIGURE)
+
+    generator.check(holds, n_sample=6, n_full=42)
+
+
+def bundled_scenarios_are_english_on_request(language):
+    for name in LESSONS[LANGUAGES.index(language)::tap.sample_size(50, 7)]:
+        for options in FIGURE, PAGE:
+            assert_english_on_request(name, options, language)
+    for options in tap.sample([('--format=png',), ('--animate', *FIGURE), ('--steps', *FIGURE),
+                               *((f'--view={view}', *FIGURE) for view in (
+                                   'algorithm', 'sequence', 'history', 'network', 'logs'))], 4):
+        assert_english_on_request('raft-stale-read', options, language)
+
+
+def imported_files_are_english_on_request():
+    Path('h.edn').write_text('0 :invoke :write 1\n0 :ok :write 1\n'
+                             '1 :invoke :read nil\n1 :ok :read nil\n')
+    Path('d.mmd').write_text('sequenceDiagram\n  A->>B: get\n  B--xA: 1\n')
+    for name in 'h.edn', 'd.mmd':
+        assert_english_on_request(name, FIGURE, 'de')
+
+
+def untranslated_gallery_is_english():
+    for name in GALLERY[::tap.sample_size(80, 8)]:
+        assert export(name, FIGURE, cyrillic()) == english(name, FIGURE), name
+
+
+def one_missing_text_makes_a_scenario_english():
+    name = 'course/election'
+    assert export(name, PAGE, cyrillic()) != english(name, PAGE)
+    shortest = min(own_texts(name), key=lambda key: len(key[1]))
+    for omitted in shortest, own_texts(name)[0]:
+        for options in FIGURE, PAGE:
+            assert export(name, options, cyrillic(omitted)) == english(name, options), omitted
+
+
+def own_texts_do_not_make_a_scenario_english():
+    name = 'raft-stale-read'
+    path = DATA / f'scenarios/{name}.quorate.json'
+    story = json.loads(path.read_bytes())['story']
+    write_variant('copy.json', path, title='Mine',
+                  story=story + [{'at': story[-1]['at'], 'text': 'My own caption.'}])
+    write_variant('own.json', path, title='Mine', summary='', conclusion='', figures=[],
+                  story=[{'at': story[-1]['at'], 'text': 'My own caption.'}])
+    assert export('copy.json', FIGURE, cyrillic()) == english('copy.json', FIGURE)
+    assert export('copy.json', FIGURE, cyrillic(also=name)) != english('copy.json', FIGURE)
+    assert export('own.json', FIGURE, cyrillic()) != english('own.json', FIGURE)
+
+
+def latin_words(document):
+    markup = re.sub(r'<(script|style|metadata)\b.*?</\1>', '', document.decode(), flags=re.DOTALL)
+    texts = re.findall('>([^<]+)<', markup) + re.findall('(?:aria-label|title)="([^"]*)"', markup)
+    return {word: text for text in map(html.unescape, texts)
+            for word in re.findall('[A-Za-z]{2,}', text)}
+
+
+def strings(value):
+    """Leaves out the verbs of actions, which must be translated."""
+    if isinstance(value, dict):
+        value = [each for key, each in value.items() if key not in ('do', 'op')]
+    if isinstance(value, list):
+        return [text for each in value for text in strings(each)]
+    return [value] if isinstance(value, str) else []
+
+
+def names_and_values(name):
+    scenario = json.loads((DATA / f'scenarios/{name}.quorate.json').read_bytes())
+    given = [scenario.get(key) for key in ('nodes', 'clients', 'initial', 'script')]
+    given.append(scenario.get('task', {}).get('solution'))
+    given += re.findall(r'"fault": "([^"]*)"', json.dumps(scenario))
+    return VALUES | set(re.findall('[A-Za-z]+', ' '.join(strings(given))))
+
+
+def required_texts_translate_a_lesson_wholly(name):
+    """A word remains if it is not marked, or if po/coverage does not require its file."""
+    allowed = names_and_values(name)
+    for options in FIGURE, PAGE:
+        words = latin_words(export(name, options, cyrillic()))
+        # The names of messages, such as PREPARE and AppendEntries, are those of the papers.
+        left = {word: text for word, text in words.items()
+                if word not in allowed and not re.search('.[A-Z]|^Push$|^Pull$', word)}
+        assert not left, (options, left)
+
+
+def a_lesson_is_translated_wholly_or_not_at_all(language):
+    catalog = gettext.translation('quorate', os.environ['QUORATE_LOCALE_DIR'], [language])
+    catalog.add_fallback(type('Missing', (), {'pgettext': lambda *_: None})())
+    for name in LESSONS[LANGUAGES.index(language)::tap.sample_size(50, 7)]:
+        texts = [json.loads(f'"{text}"') for _, text, _ in own_texts(name)]
+        is_translated = all(catalog.pgettext('scenario', text) for text in texts)
+        page = export(name, PAGE, real(language))
+        assert (page != english(name, PAGE)) == is_translated, name
+        for text in texts if is_translated else ():
+            assert len(text) < 30 or text not in html.unescape(page.decode()), (name, text)
+
+
+if __name__ == '__main__':
+    sys.exit(run_claims('/app/languages', [
+        generated_scenarios_are_english_on_request,
+        *((bundled_scenarios_are_english_on_request, each) for each in ('de', 'zh_CN', 'ar')),
+        imported_files_are_english_on_request, untranslated_gallery_is_english,
+        one_missing_text_makes_a_scenario_english, own_texts_do_not_make_a_scenario_english,
+        *((required_texts_translate_a_lesson_wholly, name) for name in tap.sample(LESSONS, 11)),
+        *((a_lesson_is_translated_wholly_or_not_at_all, language) for language in LANGUAGES)]))
