@@ -22,7 +22,7 @@ void quo_language_leave (const QuoLanguageScope *scope);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (QuoLanguageScope, quo_language_leave)
 
 /* Until the end of the block, this thread writes English or else the user's language. */
-#define QUO_LANGUAGE_SCOPE(is_english)                                                             \
+#define QUO_LANGUAGE_SCOPE(is_english) \
   G_GNUC_UNUSED g_auto (QuoLanguageScope) language_scope = quo_language_enter (is_english)
 
 G_END_DECLS

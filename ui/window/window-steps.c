@@ -237,7 +237,7 @@ quo_window_export_course (QuoWindow *self, const char *folder)
 typedef struct
 {
   QuoWindow *window;
-  const char *suffix; /* NULL for the course */
+  const char *suffix;      /* NULL for the course */
   GtkFileChooser *chooser; /* if it offers English, until it has been answered; or NULL */
   gboolean is_english;
 } Choice;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "base/gettext.h"
 #include "protocol/commentary.h"
+#include "base/gettext.h"
 #include "protocol/primary-backup/rules.h"
 
 static const QuoBriefSpec briefs[] = {

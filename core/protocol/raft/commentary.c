@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "base/gettext.h"
 #include "protocol/commentary.h"
+#include "base/gettext.h"
 #include "protocol/raft/rules.h"
 
 static const QuoBriefSpec briefs[] = {

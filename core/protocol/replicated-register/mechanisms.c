@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "base/gettext.h"
 #include "protocol/mechanisms.h"
+#include "base/gettext.h"
 #include "protocol/replicated-register/rules.h"
 
 static const QuoMechanismSpec specs[] = {

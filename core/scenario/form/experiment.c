@@ -5,8 +5,8 @@
  * or a bounded number or duration. The default is the first word, false or zero.
  */
 
-#include "base/gettext.h"
 #include "scenario/experiment.h"
+#include "base/gettext.h"
 #include "scenario/form/form-private.h"
 
 #define WORDS(...)                                                         \

@@ -2,8 +2,8 @@
 
 /* The keys of "figures". */
 
-#include "base/gettext.h"
 #include "scenario/figures.h"
+#include "base/gettext.h"
 #include "scenario/form/form-private.h"
 
 #define OPT QUO_KEY_OPTIONAL

@@ -2,8 +2,8 @@
 
 /* "figures" and "touch-ups": the checks that the form cannot express. */
 
-#include "base/gettext.h"
 #include "scenario/figures.h"
+#include "base/gettext.h"
 #include "scenario/reader/reader-private.h"
 
 static gboolean

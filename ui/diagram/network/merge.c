@@ -176,8 +176,8 @@ draw_frame (QuoDeck *self, QuoBox box, QuoBox card)
 void
 quo_deck_draw_merge (QuoDeck *self)
 {
-  const char *labels[] = { C_ ("stored value", "arrived"), C_ ("stored value", "stored"),
-                           _ ("result") };
+  const char *labels[]
+    = { C_ ("stored value", "arrived"), C_ ("stored value", "stored"), _ ("result") };
   QuoMetrics *metrics = self->network->metrics;
   double unit = self->seating.unit, indent = 0;
   QuoPhrase rows[3];
