@@ -173,7 +173,6 @@ play_on (QuoLessonPage *self, QuoLessonBeat *last, QuoRun *solved, QuoTime start
   g_auto (QuoPassage) passage = { 0 };
 
   quo_passage_init (&passage, solved, last->step);
-  outcome->index = -1;
   passage.from = outcome->from = MAX (start - 1, 0);
   passage.to = outcome->hold = quo_run_end (solved);
   outcome->index = -1;

@@ -53,6 +53,7 @@ void quo_text_flow_add_item (QuoTextFlow *self, const QuoPen *pen, const char *t
 void quo_text_flow_add_value (QuoTextFlow *self, const char *label, const char *text);
 
 /* lines.c */
+char *quo_step_word_omitted (guint n);
 void quo_text_flow_add_line (QuoTextFlow *self, const QuoListingLine *line);
 void quo_text_flow_add_result (QuoTextFlow *self, QuoRun *run, const QuoLineResult *result);
 void quo_text_flow_add_bug (QuoTextFlow *self, const QuoLineBug *bug);

@@ -194,8 +194,7 @@ draw_logs (QuoStepCard *self)
       else if (log->entries[log->n_entries - 1].index < log->length)
         {
           guint n_more = (guint) (log->length - log->entries[log->n_entries - 1].index);
-          g_autofree char *more
-            = g_strdup_printf (ngettext ("and %u more", "and %u more", n_more), n_more);
+          g_autofree char *more = quo_step_word_omitted (n_more);
 
           quo_text_flow_add_item (&flow, QUO_STEP_MUTED, more);
         }
@@ -240,7 +239,7 @@ end_list (QuoStepCard *self, QuoTextFlow *flow, guint n_items)
     quo_text_flow_add (flow, QUO_STEP_PLAIN, _ ("nothing"));
   if (n_items > ITEMS_MAX)
     {
-      g_autofree char *more = g_strdup_printf (_ ("and %u more"), n_items - ITEMS_MAX);
+      g_autofree char *more = quo_step_word_omitted (n_items - ITEMS_MAX);
 
       quo_text_flow_add_item (flow, QUO_STEP_MUTED, more);
     }
@@ -297,7 +296,7 @@ draw_further (QuoStepCard *self, GArray *sentences)
     draw_paragraph (self, QUO_STEP_PLAIN, g_array_index (sentences, QuoStepSentence, i).text);
   if (sentences->len > SENTENCES_MAX)
     {
-      g_autofree char *more = g_strdup_printf (_ ("and %u more"), sentences->len - SENTENCES_MAX);
+      g_autofree char *more = quo_step_word_omitted (sentences->len - SENTENCES_MAX);
 
       draw_paragraph (self, QUO_STEP_MUTED, more);
     }

@@ -175,8 +175,7 @@ draw_beneath (const LineWriter *self, const QuoListingLine *line, double left)
     }
   if (line->kind == QUO_RULE_LOOP && line->n_executions > line->results->len)
     {
-      g_autofree char *more
-        = g_strdup_printf (_ ("and %u more"), line->n_executions - line->results->len);
+      g_autofree char *more = quo_step_word_omitted (line->n_executions - line->results->len);
 
       quo_text_flow_add_item (&flow, QUO_STEP_MUTED, more);
     }
@@ -396,4 +395,11 @@ quo_step_card_draw_lines (QuoStepCard *self)
       if (is_shown (&writer, line))
         draw_line (&writer, line);
     }
+}
+
+/* Returns the text that stands for @n items at the end of a list. */
+char *
+quo_step_word_omitted (guint n)
+{
+  return g_strdup_printf (ngettext ("and %u more", "and %u more", n), n);
 }
