@@ -6,6 +6,7 @@ scene_lib = static_library (
   'capture.c',
   'direction.c',
   'geometry.c',
+  'label-sizes.c',
   'labeler.c',
   'loop.c',
   'magnify.c',

@@ -88,8 +88,9 @@ on_listeners_changed (GDBusConnection *bus,
 static void
 set_up (Announcer *self)
 {
+  const char *backend = g_getenv ("GTK_A11Y");
   g_autofree char *address
-    = g_strcmp0 (g_getenv ("GTK_A11Y"), "none") != 0 ? find_address () : NULL;
+    = backend == NULL || g_str_equal (backend, "atspi") ? find_address () : NULL;
 
   self->is_set_up = TRUE;
   self->announce = find_function ();

@@ -5,6 +5,7 @@
 #include "document/job.h"
 #include "document/preview.h"
 #include "widget/diagram-view.h"
+#include "widget/enlargement.h"
 #include "widget/mosaic.h"
 
 G_BEGIN_DECLS
@@ -47,7 +48,8 @@ struct _QuoDiagramView
 
   guint64 focused;       /* quiet line that the keyboard is on; 0: on what is selected */
 
-  double scale;          /* px for a unit of the view: the desktop's size of text */
+  double scale;          /* px for a unit of the view; usually the desktop's size of text */
+  double overhang;       /* of the view's height beyond the widget's, in its units */
   char *told;            /* what screen readers were told last, and of which diagram */
   const QuoDiagramClass *described;
   gboolean is_scene_good;
@@ -115,6 +117,7 @@ void     quo_diagram_view_walk_time     (QuoDiagramView      *self,
                                          gboolean             is_second);
 void     quo_diagram_view_walk_quiet    (QuoDiagramView      *self,
                                          int                  direction);
+QuoEnlargement quo_diagram_view_find_enlargement (QuoDiagramView *self, int width, int height);
 gboolean quo_diagram_view_is_map        (QuoDiagramView      *self);
 guint64  quo_diagram_view_hit           (QuoDiagramView      *self,
                                          double               x,

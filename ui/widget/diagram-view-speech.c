@@ -233,7 +233,7 @@ reveal (QuoDiagramView *self, guint64 thing)
   if (quo_scene_get_id_bounds (self->scene, thing, &box))
     quo_diagram_view_scroll_to (
       self, self->view.x + moved (box.x, box.width, self->view.width),
-      self->view.y + moved (box.y, box.height, self->view.height));
+      self->view.y + moved (box.y, box.height, self->view.height - self->overhang));
 }
 
 /* Scrolls along: the walk ends where the run ends, not at the edge of the view. */

@@ -106,7 +106,7 @@ quo_diagram_view_scroll_to (QuoDiagramView *self, double x, double y)
   else if (self->view.frozen != NULL)
     height = MAX (height, y + self->view.height);
   x = held (x, width, self->view.width, is_map);
-  y = held (y, height, self->view.height, is_map);
+  y = held (y, height, self->view.height - self->overhang, is_map);
   if (x != self->view.x || y != self->view.y)
     quo_diagram_view_invalidate (self);
   self->view.x = x;
@@ -116,7 +116,7 @@ quo_diagram_view_scroll_to (QuoDiagramView *self, double x, double y)
   for (guint i = 0; i < 2; i++)
     if (self->adjustments[i] != NULL)
       {
-        double size = i == 0 ? self->view.width : self->view.height;
+        double size = i == 0 ? self->view.width : self->view.height - self->overhang;
         double extent = i == 0 ? width : height;
 
         gtk_adjustment_configure (self->adjustments[i], MAX (i == 0 ? x : y, 0),
@@ -190,6 +190,33 @@ is_following (QuoDiagramView *self)
          && fabs (wanted.y - self->view.y) < 1;
 }
 
+static void
+resize (QuoDiagramView *self, int width, int height)
+{
+  QuoEnlargement layout = quo_diagram_view_find_enlargement (self, width, height);
+  double overhang = (layout.height - height) / layout.scale;
+
+  if (layout.scale == self->scale && overhang == self->overhang
+      && width / layout.scale == self->view.width
+      && layout.height / layout.scale == self->view.height)
+    return;
+
+  /* The height of a row depends on the width that its label has. */
+  gboolean follows = self->view.width <= 0 || is_following (self);
+
+  self->scale = layout.scale;
+  self->overhang = overhang;
+  self->view.width = width / self->scale;
+  self->view.height = layout.height / self->scale;
+  quo_unfolding_follow_layout (self->unfolding);
+  quo_diagram_view_invalidate (self);
+  if (self->is_fitted)
+    fit (self);
+  quo_diagram_view_scroll_to (self, self->view.x, self->view.y);
+  if (follows)
+    follow (self);
+}
+
 /* Fits, scrolls and redraws the view after the layout has changed. */
 void
 quo_diagram_view_settle (QuoDiagramView *self, gboolean follows)
@@ -205,6 +232,9 @@ quo_diagram_view_settle (QuoDiagramView *self, gboolean follows)
     quo_network_reuse_seating (self->diagram, self->seating);
   if (self->diagram != NULL && self->steady.map != NULL)
     quo_figure_view_steady (self->diagram, &self->steady);
+  /* Another diagram may need another enlargement, but nothing may move under a drag. */
+  if (quo_text_scale () > 1 && self->diagram != NULL && !quo_document_is_previewing (self->document))
+    gtk_widget_queue_allocate (GTK_WIDGET (self));
   quo_diagram_view_invalidate (self);
   if (self->is_fitted && follows)
     fit (self);
@@ -409,33 +439,11 @@ set_adjustment (QuoDiagramView *self, guint axis, GtkAdjustment *adjustment)
   quo_diagram_view_scroll_to (self, self->view.x, self->view.y);
 }
 
-static void
-resize (QuoDiagramView *self, int width, int height)
-{
-  if (width / self->scale == self->view.width
-      && height / self->scale == self->view.height)
-    return;
-
-  /* The height of a row depends on the width that its label has. */
-  gboolean follows = self->view.width <= 0 || is_following (self);
-
-  self->view.width = width / self->scale;
-  self->view.height = height / self->scale;
-  quo_unfolding_follow_layout (self->unfolding);
-  quo_diagram_view_invalidate (self);
-  if (self->is_fitted)
-    fit (self);
-  quo_diagram_view_scroll_to (self, self->view.x, self->view.y);
-  if (follows)
-    follow (self);
-}
-
 /* The desktop's size of text enlarges the whole picture: its distances are made for its
  * texts. */
 static void
 on_text_size (QuoDiagramView *self)
 {
-  self->scale = quo_text_scale ();
   resize (self, gtk_widget_get_width (GTK_WIDGET (self)),
           gtk_widget_get_height (GTK_WIDGET (self)));
 }

@@ -25,6 +25,7 @@ typedef struct
 struct _QuoMosaic
 {
   GtkWidget *widget;
+  int least_height; /* px */
   QuoCanvas *canvas;
   GPtrArray *blocks;       /* of GskRenderNode, row by row */
   cairo_region_t *unshown; /* what has changed since the window was last painted */
@@ -222,7 +223,8 @@ ensure_canvas (QuoMosaic *self, QuoThemeKind theme, double scale)
 {
   PixelGrid grid = find_grid (self->widget);
   int width = (int) ceil (grid.x + MAX (gtk_widget_get_width (self->widget), 1) * grid.factor);
-  int height = (int) ceil (grid.y + MAX (gtk_widget_get_height (self->widget), 1) * grid.factor);
+  int filled = MAX (gtk_widget_get_height (self->widget), self->least_height);
+  int height = (int) ceil (grid.y + MAX (filled, 1) * grid.factor);
 
   if (self->canvas != NULL && width == self->width && height == self->height
       && is_same_grid (grid, self->grid) && scale == self->scale && theme == self->theme)
@@ -270,6 +272,13 @@ quo_mosaic_free (QuoMosaic *self)
   g_ptr_array_unref (self->blocks);
   cairo_region_destroy (self->unshown);
   g_free (self);
+}
+
+/* For a widget that scrolls by translating its snapshot. */
+void
+quo_mosaic_set_least_height (QuoMosaic *self, int height)
+{
+  self->least_height = height;
 }
 
 /**

@@ -14,6 +14,7 @@ typedef struct _QuoMosaic QuoMosaic;
 
 QuoMosaic *quo_mosaic_new (GtkWidget *widget);
 void quo_mosaic_free (QuoMosaic *self);
+void quo_mosaic_set_least_height (QuoMosaic *self, int height);
 void quo_mosaic_snapshot (QuoMosaic *self,
                           GtkSnapshot *snapshot,
                           QuoScene *scene,

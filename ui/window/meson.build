@@ -82,6 +82,7 @@ window_lib = static_library (
   'learn/learn-page.c',
   'learn/lesson-pane.c',
   'learn/lesson-player.c',
+  'learn/sight.c',
   'panels/basis-panel.c',
   'panels/conventions-bar.c',
   'panels/evidence-panel.c',

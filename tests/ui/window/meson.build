@@ -115,6 +115,7 @@ if gtk_x11_dep.found () and xvfb_run.found ()
     'edit-graph': '920',
     'faults': '845',
     'frame': '870',
+    'large-text': '715',
     'layouts': '750',
     'learn': '810',
     'live-figure': '990',

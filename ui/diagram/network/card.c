@@ -491,28 +491,43 @@ find_timer (const QuoPhrase *phrase)
   return phrase->at + n;
 }
 
-/* In a lesson, the title names no role or epoch that the card leaves out. */
+/* Appends the name and the status, and returns the next separator. In a lesson, the title names no role or
+ * epoch that the card leaves out. */
+static const char *
+describe_header (QuoDeck *self, guint node, const QuoFace *face, GString *text)
+{
+  QuoNodeState state = quo_network_state (self->frame, node);
+  const char *separator = ": ";
+  char buffer[32];
+
+  if (!self->is_lesson)
+    {
+      quo_network_describe_node (self->frame, node, &state, text);
+      return ", ";
+    }
+  g_string_append (text, quo_trace_label (self->network->trace, node, buffer));
+  for (guint i = 0; i < face->status.n; i++)
+    if (face->status.at[i].chip.text != NULL)
+      {
+        g_string_append_printf (text, "%s%s", separator, face->status.at[i].chip.text);
+        separator = ", ";
+      }
+  return separator;
+}
+
 static char *
 describe (QuoDeck *self, guint node, const QuoFace *face)
 {
-  char buffer[32];
-  const char *name = quo_trace_label (self->network->trace, node, buffer);
-  GString *text = g_string_new (self->is_lesson ? name : NULL);
-  QuoNodeState state = quo_network_state (self->frame, node);
+  GString *text = g_string_new (NULL);
+  const char *separator = describe_header (self, node, face, text);
 
-  if (!self->is_lesson)
-    quo_network_describe_node (self->frame, node, &state, text);
-  for (guint i = 0; self->is_lesson && i < face->status.n; i++)
-    if (face->status.at[i].chip.text != NULL)
-      g_string_append_printf (text, "%s%s", g_str_equal (text->str, name) ? ": " : ", ",
-                              face->status.at[i].chip.text);
   for (const QuoFaceRow *row = face->rows; row < face->rows + face->n_rows; row++)
     {
       if ((row->part & (QUO_CARD_TIMER | QUO_CARD_CLOCK)) != 0)
         continue;
-      g_string_append (text, self->is_lesson && g_str_equal (text->str, name) ? ": " : ", ");
-      g_string_append (text, row->label);
-      g_string_append (text, row->part == QUO_CARD_VALUE ? " =" : ":");
+      g_string_append_printf (text, "%s%s%s", separator, row->label,
+                              row->part == QUO_CARD_VALUE ? " =" : ":");
+      separator = ", ";
       for (const QuoPiece *piece = row->phrase.at; piece < find_timer (&row->phrase); piece++)
         {
           if (piece->chip.text != NULL || piece->icon == QUO_ICON_LOCK)

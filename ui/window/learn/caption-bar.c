@@ -14,11 +14,12 @@
 #include <string.h>
 
 /* In units of the widget's font size, which is 16 px in a window of the usual size. */
-#define ROW        2.75
-#define SPACE      1.25
-#define ROW_GAP    0.5
-#define SMALL_TEXT 1.0
-#define ROOMY      70.0 /* a narrower bar has the smaller caption */
+#define ROW         2.75
+#define ROW_COMPACT 2.2
+#define SPACE       1.25
+#define ROW_GAP     0.5
+#define SMALL_TEXT  1.0
+#define ROOMY       70.0 /* a narrower bar has the smaller caption */
 
 /* Upper bounds for the widths of widgets that other steps show, in the same unit. */
 #define NAVIGATION          20.5
@@ -54,6 +55,15 @@ struct _QuoCaptionBar
   int requested_height;
   int inputs_rise;   /* of the inputs above the last row, px */
   int inputs_excess; /* of their height over one row, px */
+  gboolean is_compact;
+
+  struct
+  {
+    int width;
+    double em;
+    guint serial;
+    int height;
+  } normal; /* the latest result of quo_caption_bar_find_normal_height() */
 };
 
 G_DEFINE_FINAL_TYPE (QuoCaptionBar, quo_caption_bar, GTK_TYPE_WIDGET)
@@ -105,6 +115,12 @@ get_em (QuoCaptionBar *self)
 
   return pango_units_to_double (
     pango_font_description_get_size (pango_context_get_font_description (context)));
+}
+
+static double
+get_row (QuoCaptionBar *self)
+{
+  return (self->is_compact ? ROW_COMPACT : ROW) * self->em;
 }
 
 static double
@@ -228,10 +244,11 @@ static double
 set_remark (QuoCaptionBar *self, double inputs_width, double room)
 {
   Words *remark = &self->remark;
-  double size = round (self->em * QUO_LESSON_CAPTION_SIZE_MIN / 16), row = ROW * self->em;
+  double size = round (self->em * QUO_LESSON_CAPTION_SIZE_MIN / 16), row = get_row (self);
   double x = inputs_width > 0 ? inputs_width + SPACE * self->em : 0;
-  gboolean is_beside = set_words (self, remark, room - x, size) == 1
-                       || set_words (self, remark, room - x, SMALL_TEXT * self->em) <= 2;
+  gboolean is_beside
+    = set_words (self, remark, room - x, size) == 1
+      || set_words (self, remark, room - x, SMALL_TEXT * self->em) <= (self->is_compact ? 1 : 2);
 
   if (!is_beside)
     set_words (self, remark, self->width, size);
@@ -245,7 +262,7 @@ set_remark (QuoCaptionBar *self, double inputs_width, double room)
 }
 
 /* Lays out the texts for the current width. The height grows if controls or a reply of the checker
- * need more room, and shrinks only when the width or the lesson changes. */
+ * need more room. Unless the bar is compact, it shrinks only when the width or the lesson changes. */
 static void
 arrange (QuoCaptionBar *self)
 {
@@ -263,7 +280,7 @@ arrange (QuoCaptionBar *self)
   self->serial = serial;
 
   double line = quo_lesson_caption_line_height (get_font_size (self));
-  double row = round ((ROW + ROW_GAP) * self->em);
+  double row = round (get_row (self) + ROW_GAP * self->em);
   gboolean is_crowded = inputs_width > get_room (self);
   double height = row
                   + line
@@ -272,12 +289,14 @@ arrange (QuoCaptionBar *self)
 
   self->inputs_rise = is_crowded ? (int) row : 0;
   self->inputs_excess = get_height (self, inputs) > row
-                          ? get_height (self, inputs) - (int) round (ROW * self->em)
+                          ? get_height (self, inputs) - (int) round (get_row (self))
                           : 0;
   height += self->inputs_rise;
   if (self->remark.text != NULL)
     height += set_remark (self, inputs_width, is_crowded ? width : get_room (self));
-  if (is_new)
+  if (self->is_compact)
+    self->height = 0;
+  else if (is_new)
     self->height = (int) find_most_height (self, line, row);
   self->height = MAX (self->height, (int) height);
 }
@@ -377,7 +396,7 @@ quo_caption_bar_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
   QuoCaptionBar *self = QUO_CAPTION_BAR (widget);
   QuoScene *caption = self->caption.scene, *remark = self->remark.scene;
   double inputs_top = gtk_widget_get_height (widget) - self->inputs_rise - self->inputs_excess
-                      - round (ROW * self->em);
+                      - round (get_row (self));
 
   if (caption != NULL)
     paint (self, snapshot, caption, mirror (self, 0, quo_scene_get_width (caption)), 0);
@@ -436,6 +455,40 @@ quo_caption_bar_set_theme (QuoCaptionBar *self, QuoThemeKind theme)
 {
   self->theme = theme;
   gtk_widget_queue_draw (GTK_WIDGET (self));
+}
+
+/* A compact bar keeps no room for other steps, and has lower buttons. */
+void
+quo_caption_bar_set_compact (QuoCaptionBar *self, gboolean is_compact)
+{
+  if (is_compact == self->is_compact)
+    return;
+  self->is_compact = is_compact;
+  self->width = 0;
+  gtk_widget_queue_allocate (GTK_WIDGET (self));
+}
+
+/* Returns the least height of a bar that is not compact, for another width and font size, px. */
+int
+quo_caption_bar_find_normal_height (QuoCaptionBar *self, int width, double em)
+{
+  g_return_val_if_fail (self->state->beat != NULL, 0);
+
+  guint serial = quo_lesson_beats_nth (self->state->beats, 0)->staging.serial;
+  int own_width = self->width;
+  double own_em = self->em;
+
+  if (width == self->normal.width && em == self->normal.em && serial == self->normal.serial)
+    return self->normal.height;
+  self->width = self->normal.width = width;
+  self->em = self->normal.em = em;
+  self->normal.serial = serial;
+  self->normal.height
+    = (int) find_most_height (self, quo_lesson_caption_line_height (get_font_size (self)),
+                              round ((ROW + ROW_GAP) * em));
+  self->width = own_width;
+  self->em = own_em;
+  return self->normal.height;
 }
 
 /* The question stays while the run answers it. */

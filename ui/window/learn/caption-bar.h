@@ -19,6 +19,8 @@ G_DECLARE_FINAL_TYPE (QuoCaptionBar, quo_caption_bar, QUO, CAPTION_BAR, GtkWidge
 
 void quo_caption_bar_set_player (QuoCaptionBar *self, QuoLessonPlayer *player);
 void quo_caption_bar_set_theme (QuoCaptionBar *self, QuoThemeKind theme);
+void quo_caption_bar_set_compact (QuoCaptionBar *self, gboolean is_compact);
+int quo_caption_bar_find_normal_height (QuoCaptionBar *self, int width, double em);
 void quo_caption_bar_update (QuoCaptionBar *self, const char *reply, gboolean hides_outcome);
 const char *quo_caption_bar_text (QuoCaptionBar *self);
 

@@ -12,10 +12,28 @@
 #include "window/learn/lesson-pane.h"
 
 #include <glib/gi18n-lib.h>
+#include <math.h>
 #include <string.h>
 
 /* px between two controls */
 #define CONTROL_GAP 28
+
+/* The sizes of the page, with what the style sheet gives them. */
+typedef struct
+{
+  const char *css_class;
+  double scale_max; /* of the page, relative to 1366 by 720 px */
+  double em;        /* with text of the usual size, px */
+  double padding;   /* on either side of the caption, in em */
+  double frame;     /* at most the height of the question, the track and their padding, in em */
+} PageSize;
+
+static const PageSize page_sizes[] = {
+  { "narrow", 0.88, 16, 1.5, 4.35 },
+  { "medium", 1.25, 16, 2.5, 5.9 },
+  { "large", 1.75, 64.0 / 3, 2.5, 5.9 },
+  { "huge", G_MAXDOUBLE, 88.0 / 3, 2.5, 5.9 },
+};
 
 struct _QuoLearnPage
 {
@@ -57,6 +75,8 @@ struct _QuoLearnPage
 
   char *reply; /* of the checker, or NULL */
   char *said;
+  double own_em; /* see quo_learn_page_set_font(); or 0 */
+  double own_text_size;
 };
 
 G_DEFINE_FINAL_TYPE (QuoLearnPage, quo_learn_page, GTK_TYPE_WIDGET)
@@ -366,18 +386,50 @@ stack_controls (QuoLearnPage *self)
   gtk_box_set_spacing (GTK_BOX (self->controls), is_stacked ? CONTROL_GAP / 4 : CONTROL_GAP);
 }
 
+static const PageSize *
+find_size (double width, double height)
+{
+  const PageSize *size = page_sizes;
+
+  while (MIN (width / 1366, height / 720) >= size->scale_max)
+    size++;
+  return size;
+}
+
+/* Returns at least the height that the picture has with text of the usual size. */
+static double
+find_normal_height (QuoLearnPage *self, double text_scale)
+{
+  GtkWidget *widget = GTK_WIDGET (self);
+  double window = gtk_widget_get_height (GTK_WIDGET (gtk_widget_get_root (widget)));
+  double width = gtk_widget_get_width (widget);
+  double height = window - (window - gtk_widget_get_height (widget)) / text_scale;
+  const PageSize *size = find_size (width, height);
+  double em = self->own_em > 0 ? self->own_em : size->em;
+  int bar
+    = quo_caption_bar_find_normal_height (self->bar, (int) (width - 2 * size->padding * em), em);
+
+  return MAX (ceil (height - size->frame * em - bar), 1);
+}
+
 /* The texts and buttons grow with the picture. The style sheet has their sizes. */
 static void
 follow_size (GtkWidget *widget)
 {
-  double scale
-    = MIN (gtk_widget_get_width (widget) / 1366.0, gtk_widget_get_height (widget) / 720.0)
-      / quo_text_scale ();
+  QuoLearnPage *self = QUO_LEARN_PAGE (widget);
+  double text_scale = self->own_em > 0 ? 1 : quo_text_scale ();
+  gboolean is_enlarged = (self->own_em > 0 ? self->own_text_size : text_scale) > 1.001;
+  const PageSize *size = find_size (gtk_widget_get_width (widget) / text_scale,
+                                    gtk_widget_get_height (widget) / text_scale);
 
-  quo_set_css_class (widget, "narrow", scale < 0.88);
-  quo_set_css_class (widget, "large", scale >= 1.25 && scale < 1.75);
-  quo_set_css_class (widget, "huge", scale >= 1.75);
-  stack_controls (QUO_LEARN_PAGE (widget));
+  for (guint i = 0; i < G_N_ELEMENTS (page_sizes); i++)
+    quo_set_css_class (widget, page_sizes[i].css_class, &page_sizes[i] == size);
+  quo_set_css_class (widget, "enlarged", is_enlarged);
+  quo_caption_bar_set_compact (self->bar, is_enlarged);
+  if (self->state != NULL && self->state->beat != NULL)
+    quo_lesson_pane_set_normal_height (self->pane,
+                                       is_enlarged ? find_normal_height (self, text_scale) : 0);
+  stack_controls (self);
 }
 
 static gboolean
@@ -489,6 +541,20 @@ quo_learn_page_new (QuoLessonPlayer *player)
   on_animations (self);
   update (self);
   return self;
+}
+
+/**
+ * quo_learn_page_set_font:
+ * @em: the usual font size, px
+ * @text_size: the factor by which the current one differs
+ *
+ * Tells the page that its parent sets its font size, which then ignores the desktop's text size.
+ */
+void
+quo_learn_page_set_font (QuoLearnPage *self, double em, double text_size)
+{
+  self->own_em = em;
+  self->own_text_size = text_size;
 }
 
 void

@@ -14,6 +14,7 @@ G_BEGIN_DECLS
 G_DECLARE_FINAL_TYPE (QuoLearnPage, quo_learn_page, QUO, LEARN_PAGE, GtkWidget)
 
 QuoLearnPage *quo_learn_page_new (QuoLessonPlayer *player);
+void quo_learn_page_set_font (QuoLearnPage *self, double em, double text_size);
 void quo_learn_page_set_theme (QuoLearnPage *self, QuoThemeKind theme);
 QuoScene *quo_learn_page_draw (QuoLearnPage *self);
 

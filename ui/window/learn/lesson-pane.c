@@ -4,11 +4,13 @@
 
 #include "diagram/network/pin.h"
 #include "scene/capture.h"
+#include "widget/enlargement.h"
 #include "widget/mosaic.h"
 #include "widget/names.h"
 #include "widget/primary-key.h"
 #include "widget/step-loader.h"
 #include "widget/text-size.h"
+#include "window/learn/sight.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -21,6 +23,9 @@
 #define TOLERANCE   6.0
 #define CLICK_SLACK 4.0
 #define NUDGE       16.0
+
+/* px for a click of the wheel */
+#define WHEEL_STEP 60.0
 
 struct _QuoLessonPane
 {
@@ -40,6 +45,11 @@ struct _QuoLessonPane
   gboolean has_moved;
   gboolean is_waiting; /* for a thread that reads the step of an algorithm */
   guint tick;
+
+  double normal_height; /* of the pane with text of the usual size; 0 unless the text is larger */
+  QuoEnlargement layout;
+  GtkAdjustment *offset; /* of the picture's visible part, px */
+  GtkWidget *scrollbar;
 };
 
 static guint pointed_signal;
@@ -47,13 +57,15 @@ static guint pointed_signal;
 G_DEFINE_FINAL_TYPE (QuoLessonPane, quo_lesson_pane, GTK_TYPE_WIDGET)
 
 static double
-get_scale (QuoLessonPane *self)
+fit_scale (double width, double height)
 {
-  double width = MAX (gtk_widget_get_width (GTK_WIDGET (self)), 1);
-  double height = MAX (gtk_widget_get_height (GTK_WIDGET (self)), 1);
+  return MIN (quo_lesson_scale (width, height), MIN (width / WIDTH_MIN, height / HEIGHT_MIN));
+}
 
-  return MIN (MAX (quo_lesson_scale (width, height), quo_text_scale ()),
-              MIN (width / WIDTH_MIN, height / HEIGHT_MIN));
+static double
+get_offset (QuoLessonPane *self)
+{
+  return round (gtk_adjustment_get_value (self->offset));
 }
 
 static void
@@ -73,9 +85,9 @@ QuoScene *
 quo_lesson_pane_scene (QuoLessonPane *self, double *ret_scale)
 {
   QuoLessonBeat *picture = self->state->picture;
-  double scale = get_scale (self);
+  double scale = self->layout.scale;
   double width = gtk_widget_get_width (GTK_WIDGET (self)) / scale;
-  double height = gtk_widget_get_height (GTK_WIDGET (self)) / scale;
+  double height = self->layout.height / scale;
 
   if (ret_scale != NULL)
     *ret_scale = scale;
@@ -118,13 +130,101 @@ quo_lesson_pane_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
   double scale = 1;
   QuoScene *scene = quo_lesson_pane_scene (self, &scale);
 
+  gtk_snapshot_save (snapshot);
+  gtk_snapshot_translate (snapshot, &GRAPHENE_POINT_INIT (0, (float) -get_offset (self)));
   quo_mosaic_snapshot (self->mosaic, snapshot, scene, self->theme, scale);
+  gtk_snapshot_restore (snapshot);
+  gtk_widget_snapshot_child (widget, self->scrollbar, snapshot);
+}
+
+static QuoView
+make_held_view (QuoLessonPane *self, double width, double height)
+{
+  QuoLessonBeat *picture = self->state->picture;
+  QuoView view = quo_lesson_beat_view (picture, picture->staging.to, width, height);
+
+  view.selected = self->selected;
+  return view;
+}
+
+static void
+draw_held (gpointer data, double width, double height, QuoScene *scene)
+{
+  QuoLessonPane *self = data;
+  QuoLessonBeat *picture = self->state->picture;
+  QuoView view = make_held_view (self, width, height);
+
+  if (!quo_step_loader_defer (GTK_WIDGET (self), quo_lesson_beat_diagram (picture), &view, scene))
+    quo_lesson_beat_draw (picture, &view, scene);
+}
+
+static QuoEnlargement
+choose_layout (QuoLessonPane *self, double width, double height)
+{
+  if (self->normal_height <= 0 || self->state->picture == NULL)
+    return (QuoEnlargement){ fit_scale (width, height), height };
+  return quo_enlargement_choose (&(QuoEnlargementRequest){
+    .width = width,
+    .height = height,
+    .normal = { fit_scale (width, MAX (self->normal_height, height)), self->normal_height },
+    .scale_max = MIN (quo_text_scale (), width / WIDTH_MIN),
+    .scene_height_min = HEIGHT_MIN,
+    .metrics = self->state->metrics,
+    .draw = draw_held,
+    .data = self,
+  });
+}
+
+/* Returns the offset that shows the selection, or else the subject of the step. */
+static double
+find_offset (QuoLessonPane *self, double width, double height)
+{
+  double scale = self->layout.scale;
+  g_autoptr (QuoScene) scene = quo_scene_new (self->state->metrics);
+  QuoView view = make_held_view (self, width / scale, self->layout.height / scale);
+
+  quo_scene_set_size (scene, width / scale, self->layout.height / scale);
+  draw_held (self, width / scale, self->layout.height / scale, scene);
+  return scale * quo_lesson_find_sight (scene, &view, height / scale);
 }
 
 static void
 quo_lesson_pane_size_allocate (GtkWidget *widget, int width, int height, int baseline)
 {
-  QUO_LESSON_PANE (widget)->view.staging = NULL;
+  QuoLessonPane *self = QUO_LESSON_PANE (widget);
+  int bar = 0;
+
+  self->view.staging = NULL;
+  self->layout = choose_layout (self, MAX (width, 1), MAX (height, 1));
+  quo_mosaic_set_least_height (self->mosaic, (int) ceil (self->layout.height));
+
+  gboolean is_scrolled = height > 0 && self->layout.height > height;
+
+  gtk_adjustment_configure (self->offset, is_scrolled ? find_offset (self, width, height) : 0, 0,
+                            self->layout.height, WHEEL_STEP, height, height);
+  gtk_widget_set_child_visible (self->scrollbar, is_scrolled);
+  if (!is_scrolled)
+    return;
+  gtk_widget_measure (self->scrollbar, GTK_ORIENTATION_HORIZONTAL, -1, &bar, NULL, NULL, NULL);
+  gtk_widget_size_allocate (self->scrollbar, &(GtkAllocation){ width - bar, 0, bar, height }, -1);
+}
+
+/* With larger text, the layout and the visible part depend on the picture and the selection. */
+static void
+queue_layout (QuoLessonPane *self)
+{
+  if (self->normal_height > 0)
+    gtk_widget_queue_allocate (GTK_WIDGET (self));
+}
+
+static gboolean
+on_scroll (GtkEventControllerScroll *controller, double dx, double dy, QuoLessonPane *self)
+{
+  gboolean is_wheel = gtk_event_controller_scroll_get_unit (controller) == GDK_SCROLL_UNIT_WHEEL;
+
+  gtk_adjustment_set_value (self->offset, gtk_adjustment_get_value (self->offset)
+                                            + dy * (is_wheel ? WHEEL_STEP : 1));
+  return GDK_EVENT_STOP;
 }
 
 static gboolean
@@ -190,6 +290,7 @@ on_changed (QuoLessonPane *self)
     {
       self->pressed = 0;
       point_at (self, 0, 0);
+      queue_layout (self);
     }
   self->serial = serial;
   follow_motion (self);
@@ -202,7 +303,7 @@ hit (QuoLessonPane *self, double x, double y)
   QuoScene *scene = quo_lesson_pane_scene (self, &scale);
   guint64 thing = 0;
 
-  return quo_scene_hit (scene, x / scale, y / scale, TOLERANCE, &thing)
+  return quo_scene_hit (scene, x / scale, (y + get_offset (self)) / scale, TOLERANCE, &thing)
              && !quo_thing_is_button (thing)
            ? thing
            : 0;
@@ -302,7 +403,7 @@ static void
 on_drag_update (GtkGestureDrag *gesture, double dx, double dy, QuoLessonPane *self)
 {
   if (self->has_moved || hypot (dx, dy) >= CLICK_SLACK)
-    move (self, dx / get_scale (self), dy / get_scale (self));
+    move (self, dx / self->layout.scale, dy / self->layout.scale);
 }
 
 static void
@@ -351,6 +452,7 @@ walk (QuoLessonPane *self, gboolean is_forward)
   at
     = is_forward ? (at + 1) % things->len : (MIN (at, things->len) + things->len - 1) % things->len;
   point_at (self, 0, g_array_index (things, guint64, at));
+  queue_layout (self);
   quo_say (GTK_WIDGET (self), get_label (self, self->selected));
 }
 
@@ -392,12 +494,20 @@ on_key (GtkEventControllerKey *controller,
 }
 
 static void
+quo_lesson_pane_dispose (GObject *object)
+{
+  g_clear_pointer (&QUO_LESSON_PANE (object)->scrollbar, gtk_widget_unparent);
+  G_OBJECT_CLASS (quo_lesson_pane_parent_class)->dispose (object);
+}
+
+static void
 quo_lesson_pane_finalize (GObject *object)
 {
   QuoLessonPane *self = QUO_LESSON_PANE (object);
 
   g_clear_pointer (&self->scene, quo_scene_unref);
   quo_mosaic_free (self->mosaic);
+  g_clear_object (&self->offset);
   g_clear_object (&self->player);
   G_OBJECT_CLASS (quo_lesson_pane_parent_class)->finalize (object);
 }
@@ -407,6 +517,7 @@ quo_lesson_pane_class_init (QuoLessonPaneClass *klass)
 {
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
+  G_OBJECT_CLASS (klass)->dispose = quo_lesson_pane_dispose;
   G_OBJECT_CLASS (klass)->finalize = quo_lesson_pane_finalize;
   widget_class->snapshot = quo_lesson_pane_snapshot;
   widget_class->size_allocate = quo_lesson_pane_size_allocate;
@@ -420,8 +531,20 @@ static void
 quo_lesson_pane_init (QuoLessonPane *self)
 {
   GtkWidget *widget = GTK_WIDGET (self);
+  GtkEventController *scroll
+    = gtk_event_controller_scroll_new (GTK_EVENT_CONTROLLER_SCROLL_VERTICAL);
 
   self->mosaic = quo_mosaic_new (widget);
+  self->layout.scale = 1;
+  self->offset = g_object_ref_sink (gtk_adjustment_new (0, 0, 0, 0, 0, 0));
+  self->scrollbar = gtk_scrollbar_new (GTK_ORIENTATION_VERTICAL, self->offset);
+  gtk_widget_set_parent (self->scrollbar, widget);
+  gtk_widget_set_child_visible (self->scrollbar, FALSE);
+  g_signal_connect_object (self->offset, "value-changed", G_CALLBACK (gtk_widget_queue_draw), self,
+                           G_CONNECT_SWAPPED);
+  g_signal_connect (scroll, "scroll", G_CALLBACK (on_scroll), self);
+  gtk_widget_add_controller (widget, scroll);
+  gtk_widget_set_overflow (widget, GTK_OVERFLOW_HIDDEN);
   gtk_widget_set_focusable (widget, TRUE);
   quo_set_name (widget, _ ("Diagram"));
 }
@@ -453,6 +576,20 @@ quo_lesson_pane_set_player (QuoLessonPane *self, QuoLessonPlayer *player)
   gtk_widget_add_controller (widget, motion);
   gtk_widget_add_controller (widget, keys);
   on_changed (self);
+}
+
+/**
+ * quo_lesson_pane_set_normal_height:
+ * @height: that the pane would have with text of the usual size, px; 0 unless the text is larger
+ *
+ * The pane keeps the labels that it would show at that height, and scrolls if necessary.
+ */
+void
+quo_lesson_pane_set_normal_height (QuoLessonPane *self, double height)
+{
+  if (height != self->normal_height)
+    gtk_widget_queue_allocate (GTK_WIDGET (self));
+  self->normal_height = height;
 }
 
 void

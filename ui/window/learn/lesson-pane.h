@@ -16,6 +16,7 @@ G_DECLARE_FINAL_TYPE (QuoLessonPane, quo_lesson_pane, QUO, LESSON_PANE, GtkWidge
 /* Signal: "pointed" (string), with the description of the hovered or selected thing, or "". */
 
 void quo_lesson_pane_set_player (QuoLessonPane *self, QuoLessonPlayer *player);
+void quo_lesson_pane_set_normal_height (QuoLessonPane *self, double height);
 void quo_lesson_pane_set_theme (QuoLessonPane *self, QuoThemeKind theme);
 QuoScene *quo_lesson_pane_scene (QuoLessonPane *self, double *ret_scale);
 QuoScene *quo_lesson_pane_capture (QuoLessonPane *self);

@@ -11,11 +11,15 @@
 #include "widget/names.h"
 #include "widget/parts.h"
 #include "widget/scrubber.h"
+#include "widget/text-size.h"
 #include "window/common/exercise-status.h"
 #include "window/learn/inputs.h"
 #include "window/play/playground-bar.h"
 
 #include <glib/gi18n-lib.h>
+
+/* The text scale from which the sentences stand above the buttons. */
+#define ENLARGED 1.3
 
 /* What the main button does. */
 typedef enum
@@ -544,6 +548,26 @@ add_button (QuoExerciseBar *self, GtkWidget *box, const char *label, GCallback c
   return button;
 }
 
+/* Large text would wrap into a tall column beside the buttons, so it gets the whole width. */
+static void
+follow_text_size (GtkWidget *widget)
+{
+  QuoExerciseBar *self = QUO_EXERCISE_BAR (widget);
+  GtkWidget *sentences[] = { self->because, self->text };
+  gboolean is_enlarged = quo_text_scale () >= ENLARGED;
+  GtkWidget *box = is_enlarged ? widget : gtk_widget_get_parent (self->detail);
+
+  quo_set_css_class (widget, "enlarged", is_enlarged);
+  for (guint i = 0; i < G_N_ELEMENTS (sentences); i++)
+    if (gtk_widget_get_parent (sentences[i]) != box)
+      {
+        g_autoptr (GtkWidget) sentence = g_object_ref (sentences[i]);
+
+        gtk_box_remove (GTK_BOX (gtk_widget_get_parent (sentence)), sentence);
+        gtk_box_insert_child_after (GTK_BOX (box), sentence, is_enlarged ? self->scrubber : NULL);
+      }
+}
+
 static void
 quo_exercise_bar_init (QuoExerciseBar *self)
 {
@@ -570,6 +594,7 @@ quo_exercise_bar_init (QuoExerciseBar *self)
   gtk_widget_add_css_class (buttons, "navigation");
   gtk_widget_add_css_class (words, "exercise-words");
   gtk_widget_add_css_class (GTK_WIDGET (self), "learn-bar");
+  quo_after_each_frame (GTK_WIDGET (self), follow_text_size);
 }
 
 QuoExerciseBar *

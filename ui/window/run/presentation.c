@@ -46,6 +46,7 @@ set_font (QuoPresentation *self)
   if (height <= 0 || font_px == self->font_px)
     return;
   self->font_px = font_px;
+  quo_learn_page_set_font (self->page, MAX (height / SENTENCE * 4 / 7, 16), self->text_size);
   css = g_strdup_printf ("presentation storystrip { font-size: %dpx; }"
                          "presentation learnpage { font-size: %dpx; }",
                          font_px, MAX (font_px * 4 / 7, (int) (16 * self->text_size)));
