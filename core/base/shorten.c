@@ -10,6 +10,9 @@
 /* How many levels of nested lists are tried. */
 #define DEPTH_MAX 4
 
+/* More lists in a row would each keep too little. */
+#define SERIES_MAX 3
+
 #define ELLIPSIS "…"
 
 /* Returns the end of the item at @at: the next of @stops or closing bracket that is neither nested
@@ -139,16 +142,66 @@ quo_shorten_list (const char *text, guint n_max)
   return cut;
 }
 
+/* Returns the end of the first list in square brackets from @at on, or NULL. */
+static const char *
+skip_list (const char *at)
+{
+  const char *open = strchr (at, '[');
+  const char *close = open != NULL ? skip_item (open + 1, "") : NULL;
+
+  return close != NULL && *close == ']' ? close + 1 : NULL;
+}
+
+/* Cuts a series of lists, such as "[a b c] + [a d]", so that each keeps its beginning. Returns NULL
+ * if @text is no such series, or if a list keeps no item. */
+static char *
+cut_series (const char *text, guint n_max)
+{
+  const char *rest = *text == '[' ? skip_list (text) : NULL, *end = rest;
+  guint n_lists = 1;
+
+  for (; end != NULL && *end != '\0' && n_lists <= SERIES_MAX; n_lists++)
+    end = skip_list (end);
+  if (end == NULL || n_lists < 2 || n_lists > SERIES_MAX
+      || (gsize) g_utf8_strlen (text, -1) <= n_max)
+    return NULL;
+
+  g_autoptr (GString) cut = g_string_new (NULL);
+
+  for (const char *at = text; n_lists > 0; at = rest, n_lists--)
+    {
+      rest = skip_list (at);
+
+      g_autofree char *list = g_strndup (at, (gsize) (rest - at));
+      glong room = (glong) n_max - g_utf8_strlen (cut->str, -1);
+      /* A list gets an equal share, and whatever the later ones do not need. */
+      glong share = MAX (room / n_lists, room - g_utf8_strlen (rest, -1));
+      gboolean fits = g_utf8_strlen (list, -1) <= share;
+      g_autofree char *shorter = !fits && share > 0 ? quo_shorten_list (list, (guint) share) : NULL;
+
+      if (!fits && shorter == NULL)
+        return NULL;
+      g_string_append (cut, fits ? list : shorter);
+    }
+  return g_string_free (g_steal_pointer (&cut), FALSE);
+}
+
 /**
  * quo_shorten_value:
  *
- * Siblings are a list too: "a | b | … 3 more", or "a + b + … 3 more".
+ * Siblings are a list too: "a | b | … 3 more", or "a + b + … 3 more". In a series of lists, each
+ * is cut by itself: "[a b … 3 more] + [a d]".
  *
  * Returns: (transfer full): as quo_shorten_list(), or else as quo_shorten_text()
  */
 char *
 quo_shorten_value (const char *text, guint n_max)
 {
+  char *series = cut_series (text, n_max);
+
+  if (series != NULL)
+    return series;
+
   char *cut = quo_shorten_list (text, n_max);
   const char *separator = strchr (text, '|') == NULL && strstr (text, " + ") != NULL ? "+" : "|";
 
