@@ -37,8 +37,30 @@ choose_finding (const QuoTeller *self, const QuoAnswer *answer)
   return NULL;
 }
 
+/* Whether @finding compares different copies of a key that no node stores up to @event. */
+static gboolean
+disputes_later_key (const QuoTeller *self, const QuoFinding *finding, guint32 event)
+{
+  gboolean is_disputed = FALSE;
+  QuoDatum datum;
+
+  if (finding->key == NULL)
+    return FALSE;
+  quo_each (const QuoFindingValue, value, finding->values)
+    is_disputed
+      |= !g_str_equal (value->text, g_array_index (finding->values, QuoFindingValue, 0).text);
+  for (guint node = 0; is_disputed && node < self->n_nodes; node++)
+    {
+      quo_cards_stored (self->cards, node, finding->key, event + 1, &datum);
+      if (datum.values.n > 0)
+        return FALSE;
+    }
+  return is_disputed;
+}
+
 /* An outcome adds nothing to an excerpt if it precedes the fault, or if it follows the first
- * success, as the convergence after a workload's last write does. */
+ * success, as the convergence after a workload's last write does. But the lanes must have the key on
+ * which it says that replicas differ. */
 static gboolean
 is_outside_shape (const QuoTeller *self, const QuoFinding *finding)
 {
@@ -46,9 +68,14 @@ is_outside_shape (const QuoTeller *self, const QuoFinding *finding)
 
   if (quo_finding_is_bad (finding) || shape->fault == QUO_NO_EVENT)
     return FALSE;
-  return finding->event < shape->fault
-         || (shape->success != QUO_NO_EVENT
-             && finding->event > quo_teller_completion (self, shape->success));
+  if (finding->event < shape->fault)
+    return TRUE;
+  if (shape->success == QUO_NO_EVENT)
+    return FALSE;
+
+  guint32 last = quo_teller_completion (self, shape->success);
+
+  return finding->event > last && !disputes_later_key (self, finding, last);
 }
 
 /* Whether the starting state replaces a piece of evidence: what precedes the fault in an outcome,
