@@ -242,6 +242,50 @@ misses_lost_write (const ReasonSearch *self, const QuoHarm *harm)
          && g_array_index (loss->evidence, guint32, 0) == harm->write;
 }
 
+/* Whether there is no harm, or only an outage. */
+static gboolean
+is_safe (const QuoHarm *harm)
+{
+  return harm->finding == NULL || harm->finding->kind->rank == QUO_CLASS_LIVENESS;
+}
+
+/* If the step of @detail only acts on a message, returns the recovery rule by which that was sent, at
+ * its first drawn use. Otherwise returns NULL. */
+static const QuoBrief *
+find_recovery_behind (const ReasonSearch *self, const QuoBrief *detail)
+{
+  guint32 send = quo_event_trigger (self->trace, detail->step);
+  const QuoBrief *sender = NULL;
+
+  if (detail->spec->kind != QUO_BRIEF_DETAIL || send == QUO_NO_EVENT)
+    return NULL;
+
+  guint32 step
+    = quo_sim_step_first (quo_run_sim (self->story->run), quo_event_origin (self->trace, send));
+
+  quo_each (const QuoBrief, brief, self->briefs)
+    if (brief->step == step && brief->spec->kind == QUO_BRIEF_RECOVERY)
+      sender = brief;
+  quo_each (const QuoBrief, brief, self->briefs)
+    if (sender != NULL && g_str_equal (brief->text, sender->text))
+      return brief;
+  return NULL;
+}
+
+/* Returns whether @decision was added. The message that ends an outage is explained by its sender
+ * instead. */
+static gboolean
+explain_step (ReasonSearch *self, const QuoHarm *harm, const QuoBrief *decision)
+{
+  const QuoBrief *recovery = is_safe (harm) ? find_recovery_behind (self, decision) : NULL;
+
+  if (recovery == NULL)
+    return add_decision (self, decision);
+  if (is_new (self, recovery))
+    add (self, QUO_WHY_RECOVERY, recovery);
+  return FALSE;
+}
+
 /* Without a known deciding step, the step that produces the harm takes its place, unless it
  * merely completes a quorum or reveals a lost write. */
 static gboolean
@@ -252,13 +296,13 @@ explain_decision (ReasonSearch *self, const QuoHarm *harm)
 
   if (harm->cause != NULL && harm->cause->decision != QUO_NO_EVENT
       && quo_brief_of_step (self->reader, harm->cause->decision, key, &brief)
-      && add_decision (self, &brief))
+      && explain_step (self, harm, &brief))
     return TRUE;
   if (misses_lost_write (self, harm))
     return FALSE;
   return (quo_brief_of_operation (self->reader, harm->event, &brief)
           || quo_brief_of_step (self->reader, harm->event, key, &brief))
-         && brief.spec->kind != QUO_BRIEF_QUORUM && add_decision (self, &brief);
+         && brief.spec->kind != QUO_BRIEF_QUORUM && explain_step (self, harm, &brief);
 }
 
 static gboolean
@@ -291,20 +335,13 @@ explain_missed_write (ReasonSearch *self, const QuoHarm *harm)
   return TRUE;
 }
 
-/* Whether there is no harm, or only an outage. */
-static gboolean
-is_safe (const QuoHarm *harm)
-{
-  return harm->finding == NULL || harm->finding->kind->rank == QUO_CLASS_LIVENESS;
-}
-
 static void
 explain_harm (ReasonSearch *self, const QuoHarm *harm)
 {
   guint node = QUO_ANYBODY;
 
   if (explain_decision (self, harm))
-    node = g_array_index (self->reasons, QuoStoryReason, 0).node;
+    node = g_array_index (self->reasons, QuoStoryReason, self->reasons->len - 1).node;
   else
     add (self, QUO_WHY_RULE, find_last (self, QUO_BRIEF_OBSTACLE, harm->event));
   if (!add (self, QUO_WHY_RULE, find_last (self, QUO_BRIEF_BUG, harm->event)))

@@ -111,6 +111,18 @@ find_shared_label (const QuoFigureRow *self,
   return QUO_FIGURE_NONE;
 }
 
+/* Whether a message of a commit protocol has a vote or an outcome among its details. */
+static gboolean
+names_outcome (const QuoDeclaration *declaration, const QuoEvent *send)
+{
+  const QuoMessageSpec *spec = quo_declaration_message (declaration, send->what);
+  gboolean has_enum = FALSE;
+
+  for (guint i = 0; i < send->n_values; i++)
+    has_enum |= spec->fields[i].type == QUO_TYPE_ENUM;
+  return has_enum && quo_declaration_is_about (declaration, QUO_ABOUT_COMMIT);
+}
+
 /* Whether the details of a message are the chip at its head, hidden vectors, the number of the only
  * transaction, or the term and index of the request that it acknowledges. */
 static gboolean
@@ -121,6 +133,9 @@ is_brief (const QuoFigureContent *figure, const QuoFlight *flight)
   const QuoMessageSpec *spec = quo_declaration_message (declaration, flight->message);
 
   quo_trace_read (figure->trace, flight->send, &send);
+  if (!flight->is_request && flight->to < quo_trace_n_nodes (figure->trace)
+      && names_outcome (declaration, &send))
+    return FALSE;
   for (guint i = 0; flight->end < figure->story->end && i < figure->changes->len; i++)
     if (QUO_FIGURE_CHANGE (figure, i)->delivery == flight->end && !flight->is_request)
       return TRUE;
