@@ -488,6 +488,7 @@ main (int argc, char **argv)
   generated_add_seeds ("/ui/diagram/notation/one-lane", "710460,710922,711783,900923", holds);
   generated_add_seeds ("/ui/diagram/notation/conflict", "901456,910885", holds);
   regression_add ("/ui/diagram/notation/heartbeats-hide-no-value", "many-heartbeats", holds);
+  regression_add ("/ui/diagram/notation/long-configuration", "joint-configuration", holds);
   generated_add_cases ("/ui/diagram/notation/agrees-with-replay", 24, 160, holds);
   g_test_add_func ("/ui/diagram/notation/arrows-grow-and-the-future-has-no-labels", test_playback);
   g_test_add_func ("/ui/diagram/notation/a-conflict-shows-its-timestamps", test_conflict);

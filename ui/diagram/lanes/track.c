@@ -18,6 +18,7 @@
 #define N_SLIDES        7
 #define N_LEVELS        3
 #define N_SHIFTS        5
+#define SHIFT_SHARE     0.55 /* of its size, by which a label moves along its lane */
 #define SIDEWAYS_WIDTH  150.0
 #define WRAP_WASTE      1.25 /* lines are not full */
 
@@ -339,12 +340,22 @@ has_level (const QuoTrack *self, guint level, double away)
                                     : level == 1 && away > 2 * self->notation.size;
 }
 
+/* Returns the distance between the places for a label of @height beside a vertical lane. */
+static double
+shift_step (double height)
+{
+  return SHIFT_SHARE * (height + 8);
+}
+
 /* Fills @spots with places on both sides of a lane, and returns their number. */
 static guint
 find_spots (const QuoTrack *self, QuoPoint at, double away, QuoPoint size, QuoLabelSpot *spots)
 {
   gboolean is_sideways = self->notation.is_sideways;
-  double step = 0.55 * (is_sideways ? MIN (size.x, 0.5 * size.x + 20) : size.y + 8);
+  double step = is_sideways ? SHIFT_SHARE * MIN (size.x, 0.5 * size.x + 20) : shift_step (size.y);
+  /* A label of several lines stays as near to its mark as one of a single line. */
+  double line = quo_labels_height (self->labels, self->font);
+  double shift_max = is_sideways ? 2 * step : 2 * shift_step (line) + (size.y - line) / 2;
   guint n = 0;
 
   for (guint level = 0; level < N_LEVELS && has_level (self, level, away); level++)
@@ -357,7 +368,7 @@ find_spots (const QuoTrack *self, QuoPoint at, double away, QuoPoint size, QuoLa
         QuoPoint offset = quo_mark_point (&self->notation,
                                           is_sideways ? -side * (away + 23 * level + size.y / 2)
                                                       : side * (aside + size.x / 2),
-                                          shift);
+                                          CLAMP (shift, -shift_max, shift_max));
         double x = at.x + offset.x - size.x / 2;
 
         if (is_sideways && self->view->is_picture && at.x >= self->start && at.x <= self->stop)

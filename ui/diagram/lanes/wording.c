@@ -7,6 +7,7 @@
 #include "sim/describe.h"
 #include "sim/lookup.h"
 #include "sim/meaning.h"
+#include "story/story.h"
 
 #include <string.h>
 
@@ -135,6 +136,36 @@ is_concise (const QuoTrack *self)
          && !is_authored (self->trace);
 }
 
+static gboolean
+is_same_note (const QuoEvent *one, const QuoEvent *other)
+{
+  return one->what == other->what && one->n_values == other->n_values
+         && memcmp (one->values, other->values, one->n_values * sizeof *one->values) == 0;
+}
+
+/* Whether @note only repeats the data of a note in the step that sent its message, and both of those
+ * are drawn. A note with a meaning states a fact about its own node. */
+static gboolean
+repeats_sender (const QuoTrack *self, guint32 note)
+{
+  guint32 send = quo_event_trigger (self->trace, note);
+  QuoEvent own, other;
+
+  quo_trace_read (self->trace, note, &own);
+  if (send == QUO_NO_EVENT || own.n_values == 0
+      || self->palette->declaration->notes[own.what].fields[0].type != QUO_TYPE_NAME
+      || quo_trace_note (self->trace, note, NULL) != QUO_MEANS_NOTHING
+      || !quo_track_is_subject (self, send))
+    return FALSE;
+  for (guint32 i = quo_event_moment (self->trace, send); i < send; i++)
+    {
+      quo_trace_read (self->trace, i, &other);
+      if (other.kind == QUO_EVENT_NOTE && is_same_note (&own, &other))
+        return quo_track_is_subject (self, i);
+    }
+  return FALSE;
+}
+
 /* Whether @event is a note or a disk write that other marks already show. */
 gboolean
 quo_track_is_restated (const QuoTrack *self, guint32 event)
@@ -148,7 +179,7 @@ quo_track_is_restated (const QuoTrack *self, guint32 event)
   QuoInstantMarks marks = find_marks (self, event);
 
   if (kind == QUO_EVENT_NOTE)
-    return quo_note_restates (self->trace, event, marks);
+    return quo_note_restates (self->trace, event, marks) || repeats_sender (self, event);
 
   guint32 cause = MIN (quo_trace_cause (self->trace, event), event);
 
