@@ -6,6 +6,7 @@
 
 #include "cards/cards-private.h"
 #include "cards/writers.h"
+#include "sim/meaning.h"
 
 /* This many unapplied entries, or held updates, are searched for a key. */
 #define PENDING_MAX 256
@@ -149,4 +150,13 @@ gboolean
 quo_cards_has_sets (QuoCards *self)
 {
   return self->syntax.type == QUO_RESULT_SET;
+}
+
+gboolean
+quo_cards_has_records (QuoCards *self, const char *key)
+{
+  int reading = quo_cards_find_reading (self, key);
+  const char *records = quo_semantics_of (self->declaration)->records;
+
+  return reading >= 0 && g_strcmp0 (self->spec->readings[reading].field, records) == 0;
 }

@@ -66,6 +66,9 @@ void quo_cards_row_values (QuoCards *self,
 /* Whether several values of a key are the elements of one set. Otherwise they are siblings. */
 gboolean quo_cards_has_sets (QuoCards *self);
 
+/* Whether the values of @key are the rows of a table of records, which keep their positions. */
+gboolean quo_cards_has_records (QuoCards *self, const char *key);
+
 /* The participant that wrote @item. QUO_NO_NODE if it is initial, computed, or has several. */
 int quo_cards_writer (QuoCards *self, const QuoItem *item);
 

@@ -2,10 +2,12 @@
 
 #include "story/emphasis.h"
 
+#include "answer/concurrency.h"
 #include "base/each.h"
 #include "base/gettext.h"
 #include "cards/values.h"
 #include "run/index.h"
+#include "scenario/focus.h"
 #include "sim/scan.h"
 #include "story/reasons-harm.h"
 
@@ -27,6 +29,8 @@ struct _QuoEmphasis
   QuoMap events;
   GArray *values;         /* StrongValue */
   QuoStaleInterval stale; /* its text is NULL if there is none */
+  gboolean has_pair;
+  guint32 pair[2]; /* concurrent steps */
 };
 
 typedef struct
@@ -286,6 +290,41 @@ add_quorum (EmphasisSearch *self, const QuoStoryReason *reason)
       add_value (self, change->node, change->now.key, change->event);
 }
 
+/* Whether the story draws the step of @event, as a mark or as an end of an arrow. */
+static gboolean
+draws_step (const EmphasisSearch *self, guint32 event)
+{
+  guint32 step = quo_event_moment (self->trace, event);
+
+  if (step < self->story->first || step >= self->story->end)
+    return FALSE;
+  quo_each (const QuoStoryEvent, drawn, self->story->events)
+    if (quo_event_moment (self->trace, drawn->event) == step
+        || quo_trace_peer (self->trace, drawn->event) == step)
+      return TRUE;
+  return FALSE;
+}
+
+/* Finds the concurrent events that the answer names, unless the author's conclusion replaces it. */
+static void
+add_concurrent_pair (EmphasisSearch *self)
+{
+  const QuoFinding *finding = self->story->answer->main;
+  QuoScenario *scenario = quo_run_scenario (self->story->run);
+  gboolean states_answer = !self->story->hides_verdict && self->story->answer->asked == NULL
+                           && scenario != NULL && *quo_scenario_conclusion (scenario) == '\0';
+
+  if (!states_answer || finding == NULL || finding->kind != &quo_kind_concurrent
+      || finding->evidence->len == 0)
+    return;
+
+  guint32 earlier = g_array_index (finding->evidence, guint32, 0);
+
+  self->emphasis->has_pair = draws_step (self, earlier) && draws_step (self, finding->event);
+  self->emphasis->pair[0] = quo_event_moment (self->trace, earlier);
+  self->emphasis->pair[1] = quo_event_moment (self->trace, finding->event);
+}
+
 /**
  * quo_emphasis_new:
  * @reasons: from quo_story_find_reasons()
@@ -312,6 +351,7 @@ quo_emphasis_new (const QuoStory *story, GArray *reasons)
       add_harm (&search, &harm);
       return self;
     }
+  add_concurrent_pair (&search);
   quo_each (const QuoStoryReason, reason, reasons)
     if (reason->reply != QUO_NO_EVENT)
       add_quorum (&search, reason);
@@ -342,6 +382,12 @@ quo_emphasis_has_value (const QuoEmphasis *self, guint node, const char *key, gu
     if (value->node == node && value->event == event && g_strcmp0 (value->key, key) == 0)
       return TRUE;
   return FALSE;
+}
+
+gboolean
+quo_emphasis_is_concurrent (const QuoEmphasis *self, guint32 step)
+{
+  return self->has_pair && (step == self->pair[0] || step == self->pair[1]);
 }
 
 const QuoStaleInterval *

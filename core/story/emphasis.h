@@ -30,6 +30,9 @@ gboolean quo_emphasis_has_event (const QuoEmphasis *self, guint32 event);
 gboolean
 quo_emphasis_has_value (const QuoEmphasis *self, guint node, const char *key, guint32 event);
 
+/* Whether @step is one of the two concurrent steps that the answer names. See quo_event_moment(). */
+gboolean quo_emphasis_is_concurrent (const QuoEmphasis *self, guint32 step);
+
 /* Returns NULL if there is none. */
 const QuoStaleInterval *quo_emphasis_stale_interval (const QuoEmphasis *self);
 

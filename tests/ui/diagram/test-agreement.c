@@ -661,6 +661,7 @@ main (int argc, char **argv)
   generated_add_seeds ("/agreement/leader-with-a-lock", "6000567", holds);
   regression_add ("/agreement/sender-shows-what-it-has-just-stored", "undrawn-write", holds);
   regression_add ("/agreement/increment-ends-as-its-write", "unanswered-increment", holds);
+  regression_add ("/agreement/role-of-an-instant-has-its-sends", "instant-compensation", holds);
   generated_add_cases ("/agreement/generated", 21, 42, holds);
   g_test_add_func ("/agreement/results-follow-the-answer", results_follow_the_answer);
   g_test_add_func ("/agreement/successive-values-differ-in-colour", successive_values_differ);

@@ -589,6 +589,36 @@ events_have_their_vector_clocks (void)
 }
 
 static void
+concurrent_pair_is_marked (void)
+{
+  g_autoptr (QuoRun) run = fixture_run (
+    "{'quorate': 1, 'protocol': 'vector-clocks', 'nodes': ['A', 'B', 'C'], 'until': '200ms',"
+    " 'network': {'latency': '20ms'}, 'script': ["
+    " {'at': '20ms', 'do': 'send', 'node': 'A', 'to': 'B'},"
+    " {'at': '50ms', 'do': 'local', 'node': 'C'},"
+    " {'at': '90ms', 'do': 'send', 'node': 'B', 'to': 'C'}]}");
+  g_autoptr (QuoScene) scene = draw (run, (QuoPicture){ 0 });
+  g_autoptr (QuoScene) quiz = draw (run, (QuoPicture){ .hidden = QUO_FIGURE_VERDICT });
+  g_autoptr (GString) marked = g_string_new (NULL);
+  g_autofree char *prose = read_prose (scene);
+
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    {
+      const char *text = quo_scene_get_text (scene, i);
+
+      if (*text == '[' && quo_scene_item (scene, i)->font == QUO_FONT_STRONG)
+        g_string_append_printf (marked, "%s ", text);
+      if (g_str_equal (text, "concurrent"))
+        g_string_append_printf (marked, "%" G_GINT64_FORMAT " ",
+                                quo_trace_time (quo_run_trace (run), event_of (scene, i))
+                                  / QUO_MILLISECOND);
+    }
+  g_assert_nonnull (strstr (prose, "C's local event at 50 ms and B's send at 90 ms"));
+  g_assert_cmpstr (marked->str, ==, "[1,2,0] [0,0,1] 50 90 ");
+  g_assert_false (fixture_says (quiz, "concurrent"));
+}
+
+static void
 few_excerpts_warn (void)
 {
   g_test_message ("%u of %u figures", n_warning, n_figures);
@@ -623,6 +653,9 @@ static const char *const cases[][5] = {
   { "skip-across-rows", "… .*y = dan.8" },
   { "computed-value", "write x = 2 .*write x = 2 " },
   { "restart-stores", "crashed" },
+  { "noted-delivery", "Excerpt" },
+  { "presumed-abort", "decision\\W+abort", "C has no record of T1, so it presumes “abort”" },
+  { "late-key", "write balance = 250" },
   { "rejected", "acquire the lock \\(rejected\\)", "The worker asks" },
 };
 
@@ -760,6 +793,7 @@ main (int argc, char **argv)
   g_test_add_func ("/figure/failed-election-has-its-requests", failed_election_has_its_requests);
   g_test_add_func ("/figure/minority-shares-bands", minority_shares_bands);
   g_test_add_func ("/figure/events-have-their-vector-clocks", events_have_their_vector_clocks);
+  g_test_add_func ("/figure/concurrent-pair-is-marked", concurrent_pair_is_marked);
   g_test_add_func ("/figure/refusal-names-pages", refusal_names_pages);
   g_test_add_func ("/figure/overlap-is-reported", overlap_is_reported);
   g_test_add_func ("/figure/small-pane-scrolls-to-the-time", small_pane_scrolls_to_the_time);

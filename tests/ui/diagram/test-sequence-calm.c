@@ -371,6 +371,50 @@ test_once (void)
 }
 
 static void
+test_repeated_note (void)
+{
+  g_autoptr (QuoRun) run = fixture_run (
+    "{'quorate': 1, 'protocol': 'raft', 'nodes': ['A', 'B', 'C', 'D'], 'until': '400ms',"
+    " 'script': [{'at': '10ms', 'do': 'fire', 'node': 'A', 'timer': 'election'},"
+    " {'at': '200ms', 'do': 'change-members', 'node': 'A', 'members': 'A,B,C'}]}");
+  g_autoptr (QuoScene) scene = fixture_picture ("sequence", run);
+  guint n = 0;
+
+  for (guint i = 0; i < scene->items->len; i++)
+    if (g_str_has_prefix (quo_scene_get_text (scene, i), "uses"))
+      {
+        g_assert_cmpuint (quo_trace_node (quo_run_trace (run),
+                                          event_of (quo_scene_item (scene, i))),
+                          ==, 0);
+        n++;
+      }
+  g_assert_cmpuint (n, ==, 1);
+}
+
+/* A chip lists the rows that its step changes. Its tooltip has all of them. */
+static void
+test_changed_rows (void)
+{
+  g_autoptr (QuoRun) run
+    = fixture_run ("{'quorate': 1, 'protocol': 'saga', 'nodes': ['O', 'A'], 'until': '2s',"
+                   " 'options': {'sagas': 4, 'refusals': 0}}");
+
+  for (guint i = 0; i < 2; i++)
+    {
+      g_autoptr (QuoScene) scene = fixture_picture (i == 0 ? "sequence" : "figure", run);
+      g_autoptr (GString) chips = g_string_new (NULL);
+
+      for (guint k = 0; k < scene->items->len; k++)
+        if (quo_scene_get_primitive (scene, k) == QUO_PRIMITIVE_TEXT
+            && event_of (quo_scene_item (scene, k)) != QUO_NO_EVENT
+            && g_str_has_prefix (quo_scene_get_label (scene, k),
+                                 "sagas = {1: completed, 2: completed, 3: completed, 4: "))
+          g_string_append_printf (chips, "%s ", quo_scene_get_text (scene, k));
+      g_assert_cmpstr (chips->str, ==, "sagas = {4: running, …} sagas = {4: completed, …} ");
+    }
+}
+
+static void
 test_phases (void)
 {
   static const char *const texts[]
@@ -497,6 +541,10 @@ main (int argc, char **argv)
                   labels_are_legible);
   regression_add ("/ui/diagram/sequence-calm/label-beside-unequal-siblings", "unequal-siblings",
                   labels_are_legible);
+  regression_add ("/ui/diagram/sequence-calm/tall-label-stays-near", "tall-command-label",
+                  labels_are_legible);
+  g_test_add_func ("/ui/diagram/sequence-calm/receivers-do-not-repeat-a-note", test_repeated_note);
+  g_test_add_func ("/ui/diagram/sequence-calm/a-table-shows-its-changed-rows", test_changed_rows);
   generated_add_cases ("/ui/diagram/sequence-calm/labels-touch-their-marks", 24, 160,
                        labels_are_legible);
   g_test_add_func ("/ui/diagram/sequence-calm/starters-have-no-crossings", test_starters);

@@ -320,7 +320,8 @@ show_moment (Walk *self, guint moment, guint32 event)
   quo_lane_values_leave (self->values, moment, (QuoLife) self->span.life);
 }
 
-/* Whether a role that a timeout begins is undone in the same instant. A band would suggest a duration. */
+/* Whether a role that a timeout begins is undone in the same instant, and no drawn step happens in
+ * it. A band would suggest a duration. */
 static gboolean
 is_fleeting (const Walk *self, const QuoRoleSpan *span)
 {
@@ -331,7 +332,8 @@ is_fleeting (const Walk *self, const QuoRoleSpan *span)
          && span[1].event < self->row->end && span->life == QUO_LIFE_UP
          && span[1].life == QUO_LIFE_UP && self->span.life == QUO_LIFE_UP
          && span[1].role == self->span.role && span[1].epoch == self->span.epoch
-         && quo_trace_time (trace, span->event) == quo_trace_time (trace, span[1].event);
+         && quo_trace_time (trace, span->event) == quo_trace_time (trace, span[1].event)
+         && !quo_lane_values_has_step_between (self->values, span->event, span[1].event);
 }
 
 static void

@@ -130,8 +130,10 @@ draw_tag (const QuoFigureRow *self, const QuoNotation *notation, const QuoFigure
 
   if (tag->word != NULL)
     quo_mark_text (notation,
-                   QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .tint = tag->ink.tint, .id = tag->ink.id,
-                            .align = QUO_ALIGN_MIDDLE),
+                   QUO_PEN (.style
+                            = tag->ink.is_strong ? QUO_STYLE_TEXT_STRONG : QUO_STYLE_TEXT_MUTED,
+                            .font = quo_mark_font (tag->ink), .tint = tag->ink.tint,
+                            .id = tag->ink.id, .align = QUO_ALIGN_MIDDLE),
                    middle, tag->word);
   else if (tag->n_values == 0)
     quo_mark_symbol (notation, tag->symbol, tag->ink, middle);

@@ -224,6 +224,33 @@ add_dot (QuoFigureRow *self, const QuoStoryEvent *told)
     quo_figure_add_label (self, label);
 }
 
+/* Labels the two events that the subtitle calls concurrent. */
+static void
+add_concurrent_pair (QuoFigureRow *self)
+{
+  const QuoFigureContent *figure = self->figure;
+
+  for (guint32 step = self->first; step < self->end; step++)
+    {
+      if (!quo_emphasis_is_concurrent (figure->emphasis, step))
+        continue;
+
+      const char *text = quo_figure_wrap (self, QUO_FONT_STRONG, _ ("concurrent"), G_MAXINT);
+      QuoFigureLabel label = {
+        .lane = quo_figure_lane (figure, quo_trace_node (figure->trace, step)),
+        .moment = quo_figure_moment (self, step),
+        .head = text,
+        .line = text,
+        .ink = { .style = QUO_STYLE_TEXT_STRONG, .id = quo_figure_id (figure, step) },
+        .font = QUO_FONT_STRONG,
+        .has_dot = TRUE,
+      };
+
+      if (label.lane != QUO_FIGURE_NONE && !join_dot (self, &label))
+        quo_figure_add_label (self, label);
+    }
+}
+
 void
 quo_figure_add_items (QuoFigureRow *self)
 {
@@ -242,4 +269,5 @@ quo_figure_add_items (QuoFigureRow *self)
       else if (told->event >= self->first && told->event < self->end)
         add_dot (self, told);
     }
+  add_concurrent_pair (self);
 }

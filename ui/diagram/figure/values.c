@@ -49,12 +49,13 @@ struct _QuoLaneValues
   gboolean is_vague;   /* a value or a lock has changed unseen, so the band shows neither */
 };
 
-/* Returns the index of the first new mark. */
+/* Returns the index of the first new mark. @before is what the lane shows so far, or NULL. */
 static guint
 add_marks (QuoFigureRow *self,
            QuoInk ink,
            QuoStoredKind kind,
            const char *key,
+           const QuoItems *before,
            const QuoItems *items)
 {
   const QuoFigureContent *figure = self->figure;
@@ -67,7 +68,10 @@ add_marks (QuoFigureRow *self,
         !figure->shows_keys };
   QuoValueMark marks[QUO_CHIPS_JOINED];
   guint n = quo_choose_values (&wording, kind, key, items, marks);
+  const char *changed
+    = before != NULL ? quo_choose_changed_rows (&wording, key, before, items) : NULL;
 
+  marks[0].text = changed != NULL ? changed : marks[0].text;
   for (guint i = 0; i < n; i++)
     {
       marks[i].ink.id = ink.id;
@@ -164,7 +168,7 @@ add_stored_marks (QuoLaneValues *self, const Slot *slot)
 
   ink.is_strong = quo_emphasis_has_value (self->figure->emphasis, self->node, slot->now.key, event);
   return add_marks (self->row, touch_up (self, ink, slot->now.key, slot->changed), QUO_STORED_VALUE,
-                    slot->now.key, &slot->now.values);
+                    slot->now.key, &slot->shown, &slot->now.values);
 }
 
 /* Successive skipped changes share one chip. */
@@ -178,7 +182,7 @@ skip (QuoLaneValues *self, guint moment, Slot *slot)
   slot->is_skipped = self->is_vague = TRUE;
   if (!has_chip)
     add_lone_chip (self, moment, CLEARANCE, NULL,
-                   add_marks (self->row, (QuoInk){ 0 }, QUO_STORED_SKIPPED, "", NULL));
+                   add_marks (self->row, (QuoInk){ 0 }, QUO_STORED_SKIPPED, "", NULL, NULL));
 }
 
 static void
@@ -219,7 +223,7 @@ show_pending (QuoLaneValues *self, guint moment, Slot *slot, guint32 event, guin
   slot->pending = slot->now.pending.value;
   add_chip (self->row, self->lane, moment, slot->now.key,
             add_marks (self->row, touch_up (self, ink_of (self, event), slot->now.key, event),
-                       QUO_STORED_PENDING, slot->now.key,
+                       QUO_STORED_PENDING, slot->now.key, NULL,
                        &(QuoItems){ .n = 1, .at = { slot->now.pending } }));
 }
 
@@ -232,7 +236,7 @@ show_losers (QuoLaneValues *self, guint moment, const QuoValueChange *change)
     .lane = self->lane,
     .moment = moment,
     .first_value = add_marks (row, touch_up (self, ink, change->now.key, change->event),
-                              QUO_STORED_LOSER, change->now.key, &change->losers),
+                              QUO_STORED_LOSER, change->now.key, NULL, &change->losers),
     .ink = { .style = QUO_STYLE_TEXT_MUTED, .id = ink.id },
     .has_dot = (change->effects & QUO_VALUE_STORED) == 0,
   };
@@ -282,7 +286,7 @@ show_expiry (QuoLaneValues *self, guint moment, const char *key, guint32 event)
   if (!is_hidden (self, key, event))
     add_chip (self->row, self->lane, moment, key,
               add_marks (self->row, touch_up (self, ink_of (self, event), key, event),
-                         QUO_STORED_NOTHING, key, NULL));
+                         QUO_STORED_NOTHING, key, NULL, NULL));
 }
 
 static void
@@ -391,6 +395,31 @@ read_lock (QuoLaneValues *self, guint32 n_events)
                      && quo_cards_holds_lock (self->figure->cards, self->node, n_events);
 }
 
+/* Whether the lane draws a step of its node between the moments of the events @first and @last. */
+gboolean
+quo_lane_values_has_step_between (const QuoLaneValues *self, guint32 first, guint32 last)
+{
+  guint end = quo_figure_moment (self->row, last);
+
+  for (guint moment = quo_figure_moment (self->row, first) + 1; moment < end; moment++)
+    if (self->steps[moment] != QUO_NO_EVENT)
+      return TRUE;
+  return FALSE;
+}
+
+/* Returns the step to which a band belongs that resumes at @step. One that only has the colour of a
+ * value belongs to the step that stored it, as the chip does. */
+static guint32
+find_band_step (const QuoLaneValues *self, guint32 step)
+{
+  if (self->slots->len != 1 || self->figure->story->has_roles)
+    return step;
+
+  const Slot *slot = &g_array_index (self->slots, Slot, 0);
+
+  return slot->now.is_locked || slot->changed == QUO_NO_EVENT ? step : slot->changed;
+}
+
 /* Prepares the lane for what it shows at @moment. Returns a step of the node if its band may change
  * there, or else QUO_NO_EVENT. */
 guint32
@@ -419,7 +448,7 @@ quo_lane_values_enter (QuoLaneValues *self, guint moment)
         event = change->event;
       }
   if (self->is_vague && event == QUO_NO_EVENT)
-    event = step;
+    event = find_band_step (self, step);
   self->is_vague = FALSE;
   read_lock (self, MIN (end, quo_trace_find (self->figure->trace,
                                              quo_trace_time (self->figure->trace, step))));
@@ -515,10 +544,12 @@ show_clock (QuoLaneValues *self, guint moment)
   if (g_str_equal (before, after))
     return;
 
-  QuoPoint size = quo_figure_text_size (self->row, QUO_FONT_BODY, after);
+  QuoInk ink = { .is_strong = quo_emphasis_is_concurrent (self->figure->emphasis, step) };
+  QuoPoint size = quo_figure_text_size (self->row, quo_mark_font (ink), after);
   QuoBox room = { -CLOCK_GAP, -size.y / 2, size.x + 2 * CLOCK_GAP, size.y };
   double x = quo_figure_reserve (self->row, self->lane, moment, room) + 2 * CLOCK_GAP;
-  QuoFigureTag tag = { self->lane, moment, quo_glyph_box (x, room.y, size.x, size.y), after };
+  QuoFigureTag tag
+    = { self->lane, moment, quo_glyph_box (x, room.y, size.x, size.y), after, .ink = ink };
 
   g_array_append_val (self->row->tags, tag);
 }

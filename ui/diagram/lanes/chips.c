@@ -57,6 +57,21 @@ find_last_wait (const GArray *chips, const QuoLaneChip *place)
   return (QuoValueWait){ 0 };
 }
 
+/* Returns QuoLaneChip.changed for @change, which is one of the values. */
+static const char *
+describe_changed_rows (QuoChips *self, const QuoValueChange *change)
+{
+  const QuoValueChange *first = &g_array_index (self->values, QuoValueChange, 0);
+
+  if (!quo_cards_has_records (self->cards, change->now.key))
+    return NULL;
+  for (const QuoValueChange *next = change; next > first; next--)
+    if (next[-1].node == change->node && g_str_equal (next[-1].now.key, change->now.key))
+      return quo_choose_changed_rows (&self->wording, change->now.key, &next[-1].now.values,
+                                      &change->now.values);
+  return NULL;
+}
+
 static void
 add_chips (QuoChips *self, GArray *chips, const QuoValueChange *change)
 {
@@ -72,7 +87,12 @@ add_chips (QuoChips *self, GArray *chips, const QuoValueChange *change)
       g_array_index (chips, QuoLaneChip, chips->len - 1).key = "";
     }
   if ((change->effects & (QUO_VALUE_STORED | QUO_VALUE_RENEWED)) != 0)
-    add_chip (self, chips, place, QUO_STORED_VALUE, &change->now.values);
+    {
+      add_chip (self, chips, place, QUO_STORED_VALUE, &change->now.values);
+      if (change->event != QUO_NO_EVENT)
+        g_array_index (chips, QuoLaneChip, chips->len - 1).changed
+          = describe_changed_rows (self, change);
+    }
   if ((change->effects & QUO_VALUE_PENDING) != 0 && change->now.pending.text != NULL)
     {
       place.wait
@@ -245,6 +265,7 @@ measure (QuoChips *self, QuoLaneChip *chip)
 
       *mark = chip->whole[i];
       mark->ink.is_strong = is_strong;
+      mark->text = chip->changed != NULL ? chip->changed : mark->text;
       mark->text = keep (self, quo_mark_wrap_words (&own, quo_mark_font (mark->ink), mark->text,
                                                     width, WORD_SLACK * self->width));
       if (mark->detail != NULL)
@@ -293,6 +314,16 @@ quo_chips_measure (QuoChips *self, QuoNotation notation, double width, guint32 f
       leads[chip->node] += chip->length + QUO_CHIPS_GAP;
       self->lead = MAX (self->lead, leads[chip->node]);
     }
+}
+
+/* Gives the measured @chip its whole text, because the lane lacks the value before it. */
+void
+quo_chips_write_out (QuoChips *self, QuoLaneChip *chip)
+{
+  if (chip->changed == NULL)
+    return;
+  chip->changed = NULL;
+  measure (self, chip);
 }
 
 /* Takes the end of the picture from @view. A value that is waiting then has a dashed chip. */

@@ -17,8 +17,9 @@ typedef struct
   const char *key;
   guint n;
   QuoValueMark whole[QUO_CHIPS_JOINED];
-  QuoValueWait wait;  /* of a pending or discarded value */
-  gboolean is_before; /* it stands before @event, because its own step is skipped */
+  const char *changed; /* replaces the text if the lane shows the previous value; or NULL */
+  QuoValueWait wait;   /* of a pending or discarded value */
+  gboolean is_before;  /* it stands before @event, because its own step is skipped */
   /* Set by quo_chips_measure(). */
   QuoValueMark wrapped[QUO_CHIPS_JOINED];
   gboolean is_stacked; /* siblings stand above each other */
@@ -88,6 +89,7 @@ QuoChips *quo_chips_new (QuoRun *run, QuoWriters *writers);
 void quo_chips_free (QuoChips *self);
 void quo_chips_extend (QuoChips *self);
 void quo_chips_measure (QuoChips *self, QuoNotation notation, double width, guint32 first);
+void quo_chips_write_out (QuoChips *self, QuoLaneChip *chip);
 void quo_chips_set_end (QuoChips *self, const QuoView *view);
 const GArray *quo_chips_drawn (QuoChips *self, const QuoRows *rows);
 double quo_chips_offset (const QuoChips *self, const QuoLaneChip *chip);

@@ -7,6 +7,9 @@
 #include "sim/meaning.h"
 #include "story/story.h"
 
+/* A table with fewer rows is always written out. */
+#define ABRIDGED_ROWS_MIN 3
+
 /* Returns the style of a wrong result, or 0 if there is none. */
 QuoStyle
 quo_choose_severity (const QuoProblem *problem)
@@ -281,4 +284,34 @@ quo_choose_values (const QuoValueWording *wording,
       ret_marks[i].detail = describe_version (wording, &items->at[i], items->n > 1);
     }
   return MAX (items->n, 1);
+}
+
+/**
+ * quo_choose_changed_rows:
+ * @before: the values of the lane's previous chip for @key
+ *
+ * Returns: (nullable): a text such as "sagas = {4: running, …}" for the chip of a table of records,
+ *   or %NULL if the chip needs its whole text
+ */
+const char *
+quo_choose_changed_rows (const QuoValueWording *wording,
+                         const char *key,
+                         const QuoItems *before,
+                         const QuoItems *now)
+{
+  if (now->n < MAX (before->n, ABRIDGED_ROWS_MIN) || !quo_cards_has_records (wording->cards, key))
+    return NULL;
+
+  g_autoptr (GString) list = g_string_new ("{");
+  guint n_changed = 0;
+
+  for (guint i = 0; i < now->n; i++)
+    if (i >= before->n || g_strcmp0 (before->at[i].value, now->at[i].value) != 0)
+      {
+        g_string_append_printf (list, "%s, ", text_of (&now->at[i]));
+        n_changed++;
+      }
+  if (n_changed == 0 || n_changed == now->n)
+    return NULL;
+  return make_value (wording, QUO_STORED_VALUE, key, g_string_append (list, "…}")->str).text;
 }

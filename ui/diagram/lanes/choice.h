@@ -62,6 +62,10 @@ guint quo_choose_values (const QuoValueWording *wording,
                          const char *key,
                          const QuoItems *items,
                          QuoValueMark ret_marks[QUO_CHIPS_JOINED]);
+const char *quo_choose_changed_rows (const QuoValueWording *wording,
+                                     const char *key,
+                                     const QuoItems *before,
+                                     const QuoItems *now);
 
 int quo_first_role (QuoTraceIndex *index, guint node);
 gboolean quo_chips_show_outcomes (QuoRun *run, QuoCards *cards, guint node);

@@ -58,6 +58,7 @@ catch_up (Selection *self, guint32 end)
           chip = *(const QuoLaneChip *) g_ptr_array_remove_index (self->skipped, i);
           chip.event = event;
           chip.is_before = TRUE;
+          quo_chips_write_out (self->chips, &chip);
           g_array_append_val (self->chips->drawn, chip);
         }
     }
@@ -84,6 +85,10 @@ add_step (Selection *self, QuoLaneChip *chips, guint n)
   gboolean is_shown = quo_fold_shows_step (self->rows->fold, chips->event);
 
   catch_up (self, chips->event);
+
+  gboolean follows_skip
+    = g_ptr_array_find_with_equal_func (self->skipped, chips, is_same_node, NULL);
+
   for (guint i = 0; i < n; i++)
     if (chips[i].whole[0].kind < QUO_STORED_PENDING)
       {
@@ -95,7 +100,13 @@ add_step (Selection *self, QuoLaneChip *chips, guint n)
   catch_up (self, chips->event + 1);
   for (guint i = 0; i < n && is_shown; i++)
     if (quo_lane_chip_matters (&chips[i], self->chips->end))
-      g_array_append_val (self->chips->drawn, chips[i]);
+      {
+        QuoLaneChip chip = chips[i];
+
+        if (follows_skip)
+          quo_chips_write_out (self->chips, &chip);
+        g_array_append_val (self->chips->drawn, chip);
+      }
 }
 
 /* Returns the measured QuoLaneChip of the changes that @rows draw, by event. They are valid until
