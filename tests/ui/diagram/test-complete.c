@@ -656,6 +656,7 @@ static const char *const cases[][5] = {
   { "noted-delivery", "Excerpt" },
   { "presumed-abort", "decision\\W+abort", "C has no record of T1, so it presumes “abort”" },
   { "late-key", "write balance = 250" },
+  { "crash-after-skip", "… .*crashed|crashed .*… " },
   { "rejected", "acquire the lock \\(rejected\\)", "The worker asks" },
 };
 

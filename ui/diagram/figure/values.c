@@ -412,7 +412,10 @@ quo_lane_values_has_step_between (const QuoLaneValues *self, guint32 first, guin
 static guint32
 find_band_step (const QuoLaneValues *self, guint32 step)
 {
-  if (self->slots->len != 1 || self->figure->story->has_roles)
+  QuoEventKind kind = quo_trace_kind (self->figure->trace, step);
+  gboolean changes_life = kind >= QUO_EVENT_CRASH && kind <= QUO_EVENT_RESUME;
+
+  if (changes_life || self->slots->len != 1 || self->figure->story->has_roles)
     return step;
 
   const Slot *slot = &g_array_index (self->slots, Slot, 0);
