@@ -119,6 +119,11 @@ def a_page_shows_and_describes_the_card():
                      REFUSAL, 'yes (A: 2 < C: 5)')
 
 
+def the_room_for_a_card_costs_no_label():
+    """In this lesson, two messages share an arrow that the room makes short."""
+    tap.same(cli('export', 'course/isolation', '--steps', '-o', 'slides.pdf').err, '')
+
+
 def an_unmatched_rule_is_a_warning():
     tap.same(cli('run', write(), '-fjson').json['warnings'], [])
     for step, rule in (0, 'log-behind'), (2, {'id': 'log-behind', 'node': 'B', 'answer': True}):
@@ -170,6 +175,6 @@ sys.exit(run_claims('/app/rule-cards', [
     each_setting_shows_its_own_decision, an_outcome_may_name_another_rule,
     a_loop_describes_the_decision, a_page_shows_and_describes_the_card,
     an_unmatched_rule_is_a_warning, an_invalid_rule_is_refused_with_its_place,
-    a_step_can_name_every_rule_that_describe_lists,
+    a_step_can_name_every_rule_that_describe_lists, the_room_for_a_card_costs_no_label,
     a_rule_changes_neither_the_digest_nor_the_figure,
 ]))

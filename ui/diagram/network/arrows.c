@@ -671,6 +671,22 @@ try_abridged (QuoDeck *self, Trip *trip, QuoPhrase *phrase)
   return FALSE;
 }
 
+/* In a lesson, like messages on one short arrow stand in a row, which names their kind once. */
+static gboolean
+try_in_row (QuoDeck *self, const Trip *trips, Trip *trip)
+{
+  QuoPhrase phrase;
+
+  build_label (self, trip, &phrase);
+  if (phrase.n == 2 && phrase.at[0].chip.kind == QUO_CHIP_MESSAGE && phrase.at[1].is_value)
+    phrase = (QuoPhrase){ 1, { phrase.at[1] } };
+  for (const Trip *other = trips; self->is_lesson && other < trip; other++)
+    if (other->box.width > 0 && other->send.node == trip->send.node
+        && other->send.to == trip->send.to && other->send.what == trip->send.what)
+      return quo_deck_put_beside (self, &phrase, other->box, (QuoPoint){ -1, 0 }, 1);
+  return FALSE;
+}
+
 /* Context is labelled only with the values in flight. */
 static void
 place_label (QuoDeck *self, const Trip *trips, Trip *trip)
@@ -685,7 +701,7 @@ place_label (QuoDeck *self, const Trip *trips, Trip *trip)
   if (try_elsewhere (self, trip, &phrase))
     return;
   trip->is_abridged = TRUE;
-  if (!try_abridged (self, trip, &phrase))
+  if (!try_abridged (self, trip, &phrase) && !try_in_row (self, trips, trip))
     quo_network_omit (self->frame, _ ("There is no room for the labels of some messages."));
 }
 
