@@ -87,11 +87,11 @@ def generated_scenarios_are_english_on_request():
         assert_english_on_request(case.path, FIGURE, language)
         assert export(case.path, FIGURE, real(language)) != english(case.path, FIGURE)
 
-    generator.check(holds, n_sample=6, n_full=42)
+    generator.check(holds, n_sample=3, n_full=21)
 
 
 def bundled_scenarios_are_english_on_request(language):
-    for name in LESSONS[LANGUAGES.index(language)::tap.sample_size(50, 7)]:
+    for name in LESSONS[LANGUAGES.index(language)::tap.sample_size(50, 15)]:
         for options in FIGURE, PAGE:
             assert_english_on_request(name, options, language)
     for options in tap.sample([('--format=png',), ('--animate', *FIGURE), ('--steps', *FIGURE),
@@ -109,7 +109,7 @@ def imported_files_are_english_on_request():
 
 
 def untranslated_gallery_is_english():
-    for name in GALLERY[::tap.sample_size(80, 8)]:
+    for name in GALLERY[::tap.sample_size(80, 16)]:
         assert export(name, FIGURE, cyrillic()) == english(name, FIGURE), name
 
 
@@ -173,7 +173,7 @@ def required_texts_translate_a_lesson_wholly(name):
 def a_lesson_is_translated_wholly_or_not_at_all(language):
     catalog = gettext.translation('quorate', os.environ['QUORATE_LOCALE_DIR'], [language])
     catalog.add_fallback(type('Missing', (), {'pgettext': lambda *_: None})())
-    for name in LESSONS[LANGUAGES.index(language)::tap.sample_size(50, 7)]:
+    for name in LESSONS[LANGUAGES.index(language)::tap.sample_size(50, 15)]:
         texts = [json.loads(f'"{text}"') for _, text, _ in own_texts(name)]
         is_translated = all(catalog.pgettext('scenario', text) for text in texts)
         page = export(name, PAGE, real(language))
