@@ -103,7 +103,8 @@ def a_right_to_left_caption_is_read_from_the_right():
 
 def an_arabic_export_is_read_from_the_right(script):
     arabic = {**os.environ, 'LANGUAGE': 'ar', 'LC_ALL': 'C.UTF-8'}
-    if not re.search(RIGHT_TO_LEFT, cli('--help', env=arabic).out):
+    probe = cli('export', write('latin'), '--format=svg', '-o', '-', env=arabic)
+    if not re.search(RIGHT_TO_LEFT, probe.out):
         raise tap.Skip('the Arabic catalog is not available')
     texts = drawn_texts(script, 'a.svg', '--view=figure', '--hide=narration', env=arabic)
     assert any(NAMES[script][3] in text and len(text.split()) > 4 for text, _ in texts)
