@@ -238,7 +238,7 @@ ALGORITHMS = {
     'anti-entropy': ('rumor', 5, 'ask for the update', 'version 1 by n500'),
     'last-writer-wins': ('last-writer-wins', 4, 'timestamp is not later',
                          '“Sunday”: 6 s > “Monday”: 3 s'),
-    'multi-value-register': ('keep-both', 3, 'has not seen it: keep it', '“Sunday”: East:1'),
+    'multi-value-register': ('keep-both', 3, 'has not seen it: keep it', '“Monday”: West:1'),
     'causal-consistency': ('causal', 7, 'it is missing', "West's version 3 of Bob's dish"),
     'causal-delivery': ('reply-first', 5, 'exceeds mine', 'message: [2,2,0], Carol: [1,1,0]'),
     'replication-lag': ('replication-lag', 3, "primary's last known position",
