@@ -116,9 +116,9 @@ rate_shot (QuoLessonPage *self, const RatedShot *rated, Fit *fit)
 
   if (g_str_equal (beat->view->id, "sequence") && n_lanes * LANE_MIN > width)
     cost += 2;
-  /* Any taller picture is better than illegible text. */
+  /* Any other size is better than illegible text. */
   if (shown < TEXT_LEGIBLE)
-    cost += narrow[N_WHOLE - 1].cost;
+    cost += narrow[G_N_ELEMENTS (narrow) - 1].cost;
   fit->cost = MAX (fit->cost, cost);
   fit->text = fmin (fit->text, text);
 }
