@@ -251,6 +251,21 @@ put_targets (QuoLessonPage *self, QuoLessonBeat *beat, QuoScene *scene, const ch
   g_string_append (self->targets, "</g>\n");
 }
 
+/* On a phone, the controls need the room that an outcome keeps for a card but does not use. */
+static guint
+find_shown_height (const QuoShot *shot, QuoScene *held, guint width, guint height)
+{
+  if (width == WIDE_WIDTH || shot->board != NULL || shot->beat->kind != QUO_LESSON_BEAT_OUTCOME)
+    return height;
+
+  double diagram = quo_lesson_beat_view (shot->beat, 0, width, height).height;
+
+  for (guint i = 0; i < quo_scene_get_n_items (held); i++)
+    if (quo_scene_get_bounds (held, i).y >= diagram)
+      return height;
+  return (guint) ceil (diagram);
+}
+
 /* Returns the held picture. The page scales the pictures by at least @least. */
 static QuoScene *
 record (QuoLessonPage *self,
@@ -279,7 +294,8 @@ record (QuoLessonPage *self,
   quo_reel_add (self->reel, held);
   self->n_frames += n + 1;
   quo_markup_put (out, " data-%s=\"%u %u %.0f %u %u %.0f\"", layout, first, first + n,
-                  ceil (1000 * seconds), width, height, floor (100 * least));
+                  ceil (1000 * seconds), width, find_shown_height (shot, held, width, height),
+                  floor (100 * least));
   if (beat->staging.is_question && !shot->is_still && beat->question->kind != QUO_ASK_CHOICE)
     put_targets (self, beat, held, layout);
   return held;
