@@ -3,7 +3,6 @@
 #include "scenario/language.h"
 
 #include "base/gettext.h"
-#include "scenario/form/form-private.h"
 #include "scenario/scenario-private.h"
 
 /* Returns whether @self is shown in English although the interface has another language. */
@@ -20,75 +19,4 @@ quo_scenario_translate (QuoScenario *self, const char *text)
   QUO_IN_SCENARIO_LANGUAGE (self);
 
   return *text != '\0' ? g_dpgettext2 (GETTEXT_PACKAGE, "scenario", text) : text;
-}
-
-static gboolean has_untranslated_text (const QuoForm *form, const QuoJson *json);
-
-static gboolean
-has_untranslated_member (const QuoKey *keys, const QuoJson *object)
-{
-  for (const QuoKey *key = keys; key != NULL && key->name != NULL; key++)
-    if (has_untranslated_text (key->form, quo_json_get (object, key->name)))
-      return TRUE;
-  return FALSE;
-}
-
-static gboolean
-has_untranslated_text (const QuoForm *form, const QuoJson *json)
-{
-  if (form == NULL || json == NULL)
-    return FALSE;
-  for (guint i = 0; form->choices != NULL && form->choices[i] != NULL; i++)
-    if (has_untranslated_text (form->choices[i], json))
-      return TRUE;
-
-  QuoJsonKind kind = quo_json_kind (json);
-
-  if (form->is_prose && kind == QUO_JSON_STRING)
-    {
-      const char *text = quo_json_text (json);
-
-      /* A translation may equal its message, but is then another pointer. */
-      return *text != '\0' && g_dpgettext2 (GETTEXT_PACKAGE, "scenario", text) == text;
-    }
-  if (form->kind == QUO_FORM_OBJECT && kind == QUO_JSON_OBJECT)
-    return has_untranslated_member (form->keys, json);
-  if (form->kind == QUO_FORM_VARIANT && kind == QUO_JSON_OBJECT)
-    {
-      const QuoVariant *variant = quo_form_variant (form, json);
-
-      return variant != NULL && has_untranslated_member (variant->keys, json);
-    }
-  if (form->kind == QUO_FORM_ARRAY && kind == QUO_JSON_ARRAY)
-    for (guint i = 0; i < quo_json_length (json); i++)
-      if (has_untranslated_text (form->item, quo_json_nth (json, i)))
-        return TRUE;
-  return FALSE;
-}
-
-/* Returns whether the user's language lacks a bundled text of @self. */
-gboolean
-quo_scenario_lacks_translation (QuoScenario *self)
-{
-  if (!quo_language_has_catalog ())
-    return FALSE;
-
-  QUO_LANGUAGE_SCOPE (FALSE);
-  g_autoptr (QuoJson) bundled = quo_scenario_bundled_part (self);
-
-  return has_untranslated_text (&quo_form_scenario, bundled);
-}
-
-/* Returns: (transfer full): a scenario with the same events, which is shown in English */
-QuoScenario *
-quo_scenario_in_english (QuoScenario *self)
-{
-  if (self->is_english)
-    return quo_scenario_ref (self);
-
-  QUO_LANGUAGE_SCOPE (TRUE);
-  QuoScenario *english = quo_scenario_new_from_edit (self, self->root, NULL);
-
-  g_assert (english != NULL);
-  return english;
 }

@@ -10,7 +10,6 @@
 G_BEGIN_DECLS
 
 gboolean quo_scenario_is_english (QuoScenario *self);
-gboolean quo_scenario_lacks_translation (QuoScenario *self);
 const char *quo_scenario_translate (QuoScenario *self, const char *text);
 QuoScenario *quo_scenario_in_english (QuoScenario *self);
 

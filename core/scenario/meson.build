@@ -45,6 +45,7 @@ scenario_sources = files (
   'form/touch-ups.c',
   'form/values.c',
   'form/view.c',
+  'language-choice.c',
   'language.c',
   'lesson.c',
   'lint/clients.c',

@@ -141,6 +141,11 @@ void                  quo_scenario_set_error   (GError      **error,
 const QuoExpectation *quo_scenario_expectation   (QuoScenario  *self,
                                                   guint         nth);
 
+/* scenario.c */
+QuoScenario          *quo_scenario_read_tree     (const char   *name,
+                                                  QuoJson      *root,
+                                                  GError      **error);
+
 /* origin.c */
 QuoJson              *quo_scenario_bundled_part  (QuoScenario  *self);
 

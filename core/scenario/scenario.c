@@ -220,21 +220,12 @@ read_tree (const char  *name,
   return is_right ? g_steal_pointer (&self) : NULL;
 }
 
-/* @name is the file's name in messages. The scenario keeps the canonical form of @root. */
+/* Like quo_scenario_new_from_tree(), but in the language that the calling thread writes. */
 QuoScenario *
-quo_scenario_new_from_tree (const char  *name,
-                            QuoJson     *root,
-                            GError     **error)
+quo_scenario_read_tree (const char  *name,
+                        QuoJson     *root,
+                        GError     **error)
 {
-  g_return_val_if_fail (name != NULL && root != NULL, NULL);
-
-  g_autoptr (QuoScenario) self = read_tree (name, root, FALSE, error);
-
-  if (self == NULL || self->is_english || !quo_scenario_lacks_translation (self))
-    return g_steal_pointer (&self);
-
-  QUO_LANGUAGE_SCOPE (TRUE);
-
   return read_tree (name, root, FALSE, error);
 }
 
@@ -382,7 +373,7 @@ quo_scenario_new_empty (const QuoProtocol *protocol,
   quo_json_add_text (root, "title", _("New scenario"));
   quo_json_add_text (root, "protocol", protocol->declaration.id);
   quo_json_add (root, "nodes", nodes);
-  self = quo_scenario_new_from_tree (_("New scenario"), root, &error);
+  self = quo_scenario_read_tree (_("New scenario"), root, &error);
   g_assert_no_error (error);
 
   return self;

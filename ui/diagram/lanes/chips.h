@@ -10,6 +10,8 @@
 
 G_BEGIN_DECLS
 
+#define QUO_CHIPS_NODES_MAX 16
+
 typedef struct
 {
   guint32 event; /* the step; QUO_NO_EVENT at the start of a lane */

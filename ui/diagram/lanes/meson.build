@@ -4,6 +4,7 @@ diagram_sources += files (
   'arrows.c',
   'axis.c',
   'bands.c',
+  'chip-spacing.c',
   'chips.c',
   'choice.c',
   'drawn-chips.c',
