@@ -86,11 +86,17 @@ def digest_is_the_same_in_another_language(name):
 with tempfile.TemporaryDirectory() as directory:
     workspace = Workspace(HERE / '2ebdc53', SOURCE, Path(sys.argv[1]).resolve(), Path(directory))
     (workspace.directory / 'tlc.json').write_text('{"state": [[1, {"x": 0}], [2, {"x": 1}]]}')
+    # A bundled text without a translation would make the whole run English.
+    scenario = json.loads((SOURCE / 'data/scenarios/quorum-tombstone-dropped.quorate.json')
+                          .read_bytes())
+    (workspace.directory / 'tombstone.json').write_text(json.dumps(
+        {key: value for key, value in scenario.items()
+         if key not in ('title', 'summary', 'conclusion', 'story', 'figures')}))
     tap.run('/compat/digests', [
         *((old_digest_with_messages_gives_no_warning, name) for name in VIOLATING),
         *((saving_again_restores_the_comparison, name) for name in VIOLATING),
         *((old_digest_without_messages_is_compared, name)
           for name in ('saved.quorate.json', 'recording.quorate.json')),
         *((digest_is_the_same_in_another_language, name)
-          for name in (*VIOLATING, 'tlc.json', 'quorum-tombstone-dropped')),
+          for name in (*VIOLATING, 'tlc.json', 'tombstone.json')),
     ])
