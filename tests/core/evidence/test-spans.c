@@ -58,7 +58,7 @@ many_calls_find_the_skew (void)
   for (int i = 0; i < 1000; i++)
     {
       int from = i % 2, start = 1000 + 100 * i;
-      int arrival = start + (i / 2 == 7 ? 1 : g_test_rand_int_range (1, 21));
+      int arrival = start + (i / 2 == 7 ? 1 : g_test_rand_int_range (2, 21));
       int end = arrival + 5 + g_test_rand_int_range (2, 21);
 
       add_span (text, from ? "b" : "a", CLIENT, 2 * i + 1, 0, start + skews[from],
