@@ -13,7 +13,12 @@
  * link is context, unless it is periodic.
  *
  * The rule looks no further ahead than the current step, so a run that is extended in pieces gets
- * the same levels as one that is judged at once.
+ * the same levels as one that is judged at once. It reads only the trace and the protocol's
+ * declaration, and stores five bytes per event.
+ *
+ * A program's state is unknown, so every request that it receives is an outcome. All workload clients
+ * count as one. Every event is the subject in a trace from another tool, and in a protocol that gives
+ * each event a Lamport timestamp.
  */
 
 #include "base/random.h"

@@ -8,6 +8,7 @@ import sys
 
 root = pathlib.Path (sys.argv[1])
 page = (root / "data/help/architecture.md").read_text (encoding="utf-8")
+contributing = (root / "CONTRIBUTING.md").read_text (encoding="utf-8")
 rows = re.findall (r"^\| `((?:core|ui)/\w+)` \|.*\|(.*)\|$", page, re.M)
 told = {folder.split ("/")[1]: set (re.findall (r"`(\w+)`", uses))
         for folder, uses in rows}
@@ -56,7 +57,7 @@ claims = {
   "a-layer-uses-only-earlier-rows":
     [name for i, name in enumerate (order) if told[name] - set (order[:i])],
   "each-file-that-is-named-exists":
-    [path for path in re.findall (r"`((?:app|core|data|tests|ui)/[^`]+)`", page)
+    [path for path in re.findall (r"`((?:app|core|data|tests|ui)/[^`]+)`", page + contributing)
      if not any (root.glob (path))],
 }
 
