@@ -353,9 +353,11 @@ find_spots (const QuoTrack *self, QuoPoint at, double away, QuoPoint size, QuoLa
 {
   gboolean is_sideways = self->notation.is_sideways;
   double step = is_sideways ? SHIFT_SHARE * MIN (size.x, 0.5 * size.x + 20) : shift_step (size.y);
-  /* A label of several lines stays as near to its mark as one of a single line. */
+  /* In a picture, a label of several lines stays as near to its mark as one of a single line. A pane
+   * cannot grow, and needs the farther places. */
+  gboolean stays_near = !is_sideways && self->view->is_picture;
   double line = quo_labels_height (self->labels, self->font);
-  double shift_max = is_sideways ? 2 * step : 2 * shift_step (line) + (size.y - line) / 2;
+  double shift_max = stays_near ? 2 * shift_step (line) + (size.y - line) / 2 : 2 * step;
   guint n = 0;
 
   for (guint level = 0; level < N_LEVELS && has_level (self, level, away); level++)
