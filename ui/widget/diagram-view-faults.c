@@ -3,7 +3,7 @@
 /*
  * Faults by direct manipulation of a graph. A node under the pointer offers buttons, a stroke
  * partitions the nodes, and in a playground a click drops a message. Keys do the same to the
- * selection.
+ * selection, also in a diagram of lanes.
  *
  * The buttons and previews are a scene of their own above the diagram, so they are not exported.
  */
@@ -65,6 +65,12 @@ quo_diagram_view_takes_faults (QuoDiagramView *self)
   return self->faults != NULL && self->diagram != NULL && self->job == NULL && !self->is_fixed
          && self->klass->drag != NULL && quo_document_scenario (self->document) != NULL
          && trace_of (self) != NULL && quo_trace_n_nodes (trace_of (self)) <= NODES_MAX;
+}
+
+static gboolean
+has_editable_lanes (QuoDiagramView *self)
+{
+  return self->faults != NULL && quo_gesture_can_edit (self) && self->klass->map_lanes != NULL;
 }
 
 /* Whether a tooltip would cover a button or a preview. */
@@ -722,7 +728,10 @@ quo_diagram_view_press_fault_key (QuoDiagramView *self, guint keyval)
       drop (self, self->view.selected);
       return TRUE;
     }
-  if (!quo_diagram_view_takes_faults (self))
+
+  gboolean is_graph = quo_diagram_view_takes_faults (self);
+
+  if (!is_graph && !has_editable_lanes (self))
     return FALSE;
 
   guint64 thing = self->view.selected;
@@ -744,7 +753,7 @@ quo_diagram_view_press_fault_key (QuoDiagramView *self, guint keyval)
   else if ((key == GDK_KEY_Return || key == GDK_KEY_KP_Enter) && self->faults->stroke->len == 0
            && has_two_sides (self->faults->side))
     act (self, "partition", 0);
-  else if (key == GDK_KEY_x && is_node (self, thing))
+  else if (key == GDK_KEY_x && is_graph && is_node (self, thing))
     mark_side (self, thing);
   else if (key == GDK_KEY_h && quo_replay_has_cuts (quo_document_replay (self->document)))
     act (self, "heal", 0);

@@ -7,6 +7,7 @@
 #include "document/investigation.h"
 #include "document/script.h"
 #include "sim/meaning.h"
+#include "sim/scan.h"
 #include "widget/diagram-view-excerpt.h"
 #include "widget/gesture.h"
 #include "widget/scrubber-private.h"
@@ -227,6 +228,25 @@ the_menu_edits_the_run (Fixture *fixture, gconstpointer data)
                                     quo_trace_peer (starter_trace (fixture),
                                                     find_send (fixture, 0, 1, 125 * MS))),
                     ==, QUO_EVENT_LOSE);
+  starter_check_edits (fixture, 1);
+}
+
+static void
+a_key_crashes_the_selected_lane (Fixture *fixture, gconstpointer data)
+{
+  starter_open_text (fixture, "replica", replica);
+  gtk_widget_grab_focus (GTK_WIDGET (show_figure (fixture)));
+  quo_document_set_time (fixture->document, 140 * MS);
+  quo_document_select (fixture->document, quo_thing_id (QUO_THING_PARTICIPANT, 1));
+  hands_press (fixture->window, "c");
+  quo_document_wait (fixture->document);
+
+  QuoTrace *trace = starter_trace (fixture);
+  guint32 crash = quo_trace_next (trace, QUO_EVENT_CRASH, 0);
+
+  g_assert_cmpuint (crash, <, quo_trace_length (trace));
+  g_assert_cmpuint (quo_trace_node (trace, crash), ==, 1);
+  g_assert_cmpint (quo_trace_time (trace, crash) / MS, ==, 140);
   starter_check_edits (fixture, 1);
 }
 
@@ -590,6 +610,7 @@ main (int argc, char **argv)
     { "stores-fit-beside-the-sidebar", stores_fit_beside_the_sidebar },
     { "lanes-are-reordered", lanes_are_reordered },
     { "the-menu-edits-the-run", the_menu_edits_the_run },
+    { "a-key-crashes-the-selected-lane", a_key_crashes_the_selected_lane },
     { "an-edited-message-is-drawn", an_edited_message_is_drawn },
     { "export-opens-on-the-lanes-on-screen", export_opens_on_the_lanes_on_screen },
     { "raft-opens-with-the-network-above-the-figure",
