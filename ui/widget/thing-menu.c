@@ -472,7 +472,7 @@ add_message (GMenu *section, QuoDocument *document, guint32 send, gboolean offer
       add_for_message (section, _ ("_Hold"), "hold", send);
     }
   if (is_in_flight)
-    add_for_message (section, end == QUO_NO_EVENT ? _ ("_Release Now") : _ ("Deliver _Now"),
+    add_for_message (section, end == QUO_NO_EVENT ? _ ("Re_lease Now") : _ ("Deliver _Now"),
                      "deliver", send);
 }
 
