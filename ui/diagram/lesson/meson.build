@@ -7,6 +7,7 @@ diagram_sources += files (
   'describe.c',
   'outcome.c',
   'pace.c',
+  'prepare.c',
   'rule-band.c',
   'slide-fit.c',
   'slide-plan.c',
