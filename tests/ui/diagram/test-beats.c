@@ -557,7 +557,7 @@ main (int argc, char **argv)
   g_test_init (&argc, &argv, NULL);
 
   g_autoptr (GPtrArray) paths = scenario_paths ("scenarios");
-  guint n_narrated = 0, n_lessons = 0, n_in_course = 0;
+  guint n_narrated = 0, n_lessons = 0, n_described = 0;
 
   g_ptr_array_extend_and_steal (paths, scenario_paths ("scenarios/course"));
   g_test_add_func ("/beats/causal-past", look_at_chooses_the_causal_past);
@@ -583,7 +583,7 @@ main (int argc, char **argv)
 
       if (quo_scenario_n_story (scenario) > 0 && sample_has (n_narrated++, 12))
         scenario_add_case ("/beats", paths->pdata[i], "pace", bundled_steps_are_paced);
-      if (strstr (paths->pdata[i], "/course/") != NULL && sample_has (n_in_course++, 6))
+      if (quo_scenario_n_story (scenario) > 0 && sample_has (n_described++, 12))
         scenario_add_case ("/beats", paths->pdata[i], "description",
                            descriptions_use_only_drawn_words);
       if (quo_scenario_is_lesson (scenario) && sample_has (n_lessons++, 5))

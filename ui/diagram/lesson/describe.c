@@ -6,7 +6,7 @@
 #include "diagram/lesson/beats-private.h"
 #include "run/language.h"
 
-/* A larger cluster is described only by the participants to look at. */
+/* A larger cluster is described only by the participants to look at, or else by its names. */
 #define NODES_MAX  8
 #define EVENTS_MAX 16
 
@@ -20,7 +20,7 @@ typedef struct
   QuoView view;
   QuoScene *scene;
   GArray *things;    /* of guint64: the ids in drawing order */
-  GHashTable *words; /* that are drawn, case-folded */
+  GHashTable *words; /* that are drawn */
   GString *out;
 } Description;
 
@@ -31,6 +31,13 @@ is_drawn_text (const Description *self, guint item)
   QuoBox box = quo_scene_get_bounds (self->scene, item);
 
   return *quo_scene_get_text (self->scene, item) != '\0' && box.width > 0 && box.height > 0;
+}
+
+/* Case matters: the log record PREPARED does not show the role “prepared”. */
+static GStrv
+split_words (const char *text)
+{
+  return g_regex_split_simple ("[^\\pL\\pM\\pN]+", text, 0, 0);
 }
 
 static void
@@ -47,8 +54,7 @@ survey (Description *self)
       if (!is_drawn_text (self, i))
         continue;
 
-      g_auto (GStrv) words
-        = g_str_tokenize_and_fold (quo_scene_get_text (self->scene, i), NULL, NULL);
+      g_auto (GStrv) words = split_words (quo_scene_get_text (self->scene, i));
 
       for (guint k = 0; words[k] != NULL; k++)
         g_hash_table_add (self->words, g_strdup (words[k]));
@@ -63,10 +69,10 @@ has_only_drawn_words (const Description *self, const char *title)
 
   for (guint i = 0; i < g_strv_length (parts); i += 2)
     {
-      g_auto (GStrv) words = g_str_tokenize_and_fold (parts[i], NULL, NULL);
+      g_auto (GStrv) words = split_words (parts[i]);
 
       for (guint k = 0; words[k] != NULL; k++)
-        if (!g_hash_table_contains (self->words, words[k]))
+        if (*words[k] != '\0' && !g_hash_table_contains (self->words, words[k]))
           return FALSE;
     }
   return TRUE;
@@ -100,9 +106,6 @@ add_participant (Description *self, guint64 thing)
   const char *title = quo_scene_get_id_label (self->scene, thing);
   char buffer[32];
 
-  if (quo_trace_n_nodes (self->trace) > NODES_MAX && !quo_view_emphasizes (&self->view, who))
-    return;
-
   const char *name = quo_trace_label (self->trace, who, buffer);
   g_autofree char *labels = join_labels (self, thing, name);
 
@@ -110,6 +113,42 @@ add_participant (Description *self, guint64 thing)
     add_line (self, title, "");
   else
     add_line (self, name, labels);
+}
+
+/* Lists the first nodes of a large cluster, and the last. */
+static void
+add_node_names (Description *self)
+{
+  guint n_nodes = quo_trace_n_nodes (self->trace);
+  char buffer[32];
+
+  g_assert (n_nodes > NODES_MAX);
+  g_string_append_c (self->out, '\n');
+  for (guint i = 0; i < NODES_MAX - 1; i++)
+    g_string_append_printf (self->out, "%s, ", quo_trace_label (self->trace, i, buffer));
+  g_string_append_printf (self->out, "…, %s", quo_trace_label (self->trace, n_nodes - 1, buffer));
+}
+
+static void
+add_participants (Description *self)
+{
+  gboolean is_large = quo_trace_n_nodes (self->trace) > NODES_MAX;
+  guint n_drawn = 0, n_added = 0;
+
+  for (guint i = 0; i < self->things->len; i++)
+    {
+      guint64 thing = g_array_index (self->things, guint64, i);
+
+      if (quo_thing_kind (thing) != QUO_THING_PARTICIPANT)
+        continue;
+      n_drawn++;
+      if (is_large && !quo_view_emphasizes (&self->view, (guint) quo_thing_index (thing)))
+        continue;
+      add_participant (self, thing);
+      n_added++;
+    }
+  if (n_drawn > 0 && n_added == 0)
+    add_node_names (self);
 }
 
 /* Returns whether there was anything to say. */
@@ -201,9 +240,7 @@ quo_lesson_beat_describe (QuoLessonBeat *self)
 
   quo_lesson_beat_draw_view (state, &description.view, scene);
   survey (&description);
-  for (guint i = 0; i < things->len; i++)
-    if (quo_thing_kind (g_array_index (things, guint64, i)) == QUO_THING_PARTICIPANT)
-      add_participant (&description, g_array_index (things, guint64, i));
+  add_participants (&description);
   add_events (&description);
   add_others (&description);
   if (quo_lesson_beat_ruling (state) != NULL)
