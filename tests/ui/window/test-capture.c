@@ -4,6 +4,7 @@
 
 #include "common/generated.h"
 #include "diagram/registry.h"
+#include "document/investigation.h"
 #include "document/kept-runs.h"
 #include "run/algorithm/bugs.h"
 #include "widget/diagram-view-private.h"
@@ -39,6 +40,8 @@ open_file (Fixture *fixture, GFile *file, const char *page)
   g_assert_true (quo_window_open (fixture->window, file));
   g_object_unref (file);
   quo_document_wait_for_verdicts (fixture->document);
+  /* A deeper answer would change the screen after its picture was taken. */
+  wait_while (quo_document_is_investigating (fixture->document));
   if (page != NULL)
     go_to_page (fixture, page);
   quo_player_pause (fixture->window->player);
