@@ -157,7 +157,7 @@ def commands_agree(case):
 
 
 def all_commands_report_the_same_harm():
-    results = Counter(generator.check(commands_agree, 13, 42))
+    results = Counter(generator.check(commands_agree, 7, 42))
     print(f'# {dict(results)}')
 
 

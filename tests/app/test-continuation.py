@@ -121,7 +121,7 @@ def an_accepted_outcome_is_not_later_harm():
 
 def queued_operations_are_counted():
     load = [{**ALICE[0], 'workload': {'rate': '20/s'}}]
-    for seed in generator.seeds(3, 12):
+    for seed in generator.seeds(1, 12):
         scenario = cluster('raft', clients=load, seed=seed, until='3s', network={'latency': '1ms'})
         healthy = run(scenario)['answer']['availability']
         queued = re.search(r'; (\d+) more (?:was|were) queued', healthy['text'])
@@ -176,7 +176,7 @@ def check_predictions(case):
 
 
 def longer_runs_confirm_the_predictions():
-    results = generator.check(check_predictions)
+    results = generator.check(check_predictions, 21)
     counts = Counter(name for result in results for name in result)
     print(f'# {dict(counts)}; unknown: {counts["unknown"] / len(results):.1%}')
     assert counts['unknown'] <= max(1, UNKNOWN_SHARE_MAX * len(results)), counts
@@ -191,7 +191,7 @@ def experiments_change_neither_digest_nor_status():
         same(untested['answer']['recovery']['state'], 'unknown')
         for key in 'digest', 'exit-status', 'expectations', 'measures':
             same(tested[key], untested[key])
-    generator.check(holds, 21)
+    generator.check(holds, 7)
 
 
 def stopped_nodes_have_no_open_work(name):

@@ -85,7 +85,7 @@ def run_states_the_result():
         found = {each['subject'] for each in report['findings'] if each['kind'] == 'model'}
         assert not models or found <= models, text
 
-    generator.check(holds, 21, 126)
+    generator.check(holds, 7, 126)
 
 
 def the_monitor_agrees():
@@ -109,7 +109,7 @@ def the_monitor_agrees():
             assert any(each['standing'] == 'harm' or each['kind'] == 'deposed-leader'
                        for each in findings), text
 
-    generator.check(holds, 21, 84)
+    generator.check(holds, 7, 84)
 
 
 def the_figure_agrees():

@@ -61,7 +61,7 @@ def a_saved_scenario_repeats_its_run():
         same(again.json['digest'], first.json['digest'])
         Path('saved.json').unlink()
 
-    generator.check(holds)
+    generator.check(holds, n_sample=21)
 
 
 def the_default_figure_is_not_blank():

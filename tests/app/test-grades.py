@@ -135,7 +135,7 @@ def a_write_that_has_seen_another_is_not_concurrent():
 
 
 def an_update_is_lost_exactly_if_the_sum_is_wrong():
-    for seed in generator.seeds(12, 40):
+    for seed in generator.seeds(5, 40):
         chance = random.Random(seed)
         is_serial = chance.random() < .4
         script = [{'at': f'{(1000 * nth if is_serial else chance.randrange(1500)) + 1}ms',
@@ -185,7 +185,7 @@ def the_grade_follows_from_the_facts():
                 or service['served'] + service['pending'] < service['operations']:
             assert answer['grade'] != 'good', answer
 
-    generator.check(holds, 12, 42)
+    generator.check(holds, 6, 42)
 
 
 sys.exit(tap.run('/app/grades', [

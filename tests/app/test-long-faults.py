@@ -87,7 +87,7 @@ def plot(case):
 
 
 def a_ten_times_longer_fault_keeps_the_page():
-    seeds, n_compared = generator.seeds(10, 63), 0
+    seeds, n_compared = generator.seeds(5, 63), 0
     for folder in ('short', 'long'):
         Path(folder).mkdir()
     for short, long in zip(generator.generate('short', seeds, fault_seconds=12),

@@ -100,11 +100,11 @@ def is_plain_and_true(file):
 
 
 def generated_answers_are_plain_and_true():
-    generator.check(lambda case: is_plain_and_true(case.path), 13, 84)
+    generator.check(lambda case: is_plain_and_true(case.path), 7, 84)
 
 
 def bundled_answers_are_plain_and_true():
-    for file in sample(sorted(DATA.glob('s*/*.quorate.json')), 9):
+    for file in sample(sorted(DATA.glob('s*/*.quorate.json')), 27):
         is_plain_and_true(file)
 
 

@@ -21,7 +21,7 @@ foreach name : [
       'test-' + name + '.c',
       dependencies: document_dep,
     ),
-    suite: 'document',
+    suite: slow.get ('document/' + name, 'document'),
     env: test_env,
     protocol: 'tap',
     timeout: test_timeout,

@@ -182,7 +182,7 @@ if gtk_x11_dep.found () and xvfb_run.found ()
       ),
     ],
     depends: quorate_cli,
-    suite: 'window',
+    suite: slow.get ('window/capture', 'window'),
     env: capture_env,
     protocol: 'tap',
     timeout: test_timeout,
