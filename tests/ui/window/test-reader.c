@@ -54,6 +54,7 @@ typedef struct
   char *said;              /* the last description that changed */
   GString *heard;          /* what a reader would have said of the focus, a line each */
   char *focus;             /* the path of the object that last reported the focus */
+  char *description; /* of @focus, as last heard */
   guint n_announcements;
   char *names[N_VIEWS];    /* what the diagrams are called, as last told */
 } Reader;
@@ -156,9 +157,21 @@ on_change (GDBusConnection *bus, const char *sender, const char *path,
 
   if (!g_variant_is_of_type (value, G_VARIANT_TYPE_STRING))
     return;
-  if (g_strcmp0 (path, reader->focus) == 0)
+
+  gboolean is_description = g_str_equal (property, "accessible-description");
+  gboolean is_focused = g_strcmp0 (path, reader->focus) == 0;
+  /* A reader that is slow to answer a new focus has already read the changes that follow it. */
+  gboolean is_known
+    = is_description && g_strcmp0 (g_variant_get_string (value, NULL), reader->description) == 0;
+
+  if (is_focused && !is_known)
     g_string_append_printf (reader->heard, "%s\n", g_variant_get_string (value, NULL));
-  if (g_str_equal (property, "accessible-description"))
+  if (is_focused && is_description)
+    {
+      g_free (reader->description);
+      reader->description = g_variant_dup_string (value, NULL);
+    }
+  if (is_description)
     {
       g_free (reader->said);
       reader->said = g_variant_dup_string (value, NULL);
@@ -240,6 +253,8 @@ on_state (GDBusConnection *bus, const char *sender, const char *path, const char
   g_free (reader->focus);
   reader->focus = g_strdup (path);
   g_string_append_printf (reader->heard, "%s\n%s\n", name, description);
+  g_free (reader->description);
+  reader->description = g_steal_pointer (&description);
 }
 
 static void
@@ -254,13 +269,17 @@ on_announcement (GDBusConnection *bus, const char *sender, const char *path, con
   reader->n_announcements++;
 }
 
+/* A registry that has just started has its name before it has its objects. */
 static void
 register_event (Reader *reader, const char *event)
 {
-  g_autoptr (GVariant) reply
-    = ask (reader, REGISTRY, "/org/a11y/atspi/registry", REGISTRY, "RegisterEvent",
-           g_variant_new ("(sass)", event, NULL, ""));
+  gint64 end = g_get_monotonic_time () + 30 * G_USEC_PER_SEC;
+  g_autoptr (GVariant) reply = NULL;
 
+  while ((reply = ask (reader, REGISTRY, "/org/a11y/atspi/registry", REGISTRY, "RegisterEvent",
+                       g_variant_new ("(sass)", event, NULL, ""))) == NULL
+         && g_get_monotonic_time () < end)
+    g_usleep (20000);
   g_assert_nonnull (reply);
 }
 
@@ -322,7 +341,11 @@ start_session (Reader *reader)
 {
   int out = dup (STDOUT_FILENO), err = dup (STDERR_FILENO);
   int nowhere = g_open ("/dev/null", O_WRONLY, 0);
+  g_autofree char *runtime = g_dir_make_tmp ("quorate-XXXXXX", NULL);
 
+  /* The name of a socket must be short. It must also be new, because the previous accessibility
+   * bus may still be removing its own. */
+  g_setenv ("XDG_RUNTIME_DIR", runtime, TRUE);
   dup2 (nowhere, STDOUT_FILENO);
   dup2 (nowhere, STDERR_FILENO);
   reader->session = g_test_dbus_new (G_TEST_DBUS_NONE);
@@ -383,6 +406,10 @@ tear_down (Reader *reader, gconstpointer program)
   g_subprocess_force_exit (reader->process);
   g_assert_true (g_subprocess_wait (reader->process, NULL, NULL));
   g_clear_object (&reader->process);
+  /* Signals that are still queued refer to @reader. */
+  g_dbus_connection_close_sync (reader->bus, NULL, NULL);
+  while (g_main_context_iteration (NULL, FALSE))
+    ;
   for (guint i = 0; i < N_VIEWS; i++)
     {
       g_free (reader->views[i]);
@@ -390,6 +417,7 @@ tear_down (Reader *reader, gconstpointer program)
     }
   g_string_free (reader->heard, TRUE);
   g_free (reader->focus);
+  g_free (reader->description);
   g_free (reader->said);
   g_free (reader->application);
   g_clear_object (&reader->bus);
@@ -648,7 +676,6 @@ int
 main (int argc, char **argv)
 {
   g_autofree char *daemon = g_find_program_in_path ("dbus-daemon");
-  g_autofree char *runtime = g_dir_make_tmp ("quorate-XXXXXX", NULL);
 
   g_test_init (&argc, &argv, NULL);
   /* Who aborts leaves a program behind, and a bus that the suite would wait for. */
@@ -660,8 +687,6 @@ main (int argc, char **argv)
       return 0;
     }
   display = g_strdup (g_getenv ("DISPLAY"));
-  /* The name of a socket must be short. */
-  g_setenv ("XDG_RUNTIME_DIR", runtime, TRUE);
   g_test_add ("/ui/window/reader/every-step-tells-the-event-and-the-time", Reader, argv[1],
               set_up, every_step_tells_the_event_and_the_time, tear_down);
   g_test_add ("/ui/window/reader/moved-time-tells-the-new-state", Reader, argv[1], set_up,
