@@ -44,9 +44,12 @@ name_panel (QuoSidebar *self, QuoSidebarPanel panel)
       return C_ ("sidebar", "Answer");
     case QUO_SIDEBAR_IMPORT:
       return _ ("Imported file");
-    default:
+    case QUO_SIDEBAR_SCENARIO:
       return _ ("Scenario");
+    case QUO_N_SIDEBAR_PANELS:
+      break;
     }
+  g_return_val_if_reached ("");
 }
 
 /* GTK would lay out the window again for the same text. */
