@@ -85,6 +85,9 @@ draw_head (QuoSequenceFrame *frame, guint participant, double room, const char *
     = { .style = quo_view_emphasizes (frame->view, participant) ? QUO_STYLE_ACCENT : QUO_STYLE_HEAD,
         .paint = QUO_PAINT_WASH };
 
+  /* A name that spans several columns can be wider than the margin after the last one. */
+  if (room > frame->spacing && x + text / 2 > frame->view->width)
+    return;
   if (value != NULL)
     width = fmax (width, quo_metrics_get_width (self->metrics, QUO_FONT_SMALL, 0, value) + 6);
   notation.scene = frame->scene;
