@@ -252,6 +252,13 @@ quo_unfolding_follow_time (QuoUnfolding *self)
     self->seek_source = g_timeout_add (SEEK_MS, on_sought, self);
 }
 
+/* Returns whether no period is about to be added or drawn. */
+gboolean
+quo_unfolding_is_idle (QuoUnfolding *self)
+{
+  return self->seek_source == 0 && self->refresh_source == 0;
+}
+
 /* Draws the selected action of the script, and scrolls to it. */
 void
 quo_unfolding_follow_selection (QuoUnfolding *self)

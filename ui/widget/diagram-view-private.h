@@ -150,6 +150,7 @@ void quo_unfolding_free (QuoUnfolding *self);
 void quo_unfolding_adopt_run (QuoUnfolding *self, QuoRun *run);
 void quo_unfolding_follow_layout (QuoUnfolding *self);
 void quo_unfolding_follow_time (QuoUnfolding *self);
+gboolean quo_unfolding_is_idle (QuoUnfolding *self);
 void quo_unfolding_follow_selection (QuoUnfolding *self);
 void quo_unfolding_open (QuoUnfolding *self, guint32 event);
 

@@ -257,6 +257,7 @@ check_views (guint font, guint seed)
           check_scene (fixture, view, name);
         }
     }
+  wait_until (quo_unfolding_is_idle (view->unfolding));
   wait_for_frames (fixture, 2);
   check_files (fixture, view, quo_pane_view (pane));
 }
