@@ -39,6 +39,8 @@ static void fill (QuoActionForm *self);
 static const QuoActionKey *
 key_at (QuoActionForm *self, guint i)
 {
+  g_assert (self->keys != NULL);
+
   return &g_array_index (self->keys, QuoActionKey, i);
 }
 
