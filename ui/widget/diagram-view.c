@@ -5,6 +5,7 @@
 #include "diagram/network/pin.h"
 #include "diagram/shared/lane-map.h"
 #include "document/stepping.h"
+#include "widget/diagram-view-document.h"
 #include "widget/diagram-view-steps.h"
 #include "widget/edit-controls.h"
 #include "widget/gesture-private.h"
@@ -167,8 +168,8 @@ fit (QuoDiagramView *self)
   quo_diagram_view_scroll_to (self, self->view.x, self->view.y);
 }
 
-static void
-follow (QuoDiagramView *self)
+void
+quo_diagram_view_reveal_time (QuoDiagramView *self)
 {
   QuoView wanted = self->view;
 
@@ -180,8 +181,8 @@ follow (QuoDiagramView *self)
 }
 
 /* Whether the time shown is in sight, so that following it would not scroll. */
-static gboolean
-is_following (QuoDiagramView *self)
+gboolean
+quo_diagram_view_is_following (QuoDiagramView *self)
 {
   QuoView wanted = self->view;
 
@@ -202,7 +203,7 @@ resize (QuoDiagramView *self, int width, int height)
     return;
 
   /* The height of a row depends on the width that its label has. */
-  gboolean follows = self->view.width <= 0 || is_following (self);
+  gboolean follows = self->view.width <= 0 || quo_diagram_view_is_following (self);
 
   self->scale = layout.scale;
   self->overhang = overhang;
@@ -214,7 +215,7 @@ resize (QuoDiagramView *self, int width, int height)
     fit (self);
   quo_diagram_view_scroll_to (self, self->view.x, self->view.y);
   if (follows)
-    follow (self);
+    quo_diagram_view_reveal_time (self);
 }
 
 /* Fits, scrolls and redraws the view after the layout has changed. */
@@ -240,176 +241,11 @@ quo_diagram_view_settle (QuoDiagramView *self, gboolean follows)
     fit (self);
   quo_diagram_view_scroll_to (self, self->view.x, self->view.y);
   if (follows)
-    follow (self);
+    quo_diagram_view_reveal_time (self);
   quo_diagram_view_thaw (self);
   quo_diagram_view_tell (self);
   quo_unfolding_follow_layout (self->unfolding);
   g_signal_emit_by_name (self, "content-changed");
-}
-
-static void
-adopt_verdicts (QuoDiagramView *self)
-{
-  g_autoptr (QuoVerdicts) old = self->view.verdicts;
-  QuoVerdicts *verdicts = self->document != NULL ? quo_document_verdicts (self->document) : NULL;
-
-  self->view.verdicts = verdicts != NULL ? quo_verdicts_ref (verdicts) : NULL;
-}
-
-static void
-make_diagram (QuoDiagramView *self)
-{
-  QuoRun *run
-    = self->document != NULL ? quo_document_run (self->document) : NULL;
-
-  g_clear_pointer (&self->diagram, quo_diagram_free);
-  adopt_verdicts (self);
-  quo_diagram_view_track_edits (self, run);
-  quo_unfolding_adopt_run (self->unfolding, run);
-  /* The story is left out if it does not fit this run. */
-  self->view.is_bare = run != NULL && !quo_document_is_told (self->document);
-  self->view.hovered = 0;
-  if (!quo_thing_is_edit_control (self->focused))
-    self->focused = 0;
-  self->dragged = 0;
-  if (run == NULL || self->thaw.tick != 0)
-    quo_diagram_view_unfreeze (self);
-  if (run == NULL || !quo_diagram_class_tells_story (self->klass)
-      || self->steadied != quo_document_scenario (self->document))
-    g_clear_pointer (&self->steady.map, quo_lane_map_free);
-  quo_diagram_view_lay_out (self, TRUE);
-}
-
-static void
-on_run (QuoDiagramView *self)
-{
-  if (!quo_document_is_previewing (self->document))
-    quo_gestures_cancel (self->gestures);
-  if (quo_document_run (self->document) == NULL)
-    self->stretch_from = self->stretch_to = 0;
-  /* These belong to the previous run. */
-  g_clear_pointer (&self->view.focus, quo_relevance_unref);
-  g_clear_pointer (&self->view.emphasized, g_array_unref);
-  g_clear_pointer (&self->view.expanded, g_array_unref);
-  quo_diagram_view_end_stroke (self, FALSE);
-  make_diagram (self);
-}
-
-static void
-on_scenario (QuoDiagramView *self)
-{
-  if (self->diagram == NULL
-      || !quo_diagram_arrange (self->diagram, quo_document_scenario (self->document)))
-    return;
-  quo_diagram_view_invalidate (self);
-  if (quo_diagram_class_tells_story (self->klass)
-      && quo_diagram_run (self->diagram) == quo_document_run (self->document))
-    quo_diagram_view_lay_out (self, FALSE);
-}
-
-static void
-on_run_extended (QuoDiagramView *self)
-{
-  if (self->diagram == NULL)
-    return;
-  quo_diagram_extended (self->diagram);
-  quo_unfolding_follow_layout (self->unfolding);
-  quo_diagram_view_invalidate (self);
-  quo_diagram_view_scroll_to (self, self->view.x, self->view.y);
-}
-
-static void
-on_time (QuoDiagramView *self)
-{
-  self->view.time = quo_document_time (self->document);
-  quo_diagram_view_follow_step (self, TRUE);
-  quo_unfolding_follow_time (self->unfolding);
-  if (self->thaw.tick != 0)
-    quo_diagram_view_unfreeze (self);
-  quo_diagram_view_invalidate (self);
-  follow (self);
-  quo_diagram_view_tell (self);
-}
-
-static void
-on_playback (QuoDiagramView *self, gboolean is_playing)
-{
-  self->is_playing = is_playing;
-  gtk_widget_queue_draw (GTK_WIDGET (self));
-}
-
-static void
-on_selection (QuoDiagramView *self)
-{
-  if (!quo_thing_is_edit_control (self->focused))
-    self->focused = 0;
-  self->view.selected = quo_document_selection (self->document);
-  self->view.selected_second = quo_document_second_selection (self->document);
-  quo_diagram_view_follow_step (self, FALSE);
-  quo_unfolding_follow_selection (self->unfolding);
-  quo_diagram_view_invalidate (self);
-  quo_diagram_view_tell (self);
-}
-
-/* Any layer may highlight what a verdict blames. */
-static void
-on_verdicts (QuoDiagramView *self)
-{
-  /* A new run may be notified after its verdicts, which do not fit the old diagram. */
-  if (self->diagram != NULL && quo_diagram_run (self->diagram) != quo_document_run (self->document))
-    g_clear_pointer (&self->diagram, quo_diagram_free);
-
-  /* The rows of a violation move everything below them. */
-  gboolean follows = is_following (self);
-
-  self->view.model = quo_document_model (self->document);
-  adopt_verdicts (self);
-  /* The figure tells another story then, which takes long for a long run. */
-  if (quo_diagram_class_tells_story (self->klass) && (self->diagram != NULL || self->job != NULL))
-    quo_diagram_view_lay_out (self, FALSE);
-  quo_diagram_view_invalidate (self);
-  quo_diagram_view_scroll_to (self, self->view.x, self->view.y);
-  if (follows)
-    follow (self);
-}
-
-/* The figure takes its subject and its captions from the answer, and Sequence its notes. */
-static void
-on_answer_deepened (QuoDiagramView *self)
-{
-  if (self->klass == quo_diagram_class_find ("sequence"))
-    on_verdicts (self);
-  if (!quo_diagram_class_tells_story (self->klass) || (self->diagram == NULL && self->job == NULL))
-    return;
-  g_clear_pointer (&self->diagram, quo_diagram_free);
-  quo_diagram_view_lay_out (self, FALSE);
-  quo_diagram_view_invalidate (self);
-}
-
-static void
-choose_lowest (QuoDiagramView *self)
-{
-  gboolean is_filtered
-    = self->view.find != NULL && self->document != NULL && quo_document_shows_only (self->document);
-
-  self->view.lowest = is_filtered       ? QUO_LEVEL_SUBJECT
-                      : self->is_folded ? QUO_LEVEL_CONTEXT
-                                        : QUO_LEVEL_ROUTINE;
-}
-
-static void
-on_find (QuoDiagramView *self)
-{
-  g_autoptr (QuoFind) old = self->view.find;
-  QuoFind *find = quo_document_find (self->document);
-  QuoFind *kept = quo_view_is_filtered (&self->view) ? old : NULL;
-
-  self->view.find = find != NULL ? quo_find_ref (find) : NULL;
-  choose_lowest (self);
-  quo_diagram_view_invalidate (self);
-  /* With less to show, everything has another place. */
-  if (kept != (quo_view_is_filtered (&self->view) ? find : NULL))
-    quo_diagram_view_lay_out (self, TRUE);
 }
 
 static void
@@ -662,7 +498,7 @@ quo_diagram_view_init (QuoDiagramView *self)
   gtk_widget_set_has_tooltip (GTK_WIDGET (self), TRUE);
   gtk_widget_set_overflow (GTK_WIDGET (self), GTK_OVERFLOW_HIDDEN);
   g_signal_connect (self, "notify::scale-factor", G_CALLBACK (quo_diagram_view_invalidate), NULL);
-  g_signal_connect (self, "map", G_CALLBACK (follow), NULL);
+  g_signal_connect (self, "map", G_CALLBACK (quo_diagram_view_reveal_time), NULL);
   if (gtk_settings_get_default () != NULL)
     g_signal_connect_object (gtk_settings_get_default (), "notify::gtk-xft-dpi",
                              G_CALLBACK (on_text_size), self, G_CONNECT_SWAPPED);
@@ -705,31 +541,7 @@ quo_diagram_view_set_document (QuoDiagramView *self, QuoDocument *document)
   if (document == NULL)
     return;
 
-  g_signal_connect_swapped (document, "notify::run", G_CALLBACK (on_run), self);
-  g_signal_connect_swapped (document, "notify::scenario", G_CALLBACK (on_scenario), self);
-  g_signal_connect_swapped (document, "preview", G_CALLBACK (quo_diagram_view_follow_preview),
-                            self);
-  g_signal_connect_swapped (document, "run-extended",
-                            G_CALLBACK (on_run_extended), self);
-  g_signal_connect_swapped (document, "notify::time", G_CALLBACK (on_time),
-                            self);
-  g_signal_connect_swapped (document, "notify::selection",
-                            G_CALLBACK (on_selection), self);
-  g_signal_connect_swapped (document, "notify::second-selection",
-                            G_CALLBACK (on_selection), self);
-  g_signal_connect_swapped (document, "notify::model", G_CALLBACK (on_verdicts),
-                            self);
-  g_signal_connect_swapped (document, "notify::verdicts",
-                            G_CALLBACK (on_verdicts), self);
-  g_signal_connect_swapped (document, "answer-deepened", G_CALLBACK (on_answer_deepened), self);
-  g_signal_connect_swapped (document, "notify::find", G_CALLBACK (on_find), self);
-  g_signal_connect_swapped (document, "playback", G_CALLBACK (on_playback), self);
-  self->is_playing = FALSE;
-  quo_diagram_view_watch_effects (self);
-  self->view.model = quo_document_model (document);
-  make_diagram (self);
-  on_selection (self);
-  on_time (self);
+  quo_diagram_view_watch_document (self);
   g_object_notify_by_pspec (G_OBJECT (self), props[PROP_DOCUMENT]);
 }
 
@@ -758,7 +570,7 @@ quo_diagram_view_set_diagram (QuoDiagramView *self, const char *id)
   self->is_fitted = TRUE;
   self->view.x = 0;
   self->view.y = 0;
-  make_diagram (self);
+  quo_diagram_view_make_diagram (self);
   g_object_notify_by_pspec (G_OBJECT (self), props[PROP_DIAGRAM]);
 }
 
@@ -842,7 +654,7 @@ quo_diagram_view_set_to_scale (QuoDiagramView *self, gboolean is_to_scale)
   self->view.is_to_scale = is_to_scale;
   quo_diagram_view_invalidate (self);
   quo_diagram_view_scroll_to (self, self->view.x, self->view.y);
-  follow (self);
+  quo_diagram_view_reveal_time (self);
 }
 
 /**
@@ -872,7 +684,7 @@ quo_diagram_view_set_folded (QuoDiagramView *self, gboolean is_folded)
   if (self->is_folded == is_folded)
     return;
   self->is_folded = is_folded;
-  choose_lowest (self);
+  quo_diagram_view_choose_lowest (self);
   quo_diagram_view_lay_out (self, TRUE);
   g_object_notify_by_pspec (G_OBJECT (self), props[PROP_FOLDED]);
 }
@@ -900,5 +712,5 @@ quo_diagram_view_fit (QuoDiagramView *self)
   g_return_if_fail (QUO_IS_DIAGRAM_VIEW (self));
   self->is_fitted = TRUE;
   fit (self);
-  follow (self);
+  quo_diagram_view_reveal_time (self);
 }

@@ -11,6 +11,7 @@ widget_lib = static_library (
   'diagram-view-capture.c',
   'diagram-view-changes.c',
   'diagram-view-compare.c',
+  'diagram-view-document.c',
   'diagram-view-edited.c',
   'diagram-view-excerpt.c',
   'diagram-view-enlarge.c',
