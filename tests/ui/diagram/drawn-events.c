@@ -29,7 +29,7 @@ find_drawn (QuoRun *run, QuoScene *const *scenes, guint n)
   return drawn;
 }
 
-/* Whether @event has a chip in @scene, and a row of @other begins that lane with the same chip. */
+/* Whether @event has a chip or band in @scene, and a row of @other begins that lane with it. */
 static gboolean
 begins_row (QuoRun *run, guint32 event, QuoScene *scene, QuoScene *other)
 {
@@ -37,8 +37,13 @@ begins_row (QuoRun *run, guint32 event, QuoScene *scene, QuoScene *other)
   const char *chip = NULL;
 
   for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
-    if (event_of (scene, i) == event && quo_scene_item (scene, i)->title != 0)
-      chip = quo_scene_get_label (scene, i);
+    {
+      gboolean is_only_text
+        = chip == NULL && quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_TEXT;
+
+      if (event_of (scene, i) == event && (quo_scene_item (scene, i)->title != 0 || is_only_text))
+        chip = quo_scene_get_label (scene, i);
+    }
   for (guint i = 0; chip != NULL && i < quo_scene_get_n_items (other); i++)
     if (quo_scene_get_id (other, i) == lane
         && g_strcmp0 (quo_scene_get_label (other, i), chip) == 0)
@@ -46,24 +51,43 @@ begins_row (QuoRun *run, guint32 event, QuoScene *scene, QuoScene *other)
   return FALSE;
 }
 
-/* A skipped value reappears before its lane's next event, or else where the next row begins. */
+/* Whether @event, or a step of its node since the last one that is @drawn, has a skipped change. */
 static gboolean
-reappears_elsewhere (QuoRun *run, guint32 event, QuoScene *one, QuoScene *another)
+follows_skip (QuoRun *run, guint32 event, const guint16 *drawn)
 {
   g_autoptr (QuoStory) story = quo_story_new (run, &(QuoStoryRequest){ 0 });
+  QuoTrace *trace = quo_run_trace (run);
 
-  return quo_story_skips_change (story, event)
-         && (begins_row (run, event, one, another) || begins_row (run, event, another, one));
+  for (guint32 i = event + 1; i-- > 0;)
+    {
+      if (quo_trace_node (trace, i) != quo_trace_node (trace, event))
+        continue;
+      if (quo_story_skips_change (story, i))
+        return TRUE;
+      if (i < event && drawn[i] != 0)
+        break;
+    }
+  return FALSE;
 }
 
+/* A skipped value or lock reappears at its lane's next event, or else where the next row begins. */
 void
 assert_same_events (QuoRun *run, QuoScene *scene, QuoScene *const *others, guint n)
 {
   g_autofree guint16 *one = find_drawn (run, &scene, 1), *other = find_drawn (run, others, n);
 
   for (guint32 i = 0; i < quo_run_n_events (run); i++)
-    if ((one[i] != 0) != (other[i] != 0) && !reappears_elsewhere (run, i, scene, others[0]))
-      g_error ("event %u is drawn in only one of the figures", i);
+    {
+      if ((one[i] != 0) == (other[i] != 0))
+        continue;
+
+      gboolean reappears_elsewhere
+        = one[i] != 0 ? follows_skip (run, i, one) && begins_row (run, i, scene, others[0])
+                      : follows_skip (run, i, other) && begins_row (run, i, others[0], scene);
+
+      if (!reappears_elsewhere)
+        g_error ("event %u is drawn in only one of the figures", i);
+    }
 }
 
 /* Returns the key and the value of the chip @item, or NULL if it is none. */

@@ -657,6 +657,7 @@ static const char *const cases[][5] = {
   { "presumed-abort", "decision\\W+abort", "C has no record of T1, so it presumes “abort”" },
   { "late-key", "write balance = 250" },
   { "crash-after-skip", "… .*crashed|crashed .*… " },
+  { "lock-after-skip", "locked" },
   { "rejected", "acquire the lock \\(rejected\\)", "The worker asks" },
 };
 
