@@ -55,6 +55,24 @@ has_fault (QuoTraceIndex *index, guint32 first, guint32 last)
   return FALSE;
 }
 
+/* Returns the event from which a fault disturbs a wait that begins after @n_events. A lock counts
+ * from the departure of its request, so that the participants of a transaction are drawn alike. */
+static guint32
+find_exposure (QuoTrace *trace, const QuoDatum *datum, guint32 n_events)
+{
+  guint32 step = quo_trace_step (trace, MAX (n_events, 1) - 1);
+
+  while (quo_trace_kind (trace, step) == QUO_EVENT_SYNC
+         && quo_trace_cause (trace, step) != QUO_NO_EVENT)
+    step = quo_trace_step (trace, quo_trace_cause (trace, step));
+  if (!datum->is_locked || quo_trace_kind (trace, step) != QUO_EVENT_DELIVER)
+    return n_events;
+
+  QuoTime departure = quo_trace_time (trace, quo_trace_cause (trace, step));
+
+  return MIN (n_events, quo_trace_find (trace, departure));
+}
+
 /* Whether the wait begins with a restart, or an invariant breaks before the event @end. */
 static gboolean
 is_evidence (QuoCards *self, guint32 n_events, guint32 end)
@@ -112,10 +130,11 @@ quo_cards_wait (QuoCards *self,
                                > quo_trace_time (self->trace, MAX (n_events, 1) - 1);
   gboolean is_overwritten
     = contains (&end->losers, datum->pending.value) && !quo_value_change_is_abort (end);
+  guint32 exposure = find_exposure (self->trace, datum, n_events);
 
   return (QuoValueWait){ end->event,
                          is_held_back || is_overwritten || is_evidence (self, n_events, end->event)
-                           || has_fault (quo_run_index (self->run), n_events, end->event)
+                           || has_fault (quo_run_index (self->run), exposure, end->event)
                            || is_read (self, node, datum, n_events, end->event) };
 }
 

@@ -586,6 +586,17 @@ successive_values_differ (void)
   g_assert_cmpuint (tints[0] & tints[1], ==, 0);
 }
 
+static guint
+count_dashed (const Drawing *drawing, const char *label)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < drawing->scene->items->len; i++)
+    n += quo_scene_item (drawing->scene, i)->dash == QUO_DASH_DASHED
+         && g_strcmp0 (quo_scene_get_label (drawing->scene, i), label) == 0;
+  return n;
+}
+
 static void
 only_a_disturbed_wait_is_dashed (void)
 {
@@ -602,14 +613,32 @@ only_a_disturbed_wait_is_dashed (void)
         faults[i % 2]);
       g_autoptr (QuoRun) run = fixture_run (text);
       g_auto (Drawing) drawing = draw (i < 2 ? "figure" : "sequence", run);
-      guint n_dashed = 0;
 
-      for (guint k = 0; k < drawing.scene->items->len; k++)
-        n_dashed += quo_scene_item (drawing.scene, k)->dash == QUO_DASH_DASHED
-                    && g_strcmp0 (quo_scene_get_label (drawing.scene, k), "x = 1") == 0;
       g_assert_cmpuint (drawing.chips->len, ==, 3);
-      g_assert_cmpuint (n_dashed, ==, i % 2 == 0 ? 0 : 3);
+      g_assert_cmpuint (count_dashed (&drawing, "x = 1"), ==, i % 2 == 0 ? 0 : 3);
     }
+}
+
+/* The request reaches D last, so some of the faults begin between its arrivals. */
+static void
+participants_are_dashed_alike (void)
+{
+  for (guint at = 215; at <= 245; at += 5)
+    for (guint i = 0; i < 2; i++)
+      {
+        g_autofree char *text = g_strdup_printf (
+          "{'quorate': 1, 'protocol': 'two-phase-commit', 'nodes': ['A', 'B', 'C', 'D'],"
+          " 'until': '600ms', 'options': {'coordinator': 'A'}, 'network': {'latency': '10ms',"
+          " 'client-latency': '10ms', 'links': [{'from': 'A', 'to': 'D', 'extra': '30ms'}]},"
+          " 'clients': [{'id': 'ann', 'at': 'A'}], 'script': ["
+          " {'at': '200ms', 'do': 'write', 'client': 'ann', 'key': 'x', 'value': 1},"
+          " {'at': '%ums', 'do': 'pause', 'node': 'A', 'lasts': '2ms'}]}",
+          at);
+        g_autoptr (QuoRun) run = fixture_run (text);
+        g_auto (Drawing) drawing = draw (i == 0 ? "figure" : "sequence", run);
+
+        g_assert_cmpuint (count_dashed (&drawing, "x = 1"), ==, 3);
+      }
 }
 
 static void
@@ -666,6 +695,7 @@ main (int argc, char **argv)
   g_test_add_func ("/agreement/results-follow-the-answer", results_follow_the_answer);
   g_test_add_func ("/agreement/successive-values-differ-in-colour", successive_values_differ);
   g_test_add_func ("/agreement/only-a-disturbed-wait-is-dashed", only_a_disturbed_wait_is_dashed);
+  g_test_add_func ("/agreement/participants-are-dashed-alike", participants_are_dashed_alike);
   g_test_add_func ("/agreement/skipped-values-reappear", things_were_compared);
   g_test_add_func ("/agreement/idle-states-and-default-names-are-silent",
                    idle_states_and_default_names_are_silent);
