@@ -9,6 +9,9 @@
 #include "widget/edit-controls.h"
 #include "widget/gesture-private.h"
 
+/* Between a mark that is scrolled into view and the edge of the pane, in px. */
+#define CLEARANCE 8
+
 static void
 adopt_verdicts (QuoDiagramView *self)
 {
@@ -99,6 +102,35 @@ on_playback (QuoDiagramView *self, gboolean is_playing)
   gtk_widget_queue_draw (GTK_WIDGET (self));
 }
 
+/* Following the time scrolls a figure only sideways, but its lanes may not fit the pane either. */
+void
+quo_diagram_view_reveal_selection (QuoDiagramView *self)
+{
+  gboolean is_laid_out = self->diagram != NULL && self->job == NULL && self->view.height > 0
+                         && gtk_widget_get_mapped (GTK_WIDGET (self));
+  QuoBox box = { 0 };
+
+  if (!self->has_new_selection || !is_laid_out || !quo_diagram_class_tells_story (self->klass))
+    return;
+  self->has_new_selection = FALSE;
+  quo_diagram_view_ensure_scene (self);
+  if (!quo_scene_get_id_bounds (self->scene, self->view.selected, &box))
+    return;
+
+  double above = box.y - CLEARANCE;
+  double below = box.y + box.height + CLEARANCE - (self->view.height - self->overhang);
+
+  quo_diagram_view_scroll_to (self, self->view.x, self->view.y + MIN (above, MAX (below, 0)));
+}
+
+/* Nothing may move under the pointer while its button is down. */
+static gboolean
+is_held (QuoDiagramView *self)
+{
+  return self->is_gesturing || self->frozen != NULL
+         || (gtk_widget_get_state_flags (GTK_WIDGET (self)) & GTK_STATE_FLAG_ACTIVE) != 0;
+}
+
 static void
 on_selection (QuoDiagramView *self)
 {
@@ -109,6 +141,8 @@ on_selection (QuoDiagramView *self)
   quo_diagram_view_follow_step (self, FALSE);
   quo_unfolding_follow_selection (self->unfolding);
   quo_diagram_view_invalidate (self);
+  self->has_new_selection = self->view.selected != 0 && !is_held (self);
+  quo_diagram_view_reveal_selection (self);
   quo_diagram_view_tell (self);
 }
 

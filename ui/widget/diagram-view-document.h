@@ -10,6 +10,7 @@ G_BEGIN_DECLS
 void quo_diagram_view_watch_document (QuoDiagramView *self);
 void quo_diagram_view_make_diagram (QuoDiagramView *self);
 void quo_diagram_view_choose_lowest (QuoDiagramView *self);
+void quo_diagram_view_reveal_selection (QuoDiagramView *self);
 
 /* diagram-view.c */
 void quo_diagram_view_reveal_time (QuoDiagramView *self);

@@ -72,6 +72,7 @@ struct _QuoDiagramView
   QuoScenario *steadied;  /* the result of that drag, or NULL */
   QuoUnfolding *unfolding;
   GskRenderNode *backdrop; /* the latest picture, shown while a preview is laid out */
+  gboolean has_new_selection; /* that has not been scrolled into view yet */
   gboolean is_gesturing; /* the button went down on a handle */
   QuoFaultInput *faults; /* NULL if gestures inject no faults */
   gboolean is_playing;

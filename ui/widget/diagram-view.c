@@ -178,6 +178,7 @@ quo_diagram_view_reveal_time (QuoDiagramView *self)
       || self->view.width <= 0 || !quo_diagram_follow (self->diagram, &wanted))
     return;
   quo_diagram_view_scroll_to (self, wanted.x, wanted.y);
+  quo_diagram_view_reveal_selection (self);
 }
 
 /* Whether the time shown is in sight, so that following it would not scroll. */

@@ -354,6 +354,27 @@ the_short_search_suggests_an_option (Fixture *fixture, gconstpointer data)
   g_assert_false (shows (fixture->window, "A short search"));
 }
 
+static void
+the_failed_read_is_scrolled_into_view (Fixture *fixture, gconstpointer data)
+{
+  QuoBox box = { 0 };
+
+  gtk_window_set_default_size (GTK_WINDOW (fixture->window), 1366, 680);
+  open_bundled (fixture, "incident-clock-ahead");
+  click_label (fixture, "Investigate");
+  finish (fixture);
+  click_label (fixture, "Show Why");
+  wait_for_frames (fixture, 3);
+
+  QuoDiagramView *view = now_view (fixture);
+  const QuoView *shown = quo_diagram_view_view (view);
+
+  g_assert_true (quo_scene_get_id_bounds (quo_diagram_view_scene (view), shown->selected, &box));
+  g_assert_cmpfloat (shown->y, >, 0);
+  g_assert_cmpfloat (box.y, >=, 0);
+  g_assert_cmpfloat (box.y + box.height, <=, shown->height);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -367,6 +388,7 @@ main (int argc, char **argv)
     { "a-small-window-toggles-the-preview", a_small_window_toggles_the_preview, FULL_ONLY },
     { "sentence-cause-and-figure-are-about-one-violation",
       sentence_cause_and_figure_are_about_one_violation },
+    { "the-failed-read-is-scrolled-into-view", the_failed_read_is_scrolled_into_view },
     { "an-earlier-run-is-compared-and-restored", an_earlier_run_is_compared_and_restored,
       FULL_ONLY },
     { "the-short-search-suggests-an-option", the_short_search_suggests_an_option, FULL_ONLY },
