@@ -3,7 +3,8 @@
 """Compares the CPU time of build-aux/start and build-aux/check between two commits.
 
 Each command runs in a fresh clone, without a display or a compiler cache. If it installs
-packages, it is measured again.
+packages, it is measured again. "--only ci" measures .ci/run instead. That uses the caches below
+~/.cache, so run it twice if they are cold.
 """
 
 import argparse
@@ -19,7 +20,8 @@ from pathlib import Path
 from typing import NamedTuple
 
 ROOT = Path(__file__).resolve().parents[2]
-COMMANDS = ['start', 'check']
+COMMANDS = {'start': 'build-aux/start', 'check': 'build-aux/check', 'ci': '.ci/run'}
+UNCACHED = ['start', 'check']
 PR_SET_CHILD_SUBREAPER = 36
 ORPHAN_WAIT_SECONDS = 5
 
@@ -51,11 +53,12 @@ def reap_orphans():
         pass
 
 
-def environment(repository):
+def environment(repository, command):
     unwanted = 'DISPLAY', 'WAYLAND_DISPLAY', 'QUORATE_FULL'
+    no_cache = {'CCACHE_DISABLE': '1', 'SCCACHE_RECACHE': '1'}
     return {'QUORATE_CORPUS_DIR': str(repository.parent / 'shared/corpus'),
             **{name: value for name, value in os.environ.items() if name not in unwanted},
-            'CCACHE_DISABLE': '1', 'SCCACHE_RECACHE': '1'}
+            **(no_cache if command in UNCACHED else {})}
 
 
 def measure(repository, commit, command):
@@ -65,9 +68,9 @@ def measure(repository, commit, command):
         subprocess.run(['git', '-C', clone, 'checkout', '-q', '--detach', commit], check=True)
         cpu, began = children_cpu(), time.monotonic()
         with log.open('wb') as file:
-            status = subprocess.call([clone / 'build-aux' / command], cwd=clone, stdout=file,
+            status = subprocess.call([clone / COMMANDS[command]], cwd=clone, stdout=file,
                                      stdin=subprocess.DEVNULL, stderr=subprocess.STDOUT,
-                                     env=environment(repository))
+                                     env=environment(repository, command))
         wall = time.monotonic() - began
         reap_orphans()
         return Measurement(children_cpu() - cpu, wall, status,
@@ -110,7 +113,7 @@ def main():
         ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, *map(ctypes.c_ulong, (1, 0, 0, 0)))
 
     status = 0
-    for command in [options.only] if options.only else COMMANDS:
+    for command in [options.only] if options.only else UNCACHED:
         old, new = (report(repository, commit, command) for commit in commits)
         if old.status == new.status == 0:
             print(f'{command:6} ratio    {new.cpu / old.cpu:8.2f}   CPU '
