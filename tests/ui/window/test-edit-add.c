@@ -456,12 +456,11 @@ a_caption_takes_time_view_and_selection (Fixture *fixture, gconstpointer data)
 
 /* A starter has usually played to its end before the first caption is written. */
 static void
-a_caption_goes_where_the_user_points (Fixture *fixture, gconstpointer data)
+caption_earlier_times (Fixture *fixture, const char *view_id)
 {
-  hands_focus (fixture->window);
   starter_open (fixture, "quorum-store");
 
-  QuoDiagramView *view = starter_view (fixture, "sequence");
+  QuoDiagramView *view = starter_view (fixture, view_id);
   QuoEvent send = { 0 };
   QuoPoint at;
 
@@ -474,18 +473,33 @@ a_caption_goes_where_the_user_points (Fixture *fixture, gconstpointer data)
   g_assert_cmpint (quo_document_story (fixture->document, 0)->at, ==,
                    quo_trace_time (starter_trace (fixture), send.peer));
 
-  /* Nothing is drawn beside alice's lane after her write. */
-  g_assert_true (quo_gesture_lane_point (view, 3, 120 * QUO_MILLISECOND, &at));
-  hands_click_at (view, GDK_BUTTON_SECONDARY, at.x + 30, at.y);
+  /* Nothing is drawn between the lanes of alice and A after her write. */
+  QuoPoint other;
+
+  quo_document_set_time (fixture->document, quo_run_end (quo_document_run (fixture->document)));
+  wait_for_edit (fixture);
+  g_assert_true (quo_gesture_lane_point (view, 3, 150 * QUO_MILLISECOND, &at));
+  g_assert_true (quo_gesture_lane_point (view, 0, 150 * QUO_MILLISECOND, &other));
+  hands_click_at (view, GDK_BUTTON_SECONDARY, (at.x + other.x) / 2, (at.y + other.y) / 2);
   choose (fixture, view, "Add Caption Here");
   type_and_enter (fixture, view, "two");
 
   /* The captions are in the order of their times. */
-  guint nth = quo_trace_time (starter_trace (fixture), send.peer) < 120 * QUO_MILLISECOND ? 1 : 0;
+  guint nth = quo_trace_time (starter_trace (fixture), send.peer) < 150 * QUO_MILLISECOND ? 1 : 0;
 
-  g_assert_cmpint (ABS (quo_document_story (fixture->document, nth)->at - 120 * QUO_MILLISECOND), <,
+  g_assert_cmpint (ABS (quo_document_story (fixture->document, nth)->at - 150 * QUO_MILLISECOND), <,
                    10 * QUO_MILLISECOND);
   g_assert_null (quo_document_story (fixture->document, nth)->look_at[0]);
+  hands_press (fixture->window, "ctrl+z");
+  hands_press (fixture->window, "ctrl+z");
+}
+
+static void
+a_caption_goes_where_the_user_points (Fixture *fixture, gconstpointer data)
+{
+  hands_focus (fixture->window);
+  caption_earlier_times (fixture, "sequence");
+  caption_earlier_times (fixture, "figure");
 }
 
 static void

@@ -4,6 +4,7 @@
 
 #include "window/run/run-page-private.h"
 
+#include "diagram/registry.h"
 #include "document/caption.h"
 #include "run/steps.h"
 #include "widget/clock-text.h"
@@ -107,7 +108,7 @@ on_add_caption (GSimpleAction *action, GVariant *parameter, gpointer data)
     time = quo_caption_selection_time (self->document);
   else if (quo_thing_kind (quo_document_selection (self->document)) == QUO_THING_EVENT)
     quo_document_select (self->document, 0);
-  if (time > quo_document_time (self->document) || view->strip != NULL)
+  if (time > quo_document_time (self->document) || quo_diagram_class_has_axis (view))
     quo_document_set_time (self->document, time);
   ask_for_text (self, quo_caption_new (self->document, view->id), -1);
 }
