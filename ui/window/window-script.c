@@ -93,6 +93,25 @@ quo_window_on_act (GSimpleAction *action, GVariant *parameter, gpointer user_dat
     add_action (self, what);
 }
 
+static gboolean
+ask_once_laid_out (GtkWidget *bar, GdkFrameClock *clock, gpointer parameter)
+{
+  if (gtk_widget_get_mapped (bar) && gtk_widget_get_width (bar) == 0)
+    return G_SOURCE_CONTINUE;
+  if (gtk_widget_get_mapped (bar))
+    gtk_widget_activate_action_variant (bar, "win.ask", parameter);
+  return G_SOURCE_REMOVE;
+}
+
+/* A lesson has neither a timeline nor a diagram that could hold the menu. */
+static void
+ask_in_investigate (QuoWindow *self, GVariant *parameter)
+{
+  gtk_widget_activate_action (GTK_WIDGET (self), "win.layout", "s", "investigate");
+  gtk_widget_add_tick_callback (GTK_WIDGET (quo_run_page_transport (self->page)), ask_once_laid_out,
+                                g_variant_ref (parameter), (GDestroyNotify) g_variant_unref);
+}
+
 /* Without "do", a selected message is delayed. */
 void
 quo_window_on_ask (GSimpleAction *action, GVariant *parameter, gpointer user_data)
@@ -101,6 +120,11 @@ quo_window_on_ask (GSimpleAction *action, GVariant *parameter, gpointer user_dat
   g_autoptr (JsonObject) what = parse_action (parameter);
 
   g_return_if_fail (what != NULL);
+  if (quo_run_page_shown_lesson (self->page) != NULL && self->presentation == NULL)
+    {
+      ask_in_investigate (self, parameter);
+      return;
+    }
 
   gboolean delays = !json_object_has_member (what, "do")
                     && quo_document_selected_message (self->document) != QUO_NO_EVENT;

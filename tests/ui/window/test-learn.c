@@ -2,6 +2,7 @@
 
 /* The lesson player, operated with real pointer and key events. */
 
+#include "document/selected-action.h"
 #include "widget/checker.h"
 #include "window/export/export-dialog.h"
 #include "window/run/presentation.h"
@@ -363,6 +364,27 @@ steps_that_an_edit_has_spoiled_are_not_played (Fixture *fixture, gconstpointer d
 }
 
 static void
+a_key_injects_a_fault_at_the_time_of_the_step (Fixture *fixture, gconstpointer data)
+{
+  open_lesson (fixture);
+  hands_press (fixture->window, "Right");
+
+  guint n_actions = quo_scenario_n_actions (quo_document_scenario (fixture->document));
+
+  hands_press (fixture->window, "ctrl+k");
+  wait_until (hands_find (fixture->window, "Partition…") != NULL);
+  hands_press (fixture->window, "Return");
+  quo_document_wait (fixture->document);
+
+  QuoScenario *scenario = quo_document_scenario (fixture->document);
+  int added = quo_document_selected_action (fixture->document);
+
+  g_assert_cmpuint (quo_scenario_n_actions (scenario), ==, n_actions + 1);
+  g_assert_cmpstr (quo_scenario_action_id (scenario, (guint) added), ==, "partition");
+  g_assert_cmpint (quo_scenario_action_time (scenario, (guint) added), ==, 1120 * MS);
+}
+
+static void
 an_experiment_ends_with_its_recording (Fixture *fixture, gconstpointer data)
 {
   open_bundled (fixture, "experiments/mongodb-rollback");
@@ -564,6 +586,8 @@ main (int argc, char **argv)
     { "a-dragged-node-stays-and-prompts-no-save", a_dragged_node_stays_and_prompts_no_save },
     { "steps-that-an-edit-has-spoiled-are-not-played",
       steps_that_an_edit_has_spoiled_are_not_played },
+    { "a-key-injects-a-fault-at-the-time-of-the-step",
+      a_key_injects_a_fault_at_the_time_of_the_step },
     { "an-experiment-ends-with-its-recording", an_experiment_ends_with_its_recording },
     { "a-lesson-is-followed-to-the-next", a_lesson_is_followed_to_the_next },
     { "the-checker-judges-in-the-caption", the_checker_judges_in_the_caption },
