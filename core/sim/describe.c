@@ -421,6 +421,8 @@ quo_describe_event (QuoTrace       *trace,
     case QUO_EVENT_DELIVER:
       name_message (trace, event, out);
       tell_of (_(" from %s"), trace, event->to, out);
+      if (quo_trace_is_void (trace, event->cause))
+        g_string_append_printf (out, ", %s", _("rejected by client"));
       break;
     case QUO_EVENT_LOSE:
       describe_loss (trace, event, out);

@@ -264,6 +264,9 @@ describe_message (QuoTrace *trace, const QuoEvent *send, GString *out)
     label = declaration->has_programs ? "{body}"
             : is_reply                ? "{status} {value}"
                                       : "{op} {key} {value}";
+  /* Version 0.4 had these words for a response that its client rejects. */
+  if (quo_trace_is_void (trace, send->kind == QUO_EVENT_DELIVER ? send->cause : send->index))
+    g_string_append (out, "too old ");
   g_string_append (out, is_reply ? "response “" : "");
   if (label != NULL)
     fill (trace, label, spec->fields, send, out);

@@ -24,7 +24,7 @@ typedef struct
   QuoLabelValues fields;
   glong room; /* for the detail */
   gboolean is_one_line;
-  gboolean keeps_order;       /* even of rows that do not all fit */
+  gboolean is_as_sent;        /* what the receiver did with it does not affect the label */
   const char *const *omitted; /* pairs: a piece of the template, and what remains of it */
 } Message;
 
@@ -138,7 +138,7 @@ fill_part (const Message *self,
 {
   gsize start = out->len;
 
-  if (quo_label_fill (label, &self->fields, rows, room, out) || self->keeps_order)
+  if (quo_label_fill (label, &self->fields, rows, room, out) || self->is_as_sent)
     return;
 
   g_autofree guint8 *effects = quo_message_row_effects (self->fields.trace, self->fields.event);
@@ -200,8 +200,10 @@ describe_parts (const Message *self, GString *head, GString *detail)
 /* The values of a reply begin with its status, serial and result. Any result of a read is a
  * value, even if it looks like that of a transaction. */
 static gboolean
-describe_read_reply (QuoTrace *trace, const QuoEvent *reply, GString *head, GString *detail)
+describe_read_reply (const Message *self, GString *head, GString *detail)
 {
+  QuoTrace *trace = self->fields.trace;
+  const QuoEvent *reply = self->fields.event;
   guint client = reply->kind == QUO_EVENT_DELIVER ? reply->node : reply->to;
 
   if (reply->what != QUO_MESSAGE_REPLY || reply->values[0] != QUO_STATUS_OK
@@ -209,10 +211,11 @@ describe_read_reply (QuoTrace *trace, const QuoEvent *reply, GString *head, GStr
     return FALSE;
 
   g_autoptr (GString) value = g_string_new (NULL);
+  guint32 send = reply->kind == QUO_EVENT_DELIVER ? reply->cause : reply->index;
 
-  if (quo_trace_is_void (trace, reply->kind == QUO_EVENT_DELIVER ? reply->cause : reply->index))
+  if (!self->is_as_sent && quo_trace_is_void (trace, send))
     /* Translators: a response that the client discards, because it has seen a later state. */
-    g_string_append (head, _ ("too old"));
+    g_string_append (head, _ ("rejected by client"));
   else
     g_string_append (head, quo_declared_name (quo_status_names[QUO_STATUS_OK]));
   quo_describe_name (trace, reply->values[2], value);
@@ -256,7 +259,7 @@ describe_message (const Message *self, GString *head, GString *detail)
   else if (self->fields.event->what == QUO_MESSAGE_REQUEST
            && is_unnamed_transaction (self->fields.trace, self->fields.event->values))
     fill_parts (self, &unnamed_transaction, head, detail);
-  else if (!describe_read_reply (self->fields.trace, self->fields.event, head, detail))
+  else if (!describe_read_reply (self, head, detail))
     describe_parts (self, head, detail);
 }
 
@@ -283,13 +286,13 @@ append_object (gint64 operation, const GString *detail, GString *out)
 }
 
 static void
-describe_line (QuoTrace *trace, const QuoEvent *send, gboolean keeps_order, GString *out)
+describe_line (QuoTrace *trace, const QuoEvent *send, gboolean is_as_sent, GString *out)
 {
   g_autoptr (GString) detail = g_string_new (NULL);
   Message message = message_of (trace, send);
 
   message.is_one_line = TRUE;
-  message.keeps_order = keeps_order;
+  message.is_as_sent = is_as_sent;
   describe_message (&message, out, detail);
   if (send->what == QUO_MESSAGE_REQUEST && !quo_trace_declaration (trace)->has_programs)
     append_object (send->values[0], detail, out);
@@ -310,7 +313,8 @@ quo_describe_message (QuoTrace *trace, const QuoEvent *send, GString *out)
   describe_line (trace, send, TRUE, out);
 }
 
-/* The same for a picture. A list that does not fit begins with what changed the receiver. */
+/* The same for a picture. A list that does not fit begins with what changed the receiver, and a
+ * response says if its client rejects it. */
 void
 quo_describe_arrow (QuoTrace *trace, const QuoEvent *send, GString *out)
 {

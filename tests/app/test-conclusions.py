@@ -67,6 +67,12 @@ def duplicate_is_told():
     assert 'duplicate' in shown and 'Not drawn' not in shown, shown
 
 
+def rejection_names_the_client():
+    name = 'experiments/mongodb-secondary-read-prevented'
+    contains(words(name), 'rejected by client')
+    contains(cli('convert', name, '--format', 'mermaid').out, 'ok (empty), rejected by client')
+
+
 def workload_decides_the_figure():
     wrong = 'wrong-final-count.edn'
     contains(words(wrong), 'workload is violated')
@@ -156,7 +162,7 @@ sys.exit(run_claims('/app/conclusions', [
     imports_get_no_invented_words, only_the_fault_with_the_effect_is_named, empty_pass_is_no_pass,
     duplicate_is_told, workload_decides_the_figure, contradicted_conclusion_is_dropped,
     hidden_verdict_keeps_the_operations, language_changes_no_arrow,
-    violation_names_its_assumption,
+    violation_names_its_assumption, rejection_names_the_client,
     *((story_is_one_sentence,
        {'protocol': 'vector-clocks', 'nodes': list('ABC'),
         'script': [{'at': '10ms', 'do': 'send', 'node': 'A', 'to': 'B'},

@@ -20,6 +20,7 @@
 #include "run/traits.h"
 #include "sim/describe.h"
 #include "sim/machines.h"
+#include "sim/trace-annotations.h"
 
 #include <string.h>
 
@@ -236,6 +237,8 @@ put_message (Writer         *self,
         g_string_append_printf (text, ", %s", quo_describe_loss (self->trace, end));
       arrow = 2;
     }
+  else if (quo_trace_is_void (self->trace, send.index))
+    g_string_append_printf (text, ", %s", _("rejected by client"));
   if (quo_is_duplicate (self->trace, end->index))
     g_string_append (text, _(", duplicate"));
   put_line (self, send.node, self->syntax->arrows[arrow], send.to, text->str);

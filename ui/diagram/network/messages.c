@@ -6,6 +6,7 @@
 #include "diagram/network/network-private.h"
 
 #include "base/gettext.h"
+#include "sim/trace-annotations.h"
 #include "sim/waits.h"
 
 #include <math.h>
@@ -93,6 +94,18 @@ progress (QuoNetworkFrame *frame, const QuoEvent *send)
   return share * quo_network_progress (frame, send);
 }
 
+/* A client rejects a response only when it arrives. */
+static void
+append_label (QuoNetworkFrame *frame, const QuoEvent *send, GString *out)
+{
+  QuoTrace *trace = frame->self->trace;
+
+  if (quo_trace_is_void (trace, send->index) && quo_network_progress (frame, send) < 1)
+    quo_describe_message (trace, send, out);
+  else
+    quo_describe_arrow (trace, send, out);
+}
+
 void
 quo_network_describe_message (QuoNetworkFrame *frame,
                               const QuoEvent *send,
@@ -101,7 +114,7 @@ quo_network_describe_message (QuoNetworkFrame *frame,
 {
   char from[32], to[32];
 
-  quo_describe_arrow (frame->self->trace, send, out);
+  append_label (frame, send, out);
   g_string_append_printf (out, ", %s → %s", quo_trace_label (frame->self->trace, send->node, from),
                           quo_trace_label (frame->self->trace, send->to, to));
   if (is_duplicate)
@@ -205,7 +218,7 @@ caption_message (Traffic *self, const QuoEvent *send, Caption caption, QuoPoint 
 {
   GString *text = g_string_new (NULL);
 
-  quo_describe_arrow (self->frame->self->trace, send, text);
+  append_label (self->frame, send, text);
   caption.text = g_string_free (text, FALSE);
 
   Caption *added = add_caption (self, caption, at);
