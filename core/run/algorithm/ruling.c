@@ -227,6 +227,23 @@ open_with_plain_test (QuoListing *listing, const QuoAlgorithm *algorithm, QuoLis
   line->keyword_length = length;
 }
 
+/* An action that is part of a line does not depend on the tests beside it. */
+static void
+omit_tests_beside (GPtrArray *lines, const QuoAlgorithm *algorithm, guint rule)
+{
+  const QuoRuleSpec *spec = &algorithm->rules[rule];
+
+  if (spec->parent == 0 || spec->kind != QUO_RULE_ACTION)
+    return;
+  for (guint i = lines->len; i-- > 0;)
+    {
+      const QuoListingLine *line = lines->pdata[i];
+
+      if (algorithm->rules[line->rule].parent == spec->parent && line->kind == QUO_RULE_TEST)
+        g_ptr_array_remove_index (lines, i);
+    }
+}
+
 /* A plain “else” needs its test, and so does a line without values. */
 static void
 choose_lines (QuoRuling *self, const QuoAlgorithm *algorithm, guint rule)
@@ -284,6 +301,8 @@ make_ruling (QuoTrace *trace, const QuoExecution *execution, guint decision)
   self->sentence = quo_scope_sentence (&scope, self->listing->texts);
   self->lines = g_ptr_array_new ();
   choose_lines (self, execution->algorithm, line_of (execution, decision));
+  omit_tests_beside (self->lines, execution->algorithm,
+                     quo_execution_decision (execution, decision)->rule);
   self->text = quo_wording_keep (self->listing->texts, make_text (self));
   return self;
 }

@@ -138,6 +138,24 @@ low_logs_keep_their_commands (void)
   g_assert_cmpfloat (fixture_find_text (scene, "S5").y, >, fixture_find_text (scene, "S3").y);
 }
 
+/* The comparison of versions is part of the same line, but does not release the write. */
+static void
+released_write_has_a_short_card (void)
+{
+  g_autoptr (QuoRun) run = fixture_shipped ("course/causal");
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+  g_autoptr (QuoLessonBeats) beats = quo_lesson_beats_new (run, metrics, NULL, 0);
+  QuoLessonBeat *beat = quo_lesson_beats_nth (beats, quo_lesson_beats_count (beats) - 2);
+  const QuoRuling *ruling = quo_lesson_beat_ruling ((QuoBeatState *) beat);
+
+  g_assert_nonnull (ruling);
+  g_assert_true (g_pattern_match_simple ("South *pie visible*salad is no longer held back.\n"
+                                         "once the write is on disk*\n"
+                                         "*each held write that now lacks nothing*salad",
+                                         ruling->text));
+  g_assert_cmpuint (ruling->lines->len, ==, 2);
+}
+
 static void
 steps_with_a_rule_draw_its_values (gconstpointer path)
 {
@@ -189,6 +207,7 @@ main (int argc, char **argv)
   guint n_lessons = 0;
 
   g_test_add_func ("/rule-cards/low-logs", low_logs_keep_their_commands);
+  g_test_add_func ("/rule-cards/released-write", released_write_has_a_short_card);
   g_ptr_array_extend_and_steal (paths, scenario_paths ("scenarios"));
   quo_each_pointer (const char, path, paths)
     {
