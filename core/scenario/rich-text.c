@@ -118,7 +118,20 @@ begins_sentence (const char *text, const char *p)
   return !g_unichar_isalnum (last) && last != ',';
 }
 
-/* Whether the capital letter at @p could be a word: an article, a preposition or “I”. */
+/* Whether @rest follows an elided word, as in “C’est”. The possessive in “C’s” follows a name. */
+static gboolean
+follows_elision (const char *rest)
+{
+  if (*rest != '\'' && !g_str_has_prefix (rest, "’"))
+    return FALSE;
+
+  const char *next = g_utf8_next_char (rest);
+  gboolean is_possessive = *next == 's' && !g_unichar_isalpha (g_utf8_get_char (next + 1));
+
+  return g_unichar_isalpha (g_utf8_get_char (next)) && !is_possessive;
+}
+
+/* Whether the capital letter at @p could be a word: an elision, an article, a preposition or “I”. */
 static gboolean
 may_be_word (const char *text, const char *p)
 {
@@ -128,6 +141,8 @@ may_be_word (const char *text, const char *p)
       " receives replies restarts sees sends starts stays stops tells times votes waits wins"
       " writes ";
 
+  if (follows_elision (p + 1))
+    return TRUE;
   if (strchr ("AEIOUY", *p) == NULL || (*p != 'I' && !begins_sentence (text, p)) || p[1] != ' ')
     return FALSE;
 

@@ -71,6 +71,8 @@ test_marks (void)
   assert_spans (
     former, "A majority follows A. A vote for B's term. A wins; S10 is not S1.",
     "A majority follows <n A>. A vote for <n B>'s term. <n A> wins; S10 is not <n S1>.");
+  assert_spans (former, "B’est, B'était. B’s vote is ‘B’.",
+                "B’est, B'était. <n B>’s vote is ‘<n B>’.");
   assert_spans (former, "Alice has no malice. Bé", "<c Alice> has no malice. Bé");
   assert_spans (former, "AはS1に投票。A 向B发送", "<n A>は<n S1>に投票。<n A> 向<n B>发送");
   assert_spans (former, "A يرسل وB", "<n A> يرسل و<n B>");
