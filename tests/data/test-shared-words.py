@@ -36,6 +36,14 @@ def a_speed_is_not_a_distribution():
     tap.same(messages['playback speed', 'Normal', None].files, ['ui/window/faults/speed-choice.c'])
 
 
+def an_axis_is_not_an_instant():
+    messages = catalogs.template()
+    axis = 'ui/diagram/staged/lanes.c'
+    tap.same(messages['axis', 'time', None].files, [axis])
+    assert axis not in messages[None, 'time', None].files
+
+
 if __name__ == '__main__':
     sys.exit(tap.run('/po/shared-words',
-                     [every_shared_word_is_reviewed, a_speed_is_not_a_distribution]))
+                     [every_shared_word_is_reviewed, a_speed_is_not_a_distribution,
+                      an_axis_is_not_an_instant]))

@@ -181,7 +181,9 @@ static void
 draw_direction (QuoLaneView *self, const QuoView *view, QuoScene *scene)
 {
   QuoPen pen = { .style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL, .width = 1 };
-  double width = quo_glyph_width (scene, pen.font, _ ("time"));
+  /* Translators: the label of a time axis, not a point in time. */
+  const char *label = C_ ("axis", "time");
+  double width = quo_glyph_width (scene, pen.font, label);
   double x = self->space != NULL ? view->width - width - 34 : 2;
   double y = self->space != NULL ? view->height - 7 : 12;
   QuoBox room = quo_glyph_box (x, y - 6, width + 12, 12);
@@ -190,7 +192,7 @@ draw_direction (QuoLaneView *self, const QuoView *view, QuoScene *scene)
     if (quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_TEXT
         && quo_boxes_overlap (&room, (QuoBox[]){ quo_scene_get_bounds (scene, i) }))
       return;
-  quo_glyph_text (scene, &pen, x, y, _ ("time"));
+  quo_glyph_text (scene, &pen, x, y, label);
   pen.head = QUO_HEAD_FILLED;
   if (self->space != NULL)
     quo_scene_add_line (scene, &pen, x + width + 4, y, view->width - 6, y);
