@@ -3,6 +3,7 @@
 /* The views as a lesson shows them. */
 
 #include "advise/spectrum.h"
+#include "diagram/lesson/beats.h"
 #include "diagram/shared/fold.h"
 #include "diagram/shared/staging.h"
 #include "fixture.h"
@@ -386,6 +387,63 @@ test_space_time (void)
   g_assert_cmpfloat (find_x (plain, "a2"), ==, find_x (merged, "a2"));
 }
 
+/* West's response bends around East. */
+static void
+test_value_leaves_bent_arrowhead (void)
+{
+  g_autoptr (QuoRun) run = fixture_shipped ("course/changing-replicas");
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+  g_autoptr (QuoLessonBeats) beats = quo_lesson_beats_new (run, metrics, NULL, 0);
+  QuoLessonBeat *beat = quo_lesson_beats_nth (beats, 1);
+  g_autoptr (QuoScene) scene = quo_scene_new (metrics);
+  QuoView view = quo_lesson_beat_view (beat, beat->staging.to, 1356, 486);
+
+  quo_lesson_beat_draw (beat, &view, scene);
+
+  QuoPoint tip = find_tip (scene, "*Saturday*West*Alice");
+  guint n_near = 0;
+
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    if (quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_TEXT
+        && g_str_equal (quo_scene_get_text (scene, i), "Saturday"))
+      {
+        double distance = quo_scene_get_bounds (scene, i).x - tip.x;
+
+        g_assert_cmpfloat (distance, >, 16);
+        n_near += distance < 60;
+      }
+  g_assert_cmpuint (n_near, ==, 1);
+}
+
+/* The last receipt has no room below it, and little to its right. */
+static void
+test_note_leaves_arrowhead (void)
+{
+  g_autoptr (QuoRun) run = fixture_shipped ("course/happened-before");
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+  g_autoptr (QuoLessonBeats) beats = quo_lesson_beats_new (run, metrics, NULL, 0);
+  QuoLessonBeat *beat = quo_lesson_beats_nth (beats, quo_lesson_beats_count (beats) - 2);
+  g_autoptr (QuoScene) scene = quo_scene_new (metrics);
+  QuoView view = quo_lesson_beat_view (beat, beat->staging.to, 1356, 486);
+  guint n_notes = 0;
+
+  quo_lesson_beat_draw (beat, &view, scene);
+
+  QuoPoint tip = find_tip (scene, "*B: * to C");
+  QuoBox head = { tip.x - 6, tip.y - 4, 6, 4 };
+
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    if (quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_TEXT
+        && g_str_equal (quo_scene_get_text (scene, i), "concurrent with a3"))
+      {
+        QuoBox note = quo_scene_get_bounds (scene, i);
+
+        g_assert_false (quo_boxes_overlap (&note, &head));
+        n_notes++;
+      }
+  g_assert_cmpuint (n_notes, ==, 3);
+}
+
 static void
 test_spread (void)
 {
@@ -638,6 +696,9 @@ main (int argc, char **argv)
   g_test_add_func ("/ui/diagram/staged/sequence-grows-and-stays-put", test_sequence);
   g_test_add_func ("/ui/diagram/staged/node-travels-along-the-lit-transition", test_states);
   g_test_add_func ("/ui/diagram/staged/space-time-compares-the-event-looked-at", test_space_time);
+  g_test_add_func ("/ui/diagram/staged/a-note-leaves-the-arrowhead", test_note_leaves_arrowhead);
+  g_test_add_func ("/ui/diagram/staged/a-value-leaves-a-bent-arrowhead",
+                   test_value_leaves_bent_arrowhead);
   g_test_add_func ("/ui/diagram/staged/drawn-events-have-their-arrows", test_many_arrows);
   g_test_add_func ("/ui/diagram/staged/spread-counts-the-missed-nodes", test_spread);
   g_test_add_func ("/ui/diagram/staged/monitor-shows-true-and-reported-lag", test_monitor);

@@ -134,6 +134,33 @@ find_exit (const QuoPoint curve[4], QuoBox box, double inside)
   return outside;
 }
 
+static double
+measure_piece (const QuoRoute *route, guint nth)
+{
+  return hypotf (route->at[nth + 1].x - route->at[nth].x, route->at[nth + 1].y - route->at[nth].y);
+}
+
+/* The points of a deep bend are closer together at its ends, but a share of the way must be a share
+ * of its length. */
+static void
+space_evenly (QuoRoute *route, const QuoPoint curve[4], double start, double end)
+{
+  const QuoRoute uneven = *route;
+  double before = 0; /* the length up to the piece */
+
+  for (guint i = 1, piece = 0; i + 1 < route->n; i++)
+    {
+      double distance = route->length * i / (route->n - 1);
+
+      while (piece + 2 < route->n && before + measure_piece (&uneven, piece) < distance)
+        before += measure_piece (&uneven, piece++);
+
+      double place = piece + (distance - before) / MAX (measure_piece (&uneven, piece), 0.01);
+
+      route->at[i] = quo_curve_point (curve, start + (end - start) * place / (route->n - 1));
+    }
+}
+
 /* Returns the path between two seats. In a lane, it keeps to its own side of the link. */
 const QuoRoute *
 quo_deck_route (QuoDeck *self, guint from, guint to, gboolean has_lane)
@@ -164,9 +191,9 @@ quo_deck_route (QuoDeck *self, guint from, guint to, gboolean has_lane)
     {
       route->at[i] = quo_curve_point (curve, start + (end - start) * i / (route->n - 1));
       if (i > 0)
-        route->length
-          += hypotf (route->at[i].x - route->at[i - 1].x, route->at[i].y - route->at[i - 1].y);
+        route->length += measure_piece (route, i - 1);
     }
+  space_evenly (route, curve, start, end);
   return route;
 }
 

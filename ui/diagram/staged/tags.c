@@ -118,8 +118,9 @@ place (Placer *placer, QuoTag tag)
       quo_each (const QuoBox, other, placer->blocked)
         is_free &= !quo_boxes_overlap (&box, other);
 
-      /* The edge of the view may push a label onto its own lane. */
-      double pushed = fabsf (box.x + box.width / 2 - placer->spots[i].x);
+      /* The edge of the view may push a label onto its own lane, unless the lane runs sideways. */
+      gboolean may_slide = placer->self->has_vectors && tag.kind == QUO_TAG_NOTE;
+      double pushed = may_slide ? 0 : fabsf (box.x + box.width / 2 - placer->spots[i].x);
       double cost = 0.3 * i + count_arrows (placer, &box) + pushed / 4;
 
       quo_each (const guint, lane, placer->self->order)
@@ -746,7 +747,12 @@ block_arrow (Placer *placer, guint32 arrival, const QuoPoint ends[2])
   QuoBox cross = quo_glyph_box (ends[0].x + share * (ends[1].x - ends[0].x) - 4,
                                 ends[0].y + share * (ends[1].y - ends[0].y) - 4, 8, 8);
 
-  g_array_append_vals (placer->arrows, ends, 2);
+  /* An arrow ends before the disc of its receipt. */
+  double cut = placer->self->has_vectors ? QUO_LANES_DISC / fabsf (ends[1].y - ends[0].y) : 0;
+  QuoPoint drawn[] = { ends[0], quo_glyph_point (ends[1].x - cut * (ends[1].x - ends[0].x),
+                                                 ends[1].y - cut * (ends[1].y - ends[0].y)) };
+
+  g_array_append_vals (placer->arrows, drawn, 2);
   if (arrival < quo_trace_find (trace, placer->view->staging->to)
       && quo_trace_kind (trace, arrival) == QUO_EVENT_LOSE)
     g_array_append_val (placer->blocked, cross);
