@@ -43,6 +43,7 @@ typedef struct
   gboolean starts_right_to_left;
   gboolean prose_starts_right_to_left; /* after any names and identifiers */
   gboolean has_signs;    /* anything but spaces between its words, or a final stop after them */
+  gboolean has_loose_arrow; /* a “→” that is not within a left-to-right part */
 } WordCounts;
 
 /* The right-to-left words of all names, and each pair of consecutive words in a name. */
@@ -195,9 +196,14 @@ count_words (const char *text)
 {
   WordCounts counts = { 0 };
   const char *at = text;
+  gboolean follows_left_to_right = FALSE;
 
   for (TextWord word; find_word_or_name (at, &word); at = word.end)
     {
+      if (g_strstr_len (at, word.start - at, "→") != NULL)
+        counts.has_loose_arrow |= !follows_left_to_right || word.has_right_to_left;
+      if (word.has_left_to_right || word.has_right_to_left)
+        follows_left_to_right = !word.has_right_to_left;
       counts.has_signs |= at + strspn (at, " ") < word.start || !word.has_right_to_left;
       if (word.has_right_to_left)
         {
@@ -211,6 +217,7 @@ count_words (const char *text)
           counts.n_ordinary += !looks_like_identifier (&word);
         }
     }
+  counts.has_loose_arrow |= strstr (at, "→") != NULL;
   counts.has_signs |= at[strspn (at, ".!?")] != '\0' && !g_str_equal (at, "؟");
   return counts;
 }
@@ -237,8 +244,9 @@ find_mark (const char *text)
  * quo_text_is_right_to_left:
  * @text: need not be valid UTF-8
  *
- * A leading direction mark decides, and otherwise the words that are not declared names. A label
- * without such words, such as “key = value”, follows the language of the interface.
+ * A leading direction mark decides, and otherwise the words that are not declared names. If the
+ * interface is right-to-left, one such word is enough. A label without such words, such as
+ * “key = value”, follows the language of the interface.
  *
  * Returns: whether the text begins at its right end
  */
@@ -256,6 +264,9 @@ quo_text_is_right_to_left (const char *text)
   gboolean points_right = strstr (text, "→") != NULL;
 
   if (!counts.has_signs)
+    return TRUE;
+  /* A translated sentence may have more Latin names than words, and begin with one. */
+  if (is_interface_right_to_left && counts.n_right_to_left > 0 && !counts.has_loose_arrow)
     return TRUE;
   if (!counts.starts_right_to_left)
     return counts.prose_starts_right_to_left && counts.n_right_to_left > counts.n_left_to_right

@@ -8,6 +8,31 @@
 #include "diagram/shared/run-names.h"
 #include "scene/direction.h"
 
+/* Without a letter to set the direction, “1, 0, 0” would be reversed in a right-to-left widget. */
+static gboolean
+has_only_numbers (const char *text)
+{
+  guint n_numbers = 0;
+
+  for (const char *at = text; *at != '\0'; at = g_utf8_next_char (at))
+    {
+      if (g_unichar_isalpha (g_utf8_get_char (at)) || g_str_has_prefix (at, QUO_LEFT_TO_RIGHT_MARK)
+          || g_str_has_prefix (at, QUO_RIGHT_TO_LEFT_MARK))
+        return FALSE;
+      n_numbers += g_ascii_isdigit (at[0]) && !g_ascii_isdigit (at[1]);
+    }
+  return n_numbers > 1;
+}
+
+/* Like quo_text_for_display(), for a text of @widget. */
+static char *
+text_for_widget (GtkWidget *widget, const char *text)
+{
+  if (gtk_widget_get_direction (widget) == GTK_TEXT_DIR_RTL && has_only_numbers (text))
+    return g_strconcat (QUO_LEFT_TO_RIGHT_MARK, text, NULL);
+  return quo_text_for_display (text);
+}
+
 /* Returns what the property "label" should be, or NULL if it is right. */
 static char *
 find_correction (GtkLabel *label)
@@ -15,7 +40,7 @@ find_correction (GtkLabel *label)
   const char *source = gtk_label_get_label (label);
 
   if (!gtk_label_get_use_markup (label))
-    return quo_text_for_display (source);
+    return text_for_widget (GTK_WIDGET (label), source);
 
   /* Tags are not words of the sentence. */
   const char *text = gtk_label_get_text (label);
@@ -110,7 +135,7 @@ quo_label_set_sentence (GtkLabel *label, const char *text)
 gboolean
 quo_label_shows (GtkLabel *label, const char *text)
 {
-  g_autofree char *shown = quo_text_for_display (text);
+  g_autofree char *shown = text_for_widget (GTK_WIDGET (label), text);
 
   return g_strcmp0 (gtk_label_get_text (label), shown != NULL ? shown : text) == 0;
 }
@@ -123,7 +148,7 @@ quo_label_shows (GtkLabel *label, const char *text)
 PangoLayout *
 quo_sentence_layout_new (GtkWidget *widget, const char *text)
 {
-  g_autofree char *shown = quo_text_for_display (text);
+  g_autofree char *shown = text_for_widget (widget, text);
 
   return gtk_widget_create_pango_layout (widget, shown != NULL ? shown : text);
 }

@@ -2,6 +2,8 @@
 
 #include "window/start/pictogram.h"
 
+#include "widget/label-direction.h"
+
 #include <glib/gi18n-lib.h>
 #include <math.h>
 
@@ -296,7 +298,7 @@ draw_text (GtkWidget *widget, cairo_t *cr, const Shape *shape)
 {
   gboolean is_label = shape->kind == LABEL;
   g_autoptr (PangoLayout) layout
-    = gtk_widget_create_pango_layout (widget, is_label ? _ (shape->text) : shape->text);
+    = quo_sentence_layout_new (widget, is_label ? _ (shape->text) : shape->text);
   GdkRGBA color = { 1, 1, 1, 1 };
   int width = 0, height = 0;
 
