@@ -14,6 +14,8 @@
 #define LINES_MAX  64
 #define DIGITS_MAX 12
 
+#define WORD_LETTERS_MAX 30
+
 /**
  * quo_mark_time:
  * @apart: the distance to the nearest other time that is written, or 0
@@ -80,6 +82,30 @@ quo_mark_wrap_words (const QuoNotation *lanes,
       room = needed <= width + slack ? MAX (room, needed) : room;
     }
   return quo_mark_wrap (lanes, font, text, room);
+}
+
+/* Whether @word could be in a dictionary, unlike a name with digits, hyphens or inner capitals. */
+static gboolean
+is_plain_word (const char *word)
+{
+  const char *at = g_unichar_isupper (g_utf8_get_char (word)) ? g_utf8_next_char (word) : word;
+
+  for (guint n = 0; n < WORD_LETTERS_MAX && g_unichar_islower (g_utf8_get_char (at)); n++)
+    at = g_utf8_next_char (at);
+  return at[strspn (at, ".,:;")] == '\0';
+}
+
+/* Returns the least width at which quo_mark_wrap() breaks no plain word of @text, px. */
+double
+quo_mark_measure_plain_words (const QuoNotation *lanes, QuoFont font, const char *text)
+{
+  g_auto (GStrv) words = g_strsplit (text, " ", -1);
+  double scale = lanes->size / quo_metrics_get_size (lanes->metrics, font), widest = 0;
+
+  for (guint i = 0; words[i] != NULL; i++)
+    if (is_plain_word (words[i]))
+      widest = fmax (widest, quo_metrics_get_width (lanes->metrics, font, 0, words[i]));
+  return scale * widest + 0.01;
 }
 
 /* Returns the size of @text, which may be NULL. */

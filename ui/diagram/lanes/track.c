@@ -403,9 +403,11 @@ quo_track_label (QuoTrack *self, int priority, QuoLabel label, QuoPoint at, doub
         : fmax (fmin (self->spacing - 6, edge - away > LABEL_WIDTH_MIN ? edge : G_MAXDOUBLE) - away
                   - 4,
                 LABEL_WIDTH_MIN);
+  double width
+    = fmax (room, quo_mark_measure_plain_words (&self->notation, label.font, label.text));
   g_autofree char *text
     = strchr (label.text, '\n') == NULL
-        ? quo_mark_wrap_words (&self->notation, label.font, label.text, room, LABEL_WIDTH_MIN / 4)
+        ? quo_mark_wrap_words (&self->notation, label.font, label.text, width, LABEL_WIDTH_MIN / 4)
         : NULL;
   QuoLabelSpot spots[2 * N_LEVELS * N_SHIFTS];
 
