@@ -362,7 +362,8 @@ quo_action_field_new (QuoActionFieldKind kind, const char *key, const char *titl
 
   self->label = label;
   quo_label_wrap (label, 2);
-  g_object_set (label, "width-request", TITLE_WIDTH, "max-width-chars", 9, NULL);
+  /* Without a least width, GTK 4.8 measures a short Chinese title as narrower than its ellipsis. */
+  g_object_set (label, "width-request", TITLE_WIDTH, "width-chars", 3, "max-width-chars", 9, NULL);
   self->editor = quo_box_add (controls, make_editor (self, kind));
   self->problem = quo_box_add (GTK_WIDGET (self), quo_paragraph_new ("", "tone-bad"));
   g_object_set (self->editor, "hexpand", TRUE, "name", key, NULL);

@@ -271,8 +271,8 @@ add_renaming (QuoActionForm *self)
   self->rename_button
     = quo_box_add (self->main, quo_button_new (_ ("Rename Everywhere…"), "link-button"));
   self->new_key = quo_action_field_new (QUO_ACTION_FIELD_TEXT, "new-key", _ ("New name"));
-  gtk_label_set_ellipsize (GTK_LABEL (gtk_button_get_child (GTK_BUTTON (self->rename_button))),
-                           PANGO_ELLIPSIZE_END);
+  g_object_set (gtk_button_get_child (GTK_BUTTON (self->rename_button)), "wrap", TRUE, "xalign",
+                0.0, NULL);
   gtk_widget_set_halign (self->rename_button, GTK_ALIGN_START);
   quo_sidebar_set_part_visible (quo_box_add (self->main, GTK_WIDGET (self->new_key)), FALSE);
   g_signal_connect_swapped (self->rename_button, "clicked", G_CALLBACK (on_rename_clicked), self);
