@@ -4,11 +4,10 @@
 
 #include "widget/thing-menu.h"
 
+#include "document/language.h"
 #include "sim/describe.h"
 #include "sim/display-names.h"
 #include "widget/names.h"
-
-#include <glib/gi18n-lib.h>
 
 static char *
 participant_title (QuoTrace *trace, guint64 index)
@@ -106,6 +105,7 @@ transition_title (const QuoDeclaration *declaration, guint64 index)
 char *
 quo_thing_title (QuoDocument *document, guint64 thing)
 {
+  QUO_IN_DOCUMENT_LANGUAGE (document);
   g_return_val_if_fail (QUO_IS_DOCUMENT (document), NULL);
 
   QuoScenario *scenario = quo_document_scenario (document);

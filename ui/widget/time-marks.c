@@ -7,6 +7,7 @@
 #include "check/explanation.h"
 #include "diagram/shared/writers.h"
 #include "document/answer.h"
+#include "document/language.h"
 #include "document/preview.h"
 #include "document/stepping.h"
 #include "run/traits.h"
@@ -16,8 +17,6 @@
 #include "sim/misses.h"
 #include "widget/names.h"
 #include "widget/tone.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Only this many events are searched for marks. */
 #define SCAN_EVENTS 300000
@@ -370,6 +369,9 @@ quo_time_marks_new (QuoDocument *document)
   g_array_set_clear_func (self.marks, mark_clear);
   if (document == NULL)
     return self.marks;
+
+  QUO_IN_DOCUMENT_LANGUAGE (document);
+
   collect_actions (&self);
   if (quo_document_run (document) != NULL && quo_run_trace (quo_document_run (document)) != NULL)
     {

@@ -25,6 +25,7 @@ foreach name : [
   'gallery',
   'german',
   'inputs',
+  'languages',
   'long-run',
   'stepping',
   'look',

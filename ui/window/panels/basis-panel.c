@@ -3,12 +3,11 @@
 #include "window/panels/basis-panel.h"
 
 #include "check/sensitivity.h"
+#include "document/language.h"
 #include "history/origin.h"
 #include "scenario/faults.h"
 #include "scenario/program.h"
 #include "widget/parts.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Takes @value. A row without one is left out. */
 static void
@@ -180,6 +179,7 @@ static void
 fill (GtkWidget *widget)
 {
   QuoDocument *document = g_object_get_data (G_OBJECT (widget), "quo-document");
+  QUO_IN_DOCUMENT_LANGUAGE (document);
   QuoRun *run = quo_document_run (document);
   const QuoVerdict *verdict = quo_document_verdict (document);
   GtkGrid *grid = GTK_GRID (widget);

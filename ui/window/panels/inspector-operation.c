@@ -5,10 +5,9 @@
 #include "window/panels/inspector-private.h"
 
 #include "check/explanation.h"
+#include "document/language.h"
 #include "evidence/variants.h"
 #include "history/origin.h"
-
-#include <glib/gi18n-lib.h>
 
 #define STEPS_MAX 50
 

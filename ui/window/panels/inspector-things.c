@@ -7,6 +7,7 @@
 #include "base/error.h"
 #include "diagram/diagram.h"
 #include "document/causality.h"
+#include "document/language.h"
 #include "document/selected-action.h"
 #include "document/stepping.h"
 #include "document/storyline.h"
@@ -18,7 +19,6 @@
 #include "widget/names.h"
 #include "widget/thing-menu.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* How many steps of a chain of causes are shown. */

@@ -4,6 +4,7 @@
 
 #include "diagram/diagram.h"
 #include "diagram/shared/palette.h"
+#include "document/language.h"
 #include "document/preview.h"
 #include "run/index.h"
 #include "sim/describe.h"
@@ -15,8 +16,6 @@
 #include "window/panels/inspector-private.h"
 #include "window/panels/json-tree.h"
 #include "window/panels/menu-buttons.h"
-
-#include <glib/gi18n-lib.h>
 
 /* While time is played the values change as often as a person can read them. */
 #define UPDATE_EVERY_US 80000
@@ -361,6 +360,7 @@ hint_text (QuoDocument *document)
 static void
 update (QuoInspector *self)
 {
+  QUO_IN_DOCUMENT_LANGUAGE (self->document);
   guint64 thing = quo_document_selection (self->document);
   QuoRun *run = quo_document_run (self->document);
   gboolean has_trace = run != NULL && quo_run_trace (run) != NULL;

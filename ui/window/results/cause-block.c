@@ -4,15 +4,15 @@
 
 #include "base/each.h"
 #include "document/investigation.h"
+#include "document/language.h"
 #include "scenario/program.h"
 #include "window/results/answer-parts.h"
-
-#include <glib/gi18n-lib.h>
 
 struct _QuoCauseBlock
 {
   GtkBox parent_instance;
 
+  GtkWidget *title;
   GtkWidget *link;  /* to the first fault, or to the deciding step */
   GtkWidget *text;  /* the rest of what the reruns have found */
   GtkWidget *blame; /* what the trace adds to that */
@@ -59,6 +59,8 @@ show_link (QuoCauseBlock *self, const QuoAnswerCause *cause)
 static void
 show_cause (QuoCauseBlock *self, const QuoAnswer *answer)
 {
+  const char *rerun = _ ("Rerun Program"), *find = _ ("Find Cause");
+  QUO_IN_DOCUMENT_LANGUAGE (self->document);
   const char *text = NULL, *request = NULL;
   gboolean is_harmful = answer != NULL && answer->grade >= QUO_GRADE_IMPAIRED;
 
@@ -72,10 +74,11 @@ show_cause (QuoCauseBlock *self, const QuoAnswer *answer)
 
       text = has_programs ? _ ("Finding the cause runs your program several more times.")
                           : _ ("Finding the cause repeats this large run several times.");
-      request = has_programs ? _ ("Rerun Program") : _ ("Find Cause");
+      request = has_programs ? rerun : find;
     }
   else if (text == NULL && is_harmful && quo_document_is_investigating (self->document))
     text = _ ("Searching…");
+  gtk_label_set_text (GTK_LABEL (self->title), _ ("Cause"));
   quo_answer_part_set_text (self->text, text);
   quo_answer_part_set_text (self->request_button, request);
 }
@@ -98,9 +101,12 @@ show_blame (QuoCauseBlock *self, const QuoAnswer *answer)
   gboolean is_unexplained = cause == NULL && text == NULL && event != QUO_NO_EVENT
                             && !gtk_widget_get_visible (self->text);
 
+  set_link (self->blame_link, is_unexplained ? _ ("Show Event") : _ ("Show Cause"), event);
+
+  QUO_IN_DOCUMENT_LANGUAGE (self->document);
+
   quo_answer_part_set_text (self->blame,
                             is_unexplained ? _ ("No fault or deciding step was identified") : text);
-  set_link (self->blame_link, is_unexplained ? _ ("Show Event") : _ ("Show Cause"), event);
 }
 
 static void
@@ -146,7 +152,7 @@ quo_cause_block_init (QuoCauseBlock *self)
   GtkWidget *box = GTK_WIDGET (self);
 
   gtk_widget_add_css_class (box, "sidebar-block");
-  quo_box_add (box, quo_paragraph_new (_ ("Cause"), "strong"));
+  self->title = quo_box_add (box, quo_paragraph_new ("", "strong"));
   self->link = add_link (box);
   self->text = quo_box_add (box, quo_paragraph_new ("", NULL));
   self->request_button = quo_box_add (box, quo_answer_button_new (_ ("Find Cause")));

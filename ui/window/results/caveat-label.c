@@ -5,11 +5,10 @@
 #include "answer/caveats.h"
 #include "base/each.h"
 #include "document/job.h"
+#include "document/language.h"
 #include "window/panels/basis-panel.h"
 #include "window/results/answer-parts.h"
 #include "window/results/diagram-notes.h"
-
-#include <glib/gi18n-lib.h>
 
 struct _QuoCaveatLabel
 {
@@ -28,6 +27,7 @@ G_DEFINE_FINAL_TYPE (QuoCaveatLabel, quo_caveat_label, GTK_TYPE_BOX)
 static gpointer
 find_caveats (QuoJob *job, gpointer run, GError **error)
 {
+  QUO_IN_RUN_LANGUAGE (run);
   g_autoptr (GArray) caveats = quo_run_caveats (run);
   GString *text = g_string_new (NULL);
 
@@ -42,6 +42,7 @@ find_caveats (QuoJob *job, gpointer run, GError **error)
 static void
 show_text (QuoCaveatLabel *self)
 {
+  QUO_IN_DOCUMENT_LANGUAGE (self->document);
   gboolean has_answer = quo_document_answer (self->document) != NULL;
   g_autofree char *doubts
     = quo_basis_describe_doubts (quo_document_explained_verdict (self->document));

@@ -8,14 +8,13 @@
 #include "base/each.h"
 #include "check/explanation.h"
 #include "document/answer.h"
+#include "document/language.h"
 #include "document/preview.h"
 #include "history/data-type.h"
 #include "run/exercised.h"
 #include "sim/display-names.h"
 #include "widget/names.h"
 #include "widget/parts.h"
-
-#include <glib/gi18n-lib.h>
 
 /* A group has the last of its members' marks. */
 typedef enum
@@ -305,6 +304,7 @@ relist_items (QuoCheckList *self, const QuoAnswer *answer)
 static void
 fill (QuoCheckList *self)
 {
+  QUO_IN_DOCUMENT_LANGUAGE (self->document);
   const QuoVerdict *verdict = quo_document_verdict (self->document);
   GtkWidget *focus = quo_child_with_focus (GTK_WIDGET (self->list));
   guint focused = focus != NULL ? quo_get_index (focus) : G_MAXUINT;

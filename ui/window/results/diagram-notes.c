@@ -4,10 +4,9 @@
 
 #include "answer/observe/checks.h"
 #include "check/explanation.h"
+#include "document/language.h"
 #include "history/origin.h"
 #include "run/explanations.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Returns the verdict on the violated model that the user has selected, or else on that of the main
  * finding, or NULL. */
@@ -83,6 +82,7 @@ add_witness_count (GPtrArray *sentences, QuoDocument *document)
 char *
 quo_diagram_notes (QuoDocument *document, gboolean is_cropped_history)
 {
+  QUO_IN_DOCUMENT_LANGUAGE (document);
   const QuoVerdict *verdict = quo_document_explained_verdict (document);
   QuoVerdicts *verdicts = quo_document_verdicts (document);
   const QuoExplanation *explanation

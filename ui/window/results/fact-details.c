@@ -2,6 +2,7 @@
 
 #include "window/results/fact-details.h"
 
+#include "document/language.h"
 #include "document/preview.h"
 #include "run/explanations.h"
 #include "scenario/program.h"
@@ -12,8 +13,6 @@
 #include "window/results/answer-parts.h"
 #include "window/results/check-list.h"
 #include "window/results/diagram-notes.h"
-
-#include <glib/gi18n-lib.h>
 
 struct _QuoFactDetails
 {
@@ -90,6 +89,7 @@ static void
 update (GtkWidget *widget)
 {
   QuoFactDetails *self = QUO_FACT_DETAILS (widget);
+  QUO_IN_DOCUMENT_LANGUAGE (self->document);
   const QuoAnswer *answer = quo_document_answer (self->document);
   g_autofree char *text = answer != NULL ? describe (self, answer) : NULL;
 

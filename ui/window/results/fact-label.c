@@ -3,11 +3,10 @@
 #include "window/results/fact-label.h"
 
 #include "document/investigation.h"
+#include "document/language.h"
 #include "scenario/program.h"
 #include "widget/label-direction.h"
 #include "widget/parts.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Px. */
 #define GAP 5
@@ -36,6 +35,7 @@ QuoShownFact
 quo_shown_fact (QuoDocument *document, QuoAnswerAspect aspect)
 {
   static const char *const tones[] = { "tone-good", "muted", "tone-warn", "tone-bad" };
+  QUO_IN_DOCUMENT_LANGUAGE (document);
   const QuoAnswer *answer = quo_document_answer (document);
   QuoRun *run = quo_document_run (document);
 
@@ -60,6 +60,7 @@ quo_shown_fact (QuoDocument *document, QuoAnswerAspect aspect)
 static void
 update (QuoFactLabel *self, GParamSpec *unused, QuoDocument *document)
 {
+  QUO_IN_DOCUMENT_LANGUAGE (document);
   QuoShownFact fact = quo_shown_fact (document, self->aspect);
 
   gtk_widget_set_visible (GTK_WIDGET (self), fact.text != NULL);

@@ -2,14 +2,13 @@
 
 #include "window/results/fact-section.h"
 
+#include "document/language.h"
 #include "widget/label-direction.h"
 #include "widget/names.h"
 #include "widget/parts.h"
 #include "window/results/answer-parts.h"
 #include "window/results/caveat-label.h"
 #include "window/results/fact-details.h"
-
-#include <glib/gi18n-lib.h>
 
 struct _QuoFactSection
 {
@@ -45,6 +44,17 @@ show_body (QuoFactSection *self)
                                is_unfolded, -1);
 }
 
+static void
+show_title (QuoFactSection *self)
+{
+  static const char *const titles[QUO_N_ASPECTS]
+    = { N_ ("Consistency"), N_ ("Availability"), N_ ("Recovery") };
+
+  gtk_label_set_text (GTK_LABEL (self->title), _ (titles[self->aspect]));
+  quo_set_name (GTK_WIDGET (self->toggle), _ (titles[self->aspect]));
+  gtk_label_set_text (GTK_LABEL (self->warning), _ ("Caveats apply"));
+}
+
 /* Consistency is always shown, because it lists the checks. */
 static QuoShownFact
 find_fact (QuoFactSection *self)
@@ -67,20 +77,29 @@ on_run (QuoFactSection *self)
 }
 
 static void
-update (GtkWidget *widget)
+show_fact (QuoFactSection *self)
 {
-  QuoFactSection *self = QUO_FACT_SECTION (widget);
+  QUO_IN_DOCUMENT_LANGUAGE (self->document);
   QuoShownFact fact = find_fact (self);
-  gboolean is_pending = quo_document_answer (self->document) == NULL;
 
-  gtk_widget_set_visible (widget, fact.text != NULL);
+  show_title (self);
+  gtk_widget_set_visible (GTK_WIDGET (self), fact.text != NULL);
   if (fact.text == NULL)
     return;
   gtk_label_set_text (GTK_LABEL (self->sign), fact.sign);
   gtk_widget_set_css_classes (self->sign, (const char *[]){ "fact-badge", fact.tone, NULL });
   quo_label_set_sentence (GTK_LABEL (self->text), fact.text);
   quo_describe (GTK_WIDGET (self->toggle), fact.text);
-  if (!self->is_fresh || is_pending)
+}
+
+static void
+update (GtkWidget *widget)
+{
+  QuoFactSection *self = QUO_FACT_SECTION (widget);
+  gboolean is_pending = quo_document_answer (self->document) == NULL;
+
+  show_fact (self);
+  if (!gtk_widget_get_visible (widget) || !self->is_fresh || is_pending)
     return;
   self->is_fresh = FALSE;
   /* The checks are all that the answer to an imported file has. */
@@ -113,7 +132,7 @@ quo_fact_section_init (QuoFactSection *self)
   self->sign = quo_box_add (row, g_object_new (GTK_TYPE_LABEL, "valign", GTK_ALIGN_CENTER, NULL));
   self->title = quo_box_add (quo_box_add (row, texts), quo_paragraph_new ("", "strong"));
   self->text = quo_box_add (texts, quo_paragraph_new ("", NULL));
-  self->warning = quo_box_add (texts, quo_paragraph_new (_ ("Caveats apply"), "tone-warn"));
+  self->warning = quo_box_add (texts, quo_paragraph_new ("", "tone-warn"));
   quo_box_add (row, g_object_new (GTK_TYPE_IMAGE, "icon-name", "go-next-symbolic",
                                   "accessible-role", GTK_ACCESSIBLE_ROLE_PRESENTATION, NULL));
   self->toggle = g_object_new (GTK_TYPE_TOGGLE_BUTTON, "child", row, "has-frame", FALSE, NULL);
@@ -127,15 +146,12 @@ quo_fact_section_init (QuoFactSection *self)
 void
 quo_fact_section_add (GtkWidget *column, QuoDocument *document, QuoAnswerAspect aspect)
 {
-  static const char *const titles[QUO_N_ASPECTS]
-    = { N_ ("Consistency"), N_ ("Availability"), N_ ("Recovery") };
   QuoFactSection *self
     = g_object_new (QUO_TYPE_FACT_SECTION, "orientation", GTK_ORIENTATION_VERTICAL, NULL);
 
   self->document = g_object_ref (document);
   self->aspect = aspect;
-  gtk_label_set_text (GTK_LABEL (self->title), _ (titles[aspect]));
-  quo_set_name (GTK_WIDGET (self->toggle), _ (titles[aspect]));
+  show_title (self);
   if (aspect == QUO_ASPECT_CONSISTENCY)
     g_signal_connect_object (quo_box_add (self->body, quo_caveat_label_new (document, column)),
                              "notify::visible", G_CALLBACK (show_body), self, G_CONNECT_SWAPPED);

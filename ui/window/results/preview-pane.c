@@ -2,11 +2,10 @@
 
 #include "window/results/preview-pane.h"
 
+#include "document/language.h"
 #include "widget/diagram-view-align.h"
 #include "widget/names.h"
 #include "widget/parts.h"
-
-#include <glib/gi18n-lib.h>
 
 #define DIM_OPACITY 0.2
 
@@ -113,6 +112,7 @@ quo_preview_pane_new (QuoDiagramView *guide, GtkWidget *tool)
 void
 quo_preview_pane_show (QuoPreviewPane *self, QuoDocument *remedied, const char *remedy)
 {
+  QUO_IN_DOCUMENT_LANGUAGE (remedied);
   /* TRANSLATORS: a remedy, as in "Remedy: R = 2, W = 2" */
   g_autofree char *name = g_strdup_printf (_ ("Remedy: %s"), remedy);
 

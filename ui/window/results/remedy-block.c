@@ -3,10 +3,10 @@
 #include "window/results/remedy-block.h"
 
 #include "answer/experiment/remedies.h"
+#include "document/language.h"
 #include "document/remedy-preview.h"
 #include "window/results/answer-parts.h"
 
-#include <glib/gi18n-lib.h>
 #include <math.h>
 
 /* One value of the table. It has no text if it does not apply. */
@@ -183,6 +183,7 @@ fill_choices (QuoRemedyBlock *self)
 static void
 update (QuoRemedyBlock *self)
 {
+  QUO_IN_DOCUMENT_LANGUAGE (self->document);
   GtkWidget *column = gtk_widget_get_parent (GTK_WIDGET (self));
   const QuoRemedy *remedy = quo_remedy_preview_remedy (self->preview);
 

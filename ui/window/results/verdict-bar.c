@@ -6,6 +6,7 @@
 #include "check/explanation.h"
 #include "diagram/lanes/marks.h"
 #include "document/investigation.h"
+#include "document/language.h"
 #include "document/preview.h"
 #include "document/remedy-preview.h"
 #include "history/origin.h"
@@ -21,8 +22,6 @@
 #include "window/panels/basis-panel.h"
 #include "window/results/fact-label.h"
 #include "window/results/verdict-speech.h"
-
-#include <glib/gi18n-lib.h>
 
 /* Px at the default text size. Only a wide bar has a remedy's effect beside its button.
  * A narrow one stacks its buttons. */
@@ -173,6 +172,7 @@ show_result (QuoVerdictBar *self, const QuoAnswer *answer, gboolean has_doubts)
 static void
 show_cause (QuoVerdictBar *self, const QuoAnswer *answer)
 {
+  QUO_IN_DOCUMENT_LANGUAGE (self->document);
   gboolean has_cause = answer != NULL && answer->cause != NULL && !self->is_explaining;
   g_autofree char *text
     = has_cause ? g_strdup_printf (_ ("Cause: %s"), answer->cause->brief) : g_strdup ("");
@@ -184,6 +184,7 @@ show_cause (QuoVerdictBar *self, const QuoAnswer *answer)
 static void
 show_remedy (QuoVerdictBar *self)
 {
+  QUO_IN_DOCUMENT_LANGUAGE (self->document);
   const QuoRemedy *remedy = quo_remedy_preview_remedy (self->remedies);
 
   if (remedy == NULL && gtk_widget_is_focus (self->try_button))
@@ -207,6 +208,7 @@ show_remedy (QuoVerdictBar *self)
 static void
 show_tooltip (QuoVerdictBar *self, const char *doubts)
 {
+  QUO_IN_DOCUMENT_LANGUAGE (self->document);
   const char *remarks[] = { gtk_label_get_text (self->cause), gtk_label_get_text (self->sentence),
                             gtk_label_get_text (self->note), doubts };
   g_autoptr (GString) whole = g_string_new (gtk_label_get_text (self->title));
@@ -376,6 +378,7 @@ limit_height (QuoVerdictBar *self)
 static void
 update (QuoVerdictBar *self)
 {
+  QUO_IN_DOCUMENT_LANGUAGE (self->document);
   QuoRun *run = quo_document_run (self->document);
   const QuoAnswer *answer = quo_document_answer (self->document);
   g_autofree char *doubts

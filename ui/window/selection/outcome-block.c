@@ -6,6 +6,7 @@
 #include "base/each.h"
 #include "base/error.h"
 #include "document/job.h"
+#include "document/language.h"
 #include "document/selected-action.h"
 #include "run/index.h"
 #include "sim/describe.h"
@@ -14,8 +15,6 @@
 #include "widget/clock-text.h"
 #include "widget/parts.h"
 #include "window/common/sidebar-parts.h"
-
-#include <glib/gi18n-lib.h>
 
 /* A run of at most this many events is simulated again within a frame. */
 #define QUICK_EVENTS 4096
@@ -159,6 +158,7 @@ on_found (gpointer result, const GError *error, gpointer data)
 {
   g_autoptr (QuoEventReason) reason = result;
   QuoOutcomeBlock *self = data;
+  QUO_IN_RUN_LANGUAGE (self->run);
   QuoTraceCall call;
   QuoFlight flight;
   gboolean is_call = quo_trace_call (quo_run_index (self->run), self->event, &call);
@@ -222,6 +222,7 @@ ask_reason (QuoOutcomeBlock *self, QuoRun *run, guint32 event)
 void
 quo_outcome_block_show (QuoOutcomeBlock *self, QuoDocument *document)
 {
+  QUO_IN_DOCUMENT_LANGUAGE (document);
   QuoRun *run = quo_document_run (document);
   guint32 event = quo_document_selected_event (document);
   int action = quo_document_selected_action (document);
