@@ -22,8 +22,9 @@ msgstr "Content-Type: text/plain; charset=UTF-8\nPlural-Forms: nplurals=2; plura
 '''
 CYRILLIC = str.maketrans(string.ascii_letters, ''.join(
     chr(first + i) for first in (0x430, 0x410) for i in range(26)))
-# Escapes, format directives, and the placeholders of rules, labels and narration.
-KEPT = re.compile(r'(\\.|%[-+#0-9.$*]*(?:<\w+>|[lzh]*[a-zA-Z%])|\{[^}]*\}|\[[^\]]*\])')
+# Escapes, format directives, and the placeholders of rules, labels and narration. The words
+# of a plural, as in {n|# vote|# votes}, are translated.
+KEPT = re.compile(r'(\\.|%[-+#0-9.$*]*(?:<\w+>|[lzh]*[a-zA-Z%])|\{[^}|]*[}|]|\[[^\]]*\])')
 
 
 @functools.cache
@@ -55,6 +56,8 @@ def install(folder, keys):
     """Compiles a catalog of these keys, and returns an environment that uses it."""
     lines = [HEADER]
     for context, text, plural in keys:
+        # Only in a format does msgfmt expand <PRId64>.
+        lines += ['#, c-format'] if '%<PRI' in text else []
         lines += [f'msgctxt "{context}"'] if context is not None else []
         lines.append(f'msgid "{text}"')
         if plural is None:

@@ -5,6 +5,7 @@ cards_lib = static_library (
   'cards-node.c',
   'cards-rows.c',
   'cards.c',
+  'key-name.c',
   'value-changes.c',
   'values.c',
   'waits.c',

@@ -11,6 +11,7 @@
 #include "sim/caps.h"
 #include "sim/conditions.h"
 #include "sim/describe.h"
+#include "sim/result-words.h"
 
 #include <math.h>
 #include <string.h>
@@ -729,6 +730,8 @@ judge_result (QuoRun               *self,
   outcome->is_met = (int) event.what == expectation->status
                     && (wanted == NULL || quo_run_result_is (self, invoke, value, wanted))
                     && is_from (trace, expectation, &event);
+  if (request.what != QUO_OP_READ || event.what != QUO_STATUS_OK)
+    value = quo_result_words (trace, event.values[1]);
   if (event.cause != QUO_NO_EVENT
       && quo_trace_kind (trace, event.cause) == QUO_EVENT_FALLBACK)
     {

@@ -60,7 +60,8 @@ quo_card_row_match (const QuoCardRow *self,
     if (quo_label_condition_holds (cases->when, &values))
       {
         if (label != NULL)
-          quo_label_fill (cases->label, &values, NULL, G_MAXINT32, label);
+          quo_label_fill (g_dpgettext2 (GETTEXT_PACKAGE, "message", cases->label), &values, NULL,
+                          G_MAXINT32, label);
         return cases;
       }
   return NULL;

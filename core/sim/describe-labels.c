@@ -140,15 +140,20 @@ quo_describe_value (QuoTrace *trace, const QuoColumn *column, gint64 value, GStr
     }
 }
 
-/* A replicated log stores the command that reads x as "x?". */
+/* A replicated log stores the command that reads x as "x?", and the empty command as "no-op". */
 static gboolean
-describe_logged_read (QuoTrace *trace, const QuoColumn *column, gint64 value, GString *out)
+describe_command (QuoTrace *trace, const QuoColumn *column, gint64 value, GString *out)
 {
   if (column->type != QUO_TYPE_NAME || value < 0 || !g_str_equal (column->id, "command"))
     return FALSE;
 
   const char *text = quo_names_get (quo_trace_names (trace), (guint32) value);
 
+  if (g_str_equal (text, "no-op"))
+    {
+      g_string_append (out, C_ ("card", "no-op"));
+      return TRUE;
+    }
   if (!g_str_has_suffix (text, "\"?") && (!g_str_has_suffix (text, "?") || strchr (text, ' ')))
     return FALSE;
 
@@ -192,6 +197,6 @@ quo_describe_label (QuoTrace *trace, const QuoColumn *column, gint64 value, GStr
         g_string_append (out, _ (column->labels[i]));
         return;
       }
-  if (!describe_logged_read (trace, column, value, out) && !describe_tie_break (column, value, out))
+  if (!describe_command (trace, column, value, out) && !describe_tie_break (column, value, out))
     quo_describe_value (trace, column, value, out);
 }

@@ -7,6 +7,7 @@
 #include "sim/display-names.h"
 #include "sim/label-private.h"
 #include "sim/links.h"
+#include "sim/result-words.h"
 #include "sim/trace-annotations.h"
 
 #include <string.h>
@@ -124,7 +125,8 @@ describe_loss (QuoTrace       *trace,
   name_message (trace, &send, out);
   tell_of (_(" from %s"), trace, send.node, out);
   tell_of (_(" to %s"), trace, send.to, out);
-  g_string_append (out, ": ");
+  /* Translators: the colon between a name or a label and what is said about it. */
+  g_string_append (out, C_ ("after a name", ": "));
   if (event->what == QUO_LOSS_DOWN)
     g_string_append_printf (out, "%s, ", C_("loss", "dropped"));
   g_string_append (out, quo_describe_loss (trace, event));
@@ -341,14 +343,15 @@ describe_operation (QuoTrace       *trace,
       return;
     }
 
+  gboolean is_read_value
+    = event->what == QUO_STATUS_OK && quo_trace_is_read (trace, event->node, event->values[0]);
+
   g_string_append (out, quo_declared_name (quo_status_names[event->what]));
   if (event->values[1] != 0)
-    {
-      g_string_append (out, ": ");
-      quo_describe_name (trace, event->values[1], out);
-    }
-  else if (event->what == QUO_STATUS_OK && quo_trace_is_read (trace, event->node, event->values[0]))
-    g_string_append_printf (out, ": %s", _("(empty)"));
+    quo_describe_result (trace, event->values[1], is_read_value,
+                         g_string_append (out, C_ ("after a name", ": ")));
+  else if (is_read_value)
+    g_string_append_printf (out, "%s%s", C_ ("after a name", ": "), _("(empty)"));
   if (event->what == QUO_STATUS_FAILED && event->cause != QUO_NO_EVENT
       && quo_trace_kind (trace, event->cause) == QUO_EVENT_BREAKER)
     /* Translators: follows a failed operation that an open circuit breaker rejected. */
@@ -504,7 +507,7 @@ quo_describe_send (QuoTrace       *trace,
   g_string_append (text, time);
   g_string_append (text, ", ");
   g_string_append (text, quo_trace_label (trace, send->node, buffer));
-  g_string_append (text, ": ");
+  g_string_append (text, C_ ("after a name", ": "));
   quo_describe_event (trace, send, text);
   if (arrival == QUO_NO_EVENT)
     /* Translators: follows the description of a message that has not arrived yet. */
@@ -533,6 +536,7 @@ quo_describe_with_node (QuoTrace *trace, guint32 index, GString *out)
 
   quo_trace_read (trace, index, &event);
   if (event.node < quo_trace_n_nodes (trace) + quo_trace_n_clients (trace))
-    g_string_append_printf (out, "%s: ", quo_trace_label (trace, event.node, buffer));
+    g_string_append_printf (out, "%s%s", quo_trace_label (trace, event.node, buffer),
+                            C_ ("after a name", ": "));
   quo_describe_event (trace, &event, out);
 }

@@ -46,6 +46,14 @@ translate (const char *label)
   return g_dpgettext2 (GETTEXT_PACKAGE, "message", label);
 }
 
+/* The catalogs have no label without words, but its colons follow the language too. */
+static void
+translate_colons (const char *source, GString *label)
+{
+  if (strstr (source, ": ") != NULL && g_str_equal (translate (source), source))
+    g_string_replace (label, ": ", C_ ("after a name", ": "), 0);
+}
+
 /* Returns the JSON of a program's message, or NULL. */
 static const char *
 find_body (const Message *self)
@@ -81,8 +89,10 @@ add_row (QuoLabelList *list, const QuoLabelCase *cases, guint rank, const QuoLab
     }
 
   g_autoptr (GString) item = g_string_new (NULL);
+  g_autoptr (GString) label = g_string_new (translate (found->label));
 
-  quo_label_fill (translate (found->label), row, NULL, UNLIMITED, item);
+  translate_colons (found->label, label);
+  quo_label_fill (label->str, row, NULL, UNLIMITED, item);
   if (rank == 0 || list->items == NULL
       || !g_ptr_array_find_with_equal_func (list->items, item->str, g_str_equal, NULL))
     quo_label_list_take (list, g_string_free (g_steal_pointer (&item), FALSE));
@@ -155,11 +165,12 @@ static gboolean
 fill_parts (const Message *self, const QuoLabelCase *choice, GString *head, GString *detail)
 {
   g_auto (QuoLabelList) rows = { 0 };
-  g_autoptr (GString) kept = g_string_new (
-    translate (self->is_one_line && choice->line != NULL ? choice->line : choice->label));
+  const char *source = self->is_one_line && choice->line != NULL ? choice->line : choice->label;
+  g_autoptr (GString) kept = g_string_new (translate (source));
 
   for (const char *const *piece = self->omitted; piece != NULL && *piece != NULL; piece += 2)
     g_string_replace (kept, piece[0], piece[1], 1);
+  translate_colons (source, kept);
 
   char *label = kept->str;
   char *open = g_str_has_suffix (label, ")") ? strstr (label, " (") : NULL;
@@ -282,7 +293,9 @@ static void
 append_object (gint64 operation, const GString *detail, GString *out)
 {
   if (detail->len > 0)
-    g_string_append_printf (out, operation == QUO_OP_TRANSACTION ? ": %s" : " %s", detail->str);
+    g_string_append_printf (out, "%s%s",
+                            operation == QUO_OP_TRANSACTION ? C_ ("after a name", ": ") : " ",
+                            detail->str);
 }
 
 static void
@@ -349,7 +362,9 @@ void
 quo_message_describe_briefly (QuoTrace *trace, const QuoEvent *send, GString *head, GString *detail)
 {
   static const char *const number[]
-    = { "(T{transaction}", "(", "} T{transaction}", "}", "(: ", "(", "(, ", "(", NULL };
+    = { "(T{transaction}", "(", "} T{transaction}", "}", "(: ", "(", "(, ", "(",
+        /* The same with the punctuation of other languages. */
+        "(\u00a0: ", "(", "(：", "(", "(，", "(", "(、", "(", "(، ", "(", NULL };
   Message message = message_of (trace, send);
 
   message.omitted = number;

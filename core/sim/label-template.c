@@ -6,6 +6,7 @@
 
 #include "base/gettext.h"
 #include "sim/describe.h"
+#include "sim/result-words.h"
 
 #include <string.h>
 
@@ -49,14 +50,24 @@ append_vector (QuoTrace *trace, const QuoEvent *send, GString *out)
   g_string_append_c (out, ']');
 }
 
+static gboolean
+is_response (const QuoEvent *event)
+{
+  return (event->kind == QUO_EVENT_SEND || event->kind == QUO_EVENT_DELIVER)
+         && event->what == QUO_MESSAGE_REPLY;
+}
+
 /* Returns the text of the field whose id begins at @id. */
 static const char *
 text_of (const QuoLabelValues *values, const char *id)
 {
   int column = quo_label_find_column (values->columns, values->n_values, id, strcspn (id, ":=}"));
+  gint64 name = column >= 0 ? MAX (values->values[column], 0) : 0;
 
-  return quo_names_get (quo_trace_names (values->trace),
-                        column >= 0 ? (guint32) MAX (values->values[column], 0) : 0);
+  /* The response to a successful read has no template. */
+  return is_response (values->event)
+           ? quo_result_words (values->trace, name)
+           : quo_names_get (quo_trace_names (values->trace), (guint32) name);
 }
 
 /* Expands the placeholder whose name begins at @name. Returns TRUE instead if it is a list, which

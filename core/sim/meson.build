@@ -75,6 +75,7 @@ sim_sources = files (
   'progress.c',
   'queue.c',
   'replay.c',
+  'result-words.c',
   'result.c',
   'row-cache.c',
   'segment.c',

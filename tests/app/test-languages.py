@@ -28,8 +28,13 @@ GALLERY = sorted(path.name.split('.')[0] for path in (DATA / 'scenarios').glob('
                  if not re.search('00|-64', path.name))
 FIGURE = ('--format=svg',)
 PAGE = ('--steps', '--format=html')
-# Units, and values that protocols store. Cards call the key of a single value “value”.
-VALUES = {'ms', 'ns', 'no', 'op', 'aborted', 'committed', 'value'}
+UNITS = {'ms', 'ns', 'min'}
+# A message keeps its name only if that is an identifier, such as PREPARE or AppendEntries, or
+# comes from the published description of its protocol. Any other name is translated.
+IDENTIFIER = '.[A-Z]'
+PUBLISHED_NAMES = {'Prepare', 'Promise', 'Accept', 'Accepted', 'Push', 'Pull',
+                   'Election', 'Answer', 'Halt', 'Coordinator'}
+LOANWORDS = {'de': {'Digest', 'Hint', 'Marker'}}
 
 
 def messages():
@@ -135,11 +140,10 @@ def own_texts_do_not_make_a_scenario_english():
     assert export('own.json', FIGURE, cyrillic()) != english('own.json', FIGURE)
 
 
-def latin_words(document):
+def texts_of(document):
     markup = re.sub(r'<(script|style|metadata)\b.*?</\1>', '', document.decode(), flags=re.DOTALL)
     texts = re.findall('>([^<]+)<', markup) + re.findall('(?:aria-label|title)="([^"]*)"', markup)
-    return {word: text for text in map(html.unescape, texts)
-            for word in re.findall('[A-Za-z]{2,}', text)}
+    return [html.unescape(text) for text in texts]
 
 
 def strings(value):
@@ -151,23 +155,107 @@ def strings(value):
     return [value] if isinstance(value, str) else []
 
 
-def names_and_values(name):
-    scenario = json.loads((DATA / f'scenarios/{name}.quorate.json').read_bytes())
-    given = [scenario.get(key) for key in ('nodes', 'clients', 'initial', 'script')]
+def names_and_values(scenario):
+    given = [scenario.get(key) for key in ('nodes', 'clients', 'initial', 'script', 'workload')]
     given.append(scenario.get('task', {}).get('solution'))
-    given += re.findall(r'"fault": "([^"]*)"', json.dumps(scenario))
-    return VALUES | set(re.findall('[A-Za-z]+', ' '.join(strings(given))))
+    return set(re.findall('[A-Za-z]+', ' '.join(strings(given))))
+
+
+def assert_wholly_translated(name, allowed, exports=(FIGURE, PAGE)):
+    """A word remains if it is not marked, or if po/coverage does not require its file."""
+    for options in exports:
+        # A caveat quotes the option and the value that the user would type.
+        texts = [re.sub('“[a-z-]+” \\w+ “[a-z-]+”', '', text)
+                 for text in texts_of(export(name, options, cyrillic()))]
+        left = {word: text for text in texts for word in re.findall('[A-Za-z]{2,}', text)
+                if word not in allowed | UNITS and not re.search(IDENTIFIER, word)
+                and not ('…' in text and any(word in each for each in allowed))}
+        assert not left, (options, left)
 
 
 def required_texts_translate_a_lesson_wholly(name):
-    """A word remains if it is not marked, or if po/coverage does not require its file."""
-    allowed = names_and_values(name)
-    for options in FIGURE, PAGE:
-        words = latin_words(export(name, options, cyrillic()))
-        # The names of messages, such as PREPARE and AppendEntries, are those of the papers.
-        left = {word: text for word, text in words.items()
-                if word not in allowed and not re.search('.[A-Z]|^Push$|^Pull$', word)}
-        assert not left, (options, left)
+    scenario = json.loads((DATA / f'scenarios/{name}.quorate.json').read_bytes())
+    assert_wholly_translated(name, names_and_values(scenario))
+
+
+def required_texts_translate_generated_scenarios_wholly():
+    def holds(case):
+        title = set(re.findall('[A-Za-z]+', case.scenario.get('title', '')))
+        # A run without a script may have no steps.
+        assert_wholly_translated(case.path, names_and_values(case.scenario) | title,
+                                 (FIGURE, PAGE) if 'script' in case.scenario else (FIGURE,))
+
+    generator.check(holds, n_sample=7, n_full=63)
+
+
+def write_decisions(protocol):
+    """Alice commits the value “aborted”, and Bob's transaction is vetoed."""
+    Path('decisions.json').write_text(json.dumps({
+        'quorate': 1, 'title': 'T', 'protocol': protocol, 'until': '3s', 'nodes': ['A', 'B', 'C'],
+        'clients': [{'id': 'alice', 'at': 'A'}, {'id': 'bob', 'at': 'A'}],
+        'script': [{'at': '10ms', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': 'aborted'},
+                   {'at': '1s', 'do': 'refuse', 'node': 'B'},
+                   {'at': '1100ms', 'do': 'write', 'client': 'bob', 'key': 'x', 'value': '2'}]}))
+    return 'decisions.json'
+
+
+def decisions_are_translated_and_values_are_not(protocol):
+    name = write_decisions(protocol)
+    events = cli('run', name, '--events=all', env=real('fr')).out
+    assert 'échec\u00a0: annulé' in events and 'ok\u00a0: validé' in events, events
+    for view in 'figure', 'sequence':
+        shown = ' '.join(texts_of(export(name, (f'--view={view}', *FIGURE), real('fr'))))
+        assert 'annulé' in shown, view
+        assert not re.search(r'committed|(?<!=\s)(?<!=)aborted', shown), (view, shown)
+    assert 'x = aborted' in events
+    digests = [json.loads(cli('run', name, '-f', 'json', env=speaking(language)).out)['digest']
+               for language in ('en', 'fr')]
+    tap.same(*digests)
+
+
+def only_published_names_of_messages_stay(language):
+    catalog = gettext.translation('quorate', os.environ['QUORATE_LOCALE_DIR'], [language])
+    catalog.add_fallback(type('Missing', (), {'pgettext': lambda *_: None})())
+    heads = {text: head[0] for context, text, _ in messages()
+             if context == 'message' and (head := re.match('[A-Z][a-z]+(?= |$)', text))}
+    assert {'Read', 'Acquire'} | PUBLISHED_NAMES <= set(heads.values())
+    for text, head in heads.items():
+        translation = catalog.pgettext('message', text)
+        is_kept = head in PUBLISHED_NAMES | LOANWORDS.get(language, set())
+        if translation is not None and head != 'Merkle':
+            assert (head in re.findall(r'\w+', translation)) == is_kept, (text, translation)
+
+
+def french_figures_have_a_space_before_a_colon():
+    def holds(case):
+        for text in texts_of(export(case.path, FIGURE, real('fr'))):
+            # A numbered record, such as “1: actif”, is a value.
+            assert not re.search(r'\S: ', re.sub(r'\b\d+: ', '', text)), text
+
+    generator.check(holds, n_sample=7, n_full=42)
+
+
+def german_words_are_not_broken():
+    words = set(re.findall(r'[^\W\d_]+', (catalogs.SOURCE / 'po/de.po').read_text('utf-8')))
+
+    def assert_whole(name):
+        for view in 'figure', 'sequence', 'space-time':
+            document = export(name, (f'--view={view}', *FIGURE), real('de')).decode()
+            lines = re.findall('>([^<]*)</text>', document)
+            for first, second in zip(lines, lines[1:]):
+                start, end = re.search(r'\w*$', first)[0], re.match(r'\w*', second)[0]
+                assert not start or start in words or start + end not in words, (view, start, end)
+
+    Path('stale.json').write_text(json.dumps({
+        'quorate': 1, 'title': 'T', 'protocol': 'primary-backup', 'until': '200ms',
+        'options': {'replication': 'asynchronous', 'reads': 'local'}, 'nodes': ['A', 'B', 'C'],
+        'network': {'latency': '60ms', 'client-latency': '5ms'},
+        'clients': [{'id': 'alice', 'at': 'A'}, {'id': 'bob', 'at': 'C'}],
+        'script': [{'at': '70ms', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': '1'},
+                   {'at': '100ms', 'do': 'read', 'client': 'bob', 'key': 'x'}],
+        'expect': [{'model': 'linearizable'}]}))
+    assert_whole('stale.json')
+    generator.check(lambda case: assert_whole(case.path), n_sample=3, n_full=42)
 
 
 def a_lesson_is_translated_wholly_or_not_at_all(language):
@@ -189,4 +277,9 @@ if __name__ == '__main__':
         imported_files_are_english_on_request, untranslated_gallery_is_english,
         one_missing_text_makes_a_scenario_english, own_texts_do_not_make_a_scenario_english,
         *((required_texts_translate_a_lesson_wholly, name) for name in tap.sample(LESSONS, 11)),
+        required_texts_translate_generated_scenarios_wholly,
+        *((decisions_are_translated_and_values_are_not, protocol)
+          for protocol in ('two-phase-commit', 'three-phase-commit', 'paxos-commit')),
+        *((only_published_names_of_messages_stay, language) for language in LANGUAGES),
+        french_figures_have_a_space_before_a_colon, german_words_are_not_broken,
         *((a_lesson_is_translated_wholly_or_not_at_all, language) for language in LANGUAGES)]))

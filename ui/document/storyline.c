@@ -8,6 +8,7 @@
 #include "run/steps.h"
 #include "scenario/origin.h"
 #include "sim/describe.h"
+#include "sim/result-words.h"
 
 /* Only this many notable events of a run are kept. */
 #define BEATS_MAX 20000
@@ -77,7 +78,7 @@ quo_describe_with_operation (QuoRun *run, guint32 index, GString *out)
   if (call.status != QUO_STATUS_OK || call.fallback != QUO_FALLBACK_NONE)
     quo_describe_event (trace, &end, out);
   else if (call.kind != QUO_OP_WRITE && call.result != 0)
-    quo_describe_name (trace, call.result, out);
+    quo_describe_result (trace, call.result, call.kind == QUO_OP_READ, out);
   else
     g_string_append (out, call.kind == QUO_OP_READ
                             ? _ ("(empty)")

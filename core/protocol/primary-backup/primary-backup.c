@@ -686,6 +686,7 @@ clear (gpointer state)
 static const QuoCardSpec card = {
   .lag = "lag-time",
   .ignored = QUO_CASES ({ "refused=1" }, { "conditional=1" }),
+  .entries = QUO_CASES ({ "value=(refused)", "{key} = (refused)" }),
 };
 
 static const QuoDefaultSpec defaults[] = {

@@ -6,6 +6,7 @@
 #include "base/gettext.h"
 #include "run/run-private.h"
 #include "sim/algorithm.h"
+#include "sim/describe.h"
 
 #define SEARCH_SYNC "5ms"
 
@@ -70,13 +71,15 @@ char *
 quo_scenario_bug_notice (QuoScenario *scenario)
 {
   g_auto (GStrv) ids = quo_scenario_bug_ids (scenario);
-  g_autofree char *list = g_strjoinv (", ", ids);
+  g_autoptr (GString) list = g_string_new (NULL);
   guint n = g_strv_length (ids);
 
   if (n == 0)
     return NULL;
+  for (guint i = 0; i < n; i++)
+    g_string_append_printf (list, "%s%s", i > 0 ? ", " : "", quo_declared_name (ids[i]));
   return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "Injected bug: %s", "Injected bugs: %s", n),
-                          list);
+                          list->str);
 }
 
 static QuoScenario *

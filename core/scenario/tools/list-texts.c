@@ -11,6 +11,7 @@
 #include "scenario/scenario-private.h"
 
 #include "protocol/protocol.h"
+#include "sim/card-spec.h"
 #include "sim/describe.h"
 #include "sim/label.h"
 
@@ -87,12 +88,15 @@ add_columns (List *list, const QuoProtocol *protocol, const QuoColumn *columns, 
     }
 }
 
-/* Whether a label has a word of the language: “AppendEntries ({*})” has none. */
+/* Whether a label has a word of the language, as “Read ({key})” does. An identifier in capitals or
+ * with an inner capital, such as “AppendEntries”, is not a word. */
 static gboolean
 has_words (const char *label)
 {
   guint n = 0;
 
+  if (g_regex_match_simple ("^[A-Z][a-z]+( |$)", label, 0, 0))
+    return TRUE;
   for (const char *at = label; *at != '\0'; at++)
     {
       if (*at == '{' && strchr (at, '}') != NULL)
@@ -115,7 +119,9 @@ add_label (List *list, const QuoProtocol *protocol, const char *text)
 
   if (label != NULL && label->places->len == 0)
     g_string_append_printf (label->places,
-                            "#. %s. Do not translate text in braces. Keep a final “ (…)”.\n",
+                            "#. %s. Do not translate text in braces. Keep a final “ (…)”.\n"
+                            "#. Keep a name from the protocol's paper or specification, such as "
+                            "Prepare. Translate every other word, such as Read.\n",
                             protocol->declaration.id);
 }
 
@@ -153,6 +159,9 @@ add_protocol (List *list, const QuoProtocol *protocol)
     add_name (list, protocol, d->writes[i].id, d->writes[i].summary);
   for (guint i = 0; d->messages != NULL && d->messages[i].id != NULL; i++)
     add_message (list, protocol, &d->messages[i]);
+  for (const QuoLabelCase *each = d->card != NULL ? d->card->entries : NULL;
+       each != NULL && each->when != NULL; each++)
+    add_label (list, protocol, each->label);
   add_message (list, protocol, quo_declaration_message (d, QUO_MESSAGE_REQUEST));
   add_message (list, protocol, quo_declaration_message (d, QUO_MESSAGE_REPLY));
   for (guint i = 0; d->notes != NULL && d->notes[i].id != NULL; i++)

@@ -6,6 +6,7 @@
 #include "sim/contents.h"
 #include "sim/describe.h"
 #include "sim/display-names.h"
+#include "sim/result-words.h"
 #include "sim/trace-annotations.h"
 
 #include <pango/pango.h>
@@ -132,7 +133,7 @@ quo_figure_operation_label (QuoTraceIndex *index, guint32 invoke, guint32 end)
   g_autoptr (GString) value = g_string_new (call.result == 0 ? _ ("(empty)") : "");
 
   if (call.result != 0)
-    quo_describe_name (trace, call.result, value);
+    quo_describe_result (trace, call.result, call.kind == QUO_OP_READ, value);
   if (call.kind == QUO_OP_TRANSACTION && quo_result_has_reads (trace, call.result))
     /* Translators: a transaction, and the values that it read, such as “x=1”. */
     return g_strdup_printf (_ ("%s (saw %s)"), request, value->str);

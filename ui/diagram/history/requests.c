@@ -7,6 +7,7 @@
 
 #include "run/index.h"
 #include "sim/describe.h"
+#include "sim/result-words.h"
 
 static QuoOperationOutcome
 outcome_of (const QuoEvent *end)
@@ -74,5 +75,6 @@ quo_requests_describe (QuoRun *run, guint32 event, GString *out)
   quo_describe_event (trace, &invoke, out);
   if (quo_trace_call (quo_run_index (run), event, &call) && call.status == QUO_STATUS_OK
       && call.result != 0)
-    quo_describe_name (trace, call.result, g_string_append (out, " → "));
+    quo_describe_result (trace, call.result, call.kind == QUO_OP_READ,
+                         g_string_append (out, " → "));
 }

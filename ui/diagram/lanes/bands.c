@@ -229,7 +229,8 @@ label_role (QuoTrack *self,
   /* A label that reaches across the next lane has to say whose it is. */
   if (self->n_lanes > QUO_FEW_LIFELINES && !self->notation.is_sideways
       && quo_mark_text_size (&self->notation, QUO_FONT_STRONG, text->str).x > self->spacing - 12)
-    g_string_prepend (g_string_prepend (text, ": "), quo_trace_label (self->trace, node, buffer));
+    g_string_prepend (g_string_prepend (text, C_ ("after a name", ": ")),
+                      quo_trace_label (self->trace, node, buffer));
   QuoLabel label = {
     .text = text->str,
     .style = tint != QUO_TINT_NEUTRAL ? QUO_STYLE_STRIP : QUO_STYLE_TEXT_MUTED,
@@ -260,8 +261,8 @@ mark_life (QuoTrack *self, guint node, const QuoRoleSpan *span, double at)
                      .is_optional = !quo_track_is_subject (self, span->event) };
   QuoPoint center = quo_mark_point (&notation, quo_track_across (self, node), at);
   char buffer[32];
-  g_autofree char *title
-    = g_strconcat (quo_trace_label (self->trace, node, buffer), ": ", label.text, NULL);
+  g_autofree char *title = g_strconcat (quo_trace_label (self->trace, node, buffer),
+                                        C_ ("after a name", ": "), label.text, NULL);
 
   notation.size = CLAMP (0.6 * self->spacing, 6, notation.size);
   double r = quo_mark_radius (&notation);
@@ -420,7 +421,8 @@ label_outcome (QuoTrack *self, const QuoTraceCall *call, const QuoProblem *probl
   if (problem != NULL)
     g_string_printf (text, "%s%s", label.style == QUO_STYLE_BAD ? "✗ " : "", problem->mark);
   if (quo_read_fallback (self->trace, call->end, &fallback))
-    quo_describe_event (self->trace, &fallback, g_string_append (text, text->len > 0 ? ": " : ""));
+    quo_describe_event (self->trace, &fallback,
+                        g_string_append (text, text->len > 0 ? C_ ("after a name", ": ") : ""));
   else if (problem == NULL && call->status != QUO_STATUS_OK)
     g_string_append (text, quo_declared_name (quo_status_names[call->status]));
   label.text = text->str;
@@ -454,9 +456,10 @@ quo_track_draw_call (QuoTrack *self, guint32 invoke)
   gboolean is_faint = problem == NULL && quo_track_is_faint (self, invoke);
   double to = call.end < self->n_known ? self->along (self->data, call.end) : self->end;
 
-  append_event (self->trace, invoke, ": ", title);
+  append_event (self->trace, invoke, C_ ("after a name", ": "), title);
   if (problem != NULL)
-    g_string_append_printf (title, "; %s: %s", problem->title, problem->text);
+    g_string_append_printf (title, "; %s%s%s", problem->title, C_ ("after a name", ": "),
+                            problem->text);
   if (call.end < self->n_known)
     append_event (self->trace, call.end, "; ", title);
   bar.ink.opacity = is_faint ? QUO_MARK_CONTEXT : 1;

@@ -3,6 +3,7 @@
 #include "diagram/lanes/choice.h"
 
 #include "base/gettext.h"
+#include "cards/key-name.h"
 #include "diagram/shared/problem-style.h"
 #include "sim/meaning.h"
 #include "story/story.h"
@@ -187,8 +188,10 @@ keep (const QuoValueWording *wording, char *text)
 static QuoValueMark
 make_value (const QuoValueWording *wording, QuoStoredKind kind, const char *key, const char *value)
 {
-  const char *separator = kind == QUO_STORED_NOTHING ? ": " : " = ";
-  const char *whole = keep (wording, g_strconcat (key, *key != '\0' ? separator : "", value, NULL));
+  const char *separator = kind == QUO_STORED_NOTHING ? C_ ("after a name", ": ") : " = ";
+  const char *name = quo_cards_key_name (wording->cards, key);
+  const char *whole
+    = keep (wording, g_strconcat (name, *key != '\0' ? separator : "", value, NULL));
 
   return (QuoValueMark){ { .title = whole },
                          kind,

@@ -6,6 +6,7 @@
 
 #include "base/error.h"
 #include "base/gettext.h"
+#include "cards/key-name.h"
 #include "cards/vote.h"
 
 #include <math.h>
@@ -82,7 +83,7 @@ read_key (QuoDeck *self,
 
   quo_cards_read_key (self->cards, node, key, &datum);
 
-  QuoPhrase *phrase = add_row (self, face, QUO_CARD_VALUE, key);
+  QuoPhrase *phrase = add_row (self, face, QUO_CARD_VALUE, quo_cards_key_name (self->cards, key));
   gboolean shows_pending = (parts & QUO_CARD_PENDING) != 0;
 
   size = datum.values.n > 1 ? MIN (size, unit) : size;
@@ -497,7 +498,7 @@ static const char *
 describe_header (QuoDeck *self, guint node, const QuoFace *face, GString *text)
 {
   QuoNodeState state = quo_network_state (self->frame, node);
-  const char *separator = ": ";
+  const char *separator = C_ ("after a name", ": ");
   char buffer[32];
 
   if (!self->is_lesson)

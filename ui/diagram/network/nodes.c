@@ -11,6 +11,7 @@
 
 #include "diagram/shared/axis.h"
 #include "sim/lookup.h"
+#include "sim/result-words.h"
 
 #include <math.h>
 
@@ -51,7 +52,7 @@ quo_network_describe_node (const QuoNetworkFrame *frame,
   else if (state->life == QUO_LIFE_PAUSED)
     g_string_append (out, _(": paused"));
   else if (role != NULL)
-    g_string_append_printf (out, ": %s", stale != NULL ? stale : role);
+    g_string_append_printf (out, "%s%s", C_ ("after a name", ": "), stale != NULL ? stale : role);
   if (frame->palette->epoch >= 0)
     {
       g_string_append (out, ", ");
@@ -382,14 +383,14 @@ quo_network_describe_operation (QuoNetworkFrame *frame,
     }
   /* A compare-and-set already has an arrow between its two values. */
   if (call.kind == QUO_OP_CAS)
-    g_string_append (out, ": ");
+    g_string_append (out, C_ ("after a name", ": "));
   else
     g_string_append (out, quo_text_is_right_to_left (out->str) ? QUO_RIGHT_TO_LEFT_MARK " ← "
                                                                : " → ");
   *ret_outcome = out->len;
   if (call.status == QUO_STATUS_OK && call.kind != QUO_OP_WRITE && call.kind != QUO_OP_CAS &&
       call.result != 0)
-    quo_describe_name (trace, call.result, out);
+    quo_describe_result (trace, call.result, call.kind == QUO_OP_READ, out);
   else if (call.status == QUO_STATUS_OK && call.kind == QUO_OP_READ)
     g_string_append (out, _("(empty)"));
   else

@@ -7,6 +7,7 @@
 #include "base/gettext.h"
 #include "diagram/lanes/choice.h"
 #include "sim/lookup.h"
+#include "sim/result-words.h"
 
 #include <math.h>
 
@@ -164,6 +165,8 @@ describe_outcome (QuoDeck *self, const QuoTraceCall *call, QuoPhrase *phrase)
         .value = quo_trace_name (trace, is_write || is_add ? call->argument : call->result) };
 
   item.text = *item.value != '\0' ? item.value : "–";
+  if (!is_read && !is_write && !is_add && call->result != 0)
+    item.text = quo_result_words (trace, call->result);
   if (call->kind == QUO_OP_REMOVE && *item.value == '\0')
     item.text = item.key;
   if (self->keys->len > 1 && (is_read || is_write))

@@ -5,6 +5,7 @@
 #include "diagram/sequence/sequence-private.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "diagram/lanes/wording.h"
 #include "run/traits.h"
 #include "sim/contents.h"
@@ -53,8 +54,9 @@ draw_mark (QuoSequenceFrame *frame,
          y = quo_sequence_y (frame, event->index);
   char buffer[32];
 
-  g_string_printf (title, "%s, %s: %s", time,
-                   quo_trace_label (self->trace, event->node, buffer), text->str);
+  g_string_printf (title, "%s, %s%s%s", time,
+                   quo_trace_label (self->trace, event->node, buffer),
+                   C_ ("after a name", ": "), text->str);
   double reach = quo_track_reach (&frame->track, event->node, event->index, y);
 
   quo_scene_add_mark (frame->scene,
@@ -74,7 +76,7 @@ draw_mark (QuoSequenceFrame *frame,
   if (event->kind == QUO_EVENT_NOTE && reach > QUO_SEQUENCE_STRIP &&
       reach + MIN (quo_glyph_width (frame->scene, font, text->str), QUO_SEQUENCE_NOTE_ROOM)
         > frame->spacing - QUO_SEQUENCE_STRIP)
-    g_string_prepend (g_string_prepend (text, ": "),
+    g_string_prepend (g_string_prepend (text, C_ ("after a name", ": ")),
                       quo_trace_label (self->trace, event->node, buffer));
   QuoLabel label = { .text = text->str, .style = style, .font = font, .id = id,
                      .is_optional = !is_needed };

@@ -247,8 +247,9 @@ point_title (QuoSpaceTime        *self,
   QuoEvent event;
 
   quo_trace_read (self->trace, point->first, &event);
-  g_string_append_printf (text, "%s, %s: ", time,
-                          quo_trace_label (self->trace, event.node, buffer));
+  g_string_append_printf (text, "%s, %s%s", time,
+                          quo_trace_label (self->trace, event.node, buffer),
+                          C_ ("after a name", ": "));
   quo_describe_event (self->trace, &event, text);
   if (point->n > 1)
     {

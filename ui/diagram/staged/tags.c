@@ -288,7 +288,7 @@ name_message (const QuoLaneView *self, const QuoEvent *send, gboolean is_subject
       && strstr (spec->label, spec->id) != NULL)
     g_string_assign (head, spec->id);
   if (self->is_terse && detail->len > 0)
-    g_string_append_printf (head, ": %s", detail->str);
+    g_string_append_printf (head, "%s%s", C_ ("after a name", ": "), detail->str);
   return g_strdup (head->str);
 }
 
