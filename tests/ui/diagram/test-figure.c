@@ -41,6 +41,65 @@ reseeded_scenario_is_legible (gconstpointer path)
   check_slide (&figure);
 }
 
+/* Checks the operation that @scene draws last as @id, and returns whether it has a text. */
+static gboolean
+check_bar_holds_its_text (QuoScene *scene, guint64 id)
+{
+  QuoBox bar = { 0 };
+  double top = G_MAXDOUBLE, bottom = 0;
+
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    {
+      QuoBox box = quo_scene_get_bounds (scene, i);
+
+      if (quo_scene_get_id (scene, i) != id)
+        continue;
+      if (quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_TEXT)
+        {
+          top = fmin (top, box.y);
+          bottom = fmax (bottom, box.y + box.height);
+        }
+      else if (quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_RECTANGLE)
+        {
+          bar = box;
+          top = G_MAXDOUBLE;
+          bottom = 0;
+        }
+    }
+  g_assert_cmpfloat (bottom - top, <=, bar.height + 2);
+  return bottom > 0;
+}
+
+static void
+operation_in_progress_fits_its_bar (void)
+{
+  g_autoptr (QuoRun) run
+    = run_text ("{'quorate': 1, 'protocol': 'primary-backup', 'until': '1s', 'nodes': ['A', 'B'],"
+                " 'clients': [{'id': 'ann', 'at': 'A'}], 'script': ["
+                " {'at': '100ms', 'do': 'write', 'client': 'ann', 'key': 'x', 'value': '1'},"
+                " {'at': '200ms', 'do': 'read', 'client': 'ann', 'key': 'x'},"
+                " {'at': '300ms', 'do': 'write', 'client': 'ann', 'key': 'x', 'value': '2'},"
+                " {'at': '400ms', 'do': 'read', 'client': 'ann', 'key': 'x'}]}");
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("figure", run);
+  QuoTrace *trace = quo_run_trace (run);
+  guint n_texts = 0;
+
+  for (guint32 i = 0; i < quo_trace_length (trace); i++)
+    if (quo_trace_kind (trace, i) == QUO_EVENT_INVOKE)
+      {
+        QuoView view = { .width = 700,
+                         .height = 360,
+                         .zoom = 1,
+                         .has_buttons = TRUE,
+                         .lowest = QUO_LEVEL_CONTEXT,
+                         .time = quo_trace_time (trace, i) + 1 };
+        g_autoptr (QuoScene) scene = fixture_draw (diagram, &view);
+
+        n_texts += check_bar_holds_its_text (scene, quo_thing_id (QUO_THING_EVENT, i)) ? 1 : 0;
+      }
+  g_assert_cmpuint (n_texts, ==, 4);
+}
+
 static void
 operation_is_drawn_whole (void)
 {
@@ -516,6 +575,8 @@ main (int argc, char **argv)
   g_test_add_func ("/figure/arrival-is-in-the-phase-of-its-answer",
                    arrival_is_in_the_phase_of_its_answer);
   g_test_add_func ("/figure/omitted-operations-are-counted", omitted_operations_are_counted);
+  g_test_add_func ("/figure/operation-in-progress-fits-its-bar",
+                   operation_in_progress_fits_its_bar);
   g_test_add_func ("/figure/operation-is-drawn-whole", operation_is_drawn_whole);
   g_test_add_func ("/figure/position-agrees-with-time", position_agrees_with_time);
   g_test_add_func ("/figure/panels-of-local-logs-show-the-network",

@@ -372,6 +372,21 @@ draw_fault_ends (const QuoFigureRow *self, QuoScene *scene)
                       self->area.y + self->area.height + bracket->box.y + bracket->box.height / 2);
 }
 
+/* The bar was sized for the finished operation, so it may have no room for "(pending)". */
+static char *
+wrap_pending (const QuoFigureContent *figure, const QuoNotation *notation, guint32 call, QuoBox bar)
+{
+  g_autofree char *line = quo_figure_operation_label (figure->index, call, QUO_NO_EVENT);
+  g_autofree char *text = quo_mark_wrap (notation, QUO_FONT_BODY, line, bar.width - 8);
+
+  if (quo_mark_text_size (notation, QUO_FONT_BODY, text).y <= bar.height)
+    return g_steal_pointer (&text);
+
+  g_autofree char *request = quo_figure_event_label (figure->trace, call);
+
+  return quo_mark_wrap (notation, QUO_FONT_BODY, request, bar.width - 8);
+}
+
 /* Draws an operation that is in progress, without its result. */
 static void
 draw_pending (const QuoFigureRow *self, const QuoNotation *notation, const QuoFigureBand *band)
@@ -385,8 +400,7 @@ draw_pending (const QuoFigureRow *self, const QuoNotation *notation, const QuoFi
     return;
 
   QuoBandMark pending = quo_choose_call (figure->writers, &call, call.call + 1, NULL);
-  g_autofree char *line = quo_figure_operation_label (figure->index, call.call, QUO_NO_EVENT);
-  g_autofree char *text = quo_mark_wrap (notation, QUO_FONT_BODY, line, band->box.width - 8);
+  g_autofree char *text = wrap_pending (figure, notation, call.call, band->box);
 
   pending.ink.id = mark.ink.id;
   mark.ink = pending.ink;
