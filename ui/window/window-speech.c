@@ -63,15 +63,28 @@ remove_source (gpointer id)
   g_source_remove (GPOINTER_TO_UINT (id));
 }
 
+/* GTK joins the accessibility bus when it is first idle, which a slow start postpones by seconds. */
+static gboolean
+await_reader (gpointer window)
+{
+  guint timeout = g_timeout_add_full (G_PRIORITY_LOW, REFOCUS_MS, repeat_focus, window, NULL);
+
+  g_object_steal_data (window, "quo-refocus");
+  g_object_set_data_full (window, "quo-refocus", GUINT_TO_POINTER (timeout), remove_source);
+  return G_SOURCE_REMOVE;
+}
+
 /* GTK 4.8 reports no focus when a window becomes active, and later versions report it before a new
  * program answers on the accessibility bus. Orca then ignores the window until the focus moves. */
 static void
 on_active (GtkWindow *window)
 {
-  if (gtk_window_is_active (window))
-    g_object_set_data_full (G_OBJECT (window), "quo-refocus",
-                            GUINT_TO_POINTER (g_timeout_add (REFOCUS_MS, repeat_focus, window)),
-                            remove_source);
+  if (!gtk_window_is_active (window))
+    return;
+
+  guint idle = g_idle_add_full (G_PRIORITY_LOW, await_reader, window, NULL);
+
+  g_object_set_data_full (G_OBJECT (window), "quo-refocus", GUINT_TO_POINTER (idle), remove_source);
 }
 
 /* Returns NULL if no diagram is shown. */
