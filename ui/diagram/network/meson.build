@@ -25,4 +25,5 @@ diagram_sources += files (
   'routes.c',
   'seating.c',
   'survey.c',
+  'trips.c',
 )
