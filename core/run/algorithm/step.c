@@ -75,8 +75,24 @@ add_sent (QuoAlgorithmStep *self, QuoTrace *trace, GPtrArray *executions)
     }
 }
 
-/* Returns the first execution that a bug decided, or else the first that has a sentence and belongs
- * to the step's own event. That of an instant disk write alone would not explain the step. */
+/* Returns the execution that sent the first response to a client before the event @end, or NULL. */
+static const QuoExecution *
+find_responder (const QuoAlgorithmStep *self, QuoTrace *trace, GPtrArray *executions, guint32 end)
+{
+  QuoEvent event;
+
+  for (guint32 i = self->first; i < end; i++)
+    {
+      quo_trace_read (trace, i, &event);
+      if (event.kind == QUO_EVENT_SEND && event.to >= quo_trace_n_nodes (trace))
+        return find_sender (executions, self->first, i);
+    }
+  return NULL;
+}
+
+/* Returns the first execution that a bug decided, or else one that has a sentence and belongs to
+ * the step's own event: the one that responds to a client, or the first. That of an instant disk
+ * write alone would not explain the step. */
 static const QuoExecution *
 choose_shown (const QuoAlgorithmStep *self, QuoTrace *trace, GPtrArray *executions)
 {
@@ -85,13 +101,18 @@ choose_shown (const QuoAlgorithmStep *self, QuoTrace *trace, GPtrArray *executio
 
   while (sync <= self->last && quo_trace_kind (trace, sync) != QUO_EVENT_SYNC)
     sync++;
+
+  const QuoExecution *responder = find_responder (self, trace, executions, sync);
+
   quo_each_pointer (const QuoExecution, execution, executions)
     {
       guint deciding = quo_execution_deciding (execution);
 
       if (quo_execution_decision (execution, deciding)->bug != NULL)
         return execution;
-      if (shown == NULL && deciding != 0 && quo_execution_decision (execution, 0)->event < sync)
+      if (deciding == 0 || quo_execution_decision (execution, 0)->event >= sync)
+        continue;
+      if (shown == NULL || execution == responder)
         shown = execution;
     }
   return shown;
