@@ -4,6 +4,7 @@ run_lib = static_library (
   'access.c',
   'algorithm/brief.c',
   'algorithm/bugs.c',
+  'algorithm/excerpt.c',
   'algorithm/first-change.c',
   'algorithm/listing.c',
   'algorithm/ruling.c',

@@ -20,6 +20,7 @@
 G_BEGIN_DECLS
 
 #define QUO_OPERANDS_MAX      6
+#define QUO_PREMISES_MAX      4
 #define QUO_LISTING_LINES_MAX 12 /* without sub-tests and rare lines */
 
 typedef enum
@@ -75,6 +76,9 @@ typedef struct
   gboolean is_rare;  /* a cap or bookkeeping, shown only if it is done or answers yes */
   guint32 waits_for; /* 1 << write for each disk write whose end resumes the listing here */
   const char *needs; /* as in QuoOptionSpec, at the time of the step */
+  /* Earlier lines that this one refers to, or that decide it. A compact card includes the last of
+   * them that was executed. */
+  guint premises[QUO_PREMISES_MAX];
 
   QuoOperandSpec operands[QUO_OPERANDS_MAX];
   const char

@@ -234,6 +234,7 @@ const QuoRuleSpec quo_cache_rules[N_RULES] = {
   },
   [RULE_STORE] = { .id = "store",
     .line = N_ ("store the value"),
+    .premises = { RULE_OLD_UPDATE, RULE_OLD_FILL },
     .says = N_ ("{node} stores {key} = {value}: {order}"),
   },
   [RULE_BY_VERSION] = {

@@ -92,6 +92,7 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
   },
   [RULE_DEPEND] = { .id = "depend",
     .line = N_ ("add that version to the client's context, unless it is stable"),
+    .premises = { RULE_LOOK_UP },
     .source = LIBRARY,
     .names = "context",
   },
@@ -261,6 +262,7 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
   [RULE_ASK_KEEPER] = { .id = "ask-keeper",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* another node stores that key: ask it, and count the write as missing"),
+    .premises = { RULE_EACH_DEPENDENCY },
     .then = QUO_THEN_LEAVE,
     .is_rare = TRUE,
     .operands = { { "keeper", QUO_OPERAND_NODE, N_ ("stored at") },
@@ -457,6 +459,7 @@ const QuoRuleSpec quo_causal_store_rules[N_RULES] = {
   },
   [RULE_PRUNE] = { .id = "prune",
     .line = N_ ("drop the stable writes from my clients' contexts"),
+    .premises = { RULE_OLD_CHECKPOINT },
     .operands = { { "origin", QUO_OPERAND_NODE } },
     .says = N_ ("{node} leaves {origin}'s writes up to version {stable} out of its clients' "
                 "contexts: they are stable, so every data centre has them"),

@@ -149,6 +149,7 @@ const QuoRuleSpec quo_quorum_rules[N_RULES] = {
   },
   [RULE_WRITTEN] = { .id = "written",
     .line = N_ ("acknowledge the write to the client"),
+    .premises = { RULE_FEW_ACKS },
     .operands = { { "version", QUO_OPERAND_TEXT },
                   { "n", QUO_OPERAND_INT, "N" } },
     .says = N_ ("{node} acknowledges {version}: {replica}'s ack brings the count to {answers}, "
@@ -169,7 +170,7 @@ const QuoRuleSpec quo_quorum_rules[N_RULES] = {
   },
   [RULE_READING] = { .id = "reading",
     .kind = QUO_RULE_TEST,
-    .line = N_ ("*if* the read still lacks its quorum:"),
+    .line = N_ ("*if* the read had no quorum before this answer:"),
     .otherwise = N_ ("{node} leaves {replica}'s answer out of the result: the read already had "
                      "its quorum"),
   },
@@ -196,6 +197,7 @@ const QuoRuleSpec quo_quorum_rules[N_RULES] = {
   },
   [RULE_RETURN] = { .id = "return",
     .line = N_ ("return the merged result to the client"),
+    .premises = { RULE_FEW_ANSWERS },
     .says = N_ ("{node} completes the read with {newest}: it found nothing newer in R = "
                 "{needed|# answer|# answers}; {overlap}"),
     .weight = 1,
@@ -473,6 +475,7 @@ const QuoRuleSpec quo_quorum_rules[N_RULES] = {
   },
   [RULE_BURY] = { .id = "bury",
     .line = N_ ("drop the tombstone, and forget the key"),
+    .premises = { RULE_YOUNG_TOMBSTONE },
     .says = N_ ("{node} drops the tombstone of {key}: its age of {age} has reached the lifetime "
                 "of {life}; a replica that missed the deletion could now bring the value back"),
     .source = TOMBSTONES,

@@ -83,6 +83,7 @@ const QuoRuleSpec quo_replicated_rules[N_RULES] = {
   [RULE_STORE] = { .id = "store",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* that is later than my value's timestamp: store the write"),
+    .premises = { RULE_RAW_CLOCK, RULE_WALL_CLOCK, RULE_LAMPORT_CLOCK, RULE_HYBRID_CLOCK },
     .operands = { { "stamp", QUO_OPERAND_TEXT, "{value}" },
                   { "own-stamp", QUO_OPERAND_TEXT, "{own}" },
                   { "value", QUO_OPERAND_TEXT },

@@ -169,6 +169,7 @@ const QuoRuleSpec quo_2pc_rules[N_RULES] = {
   [RULE_OWN_VETO] = { .id = "own-veto",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*else if* I object myself: decide to abort"),
+    .premises = { RULE_VOTES_MISSING },
     .is_else = TRUE,
     .says = N_ ("{node} aborts T{id}: all votes are in, but it has been told to object"),
   },
@@ -570,6 +571,7 @@ const QuoRuleSpec quo_2pc_rules[N_RULES] = {
   },
   [RULE_ASK_AGAIN] = { .id = "ask-again",
     .line = N_ ("ask for the decision on each"),
+    .premises = { RULE_EACH_PREPARED },
     .source = MOHAN,
   },
 };

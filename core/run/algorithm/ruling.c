@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "run/algorithm/ruling.h"
+#include "run/algorithm/ruling-private.h"
 
 #include "base/each.h"
+#include "base/gettext.h"
 #include "run/algorithm/step-private.h"
 #include "sim/step-bounds.h"
 
-/* Of the lines that are indented below a rule. */
-#define BLOCK_LINES_MAX 2U
+/* Of the other iterations of a loop, so many conclusions are told. */
+#define REPETITIONS_MAX 2U
 
 /* Each outweighs all those before it. */
 enum
@@ -112,119 +113,58 @@ find_own_sentence (const QuoExecution *execution, guint nth)
   return quo_execution_deciding_among (execution, first, end);
 }
 
-static const QuoListingLine *
-line_at (const QuoListing *listing, guint position)
+/* Returns the distinct conclusions that other iterations reach by the same rule and answer as
+ * @scope. They belong to @texts. */
+static GPtrArray *
+find_repetitions (const QuoRuleScope *scope, const char *conclusion, GStringChunk *texts)
 {
-  return &g_array_index (listing->lines, QuoListingLine, position);
-}
+  const QuoExecution *execution = scope->execution;
+  const QuoDecision *own = quo_execution_decision (execution, scope->at);
+  GPtrArray *found = g_ptr_array_new ();
+  QuoRuleScope other = *scope;
 
-/* Appends the line at @position and its executed sub-tests to @lines. Returns whether they have
- * values. */
-static gboolean
-add_line (GPtrArray *lines, const QuoListing *listing, guint position)
-{
-  gboolean has_values = FALSE;
-
-  for (guint i = position; i < listing->lines->len; i++)
+  for (other.at = MAX (execution->n_earlier, 1); other.at < execution->decisions->len; other.at++)
     {
-      const QuoListingLine *line = line_at (listing, i);
+      const QuoDecision *decision = quo_execution_decision (execution, other.at);
 
-      if (i > position && line->number > 0)
-        break;
-      if (i == position || line->is_executed)
-        g_ptr_array_add (lines, (gpointer) line);
-      quo_each (const QuoLineResult, result, line->results)
-        has_values |= result->n_values > 0;
-    }
-  return has_values;
-}
-
-/* Returns the position of the test or loop that decides whether the line at @position runs, or -1. */
-static int
-find_governing (const QuoListing *listing, const QuoAlgorithm *algorithm, guint position)
-{
-  const QuoListingLine *line = line_at (listing, position);
-  guint depth_end = line->depth + (algorithm->rules[line->rule].is_else ? 1 : 0);
-
-  for (guint i = position; i-- > 0;)
-    if (line_at (listing, i)->number > 0 && line_at (listing, i)->depth < depth_end)
-      return (int) i;
-  return -1;
-}
-
-/* A line that ends in a colon has its consequence in the lines below it. */
-static gboolean
-add_block (GPtrArray *lines, const QuoListing *listing, guint position)
-{
-  const QuoListingLine *head = line_at (listing, position);
-  gboolean has_values = FALSE;
-
-  if (head->kind == QUO_RULE_TEST && head->text[head->consequence] != '\0')
-    return FALSE;
-  for (guint i = position + 1, n = 0; i < listing->lines->len && n < BLOCK_LINES_MAX; i++)
-    {
-      const QuoListingLine *line = line_at (listing, i);
-
-      if (line->depth <= head->depth)
-        break;
-      if (line->number == 0 || !line->is_executed)
+      if (decision->rule != own->rule || decision->answer != own->answer
+          || decision->bug != own->bug || decision->is_resumption)
         continue;
-      has_values |= add_line (lines, listing, i);
-      n++;
+
+      const char *text = quo_scope_sentence (&other, texts).conclusion;
+
+      if (!g_str_equal (text, conclusion)
+          && !g_ptr_array_find_with_equal_func (found, text, g_str_equal, NULL))
+        g_ptr_array_add (found, (gpointer) text);
     }
-  return has_values;
+  return found;
 }
 
-static int
-compare_lines (gconstpointer a, gconstpointer b)
+static const char *
+join_clauses (const char *one, const char *other, GStringChunk *texts)
 {
-  const QuoListingLine *one = *(QuoListingLine *const *) a, *other = *(QuoListingLine *const *) b;
-
-  return (one > other) - (one < other);
+  return quo_wording_keep (texts, g_strdup_printf (C_ ("two clauses", "%s; %s"), one, other));
 }
 
-/* After a no, the “else” of the test at @position says what happens instead. */
-static gboolean
-add_alternative (GPtrArray *lines,
-                 const QuoListing *listing,
-                 const QuoAlgorithm *algorithm,
-                 guint position)
-{
-  guint depth = line_at (listing, position)->depth, next = position + 1;
-
-  while (next < listing->lines->len && line_at (listing, next)->depth > depth)
-    next++;
-  if (next == listing->lines->len)
-    return FALSE;
-
-  const QuoListingLine *line = line_at (listing, next);
-  gboolean is_alternative
-    = line->depth == depth && algorithm->rules[line->rule].is_else && line->kind == QUO_RULE_ACTION;
-
-  return is_alternative && line->is_executed && add_line (lines, listing, next);
-}
-
-/* Without the tests before it, an “else if” takes the keyword of the first of them. */
+/* A card has the values of one iteration, but its sentence begins with what the others did. */
 static void
-open_with_plain_test (QuoListing *listing, const QuoAlgorithm *algorithm, QuoListingLine *line)
+add_repetitions (QuoStepSentence *sentence, const QuoRuleScope *scope, GStringChunk *texts)
 {
-  int position = (int) (line - line_at (listing, 0));
+  g_autoptr (GPtrArray) others = find_repetitions (scope, sentence->conclusion, texts);
 
-  while (position >= 0 && algorithm->rules[line_at (listing, (guint) position)->rule].is_else)
-    position = find_governing (listing, algorithm, (guint) position);
-  if (position < 0 || line->kind != QUO_RULE_TEST || line->keyword_length == 0)
-    return;
+  if (others->len > REPETITIONS_MAX)
+    {
+      guint n_more = others->len - 1;
+      char *more = g_strdup_printf (ngettext ("and %u more", "and %u more", n_more), n_more);
 
-  const QuoListingLine *first = line_at (listing, (guint) position);
-  gsize length = first->keyword_length;
-
-  if (length == 0 || first->depth != line->depth)
-    return;
-  line->text
-    = quo_wording_keep (listing->texts, g_strdup_printf ("%.*s%s", (int) length, first->text,
-                                                         line->text + line->keyword_length));
-  line->consequence = line->consequence + length - line->keyword_length;
-  line->keyword_length = length;
+      g_ptr_array_set_size (others, 1);
+      g_ptr_array_add (others, (gpointer) quo_wording_keep (texts, more));
+    }
+  for (guint i = others->len; i-- > 0;)
+    {
+      sentence->conclusion = join_clauses (others->pdata[i], sentence->conclusion, texts);
+      sentence->text = join_clauses (others->pdata[i], sentence->text, texts);
+    }
 }
 
 /* An action that is part of a line does not depend on the tests beside it. */
@@ -242,31 +182,6 @@ omit_tests_beside (GPtrArray *lines, const QuoAlgorithm *algorithm, guint rule)
       if (algorithm->rules[line->rule].parent == spec->parent && line->kind == QUO_RULE_TEST)
         g_ptr_array_remove_index (lines, i);
     }
-}
-
-/* A plain “else” needs its test, and so does a line without values. */
-static void
-choose_lines (QuoRuling *self, const QuoAlgorithm *algorithm, guint rule)
-{
-  QuoListing *listing = self->listing;
-  guint position = 0;
-
-  while (position < listing->lines->len && line_at (listing, position)->rule != rule)
-    position++;
-  if (position == listing->lines->len)
-    return;
-
-  gboolean is_plain_else
-    = algorithm->rules[rule].is_else && algorithm->rules[rule].kind != QUO_RULE_TEST;
-  gboolean has_values = add_line (self->lines, listing, position);
-  int governing = find_governing (listing, algorithm, position);
-
-  has_values |= add_block (self->lines, listing, position);
-  has_values |= add_alternative (self->lines, listing, algorithm, position);
-  if (governing >= 0 && (!has_values || is_plain_else))
-    add_line (self->lines, listing, (guint) governing);
-  g_ptr_array_sort (self->lines, compare_lines);
-  open_with_plain_test (listing, algorithm, self->lines->pdata[0]);
 }
 
 static char *
@@ -288,19 +203,32 @@ make_text (const QuoRuling *self)
   return g_string_free (out, FALSE);
 }
 
-static QuoRuling *
-make_ruling (QuoTrace *trace, const QuoExecution *execution, guint decision)
+/* A listing that begins later in the step of a delivery is about something else. */
+static guint32
+find_delivery (QuoTrace *trace, const QuoExecution *execution)
+{
+  guint32 event = quo_execution_decision (execution, 0)->event;
+
+  return quo_trace_kind (trace, event) == QUO_EVENT_DELIVER ? event : QUO_NO_EVENT;
+}
+
+/* Returns the card of the decision at index @decision. It has no lines if the listing hides the rule. */
+QuoRuling *
+quo_ruling_new (QuoTrace *trace, const QuoExecution *execution, guint decision)
 {
   QuoRuling *self = g_new0 (QuoRuling, 1);
   guint own = find_own_sentence (execution, decision);
   const QuoRuleScope scope
     = { trace, execution, own != 0 ? own : quo_execution_deciding (execution) };
 
+  self->delivery = find_delivery (trace, execution);
   self->time = quo_trace_time (trace, execution->step);
   self->listing = quo_listing_new_executed (execution, decision, trace);
   self->sentence = quo_scope_sentence (&scope, self->listing->texts);
-  self->lines = g_ptr_array_new ();
-  choose_lines (self, execution->algorithm, line_of (execution, decision));
+  if (own != 0)
+    add_repetitions (&self->sentence, &scope, self->listing->texts);
+  self->lines
+    = quo_listing_excerpt (self->listing, execution->algorithm, line_of (execution, decision));
   omit_tests_beside (self->lines, execution->algorithm,
                      quo_execution_decision (execution, decision)->rule);
   self->text = quo_wording_keep (self->listing->texts, make_text (self));
@@ -326,7 +254,7 @@ quo_ruling_find (QuoRun *run, QuoStepper *stepper, const QuoRulingQuery *query)
 
   g_autoptr (GPtrArray) executions = quo_stepper_executions (stepper, best.step, NULL);
   g_autoptr (QuoRuling) self
-    = make_ruling (quo_run_trace (run), executions->pdata[best.execution], best.decision);
+    = quo_ruling_new (quo_run_trace (run), executions->pdata[best.execution], best.decision);
 
   return self->lines->len > 0 ? g_steal_pointer (&self) : NULL;
 }

@@ -23,6 +23,7 @@ typedef struct
 typedef struct
 {
   QuoTime time;
+  guint32 delivery;         /* of the message that the listing handles, or QUO_NO_EVENT */
   QuoStepSentence sentence; /* the rule's own, or else that of its handler; may be all NULL */
   const char *text;         /* the sentence, and the lines with their values, in plain text */
   GPtrArray *lines; /* QuoListingLine: the rule, its sub-tests, and what it is incomplete without */

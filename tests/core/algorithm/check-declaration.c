@@ -130,6 +130,27 @@ check_bug (const Check *self, const QuoBugSpec *bug)
            "an example of another protocol", id);
 }
 
+static void
+check_premises (const Check *self, guint index)
+{
+  const QuoAlgorithm *algorithm = self->algorithm;
+  const QuoRuleSpec *rule = &algorithm->rules[index];
+
+  for (guint i = 0; i < QUO_PREMISES_MAX && rule->premises[i] != 0; i++)
+    {
+      gboolean is_earlier = FALSE;
+
+      for (const QuoListingSpec *listing = algorithm->listings; listing->id != NULL; listing++)
+        {
+          int position = quo_algorithm_position (algorithm, listing, rule->premises[i]);
+
+          is_earlier
+            |= position >= 0 && position < quo_algorithm_position (algorithm, listing, index);
+        }
+      require (self, is_earlier, "a premise is never an earlier line", rule_text (rule));
+    }
+}
+
 /* A narration step names a rule of the nodes or of the clients by its id alone. */
 static void
 check_id (const Check *self, guint index)
@@ -166,6 +187,7 @@ check_declaration (const QuoAlgorithm *algorithm, const QuoDeclaration *declarat
     {
       require (&self, is_listed[i], "in no listing", rule_text (&algorithm->rules[i]));
       check_id (&self, i);
+      check_premises (&self, i);
     }
   for (const QuoBugSpec *bug = algorithm->bugs; bug != NULL && bug->rule != 0; bug++)
     check_bug (&self, bug);

@@ -4,12 +4,13 @@
 /* Each check returns a description of the first mistake that it finds, or NULL. */
 
 #include "base/each.h"
-#include "run/algorithm/stepper.h"
+#include "run/algorithm/ruling-private.h"
 #include "run/algorithm/wording.h"
 
 #include <string.h>
 
 char *check_declaration (const QuoAlgorithm *algorithm, const QuoDeclaration *declaration);
+char *check_card (const QuoRuling *ruling);
 char *check_path (const QuoExecution *execution);
 char *check_fields (const QuoExecution *execution, QuoReplay *replay);
 char *check_answers (const QuoExecution *execution, GHashTable *known);

@@ -3,6 +3,7 @@ test (
   'listings',
   executable (
     'test-listings',
+    'check-card.c',
     'check-declaration.c',
     'check-path.c',
     'check-values.c',

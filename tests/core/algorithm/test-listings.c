@@ -20,7 +20,8 @@ static GHashTable *reported;  /* the messages of failures */
 static GHashTable *paths;     /* the decisions of a step -> how often they occurred */
 static GHashTable *sentences; /* the combinations of templates that were printed */
 static const QuoAlgorithm *client_algorithm;
-static gboolean prints_sentences;
+static GHashTable *cards; /* the combinations of lines that were printed */
+static gboolean prints_sentences, prints_cards;
 
 /* Takes @mistake, and reports it once. */
 static void
@@ -87,6 +88,45 @@ print_sentence (const QuoExecution *execution, QuoTrace *trace)
     }
   if (g_hash_table_add (sentences, g_string_free (key, FALSE)))
     g_print ("# SENTENCE %s: %s\n", execution->listing->id, text);
+}
+
+/* Prints one card for each combination of lines and answers. */
+static void
+print_card (const QuoRuleSpec *rule, const QuoRuling *ruling)
+{
+  GString *key = g_string_new (NULL);
+
+  g_string_printf (key, "%p", (gconstpointer) rule);
+  quo_each_pointer (const QuoListingLine, line, ruling->lines)
+    quo_each (const QuoLineResult, result, line->results)
+      g_string_append_printf (key, " %u %d", line->rule, result->answer);
+  if (g_hash_table_add (cards, g_string_free (key, FALSE)))
+    {
+      g_autoptr (GString) text = g_string_new (ruling->text);
+
+      g_string_replace (text, "\n", " | ", 0);
+      g_print ("# CARD %s: %s\n", rule->id, text->str);
+    }
+}
+
+static char *
+check_cards (const QuoExecution *execution, QuoTrace *trace)
+{
+  char *mistake = NULL;
+
+  for (guint i = MAX (execution->n_earlier, 1); i < execution->decisions->len && !mistake; i++)
+    {
+      const QuoRuleSpec *rule
+        = &execution->algorithm->rules[quo_execution_decision (execution, i)->rule];
+      g_autoptr (QuoRuling) ruling = quo_ruling_new (trace, execution, i);
+
+      if (rule->id == NULL || ruling->lines->len == 0)
+        continue;
+      if (prints_cards && rule->parent == 0)
+        print_card (rule, ruling);
+      mistake = check_card (ruling);
+    }
+  return mistake;
 }
 
 static char *
@@ -164,7 +204,10 @@ check_scenario (QuoScenario *scenario, const char *name, gboolean is_taught)
           report (check_fields (execution, replay), name, stepper, i);
           report (check_answers (execution, answers), name, stepper, i);
           if (note_path (execution))
-            report (check_wording (execution, stepper, quo_run_trace (run)), name, stepper, i);
+            {
+              report (check_wording (execution, stepper, quo_run_trace (run)), name, stepper, i);
+              report (check_cards (execution, quo_run_trace (run)), name, stepper, i);
+            }
         }
     }
 }
@@ -413,6 +456,7 @@ main (int argc, char **argv)
     { "protocol", 0, 0, G_OPTION_ARG_STRING, &only, "Check only this protocol", "ID" },
     { "rounds", 0, 0, G_OPTION_ARG_INT, &n_rounds, "Generated scenarios per protocol", "N" },
     { "sentences", 0, 0, G_OPTION_ARG_NONE, &prints_sentences, "Print each kind of sentence" },
+    { "cards", 0, 0, G_OPTION_ARG_NONE, &prints_cards, "Print each kind of compact card" },
     { NULL },
   };
   g_autoptr (GOptionContext) context = g_option_context_new (NULL);
@@ -427,6 +471,7 @@ main (int argc, char **argv)
   reached = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   reported = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   sentences = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  cards = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   paths = g_hash_table_new (NULL, NULL);
   add_protocols (only, n_rounds);
   if (has_cases (CLIENT) && (only == NULL || g_str_equal (only, CLIENT)))

@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "run/algorithm/ruling.h"
+#include "sim/decision-log.h"
+
+G_BEGIN_DECLS
+
+QuoRuling *quo_ruling_new (QuoTrace *trace, const QuoExecution *execution, guint decision);
+
+G_END_DECLS
