@@ -4,6 +4,8 @@
 
 #include "scene/scene-private.h"
 
+#include <math.h>
+
 static void
 magnify_item (QuoScene *self, QuoItem *item, float factor)
 {
@@ -46,6 +48,50 @@ quo_scene_magnify (QuoScene *self, double factor)
       QuoBox *clip = quo_scene_clip (self, i);
 
       *clip = (QuoBox){ clip->x * by, clip->y * by, clip->width * by, clip->height * by };
+    }
+}
+
+static void
+mirror_item (QuoScene *self, QuoItem *item, float width)
+{
+  QuoPoint *points = quo_scene_points (self, item);
+  gboolean is_path = item->primitive == QUO_PRIMITIVE_LINE || item->primitive == QUO_PRIMITIVE_CURVE
+                     || item->primitive == QUO_PRIMITIVE_POLYLINE
+                     || item->primitive == QUO_PRIMITIVE_POLYGON;
+  float left = item->left;
+
+  for (guint i = 0; i < (is_path ? item->n_points : 1); i++)
+    points[i].x = width - points[i].x;
+  if (item->primitive == QUO_PRIMITIVE_RECTANGLE)
+    points[0].x -= points[1].x;
+  if (item->primitive == QUO_PRIMITIVE_TEXT && item->align != QUO_ALIGN_MIDDLE)
+    item->align = item->align == QUO_ALIGN_START ? QUO_ALIGN_END : QUO_ALIGN_START;
+  if (isnan (item->right))
+    return;
+  item->left = width - item->right;
+  item->right = width - left;
+}
+
+/**
+ * quo_scene_mirror:
+ *
+ * Exchanges left and right within the scene's width, for everything that was added so far. Texts,
+ * marks and arcs move, but keep their orientation.
+ */
+void
+quo_scene_mirror (QuoScene *self)
+{
+  g_return_if_fail (self != NULL);
+
+  float width = (float) self->width;
+
+  for (guint i = 0; i < self->items->len; i++)
+    mirror_item (self, quo_scene_item (self, i), width);
+  for (guint i = 1; i <= self->clips->len; i++)
+    {
+      QuoBox *clip = quo_scene_clip (self, i);
+
+      clip->x = width - clip->x - clip->width;
     }
 }
 

@@ -44,12 +44,14 @@ typedef struct
 } QuoStepCard;
 
 /* flow.c */
+gboolean quo_text_flow_is_mirrored (void);
 QuoTextFlow quo_text_flow_begin (QuoScene *scene, double left, double right, double y);
 double quo_text_flow_measure (QuoScene *scene, const QuoPen *pen, const char *text);
 double quo_text_flow_measure_value (QuoScene *scene, const char *label, const char *text);
 void quo_text_flow_reserve (QuoTextFlow *self, double width);
 void quo_text_flow_add (QuoTextFlow *self, const QuoPen *pen, const char *text);
 void quo_text_flow_add_item (QuoTextFlow *self, const QuoPen *pen, const char *text);
+void quo_text_flow_add_relation (QuoTextFlow *self, const char *relation);
 void quo_text_flow_add_value (QuoTextFlow *self, const char *label, const char *text);
 
 /* lines.c */

@@ -11,6 +11,7 @@
 #include "diagram/shared/palette.h"
 #include "diagram/shared/playhead.h"
 #include "scene/finish.h"
+#include "scene/magnify.h"
 
 #define LEFT            (QUO_STEP_MARGIN + QUO_STEP_PADDING)
 #define LOG_ROW         31.0
@@ -353,6 +354,8 @@ quo_step_card_draw (QuoStepCard *self, QuoMetrics *metrics)
   quo_scene_append (scene, self->back, 0, 0);
   quo_scene_append (scene, self->front, 0, 0);
   quo_scene_set_size (scene, self->width, self->y + 2);
+  if (quo_text_flow_is_mirrored ())
+    quo_scene_mirror (scene);
   g_clear_pointer (&self->back, quo_scene_unref);
   g_clear_pointer (&self->front, quo_scene_unref);
   return scene;

@@ -4,7 +4,9 @@
 
 #include "diagram/algorithm/algorithm-private.h"
 
+#include "base/gettext.h"
 #include "diagram/shared/chip.h"
+#include "scene/direction.h"
 
 #include <math.h>
 #include <string.h>
@@ -14,6 +16,13 @@
 #define VALUE_INSET  6.0
 /* A longer text is ellipsized, px. */
 #define TEXT_WIDTH_MAX 3000.0
+
+/* In a right-to-left language, a card is laid out from the left and then mirrored. */
+gboolean
+quo_text_flow_is_mirrored (void)
+{
+  return quo_text_is_right_to_left (_ ("Time"));
+}
 
 QuoTextFlow
 quo_text_flow_begin (QuoScene *scene, double left, double right, double y)
@@ -79,12 +88,37 @@ put (const QuoTextFlow *self, const QuoPen *pen, double x, const char *text)
   quo_scene_add_text (self->scene, pen, x, quo_chip_baseline (size, self->y), text);
 }
 
+/* Whether @text is read from the right, whichever word it or one of its rows begins with. */
+static gboolean
+continues_mirrored_row (const char *text)
+{
+  if (!quo_text_flow_is_mirrored ())
+    return FALSE;
+  for (const char *at = text; *at != '\0'; at = g_utf8_next_char (at))
+    {
+      char letter[8] = { 0 };
+
+      g_utf8_strncpy (letter, at, 1);
+      if (quo_text_is_right_to_left (letter))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Takes @part, and returns the text to draw. */
+static char *
+direct_from_right (char *part)
+{
+  return quo_text_keep_direction (part, QUO_RIGHT_TO_LEFT_MARK);
+}
+
 void
 quo_text_flow_add (QuoTextFlow *self, const QuoPen *pen, const char *text)
 {
   g_autofree char *valid = g_utf8_make_valid (text, -1);
   g_autofree char *fitted
     = quo_metrics_fit (quo_scene_get_metrics (self->scene), pen->font, 0, valid, TEXT_WIDTH_MAX);
+  gboolean is_from_right = continues_mirrored_row (fitted);
 
   for (const char *rest = fitted; *rest != '\0';)
     {
@@ -100,8 +134,10 @@ quo_text_flow_add (QuoTextFlow *self, const QuoPen *pen, const char *text)
       double width = quo_text_flow_measure (self->scene, pen, part);
 
       rest += strlen (part);
+      g_strchomp (part);
+      part = is_from_right ? direct_from_right (part) : part;
       if (*part != '\0')
-        put (self, pen, self->x, g_strchomp (part));
+        put (self, pen, self->x, part);
       self->x += width;
       if (rest[strspn (rest, " ")] != '\0')
         break_row (self);
@@ -115,6 +151,16 @@ quo_text_flow_add_item (QuoTextFlow *self, const QuoPen *pen, const char *text)
   quo_text_flow_reserve (self, quo_text_flow_measure (self->scene, pen, text));
   quo_text_flow_add (self, pen, text);
   self->x += QUO_STEP_GAP;
+}
+
+/* In right-to-left text, “<” is drawn as “>”, and so stays true between mirrored values. */
+void
+quo_text_flow_add_relation (QuoTextFlow *self, const char *relation)
+{
+  g_autofree char *text = g_strdup (relation);
+
+  text = quo_text_flow_is_mirrored () ? direct_from_right (text) : text;
+  quo_text_flow_add_item (self, QUO_STEP_PLAIN, text);
 }
 
 /* Draws a box with two halves. A value that is wider than a row is wrapped without one. */

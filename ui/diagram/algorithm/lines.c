@@ -86,7 +86,7 @@ add_values (QuoTextFlow *flow, QuoRun *run, const QuoLineResult *result)
       g_autofree char *text = format_value (run, &result->values[i]);
 
       if (i == 1 && result->relation != NULL)
-        quo_text_flow_add_item (flow, QUO_STEP_PLAIN, result->relation);
+        quo_text_flow_add_relation (flow, result->relation);
       quo_text_flow_add_value (flow, result->values[i].label, text);
     }
 }

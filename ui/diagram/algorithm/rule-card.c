@@ -5,6 +5,7 @@
 #include "base/each.h"
 #include "diagram/algorithm/algorithm-private.h"
 #include "scene/finish.h"
+#include "scene/magnify.h"
 
 #include <string.h>
 
@@ -63,7 +64,11 @@ add_line (QuoTextFlow *flow, QuoRun *run, const QuoListingLine *line, double col
 static double
 indent (GPtrArray *lines, const QuoListingLine *line)
 {
-  return PADDING + INDENT * (line->depth - ((const QuoListingLine *) lines->pdata[0])->depth);
+  guint least = line->depth;
+
+  quo_each_pointer (const QuoListingLine, other, lines)
+    least = MIN (least, other->depth);
+  return PADDING + INDENT * (line->depth - least);
 }
 
 /* Returns where the results of all lines begin, or 0 if that would leave them too little room. */
@@ -107,10 +112,10 @@ draw_lines (QuoTextFlow *flow, QuoRun *run, GPtrArray *lines, RuleCardForm form)
 
       if ((form & FORM_BRIEF) != 0 && is_dispensable (lines, i))
         continue;
-      if (has_rows && i > 0)
+      if (has_rows)
         {
           flow->x = flow->left = indent (lines, line);
-          flow->y += QUO_STEP_ROW;
+          flow->y += i > 0 ? QUO_STEP_ROW : 0;
         }
       add_line (flow, run, line, column);
     }
@@ -138,6 +143,8 @@ draw_form (QuoRun *run, const QuoRuling *ruling, QuoMetrics *metrics, double wid
                            2, top + 1, width - 4, bottom - top - 2, 5);
   quo_scene_append (scene, front, 0, 0);
   quo_scene_set_size (scene, width, bottom + 1);
+  if (quo_text_flow_is_mirrored ())
+    quo_scene_mirror (scene);
   return scene;
 }
 
