@@ -6,6 +6,7 @@
 #include "cards/commit.h"
 
 #include "base/gettext.h"
+#include "cards/clocks.h"
 #include "cards/vote.h"
 #include "sim/describe.h"
 #include "sim/display-names.h"
@@ -704,4 +705,31 @@ quo_cards_read_vote (QuoCards *self, guint node, int *ret_candidate)
   g_assert (field >= 0);
   *ret_candidate = (int) quo_replay_scalar (self->replay, node, (guint) field);
   return TRUE;
+}
+
+static QuoTime
+read_clock (QuoCards *self, guint node)
+{
+  QuoClockSpan clock = quo_cards_clock (self, node, quo_replay_position (self->replay));
+
+  return quo_clock_span_read (&clock, self->time);
+}
+
+/* Returns the coarsest of 100 ms, 10 ms and 1 ms that tells the nodes' clocks apart now, in ns.
+ * Differences below 1 ms do not count. */
+QuoTime
+quo_cards_clock_resolution (QuoCards *self)
+{
+  QuoTime resolution = 100 * QUO_MILLISECOND;
+
+  for (guint node = 1; node < self->n_nodes; node++)
+    for (guint other = 0; other < node; other++)
+      {
+        QuoTime one = read_clock (self, node), another = read_clock (self, other);
+        QuoTime gap = MAX (one, another) - MIN (one, another);
+
+        while (gap >= QUO_MILLISECOND && gap < resolution)
+          resolution /= 10;
+      }
+  return resolution;
 }

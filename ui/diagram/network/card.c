@@ -6,6 +6,7 @@
 
 #include "base/error.h"
 #include "base/gettext.h"
+#include "cards/clocks.h"
 #include "cards/key-name.h"
 #include "cards/vote.h"
 
@@ -157,6 +158,27 @@ read_vote (QuoDeck *self, guint node, double unit, QuoFace *face)
   return TRUE;
 }
 
+/* Halves always round up, so that times one @unit apart stay apart. */
+static double
+round_time (QuoTime time, QuoTime unit)
+{
+  return floor ((double) time / (double) unit + 0.5) * (double) unit;
+}
+
+/* Clocks that differ get different readings. Like a timestamp, a precise one below 1 s is in ms. */
+static const char *
+format_clock (QuoDeck *self, QuoTime clock)
+{
+  QuoTime resolution = quo_cards_clock_resolution (self->cards);
+  int n_decimals = resolution == QUO_MILLISECOND ? 3 : resolution == 10 * QUO_MILLISECOND ? 2 : 1;
+
+  if (n_decimals > 1 && ABS (clock) < QUO_SECOND)
+    return quo_deck_printf (self, _ ("%.0f ms"),
+                            round_time (clock, QUO_MILLISECOND) / QUO_MILLISECOND);
+  return quo_deck_printf (self, _ ("%.*f s"), n_decimals,
+                          round_time (clock, resolution) / QUO_SECOND);
+}
+
 static void
 read_clock (QuoDeck *self, const QuoCard *card, double unit, QuoPhrase *phrase)
 {
@@ -168,8 +190,7 @@ read_clock (QuoDeck *self, const QuoCard *card, double unit, QuoPhrase *phrase)
                                      offset),
                     unit);
   quo_phrase_add_icon (phrase, QUO_ICON_CLOCK, unit);
-  quo_phrase_add (phrase, QUO_CHIP_PERSON,
-                  quo_deck_printf (self, _ ("%.*f s"), 1, (double) card->clock / QUO_SECOND), unit);
+  quo_phrase_add (phrase, QUO_CHIP_PERSON, format_clock (self, card->clock), unit);
 }
 
 static void
