@@ -5,6 +5,8 @@
 import contextlib
 import copy
 import json
+import os
+import re
 import shutil
 import sys
 import tempfile
@@ -13,7 +15,7 @@ from xml.etree import ElementTree
 
 import tap
 from browser import Browser, find_chromium
-from command import cli, contains, run_claims
+from command import CASES, cli, contains, run_claims
 
 # A asks for votes at 10 ms, and its requests arrive at 20 ms. Only C's log is longer than A's.
 LESSON = {
@@ -45,6 +47,13 @@ REFUSAL = 'C refuses its vote: both logs end in term 3, but A has 2 entries and 
 SIZES = """Object.fromEntries([...document.querySelectorAll('#reel text')].map(text =>
   [text.textContent.replace(/:$/, ''),
    parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a]))"""
+
+
+# Each text of the picture, with its left, right and top edges.
+PLACES = """[...document.querySelectorAll('text')].map(text => [
+  text.lastChild.data, text.getBoundingClientRect().left, text.getBoundingClientRect().right,
+  text.getBoundingClientRect().top])"""
+ARABIC = {**os.environ, 'LANGUAGE': 'ar', 'LC_ALL': 'C.UTF-8'}
 
 
 def write(lesson=LESSON):
@@ -170,11 +179,90 @@ def a_rule_changes_neither_the_digest_nor_the_figure():
     assert found[0] == found[1]
 
 
+def register(kind, at, rule, skew='0ms', later=()):
+    """A and B each get a write, and send their states at 100 ms intervals."""
+    return {
+        'quorate': 1, 'protocol': 'replicated-register', 'nodes': ['A', 'B'], 'until': '2s',
+        'options': {'type': kind, 'interval': '100ms',
+                    **({'clock': 'raw-wall'} if kind == 'last-writer-wins' else {})},
+        'network': {'latency': {'uniform': ['16ms', '24ms']}, 'client-latency': '5ms'},
+        'clients': [{'id': 'alice', 'at': 'A'}, {'id': 'bob', 'at': 'B'}],
+        'script': [{'at': '0ms', 'do': 'skew', 'node': 'B', 'by': skew},
+                   {'at': '20ms', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': 'red'},
+                   {'at': '60ms', 'do': 'write', 'client': 'bob', 'key': 'x', 'value': 'blue'},
+                   *later],
+        'lesson': {'question': 'Who wins?'},
+        'story': [{'at': '66ms', 'text': 'Wait.'}, {'at': at, 'text': 'Look.', 'rule': rule}]}
+
+
+def clocks_that_differ_look_different():
+    for at, skew, readings in (('107ms', '-50ms', ('107ms', '57ms')),
+                               ('1140ms', '-50ms', ('1.14s', '1.09s')),
+                               ('1140ms', '-2ms', ('1.140s', '1.138s')),
+                               ('150ms', '-100ms', ('0.2s', '0.1s'))):
+        contains(slides(register('last-writer-wins', at, 'keep-mine', skew))[1], *readings)
+
+
+def a_card_names_every_value_that_its_rule_drops():
+    lesson = register('multi-value', '330ms', {'id': 'replaced', 'node': 'B'}, later=[
+        {'at': '220ms', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': 'green'}])
+    contains(slides(lesson)[1], 'Bdrops“red”fromx', 'Bdrops“blue”fromx')
+
+
+def a_step_draws_the_message_that_its_card_judges():
+    """The message changes nothing, so only the card makes it matter."""
+    lesson = register('last-writer-wins', '107ms', 'keep-mine', '-50ms')
+    picture = slides(lesson)[1].replace('“blue”', '')
+    del lesson['story'][1]['rule']
+    tap.same(picture.count('blue'), slides(lesson)[1].count('blue') + 1)
+
+
+def a_step_draws_the_messages_that_its_card_counts():
+    """P2's acknowledgement overtakes its late vote, which is still on the same arrow."""
+    lesson = json.loads((CASES / 'late-vote.quorate.json').read_bytes())
+    picture = slides(lesson)[1]
+    contains(picture, '1participanthasyet', 'YES')
+    tap.same(picture.replace('acknowledge', '').count('ack'), 3)
+
+
+def read_refusal(browser, name, *options, **others):
+    """Returns the left edges of the two lengths that C compares, and the sign between them."""
+    cli('export', write({**LESSON, 'story': LESSON['story'][:1]}), *options, '-o', name, **others)
+    browser.open(Path(name).resolve())
+    if name.endswith('.html'):
+        browser.wait_for('document.body.dataset.state')
+        browser.value('show(1, false)')
+    places = browser.value(PLACES)
+    sign = [each for each in places if '<' in each[0]][-1]
+    row = {each[0]: each[1] for each in places if abs(each[3] - sign[3]) < 6}
+    words = [left for text, left in row.items() if re.search('[a-z\u0600-\u06ff]{2}', text)]
+    return [*sorted(words, reverse=min(words) > sign[1]), row['2'], sign[1], row['5']], sign[0]
+
+
+def a_right_to_left_language_mirrors_the_card_and_the_listing():
+    if not re.search('[\u0600-\u06ff]', cli('describe', 'raft', env=ARABIC).out):
+        raise tap.Skip('the Arabic catalog is not available')
+    with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as profile, \
+            contextlib.closing(Browser(find_chromium(), profile)) as browser:
+        browser.resize(1366, 768)
+        for words in (('page.html', '--steps'),
+                      ('step.svg', '--view=algorithm', '--at=20ms', '--size=1200x700')):
+            order, sign = read_refusal(browser, *words)
+            assert order == sorted(order) and sign == '<', (words, order, sign)
+            order, sign = read_refusal(browser, *words, env=ARABIC)
+            assert order == sorted(order, reverse=True), (words, order)
+            # In a right-to-left embedding, the browser draws the sign as “>”.
+            assert sign.startswith('\u202b'), (words, sign)
+
+
 sys.exit(run_claims('/app/rule-cards', [
     only_the_steps_with_a_rule_have_its_card, a_question_shows_no_later_decision,
     each_setting_shows_its_own_decision, an_outcome_may_name_another_rule,
     a_loop_describes_the_decision, a_page_shows_and_describes_the_card,
     an_unmatched_rule_is_a_warning, an_invalid_rule_is_refused_with_its_place,
     a_step_can_name_every_rule_that_describe_lists, the_room_for_a_card_costs_no_label,
-    a_rule_changes_neither_the_digest_nor_the_figure,
+    a_rule_changes_neither_the_digest_nor_the_figure, clocks_that_differ_look_different,
+    a_card_names_every_value_that_its_rule_drops, a_step_draws_the_message_that_its_card_judges,
+    a_step_draws_the_messages_that_its_card_counts,
+    a_right_to_left_language_mirrors_the_card_and_the_listing,
 ]))

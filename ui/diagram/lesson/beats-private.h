@@ -75,7 +75,8 @@ typedef struct
   QuoLessonStrip *strip;
 
   const QuoRuling
-    *ruling; /* the decision that it shows, or NULL; it belongs to the @rules of @all */
+    *ruling;      /* the decision that it shows, or NULL; it belongs to the @rules of @all */
+  GArray *judged; /* as in QuoStaging */
   QuoLessonFoot foot;
 } QuoBeatState;
 

@@ -22,6 +22,7 @@ beat_free (gpointer data)
   g_clear_pointer (&self->looked_at, g_array_unref);
   g_clear_pointer (&self->pace, g_array_unref);
   g_clear_pointer (&self->events, g_array_unref);
+  g_clear_pointer (&self->judged, g_array_unref);
   g_free (self->strip);
   g_free (self->beat.setting);
   g_free (self->is_absent);
@@ -377,9 +378,9 @@ quo_lesson_beats_new (QuoRun *run, QuoMetrics *metrics, const QuoTime *times, gu
         add_step (get_part (self, own), i, quo_run_story (own, i)->at, QUO_TIME_NEVER);
     }
   quo_lesson_beats_share_staging (self, QUO_TIME_NEVER, 0);
+  quo_lesson_beats_find_rules (self);
   find_talks (self);
   stage_others (self);
-  quo_lesson_beats_find_rules (self);
   return self;
 }
 

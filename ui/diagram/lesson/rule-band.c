@@ -62,6 +62,40 @@ rate_step (guint32 first, guint32 last, gpointer data)
          | (quo_view_emphasizes (&view, quo_trace_node (trace, first)) ? 1U : 0U);
 }
 
+static void
+raise_message (QuoBeatState *beat, guint32 send)
+{
+  quo_relevance_raise (beat->levels, send, QUO_LEVEL_SUBJECT);
+  beat->subject = MIN (beat->subject, send);
+  g_array_append_val (beat->judged, send);
+}
+
+/* The picture draws the message that the card judges. Unless the step has a focus, it also draws
+ * those that the node may have counted with it: the earlier ones of the same kind and exchange. A
+ * decision that is only recalled gets no arrow. */
+static void
+raise_judged_messages (QuoBeatState *beat, const QuoRuling *ruling)
+{
+  QuoTrace *trace = beat->all->trace;
+  QuoRelevance *all = quo_run_relevance (beat->beat.run);
+  guint32 first = quo_trace_find (trace, beat->passage.from);
+  QuoEvent judged, other;
+
+  if (ruling->delivery == QUO_NO_EVENT || ruling->time <= beat->passage.from)
+    return;
+  quo_trace_read (trace, ruling->delivery, &judged);
+  beat->beat.staging.judged = beat->judged = g_array_new (FALSE, FALSE, sizeof (guint32));
+  raise_message (beat, judged.cause);
+  for (guint32 i = first; beat->passage.focus == NULL && i < judged.index; i++)
+    {
+      quo_trace_read (trace, i, &other);
+      if (other.kind == QUO_EVENT_DELIVER && other.node == judged.node && other.what == judged.what
+          && quo_relevance_exchange (all, other.cause)
+               == quo_relevance_exchange (all, judged.cause))
+        raise_message (beat, other.cause);
+    }
+}
+
 /* Keeps room for @beat, and gives it the decision of the rule @value, which may be NULL. */
 static void
 add_rule (GPtrArray *rules, QuoBeatState *beat, const QuoJson *value)
@@ -77,6 +111,8 @@ add_rule (GPtrArray *rules, QuoBeatState *beat, const QuoJson *value)
 
       quo_lesson_beat_prepare (&beat->beat);
       beat->ruling = shown->ruling = quo_ruling_find (run, stepper, &query);
+      if (beat->ruling != NULL)
+        raise_judged_messages (beat, beat->ruling);
     }
   g_ptr_array_add (rules, shown);
 }

@@ -327,7 +327,7 @@ is_superseded (QuoDeck *self, const Trip *trips, Trip *trip)
         trip->n_later++;
         is_busy |= other->fate != ARRIVED || is_personal || trip->is_faint;
       }
-  if (trip->fate == FLYING)
+  if (trip->fate == FLYING || (trip->is_judged && !self->hides_arrows))
     return FALSE;
   return self->hides_arrows
          || (trip->fate == LOST ? trip->n_later > 0 : is_busy || trip->n_later >= PER_LANE);
@@ -569,15 +569,18 @@ quo_deck_label_arrows (QuoDeck *self, GArray *array)
   Trip *trips = (Trip *) (gpointer) array->data;
   g_autoptr (GPtrArray) said = g_ptr_array_new ();
 
-  for (guint pass = 0; pass < 2; pass++)
+  for (guint pass = 0; pass < 3; pass++)
     for (Trip *trip = trips; trip < trips + array->len; trip++)
       {
-        if (pass == 1 && trip == trips)
+        /* A judged message that shares its arrow chooses first, and so stands at the head. */
+        guint label_pass = trip->is_judged && trip->n_later > 0 ? 0 : 1;
+
+        if (pass == 2 && trip == trips)
           quo_deck_block_walls (self);
-        if (trip->route == NULL || trip->is_beat)
+        if (trip->route == NULL || trip->is_beat || (pass != label_pass && pass != 2))
           continue;
         begin_group (self, trip);
-        if (pass == 0)
+        if (pass == label_pass)
           place_label (self, trips, trip);
         else if (trip->box.width > 0 && !trip->is_faint)
           add_remark (self, trip, said);

@@ -4,11 +4,21 @@
 
 #include "diagram/network/trips.h"
 
+#include "base/each.h"
 #include "base/gettext.h"
 #include "diagram/shared/playhead.h"
 #include "sim/trace-annotations.h"
 
 #define TRIPS_MAX 90
+
+static gboolean
+is_judged (const QuoStaging *staging, guint32 send)
+{
+  quo_each (const guint32, judged, staging != NULL ? staging->judged : NULL)
+    if (*judged == send)
+      return TRUE;
+  return FALSE;
+}
 
 static void
 add_trip (QuoDeck *self, GArray *trips, guint32 send, guint32 arrival, gboolean is_faint)
@@ -46,6 +56,8 @@ add_trip (QuoDeck *self, GArray *trips, guint32 send, guint32 arrival, gboolean 
   if (trip.fate == ARRIVED
       && quo_network_omit_if_cut (self->frame, &trip.send, !is_faint && self->has_step))
     return;
+  trip.is_judged = trip.fate == ARRIVED && MAX (trip.send.node, trip.send.to) < self->n_nodes
+                   && is_judged (self->view->staging, send);
   trip.is_beat = quo_relevance_is_periodic (self->levels, send)
                  && quo_network_level (self->levels, self->view, send) < QUO_LEVEL_SUBJECT;
   if (trip.fate == FLYING)

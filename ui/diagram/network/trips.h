@@ -21,6 +21,7 @@ typedef struct
   gboolean is_faint;
   gboolean is_duplicate;
   gboolean is_stepped;  /* the Algorithm view shows its arrival or its sending */
+  gboolean is_judged;   /* the step's rule card is about it, and it has reached a node */
   gboolean is_abridged; /* its label lacks some of its cargo */
   gboolean is_waiting;  /* it has reached a node that is paused or busy */
   gboolean is_beat;     /* periodic, or context without a value: only a dot */

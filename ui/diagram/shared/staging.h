@@ -41,6 +41,7 @@ struct _QuoStaging
   QuoTime base_to; /* the @lesson_to of that run */
   const guint32
     *talks; /* by participant, a bit for each that a step joins it to; or NULL: unknown */
+  const GArray *judged; /* guint32: the sends that the step's rule card is about; or NULL */
 
   gboolean is_question; /* the step asks for a prediction: nothing may hint at the answer */
   gboolean has_strip;   /* the operations are drawn under the view */
