@@ -81,6 +81,20 @@ usual_rules (QuoSim       *self,
     }
 }
 
+gboolean
+quo_network_is_shortcut (QuoSim *self, guint from, guint to)
+{
+  const QuoDistribution *own = NULL;
+  QuoLinkRules usual;
+
+  quo_each (const QuoLinkOverride, override, self->config->network.overrides)
+    if (override->from == from && override->to == to && override->link.latency != NULL)
+      own = override->link.latency;
+  usual_rules (self, from, to, &usual);
+  return own != NULL && usual.latency != NULL
+         && quo_distribution_quantile (own, 1) < quo_distribution_mean (usual.latency);
+}
+
 static QuoLink *
 dense_link (QuoSim *self,
             guint   from,

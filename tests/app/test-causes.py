@@ -148,6 +148,27 @@ def a_lost_message_is_not_blamed_on_its_slow_link():
         same(paths(verify(scenario)['members']), {'script.0'})
 
 
+def a_faster_link_is_no_fault():
+    """The read overtakes the replication only because alice is near B."""
+    for latency, one_way, expected in (('1ms', False, set()), ('1ms', True, set()),
+                                       ({'uniform': ['1ms', '9ms']}, False, set()),
+                                       ('900ms', False, {'network.links.1'})):
+        is_slow = bool(expected)
+        links = [{'from': 'alice', 'to': 'B', 'latency': '1ms' if is_slow else latency,
+                  'one-way': one_way},
+                 *([{'from': 'A', 'to': 'B', 'latency': latency}] if is_slow else [])]
+        scenario = {
+            'quorate': 1, 'protocol': 'primary-backup', 'nodes': ['A', 'B'], 'until': '4s',
+            'options': {'replication': 'asynchronous', 'reads': 'local', 'fail-over': 'manual'},
+            'network': {'latency': '300ms', 'links': links},
+            'clients': [{'id': 'alice', 'write-to': 'A', 'read-from': 'B', 'timeout': '2s'}],
+            'script': [{'at': '50ms', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': 1},
+                       {'at': '600ms' if is_slow else '60ms', 'do': 'read', 'client': 'alice',
+                        'key': 'x'}],
+            'expect': [{'model': 'read-your-writes'}]}
+        same(paths(verify(scenario)['members']), expected)
+
+
 def the_latest_leader_is_not_blamed_for_an_uncommitted_write():
     """The isolated primary A shows alice a write that its successor C never gets."""
     answer = cli('run', 'presets/redis', '--set', 'WAIT=1 0', '-fjson').json['answer']
@@ -275,6 +296,7 @@ def other_harm_and_figures_have_the_cause():
 sys.exit(run_claims('/app/causes', [
     *((known_cause_is_named, name) for name in KNOWN), generated_causes_are_minimal,
     a_lost_message_is_not_blamed_on_its_slow_link,
+    a_faster_link_is_no_fault,
     the_latest_leader_is_not_blamed_for_an_uncommitted_write,
     a_late_prepare_is_a_timeout, a_quorum_store_names_its_tombstone,
     a_bug_is_blamed_only_if_it_is_needed, a_fault_goes_with_its_repair, a_selector_stays_symbolic,

@@ -5,6 +5,7 @@
 #include "base/each.h"
 #include "run/index.h"
 #include "scenario/faults.h"
+#include "sim/link-rules.h"
 #include "sim/scan.h"
 #include "json/members.h"
 
@@ -34,10 +35,28 @@ add_list (GArray *suspects, QuoSuspectKind kind, const QuoJson *list, const char
       add (suspects, kind, i, quo_json_nth (list, i), g_strdup_printf ("%s.%u", path, i));
 }
 
-static void
-add_settings (GArray *suspects, const QuoJson *root, const QuoSimConfig *config)
+/* A link that is only faster than the others describes the layout, and is no fault. */
+static gboolean
+is_shortcut (QuoRun *run, const QuoJson *link)
 {
-  const QuoJson *network = quo_json_get (root, "network");
+  const QuoJson *one_way = quo_json_get (link, "one-way");
+  int from = quo_scenario_find (quo_run_scenario (run), quo_json_get_text (link, "from"));
+  int to = quo_scenario_find (quo_run_scenario (run), quo_json_get_text (link, "to"));
+  gboolean is_two_way = one_way == NULL || !quo_json_truth (one_way);
+
+  for (guint i = 0; i < quo_json_length (link); i++)
+    if (!g_strv_contains ((const char *[]){ "from", "to", "one-way", "latency", NULL },
+                          quo_json_key (link, i)))
+      return FALSE;
+  return from >= 0 && to >= 0 && quo_network_is_shortcut (quo_run_sim (run), from, to)
+         && (!is_two_way || quo_network_is_shortcut (quo_run_sim (run), to, from));
+}
+
+static void
+add_settings (GArray *suspects, const QuoJson *root, QuoRun *run)
+{
+  const QuoSimConfig *config = quo_sim_get_config (quo_run_sim (run));
+  const QuoJson *network = quo_json_get (root, "network"), *links = quo_json_get (network, "links");
 
   add_list (suspects, QUO_SUSPECT_BUG, quo_json_get (root, "fault"), "fault");
   for (guint i = 0; config->nodes != NULL && i < config->n_nodes; i++)
@@ -45,7 +64,10 @@ add_settings (GArray *suspects, const QuoJson *root, const QuoSimConfig *config)
       add (suspects, QUO_SUSPECT_CLOCK, i,
            quo_json_get (quo_json_nth (quo_json_get (root, "nodes"), i), "clock"),
            g_strdup_printf ("nodes.%u.clock", i));
-  add_list (suspects, QUO_SUSPECT_LINK, quo_json_get (network, "links"), "network.links");
+  for (guint i = 0; i < quo_json_length (links); i++)
+    if (!is_shortcut (run, quo_json_nth (links, i)))
+      add (suspects, QUO_SUSPECT_LINK, i, quo_json_nth (links, i),
+           g_strdup_printf ("network.links.%u", i));
   if (config->network.base.loss > 0)
     add_list (suspects, QUO_SUSPECT_LOSS, quo_json_get (network, "loss"), "network.loss");
   if (config->network.base.duplicate > 0)
@@ -159,7 +181,7 @@ quo_run_suspects (QuoRun *run)
 
   g_array_set_clear_func (suspects, suspect_clear);
   g_array_set_clear_func (actions, suspect_clear);
-  add_settings (suspects, root, quo_sim_get_config (quo_run_sim (run)));
+  add_settings (suspects, root, run);
   add_list (actions, QUO_SUSPECT_ACTION, quo_json_get (root, "script"), "script");
   find_effects (actions, run, is_repair);
   g_array_sort (actions, compare_actions);
