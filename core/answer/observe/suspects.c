@@ -48,8 +48,9 @@ is_shortcut (QuoRun *run, const QuoJson *link)
     if (!g_strv_contains ((const char *[]){ "from", "to", "one-way", "latency", NULL },
                           quo_json_key (link, i)))
       return FALSE;
-  return from >= 0 && to >= 0 && quo_network_is_shortcut (quo_run_sim (run), from, to)
-         && (!is_two_way || quo_network_is_shortcut (quo_run_sim (run), to, from));
+  return from >= 0 && to >= 0
+         && quo_network_is_shortcut (quo_run_sim (run), (guint) from, (guint) to)
+         && (!is_two_way || quo_network_is_shortcut (quo_run_sim (run), (guint) to, (guint) from));
 }
 
 static void
