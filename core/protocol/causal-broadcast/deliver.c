@@ -178,6 +178,27 @@ is_due (QuoNode                *node,
   return awaited == QUO_NO_NODE || find_bypass (node, self, item, (guint) awaited) != NO_FAULT;
 }
 
+static gint64
+id_text (QuoNode *node,
+         guint    origin,
+         gint64   count)
+{
+  return quo_operand_text (node, "%s:%" G_GINT64_FORMAT, quo_node_label (node, origin), count);
+}
+
+/* Returns an operand that names the message with the next number, if that is known. */
+static gint64
+due_text (QuoNode            *node,
+          const QuoBroadcast *self)
+{
+  const QuoBroadcastNumber *next = quo_broadcast_find_number (self, self->log->len + 1);
+
+  if (next == NULL)
+    return quo_operand_text (node, "%s", _("nothing"));
+
+  return id_text (node, next->origin, next->count);
+}
+
 /* Returns an operand that names the next message of the process @awaited, if any. */
 static gint64
 awaited_text (QuoNode            *node,
@@ -187,8 +208,7 @@ awaited_text (QuoNode            *node,
   if (awaited == QUO_NO_NODE)
     return quo_operand_text (node, "%s", _("nothing"));
 
-  return quo_operand_text (node, "%s:%" G_GINT64_FORMAT, quo_node_label (node, (guint) awaited),
-                           quo_vector_clock_get (&self->clock, (guint) awaited) + 1);
+  return id_text (node, (guint) awaited, quo_vector_clock_get (&self->clock, (guint) awaited) + 1);
 }
 
 /* Decides on an arriving message as is_due () does on a waiting one, and reports why. */
@@ -199,7 +219,8 @@ must_wait (QuoNode                *node,
 {
   if (quo_broadcast_has_sequencer (node, self)
       && !QUO_BUG (node, RULE_NO_NUMBER, FAULT_IGNORE_NUMBER))
-    return QUO_CHECK (node, RULE_NO_NUMBER, !is_next (self, item));
+    return QUO_CHECK (node, RULE_NO_NUMBER, !is_next (self, item),
+                      id_text (node, item->origin, item->count), due_text (node, self));
   if (quo_broadcast_options (node)->order == ORDER_NONE)
     {
       QUO_DID (node, RULE_UNORDERED);

@@ -109,6 +109,8 @@ const QuoRuleSpec quo_broadcast_rules[N_RULES] = {
   [RULE_NO_NUMBER] = { .id = "no-number",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I do not know that it has the next number: it must wait"),
+    .operands = { { "arrived", QUO_OPERAND_TEXT, N_ ("message") },
+                  { "due", QUO_OPERAND_TEXT, N_ ("due") } },
     .says = N_ ("{node} must deliver number {number} next, and has not heard that this message "
                 "has that number"),
     .otherwise = N_ ("the sequencer gave it number {number}, which is next"),

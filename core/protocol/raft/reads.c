@@ -228,7 +228,7 @@ quo_raft_read (QuoNode     *node,
   g_array_append_val (self->reads, read);
   tell_fate (node, self, FACT_READ_BEGAN, read.number);
   quo_raft_broadcast (node, self);
-  QUO_DID (node, RULE_SERVE_READS);
+  QUO_DID (node, RULE_SERVE_READS, self->applied);
   serve_reads (node, self, is_commit_known);
 }
 

@@ -397,7 +397,7 @@ quo_raft_on_append_reply (QuoNode          *node,
   else
     match (node, self, message->from, m->index);
 
-  QUO_DID (node, RULE_SERVE_READS);
+  QUO_DID (node, RULE_SERVE_READS, self->applied);
   if (quo_node_role (node) == ROLE_LEADER)
     quo_raft_reads_progress (node, self);
 }

@@ -762,6 +762,7 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
   [RULE_SERVE_READS] = { .id = "serve-reads",
     .line = N_ ("answer the reads that a majority has confirmed"),
     .needs = "reads=read-index|lease",
+    .operands = { { "applied", QUO_OPERAND_INT, N_ ("applied"), "last-applied" } },
     .source = READS,
     .names = "readIndex",
   },
