@@ -251,6 +251,15 @@ ALGORITHMS = {
     'deduplication': ('retries', 6, 'repeat its result', 'request: 1 = saved: 1, result: tea'),
     'previous-entry': ('who-may-lead', 8, 'another term', 'S2: 3 > S3: 2'),
     'next-index': ('who-may-lead', 9, 'lower its next index', 'next index: 2'),
+    'local-read': ('deposed-leader', 4, 'answers from its own copy', 'applied 2 entries'),
+    'confirmed-read': ('deposed-leader', 8, 'a majority has confirmed', 'applied: 4'),
+    'resolving-write': ('keep-both', 5, 'drop all my values', 'dropped: 2'),
+    'replaced-sibling': ('keep-both', 6, 'has not seen it: keep it — no', 'East:1, West:1–2'),
+    'broadcast-stamp': ('reply-first', 4, 'stamp the message', 'timestamp: [2,1,0]'),
+    'missing-number': ('independent-messages', 4, 'the next number: it must wait',
+                       'message: Bob:1, due: nothing'),
+    'total-order': ('independent-messages', 6, 'the next numbers', 'due: Bob:1'),
+    'majority-read': ('shop', 8, 'answer from my own store', 'value: unpaid, applied: 1'),
     'read-concern': ('shop', 9, 'hold the read', 'nodes: 1 < needed: 2'),
 }
 
