@@ -68,10 +68,11 @@ def with_rule(step, rule):
 
 
 def slides(lesson=LESSON):
-    """The text of each slide, without spaces."""
+    """The text of each slide, without spaces. The lesson may be a bundled one's name."""
     if shutil.which('pdftotext') is None:
         raise tap.Skip('pdftotext is not installed')
-    cli('export', write(lesson), '--steps', '-o', 'slides.pdf')
+    path = lesson if isinstance(lesson, str) else write(lesson)
+    cli('export', path, '--steps', '-o', 'slides.pdf')
     pages = tap.call('pdftotext', '-raw', 'slides.pdf', '-').split('\f')[:-1]
     return [''.join(page.split()) for page in pages]
 
@@ -131,6 +132,17 @@ def a_page_shows_and_describes_the_card():
 def the_room_for_a_card_costs_no_label():
     """In this lesson, two messages share an arrow that the room makes short."""
     tap.same(cli('export', 'course/isolation', '--steps', '-o', 'slides.pdf').err, '')
+
+
+def a_small_slide_keeps_its_title_and_labels():
+    """A setting leaves this title little room, and a client's outcome needs two lines."""
+    exported = cli('export', 'course/shop', '--steps', '--size', '1024x600', '-o', 'slides.pdf')
+    tap.same(exported.err, '')
+
+
+def an_else_with_values_omits_the_sub_tests():
+    card, = [text for text in slides('course/who-may-lead') if 'elseloweritsnextindex' in text]
+    contains(card, 'outofdate:ignoreitnoelseloweritsnextindex,andretrynextindex2')
 
 
 def an_unmatched_rule_is_a_warning():
@@ -265,4 +277,6 @@ sys.exit(run_claims('/app/rule-cards', [
     a_card_names_every_value_that_its_rule_drops, a_step_draws_the_message_that_its_card_judges,
     a_step_draws_the_messages_that_its_card_counts,
     a_right_to_left_language_mirrors_the_card_and_the_listing,
+    a_small_slide_keeps_its_title_and_labels,
+    an_else_with_values_omits_the_sub_tests,
 ]))

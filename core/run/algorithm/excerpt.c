@@ -84,17 +84,21 @@ find_premise (const ListingExcerpt *self, int position)
   return -1;
 }
 
+static gboolean
+is_plain_else (const ListingExcerpt *self, int position)
+{
+  return rule_at (self, position)->is_else && rule_at (self, position)->kind != QUO_RULE_TEST;
+}
+
 /* A line brings its premise, and a plain “else” its test. */
 static void
 choose (ListingExcerpt *self, int position)
 {
   while (position >= 0)
     {
-      const QuoRuleSpec *rule = rule_at (self, position);
-
       self->is_chosen[position] = TRUE;
-      position = rule->is_else && rule->kind != QUO_RULE_TEST ? find_governing (self, position)
-                                                              : find_premise (self, position);
+      position = is_plain_else (self, position) ? find_governing (self, position)
+                                                : find_premise (self, position);
     }
 }
 
@@ -206,6 +210,12 @@ quo_listing_excerpt (QuoListing *listing, const QuoAlgorithm *algorithm, guint r
   choose_block (&self, position);
   choose_alternative (&self, position);
   choose_governing (&self, position);
+
+  /* The sub-tests before a plain “else” would distract from its own values. */
+  int bare_test = is_plain_else (&self, position) && has_values (&self, position)
+                    ? find_governing (&self, position)
+                    : -1;
+
   for (int i = 0; i < count_lines (&self); i++)
     {
       QuoListingLine *line = line_at (&self, i);
@@ -213,7 +223,7 @@ quo_listing_excerpt (QuoListing *listing, const QuoAlgorithm *algorithm, guint r
       numbered = line->number > 0 ? i : numbered;
       if (is_chosen[i])
         open_with_plain_test (&self, i);
-      if (is_chosen[i] || (is_chosen[numbered] && line->is_executed))
+      if (is_chosen[i] || (is_chosen[numbered] && numbered != bare_test && line->is_executed))
         g_ptr_array_add (lines, line);
     }
   return lines;

@@ -20,6 +20,8 @@
 #define SPACE  12.0
 #define WORDS  88.0 /* the room for the caption, unless it needs more */
 
+#define TITLE_SIZE_MIN 16.0
+
 /* Boxes that flow over the lines of a scene. */
 typedef struct
 {
@@ -207,7 +209,8 @@ prepare_words (QuoSlides *self, guint nth)
     quo_scene_shift (self->words[i], get_margin (self), find_foot (self) + FOOT);
 }
 
-/* @setting, which may be NULL, stands at the end of the row. */
+/* @setting, which may be NULL, stands at the end of the row. A long title shrinks before it is
+ * shortened. */
 static void
 draw_title (const QuoSlides *self, QuoScene *scene, const char *text, const char *setting)
 {
@@ -217,12 +220,18 @@ draw_title (const QuoSlides *self, QuoScene *scene, const char *text, const char
   if (setting != NULL)
     width -= quo_chip_width (&chip, self->lesson->metrics) + SPACE;
 
-  g_autofree char *title = quo_metrics_fit (self->lesson->metrics, QUO_FONT_STRONG,
-                                            QUO_LESSON_CAPTION_SIZE, text, width);
+  QuoMetrics *metrics = self->lesson->metrics;
+  double size = QUO_LESSON_CAPTION_SIZE;
+
+  while (size > TITLE_SIZE_MIN
+         && quo_metrics_get_width (metrics, QUO_FONT_STRONG, size, text) > width)
+    size--;
+
+  g_autofree char *title = quo_metrics_fit (metrics, QUO_FONT_STRONG, size, text, width);
 
   quo_wrap_line (scene,
                  QUO_PEN (.style = QUO_STYLE_TEXT_STRONG, .font = QUO_FONT_STRONG,
-                          .size = QUO_LESSON_CAPTION_SIZE),
+                          .size = (float) size),
                  title, quo_glyph_point (get_margin (self), HEAD - 18), width);
   if (setting != NULL)
     quo_chip_draw (&chip, scene, get_margin (self) + width + SPACE, HEAD - 26);

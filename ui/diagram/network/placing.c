@@ -17,6 +17,13 @@ take_line (const QuoPhrase *self, guint nth)
   return line;
 }
 
+/* Both halves of such a piece would get the sign. */
+static gboolean
+has_sign (const QuoPiece *piece)
+{
+  return piece->chip.kind == QUO_CHIP_GOOD || piece->chip.kind == QUO_CHIP_BAD;
+}
+
 /* Breaks a label into the narrowest two lines, after a piece or at a space. Returns FALSE if it
  * cannot be broken. */
 gboolean
@@ -33,7 +40,7 @@ quo_deck_break_phrase (QuoDeck *self, QuoPhrase *phrase)
 
         at += 1 + strcspn (at + 1, " ");
         broken.n_upper = i + 1;
-        if (*at == ' ' && whole.at[i].chip.kind < QUO_CHIP_GOOD)
+        if (*at == ' ' && !has_sign (&whole.at[i]))
           {
             memcpy (&broken.at[i + 1], &whole.at[i], (broken.n++ - i) * sizeof (QuoPiece));
             broken.at[i].chip.text = quo_deck_printf (self, "%.*s", (int) (at - text), text);
