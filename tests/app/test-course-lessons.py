@@ -255,6 +255,7 @@ ALGORITHMS = {
     'confirmed-read': ('deposed-leader', 8, 'a majority has confirmed', 'applied: 4'),
     'resolving-write': ('keep-both', 5, 'drop all my values', 'dropped: 2'),
     'replaced-sibling': ('keep-both', 6, 'has not seen it: keep it — no', 'East:1, West:1–2'),
+    'repeated-merge': ('counter', 5, "West keeps East's count of guests at 2", 'guests at 3'),
     'broadcast-stamp': ('reply-first', 4, 'stamp the message', 'timestamp: [2,1,0]'),
     'missing-number': ('independent-messages', 4, 'the next number: it must wait',
                        'message: Bob:1, due: nothing'),
