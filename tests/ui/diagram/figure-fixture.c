@@ -137,7 +137,7 @@ void
 check_messages (const Figure *self)
 {
   QuoTrace *trace = quo_run_trace (self->run);
-  const char *note = strstr (self->prose, "Not drawn in this period:");
+  const char *note = strstr (self->prose, "Not drawn in ");
   g_autoptr (GHashTable) drawn = g_hash_table_new (NULL, NULL);
   guint n_sent = 0, n_drawn = 0;
   guint n_counted = note == NULL ? 0

@@ -72,6 +72,8 @@ check_counts (QuoRun *run, const QuoStory *story, QuoScene *scene)
   guint n = 0;
 
   g_string_replace (prose, ",", "", 0);
+  g_assert_true (story->is_excerpt || strstr (prose->str, "in this period") == NULL);
+  g_assert_true (!story->is_excerpt || strstr (prose->str, "in the whole run") == NULL);
   for (guint32 i = story->first; i < story->end; i++)
     n += quo_trace_kind (quo_run_trace (run), i) == QUO_EVENT_SEND
          && (drawn[i] & 1 << QUO_PRIMITIVE_LINE) == 0;

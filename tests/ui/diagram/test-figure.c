@@ -114,7 +114,7 @@ operation_is_drawn_whole (void)
   assert_says (&figure, "PREPARE");
   assert_says (&figure, "vote YES");
   /* The coordinator redirects the read. */
-  assert_says (&figure, "Not drawn in this period: 2 messages.");
+  assert_says (&figure, "Not drawn in the whole run: 2 messages.");
   check_slide (&figure);
 }
 

@@ -311,21 +311,36 @@ add_omitted_captions (GString *text, const QuoStory *story)
     add_sentence (text, ngettext ("%u caption is omitted.", "%u captions are omitted.", n), n);
 }
 
+/* The figure of a whole run also counts the messages before and after its drawn events. */
+static void
+add_omitted_messages (GString *text, const QuoStory *story)
+{
+  guint n = story->omitted.n_periodic + story->omitted.n_other;
+
+  if (n == 0)
+    return;
+
+  g_autofree char *messages = g_strdup_printf (ngettext ("%u message", "%u messages", n), n);
+
+  if (story->is_excerpt)
+    add_sentence (text, _ ("Not drawn in this period: %s."), messages);
+  else
+    /* Translators: %s is a number of messages, such as “12 messages”. */
+    add_sentence (text, _ ("Not drawn in the whole run: %s."), messages);
+}
+
 char *
 quo_caption_footnote (const QuoStory *story)
 {
   QuoTrace *trace = quo_run_trace (story->run);
   GString *text = g_string_new (NULL);
-  g_autofree char *messages = quo_omitted_text (
-    &(QuoOmitted){ .n_other = story->omitted.n_periodic + story->omitted.n_other });
   g_autofree char *end = quo_trace_time_text (trace, quo_run_end (story->run), 3);
   guint n_operations = story->n_operations_omitted, n_nodes = story->n_nodes_omitted;
 
   if (story->is_excerpt)
     /* Translators: %s is a duration. */
     add_sentence (text, _ ("Excerpt (whole run: %s)."), end);
-  if (messages != NULL)
-    add_sentence (text, "%s", messages);
+  add_omitted_messages (text, story);
   if (n_operations > 0)
     add_sentence (text,
                   ngettext ("%u operation is not drawn.", "%u operations are not drawn.",
