@@ -267,6 +267,18 @@ def a_right_to_left_language_mirrors_the_card_and_the_listing():
             assert sign.startswith('\u202b'), (words, sign)
 
 
+def a_one_way_cut_names_its_direction():
+    for source, target, one_way in ('A', 'B', True), ('B', 'A', True), ('A', 'B', False):
+        write({'quorate': 1, 'protocol': 'raft', 'until': '45ms', 'nodes': ['A', 'B'],
+               'script': [{'at': '5ms', 'do': 'cut', 'from': source, 'to': target,
+                           'one-way': one_way}],
+               'story': [{'at': '10ms', 'text': 'Look.', 'show': 'network'}]})
+        page = cli('export', 'lesson.json', '--steps', '--format=html', '-o', '-').out
+        contains(page, 'link cut')
+        expected = {f'{source} → {target}'} if one_way else set()
+        assert set(re.findall('>(. → .)<', page)) == expected
+
+
 sys.exit(run_claims('/app/rule-cards', [
     only_the_steps_with_a_rule_have_its_card, a_question_shows_no_later_decision,
     each_setting_shows_its_own_decision, an_outcome_may_name_another_rule,
@@ -277,6 +289,6 @@ sys.exit(run_claims('/app/rule-cards', [
     a_card_names_every_value_that_its_rule_drops, a_step_draws_the_message_that_its_card_judges,
     a_step_draws_the_messages_that_its_card_counts,
     a_right_to_left_language_mirrors_the_card_and_the_listing,
-    a_small_slide_keeps_its_title_and_labels,
+    a_small_slide_keeps_its_title_and_labels, a_one_way_cut_names_its_direction,
     an_else_with_values_omits_the_sub_tests,
 ]))

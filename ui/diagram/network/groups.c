@@ -351,6 +351,40 @@ are_neighbours (const QuoDeck *self, guint a, guint b)
   return FALSE;
 }
 
+/* Where there is room, the label keeps clear of the crosses of messages that end at the break. */
+static gboolean
+put_beside_cut (QuoDeck *self, const QuoPhrase *phrase, QuoPoint at)
+{
+  double size = 3.2 * self->seating.unit;
+  QuoPoint up = { 0, -1 };
+
+  return quo_deck_put_beside (self, phrase, quo_box_around (at, 1.5 * size, size), up, 1)
+         || quo_deck_put_beside (self, phrase, quo_box_around (at, size, size), up, 1);
+}
+
+/* The arrow of a one-way cut may be covered by messages, so its label has the direction too. */
+static void
+label_cut (QuoDeck *self, guint from, guint to, QuoPoint at)
+{
+  QuoTrace *trace = self->network->trace;
+  QuoPhrase plain = { .n = 0 };
+  char one[32], other[32];
+
+  quo_phrase_add (&plain, QUO_CHIP_PERSON, _ ("link cut"), quo_deck_small (self));
+  if (!quo_replay_is_cut (self->frame->replay, to, from))
+    {
+      QuoPhrase directed = plain;
+
+      quo_phrase_add (&directed, QUO_CHIP_PERSON,
+                      quo_deck_printf (self, "%s → %s", quo_trace_label (trace, from, one),
+                                       quo_trace_label (trace, to, other)),
+                      quo_deck_small (self));
+      if (put_beside_cut (self, &directed, at))
+        return;
+    }
+  put_beside_cut (self, &plain, at);
+}
+
 /* A cut link has a break in its middle. If only one direction is cut, an arrow points that way. */
 static void
 draw_cut (QuoDeck *self, QuoPen pen, guint a, guint b)
@@ -358,21 +392,19 @@ draw_cut (QuoDeck *self, QuoPen pen, guint a, guint b)
   const QuoRoute *route = quo_deck_route (self, a, b, FALSE);
   double unit = self->seating.unit;
   QuoPoint right, at = quo_route_point (route, 0.5, &right);
-  QuoPhrase phrase = { .n = 0 };
+  gboolean is_cut_from_a = quo_replay_is_cut (self->frame->replay, a, b);
 
   pen.style = QUO_STYLE_LINK_CUT;
   pen.opacity = 1;
   pen.head = quo_replay_is_cut (self->frame->replay, b, a) ? QUO_HEAD_NONE : QUO_HEAD_OPEN;
-  pen.tail = quo_replay_is_cut (self->frame->replay, a, b) ? QUO_HEAD_NONE : QUO_HEAD_OPEN;
+  pen.tail = is_cut_from_a ? QUO_HEAD_NONE : QUO_HEAD_OPEN;
   quo_route_draw (route, self->scene, &pen, 0, 1);
   quo_scene_add_line (self->scene,
                       QUO_PEN (.style = QUO_STYLE_WARN, .width = (float) unit / 6, .id = pen.id),
                       at.x - unit * right.x, at.y - unit * right.y, at.x + unit * right.x,
                       at.y + unit * right.y);
-  quo_phrase_add (&phrase, QUO_CHIP_PERSON, _ ("link cut"), quo_deck_small (self));
   if (self->n_nodes <= 3)
-    quo_deck_put_beside (self, &phrase, quo_box_around (at, 3.2 * unit, 3.2 * unit),
-                         (QuoPoint){ 0, -1 }, 1);
+    label_cut (self, is_cut_from_a ? a : b, is_cut_from_a ? b : a, at);
 }
 
 /* A step has only cut links, unless the graph is sparse. In a full mesh, the line of a partition
