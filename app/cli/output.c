@@ -7,6 +7,7 @@
 #include "columns.h"
 
 #include "base/system.h"
+#include "scene/direction.h"
 
 #include <errno.h>
 #include <math.h>
@@ -32,6 +33,13 @@ is_control (gunichar c)
 {
   return c < 0x20 || (c >= 0x7f && c < 0xa0) || c == 0x2028 || c == 0x2029
          || (c >= 0x202a && c <= 0x202e) || (c >= 0x2066 && c <= 0x2069);
+}
+
+/* Right-to-left translations isolate names and formulas. Few terminals support that. */
+static gboolean
+is_own_isolate (gunichar c)
+{
+  return c >= 0x2066 && c <= 0x2069 && quo_text_is_right_to_left (_("Time"));
 }
 
 /* @kept are control characters that stay. In JSON an escape means the same letter. */
@@ -64,7 +72,7 @@ escape (const char *text,
         }
       if (!is_control (c) || (c < 0x80 && strchr (kept, (int) c) != NULL))
         g_string_append_unichar (result, c);
-      else
+      else if (is_json || !is_own_isolate (c))
         g_string_append_printf (result, is_json || c > 0xff ? "\\u%04x" : "\\x%02x",
                                 c);
       p = g_utf8_next_char (p);

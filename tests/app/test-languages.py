@@ -258,6 +258,29 @@ def german_words_are_not_broken():
     generator.check(lambda case: assert_whole(case.path), n_sample=3, n_full=42)
 
 
+def arabic_reports_have_no_escapes():
+    def holds(case):
+        assert '\\u' not in cli('run', case.path, '--verbose', env=real('ar'),
+                                status=(0, 1, 3)).out
+
+    generator.check(holds, n_sample=14, n_full=42)
+
+
+def an_arabic_outcome_begins_at_the_right():
+    catalog = gettext.translation('quorate', os.environ['QUORATE_LOCALE_DIR'], ['ar'])
+    Path('wrote.json').write_text(json.dumps({
+        'quorate': 1, 'protocol': 'best-effort', 'nodes': ['A', 'B'], 'until': '900ms',
+        'clients': [{'id': 'alice', 'at': 'A'}],
+        'script': [{'at': '10ms', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': 'tea'}]}))
+    for language, verb in ('en', 'wrote'), ('ar', catalog.gettext('wrote')):
+        environment = real(language) if language == 'ar' else speaking(language)
+        document = export('wrote.json', ('--view=network', '--at=800ms', *FIGURE), environment)
+        texts = re.findall('<text[^>]* x="(.*?)" y="(.*?)".*?>([^<]*)</text>', document.decode())
+        (x, y), = ((float(x), float(y)) for x, y, text in texts if verb in text)
+        value, = (float(x) for x, row, text in texts if text == 'tea' and abs(float(row) - y) < 3)
+        assert (value < x) == (language == 'ar'), (language, x, value)
+
+
 def a_lesson_is_translated_wholly_or_not_at_all(language):
     catalog = gettext.translation('quorate', os.environ['QUORATE_LOCALE_DIR'], [language])
     catalog.add_fallback(type('Missing', (), {'pgettext': lambda *_: None})())
@@ -282,4 +305,5 @@ if __name__ == '__main__':
           for protocol in ('two-phase-commit', 'three-phase-commit', 'paxos-commit')),
         *((only_published_names_of_messages_stay, language) for language in LANGUAGES),
         french_figures_have_a_space_before_a_colon, german_words_are_not_broken,
+        arabic_reports_have_no_escapes, an_arabic_outcome_begins_at_the_right,
         *((a_lesson_is_translated_wholly_or_not_at_all, language) for language in LANGUAGES)]))

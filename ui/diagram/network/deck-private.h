@@ -56,7 +56,8 @@ typedef struct
 {
   guint n;
   QuoPiece at[QUO_ITEMS_MAX + 4];
-  guint n_upper; /* the pieces on the first line of a label that has two; otherwise 0 */
+  guint n_upper;        /* the pieces on the first line of a label that has two; otherwise 0 */
+  gboolean is_sentence; /* its pieces follow the direction of its first word */
 } QuoPhrase;
 
 typedef struct

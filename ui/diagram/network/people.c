@@ -171,6 +171,7 @@ describe_outcome (QuoDeck *self, const QuoTraceCall *call, QuoPhrase *phrase)
     item.text = item.key;
   if (self->keys->len > 1 && (is_read || is_write))
     item.text = quo_deck_printf (self, "%s = %s", item.key, item.text);
+  phrase->is_sentence = TRUE;
   quo_phrase_add (phrase, QUO_CHIP_TEXT, past_tense (call->kind), size);
   if (is_read || is_write || is_add)
     quo_deck_add_value (self, phrase, &item, size);

@@ -4,6 +4,8 @@
 
 #include "diagram/network/deck-private.h"
 
+#include "scene/direction.h"
+
 #include <math.h>
 #include <string.h>
 
@@ -14,6 +16,16 @@ take_line (const QuoPhrase *self, guint nth)
   QuoPhrase line = { nth == 0 ? self->n_upper : self->n - self->n_upper };
 
   memcpy (line.at, &self->at[nth == 0 ? 0 : self->n_upper], line.n * sizeof (QuoPiece));
+  return line;
+}
+
+static QuoPhrase
+reverse_line (const QuoPhrase *self)
+{
+  QuoPhrase line = { self->n };
+
+  for (guint i = 0; i < self->n; i++)
+    line.at[i] = self->at[self->n - 1 - i];
   return line;
 }
 
@@ -95,6 +107,8 @@ quo_deck_put (QuoDeck *self, const QuoPhrase *phrase, QuoBox box, float opacity)
       double indent
         = n > 1 ? (box.width - quo_phrase_width (&line, self->network->metrics)) / 2 : 0;
 
+      if (phrase->is_sentence && quo_text_is_right_to_left (phrase->at[0].chip.text))
+        line = reverse_line (&line);
       quo_phrase_draw (&line, self->scene,
                        quo_glyph_point (box.x + indent, box.y + box.height * (i + 0.5) / n),
                        opacity);
