@@ -3,10 +3,13 @@
 #include "drawn-events.h"
 
 #include "run/index.h"
+#include "scene/finish.h"
 #include "scene/scene-private.h"
 #include "story/story.h"
 
 #include <string.h>
+
+#define LONG_NAME "orders-database-eu-central-1-replica-%u"
 
 guint32
 event_of (QuoScene *scene, guint item)
@@ -88,6 +91,47 @@ assert_same_events (QuoRun *run, QuoScene *scene, QuoScene *const *others, guint
       if (!reappears_elsewhere)
         g_error ("event %u is drawn in only one of the figures", i);
     }
+}
+
+/* Renames the nodes in the scenario, because protocols put their names into values. A client only
+ * gets a label, so that its workload writes the same values. */
+QuoRun *
+rerun_with_long_names (QuoRun *run)
+{
+  g_autoptr (QuoScenario) scenario = quo_scenario_ref (quo_run_scenario (run));
+  guint n_nodes = quo_trace_n_nodes (quo_run_trace (run));
+  QuoRun *renamed = NULL;
+
+  for (guint i = 0; i < n_nodes; i++)
+    {
+      g_autoptr (QuoScenario) before = g_steal_pointer (&scenario);
+      g_autofree char *name = g_strdup_printf (LONG_NAME, i);
+      g_autoptr (GError) error = NULL;
+
+      scenario = quo_scenario_with_name (before, i, name, &error);
+      g_assert_no_error (error);
+    }
+  renamed = quo_run_new (scenario, QUO_TIME_NEVER, NULL, NULL, NULL);
+  g_assert_cmpuint (quo_run_n_events (renamed), ==, quo_run_n_events (run));
+  for (guint i = n_nodes; i < n_nodes + quo_trace_n_clients (quo_run_trace (run)); i++)
+    {
+      g_autofree char *name = g_strdup_printf (LONG_NAME, i);
+
+      quo_trace_set_label (quo_run_trace (renamed), i, name);
+    }
+  return renamed;
+}
+
+/* A list of message ids, each with a long name, may exceed its room. The figure reports that. */
+gboolean
+shortens_only_ids (QuoScene *scene)
+{
+  quo_scene_check_texts (scene, QUO_COVERAGE_ALL);
+
+  const char *const *omissions = quo_scene_get_omissions (scene);
+
+  return omissions[0] != NULL && omissions[1] == NULL
+         && g_regex_match_simple ("shortened.*-replica-\\d+:\\d", omissions[0], 0, 0);
 }
 
 /* Returns the key and the value of the chip @item, or NULL if it is none. */

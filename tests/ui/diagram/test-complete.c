@@ -467,7 +467,6 @@ figure_is_complete (guint seed, const char *text)
 {
   g_autoptr (QuoRun) run = fixture_run (text);
   g_autoptr (QuoScene) scene = draw (run, (QuoPicture){ 0 });
-  QuoTrace *trace = quo_run_trace (run);
   g_autoptr (QuoStory) story = quo_story_new (run, &(QuoStoryRequest){ 0 });
 
   g_assert_cmpfloat_with_epsilon (11 * quo_scene_get_scale (scene), 14, 1e-6);
@@ -491,16 +490,11 @@ figure_is_complete (guint seed, const char *text)
       check_actions (run, scene);
       check_routes (run, scene, text);
     }
-  for (guint i = 0; i < quo_trace_n_nodes (trace) + quo_trace_n_clients (trace); i++)
-    {
-      g_autofree char *name = g_strdup_printf ("orders-database-eu-central-1-replica-%u", i);
 
-      quo_trace_set_label (trace, i, name);
-    }
+  g_autoptr (QuoRun) long_named = rerun_with_long_names (run);
+  g_autoptr (QuoScene) renamed = draw (long_named, (QuoPicture){ 0 });
 
-  g_autoptr (QuoScene) renamed = draw (run, (QuoPicture){ 0 });
-
-  if (!warns)
+  if (!warns && !shortens_only_ids (renamed))
     check_legible (renamed);
   assert_same_events (run, scene, &renamed, 1);
 }
@@ -660,6 +654,7 @@ static const char *const cases[][5] = {
   { "late-key", "write balance = 250" },
   { "crash-after-skip", "… .*crashed|crashed .*… " },
   { "lock-after-skip", "locked" },
+  { "value-named-by-origin", "n1:1 is number 1" },
   { "rejected", "acquire the lock \\(rejected\\)", "The worker asks" },
 };
 
