@@ -283,7 +283,9 @@ def parse_seeds(text):
 
 
 def seeds(n_sample=42, n_full=210):
-    return parse_seeds(os.environ.get('QUORATE_SEEDS') or f'1..{tap.sample_size(n_sample, n_full)}')
+    limit = max(int(os.environ.get('QUORATE_MAX_SEEDS') or n_full), n_sample)
+    n_seeds = min(tap.sample_size(n_sample, n_full), limit)
+    return parse_seeds(os.environ.get('QUORATE_SEEDS') or f'1..{n_seeds}')
 
 
 def generate(folder, chosen, protocols=None, fault_seconds=None):

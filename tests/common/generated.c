@@ -63,12 +63,22 @@ generated_add_seeds (const char *path, const char *seeds, GeneratedProperty hold
     }
 }
 
+/* QUORATE_MAX_SEEDS limits a full run, but never to less than the sample. */
+static guint
+count_seeds (guint n_sample, guint n_full)
+{
+  const char *text = g_getenv ("QUORATE_MAX_SEEDS");
+  guint limit = text != NULL && *text != '\0' ? (guint) g_ascii_strtoull (text, NULL, 10) : n_full;
+
+  return MIN (sample_size (n_sample, n_full), MAX (limit, n_sample));
+}
+
 /* Adds the first @n_sample or @n_full seeds, or those of QUORATE_SEEDS. */
 void
 generated_add_cases (const char *path, guint n_sample, guint n_full, GeneratedProperty holds)
 {
   const char *requested = g_getenv ("QUORATE_SEEDS");
-  g_autofree char *usual = g_strdup_printf ("1..%u", sample_size (n_sample, n_full));
+  g_autofree char *usual = g_strdup_printf ("1..%u", count_seeds (n_sample, n_full));
 
   generated_add_seeds (path, requested != NULL && *requested != '\0' ? requested : usual, holds);
 }
