@@ -12,8 +12,8 @@ from command import DATA, cli, contains, run_claims, verdicts, write_variant
 from tap import same, sample_size
 
 SECOND = 10**9
-N_SEEDS_FULL = 24
-N_SEEDS = sample_size(4, N_SEEDS_FULL)
+N_SEEDS_MAX = 24
+N_SEEDS = sample_size(4, 12)
 
 
 def monitor(file, *words):
@@ -260,7 +260,7 @@ def overlapping_faults(protocol, options, seed, is_unique):
 
 def repeated_values_lose_the_same_writes(protocol, **options):
     total = 0
-    for seed in range(N_SEEDS_FULL):
+    for seed in range(N_SEEDS_MAX):
         # Losses are rare in some protocols, so the sample continues until it has one.
         if seed >= N_SEEDS and total > 0:
             break

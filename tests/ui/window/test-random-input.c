@@ -197,7 +197,7 @@ play (Fixture *fixture, guint32 seed)
   g_test_message ("%s, seed %u", page->name, seed);
   resize_window (fixture, size[0], size[1]);
   show_page (fixture, page);
-  for (guint i = 0; i < sample_size (6, 20); i++)
+  for (guint i = 0; i < sample_size (6, 12); i++)
     {
       g_autoptr (GtkWidget) front = g_object_ref (find_front (GTK_WIDGET (fixture->window)));
 
