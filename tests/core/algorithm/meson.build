@@ -29,7 +29,7 @@ test (
 test (
   'without-rule',
   executable ('test-without-rule', 'test-without-rule.c', dependencies: [answer_dep, test_common]),
-  suite: 'algorithm',
+  suite: slow.get ('algorithm/without-rule', 'algorithm'),
   env: test_env,
   depends: quorate_cli,
   protocol: 'tap',
