@@ -300,6 +300,26 @@ label_area (QuoDeck *self, guint first)
   return FALSE;
 }
 
+/* Draws @phrase in a free place along the top or the bottom, at the size of the cards' text. */
+static gboolean
+put_at_edge (QuoDeck *self, const QuoPhrase *phrase)
+{
+  QuoBox box = quo_deck_phrase_box (self, phrase);
+  double spare = self->seated.width - box.width - 24;
+
+  for (guint line = 0; spare >= 0 && line < 6; line++)
+    for (guint i = 0; i < 6; i++)
+      {
+        double inset = 6 + line * (double) box.height;
+
+        box.x = (float) (12 + spare * (i % 3) / 2);
+        box.y = (float) (i < 3 ? inset : self->seated.height - box.height - inset);
+        if (quo_deck_put (self, phrase, box, 1))
+          return TRUE;
+      }
+  return FALSE;
+}
+
 /* Names the partition at the highest end of its line that has room. Once it has healed, arrows may
  * arch over that end, so the lowest comes first. */
 void
@@ -324,7 +344,7 @@ quo_deck_label_walls (QuoDeck *self)
       is_labelled = quo_deck_put_beside (self, &phrase, quo_box_around (ends[i % 2], 1, 1),
                                          (QuoPoint){ 0, up }, 1);
     }
-  if (!is_labelled)
+  if (!is_labelled && !put_at_edge (self, &phrase))
     quo_network_write_note (self->frame, QUO_STYLE_WARN, phrase.at[0].chip.text);
   if (!self->is_healed)
     quo_scene_set_landmark (self->scene, first, QUO_LANDMARK_PARTITION);
