@@ -110,7 +110,7 @@ def language_changes_no_arrow():
         return re.findall(pattern, shown)
 
     for name in 'raft-stale-read', 'swim-restart', 'never-heals.json', 'lease-lock':
-        english, german = (counts(name, each, r'(?:period|gezeichnet): (\d+)')
+        english, german = (counts(name, each, r'(?:period|the whole run|gezeichnet): (\d+)')
                            for each in ('en', 'de'))
         assert english
         same(german, english)
