@@ -2,6 +2,7 @@
 
 #include "answer/finding.h"
 
+#include "base/error.h"
 #include "base/gettext.h"
 
 /* Of more participants, a sentence names one fewer than this and counts the rest. */
@@ -154,10 +155,12 @@ quo_finding_list_nodes (const QuoFinding *self, QuoRun *run)
     {
       const char *name
         = quo_trace_label (quo_run_trace (run), g_array_index (self->nodes, guint, i), buffer);
+      gboolean is_too_long
+        = i > 0 && g_utf8_strlen (list->str, -1) + g_utf8_strlen (name, -1) > QUO_SHOWN_VALUE;
 
       if (i > 0 && i + 1 == n)
         return g_strdup_printf (_ ("%s and %s"), list->str, name);
-      if (i + 1 == NAMED_MAX)
+      if (i + 1 == NAMED_MAX || is_too_long)
         return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s and %u more", "%s and %u more",
                                              n - i),
                                 list->str, n - i);

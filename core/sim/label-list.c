@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Lists in labels. What does not fit is counted: "x = 2 and 3 more". */
-
-#include "sim/label-private.h"
+#include "sim/label-list.h"
 
 #include "base/each.h"
 #include "base/error.h"
@@ -172,4 +170,14 @@ quo_label_list_write (const QuoLabelList *self, glong room, GString *out)
   if (best != NULL)
     g_string_append (out, best);
   return n_written == self->n;
+}
+
+/* Returns: (transfer full): the list in the room of one value of a label or a sentence */
+char *
+quo_label_list_text (const QuoLabelList *self)
+{
+  GString *text = g_string_new (NULL);
+
+  quo_label_list_write (self, QUO_SHOWN_VALUE, text);
+  return g_string_free (text, FALSE);
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "sim/label-list.h"
 #include "sim/label.h"
 
 G_BEGIN_DECLS
@@ -15,27 +16,10 @@ typedef struct
   guint n_values;
 } QuoLabelValues;
 
-/* The first items of a list, and how many it has in all. */
-typedef struct
-{
-  GPtrArray *items;
-  guint n;
-} QuoLabelList;
-
 /* label.c */
 int quo_label_find_column (const QuoColumn *columns, guint n_columns, const char *id, gsize length);
 gboolean quo_label_condition_holds (const char *when, const QuoLabelValues *values);
 gboolean quo_label_condition_is_valid (const char *when, const QuoColumn *columns, guint n_columns);
-
-/* label-list.c */
-void quo_label_list_clear (QuoLabelList *self);
-gboolean quo_label_list_wants (const QuoLabelList *self);
-void quo_label_list_take (QuoLabelList *self, char *item);
-void quo_label_list_add_text (QuoLabelList *self, const char *text);
-void quo_label_list_add_pairs (QuoLabelList *self, const char *keys, const char *values);
-gboolean quo_label_list_write (const QuoLabelList *self, glong room, GString *out);
-
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (QuoLabelList, quo_label_list_clear)
 
 /* label-template.c */
 gboolean quo_label_fill (const char *label,

@@ -2,10 +2,15 @@
 
 #include "sim/links.h"
 
+#include "base/error.h"
 #include "sim/describe.h"
+#include "sim/label-list.h"
 #include "sim/lookup.h"
 #include "sim/trace-annotations.h"
 #include "sim/trace-private.h"
+
+/* After this many characters, a partition names no further group. */
+#define GROUPS_LETTERS_MAX 200
 
 /* Writes the kind of the change that the simulation has just appended. */
 void
@@ -111,29 +116,41 @@ quo_links_refine (guint32 *groups, const guint32 *sides, guint n)
     }
 }
 
-/* Appends "A | B, C". */
+/* Clients are named only in a group that has no node. */
+static void
+list_group (QuoTrace *trace, const gint64 *groups, gint64 group, QuoLabelList *list)
+{
+  guint n_nodes = quo_trace_n_nodes (trace), n = n_nodes + quo_trace_n_clients (trace);
+  char buffer[32];
+
+  for (guint i = 0; i < n && (i != n_nodes || list->n == 0); i++)
+    if (groups[i] == group)
+      quo_label_list_take (list, g_strdup (quo_trace_label (trace, i, buffer)));
+}
+
+/* Appends "A | B, C". A large group is abridged, so that the next one is named too. */
 void
 quo_links_describe_groups (QuoTrace *trace, const gint64 *groups, GString *out)
 {
-  guint n_nodes = quo_trace_n_nodes (trace), n = n_nodes + quo_trace_n_clients (trace);
+  guint n = quo_trace_n_nodes (trace) + quo_trace_n_clients (trace);
+  gsize start = out->len;
   gint64 last = 0;
-  const char *separator = "";
 
   for (guint i = 0; i < n; i++)
     last = MAX (last, groups[i]);
   for (gint64 group = 0; group <= last; group++)
     {
-      gboolean has_node = FALSE;
+      g_auto (QuoLabelList) list = { 0 };
 
-      if (*separator != 0)
-        separator = " | ";
-      /* Clients are named only in a group that has no node. */
-      for (guint i = 0; i < n && out->len < 200; i++)
-        if (groups[i] == group && (i < n_nodes || !has_node))
-          {
-            has_node |= i < n_nodes;
-            quo_describe_participant (trace, i, g_string_append (out, separator));
-            separator = ", ";
-          }
+      list_group (trace, groups, group, &list);
+      if (list.n == 0)
+        continue;
+      if (g_utf8_strlen (out->str + start, -1) > GROUPS_LETTERS_MAX)
+        {
+          g_string_append (out, " | …");
+          return;
+        }
+      g_string_append (out, out->len > start ? " | " : "");
+      quo_label_list_write (&list, QUO_SHOWN_VALUE, out);
     }
 }

@@ -270,6 +270,26 @@ def lessons_name_only_repairs_that_take_effect():
         assert 'is isolated' in text and 'restored' not in text, text
 
 
+def count_listed(text, names):
+    listed, n_more = re.fullmatch(r'(.*?)(?: and (\d+) more)?', text).groups('0')
+    assert set(listed.split(', ')) <= set(names), text
+    return len(listed.split(', ')) + int(n_more)
+
+
+def a_partition_accounts_for_every_node():
+    for n_nodes, length in (3, 64), (9, 24), (9, 40), (60, 3):
+        nodes = [str(i).rjust(length, 'n') for i in range(n_nodes)]
+        for split in 1, n_nodes // 2, n_nodes - 1:
+            groups = [nodes[:split], nodes[split:]]
+            scenario = {**probe([act(1, 'partition', groups=groups)]), 'protocol': 'gossip',
+                        'nodes': nodes, 'options': {}, 'until': '150ms'}
+            text, = (event['text'] for event in run(scenario, '--events', 'all')['events']
+                     if event['kind'] == 'links')
+            sides = sorted(text.removeprefix('partition ').split(' | '),
+                           key=lambda side: not side.startswith(nodes[0]))
+            tap.same(list(map(count_listed, sides, groups)), [split, n_nodes - split])
+
+
 def overlapping_losses_are_distinguished():
     losses = act(10, 'loss', 70, amount=1), act(20, 'loss', 10, amount=.2)
     tap.same(re.findall(r'(\d+) % message loss', figure_text(*losses)), ['100', '20', '100'])
@@ -348,6 +368,7 @@ if __name__ == '__main__':
         random_faults_leave_scripted_ones_alone, scripted_chaos_runs_the_same,
         a_loss_is_blamed_on_its_own_fault, pictures_show_the_cut_that_remains,
         lessons_name_only_repairs_that_take_effect, overlapping_losses_are_distinguished,
+        a_partition_accounts_for_every_node,
         history_names_two_way_cuts_and_loss, sequence_ends_a_fault_before_the_next_begins,
         a_removed_server_is_not_said_to_be_in_the_chain,
         only_a_changed_run_says_so, saving_ends_the_warning, recording_replays_by_its_own_rules,

@@ -10,6 +10,7 @@
 
 #include "base/gettext.h"
 #include "protocol/causal-broadcast/broadcast-private.h"
+#include "sim/label-list.h"
 #include "sim/void-note.h"
 
 #include <string.h>
@@ -345,17 +346,19 @@ appended_text (QuoNode            *node,
                const QuoBroadcast *self,
                guint               length)
 {
-  GString *text = g_string_new (length == self->log->len ? _("nothing") : NULL);
+  g_auto (QuoLabelList) names = { 0 };
+
+  if (length == self->log->len)
+    return quo_operand_text (node, "%s", _("nothing"));
 
   for (guint i = length; i < self->log->len; i++)
     {
       const QuoBroadcastItem *item = self->log->pdata[i];
 
-      g_string_append_printf (text, "%s%s", i > length ? ", " : "",
-                              quo_node_text (node, item->name));
+      quo_label_list_take (&names, g_strdup (quo_node_text (node, item->name)));
     }
 
-  return quo_operand_take (node, g_string_free (text, FALSE));
+  return quo_operand_take (node, quo_label_list_text (&names));
 }
 
 /* Settles the waiting messages. Returns whether any was due, and reports that as @rule. */

@@ -5,6 +5,7 @@
 #include "protocol/gossip/gossip-private.h"
 
 #include "base/gettext.h"
+#include "sim/label-list.h"
 
 gint64
 quo_gossip_update_text (QuoNode *node, gint64 key, gint64 value)
@@ -35,9 +36,9 @@ quo_gossip_version_text (QuoNode *node, const QuoGossipEntry *entry)
 gint64
 quo_gossip_partners_text (QuoNode *node, const guint *partners, guint n)
 {
-  GString *text = g_string_new (NULL);
+  g_auto (QuoLabelList) names = { 0 };
 
   for (guint i = 0; i < n; i++)
-    g_string_append_printf (text, "%s%s", i > 0 ? ", " : "", quo_node_label (node, partners[i]));
-  return quo_operand_take (node, g_string_free (text, FALSE));
+    quo_label_list_take (&names, g_strdup (quo_node_label (node, partners[i])));
+  return quo_operand_take (node, quo_label_list_text (&names));
 }

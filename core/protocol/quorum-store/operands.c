@@ -5,6 +5,7 @@
 #include "protocol/quorum-store/quorum-private.h"
 
 #include "base/gettext.h"
+#include "sim/label-list.h"
 
 gint64
 quo_quorum_version_operand (QuoNode *node, gint64 key, const QuoQuorumRecord *record)
@@ -23,9 +24,11 @@ quo_quorum_version_operand (QuoNode *node, gint64 key, const QuoQuorumRecord *re
 gint64
 quo_quorum_nodes_operand (QuoNode *node, const QuoQuorumAsked *asked, guint n_asked)
 {
-  GString *text = g_string_new (n_asked == 0 ? _ ("no node") : NULL);
+  g_auto (QuoLabelList) names = { 0 };
 
+  if (n_asked == 0)
+    return quo_operand_text (node, "%s", _ ("no node"));
   for (guint i = 0; i < n_asked; i++)
-    g_string_append_printf (text, "%s%s", i > 0 ? ", " : "", quo_node_label (node, asked[i].node));
-  return quo_operand_take (node, g_string_free (text, FALSE));
+    quo_label_list_take (&names, g_strdup (quo_node_label (node, asked[i].node)));
+  return quo_operand_take (node, quo_label_list_text (&names));
 }

@@ -3,6 +3,7 @@
 #include "protocol/replicated-register/replicated-private.h"
 
 #include "base/gettext.h"
+#include "sim/label-list.h"
 
 #define STAMP_DIGITS 4
 
@@ -49,35 +50,31 @@ quo_replicated_id_operand (QuoNode *node, guint replica)
   return quo_operand_take (node, describe_id (node, replica));
 }
 
-static void
-append_dot (QuoNode *node, QuoDot dot, gboolean is_range, GString *out)
+static char *
+describe_dot (QuoNode *node, QuoDot dot, gboolean is_range)
 {
   g_autofree char *id = describe_id (node, dot.node_index);
 
-  g_string_append_printf (out, "%s%s:%s%" G_GINT64_FORMAT, out->len > 0 ? ", " : "", id,
-                          is_range && dot.n > 1 ? "1–" : "", dot.n);
+  return g_strdup_printf ("%s:%s%" G_GINT64_FORMAT, id, is_range && dot.n > 1 ? "1–" : "", dot.n);
 }
 
 gint64
 quo_replicated_dot_operand (QuoNode *node, QuoDot dot)
 {
-  GString *text = g_string_new (NULL);
-
-  append_dot (node, dot, FALSE, text);
-  return quo_operand_take (node, g_string_free (text, FALSE));
+  return quo_operand_take (node, describe_dot (node, dot, FALSE));
 }
 
 static gint64
 seen_operand (QuoNode *node, const QuoDotStore *store)
 {
   const QuoDotContext *seen = quo_dot_store_seen (store);
-  g_autoptr (GString) text = g_string_new (NULL);
+  g_auto (QuoLabelList) dots = { 0 };
 
   for (guint i = 0; i < quo_dot_context_n_upto (seen); i++)
-    append_dot (node, quo_dot_context_upto (seen, i), TRUE, text);
+    quo_label_list_take (&dots, describe_dot (node, quo_dot_context_upto (seen, i), TRUE));
   for (guint i = 0; i < quo_dot_context_n_dots (seen); i++)
-    append_dot (node, quo_dot_context_dot (seen, i), FALSE, text);
-  return quo_operand_text (node, "%s", text->len > 0 ? text->str : _ ("none"));
+    quo_label_list_take (&dots, describe_dot (node, quo_dot_context_dot (seen, i), FALSE));
+  return quo_operand_take (node, dots.n > 0 ? quo_label_list_text (&dots) : g_strdup (_ ("none")));
 }
 
 gint64

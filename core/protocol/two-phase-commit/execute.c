@@ -12,6 +12,7 @@
 
 #include "protocol/two-phase-commit/two-phase-private.h"
 #include "sim/increment.h"
+#include "sim/label-list.h"
 
 #include <string.h>
 
@@ -117,13 +118,13 @@ list_locks (QuoNode           *node,
             const Quo2pcState *state,
             gint64             id)
 {
-  GString *keys = g_string_new (NULL);
+  g_auto (QuoLabelList) keys = { 0 };
 
   quo_each (const Quo2pcLock, lock, state->locks)
     if (lock->transaction == id)
-      quo_result_append (keys, quo_node_text (node, lock->key), ", ");
+      quo_label_list_take (&keys, g_strdup (quo_node_text (node, lock->key)));
 
-  return quo_operand_take (node, g_string_free (keys, FALSE));
+  return quo_operand_take (node, quo_label_list_text (&keys));
 }
 
 /* Returns FALSE when the transaction has to wait, or was aborted and freed. */
@@ -243,13 +244,18 @@ static gint64
 list_reads (QuoNode                 *node,
             const Quo2pcTransaction *transaction)
 {
-  GString *reads = g_string_new (NULL);
+  g_auto (QuoLabelList) reads = { 0 };
 
   for (guint i = 0; i < transaction->n_done; i++)
     if (!part_of (transaction, i)->is_write)
-      quo_parts_add_answer (reads, part_of (transaction, i)->key, part_of (transaction, i)->value);
+      {
+        GString *read = g_string_new (NULL);
 
-  return quo_operand_take (node, g_string_free (reads, FALSE));
+        quo_parts_add_answer (read, part_of (transaction, i)->key, part_of (transaction, i)->value);
+        quo_label_list_take (&reads, g_string_free (read, FALSE));
+      }
+
+  return quo_operand_take (node, quo_label_list_text (&reads));
 }
 
 /* The first committer wins under snapshot isolation (Berenson et al. 1995). */

@@ -13,6 +13,7 @@
 #include "protocol/vector-clocks/clocks-private.h"
 
 #include "clock/version-observer.h"
+#include "sim/label-list.h"
 
 /* Returns the value under a dot, or 0 if it does not stand. */
 static gint64
@@ -91,13 +92,16 @@ static gint64
 values_text (QuoNode           *node,
              const QuoVersions *versions)
 {
-  GString *text = g_string_new (NULL);
+  g_auto (QuoLabelList) values = { 0 };
 
   for (guint i = 0; i < quo_versions_get_n (versions); i++)
-    g_string_append_printf (text, "%s“%s”", i > 0 ? ", " : "",
-                            quo_node_text (node, quo_versions_get (versions, i)->value));
+    {
+      const char *value = quo_node_text (node, quo_versions_get (versions, i)->value);
 
-  return quo_operand_take (node, g_string_free (text, FALSE));
+      quo_label_list_take (&values, g_strdup_printf ("“%s”", value));
+    }
+
+  return quo_operand_take (node, quo_label_list_text (&values));
 }
 
 /* Shows what has changed since @before, with a note if concurrent values have met. */

@@ -3,7 +3,6 @@
 #include "drawn-events.h"
 
 #include "run/index.h"
-#include "scene/finish.h"
 #include "scene/scene-private.h"
 #include "story/story.h"
 
@@ -120,18 +119,6 @@ rerun_with_long_names (QuoRun *run)
       quo_trace_set_label (quo_run_trace (renamed), i, name);
     }
   return renamed;
-}
-
-/* A list of message ids, each with a long name, may exceed its room. The figure reports that. */
-gboolean
-shortens_only_ids (QuoScene *scene)
-{
-  quo_scene_check_texts (scene, QUO_COVERAGE_ALL);
-
-  const char *const *omissions = quo_scene_get_omissions (scene);
-
-  return omissions[0] != NULL && omissions[1] == NULL
-         && g_regex_match_simple ("shortened.*-replica-\\d+:\\d", omissions[0], 0, 0);
 }
 
 /* Returns the key and the value of the chip @item, or NULL if it is none. */

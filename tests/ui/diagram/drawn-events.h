@@ -9,6 +9,5 @@ guint32 event_of (QuoScene *scene, guint item);
 guint16 *find_drawn (QuoRun *run, QuoScene *const *scenes, guint n);
 char **read_chip (QuoScene *scene, guint item);
 QuoRun *rerun_with_long_names (QuoRun *run);
-gboolean shortens_only_ids (QuoScene *scene);
 void assert_same_events (QuoRun *run, QuoScene *scene, QuoScene *const *others, guint n);
 void check_routes (QuoRun *run, QuoScene *scene, const char *text);

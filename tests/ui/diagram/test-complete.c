@@ -494,7 +494,7 @@ figure_is_complete (guint seed, const char *text)
   g_autoptr (QuoRun) long_named = rerun_with_long_names (run);
   g_autoptr (QuoScene) renamed = draw (long_named, (QuoPicture){ 0 });
 
-  if (!warns && !shortens_only_ids (renamed))
+  if (!warns)
     check_legible (renamed);
   assert_same_events (run, scene, &renamed, 1);
 }
@@ -655,6 +655,7 @@ static const char *const cases[][5] = {
   { "crash-after-skip", "… .*crashed|crashed .*… " },
   { "lock-after-skip", "locked" },
   { "value-named-by-origin", "n1:1 is number 1" },
+  { "undelivered-at-many", "is still undelivered at A, B, C and 2 more" },
   { "rejected", "acquire the lock \\(rejected\\)", "The worker asks" },
 };
 

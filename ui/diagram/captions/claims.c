@@ -12,6 +12,7 @@
 #include "run/algorithm/brief.h"
 #include "run/index.h"
 #include "sim/describe.h"
+#include "sim/label-list.h"
 #include "sim/meaning.h"
 
 /* A longer list in a caption says how many items it leaves out. */
@@ -32,9 +33,8 @@ list_places (QuoRun *run, const QuoClaim *claim, guint *ret_n)
 {
   guint n;
   const QuoFaultSpan *const *faults = quo_trace_faults (quo_run_index (run), &n);
-  GString *list = g_string_new (NULL);
+  g_auto (QuoLabelList) places = { 0 };
 
-  *ret_n = 0;
   for (guint i = 0; i < n; i++)
     {
       const QuoFaultSpan *fault = faults[i];
@@ -44,34 +44,39 @@ list_places (QuoRun *run, const QuoClaim *claim, guint *ret_n)
                 ? fault->from != claim->fault->from
                 : fault->to != claim->fault->to || !fault->is_repaired))
         continue;
-      g_string_append (list, ++*ret_n > 1 ? ", " : "");
+
+      GString *place = g_string_new (NULL);
+
       if (fault->node != QUO_ANYBODY)
-        quo_describe_participant (quo_run_trace (run), fault->node, list);
+        quo_describe_participant (quo_run_trace (run), fault->node, place);
       if (fault->peer != QUO_ANYBODY)
         quo_describe_participant (quo_run_trace (run), fault->peer,
-                                  g_string_append (list, fault->is_two_way ? " ↔ " : " → "));
+                                  g_string_append (place, fault->is_two_way ? " ↔ " : " → "));
+      quo_label_list_take (&places, g_string_free (place, FALSE));
     }
-  return finish_list (list);
+  *ret_n = places.n;
+  return quo_label_list_text (&places);
 }
 
 /* Returns NULL unless the nodes have exactly two sides. */
 static char *
 partition_sentence (QuoTrace *trace, const QuoFaultSpan *fault)
 {
-  GString *lists[2] = { g_string_new (NULL), g_string_new (NULL) };
+  g_auto (QuoLabelList) first_side = { 0 }, rest = { 0 };
   guint32 second = fault->sides[0];
   gboolean has_more = FALSE;
+  char buffer[32];
 
   for (guint node = 0; node < quo_trace_n_nodes (trace); node++)
     {
-      GString *list = lists[fault->sides[node] != fault->sides[0]];
+      QuoLabelList *list = fault->sides[node] == fault->sides[0] ? &first_side : &rest;
 
-      second = lists[1]->len == 0 ? fault->sides[node] : second;
-      has_more |= list == lists[1] && fault->sides[node] != second;
-      quo_describe_participant (trace, node, g_string_append (list, list->len > 0 ? ", " : ""));
+      second = rest.n == 0 ? fault->sides[node] : second;
+      has_more |= list == &rest && fault->sides[node] != second;
+      quo_label_list_take (list, g_strdup (quo_trace_label (trace, node, buffer)));
     }
 
-  g_autofree char *one = finish_list (lists[0]), *other = finish_list (lists[1]);
+  g_autofree char *one = quo_label_list_text (&first_side), *other = quo_label_list_text (&rest);
 
   /* Translators: two lists of nodes. */
   return has_more || *other == '\0'

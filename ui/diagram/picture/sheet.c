@@ -26,6 +26,8 @@
 #define SENTENCE_LINES_MAX 4
 #define FOOTNOTE_LINES_MAX 3
 #define BUG_LINES_MAX      8
+/* A page that may grow makes room for a longer sentence. */
+#define GROWN_LINES_MAX 12
 
 static char **
 wrap (const QuoSheet *self, QuoFont font, double size, const char *text, guint n_lines_max)
@@ -74,8 +76,8 @@ quo_sheet_init (QuoSheet *self,
 
   self->title_size = MAX (self->title_size * MIN (part, 1), unit * COMPACT_TITLE_SIZE);
   self->title_lines = wrap (self, QUO_FONT_TITLE, self->title_size, title, TITLE_LINES_MAX);
-  self->sentence_lines
-    = wrap (self, QUO_FONT_BODY, unit * SENTENCE_SIZE, picture->subtitle, SENTENCE_LINES_MAX);
+  self->sentence_lines = wrap (self, QUO_FONT_BODY, unit * SENTENCE_SIZE, picture->subtitle,
+                               picture->may_grow ? GROWN_LINES_MAX : SENTENCE_LINES_MAX);
   self->bug_lines
     = wrap (self, QUO_FONT_STRONG, unit * QUO_PICTURE_SMALL_TEXT, bugs, BUG_LINES_MAX);
 

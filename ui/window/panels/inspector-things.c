@@ -14,6 +14,7 @@
 #include "sim/contents.h"
 #include "sim/describe.h"
 #include "sim/display-names.h"
+#include "sim/label-list.h"
 #include "sim/trace-annotations.h"
 #include "widget/clock-text.h"
 #include "widget/names.h"
@@ -610,6 +611,7 @@ fill_role (QuoInspector *self, QuoRun *run, guint role)
   const QuoDeclaration *declaration = quo_trace_declaration (trace);
   int field = quo_declaration_find_use (declaration, QUO_USE_ROLE);
   g_autoptr (GString) who = g_string_new (NULL);
+  g_auto (QuoLabelList) nodes = { 0 };
 
   if (role >= quo_declaration_n_roles (declaration))
     return;
@@ -618,15 +620,14 @@ fill_role (QuoInspector *self, QuoRun *run, guint role)
                         g_dgettext (GETTEXT_PACKAGE,
                                     declaration->roles[role].summary),
                         NULL);
-  for (guint i = 0;
-       field >= 0 && i < quo_trace_n_nodes (trace) && who->len < 400; i++)
+  for (guint i = 0; field >= 0 && i < quo_trace_n_nodes (trace); i++)
     {
       char buffer[32];
 
       if (quo_replay_scalar (quo_document_replay (self->document), i, field) == role)
-        g_string_append_printf (who, "%s%s", who->len > 0 ? ", " : "",
-                                quo_trace_label (trace, i, buffer));
+        quo_label_list_take (&nodes, g_strdup (quo_trace_label (trace, i, buffer)));
     }
+  quo_label_list_write (&nodes, 400, who);
   quo_inspector_field (self, _ ("now"), who->len > 0 ? who->str : "—", NULL,
                        NULL);
 }
