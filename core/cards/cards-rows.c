@@ -274,6 +274,24 @@ describe_column (QuoCards *self, const QuoCardRow *row, const gint64 *value, GSt
   quo_describe_label (self->trace, &row->columns[value - row->values], *value, out);
 }
 
+/* Returns the value of a log entry, or the label of a reserved name in its place. */
+static const char *
+read_entry_value (QuoCards *self, const QuoCardRow *row)
+{
+  const gint64 *name = quo_cards_column (row, "value", QUO_TYPE_NAME);
+
+  if (name == NULL)
+    return "";
+
+  const char *const *reserved = row->columns[name - row->values].values;
+  const char *value = quo_trace_name (self->trace, *name);
+
+  if (reserved == NULL || !g_strv_contains (reserved, value))
+    return value;
+  describe_column (self, row, name, g_string_truncate (self->scratch, 0));
+  return quo_cards_keep (self, self->scratch->str);
+}
+
 /* A command that is a plain write, "x = 1", has a key and a value. */
 static QuoItem
 read_command (QuoCards *self, const char *command)
@@ -302,10 +320,9 @@ quo_cards_entry (QuoCards *self, const QuoCardRow *row, gint64 index)
     = self->fields.epoch >= 0
         ? quo_cards_column (row, self->declaration->fields[self->fields.epoch].id, QUO_TYPE_INT)
         : NULL;
-  const char *value = find_text (self, row, "value");
   QuoItem item = command != NULL ? read_command (self, quo_trace_name (self->trace, *command))
                                  : quo_cards_item (self, quo_cards_row_key (self, row),
-                                                   value != NULL ? value : "");
+                                                   read_entry_value (self, row));
   GString *text = g_string_truncate (self->scratch, 0);
 
   if (command != NULL || record != NULL)

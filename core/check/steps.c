@@ -220,18 +220,12 @@ describe_operand (QuoHistory *history, QuoValue value)
   return strchr (text, ' ') != NULL ? quo_name_value (history, value) : g_steal_pointer (&text);
 }
 
-static const char *
-name_verb (guint kind)
-{
-  return g_dpgettext2 (GETTEXT_PACKAGE, "name", quo_operation_ids[kind]);
-}
-
 /* Like quo_history_describe(), but a number is never left next to another without a label. */
 static char *
 describe_operation (QuoHistory *history, guint32 i)
 {
   const QuoOperations *o = quo_history_operations (history);
-  const char *id = name_verb (o->kind[i]);
+  const char *id = quo_operation_verb (o->kind[i]);
   gboolean has_key = o->key[i] != QUO_VALUE_NONE;
   g_autofree char *key = has_key ? quo_history_key_text (history, o->key[i]) : NULL;
   g_autofree char *action = g_strjoin (" ", id, key, NULL);
@@ -255,7 +249,7 @@ describe_operation (QuoHistory *history, guint32 i)
     case QUO_OPERATION_ADD:
     case QUO_OPERATION_APPEND:
       /* Translators: as in “add 1 to x”. */
-      return has_key ? g_strdup_printf (_ ("%s %s to %s"), id, argument, key)
+      return has_key ? g_strdup_printf (C_ ("operation", "%s %s to %s"), id, argument, key)
                      : g_strdup_printf ("%s %s", id, argument);
     default:
       if (o->argument[i] == QUO_VALUE_NONE)
@@ -291,7 +285,7 @@ quo_describe_step (QuoHistory *history, guint32 operation, guint32 nth)
     /* Translators: a step of a transaction, with its value and its key. */
     return g_strdup_printf (_ ("write %s to %s"), value, key);
 
-  return g_strdup_printf ("%s %s: %s", name_verb (step.kind), key, value);
+  return g_strdup_printf ("%s %s: %s", quo_operation_verb (step.kind), key, value);
 }
 
 /**

@@ -24,11 +24,9 @@ typedef enum
 /* Data types share their operations, so these have a table of their own, in operations.c. */
 typedef struct
 {
-  QuoObject implies;       /* the default type of its key, or QUO_N_OBJECTS */
-  guint traits;            /* QuoOperationTrait */
-  const char *aliases[2];  /* besides its id */
-  const char *preposition; /* (nullable): between the argument and the key: "add 1 to x" */
-  const char *joiner;      /* (nullable): between the key and the value: "read x → 1" */
+  QuoObject implies;      /* the default type of its key, or QUO_N_OBJECTS */
+  guint traits;           /* QuoOperationTrait */
+  const char *aliases[2]; /* besides its id */
 } QuoOperationSpec;
 
 /* What a read returns. */
@@ -74,6 +72,8 @@ typedef struct
 
 extern const QuoOperationSpec quo_operation_specs[QUO_N_OPERATION_KINDS];
 extern const QuoDataType *const quo_data_types[QUO_N_OBJECTS];
+
+const char *quo_operation_verb (QuoOperationKind kind);
 
 /* Whether @kind has any of @traits. A verb that only the reader knows has none. */
 static inline gboolean

@@ -12,6 +12,48 @@
 /* A longer list is cut, to keep sentences readable. */
 #define N_ELEMENTS_MAX 12
 
+typedef struct
+{
+  const char *verb;
+  const char *with_key;      /* (nullable): of the verb, the argument and the key: "add 1 to x" */
+  const char *with_value;    /* (nullable): of the text so far and the value: "read x → 1" */
+  const char *with_expected; /* (nullable): of the text so far and the expected value */
+} OperationWording;
+
+static const OperationWording wordings[QUO_N_OPERATION_KINDS] = {
+  [QUO_OPERATION_READ] = { NC_("operation", "read"), .with_value = "%s → %s" },
+  [QUO_OPERATION_WRITE] = { NC_("operation", "write"), .with_value = "%s := %s" },
+  [QUO_OPERATION_CAS] = { NC_("operation", "compare-and-set"), .with_value = "%s := %s",
+                          .with_expected = NC_("operation", "%s if %s") },
+  /* Translators: a compare-and-set that found another value, as in “differs x from 1”. */
+  [QUO_OPERATION_DIFFERS] = { NC_("operation", "differs"),
+                              .with_expected = NC_("operation", "%s from %s") },
+  [QUO_OPERATION_ADD] = { NC_("operation", "add"), NC_("operation", "%s %s to %s") },
+  /* Translators: as in “remove 1 from x”. */
+  [QUO_OPERATION_REMOVE] = { NC_("operation", "remove"), NC_("operation", "%s %s from %s") },
+  [QUO_OPERATION_APPEND] = { NC_("operation", "append"), NC_("operation", "%s %s to %s") },
+  /* Translators: as in “increment x by 2”. */
+  [QUO_OPERATION_INCREMENT] = { NC_("operation", "increment"),
+                                .with_value = NC_("operation", "%s by %s") },
+  [QUO_OPERATION_DECREMENT] = { NC_("operation", "decrement"),
+                                .with_value = NC_("operation", "%s by %s") },
+  [QUO_OPERATION_ENQUEUE] = { NC_("operation", "enqueue"), NC_("operation", "%s %s to %s") },
+  [QUO_OPERATION_DEQUEUE] = { NC_("operation", "dequeue"), .with_value = "%s → %s" },
+  [QUO_OPERATION_ACQUIRE] = { NC_("operation", "acquire") },
+  [QUO_OPERATION_RELEASE] = { NC_("operation", "release") },
+  [QUO_OPERATION_GENERATE] = { NC_("operation", "generate"), .with_value = "%s → %s" },
+  [QUO_OPERATION_TRANSACTION] = { NC_("operation", "transaction") },
+};
+
+/* Returns: (transfer none): the name of @kind in the user's language. Files use its id. */
+const char *
+quo_operation_verb (QuoOperationKind kind)
+{
+  g_return_val_if_fail (kind < QUO_N_OPERATION_KINDS, "");
+
+  return g_dpgettext2 (GETTEXT_PACKAGE, "operation", wordings[kind].verb);
+}
+
 /**
  * quo_history_describe_value:
  * @self: a history
@@ -61,6 +103,28 @@ quo_history_describe_value (QuoHistory *self,
   g_string_append_c (out, ']');
 }
 
+static const char *
+choose_format (const char *format,
+               gboolean    is_translated)
+{
+  return is_translated ? g_dpgettext2 (GETTEXT_PACKAGE, "operation", format) : format;
+}
+
+/* Replaces the end of @out, from @start on, by @format with that end and @value. */
+static void
+join_value (QuoHistory *self,
+            const char *format,
+            QuoValue    value,
+            gsize       start,
+            GString    *out)
+{
+  g_autofree char *before = g_strdup (out->str + start);
+  g_autoptr (GString) text = g_string_new (NULL);
+
+  quo_history_describe_value (self, value, text);
+  g_string_append_printf (g_string_truncate (out, start), format, before, text->str);
+}
+
 static void
 describe_action (QuoHistory       *self,
                  QuoOperationKind  kind,
@@ -70,26 +134,28 @@ describe_action (QuoHistory       *self,
                  gboolean          is_translated,
                  GString          *out)
 {
-  const QuoOperationSpec *spec = &quo_operation_specs[kind];
+  const OperationWording *wording = &wordings[kind];
+  const char *verb = is_translated ? quo_operation_verb (kind) : quo_operation_ids[kind];
+  gboolean has_element = wording->with_key != NULL && argument != QUO_VALUE_NONE;
+  gsize start = out->len;
 
-  g_string_append (out, is_translated
-                          ? g_dpgettext2 (GETTEXT_PACKAGE, "name", quo_operation_ids[kind])
-                          : quo_operation_ids[kind]);
-  if (spec->preposition != NULL && argument != QUO_VALUE_NONE)
+  if (has_element && key != QUO_VALUE_NONE)
     {
-      quo_history_describe_value (self, argument, g_string_append_c (out, ' '));
-      if (key != QUO_VALUE_NONE)
-        g_string_append_printf (out, " %s", spec->preposition);
+      g_autoptr (GString) element = g_string_new (NULL), place = g_string_new (NULL);
+
+      quo_history_describe_value (self, argument, element);
+      quo_history_describe_value (self, key, place);
+      g_string_append_printf (out, choose_format (wording->with_key, is_translated), verb,
+                              element->str, place->str);
+      return;
     }
-  if (key != QUO_VALUE_NONE)
-    quo_history_describe_value (self, key, g_string_append_c (out, ' '));
-  if (spec->joiner != NULL
+  g_string_append (out, verb);
+  if (has_element || key != QUO_VALUE_NONE)
+    quo_history_describe_value (self, has_element ? argument : key, g_string_append_c (out, ' '));
+  if (wording->with_value != NULL
       && (argument != QUO_VALUE_NONE || quo_operation_is (kind, QUO_HAS_RESULT | QUO_REPLACES)))
-    {
-      g_string_append_printf (out, " %s ", spec->joiner);
-      quo_history_describe_value (self, quo_operation_is (kind, QUO_HAS_RESULT) ? result : argument,
-                                  out);
-    }
+    join_value (self, choose_format (wording->with_value, is_translated),
+                quo_operation_is (kind, QUO_HAS_RESULT) ? result : argument, start, out);
 }
 
 static void
@@ -120,13 +186,13 @@ describe_operation (QuoHistory *self,
       return;
     }
 
+  gsize start = out->len;
+
   describe_action (self, kind, o->key[operation], o->argument[operation],
                    o->result[operation], is_translated, out);
-  if (kind == QUO_OPERATION_CAS || kind == QUO_OPERATION_DIFFERS)
-    {
-      g_string_append (out, kind == QUO_OPERATION_CAS ? " if " : " from ");
-      quo_history_describe_value (self, o->expected[operation], out);
-    }
+  if (wordings[kind].with_expected != NULL)
+    join_value (self, choose_format (wordings[kind].with_expected, is_translated),
+                o->expected[operation], start, out);
 }
 
 /**

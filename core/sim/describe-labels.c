@@ -7,9 +7,8 @@
 #include "base/error.h"
 #include "base/gettext.h"
 #include "base/shorten.h"
+#include "sim/log-words.h"
 #include "json/print.h"
-
-#include <string.h>
 
 /* Characters of a label in an imported trace. */
 #define SHOWN_FREE_TEXT 1000
@@ -140,27 +139,24 @@ quo_describe_value (QuoTrace *trace, const QuoColumn *column, gint64 value, GStr
     }
 }
 
-/* A replicated log stores the command that reads x as "x?", and the empty command as "no-op". */
+/* Describes a command or a configuration of a replicated log. Returns FALSE for any other value. */
 static gboolean
 describe_command (QuoTrace *trace, const QuoColumn *column, gint64 value, GString *out)
 {
-  if (column->type != QUO_TYPE_NAME || value < 0 || !g_str_equal (column->id, "command"))
+  if (column->type != QUO_TYPE_NAME || value < 0)
     return FALSE;
 
-  const char *text = quo_names_get (quo_trace_names (trace), (guint32) value);
+  gboolean is_command = g_str_equal (column->id, "command");
 
-  if (g_str_equal (text, "no-op"))
-    {
-      g_string_append (out, C_ ("card", "no-op"));
-      return TRUE;
-    }
-  if (!g_str_has_suffix (text, "\"?") && (!g_str_has_suffix (text, "?") || strchr (text, ' ')))
+  if (!is_command && !g_str_has_suffix (column->id, "members"))
     return FALSE;
 
-  g_autofree char *key = g_strndup (text, strlen (text) - 1);
-  g_autofree char *shown = quo_shorten_text (key, QUO_SHOWN_VALUE);
+  const char *stored = quo_names_get (quo_trace_names (trace), (guint32) value);
+  g_autofree char *text
+    = is_command ? quo_log_translate_command (stored) : quo_log_translate_configuration (stored);
+  g_autofree char *shown = quo_shorten_value (text, QUO_SHOWN_VALUE);
 
-  g_string_append_printf (out, "%s %s", quo_declared_name ("read"), shown);
+  g_string_append (out, shown);
   return TRUE;
 }
 

@@ -58,6 +58,7 @@ sim_sources = files (
   'life.c',
   'limit.c',
   'links.c',
+  'log-words.c',
   'lookup.c',
   'machines.c',
   'meaning.c',

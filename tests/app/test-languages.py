@@ -161,11 +161,18 @@ def names_and_values(scenario):
     return set(re.findall('[A-Za-z]+', ' '.join(strings(given))))
 
 
-def assert_wholly_translated(name, allowed, exports=(FIGURE, PAGE)):
+def typed_settings(protocol):
+    """Matches an option, which a caveat or a cause names as the user would type it."""
+    ids = [option['id'] for option in generator.describe(protocol)['options']]
+    return '|'.join([rf'“({"|".join(ids)})” \w+ “[a-z0-9-]+”',
+                     *(each for each in ids if '-' in each)])
+
+
+def assert_wholly_translated(name, scenario, exports=(FIGURE, PAGE)):
     """A word remains if it is not marked, or if po/coverage does not require its file."""
+    allowed = names_and_values(scenario)
     for options in exports:
-        # A caveat quotes the option and the value that the user would type.
-        texts = [re.sub('“[a-z-]+” \\w+ “[a-z-]+”', '', text)
+        texts = [re.sub(typed_settings(scenario['protocol']), '', text)
                  for text in texts_of(export(name, options, cyrillic()))]
         left = {word: text for text in texts for word in re.findall('[A-Za-z]{2,}', text)
                 if word not in allowed | UNITS and not re.search(IDENTIFIER, word)
@@ -175,17 +182,77 @@ def assert_wholly_translated(name, allowed, exports=(FIGURE, PAGE)):
 
 def required_texts_translate_a_lesson_wholly(name):
     scenario = json.loads((DATA / f'scenarios/{name}.quorate.json').read_bytes())
-    assert_wholly_translated(name, names_and_values(scenario))
+    assert_wholly_translated(name, scenario)
 
 
 def required_texts_translate_generated_scenarios_wholly():
     def holds(case):
-        title = set(re.findall('[A-Za-z]+', case.scenario.get('title', '')))
-        # A run without a script may have no steps.
-        assert_wholly_translated(case.path, names_and_values(case.scenario) | title,
-                                 (FIGURE, PAGE) if 'script' in case.scenario else (FIGURE,))
+        page = cli('export', case.path, *PAGE, '-o', '-', status=(0, 1))
+        has_steps = 'The run has no steps' not in page.err
+        assert_wholly_translated(case.path, case.scenario,
+                                 (FIGURE, PAGE) if has_steps else (FIGURE,))
 
     generator.check(holds, n_sample=7, n_full=63)
+
+
+def write_script(protocol, actions, **keys):
+    scenario = {'quorate': 1, 'protocol': protocol, 'until': '3s', 'nodes': ['A', 'B', 'C'],
+                'clients': [{'id': 'alice', 'at': 'A'}],
+                'script': [{'at': f'{1000 + 200 * i}ms', **action}
+                           for i, action in enumerate(actions)], **keys}
+    Path('script.json').write_text(json.dumps(scenario))
+    return 'script.json', scenario
+
+
+def operation(verb, **keys):
+    return {'do': verb, 'client': 'alice', 'key': 'x', **keys}
+
+
+def in_views(*views):
+    return [(f'--view={view}', *FIGURE) for view in views]
+
+
+def log_entries_are_translated(protocol):
+    """The second compare-and-set fails."""
+    actions = [operation('write', value=1),
+               *2 * [operation('compare-and-set', value=2, expected=1)], operation('read')]
+    if protocol == 'raft':
+        actions = [{'at': '10ms', 'do': 'fire', 'node': 'A', 'timer': 'election'}, *actions,
+                   {'do': 'add-learner', 'node': 'A', 'server': 'C'}]
+    assert_wholly_translated(*write_script(protocol, actions),
+                             [PAGE, *in_views('figure', 'sequence', 'network', 'logs', 'history')])
+
+
+def values_in_log_entries_stay(protocol):
+    values = 'a if b', '] learning [', 'no-op', 'if', 'why?'
+    name, _ = write_script(protocol,
+                           [operation('write', key='read', value=each) for each in values])
+    shown = re.sub('["\']', '', '\n'.join(texts_of(export(name, *in_views('logs'), cyrillic()))))
+    for value in values:
+        assert f'read = {value}' in shown, (value, shown)
+
+
+def an_unnamed_key_is_translated():
+    update = {'do': 'update', 'node': 'A', 'value': '1234567890' * 3}
+    send = {'do': 'send', 'node': 'A', 'to': 'B'}
+    assert_wholly_translated(*write_script('vector-clocks', [update, send], clients=[]))
+
+
+def a_missing_message_is_translated():
+    drop = {'do': 'drop', 'message': {'kind': 'NothingNew'}}
+    assert_wholly_translated(*write_script('replicated-register', [drop]), in_views('sequence'))
+
+
+def operations_of_histories_are_translated():
+    for verbs in ('add', 'remove'), ('increment', 'decrement'), ('enqueue', 'dequeue'), ('append',):
+        Path('h.edn').write_text(''.join(
+            f'{{:process 0, :type :{kind}, :f :{verb}, :key "x", :value 1}}\n'
+            for verb in verbs for kind in ('invoke', 'ok')))
+        for environment, words in (speaking('en'), set(verbs)), (cyrillic(), set()):
+            texts = texts_of(export('h.edn', *in_views('history'), environment))
+            bars = ' '.join(text for text in texts if re.search(r'\bx\b', text))
+            found = set(re.findall('[a-z]{2,}', bars))
+            assert bars and (found > words if words else not found), bars
 
 
 def write_decisions(protocol):
@@ -301,6 +368,10 @@ if __name__ == '__main__':
         one_missing_text_makes_a_scenario_english, own_texts_do_not_make_a_scenario_english,
         *((required_texts_translate_a_lesson_wholly, name) for name in tap.sample(LESSONS, 11)),
         required_texts_translate_generated_scenarios_wholly,
+        *((log_entries_are_translated, each) for each in ('raft', 'multi-paxos', 'primary-backup')),
+        *((values_in_log_entries_stay, each) for each in ('raft', 'multi-paxos')),
+        an_unnamed_key_is_translated, a_missing_message_is_translated,
+        operations_of_histories_are_translated,
         *((decisions_are_translated_and_values_are_not, protocol)
           for protocol in ('two-phase-commit', 'three-phase-commit', 'paxos-commit')),
         *((only_published_names_of_messages_stay, language) for language in LANGUAGES),

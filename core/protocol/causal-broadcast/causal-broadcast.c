@@ -88,6 +88,11 @@ static const QuoTransitionSpec transitions[] = {
     { "request", QUO_TYPE_NAME },                  \
     { "stamp", QUO_TYPE_NAME } }
 
+/* Expectations match the reserved name, so it is an identifier and must not be reworded. */
+static const char * const awaited_names[] = { "its number", NULL };
+/* Translators: completes “holds back A:1, waits for …”. */
+static const char * const awaited_labels[] = { N_("its sequence number") };
+
 static const QuoFieldSpec fields[] = {
   [FIELD_ROLE]
     = { "role", N_("The state of the process"),
@@ -111,7 +116,7 @@ static const QuoFieldSpec fields[] = {
                    "the number of missing dependencies"),
         QUO_SHAPE_MAP, QUO_STORAGE_VOLATILE, QUO_USE_PLAIN,
         { "message", QUO_TYPE_NAME },
-        { { "waits-for", QUO_TYPE_NAME },
+        { { "waits-for", QUO_TYPE_NAME, awaited_names, .labels = awaited_labels },
           { "missing", QUO_TYPE_INT },
           { "value", QUO_TYPE_NAME } } },
   [FIELD_STORE]
@@ -234,11 +239,6 @@ static const QuoWriteSpec writes[] = {
         TRUE },
   { NULL },
 };
-
-/* Expectations match the reserved name, so it is an identifier and must not be reworded. */
-static const char * const awaited_names[] = { "its number", NULL };
-/* Translators: completes “holds back A:1, waits for …”. */
-static const char * const awaited_labels[] = { N_("its sequence number") };
 
 static const QuoNoteSpec notes[] = {
   [NOTE_BROADCAST]

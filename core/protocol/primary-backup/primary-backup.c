@@ -23,6 +23,9 @@ static const char * const sources[] = {
 static const char * const role_names[] = {
   "backup", "taking-over", "primary", NULL,
 };
+static const char * const refusal_names[] = { "(refused)", NULL };
+/* Translators: stands for the value in the log entry of a compare-and-set that has failed. */
+static const char * const refusal_labels[] = { N_("(refused)") };
 static const char * const ack_names[] = { "ack", "gap after", "refused", NULL };
 static const char * const visibility_names[] = { "commit", "backups-first", "immediate", NULL };
 static const char * const ack_after_names[] = { "write", "apply", NULL };
@@ -76,7 +79,7 @@ static const QuoFieldSpec fields[] = {
         { "index", QUO_TYPE_INT },
         { { "epoch", QUO_TYPE_INT },
           { "key", QUO_TYPE_NAME },
-          { "value", QUO_TYPE_NAME } } },
+          { "value", QUO_TYPE_NAME, refusal_names, .labels = refusal_labels } } },
   [FIELD_ORIGINS]
     = { "origins", N_("The client that issued each write, and the time at which the primary "
                       "ordered it"),
@@ -686,7 +689,6 @@ clear (gpointer state)
 static const QuoCardSpec card = {
   .lag = "lag-time",
   .ignored = QUO_CASES ({ "refused=1" }, { "conditional=1" }),
-  .entries = QUO_CASES ({ "value=(refused)", "{key} = (refused)" }),
 };
 
 static const QuoDefaultSpec defaults[] = {

@@ -5,6 +5,7 @@
 #include "protocol/raft/raft-private.h"
 
 #include "base/gettext.h"
+#include "sim/log-words.h"
 
 /* Returns the operand that names an entry. An entry of an initial log may have no command, and the
  * command of a read, "x?", would turn the sentence into a question. */
@@ -18,7 +19,7 @@ name_entry (QuoNode       *node,
   if (row->command == 0 || g_str_has_suffix (quo_node_text (node, row->command), "?"))
     return quo_operand_text (node, _("entry %u"), (guint) index);
 
-  return quo_operand_text (node, "%s", quo_node_text (node, row->command));
+  return quo_operand_take (node, quo_log_translate_command (quo_node_text (node, row->command)));
 }
 
 /* An entry is committed when a majority has it on disk (figure 2, leaders). */

@@ -99,7 +99,7 @@ message_name (const QuoDeclaration *declaration,
   for (const QuoLabelCase *c = spec->cases; c != NULL && c->label != NULL; c++)
     if (!g_str_has_prefix (c->label, spec->label))
       return id;
-  return spec->label;
+  return g_dpgettext2 (GETTEXT_PACKAGE, "message", spec->label);
 }
 
 static char *

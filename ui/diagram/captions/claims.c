@@ -7,6 +7,7 @@
 #include "base/each.h"
 #include "base/gettext.h"
 #include "base/shorten.h"
+#include "cards/key-name.h"
 #include "cards/values.h"
 #include "diagram/captions/sentences.h"
 #include "run/algorithm/brief.h"
@@ -302,16 +303,17 @@ update_sentence (const QuoStory *story, guint32 step, const char *node)
 
   g_autofree char *values = list_values (&change->now.values),
                   *losers = list_values (&change->losers);
+  const char *key = quo_cards_key_name (cards, change->now.key);
 
   if (change->now.values.n == 0)
     /* Translators: a node and a key. */
-    return g_strdup_printf (_ ("%s now has no value for %s."), node, change->now.key);
+    return g_strdup_printf (_ ("%s now has no value for %s."), node, key);
   if (change->is_by_stamp && *losers != '\0')
     /* Translators: a node, a key and two values. */
-    return g_strdup_printf (_ ("At %s, %s = %s wins over %s by its timestamp."), node,
-                            change->now.key, values, losers);
+    return g_strdup_printf (_ ("At %s, %s = %s wins over %s by its timestamp."), node, key, values,
+                            losers);
   /* Translators: a node, a key and a value. */
-  return g_strdup_printf (_ ("%s now has %s = %s."), node, change->now.key, values);
+  return g_strdup_printf (_ ("%s now has %s = %s."), node, key, values);
 }
 
 static char *

@@ -5,6 +5,7 @@
 #include "diagram/figure/layout.h"
 
 #include "base/gettext.h"
+#include "cards/key-name.h"
 #include "diagram/captions/captions.h"
 #include "diagram/figure/live.h"
 #include "scene/capture.h"
@@ -240,7 +241,7 @@ footnote_text (const QuoFigureContent *self, QuoScene *scene)
       g_string_append_printf (g_string_append_c (text, ' '),
                               self->keys[1] == NULL ? _ ("Lanes show the key %s.")
                                                     : _ ("Lanes show the keys %s."),
-                              keys);
+                              quo_cards_key_name (self->cards, keys));
     }
   if (quo_trace_step_length (self->trace) == 0)
     g_string_append_printf (text, " %s", _ ("Not to scale."));

@@ -172,7 +172,7 @@ add_invocation (const QuoHistoryFrame *frame, guint32 operation, GString *out)
         add_access (frame, operation, out);
       else if (is_cas || quo_operation_is (step, QUO_HAS_RESULT))
         {
-          g_string_append (out, is_cas ? "CAS" : quo_declared_name (quo_operation_ids[step]));
+          g_string_append (out, is_cas ? "CAS" : quo_operation_verb (step));
           if (key != QUO_VALUE_NONE)
             add_key (history, key, g_string_append_c (out, ' '));
         }

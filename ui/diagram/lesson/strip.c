@@ -206,9 +206,7 @@ fill_bar (Bar *bar, QuoBeatState *beat, QuoHistory *history, gboolean names_key)
   gboolean is_query = quo_operation_is (o->kind[op], QUO_HAS_RESULT);
   guint kind = o->kind[op] == QUO_OPERATION_DIFFERS ? QUO_OPERATION_CAS : o->kind[op];
   const char *key = quo_history_text (history, o->key[op]);
-  const char *verb = kind == QUO_OPERATION_READ    ? C_ ("operation", "read")
-                     : kind == QUO_OPERATION_WRITE ? C_ ("operation", "write")
-                                                   : quo_declared_name (quo_operation_ids[kind]);
+  const char *verb = quo_operation_verb (kind);
 
   bar->is_result = is_query;
   bar->from = o->called_at[op];

@@ -14,6 +14,7 @@
 #include "monitor/leaders.h"
 #include "answer/violation-alerts.h"
 #include "scenario/view.h"
+#include "sim/describe.h"
 
 #define LANE_NATURAL   64.0
 #define LANE_LEAST     30.0
@@ -537,7 +538,7 @@ describe_alerts (QuoMonitorFrame *frame)
   quo_each (const QuoViolationAlert, alert, frame->self->violations)
     if (alert->time <= until)
       {
-        violated = alert->id;
+        violated = quo_declared_name (alert->id);
         n_violations++;
       }
   if (n_violations > 0 && n > 0)
