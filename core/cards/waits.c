@@ -6,6 +6,7 @@
 #include "run/index.h"
 #include "sim/flights.h"
 #include "sim/lookup.h"
+#include "sim/moment.h"
 
 static gboolean
 contains (const QuoItems *items, const char *value)
@@ -60,17 +61,11 @@ has_fault (QuoTraceIndex *index, guint32 first, guint32 last)
 static guint32
 find_exposure (QuoTrace *trace, const QuoDatum *datum, guint32 n_events)
 {
-  guint32 step = quo_trace_step (trace, MAX (n_events, 1) - 1);
+  guint32 request = quo_event_trigger (trace, MAX (n_events, 1) - 1);
 
-  while (quo_trace_kind (trace, step) == QUO_EVENT_SYNC
-         && quo_trace_cause (trace, step) != QUO_NO_EVENT)
-    step = quo_trace_step (trace, quo_trace_cause (trace, step));
-  if (!datum->is_locked || quo_trace_kind (trace, step) != QUO_EVENT_DELIVER)
+  if (!datum->is_locked || request == QUO_NO_EVENT)
     return n_events;
-
-  QuoTime departure = quo_trace_time (trace, quo_trace_cause (trace, step));
-
-  return MIN (n_events, quo_trace_find (trace, departure));
+  return MIN (n_events, quo_trace_find (trace, quo_trace_time (trace, request)));
 }
 
 /* Whether the wait begins with a restart, or an invariant breaks before the event @end. */

@@ -63,6 +63,7 @@ sim_sources = files (
   'machines.c',
   'meaning.c',
   'misses.c',
+  'moment.c',
   'network-arrival.c',
   'network-delivery.c',
   'network.c',

@@ -8,49 +8,6 @@
 /* The first note of a step is looked for among this many events. */
 #define NOTE_DISTANCE_MAX 64
 
-/* Returns the step during which @event happens. A disk write that takes no time is part of it. */
-guint32
-quo_event_moment (QuoTrace *trace, guint32 event)
-{
-  const guint effects = QUO_KINDS (SEND) | QUO_KINDS (NOTE) | QUO_KINDS (VIOLATION)
-                        | QUO_KINDS (RETURN) | QUO_KINDS (FALLBACK) | QUO_KINDS (SYNC);
-
-  for (;;)
-    {
-      QuoEventKind kind = quo_trace_kind (trace, event);
-      guint32 cause = quo_trace_cause (trace, event);
-
-      if (cause == QUO_NO_EVENT || !quo_kind_is_in (kind, effects)
-          || quo_trace_node (trace, cause) != quo_trace_node (trace, event)
-          || quo_trace_time (trace, cause) != quo_trace_time (trace, event)
-          || (kind == QUO_EVENT_RETURN && quo_trace_kind (trace, cause) == QUO_EVENT_INVOKE))
-        return event;
-      event = cause;
-    }
-}
-
-/* Returns the step that leads to @event, at once or through disk writes. */
-guint32
-quo_event_origin (QuoTrace *trace, guint32 event)
-{
-  guint32 step = quo_event_moment (trace, event);
-
-  while (quo_trace_kind (trace, step) == QUO_EVENT_SYNC
-         && quo_trace_cause (trace, step) != QUO_NO_EVENT)
-    step = quo_event_moment (trace, quo_trace_cause (trace, step));
-  return step;
-}
-
-/* Returns the send of the message whose arrival leads to @event, or QUO_NO_EVENT. */
-guint32
-quo_event_trigger (QuoTrace *trace, guint32 event)
-{
-  guint32 step = quo_event_origin (trace, event);
-
-  return quo_trace_kind (trace, step) == QUO_EVENT_DELIVER ? quo_trace_cause (trace, step)
-                                                           : QUO_NO_EVENT;
-}
-
 /* Whether the fields of the message @send only repeat those of the message that it answers. */
 gboolean
 quo_event_is_echo (QuoTrace *trace, guint32 send)

@@ -11,6 +11,7 @@
 #include "answer/answer.h"
 #include "base/map.h"
 #include "sim/fault-spans.h"
+#include "sim/moment.h"
 #include "story/relevance.h"
 
 G_BEGIN_DECLS
@@ -125,10 +126,6 @@ gboolean quo_run_is_short (QuoRun *run);
 gboolean quo_run_is_narrated (QuoRun *run);
 gboolean quo_filter_is_search (const char *words);
 
-/* How events hang together. */
-guint32 quo_event_moment (QuoTrace *trace, guint32 event);
-guint32 quo_event_origin (QuoTrace *trace, guint32 event);
-guint32 quo_event_trigger (QuoTrace *trace, guint32 event);
 guint32 quo_event_first_note (QuoTrace *trace, guint32 step);
 
 #define QUO_STORY_EVENT(self, i) (&g_array_index ((self)->events, QuoStoryEvent, (i)))

@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "sim/moment.h"
+
+static gboolean
+is_effect (QuoEventKind kind)
+{
+  return kind == QUO_EVENT_SEND || kind == QUO_EVENT_NOTE || kind == QUO_EVENT_VIOLATION
+         || kind == QUO_EVENT_RETURN || kind == QUO_EVENT_FALLBACK || kind == QUO_EVENT_SYNC;
+}
+
+/* Returns the step during which @event happens. A disk write that takes no time is part of it. */
+guint32
+quo_event_moment (QuoTrace *trace, guint32 event)
+{
+  for (;;)
+    {
+      QuoEventKind kind = quo_trace_kind (trace, event);
+      guint32 cause = quo_trace_cause (trace, event);
+
+      if (cause == QUO_NO_EVENT || !is_effect (kind)
+          || quo_trace_node (trace, cause) != quo_trace_node (trace, event)
+          || quo_trace_time (trace, cause) != quo_trace_time (trace, event)
+          || (kind == QUO_EVENT_RETURN && quo_trace_kind (trace, cause) == QUO_EVENT_INVOKE))
+        return event;
+      event = cause;
+    }
+}
+
+/* Returns the step that leads to @event, at once or through disk writes. */
+guint32
+quo_event_origin (QuoTrace *trace, guint32 event)
+{
+  guint32 step = quo_event_moment (trace, event);
+
+  while (quo_trace_kind (trace, step) == QUO_EVENT_SYNC
+         && quo_trace_cause (trace, step) != QUO_NO_EVENT)
+    step = quo_event_moment (trace, quo_trace_cause (trace, step));
+  return step;
+}
+
+/* Returns the send of the message whose arrival leads to @event, or QUO_NO_EVENT. */
+guint32
+quo_event_trigger (QuoTrace *trace, guint32 event)
+{
+  guint32 step = quo_event_origin (trace, event);
+
+  return quo_trace_kind (trace, step) == QUO_EVENT_DELIVER ? quo_trace_cause (trace, step)
+                                                           : QUO_NO_EVENT;
+}
