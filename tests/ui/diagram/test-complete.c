@@ -6,6 +6,7 @@
 #include "drawn-events.h"
 #include "fixture.h"
 
+#include "answer/experiment/investigate.h"
 #include "common/generated.h"
 #include "export/defaults-private.h"
 #include "run/index.h"
@@ -463,9 +464,8 @@ check_folds (QuoRun *run, QuoScene *scene)
 }
 
 static void
-figure_is_complete (guint seed, const char *text)
+check_figure (QuoRun *run, QuoRun *long_named, const char *text)
 {
-  g_autoptr (QuoRun) run = fixture_run (text);
   g_autoptr (QuoScene) scene = draw (run, (QuoPicture){ 0 });
   g_autoptr (QuoStory) story = quo_story_new (run, &(QuoStoryRequest){ 0 });
 
@@ -491,12 +491,23 @@ figure_is_complete (guint seed, const char *text)
       check_routes (run, scene, text);
     }
 
-  g_autoptr (QuoRun) long_named = rerun_with_long_names (run);
   g_autoptr (QuoScene) renamed = draw (long_named, (QuoPicture){ 0 });
 
   if (!warns)
     check_legible (renamed);
   assert_same_events (run, scene, &renamed, 1);
+}
+
+/* The window draws a run both before and after it is investigated, and an export only afterwards. */
+static void
+figure_is_complete (guint seed, const char *text)
+{
+  g_autoptr (QuoRun) run = fixture_run (text), long_named = rerun_with_long_names (run);
+
+  check_figure (run, long_named, text);
+  quo_run_investigate (run, QUO_DEPTH_CAUSE, QUO_EFFORT_DEFAULT, NULL);
+  quo_run_investigate (long_named, QUO_DEPTH_CAUSE, QUO_EFFORT_DEFAULT, NULL);
+  check_figure (run, long_named, text);
 }
 
 static void
@@ -656,6 +667,7 @@ static const char *const cases[][5] = {
   { "lock-after-skip", "locked" },
   { "value-named-by-origin", "n1:1 is number 1" },
   { "undelivered-at-many", "is still undelivered at A, B, C and 2 more" },
+  { "abort-across-rows", "prepared" },
   { "rejected", "acquire the lock \\(rejected\\)", "The worker asks" },
 };
 

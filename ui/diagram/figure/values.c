@@ -11,6 +11,7 @@
 #include "diagram/figure/touch-ups.h"
 #include "sim/lookup.h"
 #include "sim/meaning.h"
+#include "sim/scan.h"
 
 /* The chips of one moment stand above each other up to this height. */
 #define COLUMN_HEIGHT 40
@@ -210,15 +211,62 @@ has_notable_wait (const QuoFigureContent *figure,
                                     figure->story->end);
 }
 
-/* @slot holds after @n_events, because of the step @event. */
+/* Whether the step @event gives the pending value of @datum, which holds after @n_events, a chip. */
+static gboolean
+draws_pending (const QuoLaneValues *self, const QuoDatum *datum, guint32 event, guint32 n_events)
+{
+  return has_notable_wait (self->figure, self->node, datum, n_events)
+         && !is_hidden (self, datum->key, event);
+}
+
+/* Whether an earlier row has drawn the pending value of @datum, which holds as this row begins. */
+static gboolean
+has_drawn_pending (const QuoLaneValues *self, const QuoDatum *datum)
+{
+  const QuoFigureContent *figure = self->figure;
+  guint32 since = figure->story->first;
+  QuoDatum before;
+
+  quo_cards_stored (figure->cards, self->node, datum->key, since, &before);
+
+  const char *value = before.pending.value;
+  gboolean is_drawn = draws_pending (self, &before, QUO_NO_EVENT, since);
+
+  quo_each (const QuoValueChange, change, figure->changes)
+    {
+      if (change->event >= self->row->first)
+        break;
+      if (change->node != self->node || !g_str_equal (change->now.key, datum->key))
+        continue;
+      if (g_strcmp0 (value, change->now.pending.value) != 0)
+        {
+          value = change->now.pending.value;
+          since = change->event;
+          is_drawn = FALSE;
+        }
+      if ((change->effects & QUO_VALUE_PENDING) != 0
+          && !quo_story_skips_change (figure->story, change->event))
+        is_drawn |= draws_pending (self, &change->now, change->event, change->end);
+    }
+  quo_each_event (restart, figure->trace, QUO_EVENT_RESTART, since, self->row->first)
+    if (restart.node == self->node)
+      is_drawn |= draws_pending (self, datum, restart.index, restart.index + 1);
+  return is_drawn;
+}
+
+/* @slot holds after @n_events, because of the step @event. A later row begins without a step, and
+ * repeats what is drawn already, so that the content does not depend on where rows break. */
 static void
 show_pending (QuoLaneValues *self, guint moment, Slot *slot, guint32 event, guint32 n_events)
 {
   if (g_strcmp0 (slot->pending, slot->now.pending.value) == 0)
     return;
   slot->pending = NULL;
-  if (!has_notable_wait (self->figure, self->node, &slot->now, n_events)
-      || is_hidden (self, slot->now.key, event))
+
+  gboolean continues_row = event == QUO_NO_EVENT && self->row->first > self->figure->story->first;
+
+  if (continues_row ? !has_drawn_pending (self, &slot->now)
+                    : !draws_pending (self, &slot->now, event, n_events))
     return;
   slot->pending = slot->now.pending.value;
   add_chip (self->row, self->lane, moment, slot->now.key,
@@ -305,6 +353,8 @@ show_change (QuoLaneValues *self, guint moment, const QuoValueChange *change)
   if (quo_story_skips_change (self->figure->story, change->event))
     {
       self->is_vague |= (change->effects & QUO_VALUE_LOCK) != 0;
+      if (g_strcmp0 (slot->pending, slot->now.pending.value) != 0)
+        slot->pending = NULL;
       if (is_stored)
         skip (self, moment, slot);
       return;
