@@ -195,3 +195,75 @@ check_routes (QuoRun *run, QuoScene *scene, const char *text)
           check_route (trace, scene, drawn, &call);
       }
 }
+
+static gboolean
+read_bar (QuoRun *run, QuoScene *scene, guint item, QuoTraceCall *ret_call)
+{
+  guint32 event = event_of (scene, item);
+
+  return quo_trace_kind (quo_run_trace (run), event) == QUO_EVENT_INVOKE
+         && quo_trace_call (quo_run_index (run), event, ret_call);
+}
+
+/* Whether the rectangles @one and @other show successive operations, or successive values of one
+ * key on one lane. */
+static gboolean
+precedes (QuoRun *run, QuoScene *scene, guint one, guint other)
+{
+  QuoTrace *trace = quo_run_trace (run);
+  guint32 early = event_of (scene, one), late = event_of (scene, other);
+  QuoTraceCall first, second;
+
+  if (early >= late)
+    return FALSE;
+  if (read_bar (run, scene, one, &first) && read_bar (run, scene, other, &second))
+    return first.end < second.call
+           && quo_trace_time (trace, first.end) < quo_trace_time (trace, second.call);
+  if (quo_trace_node (trace, early) != quo_trace_node (trace, late))
+    return FALSE;
+
+  g_auto (GStrv) old = read_chip (scene, one), new = read_chip (scene, other);
+
+  return old != NULL && new != NULL &&g_str_equal (old[0], new[0]);
+}
+
+static gboolean
+is_mark (QuoScene *scene, guint item)
+{
+  return quo_scene_get_primitive (scene, item) == QUO_PRIMITIVE_RECTANGLE
+         && event_of (scene, item) != QUO_NO_EVENT;
+}
+
+/* A row begins with the names of its lanes. */
+static gboolean
+is_lane_name (QuoScene *scene, guint item)
+{
+  return quo_scene_item (scene, item)->align == QUO_ALIGN_END
+         && quo_thing_kind (quo_scene_get_id (scene, item)) == QUO_THING_PARTICIPANT;
+}
+
+static void
+check_pair (QuoRun *run, QuoScene *scene, guint one, guint other)
+{
+  QuoBox box = quo_scene_get_bounds (scene, one);
+
+  if (box.x + box.width > quo_scene_get_bounds (scene, other).x + 1
+      && precedes (run, scene, one, other))
+    g_error ("the marks of events %u and %u look concurrent", event_of (scene, one),
+             event_of (scene, other));
+}
+
+/* Within a row, what has ended stands wholly to the left of what follows it. */
+void
+check_order (QuoRun *run, QuoScene *scene)
+{
+  guint n = quo_scene_get_n_items (scene);
+
+  for (guint i = 0; i < n; i++)
+    for (guint j = i + 1; is_mark (scene, i) && j < n && !is_lane_name (scene, j); j++)
+      if (is_mark (scene, j))
+        {
+          check_pair (run, scene, i, j);
+          check_pair (run, scene, j, i);
+        }
+}

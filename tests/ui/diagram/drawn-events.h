@@ -11,3 +11,4 @@ char **read_chip (QuoScene *scene, guint item);
 QuoRun *rerun_with_long_names (QuoRun *run);
 void assert_same_events (QuoRun *run, QuoScene *scene, QuoScene *const *others, guint n);
 void check_routes (QuoRun *run, QuoScene *scene, const char *text);
+void check_order (QuoRun *run, QuoScene *scene);

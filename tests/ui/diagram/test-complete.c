@@ -482,6 +482,7 @@ check_figure (QuoRun *run, QuoRun *long_named, const char *text)
   check_crosses (scene);
   check_disputed_key (story, scene);
   check_folds (run, scene);
+  check_order (run, scene);
   check_reads (run, story, scene);
   check_states (run, story, scene);
   if (story->is_short)
@@ -668,6 +669,7 @@ static const char *const cases[][5] = {
   { "value-named-by-origin", "n1:1 is number 1" },
   { "undelivered-at-many", "is still undelivered at A, B, C and 2 more" },
   { "abort-across-rows", "prepared" },
+  { "rollback-then-write", "seat = Beto" },
   { "rejected", "acquire the lock \\(rejected\\)", "The worker asks" },
 };
 

@@ -404,6 +404,13 @@ main (int argc, char **argv)
   generated_add_seeds ("/labels/long-name-of-a-bracket", "6000797", labels_touch_and_are_visible);
   regression_add ("/labels/name-beyond-the-end-of-a-cut", "name-beyond-cut",
                   labels_touch_and_are_visible);
+  regression_add ("/labels/plate-beside-word", "plate-beside-word", labels_touch_and_are_visible);
+  regression_add ("/labels/note-and-label-on-band", "note-and-label-on-band",
+                  labels_touch_and_are_visible);
+  regression_add ("/labels/note-and-label-on-chip", "note-and-label-on-chip",
+                  labels_touch_and_are_visible);
+  regression_add ("/labels/refusal-after-bar", "refusal-after-bar", labels_touch_and_are_visible);
+  regression_add ("/labels/refusal-after-band", "refusal-after-band", labels_touch_and_are_visible);
   generated_add_cases ("/labels/generated", 21, 63, labels_touch_and_are_visible);
   return g_test_run ();
 }

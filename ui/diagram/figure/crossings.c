@@ -38,6 +38,21 @@ quo_figure_depth (QuoPoint from, QuoPoint to, const QuoBox *box)
   return MAX (depth, 0);
 }
 
+/* Whether @arrow ends in a no-entry sign that reaches into @box. */
+static gboolean
+has_sign_in (const QuoFigureArrow *arrow, const QuoBox *box)
+{
+  if (arrow->mark.tip != QUO_TIP_REFUSAL)
+    return FALSE;
+
+  QuoPoint a = arrow->mark.from, b = arrow->mark.to;
+  float back = QUO_FIGURE_SIGN / fmaxf (hypotf (b.x - a.x, b.y - a.y), QUO_FIGURE_SIGN);
+  QuoBox middle = { b.x + back * (a.x - b.x), b.y + back * (a.y - b.y) };
+  QuoBox sign = quo_figure_grow (middle, QUO_FIGURE_SIGN, QUO_FIGURE_SIGN - 1);
+
+  return quo_boxes_overlap (&sign, box);
+}
+
 /* Returns the cost of the arrows through @box. It falls as they approach an edge, which gives a
  * search its direction. An arrow may begin or end on the upper and lower edges. */
 double
@@ -47,12 +62,13 @@ quo_figure_crossing_cost (const QuoFigureRow *self, QuoBox box)
 
   box = quo_figure_grow (box, 2, -0.6F);
   quo_each (const QuoFigureArrow, arrow, self->arrows)
-    if (quo_boxes_overlap (&arrow->box, &box))
-      {
-        double depth = quo_figure_depth (arrow->mark.from, arrow->mark.to, &box);
+    {
+      double depth = quo_boxes_overlap (&arrow->box, &box)
+                       ? quo_figure_depth (arrow->mark.from, arrow->mark.to, &box)
+                       : 0;
 
-        cost += depth > 0 ? QUO_FIGURE_CROSSING + depth : 0;
-      }
+      cost += depth > 0 || has_sign_in (arrow, &box) ? QUO_FIGURE_CROSSING + depth : 0;
+    }
   return cost;
 }
 

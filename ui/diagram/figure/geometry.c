@@ -8,8 +8,7 @@
 
 #include <math.h>
 
-#define SIGN_RADIUS 6.0
-#define CROSS_GAP   8.0F
+#define CROSS_GAP 8.0F
 
 /* A lost message ends this far before its receiver, as a share of the space between two lanes. */
 #define LOSS_SHARE 0.25
@@ -149,7 +148,7 @@ aim (const QuoFigureRow *self, QuoFigureArrow *arrow)
   /* The sign or the second head of a shallow arrow would lie half over a bar. */
   if ((arrow->mark.tip == QUO_TIP_REFUSAL || arrow->mark.tip == QUO_TIP_COPY) && from != to)
     arrow->mark.to.y
-      -= (float) (sign * SIGN_RADIUS
+      -= (float) (sign * QUO_FIGURE_SIGN
                   * (1
                      - fabs (to - from)
                          / hypot (to - from, arrow->mark.to.x - arrow->mark.from.x)));

@@ -30,6 +30,9 @@ G_BEGIN_DECLS
 /* Between the edges of a row and the ends of its lanes. */
 #define QUO_FIGURE_INSET 4.0
 
+/* The radius of the sign in which a refusal ends. */
+#define QUO_FIGURE_SIGN 6.0F
+
 /* The least room between what stands on two lanes, and that which the stale interval takes. */
 #define QUO_FIGURE_LANE_ROOM  13.0
 #define QUO_FIGURE_STALE_ROOM 16.0

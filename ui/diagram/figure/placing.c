@@ -293,6 +293,13 @@ try_at_dot (Placer *self, double x, double y, double cost)
   try_at (self, x, y, cost);
 }
 
+static gboolean
+is_at_event_of (const QuoFigureLabel *other, const QuoFigureLabel *label)
+{
+  return other->anchor == QUO_ANCHOR_LANE && other->lane == label->lane
+         && other->moment == label->moment;
+}
+
 /* Returns the number of labels and notes at the event of @label. */
 static guint
 count_at_event (const QuoFigureRow *row, const QuoFigureLabel *label)
@@ -300,9 +307,18 @@ count_at_event (const QuoFigureRow *row, const QuoFigureLabel *label)
   guint n = 0;
 
   quo_each (const QuoFigureLabel, other, row->labels)
-    n += other->anchor == QUO_ANCHOR_LANE && other->lane == label->lane
-         && other->moment == label->moment;
+    n += is_at_event_of (other, label) ? 1 : 0;
   return n;
+}
+
+/* Whether another label at the event of @label has repeatedly found no place. */
+static gboolean
+crowds_out (const QuoFigureRow *row, const QuoFigureLabel *label)
+{
+  quo_each (const QuoFigureLabel, other, row->labels)
+    if (other != label && other->n_failures > 1 && is_at_event_of (other, label))
+      return TRUE;
+  return FALSE;
 }
 
 static void
@@ -469,6 +485,7 @@ try_around (Placer *self, double cost)
   const double shifts[]
     = { -self->width / 2, -self->width / 4, -12, 0, 7, 15, 26, 42, 66, POINTER_MAX };
   const QuoPoint targets[] = { find_target (self, -1), find_target (self, 1) };
+  gboolean keeps_to_corner = crowds_out (self->row, self->label);
 
   self->arrow = NULL;
   look_around (self, quo_figure_grow ((QuoBox){ MIN (targets[0].x, targets[1].x),
@@ -485,6 +502,8 @@ try_around (Placer *self, double cost)
         y += (i % 2 == 0 ? -1 : 1) * (heights[i / 2] + self->height / 2);
       for (guint j = 0; j < G_N_ELEMENTS (shifts); j++)
         {
+          if (keeps_to_corner && shifts[j] <= 0)
+            continue;
           try_pointing (self, target.x - shifts[j] - self->width, y, target, cost + j + i % 2);
           try_pointing (self, target.x + shifts[j], y, target, cost + j + i % 2);
         }
@@ -528,8 +547,9 @@ placer_begin (QuoFigureRow *row)
 
   quo_each (const QuoFigureBand, band, row->bands)
     add_box (&self, band->box);
+  /* A word has no frame that would keep the plate of a label off its letters. */
   quo_each (const QuoFigureTag, tag, row->tags)
-    add_box (&self, quo_figure_tag_box (row, tag));
+    add_box (&self, quo_figure_grow (quo_figure_tag_box (row, tag), tag->word != NULL ? 1 : 0, 0));
   quo_each (const QuoFigureArrow, arrow, row->arrows)
     add_ends (&self, arrow);
   quo_each (const QuoFigureLabel, label, row->labels)

@@ -27,6 +27,9 @@
 /* Each lost message needs this length for its cross. */
 #define CROSS_ROOM 8.0F
 
+/* Between the end of an operation and the start of a later one. Each bar overhangs by 3 px. */
+#define SUCCESSION_GAP 10.0
+
 #define PAIR(self, i) (&g_array_index ((self)->pairs, QuoFigurePair, (i)))
 
 static void
@@ -74,6 +77,19 @@ added_length (const QuoFigureRow *self, const QuoFigureBand *band)
   return is_operation ? grip - 3 : 0;
 }
 
+/* Operations that do not overlap in time must not look concurrent, whichever lanes they are on. */
+static void
+follow_operations (QuoFigureRow *self, const QuoFigureBand *bar)
+{
+  guint latest = 0;
+
+  quo_each (const QuoFigureBand, other, self->bands)
+    if (other->mark.kind >= QUO_LANE_COMPLETED && other->end < bar->start)
+      latest = MAX (latest, other->end);
+  if (latest > 0)
+    quo_figure_require (self, latest, bar->start, SUCCESSION_GAP);
+}
+
 static void
 require_lengths (QuoFigureRow *self)
 {
@@ -98,6 +114,8 @@ require_lengths (QuoFigureRow *self)
 
       if (band->mark.kind >= QUO_LANE_ROLE)
         quo_figure_require (self, band->start, band->end, band->offset + band->sizes[1].x + after);
+      if (band->mark.kind >= QUO_LANE_COMPLETED)
+        follow_operations (self, band);
     }
   for (guint i = 0; i < self->phases->len; i++)
     quo_figure_require (self, QUO_FIGURE_PHASE (self, i)->start, QUO_FIGURE_PHASE (self, i)->end,

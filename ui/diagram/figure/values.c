@@ -96,8 +96,11 @@ add_chip (QuoFigureRow *self, guint lane, guint moment, const char *key, guint f
 
   gboolean has_column
     = above != NULL && above->lane == lane && above->moment == moment && above->key != NULL;
+  /* Two values of one key above each other would look like siblings. */
+  gboolean replaces = has_column && g_str_equal (above->key, key)
+                      && QUO_FIGURE_VALUE (self, first)->kind != QUO_STORED_PENDING;
 
-  if (has_column && above->box.x >= column.x
+  if (has_column && !replaces && above->box.x >= column.x
       && 2 * (above->box.y + above->box.height) + CHIP_GAP + size.y <= COLUMN_HEIGHT)
     {
       column.width = MAX (size.x, above->box.width);
