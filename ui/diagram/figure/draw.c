@@ -201,13 +201,13 @@ find_mark_x (const QuoFigureRow *self, const QuoFigureLabel *label, double x)
   return label->anchor == QUO_ANCHOR_LANE ? QUO_FIGURE_X (self, label->moment) : x;
 }
 
+/* Draws the plate, the leader line and the dot of @label. */
 static void
-draw_label (const QuoFigureRow *self, const QuoNotation *notation, const QuoFigureLabel *label)
+draw_label_shapes (const QuoFigureRow *self,
+                   const QuoNotation *notation,
+                   const QuoFigureLabel *label)
 {
   QuoBox box = label->box;
-  const char *text = label->is_stacked ? label->head : label->line;
-  float height = quo_figure_text_size (self, label->font, text).y;
-  QuoPoint at = { box.x + box.width / 2, box.y + height / 2 - 0.5F };
   QuoPen pen = quo_mark_label_pen (label->ink);
   /* On a chip or a band, a dot moves to the edge, clear of the text. */
   double reach = quo_figure_reach (self, label->lane, label->moment),
@@ -217,7 +217,6 @@ draw_label (const QuoFigureRow *self, const QuoNotation *notation, const QuoFigu
                        y + (reach > QUO_FIGURE_THIN ? copysign (reach + 0.8, box.y - y) : 0));
   QuoPoint target = label->anchor == QUO_ANCHOR_LANE ? dot : label->target;
 
-  pen.font = label->font;
   if (label->anchor == QUO_ANCHOR_STALE || quo_figure_crossing_cost (self, box) > 0)
     quo_figure_draw_plate (self, notation->scene, quo_figure_grow (box, 2, 0));
   if (label->has_leader)
@@ -228,6 +227,18 @@ draw_label (const QuoFigureRow *self, const QuoNotation *notation, const QuoFigu
     quo_scene_add_ellipse (notation->scene,
                            QUO_PEN (.style = pen.style, .paint = QUO_PAINT_FILL, .id = pen.id),
                            dot.x, dot.y, 2.6, 2.6);
+}
+
+static void
+draw_label (const QuoFigureRow *self, const QuoNotation *notation, const QuoFigureLabel *label)
+{
+  QuoBox box = label->box;
+  const char *text = label->is_stacked ? label->head : label->line;
+  float height = quo_figure_text_size (self, label->font, text).y;
+  QuoPoint at = { box.x + box.width / 2, box.y + height / 2 - 0.5F };
+  QuoPen pen = quo_mark_label_pen (label->ink);
+
+  pen.font = label->font;
   if (label->n_values > 0)
     {
       const QuoValueMark *values = QUO_FIGURE_VALUE (self, label->first_value);
@@ -288,7 +299,7 @@ is_label_due (const QuoFigureRow *self, const QuoFigureLabel *label)
                                              : label->moment);
 }
 
-/* Notes come first, so that no pointer covers a label. */
+/* The texts of labels come last, so that no pointer, plate or dot covers them. */
 static void
 draw_labels (const QuoFigureRow *self, const QuoNotation *notation)
 {
@@ -303,6 +314,9 @@ draw_labels (const QuoFigureRow *self, const QuoNotation *notation)
       else if (label->note != NULL)
         draw_note (self, notation, label);
     }
+  quo_each (const QuoFigureLabel, label, self->labels)
+    if (label->is_placed && label->note == NULL && is_label_due (self, label))
+      draw_label_shapes (self, notation, label);
   quo_each (const QuoFigureLabel, label, self->labels)
     if (label->is_placed && label->note == NULL && is_label_due (self, label))
       draw_label (self, notation, label);
