@@ -390,6 +390,22 @@ the_minimum_height_is_the_least_of_all_widths (Fixture *fixture, gconstpointer d
     }
 }
 
+/* The enlarged letters stand for a script whose font is higher than that of the ellipsis. */
+static void
+a_drag_keeps_the_height_of_a_high_script (Fixture *fixture, gconstpointer data)
+{
+  g_autoptr (PangoAttrList) high = pango_attr_list_from_string ("4 6 scale 1.5");
+  int minimum = 0, natural = 0;
+
+  open_text (fixture, "{'quorate': 1, 'until': '1s', 'protocol': 'raft', 'nodes': ['A']}");
+  quo_document_begin_preview (fixture->document);
+  g_assert_cmpint (gtk_label_get_lines (part ("title")), ==, 1);
+  gtk_label_set_attributes (part ("title"), high);
+  gtk_widget_measure (part ("title"), GTK_ORIENTATION_VERTICAL, -1, &minimum, &natural, NULL, NULL);
+  g_assert_cmpint (natural, ==, minimum);
+  quo_document_end_preview (fixture->document, NULL, NULL);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -397,6 +413,7 @@ main (int argc, char **argv)
     { "try-is-the-printed-option-and-one-undo-step", try_is_the_printed_option_and_one_undo_step },
     { "the-minimum-height-is-the-least-of-all-widths",
       the_minimum_height_is_the_least_of_all_widths },
+    { "a-drag-keeps-the-height-of-a-high-script", a_drag_keeps_the_height_of_a_high_script },
     { "a-stuck-run-is-never-green", a_stuck_run_is_never_green },
     { "an-edit-withdraws-every-stage", an_edit_withdraws_every_stage },
     { "a-changed-verdict-is-announced-once", a_changed_verdict_is_announced_once, FULL_ONLY },

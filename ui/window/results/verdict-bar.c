@@ -303,6 +303,14 @@ measure_room (QuoVerdictBar *self, int width)
   return width;
 }
 
+/* GTK measures the natural height at the natural width. Of a single line, a width of one character
+ * leaves only the ellipsis, whose font may be lower than that of the text. */
+static void
+set_natural_width (GtkLabel *label, gboolean is_whole)
+{
+  gtk_label_set_max_width_chars (label, is_whole || gtk_label_get_lines (label) == 1 ? -1 : 1);
+}
+
 /* The headline gets smaller before it wraps. The cause is shown only if it fits on the same line. */
 static void
 arrange_title (QuoVerdictBar *self, int room)
@@ -312,7 +320,9 @@ arrange_title (QuoVerdictBar *self, int room)
   gboolean has_cause = cause > 0 && measure_line (self, self->title, PANGO_WEIGHT_BOLD, 1) < rest;
 
   gtk_widget_set_visible (GTK_WIDGET (self->cause), has_cause);
-  g_object_set (self->title, "hexpand", !has_cause, "max-width-chars", has_cause ? -1 : 1, NULL);
+  gtk_widget_set_hexpand (GTK_WIDGET (self->title), !has_cause);
+  set_natural_width (self->title, has_cause);
+  set_natural_width (self->sentence, FALSE);
   if (measure_line (self, self->title, PANGO_WEIGHT_BOLD, TITLE_SCALE) > (has_cause ? rest : room))
     gtk_widget_add_css_class (GTK_WIDGET (self), "compact");
   else if (!quo_document_is_previewing (self->document))
