@@ -40,6 +40,7 @@ typedef struct
   guint n_pending; /* neither served nor failed */
   QuoTime longest_wait;
   gboolean is_waiting; /* the longest wait has not ended */
+  guint n_declined;    /* served with such a refusal */
 } QuoServiceCount;
 
 typedef enum

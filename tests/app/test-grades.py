@@ -4,6 +4,7 @@
 
 import json
 import random
+import re
 import sys
 from pathlib import Path
 
@@ -188,6 +189,29 @@ def the_grade_follows_from_the_facts():
     generator.check(holds, 6, 42)
 
 
+def check_successes(scenario):
+    report = cli('run', '-', '-fjson', '--events=all', status=(0, 3, 4),
+                 input=json.dumps({'quorate': 1, **scenario}).encode()).json
+    text = report['answer'].get('availability', {}).get('text', '')
+    n_failed = sum(event['kind'] == 'return' and event['text'].startswith('failed')
+                   for event in report['events'])
+    if match := re.match(r'(\d+) of (\d+) operations? succeeded', text):
+        assert int(match[1]) + n_failed <= int(match[2]), text
+    return text
+
+
+def a_refused_operation_is_no_success():
+    for protocol, options, refused in (
+            ('replicated-register', {'type': 'pn-counter'}, {'do': 'add', 'value': -4}),
+            ('primary-backup', {}, {'do': 'compare-and-set', 'value': 2, 'expected': 1})):
+        contains(check_successes({
+            'protocol': protocol, 'options': options, 'nodes': ['A', 'B'], 'until': '1s',
+            'clients': [{'id': 'a', 'at': 'A'}],
+            'script': [{'at': '100ms', 'client': 'a', **each} for each in (refused, {'do': 'read'})]
+        }), '2 of 2 requests served, 1 with a refusal')
+    generator.check(lambda case: check_successes(case.scenario), 6, 42)
+
+
 sys.exit(tap.run('/app/grades', [
     *((has_its_grade, name) for name in KNOWN),
     *((a_starter_is_green_until_all_nodes_crash, path.name.removesuffix('.quorate.json'))
@@ -204,4 +228,5 @@ sys.exit(tap.run('/app/grades', [
       for protocol in ('two-phase-commit', 'three-phase-commit', 'paxos-commit', 'saga')),
     differing_replicas_are_good_only_beside_right_data,
     the_grade_follows_from_the_facts,
+    a_refused_operation_is_no_success,
 ]))

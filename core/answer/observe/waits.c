@@ -8,6 +8,17 @@ is_open (const QuoClientWait *wait)
   return wait->n_refused + wait->n_pending > 0;
 }
 
+static gboolean
+is_failure (QuoTrace *trace, guint32 event)
+{
+  QuoEvent end;
+
+  if (event == QUO_NO_EVENT || quo_trace_kind (trace, event) != QUO_EVENT_RETURN)
+    return FALSE;
+  quo_trace_read (trace, event, &end);
+  return end.what != QUO_STATUS_OK;
+}
+
 static void
 add_request (QuoSurvey *survey,
              QuoClientWaits *waits,
@@ -27,6 +38,7 @@ add_request (QuoSurvey *survey,
   if (request->service != QUO_CALL_SERVED)
     return;
   waits->count.n_served++;
+  waits->count.n_declined += is_failure (survey->trace, request->end) ? 1 : 0;
   wait->success = request->end;
   if (wait->duration > waits->longest.duration)
     waits->longest = *wait;

@@ -21,9 +21,9 @@ serves_refusals (QuoRun *run)
 }
 
 static char *
-describe_served (QuoRun *run, guint n, guint total)
+describe_served (gboolean has_refusals, guint n, guint total)
 {
-  return g_strdup_printf (serves_refusals (run)
+  return g_strdup_printf (has_refusals
                             ? g_dngettext (GETTEXT_PACKAGE, "%u of %u request served",
                                            "%u of %u requests served", total)
                             : g_dngettext (GETTEXT_PACKAGE, "%u of %u operation succeeded",
@@ -89,7 +89,9 @@ quo_answer_word_availability (QuoAnswer *self, QuoRun *run, const QuoServiceCoun
   if (service->n_operations == 0)
     return;
 
-  g_autofree char *served = describe_served (run, service->n_served, service->n_operations);
+  gboolean has_refusals = service->n_declined > 0 || serves_refusals (run);
+  g_autofree char *served
+    = describe_served (has_refusals, service->n_served, service->n_operations);
   g_autofree char *wait = quo_time_format_short (service->longest_wait, 4);
   GString *text = g_string_new (served);
   gboolean is_only_slow = fact->grade != QUO_GRADE_GOOD
@@ -99,6 +101,9 @@ quo_answer_word_availability (QuoAnswer *self, QuoRun *run, const QuoServiceCoun
     /* Translators: this follows “3 of 4 operations succeeded”. */
     g_string_append_printf (g_string_append (text, " "), _ ("(%u after the end)"),
                             service->n_served - observed->n_served);
+  if (service->n_declined > 0)
+    /* Translators: this follows “4 of 4 requests served”. */
+    g_string_append_printf (text, _ (", %u with a refusal"), service->n_declined);
   if (n_pending > 0)
     g_string_append_printf (g_string_append (text, "; "),
                             g_dngettext (GETTEXT_PACKAGE, "%u is in progress", "%u are in progress",
@@ -119,7 +124,7 @@ quo_answer_word_availability (QuoAnswer *self, QuoRun *run, const QuoServiceCoun
                             wait);
   fact->text = g_string_free (text, FALSE);
   fact->brief = is_only_slow ? g_strdup_printf (_ ("longest wait %s"), wait)
-                             : g_strdup_printf (serves_refusals (run) ? _ ("%u of %u served")
-                                                                      : _ ("%u of %u succeeded"),
+                             : g_strdup_printf (has_refusals ? _ ("%u of %u served")
+                                                             : _ ("%u of %u succeeded"),
                                                 service->n_served, service->n_operations);
 }

@@ -320,6 +320,21 @@ quo_suspects_describe_sufficient (const GPtrArray *suspects, QuoRun *run)
                           suspects->len, text->str);
 }
 
+static char *
+describe_service_without (const QuoServiceCount *service)
+{
+  guint n = service->n_operations;
+
+  return g_strdup_printf (service->n_declined > 0
+                            ? g_dngettext (GETTEXT_PACKAGE,
+                                           "Without this cause, %u of %u request is served",
+                                           "Without this cause, %u of %u requests are served", n)
+                            : g_dngettext (GETTEXT_PACKAGE,
+                                           "Without this cause, %u of %u operation succeeds",
+                                           "Without this cause, %u of %u operations succeed", n),
+                          service->n_served, n);
+}
+
 /* Sets all texts but the mechanism. They are empty if there is nothing to say. */
 void
 quo_answer_cause_word (QuoAnswerCause *self, const QuoCauseContext *context)
@@ -339,12 +354,7 @@ quo_answer_cause_word (QuoAnswerCause *self, const QuoCauseContext *context)
   if (n == 0 && context->has_faults)
     add_sentence (text, g_strdup (_ ("It also occurs without any fault")));
   if (context->without.n_operations > 0)
-    add_sentence (text,
-                  g_strdup_printf (g_dngettext (GETTEXT_PACKAGE,
-                                                "Without this cause, %u of %u operation succeeds",
-                                                "Without this cause, %u of %u operations succeed",
-                                                context->without.n_operations),
-                                   context->without.n_served, context->without.n_operations));
+    add_sentence (text, describe_service_without (&context->without));
   if (self->is_minimal && !self->is_confirmed)
     add_sentence (text,
                   g_strdup (_ ("The reruns reached a limit before all other seeds were tried")));

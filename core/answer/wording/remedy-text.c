@@ -47,6 +47,10 @@ describe_service (const QuoServiceCount *service)
 {
   guint n = service->n_operations;
 
+  if (service->n_declined > 0)
+    return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u of %u request is served",
+                                         "%u of %u requests are served", n),
+                            service->n_served, n);
   if (service->n_served < n)
     return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u of %u operations succeeds",
                                          "%u of %u operations succeed", service->n_served),

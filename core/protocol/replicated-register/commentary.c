@@ -5,6 +5,7 @@
 #include "protocol/replicated-register/rules.h"
 
 static const QuoBriefSpec briefs[] = {
+  { QUO_BRIEF_OBSTACLE, RULE_REFUSED, N_ ("The data type cannot take this update") },
   { QUO_BRIEF_OBSTACLE, RULE_STORE,
     N_ ("The timestamp {stamp} does not beat {own-stamp}, so the write is discarded"),
     .after_no = TRUE },
