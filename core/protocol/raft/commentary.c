@@ -5,6 +5,8 @@
 #include "protocol/raft/rules.h"
 
 static const QuoBriefSpec briefs[] = {
+  { QUO_BRIEF_OBSTACLE, RULE_DISRUPTED,
+    N_ ("{node} does not count {from} as a member, but yields to its higher term") },
   { QUO_BRIEF_RECOVERY, RULE_DEPOSED,
     N_ ("Term {their-term} is higher than {term}, so {node} steps down") },
   { QUO_BRIEF_OBSTACLE, RULE_NO_QUORUM,
@@ -13,6 +15,9 @@ static const QuoBriefSpec briefs[] = {
     N_ ("Entry {index} conflicts with the leader's, so {node} replaces it") },
   { QUO_BRIEF_QUORUM, RULE_MAJORITY,
     N_ ("{votes} of {servers|# vote|# votes} {votes|is|are} a majority"), .with = RULE_TALLY },
+  { QUO_BRIEF_QUORUM, RULE_MAJORITY,
+    N_ ("{node} has a majority of the voting members: {votes} of {servers}"),
+    .with = RULE_MEMBER_TALLY },
   { QUO_BRIEF_QUORUM, RULE_MAJORITY, N_ ("{node} has a majority of each set of voting members"),
     .with = RULE_MEMBERS_AGREE },
   { QUO_BRIEF_QUORUM, RULE_READ_CONFIRMED,
@@ -47,7 +52,7 @@ static const QuoBriefSpec briefs[] = {
     .without = RULE_LEADER_KNOWN },
   { QUO_BRIEF_DETAIL, RULE_MAJORITY, N_ ("{node} has {votes|# vote|# votes}, but needs {needed}"),
     .after_no = TRUE, .with = RULE_TALLY },
-  { QUO_BRIEF_DETAIL, RULE_MAJORITY, N_ ("{node} lacks a majority in a set of voting members"),
+  { QUO_BRIEF_DETAIL, RULE_MAJORITY, N_ ("{node} lacks a majority of the voting members {voters}"),
     .after_no = TRUE },
   { QUO_BRIEF_DETAIL, RULE_STALE_LEADER,
     N_ ("{from}'s term {their-term} is lower than {node}'s term {term}") },

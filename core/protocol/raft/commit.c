@@ -5,6 +5,7 @@
 #include "protocol/raft/raft-private.h"
 
 #include "base/gettext.h"
+#include "protocol/raft/voters.h"
 #include "sim/log-words.h"
 
 /* Returns the operand that names an entry. An entry of an initial log may have no command, and the
@@ -41,7 +42,11 @@ quo_raft_advance_commit (QuoNode *node,
   /* A deliberate fault can give this term a second leader with a longer log. */
   index = MIN (index, self->log.length);
   if (QUO_TEST (node, RULE_NO_MAJORITY, index, <=, self->commit, self->commit + 1))
-    return;
+    {
+      if (!self->config.is_whole)
+        quo_raft_report_members_behind (node, self, index);
+      return;
+    }
   /* Only an entry of the leader's own term is committed by counting (figure 8). */
   if (QUO_TEST (node, RULE_EARLIER_TERM, quo_raft_log_term (&self->log, index), !=, self->term,
                 name_entry (node, self, index))

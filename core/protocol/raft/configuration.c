@@ -260,8 +260,8 @@ joint_value (QuoRaft      *self,
   return MIN (old, group_value (self, values, QUO_RAFT_VOTER_NEW, extra));
 }
 
-/* Returns the largest of @values, one for each node, that a majority reaches; it
- * reorders them. @rule is the line that asks, or RULE_NONE. */
+/* Returns the largest of @values, one for each node, that a majority reaches. It
+ * reorders them if all servers vote. @rule is the line that asks, or RULE_NONE. */
 gint64
 quo_raft_agreed_value (QuoNode *node,
                        QuoRaft *self,

@@ -5,6 +5,7 @@
  */
 
 #include "protocol/raft/raft-private.h"
+#include "protocol/raft/voters.h"
 #include "sim/card-spec.h"
 
 /* A server has one vote in each term (figure 2, RequestVote, 2). */
@@ -118,8 +119,7 @@ is_elected (QuoNode *node,
             QuoRaft *self)
 {
   if (!self->config.is_whole)
-    return QUO_CHECK (node, RULE_MAJORITY,
-                      QUO_CHECK (node, RULE_MEMBERS_AGREE, quo_raft_has_majority (node, self)));
+    return quo_raft_members_elect (node, self);
 
   QUO_DID (node, RULE_TALLY, self->n_votes, quo_raft_majority (self), self->n_nodes);
 
@@ -285,7 +285,13 @@ quo_raft_on_request_vote (QuoNode          *node,
       return;
     }
 
+  gboolean is_disrupted = quo_node_role (node) == ROLE_LEADER && m->term > self->term
+                          && self->config.flags[candidate] == 0;
+
   quo_raft_see_term (node, self, m->term);
+  if (is_disrupted)
+    QUO_DID (node, RULE_DISRUPTED);
+
   QuoRaftRefusal refusal = find_refusal (node, self, message->from, m);
   if (refusal != QUO_RAFT_NOT_REFUSED)
     {

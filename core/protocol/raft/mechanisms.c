@@ -20,6 +20,9 @@ static const QuoMechanismSpec specs[] = {
     N_ ("{node} refused the read, because it had no valid lease") },
   { QUO_EXPLAINS_REFUSAL, RULE_REDIRECT,
     N_ ("{node} rejected the request, because it knew of no leader"), .unless = RULE_LEADER_KNOWN },
+  { QUO_EXPLAINS_NO_LEADER, RULE_DISRUPTED,
+    N_ ("{from} is not in the configuration of the leader {node}, but deposed it with a higher "
+        "term") },
   { QUO_EXPLAINS_NO_LEADER, RULE_MAJORITY, N_ ("{node} is not elected: {tally}"), .after_no = TRUE,
     .unless = RULE_MAJORITY },
   { QUO_EXPLAINS_NO_LEADER, RULE_NO_QUORUM,

@@ -23,4 +23,5 @@ protocol_sources += files (
   'snapshot.c',
   'state.c',
   'transfer.c',
+  'voters.c',
 )

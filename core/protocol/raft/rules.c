@@ -42,6 +42,10 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
     .also = N_ ("the higher term {their-term} also ends {node}'s leadership and clears its "
                 "old vote"),
   },
+  [RULE_DISRUPTED] = {
+    .parent = RULE_HIGHER_TERM,
+    .also = N_ ("that term counts although {from} is not in {node}'s configuration"),
+  },
   [RULE_RELOAD] = { .id = "reload",
     .line = N_ ("read my term, vote and log from disk"),
     .operands = { { "term", QUO_OPERAND_EPOCH, N_ ("term"), "term" },
@@ -128,12 +132,20 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
                   { "servers", QUO_OPERAND_INT } },
     .says = N_ ("it has {votes|# vote|# votes}, and a majority of {servers} is {needed}"),
   },
+  [RULE_MEMBER_TALLY] = {
+    .parent = RULE_MAJORITY,
+    .clause = "tally",
+    .operands = { { "votes", QUO_OPERAND_INT },
+                  { "needed", QUO_OPERAND_INT },
+                  { "servers", QUO_OPERAND_INT },
+                  { "voters", QUO_OPERAND_TEXT } },
+    .says = N_ ("it has {votes|# vote|# votes} from the voting members {voters}, and needs "
+                "{needed}"),
+  },
   [RULE_MEMBERS_AGREE] = {
-    .kind = QUO_RULE_TEST,
     .parent = RULE_MAJORITY,
     .clause = "tally",
     .says = N_ ("it has a majority of each set of voting members"),
-    .otherwise = N_ ("it still lacks a majority in a set of voting members"),
   },
   [RULE_ASK_FOR_VOTES] = { .id = "ask-for-votes",
     .line = N_ ("*else* ask the others for their votes"),
@@ -566,6 +578,18 @@ const QuoRuleSpec quo_raft_rules[N_RULES] = {
                 " log only up to index {n}"),
     .source = FIGURE_2,
     .names = "N, matchIndex[], commitIndex",
+  },
+  [RULE_JOINT_BEHIND] = {
+    .parent = RULE_NO_MAJORITY,
+    .operands = { { "voters", QUO_OPERAND_TEXT } },
+    .says = N_ ("{node} does not commit entry {pending} yet: a joint configuration needs two "
+                "majorities, and that of {voters} is known to store the log only up to index {n}"),
+  },
+  [RULE_MEMBERS_BEHIND] = {
+    .parent = RULE_NO_MAJORITY,
+    .operands = { { "voters", QUO_OPERAND_TEXT } },
+    .says = N_ ("{node} does not commit entry {pending} yet: a majority of the voting members "
+                "{voters} is known to store the log only up to index {n}"),
   },
   [RULE_EARLIER_TERM] = { .id = "earlier-term",
     .kind = QUO_RULE_TEST,
