@@ -32,10 +32,12 @@ KNOWN = {
                             None),
     'participant-down': (['N3 crashed at 1 s'], 'C timed out with 2 of 3 votes'),
     'quorum-one': (['The link from A to C is 110 ms slower'], 'R + W ≤ N (1 + 1 ≤ 3)'),
+    'removed-server': ([], 'C is not in the configuration of the leader A'),
     'skew': (["Phone's clock is 200 ms ahead"], 'lost on its timestamp, 153 ms'),
     'slow-clock': (["B's clock is 30 s behind"], 'whose timestamp is 105 ms'),
     'standby-down': (['B crashed at 1 s'], 'needs at least 2'),
     'tombstone': (['E was isolated at 1 s'], 'tombstone for x expired'),
+    'two-primaries': (['The partition A | B began at 150 ms'], None),
 }
 
 
@@ -108,6 +110,9 @@ def verify(scenario, *words):
     if match := re.search(r'Without this cause, (\d+) of (\d+)', cause['text']):
         service = run(without(scenario, paths(members)))['answer']['availability']
         same((int(match[1]), int(match[2])), (service['served'], service['operations']))
+    main = report['findings'][0] if report['findings'] else {}
+    if main.get('standing') == 'violated' and 'decision' in cause and 'event' in main:
+        assert cause['decision'] <= main['event'], cause['text']
     same('fewer faults may suffice' in cause['text'], not cause['minimal'])
     if report['answer']['recovery']['state'] == 'unknown':
         return None

@@ -209,6 +209,12 @@ explain_violation (MechanismSearch *self, const QuoFinding *finding)
   if (loss != NULL && reports_loss (self, finding, loss))
     {
       explain_loss (self, loss);
+      /* The last copy may be deleted long after the write was missed, which it then cannot explain. */
+      if (self->cause->mechanism != NULL && self->cause->decision > finding->event)
+        {
+          g_clear_pointer (&self->cause->mechanism, g_free);
+          self->cause->decision = QUO_NO_EVENT;
+        }
       return loss->cause != NULL && !quo_finding_names_fault (loss, self->run) ? loss : finding;
     }
   if (loss != NULL && loss->event <= finding->event)

@@ -47,7 +47,7 @@ blame_split_brain (QuoSurvey *self, QuoFinding *finding, const QuoFinalCopy *sou
         && (alert->node == source->node || alert->other == source->node))
       {
         finding->cause
-          = g_strdup_printf (_ ("%s accepted it during a split brain with %s"),
+          = g_strdup_printf (_ ("%s accepted the lost write during a split brain with %s"),
                              quo_survey_node (self, source->node),
                              quo_survey_node (self, alert->node + alert->other - source->node));
         return;
