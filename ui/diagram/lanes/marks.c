@@ -405,9 +405,9 @@ quo_mark_legend (const QuoNotation *lanes, guint keys, QuoPoint left)
     { N_ ("duplicate"), QUO_TIP_COPY },
     { N_ ("in flight"), QUO_TIP_FLIGHT },
     { N_ ("context") },
-    { N_ ("committed") },
-    { N_ ("uncommitted"), .kind = QUO_STORED_PENDING },
-    { N_ ("discarded"), .kind = QUO_STORED_LOSER },
+    { NC_ ("stored value", "committed") },
+    { NC_ ("stored value", "uncommitted"), .kind = QUO_STORED_PENDING },
+    { NC_ ("stored value", "discarded"), .kind = QUO_STORED_LOSER },
     { N_ ("locked") },
   };
   const float gap = (float) (1.4 * lanes->size);
@@ -417,9 +417,13 @@ quo_mark_legend (const QuoNotation *lanes, guint keys, QuoPoint left)
     {
       if ((keys & key) == 0)
         continue;
+
+      gboolean is_value = key >= QUO_LEGEND_STORED && key != QUO_LEGEND_LOCK;
+      const char *text = is_value ? g_dpgettext2 (GETTEXT_PACKAGE, "stored value", entries[i].text)
+                                  : _ (entries[i].text);
       QuoValueMark value = { .kind = entries[i].kind, .text = _ ("value") };
       QuoPoint chip = quo_mark_values_size (lanes, &value, 1);
-      float width = key == QUO_LEGEND_LOCK ? 12 : key < QUO_LEGEND_STORED ? 30 : chip.x;
+      float width = key == QUO_LEGEND_LOCK ? 12 : is_value ? chip.x : 30;
       QuoMessageMark arrow
         = { { .style = key == QUO_LEGEND_FLIGHT ? QUO_STYLE_TEXT : QUO_STYLE_TEXT_MUTED,
               .opacity = key == QUO_LEGEND_CONTEXT ? QUO_MARK_CONTEXT : 1 },
@@ -430,7 +434,7 @@ quo_mark_legend (const QuoNotation *lanes, guint keys, QuoPoint left)
             .hides_dot = TRUE };
       QuoPoint at = { x + width + (key == QUO_LEGEND_LOSS ? 11.0F : 7), left.y };
 
-      x = at.x + quo_mark_text_size (lanes, QUO_FONT_BODY, _ (entries[i].text)).x + gap;
+      x = at.x + quo_mark_text_size (lanes, QUO_FONT_BODY, text).x + gap;
       if (lanes->scene == NULL)
         continue;
       if (key == QUO_LEGEND_LOCK)
@@ -439,7 +443,7 @@ quo_mark_legend (const QuoNotation *lanes, guint keys, QuoPoint left)
         quo_mark_message (lanes, &arrow);
       else
         quo_mark_values (lanes, &value, 1, (QuoPoint){ arrow.from.x, at.y - chip.y / 2 });
-      quo_mark_text (lanes, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED), at, _ (entries[i].text));
+      quo_mark_text (lanes, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED), at, text);
     }
   return MAX (x - left.x - gap, 0);
 }
