@@ -3,7 +3,6 @@
 #include "sim/log-words.h"
 
 #include "base/gettext.h"
-#include "sim/describe.h"
 
 #include <string.h>
 
@@ -70,10 +69,9 @@ quo_log_translate_command (const char *stored)
   if (g_str_equal (stored, "no-op"))
     return g_strdup (C_ ("card", "no-op"));
   if (is_end (key_end) && g_str_has_suffix (stored, "?"))
-    return g_strdup_printf ("%s %.*s", quo_declared_name ("read"), (int) strlen (stored) - 1,
-                            stored);
+    return g_strdup_printf ("%s %.*s", C_ ("operation", "read"), (int) strlen (stored) - 1, stored);
   if (is_end (skip_operand (stored, "read ")))
-    return g_strconcat (quo_declared_name ("read"), key_end, NULL);
+    return g_strconcat (C_ ("operation", "read"), key_end, NULL);
   if (is_end (skip_operand (value_end, " if ")))
     {
       g_autofree char *write = g_strndup (stored, (gsize) (value_end - stored));
