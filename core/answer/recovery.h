@@ -36,11 +36,11 @@ typedef struct
 typedef struct
 {
   guint n_operations;
-  guint n_served;  /* including refusals that the scenario or the data asks for */
-  guint n_pending; /* neither served nor failed */
+  guint n_served;   /* including refusals that the scenario or the data asks for */
+  guint n_declined; /* the number of those refusals */
+  guint n_pending;  /* neither served nor failed */
   QuoTime longest_wait;
   gboolean is_waiting; /* the longest wait has not ended */
-  guint n_declined;    /* served with such a refusal */
 } QuoServiceCount;
 
 typedef enum

@@ -735,6 +735,22 @@ size_and_pages_lose_nothing (void)
 }
 
 static void
+page_makes_room_for_its_subtitle (void)
+{
+  g_autofree char *text = read_case ("retry");
+  g_autoptr (QuoRun) run = fixture_run (text);
+  g_autoptr (GString) subtitle = g_string_new (NULL);
+
+  for (guint i = 1; i <= 100; i++)
+    g_string_append_printf (subtitle, "replica-%u ", i);
+
+  g_autoptr (QuoScene) scene = draw (run, (QuoPicture){ .subtitle = subtitle->str });
+
+  check_legible (scene);
+  g_assert_true (fixture_says (scene, "replica-100"));
+}
+
+static void
 refusal_names_pages (void)
 {
   g_autoptr (QuoRun) run = fixture_run ("{\"quorate\": 1, \"protocol\": \"raft\", \"until\": "
@@ -808,6 +824,7 @@ main (int argc, char **argv)
   g_test_add_func ("/figure/minority-shares-bands", minority_shares_bands);
   g_test_add_func ("/figure/events-have-their-vector-clocks", events_have_their_vector_clocks);
   g_test_add_func ("/figure/concurrent-pair-is-marked", concurrent_pair_is_marked);
+  g_test_add_func ("/figure/page-makes-room-for-its-subtitle", page_makes_room_for_its_subtitle);
   g_test_add_func ("/figure/refusal-names-pages", refusal_names_pages);
   g_test_add_func ("/figure/overlap-is-reported", overlap_is_reported);
   g_test_add_func ("/figure/small-pane-scrolls-to-the-time", small_pane_scrolls_to_the_time);

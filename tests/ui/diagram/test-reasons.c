@@ -564,7 +564,7 @@ protocols_explain_their_rules (void)
     { "paxos-duel", "* ms.\n> *" }, /* Its ballots overlap, so it has no headings. */
     { "bully-partition", "*> No higher-ranked node has answered, so B takes over.*" },
     { "two-phase-commit-write-skew-prevented", "*> T2 and T1 wait for each other, so T2 aborts.*" },
-    { "primary-backup-lost-write", "*> B misses x = 2 here.\n> A deletes 1 entry that*" },
+    { "primary-backup-lost-write", "*> B misses x = 2 here.\n> The failover times out*" },
     { "primary-backup-fallback-with-bound", "*> carol has no result after 100 ms, so it asks B.*" },
     { "quorum-stale-read", "*> R + W ≤ N (1 + 1 ≤ 3), so the read can miss a write.*" },
     { "best-effort-out-of-order", "*. A bug is injected*> B breaks the rule “Compare versions”.*" },
