@@ -2,14 +2,13 @@
 
 #include "sim/links.h"
 
-#include "base/error.h"
 #include "sim/describe.h"
 #include "sim/label-list.h"
 #include "sim/lookup.h"
 #include "sim/trace-annotations.h"
 #include "sim/trace-private.h"
 
-/* After this many characters, a partition names no further group. */
+/* A partition names all its nodes up to this many characters. Stored filters match those names. */
 #define GROUPS_LETTERS_MAX 200
 
 /* Writes the kind of the change that the simulation has just appended. */
@@ -116,21 +115,34 @@ quo_links_refine (guint32 *groups, const guint32 *sides, guint n)
     }
 }
 
-/* Clients are named only in a group that has no node. */
-static void
-list_group (QuoTrace *trace, const gint64 *groups, gint64 group, QuoLabelList *list)
+/* Clients are named only in a group that has no node. The text is empty for an unused @group. */
+static char *
+list_group (QuoTrace *trace, const gint64 *groups, gint64 group, gboolean is_abridged)
 {
   guint n_nodes = quo_trace_n_nodes (trace), n = n_nodes + quo_trace_n_clients (trace);
+  g_autoptr (GString) whole = g_string_new (NULL);
+  g_auto (QuoLabelList) list = { 0 };
   char buffer[32];
 
-  for (guint i = 0; i < n && (i != n_nodes || list->n == 0); i++)
+  for (guint i = 0; i < n && (i != n_nodes || list.n == 0); i++)
     if (groups[i] == group)
-      quo_label_list_take (list, g_strdup (quo_trace_label (trace, i, buffer)));
+      {
+        const char *name = quo_trace_label (trace, i, buffer);
+
+        g_string_append (g_string_append (whole, list.n > 0 ? ", " : ""), name);
+        quo_label_list_take (&list, g_strdup (name));
+      }
+  return is_abridged ? quo_label_list_text (&list) : g_strdup (whole->str);
 }
 
-/* Appends "A | B, C". A large group is abridged, so that the next one is named too. */
-void
-quo_links_describe_groups (QuoTrace *trace, const gint64 *groups, GString *out)
+static gboolean
+is_too_long (const char *text)
+{
+  return g_utf8_strlen (text, -1) > GROUPS_LETTERS_MAX;
+}
+
+static void
+append_groups (QuoTrace *trace, const gint64 *groups, gboolean is_abridged, GString *out)
 {
   guint n = quo_trace_n_nodes (trace) + quo_trace_n_clients (trace);
   gsize start = out->len;
@@ -140,17 +152,26 @@ quo_links_describe_groups (QuoTrace *trace, const gint64 *groups, GString *out)
     last = MAX (last, groups[i]);
   for (gint64 group = 0; group <= last; group++)
     {
-      g_auto (QuoLabelList) list = { 0 };
-
-      list_group (trace, groups, group, &list);
-      if (list.n == 0)
-        continue;
-      if (g_utf8_strlen (out->str + start, -1) > GROUPS_LETTERS_MAX)
+      if (is_too_long (out->str + start))
         {
           g_string_append (out, " | …");
           return;
         }
-      g_string_append (out, out->len > start ? " | " : "");
-      quo_label_list_write (&list, QUO_SHOWN_VALUE, out);
+
+      g_autofree char *names = list_group (trace, groups, group, is_abridged);
+
+      if (*names != '\0')
+        g_string_append_printf (out, "%s%s", out->len > start ? " | " : "", names);
     }
+}
+
+/* Appends "A | B, C". If that is too long, each large group counts the nodes that it leaves out. */
+void
+quo_links_describe_groups (QuoTrace *trace, const gint64 *groups, GString *out)
+{
+  gsize start = out->len;
+
+  append_groups (trace, groups, FALSE, out);
+  if (is_too_long (out->str + start))
+    append_groups (trace, groups, TRUE, g_string_truncate (out, start));
 }

@@ -277,7 +277,7 @@ def count_listed(text, names):
 
 
 def a_partition_accounts_for_every_node():
-    for n_nodes, length in (3, 64), (9, 24), (9, 40), (60, 3):
+    for n_nodes, length in (3, 64), (9, 24), (9, 40), (30, 3), (60, 3):
         nodes = [str(i).rjust(length, 'n') for i in range(n_nodes)]
         for split in 1, n_nodes // 2, n_nodes - 1:
             groups = [nodes[:split], nodes[split:]]
@@ -288,6 +288,7 @@ def a_partition_accounts_for_every_node():
             sides = sorted(text.removeprefix('partition ').split(' | '),
                            key=lambda side: not side.startswith(nodes[0]))
             tap.same(list(map(count_listed, sides, groups)), [split, n_nodes - split])
+            assert 'more' not in text or len(', '.join(nodes)) >= 200, text
 
 
 def overlapping_losses_are_distinguished():

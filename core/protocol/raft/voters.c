@@ -2,6 +2,7 @@
 
 #include "protocol/raft/voters.h"
 
+#include "base/error.h"
 #include "sim/label-list.h"
 
 /* One of the at most two sets of voting members. */
@@ -44,14 +45,14 @@ static gint64
 list_members (QuoNode *node, const QuoRaft *self, VoterSet set)
 {
   g_auto (QuoLabelList) names = { 0 };
+  g_autoptr (GString) text = g_string_new (NULL);
 
   for (guint i = 0; i < self->n_nodes; i++)
     if ((self->config.flags[i] & set.flag) != 0)
       quo_label_list_take (&names, g_strdup (quo_node_label (node, i)));
-
-  g_autofree char *text = quo_label_list_text (&names);
-
-  return quo_operand_text (node, "[%s]", text);
+  /* The brackets count towards the length of an operand. */
+  quo_label_list_write (&names, QUO_SHOWN_VALUE - 2, text);
+  return quo_operand_text (node, "[%s]", text->str);
 }
 
 /* Returns whether a candidate has a majority of each set of voting members. */
