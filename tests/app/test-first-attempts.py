@@ -239,7 +239,7 @@ def reports_name_what_happened():
     assert text.startswith('Anomaly found: The write x'), text
     text = run(database('linearizable', *(add(100, client, using='compare-and-set')
                                           for client in 'ab'), nodes='A')).out
-    assert text.startswith('Passed') and '6 of 6 operations succeeded' in text, text
+    assert text.startswith('Passed') and '6 of 6 requests served, 1 with a refusal' in text, text
 
 
 def random_scenario(dice):
