@@ -152,18 +152,27 @@ skip_list (const char *at)
   return close != NULL && *close == ']' ? close + 1 : NULL;
 }
 
+/* Returns the length of a series of lists, or 0 if @text is none. */
+static guint
+count_lists (const char *text)
+{
+  const char *end = *text == '[' ? skip_list (text) : NULL;
+  guint n = 1;
+
+  for (; end != NULL && *end != '\0' && n <= SERIES_MAX; n++)
+    end = skip_list (end);
+  return end != NULL && n >= 2 && n <= SERIES_MAX ? n : 0;
+}
+
 /* Cuts a series of lists, such as "[a b c] + [a d]", so that each keeps its beginning. Returns NULL
  * if @text is no such series, or if a list keeps no item. */
 static char *
 cut_series (const char *text, guint n_max)
 {
-  const char *rest = *text == '[' ? skip_list (text) : NULL, *end = rest;
-  guint n_lists = 1;
+  const char *rest = NULL;
+  guint n_lists = count_lists (text);
 
-  for (; end != NULL && *end != '\0' && n_lists <= SERIES_MAX; n_lists++)
-    end = skip_list (end);
-  if (end == NULL || n_lists < 2 || n_lists > SERIES_MAX
-      || (gsize) g_utf8_strlen (text, -1) <= n_max)
+  if (n_lists == 0 || (gsize) g_utf8_strlen (text, -1) <= n_max)
     return NULL;
 
   g_autoptr (GString) cut = g_string_new (NULL);
@@ -213,4 +222,25 @@ quo_shorten_value (const char *text, guint n_max)
       && *skip_item (text, "") == '\0')
     cut = cut_list (text, text, text + strlen (text), separator, n_max);
   return cut != NULL ? cut : quo_shorten_text (text, n_max);
+}
+
+/**
+ * quo_shorten_series:
+ *
+ * A series of lists may take up to @n_max characters for each list, if its first items need them.
+ *
+ * Returns: (transfer full): otherwise as quo_shorten_value()
+ */
+char *
+quo_shorten_series (const char *text, guint n_max)
+{
+  for (guint n = 1; n <= count_lists (text); n++)
+    {
+      gboolean fits = g_utf8_strlen (text, -1) <= (glong) n * n_max;
+      char *cut = fits ? g_strdup (text) : cut_series (text, n * n_max);
+
+      if (cut != NULL)
+        return cut;
+    }
+  return quo_shorten_value (text, n_max);
 }

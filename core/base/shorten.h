@@ -8,6 +8,7 @@
 G_BEGIN_DECLS
 
 char *quo_shorten_list (const char *text, guint n_max);
+char *quo_shorten_series (const char *text, guint n_max);
 char *quo_shorten_value (const char *text, guint n_max);
 
 G_END_DECLS

@@ -152,10 +152,19 @@ describe_command (QuoTrace *trace, const QuoColumn *column, gint64 value, GStrin
     return FALSE;
 
   const char *stored = quo_names_get (quo_trace_names (trace), (guint32) value);
-  g_autofree char *text
-    = is_command ? quo_log_translate_command (stored) : quo_log_translate_configuration (stored);
-  g_autofree char *shown = quo_shorten_value (text, QUO_SHOWN_VALUE);
+  g_autofree char *text = NULL, *shown = NULL;
 
+  if (*stored == '[')
+    {
+      /* A translation need not have the form of a series of lists. */
+      text = quo_shorten_series (stored, QUO_SHOWN_VALUE);
+      shown = quo_log_translate_command (text);
+    }
+  else
+    {
+      text = is_command ? quo_log_translate_command (stored) : g_strdup (stored);
+      shown = quo_shorten_value (text, QUO_SHOWN_VALUE);
+    }
   g_string_append (out, shown);
   return TRUE;
 }

@@ -38,8 +38,8 @@ is_end (const char *at)
 }
 
 /* Returns: (transfer full): @stored, such as "[A B] learning [C]", in the user's language */
-char *
-quo_log_translate_configuration (const char *stored)
+static char *
+translate_configuration (const char *stored)
 {
   if (*stored != '[')
     return g_strdup (stored);
@@ -79,5 +79,5 @@ quo_log_translate_command (const char *stored)
       /* Translators: a write and the value that it expects to replace, as in “x = 2 if 1”. */
       return g_strdup_printf (C_ ("operation", "%s if %s"), write, value_end + strlen (" if "));
     }
-  return quo_log_translate_configuration (stored);
+  return translate_configuration (stored);
 }

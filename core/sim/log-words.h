@@ -3,7 +3,7 @@
 
 /*
  * A replicated log stores its commands and configurations as English texts, which scenarios and
- * digests depend on. These functions translate their fixed words, but never a key, value or name.
+ * digests depend on. Their fixed words are translated for display, but never a key, value or name.
  */
 
 #include <glib.h>
@@ -11,6 +11,5 @@
 G_BEGIN_DECLS
 
 char *quo_log_translate_command (const char *stored);
-char *quo_log_translate_configuration (const char *stored);
 
 G_END_DECLS

@@ -4,6 +4,7 @@
 
 #include "protocol/raft/raft-private.h"
 
+#include "base/error.h"
 #include "base/gettext.h"
 #include "protocol/raft/voters.h"
 #include "sim/log-words.h"
@@ -16,11 +17,14 @@ name_entry (QuoNode       *node,
             gint64         index)
 {
   const LogRow *row = quo_raft_log_row (&self->log, index);
+  const char *command = quo_node_text (node, row->command);
+  g_autofree char *text = quo_log_translate_command (command);
+  gboolean is_too_long = g_utf8_strlen (text, -1) > QUO_SHOWN_VALUE;
 
-  if (row->command == 0 || g_str_has_suffix (quo_node_text (node, row->command), "?"))
+  if (row->command == 0 || g_str_has_suffix (command, "?") || is_too_long)
     return quo_operand_text (node, _("entry %u"), (guint) index);
 
-  return quo_operand_take (node, quo_log_translate_command (quo_node_text (node, row->command)));
+  return quo_operand_take (node, g_steal_pointer (&text));
 }
 
 /* An entry is committed when a majority has it on disk (figure 2, leaders). */

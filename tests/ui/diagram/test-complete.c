@@ -670,6 +670,7 @@ static const char *const cases[][5] = {
   { "undelivered-at-many", "is still undelivered at A, B, C and 2 more" },
   { "abort-across-rows", "prepared" },
   { "rollback-then-write", "seat = Beto" },
+  { "configuration-with-learner", "learning" },
   { "rejected", "acquire the lock \\(rejected\\)", "The worker asks" },
 };
 
