@@ -412,6 +412,8 @@ main (int argc, char **argv)
   regression_add ("/labels/refusal-after-bar", "refusal-after-bar", labels_touch_and_are_visible);
   regression_add ("/labels/refusal-after-band", "refusal-after-band", labels_touch_and_are_visible);
   regression_add ("/labels/dot-of-next-lane", "dot-of-next-lane", labels_touch_and_are_visible);
+  regression_add ("/labels/duplicate-after-bar", "duplicate-after-bar",
+                  labels_touch_and_are_visible);
   generated_add_cases ("/labels/generated", 21, 63, labels_touch_and_are_visible);
   return g_test_run ();
 }

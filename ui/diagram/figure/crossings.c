@@ -11,6 +11,9 @@
 /* An arrow keeps this distance from the events of the lanes that it crosses. */
 #define CLEARANCE 6.0F
 
+/* From the tip of a duplicate to the middle of its second head, px. */
+#define SECOND_HEAD 10.0F
+
 #define SLIDE_STEP 6.0F
 #define TEXT_PAD   5.0F
 
@@ -38,15 +41,16 @@ quo_figure_depth (QuoPoint from, QuoPoint to, const QuoBox *box)
   return MAX (depth, 0);
 }
 
-/* Whether @arrow ends in a no-entry sign that reaches into @box. */
+/* Whether @arrow ends in a no-entry sign or a second head that reaches into @box. */
 static gboolean
 has_sign_in (const QuoFigureArrow *arrow, const QuoBox *box)
 {
-  if (arrow->mark.tip != QUO_TIP_REFUSAL)
+  if (arrow->mark.tip != QUO_TIP_REFUSAL && arrow->mark.tip != QUO_TIP_COPY)
     return FALSE;
 
   QuoPoint a = arrow->mark.from, b = arrow->mark.to;
-  float back = QUO_FIGURE_SIGN / fmaxf (hypotf (b.x - a.x, b.y - a.y), QUO_FIGURE_SIGN);
+  float distance = arrow->mark.tip == QUO_TIP_COPY ? SECOND_HEAD : QUO_FIGURE_SIGN;
+  float back = distance / fmaxf (hypotf (b.x - a.x, b.y - a.y), distance);
   QuoBox middle = { b.x + back * (a.x - b.x), b.y + back * (a.y - b.y) };
   QuoBox sign = quo_figure_grow (middle, QUO_FIGURE_SIGN, QUO_FIGURE_SIGN - 1);
 
