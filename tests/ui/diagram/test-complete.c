@@ -671,6 +671,7 @@ static const char *const cases[][5] = {
   { "abort-across-rows", "prepared" },
   { "rollback-then-write", "seat = Beto" },
   { "configuration-with-learner", "learning" },
+  { "colour-after-skip", "locked" },
   { "rejected", "acquire the lock \\(rejected\\)", "The worker asks" },
 };
 

@@ -461,7 +461,7 @@ quo_lane_values_has_step_between (const QuoLaneValues *self, guint32 first, guin
 }
 
 /* Returns the step to which a band belongs that resumes at @step. One that only has the colour of a
- * value belongs to the step that stored it, as the chip does. */
+ * value belongs to the step that stored it, as the chip does, or to none if that precedes the row. */
 static guint32
 find_band_step (const QuoLaneValues *self, guint32 step)
 {
@@ -473,7 +473,7 @@ find_band_step (const QuoLaneValues *self, guint32 step)
 
   const Slot *slot = &g_array_index (self->slots, Slot, 0);
 
-  return slot->now.is_locked || slot->changed == QUO_NO_EVENT ? step : slot->changed;
+  return slot->now.is_locked ? step : slot->changed;
 }
 
 /* Prepares the lane for what it shows at @moment. Returns a step of the node if its band may change
