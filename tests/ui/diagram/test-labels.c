@@ -414,6 +414,8 @@ main (int argc, char **argv)
   regression_add ("/labels/dot-of-next-lane", "dot-of-next-lane", labels_touch_and_are_visible);
   regression_add ("/labels/duplicate-after-bar", "duplicate-after-bar",
                   labels_touch_and_are_visible);
+  regression_add ("/labels/note-and-label-on-first-lane", "note-and-label-on-first-lane",
+                  labels_touch_and_are_visible);
   generated_add_cases ("/labels/generated", 21, 63, labels_touch_and_are_visible);
   return g_test_run ();
 }

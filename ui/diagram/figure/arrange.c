@@ -112,6 +112,12 @@ make_room (QuoFigureRow *self, QuoFigureLabel *label, guint lane, gboolean has_g
                 find_extra (self, label, lane, share * size.y), may_grow);
   if (n > 1 && (label->note == NULL || n > GROWTH_FAILURES))
     raise_within (self, &moment->gap, share * (size.x + 12) / 2, may_grow && n != GROWTH_FAILURES);
+  /* A note or a broadcast may take all places below an event, however much room there is. */
+  if (n > GROWTH_FAILURES + 1 && label->anchor == QUO_ANCHOR_LANE)
+    raise_within (self,
+                  label->lane > 0 ? &QUO_FIGURE_LANE (self, label->lane - 1)->extra
+                                  : &self->headroom,
+                  size.y + ENDS_ROOM, TRUE);
   /* A tall chip may fill all of that distance, so a label at a dot needs room in addition to it. */
   if (n > GROWTH_FAILURES + 2 && label->has_dot)
     moment->gap = fmax (moment->gap, moment->x - moment[-1].x + size.x / 2 + 6);

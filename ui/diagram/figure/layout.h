@@ -234,9 +234,10 @@ typedef struct
   GStringChunk *texts;
   GArray *lanes, *moments, *pairs, *phases;
   GArray *arrows, *bands, *tags, *brackets, *labels;
-  GArray *values; /* of QuoValueMark */
-  QuoBox area;    /* of the lanes: right of the names, between the captions and the brackets */
-  double tracks;  /* the height of the brackets */
+  GArray *values;  /* of QuoValueMark */
+  QuoBox area;     /* of the lanes: right of the names, between the captions and the brackets */
+  double tracks;   /* the height of the brackets */
+  double headroom; /* for labels above the first lane */
   QuoPoint size;
   guint64 n_tests; /* comparisons of two shapes so far; it limits searches, whatever the machine */
   guint n_past;    /* the moments up to the playhead; 0 if nothing is drawn as future */

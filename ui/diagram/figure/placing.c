@@ -293,13 +293,6 @@ try_at_dot (Placer *self, double x, double y, double cost)
   try_at (self, x, y, cost);
 }
 
-static gboolean
-is_at_event_of (const QuoFigureLabel *other, const QuoFigureLabel *label)
-{
-  return other->anchor == QUO_ANCHOR_LANE && other->lane == label->lane
-         && other->moment == label->moment;
-}
-
 /* Returns the number of labels and notes at the event of @label. */
 static guint
 count_at_event (const QuoFigureRow *row, const QuoFigureLabel *label)
@@ -307,18 +300,9 @@ count_at_event (const QuoFigureRow *row, const QuoFigureLabel *label)
   guint n = 0;
 
   quo_each (const QuoFigureLabel, other, row->labels)
-    n += is_at_event_of (other, label) ? 1 : 0;
+    n += other->anchor == QUO_ANCHOR_LANE && other->lane == label->lane
+         && other->moment == label->moment;
   return n;
-}
-
-/* Whether another label at the event of @label has repeatedly found no place. */
-static gboolean
-crowds_out (const QuoFigureRow *row, const QuoFigureLabel *label)
-{
-  quo_each (const QuoFigureLabel, other, row->labels)
-    if (other != label && other->n_failures > 1 && is_at_event_of (other, label))
-      return TRUE;
-  return FALSE;
 }
 
 static void
@@ -485,7 +469,6 @@ try_around (Placer *self, double cost)
   const double shifts[]
     = { -self->width / 2, -self->width / 4, -12, 0, 7, 15, 26, 42, 66, POINTER_MAX };
   const QuoPoint targets[] = { find_target (self, -1), find_target (self, 1) };
-  gboolean keeps_to_corner = crowds_out (self->row, self->label);
 
   self->arrow = NULL;
   look_around (self, quo_figure_grow ((QuoBox){ MIN (targets[0].x, targets[1].x),
@@ -502,8 +485,6 @@ try_around (Placer *self, double cost)
         y += (i % 2 == 0 ? -1 : 1) * (heights[i / 2] + self->height / 2);
       for (guint j = 0; j < G_N_ELEMENTS (shifts); j++)
         {
-          if (keeps_to_corner && shifts[j] <= 0)
-            continue;
           try_pointing (self, target.x - shifts[j] - self->width, y, target, cost + j + i % 2);
           try_pointing (self, target.x + shifts[j], y, target, cost + j + i % 2);
         }

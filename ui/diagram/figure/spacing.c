@@ -238,7 +238,7 @@ least_pitch (const QuoFigureRow *self, const QuoFigureLane *lane, double extra)
 static double
 stack_lanes (QuoFigureRow *self, double top, double pitch)
 {
-  double y = top + QUO_FIGURE_LANE (self, 0)->reach + MAX (4, 0.4 * pitch - 9);
+  double y = top + QUO_FIGURE_LANE (self, 0)->reach + MAX (4 + self->headroom, 0.4 * pitch - 9);
 
   for (guint i = 0; i < self->lanes->len; i++)
     {
