@@ -672,6 +672,7 @@ static const char *const cases[][5] = {
   { "rollback-then-write", "seat = Beto" },
   { "configuration-with-learner", "learning" },
   { "colour-after-skip", "locked" },
+  { "fold-across-rows", "free ↔ locked" },
   { "rejected", "acquire the lock \\(rejected\\)", "The worker asks" },
 };
 

@@ -271,8 +271,10 @@ show_state (Walk *self, guint moment, guint64 id)
                                 last != NULL && last->mark.kind == QUO_LANE_CANDIDATE
                                   && self->drawn_fold == NULL);
 
+  /* Folded terms all look alike, but whether a term is folded depends on where its row ends. */
+  gboolean begins_term = kind == QUO_LANE_THIN && self->span.epoch != self->drawn.epoch;
   gboolean is_same
-    = kind < QUO_LANE_ROLE || !row->figure->story->has_roles
+    = (kind < QUO_LANE_ROLE && !begins_term) || !row->figure->story->has_roles
       || (self->span.role == self->drawn.role && self->span.epoch == self->drawn.epoch
           && self->fold == self->drawn_fold && (!has_turned || self->fold != NULL));
 
