@@ -543,6 +543,8 @@ main (int argc, char **argv)
                   labels_are_legible);
   regression_add ("/ui/diagram/sequence-calm/tall-label-stays-near", "tall-command-label",
                   labels_are_legible);
+  regression_add ("/ui/diagram/sequence-calm/pointer-avoids-a-moved-chip", "chip-below-symbol",
+                  labels_are_legible);
   g_test_add_func ("/ui/diagram/sequence-calm/receivers-do-not-repeat-a-note", test_repeated_note);
   g_test_add_func ("/ui/diagram/sequence-calm/a-table-shows-its-changed-rows", test_changed_rows);
   generated_add_cases ("/ui/diagram/sequence-calm/labels-touch-their-marks", 24, 160,

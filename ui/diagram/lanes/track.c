@@ -10,6 +10,7 @@
 #include "diagram/shared/roles.h"
 #include "diagram/shared/staging.h"
 #include "scene/tense.h"
+#include "sim/moment.h"
 
 #include <math.h>
 
@@ -208,6 +209,23 @@ quo_track_draw_chips (QuoTrack *self)
   quo_each (const Placed, placed, self->placed)
     self->keys |= quo_chips_draw (self->chips, placed->chip, self->notation.scene,
                                   (QuoPoint){ placed->box.x, placed->box.y });
+}
+
+/* Returns the box of a chip that the step of @event has put on its lane, or NULL. */
+const QuoBox *
+quo_track_chip_of_step (const QuoTrack *self, guint32 event)
+{
+  guint32 step = quo_event_moment (self->trace, event);
+
+  quo_each (const Placed, placed, self->placed)
+    {
+      const QuoLaneChip *chip = placed->chip;
+      gboolean is_result = chip->event != QUO_NO_EVENT && !chip->is_before && !placed->is_beside;
+
+      if (is_result && quo_event_moment (self->trace, chip->event) == step)
+        return &placed->box;
+    }
+  return NULL;
 }
 
 /* Returns the chip that covers the lane of @participant at @at, or NULL. */

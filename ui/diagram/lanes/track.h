@@ -142,6 +142,7 @@ guint quo_track_roles (QuoTrace *trace, const QuoView *view);
 const QuoLaneChip *quo_track_chip_at (const QuoTrack *self, guint participant, double at);
 guint quo_track_group (QuoTrack *self, const char *format, ...) G_GNUC_PRINTF (2, 3);
 void quo_track_label (QuoTrack *self, int priority, QuoLabel label, QuoPoint at, double away);
+const QuoBox *quo_track_chip_of_step (const QuoTrack *self, guint32 event);
 gboolean quo_track_covers_chip (const QuoTrack *self, const QuoBox *box);
 void quo_track_settle_chips (QuoTrack *self, GArray *ret_boxes);
 void quo_track_draw_chips (QuoTrack *self);

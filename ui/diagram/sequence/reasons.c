@@ -148,6 +148,23 @@ try_text (NoteSearch *search, const char *text)
         }
 }
 
+/* A symbol can move the chip of a step into the pointer's way. The note may then point at the chip. */
+static void
+try_chip (NoteSearch *search, guint32 event, const char *text)
+{
+  const QuoBox *chip = quo_track_chip_of_step (&search->frame->track, event);
+  NoteSearch moved = *search;
+
+  if (chip == NULL)
+    return;
+  moved.event = (QuoPoint){ chip->x + chip->width / 2, chip->y + chip->height / 2 };
+  moved.reach = chip->width / 2 + 1;
+  moved.rise = chip->height / 2;
+  try_text (&moved, text);
+  search->best = moved.best;
+  search->cost = moved.cost;
+}
+
 /* Returns @text in two lines of similar lengths. */
 static char *
 break_in_two (const QuoNotation *notation, const char *text)
@@ -221,6 +238,8 @@ place_note (NoteSearch search, const QuoStoryReason *reason, QuoNoteMark *note)
 
       try_text (&search, g_string_chunk_insert (frame->track.texts, narrow));
     }
+  if (search.cost >= 2 * COST_COVER && search.best.text != NULL)
+    try_chip (&search, reason->event, search.best.text);
   if (frame->cramped != NULL
       && search.cost > (frame->trial == QUO_TRIAL_IDEAL ? COST_MAX : COST_COVER))
     g_array_append_val (frame->cramped, search.best.ink.id);
