@@ -189,7 +189,7 @@ least_distance (const QuoNetworkFrame *frame)
 {
   const QuoNetworkView *self = frame->self;
   guint n = self->n_nodes;
-  double nearest[NEAR_MAX];
+  double nearest[NEAR_MAX]; /* squared */
 
   if (n == 0 || n > NEAR_MAX)
     return G_MAXDOUBLE;
@@ -197,12 +197,16 @@ least_distance (const QuoNetworkFrame *frame)
     {
       nearest[i] = G_MAXDOUBLE;
       for (guint j = 0; j < n; j++)
-        if (j != i)
-          nearest[i] = fmin (nearest[i], hypot ((self->x[i] - self->x[j]) * frame->width,
-                                                (self->y[i] - self->y[j]) * frame->height));
+        {
+          double dx = (self->x[i] - self->x[j]) * frame->width;
+          double dy = (self->y[i] - self->y[j]) * frame->height;
+
+          if (j != i)
+            nearest[i] = MIN (nearest[i], dx * dx + dy * dy);
+        }
     }
   quo_sort_doubles (nearest, n);
-  return nearest[self->is_placed && frame->view->has_buttons ? n / 2 : 0];
+  return sqrt (nearest[self->is_placed && frame->view->has_buttons ? n / 2 : 0]);
 }
 
 /* Chooses the radius of the nodes, and what there is room to show above the legend. */
