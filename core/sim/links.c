@@ -129,7 +129,7 @@ list_group (QuoTrace *trace, const gint64 *groups, gint64 group, gboolean is_abr
       {
         const char *name = quo_trace_label (trace, i, buffer);
 
-        g_string_append (g_string_append (whole, list.n > 0 ? ", " : ""), name);
+        g_string_append_printf (whole, "%s%s", list.n > 0 ? ", " : "", name);
         quo_label_list_take (&list, g_strdup (name));
       }
   return is_abridged ? quo_label_list_text (&list) : g_strdup (whole->str);
