@@ -121,8 +121,24 @@ test ('plain', sh, args: ['-c', 'echo no tool; exit 77'])
                                   'skipped: no tool (1 in plain)']
 
 
+def repeats_the_output_of_a_crash(program, folder):
+    folder.mkdir()
+    (folder / 'meson.build').write_text("""project ('p')
+sh = find_program ('sh')
+test ('good', sh, args: ['-c', 'echo harmless'])
+test ('crash', sh, protocol: 'tap',
+      args: ['-c', 'echo 1..2; echo ok 1; echo "# opening"; echo CRITICAL >&2; exit 133'])
+""")
+    for command in ['setup', 'build'], ['test', '-C', 'build']:
+        subprocess.run(['meson', *command], cwd=folder, stdout=subprocess.DEVNULL, check=False)
+    text = subprocess.run(
+        [sys.executable, program, 'testlog.junit.xml', 'testlog.json'],
+        cwd=folder / 'build/meson-logs', stdout=subprocess.PIPE, text=True, check=False).stdout
+    return '# opening' in text and 'CRITICAL' in text and 'harmless' not in text
+
+
 def main():
-    print(f'1..{len(EXPECTED) + 1}')
+    print(f'1..{len(EXPECTED) + 2}')
     with tempfile.TemporaryDirectory() as folder:
         for number, row in enumerate(EXPECTED, start=1):
             claim, suites, outcomes, status, line, code = row
@@ -136,6 +152,9 @@ def main():
         good = groups_skips_by_reason(sys.argv[1], Path(folder))
         print(f'{"ok" if good else "not ok"} {len(EXPECTED) + 1} '
               '/build-aux/summarise-tests/groups-skips-by-reason')
+        good = repeats_the_output_of_a_crash(Path(sys.argv[1]).resolve(), Path(folder) / 'crash')
+        print(f'{"ok" if good else "not ok"} {len(EXPECTED) + 2} '
+              '/build-aux/summarise-tests/repeats-the-output-of-a-crash')
 
 
 if __name__ == '__main__':
