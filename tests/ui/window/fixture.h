@@ -319,6 +319,22 @@ typedef struct
 /* Leaves a slow claim out of the default sample. */
 #define FULL_ONLY TRUE
 
+/* Test programs run in parallel, and must not see each other's recent files and journals. */
+static inline void
+use_private_home (void)
+{
+  static char *home;
+
+  if (home != NULL)
+    return;
+  home = g_dir_make_tmp ("quorate-home-XXXXXX", NULL);
+  g_setenv ("XDG_DATA_HOME", home, TRUE);
+  g_setenv ("XDG_STATE_HOME", home, TRUE);
+  /* GLib reads each variable only once. */
+  g_assert_cmpstr (g_get_user_data_dir (), ==, home);
+  g_assert_cmpstr (g_get_user_state_dir (), ==, home);
+}
+
 /* Without a display there is nothing to test, and the suite is told so. */
 static inline int
 run_claims (int argc, char **argv, const char *folder, const Claim *claims,
@@ -328,6 +344,7 @@ run_claims (int argc, char **argv, const char *folder, const Claim *claims,
 
   if (!g_test_initialized ())
     g_test_init (&argc, &argv, NULL);
+  use_private_home ();
   if (!gtk_init_check ())
     {
       g_print ("1..0 # SKIP there is no display\n");

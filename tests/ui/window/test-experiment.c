@@ -271,7 +271,7 @@ every_recording_is_kept_and_listed_as_recent (Fixture *fixture, gconstpointer da
   g_autofree char *text = read_text (first);
 
   g_assert_true (shows (page_of (fixture), first));
-  g_assert_true (g_str_has_prefix (first, stand_in_folder));
+  g_assert_true (g_str_has_prefix (first, g_get_user_data_dir ()));
   g_assert_nonnull (strstr (text, "\"15.99\""));
   click_and_wait (fixture, bar_button (fixture->window, TRY));
   g_assert_cmpstr (status->path, !=, first);
@@ -397,7 +397,7 @@ inspector_claims_no_edit_or_concurrency_in_a_recording (Fixture *fixture, gconst
 static void
 recording_that_cannot_be_kept_is_not_lost_silently (Fixture *fixture, gconstpointer data)
 {
-  g_autofree char *folder = stand_in_path ("quorate/recordings");
+  g_autofree char *folder = g_build_filename (g_get_user_data_dir (), "quorate/recordings", NULL);
   g_autofree char *aside = stand_in_path ("aside");
   g_autofree char *copy = g_build_filename (fixture->folder, "copy.jsonl", NULL);
 
@@ -632,6 +632,5 @@ main (int argc, char **argv)
   stand_in_folder = g_dir_make_tmp ("quorate-experiment-XXXXXX", NULL);
   g_setenv ("QUORATE_LAB", stand_in, TRUE);
   g_setenv ("STAND_IN_DIR", stand_in_folder, TRUE);
-  g_setenv ("XDG_DATA_HOME", stand_in_folder, TRUE);
   return run_claims (argc, argv, "/ui/window/experiment/", claims, G_N_ELEMENTS (claims));
 }

@@ -316,6 +316,7 @@ main (int argc, char **argv)
   g_assert_nonnull (display);
   g_setenv ("WAYLAND_DISPLAY", display, TRUE);
   g_setenv ("GDK_BACKEND", "wayland", TRUE);
+  use_private_home ();
   g_assert_true (gtk_init_check ());
 
   int status = run_claims (argc, argv, "/ui/window/touchpad/", claims, G_N_ELEMENTS (claims));
