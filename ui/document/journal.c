@@ -164,7 +164,6 @@ write_entry (QuoJournal *self, const Entry *entry, GError **error)
 {
   g_autoptr (GKeyFile) keys = g_key_file_new ();
   g_autofree char *text = entry->kind->write (entry->content);
-  g_autofree char *path = path_of (self, JOURNAL);
   g_autofree char *data = NULL;
   gsize length = 0;
 
@@ -185,6 +184,10 @@ write_entry (QuoJournal *self, const Entry *entry, GError **error)
                            g_strerror (errno));
       return FALSE;
     }
+
+  /* Taking the lock may have changed the name. */
+  g_autofree char *path = path_of (self, JOURNAL);
+
   return quo_file_replace (path, data, length, error);
 }
 

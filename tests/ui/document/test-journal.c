@@ -3,8 +3,10 @@
 #include "document/document.h"
 #include "document/journal.h"
 
+#include <fcntl.h>
 #include <glib/gstdio.h>
 #include <string.h>
+#include <sys/file.h>
 
 #include "fixture.h"
 
@@ -113,6 +115,36 @@ changes_are_found_again (Fixture *fixture, gconstpointer data)
   g_assert_true (quo_document_save (document, fixture->file, NULL));
   quo_journal_wait (found);
   g_assert_cmpuint (count_files (fixture->folder), ==, 0);
+}
+
+/* Another program that looks for journals locks each one for a moment. */
+static void
+changes_survive_a_contended_lock (Fixture *fixture, gconstpointer data)
+{
+  set_seed (fixture->document, 71);
+  quo_journal_wait (fixture->journal);
+
+  g_autoptr (GDir) dir = g_dir_open (fixture->folder, 0, NULL);
+  const char *name = g_dir_read_name (dir);
+  g_autofree char *path
+    = g_strdup_printf ("%s/%.*s.lock", fixture->folder, (int) strcspn (name, "."), name);
+
+  g_assert_true (quo_document_save (fixture->document, fixture->file, NULL));
+  quo_journal_wait (fixture->journal);
+
+  int lock = g_open (path, O_CREAT | O_RDWR, 0600);
+
+  g_assert_cmpint (flock (lock, LOCK_EX | LOCK_NB), ==, 0);
+  set_seed (fixture->document, 72);
+  abandon (fixture);
+  g_unlink (path);
+  g_close (lock, NULL);
+
+  g_autoptr (GPtrArray) left = quo_journal_find_left (fixture->folder, NULL);
+
+  g_assert_cmpuint (left->len, ==, 1);
+  g_assert_cmpuint (quo_scenario_seed (quo_journal_content (left->pdata[0])), ==, 72);
+  quo_journal_end (left->pdata[0]);
 }
 
 static void
@@ -280,6 +312,7 @@ main (int argc, char **argv)
     int data;
   } tests[] = {
     { "changes-are-found-again", changes_are_found_again },
+    { "changes-survive-a-contended-lock", changes_survive_a_contended_lock },
     { "untitled-scenario-is-found-again", untitled_scenario_is_found_again },
     { "living-document-is-not-offered", living_document_is_not_offered },
     { "saved-or-undone-changes-leave-nothing",
