@@ -329,3 +329,12 @@ quo_disk_is_same (GFile *one, GFile *other)
 
   return g_file_equal (one, other) || (id != NULL && g_strcmp0 (id, other_id) == 0);
 }
+
+/* Returns the name of @file without its folder, in UTF-8 whatever bytes it has on the disk. */
+char *
+quo_disk_display_name (GFile *file)
+{
+  g_autofree char *name = g_file_get_basename (file);
+
+  return g_filename_display_name (name);
+}

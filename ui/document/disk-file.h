@@ -40,4 +40,6 @@ QuoDiskState  quo_disk_compare     (GFile        *file,
 gboolean quo_disk_is_same (GFile *one,
                            GFile *other);
 
+char *quo_disk_display_name (GFile *file);
+
 G_END_DECLS

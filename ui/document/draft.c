@@ -351,7 +351,7 @@ quo_draft_title (QuoDraft *self)
   if (title != NULL && *title != '\0')
     return g_strdup (title);
   if (priv->disk != NULL)
-    return g_file_get_basename (quo_disk_file_file (priv->disk));
+    return quo_disk_display_name (quo_disk_file_file (priv->disk));
   return g_strdup (priv->source_name != NULL ? priv->source_name : _ (priv->kind->untitled));
 }
 
@@ -368,7 +368,7 @@ quo_draft_import (QuoDraft *self, const QuoContentKind *kind, gpointer content, 
   g_return_if_fail (QUO_IS_DRAFT (self) && G_IS_FILE (source));
 
   quo_draft_set (self, kind, content, NULL);
-  PRIVATE (self)->source_name = g_file_get_basename (source);
+  PRIVATE (self)->source_name = quo_disk_display_name (source);
   notify (self, PROP_TITLE);
 }
 

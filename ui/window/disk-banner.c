@@ -14,8 +14,7 @@ on_state (QuoDraft *draft, GParamSpec *pspec, GtkInfoBar *bar)
   GtkWidget *reload = g_object_get_data (G_OBJECT (bar), "quo-reload");
   GFile *file = quo_draft_file (draft);
   guint state = QUO_DISK_SAME;
-  g_autofree char *base = file != NULL ? g_file_get_basename (file) : NULL;
-  g_autofree char *name = base != NULL ? g_filename_display_name (base) : NULL;
+  g_autofree char *name = file != NULL ? quo_disk_display_name (file) : NULL;
   g_autofree char *text = NULL;
 
   g_object_get (draft, "disk-state", &state, NULL);

@@ -67,7 +67,7 @@ quo_window_fill_recent (QuoWindow *self)
   for (guint i = 0; i < files->len; i++)
     {
       GFile *file = g_ptr_array_index (files, i);
-      g_autofree char *name = g_file_get_basename (file);
+      g_autofree char *name = quo_disk_display_name (file);
       g_autofree char *uri = g_file_get_uri (file);
       /* An underscore in a file's name is no mnemonic. */
       g_auto (GStrv) parts = g_strsplit (name, "_", -1);

@@ -187,8 +187,7 @@ quo_window_go (QuoWindow *self, QuoPlace place)
 static char *
 describe_scenario (QuoScenario *scenario, GFile *file)
 {
-  g_autofree char *path = file != NULL ? g_file_get_basename (file) : NULL;
-  g_autofree char *name = path != NULL ? g_filename_display_name (path) : g_strdup (_ ("Not saved"));
+  g_autofree char *name = file != NULL ? quo_disk_display_name (file) : g_strdup (_ ("Not saved"));
   g_autofree char *seed
     = g_strdup_printf ("%" G_GUINT64_FORMAT, quo_scenario_seed (scenario));
 

@@ -19,14 +19,6 @@
 static void save_as (QuoWindow *self, QuoIntent *intent);
 static gboolean save_to (QuoWindow *self, GFile *file, QuoIntent *intent);
 
-static char *
-name_of (GFile *file)
-{
-  g_autofree char *name = g_file_get_basename (file);
-
-  return g_filename_display_name (name);
-}
-
 enum
 {
   CHANGED_CANCEL,
@@ -62,7 +54,7 @@ ask_about_other_program (QuoWindow *self, GFile *file, QuoIntent *intent)
     [CHANGED_RELOAD] = { _ ("_Reload") },
     [CHANGED_SAVE_AS] = { _ ("Save _As…") },
   };
-  g_autofree char *name = name_of (file);
+  g_autofree char *name = quo_disk_display_name (file);
   g_autofree char *question
     = g_strdup_printf (_ ("Another program has changed “%s”"), name);
 
@@ -87,7 +79,7 @@ save_to (QuoWindow *self, GFile *file, QuoIntent *intent)
     return FALSE;
   if (quo_is_shipped (file))
     {
-      g_autofree char *name = name_of (file);
+      g_autofree char *name = quo_disk_display_name (file);
       g_autofree char *message = g_strdup_printf (
         _ ("“%s” was not saved because this folder contains the bundled examples, which are "
            "read-only. Choose another folder."),
@@ -209,7 +201,7 @@ static char *
 free_name (GFile *file, const char *suffix)
 {
   g_autoptr (GFile) folder = g_file_get_parent (file);
-  g_autofree char *stem = g_file_get_basename (file);
+  g_autofree char *stem = quo_disk_display_name (file);
 
   if (g_str_has_suffix (stem, suffix))
     stem[strlen (stem) - strlen (suffix)] = '\0';
@@ -245,7 +237,7 @@ suggest_name (QuoDraft *draft)
       && quo_disk_file_state (quo_draft_disk_file (draft)) == QUO_DISK_CHANGED)
     return free_name (file, suffix);
   if (file != NULL)
-    return g_file_get_basename (file);
+    return quo_disk_display_name (file);
   title = quo_draft_title (draft);
   if (g_str_has_suffix (title, ".gz"))
     title[strlen (title) - strlen (".gz")] = '\0';

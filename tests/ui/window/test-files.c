@@ -395,6 +395,38 @@ every_dropped_file_opens (Fixture *fixture, gconstpointer data)
   close_others (fixture);
 }
 
+/* An archive from another system may have its file names in Latin-1. */
+static void
+name_in_another_encoding_is_shown (Fixture *fixture, gconstpointer data)
+{
+  static const struct
+  {
+    const char *name, *shown, *text;
+  } files[] = {
+    { "caf\351.quorate.json", "caf\uFFFD.quorate.json", FOREIGN },
+    { "caf\351.mmd", "caf\uFFFD.mmd", "sequenceDiagram\nA->>B: hello\n" },
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (files); i++)
+    {
+      g_autoptr (GFile) file = write_file (fixture, files[i].name, files[i].text);
+      g_autofree char *label = NULL;
+
+      g_assert_true (quo_window_open (fixture->window, file));
+      quo_document_wait_for_verdicts (fixture->document);
+      wait_for_frames (fixture, 2);
+      g_menu_model_get_item_attribute (fixture->window->recent_menu, 0, "label", "s", &label);
+      g_assert_cmpstr (label, ==, files[i].shown);
+      g_assert_nonnull (strstr (gtk_window_get_title (GTK_WINDOW (fixture->window)), "caf\uFFFD"));
+    }
+
+  g_autoptr (GFile) broken = write_file (fixture, "cass\351.quorate.json", "{ \"quorate\": ");
+
+  g_assert_false (quo_window_open (fixture->window, broken));
+  wait_for_frames (fixture, 2);
+  g_assert_true (shows (fixture->window, "cass\uFFFD.quorate.json"));
+}
+
 static void
 last_file_is_the_first_of_the_recent (Fixture *fixture, gconstpointer data)
 {
@@ -552,6 +584,7 @@ main (int argc, char **argv)
     { "every-dropped-file-opens", every_dropped_file_opens, FULL_ONLY },
     { "unsaved-work-is-offered-until-it-is-decided-about",
       unsaved_work_is_offered_until_it_is_decided_about },
+    { "name-in-another-encoding-is-shown", name_in_another_encoding_is_shown },
     { "last-file-is-the-first-of-the-recent",
       last_file_is_the_first_of_the_recent },
     { "window-that-reads-a-large-history-is-taken",

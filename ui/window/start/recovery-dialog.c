@@ -121,8 +121,7 @@ describe (QuoJournal *journal)
 {
   GFile *file = quo_journal_file (journal);
   g_autoptr (GDateTime) time = quo_journal_time (journal);
-  g_autofree char *base = file != NULL ? g_file_get_basename (file) : NULL;
-  g_autofree char *name = base != NULL ? g_filename_display_name (base)
+  g_autofree char *name = file != NULL ? quo_disk_display_name (file)
                                        : g_strdup (_ ("never saved"));
   /* TRANSLATORS: a date and a time, as strftime() takes them: "12 May, 14:03" */
   g_autofree char *when
