@@ -106,6 +106,7 @@ command flake8              flake8              python3-flake8         flake8
 command mypy                mypy                python3-mypy           mypy
 command chromium/chromium-browser chromium      chromium               chromium
 command pdftotext           poppler-utils       poppler-utils          poppler
+command valgrind            valgrind            valgrind               valgrind
 command sway                sway                sway                   sway
 command x86_64-w64-mingw32-gcc gcc-mingw-w64-x86-64-posix mingw64-gcc  mingw-w64-gcc
 NEEDS

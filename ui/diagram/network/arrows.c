@@ -127,7 +127,7 @@ build_label (QuoDeck *self, const Trip *trip, QuoPhrase *phrase)
   double room = MAX (17 * size, self->seated.width / (self->surveyed.still >= 0 ? 2 : 3));
   gboolean has_cells = (self->parts & QUO_CARD_CELLS) != 0 && cargo->cells.n > 0;
 
-  phrase->n = phrase->n_upper = 0;
+  quo_phrase_clear (phrase);
   /* A counter's shares make its total. */
   for (guint i = 0; i < cargo->items.n && (self->has_vectors || !has_cells); i++)
     add_cargo_item (self, trip, cargo->items.at[i], size, phrase);
@@ -543,7 +543,7 @@ add_remark (QuoDeck *self, Trip *trip, GPtrArray *said)
   guint end = trip->fate == LOST && trip->share > 0.7 ? trip->send.to : trip->send.node;
   const char *key = quo_deck_printf (self, "%u %s", end, remark != NULL ? remark : "");
 
-  phrase.n = 0;
+  quo_phrase_clear (&phrase);
   if (invoke != QUO_NO_EVENT && quo_network_find_reply (self->frame, invoke) == trip->send.index)
     {
       if (!trip->is_abridged

@@ -38,7 +38,7 @@ add_row (QuoDeck *self, QuoFace *face, QuoCardPart part, const char *label)
   row->part = part;
   row->is_continued = row->is_lost = FALSE;
   row->label = label != NULL ? label : quo_cards_part_label (self->cards, part);
-  row->phrase.n = 0;
+  quo_phrase_clear (&row->phrase);
   return &row->phrase;
 }
 
@@ -50,7 +50,7 @@ read_status (QuoDeck *self, guint node, guint parts, double unit, QuoFace *face)
   const char *term = (parts & QUO_CARD_TERM) != 0 ? card->term_text : NULL;
   QuoPhrase *status = &face->status;
 
-  status->n = 0;
+  quo_phrase_clear (status);
   if (card->life != QUO_LIFE_UP)
     {
       quo_phrase_add_icon (status, card->life == QUO_LIFE_DOWN ? QUO_ICON_CRASH : QUO_ICON_PAUSE,

@@ -252,6 +252,7 @@ void quo_deck_label_person (QuoDeck *self, guint who);
 
 /* phrase.c */
 const char *quo_deck_printf (QuoDeck *self, const char *format, ...) G_GNUC_PRINTF (2, 3);
+void quo_phrase_clear (QuoPhrase *self);
 QuoPiece *quo_phrase_add (QuoPhrase *self, QuoChipKind kind, const char *text, double size);
 QuoPiece *quo_phrase_add_icon (QuoPhrase *self, QuoIcon icon, double size);
 QuoPiece *quo_deck_add_value (QuoDeck *self, QuoPhrase *phrase, const QuoItem *item, double size);

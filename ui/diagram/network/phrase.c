@@ -29,6 +29,14 @@ quo_deck_printf (QuoDeck *self, const char *format, ...)
   return g_string_chunk_insert (self->texts, text);
 }
 
+/* Makes @self an empty phrase. It need not be initialized. */
+void
+quo_phrase_clear (QuoPhrase *self)
+{
+  self->n = self->n_upper = 0;
+  self->is_sentence = FALSE;
+}
+
 /* In a full phrase, the piece replaces the last one. */
 QuoPiece *
 quo_phrase_add (QuoPhrase *self, QuoChipKind kind, const char *text, double size)
