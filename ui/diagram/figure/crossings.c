@@ -11,9 +11,6 @@
 /* An arrow keeps this distance from the events of the lanes that it crosses. */
 #define CLEARANCE 6.0F
 
-/* From the tip of a duplicate to the middle of its second head, px. */
-#define SECOND_HEAD 10.0F
-
 #define SLIDE_STEP 6.0F
 #define TEXT_PAD   5.0F
 
@@ -49,7 +46,7 @@ has_sign_in (const QuoFigureArrow *arrow, const QuoBox *box)
     return FALSE;
 
   QuoPoint a = arrow->mark.from, b = arrow->mark.to;
-  float distance = arrow->mark.tip == QUO_TIP_COPY ? SECOND_HEAD : QUO_FIGURE_SIGN;
+  float distance = arrow->mark.tip == QUO_TIP_COPY ? QUO_MARK_SECOND_HEAD : QUO_FIGURE_SIGN;
   float back = distance / fmaxf (hypotf (b.x - a.x, b.y - a.y), distance);
   QuoBox middle = { b.x + back * (a.x - b.x), b.y + back * (a.y - b.y) };
   QuoBox sign = quo_figure_grow (middle, QUO_FIGURE_SIGN, QUO_FIGURE_SIGN - 1);

@@ -135,7 +135,7 @@ quo_mark_message (const QuoNotation *lanes, const QuoMessageMark *mark)
                      step_back (b, path[2], NO_ENTRY * lanes->size));
   if (mark->tip == QUO_TIP_COPY)
     {
-      a = step_back (b, path[2], 10);
+      a = step_back (b, path[2], QUO_MARK_SECOND_HEAD);
       pen.dash = QUO_DASH_SOLID;
       pen.tail = QUO_HEAD_NONE;
       quo_scene_add_mark (lanes->scene, &pen, QUO_MARK_TRIANGLE, a.x, a.y, 8.5,

@@ -17,6 +17,9 @@ G_BEGIN_DECLS
 #define QUO_MARK_FUTURE  0.16F
 #define QUO_MARK_CONTEXT 0.35F
 
+/* From the tip of a duplicate to the middle of its second head, px. */
+#define QUO_MARK_SECOND_HEAD 10.0F
+
 typedef struct
 {
   QuoScene *scene; /* may be NULL for measuring */
