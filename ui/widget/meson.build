@@ -59,6 +59,7 @@ widget_lib = static_library (
   'seed-map.c',
   'snapshot.c',
   'stage.c',
+  'still-image.c',
   'step-loader.c',
   'stroke.c',
   'text-size.c',

@@ -28,6 +28,7 @@ foreach name : [
   'languages',
   'long-run',
   'stepping',
+  'still-image',
   'look',
   'mosaic',
   'program',

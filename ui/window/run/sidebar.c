@@ -4,6 +4,7 @@
 
 #include "widget/names.h"
 #include "widget/parts.h"
+#include "widget/still-image.h"
 #include "widget/wrap-layout.h"
 #include "window/common/sidebar-parts.h"
 #include "window/editor/scenario-panel.h"
@@ -101,6 +102,7 @@ quo_sidebar_class_init (QuoSidebarClass *klass)
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
   G_OBJECT_CLASS (klass)->dispose = quo_sidebar_dispose;
+  widget_class->snapshot = quo_still_image_snapshot;
   g_signal_new ("back", QUO_TYPE_SIDEBAR, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
   g_signal_new ("toggle-text", QUO_TYPE_SIDEBAR, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
                 G_TYPE_NONE, 0);
@@ -123,6 +125,7 @@ static void
 quo_sidebar_init (QuoSidebar *self)
 {
   gtk_widget_init_template (GTK_WIDGET (self));
+  quo_still_image_attach (GTK_WIDGET (self));
   quo_sidebar_set_text_shown (self, FALSE);
 }
 
