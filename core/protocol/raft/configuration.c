@@ -242,8 +242,7 @@ group_value (QuoRaft      *self,
 
   g_assert (n_voters > 0 && n_chosen >= n_voters);
 
-  /* A quorum is a majority of the voters, so that any two quorums share one. */
-  return nth_value (chosen, n_chosen, n_voters / 2 + 1);
+  return nth_value (chosen, n_chosen, quo_raft_quorum_size (n_voters));
 }
 
 /* A joint configuration needs both majorities (section 4.3). */

@@ -494,11 +494,18 @@ quo_raft_is_not (QuoNode     *node,
   return QUO_CHECK (node, rule, quo_node_role (node) != role, quo_node_role (node));
 }
 
+/* A quorum is a majority of the voters, so that any two quorums share one. */
+static inline guint
+quo_raft_quorum_size (guint n_voters)
+{
+  return n_voters / 2 + 1;
+}
+
 /* Returns the size of a majority of all nodes. */
 static inline guint
 quo_raft_majority (const QuoRaft *self)
 {
-  return self->n_nodes / 2 + 1;
+  return quo_raft_quorum_size (self->n_nodes);
 }
 
 /* A peer is another server of the configuration, with or without a vote. */

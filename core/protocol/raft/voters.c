@@ -26,7 +26,7 @@ count_set (QuoNode *node, const QuoRaft *self, guint8 flag, gint64 least)
       set.n_members += (self->config.flags[i] & flag) != 0;
       set.n_agreeing += (self->config.flags[i] & counted) != 0 && self->scratch[i] >= least;
     }
-  set.n_needed = set.n_members / 2 + 1;
+  set.n_needed = quo_raft_quorum_size (set.n_members);
   return set;
 }
 
