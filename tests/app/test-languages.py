@@ -17,6 +17,7 @@ from pathlib import Path
 
 import catalogs
 import generator
+import pixels
 import tap
 from command import DATA, cli, run_claims, write_variant
 
@@ -255,6 +256,13 @@ def operations_of_histories_are_translated():
             assert bars and (found > words if words else not found), bars
 
 
+def labels_of_the_monitor_fit(language):
+    for name in 'raft-stale-read', 'primary-backup-lost-write', 'never-heals.json':
+        Path('m.png').write_bytes(export(name, ('--view=monitor', '--format=png'), real(language)))
+        left_margins = {row[:3 * 3] for row in pixels.rows('m.png')}
+        assert len(left_margins) == 1, name
+
+
 def write_decisions(protocol):
     """Alice commits the value “aborted”, and Bob's transaction is vetoed."""
     Path('decisions.json').write_text(json.dumps({
@@ -372,6 +380,7 @@ if __name__ == '__main__':
         *((values_in_log_entries_stay, each) for each in ('raft', 'multi-paxos')),
         an_unnamed_key_is_translated, a_missing_message_is_translated,
         operations_of_histories_are_translated,
+        *((labels_of_the_monitor_fit, language) for language in tap.sample(LANGUAGES, 4)),
         *((decisions_are_translated_and_values_are_not, protocol)
           for protocol in ('two-phase-commit', 'three-phase-commit', 'paxos-commit')),
         *((only_published_names_of_messages_stay, language) for language in LANGUAGES),

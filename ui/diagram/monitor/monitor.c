@@ -16,12 +16,14 @@
 #include "scenario/view.h"
 #include "sim/describe.h"
 
+#include <math.h>
+
 #define LANE_NATURAL   64.0
 #define LANE_LEAST     30.0
 #define LANE_MOST      130.0
 #define LANE_GAP       12.0
 #define GUTTER         76.0
-#define WIDE_GUTTER    106.0 /* for the label “no convergence” */
+#define LABEL_MARGINS  16.0 /* on both sides of a strip's label together */
 #define RIGHT_ROOM     96.0
 #define HEAD_HEIGHT    52.0
 #define LEGEND_HEIGHT  30.0
@@ -179,11 +181,35 @@ monitor_extent (gpointer       data,
   *ret_height = MAX (view->height, frame_height (self, view) + MAX (self->nodes->len, 1) * lane);
 }
 
+static const char *const alert_labels[QUO_N_ALERT_KINDS] = {
+  N_("split brain"), N_("lost write"), N_("no convergence")
+};
+
+static double
+measure_label (QuoMonitorDiagram *self, const char *label)
+{
+  return ceil (quo_metrics_get_width (self->metrics, QUO_FONT_SMALL, 0, label)) + LABEL_MARGINS;
+}
+
+/* Returns the room that the labels of the strips need in the current language. */
+static double
+measure_strip_labels (QuoMonitorDiagram *self)
+{
+  double room = measure_label (self, _("differ"));
+
+  if (has_overlaps (self))
+    room = fmax (room, measure_label (self, _("2 leaders")));
+  for (guint kind = 0; kind < QUO_N_ALERT_KINDS; kind++)
+    if (self->n_safety[kind] > 0)
+      room = fmax (room, measure_label (self, _(alert_labels[kind])));
+  return room;
+}
+
 static QuoChart
 lay_out_chart (QuoMonitorDiagram *self,
                const QuoView     *view)
 {
-  double gutter = self->n_safety[QUO_ALERT_NO_CONVERGENCE] > 0 ? WIDE_GUTTER : GUTTER;
+  double gutter = fmax (GUTTER, measure_strip_labels (self));
   char buffer[32];
 
   quo_each (const guint, node, self->nodes)
@@ -334,10 +360,6 @@ draw_overlaps (QuoMonitorFrame *frame)
                                x, y, covered - x, STRIP_HEIGHT, 2);
     }
 }
-
-static const char *const alert_labels[QUO_N_ALERT_KINDS] = {
-  N_("split brain"), N_("lost write"), N_("no convergence")
-};
 
 /* Names the only lost write beside its mark. */
 static void
