@@ -394,6 +394,17 @@ a_node_has_its_actions_and_its_state (Fixture *fixture, gconstpointer data)
   starter_check_edits (fixture, 3);
 }
 
+static void
+a_role_counts_the_nodes_that_it_omits (Fixture *fixture, gconstpointer data)
+{
+  starter_open_text (
+    fixture, "followers",
+    "{\"quorate\": 1, \"protocol\": \"raft\", \"nodes\": 20, \"until\": \"1ms\"}\n");
+  quo_document_select (fixture->document, quo_thing_id (QUO_THING_ROLE, 0));
+  hands_rest (fixture->window);
+  assert_shows (fixture, "n15, n16 and 4 more");
+}
+
 int
 main (int argc, char **argv)
 {
@@ -412,6 +423,7 @@ main (int argc, char **argv)
     { "a-long-run-is-explained-in-the-background", a_long_run_is_explained_in_the_background },
     { "a-crashed-lane-offers-a-restart", a_crashed_lane_offers_a_restart },
     { "a-node-has-its-actions-and-its-state", a_node_has_its_actions_and_its_state },
+    { "a-role-counts-the-nodes-that-it-omits", a_role_counts_the_nodes_that_it_omits },
   };
 
   return run_journeys (argc, argv, "/ui/window/selection/", claims, G_N_ELEMENTS (claims));
