@@ -154,7 +154,8 @@ write_time (Trials *self, guint64 down, guint home, guint n_enough)
   g_autoptr (QuoRun) run = quo_run_new (trial, until, self->is_cancelled, NULL, NULL);
   g_autoptr (GArray) times = g_array_new (FALSE, FALSE, sizeof (QuoTime));
 
-  while (list_write_times (quo_run_trace (run), times) < n_enough && quo_run_status (run) == QUO_SIM_MORE && !was_cancelled (self))
+  while (list_write_times (quo_run_trace (run), times) < n_enough
+         && quo_run_status (run) == QUO_SIM_MORE && !was_cancelled (self))
     {
       /* The time since the crashes doubles. */
       until += MAX (until - self->settle, self->settle / N_WRITES);

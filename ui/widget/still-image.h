@@ -8,7 +8,7 @@
 
 G_BEGIN_DECLS
 
-/* Making and dropping the image cost about as much as it saves in this many frames. */
+/* Making and dropping the image repaint the whole panel, so it must be still for this long. */
 #define QUO_STILL_FRAMES 20
 
 /* @panel must have an opaque background. This takes its quo_after_each_frame(). */

@@ -2,6 +2,7 @@
 
 /* The sidebar looks the same as an image, and that image does not hide a change. */
 
+#include "document/investigation.h"
 #include "widget/still-image.h"
 
 #include "form.h"
@@ -92,6 +93,7 @@ the_sidebar_looks_the_same_and_shows_changes (Fixture *fixture, gconstpointer da
                 "gtk-enable-animations", FALSE, NULL);
   quo_document_wait_for_verdicts (fixture->document);
   wait_until (shows (panel, "any 1 node"));
+  wait_while (quo_document_is_investigating (fixture->document));
 
   g_autoptr (GskRenderNode) image = wait_for_image (fixture, sidebar);
 
