@@ -63,7 +63,8 @@ append_image (GtkWidget *panel, GtkSnapshot *snapshot)
   gsk_render_node_draw (node, cr);
   cairo_destroy (cr);
   /* The renderer would copy a texture in every frame. */
-  cr = gtk_snapshot_append_cairo (snapshot, &GRAPHENE_RECT_INIT (0, 0, width, height));
+  cr = gtk_snapshot_append_cairo (snapshot,
+                                  &GRAPHENE_RECT_INIT (0, 0, (float) width, (float) height));
   cairo_set_source_surface (cr, image, 0, 0);
   cairo_paint (cr);
   cairo_destroy (cr);
