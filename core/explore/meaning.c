@@ -112,17 +112,23 @@ compare_times (gconstpointer a,
          - (*(const QuoTime *) a < *(const QuoTime *) b);
 }
 
-static gboolean
-was_cancelled (const Trials *self)
+/* The median time of the writes that succeed, or -1 when none does. */
+static QuoTime
+write_time (Trials  *self,
+            guint64  down,
+            guint    home)
 {
-  return self->is_cancelled != NULL && g_atomic_int_get (self->is_cancelled);
-}
+  g_autoptr (QuoScenario) trial = self->is_spoilt ? NULL : make_trial (self, down, home);
 
-/* Fills @times with the duration of each write that has succeeded, and returns their number. */
-static guint
-list_write_times (QuoTrace *trace, GArray *times)
-{
-  g_array_set_size (times, 0);
+  if (trial == NULL)
+    return -1;
+
+  g_autoptr (QuoRun) run = quo_run_new (trial, QUO_TIME_NEVER, self->is_cancelled, NULL, NULL);
+  g_autoptr (GArray) times = g_array_new (FALSE, FALSE, sizeof (QuoTime));
+  QuoTrace *trace = quo_run_trace (run);
+
+  self->is_spoilt = quo_run_is_cut_short (run)
+                    || (self->is_cancelled != NULL && g_atomic_int_get (self->is_cancelled));
   for (guint32 i = 0; i < quo_trace_length (trace); i++)
     if (quo_trace_kind (trace, i) == QUO_EVENT_INVOKE
         && quo_trace_peer (trace, i) != QUO_NO_EVENT)
@@ -136,32 +142,6 @@ list_write_times (QuoTrace *trace, GArray *times)
         if (end.what == QUO_STATUS_OK)
           g_array_append_val (times, time);
       }
-
-  return times->len;
-}
-
-/* The median time of the writes that succeed, or -1 when none does. The trial ends early once
- * @n_enough have succeeded. */
-static QuoTime
-write_time (Trials *self, guint64 down, guint home, guint n_enough)
-{
-  g_autoptr (QuoScenario) trial = self->is_spoilt ? NULL : make_trial (self, down, home);
-
-  if (trial == NULL)
-    return -1;
-
-  QuoTime until = self->settle;
-  g_autoptr (QuoRun) run = quo_run_new (trial, until, self->is_cancelled, NULL, NULL);
-  g_autoptr (GArray) times = g_array_new (FALSE, FALSE, sizeof (QuoTime));
-
-  while (list_write_times (quo_run_trace (run), times) < n_enough
-         && quo_run_status (run) == QUO_SIM_MORE && !was_cancelled (self))
-    {
-      /* The time since the crashes doubles. */
-      until += MAX (until - self->settle, self->settle / N_WRITES);
-      quo_run_extend (run, until, 0);
-    }
-  self->is_spoilt = quo_run_is_cut_short (run) || was_cancelled (self);
   g_array_sort (times, compare_times);
 
   return times->len > 0 ? g_array_index (times, QuoTime, times->len / 2) : -1;
@@ -173,7 +153,7 @@ survives (Trials  *self,
 {
   for (guint home = 0; home < self->n_nodes; home++)
     if ((down & BIT (home)) == 0)
-      return write_time (self, down, home, 1) >= 0;
+      return write_time (self, down, home) >= 0;
 
   return FALSE;
 }
@@ -256,7 +236,7 @@ try_regions (Trials *self)
           members |= BIT (k);
       seen |= members;
 
-      QuoRegionMeaning region = { g_strdup (name), write_time (self, 0, i, G_MAXUINT), FALSE };
+      QuoRegionMeaning region = { g_strdup (name), write_time (self, 0, i), FALSE };
 
       region.may_fail = survives (self, members);
       g_array_append_val (regions, region);
