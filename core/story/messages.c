@@ -5,6 +5,7 @@
 #include "story/story-private.h"
 
 #include "base/each.h"
+#include "sim/lookup.h"
 
 /* Among more nodes, any figure counts the replies to a broadcast that decide nothing. */
 #define REPLIES_NODES_MAX 5
@@ -175,6 +176,24 @@ label_each_kind (QuoTeller *self)
       }
 }
 
+/* Adds the steps at which a lane shows a new role to @steps. */
+static void
+add_role_steps (const QuoTeller *self, QuoMap *steps)
+{
+  const QuoStory *story = self->story;
+
+  for (guint node = 0; story->has_roles && node < self->n_nodes; node++)
+    {
+      guint n = 0;
+      const QuoRoleSpan *spans = quo_trace_index_spans (self->index, node, story->end, &n);
+
+      for (guint i = quo_count_before (spans, n, sizeof *spans, story->first);
+           i < n && spans[i].event < story->end; i++)
+        if (!quo_story_is_folded (story, &spans[i]))
+          quo_map_set (steps, quo_event_moment (self->trace, spans[i].event), TRUE);
+    }
+}
+
 /* A change is not skipped if its message, or anything else of its step, is drawn after all. */
 static void
 restore_changes (QuoTeller *self)
@@ -185,6 +204,7 @@ restore_changes (QuoTeller *self)
 
   for (guint at = 0; quo_map_next (&self->picks, &at, &event, &value);)
     quo_map_set (&drawn, quo_event_moment (self->trace, (guint32) event), TRUE);
+  add_role_steps (self, &drawn);
   self->story->skipped = (QuoMap){ 0 };
   for (guint at = 0; quo_map_next (&skipped, &at, &step, &value);)
     if (!quo_map_contains (&self->picks, quo_event_trigger (self->trace, (guint32) step))

@@ -14,6 +14,7 @@
 #include "scene/scene-private.h"
 #include "sim/describe.h"
 #include "sim/lookup.h"
+#include "sim/meaning.h"
 #include "story/story.h"
 
 #include <math.h>
@@ -180,6 +181,25 @@ check_role (QuoReplay *replay, guint node, const char *text)
     g_assert_cmpint (quo_replay_life (replay, node), ==, QUO_LIFE_DOWN);
 }
 
+/* The band of a lock begins only where its node holds one. A role may have the same name. */
+static void
+check_lock (QuoReplay *replay, guint node, const char *text)
+{
+  const QuoDeclaration *declaration = quo_trace_declaration (quo_replay_trace (replay));
+
+  if (!g_str_equal (text, "locked") || !quo_declaration_is_about (declaration, QUO_ABOUT_COMMIT))
+    return;
+
+  int field = quo_declaration_find_field (declaration, "locks");
+
+  g_assert_cmpint (field, >=, 0);
+
+  const QuoTable *locks = quo_replay_table (replay, node, (guint) field);
+
+  if (locks == NULL || quo_table_n_rows (locks) == 0)
+    g_error ("node %u is drawn as locked, but holds no lock", node);
+}
+
 /* The replayed text lists all siblings or elements. */
 static gboolean
 is_stored (QuoReplay *replay, guint node, char **chip)
@@ -268,7 +288,10 @@ check_states (QuoRun *run, const QuoStory *story, QuoScene *scene)
         }
       else if (quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_TEXT
                && quo_scene_item (scene, i)->title == 0)
-        check_role (replay, node, quo_scene_get_text (scene, i));
+        {
+          check_role (replay, node, quo_scene_get_text (scene, i));
+          check_lock (replay, node, quo_scene_get_text (scene, i));
+        }
     }
 }
 
@@ -672,6 +695,8 @@ static const char *const cases[][5] = {
   { "rollback-then-write", "seat = Beto" },
   { "configuration-with-learner", "learning" },
   { "colour-after-skip", "locked" },
+  { "commit-at-new-role", "x = Li.3" },
+  { "abort-at-new-role", "discarded" },
   { "fold-across-rows", "free ↔ locked" },
   { "rejected", "acquire the lock \\(rejected\\)", "The worker asks" },
 };

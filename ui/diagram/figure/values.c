@@ -460,20 +460,13 @@ quo_lane_values_has_step_between (const QuoLaneValues *self, guint32 first, guin
   return FALSE;
 }
 
-/* Returns the step to which a band belongs that resumes at @step. One that only has the colour of a
- * value belongs to the step that stored it, as the chip does, or to none if that precedes the row. */
-static guint32
-find_band_step (const QuoLaneValues *self, guint32 step)
+static gboolean
+is_locked (const QuoLaneValues *self)
 {
-  QuoEventKind kind = quo_trace_kind (self->figure->trace, step);
-  gboolean changes_life = kind >= QUO_EVENT_CRASH && kind <= QUO_EVENT_RESUME;
-
-  if (changes_life || self->slots->len != 1 || self->figure->story->has_roles)
-    return step;
-
-  const Slot *slot = &g_array_index (self->slots, Slot, 0);
-
-  return slot->now.is_locked ? step : slot->changed;
+  quo_each (const Slot, slot, self->slots)
+    if (slot->now.is_locked)
+      return TRUE;
+  return self->holds_lock;
 }
 
 /* Prepares the lane for what it shows at @moment. Returns a step of the node if its band may change
@@ -503,11 +496,12 @@ quo_lane_values_enter (QuoLaneValues *self, guint moment)
         take_change (find_slot (self, change->now.key), change);
         event = change->event;
       }
-  if (self->is_vague && event == QUO_NO_EVENT)
-    event = find_band_step (self, step);
-  self->is_vague = FALSE;
   read_lock (self, MIN (end, quo_trace_find (self->figure->trace,
                                              quo_trace_time (self->figure->trace, step))));
+  /* A mere colour that resumes belongs to no step, because it also resumes where a row begins. */
+  if (self->is_vague && event == QUO_NO_EVENT && is_locked (self))
+    event = step;
+  self->is_vague = FALSE;
   return event;
 }
 
@@ -515,17 +509,15 @@ quo_lane_values_enter (QuoLaneValues *self, guint moment)
 void
 quo_lane_values_describe (const QuoLaneValues *self, QuoStateFacts *facts)
 {
-  facts->is_locked = FALSE;
+  facts->is_locked = !self->is_vague && is_locked (self);
   facts->value_tint = QUO_TINT_NEUTRAL;
-  if (self->is_vague)
+  if (self->is_vague || self->slots->len != 1)
     return;
-  facts->is_locked = self->holds_lock;
-  quo_each (const Slot, slot, self->slots)
-    {
-      facts->is_locked |= slot->now.is_locked;
-      if (self->slots->len == 1 && slot->now.values.n == 1 && !slot->is_expired)
-        facts->value_tint = quo_writers_item_tint (self->figure->writers, slot->now.values.at);
-    }
+
+  const Slot *slot = &g_array_index (self->slots, Slot, 0);
+
+  if (slot->now.values.n == 1 && !slot->is_expired)
+    facts->value_tint = quo_writers_item_tint (self->figure->writers, slot->now.values.at);
 }
 
 static gboolean
