@@ -118,7 +118,7 @@ who_does_nothing_leaves_a_crowded_slide (void)
       /* The one that coordinates and the three replicas of the key. */
       g_assert_cmpuint (n_names, ==, i == 0 ? 4 : 20);
       g_assert_cmpstr (foot, ==,
-                       i == 0 ? "16 uninvolved lifelines are hidden" : NULL);
+                       i == 0 ? "16 uninvolved lifelines are hidden." : NULL);
     }
 }
 

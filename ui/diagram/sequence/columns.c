@@ -201,9 +201,9 @@ quo_sequence_add_hidden (QuoSequence *self,
     return g_steal_pointer (&others);
 
   g_autofree char *hidden = g_strdup_printf (
-    ngettext ("%u uninvolved lifeline is hidden",
-              "%u uninvolved lifelines are hidden", self->n_hidden),
+    ngettext ("%u uninvolved lifeline is hidden.",
+              "%u uninvolved lifelines are hidden.", self->n_hidden),
     self->n_hidden);
   return others == NULL ? g_steal_pointer (&hidden)
-                        : g_strconcat (others, " · ", hidden, NULL);
+                        : g_strconcat (others, " ", hidden, NULL);
 }
