@@ -99,6 +99,20 @@ quo_links_is_repair (QuoTrace *trace, const QuoEvent *change)
          || (change->what == QUO_LINKS_PARTITION && quo_trace_is_easing (trace, change->index));
 }
 
+/* Whether @change divides the network in a way that the next change replaces before anything else
+ * happens, as when one action isolates several nodes. */
+gboolean
+quo_links_is_superseded (QuoTrace *trace, const QuoEvent *change)
+{
+  QuoEvent next;
+
+  if (change->what != QUO_LINKS_PARTITION || change->index + 1 == quo_trace_length (trace))
+    return FALSE;
+  quo_trace_read (trace, change->index + 1, &next);
+  return next.time == change->time && next.kind == QUO_EVENT_LINKS
+         && (next.what == QUO_LINKS_PARTITION || next.what == QUO_LINKS_HEAL);
+}
+
 /* Divides each of @groups by @sides, and numbers the parts from 0. */
 void
 quo_links_refine (guint32 *groups, const guint32 *sides, guint n)

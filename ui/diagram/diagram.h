@@ -56,6 +56,8 @@ typedef struct
   gboolean           is_whole;        /* export: everything, no veil after the time */
   QuoTime            from;            /* the time range of a picture; both 0: the whole run */
   QuoTime            to;
+  gboolean           has_part_before; /* another band or page shows what precedes this one */
+  gboolean           has_part_after;
   gboolean           has_all_lifelines; /* a crowded picture keeps idle participants too */
   gboolean           is_bare;         /* the story is left out */
   gboolean           is_overview;     /* all lifelines are in sight, however many they are */

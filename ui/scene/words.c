@@ -165,6 +165,16 @@ quo_scene_find_landmark (QuoScene *self, QuoLandmark landmark)
   return i;
 }
 
+guint
+quo_scene_count_landmarks (QuoScene *self, QuoLandmark landmark)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < self->items->len; i++)
+    n += quo_scene_item (self, i)->landmark == landmark;
+  return n;
+}
+
 /* Whether any text is in sight, apart from those of the frame. */
 gboolean
 quo_scene_has_labels (QuoScene *self)

@@ -42,6 +42,11 @@
 #define TAIL_ROOM 5.0F
 #define HEAD_ROOM 11.0F
 
+/* The end of a cut arrow has no label if it is below this share of the arrow, and this length along
+ * the lanes in px. Pages differ in their zoom, so the share keeps well away from a half. */
+#define STUB_SHARE  0.4
+#define STUB_LENGTH 80.0
+
 /* The places that are tried on an arrow. */
 #define N_SHARES 15
 
@@ -612,6 +617,18 @@ round_of (QuoTrace *trace, const QuoEvent *send, gboolean is_reply)
   return quo_trace_cause (trace, quo_trace_cause (trace, step));
 }
 
+/* Whether only a lesser end of the arrow between @from and @to is in sight, and another band or page
+ * shows the rest. */
+static gboolean
+is_stub (const QuoTrack *self, double from, double to)
+{
+  gboolean is_head = self->view->has_part_before && from < self->start && to <= self->stop;
+  gboolean is_tail = self->view->has_part_after && from >= self->start && to > self->stop;
+  double length = fmin (to, self->stop) - fmax (from, self->start);
+
+  return (is_head || is_tail) && length < fmin (STUB_SHARE * (to - from), STUB_LENGTH);
+}
+
 /* Remembers an arrow for quo_track_label_messages(), if enough of it is in sight. */
 void
 quo_track_name_arrow (QuoTrack *self, const QuoArrow *arrow)
@@ -621,7 +638,7 @@ quo_track_name_arrow (QuoTrack *self, const QuoArrow *arrow)
   g_autoptr (GString) text = g_string_new (NULL);
   QuoEvent send;
 
-  if (to < self->start + 6 || from > self->stop - 6
+  if (to < self->start + 6 || from > self->stop - 6 || is_stub (self, from, to)
       || (arrow->mark.loop == 0 && span_of (self, arrow) <= 1))
     return;
   g_autofree char *name

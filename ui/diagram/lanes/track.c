@@ -409,6 +409,14 @@ sideways_width (const QuoTrack *self, const QuoLabel *label, double away)
   return fmax (fmin (width, self->area.width / 2), SIDEWAYS_WIDTH);
 }
 
+/* Whether a mark that stands @along the lanes belongs to another band or page, with its label. */
+gboolean
+quo_track_is_in_other_part (const QuoTrack *self, double along)
+{
+  return (self->view->has_part_before && along < self->start)
+         || (self->view->has_part_after && along > self->stop);
+}
+
 /* Asks for a place beside the point @at of a lane, and @away px from the lane. A label of one line
  * is wrapped so that it stays between two lanes. */
 void

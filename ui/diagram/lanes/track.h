@@ -141,6 +141,7 @@ QuoView quo_track_names_view (const QuoTrack *self);
 guint quo_track_roles (QuoTrace *trace, const QuoView *view);
 const QuoLaneChip *quo_track_chip_at (const QuoTrack *self, guint participant, double at);
 guint quo_track_group (QuoTrack *self, const char *format, ...) G_GNUC_PRINTF (2, 3);
+gboolean quo_track_is_in_other_part (const QuoTrack *self, double along);
 void quo_track_label (QuoTrack *self, int priority, QuoLabel label, QuoPoint at, double away);
 const QuoBox *quo_track_chip_of_step (const QuoTrack *self, guint32 event);
 gboolean quo_track_covers_chip (const QuoTrack *self, const QuoBox *box);

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 diagram_sources += files (
+  'cuts.c',
   'excerpt.c',
   'frames.c',
   'instant.c',
@@ -9,4 +10,5 @@ diagram_sources += files (
   'sheet.c',
   'shrink.c',
   'step.c',
+  'wrapping.c',
 )

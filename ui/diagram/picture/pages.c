@@ -12,6 +12,7 @@
 
 #include "base/gettext.h"
 #include "diagram/history/room.h"
+#include "diagram/picture/cuts.h"
 #include "diagram/picture/excerpt.h"
 #include "diagram/picture/instant.h"
 #include "diagram/picture/sheet.h"
@@ -58,6 +59,7 @@ typedef struct
   gboolean           has_strip;
   QuoStrip           strip;
   double             room;  /* for the strip on one page */
+  GArray            *cuts;  /* of double: the ends of the pages along the strip; or NULL */
   gboolean           is_excerpt; /* only a part of the strip fits */
   gboolean           cuts_end;   /* that part ends before the strip does */
   QuoPictureStep    *step;  /* that the page illustrates; or NULL */
@@ -71,6 +73,7 @@ static void
 pages_clear (Pages *self)
 {
   g_clear_pointer (&self->footnote, g_free);
+  g_clear_pointer (&self->cuts, g_array_unref);
   g_clear_pointer (&self->step, quo_picture_step_free);
   quo_sheet_clear (&self->sheet);
 }
@@ -438,6 +441,8 @@ draw_page (Pages  *self,
   g_autofree char *excerpt = describe_excerpt (self);
   g_autofree char *footnote = describe_foot (self, &view, scene);
 
+  view.has_part_before = page > 0;
+  view.has_part_after = page + 1 < n_pages;
   if (excerpt != NULL || !view.is_whole)
     quo_scene_push_clip (scene, 0, 0, view.width, view.height);
   quo_diagram_draw (self->diagram, &view, scene);
@@ -608,13 +613,13 @@ quo_picture_draw_page (QuoDiagram       *diagram,
 /* Draws one page. A cut seldom falls at the page's end, so the rows are spread to fill
  * it. */
 static QuoScene *
-draw_part (Pages  *self,
-           double  from,
-           double  to,
-           guint   page,
-           guint   n_pages)
+draw_part (gpointer data,
+           guint    page)
 {
+  Pages *self = data;
   QuoView whole = self->view;
+  double from = g_array_index (self->cuts, double, page);
+  double to = g_array_index (self->cuts, double, page + 1);
   double first = from, last = to;
 
   for (guint i = 0; self->has_strip && i < 4; i++)
@@ -630,7 +635,7 @@ draw_part (Pages  *self,
       first = from;
       last = to;
     }
-  QuoScene *scene = draw_page (self, first, last, page, n_pages);
+  QuoScene *scene = draw_page (self, first, last, page, self->cuts->len - 1);
   self->view = whole;
   return scene;
 }
@@ -694,19 +699,20 @@ quo_picture_draw_pages (QuoDiagram       *diagram,
 
   double length = self.strip.to - self.strip.from;
   *ret_n_pages = self.has_strip ? (guint) MAX (ceil (length / self.room), 1) : 1;
-  g_autoptr(GPtrArray) pages = NULL;
-  g_autoptr(GArray) cuts = *ret_n_pages <= QUO_PICTURE_PAGES_MAX ? find_cuts (&self) : NULL;
-  if (cuts != NULL)
-    *ret_n_pages = cuts->len - 1;
-  if (cuts != NULL && *ret_n_pages <= QUO_PICTURE_PAGES_MAX)
-    {
-      pages = g_ptr_array_new_with_free_func ((GDestroyNotify) quo_scene_unref);
-      for (guint i = 0; i + 1 < cuts->len; i++)
-        g_ptr_array_add (pages, draw_part (&self, g_array_index (cuts, double, i),
-                                           g_array_index (cuts, double, i + 1), i,
-                                           cuts->len - 1));
-    }
-  return g_steal_pointer (&pages);
+  if (*ret_n_pages > QUO_PICTURE_PAGES_MAX)
+    return NULL;
+  self.cuts = find_cuts (&self);
+  *ret_n_pages = self.cuts->len - 1;
+  if (*ret_n_pages > QUO_PICTURE_PAGES_MAX)
+    return NULL;
+  if (*ret_n_pages > 1 && quo_picture_promises_texts (diagram, picture))
+    quo_cuts_settle (&(QuoCuts) { diagram, &self.view, self.cuts, self.room, draw_part, &self });
+
+  GPtrArray *pages = g_ptr_array_new_with_free_func ((GDestroyNotify) quo_scene_unref);
+
+  for (guint i = 0; i < *ret_n_pages; i++)
+    g_ptr_array_add (pages, draw_part (&self, i));
+  return pages;
 }
 
 /**

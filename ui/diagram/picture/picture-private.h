@@ -31,10 +31,6 @@ void    quo_picture_fit           (QuoDiagram       *diagram,
                                    QuoView          *view);
 
 double  quo_picture_natural_scale (const QuoPicture *picture);
-void    quo_picture_crop          (QuoDiagram       *diagram,
-                                   const QuoPicture *picture,
-                                   const QuoStrip   *strip,
-                                   QuoView          *view);
 char   *quo_picture_count         (QuoDiagram       *diagram,
                                    const QuoView    *view);
 char   *quo_picture_footnote      (QuoDiagram       *diagram,

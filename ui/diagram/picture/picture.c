@@ -3,12 +3,13 @@
 
 #include "base/gettext.h"
 #include "diagram/classes-private.h"
+#include "diagram/picture/cuts.h"
 #include "diagram/picture/instant.h"
 #include "diagram/picture/sheet.h"
 #include "diagram/picture/step.h"
+#include "diagram/picture/wrapping.h"
 #include "run/language.h"
 #include "scene/finish.h"
-#include "story/story.h"
 
 #include <math.h>
 
@@ -18,19 +19,6 @@
 
 /* Ten million rows in the height of a thumbnail. */
 #define ZOOM_MIN 1e-6
-
-/* A picture that exceeds both limits is wrapped into bands, side by side or one below another. */
-#define STRIP_LENGTH 2400.0
-#define STRIP_RATIO  3.6
-
-/* Of a typical title and footnote. */
-#define FRAME_HEIGHT   60.0
-#define FOOTNOTE_WIDTH 400.0
-
-/* The sizes that are tried for crowded lanes. */
-#define N_SIZES        5
-#define GROWTH         1.2
-#define GROWN_AREA_MAX 2e7
 
 /* Returns how a diagram is looked at for @picture; its size is still to be set. */
 QuoView
@@ -76,43 +64,6 @@ quo_picture_fit (QuoDiagram *diagram,
         return;
       view->zoom = MAX (view->zoom * MAX (part, 0.1), ZOOM_MIN);
     }
-}
-
-/* Lets @view show only @strip. A diagram that fills its view is zoomed to the picture's
- * stretch instead, because it has more to show than its time axis. */
-void
-quo_picture_crop (QuoDiagram       *diagram,
-                  const QuoPicture *picture,
-                  const QuoStrip   *strip,
-                  QuoView          *view)
-{
-  QuoStrip part = *strip;
-  double length = part.to - part.from + part.head;
-
-  if (!part.is_sideways)
-    {
-      view->y = part.from - part.head;
-      view->height = MIN (length, view->height);
-      return;
-    }
-  /* The diagram has fitted itself to the view. */
-  if (part.from == part.head && part.to == view->width)
-    return;
-  if (quo_diagram_class (diagram)->fills)
-    {
-      /* Margins do not grow with the zoom, so it takes a few steps. */
-      for (guint i = 0; i < 4; i++)
-        {
-          view->zoom *= (view->width - part.head) / (part.to - part.from);
-          quo_diagram_strip (diagram, view, picture->from, picture->to, &part);
-        }
-    }
-  else
-    {
-      view->full_width = view->width;
-      view->width = MIN (length, view->width);
-    }
-  view->x = part.from - part.head;
 }
 
 /* Only the stretch of time that is wanted, where the diagram has a time axis. */
@@ -176,112 +127,6 @@ label_subject (QuoDiagram       *diagram,
   return step;
 }
 
-/* Wraps a long time axis, unless the user asked for every event or for a size. Returns the
- * cuts between the bands, including both ends, or NULL. */
-static GArray *
-find_bands (QuoDiagram       *diagram,
-            const QuoPicture *picture,
-            const QuoView    *view,
-            QuoStrip         *ret_strip)
-{
-  if (!picture->is_whole || !picture->is_folded || picture->width > 0 || picture->height > 0 ||
-      quo_diagram_class (diagram)->fills ||
-      !quo_diagram_strip (diagram, view, picture->from, picture->to, ret_strip))
-    return NULL;
-
-  double along = ret_strip->is_sideways ? view->width : view->height;
-  double across = ret_strip->is_sideways ? view->height : view->width;
-  if (along + FRAME_HEIGHT <= MAX (STRIP_LENGTH, STRIP_RATIO * across))
-    return NULL;
-
-  /* The result is about half as wide again as it is high. */
-  guint n = (guint) MAX (round (sqrt (along / across * (ret_strip->is_sideways ? 0.67 : 1.5))), 2);
-  double length = (ret_strip->to - ret_strip->from) / n;
-  GArray *cuts = g_array_new (FALSE, FALSE, sizeof (double));
-
-  g_array_append_val (cuts, ret_strip->from);
-  for (guint i = 1; i < n; i++)
-    {
-      double even = ret_strip->from + i * length;
-      double cut = quo_diagram_cut (diagram, view, even - length / 10, even + length / 20);
-
-      /* A short band would have no room for its labels. */
-      if (cut - g_array_index (cuts, double, cuts->len - 1) >= length / 3)
-        g_array_append_val (cuts, cut);
-    }
-  g_array_append_val (cuts, ret_strip->to);
-  return cuts;
-}
-
-/* Draws @view into @scene, unless that is NULL, and returns the size that it takes. */
-static QuoBox
-draw_bands (QuoDiagram       *diagram,
-            const QuoPicture *picture,
-            const QuoView    *view,
-            QuoScene         *scene)
-{
-  QuoStrip part;
-  g_autoptr(GArray) cuts = find_bands (diagram, picture, view, &part);
-  QuoBox size = { 0 };
-
-  if (cuts == NULL && scene != NULL)
-    quo_diagram_draw (diagram, view, scene);
-  if (cuts == NULL)
-    return (QuoBox) { 0, 0, view->width, view->height };
-  /* Each band is drawn at the origin, after the later ones have been moved out of its way. */
-  for (guint i = cuts->len - 1; i-- > 0;)
-    {
-      QuoView band = *view;
-
-      part.from = g_array_index (cuts, double, i);
-      part.to = g_array_index (cuts, double, i + 1);
-      quo_picture_crop (diagram, picture, &part, &band);
-      size.width = ceil (part.is_sideways ? MAX (size.width, band.width) : size.width + band.width);
-      size.height = ceil (part.is_sideways ? size.height + band.height
-                                           : MAX (size.height, band.height));
-      if (scene == NULL)
-        continue;
-      quo_scene_shift (scene, part.is_sideways ? 0 : band.width,
-                       part.is_sideways ? band.height : 0);
-      quo_scene_set_layer (scene, QUO_LAYER_STILL);
-      quo_diagram_draw (diagram, &band, scene);
-    }
-  return size;
-}
-
-/* Enlarges the lanes of a short run until all texts fit. If no size helps, @view stays as it is. */
-static void
-make_room (QuoDiagram       *diagram,
-           const QuoPicture *picture,
-           QuoView          *view)
-{
-  QuoRun *run = quo_diagram_run (diagram);
-
-  if (!picture->is_whole || !picture->is_folded || picture->from > 0 || picture->to > 0 ||
-      quo_diagram_class (diagram)->rows == NULL || quo_run_scenario (run) == NULL ||
-      !quo_run_is_short (run))
-    return;
-  view->width = MAX (view->width, FOOTNOTE_WIDTH);
-
-  QuoView larger = *view;
-
-  for (guint i = 0; i < N_SIZES && larger.width * larger.height < GROWN_AREA_MAX; i++)
-    {
-      g_autoptr(QuoScene) scene = quo_scene_new (quo_diagram_metrics (diagram));
-      QuoBox size = draw_bands (diagram, picture, &larger, scene);
-
-      quo_scene_set_size (scene, size.width, size.height);
-      quo_scene_check_texts (scene, QUO_COVERAGE_PART);
-      if (quo_scene_get_omissions (scene)[0] == NULL)
-        {
-          *view = larger;
-          return;
-        }
-      larger.width = ceil (larger.width * GROWTH);
-      larger.height = ceil (larger.height * GROWTH);
-    }
-}
-
 /* Picture px per layout px. A slide needs larger text than a window of the same size. */
 double
 quo_picture_natural_scale (const QuoPicture *picture)
@@ -342,11 +187,9 @@ draw_natural (QuoDiagram       *diagram,
 {
   QuoView view = find_view (diagram, picture);
   g_autoptr(QuoPictureStep) step = label_subject (diagram, picture, &view);
-
-  make_room (diagram, picture, &view);
-
-  QuoBox size = draw_bands (diagram, picture, &view, scene);
-  g_autofree char *omitted = quo_picture_footnote (diagram, &view, scene);
+  g_autoptr(QuoWrapping) wrapping = quo_wrapping_new (diagram, picture, &view);
+  QuoBox size = quo_wrapping_draw (wrapping, scene);
+  g_autofree char *omitted = quo_picture_footnote (diagram, &wrapping->view, scene);
   g_autofree char *state = quo_diagram_class (diagram) == quo_diagram_class_find ("network")
                              ? quo_picture_describe_instant (diagram, &view) : NULL;
   g_autofree char *footnote = quo_picture_join (state, omitted);

@@ -186,6 +186,7 @@ draw_event (QuoSequenceFrame *frame,
   quo_trace_read (trace, index, &event);
   /* A mark that the heads cover must not leave its label in the picture. */
   if (!quo_track_sees (&frame->track, event.node) || index < frame->first
+      || quo_track_is_in_other_part (&frame->track, quo_sequence_y (frame, index))
       || (event.time < frame->view->from && quo_sequence_y (frame, index) < frame->head))
     return;
   if (quo_track_is_restated (&frame->track, index) || is_explained (frame, &event))

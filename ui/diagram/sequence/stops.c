@@ -8,6 +8,7 @@
 #include "base/gettext.h"
 #include "diagram/shared/wrap.h"
 #include "run/traits.h"
+#include "sim/links.h"
 #include "sim/misses.h"
 
 #include <math.h>
@@ -275,14 +276,23 @@ add_active_faults (QuoSequence *self,
       }
 }
 
+/* Whether the action that makes @change has a line. One on several nodes makes several changes. */
 static gboolean
-announces (gconstpointer data,
-           gconstpointer event)
+is_announced (QuoSequence    *self,
+              const QuoEvent *change)
 {
-  const QuoStop *stop = data;
+  quo_each_pointer (const QuoStop, stop, self->stops)
+    {
+      if (stop->text != NULL || stop->is_links || stop->style != QUO_STYLE_WARN)
+        continue;
 
-  return stop->text == NULL && !stop->is_links && stop->style == QUO_STYLE_WARN &&
-         stop->event + 1 == *(const guint32 *) event;
+      gboolean is_cause = stop->event == change->cause &&
+                          quo_trace_time (self->trace, stop->event) == change->time;
+
+      if (is_cause || stop->event + 1 == change->index)
+        return TRUE;
+    }
+  return FALSE;
 }
 
 /* Names the changes in @events that have no action's line, such as the end of a timed fault. */
@@ -299,7 +309,7 @@ add_unannounced (QuoSequence   *self,
       if (self->shape.to > 0 && change.time > self->shape.to)
         break;
       if (change.what > QUO_LINKS_HEAL || (n_named >= CHANGES_MAX && kinds & 1u << change.what) ||
-          g_ptr_array_find_with_equal_func (self->stops, &events[i], announces, NULL))
+          is_announced (self, &change) || quo_links_is_superseded (self->trace, &change))
         continue;
       add_links (self, change.index,
                  change.what == QUO_LINKS_PARTITION

@@ -2,6 +2,7 @@
 #include "diagram/shared/labels.h"
 
 #include "base/gettext.h"
+#include "scene/words.h"
 
 #include <math.h>
 #include <string.h>
@@ -285,6 +286,7 @@ place_tied (QuoLabels *self,
   float width = (float) quo_labels_width (self, &entry->label);
   float height = (float) quo_labels_measure_height (self, &entry->label);
   QuoPoint at = entry->anchor;
+  guint first = quo_scene_get_n_items (scene);
 
   for (guint i = N_DIRECTIONS; i < N_RINGS * N_DIRECTIONS; i++)
     {
@@ -298,6 +300,7 @@ place_tied (QuoLabels *self,
       quo_scene_add_line (scene, QUO_PEN (.style = QUO_STYLE_LINK, .dash = QUO_DASH_DOTTED), at.x,
                           at.y, CLAMP (at.x, box.x, box.x + width),
                           CLAMP (at.y, box.y, box.y + height));
+      quo_scene_set_landmark (scene, first, QUO_LANDMARK_LEADER_LINE);
       entry->box = box;
       return entry->is_fixed = TRUE;
     }

@@ -470,7 +470,8 @@ void
 quo_space_draw_points (QuoSpaceFrame *frame)
 {
   quo_each (const QuoSpacePoint, point, frame->self->points)
-    draw_point (frame, point);
+    if (!quo_track_is_in_other_part (&frame->track, point->x))
+      draw_point (frame, point);
 }
 
 /* How busy each lane is within one band, from a sample of its events. */

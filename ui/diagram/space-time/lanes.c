@@ -131,6 +131,8 @@ draw_link_change (QuoSpaceFrame *frame,
   QuoEvent read;
 
   quo_trace_read (self->trace, event, &read);
+  if (quo_links_is_superseded (self->trace, &read))
+    return;
   gboolean is_good = quo_links_is_repair (self->trace, &read);
   quo_describe_event (self->trace, &read, text);
   guint64 id = quo_thing_id (QUO_THING_EVENT, event);
@@ -201,7 +203,8 @@ draw_marks (QuoSpaceFrame *frame,
   guint low = quo_count_before (marks, n, sizeof *marks, from);
 
   for (guint i = low; i < n && marks[i] < frame->to && i - low < MARKS_MAX; i++)
-    if (frame->excerpt == NULL || quo_rows_shows (&frame->rows, marks[i]))
+    if ((frame->excerpt == NULL || quo_rows_shows (&frame->rows, marks[i])) &&
+        !quo_track_is_in_other_part (&frame->track, quo_space_x (frame, marks[i])))
       draw (frame, marks[i]);
 }
 

@@ -84,7 +84,8 @@ label_sender (QuoSpaceFrame *frame, const QuoArrow *arrow)
   g_autoptr (GString) text = g_string_new (NULL);
   QuoEvent send;
 
-  if (flight->send < frame->from || arrow->is_faint)
+  if (flight->send < frame->from || arrow->is_faint
+      || quo_track_is_in_other_part (&frame->track, quo_space_x (frame, flight->send)))
     return;
   quo_trace_read (frame->self->trace, flight->send, &send);
   quo_describe_arrow (frame->self->trace, &send, text);
