@@ -324,6 +324,83 @@ labels_are_legible (guint seed, const char *scenario)
   check_texts (&(Shot){ name, run, scene });
 }
 
+/* Sequence has every message of the figure and few others, and counts the rest. */
+static void
+check_reduced (const char *scenario)
+{
+  g_autoptr (QuoRun) run = fixture_run (scenario);
+  g_autoptr (QuoScene) scene = fixture_picture ("sequence", run);
+  g_autoptr (QuoScene) figure = fixture_picture ("figure", run);
+  Shot shot = { "repetition", run, scene };
+  guint n_drawn = 0, n_counted = 0, n_sent = 0, found = 0;
+
+  g_assert_true (quo_run_is_short (run));
+  check_texts (&shot);
+  quo_each (const QuoItem, item, figure->items)
+    g_assert_true (!is_arrow (&shot, item) || quo_scene_find_by_id (scene, item->id, &found));
+  quo_each (const QuoItem, item, scene->items)
+    if (item->primitive == QUO_PRIMITIVE_TEXT && quo_thing_kind (item->id) == QUO_THING_QUIET)
+      n_counted += (guint) g_ascii_strtoull (quo_scene_string (scene, item->text), NULL, 10);
+  for (guint32 i = 0; i < quo_run_n_events (run); i++)
+    if (quo_trace_kind (quo_run_trace (run), i) == QUO_EVENT_SEND)
+      {
+        n_sent++;
+        n_drawn += quo_scene_find_by_id (scene, quo_thing_id (QUO_THING_EVENT, i), &found) ? 1 : 0;
+      }
+  g_assert_cmpuint (n_drawn, <, 200);
+  g_assert_cmpuint (n_drawn + n_counted, ==, n_sent);
+  g_assert_true (fixture_says (scene, "No probe was acknowledged"));
+}
+
+/* The longer run has over 50,000 events, beyond which only a short run is explained. */
+static void
+repetition_is_counted (guint seed, const char *scenario)
+{
+  g_autoptr (GString) longer = g_string_new (scenario);
+
+  g_assert_cmpuint (g_string_replace (longer, "6000ms", "12000ms", 0), ==, 1);
+  check_reduced (scenario);
+  check_reduced (longer->str);
+}
+
+/* However far the rows move apart, the note of this run covers an arrow. */
+static void
+picture_is_compact (guint seed, const char *scenario)
+{
+  g_autoptr (QuoRun) run = fixture_run (scenario);
+  g_autoptr (QuoScene) scene = fixture_picture ("sequence", run);
+
+  check_texts (&(Shot){ "compact", run, scene });
+  g_assert_cmpfloat (quo_scene_get_height (scene), <, 900);
+}
+
+static guint
+count_texts (QuoScene *scene, const char *part)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < scene->items->len; i++)
+    n += strstr (quo_scene_get_text (scene, i), part) != NULL;
+  return n;
+}
+
+/* The network passes through a partition for each node, all at one instant. */
+static void
+test_isolation (void)
+{
+  g_autoptr (QuoRun) run = fixture_run (
+    "{'quorate': 1, 'protocol': 'gossip', 'nodes': ['A', 'B', 'C', 'D'], 'until': '1s',"
+    " 'script': [{'at': '100ms', 'do': 'isolate', 'node': '@all', 'lasts': '200ms'}]}");
+  g_autoptr (QuoScene) sequence = fixture_picture ("sequence", run);
+  g_autoptr (QuoScene) space_time = fixture_picture ("space-time", run);
+
+  g_assert_cmpuint (count_texts (sequence, "isolate all"), ==, 1);
+  g_assert_cmpuint (count_texts (sequence, " | "), ==, 0);
+  g_assert_cmpuint (count_texts (sequence, "heals"), ==, 1);
+  g_assert_cmpuint (count_texts (space_time, " | "), ==, 1);
+  g_assert_true (fixture_says (space_time, "A | B | C | D"));
+}
+
 static QuoRun *
 run_starter (const char *file)
 {
@@ -361,10 +438,8 @@ test_once (void)
 {
   g_autoptr (QuoRun) run = run_starter ("gossip.quorate.json");
   g_autoptr (QuoScene) scene = draw_pane (run, 800);
-  guint n = 0;
+  guint n = count_texts (scene, "hello");
 
-  for (guint i = 0; i < scene->items->len; i++)
-    n += strstr (quo_scene_get_text (scene, i), "hello") != NULL;
   /* A chip for each of five nodes, and at most one reason. */
   g_assert_cmpuint (n, >=, 5);
   g_assert_cmpuint (n, <=, 6);
@@ -545,6 +620,15 @@ main (int argc, char **argv)
                   labels_are_legible);
   regression_add ("/ui/diagram/sequence-calm/pointer-avoids-a-moved-chip", "chip-below-symbol",
                   labels_are_legible);
+  regression_add ("/ui/diagram/sequence-calm/note-before-a-column", "note-before-cut",
+                  labels_are_legible);
+  regression_add ("/ui/diagram/sequence-calm/arrows-across-columns", "arrows-across-columns",
+                  labels_are_legible);
+  regression_add ("/ui/diagram/sequence-calm/a-repetitive-run-keeps-to-its-story",
+                  "endless-refutations", repetition_is_counted);
+  regression_add ("/ui/diagram/sequence-calm/a-note-does-not-stretch-the-page", "note-among-arrows",
+                  picture_is_compact);
+  g_test_add_func ("/ui/diagram/sequence-calm/an-isolation-is-named-once", test_isolation);
   g_test_add_func ("/ui/diagram/sequence-calm/receivers-do-not-repeat-a-note", test_repeated_note);
   g_test_add_func ("/ui/diagram/sequence-calm/a-table-shows-its-changed-rows", test_changed_rows);
   generated_add_cases ("/ui/diagram/sequence-calm/labels-touch-their-marks", 24, 160,

@@ -4,8 +4,6 @@
 
 #include "diagram/sequence/sequence-private.h"
 
-#include "story/story.h"
-
 #include <math.h>
 
 #define EVENTS_PER_PX_MAX 2.5
@@ -40,7 +38,7 @@ find_crowds (QuoSequenceFrame *frame)
   GArray *crowds = frame->self->crowds;
   /* Legible statements have no bursts, and a short run is drawn whole. */
   gboolean is_even
-    = (frame->rows.is_sketch || (view->is_whole && quo_run_is_short (frame->self->run)))
+    = (frame->rows.is_sketch || (view->is_whole && quo_sequence_is_short (frame->self)))
       && frame->rows.row_height >= QUO_SEQUENCE_LABEL_ROW;
   guint n_bands = is_even ? 1 : (guint) CLAMP (ceil (view->height / BAND), 1, BANDS_MAX);
   double height = view->height / n_bands;

@@ -11,16 +11,17 @@
 #define WINDOW_EVENTS_MAX  5000
 #define PICTURE_EVENTS_MAX 50000
 
-/* Whether @view shows a simulation that is complete, and may reveal how it ends. */
+/* Whether @view shows a simulation that is complete, and may reveal how it ends. If the explanation
+ * @is_needed to choose what a picture draws, the length of the run does not matter. */
 gboolean
-quo_sequence_explanation_is_offered (QuoRun *run, const QuoView *view)
+quo_sequence_explanation_is_offered (QuoRun *run, const QuoView *view, gboolean is_needed)
 {
   QuoScenario *scenario = quo_run_scenario (run);
 
   if (scenario == NULL || view->hides_future || view->is_overview || quo_view_is_filtered (view))
     return FALSE;
   if (view->is_picture)
-    return quo_run_n_events (run) <= PICTURE_EVENTS_MAX;
+    return quo_run_n_events (run) <= PICTURE_EVENTS_MAX || is_needed;
 
   gboolean awaits_verdict = view->model > 0 && view->never_checks && view->verdicts == NULL;
 

@@ -28,7 +28,7 @@ typedef struct
   gboolean has_captions; /* the headings are the whole narration */
 } QuoSequenceExplanation;
 
-gboolean quo_sequence_explanation_is_offered (QuoRun *run, const QuoView *view);
+gboolean quo_sequence_explanation_is_offered (QuoRun *run, const QuoView *view, gboolean is_needed);
 QuoSequenceExplanation *
 quo_sequence_explanation_new (QuoRun *run, const QuoView *view, gboolean is_narrated);
 gboolean quo_sequence_explanation_is_current (const QuoSequenceExplanation *self,

@@ -219,6 +219,15 @@ move_note (QuoNoteMark note, float dx, float dy)
   return note;
 }
 
+/* Returns the cost above which a note asks for room. Like a label, it may cover lines in the end. */
+static double
+tolerated_cost (QuoTrial trial)
+{
+  if (trial == QUO_TRIAL_IDEAL)
+    return COST_MAX;
+  return trial == QUO_TRIAL_STRICT ? COST_COVER : 2 * COST_COVER;
+}
+
 /* Replaces @note. It has no text if there is no room. */
 static void
 place_note (NoteSearch search, const QuoStoryReason *reason, QuoNoteMark *note)
@@ -240,8 +249,7 @@ place_note (NoteSearch search, const QuoStoryReason *reason, QuoNoteMark *note)
     }
   if (search.cost >= 2 * COST_COVER && search.best.text != NULL)
     try_chip (&search, reason->event, search.best.text);
-  if (frame->cramped != NULL
-      && search.cost > (frame->trial == QUO_TRIAL_IDEAL ? COST_MAX : COST_COVER))
+  if (frame->cramped != NULL && search.cost > tolerated_cost (frame->trial))
     g_array_append_val (frame->cramped, search.best.ink.id);
   g_free ((char *) note->text);
   *note = move_note (search.best, -search.event.x, -search.event.y);

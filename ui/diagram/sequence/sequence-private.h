@@ -59,6 +59,8 @@ typedef struct
   QuoTraceIndex *index;
   QuoWriters    *writers;
   gboolean       is_told;        /* the story was written for this run */
+  gboolean       is_short;       /* see quo_sequence_is_short() */
+  guint32        n_judged;       /* the length of the run when that was found */
   QuoFold       *fold;           /* NULL until it is asked for */
   QuoChips      *chips;
   QuoMessageTexts *message_texts;
@@ -299,6 +301,7 @@ void quo_sequence_draw_reasons        (QuoSequenceFrame *frame);
 void quo_sequence_draw_stale_interval (QuoSequenceFrame *frame);
 
 /* sizes.c */
+gboolean quo_sequence_is_short (QuoSequence *self);
 gboolean quo_sequence_is_roomy (QuoSequence *self, const QuoView *view, const QuoRows *rows);
 double quo_sequence_note_room (QuoSequence *self);
 double quo_sequence_origin (QuoSequence *self, const QuoView *view);

@@ -186,13 +186,18 @@ update_explanation (QuoSequence   *self,
                   quo_view_shows (view, QUO_FIGURE_AXIS),
   };
 
-  if (!quo_sequence_explanation_is_offered (self->run, view))
+  gboolean needs_story = fold != NULL && view->is_whole && quo_sequence_is_short (self);
+
+  if (!quo_sequence_explanation_is_offered (self->run, view, needs_story))
     set_explanation (self, NULL);
   else if (self->explanation == NULL ||
            !quo_sequence_explanation_is_current (self->explanation, view, is_narrated))
     set_explanation (self, quo_sequence_explanation_new (self->run, view, is_narrated));
   if (self->explanation != NULL && self->explanation->story->is_short)
-    outline.story = self->explanation->story;
+    {
+      outline.story = self->explanation->story;
+      outline.reasons = self->explanation->reasons;
+    }
   if (quo_sequence_has_headings (self, view) && self->explanation->breaks->len > 0)
     outline.breaks = self->explanation->breaks;
   if (fold != NULL)

@@ -30,6 +30,18 @@
 /* Narrower columns have no room for values, px. */
 #define CHIPS_SPACING 76.0
 
+/* Caches quo_run_is_short(), which reads the whole run. */
+gboolean
+quo_sequence_is_short (QuoSequence *self)
+{
+  if (self->n_judged != quo_trace_length (self->trace))
+    {
+      self->n_judged = quo_trace_length (self->trace);
+      self->is_short = quo_run_is_short (self->run);
+    }
+  return self->is_short;
+}
+
 /* Whether the run has a narration that @view asks for. */
 gboolean
 quo_sequence_is_narrated (QuoSequence *self, const QuoView *view)

@@ -7,8 +7,12 @@
 #include "base/each.h"
 #include "sim/lookup.h"
 #include "sim/meaning.h"
+#include "story/reasons.h"
 
 #include <string.h>
+
+/* A short run that would draw more events repeats itself, and is reduced to its story. */
+#define SHORT_EVENTS_MAX 1200
 
 static gboolean
 is_arrival (QuoEventKind kind)
@@ -88,6 +92,42 @@ adopt_story (QuoFold *self)
                quo_trace_note (self->trace, i, &note) == QUO_MEANS_DURABLE)
         marks[i] = 0;
     }
+}
+
+/* Whether @event is the protocol's own work, as opposed to a fault, an action or an operation. */
+static gboolean
+is_protocol_work (QuoFold *self,
+                  guint32  event)
+{
+  QuoEventKind kind = quo_trace_kind (self->trace, event);
+  QuoEvent send;
+
+  if (kind != QUO_EVENT_SEND)
+    return quo_trace_node (self->trace, event) < quo_trace_n_nodes (self->trace) &&
+           (kind == QUO_EVENT_NOTE || kind == QUO_EVENT_TIMEOUT || kind == QUO_EVENT_SYNC);
+  quo_trace_read (self->trace, event, &send);
+  return send.what < QUO_MESSAGE_REQUEST;
+}
+
+/* Keeps only that work of the protocol which the figure draws too. */
+static void
+reduce_to_story (QuoFold *self)
+{
+  guint8 *marks = self->marks->data;
+
+  quo_each (const guint32, event, self->shown)
+    {
+      guint32 cause = quo_trace_cause (self->trace, *event);
+
+      if (is_arrival (quo_trace_kind (self->trace, *event)) && cause < *event)
+        marks[*event] = marks[cause];
+      else if (is_protocol_work (self, *event) &&
+               quo_story_lookup (self->outline.story, *event) == NULL)
+        marks[*event] = 0;
+    }
+  quo_each (const QuoStoryReason, reason, self->outline.reasons)
+    raise_mark (self, reason->note != QUO_NO_EVENT ? reason->note : reason->event,
+                QUO_LEVEL_SUBJECT + 1);
 }
 
 /* Draws the messages of an open count, and the operations and notes among them. */
@@ -216,6 +256,18 @@ list_shown (QuoFold *self)
       g_array_append_val (self->shown, i);
 }
 
+/* Adds what the marked events need to be understood, and lists them all. */
+static void
+complete_marks (QuoFold *self)
+{
+  if (self->options.steps != NULL && self->options.lowest < QUO_LEVEL_SUBJECT)
+    {
+      mark_changes (self);
+      connect_steps (self);
+    }
+  list_shown (self);
+}
+
 /* Returns whether any count is open. The run may have changed since it was expanded. */
 static gboolean
 open_quiets (QuoFold *self)
@@ -253,12 +305,12 @@ quo_fold_extend (QuoFold *self)
   mark_levels (self);
   if (self->outline.story != NULL)
     adopt_story (self);
-  if (self->options.steps != NULL && self->options.lowest < QUO_LEVEL_SUBJECT)
+  complete_marks (self);
+  if (self->outline.story != NULL && self->shown->len > SHORT_EVENTS_MAX)
     {
-      mark_changes (self);
-      connect_steps (self);
+      reduce_to_story (self);
+      complete_marks (self);
     }
-  list_shown (self);
   g_array_set_size (self->quiets, 0);
   if (self->options.has_counts || self->outline.has_counts)
     quo_fold_find_quiets (self);
@@ -322,7 +374,7 @@ quo_fold_set_outline (QuoFold        *self,
                       QuoFoldOutline  outline)
 {
   if (self->outline.story == outline.story && self->outline.breaks == outline.breaks &&
-      self->outline.has_counts == outline.has_counts)
+      self->outline.reasons == outline.reasons && self->outline.has_counts == outline.has_counts)
     return;
   self->outline = outline;
   quo_fold_extend (self);

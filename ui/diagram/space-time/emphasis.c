@@ -25,7 +25,7 @@ void
 quo_space_update_emphasis (QuoSpaceTime *self, const QuoView *view)
 {
   gboolean is_wanted = !self->has_pair && view->staging == NULL
-                       && quo_sequence_explanation_is_offered (self->run, view);
+                       && quo_sequence_explanation_is_offered (self->run, view, FALSE);
   gboolean is_current = self->explanation != NULL
                         && quo_sequence_explanation_is_current (self->explanation, view, FALSE);
 
