@@ -179,6 +179,8 @@ main (int argc, char **argv)
   regression_add ("/ui/diagram/cuts/note-before-a-column", "note-before-cut", cuts_keep_labels);
   regression_add ("/ui/diagram/cuts/command-before-a-band", "command-before-cut", cuts_keep_labels);
   regression_add ("/ui/diagram/cuts/crowded-lanes-grow", "crowded-link-changes", cuts_keep_labels);
+  regression_add ("/ui/diagram/cuts/stamp-clears-a-symbol", "stamp-at-pause", cuts_keep_labels);
+  regression_add ("/ui/diagram/cuts/stamp-stays-in-its-band", "stamp-at-edge", cuts_keep_labels);
   regression_add ("/ui/diagram/cuts/stubs-have-no-labels", "votes-across-slides",
                   slides_need_no_leader_lines);
   regression_add ("/ui/diagram/cuts/a-harmful-cut-moves", "replies-across-slides",

@@ -101,11 +101,20 @@ label_stamp (QuoSpaceFrame       *frame,
   /* A stamp stands below its event if the rows leave room for it, or if it is selected. */
   double away = 4 + quo_track_reach (&frame->track, quo_trace_node (self->trace, point->first),
                                      point->first, x);
+  /* The last two places clear an arrowhead or the symbol of a fault, and the edges of a picture. */
+  double far = away + quo_mark_radius (&frame->track.notation);
+  gboolean is_in_picture = frame->view->is_picture && x >= frame->track.start &&
+                           x <= frame->track.stop;
+  double within = is_in_picture
+                    ? CLAMP (x - width / 2, frame->track.start + 2, frame->track.stop - width - 2)
+                    : x - width / 2;
   QuoLabelSpot spots[] = {
     { (float) (x - width / 2), (float) (y + away) },
     { (float) (x - width / 2), (float) (y - away - 14) },
     { (float) (x + 3), (float) (y + away) },
     { (float) (x - width - 3), (float) (y + away) },
+    { (float) within, (float) (y + far) },
+    { (float) within, (float) (y - far - 14) },
   };
   QuoBox box = { spots[0].x, spots[0].y, (float) width,
                  (float) ceil (quo_metrics_get_height (self->metrics, font, 0)) };
