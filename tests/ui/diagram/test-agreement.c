@@ -39,7 +39,8 @@ typedef struct
   QuoScene *scene;
   guint32 first, end; /* of its period */
   GArray *chips;
-  guint *rows; /* by item */
+  guint *rows;  /* by item */
+  double until; /* the end of the interval that its footnote names, ns */
 } Drawing;
 
 static guint n_values, n_skips, n_shared;
@@ -158,8 +159,25 @@ export_figure (QuoRun *run)
   return quo_scene_ref (pages->pdata[0]);
 }
 
+/* Returns the earliest time to which the rounded end of an excerpt can refer, ns. */
+static double
+read_interval_end (const char *footnote)
+{
+  const char *interval = footnote != NULL ? strstr (footnote, "Only the interval from") : NULL;
+  char *unit = NULL;
+
+  if (interval == NULL)
+    return INFINITY;
+
+  double number = g_ascii_strtod (strstr (interval, " to ") + strlen (" to "), &unit);
+
+  unit = g_utf8_next_char (unit);
+  g_assert_true (g_str_has_prefix (unit, "ms ") || g_str_has_prefix (unit, "s "));
+  return 0.9995 * number * (double) (*unit == 'm' ? QUO_MILLISECOND : QUO_SECOND);
+}
+
 static QuoScene *
-draw_whole (const char *id, QuoRun *run)
+draw_whole (const char *id, QuoRun *run, double *ret_until)
 {
   g_autoptr (QuoDiagram) diagram = quo_diagram_new (quo_diagram_class_find (id), run, metrics);
   QuoScene *scene = quo_scene_new (metrics);
@@ -175,6 +193,11 @@ draw_whole (const char *id, QuoRun *run)
   quo_diagram_extent (diagram, &view, &width, &height);
   view.height = ceil (height);
   quo_diagram_draw (diagram, &view, scene);
+
+  g_autofree char *footnote = quo_diagram_tally (diagram, &view);
+
+  if (ret_until != NULL)
+    *ret_until = read_interval_end (footnote);
   return scene;
 }
 
@@ -182,14 +205,16 @@ static Drawing
 draw (const char *view, QuoRun *run)
 {
   gboolean is_figure = g_str_equal (view, "figure"), has_events = FALSE;
-  QuoScene *scene = is_figure ? export_figure (run) : draw_whole (view, run);
+  double until = INFINITY;
+  QuoScene *scene = is_figure ? export_figure (run) : draw_whole (view, run, &until);
   g_autoptr (QuoStory) story = is_figure ? quo_story_new (run, &(QuoStoryRequest){ 0 }) : NULL;
   Drawing self = { view,
                    quo_run_trace (run),
                    scene,
                    is_figure ? story->first : 0,
                    is_figure ? story->end : quo_run_n_events (run),
-                   g_array_new (FALSE, FALSE, sizeof (Chip)) };
+                   g_array_new (FALSE, FALSE, sizeof (Chip)),
+                   .until = until };
 
   self.rows = g_new0 (guint, self.scene->items->len);
   for (guint i = 0, row = 0; i < self.scene->items->len; i++)
@@ -456,6 +481,15 @@ compare_bar (const Drawing *self, GHashTable *looks, const QuoItem *bar)
          g_strdup (bar->dash == QUO_DASH_DASHED ? "dashed" : "solid"));
 }
 
+/* Such a message is drawn in flight, whatever becomes of it. */
+static gboolean
+outlasts_excerpt (const Drawing *self, const QuoItem *arrow)
+{
+  guint32 end = quo_trace_peer (self->trace, event_of (arrow));
+
+  return (double) quo_trace_time (self->trace, end) > self->until;
+}
+
 static void
 compare_marks (const Drawing *self, GHashTable *looks, gboolean is_short)
 {
@@ -471,7 +505,7 @@ compare_marks (const Drawing *self, GHashTable *looks, gboolean is_short)
         continue;
       if (is_bar (self, item))
         compare_bar (self, looks, item);
-      else
+      else if (!outlasts_excerpt (self, item))
         agree (self, looks, g_strdup_printf ("message %u", event_of (item)),
                g_strdup_printf ("%s, dashed %d, head %u", severity_of (item), is_dashed,
                                 item->head));
@@ -561,7 +595,7 @@ results_follow_the_answer (void)
     " {'at': '1s', 'do': 'write', 'client': 'ann', 'key': 'x', 'value': 'old'},"
     " {'at': '1200ms', 'do': 'write', 'client': 'bob', 'key': 'x', 'value': 'new'},"
     " {'at': '2200ms', 'do': 'read', 'client': 'bob', 'key': 'x'}]}");
-  g_autoptr (QuoScene) sequence = draw_whole ("sequence", skew);
+  g_autoptr (QuoScene) sequence = draw_whole ("sequence", skew, NULL);
 
   assert_wrong_bars (cache, "bad bad ");
   assert_wrong_bars (causal, "");
@@ -691,6 +725,7 @@ main (int argc, char **argv)
   regression_add ("/agreement/sender-shows-what-it-has-just-stored", "undrawn-write", holds);
   regression_add ("/agreement/increment-ends-as-its-write", "unanswered-increment", holds);
   regression_add ("/agreement/role-of-an-instant-has-its-sends", "instant-compensation", holds);
+  regression_add ("/agreement/loss-after-an-excerpt", "loss-after-excerpt", holds);
   generated_add_cases ("/agreement/generated", 21, 42, holds);
   g_test_add_func ("/agreement/results-follow-the-answer", results_follow_the_answer);
   g_test_add_func ("/agreement/successive-values-differ-in-colour", successive_values_differ);
