@@ -363,6 +363,29 @@ repetition_is_counted (guint seed, const char *scenario)
   check_reduced (longer->str);
 }
 
+static guint
+count_texts (QuoScene *scene, const char *part)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < scene->items->len; i++)
+    n += strstr (quo_scene_get_text (scene, i), part) != NULL;
+  return n;
+}
+
+/* Each of the nine nodes refutes a suspicion in this range. A reason may replace one of the notes. */
+static void
+range_is_not_reduced (guint seed, const char *scenario)
+{
+  g_autoptr (QuoRun) run = fixture_run (scenario);
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("sequence", run);
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+  QuoPicture range = { .is_whole = TRUE, .is_folded = TRUE, .to = 130 * QUO_MILLISECOND };
+  g_autoptr (QuoScene) scene = quo_picture_draw (diagram, &range, metrics);
+
+  g_assert_cmpuint (count_texts (scene, "refutes"), >=, 8);
+}
+
 /* However far the rows move apart, the note of this run covers an arrow. */
 static void
 picture_is_compact (guint seed, const char *scenario)
@@ -372,16 +395,6 @@ picture_is_compact (guint seed, const char *scenario)
 
   check_texts (&(Shot){ "compact", run, scene });
   g_assert_cmpfloat (quo_scene_get_height (scene), <, 900);
-}
-
-static guint
-count_texts (QuoScene *scene, const char *part)
-{
-  guint n = 0;
-
-  for (guint i = 0; i < scene->items->len; i++)
-    n += strstr (quo_scene_get_text (scene, i), part) != NULL;
-  return n;
 }
 
 /* The network passes through a partition for each node, all at one instant. */
@@ -626,6 +639,8 @@ main (int argc, char **argv)
                   labels_are_legible);
   regression_add ("/ui/diagram/sequence-calm/a-repetitive-run-keeps-to-its-story",
                   "endless-refutations", repetition_is_counted);
+  regression_add ("/ui/diagram/sequence-calm/a-range-keeps-its-details", "endless-refutations",
+                  range_is_not_reduced);
   regression_add ("/ui/diagram/sequence-calm/a-note-does-not-stretch-the-page", "note-among-arrows",
                   picture_is_compact);
   g_test_add_func ("/ui/diagram/sequence-calm/an-isolation-is-named-once", test_isolation);

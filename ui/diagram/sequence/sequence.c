@@ -186,7 +186,8 @@ update_explanation (QuoSequence   *self,
                   quo_view_shows (view, QUO_FIGURE_AXIS),
   };
 
-  gboolean needs_story = fold != NULL && view->is_whole && quo_sequence_is_short (self);
+  gboolean is_whole_run = view->is_whole && view->from <= 0 && view->to <= 0;
+  gboolean needs_story = fold != NULL && is_whole_run && quo_sequence_is_short (self);
 
   if (!quo_sequence_explanation_is_offered (self->run, view, needs_story))
     set_explanation (self, NULL);

@@ -306,7 +306,9 @@ quo_fold_extend (QuoFold *self)
   if (self->outline.story != NULL)
     adopt_story (self);
   complete_marks (self);
-  if (self->outline.story != NULL && self->shown->len > SHORT_EVENTS_MAX)
+  /* Whoever selects a time range wants its details. */
+  if (self->outline.story != NULL && !quo_fold_is_limited (self) &&
+      self->shown->len > SHORT_EVENTS_MAX)
     {
       reduce_to_story (self);
       complete_marks (self);
