@@ -154,13 +154,9 @@ add_cut (QuoFaultLog *self)
 {
   const QuoEvent *event = &self->event;
   QuoFaultSpan cut = draft (self, QUO_FAULT_CUT, (guint) event->values[0]);
-  QuoEvent next = { 0 };
 
-  if (event->index + 1 < self->trace->length && !quo_trace_is_void (self->trace, event->index + 1))
-    quo_trace_read (self->trace, event->index + 1, &next);
   cut.peer = (guint) event->values[1];
-  cut.is_two_way = next.kind == event->kind && next.what == event->what && next.time == event->time
-                   && next.values[0] == cut.peer && next.values[1] == cut.node;
+  cut.is_two_way = quo_links_is_two_way (self->trace, event->index);
   replace (self, cut, event->what == QUO_LINKS_CUT);
 }
 

@@ -113,6 +113,31 @@ quo_links_is_superseded (QuoTrace *trace, const QuoEvent *change)
          && (next.what == QUO_LINKS_PARTITION || next.what == QUO_LINKS_HEAL);
 }
 
+/* Reads @event if it cuts or restores a link, and has an effect. */
+static gboolean
+read_link_change (QuoTrace *trace, guint32 event, QuoEvent *ret_change)
+{
+  if (event >= quo_trace_length (trace) || quo_trace_is_void (trace, event))
+    return FALSE;
+  quo_trace_read (trace, event, ret_change);
+  return ret_change->kind == QUO_EVENT_LINKS
+         && (ret_change->what == QUO_LINKS_CUT || ret_change->what == QUO_LINKS_RESTORE);
+}
+
+/* Whether @event and the next one cut or restore the two directions of a link. */
+gboolean
+quo_links_is_two_way (QuoTrace *trace, guint32 event)
+{
+  QuoEvent change, next;
+
+  if (!read_link_change (trace, event, &change) || !read_link_change (trace, event + 1, &next))
+    return FALSE;
+
+  gboolean is_reverse = next.values[0] == change.values[1] && next.values[1] == change.values[0];
+
+  return is_reverse && next.what == change.what && next.time == change.time;
+}
+
 /* Divides each of @groups by @sides, and numbers the parts from 0. */
 void
 quo_links_refine (guint32 *groups, const guint32 *sides, guint n)

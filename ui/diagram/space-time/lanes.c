@@ -120,6 +120,30 @@ quo_space_draw_names (QuoSpaceFrame *frame)
                         frame->head, frame->lanes->gutter, height);
 }
 
+static gboolean
+is_marked (QuoSpaceFrame *frame,
+           guint32        event)
+{
+  return event >= frame->from && (frame->excerpt == NULL || quo_rows_shows (&frame->rows, event)) &&
+         !quo_track_is_in_other_part (&frame->track, quo_space_x (frame, event));
+}
+
+/* Names @event, which cuts or restores a link. Both directions share one name, so this returns NULL
+ * if the event before has it. */
+static char *
+name_link (QuoSpaceFrame *frame,
+           guint32        event)
+{
+  QuoTrace *trace = frame->self->trace;
+  gboolean is_second = event > 0 && quo_links_is_two_way (trace, event - 1);
+  guint32 first = is_second ? event - 1 : event;
+  guint n = quo_links_is_two_way (trace, first) ? 2 : 1;
+
+  if (is_second && is_marked (frame, first))
+    return NULL;
+  return quo_describe_link_changes (trace, first, first + n - 1, n);
+}
+
 /* A change of the network's cuts stands across all lifelines. */
 static void
 draw_link_change (QuoSpaceFrame *frame,
@@ -141,9 +165,15 @@ draw_link_change (QuoSpaceFrame *frame,
                       QUO_PEN (.style = style, .opacity = 0.4f,
                                .id = id, .title = text->str),
                       x, frame->head, x, frame->view->height - frame->foot);
+
+  gboolean is_of_link = read.what == QUO_LINKS_CUT || read.what == QUO_LINKS_RESTORE;
+  g_autofree char *name = is_of_link ? name_link (frame, event) : g_strdup (text->str);
+
+  if (name == NULL)
+    return;
   /* About three lines fit between two lanes. */
-  double third = quo_glyph_width (frame->scene, QUO_FONT_SMALL, text->str) / 2.5;
-  g_autofree char *fitted = quo_mark_wrap (&frame->track.notation, QUO_FONT_SMALL, text->str,
+  double third = quo_glyph_width (frame->scene, QUO_FONT_SMALL, name) / 2.5;
+  g_autofree char *fitted = quo_mark_wrap (&frame->track.notation, QUO_FONT_SMALL, name,
                                            MAX (CHANGE_WIDTH, MIN (third, frame->view->width / 2)));
   QuoLabel label = { .text = fitted, .style = style, .font = QUO_FONT_SMALL,
                      .id = id };
@@ -203,8 +233,7 @@ draw_marks (QuoSpaceFrame *frame,
   guint low = quo_count_before (marks, n, sizeof *marks, from);
 
   for (guint i = low; i < n && marks[i] < frame->to && i - low < MARKS_MAX; i++)
-    if ((frame->excerpt == NULL || quo_rows_shows (&frame->rows, marks[i])) &&
-        !quo_track_is_in_other_part (&frame->track, quo_space_x (frame, marks[i])))
+    if (is_marked (frame, marks[i]))
       draw (frame, marks[i]);
 }
 
