@@ -144,7 +144,7 @@ test (
 )
 
 # Properties of generated scenarios.
-foreach name : ['agreement', 'algorithm', 'complete', 'cuts', 'graphs', 'labels', 'notation', 'pacing', 'panes', 'sequence-calm', 'reasons']
+foreach name : ['agreement', 'algorithm', 'complete', 'cuts', 'graphs', 'labels', 'link-faults', 'notation', 'pacing', 'panes', 'sequence-calm', 'reasons']
   test (
     name,
     executable (

@@ -35,18 +35,15 @@ quo_track_message (const QuoTrack *self, const QuoFlight *flight)
   return mark;
 }
 
-/* Returns how many lanes a lost message travels: to the first wall of its partition, or else to a
+/* Returns how many lanes a lost message travels: to the first wall in its way, or else to a
  * place that is nearer to its recipient than to any other lane. */
 static double
 measure_loss (const QuoTrack *self, const QuoFlight *flight, int n_lanes)
 {
-  const QuoFaultSpan *fault
-    = flight->loss == QUO_LOSS_CUT ? quo_trace_obstacle (self->index, flight) : NULL;
-  const guint *sender = &self->participant_at[self->lane_of[flight->from]];
+  double to_wall = quo_track_distance_to_wall (self, flight);
 
-  for (int i = 1; fault != NULL && i <= ABS (n_lanes) && quo_track_has_walls (self, fault); i++)
-    if (fault->sides[sender[n_lanes > 0 ? i : -i]] != fault->sides[*sender])
-      return i - 0.5;
+  if (to_wall > 0)
+    return to_wall;
   return fmax (ABS (n_lanes) - (flight->loss == QUO_LOSS_DOWN ? 0.15 : 0.3), 0);
 }
 

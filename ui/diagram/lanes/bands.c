@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* What lasts on a lane: roles, locks, outages and operations; and the partitions between lanes. */
+/* What lasts on a lane: roles, locks, outages and operations. */
 
 #include "diagram/lanes/track.h"
 
@@ -16,7 +16,6 @@
 #define NOTE_REACH  12   /* events around a change of role that are searched for its note */
 #define CROWN_REACH 200  /* px from the start of its band */
 #define CHANGE_MIN  12.0 /* px that a change must last to be marked, unless its event is drawn */
-#define WALLED_MAX  32   /* lanes */
 
 /* Returns the data of @node after @n_events. @ret_next gets the step that changes it next. */
 static QuoLaneData
@@ -99,8 +98,9 @@ quo_track_reach (const QuoTrack *self, guint participant, guint32 event, double 
   return fmax (lane_band (self, participant, end).thickness / 2, 3);
 }
 
-static void
-draw_band (QuoTrack *self, QuoBandMark band, double from, double to)
+/* Draws the part of @band that is in sight, and keeps labels off it. */
+void
+quo_track_draw_band (QuoTrack *self, QuoBandMark band, double from, double to)
 {
   band.from = fmax (from, self->start - (band.kind >= QUO_LANE_COMPLETED ? 6 : 0));
   band.to = fmin (to, self->end);
@@ -140,7 +140,7 @@ draw_role (QuoTrack *self, guint node, QuoBandMark band, double from, double to)
          && (quo_track_chip_at (self, node, start + band.covered) != NULL
              || quo_track_chip_at (self, node, start + band.covered + self->notation.size) != NULL))
     band.covered++;
-  draw_band (self, band, from, to);
+  quo_track_draw_band (self, band, from, to);
 }
 
 static void
@@ -355,39 +355,9 @@ quo_track_draw_faults (QuoTrack *self)
       mark_changes (self, self->participant_at[lane]);
 }
 
-/* Whether @fault is drawn between lanes: it has sides, and the lanes of each are adjacent. */
-gboolean
-quo_track_has_walls (const QuoTrack *self, const QuoFaultSpan *fault)
-{
-  const guint *at = self->participant_at;
-
-  if (fault == NULL || fault->sides == NULL || self->n_lanes > WALLED_MAX)
-    return FALSE;
-  for (guint i = 1; i < self->n_lanes; i++)
-    for (guint k = 0; k < i && fault->sides[at[i]] != fault->sides[at[i - 1]]; k++)
-      if (fault->sides[at[k]] == fault->sides[at[i]])
-        return FALSE;
-  return TRUE;
-}
-
-static void
-draw_walls (QuoTrack *self, const QuoFaultSpan *fault)
-{
-  for (guint i = 1; i < self->n_lanes; i++)
-    if (fault->sides[self->participant_at[i]] != fault->sides[self->participant_at[i - 1]])
-      draw_band (self,
-                 (QuoBandMark){ .kind = QUO_LANE_CUT,
-                                .across = self->origin + (i - 0.5) * self->spacing },
-                 fault->begin < self->first ? self->start : self->along (self->data, fault->begin),
-                 fault->end < self->to ? self->along (self->data, fault->end) : self->end);
-}
-
 void
 quo_track_draw_lanes (QuoTrack *self)
 {
-  guint n = 0;
-  const QuoFaultSpan *const *faults = quo_trace_faults (self->index, &n);
-
   for (guint lane = self->lane_from; lane < self->lane_to; lane++)
     {
       guint participant = self->participant_at[lane];
@@ -397,14 +367,9 @@ quo_track_draw_lanes (QuoTrack *self)
       if (participant < quo_trace_n_nodes (self->trace))
         draw_node (self, participant);
       else
-        draw_band (self, (QuoBandMark){ .across = quo_track_across (self, participant) },
-                   self->start, self->end);
+        quo_track_draw_band (self, (QuoBandMark){ .across = quo_track_across (self, participant) },
+                             self->start, self->end);
     }
-  for (guint i = 0; i < n && faults[i]->begin < self->to; i++)
-    if (faults[i]->end >= MAX (self->from, self->first)
-        && (self->first == 0 || self->labels == NULL || faults[i]->to > self->view->from)
-        && quo_track_has_walls (self, faults[i]))
-      draw_walls (self, faults[i]);
 }
 
 /* Labels the end of @call with its problem, failure or fallback. */
@@ -469,7 +434,7 @@ quo_track_draw_call (QuoTrack *self, guint32 invoke)
     = call.end < self->n_past && self->is_strong != NULL && self->is_strong (self->data, invoke);
   bar.across = lane.across;
   bar.thickness = MAX (lane.thickness, MIN (8, self->spacing));
-  draw_band (self, bar, self->along (self->data, invoke) - 3, to + 3);
+  quo_track_draw_band (self, bar, self->along (self->data, invoke) - 3, to + 3);
   if (call.end < self->n_past && !is_faint)
     label_outcome (self, &call, problem, to);
 }

@@ -13,5 +13,6 @@ diagram_sources += files (
   'message-texts.c',
   'text.c',
   'track.c',
+  'walls.c',
   'wording.c',
 )

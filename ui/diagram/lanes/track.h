@@ -151,11 +151,15 @@ void quo_track_draw_playhead (const QuoTrack *self, QuoBox area, double at);
 
 /* bands.c */
 double quo_track_reach (const QuoTrack *self, guint participant, guint32 event, double at);
-gboolean quo_track_has_walls (const QuoTrack *self, const QuoFaultSpan *fault);
+void quo_track_draw_band (QuoTrack *self, QuoBandMark band, double from, double to);
 void quo_track_draw_lanes (QuoTrack *self);
 void quo_track_draw_call (QuoTrack *self, guint32 invoke);
 void quo_track_draw_calls (QuoTrack *self);
 void quo_track_draw_faults (QuoTrack *self);
+
+/* walls.c */
+double quo_track_distance_to_wall (const QuoTrack *self, const QuoFlight *flight);
+void quo_track_draw_walls (QuoTrack *self);
 
 /* arrows.c */
 QuoMessageMark quo_track_message (const QuoTrack *self, const QuoFlight *flight);

@@ -229,7 +229,10 @@ quo_sequence_draw_body (QuoSequenceFrame *frame)
   if (frame->rows.is_sketch)
     quo_sequence_draw_decorations (frame);
   else
-    quo_track_draw_lanes (&frame->track);
+    {
+      quo_track_draw_lanes (&frame->track);
+      quo_track_draw_walls (&frame->track);
+    }
   if (!frame->is_dense)
     quo_track_draw_calls (&frame->track);
   if (self->crowds->len > 0 && frame->spacing >= QUO_CROWD_SPACING)

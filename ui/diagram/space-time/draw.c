@@ -253,6 +253,7 @@ draw_body (QuoSpaceFrame *frame)
 {
   quo_space_draw_regions (frame);
   quo_track_draw_lanes (&frame->track);
+  quo_track_draw_walls (&frame->track);
   if (frame->excerpt == NULL)
     quo_space_draw_quiet (frame);
   quo_space_draw_marks (frame);

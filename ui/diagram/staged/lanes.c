@@ -403,6 +403,7 @@ draw (gpointer data, const QuoView *view, QuoScene *scene)
     draw_past (self, view, scene);
   begin_track (self, view, &rows, scene);
   quo_track_draw_lanes (&self->track);
+  quo_track_draw_walls (&self->track);
   quo_each (const guint, participant, self->order)
     if (quo_lanes_has (self, view, *participant))
       draw_name (self, scene, *participant);

@@ -1,0 +1,103 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* A wall stands between two lanes while the active partitions and isolations, taken together,
+ * separate every lane before it from every lane after it. */
+
+#include "diagram/lanes/track.h"
+
+#include "sim/lookup.h"
+
+#define WALLED_MAX 32 /* lanes */
+
+static gboolean
+are_apart (const QuoTrack *self, guint lane, guint other, guint32 event)
+{
+  return quo_trace_fault_at (self->index, QUO_FAULTS_SPLITTING, self->participant_at[lane],
+                             self->participant_at[other], event)
+         != NULL;
+}
+
+/* Returns a bit for each lane that is followed by a wall just after @event. */
+static guint32
+find_walls (const QuoTrack *self, guint32 event)
+{
+  guint32 walls = 0;
+  guint reach = 0; /* the last lane that any lane so far is connected to */
+
+  g_assert (self->n_lanes <= WALLED_MAX);
+  for (guint lane = 0; lane + 1 < self->n_lanes; lane++)
+    {
+      guint last = self->n_lanes - 1;
+
+      while (last > MAX (lane, reach) && are_apart (self, lane, last, event))
+        last--;
+      reach = last;
+      if (reach == lane)
+        walls |= 1U << lane;
+    }
+  return walls;
+}
+
+/* Returns the distance in lanes from the sender of @flight to the wall that stops it, or 0. */
+double
+quo_track_distance_to_wall (const QuoTrack *self, const QuoFlight *flight)
+{
+  const QuoFaultSpan *fault
+    = flight->loss == QUO_LOSS_CUT ? quo_trace_obstacle (self->index, flight) : NULL;
+
+  if (fault == NULL || self->n_lanes > WALLED_MAX)
+    return 0;
+
+  guint32 walls = find_walls (self, fault->begin < flight->send ? flight->send : flight->end);
+  guint from = self->lane_of[flight->from], to = self->lane_of[flight->to];
+
+  g_assert (MAX (from, to) < self->n_lanes);
+  for (guint i = 0; i < MAX (from, to) - MIN (from, to); i++)
+    if ((walls >> (from < to ? from + i : from - i - 1) & 1) != 0)
+      return i + 0.5;
+  return 0;
+}
+
+/* Draws @walls from their @starts, which are by lane, up to @end. */
+static void
+draw_walls (QuoTrack *self, guint32 walls, const double *starts, double end)
+{
+  for (guint lane = 0; lane < self->n_lanes; lane++)
+    if ((walls >> lane & 1) != 0)
+      quo_track_draw_band (self,
+                           (QuoBandMark){ .kind = QUO_LANE_CUT,
+                                          .across = self->origin + (lane + 0.5) * self->spacing },
+                           starts[lane], end);
+}
+
+void
+quo_track_draw_walls (QuoTrack *self)
+{
+  guint n = 0;
+  const guint32 *changes = quo_trace_index_marks (self->index, QUO_EVENT_LINKS, &n);
+
+  if (n == 0 || self->n_lanes > WALLED_MAX)
+    return;
+
+  guint i = quo_count_before (changes, n, sizeof *changes, MAX (self->from, self->first));
+  guint32 standing = i > 0 ? find_walls (self, changes[i - 1]) : 0;
+  gboolean has_range = self->first > 0 && self->labels != NULL;
+  double starts[WALLED_MAX];
+
+  for (guint lane = 0; lane < WALLED_MAX; lane++)
+    starts[lane] = self->start;
+  for (; i < n && changes[i] < self->to; i++)
+    {
+      guint32 walls = find_walls (self, changes[i]);
+      double at = self->along (self->data, changes[i]);
+
+      /* A wall that ends as a time range begins is no part of it. */
+      if (!has_range || quo_trace_time (self->trace, changes[i]) > self->view->from)
+        draw_walls (self, standing & ~walls, starts, at);
+      for (guint lane = 0; lane < self->n_lanes; lane++)
+        if ((standing >> lane & 1) == 0)
+          starts[lane] = at;
+      standing = walls;
+    }
+  draw_walls (self, standing, starts, self->end);
+}
