@@ -266,6 +266,7 @@ quo_track_begin (QuoTrack *self)
   self->n_past = self->has_future ? self->n_known : quo_playhead_n_events (self->run, view);
   self->placed = g_array_new (FALSE, FALSE, sizeof (Placed));
   self->groups = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  self->walls = g_hash_table_new (NULL, NULL);
   self->texts = g_string_chunk_new (1024);
   if (self->has_chips)
     place_chips (self);
@@ -317,6 +318,7 @@ quo_track_clear (QuoTrack *self)
 {
   g_array_unref (self->placed);
   g_hash_table_unref (self->groups);
+  g_hash_table_unref (self->walls);
   g_string_chunk_free (self->texts);
 }
 

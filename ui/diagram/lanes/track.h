@@ -114,6 +114,7 @@ struct _QuoTrack
   GArray *placed;
   GArray *candidates;
   GHashTable *groups;
+  GHashTable *walls; /* a cache, by the number of earlier changes of the links */
   GStringChunk *texts;
 };
 

@@ -19,7 +19,7 @@ are_apart (const QuoTrack *self, guint lane, guint other, guint32 event)
 
 /* Returns a bit for each lane that is followed by a wall just after @event. */
 static guint32
-find_walls (const QuoTrack *self, guint32 event)
+compute_walls (const QuoTrack *self, guint32 event)
 {
   guint32 walls = 0;
   guint reach = 0; /* the last lane that any lane so far is connected to */
@@ -36,6 +36,20 @@ find_walls (const QuoTrack *self, guint32 event)
         walls |= 1U << lane;
     }
   return walls;
+}
+
+/* Like compute_walls(), but all events between two changes of the links share one computation. */
+static guint32
+find_walls (const QuoTrack *self, guint32 event)
+{
+  guint n = 0;
+  const guint32 *changes = quo_trace_index_marks (self->index, QUO_EVENT_LINKS, &n);
+  gpointer key = GUINT_TO_POINTER (quo_count_before (changes, n, sizeof *changes, event + 1));
+
+  g_assert (event != QUO_NO_EVENT);
+  if (!g_hash_table_contains (self->walls, key))
+    g_hash_table_insert (self->walls, key, GUINT_TO_POINTER (compute_walls (self, event)));
+  return GPOINTER_TO_UINT (g_hash_table_lookup (self->walls, key));
 }
 
 /* Returns the distance in lanes from the sender of @flight to the wall that stops it, or 0. */
