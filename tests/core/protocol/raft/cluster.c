@@ -76,6 +76,19 @@ cluster_fault (Cluster    *self,
   sim_set_fault (self->config, id);
 }
 
+void
+cluster_latency (Cluster *self,
+                 guint    from,
+                 guint    to,
+                 QuoTime  latency)
+{
+  QuoLinkOverride override = {
+    from, to, { quo_distribution_new_constant (latency), -1, -1, -1, -1 }
+  };
+
+  g_array_append_val (self->config->network.overrides, override);
+}
+
 /**
  * cluster_log:
  * @node: index of a server

@@ -37,6 +37,10 @@ void        cluster_log            (Cluster     *self,
                                     guint        node,
                                     const char  *terms,
                                     gint64       term);
+void        cluster_latency        (Cluster     *self,
+                                    guint        from,
+                                    guint        to,
+                                    QuoTime      latency);
 void        cluster_write_cost     (Cluster     *self,
                                     QuoTime      cost);
 QuoAction  *cluster_at             (Cluster     *self,

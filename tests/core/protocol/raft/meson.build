@@ -10,6 +10,7 @@ programs = [
   'replication',
   'sessions',
   'snapshots',
+  'stale-replies',
   'transfer',
 ]
 with_schedules = ['changes', 'faults', 'promises']

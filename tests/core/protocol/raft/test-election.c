@@ -8,19 +8,6 @@
 #define REPLY_GRANTED 1
 
 static void
-set_latency (Cluster *cluster,
-             guint    from,
-             guint    to,
-             QuoTime  latency)
-{
-  QuoLinkOverride override = {
-    from, to, { quo_distribution_new_constant (latency), -1, -1, -1, -1 }
-  };
-
-  g_array_append_val (cluster->config->network.overrides, override);
-}
-
-static void
 test_one_stands (void)
 {
   g_autoptr (Cluster) cluster = cluster_new (5, 0);
@@ -56,8 +43,8 @@ static void
 split_vote (Cluster *cluster)
 {
   cluster_at (cluster, 1 * MS, QUO_ACTION_CRASH, S5);
-  set_latency (cluster, S1, S4, 15 * MS);
-  set_latency (cluster, S2, S3, 15 * MS);
+  cluster_latency (cluster, S1, S4, 15 * MS);
+  cluster_latency (cluster, S2, S3, 15 * MS);
   cluster_stand (cluster, 100 * MS, S1);
   cluster_stand (cluster, 100 * MS, S2);
 }
@@ -106,10 +93,10 @@ test_turnover (void)
 static void
 set_up_second_vote (Cluster *cluster)
 {
-  set_latency (cluster, S2, S3, 50 * MS);
-  set_latency (cluster, S1, S2, 90 * MS);
-  set_latency (cluster, S1, S4, 90 * MS);
-  set_latency (cluster, S1, S5, 90 * MS);
+  cluster_latency (cluster, S2, S3, 50 * MS);
+  cluster_latency (cluster, S1, S2, 90 * MS);
+  cluster_latency (cluster, S1, S4, 90 * MS);
+  cluster_latency (cluster, S1, S5, 90 * MS);
   cluster_stand (cluster, 10 * MS, S1);
   cluster_stand (cluster, 10 * MS, S2);
   cluster_at (cluster, 30 * MS, QUO_ACTION_CRASH, S3);
