@@ -27,6 +27,7 @@ from typing import NamedTuple
 import tap
 
 MAX_ATTEMPTS = 200
+REGRESSIONS = Path(__file__).resolve().with_name('regressions')
 
 # Of every SHAPES seeds, one has a fault that lasts minutes, and one ends during a retry.
 SHAPES, LONG_FAULT, OPEN_RETRY = 20, 14, 17
@@ -309,6 +310,13 @@ def generate(folder, chosen, protocols=None, fault_seconds=None):
         if not pending:
             return list(cases.values())
     raise AssertionError(f'no valid scenario for the seeds {pending}')
+
+
+def saved(*numbers):
+    """Returns cases that once failed, from tests/regressions. Each number was the seed."""
+    paths = {number: REGRESSIONS / f'{number}.quorate.json' for number in numbers}
+    return [Case(number, str(path), json.loads(path.read_bytes()))
+            for number, path in paths.items()]
 
 
 def check(holds, n_sample=42, n_full=210, protocols=None):

@@ -108,7 +108,7 @@ def confirm_damage(scenario, report):
 
 
 def settling_can_do_damage():
-    for case in generator.generate('.', [5900049, 5900385, 5900493, 5900553]):
+    for case in generator.saved(5900049, 5900385, 5900493, 5900553):
         scenario = without_later_load(case.scenario)
         report = run(scenario)
         same(report['findings'][0]['kind'], 'later-harm')

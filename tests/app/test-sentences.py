@@ -209,7 +209,7 @@ def results_after_the_end_are_marked():
 
 
 def a_short_wait_is_not_blamed_for_later_harm():
-    saga, election = generator.generate('.', [5900365, 5901087])
+    saga, election = generator.saved(5900365, 5901087)
     begins_with(saga.path, 'Anomaly found: Saga 1 takes more than 5 s')
     begins_with(election.path, 'Stuck: If the run continues, the cluster does not keep a leader')
 

@@ -29,6 +29,16 @@ run_case (gconstpointer data)
   self->holds (self->seed, self->scenario);
 }
 
+static void
+add_case (const char *path, guint seed, const char *scenario, GeneratedProperty holds)
+{
+  g_autofree char *name = g_strdup_printf ("%s/%u", path, seed);
+  Case *self = g_new (Case, 1);
+
+  *self = (Case){ holds, seed, g_strdup (scenario) };
+  g_test_add_data_func_full (name, self, run_case, free_case);
+}
+
 static char *
 generate (const char *seeds)
 {
@@ -55,11 +65,28 @@ generated_add_seeds (const char *path, const char *seeds, GeneratedProperty hold
     {
       char *tab = NULL;
       guint seed = (guint) g_ascii_strtoull (*line, &tab, 10);
-      g_autofree char *name = g_strdup_printf ("%s/%u", path, seed);
-      Case *self = g_new (Case, 1);
 
-      *self = (Case){ holds, seed, g_strdup (tab + 1) };
-      g_test_add_data_func_full (name, self, run_case, free_case);
+      add_case (path, seed, tab + 1, holds);
+    }
+}
+
+/* Adds the case PATH/N for each regressions/N.quorate.json in @numbers, such as "27,845". N was the
+ * scenario's seed, and the property still gets it, because it may choose a size or a time by it. */
+void
+generated_add_saved (const char *path, const char *numbers, GeneratedProperty holds)
+{
+  g_auto (GStrv) names = g_strsplit (numbers, ",", -1);
+
+  for (char **name = names; *name != NULL; name++)
+    {
+      g_autofree char *base = g_strconcat (*name, ".quorate.json", NULL);
+      g_autofree char *file = g_test_build_filename (G_TEST_DIST, "regressions", base, NULL);
+      g_autofree char *text = NULL;
+      g_autoptr (GError) error = NULL;
+
+      g_file_get_contents (file, &text, NULL, &error);
+      g_assert_no_error (error);
+      add_case (path, (guint) g_ascii_strtoull (*name, NULL, 10), g_strchomp (text), holds);
     }
 }
 

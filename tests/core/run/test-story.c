@@ -463,7 +463,7 @@ main (int argc, char **argv)
   g_test_add_func ("/story/overwrite-is-news", overwrite_is_news);
   g_test_add_func ("/story/finding-outlives-growth", finding_outlives_growth);
   g_test_add_func ("/story/suspicion-shows-the-last-heartbeat", suspicion_shows_the_last_heartbeat);
-  generated_add_seeds ("/story/range-without-events", "5087", story_agrees_with_replay);
+  generated_add_saved ("/story/range-without-events", "5087", story_agrees_with_replay);
   generated_add_cases ("/story/agrees-with-replay", 42, 420, story_agrees_with_replay);
   return g_test_run ();
 }

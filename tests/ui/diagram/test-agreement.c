@@ -719,9 +719,9 @@ main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
   metrics = quo_metrics_new (NULL);
-  generated_add_seeds ("/agreement/lock-of-an-undrawn-key", "174,258", holds);
-  generated_add_seeds ("/agreement/write-of-an-undrawn-key", "731016", holds);
-  generated_add_seeds ("/agreement/leader-with-a-lock", "6000567", holds);
+  generated_add_saved ("/agreement/lock-of-an-undrawn-key", "174,258", holds);
+  generated_add_saved ("/agreement/write-of-an-undrawn-key", "731016", holds);
+  generated_add_saved ("/agreement/leader-with-a-lock", "6000567", holds);
   regression_add ("/agreement/sender-shows-what-it-has-just-stored", "undrawn-write", holds);
   regression_add ("/agreement/increment-ends-as-its-write", "unanswered-increment", holds);
   regression_add ("/agreement/role-of-an-instant-has-its-sends", "instant-compensation", holds);

@@ -856,11 +856,11 @@ main (int argc, char **argv)
   g_test_add_func ("/figure/refusal-names-pages", refusal_names_pages);
   g_test_add_func ("/figure/overlap-is-reported", overlap_is_reported);
   g_test_add_func ("/figure/small-pane-scrolls-to-the-time", small_pane_scrolls_to_the_time);
-  generated_add_seeds ("/figure/messages-across-rows", "400919,401929,501613", figure_is_complete);
-  generated_add_seeds ("/figure/long-siblings", "601327,901456,914059", figure_is_complete);
-  generated_add_seeds ("/figure/repeated-value", "711476", figure_is_complete);
-  generated_add_seeds ("/figure/many-losses", "720555", figure_is_complete);
-  generated_add_seeds ("/figure/reads-in-an-excerpt", "920103,920122", figure_is_complete);
+  generated_add_saved ("/figure/messages-across-rows", "400919,401929,501613", figure_is_complete);
+  generated_add_saved ("/figure/long-siblings", "601327,901456,914059", figure_is_complete);
+  generated_add_saved ("/figure/repeated-value", "711476", figure_is_complete);
+  generated_add_saved ("/figure/many-losses", "720555", figure_is_complete);
+  generated_add_saved ("/figure/reads-in-an-excerpt", "920103,920122", figure_is_complete);
   generated_add_cases ("/figure/generated-is-complete", 21, 168, figure_is_complete);
   generated_add_cases ("/figure/caption-removes-nothing", 21, 42, caption_removes_nothing);
   g_test_add_func ("/figure/generated-is-complete/few-excerpts-warn", few_excerpts_warn);

@@ -324,8 +324,8 @@ main (int argc, char **argv)
   g_test_add_func ("/graphs/chosen-parts-keep-proposed-values", chosen_parts_keep_proposed_values);
   g_test_add_func ("/graphs/partition-adds-no-links", partition_adds_no_links);
   g_test_add_func ("/graphs/removal-names-its-key", removal_names_its_key);
-  generated_add_seeds ("/graphs/long-entry", "100381,601327", views_are_true);
-  generated_add_seeds ("/graphs/conflict", "901456", views_are_true);
+  generated_add_saved ("/graphs/long-entry", "100381,601327", views_are_true);
+  generated_add_saved ("/graphs/conflict", "901456", views_are_true);
   generated_add_cases ("/graphs/generated-are-true", 21, 168, views_are_true);
   g_test_add_func ("/graphs/total/few-are-illegible", few_are_illegible);
   return g_test_run ();

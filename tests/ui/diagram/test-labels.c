@@ -399,9 +399,9 @@ main (int argc, char **argv)
   g_test_add_func ("/labels/emphasized-role-stays-visible", emphasized_role_stays_visible);
   g_test_add_func ("/labels/footer-stays-in-a-scrolled-pane", footer_stays_in_a_scrolled_pane);
   g_test_add_func ("/labels/legend-wraps-in-a-narrow-pane", legend_wraps_in_a_narrow_pane);
-  generated_add_seeds ("/labels/lines-of-unequal-length", "6000758", labels_touch_and_are_visible);
-  generated_add_seeds ("/labels/between-tall-chips", "6000766", labels_touch_and_are_visible);
-  generated_add_seeds ("/labels/long-name-of-a-bracket", "6000797", labels_touch_and_are_visible);
+  generated_add_saved ("/labels/lines-of-unequal-length", "6000758", labels_touch_and_are_visible);
+  generated_add_saved ("/labels/between-tall-chips", "6000766", labels_touch_and_are_visible);
+  generated_add_saved ("/labels/long-name-of-a-bracket", "6000797", labels_touch_and_are_visible);
   regression_add ("/labels/name-beyond-the-end-of-a-cut", "name-beyond-cut",
                   labels_touch_and_are_visible);
   regression_add ("/labels/plate-beside-word", "plate-beside-word", labels_touch_and_are_visible);

@@ -481,12 +481,12 @@ int
 main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
-  generated_add_seeds ("/ui/diagram/notation/crowded",
+  generated_add_saved ("/ui/diagram/notation/crowded",
                        "100036,100845,100872,101040,200002,200167,200246,201107,201187,301567",
                        holds);
-  generated_add_seeds ("/ui/diagram/notation/long-values", "500845,601327,914729,915685", holds);
-  generated_add_seeds ("/ui/diagram/notation/one-lane", "710460,710922,711783,900923", holds);
-  generated_add_seeds ("/ui/diagram/notation/conflict", "901456,910885", holds);
+  generated_add_saved ("/ui/diagram/notation/long-values", "500845,601327,914729,915685", holds);
+  generated_add_saved ("/ui/diagram/notation/one-lane", "710460,710922,711783,900923", holds);
+  generated_add_saved ("/ui/diagram/notation/conflict", "901456,910885", holds);
   regression_add ("/ui/diagram/notation/heartbeats-hide-no-value", "many-heartbeats", holds);
   regression_add ("/ui/diagram/notation/long-configuration", "joint-configuration", holds);
   generated_add_cases ("/ui/diagram/notation/agrees-with-replay", 24, 160, holds);

@@ -622,7 +622,7 @@ int
 main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
-  generated_add_seeds ("/ui/diagram/sequence-calm/crowded",
+  generated_add_saved ("/ui/diagram/sequence-calm/crowded",
                        "27,119,146,5011,5236,5270,6129,6000085,6000118,6001207",
                        labels_are_legible);
   regression_add ("/ui/diagram/sequence-calm/endless-suspicions-are-folded", "many-suspicions",
