@@ -5,6 +5,7 @@
 #include "base/digest.h"
 #include "base/file.h"
 #include "base/gettext.h"
+#include "document/pending.h"
 
 #include <glib/gstdio.h>
 #include <string.h>
@@ -112,7 +113,7 @@ static void
 on_event (QuoDiskFile *self)
 {
   if (self->look_source == 0)
-    self->look_source = g_timeout_add (PATIENCE_MS, on_look, self);
+    self->look_source = quo_pending_add_timeout (PATIENCE_MS, on_look, self);
 }
 
 /* Watches the target of a symbolic link, which is what other programs write to. */

@@ -5,6 +5,7 @@
 #include "document/causality.h"
 #include "document/document-private.h"
 #include "answer/problems.h"
+#include "document/pending.h"
 #include "document/stepping.h"
 #include "sim/step-bounds.h"
 
@@ -43,7 +44,7 @@ on_extend (gpointer user_data)
     }
   if (quo_run_is_held (self->run) || self->answering != NULL)
     {
-      self->extend_source = g_timeout_add (HELD_RETRY_MS, on_retry, self);
+      self->extend_source = quo_pending_add_timeout (HELD_RETRY_MS, on_retry, self);
       return G_SOURCE_REMOVE;
     }
 

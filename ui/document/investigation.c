@@ -5,6 +5,7 @@
 #include "answer/experiment/rerun.h"
 #include "base/gettext.h"
 #include "document/document-private.h"
+#include "document/pending.h"
 #include "scenario/settings.h"
 
 /* During a drag, experiments wait until the pointer rests, so that they delay no picture. */
@@ -114,7 +115,7 @@ quo_document_investigate (QuoDocument *self)
   if (state->depth >= goal)
     return;
   if (self->preview.is_active && state->depth == QUO_DEPTH_OBSERVED)
-    state->rest_source = g_timeout_add (REST_MS, start_next_depth, self);
+    state->rest_source = quo_pending_add_timeout (REST_MS, start_next_depth, self);
   else
     start_next_depth (self);
 }

@@ -8,6 +8,7 @@
 #define EXIT_WAIT (3 * G_TIME_SPAN_SECOND)
 
 static gint n_unfinished; /* atomic */
+static gint n_pending;    /* atomic */
 
 struct _QuoJob
 {
@@ -117,6 +118,14 @@ on_task_done (GObject *source, GAsyncResult *result, gpointer data)
   if (self->input != NULL && self->free_input != NULL)
     self->free_input (self->input);
   g_rc_box_release_full (self, job_clear);
+  g_atomic_int_add (&n_pending, -1);
+}
+
+/* Whether any job, even a stopped one, is still running or has a callback to come. */
+gboolean
+quo_jobs_are_pending (void)
+{
+  return g_atomic_int_get (&n_pending) > 0;
 }
 
 /**
@@ -153,6 +162,7 @@ quo_job_start (QuoJobFunc func,
   task = g_task_new (NULL, self->cancellable, on_task_done, g_rc_box_acquire (self));
   g_task_set_task_data (task, self, NULL);
   count_unfinished ();
+  g_atomic_int_inc (&n_pending);
   g_task_run_in_thread (task, work);
   return self;
 }

@@ -29,6 +29,7 @@ QuoJob *quo_job_start (QuoJobFunc func,
                        GDestroyNotify free_result,
                        QuoJobDone done,
                        gpointer user_data);
+gboolean quo_jobs_are_pending (void);
 void quo_job_watch (QuoJob *self, guint interval_ms, QuoJobWatcher watcher);
 void quo_job_cancel (QuoJob *self);
 void quo_job_wait (QuoJob *self);

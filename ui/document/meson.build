@@ -20,6 +20,7 @@ document_sources = files (
   'job.c',
   'journal.c',
   'kept-runs.c',
+  'pending.c',
   'player.c',
   'preview.c',
   'reading.c',

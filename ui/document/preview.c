@@ -4,6 +4,7 @@
 
 #include "base/each.h"
 #include "document/document-private.h"
+#include "document/pending.h"
 #include "scenario/program.h"
 
 /* The previous answer stays for this long, so that the verdict of a fast run does not flicker. */
@@ -129,7 +130,7 @@ quo_document_preview (QuoDocument *self, QuoScenario *edited)
   preview->edited = quo_scenario_ref (edited);
   /* While results keep arriving, each answer stays with its picture. */
   if (!is_busy (self) && preview->grace_source == 0 && !preview->is_late)
-    preview->grace_source = g_timeout_add (GRACE_MS, on_late, self);
+    preview->grace_source = quo_pending_add_timeout (GRACE_MS, on_late, self);
   start_queued (self);
 }
 

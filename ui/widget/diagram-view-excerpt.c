@@ -7,6 +7,7 @@
 
 #include "base/each.h"
 #include "diagram/shared/lane-map.h"
+#include "document/pending.h"
 #include "document/script.h"
 #include "widget/diagram-view-private.h"
 
@@ -249,7 +250,7 @@ quo_unfolding_follow_time (QuoUnfolding *self)
 
   g_clear_handle_id (&self->seek_source, g_source_remove);
   if (is_seek && is_left_out (self, view->view.time) && gtk_widget_get_mapped (GTK_WIDGET (view)))
-    self->seek_source = g_timeout_add (SEEK_MS, on_sought, self);
+    self->seek_source = quo_pending_add_timeout (SEEK_MS, on_sought, self);
 }
 
 /* Returns whether no period is about to be added or drawn. */

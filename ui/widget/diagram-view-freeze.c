@@ -6,6 +6,7 @@
 
 #include "diagram/network/pin.h"
 #include "diagram/shared/lane-map.h"
+#include "widget/pending-tick.h"
 
 #define THAW_US 200000.0
 /* Any value above 0 releases the order of the lanes. */
@@ -80,7 +81,7 @@ quo_diagram_view_thaw (QuoDiagramView *self)
   view->frozen = self->frozen;
   view->thaw = THAW_MIN;
   thaw->start = g_get_monotonic_time ();
-  thaw->tick = gtk_widget_add_tick_callback (widget, on_tick, NULL, NULL);
+  thaw->tick = quo_pending_add_tick (widget, on_tick, NULL, NULL);
   quo_diagram_view_scroll_to (self, thaw->from.x, thaw->from.y);
 }
 

@@ -6,6 +6,7 @@
 
 #include "widget/diagram-view-private.h"
 #include "widget/diagram-view-steps.h"
+#include "widget/pending-tick.h"
 #include "widget/text-size.h"
 
 #include "diagram/network/pin.h"
@@ -107,8 +108,8 @@ on_done (gpointer result, const GError *error, gpointer user_data)
   self->laid_out = self->klass;
   /* The preview goes on with the frame that shows this diagram. */
   if (layout->previewer != NULL && gtk_widget_get_mapped (GTK_WIDGET (self)))
-    gtk_widget_add_tick_callback (GTK_WIDGET (self), on_frame, g_steal_pointer (&layout->previewer),
-                                  (GDestroyNotify) quo_document_release_preview);
+    quo_pending_add_tick (GTK_WIDGET (self), on_frame, g_steal_pointer (&layout->previewer),
+                          (GDestroyNotify) quo_document_release_preview);
   quo_diagram_view_settle (self, layout->follows);
 }
 

@@ -5,6 +5,7 @@
 #include "widget/diagram-view-private.h"
 
 #include "diagram/shared/lane-map.h"
+#include "widget/pending-tick.h"
 #include "widget/zoom-input.h"
 
 #include <math.h>
@@ -265,8 +266,7 @@ on_scroll (GtkEventControllerScroll *scroll, double dx, double dy, QuoDiagramVie
     = { self->view.x, self->view.y, quo_scroll_to_px (scroll, dx), quo_scroll_to_px (scroll, dy) };
 
   if (!quo_scroll_is_wheel (scroll) && (state & GDK_SHIFT_MASK) == 0)
-    gtk_widget_add_tick_callback (GTK_WIDGET (self), pan_if_ignored, g_memdup2 (&pan, sizeof pan),
-                                  g_free);
+    quo_pending_add_tick (GTK_WIDGET (self), pan_if_ignored, g_memdup2 (&pan, sizeof pan), g_free);
   return GDK_EVENT_PROPAGATE;
 }
 

@@ -49,6 +49,7 @@ widget_lib = static_library (
   'pane-tools.c',
   'pane.c',
   'parts.c',
+  'pending-tick.c',
   'primary-key.c',
   'reveal.c',
   'rule-bar.c',

@@ -10,6 +10,7 @@
 #include "widget/edit-controls.h"
 #include "widget/names.h"
 #include "widget/parts.h"
+#include "widget/pending-tick.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -164,7 +165,7 @@ update (QuoPaneTools *self)
   if (self->steps != NULL)
     gtk_widget_set_visible (self->steps, has_steps);
   if (has_steps && self->tick == 0)
-    self->tick = gtk_widget_add_tick_callback (GTK_WIDGET (self), on_frame, NULL, NULL);
+    self->tick = quo_pending_add_tick (GTK_WIDGET (self), on_frame, NULL, NULL);
 }
 
 static void

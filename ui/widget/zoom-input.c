@@ -2,6 +2,7 @@
 
 #include "widget/zoom-input.h"
 
+#include "widget/pending-tick.h"
 #include "widget/primary-key.h"
 
 #include <math.h>
@@ -59,7 +60,7 @@ queue_zoom (ZoomInput *self, double factor)
 {
   self->factor *= factor;
   if (self->tick == 0)
-    self->tick = gtk_widget_add_tick_callback (self->widget, on_tick, self, NULL);
+    self->tick = quo_pending_add_tick (self->widget, on_tick, self, NULL);
 }
 
 static void

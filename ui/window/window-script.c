@@ -6,6 +6,7 @@
 #include "document/script.h"
 #include "document/selected-action.h"
 #include "widget/names.h"
+#include "widget/pending-tick.h"
 #include "widget/thing-menu.h"
 #include "window/selection/selection-panel.h"
 #include "window/window-handlers.h"
@@ -108,8 +109,8 @@ static void
 ask_in_investigate (QuoWindow *self, GVariant *parameter)
 {
   gtk_widget_activate_action (GTK_WIDGET (self), "win.layout", "s", "investigate");
-  gtk_widget_add_tick_callback (GTK_WIDGET (quo_run_page_transport (self->page)), ask_once_laid_out,
-                                g_variant_ref (parameter), (GDestroyNotify) g_variant_unref);
+  quo_pending_add_tick (GTK_WIDGET (quo_run_page_transport (self->page)), ask_once_laid_out,
+                        g_variant_ref (parameter), (GDestroyNotify) g_variant_unref);
 }
 
 /* Without "do", a selected message is delayed. */

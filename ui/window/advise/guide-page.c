@@ -5,6 +5,7 @@
 #include "diagram/advice/guide-path.h"
 #include "widget/names.h"
 #include "widget/parts.h"
+#include "widget/pending-tick.h"
 #include "widget/primary-key.h"
 
 #include <glib/gi18n-lib.h>
@@ -56,7 +57,7 @@ on_answered (QuoGuidePage *self)
 
   self->n_followed = 0;
   if (self->follow == 0)
-    self->follow = gtk_widget_add_tick_callback (self->questions, follow, self, NULL);
+    self->follow = quo_pending_add_tick (self->questions, follow, self, NULL);
   gtk_widget_set_visible (self->hint, !next.is_end);
   gtk_widget_set_visible (GTK_WIDGET (self->panel), next.is_end);
   if (!next.is_end)

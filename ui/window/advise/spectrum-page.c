@@ -5,6 +5,7 @@
 #include "advise/spectrum.h"
 #include "diagram/cost/cost.h"
 #include "document/job.h"
+#include "document/pending.h"
 #include "widget/drawing.h"
 #include "widget/names.h"
 #include "widget/parts.h"
@@ -268,7 +269,7 @@ on_measured (gpointer result, const GError *error, gpointer user_data)
     go_on (self, 0);
   output_free (output);
   if (!is_done)
-    self->timer = g_timeout_add (self->n_seeds == 1 ? PAINT_MS : 0, measure_more, self);
+    self->timer = quo_pending_add_timeout (self->n_seeds == 1 ? PAINT_MS : 0, measure_more, self);
   if (has_more)
     say (self, is_done);
   g_signal_emit (self, signals[MEASURED], 0);
@@ -314,7 +315,7 @@ begin (QuoSpectrumPage *self, guint patience)
   g_clear_pointer (&self->work, quo_job_stop);
   gtk_widget_set_opacity (GTK_WIDGET (self->drawing), 0.4);
   g_clear_handle_id (&self->timer, g_source_remove);
-  self->timer = g_timeout_add (patience, on_timer, self);
+  self->timer = quo_pending_add_timeout (patience, on_timer, self);
 }
 
 static void

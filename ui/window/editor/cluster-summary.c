@@ -6,6 +6,7 @@
 
 #include "base/quantile.h"
 #include "document/job.h"
+#include "document/pending.h"
 #include "explore/meaning.h"
 #include "json/members.h"
 #include "scenario/program.h"
@@ -241,7 +242,7 @@ update_tolerance (GtkWidget *box, QuoDocument *document)
     return;
   show (self, _ ("Finding the tolerated failures…"));
   self->cluster = hash_cluster (scenario);
-  self->timer = g_timeout_add (TRIAL_DELAY, start, self);
+  self->timer = quo_pending_add_timeout (TRIAL_DELAY, start, self);
 }
 
 static void

@@ -5,6 +5,7 @@
 #include "scenario/errors.h"
 #include "widget/names.h"
 #include "widget/parts.h"
+#include "widget/pending-tick.h"
 #include "widget/primary-key.h"
 #include "window/editor/source-view.h"
 
@@ -224,7 +225,7 @@ show_error (QuoClusterText *self, const GError *error)
   gtk_text_iter_forward_chars (&at, MIN ((int) column - 1,
                                          gtk_text_iter_get_chars_in_line (&start)));
   gtk_text_buffer_place_cursor (self->buffer, &at);
-  gtk_widget_add_tick_callback (GTK_WIDGET (self->view), scroll_after_frame, self, NULL);
+  quo_pending_add_tick (GTK_WIDGET (self->view), scroll_after_frame, self, NULL);
   gtk_widget_grab_focus (GTK_WIDGET (self->view));
   quo_say (GTK_WIDGET (self), text);
 }

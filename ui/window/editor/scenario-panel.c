@@ -4,6 +4,7 @@
 
 #include "widget/names.h"
 #include "widget/parts.h"
+#include "widget/pending-tick.h"
 #include "widget/thing-menu.h"
 #include "window/common/sidebar-parts.h"
 #include "window/editor/cluster-private.h"
@@ -360,5 +361,5 @@ quo_scenario_panel_show_part (GtkWidget *panel, const char *part)
   if (field != NULL)
     target = field;
   quo_form_group_open (target);
-  gtk_widget_add_tick_callback (target, scroll_to, g_new0 (guint, 1), g_free);
+  quo_pending_add_tick (target, scroll_to, g_new0 (guint, 1), g_free);
 }

@@ -4,6 +4,7 @@
 
 #include "window/export/export-dialog-private.h"
 
+#include "document/pending.h"
 #include "widget/parts.h"
 
 #include <glib/gi18n-lib.h>
@@ -173,5 +174,5 @@ quo_export_dialog_queue_preview (QuoExportDialog *self)
 {
   quo_export_dialog_stop_preview (self);
   gtk_label_set_text (self->warnings, "");
-  self->preview_source = g_timeout_add (DELAY_MS, start_preview, self);
+  self->preview_source = quo_pending_add_timeout (DELAY_MS, start_preview, self);
 }

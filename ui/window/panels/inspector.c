@@ -5,6 +5,7 @@
 #include "diagram/diagram.h"
 #include "diagram/shared/palette.h"
 #include "document/language.h"
+#include "document/pending.h"
 #include "document/preview.h"
 #include "run/index.h"
 #include "sim/describe.h"
@@ -433,8 +434,7 @@ on_time (QuoInspector *self)
     update (self);
   else
     self->update_source
-      = g_timeout_add ((UPDATE_EVERY_US - passed_us) / 1000 + 1, on_update_due,
-                       self);
+      = quo_pending_add_timeout ((UPDATE_EVERY_US - passed_us) / 1000 + 1, on_update_due, self);
 }
 
 static void

@@ -3,6 +3,7 @@
 #include "window/results/verdict-speech.h"
 
 #include "document/investigation.h"
+#include "document/pending.h"
 #include "document/preview.h"
 #include "widget/names.h"
 
@@ -44,7 +45,7 @@ quo_verdict_speech_update (QuoVerdictSpeech *self)
       self->grade = answer->grade;
     }
   if (self->is_due)
-    self->source = g_timeout_add (DELAY_MS, announce, self);
+    self->source = quo_pending_add_timeout (DELAY_MS, announce, self);
 }
 
 void

@@ -4,6 +4,7 @@
 
 #include "window/run/run-page-private.h"
 
+#include "document/pending.h"
 #include "document/stepping.h"
 #include "widget/parts.h"
 #include "widget/text-size.h"
@@ -293,7 +294,7 @@ quo_run_page_show_clicked (QuoRunPage *self, guint64 thing)
   /* Opening moves the marks, so it waits until no double click or drag follows. */
   g_object_get (gtk_settings_get_default (), "gtk-double-click-time", &delay_ms, NULL);
   g_clear_handle_id (&self->opening_timeout, g_source_remove);
-  self->opening_timeout = g_timeout_add ((guint) delay_ms, open_after_click, self);
+  self->opening_timeout = quo_pending_add_timeout ((guint) delay_ms, open_after_click, self);
 }
 
 /**

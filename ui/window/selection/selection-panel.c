@@ -3,6 +3,7 @@
 #include "window/selection/selection-panel.h"
 
 #include "document/addition.h"
+#include "document/pending.h"
 #include "document/preview.h"
 #include "document/selected-action.h"
 #include "document/stepping.h"
@@ -328,7 +329,7 @@ static void
 queue_buttons (QuoSelectionPanel *self)
 {
   if (self->document != NULL && self->buttons_source == 0 && is_active (self))
-    self->buttons_source = g_timeout_add (BUTTONS_EVERY_MS, on_buttons_due, self);
+    self->buttons_source = quo_pending_add_timeout (BUTTONS_EVERY_MS, on_buttons_due, self);
 }
 
 /* A figure has its marks only after its layout, and a pane may change its view. */
