@@ -35,6 +35,7 @@ struct _QuoPane
   char *view;         /* what a person chose */
   GPtrArray *offered; /* of const QuoDiagramClass, as the chooser lists them */
   gboolean is_filling;
+  guint costs_source; /* opens that page, or 0 */
   gboolean was_folded; /* before play */
   gboolean is_fresh; /* the next run is the first of its file */
 };
@@ -192,6 +193,17 @@ select_view (QuoPane *self, const char *id)
     }
 }
 
+/* Leaving the page can replace the chooser's list, so it waits until the chooser has notified. */
+static gboolean
+open_costs (gpointer user_data)
+{
+  QuoPane *self = user_data;
+
+  self->costs_source = 0;
+  gtk_widget_activate_action (GTK_WIDGET (self), "win.compare", NULL);
+  return G_SOURCE_REMOVE;
+}
+
 static void
 on_chosen (QuoPane *self)
 {
@@ -203,7 +215,8 @@ on_chosen (QuoPane *self)
   if (selected >= self->offered->len)
     {
       select_view (self, quo_diagram_view_diagram_class (self->diagram_view)->id);
-      gtk_widget_activate_action (GTK_WIDGET (self), "win.compare", NULL);
+      if (self->costs_source == 0)
+        self->costs_source = g_idle_add_full (G_PRIORITY_HIGH, open_costs, self, NULL);
       return;
     }
 
@@ -287,6 +300,7 @@ quo_pane_dispose (GObject *object)
 {
   QuoPane *self = QUO_PANE (object);
 
+  g_clear_handle_id (&self->costs_source, g_source_remove);
   quo_pane_set_document (self, NULL);
   g_clear_pointer (&self->head, gtk_widget_unparent);
   g_clear_pointer (&self->rules, gtk_widget_unparent);
