@@ -400,8 +400,10 @@ try_label (QuoDeck *self, Trip *trip, const QuoPhrase *phrase, gboolean avoids_l
       {
         double t = share + find_shift (i, trip->fate != FLYING && first == 0);
         QuoBox box = find_spot (self, trip, size, t, ring);
+        gboolean is_on_arrow = t > 0.05 && t < (trip->fate == LOST ? trip->share : 0.95);
 
-        if (t > 0.05 && t < (trip->fate == LOST ? trip->share : 0.95)
+        /* The test for other arrows is by far the slowest, so it comes last. */
+        if (is_on_arrow && quo_labeler_is_free (self->network->labeler, &box)
             && !(avoids_lines && quo_deck_covers_line (self, box, first > 0))
             && (ring < RINGS_BESIDE || !quo_deck_suggests_other_arrow (self, trip->route, box))
             && quo_deck_put (self, phrase, box, opacity))

@@ -204,10 +204,13 @@ quo_route_point (const QuoRoute *self, double share, QuoPoint *ret_right)
   double place = CLAMP (share, 0, 1) * (self->n - 1);
   guint i = MIN ((guint) place, self->n - 2);
   double dx = self->at[i + 1].x - self->at[i].x, dy = self->at[i + 1].y - self->at[i].y;
-  double length = MAX (hypot (dx, dy), 0.01);
 
   if (ret_right != NULL)
-    *ret_right = quo_glyph_point (-dy / length, dx / length);
+    {
+      double length = MAX (hypot (dx, dy), 0.01);
+
+      *ret_right = quo_glyph_point (-dy / length, dx / length);
+    }
   return quo_glyph_point (self->at[i].x + dx * (place - i), self->at[i].y + dy * (place - i));
 }
 
@@ -236,10 +239,11 @@ measure_distance (const QuoRoute *route, QuoPoint point)
   for (guint step = 0; step <= 20; step++)
     {
       QuoPoint at = quo_route_point (route, step / 20.0, NULL);
+      double dx = at.x - point.x, dy = at.y - point.y;
 
-      least = MIN (least, hypotf (at.x - point.x, at.y - point.y));
+      least = MIN (least, dx * dx + dy * dy);
     }
-  return least;
+  return (float) sqrt (least);
 }
 
 /* Whether a label in @box, beside the arrow along @route, would seem to belong to another arrow. */
