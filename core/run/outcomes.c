@@ -179,6 +179,7 @@ quo_run_judge (QuoRun *self)
 {
   QUO_IN_RUN_LANGUAGE (self);
 
+  self->has_old_outcomes = FALSE;
   g_array_set_clear_func (self->outcomes, outcome_clear);
   g_array_set_size (self->outcomes, 0);
   g_clear_pointer (&self->conditions, g_array_unref);

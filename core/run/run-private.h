@@ -30,6 +30,7 @@ struct _QuoRun
   QuoSim             *sim;      /* holds the trace; or NULL */
   QuoReplay          *replay;   /* only while expectations are evaluated */
   gboolean            is_evaluating;
+  gboolean            has_old_outcomes; /* it has grown since they were judged */
   QuoJudgeLimits      judge_limits;
   QuoNames           *late_names; /* of the history, which the trace lacks; or NULL */
   QuoSimStatus        status;

@@ -3,6 +3,7 @@
 #include "run/run.h"
 
 #include "base/gettext.h"
+#include "run/growth.h"
 #include "scenario/program.h"
 #include "run/run-private.h"
 
@@ -273,6 +274,7 @@ quo_run_extend (QuoRun  *self,
   if (is_over (self))
     quo_run_finish (self);
   quo_run_follow_trace (self);
+  self->has_old_outcomes = self->outcomes->len > 0 || self->conditions != NULL;
   if (is_over (self))
     quo_run_judge (self);
   quo_run_follow_derived (self, is_over (self)
@@ -280,6 +282,29 @@ quo_run_extend (QuoRun  *self,
 
   return quo_run_end (self) > end
          || quo_run_n_events (self) > length;
+}
+
+/* Whether the run has grown since its expectations were judged. */
+gboolean
+quo_run_has_old_outcomes (QuoRun *self)
+{
+  return self->has_old_outcomes;
+}
+
+/* Judges the expectations at the present length. This drops the answer, as quo_run_extend() does,
+ * so no other thread may hold the run. */
+void
+quo_run_update_outcomes (QuoRun *self)
+{
+  g_return_if_fail (self->has_old_outcomes && !quo_run_is_held (self));
+
+  QUO_IN_RUN_LANGUAGE (self);
+
+  /* A history that is built during the evaluation adds names to the trace, and the digest must not
+   * depend on when the run was judged. */
+  quo_run_history (self);
+  quo_run_judge (self);
+  quo_run_follow_derived (self, TRUE);
 }
 
 /**

@@ -5,6 +5,7 @@
 #include "answer/observe/checks.h"
 #include "document/answer.h"
 #include "document/document-private.h"
+#include "run/growth.h"
 
 /* A long run that is playing is read again when it has grown by this part. */
 #define GROWTH 16
@@ -33,6 +34,7 @@ quo_document_forget_answer (QuoDocument *self)
 {
   gboolean is_preview = self->preview.is_active && self->run != self->preview.original;
   gboolean is_read = self->run != NULL && quo_run_scenario (self->run) != NULL
+                     && !quo_run_has_old_outcomes (self->run)
                      && (is_preview || quo_run_n_events (self->run) <= QUO_ANSWERED_AT_ONCE);
 
   quo_document_stop_investigating (self);
@@ -86,6 +88,24 @@ replace_answer (QuoDocument *self)
          && (old->recovery != self->answer->recovery || old->cause != self->answer->cause);
 }
 
+/* Whether a run that has grown should be read again now. */
+static gboolean
+is_reading_due (QuoDocument *self)
+{
+  guint32 n = quo_run_n_events (self->run);
+  gboolean is_long_and_growing = n > QUO_ANSWERED_AT_ONCE && self->investigation.is_playing
+                                 && quo_run_status (self->run) == QUO_SIM_MORE;
+
+  return self->answer == NULL || !is_long_and_growing || n - self->n_answered >= n / GROWTH;
+}
+
+/* Whether the next answer waits for quo_run_update_outcomes(). */
+gboolean
+quo_document_needs_outcomes (QuoDocument *self)
+{
+  return quo_run_has_old_outcomes (self->run) && is_reading_due (self);
+}
+
 /* To be called when the run, its verdicts or the model have changed. */
 void
 quo_document_update_answer (QuoDocument *self)
@@ -96,9 +116,9 @@ quo_document_update_answer (QuoDocument *self)
 
   if (run != NULL && (self->answered_end != quo_run_end (run) || self->n_answered != n))
     {
-      if (self->answering == NULL
-          && (self->answer == NULL || n <= QUO_ANSWERED_AT_ONCE || !self->investigation.is_playing
-              || quo_run_status (run) != QUO_SIM_MORE || n - self->n_answered >= n / GROWTH))
+      if (quo_document_needs_outcomes (self))
+        quo_document_extend_soon (self);
+      else if (self->answering == NULL && is_reading_due (self))
         self->answering = quo_job_start (read_run, quo_run_hold (run),
                                          (GDestroyNotify) quo_run_release, NULL, on_read, self);
     }

@@ -208,6 +208,7 @@ double   quo_document_judging_progress (QuoDocument *self);
 void     quo_document_set_verdicts     (QuoDocument *self,
                                         QuoVerdicts *verdicts);
 void     quo_document_stop_judging     (QuoDocument *self);
+gboolean quo_document_needs_outcomes   (QuoDocument *self);
 void     quo_document_extend_soon      (QuoDocument *self);
 void     quo_document_play_on          (QuoDocument *self,
                                         QuoTime      step);

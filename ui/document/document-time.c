@@ -7,6 +7,7 @@
 #include "answer/problems.h"
 #include "document/pending.h"
 #include "document/stepping.h"
+#include "run/growth.h"
 #include "sim/step-bounds.h"
 
 /* One slice of simulating ahead: well below a frame at a million events a second. */
@@ -27,6 +28,15 @@ on_retry (gpointer user_data)
 }
 
 static gboolean
+finish_extending (QuoDocument *self)
+{
+  self->extend_source = 0;
+  quo_document_update_answer (self);
+  quo_document_judge (self);
+  return G_SOURCE_REMOVE;
+}
+
+static gboolean
 on_extend (gpointer user_data)
 {
   QuoDocument *self = user_data;
@@ -34,18 +44,21 @@ on_extend (gpointer user_data)
   QuoTime target = MIN (self->time, QUO_TIME_MAX) + self->ahead + self->ahead / 4;
   guint32 length = quo_run_n_events (self->run);
   QuoTime end = quo_run_end (self->run);
+  gboolean is_long_enough = end >= target || quo_run_status (self->run) != QUO_SIM_MORE;
 
-  if (end >= target || quo_run_status (self->run) != QUO_SIM_MORE)
-    {
-      self->extend_source = 0;
-      quo_document_update_answer (self);
-      quo_document_judge (self);
-      return G_SOURCE_REMOVE;
-    }
+  if (is_long_enough && !quo_document_needs_outcomes (self))
+    return finish_extending (self);
   if (quo_run_is_held (self->run) || self->answering != NULL)
     {
       self->extend_source = quo_pending_add_timeout (HELD_RETRY_MS, on_retry, self);
       return G_SOURCE_REMOVE;
+    }
+  if (is_long_enough)
+    {
+      quo_run_update_outcomes (self->run);
+      quo_document_forget_experiments (self);
+      g_signal_emit (self, quo_document_signals[QUO_DOCUMENT_RUN_EXTENDED], 0);
+      return finish_extending (self);
     }
 
   quo_run_extend (self->run, target, SLICE_EVENTS);
@@ -59,15 +72,17 @@ on_extend (gpointer user_data)
   return G_SOURCE_CONTINUE;
 }
 
-/* Simulates a little ahead of the time shown, in slices between frames. */
+/* Simulates a little ahead of the time shown, in slices between frames, and then judges the
+ * expectations again. */
 void
 quo_document_extend_soon (QuoDocument *self)
 {
   if (self->run == NULL || self->job != NULL || self->extend_source != 0
       || quo_run_status (self->run) != QUO_SIM_MORE
       || quo_document_scenario (self) == NULL
-      || !quo_document_is_endless (quo_document_scenario (self))
-      || quo_run_end (self->run) >= self->time + self->ahead)
+      || !quo_document_is_endless (quo_document_scenario (self)))
+    return;
+  if (quo_run_end (self->run) >= self->time + self->ahead && !quo_document_needs_outcomes (self))
     return;
 
   /* The run cannot grow while it is judged. Judging is cut short when time nears the

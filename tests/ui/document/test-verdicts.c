@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "document/answer.h"
 #include "document/player.h"
 
 #include <glib/gstdio.h>
@@ -68,6 +69,39 @@ growing_run_is_judged_again (void)
     }
   g_assert_cmpint (quo_document_end (document), >, end);
   quo_verdicts_unref (first);
+}
+
+/* The first stale read comes after the part that is simulated at first. */
+static void
+growing_run_has_the_answer_of_a_run_of_its_length (void)
+{
+  g_autofree char *json = g_strdelimit (
+    g_strdup ("{ 'quorate': 1, 'seed': 3, 'protocol': 'primary-backup', 'nodes': ['A', 'B'],"
+              "  'options': { 'replication': 'asynchronous', 'reads': 'local',"
+              "               'fail-over': 'manual', 'heartbeat-interval': '200ms' },"
+              "  'network': { 'latency': { 'uniform': ['16ms', '24ms'] }, 'client-latency': '5ms' },"
+              "  'clients': [{ 'id': 'alice', 'at': 'A', 'workload': { 'rate': '5/s' } },"
+              "              { 'id': 'bob', 'at': 'B', 'workload': { 'rate': '5/s' } }],"
+              "  'expect': [{ 'model': 'linearizable' }] }"), "'", '"');
+  g_autoptr (QuoDocument) document = document_of (json);
+
+  g_assert_cmpint (quo_document_answer (document)->result, ==, QUO_ANSWER_PASSED);
+  while (quo_document_end (document) < 25 * QUO_SECOND)
+    {
+      QuoTime end = quo_document_end (document);
+
+      quo_document_set_time (document, end);
+      while (quo_document_answer_end (document) <= end)
+        g_main_context_iteration (NULL, TRUE);
+
+      g_autoptr (QuoRun) whole = quo_run_new (quo_document_scenario (document),
+                                              quo_document_answer_end (document), NULL, NULL, NULL);
+
+      g_assert_cmpstr (quo_document_answer (document)->facts[QUO_ASPECT_CONSISTENCY].text, ==,
+                       quo_run_answer (whole)->facts[QUO_ASPECT_CONSISTENCY].text);
+    }
+  g_assert_cmpint (quo_document_answer (document)->result, ==, QUO_ANSWER_FAILED);
+  quo_document_wait_for_verdicts (document);
 }
 
 static void
@@ -214,6 +248,8 @@ main (int argc, char **argv)
                    endless_run_covers_its_script);
   g_test_add_func ("/ui/document/verdicts/growing-run-is-judged-again",
                    growing_run_is_judged_again);
+  g_test_add_func ("/ui/document/verdicts/growing-run-has-the-answer-of-a-run-of-its-length",
+                   growing_run_has_the_answer_of_a_run_of_its_length);
   g_test_add_func ("/ui/document/verdicts/play-stops-at-the-wrong-answer-once",
                    play_stops_at_the_wrong_answer_once);
   g_test_add_func ("/ui/document/verdicts/play-goes-on-when-told-to",

@@ -134,7 +134,8 @@ static gboolean
 matters_without_reads (const QuoAnswer *answer, const QuoVerdict *verdict)
 {
   quo_each (const QuoFinding, finding, answer->findings)
-    if (finding->verdict != NULL && finding->verdict->model == verdict->model)
+    if (finding->verdict != NULL
+        && g_strcmp0 (finding->subject, quo_model_spec (verdict->model)->id) == 0)
       return TRUE;
   return verdict->kind == QUO_VERDICT_VIOLATED || !quo_verdict_needs_reads (verdict);
 }
