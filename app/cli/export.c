@@ -577,6 +577,17 @@ show_progress (double   done,
   quo_cli_progress (_("Drawing"), done);
 }
 
+/* Scripts take each line as a page, so the numbered copy of a single page is not listed. */
+static void
+print_paths (char          **paths,
+             const Options  *options)
+{
+  gboolean is_single_page = options->is_paged && g_strcmp0 (paths[0], options->output) == 0;
+
+  for (guint i = 0; i < (is_single_page ? 1 : g_strv_length (paths)); i++)
+    quo_cli_line ("%s", paths[i]);
+}
+
 static QuoExit
 draw (QuoExportRequest *request,
       const char       *file,
@@ -601,6 +612,9 @@ draw (QuoExportRequest *request,
   request->is_in_steps = options->is_in_steps;
   request->animation = options->animation;
   request->path = options->output;
+  request->options.numbers_single_page
+    = options->is_paged && (g_file_test (options->output, G_FILE_TEST_IS_REGULAR)
+                            || !g_file_test (options->output, G_FILE_TEST_EXISTS));
   request->options.omits_strips = quo_cli_is_stdout (options->output);
   if (options->animation.kind != QUO_ANIMATION_NONE || options->is_in_steps)
     request->options.progress = show_progress;
@@ -614,8 +628,8 @@ draw (QuoExportRequest *request,
   warn_of_late_times (run, &figure);
   if (result->warning != NULL && !quo_cli_is_stdout (options->output))
     g_printerr ("%s\n", result->warning);
-  for (guint i = 0; result->paths[i] != NULL && !quo_cli_is_stdout (options->output); i++)
-    quo_cli_line ("%s", result->paths[i]);
+  if (!quo_cli_is_stdout (options->output))
+    print_paths (result->paths, options);
 
   return quo_cli_limit (run);
 }

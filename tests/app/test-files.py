@@ -108,9 +108,26 @@ def shorter_export_names_the_files_that_it_leaves():
     contains(frames(2, 'left/a+b.svg').err, ': a+b-4.svg, a+b-5.svg, a+b-6.svg, a+b-7.svg\n')
     contains(frames(10, 'left/a+b.svg').err, '7 numbered files', ': a+b-1.svg, ', '…')
     one_page = cli('export', 'plain.json', '--view', 'network', '--pages', '-o', 'left/a+b.svg')
-    contains(one_page.err, '18 numbered files')
+    contains(one_page.err, '17 numbered files')
     same(cli('export', 'plain.json', '--view', 'network', '--all', '-o', 'left/a+b.svg').err, '')
     same(Path('left/a+b-7.svg').read_bytes(), last)
+
+
+def a_single_page_has_both_names():
+    words = 'export', 'plain.json', '--view', 'network', '--pages', '-o'
+    for suffix in 'svg', 'png':
+        Path(f'one-1.{suffix}').write_text('an earlier first page')
+        result = cli(*words, f'one.{suffix}')
+        same(result.out, f'one.{suffix}\n')
+        assert 'numbered file' not in result.err, result.err
+        same(Path(f'one-1.{suffix}').read_bytes(), Path(f'one.{suffix}').read_bytes())
+    before = set(os.listdir())
+    cli(*words, 'one.pdf')
+    same(cli(*words, '-').out.count('</svg>'), 1)
+    same(set(os.listdir()) - before, {'one.pdf'})
+    shutil.copy('plain.json', 'own-1.svg')
+    contains(cli('export', 'own-1.svg', *words[2:], 'own.svg', status=1).err, REFUSAL)
+    assert not os.path.exists('own.svg')
 
 
 def standard_output_has_only_the_file(command):
@@ -226,6 +243,7 @@ def text_is_utf8_without_a_locale():
 
 
 sys.exit(run_claims('/app/files', [
+    a_single_page_has_both_names, text_is_utf8_without_a_locale,
     *((input_is_never_overwritten, command) for command in WRITERS),
     bundled_scenario_is_an_input, program_and_its_files_are_inputs, parts_are_inputs,
     numbered_files_are_checked_before_any_is_written,
@@ -238,5 +256,4 @@ sys.exit(run_claims('/app/files', [
     seed_is_the_first_of_a_spectrum, scenario_options_are_refused_for_other_input,
     short_options_take_attached_values, values_and_operands_are_not_options,
     format_has_a_short_option_everywhere, standard_output_keeps_line_endings,
-    text_is_utf8_without_a_locale,
 ], sample_step=2))

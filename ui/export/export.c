@@ -617,6 +617,22 @@ write_files (GArray                  *files,
   return g_strv_builder_end (paths);
 }
 
+/* The number of pages can change with the scenario or the release, and a document that includes
+ * the first page must not keep an old one. */
+static gboolean
+copy_as_first_page (GArray                  *files,
+                    const QuoExportOptions  *options,
+                    GError                 **error)
+{
+  File page = g_array_index (files, File, 0);
+  g_autofree char *name = quo_export_numbered_path (page.path, 1, 2);
+
+  if (options->sink != NULL && !options->sink->accept (page.path, name, error))
+    return FALSE;
+  return can_write (name, error)
+         && add_file (files, g_steal_pointer (&name), g_bytes_ref (page.bytes));
+}
+
 static char **
 export_scenes (QuoScene               **scenes,
                guint                    n,
@@ -639,6 +655,8 @@ export_scenes (QuoScene               **scenes,
       if (!draw_files (scenes[i], options, name, (double) i / n, 1.0 / n, files, error))
         return NULL;
     }
+  if (options->numbers_single_page && files->len == 1 && !copy_as_first_page (files, options, error))
+    return NULL;
   return write_files (files, options, error);
 }
 

@@ -55,6 +55,7 @@ typedef struct
    * NULL allows replacing all of them. */
   const char *agreed_path;
   gboolean omits_strips; /* of a PNG that is too large, only the reduced copy is made */
+  gboolean numbers_single_page; /* a single PNG or SVG page is also written as page 1 */
   const QuoExportSink *sink; /* or NULL */
   GCancellable *cancellable; /* NULL: goes on to the end */
   /* Called now and then with the share that is done, 0 to 1; or NULL. */

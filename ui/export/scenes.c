@@ -23,6 +23,7 @@ quo_export_write_scenes (const QuoExportRequest *request,
   QuoExportOptions options = request->options;
 
   options.omits_strips |= request->path == NULL || quo_file_is_granted_alone (request->path);
+  options.numbers_single_page &= !options.omits_strips;
   result->width = quo_scene_get_width (first) * quo_scene_get_scale (first);
   result->height = quo_scene_get_height (first) * quo_scene_get_scale (first);
   if (request->path == NULL)
