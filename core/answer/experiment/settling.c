@@ -283,6 +283,20 @@ conclude (const Watch *self)
                         round_up (last) };
 }
 
+static gboolean
+has_endless_workload (const QuoSimConfig *config)
+{
+  for (guint i = 0; i < config->n_clients && config->ending == QUO_TIME_NEVER; i++)
+    {
+      const QuoClientConfig *client = &config->clients[i];
+      gboolean has_workload = client->rate > 0 || client->think != NULL;
+
+      if (has_workload && client->stop == QUO_TIME_NEVER && client->n_ops_max == 0)
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /**
  * quo_scenario_find_settling:
  *
@@ -298,6 +312,10 @@ quo_scenario_find_settling (QuoScenario *scenario)
     return (QuoSettling){ QUO_RECOVERY_UNKNOWN };
 
   g_autoptr (QuoSimConfig) config = quo_scenario_config (scenario);
+
+  if (has_endless_workload (config))
+    return (QuoSettling){ QUO_RECOVERY_UNKNOWN };
+
   g_autoptr (QuoRun) run = quo_run_alloc ();
 
   config->until = QUO_TIME_NEVER;
