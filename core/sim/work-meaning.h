@@ -11,6 +11,7 @@ typedef struct _QuoWorkSemantics
 {
   guint32 load_timers;      /* 1 << timer for each that starts new work, as a client would */
   guint32 retention_timers; /* likewise, for each that only discards old records */
+  guint32 repair_fields; /* 1 << field for each that a message changes while a replica catches up */
 } QuoWorkSemantics;
 
 G_END_DECLS

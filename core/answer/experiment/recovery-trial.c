@@ -11,6 +11,7 @@
 #include "run/run-private.h"
 #include "sim/continuation-clients.h"
 #include "sim/scan.h"
+#include "sim/work-meaning.h"
 
 /* A trial may add this many events, and one more for every BUDGET_SHARE events of the run. */
 #define BUDGET_EVENTS 300000
@@ -115,6 +116,28 @@ has_data_moved (QuoTrace *trace, QuoTime since)
   return FALSE;
 }
 
+/* Whether a message advanced the repair of a replica after @since. A leader may search for the end
+ * of a follower's log for minutes before any store changes. */
+static gboolean
+has_repair_advanced (QuoTrace *trace, QuoTime since)
+{
+  const QuoWorkSemantics *work = quo_semantics_of (quo_trace_declaration (trace))->work;
+
+  if (work == NULL || work->repair_fields == 0)
+    return FALSE;
+  for (guint32 i = quo_trace_length (trace); i-- > 0 && quo_trace_time (trace, i) > since;)
+    {
+      QuoChangeReader reader;
+      QuoChange change;
+
+      quo_trace_changes (trace, i, &reader);
+      if (quo_change_reader_next_of (&reader, work->repair_fields, &change)
+          && quo_trace_kind (trace, quo_trace_step (trace, i)) == QUO_EVENT_DELIVER)
+        return TRUE;
+    }
+  return FALSE;
+}
+
 static gboolean
 can_recur (QuoWorkKind kind)
 {
@@ -143,6 +166,9 @@ review_period (Trial *self)
     }
   if (period.is_unfinished && !period.has_progress)
     period.has_progress = has_data_moved (quo_run_trace (self->copy), start);
+  /* Every new leader begins the repair again, so it is no progress while work recurs. */
+  if (period.is_unfinished && !period.has_progress && period.newest == NULL)
+    period.has_progress = has_repair_advanced (quo_run_trace (self->copy), start);
   return period;
 }
 

@@ -8,6 +8,7 @@
 #include "sim/card-spec.h"
 #include "sim/data-meaning.h"
 #include "sim/label.h"
+#include "sim/work-meaning.h"
 
 static const char * const sources[] = {
   "Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm, 2014",
@@ -729,6 +730,7 @@ static const QuoGuideSpec guide[] = {
 static const QuoSemantics semantics = {
   .epochs = NC_ ("name", "terms"),
   .data = &(const QuoDataSemantics){ .is_quorum = quo_raft_nodes_are_quorum },
+  .work = &(const QuoWorkSemantics){ .repair_fields = 1 << FIELD_NEXT_INDEX },
   .algorithm = &quo_raft_algorithm,
   .about = QUO_ABOUT_LEADER | QUO_ABOUT_REPLICAS,
   .defaults = defaults,
