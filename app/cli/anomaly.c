@@ -24,11 +24,28 @@ judge (QuoRun *run)
   return quo_run_investigate (run, QUO_DEPTH_RECOVERY, QUO_EFFORT_DEFAULT, NULL);
 }
 
+/* A violated invariant makes the result "failed", which alone does not fail the monitor. Such a
+ * failure also outranks any other anomaly. */
+static gboolean
+has_anomaly (const QuoAnswer *answer)
+{
+  if (answer->result != QUO_ANSWER_FAILED)
+    return answer->result == QUO_ANSWER_FOUND;
+  quo_each (const QuoFinding, finding, answer->findings)
+    {
+      gboolean is_anomaly = finding->kind == &quo_kind_invariant || !finding->is_required;
+
+      if (is_anomaly && quo_finding_is_bad (finding) && !finding->is_expected)
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* Returns the exit status with the option, given the @status without it. */
 QuoExit
 quo_cli_fail_on_anomaly (QuoRun *run, QuoExit status)
 {
-  return judge (run)->result == QUO_ANSWER_FOUND ? QUO_EXIT_UNEXPECTED : status;
+  return has_anomaly (judge (run)) ? QUO_EXIT_UNEXPECTED : status;
 }
 
 static void
