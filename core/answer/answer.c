@@ -19,8 +19,10 @@
 #include "sim/meaning.h"
 #include "json/members.h"
 
-/* Bounds a check that nobody asked for. */
-#define PROBE_STEPS_MAX 200000
+/* These bound a check that nobody asked for. */
+#define PROBE_STEPS               200000
+#define PROBE_STEPS_PER_OPERATION 100
+#define PROBE_STEPS_MAX           20000000
 
 const char *const quo_answer_result_ids[]
   = { "passed", "failed", "inconclusive", "anomaly-reproduced", "anomaly-found", NULL };
@@ -65,14 +67,16 @@ typedef struct
   QuoAnswer *answer;                      /* that of @depth, or NULL */
 } Shared;
 
-/* Checks a model that is not required, and adds a finding if the run decides it. */
+/* Checks a model that is not required, and adds a finding unless the run does not test it. */
 static void
 probe (Shared *self, QuoRun *run, QuoModel model, const char *key, int client)
 {
+  guint64 n_operations = quo_history_operations (quo_run_history (run))->n;
   QuoCheckOptions options;
 
   quo_run_check_options (run, &options);
-  options.n_steps_max = PROBE_STEPS_MAX;
+  options.n_steps_max
+    = MIN (PROBE_STEPS + PROBE_STEPS_PER_OPERATION * n_operations, PROBE_STEPS_MAX);
 
   QuoVerdict *verdict = quo_run_check (run, model, key, client, &options);
   gboolean is_violated = verdict->kind == QUO_VERDICT_VIOLATED;
@@ -81,6 +85,8 @@ probe (Shared *self, QuoRun *run, QuoModel model, const char *key, int client)
 
   g_ptr_array_add (self->probes, verdict);
   finding->is_expected = is_violated && quo_run_expects_finding (run, finding);
+  if (verdict->kind == QUO_VERDICT_UNDECIDED && verdict->reason == QUO_REASON_BUDGET)
+    return;
   /* A store that returns siblings does not claim to be a register. */
   if (is_violated ? g_strcmp0 (verdict->anomaly, "conflicting-values") == 0
                   : finding->standing != QUO_STANDING_HOLDS || key != NULL || client >= 0)
@@ -103,8 +109,7 @@ add_probes (Shared *self, QuoRun *run)
   guint32 n = quo_history_operations (quo_run_history (run))->n;
   gboolean has_model = FALSE;
 
-  if (n == 0 || n > QUO_PROBE_OPERATIONS_MAX || quo_scenario_has_programs (run->scenario)
-      || quo_run_is_cut_short (run))
+  if (n == 0 || quo_scenario_has_programs (run->scenario) || quo_run_is_cut_short (run))
     return;
   for (guint i = 0; i < quo_scenario_n_expectations (run->scenario); i++)
     {

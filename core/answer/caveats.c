@@ -224,10 +224,6 @@ quo_run_caveats (QuoRun *self)
   if (caveats->len == 0)
     add_settled_reads (caveats, self);
   add_unexercised (caveats, self);
-  if (quo_history_operations (quo_run_history (self))->n > QUO_PROBE_OPERATIONS_MAX
-      && quo_answer_find (quo_run_answer (self), &quo_kind_model) == NULL)
-    quo_caveats_add (caveats, QUO_CAVEAT_UNTESTED, "%s",
-                     _ ("a history this long is checked only against expected models"));
 
   return caveats;
 }

@@ -420,8 +420,7 @@ follow_answer (QuoProblems     *self,
 
   quo_each (const QuoFinding, finding, answer->findings)
     has_harm |= quo_finding_is_bad (finding) && finding->kind->rank <= QUO_CLASS_SAFETY;
-  /* The answer does not check the results of a longer history. */
-  if (has_harm || quo_history_operations (quo_run_history (run))->n > QUO_PROBE_OPERATIONS_MAX)
+  if (has_harm)
     add_warnings (self, run, -1);
   quo_each (const QuoFinding, finding, answer->findings)
     if (finding->kind == &quo_kind_lost_write)

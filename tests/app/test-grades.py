@@ -212,6 +212,44 @@ def a_refused_operation_is_no_success():
     generator.check(lambda case: check_successes(case.scenario), 6, 42)
 
 
+def a_longer_run_keeps_its_stale_read():
+    short, long = (run({**load('long-run'), 'until': until})['answer'] for until in ('5s', '120s'))
+    same((short['grade'], long['grade'], long['result']), ('wrong', 'wrong', 'anomaly-found'))
+
+
+def an_unfinished_check_is_not_green():
+    """Many clients write the same few values at once, which leaves many orders to search."""
+    def operation(i):
+        return ({'do': 'read'}, {'do': 'compare-and-set', 'expected': (i + 1) % 5, 'value': i % 5},
+                {'do': 'write', 'value': i % 5})[i % 3]
+
+    scenario = {
+        'protocol': 'raft', 'options': {'reads': 'local'}, 'nodes': 3, 'until': '3s',
+        'clients': [{'id': f'c{i}', 'at': f'n{i % 2 + 1}'} for i in range(30)],
+        'network': {'latency': '60ms', 'client-latency': {'uniform': ['1ms', '100ms']}},
+        'script': [{'at': '1s', 'every': '100ms', 'until': '2s', 'client': f'c{i}', **operation(i)}
+                   for i in range(30)]}
+    report = run(scenario)
+    same([each['standing'] for each in report['findings'] if each['kind'] == 'model'],
+         ['undecided'])
+    same((report['answer']['grade'], report['answer']['result']), ('unknown', 'passed'))
+    assert 'Passed' not in report['answer']['text'], report['answer']
+
+
+def the_monitor_fails_for_an_unexpected_violation():
+    path = CASES / 'resurrection.quorate.json'
+    cli('monitor', path, status=0)
+    cli('monitor', path, '--fail-on-anomaly', status=3)
+    for name in 'raft-figure-8', 'raft-stale-read':
+        cli('monitor', name, '--fail-on-anomaly', status=0)
+
+
+def slow_log_repair_is_progress():
+    short, long = (run({**load('slow-catch-up'), 'until': until})['answer']['recovery']
+                   for until in ('65s', '5min'))
+    same((short['state'], short['settled']), ('settled', long['settled']))
+
+
 sys.exit(tap.run('/app/grades', [
     *((has_its_grade, name) for name in KNOWN),
     *((a_starter_is_green_until_all_nodes_crash, path.name.removesuffix('.quorate.json'))
@@ -229,4 +267,8 @@ sys.exit(tap.run('/app/grades', [
     differing_replicas_are_good_only_beside_right_data,
     the_grade_follows_from_the_facts,
     a_refused_operation_is_no_success,
+    a_longer_run_keeps_its_stale_read,
+    an_unfinished_check_is_not_green,
+    the_monitor_fails_for_an_unexpected_violation,
+    slow_log_repair_is_progress,
 ]))

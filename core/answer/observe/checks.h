@@ -9,9 +9,6 @@
 
 G_BEGIN_DECLS
 
-/* A simulation with more operations is checked only against the models that it must keep. */
-#define QUO_PROBE_OPERATIONS_MAX 5000
-
 void quo_findings_add_checks (GArray *findings, QuoRun *run);
 void quo_findings_add_violations (GArray *findings, QuoRun *run);
 QuoFinding *quo_findings_add_verdict (GArray *findings,

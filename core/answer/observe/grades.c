@@ -21,7 +21,12 @@ grade_consistency (const QuoAnswer *self)
         continue;
       if (quo_finding_is_bad (finding))
         return QUO_GRADE_WRONG;
-      if (finding->is_required && !finding->is_expected && finding->standing != QUO_STANDING_HOLDS)
+
+      gboolean is_unchecked
+        = finding->kind == &quo_kind_model && finding->standing == QUO_STANDING_UNDECIDED;
+      gboolean is_unproven = finding->is_required && finding->standing != QUO_STANDING_HOLDS;
+
+      if ((is_unchecked || is_unproven) && !finding->is_expected)
         grade = QUO_GRADE_UNKNOWN;
     }
   return grade;

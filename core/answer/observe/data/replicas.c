@@ -219,7 +219,6 @@ static gint64
 find_wrong_key (QuoSurvey *self, GArray *keys)
 {
   return quo_sim_result_syntax (self->sim).type != QUO_RESULT_REGISTER
-             && quo_history_operations (quo_run_history (self->run))->n <= QUO_PROBE_OPERATIONS_MAX
            ? quo_run_find_wrong_key (self->run, keys)
            : -1;
 }
