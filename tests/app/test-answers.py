@@ -48,7 +48,8 @@ def on_terminal(*words):
 
 
 def every_passing_run_is_short():
-    names = NAMES + tap.sample([name for name in ALL if name.startswith('papers/')], 8)
+    papers = [name for name in ALL if name.startswith('papers/')]
+    names = tap.sample(NAMES, 6) + tap.sample(papers, 16)
     reports = re.split(r'^==> (.*) <==\n', cli('run', *names).out, flags=re.M)[1:]
     tap.same(reports[::2], names)
     for name, report in zip(names, reports[1::2]):

@@ -187,7 +187,7 @@ def each_fault_keeps_its_interval(name):
 
 
 def random_scripts_match_the_interval_model():
-    for seed in generator.seeds(40, 300):
+    for seed in generator.seeds(10, 300):
         check_against_model(random_script(seed))
 
 
@@ -213,7 +213,7 @@ def scripted_chaos_runs_the_same():
     chaos = [{'do': verb, 'rate': '2/s', 'lasts': {'uniform': ['50ms', '400ms']}}
              for verb in ('loss', 'crash', 'pause', 'lose-disk', 'partition', 'cut')]
     chaos[0]['amount'] = .5
-    for seed in generator.seeds(5, 50):
+    for seed in generator.seeds(1, 50):
         scenario = {**probe(random_script(seed)), 'seed': seed, 'chaos': chaos}
         assert events(json.loads(call('script', scenario).stdout)) == events(scenario), scenario
 
@@ -320,7 +320,7 @@ def a_removed_server_is_not_said_to_be_in_the_chain():
 def only_a_changed_run_says_so():
     digests = (CASES / 'digests.txt').read_text(encoding='utf-8').split()
     changes = []
-    for seed, digest in enumerate(digests[:tap.sample_size(30, len(digests))], start=1):
+    for seed, digest in enumerate(digests[:tap.sample_size(8, len(digests))], start=1):
         report = run({**probe(random_script(seed)), 'saved-with': {'version': '0.3.0'}})
         changes.append(report['digest'] != digest)
         tap.same((seed, 'run-changed' in warnings(report)), (seed, changes[-1]))

@@ -193,7 +193,7 @@ def required_texts_translate_generated_scenarios_wholly():
         assert_wholly_translated(case.path, case.scenario,
                                  (FIGURE, PAGE) if has_steps else (FIGURE,))
 
-    generator.check(holds, n_sample=7, n_full=63)
+    generator.check(holds, n_sample=2, n_full=63)
 
 
 def write_script(protocol, actions, **keys):

@@ -9,7 +9,7 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 from command import cli, contains, run_claims
-from tap import same
+from tap import IS_FULL, same
 
 
 def scenario(protocol, nodes=3, until='1s', **more):
@@ -246,13 +246,16 @@ def limit_is_reported(protocol, cap):
     contains(warning['message'], f'reached the built-in limit “{cap}”')
 
 
+# These limits take many seconds to reach, so the sample omits them.
+OMITTED = () if IS_FULL else ('convergence', 'queued-transactions')
+
 sys.exit(run_claims('/app/protocol-limits', [
     (long_history_is_checked, 'or-set', 200), (long_history_is_checked, 'or-set', 4200),
     (long_history_is_checked, 'multi-value', 4200), (long_history_is_checked, 'g-counter', 4200),
     distant_replicas_are_compared, every_rumor_is_checked,
-    *((unchecked_invariant_is_undecided, invariant) for invariant in UNCHECKED),
+    *((unchecked_invariant_is_undecided, name) for name in UNCHECKED if name not in OMITTED),
     (explorations_count_it_as_undecided, 'sweep', '--seeds=1..3', '--failed'),
     (explorations_count_it_as_undecided, 'search', '--runs=5', '--faults=delay'),
     interleavings_count_it_as_undecided, violation_outweighs_it, earlier_violation_stays,
-    *((limit_is_reported, protocol, cap) for protocol, cap, _ in CAPS),
+    *((limit_is_reported, protocol, cap) for protocol, cap, _ in CAPS if cap not in OMITTED),
 ]))

@@ -3,6 +3,7 @@
 /* A figure is complete, true and legible: its scene is compared with a plain replay of the trace. */
 
 #include "apart.h"
+#include "common/sample.h"
 #include "drawn-events.h"
 #include "fixture.h"
 
@@ -564,7 +565,7 @@ reordered_writes_have_arrows (void)
     "'quorum-store'",
   };
 
-  for (guint seed = 0; seed < 2 * G_N_ELEMENTS (protocols); seed++)
+  for (guint seed = 0; seed < sample_size (2, 2 * G_N_ELEMENTS (protocols)); seed++)
     {
       g_autoptr (GString) text = g_string_new (NULL);
 
@@ -844,7 +845,8 @@ main (int argc, char **argv)
       g_autofree char *path
         = g_strconcat ("/figure/realistic-names-lose-nothing/", cases[i][0], NULL);
 
-      g_test_add_data_func (path, cases[i], realistic_names_lose_nothing);
+      if (sample_has (i, 4))
+        g_test_add_data_func (path, cases[i], realistic_names_lose_nothing);
     }
   g_test_add_func ("/figure/size-and-pages-lose-nothing", size_and_pages_lose_nothing);
   g_test_add_func ("/figure/reordered-writes-have-arrows", reordered_writes_have_arrows);
@@ -862,7 +864,7 @@ main (int argc, char **argv)
   generated_add_saved ("/figure/many-losses", "720555", figure_is_complete);
   generated_add_saved ("/figure/reads-in-an-excerpt", "920103,920122", figure_is_complete);
   generated_add_cases ("/figure/generated-is-complete", 21, 168, figure_is_complete);
-  generated_add_cases ("/figure/caption-removes-nothing", 21, 42, caption_removes_nothing);
+  generated_add_cases ("/figure/caption-removes-nothing", 7, 42, caption_removes_nothing);
   g_test_add_func ("/figure/generated-is-complete/few-excerpts-warn", few_excerpts_warn);
   return g_test_run ();
 }
