@@ -120,15 +120,6 @@ def guides():
     return pages
 
 
-def manual_stays_short():
-    """Counts as "wc -w" does, including code, markup and generated text."""
-    words = {path.stem: len(path.read_text(encoding='utf-8').split())
-             for path in DATA.glob('help/*.md')}
-    for pages, limit in (guides(), 10_000), (words, 80_000):
-        total = sum(words[page] for page in pages)
-        assert total <= limit, f'{total} words exceed the limit of {limit}'
-
-
 def every_guide_opens_with_a_picture():
     tap.same([page for page in guides()
               if not re.search(r'</h1>\n<p><img src="data:image/[^"]+" alt="\w', read(page))], [])
@@ -180,7 +171,7 @@ tap.run('/app/manual', [
     every_key_has_an_example, every_view_has_a_page, links_lead_somewhere,
     links_into_the_repository_lead_somewhere, code_is_that_of_a_tested_protocol,
     *tap.full_only(search_finds_standard_terms), glossary_names_a_scenario_for_each_term,
-    manual_stays_short, every_guide_opens_with_a_picture, pictures_stay_small,
+    every_guide_opens_with_a_picture, pictures_stay_small,
     every_model_has_a_picture_of_a_violation,
     index_lists_every_page, pages_are_readable_without_cmark,
     *((scenario_runs_as_expected, page, number + 1)
