@@ -6,7 +6,6 @@ The results depend on linter versions, so .ci/run runs this and build-aux/check 
 """
 
 import json
-import os
 import re
 import shutil
 import sys
@@ -28,11 +27,11 @@ FAULTS = {
 }
 
 
-def lint(files, *options, exempt=(), status=0, flags='', prepare=lambda tree: None):
+def lint(files, *options, exempt=(), status=0, prepare=lambda tree: None):
     """Lints a tree that has only these files, and returns the tools that failed."""
     with tempfile.TemporaryDirectory(' tree') as directory:
         tree = Path(directory)
-        database = [{'file': f'../{name}', 'command': f'wrapper cc {flags} -c ../{name}'}
+        database = [{'file': f'../{name}', 'command': f'wrapper cc -c ../{name}'}
                     for name in files if name.endswith('new.c')]
         for name, text in {**files, '_build/compile_commands.json': json.dumps(database),
                            'build-aux/lint-exempt.txt': '\n'.join(['build-aux/lint', *exempt])
@@ -80,31 +79,10 @@ def stages_share_the_linters():
     tap.same(lint(files, '--only=analysis', status=1), ['gcc'])
 
 
-def another_clone_gets_the_findings_from_the_cache():
-    def entries():
-        return {path: path.stat().st_ino for path in Path(cache).rglob('*') if path.is_file()}
-
-    files = {'new.c': NARROWING.replace('value', 'cached')}
-    n_before = len(entries())
-    tap.same(lint(files, status=1), ['gcc'])
-    written = entries()
-    tap.same(len(written), n_before + 2)
-    tap.same(lint(files, status=1), ['gcc'])
-    tap.same(entries(), written)
-
-
-def the_cache_follows_headers_flags_and_configuration():
-    def tighten(tree):
-        path = tree / '.clang-tidy'
-        path.write_text(path.read_text().replace('value: 70', 'value: 1'))
-
-    files = {'new.c': '#include "type.h"\n\n' + CLEAN.replace('int\n', 'Result\n'),
-             'type.h': 'typedef TYPE Result;\n'}
-    tap.same(lint(files, flags='-DTYPE=int'), [])
-    tap.same(lint(files, flags='-DTYPE=unsigned', status=1), ['gcc'])
-    tap.same(lint(files, flags='-DTYPE=int', prepare=tighten, status=1), ['clang-tidy'])
-    files['type.h'] = 'typedef unsigned Result;\n'
-    tap.same(lint(files, flags='-DTYPE=int', status=1), ['gcc'])
+def only_the_deep_lint_follows_paths():
+    files = {'new.c': CLEAN.replace('return value', 'return value == 0 ? 1 / value : 0')}
+    tap.same(lint(files), [])
+    tap.same(lint(files, '--deep', status=1), ['clang-tidy'])
 
 
 def changed_files_are_those_of_the_branch_and_the_work_tree():
@@ -120,17 +98,14 @@ def changed_files_are_those_of_the_branch_and_the_work_tree():
     lint(files, '--since=missing', prepare=commit, status=2)
 
 
-with tempfile.TemporaryDirectory() as cache:
-    os.environ['XDG_CACHE_HOME'] = cache
-    sys.exit(tap.run('/build-aux/lint', [
-        *((fails_unless_exempt, tool) for tool in FAULTS),
-        fix_reformats,
-        checks_headers_unless_exempt,
-        tests_are_linted_but_not_type_checked,
-        source_outside_the_build_is_an_error,
-        stale_exemption_fails,
-        stages_share_the_linters,
-        another_clone_gets_the_findings_from_the_cache,
-        the_cache_follows_headers_flags_and_configuration,
-        changed_files_are_those_of_the_branch_and_the_work_tree,
-    ]))
+sys.exit(tap.run('/build-aux/lint', [
+    *((fails_unless_exempt, tool) for tool in FAULTS),
+    fix_reformats,
+    checks_headers_unless_exempt,
+    tests_are_linted_but_not_type_checked,
+    source_outside_the_build_is_an_error,
+    stale_exemption_fails,
+    stages_share_the_linters,
+    only_the_deep_lint_follows_paths,
+    changed_files_are_those_of_the_branch_and_the_work_tree,
+]))
