@@ -5,7 +5,13 @@ project (
   version: '0.5.0',
   license: 'LGPL-2.1-or-later',
   meson_version: '>= 1.0',
-  default_options: ['c_std=gnu17', 'warning_level=2', 'b_ndebug=false'],
+  default_options: [
+    'b_ndebug=false',
+    'c_std=gnu17',
+    'debug=false',
+    'optimization=1',
+    'warning_level=2',
+  ],
 )
 
 cc = meson.get_compiler ('c')
@@ -37,6 +43,12 @@ add_project_arguments (
   '-DGDK_VERSION_MAX_ALLOWED=GDK_VERSION_4_8',
   language: 'c',
 )
+
+# -O1 -g1 compiles much faster than -O2 -g, and still gives backtraces with line numbers.
+is_quick_build = get_option ('optimization') == '1' and not get_option ('debug')
+if is_quick_build
+  add_project_arguments ('-g1', language: 'c')
+endif
 
 glib_dep = dependency ('glib-2.0', version: '>= 2.72')
 gobject_dep = dependency ('gobject-2.0')
@@ -119,6 +131,16 @@ subdir ('ui')
 subdir ('data')
 subdir ('app')
 subdir ('po')
+
+# The command line with everything that it loads or starts, and then all that is installed.
+cli_targets = [quorate_cli, get_variable ('quorate_host', []), get_variable ('quorate_lab', [])]
+cli_targets += [catalogs, manual, scenario_schema]
+product_targets = cli_targets
+if desktop_enabled
+  product_targets += [quorate, compiled_settings_schema, desktop_file, metainfo_file]
+endif
+alias_target ('product', product_targets)
+
 if get_option ('tests')
   subdir ('tests')
 endif

@@ -7,8 +7,9 @@
 : "${source:?}"
 
 # Meson uses ccache if it is installed. These settings let clones share its entries, and let it
-# cache the files that use a precompiled header.
-export CCACHE_BASEDIR="$source" CCACHE_NOHASHDIR=1 CCACHE_INODECACHE=1
+# cache the files that use a precompiled header. In depend mode, a miss does not run the
+# preprocessor a second time.
+export CCACHE_BASEDIR="$source" CCACHE_DEPEND=1 CCACHE_NOHASHDIR=1 CCACHE_INODECACHE=1
 export CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime,locale
 
 say ()
@@ -93,11 +94,12 @@ NEEDS
 }
 
 # The compiler cache, the linters, MinGW, the browser, the PDF reader and the Wayland compositor,
-# which only .ci/run requires.
+# which only CI requires.
 ci_needs ()
 {
   cat << 'NEEDS'
 command gcc                 gcc                 gcc                    gcc
+command git                 git                 git                    git
 command ccache              ccache              ccache                 ccache
 command clang-format-14/clang-format clang-format clang-tools-extra    clang
 command clang-tidy-14/clang-tidy clang-tidy     clang-tools-extra      clang
@@ -248,14 +250,21 @@ install_failed ()
   $install ${3% }"
 }
 
+# Updates apt's lists once. A call in a subshell or a pipeline is not remembered.
+update_package_lists ()
+{
+  [ -z "${QUORATE_APT_UPDATED-}" ] || return 0
+  as_root apt-get update -q < /dev/null >&2 || say "warning: the package lists could not be updated"
+  export QUORATE_APT_UPDATED=1
+}
+
 install_packages ()
 {
   manager=$1
   shift
   case $manager in
     apt-get)
-      as_root apt-get update -q \
-        || say "warning: the package lists could not be updated"
+      update_package_lists
       as_root env DEBIAN_FRONTEND=noninteractive \
         apt-get -o DPkg::Lock::Timeout=120 install -q -y \
         --no-install-recommends "$@"
@@ -305,37 +314,69 @@ install_optional ()
   [ $# -eq 0 ] || say "warning: syntax highlighting and experiments on real databases need these packages: $*"
 }
 
-# Installs the available client libraries for the configured build folder $1, and makes the build
-# use them. The folder remembers which were missing, so that a failed attempt is not repeated.
-provide_clients ()
+# Installs the available client libraries for the build folder $1. The folder remembers which were
+# missing, so that a failed attempt is not repeated.
+install_clients ()
 {
   manager=$(package_manager)
   missing=$(client_needs | missing_packages "$manager")
-  before=$missing
-  if [ -f "$1/missing-clients" ]; then
-    before=$(cat "$1/missing-clients")
-    [ "$before" != "$missing" ] || return 0
-  fi
+  [ "$(cat "$1/missing-clients" 2> /dev/null)" != "$missing" ] || return 0
   # The packages are words on purpose.
   # shellcheck disable=SC2086
   install_optional "$manager" $missing
-  missing=$(client_needs | missing_packages "$manager")
+}
+
+# prepare_build FOLDER NEEDS REQUIRED [OPTION]...
+#
+# Installs the NEEDS and the client libraries, and then configures FOLDER as configure does. Meson
+# looks for optional packages again if a new one has appeared since the last time.
+prepare_build ()
+{
+  build=$1
+  install_missing << NEEDS
+$2
+NEEDS
+  shift 2
+  install_clients "$build"
+  missing=$(client_needs | missing_packages "$(package_manager)")
+  before=$(cat "$build/missing-clients" 2> /dev/null || echo "$missing")
+  configure "$build" "$@"
   if [ "$missing" != "$before" ]; then
-    meson setup --reconfigure "$1" "$source" > /dev/null || die "could not configure $1"
+    meson setup --reconfigure "$build" "$source" > /dev/null || die "could not configure $build"
   fi
-  printf '%s' "$missing" > "$1/missing-clients"
+  printf '%s' "$missing" > "$build/missing-clients"
+}
+
+# Sets $build to the folder of start, and configures it with the tests. The tests need the system's
+# packages, so they get their own folder if start has built with conda-forge.
+prepare_tests ()
+{
+  build=$source/_build
+  [ ! -f "$build/conda-packages" ] || build=$source/_build_system
+  prepare_build "$build" "$(build_needs; window_needs; check_needs)" \
+    '-Ddesktop=enabled -Dtests=true'
+}
+
+# Installs every optional tool of the tests, so that none of them may skip for the lack of one.
+prepare_ci ()
+{
+  install_missing << NEEDS
+$(build_needs; client_needs; window_needs; check_needs; ci_needs)
+NEEDS
+  export QUORATE_REQUIRE_BROWSER=1 QUORATE_REQUIRE_WAYLAND=1
+  prepare_tests
 }
 
 # Says how the build folder $1 is: "ready" when it was configured where it is now,
-# for these sources and with the option desktop as $2; "changed" when only the
-# option differs. Else it fails: a checkout that was moved takes its build folder
+# for these sources and with the options $2; "changed" when only one of those
+# differs. Else it fails: a checkout that was moved takes its build folder
 # along, and one that was copied has that of the original.
 build_state ()
 {
   "$(system_python)" - "$1" "$source" "$2" << 'STATE' 2> /dev/null
 import json, os, sys
 
-build, source, desktop = sys.argv[1:]
+build, source, required = sys.argv[1:]
 
 def read (name):
   with open (os.path.join (build, "meson-info", name)) as file:
@@ -345,8 +386,8 @@ place = read ("meson-info.json")["directories"]
 if not (os.path.samefile (place["build"], build)
         and os.path.samefile (place["source"], source)):
   sys.exit (1)
-options = {o["name"]: o["value"] for o in read ("intro-buildoptions.json")}
-print ("ready" if options["desktop"] == desktop else "changed")
+options = {f"-D{o['name']}={str (o['value']).lower ()}" for o in read ("intro-buildoptions.json")}
+print ("ready" if options.issuperset (required.split ()) else "changed")
 STATE
 }
 
@@ -361,20 +402,21 @@ forget_build ()
   done
 }
 
-# configure FOLDER DESKTOP [OPTION]...
+# configure FOLDER REQUIRED [OPTION]...
 #
 # Makes FOLDER ready to build in, whatever state it is in. One that works is kept,
-# with the options that a person chose, but for DESKTOP. All others are made anew:
-# the configuration failed, the folder was moved or copied, or it belongs to a
-# meson that is no longer there.
+# with the options that a person chose, but for the REQUIRED ones. All others are
+# made anew: the configuration failed, the folder was moved or copied, or it belongs
+# to a meson that is no longer there. REQUIRED is a list of words on purpose.
+# shellcheck disable=SC2086
 configure ()
 {
   build=$1
-  desktop=$2
+  required=$2
   shift 2
   state=
   if [ -f "$build/build.ninja" ]; then
-    state=$(build_state "$build" "$desktop") || state=
+    state=$(build_state "$build" "$required") || state=
   fi
   # Either brings the folder up to date, which is nothing to do in most cases.
   case $state in
@@ -383,22 +425,14 @@ configure ()
         > /dev/null 2>&1 && return 0
       ;;
     changed)
-      meson setup --reconfigure "-Ddesktop=$desktop" "$build" "$source" \
-        > /dev/null 2>&1 && return 0
+      say "Configuring $build"
+      meson setup --reconfigure $required "$build" "$source" >&2 && return 0
       ;;
   esac
   say "Configuring $build"
   forget_build "$build"
-  meson setup "-Ddesktop=$desktop" "$@" "$build" "$source" >&2 \
+  meson setup $required "$@" "$build" "$source" >&2 \
     || die "could not configure $build"
-}
-
-# configure_tests FOLDER DESKTOP [OPTION]...
-#
-# -O1 -g1 compiles much faster than -O2 -g, and still gives backtraces with line numbers.
-configure_tests ()
-{
-  configure "$@" -Doptimization=1 -Ddebug=false -Dc_args=-g1 -Dtests=true
 }
 
 # compile FOLDER [FILE]...: all of it, or what the files need.
@@ -415,101 +449,51 @@ build_warnings ()
 {
   awk '
     FNR == 1 || /^(Installing (missing|optional) packages|No display found|Testing \/)/ { on = 0 }
-    /^(Configuring|Building) \// { on = 1 }
+    /^ *[0-9]+\/[0-9]+ / { on = 0 }
+    /^(Configuring|Building) \/|^ninja: Entering directory/ { on = 1 }
     on && /(^|[^A-Za-z])(warning|WARNING|DEPRECATION):/
   ' "$@"
 }
 
-# Runs the tests of a build folder under a display and a session bus of their
-# own, and closes with the line that counts the cases. A slow machine can scale
-# the timeouts with $QUORATE_TIMEOUT_MULTIPLIER. The tests that start database
-# servers run only if their suite is named.
+# meson_test LOG [ARGUMENT]...: builds and runs tests in $build, and sets $status.
+meson_test ()
+{
+  # An earlier run's log must not be counted when this run writes none.
+  # Meson adds the name of the setup to the names of the logs.
+  rm -f "$build/meson-logs/$1"*
+  # Many tests wait for frames or other processes, so one more runs than there are processors.
+  status=0
+  MESON_TESTTHREADS="${MESON_TESTTHREADS:-$(($(nproc) + 1))}" \
+    meson test -C "$build" --print-errorlogs \
+    --timeout-multiplier "${QUORATE_TIMEOUT_MULTIPLIER:-1}" --logbase "$@" < /dev/null || status=$?
+}
+
+# run_suite FOLDER [ARGUMENT]...
+#
+# Builds and runs the tests that the arguments of meson test select, and closes with the line that
+# counts the cases. A window test that may have lost a race runs once more, alone.
 run_suite ()
 {
   build=$1
   shift
   sample=
   case " $* " in
-    *' --suite=real '* | *' --suite real '*) ;;
-    *)
-      set -- --no-suite=real "$@"
-      [ "${QUORATE_FULL-}" = 1 ] || sample=yes
-      ;;
+    *' --suite=real '* | *' --suite=mongodb '*) ;;
+    *) [ "${QUORATE_FULL-}" = 1 ] || sample=yes ;;
   esac
   say "Testing $build"
   logs=$build/meson-logs
-  runtime=$(mktemp -d)
-  chmod 700 "$runtime"
-  # An earlier run's log must not be counted when this run writes none.
-  # Meson adds the name of a wrapper to the names of the logs.
-  rm -f "$logs"/testlog*.junit.xml "$logs"/testlog*.json
+  meson_test testlog "$@"
 
-  # Many tests wait for frames or other processes, so one more runs than there are processors.
-  status=0
-  env -u WAYLAND_DISPLAY -u DBUS_SESSION_BUS_ADDRESS \
-    XDG_RUNTIME_DIR="$runtime" MESON_TESTTHREADS="${MESON_TESTTHREADS:-$(($(nproc) + 1))}" \
-    dbus-run-session -- \
-    xvfb-run -n "${QUORATE_FIRST_DISPLAY:-99}" -a -s '-screen 0 1920x1080x24' \
-    meson test -C "$build" --no-rebuild --print-errorlogs \
-    --timeout-multiplier "${QUORATE_TIMEOUT_MULTIPLIER:-1}" "$@" \
-    < /dev/null || status=$?
-
-  rm -rf "$runtime"
-  "$(system_python)" "$source/build-aux/summarise-tests" ${sample:+--sample} \
+  set --
+  names=$("$(system_python)" "$source/build-aux/retryable-tests" "$logs"/testlog*.json)
+  if [ "$status" -lt 125 ] && [ -n "$names" ]; then
+    say "Running these again, one at a time: $names"
+    # The names are words on purpose.
+    # shellcheck disable=SC2086
+    meson_test retry --no-rebuild --num-processes=1 --suite=window $names
+    set -- --retry "$logs"/retry*.junit.xml "$logs"/retry*.json
+  fi
+  "$(system_python)" "$source/build-aux/summarise-tests" ${sample:+--sample} --slowest 20 "$@" \
     --status "$status" "$logs"/testlog*.junit.xml "$logs"/testlog*.json
-}
-
-# core_tests FOLDER WHAT [--suite SUITE | TEST]...
-#
-# Looks at the tests whose programs are below tests/core or tests/fuzz. With "suite" as WHAT it
-# prints the options that choose them, and with "program" the targets that the selected ones need.
-# The tests of ui/diagram and ui/export need no GTK either, and can be selected by their suite.
-core_tests ()
-{
-  meson introspect "$1" --tests --targets | "$(system_python)" -c '
-import argparse, fnmatch, json, os, sys
-
-build, what = sys.argv[1:3]
-parser = argparse.ArgumentParser ()
-parser.add_argument ("--suite", action="append", default=[])
-chosen, others = parser.parse_known_args (sys.argv[3:])
-# With other options of meson, a word may be a value instead of a name.
-names = [] if any (word.startswith ("-") for word in others) else others
-
-def matches (values, patterns):
-  return not patterns or any (fnmatch.fnmatch (v.split (":")[-1], p.split (":")[-1] or "*")
-                              for v in values for p in patterns)
-
-known = json.load (sys.stdin)
-core = [t for t in known["tests"]
-        if "/tests/core/" in t["cmd"][0] or "/tests/fuzz/" in t["cmd"][0]]
-if what == "suite":
-  print (*sorted ({"--suite=" + t["suite"][0].split (":")[-1] for t in core}))
-else:
-  core += [t for t in known["tests"]
-           if "/tests/ui/diagram/" in t["cmd"][0] or "/tests/ui/export/" in t["cmd"][0]]
-  core = [t for t in core if matches (t["suite"], chosen.suite) and matches ([t["name"]], names)]
-  if not core:
-    sys.exit ("error: no test of the core matches " + " ".join (others or chosen.suite))
-  needed = {d for t in core for d in t["depends"]}
-  files = {f for t in known["targets"] if t["id"] in needed for f in t["filename"]}
-  print (*sorted (os.path.relpath (f, build) for f in files))
-' "$@"
-}
-
-# Builds and runs the tests of the core, or the named ones, and nothing else.
-run_core_tests ()
-{
-  build=$1
-  shift
-  # A name alone may also match a test of ui, which is not built.
-  # shellcheck disable=SC2046
-  case " $*" in
-    *' --suite'*) ;;
-    *) set -- $(core_tests "$build" suite) "$@" ;;
-  esac
-  targets=$(core_tests "$build" program "$@") || exit 1
-  # shellcheck disable=SC2086
-  compile "$build" $targets
-  run_suite "$build" "$@"
 }

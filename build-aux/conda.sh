@@ -99,7 +99,7 @@ conda_build ()
   unset CC CFLAGS CONDA_PREFIX CPPFLAGS LDFLAGS LD_LIBRARY_PATH PKG_CONFIG_LIBDIR PKG_CONFIG_PATH PREFIX
   toolchain=$(echo "$conda_cache" && cat "$conda_cache/conda/quorate-packages")
   [ "$(cat "$1/conda-packages" 2> /dev/null)" = "$toolchain" ] || forget_build "$1"
-  configure "$1" enabled -Doptimization=2 -Ddebug=false -Dtests=false \
+  configure "$1" -Ddesktop=enabled -Doptimization=2 -Ddebug=false -Dtests=false \
     -Dauto_features=disabled -Dsourceview=enabled
   echo "$toolchain" > "$1/conda-packages"
   compile "$1"

@@ -94,7 +94,8 @@ explain_conda ()
   say "data/help/installing.md."
 }
 
-# Prints "system" or "conda", or exits with instructions. Installs nothing.
+# Sets $toolchain to "system" or "conda", or exits with instructions. Installs nothing.
+# shellcheck disable=SC2034
 choose_toolchain ()
 {
   manager=$(package_manager)
@@ -108,15 +109,15 @@ choose_toolchain ()
     obstacle="installing the missing packages requires root"
   elif [ "$manager" = apt-get ]; then
     # A new system has no package lists to take the versions from.
-    as_root apt-get update -q < /dev/null >&2 || :
+    update_package_lists
   fi
   problems=$(version_problems)
 
   if [ -z "$problems$obstacle" ]; then
-    echo system
+    toolchain=system
   elif find_conda > /dev/null; then
     say "${problems:-The missing packages cannot be installed.} Using conda-forge instead."
-    echo conda
+    toolchain=conda
   else
     explain_conda
     [ -z "$problems" ] || die "$problems"

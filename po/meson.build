@@ -17,8 +17,9 @@ foreach name : protocol_names
   declarations += 'core/protocol/@0@/@0@.c'.format (name)
 endforeach
 # The list is named here too, for quorate-update-po calls xgettext itself.
-i18n.gettext (
+translations = i18n.gettext (
   'quorate',
   preset: 'glib',
   args: [meson.current_build_dir () / 'data.pot'] + declarations,
 )
+catalogs = translations[0]

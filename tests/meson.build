@@ -27,6 +27,20 @@ foreach line : fs.read ('slow.txt').split ('\n')
   endif
 endforeach
 
+# A suite that is named with --suite runs even if the setup excludes it.
+add_test_setup ('quick', exclude_suites: ['mongodb', 'real', 'slow'], is_default: true)
+add_test_setup ('all', exclude_suites: ['mongodb', 'real'])
+add_test_setup (
+  'core',
+  exclude_suites: [
+    'app', 'build-aux', 'compat', 'data', 'diagram', 'document', 'export', 'mongodb', 'papers',
+    'promises', 'quorate-lab', 'real', 'scene', 'window',
+  ],
+)
+
+with_display = find_program ('../build-aux/with-display')
+has_xvfb = find_program ('Xvfb', required: false).found ()
+
 test_env = environment ()
 
 # The scripts' "env python3" may otherwise find a wrapper, such as pyenv's, that takes ten times as
@@ -38,6 +52,8 @@ if test_python == '/usr/bin/python3'
   test_env.prepend ('PATH', test_home / 'bin')
 endif
 
+# A test that needs a display or a session bus gets its own from with_display.
+test_env.set ('DBUS_SESSION_BUS_ADDRESS', 'disabled:')
 test_env.set ('G_TEST_SRCDIR', meson.current_source_dir ())
 test_env.set ('G_TEST_BUILDDIR', meson.current_build_dir ())
 test_env.set ('G_DEBUG', 'fatal-criticals')

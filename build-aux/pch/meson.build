@@ -4,8 +4,8 @@
 # use its result through pch[VARIANT]. GCC finds NAME.h.gch on the include path.
 pch = {}
 pic_flags = host_machine.system () == 'windows' ? [] : ['-fPIC']
-# The test build compiles the widgets without optimization, because their time is spent in GTK.
-gtk_flags = get_option ('optimization') == '1' ? ['-O0'] : []
+# The quick build compiles the widgets without optimization, because their time is spent in GTK.
+gtk_flags = is_quick_build ? ['-O0'] : []
 foreach name, variant : {
   'glib': {'header': 'glib-pch.h', 'library': gio_dep, 'flags': []},
   'gnu': {'header': 'glib-pch.h', 'library': gio_dep, 'flags': ['-D_GNU_SOURCE']},
@@ -39,6 +39,8 @@ foreach name, variant : {
       compile_args: flags + pic_flags + [
         '-I' + owner.full_path () + '.p',
         '-idirafter' + meson.current_source_dir () / 'headers',
+        # Without this, neither Ninja nor ccache's depend mode sees a change of the headers in it.
+        '-fpch-deps',
         '-fpch-preprocess',
         '-include' + variant['header'],
       ],

@@ -9,7 +9,7 @@ foreach name : ['cli', 'cli-evidence', 'cli-explore', 'cli-judge']
     ),
     suite: slow.get ('app/' + name, 'app'),
     env: test_env,
-    depends: [quorate_cli, node_programs],
+    depends: [cli_targets, node_programs],
     protocol: 'tap',
     timeout: test_timeout,
   )
@@ -35,7 +35,7 @@ foreach name : ['advice', 'advice-experiments',
     find_program ('test-' + name + '.py'),
     suite: slow.get ('app/' + name, 'app'),
     env: test_env,
-    depends: [quorate_cli, node_programs],
+    depends: [cli_targets, node_programs],
     protocol: 'tap',
     timeout: test_timeout,
   )
@@ -47,7 +47,7 @@ test (
   args: list_texts.full_path (),
   suite: slow.get ('app/languages', 'app'),
   env: test_env,
-  depends: [quorate_cli, list_texts],
+  depends: [cli_targets, list_texts],
   protocol: 'tap',
   timeout: test_timeout,
 )
@@ -58,7 +58,7 @@ test (
   args: executable ('document-verdicts', 'document-verdicts.c', dependencies: document_dep),
   suite: slow.get ('app/agreement', 'app'),
   env: test_env,
-  depends: quorate_cli,
+  depends: cli_targets,
   protocol: 'tap',
   timeout: test_timeout,
 )
@@ -96,7 +96,7 @@ test (
   args: [meson.project_source_root (), meson.project_build_root ()],
   suite: 'app',
   env: test_env,
-  depends: quorate_cli,
+  depends: cli_targets,
   protocol: 'tap',
   timeout: test_timeout,
 )
@@ -133,7 +133,7 @@ if cmark.found ()
     args: [quorate_cli.full_path (), tutorial_cli.full_path ()],
     suite: slow.get ('app/manual', 'app'),
     env: test_env,
-    depends: [quorate_cli, tutorial_cli, manual],
+    depends: [cli_targets, tutorial_cli],
     protocol: 'tap',
     timeout: test_timeout,
   )
@@ -146,7 +146,7 @@ foreach name : ['animation', 'completion', 'slides']
     args: quorate_cli.full_path (),
     suite: slow.get ('app/' + name, 'app'),
     env: test_env,
-    depends: [quorate_cli, manual],
+    depends: cli_targets,
     protocol: 'tap',
     timeout: test_timeout,
   )
@@ -158,7 +158,7 @@ if host_machine.system () == 'linux'
     find_program ('test-try.py'),
     suite: slow.get ('app/try', 'app'),
     env: test_env,
-    depends: quorate_cli,
+    depends: cli_targets,
     protocol: 'tap',
     timeout: test_timeout,
   )
@@ -167,7 +167,7 @@ if host_machine.system () == 'linux'
     find_program ('test-try-oracle.py'),
     suite: slow.get ('app/try-oracle', 'app'),
     env: test_env,
-    depends: quorate_cli,
+    depends: cli_targets,
     protocol: 'tap',
     timeout: test_timeout,
   )
@@ -176,7 +176,7 @@ if host_machine.system () == 'linux'
     find_program ('test-early-end.py'),
     suite: slow.get ('app/early-end', 'app'),
     env: test_env,
-    depends: quorate_cli,
+    depends: cli_targets,
     protocol: 'tap',
     timeout: test_timeout,
   )
@@ -186,7 +186,7 @@ if has_host
   test (
     'maelstrom',
     find_program ('test-maelstrom.py'),
-    depends: [quorate_cli, node_programs],
+    depends: [cli_targets, node_programs],
     suite: slow.get ('app/maelstrom', 'app'),
     env: test_env,
     protocol: 'tap',
@@ -195,7 +195,7 @@ if has_host
   test (
     'maelstrom-rules',
     find_program ('test-maelstrom-rules.py'),
-    depends: [quorate_cli, quorate_host, node_programs],
+    depends: [cli_targets, node_programs],
     suite: slow.get ('app/maelstrom-rules', 'app'),
     env: test_env,
     protocol: 'tap',
@@ -205,7 +205,7 @@ if has_host
     'program-diagnostics',
     find_program ('test-program-diagnostics.py'),
     args: [quorate_cli, files ('../core/extern/troubled.py')],
-    depends: quorate_host,
+    depends: cli_targets,
     suite: slow.get ('app/program-diagnostics', 'app'),
     env: test_env,
     protocol: 'tap',
@@ -215,7 +215,7 @@ if has_host
     'tutorial',
     find_program ('test-tutorial.py'),
     args: [quorate_cli, files ('../../data/help/gossip-glomers.md')],
-    depends: quorate_host,
+    depends: cli_targets,
     suite: slow.get ('app/tutorial', 'app'),
     env: test_env,
     protocol: 'tap',
@@ -229,16 +229,18 @@ if is_variable ('quorate_lab')
     find_program ('test-installed.py'),
     args: [meson.project_source_root (), meson.project_build_root ()]
       + [quorate_cli, quorate_host, quorate_lab, get_variable ('quorate', [])],
+    depends: product_targets,
     suite: 'app',
     env: test_env,
     protocol: 'tap',
     timeout: test_timeout,
   )
+  # Only one case opens the window, so the others also run without a virtual display.
   test (
     'relocation',
-    find_program ('test-relocation.py'),
-    args: meson.project_build_root (),
-    depends: [quorate_cli, quorate_host, quorate_lab, get_variable ('quorate', [])],
+    has_xvfb ? with_display : find_program ('env'),
+    args: [has_xvfb ? [] : 'DISPLAY=', files ('test-relocation.py'), meson.project_build_root ()],
+    depends: product_targets,
     suite: 'app',
     env: test_env,
     protocol: 'tap',

@@ -2,9 +2,9 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Compares the CPU time of build-aux/start and build-aux/check between two commits.
 
-Each command runs in a fresh clone, without a display or a compiler cache. If it installs
-packages, it is measured again. "--only ci" measures .ci/run instead. That uses the caches below
-~/.cache, so run it twice if they are cold.
+The commands run one after the other in a fresh clone, without a display or a compiler cache. If
+they install packages, they are measured again. "--only ci" measures .ci/run instead, with an empty
+compiler cache.
 """
 
 import argparse
@@ -20,8 +20,8 @@ from pathlib import Path
 from typing import NamedTuple
 
 ROOT = Path(__file__).resolve().parents[2]
-COMMANDS = {'start': 'build-aux/start', 'check': 'build-aux/check', 'ci': '.ci/run'}
-UNCACHED = ['start', 'check']
+COMMANDS = {'start': 'build-aux/start', 'check': 'build-aux/check', 'ci': '.ci/run',
+            'both': 'build-aux/start && build-aux/check'}
 PR_SET_CHILD_SUBREAPER = 36
 ORPHAN_WAIT_SECONDS = 5
 
@@ -53,12 +53,12 @@ def reap_orphans():
         pass
 
 
-def environment(repository, command):
+def environment(repository, command, cache):
     unwanted = 'DISPLAY', 'WAYLAND_DISPLAY', 'QUORATE_FULL'
     no_cache = {'CCACHE_DISABLE': '1', 'SCCACHE_RECACHE': '1'}
     return {'QUORATE_CORPUS_DIR': str(repository.parent / 'shared/corpus'),
             **{name: value for name, value in os.environ.items() if name not in unwanted},
-            **(no_cache if command in UNCACHED else {})}
+            **({'CCACHE_DIR': cache} if command == 'ci' else no_cache)}
 
 
 def measure(repository, commit, command):
@@ -68,9 +68,9 @@ def measure(repository, commit, command):
         subprocess.run(['git', '-C', clone, 'checkout', '-q', '--detach', commit], check=True)
         cpu, began = children_cpu(), time.monotonic()
         with log.open('wb') as file:
-            status = subprocess.call([clone / COMMANDS[command]], cwd=clone, stdout=file,
+            status = subprocess.call(['sh', '-c', COMMANDS[command]], cwd=clone, stdout=file,
                                      stdin=subprocess.DEVNULL, stderr=subprocess.STDOUT,
-                                     env=environment(repository, command))
+                                     env=environment(repository, command, f'{directory}/ccache'))
         wall = time.monotonic() - began
         reap_orphans()
         return Measurement(children_cpu() - cpu, wall, status,
@@ -103,7 +103,7 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument('old', help='the commit to compare with')
     parser.add_argument('new', nargs='?', default='HEAD', help='default: HEAD')
-    parser.add_argument('--only', choices=COMMANDS, help='measure one command')
+    parser.add_argument('--only', choices=COMMANDS, default='both', help='measure one command')
     parser.add_argument('--repository', type=Path, default=ROOT, metavar='DIR',
                         help='default: this source tree')
     options = parser.parse_args()
@@ -112,15 +112,12 @@ def main():
     if sys.platform == 'linux':
         ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, *map(ctypes.c_ulong, (1, 0, 0, 0)))
 
-    status = 0
-    for command in [options.only] if options.only else UNCACHED:
-        old, new = (report(repository, commit, command) for commit in commits)
-        if old.status == new.status == 0:
-            print(f'{command:6} ratio    {new.cpu / old.cpu:8.2f}   CPU '
-                  f'{new.wall / old.wall:8.2f}   elapsed', flush=True)
-        else:
-            status = 1
-    return status
+    old, new = (report(repository, commit, options.only) for commit in commits)
+    if old.status != 0 or new.status != 0:
+        return 1
+    print(f'{options.only:6} ratio    {new.cpu / old.cpu:8.2f}   CPU '
+          f'{new.wall / old.wall:8.2f}   elapsed')
+    return 0
 
 
 if __name__ == '__main__':

@@ -17,7 +17,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-FIRST_DISPLAY = 60
+WITH_DISPLAY = Path(__file__).resolve().parents[2] / 'build-aux/with-display'
 RATIO_MAX = 0.5
 INVESTIGATE_MAX = {'a frame': 1.0, 'opening': 1.1}
 
@@ -43,9 +43,8 @@ def read_times(process, layout):
 def measure_together(builds):
     processor = str(max(os.sched_getaffinity(0)))
     processes = [start(build.resolve(), '--investigate',
-                       launcher=['xvfb-run', '-a', '-n', str(FIRST_DISPLAY + 10 * nth),
-                                 '-s', '-screen 0 1366x768x24', 'taskset', '-c', processor])
-                 for nth, build in enumerate(builds)]
+                       launcher=[WITH_DISPLAY, '--screen=1366x768', 'taskset', '-c', processor])
+                 for build in builds]
     return [read_times(process, 'Investigate') for process in processes]
 
 

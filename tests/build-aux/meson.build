@@ -53,6 +53,7 @@ test (
 
 foreach name, args : {
   'check': [meson.project_build_root ()],
+  'commands': [],
   'desktop': [],
   'portability': [],
   'start': [quorate_cli],

@@ -29,7 +29,7 @@ prepare ()
     source=$1
     # shellcheck source=build-aux/common.sh
     . "$common"
-    configure "$source/_build" "${2-enabled}" -Dcolour=red
+    configure "$source/_build" -Ddesktop=enabled -Dcolour=red
     compile "$source/_build"
   ) > "$folder/log" 2>&1
 }
@@ -53,7 +53,7 @@ claim ()
   fi
 }
 
-echo '1..8'
+echo '1..7'
 a=$folder/a
 make_project "$a"
 
@@ -82,21 +82,3 @@ claim 'a-moved-checkout-is-configured-anew' 'prepare "$folder/moved"'
 rm "$folder/moved/_build/meson-private/coredata.dat"
 echo "message ('changed')" >> "$folder/moved/meson.build"
 claim 'a-damaged-folder-is-made-anew' 'prepare "$folder/moved"'
-
-# Two tests have one name, and only that of the core passes.
-twins=$folder/twins
-make_project "$twins"
-for part in core ui; do
-  mkdir -p "$twins/tests/$part"
-  printf '#!/bin/sh\ntest %s = core\n' "$part" > "$twins/tests/$part/run"
-  chmod +x "$twins/tests/$part/run"
-  echo "test ('twin', find_program ('tests/$part/run'), suite: '$part')" \
-    >> "$twins/meson.build"
-done
-claim 'a-name-chooses-among-the-tests-of-the-core' \
-  'prepare "$twins" && (
-     source=$twins
-     . "$common"
-     run_suite () { meson test -C "$@"; }
-     run_core_tests "$twins/_build" twin
-   ) > "$folder/log" 2>&1 && grep -q "^Ok: *1" "$folder/log"'

@@ -70,6 +70,7 @@ def checks_versions_before_installing(case):
 def prefers_system_packages(gtk):
     output = start({**debian(gtk), 'micromamba': conda('ab')}, status=0)
     assert re.search('apt-get .*install .*libgtk-4-dev', output) and 'conda' not in output, output
+    tap.same(output.count('apt-get update'), 1)
 
 
 def minimum_versions_are_those_of_the_build():
@@ -127,7 +128,8 @@ def installs_the_available_client_libraries():
         def provide():
             Path(directory, 'log').write_text('')
             output = tap.call(shutil.which('sh'), '-euc',
-                              'source=.; . "$0"; provide_clients .', ROOT / 'build-aux/common.sh',
+                              'source=.; . "$0"; configure () { echo configure >> log; }; '
+                              'prepare_build . "command cat"', ROOT / 'build-aux/common.sh',
                               cwd=directory, env={'PATH': directory})
             return output, Path(directory, 'log').read_text()
 
@@ -141,10 +143,10 @@ def installs_the_available_client_libraries():
         tap.same([line.split()[-1] for line in installed.read_text().splitlines()],
                  ['libgtksourceview-5-dev', 'libhiredis-dev', 'libpq-dev', 'libsoup-3.0-dev'])
         assert output.endswith('need these packages: libmongoc-dev\n'), output
-        assert 'meson setup --reconfigure' in log, log
-        tap.same(provide(), ('', ''))
+        assert log.endswith('\nconfigure\n') and log.count('apt-get update') == 1, log
+        tap.same(provide(), ('', 'configure\n'))
         installed.write_text(installed.read_text() + 'libmongoc-dev\n')
-        tap.same(provide(), ('', 'meson setup --reconfigure . .\n'))
+        tap.same(provide(), ('', 'configure\nmeson setup --reconfigure . .\n'))
 
 
 def exports_without_a_display(fixture, name, picture):
@@ -153,9 +155,8 @@ def exports_without_a_display(fixture, name, picture):
         tree = Path(directory)
         shutil.copytree(ROOT / 'build-aux', tree / 'build-aux')
         with (tree / 'build-aux/common.sh').open('a') as file:
-            file.write('install_missing () { :; }; configure () { :; }; compile () { :; }\n'
-                       'provide_clients () { :; }\n')
-        (tree / 'build-aux/conda.sh').write_text('choose_toolchain () { echo system; }\n')
+            file.write('prepare_build () { :; }; compile () { :; }\n')
+        (tree / 'build-aux/conda.sh').write_text('choose_toolchain () { toolchain=system; }\n')
         (tree / '_build/app').mkdir(parents=True)
         (tree / '_build/app/quorate-cli').symlink_to(Path(sys.argv[1]).resolve())
         (tree / name).write_bytes(gzip.compress(data) if name.endswith('.gz') else data)

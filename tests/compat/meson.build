@@ -5,7 +5,7 @@ foreach release : ['816006e', '2ebdc53', '0a43d3d0', '6ac0d90a', '2fc7a0c6']
       release + '-' + part,
       find_program ('test-compat.py'),
       args: [release, part, meson.project_build_root ()],
-      depends: [quorate_cli, scenario_schema],
+      depends: product_targets,
       suite: slow.get ('compat/' + release + '-' + part, 'compat'),
       env: test_env,
       protocol: 'tap',
@@ -19,7 +19,7 @@ foreach name : ['digests', 'generated', 'parts', 'recordings', 'values']
     name,
     find_program ('test-' + name + '.py'),
     args: [meson.project_build_root ()],
-    depends: quorate_cli,
+    depends: cli_targets,
     suite: slow.get ('compat/' + name, 'compat'),
     env: test_env,
     protocol: 'tap',
@@ -29,13 +29,15 @@ endforeach
 
 if desktop_enabled
   foreach name : ['journal', 'settings']
+    program = executable (
+      'test-compat-' + name,
+      'test-' + name + '.c',
+      dependencies: [window_dep, identity_dep],
+    )
     test (
       name,
-      executable (
-        'test-compat-' + name,
-        'test-' + name + '.c',
-        dependencies: [window_dep, identity_dep],
-      ),
+      name == 'journal' ? with_display : program,
+      args: name == 'journal' ? program : [],
       depends: compiled_settings_schema,
       suite: slow.get ('compat/' + name, 'compat'),
       env: window_env,

@@ -2,15 +2,15 @@
 # Each target is one function. In the ordinary suite it gets the recorded inputs
 # and a few changed scenarios; with -Dfuzz=true, clang's libFuzzer feeds it too:
 # see build-aux/fuzz.
-fuzz_sources = files ('mutate.c', 'target.c')
-fuzz_run_sources = fuzz_sources + files ('small-run.c')
+fuzz_lib = static_library ('test-fuzz', 'mutate.c', 'small-run.c', 'target.c', dependencies: story_dep)
+fuzz_main = static_library ('test-fuzz-main', 'test-target.c', dependencies: story_dep)
 
 fuzz_targets = {
-  'reader': [fuzz_sources, [story_dep]],
-  'history': [fuzz_sources, [story_dep]],
-  'run': [fuzz_run_sources, [story_dep]],
-  'evidence': [fuzz_sources, [diagram_dep, export_dep, input_dep]],
-  'draw': [fuzz_run_sources, [diagram_dep, export_dep]],
+  'reader': [story_dep],
+  'history': [story_dep],
+  'run': [story_dep],
+  'evidence': [diagram_dep, export_dep, input_dep],
+  'draw': [diagram_dep, export_dep],
 }
 
 fuzz_args = {
@@ -18,13 +18,15 @@ fuzz_args = {
   'history': ['--histories', '--mutants', '150'],
 }
 
-foreach name, needs : fuzz_targets
+foreach name, deps : fuzz_targets
   test (
     'fuzz-' + name,
     executable (
       'test-fuzz-' + name,
-      ['test-target.c', 'fuzz-' + name + '.c', needs[0]],
-      dependencies: needs[1],
+      'fuzz-' + name + '.c',
+      link_whole: fuzz_main,
+      link_with: fuzz_lib,
+      dependencies: deps,
     ),
     args: fuzz_args.get (name, []),
     suite: slow.get ('fuzz/fuzz-' + name, 'fuzz'),
@@ -36,8 +38,9 @@ foreach name, needs : fuzz_targets
   if get_option ('fuzz')
     executable (
       'fuzz-' + name,
-      ['libfuzzer.c', 'fuzz-' + name + '.c', needs[0]],
-      dependencies: needs[1],
+      ['libfuzzer.c', 'fuzz-' + name + '.c'],
+      link_with: fuzz_lib,
+      dependencies: deps,
       link_args: ['-fsanitize=fuzzer'],
     )
   endif

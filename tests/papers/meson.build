@@ -1,4 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
+papers_lib = static_library ('test-papers', 'papers.c', dependencies: story_dep)
+
 # The literature's figures, from the scenarios that ship: a small sample in the
 # ordinary suite, and the full one beside the benchmarks.
 foreach name : [
@@ -10,7 +12,8 @@ foreach name : [
 ]
   paper = executable (
     'test-papers-' + name,
-    ['papers.c', 'test-' + name + '.c'],
+    'test-' + name + '.c',
+    link_with: papers_lib,
     dependencies: [story_dep, math_dep],
   )
   test (

@@ -1,4 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
+promises_lib = static_library ('test-promises', 'promises.c', dependencies: test_common)
+
 # What protocols promise their clients, faults that clients can notice, and what the monitor
 # reports of both: some schedules in the ordinary suite, and all beside the benchmarks.
 foreach name, args : {
@@ -8,7 +10,8 @@ foreach name, args : {
 }
   program = executable (
     'test-promises-' + name,
-    ['promises.c', 'test-' + name + '.c'],
+    'test-' + name + '.c',
+    link_with: promises_lib,
     dependencies: [test_common],
   )
   test (

@@ -1,11 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # These tests start real database servers. build-aux/check leaves them out, and
 # build-aux/check-servers runs them. They run one at a time, because clusters are heavy.
-real_depends = [quorate_cli]
-if is_variable ('quorate_lab')
-  real_depends += quorate_lab
-endif
-
 real_tests = [
   'recipes',
   'safety',
@@ -18,14 +13,26 @@ foreach name : real_tests
     find_program ('test-' + name + '.py'),
     suite: 'real',
     env: test_env,
-    depends: real_depends,
+    depends: cli_targets,
     is_parallel: false,
     protocol: 'tap',
     timeout: test_timeout,
   )
 endforeach
 
-# MongoDB is not in Debian, so only the benchmark suite runs its recipes.
+# MongoDB is not in Debian, so it has a suite of its own.
+test (
+  'experiments',
+  find_program ('test-experiments.py'),
+  args: 'mongodb',
+  suite: 'mongodb',
+  env: test_env,
+  depends: cli_targets,
+  protocol: 'tap',
+  timeout: test_timeout,
+)
+
+# Its recipes also need mongosh, so only the benchmark suite runs them.
 benchmark (
   'recipes-mongodb',
   find_program ('test-recipes.py'),

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Runs experiments on PostgreSQL, etcd and Redis, and on MongoDB if it is installed."""
+"""Runs experiments on PostgreSQL, etcd and Redis, or with the argument "mongodb" on MongoDB."""
 
 import json
 import os
@@ -24,6 +24,7 @@ PAIRS = {
     'postgresql': ('postgresql-write-skew', 'postgres'),
     'etcd': ('etcd-minority-read', 'etcd'),
     'redis': ('redis-failover', 'redis-server'),
+    'mongodb': ('mongodb-rollback', 'mongod'),
 }
 
 SETTINGS = {
@@ -45,8 +46,7 @@ def require(database):
     entry, = (each for each in json.loads(tap.call(CLI, 'try', '-fjson'))['databases']
               if each['id'] == database)
     if not entry['available']:
-        assert database == 'mongodb' or not os.environ.get('QUORATE_REQUIRE_SERVERS'), \
-            entry['message']
+        assert not os.environ.get('QUORATE_REQUIRE_SERVERS'), entry['message']
         raise tap.Skip(entry['message'])
 
 
@@ -65,9 +65,9 @@ def conclusive_report(name, recording):
     raise AssertionError(f'{ATTEMPTS} runs were inconclusive: {report["runs"]}')
 
 
-def setting_decides_the_anomaly(database):
+def setting_decides_the_anomaly(name):
+    database = name.split('-')[0]
     require(database)
-    name = PAIRS[database][0]
     for suffix, result, status in ('', 'seen', 3), ('-prevented', 'not-seen', 0):
         with tempfile.TemporaryDirectory() as folder:
             recording = str(Path(folder, 'real.jsonl'))
@@ -222,11 +222,20 @@ def servers_are_unprivileged_and_stop_on_interrupt(database):
           if pid in family and fields['Name'] == family[pid]['Name']], [])
 
 
+def common_claims(*databases):
+    return [*((setting_decides_the_anomaly, PAIRS[database][0]) for database in databases),
+            *((servers_are_unprivileged_and_stop_on_interrupt, database) for database in databases),
+            *((tested_kinds_agree, name) for name in SETTINGS if name.startswith(databases))]
+
+
+if sys.argv[1:] == ['mongodb']:
+    sys.exit(tap.run('/real/experiments', [
+        *common_claims('mongodb'), unflushed_journal_is_predicted,
+        (setting_decides_the_anomaly, 'mongodb-deposed-primary'),
+        (setting_decides_the_anomaly, 'mongodb-secondary-read'),
+    ]))
 sys.exit(tap.run('/real/experiments', [
-    *((claim, database) for database in PAIRS
-      for claim in (setting_decides_the_anomaly, servers_are_unprivileged_and_stop_on_interrupt)),
-    *((tested_kinds_agree, name) for name in SETTINGS),
+    *common_claims('postgresql', 'etcd', 'redis'),
     one_setting_changes_both_runs, buffered_write_is_no_disagreement,
-    standby_that_leads_is_a_violation, unflushed_journal_is_predicted,
-    servers_are_found_and_named, old_server_is_refused,
+    standby_that_leads_is_a_violation, servers_are_found_and_named, old_server_is_refused,
 ]))

@@ -39,6 +39,7 @@ modules:
     buildsystem: meson
     config-opts:
       - -Ddesktop=enabled
+      - -Doptimization=2
       - -Dtests=false
       # The sandbox cannot start the host's database servers.
       - -Detcd=disabled

@@ -1,28 +1,35 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-check_tests = {
-  'causal': ['shorthand.c'],
-  'causal-objects': [],
-  'corpus': [],
-  'definitions': ['definitions.c'],
-  'eventual': [],
-  'indeterminate': [],
-  'mixed': ['shorthand.c'],
-  'model': [],
-  'objects': [],
-  'puzzle': ['shorthand.c'],
-  'searches': ['definitions.c'],
-  'session-objects': ['shorthand.c'],
-  'staleness': [],
-  'transaction-corpus': [],
-  'transactions': ['definitions.c', 'level-definitions.c'],
-}
+check_helpers = static_library (
+  'test-check-helpers',
+  'definitions.c',
+  'level-definitions.c',
+  'shorthand.c',
+  dependencies: check_dep,
+)
 
-foreach name, sources : check_tests
+foreach name : [
+  'causal',
+  'causal-objects',
+  'corpus',
+  'definitions',
+  'eventual',
+  'indeterminate',
+  'mixed',
+  'model',
+  'objects',
+  'puzzle',
+  'searches',
+  'session-objects',
+  'staleness',
+  'transaction-corpus',
+  'transactions',
+]
   test (
     name,
     executable (
       'test-check-' + name,
-      ['test-' + name + '.c'] + sources,
+      'test-' + name + '.c',
+      link_with: check_helpers,
       dependencies: [check_dep],
     ),
     suite: 'check',

@@ -15,7 +15,7 @@ test (
 test (
   'english',
   executable ('test-english', 'test-english.c', dependencies: [input_dep, test_common]),
-  depends: quorate_cli,
+  depends: [quorate_cli, catalogs],
   suite: 'find',
   env: test_env,
   protocol: 'tap',

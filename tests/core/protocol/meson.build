@@ -8,7 +8,7 @@ promises_judge = declare_dependency (
 sketch = declare_dependency (
   link_with: static_library ('test-sketch', 'sketch.c', dependencies: test_common),
 )
-token_ring = files ('token-ring.c')
+token_ring = static_library ('test-token-ring', 'token-ring.c', dependencies: protocol_dep)
 
 foreach name, deps : {
   'any-script': [test_common],
@@ -27,7 +27,8 @@ foreach name, deps : {
     name,
     executable (
       'test-' + name,
-      ['test-' + name + '.c', token_ring],
+      'test-' + name + '.c',
+      link_with: token_ring,
       dependencies: deps,
     ),
     suite: 'protocol',

@@ -52,7 +52,7 @@ test (
     c_args: ['-DLIST_TEXTS="@0@"'.format (list_texts.full_path ())],
     dependencies: [input_dep, test_common],
   ),
-  depends: list_texts,
+  depends: [list_texts, catalogs],
   suite: 'scenario',
   env: test_env,
   protocol: 'tap',

@@ -1,50 +1,74 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
+diagram_test_deps = [export_dep, input_dep, math_dep, test_common]
 diagram_fixture_lib = static_library (
   'test-diagram-fixture',
   'apart.c',
   'drawn-events.c',
+  'figure-fixture.c',
   'fixture.c',
   'regression.c',
-  dependencies: [diagram_dep, test_common],
+  'scene-check.c',
+  'scene-labels.c',
+  dependencies: diagram_test_deps,
 )
 foreach name : [
   'accuracy',
+  'agreement',
+  'algorithm',
   'axis',
   'beats',
   'callouts',
-  'cards',
   'canvas',
+  'cards',
   'checker',
   'cluster-parts',
+  'complete',
   'cones',
   'cost',
+  'cuts',
+  'figure',
+  'figure-story',
   'find',
   'fold',
   'graph-layout',
+  'graphs',
   'guide-path',
   'held-value',
   'hiding',
   'history',
   'history-forms',
+  'labels',
   'lessons',
+  'link-faults',
   'logs',
+  'machines',
   'marks',
   'models',
   'monitor',
   'network',
+  'notation',
+  'outlines',
+  'pacing',
+  'panes',
   'partitions',
   'picture',
   'ranges',
+  'reasons',
   'rows',
   'rule-cards',
+  'scenes',
   'sequence',
+  'sequence-calm',
   'sequence-figures',
+  'sequence-moments',
   'sketch',
   'space-time',
   'spread',
   'staged',
   'states',
+  'steps',
   'strategy-map',
+  'subjects',
   'summaries',
   'timelines',
   'trace-index',
@@ -58,57 +82,11 @@ foreach name : [
       'test-diagram-' + name,
       'test-' + name + '.c',
       link_with: diagram_fixture_lib,
-      dependencies: [diagram_dep, input_dep, math_dep, test_common],
+      dependencies: diagram_test_deps,
     ),
     suite: slow.get ('diagram/' + name, 'diagram'),
     env: test_env,
-    protocol: 'tap',
-    timeout: test_timeout,
-  )
-endforeach
-
-foreach name : ['figure', 'figure-story', 'outlines', 'sequence-moments', 'steps']
-  test (
-    name,
-    executable (
-      'test-diagram-' + name,
-      'test-' + name + '.c',
-      name in ['outlines', 'steps'] ? [] : 'figure-fixture.c',
-      link_with: diagram_fixture_lib,
-      dependencies: [export_dep, input_dep, math_dep, test_common],
-    ),
-    suite: slow.get ('diagram/' + name, 'diagram'),
-    env: test_env,
-    protocol: 'tap',
-    timeout: test_timeout,
-  )
-endforeach
-
-test (
-  'scenes',
-  executable (
-    'test-diagram-scenes',
-    ['test-scenes.c', 'scene-check.c', 'scene-labels.c'],
-    dependencies: [export_dep, input_dep, test_common],
-  ),
-  suite: slow.get ('diagram/scenes', 'diagram'),
-  env: test_env,
-  protocol: 'tap',
-  timeout: test_timeout,
-)
-
-foreach name : ['machines', 'subjects']
-  test (
-    name,
-    executable (
-      'test-diagram-' + name,
-      'test-' + name + '.c',
-      link_with: diagram_fixture_lib,
-      dependencies: [export_dep, input_dep, math_dep, test_common],
-    ),
-    suite: slow.get ('diagram/' + name, 'diagram'),
-    env: test_env,
-    depends: quorate_cli,
+    depends: [quorate_cli, catalogs],
     protocol: 'tap',
     timeout: test_timeout,
   )
@@ -119,7 +97,8 @@ test (
   'token-ring-views',
   executable (
     'test-token-ring-views',
-    ['test-token-ring-views.c', token_ring],
+    'test-token-ring-views.c',
+    link_with: token_ring,
     include_directories: include_directories ('../../core/protocol'),
     dependencies: [diagram_dep, export_dep, test_common],
   ),
@@ -142,21 +121,3 @@ test (
   protocol: 'tap',
   timeout: test_timeout,
 )
-
-# Properties of generated scenarios.
-foreach name : ['agreement', 'algorithm', 'complete', 'cuts', 'graphs', 'labels', 'link-faults', 'notation', 'pacing', 'panes', 'sequence-calm', 'reasons']
-  test (
-    name,
-    executable (
-      'test-diagram-' + name,
-      ['test-' + name + '.c', 'scene-check.c', 'scene-labels.c'],
-      link_with: diagram_fixture_lib,
-      dependencies: [export_dep, input_dep, math_dep, test_common],
-    ),
-    suite: slow.get ('diagram/' + name, 'diagram'),
-    env: test_env,
-    depends: quorate_cli,
-    protocol: 'tap',
-    timeout: test_timeout,
-  )
-endforeach

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 rsvg_dep = dependency ('librsvg-2.0', version: '>= 2.46', required: false)
 rsvg_args = rsvg_dep.found () ? ['-DHAVE_RSVG'] : []
+scene_sample = static_library ('test-scene-sample', 'sample.c', dependencies: scene_dep)
 
 foreach name : [
   'finish',
@@ -15,8 +16,8 @@ foreach name : [
     name,
     executable (
       'test-scene-' + name,
-      'sample.c',
       'test-' + name + '.c',
+      link_with: scene_sample,
       c_args: rsvg_args,
       dependencies: [scene_dep, rsvg_dep],
     ),

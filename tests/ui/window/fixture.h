@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "../../common/sample.h"
+#include "idle.h"
 #include "leaks.h"
 #include "wait.h"
 
@@ -74,7 +75,9 @@ set_up (Fixture *fixture, gconstpointer data)
   g_assert_true (quo_window_open (fixture->window, fixture->file));
   quo_document_wait (fixture->document);
   gtk_window_present (GTK_WINDOW (fixture->window));
+  idle_set_skips_jobs (FALSE);
   wait_for_size (fixture);
+  wait_until_idle (fixture->window);
 }
 
 static inline void
@@ -174,25 +177,11 @@ answer_alert (GtkWindow *parent, guint nth)
   g_assert_not_reached ();
 }
 
-static inline gboolean
-on_frame (GtkWidget *widget, GdkFrameClock *clock, gpointer n_left)
-{
-  return --*(guint *) n_left > 0 ? G_SOURCE_CONTINUE : G_SOURCE_REMOVE;
-}
-
-/* By then everything has its place. */
-static inline void
-wait_for_frames (Fixture *fixture, guint n)
-{
-  gtk_widget_add_tick_callback (GTK_WIDGET (fixture->window), on_frame, &n, NULL);
-  wait_while (n > 0);
-}
-
 static inline void
 dock_details (Fixture *fixture)
 {
   quo_settings_set_boolean (quo_settings_get_default (), "inspector-visible", TRUE);
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
 }
 
 /* A recording has the panel of an imported file. */
@@ -262,12 +251,12 @@ popover_shows (Fixture *fixture, const char *label, const char *text, GtkWidget 
   if (!GTK_IS_MENU_BUTTON (root) || !shows (root, label))
     return FALSE;
   gtk_menu_button_popup (GTK_MENU_BUTTON (root));
-  wait_for_frames (fixture, 2);
+  wait_until_idle (fixture->window);
 
   gboolean is_shown = shows (root, text);
 
   gtk_menu_button_popdown (GTK_MENU_BUTTON (root));
-  wait_for_frames (fixture, 2);
+  wait_until_idle (fixture->window);
   return is_shown;
 }
 

@@ -2,17 +2,10 @@
 
 #include "hands.h"
 
-#include "document/investigation.h"
-#include "window/window.h"
-
 #include <gdk/x11/gdkx.h>
 #include <math.h>
 
-#include "wait.h"
-
-#define REST_FRAMES 3
-/* The tests of longer runs act while the experiments go on. */
-#define AWAITED_EVENTS_MAX 20000
+#include "idle.h"
 
 static guint n_actions;
 
@@ -23,59 +16,11 @@ hands_n_actions (void)
   return n_actions;
 }
 
-static void
-on_painted (guint *n_frames)
-{
-  ++*n_frames;
-}
-
-/* GDK holds a motion back until this signal, so the frame after it is the last one needed. */
-static void
-on_flushed (guint *n_frames)
-{
-  *n_frames = MAX (*n_frames, REST_FRAMES - 1);
-}
-
-static gboolean
-is_investigating (GtkWidget *window)
-{
-  if (!QUO_IS_WINDOW (window) || !gtk_widget_get_mapped (window))
-    return FALSE;
-
-  QuoDocument *document = quo_window_document (QUO_WINDOW (window));
-
-  return quo_document_is_investigating (document)
-         && quo_run_n_events (quo_document_run (document)) <= AWAITED_EVENTS_MAX;
-}
-
-static void
-rest (gpointer widget, gboolean is_brief)
-{
-  g_autoptr (GtkWidget) window = g_object_ref (GTK_WIDGET (gtk_widget_get_root (widget)));
-  g_autoptr (GdkFrameClock) clock = g_object_ref (gtk_widget_get_frame_clock (window));
-  guint n_frames = 0;
-
-  g_signal_connect_swapped (clock, "after-paint", G_CALLBACK (on_painted), &n_frames);
-  if (is_brief)
-    g_signal_connect_swapped (clock, "flush-events", G_CALLBACK (on_flushed), &n_frames);
-  gdk_display_sync (gdk_display_get_default ());
-  gdk_frame_clock_begin_updating (clock);
-  wait_while (n_frames < REST_FRAMES && gtk_widget_get_mapped (window));
-  gdk_frame_clock_end_updating (clock);
-  g_signal_handlers_disconnect_by_data (clock, &n_frames);
-}
-
-/* Lets the program take all events that were sent, and lay out what came of them. */
+/* Lets the program take all events that were sent, and finish the work that they started. */
 void
 hands_rest (gpointer widget)
 {
-  g_autoptr (GtkWidget) window = g_object_ref (GTK_WIDGET (gtk_widget_get_root (widget)));
-
-  rest (window, FALSE);
-  if (!is_investigating (window))
-    return;
-  wait_while (is_investigating (window));
-  rest (window, FALSE);
+  wait_until_idle (widget);
 }
 
 static void G_GNUC_PRINTF (2, 3)
@@ -135,7 +80,7 @@ void
 hands_glide (gpointer widget, double x, double y)
 {
   warp (widget, x, y);
-  rest (widget, TRUE);
+  wait_for_paint (widget);
 }
 
 /* Runs a @command of xdotool wherever the pointer and the focus are. @window must outlive it. */
@@ -207,26 +152,12 @@ scroll_to (GtkWidget *widget)
     }
 }
 
-/* GTK scrolls to a widget that has taken the focus, which may take several frames. */
-static gboolean
-stands_still (GtkWidget *widget)
-{
-  GtkWidget *native = GTK_WIDGET (gtk_widget_get_native (widget));
-  graphene_rect_t before, after;
-  gboolean had_place = gtk_widget_compute_bounds (widget, native, &before);
-
-  hands_rest (widget);
-  return had_place && gtk_widget_compute_bounds (widget, native, &after)
-         && graphene_rect_equal (&before, &after);
-}
-
 void
 hands_click (gpointer widget)
 {
   g_assert_nonnull (widget);
-  wait_until (stands_still (widget));
+  hands_rest (widget);
   scroll_to (widget);
-  wait_until (stands_still (widget));
   hands_click_at (widget, GDK_BUTTON_PRIMARY, gtk_widget_get_width (widget) / 2.0,
                   gtk_widget_get_height (widget) / 2.0);
 }

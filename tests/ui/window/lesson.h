@@ -76,7 +76,7 @@ open_file (Fixture *fixture, GFile *file)
   g_assert_true (quo_window_open (fixture->window, file));
   quo_document_wait (fixture->document);
   state = quo_lesson_player_state (quo_run_page_lesson (quo_window_page (fixture->window)));
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
 }
 
 static inline void

@@ -165,7 +165,7 @@ results_explains_harm_with_the_figure (Fixture *fixture, gconstpointer data)
 
   g_assert_true (shows (bar, "Stuck") && shows (bar, "in doubt"));
   go_to_page (fixture, "results");
-  wait_for_frames (fixture, 2);
+  wait_until_idle (fixture->window);
 
   QuoDiagramView *view = quo_run_page_shown_view (quo_window_page (fixture->window), NULL);
   g_autofree char *scene = quo_scene_to_text (quo_diagram_view_scene (view));

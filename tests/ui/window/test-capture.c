@@ -4,7 +4,6 @@
 
 #include "common/generated.h"
 #include "diagram/registry.h"
-#include "document/investigation.h"
 #include "document/kept-runs.h"
 #include "run/algorithm/bugs.h"
 #include "widget/diagram-view-private.h"
@@ -40,12 +39,10 @@ open_file (Fixture *fixture, GFile *file, const char *page)
   g_assert_true (quo_window_open (fixture->window, file));
   g_object_unref (file);
   quo_document_wait_for_verdicts (fixture->document);
-  /* A deeper answer would change the screen after its picture was taken. */
-  wait_while (quo_document_is_investigating (fixture->document));
   if (page != NULL)
     go_to_page (fixture, page);
   quo_player_pause (fixture->window->player);
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
 }
 
 static GFile *
@@ -187,7 +184,7 @@ static void
 check_place (Fixture *fixture, QuoDiagramView *view, const char *target)
 {
   gtk_widget_grab_focus (GTK_WIDGET (view));
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
 
   g_autofree char *notice = find_notice (view);
   g_autoptr (GBytes) png = save (fixture, open_dialog (fixture, target), "view.png");
@@ -258,7 +255,7 @@ check_views (guint font, guint seed)
         }
     }
   wait_until (quo_unfolding_is_idle (view->unfolding));
-  wait_for_frames (fixture, 2);
+  wait_until_idle (fixture->window);
   check_files (fixture, view, quo_pane_view (pane));
 }
 
@@ -306,7 +303,7 @@ open_workload (Fixture *fixture)
   quo_pane_set_view (pane_at (fixture, 1), "sequence");
   quo_diagram_view_fit (quo_pane_diagram_view (pane_at (fixture, 1)));
   quo_document_set_time (fixture->document, quo_document_end (fixture->document) / 2);
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
   g_assert_cmpfloat (quo_pane_diagram_view (pane_at (fixture, 1))->view.y, >, 500);
   return quo_pane_diagram_view (pane_at (fixture, 1));
 }
@@ -439,7 +436,7 @@ lesson_and_presentation_are_captured (gconstpointer data)
   check_same_texts ("lesson", screen, step, NULL);
   open_workload (fixture);
   do_action (fixture, "win.present");
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
 
   g_autoptr (GBytes) slide = save (fixture, open_dialog (fixture, "active"), "slide.svg");
 

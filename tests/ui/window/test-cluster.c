@@ -30,7 +30,7 @@ field (Fixture *fixture, const char *path)
                                 quo_thing_id (QUO_THING_PARTICIPANT, nth + is_client * n_nodes));
   else
     gtk_widget_activate_action (window, "win.edit-part", "s", part);
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
   g_assert_nonnull (find_form_field (window, path));
   return QUO_FORM_FIELD (find_form_field (window, path));
 }
@@ -81,7 +81,7 @@ each_released_part_takes_the_focus (Fixture *fixture, gconstpointer data)
 
       g_test_message ("part %s", parts[i][0]);
       g_assert_true (gtk_widget_activate_action (window, "win.edit-part", "s", parts[i][0]));
-      wait_for_frames (fixture, 5);
+      wait_until_idle (fixture->window);
 
       GtkWidget *at = gtk_window_get_focus (GTK_WINDOW (window));
 
@@ -193,7 +193,7 @@ focus_stays_when_the_rows_are_made_anew (Fixture *fixture, gconstpointer data)
   GtkWidget *focus = NULL;
   GtkWidget *arrived = NULL;
 
-  wait_for_frames (fixture, 5);
+  wait_until_idle (fixture->window);
   gtk_widget_child_focus (GTK_WIDGET (field (fixture, "/nodes/1/clock/offset")),
                           GTK_DIR_TAB_FORWARD);
   g_assert_true (quo_form_field_enter (name, "middle"));
@@ -324,7 +324,7 @@ type_title (Fixture *fixture, const char *title)
 {
   GtkWidget *entry = find_widget (GTK_WIDGET (field (fixture, "/title")), GTK_TYPE_ENTRY);
 
-  wait_for_frames (fixture, 5);
+  wait_until_idle (fixture->window);
   gtk_widget_grab_focus (entry);
   gtk_editable_set_text (GTK_EDITABLE (entry), title);
 }
@@ -363,7 +363,7 @@ removed_node_takes_its_selected_link_along (Fixture *fixture, gconstpointer data
 
   go_to_page (fixture, "cluster");
   quo_document_select (fixture->document, quo_thing_id (QUO_THING_LINK, 1 << 28 | 2));
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
   g_assert_nonnull (find_form_field (fixture->window, "/network/links/0/extra"));
   quo_document_edit (fixture->document, fewer, "Fewer", TRUE);
   quo_document_wait (fixture->document);
@@ -414,7 +414,7 @@ static void
 every_protocol_has_its_options_and_fits (Fixture *fixture, gconstpointer data)
 {
   go_to_page (fixture, "cluster");
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
   /* Folded sections have no fields yet. */
   g_assert_cmpuint (count_fields (scenario_panel_of (fixture)), <=, 1 + 4);
   for (guint i = 0; quo_protocols ()[i] != NULL; i += sample_size (6, 1))
@@ -498,7 +498,7 @@ undecided_expectation_has_no_cross (Fixture *fixture, gconstpointer data)
   quo_document_wait (fixture->document);
   g_assert_true (quo_run_outcome (quo_document_run (fixture->document), 0)->is_undecided);
   g_assert_nonnull (field (fixture, "/until"));
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
   g_assert_true (shows (scenario_panel_of (fixture), "? undecided"));
 }
 
@@ -522,9 +522,9 @@ error_in_the_last_line_is_in_sight (Fixture *fixture, gconstpointer data)
   g_autofree char *wrong = g_strconcat ("{}", lines, ",", NULL);
 
   gtk_text_buffer_set_text (quo_cluster_text_buffer (text), wrong, -1);
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
   g_assert_false (quo_cluster_text_apply (text));
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
   wait_until (shows_cursor (view));
 }
 

@@ -18,7 +18,7 @@ folded_pane_comes_back_as_wide (Fixture *fixture, gconstpointer data)
   double split = quo_settings_get_double (settings, "split-position");
   int left_width = 0, right_width = 0;
 
-  wait_for_frames (fixture, 5);
+  wait_until_idle (fixture->window);
   left_width = gtk_widget_get_width (left);
   right_width = gtk_widget_get_width (right);
   for (guint i = 0; i < 4; i++)
@@ -26,16 +26,16 @@ folded_pane_comes_back_as_wide (Fixture *fixture, gconstpointer data)
       GtkWidget *kept = i % 2 == 0 ? left : right;
 
       quo_run_page_toggle_only (page, i % 2);
-      wait_for_frames (fixture, 5);
+      wait_until_idle (fixture->window);
       g_assert_cmpint (gtk_widget_get_width (kept), >=,
                        left_width + right_width);
       /* The side panels may come and go meanwhile, or the window change. */
       do_action (fixture, "win.panels");
-      wait_for_frames (fixture, 5);
+      wait_until_idle (fixture->window);
       do_action (fixture, "win.panels");
-      wait_for_frames (fixture, 5);
+      wait_until_idle (fixture->window);
       quo_run_page_toggle_only (page, i % 2);
-      wait_for_frames (fixture, 5);
+      wait_until_idle (fixture->window);
       g_assert_cmpint (gtk_widget_get_width (left), ==, left_width);
       g_assert_cmpint (gtk_widget_get_width (right), ==, right_width);
     }
@@ -173,12 +173,12 @@ time_marks_a_row_and_selects_none (Fixture *fixture, gconstpointer data)
   g_autoptr (GPtrArray) after = g_ptr_array_new ();
 
   quo_document_set_time (fixture->document, 400 * QUO_MILLISECOND);
-  wait_for_frames (fixture, 2);
+  wait_until_idle (fixture->window);
   find_now (bar, before);
   g_assert_cmpuint (before->len, ==, 0);
   /* Alice has written. */
   quo_document_set_time (fixture->document, 600 * QUO_MILLISECOND);
-  wait_for_frames (fixture, 2);
+  wait_until_idle (fixture->window);
   find_now (bar, after);
   g_assert_cmpuint (after->len, ==, 1);
   g_assert_true (shows (after->pdata[0], "alice"));
@@ -201,17 +201,17 @@ static void
 idle_window_asks_for_no_frames (Fixture *fixture, gconstpointer data)
 {
   quo_run_page_show_form (quo_window_page (fixture->window), NULL);
-  wait_for_frames (fixture, 5);
+  wait_until_idle (fixture->window);
   wait_until (is_resting (fixture));
   quo_run_page_show_view (quo_window_page (fixture->window), "figure");
   quo_document_select (fixture->document, quo_thing_id (QUO_THING_ACTION, 0));
-  wait_for_frames (fixture, 5);
+  wait_until_idle (fixture->window);
   wait_until (is_resting (fixture));
   go_to_page (fixture, "results");
-  wait_for_frames (fixture, 5);
+  wait_until_idle (fixture->window);
   wait_until (is_resting (fixture));
   do_action (fixture, "win.present");
-  wait_for_frames (fixture, 5);
+  wait_until_idle (fixture->window);
   wait_until (is_resting (fixture));
 }
 

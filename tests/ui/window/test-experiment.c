@@ -197,7 +197,7 @@ every_view_shows_both_runs (Fixture *fixture, gconstpointer data)
 
   g_assert_cmpstr (quo_diagram_view_diagram_class (real)->id, ==, "history");
   g_assert_cmpuint (n_views, >=, 3);
-  wait_for_frames (fixture, 2);
+  wait_until_idle (fixture->window);
 
   g_autofree char *history = quo_scene_to_text (quo_diagram_view_scene (simulated));
 
@@ -206,7 +206,7 @@ every_view_shows_both_runs (Fixture *fixture, gconstpointer data)
   for (guint i = 0; i < n_views; i++)
     {
       gtk_drop_down_set_selected (chooser, i);
-      wait_for_frames (fixture, 2);
+      wait_until_idle (fixture->window);
       g_assert_true (quo_diagram_view_diagram_class (real)
                      == quo_diagram_view_diagram_class (simulated));
       g_assert_nonnull (quo_run_evidence (quo_diagram_run (quo_diagram_view_diagram (real))));
@@ -303,7 +303,7 @@ path_of_the_recording_precedes_the_runs (Fixture *fixture, gconstpointer data)
   open_file (fixture, quo_bundled_file (BUNDLED));
   set_mode ("record");
   click_and_wait (fixture, bar_button (fixture->window, TRY));
-  wait_for_frames (fixture, 2);
+  wait_until_idle (fixture->window);
 
   GtkWidget *page = page_of (fixture);
   double top
@@ -321,7 +321,7 @@ open_recording (Fixture *fixture, const char *name)
   g_autofree char *file = g_strconcat (name, ".recording.jsonl", NULL);
 
   open_file (fixture, g_file_new_build_filename (folder, "experiments", file, NULL));
-  wait_for_frames (fixture, 2);
+  wait_until_idle (fixture->window);
 }
 
 static void

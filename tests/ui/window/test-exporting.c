@@ -179,7 +179,7 @@ compare_view (Fixture *fixture, GFile *file, const char *view, const char *model
   char *found = NULL;
 
   quo_pane_set_view (active_pane (fixture), view);
-  wait_for_frames (fixture, 2);
+  wait_until_idle (fixture->window);
   export_from_dialog (fixture, WHOLE, path);
   g_assert_true (g_file_get_contents (path, &found, NULL, NULL));
   g_test_message ("%s: %s", g_file_peek_path (file), view);
@@ -393,7 +393,7 @@ missing_glyphs_are_reported (Fixture *fixture, gconstpointer data)
 
   open_file (fixture, file, NULL);
   quo_pane_set_view (active_pane (fixture), "sequence");
-  wait_for_frames (fixture, 2);
+  wait_until_idle (fixture->window);
   do_action (fixture, "win.copy-picture");
   g_assert_true (shows (fixture->window, "drawn as boxes"));
 
@@ -652,7 +652,7 @@ count_chinese_views (Fixture *fixture)
       if (!klass->is_offered (quo_document_run (fixture->document)))
         continue;
       quo_pane_set_view (active_pane (fixture), klass->id);
-      wait_for_frames (fixture, 2);
+      wait_until_idle (fixture->window);
       wait_while (quo_diagram_view_diagram (view) == NULL
                   || quo_diagram_class (quo_diagram_view_diagram (view)) != klass
                   || quo_diagram_view_view (view)->width <= 0);

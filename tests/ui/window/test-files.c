@@ -414,7 +414,7 @@ name_in_another_encoding_is_shown (Fixture *fixture, gconstpointer data)
 
       g_assert_true (quo_window_open (fixture->window, file));
       quo_document_wait_for_verdicts (fixture->document);
-      wait_for_frames (fixture, 2);
+      wait_until_idle (fixture->window);
       g_menu_model_get_item_attribute (fixture->window->recent_menu, 0, "label", "s", &label);
       g_assert_cmpstr (label, ==, files[i].shown);
       g_assert_nonnull (strstr (gtk_window_get_title (GTK_WINDOW (fixture->window)), "caf\uFFFD"));
@@ -423,7 +423,7 @@ name_in_another_encoding_is_shown (Fixture *fixture, gconstpointer data)
   g_autoptr (GFile) broken = write_file (fixture, "cass\351.quorate.json", "{ \"quorate\": ");
 
   g_assert_false (quo_window_open (fixture->window, broken));
-  wait_for_frames (fixture, 2);
+  wait_until_idle (fixture->window);
   g_assert_true (shows (fixture->window, "cass\uFFFD.quorate.json"));
 }
 
@@ -557,7 +557,7 @@ chooser_is_cancelled_while_it_loads (Fixture *fixture, gconstpointer data)
     if (GTK_IS_FILE_CHOOSER (l->data) && gtk_widget_get_visible (l->data))
       gtk_dialog_response (l->data, GTK_RESPONSE_CANCEL);
   g_assert_null (fixture->window->chooser);
-  wait_for_frames (fixture, 10);
+  wait_until_idle (fixture->window);
 }
 
 int

@@ -43,7 +43,7 @@ open_text (Fixture *fixture, const char *text, const char *layout)
   g_assert_true (quo_window_open (fixture->window, file));
   quo_document_wait_for_verdicts (fixture->document);
   gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.layout", "s", layout);
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
 }
 
 /* Whether the sequence diagram labels a message that was sent in the given interval. */
@@ -166,7 +166,7 @@ details_open_beside_the_diagram (Fixture *fixture, gconstpointer data)
 
   open_text (fixture, NARRATED, "learn");
   gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.page", "s", "simulation");
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
   quo_document_select (fixture->document, quo_thing_id (QUO_THING_PARTICIPANT, 2));
   g_signal_emit_by_name (view, "activated", quo_thing_id (QUO_THING_PARTICIPANT, 2),
                          &(gboolean){ FALSE });
@@ -185,9 +185,9 @@ the_violation_stays_in_sight (Fixture *fixture, gconstpointer data)
   open_text (fixture, LOCAL_READS, "investigate");
   gtk_widget_activate_action (window, "win.page", "s", "verdicts");
   quo_document_explain (fixture->document);
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
   gtk_widget_activate_action (window, "win.page", "s", "scenario");
-  wait_for_frames (fixture, 4);
+  wait_until_idle (fixture->window);
   g_assert_true (has_label (fixture, 4330 * MS, 4332 * MS));
 }
 

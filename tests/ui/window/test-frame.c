@@ -355,7 +355,7 @@ every_page_has_the_verdict (Fixture *fixture, gconstpointer data)
   for (guint i = 0; i < G_N_ELEMENTS (visits); i++)
     {
       gtk_widget_activate_action (window, "win.page", "s", visits[i][0]);
-      wait_for_frames (fixture, 2);
+      wait_until_idle (fixture->window);
 
       g_autoptr (GVariant) page = g_action_group_get_action_state (G_ACTION_GROUP (window), "page");
       QuoSidebarPanel panel = quo_sidebar_shown (quo_run_page_sidebar (fixture->window->page));

@@ -174,7 +174,7 @@ only_visible_thumbnails_are_drawn (Fixture *fixture, gconstpointer data)
   QuoCardList *cards = QUO_CARD_LIST (find_widget (start, QUO_TYPE_CARD_LIST));
   GtkWidget *entry = find_widget (start, GTK_TYPE_SEARCH_ENTRY);
 
-  wait_for_frames (fixture, 5);
+  wait_until_idle (fixture->window);
   g_assert_false (quo_card_list_is_drawing (cards));
   g_assert_cmpuint (quo_card_list_n_thumbnails (cards), ==, 0);
 
@@ -222,7 +222,7 @@ a_laptop_shows_nine_scenarios (Fixture *fixture, gconstpointer data)
 
   gtk_editable_set_text (GTK_EDITABLE (find_widget (start, GTK_TYPE_SEARCH_ENTRY)), "raft");
   wait_until (count_whole_cards (list, list) > 0);
-  wait_for_frames (fixture, 2);
+  wait_until_idle (fixture->window);
   g_assert_cmpuint (count_whole_cards (list, list), >=, 9);
 }
 

@@ -89,7 +89,7 @@ pipe_does_not_block_the_window (Fixture *fixture, gconstpointer data)
   g_autoptr (GFile) file = g_file_new_for_path (path);
 
   g_assert_true (quo_window_open (fixture->window, file));
-  wait_for_frames (fixture, 2);
+  wait_for_layout (fixture->window);
   g_assert_true (quo_document_is_reading (fixture->document));
   g_assert_cmpint (write (ends[1], STALE_READ, strlen (STALE_READ)), >, 0);
   close (ends[1]);
@@ -115,7 +115,7 @@ activate_all (Fixture *fixture)
         {
           g_test_message ("%s", *name);
           g_action_group_activate_action (group, *name, NULL);
-          wait_for_frames (fixture, 1);
+          wait_for_paint (fixture->window);
           quo_window_show_page (fixture->window);
         }
 }
@@ -184,9 +184,9 @@ inspector_has_room_after_a_history (Fixture *fixture, gconstpointer data)
   other.document = quo_window_document (other.window);
   open_text (&other, "history", STALE_READ);
   gtk_window_present (GTK_WINDOW (other.window));
-  wait_for_frames (&other, 5);
+  wait_until_idle (other.window);
   open_text (&other, "scenario", SCENARIO);
-  wait_for_frames (&other, 5);
+  wait_until_idle (other.window);
   g_assert_cmpint (gtk_widget_get_width (
                      GTK_WIDGET (quo_run_page_sidebar (quo_window_page (other.window)))),
                    >, 150);
@@ -220,7 +220,7 @@ pages_report_what_was_checked (Fixture *fixture, gconstpointer data)
 
   open_text (fixture, "a.quorate.json", g_strdelimit (text, "'", '"'));
   go_to_page (fixture, "cluster");
-  wait_for_frames (fixture, 2);
+  wait_until_idle (fixture->window);
   g_assert_true (shows (quo_run_page_sidebar (quo_window_page (fixture->window)),
                         "⚠ “crash” did not take effect: the selector matched no node"));
   go_to_page (fixture, "results");
@@ -229,7 +229,7 @@ pages_report_what_was_checked (Fixture *fixture, gconstpointer data)
 
   do_action (fixture, "win.reseed");
   quo_document_wait_for_verdicts (fixture->document);
-  wait_for_frames (fixture, 2);
+  wait_until_idle (fixture->window);
   g_assert_true (shows (fixture->window, "undecided"));
   g_assert_false (shows (fixture->window, "✗"));
 }

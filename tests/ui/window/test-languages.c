@@ -64,7 +64,7 @@ open_investigated (Fixture *fixture, GFile *file)
     gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.layout", "s", "investigate"));
   wait_while (quo_document_answer (fixture->document) == NULL
               || quo_document_is_investigating (fixture->document));
-  wait_for_frames (fixture, 2);
+  wait_until_idle (fixture->window);
 }
 
 static void
@@ -194,11 +194,11 @@ untranslated_scenario_is_described_in_english (Fixture *fixture, gconstpointer d
 
       GtkWidget *panel = open_answer (fixture, NULL);
 
-      wait_for_frames (fixture, 2);
+      wait_until_idle (fixture->window);
       g_assert_true (unfold_heading (panel, "Consistency"));
       g_assert_true (unfold_heading (panel, "Availability"));
       g_assert_true (unfold_heading (panel, _ ("What Was Checked")));
-      wait_for_frames (fixture, 2);
+      wait_until_idle (fixture->window);
       g_assert_cmpuint (check_labels (GTK_WIDGET (fixture->window), check_english), >, 20);
       g_assert_cmpuint (count_chinese_marks (fixture), ==, 0);
       g_assert_true (shows (panel, _ ("Test further")));
@@ -234,7 +234,7 @@ buttons_of_an_operation_are_not_cut (Fixture *fixture, gconstpointer data)
       QuoSidebar *sidebar = quo_run_page_sidebar (quo_window_page (fixture->window));
 
       quo_sidebar_show (sidebar, QUO_SIDEBAR_SELECTION, QUO_SIDEBAR_SCENARIO);
-      wait_for_frames (fixture, 3);
+      wait_until_idle (fixture->window);
       g_assert_true (shows (sidebar, _ ("Rename Everywhere…")));
       g_assert_cmpuint (check_labels (GTK_WIDGET (sidebar), check_whole), >, 1);
     }
@@ -266,7 +266,7 @@ a_long_word_stays_whole_between_lanes (Fixture *fixture, gconstpointer data)
 
   quo_pane_set_view (pane, "sequence");
   quo_document_set_time (fixture->document, quo_document_end (fixture->document));
-  wait_for_frames (fixture, 2);
+  wait_until_idle (fixture->window);
   wait_while (
     quo_diagram_view_diagram (view) == NULL
     || !g_str_equal (quo_diagram_class (quo_diagram_view_diagram (view))->id, "sequence"));

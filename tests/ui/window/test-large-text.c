@@ -27,7 +27,7 @@ set_text_size (Fixture *fixture, int size)
 {
   percent = size;
   g_object_set (gtk_settings_get_default (), "gtk-xft-dpi", 96 * 1024 * size / 100, NULL);
-  wait_for_frames (fixture, 4);
+  wait_until_idle (fixture->window);
 }
 
 /* Returns the greatest height on the screen of each word, in hundredths of a pixel. A word that
@@ -135,7 +135,7 @@ check_steps (Fixture *fixture, const char *name)
 
       quo_lesson_player_go (player_of (fixture), step);
       wait_while (state->is_moving);
-      wait_for_frames (fixture, 3);
+      wait_until_idle (fixture->window);
       check_lesson_picture (fixture, picture);
     }
 }
@@ -168,7 +168,7 @@ presentation_keeps_its_labels (Fixture *fixture, gconstpointer data)
     = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_hash_table_unref);
   for (percent = 100; percent < 200; percent = percent * 115 / 100)
     {
-      wait_for_frames (fixture, 4);
+      wait_until_idle (fixture->window);
       check_lesson_picture (fixture, "presentation with +");
       quo_presentation_press (fixture->window->presentation, GDK_KEY_plus);
     }
@@ -227,7 +227,7 @@ check_views (Fixture *fixture, const char *name)
         QuoDiagramView *view = quo_pane_diagram_view (quo_run_page_pane (page, is_left ? 0 : 1));
 
         wait_until (quo_diagram_view_diagram (view) != NULL);
-        wait_for_frames (fixture, 3);
+        wait_until_idle (fixture->window);
         check_view (view, name);
       }
 }

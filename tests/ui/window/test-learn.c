@@ -107,7 +107,7 @@ go_to_question (Fixture *fixture)
 {
   while (!state->beat->staging.is_question)
     do_action (fixture, "win.story-next");
-  wait_for_frames (fixture, 2);
+  wait_until_idle (fixture->window);
 }
 
 /* S2 wins the first election. */
@@ -241,7 +241,7 @@ long_choices_and_controls_are_shown_in_full (Fixture *fixture, gconstpointer dat
   go_to_question (fixture);
   g_assert_false (has_shortened_label (find (fixture, QUO_TYPE_CAPTION_BAR)));
   hands_press (fixture->window, "End");
-  wait_for_frames (fixture, 4);
+  wait_until_idle (fixture->window);
   g_assert_false (has_shortened_label (find (fixture, QUO_TYPE_CAPTION_BAR)));
   g_assert_cmpint (gtk_widget_get_width (GTK_WIDGET (fixture->window)), <=, 1024);
 }
@@ -289,7 +289,7 @@ choices_wrap_only_without_room (Fixture *fixture, gconstpointer data)
       for (guint k = 0; k < sample_size (1, G_N_ELEMENTS (sizes)); k++)
         {
           resize_window (fixture, sizes[k][0], sizes[k][1]);
-          wait_for_frames (fixture, 3);
+          wait_until_idle (fixture->window);
           g_test_message ("%s at %d px", choices[i], sizes[k][0]);
           g_assert_cmpuint (count_wrapped_labels (find (fixture, QUO_TYPE_CAPTION_BAR), i == 2), ==,
                             0);
@@ -503,7 +503,7 @@ play_through (Fixture *fixture, const char *name, int width, int height)
       g_assert_cmpstr (caption (fixture), !=, "");
       is_last = state->is_last;
       do_action (fixture, "win.story-next");
-      wait_for_frames (fixture, 3);
+      wait_until_idle (fixture->window);
     }
   return MAX (most - least, 0);
 }

@@ -72,6 +72,7 @@ begin_drag (LongDrag *self, Fixture *fixture)
   g_assert_true (self->graph != self->lanes);
   quo_diagram_view_scene (self->graph);
   hover_arrowhead (self);
+  idle_set_skips_jobs (TRUE);
   hands_send (self->lanes, "mousedown 1");
   g_assert_true (quo_document_is_previewing (self->document));
 }

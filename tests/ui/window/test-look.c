@@ -299,7 +299,7 @@ every_control_of_the_form_has_a_name (Fixture *fixture, gconstpointer data)
   settle ();
   g_assert_cmpuint (count_nameless (GTK_WIDGET (page)), ==, 0);
   go_to_page (fixture, "results");
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
   g_assert_cmpuint (count_nameless (GTK_WIDGET (page)), ==, 0);
   quo_run_page_show_form (page, "text");
   settle ();
@@ -317,10 +317,10 @@ every_control_has_a_name (Fixture *fixture, gconstpointer data)
   quo_document_select (fixture->document,
                        quo_thing_id (QUO_THING_PARTICIPANT, 0));
   settle ();
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
   g_assert_cmpuint (count_nameless (GTK_WIDGET (fixture->window)), ==, 0);
   gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.edit-action", "u", 0);
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
   g_assert_cmpuint (count_nameless (GTK_WIDGET (fixture->window)), ==, 0);
   dialogs[1] = GTK_WIDGET (
     quo_export_dialog_present (GTK_WINDOW (fixture->window), fixture->document,

@@ -111,11 +111,13 @@ a_search_stops_and_orders_are_counted (Fixture *fixture, gconstpointer data)
   quo_document_set_scenario (fixture->document, slow, NULL);
   sequence_of (fixture->window);
   hands_press (fixture->window, "alt+3");
+  idle_set_skips_jobs (TRUE);
   hands_click (hands_find (fixture->window, "Find a Counterexa"));
   g_assert_nonnull (hands_find (fixture->window, "Run "));
   hands_click (hands_find (fixture->window, "Stop"));
   wait_for_label (fixture->window, "Stopped. No violation found in");
   g_assert_null (hands_find (fixture->window, "Stopped. No violation found in 20000"));
+  idle_set_skips_jobs (FALSE);
 
   open_two (fixture);
   hands_press (fixture->window, "alt+3");

@@ -195,6 +195,7 @@ play (Fixture *fixture, guint32 seed)
   g_autoptr (GRand) random = g_rand_new_with_seed (seed);
 
   g_test_message ("%s, seed %u", page->name, seed);
+  idle_set_skips_jobs (TRUE);
   resize_window (fixture, size[0], size[1]);
   show_page (fixture, page);
   for (guint i = 0; i < sample_size (6, 12); i++)

@@ -319,8 +319,7 @@ static void
 start (Reader *reader, const char *program, const char *address, const char *lesson)
 {
   g_autoptr (GSubprocessLauncher) launcher
-    = g_subprocess_launcher_new (G_SUBPROCESS_FLAGS_STDOUT_SILENCE
-                                 | G_SUBPROCESS_FLAGS_STDERR_SILENCE);
+    = g_subprocess_launcher_new (G_SUBPROCESS_FLAGS_STDOUT_SILENCE);
   g_autofree char *folder = g_dir_make_tmp ("quorate-reader-XXXXXX", NULL);
   g_autofree char *path = g_build_filename (folder, "three.quorate.json", NULL);
   g_autoptr (GError) error = NULL;
@@ -403,6 +402,9 @@ set_up (Reader *reader, gconstpointer program)
 static void
 tear_down (Reader *reader, gconstpointer program)
 {
+  if (!is_alive (reader))
+    g_test_fail_printf ("CRITICAL: the program ended early, with the wait status %d",
+                        g_subprocess_get_status (reader->process));
   g_subprocess_force_exit (reader->process);
   g_assert_true (g_subprocess_wait (reader->process, NULL, NULL));
   g_clear_object (&reader->process);

@@ -164,7 +164,7 @@ drag_arrow (Fixture *fixture, guint from, guint to, gboolean is_head, QuoTime ti
 static void
 click_link (Fixture *fixture, const char *label)
 {
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
   g_assert_false (has_shortened_label (hands_find (fixture->window, label)));
   click_label (fixture, label);
 }

@@ -36,7 +36,7 @@ open_file (Fixture *fixture, GFile *given)
   page = gtk_widget_get_ancestor (open_answer (fixture, "Consistency"), GTK_TYPE_PANED);
   pane = quo_run_page_active_pane (quo_window_page (fixture->window));
   quo_document_wait_for_verdicts (fixture->document);
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
 }
 
 static void
@@ -135,7 +135,7 @@ the_violation_fills_the_page_and_models_appear_once (Fixture *fixture, gconstpoi
 
   g_assert_cmpstr (quo_diagram_view_diagram_class (view)->id, ==, "figure");
   show_history ();
-  wait_for_frames (fixture, 2);
+  wait_until_idle (fixture->window);
 
   g_autofree char *scene = quo_scene_to_text (quo_diagram_view_scene (view));
   QuoBox replica;
@@ -312,7 +312,7 @@ a_narrow_window_keeps_to_the_verdict (Fixture *fixture, gconstpointer data)
   const QuoTimeMark *first = NULL;
 
   gtk_widget_set_margin_end (bar, gtk_widget_get_width (GTK_WIDGET (fixture->window)) - 683);
-  wait_for_frames (fixture, 4);
+  wait_until_idle (fixture->window);
   g_assert_false (pango_layout_is_ellipsized (gtk_label_get_layout (sentence)));
   for (guint i = 0; i < marks->len; i++)
     {
@@ -350,7 +350,7 @@ a_narrow_bar_shows_its_whole_title (Fixture *fixture, gconstpointer data)
   GtkLabel *title = title_of_bar ();
 
   gtk_widget_set_margin_end (bar, gtk_widget_get_width (GTK_WIDGET (fixture->window)) - 520);
-  wait_for_frames (fixture, 4);
+  wait_until_idle (fixture->window);
   g_assert_cmpint (gtk_widget_get_width (bar), <=, 520);
   g_assert_cmpint (pango_layout_get_line_count (gtk_label_get_layout (title)), ==, 2);
   g_assert_false (pango_layout_is_ellipsized (gtk_label_get_layout (title)));
@@ -442,7 +442,7 @@ the_answer_has_the_whole_sentence (Fixture *fixture, gconstpointer data)
   for (int width = 1000; width >= 600; width -= 200)
     {
       gtk_widget_set_margin_end (bar, gtk_widget_get_width (GTK_WIDGET (fixture->window)) - width);
-      wait_for_frames (fixture, 4);
+      wait_until_idle (fixture->window);
     }
   g_assert_cmpint (pango_layout_get_line_count (gtk_label_get_layout (sentence)), >, 2);
   g_assert_false (pango_layout_is_ellipsized (gtk_label_get_layout (sentence)));
@@ -455,7 +455,7 @@ the_details_of_an_operation_give_its_result (Fixture *fixture, gconstpointer dat
   GtkWidget *details = GTK_WIDGET (quo_run_page_sidebar (quo_window_page (fixture->window)));
 
   quo_run_page_show_details (quo_window_page (fixture->window));
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
   unfold_heading (details, "Messages and causes");
   g_assert_true (shows (details, "read x"));
   g_assert_true (shows (details, "ok: old"));

@@ -64,7 +64,7 @@ the_card_appears_with_the_answer_and_moves_nothing (Fixture *fixture, gconstpoin
   g_assert_cmpfloat (top_of_west (fixture), ==, top);
   hands_press (fixture->window, "F11");
   wait_until (find (fixture, QUO_TYPE_PRESENTATION) != NULL);
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
   g_assert_cmpfloat (text_height (fixture, STALE), >=, 14);
 }
 

@@ -95,7 +95,7 @@ two_runs_share_one_clock (Fixture *fixture, gconstpointer data)
 
   /* In the history, the line ends above the models. */
   quo_pane_set_view (second, "history");
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
 
   QuoScene *scene = quo_diagram_view_scene (quo_pane_diagram_view (second));
   QuoBox line = quo_scene_get_bounds (scene, find_text (scene, "first difference") - 1);
@@ -186,7 +186,7 @@ comparison_does_not_dim_a_wrong_result (Fixture *fixture, gconstpointer data)
 
   wait_while (quo_diagram_view_view (view)->model == 0);
   quo_diagram_view_compare (view, quo_document_run (fixture->document), QUO_TIME_NEVER, FALSE);
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
 
   g_autofree char *scene = quo_scene_to_text (quo_diagram_view_scene (view));
 
@@ -218,7 +218,7 @@ counts_end_at_the_first_difference (Fixture *fixture, gconstpointer data)
   crash_a_node (fixture);
   compare_with_first (fixture);
   press_button (GTK_WIDGET (fixture->window), "First Difference");
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
 
   g_autofree char *one = find_count_above_difference (fixture, 0);
   g_autofree char *other = find_count_above_difference (fixture, 1);
@@ -243,7 +243,7 @@ metrics_name_their_maxima (Fixture *fixture, gconstpointer data)
   quo_document_edit (fixture->document, slower, "Slower", TRUE);
   quo_document_wait (fixture->document);
   compare_with_first (fixture);
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
   g_assert_true (popover_shows (fixture, "Metrics", "write latency, maximum", find_strip (fixture)));
   g_assert_true (popover_shows (fixture, "Metrics", "sent", find_strip (fixture)));
   g_assert_false (popover_shows (fixture, "Metrics", "sent, maximum", find_strip (fixture)));

@@ -81,7 +81,7 @@ show_preview (Fixture *fixture)
 {
   click_label (fixture, "Show Why");
   wait_while (shows (find (fixture, QUO_TYPE_REMEDY_BLOCK), "…"));
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
   return quo_preview_pane_view (find (fixture, QUO_TYPE_PREVIEW_PANE));
 }
 
@@ -187,7 +187,7 @@ both_figures_share_their_lanes_and_axis (Fixture *fixture, gconstpointer data)
   int height = gtk_widget_get_height (GTK_WIDGET (now_view (fixture)));
 
   quo_document_begin_preview (fixture->document);
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
   g_assert_false (shows (fixture->window, "R = 2"));
   g_assert_cmpint (gtk_widget_get_height (GTK_WIDGET (now_view (fixture))), ==, height);
   quo_document_end_preview (fixture->document, NULL, NULL);
@@ -364,7 +364,7 @@ the_failed_read_is_scrolled_into_view (Fixture *fixture, gconstpointer data)
   click_label (fixture, "Investigate");
   finish (fixture);
   click_label (fixture, "Show Why");
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
 
   QuoDiagramView *view = now_view (fixture);
   const QuoView *shown = quo_diagram_view_view (view);

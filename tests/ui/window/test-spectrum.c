@@ -93,6 +93,7 @@ view_spectrum_measures_the_open_scenario (Fixture *fixture, gconstpointer data)
   guint before = gtk_drop_down_get_selected (chooser);
 
   gtk_drop_down_set_selected (chooser, n - 1);
+  wait_for_layout (fixture->window);
   g_assert_cmpint (quo_window_place (fixture->window), ==, QUO_PLACE_SPECTRUM);
   g_assert_cmpuint (gtk_drop_down_get_selected (chooser), ==, before);
   wait_for_figures (fixture->window->spectrum_page);
@@ -178,13 +179,13 @@ headings_stay_above_their_columns (Fixture *fixture, gconstpointer data)
   GtkScrollable *viewport = GTK_SCROLLABLE (gtk_widget_get_parent (drawing));
 
   wait_until (gtk_widget_get_width (GTK_WIDGET (page)) <= 1024);
-  wait_for_frames (fixture, 3);
+  wait_for_layout (fixture->window);
 
   graphene_point_t head_from = place_of (head, page), from = place_of (drawing, page);
 
   gtk_adjustment_set_value (gtk_scrollable_get_hadjustment (viewport), G_MAXINT);
   gtk_adjustment_set_value (gtk_scrollable_get_vadjustment (viewport), G_MAXINT);
-  wait_for_frames (fixture, 3);
+  wait_for_layout (fixture->window);
 
   graphene_point_t head_to = place_of (head, page), to = place_of (drawing, page);
 

@@ -32,7 +32,7 @@ open_election (Fixture *fixture, const char *until)
   quo_pane_set_view (get_pane (fixture, 0), "network");
   quo_pane_set_view (get_pane (fixture, 1), "algorithm");
   quo_document_set_time (fixture->document, 0);
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
 }
 
 static void
@@ -133,7 +133,7 @@ lesson_does_not_wait (Fixture *fixture, gconstpointer data)
   g_assert_true (quo_window_open (fixture->window, file));
   quo_document_wait_for_verdicts (fixture->document);
   quo_run_page_set_layout (quo_window_page (fixture->window), QUO_LAYOUT_LEARN);
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
 
   QuoLessonPane *pane
     = QUO_LESSON_PANE (find_widget (GTK_WIDGET (fixture->window), QUO_TYPE_LESSON_PANE));

@@ -2,7 +2,6 @@
 
 /* The sidebar looks the same as an image, and that image does not hide a change. */
 
-#include "document/investigation.h"
 #include "widget/still-image.h"
 
 #include "form.h"
@@ -64,9 +63,9 @@ look_alike (GtkWidget *widget, GskRenderNode *one, GskRenderNode *other)
 static GskRenderNode *
 wait_for_image (Fixture *fixture, GtkWidget *sidebar)
 {
-  for (guint i = 0; i < 50; i++)
+  for (guint i = 0; i < 50 * QUO_STILL_FRAMES; i++)
     {
-      wait_for_frames (fixture, QUO_STILL_FRAMES);
+      wait_for_paint (sidebar);
 
       g_autoptr (GskRenderNode) node = take_node (sidebar);
 
@@ -91,14 +90,12 @@ the_sidebar_looks_the_same_and_shows_changes (Fixture *fixture, gconstpointer da
   gtk_widget_set_sensitive (sidebar, FALSE);
   g_object_set (gtk_settings_get_default (), "gtk-overlay-scrolling", FALSE,
                 "gtk-enable-animations", FALSE, NULL);
-  quo_document_wait_for_verdicts (fixture->document);
-  wait_until (shows (panel, "any 1 node"));
-  wait_while (quo_document_is_investigating (fixture->document));
+  wait_until_idle (fixture->window);
 
   g_autoptr (GskRenderNode) image = wait_for_image (fixture, sidebar);
 
   gtk_widget_queue_draw (panel);
-  wait_for_frames (fixture, 2);
+  wait_for_paint (sidebar);
 
   g_autoptr (GskRenderNode) plain = take_node (sidebar);
 
@@ -106,7 +103,7 @@ the_sidebar_looks_the_same_and_shows_changes (Fixture *fixture, gconstpointer da
   g_assert_true (look_alike (sidebar, image, plain));
   gsk_render_node_unref (wait_for_image (fixture, sidebar));
   gtk_editable_set_text (GTK_EDITABLE (find_widget (panel, GTK_TYPE_ENTRY)), "changed");
-  wait_for_frames (fixture, 2);
+  wait_for_paint (sidebar);
 
   g_autoptr (GskRenderNode) changed = take_node (sidebar);
 

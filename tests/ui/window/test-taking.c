@@ -107,7 +107,7 @@ spread_is_copied (Fixture       *fixture,
   quo_document_set_time (fixture->document, 5 * QUO_SECOND);
   /* A narrow picture has no room for the cards beside the tree. */
   gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.only", "s", "left");
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
   assert_copies (fixture, "2 of 2 nodes updated.*A informed B in round.*All nodes reached");
 }
 

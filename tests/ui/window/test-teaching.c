@@ -65,7 +65,7 @@ investigate_tells_a_question_and_its_answer (Fixture *fixture, gconstpointer dat
 static void
 solve_exercise (Fixture *fixture)
 {
-  wait_for_frames (fixture, 2);
+  wait_until_idle (fixture->window);
   g_assert_null (quo_run_page_shown_lesson (quo_window_page (fixture->window)));
   click (find_button (GTK_WIDGET (fixture->window), "Show a _Solution"));
   quo_document_wait (fixture->document);

@@ -72,7 +72,7 @@ open_figure (Fixture *fixture)
   gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.only", "s", "left");
   quo_document_wait_for_verdicts (fixture->document);
   wait_while (quo_document_is_investigating (fixture->document));
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
   hands_focus (fixture->window);
 }
 
@@ -83,7 +83,7 @@ click_in_pane (Fixture *fixture, const char *label)
 
   g_test_message ("clicking %s", label);
   wait_until (hands_find (pane, label) != NULL);
-  wait_for_frames (fixture, 2);
+  wait_until_idle (fixture->window);
   hands_click (hands_find (pane, label));
 }
 

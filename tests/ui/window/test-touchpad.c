@@ -32,7 +32,7 @@ send_input (Fixture *fixture, const char *format, ...)
 
   g_assert_nonnull (answer);
   gdk_display_sync (gdk_display_get_default ());
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
   return g_ascii_strtoll (answer, NULL, 10);
 }
 
@@ -43,7 +43,7 @@ point_at (Fixture *fixture, gpointer widget, double x, double y)
   graphene_rect_t box;
 
   wait_until (gtk_window_is_active (GTK_WINDOW (fixture->window)));
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
   g_assert_true (gtk_widget_compute_bounds (widget, GTK_WIDGET (fixture->window), &box));
   send_input (fixture, "move %g %g", box.origin.x + x * box.size.width,
               box.origin.y + y * box.size.height);
@@ -66,7 +66,7 @@ open_bundled (Fixture *fixture, const char *name)
 
   g_assert_true (quo_window_open (fixture->window, file));
   quo_document_wait_for_verdicts (fixture->document);
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
 }
 
 static QuoDiagramView *
@@ -267,7 +267,7 @@ presenting_keeps_the_screen_awake (Fixture *fixture, gconstpointer data)
   for (int i = 1; i <= 3; i++)
     {
       do_action (fixture, "win.present");
-      wait_for_frames (fixture, 3);
+      wait_until_idle (fixture->window);
       g_assert_cmpint (send_input (fixture, "count_inhibitors"), ==, i % 2);
     }
 }

@@ -64,7 +64,7 @@ assert_recovered (Fixture *fixture)
   quo_window_recover (window, left->pdata[0]);
   gtk_window_present (GTK_WINDOW (window));
   quo_document_wait (quo_window_document (window));
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
 
   g_autofree char *recovered = text_of (editor_of (window));
 
@@ -188,7 +188,7 @@ an_edit_is_recovered_in_investigate (Fixture *fixture, gconstpointer data)
   quo_window_recover (window, left->pdata[0]);
   gtk_window_present (GTK_WINDOW (window));
   quo_document_wait (quo_window_document (window));
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
   g_assert_cmpint (quo_run_page_layout (quo_window_page (window)), !=, QUO_LAYOUT_LEARN);
   gtk_window_destroy (GTK_WINDOW (window));
 }

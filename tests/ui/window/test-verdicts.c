@@ -211,7 +211,7 @@ a_transaction_counts_as_a_whole (Fixture *fixture, gconstpointer data)
   g_assert_true (quo_window_open (fixture->window, file));
   quo_document_wait_for_verdicts (fixture->document);
   gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.page", "s", "verdicts");
-  wait_for_frames (fixture, 2);
+  wait_until_idle (fixture->window);
   g_assert_true (was_checked (fixture, "1 transaction by 1 client"));
 }
 

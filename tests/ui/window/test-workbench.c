@@ -18,7 +18,7 @@ open_preset (Fixture *fixture, const char *page)
   quo_document_wait_for_verdicts (fixture->document);
   gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.layout", "s", "investigate");
   go_to_page (fixture, page);
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
 }
 
 static void
@@ -29,7 +29,7 @@ edit (Fixture *fixture, const char *pointer, const char *value)
 
   quo_document_edit (fixture->document, edited, "Edit", TRUE);
   quo_document_wait_for_verdicts (fixture->document);
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
 }
 
 static graphene_point_t
@@ -52,7 +52,7 @@ the_verdict_stays_in_place (Fixture *fixture, gconstpointer data)
 
   edit (fixture, "/title", "\"A\"");
   click (why);
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
   g_assert_true (shows (fixture->window, "Try on PostgreSQL"));
   g_assert_cmpfloat (origin (fixture, why).x, ==, x);
   g_assert_cmpfloat (origin (fixture, fixture->window->stack).y, ==, y);
@@ -94,7 +94,7 @@ a_comparison_names_the_model_that_holds (Fixture *fixture, gconstpointer data)
 
   quo_document_set_model (fixture->document, QUO_MODEL_SEQUENTIAL + 1);
   quo_kept_runs_compare (runs, 0);
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
   g_assert_true (shows (fixture->window, "Run 1: Passed: Sequential consistency holds"));
   quo_document_set_model (fixture->document, QUO_MODEL_LINEARIZABLE + 1);
   g_assert_true (shows (fixture->window, "Run 1: Failed: V read"));
@@ -109,7 +109,7 @@ a_model_without_reads_is_not_said_to_hold (Fixture *fixture, gconstpointer data)
 
   g_assert_true (quo_window_open (fixture->window, file));
   quo_document_wait_for_verdicts (fixture->document);
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
   g_assert_true (shows (fixture->window, "Linearizability was not exercised"));
   g_assert_false (shows (fixture->window, "Linearizability holds"));
 }
@@ -157,7 +157,7 @@ sequence_keeps_the_current_time_among_its_operations (Fixture *fixture, gconstpo
   go_to_page (fixture, "results");
   quo_document_set_time (fixture->document, 4777 * QUO_MILLISECOND);
   go_to_page (fixture, "simulation");
-  wait_for_frames (fixture, 2);
+  wait_until_idle (fixture->window);
   g_assert_cmpfloat (find_text (view, "4.777 s"), >, 0);
 }
 
@@ -176,7 +176,7 @@ an_edited_preset_shows_its_clients_and_no_narration_warning (Fixture *fixture, g
   quo_pane_set_view (quo_run_page_pane (page, 0), "network");
   quo_document_set_time (fixture->document, 0);
   go_to_page (fixture, "cluster");
-  wait_for_frames (fixture, 3);
+  wait_until_idle (fixture->window);
   gtk_widget_set_margin_end (GTK_WIDGET (view), gtk_widget_get_width (GTK_WIDGET (view)) - 330);
   wait_until (gtk_widget_get_width (GTK_WIDGET (view)) < 350);
   g_assert_false (shows (form, "matches nothing"));
