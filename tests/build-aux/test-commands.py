@@ -84,7 +84,7 @@ def check_reuses_the_build_of_start():
         tap.same(run(tree, 'start')[1:], (['program'], []))
         lines, built, ran = run(tree, 'check')
         tap.same((ran, lines[-1]), (['blame', 'keys', 'queue'], '3 passed, 0 failed, 0 skipped'))
-        assert 'program' not in built and set(ran) <= set(built), built
+        tap.same(built, ran)
         assert lines[-2].startswith('sample: ') and '--full' in lines[-2], lines
 
 

@@ -180,10 +180,20 @@ foreach name, command : commands
     env: name == 'capture' ? capture_env : window_env,
     protocol: 'tap',
     timeout: test_timeout,
-    # Meson prints the reason for a skip only for a verbose test.
-    verbose: name == 'window' and not has_xvfb,
   )
 endforeach
+
+# Meson prints the name of a skipped test, but not the reason.
+if not has_xvfb
+  message ('Xvfb was not found, so the tests of the window will be skipped')
+  test (
+    'no display (install Xvfb)',
+    find_program ('sh'),
+    args: ['-c', 'exit 77'],
+    suite: 'window',
+    timeout: test_timeout,
+  )
+endif
 
 # It starts its own Wayland compositor.
 test (
