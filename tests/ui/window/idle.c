@@ -38,24 +38,32 @@ on_idle (gpointer flag)
   return G_SOURCE_REMOVE;
 }
 
-/* Handles the events that the display has sent, and draws one frame. */
-void
-wait_for_paint (gpointer widget)
+static void
+wait_for_phase (GtkWidget *window, GdkFrameClockPhase phase, const char *signal)
 {
-  g_autoptr (GtkWidget) window = ref_window (widget);
-  gboolean is_painted = FALSE;
+  gboolean has_come = FALSE;
 
   if (!gtk_widget_get_mapped (window))
     return;
 
   g_autoptr (GdkFrameClock) clock = g_object_ref (gtk_widget_get_frame_clock (window));
 
+  g_signal_connect_swapped (clock, signal, G_CALLBACK (set_flag), &has_come);
+  gdk_frame_clock_request_phase (clock, phase);
+  wait_until (has_come || !gtk_widget_get_mapped (window));
+  g_signal_handlers_disconnect_by_data (clock, &has_come);
+}
+
+/* Handles the events that the display has sent, and draws one frame. */
+void
+wait_for_paint (gpointer widget)
+{
+  g_autoptr (GtkWidget) window = ref_window (widget);
+
   gdk_display_sync (gtk_widget_get_display (window));
-  g_signal_connect_swapped (clock, "after-paint", G_CALLBACK (set_flag), &is_painted);
-  gdk_frame_clock_begin_updating (clock);
-  wait_until (is_painted || !gtk_widget_get_mapped (window));
-  gdk_frame_clock_end_updating (clock);
-  g_signal_handlers_disconnect_by_data (clock, &is_painted);
+  /* GDK holds a motion back until this phase, which a frame in progress has already passed. */
+  wait_for_phase (window, GDK_FRAME_CLOCK_PHASE_FLUSH_EVENTS, "flush-events");
+  wait_for_phase (window, GDK_FRAME_CLOCK_PHASE_AFTER_PAINT, "after-paint");
 }
 
 static guint
