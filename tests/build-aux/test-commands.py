@@ -133,9 +133,20 @@ def only_a_lost_race_of_the_window_is_forgiven():
             assert not is_forgiven or any(re.match('flaky: .*keys', line) for line in lines), lines
 
 
-def each_program_gets_its_own_display():
+def require_display():
     if not shutil.which('Xvfb') or not shutil.which('xdotool'):
         raise tap.Skip('this needs Xvfb and xdotool')
+
+
+def the_display_does_not_reset_between_clients():
+    """A reset drops a program that is just connecting, and puts the pointer in the middle."""
+    require_display()
+    script = 'xdotool mousemove 3 4; xdotool getdisplaygeometry; xdotool getmouselocation'
+    assert 'x:3 y:4 ' in tap.call(ROOT / 'build-aux/with-display', 'sh', '-c', script)
+
+
+def each_program_gets_its_own_display():
+    require_display()
     script = 'echo $DISPLAY $(xdotool getdisplaygeometry); cat; exit 7'
     programs = [subprocess.Popen([ROOT / 'build-aux/with-display', f'--screen={width}x90', 'sh',
                                   '-c', script], stdin=subprocess.PIPE, stdout=subprocess.PIPE)
@@ -159,5 +170,6 @@ sys.exit(tap.run('/build-aux/commands', [
     sanitize_takes_only_the_selected_tests_of_the_core,
     only_a_lost_race_of_the_window_is_forgiven,
     each_program_gets_its_own_display,
+    the_display_does_not_reset_between_clients,
     a_missing_display_is_a_skip,
 ]))
