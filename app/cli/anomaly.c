@@ -24,8 +24,8 @@ judge (QuoRun *run)
   return quo_run_investigate (run, QUO_DEPTH_RECOVERY, QUO_EFFORT_DEFAULT, NULL);
 }
 
-/* A violated invariant makes the result "failed", which alone does not fail the monitor. Such a
- * failure also outranks any other anomaly. */
+/* A violated invariant or expected model makes the result "failed", which alone does not fail the
+ * monitor. Such a failure also outranks any other anomaly. */
 static gboolean
 has_anomaly (const QuoAnswer *answer)
 {
@@ -33,7 +33,8 @@ has_anomaly (const QuoAnswer *answer)
     return answer->result == QUO_ANSWER_FOUND;
   quo_each (const QuoFinding, finding, answer->findings)
     {
-      gboolean is_anomaly = finding->kind == &quo_kind_invariant || !finding->is_required;
+      gboolean is_check = finding->kind == &quo_kind_invariant || finding->kind == &quo_kind_model;
+      gboolean is_anomaly = is_check || !finding->is_required;
 
       if (is_anomaly && quo_finding_is_bad (finding) && !finding->is_expected)
         return TRUE;

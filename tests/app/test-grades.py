@@ -240,6 +240,8 @@ def the_monitor_fails_for_an_unexpected_violation():
     path = CASES / 'resurrection.quorate.json'
     cli('monitor', path, status=0)
     cli('monitor', path, '--fail-on-anomaly', status=3)
+    cli('monitor', CASES / 'long-run.quorate.json', '--fail-on-anomaly', '--set=until=2s',
+        '--set=expect=[{"model": "linearizable"}]', status=3)
     for name in 'raft-figure-8', 'raft-stale-read':
         cli('monitor', name, '--fail-on-anomaly', status=0)
 
