@@ -53,6 +53,7 @@ stale_reads_go_in_twelve_clicks (Fixture *fixture, gconstpointer data)
   click_label (fixture, "Show Why");
   click_label (fixture, "Compare with earlier runs");
   click_label (fixture, "✗ Run 1");
+  g_assert_true (gtk_widget_has_css_class (hands_find (fixture->window, "Run 3: "), "tone-warn"));
 
   QuoRunPage *page = quo_window_page (fixture->window);
   guint n_changed = 0;

@@ -52,7 +52,11 @@ tell_panes (QuoRunsStrip *self)
 static void
 name_pane (QuoRunsStrip *self, QuoPane *pane, int nth)
 {
-  static const char *const tones[] = { "tone-good", "muted", "tone-warn", "tone-bad", "tone-bad" };
+  static const char *const tones[] = {
+    [QUO_KEPT_PASSED] = "tone-good",    [QUO_KEPT_UNCHECKED] = "muted",
+    [QUO_KEPT_UNDECIDED] = "tone-warn", [QUO_KEPT_EXPECTED] = "tone-bad",
+    [QUO_KEPT_FAILED] = "tone-bad",     [QUO_KEPT_IMPAIRED] = "tone-warn",
+  };
 
   if (self->comparison == NULL || nth < 0)
     {
@@ -65,6 +69,7 @@ name_pane (QuoRunsStrip *self, QuoPane *pane, int nth)
   const char *finding = kept->finding != NULL ? kept->finding : _ ("not known yet");
   g_autofree char *text = g_strdup_printf (_ ("Run %d: %s"), nth + 1, finding);
 
+  g_assert (kept->result < G_N_ELEMENTS (tones));
   quo_pane_set_run_name (pane, title);
   g_object_set (quo_box_add (self->verdicts, quo_label_new (text, tones[kept->result])),
                 "ellipsize", PANGO_ELLIPSIZE_END, "max-width-chars", 1, "tooltip-text", text, NULL);
