@@ -44,9 +44,9 @@ add_project_arguments (
   language: 'c',
 )
 
-# -O1 -g1 compiles much faster than -O2 -g, and still gives backtraces with line numbers.
+# -O1 compiles much faster than -O2. -g1 gives the reports of sanitizers their line numbers.
 is_quick_build = get_option ('optimization') == '1' and not get_option ('debug')
-if is_quick_build
+if is_quick_build and get_option ('b_sanitize') != 'none'
   add_project_arguments ('-g1', language: 'c')
 endif
 

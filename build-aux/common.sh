@@ -7,9 +7,9 @@
 : "${source:?}"
 
 # Meson uses ccache if it is installed. These settings let clones share its entries, and let it
-# cache the files that use a precompiled header. In depend mode, a miss does not run the
-# preprocessor a second time.
-export CCACHE_BASEDIR="$source" CCACHE_DEPEND=1 CCACHE_NOHASHDIR=1 CCACHE_INODECACHE=1
+# cache the files that use a precompiled header. Depend mode would miss a change of that header,
+# unless GCC had -fpch-deps, which costs about as much as the mode saves.
+export CCACHE_BASEDIR="$source" CCACHE_NOHASHDIR=1 CCACHE_INODECACHE=1
 export CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime,locale
 
 say ()

@@ -39,8 +39,6 @@ foreach name, variant : {
       compile_args: flags + pic_flags + [
         '-I' + owner.full_path () + '.p',
         '-idirafter' + meson.current_source_dir () / 'headers',
-        # Without this, neither Ninja nor ccache's depend mode sees a change of the headers in it.
-        '-fpch-deps',
         '-fpch-preprocess',
         '-include' + variant['header'],
       ],
