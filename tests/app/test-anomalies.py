@@ -143,7 +143,10 @@ def commands_agree(case):
     junit = cli('run', case.path, '-f', 'junit', status=ANY)
     same(run.status, 3 if is_found else junit.status)
     monitor = cli('monitor', case.path, FLAG, '-f', 'json', status=ANY)
-    same((monitor.status == 3, harm_of(monitor.json)), (is_found, harm_of(run.json)))
+    has_failed_by_harm = result == 'failed' and any(kind != 'expectation'
+                                                    for kind, _ in harm_of(run.json))
+    same((monitor.status == 3, harm_of(monitor.json)),
+         (is_found or has_failed_by_harm, harm_of(run.json)))
     sweep = cli('sweep', case.path, '--seed', str(run.json['seed']), FLAG, '-f', 'json', status=ANY)
     swept = {(each['kind'], each['title']) for each in sweep.json['anomalies']['kinds']}
     if result == 'failed':
