@@ -74,6 +74,8 @@ gboolean quo_itf_read_member (const char *key,
 /* tlc-syntax.c */
 QuoJson *quo_tlc_parse_state  (QuoInput   *input,
                                const char *text);
+QuoJson *quo_tlc_parse_record (QuoInput   *input,
+                               const char *text);
 QuoJson *quo_tlc_parse_action (const char *text);
 
 /* tlc-text.c */

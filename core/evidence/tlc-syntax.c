@@ -204,6 +204,28 @@ quo_tlc_parse_state (QuoInput *input, const char *text)
   return g_steal_pointer (&variables);
 }
 
+/* Like quo_tlc_parse_state(), for a state as an item of a sequence: "([x |-> 1])," */
+QuoJson *
+quo_tlc_parse_record (QuoInput *input, const char *text)
+{
+  Parser parser = { text, 0 };
+  g_autoptr (QuoJson) variables = take (&parser, "(") ? parse_value (&parser) : NULL;
+  gboolean is_record
+    = variables != NULL && quo_json_kind (variables) == QUO_JSON_OBJECT && take (&parser, ")");
+
+  if (is_record)
+    take (&parser, ",");
+  if (!is_record || parser.p[strspn (parser.p, " \t\n")] != '\0')
+    {
+      quo_input_fail (input, quo_input_place (input, quo_input_text (input) + (parser.p - text)),
+                      _ ("expected one state on this line, such as “([x |-> 1])”"));
+      return NULL;
+    }
+  quo_json_set_place (variables, input->place);
+  quo_json_set_span (variables, (QuoJsonSpan){ 0, (guint) strlen (text) });
+  return g_steal_pointer (&variables);
+}
+
 /* @text: such as "<Send(a, 1) line 7, col 13 to line 9, col 26 of module Door>"
  * Returns: (transfer full) (nullable): the action as TLC's JSON has it */
 QuoJson *

@@ -5,6 +5,7 @@
  * extension run it, each message stands between marker lines and has no prefix such as "Error:"
  * or "State". With -continue there are several counterexamples, which are the sections.
  * With "-simulate file=NAME", TLC writes each behaviour as a module that defines STATE_1 and so on.
+ * A trace specification, NAME_TTrace_N.tla, defines "trace" as a sequence with one state on each line.
  */
 
 #include "evidence/tlc-private.h"
@@ -203,6 +204,51 @@ read_definition (Text *self, const char *line)
   return TRUE;
 }
 
+/* Reads the lines that follow "trace ==" in a trace specification. */
+static void
+read_sequence (Text *self)
+{
+  QuoInput *input = self->input;
+  gsize length = 0;
+
+  begin_behaviour (self);
+  for (gint64 number = 1; (length = line_end (input, 0)) > 0 && input->error == NULL;)
+    {
+      g_autofree char *text = g_strchomp (g_strndup (quo_input_text (input), length));
+      const char *word = text + strspn (text, " \t");
+
+      if (g_str_equal (word, ">>"))
+        return;
+
+      gboolean is_state
+        = *word != '\0' && !g_str_equal (word, "<<") && !g_str_has_prefix (word, "\\*");
+      g_autoptr (QuoJson) variables = is_state ? quo_tlc_parse_record (input, text) : NULL;
+
+      if (variables != NULL && is_chosen (self))
+        quo_tlc_add_state (self->reader, number, number, variables, NULL);
+      number += is_state;
+      quo_input_skip (input, length);
+    }
+  quo_input_fail (input, input->place, _ ("the sequence of states does not end with “>>”"));
+}
+
+/* Returns whether @line begins the states of a trace specification, or names the start of its loop. */
+static gboolean
+read_specification (Text *self, const char *line)
+{
+  static const char lasso[] = "_TTraceLassoStart = ";
+  gint64 number = 0;
+
+  if (g_str_equal (line, "trace =="))
+    read_sequence (self);
+  else if (g_str_has_prefix (line, lasso)
+           && g_ascii_string_to_signed (line + strlen (lasso), 10, 1, G_MAXINT32, &number, NULL))
+    close_loop (self, number, "");
+  else
+    return FALSE;
+  return TRUE;
+}
+
 static void
 read_line (Text *self, const char *line)
 {
@@ -250,7 +296,7 @@ quo_tlc_read_text (QuoTlcReader *reader)
       g_autofree char *line = g_strstrip (g_strndup (quo_input_text (input), length));
 
       quo_input_skip (input, length);
-      if (!read_definition (&self, line))
+      if (!read_definition (&self, line) && !read_specification (&self, line))
         read_line (&self, line);
     }
   g_free (self.error);

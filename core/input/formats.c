@@ -216,6 +216,7 @@ static const QuoInputFormat formats[] = {
     "\\A\\s*+(?>---(?s:.*?)\\n *+---\\s*+)?(%%.*+\\s*+)*+sequenceDiagram\\b" },
   { MERMAID, QUO_PROBE_LINES, "^[ \\t>]*+(```|~~~|:::)[`~: {]*+mermaid\\b" },
   { TLC, QUO_PROBE_LINES, "^(@!@!@STARTMSG |TLC2 Version |STATE_1[ \\t]++==[ \\t]*+$)" },
+  { TLC, QUO_PROBE_LINES, "^-{4,}+ *+MODULE \\S*(_TTrace_\\d++|_TETrace) " },
   { SHIVIZ, QUO_PROBE_LINES, "^(\\S{1,200}+) \\{.*\"\\1\" *+: *+\\d" },
   { HISTORY, QUO_PROBE_LINES,
     "(^| - )[ \\t]*+\\S++[ \\t,]++:invoke\\b|(^|\\s)\\d++\\s++:(invoke|ok|fail|info)\\s++:" },
