@@ -117,7 +117,8 @@ print_assumptions (GPtrArray *verdicts,
           if (g_str_equal (assumption->id, QUO_SENSITIVE_ID)
               ? i == 0 || !g_ptr_array_find_with_equal_func (warnings, assumption->text,
                                                              has_same_flag, NULL)
-              : i == 0 && quo_assumption_is_warning (assumption))
+              : g_str_equal (assumption->id, QUO_OTHER_VIOLATION_ID)
+                || (i == 0 && quo_assumption_is_warning (assumption)))
             g_ptr_array_add (warnings, assumption->text);
           else if (i == 0)
             g_ptr_array_add (others, assumption);

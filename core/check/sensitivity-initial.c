@@ -262,6 +262,14 @@ filter (QuoHistory *history,
   return models;
 }
 
+static char *
+quote_argument (const char *text)
+{
+  gboolean is_plain = text[strspn (text, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "-_.:")] == '\0';
+
+  return is_plain ? g_strdup (text) : g_shell_quote (text);
+}
+
 /* Returns those of @models that hold with the initial value @text, and warns about them. */
 static guint32
 confirm (const Guesser *self,
@@ -272,8 +280,7 @@ confirm (const Guesser *self,
 {
   g_autoptr (QuoHistory) other = quo_history_with_initial (self->history, NULL, self->o->n, text);
   gboolean is_unwritten = self->has_unwritten || text[0] == '[';
-  gboolean is_word = text[strspn (text, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "-_.:")] == '\0';
-  g_autofree char *argument = is_word ? g_strdup (text) : g_shell_quote (text);
+  g_autofree char *argument = quote_argument (text);
   QuoVerdict *others[QUO_N_MODELS];
   QuoSharedSteps shared
     = { ~(QUO_MODEL_BIT (QUO_MODEL_LINEARIZABLE) | QUO_MODEL_BIT (QUO_MODEL_STRICT_SERIALIZABLE)),
@@ -308,6 +315,53 @@ confirm (const Guesser *self,
     }
 
   return resolved;
+}
+
+/* Whether @read can have returned only the initial value of its register. */
+static gboolean
+reads_initial_value (const Guesser *self, guint32 read)
+{
+  const QuoOperations *o = self->o;
+
+  if (o->kind[read] != QUO_OPERATION_READ || (o->result[read] & QUO_VALUE_LIST) != 0
+      || quo_history_object (self->history, o->key[read]) != QUO_OBJECT_REGISTER)
+    return FALSE;
+  for (guint32 i = 0; i < o->n && o->call[i] < o->end[read]; i++)
+    {
+      gboolean is_update = o->kind[i] != QUO_OPERATION_READ && o->key[i] == o->key[read];
+      gboolean has_replaced = o->outcome[i] == QUO_OUTCOME_OK && o->end[i] < o->call[read];
+
+      if (is_update && (has_replaced || o->argument[i] == o->result[read]))
+        return FALSE;
+    }
+  return o->result[read] != QUO_VALUE_NONE;
+}
+
+/* The model stays violated with any initial value that was tried, but its culprit may be innocent. */
+static void
+warn_of_other_violation (const Guesser *self, QuoVerdict *verdict, QuoCheckOptions options)
+{
+  if (!reads_initial_value (self, verdict->culprit))
+    return;
+
+  const char *text = quo_history_text (self->history, self->o->result[verdict->culprit]);
+  g_autoptr (QuoHistory) history = quo_history_with_initial (self->history, NULL, self->o->n, text);
+  g_autofree char *argument = quote_argument (text);
+
+  options.explains = TRUE;
+  options.n_steps_max = N_STEPS_WRITTEN;
+
+  g_autoptr (QuoVerdict) other = quo_check (history, verdict->model, &options);
+
+  if (other->kind != QUO_VERDICT_VIOLATED || other->culprit == verdict->culprit)
+    return;
+
+  g_autofree char *warning
+    = g_strdup_printf (_ ("This read may have returned the initial value. With “--initial %s”, "
+                          "another violation remains. %s."),
+                       argument, other->sentence);
+
+  quo_assumptions_add (&verdict->assumptions, QUO_OTHER_VIOLATION_ID, warning);
 }
 
 /**
@@ -362,6 +416,8 @@ quo_check_initial (QuoHistory *history,
           g_ptr_array_add (tried, g_strdup (text));
           open &= ~confirm (&self, text, models, silent, verdicts);
         }
+      if (model == QUO_MODEL_LINEARIZABLE && (open & QUO_MODEL_BIT (model)) != 0)
+        warn_of_other_violation (&self, verdicts[model], silent);
       open &= ~QUO_MODEL_BIT (model);
     }
   quo_index_clear (&self.written);

@@ -8,6 +8,9 @@ G_BEGIN_DECLS
 /* The id of the assumption on a verdict that the other choice of a convention would reverse. */
 #define QUO_SENSITIVE_ID "sensitive"
 
+/* The id of a warning that only the counterexample, and not the verdict, depends on an assumption. */
+#define QUO_OTHER_VIOLATION_ID "other-violation"
+
 void quo_check_sensitivity (QuoHistory *history,
                             const QuoCheckOptions *options,
                             QuoVerdict *verdicts[QUO_N_MODELS]);

@@ -76,7 +76,8 @@ def an_initial_value_is_suggested_only_if_it_helps(seed):
     lines.insert(rand.randrange(begin, 160), '{:process 9 :type :ok :f :read :key 0 :value 99}\n')
     lines.insert(begin, '{:process 9 :type :invoke :f :read :key 0 :value nil}\n')
     words = 'check', write('initial.edn', ''.join(lines)), '-m', 'linearizable'
-    same('--initial 99' in cli(*words, status=3).out,
+    text = cli(*words, status=3).out
+    same('--initial 99' in text and 'another violation remains' not in text,
          cli(*words, '--initial=99', status=(0, 3)).status == 0)
 
 

@@ -106,7 +106,7 @@ def a_long_counterexample_names_its_first_conflict():
 def suggestion(file, model, *words):
     """Returns the suggested initial value, after checking the verdict that it promises."""
     report = cli('check', file, '-m', model, '-fjson', *words, status=3).json['models'][0]
-    found = re.search(r'With “--initial (.*?)”, ', str(report))
+    found = re.search(r'With “--initial (.*?)”, (?!another violation)', str(report))
     if found is None:
         return None
     value = shlex.split(found[1])[0]

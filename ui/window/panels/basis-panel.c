@@ -56,6 +56,7 @@ quo_basis_describe_doubts (const QuoVerdict *verdict)
       g_autofree char *worded = word_assumption (assumption);
 
       if (quo_assumption_is_warning (assumption) || g_str_equal (assumption->id, QUO_SENSITIVE_ID)
+          || g_str_equal (assumption->id, QUO_OTHER_VIOLATION_ID)
           || g_str_equal (assumption->id, "writes-only"))
         g_string_append_printf (text, "%s%s", text->len > 0 ? " " : "", worded);
     }
