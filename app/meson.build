@@ -59,6 +59,7 @@ quorate_cli = executable (
   'cli/controls.c',
   'cli/convert.c',
   'cli/describe-algorithm.c',
+  'cli/describe-format.c',
   'cli/describe-json.c',
   'cli/describe.c',
   'cli/destination.c',

@@ -7,6 +7,7 @@
 #include "base/error.h"
 #include "columns.h"
 #include "describe-algorithm.h"
+#include "describe-format.h"
 #include "describe-json.h"
 #include "scenario/form.h"
 #include "run/run.h"
@@ -410,7 +411,7 @@ quo_command_describe (int    argc,
   else if ((refusal = quo_model_explain_refusal (argv[1])) != NULL)
     return quo_cli_usage ("%s", refusal);
   else if ((protocol = quo_protocol_find (argv[1])) == NULL)
-    return unknown_protocol (argv[1]);
+    return quo_describe_format (argv[1], is_json) ? QUO_EXIT_OK : unknown_protocol (argv[1]);
   else if (is_json)
     quo_describe_protocol_json (&protocol->declaration);
   else

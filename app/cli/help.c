@@ -2,6 +2,8 @@
 
 #include "help.h"
 
+#include "reading.h"
+
 #include "cli.h"
 #include "columns.h"
 
@@ -38,7 +40,8 @@ static const Help pages[] = {
     { "validate raft-leader-crash", "validate raft-split-vote quorum-stale-read --format json" } },
   { "describe",
     N_ ("Describe a protocol's states, messages, options, invariants and metrics, or define a "
-        "consistency model. Without an argument, list the protocols."),
+        "consistency model. “scenario” describes the file format, “actions” lists what a script "
+        "can do, and an action's name gives its keys. Without an argument, list the protocols."),
     { "describe raft --algorithm", "describe linearizable" } },
   { "list",
     N_ ("List the bundled scenarios, or those that match all of the words, best first. Other "
@@ -154,6 +157,32 @@ print_option (const GOptionEntry *option)
   quo_cli_entry (name->str, OPTION_WIDTH, _ (option->description));
 }
 
+static gboolean
+is_for_imports (const GOptionEntry *option)
+{
+  const GOptionEntry *tables[] = { quo_cli_convention_options (), quo_cli_reading_options };
+
+  for (guint i = 0; i < G_N_ELEMENTS (tables); i++)
+    for (const GOptionEntry *each = tables[i]; each->long_name != NULL; each++)
+      if (each->description == option->description)
+        return TRUE;
+  return FALSE;
+}
+
+/* Prints nothing if the group is empty. */
+static void
+print_group (const char *heading, const GOptionEntry *options, gboolean wants_imports)
+{
+  for (const GOptionEntry *option = options; option->long_name != NULL; option++)
+    {
+      if ((option->flags & G_OPTION_FLAG_HIDDEN) != 0 || is_for_imports (option) != wants_imports)
+        continue;
+      if (heading != NULL)
+        g_print ("\n%s\n", g_steal_pointer (&heading));
+      print_option (option);
+    }
+}
+
 /* @usage is the name of the command, followed by its operands. */
 void
 quo_cli_print_help (const char *usage, const GOptionEntry *options)
@@ -170,10 +199,8 @@ quo_cli_print_help (const char *usage, const GOptionEntry *options)
 
       quo_cli_item ("", _ ("Bundled strategies: %s."), list);
     }
-  g_print ("\n%s\n", _ ("Options:"));
-  for (const GOptionEntry *option = options; option->long_name != NULL; option++)
-    if ((option->flags & G_OPTION_FLAG_HIDDEN) == 0)
-      print_option (option);
+  print_group (_ ("Options:"), options, FALSE);
+  print_group (_ ("Options for imported histories and traces:"), options, TRUE);
   g_print ("\n%s\n", _ ("Examples:"));
   for (guint i = 0; i < G_N_ELEMENTS (page->examples); i++)
     {

@@ -2,6 +2,7 @@
 
 /* The commands "list" and "new": the bundled scenarios and starters. */
 
+#include "base/suggest.h"
 #include "cli.h"
 #include "base/error.h"
 #include "columns.h"
@@ -182,7 +183,13 @@ quo_command_new (int    argc,
   g_autofree char *choices = g_strjoinv (", ", names);
 
   if (argc != 2 || !g_strv_contains ((const char * const *) names, argv[1]))
-    return quo_cli_usage (_("expected one of these starters: %s"), choices);
+    {
+      const char *guess = argc == 2 ? quo_suggest_name (argv[1], (const char * const *) names) : NULL;
+
+      return guess != NULL
+             ? quo_cli_usage (_("unknown starter “%s”; did you mean “%s”?"), argv[1], guess)
+             : quo_cli_usage (_("expected one of these starters: %s"), choices);
+    }
 
   g_autofree char *file = g_strconcat ("starters/", argv[1], QUO_SCENARIO_SUFFIX, NULL);
   g_autofree char *path = quo_data_path (file);

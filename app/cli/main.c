@@ -92,6 +92,9 @@ run_command (int    argc,
 {
   if (argc < 2)
     return quo_cli_usage ("%s", _("no command given"));
+  for (guint i = 0; argc > 2 && g_str_equal (argv[1], "help") && i < G_N_ELEMENTS (commands); i++)
+    if (g_str_equal (argv[2], commands[i].id))
+      return quo_cli_execute (&commands[i], 2, (char *[]) { argv[2], (char *) "--help", NULL });
   if (g_str_equal (argv[1], "--help") || g_str_equal (argv[1], "-h")
       || g_str_equal (argv[1], "help"))
     {

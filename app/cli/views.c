@@ -26,6 +26,8 @@ quo_command_views (int    argc,
   for (guint i = 0; classes[i] != NULL; i++)
     if (classes[i]->is_offered (run))
       g_print ("%s\n", classes[i]->id);
+  if (quo_diagram_class_find ("figure")->is_offered (run))
+    g_print ("figure\n");
 
   return quo_cli_limit (run);
 }

@@ -33,7 +33,7 @@ def new_prints_the_file_with_an_automatic_duration():
 
 def names_are_listed_and_completed():
     assert completions('new') == set(STARTERS)
-    for words in [], ['rafter'], ['raft', 'paxos']:
+    for words in [], ['zab'], ['raft', 'paxos']:
         contains(cli('new', *words, status=2).err, *STARTERS)
 
 

@@ -36,7 +36,8 @@ def help_has_a_description_and_working_examples():
     commands = re.findall(r'^  (\w+) ', cli('--help').out, re.M)
     contains(commands, 'run', 'spectrum')
     for command in commands:
-        _, description, options, examples = cli(command, '--help').out.split('\n\n')
+        _, description, *groups, examples = cli(command, '--help').out.split('\n\n')
+        options = ''.join(groups)
         assert description.endswith('.'), description
         contains(options, '--help')
         assert 'without it' not in options, options

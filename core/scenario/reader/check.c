@@ -611,11 +611,22 @@ may_be (const QuoForm *form,
     }
 }
 
+/* Whether @value is meant as a range of times, such as "10-50ms" or "1ms..5ms". */
+static gboolean
+is_range (const QuoJson *value)
+{
+  return quo_json_kind (value) == QUO_JSON_STRING
+         && g_regex_match_simple ("\\d[a-zµ ]*(-|–|\\.\\.|…|~|to) *\\d", quo_json_text (value), 0, 0)
+         && !quo_time_parse (quo_json_text (value), &(QuoTime) { 0 }, NULL);
+}
+
 static gboolean
 check_choice (QuoReader     *reader,
               const QuoForm *form,
               const QuoJson *value)
 {
+  if (form == &quo_form_distribution && is_range (value))
+    return fail_expected (reader, form, value);
   for (guint i = 0; form->choices[i] != NULL; i++)
     if (may_be (form->choices[i], quo_json_kind (value)))
       return quo_reader_check (reader, form->choices[i], value);

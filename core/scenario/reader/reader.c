@@ -325,7 +325,8 @@ known_participants (QuoReader *reader,
 {
   GPtrArray *known = g_ptr_array_new_with_free_func (g_free);
   guint n_nodes = quo_scenario_n_nodes (reader->scenario);
-  guint n_clients = quo_scenario_n_clients (reader->scenario);
+  /* The implicit client is not one that the file defines. */
+  guint n_clients = quo_scenario_n_clients (reader->scenario) - (reader->scenario->has_operator ? 1 : 0);
 
   for (guint i = 0; with_nodes && i < n_nodes; i++)
     {
