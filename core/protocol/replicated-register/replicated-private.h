@@ -365,8 +365,10 @@ GArray        *quo_replicated_encode       (QuoNode              *node,
 guint          quo_replicated_id           (QuoNode              *node,
                                             gint64                index,
                                             gint64                life);
-GPtrArray     *quo_replicated_decode       (QuoNode              *node,
-                                            const QuoMessage     *message);
+QuoReplicatedCell *quo_replicated_decode   (QuoNode              *node,
+                                            const QuoMessage     *message,
+                                            gsize                *cursor,
+                                            QuoReplicatedCell    *spare);
 void           quo_replicated_to_disk      (QuoNode              *node,
                                             QuoReplicatedCell    *cell);
 void           quo_replicated_from_disk    (QuoNode              *node,

@@ -175,32 +175,38 @@ decode_row (QuoNode           *node,
     decode_dot (node, cell, row);
 }
 
-/* Returns a new array with a cell for each key of a state or a delta. */
-GPtrArray *
-quo_replicated_decode (QuoNode          *node,
-                       const QuoMessage *message)
+/* Returns the cell whose rows begin at @cursor in a state or a delta, and moves @cursor past them.
+ * It takes @spare, which is an earlier result or NULL. */
+QuoReplicatedCell *
+quo_replicated_decode (QuoNode           *node,
+                       const QuoMessage  *message,
+                       gsize             *cursor,
+                       QuoReplicatedCell *spare)
 {
   gconstpointer first = (const Head *) message->fields + 1;
-  GPtrArray *cells = quo_replicated_cells_new ();
   QuoReplicatedCell *cell = NULL;
 
   g_assert (message->n_columns * sizeof (gint64)
             == row_sizes[quo_replicated_form_at (node)]);
+  g_assert (*cursor <= message->n_rows);
 
-  for (gsize i = 0; i <= message->n_rows; i++)
+  /* The row of a register overwrites all that its cell holds, which saves most allocations. */
+  if (quo_replicated_form_at (node) != QUO_REPLICATED_REGISTER)
+    g_clear_pointer (&spare, quo_replicated_cell_free);
+  for (; *cursor <= message->n_rows; ++*cursor)
     {
-      const Row *row = i == 0 ? first : message->rows + (i - 1) * message->n_columns;
+      const Row *row = *cursor == 0 ? first : message->rows + (*cursor - 1) * message->n_columns;
 
       g_assert (cell == NULL || cell->key <= row->key);
-      if (cell == NULL || cell->key != row->key)
-        {
-          cell = quo_replicated_cell_new (row->key);
-          g_ptr_array_add (cells, cell);
-        }
+      if (cell == NULL)
+        cell = spare != NULL ? spare : quo_replicated_cell_new (row->key);
+      else if (cell->key != row->key)
+        break;
+      cell->key = row->key;
       decode_row (node, cell, row);
     }
 
-  return cells;
+  return cell;
 }
 
 /* Returns a row's name on disk, such as "x", "x 0", "x 0.3" or "x 0'1 seen". @row

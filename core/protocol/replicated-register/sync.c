@@ -335,15 +335,15 @@ quo_replicated_merge (QuoNode          *node,
                       const QuoMessage *message)
 {
   const Head *head = (const Head *) message->fields;
-  g_autoptr (GPtrArray) cells = quo_replicated_decode (node, message);
+  QuoReplicatedCell *other = NULL;
   g_autoptr (GPtrArray) changed = quo_replicated_cells_new ();
 
   quo_node_tell (node, &(QuoReplicatedFact) {
     FACT_MERGED, .from = message->from, .session = head->session, .upto = head->upto
   });
-  g_ptr_array_set_free_func (cells, NULL);
-  quo_each_pointer (QuoReplicatedCell, other, cells)
+  for (gsize row = 0; row <= message->n_rows; )
     {
+      other = quo_replicated_decode (node, message, &row, other);
       QUO_DID (node, RULE_EACH_KEY, other->key);
 
       QuoReplicatedCell *cell = quo_replicated_get (self, other->key);
@@ -353,10 +353,9 @@ quo_replicated_merge (QuoNode          *node,
       if (quo_node_has_fault (node, FAULT_DELTAS_OVERTAKE))
         claim_all_before (node, cell, other);
       if (has_changed)
-        g_ptr_array_add (changed, other);
-      else
-        quo_replicated_cell_free (other);
+        g_ptr_array_add (changed, g_steal_pointer (&other));
     }
+  g_clear_pointer (&other, quo_replicated_cell_free);
   if (QUO_CHECK (node, RULE_SAVE_MERGE, changed->len > 0))
     quo_replicated_changed (node, self, changed);
 }
