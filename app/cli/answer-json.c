@@ -118,6 +118,7 @@ write_service (JsonBuilder *json, const QuoServiceCount *service)
   quo_cli_json_int (json, "operations", service->n_operations);
   quo_cli_json_int (json, "served", service->n_served);
   quo_cli_json_int (json, "pending", service->n_pending);
+  quo_cli_json_int (json, "queued", service->n_queued);
   quo_cli_json_int (json, "longest-wait", service->longest_wait);
   quo_cli_json_bool (json, "waiting", service->is_waiting);
 }

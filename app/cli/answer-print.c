@@ -58,9 +58,9 @@ quo_cli_print_full_facts (QuoRun *run, const QuoAnswer *answer)
   print_fact_rows (run, answer);
 }
 
-/* Prints the cause and the remedies. */
+/* Prints the cause and the best remedy, or with @is_verbose all remedies. */
 void
-quo_cli_print_advice (const QuoAnswer *answer)
+quo_cli_print_advice (const QuoAnswer *answer, gboolean is_verbose)
 {
   g_autofree char *lead = pad_label (C_ ("remedy", "Try"));
 
@@ -74,7 +74,9 @@ quo_cli_print_advice (const QuoAnswer *answer)
 
       /* A line break would keep the options from being pasted. */
       quo_cli_line ("%s%s", lead, remedy->arguments);
-      print_row ("", remedy->text);
+      print_row ("", is_verbose ? remedy->text : remedy->summary);
+      if (!is_verbose)
+        break;
     }
 }
 

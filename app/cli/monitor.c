@@ -317,7 +317,7 @@ print_findings (const Report *report)
 
   quo_cli_print_facts (report->run, answer);
   if (watched == NULL)
-    quo_cli_print_advice (answer);
+    quo_cli_print_advice (answer, TRUE);
   quo_each (const QuoFinding, finding, answer->findings)
     if ((finding != answer->main || strstr (answer->sentence, finding->sentence) == NULL)
         && (finding->standing == QUO_STANDING_HARM || finding->standing == QUO_STANDING_OUTCOME))

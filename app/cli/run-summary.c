@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Formats the answer of a run, and suggests commands to try next. */
+/* Formats the answer of a run, and suggests a command to try next. */
 
 #include "answer/caveats.h"
 #include "answer/wording/headline.h"
@@ -20,9 +20,8 @@
 
 #include <string.h>
 
-/* Limits of the short report. */
+/* The limit of the short report. */
 #define CAVEAT_LINES 2
-#define OUTCOMES_MAX 2
 
 static void
 print_cause (const QuoFinding *finding, GHashTable *seen)
@@ -142,34 +141,18 @@ quo_cli_list_stated (const QuoAnswer *answer)
   return seen;
 }
 
-/* Prints the other problems, with each explanation once. */
+/* Prints the unmet expectations that the headline does not state. */
 static void
-print_findings (QuoRun *run, const QuoAnswer *answer)
+print_unmet_expectations (QuoRun *run, const QuoAnswer *answer)
 {
-  g_autoptr (GHashTable) seen = quo_cli_list_stated (answer);
-
   quo_each (const QuoFinding, finding, answer->findings)
     {
-      if (!is_further_problem (answer, finding))
+      if (finding->expectation < 0 || !is_unmet (finding) || !is_further_problem (answer, finding))
         continue;
       print_statement (run, finding);
-      if (!finding->is_expected && g_hash_table_add (seen, finding->sentence))
-        print_details (finding, seen);
+      if (*finding->sentence != '\0')
+        quo_cli_item ("  ", "%s", finding->sentence);
     }
-}
-
-/* A report without an anomaly states the main outcomes, one of which may be its sentence. */
-static void
-print_outcomes (QuoRun *run, const QuoAnswer *answer)
-{
-  guint n_left = answer->grade == QUO_GRADE_GOOD ? OUTCOMES_MAX - 1 : OUTCOMES_MAX;
-
-  quo_each (const QuoFinding, finding, answer->findings)
-    if (answer->result == QUO_ANSWER_PASSED && n_left > 0 && is_further_outcome (answer, finding))
-      {
-        print_statement (run, finding);
-        n_left--;
-      }
 }
 
 /* Whether a model or an invariant holds as the scenario expects. */
@@ -186,6 +169,15 @@ has_kept_guarantee (QuoRun *run)
   return FALSE;
 }
 
+static void
+print_number_of_warnings (void)
+{
+  guint n = quo_cli_n_warnings ();
+
+  if (n > 0)
+    quo_cli_item ("", g_dngettext (NULL, "%u warning", "%u warnings", n), n);
+}
+
 /* Counts the expectations and warnings. */
 static void
 print_tally (QuoRun *run)
@@ -198,8 +190,8 @@ print_tally (QuoRun *run)
       n_met += quo_run_outcome (run, i)->is_met && quo_run_has_evidence (run, i);
       n_skipped += quo_run_outcome (run, i)->is_skipped ? 1 : 0;
     }
-  if (quo_run_n_outcomes (run) == 0 && n_warnings > 0)
-    quo_cli_item ("", g_dngettext (NULL, "%u warning", "%u warnings", n_warnings), n_warnings);
+  if (quo_run_n_outcomes (run) == 0)
+    print_number_of_warnings ();
   if (quo_run_n_outcomes (run) == 0 || n_met + n_skipped + n_warnings == 0)
     return;
   g_string_printf (text, g_dngettext (NULL, "%u expectation met", "%u expectations met", n_met),
@@ -234,37 +226,34 @@ word_caveats (QuoRun *run, const GArray *caveats)
   return texts;
 }
 
-/* Prints the caveats that fit. The first loses its last sentences, clauses or words if it must. */
+/* Prints the first caveat, which loses its last sentences, clauses or words if it is long. */
 static void
-print_short_caveats (QuoRun *run, const GArray *caveats)
+print_short_caveat (QuoRun *run, const GArray *caveats)
 {
   g_autoptr (GPtrArray) texts = word_caveats (run, caveats);
-  guint n_lines = 0;
 
-  quo_each_pointer (const char, whole, texts)
+  if (texts->len == 0)
+    return;
+
+  g_autoptr (GString) text = g_string_new (texts->pdata[0]);
+
+  while (quo_cli_count_lines ("– ", text->str) > CAVEAT_LINES)
     {
-      g_autoptr (GString) text = g_string_new (whole);
+      const char *stop = g_strrstr (text->str, ". ");
+      const char *clause = stop != NULL ? stop : g_strrstr (text->str, "; ");
+      const char *end = clause != NULL ? clause : strrchr (text->str, ' ');
 
-      while (n_lines == 0 && quo_cli_count_lines ("– ", text->str) > CAVEAT_LINES)
-        {
-          const char *stop = g_strrstr (text->str, ". ");
-          const char *clause = stop != NULL ? stop : g_strrstr (text->str, "; ");
-          const char *end = clause != NULL ? clause : strrchr (text->str, ' ');
-
-          g_string_truncate (text, (gsize) (end - text->str));
-          g_string_append (text, stop != NULL ? "" : "…");
-        }
-      n_lines += quo_cli_count_lines ("– ", text->str);
-      if (n_lines <= CAVEAT_LINES)
-        quo_cli_item ("– ", "%s", text->str);
+      g_string_truncate (text, (gsize) (end - text->str));
+      g_string_append (text, stop != NULL ? "" : "…");
     }
+  quo_cli_item ("– ", "%s", text->str);
 }
 
-/* Availability counts only the operations that began. */
 static void
 print_queued_action (QuoRun *run)
 {
-  guint32 queued = quo_sim_first_queued_action (quo_run_sim (run));
+  guint32 queued = quo_run_scenario (run) != NULL ? quo_sim_first_queued_action (quo_run_sim (run))
+                                                  : QUO_NO_EVENT;
   g_autoptr (GString) what = g_string_new (NULL);
   QuoEvent action;
 
@@ -301,22 +290,16 @@ quo_cli_print_answer (QuoRun *run, const GArray *caveats)
   quo_each_pointer (const char, text, texts)
     quo_cli_item ("– ", "%s", text);
   print_saved_writes (run);
+  print_queued_action (run);
 }
 
 void
 quo_cli_summarize_run (QuoRun *run, const GArray *caveats)
 {
-  const QuoAnswer *answer = quo_run_answer (run);
-  const QuoFinding *model = quo_answer_find (answer, &quo_kind_model);
-  g_autofree char *assumptions
-    = model != NULL && model->is_required ? quo_verdict_assumptions_text (model->verdict) : NULL;
-
-  print_findings (run, answer);
-  print_outcomes (run, answer);
+  print_unmet_expectations (run, quo_run_answer (run));
   print_saved_writes (run);
-  print_queued_action (run);
-  print_tally (run);
-  print_short_caveats (run, caveats);
+  print_number_of_warnings ();
+  print_short_caveat (run, caveats);
   if (quo_run_status (run) == QUO_SIM_MORE
       && quo_scenario_until (quo_run_scenario (run)) == QUO_TIME_NEVER)
     {
@@ -324,20 +307,16 @@ quo_cli_summarize_run (QuoRun *run, const GArray *caveats)
 
       quo_cli_item ("", _ ("The run stopped at %s, because the scenario has no “until”."), end);
     }
-  if (assumptions != NULL)
-    quo_cli_item ("", _ ("Assumptions: %s"), assumptions);
 }
 
 static void
-print_command (const char *lead, const char *command, const char *input, const char *options)
+print_command (const char *command, const char *input, const char *options)
 {
-  g_autofree char *indent = g_strnfill ((gsize) g_utf8_strlen (_ ("Next:"), -1), ' ');
-
   /* A line break would keep the command from being pasted. */
-  quo_cli_line ("%s quorate-cli %s %s%s", lead != NULL ? lead : indent, command, input, options);
+  quo_cli_line ("%s quorate-cli %s %s%s", _ ("Next:"), command, input, options);
 }
 
-/* Prints commands that work on the same run, unless @file cannot be read again. */
+/* Prints one command that works on the same run, unless @file cannot be read again. */
 void
 quo_cli_suggest_commands (QuoRun *run, const GArray *caveats, const char *file)
 {
@@ -345,7 +324,6 @@ quo_cli_suggest_commands (QuoRun *run, const GArray *caveats, const char *file)
   g_autofree char *path = quo_shipped_find (file);
   g_autofree char *input = quo_cli_repeat_input (file, TRUE);
   g_autofree char *variant = quo_cli_repeat_input (file, FALSE);
-  const char *lead = _ ("Next:");
 
   if (input == NULL || g_str_equal (path, "-") || g_str_has_prefix (path, "/dev/")
       || !g_file_test (path, G_FILE_TEST_IS_REGULAR) || quo_cli_has_program ()
@@ -355,15 +333,11 @@ quo_cli_suggest_commands (QuoRun *run, const GArray *caveats, const char *file)
       return;
     }
   if (caveat != NULL && caveat->settings != NULL)
-    print_command (g_steal_pointer (&lead), "run", input, caveat->settings);
+    print_command ("run", input, caveat->settings);
   else if (has_kept_guarantee (run) && variant != NULL
            && quo_run_answer (run)->result == QUO_ANSWER_PASSED
            && !quo_scenario_has_programs (quo_run_scenario (run)))
-    print_command (g_steal_pointer (&lead), "search", variant, " --time 10s");
-  else if (quo_history_operations (quo_run_history (run))->n > 0)
-    print_command (g_steal_pointer (&lead), "check", input, "");
+    print_command ("search", variant, " --time 10s");
   else
-    print_command (g_steal_pointer (&lead), "run", input, " --verbose");
-  if (caveat == NULL)
-    print_command (lead, "export", input, " -o run.png");
+    print_command ("export", input, " -o run.png");
 }

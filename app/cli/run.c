@@ -638,7 +638,7 @@ investigate (QuoRun   *run,
     quo_cli_print_facts (run, answer);
   answer = quo_run_investigate (run, QUO_DEPTH_REMEDIES, listing->effort, NULL);
   if (is_printed)
-    quo_cli_print_advice (answer);
+    quo_cli_print_advice (answer, listing->file == NULL);
   if (is_printed && listing->has_find_cause && listing->effort == QUO_EFFORT_DEFAULT)
     quo_cli_suggest_find_cause (run, answer);
   listing->caveats = quo_run_caveats (run);

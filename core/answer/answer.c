@@ -6,7 +6,9 @@
 #include "answer/observe/availability.h"
 #include "answer/observe/checks.h"
 #include "answer/observe/grades.h"
+#include "answer/observe/kinds.h"
 #include "answer/recovery-private.h"
+#include "answer/remedy.h"
 #include "answer/vacancies.h"
 #include "answer/wording/headline.h"
 #include "base/each.h"
@@ -349,7 +351,10 @@ add_sum (GArray *findings, QuoRun *run)
                           "%s", "");
   else
     quo_finding_describe (sum, _ ("Nothing was checked"), "%s",
-                          _ ("No expectation, invariant or consistency model was exercised"));
+                          run->scenario == NULL
+                            ? _ (
+                              "The file has no reads and writes whose consistency could be checked")
+                            : _ ("No expectation, invariant or consistency model was exercised"));
 }
 
 typedef struct
@@ -403,6 +408,27 @@ compare_findings (gconstpointer one, gconstpointer other, gpointer ranking)
   return (a->event > b->event) - (a->event < b->event);
 }
 
+/* A write that a crash or a failover has removed goes ahead of the stale read that shows it, and of
+ * the split brain that leads to it. A write that has lost a conflict has a timestamp. */
+static void
+lead_with_loss (QuoAnswer *self)
+{
+  QuoFinding *first = &g_array_index (self->findings, QuoFinding, 0);
+  const QuoFinding *loss = quo_answer_find (self, &quo_kind_lost_write);
+  gboolean is_removed = loss != NULL && quo_finding_is_bad (loss) && loss->values->len > 0
+                        && !g_array_index (loss->values, QuoFindingValue, 0).has_timestamp;
+  gboolean is_symptom = quo_finding_is_bad (first)
+                        && (first->kind == &quo_kind_model || first->kind == &quo_kind_two_leaders);
+
+  if (!is_removed || !is_symptom || (first->is_expected && !loss->is_expected))
+    return;
+
+  QuoFinding moved = *loss;
+
+  memmove (first + 1, first, (gsize) (loss - first) * sizeof *first);
+  *first = moved;
+}
+
 static void
 rank (QuoAnswer *self, const QuoVerdict *asked)
 {
@@ -421,6 +447,22 @@ rank (QuoAnswer *self, const QuoVerdict *asked)
       self->asked = finding;
   self->main = &g_array_index (self->findings, QuoFinding, 0);
   self->result = results[tier_of (self->main, &ranking)];
+  if (asked == NULL)
+    lead_with_loss (self);
+}
+
+/* A remedy that works shows which settings let the cause do harm. */
+static void
+blame_settings (QuoAnswer *self)
+{
+  const QuoRemedy *remedy = self->remedies != NULL ? self->remedies->pdata[0] : NULL;
+
+  if (remedy == NULL || remedy->blame == NULL || self->asked != NULL)
+    return;
+  self->own_cause
+    = quo_answer_cause_extend (self->cause, quo_finding_is_bad (self->main) ? self->main : NULL,
+                               remedy->blame);
+  self->cause = self->own_cause;
 }
 
 /**
@@ -471,6 +513,7 @@ quo_answer_new (QuoRun *run, int model, QuoVerdicts *verdicts)
   add_sum (self->findings, run);
   rank (self, verdict);
   self->cause = quo_findings_take_causes (self->findings, run, self->cause);
+  blame_settings (self);
   quo_answer_grade (self, &shared->totals);
   quo_answer_word (self, run, &shared->totals.service);
   return self;
@@ -481,6 +524,7 @@ quo_answer_free (QuoAnswer *self)
 {
   g_array_unref (self->findings);
   g_clear_pointer (&self->verdicts, quo_verdicts_unref);
+  g_clear_pointer (&self->own_cause, quo_answer_cause_free);
   quo_answer_clear_words (self);
   g_free (self);
 }

@@ -64,7 +64,7 @@ typedef struct
 {
   QuoAnswerResult result;
   GArray *findings;        /* QuoFinding, the most important first; never empty */
-  const QuoFinding *main;  /* the first, which decides the result */
+  const QuoFinding *main;  /* the first, which the headline states */
   const QuoFinding *asked; /* on the model that the user asked about, or NULL */
   char *headline;          /* translated: "Failed: Linearizability is violated" */
   QuoVerdicts *verdicts;   /* (nullable): keeps the verdicts of the findings alive */
@@ -77,6 +77,7 @@ typedef struct
   const QuoRecovery *recovery; /* NULL if it was not tested */
   const QuoAnswerCause *cause; /* of what the headline says, or NULL */
   const GPtrArray *remedies;   /* QuoRemedy, the best first; or NULL */
+  QuoAnswerCause *own_cause;   /* private */
 } QuoAnswer;
 
 extern const char *const quo_answer_result_ids[];

@@ -4,6 +4,7 @@
 
 #include "answer/observe/kinds.h"
 #include "base/each.h"
+#include "base/gettext.h"
 #include "run/index.h"
 #include "sim/fault-spans.h"
 
@@ -30,6 +31,34 @@ quo_answer_cause_new (const QuoFinding *finding)
   g_array_set_clear_func (self->members, member_clear);
   self->decision = QUO_NO_EVENT;
   return self;
+}
+
+/* Returns a copy of one cause whose text ends with @sentence. If @self is NULL, @finding has had no
+ * fault and no mechanism to blame. */
+QuoAnswerCause *
+quo_answer_cause_extend (const QuoAnswerCause *self,
+                         const QuoFinding *finding,
+                         const char *sentence)
+{
+  QuoAnswerCause *copy = quo_answer_cause_new (finding);
+
+  if (self == NULL)
+    {
+      copy->excluded = g_new0 (char *, 1);
+      copy->is_minimal = copy->is_confirmed = TRUE;
+      copy->text = g_strdup (sentence);
+      copy->brief = g_strdup (sentence);
+      return copy;
+    }
+  g_array_unref (copy->members);
+  *copy = *self;
+  g_array_ref (copy->members);
+  copy->excluded = g_strdupv (self->excluded);
+  copy->mechanism = g_strdup (self->mechanism);
+  copy->text = g_strconcat (self->text, C_ ("between sentences", ". "), sentence, NULL);
+  copy->brief = g_strdup (self->brief);
+  copy->next = NULL;
+  return copy;
 }
 
 /* Also frees the causes that follow it. */

@@ -34,6 +34,9 @@ struct _QuoAnswerCause
 };
 
 QuoAnswerCause *quo_answer_cause_new (const QuoFinding *finding);
+QuoAnswerCause *quo_answer_cause_extend (const QuoAnswerCause *self,
+                                         const QuoFinding *finding,
+                                         const char *sentence);
 void quo_answer_cause_free (QuoAnswerCause *self);
 
 gboolean quo_finding_names_fault (const QuoFinding *self, QuoRun *run);

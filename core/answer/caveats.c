@@ -3,6 +3,7 @@
 #include "answer/caveats.h"
 
 #include "answer/observe/checks.h"
+#include "answer/observe/suspects.h"
 #include "answer/problems.h"
 #include "answer/warnings.h"
 #include "base/each.h"
@@ -132,7 +133,10 @@ add_unobserved (GArray *caveats, QuoRun *run)
       g_autofree char *time = quo_time_format_short (quo_trace_time (trace, fault), 4);
 
       quo_caveats_add (caveats, QUO_CAVEAT_UNTESTED,
-                       _ ("no read succeeded after the first fault or command, at %s"), time);
+                       quo_trace_kind (trace, fault) == QUO_EVENT_LOSE
+                         ? _ ("no read succeeded after the first lost message, at %s")
+                         : _ ("no read succeeded after the first fault or command, at %s"),
+                       time);
     }
   /* Without a leader, a node that serves every client has seen every write. */
   else if (!answers.has_others && run->scenario->n_nodes > 1
@@ -141,6 +145,15 @@ add_unobserved (GArray *caveats, QuoRun *run)
            && (fault != QUO_NO_EVENT || !answers.has_updates))
     quo_caveats_add (caveats, QUO_CAVEAT_UNTESTED, _ ("%s answered every operation that succeeded"),
                      quo_trace_label (trace, answers.first, buffer));
+}
+
+/* A wrong clock or a changed link is a fault too, although no event records it. */
+static gboolean
+has_suspects (QuoRun *run)
+{
+  g_autoptr (GArray) suspects = quo_run_suspects (run);
+
+  return suspects->len > 0;
 }
 
 /* Without faults, plain operations test little if there is one node, or if they run one at a time
@@ -157,8 +170,8 @@ add_calm (GArray *caveats, QuoRun *run)
       ->detail
       = g_strdup (_ ("To test for a lost update, use “increment”."));
   else if (!quo_has_overlap (quo_run_trace (run), FALSE)
-           && !quo_run_has_item_with (run, "expect", "model")
-           && !quo_run_expects_fresh_values (run))
+           && !quo_run_has_item_with (run, "expect", "model") && !quo_run_expects_fresh_values (run)
+           && !has_suspects (run))
     quo_caveats_add (caveats, QUO_CAVEAT_UNTESTED, "%s",
                      _ ("there was no fault, and no two operations overlapped"));
 }

@@ -13,6 +13,7 @@ answer_lib = static_library (
   'caveats-races.c',
   'caveats.c',
   'finding.c',
+  'outstanding.c',
   'problems.c',
   'reason.c',
   'violation-alerts.c',

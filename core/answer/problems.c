@@ -36,6 +36,7 @@ struct _QuoProblems
   QuoTraceIndex  *index;   /* the run's; only for adding problems */
   GPtrArray       *all;     /* of QuoProblem */
   GHashTable      *answers; /* invoke or reply to QuoProblem */
+  guint32          since;   /* earlier results get no warning */
 };
 
 static void
@@ -219,6 +220,7 @@ add_warning (QuoProblems         *self,
              const char          *mark)
 {
   if (operation >= o->n || o->outcome[operation] != QUO_OUTCOME_OK ||
+      o->return_event[operation] < self->since ||
       o->return_event[operation] >= quo_trace_length (self->trace) ||
       quo_problems_answer (self, o->call_event[operation]) != NULL)
     return;
@@ -410,17 +412,18 @@ follow_verdict (QuoProblems      *self,
     }
 }
 
-/* If the answer finds nothing wrong with the data, an old result is part of the design. */
+/* If the answer finds nothing wrong with the data, an old result is part of the design. If it
+ * finds only a lost write, so is one that precedes the loss. */
 static void
 follow_answer (QuoProblems     *self,
                QuoRun          *run,
                const QuoAnswer *answer)
 {
-  gboolean has_harm = FALSE;
-
+  self->since = QUO_NO_EVENT;
   quo_each (const QuoFinding, finding, answer->findings)
-    has_harm |= quo_finding_is_bad (finding) && finding->kind->rank <= QUO_CLASS_SAFETY;
-  if (has_harm)
+    if (quo_finding_is_bad (finding) && finding->kind->rank <= QUO_CLASS_SAFETY)
+      self->since = MIN (self->since, finding->kind == &quo_kind_lost_write ? finding->event : 0);
+  if (self->since != QUO_NO_EVENT)
     add_warnings (self, run, -1);
   quo_each (const QuoFinding, finding, answer->findings)
     if (finding->kind == &quo_kind_lost_write)

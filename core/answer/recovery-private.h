@@ -21,8 +21,9 @@ typedef struct
 typedef struct
 {
   QuoRecovery recovery;
-  GArray *forecasts; /* QuoForecast */
-  guint n_queued;    /* operations that never began */
+  GArray *forecasts;     /* QuoForecast */
+  QuoRecovery *repaired; /* the result after every fault was repaired, or NULL */
+  gboolean follows_load; /* the last work was the routine of a workload, after all faults */
 } QuoRecoveryDetails;
 
 /* Every QuoRecovery is allocated with its details. */

@@ -35,10 +35,11 @@ typedef struct
 /* What clients got. */
 typedef struct
 {
-  guint n_operations;
-  guint n_served;   /* including refusals that the scenario or the data asks for */
-  guint n_declined; /* the number of those refusals */
-  guint n_pending;  /* neither served nor failed */
+  guint n_operations; /* all that were due */
+  guint n_served;     /* including refusals that the scenario or the data asks for */
+  guint n_declined;   /* the number of those refusals */
+  guint n_pending;    /* neither served nor failed */
+  guint n_queued;     /* that have not begun; they are pending, unless they were dropped */
   QuoTime longest_wait;
   gboolean is_waiting; /* the longest wait has not ended */
 } QuoServiceCount;

@@ -14,11 +14,13 @@ typedef struct
   char *arguments; /* the same for a shell: "--set options.read-quorum=2" */
 
   /* Translated. */
-  char *label;  /* "R = 2, W = 2", or a preset's own names */
-  char *effect; /* "bob reads 1" */
-  char *price;  /* "the longest wait grows from 10 ms to 49 ms", and the declared trade-off */
-  char *text;   /* both in one sentence, and any harm that remains */
-  char *brief;  /* the effect and the first part of the price */
+  char *label;   /* "R = 2, W = 2", or a preset's own names */
+  char *blame;   /* a sentence with the present values of the settings, or NULL */
+  char *effect;  /* "bob reads 1" */
+  char *price;   /* "the longest wait grows from 10 ms to 49 ms", and the declared trade-off */
+  char *text;    /* both in one sentence, and any harm that remains */
+  char *summary; /* the same without the number of messages */
+  char *brief;   /* the effect and the first part of the price */
 
   /* Measured in the run with the remedy. */
   const char *result; /* one of quo_answer_result_ids */

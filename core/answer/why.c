@@ -2,12 +2,15 @@
 
 #include "answer/why.h"
 
+#include "answer/answer-private.h"
+#include "answer/outstanding.h"
 #include "base/each.h"
 #include "base/gettext.h"
 #include "run/algorithm/stepper.h"
 #include "run/index.h"
 #include "sim/describe.h"
 #include "sim/scan.h"
+#include "sim/step-bounds.h"
 #include "sim/trace-annotations.h"
 
 /* A longer chain explains nothing to anybody. */
@@ -15,14 +18,13 @@
 #define STEPS_MAX   10000
 /* Events that are searched for what did not arrive. */
 #define SEARCHED_MAX 1000000
-/* Causes between a step and a lost response to it, allowing for disk writes and a relay. */
-#define EXCHANGE_MAX 10
 
 typedef struct
 {
   QuoRun    *run;
   QuoTrace  *trace;
   GPtrArray *reasons;
+  const QuoAnswerCause *cause; /* that reruns have confirmed, or NULL */
 } Chain;
 
 static void
@@ -110,65 +112,6 @@ explain_loss (Chain   *self,
   return cause;
 }
 
-/* Finds a lost message from @peer to @node between two events, or else one in the other
- * direction. If @peer is G_MAXUINT, any message to @node counts. */
-static guint32
-find_lost_message (Chain   *self,
-                   guint32  from,
-                   guint32  to,
-                   guint    node,
-                   guint    peer)
-{
-  guint32 sent = QUO_NO_EVENT;
-
-  quo_each_event (loss, self->trace, QUO_EVENT_LOSE, from, to)
-    {
-      if (loss.node == node && (peer == G_MAXUINT || loss.to == peer))
-        return loss.index;
-      if (loss.cause >= from && loss.to == node && loss.node == peer)
-        sent = MIN (sent, loss.index);
-    }
-
-  return sent;
-}
-
-/* Guesses whom the timer waited for: the sender of the message that set it, or the
- * first receiver in that step. */
-static guint
-find_awaited (Chain   *self,
-              guint32  set)
-{
-  QuoEvent event;
-
-  quo_trace_read (self->trace, set, &event);
-  if (event.kind == QUO_EVENT_DELIVER)
-    return event.to;
-  for (guint32 i = set + 1; i < quo_trace_length (self->trace)
-                            && quo_trace_cause (self->trace, i) == set; i++)
-    if (quo_trace_kind (self->trace, i) == QUO_EVENT_SEND)
-      {
-        quo_trace_read (self->trace, i, &event);
-        return event.to;
-      }
-
-  return G_MAXUINT;
-}
-
-static guint32
-find_stop (Chain   *self,
-           guint32  from,
-           guint32  to,
-           guint    node)
-{
-  for (guint32 i = from; i < to && i - from < SEARCHED_MAX; i++)
-    if (quo_trace_node (self->trace, i) == node
-        && (quo_trace_kind (self->trace, i) == QUO_EVENT_CRASH
-            || quo_trace_kind (self->trace, i) == QUO_EVENT_PAUSE))
-      return i;
-
-  return QUO_NO_EVENT;
-}
-
 static void
 tell_loss (Chain   *self,
            guint32  loss)
@@ -187,36 +130,42 @@ tell_loss (Chain   *self,
                         time, quo_describe_loss (self->trace, &event)));
 }
 
-/* Whether @event follows closely from a request that @step sent. */
-static gboolean
-follows_request (Chain   *self,
-                 guint32  event,
-                 guint32  step)
+/* Tells of a message that had not been handled when a timer fired.
+ * Returns: the event of the fault that held it up, or %QUO_NO_EVENT */
+static guint32
+tell_late_message (Chain           *self,
+                   const QuoFlight *flight,
+                   const QuoEvent  *timeout)
 {
-  QuoEvent first = { .kind = QUO_EVENT_LOSE };
+  const QuoFaultSpan *fault = quo_trace_obstacle (quo_run_index (self->run), flight);
+  const QuoFaultSpan *pause = quo_trace_fault_at (quo_run_index (self->run), QUO_FAULT_PAUSE,
+                                                  flight->to, flight->to, timeout->index);
+  g_autofree char *message = message_text (self, flight->send);
+  char from[32];
+  char to[32];
 
-  for (guint i = 0; i < EXCHANGE_MAX && event != QUO_NO_EVENT && event > step; i++)
-    {
-      if (quo_trace_kind (self->trace, event) == QUO_EVENT_SEND)
-        quo_trace_read (self->trace, event, &first);
-      event = quo_trace_cause (self->trace, event);
-    }
+  add (self, QUO_WHY_MISSING, flight->send,
+       g_strdup_printf (flight->arrived < timeout->time
+                        ? _("“%s” from %s was still queued at %s")
+                        : _("“%s” from %s was still on its way to %s"),
+                        message, name_of (self, flight->from, from),
+                        name_of (self, flight->to, to)));
+  if (fault == NULL || fault->begin > timeout->index)
+    fault = pause;
+  if (fault == NULL)
+    return QUO_NO_EVENT;
 
-  return event == step && first.kind == QUO_EVENT_SEND
-         && !quo_declaration_message (quo_trace_declaration (self->trace), first.what)->is_reply;
+  return (fault->kind & (QUO_FAULTS_OF_MESSAGE | QUO_FAULT_SLOW_LINK)) != 0 ? fault->action
+                                                                            : fault->begin;
 }
 
-/* Finds a lost request of the step that set the timer, or a lost response to one. */
-static guint32
-find_lost_exchange (Chain          *self,
-                    const QuoEvent *timeout)
+/* Whether @event is the step through which the confirmed cause acts. */
+static gboolean
+is_deciding (Chain   *self,
+             guint32  event)
 {
-  for (guint32 i = timeout->cause; i < timeout->index && i - timeout->cause < SEARCHED_MAX; i++)
-    if (quo_trace_kind (self->trace, i) == QUO_EVENT_LOSE
-        && follows_request (self, i, timeout->cause))
-      return i;
-
-  return QUO_NO_EVENT;
+  return self->cause != NULL
+         && quo_sim_step_first (quo_run_sim (self->run), self->cause->decision) == event;
 }
 
 /* A timer that is never cancelled also fires after the wait is over, and then has no effect. */
@@ -240,37 +189,43 @@ was_waiting (Chain          *self,
   return quo_change_reader_next (&reader, &change);
 }
 
-/* Explains a timeout by the message that did not come, or else by the step that set the
- * timer. */
+/* Explains a timeout by what was outstanding, or else by the step that set the timer. */
 static guint32
 explain_timeout (Chain          *self,
                  const QuoEvent *timeout)
 {
   guint32 set = timeout->cause;
-  guint awaited;
-  guint32 missing;
+  guint32 loss = QUO_NO_EVENT;
+  guint32 fault = QUO_NO_EVENT;
 
   if (set == QUO_NO_EVENT || quo_trace_kind (self->trace, set) == QUO_EVENT_ACTION
       || !was_waiting (self, timeout))
     return set;
 
-  awaited = find_awaited (self, set);
-  missing = awaited != G_MAXUINT ? find_stop (self, set, timeout->index, awaited)
-                                 : QUO_NO_EVENT;
-  if (missing != QUO_NO_EVENT)
-    return missing;
-  if (timeout->what != QUO_TIMER_REQUEST)
-    missing = find_lost_exchange (self, timeout);
-  if (missing == QUO_NO_EVENT)
-    missing = find_lost_message (self, set, timeout->index, timeout->node, awaited);
-  /* The node that was asked may itself have waited for a lost message. */
-  if (missing == QUO_NO_EVENT && timeout->what == QUO_TIMER_REQUEST)
-    missing = find_lost_exchange (self, timeout);
-  if (missing == QUO_NO_EVENT)
-    return set;
-  tell_loss (self, missing);
+  g_autoptr (GArray) outstanding = quo_run_list_outstanding (self->run, timeout->index);
 
-  return explain_loss (self, missing);
+  quo_each (const guint32, event, outstanding)
+    {
+      QuoFlight flight;
+
+      if (!quo_trace_flight (quo_run_index (self->run), *event, &flight))
+        fault = MIN (fault, *event);
+      else if (*event == flight.send)
+        {
+          guint32 obstacle = tell_late_message (self, &flight, timeout);
+
+          fault = MIN (fault, obstacle);
+        }
+      else
+        {
+          tell_loss (self, *event);
+          loss = *event;
+        }
+    }
+  if (fault != QUO_NO_EVENT || is_deciding (self, timeout->index))
+    return fault;
+
+  return loss != QUO_NO_EVENT ? explain_loss (self, loss) : set;
 }
 
 /* A periodic timer is explained once, by its first timeout. */
@@ -315,7 +270,7 @@ tell_timeout (Chain    *self,
                           quo_declared_name (d->timers[event->what].id),
                           name_of (self, event->node, node), time,
                           _(d->timers[event->what].summary)));
-  if (first != event->index)
+  if (first != event->index && !is_deciding (self, event->index))
     {
       g_autofree char *begin = time_of (self, first);
 
@@ -443,6 +398,43 @@ tell (Chain   *self,
     }
 }
 
+/* Like tell(), but the deciding step of the answer leads to the faults of its cause. */
+static guint32
+follow (Chain   *self,
+        guint32  index)
+{
+  guint32 next = tell (self, index);
+
+  if (!is_deciding (self, index))
+    return next;
+  for (guint i = self->cause->members->len; i-- > 0;)
+    {
+      const QuoCauseMember *member = &g_array_index (self->cause->members, QuoCauseMember, i);
+
+      add (self, QUO_WHY_ACTION, member->event, g_strdup (member->text));
+    }
+
+  return QUO_NO_EVENT;
+}
+
+/* Returns the answer's cause if it is known, has a deciding step, and needs each of its faults. */
+static const QuoAnswerCause *
+find_confirmed_cause (QuoRun *run)
+{
+  const QuoAnswerCause *cause
+    = quo_run_scenario (run) != NULL && quo_run_answer_depth (run) >= QUO_DEPTH_CAUSE
+      ? quo_run_answer (run)->cause : NULL;
+
+  if (cause == NULL || !cause->is_minimal || cause->decision == QUO_NO_EVENT)
+    return NULL;
+  /* A later fault may complete the harm, but cannot explain the step. */
+  quo_each (const QuoCauseMember, member, cause->members)
+    if (member->is_chance || (member->event != QUO_NO_EVENT && member->event > cause->decision))
+      return NULL;
+
+  return cause->members->len > 0 ? cause : NULL;
+}
+
 /* Explains the event that was asked about, but leaves out the sentence on the event
  * itself. A lost message is explained by its loss. */
 static guint32
@@ -456,7 +448,7 @@ skip_first (Chain   *self,
   if (quo_trace_kind (self->trace, index) == QUO_EVENT_SEND && end != QUO_NO_EVENT
       && quo_trace_kind (self->trace, end) == QUO_EVENT_LOSE)
     index = end;
-  next = tell (self, index);
+  next = follow (self, index);
 
   if (self->reasons->len > n
       && ((const QuoWhy *) self->reasons->pdata[n])->event == index)
@@ -489,10 +481,11 @@ quo_run_why (QuoRun  *self,
   chain.reasons = g_ptr_array_new_with_free_func (why_free);
   g_return_val_if_fail (event < quo_trace_length (chain.trace), chain.reasons);
 
+  chain.cause = find_confirmed_cause (self);
   next = skip_first (&chain, event);
   for (guint i = 0; next != QUO_NO_EVENT && i < STEPS_MAX; i++)
     {
-      next = tell (&chain, next);
+      next = follow (&chain, next);
       /* A very long chain keeps its beginning and its origin. */
       while (chain.reasons->len > REASONS_MAX)
         g_ptr_array_remove_index (chain.reasons, REASONS_MAX - 1);

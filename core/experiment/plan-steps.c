@@ -154,8 +154,9 @@ add_event (QuoExperimentWalk *walk, const QuoEvent *event)
         walk->planner->plan.is_tested = FALSE;
       return TRUE;
     case QUO_EVENT_LOSE:
-      /* A real client receives every response. */
-      walk->planner->plan.is_tested &= event->node < walk->planner->plan.n_nodes;
+      /* A real client receives every response, and a real crash cannot recall a message. */
+      walk->planner->plan.is_tested
+        &= event->node < walk->planner->plan.n_nodes && event->what != QUO_LOSS_UNSENT;
       return TRUE;
     default:
       return TRUE;

@@ -97,7 +97,7 @@ judge_writes (QuoMonitor *monitor, GArray *alerts, QuoFirstLoss *first)
   if (monitor->logs != NULL)
     quo_monitor_judge_by_logs (monitor, writes);
   else
-    quo_monitor_judge_by_stores (monitor, writes);
+    quo_monitor_judge_by_stores (monitor, writes, TRUE);
   quo_each (const QuoWrite, write, writes)
     {
       const QuoStoredKey *key = quo_map_lookup (&monitor->contents.by_name, write->key);
@@ -169,4 +169,46 @@ quo_monitor_count_losses (QuoMonitor *self, QuoFirstLoss *ret_first)
   *ret_first = ensure_judged (self)->first;
 
   return self->lost.alerts->len;
+}
+
+/**
+ * quo_monitor_stranded_writes:
+ *
+ * Finds the acknowledged writes that only absent replicas have, and that no later one has replaced.
+ * With a leader there are none: such a write is lost in a failover, or waits for one.
+ *
+ * Returns: (transfer full) (element-type guint32): their invocations, the latest first
+ */
+GArray *
+quo_monitor_stranded_writes (QuoMonitor *self)
+{
+  GArray *calls = g_array_new (FALSE, FALSE, sizeof (guint32));
+  g_autoptr (GArray) writes = g_array_new (FALSE, FALSE, sizeof (QuoWrite));
+  g_auto (QuoMap) excluded = { 0 };
+  g_auto (QuoMap) latest = { 0 }; /* by key: the last invocation of a write that survives */
+
+  if (self->logs != NULL)
+    return calls;
+  read_writes (self, writes, &excluded);
+
+  g_autoptr (GArray) among_live = g_array_copy (writes);
+
+  quo_monitor_judge_by_stores (self, writes, TRUE);
+  quo_monitor_judge_by_stores (self, among_live, FALSE);
+  for (guint i = writes->len; i-- > 0;)
+    {
+      const QuoWrite *write = &g_array_index (writes, QuoWrite, i);
+      const QuoStoredKey *key = quo_map_lookup (&self->contents.by_name, write->key);
+      gboolean is_judged
+        = key != NULL && key->is_assigned && !quo_map_contains (&excluded, write->key);
+
+      if (!is_judged || write->fate != QUO_FATE_SURVIVES
+          || quo_map_get (&latest, write->key) > write->end)
+        continue;
+      if (g_array_index (among_live, QuoWrite, i).fate == QUO_FATE_LOST)
+        g_array_append_val (calls, write->call);
+      if (!quo_map_contains (&latest, write->key))
+        quo_map_set (&latest, write->key, write->call);
+    }
+  return calls;
 }

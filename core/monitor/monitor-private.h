@@ -159,7 +159,7 @@ const QuoNodeLog *quo_logs_find_leader (const QuoLogs *logs);
 void quo_monitor_judge_by_logs (QuoMonitor *monitor, GArray *writes);
 
 /* store-fates.c */
-void quo_monitor_judge_by_stores (QuoMonitor *monitor, GArray *writes);
+void quo_monitor_judge_by_stores (QuoMonitor *monitor, GArray *writes, gboolean counts_absent);
 
 /* recency.c */
 void quo_monitor_measure_recency (QuoMonitor *self, guint node);

@@ -99,7 +99,7 @@ add_survivor (Search *self, GArray *survivors, guint index)
 }
 
 static void
-mark_values (Search *self)
+mark_values (Search *self, gboolean counts_absent)
 {
   const QuoMonitor *monitor = self->monitor;
   g_autoptr (GArray) survivors = g_array_new (FALSE, FALSE, sizeof (Marked));
@@ -107,8 +107,13 @@ mark_values (Search *self)
 
   quo_each_pointer (const QuoStoredKey, key, monitor->contents.keys)
     for (guint i = 0; i < monitor->n_nodes; i++)
-      if (!key->copies[i].is_blank && (key->copies[i].is_assigned || key->copies[i].has_row))
-        add_survivor (self, survivors, key->copies[i].index);
+      {
+        const QuoCopy *copy = &key->copies[i];
+        gboolean is_held = !copy->is_blank && (copy->is_assigned || copy->has_row);
+
+        if (is_held && (counts_absent || !monitor->contents.is_absent[i]))
+          add_survivor (self, survivors, copy->index);
+      }
   for (guint i = 0; i < monitor->lineage.values->len; i++)
     if (value_at (self, i)->n_hints > 0)
       add_survivor (self, survivors, i);
@@ -186,9 +191,9 @@ judge (Search *self, const QuoWrite *write, guint32 event)
                                                                     : QUO_FATE_SURVIVES;
 }
 
-/* Sets the fate of each QuoWrite in @writes. */
+/* Sets the fate of each QuoWrite in @writes. Without @counts_absent, only live replicas count. */
 void
-quo_monitor_judge_by_stores (QuoMonitor *monitor, GArray *writes)
+quo_monitor_judge_by_stores (QuoMonitor *monitor, GArray *writes, gboolean counts_absent)
 {
   g_autoptr (GArray) order = g_array_new (FALSE, FALSE, sizeof (Marked));
   Search self = { .monitor = monitor };
@@ -203,7 +208,7 @@ quo_monitor_judge_by_stores (QuoMonitor *monitor, GArray *writes)
       if (write->end != QUO_NO_EVENT)
         g_array_append_val (order, turn);
     }
-  mark_values (&self);
+  mark_values (&self, counts_absent);
   g_array_sort (order, compare_marked);
   for (guint i = order->len; i > 0; i--)
     {

@@ -50,5 +50,6 @@ GArray *quo_monitor_final_copies (QuoMonitor *self, gint64 key);
 GArray *quo_monitor_final_keys (QuoMonitor *self, QuoTime threshold);
 guint32 quo_monitor_first_siblings (QuoMonitor *self, gint64 *ret_key, gint64 *ret_value);
 guint quo_monitor_count_losses (QuoMonitor *self, QuoFirstLoss *ret_first);
+GArray *quo_monitor_stranded_writes (QuoMonitor *self);
 
 G_END_DECLS

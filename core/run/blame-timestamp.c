@@ -235,15 +235,15 @@ tell (QuoTrace *trace,
                             name, winner, own);
   if (!has_arrived)
     /* Translators: a timestamp, a quoted value or “the deletion”, and a timestamp. */
-    return g_strdup_printf (_ ("The write would have lost on its timestamp, %s, to %s, whose "
-                               "timestamp is %s"),
-                            own, winner, other);
+    return g_strdup_printf (
+      _ ("The write's timestamp, %s, is too old to replace %s, whose timestamp is %s"), own, winner,
+      other);
 
   /* Translators: a timestamp, a node, a quoted value or “the deletion”, and a timestamp. */
   return g_strdup_printf (written->value == 0
-                            ? _ ("The deletion lost on its timestamp, %s: %s kept %s, whose "
+                            ? _ ("The deletion's timestamp, %s, was too old: %s kept %s, whose "
                                  "timestamp is %s")
-                            : _ ("The write lost on its timestamp, %s: %s kept %s, whose "
+                            : _ ("The write's timestamp, %s, was too old: %s kept %s, whose "
                                  "timestamp is %s"),
                           own, name, winner, other);
 }

@@ -421,16 +421,35 @@ go_back (Search *self)
   return self->answer > self->call;
 }
 
+/* Returns the digits with which two different times look different: at least the usual four. */
+static guint
+count_distinguishing_digits (QuoTime one,
+                             QuoTime other)
+{
+  guint n = 4;
+
+  for (; one != other && n < 9; n++)
+    {
+      g_autofree char *first = quo_time_format_short (one, n);
+      g_autofree char *second = quo_time_format_short (other, n);
+
+      if (!g_str_equal (first, second))
+        break;
+    }
+
+  return n;
+}
+
 static char *
 tell (const Search *self,
       guint32       event)
 {
   char buffer[32];
   const char *node = quo_trace_label (self->trace, self->node, buffer);
-  g_autofree char *answered = quo_time_format_short (
-    quo_trace_time (self->trace, self->answer), 4);
-  g_autofree char *then = quo_time_format_short (
-    quo_trace_time (self->trace, event), 4);
+  QuoTime answer = quo_trace_time (self->trace, self->answer);
+  guint n_digits = count_distinguishing_digits (answer, quo_trace_time (self->trace, event));
+  g_autofree char *answered = quo_time_format_short (answer, n_digits);
+  g_autofree char *then = quo_time_format_short (quo_trace_time (self->trace, event), n_digits);
   gboolean is_opaque = quo_trace_declaration (self->trace)->has_programs;
   QuoEvent loss;
 

@@ -36,6 +36,7 @@ run_lib = static_library (
   'run-verdicts.c',
   'run.c',
   'service.c',
+  'stalest.c',
   'steps.c',
   'task.c',
   'touch-ups.c',

@@ -9,6 +9,7 @@
 #include "run/first-violation.h"
 #include "run/history.h"
 #include "run/run-private.h"
+#include "run/stalest.h"
 #include "run/traits.h"
 #include "run/verdict-stores.h"
 #include "run/verdict-variants.h"
@@ -120,6 +121,7 @@ check_part (QuoRun *self,
       if (ret_verdicts[model] == NULL)
         continue;
       infer_isolation (part, options != NULL ? options : &own, &ret_verdicts[model]);
+      quo_run_prefer_stalest (self, part, options != NULL ? options : &own, &ret_verdicts[model]);
 
       QuoVerdict *verdict = ret_verdicts[model];
 

@@ -170,6 +170,21 @@ partition (QuoSim          *self,
   return lacks_node ? QUO_MISS_NO_NODE : reason;
 }
 
+static QuoMissReason
+crash (QuoSim          *self,
+       const QuoAction *action,
+       guint            node,
+       guint32          cause)
+{
+  gboolean was_down = quo_sim_node (self, node)->life == QUO_LIFE_DOWN;
+  QuoMissReason reason = quo_fault_begin (self, fault_of (self, action, node, cause));
+
+  if (action->loses_in_flight && !was_down)
+    quo_network_lose_unsent (self, node);
+
+  return reason;
+}
+
 /* Returns why a node cannot take a step, or QUO_MISS_NONE if it can. */
 static QuoMissReason
 miss_unless_up (QuoLife life)
@@ -286,6 +301,7 @@ act_on_node (QuoSim          *self,
   switch (action->kind)
     {
     case QUO_ACTION_CRASH:
+      return crash (self, action, node, cause);
     case QUO_ACTION_PAUSE:
     case QUO_ACTION_ISOLATE:
     case QUO_ACTION_LOSS:

@@ -2,7 +2,6 @@
 
 /* A client's operations begin and end here, one at a time. */
 
-#include "sim/client-queue.h"
 #include "sim/increment.h"
 #include "sim/sim-private.h"
 #include "sim/trace-annotations.h"
@@ -50,6 +49,8 @@ begin (QuoSim              *self,
   c->is_unsure = FALSE;
   c->phase = QUO_CLIENT_ASKING;
   c->due = task->is_final ? self->now : task->due;
+  if (c->due < self->now)
+    quo_map_set (&c->queue_times, c->op.serial, self->now - c->due);
   c->target = quo_client_first_target (self, client, task->node);
 
   event = quo_sim_append (self, QUO_EVENT_INVOKE, c->participant, task->cause);
@@ -174,19 +175,6 @@ quo_client_task (QuoSim              *self,
   g_queue_push_tail (&c->tasks, g_memdup2 (&queued, sizeof queued));
   if (!task->is_final)
     c->n_queued_max = MAX (c->n_queued_max, c->tasks.length);
-}
-
-/* Returns the event of the earliest script action whose operation is queued, or QUO_NO_EVENT. */
-guint32
-quo_sim_first_queued_action (QuoSim *self)
-{
-  guint32 first = QUO_NO_EVENT;
-
-  for (guint i = 0; i < self->config->n_clients; i++)
-    for (const GList *l = self->clients[i].tasks.head; l != NULL; l = l->next)
-      first = MIN (first, ((const QuoClientTask *) l->data)->cause);
-
-  return first;
 }
 
 /* Leaves out what its workload wanted to ask for and has not begun. */

@@ -48,6 +48,7 @@ quo_clients_clear (QuoSim *self)
       g_queue_clear_full (&self->clients[i].tasks, g_free);
       quo_map_clear (&self->clients[i].contexts);
       quo_map_clear (&self->clients[i].levels);
+      quo_map_clear (&self->clients[i].queue_times);
       quo_map_clear_full (&self->clients[i].seen, g_free);
       quo_workload_clear (&self->clients[i]);
     }

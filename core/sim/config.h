@@ -194,6 +194,7 @@ typedef struct
   QuoSelector      to;
   gboolean         is_one_way;
   GArray          *groups;       /* of quo_action_groups_new (), or NULL */
+  gboolean         loses_in_flight; /* CRASH: the node's undelivered messages are lost */
   QuoMessageMatch  match;
   QuoTime          duration;
   double           number;

@@ -33,22 +33,16 @@ abandon_operations (QuoSim *sim)
     }
 }
 
-/* Counts the operations that wait for an earlier one of their client. */
-guint
-quo_sim_n_queued (QuoSim *sim)
-{
-  return (guint) sim->n_waiting;
-}
-
-/* Drops the operations that workloads have queued and not begun, if they are many. */
+/* Drops the operations that workloads have queued and not begun, unless a workload has ended and
+ * left only a few. */
 void
 quo_continuation_drop_long_backlogs (QuoContinuation *self)
 {
   QuoSim *sim = quo_continuation_sim (self);
 
   for (guint i = 0; i < sim->config->n_clients; i++)
-    if (sim->clients[i].tasks.length > BACKLOG_MAX)
-      quo_client_forget (sim, i);
+    if (sim->clients[i].is_planned || sim->clients[i].tasks.length > BACKLOG_MAX)
+      quo_client_abandon_queue (sim, i);
 }
 
 /* Makes all clients idle. An action that still waits for its message must not catch a probe. */

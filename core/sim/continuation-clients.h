@@ -7,8 +7,6 @@
 
 G_BEGIN_DECLS
 
-guint quo_sim_n_queued (QuoSim *sim);
-
 void quo_continuation_drop_long_backlogs (QuoContinuation *self);
 void quo_continuation_prepare_probes (QuoContinuation *self);
 guint32 quo_continuation_invoke (QuoContinuation *self, guint client, QuoOp op);

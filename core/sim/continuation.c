@@ -5,14 +5,12 @@
 #include "base/each.h"
 #include "sim/bindings-private.h"
 #include "sim/budget.h"
+#include "sim/cost.h"
 #include "sim/link-rules.h"
 #include "sim/work-meaning.h"
 
 /* The budget is checked after about this many events. */
 #define SLICE_EVENTS 1024
-
-/* Large messages cost more, so this many bytes of the trace count as an event. */
-#define EVENT_BYTES 64
 
 struct _QuoContinuation
 {
@@ -21,8 +19,8 @@ struct _QuoContinuation
   const volatile gint *is_cancelled;
   gsize original_bytes; /* of the run that was copied, which shares the memory limit */
   guint64 n_events_max;
-  guint32 first_event; /* the length and size of the trace when the budget began */
-  gsize first_bytes;
+  guint32 first_event; /* the length and cost of the trace when the budget began */
+  guint64 first_cost;
   gboolean is_exhausted;
   QuoTime last_repair;
   QuoTime longest_timer;
@@ -96,8 +94,8 @@ stop_clients (QuoSim *sim)
     {
       sim->config->clients[i].stop = 0;
       /* The backlog of a workload that has ended is what a longer run would do next. */
-      if (sim->clients[i].is_planned)
-        quo_client_forget (sim, i);
+      if (sim->clients[i].is_planned && quo_client_has_backlog (sim, i))
+        quo_client_abandon_queue (sim, i);
     }
   /* An ending still repairs the faults, but its final reads would be new load. */
   sim->config->ending_wait = 0;
@@ -121,7 +119,7 @@ static void
 renew_budget (QuoContinuation *self)
 {
   self->first_event = quo_trace_length (self->sim->trace);
-  self->first_bytes = quo_trace_bytes (self->sim->trace);
+  self->first_cost = quo_sim_cost (self->sim);
 }
 
 /**
@@ -185,7 +183,7 @@ exceeds_budget (QuoContinuation *self)
   quo_budget_charge (bytes, sim->config->max_bytes);
   return bytes >= sim->config->max_bytes
          || quo_trace_length (sim->trace) - self->first_event > self->n_events_max
-         || quo_trace_bytes (sim->trace) > self->first_bytes + self->n_events_max * EVENT_BYTES;
+         || quo_sim_cost (sim) > self->first_cost + MAX (self->n_events_max, QUO_COST_BUDGET);
 }
 
 /* Returns FALSE if the budget or a limit is exhausted before @until, or has been earlier. */

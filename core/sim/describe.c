@@ -20,7 +20,7 @@ static const char * const kind_ids[QUO_N_EVENT_KINDS] = {
 
 static const char * const loss_texts[QUO_N_LOSSES] = {
   NC_("loss", "lost"), NC_("loss", "blocked by partition"), NC_("loss", "receiver down"),
-  NC_("loss", "dropped")
+  NC_("loss", "dropped"), NC_("loss", "sender crashed")
 };
 
 /**
@@ -127,7 +127,7 @@ describe_loss (QuoTrace       *trace,
   tell_of (_(" to %s"), trace, send.to, out);
   /* Translators: the colon between a name or a label and what is said about it. */
   g_string_append (out, C_ ("after a name", ": "));
-  if (event->what == QUO_LOSS_DOWN)
+  if (event->what == QUO_LOSS_DOWN || event->what == QUO_LOSS_UNSENT)
     g_string_append_printf (out, "%s, ", C_("loss", "dropped"));
   g_string_append (out, quo_describe_loss (trace, event));
 }

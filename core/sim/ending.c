@@ -30,7 +30,10 @@ mend (QuoSim *self)
 {
   quo_fault_end_all (self);
   for (guint i = 0; i < self->config->n_clients; i++)
-    quo_client_forget (self, i);
+    if (quo_client_has_backlog (self, i))
+      quo_client_abandon_queue (self, i);
+    else
+      quo_client_forget (self, i);
   quo_queue_push (self->queue, self->now + self->config->ending_wait, STEP_READ,
                   QUO_DUE (QUO_DUE_ENDING, 0));
 }

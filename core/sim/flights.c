@@ -138,6 +138,8 @@ find_cause_of_loss (QuoTraceIndex *index, const QuoFlight *flight)
 
   if (flight->loss == QUO_LOSS_DOWN)
     return quo_trace_fault_at (index, QUO_FAULT_CRASH, to, to, flight->end);
+  if (flight->loss == QUO_LOSS_UNSENT)
+    return quo_trace_fault_at (index, QUO_FAULT_CRASH, from, from, flight->end);
   if (flight->loss == QUO_LOSS_LOST)
     return quo_trace_loss_at (index, from, to, flight->send);
   if (flight->loss == QUO_LOSS_DROPPED)

@@ -285,7 +285,8 @@ static void
 describe_loss (QuoTrace *trace, const QuoEvent *loss, GString *out)
 {
   static const char *const reasons[QUO_N_LOSSES]
-    = { "lost", "dropped, link down", "dropped, receiver down", "dropped" };
+    = { "lost", "dropped, link down", "dropped, receiver down", "dropped",
+        "dropped, sender crashed" };
   QuoEvent send;
 
   quo_trace_read (trace, loss->cause, &send);

@@ -65,6 +65,21 @@ act_early (QuoSim *self, guint32 send)
   return has_acted;
 }
 
+/* A second copy outlives the loss of the first, unless the message never left its sender. */
+static gboolean
+is_lost (QuoSim             *self,
+         const QuoQueueItem *item)
+{
+  guint32 peer = quo_trace_peer (self->trace, item->ref);
+  QuoEvent loss;
+
+  if (peer == QUO_NO_EVENT || quo_trace_kind (self->trace, peer) != QUO_EVENT_LOSE)
+    return FALSE;
+  quo_trace_read (self->trace, peer, &loss);
+
+  return quo_item_due (item) != QUO_DUE_DELIVER_TWIN || loss.what == QUO_LOSS_UNSENT;
+}
+
 /**
  * quo_network_deliver:
  * @self: a simulation
@@ -75,12 +90,9 @@ quo_network_deliver (QuoSim             *self,
                      const QuoQueueItem *item)
 {
   guint32 send = item->ref;
-  guint32 peer = quo_trace_peer (self->trace, send);
   QuoEvent message;
 
-  /* Lost by hand meanwhile; a copy that was faster changes nothing. */
-  if (quo_item_due (item) != QUO_DUE_DELIVER_TWIN && peer != QUO_NO_EVENT
-      && quo_trace_kind (self->trace, peer) == QUO_EVENT_LOSE)
+  if (is_lost (self, item))
     return;
   if (G_UNLIKELY (self->bindings != NULL) && !is_released (item)
       && quo_bindings_deliver_later (self, send))

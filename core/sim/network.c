@@ -871,6 +871,18 @@ quo_network_lose (QuoSim  *self,
   g_assert (self->figures[QUO_FIGURE_LOST] <= self->figures[QUO_FIGURE_SENT]);
 }
 
+/* Loses every message of the crashed node @sender that has not been delivered. */
+void
+quo_network_lose_unsent (QuoSim *self,
+                         guint   sender)
+{
+  g_assert (quo_sim_node (self, sender)->life == QUO_LIFE_DOWN);
+  update_in_flight (self);
+  quo_each (const guint32, send, self->in_flight)
+    if (quo_trace_node (self->trace, *send) == sender)
+      quo_network_lose (self, *send, QUO_LOSS_UNSENT);
+}
+
 /**
  * quo_client_doubt:
  * @self: a simulation

@@ -21,7 +21,7 @@ const QuoPreventable quo_preventables[] = {
     { "lost-write", "no-lost-write", "acknowledged-kept", "leader-completeness" } },
   { QUO_PREVENTS_LOST_UPDATE,
     N_ ("No update is lost"),
-    { "lost-update", "no-lost-update", "serializable" } },
+    { "lost-update", "no-lost-update", "strict-serializable" } },
   { QUO_PREVENTS_RESURRECTION, N_ ("No deleted value reappears"), { "deleted-stays-deleted" } },
   { QUO_PREVENTS_DIVERGENCE,
     N_ ("The replicas converge"),

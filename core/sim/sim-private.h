@@ -261,12 +261,24 @@ typedef struct
   QuoTime    service_time; /* of its successful operations, in total */
   guint64    n_served;
   guint      n_queued_max;
+  guint      n_abandoned;  /* operations of a backlog that were dropped */
+  QuoMap     queue_times;  /* serial -> how long the operation was queued, unless that is 0 */
   gboolean   is_waiting;   /* for the programs to be initialized */
   gboolean   missed_tick;  /* an operation of its workload was due while it waited */
   gboolean   is_scripted;  /* the open operation */
   gboolean   is_follow_up; /* the open operation */
   QuoClientTask task;      /* the open operation, as it was queued */
 } QuoClient;
+
+/* client-queue.c */
+gboolean quo_client_has_backlog   (QuoSim *self,
+                                   guint   client);
+void     quo_client_abandon_queue (QuoSim *self,
+                                   guint   client);
+
+/* network.c */
+void quo_network_lose_unsent (QuoSim *self,
+                              guint   sender);
 
 /* client-increment.c */
 void quo_increment_continue (QuoSim    *self,

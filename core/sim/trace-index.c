@@ -7,6 +7,7 @@
 #include "sim/scan.h"
 #include "sim/trace-annotations.h"
 #include "sim/trace-private.h"
+#include "sim/transaction-roles.h"
 
 #define BLOCK_BITS       6
 #define BLOCK_EVENTS     (1u << BLOCK_BITS)
@@ -39,6 +40,7 @@ struct _QuoTraceIndex
   QuoTime longest_wait;
   QuoMap calls; /* participant to a GArray of its invocations */
   QuoFaultLog faults;
+  QuoTransactionRoles *transactions; /* or NULL */
   QuoMap epoch_classes;
   guint led_classes[3]; /* a bit for the class of each of the last led epochs */
   guint newest_class;   /* likewise, of the epoch that appeared last */
@@ -164,6 +166,7 @@ quo_trace_index_new (QuoTrace *trace)
   QuoTraceIndex *self = g_new0 (QuoTraceIndex, 1);
   self->trace = quo_trace_ref (trace);
   quo_fault_log_init (&self->faults, trace);
+  self->transactions = quo_transaction_roles_new (trace);
   quo_field_uses_init (&self->uses, quo_trace_declaration (trace));
   self->uses.epoch_classes = &self->epoch_classes;
   self->span_fields = quo_field_bit (self->uses.role) | quo_field_bit (self->uses.epoch)
@@ -191,6 +194,7 @@ quo_trace_index_free (QuoTraceIndex *self)
   quo_map_clear_full (&self->calls, (GDestroyNotify) g_array_unref);
   quo_map_clear (&self->epoch_classes);
   quo_fault_log_clear (&self->faults);
+  g_clear_pointer (&self->transactions, quo_transaction_roles_free);
   for (guint i = 0; i < QUO_N_EVENT_KINDS; i++)
     g_clear_pointer (&self->marks[i], g_array_unref);
   g_array_unref (self->blocks);
@@ -542,7 +546,7 @@ span_event (QuoTraceIndex *self, guint32 event, QuoEventKind kind)
       others |= quo_change_reader_skip (&reader, self->span_fields);
       if (!quo_change_reader_next (&reader, &change) || change.kind != QUO_CHANGE_SET)
         continue;
-      if ((int) change.field == self->uses.role)
+      if ((int) change.field == self->uses.role && self->transactions == NULL)
         (span = open_span (self, node, event))->role = (gint16) change.value;
       else if ((int) change.field == self->uses.epoch)
         (span = open_span (self, node, event))->epoch = change.value;
@@ -551,6 +555,9 @@ span_event (QuoTraceIndex *self, guint32 event, QuoEventKind kind)
         self->longest_wait
           = MAX (self->longest_wait, change.value - quo_trace_time (self->trace, event));
     }
+  if (self->transactions != NULL && quo_transaction_roles_read (self->transactions, event, NULL))
+    (span = open_span (self, node, event))->role
+      = (gint16) quo_transaction_roles_role (self->transactions, node);
   if (span != NULL && span->epoch > 0)
     classify_epoch (self, span);
   if ((others & self->record_fields) != 0 || is_life || kind == QUO_EVENT_NOTE
@@ -644,4 +651,17 @@ quo_trace_index_lost_at (QuoTraceIndex *self, const QuoEvent *loss)
   if (loss->what == QUO_LOSS_CUT)
     return 0.6;
   return loss->what == QUO_LOSS_DOWN ? 0.94 : CLAMP (share, 0.3, 0.85);
+}
+
+gint64
+quo_trace_index_transaction_at (QuoTraceIndex *self, guint node, guint32 n_events)
+{
+  return self->transactions != NULL
+           ? quo_transaction_roles_shown_at (self->transactions, node, n_events) : 0;
+}
+
+gint64
+quo_trace_index_last_of_several (QuoTraceIndex *self)
+{
+  return self->transactions != NULL ? quo_transaction_roles_last_of_several (self->transactions) : 0;
 }

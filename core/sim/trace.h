@@ -58,6 +58,7 @@ typedef enum
   QUO_LOSS_CUT,     /* the link is cut */
   QUO_LOSS_DOWN,    /* the receiver is down */
   QUO_LOSS_DROPPED, /* dropped by hand */
+  QUO_LOSS_UNSENT,  /* a crash of the sender has taken it along */
   QUO_N_LOSSES
 } QuoLoss;
 

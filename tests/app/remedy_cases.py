@@ -89,6 +89,10 @@ OF_PROTOCOLS = {
         'restart-as-backup': 'incident-empty-restart',
         'flush-every-write': cluster({'flush-interval': '5s'}, *POWER_FAILURE),
         'wait-for-backups': 'primary-backup-lost-write',
+        'wait-for-in-sync': cluster(
+            {'replication': 'asynchronous', 'fail-over': 'manual', 'fail-over-loss': 'accepted'},
+            write('1s'), {**crash('1005ms', 'A'), 'in-flight': 'lost'},
+            act('1100ms', 'promote', node='B'), nodes=['A', 'B'], clients=clients()[:1]),
         'lossless-failover': 'primary-backup-lost-write',
         'primary-reads': 'practice-trace',
         'lease-reads': 'practice-trace',
@@ -121,6 +125,9 @@ OF_PROTOCOLS = {
         'write-back': 'quorum-new-then-old',
         'siblings': cluster({}, write('1s'), read('2s'), write('3s', 2, 'bob'), read('4s'),
                             nodes=[{'id': 'A', 'clock': {'offset': '30s'}}, 'B', 'C']),
+        'majority-writes': cluster(
+            {'read-quorum': 3, 'write-quorum': 1}, act('900ms', 'isolate', node='A', lasts='1s'),
+            write('1s'), act('1500ms', 'lose-disk', node='A', lasts='100ms')),
         'longer-tombstone-life': 'quorum-tombstone-dropped',
         'hinted-handoff': MISSED_WRITE,
         'anti-entropy': MISSED_WRITE,
@@ -141,6 +148,9 @@ OF_PROTOCOLS = {
     'saga': {'longer-step-timeout': 'saga-late-step', 'forward-recovery': 'saga-late-step'},
     'best-effort': {
         'cache-leases': 'best-effort-fill-race',
+        'short-negative-caching': cluster(
+            {'propagation': 'nothing', 'negative-time-to-live': '60s'}, read('1s'), write('2s'),
+            read('7s')),
         'invalidate': 'incident-early-eviction',
         'newest-wins': cluster({'order': 'arrival'},
                                act('900ms', 'delay', message={'to': 'C'}, by='500ms'),

@@ -84,10 +84,10 @@ def suggestions_repeat_the_options():
 def an_expected_violation_has_its_cause():
     text = cli('run', STALE).out
     assert text.startswith('Anomaly reproduced'), text
-    contains(flat(text), 'violated (stale read), as expected', 'bob read “old”', ' Cause ',
-             'Assumptions: Initial values: x = old.')
+    contains(flat(text), 'violated (stale read), as expected', 'bob read “old”', ' Cause ')
     assert 'digest' not in text
-    contains(cli('run', STALE, '--verbose').out, 'digest ', 'Metrics', '✓ write-quorum holds')
+    contains(cli('run', STALE, '--verbose').out, 'digest ', 'Metrics', '✓ write-quorum holds',
+             'Initial values: x = old.')
     contains(cli('run', STALE, '--events', 'all', '--why', '20').out, 'Why event 20', 'alice')
 
 
@@ -112,14 +112,15 @@ def a_skipped_expectation_hides_no_violation():
         for more in ([], ['--verbose']):
             text = cli('run', name, '--seed', '7', *more).out
             assert text.startswith('Anomaly found'), text
-            contains(flat(text), violation, 'An invariant is violated')
+            contains(flat(text), violation, 'The run violates the invariant')
     skipped = {'model': 'linearizable', 'verdict': 'violated', 'scope': 'seed'}
     for other in ({'model': 'sequential'}, {'invariant': 'write-quorum'}):
         Path('skip.json').write_text(json.dumps({**json.loads(Path(STALE).read_bytes()),
                                                  'expect': [skipped, other]}))
         text = cli('run', 'skip.json', '--seed', '7').out
         assert text.startswith('Anomaly found'), text
-        contains(flat(text), '1 skipped', 'Linearizability is violated', 'bob read “old”')
+        contains(flat(text), 'Linearizability is violated', 'bob read “old”')
+        contains(cli('run', 'skip.json', '--seed', '7', '--verbose').out, '1 skipped')
         assert 'names a' not in text, text
 
 
@@ -143,7 +144,7 @@ def the_monitor_does_not_deny_reads_in_transactions():
 def what_was_not_tested_is_said():
     text = cli('run', STALE, '--set', 'expect=[{"invariant": "write-quorum"}, '
                '{"model": "monotonic-writes"}]').out
-    contains(text, '1 expectation met', 'did not exercise monotonic-writes')
+    contains(text, 'did not exercise monotonic-writes')
     text = cli('run', STALE, '--set', 'expect=[{"model": "eventual"}]', '--set', 'until=250ms',
                status=3).out
     assert text.startswith('Inconclusive'), text

@@ -33,11 +33,11 @@ KNOWN = {
     'participant-down': (['N3 crashed at 1 s'], 'C timed out with 2 of 3 votes'),
     'quorum-one': (['The link from A to C is 110 ms slower'], 'R + W ≤ N (1 + 1 ≤ 3)'),
     'removed-server': ([], 'C is not in the configuration of the leader A'),
-    'skew': (["Phone's clock is 200 ms ahead"], 'lost on its timestamp, 153 ms'),
+    'skew': (["Phone's clock is 200 ms ahead"], 'timestamp, 153 ms, was too old'),
     'slow-clock': (["B's clock is 30 s behind"], 'whose timestamp is 105 ms'),
     'standby-down': (['B crashed at 1 s'], 'needs at least 2'),
     'tombstone': (['E was isolated at 1 s'], 'tombstone for x expired'),
-    'two-primaries': (['The partition A | B began at 150 ms'], None),
+    'two-primaries': (['The partition A | B began at 150 ms'], 'deleted 1 entry'),
 }
 
 
@@ -284,7 +284,8 @@ def an_undecided_check_does_not_make_a_fault_necessary():
         'quorate': 1, 'protocol': 'gossip', 'nodes': list('ABCD'), 'until': '60s',
         'clients': [{'id': node.lower(), 'at': node, 'workload': workload} for node in 'ABCD'],
         'script': [{'at': '10ms', **write}, {'at': '20ms', **write},
-                   {'at': '30ms', 'do': 'lose-disk', 'node': 'A'}, {'at': '50ms', **read}],
+                   {'at': '30ms', 'do': 'crash', 'node': 'A', 'lasts': '2s'},
+                   {'at': '50ms', **read}],
         'expect': [{'model': 'sequential'}]})['answer']['cause']
     same((paths(cause['members']), cause['minimal']), ({'script.2'}, False))
 

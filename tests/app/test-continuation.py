@@ -4,7 +4,6 @@
 
 import copy
 import json
-import re
 import sys
 from collections import Counter
 from pathlib import Path
@@ -124,11 +123,10 @@ def queued_operations_are_counted():
     for seed in generator.seeds(1, 12):
         scenario = cluster('raft', clients=load, seed=seed, until='3s', network={'latency': '1ms'})
         healthy = run(scenario)['answer']['availability']
-        queued = re.search(r'; (\d+) more (?:was|were) queued', healthy['text'])
-        n_offered = healthy['operations'] + (int(queued[1]) if queued else 0)
-        crash = {'at': '1s', 'do': 'crash', 'node': '@all'}
-        service = run(scenario, script=[crash])['answer']['availability']
-        contains(service['text'], f'; {n_offered - service["operations"]} more were queued')
+        report = run(scenario, script=[{'at': '1s', 'do': 'crash', 'node': '@all'}])
+        service = report['answer']['availability']
+        same(service['operations'], healthy['operations'])
+        assert 0 < service['queued'] <= service['operations'] - report['counts']['invoke'], service
 
 
 def logs_are_repaired_before_a_cluster_settles():

@@ -281,6 +281,9 @@ def check_service(run):
         if event['time'] - latest[event['at']]['time'] > 5 * SECOND:
             assert run.found('no-service', 'was-without-service', 'service-interrupted'), event
     for finding in run.found('was-without-service'):
+        # Earlier operations may succeed while one is queued.
+        if 'queued' in finding['text']:
+            continue
         is_read = finding['text'].startswith('No read')
         assert not [e for e in run.of('invoke') if [e['at']] == finding['nodes']
                     and e['text'].startswith('read') == is_read and results[e['event']][:2] == 'ok'
@@ -293,7 +296,8 @@ def check_service(run):
             continue
         result = results[call['event']]
         got = 'a refusal' if result.startswith('failed') and result != 'failed' else 'no result'
-        assert finding['text'].startswith(f'{call["at"]} got {got} for “{call["text"]}”'), result
+        fate = f'got {got}' if result else 'was still waiting at the end'
+        assert finding['text'].startswith(f'{call["at"]} {fate} for “{call["text"]}”'), result
         unserved = [n for n, text in results.items() if not text.startswith('ok')]
         assert call['event'] in unserved
         service = run.report['answer']['availability']

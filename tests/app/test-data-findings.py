@@ -325,8 +325,8 @@ def eventual_consistency_agrees_with_a_longer_run():
 # The result, and parts of the findings and their causes.
 EXAMPLES = {
     'slow-clock': ('passed', 'converged on position = “220”'),
-    'slow-clock-raw': ('failed', 'its timestamp, 3 min', 'whose timestamp is 6 min'),
-    'slow-clock-offline': ('anomaly-found', '“220” by listener', 'its timestamp, 3 min'),
+    'slow-clock-raw': ('failed', 'timestamp, 3 min', 'whose timestamp is 6 min'),
+    'slow-clock-offline': ('anomaly-found', '“220” by listener', 'timestamp, 3 min'),
     'healthy-crdt': ('passed', 'converged on x'),
     'healthy-causal': ('passed', 'converged on x'),
     'index-catches-up': ('passed', 'converged on title = “v2”'),
@@ -334,7 +334,7 @@ EXAMPLES = {
     'index-misses-write': ('failed', '“v2” on postgres; “v1” on index', 'isolated'),
     'split-brain': ('failed', '“cancelled” by app1',
                     'pg1 accepted the lost write during a split brain'),
-    'lww': ('anomaly-found', 'its timestamp, 550.5 ms', 'whose timestamp is 2.501 s'),
+    'lww': ('anomaly-found', 'timestamp, 550.5 ms', 'whose timestamp is 2.501 s'),
     'busy-writer': ('passed', 'still differ when the run ends'),
     'siblings': ('passed', '“headphones | keyboard”', 'cart = “headphones+keyboard”'),
     'causal': (None, 'feed-singapore held back comment', 'an earlier write to post'),

@@ -126,10 +126,10 @@ def lost_timestamp_is_the_cause():
     # The deletion reaches A at 500.5 ms and the write reaches B at 560 ms; A is 200 ms ahead.
     contains(text('check', 'delete-then-insert.json', '--model=read-your-writes', '--explain',
                   status=3),
-             'The write lost on its timestamp, 560 ms: A kept the deletion, whose timestamp is '
+             "The write's timestamp, 560 ms, was too old: A kept the deletion, whose timestamp is "
              '700.5 ms')
     report = text('check', 'incident-clock-ahead', '--model=linearizable', '--explain', status=3)
-    contains(report, 'lost on its timestamp, 2 s', '“old”, whose timestamp is 6 s')
+    contains(report, 'timestamp, 2 s, was too old', '“old”, whose timestamp is 6 s')
     assert 'not applied' not in report, report
     cli('export', 'incident-clock-ahead', '-o', 'clock.svg')
     picture = ' '.join(' '.join(ElementTree.parse('clock.svg').getroot().itertext()).split())
@@ -154,7 +154,7 @@ def cause_names_the_node_that_answered_after_a_redirect():
                 {'at': '350ms', 'do': 'crash', 'node': 'A'},
                 {'at': '1300ms', 'do': 'read', 'client': 'r'}])
     contains(text('run', file, '--events=all'), 'B response “redirect (ask C)” to r')
-    contains(text('run', file), 'C responded at 1.311 s')
+    contains(text('run', file, '-fjson'), 'C responded at 1.311 s')
 
 
 def logged_write_that_is_never_applied_is_the_cause():
@@ -193,9 +193,11 @@ def unfinished_operations_are_counted():
         script=[{'at': '1s', 'do': 'promote', 'node': 'B'},
                 {'at': '5s', 'do': 'read', 'client': 'pool'}], expect=[{'model': 'linearizable'}])
     report = text('run', file)
-    contains(report, 'Stuck: No write succeeds', '5 of 6 operations succeeded',
-             'script action 2 is still queued', 'pool got no result')
+    # The workload offers 24 operations in its 6 s, and the script one more.
+    contains(report, 'Stuck: No write succeeds', '5 of 25 operations succeeded')
     assert 'response' not in report, report
+    contains(text('run', file, '--verbose'), 'script action 2 is still queued',
+             'pool was still waiting')
 
 
 def alert_has_the_time_of_the_first_violation(expectation, second):

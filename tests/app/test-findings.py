@@ -166,7 +166,7 @@ def findings_ignore_language_title_and_names():
 
 
 def has_result(file, result, *parts):
-    text = flat(cli('run', file, status=ANY).out)
+    text = flat(cli('run', file, '--verbose', status=ANY).out)
     assert re.match(result, text), text
     contains(text, *parts)
 
@@ -192,7 +192,7 @@ def a_shared_cause_is_stated_once():
     for words in (['run'], ['run', '-v'], ['monitor']):
         # An alert stands alone, so it has its own explanation.
         report = cli(*words, file, status=ANY).out.split('\nAlerts')[0]
-        same(flat(report).count('The write lost'), 1)
+        same(flat(report).count("The write's timestamp"), 1)
 
 
 def a_figure_adds_the_harm_to_an_unmet_expectation():
@@ -255,7 +255,7 @@ sys.exit(run_claims('/app/findings', [
         ('presets/mongodb', UNSERVED, 'A and C both acted as primary'),
         ('bully-partition', 'Anomaly reproduced'),
         ('three-phase-commit-partition', 'Anomaly reproduced', 'transaction 1 is committed at'),
-        ('read-repair.json', 'Failed', 'received the write at 223.8 ms'),
+        ('read-repair.json', 'Failed', 'responded at 2.673 s and received the write at 2.705 s'),
         ('no-read.json', 'Inconclusive', 'not exercised'),
         ('index-misses-write.json', 'Failed', 'Eventual consistency (bound: 5 s) is violated'),
         ('in-doubt.json', 'Stuck', 'in doubt'),

@@ -107,7 +107,7 @@ ATTEMPTS = {
         DEFAULTS, 'renew=false, on-expiry=continue',
         lock(*BOTH, lease='1s', work_time='3s', rest_time='0s')),
     'veeqo/activejob-uniqueness#83': (
-        ANOMALY, 'w1 and w2 were both in the critical section',
+        DEFAULTS, 'w1 and w2 were both in the critical section',
         lock(*BOTH, lease='1s', work_time='3s', rest_time='0s', renew=False, on_expiry='continue')),
     'MAIF/otoroshi#1374': (
         ANOMALY, 'has been waiting',
@@ -170,7 +170,7 @@ ATTEMPTS = {
         database('linearizable', write(100, 'a'), read(300, 'b'), FAILOVER[1],
                  replication='asynchronous', fail_over_loss='accepted')),
     'timescale/docs#2751': (
-        ANOMALY, 'a got no result for “read x”',
+        ANOMALY, '2 of 3 operations succeeded',
         database('read-your-writes', write(100, 'a'), read(300, 'a'), act(500, 'crash', node='B'),
                  read(600, 'a'), clients=[{**REPLICA[0], 'staying': True}], reads='local',
                  execution_time='0s')),
@@ -233,7 +233,7 @@ def an_unfinished_wait_exceeds_its_bound():
 def reports_name_what_happened():
     lost = [RESTART[0], act(1000, 'lose-disk', node='A'), *RESTART[2:]]
     contains(flat(run(database('read-your-writes', *lost, nodes='A'), status=3).out),
-             'after crashing at 1 s and losing its disk')
+             'was acknowledged at 101 ms but lost', 'A lost its disk at 1 s')
     text = run(database({'invariant': 'acknowledged-kept'}, *CUT_OFF, clients=AT_A,
                         replication='asynchronous', fail_over_loss='accepted'), status=3).out
     assert text.startswith('Anomaly found: The write x'), text

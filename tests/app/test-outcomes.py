@@ -83,7 +83,7 @@ def bundled_bugs_pass_once_removed():
     assert len(files) >= 43
     for file in files:
         cli('run', file, '-fjson')
-    contains(text('run', '0-raft-commit-earlier-term.quorate.json'), '1 expectation met')
+    contains(text('run', '0-raft-commit-earlier-term.quorate.json', '-v'), '1 expectation met')
 
 
 def alerts(*words, status):
@@ -143,7 +143,7 @@ def slow_clock_loses_its_write_only_if_raw():
                  '“220” at watch (timestamp 3 min) would lose to “100” (timestamp 6 min)')
     for setting in ('nodes.1.clock.offset=-1min', 'options.clock=hybrid', 'options.interval=1h'):
         assert 'saved' not in text('run', file, f'--set={setting}'), setting
-    cause = 'The write lost on its timestamp, 3 min: watch kept “100”, whose timestamp is 6 min'
+    cause = 'timestamp, 3 min, was too old: watch kept “100”, whose timestamp is 6 min'
     for setting in ('--set=options.clock=raw-wall', '--set=fault=clock-as-is'):
         contains(text('run', file, setting, status=3), cause)
         contains(text('check', file, setting, '-mlinearizable', '--explain', status=3), cause)
@@ -156,7 +156,7 @@ def lost_write_is_drawn_although_the_model_holds():
     file = write_variant('s.json', 'slow-clock.json',
                          script=[offline, *read('slow-clock.json')['script']])
     for clock in ('--set=options.clock=wall', '--set=options.clock=raw-wall'):
-        contains(text('run', file, clock), 'The write lost on its timestamp, 3 min')
+        contains(text('run', file, clock), 'timestamp, 3 min, was too old')
         contains(text('export', file, clock, '-fsvg', '-o', '-'), 'at 8 min but lost')
 
 
@@ -184,7 +184,7 @@ def wall_clocks_follow_their_definitions(seed):
                     'is': f'v{stamps.index(max(stamps)) + 1}'},
                    {'invariant': 'no-lost-write', 'verdict': 'violated' if n_lost else 'holds'}]})
     # After a partition, the last write can also lose to one that its node did not know.
-    same('The write lost' in text('run', file), n_lost > 0 or max(stamps) != stamps[-1])
+    same("The write's timestamp" in text('run', file), n_lost > 0 or max(stamps) != stamps[-1])
     same({each['missing-versions'] for each in cli('monitor', file, '-fjson').json['replicas']},
          {0})
     saved = re.search(r'saved (\d+) write', text('run', file, '--set=options.clock=wall',

@@ -187,6 +187,12 @@ def a_change_that_only_hides_the_finding_is_not_offered():
     apart = act('0s', 'partition', groups=[['A'], ['B'], ['C']])
     report = run(save(STALE_READ, script=[apart, *STALE_READ['script']]))
     same((report['answer']['result'], report['answer']['remedies']), ('failed', []))
+    # A single node that waits for a backup never completes a write, even without a fault.
+    report = run(save(cluster({}, write('1s'), act('2s', 'lose-disk', node='A', lasts='1s'),
+                              read('4s', 'alice'), protocol='primary-backup', nodes=['A'],
+                              clients=clients()[:1])))
+    contains([kind for kind, _ in harms(report)], 'lost-write')
+    same(report['answer']['remedies'], [])
 
 
 def a_change_that_postpones_the_finding_is_not_offered():

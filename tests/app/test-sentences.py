@@ -54,7 +54,7 @@ def check_result(report):
     same(answer['text'].startswith('Passed'), is_good)
     assert answer['text'].startswith(WORDS.get(answer['result'], '')), answer
     assert not answer['text'].startswith('Stuck') or answer['recovery']['state'] == 'stuck', answer
-    same('violated' in answer['consistency'].get('text', '').lower(),
+    same('violate' in answer['consistency'].get('text', '').lower(),
          answer['consistency']['grade'] == 'wrong')
     for fact in (answer[name] for name in FACTS):
         same('text' in fact, 'brief' in fact)
@@ -159,7 +159,7 @@ def a_run_settles_after_its_last_holder_or_learner():
 def reads_see_an_update_that_every_running_node_lacks():
     for node in 'AB':
         answer = vary('replicated-register', act(32, 'crash', node))['answer']
-        same(answer['recovery']['brief'], f'stuck until {node} restarts')
+        same(answer['recovery']['brief'], f'stuck; settles if {node} restarts')
 
 
 def a_suspected_node_does_not_fail_unnoticed():
@@ -182,10 +182,10 @@ def an_undecided_model_does_not_hide_a_remedy():
 def sentences_claim_only_what_was_tested():
     for name, action, phrase in (
         ('two-phase-commit', act(1, 'loss', amount=0.8), 'rarely or never succeed'),
-        ('raft', act(100, 'isolate', 'A'), 'No read or write by alice succeeds'),
+        ('raft', act(100, 'isolate', 'A'), 'No read or write by alice would succeed'),
         ('chain-replication', act(30, 'isolate', 'B'), 'eventually served'),
         ('quorum-store', act(30, 'isolate', 'B'), 'the run ended with 1 operation in progress'),
-        ('best-effort', act(30, 'isolate', 'cache'), 'Reads and writes fail for 1 of 2'),
+        ('best-effort', act(30, 'isolate', 'cache'), 'Reads and writes would fail for 1 of 2'),
         ('best-effort', act(60, 'loss', amount=1, lasts='30ms'), 'converge if the run continues'),
         ('gossip', act(100, 'crash', '@all'), 'no running node has it'),
         ('lease-lock', act(30, 'isolate', 'storage'), 'Stuck: w2 does not finish its critical'),
@@ -215,7 +215,7 @@ def a_short_wait_is_not_blamed_for_later_harm():
 
 
 def probes_do_not_deny_what_clients_saw():
-    for name, phrase in (('expiring-fallback', 'succeeds any longer while A is down'),
+    for name, phrase in (('expiring-fallback', 'would succeed any longer while A is down'),
                          ('short-log-leader', 'new reads agree with each other')):
         report = cli('run', HERE / 'grades' / f'{name}.quorate.json', '-fjson', status=ANY).json
         contains(report['answer']['recovery']['text'], phrase)

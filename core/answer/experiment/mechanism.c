@@ -250,6 +250,40 @@ explain_operation (MechanismSearch *self, guint32 begun, guint32 end)
   ask (self, (QuoMechanismQuery){ QUO_EXPLAINS_REFUSAL });
 }
 
+/* Returns whether requests have outlasted their clients' patience in the queue of a running node.
+ * What the protocol does with them afterwards explains nothing. */
+static gboolean
+explain_overload (MechanismSearch *self)
+{
+  const QuoSimConfig *config = quo_sim_get_config (quo_run_sim (self->run));
+  QuoTraceIndex *index = quo_run_index (self->run);
+  QuoFlight flight, longest = { .end = QUO_NO_EVENT };
+  char buffer[32];
+
+  if (config->capacity.request == NULL)
+    return FALSE;
+  quo_each_of (event, self->trace, 1U << QUO_EVENT_DELIVER)
+    {
+      if (!quo_trace_flight (index, event, &flight) || !flight.is_request)
+        continue;
+
+      QuoTime timeout = config->clients[flight.from - config->n_nodes].timeout;
+
+      if (flight.ended - flight.arrived > MAX (timeout, longest.ended - longest.arrived)
+          && quo_trace_obstacle (index, &flight) == NULL)
+        longest = flight;
+    }
+  if (longest.end == QUO_NO_EVENT)
+    return FALSE;
+
+  g_autofree char *wait = quo_time_format_short (longest.ended - longest.arrived, 4);
+
+  self->cause->mechanism = g_strdup_printf (
+    _ ("%s was overloaded: requests waited up to %s in its queue, so their clients timed out"),
+    quo_trace_label (self->trace, longest.to, buffer), wait);
+  return TRUE;
+}
+
 /* Explains the first operation that was not served after the cause and the finding had begun. */
 static void
 explain_outage (MechanismSearch *self, const QuoFinding *finding)
@@ -257,6 +291,8 @@ explain_outage (MechanismSearch *self, const QuoFinding *finding)
   guint32 from = finding != NULL ? finding->event : 0;
   guint32 first_fault = QUO_NO_EVENT;
 
+  if (explain_overload (self))
+    return;
   quo_each (const QuoCauseMember, member, self->cause->members)
     first_fault = MIN (first_fault, member->event);
   if (first_fault != QUO_NO_EVENT)

@@ -135,7 +135,7 @@ have_same_effects (QuoTrace *one, QuoTrace *other, gboolean skips_losses)
   return i == QUO_NO_EVENT && k == QUO_NO_EVENT && have_same_names (one, other);
 }
 
-/* The edit may have changed the duration too, so the earlier scenario runs again for as long. */
+/* The edit may have changed the duration too, so the other scenario runs again for as long. */
 static gboolean
 runs_alike (QuoRun *run, QuoScenario *before, gboolean skips_losses)
 {
@@ -270,7 +270,11 @@ quo_run_explain_no_effect (QuoRun *run, QuoRun *before)
   if (reason != NULL || quo_scenario_has_programs (scenario) || quo_run_is_cut_short (run)
       || MAX (quo_run_n_events (run), quo_run_n_events (before)) > EVENTS_MAX)
     return reason;
-  if (!runs_alike (run, original, FALSE))
+
+  /* An edit that removes the last events also shortens a run whose duration is automatic. */
+  gboolean is_shorter = quo_run_end (run) < quo_run_end (before);
+
+  if (is_shorter ? !runs_alike (before, scenario, FALSE) : !runs_alike (run, original, FALSE))
     return explain_moot_delay (run, before);
   reason = explain_option (run, before);
   if (reason == NULL)

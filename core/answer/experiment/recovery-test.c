@@ -3,17 +3,16 @@
 #include "answer/experiment/recovery-test.h"
 
 #include "answer/experiment/recovery-fork.h"
+#include "answer/recovery-private.h"
 #include "base/each.h"
 #include "run/run-private.h"
 #include "scenario/program.h"
+#include "sim/cost.h"
 
 /* A protocol's state cannot be copied, but the same scenario gives the same run. The copy's
  * expectations are not judged. */
 static QuoRecovery *
-try_on_rerun (QuoRun *run,
-              gboolean is_repaired,
-              guint64 *n_events,
-              const volatile gint *is_cancelled)
+try_on_rerun (QuoRun *run, gboolean is_repaired, guint64 *cost, const volatile gint *is_cancelled)
 {
   g_autoptr (QuoSimConfig) config = quo_scenario_config (run->scenario);
   g_autoptr (QuoRun) copy = quo_run_alloc ();
@@ -27,7 +26,7 @@ try_on_rerun (QuoRun *run,
 
   QuoRecovery *self = quo_recovery_try (copy, is_repaired, is_cancelled);
 
-  *n_events += quo_run_n_events (copy);
+  *cost += quo_sim_cost (copy->sim);
   return self;
 }
 
@@ -35,9 +34,9 @@ static QuoRecovery *
 try_on_copy (QuoRun *run, gboolean is_repaired, const volatile gint *is_cancelled)
 {
   QuoRecovery *result = quo_recovery_try_in_child (run, is_repaired, is_cancelled);
-  guint64 n_events = 0;
+  guint64 cost = 0;
 
-  return result != NULL ? result : try_on_rerun (run, is_repaired, &n_events, is_cancelled);
+  return result != NULL ? result : try_on_rerun (run, is_repaired, &cost, is_cancelled);
 }
 
 static gboolean
@@ -64,14 +63,13 @@ is_at_limit (QuoRun *run)
          || quo_sim_bytes (run->sim) >= quo_sim_get_config (run->sim)->max_bytes / 2;
 }
 
-/* Like quo_run_test_recovery(), but tries no repair. Adds the simulated events to @n_events. */
+/* Like quo_run_test_recovery(), but tries no repair. Adds the cost of the copy to @cost. */
 QuoRecovery *
-quo_run_test_unaided_recovery (QuoRun *run, guint64 *n_events, const volatile gint *is_cancelled)
+quo_run_test_unaided_recovery (QuoRun *run, guint64 *cost, const volatile gint *is_cancelled)
 {
   if (!is_testable (run))
     return NULL;
-  return is_at_limit (run) ? quo_recovery_new ()
-                           : try_on_rerun (run, FALSE, n_events, is_cancelled);
+  return is_at_limit (run) ? quo_recovery_new () : try_on_rerun (run, FALSE, cost, is_cancelled);
 }
 
 /**
@@ -96,8 +94,9 @@ quo_run_test_recovery (QuoRun *run, const volatile gint *is_cancelled)
     return self;
 
   /* The probes have changed the first copy: reads repair replicas, and writes open new work. */
-  g_autoptr (QuoRecovery) repaired = try_on_copy (run, TRUE, is_cancelled);
+  QuoRecovery *repaired = try_on_copy (run, TRUE, is_cancelled);
 
+  quo_recovery_details (self)->repaired = repaired;
   self->after_repair = repaired->state;
   if (repaired->settled != QUO_TIME_NEVER)
     self->repair_time = MAX (repaired->settled - self->watched_until, 0);

@@ -9,6 +9,6 @@ G_BEGIN_DECLS
 
 QuoRecovery *quo_run_test_recovery (QuoRun *run, const volatile gint *is_cancelled);
 QuoRecovery *
-quo_run_test_unaided_recovery (QuoRun *run, guint64 *n_events, const volatile gint *is_cancelled);
+quo_run_test_unaided_recovery (QuoRun *run, guint64 *cost, const volatile gint *is_cancelled);
 
 G_END_DECLS

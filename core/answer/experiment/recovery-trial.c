@@ -39,7 +39,6 @@ typedef struct
   GArray *work;           /* QuoWork, of the whole trace */
   QuoTime sporadic_since; /* or QUO_TIME_NEVER */
   GArray *findings;       /* QuoFinding, found together with @work */
-  guint n_dropped;        /* queued operations */
 } Trial;
 
 /* What happened in the latest period. */
@@ -69,6 +68,7 @@ void
 quo_recovery_free (QuoRecovery *self)
 {
   g_array_unref (quo_recovery_details (self)->forecasts);
+  g_clear_pointer (&quo_recovery_details (self)->repaired, quo_recovery_free);
   g_array_unref (self->work);
   g_array_unref (self->faults);
   g_free (self);
@@ -83,12 +83,9 @@ advance (Trial *self, QuoTime until)
   if (!quo_continuation_advance (self->continuation, until - 1))
     return FALSE;
 
-  guint n_queued = quo_sim_n_queued (self->copy->sim);
-
   /* A long backlog in which every operation times out would only exhaust the budget. */
   if (quo_sim_figure (self->copy->sim, QUO_FIGURE_OPS_OK) == n_succeeded)
     quo_continuation_drop_long_backlogs (self->continuation);
-  self->n_dropped += n_queued - quo_sim_n_queued (self->copy->sim);
   quo_run_follow_trace (self->copy);
   quo_run_follow_derived (self->copy, FALSE);
   return TRUE;
@@ -271,6 +268,27 @@ record_work (QuoRecovery *self, GArray *all, QuoTime end)
   self->settled = settled >= 0 ? settled : QUO_TIME_NEVER;
 }
 
+/* Whether the work that closed last began with an operation of a workload, after the last change
+ * of any fault. Its end then says nothing about recovery. */
+static gboolean
+follows_load (const Trial *self, QuoTime settled)
+{
+  guint n_faults = 0;
+  const QuoFaultSpan *const *faults = quo_trace_faults (quo_run_index (self->copy), &n_faults);
+  QuoTrace *trace = quo_run_trace (self->copy);
+  QuoTime calm = 0, opened = settled;
+
+  for (guint i = 0; i < n_faults; i++)
+    calm = MAX (calm, faults[i]->to != QUO_TIME_NEVER ? faults[i]->to : faults[i]->from);
+  quo_each (const QuoWork, work, self->work)
+    if (work->closed == settled)
+      opened = MIN (opened, work->since);
+  quo_each_call (call, trace, quo_trace_find (trace, calm))
+    if (call.action == QUO_NO_EVENT && call.kind != QUO_OP_READ)
+      return call.began <= opened;
+  return FALSE;
+}
+
 /* Replicated logs may still be repaired when there is a leader and the stores agree. */
 static void
 record_log_repair (QuoRecovery *self, QuoTrace *trace, QuoTime end)
@@ -303,8 +321,7 @@ record_service_and_data (QuoRecovery *self, Trial *trial)
 {
   QuoRecoveryDetails *details = quo_recovery_details (self);
 
-  self->service = quo_run_count_service (trial->copy, 0, QUO_NO_EVENT, QUO_COUNT_ALL);
-  details->n_queued = trial->n_dropped + quo_sim_n_queued (trial->copy->sim);
+  self->service = quo_run_count_service (trial->copy);
   quo_forecasts_collect (details->forecasts, trial->copy, trial->findings);
 }
 
@@ -349,14 +366,12 @@ quo_recovery_try (QuoRun *copy, gboolean is_repaired, const volatile gint *is_ca
 {
   QuoTime end = quo_run_end (copy);
   guint32 n_events = quo_run_n_events (copy);
-  guint n_queued = quo_sim_n_queued (copy->sim);
   g_autoptr (GArray) findings = quo_findings_new ();
   g_autoptr (QuoContinuation) continuation
     = quo_continuation_new (copy->sim, copy->scenario->time_limit,
                             BUDGET_EVENTS + n_events / BUDGET_SHARE, is_cancelled);
   g_autoptr (QuoRecovery) result = quo_recovery_new ();
-  Trial self = { copy, continuation, .findings = findings,
-                 .n_dropped = n_queued - quo_sim_n_queued (copy->sim) };
+  Trial self = { copy, continuation, .findings = findings };
 
   if (is_repaired && watch (&self))
     quo_continuation_repair (continuation, quo_run_index (copy));
@@ -367,6 +382,7 @@ quo_recovery_try (QuoRun *copy, gboolean is_repaired, const volatile gint *is_ca
       if (!is_repaired)
         record_service_and_data (result, &self);
       record_work (result, self.work, end);
+      quo_recovery_details (result)->follows_load = follows_load (&self, result->settled);
       record_log_repair (result, quo_run_trace (copy), end);
       record_faults (result, copy, n_events);
       quo_recovery_probe (result, copy, continuation, 2 * self.period);

@@ -5,6 +5,7 @@
 #include "answer/experiment/remedy-judge.h"
 #include "answer/experiment/remedy-plan.h"
 #include "answer/experiment/rerun.h"
+#include "answer/observe/kinds.h"
 #include "answer/wording/remedy-text.h"
 #include "base/each.h"
 #include "scenario/settings.h"
@@ -12,6 +13,9 @@
 
 #define N_OTHER_SEEDS (QUO_REMEDY_N_SEEDS - 1)
 #define REMEDIES_MAX  2
+
+/* Wrong data is worse than any number of findings about progress. */
+#define WRONG_DATA_WEIGHT 100
 
 typedef struct
 {
@@ -31,9 +35,11 @@ remedy_free (gpointer data)
   g_strfreev (self->settings);
   g_free (self->arguments);
   g_free (self->label);
+  g_free (self->blame);
   g_free (self->effect);
   g_free (self->price);
   g_free (self->text);
+  g_free (self->summary);
   g_free (self->brief);
   g_free (self);
 }
@@ -68,6 +74,7 @@ remedy_new (const RemedySearch *search,
   self->settings = g_strdupv (plan->settings);
   self->arguments = g_string_free (arguments, FALSE);
   self->label = g_strdup (plan->label);
+  self->blame = quo_remedy_blame_settings (self, search->before.run);
   self->result = quo_answer_result_ids[after.answer->result];
   self->service = after.answer->service;
   self->n_messages = after.n_messages;
@@ -100,8 +107,7 @@ helps_with_other_seed (RemedySearch *self, QuoScenario *scenario, guint nth)
   if (self->controls[nth] == NULL)
     self->controls[nth] = rerun_with_other_seed (self, quo_run_scenario (self->before.run), nth);
   return self->controls[nth] != NULL
-         && !quo_rerun_adds_harm (rerun, quo_run_answer (self->controls[nth]),
-                                  before->result == QUO_ANSWER_REPRODUCED);
+         && !quo_rerun_adds_harm (rerun, quo_run_answer (self->controls[nth]), before);
 }
 
 static guint
@@ -142,7 +148,8 @@ count_harms (const QuoAnswer *answer)
   guint n = 0;
 
   quo_each (const QuoFinding, finding, answer->findings)
-    n += quo_finding_is_bad (finding) && finding->kind != &quo_kind_expectation;
+    if (quo_finding_is_bad (finding) && finding->kind != &quo_kind_expectation)
+      n += finding->kind->rank <= QUO_CLASS_SAFETY ? WRONG_DATA_WEIGHT : 1;
   return n;
 }
 
@@ -178,8 +185,8 @@ try_plan (RemedySearch *self,
 
   if (rerun == NULL || quo_run_is_cut_short (rerun) || quo_rerun_has_problem (rerun, before)
       || quo_rerun_find_prevented (rerun, before, spec->prevents) == NULL
-      || quo_rerun_adds_harm (rerun, before, before->result == QUO_ANSWER_REPRODUCED)
-      || quo_rerun_hides_problem (rerun, before) || postpones_problem (self, rerun))
+      || quo_rerun_adds_harm (rerun, before, before) || quo_rerun_hides_problem (rerun, before)
+      || postpones_problem (self, rerun))
     return FALSE;
 
   guint n_harms = count_harms (quo_run_answer (rerun));
@@ -225,6 +232,34 @@ may_have_remedies (QuoRun *run)
          && (quo_json_get (json, "experiment") == NULL || quo_json_get (json, "preset") != NULL);
 }
 
+static void
+try_declared (RemedySearch *self)
+{
+  g_autoptr (GPtrArray) specs = quo_declaration_remedies (
+    &quo_scenario_protocol (quo_run_scenario (self->before.run))->declaration);
+  guint to_prevent = quo_answer_to_prevent (self->before.answer);
+
+  quo_each_pointer (const QuoRemedySpec, spec, specs)
+    if ((spec->prevents & to_prevent) != 0)
+      try_variants (self, spec);
+}
+
+/* Without expectations, a run is measured against the strongest model, which no setting may offer.
+ * Replicas that never converge then still have their remedy. */
+static void
+try_for_convergence (RemedySearch *self)
+{
+  const QuoAnswer *whole = self->before.answer;
+  QuoAnswer lesser = *whole;
+
+  lesser.main = quo_answer_find (whole, &quo_kind_no_convergence);
+  if (whole->main->kind != &quo_kind_model || whole->main->is_required || lesser.main == NULL)
+    return;
+  self->before.answer = &lesser;
+  try_declared (self);
+  self->before.answer = whole;
+}
+
 /**
  * quo_run_find_remedies:
  *
@@ -246,15 +281,13 @@ quo_run_find_remedies (QuoRun *run, QuoEffort effort, const volatile gint *is_ca
   if (reruns == NULL)
     return NULL;
 
-  g_autoptr (GPtrArray) specs
-    = quo_declaration_remedies (&quo_scenario_protocol (scenario)->declaration);
   g_autoptr (GPtrArray) remedies = g_ptr_array_new_with_free_func (remedy_free);
   RemedySearch search = { measure (run), reruns, quo_run_slowest_round_trip (run),
                           .remedies = remedies, .n_harms = G_MAXUINT };
 
-  quo_each_pointer (const QuoRemedySpec, spec, specs)
-    if ((spec->prevents & to_prevent) != 0)
-      try_variants (&search, spec);
+  try_declared (&search);
+  if (remedies->len == 0)
+    try_for_convergence (&search);
   for (guint i = 0; i < N_OTHER_SEEDS; i++)
     g_clear_pointer (&search.controls[i], quo_run_unref);
   return remedies->len > 0 ? g_steal_pointer (&remedies) : NULL;

@@ -6,6 +6,7 @@
 #include "base/each.h"
 #include "run/exercised.h"
 #include "sim/remedy-spec.h"
+#include "sim/scan.h"
 
 #define CHECK_STEPS_MAX 200000
 
@@ -95,6 +96,16 @@ recurs (const QuoAnswer *answer, const QuoFinding *harm)
          || (harm->kind->rank == QUO_CLASS_PURPOSE && quo_answer_find (answer, harm->kind) != NULL);
 }
 
+static guint
+count_without_result (QuoRun *run)
+{
+  guint n = 0;
+
+  quo_each_call (call, quo_run_trace (run), 0)
+    n += call.end == QUO_NO_EVENT || call.status != QUO_STATUS_OK;
+  return n;
+}
+
 /* Returns the standing of @check in @rerun, which is undecided if it is no longer checked. */
 static QuoStanding
 recheck (QuoRun *rerun, const QuoFinding *check)
@@ -125,6 +136,12 @@ recheck (QuoRun *rerun, const QuoFinding *check)
 
   g_autoptr (QuoVerdict) verdict = quo_run_check (rerun, model, check->key, client, &options);
 
+  gboolean lacks_reads
+    = verdict->reason == QUO_REASON_NO_READS || verdict->reason == QUO_REASON_NO_OPERATIONS;
+
+  /* A store that returns siblings no longer claims to be a register. */
+  if (lacks_reads || g_strcmp0 (verdict->anomaly, "conflicting-values") == 0)
+    return QUO_STANDING_UNEXERCISED;
   if (verdict->kind != QUO_VERDICT_HOLDS)
     return QUO_STANDING_UNDECIDED;
   return quo_history_explain_unexercised (quo_run_history (rerun), model) != NULL
@@ -170,26 +187,55 @@ is_same_outage (const QuoFinding *finding, const QuoAnswer *after, const QuoAnsw
          && count_unserved (after) <= count_unserved (before);
 }
 
-/* With @is_expected, the expectations describe the problem, so removing it may make them fail. */
-gboolean
-quo_rerun_adds_harm (QuoRun *rerun, const QuoAnswer *before, gboolean is_expected)
+/* Whether operations would fail forever, although no fault is left. */
+static gboolean
+is_stuck_without_fault (const QuoAnswer *answer)
 {
-  const GArray *findings = quo_run_answer (rerun)->findings;
+  const QuoRecovery *recovery = answer->recovery;
 
-  quo_each (const QuoFinding, finding, findings)
-    if (quo_finding_is_bad (finding) && !has_harm (before, finding)
-        && !is_same_outage (finding, quo_run_answer (rerun), before)
-        && !(is_expected && finding->kind == &quo_kind_expectation))
-      return TRUE;
+  return recovery != NULL && recovery->state == QUO_RECOVERY_STUCK && recovery->faults->len == 0;
+}
+
+/* Whether @rerun has harm that @control, the same seed without the remedy, lacks. An outage is not
+ * new harm if @problem is about wrong data: it is the remedy's price. */
+gboolean
+quo_rerun_adds_harm (QuoRun *rerun, const QuoAnswer *control, const QuoAnswer *problem)
+{
+  const QuoAnswer *after = quo_run_answer (rerun);
+  gboolean is_about_data = quo_finding_is_bad (problem->main)
+                           && problem->main->kind->rank <= QUO_CLASS_SAFETY
+                           && problem->main->kind != &quo_kind_expectation;
+
+  quo_each (const QuoFinding, finding, after->findings)
+    {
+      if (!quo_finding_is_bad (finding) || has_harm (control, finding))
+        continue;
+
+      gboolean is_price = is_about_data && !is_stuck_without_fault (after)
+                          && (classify (finding) & QUO_PREVENTS_OUTAGE) != 0;
+      /* Expectations that describe the problem fail without it. */
+      gboolean described_problem
+        = problem->result == QUO_ANSWER_REPRODUCED && finding->kind == &quo_kind_expectation;
+
+      if (!is_price && !described_problem && !is_same_outage (finding, after, control))
+        return TRUE;
+    }
   return FALSE;
 }
 
 static gboolean
 disables_check (QuoRun *rerun, const QuoAnswer *before)
 {
-  if (before->main->standing == QUO_STANDING_VIOLATED
-      && recheck (rerun, before->main) != QUO_STANDING_HOLDS)
-    return TRUE;
+  if (before->main->standing == QUO_STANDING_VIOLATED)
+    {
+      QuoStanding standing = recheck (rerun, before->main);
+      /* Refusing an operation is how a protocol avoids a wrong result. */
+      gboolean is_kept_by_refusal
+        = standing == QUO_STANDING_UNEXERCISED && count_without_result (rerun) > 0;
+
+      if (standing != QUO_STANDING_HOLDS && !is_kept_by_refusal)
+        return TRUE;
+    }
   quo_each (const QuoFinding, check, before->findings)
     {
       gboolean is_property = check->kind == &quo_kind_model || check->kind == &quo_kind_invariant;
@@ -210,7 +256,12 @@ breaks_service (const QuoAnswer *after, const QuoAnswer *before)
     return after->service.n_served <= before->service.n_served;
   if (before->main->kind->rank == QUO_CLASS_LIVENESS)
     return after->service.n_served < before->service.n_served;
-  return after->service.n_served == 0 && before->service.n_served > 0;
+
+  gboolean serves_probes
+    = after->recovery != NULL
+      && after->recovery->n_reads_served + after->recovery->n_writes_served > 0;
+
+  return after->service.n_served == 0 && before->service.n_served > 0 && !serves_probes;
 }
 
 /* A wait stops being harm as soon as a timeout is longer, so the numbers must improve too. */

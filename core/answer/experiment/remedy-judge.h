@@ -13,7 +13,7 @@ G_BEGIN_DECLS
 guint quo_answer_to_prevent (const QuoAnswer *answer);
 gboolean quo_rerun_has_problem (QuoRun *rerun, const QuoAnswer *before);
 const QuoFinding *quo_rerun_find_prevented (QuoRun *rerun, const QuoAnswer *before, guint prevents);
-gboolean quo_rerun_adds_harm (QuoRun *rerun, const QuoAnswer *before, gboolean is_expected);
+gboolean quo_rerun_adds_harm (QuoRun *rerun, const QuoAnswer *control, const QuoAnswer *problem);
 gboolean quo_rerun_hides_problem (QuoRun *rerun, const QuoAnswer *before);
 
 G_END_DECLS

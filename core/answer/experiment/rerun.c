@@ -6,10 +6,10 @@
 #include "answer/experiment/recovery-test.h"
 #include "run/run-private.h"
 #include "scenario/program.h"
+#include "sim/cost.h"
 
-/* All in events. */
+/* All in events, which is the unit of quo_sim_cost(). */
 #define UNASKED_RUN_MAX 20000
-#define BUDGET          1600000
 #define SETUP_COST      1000  /* to read a scenario and to judge its run */
 #define ITEM_COST       20    /* the same for each node, action and operation */
 #define SLICE           50000 /* between two calls of a QuoProgressFunc */
@@ -64,7 +64,7 @@ quo_reruns_new (QuoRun *run, QuoEffort effort, const volatile gint *is_cancelled
 
   QuoReruns *self = g_new (QuoReruns, 1);
 
-  *self = (QuoReruns){ run, is_cancelled, BUDGET };
+  *self = (QuoReruns){ run, is_cancelled, QUO_COST_BUDGET };
   if (effort == QUO_EFFORT_REQUESTED)
     self->budget
       = self->budget * REQUESTED_BUDGETS + (guint64) quo_run_n_events (run) * REQUESTED_RUNS;
@@ -138,7 +138,7 @@ quo_reruns_run (QuoReruns *self, QuoScenario *scenario, QuoAnswerDepth depth)
   g_autoptr (QuoRun) rerun = simulate (self, scenario);
   guint64 n_items = quo_scenario_n_nodes (scenario) + quo_scenario_n_actions (scenario);
 
-  self->n_spent += SETUP_COST + ITEM_COST * n_items + quo_run_n_events (rerun);
+  self->n_spent += SETUP_COST + ITEM_COST * n_items + quo_sim_cost (rerun->sim);
   if (rerun->status == QUO_SIM_CANCELLED)
     return NULL;
   judge (self, rerun);

@@ -15,10 +15,15 @@
 #include "run/steps.h"
 #include "scenario/automatic-until.h"
 #include "scenario/program.h"
+#include "sim/cost.h"
 
-/* An editor waits for the result, so the budget is small. */
-#define BUDGET_EVENTS 100000
-#define NODES_MAX     1000
+/* An editor waits for the result, so it gets a small part of the budget. */
+#define COST_MAX     (QUO_COST_BUDGET / 16)
+#define SLICE_EVENTS 256
+#define NODES_MAX    1000
+
+/* The slowest data types take this many times as long for a large message as the budget assumes. */
+#define SLOWEST_MERGE 8
 
 #define UNTIL_MIN (50 * QUO_MILLISECOND)
 
@@ -54,16 +59,22 @@ find_patience (QuoRun *run)
 static gboolean
 advance (Watch *self, QuoTime until)
 {
-  guint32 n_events = quo_run_n_events (self->run);
-
-  if (n_events >= BUDGET_EVENTS || until > MIN (self->run->scenario->time_limit, QUO_TIME_MAX))
+  if (until > MIN (self->run->scenario->time_limit, QUO_TIME_MAX))
     return FALSE;
+  for (guint32 n_added = SLICE_EVENTS; n_added >= SLICE_EVENTS;)
+    {
+      guint32 n_before = quo_run_n_events (self->run);
+      QuoSimStatus status = quo_sim_run (self->run->sim, until, SLICE_EVENTS, NULL);
+      guint32 n_events = quo_run_n_events (self->run);
+      guint64 of_messages = quo_sim_cost (self->run->sim) - n_events;
 
-  QuoSimStatus status = quo_sim_run (self->run->sim, until, BUDGET_EVENTS - n_events, NULL);
-
+      if (quo_sim_status_is_limit (status) || n_events + SLOWEST_MERGE * of_messages >= COST_MAX)
+        return FALSE;
+      n_added = n_events - n_before;
+    }
   quo_run_follow_trace (self->run);
   quo_run_follow_derived (self->run, FALSE);
-  return !quo_sim_status_is_limit (status) && quo_run_n_events (self->run) < BUDGET_EVENTS;
+  return TRUE;
 }
 
 /* A timer that expires an entry is housekeeping, unless it closes work. */

@@ -6,21 +6,19 @@
 #include "answer/observe/waits.h"
 
 QuoServiceCount
-quo_run_count_service (QuoRun *run, guint32 from, guint32 end, QuoCounted counted)
+quo_run_count_service (QuoRun *run)
 {
   g_auto (QuoSurvey) survey = { NULL };
-  gboolean has_writes = (counted & QUO_COUNT_WRITES) != 0;
 
   quo_survey_init (&survey, run, NULL);
-  if (from >= survey.n_events)
+  if (survey.n_events == 0)
     return (QuoServiceCount){ 0 };
-  if (has_writes && quo_declaration_is_about (survey.declaration, QUO_ABOUT_COMMIT))
+  if (quo_declaration_is_about (survey.declaration, QUO_ABOUT_COMMIT))
     quo_control_commits (&survey);
-  if (has_writes && quo_declaration_is_about (survey.declaration, QUO_ABOUT_SAGAS))
+  if (quo_declaration_is_about (survey.declaration, QUO_ABOUT_SAGAS))
     quo_control_sagas (&survey);
 
-  QuoClientWaits waits
-    = quo_survey_measure_waits (&survey, from, end, (counted & QUO_COUNT_READS) != 0, has_writes);
+  QuoClientWaits waits = quo_survey_measure_waits (&survey);
 
   g_array_unref (waits.open);
   return waits.count;
@@ -36,5 +34,5 @@ quo_run_count_foreign_service (QuoRun *run)
     if (call.client < quo_trace_n_nodes (quo_run_trace (run))
         || (call.status == QUO_STATUS_FAILED && call.kind != QUO_OP_WRITE))
       return (QuoServiceCount){ 0 };
-  return quo_run_count_service (run, 0, QUO_NO_EVENT, QUO_COUNT_ALL);
+  return quo_run_count_service (run);
 }

@@ -5,6 +5,7 @@
 #include "base/each.h"
 #include "base/gettext.h"
 #include "check/explanation.h"
+#include "check/stale-reads.h"
 #include "run/exercised.h"
 #include "run/run-private.h"
 #include "run/workload-coverage.h"
@@ -48,6 +49,22 @@ set_blame (QuoFinding *self, const QuoBlame *blame)
     quo_finding_add_evidence (self, *event);
 }
 
+/* If the culprit is a stale read, sets the number of the run's stale reads and their greatest age. */
+static void
+count_stale_reads (QuoFinding *self, QuoHistory *history)
+{
+  g_autofree QuoTime *ages = quo_register_read_ages (history);
+
+  if (ages[self->verdict->culprit] <= QUO_AGE_FRESH)
+    return;
+  self->count = 0;
+  for (guint32 i = 0; i < quo_history_operations (history)->n; i++)
+    {
+      self->count += ages[i] > QUO_AGE_FRESH;
+      self->duration = MAX (self->duration, ages[i]);
+    }
+}
+
 static QuoFinding *
 add_model (GArray *findings, QuoRun *run, const QuoVerdict *verdict, QuoStanding standing)
 {
@@ -64,6 +81,8 @@ add_model (GArray *findings, QuoRun *run, const QuoVerdict *verdict, QuoStanding
 
   self->subject = quo_model_spec (verdict->model)->id;
   self->verdict = verdict;
+  if (event != QUO_NO_EVENT && run->scenario != NULL && verdict->model == QUO_MODEL_LINEARIZABLE)
+    count_stale_reads (self, quo_run_history (run));
   for (guint32 i = n - MIN (n, QUO_VERDICTS_OPERATIONS_WHOLE); i < n; i++)
     if (verdict->operations[i] < o->n)
       quo_finding_add_evidence (self, o->call_event[verdict->operations[i]]);

@@ -32,6 +32,8 @@ quo_survey_find_work (QuoSurvey *self)
     quo_survey_replicas (self);
   if (self->monitor != NULL && quo_declaration_is_about (self->declaration, QUO_ABOUT_SPREAD))
     quo_survey_stranded_updates (self);
+  else if (self->monitor != NULL)
+    quo_survey_stranded_write (self);
 }
 
 /* Adds what the protocol did in @run, which has a trace. Its main outcome comes first.

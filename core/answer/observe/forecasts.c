@@ -38,7 +38,7 @@ quo_forecasts_collect (GArray *forecasts, QuoRun *copy, GArray *findings)
   survey.is_forecast = TRUE;
   survey.monitor = quo_run_monitor (copy);
   /* This lists the requests, among which increments are sought. */
-  g_array_unref (quo_survey_measure_waits (&survey, 0, QUO_NO_EVENT, FALSE, FALSE).open);
+  g_array_unref (quo_survey_measure_waits (&survey).open);
   quo_survey_increments (&survey);
   if (survey.monitor != NULL)
     {

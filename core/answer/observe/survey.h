@@ -24,6 +24,7 @@ typedef struct
   guint32 end; /* QUO_NO_EVENT while it is pending */
   QuoCallService service;
   gboolean is_read;
+  QuoTime queue_time; /* for which it was due before it began */
 } QuoRequest;
 
 typedef struct

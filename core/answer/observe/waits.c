@@ -2,6 +2,8 @@
 
 #include "answer/observe/waits.h"
 
+#include "sim/client-queue.h"
+
 static gboolean
 is_open (const QuoClientWait *wait)
 {
@@ -27,10 +29,15 @@ add_request (QuoSurvey *survey,
 {
   QuoTime ended
     = request->end != QUO_NO_EVENT ? quo_trace_time (survey->trace, request->end) : survey->end;
+  QuoTime due = quo_trace_time (survey->trace, request->begun) - request->queue_time;
 
   if (!is_open (wait))
-    *wait = (QuoClientWait){ *request, QUO_NO_EVENT };
-  wait->duration = MAX (wait->duration, ended - quo_trace_time (survey->trace, wait->first.begun));
+    *wait = (QuoClientWait){ *request, QUO_NO_EVENT, .since = due };
+
+  QuoTime idle
+    = request->service == QUO_CALL_REFUSED ? 0 : MAX (due - wait->since - wait->duration, 0);
+
+  wait->duration = MAX (wait->duration, ended - wait->since - idle);
   wait->n_refused += request->service == QUO_CALL_REFUSED;
   wait->n_pending += request->service == QUO_CALL_PENDING;
   waits->count.n_operations++;
@@ -45,24 +52,22 @@ add_request (QuoSurvey *survey,
   wait->n_refused = wait->n_pending = 0;
 }
 
-/* Adds the clients' operations to the survey's requests, and measures those that began from the
- * event @from to before @end. The caller frees the array of open waits. */
+/* Adds the clients' operations to the survey's requests, and measures them. The caller
+ * frees the array of open waits. */
 QuoClientWaits
-quo_survey_measure_waits (QuoSurvey *self,
-                          guint32 from,
-                          guint32 end,
-                          gboolean has_reads,
-                          gboolean has_writes)
+quo_survey_measure_waits (QuoSurvey *self)
 {
   guint n_slots = 2 * quo_trace_n_clients (self->trace) + 1; /* the first is for all nodes */
   g_autofree QuoClientWait *slots = g_new0 (QuoClientWait, n_slots);
   QuoClientWaits waits = { .open = g_array_new (FALSE, FALSE, sizeof (QuoClientWait)) };
 
-  quo_each_call (call, self->trace, from)
+  quo_each_call (call, self->trace, 0)
     {
       QuoRequest request = { call.call, call.end, quo_run_classify_call (self->run, &call),
                              call.kind == QUO_OP_READ };
 
+      if (self->config != NULL)
+        request.queue_time = quo_sim_queue_time (self->sim, call.client, call.serial);
       g_array_append_val (self->requests, request);
     }
   quo_each (const QuoRequest, request, self->requests)
@@ -70,10 +75,14 @@ quo_survey_measure_waits (QuoSurvey *self,
       guint node = quo_trace_node (self->trace, request->begun);
       guint slot
         = node < self->n_nodes ? 0 : 2 * (node - self->n_nodes) + 1 + (guint) request->is_read;
-      gboolean is_counted = request->is_read ? has_reads : has_writes;
 
-      if (is_counted && request->begun >= from && request->begun < end)
-        add_request (self, &waits, &slots[slot], request);
+      add_request (self, &waits, &slots[slot], request);
+    }
+  if (self->config != NULL)
+    {
+      waits.count.n_queued = quo_sim_n_queued (self->sim) + quo_sim_n_abandoned (self->sim);
+      waits.count.n_operations += waits.count.n_queued;
+      waits.count.n_pending += quo_sim_n_queued (self->sim);
     }
   waits.count.longest_wait = waits.longest.duration;
   for (guint i = 0; i < n_slots; i++)

@@ -7,14 +7,14 @@
 
 G_BEGIN_DECLS
 
-/* It lasts from a request until its client's next success of that kind: a read, or else a write.
- * Without a success, it is measured until the client stops trying. */
+/* It lasts from when a request is due until its client's next success of that kind: a read, or else
+ * a write. The time from the last failure until the next request is due does not count. */
 typedef struct
 {
   QuoRequest first;
   guint32 success; /* an event, or QUO_NO_EVENT */
   guint n_refused, n_pending;
-  QuoTime duration;
+  QuoTime since, duration;
 } QuoClientWait;
 
 typedef struct
@@ -24,10 +24,6 @@ typedef struct
   GArray *open;          /* QuoClientWait */
 } QuoClientWaits;
 
-QuoClientWaits quo_survey_measure_waits (QuoSurvey *self,
-                                         guint32 from,
-                                         guint32 end,
-                                         gboolean has_reads,
-                                         gboolean has_writes);
+QuoClientWaits quo_survey_measure_waits (QuoSurvey *self);
 
 G_END_DECLS

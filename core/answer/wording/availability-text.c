@@ -2,9 +2,8 @@
 
 #include "answer/wording/availability-text.h"
 
-#include "answer/recovery-private.h"
 #include "base/gettext.h"
-#include "sim/continuation-clients.h"
+#include "sim/client-queue.h"
 #include "sim/meaning.h"
 #include "sim/trace-annotations.h"
 
@@ -48,15 +47,6 @@ is_continued (const QuoAnswer *self)
   return self->recovery != NULL && self->recovery->state != QUO_RECOVERY_UNKNOWN;
 }
 
-/* Counts the operations that never began, which are not among those of the answer's service. */
-static guint
-count_queued (const QuoAnswer *self, QuoRun *run)
-{
-  if (is_continued (self))
-    return quo_recovery_details (self->recovery)->n_queued;
-  return quo_run_scenario (run) != NULL ? quo_sim_n_queued (quo_run_sim (run)) : 0;
-}
-
 /* A pending operation may still succeed, unless the run has been continued. */
 static guint
 count_in_progress (const QuoAnswer *self)
@@ -83,7 +73,10 @@ quo_answer_word_availability (QuoAnswer *self, QuoRun *run, const QuoServiceCoun
 {
   QuoAnswerFact *fact = &self->facts[QUO_ASPECT_AVAILABILITY];
   const QuoServiceCount *service = &self->service;
-  guint n_pending = count_in_progress (self), n_queued = count_queued (self, run);
+  guint n_pending = count_in_progress (self), n_queued = service->n_queued;
+
+  if (n_pending > 0 && n_queued > 0)
+    n_pending -= quo_sim_n_queued (quo_run_sim (run));
 
   fact->title = _ ("Availability");
   if (service->n_operations == 0)
@@ -92,7 +85,11 @@ quo_answer_word_availability (QuoAnswer *self, QuoRun *run, const QuoServiceCoun
   gboolean has_refusals = service->n_declined > 0 || serves_refusals (run);
   g_autofree char *served
     = describe_served (has_refusals, service->n_served, service->n_operations);
-  g_autofree char *wait = quo_time_format_short (service->longest_wait, 4);
+  g_autofree char *time = quo_time_format_short (service->longest_wait, 4);
+  g_autofree char *wait = g_strdup_printf (service->longest_wait > observed->longest_wait
+                                             ? _ ("longest wait %s, ending after the run")
+                                             : _ ("longest wait %s"),
+                                           time);
   GString *text = g_string_new (served);
   gboolean is_only_slow = fact->grade != QUO_GRADE_GOOD
                           && service->n_served == service->n_operations && has_durations (run);
@@ -111,19 +108,15 @@ quo_answer_word_availability (QuoAnswer *self, QuoRun *run, const QuoServiceCoun
                             n_pending);
   if (n_queued > 0)
     g_string_append_printf (g_string_append (text, "; "),
-                            g_dngettext (GETTEXT_PACKAGE, "%u more was queued and did not begin",
-                                         "%u more were queued and did not begin", n_queued),
+                            g_dngettext (GETTEXT_PACKAGE, "%u was queued and did not begin",
+                                         "%u were queued and did not begin", n_queued),
                             n_queued);
   /* A wait that has not ended only measures how long the run was watched. */
   if (!service->is_waiting && service->longest_wait > 0 && service->n_served > 0
       && has_durations (run))
-    g_string_append_printf (g_string_append (text, "; "),
-                            service->longest_wait > observed->longest_wait
-                              ? _ ("longest wait %s, ending after the run")
-                              : _ ("longest wait %s"),
-                            wait);
+    g_string_append_printf (text, "; %s", wait);
   fact->text = g_string_free (text, FALSE);
-  fact->brief = is_only_slow ? g_strdup_printf (_ ("longest wait %s"), wait)
+  fact->brief = is_only_slow ? g_strdup (wait)
                              : g_strdup_printf (has_refusals ? _ ("%u of %u served")
                                                              : _ ("%u of %u succeeded"),
                                                 service->n_served, service->n_operations);

@@ -2,8 +2,10 @@
 
 #include "answer/wording/cause-text.h"
 
+#include "answer/wording/lasting-faults.h"
 #include "base/each.h"
 #include "base/gettext.h"
+#include "run/index.h"
 #include "scenario/faults.h"
 #include "json/members.h"
 
@@ -136,6 +138,30 @@ describe_span (const QuoFaultSpan *span, QuoTrace *trace)
     }
 }
 
+/* Returns NULL unless the action crashes or pauses several nodes at once. */
+static char *
+describe_joint_stop (const QuoSuspect *self, QuoRun *run)
+{
+  g_autoptr (GArray) nodes = g_array_new (FALSE, FALSE, sizeof (guint));
+  guint n = 0;
+  const QuoFaultSpan *const *faults = quo_trace_faults (quo_run_index (run), &n);
+
+  if (self->span == NULL || (self->span->kind & QUO_FAULTS_STOPPING) == 0)
+    return NULL;
+  for (guint i = 0; i < n; i++)
+    if (faults[i]->kind == self->span->kind && faults[i]->from == self->span->from)
+      g_array_append_val (nodes, faults[i]->node);
+  if (nodes->len != self->n_spans)
+    return NULL;
+
+  g_autofree char *names = quo_run_list_nodes (run, nodes);
+  g_autofree char *time = quo_time_format_short (self->span->from, TIME_DIGITS);
+
+  return g_strdup_printf (self->span->kind == QUO_FAULT_CRASH ? _ ("%s crashed together at %s")
+                                                              : _ ("%s were paused together at %s"),
+                          names, time);
+}
+
 static char *
 describe_action (const QuoSuspect *self, QuoRun *run)
 {
@@ -154,13 +180,18 @@ describe_action (const QuoSuspect *self, QuoRun *run)
                               first, self->n_spans);
     }
 
+  char *joint = describe_joint_stop (self, run);
+
+  if (joint != NULL)
+    return joint;
+
   g_autofree char *text = quo_scenario_action_text (scenario, self->nth);
   g_autofree char *time = quo_time_format_short (self->action != QUO_NO_EVENT
                                                    ? quo_trace_time (trace, self->action)
                                                    : quo_scenario_action_time (scenario, self->nth),
                                                  TIME_DIGITS);
 
-  return g_strdup_printf (_ ("The action “%s” ran at %s"), text, time);
+  return g_strdup_printf (_ ("The script injected the fault “%s” at %s"), text, time);
 }
 
 static char *

@@ -101,8 +101,10 @@ char *
 quo_finding_word (const QuoFinding *self, QuoRun *run)
 {
   gboolean is_violated = self->standing == QUO_STANDING_VIOLATED;
+  gboolean is_unchecked = self->kind == &quo_kind_run && self->standing != QUO_STANDING_HOLDS
+                          && !quo_run_is_cut_short (run);
 
-  if (!quo_finding_is_check (self))
+  if (!quo_finding_is_check (self) || is_unchecked)
     return g_strdup (self->sentence);
   if (self->standing == QUO_STANDING_HOLDS)
     return g_strdup (self->kind == &quo_kind_invariant     ? _ ("The invariants hold")

@@ -2,6 +2,7 @@
 
 #include "answer/wording/consistency-text.h"
 
+#include "answer/observe/kinds.h"
 #include "answer/wording/check-text.h"
 #include "base/each.h"
 #include "base/gettext.h"
@@ -99,7 +100,9 @@ add_violated_models (QuoAnswerFact *fact, const QuoAnswer *answer, QuoRun *run)
   if (group.first == NULL)
     return;
 
-  const char *anomaly = quo_finding_anomaly_name (group.first, run);
+  gboolean shows_loss
+    = answer->main->kind == &quo_kind_lost_write && quo_finding_is_bad (answer->main);
+  const char *anomaly = quo_finding_anomaly_name (shows_loss ? answer->main : group.first, run);
   g_autofree char *names = list_names (group.names);
 
   if (anomaly == NULL)
@@ -110,6 +113,17 @@ add_violated_models (QuoAnswerFact *fact, const QuoAnswer *answer, QuoRun *run)
                                                        : _ ("%s are violated (%s)"),
                                  names, anomaly),
                 group.is_expected, anomaly);
+  if (group.first->count < 2)
+    return;
+
+  g_autofree char *age = quo_time_format_short (group.first->duration, 4);
+  guint n = (guint) group.first->count;
+
+  add_sentence (fact,
+                g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u read is stale, by up to %s",
+                                              "%u reads are stale, by up to %s", n),
+                                 n, age),
+                FALSE, NULL);
 }
 
 /* A violated model says enough, so the invariants and the harm are then left out. */
@@ -132,8 +146,8 @@ add_unsafe_state (QuoAnswerFact *fact, const QuoAnswer *answer, QuoRun *run)
   if (group.first != NULL)
     add_sentence (fact,
                   g_strdup_printf (group.first->is_expected
-                                     ? _ ("An invariant is violated, as expected: “%s”")
-                                     : _ ("An invariant is violated: “%s”"),
+                                     ? _ ("The run violates the invariant “%s”, as expected")
+                                     : _ ("The run violates the invariant “%s”"),
                                    (const char *) group.names->pdata[0]),
                   FALSE, brief);
   else if (harm != NULL)

@@ -12,6 +12,7 @@
 #include "base/each.h"
 #include "base/gettext.h"
 #include "sim/fault-spans.h"
+#include "sim/remedy-spec.h"
 #include "sim/scan.h"
 
 const char *
@@ -239,13 +240,22 @@ describe_open_model (const QuoFinding *finding, QuoRun *run)
                           reason, n);
 }
 
+static gboolean
+guards_writes (const char *invariant)
+{
+  for (const QuoPreventable *each = quo_preventables; each->flag != 0; each++)
+    if (each->flag == QUO_PREVENTS_LOST_WRITE && g_strv_contains (each->ids, invariant))
+      return TRUE;
+  return FALSE;
+}
+
 /* An invariant against lost writes speaks of a node's state, whereas the loss names the client. */
 static char *
 describe_main (const QuoAnswer *self, QuoRun *run)
 {
   gboolean is_about_loss = self->main->kind == &quo_kind_invariant
                            && quo_finding_is_bad (self->main)
-                           && g_strv_contains (quo_kind_lost_write.subjects, self->main->subject);
+                           && guards_writes (self->main->subject);
 
   quo_each (const QuoFinding, finding, self->findings)
     if (is_about_loss && finding->kind == &quo_kind_lost_write && quo_finding_is_bad (finding))

@@ -51,7 +51,7 @@ describe_repair (guint kinds, gboolean is_single, const char *nodes)
   switch (kinds)
     {
     case QUO_FAULT_CRASH:
-      /* Translators: this clause and the next ones follow “after”, “when” or “until”. */
+      /* Translators: this clause and the next ones follow “after”, “when” or “if”. */
       return g_strdup_printf (is_single ? C_ ("after", "%s restarts") : C_ ("after", "%s restart"),
                               nodes);
     case QUO_FAULT_PAUSE:

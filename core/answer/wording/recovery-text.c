@@ -4,9 +4,11 @@
 
 #include "answer/observe/grades.h"
 #include "answer/observe/work.h"
+#include "answer/recovery-private.h"
 #include "answer/wording/lasting-faults.h"
 #include "base/each.h"
 #include "base/gettext.h"
+#include "run/service.h"
 #include "scenario/program.h"
 #include "sim/fault-spans.h"
 #include "sim/outlook.h"
@@ -46,27 +48,49 @@ denies_writes (const QuoRecovery *recovery)
   return recovery->n_writes > 0 && recovery->n_writes_served == 0;
 }
 
+/* Whether the run's own last operation of that kind was not served. */
+static gboolean
+has_failed_last (const QuoRecovery *recovery, QuoRun *run, gboolean is_read)
+{
+  QuoTraceCall last = { .status = QUO_STATUS_OK };
+
+  quo_each_call (call, quo_run_trace (run), 0)
+    if ((call.kind == QUO_OP_READ) == is_read)
+      last = call;
+  return recovery->service.n_served < recovery->service.n_operations
+         && quo_run_classify_call (run, &last) != QUO_CALL_SERVED;
+}
+
 /* Claims only what the failed probes show. Under random loss, another attempt may succeed, and
  * one client says nothing about the other side of a partition. */
 static char *
 describe_denial (const QuoRecovery *recovery, QuoRun *run, guint faults)
 {
+  static const struct
+  {
+    const char *observed, *probed, *of_client, *by_chance;
+  } texts[] = {
+    { N_ ("No read succeeds"), N_ ("No read would succeed"), N_ ("No read by %s would succeed"),
+      N_ ("Reads would rarely or never succeed") },
+    { N_ ("No write succeeds"), N_ ("No write would succeed"), N_ ("No write by %s would succeed"),
+      N_ ("Writes would rarely or never succeed") },
+    { N_ ("No read or write succeeds"), N_ ("No read or write would succeed"),
+      N_ ("No read or write by %s would succeed"),
+      N_ ("Reads and writes would rarely or never succeed") },
+  };
   const QuoSimConfig *config = quo_sim_get_config (quo_run_sim (run));
   gboolean is_random = faults == QUO_FAULT_LOSS || (faults == 0 && config->network.base.loss > 0);
-  gboolean is_split = (faults & (QUO_FAULT_PARTITION | QUO_FAULT_ISOLATION | QUO_FAULT_CUT)) != 0;
+  gboolean is_observed = (!denies_reads (recovery) || has_failed_last (recovery, run, TRUE))
+                         && (!denies_writes (recovery) || has_failed_last (recovery, run, FALSE));
+  guint row = denies_writes (recovery) ? 1 + (guint) denies_reads (recovery) : 0;
   char buffer[32];
 
-  if (is_split && config->n_clients == 1)
-    return g_strdup_printf (!denies_reads (recovery)    ? _ ("No write by %s succeeds")
-                            : !denies_writes (recovery) ? _ ("No read by %s succeeds")
-                                                        : _ ("No read or write by %s succeeds"),
+  if ((faults & QUO_FAULTS_BLOCKING) != 0 && config->n_clients == 1)
+    return g_strdup_printf (_ (texts[row].of_client),
                             quo_trace_label (quo_run_trace (run), config->n_nodes, buffer));
-  if (!denies_reads (recovery))
-    return g_strdup (is_random ? _ ("Writes rarely or never succeed") : _ ("No write succeeds"));
-  if (!denies_writes (recovery))
-    return g_strdup (is_random ? _ ("Reads rarely or never succeed") : _ ("No read succeeds"));
-  return g_strdup (is_random ? _ ("Reads and writes rarely or never succeed")
-                             : _ ("No read or write succeeds"));
+  if (is_random)
+    return g_strdup (_ (texts[row].by_chance));
+  return g_strdup (_ (is_observed ? texts[row].observed : texts[row].probed));
 }
 
 static char *
@@ -74,6 +98,8 @@ describe_work (const QuoWork *work, QuoRun *run)
 {
   if (work->kind == QUO_WORK_LOCK && work->number == QUO_LOCK_SECTION)
     return g_strdup_printf (_ ("%s does not finish its critical section"), work->key);
+  if (work->kind == QUO_WORK_REPLICAS && work->number == QUO_REPLICAS_STRANDED)
+    return g_strdup (_ ("An acknowledged write stays unavailable"));
   if (work->kind != QUO_WORK_LEADER || work->nodes->len <= 1)
     return g_strdup (_ (open_work[work->kind]));
 
@@ -96,17 +122,19 @@ describe_symptom (const QuoRecovery *recovery, QuoRun *run, guint faults)
     return describe_work (work, run);
   if (n_writers > 0 && n_readers == n_writers)
     return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE,
-                                         "Reads and writes fail for %u of %u client",
-                                         "Reads and writes fail for %u of %u clients",
+                                         "Reads and writes would fail for %u of %u client",
+                                         "Reads and writes would fail for %u of %u clients",
                                          recovery->n_writes),
                             n_writers, recovery->n_writes);
   if (n_writers > 0)
-    return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "Writes fail for %u of %u client",
-                                         "Writes fail for %u of %u clients", recovery->n_writes),
+    return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "Writes would fail for %u of %u client",
+                                         "Writes would fail for %u of %u clients",
+                                         recovery->n_writes),
                             n_writers, recovery->n_writes);
   if (n_readers > 0)
-    return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "Reads fail for %u of %u client",
-                                         "Reads fail for %u of %u clients", recovery->n_reads),
+    return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "Reads would fail for %u of %u client",
+                                         "Reads would fail for %u of %u clients",
+                                         recovery->n_reads),
                             n_readers, recovery->n_reads);
   return g_strdup (_ ("The system does not settle"));
 }
@@ -126,6 +154,18 @@ was_served_at_first (const QuoRecovery *recovery, QuoRun *run)
   return FALSE;
 }
 
+/* Whether the repair lets every probe succeed, of which one kind was denied before. */
+static gboolean
+repair_restores_service (const QuoRecovery *recovery)
+{
+  const QuoRecovery *repaired = quo_recovery_details (recovery)->repaired;
+
+  g_assert (repaired != NULL);
+  return (denies_reads (recovery) || denies_writes (recovery))
+         && repaired->n_reads_served == repaired->n_reads
+         && repaired->n_writes_served == repaired->n_writes;
+}
+
 /* Returns what does not recover: "No write succeeds while B is down". */
 char *
 quo_recovery_describe_problem (const QuoRecovery *recovery, QuoRun *run)
@@ -133,7 +173,8 @@ quo_recovery_describe_problem (const QuoRecovery *recovery, QuoRun *run)
   g_auto (QuoLastingFaults) faults = quo_recovery_name_faults (recovery, run);
   g_autofree char *symptom = describe_symptom (recovery, run, faults.kinds);
 
-  if (faults.state == NULL || recovery->after_repair == QUO_RECOVERY_STUCK)
+  if (faults.state == NULL
+      || (recovery->after_repair == QUO_RECOVERY_STUCK && !repair_restores_service (recovery)))
     /* Translators: %s is a sentence, such as “No write succeeds”. */
     return g_strdup_printf (_ ("%s if the run continues"), symptom);
   if (faults.kinds != QUO_FAULT_LOSS && was_served_at_first (recovery, run))
@@ -144,15 +185,22 @@ quo_recovery_describe_problem (const QuoRecovery *recovery, QuoRun *run)
 }
 
 static char *
-describe_repair (const QuoRecovery *recovery, const char *repair)
+describe_repair (const QuoRecovery *recovery, QuoRun *run, const char *repair)
 {
   g_autofree char *time = quo_time_format_short (recovery->repair_time, 4);
 
   if (repair == NULL)
     return g_strdup (_ ("Does not recover by itself"));
   if (recovery->after_repair == QUO_RECOVERY_STUCK)
-    /* Translators: here and below, the last %s is a clause, such as “B restarts”. */
-    return g_strdup_printf (_ ("Does not fully recover, even after %s"), repair);
+    {
+      g_autofree char *rest = describe_symptom (quo_recovery_details (recovery)->repaired, run, 0);
+
+      /* Translators: a sentence and a clause, such as “B restarts”. Such clauses recur below. */
+      return g_strdup_printf (repair_restores_service (recovery)
+                                ? _ ("%s, although operations succeed again after %s")
+                                : _ ("%s, even after %s"),
+                              rest, repair);
+    }
   if (recovery->after_repair == QUO_RECOVERY_UNKNOWN)
     return g_strdup_printf (_ ("It is unknown whether it settles after %s"), repair);
   if (recovery->repair_time == 0)
@@ -165,23 +213,24 @@ word_impaired (QuoAnswerFact *fact, const QuoRecovery *recovery, QuoRun *run, gb
 {
   g_auto (QuoLastingFaults) faults = quo_recovery_name_faults (recovery, run);
   g_autofree char *problem = quo_recovery_describe_problem (recovery, run);
-  g_autofree char *repair = describe_repair (recovery, faults.repair);
+  g_autofree char *repair = describe_repair (recovery, run, faults.repair);
+  g_autofree char *symptom = describe_symptom (recovery, run, faults.kinds);
 
-  if (is_stated)
+  if (is_stated || g_str_has_prefix (repair, symptom))
     fact->text = g_strdup (repair);
   else
     fact->text = g_strjoin (". ", problem, faults.repair != NULL ? repair : NULL, NULL);
   if (recovery->state != QUO_RECOVERY_STUCK)
-    fact->brief = describe_symptom (recovery, run, faults.kinds);
+    fact->brief = g_strdup (symptom);
   else if (faults.repair != NULL && recovery->after_repair == QUO_RECOVERY_SETTLED)
-    fact->brief = g_strdup_printf (_ ("stuck until %s"), faults.repair);
+    fact->brief = g_strdup_printf (_ ("stuck; settles if %s"), faults.repair);
   else
     fact->brief = g_strdup (_ ("stuck"));
 }
 
 /* Returns: (transfer full) (element-type guint): the nodes that stay behind without harm */
-static GArray *
-list_unseen_nodes (const QuoRecovery *recovery)
+GArray *
+quo_recovery_list_unseen_nodes (const QuoRecovery *recovery)
 {
   GArray *nodes = g_array_new (FALSE, FALSE, sizeof (guint));
   g_autoptr (GHashTable) listed = g_hash_table_new (NULL, NULL);
@@ -212,7 +261,7 @@ has_running_node (QuoRun *run)
 static void
 word_settled (QuoAnswerFact *fact, const QuoRecovery *recovery, QuoRun *run, gboolean is_data_wrong)
 {
-  g_autoptr (GArray) behind = list_unseen_nodes (recovery);
+  g_autoptr (GArray) behind = quo_recovery_list_unseen_nodes (recovery);
   gboolean is_later = recovery->settled != QUO_TIME_NEVER && recovery->settled > quo_run_end (run);
   g_autofree char *time
     = quo_time_format_short (recovery->settled - (is_later ? quo_run_end (run) : 0), 4);
@@ -233,7 +282,8 @@ word_settled (QuoAnswerFact *fact, const QuoRecovery *recovery, QuoRun *run, gbo
     }
   else if (!is_later && !has_running_node (run))
     set_texts (fact, _ ("No node is running at the end"), _ ("no node is running"));
-  else if (recovery->settled == QUO_TIME_NEVER)
+  else if (recovery->settled == QUO_TIME_NEVER
+           || (!is_later && quo_recovery_details (recovery)->follows_load))
     set_texts (fact, _ ("Nothing is left unfinished"), _ ("nothing unfinished"));
   else
     {

@@ -2,11 +2,14 @@
 
 #include "answer/wording/remedy-text.h"
 
+#include "answer/wording/headline.h"
+#include "answer/wording/recovery-text.h"
 #include "base/each.h"
 #include "base/gettext.h"
 #include "check/explanation.h"
 #include "run/index.h"
 #include "sim/flights.h"
+#include "sim/option.h"
 #include "sim/scan.h"
 
 /* A smaller growth is within the variation between seeds. */
@@ -85,6 +88,21 @@ describe_effect (const QuoFinding *problem, const QuoRemedySide *before, const Q
                                                           : _ ("The anomaly does not occur"));
 }
 
+/* Whether a leader's followers stay behind for good, although no fault keeps them from catching up. */
+static gboolean
+stops_replicating (const QuoAnswer *answer)
+{
+  const QuoRecovery *recovery = answer->recovery;
+
+  if (recovery == NULL || answer->facts[QUO_ASPECT_RECOVERY].grade != QUO_GRADE_GOOD
+      || recovery->faults->len > 0)
+    return FALSE;
+
+  g_autoptr (GArray) behind = quo_recovery_list_unseen_nodes (recovery);
+
+  return behind->len > 0;
+}
+
 /* Adds the measured costs and the trade-off, the worst first. */
 static void
 add_costs (GPtrArray *costs,
@@ -118,16 +136,20 @@ add_costs (GPtrArray *costs,
       g_ptr_array_add (costs,
                        g_strdup_printf (_ ("the longest wait grows from %s to %s"), from, to));
     }
+  if (quo_declaration_is_about (quo_trace_declaration (quo_run_trace (after->run)),
+                                QUO_ABOUT_LEADER)
+      && stops_replicating (after->answer))
+    g_ptr_array_add (costs, g_strdup (after->answer->facts[QUO_ASPECT_RECOVERY].brief));
   g_ptr_array_add (costs, g_strdup (trade_off));
-  if (after->n_messages > NOTABLE_TRAFFIC * before->n_messages)
-    g_ptr_array_add (costs, g_strdup_printf (_ ("the number of messages grows from %u to %u"),
-                                             before->n_messages, after->n_messages));
 }
 
 static char *
 join_sentence (const char *effect, const char *price, const QuoAnswer *after)
 {
-  if (after->result == QUO_ANSWER_PASSED)
+  gboolean is_in_price = quo_finding_is_about_service (after->main)
+                         && after->facts[QUO_ASPECT_RECOVERY].grade == QUO_GRADE_GOOD;
+
+  if (after->result == QUO_ANSWER_PASSED || is_in_price)
     /* Translators: the effect of a remedy, and its price. */
     return g_strdup_printf (_ ("%s, but %s"), effect, price);
   /* Translators: the effect of a remedy, its price, and a sentence about another finding. */
@@ -149,6 +171,65 @@ quo_remedy_word (QuoRemedy *self,
   g_ptr_array_add (costs, NULL);
   self->effect = describe_effect (prevented, before, after);
   self->price = g_strjoinv ("; ", (char **) costs->pdata);
+  self->summary = join_sentence (self->effect, self->price, after->answer);
+  if (after->n_messages > NOTABLE_TRAFFIC * before->n_messages)
+    {
+      g_autofree char *others = self->price;
+      g_autofree char *traffic = g_strdup_printf (_ ("the number of messages grows from %u to %u"),
+                                                  before->n_messages, after->n_messages);
+
+      self->price = g_strjoin ("; ", others, traffic, NULL);
+    }
   self->text = join_sentence (self->effect, self->price, after->answer);
   self->brief = g_strdup_printf (_ ("%s, but %s"), self->effect, (const char *) costs->pdata[0]);
+}
+
+/* Returns the value at @path, or an option's default; or NULL. */
+static char *
+read_setting (QuoRun *run, const char *path, const char *name)
+{
+  const QuoSimConfig *config = quo_sim_get_config (quo_run_sim (run));
+  int nth = g_str_has_prefix (path, "options.")
+              ? quo_declaration_find_option (config->declaration, name)
+              : -1;
+  g_autofree char *own = quo_scenario_value_text (quo_run_scenario (run), path);
+
+  if (own != NULL && strpbrk (own, "[{") == NULL)
+    return g_steal_pointer (&own);
+  return nth >= 0 ? quo_option_get_text (&config->declaration->options[nth], config->options,
+                                         config->names)
+                  : NULL;
+}
+
+/* Returns a sentence that names the settings of @run which the remedy changes. Returns NULL if it
+ * only disables actions of the script. */
+char *
+quo_remedy_blame_settings (const QuoRemedy *self, QuoRun *run)
+{
+  g_autoptr (GHashTable) names = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (GString) list = g_string_new (NULL);
+
+  for (char **setting = self->settings; *setting != NULL; setting++)
+    {
+      g_autofree char *path = g_strndup (*setting, strcspn (*setting, "="));
+      gboolean is_of_item = g_regex_match_simple ("^(clients|script|services)\\.", path, 0, 0);
+      const char *dot = is_of_item ? strrchr (path, '.') : strchr (path, '.');
+      const char *name = dot != NULL ? dot + 1 : path;
+
+      if (g_str_equal (name, "off") || !g_hash_table_add (names, g_strdup (name)))
+        continue;
+
+      g_autofree char *value = read_setting (run, path, name);
+      g_autofree char *item = g_strjoin ("=", name, value, NULL);
+
+      g_string_append (list, list->len > 0 ? ", " : "");
+      /* Translators: %s is a key that the scenario does not have. */
+      g_string_append_printf (list, value != NULL ? _ ("“%s”") : _ ("“%s” (not set)"), item);
+    }
+  if (list->len == 0)
+    return NULL;
+  return g_strdup_printf (g_hash_table_size (names) == 1
+                            ? _ ("The outcome depends on the setting %s")
+                            : _ ("The outcome depends on the settings %s"),
+                          list->str);
 }

@@ -14,6 +14,14 @@ const QuoRemedySpec quo_best_effort_remedies[] = {
     .trade_off = N_ ("a fetch that overlaps a write is not cached"),
   },
   {
+    .id = "short-negative-caching",
+    .title = N_ ("caching absence only briefly"),
+    .needs = "writers=origin negative-time-to-live!=0s",
+    .variants = { "negative-time-to-live<=1s" },
+    .prevents = QUO_PREVENTS_STALE_READ,
+    .trade_off = N_ ("the origin serves more reads, and an entry can be stale until it expires"),
+  },
+  {
     .id = "invalidate",
     .title = N_ ("invalidating after each write"),
     .needs = "propagation=nothing",

@@ -235,6 +235,8 @@ QuoPaxosCommitHandler quo_paxos_commit_on_2b;     /* leader.c */
 QuoPaxosCommitHandler quo_paxos_commit_on_reject; /* leader.c */
 
 /* state.c */
+extern const guint8 quo_paxos_commit_role_of_phase[];
+
 QuoPaxosCommitLayout quo_paxos_commit_layout (const QuoPaxosCommitOptions *options,
                                               guint                        n_nodes);
 guint quo_paxos_commit_nth_acceptor (const QuoPaxosCommitLayout *layout,

@@ -52,7 +52,7 @@ quo_paxos_commit_accepted_new (guint n_nodes)
   return self;
 }
 
-static const QuoPaxosCommitRole role_of_phase[] = {
+const guint8 quo_paxos_commit_role_of_phase[] = {
   [PHASE_WORKING] = ROLE_WORKING,
   [PHASE_VOTING] = ROLE_WORKING,
   [PHASE_PREPARED] = ROLE_PREPARED,
@@ -66,7 +66,7 @@ role_of (const QuoPaxosCommitTransaction *transaction)
   if (transaction->stage != STAGE_NONE && !transaction->is_learned)
     return ROLE_LEADING;
 
-  return role_of_phase[transaction->phase];
+  return quo_paxos_commit_role_of_phase[transaction->phase];
 }
 
 void

@@ -38,6 +38,14 @@ const QuoRemedySpec quo_primary_backup_remedies[] = {
     .trade_off = N_ ("a failover waits for every node that may have the only copy of a write"),
   },
   {
+    .id = "wait-for-in-sync",
+    .title = N_ ("waiting for in-sync replicas"),
+    .needs = "replication=asynchronous",
+    .variants = { "replication=in-sync" },
+    .prevents = QUO_PREVENTS_LOST_WRITE,
+    .trade_off = N_ ("a write still has only one copy while no backup is in sync"),
+  },
+  {
     .id = "primary-reads",
     .title = N_ ("reads at the primary"),
     .needs = "reads=local",

@@ -34,6 +34,14 @@ const QuoRemedySpec quo_quorum_store_remedies[] = {
     .trade_off = N_ ("clients must merge concurrent values"),
   },
   {
+    .id = "majority-writes",
+    .title = N_ ("writing to a majority"),
+    .formula = "W = {write-quorum}",
+    .variants = { "write-level==number write-quorum>=majority(replicas)", "write-level=quorum" },
+    .prevents = QUO_PREVENTS_LOST_WRITE,
+    .trade_off = N_ ("operations need a majority of the replicas"),
+  },
+  {
     .id = "longer-tombstone-life",
     .title = N_ ("keeping tombstones longer"),
     .variants = { "tombstone-life>=2*run-length" },

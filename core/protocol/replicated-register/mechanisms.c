@@ -6,15 +6,15 @@
 
 static const QuoMechanismSpec specs[] = {
   { QUO_EXPLAINS_LOSS, RULE_STORE,
-    N_ ("The write lost on its timestamp, {stamp}: {node} kept {own}, whose timestamp is "
+    N_ ("The write's timestamp, {stamp}, was too old: {node} kept {own}, whose timestamp is "
         "{own-stamp}"),
     .after_no = TRUE, .loser = "{value}" },
   { QUO_EXPLAINS_LOSS, RULE_DISCARD,
-    N_ ("The write lost on its timestamp, {stamp}: {node} kept {own}, whose timestamp is "
+    N_ ("The write's timestamp, {stamp}, was too old: {node} kept {own}, whose timestamp is "
         "{own-stamp}"),
     .loser = "{value}" },
   { QUO_EXPLAINS_LOSS, RULE_OVERWRITE,
-    N_ ("The write lost on its timestamp, {own-stamp}: {node} kept {value}, whose timestamp is "
+    N_ ("The write's timestamp, {own-stamp}, was too old: {node} kept {value}, whose timestamp is "
         "{stamp}"),
     .loser = "{own}" },
   { QUO_EXPLAINS_STALE_READ, RULE_READ,

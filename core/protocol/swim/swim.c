@@ -10,6 +10,7 @@
 #include "sim/initial-disk.h"
 #include "sim/label.h"
 #include "sim/meaning.h"
+#include "sim/work-meaning.h"
 
 #define SWIM "Das et al. 2002, section "
 
@@ -541,10 +542,13 @@ static const QuoCardSpec card = {
   },
 };
 
+G_STATIC_ASSERT (STATUS_ALIVE == 0);
+
 static const QuoSemantics semantics = {
   .about = QUO_ABOUT_FAILURES,
   .restart_roles = 1 << ROLE_JOINING,
   .remedies = quo_swim_remedies,
+  .work = &(const QuoWorkSemantics) { .trust_fields = 1 << FIELD_MEMBERS },
 };
 
 const QuoProtocol quo_swim = {

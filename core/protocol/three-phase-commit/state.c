@@ -21,7 +21,7 @@ quo_3pc_leader (const QuoNode *node,
   return nth < coordinator ? nth : nth + 1;
 }
 
-static const Quo3pcRole role_of_phase[] = {
+const guint8 quo_3pc_role_of_phase[] = {
   [PHASE_VOTING] = ROLE_INITIAL,
   [PHASE_WAIT] = ROLE_WAIT,
   [PHASE_PRECOMMITTING] = ROLE_WAIT,
@@ -42,7 +42,7 @@ role_of (const QuoNode           *node,
       && !quo_commit_is_coordinator (node))
     return ROLE_BACKUP;
 
-  return role_of_phase[transaction->phase];
+  return quo_3pc_role_of_phase[transaction->phase];
 }
 
 void

@@ -197,6 +197,8 @@ quo_3pc_is_precommitted (const Quo3pcTransaction *self)
 }
 
 /* state.c */
+extern const guint8 quo_3pc_role_of_phase[];
+
 guint    quo_3pc_leader        (const QuoNode           *node,
                                 gint64                   attempt);
 void     quo_3pc_show          (QuoNode                 *node,

@@ -17,7 +17,7 @@ const QuoRemedySpec quo_two_phase_commit_remedies[] = {
     .title = N_ ("cooperative termination"),
     .variants = { "cooperative-termination=true" },
     .prevents = QUO_PREVENTS_BLOCKING,
-    .trade_off = N_ ("participants still block if none of them knows the decision"),
+    .trade_off = N_ ("that works only if one of them knows the decision"),
   },
   {
     .id = "longer-vote-timeout",

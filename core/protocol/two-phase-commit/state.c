@@ -57,7 +57,7 @@ quo_2pc_set_changes (QuoNode           *node,
     }
 }
 
-static const Quo2pcRole role_of_phase[] = {
+const guint8 quo_2pc_role_of_phase[] = {
   [PHASE_COLLECTING] = ROLE_WAIT,
   [PHASE_WAITING] = ROLE_WAIT,
   [PHASE_DECIDING] = ROLE_WAIT,
@@ -87,7 +87,7 @@ quo_2pc_show (QuoNode  *node,
                 - transaction->is_counted);
   transaction->is_counted = is_in_doubt;
   if (quo_commit_show_row (node, state, transaction->id, columns))
-    quo_node_set (node, FIELD_ROLE, role_of_phase[transaction->phase]);
+    quo_node_set (node, FIELD_ROLE, quo_2pc_role_of_phase[transaction->phase]);
 }
 
 void

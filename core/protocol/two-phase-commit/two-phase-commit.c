@@ -9,6 +9,7 @@
 #include "sim/initial-disk.h"
 #include "sim/label.h"
 #include "sim/data-meaning.h"
+#include "sim/work-meaning.h"
 
 static const char * const sources[] = {
   "J. Gray, Notes on Data Base Operating Systems, 1978, section 5.8.3.3",
@@ -552,6 +553,9 @@ static const QuoSemantics semantics = {
                        [RECORD_ABORT] = QUO_MEANS_ABORTED },
   .timer_triggers = { "NO vote or timeout" },
   .transaction = "transaction",
+  .work = &(const QuoWorkSemantics) {
+    .phases = "transactions", .role_of_phase = quo_2pc_role_of_phase,
+  },
   .tested_by = {
     [QUO_COMMIT_INVARIANT_ATOMICITY] = QUO_TESTED_BY_UPDATE,
     [QUO_COMMIT_INVARIANT_UNANIMITY] = QUO_TESTED_BY_UPDATE,

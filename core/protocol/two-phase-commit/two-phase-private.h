@@ -268,6 +268,8 @@ void     quo_2pc_execute_release   (QuoNode           *node,
                                     gint64             id);
 
 /* state.c */
+extern const guint8 quo_2pc_role_of_phase[];
+
 gboolean quo_2pc_is_acknowledged (const QuoNode     *node,
                                   gboolean           is_commit);
 void     quo_2pc_set_changes     (QuoNode           *node,

@@ -94,6 +94,16 @@ static const QuoKey node_action_keys[] = {
 static const QuoKey lasting_node_keys[] = {
   WHEN_KEYS, DO_KEY, NODE_KEY, LASTS_KEY, { NULL }
 };
+static const char * const in_flight_fates[] = { "delivered", "lost", NULL };
+static const QuoForm in_flight_form = {
+  .kind = QUO_FORM_ENUM, .values = in_flight_fates, .expected = N_("“delivered” or “lost”"),
+};
+static const QuoKey crash_keys[] = {
+  WHEN_KEYS, DO_KEY, NODE_KEY, LASTS_KEY,
+  { "in-flight", &in_flight_form, OPT,
+    N_("what happens to the node's messages that are still in flight (default: “delivered”)") },
+  { NULL }
+};
 static const QuoKey partition_keys[] = {
   WHEN_KEYS, DO_KEY,
   { "groups", &groups_form, REQ,
@@ -242,8 +252,7 @@ const QuoKey quo_command_keys[] = {
 
 /* In the order of QuoActionKind, then the operations and "initial". */
 static const QuoVariant actions[] = {
-  { "crash", lasting_node_keys, FALSE, N_("the node crashes and loses any state not synced to "
-                                          "disk") },
+  { "crash", crash_keys, FALSE, N_("the node crashes and loses any state not synced to disk") },
   { "restart", node_action_keys, FALSE, N_("a crashed node restarts") },
   { "pause", lasting_node_keys, FALSE, N_("the node pauses") },
   { "resume", node_action_keys, FALSE, N_("a paused node resumes") },

@@ -105,6 +105,7 @@ add_node_actions (QuoReader       *reader,
       action->number = pattern->number;
       action->what = pattern->what;
       action->has_node = pattern->has_node;
+      action->loses_in_flight = pattern->loses_in_flight;
       memcpy (action->args, pattern->args, sizeof action->args);
       if (i > 0)
         action->draw_key = quo_mix64 (action->draw_key + i);
@@ -502,6 +503,8 @@ read_named (QuoReader    *reader,
     case QUO_ACTION_FIRE:
       return add_fire (reader, item);
     case QUO_ACTION_CRASH:
+      pattern.loses_in_flight = g_str_equal (quo_reader_text (item->json, "in-flight", ""), "lost");
+      return add_node_actions (reader, item, &pattern);
     case QUO_ACTION_RESTART:
     case QUO_ACTION_PAUSE:
     case QUO_ACTION_RESUME:

@@ -53,7 +53,7 @@ static void
 test_write_that_was_refused (void)
 {
   assert_blame ("causal-store-wall-clock", QUO_EVENT_DELIVER,
-                "The write lost on its timestamp, 335500: E2 kept “sumer”, whose "
+                "The write's timestamp, 335500, was too old: E2 kept “sumer”, whose "
                 "timestamp is 605500");
 }
 

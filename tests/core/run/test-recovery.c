@@ -89,7 +89,7 @@ dump (const QuoRecovery *self)
       quo_each (const guint, node, work->nodes)
         g_string_append_printf (text, " %u", *node);
     }
-  g_string_append_printf (text, "; queued %u", quo_recovery_details (self)->n_queued);
+  g_string_append_printf (text, "; queued %u", self->service.n_queued);
   quo_each (const QuoForecast, forecast, quo_recovery_details (self)->forecasts)
     g_string_append_printf (text, "; %s %u %s", forecast->kind->id, forecast->standing,
                             forecast->sentence);

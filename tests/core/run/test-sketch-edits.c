@@ -326,6 +326,20 @@ only_an_edit_without_effect_is_explained (void)
     }
 }
 
+/* Without its last message, the run ends before the events that the edit has removed. */
+static void
+an_edit_that_shortens_the_run_has_an_effect (void)
+{
+  g_autofree char *path = data_path ("starters/vector-clocks" QUO_SCENARIO_SUFFIX);
+  g_autoptr (QuoScenario) starter = quo_scenario_new_from_file (path, NULL);
+  g_autoptr (QuoScenario) fewer = quo_scenario_with_setting (starter, "script.2.off=true", NULL);
+  g_autoptr (QuoScenario) shorter = quo_scenario_with_setting (fewer, "until=80ms", NULL);
+  g_autoptr (QuoRun) before = scenario_run (starter), after = scenario_run (shorter);
+  g_autofree char *reason = quo_run_explain_no_effect (after, before);
+
+  g_assert_cmpstr (reason, ==, NULL);
+}
+
 /* The write reaches B at 135 ms, or at 165 ms with the delay. */
 static QuoRun *
 run_replica (const char *actions)
@@ -386,6 +400,7 @@ main (int argc, char **argv)
     { "every-starter-runs-under-every-protocol", every_starter_runs_under_every_protocol },
     { "an-operation-outlives-its-consistency-level", an_operation_outlives_its_consistency_level },
     { "only-an-edit-without-effect-is-explained", only_an_edit_without_effect_is_explained },
+    { "an-edit-that-shortens-the-run-has-an-effect", an_edit_that_shortens_the_run_has_an_effect },
     { "a-crash-makes-a-delay-moot", a_crash_makes_a_delay_moot },
   };
 

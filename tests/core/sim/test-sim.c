@@ -188,6 +188,15 @@ every_loss_has_its_reason (void)
   config->until = 10 * QUO_SECOND;
   for (guint i = 0; i < 5; i++)
     quo_sim_config_add_action (config, QUO_ACTION_DROP, i * QUO_SECOND);
+  for (guint i = 0; i < 5; i++)
+    {
+      QuoAction *crash
+        = quo_sim_config_add_action (config, QUO_ACTION_CRASH, 9500 * QUO_MILLISECOND);
+
+      crash->node.kind = QUO_SELECT_NODE;
+      crash->node.index = i;
+      crash->loses_in_flight = TRUE;
+    }
   sim = run (config);
   trace = quo_sim_trace (sim);
   for (guint32 i = 0; i < quo_trace_length (trace); i++)

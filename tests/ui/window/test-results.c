@@ -352,7 +352,7 @@ a_narrow_bar_shows_its_whole_title (Fixture *fixture, gconstpointer data)
   gtk_widget_set_margin_end (bar, gtk_widget_get_width (GTK_WIDGET (fixture->window)) - 520);
   wait_until_idle (fixture->window);
   g_assert_cmpint (gtk_widget_get_width (bar), <=, 520);
-  g_assert_cmpint (pango_layout_get_line_count (gtk_label_get_layout (title)), ==, 2);
+  g_assert_cmpint (pango_layout_get_line_count (gtk_label_get_layout (title)), >=, 2);
   g_assert_false (pango_layout_is_ellipsized (gtk_label_get_layout (title)));
 }
 

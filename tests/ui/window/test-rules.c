@@ -96,7 +96,7 @@ assert_value (Fixture *fixture, const char *path, const char *expected)
 static void
 assert_cli_says (Fixture *fixture, const char *part)
 {
-  const char *argv[] = { g_getenv ("QUORATE_CLI"), "run",
+  const char *argv[] = { g_getenv ("QUORATE_CLI"), "run", "--verbose",
                          g_file_peek_path (quo_document_file (fixture->document)), NULL };
   g_autofree char *output = NULL;
 

@@ -5,6 +5,8 @@
 
 #include "answer/observe/control/control-private.h"
 
+#include "sim/work-meaning.h"
+
 /* Up to this many failures get a finding each. */
 #define LISTED_MAX 3
 
@@ -76,6 +78,22 @@ judge (Detector *self, const QuoNote *note, guint32 event)
   withdraw (self, note->node, note->peer, event);
   quo_map_set (&self->open, quo_map_pair (note->node, note->peer), self->mistakes->len);
   g_array_append_val (self->mistakes, mistake);
+}
+
+/* A membership list can take a peer back without a note, as when two groups reunite. */
+static void
+follow_trust (Detector *self, guint32 event)
+{
+  const QuoWorkSemantics *work = self->control->semantics->work;
+  QuoChangeReader reader;
+  QuoChange row;
+
+  if (work == NULL || self->open.len == 0)
+    return;
+  quo_trace_changes (self->control->trace, event, &reader);
+  while (quo_change_reader_next_of (&reader, work->trust_fields, &row))
+    if (row.kind == QUO_CHANGE_ROW && row.columns[0] == 0)
+      withdraw (self, quo_trace_node (self->control->trace, event), row.key, event);
 }
 
 static void
@@ -312,7 +330,10 @@ quo_control_failures (QuoSurvey *control)
   if (!quo_declaration_has_note (control->declaration, self.verdict))
     self.verdict = QUO_MEANS_SUSPECTED;
   for (guint32 i = 0; i <= control->last; i++)
-    follow (&self, i);
+    {
+      follow (&self, i);
+      follow_trust (&self, i);
+    }
   quo_each (Mistake, mistake, mistakes)
     report_mistake (control, mistake);
   add_failures (&self, TRUE);

@@ -4,7 +4,6 @@
 
 #include "answer/observe/control/control-private.h"
 
-#include "answer/observe/checks.h"
 #include "answer/observe/work.h"
 
 static const QuoFindingKind kind_granted = { "lock-granted", QUO_CLASS_PURPOSE };
@@ -31,9 +30,7 @@ add_two_holders (QuoSurvey *c, const QuoTurn *states, const QuoTurn *second)
         quo_finding_add_evidence (finding, i);
         quo_finding_describe (finding, finding->title, _ ("%s, but %s rejected the older token"),
                               finding->sentence, quo_survey_node (c, note.node));
-        /* The scenario shows that fencing works. A continued copy has no judged expectations. */
-        if (c->work == NULL && quo_sim_n_violations (quo_run_sim (c->run)) == 0
-            && quo_run_expects_finding (c->run, finding))
+        if (quo_sim_n_violations (c->sim) == 0)
           finding->standing = QUO_STANDING_OUTCOME;
         return;
       }

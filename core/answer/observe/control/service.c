@@ -41,12 +41,22 @@ add_outage (QuoSurvey *c, const QuoClientWait *wait)
   if (finding == NULL)
     return;
   quo_finding_add_node (finding, quo_trace_node (c->trace, finding->event));
-  quo_finding_describe (finding, _ ("No service"),
-                        /* Translators: a client and two times. */
-                        wait->first.is_read ? _ ("No read by %s succeeded from %s to %s")
-                                            : _ ("No write by %s succeeded from %s to %s"),
-                        quo_control_names (c, finding), quo_survey_time (c, finding->time),
-                        quo_survey_time (c, finding->until));
+  finding->time = wait->since;
+  finding->until = quo_trace_time (c->trace, wait->success);
+  /* Earlier operations may have succeeded while this one was queued. */
+  if (wait->first.queue_time > 0)
+    quo_finding_describe (finding, _ ("No service"),
+                          /* Translators: a client, a duration and a time. */
+                          _ ("%s waited %s for a success, with an operation that was queued at %s"),
+                          quo_control_names (c, finding), quo_survey_time (c, wait->duration),
+                          quo_survey_time (c, wait->since));
+  else
+    quo_finding_describe (finding, _ ("No service"),
+                          /* Translators: a client and two times. */
+                          wait->first.is_read ? _ ("No read by %s succeeded from %s to %s")
+                                              : _ ("No write by %s succeeded from %s to %s"),
+                          quo_control_names (c, finding), quo_survey_time (c, finding->time),
+                          quo_survey_time (c, finding->until));
   if (is_accepted (c, finding, wait->n_refused))
     g_array_set_size (c->findings, c->findings->len - 1);
 }
@@ -59,6 +69,9 @@ describe_calls (QuoSurvey *c, guint32 first, guint n, const char *operation)
                         && call.status == QUO_STATUS_FAILED && call.result != 0;
   const char *client = quo_survey_node (c, call.client), *time = quo_survey_time (c, call.began);
 
+  if (call.end == QUO_NO_EVENT)
+    return g_strdup_printf (_ ("%s was still waiting at the end for “%s”, invoked at %s"), client,
+                            operation, time);
   if (n == 1)
     return g_strdup_printf (has_result ? _ ("%s got a refusal for “%s”, invoked at %s")
                                        : _ ("%s got no result for “%s”, invoked at %s"),
@@ -132,6 +145,15 @@ is_expected_outage (QuoSurvey *c, const QuoClientWait *wait)
                                                             QUO_STANDING_HARM, wait->first.begun));
 }
 
+/* A client with a backlog has a pending operation at any end. An earlier wait reports that harm. */
+static gboolean
+only_continues_backlog (QuoSurvey *c, const QuoClientWaits *waits, const QuoClientWait *wait)
+{
+  return wait->n_refused == 0 && wait->first.queue_time > 0 && waits->longest.duration > c->bound
+         && wait->duration - wait->first.queue_time <= c->bound
+         && !is_denied (c->recovery, wait->first.is_read);
+}
+
 static gboolean
 is_harmful (QuoSurvey *c, const QuoClientWaits *waits, const QuoClientWait *wait)
 {
@@ -139,7 +161,7 @@ is_harmful (QuoSurvey *c, const QuoClientWaits *waits, const QuoClientWait *wait
     = wait->n_pending > 0 && c->recovery != NULL
       && c->recovery->service.longest_wait > MAX (c->bound, waits->count.longest_wait);
 
-  return is_reported (c, wait)
+  return is_reported (c, wait) && !only_continues_backlog (c, waits, wait)
          && (wait->duration > c->bound || becomes_long || is_expected_outage (c, wait)
              || is_denied (c->recovery, wait->first.is_read));
 }
@@ -178,11 +200,15 @@ add_open_waits (QuoSurvey *c, const QuoClientWaits *waits)
 
 /* A pending request counts only if the continuation shows that one of them fails. */
 static void
-add_interruption (QuoSurvey *c, QuoServiceCount observed)
+add_interruption (QuoSurvey *c)
 {
-  guint n_refused = observed.n_operations - observed.n_served - observed.n_pending;
-  guint n = c->recovery != NULL ? c->recovery->service.n_operations - c->recovery->service.n_served
-                                : n_refused;
+  const QuoServiceCount *later = c->recovery != NULL ? &c->recovery->service : NULL;
+  guint n_refused = 0;
+
+  quo_each (const QuoRequest, request, c->requests)
+    n_refused += request->service == QUO_CALL_REFUSED;
+
+  guint n = later != NULL ? later->n_operations - later->n_served - later->n_queued : n_refused;
   QuoCallService shown = n_refused > 0 ? QUO_CALL_REFUSED : QUO_CALL_PENDING;
 
   quo_each (const QuoRequest, request, c->requests)
@@ -215,10 +241,10 @@ add_failed_probes (QuoSurvey *c)
 QuoServiceCount
 quo_control_service (QuoSurvey *control)
 {
-  QuoClientWaits waits = quo_survey_measure_waits (control, 0, QUO_NO_EVENT, TRUE, TRUE);
+  QuoClientWaits waits = quo_survey_measure_waits (control);
 
   if (!add_open_waits (control, &waits))
-    add_interruption (control, waits.count);
+    add_interruption (control);
   add_failed_probes (control);
   add_outage (control, &waits.longest);
   g_array_unref (waits.open);

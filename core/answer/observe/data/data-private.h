@@ -17,6 +17,7 @@ void quo_survey_polls (QuoSurvey *self);
 gboolean quo_survey_allows_reordering (QuoSurvey *self, gboolean may_be_undecided);
 void quo_survey_stranded_updates (QuoSurvey *self);
 void quo_survey_lost_writes (QuoSurvey *self);
+void quo_survey_stranded_write (QuoSurvey *self);
 void quo_survey_discarded_write (QuoSurvey *self);
 void quo_survey_increments (QuoSurvey *self);
 void quo_survey_replicas (QuoSurvey *self);

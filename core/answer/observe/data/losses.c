@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Acknowledged writes that were lost or discarded. */
+/* Acknowledged writes that were lost, stranded or discarded. */
 
 #include "answer/observe/data/data-private.h"
 
+#include "answer/observe/prospects.h"
+#include "answer/observe/work.h"
 #include "base/each.h"
 #include "base/map.h"
 #include "cards/values.h"
@@ -164,6 +166,67 @@ quo_survey_lost_writes (QuoSurvey *self)
   quo_finding_add_evidence (finding, quo_trace_peer (self->trace, loss.call));
   quo_finding_add_evidence (finding, find_witness (self, &loss));
   blame_lost_write (self, finding, &loss);
+}
+
+/* Whether a running node has seen @write, and has preferred another. */
+static gboolean
+is_rejected (QuoSurvey *self, const QuoTraceCall *write)
+{
+  g_autoptr (QuoCards) cards = quo_cards_new (self->run);
+  const char *keys[] = { quo_trace_name (self->trace, write->key), NULL };
+  g_autoptr (GArray) changes
+    = quo_cards_changes (cards, keys, write->call, self->n_events, COPIES_MAX);
+
+  quo_each (const QuoValueChange, change, changes)
+    for (guint i = 0; quo_sim_is_running (self->sim, change->node) && i < change->losers.n; i++)
+      if (g_strcmp0 (change->losers.at[i].value, quo_trace_name (self->trace, write->argument))
+          == 0)
+        return TRUE;
+  return FALSE;
+}
+
+static void
+add_stranded (QuoSurvey *self, const QuoTraceCall *write, GArray *running)
+{
+  char *key = (char *) quo_trace_name (self->trace, write->key);
+  QuoWork work
+    = { QUO_WORK_REPLICAS, key, QUO_REPLICAS_STRANDED, running, write->ended, QUO_TIME_NEVER };
+
+  if (quo_survey_report (self, work) != QUO_PROSPECT_STUCK || self->has_stuck_finding)
+    return;
+
+  QuoFinding *finding = quo_survey_add (self, &quo_kind_no_convergence, TRUE, write->end);
+
+  self->has_stuck_finding = TRUE;
+  finding->key = g_strdup (key);
+  quo_finding_add_evidence (finding, write->call);
+  quo_finding_describe (finding, _ ("No convergence"),
+                        _ ("No running node has %s's update of %s, which was acknowledged at %s"),
+                        quo_survey_node (self, write->client), key,
+                        quo_survey_time (self, write->ended));
+}
+
+/* The running replicas may agree although all of them lack an acknowledged write. */
+void
+quo_survey_stranded_write (QuoSurvey *self)
+{
+  g_autoptr (GArray) running = g_array_new (FALSE, FALSE, sizeof (guint));
+
+  for (guint i = 0; i < self->n_nodes; i++)
+    if (quo_sim_is_running (self->sim, i))
+      g_array_append_val (running, i);
+  if (running->len == 0 || running->len == self->n_nodes)
+    return;
+
+  g_autoptr (GArray) calls = quo_monitor_stranded_writes (self->monitor);
+  QuoTraceCall write;
+
+  quo_each (const guint32, call, calls)
+    if (quo_trace_read_call (self->trace, *call, &write) && !is_rejected (self, &write))
+      {
+        add_stranded (self, &write, running);
+        return;
+      }
 }
 
 /* Returns the first event before @end in which @node stored the value of @write, or QUO_NO_EVENT. */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Says how many nodes the last update of an epidemic has reached, and when. */
+/* Says how many nodes an update of an epidemic has reached, and when. */
 
 #include "answer/observe/data/data-private.h"
 
@@ -71,6 +71,7 @@ is_discarded (QuoSurvey *self, const QuoNote *note)
 static void
 describe (QuoSurvey *self, QuoFinding *finding, const QuoNote *note, QuoTime start, guint n_missed)
 {
+  gboolean is_replaced = finding->until != QUO_TIME_NEVER;
   guint n = (guint) finding->count, n_rounds = count_rounds (self, start, finding->time);
   const char *time = quo_survey_time (self, finding->time);
   const char *update = note->value == 0
@@ -80,7 +81,12 @@ describe (QuoSurvey *self, QuoFinding *finding, const QuoNote *note, QuoTime sta
 
   if (n_rounds > 0)
     time = quo_survey_text (self, _ ("%s (round %u)"), time, n_rounds);
-  if (is_discarded (self, note))
+  if (is_replaced && n < self->n_nodes)
+    quo_finding_describe (
+      finding, _ ("Not all nodes reached"),
+      _ ("%s began during a partition, and reached %u of %u nodes before the next update"), update,
+      n, self->n_nodes);
+  else if (!is_replaced && is_discarded (self, note))
     /* Translators: in these sentences, the first %s is as in “The update x = 1”. */
     quo_finding_describe (finding, _ ("Update discarded"),
                           _ ("%s reached %u of %u nodes, but no running node has it at the end"),
@@ -100,23 +106,68 @@ describe (QuoSurvey *self, QuoFinding *finding, const QuoNote *note, QuoTime sta
                           update, n, self->n_nodes, time);
 }
 
+static QuoTime
+measure_blocked_time (QuoSurvey *self, QuoTime from, QuoTime to)
+{
+  guint n = 0;
+  const QuoFaultSpan *const *faults = quo_trace_faults (self->index, &n);
+  QuoTime longest = 0;
+
+  for (guint i = 0; i < n && faults[i]->from <= from; i++)
+    if ((faults[i]->kind & QUO_FAULTS_SPLITTING) != 0)
+      longest = MAX (longest, MIN (to, faults[i]->to) - from);
+  return longest;
+}
+
+/* Returns the note of the update that a partition has held up for longest while it was the newest of
+ * its key, or else that of the last update; or QUO_NO_EVENT. */
+static guint32
+choose_update (QuoSurvey *self, QuoTime *ret_replaced)
+{
+  g_auto (QuoMap) next = { 0 }; /* by key: the time of the following update */
+  guint32 chosen = QUO_NO_EVENT;
+  QuoTime longest = -1;
+  gboolean has_partition = quo_trace_next (self->trace, QUO_EVENT_LINKS, 0) != QUO_NO_EVENT;
+  QuoNote note;
+
+  for (guint32 i = self->n_events; i-- > 0 && (has_partition || chosen == QUO_NO_EVENT);)
+    {
+      if (quo_trace_note (self->trace, i, &note) != QUO_MEANS_WRITTEN)
+        continue;
+
+      QuoTime replaced
+        = quo_map_contains (&next, note.key) ? quo_map_get (&next, note.key) : QUO_TIME_NEVER;
+      QuoTime time = quo_trace_time (self->trace, i);
+      QuoTime blocked = measure_blocked_time (self, time, MIN (replaced, self->end));
+
+      quo_map_set (&next, note.key, time);
+      if (blocked <= longest)
+        continue;
+      longest = blocked;
+      chosen = i;
+      *ret_replaced = replaced;
+    }
+  return chosen;
+}
+
 void
 quo_survey_spread (QuoSurvey *self)
 {
-  guint32 written = self->n_events;
+  QuoTime replaced = QUO_TIME_NEVER;
+  guint32 written = choose_update (self, &replaced);
   QuoNote note;
 
-  while (written-- > 0)
-    if (quo_trace_note (self->trace, written, &note) == QUO_MEANS_WRITTEN)
-      break;
   if (written == QUO_NO_EVENT || self->n_nodes < 2)
     return;
+  quo_trace_note (self->trace, written, &note);
 
   g_autofree guint8 *is_reached = g_new0 (guint8, self->n_nodes);
   g_autoptr (GArray) arrivals = find_arrivals (self, written, &note, is_reached);
   const guint32 *events = (const guint32 *) arrivals->data;
   guint n_missed = 0;
 
+  while (arrivals->len > 1 && quo_trace_time (self->trace, events[arrivals->len - 1]) >= replaced)
+    g_array_set_size (arrivals, arrivals->len - 1);
   for (guint i = 0; i < self->n_nodes; i++)
     n_missed += !is_reached[i] && quo_sim_is_running (self->sim, i);
   /* The other nodes may have the same value from another update. */
@@ -129,6 +180,7 @@ quo_survey_spread (QuoSurvey *self)
 
   finding->key = g_strdup (quo_trace_name (self->trace, note.key));
   finding->count = arrivals->len;
+  finding->until = replaced;
   quo_finding_add_value (finding, note.node, quo_trace_name (self->trace, note.value));
   for (guint i = 0; i < (arrivals->len <= ARRIVALS_MAX ? arrivals->len : 1); i++)
     quo_finding_add_evidence (finding, events[i]);

@@ -1,0 +1,112 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""A crash can lose messages in flight, and the answer says when that loses or strands a write."""
+
+import json
+import sys
+
+import generator
+import tap
+from answer_cases import MS, harms, load, run
+from command import DATA, cli, contains
+from tap import same
+
+
+def starter(name, *actions, **changes):
+    scenario = json.loads((DATA / 'starters' / f'{name}.quorate.json').read_bytes())
+    return {**scenario, 'script': [*scenario['script'], *actions], **changes}
+
+
+def crash(at, node, fate='lost', **keys):
+    return {'at': at, 'do': 'crash', 'node': node, 'in-flight': fate, **keys}
+
+
+def with_fate(scenario, fate):
+    return {**scenario, 'script': [{**action, 'in-flight': fate} if action['do'] == 'crash'
+                                   else action for action in scenario.get('script', [])]}
+
+
+def check_flights(case):
+    """Returns the number of messages that a crash took along."""
+    node = case.scenario['nodes'][0]
+    plain = {key: value for key, value in case.scenario.items() if key != 'chaos'}
+    plain['script'] = [each for each in plain.get('script', [])
+                       if each['do'] not in ('crash', 'lose-disk')]
+    sends = [each['time'] for each in run(plain, '--events=all')['events']
+             if each['kind'] == 'send' and each['at'] == node]
+    plain['script'].append({'at': f'{sends[len(sends) // 2] + 1 if sends else 1}ns', 'do': 'crash',
+                            'node': node, 'lasts': '1ms'})
+    same(run(with_fate(plain, 'delivered'))['digest'], run(plain)['digest'])
+    events = run(with_fate(plain, 'lost'), '--events=all')['events']
+    crashed = next((each['event'] for each in events if each['kind'] == 'crash'), len(events))
+    sent = {each['event'] for each in events[:crashed]
+            if each['kind'] == 'send' and each['at'] == node}
+    # The network may still deliver a second copy of a message that has arrived.
+    sent -= {each['cause'] for each in events[:crashed] if each['kind'] in ('deliver', 'lose')}
+    same([each for each in events[crashed:] if each['kind'] == 'deliver' and each['cause'] in sent],
+         [])
+    taken = [each for each in events if each['kind'] == 'lose' and 'sender crashed' in each['text']]
+    assert all(each['cause'] in sent for each in taken), taken
+    return len(taken)
+
+
+def no_message_outlives_such_a_crash():
+    counts = generator.check(check_flights, 8, 63)
+    assert len(counts) < 8 or any(counts), counts
+
+
+def a_decision_can_stay_unsent():
+    """C decides at 65 ms, and its COMMIT messages need 20 ms."""
+    network = {'latency': '20ms', 'client-latency': '5ms'}
+    reports = {fate: run(starter('two-phase-commit', crash('70ms', 'C', fate), network=network))
+               for fate in ('delivered', 'lost')}
+    same(['in-doubt' in harms(report) for report in reports.values()], [False, True])
+    restarted = run(starter('two-phase-commit', crash('70ms', 'C', lasts='100ms'), network=network,
+                            until='2s'))
+    contains(restarted['answer']['text'], 'T1 committed')
+
+
+def an_unknown_fate_is_refused():
+    text = json.dumps(starter('raft', crash('1ms', 'A', 'gone')))
+    refusal = cli('validate', '-', input=text.encode(), status=(1, 2)).err
+    contains(refusal, '/in-flight', 'delivered, lost')
+
+
+def an_asynchronous_primary_loses_its_write():
+    same(harms(run(load('async-crash'))), [])
+    same(harms(run(with_fate(load('async-crash'), 'lost')))[0], 'lost-write')
+
+
+def the_loss_leads_the_stale_read():
+    for expect, result in ([{'model': 'linearizable'}], 'failed'), ([], 'anomaly-found'):
+        report = run(load('lossy-failover', expect=expect))
+        same((harms(report)[:2], report['answer']['result']), (['lost-write', 'model'], result))
+        contains(report['answer']['text'], 'was acknowledged at 80 ms but lost')
+
+
+def a_write_on_a_crashed_node_is_stuck_until_it_restarts():
+    """B acknowledges the later write at 35 ms, and first sends it at about 106 ms."""
+    report = run(starter('last-writer-wins', crash('50ms', 'B')))
+    recovery = report['answer']['recovery']
+    same((report['answer']['result'], recovery['state'], recovery['after-repair']),
+         ('anomaly-found', 'stuck', 'settled'))
+    restarted = run(starter('last-writer-wins', crash('50ms', 'B', lasts='1s')))['answer']
+    same((restarted['grade'], restarted['recovery']['state']), ('good', 'settled'))
+    assert restarted['recovery']['settled'] > 1050 * MS, restarted
+
+
+def overwrites_and_resolved_conflicts_keep_their_grade():
+    overwrite = {'at': '100ms', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': 3}
+    for actions in (), (crash('200ms', 'B'),), (crash('50ms', 'B'), overwrite):
+        same(harms(run(starter('last-writer-wins', *actions))), [])
+
+
+sys.exit(tap.run('/app/lost-writes', [
+    no_message_outlives_such_a_crash,
+    a_decision_can_stay_unsent,
+    an_unknown_fate_is_refused,
+    an_asynchronous_primary_loses_its_write,
+    the_loss_leads_the_stale_read,
+    a_write_on_a_crashed_node_is_stuck_until_it_restarts,
+    overwrites_and_resolved_conflicts_keep_their_grade,
+]))
