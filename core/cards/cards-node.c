@@ -8,6 +8,8 @@
 #include "base/gettext.h"
 #include "cards/clocks.h"
 #include "cards/vote.h"
+#include "run/index.h"
+#include "sim/deadline.h"
 #include "sim/describe.h"
 #include "sim/display-names.h"
 
@@ -490,7 +492,7 @@ read_timer (QuoCards *self, guint node, QuoCard *card)
   if (holder->timer_start < 0)
     return;
   card->timer_start = holder->timer_start;
-  card->timer_end = end;
+  card->timer_end = quo_trace_true_deadline (quo_run_index (self->run), node, position, end);
 }
 
 static gboolean

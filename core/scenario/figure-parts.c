@@ -6,12 +6,12 @@
 #include "scenario/scenario.h"
 
 const char *const quo_figure_part_ids[] = {
-  "title",   "legend",  "axis",    "narration", "cards", "models",
-  "verdict", "lamport", "vectors", "counts",    NULL,
+  "title",   "legend",  "axis",    "narration", "cards",    "models",
+  "verdict", "lamport", "vectors", "counts",    "overview", NULL,
 };
 
 G_STATIC_ASSERT (G_N_ELEMENTS (quo_figure_part_ids) == QUO_N_FIGURE_PARTS + 1);
-G_STATIC_ASSERT (QUO_FIGURE_COUNTS == 1 << (QUO_N_FIGURE_PARTS - 1));
+G_STATIC_ASSERT (QUO_FIGURE_OVERVIEW == 1 << (QUO_N_FIGURE_PARTS - 1));
 
 /**
  * quo_figure_parts_parse:

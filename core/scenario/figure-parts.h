@@ -18,10 +18,11 @@ typedef enum
   QUO_FIGURE_VERDICT = 1 << 6,   /* the conclusion, and every mark of a verdict */
   QUO_FIGURE_LAMPORT = 1 << 7,
   QUO_FIGURE_VECTORS = 1 << 8,
-  QUO_FIGURE_COUNTS = 1 << 9 /* of omitted messages and of transitions */
+  QUO_FIGURE_COUNTS = 1 << 9,   /* of omitted messages and of transitions */
+  QUO_FIGURE_OVERVIEW = 1 << 10 /* the strip of the whole run below an excerpt */
 } QuoFigurePart;
 
-#define QUO_N_FIGURE_PARTS 10
+#define QUO_N_FIGURE_PARTS 11
 
 /* The id of the part 1 << i is at i. Ends with NULL. */
 extern const char *const quo_figure_part_ids[];

@@ -182,7 +182,9 @@ quo_teller_open_lanes (QuoTeller *self)
   story->has_roles = quo_declaration_is_about (self->declaration, ABOUT_ROLES);
   if (story->is_narrated)
     return;
-  if (story->finding != NULL)
+  if (self->shape.merge != QUO_NO_EVENT && story->finding == NULL)
+    add_key_of (self, self->shape.victim);
+  else if (story->finding != NULL)
     add_key (self, story->finding->key);
   else if (story->answer->main != NULL)
     add_key (self, story->answer->main->key);

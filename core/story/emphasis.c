@@ -329,7 +329,8 @@ add_concurrent_pair (EmphasisSearch *self)
  * quo_emphasis_new:
  * @reasons: from quo_story_find_reasons()
  *
- * Without harm, the emphasis is on each reply that completes a noted quorum, and on its value.
+ * Without harm, the emphasis is on the noted refusals, or else on each reply that completes a noted
+ * quorum, and on its value.
  *
  * Returns: (transfer full): the emphasis, which needs neither argument afterwards
  */
@@ -352,6 +353,15 @@ quo_emphasis_new (const QuoStory *story, GArray *reasons)
       return self;
     }
   add_concurrent_pair (&search);
+  quo_each (const QuoStoryReason, reason, reasons)
+    {
+      QuoFlight reply;
+
+      if (quo_trace_flight (quo_run_index (story->run), reason->reply, &reply) && reply.is_refusal)
+        add_event (&search, reply.send);
+    }
+  if (self->events.len > 0)
+    return self;
   quo_each (const QuoStoryReason, reason, reasons)
     if (reason->reply != QUO_NO_EVENT)
       add_quorum (&search, reason);

@@ -70,6 +70,8 @@ is_outside_shape (const QuoTeller *self, const QuoFinding *finding)
     return FALSE;
   if (finding->event < shape->fault)
     return TRUE;
+  if (shape->merge != QUO_NO_EVENT)
+    return finding->event > shape->merge;
   if (shape->success == QUO_NO_EVENT)
     return FALSE;
 
@@ -145,6 +147,22 @@ quo_teller_find_evidence (QuoTeller *self, gboolean has_shape)
     add_finding (self, story->finding);
 }
 
+/* A rumour dies because each node stops spreading it, so the replies that make them stop are shown. */
+static void
+add_ends_of_spreading (QuoTeller *self)
+{
+  guint32 spreading = quo_declaration_roles_meaning (self->declaration, QUO_MEANS_SPREADING);
+
+  for (guint node = 0; spreading != 0 && node < self->n_nodes; node++)
+    {
+      guint n = 0;
+      const QuoRoleSpan *spans = quo_trace_index_spans (self->index, node, self->end, &n);
+
+      if (n > 1 && (spreading >> spans[n - 2].role & 1) != 0)
+        add_evidence (self, quo_event_trigger (self->trace, spans[n - 1].event));
+    }
+}
+
 /* Adds the excerpt's parts, the cause and the deciding step. They do not choose the lanes' keys. */
 void
 quo_teller_complete_evidence (QuoTeller *self)
@@ -156,6 +174,10 @@ quo_teller_complete_evidence (QuoTeller *self)
   add_evidence (self, self->shape.victim);
   add_evidence (self, self->shape.repair);
   add_evidence (self, self->shape.success);
+  add_evidence (self, self->shape.rival);
+  add_evidence (self, self->shape.merge);
+  if (self->story->is_short && self->story->answer->main->kind == &quo_kind_no_convergence)
+    add_ends_of_spreading (self);
   /* Without harm, the answer names a single request that was not served. */
   if (unserved != NULL && unserved->count == 1 && self->problems == NULL
       && !self->story->is_narrated)

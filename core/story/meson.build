@@ -3,6 +3,7 @@ story_lib = static_library (
   'quo-story',
   'beats.c',
   'contents.c',
+  'divergence.c',
   'emphasis.c',
   'events.c',
   'evidence.c',

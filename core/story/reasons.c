@@ -120,6 +120,24 @@ stores_value (const ReasonSearch *self, const QuoBrief *brief)
   return quo_map_get (&self->steps, brief->step) == STEP_STORES;
 }
 
+/* Under load, messages overtake each other, so nodes refuse some although no fault has touched them. */
+static gboolean
+is_routine_repair (const ReasonSearch *self, const QuoBrief *brief)
+{
+  QuoTraceIndex *index = quo_run_index (self->story->run);
+  guint n = 0;
+  const QuoFaultSpan *const *faults = quo_trace_faults (index, &n);
+  QuoFlight refusal;
+
+  if (brief->spec->kind != QUO_BRIEF_RECOVERY || !quo_run_has_random_load (self->story->run)
+      || !quo_trace_flight (index, brief->step, &refusal) || !refusal.is_refusal)
+    return FALSE;
+  for (guint i = 0; i < n && faults[i]->begin < brief->step; i++)
+    if (quo_fault_span_affects (faults[i], refusal.to, refusal.from))
+      return FALSE;
+  return TRUE;
+}
+
 /* A reason refers to the message that its step receives, so that message must be drawn. */
 static void
 read_briefs (ReasonSearch *self)
@@ -141,7 +159,7 @@ read_briefs (ReasonSearch *self)
       gboolean has_context = trigger == QUO_NO_EVENT || quo_story_lookup (story, trigger) != NULL
                              || brief.spec->kind == QUO_BRIEF_BUG;
 
-      if (has_context
+      if (has_context && !is_routine_repair (self, &brief)
           && (!brief.spec->is_about_value || quo_map_get (&self->steps, i) != STEP_DRAWN))
         g_array_append_val (self->briefs, brief);
     }
@@ -160,6 +178,23 @@ static gboolean
 is_new (const ReasonSearch *self, const QuoBrief *brief)
 {
   return !is_repetition (self, brief) && !g_ptr_array_find (self->used, brief->spec, NULL);
+}
+
+/* Returns the send of a refusal that @step receives, or sends to a node; or QUO_NO_EVENT. */
+static guint32
+find_refusal (const ReasonSearch *self, guint32 step)
+{
+  QuoFlight flight;
+
+  quo_each (const QuoStoryEvent, drawn, self->story->events)
+    {
+      if (!quo_trace_flight (quo_run_index (self->story->run), drawn->event, &flight)
+          || !flight.is_refusal || flight.to >= quo_trace_n_nodes (self->trace))
+        continue;
+      if (flight.end == step || quo_event_origin (self->trace, flight.send) == step)
+        return flight.send;
+    }
+  return QUO_NO_EVENT;
 }
 
 /* Returns whether @brief, which may be NULL, was added. */
@@ -181,6 +216,8 @@ add (ReasonSearch *self, QuoStoryReasonKind kind, const QuoBrief *brief)
       && quo_trace_flight (quo_run_index (self->story->run), brief->step, &flight)
       && flight.is_reply)
     reason.reply = flight.send;
+  else if (brief->spec->kind == QUO_BRIEF_OBSTACLE)
+    reason.reply = find_refusal (self, brief->step);
   g_array_append_val (self->reasons, reason);
   g_ptr_array_add (self->used, (gpointer) brief->spec);
   return TRUE;
@@ -335,6 +372,36 @@ explain_missed_write (ReasonSearch *self, const QuoHarm *harm)
   return TRUE;
 }
 
+/* The stale read that reveals a lost write also knows the message that should have carried it. */
+static void
+explain_missed_or_lost_write (ReasonSearch *self, const QuoHarm *harm)
+{
+  const QuoAnswer *answer = self->story->answer;
+
+  if (harm->finding == NULL || harm->finding->kind != &quo_kind_lost_write)
+    {
+      explain_missed_write (self, harm);
+      return;
+    }
+  quo_each (const QuoFinding, finding, answer->findings)
+    {
+      QuoHarm symptom = quo_answer_harm (answer, finding, self->story->run);
+
+      if (symptom.write == harm->call && explain_missed_write (self, &symptom))
+        return;
+    }
+}
+
+/* Whether @node stores a value after the event @first, and before the step @end. */
+static gboolean
+stores_between (const ReasonSearch *self, guint node, guint32 first, guint32 end)
+{
+  for (guint32 i = first + 1; i < end; i++)
+    if (quo_trace_node (self->trace, i) == node && quo_map_get (&self->steps, i) == STEP_STORES)
+      return TRUE;
+  return FALSE;
+}
+
 static void
 explain_harm (ReasonSearch *self, const QuoHarm *harm)
 {
@@ -345,13 +412,16 @@ explain_harm (ReasonSearch *self, const QuoHarm *harm)
   else
     add (self, QUO_WHY_RULE, find_last (self, QUO_BRIEF_OBSTACLE, harm->event));
   if (!add (self, QUO_WHY_RULE, find_last (self, QUO_BRIEF_BUG, harm->event)))
-    explain_missed_write (self, harm);
+    explain_missed_or_lost_write (self, harm);
 
   const QuoBrief *recovery = find_first (self, KIND (RECOVERY), node, harm->event);
 
-  /* Progress elsewhere ends an outage, but does not correct a wrong result. */
+  /* Progress elsewhere ends an outage, but does not correct a wrong result. Nor does the repair of
+ * a copy that has caught up. */
   gboolean is_outage = is_safe (harm);
 
+  if (recovery != NULL && !is_outage && stores_between (self, node, harm->event, recovery->step))
+    return;
   if (recovery == NULL && is_outage)
     recovery = find_first (self, KIND (RECOVERY), QUO_ANYBODY, harm->event);
   if (recovery == NULL && is_outage)
@@ -363,13 +433,25 @@ static void
 explain_rules (ReasonSearch *self, guint32 from)
 {
   static const guint once[] = { KIND (BUG), KIND (OBSTACLE), KIND (RECOVERY) };
-  static const guint all[] = { KIND (QUORUM), KIND (OBSTACLE) | KIND (RECOVERY), KIND (RULE) };
+  static const guint all[] = { KIND (QUORUM), KIND (OBSTACLE) | KIND (RECOVERY) };
 
   for (guint i = 0; i < G_N_ELEMENTS (once); i++)
     add (self, QUO_WHY_RULE, find_first (self, once[i], QUO_ANYBODY, from));
   for (guint i = 0; i < G_N_ELEMENTS (all); i++)
     for (guint k = 0; k < QUO_REASONS_MAX; k++)
       add (self, QUO_WHY_RULE, find_first (self, all[i], QUO_ANYBODY, from));
+}
+
+/* Ordinary rules are explained only if nothing else is. Under an author's captions, one is enough. */
+static void
+explain_ordinary_rules (ReasonSearch *self, guint32 from)
+{
+  guint n_max = self->story->n_captions > 0 ? 1 : QUO_REASONS_MAX;
+
+  if (self->reasons->len > 0)
+    return;
+  for (guint i = 0; i < n_max; i++)
+    add (self, QUO_WHY_RULE, find_first (self, KIND (RULE), QUO_ANYBODY, from));
 }
 
 /* A program has only its author's words: the last lines that it logs in drawn steps before @end. */
@@ -435,10 +517,17 @@ quo_story_find_reasons (const QuoStory *story)
   /* The rules of normal operation would distract from a wrong result. */
   if (reasons->len == 0 && is_safe (&harm))
     {
-      /* What follows the first fault matters more than what precedes it. */
-      if (story->faults->len > 0)
-        explain_rules (&self, ((const QuoFaultSpan *) story->faults->pdata[0])->begin);
+      /* What follows the first fault matters more than what precedes it. An excerpt is about its
+ * repair, if it has one. */
+      guint32 fault
+        = story->faults->len > 0 ? ((const QuoFaultSpan *) story->faults->pdata[0])->begin : 0;
+
+      explain_rules (&self, fault);
       explain_rules (&self, 0);
+      if (story->is_excerpt && story->faults->len > 0)
+        explain_ordinary_rules (&self, ((const QuoFaultSpan *) story->faults->pdata[0])->end);
+      explain_ordinary_rules (&self, fault);
+      explain_ordinary_rules (&self, 0);
     }
   if (quo_trace_declaration (self.trace)->has_programs)
     quote_program (&self, MIN (harm.event, story->end));

@@ -23,10 +23,11 @@ typedef struct
   /* In the story's period: a step of @node (see quo_event_moment()), which need not be among the
    * story's events; or the loss of a drawn message, and then the note points at its cross. */
   guint32 event;
-  guint node;    /* a participant with a lane */
-  guint32 reply; /* the send of the reply that completes the quorum, or QUO_NO_EVENT */
-  char *text;    /* translated: one sentence without line breaks, to be wrapped into two lines */
-  guint32 note;  /* the protocol's note that @text replaces, or QUO_NO_EVENT */
+  guint node; /* a participant with a lane */
+  guint32
+    reply; /* the send of the refusal, or of the reply that completes the quorum; or QUO_NO_EVENT */
+  char *text;   /* translated: one sentence without line breaks, to be wrapped into two lines */
+  guint32 note; /* the protocol's note that @text replaces, or QUO_NO_EVENT */
 } QuoStoryReason;
 
 /* Returns at most QUO_REASONS_MAX of QuoStoryReason in the order of their events. The array owns the

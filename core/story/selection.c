@@ -95,7 +95,7 @@ static void
 take_evidence (QuoTeller *self)
 {
   const guint steps = QUO_KINDS (TIMEOUT) | QUO_KINDS (SYNC) | QUO_KINDS (ACTION);
-  const guint32 calls[] = { self->shape.victim, self->shape.success };
+  const guint32 calls[] = { self->shape.victim, self->shape.success, self->shape.rival };
 
   quo_each (const guint32, event, self->evidence)
     {

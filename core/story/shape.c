@@ -2,11 +2,14 @@
 
 #include "story/shape.h"
 
+#include "answer/observe/kinds.h"
 #include "answer/problems.h"
 #include "base/each.h"
+#include "check/stale-reads.h"
 #include "run/index.h"
 #include "run/service.h"
 #include "sim/scan.h"
+#include "story/divergence.h"
 
 typedef struct
 {
@@ -107,8 +110,10 @@ find_harmed_call (const ShapeSearch *self)
   const QuoProblems *problems = self->story->problems;
   QuoTraceCall call;
 
-  if (self->harm == NULL)
-    return QUO_NO_EVENT;
+  /* An author's captions lead to the read that reveals a loss. */
+  if (self->harm->kind == &quo_kind_lost_write && self->harm->evidence->len > 0
+      && !self->story->is_narrated)
+    return g_array_index (self->harm->evidence, guint32, 0);
   if (quo_trace_call (self->index, self->harm->event, &call))
     return call.call;
   for (guint i = 0; i < quo_problems_count (problems); i++)
@@ -243,6 +248,79 @@ later_of (guint32 one, guint32 other)
   return one == QUO_NO_EVENT || (other != QUO_NO_EVENT && other > one) ? other : one;
 }
 
+/* Returns the call of the stalest read that the range has and the answer calls wrong, or QUO_NO_EVENT. */
+static guint32
+find_stalest_read (const ShapeSearch *self)
+{
+  if (quo_problems_count (self->story->problems) == 0)
+    return QUO_NO_EVENT;
+
+  QuoHistory *history = quo_run_history (self->story->run);
+  const QuoOperations *o = quo_history_operations (history);
+  g_autofree QuoTime *ages = quo_register_read_ages (history);
+  guint32 stalest = QUO_NO_EVENT;
+  QuoTime most = QUO_AGE_FRESH;
+
+  for (guint32 i = 0; i < o->n; i++)
+    {
+      gboolean is_inside = o->call_event[i] >= self->first && o->return_event[i] < self->end;
+
+      if (is_inside && ages[i] > most
+          && quo_problems_answer (self->story->problems, o->call_event[i]) != NULL)
+        {
+          most = ages[i];
+          stalest = o->call_event[i];
+        }
+    }
+  return stalest;
+}
+
+/* If the victim has failed, takes the success that ends its outage, and the last repair before that. */
+static void
+take_end_of_outage (const ShapeSearch *self, QuoExcerptShape *shape)
+{
+  guint n = 0;
+  const QuoFaultSpan *const *faults = quo_trace_faults (self->index, &n);
+  guint32 repair = QUO_NO_EVENT;
+  QuoTraceCall victim, success;
+
+  if (!quo_trace_call (self->index, shape->victim, &victim)
+      || quo_run_classify_call (self->story->run, &victim) != QUO_CALL_REFUSED)
+    return;
+  if (!quo_trace_call (self->index, find_success (self, victim.end, victim.call), &success)
+      || success.client != victim.client
+      || (success.kind == QUO_OP_READ && victim.kind != QUO_OP_READ))
+    return;
+  for (guint i = 0; i < n; i++)
+    if (faults[i]->is_repaired
+        && (faults[i]->kind & (QUO_FAULTS_STOPPING | QUO_FAULTS_BLOCKING)) != 0
+        && faults[i]->end > victim.call && faults[i]->end < success.end)
+      repair = later_of (repair, faults[i]->end);
+  shape->success = success.call;
+  shape->repair = repair != QUO_NO_EVENT ? repair : shape->repair;
+}
+
+/* Where every replica accepts writes alone, a partition makes nobody wait. Its effect is divergence. */
+static void
+take_divergence (const ShapeSearch *self, const QuoFaultSpan *fault, QuoExcerptShape *shape)
+{
+  const QuoSemantics *semantics = quo_semantics_of (quo_trace_declaration (self->trace));
+  gboolean is_leaderless
+    = (semantics->about & (QUO_ABOUT_REPLICAS | QUO_ABOUT_LEADER)) == QUO_ABOUT_REPLICAS;
+  QuoTraceCall victim;
+
+  if (!is_leaderless || !semantics->has_lone_reads || (fault->kind & QUO_FAULTS_BLOCKING) == 0)
+    return;
+  if (quo_trace_call (self->index, shape->victim, &victim) && !is_success (self, &victim))
+    return;
+
+  QuoDivergence found = quo_story_find_divergence (self->story, fault, self->first, self->end);
+
+  if (found.last_write != QUO_NO_EVENT)
+    *shape = (QuoExcerptShape){ shape->fault, found.last_write, shape->repair,
+                                QUO_NO_EVENT, found.rival,      found.merge };
+}
+
 /**
  * quo_shape_find:
  * @story: has its answer, finding and problems
@@ -268,7 +346,7 @@ quo_shape_find (const QuoStory *story, guint32 first, guint32 end)
   const QuoFaultSpan *blamed = find_blamed_fault (&self);
   const QuoFaultSpan *fault = blamed != NULL ? blamed : find_nearest_fault (&self, 0, 0);
 
-  shape.victim = find_harmed_call (&self);
+  shape.victim = self.harm != NULL ? find_harmed_call (&self) : find_stalest_read (&self);
   if (shape.victim == QUO_NO_EVENT)
     shape.victim = find_longest_wait (&self, fault);
 
@@ -291,5 +369,10 @@ quo_shape_find (const QuoStory *story, guint32 first, guint32 end)
 
   if (last != QUO_NO_EVENT)
     shape.success = find_success (&self, last, shape.victim);
+  if (story->is_narrated)
+    return shape;
+  take_end_of_outage (&self, &shape);
+  if (fault != NULL)
+    take_divergence (&self, fault, &shape);
   return shape;
 }

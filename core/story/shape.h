@@ -13,10 +13,15 @@ typedef struct
   guint32 fault;   /* where it begins; for the fault of a message, its send */
   guint32 victim;  /* the call of the operation that suffers most */
   guint32 repair;  /* where the fault ends */
-  guint32 success; /* the call of the first operation that succeeds after all of those */
+  guint32 success; /* the call that ends the outage, or else the first success after all of those */
+  /* If replicas diverge, the victim is the last write of one side. */
+  guint32 rival; /* the call of the other side's last write */
+  guint32 merge; /* the delivery that first changes the key across the repaired link */
 } QuoExcerptShape;
 
-#define QUO_NO_SHAPE ((QuoExcerptShape){ QUO_NO_EVENT, QUO_NO_EVENT, QUO_NO_EVENT, QUO_NO_EVENT })
+#define QUO_NO_SHAPE                                                                        \
+  ((QuoExcerptShape){ QUO_NO_EVENT, QUO_NO_EVENT, QUO_NO_EVENT, QUO_NO_EVENT, QUO_NO_EVENT, \
+                      QUO_NO_EVENT })
 
 QuoExcerptShape quo_shape_find (const QuoStory *story, guint32 first, guint32 end);
 const QuoAnswerCause *quo_shape_cause (const QuoStory *story);

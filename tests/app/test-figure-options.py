@@ -437,7 +437,7 @@ def dropped_message_has_a_caption():
                       [{'at': '0ms', 'do': 'drop', 'message': {'from': 'P', 'to': 'C'}},
                        {'at': '20ms', 'do': 'begin', 'node': 'C'},
                        {'at': '800ms', 'do': 'begin', 'node': 'C'}], nodes=['C', 'P', 'Q'])
-    contains(Picture(source).words, 'T1 aborted because “vote YES” from P to C was lost.')
+    contains(Picture(source).words, 'The YES message that P sent to C at 30 ms was dropped.')
 
 
 def names_that_look_like_labels_stay_whole():

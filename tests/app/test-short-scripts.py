@@ -91,7 +91,7 @@ def equal_reads_have_equal_marks():
 def deciding_uncommitted_values_stay():
     # B and C each accept the value, and then decide it.
     tap.same(bundled('paxos-two-values').texts.count('value = blue'), 4)
-    contains(bundled('practice-degrade-nothing').words, 'uncommitted')
+    contains(bundled('practice-degrade-nothing').words, 'price: 12 on disk')
 
 
 def follower_catches_up():
@@ -230,7 +230,7 @@ def superseded_warning_is_no_conclusion():
     words = Figure(scenario('two-phase-commit', 'ABC', at(20, 'begin', 'A', key='x', value=1),
                             at(300, 'isolate', 'C', lasts='800ms'),
                             at(320, 'begin', 'A', key='x', value=2))).words
-    assert 'T2 aborted' in words and 'B is in doubt' not in words, words
+    assert '1 aborted' in words and 'B is in doubt' not in words, words
 
 
 def range_has_the_write_that_began_before_it():

@@ -354,6 +354,8 @@ quo_export_request_set_figure (QuoExportRequest *self, const QuoFigureSpec *figu
     .subtitle = figure->caption,
     .hidden = figure->hidden,
     .text_size = figure->text_size,
+    .has_overview
+    = figure->name == NULL && figure->n_times == 0 && figure->from <= 0 && figure->to <= 0,
     .is_transparent = figure->is_transparent,
     .n_panels = figure->n_times > 1 ? figure->n_times : 0,
   };

@@ -259,7 +259,7 @@ may_show_answer (const QuoExportRequest *self)
                  && quo_run_scenario (self->run) != NULL));
 }
 
-/* A still picture of the network shows the decisive moment, unless another is asked for. */
+/* A still picture of the network or the logs shows the decisive moment, unless another is asked for. */
 static gboolean
 choose_instant (QuoExportRequest *self, GError **error)
 {
@@ -271,7 +271,7 @@ choose_instant (QuoExportRequest *self, GError **error)
   if (!check_view (self, error) || !check_ahead (self, error)
       || !quo_export_investigate (self->run, &self->options, error))
     return FALSE;
-  quo_picture_choose_instant (&self->picture, self->run);
+  quo_picture_choose_instant (&self->picture, self->view, self->run);
   return TRUE;
 }
 

@@ -2,6 +2,7 @@
 
 #include "widget/time-marks.h"
 
+#include "answer/observe/kinds.h"
 #include "base/each.h"
 #include "base/error.h"
 #include "check/explanation.h"
@@ -290,6 +291,17 @@ collect_verdict (Marks *self)
       }
 }
 
+/* The answer leads with a lost write, so its mark ranks before the read that reveals the loss. */
+static void
+collect_lost_write (Marks *self)
+{
+  const QuoAnswer *answer = quo_document_answer (self->document);
+  const QuoFinding *loss = answer != NULL ? answer->main : NULL;
+
+  if (loss != NULL && loss->kind == &quo_kind_lost_write && loss->time != QUO_TIME_NEVER)
+    add_mark (self, loss->time, QUO_TONE_BAD, -2, _("lost write"))->brief = _("lost write");
+}
+
 /* Where the cluster ceases to answer anybody, and where it answers again. */
 static void
 collect_progress (Marks *self)
@@ -377,6 +389,7 @@ quo_time_marks_new (QuoDocument *document)
     {
       collect_violations (&self);
       collect_verdict (&self);
+      collect_lost_write (&self);
       collect_changes (&self);
       collect_progress (&self);
       collect_alerts (&self);

@@ -448,7 +448,8 @@ lost_vote_explains_the_abort (void)
     " {'at': '2s', 'do': 'write', 'client': 'ann', 'key': 'x', 'value': '2'}]}");
   g_autofree char *text = outline (run, (QuoStoryRequest){ 0 }), *steps = lesson (run);
 
-  assert_matches (text, "T1 aborted because “vote YES” from Q to C was lost. T2 committed.\n"
+  assert_matches (text, "ann got a refusal for “write x = 1”*. Cause: The link from Q to C was "
+                        "cut at 10 ms. 1 transaction committed, 1 aborted.\n"
                         "# Phase 1: voting on T1\n# Phase 2: decision\n"
                         "# Phase 1: voting on T2\n# Phase 2: decision\n"
                         "> Only 1 of 2 votes arrived before the timeout.\n"
@@ -555,7 +556,7 @@ protocols_explain_their_rules (void)
   static const char *const cases[][2] = {
     { "../starters/raft",
       "*holds.\n> 2 of 3 votes are a majority.\n> A knows that a majority stores x = 1.\n"
-      "> A has committed entry 2, so B does too.\n! B: vote granted*\n! C: ack*" },
+      "! B: vote granted*\n! C: ack*" },
     { "../starters/three-phase-commit",
       "*\n# Phase 1: voting\n# Phase 2: pre-commit\n# Phase 3: decision\n*" },
     { "../starters/paxos", "*\n# Phase 1: prepare ballot 1\n# Phase 2: accept ballot 1\n>*" },
@@ -564,7 +565,7 @@ protocols_explain_their_rules (void)
     { "paxos-duel", "* ms.\n> *" }, /* Its ballots overlap, so it has no headings. */
     { "bully-partition", "*> No higher-ranked node has answered, so B takes over.*" },
     { "two-phase-commit-write-skew-prevented", "*> T2 and T1 wait for each other, so T2 aborts.*" },
-    { "primary-backup-lost-write", "*> B misses x = 2 here.\n> The failover times out*" },
+    { "primary-backup-lost-write", "*> B misses x = 2 here.\n> A deletes 1 entry*" },
     { "primary-backup-fallback-with-bound", "*> carol has no result after 100 ms, so it asks B.*" },
     { "quorum-stale-read", "*> R + W ≤ N (1 + 1 ≤ 3), so the read can miss a write.*" },
     { "best-effort-out-of-order", "*. A bug is injected*> B breaks the rule “Compare versions”.*" },

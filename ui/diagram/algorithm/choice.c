@@ -8,7 +8,9 @@
 #include "base/each.h"
 #include "diagram/shared/playhead.h"
 #include "diagram/shared/staging.h"
+#include "run/index.h"
 #include "sim/decision-log.h"
+#include "sim/flights.h"
 #include "sim/step-bounds.h"
 #include "story/reasons.h"
 
@@ -79,6 +81,28 @@ find_harmful_decision (QuoRun *run)
   return QUO_NO_EVENT;
 }
 
+/* Returns the step of the figure's main note: that of a decision or a refusal, or else the first. */
+static guint32
+find_noted_step (QuoRun *run)
+{
+  g_autoptr (QuoStory) story = quo_story_new (run, &(QuoStoryRequest){ 0 });
+  g_autoptr (GArray) reasons = quo_story_find_reasons (story);
+  guint32 first = QUO_NO_EVENT;
+  QuoFlight reply;
+
+  quo_each (const QuoStoryReason, reason, reasons)
+    {
+      gboolean is_refusal
+        = quo_trace_flight (quo_run_index (run), reason->reply, &reply) && reply.is_refusal;
+
+      if (reason->kind == QUO_WHY_DECISION || is_refusal)
+        return reason->event;
+      if (reason->kind != QUO_WHY_CAUSE)
+        first = MIN (first, reason->event);
+    }
+  return first;
+}
+
 /* A bug or a violated invariant comes before the harm that it does to a client. */
 static guint32
 find_picture_step (QuoRun *run, QuoStepper *stepper, const QuoView *view, guint32 end)
@@ -88,9 +112,11 @@ find_picture_step (QuoRun *run, QuoStepper *stepper, const QuoView *view, guint3
   if (best != QUO_NO_EVENT && rate_step (run, stepper, view, best) >= MERIT_HARM)
     return best;
 
-  guint32 harmful = find_harmful_decision (run);
+  guint32 step = find_harmful_decision (run);
 
-  return harmful != QUO_NO_EVENT ? harmful : best;
+  if (step == QUO_NO_EVENT)
+    step = find_noted_step (run);
+  return step != QUO_NO_EVENT ? step : best;
 }
 
 static guint32

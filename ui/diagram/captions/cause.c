@@ -7,62 +7,6 @@
 #include "sim/scan.h"
 #include "story/reasons-harm.h"
 
-/* Returns how many transactions have a note with @meaning, and gives the last of them. */
-static guint
-count_transactions (QuoTrace *trace, QuoMeaning meaning, gint64 *ret_last)
-{
-  g_auto (QuoMap) seen = { 0 };
-  QuoNote note;
-
-  quo_each_note (event, trace, meaning, 0, &note)
-    if (quo_map_set (&seen, note.number, TRUE))
-      *ret_last = note.number;
-  return seen.len;
-}
-
-/* Returns the outcome of a run whose only failure is one abort that one lost message caused, or
- * NULL for any other run. */
-char *
-quo_caption_abort (QuoRun *run, const QuoAnswer *answer)
-{
-  QuoTrace *trace = quo_run_trace (run);
-  gint64 aborted = 0, committed = 0;
-
-  if (!quo_declaration_is_about (quo_trace_declaration (trace), QUO_ABOUT_COMMIT)
-      || answer->service.n_served + 1 < answer->service.n_operations)
-    return NULL;
-
-  QuoHarm harm = quo_answer_harm (answer, answer->main, run);
-
-  if (harm.finding != NULL || harm.message == QUO_NO_EVENT
-      || count_transactions (trace, QUO_MEANS_ABORTED, &aborted) != 1
-      || quo_trace_transaction (trace, quo_trace_cause (trace, harm.message)) != aborted)
-    return NULL;
-
-  guint n = count_transactions (trace, QUO_MEANS_COMMITTED, &committed);
-  g_autoptr (GString) message = g_string_new (NULL), detail = g_string_new (NULL);
-  GString *text = g_string_new (NULL);
-  char from[32], to[32];
-  QuoEvent send;
-
-  quo_trace_read (trace, quo_trace_cause (trace, harm.message), &send);
-  quo_describe_message_parts (trace, &send, message, detail);
-  /* Translators: the number of a transaction, a message, its sender and its receiver. */
-  g_string_printf (text, _ ("T%u aborted because “%s” from %s to %s was lost."), (guint) aborted,
-                   message->str, quo_trace_label (trace, send.node, from),
-                   quo_trace_label (trace, send.to, to));
-  if (n > 0)
-    g_string_append_c (text, ' ');
-  if (n == 1)
-    g_string_append_printf (text, _ ("T%u committed."), (guint) committed);
-  else if (n > 1)
-    g_string_append_printf (text,
-                            ngettext ("%u other transaction committed.",
-                                      "%u other transactions committed.", n),
-                            n);
-  return g_string_free (text, FALSE);
-}
-
 /* The faults that merely expose an injected bug are left to the picture. */
 static char *
 name_members (const QuoAnswerCause *cause)

@@ -7,7 +7,6 @@
 
 G_BEGIN_DECLS
 
-char *quo_caption_abort (QuoRun *run, const QuoAnswer *answer);
 char *quo_caption_cause (QuoRun *run, const QuoAnswer *answer, const QuoFinding *finding);
 
 G_END_DECLS

@@ -153,11 +153,6 @@ completes_replication (const QuoFinding *first, const QuoFinding *other)
 static char *
 summarize (QuoRun *run, const QuoAnswer *answer)
 {
-  char *of_abort = quo_caption_abort (run, answer);
-
-  if (of_abort != NULL)
-    return of_abort;
-
   GString *text = g_string_new (NULL);
   const QuoFinding *model = quo_answer_find (answer, &quo_kind_model);
 

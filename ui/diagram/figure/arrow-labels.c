@@ -9,6 +9,7 @@
 #include "sim/describe.h"
 #include "sim/lookup.h"
 #include "sim/meaning.h"
+#include "sim/transaction-roles.h"
 #include "story/echo.h"
 
 /* A message that takes so many times as long as its twin has a label of its own. */
@@ -52,6 +53,19 @@ answers_same_step (const QuoFigureRow *self, const QuoFlight *one, const QuoFlig
          && quo_event_moment (trace, first) == quo_event_moment (trace, second);
 }
 
+/* Whether the drawn replies to one step include both a refusal and an acceptance. */
+static gboolean
+has_mixed_replies (const QuoFigureRow *self, const QuoFlight *reply)
+{
+  QuoFlight other;
+
+  quo_each (const QuoStoryEvent, told, self->figure->story->events)
+    if (quo_trace_flight (self->figure->index, told->event, &other)
+        && other.is_refusal != reply->is_refusal && answers_same_step (self, reply, &other))
+      return TRUE;
+  return FALSE;
+}
+
 /* Equal arrows share a label: those of a broadcast, the replies to one, those under way together from
  * or to one node, those of a relay, and direct repetitions. */
 static gboolean
@@ -66,7 +80,7 @@ may_share_label (const QuoFigureRow *self,
   if (is_same_broadcast (arrow, other))
     return TRUE;
   if (arrow->is_lost == other->is_lost && answers_same_step (self, &arrow->flight, &other->flight))
-    return TRUE;
+    return !has_mixed_replies (self, &arrow->flight);
   if (!arrow->is_lost && !other->is_lost && MAX (one, two) / FAR_FLIGHTS > MIN (one, two))
     return FALSE;
   if (other->from == arrow->from && other->to == arrow->to)
@@ -161,16 +175,13 @@ static gboolean
 repeats_band (const QuoFigureContent *figure, const QuoFlight *flight, const GString *detail)
 {
   g_autoptr (GString) shown = g_string_new (NULL);
-  guint n_begun
-    = quo_count_before (figure->begun->data, figure->begun->len, sizeof (guint32), flight->end);
-  QuoNote note;
 
   if (!figure->story->has_roles || flight->from >= quo_trace_n_nodes (figure->trace))
     return FALSE;
-  if (n_begun > 0
-      && quo_trace_note (figure->trace, g_array_index (figure->begun, guint32, n_begun - 1), &note)
-           == QUO_MEANS_BEGUN)
-    g_string_printf (shown, "T%" G_GINT64_FORMAT, note.number);
+  if (figure->begun->len > 0)
+    g_string_printf (shown, "T%" G_GINT64_FORMAT,
+                     quo_trace_index_transaction_at (figure->index, flight->from,
+                                                     flight->send + 1));
   else if (figure->palette.epoch >= 0)
     quo_palette_epoch_text (&figure->palette, figure->trace,
                             quo_trace_index_span_at (figure->index, flight->from, flight->send)

@@ -11,6 +11,7 @@
 #include "sim/lookup.h"
 #include "sim/machines.h"
 #include "sim/meaning.h"
+#include "sim/transaction-roles.h"
 
 #include <string.h>
 
@@ -231,14 +232,12 @@ static gboolean
 update_transaction (Walk *self, guint moment)
 {
   const QuoFigureContent *figure = self->row->figure;
-  const char *id = quo_semantics_of (figure->palette.declaration)->transaction;
-  int field = id != NULL ? quo_declaration_find_field (figure->palette.declaration, id) : -1;
   gint64 before = self->transaction;
 
-  if (figure->replay == NULL || field < 0 || has_phases (figure))
+  if (figure->begun->len < 2 || has_phases (figure))
     return FALSE;
-  quo_replay_seek (figure->replay, find_moment_end (self->row, moment));
-  self->transaction = quo_replay_scalar (figure->replay, self->node, (guint) field);
+  self->transaction = quo_trace_index_transaction_at (figure->index, self->node,
+                                                      find_moment_end (self->row, moment));
   return self->transaction != before;
 }
 

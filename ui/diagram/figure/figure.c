@@ -105,7 +105,6 @@ read_transactions (QuoFigureContent *self)
   for (guint32 i = 0; i < self->story->end; i++)
     if (quo_trace_note (self->trace, i, &note) == QUO_MEANS_BEGUN)
       g_array_append_val (self->begun, i);
-  self->replay = self->begun->len < 2 ? NULL : quo_run_new_replay (self->story->run);
 }
 
 static void
@@ -206,7 +205,6 @@ quo_figure_free (QuoFigureContent *self)
   quo_story_free (self->story);
   quo_cards_free (self->cards);
   quo_writers_free (self->writers);
-  g_clear_pointer (&self->replay, quo_replay_free);
   g_array_unref (self->participants);
   g_array_unref (self->changes);
   g_ptr_array_unref (self->captions);

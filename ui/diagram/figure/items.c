@@ -15,6 +15,9 @@
 #define SHORT_BAR_MAX 100.0
 #define NOTE_WRAP     130.0
 
+/* A wait is notable if it lasts as long as this many typical messages. */
+#define LONG_WAIT_FLIGHTS 20
+
 /* Adds the numbers by which the nodes know the attempts at @call, as in " (T1, retried as T101)".
  * A single attempt needs none where the headings name the transactions. */
 static void
@@ -25,7 +28,7 @@ number_transactions (const QuoFigureContent *figure, const QuoTraceCall *call, G
   QuoFlight request;
   QuoNote note;
 
-  for (guint32 i = call->call; figure->replay != NULL && i < MIN (call->end, figure->story->end);
+  for (guint32 i = call->call; figure->begun->len > 1 && i < MIN (call->end, figure->story->end);
        i++)
     if (quo_trace_note (figure->trace, i, &note) == QUO_MEANS_BEGUN
         && quo_trace_flight (figure->index, quo_trace_trigger (figure->trace, i), &request)
@@ -57,6 +60,27 @@ make_bar (const QuoFigureRow *self, const QuoTraceCall *call, gboolean is_wrong)
   return mark;
 }
 
+/* An excerpt is not to scale, so its slowest success states its duration if that is long. */
+static void
+state_wait (const QuoFigureContent *figure, const QuoTraceCall *call, GString *text)
+{
+  QuoTime wait = call->ended - call->began;
+  QuoTraceCall other;
+
+  if (figure->story->is_short || figure->story->faults->len == 0 || call->status != QUO_STATUS_OK
+      || wait < LONG_WAIT_FLIGHTS * quo_trace_index_typical_flight (figure->index))
+    return;
+  quo_each (const QuoStoryEvent, told, figure->story->events)
+    if (quo_trace_call (figure->index, told->event, &other) && other.status == QUO_STATUS_OK
+        && other.ended - other.began > wait)
+      return;
+
+  g_autofree char *time = quo_time_format_short (wait, 3);
+
+  /* Translators: this follows an operation, as in “read x → 1 (waited 1.02 s)”. */
+  g_string_append_printf (text, _ (" (waited %s)"), time);
+}
+
 static void
 add_operation (QuoFigureRow *self, const QuoTraceCall *call, gboolean is_wrong)
 {
@@ -75,6 +99,8 @@ add_operation (QuoFigureRow *self, const QuoTraceCall *call, gboolean is_wrong)
   g_autoptr (GString) text = g_string_new (band.mark.kind == QUO_LANE_WRONG ? "✗ " : "");
 
   number_transactions (figure, call, g_string_append (text, plain));
+  if (call->end < self->end && !is_wrong && !figure->story->is_narrated)
+    state_wait (figure, call, text);
 
   QuoFont font = quo_mark_font (band.mark.ink);
   const char *line = quo_figure_wrap (self, font, text->str, G_MAXINT);
@@ -102,6 +128,18 @@ add_operation (QuoFigureRow *self, const QuoTraceCall *call, gboolean is_wrong)
   g_array_append_val (self->bands, band);
 }
 
+/* Whether a note is about the step that receives @flight, or that replies with it. */
+static gboolean
+is_noted (const QuoFigureContent *figure, const QuoFlight *flight)
+{
+  guint32 sender = flight->is_reply ? quo_event_origin (figure->trace, flight->send) : QUO_NO_EVENT;
+
+  quo_each (const QuoStoryReason, reason, figure->reasons)
+    if (reason->event == flight->end || reason->event == sender)
+      return TRUE;
+  return FALSE;
+}
+
 static void
 add_arrow (QuoFigureRow *self, const QuoFlight *flight, const QuoStoryEvent *told)
 {
@@ -125,7 +163,8 @@ add_arrow (QuoFigureRow *self, const QuoFlight *flight, const QuoStoryEvent *tol
   arrow.mark.tip = arrow.mark.tip == QUO_TIP_FLIGHT ? QUO_TIP_HEAD : arrow.mark.tip;
   arrow.mark.ink.id = quo_figure_id (figure, told->event);
   arrow.mark.ink.is_strong = quo_figure_is_strong (figure, told->event);
-  arrow.is_context = told->level < QUO_LEVEL_SUBJECT && !arrow.mark.ink.is_strong;
+  arrow.is_context
+    = told->level < QUO_LEVEL_SUBJECT && !arrow.mark.ink.is_strong && !is_noted (figure, flight);
   arrow.mark.ink.opacity = arrow.is_context ? QUO_MARK_CONTEXT : 1;
   if (!arrow.is_context)
     quo_figure_label_arrow (self, &arrow);

@@ -66,7 +66,6 @@ typedef struct
   QuoPalette palette;
   QuoCards *cards;
   QuoWriters *writers;
-  QuoReplay *replay;    /* NULL unless there are several transactions, which are then numbered */
   QuoFind *filter;      /* borrowed, or NULL */
   QuoNotation notation; /* for measuring */
   QuoFlight wrong;      /* the reply with the first wrong result; without one, its key is 0 */
@@ -84,9 +83,10 @@ typedef struct
   gboolean shows_keys;
   gboolean shows_stamps;
   gboolean omits_keys; /* it has @keys, but a drawn operation updates another one */
-  float foot_width;    /* that of the pane in which the lanes scroll; or 0 */
-  double lane_pitch;   /* the least distance between the middles of two lanes, or 0 */
-  gboolean is_live;    /* see quo_figure_is_live() */
+  gboolean has_overview;
+  float foot_width;  /* that of the pane in which the lanes scroll; or 0 */
+  double lane_pitch; /* the least distance between the middles of two lanes, or 0 */
+  gboolean is_live;  /* see quo_figure_is_live() */
   gboolean is_editable;
 
   QuoTouchUps *touch_ups;

@@ -8,6 +8,7 @@
 #include "cards/key-name.h"
 #include "diagram/captions/captions.h"
 #include "diagram/figure/live.h"
+#include "diagram/figure/overview.h"
 #include "scene/capture.h"
 #include "sim/trace-annotations.h"
 
@@ -275,8 +276,8 @@ draw_legend (const QuoFigureContent *self, QuoScene *scene, guint keys, double w
 
 /* Draws the footnote and the legend below rows of the size @above, side by side if there is room.
  * Returns their height. Without @scene, they are only measured. */
-double
-quo_figure_draw_foot (const QuoFigureContent *self, QuoScene *scene, guint keys, QuoPoint above)
+static double
+draw_footnote_and_legend (const QuoFigureContent *self, QuoScene *scene, guint keys, QuoPoint above)
 {
   QuoNotation notation = self->notation;
   g_autofree char *text = footnote_text (self, scene);
@@ -310,4 +311,16 @@ quo_figure_draw_foot (const QuoFigureContent *self, QuoScene *scene, guint keys,
                                   height + 2),
                    self->story->end, _ ("Show more messages"));
   return total;
+}
+
+/* Likewise, with the overview between the rows and the footnote. */
+double
+quo_figure_draw_foot (const QuoFigureContent *self, QuoScene *scene, guint keys, QuoPoint above)
+{
+  float overview = self->has_overview ? QUO_OVERVIEW_HEIGHT : 0;
+
+  if (self->has_overview && scene != NULL)
+    quo_figure_draw_overview (self, scene, above);
+  return overview
+         + draw_footnote_and_legend (self, scene, keys, (QuoPoint){ above.x, above.y + overview });
 }

@@ -14,6 +14,7 @@ diagram_sources += files (
   'layout.c',
   'margins.c',
   'notes.c',
+  'overview.c',
   'pages.c',
   'phases.c',
   'pin.c',

@@ -6,6 +6,7 @@
 
 #include "base/gettext.h"
 #include "diagram/classes-private.h"
+#include "diagram/figure/overview.h"
 #include "diagram/figure/touch-ups.h"
 #include "diagram/picture/picture-private.h"
 #include "diagram/picture/sheet.h"
@@ -205,6 +206,7 @@ quo_figure_draw_pages (QuoDiagram *diagram,
   g_autoptr (GArray) cuts
     = quo_figure_divide (figure, is_rigid ? PART_SHARE * room.x : QUO_PICTURE_WIDTH);
 
+  figure->has_overview = picture->has_overview && !is_rigid && quo_figure_needs_overview (figure);
   *ret_n_pages = cuts->len - 1;
   if (*ret_n_pages > (is_paged ? QUO_PICTURE_PAGES_MAX : SINGLE_PAGES_MAX))
     {

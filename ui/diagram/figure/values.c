@@ -531,6 +531,22 @@ is_shown (const Slot *slot)
   return TRUE;
 }
 
+static void
+show_logged (QuoLaneValues *self, guint moment, Slot *slot)
+{
+  const char *key = slot->now.key;
+
+  if (!is_hidden (self, key, slot->changed))
+    add_chip (self->row, self->lane, moment, key,
+              add_marks (self->row,
+                         touch_up (self, ink_of (self, slot->changed), key, slot->changed),
+                         QUO_STORED_NOTHING, key, NULL,
+                         &(QuoItems){ .n = 1, .at = { slot->now.pending } }));
+  slot->shown = slot->now.values;
+  slot->pending = slot->now.pending.value;
+  slot->is_skipped = FALSE;
+}
+
 /* Shows the values with which a lane begins, or those that a restart has changed. */
 static void
 show_all (QuoLaneValues *self, guint moment)
@@ -542,7 +558,9 @@ show_all (QuoLaneValues *self, guint moment)
   quo_each (Slot, slot, self->slots)
     {
       slot->changed = step;
-      if (!is_shown (slot))
+      if (!is_shown (slot) && quo_datum_awaits_replay (&slot->now, self->figure->trace, step))
+        show_logged (self, moment, slot);
+      else if (!is_shown (slot))
         show_stored (self, moment, slot);
       show_pending (self, moment, slot, step, n_events);
     }

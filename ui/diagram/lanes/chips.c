@@ -5,6 +5,7 @@
 #include "base/each.h"
 #include "diagram/lanes/text.h"
 #include "sim/lookup.h"
+#include "sim/scan.h"
 #include "story/story.h"
 
 #include <math.h>
@@ -69,6 +70,29 @@ describe_changed_rows (QuoChips *self, const QuoValueChange *change)
   return NULL;
 }
 
+/* Whether @change only empties the memory of a crashed node, whose log has the value. The restart
+ * then shows the value again. */
+static gboolean
+is_kept_in_log (QuoChips *self, const QuoValueChange *change)
+{
+  gboolean is_crash = change->event != QUO_NO_EVENT
+                      && quo_trace_kind (self->trace, change->event) == QUO_EVENT_CRASH;
+
+  if (!is_crash || change->now.values.n > 0
+      || quo_declaration_find_use (quo_trace_declaration (self->trace), QUO_USE_COMMIT) < 0)
+    return FALSE;
+
+  guint32 restart = change->event;
+
+  do
+    restart = quo_trace_next (self->trace, QUO_EVENT_RESTART, restart + 1);
+  while (restart != QUO_NO_EVENT && quo_trace_node (self->trace, restart) != change->node);
+  quo_each (const QuoValueChange, later, self->values)
+    if (later->event == restart && g_str_equal (later->now.key, change->now.key))
+      return TRUE;
+  return restart == QUO_NO_EVENT;
+}
+
 static void
 add_chips (QuoChips *self, GArray *chips, const QuoValueChange *change)
 {
@@ -77,6 +101,14 @@ add_chips (QuoChips *self, GArray *chips, const QuoValueChange *change)
   QuoValueWait lost = quo_value_change_is_abort (change) ? find_last_wait (chips, &place)
                                                          : (QuoValueWait){ .is_eventful = TRUE };
 
+  if (is_kept_in_log (self, change))
+    return;
+  if (quo_datum_awaits_replay (&change->now, self->trace, change->event))
+    {
+      add_chip (self, chips, place, QUO_STORED_NOTHING,
+                &(QuoItems){ .n = 1, .at = { change->now.pending } });
+      return;
+    }
   if ((change->effects & QUO_VALUE_EXPIRED) != 0)
     {
       add_chip (self, chips, place, QUO_STORED_NOTHING, NULL);

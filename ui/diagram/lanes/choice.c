@@ -246,7 +246,7 @@ make_list (const QuoValueWording *wording,
 
 /**
  * quo_choose_values:
- * @kind: QUO_STORED_NOTHING for values that have expired
+ * @kind: QUO_STORED_NOTHING for values that have expired, or with @items for one that awaits replay
  * @key: "" for all keys of a node
  * @items: (nullable): unused for QUO_STORED_SKIPPED
  *
@@ -266,7 +266,10 @@ quo_choose_values (const QuoValueWording *wording,
     }
   if (kind == QUO_STORED_NOTHING)
     {
-      ret_marks[0] = make_value (wording, kind, key, _ ("expired"));
+      ret_marks[0]
+        = make_value (wording, kind, key, items != NULL ? text_of (items->at) : _ ("expired"));
+      /* Translators: a restarted node has the value in its log, but has not yet applied it. */
+      ret_marks[0].detail = items != NULL ? C_ ("stored value", "on disk") : NULL;
       return 1;
     }
 
@@ -317,4 +320,16 @@ quo_choose_changed_rows (const QuoValueWording *wording,
   if (n_changed == 0 || n_changed == now->n)
     return NULL;
   return make_value (wording, QUO_STORED_VALUE, key, g_string_append (list, "…}")->str).text;
+}
+
+/* Whether the crash or restart @step leaves a key only in the log. An empty store would look like a
+ * loss of data, and a pending value like one that was never committed. */
+gboolean
+quo_datum_awaits_replay (const QuoDatum *datum, QuoTrace *trace, guint32 step)
+{
+  if (step == QUO_NO_EVENT || datum->values.n > 0 || datum->pending.text == NULL)
+    return FALSE;
+  return quo_declaration_find_use (quo_trace_declaration (trace), QUO_USE_COMMIT) >= 0
+         && (quo_trace_kind (trace, step) == QUO_EVENT_CRASH
+             || quo_trace_kind (trace, step) == QUO_EVENT_RESTART);
 }

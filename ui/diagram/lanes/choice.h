@@ -70,5 +70,6 @@ const char *quo_choose_changed_rows (const QuoValueWording *wording,
 int quo_first_role (QuoTraceIndex *index, guint node);
 gboolean quo_chips_show_outcomes (QuoRun *run, QuoCards *cards, guint node);
 char *quo_describe_clock_offset (QuoTraceIndex *index, QuoCards *cards, guint node, guint32 event);
+gboolean quo_datum_awaits_replay (const QuoDatum *datum, QuoTrace *trace, guint32 step);
 
 G_END_DECLS

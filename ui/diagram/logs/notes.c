@@ -27,6 +27,8 @@ typedef struct
   guint end_node;
   guint end_place;
   gint64 epoch;
+  gint64 key;
+  const gint64 *entry;
 } Majority;
 
 /* Returns the overwrites to point out: those since the previous panel, or else the latest run of
@@ -144,27 +146,33 @@ note_width (const QuoLogs *self, const char *status, const char *overwrite, gboo
   return is_stacked ? MAX (first, second) : first + second;
 }
 
-/* Counts the nodes that store the entry of @leader at @key. Returns 0 unless they are adjacent. */
+static gboolean
+is_holder (const QuoLogs *self, const Majority *majority, guint node)
+{
+  const QuoTable *table = quo_logs_table (self, node);
+  const gint64 *held = table != NULL ? quo_table_get (table, majority->key) : NULL;
+
+  return held != NULL && quo_logs_is_same (self, held, majority->entry);
+}
+
+/* Returns the number of nodes that store the entry @key of @leader. */
 static guint
 find_holders (const QuoLogs *self, guint leader, gint64 key, Majority *majority)
 {
-  const gint64 *entry = quo_table_get (quo_logs_table (self, leader), key);
   guint n = 0;
 
-  for (guint node = 0; node < self->n_nodes && entry != NULL; node++)
-    {
-      const QuoTable *table = quo_logs_table (self, node);
-      const gint64 *held = table != NULL ? quo_table_get (table, key) : NULL;
-
-      if (held == NULL || !quo_logs_is_same (self, held, entry))
-        continue;
-      if (n++ == 0)
-        majority->first_node = node;
-      majority->end_node = node + 1;
-      majority->end_place = MAX (majority->end_place, quo_logs_row_end (self, node));
-      majority->epoch = entry[self->schema.epoch];
-    }
-  return majority->end_node - majority->first_node == n ? n : 0;
+  majority->key = key;
+  majority->entry = quo_table_get (quo_logs_table (self, leader), key);
+  majority->epoch = majority->entry[self->schema.epoch];
+  for (guint node = 0; node < self->n_nodes; node++)
+    if (is_holder (self, majority, node))
+      {
+        majority->first_node = n++ == 0 ? node : majority->first_node;
+        majority->end_node = node + 1;
+      }
+  for (guint node = majority->first_node; node < majority->end_node; node++)
+    majority->end_place = MAX (majority->end_place, quo_logs_row_end (self, node));
+  return n;
 }
 
 /* An entry of an earlier term is not committed just because a majority stores it (Raft, section
@@ -280,13 +288,24 @@ draw_note (QuoLogsFrame *frame, guint node)
   return x + note_width (self, status, overwrite, is_stacked);
 }
 
-/* The bracket is labelled in the row of @node, and stands right of @x. */
+static void
+draw_bracket (QuoLogsFrame *frame, guint tint, guint first_node, guint last_node, double x)
+{
+  double top = quo_logs_row_y (frame, first_node) - frame->layout->cell / 2;
+  double bottom = quo_logs_row_y (frame, last_node) + frame->layout->cell / 2;
+
+  quo_scene_add_polyline (frame->scene, QUO_PEN (.style = QUO_STYLE_SOLID, .tint = tint),
+                          (QuoPoint[]){ quo_glyph_point (x - 5, top), quo_glyph_point (x, top),
+                                        quo_glyph_point (x, bottom),
+                                        quo_glyph_point (x - 5, bottom) },
+                          4);
+}
+
+/* Adjacent holders share a bracket, right of @x. The label is in the row of @node. */
 static void
 draw_majority (QuoLogsFrame *frame, const Majority *majority, guint node, double x)
 {
   guint tint = quo_palette_term_tint (&frame->self->palette, majority->epoch);
-  double top = quo_logs_row_y (frame, majority->first_node) - frame->layout->cell / 2;
-  double bottom = quo_logs_row_y (frame, majority->end_node - 1) + frame->layout->cell / 2;
 
   x = MAX (x,
            end_x (frame, majority->end_place) + INDENT + text_width (frame->self, _ ("majority")))
@@ -297,11 +316,11 @@ draw_majority (QuoLogsFrame *frame, const Majority *majority, guint node, double
                   QUO_PEN (.style = QUO_STYLE_TEXT, .tint = tint, .font = QUO_FONT_SMALL_STRONG,
                            .align = QUO_ALIGN_END),
                   x - 5, quo_logs_row_y (frame, node), _ ("majority"));
-  quo_scene_add_polyline (frame->scene, QUO_PEN (.style = QUO_STYLE_SOLID, .tint = tint),
-                          (QuoPoint[]){ quo_glyph_point (x - 5, top), quo_glyph_point (x, top),
-                                        quo_glyph_point (x, bottom),
-                                        quo_glyph_point (x - 5, bottom) },
-                          4);
+  for (guint i = majority->first_node, first = i; i < majority->end_node; i++)
+    if (!is_holder (frame->self, majority, i))
+      first = i + 1;
+    else if (i + 1 == majority->end_node || !is_holder (frame->self, majority, i + 1))
+      draw_bracket (frame, tint, first, i, x);
 }
 
 void
@@ -322,7 +341,8 @@ quo_logs_draw_notes (QuoLogsFrame *frame)
       if (!has_majority || node < majority.first_node || node >= majority.end_node)
         continue;
       right = MAX (right, end);
-      if (end <= 0 && (node <= middle || labelled == G_MAXUINT))
+      if (end <= 0 && is_holder (frame->self, &majority, node)
+          && (node <= middle || labelled == G_MAXUINT))
         labelled = node;
     }
   if (labelled != G_MAXUINT)

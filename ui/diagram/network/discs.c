@@ -6,6 +6,7 @@
 #include "diagram/network/network-private.h"
 
 #include "base/gettext.h"
+#include "sim/deadline.h"
 
 #include <math.h>
 
@@ -52,6 +53,8 @@ draw_deadline (QuoNetworkFrame *frame, guint node, guint tint, QuoPoint at, doub
 
   if (deadline <= frame->time || deadline > QUO_TIME_MAX)
     return;
+  deadline = quo_trace_true_deadline (frame->self->index, node, quo_replay_position (frame->replay),
+                                      deadline);
   quo_network_use_sign (frame, QUO_SIGN_RING);
   quo_scene_add_arc (frame->scene, QUO_PEN (.style = QUO_STYLE_AXIS, .width = width), at.x, at.y,
                      radius, 0, 1);

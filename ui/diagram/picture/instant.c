@@ -14,6 +14,12 @@
 #define DIGITS       6
 #define DIGITS_LIMIT 1000000
 
+gboolean
+quo_view_class_shows_instant (const QuoDiagramClass *view)
+{
+  return view == quo_diagram_class_find ("network") || view == quo_diagram_class_find ("logs");
+}
+
 /* Whether @view can show only one moment, and @picture does not say which. A whole picture that has
  * a time asks for the end of the run. */
 gboolean
@@ -22,7 +28,7 @@ quo_picture_lacks_instant (const QuoPicture *picture, const QuoDiagramClass *vie
   gboolean has_times
     = picture->time > 0 || picture->from > 0 || picture->to > 0 || picture->n_panels > 1;
 
-  return view == quo_diagram_class_find ("network") && picture->is_whole && !has_times;
+  return quo_view_class_shows_instant (view) && picture->is_whole && !has_times;
 }
 
 /* Returns a moment at which a period has had its whole effect, and still lasts. */
@@ -72,7 +78,7 @@ find_fault (QuoRun *run, const QuoFinding *finding)
 }
 
 static QuoTime
-find_decisive_time (const QuoPicture *picture, QuoRun *run)
+find_decisive_time (const QuoPicture *picture, const QuoDiagramClass *view, QuoRun *run)
 {
   QuoScenario *scenario = quo_run_scenario (run);
   gboolean is_narrated = scenario != NULL && picture->model == 0 && quo_run_is_narrated (run);
@@ -88,6 +94,9 @@ find_decisive_time (const QuoPicture *picture, QuoRun *run)
   const QuoFaultSpan *fault = find_fault (run, finding);
   gboolean has_moment = finding->event != QUO_NO_EVENT || finding->time != QUO_TIME_NEVER;
 
+  /* Logs keep their past, so without trouble their end says most. */
+  if (fault == NULL && !quo_finding_is_bad (finding) && view == quo_diagram_class_find ("logs"))
+    return QUO_TIME_NEVER;
   if (fault == NULL || (quo_finding_is_bad (finding) && has_moment))
     return time_of_finding (quo_run_trace (run), finding);
   return fault->kind == QUO_FAULT_DROP ? fault->to : just_before_end (fault->from, fault->to);
@@ -96,9 +105,9 @@ find_decisive_time (const QuoPicture *picture, QuoRun *run)
 /* Makes @picture show the author's decisive step, or else the harm, the last moment of the main
  * fault, or the outcome. If the run has none of them before its end, @picture stays whole. */
 void
-quo_picture_choose_instant (QuoPicture *picture, QuoRun *run)
+quo_picture_choose_instant (QuoPicture *picture, const QuoDiagramClass *view, QuoRun *run)
 {
-  QuoTime time = find_decisive_time (picture, run), unit = 1;
+  QuoTime time = find_decisive_time (picture, view, run), unit = 1;
 
   if (time >= quo_run_end (run))
     return;
@@ -119,7 +128,7 @@ quo_picture_describe_instant (QuoDiagram *diagram, const QuoView *view)
     return NULL;
   if (!view->is_whole)
     return g_strdup_printf (_ ("State at %s."), time);
-  if (quo_diagram_class (diagram) == quo_diagram_class_find ("network"))
+  if (quo_view_class_shows_instant (quo_diagram_class (diagram)))
     return g_strdup_printf (_ ("State at %s, the end of the run."), time);
   return NULL;
 }

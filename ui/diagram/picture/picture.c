@@ -190,7 +190,7 @@ draw_natural (QuoDiagram       *diagram,
   g_autoptr(QuoWrapping) wrapping = quo_wrapping_new (diagram, picture, &view);
   QuoBox size = quo_wrapping_draw (wrapping, scene);
   g_autofree char *omitted = quo_picture_footnote (diagram, &wrapping->view, scene);
-  g_autofree char *state = quo_diagram_class (diagram) == quo_diagram_class_find ("network")
+  g_autofree char *state = quo_view_class_shows_instant (quo_diagram_class (diagram))
                              ? quo_picture_describe_instant (diagram, &view) : NULL;
   g_autofree char *footnote = quo_picture_join (state, omitted);
   g_auto(QuoSheet) sheet = { 0 };

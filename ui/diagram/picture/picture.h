@@ -44,6 +44,7 @@ typedef struct
   double      text_size;         /* of the smallest text, px; 0: the natural size */
   gboolean    may_grow;          /* the size is a default, which lane diagrams may exceed */
   gboolean    may_shrink;        /* the text size is a default, which yields to a given size */
+  gboolean    has_overview;      /* an excerpt of a workload gets a strip of the whole run */
   gboolean    is_transparent;
   gboolean    is_vector;         /* it is written as SVG, which has no pixel limits */
   guint       n_panels;          /* 0, or at least 2; @time and @is_whole are then ignored */

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "diagram/shared/census.h"
 
+#include "base/each.h"
 #include "sim/lookup.h"
+#include "sim/transaction-roles.h"
 
 #include <string.h>
 
@@ -22,6 +24,7 @@ struct _QuoCensus
   GArray        *checkpoints; /* of guint */
   guint         *counts;      /* the same after the last move */
   guint          n_counts;
+  QuoTransactionRoles *transactions; /* if the field is the role of one of them; or NULL */
 };
 
 static guint8
@@ -53,6 +56,7 @@ quo_census_new (QuoTrace            *trace,
   const QuoFieldSpec *field = &quo_trace_declaration (trace)->fields[spec->field];
   self->trace = quo_trace_ref (trace);
   self->spec = *spec;
+  self->transactions = field->use == QUO_USE_ROLE ? quo_transaction_roles_new (trace) : NULL;
   self->initial = class_of (self, spec->members != NULL ? spec->initial : field->initial);
   self->is_volatile = field->storage == QUO_STORAGE_VOLATILE;
   self->classes = g_malloc (MAX (n_nodes, 1));
@@ -82,6 +86,7 @@ quo_census_free (QuoCensus *self)
   g_free (self->counts);
   g_free (self->classes);
   g_free (self->before);
+  g_clear_pointer (&self->transactions, quo_transaction_roles_free);
   quo_trace_unref (self->trace);
   g_free (self);
 }
@@ -145,6 +150,39 @@ read_life (QuoCensus    *self,
               self->is_volatile ? self->initial : self->before[node], FALSE);
 }
 
+/* Counts the transitions of each transaction. Turning to another transaction is no transition.
+ * @counted: 1 << class for each that the event may enter by a transition */
+static void
+read_transactions (QuoCensus *self,
+                   guint32    event,
+                   guint32    node,
+                   guint32    counted)
+{
+  g_autoptr (GArray) moves = g_array_new (FALSE, FALSE, sizeof (QuoTransactionMove));
+  gboolean is_start = counted != G_MAXUINT32;
+
+  quo_transaction_roles_read (self->transactions, event, moves);
+  if (self->classes[node] == self->spec.n_classes)
+    return;
+  quo_each (const QuoTransactionMove, move, moves)
+    {
+      guint from = is_start ? self->classes[node]
+                   : move->from < 0 ? self->initial : class_of (self, move->from);
+      guint to = class_of (self, move->to);
+
+      if (from != self->classes[node])
+        add_move (self, event, node, from, FALSE);
+      if (from != to)
+        add_move (self, event, node, to,
+                  !is_start || (from == self->initial && (counted >> to & 1) != 0));
+    }
+
+  guint shown = class_of (self, quo_transaction_roles_role (self->transactions, node));
+
+  if (moves->len > 0 && shown != self->classes[node])
+    add_move (self, event, node, shown, FALSE);
+}
+
 static void
 read_event (QuoCensus *self,
             guint32    event)
@@ -165,6 +203,11 @@ read_event (QuoCensus *self,
   /* The role taken at a start or restart is no transition, unless the spec says so. */
   guint32 declared = kind == QUO_EVENT_START ? self->spec.starts : self->spec.restarts;
   gboolean is_move = kind != QUO_EVENT_START && kind != QUO_EVENT_RESTART;
+  if (self->transactions != NULL)
+    {
+      read_transactions (self, event, node, is_move ? G_MAXUINT32 : declared);
+      return;
+    }
   quo_trace_changes (self->trace, event, &reader);
   while (quo_change_reader_next (&reader, &change))
     {

@@ -13,7 +13,7 @@ quo_role_is_transient (QuoTrace *trace, const QuoRoleSpan *spans, guint n, guint
               == quo_trace_time (trace, spans[nth + 1].event);
 }
 
-/* In an atomic commit, a node has the role of its latest transaction. */
+/* In an atomic commit, a node has the role of one of its transactions. */
 gboolean
 quo_roles_are_transactions (QuoTrace *trace)
 {

@@ -107,11 +107,8 @@ time_x (gconstpointer data, QuoTime time)
 {
   const Plot *plot = data;
   const QuoSpread *self = plot->frame->self;
-  QuoTime origin = quo_spread_column_end (self, 0);
 
-  return column_x (plot, 0)
-         + plot->pitch * (double) (time - origin) / (double) self->rounds->epidemic.round
-             / self->step;
+  return column_x (plot, 0) + plot->pitch * quo_rounds_at (self->rounds, time) / self->step;
 }
 
 static double

@@ -5,6 +5,8 @@
 
 #include "diagram/spread/spread-private.h"
 
+#include "answer/answer.h"
+#include "base/each.h"
 #include "base/gettext.h"
 #include "diagram/shared/chart.h"
 #include "diagram/shared/playhead.h"
@@ -164,17 +166,47 @@ forget_deliveries (QuoSpread *self)
     }
 }
 
-/* A picture of the whole run shows its end. */
+/* A picture of the whole run shows the update that the answer names, until the next one replaces it. */
+static const QuoFinding *
+find_named_update (QuoSpread *self, const QuoView *view)
+{
+  if (!view->is_whole || view->selected != 0 || self->rounds->updates->all->len < 2)
+    return NULL;
+
+  const GArray *findings = quo_run_answer (self->run)->findings;
+
+  quo_each (const QuoFinding, finding, findings)
+    if (g_str_equal (finding->kind->id, "spread"))
+      return finding;
+  return NULL;
+}
+
 static QuoTime
 time_shown (QuoSpread *self, const QuoView *view)
 {
+  const QuoFinding *finding = find_named_update (self, view);
+
+  if (finding != NULL)
+    return MIN (finding->until - 1, quo_run_end (self->run));
   return view->is_whole ? quo_run_end (self->run) : view->time;
+}
+
+static QuoTime
+find_time_of_update (QuoSpread *self, const QuoView *view)
+{
+  const QuoFinding *finding = find_named_update (self, view);
+
+  if (finding == NULL)
+    return time_shown (self, view);
+  return quo_trace_time (self->trace, finding->evidence->len > 0
+                                        ? g_array_index (finding->evidence, guint32, 0)
+                                        : finding->event);
 }
 
 static void
 choose_update (QuoSpread *self, const QuoView *view)
 {
-  if (!quo_rounds_choose (self->rounds, time_shown (self, view), view->selected))
+  if (!quo_rounds_choose (self->rounds, find_time_of_update (self, view), view->selected))
     return;
   forget_deliveries (self);
   self->n_scanned = quo_rounds_contact (self->rounds, 0)->event;

@@ -7,52 +7,9 @@
 
 #include "base/each.h"
 #include "diagram/shared/roles.h"
+#include "sim/work-meaning.h"
 
 #include <math.h>
-
-/* Returns the field with a phase for each transaction, or -1. Its key is named as the field with
- * the latest transaction, which is @ret_latest. */
-static int
-find_phases (const QuoDeclaration *declaration, int *ret_latest)
-{
-  for (int i = 0; declaration->fields[i].id != NULL; i++)
-    {
-      const QuoFieldSpec *field = &declaration->fields[i];
-
-      if (field->shape != QUO_SHAPE_MAP || field->columns[0].type != QUO_TYPE_ENUM)
-        continue;
-      *ret_latest = quo_declaration_find_field (declaration, field->key.id);
-      if (*ret_latest >= 0)
-        return i;
-    }
-  return -1;
-}
-
-/* Learns the role of each phase from the latest transactions, for which nodes show both. */
-static void
-learn_phases (QuoStatesFrame *frame, guint phases, guint latest)
-{
-  QuoStatesView *self = frame->self;
-
-  self->has_phases = TRUE;
-  for (guint32 i = 0; i < quo_trace_length (self->trace); i++)
-    {
-      guint node = quo_trace_node (self->trace, i);
-
-      if (node >= self->n_nodes)
-        continue;
-      quo_replay_seek (self->replay, i + 1);
-
-      const QuoTable *table = quo_replay_table (self->replay, node, phases);
-      const gint64 *row = table != NULL
-                            ? quo_table_get (table, quo_replay_scalar (self->replay, node, latest))
-                            : NULL;
-
-      if (row != NULL && row[0] < QUO_STATES_MAX && self->role_of_phase[row[0]] == 0)
-        self->role_of_phase[row[0]]
-          = (guint8) (1 + quo_replay_scalar (self->replay, node, (guint) frame->palette->role));
-    }
-}
 
 /* If there are several transactions, makes @frame show that of the subject's last message, or
  * else of its last note. */
@@ -62,13 +19,10 @@ quo_states_narrate (QuoStatesFrame *frame)
   QuoStatesView *self = frame->self;
   const QuoView *view = frame->view;
   QuoTime time = view->staging != NULL ? view->staging->to : frame->time;
-  int latest = -1, phases = find_phases (frame->palette->declaration, &latest);
 
-  if (view->focus == NULL || !view->hides_future || phases < 0
-      || self->n_nodes > QUO_STATES_NAMES_MAX || !quo_roles_are_ambiguous (self->trace, time))
+  if (view->focus == NULL || !view->hides_future || self->n_nodes > QUO_STATES_NAMES_MAX
+      || !quo_roles_are_ambiguous (self->trace, time))
     return;
-  if (!self->has_phases)
-    learn_phases (frame, (guint) phases, (guint) latest);
   for (guint pass = 0; pass < 2; pass++)
     for (guint32 i = quo_trace_find (self->trace, time); i-- > 0 && frame->transaction == 0;)
       if (quo_trace_kind (self->trace, i) == (pass == 0 ? QUO_EVENT_SEND : QUO_EVENT_NOTE)
@@ -87,13 +41,16 @@ gint64
 quo_states_role_of (const QuoStatesFrame *frame, guint node)
 {
   QuoStatesView *self = frame->self;
-  gint64 role = quo_replay_scalar (self->replay, node, (guint) frame->palette->role);
-  int latest = -1;
+  const QuoDeclaration *declaration = frame->palette->declaration;
+  const QuoSemantics *semantics = quo_semantics_of (declaration);
+  gint64 role
+    = quo_trace_index_span_at (self->index, node, quo_replay_position (self->replay)).role;
 
   if (frame->transaction == 0)
     return role;
 
-  int phases = find_phases (frame->palette->declaration, &latest);
+  int phases = quo_declaration_find_field (declaration, semantics->work->phases);
+  int latest = quo_declaration_find_field (declaration, semantics->transaction);
   const QuoTable *table = quo_replay_table (self->replay, node, (guint) phases);
   const gint64 *row = table != NULL ? quo_table_get (table, frame->transaction) : NULL;
 
@@ -102,9 +59,7 @@ quo_states_role_of (const QuoStatesFrame *frame, guint node)
     return quo_replay_scalar (self->replay, node, (guint) latest) < frame->transaction
              ? self->initial
              : role;
-  return row[0] < QUO_STATES_MAX && self->role_of_phase[row[0]] > 0
-           ? self->role_of_phase[row[0]] - 1
-           : role;
+  return semantics->work->role_of_phase[row[0]];
 }
 
 /* Returns the first move of the step, which includes its start only if it has no duration. */

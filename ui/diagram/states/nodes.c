@@ -7,6 +7,7 @@
 #include "base/gettext.h"
 #include "diagram/shared/chip.h"
 #include "sim/describe.h"
+#include "sim/transaction-roles.h"
 
 #include <math.h>
 #include <string.h>
@@ -65,10 +66,21 @@ quo_states_chip_height (const QuoStatesView *self)
                                       self->format.has_pauses);
 }
 
+/* Returns what follows the name of a node whose role is that of one of several transactions. */
+static char *
+transaction_suffix (const QuoStatesView *self,
+                    gint64               transaction)
+{
+  return transaction != 0 && quo_trace_index_last_of_several (self->index) != 0
+         ? g_strdup_printf (" · T%" G_GINT64_FORMAT, transaction) : g_strdup ("");
+}
+
 double
 quo_states_chip_width (const QuoStatesView *self)
 {
   double width = has_values (self) ? VALUE_WIDTH : CHIP_HEIGHT;
+  g_autofree char *suffix = transaction_suffix (self, quo_trace_index_last_of_several (self->index));
+  double pad = 12 + quo_metrics_get_width (self->metrics, QUO_FONT_SMALL_STRONG, 0, suffix);
   char buffer[32];
 
   if (has_epochs (self))
@@ -79,8 +91,8 @@ quo_states_chip_width (const QuoStatesView *self)
     width = MAX (width, quo_metrics_get_width (self->metrics, QUO_FONT_SMALL_STRONG, 0,
                                                _("paused")) + 6);
   for (guint i = 0; i < self->n_nodes && i < QUO_STATES_NAMES_MAX; i++)
-    width = MAX (width, 12 + quo_metrics_get_width (self->metrics, QUO_FONT_SMALL_STRONG, 0,
-                                                    quo_trace_label (self->trace, i, buffer)));
+    width = MAX (width, pad + quo_metrics_get_width (self->metrics, QUO_FONT_SMALL_STRONG, 0,
+                                                     quo_trace_label (self->trace, i, buffer)));
 
   if (self->is_whole)
     return ceil (width);
@@ -247,7 +259,13 @@ draw_chip (QuoStatesFrame *frame,
   int n_lines = has_epochs (self) + (value != NULL) + is_paused;
   double y = box->y + (box->height - LINE_HEIGHT * n_lines) / 2;
   const GArray *looked_at = frame->view->emphasized;
-  g_autofree char *name = quo_room_fit_name (frame->scene, &text, self->trace, node, box->width - 6);
+  g_autofree char *suffix
+    = transaction_suffix (self, frame->transaction != 0 ? 0
+                                : quo_trace_index_transaction_at (self->index, node, frame->n_events));
+  g_autofree char *label
+    = quo_room_fit_name (frame->scene, &text, self->trace, node,
+                         box->width - 6 - quo_glyph_width (frame->scene, text.font, suffix));
+  g_autofree char *name = g_strconcat (label, suffix, NULL);
 
   /* As among cards, a lesson fades the nodes that it does not look at. */
   if (self->format.is_staged && !is_solid && looked_at != NULL && looked_at->len > 0 &&

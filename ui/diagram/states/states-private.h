@@ -174,8 +174,6 @@ typedef struct
   guint32         n_measured;  /* events that were searched for values */
   double          value_width; /* of the widest of those */
   QuoLabeler      *labeler;
-  guint8          role_of_phase[QUO_STATES_MAX]; /* see narrated.c; 0: unknown, else role + 1 */
-  gboolean        has_phases;
 } QuoStatesView;
 
 /* The view. The strip and the crashed nodes belong to @all, which is also the only machine unless
@@ -201,7 +199,7 @@ typedef struct
   guint             taken[QUO_STATES_ARCS_MAX];
   double            lit[QUO_STATES_ARCS_MAX]; /* by arc: 0 to 1 */
   QuoHeldValue      held;
-  gint64            transaction;              /* that the roles are of; 0: the latest one */
+  gint64            transaction;              /* that the roles are of; 0: each node's own */
   gboolean          is_fired[QUO_STATES_TRANSITIONS_MAX]; /* in the step of a lesson */
 } QuoStatesFrame;
 

@@ -40,8 +40,9 @@ static const struct
 
 /* In the order of QuoFigurePart's bits. */
 static const char *const part_labels[] = {
-  N_ ("Title"),  N_ ("Legend"),  N_ ("Axis"),           N_ ("Narration"),     N_ ("Cards"),
-  N_ ("Models"), N_ ("Verdict"), N_ ("Lamport clocks"), N_ ("Vector clocks"), N_ ("Counts"),
+  N_ ("Title"),         N_ ("Legend"), N_ ("Axis"),     N_ ("Narration"),
+  N_ ("Cards"),         N_ ("Models"), N_ ("Verdict"),  N_ ("Lamport clocks"),
+  N_ ("Vector clocks"), N_ ("Counts"), N_ ("Overview"),
 };
 
 G_STATIC_ASSERT (G_N_ELEMENTS (part_labels) == QUO_N_FIGURE_PARTS);
