@@ -8,6 +8,7 @@
 #include "run/index.h"
 #include "sim/flights.h"
 #include "sim/misses.h"
+#include "sim/scan.h"
 #include "json/members.h"
 
 static gboolean
@@ -53,6 +54,49 @@ find_consequences (QuoAddition *self, guint nth)
     }
 }
 
+/* A client stays with the node that answered last. Returns @scenario, in which the client's next
+ * operation keeps the node that it asks in @run, although @action sends it elsewhere. */
+static QuoScenario *
+keep_next_target (QuoScenario *scenario, QuoRun *run, JsonObject *action)
+{
+  const char *node = json_object_get_string_member_with_default (action, "node", NULL);
+  const char *client = json_object_get_string_member_with_default (action, "client", NULL);
+  QuoTime time = 0;
+
+  if (run == NULL || node == NULL || client == NULL
+      || !quo_time_parse (json_object_get_string_member_with_default (action, "at", ""), &time,
+                          NULL))
+    return quo_scenario_ref (scenario);
+
+  QuoTrace *trace = quo_run_trace (run);
+
+  quo_each_call (call, trace, quo_trace_find (trace, time))
+    {
+      if ((int) call.client != quo_scenario_find (scenario, client) || call.action == QUO_NO_EVENT)
+        continue;
+
+      g_autoptr (GArray) requests = quo_trace_requests (quo_run_index (run), &call);
+      QuoEvent origin, request;
+
+      if (requests->len == 0)
+        break;
+      quo_trace_read (trace, call.action, &origin);
+      quo_trace_read (trace, g_array_index (requests, guint32, 0), &request);
+
+      const QuoJson *next
+        = quo_json_nth (quo_json_get (quo_scenario_json (scenario), "script"), origin.what);
+      g_autofree char *path = g_strdup_printf ("script.%u.node", origin.what);
+      g_autofree char *target = quo_scenario_participant (scenario, request.to);
+      gboolean would_move = quo_json_get (next, "node") == NULL
+                            && quo_json_get (next, "every") == NULL && !g_str_equal (target, node);
+      QuoScenario *pinned
+        = would_move ? quo_scenario_with_value (scenario, path, target, NULL) : NULL;
+
+      return pinned != NULL ? pinned : quo_scenario_ref (scenario);
+    }
+  return quo_scenario_ref (scenario);
+}
+
 /**
  * quo_addition_init:
  * @self: (out): to be cleared even after a failure
@@ -68,10 +112,11 @@ quo_addition_init (QuoAddition *self,
                    GError **error)
 {
   g_autoptr (QuoScenario) bound = quo_selectors_bind (scenario, run);
+  g_autoptr (QuoScenario) steady = keep_next_target (bound, run, action);
   guint nth = 0;
 
   *self = (QuoAddition){ .send = QUO_NO_EVENT };
-  self->scenario = quo_script_with_action (bound, action, &nth, error);
+  self->scenario = quo_script_with_action (steady, action, &nth, error);
   if (self->scenario == NULL)
     return FALSE;
   self->name = quo_scenario_action_text (self->scenario, nth);

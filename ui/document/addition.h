@@ -41,6 +41,7 @@ gboolean quo_document_add (QuoDocument *self, JsonObject *action, GError **error
 void quo_document_reveal (QuoDocument *self, QuoTime time);
 
 /* script-defaults.c */
+void quo_action_complete_crash (QuoDocument *self, JsonObject *action);
 void quo_action_complete_for (QuoDocument *self, JsonObject *action, guint64 thing);
 
 G_END_DECLS

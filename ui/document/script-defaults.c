@@ -324,6 +324,18 @@ client_of (QuoDocument *self, JsonObject *action, const char *node)
   return best;
 }
 
+/* A crash that is made in the window loses the node's messages in flight, so that it can come
+ * between a decision and its announcement. An exercise keeps the crash that its author tested. */
+void
+quo_action_complete_crash (QuoDocument *self, JsonObject *action)
+{
+  gboolean is_crash = g_strcmp0 (json_object_get_string_member (action, "do"), "crash") == 0;
+
+  if (is_crash && !json_object_has_member (action, "in-flight")
+      && quo_scenario_task (quo_document_scenario (self)) == NULL)
+    json_object_set_string_member (action, "in-flight", "lost");
+}
+
 /**
  * quo_action_complete:
  * @self: has a scenario
@@ -371,6 +383,7 @@ quo_action_complete_for (QuoDocument *self, JsonObject *action, guint64 thing)
       suggest_message (self, action, send);
     else
       suggest_key (&start, id, key);
+  quo_action_complete_crash (self, action);
 }
 
 /* Returns the node that @action is about, or 0 if it names none or several. */

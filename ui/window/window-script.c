@@ -3,6 +3,7 @@
 /* The window's actions that change the script. Investigate edits an action in its sidebar, and Learn
  * asks for it in a popover. */
 
+#include "document/addition.h"
 #include "document/script.h"
 #include "document/selected-action.h"
 #include "widget/names.h"
@@ -88,6 +89,7 @@ quo_window_on_act (GSimpleAction *action, GVariant *parameter, gpointer user_dat
   g_autoptr (JsonObject) what = parse_action (parameter);
 
   g_return_if_fail (what != NULL);
+  quo_action_complete_crash (self->document, what);
   if (has_sidebar (self) && json_object_has_member (what, "at"))
     add_and_select (self, what);
   else

@@ -210,12 +210,82 @@ a_lane_offers_faults_at_the_clicked_time (Fixture *fixture, gconstpointer data)
   g_assert_cmpint (quo_trace_time (starter_trace (fixture), crash), ==, time);
   g_assert_true (view->view.shows_future);
   g_assert_false (shows (fixture->window, "has no effect"));
+  g_autofree char *saved = starter_save (fixture);
+
+  g_assert_nonnull (strstr (saved, "\"in-flight\": \"lost\""));
 
   /* The node is up at the playhead, but down where the user points. */
   time = 170 * MS;
   choose (fixture, view, point_on_lane (view, NODE_B, &time), "Restart");
   wait_until (quo_scenario_n_actions (scenario_of (fixture)) == 5);
   starter_check_edits (fixture, 2);
+}
+
+static void
+the_form_of_a_crash_lets_messages_arrive (Fixture *fixture, gconstpointer data)
+{
+  QuoDiagramView *view = open_sketch (fixture, "primary-backup", "space-time");
+  QuoEvent replicate = find_message (fixture, 0, 1, 70 * MS);
+  QuoTime time = replicate.time + 10 * MS;
+
+  choose (fixture, view, point_on_lane (view, 0, &time), "Crash");
+  wait_for_edit (fixture);
+  g_assert_cmpint (quo_trace_kind (starter_trace (fixture),
+                                   find_message (fixture, 0, 1, 70 * MS).peer),
+                   ==, QUO_EVENT_LOSE);
+  selection_choose (fixture, "in-flight", "delivered");
+  wait_until_idle (fixture->window);
+  g_assert_cmpint (quo_trace_kind (starter_trace (fixture),
+                                   find_message (fixture, 0, 1, 70 * MS).peer),
+                   ==, QUO_EVENT_DELIVER);
+  starter_check_edits (fixture, 2);
+}
+
+/* A client stays with the node that answered last, so a new request could redirect a later one. */
+static void
+a_new_request_leaves_later_ones_at_their_node (Fixture *fixture, gconstpointer data)
+{
+  open_sketch (fixture, "last-writer-wins", "sequence");
+  quo_document_set_time (fixture->document, 80 * MS);
+  quo_document_select (fixture->document, quo_thing_id (QUO_THING_PARTICIPANT, ALICE));
+  hands_press (fixture->window, "s Right Return");
+  wait_for_edit (fixture);
+  g_assert_cmpint (find_message (fixture, ALICE, NODE_B, 0).time, ==, 80 * MS);
+  g_assert_cmpint (find_message (fixture, ALICE, NODE_A, 80 * MS).time, ==, 200 * MS);
+}
+
+static gboolean
+has_clients (QuoScenario *scenario)
+{
+  return quo_scenario_n_values (scenario, "/clients") > 0;
+}
+
+static void
+check_new_workload (Fixture *fixture, const char *name)
+{
+  guint n_succeeded = 0;
+
+  open_sketch (fixture, name, "sequence");
+  go_to_page (fixture, "cluster");
+  gtk_widget_activate_action (quo_sidebar_panel (quo_run_page_sidebar (fixture->window->page),
+                                                 QUO_SIDEBAR_SCENARIO),
+                              "scenario.add-client", "b", TRUE);
+  wait_for_edit (fixture);
+
+  QuoTrace *trace = starter_trace (fixture);
+
+  quo_each_call (call, trace, 0)
+    n_succeeded += call.client + 1 == quo_trace_n_nodes (trace) + quo_trace_n_clients (trace)
+                   && call.end != QUO_NO_EVENT && call.status == QUO_STATUS_OK;
+  g_assert_cmpuint (n_succeeded, ==, 6);
+  starter_check_edits (fixture, 1);
+}
+
+static void
+a_new_workload_performs_valid_operations (Fixture *fixture, gconstpointer data)
+{
+  check_new_workload (fixture, "replicated-register");
+  starters_each (fixture, 6, has_clients, check_new_workload);
 }
 
 /* Without its first request, the client waits for a timeout, which is after the starter's end. */
@@ -410,6 +480,10 @@ main (int argc, char **argv)
     { "an-arrow-from-a-client-is-a-request", an_arrow_from_a_client_is_a_request },
     { "keys-send-a-request", keys_send_a_request },
     { "a-lane-offers-faults-at-the-clicked-time", a_lane_offers_faults_at_the_clicked_time },
+    { "the-form-of-a-crash-lets-messages-arrive", the_form_of_a_crash_lets_messages_arrive },
+    { "a-new-request-leaves-later-ones-at-their-node",
+      a_new_request_leaves_later_ones_at_their_node },
+    { "a-new-workload-performs-valid-operations", a_new_workload_performs_valid_operations },
     { "a-dropped-message-is-retried-and-restored", a_dropped_message_is_retried_and_restored },
     { "only-the-release-of-a-drag-sets-the-duration",
       only_the_release_of_a_drag_sets_the_duration },

@@ -5,6 +5,7 @@
 #include "window/editor/cluster-private.h"
 
 #include "json/members.h"
+#include "scenario/automatic-until.h"
 #include "scenario/graph.h"
 #include "widget/names.h"
 #include "widget/parts.h"
@@ -152,18 +153,34 @@ quo_cluster_add_node (QuoFormSection *self)
   quo_form_section_edit (self, next, error, name);
 }
 
-/* Gives the last client a workload. */
+/* Returns the member of a workload that gives it operations which the data type has. */
+static const char *
+choose_mix (QuoScenario *scenario)
+{
+  g_autoptr (QuoSimConfig) config = quo_scenario_config (scenario);
+  QuoResultType type = config->behaviour->result_syntax != NULL
+                         ? config->behaviour->result_syntax (config->options).type
+                         : QUO_RESULT_REGISTER;
+
+  if (type == QUO_RESULT_COUNTER || type == QUO_RESULT_SET)
+    return "\"mix\": { \"read\": 1, \"add\": 1 }";
+  return (config->declaration->ops & QUO_TAKES (QUO_OP_WRITE)) != 0 ? "\"reads\": 0.5"
+                                                                    : "\"reads\": 1";
+}
+
+/* Gives the last client a workload. If the duration is automatic, the workload ends, so that the
+ * run grows to show it. */
 static QuoScenario *
 with_workload (QuoScenario *scenario, GError **error)
 {
-  guint ops = quo_scenario_protocol (scenario)->declaration.ops;
   /* Between regions, a client cannot complete five operations per second. */
   gboolean has_regions = quo_scenario_n_values (scenario, "/network/topology/regions") > 0;
   g_autofree char *path
     = g_strdup_printf ("/clients/%u/workload", quo_scenario_n_values (scenario, "/clients") - 1);
   g_autofree char *json
-    = g_strdup_printf ("{ \"rate\": \"%s\", \"reads\": %s }", has_regions ? "1/s" : "5/s",
-                       (ops & QUO_TAKES (QUO_OP_WRITE)) != 0 ? "0.5" : "1");
+    = g_strdup_printf ("{ \"rate\": \"%s\", %s%s }", has_regions ? "1/s" : "5/s",
+                       choose_mix (scenario),
+                       quo_scenario_has_automatic_until (scenario) ? ", \"operations\": 6" : "");
 
   return quo_scenario_with_value_json (scenario, path, json, error);
 }

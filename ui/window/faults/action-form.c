@@ -316,6 +316,8 @@ add_field (QuoActionForm *self, const QuoActionKey *key)
     {
       g_autofree char *title = g_str_equal (name, "do") ? name_kind (self, key->choices[i]) : NULL;
 
+      if (key->key.form != NULL && key->key.form->kind == QUO_FORM_ENUM)
+        title = quo_words_of (key->choices[i]);
       quo_action_field_offer (field, key->choices[i], title);
     }
   if (g_str_equal (name, "lasts"))

@@ -70,6 +70,8 @@ list_choices (KeyList *self, const QuoKey *key, const QuoColumn *column)
         return list_names (self, key, TRUE);
       return g_strdupv ((GStrv) (spec->type == QUO_OPTION_BOOL ? truths : spec->values));
     }
+  if (key->form != NULL && key->form->kind == QUO_FORM_ENUM)
+    return g_strdupv ((GStrv) key->form->values);
   if (column == NULL || column->type == QUO_TYPE_NODE)
     return list_names (self, key, column != NULL || g_str_equal (key->name, "node"));
   if (column->type == QUO_TYPE_BOOL)
@@ -81,17 +83,12 @@ static char *
 label_of (const char *key)
 {
   static const char *const labels[][2] = {
-    { "do", N_ ("Action") },
-    { "at", N_ ("Time") },
-    { "every", N_ ("Repeat every") },
-    { "until", N_ ("Repeat until") },
-    { "lasts", N_ ("Duration") },
-    { "groups", N_ ("One side") },
-    { "kind", N_ ("Message type") },
-    { "nth", N_ ("Match number") },
-    { "drift", N_ ("Clock drift") },
-    { "extra", N_ ("Extra delay") },
-    { "fifo", "FIFO" },
+    { "do", N_ ("Action") },          { "at", N_ ("Time") },
+    { "every", N_ ("Repeat every") }, { "until", N_ ("Repeat until") },
+    { "lasts", N_ ("Duration") },     { "in-flight", N_ ("Messages in flight") },
+    { "groups", N_ ("One side") },    { "kind", N_ ("Message type") },
+    { "nth", N_ ("Match number") },   { "drift", N_ ("Clock drift") },
+    { "extra", N_ ("Extra delay") },  { "fifo", "FIFO" },
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (labels); i++)
@@ -134,7 +131,7 @@ static gboolean
 is_main (KeyList *self, const char *parent, const QuoKey *key)
 {
   static const char *const usual[]
-    = { "at", "key", "value", "by", "lasts", "latency", "loss", NULL };
+    = { "at", "key", "value", "by", "lasts", "in-flight", "latency", "loss", NULL };
 
   if (parent != NULL)
     return !g_str_equal (key->name, "nth") && !g_str_equal (key->name, "triggered-at");

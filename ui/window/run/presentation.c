@@ -2,6 +2,7 @@
 
 #include "window/run/presentation.h"
 
+#include "document/addition.h"
 #include "widget/parts.h"
 #include "widget/primary-key.h"
 
@@ -110,6 +111,7 @@ on_clicked (QuoPresentation *self, guint64 thing)
     : quo_replay_life (replay, (guint) node) == QUO_LIFE_DOWN ? "restart"
                                                               : "resume");
   json_object_set_string_member (action, "node", id);
+  quo_action_complete_crash (self->document, action);
   if (!quo_document_act (self->document, action, &error))
     g_signal_emit_by_name (self->document, "failed", error);
 }
