@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Compares the CPU time of runs, exports, sweeps and searches with release 0.4.0.
+"""Compares the CPU time of runs, exports, sweeps and searches with an earlier release.
 
 Both builds must be configured alike, have app/quorate-cli, and lie directly in their source trees.
 The time includes child processes.
@@ -37,6 +37,8 @@ SCENARIOS = {
     'raft-large': loaded('raft', 5000), 'quorum-large': loaded('quorum-store', 2000),
     'raft-stuck': loaded('raft', 15, 'CDE'), 'raft-large-stuck': loaded('raft', 5000, 'CDE'),
     'commit-stuck': loaded('two-phase-commit', 15, 'E'),
+    'offline-replica': json.loads(Path(__file__).with_name('offline-replica.quorate.json')
+                                  .read_bytes()),
 }
 HEALTHY = ['raft-small.json', 'raft-medium.json', 'raft-large.json', 'quorum-large.json',
            'swim-1000', 'gossip-push-all-10000']
@@ -54,6 +56,11 @@ TASKS = [
     *(Task(f'sweep {sweep} --measure sent', 1.1) for sweep in SWEEPS),
     Task('search raft-leader-crash --for election-safety --runs 1000 -j 1', 1.1),
 ]
+TASKS_BY_RELEASE = {
+    '0.4.0': TASKS,
+    '0.5.0': [Task('run offline-replica.json', 0.25),
+              Task('export raft-leader-crash -o animation.html', 0.65)],
+}
 
 
 def measure(build: Path, words: str, folder: str) -> float:
@@ -83,8 +90,11 @@ def main() -> int:
     parser.add_argument('build', type=Path)
     parser.add_argument('--only', default='', metavar='TEXT', help='the commands that contain it')
     parser.add_argument('--runs', type=int, default=3, help='the lowest counts')
+    parser.add_argument('--release', choices=TASKS_BY_RELEASE, default='0.4.0',
+                        help='that of the baseline, which selects the tasks and their limits')
     arguments = parser.parse_args()
-    tasks = [task for task in TASKS if arguments.only in f'{task.words} {task.new_flags}']
+    tasks = [task for task in TASKS_BY_RELEASE[arguments.release]
+             if arguments.only in f'{task.words} {task.new_flags}']
     if not tasks:
         parser.error(f'no command contains "{arguments.only}"')
     print(f'{"Old, s":>7} {"New, s":>7} {"Ratio":>6} {"Limit":>7}')

@@ -2,6 +2,7 @@
 # Each prints its figures; meson test --benchmark -v shows them.
 foreach name, deps : {
   'check': [story_dep],
+  'edit': [document_dep],
   'evidence': [input_dep],
   'frame': [diagram_dep],
   'gossip': [test_common],
