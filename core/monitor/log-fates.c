@@ -22,10 +22,13 @@ raise_fate (QuoMap *fates, gint64 request, guint32 fate)
 }
 
 /* Maps each request that @log has to KEPT, or to the event in which a failover abandoned it. The
- * state machine of a leader counts instead of the log entries that it has passed. */
+ * state machine of a leader counts instead of the log entries that it has passed. What a node
+ * applied before a crash counts only until it restarts, and shows what its disk has kept. */
 static void
-add_requests (const QuoLogs *logs, const QuoNodeLog *log, gboolean is_leader, QuoMap *fates)
+add_requests (const QuoMonitor *monitor, const QuoNodeLog *log, gboolean is_leader, QuoMap *fates)
 {
+  const QuoLogs *logs = monitor->logs;
+  gboolean may_recover = !is_leader && monitor->contents.is_absent[log - logs->nodes];
   guint32 abandoned = log->forked != 0 && log->forked <= logs->settled ? log->forked : KEPT;
   gint64 index;
 
@@ -33,7 +36,7 @@ add_requests (const QuoLogs *logs, const QuoNodeLog *log, gboolean is_leader, Qu
     {
       const gint64 *entry = quo_table_nth (log->applied, i, &index);
 
-      if (!is_leader || index <= log->position)
+      if (may_recover || index <= log->position)
         raise_fate (fates, entry[1], KEPT);
     }
   for (guint i = 0; i < quo_table_n_rows (log->entries); i++)
@@ -111,9 +114,9 @@ quo_monitor_judge_by_logs (QuoMonitor *monitor, GArray *writes)
   quo_each (const QuoDrop, drop, logs->drops)
     quo_map_set (&last_drops, drop->request, drop->event);
   for (guint i = 0; i < logs->n_nodes; i++)
-    add_requests (logs, &logs->nodes[i], FALSE, &anywhere);
+    add_requests (monitor, &logs->nodes[i], FALSE, &anywhere);
   if (leader != NULL)
-    add_requests (logs, leader, TRUE, &at_leader);
+    add_requests (monitor, leader, TRUE, &at_leader);
   quo_each (QuoWrite, write, writes)
     {
       guint32 fate = (guint32) quo_map_get (&anywhere, write->request);

@@ -96,7 +96,7 @@ OF_PROTOCOLS = {
         'lossless-failover': 'primary-backup-lost-write',
         'primary-reads': 'practice-trace',
         'lease-reads': 'practice-trace',
-        'wait-for-apply': 'primary-backup-idle-lag',
+        'wait-for-apply': 'primary-backup-fallback-goes-back',
         'automatic-failover': cluster({'fail-over': 'manual'}, crash('1s', 'A'), write('2s')),
         'majority-replication': cluster({'replication': 'synchronous'}, crash('1s', 'B'),
                                         write('2s')),
@@ -174,6 +174,7 @@ OF_PROTOCOLS = {
     'lease-lock': {
         'renewal': 'incident-work-outlasts-lock',
         'fencing': 'incident-lock-held-twice',
-        'longer-lease': 'incident-work-outlasts-lock',
+        'longer-lease': 'incident-work-outlasts-lock --set options.renew=true '
+                        '--set options.lease=15ms --set expect=[]',
     },
 }

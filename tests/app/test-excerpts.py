@@ -123,7 +123,7 @@ def the_overview_is_to_scale():
     marks = overview_of(draw(load('two-down')), report['end'])
     (began, ended), = marks['fault']
     same((round(began / MS, -2), round(ended / MS, -2)), (1000, 4500))
-    assert_marks(marks['failed operation'],
+    assert_marks(marks['operation not served'],
                  [end['time'] for _, end in operations(report) if end and not is_success(end)])
     report = run(load('zone'), '--events=all')
     marks = overview_of(draw(load('zone')), report['end'])

@@ -95,6 +95,50 @@ def a_write_on_a_crashed_node_is_stuck_until_it_restarts():
     assert restarted['recovery']['settled'] > 1050 * MS, restarted
 
 
+def an_increment_on_a_crashed_node_is_stuck_until_it_restarts():
+    add = {'at': '100ms', 'do': 'add', 'client': 'alice', 'key': 'n', 'value': 5}
+    for kind in 'g-counter', 'pn-counter', 'or-set':
+        scenario = starter('last-writer-wins', options={'type': kind, 'interval': '200ms'},
+                           nodes=['A', 'B', 'C'], until='3s')
+        script = [add, crash('115ms', 'A'), {**add, 'at': '600ms', 'client': 'bob', 'value': 1}]
+        report = run({**scenario, 'script': script})
+        same((kind, harms(report), report['answer']['recovery']['after-repair']),
+             (kind, ['no-convergence'], 'settled'))
+        script[1] = {'at': '115ms', 'do': 'lose-disk', 'node': 'A', 'lasts': '100ms'}
+        same((kind, harms(run({**scenario, 'script': script}))), (kind, ['wrong-value']))
+
+
+def a_removal_can_be_lost_or_stuck_too():
+    add = {'at': '20ms', 'do': 'add', 'client': 'alice', 'key': 'k', 'value': 'p'}
+    remove = {**add, 'at': '300ms', 'do': 'remove'}
+    wipe = {'at': '312ms', 'do': 'lose-disk', 'node': 'A', 'lasts': '50ms'}
+    unseen = {**add, 'at': '295ms', 'client': 'bob'}
+    for kind, actions, expected in (
+            ('or-set', [wipe], ['wrong-value']), ('rw-set', [wipe], ['wrong-value']),
+            ('or-set', [crash('312ms', 'A')], ['no-convergence']),
+            ('or-set', [crash('312ms', 'A', lasts='50ms')], []),
+            ('or-set', [unseen, crash('1s', 'A', lasts='50ms')], [])):
+        scenario = starter('last-writer-wins', options={'type': kind, 'interval': '100ms'},
+                           until='3s', script=[add, remove, *actions])
+        same((kind, actions, harms(run(scenario))), (kind, actions, expected))
+
+
+def a_write_that_no_disk_has_kept_is_lost():
+    """The last node restarts with an empty log, although the leader had applied the write."""
+    write = {'at': '200ms', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': 1}
+    for interval, is_lost in ('1s', True), ('0s', False):
+        scenario = starter('raft', options={'flush-interval': interval}, until='3s')
+        scenario['script'] = [scenario['script'][0], write, crash('400ms', '@all', lasts='200ms')]
+        same((interval, 'lost-write' in harms(run(scenario))), (interval, is_lost))
+
+
+def a_stalled_failover_says_what_it_needs():
+    scenario = starter('primary-backup', crash('300ms', 'A'), nodes=['A', 'B', 'C'], until='3s',
+                       options={'replication': 'asynchronous', 'fail-over-loss': 'never'})
+    contains(run(scenario)['answer']['cause']['text'], 'cannot take over without 3 promises',
+             'as few as 1 of the 3 nodes')
+
+
 def overwrites_and_resolved_conflicts_keep_their_grade():
     overwrite = {'at': '100ms', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': 3}
     for actions in (), (crash('200ms', 'B'),), (crash('50ms', 'B'), overwrite):
@@ -108,5 +152,9 @@ sys.exit(tap.run('/app/lost-writes', [
     an_asynchronous_primary_loses_its_write,
     the_loss_leads_the_stale_read,
     a_write_on_a_crashed_node_is_stuck_until_it_restarts,
+    an_increment_on_a_crashed_node_is_stuck_until_it_restarts,
+    a_removal_can_be_lost_or_stuck_too,
+    a_write_that_no_disk_has_kept_is_lost,
+    a_stalled_failover_says_what_it_needs,
     overwrites_and_resolved_conflicts_keep_their_grade,
 ]))

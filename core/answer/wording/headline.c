@@ -162,11 +162,20 @@ describe_settling (const QuoAnswer *self, const QuoFinding *outcome)
     /* Translators: %s is a sentence, such as “There has been no leader since 300 ms”. */
     return g_strdup_printf (_ ("%s, but the system settles if the run continues"),
                             outcome->sentence);
+
+  const char *key = NULL;
+
   quo_each (const QuoWork, work, self->recovery->work)
-    if (work->kind == QUO_WORK_REPLICAS && work->key != NULL
-        && g_strv_contains (about_copies, outcome->kind->id))
-      return g_strdup_printf (_ ("The replicas of key %s converge if the run continues"),
-                              work->key);
+    {
+      gboolean is_about_key = work->kind == QUO_WORK_REPLICAS && work->key != NULL
+                              && g_strv_contains (about_copies, outcome->kind->id);
+
+      if (is_about_key && key != NULL && !g_str_equal (key, work->key))
+        return g_strdup (_ ("The replicas of several keys converge if the run continues"));
+      key = is_about_key ? work->key : key;
+    }
+  if (key != NULL)
+    return g_strdup_printf (_ ("The replicas of key %s converge if the run continues"), key);
   return g_strdup (outcome->sentence);
 }
 

@@ -30,7 +30,9 @@ static const QuoMechanismSpec specs[] = {
   { QUO_EXPLAINS_REFUSAL, RULE_NO_PRIMARY,
     N_ ("{node} rejected the request, because it knew of no primary") },
   { QUO_EXPLAINS_NO_LEADER, RULE_ASK,
-    N_ ("{node} cannot take over with {answers} of {needed} promises"), .unless = RULE_LEAD },
+    N_ ("{node} cannot take over without {needed} promises, because an acknowledged write may be "
+        "on as few as {copies} of the {nodes|# node|# nodes}"),
+    .unless = RULE_LEAD },
   { 0 },
 };
 

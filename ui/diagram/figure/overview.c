@@ -34,8 +34,8 @@ static const struct
 } looks[] = {
   [OVERVIEW_FAULT]
   = { NC_ ("overview", "fault"), QUO_STYLE_WARN, 0.3F, 0, STRIP_HEIGHT, SWATCH_WIDTH },
-  [OVERVIEW_FAILED] = { NC_ ("overview", "failed operation"), QUO_STYLE_TEXT, 1, STRIP_HEIGHT / 2,
-                        STRIP_HEIGHT / 2, 2.5 },
+  [OVERVIEW_FAILED] = { NC_ ("overview", "operation not served"), QUO_STYLE_TEXT, 1,
+                        STRIP_HEIGHT / 2, STRIP_HEIGHT / 2, 2.5 },
   [OVERVIEW_WRONG]
   = { NC_ ("overview", "wrong result or lost write"), QUO_STYLE_BAD, 1, 0, STRIP_HEIGHT, 2.5 },
   [OVERVIEW_DRAWN] = { NC_ ("overview", "drawn above"), QUO_STYLE_ACCENT, 1, -5, 4, SWATCH_WIDTH },

@@ -27,4 +27,6 @@ void quo_survey_broadcasts (QuoSurvey *self);
 void quo_survey_clocks (QuoSurvey *self);
 void quo_survey_snapshots (QuoSurvey *self);
 
+gint64 quo_survey_find_undone_removal (QuoSurvey *self, GArray *keys, gboolean *ret_is_stranded);
+
 G_END_DECLS

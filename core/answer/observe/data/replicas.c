@@ -182,14 +182,15 @@ add_convergence (QuoSurvey *self, const QuoFinalKey *last, GArray *keys)
                           list_keys (self, keys), quo_survey_time (self, last->since));
 }
 
-/* Equal counters may consist of different updates, so a lag leaves the outcome open. */
+/* Equal counters may consist of different updates, so a lag leaves the outcome open. @is_lagging
+ * stands for one that the monitor cannot see. */
 static void
-add_wrong_value (QuoSurvey *self, const QuoFinalKey *key)
+add_wrong_value (QuoSurvey *self, const QuoFinalKey *key, gboolean is_lagging)
 {
   g_autoptr (GArray) copies = quo_monitor_final_copies (self->monitor, key->key);
   g_autofree QuoReplicaHealth *replicas = g_new0 (QuoReplicaHealth, self->n_nodes);
   QuoFinding *finding = add_key (self, &quo_kind_wrong_value, key, copies);
-  gboolean is_lagging = FALSE, is_open = FALSE;
+  gboolean is_open = FALSE;
   QuoHealth health;
 
   quo_monitor_health (self->monitor, quo_run_lag_threshold (self->run), &health, replicas);
@@ -205,6 +206,19 @@ add_wrong_value (QuoSurvey *self, const QuoFinalKey *key)
     is_open = prospect == QUO_PROSPECT_SETTLING;
   self->has_stuck_finding |= prospect == QUO_PROSPECT_STUCK;
   finding->standing = is_open ? QUO_STANDING_OUTCOME : QUO_STANDING_HARM;
+
+  /* An update that a crashed or partitioned replica still has is stuck, and not lost. */
+  gboolean is_stranded = is_lagging && !is_open && !quo_run_expects_finding (self->run, finding);
+
+  if (is_stranded)
+    {
+      finding->kind = &quo_kind_no_convergence;
+      quo_finding_describe (finding, quo_alert_kind_title (QUO_ALERT_NO_CONVERGENCE),
+                            _ ("Key %s has %s, which lacks an update that cannot reach every "
+                               "running replica"),
+                            finding->key, list_copies (self, copies));
+      return;
+    }
   quo_finding_describe (finding, is_open ? _ ("Not yet converged") : _ ("Wrong value"),
                         is_open
                           ? _ (
@@ -216,11 +230,15 @@ add_wrong_value (QuoSurvey *self, const QuoFinalKey *key)
 
 /* The monitor follows only the writes of registers. Sets and counters are judged by their values. */
 static gint64
-find_wrong_key (QuoSurvey *self, GArray *keys)
+find_wrong_key (QuoSurvey *self, GArray *keys, gboolean *ret_is_lagging)
 {
-  return quo_sim_result_syntax (self->sim).type != QUO_RESULT_REGISTER
-           ? quo_run_find_wrong_key (self->run, keys)
-           : -1;
+  *ret_is_lagging = FALSE;
+  if (quo_sim_result_syntax (self->sim).type == QUO_RESULT_REGISTER)
+    return -1;
+
+  gint64 wrong = quo_run_find_wrong_key (self->run, keys);
+
+  return wrong >= 0 ? wrong : quo_survey_find_undone_removal (self, keys, ret_is_lagging);
 }
 
 /* Reports the worst divergence, and the oldest of those; or else the last key to converge. */
@@ -230,14 +248,15 @@ add_final_state (QuoSurvey *self)
   g_autoptr (GArray) keys
     = quo_monitor_final_keys (self->monitor, quo_run_lag_threshold (self->run));
   const QuoFinalKey *worst = NULL, *last = NULL;
-  gint64 wrong = find_wrong_key (self, keys);
+  gboolean is_lagging = FALSE;
+  gint64 wrong = find_wrong_key (self, keys, &is_lagging);
   QuoProspect worst_prospect = QUO_PROSPECT_CLOSED;
   guint n_divergent = 0;
 
   quo_each (const QuoFinalKey, key, keys)
     {
       if (key->key == wrong)
-        add_wrong_value (self, key);
+        add_wrong_value (self, key, is_lagging);
       else if (key->state < QUO_KEY_UNEQUAL)
         report (self, key, FALSE);
       if (last == NULL || key->since > last->since)
