@@ -4,6 +4,7 @@ story_lib = static_library (
   'beats.c',
   'contents.c',
   'divergence.c',
+  'elections.c',
   'emphasis.c',
   'events.c',
   'evidence.c',

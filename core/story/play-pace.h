@@ -12,12 +12,11 @@ typedef struct _QuoPlayback QuoPlayback;
 QuoPlayback *quo_playback_new (QuoRun *run, QuoRelevance *levels);
 void quo_playback_free (QuoPlayback *self);
 void quo_playback_follow_story (QuoPlayback *self);
+const char *quo_playback_sentence (QuoPlayback *self, QuoTime time);
 QuoTime quo_playback_advance (QuoPlayback *self, QuoTime time, double seconds);
 
 void quo_relevance_raise_operations (QuoRelevance *self, QuoTrace *trace);
 void quo_relevance_raise_changes (QuoRelevance *self, QuoRun *run);
-QuoTime quo_run_find_election (QuoRun *self, QuoTime from, QuoTime to);
-QuoTime quo_run_find_moment (QuoRun *self, QuoTime from, QuoTime to);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoPlayback, quo_playback_free)
 

@@ -2,11 +2,13 @@
 
 #include "story/play-stops.h"
 
+#include "answer/reason.h"
 #include "base/each.h"
 #include "cards/values.h"
 #include "run/index.h"
+#include "sim/describe.h"
 #include "sim/meaning.h"
-#include "story/pace.h"
+#include "story/elections.h"
 #include "story/reasons.h"
 #include "story/shape.h"
 
@@ -15,6 +17,7 @@
 #define FACT_PAUSE   2.0
 
 #define HIGHLIGHTS_MAX 10
+#define ELECTIONS_MAX  3
 
 /* The story of a larger run would delay the first frame. */
 #define STORY_EVENTS_MAX 100000
@@ -23,11 +26,19 @@
 #define CHANGES_MAX 1000
 
 static void
-add_pause (QuoPlayStops *self, QuoTrace *trace, guint32 event, double seconds)
+clear_pause (gpointer data)
 {
-  QuoTime time = quo_trace_time (trace, event);
+  g_free (((QuoPlayPause *) data)->sentence);
+}
 
-  quo_pace_claim (self->pauses, time, time + 1, seconds);
+/* Without a @sentence, the pause is for a fact. */
+static void
+add_pause (QuoPlayStops *self, QuoTrace *trace, guint32 event, const char *sentence)
+{
+  QuoPlayPause pause = { quo_trace_time (trace, event),
+                         sentence != NULL ? REASON_PAUSE : FACT_PAUSE, event, g_strdup (sentence) };
+
+  g_array_append_val (self->pauses, pause);
 }
 
 static void
@@ -96,14 +107,32 @@ add_merges (QuoPlayStops *self, const QuoStory *story)
   quo_each (const QuoValueChange, change, changes)
     if ((is_short || quo_story_lookup (story, quo_event_trigger (trace, change->event)) != NULL)
         && merges_or_discards (cards, trace, change))
-      add_pause (self, trace, change->event, FACT_PAUSE);
+      add_pause (self, trace, change->event, NULL);
   for (guint32 i = first; i < end; i++)
     {
       guint32 send = changes_clock (trace, i) ? quo_event_trigger (trace, i) : QUO_NO_EVENT;
 
       if (send != QUO_NO_EVENT && (is_short || quo_story_lookup (story, send) != NULL))
-        add_pause (self, trace, i, FACT_PAUSE);
+        add_pause (self, trace, i, NULL);
     }
+}
+
+/* The first nodes that take the leading role in a short run explain how they have won it. */
+static void
+add_elections (QuoPlayStops *self, QuoRun *run)
+{
+  QuoTrace *trace = quo_run_trace (run);
+  guint n = 0;
+
+  if (!quo_declaration_is_about (quo_trace_declaration (trace), QUO_ABOUT_LEADER)
+      || !quo_run_is_short (run))
+    return;
+  for (guint32 i = 0; i < quo_trace_length (trace) && n < ELECTIONS_MAX; i++)
+    if (quo_trace_time (trace, i) > 0 && quo_event_takes_lead (trace, i))
+      {
+        add_pause (self, trace, i, NULL);
+        n++;
+      }
 }
 
 static void
@@ -118,14 +147,15 @@ add_story (QuoPlayStops *self, QuoRun *run)
   add_highlight (self, trace, shape.victim);
   add_highlight (self, trace, shape.repair);
   add_highlight (self, trace, shape.success);
+  add_elections (self, run);
   quo_each (const QuoStoryReason, reason, reasons)
     {
-      add_pause (self, trace, reason->event, REASON_PAUSE);
+      add_pause (self, trace, reason->event, reason->text);
       add_highlight (self, trace, reason->event);
     }
   quo_each (const QuoStoryEvent, drawn, story->events)
     if (quo_trace_kind (trace, drawn->event) == QUO_EVENT_NOTE)
-      add_pause (self, trace, drawn->event, FACT_PAUSE);
+      add_pause (self, trace, drawn->event, NULL);
   add_merges (self, story);
 }
 
@@ -136,7 +166,8 @@ quo_play_stops_init (QuoPlayStops *self, QuoRun *run)
   QuoTrace *trace = quo_run_trace (run);
   guint n;
 
-  self->pauses = g_array_new (FALSE, FALSE, sizeof (QuoPaceClaim));
+  self->pauses = g_array_new (FALSE, FALSE, sizeof (QuoPlayPause));
+  g_array_set_clear_func (self->pauses, clear_pause);
   self->highlights = g_array_new (FALSE, FALSE, sizeof (QuoTime));
   if (quo_run_scenario (run) != NULL)
     add_highlight (self, trace, quo_run_answer (run)->main->event);
@@ -149,6 +180,51 @@ quo_play_stops_init (QuoPlayStops *self, QuoRun *run)
     add_highlight (self, trace, faults[i]->begin);
   for (guint i = 0; i < n; i++)
     add_highlight (self, trace, faults[i]->end);
+}
+
+static char *
+explain_pause (QuoRun *run, guint32 index)
+{
+  g_autoptr (QuoEventReason) reason = quo_event_reason_new (run, index, NULL);
+  QuoEvent event;
+
+  if (reason->text != NULL)
+    return g_steal_pointer (&reason->text);
+
+  GString *description = g_string_new (NULL);
+
+  quo_trace_read (quo_run_trace (run), index, &event);
+  quo_describe_event (quo_run_trace (run), &event, description);
+  return g_string_free (description, FALSE);
+}
+
+static gboolean
+has_fault_between (QuoRun *run, QuoTime after, QuoTime until)
+{
+  guint n = 0;
+  const QuoFaultSpan *const *faults = quo_trace_faults (quo_run_index (run), &n);
+
+  for (guint i = 0; i < n; i++)
+    if (faults[i]->from > after && faults[i]->from <= until)
+      return TRUE;
+  return FALSE;
+}
+
+/* Returns the sentence of the last pause until @time. Returns NULL before the first, and if a later
+ * fault may have made it untrue. Of simultaneous pauses the first counts. */
+const char *
+quo_play_stops_sentence (QuoPlayStops *self, QuoRun *run, QuoTime time)
+{
+  QuoPlayPause *last = NULL;
+
+  quo_each (QuoPlayPause, pause, self->pauses)
+    if (pause->time <= time && (last == NULL || pause->time > last->time))
+      last = pause;
+  if (last == NULL || has_fault_between (run, last->time, time))
+    return NULL;
+  if (last->sentence == NULL)
+    last->sentence = explain_pause (run, last->event);
+  return last->sentence;
 }
 
 void

@@ -9,11 +9,20 @@ G_BEGIN_DECLS
 
 typedef struct
 {
-  GArray *pauses;     /* of QuoPaceClaim: at a note, a merge or a discarded value */
+  QuoTime time;
+  double seconds;
+  guint32 event;
+  char *sentence; /* NULL until it is needed, unless the story has a reason for @event */
+} QuoPlayPause;
+
+typedef struct
+{
+  GArray *pauses;     /* of QuoPlayPause: at a note, a new leader, a merge or a discarded value */
   GArray *highlights; /* of QuoTime: faults and findings, the most important first */
 } QuoPlayStops;
 
 void quo_play_stops_init (QuoPlayStops *self, QuoRun *run);
+const char *quo_play_stops_sentence (QuoPlayStops *self, QuoRun *run, QuoTime time);
 void quo_play_stops_clear (QuoPlayStops *self);
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (QuoPlayStops, quo_play_stops_clear)

@@ -292,6 +292,15 @@ quo_player_set_pace (QuoPlayer *self, QuoPaceFunc pace, gpointer user_data)
   self->pace_data = user_data;
 }
 
+/* Returns why playback has paused last until the time shown, or NULL. */
+const char *
+quo_player_sentence (QuoPlayer *self)
+{
+  g_return_val_if_fail (QUO_IS_PLAYER (self), NULL);
+  return self->playback != NULL ? quo_playback_sentence (self->playback, self->document->time)
+                                : NULL;
+}
+
 /* Stops at a violation if the step from @before passed it. Returns whether it did. */
 static gboolean
 stop_at_violation (QuoPlayer *self, QuoTime before)

@@ -32,6 +32,8 @@ void       quo_player_set_stops_at_violation (QuoPlayer *self,
 void       quo_player_frame       (QuoPlayer   *self,
                                    gint64       frame_time_us);
 
+const char *quo_player_sentence (QuoPlayer *self);
+
 /* Gets the simulated time that a frame covers at the player's speed, and returns what it is to
  * cover instead, ns. */
 typedef double (*QuoPaceFunc) (gpointer user_data, double step_ns);

@@ -7,7 +7,7 @@
 #include "run/steps.h"
 #include "scenario/program.h"
 #include "scenario/rich-text.h"
-#include "story/play-pace.h"
+#include "story/elections.h"
 #include "widget/names.h"
 #include "widget/parts.h"
 #include "widget/scrubber.h"

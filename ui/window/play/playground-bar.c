@@ -5,7 +5,7 @@
 #include "answer/observe/outage.h"
 #include "document/investigation.h"
 #include "run/index.h"
-#include "story/play-pace.h"
+#include "story/elections.h"
 #include "widget/clock-text.h"
 #include "widget/names.h"
 #include "widget/parts.h"
