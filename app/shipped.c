@@ -3,6 +3,7 @@
 #include "shipped.h"
 
 #include "scenario/course.h"
+#include "scenario/starter.h"
 
 #include <string.h>
 
@@ -80,7 +81,7 @@ quo_shipped_names (GError **error)
 /**
  * quo_shipped_find:
  * @file: a path, or the name of a scenario that comes with the program, with or
- *   without the folder that it is in, or "course"
+ *   without the folder that it is in, or "course", or a starter such as "start/raft"
  *
  * Returns: (transfer full): a path; @file itself when there is no such scenario
  */
@@ -98,6 +99,8 @@ quo_shipped_find (const char *file)
     return g_strdup (file);
   if (g_str_equal (file, QUO_COURSE_BUNDLED))
     return g_build_filename (folder, QUO_COURSE_BUNDLED QUO_COURSE_SUFFIX, NULL);
+  if (quo_starter_find (wanted) != NULL)
+    return quo_starter_path (wanted);
 
   names = quo_shipped_names (NULL);
   for (guint i = 0; names != NULL && names[i] != NULL; i++)

@@ -51,6 +51,7 @@ install_data (
 # files here.
 install_subdir ('advise', install_dir: data_dir / 'quorate')
 install_subdir ('bug-examples', install_dir: data_dir / 'quorate')
+install_subdir ('start', install_dir: data_dir / 'quorate')
 install_subdir ('starters', install_dir: data_dir / 'quorate')
 install_subdir ('strategies', install_dir: data_dir / 'quorate')
 if fs.is_dir ('scenarios')

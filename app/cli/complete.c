@@ -281,7 +281,7 @@ offer_argument (Line             *self,
                 const QuoCommand *command)
 {
   g_auto (GStrv) scenarios = quo_shipped_names (NULL);
-  g_auto (GStrv) starters = quo_cli_bundled_names ("starters");
+  g_auto (GStrv) starters = quo_cli_starter_names ();
 
   if (strstr (command->arguments, "FILE") != NULL)
     offer_all (self, (const char * const *) scenarios);

@@ -6,6 +6,7 @@
 
 #include "cli.h"
 #include "columns.h"
+#include "scenario/starter.h"
 
 #define OPTION_WIDTH 24
 
@@ -130,6 +131,19 @@ quo_cli_bundled_names (const char *kind)
   g_ptr_array_add (names, NULL);
 
   return (char **) g_ptr_array_free (names, FALSE);
+}
+
+/* Returns: (transfer full): the names that "new" accepts, those of the start page last */
+char **
+quo_cli_starter_names (void)
+{
+  g_auto (GStrv) released = quo_cli_bundled_names ("starters");
+  g_autoptr (GStrvBuilder) names = g_strv_builder_new ();
+
+  g_strv_builder_addv (names, (const char **) released);
+  for (guint i = 0; i < QUO_N_STARTERS; i++)
+    g_strv_builder_add (names, quo_starter_get (i)->name);
+  return g_strv_builder_end (names);
 }
 
 /* Inserts @joint before the last @separator that leaves @text within the width. */

@@ -12,6 +12,7 @@
 #include "scenario/automatic-until.h"
 #include "scenario/course.h"
 #include "scenario/search.h"
+#include "scenario/starter.h"
 
 #include "base/system.h"
 
@@ -23,6 +24,8 @@ typedef struct
   QuoScenario *scenario;
   guint        score;
 } Hit;
+
+typedef guint (*ScoreFunc) (const QuoSearchItem *item, const char *query);
 
 static void
 hit_clear (gpointer data)
@@ -43,8 +46,10 @@ compare_hits (gconstpointer a,
 static guint
 score (const Hit  *hit,
        QuoCourse  *course,
-       const char *query)
+       const char *query,
+       ScoreFunc   score_item)
 {
+  const QuoStarter *starter = quo_starter_find (hit->name);
   const QuoDeclaration *protocol = &quo_scenario_protocol (hit->scenario)->declaration;
   const QuoJson *root = quo_scenario_json (hit->scenario);
   const char *question = quo_json_get_text (quo_json_get (root, "lesson"), "question");
@@ -52,23 +57,27 @@ score (const Hit  *hit,
   g_autofree char *text = g_strjoin (" ", quo_scenario_summary (hit->scenario), _(protocol->title),
                                      protocol->id, protocol->family != NULL ? protocol->family : "",
                                      question != NULL ? question : "",
+                                     starter != NULL ? starter->title : "",
                                      quo_json_get_text (root, "title"),
                                      quo_json_get_text (root, "summary"), NULL);
   QuoSearchItem item = {
-    hit->name, quo_scenario_title (hit->scenario), quo_scenario_tags (hit->scenario), "", text
+    hit->name, starter != NULL ? _(starter->title) : quo_scenario_title (hit->scenario),
+    quo_scenario_tags (hit->scenario), "", text, quo_protocol_tabs (protocol)->views[0]
   };
 
   if (entry >= 0)
     item.chapter = quo_course_chapter (course,
                                        quo_course_entry (course, (guint) entry)->chapter)->title;
 
-  return quo_search_score (&item, query);
+  return score_item (&item, query);
 }
 
-/* Returns the scenarios among @names that match @query, best first, or all if that is NULL. */
+/* Returns the scenarios among @names and the starters that match @query, best first. Without a
+ * query, returns all of @names. */
 static GArray *
 find_scenarios (char       **names,
                 const char  *query,
+                ScoreFunc    score_item,
                 GError     **error)
 {
   g_autoptr (GArray) hits = g_array_new (FALSE, FALSE, sizeof (Hit));
@@ -76,18 +85,21 @@ find_scenarios (char       **names,
     = quo_data_path ("scenarios/" QUO_COURSE_BUNDLED QUO_COURSE_SUFFIX);
   g_autoptr (QuoCourse) course
     = query != NULL ? quo_course_new_from_file (course_path, NULL) : NULL;
+  guint n_names = g_strv_length (names);
 
   g_array_set_clear_func (hits, hit_clear);
-  for (guint i = 0; names[i] != NULL; i++)
+  for (guint i = 0; i < n_names + (query != NULL ? QUO_N_STARTERS : 0); i++)
     {
-      g_autofree char *file = g_strconcat ("scenarios/", names[i], QUO_SCENARIO_SUFFIX, NULL);
+      const char *name = i < n_names ? names[i] : quo_starter_get (i - n_names)->name;
+      g_autofree char *file
+        = g_strconcat (i < n_names ? "scenarios/" : "", name, QUO_SCENARIO_SUFFIX, NULL);
       g_autofree char *path = quo_data_path (file);
-      Hit hit = { names[i], quo_scenario_new_from_file (path, error), 1 };
+      Hit hit = { name, quo_scenario_new_from_file (path, error), 1 };
 
       if (hit.scenario == NULL)
         return NULL;
       if (query != NULL)
-        hit.score = score (&hit, course, query);
+        hit.score = score (&hit, course, query, score_item);
       if (hit.score > 0)
         g_array_append_val (hits, hit);
       else
@@ -144,9 +156,20 @@ quo_command_list (int    argc,
   g_autofree char *query = argc > 1 ? g_utf8_make_valid (words, -1) : NULL;
 
   names = quo_shipped_names (&error);
-  hits = names != NULL ? find_scenarios (names, query, &error) : NULL;
+  hits = names != NULL ? find_scenarios (names, query, quo_search_score, &error) : NULL;
+
+  gboolean falls_back = hits != NULL && hits->len == 0 && query != NULL && !is_json;
+
+  if (falls_back)
+    {
+      g_array_unref (hits);
+      hits = find_scenarios (names, query, quo_search_score_partially, &error);
+    }
   if (hits == NULL)
     return quo_cli_fail (error);
+  if (falls_back && hits->len > 0)
+    g_printerr ("quorate-cli: %s\n",
+                _("no bundled scenario matches all of these words; these match some of them"));
   for (guint i = 0; i < hits->len; i++)
     {
       const Hit *hit = &g_array_index (hits, Hit, i);
@@ -179,7 +202,7 @@ quo_command_new (int    argc,
   if (!quo_cli_parse ("new STARTER", entries, &argc, &argv, &status))
     return status;
 
-  g_auto (GStrv) names = quo_cli_bundled_names ("starters");
+  g_auto (GStrv) names = quo_cli_starter_names ();
   g_autofree char *choices = g_strjoinv (", ", names);
 
   if (argc != 2 || !g_strv_contains ((const char * const *) names, argv[1]))
@@ -191,8 +214,7 @@ quo_command_new (int    argc,
              : quo_cli_usage (_("expected one of these starters: %s"), choices);
     }
 
-  g_autofree char *file = g_strconcat ("starters/", argv[1], QUO_SCENARIO_SUFFIX, NULL);
-  g_autofree char *path = quo_data_path (file);
+  g_autofree char *path = quo_starter_path (argv[1]);
   g_autoptr (GError) error = NULL;
   g_autoptr (QuoScenario) sketch = quo_scenario_new_from_starter (path, &error);
 

@@ -92,6 +92,7 @@ scenario_sources = files (
   'rich-text.c',
   'scenario.c',
   'search.c',
+  'starter.c',
   'task.c',
   'text/preset.c',
   'text/removed.c',

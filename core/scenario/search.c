@@ -17,6 +17,24 @@ enum
   SCORE_TEXT = 10,
   /* This prefers introductory scenarios, whatever the query. */
   SCORE_LESSON = 15,
+  /* In a partial match, each byte of a matched word outweighs all of those. */
+  SCORE_MATCHED_BYTE = 1000,
+};
+
+/* Shorter words, such as “of”, match too much to make a partial match. */
+#define PARTIAL_WORD_BYTES 3
+
+/* The names under which users know the views. */
+static const struct
+{
+  const char *id;
+  const char *names;
+} view_names[] = {
+  { "sequence", "sequence diagram message sequence chart" },
+  { "states", "state transitions state machine state diagram" },
+  { "space-time", "space-time diagram timeline" },
+  { "network", "network node graph spread" },
+  { "figure", "figure" },
 };
 
 /* An item that has the first phrase is also found by the other words. */
@@ -61,10 +79,12 @@ static const struct
   { "stale if error", "graceful degradation" },
   { "linearizab", "strong consistency" },
   { "lease", "clock timeout" },
-  { "during a partition", "cap theorem" },
+  { "during a partition", "cap theorem trade-offs tradeoffs" },
   { "minority partition", "cap theorem" },
   { "sloppy quorum", "cap theorem" },
-  { "consistent but unavailable", "cap theorem" },
+  { "consistent but unavailable", "cap theorem trade-offs tradeoffs" },
+  { "cap theorem", "trade-offs tradeoffs" },
+  { "best practice", "trade-offs tradeoffs" },
 };
 
 /* Folds case and drops punctuation: "Split-brain:" becomes " split brain". Each word follows a
@@ -116,7 +136,7 @@ has_all_words (const char *text, const char *phrase)
 }
 
 static char *
-collect_synonyms (const char *text)
+collect_synonyms (const char *text, const char *view)
 {
   g_autofree char *words = normalize (text);
   GString *found = g_string_new (NULL);
@@ -124,6 +144,9 @@ collect_synonyms (const char *text)
   for (guint i = 0; i < G_N_ELEMENTS (synonyms); i++)
     if (strstr (words, synonyms[i].has) != NULL)
       g_string_append_printf (found, " %s", synonyms[i].also);
+  for (guint i = 0; i < G_N_ELEMENTS (view_names); i++)
+    if (g_strcmp0 (view, view_names[i].id) == 0)
+      g_string_append_printf (found, " %s", view_names[i].names);
   return g_string_free (found, FALSE);
 }
 
@@ -141,7 +164,7 @@ quo_search_score (const QuoSearchItem *item, const char *query)
   g_autofree char *tags = g_strjoinv (" ", (char **) item->tags);
   g_autofree char *text
     = g_strjoin (" ", item->title, item->name, tags, item->chapter, item->text, NULL);
-  g_autofree char *also = collect_synonyms (text);
+  g_autofree char *also = collect_synonyms (text, item->view);
   g_autofree char *all = g_strconcat (text, also, NULL);
   guint score = 1;
 
@@ -159,5 +182,28 @@ quo_search_score (const QuoSearchItem *item, const char *query)
   score += has_phrase (tags, phrase) ? SCORE_TAG : 0;
   score += has_phrase (text, phrase) ? SCORE_TEXT : 0;
   score += *item->chapter != '\0' ? SCORE_LESSON : 0;
+  return score;
+}
+
+/**
+ * quo_search_score_partially:
+ * @query: UTF-8, which no item matches as a whole
+ *
+ * Returns: 0 if @item has none of the words, and otherwise more for more and longer words
+ */
+guint
+quo_search_score_partially (const QuoSearchItem *item, const char *query)
+{
+  g_autofree char *phrase = normalize (query);
+  g_auto (GStrv) words = g_strsplit (phrase, " ", -1);
+  guint score = 0;
+
+  for (guint i = 0; words[i] != NULL; i++)
+    {
+      guint length = (guint) strlen (words[i]);
+      guint own = length >= PARTIAL_WORD_BYTES ? quo_search_score (item, words[i]) : 0;
+
+      score += own > 0 ? own + length * SCORE_MATCHED_BYTE : 0;
+    }
   return score;
 }

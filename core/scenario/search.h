@@ -14,8 +14,10 @@ typedef struct
   const char *const *tags;
   const char *chapter; /* the title of its chapter in the course, or "" */
   const char *text;    /* the summary, the protocol and any other text */
+  const char *view;    /* the id of the view that shows it best, or NULL */
 } QuoSearchItem;
 
 guint quo_search_score (const QuoSearchItem *item, const char *query);
+guint quo_search_score_partially (const QuoSearchItem *item, const char *query);
 
 G_END_DECLS

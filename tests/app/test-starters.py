@@ -13,6 +13,8 @@ from command import cli, contains, run_claims
 
 STARTERS = {path.name.split('.')[0]: path
             for path in Path(os.environ['QUORATE_DATA_DIR'], 'starters').glob('*.quorate.json')}
+REVISED = {'start/' + path.name.split('.')[0]: path
+           for path in Path(os.environ['QUORATE_DATA_DIR'], 'start').glob('*.quorate.json')}
 
 
 def completions(command):
@@ -25,14 +27,14 @@ def every_protocol_has_a_starter():
 
 
 def new_prints_the_file_with_an_automatic_duration():
-    for name, path in STARTERS.items():
+    for name, path in {**STARTERS, **REVISED}.items():
         marked = re.sub(r'(?m)^  "until": .*\n', r'\g<0>  "automatic-until": true,\n',
                         path.read_text(encoding='utf-8'))
         assert cli('new', name).out == marked, name
 
 
 def names_are_listed_and_completed():
-    assert completions('new') == set(STARTERS)
+    assert completions('new') == {*STARTERS, *REVISED}
     for words in [], ['zab'], ['raft', 'paxos']:
         contains(cli('new', *words, status=2).err, *STARTERS)
 
@@ -49,6 +51,25 @@ def starters_are_small_and_run_without_warnings():
         assert json.loads(cli('run', '--format=json', path).out)['warnings'] == [], name
         answer = cli('run', path).out
         assert answer.startswith('Passed') and 'there was no fault' not in answer, answer
+
+
+def the_starters_of_the_start_page_pass_and_are_found():
+    for name in REVISED:
+        report = json.loads(cli('run', '--format=json', name).out)
+        assert (report['warnings'], report['answer']['grade']) == ([], 'good'), name
+    for words, name in (('sequence diagram', 'two-phase-commit'), ('gossip spread', 'gossip'),
+                        ('raft state transitions', 'raft'),
+                        ('vector clock timeline', 'vector-clocks')):
+        assert cli('list', words).out.split()[0] == f'start/{name}', words
+
+
+def only_text_falls_back_to_some_of_the_words():
+    partial = cli('list', 'merkle', 'xyzzy')
+    contains(partial.err, 'these match some of them')
+    assert partial.out.split()[0] == 'gossip-hash-tree', partial.out
+    assert cli('list', 'merkle', 'xyzzy', '--format=json').json['scenarios'] == []
+    full = cli('list', 'trade-offs')
+    assert full.err == '' and 'course/cap' in full.out, full
 
 
 def run_edited(name, key, value, *options):
@@ -94,5 +115,6 @@ sys.exit(run_claims('/app/starters', [
     names_are_listed_and_completed,
     starters_are_small_and_run_without_warnings, idle_clients_do_not_change_the_figure_of_clocks,
     gossip_has_time_to_finish_with_any_new_link, raft_has_time_to_answer_after_a_late_election,
-    few_events_share_the_time_axis,
+    few_events_share_the_time_axis, the_starters_of_the_start_page_pass_and_are_found,
+    only_text_falls_back_to_some_of_the_words,
 ]))

@@ -555,7 +555,7 @@ static const QuoForm facts_form = {
 static const QuoKey views_keys[] = {
   { "left", &recorded_form, OPT, N_("view of the left pane, unless that was folded away") },
   { "right", &recorded_form, OPT, N_("view of the right pane, unless that was folded away") },
-  { "front", &recorded_form, OPT, N_("view that a window with room for only one showed") },
+  { "front", &recorded_form, OPT, N_("view of the main diagram, which opens with tabs") },
   { NULL }
 };
 static const QuoForm views_form = {

@@ -51,7 +51,7 @@ def main() -> None:
     arguments = parser.parse_args()
     known = set(re.findall(r'0x\w+', TABLE.read_text()))
     found: set[str] = set()
-    for path in arguments.data.glob('starters/*.quorate.json'):
+    for path in arguments.data.glob('start*/*.quorate.json'):
         found.update(hash_starter(json.loads(path.read_bytes())))
     for path in arguments.data.glob('scenarios/**/*.quorate.json'):
         found.update(hash_scenario(json.loads(path.read_bytes())))
