@@ -98,8 +98,8 @@ on_time (QuoDiagramView *self)
 static void
 on_playback (QuoDiagramView *self, gboolean is_playing)
 {
-  self->is_playing = is_playing;
-  gtk_widget_queue_draw (GTK_WIDGET (self));
+  self->is_playing = self->view.is_moving = is_playing;
+  quo_diagram_view_invalidate (self);
 }
 
 /* Following the time scrolls a figure only sideways, but its lanes may not fit the pane either. */

@@ -216,7 +216,7 @@ draw_card (AlgorithmView *self, const QuoView *view)
 {
   QuoStepCard card = make_card (self, view);
   gboolean is_lesson = view->staging != NULL;
-  gboolean may_omit = is_lesson || view->is_moving || (view->is_presented && view->is_picture);
+  gboolean may_omit = is_lesson || (view->is_picture && (view->is_moving || view->is_presented));
   guint n_attempts = may_omit ? REACH_MAX + 2 : 1;
   double zoom = is_lesson ? LESSON_ZOOM_MIN : CLAMP (quo_view_zoom (view), ZOOM_MIN, ZOOM_MAX);
   gboolean is_large = is_lesson && view->width >= NATURAL_WIDTH;
@@ -238,7 +238,8 @@ static void
 algorithm_extent (gpointer data, const QuoView *view, double *ret_width, double *ret_height)
 {
   g_autoptr (QuoScene) card = draw_card (data, view);
-  double natural = view->is_moving || view->n_panels > 1 ? MOVING_HEIGHT : NATURAL_HEIGHT;
+  gboolean is_frame = (view->is_picture && view->is_moving) || view->n_panels > 1;
+  double natural = is_frame ? MOVING_HEIGHT : NATURAL_HEIGHT;
 
   *ret_width = MAX (quo_scene_get_width (card), view->width);
   *ret_height = MAX (quo_scene_get_height (card), view->height > 0 ? view->height : natural);

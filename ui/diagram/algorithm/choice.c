@@ -155,8 +155,8 @@ quo_algorithm_choose_step (QuoRun *run, QuoStepper *stepper, const QuoView *view
   QuoTrace *trace = quo_run_trace (run);
   guint32 step = quo_playhead_selected_step (run, view);
   guint32 end = view->is_whole ? quo_trace_length (trace) : quo_trace_find (trace, view->time);
-  gboolean follows_time
-    = view->is_moving || view->is_presented || view->hides_future || view->n_panels > 1;
+  gboolean follows_time = (view->is_picture && view->is_moving) || view->is_presented
+                          || view->hides_future || view->n_panels > 1;
 
   if (step != QUO_NO_EVENT && (!follows_time || quo_playhead_is_at_selection (run, view)))
     return step;

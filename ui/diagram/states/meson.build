@@ -14,5 +14,6 @@ diagram_sources += files (
   'states.c',
   'strip.c',
   'timeline.c',
+  'travel.c',
   'triggers.c',
 )

@@ -1,15 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* What a narration step changes in the view: the transaction that the roles are of, the transitions
- * that are lit, and the nodes that travel along them. */
+/* What a narration step changes in the view: the transaction that the roles are of, and the
+ * transitions that are lit. */
 
 #include "diagram/states/states-private.h"
 
 #include "base/each.h"
 #include "diagram/shared/roles.h"
 #include "sim/work-meaning.h"
-
-#include <math.h>
 
 /* If there are several transactions, makes @frame show that of the subject's last message, or
  * else of its last note. */
@@ -63,8 +61,8 @@ quo_states_role_of (const QuoStatesFrame *frame, guint node)
 }
 
 /* Returns the first move of the step, which includes its start only if it has no duration. */
-static guint
-first_move (const QuoStatesFrame *frame)
+guint
+quo_states_first_move (const QuoStatesFrame *frame)
 {
   const QuoStaging *staging = frame->view->staging;
   QuoTime before = staging->from - (staging->from == staging->to || staging->from == 0);
@@ -72,8 +70,8 @@ first_move (const QuoStatesFrame *frame)
   return quo_census_n_moves (frame->self->census, quo_trace_find (frame->self->trace, before));
 }
 
-static const QuoArc *
-find_arc (const QuoStatesView *self, guint from, guint to)
+const QuoArc *
+quo_states_find_arc (const QuoStatesView *self, guint from, guint to)
 {
   for (guint a = 0; a < self->layout.n_arcs; a++)
     if (self->layout.arcs[a].from == self->state_of[from]
@@ -98,7 +96,7 @@ light_transaction (QuoStatesFrame *frame)
         gint64 role = quo_states_role_of (frame, node);
         const QuoArc *arc
           = i > first && role != roles[node] && (self->members == NULL || self->members[node] != 0)
-              ? find_arc (self, (guint) roles[node], (guint) role)
+              ? quo_states_find_arc (self, (guint) roles[node], (guint) role)
               : NULL;
 
         if (arc != NULL)
@@ -115,7 +113,7 @@ quo_states_light_step (QuoStatesFrame *frame)
 {
   QuoStatesView *self = frame->self;
   const QuoMove *moves = quo_census_moves (self->census);
-  guint first = first_move (frame);
+  guint first = quo_states_first_move (frame);
 
   if (frame->transaction != 0)
     {
@@ -124,7 +122,8 @@ quo_states_light_step (QuoStatesFrame *frame)
     }
   for (guint i = first; i < frame->n_moves; i++)
     {
-      const QuoArc *arc = moves[i].is_move ? find_arc (self, moves[i].from, moves[i].to) : NULL;
+      const QuoArc *arc
+        = moves[i].is_move ? quo_states_find_arc (self, moves[i].from, moves[i].to) : NULL;
 
       if (arc != NULL)
         frame->lit[arc - self->layout.arcs] = 1;
@@ -141,74 +140,8 @@ quo_states_is_in_step (const QuoStatesFrame *frame, QuoEventKind kind)
 {
   const QuoMove *moves = quo_census_moves (frame->self->census);
 
-  for (guint i = first_move (frame); i < frame->n_moves; i++)
+  for (guint i = quo_states_first_move (frame); i < frame->n_moves; i++)
     if (quo_trace_kind (frame->self->trace, moves[i].event) == kind)
       return TRUE;
   return FALSE;
-}
-
-/* Returns the point at @share of the way from @slot to the middle of the transition of @move.
- * Its far end is at 1.5. */
-static QuoPoint
-find_on_way (const QuoStatesView *self, const QuoMove *move, QuoPoint slot, double share, int sign)
-{
-  const QuoArc *arc = move->is_move ? find_arc (self, move->from, move->to) : NULL;
-  QuoPoint near
-    = quo_glyph_point (self->panel.x + self->panel.width / 2, self->panel.y + self->panel.height);
-  double along = 2 * share - 1;
-
-  if (arc != NULL)
-    {
-      double nth = MAX (along, 0) * (QUO_ARC_POINTS - 1) / 2;
-      const QuoPoint *p = &arc->points[sign > 0 ? (int) nth : QUO_ARC_POINTS - 1 - (int) nth];
-
-      near = quo_glyph_point (p->x + (p[sign].x - p->x) * (nth - floor (nth)),
-                              p->y + (p[sign].y - p->y) * (nth - floor (nth)));
-      share *= 2;
-    }
-  share = MIN (share, 1);
-  return quo_glyph_point (slot.x + share * (near.x - slot.x), slot.y + share * (near.y - slot.y));
-}
-
-static gboolean
-was_paused (const QuoStatesView *self, const QuoMove *move)
-{
-  guint32 end = quo_trace_find (self->trace, quo_trace_time (self->trace, move->event) - 1);
-
-  return quo_trace_index_span_at (self->index, move->node, end).life == QUO_LIFE_PAUSED;
-}
-
-/* Moves the @chip of @node along a transition. It passes the middle at the time of the change, and
- * is at rest when a step begins and when it ends. A paused node sets out only when it resumes. */
-void
-quo_states_travel (const QuoStatesFrame *frame, guint node, QuoBox *chip)
-{
-  QuoStatesView *self = frame->self;
-  const QuoStaging *staging = frame->view->staging;
-  const QuoMove *moves = quo_census_moves (self->census), *before = NULL, *after = NULL;
-  guint end = quo_census_n_moves (self->census, quo_trace_find (self->trace, staging->to));
-
-  for (guint i = first_move (frame); i < end && after == NULL && frame->transaction == 0; i++)
-    if (moves[i].node == node && quo_trace_kind (self->trace, moves[i].event) != QUO_EVENT_START)
-      *(i < frame->n_moves ? &before : &after) = &moves[i];
-
-  QuoTime from = before != NULL ? quo_trace_time (self->trace, before->event) : staging->from;
-  QuoTime to = after != NULL ? quo_trace_time (self->trace, after->event) : staging->to;
-  double reach = (double) MIN (quo_trace_index_typical_flight (self->index),
-                               (to - from) / (before != NULL && after != NULL ? 2 : 1));
-  gboolean is_leaving
-    = after != NULL && (double) (to - frame->time) < reach && !was_paused (self, after);
-  const QuoMove *move = is_leaving ? after : before;
-  double away = (double) (is_leaving ? to - frame->time : frame->time - from);
-
-  if (move == NULL || away >= reach)
-    return;
-
-  QuoPoint at
-    = find_on_way (self, move,
-                   quo_glyph_point (chip->x + chip->width / 2, chip->y + chip->height / 2),
-                   (1 - away / reach) * (was_paused (self, move) ? 1.49 : 1), is_leaving ? 1 : -1);
-
-  chip->x = at.x - chip->width / 2;
-  chip->y = at.y - chip->height / 2;
 }

@@ -313,7 +313,11 @@ draw_chips (QuoStatesFrame *frame,
   QuoStatesView *self = frame->self;
   double width = quo_states_chip_width (self);
   guint a_row = (guint) MAX (floor ((box->width + CHIP_GAP) / (width + CHIP_GAP)), 1);
-  guint n = frame->population[state];
+  guint seats[QUO_STATES_NAMES_MAX], n_seats = quo_states_find_seats (frame, state, seats);
+  gboolean has_seats = n_seats > 0
+                       && box_height (self, box->width + 2 * PAD, n_seats)
+                            <= box->height + HEAD_HEIGHT + PAD - 3;
+  guint n = has_seats ? n_seats : frame->population[state];
   double indent = (box->width - MIN (n, a_row) * (width + CHIP_GAP) + CHIP_GAP) / 2;
   guint at = 0;
 
@@ -321,12 +325,14 @@ draw_chips (QuoStatesFrame *frame,
     {
       if (state_of (frame, node) != state)
         continue;
+      if (has_seats && seats[node] != G_MAXUINT)
+        at = seats[node];
       QuoBox chip = {
         (float) (box->x + indent + at % a_row * (width + CHIP_GAP)),
         (float) (box->y + at / a_row * (quo_states_chip_height (self) + CHIP_GAP)),
         (float) width, (float) quo_states_chip_height (self)
       };
-      if (frame->view->staging != NULL)
+      if (frame->view->staging != NULL || frame->view->is_moving)
         quo_states_travel (frame, node, &chip);
       draw_chip (frame, node, state, &chip);
       at++;

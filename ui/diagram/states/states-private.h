@@ -327,9 +327,10 @@ gint64   quo_states_role_of       (const QuoStatesFrame  *frame,
 void     quo_states_light_step    (QuoStatesFrame        *frame);
 gboolean quo_states_is_in_step    (const QuoStatesFrame  *frame,
                                    QuoEventKind           kind);
-void     quo_states_travel        (const QuoStatesFrame  *frame,
-                                   guint                  node,
-                                   QuoBox                *chip);
+guint    quo_states_first_move    (const QuoStatesFrame  *frame);
+const QuoArc *quo_states_find_arc (const QuoStatesView   *self,
+                                   guint                  from,
+                                   guint                  to);
 
 /* nodes.c */
 gboolean quo_states_are_counted   (const QuoStatesView   *self);
@@ -361,6 +362,14 @@ QuoStatesGrid quo_states_find_shape (QuoStatesView *self,
 double   quo_states_strip_height  (const QuoStatesView   *self,
                                    gboolean               is_roomy);
 void     quo_states_draw_strip    (QuoStatesFrame        *frame);
+
+/* travel.c */
+void     quo_states_travel        (const QuoStatesFrame  *frame,
+                                   guint                  node,
+                                   QuoBox                *chip);
+guint    quo_states_find_seats    (const QuoStatesFrame  *frame,
+                                   guint                  state,
+                                   guint                  ret_seats[QUO_STATES_NAMES_MAX]);
 
 /* triggers.c */
 int      quo_states_find_trigger  (const QuoStatesView   *self,
