@@ -62,7 +62,8 @@ show_eager_gallery (QuoGallery *gallery)
   for (guint i = 0; i < gallery->len; i++)
     if (strchr (((QuoGalleryItem *) gallery->pdata[i])->name, '/') == NULL)
       g_ptr_array_add (items, gallery->pdata[i]);
-  quo_card_list_show (cards, "", "", items, FALSE);
+  quo_card_list_begin (cards, "", "");
+  quo_card_list_add (cards, NULL, items);
   gtk_window_present (window);
   for (guint i = 0; i < items->len; i++)
     {

@@ -62,9 +62,22 @@ go_to_recorded_failure (QuoDocument *self)
     quo_document_go_to_event (self, first->event);
 }
 
+/* An exercise and a playground move the time themselves. */
+static gboolean
+rests_at_end (QuoDocument *self)
+{
+  QuoScenario *scenario = quo_document_scenario (self);
+  gboolean is_sketch = scenario != NULL && quo_scenario_task (scenario) == NULL
+                       && !quo_document_is_endless (scenario);
+
+  return is_sketch && self->run != NULL && !self->investigation.is_playing && self->time > 0
+         && self->time >= quo_run_end (self->run);
+}
+
 void
 quo_document_show_run (QuoDocument *self, QuoRun *run)
 {
+  gboolean stays_at_end = rests_at_end (self);
   guint64 second = quo_document_carry_over (self, run, self->second_selection);
   guint64 first = quo_document_carry_over (self, run, self->selection);
   /* Lives until every widget shows the new one. */
@@ -90,7 +103,7 @@ quo_document_show_run (QuoDocument *self, QuoRun *run)
   quo_document_find_again (self);
   quo_document_select (self, first);
   quo_document_select_second (self, second);
-  if (self->time > quo_document_end (self))
+  if (stays_at_end || self->time > quo_document_end (self))
     {
       gboolean shows_future = self->shows_future;
 

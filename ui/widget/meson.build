@@ -72,6 +72,7 @@ widget_lib = static_library (
   'touch-up-edit.c',
   'touch-up-input.c',
   'touch-up-tools.c',
+  'view-tabs.c',
   'wrap-layout.c',
   'zoom-input.c',
   c_args: include_args['widget'],

@@ -10,6 +10,7 @@
 #include "widget/parts.h"
 #include "widget/rule-bar.h"
 #include "widget/touch-up.h"
+#include "widget/view-tabs.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -23,6 +24,7 @@ struct _QuoPane
 
   GtkWidget *head;
   GtkDropDown *chooser;
+  GtkWidget *tabs; /* instead of @chooser; NULL until they are needed */
   GtkLabel *name;
   GtkWidget *hint;
   GtkMenuButton *menu_button;
@@ -34,6 +36,8 @@ struct _QuoPane
   const char *side;   /* as "win.only" knows the pane, or NULL */
   char *view;         /* what a person chose */
   GPtrArray *offered; /* of const QuoDiagramClass, as the chooser lists them */
+  const char *const *tab_ids; /* or NULL */
+  gboolean is_companion;
   gboolean is_filling;
   guint costs_source; /* opens that page, or 0 */
   gboolean was_folded; /* before play */
@@ -65,6 +69,7 @@ show_hint (QuoPane *self)
                           is_dragging
                             || (scenario != NULL && !quo_scenario_has_programs (scenario)
                                 && self->side != NULL && *gtk_label_get_text (self->name) == '\0'
+                                && self->tab_ids == NULL && !self->is_companion
                                 && quo_diagram_view_diagram_class (self->diagram_view)
                                      == quo_diagram_class_find ("network")));
 }
@@ -79,6 +84,8 @@ show_view (QuoPane *self, const char *id)
 
   quo_diagram_view_set_diagram (self->diagram_view, id);
   show_hint (self);
+  if (self->tab_ids != NULL)
+    quo_view_tabs_show (self->tabs, id);
   if (g_strcmp0 (gtk_widget_get_tooltip_text (GTK_WIDGET (self->chooser)), tip) != 0)
     gtk_widget_set_tooltip_text (GTK_WIDGET (self->chooser), tip);
 }
@@ -165,6 +172,8 @@ fill_chooser (QuoPane *self)
     gtk_string_list_append (titles, _ ("Costs…"));
   if (!has_titles (self, titles))
     gtk_drop_down_set_model (self->chooser, G_LIST_MODEL (titles));
+  if (self->tab_ids != NULL)
+    quo_view_tabs_fill (self->tabs, self->tab_ids, self->offered);
   if (self->offered->len > 0)
     {
       const QuoDiagramClass *klass
@@ -237,6 +246,22 @@ on_zoom (GtkWidget *widget, const char *action, GVariant *parameter)
                               g_str_equal (action, "pane.zoom-in") ? ZOOM_STEP : 1 / ZOOM_STEP);
 }
 
+static GMenuModel *
+list_companions (QuoPane *self)
+{
+  GMenu *menu = g_menu_new ();
+
+  for (guint i = 0; i < self->offered->len; i++)
+    {
+      const QuoDiagramClass *klass = g_ptr_array_index (self->offered, i);
+      g_autofree char *action = g_strconcat ("tabs.show-beside::", klass->id, NULL);
+
+      if (klass != quo_diagram_view_diagram_class (self->diagram_view))
+        g_menu_append (menu, g_dgettext (GETTEXT_PACKAGE, klass->title), action);
+    }
+  return G_MENU_MODEL (menu);
+}
+
 static void
 fill_menu (GtkMenuButton *button, gpointer user_data)
 {
@@ -256,7 +281,13 @@ fill_menu (GtkMenuButton *button, gpointer user_data)
     g_menu_append (options, _ ("Collapse Routine Messages"), "pane.folded");
   if (klass == quo_diagram_class_find ("sequence") && !is_folded)
     g_menu_append (options, _ ("Even Spacing"), "pane.even");
-  if (self->side != NULL)
+  if (self->tab_ids != NULL)
+    {
+      g_autoptr (GMenuModel) companions = list_companions (self);
+
+      g_menu_append_submenu (options, _ ("Show Beside"), companions);
+    }
+  else if (self->side != NULL && !self->is_companion)
     g_menu_append (options, _ ("Collapse or Expand the Other View"), only);
   g_menu_append_section (menu, NULL, G_MENU_MODEL (options));
   gtk_menu_button_set_menu_model (button, G_MENU_MODEL (menu));
@@ -269,7 +300,7 @@ quo_pane_get_property (GObject *object,
                        GParamSpec *pspec)
 {
   if (id == PROP_VIEW)
-    g_value_set_string (value, QUO_PANE (object)->view);
+    g_value_set_string (value, QUO_PANE (object)->view != NULL ? QUO_PANE (object)->view : "");
   else if (id == PROP_FOLDED)
     g_object_get_property (G_OBJECT (QUO_PANE (object)->diagram_view), "folded", value);
   else if (id == PROP_EVEN)
@@ -327,6 +358,7 @@ quo_pane_class_init (QuoPaneClass *klass)
   props[PROP_EVEN]
     = g_param_spec_boolean ("even", NULL, NULL, FALSE, G_PARAM_READWRITE | G_PARAM_STATIC_STRINGS);
   g_object_class_install_properties (G_OBJECT_CLASS (klass), N_PROPS, props);
+  gtk_widget_class_install_property_action (widget_class, "pane.view", "view");
   gtk_widget_class_install_property_action (widget_class, "pane.folded", "folded");
   gtk_widget_class_install_property_action (widget_class, "pane.even", "even");
   gtk_widget_class_install_action (widget_class, "pane.zoom-in", NULL, on_zoom);
@@ -483,6 +515,40 @@ quo_pane_set_learning (QuoPane *self, gboolean is_learning)
   g_return_if_fail (QUO_IS_PANE (self));
   quo_set_css_class (GTK_WIDGET (self), "learning", is_learning);
   quo_diagram_view_hide_future (self->diagram_view, is_learning);
+}
+
+/* Replaces the list of views with tabs for @ids, which must be static. NULL restores the list. */
+void
+quo_pane_set_tabs (QuoPane *self, const char *const *ids)
+{
+  g_return_if_fail (QUO_IS_PANE (self) && self->view != NULL);
+
+  if (ids == self->tab_ids)
+    return;
+  if (self->tabs == NULL)
+    {
+      self->tabs = quo_view_tabs_new ();
+      gtk_box_insert_child_after (GTK_BOX (self->head), self->tabs, GTK_WIDGET (self->chooser));
+    }
+  if (quo_child_with_focus (self->head) != NULL)
+    gtk_widget_grab_focus (GTK_WIDGET (self->diagram_view));
+  self->tab_ids = ids;
+  gtk_widget_set_visible (self->tabs, ids != NULL);
+  gtk_widget_set_visible (GTK_WIDGET (self->chooser), ids == NULL);
+  show_hint (self);
+  if (ids == NULL)
+    return;
+  quo_view_tabs_fill (self->tabs, ids, self->offered);
+  quo_view_tabs_show (self->tabs, self->view);
+}
+
+/* A companion is too narrow for a hint. */
+void
+quo_pane_set_companion (QuoPane *self, gboolean is_companion)
+{
+  g_return_if_fail (QUO_IS_PANE (self));
+  self->is_companion = is_companion;
+  show_hint (self);
 }
 
 /* Adds @tool to the head, before the menu. */

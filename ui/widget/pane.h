@@ -27,6 +27,8 @@ void            quo_pane_set_learning (QuoPane      *self,
                                        gboolean      is_learning);
 QuoDiagramView *quo_pane_diagram_view (QuoPane      *self);
 
+void quo_pane_set_tabs (QuoPane *self, const char *const *ids);
+void quo_pane_set_companion (QuoPane *self, gboolean is_companion);
 void quo_pane_add_tool (QuoPane *self, GtkWidget *tool);
 void quo_pane_set_playing (QuoPane *self, gboolean is_playing);
 

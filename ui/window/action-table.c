@@ -34,6 +34,7 @@ static const QuoWindowAction actions[] = {
   { "win.story-step", quo_window_on_story_step, QUO_NEEDS_OWN_DIAGRAMS, .parameter_type = "u" },
   { "win.story-return", quo_window_on_story_return, QUO_NEEDS_SCENARIO },
   { "win.open-lesson", quo_window_on_open_lesson, .parameter_type = "s" },
+  { "win.new-from", quo_window_on_new_from, .parameter_type = "s" },
   { "win.open-starter", quo_window_on_open_starter, .parameter_type = "s" },
   { "win.next-lesson", quo_window_on_other_lesson },
   { "win.previous-lesson", quo_window_on_other_lesson },

@@ -432,7 +432,8 @@ quo_window_on_export (GSimpleAction *action, GVariant *parameter, gpointer user_
   QuoPane *pane = g_str_equal (which, "left") ? quo_run_page_pane (self->page, 0)
                   : g_str_equal (which, "right")
                     ? quo_run_page_pane (self->page, 1)
-                    : quo_run_page_active_pane (self->page);
+                  : g_str_equal (which, "figure") ? quo_run_page_main_pane (self->page)
+                                                  : quo_run_page_active_pane (self->page);
 
   if (quo_window_place (self) != QUO_PLACE_PAGE)
     {

@@ -2,7 +2,6 @@
 
 /* Opens courses, moves between their lessons, and records progress. */
 
-#include "base/data-path.h"
 #include "scenario/automatic-until.h"
 #include "window/common/shipped.h"
 #include "window/start/recent-files.h"
@@ -204,12 +203,12 @@ void
 quo_window_on_open_starter (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
   QuoWindow *self = user_data;
-  g_autofree char *name
-    = g_strconcat ("starters/", g_variant_get_string (parameter, NULL), QUO_SCENARIO_SUFFIX, NULL);
-  g_autofree char *path = quo_data_path (name);
+  const char *name = g_variant_get_string (parameter, NULL);
+  g_autofree char *path = quo_starter_path (name);
   g_autoptr (QuoIntent) intent = quo_intent_new (self, QUO_INTENT_NEW, NULL);
   g_autoptr (GError) error = NULL;
 
+  intent->starter = quo_starter_find (name);
   intent->scenario = quo_scenario_new_from_starter (path, &error);
   g_set_object (&intent->draft, QUO_DRAFT (self->document));
   if (intent->scenario != NULL)

@@ -148,7 +148,7 @@ copy_png (QuoWindow *self, GBytes *png, const char *warning, const GError *error
 }
 
 static void
-on_range_drawn (gpointer data, const GError *error, gpointer view)
+on_diagram_drawn (gpointer data, const GError *error, gpointer view)
 {
   g_autoptr (QuoExportResult) result = data;
 
@@ -158,20 +158,25 @@ on_range_drawn (gpointer data, const GError *error, gpointer view)
   g_object_set_data (view, "quo-copy-job", NULL);
 }
 
-/* Returns whether the visible view has a selected range, which is then drawn in the background. */
+/* Returns whether the main diagram is in sight. All of it, or the range that is selected in the
+ * active view, is then drawn in the background. */
 static gboolean
-copy_range (QuoWindow *self)
+copy_diagram (QuoWindow *self)
 {
   QuoDiagramView *view = quo_run_page_shown_view (self->page, NULL);
   QuoPictureChoice choice = { .format = QUO_EXPORT_PNG, .scale = SCALE, .is_whole = TRUE,
-                              .theme = quo_appearance_theme (self->appearance) };
+                              .theme = quo_appearance_theme (self->appearance),
+                              .follows_playhead = TRUE };
 
-  quo_diagram_view_get_stretch (view, &choice.figure.from, &choice.figure.to);
-  if (!gtk_widget_get_mapped (GTK_WIDGET (view)) || (choice.figure.from | choice.figure.to) == 0
-      || !quo_diagram_class_has_axis (quo_diagram_view_diagram_class (view)))
+  if (quo_diagram_class_has_axis (quo_diagram_view_diagram_class (view)))
+    quo_diagram_view_get_stretch (view, &choice.figure.from, &choice.figure.to);
+  if ((choice.figure.from | choice.figure.to) == 0)
+    view = quo_pane_diagram_view (quo_run_page_main_pane (self->page));
+  if (!gtk_widget_get_mapped (GTK_WIDGET (view)))
     return FALSE;
 
-  QuoJob *job = quo_export_start (self->document, view, &choice, NULL, on_range_drawn, view, NULL);
+  QuoJob *job
+    = quo_export_start (self->document, view, &choice, NULL, on_diagram_drawn, view, NULL);
 
   g_object_set_data_full (G_OBJECT (view), "quo-copy-job", job, (GDestroyNotify) quo_job_stop);
   return job != NULL;
@@ -181,7 +186,7 @@ void
 quo_window_on_copy_picture (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
   QuoWindow *self = user_data;
-  g_autoptr (QuoScene) scene = copy_range (self) ? NULL : quo_window_draw_in_use (self);
+  g_autoptr (QuoScene) scene = copy_diagram (self) ? NULL : quo_window_draw_in_use (self);
   g_autofree char *warning = NULL;
   QuoExportOptions options = options_for (QUO_EXPORT_PNG, &warning);
   g_autoptr (GError) error = NULL;

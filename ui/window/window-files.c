@@ -140,15 +140,24 @@ quo_window_settle (QuoWindow *self)
   return quo_document_evidence (self->document) == NULL || quo_window_check_unapplied_text (self);
 }
 
+static void
+play_starter (QuoWindow *self, const QuoStarter *starter)
+{
+  quo_run_page_play_starter (self->page, starter);
+  quo_window_show_page (self);
+}
+
 /* A preset or a program has to be set up first. */
 static void
 on_created (QuoWindow *self, gboolean is_starter)
 {
-  quo_window_show_page (self);
   if (is_starter)
-    quo_run_page_play_starter (self->page);
-  else
-    quo_run_page_show_form (self->page, NULL);
+    {
+      play_starter (self, NULL);
+      return;
+    }
+  quo_window_show_page (self);
+  quo_run_page_show_form (self->page, NULL);
 }
 
 static gboolean
@@ -369,10 +378,11 @@ quo_intent_carry_out (QuoIntent *self)
       if (self->scenario != NULL)
         {
           quo_document_set_scenario (window->document, self->scenario, NULL);
-          on_created (window, TRUE);
+          play_starter (window, self->starter);
           break;
         }
-      g_signal_connect_swapped (quo_new_dialog_present (GTK_WINDOW (window), window->document),
+      g_signal_connect_swapped (quo_new_dialog_present (GTK_WINDOW (window), window->document,
+                                                        self->page),
                                 "created", G_CALLBACK (on_created), window);
       break;
     case QUO_INTENT_NEW_STRATEGY:
@@ -477,8 +487,19 @@ void
 quo_window_on_new (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
   QuoWindow *self = user_data;
+
+  quo_window_show_start (self);
+  quo_start_page_show_starters (self->start_page);
+}
+
+/* The parameter is the page of the dialog. */
+void
+quo_window_on_new_from (GSimpleAction *action, GVariant *parameter, gpointer user_data)
+{
+  QuoWindow *self = user_data;
   g_autoptr (QuoIntent) intent = quo_intent_new (self, QUO_INTENT_NEW, NULL);
 
+  intent->page = g_intern_string (g_variant_get_string (parameter, NULL));
   g_set_object (&intent->draft, self->drafts[QUO_DRAFT_SCENARIO]);
   quo_window_request (self, intent);
 }

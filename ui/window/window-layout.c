@@ -98,6 +98,14 @@ has_layouts (QuoWindow *self)
          && quo_document_scenario (self->document) != NULL;
 }
 
+/* A starter has nothing to show in Learn until the user adds captions. */
+static gboolean
+lacks_lesson (QuoWindow *self)
+{
+  return quo_run_page_has_tabs (self->page)
+         && quo_scenario_n_story (quo_document_scenario (self->document)) == 0;
+}
+
 /* Returns @model with its submenus as sections. When a submenu is removed, GTK keeps the pages of
  * the submenus within it, and then warns if they are added again. */
 static GMenuModel *
@@ -161,9 +169,8 @@ quo_window_update_header (QuoWindow *self)
   update_action (self, "page", has_sidebar, page_name (self));
   update_action (self, "switch-layout", is_offered, NULL);
   gtk_widget_set_visible (self->sidebar_button, has_sidebar && !is_learning);
-  gtk_widget_set_visible (self->layout_switcher, is_offered && !is_folded);
+  gtk_widget_set_visible (self->layout_switcher, is_offered && !is_folded && !lacks_lesson (self));
   gtk_widget_set_visible (self->open_button, !is_page);
-  gtk_widget_set_visible (self->new_button, !is_page);
   gtk_widget_set_visible (self->undo_button, has_undo);
   gtk_widget_set_visible (self->redo_button, has_undo);
   gtk_widget_set_visible (self->export_button,

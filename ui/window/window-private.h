@@ -58,7 +58,6 @@ struct _QuoWindow
   guint overflow;            /* which those are */
   gboolean is_narrow;
   GtkWidget *open_button;
-  GtkWidget *new_button;
   GtkWidget *undo_button;
   GtkWidget *redo_button;
   GtkWidget *export_button;
@@ -110,6 +109,8 @@ typedef struct
   QuoDraft *draft; /* whose changes it would lose */
   GFile *file;     /* to be opened */
   QuoScenario *scenario; /* to be opened, when there is no file */
+  const QuoStarter *starter; /* that the new scenario is, or NULL */
+  const char *page;      /* of the dialog that offers a new scenario; interned */
   const char *invariant; /* which that scenario is to show, or NULL */
   guint32 event;         /* the same, or 0 */
 } QuoIntent;

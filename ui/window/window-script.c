@@ -3,6 +3,7 @@
 /* The window's actions that change the script. Investigate edits an action in its sidebar, and Learn
  * asks for it in a popover. */
 
+#include "answer/experiment/settling.h"
 #include "document/addition.h"
 #include "document/script.h"
 #include "document/selected-action.h"
@@ -80,6 +81,58 @@ ask (QuoWindow *self, JsonObject *action)
     edit_selection (self);
 }
 
+static gboolean
+is_fault (JsonObject *action)
+{
+  static const char *const faults[] = { "crash", "pause", "partition", "isolate", "cut", NULL };
+
+  return g_strv_contains (faults, json_object_get_string_member_with_default (action, "do", ""));
+}
+
+/* Returns the time of the playhead. If that is the end and nothing would follow from the fault
+ * there, returns that of the first action of the script instead. */
+static QuoTime
+choose_fault_time (QuoDocument *document, JsonObject *fault)
+{
+  QuoScenario *scenario = quo_document_scenario (document);
+  QuoTime now = quo_document_time (document), first = now;
+
+  if (now < quo_document_end (document) || quo_document_is_endless (scenario))
+    return now;
+
+  g_autofree char *at = quo_time_format (now);
+
+  json_object_set_string_member (fault, "at", at);
+
+  g_autoptr (QuoScenario) trial = quo_scenario_with_action (scenario, fault, NULL);
+
+  if (trial == NULL)
+    return now;
+
+  QuoSettling settling = quo_scenario_find_settling (trial);
+
+  if (settling.state == QUO_RECOVERY_UNKNOWN || settling.last > now)
+    return now;
+  for (guint i = 0; i < quo_scenario_n_actions (scenario); i++)
+    if (!quo_scenario_action_is_off (scenario, i))
+      first = MIN (first, quo_scenario_action_time (scenario, i));
+  return first;
+}
+
+/* Playback resumes from the fault, so that its consequences are seen. */
+static void
+add_and_play (QuoWindow *self, JsonObject *fault)
+{
+  QuoTime time = choose_fault_time (self->document, fault);
+  g_autofree char *at = quo_time_format (time);
+
+  json_object_set_string_member (fault, "at", at);
+  if (!add_action (self, fault))
+    return;
+  quo_document_set_time (self->document, time);
+  quo_player_play (self->player);
+}
+
 /* An action on a lane has its own time, and becomes selected. Any other leaves its node or link
  * selected, so that the same key or button can end it. */
 void
@@ -92,6 +145,8 @@ quo_window_on_act (GSimpleAction *action, GVariant *parameter, gpointer user_dat
   quo_action_complete_crash (self->document, what);
   if (has_sidebar (self) && json_object_has_member (what, "at"))
     add_and_select (self, what);
+  else if (quo_run_page_has_tabs (self->page) && is_fault (what))
+    add_and_play (self, what);
   else
     add_action (self, what);
 }

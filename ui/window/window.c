@@ -329,7 +329,6 @@ quo_window_class_init (QuoWindowClass *klass)
   gtk_widget_class_bind_template_child (widget_class, QuoWindow, open_menu);
   gtk_widget_class_bind_template_child (widget_class, QuoWindow, overflow_menu);
   gtk_widget_class_bind_template_child (widget_class, QuoWindow, open_button);
-  gtk_widget_class_bind_template_child (widget_class, QuoWindow, new_button);
   gtk_widget_class_bind_template_child (widget_class, QuoWindow, undo_button);
   gtk_widget_class_bind_template_child (widget_class, QuoWindow, redo_button);
   gtk_widget_class_bind_template_child (widget_class, QuoWindow, export_button);

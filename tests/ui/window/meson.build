@@ -93,6 +93,7 @@ if gtk_x11_dep.found ()
     'edit-drag',
     'edit-graph',
     'faults',
+    'four-diagrams',
     'frame',
     'large-text',
     'layouts',

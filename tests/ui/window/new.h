@@ -32,16 +32,22 @@ find_new_card (GtkWidget *root, const char *title)
   return found;
 }
 
-/* Opens the New dialog, and activates the cards whose titles @path separates with slashes. */
+/* Opens Start, and activates the cards whose titles @path separates with slashes. All but the first
+ * are in a dialog. */
 static inline void
 choose_new (Fixture *fixture, const char *path)
 {
   g_auto (GStrv) titles = g_strsplit (path, "/", -1);
+  GtkWidget *start = GTK_WIDGET (quo_window_start_page (fixture->window));
 
   do_action (fixture, "win.new");
-  wait_until (find_new_dialog () != NULL);
-  for (guint i = 0; titles[i] != NULL; i++)
-    g_signal_emit_by_name (find_new_card (find_new_dialog (), titles[i]), "clicked");
+  wait_until (gtk_widget_get_mapped (start));
+  g_signal_emit_by_name (find_new_card (start, titles[0]), "clicked");
+  for (guint i = 1; titles[i] != NULL; i++)
+    {
+      wait_until (find_new_dialog () != NULL);
+      g_signal_emit_by_name (find_new_card (find_new_dialog (), titles[i]), "clicked");
+    }
   g_assert_null (find_new_dialog ());
 }
 

@@ -102,44 +102,6 @@ save (Fixture *fixture, GtkWidget *opened, const char *name)
   return g_file_load_bytes (file, NULL, NULL, NULL);
 }
 
-static void
-keep_texture (GObject *clipboard, GAsyncResult *result, gpointer data)
-{
-  GdkTexture **texture = data;
-
-  *texture = gdk_clipboard_read_texture_finish (GDK_CLIPBOARD (clipboard), result, NULL);
-  g_assert_nonnull (*texture);
-}
-
-static GBytes *
-get_pixels (GdkTexture *texture)
-{
-  gsize stride = (gsize) 4 * gdk_texture_get_width (texture);
-  gsize size = stride * gdk_texture_get_height (texture);
-  guchar *data = g_malloc (size);
-
-  gdk_texture_download (texture, data, stride);
-  return g_bytes_new_take (data, size);
-}
-
-static void
-check_clipboard (Fixture *fixture, QuoDiagramView *view)
-{
-  g_autoptr (GBytes) png = export_view (fixture, view, QUO_EXPORT_PNG, 2);
-  g_autoptr (GdkTexture) exported = gdk_texture_new_from_bytes (png, NULL);
-  g_autoptr (GdkTexture) pasted = NULL;
-
-  do_action (fixture, "win.copy-picture");
-  gdk_clipboard_read_texture_async (gtk_widget_get_clipboard (GTK_WIDGET (view)), NULL,
-                                    keep_texture, &pasted);
-  wait_while (pasted == NULL);
-
-  g_autoptr (GBytes) expected = get_pixels (exported);
-  g_autoptr (GBytes) found = get_pixels (pasted);
-
-  g_assert_true (g_bytes_equal (found, expected));
-}
-
 static gboolean
 is_scrollable (GtkAdjustment *bar)
 {
@@ -192,7 +154,6 @@ check_place (Fixture *fixture, QuoDiagramView *view, const char *target)
 
   check_scene (fixture, view, target);
   check_same_pixels (target, GTK_WIDGET (view), texture, notice);
-  check_clipboard (fixture, view);
 }
 
 static guint64

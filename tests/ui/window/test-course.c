@@ -40,6 +40,14 @@ shows_progress (Fixture *fixture, guint n_completed)
 }
 
 static void
+show_course (Fixture *fixture)
+{
+  hands_click (
+    hands_find (find_widget (GTK_WIDGET (fixture->window->start_page), GTK_TYPE_LIST_BOX),
+                "Course"));
+}
+
+static void
 progress_is_saved_and_resumed (Fixture *fixture, gconstpointer data)
 {
   GActionGroup *actions = G_ACTION_GROUP (fixture->window);
@@ -47,6 +55,7 @@ progress_is_saved_and_resumed (Fixture *fixture, gconstpointer data)
   g_assert_false (g_action_group_get_action_enabled (actions, "next-lesson"));
   start_afresh (fixture);
   g_assert_false (g_action_group_get_action_enabled (actions, "start"));
+  show_course (fixture);
   click_label (fixture, "Start Lesson");
   assert_open (fixture, "course/one-server");
   g_assert_false (g_action_group_get_action_enabled (actions, "previous-lesson"));
@@ -94,11 +103,10 @@ the_progress_of_a_release_stays_in_the_gallery (Fixture *fixture, gconstpointer 
                         g_key_file_get_integer (file, group, "current-lesson-step", NULL));
 
   /* A lesson of the course does not displace the saved step. */
-  click_label (fixture, "Start Lesson");
+  click_label (fixture, "Start the Course");
   go_to_step (fixture, 3);
   click_action (fixture, "win.back");
-  hands_click (
-    hands_find (find_widget (GTK_WIDGET (fixture->window->start_page), GTK_TYPE_LIST_BOX), "Raft"));
+  click_label (fixture, "Consensus and elections");
   g_assert_nonnull (hands_find (fixture->window, "✓ Completed"));
   click_label (fixture, "step 2 of ");
   assert_open (fixture, "raft-leader-crash");
@@ -157,10 +165,10 @@ chapter_index_and_search_lead_to_scenarios (Fixture *fixture, gconstpointer data
   assert_open (fixture, "course/leader-crash");
 
   click_action (fixture, "win.back");
-  click_label (fixture, "Paxos");
+  click_label (fixture, "Consensus and elections");
   click_label (fixture, "Variants");
-  click_label (fixture, "Paxos: duelling proposers");
-  assert_open (fixture, "paxos-duel");
+  click_label (fixture, "split vote");
+  assert_open (fixture, "raft-split-vote");
 
   click_action (fixture, "win.back");
   hands_click (
@@ -195,6 +203,7 @@ static void
 an_empty_progress_bar_is_thin (Fixture *fixture, gconstpointer data)
 {
   start_afresh (fixture);
+  show_course (fixture);
   hands_rest (fixture->window);
 
   GtkWidget *bar
@@ -230,7 +239,6 @@ saved_and_imported_files_are_recent_and_can_be_opened (Fixture *fixture, gconstp
     g_ptr_array_find_with_equal_func (recent, exported, (GEqualFunc) g_file_equal, NULL));
   start_afresh (fixture);
   g_assert_nonnull (hands_find (fixture->window, "history"));
-  g_assert_nonnull (hands_find (fixture->window, "History"));
   click_label (fixture, "mine.json");
   g_assert_true (g_file_equal (quo_document_file (fixture->document), saved));
 

@@ -585,7 +585,7 @@ start_page_lists_the_experiments (Fixture *fixture, gconstpointer data)
     = quo_gallery_find (quo_start_page_gallery (QUO_START_PAGE (start)), BUNDLED);
   int nth = 0;
 
-  while (!shows (gtk_list_box_get_row_at_index (index, nth), "Real databases"))
+  while (!shows (gtk_list_box_get_row_at_index (index, nth), "Databases and incidents"))
     nth++;
   g_assert_false (shows (start, item->title));
   gtk_list_box_select_row (index, gtk_list_box_get_row_at_index (index, nth));

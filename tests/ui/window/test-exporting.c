@@ -395,7 +395,7 @@ missing_glyphs_are_reported (Fixture *fixture, gconstpointer data)
   quo_pane_set_view (active_pane (fixture), "sequence");
   wait_until_idle (fixture->window);
   do_action (fixture, "win.copy-picture");
-  g_assert_true (shows (fixture->window, "drawn as boxes"));
+  wait_until (shows (fixture->window, "drawn as boxes"));
 
   g_autoptr (QuoExportDialog) dialog = open_dialog (fixture, "active");
 

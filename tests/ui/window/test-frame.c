@@ -210,7 +210,7 @@ check_small_start_page (Fixture *fixture, int width)
     = GTK_LIST_BOX (find_widget (GTK_WIDGET (fixture->window->start_page), GTK_TYPE_LIST_BOX));
 
   /* The incidents, which have variants. */
-  gtk_list_box_select_row (index, gtk_list_box_get_row_at_index (index, 3));
+  gtk_list_box_select_row (index, gtk_list_box_get_row_at_index (index, 8));
   assert_items_fit (fixture, width);
   collect_widgets (GTK_WIDGET (fixture->window), is_card_title, titles);
   g_assert_cmpuint (titles->len, >, 10);

@@ -4,10 +4,10 @@
 
 #include "window/common/shipped.h"
 #include "window/start/card-list.h"
-#include "window/start/course-page.h"
 #include "window/start/course.h"
 #include "window/start/gallery-search.h"
 #include "window/start/gallery-sections.h"
+#include "window/start/starters-page.h"
 
 #include "fixture.h"
 
@@ -104,6 +104,10 @@ search_ranks_the_right_scenario_first (Fixture *fixture, gconstpointer data)
     { "CAP", "course/cap" },
     { "do two servers behave like one", "course/stale-read" },
     { "raft-split-vote", "raft-split-vote" },
+    { "sequence diagram", "start/two-phase-commit" },
+    { "raft state transitions", "start/raft" },
+    { "vector clock timeline", "start/vector-clocks" },
+    { "gossip spread", "start/gossip" },
     { "merkle raft", NULL },
     { "?!", NULL },
   };
@@ -111,7 +115,7 @@ search_ranks_the_right_scenario_first (Fixture *fixture, gconstpointer data)
 
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
     {
-      g_autoptr (GPtrArray) hits = quo_gallery_search (gallery, cases[i][0]);
+      g_autoptr (GPtrArray) hits = quo_gallery_search (gallery, cases[i][0], FALSE);
       const char *best = hits->len > 0 ? ((QuoGalleryItem *) hits->pdata[0])->name : NULL;
 
       if (g_strcmp0 (best, cases[i][1]) != 0)
@@ -136,7 +140,7 @@ search_finds_other_names (Fixture *fixture, gconstpointer data)
 
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
     {
-      g_autoptr (GPtrArray) hits = quo_gallery_search (gallery, cases[i][0]);
+      g_autoptr (GPtrArray) hits = quo_gallery_search (gallery, cases[i][0], FALSE);
 
       g_assert_true (g_ptr_array_find (hits, quo_gallery_find (gallery, cases[i][1]), NULL));
       g_assert_false (g_ptr_array_find (hits, quo_gallery_find (gallery, cases[i][2]), NULL));
@@ -227,12 +231,28 @@ a_laptop_shows_nine_scenarios (Fixture *fixture, gconstpointer data)
 }
 
 static void
+search_falls_back_to_some_of_the_words (Fixture *fixture, gconstpointer data)
+{
+  GtkWidget *start = GTK_WIDGET (quo_window_start_page (fixture->window));
+  QuoGallery *gallery = show_gallery (fixture);
+
+  gtk_editable_set_text (GTK_EDITABLE (find_widget (start, GTK_TYPE_SEARCH_ENTRY)), "merkle xyzzy");
+  wait_until (shows (start, "These match some of them"));
+  g_assert_true (shows (start, quo_gallery_find (gallery, "gossip-hash-tree")->title));
+}
+
+static void
 sections_are_one_tab_stop (Fixture *fixture, gconstpointer data)
 {
   GtkWidget *window = GTK_WIDGET (fixture->window);
 
   show_gallery (fixture);
   settle ();
+  /* The recent files follow the sections. */
+  gtk_widget_set_visible (gtk_widget_get_next_sibling (gtk_widget_get_parent (
+                            find_widget (GTK_WIDGET (quo_window_start_page (fixture->window)),
+                                         GTK_TYPE_LIST_BOX))),
+                          FALSE);
   quo_start_page_search (quo_window_start_page (fixture->window));
   for (guint is_back = FALSE; is_back <= TRUE; is_back++)
     {
@@ -247,7 +267,7 @@ sections_are_one_tab_stop (Fixture *fixture, gconstpointer data)
       g_signal_emit_by_name (window, "move-focus", direction);
       g_assert_nonnull (
         gtk_widget_get_ancestor (gtk_window_get_focus (GTK_WINDOW (window)),
-                                 is_back ? GTK_TYPE_SEARCH_ENTRY : QUO_TYPE_COURSE_PAGE));
+                                 is_back ? GTK_TYPE_SEARCH_ENTRY : QUO_TYPE_STARTERS_PAGE));
       g_assert_true (gtk_list_box_row_is_selected (GTK_LIST_BOX_ROW (row)));
     }
 }
@@ -262,6 +282,7 @@ main (int argc, char **argv)
     { "search-ranks-the-right-scenario-first", search_ranks_the_right_scenario_first },
     { "search-finds-other-names", search_finds_other_names },
     { "every-lesson-is-narrated-within-its-run", every_lesson_is_narrated_within_its_run },
+    { "search-falls-back-to-some-of-the-words", search_falls_back_to_some_of_the_words },
     { "sections-are-one-tab-stop", sections_are_one_tab_stop },
     { "a-laptop-shows-nine-scenarios", a_laptop_shows_nine_scenarios },
     { "only-visible-thumbnails-are-drawn", only_visible_thumbnails_are_drawn, FULL_ONLY },

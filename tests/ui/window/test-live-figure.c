@@ -315,7 +315,7 @@ export_opens_on_the_lanes_on_screen (Fixture *fixture, gconstpointer data)
       g_assert_cmpstr (find_exported_view (fixture), ==, ids[i]);
     }
   starter_view (fixture, "states");
-  g_assert_null (find_exported_view (fixture));
+  g_assert_cmpstr (find_exported_view (fixture), ==, "states");
 }
 
 static graphene_rect_t
@@ -331,7 +331,7 @@ locate_pane (Fixture *fixture, guint nth)
 }
 
 static void
-raft_opens_with_the_network_above_the_figure (Fixture *fixture, gconstpointer data)
+the_network_stands_above_the_figure (Fixture *fixture, gconstpointer data)
 {
   static const char *const buttons[][2] = { { "States", "states" }, { "Algorithm", "algorithm" } };
   QuoRunPage *page = quo_window_page (fixture->window);
@@ -340,10 +340,8 @@ raft_opens_with_the_network_above_the_figure (Fixture *fixture, gconstpointer da
   resize_window (fixture, 1366, 768);
   for (guint i = 0; i < G_N_ELEMENTS (buttons); i++)
     {
-      choose_new (fixture, "Raft");
-      quo_player_pause (quo_window_player (fixture->window));
-      quo_document_wait_for_verdicts (fixture->document);
-      g_assert_cmpstr (quo_pane_view (quo_run_page_pane (page, 1)), ==, "figure");
+      starter_open (fixture, "raft");
+      starter_view (fixture, "figure");
       wait_until (
         fabsf (2 * locate_pane (fixture, 0).size.height - locate_pane (fixture, 1).size.height)
         < 20);
@@ -613,8 +611,7 @@ main (int argc, char **argv)
     { "a-key-crashes-the-selected-lane", a_key_crashes_the_selected_lane },
     { "an-edited-message-is-drawn", an_edited_message_is_drawn },
     { "export-opens-on-the-lanes-on-screen", export_opens_on_the_lanes_on_screen },
-    { "raft-opens-with-the-network-above-the-figure",
-      raft_opens_with_the_network_above_the_figure },
+    { "the-network-stands-above-the-figure", the_network_stands_above_the_figure },
   };
 
   return run_journeys (argc, argv, "/ui/window/live-figure/", claims, G_N_ELEMENTS (claims));

@@ -326,7 +326,7 @@ every_control_has_a_name (Fixture *fixture, gconstpointer data)
     quo_export_dialog_present (GTK_WINDOW (fixture->window), fixture->document,
                                view, quo_settings_get_default ()));
   dialogs[2] = GTK_WIDGET (
-    quo_new_dialog_present (GTK_WINDOW (fixture->window), fixture->document));
+    quo_new_dialog_present (GTK_WINDOW (fixture->window), fixture->document, "protocols"));
   dialogs[0] = quo_preferences_new (GTK_WINDOW (fixture->window),
                                     quo_settings_get_default ());
   settle ();

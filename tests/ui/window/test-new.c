@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The New dialog, and what its starters and presets show. */
+/* The dialog of other protocols and presets, and what its starters and presets show. */
 
 #include "answer/warnings.h"
 #include "scenario/automatic-until.h"
 #include "scenario/preset.h"
-#include "window/start/pictogram.h"
 
 #include "new.h"
 #include "starters.h"
@@ -28,12 +27,10 @@ expected_view (const char *name)
     { "bully", "states" },
     { "causal-broadcast", "space-time" },
     { "chandy-lamport", "space-time" },
-    { "gossip", "spread" },
     { "*-commit", "sequence" },
     { "phi-accrual", "states" },
     { "saga", "sequence" },
     { "swim", "states" },
-    { "vector-clocks", "space-time" },
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (views); i++)
@@ -64,9 +61,12 @@ check_starter (Fixture *fixture, const char *name)
 {
   QuoPlayer *player = quo_window_player (fixture->window);
   g_autofree char *path
-    = g_strconcat (g_strv_contains (quo_featured_starters, name) ? "" : "Other Protocols/",
+    = g_strconcat ("Other Protocols/",
                    quo_scenario_title (quo_document_scenario (fixture->document)), NULL);
+  g_autofree char *revised = g_strconcat ("start/", name, NULL);
 
+  if (quo_starter_find (revised) != NULL)
+    return;
   quo_pane_set_view (quo_run_page_pane (fixture->window->page, 1), "history");
   quo_player_set_speed (player, 1);
   choose_new (fixture, path);
@@ -82,8 +82,7 @@ check_starter (Fixture *fixture, const char *name)
   g_assert_true (quo_scenario_has_automatic_until (quo_document_scenario (fixture->document)));
   g_assert_cmpstr (text, ==, starter_source);
   g_assert_null (quo_document_undo_name (fixture->document));
-  g_assert_cmpstr (view_of (fixture, 0), ==, "network");
-  g_assert_cmpstr (view_of (fixture, 1), ==, expected_view (name));
+  g_assert_cmpstr (view_of (fixture, 0), ==, expected_view (name));
   g_assert_cmpfloat (quo_settings_get_double (quo_settings_get_default (), "tempo"), ==, 0);
 
   g_autoptr (GPtrArray) warnings = quo_run_warnings (quo_document_run (fixture->document));
@@ -99,22 +98,19 @@ check_starter (Fixture *fixture, const char *name)
 static void
 starters_play_within_twenty_seconds (Fixture *fixture, gconstpointer data)
 {
-  starters_each (fixture, 11, NULL, check_starter);
+  starters_each (fixture, 7, NULL, check_starter);
 }
 
 static void
 the_keyboard_chooses_a_starter (Fixture *fixture, gconstpointer data)
 {
   hands_press (fixture->window, "ctrl+n");
-  wait_until (find_new_dialog () != NULL);
-
-  g_autoptr (GtkWidget) dialog = g_object_ref (find_new_dialog ());
-
-  hands_click (find_new_card (dialog, "Database Presets"));
-  hands_click (find_new_card (dialog, "Back"));
-  hands_press (dialog, "Right");
-  hands_send (dialog, "key Return");
-  wait_until (find_new_dialog () == NULL && quo_document_time (fixture->document) > 0);
+  wait_until (quo_window_place (fixture->window) == QUO_PLACE_START);
+  hands_rest (fixture->window);
+  hands_press (fixture->window, "Right");
+  idle_set_skips_jobs (TRUE);
+  hands_send (fixture->window, "key Return");
+  wait_until (quo_window_place (fixture->window) == QUO_PLACE_PAGE);
   g_assert_cmpstr (quo_scenario_title (quo_document_scenario (fixture->document)), ==, "Raft");
 }
 

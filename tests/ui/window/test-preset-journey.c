@@ -30,12 +30,11 @@ stale_reads_go_in_twelve_clicks (Fixture *fixture, gconstpointer data)
 
   guint before = hands_n_actions ();
 
-  click_action (fixture, "win.new");
+  click_label (fixture, "Database Presets");
   wait_while (find_new_dialog () == NULL);
 
   g_autoptr (GtkWidget) dialog = g_object_ref (find_new_dialog ());
 
-  click_in (dialog, "Database Presets");
   click_in (dialog, "PostgreSQL");
   wait_while (find_new_dialog () != NULL);
   quo_document_wait (fixture->document);

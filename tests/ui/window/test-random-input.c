@@ -375,7 +375,7 @@ every_category_opens_without_a_warning (Fixture *fixture, gconstpointer data)
   resize_window (fixture, 1366, 768);
   show_page (fixture, &pages[0]);
   /* The categories are the rows of the sidebar. */
-  for (int y = 142; y < 740; y += 28)
+  for (int y = 142; y < 430; y += 28)
     {
       hands_click_at (fixture->window, GDK_BUTTON_PRIMARY, 200, y);
       hands_rest (fixture->window);
@@ -388,8 +388,8 @@ static void
 every_dialog_opens_without_a_warning (Fixture *fixture, gconstpointer data)
 {
   static const char *const actions[] = {
-    "win.new",         "win.ask('{}')", "win.export::active", "win.show-help-overlay",
-    "app.preferences", "app.about",
+    "win.new-from::protocols", "win.ask('{}')",   "win.export::active",
+    "win.show-help-overlay",   "app.preferences", "app.about",
   };
   GtkWidget *window = GTK_WIDGET (fixture->window);
 

@@ -448,11 +448,11 @@ a_change_of_protocol_lists_what_it_removed (Fixture *fixture, gconstpointer data
 static void
 a_duration_of_the_user_stays (Fixture *fixture, gconstpointer data)
 {
-  choose_new (fixture, "Raft");
+  choose_new (fixture, "Raft state transitions");
   g_assert_true (quo_scenario_has_automatic_until (scenario_of (fixture)));
   gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.edit-part", "s", "title");
   g_assert_true (enter (fixture, "/title", "Mine"));
-  assert_value (fixture, "until", "900ms");
+  assert_value (fixture, "until", "600ms");
   g_assert_false (enter (fixture, "/until", "soon"));
   g_assert_true (shows (find_field (GTK_WIDGET (fixture->window), "/until"), "soon"));
   g_assert_true (quo_scenario_has_automatic_until (scenario_of (fixture)));
@@ -467,7 +467,7 @@ a_duration_of_the_user_stays (Fixture *fixture, gconstpointer data)
   g_autofree char *source = quo_scenario_to_json (scenario_of (fixture));
   g_autoptr (GString) text = g_string_new (source);
 
-  g_assert_cmpuint (g_string_replace (text, "900ms", "3s", 0), ==, 1);
+  g_assert_cmpuint (g_string_replace (text, "600ms", "3s", 0), ==, 1);
   g_assert_true (quo_document_edit_text (fixture->document, text->str, 0, "Edit", NULL));
   assert_value (fixture, "until", "3s");
   assert_value (fixture, QUO_AUTOMATIC_UNTIL, NULL);

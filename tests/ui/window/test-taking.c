@@ -26,7 +26,11 @@ copy (Fixture *fixture, const char *action, GType type, GValue *ret_value)
   const GValue *value;
 
   gdk_clipboard_set_text (clipboard, "");
+
+  g_autoptr (GdkContentProvider) empty = g_object_ref (gdk_clipboard_get_content (clipboard));
+
   do_action (fixture, action);
+  wait_while (gdk_clipboard_get_content (clipboard) == empty);
   gdk_clipboard_read_value_async (clipboard, type, G_PRIORITY_DEFAULT, NULL, keep_result, &result);
   wait_while (result == NULL);
   value = gdk_clipboard_read_value_finish (clipboard, result, &error);
@@ -245,7 +249,7 @@ manual_opens_at_what_is_in_use (Fixture *fixture, gconstpointer data)
   gtk_window_set_focus (window, find_button (GTK_WIDGET (window), "Find a Counterexa"));
   do_action (fixture, actions[0]);
   g_free (wait_for_file (fixture, "testing.html"));
-  assert_dialog_opens (fixture, quo_new_dialog_present (window, fixture->document),
+  assert_dialog_opens (fixture, quo_new_dialog_present (window, fixture->document, "protocols"),
                        "scenario.html");
   assert_dialog_opens (fixture, quo_program_dialog_present (window, fixture->document),
                        "programs.html");

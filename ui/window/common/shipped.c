@@ -5,7 +5,7 @@
 #include "window/common/shipped.h"
 
 #include "base/system.h"
-#include "scenario/scenario.h"
+#include "scenario/starter.h"
 
 #include <string.h>
 
@@ -19,6 +19,17 @@ is_below (const char *path, const char *folder)
 
   return real != NULL && g_str_has_prefix (path, real)
          && path[strlen (real)] == G_DIR_SEPARATOR;
+}
+
+/* Returns whether @file, which may be NULL, is in the folder of the start page's starters. */
+gboolean
+quo_is_starter_file (GFile *file)
+{
+  const char *path = file != NULL ? g_file_peek_path (file) : NULL;
+  g_autofree char *real = path != NULL ? quo_path_resolve (path) : NULL;
+  g_autofree char *folder = quo_data_path ("start");
+
+  return real != NULL && is_below (real, folder);
 }
 
 /**
@@ -41,7 +52,7 @@ quo_is_shipped (GFile *file)
 
   if (real == NULL)
     return FALSE;
-  if (is_below (real, gallery) || is_below (real, strategies))
+  if (is_below (real, gallery) || is_below (real, strategies) || quo_is_starter_file (file))
     return TRUE;
 
   /* Examples in any copy of the source tree count too. */

@@ -59,6 +59,7 @@ struct _QuoExportDialog
   guint n_figures;       /* the rows that precede the views */
   gboolean suggests_selection; /* the default of that check button for the chosen picture */
   gboolean was_stored;         /* the controls were last set from a stored figure */
+  gboolean follows_playhead;   /* see QuoPictureChoice */
   guint controls;              /* bits of QuoExportControl */
   QuoShownStep step;           /* the last row of @source, if it has a scene */
   GtkNativeDialog *chooser;

@@ -458,22 +458,21 @@ quo_export_dialog_present (GtkWindow *parent,
 /**
  * quo_export_dialog_select_figure:
  *
- * Selects the lane diagram that is on screen, preferably in the dialog's own view, or else the run's
- * default figure.
+ * Selects all of the diagram in the dialog's own view, or the run's default figure if that view is
+ * out of sight. A view of one moment shows the current one.
  */
 void
 quo_export_dialog_select_figure (QuoExportDialog *self)
 {
   g_return_if_fail (QUO_IS_EXPORT_DIALOG (self));
-  for (guint i = 0; i < self->views->len; i++)
-    {
-      const QuoDiagramClass *klass = quo_diagram_view_diagram_class (self->views->pdata[i]);
 
-      if (gtk_widget_get_mapped (self->views->pdata[i]) && klass->map_lanes != NULL
-          && quo_export_form_select_view (self, klass))
-        return;
-    }
-  gtk_drop_down_set_selected (self->source, 0);
+  QuoDiagramView *view = self->views->pdata[0];
+
+  self->follows_playhead = TRUE;
+  if (!gtk_widget_get_mapped (GTK_WIDGET (view))
+      || !quo_export_form_select_view (self, quo_diagram_view_diagram_class (view)))
+    gtk_drop_down_set_selected (self->source, 0);
+  on_content_changed (self);
 }
 
 /* Adds a view that is on screen. Choosing its diagram then exports what it shows. */

@@ -289,6 +289,7 @@ quo_export_form_read (QuoExportDialog *self, QuoPictureChoice *ret_choice, GErro
             : extent == EXTENT_PAGES ? "a4"
                                      : NULL,
     .is_english = is_english (self),
+    .follows_playhead = self->follows_playhead,
     .has_selection = gtk_check_button_get_active (self->selection),
     .has_all_lifelines = extent > EXTENT_WHOLE && gtk_check_button_get_active (self->lifelines),
   };
@@ -470,8 +471,8 @@ quo_export_form_fill (QuoExportDialog *self)
   self->figures = figures;
 }
 
-/* Selects a view that is on screen, with its range. A figure is exported whole, since a pane may
- * show only a part of it. Returns FALSE if the list lacks the view. */
+/* Selects all of a view that is on screen, or its selected range. Returns FALSE if the list lacks
+ * the view. */
 gboolean
 quo_export_form_select_view (QuoExportDialog *self, const QuoDiagramClass *klass)
 {
@@ -484,8 +485,7 @@ quo_export_form_select_view (QuoExportDialog *self, const QuoDiagramClass *klass
     return FALSE;
   gtk_drop_down_set_selected (self->source, row);
   adopt_range (self);
-  if (klass->strip == NULL)
-    gtk_drop_down_set_selected (self->extent, EXTENT_WHOLE);
+  gtk_drop_down_set_selected (self->extent, EXTENT_WHOLE);
   return TRUE;
 }
 

@@ -5,6 +5,7 @@
 
 #include "window/export/export-task.h"
 
+#include "diagram/registry.h"
 #include "document/reading.h"
 #include "input/english.h"
 #include "record/record.h"
@@ -136,6 +137,19 @@ keep_texts (Export *self)
     picture->captions[i] = keep_text (self, picture->captions[i]);
 }
 
+/* At time 0 nothing has happened yet, so the export chooses the moment. */
+static gboolean
+shows_current_moment (const QuoExportRequest *request,
+                      QuoDiagramView *widget,
+                      const QuoPictureChoice *choice)
+{
+  gboolean is_still = choice->animation.kind == QUO_ANIMATION_NONE && choice->page == NULL;
+
+  return choice->follows_playhead && is_still && choice->figure.n_times == 0
+         && request->view == quo_diagram_view_diagram_class (widget)
+         && !quo_diagram_class_has_axis (request->view) && quo_diagram_view_view (widget)->time > 0;
+}
+
 /* A view is exported as the widget is set to draw it. */
 static void
 follow_widget (QuoExportRequest *request, QuoDiagramView *widget, const QuoPictureChoice *choice)
@@ -150,6 +164,11 @@ follow_widget (QuoExportRequest *request, QuoDiagramView *widget, const QuoPictu
   if (!choice->is_whole)
     {
       picture->is_whole = FALSE;
+      picture->time = view->time;
+    }
+  else if (shows_current_moment (request, widget, choice))
+    {
+      picture->is_whole = view->time >= quo_run_end (request->run);
       picture->time = view->time;
     }
   picture->is_folded = view->lowest > QUO_LEVEL_ROUTINE;

@@ -32,6 +32,7 @@ typedef struct
   gboolean        has_all_lifelines; /* of pages; see QuoPicture */
   QuoAnimation    animation; /* of a whole run; in memory it is its poster */
   gboolean        is_english; /* only if quo_export_can_be_english(); the view is drawn anew */
+  gboolean        follows_playhead; /* with @is_whole, a view of one moment shows the widget's */
 } QuoPictureChoice;
 
 gboolean  quo_export_can_be_english (QuoDiagramView      *widget);

@@ -55,6 +55,10 @@ quo_run_page_show_bars (QuoRunPage *self)
   gtk_widget_set_visible (GTK_WIDGET (self->story),
                           has_views && (is_learning || self->is_narrating));
   gtk_widget_set_visible (GTK_WIDGET (self->transport), has_views);
+  gtk_widget_set_visible (GTK_WIDGET (self->sentence),
+                          has_views
+                            && (quo_run_page_has_tabs (self)
+                                || quo_sentence_bar_is_wanted (self->sentence)));
   hide_parts_of_panes (self);
 }
 

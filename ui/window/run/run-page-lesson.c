@@ -46,6 +46,8 @@ set_free (QuoRunPage *self, gboolean is_free)
     return;
   self->is_free = is_free;
   self->followed_step = -1;
+  if (quo_run_page_has_tabs (self))
+    return;
   self->is_choosing = TRUE;
   quo_pane_set_view (self->left, is_free ? "network" : view);
   self->is_choosing = FALSE;

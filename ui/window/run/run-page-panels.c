@@ -12,16 +12,20 @@
 /* A narrower page has no room for two views side by side, px at the usual size of text. */
 #define TWO_VIEWS_ROOM 1100
 
+gboolean
+quo_run_page_is_narrow (QuoRunPage *self)
+{
+  return self->sides_width > 0 && self->sides_width < TWO_VIEWS_ROOM * self->text_scale;
+}
+
 /* A narrow page shows only the pane in use, unless they are stacked or compare two runs. */
 static void
 give_way (QuoRunPage *self)
 {
   QuoPane *other = self->active == self->left ? self->right : self->left;
-  gboolean is_narrow
-    = self->sides_width > 0 && self->sides_width < TWO_VIEWS_ROOM * self->text_scale;
   gboolean keeps_both = self->layout == QUO_LAYOUT_LEARN || quo_run_page_is_stacked (self)
                         || gtk_widget_get_visible (GTK_WIDGET (self->runs));
-  gboolean is_crowded = is_narrow && !keeps_both;
+  gboolean is_crowded = quo_run_page_is_narrow (self) && !keeps_both;
 
   if (!is_crowded && self->crowded != NULL)
     gtk_widget_set_visible (GTK_WIDGET (g_steal_pointer (&self->crowded)), TRUE);
@@ -38,7 +42,9 @@ quo_run_page_show_panels (QuoRunPage *self)
   if (self->document == NULL)
     return;
   quo_run_page_fit_sidebar (self);
-  give_way (self);
+  quo_run_page_arrange_tabs (self);
+  if (!quo_run_page_has_tabs (self))
+    give_way (self);
 }
 
 /* A pane hands the focus to the other one before it is hidden. GTK would move the focus

@@ -6,7 +6,6 @@
 
 #include "scenario/lesson.h"
 #include "scenario/program.h"
-#include "sim/meaning.h"
 #include "widget/parts.h"
 #include "window/play/exercise-bar.h"
 #include "window/play/playground-bar.h"
@@ -75,30 +74,13 @@ quo_run_page_init_speed (QuoRunPage *self)
   g_signal_connect_swapped (self->player, "notify::speed", G_CALLBACK (store_speed), self);
 }
 
-static const char *
-choose_starter_view (const QuoDeclaration *declaration)
-{
-  if (quo_declaration_is_about (declaration, QUO_ABOUT_SPREAD))
-    return "spread";
-  if (quo_declaration_is_about (declaration,
-                                QUO_ABOUT_CLOCKS | QUO_ABOUT_BROADCAST | QUO_ABOUT_SNAPSHOT))
-    return "space-time";
-  if (quo_declaration_is_about (declaration, QUO_ABOUT_COMMIT | QUO_ABOUT_SAGAS))
-    return "sequence";
-  /* An election or a failure detector has roles, but no stored values. */
-  if (quo_declaration_is_about (declaration, QUO_ABOUT_LEADER | QUO_ABOUT_FAILURES)
-      && !quo_declaration_is_about (declaration, QUO_ABOUT_REPLICAS))
-    return "states";
-  return "figure";
-}
-
-/* Plays the document in the views that suit its protocol. The stored preferences do not change. */
+/* Plays the document on its protocol's first tab. @starter is NULL for one without a suggestion.
+ * The stored preferences do not change. */
 void
-quo_run_page_play_starter (QuoRunPage *self)
+quo_run_page_play_starter (QuoRunPage *self, const QuoStarter *starter)
 {
-  const QuoProtocol *protocol = quo_scenario_protocol (quo_document_scenario (self->document));
-
-  arrange_panes (self, choose_starter_view (&protocol->declaration));
+  quo_sentence_bar_reset (self->sentence, starter);
+  quo_run_page_open_tabs (self, NULL, NULL);
   /* At a proportional speed, a starter could be over within a few frames. */
   g_signal_handlers_block_by_func (self->player, store_speed, self);
   if (quo_player_tempo (self->player) == 0)

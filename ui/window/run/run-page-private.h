@@ -6,8 +6,24 @@
 #include "window/results/answer-canvas.h"
 #include "window/results/verdict-bar.h"
 #include "window/run/runs-strip.h"
+#include "window/run/sentence-bar.h"
 
 G_BEGIN_DECLS
+
+/* The state of run-page-tabs.c. The ids of views are interned. */
+typedef struct
+{
+  const QuoTabs *tabs;       /* of the protocol; NULL: the page has two equal panes */
+  const char *main_view;
+  const char *companion;     /* or NULL */
+  const char *companion_tab; /* the main view to which it belongs */
+  int companion_width;       /* px at the default text size */
+  gboolean shows_algorithm;
+  gboolean is_comparing;
+  gboolean is_arranging;
+  GtkWidget *algorithm_toggle;
+  GtkWidget *close_button;
+} QuoTabState;
 
 struct _QuoRunPage
 {
@@ -21,6 +37,8 @@ struct _QuoRunPage
   GtkPaned *split;
   QuoPane *left;
   QuoPane *right;
+  QuoTabState tabbed;
+  QuoSentenceBar *sentence;
   GtkWidget *states_button;
   GtkWidget *algorithm_button;
   QuoTimelineBar *transport;
@@ -92,6 +110,13 @@ void quo_run_page_focus_on_step (QuoRunPage *self);
 void quo_run_page_init_layouts (QuoRunPage *self);
 void quo_run_page_init_lesson (QuoRunPage *self);
 void quo_run_page_init_speed (QuoRunPage *self);
+void quo_run_page_init_tabs (QuoRunPage *self);
+void quo_run_page_open_tabs (QuoRunPage *self, const char *main_view, const char *companion);
+void quo_run_page_close_tabs (QuoRunPage *self);
+void quo_run_page_arrange_tabs (QuoRunPage *self);
+void quo_run_page_set_companion (QuoRunPage *self, const char *view);
+void quo_run_page_set_algorithm (QuoRunPage *self, gboolean is_shown);
+gboolean quo_run_page_is_narrow (QuoRunPage *self);
 void quo_run_page_init_stack (QuoRunPage *self);
 gboolean quo_run_page_is_stacked (QuoRunPage *self);
 void quo_run_page_stack_panes (QuoRunPage *self);

@@ -105,6 +105,7 @@ on_escape (GtkWidget *page, GVariant *arguments, gpointer unused)
   if (self->layout == QUO_LAYOUT_LEARN)
     return FALSE;
   quo_run_page_hide_text (self);
+  quo_run_page_set_algorithm (self, FALSE);
   quo_run_page_focus_picture (self);
   clear_selection (self);
   set_panel (self, find_home (self));

@@ -34,7 +34,7 @@ wants_stack (QuoRunPage *self)
   QuoScenario *scenario = quo_document_scenario (self->document);
   const char *lower = quo_pane_view (self->right);
 
-  return self->layout != QUO_LAYOUT_LEARN && scenario != NULL
+  return self->layout != QUO_LAYOUT_LEARN && !quo_run_page_has_tabs (self) && scenario != NULL
          && quo_scenario_n_nodes (scenario) <= STACKED_NODES_MAX
          && g_strcmp0 (quo_pane_view (self->left), "network") == 0
          && (g_strcmp0 (lower, "figure") == 0 || g_strcmp0 (lower, "space-time") == 0);
@@ -68,6 +68,12 @@ explains_clocks (QuoRunPage *self)
 double
 quo_run_page_split_share (QuoRunPage *self)
 {
+  int length = MAX (quo_run_page_measure_split (self), 1);
+
+  if (quo_run_page_has_tabs (self))
+    return self->tabbed.shows_algorithm
+             ? 0.5
+             : MAX (1 - self->tabbed.companion_width * self->text_scale / length, 0);
   if (!quo_run_page_is_stacked (self))
     return quo_settings_get_double (self->settings, "split-position");
   if (self->stacked_share > 0)

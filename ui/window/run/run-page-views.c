@@ -7,6 +7,7 @@
 #include "record/record.h"
 #include "scenario/view.h"
 #include "sim/meaning.h"
+#include "window/common/shipped.h"
 #include "window/run/run-page-algorithm.h"
 #include "json/members.h"
 
@@ -51,7 +52,6 @@ static void
 fold_panes (QuoRunPage *self, const QuoJson *views)
 {
   const char *left = quo_json_get_text (views, "left"), *right = quo_json_get_text (views, "right");
-  const char *front = quo_json_get_text (views, "front");
 
   if (self->is_free || (views == NULL && !self->is_folded_by_file))
     return;
@@ -61,9 +61,21 @@ fold_panes (QuoRunPage *self, const QuoJson *views)
   quo_run_page_set_pane_visible (self, self->right, TRUE);
   if (self->is_folded_by_file)
     quo_run_page_set_pane_visible (self, left == NULL ? self->left : self->right, FALSE);
-  if (front != NULL)
-    self->active = g_strcmp0 (front, left) == 0 ? self->left : self->right;
   quo_run_page_show_panels (self);
+}
+
+/* Returns whether the file names a main diagram, or is one of the start page. */
+static gboolean
+open_stored_tabs (QuoRunPage *self, const QuoJson *views)
+{
+  const char *front = quo_json_get_text (views, "front"), *left = quo_json_get_text (views, "left");
+  gboolean has_main = front != NULL || quo_is_starter_file (quo_document_file (self->document));
+
+  if (!has_main || self->layout == QUO_LAYOUT_LEARN)
+    return FALSE;
+  quo_run_page_open_tabs (self, front,
+                          g_strcmp0 (front, left) == 0 ? quo_json_get_text (views, "right") : left);
+  return TRUE;
 }
 
 /* Shows the views of a file that was just opened. A pane ignores a view that it does not know. */
@@ -74,6 +86,8 @@ quo_run_page_open_views (QuoRunPage *self)
   const QuoJson *views = quo_record_views (scenario);
   g_autofree char *left = quo_settings_get_string (self->settings, "left-view");
 
+  if (open_stored_tabs (self, views))
+    return;
   self->is_choosing = TRUE;
   quo_pane_set_view (self->left, left);
   quo_pane_set_view (self->left, quo_json_get_text (views, "left"));
@@ -94,7 +108,16 @@ quo_run_page_describe_views (QuoRunPage *self)
     return NULL;
 
   QuoJson *views = quo_json_new_object ();
+  const QuoTabState *state = &self->tabbed;
 
+  if (state->tabs != NULL)
+    {
+      quo_json_add_text (views, "left", state->main_view);
+      if (state->companion != NULL && state->companion_tab == state->main_view)
+        quo_json_add_text (views, "right", state->companion);
+      quo_json_add_text (views, "front", state->main_view);
+      return views;
+    }
   for (guint i = 0; i < 2; i++)
     {
       QuoPane *pane = quo_run_page_pane (self, i);
@@ -107,13 +130,19 @@ quo_run_page_describe_views (QuoRunPage *self)
   return views;
 }
 
-/* Shows Algorithm beside Sequence, paused. The user's choice of views for other files stays. */
+/* Shows Algorithm, paused, beside the main diagram or else beside Sequence. The user's choice of
+ * views for other files stays. */
 void
 quo_run_page_show_algorithm (QuoRunPage *self)
 {
   quo_run_page_set_layout (self, QUO_LAYOUT_SCENARIO);
   quo_run_page_leave_answer (self);
   quo_player_pause (self->player);
+  if (quo_run_page_has_tabs (self))
+    {
+      quo_run_page_set_algorithm (self, TRUE);
+      return;
+    }
   self->is_choosing = TRUE;
   quo_pane_set_view (self->left, "sequence");
   quo_pane_set_view (self->right, "algorithm");

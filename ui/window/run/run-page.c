@@ -29,7 +29,12 @@ on_split (QuoRunPage *self)
 
   double share = CLAMP ((double) gtk_paned_get_position (self->split) / length, 0, 1);
 
-  if (quo_run_page_is_stacked (self))
+  if (quo_run_page_has_tabs (self))
+    {
+      if (!self->tabbed.shows_algorithm && gtk_widget_get_visible (GTK_WIDGET (self->right)))
+        self->tabbed.companion_width = (int) ((1 - share) * length / self->text_scale);
+    }
+  else if (quo_run_page_is_stacked (self))
     self->stacked_share = share;
   else
     quo_settings_set_double (self->settings, "split-position", share);
@@ -140,6 +145,8 @@ on_file (QuoRunPage *self)
     {
       self->is_narrating = quo_scenario_n_own_steps (scenario) > 0;
       self->lacks_trace = FALSE;
+      quo_sentence_bar_reset (self->sentence, NULL);
+      quo_run_page_close_tabs (self);
       quo_run_page_hide_text (self);
       quo_run_page_reset_sidebar (self);
       quo_run_page_set_layout (self, is_lesson (self->document) ? QUO_LAYOUT_LEARN
@@ -162,6 +169,8 @@ on_run (QuoRunPage *self)
   if (self->lacks_trace && !self->is_explaining)
     quo_run_page_reset_sidebar (self);
   quo_run_page_show_bars (self);
+  if (has_free_text != self->has_free_text && quo_run_page_has_tabs (self))
+    self->has_free_text = has_free_text;
   if (has_free_text != self->has_free_text)
     {
       self->has_free_text = has_free_text;
@@ -179,7 +188,8 @@ static void
 on_view (QuoRunPage *self)
 {
   /* Only what a person chooses is remembered. A comparison shows one view twice. */
-  if (self->is_choosing || g_strcmp0 (quo_pane_view (self->left), quo_pane_view (self->right)) == 0)
+  if (self->is_choosing || self->tabbed.tabs != NULL
+      || g_strcmp0 (quo_pane_view (self->left), quo_pane_view (self->right)) == 0)
     return;
   quo_settings_set_string (self->settings, "left-view",
                            quo_pane_view (self->left));
@@ -321,6 +331,9 @@ quo_run_page_set_document (QuoRunPage *self,
   quo_run_page_init_sidebar (self);
   quo_story_strip_set_document (self->story, document);
   quo_timeline_bar_set_document (self->transport, document, player);
+  self->sentence = quo_sentence_bar_new (document, player);
+  gtk_widget_insert_before (GTK_WIDGET (self->sentence), self->bars, GTK_WIDGET (self->transport));
+  g_signal_connect_swapped (self->sentence, "wanted", G_CALLBACK (quo_run_page_show_bars), self);
   self->find_bar = QUO_FIND_BAR (quo_find_bar_new (document));
   gtk_box_insert_child_after (GTK_BOX (self->box), GTK_WIDGET (self->find_bar), self->verdict_box);
   quo_pane_set_side (self->left, "left");
@@ -350,6 +363,7 @@ quo_run_page_set_document (QuoRunPage *self,
   quo_run_page_init_speed (self);
   quo_run_page_init_stack (self);
   quo_run_page_init_lesson (self);
+  quo_run_page_init_tabs (self);
   quo_run_page_init_layouts (self);
   quo_run_page_init_focus (self);
   quo_after_each_frame (GTK_WIDGET (self), follow_width);
@@ -417,7 +431,15 @@ quo_run_page_toggle_only (QuoRunPage *self, guint nth)
 
   GtkWidget *other = GTK_WIDGET (nth == 0 ? self->right : self->left);
 
-  quo_run_page_set_pane_visible (self, QUO_PANE (other), !gtk_widget_get_visible (other));
+  if (!quo_run_page_has_tabs (self))
+    quo_run_page_set_pane_visible (self, QUO_PANE (other), !gtk_widget_get_visible (other));
+  else if (!gtk_widget_get_visible (GTK_WIDGET (self->right)))
+    quo_run_page_set_companion (self, quo_pane_view (self->right));
+  else
+    {
+      quo_pane_set_view (self->left, quo_pane_view (quo_run_page_pane (self, nth)));
+      quo_run_page_set_companion (self, NULL);
+    }
 }
 
 /**
@@ -492,8 +514,10 @@ quo_run_page_show_view (QuoRunPage *self, const char *view)
 
   if (view == NULL || show_in_answer (self, view) || is_in_sight (self, view))
     return;
+  if (quo_run_page_has_tabs (self))
+    quo_pane_set_view (self->left, view);
   /* In a lesson or a narrow window, the only pane shows every view that is asked for. */
-  if ((self->layout == QUO_LAYOUT_LEARN || self->crowded != NULL)
+  else if ((self->layout == QUO_LAYOUT_LEARN || self->crowded != NULL)
       && gtk_widget_get_visible (GTK_WIDGET (self->left))
            != gtk_widget_get_visible (GTK_WIDGET (self->right)))
     quo_pane_set_view (quo_run_page_active_pane (self), view);
@@ -516,6 +540,11 @@ quo_run_page_show_beside (QuoRunPage *self, const char *view)
 
   if (show_in_answer (self, view) || is_in_sight (self, view))
     return;
+  if (quo_run_page_has_tabs (self))
+    {
+      quo_run_page_set_companion (self, view);
+      return;
+    }
   if (other == self->crowded)
     other = quo_run_page_active_pane (self);
   quo_pane_set_view (other, view);

@@ -4,6 +4,7 @@
 /* An open document: its verdict, and the lesson or the canvas and sidebar of Investigate. */
 
 #include "document/player.h"
+#include "scenario/starter.h"
 #include "widget/pane.h"
 #include "window/common/layout.h"
 #include "window/common/settings.h"
@@ -67,7 +68,9 @@ QuoLessonPlayer *quo_run_page_lesson (QuoRunPage *self);
 QuoLearnPage *quo_run_page_shown_lesson (QuoRunPage *self);
 void quo_run_page_adopt_lesson_view (QuoRunPage *self);
 gboolean quo_run_page_has_shown_solution (QuoRunPage *self);
-void quo_run_page_play_starter (QuoRunPage *self);
+void quo_run_page_play_starter (QuoRunPage *self, const QuoStarter *starter);
+gboolean quo_run_page_has_tabs (QuoRunPage *self);
+QuoPane *quo_run_page_main_pane (QuoRunPage *self);
 void quo_run_page_focus_picture (QuoRunPage *self);
 
 G_END_DECLS

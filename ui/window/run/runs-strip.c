@@ -175,6 +175,8 @@ quo_runs_strip_class_init (QuoRunsStripClass *klass)
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
   G_OBJECT_CLASS (klass)->dispose = quo_runs_strip_dispose;
+  g_signal_new ("compared", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
+                G_TYPE_NONE, 0);
   g_signal_new ("comparing", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
                 G_TYPE_NONE, 0);
   gtk_widget_class_set_template_from_resource (
@@ -266,4 +268,5 @@ quo_runs_strip_end_comparison (QuoRunsStrip *self)
   quo_pane_set_view (self->first, self->view);
   g_clear_pointer (&self->view, g_free);
   update (self);
+  g_signal_emit_by_name (self, "compared");
 }

@@ -17,7 +17,7 @@ void quo_runs_strip_set_document (QuoRunsStrip *self,
 void quo_runs_strip_compare      (QuoRunsStrip *self,
                                   int           nth);
 
-/* Signal: "comparing", before a comparison starts. */
+/* Signals: "comparing", before a comparison starts, and "compared", after it has ended. */
 
 void       quo_runs_strip_end_comparison (QuoRunsStrip *self);
 

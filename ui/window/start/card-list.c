@@ -21,6 +21,7 @@ typedef struct
   QuoThumbnail *thumbnail;
   GtkWidget *footer;
   GtkWidget *variants; /* NULL until there is one */
+  GtkWidget *heading;  /* of the section that it begins, or NULL */
 } Card;
 
 /* The button of a scenario, and the label for its progress. */
@@ -74,9 +75,11 @@ update_entry (const Entry *entry)
   quo_set_css_class (entry->badge, "tone-good", is_completed);
   gtk_widget_set_visible (entry->badge, is_completed || step > 1);
   gtk_actionable_set_action_target (GTK_ACTIONABLE (entry->button), "s",
-                                    step > 1 ? item->name : uri);
-  gtk_actionable_set_action_name (GTK_ACTIONABLE (entry->button),
-                                  step > 1 ? "win.open-lesson" : "win.open-uri");
+                                    item->is_starter || step > 1 ? item->name : uri);
+  gtk_actionable_set_action_name (GTK_ACTIONABLE (entry->button), item->is_starter
+                                                                    ? "win.open-starter"
+                                                                  : step > 1 ? "win.open-lesson"
+                                                                             : "win.open-uri");
 }
 
 static void
@@ -219,9 +222,20 @@ arrange_cards (QuoCardList *self)
    * for a height below the minimum that it reports. */
   gtk_widget_set_margin_end (self->box,
                              MAX (n - n_cards, 0) * MAX (self->width - SIDES_WIDTH, 0) / n);
-  for (int i = 0; i < n_cards; i++)
-    quo_start_place (gtk_widget_get_parent (g_array_index (self->cards, Card, i).footer),
-                     (GdkRectangle){ i % n, i / n, 1, 1 });
+  for (int i = 0, cell = 0; i < n_cards; i++, cell++)
+    {
+      const Card *card = &g_array_index (self->cards, Card, i);
+
+      if (card->heading != NULL)
+        {
+          int row = (cell + n - 1) / n;
+
+          quo_start_place (card->heading, (GdkRectangle){ 0, row, MIN (n, n_cards), 1 });
+          cell = (row + 1) * n;
+        }
+      quo_start_place (gtk_widget_get_parent (card->footer),
+                       (GdkRectangle){ cell % n, cell / n, 1, 1 });
+    }
 }
 
 static void
@@ -269,17 +283,9 @@ quo_card_list_init (QuoCardList *self)
   quo_after_each_frame (GTK_WIDGET (self), after_frame);
 }
 
-/**
- * quo_card_list_show:
- * @items: of #QuoGalleryItem, which must outlive the list
- * @groups_variants: whether consecutive items with the same card share it
- */
+/* Empties the list. */
 void
-quo_card_list_show (QuoCardList *self,
-                    const char *title,
-                    const char *description,
-                    GPtrArray *items,
-                    gboolean groups_variants)
+quo_card_list_begin (QuoCardList *self, const char *title, const char *description)
 {
   g_return_if_fail (QUO_IS_CARD_LIST (self));
 
@@ -290,21 +296,51 @@ quo_card_list_show (QuoCardList *self,
     gtk_grid_remove (GTK_GRID (self->box), gtk_widget_get_first_child (self->box));
   gtk_label_set_text (GTK_LABEL (self->title), title);
   gtk_label_set_text (GTK_LABEL (self->description), description);
+  gtk_widget_set_visible (self->description, *description != '\0');
+  gtk_adjustment_set_value (gtk_scrolled_window_get_vadjustment (
+                              GTK_SCROLLED_WINDOW (self->scroller)),
+                            0);
+}
+
+static GtkWidget *
+add_heading (QuoCardList *self, const QuoGallerySection *section)
+{
+  GtkWidget *heading = quo_start_box_new (GTK_ORIENTATION_VERTICAL, 2, "cards-heading");
+
+  quo_box_add (heading, quo_paragraph_new (_ (section->title), "start-subtitle"));
+  if (section->description != NULL)
+    quo_box_add (heading, quo_paragraph_new (_ (section->description), "start-detail"));
+  gtk_grid_attach (GTK_GRID (self->box), heading, 0, 0, 1, 1);
+  return heading;
+}
+
+/**
+ * quo_card_list_add:
+ * @section: (nullable): gives the items a heading; consecutive variants then share a card
+ * @items: of #QuoGalleryItem, which must outlive the list
+ */
+void
+quo_card_list_add (QuoCardList *self, const QuoGallerySection *section, GPtrArray *items)
+{
+  g_return_if_fail (QUO_IS_CARD_LIST (self));
+
+  guint first = self->cards->len;
+  GtkWidget *heading = section != NULL && items->len > 0 ? add_heading (self, section) : NULL;
+
   for (guint i = 0; i < items->len; i++)
     {
       const QuoGalleryItem *item = items->pdata[i];
       Card *last = i > 0 ? &g_array_index (self->cards, Card, self->cards->len - 1) : NULL;
 
-      if (groups_variants && last != NULL && g_str_equal (last->item->card, item->card))
+      if (section != NULL && last != NULL && g_str_equal (last->item->card, item->card))
         add_variant (self, last, item);
       else
         add_card (self, item);
     }
+  if (heading != NULL)
+    g_array_index (self->cards, Card, first).heading = heading;
   arrange_cards (self);
   update_cards (self);
-  gtk_adjustment_set_value (gtk_scrolled_window_get_vadjustment (
-                              GTK_SCROLLED_WINDOW (self->scroller)),
-                            0);
 }
 
 /* Updates the marks of completed lessons, and redraws the thumbnails if the theme has changed. */

@@ -5,7 +5,7 @@
  * and is cached. */
 
 #include "scene/theme.h"
-#include "window/start/gallery.h"
+#include "window/start/gallery-sections.h"
 
 #include <gtk/gtk.h>
 
@@ -14,11 +14,8 @@ G_BEGIN_DECLS
 #define QUO_TYPE_CARD_LIST (quo_card_list_get_type ())
 G_DECLARE_FINAL_TYPE (QuoCardList, quo_card_list, QUO, CARD_LIST, GtkBox)
 
-void quo_card_list_show (QuoCardList *self,
-                         const char *title,
-                         const char *description,
-                         GPtrArray *items,
-                         gboolean groups_variants);
+void quo_card_list_begin (QuoCardList *self, const char *title, const char *description);
+void quo_card_list_add (QuoCardList *self, const QuoGallerySection *section, GPtrArray *items);
 void quo_card_list_refresh (QuoCardList *self, QuoThemeKind theme);
 void quo_card_list_stop (QuoCardList *self);
 gboolean quo_card_list_is_drawing (QuoCardList *self);

@@ -6,7 +6,6 @@
 #include "widget/parts.h"
 #include "window/common/shipped.h"
 #include "window/start/pictogram.h"
-#include "window/start/recent-list.h"
 #include "window/start/start-widgets.h"
 
 #include <glib/gi18n-lib.h>
@@ -16,7 +15,6 @@
 #define PICTOGRAMS_WIDTH_MIN 1000
 /* A narrower page has a single column, px. */
 #define THREE_COLUMNS_WIDTH_MIN 720
-#define N_TOOLS                 3
 /* A longer chapter has no room for a dash for each lesson. */
 #define DASHES_MAX 10
 
@@ -41,10 +39,8 @@ struct _QuoCoursePage
   GtkGrid *grid;
   GtkWidget *lessons_title;
   GtkWidget *list;
-  GtkWidget *recent;
   GPtrArray *cards; /* by chapter */
   GPtrArray *pictograms;
-  GtkWidget *tools[N_TOOLS];
   int n_columns; /* of chapters */
 
   QuoOpenCourse *course;
@@ -286,38 +282,6 @@ add_chapter (QuoCoursePage *self, QuoGallery *gallery)
 }
 
 static GtkWidget *
-make_tool (int nth)
-{
-  static const struct
-  {
-    const char *icon, *title, *description, *action;
-  } tools[N_TOOLS] = {
-    { "list-add-symbolic", N_ ("New Scenario"), N_ ("Build a cluster and inject faults"),
-      "win.new" },
-    { "document-open-symbolic", N_ ("Open or Import…"), N_ ("Scenarios, Jepsen histories, traces"),
-      "win.open" },
-    { "dialog-question-symbolic", N_ ("Help Me Choose"), N_ ("Find a model and database settings"),
-      "win.guide" },
-  };
-  GtkWidget *image
-    = g_object_new (GTK_TYPE_IMAGE, "icon-name", tools[nth].icon, "valign", GTK_ALIGN_CENTER,
-                    "accessible-role", GTK_ACCESSIBLE_ROLE_PRESENTATION, NULL);
-  GtkWidget *words = gtk_box_new (GTK_ORIENTATION_VERTICAL, 2);
-  GtkWidget *content = quo_start_row_new (image, words, 14);
-  GtkWidget *button = quo_start_button_new (content, _ (tools[nth].title), tools[nth].action, NULL);
-
-  gtk_widget_set_valign (content, GTK_ALIGN_CENTER);
-  gtk_widget_add_css_class (image, "tool-icon");
-  gtk_widget_set_valign (words, GTK_ALIGN_CENTER);
-  quo_box_add (words, quo_paragraph_new (_ (tools[nth].title), "card-title"));
-  quo_box_add (words, quo_paragraph_new (_ (tools[nth].description), "start-detail"));
-  gtk_widget_add_css_class (button, "card");
-  gtk_widget_add_css_class (button, "tool");
-  quo_describe (button, _ (tools[nth].description));
-  return button;
-}
-
-static GtkWidget *
 make_heading (QuoCoursePage *self)
 {
   GtkWidget *box = quo_start_box_new (GTK_ORIENTATION_HORIZONTAL, 14, "start-heading");
@@ -331,19 +295,6 @@ make_heading (QuoCoursePage *self)
   return box;
 }
 
-static GtkWidget *
-make_recent (QuoCoursePage *self)
-{
-  GtkWidget *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 8);
-
-  /* Its row takes the height that the chapters beside it need. */
-  gtk_widget_set_vexpand (box, TRUE);
-  quo_box_add (box, quo_start_line_new (_ ("Recent files"), "start-subtitle"));
-  self->recent = quo_box_add (box, quo_start_box_new (GTK_ORIENTATION_VERTICAL, 0, "card"));
-  gtk_widget_add_css_class (self->recent, "recent");
-  return box;
-}
-
 /* Arranges the page for @n columns of chapters, 1 or 2. */
 static void
 set_columns (QuoCoursePage *self, int n)
@@ -353,13 +304,9 @@ set_columns (QuoCoursePage *self, int n)
     GtkWidget *widget;
     GdkRectangle cells[2];
   } parts[] = {
-    { self->tools[0], { { 0, 0, 1, 1 }, { 0, 0, 1, 1 } } },
-    { self->tools[1], { { 0, 1, 1, 1 }, { 1, 0, 1, 1 } } },
-    { self->tools[2], { { 0, 2, 1, 1 }, { 2, 0, 1, 1 } } },
-    { gtk_widget_get_parent (self->title), { { 0, 3, 1, 1 }, { 0, 1, 2, 1 } } },
-    { self->list, { { 0, 4, 1, 1 }, { 2, 2, 1, 1 } } },
-    { GTK_WIDGET (self->grid), { { 0, 5, 1, 1 }, { 0, 2, 2, 2 } } },
-    { gtk_widget_get_parent (self->recent), { { 0, 6, 1, 1 }, { 2, 3, 1, 1 } } },
+    { gtk_widget_get_parent (self->title), { { 0, 0, 1, 1 }, { 0, 0, 2, 1 } } },
+    { self->list, { { 0, 1, 1, 1 }, { 2, 1, 1, 1 } } },
+    { GTK_WIDGET (self->grid), { { 0, 2, 1, 1 }, { 0, 1, 2, 1 } } },
   };
 
   if (self->n_columns == n)
@@ -368,7 +315,7 @@ set_columns (QuoCoursePage *self, int n)
   for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
     quo_start_place (parts[i].widget, parts[i].cells[n - 1]);
   /* A hidden child still counts as a column. */
-  quo_start_place (self->lessons_title, (GdkRectangle){ n > 1 ? 2 : 0, 1, 1, 1 });
+  quo_start_place (self->lessons_title, (GdkRectangle){ n > 1 ? 2 : 0, 0, 1, 1 });
   for (int i = 0; i < (int) self->cards->len; i++)
     quo_start_place (self->cards->pdata[i], (GdkRectangle){ i % n, i / n, 1, 1 });
   gtk_widget_set_visible (self->lessons_title, n > 1);
@@ -418,11 +365,6 @@ quo_course_page_init (QuoCoursePage *self)
   self->lessons = g_array_new (FALSE, FALSE, sizeof (Lesson));
   g_array_set_clear_func (self->lessons, clear_lesson);
   gtk_widget_add_css_class (GTK_WIDGET (grid), "start-content");
-  for (int i = 0; i < N_TOOLS; i++)
-    {
-      self->tools[i] = make_tool (i);
-      gtk_grid_attach (grid, self->tools[i], 0, 0, 1, 1);
-    }
   gtk_grid_attach (grid, make_heading (self), 0, 0, 1, 1);
   self->grid = g_object_new (GTK_TYPE_GRID, "column-homogeneous", TRUE, "column-spacing",
                              COLUMN_GAP, "row-spacing", 14, "valign", GTK_ALIGN_START, NULL);
@@ -432,8 +374,8 @@ quo_course_page_init (QuoCoursePage *self)
   gtk_grid_attach (grid, self->lessons_title, 2, 1, 1, 1);
   self->list = quo_start_box_new (GTK_ORIENTATION_VERTICAL, 1, "card");
   gtk_widget_add_css_class (self->list, "lessons");
+  gtk_widget_set_valign (self->list, GTK_ALIGN_START);
   gtk_grid_attach (grid, self->list, 0, 0, 1, 1);
-  gtk_grid_attach (grid, make_recent (self), 0, 0, 1, 1);
   set_columns (self, 2);
   quo_box_add (GTK_WIDGET (self), quo_start_scroller_new (GTK_WIDGET (grid)));
   quo_after_each_frame (GTK_WIDGET (self), follow_width);
@@ -443,8 +385,7 @@ quo_course_page_init (QuoCoursePage *self)
  * quo_course_page_show:
  * @course: (nullable): %NULL if the bundled course cannot be read
  *
- * Shows the course with its current progress, and the recent files. Selects the chapter that is up
- * next.
+ * Shows the course with its current progress. Selects the chapter that is up next.
  */
 void
 quo_course_page_show (QuoCoursePage *self, QuoOpenCourse *course, QuoGallery *gallery)
@@ -460,7 +401,6 @@ quo_course_page_show (QuoCoursePage *self, QuoOpenCourse *course, QuoGallery *ga
   g_ptr_array_set_size (self->cards, 0);
   g_ptr_array_set_size (self->pictograms, 0);
   g_array_set_size (self->lessons, 0);
-  quo_recent_list_fill (self->recent);
   if (course == NULL)
     {
       g_autoptr (GError) error = NULL;

@@ -12,16 +12,20 @@ typedef struct
 } Hit;
 
 static guint
-score_item (const QuoGalleryItem *item, const char *query)
+score_item (const QuoGalleryItem *item, const char *query, gboolean is_partial)
 {
   guint number = 0;
   const QuoCourseChapter *chapter = quo_bundled_chapter (item->name, &number);
   g_autofree char *text
     = g_strjoin (" ", item->summary, item->kind, item->question, item->original_text, NULL);
-  QuoSearchItem words = { item->name, item->title, (const char *const *) item->tags,
-                          chapter != NULL ? chapter->title : "", text };
+  QuoSearchItem words = { item->name,
+                          item->title,
+                          (const char *const *) item->tags,
+                          chapter != NULL ? chapter->title : "",
+                          text,
+                          item->view };
 
-  return quo_search_score (&words, query);
+  return is_partial ? quo_search_score_partially (&words, query) : quo_search_score (&words, query);
 }
 
 static int
@@ -37,18 +41,19 @@ compare_hits (gconstpointer a, gconstpointer b)
  * quo_gallery_search:
  * @query: each of its words must begin a word in the title, summary, name, protocol, tags or
  *   their synonyms
+ * @is_partial: whether any one of the words is enough
  *
  * Returns: (transfer container): the matching items, best first; ties are in teaching order
  */
 GPtrArray *
-quo_gallery_search (QuoGallery *gallery, const char *query)
+quo_gallery_search (QuoGallery *gallery, const char *query, gboolean is_partial)
 {
   g_autoptr (GArray) hits = g_array_new (FALSE, FALSE, sizeof (Hit));
   GPtrArray *items = g_ptr_array_new ();
 
   for (guint i = 0; i < gallery->len; i++)
     {
-      Hit hit = { gallery->pdata[i], score_item (gallery->pdata[i], query) };
+      Hit hit = { gallery->pdata[i], score_item (gallery->pdata[i], query, is_partial) };
 
       if (hit.score > 0)
         g_array_append_val (hits, hit);

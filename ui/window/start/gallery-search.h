@@ -7,6 +7,6 @@
 
 G_BEGIN_DECLS
 
-GPtrArray *quo_gallery_search (QuoGallery *gallery, const char *query);
+GPtrArray *quo_gallery_search (QuoGallery *gallery, const char *query, gboolean is_partial);
 
 G_END_DECLS

@@ -5,46 +5,69 @@
 #include <glib/gi18n-lib.h>
 
 static const QuoGallerySection sections[] = {
-  { N_ ("Exercises"),
+  { QUO_GALLERY_EXERCISES, N_ ("Exercises"),
     N_ ("Inject faults to reach a goal. Each exercise has a hint and a solution."), .tag = "task" },
-  { N_ ("Playgrounds"),
+  { QUO_GALLERY_EXERCISES, N_ ("Playgrounds"),
     N_ ("Open-ended runs in which you can inject your own "
         "faults."),
     .tag = "playground" },
-  { N_ ("Incidents"),
+  { QUO_GALLERY_DATABASES, N_ ("Incidents"),
     N_ ("Each incident has two scenarios: the failure, and the same events with "
         "the fix applied."),
     .tag = "incident" },
-  { N_ ("Best practices"),
+  { QUO_GALLERY_DATABASES, N_ ("Best practices"),
     N_ ("Choose a model for the data, degrade gracefully, and monitor replication."),
     .tag = "best practice" },
-  { N_ ("Database presets"), N_ ("The replication settings of real databases."),
-    .prefix = "presets/" },
-  { N_ ("Real databases"),
+  { QUO_GALLERY_DATABASES, N_ ("Database presets"),
+    N_ ("The replication settings of real databases."), .prefix = "presets/" },
+  { QUO_GALLERY_DATABASES, N_ ("Real databases"),
     N_ ("Experiments that run on PostgreSQL, etcd, Redis or MongoDB. Each has a recording that "
         "needs no database."),
     .prefix = "experiments/" },
-  { N_ ("Strategies"),
+  { QUO_GALLERY_DATABASES, N_ ("Strategies"),
     N_ ("A consistency model and a database for each data set of an application."),
     .prefix = "strategies/" },
-  { N_ ("Papers"), N_ ("Experiments that reproduce published results."), .prefix = "papers/" },
-  { N_ ("Raft"), .protocols = { "raft" } },
-  { N_ ("Paxos"), .protocols = { "paxos", "multi-paxos" } },
-  { N_ ("Atomic commit and sagas"),
+  { QUO_GALLERY_PAPERS, N_ ("Papers"), N_ ("Experiments that reproduce published results."),
+    .prefix = "papers/" },
+  { QUO_GALLERY_CONSENSUS, N_ ("Raft"), .protocols = { "raft" } },
+  { QUO_GALLERY_CONSENSUS, N_ ("Paxos"), .protocols = { "paxos", "multi-paxos" } },
+  { QUO_GALLERY_TRANSACTIONS, N_ ("Atomic commit and sagas"),
     .protocols = { "two-phase-commit", "three-phase-commit", "paxos-commit", "saga" } },
-  { N_ ("Primary-backup and chain"), .protocols = { "primary-backup", "chain-replication" } },
-  { N_ ("Quorum replication"), .protocols = { "quorum-store" } },
-  { N_ ("Causal consistency"), .protocols = { "causal-broadcast", "causal-store" } },
-  { N_ ("Clocks and snapshots"), .protocols = { "vector-clocks", "chandy-lamport" } },
-  { N_ ("CRDTs"), .protocols = { "replicated-register" } },
-  { N_ ("Gossip"), .protocols = { "gossip" } },
-  { N_ ("Failure detection"), .protocols = { "swim", "phi-accrual" } },
-  { N_ ("Elections and locks"), .protocols = { "bully", "lease-lock" } },
-  { N_ ("Caches and best effort"), .protocols = { "best-effort" } },
-  { N_ ("Maelstrom programs"), .protocols = { "program" } },
+  { QUO_GALLERY_REPLICATION, N_ ("Primary-backup and chain"),
+    .protocols = { "primary-backup", "chain-replication" } },
+  { QUO_GALLERY_REPLICATION, N_ ("Quorum replication"), .protocols = { "quorum-store" } },
+  { QUO_GALLERY_CAUSALITY, N_ ("Causal consistency"),
+    .protocols = { "causal-broadcast", "causal-store" } },
+  { QUO_GALLERY_CAUSALITY, N_ ("Clocks and snapshots"),
+    .protocols = { "vector-clocks", "chandy-lamport" } },
+  { QUO_GALLERY_CAUSALITY, N_ ("CRDTs"), .protocols = { "replicated-register" } },
+  { QUO_GALLERY_GOSSIP, N_ ("Gossip"), .protocols = { "gossip" } },
+  { QUO_GALLERY_GOSSIP, N_ ("Failure detection"), .protocols = { "swim", "phi-accrual" } },
+  { QUO_GALLERY_CONSENSUS, N_ ("Elections and locks"), .protocols = { "bully", "lease-lock" } },
+  { QUO_GALLERY_REPLICATION, N_ ("Caches and best effort"), .protocols = { "best-effort" } },
+  { QUO_GALLERY_PAPERS, N_ ("Maelstrom programs"), .protocols = { "program" } },
   /* The last section takes the protocols that are not listed above. */
-  { .title = N_ ("Other protocols") },
+  { QUO_GALLERY_PAPERS, .title = N_ ("Other protocols") },
 };
+
+/* Returns the translated title. */
+const char *
+quo_gallery_category_title (QuoGalleryCategory category)
+{
+  static const char *const titles[QUO_GALLERY_N_CATEGORIES] = {
+    [QUO_GALLERY_EXERCISES] = N_ ("Exercises and playgrounds"),
+    [QUO_GALLERY_CONSENSUS] = N_ ("Consensus and elections"),
+    [QUO_GALLERY_TRANSACTIONS] = N_ ("Transactions"),
+    [QUO_GALLERY_REPLICATION] = N_ ("Replication and caches"),
+    [QUO_GALLERY_CAUSALITY] = N_ ("Clocks, causality and CRDTs"),
+    [QUO_GALLERY_GOSSIP] = N_ ("Gossip and failure detection"),
+    [QUO_GALLERY_DATABASES] = N_ ("Databases and incidents"),
+    [QUO_GALLERY_PAPERS] = N_ ("Papers and programs"),
+  };
+
+  g_return_val_if_fail (category < QUO_GALLERY_N_CATEGORIES, NULL);
+  return _ (titles[category]);
+}
 
 /**
  * quo_gallery_section:
@@ -70,6 +93,8 @@ section_of (const char *protocol)
 static gboolean
 contains (const QuoGallerySection *section, const QuoGalleryItem *item)
 {
+  if (item->is_starter)
+    return FALSE;
   if (section->tag != NULL)
     return g_strv_contains ((const char *const *) item->tags, section->tag);
   if (section->prefix != NULL)

@@ -1,15 +1,29 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The index of the gallery. Each scenario is in the section of its protocol, and may also be in a
- * collection such as Exercises. */
+/* The index of the gallery: categories, each of which has sections. Each scenario is in the section
+ * of its protocol, and may also be in a collection such as Exercises. */
 
 #include "window/start/gallery.h"
 
 G_BEGIN_DECLS
 
+typedef enum
+{
+  QUO_GALLERY_EXERCISES,
+  QUO_GALLERY_CONSENSUS,
+  QUO_GALLERY_TRANSACTIONS,
+  QUO_GALLERY_REPLICATION,
+  QUO_GALLERY_CAUSALITY,
+  QUO_GALLERY_GOSSIP,
+  QUO_GALLERY_DATABASES,
+  QUO_GALLERY_PAPERS,
+  QUO_GALLERY_N_CATEGORIES
+} QuoGalleryCategory;
+
 typedef struct
 {
+  QuoGalleryCategory category;
   const char *title;        /* untranslated */
   const char *description;  /* untranslated; NULL for a protocol section */
   const char *tag;          /* a collection has the items with this tag, */
@@ -17,6 +31,7 @@ typedef struct
   const char *protocols[4]; /* the ids that a protocol section covers */
 } QuoGallerySection;
 
+const char *quo_gallery_category_title (QuoGalleryCategory category);
 const QuoGallerySection *quo_gallery_section (guint index);
 GPtrArray *quo_gallery_section_items (const QuoGallerySection *section, QuoGallery *gallery);
 

@@ -5,6 +5,7 @@
 #include "advise/strategy.h"
 #include "input/loader.h"
 #include "protocol/protocol.h"
+#include "scenario/starter.h"
 #include "window/start/gallery-order.h"
 #include "json/scan.h"
 
@@ -75,11 +76,17 @@ add_scenario (QuoGallery *self, const char *path, const char *name)
   const char *summary = text_of (quo_json_get (root, "summary"));
   const QuoJson *tags = quo_json_get (root, "tags");
 
-  item->title = translate (*title != '\0' ? title : item->name);
+  const QuoStarter *starter = quo_starter_find (item->name);
+
+  item->is_starter = starter != NULL;
+  item->view = quo_protocol_tabs (&protocol->declaration)->views[0];
+  item->title = starter != NULL ? g_strdup (_ (starter->title))
+                                : translate (*title != '\0' ? title : item->name);
   item->summary = translate (summary);
   item->question = translate (text_of (quo_json_get (quo_json_get (root, "lesson"), "question")));
-  item->original_text = g_strjoin (" ", title, summary, protocol->declaration.title,
-                                   protocol->declaration.id, protocol->declaration.family, NULL);
+  item->original_text
+    = g_strjoin (" ", title, summary, protocol->declaration.title, protocol->declaration.id,
+                 starter != NULL ? starter->title : "", protocol->declaration.family, NULL);
   item->protocol = protocol->declaration.id;
   item->kind = _ (protocol->declaration.title);
   item->n_steps = length_of (quo_json_get (root, "story"));
@@ -142,7 +149,7 @@ compare_items (gconstpointer a, gconstpointer b)
 
 /**
  * quo_gallery_new:
- * @folder: holds the scenarios; the folder "strategies" is next to it
+ * @folder: holds the scenarios; the folders "strategies" and "start" are next to it
  *
  * Returns: (transfer full): the catalog, to be freed with g_ptr_array_unref()
  */
@@ -152,9 +159,11 @@ quo_gallery_new (const char *folder)
   QuoGallery *self = g_ptr_array_new_with_free_func (item_free);
   g_autofree char *parent = g_path_get_dirname (folder);
   g_autofree char *strategies = g_build_filename (parent, "strategies", NULL);
+  g_autofree char *starters = g_build_filename (parent, "start", NULL);
 
   add_files (self, folder, "");
   add_files (self, strategies, "strategies/");
+  add_files (self, starters, "start/");
   g_ptr_array_sort (self, compare_items);
   return self;
 }

@@ -20,8 +20,10 @@ typedef struct
   GStrv tags;
   guint n_steps; /* of its narration */
   gboolean is_exercise;
-  char *card; /* variants of a scenario have the same card */
-  guint rank; /* in teaching order */
+  gboolean is_starter; /* it opens as a new scenario */
+  const char *view;    /* the id of its protocol's first tab; NULL for a strategy */
+  char *card;          /* variants of a scenario have the same card */
+  guint rank;          /* in teaching order */
 } QuoGalleryItem;
 
 /* Of QuoGalleryItem, in teaching order. */

@@ -4,11 +4,11 @@
 
 #include "scenario/automatic-until.h"
 #include "scenario/preset.h"
+#include "scenario/starter.h"
 #include "widget/names.h"
 #include "widget/parts.h"
 #include "window/common/help.h"
 #include "window/common/shipped.h"
-#include "window/start/pictogram.h"
 #include "window/start/start-widgets.h"
 
 #include <glib/gi18n-lib.h>
@@ -22,7 +22,6 @@
 
 enum
 {
-  FEATURED,
   PROTOCOLS,
   PRESETS,
   PROGRAMS,
@@ -35,18 +34,14 @@ static const struct
   const char *hint;
   const char *folder;
   int n_columns;
-  guint parent;
+  guint parent; /* the page itself if the dialog opens on it */
 } pages[] = {
-  [FEATURED] = { N_ ("New Scenario"), NULL,
-                 N_ ("Choose a starter. It opens playing, and you can edit it on the diagram."),
-                 "starters", 5, FEATURED },
-  [PROTOCOLS] = { N_ ("Other Protocols"),
-                  N_ ("Paxos, chain replication, SWIM, sagas and more, or your own program"),
+  [PROTOCOLS] = { N_ ("Other Protocols"), NULL,
                   N_ ("Choose a starter. It opens playing, and you can edit it on the diagram."),
-                  "starters", 3, FEATURED },
-  [PRESETS] = { N_ ("Database Presets"), N_ ("Cassandra, etcd, Kafka, MongoDB, PostgreSQL, Redis"),
+                  "starters", 3, PROTOCOLS },
+  [PRESETS] = { N_ ("Database Presets"), NULL,
                 N_ ("Choose a database. Change its settings to see which guarantees remain."),
-                "scenarios/presets", 2, FEATURED },
+                "scenarios/presets", 2, PRESETS },
   [PROGRAMS] = { N_ ("Your Own Program"), N_ ("Test a program that uses the Maelstrom protocol"),
                  N_ ("Choose a workload, and then the program that the nodes run."),
                  "scenarios/programs", 2, PROTOCOLS },
@@ -75,7 +70,7 @@ on_link (QuoNewDialog *self, GtkWidget *button)
 static void
 on_chosen (QuoNewDialog *self, GObject *card)
 {
-  gboolean is_starter = self->page <= PROTOCOLS;
+  gboolean is_starter = self->page == PROTOCOLS;
   g_autoptr (QuoScenario) scenario
     = quo_scenario_with_automatic_until (g_object_get_data (card, "quo-scenario"), is_starter);
 
@@ -112,21 +107,21 @@ make_scenario_card (QuoNewDialog *self, const char *folder, const char *name)
     return make_card (name, error->message, "dialog-error-symbolic");
 
   GtkWidget *card = make_card (quo_scenario_title (scenario), quo_scenario_summary (scenario),
-                               self->page <= PROTOCOLS ? "media-playback-start-symbolic" : NULL);
+                               self->page == PROTOCOLS ? "media-playback-start-symbolic" : NULL);
   g_auto (GStrv) settings = quo_preset_settings (scenario);
   g_autofree char *list = g_strjoinv (" · ", settings);
 
   if (*list != '\0')
     quo_box_add (gtk_button_get_child (GTK_BUTTON (card)),
                  quo_paragraph_new (list, "card-protocol"));
-  quo_set_css_class (card, "starter", self->page <= PROTOCOLS);
+  quo_set_css_class (card, "starter", self->page == PROTOCOLS);
   g_object_set_data_full (G_OBJECT (card), "quo-scenario", scenario,
                           (GDestroyNotify) quo_scenario_unref);
   g_signal_connect_swapped (card, "clicked", G_CALLBACK (on_chosen), self);
   return card;
 }
 
-/* Returns the names of the scenarios in @folder, other than the featured starters. */
+/* Returns the names of the scenarios in @folder, other than those of the start page. */
 static GStrv
 list_others (const char *folder)
 {
@@ -137,12 +132,12 @@ list_others (const char *folder)
   while (dir != NULL && (base = g_dir_read_name (dir)) != NULL)
     {
       g_autofree char *name = g_strndup (base, strcspn (base, "."));
+      g_autofree char *revised = g_strconcat ("start/", name, NULL);
       guint position = 0;
 
       while (position < names->len && strcmp (names->pdata[position], name) < 0)
         position++;
-      if (g_str_has_suffix (base, QUO_SCENARIO_SUFFIX)
-          && !g_strv_contains (quo_featured_starters, name))
+      if (g_str_has_suffix (base, QUO_SCENARIO_SUFFIX) && quo_starter_find (revised) == NULL)
         g_ptr_array_insert (names, (int) position, g_steal_pointer (&name));
     }
   g_ptr_array_add (names, NULL);
@@ -162,8 +157,7 @@ make_page (QuoNewDialog *self)
   GtkWidget *box = quo_start_box_new (GTK_ORIENTATION_VERTICAL, 14, "new-page");
   GtkGrid *cards = add_grid (box), *links = add_grid (box);
   g_autofree char *folder = quo_data_path (pages[self->page].folder);
-  g_auto (GStrv) names
-    = self->page == FEATURED ? g_strdupv ((GStrv) quo_featured_starters) : list_others (folder);
+  g_auto (GStrv) names = list_others (folder);
   int n_columns = pages[self->page].n_columns, width = 0;
 
   g_object_get (self, "default-width", &width, NULL);
@@ -171,16 +165,10 @@ make_page (QuoNewDialog *self)
     n_columns = (n_columns + 1) / 2;
   gtk_box_prepend (GTK_BOX (box), quo_paragraph_new (_ (pages[self->page].hint), "muted"));
   for (int i = 0; names[i] != NULL; i++)
-    {
-      GtkWidget *card = make_scenario_card (self, folder, names[i]);
-
-      if (self->page == FEATURED)
-        gtk_box_prepend (GTK_BOX (gtk_button_get_child (GTK_BUTTON (card))),
-                         quo_pictogram_new_for_starter ((guint) i));
-      gtk_grid_attach (cards, card, i % n_columns, i / n_columns, 1, 1);
-    }
-  for (guint i = PROTOCOLS; i < G_N_ELEMENTS (pages); i++)
-    if (pages[i].parent == self->page)
+    gtk_grid_attach (cards, make_scenario_card (self, folder, names[i]), i % n_columns,
+                     i / n_columns, 1, 1);
+  for (guint i = 0; i < G_N_ELEMENTS (pages); i++)
+    if (i != self->page && pages[i].parent == self->page)
       {
         GtkWidget *card = make_card (_ (pages[i].title), _ (pages[i].summary), "go-next-symbolic");
 
@@ -204,7 +192,7 @@ show_page (QuoNewDialog *self, guint page)
   gtk_widget_child_focus (self->stack, GTK_DIR_TAB_FORWARD);
   gtk_window_set_title (GTK_WINDOW (self), _ (pages[page].title));
   quo_set_index (self->back, pages[page].parent);
-  gtk_widget_set_visible (self->back, page != FEATURED);
+  gtk_widget_set_visible (self->back, pages[page].parent != page);
 }
 
 static void
@@ -244,11 +232,12 @@ quo_new_dialog_init (QuoNewDialog *self)
 /**
  * quo_new_dialog_present:
  * @document: receives the new scenario, without a file
+ * @page: "protocols" or "presets"
  *
  * Returns: (transfer none): the dialog
  */
 QuoNewDialog *
-quo_new_dialog_present (GtkWindow *parent, QuoDocument *document)
+quo_new_dialog_present (GtkWindow *parent, QuoDocument *document, const char *page)
 {
   QuoNewDialog *self = g_object_new (QUO_TYPE_NEW_DIALOG, "transient-for", parent, NULL);
   int width = gtk_widget_get_width (GTK_WIDGET (parent)) - 2 * MARGIN;
@@ -257,7 +246,7 @@ quo_new_dialog_present (GtkWindow *parent, QuoDocument *document)
   self->document = g_object_ref (document);
   gtk_window_set_default_size (GTK_WINDOW (self), CLAMP (width, WIDTH / 2, WIDTH),
                                CLAMP (height, HEIGHT / 2, HEIGHT));
-  show_page (self, FEATURED);
+  show_page (self, g_str_equal (page, "presets") ? PRESETS : PROTOCOLS);
   gtk_window_present (GTK_WINDOW (self));
   return self;
 }

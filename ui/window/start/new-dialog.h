@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Offers the starters, the database presets and the workloads for programs as a new scenario. */
+/* Offers the starters of other protocols, the database presets and the workloads for programs as a
+ * new scenario. */
 
 #include "document/document.h"
 
@@ -14,6 +15,6 @@ G_DECLARE_FINAL_TYPE (QuoNewDialog, quo_new_dialog, QUO, NEW_DIALOG, GtkWindow)
 
 /* Signal: "created" (boolean: whether it is a starter), once the document has the scenario. */
 
-QuoNewDialog *quo_new_dialog_present (GtkWindow *parent, QuoDocument *document);
+QuoNewDialog *quo_new_dialog_present (GtkWindow *parent, QuoDocument *document, const char *page);
 
 G_END_DECLS

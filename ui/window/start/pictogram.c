@@ -2,6 +2,7 @@
 
 #include "window/start/pictogram.h"
 
+#include "scenario/starter.h"
 #include "widget/label-direction.h"
 
 #include <glib/gi18n-lib.h>
@@ -9,12 +10,13 @@
 
 /* The side of the square that the coordinates refer to, px. */
 #define SIZE       94
-#define SHAPES_MAX 22
+#define SHAPES_MAX 36
 
 /* The same for a starter, whose pictogram shrinks with its card. */
 #define STARTER_WIDTH  240
 #define STARTER_HEIGHT 136
-#define STARTER_ROOM   116 /* the height that it has on a card */
+#define STARTER_ROOM   76 /* the height that it has on a card */
+#define LEADING_HEIGHT 190
 
 /* These have enough contrast on both light and dark backgrounds. */
 #define BLUE   0x1a7ab8ffU
@@ -38,6 +40,7 @@ typedef enum
   FRAME,
   CAPSULE, /* unlike a ring or a frame, it does not hide earlier shapes */
   LABEL,   /* centred on (x, y), at most u wide, and translated */
+  ROLE,    /* the same, for the name of a role */
 } Kind;
 
 typedef struct
@@ -132,77 +135,88 @@ static const Shape pictograms[N_PICTOGRAMS][SHAPES_MAX] = {
                  { DISC, ORANGE, 55, 23, 4 } },
 };
 
-const char *const quo_featured_starters[] = { "two-phase-commit",
-                                              "raft",
-                                              "vector-clocks",
-                                              "gossip",
-                                              "last-writer-wins",
-                                              "multi-value-register",
-                                              "causal-store",
-                                              "quorum-store",
-                                              "primary-backup",
-                                              "best-effort",
-                                              NULL };
-
-/* In the order of quo_featured_starters. */
-static const Shape starters[][SHAPES_MAX] = {
-  { { LINE, FAINT, 6, 72, 234, 72 },
-    { LINE, FAINT, 6, 110, 234, 110 },
-    { BLOCK, BLUE, 120, 34, 228, 5 },
-    { ARROW, BLUE, 24, 34, 60, 72 },
-    { ARROW, BLUE, 24, 34, 60, 110 },
-    { DASHED_ARROW, GREY, 74, 72, 104, 37 },
-    { DASHED_ARROW, GREY, 74, 110, 118, 37 },
-    { ARROW, GREEN, 150, 34, 188, 72 },
-    { ARROW, GREEN, 150, 34, 188, 110 },
-    { DISC, GREEN, 206, 72, 11, 0, "✓" },
-    { DISC, GREEN, 206, 110, 11, 0, "✓" },
-    { LABEL, BLUE, 40, 16, 80, 0, N_ ("prepare") },
-    { LABEL, GREY, 110, 16, 50, 0, N_ ("yes") },
-    { LABEL, GREEN, 180, 16, 80, 0, N_ ("commit") } },
-  { { ARROW, BLUE, 120, 32, 56, 51 },
-    { ARROW, BLUE, 120, 32, 88, 93 },
-    { ARROW, BLUE, 120, 32, 152, 93 },
-    { ARROW, BLUE, 120, 32, 184, 51 },
-    { DISC, BLUE, 120, 32, 19, 0, "★" },
-    { RING, BLUE, 40, 56, 14 },
-    { RING, BLUE, 80, 108, 14 },
-    { RING, BLUE, 160, 108, 14 },
-    { RING, BLUE, 200, 56, 14 },
-    { BLOCK, GREEN, 40, 56, 11, 11 },
-    { BLOCK, GREEN, 80, 108, 11, 11 },
-    { BLOCK, GREEN, 160, 108, 11, 11 },
-    { BLOCK, GREEN, 200, 56, 11, 11 } },
-  { { LINE, ORANGE, 6, 36, 234, 36 },
-    { LINE, PURPLE, 6, 66, 234, 66 },
-    { LINE, GREEN, 6, 96, 234, 96 },
-    { ARROW, ORANGE, 44, 36, 90, 63 },
-    { ARROW, PURPLE, 136, 66, 186, 93 },
-    { DISC, ORANGE, 44, 36, 5 },
-    { DISC, PURPLE, 94, 66, 5 },
-    { DISC, PURPLE, 136, 66, 5 },
-    { DISC, GREEN, 54, 96, 5 },
-    { DISC, GREEN, 190, 96, 5 },
-    { BLOCK, ORANGE, 44, 16, 58, 20, "1, 0, 0" },
-    { BLOCK, GREEN, 54, 117, 58, 20, "0, 0, 1" },
-    { BLOCK, GREEN, 190, 117, 58, 20, "1, 2, 2" } },
-  { { LINE, FAINT, 70, 28, 160, 22 },
-    { LINE, FAINT, 116, 64, 160, 22 },
-    { LINE, FAINT, 116, 64, 214, 66 },
-    { LINE, FAINT, 154, 112, 214, 66 },
-    { LINE, FAINT, 160, 22, 214, 66 },
-    { LINE, FAINT, 74, 104, 116, 64 },
-    { ARROW, GREEN, 20, 66, 60, 36 },
-    { ARROW, GREEN, 20, 66, 63, 97 },
-    { ARROW, GREEN, 70, 28, 106, 56 },
-    { ARROW, GREEN, 74, 104, 141, 111 },
-    { DISC, GREEN, 20, 66, 11 },
-    { DISC, GREEN, 70, 28, 11 },
-    { DISC, GREEN, 74, 104, 11 },
-    { DISC, GREEN, 116, 64, 11 },
-    { DISC, GREEN, 154, 112, 11 },
-    { RING, GREY, 160, 22, 10 },
-    { RING, GREY, 214, 66, 10 } },
+/* In the order of quo_starter_get(). */
+static const Shape starters[QUO_N_STARTERS][SHAPES_MAX] = {
+  { { LABEL, GREY, 32, 18, 30, 0, "C" },
+    { LABEL, GREY, 132, 18, 30, 0, "P1" },
+    { LABEL, GREY, 208, 18, 30, 0, "P2" },
+    { LINE, FAINT, 32, 32, 32, 182 },
+    { LINE, FAINT, 132, 32, 132, 182 },
+    { LINE, FAINT, 208, 32, 208, 182 },
+    { BLOCK, SKY, 32, 82, 8, 88 },
+    { BLOCK, GREEN, 32, 154, 8, 56 },
+    { FRAME, ORANGE, 132, 105, 7, 102 },
+    { FRAME, ORANGE, 208, 119, 7, 102 },
+    { ARROW, GREEN, 38, 54, 127, 54 },
+    { ARROW, GREEN, 38, 68, 203, 68 },
+    { DASHED_ARROW, GREY, 126, 104, 38, 104 },
+    { DASHED_ARROW, GREY, 202, 118, 38, 118 },
+    { ARROW, GREEN, 38, 156, 127, 156 },
+    { ARROW, GREEN, 38, 170, 203, 170 },
+    { LABEL, GREEN, 82, 42, 84, 0, N_ ("prepare") },
+    { LABEL, GREY, 82, 92, 84, 0, N_ ("yes") },
+    { LABEL, GREEN, 82, 144, 84, 0, N_ ("commit") } },
+  { { FRAME, GREY, 56, 46, 94, 66 },
+    { FRAME, GREY, 184, 46, 90, 66 },
+    { FRAME, GREY, 120, 160, 92, 40 },
+    { ROLE, GREY, 56, 28, 86, 0, NC_ ("name", "follower") },
+    { ROLE, GREY, 184, 28, 82, 0, NC_ ("name", "candidate") },
+    { ROLE, GREY, 120, 160, 84, 0, NC_ ("name", "leader") },
+    { FRAME, ORANGE, 39, 57, 26, 26, "B" },
+    { FRAME, ORANGE, 73, 57, 26, 26, "C" },
+    { ARROW, GREY, 106, 38, 137, 38 },
+    { ARROW, FAINT, 136, 56, 105, 56 },
+    { LINE, BLUE, 184, 82, 184, 160 },
+    { ARROW, BLUE, 184, 160, 168, 160 },
+    { LINE, FAINT, 72, 160, 56, 160 },
+    { ARROW, FAINT, 56, 160, 56, 82 },
+    { BLOCK, ORANGE, 184, 116, 28, 28, "A" } },
+  { { LINE, ORANGE, 10, 48, 230, 48 },
+    { LINE, PURPLE, 10, 96, 230, 96 },
+    { LINE, GREEN, 10, 144, 230, 144 },
+    { ARROW, ORANGE, 44, 48, 83, 90 },
+    { ARROW, PURPLE, 150, 96, 189, 138 },
+    { DISC, ORANGE, 44, 48, 7 },
+    { DISC, PURPLE, 88, 96, 7 },
+    { DISC, PURPLE, 150, 96, 7 },
+    { DISC, GREEN, 104, 144, 7 },
+    { DISC, GREEN, 194, 144, 7 },
+    { BLOCK, ORANGE, 44, 24, 58, 20, "1, 0, 0" },
+    { BLOCK, PURPLE, 76, 119, 58, 20, "1, 1, 0" },
+    { BLOCK, PURPLE, 156, 73, 58, 20, "1, 2, 0" },
+    { BLOCK, GREEN, 104, 168, 58, 20, "0, 0, 1" },
+    { BLOCK, GREEN, 194, 168, 58, 20, "1, 2, 2" } },
+  { { LINE, FAINT, 20, 96, 74, 96 },
+    { LINE, FAINT, 52, 36, 74, 96 },
+    { LINE, FAINT, 106, 24, 124, 74 },
+    { LINE, FAINT, 124, 74, 122, 124 },
+    { LINE, FAINT, 124, 74, 170, 34 },
+    { LINE, FAINT, 170, 34, 174, 100 },
+    { LINE, FAINT, 174, 100, 170, 162 },
+    { LINE, FAINT, 170, 34, 218, 68 },
+    { LINE, FAINT, 174, 100, 218, 68 },
+    { ARROW, BLUE, 20, 96, 46, 47 },
+    { ARROW, BLUE, 20, 96, 44, 145 },
+    { ARROW, BLUE, 50, 156, 70, 108 },
+    { ARROW, BLUE, 50, 156, 87, 165 },
+    { ARROW, PURPLE, 100, 168, 116, 135 },
+    { ARROW, PURPLE, 52, 36, 94, 27 },
+    { ARROW, PURPLE, 74, 96, 113, 79 },
+    { ARROW, ORANGE, 122, 124, 163, 105 },
+    { ARROW, ORANGE, 100, 168, 158, 163 },
+    { ARROW, ORANGE, 106, 24, 158, 32 },
+    { DISC, BLUE, 20, 96, 11 },
+    { DISC, BLUE, 52, 36, 11 },
+    { DISC, BLUE, 50, 156, 11 },
+    { DISC, BLUE, 74, 96, 11 },
+    { DISC, BLUE, 100, 168, 11 },
+    { DISC, PURPLE, 122, 124, 11 },
+    { DISC, PURPLE, 106, 24, 11 },
+    { DISC, PURPLE, 124, 74, 11 },
+    { DISC, ORANGE, 174, 100, 11 },
+    { DISC, ORANGE, 170, 162, 11 },
+    { DISC, ORANGE, 170, 34, 11 },
+    { RING, GREY, 218, 68, 10 } },
   { { LINE, FAINT, 6, 32, 234, 32 },
     { LINE, FAINT, 6, 100, 234, 100 },
     { ARROW, GREEN, 66, 36, 162, 94 },
@@ -296,15 +310,17 @@ trace_outline (cairo_t *cr, const Shape *shape)
 static void
 draw_text (GtkWidget *widget, cairo_t *cr, const Shape *shape)
 {
-  gboolean is_label = shape->kind == LABEL;
-  g_autoptr (PangoLayout) layout
-    = quo_sentence_layout_new (widget, is_label ? _ (shape->text) : shape->text);
+  gboolean is_label = shape->kind >= LABEL;
+  const char *text = shape->kind == ROLE ? g_dpgettext2 (GETTEXT_PACKAGE, "name", shape->text)
+                     : is_label          ? _ (shape->text)
+                                         : shape->text;
+  g_autoptr (PangoLayout) layout = quo_sentence_layout_new (widget, text);
   GdkRGBA color = { 1, 1, 1, 1 };
   int width = 0, height = 0;
 
-  if (shape->kind == RING || shape->kind == FRAME)
+  if (shape->kind == RING || shape->kind == FRAME || shape->kind == ROLE)
     gtk_style_context_get_color (gtk_widget_get_style_context (widget), &color);
-  if (!is_label)
+  if (shape->kind != LABEL)
     gdk_cairo_set_source_rgba (cr, &color);
   pango_layout_get_pixel_size (layout, &width, &height);
   cairo_translate (cr, shape->x, shape->y);
@@ -333,7 +349,8 @@ draw_outline (cairo_t *cr, const Shape *shape)
 static void
 draw (GtkDrawingArea *area, cairo_t *cr, int width, int height, gpointer user_data)
 {
-  double full_height = gtk_drawing_area_get_content_height (area) == SIZE ? SIZE : STARTER_HEIGHT;
+  int room = gtk_drawing_area_get_content_height (area);
+  double full_height = room == STARTER_ROOM ? STARTER_HEIGHT : room;
   double full_width = full_height == SIZE ? SIZE : STARTER_WIDTH;
   double scale = fmin (1, fmin (width / full_width, height / full_height));
 
@@ -349,7 +366,7 @@ draw (GtkDrawingArea *area, cairo_t *cr, int width, int height, gpointer user_da
       cairo_set_line_width (cr, shape->kind == FRAME && shape->rgba == GREY ? 1 : 2);
       if (shape->kind <= DASHED_ARROW)
         draw_line (cr, shape);
-      else if (shape->kind != LABEL)
+      else if (shape->kind < LABEL)
         draw_outline (cr, shape);
       if (shape->text != NULL)
         draw_text (GTK_WIDGET (area), cr, shape);
@@ -391,10 +408,10 @@ quo_pictogram_new (GPtrArray *words)
   return make_area (pictograms[best], SIZE);
 }
 
-/* @nth is an index of quo_featured_starters. */
+/* @nth is as for quo_starter_get(). */
 GtkWidget *
 quo_pictogram_new_for_starter (guint nth)
 {
-  g_return_val_if_fail (nth < G_N_ELEMENTS (starters), NULL);
-  return make_area (starters[nth], STARTER_ROOM);
+  g_return_val_if_fail (nth < QUO_N_STARTERS, NULL);
+  return make_area (starters[nth], nth < QUO_N_LEADING_STARTERS ? LEADING_HEIGHT : STARTER_ROOM);
 }

@@ -7,9 +7,6 @@
 
 G_BEGIN_DECLS
 
-/* The names of the starters that have a pictogram, and then NULL. */
-extern const char *const quo_featured_starters[];
-
 GtkWidget *quo_pictogram_new (GPtrArray *words);
 GtkWidget *quo_pictogram_new_for_starter (guint nth);
 

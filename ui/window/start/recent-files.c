@@ -121,17 +121,15 @@ quo_recent_files_list (guint n_max)
 
 /**
  * quo_recent_files_describe:
- * @ret_time: (out): when @file was last opened, as Unix time; 0 if unknown
  *
  * Returns: (transfer full) (nullable): the description given to quo_recent_files_add()
  */
 char *
-quo_recent_files_describe (GFile *file, gint64 *ret_time)
+quo_recent_files_describe (GFile *file)
 {
   g_autofree char *uri = g_file_get_uri (file);
   g_autoptr (GtkRecentInfo) info
     = gtk_recent_manager_lookup_item (gtk_recent_manager_get_default (), uri, NULL);
 
-  *ret_time = info != NULL ? opened_at (info) : 0;
   return info != NULL ? g_strdup (gtk_recent_info_get_description (info)) : NULL;
 }

@@ -10,7 +10,6 @@ G_BEGIN_DECLS
 void       quo_recent_files_add      (GFile      *file,
                                       const char *description);
 GPtrArray *quo_recent_files_list     (guint       n_max);
-char      *quo_recent_files_describe (GFile      *file,
-                                      gint64     *ret_time);
+char      *quo_recent_files_describe (GFile      *file);
 
 G_END_DECLS

@@ -10,7 +10,9 @@
 #include "window/start/course.h"
 #include "window/start/gallery-search.h"
 #include "window/start/gallery-sections.h"
+#include "window/start/recent-list.h"
 #include "window/start/start-widgets.h"
+#include "window/start/starters-page.h"
 #include "window/start/tab-stop.h"
 
 #include <glib/gi18n-lib.h>
@@ -26,6 +28,8 @@ struct _QuoStartPage
   GtkWidget *search_entry;
   GtkListBox *index;
   GtkListBoxRow *row; /* selected while nothing is searched for */
+  GtkWidget *recent;
+  QuoStartersPage *starters;
   QuoCoursePage *course;
   QuoCardList *cards;
 };
@@ -39,11 +43,23 @@ course_of (GtkListBoxRow *row)
   return g_object_get_data (G_OBJECT (row), "quo-course");
 }
 
-/* NULL for the row of a course. These come first. */
-static const QuoGallerySection *
-section_of (GtkListBoxRow *row)
+/* The index has Start first, then the courses, and then the categories. */
+static gboolean
+is_start_row (GtkListBoxRow *row)
 {
-  return g_object_get_data (G_OBJECT (row), "quo-section");
+  return gtk_list_box_row_get_index (row) == 0;
+}
+
+static gboolean
+is_category_row (GtkListBoxRow *row)
+{
+  return row != NULL && g_object_get_data (G_OBJECT (row), "quo-is-category") != NULL;
+}
+
+static gboolean
+is_course_row (GtkListBoxRow *row)
+{
+  return row != NULL && !is_start_row (row) && !is_category_row (row);
 }
 
 static const char *
@@ -53,11 +69,29 @@ query_of (QuoStartPage *self)
 }
 
 static void
-set_cards_shown (QuoStartPage *self, gboolean is_shown)
+show_part (QuoStartPage *self, gpointer shown)
 {
-  gtk_widget_set_visible (GTK_WIDGET (self->cards), is_shown);
-  gtk_widget_set_visible (GTK_WIDGET (self->course), !is_shown);
+  gpointer parts[] = { self->starters, self->course, self->cards };
+
+  for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
+    gtk_widget_set_visible (parts[i], parts[i] == shown);
   quo_card_list_stop (self->cards);
+}
+
+static void
+show_category (QuoStartPage *self, QuoGalleryCategory category)
+{
+  const QuoGallerySection *section = NULL;
+
+  show_part (self, self->cards);
+  quo_card_list_begin (self->cards, quo_gallery_category_title (category), "");
+  for (guint i = 0; (section = quo_gallery_section (i)) != NULL; i++)
+    if (section->category == category)
+      {
+        g_autoptr (GPtrArray) items = quo_gallery_section_items (section, self->gallery);
+
+        quo_card_list_add (self->cards, section, items);
+      }
 }
 
 static void
@@ -65,34 +99,38 @@ on_row_selected (QuoStartPage *self, GtkListBoxRow *row)
 {
   if (row == NULL)
     return;
-
-  const QuoGallerySection *section = section_of (row);
-
   self->row = row;
   if (*query_of (self) != '\0')
     gtk_editable_set_text (GTK_EDITABLE (self->search_entry), "");
-  set_cards_shown (self, section != NULL);
-  if (section == NULL)
+  if (is_category_row (row))
+    show_category (self, (QuoGalleryCategory) quo_get_index (row));
+  else if (is_start_row (row))
+    show_part (self, self->starters);
+  else
     {
+      show_part (self, self->course);
       quo_course_page_show (self->course, course_of (row), self->gallery);
-      return;
     }
+}
 
-  g_autoptr (GPtrArray) items = quo_gallery_section_items (section, self->gallery);
-  g_autofree char *count
-    = g_strdup_printf (ngettext ("%u scenario, in teaching order",
-                                 "%u scenarios, in teaching order", items->len),
-                       items->len);
+/* Returns the full matches, or else the partial ones. */
+static GPtrArray *
+search (QuoStartPage *self, gboolean *ret_is_partial)
+{
+  g_autoptr (GPtrArray) items = quo_gallery_search (self->gallery, query_of (self), FALSE);
 
-  quo_card_list_show (self->cards, _ (section->title),
-                      section->description != NULL ? _ (section->description) : count, items, TRUE);
+  *ret_is_partial = items->len == 0;
+  return *ret_is_partial ? quo_gallery_search (self->gallery, query_of (self), TRUE)
+                         : g_steal_pointer (&items);
 }
 
 static char *
-describe_results (guint n_found)
+describe_results (guint n_found, gboolean is_partial)
 {
   if (n_found == 0)
     return g_strdup (_ ("No scenarios match your search."));
+  if (is_partial)
+    return g_strdup (_ ("No scenario matches all of these words. These match some of them."));
   if (n_found > RESULTS_MAX)
     return g_strdup_printf (ngettext ("The best %u of %u match", "The best %u of %u matches",
                                       n_found),
@@ -109,13 +147,15 @@ on_search_changed (QuoStartPage *self)
       return;
     }
 
-  g_autoptr (GPtrArray) items = quo_gallery_search (self->gallery, query_of (self));
-  g_autofree char *description = describe_results (items->len);
+  gboolean is_partial = FALSE;
+  g_autoptr (GPtrArray) items = search (self, &is_partial);
+  g_autofree char *description = describe_results (items->len, is_partial);
 
   g_ptr_array_set_size (items, (int) MIN (items->len, RESULTS_MAX));
   gtk_list_box_unselect_all (self->index);
-  set_cards_shown (self, TRUE);
-  quo_card_list_show (self->cards, _ ("Search results"), description, items, FALSE);
+  show_part (self, self->cards);
+  quo_card_list_begin (self->cards, _ ("Search results"), description);
+  quo_card_list_add (self->cards, NULL, items);
   quo_say (GTK_WIDGET (self), description);
 }
 
@@ -123,11 +163,14 @@ on_search_changed (QuoStartPage *self)
 static void
 on_search_activated (QuoStartPage *self)
 {
-  g_autoptr (GPtrArray) items = quo_gallery_search (self->gallery, query_of (self));
+  gboolean is_partial = FALSE;
+  g_autoptr (GPtrArray) items = search (self, &is_partial);
   const QuoGalleryItem *best = items->len > 0 ? items->pdata[0] : NULL;
   g_autofree char *uri = best != NULL ? g_file_get_uri (best->file) : NULL;
 
-  if (uri != NULL)
+  if (best != NULL && best->is_starter)
+    gtk_widget_activate_action (GTK_WIDGET (self), "win.open-starter", "s", best->name);
+  else if (best != NULL)
     gtk_widget_activate_action (GTK_WIDGET (self), "win.open-uri", "s", uri);
 }
 
@@ -139,14 +182,13 @@ on_search_stopped (GtkEditable *entry)
 
 /* @position is -1 for the end. */
 static GtkListBoxRow *
-add_row (QuoStartPage *self, const char *title, guint count, int position)
+add_row (QuoStartPage *self, const char *title, int position)
 {
-  g_autofree char *number = g_strdup_printf ("%u", count);
   GtkWidget *box = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 6);
   GtkWidget *row = g_object_new (GTK_TYPE_LIST_BOX_ROW, "child", box, NULL);
 
   quo_box_add (box, quo_start_line_new (title, NULL));
-  quo_box_add (box, quo_label_new (number, "start-detail"));
+  quo_box_add (box, quo_label_new ("", "start-detail"));
   quo_set_name (row, title);
   gtk_list_box_insert (self->index, row, position);
   return GTK_LIST_BOX_ROW (row);
@@ -182,43 +224,40 @@ static GtkListBoxRow *
 course_row (QuoStartPage *self, int nth)
 {
   GtkListBoxRow *row
-    = self->index != NULL ? gtk_list_box_get_row_at_index (self->index, nth) : NULL;
+    = self->index != NULL ? gtk_list_box_get_row_at_index (self->index, 1 + nth) : NULL;
 
-  return row != NULL && section_of (row) == NULL ? row : NULL;
-}
-
-static gboolean
-is_protocol_row (GtkListBoxRow *row)
-{
-  return row != NULL && section_of (row) != NULL && section_of (row)->description == NULL;
+  return is_course_row (row) ? row : NULL;
 }
 
 static void
 update_header (GtkListBoxRow *row, GtkListBoxRow *before, gpointer user_data)
 {
-  gboolean is_first = is_protocol_row (row) && !is_protocol_row (before);
+  gboolean is_first = is_category_row (row) && !is_category_row (before);
 
   gtk_list_box_row_set_header (row,
-                               is_first ? quo_label_new (_ ("Protocols"), "start-caption") : NULL);
+                               is_first ? quo_label_new (_ ("Scenarios"), "start-caption") : NULL);
 }
 
 /* Returns the number of scenarios. */
 static guint
 fill_index (QuoStartPage *self)
 {
-  const QuoGallerySection *section = NULL;
   guint n_scenarios = 0;
 
-  set_course (add_row (self, _ ("Course"), 0, -1), quo_open_course_get_bundled (NULL));
-  for (guint i = 0; (section = quo_gallery_section (i)) != NULL; i++)
+  add_row (self, C_ ("start page", "Start"), -1);
+  set_course (add_row (self, _ ("Course"), -1), quo_open_course_get_bundled (NULL));
+  for (guint i = 0; i < QUO_GALLERY_N_CATEGORIES; i++)
     {
-      g_autoptr (GPtrArray) items = quo_gallery_section_items (section, self->gallery);
+      GtkListBoxRow *row = add_row (self, quo_gallery_category_title (i), -1);
 
-      if (items->len > 0)
-        g_object_set_data (G_OBJECT (add_row (self, _ (section->title), items->len, -1)),
-                           "quo-section", (gpointer) section);
-      if (section->description == NULL)
-        n_scenarios += items->len;
+      g_object_set_data (G_OBJECT (row), "quo-is-category", GINT_TO_POINTER (TRUE));
+      quo_set_index (row, i);
+    }
+  for (guint i = 0; i < self->gallery->len; i++)
+    {
+      const QuoGalleryItem *item = self->gallery->pdata[i];
+
+      n_scenarios += item->protocol != NULL && !item->is_starter ? 1 : 0;
     }
   gtk_list_box_set_header_func (self->index, update_header, NULL, NULL);
   return n_scenarios;
@@ -252,11 +291,17 @@ build (QuoStartPage *self)
   self->gallery = quo_gallery_new (folder);
   self->search_entry = quo_box_add (sidebar, gtk_search_entry_new ());
   self->index = GTK_LIST_BOX (gtk_list_box_new ());
+  self->starters = g_object_new (QUO_TYPE_STARTERS_PAGE, NULL);
   self->course = g_object_new (QUO_TYPE_COURSE_PAGE, NULL);
   self->cards = g_object_new (QUO_TYPE_CARD_LIST, NULL);
-  quo_box_add (sidebar,
-               quo_tab_stop_new (quo_start_scroller_new (GTK_WIDGET (self->index)), self->index));
+
+  GtkWidget *lists = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
+
+  quo_box_add (lists, quo_tab_stop_new (GTK_WIDGET (self->index), self->index));
+  self->recent = quo_box_add (lists, quo_start_box_new (GTK_ORIENTATION_VERTICAL, 0, "recent"));
+  quo_box_add (sidebar, quo_start_scroller_new (lists));
   gtk_widget_set_hexpand (sidebar, FALSE);
+  quo_box_add (GTK_WIDGET (self), GTK_WIDGET (self->starters));
   quo_box_add (GTK_WIDGET (self), GTK_WIDGET (self->course));
   quo_box_add (GTK_WIDGET (self), GTK_WIDGET (self->cards));
 
@@ -315,11 +360,23 @@ quo_start_page_load (QuoStartPage *self, QuoThemeKind theme)
 
   if (self->gallery == NULL)
     build (self);
-  else if (section_of (self->row) == NULL)
+  else if (is_course_row (self->row))
     quo_course_page_show (self->course, course_of (self->row), self->gallery);
+  quo_starters_page_update (self->starters);
+  quo_recent_list_fill (self->recent);
   for (int i = 0; course_row (self, i) != NULL; i++)
     set_course (course_row (self, i), course_of (course_row (self, i)));
   quo_card_list_refresh (self->cards, theme);
+}
+
+/* Selects Start on a loaded page, and gives the focus to its first starter. */
+void
+quo_start_page_show_starters (QuoStartPage *self)
+{
+  g_return_if_fail (QUO_IS_START_PAGE (self) && self->gallery != NULL);
+
+  gtk_list_box_select_row (self->index, gtk_list_box_get_row_at_index (self->index, 0));
+  quo_starters_page_focus (self->starters);
 }
 
 /**
@@ -341,7 +398,7 @@ quo_start_page_show_course (QuoStartPage *self, QuoOpenCourse *course)
 
   GtkListBoxRow *old = course_row (self, nth);
   GtkListBoxRow *row
-    = add_row (self, nth > 0 ? quo_course_title (course->course) : _ ("Course"), 0, nth);
+    = add_row (self, nth > 0 ? quo_course_title (course->course) : _ ("Course"), 1 + nth);
 
   set_course (row, course);
   gtk_list_box_select_row (self->index, row);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The start page: the course and the gallery, with an index and a search field. */
+/* The start page: the starters, the course and the gallery, with an index and a search field. */
 
 #include "scene/theme.h"
 #include "window/start/course.h"
@@ -15,6 +15,7 @@ G_BEGIN_DECLS
 G_DECLARE_FINAL_TYPE (QuoStartPage, quo_start_page, QUO, START_PAGE, GtkBox)
 
 void quo_start_page_load (QuoStartPage *self, QuoThemeKind theme);
+void quo_start_page_show_starters (QuoStartPage *self);
 void quo_start_page_show_course (QuoStartPage *self, QuoOpenCourse *course);
 QuoOpenCourse *quo_start_page_find_course (QuoStartPage *self, const char *key);
 QuoOpenCourse *quo_start_page_course (QuoStartPage *self, GError **error);

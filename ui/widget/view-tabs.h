@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* The tabs that choose the view of a pane, and the menu of its other views. They use the action
+ * "pane.view". */
+
+#include <gtk/gtk.h>
+
+G_BEGIN_DECLS
+
+GtkWidget *quo_view_tabs_new (void);
+void quo_view_tabs_fill (GtkWidget *tabs, const char *const *ids, GPtrArray *offered);
+void quo_view_tabs_show (GtkWidget *tabs, const char *id);
+
+G_END_DECLS

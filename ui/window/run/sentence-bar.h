@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* The line above the playback controls. It says why playback has paused last. At the end of an
+ * unedited starter, it suggests an edit instead. */
+
+#include "document/player.h"
+#include "scenario/starter.h"
+
+#include <gtk/gtk.h>
+
+G_BEGIN_DECLS
+
+#define QUO_TYPE_SENTENCE_BAR (quo_sentence_bar_get_type ())
+G_DECLARE_FINAL_TYPE (QuoSentenceBar, quo_sentence_bar, QUO, SENTENCE_BAR, GtkBox)
+
+/* Signal: "wanted", when it first has a sentence for the open file. */
+
+QuoSentenceBar *quo_sentence_bar_new (QuoDocument *document, QuoPlayer *player);
+void quo_sentence_bar_reset (QuoSentenceBar *self, const QuoStarter *starter);
+gboolean quo_sentence_bar_is_wanted (QuoSentenceBar *self);
+
+G_END_DECLS
