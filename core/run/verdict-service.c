@@ -112,23 +112,25 @@ check_part (QuoRun *self,
                           ? _ ("The initial balances are inferred from the first read.")
                           : _ ("All keys are assumed to start empty."));
   quo_run_check_options (self, &own);
-  quo_check_models (part, models, options != NULL ? options : &own, ret_verdicts);
-  quo_check_sensitivity (part, options != NULL ? options : &own, ret_verdicts);
+  if (options == NULL)
+    options = &own;
+  quo_check_models (part, models, options, ret_verdicts);
+  quo_check_sensitivity (part, options, ret_verdicts);
   if (self->scenario == NULL && quo_run_database (self, NULL) == NULL)
-    quo_check_initial (part, options != NULL ? options : &own, ret_verdicts);
+    quo_check_initial (part, options, ret_verdicts);
   for (QuoModel model = 0; model < QUO_N_MODELS; model++)
     {
       if (ret_verdicts[model] == NULL)
         continue;
-      infer_isolation (part, options != NULL ? options : &own, &ret_verdicts[model]);
-      quo_run_prefer_stalest (self, part, options != NULL ? options : &own, &ret_verdicts[model]);
+      infer_isolation (part, options, &ret_verdicts[model]);
+      quo_run_prefer_stalest (self, part, options, &ret_verdicts[model]);
 
       QuoVerdict *verdict = ret_verdicts[model];
 
       if (has_all_reads)
         {
-          quo_run_require_convergence (self, part, options != NULL ? options : &own, verdict);
-          quo_run_judge_states (self, part, options != NULL ? options : &own, verdict);
+          quo_run_require_convergence (self, part, options, verdict);
+          quo_run_judge_states (self, part, options, verdict);
         }
       quo_run_confirm_loss (self, part, verdict);
       verdict->n_ignored = quo_history_operations (history)->n - verdict->n_checked;

@@ -113,7 +113,7 @@ def mnemonics_clash_only_where_labels_meet():
     # A node's menu has the first two. A link's menu has the third.
     labels = {'_Crash': '_Caer', '_Isolate': '_cercar', '_Cut': '_Cortar',
               '_Find': '_Buscar', '_Manual': 'Li_bro', '_Start Page': 'Ál_bum',
-              '_New': '_Nuevo', '_Reload': 'Re_novar'}
+              '_Export': 'E_nviar', '_Reload': 'Re_novar'}
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name, 'po')
         folder.mkdir()
@@ -126,7 +126,7 @@ def mnemonics_clash_only_where_labels_meet():
                               capture_output=True, encoding='utf-8', check=False)
     assert done.returncode == 1
     assert ([line.split(': ')[-1] for line in done.stdout.splitlines() if line.startswith('es:')]
-            == ['_Nuevo | Re_novar', '_Caer | _cercar', '_Buscar | Li_bro'])
+            == ['E_nviar | Re_novar', '_Caer | _cercar', '_Buscar | Li_bro'])
 
 
 def main():

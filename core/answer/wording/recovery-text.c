@@ -68,14 +68,13 @@ describe_denial (const QuoRecovery *recovery, QuoRun *run, guint faults)
 {
   static const struct
   {
-    const char *observed, *probed, *of_client, *by_chance;
+    const char *observed, *probed, *by_chance;
   } texts[] = {
-    { N_ ("No read succeeds"), N_ ("No read would succeed"), N_ ("No read by %s would succeed"),
+    { N_ ("No read succeeds"), N_ ("No read would succeed"),
       N_ ("Reads would rarely or never succeed") },
-    { N_ ("No write succeeds"), N_ ("No write would succeed"), N_ ("No write by %s would succeed"),
+    { N_ ("No write succeeds"), N_ ("No write would succeed"),
       N_ ("Writes would rarely or never succeed") },
     { N_ ("No read or write succeeds"), N_ ("No read or write would succeed"),
-      N_ ("No read or write by %s would succeed"),
       N_ ("Reads and writes would rarely or never succeed") },
   };
   const QuoSimConfig *config = quo_sim_get_config (quo_run_sim (run));
@@ -86,7 +85,9 @@ describe_denial (const QuoRecovery *recovery, QuoRun *run, guint faults)
   char buffer[32];
 
   if ((faults & QUO_FAULTS_BLOCKING) != 0 && config->n_clients == 1)
-    return g_strdup_printf (_ (texts[row].of_client),
+    return g_strdup_printf (row == 0   ? _ ("No read by %s would succeed")
+                            : row == 1 ? _ ("No write by %s would succeed")
+                                       : _ ("No read or write by %s would succeed"),
                             quo_trace_label (quo_run_trace (run), config->n_nodes, buffer));
   if (is_random)
     return g_strdup (_ (texts[row].by_chance));
