@@ -37,7 +37,7 @@ a_failing_seed_becomes_a_figure_in_eight_clicks (Fixture *fixture, gconstpointer
 
   guint before = hands_n_actions ();
 
-  click_label (fixture, "Database presets");
+  click_label (fixture, "Databases and incidents");
   click_label (fixture, "Cassandra");
   assert_open (fixture, "presets/cassandra");
   click_label (fixture, "Investigate");

@@ -11,6 +11,12 @@ static const QuoGallerySection sections[] = {
     N_ ("Open-ended runs in which you can inject your own "
         "faults."),
     .tag = "playground" },
+  { QUO_GALLERY_DATABASES, N_ ("Database presets"),
+    N_ ("The replication settings of real databases."), .prefix = "presets/" },
+  { QUO_GALLERY_DATABASES, N_ ("Real databases"),
+    N_ ("Experiments that run on PostgreSQL, etcd, Redis or MongoDB. Each has a recording that "
+        "needs no database."),
+    .prefix = "experiments/" },
   { QUO_GALLERY_DATABASES, N_ ("Incidents"),
     N_ ("Each incident has two scenarios: the failure, and the same events with "
         "the fix applied."),
@@ -18,12 +24,6 @@ static const QuoGallerySection sections[] = {
   { QUO_GALLERY_DATABASES, N_ ("Best practices"),
     N_ ("Choose a model for the data, degrade gracefully, and monitor replication."),
     .tag = "best practice" },
-  { QUO_GALLERY_DATABASES, N_ ("Database presets"),
-    N_ ("The replication settings of real databases."), .prefix = "presets/" },
-  { QUO_GALLERY_DATABASES, N_ ("Real databases"),
-    N_ ("Experiments that run on PostgreSQL, etcd, Redis or MongoDB. Each has a recording that "
-        "needs no database."),
-    .prefix = "experiments/" },
   { QUO_GALLERY_DATABASES, N_ ("Strategies"),
     N_ ("A consistency model and a database for each data set of an application."),
     .prefix = "strategies/" },
