@@ -88,7 +88,7 @@ describe_effect (const QuoFinding *problem, const QuoRemedySide *before, const Q
                                                           : _ ("The anomaly does not occur"));
 }
 
-/* Whether a leader's followers stay behind for good, although no fault keeps them from catching up. */
+/* Whether a leader's followers lag permanently, although no fault keeps them from catching up. */
 static gboolean
 stops_replicating (const QuoAnswer *answer)
 {

@@ -169,13 +169,11 @@ on_run (QuoRunPage *self)
   if (self->lacks_trace && !self->is_explaining)
     quo_run_page_reset_sidebar (self);
   quo_run_page_show_bars (self);
-  if (has_free_text != self->has_free_text && quo_run_page_has_tabs (self))
-    self->has_free_text = has_free_text;
   if (has_free_text != self->has_free_text)
     {
       self->has_free_text = has_free_text;
       self->crowded = NULL;
-      if (!self->is_folded_by_file)
+      if (!self->is_folded_by_file && !quo_run_page_has_tabs (self))
         {
           quo_run_page_set_pane_visible (self, self->right, TRUE);
           quo_run_page_set_pane_visible (self, self->left, !has_free_text);

@@ -183,7 +183,7 @@ add_convergence (QuoSurvey *self, const QuoFinalKey *last, GArray *keys)
 }
 
 /* Equal counters may consist of different updates, so a lag leaves the outcome open. @is_lagging
- * stands for one that the monitor cannot see. */
+ * is set if a replica lacks a removal, which the monitor does not count as lag. */
 static void
 add_wrong_value (QuoSurvey *self, const QuoFinalKey *key, gboolean is_lagging)
 {
