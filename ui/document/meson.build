@@ -35,6 +35,7 @@ document_sources = files (
   'stepping.c',
   'storyline.c',
   'trial.c',
+  'veto.c',
 )
 
 document_lib = static_library (

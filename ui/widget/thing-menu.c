@@ -4,6 +4,7 @@
 
 #include "document/addition.h"
 #include "document/causality.h"
+#include "document/veto.h"
 #include "sim/describe.h"
 #include "sim/display-names.h"
 #include "sim/meaning.h"
@@ -130,6 +131,8 @@ quo_action_title (const QuoDeclaration *declaration, const char *id)
   for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
     if (g_str_equal (kinds[i].id, id))
       return g_strdup (g_dpgettext2 (GETTEXT_PACKAGE, "action", kinds[i].title));
+  if (quo_action_is_veto (declaration, id))
+    return g_strdup (_ ("Vote No"));
   if (quo_command_is_for_leader (command))
     return g_strdup (quo_command_is_membership (command) ? _ ("Change Membership")
                                                          : _ ("Transfer Leadership"));
@@ -462,6 +465,11 @@ add_message (GMenu *section, QuoDocument *document, guint32 send, gboolean offer
       g_menu_append_item (section, restore);
       return;
     }
+
+  JsonObject *veto = quo_veto_action_new (quo_document_run (document), send);
+
+  if (veto != NULL)
+    add (section, _ ("_Vote No"), "win.act", veto);
   if (arrives || is_in_flight || end == QUO_NO_EVENT)
     add_for_message (section, _ ("_Drop"), "drop", send);
   if (arrives && offers_delay)

@@ -13,6 +13,7 @@ foreach name : [
   'script',
   'story',
   'verdicts',
+  'veto',
 ]
   test (
     name,
