@@ -3,7 +3,7 @@
 /*
  * Faults by direct manipulation of a graph. A node under the pointer offers buttons, a stroke
  * partitions the nodes, and in a playground a click drops a message. Keys do the same to the
- * selection, also in a diagram of lanes.
+ * selection, in any view.
  *
  * The buttons and previews are a scene of their own above the diagram, so they are not exported.
  */
@@ -23,6 +23,7 @@
 
 /* All in px. */
 #define CLIENT_ROOM   60.0F /* for its labels */
+#define LEGEND_ROOM   50.0F /* at the bottom */
 #define FONT          15.0F
 #define BUTTON_HEIGHT 32.0F
 #define PADDING       10.0F
@@ -65,12 +66,6 @@ quo_diagram_view_takes_faults (QuoDiagramView *self)
   return self->faults != NULL && self->diagram != NULL && self->job == NULL && !self->is_fixed
          && self->klass->drag != NULL && quo_document_scenario (self->document) != NULL
          && trace_of (self) != NULL && quo_trace_n_nodes (trace_of (self)) <= NODES_MAX;
-}
-
-static gboolean
-has_editable_lanes (QuoDiagramView *self)
-{
-  return self->faults != NULL && quo_gesture_can_edit (self) && self->klass->map_lanes != NULL;
 }
 
 /* Whether a tooltip would cover a button or a preview. */
@@ -230,8 +225,8 @@ place_heal (QuoDiagramView *self, Button *button, const QuoBox *boxes, guint n)
     return;
   for (guint i = 0; i < 8; i++)
     {
-      button->box.x = i % 4 < 2 ? (float) self->view.width - button->box.width - PADDING : PADDING;
-      button->box.y = i % 2 == 0 ? (float) self->view.height - BUTTON_HEIGHT - PADDING : PADDING;
+      button->box.x = i % 2 == 0 ? (float) self->view.width - button->box.width - PADDING : PADDING;
+      button->box.y = i % 4 < 2 ? PADDING : (float) self->view.height - BUTTON_HEIGHT - LEGEND_ROOM;
       if (!is_in_the_way (self, button, boxes, n, i < 4 ? CLIENT_ROOM : 0))
         return;
     }
@@ -731,7 +726,7 @@ quo_diagram_view_press_fault_key (QuoDiagramView *self, guint keyval)
 
   gboolean is_graph = quo_diagram_view_takes_faults (self);
 
-  if (!is_graph && !has_editable_lanes (self))
+  if (!is_graph && (self->faults == NULL || !quo_gesture_can_edit (self)))
     return FALSE;
 
   guint64 thing = self->view.selected;

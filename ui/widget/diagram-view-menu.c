@@ -172,7 +172,10 @@ show_menu (QuoDiagramView *self, guint64 thing, double x, double y, QuoTime time
   if (!self->is_fixed && quo_thing_kind (thing) != QUO_THING_FOLDED)
     g_menu_append_section (G_MENU (model), NULL, G_MENU_MODEL (captions));
 
-  g_autoptr (GMenuModel) whole = quo_touch_up_menu_new (self, model);
+  /* A lane is touched up at its name. Along it, the actions must not be hidden in a submenu. */
+  gboolean is_along_lane = quo_thing_kind (thing) == QUO_THING_PARTICIPANT && time >= 0;
+  g_autoptr (GMenuModel) whole
+    = is_along_lane ? g_object_ref (model) : quo_touch_up_menu_new (self, model);
 
   quo_diagram_view_pop_up_menu (self, whole, x, y);
 }

@@ -7,6 +7,7 @@
 #include "document/addition.h"
 #include "document/script.h"
 #include "document/selected-action.h"
+#include "document/veto.h"
 #include "widget/names.h"
 #include "widget/pending-tick.h"
 #include "widget/thing-menu.h"
@@ -81,12 +82,17 @@ ask (QuoWindow *self, JsonObject *action)
     edit_selection (self);
 }
 
+/* A lesson, an exercise and a playground control playback themselves. */
 static gboolean
-is_fault (JsonObject *action)
+resumes_playback (QuoWindow *self, JsonObject *action)
 {
-  static const char *const faults[] = { "crash", "pause", "partition", "isolate", "cut", NULL };
+  static const char *const faults[] = { "crash",     "pause", "partition", "isolate", "cut",
+                                        "lose-disk", "drop",  "duplicate", "hold",    NULL };
+  const char *id = json_object_get_string_member_with_default (action, "do", "");
+  const QuoProtocol *protocol = quo_scenario_protocol (quo_document_scenario (self->document));
 
-  return g_strv_contains (faults, json_object_get_string_member_with_default (action, "do", ""));
+  return quo_run_page_has_tabs (self->page)
+         && (g_strv_contains (faults, id) || quo_action_is_veto (&protocol->declaration, id));
 }
 
 /* Returns the time of the playhead. If that is the end and nothing would follow from the fault
@@ -119,15 +125,14 @@ choose_fault_time (QuoDocument *document, JsonObject *fault)
   return first;
 }
 
-/* Playback resumes from the fault, so that its consequences are seen. */
+/* If the new @action is a fault, playback resumes from it, so that its consequences are seen. */
 static void
-add_and_play (QuoWindow *self, JsonObject *fault)
+play_from (QuoWindow *self, JsonObject *action)
 {
-  QuoTime time = choose_fault_time (self->document, fault);
-  g_autofree char *at = quo_time_format (time);
+  const char *at = json_object_get_string_member_with_default (action, "at", NULL);
+  QuoTime time = 0;
 
-  json_object_set_string_member (fault, "at", at);
-  if (!add_action (self, fault))
+  if (!resumes_playback (self, action) || at == NULL || !quo_time_parse (at, &time, NULL))
     return;
   quo_document_set_time (self->document, time);
   quo_player_play (self->player);
@@ -143,12 +148,17 @@ quo_window_on_act (GSimpleAction *action, GVariant *parameter, gpointer user_dat
 
   g_return_if_fail (what != NULL);
   quo_action_complete_crash (self->document, what);
-  if (has_sidebar (self) && json_object_has_member (what, "at"))
-    add_and_select (self, what);
-  else if (quo_run_page_has_tabs (self->page) && is_fault (what))
-    add_and_play (self, what);
-  else
-    add_action (self, what);
+
+  gboolean has_time = json_object_has_member (what, "at");
+
+  if (!has_time && resumes_playback (self, what))
+    {
+      g_autofree char *at = quo_time_format (choose_fault_time (self->document, what));
+
+      json_object_set_string_member (what, "at", at);
+    }
+  if (has_time && has_sidebar (self) ? add_and_select (self, what) : add_action (self, what))
+    play_from (self, what);
 }
 
 static gboolean
@@ -215,7 +225,8 @@ quo_window_on_act_on_message (GSimpleAction *action, GVariant *parameter, gpoint
 
   if (!g_str_equal (what, "delay"))
     {
-      add_action (self, made);
+      if (add_action (self, made))
+        play_from (self, made);
       return;
     }
   quo_document_select (self->document, quo_thing_id (QUO_THING_EVENT, send));
