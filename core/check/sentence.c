@@ -66,18 +66,48 @@ describe_missed_cause (QuoHistory *history,
   return g_strdup_printf (_("%s, although “%s” causally precedes that read"), read, cause);
 }
 
-/* @read is the text of a read that missed @write. */
+/* A workload names each value after its client, as in “writer.9”, so this sentence says which words
+ * are clients and which are values. Returns NULL if @write has another kind of value. */
+static char *
+describe_stale_workload_read (QuoHistory *history,
+                              guint32     read,
+                              guint32     write)
+{
+  const QuoOperations *o = quo_history_operations (history);
+  g_autofree char *writer = quo_history_process_text (history, o->process[write]);
+  g_autofree char *newer = quo_name_value (history, o->argument[write]);
+  g_autofree char *stem = g_strconcat (writer, ".", NULL);
+
+  if (strstr (newer, stem) == NULL || o->key[read] == QUO_VALUE_NONE
+      || o->result[read] == QUO_VALUE_NONE)
+    return NULL;
+
+  g_autofree char *reader = quo_history_process_text (history, o->process[read]);
+  g_autofree char *older = quo_name_value (history, o->result[read]);
+  g_autofree char *key = quo_history_key_text (history, o->key[read]);
+
+  return g_strdup_printf (_("client %s read the old value %s from %s after client %s had written %s"),
+                          reader, older, key, writer, newer);
+}
+
+/* The read @stale has missed @write. */
 static char *
 describe_stale_read (QuoHistory *history,
-                     const char *read,
+                     guint32     stale,
                      guint32     write)
 {
   const QuoOperations *o = quo_history_operations (history);
+  g_autofree char *read = quo_name_read (history, stale);
   g_autofree char *process = quo_history_process_text (history, o->process[write]);
   g_autofree char *value = NULL;
 
   if (o->kind[write] == QUO_OPERATION_REMOVE)
     return g_strdup_printf (_("%s after %s had deleted the value"), read, process);
+
+  char *of_workload = describe_stale_workload_read (history, stale, write);
+
+  if (of_workload != NULL)
+    return of_workload;
   value = quo_name_value (history, o->argument[write]);
 
   /* Translators: as in “bob read 1 from x after alice had written 2”. */
@@ -311,7 +341,7 @@ tell_of_stale (QuoPrecedence *order,
   gboolean is_direct = order->is_real_time
                        || (o->process[write] == o->process[read] && write < read);
   g_autofree char *wrong = quo_name_read (history, read);
-  g_autofree char *stale = is_direct ? describe_stale_read (history, wrong, write)
+  g_autofree char *stale = is_direct ? describe_stale_read (history, read, write)
                                      : describe_missed_cause (history, wrong, write);
 
   if (verdict->n_edges == 0 && is_direct)

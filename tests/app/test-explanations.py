@@ -469,6 +469,12 @@ def an_earlier_first_failure_has_its_time():
              '(far, an earlier operation invoked at 5 s); the only possible values')
 
 
+def a_stale_read_of_a_workload_labels_clients_and_values():
+    contains(' '.join(cli('run', 'practice-monitor').out.split()),
+             'client far read the old value “writer.7” from x after client writer had written '
+             '“writer.9”')
+
+
 sys.exit(run_claims('explanations', [
     cycle_names_keys_values_and_indices, cycle_is_exported, own_append_orders_writes,
     stale_read_needs_two_transactions, lost_update_is_no_write_cycle, each_kind_is_counted,
@@ -482,4 +488,5 @@ sys.exit(run_claims('explanations', [
     a_long_fork_needs_no_keys_in_invocations, an_earlier_first_failure_has_its_time,
     observed_indeterminate_transactions_form_write_cycles,
     failed_and_indeterminate_operations_are_identified, readers_that_force_a_cycle_are_listed,
+    a_stale_read_of_a_workload_labels_clients_and_values,
 ], sample_step=2))

@@ -4,6 +4,7 @@
 
 #include "answer/experiment/rerun.h"
 #include "base/gettext.h"
+#include "base/each.h"
 #include "document/document-private.h"
 #include "document/pending.h"
 #include "scenario/settings.h"
@@ -39,11 +40,24 @@ quo_answer_may_still_fail (const QuoAnswer *answer, QuoRun *run)
          && quo_answer_is_provisional (answer, run);
 }
 
-/* Returns the headline, without "Passed" until that is known. */
+static gboolean
+leads_with_discarded_write (const QuoAnswer *answer)
+{
+  quo_each (const QuoFinding, finding, answer->findings)
+    if (g_str_equal (finding->kind->id, "discarded-write")
+        && g_strcmp0 (finding->sentence, answer->sentence) == 0)
+      return answer->result == QUO_ANSWER_PASSED;
+  return FALSE;
+}
+
+/* Returns the headline, without "Passed" until that is known. The word is also left out before a
+ * write that the protocol discards by design, where it would seem to contradict the sentence. */
 const char *
 quo_answer_known_headline (const QuoAnswer *answer, QuoRun *run)
 {
-  return quo_answer_may_still_fail (answer, run) ? answer->sentence : answer->headline;
+  if (quo_answer_may_still_fail (answer, run) || leads_with_discarded_write (answer))
+    return answer->sentence;
+  return answer->headline;
 }
 
 static void

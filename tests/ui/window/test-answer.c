@@ -51,7 +51,11 @@ assert_agrees (GtkWidget *bar, const char *json)
                                0, NULL, NULL, &output, &warnings, NULL, NULL));
   g_unlink (path);
 
-  g_auto (GStrv) lines = g_regex_split_simple ("\n *", output, 0, 0);
+  /* The bar leaves out "Passed" before a discarded write. */
+  gboolean omits_result
+    = g_regex_match_simple ("^Passed: \\S+'s write \\S+ = \\S+ was discarded", output, 0, 0);
+  g_auto (GStrv) lines
+    = g_regex_split_simple ("\n *", output + (omits_result ? strlen ("Passed: ") : 0), 0, 0);
   g_autofree char *joined = g_strjoinv (" ", lines);
   g_auto (GStrv) isolated = g_regex_split_simple ("[\\x{2068}\\x{2069}]", title_of (bar), 0, 0);
   g_autofree char *title = g_strjoinv ("", isolated);
