@@ -41,8 +41,7 @@ static const QuoStarter starters[] = {
     N_ ("Gossip spread"),
     N_ ("One update crosses a graph that you can drag."),
     &gossip_tabs,
-    { N_ ("Drag across the links that lead to I, J and K to partition the network. Which nodes "
-          "still hear the news?"),
+    { N_ ("Drag along the dotted line to partition the network. Who still hears the news?"),
       20 * QUO_MILLISECOND,
       .action = "{\"at\": \"20ms\", \"do\": \"partition\", \"groups\": [[\"A\", \"B\", \"C\", "
                 "\"D\", \"E\", \"F\", \"G\", \"H\"], [\"I\", \"J\", \"K\", \"L\"]]}" } },
@@ -72,7 +71,7 @@ static const QuoStarter starters[] = {
     N_ ("Quorums"),
     N_ ("Read and write share one replica."),
     &store_tabs,
-    { N_ ("Set the read quorum to 1 in the sidebar. What does bob read?"), 90 * QUO_MILLISECOND,
+    { N_ ("Set the read quorum, R, to 1 in the sidebar. What does bob read?"), 90 * QUO_MILLISECOND,
       .path = "/options/read-quorum", .value = "1" } },
   { "start/primary-backup",
     "primary-backup",

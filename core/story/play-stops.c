@@ -28,15 +28,16 @@
 static void
 clear_pause (gpointer data)
 {
+  g_free (((QuoPlayPause *) data)->note);
   g_free (((QuoPlayPause *) data)->sentence);
 }
 
-/* Without a @sentence, the pause is for a fact. */
+/* Without a @note, the pause is for a fact. */
 static void
-add_pause (QuoPlayStops *self, QuoTrace *trace, guint32 event, const char *sentence)
+add_pause (QuoPlayStops *self, QuoTrace *trace, guint32 event, const char *note)
 {
-  QuoPlayPause pause = { quo_trace_time (trace, event),
-                         sentence != NULL ? REASON_PAUSE : FACT_PAUSE, event, g_strdup (sentence) };
+  QuoPlayPause pause = { quo_trace_time (trace, event), note != NULL ? REASON_PAUSE : FACT_PAUSE,
+                         event, g_strdup (note), NULL };
 
   g_array_append_val (self->pauses, pause);
 }
@@ -183,17 +184,19 @@ quo_play_stops_init (QuoPlayStops *self, QuoRun *run)
 }
 
 static char *
-explain_pause (QuoRun *run, guint32 index)
+explain_pause (QuoRun *run, const QuoPlayPause *pause)
 {
-  g_autoptr (QuoEventReason) reason = quo_event_reason_new (run, index, NULL);
+  g_autoptr (QuoEventReason) reason = quo_event_reason_new (run, pause->event, NULL);
   QuoEvent event;
 
   if (reason->text != NULL)
     return g_steal_pointer (&reason->text);
+  if (pause->note != NULL)
+    return g_strdup (pause->note);
 
   GString *description = g_string_new (NULL);
 
-  quo_trace_read (quo_run_trace (run), index, &event);
+  quo_trace_read (quo_run_trace (run), pause->event, &event);
   quo_describe_event (quo_run_trace (run), &event, description);
   return g_string_free (description, FALSE);
 }
@@ -223,7 +226,7 @@ quo_play_stops_sentence (QuoPlayStops *self, QuoRun *run, QuoTime time)
   if (last == NULL || has_fault_between (run, last->time, time))
     return NULL;
   if (last->sentence == NULL)
-    last->sentence = explain_pause (run, last->event);
+    last->sentence = explain_pause (run, last);
   return last->sentence;
 }
 

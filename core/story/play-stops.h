@@ -12,7 +12,8 @@ typedef struct
   QuoTime time;
   double seconds;
   guint32 event;
-  char *sentence; /* NULL until it is needed, unless the story has a reason for @event */
+  char *note;     /* the story's reason for @event, or NULL */
+  char *sentence; /* NULL until it is needed */
 } QuoPlayPause;
 
 typedef struct

@@ -98,7 +98,7 @@ on_time (QuoDiagramView *self)
 static void
 on_playback (QuoDiagramView *self, gboolean is_playing)
 {
-  self->is_playing = self->view.is_moving = is_playing;
+  self->view.is_moving = is_playing;
   quo_diagram_view_invalidate (self);
 }
 
@@ -226,7 +226,7 @@ quo_diagram_view_watch_document (QuoDiagramView *self)
   g_signal_connect_swapped (document, "answer-deepened", G_CALLBACK (on_answer_deepened), self);
   g_signal_connect_swapped (document, "notify::find", G_CALLBACK (on_find), self);
   g_signal_connect_swapped (document, "playback", G_CALLBACK (on_playback), self);
-  self->is_playing = self->view.is_moving = FALSE;
+  self->view.is_moving = FALSE;
   quo_diagram_view_watch_effects (self);
   self->view.model = quo_document_model (document);
   quo_diagram_view_make_diagram (self);

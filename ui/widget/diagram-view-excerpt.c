@@ -227,7 +227,7 @@ on_sought (gpointer data)
   const QuoStory *story = get_story (view);
 
   self->seek_source = 0;
-  if (story == NULL || view->is_playing || !is_left_out (self, view->view.time))
+  if (story == NULL || view->view.is_moving || !is_left_out (self, view->view.time))
     return G_SOURCE_REMOVE;
 
   QuoTrace *trace = quo_run_trace (story->run);
@@ -245,7 +245,7 @@ void
 quo_unfolding_follow_time (QuoUnfolding *self)
 {
   QuoDiagramView *view = self->view;
-  gboolean is_seek = !view->is_playing && view->frozen == NULL && view->view.time > 0
+  gboolean is_seek = !view->view.is_moving && view->frozen == NULL && view->view.time > 0
                      && view->view.time < quo_document_end (view->document);
 
   g_clear_handle_id (&self->seek_source, g_source_remove);

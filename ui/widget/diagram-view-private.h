@@ -4,6 +4,7 @@
 #include "diagram/figure/live.h"
 #include "document/job.h"
 #include "document/preview.h"
+#include "scenario/starter.h"
 #include "widget/diagram-view.h"
 #include "widget/enlargement.h"
 #include "widget/mosaic.h"
@@ -75,7 +76,7 @@ struct _QuoDiagramView
   gboolean has_new_selection; /* that has not been scrolled into view yet */
   gboolean is_gesturing; /* the button went down on a handle */
   QuoFaultInput *faults; /* NULL if gestures inject no faults */
-  gboolean is_playing;
+  const QuoSuggestion *suggestion; /* whose target is marked, or NULL */
   gboolean is_playground;
   gboolean is_stroking;
   gboolean is_stroke_cancelled;

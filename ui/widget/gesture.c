@@ -10,6 +10,7 @@
 #include "scenario/lesson.h"
 #include "widget/names.h"
 #include "widget/primary-key.h"
+#include "widget/suggestion-mark.h"
 #include "widget/text-size.h"
 #include "widget/touch-up.h"
 
@@ -151,7 +152,7 @@ quo_gesture_can_edit (QuoDiagramView *view)
 gboolean
 quo_gesture_shows_resting (QuoDiagramView *view)
 {
-  return !view->is_playing && view->frozen == NULL && quo_view_has_edit_controls (&view->view)
+  return !view->view.is_moving && view->frozen == NULL && quo_view_has_edit_controls (&view->view)
          && !quo_view_is_stepping (&view->view);
 }
 
@@ -480,6 +481,8 @@ quo_diagram_view_gesture_scene (QuoDiagramView *self)
     shown = &hovered;
   if (is_idle && quo_gesture_shows_resting (self))
     draw_resting (self, shown, scene);
+  if (is_idle || self->is_stroking)
+    quo_suggestion_mark_draw (self, scene);
   for (const QuoGestureClass *const *klass = classes; is_idle && *klass != NULL; klass++)
     if ((*klass)->draw_idle != NULL && prepare (self, *klass, &idle))
       {

@@ -63,6 +63,7 @@ widget_lib = static_library (
   'still-image.c',
   'step-loader.c',
   'stroke.c',
+  'suggestion-mark.c',
   'text-size.c',
   'thing-menu.c',
   'thing-title.c',

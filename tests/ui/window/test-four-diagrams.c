@@ -1,233 +1,18 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The starters of the start page: watch, change, save and export. */
+/* The tabs, the playback and the sentence bar of a starter. */
 
-#include "document/answer.h"
 #include "widget/diagram-view-capture.h"
-#include "window/export/export-dialog.h"
 
-#include "new.h"
-#include "starters.h"
+#include "watching.h"
 
-#define FRAME_US 50000
-/* A message that takes no time stands still for less than this. */
-#define STILL_FRAMES 20
-
-typedef struct
-{
-  const char *card;
-  const char *view;
-  const char *companion;
-  const char *first; /* in the diagram */
-  const char *last;
-  const char *outcome; /* of the suggested edit */
-} Journey;
-
-static const Journey journeys[] = {
-  { "Sequence diagram", "sequence", NULL, "write x = 1", "ack", "P1 and P2 have been in doubt" },
-  { "Raft state transitions", "states", "network", "follower", "leader, term 1", "C replaced A" },
-  { "Vector clock timeline", "space-time", NULL, "a1", "a2", "none are concurrent" },
-  { "Gossip spread", "network", "spread", "round 0", "round 6", "no value on I, J, K and L" },
-  { "Last-writer-wins", "figure", NULL, "write x = 1", "read x", "bob's write x = “2” was disc" },
-  { "Multi-value register", "figure", NULL, "write x = 1", "read x", "converged on x = “2”" },
-  { "Causal store", "figure", NULL, "write post", "read post", "converged on post" },
-  { "Quorums", "figure", NULL, "write x = 1", "read x", "bob read 0" },
-  { "Primary-backup", "figure", NULL, "write x = 1", "read x", "bob read an empty value" },
-  { "Cache", "figure", NULL, "write x = 1", "read x", "bob read 1" },
-};
-
-static GtkWidget *
-pane_of (Fixture *fixture, guint nth)
-{
-  return GTK_WIDGET (quo_run_page_pane (fixture->window->page, nth));
-}
-
-static void
-assert_views (Fixture *fixture, const char *view, const char *companion)
-{
-  const char *expected[] = { view, companion };
-
-  for (guint i = 0; i < G_N_ELEMENTS (expected); i++)
-    {
-      QuoDiagramView *shown = quo_pane_diagram_view (QUO_PANE (pane_of (fixture, i)));
-
-      g_assert_cmpstr (gtk_widget_get_visible (pane_of (fixture, i))
-                         ? quo_diagram_view_diagram_class (shown)->id
-                         : NULL,
-                       ==, expected[i]);
-    }
-}
-
-static void
-pause_at_end (Fixture *fixture)
-{
-  quo_player_pause (quo_window_player (fixture->window));
-  quo_document_wait_for_verdicts (fixture->document);
-  quo_document_set_time (fixture->document, quo_document_end (fixture->document));
-  hands_rest (fixture->window);
-}
-
-/* The window never comes to rest while it plays, so this does not wait for that. */
-static void
-click_to_play (Fixture *fixture, const char *label)
-{
-  GtkWidget *target = hands_find (fixture->window, label);
-  QuoPlayer *player = quo_window_player (fixture->window);
-  graphene_rect_t box;
-
-  g_assert_nonnull (target);
-  g_assert_true (gtk_widget_compute_bounds (target, target, &box));
-  hands_glide (target, box.size.width / 2, box.size.height / 2);
-  hands_send (fixture->window, "click 1");
-  wait_until (quo_player_is_playing (player));
-  quo_player_pause (player);
-  quo_document_wait_for_verdicts (fixture->document);
-}
-
-static void
-open_journey (Fixture *fixture, const Journey *journey)
-{
-  g_test_message ("%s", journey->card);
-  resize_window (fixture, 1366, 768);
-  do_action (fixture, "win.new");
-  hands_rest (fixture->window);
-  click_to_play (fixture, journey->card);
-  hands_rest (fixture->window);
-  assert_views (fixture, journey->view, journey->companion);
-}
-
-static const char *
-read_sentence (Fixture *fixture)
-{
-  GtkWidget *transport = GTK_WIDGET (quo_run_page_transport (fixture->window->page));
-  GtkWidget *lead = gtk_widget_get_first_child (gtk_widget_get_prev_sibling (transport));
-  GtkWidget *label = gtk_widget_get_next_sibling (lead);
-
-  g_assert_true (gtk_widget_get_mapped (label));
-  return gtk_label_get_text (GTK_LABEL (label));
-}
-
-/* Plays the whole run. Each time that it stands still, there must be a sentence. */
-static void
-watch (Fixture *fixture)
-{
-  QuoPlayer *player = quo_window_player (fixture->window);
-  guint n_still = 0;
-  gint64 now_us = 0;
-
-  quo_document_set_time (fixture->document, 0);
-  quo_player_play (player);
-  while (quo_player_is_playing (player))
-    {
-      QuoTime before = quo_document_time (fixture->document);
-
-      now_us += FRAME_US;
-      quo_player_frame (player, now_us);
-      n_still = quo_document_time (fixture->document) - before <= 1 ? n_still + 1 : 0;
-      if (n_still != STILL_FRAMES)
-        continue;
-      g_test_message ("%s", read_sentence (fixture));
-      g_assert_cmpstr (read_sentence (fixture), !=, "");
-    }
-  g_test_message ("It plays for %.1f s", (double) now_us / G_USEC_PER_SEC);
-  g_assert_cmpint (now_us, <, (gint64) 30 * G_USEC_PER_SEC);
-  hands_rest (fixture->window);
-}
-
-/* Accepts the defaults of Ctrl+E. */
-static GBytes *export(Fixture *fixture, const char *name)
-{
-  g_autoptr (GFile) file = g_file_new_build_filename (fixture->folder, name, NULL);
-  g_autoptr (GtkWidget) dialog = NULL;
-
-  hands_press (fixture->window, "ctrl+e");
-
-  g_autoptr (GList) windows = gtk_window_list_toplevels ();
-
-  for (GList *l = windows; l != NULL; l = l->next)
-    if (QUO_IS_EXPORT_DIALOG (l->data) && gtk_widget_get_visible (l->data))
-      g_set_object (&dialog, l->data);
-  g_assert_nonnull (dialog);
-  quo_export_dialog_save (QUO_EXPORT_DIALOG (dialog), g_file_peek_path (file));
-  wait_while (gtk_widget_get_visible (dialog));
-  hands_rest (fixture->window);
-  return g_file_load_bytes (file, NULL, NULL, NULL);
-}
-
-static gboolean
-has_text (GBytes *svg, const char *text)
-{
-  return g_strstr_len (g_bytes_get_data (svg, NULL), (gssize) g_bytes_get_size (svg), text) != NULL;
-}
-
-static void
-check_exports (Fixture *fixture, const Journey *journey)
-{
-  GdkClipboard *clipboard = gtk_widget_get_clipboard (GTK_WIDGET (fixture->window));
-  g_autoptr (GBytes) svg = export(fixture, "main.svg");
-  g_autoptr (GBytes) png = export(fixture, "main.png");
-  g_autoptr (GdkTexture) texture = gdk_texture_new_from_bytes (png, NULL);
-  g_autofree char *title
-    = g_strdup_printf (">%s</text>",
-                       quo_scenario_title (quo_document_scenario (fixture->document)));
-
-  g_assert_true (has_text (svg, title));
-  g_assert_true (has_text (svg, journey->first));
-  g_assert_true (has_text (svg, journey->last));
-  g_assert_false (has_text (svg, "class=\"playhead"));
-  g_assert_cmpint (gdk_texture_get_width (texture), >, 600);
-  gdk_clipboard_set_text (clipboard, "");
-  do_action (fixture, "win.copy-picture");
-  wait_until (
-    gdk_content_formats_contain_mime_type (gdk_clipboard_get_formats (clipboard), "image/png"));
-}
-
-static void
-save_and_reopen (Fixture *fixture)
-{
-  g_autoptr (GFile) file = g_file_new_build_filename (fixture->folder, "mine.quorate.json", NULL);
-  g_autoptr (QuoIntent) intent = quo_intent_new (fixture->window, QUO_INTENT_NOTHING, NULL);
-
-  quo_window_save_chosen (fixture->window, file, intent);
-  g_assert_true (quo_window_open (fixture->window, fixture->file));
-  quo_document_wait (fixture->document);
-  g_assert_false (quo_run_page_has_tabs (fixture->window->page));
-  g_assert_true (gtk_widget_get_visible (pane_of (fixture, 1)));
-  g_assert_true (quo_window_open (fixture->window, file));
-  pause_at_end (fixture);
-}
-
-static void
-starters_play_change_and_export (Fixture *fixture, gconstpointer data)
-{
-  for (guint i = 0; i < sample_size (QUO_N_LEADING_STARTERS, G_N_ELEMENTS (journeys)); i++)
-    {
-      const Journey *journey = &journeys[i];
-
-      open_journey (fixture, journey);
-      watch (fixture);
-      check_exports (fixture, journey);
-      click_to_play (fixture, "Show Me");
-      pause_at_end (fixture);
-      wait_until (shows (fixture->window, journey->outcome));
-      g_assert_false (shows (fixture->window, "Try this:"));
-      do_action (fixture, "win.undo");
-      pause_at_end (fixture);
-      g_assert_true (shows (fixture->window, "Try this:"));
-      do_action (fixture, "win.redo");
-      quo_document_wait_for_verdicts (fixture->document);
-      g_assert_cmpint (quo_document_time (fixture->document), ==,
-                       quo_document_end (fixture->document));
-      save_and_reopen (fixture);
-      assert_views (fixture, journey->view, journey->companion);
-      wait_until (shows (fixture->window, journey->outcome));
-    }
-}
+#define RAFT   "Raft state transitions"
+#define GOSSIP "Gossip spread"
 
 static void
 tabs_and_algorithm_lead_back (Fixture *fixture, gconstpointer data)
 {
-  open_journey (fixture, &journeys[1]);
+  open_card (fixture, RAFT);
   g_assert_cmpint (ABS (gtk_widget_get_width (pane_of (fixture, 1)) - 340), <=, 2);
   hands_click (hands_find (pane_of (fixture, 0), "Sequence"));
   assert_views (fixture, "sequence", NULL);
@@ -262,9 +47,9 @@ tabs_and_algorithm_lead_back (Fixture *fixture, gconstpointer data)
 }
 
 static QuoTime
-add_fault_at_end (Fixture *fixture, const Journey *journey, const char *fault)
+add_fault_at_end (Fixture *fixture, const char *card, const char *fault)
 {
-  open_journey (fixture, journey);
+  open_card (fixture, card);
   pause_at_end (fixture);
   gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.act", "s", fault);
   g_assert_true (quo_player_is_playing (quo_window_player (fixture->window)));
@@ -280,11 +65,11 @@ add_fault_at_end (Fixture *fixture, const Journey *journey, const char *fault)
 static void
 a_fault_without_consequences_starts_earlier (Fixture *fixture, gconstpointer data)
 {
-  g_assert_cmpint (add_fault_at_end (fixture, &journeys[3], "{\"do\":\"isolate\",\"node\":\"L\"}"),
+  g_assert_cmpint (add_fault_at_end (fixture, GOSSIP, "{\"do\":\"isolate\",\"node\":\"L\"}"),
                    ==, 20 * QUO_MILLISECOND);
   wait_until (shows (fixture->window, "no value on L"));
   do_action (fixture, "win.undo");
-  g_assert_cmpint (add_fault_at_end (fixture, &journeys[1], "{\"do\":\"crash\",\"node\":\"A\"}"),
+  g_assert_cmpint (add_fault_at_end (fixture, RAFT, "{\"do\":\"crash\",\"node\":\"A\"}"),
                    ==, 600 * QUO_MILLISECOND);
   wait_until (shows (fixture->window, "C replaced A"));
   watch (fixture);
@@ -292,6 +77,39 @@ a_fault_without_consequences_starts_earlier (Fixture *fixture, gconstpointer dat
   quo_document_set_time (fixture->document, 650 * QUO_MILLISECOND);
   g_assert_cmpstr (read_sentence (fixture), ==, "");
   do_action (fixture, "win.undo");
+}
+
+/* Returns the height of a line of the sentence at @time, which must be shown whole. */
+static int
+measure_sentence (Fixture *fixture, QuoTime time, int n_lines)
+{
+  int height = 0;
+
+  quo_document_set_time (fixture->document, time);
+  hands_rest (fixture->window);
+
+  PangoLayout *layout = gtk_label_get_layout (sentence_label (fixture));
+
+  g_assert_false (pango_layout_is_ellipsized (layout));
+  g_assert_cmpint (pango_layout_get_line_count (layout), ==, n_lines);
+  pango_layout_get_size (layout, NULL, &height);
+  return height / n_lines;
+}
+
+static void
+a_pause_gives_the_reason_of_its_step (Fixture *fixture, gconstpointer data)
+{
+  open_card (fixture, "Sequence diagram");
+  watch (fixture);
+
+  int large = measure_sentence (fixture, 80 * QUO_MILLISECOND, 1);
+
+  g_assert_cmpstr (read_sentence (fixture), ==,
+                   "C decides to commit T1: it has 2 of 2 votes, and counts none against.");
+  open_card (fixture, "Vector clock timeline");
+  watch (fixture);
+  resize_window (fixture, 1200, 768);
+  g_assert_cmpint (measure_sentence (fixture, 110 * QUO_MILLISECOND, 2), <, large);
 }
 
 static double
@@ -311,7 +129,7 @@ a_node_travels_while_the_others_keep_their_seats (Fixture *fixture, gconstpointe
 {
   guint n_moves = 0;
 
-  open_journey (fixture, &journeys[1]);
+  open_card (fixture, RAFT);
   quo_document_set_time (fixture->document, 160 * QUO_MILLISECOND);
   quo_player_play (quo_window_player (fixture->window));
 
@@ -333,9 +151,9 @@ int
 main (int argc, char **argv)
 {
   static const Claim claims[] = {
-    { "starters-play-change-and-export", starters_play_change_and_export },
     { "tabs-and-algorithm-lead-back", tabs_and_algorithm_lead_back },
     { "a-fault-without-consequences-starts-earlier", a_fault_without_consequences_starts_earlier },
+    { "a-pause-gives-the-reason-of-its-step", a_pause_gives_the_reason_of_its_step },
     { "a-node-travels-while-the-others-keep-their-seats",
       a_node_travels_while_the_others_keep_their_seats },
   };

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The page's actions and keys that edit the scenario: captions, a lane's "+", and healing. */
+/* The page's actions and keys that edit the scenario: captions, a lane's "+", and healing. It also
+ * marks the target of a suggested edit. */
 
 #include "window/run/run-page-private.h"
 
@@ -10,7 +11,10 @@
 #include "widget/clock-text.h"
 #include "widget/gesture.h"
 #include "widget/names.h"
+#include "widget/parts.h"
+#include "widget/suggestion-mark.h"
 #include "widget/thing-menu.h"
+#include "window/editor/form-field.h"
 #include "window/run/run-page-algorithm.h"
 #include "json/members.h"
 
@@ -188,6 +192,26 @@ enable_captions (QuoRunPage *self)
                                is_offered && quo_document_story_step (self->document) >= 0);
 }
 
+/* Marks the field below @widget that edits @path, which may be NULL, and no other. */
+static void
+mark_field (GtkWidget *widget, const char *path)
+{
+  if (QUO_IS_FORM_FIELD (widget))
+    quo_set_css_class (widget, "suggested-field",
+                       g_strcmp0 (quo_form_field_path (QUO_FORM_FIELD (widget)), path) == 0);
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL;
+       child = gtk_widget_get_next_sibling (child))
+    mark_field (child, path);
+}
+
+static void
+on_suggested (QuoRunPage *self, const QuoSuggestion *suggestion)
+{
+  quo_diagram_view_set_suggestion (quo_pane_diagram_view (quo_run_page_pane (self, 0)), suggestion);
+  mark_field (GTK_WIDGET (quo_run_page_sidebar (self)),
+              suggestion != NULL ? suggestion->path : NULL);
+}
+
 /* To be called once the page has its document. */
 void
 quo_run_page_init_edits (QuoRunPage *self)
@@ -218,6 +242,7 @@ quo_run_page_init_edits (QuoRunPage *self)
   gtk_shortcut_controller_add_shortcut (GTK_SHORTCUT_CONTROLLER (keys), heal);
   gtk_widget_add_controller (GTK_WIDGET (self), keys);
   g_signal_connect_swapped (self->document, "notify", G_CALLBACK (enable_captions), self);
+  g_signal_connect_swapped (self->sentence, "suggested", G_CALLBACK (on_suggested), self);
   g_signal_connect (self, "map", G_CALLBACK (enable_captions), NULL);
   g_signal_connect (self, "unmap", G_CALLBACK (enable_captions), NULL);
   g_signal_connect (self, "layout-changed", G_CALLBACK (enable_captions), NULL);

@@ -6,6 +6,11 @@
 #include "widget/parts.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
+
+/* Relative to the interface's font. At its usual size, these are 16 and 14 px. */
+#define SCALE_LARGE 1.09
+#define SCALE_SMALL 0.955
 
 struct _QuoSentenceBar
 {
@@ -19,6 +24,8 @@ struct _QuoSentenceBar
   QuoPlayer *player;
   const QuoStarter *starter; /* or NULL */
   gboolean is_wanted;
+  int fitted_width; /* of the label when its font was chosen, px */
+  guint fit_source;
 };
 
 G_DEFINE_FINAL_TYPE (QuoSentenceBar, quo_sentence_bar, GTK_TYPE_BOX)
@@ -33,6 +40,64 @@ is_suggesting (QuoSentenceBar *self)
   return self->starter != NULL && is_at_end && quo_document_undo_name (document) == NULL;
 }
 
+/* A sentence has the form "decision: reason", and its decision is bold. */
+static PangoAttrList *
+style_sentence (const char *text, double scale)
+{
+  PangoAttrList *attributes = pango_attr_list_new ();
+  const char *colon = strstr (text, ": ");
+
+  pango_attr_list_insert (attributes, pango_attr_scale_new (scale));
+  if (colon != NULL)
+    {
+      PangoAttribute *bold = pango_attr_weight_new (PANGO_WEIGHT_BOLD);
+
+      bold->end_index = (guint) (colon - text) + 1;
+      pango_attr_list_insert (attributes, bold);
+    }
+  return attributes;
+}
+
+/* A sentence that is too long for one line shrinks before it wraps. */
+static void
+fit (QuoSentenceBar *self)
+{
+  const char *text = gtk_label_get_text (GTK_LABEL (self->label));
+  g_autoptr (PangoLayout) layout = gtk_widget_create_pango_layout (self->label, text);
+  g_autoptr (PangoAttrList) large = style_sentence (text, SCALE_LARGE);
+  int width = 0;
+
+  pango_layout_set_attributes (layout, large);
+  pango_layout_get_pixel_size (layout, &width, NULL);
+  self->fitted_width = gtk_widget_get_width (self->label);
+
+  g_autoptr (PangoAttrList) fitted
+    = style_sentence (text, width < self->fitted_width ? SCALE_LARGE : SCALE_SMALL);
+
+  gtk_label_set_attributes (GTK_LABEL (self->label), fitted);
+}
+
+static gboolean
+on_fit_due (gpointer data)
+{
+  QuoSentenceBar *self = data;
+
+  self->fit_source = 0;
+  fit (self);
+  return G_SOURCE_REMOVE;
+}
+
+/* A box is not told of its allocation, and a font must not change during a frame. */
+static void
+quo_sentence_bar_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
+{
+  QuoSentenceBar *self = QUO_SENTENCE_BAR (widget);
+
+  if (self->fit_source == 0 && gtk_widget_get_width (self->label) != self->fitted_width)
+    self->fit_source = g_idle_add_full (G_PRIORITY_HIGH_IDLE, on_fit_due, self, NULL);
+  GTK_WIDGET_CLASS (quo_sentence_bar_parent_class)->snapshot (widget, snapshot);
+}
+
 static void
 update (QuoSentenceBar *self)
 {
@@ -43,12 +108,15 @@ update (QuoSentenceBar *self)
   /* GTK 4.8 leaks a widget that is hidden while it has the focus. */
   if (!suggests && gtk_widget_is_focus (self->button))
     gtk_widget_child_focus (gtk_widget_get_next_sibling (GTK_WIDGET (self)), GTK_DIR_TAB_FORWARD);
+  if (suggests != gtk_widget_get_visible (self->button))
+    g_signal_emit_by_name (self, "suggested", suggests ? &self->starter->suggestion : NULL);
   gtk_widget_set_visible (self->lead, suggests);
   gtk_widget_set_visible (self->button, suggests);
   if (g_str_equal (gtk_label_get_text (GTK_LABEL (self->label)), text != NULL ? text : ""))
     return;
   gtk_label_set_text (GTK_LABEL (self->label), text != NULL ? text : "");
   gtk_widget_set_tooltip_text (self->label, text);
+  fit (self);
   if (text == NULL || self->is_wanted)
     return;
   self->is_wanted = TRUE;
@@ -76,6 +144,7 @@ quo_sentence_bar_dispose (GObject *object)
 
   if (self->document != NULL)
     g_signal_handlers_disconnect_by_data (self->document, self);
+  g_clear_handle_id (&self->fit_source, g_source_remove);
   g_clear_object (&self->document);
   g_clear_object (&self->player);
   G_OBJECT_CLASS (quo_sentence_bar_parent_class)->dispose (object);
@@ -85,6 +154,9 @@ static void
 quo_sentence_bar_class_init (QuoSentenceBarClass *klass)
 {
   G_OBJECT_CLASS (klass)->dispose = quo_sentence_bar_dispose;
+  GTK_WIDGET_CLASS (klass)->snapshot = quo_sentence_bar_snapshot;
+  g_signal_new ("suggested", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
+                G_TYPE_NONE, 1, G_TYPE_POINTER);
   g_signal_new ("wanted", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
                 G_TYPE_NONE, 0);
   gtk_widget_class_set_css_name (GTK_WIDGET_CLASS (klass), "sentencebar");
@@ -110,7 +182,8 @@ quo_sentence_bar_init (QuoSentenceBar *self)
 QuoSentenceBar *
 quo_sentence_bar_new (QuoDocument *document, QuoPlayer *player)
 {
-  static const char *const signals[] = { "notify::time", "notify::run", "notify::is-running" };
+  static const char *const signals[]
+    = { "notify::time", "notify::run", "notify::scenario", "notify::is-running" };
   QuoSentenceBar *self = g_object_new (QUO_TYPE_SENTENCE_BAR, "visible", FALSE, NULL);
 
   self->document = g_object_ref (document);

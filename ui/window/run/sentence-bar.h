@@ -14,7 +14,8 @@ G_BEGIN_DECLS
 #define QUO_TYPE_SENTENCE_BAR (quo_sentence_bar_get_type ())
 G_DECLARE_FINAL_TYPE (QuoSentenceBar, quo_sentence_bar, QUO, SENTENCE_BAR, GtkBox)
 
-/* Signal: "wanted", when it first has a sentence for the open file. */
+/* Signals: "wanted", when it first has a sentence for the open file; and "suggested", with the
+ * QuoSuggestion that it begins to show, or NULL when that ends. */
 
 QuoSentenceBar *quo_sentence_bar_new (QuoDocument *document, QuoPlayer *player);
 void quo_sentence_bar_reset (QuoSentenceBar *self, const QuoStarter *starter);

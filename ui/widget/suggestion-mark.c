@@ -1,0 +1,234 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "widget/suggestion-mark.h"
+
+#include "diagram/network/boxes.h"
+#include "document/selector.h"
+#include "run/index.h"
+#include "sim/flights.h"
+#include "widget/diagram-view-private.h"
+#include "widget/gesture.h"
+#include "json/members.h"
+#include "json/scan.h"
+
+#include <math.h>
+#include <string.h>
+
+#define SCRIPT "/script/"
+
+/* All in px. */
+#define RADIUS   12.0F
+#define HALO     7.0F
+#define OVERHANG 12.0F /* of a partition's line beyond the nodes */
+
+/* @suggestion is NULL for none, and must otherwise be for the view's scenario. */
+void
+quo_diagram_view_set_suggestion (QuoDiagramView *self, const QuoSuggestion *suggestion)
+{
+  g_return_if_fail (QUO_IS_DIAGRAM_VIEW (self));
+
+  self->suggestion = suggestion;
+  gtk_widget_queue_draw (GTK_WIDGET (self));
+}
+
+static guint
+find_participant (QuoDiagramView *view, const char *name)
+{
+  int participant = quo_scenario_find (quo_document_scenario (view->document), name);
+
+  g_assert (participant >= 0);
+  return (guint) participant;
+}
+
+static gboolean
+measure_node (QuoDiagramView *view, const char *name, QuoBox *ret_box)
+{
+  guint64 thing = quo_thing_id (QUO_THING_PARTICIPANT, find_participant (view, name));
+
+  return quo_scene_get_id_bounds (view->scene, thing, ret_box);
+}
+
+/* Returns FALSE unless all nodes of @names are drawn. */
+static gboolean
+measure_group (QuoDiagramView *view, const QuoJson *names, graphene_rect_t *ret_bounds)
+{
+  for (guint i = 0; i < quo_json_length (names); i++)
+    {
+      QuoBox box;
+
+      if (!measure_node (view, quo_json_text (quo_json_nth (names, i)), &box))
+        return FALSE;
+
+      graphene_rect_t node = GRAPHENE_RECT_INIT (box.x, box.y, box.width, box.height);
+
+      graphene_rect_union (i > 0 ? ret_bounds : &node, &node, ret_bounds);
+    }
+  return TRUE;
+}
+
+/* A starter places the first of the two @groups to the left of the second. */
+static gboolean
+mark_partition (QuoDiagramView *view, const QuoJson *groups, QuoSuggestionMark *mark)
+{
+  graphene_rect_t left = { 0 }, right = { 0 }, all;
+
+  g_assert (quo_json_length (groups) == 2);
+  if (!quo_diagram_view_takes_faults (view)
+      || !measure_group (view, quo_json_nth (groups, 0), &left)
+      || !measure_group (view, quo_json_nth (groups, 1), &right))
+    return FALSE;
+  graphene_rect_union (&left, &right, &all);
+
+  float x = roundf ((left.origin.x + left.size.width + right.origin.x) / 2);
+
+  mark->from = (QuoPoint){ x, fmaxf (all.origin.y - OVERHANG, RADIUS + HALO) };
+  mark->to = (QuoPoint){ x, all.origin.y + all.size.height + OVERHANG };
+  mark->is_drag = TRUE;
+  return TRUE;
+}
+
+/* Without lanes, a fault happens at the current time. */
+static gboolean
+mark_node (QuoDiagramView *view, const char *name, QuoTime time, QuoSuggestionMark *mark)
+{
+  if (view->klass->map_lanes != NULL)
+    return quo_gesture_lane_point (view, find_participant (view, name), time, &mark->from);
+  if (time != view->view.time || !measure_node (view, name, &mark->node))
+    return FALSE;
+  mark->from = quo_box_center (mark->node);
+  return TRUE;
+}
+
+static gboolean
+find_arrow (QuoScene *scene, guint32 send, QuoPoint *ret_tail, QuoPoint *ret_head)
+{
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    if (quo_scene_get_id (scene, i) == quo_thing_id (QUO_THING_EVENT, send)
+        && quo_scene_get_ends (scene, i, ret_tail, ret_head))
+      return TRUE;
+  return FALSE;
+}
+
+/* A delay is a drag of the arrowhead. Any other action is in the menu of the arrow. */
+static gboolean
+mark_message (QuoDiagramView *view, const QuoJson *action, QuoSuggestionMark *mark)
+{
+  QuoRun *run = quo_diagram_run (view->diagram);
+  QuoTime delay = quo_json_get_time (action, "by", 0);
+  QuoPoint tail, head;
+  QuoFlight flight;
+
+  if (!quo_trace_flight (quo_run_index (run), quo_selector_find (run, action), &flight)
+      || !find_arrow (view->scene, flight.send, &tail, &head))
+    return FALSE;
+  mark->is_drag = delay > 0;
+  mark->from = mark->is_drag ? head : (QuoPoint){ (tail.x + head.x) / 2, (tail.y + head.y) / 2 };
+  return quo_gesture_lane_point (view, flight.to, flight.ended + delay, &mark->to);
+}
+
+static gboolean
+mark_new_action (QuoDiagramView *view, QuoSuggestionMark *mark)
+{
+  const char *text = view->suggestion->action;
+  g_autoptr (QuoJson) action = quo_json_scan ("suggestion", text, strlen (text), NULL);
+
+  if (quo_json_get (action, "groups") != NULL)
+    return mark_partition (view, quo_json_get (action, "groups"), mark);
+  if (quo_json_get (action, "message") != NULL)
+    return mark_message (view, action, mark);
+  return mark_node (view, quo_json_get_text (action, "node"), quo_json_get_time (action, "at", 0),
+                    mark);
+}
+
+static gboolean
+mark_moved_action (QuoDiagramView *view, QuoSuggestionMark *mark)
+{
+  const QuoSuggestion *suggestion = view->suggestion;
+  QuoTime time = 0;
+
+  if (!g_str_has_prefix (suggestion->path, SCRIPT)
+      || !quo_time_parse (suggestion->value, &time, NULL))
+    return FALSE;
+
+  QuoRun *run = quo_diagram_run (view->diagram);
+  guint nth = (guint) g_ascii_strtoull (suggestion->path + strlen (SCRIPT), NULL, 10);
+  guint32 event = quo_run_find_action_subject (run, nth);
+
+  g_assert (event != QUO_NO_EVENT);
+
+  QuoTrace *trace = quo_run_trace (run);
+  guint lane = quo_trace_node (trace, event);
+
+  mark->is_drag = TRUE;
+  return quo_gesture_lane_point (view, lane, quo_trace_time (trace, event), &mark->from)
+         && quo_gesture_lane_point (view, lane, time, &mark->to);
+}
+
+/* Returns FALSE if nothing is suggested, or if @view does not show the target. */
+gboolean
+quo_suggestion_mark_find (QuoDiagramView *view, QuoSuggestionMark *ret_mark)
+{
+  g_return_val_if_fail (QUO_IS_DIAGRAM_VIEW (view), FALSE);
+
+  if (view->suggestion == NULL || !quo_gesture_can_edit (view))
+    return FALSE;
+  quo_diagram_view_ensure_scene (view);
+  *ret_mark = (QuoSuggestionMark){ 0 };
+
+  gboolean is_found = view->suggestion->action != NULL ? mark_new_action (view, ret_mark)
+                                                       : mark_moved_action (view, ret_mark);
+  QuoLaneSpot spot;
+
+  return is_found && (!quo_gesture_lane_at (view, ret_mark->from, &spot) || spot.is_inside);
+}
+
+static void
+draw_ring (QuoScene *scene, QuoBox box)
+{
+  QuoPen pen = { .style = QUO_STYLE_SELECTION, .paint = QUO_PAINT_STROKE, .width = 2.5F };
+
+  quo_scene_add_rectangle (scene, &pen, box.x, box.y, box.width, box.height, RADIUS);
+  box = quo_box_grow (box, HALO / 2);
+  pen.width = HALO;
+  pen.opacity = 0.22F;
+  quo_scene_add_rectangle (scene, &pen, box.x, box.y, box.width, box.height, RADIUS + HALO / 2);
+}
+
+/* Along a lane, the arrow is a bow, because a straight one would strike through the labels. */
+static void
+draw_arrow (QuoDiagramView *view, QuoScene *scene, QuoPoint from, QuoPoint to)
+{
+  QuoPen pen = {
+    .style = QUO_STYLE_SELECTION, .dash = QUO_DASH_DOTTED, .head = QUO_HEAD_FILLED, .width = 2.5F
+  };
+  QuoLaneSpot spot;
+
+  if (!quo_gesture_lane_at (view, from, &spot))
+    {
+      quo_scene_add_line (scene, &pen, from.x, from.y + RADIUS, to.x, to.y);
+      return;
+    }
+
+  float dx = spot.is_sideways ? 0 : -RADIUS, dy = spot.is_sideways ? -RADIUS : 0;
+  QuoPoint bow[] = { { from.x + dx, from.y + dy },
+                     { from.x + 4 * dx, from.y + 4 * dy },
+                     { to.x + 4 * dx, to.y + 4 * dy },
+                     { to.x + dx / 2, to.y + dy / 2 } };
+
+  quo_scene_add_curve (scene, &pen, bow);
+}
+
+void
+quo_suggestion_mark_draw (QuoDiagramView *view, QuoScene *scene)
+{
+  QuoSuggestionMark mark;
+
+  if (!quo_suggestion_mark_find (view, &mark))
+    return;
+  if (mark.is_drag)
+    draw_arrow (view, scene, mark.from, mark.to);
+  if (mark.node.width > 0)
+    draw_ring (scene, quo_box_grow (mark.node, HALO / 2));
+  else
+    draw_ring (scene, quo_box_grow ((QuoBox){ mark.from.x, mark.from.y, 0, 0 }, RADIUS));
+}
