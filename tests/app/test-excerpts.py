@@ -54,7 +54,7 @@ def the_stalest_read_is_named_and_drawn():
         stale = stale_reads(operations(report))
         _, began, value = max(stale)
         same(report['events'][report['findings'][0]['evidence'][-1]]['time'] >= began, True)
-        contains(report['answer']['text'], f'read “{value}”')
+        contains(report['answer']['text'], f'read the old value “{value}”')
         contains(report['answer']['consistency']['text'], f'{len(stale)} reads are stale')
         contains(text_of(draw(scenario)), f'✗ read x → {value}')
 
