@@ -43,7 +43,8 @@ add_unexercised (GArray *caveats, QuoRun *run)
 static void
 add_idle_parts (GArray *caveats, QuoRun *run)
 {
-  static const char *const harmless[] = { "strong-model", "overload", "no-expiry", NULL };
+  static const char *const harmless[]
+    = { "strong-model", "overload", "no-expiry", "too-few-nodes", NULL };
   g_autoptr (GPtrArray) warnings = quo_run_warnings (run);
 
   for (guint i = 0; i < warnings->len; i++)

@@ -6,6 +6,7 @@
 #include "base/gettext.h"
 #include "monitor/monitor.h"
 #include "scenario/lint/lint-private.h"
+#include "scenario/main-options.h"
 #include "sim/conditions.h"
 #include "sim/meaning.h"
 
@@ -27,6 +28,30 @@ lint_options (QuoReader *reader)
         if (action->kind == QUO_ACTION_SET_OPTION && action->what == i && !action->is_off)
           quo_reader_warn (reader, "unused-key", quo_json_nth (script, action->script_index), "%s",
                            reason);
+    }
+}
+
+static void
+lint_node_counts (QuoReader *reader)
+{
+  const QuoJson *options = quo_json_get (reader->scenario->root, "options");
+
+  for (guint i = 0; i < quo_json_length (options); i++)
+    {
+      const char *id = quo_json_key (options, i);
+      const QuoMainOption *option = quo_main_option_find (&reader->protocol->declaration, id);
+      guint n_missing = option != NULL ? quo_scenario_n_missing_nodes (reader->scenario, option) : 0;
+
+      if (n_missing == 0)
+        continue;
+
+      int wanted = (int) quo_scenario_integer_option (reader->scenario, id);
+      int used = MAX (wanted - (int) n_missing, 1);
+
+      if (used < wanted)
+        quo_reader_warn (reader, "too-few-nodes", quo_json_nth (options, i),
+                         _ ("“%s” is %d, but there are too few nodes, so the run uses %d"), id,
+                         wanted, used);
     }
 }
 
@@ -161,6 +186,7 @@ quo_lint_cluster (QuoReader *reader)
   const QuoJson *network = quo_json_get (root, "network");
 
   lint_options (reader);
+  lint_node_counts (reader);
   lint_expiry (reader);
   lint_bugs (reader, quo_json_get (root, "fault"));
   lint_topology (reader, network);

@@ -5,6 +5,7 @@
 #include "base/error.h"
 #include "scenario/reader/operation.h"
 #include "scenario/reader/reader-private.h"
+#include "scenario/text/words-private.h"
 
 #include "base/gettext.h"
 #include "sim/describe.h"
@@ -400,21 +401,24 @@ char *
 quo_scenario_action_text (QuoScenario *self,
                           guint        nth)
 {
-  const QuoJson *action;
-  const char *lasts;
-  const char *every;
-  GString *text;
-  g_autofree char *base = NULL;
-  g_autofree char *shown = NULL;
-
   g_return_val_if_fail (self != NULL && nth < self->script->len, NULL);
 
-  action = quo_json_nth (quo_json_get (self->root, "script"), nth);
-  lasts = quo_reader_text (action, "lasts", NULL);
-  every = quo_reader_text (action, "every", NULL);
-  base = base_text (self, action);
-  shown = quo_shorten_text (base, SHOWN_LINE);
-  text = g_string_new (shown);
+  return quo_scenario_word_action (self, quo_json_nth (quo_json_get (self->root, "script"), nth),
+                                   NULL);
+}
+
+/* Adds the duration and interval of @action to @clause, or to its usual words if that is NULL. */
+char *
+quo_scenario_word_action (QuoScenario   *self,
+                          const QuoJson *action,
+                          const char    *clause)
+{
+  const char *lasts = quo_reader_text (action, "lasts", NULL);
+  const char *every = quo_reader_text (action, "every", NULL);
+  g_autofree char *base = clause != NULL ? g_strdup (clause) : base_text (self, action);
+  g_autofree char *shown = quo_shorten_text (base, SHOWN_LINE);
+  GString *text = g_string_new (shown);
+
   if (lasts != NULL)
     /* Translators: the duration of an action, as in “pause A for 200ms”. */
     g_string_append_printf (text, _(" for %s"), lasts);

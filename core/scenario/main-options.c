@@ -1,0 +1,190 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "scenario/main-options.h"
+
+#include "base/gettext.h"
+#include "sim/conditions.h"
+#include "sim/meaning.h"
+#include "json/members.h"
+
+/* A protocol with a long guide, or without one, leads with this many options. */
+#define N_FIRST_OPTIONS 3
+
+static const QuoMainOption main_options[] = {
+  { "two-phase-commit", "variant", N_ ("Variant") },
+  { "two-phase-commit", "vote-timeout", N_ ("Vote timeout") },
+  { "two-phase-commit", "cooperative-termination", N_ ("Cooperative termination") },
+  { "raft", "election-timeout", N_ ("Election timeout") },
+  { "raft", "heartbeat-interval", N_ ("Heartbeat") },
+  { "raft", "reads", N_ ("Reads") },
+  { "vector-clocks", NULL },
+  { "gossip", "mode", N_ ("Mode") },
+  { "gossip", "fanout", N_ ("Fanout") },
+  { "gossip", "stop", N_ ("Stop spreading") },
+  { "replicated-register", "type", N_ ("Type") },
+  { "replicated-register", "clock", N_ ("Clock"), .is_conditional = TRUE },
+  { "causal-store", "reads", N_ ("Reads") },
+  { "quorum-store", "replicas", .other_nodes = "proxies" },
+  { "quorum-store", "read-quorum", .at_most = "replicas" },
+  { "quorum-store", "write-quorum", .at_most = "replicas" },
+  { "quorum-store", "read-repair", N_ ("Read repair") },
+  { "primary-backup", "replication", N_ ("Replication") },
+  { "primary-backup", "reads", N_ ("Reads") },
+  { "primary-backup", "fail-over", N_ ("Failover") },
+  { "best-effort", "propagation", N_ ("Propagation") },
+  { "best-effort", "time-to-live", N_ ("Time to live"), .zero = N_ ("No expiry") },
+};
+
+/* A title must suit every protocol that has the option and the value. */
+static const struct
+{
+  const char *option, *value, *title;
+} value_titles[] = {
+  { "clock", "hybrid", N_ ("Hybrid logical clock") },
+  { "clock", "lamport", N_ ("Lamport clock") },
+  { "clock", "raw-wall", N_ ("Wall clock") },
+  { "clock", "wall", N_ ("Monotonic wall clock") },
+  { "conflicts", "last-writer-wins", N_ ("Last-writer-wins") },
+  { "fail-over", "timeout", N_ ("Automatic") },
+  { "mode", "cops", "COPS" },
+  { "mode", "cops-cd", "COPS-CD" },
+  { "mode", "cops-gt", "COPS-GT" },
+  { "mode", "push-pull", N_ ("Push-pull") },
+  { "reads", "at-once", N_ ("Return at once") },
+  { "reads", "block", N_ ("Wait") },
+  { "reads", "lease", N_ ("With a lease") },
+  { "reads", "log", N_ ("Through the log") },
+  { "reads", "primary", N_ ("At the primary") },
+  { "reads", "read-index", "ReadIndex" },
+  { "replication", "in-sync", N_ ("In-sync replicas") },
+  { "replication", "semi-synchronous", N_ ("Semi-synchronous") },
+  { "stop", "coin", N_ ("At random") },
+  { "stop", "counter", N_ ("By counter") },
+  { "strategy", "anti-entropy", N_ ("Anti-entropy") },
+  { "type", "g-counter", N_ ("Grow-only counter") },
+  { "type", "last-writer-wins", N_ ("Last-writer-wins") },
+  { "type", "multi-value", N_ ("Multi-value register") },
+  { "type", "or-set", N_ ("Add-wins set") },
+  { "type", "pn-counter", N_ ("Up-down counter") },
+  { "type", "rw-set", N_ ("Remove-wins set") },
+};
+
+static const QuoOptionSpec *
+get_spec (const QuoDeclaration *declaration, const char *option)
+{
+  int nth = quo_declaration_find_option (declaration, option);
+
+  g_assert (nth >= 0);
+  return &declaration->options[nth];
+}
+
+/* Returns NULL if the option has no declared title or limits. */
+const QuoMainOption *
+quo_main_option_find (const QuoDeclaration *declaration, const char *option)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (main_options); i++)
+    if (g_str_equal (main_options[i].protocol, declaration->id)
+        && g_strcmp0 (main_options[i].option, option) == 0)
+      return &main_options[i];
+  return NULL;
+}
+
+/* Returns a new string with the translated title. */
+char *
+quo_main_option_title (const QuoMainOption *self)
+{
+  if (self->title != NULL)
+    return g_strdup (_ (self->title));
+
+  const char *summary
+    = get_spec (&quo_protocol_find (self->protocol)->declaration, self->option)->summary;
+
+  g_assert (summary[1] == ':');
+  return g_strndup (summary, 1);
+}
+
+/* Returns the translated title, or NULL if the display name of @value is plain enough. */
+const char *
+quo_option_value_title (const QuoOptionSpec *option, const char *value)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (value_titles); i++)
+    if (g_str_equal (value_titles[i].option, option->id)
+        && g_str_equal (value_titles[i].value, value))
+      return _ (value_titles[i].title);
+  return NULL;
+}
+
+static gboolean
+applies (const QuoMainOption *self, QuoScenario *scenario)
+{
+  if (!self->is_conditional)
+    return self->option != NULL;
+
+  g_autoptr (QuoSimConfig) config = quo_scenario_config (scenario);
+
+  return quo_condition_holds (config, get_spec (config->declaration, self->option)->needs);
+}
+
+static void
+add_first_options (GPtrArray *specs, const QuoDeclaration *declaration)
+{
+  for (const QuoGuideSpec *row = quo_semantics_of (declaration)->guide;
+       row != NULL && row->option != NULL; row++)
+    if (!g_ptr_array_find (specs, get_spec (declaration, row->option), NULL))
+      g_ptr_array_add (specs, (gpointer) get_spec (declaration, row->option));
+  if (specs->len > QUO_MAIN_OPTIONS_MAX)
+    g_ptr_array_set_size (specs, N_FIRST_OPTIONS);
+  if (specs->len > 0 || declaration->options == NULL)
+    return;
+  for (guint i = 0; i < N_FIRST_OPTIONS && declaration->options[i].id != NULL; i++)
+    g_ptr_array_add (specs, (gpointer) &declaration->options[i]);
+}
+
+/* Returns a new array of QuoOptionSpec. A protocol without declared main options leads with the
+ * first ones of its guide. */
+GPtrArray *
+quo_scenario_main_options (QuoScenario *scenario)
+{
+  const QuoDeclaration *declaration = &quo_scenario_protocol (scenario)->declaration;
+  GPtrArray *specs = g_ptr_array_new ();
+  gboolean is_declared = FALSE;
+
+  for (guint i = 0; i < G_N_ELEMENTS (main_options); i++)
+    {
+      if (!g_str_equal (main_options[i].protocol, declaration->id))
+        continue;
+      is_declared = TRUE;
+      if (applies (&main_options[i], scenario))
+        g_ptr_array_add (specs, (gpointer) get_spec (declaration, main_options[i].option));
+    }
+  if (!is_declared)
+    add_first_options (specs, declaration);
+  g_assert (specs->len <= QUO_MAIN_OPTIONS_MAX);
+  return specs;
+}
+
+/* Returns the value that a declared option has at the start of the run. */
+gint64
+quo_scenario_integer_option (QuoScenario *scenario, const char *option)
+{
+  const QuoOptionSpec *spec = get_spec (&quo_scenario_protocol (scenario)->declaration, option);
+  const char *text
+    = quo_json_get_text (quo_json_get (quo_scenario_json (scenario), "options"), option);
+
+  g_assert (spec->type == QUO_OPTION_INT);
+  return (gint64) g_ascii_strtod (text != NULL ? text : spec->initial, NULL);
+}
+
+/* Returns how many more nodes the value of @option needs. */
+guint
+quo_scenario_n_missing_nodes (QuoScenario *scenario, const QuoMainOption *option)
+{
+  if (option->other_nodes == NULL)
+    return 0;
+
+  gint64 n = quo_scenario_integer_option (scenario, option->option)
+             + quo_scenario_integer_option (scenario, option->other_nodes)
+             - quo_scenario_n_nodes (scenario);
+
+  return (guint) MAX (n, 0);
+}

@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* The options that a form shows first, and the names and limits that it gives them. */
+
+#include "scenario/scenario.h"
+
+G_BEGIN_DECLS
+
+#define QUO_MAIN_OPTIONS_MAX 4
+
+typedef struct
+{
+  const char *protocol; /* its id */
+  const char *option;
+  const char *title;       /* untranslated; NULL for the symbol that begins the option's summary */
+  const char *zero;        /* untranslated: what a duration of 0 stands for, or NULL */
+  const char *at_most;     /* the option that it must not exceed, or NULL */
+  const char *other_nodes; /* if it counts nodes: the option that counts further ones */
+  gboolean is_conditional; /* it is a main option only while it has an effect */
+} QuoMainOption;
+
+/* main-options.c */
+const QuoMainOption *quo_main_option_find (const QuoDeclaration *declaration, const char *option);
+char *quo_main_option_title (const QuoMainOption *self);
+const char *quo_option_value_title (const QuoOptionSpec *option, const char *value);
+GPtrArray *quo_scenario_main_options (QuoScenario *scenario);
+gint64 quo_scenario_integer_option (QuoScenario *scenario, const char *option);
+guint quo_scenario_n_missing_nodes (QuoScenario *scenario, const QuoMainOption *option);
+
+/* edit/option.c */
+QuoScenario *
+quo_scenario_with_option (QuoScenario *self, const char *option, const char *text, GError **error);
+
+G_END_DECLS

@@ -1,0 +1,104 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "scenario/action-sentence.h"
+
+#include "base/gettext.h"
+#include "scenario/text/words-private.h"
+#include "json/members.h"
+
+#include <string.h>
+
+/* An action takes the first of its clauses for which it has all the keys. */
+static const struct
+{
+  const char *action, *clause;
+  const char *protocol; /* of a command */
+} clauses[] = {
+  { "crash", N_ ("{node} crashes") },
+  { "restart", N_ ("{node} restarts") },
+  { "pause", N_ ("{node} pauses") },
+  { "resume", N_ ("{node} resumes") },
+  { "isolate", N_ ("{node} is isolated") },
+  { "lose-disk", N_ ("{node} loses its disk") },
+  { "heal", N_ ("the network heals") },
+  { "refuse", N_ ("{node} will vote no"), "two-phase-commit" },
+  { "local", N_ ("{node} has the local event {name}"), "vector-clocks" },
+  { "local", N_ ("{node} has a local event"), "vector-clocks" },
+  { "send", N_ ("{node} sends {name} to {to}"), "vector-clocks" },
+  { "send", N_ ("{node} sends to {to}"), "vector-clocks" },
+  { "update", N_ ("{node} writes {value}"), "vector-clocks" },
+  { "update", N_ ("{node} sets {key} = {value}"), "gossip" },
+  { "delete", N_ ("{node} deletes {key}"), "gossip" },
+  { "tell", N_ ("{node} sends to {to}"), "gossip" },
+  { "promote", N_ ("{node} is promoted"), "primary-backup" },
+  { "evict", N_ ("{node} evicts {key}"), "best-effort" },
+};
+
+/* Returns @time with four digits, or more to keep its milliseconds: "67.02 ms", "12.345 s". */
+char *
+quo_time_format_rounded (QuoTime time)
+{
+  int n_digits = 4;
+
+  for (QuoTime seconds = ABS (time) / QUO_SECOND; seconds >= 10 && n_digits < 6; seconds /= 10)
+    n_digits++;
+  return time == 0 ? g_strdup ("0 ms") : quo_time_format_short (time, n_digits);
+}
+
+/* Returns NULL if a key is missing, or is a list or a selector, which may need a plural. */
+static char *
+fill_clause (const char *clause, const QuoJson *action)
+{
+  g_auto (GStrv) parts = g_strsplit_set (clause, "{}", -1);
+  g_autoptr (GString) text = g_string_new (NULL);
+
+  for (guint i = 0; parts[i] != NULL; i++)
+    {
+      const char *part = i % 2 == 0 ? parts[i] : quo_json_get_text (action, parts[i]);
+
+      if (part == NULL || *part == '@')
+        return NULL;
+      g_string_append (text, part);
+    }
+  return g_string_free (g_steal_pointer (&text), FALSE);
+}
+
+static QuoJson *
+with_rounded_times (const QuoJson *action)
+{
+  static const char *const keys[] = { "by", "lasts", "every", "latency", "extra" };
+  QuoJson *rounded = quo_json_ref (action);
+
+  for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
+    {
+      const char *exact = quo_json_get_text (action, keys[i]);
+      QuoTime time = 0;
+
+      if (exact == NULL || !quo_time_parse (exact, &time, NULL) || time == 0)
+        continue;
+
+      g_autofree char *text = quo_time_format_rounded (time);
+
+      quo_json_replace (&rounded, keys[i], quo_json_new_string (text));
+    }
+  return rounded;
+}
+
+/* Like quo_scenario_action_text(), but a node is the subject, and times are rounded: "A crashes for
+ * 200 ms". */
+char *
+quo_scenario_action_sentence (QuoScenario *self, guint nth)
+{
+  g_return_val_if_fail (nth < quo_scenario_n_actions (self), NULL);
+
+  const char *protocol = quo_scenario_protocol (self)->declaration.id;
+  g_autoptr (QuoJson) action
+    = with_rounded_times (quo_json_nth (quo_json_get (quo_scenario_json (self), "script"), nth));
+  g_autofree char *clause = NULL;
+
+  for (guint i = 0; i < G_N_ELEMENTS (clauses) && clause == NULL; i++)
+    if (g_str_equal (clauses[i].action, quo_scenario_action_id (self, nth))
+        && (clauses[i].protocol == NULL || g_str_equal (clauses[i].protocol, protocol)))
+      clause = fill_clause (_ (clauses[i].clause), action);
+  return quo_scenario_word_action (self, action, clause);
+}
