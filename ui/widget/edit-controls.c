@@ -12,7 +12,7 @@
 static gboolean
 is_switch (guint64 control)
 {
-  return quo_edit_control_kind (control) <= QUO_EDIT_BUG;
+  return quo_edit_control_kind (control) == QUO_EDIT_RULE;
 }
 
 /* A control keeps the focus while the scenario is rerun, but the new scene may lack it. */

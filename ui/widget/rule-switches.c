@@ -19,8 +19,10 @@ char *
 quo_rule_name (const QuoDeclaration *declaration, guint fault)
 {
   const char *name = quo_bug_rule_name (declaration, fault);
+  g_autofree char *bug = quo_bug_title (declaration->faults[fault].id);
 
-  return name != NULL ? g_strdup (name) : quo_bug_title (declaration->faults[fault].id);
+  /* Translators: the label of a switch, with the name of a bug. */
+  return name != NULL ? g_strdup (name) : g_strdup_printf (_ ("Prevent “%s”"), bug);
 }
 
 /* "fault" is one id or a list. The others keep their order. */
@@ -92,15 +94,13 @@ quo_rule_switches_install (GtkWidgetClass *klass)
 }
 
 static char *
-name_item (guint64 control, const QuoLineBug *bug)
+name_item (const QuoLineBug *bug)
 {
-  if (quo_edit_control_kind (control) == QUO_EDIT_OTHER_BUGS)
-    /* Translators: the identifier of a bug. */
-    return bug->is_injected ? quo_bug_title (bug->id)
-                            : g_strdup_printf (_ ("Inject “%s”"), bug->id);
-  /* Translators: the name of a rule, and the identifier of the bug that breaks it. */
+  g_autofree char *title = quo_bug_title (bug->id);
+
+  /* Translators: the name of a rule, and that of the bug that breaks it. */
   return g_strdup_printf (bug->is_injected ? _ ("Switch On “%s” (%s)") : _ ("Switch Off “%s” (%s)"),
-                          bug->name, bug->id);
+                          bug->name, title);
 }
 
 static void
@@ -110,7 +110,7 @@ offer_bugs (QuoDiagramView *view, guint64 control, GArray *bugs)
 
   quo_each (const QuoLineBug, bug, bugs)
     {
-      g_autofree char *label = name_item (control, bug);
+      g_autofree char *label = name_item (bug);
       g_autoptr (GMenuItem) item = g_menu_item_new (label, NULL);
 
       g_menu_item_set_action_and_target (item, "rule.toggle", "u", bug->fault);
@@ -129,8 +129,6 @@ find_bugs (QuoDiagramView *view, guint64 control)
 {
   const QuoAlgorithmStep *step = quo_algorithm_view_read (view->diagram, &view->view, NULL);
 
-  if (step != NULL && quo_edit_control_kind (control) == QUO_EDIT_OTHER_BUGS)
-    return step->other_bugs;
   if (step == NULL || step->listing == NULL)
     return NULL;
   quo_each (const QuoListingLine, line, step->listing->lines)
@@ -142,16 +140,10 @@ find_bugs (QuoDiagramView *view, guint64 control)
 void
 quo_rule_switch_press (QuoDiagramView *view, guint64 control)
 {
-  if (quo_edit_control_kind (control) == QUO_EDIT_BUG)
-    {
-      toggle (view, quo_edit_control_nth (control));
-      return;
-    }
-
   GArray *bugs = find_bugs (view, control);
 
   g_return_if_fail (bugs != NULL && bugs->len > 0);
-  if (bugs->len > 1 || quo_edit_control_kind (control) == QUO_EDIT_OTHER_BUGS)
+  if (bugs->len > 1)
     offer_bugs (view, control, bugs);
   else
     toggle (view, g_array_index (bugs, QuoLineBug, 0).fault);

@@ -51,7 +51,7 @@ picture_shows_the_bug (void)
   guint n_strokes = 0;
 
   g_assert_true (fixture_says (scene, "B receives RequestVote"));
-  g_assert_cmpfloat (fixture_find_text (scene, "Injected bug “vote-for-short-log”").y, >, rule.y);
+  g_assert_cmpfloat (fixture_find_text (scene, "Injected bug “vote for short log”").y, >, rule.y);
   for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
     {
       QuoBox box = quo_scene_get_bounds (scene, i);
@@ -211,24 +211,20 @@ further_handlers_have_their_sentences (void)
   shot_require_text (&(Shot){ .name = "further", .scene = scene }, text);
 }
 
-/* The card fits into each height, so only the list of other rules could be cut off. */
 static void
-other_rules_are_never_cut_off (void)
+no_bug_id_is_shown (void)
 {
   g_autoptr (QuoRun) run = fixture_run (ELECTION (""));
   g_autoptr (QuoDiagram) diagram = fixture_diagram ("algorithm", run);
+  const QuoView view
+    = { .width = 700, .height = 620, .time = 25 * QUO_MILLISECOND, .has_buttons = TRUE };
+  g_autoptr (QuoScene) scene = fixture_draw (diagram, &view);
+  g_autofree char *dump = quo_scene_to_text (scene);
 
-  for (int height = 440; height < 620; height += 7)
-    {
-      const QuoView view
-        = { .width = 700, .height = height, .time = 25 * QUO_MILLISECOND, .has_buttons = TRUE };
-      g_autoptr (QuoScene) scene = fixture_draw (diagram, &view);
-      const Shot shot = { .name = "other rules", .run = run, .scene = scene };
-
-      shot_check_clipping (&shot);
-      if (height < 470 || height > 590)
-        shot_require_text (&shot, height < 470 ? "Other Rules" : "snapshot-without-sessions");
-    }
+  g_assert_nonnull (strstr (dump, "Switch a rule off"));
+  for (const QuoFaultSpec *bug = quo_trace_declaration (quo_run_trace (run))->faults;
+       bug->id != NULL; bug++)
+    g_assert_null (strstr (dump, bug->id));
 }
 
 static void
@@ -306,7 +302,7 @@ main (int argc, char **argv)
   g_test_add_func ("/algorithm/a-lesson-shows-the-node-looked-at", lesson_shows_the_node_looked_at);
   g_test_add_func ("/algorithm/long-names-are-legible", long_names_are_legible);
   g_test_add_func ("/algorithm/further-handlers", further_handlers_have_their_sentences);
-  g_test_add_func ("/algorithm/other-rules-are-never-cut-off", other_rules_are_never_cut_off);
+  g_test_add_func ("/algorithm/no-bug-id-is-shown", no_bug_id_is_shown);
   g_test_add_func ("/algorithm/entries-show-their-values", entries_show_their_values);
   generated_add_cases ("/algorithm/generated", 21, 42, generated_run_is_legible);
   return g_test_run ();

@@ -228,10 +228,13 @@ static void
 a_bug_without_a_line_offers_the_search (Fixture *fixture, gconstpointer data)
 {
   starter_open (fixture, "paxos");
+  click_label (fixture, "More options");
+  click_label (fixture, "Injected bugs");
+  hands_click (find_widget (gtk_widget_get_parent (hands_find (fixture->window, "Ignore accepted")),
+                            GTK_TYPE_SWITCH));
 
   QuoDiagramView *view = starter_view (fixture, "algorithm");
 
-  click_item (fixture, view, "Prevent “ignore-accepted”");
   wait_until (shows (fixture->window, "Search for an Example"));
   hands_rest (view);
   click_label (fixture, "Search for an Example");

@@ -65,7 +65,7 @@ void quo_step_card_draw_bugs (QuoStepCard *self, GArray *bugs, double left);
 /* switches.c */
 double quo_step_card_measure_switches (const QuoStepCard *self);
 void quo_step_card_draw_switch (QuoStepCard *self, const QuoListingLine *line, double x, double y);
-void quo_step_card_draw_other_switches (QuoStepCard *self);
+void quo_step_card_draw_switch_hint (QuoStepCard *self);
 
 /* card.c */
 QuoScene *quo_step_card_draw (QuoStepCard *self, QuoMetrics *metrics);

@@ -350,7 +350,7 @@ quo_step_card_draw (QuoStepCard *self, QuoMetrics *metrics)
     draw_paragraph (self, QUO_STEP_MUTED,
                     _ ("There is no delivery, timeout, command or restart to show yet."));
   if (self->step != NULL && self->has_switches)
-    quo_step_card_draw_other_switches (self);
+    quo_step_card_draw_switch_hint (self);
   quo_scene_append (scene, self->back, 0, 0);
   quo_scene_append (scene, self->front, 0, 0);
   quo_scene_set_size (scene, self->width, self->y + 2);

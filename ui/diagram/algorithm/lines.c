@@ -228,7 +228,8 @@ quo_text_flow_add_line (QuoTextFlow *self, const QuoListingLine *line)
 void
 quo_text_flow_add_bug (QuoTextFlow *self, const QuoLineBug *bug)
 {
-  g_autofree char *name = g_strdup_printf (_ ("Injected bug “%s”"), bug->id);
+  g_autofree char *title = quo_bug_title (bug->id);
+  g_autofree char *name = g_strdup_printf (_ ("Injected bug “%s”"), title);
 
   quo_text_flow_add_item (self, QUO_PEN (.style = QUO_STYLE_BAD, .font = QUO_FONT_STRONG), name);
   if (bug->line != NULL)
@@ -267,7 +268,7 @@ make_tooltip (const QuoListingLine *line)
     g_string_append_printf (out, "\n%s", line->names);
   quo_each (const QuoLineBug, bug, line->bugs)
     if (bug->is_injected)
-      g_string_append_printf (out, "\n%s: %s", bug->id, bug->summary);
+      g_string_append_printf (out, "\n%s", bug->summary);
   return g_string_free (out, FALSE);
 }
 

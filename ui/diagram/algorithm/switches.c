@@ -6,9 +6,9 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
-#include "diagram/shared/chip.h"
 #include "diagram/shared/edit-controls.h"
 #include "scene/capture.h"
+#include "sim/display-names.h"
 
 #define SWITCH_WIDTH  30.0
 #define SWITCH_HEIGHT 18.0
@@ -33,12 +33,13 @@ quo_draw_change_mark (QuoScene *scene, double x, double y)
                          corners, G_N_ELEMENTS (corners));
 }
 
-/* Returns a new string that names the switch of a bug that is on no line. */
+/* Returns a new string with the name of a bug in plain words. */
 char *
 quo_bug_title (const char *id)
 {
-  /* Translators: the label of a switch, with the identifier of a bug. */
-  return g_strdup_printf (_ ("Prevent “%s”"), id);
+  const char *name = quo_display_name (id);
+
+  return name == id ? g_strdelimit (g_strdup (id), "-", ' ') : g_strdup (name);
 }
 
 /* Opens a group, to which the caller may add. @x is the left edge. */
@@ -99,71 +100,17 @@ quo_step_card_draw_switch (QuoStepCard *self, const QuoListingLine *line, double
   quo_scene_mark_controls (self->front, first);
 }
 
-/* Lists the bugs that are on no line, and returns the bottom of the list. */
-static double
-draw_list (const QuoStepCard *self, QuoTextFlow flow)
-{
-  quo_text_flow_add_item (&flow, QUO_STEP_MUTED, _ ("These rules have no listing:"));
-  flow.leading = QUO_STEP_ROW + 2;
-  flow.x = flow.right;
-  quo_each (const QuoLineBug, bug, self->step->other_bugs)
-    {
-      g_autofree char *name = quo_bug_title (bug->id);
-      double middle = (flow.left + flow.right) / 2;
-
-      flow.x = flow.x < middle ? middle : flow.right;
-      quo_text_flow_reserve (&flow, SWITCH_WIDTH + QUO_STEP_GAP
-                                      + quo_text_flow_measure (self->front, QUO_STEP_PLAIN, name));
-      begin_switch (flow.scene, quo_edit_control_id (QUO_EDIT_BUG, 0, bug->fault), bug, name,
-                    (QuoPoint){ (float) flow.x, (float) flow.y });
-      flow.x += SWITCH_WIDTH + QUO_STEP_GAP;
-      quo_text_flow_add_item (&flow, QUO_STEP_PLAIN, name);
-      quo_scene_end_group (flow.scene);
-    }
-  return flow.y + QUO_STEP_ROW / 2;
-}
-
-static gboolean
-list_fits (const QuoStepCard *self, QuoTextFlow flow)
-{
-  g_autoptr (QuoScene) draft = quo_scene_new (quo_scene_get_metrics (flow.scene));
-
-  flow.scene = draft;
-  return self->height <= 0 || draw_list (self, flow) + 2 <= self->height;
-}
-
-static void
-add_menu_button (QuoTextFlow *flow)
-{
-  g_autofree char *text = g_strconcat (_ ("Other Rules"), " ▾", NULL);
-  const QuoChip button
-    = { QUO_CHIP_NODE, text, .size = 12, .id = quo_edit_control_id (QUO_EDIT_OTHER_BUGS, 0, 0),
-        .title = _ ("Other Rules: a menu of the rules that have no listing") };
-
-  quo_text_flow_reserve (flow, quo_chip_width (&button, quo_scene_get_metrics (flow->scene)));
-  flow->x += quo_chip_draw (&button, flow->scene, flow->x, flow->y);
-}
-
-/* A list that the pane would cut off becomes a menu. */
 void
-quo_step_card_draw_other_switches (QuoStepCard *self)
+quo_step_card_draw_switch_hint (QuoStepCard *self)
 {
   QuoTextFlow flow = quo_text_flow_begin (self->front, QUO_STEP_MARGIN + QUO_STEP_PADDING,
                                           self->width - QUO_STEP_MARGIN, self->y + 11);
-  gboolean has_others = self->step->other_bugs->len > 0;
   guint first = quo_scene_get_n_items (self->front);
 
-  if (!has_others && quo_step_card_measure_switches (self) <= 0)
+  if (quo_step_card_measure_switches (self) <= 0)
     return;
   quo_text_flow_add_item (&flow, QUO_STEP_MUTED,
                           _ ("Switch a rule off to see this run without it."));
-  if (has_others && list_fits (self, flow))
-    self->y = draw_list (self, flow);
-  else
-    {
-      if (has_others)
-        add_menu_button (&flow);
-      self->y = flow.y + QUO_STEP_ROW / 2;
-    }
+  self->y = flow.y + QUO_STEP_ROW / 2;
   quo_scene_mark_controls (self->front, first);
 }

@@ -10,8 +10,6 @@ G_BEGIN_DECLS
 typedef enum
 {
   QUO_EDIT_RULE = 0x40,   /* after every QuoThing; index: a rule of the listing */
-  QUO_EDIT_OTHER_BUGS,    /* the menu of all faults that are on no line */
-  QUO_EDIT_BUG,           /* index: a fault that is on no line */
   QUO_EDIT_INITIAL_EPOCH, /* index: node << 32 */
   QUO_EDIT_INITIAL_ENTRY, /* index: node << 32 | entry, from 0 */
   QUO_EDIT_NEW_ENTRY,     /* index: node << 32 */
