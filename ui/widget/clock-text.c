@@ -4,6 +4,7 @@
 
 #include "diagram/lanes/marks.h"
 #include "diagram/shared/moment.h"
+#include "scenario/action-sentence.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -12,6 +13,14 @@ char *
 quo_clock_text_in (QuoDocument *document, QuoTime time)
 {
   return quo_mark_time (quo_document_run (document), time, QUO_MICROSECOND);
+}
+
+/* Returns a simulated time as the fields of a form round it. */
+char *
+quo_clock_text_rounded (QuoDocument *document, QuoTime time)
+{
+  return quo_document_scenario (document) != NULL ? quo_time_format_rounded (time)
+                                                  : quo_clock_text_in (document, time);
 }
 
 /* A running time keeps its trailing zeros, so that it does not jump about. @run may be NULL. */

@@ -8,6 +8,7 @@
 G_BEGIN_DECLS
 
 char *quo_clock_text_in (QuoDocument *document, QuoTime time);
+char *quo_clock_text_rounded (QuoDocument *document, QuoTime time);
 char *quo_clock_text_running (QuoRun *run, QuoTime time, gboolean is_fine);
 
 G_END_DECLS

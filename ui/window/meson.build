@@ -55,6 +55,7 @@ window_lib = static_library (
   'editor/cluster-summary.c',
   'editor/cluster-text.c',
   'editor/distribution-field.c',
+  'editor/field-units.c',
   'editor/form-field.c',
   'editor/form-group.c',
   'editor/form-section.c',

@@ -609,7 +609,6 @@ static const QuoDefaultSpec defaults[] = {
 static const QuoGuideSpec guide[] = {
   { "writers", "origin", N_ ("Only the origin accepts writes; the other nodes are caches") },
   { "writers", "any", N_ ("Every node accepts writes and sends them to its peers") },
-  { "propagation" },
   { "order", "newest", N_ ("The update with the highest sequence number wins") },
   { "order", "arrival", N_ ("The last update to arrive wins") },
   { NULL },

@@ -579,7 +579,6 @@ static const QuoCardSpec card = {
 };
 
 static const QuoGuideSpec guide[] = {
-  { "mode" },
   { "reads", "at-once", N_ ("A read returns the version that is visible now") },
   { "reads", "block", N_ ("A read waits for the dependencies of a newer version") },
   { NULL },

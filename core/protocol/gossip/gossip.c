@@ -579,8 +579,6 @@ static const QuoCardSpec card = {
   .ignored = QUO_CASES ({ "deleted=1" }),
 };
 
-static const QuoGuideSpec guide[] = { { "strategy" }, { "mode" }, { NULL } };
-
 static gboolean
 can_repair (const QuoCluster *cluster)
 {
@@ -606,7 +604,6 @@ static const QuoSemantics semantics = {
   .algorithm = &quo_gossip_algorithm,
   .data = &data_semantics,
   .scopes = { [INVARIANT_USEFUL_RESETS] = "strategy=rumor" },
-  .guide = guide,
   .has_lone_reads = TRUE,
   .tested_by = {
     [INVARIANT_ONE_VALUE] = QUO_TESTED_BY_UPDATE,

@@ -699,9 +699,6 @@ static const QuoDefaultSpec defaults[] = {
 };
 
 static const QuoGuideSpec guide[] = {
-  { "replicas" },
-  { "read-quorum" },
-  { "write-quorum" },
   { "conflicts", "last-writer-wins",
     N_ ("The write with the latest timestamp replaces concurrent ones") },
   { "conflicts", "siblings", N_ ("Concurrent writes are kept as siblings") },

@@ -567,13 +567,10 @@ static const QuoDefaultSpec defaults[] = {
   { NULL },
 };
 
-static const QuoGuideSpec guide[] = { { "type" }, { "clock" }, { NULL } };
-
 static const QuoSemantics semantics = {
   .about = QUO_ABOUT_REPLICAS,
   .algorithm = &quo_replicated_algorithm,
   .defaults = defaults,
-  .guide = guide,
   .has_lone_reads = TRUE,
   .scopes = { [INVARIANT_NO_LOST_WRITE] = "type!=g-counter|pn-counter",
               [INVARIANT_NO_RESURFACING] = "type!=g-counter|pn-counter",

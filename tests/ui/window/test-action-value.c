@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 #include "window/editor/action-value.h"
+#include "window/editor/field-units.h"
 
 #include <string.h>
 
@@ -67,6 +68,42 @@ value_comes_back_as_it_was_typed (void)
     }
 }
 
+static void
+a_number_takes_the_shown_unit (void)
+{
+  /* The typed text, the stored value, the default unit and the result. */
+  static const char *const cases[][4] = {
+    { "30", "250ms", "ms", "30ms" },  { " 2.5 ", "1500ms", "ms", "2.5s" },
+    { "50", "0s", "ms", "50ms" },     { "-5", "", "ms", "-5ms" },
+    { "1 s", "250ms", "ms", "1 s" },  { "3", "5/m", "/s", "3/m" },
+    { "2", "1GiB", "MiB", "2GiB" },   { "512", "4096", "MiB", "512" },
+    { "7", "5ms", NULL, "7" },        { "2", "0", "", "2" },
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autofree char *text = quo_quantity_from_text (cases[i][0], cases[i][1], cases[i][2]);
+
+      g_assert_cmpstr (text, ==, cases[i][3]);
+    }
+}
+
+static void
+a_range_has_several_spellings (void)
+{
+  static const char *const cases[][2] = {
+    { "200–400 ms", "200ms..400ms" }, { "1 - 2 s", "1s..2s" }, { "500ms..1s", "500ms..1s" },
+    { "200", "200ms..200ms" },        { "soon", "soon" },      { "", "" },
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autofree char *text = quo_time_range_from_text (cases[i][0], "150ms..300ms");
+
+      g_assert_cmpstr (text, ==, cases[i][1]);
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -75,5 +112,9 @@ main (int argc, char **argv)
                    text_becomes_what_a_file_has);
   g_test_add_func ("/ui/window/action-value/value-comes-back-as-it-was-typed",
                    value_comes_back_as_it_was_typed);
+  g_test_add_func ("/ui/window/action-value/a-number-takes-the-shown-unit",
+                   a_number_takes_the_shown_unit);
+  g_test_add_func ("/ui/window/action-value/a-range-has-several-spellings",
+                   a_range_has_several_spellings);
   return g_test_run ();
 }

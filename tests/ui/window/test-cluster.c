@@ -104,7 +104,7 @@ typed_value_is_one_step_that_says_what_it_did (Fixture *fixture, gconstpointer d
   g_assert_true (quo_form_field_enter (heartbeat, "100 ms"));
   assert_value (fixture, "/options/heartbeat-interval", "100 ms");
   g_assert_cmpstr (quo_document_undo_name (fixture->document), ==,
-                   "Change Heartbeat interval to 100 ms");
+                   "Change Heartbeat to 100 ms");
   do_action (fixture, "win.undo");
   assert_value (fixture, "/options/heartbeat-interval", NULL);
   /* Back to the default is nothing that a file has to say. */
@@ -377,16 +377,16 @@ first_option (Fixture *fixture)
 }
 
 static void
-reads_lead_and_describe_their_value (Fixture *fixture, gconstpointer data)
+a_tooltip_describes_the_value (Fixture *fixture, gconstpointer data)
 {
   QuoFormField *reads = field (fixture, "/options/reads");
+  GtkWidget *choice = find_widget (GTK_WIDGET (reads), GTK_TYPE_DROP_DOWN);
 
-  g_assert_true (first_option (fixture) == GTK_WIDGET (reads));
-  g_assert_true (shows (reads, "committed as a log entry"));
+  g_assert_nonnull (strstr (gtk_widget_get_tooltip_text (choice), "committed as a log entry"));
   g_assert_true (quo_form_field_enter (reads, "local"));
   assert_value (fixture, "/options/reads", "local");
-  g_assert_true (shows (reads, "may be stale"));
-  g_assert_false (shows (reads, "committed as a log entry"));
+  g_assert_nonnull (strstr (gtk_widget_get_tooltip_text (choice), "may be stale"));
+  g_assert_false (shows (reads, "may be stale"));
 }
 
 static void
@@ -497,7 +497,7 @@ undecided_expectation_has_no_cross (Fixture *fixture, gconstpointer data)
     0, "Replace", NULL));
   quo_document_wait (fixture->document);
   g_assert_true (quo_run_outcome (quo_document_run (fixture->document), 0)->is_undecided);
-  g_assert_nonnull (field (fixture, "/until"));
+  g_assert_nonnull (field (fixture, "/expect/0/invariant"));
   wait_until_idle (fixture->window);
   g_assert_true (shows (scenario_panel_of (fixture), "? undecided"));
 }
@@ -613,7 +613,7 @@ preset_keeps_its_names_through_a_file (Fixture *fixture, gconstpointer data)
   g_assert_true (quo_form_field_enter (field (fixture, "/protocol"), "raft"));
   settle ();
   g_assert_cmpstr (quo_form_field_path (QUO_FORM_FIELD (first_option (fixture))), ==,
-                   "/options/reads");
+                   "/options/election-timeout");
 }
 
 static gboolean
@@ -644,7 +644,7 @@ main (int argc, char **argv)
 {
   static const Claim claims[] = {
     { "each-released-part-takes-the-focus", each_released_part_takes_the_focus, FULL_ONLY },
-    { "reads-lead-and-describe-their-value", reads_lead_and_describe_their_value },
+    { "a-tooltip-describes-the-value", a_tooltip_describes_the_value },
     { "every-protocol-has-its-options-and-fits", every_protocol_has_its_options_and_fits },
     { "collapsed-group-shows-its-warnings",
       collapsed_group_shows_its_warnings },

@@ -136,8 +136,8 @@ a_partitioned_leader_serves_a_stale_read (Fixture *fixture, gconstpointer data)
   guint n_before = hands_n_actions ();
 
   open_cluster (fixture, "one-site");
-  click_label (fixture, "log");
-  click_item (fixture, fixture->window, "local");
+  click_label (fixture, "Through the log");
+  click_item (fixture, fixture->window, "Local");
   g_assert_false (has_stale_read (fixture));
   stroke_at (fixture, 2 * QUO_SECOND);
   g_assert_true (has_stale_read (fixture));
@@ -288,7 +288,7 @@ markers_move_and_have_menus (Fixture *fixture, gconstpointer data)
   quo_document_wait (fixture->document);
   g_assert_null (hands_find (bar_of (fixture), "Script"));
   click_timeline (fixture, GDK_BUTTON_PRIMARY, time + 10 * MS, MARKER_Y);
-  hands_click (hands_find (quo_run_page_sidebar (fixture->window->page), "crash A"));
+  hands_click (hands_find (quo_run_page_sidebar (fixture->window->page), "A crashes"));
   selection_click (fixture, "Delete");
   g_assert_cmpuint (quo_scenario_n_actions (scenario_of (fixture)), ==, 1);
   assert_action (fixture, 0, "alice writes x = 1", time + 10 * MS);

@@ -353,6 +353,7 @@ the_form_has_fields_for_a_distribution (Fixture *fixture, gconstpointer data)
   hands_click (hands_find (quo_run_page_sidebar (quo_window_page (fixture->window)), "alice"));
   wait_for_label (fixture->window, "Local node");
   hands_press (fixture->window, "Escape");
+  hands_click (hands_find (quo_run_page_sidebar (quo_window_page (fixture->window)), "Network"));
   click_label (fixture, "Latency");
 
   GtkWidget *maximum
@@ -392,6 +393,8 @@ a_key_opens_a_menu_that_has_scrolled_away (Fixture *fixture, gconstpointer data)
     = gtk_widget_get_ancestor (wait_for_label (window, "Expectations"), QUO_TYPE_SIDEBAR_SECTION);
   GtkWidget *button = find_widget (section, GTK_TYPE_MENU_BUTTON);
 
+  quo_sidebar_section_reveal (section);
+  quo_sidebar_section_reveal (gtk_widget_get_prev_sibling (section));
   /* The unfolded rows push the focused button off the screen. */
   gtk_widget_grab_focus (button);
   quo_form_group_open (wait_for_label (window, "Loss, topology and disks"));

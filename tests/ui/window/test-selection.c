@@ -170,7 +170,7 @@ static void
 an_invalid_value_is_explained_beside_its_field (Fixture *fixture, gconstpointer data)
 {
   static const char *const mistakes[][3]
-    = { { "value", "\t", "missing" }, { "at", "5\r", "ms" }, { "at", "soon\r", "soon" } };
+    = { { "value", "\t", "missing" }, { "at", "5 kg\r", "ms" }, { "at", "soon\r", "soon" } };
 
   select_write (fixture);
   for (guint i = 0; i < G_N_ELEMENTS (mistakes); i++)
@@ -242,7 +242,7 @@ each_shape_of_fault_is_changed (Fixture *fixture, gconstpointer data)
     { "'do': 'heal'", "at", "310ms\t", "at", "310ms" },
     { "'do': 'drop', 'message': { 'to': 'B' }", "to", "C", "message.to", "C" },
     { "'do': 'delay', 'message': { 'to': 'B' }, 'by': '5ms'", "by", "8ms\r", "by", "8ms" },
-    { "'do': 'set-option', 'option': 'heartbeat-interval', 'value': '90ms'", "value", "40ms\r",
+    { "'do': 'set-option', 'option': 'heartbeat-interval', 'value': '90ms'", "value", "40\r",
       "value", "40ms" },
     { "'do': 'transfer', 'node': 'A', 'to': 'B'", "to", "C", "to", "C" },
   };
@@ -291,7 +291,7 @@ a_message_is_delayed_dropped_and_restored (Fixture *fixture, gconstpointer data)
   selection_type (fixture, "arrival", "1ms\r");
   assert_shows (fixture, "cannot arrive before it is sent");
   starter_check_unchanged (fixture);
-  selection_type (fixture, "delay", "35ms\r");
+  selection_type (fixture, "delay", "35\r");
   selection_assert_focus (fixture, "delay");
   g_assert_cmpint (selected_arrival (fixture).time, ==, 55 * MS);
   selection_type (fixture, "arrival", "25ms\t");
@@ -380,6 +380,8 @@ a_node_has_its_actions_and_its_state (Fixture *fixture, gconstpointer data)
   open_script (fixture, NULL);
   quo_document_set_time (fixture->document, 300 * MS);
   quo_document_select (fixture->document, quo_thing_id (QUO_THING_PARTICIPANT, NODE_C));
+  g_assert_false (shows (selection_panel (fixture), "follower"));
+  selection_click (fixture, "State");
   assert_shows (fixture, "follower");
   selection_click (fixture, "Crash");
   assert_value (fixture, "script.3.node", "C");

@@ -148,6 +148,7 @@ static void
 a_drag_shows_no_outdated_result (Fixture *fixture, gconstpointer data)
 {
   starter_open (fixture, "primary-backup");
+  click_label (fixture, "Expectations");
   wait_until (shows (get_sidebar (fixture), "✓ holds"));
   quo_document_begin_preview (fixture->document);
   g_assert_false (shows (get_sidebar (fixture), "✓ holds"));

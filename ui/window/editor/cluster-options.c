@@ -6,24 +6,22 @@
 #include "window/editor/cluster-private.h"
 
 #include "scenario/graph.h"
+#include "scenario/main-options.h"
 #include "scenario/preset.h"
 #include "sim/meaning.h"
 #include "widget/names.h"
 #include "widget/parts.h"
 #include "window/editor/action-value.h"
+#include "window/editor/cluster-summary.h"
 #include "window/editor/distribution-field.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
-/* At most OPTIONS_MAX options are unfolded. A longer option guide, or a protocol without one,
- * leads with its first OPTIONS_SHOWN. */
-#define OPTIONS_MAX   4
-#define OPTIONS_SHOWN 3
-
-/* The titles of protocols and the choices of options are longer than most values, px. */
-#define PROTOCOL_WIDTH 184
-#define OPTION_WIDTH   156
+/* The room that a title and its editor share, and the limits of the editor's width, px. */
+#define ROW_WIDTH        258
+#define EDITOR_WIDTH_MIN 136
+#define EDITOR_WIDTH_MAX 190
 
 static const QuoDeclaration *
 declaration_of (QuoFormSection *self)
@@ -91,11 +89,43 @@ explain_option (QuoScenario *scenario, const char *path, const char *value)
   return NULL;
 }
 
-static void
-add_option (QuoFormSection *self, const QuoOptionSpec *option, gboolean is_brief)
+static QuoScenario *
+edit_option (QuoScenario *scenario, const char *path, const char *text, GError **error)
 {
+  return quo_scenario_with_option (scenario, path + strlen ("/options/"), text, error);
+}
+
+static char *
+name_option (QuoFormSection *self, const QuoOptionSpec *option)
+{
+  const QuoMainOption *declared = quo_main_option_find (declaration_of (self), option->id);
+
+  return declared != NULL ? quo_main_option_title (declared) : quo_title_of (option->id);
+}
+
+static GStrv
+name_values (const QuoOptionSpec *option)
+{
+  g_autoptr (GStrvBuilder) titles = g_strv_builder_new ();
+
+  for (guint i = 0; option->values != NULL && option->values[i] != NULL; i++)
+    {
+      const char *declared = quo_option_value_title (option, option->values[i]);
+      g_autofree char *derived = quo_title_of (option->values[i]);
+
+      g_strv_builder_add (titles, declared != NULL ? declared : derived);
+    }
+  return g_strv_builder_end (titles);
+}
+
+static void
+add_option (QuoFormSection *self, const QuoOptionSpec *option, int width)
+{
+  const QuoMainOption *declared = quo_main_option_find (declaration_of (self), option->id);
+  const char *zero = declared != NULL ? declared->zero : NULL;
   g_autofree char *path = g_strconcat ("/options/", option->id, NULL);
-  g_autofree char *title = quo_title_of (option->id);
+  g_autofree char *title = name_option (self, option);
+  g_auto (GStrv) titles = name_values (option);
   g_auto (GStrv) nodes = option->type == QUO_OPTION_NODE
                            ? quo_form_choices (quo_form_section_scenario (self), "node")
                            : NULL;
@@ -108,37 +138,63 @@ add_option (QuoFormSection *self, const QuoOptionSpec *option, gboolean is_brief
                                       .choices = (const char *const *) nodes,
                                       .initial = option->initial != NULL ? option->initial : "",
                                       .explain = explain_option,
-                                      .is_brief = is_brief,
-                                      .width = OPTION_WIDTH,
+                                      .edit = edit_option,
+                                      .titles = (const char *const *) titles,
+                                      .hint = zero != NULL ? _ (zero) : NULL,
+                                      .is_brief = TRUE,
+                                      .width = width,
                                     });
 }
 
 /* Returns the unfolded options. A preset's settings replace them. */
 static GPtrArray *
-leading_options (QuoFormSection *self)
+leading_options (QuoScenario *scenario)
 {
-  const QuoDeclaration *declaration = declaration_of (self);
-  const QuoOptionSpec *options = declaration->options;
-  g_auto (GStrv) settings = quo_preset_settings (quo_form_section_scenario (self));
-  GPtrArray *leading = g_ptr_array_new ();
+  g_auto (GStrv) settings = quo_preset_settings (scenario);
 
-  if (settings[0] != NULL || options == NULL)
-    return leading;
-  for (const QuoGuideSpec *row = quo_semantics_of (declaration)->guide;
-       row != NULL && row->option != NULL; row++)
+  return settings[0] != NULL ? g_ptr_array_new () : quo_scenario_main_options (scenario);
+}
+
+static int
+measure_title (QuoFormSection *self, const char *title)
+{
+  g_autoptr (PangoLayout) layout = gtk_widget_create_pango_layout (GTK_WIDGET (self), title);
+  int width = 0;
+
+  pango_layout_get_pixel_size (layout, &width, NULL);
+  return width;
+}
+
+/* The unfolded editors form a column, which takes the room that the longest title leaves. */
+static int
+choose_editor_width (QuoFormSection *self, GPtrArray *options)
+{
+  int longest = measure_title (self, _ ("Protocol"));
+
+  for (guint i = 0; i < options->len; i++)
     {
-      int nth = quo_declaration_find_option (declaration, row->option);
+      const QuoOptionSpec *option = options->pdata[i];
+      g_autofree char *title = name_option (self, option);
+      int width = option->type == QUO_OPTION_BOOL ? 0 : measure_title (self, title);
 
-      if (!g_ptr_array_find (leading, &options[nth], NULL))
-        g_ptr_array_add (leading, (gpointer) &options[nth]);
+      longest = MAX (longest, width);
     }
-  if (leading->len > OPTIONS_MAX)
-    g_ptr_array_set_size (leading, OPTIONS_SHOWN);
-  if (leading->len > 0)
-    return leading;
-  for (guint i = 0; i < OPTIONS_SHOWN && options[i].id != NULL; i++)
-    g_ptr_array_add (leading, (gpointer) &options[i]);
-  return leading;
+  return CLAMP (ROW_WIDTH - longest, EDITOR_WIDTH_MIN, EDITOR_WIDTH_MAX);
+}
+
+/* This switch changes the diagrams, but not the scenario. */
+static void
+add_lamport_switch (QuoFormSection *self)
+{
+  const char *title = _ ("Lamport timestamps");
+  GtkWidget *line = quo_form_section_add (self, gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 8));
+  GtkWidget *toggle = g_object_new (GTK_TYPE_SWITCH, "action-name", "clocks.lamport", "valign",
+                                    GTK_ALIGN_CENTER, NULL);
+
+  gtk_widget_add_css_class (line, "form-switch");
+  gtk_widget_set_tooltip_text (line, _ ("Shows each event’s Lamport timestamp in the diagrams"));
+  quo_box_add (line, quo_paragraph_new (title, NULL));
+  quo_set_name (quo_box_add (line, toggle), title);
 }
 
 static char *
@@ -171,6 +227,7 @@ add_setting (QuoFormSection *self, const char *setting)
                                            .edit = quo_preset_set,
                                            .read = quo_preset_get,
                                            .explain = explain_setting,
+                                           .unit = values[0] != NULL ? NULL : "",
                                            .is_wide = TRUE,
                                          });
 
@@ -182,12 +239,13 @@ sign_options (QuoScenario *scenario, gconstpointer data)
 {
   g_autofree char *preset = quo_scenario_value_json (scenario, "/preset");
   g_autofree char *names = quo_cluster_sign_names (scenario, NULL);
+  g_autoptr (GPtrArray) leading = leading_options (scenario);
 
-  return g_strconcat (names, preset, NULL);
+  return g_strdup_printf ("%s%u %s", names, leading->len, preset != NULL ? preset : "");
 }
 
 static void
-add_protocol (QuoFormSection *self)
+add_protocol (QuoFormSection *self, int width)
 {
   const QuoDeclaration *declaration = declaration_of (self);
   g_autoptr (GPtrArray) ids = g_ptr_array_new ();
@@ -213,7 +271,7 @@ add_protocol (QuoFormSection *self)
                                       .edit = edit_protocol,
                                       .read = quo_scenario_value_text,
                                       .is_brief = TRUE,
-                                      .width = PROTOCOL_WIDTH,
+                                      .width = width,
                                     });
 }
 
@@ -221,21 +279,24 @@ static void
 fill_consistency (QuoFormSection *self, gconstpointer data)
 {
   g_auto (GStrv) settings = quo_preset_settings (quo_form_section_scenario (self));
-  g_autoptr (GPtrArray) leading = leading_options (self);
+  g_autoptr (GPtrArray) leading = leading_options (quo_form_section_scenario (self));
   g_autofree char *database
     = quo_scenario_value_text (quo_form_section_scenario (self), "/preset/database");
+  int width = choose_editor_width (self, leading);
 
-  add_protocol (self);
+  add_protocol (self, width);
   if (database != NULL && settings[0] != NULL)
     {
       g_autofree char *heading = g_strdup_printf (_ ("%s settings"), database);
 
       quo_form_section_add (self, quo_paragraph_new (heading, "form-heading"));
     }
-  for (guint i = 0; i < OPTIONS_MAX && settings[i] != NULL; i++)
+  for (guint i = 0; i < QUO_MAIN_OPTIONS_MAX && settings[i] != NULL; i++)
     add_setting (self, settings[i]);
   for (guint i = 0; i < leading->len; i++)
-    add_option (self, leading->pdata[i], TRUE);
+    add_option (self, leading->pdata[i], width);
+  if (quo_declaration_find_use (declaration_of (self), QUO_USE_LAMPORT) >= 0)
+    add_lamport_switch (self);
 }
 
 GtkWidget *
@@ -303,9 +364,9 @@ fill_options (QuoFormSection *self, gconstpointer data)
   const QuoFaultSpec *faults = declaration_of (self)->faults;
   g_auto (GStrv) settings = quo_preset_settings (quo_form_section_scenario (self));
   g_auto (GStrv) limits = quo_preset_limits (quo_form_section_scenario (self));
-  g_autoptr (GPtrArray) leading = leading_options (self);
+  g_autoptr (GPtrArray) leading = leading_options (quo_form_section_scenario (self));
 
-  for (guint i = OPTIONS_MAX; i < g_strv_length (settings); i++)
+  for (guint i = QUO_MAIN_OPTIONS_MAX; i < g_strv_length (settings); i++)
     add_setting (self, settings[i]);
   if (limits[0] != NULL)
     quo_form_section_add_folded (
@@ -320,7 +381,7 @@ fill_options (QuoFormSection *self, gconstpointer data)
     }
   for (guint i = 0; options[i].id != NULL; i++)
     if (!g_ptr_array_find (leading, &options[i], NULL))
-      add_option (self, &options[i], FALSE);
+      add_option (self, &options[i], EDITOR_WIDTH_MIN);
   quo_form_section_add_button (self, _ ("Defa_ults"), G_CALLBACK (on_defaults));
 }
 

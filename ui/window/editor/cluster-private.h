@@ -33,9 +33,7 @@ void       quo_cluster_add_client  (QuoFormSection *nodes, gboolean has_workload
 void       quo_cluster_add_region  (QuoFormSection *regions);
 void       quo_cluster_add_item    (QuoFormSection *list, guint kind);
 
-/* What runs show of the cluster: its quorum, fault tolerance and latency. */
-GtkWidget *quo_cluster_tolerance_new (QuoDocument *document);
-GtkWidget *quo_cluster_medians_new   (QuoDocument *document);
+/* The guarantees that the settings lack. */
 GtkWidget *quo_cluster_losses_new    (QuoDocument *document);
 
 /* @step as a step of a JSON Pointer. */

@@ -5,6 +5,7 @@
 #include "window/editor/cluster-private.h"
 
 #include "widget/parts.h"
+#include "window/editor/field-units.h"
 #include "window/editor/form-group.h"
 
 #include <glib/gi18n-lib.h>
@@ -119,7 +120,7 @@ add_latency (QuoFormSection *self, guint nth, gconstpointer data)
                                       .title = name,
                                       .label = to,
                                       .help = name,
-                                      .hint = "ms, s",
+                                      .unit = QUO_TIME_UNIT,
                                       .edit = edit_cell,
                                       .read = read_cell,
                                       .is_brief = TRUE,

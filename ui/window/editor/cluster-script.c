@@ -5,6 +5,7 @@
 #include "window/editor/cluster-private.h"
 
 #include "document/preview.h"
+#include "scenario/action-sentence.h"
 #include "widget/parts.h"
 #include "window/common/sidebar-parts.h"
 #include "json/members.h"
@@ -64,8 +65,8 @@ add_action (QuoFormSection *self, guint place, gconstpointer data)
   guint nth = order[place];
   ScriptRowSpan span = { quo_scenario_action_time (scenario, nth), QUO_TIME_NEVER };
   gboolean is_off = quo_scenario_action_is_off (scenario, nth);
-  g_autofree char *text = quo_scenario_action_text (scenario, nth);
-  g_autofree char *when = quo_time_format_short (span.from, 5);
+  g_autofree char *text = quo_scenario_action_sentence (scenario, nth);
+  g_autofree char *when = quo_time_format_rounded (span.from);
   GtkWidget *row = quo_sidebar_row_new (text, is_off ? _ ("disabled") : when, NULL);
 
   if (place + 1 < quo_scenario_n_actions (scenario))

@@ -2,7 +2,7 @@
 
 /* Sums a cluster up, from its run and from trials in the background. */
 
-#include "window/editor/cluster-private.h"
+#include "window/editor/cluster-summary.h"
 
 #include "base/quantile.h"
 #include "document/job.h"
@@ -12,6 +12,7 @@
 #include "scenario/program.h"
 #include "widget/parts.h"
 #include "window/editor/form-group.h"
+#include "window/editor/form-section.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>

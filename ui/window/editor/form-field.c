@@ -7,6 +7,7 @@
 #include "widget/names.h"
 #include "widget/parts.h"
 #include "window/editor/action-value.h"
+#include "window/editor/field-units.h"
 #include "window/editor/form-section.h"
 
 #include <glib/gi18n-lib.h>
@@ -22,9 +23,8 @@
 #define SEGMENTS_MAX      4
 #define SEGMENT_CHARS_MAX 28
 
-/* The widths of the editors beside a title, px. */
-#define EDITOR_WIDTH  136
-#define STEPPER_WIDTH 112
+/* The width of an editor beside its title, px. */
+#define EDITOR_WIDTH 136
 
 struct _QuoFormField
 {
@@ -34,7 +34,6 @@ struct _QuoFormField
   GtkWidget *label;
   GtkWidget *editor;  /* an entry, a combo box with one, a drop-down, a switch or segments */
   GtkWidget *help;    /* or NULL */
-  GtkWidget *reset;   /* or NULL */
   GtkWidget *less, *more; /* step a whole number, or NULL */
   GtkWidget *error_label;
 
@@ -43,6 +42,8 @@ struct _QuoFormField
   char *title;
   char *initial;
   char *shown; /* what the scenario has, as it is shown */
+  const char *unit; /* see field-units.h */
+  gboolean hides_zero; /* the placeholder says what a time of 0 means */
   char **values; /* of a drop-down */
   const QuoForm *form;
   const QuoOptionSpec *option;
@@ -111,12 +112,43 @@ share_from_text (const char *text)
   return g_strdup (number);
 }
 
+/* Returns the scenario's exact value, or else the default. */
+static char *
+read_effective (QuoFormField *self)
+{
+  char *text = read_value (self);
+
+  return text != NULL ? text : g_strdup (self->initial != NULL ? self->initial : "");
+}
+
+static char *
+complete_text (QuoFormField *self, const char *text)
+{
+  g_autofree char *typed = g_strstrip (g_strdup (text));
+  g_autofree char *stored = read_effective (self);
+
+  if (self->option != NULL && self->option->type == QUO_OPTION_RANGE)
+    return quo_time_range_from_text (typed, stored);
+  return quo_quantity_from_text (typed, stored, self->unit);
+}
+
+static char *
+format_value (QuoFormField *self)
+{
+  g_autofree char *stored = read_effective (self);
+  QuoTime time = 0;
+
+  if (self->hides_zero && quo_time_parse (stored, &time, NULL) && time == 0)
+    return g_strdup ("");
+  return quo_quantity_to_text (stored, self->unit);
+}
+
 /* Returns a new scenario in which the field has @text, or NULL with an error. */
 static QuoScenario *
 make (QuoFormField *self, const char *text, GError **error)
 {
   g_autoptr (QuoScenario) scenario = quo_form_prepare (GTK_WIDGET (self), self->document, error);
-  g_autofree char *stripped = g_strstrip (g_strdup (text));
+  g_autofree char *stripped = complete_text (self, text);
 
   if (scenario == NULL)
     return NULL;
@@ -129,8 +161,6 @@ make (QuoFormField *self, const char *text, GError **error)
       return old != NULL ? quo_scenario_without_value (scenario, self->path, error)
                          : quo_scenario_ref (scenario);
     }
-  if (self->option != NULL)
-    return quo_scenario_with_value (scenario, self->path, stripped, error);
 
   g_autofree char *typed = is_share (self) ? share_from_text (stripped)
                                            : g_strdup (stripped);
@@ -177,6 +207,17 @@ show_error (QuoFormField *self, const char *message)
   gtk_accessible_update_property (editor, GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, message, -1);
 }
 
+/* The scenario's reader names an option by its id, which the form does not show. */
+static void
+show_refusal (QuoFormField *self, const GError *error)
+{
+  g_autoptr (GString) words = g_string_new (error != NULL ? quo_scenario_error_words (error) : "");
+
+  if (self->option != NULL && g_str_has_prefix (words->str, self->option->id))
+    g_string_replace (words, self->option->id, self->title, 1);
+  show_error (self, error != NULL ? words->str : NULL);
+}
+
 static gboolean
 has_typed_text (QuoFormField *self)
 {
@@ -192,28 +233,32 @@ enable_step (QuoFormField *self, GtkWidget *button, gboolean is_enabled)
   gtk_widget_set_sensitive (button, is_enabled);
 }
 
-/* Shows the scenario's value. Typed text stays until that value changes. */
+static void
+explain_value (QuoFormField *self)
+{
+  g_autofree char *text = read_value (self);
+  g_autofree char *effect = self->explain (quo_document_scenario (self->document), self->path,
+                                           text != NULL ? text : self->initial);
+  const char *help = effect != NULL ? effect : self->summary;
+
+  if (self->help != NULL)
+    g_object_set (self->help, "label", help, "visible", *help != '\0', NULL);
+  else if (g_strcmp0 (help, gtk_widget_get_tooltip_text (self->editor)) != 0)
+    gtk_widget_set_tooltip_text (self->editor, help);
+}
+
+/* Shows the scenario's value. Typed text stays until that value changes. Only typed text is ever
+ * stored, so rounding loses nothing. */
 static void
 fill (QuoFormField *self)
 {
-  g_autofree char *text = NULL;
-  const char *effective = NULL;
-
   if (quo_document_scenario (self->document) == NULL)
     return;
-  text = read_value (self);
-  effective = text != NULL ? text : self->initial != NULL ? self->initial : "";
-  if (self->explain != NULL)
-    {
-      g_autofree char *effect = self->explain (quo_document_scenario (self->document), self->path,
-                                               text != NULL ? text : self->initial);
 
-      gtk_label_set_text (GTK_LABEL (self->help), effect != NULL ? effect : self->summary);
-      gtk_widget_set_visible (self->help, effect != NULL || *self->summary != '\0');
-    }
-  if (self->reset != NULL)
-    gtk_widget_set_visible (self->reset,
-                            text != NULL && g_strcmp0 (text, self->initial) != 0);
+  g_autofree char *effective = format_value (self);
+
+  if (self->explain != NULL)
+    explain_value (self);
   if (g_strcmp0 (self->shown, effective) == 0)
     {
       if (!has_typed_text (self) && gtk_widget_get_visible (self->error_label))
@@ -253,7 +298,16 @@ name_edit (QuoFormField *self, const char *text)
 {
   if (*text == '\0')
     return g_strdup_printf (_ ("Reset %s"), self->title);
-  return g_strdup_printf (_ ("Change %s to %s"), self->title, text);
+
+  g_autofree char *exact = complete_text (self, text);
+  g_autofree char *rounded = quo_quantity_to_text (exact, self->unit);
+  const char *value = rounded;
+
+  for (guint i = 0; GTK_IS_DROP_DOWN (self->editor) && self->values[i] != NULL; i++)
+    if (g_str_equal (self->values[i], text))
+      value = gtk_string_list_get_string (
+        GTK_STRING_LIST (gtk_drop_down_get_model (GTK_DROP_DOWN (self->editor))), i);
+  return g_strdup_printf (_ ("Change %s to %s"), self->title, value);
 }
 
 /**
@@ -281,7 +335,7 @@ quo_form_field_enter (QuoFormField *self, const char *text)
       g_clear_pointer (&self->shown, g_free);
       fill (self);
     }
-  show_error (self, error != NULL ? quo_scenario_error_words (error) : NULL);
+  show_refusal (self, error);
   if (next == NULL)
     return FALSE;
   g_free (self->shown);
@@ -320,7 +374,7 @@ on_typed (QuoFormField *self)
 
   g_autoptr (QuoScenario) next = make (self, text, &error);
 
-  show_error (self, next == NULL ? quo_scenario_error_words (error) : NULL);
+  show_refusal (self, error);
 }
 
 /* A choice from the list applies at once. */
@@ -366,13 +420,6 @@ on_step (GtkWidget *button, QuoFormField *self)
   g_autofree char *text = g_strdup_printf ("%" G_GINT64_FORMAT, value);
 
   quo_form_field_enter (self, text);
-}
-
-static void
-on_reset (QuoFormField *self)
-{
-  quo_form_field_enter (self, "");
-  gtk_widget_grab_focus (focus_of (self));
 }
 
 /* The first Escape takes back what was typed. */
@@ -547,25 +594,14 @@ quo_form_entry_new (const char *const *choices)
   return self;
 }
 
-/* An empty field shows the unit that it expects. */
 static const char *
-unit_hint (const QuoFormField *self)
+find_default_unit (const QuoFormField *self, const QuoEntrySpec *spec)
 {
-  if (is_share (self))
-    return "%";
-  switch (self->form != NULL ? self->form->kind : QUO_FORM_STRING)
-    {
-    case QUO_FORM_TIME:
-      return "ms, s";
-    case QUO_FORM_RATE:
-      return "/s";
-    case QUO_FORM_SIZE:
-      return "MiB, GiB";
-    case QUO_FORM_BANDWIDTH:
-      return "MB/s";
-    default:
-      return NULL;
-    }
+  if (spec->unit != NULL)
+    return spec->unit;
+  if (spec->option != NULL)
+    return quo_unit_of_option (spec->option);
+  return is_share (self) ? "%" : quo_unit_of_form (self->form);
 }
 
 static void
@@ -580,7 +616,7 @@ make_entry (QuoFormField *self, const QuoEntrySpec *spec)
   GtkWidget *entry = focus_of (self);
 
   gtk_entry_set_placeholder_text (GTK_ENTRY (entry),
-                                  spec->hint != NULL ? spec->hint : unit_hint (self));
+                                  spec->hint != NULL ? spec->hint : self->unit);
   gtk_editable_set_width_chars (GTK_EDITABLE (entry), 2);
   gtk_editable_set_max_width_chars (GTK_EDITABLE (entry), 2);
   g_signal_connect_swapped (entry, "changed", G_CALLBACK (on_typed), self);
@@ -603,7 +639,7 @@ make_editor (QuoFormField *self, const QuoEntrySpec *spec)
                                 self);
     }
   else if (option != NULL && option->type == QUO_OPTION_ENUM)
-    make_choice (self, option->values, NULL);
+    make_choice (self, option->values, spec->titles);
   else if (form != NULL && form->kind == QUO_FORM_ENUM && spec->is_wide
            && fits_segments (form->values))
     make_segments (self, form->values, spec->titles);
@@ -616,20 +652,6 @@ make_editor (QuoFormField *self, const QuoEntrySpec *spec)
     quo_set_choice (GTK_DROP_DOWN (self->editor), g_intern_string (self->title));
   else
     quo_set_name (focus_of (self), self->title);
-}
-
-static GtkWidget *
-make_reset (QuoFormField *self)
-{
-  g_autofree char *tip = g_strdup_printf (_ ("Reset to %s"), *self->initial != '\0'
-                                                              ? self->initial
-                                                              : _ ("the default"));
-  g_autofree char *name = g_strdup_printf ("%s: %s", self->title, tip);
-  GtkWidget *button = quo_form_icon_button ("edit-undo-symbolic", tip);
-
-  quo_set_name (button, name);
-  g_signal_connect_swapped (button, "clicked", G_CALLBACK (on_reset), self);
-  return button;
 }
 
 static GtkWidget *
@@ -647,8 +669,7 @@ make_step (QuoFormField *self, const char *icon, const char *name)
 static GtkWidget *
 make_stepper (QuoFormField *self)
 {
-  GtkWidget *box = g_object_new (GTK_TYPE_BOX, "width-request", STEPPER_WIDTH, "hexpand", FALSE,
-                                 "valign", GTK_ALIGN_CENTER, NULL);
+  GtkWidget *box = g_object_new (GTK_TYPE_BOX, "valign", GTK_ALIGN_CENTER, NULL);
   g_autofree char *less = g_strdup_printf (_ ("Decrease “%s”"), self->title);
   g_autofree char *more = g_strdup_printf (_ ("Increase “%s”"), self->title);
 
@@ -663,23 +684,18 @@ static void
 add_line (QuoFormField *self, const QuoEntrySpec *spec)
 {
   GtkWidget *line = quo_box_add (self->box, gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 8));
-  const QuoOptionSpec *option = spec->option;
+  gboolean has_steps = spec->option != NULL && spec->option->type == QUO_OPTION_INT;
 
   self->label
     = quo_box_add (line, quo_paragraph_new (spec->label != NULL ? spec->label : self->title, NULL));
   gtk_widget_set_tooltip_text (self->label, spec->tooltip);
-  /* An option declares its symbol at the start of its summary: "R: the number of …". */
-  if (option != NULL && g_ascii_isupper (option->summary[0]) && option->summary[1] == ':')
-    quo_box_add (line, quo_label_new ((char[]){ option->summary[0], '\0' }, "field-symbol"));
   if (spec->is_wide)
     quo_box_add (self->box, self->editor);
-  else if (option != NULL && option->type == QUO_OPTION_INT && spec->is_brief)
-    quo_box_add (line, make_stepper (self));
   else if (GTK_IS_SWITCH (self->editor))
     quo_box_add (line, self->editor);
   else
-    g_object_set (quo_box_add (line, self->editor), "hexpand", FALSE, "width-request",
-                  spec->width > 0 ? spec->width : EDITOR_WIDTH, NULL);
+    g_object_set (quo_box_add (line, has_steps ? make_stepper (self) : self->editor), "hexpand",
+                  FALSE, "width-request", spec->width > 0 ? spec->width : EDITOR_WIDTH, NULL);
 }
 
 static void
@@ -688,28 +704,17 @@ add_help (QuoFormField *self, const QuoEntrySpec *spec)
   g_autofree char *words
     = quo_capitalise (spec->help != NULL && *spec->help != '\0' ? _ (spec->help) : "");
   g_autofree char *range = quo_option_range_text (spec->option);
-  g_autofree char *help
-    = range != NULL ? g_strdup_printf ("%s (%s)", words, range) : g_strdup (words);
-  /* A default of 0 stands for something else, such as a majority, which only the help says. */
-  const char *brief = g_strcmp0 (self->initial, "0") == 0 ? words : "";
 
-  self->summary = g_strdup (spec->is_brief ? brief : help);
-  if (spec->is_brief && *help != '\0')
-    gtk_widget_set_tooltip_text (self->label, help);
+  self->summary = range != NULL ? g_strdup_printf ("%s (%s)", words, range) : g_strdup (words);
   if (*self->summary == '\0' && self->explain == NULL)
     return;
-  self->help = quo_paragraph_new (self->summary, "muted");
-  gtk_widget_add_css_class (self->help, "small");
-  if (self->initial == NULL || spec->is_brief)
+  if (spec->is_brief)
     {
-      quo_box_add (self->box, self->help);
+      gtk_widget_set_tooltip_text (self->label, self->summary);
       return;
     }
-
-  GtkWidget *line = quo_box_add (self->box, gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 4));
-
-  quo_box_add (line, self->help);
-  self->reset = quo_box_add (line, make_reset (self));
+  self->help = quo_box_add (self->box, quo_paragraph_new (self->summary, "muted"));
+  gtk_widget_add_css_class (self->help, "small");
 }
 
 static void
@@ -758,6 +763,8 @@ quo_form_field_new (QuoDocument *document, const QuoEntrySpec *spec)
   self->edit = spec->edit;
   self->read = spec->read;
   self->explain = spec->explain;
+  self->unit = find_default_unit (self, spec);
+  self->hides_zero = spec->hint != NULL;
   build (self, spec);
   fill (self);
   gtk_event_controller_set_propagation_phase (keys, GTK_PHASE_CAPTURE);

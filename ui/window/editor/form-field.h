@@ -41,11 +41,12 @@ typedef struct
   QuoFieldEdit         edit;    /* or NULL */
   QuoFieldRead         read;    /* or NULL */
   QuoFieldExplain      explain; /* replaces the help; or NULL */
-  const char          *hint;    /* in the place of a missing value, or NULL */
+  const char          *hint;    /* in the place of a time of 0, or NULL */
   const char          *label;   /* shown in the place of a long title, or NULL */
   const char          *tooltip; /* of the title, or NULL */
-  gboolean             is_brief; /* has its help only as a tooltip, and no reset button */
+  gboolean             is_brief; /* has its help only as a tooltip */
   gboolean             is_wide; /* stands below its title, and shows few values side by side */
+  const char          *unit;    /* if neither @form nor @option gives it; see field-units.h */
   int                  width;   /* of the editor, px; 0: as usual */
 } QuoEntrySpec;
 

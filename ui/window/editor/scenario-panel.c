@@ -28,6 +28,10 @@ struct _QuoScenarioPanel
   GtkWidget *scroller;
   GtkWidget *column;
   GtkWidget *latency;
+  GtkWidget *network_summary;
+  GtkWidget *expectations;
+  gboolean has_unmet;      /* an expectation of the latest finished run is not met */
+  gboolean folds_when_met; /* it was not the user who unfolded the expectations */
   GtkWidget *warnings[QUO_N_SCENARIO_PARTS];
 };
 
@@ -157,13 +161,33 @@ add_warnings (QuoScenarioPanel *self, QuoScenarioPart part, GtkWidget *box)
   gtk_widget_set_visible (self->warnings[part], FALSE);
 }
 
-/* Returns the box for the rows. @addition names the + button; a part without one starts folded. A
- * folded part still shows its warnings. */
+static GtkToggleButton *
+heading_of (GtkWidget *descendant)
+{
+  return quo_sidebar_section_toggle (
+    QUO_SIDEBAR_SECTION (gtk_widget_get_ancestor (descendant, QUO_TYPE_SIDEBAR_SECTION)));
+}
+
+/* Returns a label that the heading of @body shows while it is folded. */
+static GtkWidget *
+add_summary (GtkWidget *body)
+{
+  GtkWidget *line = gtk_button_get_child (GTK_BUTTON (heading_of (body)));
+  GtkWidget *label = quo_box_add (line, quo_label_new ("", "section-summary"));
+
+  g_object_set (label, "ellipsize", PANGO_ELLIPSIZE_END, "max-width-chars", 18, NULL);
+  g_object_bind_property (body, "visible", label, "visible",
+                          G_BINDING_SYNC_CREATE | G_BINDING_INVERT_BOOLEAN);
+  return label;
+}
+
+/* Returns the box for the rows. @addition names the + button, or is NULL. A folded part still shows
+ * its warnings. */
 static GtkWidget *
 add_part (QuoScenarioPanel *self, QuoScenarioPart part, const char *title, const char *addition)
 {
-  GtkWidget *section
-    = quo_box_add (self->column, quo_sidebar_section_new (title, addition != NULL));
+  gboolean is_unfolded = part == QUO_SCENARIO_PART_NODES || part == QUO_SCENARIO_PART_SCRIPT;
+  GtkWidget *section = quo_box_add (self->column, quo_sidebar_section_new (title, is_unfolded));
   GtkWidget *body = quo_sidebar_section_body (QUO_SIDEBAR_SECTION (section));
 
   gtk_box_set_spacing (GTK_BOX (body), 0);
@@ -180,6 +204,7 @@ add_part (QuoScenarioPanel *self, QuoScenarioPart part, const char *title, const
   quo_set_name (gtk_widget_get_first_child (plus), addition);
   gtk_menu_button_set_create_popup_func (GTK_MENU_BUTTON (plus), make_menu, self->document, NULL);
   quo_sidebar_section_add_tool (QUO_SIDEBAR_SECTION (section), plus);
+  g_object_bind_property (body, "visible", plus, "visible", G_BINDING_SYNC_CREATE);
   return body;
 }
 
@@ -245,31 +270,88 @@ build (QuoScenarioPanel *self, QuoDocument *document)
                   _ ("Add a node, client or region"));
   quo_box_add (box, quo_cluster_nodes_section (document));
   quo_box_add (box, quo_cluster_regions_section (document));
-  quo_box_add (box, quo_cluster_tolerance_new (document));
+
+  box = add_part (self, QUO_SCENARIO_PART_SCRIPT, _ ("Script"), _ ("Add an action"));
+  quo_box_add (box, quo_cluster_script_section (document));
+  quo_box_add (box, quo_cluster_list_section (document, QUO_CLUSTER_CHAOS));
 
   box = add_part (self, QUO_SCENARIO_PART_NETWORK, _ ("Network"), _ ("Add a link override"));
+  self->network_summary = add_summary (box);
   self->latency = quo_box_add (box, quo_form_group_new (quo_cluster_latency_section (document)));
   quo_box_add (box, quo_cluster_list_section (document, QUO_CLUSTER_LINKS));
   quo_box_add (box, make_facts (document, "network#"));
   box = quo_box_add (box, quo_form_group_new (quo_cluster_network_section (document)));
   quo_form_group_show (QUO_FORM_GROUP (box), _ ("Loss, topology and disks"), "", "muted");
 
-  box = add_part (self, QUO_SCENARIO_PART_SCRIPT, _ ("Script"), _ ("Add an action"));
-  quo_box_add (box, quo_cluster_script_section (document));
-  quo_box_add (box, quo_cluster_list_section (document, QUO_CLUSTER_CHAOS));
-
   box
     = add_part (self, QUO_SCENARIO_PART_EXPECTATIONS, _ ("Expectations"), _ ("Add an expectation"));
-  quo_box_add (box, quo_cluster_list_section (document, QUO_CLUSTER_EXPECTATIONS));
+  self->expectations
+    = quo_box_add (box, quo_cluster_list_section (document, QUO_CLUSTER_EXPECTATIONS));
 
   box = add_part (self, QUO_SCENARIO_PART_GENERAL, _ ("Title, seed and duration"), NULL);
   quo_box_add (box, quo_cluster_title_section (document));
+}
+
+/* Returns the first expectation that @run does not meet, or -1. */
+static int
+find_unmet (QuoRun *run)
+{
+  guint n = quo_scenario_n_values (quo_run_scenario (run), "/expect");
+
+  for (guint i = 0; i < MIN (n, quo_run_n_outcomes (run)); i++)
+    {
+      const QuoOutcome *outcome = quo_run_outcome (run, i);
+
+      if (!outcome->is_met && !outcome->is_skipped && !outcome->is_undecided)
+        return (int) i;
+    }
+  return -1;
+}
+
+static void
+unfold_unmet (QuoScenarioPanel *self, QuoRun *run)
+{
+  GtkToggleButton *heading = heading_of (self->expectations);
+  int unmet = find_unmet (run);
+
+  if (self->has_unmet == (unmet >= 0))
+    return;
+  self->has_unmet = unmet >= 0;
+  if (self->has_unmet && !gtk_toggle_button_get_active (heading))
+    {
+      self->folds_when_met = TRUE;
+      quo_form_section_turn_to (QUO_FORM_SECTION (self->expectations), (guint) unmet);
+      gtk_toggle_button_set_active (heading, TRUE);
+      return;
+    }
+
+  gboolean is_in_use
+    = quo_child_with_focus (gtk_widget_get_ancestor (self->expectations, QUO_TYPE_SIDEBAR_SECTION))
+      != NULL;
+
+  if (self->folds_when_met && !is_in_use)
+    gtk_toggle_button_set_active (heading, FALSE);
+  self->folds_when_met = FALSE;
+}
+
+/* @fact has a title, a value and a part. */
+static void
+show_latency (QuoScenarioPanel *self, char **fact)
+{
+  /* Translators: a time or a range, as in "20 ms latency". */
+  g_autofree char *amount = g_strdup_printf (_ ("%s latency"), fact[1]);
+  const char *summary = g_str_equal (fact[2], "regions") ? _ ("latency by region") : amount;
+
+  quo_form_group_show (QUO_FORM_GROUP (self->latency), fact[0], fact[1], "muted");
+  gtk_label_set_text (GTK_LABEL (self->network_summary), summary);
+  quo_describe (GTK_WIDGET (heading_of (self->latency)), summary);
 }
 
 static void
 update (GtkWidget *panel, QuoDocument *document)
 {
   QuoScenarioPanel *self = QUO_SCENARIO_PANEL (panel);
+  QuoRun *run = quo_document_run (document);
   g_auto (GStrv) warnings = quo_warnings_by_part (document);
   g_auto (GStrv) facts = quo_scenario_facts (quo_document_scenario (document));
 
@@ -277,7 +359,9 @@ update (GtkWidget *panel, QuoDocument *document)
     g_object_set (self->warnings[i], "label", warnings[i], "visible", *warnings[i] != '\0', NULL);
   for (guint i = 0; facts[i] != NULL; i += 3)
     if (g_str_equal (facts[i + 2], "network") || g_str_equal (facts[i + 2], "regions"))
-      quo_form_group_show (QUO_FORM_GROUP (self->latency), facts[i], facts[i + 1], "muted");
+      show_latency (self, &facts[i]);
+  if (run != NULL && quo_run_scenario (run) != NULL)
+    unfold_unmet (self, run);
 }
 
 static void

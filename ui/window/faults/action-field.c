@@ -6,6 +6,7 @@
 #include "scenario/scenario.h"
 #include "widget/names.h"
 #include "widget/parts.h"
+#include "window/editor/field-units.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -22,6 +23,7 @@ struct _QuoActionField
   GPtrArray *values; /* that are offered */
   char *stored;      /* the value in the scenario */
   char *shown;       /* @stored, as the editor gives it back */
+  const char *unit;  /* see field-units.h */
   gboolean is_filling;
 };
 
@@ -52,7 +54,9 @@ quo_action_field_changed_text (QuoActionField *self)
 {
   g_autofree char *text = get_text (self);
 
-  return g_strcmp0 (text, self->shown) == 0 ? NULL : g_steal_pointer (&text);
+  if (g_strcmp0 (text, self->shown) == 0)
+    return NULL;
+  return quo_quantity_from_text (text, self->stored != NULL ? self->stored : "", self->unit);
 }
 
 static void
@@ -141,8 +145,9 @@ static void
 fill_entry (QuoActionField *self)
 {
   GtkEditable *entry = GTK_EDITABLE (self->editor);
-  g_autofree char *text = quo_shorten_text (self->stored, QUO_ACTION_FIELD_MAX);
-  gboolean is_whole = g_str_equal (text, self->stored);
+  g_autofree char *rounded = quo_quantity_to_text (self->stored, self->unit);
+  g_autofree char *text = quo_shorten_text (rounded, QUO_ACTION_FIELD_MAX);
+  gboolean is_whole = g_str_equal (text, rounded);
 
   if (!g_str_equal (text, gtk_editable_get_text (entry)))
     {
@@ -243,14 +248,12 @@ quo_action_field_focus (QuoActionField *self)
     GTK_IS_GRID (self->editor) ? gtk_widget_get_first_child (self->editor) : self->editor);
 }
 
-/* Returns @time in a form that can be typed without losing a digit: "120 ms". */
-char *
-quo_action_field_format_time (gint64 time)
+/* Sets the static default unit, before the first text. The field then rounds times. An unchanged
+ * text is never entered, so no digit is lost. */
+void
+quo_action_field_set_unit (QuoActionField *self, const char *unit)
 {
-  g_autofree char *text = quo_time_format (time);
-  gsize n_digits = strspn (text, "-0123456789.");
-
-  return g_strdup_printf ("%.*s %s", (int) n_digits, text, text + n_digits);
+  self->unit = unit;
 }
 
 /* The first Escape discards what was typed. */

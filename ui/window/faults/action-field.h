@@ -32,6 +32,6 @@ void quo_action_field_refuse (QuoActionField *self, const char *problem);
 char *quo_action_field_changed_text (QuoActionField *self);
 gboolean quo_action_field_focus (QuoActionField *self);
 
-char *quo_action_field_format_time (gint64 time);
+void quo_action_field_set_unit (QuoActionField *self, const char *unit);
 
 G_END_DECLS

@@ -320,8 +320,11 @@ add_field (QuoActionForm *self, const QuoActionKey *key)
         title = quo_words_of (key->choices[i]);
       quo_action_field_offer (field, key->choices[i], title);
     }
+  quo_action_field_set_unit (field, key->unit);
   if (g_str_equal (name, "lasts"))
     quo_action_field_set_hint (field, _ ("unlimited"));
+  if (g_str_equal (name, "in-flight"))
+    quo_action_field_set_hint (field, _ ("delivered (default)"));
   if (key->key.summary != NULL)
     quo_action_field_set_help (field, _ (key->key.summary));
   quo_set_index (field, self->fields->len);

@@ -5,6 +5,7 @@
 #include "widget/names.h"
 #include "widget/thing-menu.h"
 #include "window/editor/action-value.h"
+#include "window/editor/field-units.h"
 #include "window/editor/form-section.h"
 
 #include <glib/gi18n-lib.h>
@@ -54,18 +55,37 @@ list_names (KeyList *self, const QuoKey *key, gboolean is_node)
   return g_strv_builder_end (choices);
 }
 
+/* Returns the option whose new value @key holds, or NULL. */
+static const QuoOptionSpec *
+find_option (KeyList *self, const QuoKey *key)
+{
+  const char *option = json_object_get_string_member_with_default (self->action, "option", "");
+  int nth = quo_declaration_find_option (self->declaration, option);
+
+  return nth >= 0 && g_str_equal (key->name, "value") ? &self->declaration->options[nth] : NULL;
+}
+
+static const char *
+find_default_unit (KeyList *self, const QuoKey *key, const QuoColumn *column)
+{
+  const QuoOptionSpec *option = find_option (self, key);
+
+  if (option != NULL)
+    return option->type == QUO_OPTION_DURATION ? QUO_TIME_UNIT : NULL;
+  if (column != NULL && (column->type == QUO_TYPE_DURATION || column->type == QUO_TYPE_TIME))
+    return QUO_TIME_UNIT;
+  return quo_unit_of_form (key->form);
+}
+
 /* Returns NULL for a value that is typed. @column is that of a command's field, or NULL. */
 static GStrv
 list_choices (KeyList *self, const QuoKey *key, const QuoColumn *column)
 {
   static const char *const truths[] = { "true", "false", NULL };
-  const char *option = json_object_get_string_member_with_default (self->action, "option", "");
-  int nth = quo_declaration_find_option (self->declaration, option);
+  const QuoOptionSpec *spec = find_option (self, key);
 
-  if (nth >= 0 && g_str_equal (key->name, "value"))
+  if (spec != NULL)
     {
-      const QuoOptionSpec *spec = &self->declaration->options[nth];
-
       if (spec->type == QUO_OPTION_NODE)
         return list_names (self, key, TRUE);
       return g_strdupv ((GStrv) (spec->type == QUO_OPTION_BOOL ? truths : spec->values));
@@ -160,6 +180,7 @@ add_key (KeyList *self, const char *parent, const QuoKey *key, const QuoColumn *
     item.kind = is_side ? QUO_ACTION_FIELD_TOGGLES : QUO_ACTION_FIELD_CHOICE;
   else if (g_str_equal (key->name, "at"))
     item.kind = QUO_ACTION_FIELD_STEPS;
+  item.unit = find_default_unit (self, key, column);
   item.title = is_receiver ? g_strdup (_ ("Sent to")) : label_of (key->name);
   g_array_append_val (self->keys, item);
 }
@@ -252,7 +273,8 @@ quo_action_keys_equal (GArray *keys, GArray *others)
       const QuoActionKey *other = &g_array_index (others, QuoActionKey, i);
 
       if (!g_str_equal (one->title, other->title) || one->kind != other->kind
-          || one->key.form != other->key.form || one->is_main != other->is_main)
+          || one->key.form != other->key.form || one->is_main != other->is_main
+          || g_strcmp0 (one->unit, other->unit) != 0)
         return FALSE;
       if (one->choices != NULL
           && !g_strv_equal ((const char *const *) one->choices,
@@ -282,11 +304,8 @@ char *
 quo_action_key_read (const QuoActionKey *self, JsonObject *action)
 {
   JsonNode *value = json_object_get_member (get_owner (self, action), self->key.name);
-  g_autofree char *text = value != NULL ? quo_action_value_to_text (value) : g_strdup ("");
-  QuoTime time = 0;
 
-  return parse_time (self, text, &time) ? quo_action_field_format_time (time)
-                                        : g_steal_pointer (&text);
+  return value != NULL ? quo_action_value_to_text (value) : g_strdup ("");
 }
 
 /* An action keeps its message and its drawn arrival, unless the new value overrides them. */

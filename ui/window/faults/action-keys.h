@@ -15,6 +15,7 @@ typedef struct
   QuoActionFieldKind kind;
   char *title;
   GStrv choices;    /* or NULL */
+  const char *unit; /* see field-units.h */
   gboolean is_main; /* or else it is under More options */
 } QuoActionKey;
 

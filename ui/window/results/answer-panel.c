@@ -6,6 +6,7 @@
 #include "experiment/session.h"
 #include "widget/names.h"
 #include "window/common/sidebar-parts.h"
+#include "window/editor/cluster-summary.h"
 #include "window/experiment/experiment-bar.h"
 #include "window/panels/seeds-panel.h"
 #include "window/results/answer-parts.h"
@@ -157,6 +158,7 @@ add_tests (QuoAnswerPanel *self)
   shorten_buttons (self->tests);
   add_database (self);
   quo_short_search_add (self->tests, self->document);
+  quo_box_add (self->tests, quo_cluster_tolerance_new (self->document));
 }
 
 /* The panel activates the actions of a #QuoAnswerCanvas. */

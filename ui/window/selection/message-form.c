@@ -10,6 +10,7 @@
 #include "widget/names.h"
 #include "widget/parts.h"
 #include "window/common/sidebar-parts.h"
+#include "window/editor/field-units.h"
 #include "window/faults/action-field.h"
 #include "window/faults/action-form.h"
 
@@ -84,13 +85,11 @@ on_stepped (QuoActionField *field, int direction, QuoMessageForm *self)
   arrive_at (self, field, MAX (quo_time_step (self->document, from, direction), self->flight.sent));
 }
 
-/* The fields round to microseconds. An unchanged text is never applied, so no digit is lost. */
 static void
 show_time (QuoMessageForm *self, QuoActionField *field, QuoTime origin)
 {
   gboolean has_ended = self->flight.fate != QUO_FLIGHT_PENDING;
-  QuoTime time = has_ended ? self->flight.ended - origin + QUO_MICROSECOND / 2 : 0;
-  g_autofree char *text = quo_action_field_format_time (time - time % QUO_MICROSECOND);
+  g_autofree char *text = quo_time_format (has_ended ? self->flight.ended - origin : 0);
 
   quo_action_field_set_text (field, has_ended ? text : "");
 }
@@ -101,7 +100,7 @@ fill (QuoMessageForm *self)
   const QuoFlight *flight = &self->flight;
   QuoTrace *trace = quo_run_trace (self->run);
   g_autoptr (GString) name = g_string_new (NULL);
-  g_autofree char *sent = quo_clock_text_in (self->document, flight->sent);
+  g_autofree char *sent = quo_clock_text_rounded (self->document, flight->sent);
   char from[32], to[32];
   g_autofree char *route
     = g_strdup_printf (_ ("From %s to %s, sent at %s"), quo_trace_label (trace, flight->from, from),
@@ -180,6 +179,7 @@ add_field (QuoMessageForm *self, QuoActionFieldKind kind, const char *key, const
 {
   QuoActionField *field = quo_action_field_new (kind, key, title);
 
+  quo_action_field_set_unit (field, QUO_TIME_UNIT);
   quo_box_add (self->times, GTK_WIDGET (field));
   g_signal_connect (field, "entered", G_CALLBACK (on_entered), self);
   g_signal_connect (field, "stepped", G_CALLBACK (on_stepped), self);

@@ -97,7 +97,7 @@ head_message (QuoOutcomeBlock *self, QuoDocument *document, const QuoFlight *fli
       return;
     }
 
-  g_autofree char *time = quo_clock_text_in (document, flight->ended);
+  g_autofree char *time = quo_clock_text_rounded (document, flight->ended);
 
   if (flight->fate == QUO_FLIGHT_LOST)
     set_heading (self, MARK_BAD, g_strdup_printf (_ ("Lost at %s"), time));
@@ -109,7 +109,7 @@ static void
 head_event (QuoOutcomeBlock *self, QuoDocument *document, guint32 index)
 {
   QuoTrace *trace = quo_run_trace (quo_document_run (document));
-  g_autofree char *time = quo_clock_text_in (document, quo_trace_time (trace, index));
+  g_autofree char *time = quo_clock_text_rounded (document, quo_trace_time (trace, index));
   g_autoptr (GString) text = g_string_new (NULL);
   char buffer[32];
   QuoEvent event;

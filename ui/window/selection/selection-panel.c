@@ -41,7 +41,7 @@ struct _QuoSelectionPanel
   GtkWidget *thing_form; /* for @formed, or NULL */
   GtkWidget *moment, *buttons;
   QuoOutcomeBlock *outcome;
-  GtkWidget *causes, *state; /* the inspector is in one of these */
+  GtkWidget *causes, *raw_state, *state; /* the inspector is in one of these */
   GtkWidget *inspector;
   GtkWidget *appearance, *touch_ups;
   GtkWidget *foot, *enabling, *enabled;
@@ -181,7 +181,7 @@ fill_buttons (QuoSelectionPanel *self)
 
   if (actions != NULL && is_of_cluster (self->document))
     {
-      g_autofree char *now = quo_clock_text_in (self->document, quo_document_time (self->document));
+      g_autofree char *now = quo_clock_text_rounded (self->document, quo_document_time (self->document));
       g_autofree char *moment = g_strdup_printf (_ ("Add at %s"), now);
 
       gtk_label_set_text (GTK_LABEL (self->moment), moment);
@@ -224,16 +224,27 @@ fill_action (QuoSelectionPanel *self, int nth)
   quo_sidebar_set_part_visible (self->foot, TRUE);
 }
 
-/* The details are folded below a reason. Otherwise they are what the user has come for. */
+/* The details are folded below a reason, or the form of a node or client. Otherwise they are what
+ * the user has come for. */
+static GtkWidget *
+choose_inspector_part (QuoSelectionPanel *self)
+{
+  if (gtk_widget_get_visible (GTK_WIDGET (self->outcome)))
+    return self->causes;
+  if (self->formed != 0 && selected_kind (self->document) == QUO_THING_PARTICIPANT)
+    return self->raw_state;
+  return self->state;
+}
+
 static void
 place_inspector (QuoSelectionPanel *self)
 {
-  gboolean has_summary = gtk_widget_get_visible (GTK_WIDGET (self->outcome));
+  GtkWidget *part = choose_inspector_part (self);
   gboolean is_bare_action = selected_kind (self->document) == QUO_THING_ACTION
                             && quo_document_selected_event (self->document) == QUO_NO_EVENT;
   GtkWidget *parent = gtk_widget_get_parent (self->inspector);
   GtkWidget *place
-    = has_summary ? quo_sidebar_section_body (QUO_SIDEBAR_SECTION (self->causes)) : self->state;
+    = part == self->state ? part : quo_sidebar_section_body (QUO_SIDEBAR_SECTION (part));
 
   if (parent != place)
     {
@@ -247,8 +258,9 @@ place_inspector (QuoSelectionPanel *self)
       gtk_box_remove (GTK_BOX (parent), inspector);
       gtk_box_append (GTK_BOX (place), inspector);
     }
-  quo_sidebar_set_part_visible (self->causes, has_summary && !is_bare_action);
-  quo_sidebar_set_part_visible (self->state, !has_summary && !is_bare_action);
+  quo_sidebar_set_part_visible (self->causes, part == self->causes && !is_bare_action);
+  quo_sidebar_set_part_visible (self->state, part == self->state && !is_bare_action);
+  quo_sidebar_set_part_visible (self->raw_state, part == self->raw_state);
 }
 
 static gboolean
@@ -459,12 +471,14 @@ quo_selection_panel_init (QuoSelectionPanel *self)
   self->outcome = quo_outcome_block_new ();
   quo_box_add (column, GTK_WIDGET (self->outcome));
   self->causes = quo_box_add (column, quo_sidebar_section_new (_ ("Messages and causes"), FALSE));
+  self->raw_state = quo_box_add (column, quo_sidebar_section_new (_ ("State"), FALSE));
   self->state = quo_box_add (column, quo_sidebar_block_new ());
   self->inspector = quo_box_add (self->state, g_object_new (QUO_TYPE_INSPECTOR, NULL));
   self->appearance = quo_box_add (column, quo_sidebar_section_new (_ ("Appearance"), TRUE));
   self->touch_ups = quo_box_add (quo_sidebar_section_body (QUO_SIDEBAR_SECTION (self->appearance)),
                                  quo_menu_buttons_new ());
   quo_sidebar_set_part_visible (self->state, FALSE);
+  quo_sidebar_set_part_visible (self->raw_state, FALSE);
   add_foot (self);
 }
 
