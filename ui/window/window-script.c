@@ -66,28 +66,13 @@ add_and_select (QuoWindow *self, JsonObject *action)
   return TRUE;
 }
 
-/* Without "do" in @action, offers every kind of action. */
-static void
-ask (QuoWindow *self, JsonObject *action)
-{
-  quo_player_pause (self->player);
-  quo_lesson_player_set_automatic (quo_run_page_lesson (self->page), FALSE);
-  if (!has_sidebar (self) || !json_object_has_member (action, "do"))
-    {
-      quo_timeline_bar_ask (quo_run_page_transport (self->page), action, -1);
-      return;
-    }
-  quo_action_complete (self->document, action);
-  if (add_and_select (self, action))
-    edit_selection (self);
-}
-
-/* A lesson, an exercise and a playground control playback themselves. */
+/* A lesson, an exercise and a playground control time and playback themselves. */
 static gboolean
-resumes_playback (QuoWindow *self, JsonObject *action)
+is_watched_fault (QuoWindow *self, JsonObject *action)
 {
-  static const char *const faults[] = { "crash",     "pause", "partition", "isolate", "cut",
-                                        "lose-disk", "drop",  "duplicate", "hold",    NULL };
+  static const char *const faults[]
+    = { "crash", "pause",     "partition", "isolate",   "cut",  "set-link",
+        "skew",  "lose-disk", "drop",      "duplicate", "hold", NULL };
   const char *id = json_object_get_string_member_with_default (action, "do", "");
   const QuoProtocol *protocol = quo_scenario_protocol (quo_document_scenario (self->document));
 
@@ -125,6 +110,40 @@ choose_fault_time (QuoDocument *document, JsonObject *fault)
   return first;
 }
 
+static void
+schedule_fault (QuoWindow *self, JsonObject *action)
+{
+  if (!is_watched_fault (self, action))
+    return;
+
+  g_autofree char *at = quo_time_format (choose_fault_time (self->document, action));
+
+  json_object_set_string_member (action, "at", at);
+}
+
+/* Without "do" in @action, offers every kind of action. */
+static void
+ask (QuoWindow *self, JsonObject *action)
+{
+  quo_player_pause (self->player);
+  quo_lesson_player_set_automatic (quo_run_page_lesson (self->page), FALSE);
+  if (!has_sidebar (self) || !json_object_has_member (action, "do"))
+    {
+      quo_timeline_bar_ask (quo_run_page_transport (self->page), action, -1);
+      return;
+    }
+
+  /* The menu of a node or a link names its subject, and that of a lane also a time. */
+  gboolean has_only_subject
+    = json_object_get_size (action) > 1 && !json_object_has_member (action, "at");
+
+  quo_action_complete (self->document, action);
+  if (has_only_subject)
+    schedule_fault (self, action);
+  if (add_and_select (self, action))
+    edit_selection (self);
+}
+
 /* If the new @action is a fault, playback resumes from it, so that its consequences are seen. */
 static void
 play_from (QuoWindow *self, JsonObject *action)
@@ -132,7 +151,7 @@ play_from (QuoWindow *self, JsonObject *action)
   const char *at = json_object_get_string_member_with_default (action, "at", NULL);
   QuoTime time = 0;
 
-  if (!resumes_playback (self, action) || at == NULL || !quo_time_parse (at, &time, NULL))
+  if (!is_watched_fault (self, action) || at == NULL || !quo_time_parse (at, &time, NULL))
     return;
   quo_document_set_time (self->document, time);
   quo_player_play (self->player);
@@ -151,12 +170,8 @@ quo_window_on_act (GSimpleAction *action, GVariant *parameter, gpointer user_dat
 
   gboolean has_time = json_object_has_member (what, "at");
 
-  if (!has_time && resumes_playback (self, what))
-    {
-      g_autofree char *at = quo_time_format (choose_fault_time (self->document, what));
-
-      json_object_set_string_member (what, "at", at);
-    }
+  if (!has_time)
+    schedule_fault (self, what);
   if (has_time && has_sidebar (self) ? add_and_select (self, what) : add_action (self, what))
     play_from (self, what);
 }

@@ -4,6 +4,7 @@
 
 #include "widget/diagram-view-capture.h"
 
+#include "selection.h"
 #include "watching.h"
 
 #define RAFT   "Raft state transitions"
@@ -65,17 +66,31 @@ add_fault_at_end (Fixture *fixture, const char *card, const char *fault)
 static void
 a_fault_without_consequences_starts_earlier (Fixture *fixture, gconstpointer data)
 {
-  g_assert_cmpint (add_fault_at_end (fixture, GOSSIP, "{\"do\":\"isolate\",\"node\":\"L\"}"),
-                   ==, 20 * QUO_MILLISECOND);
+  g_assert_cmpint (add_fault_at_end (fixture, GOSSIP, "{\"do\":\"isolate\",\"node\":\"L\"}"), ==,
+                   20 * QUO_MILLISECOND);
   wait_until (shows (fixture->window, "no value on L"));
   do_action (fixture, "win.undo");
-  g_assert_cmpint (add_fault_at_end (fixture, RAFT, "{\"do\":\"crash\",\"node\":\"A\"}"),
-                   ==, 600 * QUO_MILLISECOND);
+  g_assert_cmpint (add_fault_at_end (fixture, RAFT, "{\"do\":\"crash\",\"node\":\"A\"}"), ==,
+                   600 * QUO_MILLISECOND);
   wait_until (shows (fixture->window, "C replaced A"));
   watch (fixture);
   g_assert_nonnull (strstr (read_sentence (fixture), "C becomes leader"));
   quo_document_set_time (fixture->document, 650 * QUO_MILLISECOND);
   g_assert_cmpstr (read_sentence (fixture), ==, "");
+  do_action (fixture, "win.undo");
+}
+
+static void
+a_fault_with_a_value_starts_earlier_too (Fixture *fixture, gconstpointer data)
+{
+  open_card (fixture, "Last-writer-wins");
+  pause_at_end (fixture);
+  hands_click (hands_find (pane_of (fixture, 0), "Network"));
+  hands_press (fixture->window, "alt+2 l Menu");
+  click_item (fixture, main_view (fixture), "More Actions");
+  click_item (fixture, main_view (fixture), "Skew Clock");
+  pause_at_end (fixture);
+  g_assert_true (shows (fixture->window, "bob's write x = “2” was discarded"));
   do_action (fixture, "win.undo");
 }
 
@@ -153,6 +168,7 @@ main (int argc, char **argv)
   static const Claim claims[] = {
     { "tabs-and-algorithm-lead-back", tabs_and_algorithm_lead_back },
     { "a-fault-without-consequences-starts-earlier", a_fault_without_consequences_starts_earlier },
+    { "a-fault-with-a-value-starts-earlier-too", a_fault_with_a_value_starts_earlier_too },
     { "a-pause-gives-the-reason-of-its-step", a_pause_gives_the_reason_of_its_step },
     { "a-node-travels-while-the-others-keep-their-seats",
       a_node_travels_while_the_others_keep_their_seats },
