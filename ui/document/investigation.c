@@ -3,8 +3,8 @@
 #include "document/investigation.h"
 
 #include "answer/experiment/rerun.h"
-#include "base/gettext.h"
 #include "base/each.h"
+#include "base/gettext.h"
 #include "document/document-private.h"
 #include "document/pending.h"
 #include "scenario/settings.h"

@@ -205,11 +205,25 @@ mark_field (GtkWidget *widget, const char *path)
 }
 
 static void
-on_suggested (QuoRunPage *self, const QuoSuggestion *suggestion)
+mark_suggestion (QuoRunPage *self)
 {
+  const QuoSuggestion *suggestion = quo_sentence_bar_suggestion (self->sentence);
+
   quo_diagram_view_set_suggestion (quo_pane_diagram_view (quo_run_page_pane (self, 0)), suggestion);
   mark_field (GTK_WIDGET (quo_run_page_sidebar (self)),
               suggestion != NULL ? suggestion->path : NULL);
+}
+
+/* A hidden panel makes its fields only when it is shown. */
+static void
+on_suggestion_changed (QuoRunPage *self)
+{
+  GtkWidget *panel = quo_sidebar_panel (quo_run_page_sidebar (self), QUO_SIDEBAR_SCENARIO);
+
+  g_signal_handlers_disconnect_by_func (panel, mark_suggestion, self);
+  g_signal_connect_object (panel, "map", G_CALLBACK (mark_suggestion), self,
+                           G_CONNECT_SWAPPED | G_CONNECT_AFTER);
+  mark_suggestion (self);
 }
 
 /* To be called once the page has its document. */
@@ -242,7 +256,8 @@ quo_run_page_init_edits (QuoRunPage *self)
   gtk_shortcut_controller_add_shortcut (GTK_SHORTCUT_CONTROLLER (keys), heal);
   gtk_widget_add_controller (GTK_WIDGET (self), keys);
   g_signal_connect_swapped (self->document, "notify", G_CALLBACK (enable_captions), self);
-  g_signal_connect_swapped (self->sentence, "suggested", G_CALLBACK (on_suggested), self);
+  g_signal_connect_swapped (self->sentence, "suggestion-changed",
+                            G_CALLBACK (on_suggestion_changed), self);
   g_signal_connect (self, "map", G_CALLBACK (enable_captions), NULL);
   g_signal_connect (self, "unmap", G_CALLBACK (enable_captions), NULL);
   g_signal_connect (self, "layout-changed", G_CALLBACK (enable_captions), NULL);

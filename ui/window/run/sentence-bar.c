@@ -23,6 +23,7 @@ struct _QuoSentenceBar
   QuoDocument *document;
   QuoPlayer *player;
   const QuoStarter *starter; /* or NULL */
+  QuoScenario *unedited;     /* of @starter */
   gboolean is_wanted;
   int fitted_width; /* of the label when its font was chosen, px */
   guint fit_source;
@@ -37,7 +38,7 @@ is_suggesting (QuoSentenceBar *self)
   gboolean is_at_end = quo_document_run (document) != NULL && !quo_document_is_running (document)
                        && quo_document_time (document) >= quo_document_end (document);
 
-  return self->starter != NULL && is_at_end && quo_document_undo_name (document) == NULL;
+  return self->starter != NULL && is_at_end && quo_document_scenario (document) == self->unedited;
 }
 
 /* A sentence has the form "decision: reason", and its decision is bold. */
@@ -109,7 +110,7 @@ update (QuoSentenceBar *self)
   if (!suggests && gtk_widget_is_focus (self->button))
     gtk_widget_child_focus (gtk_widget_get_next_sibling (GTK_WIDGET (self)), GTK_DIR_TAB_FORWARD);
   if (suggests != gtk_widget_get_visible (self->button))
-    g_signal_emit_by_name (self, "suggested", suggests ? &self->starter->suggestion : NULL);
+    g_signal_emit_by_name (self, "suggestion-changed");
   gtk_widget_set_visible (self->lead, suggests);
   gtk_widget_set_visible (self->button, suggests);
   if (g_str_equal (gtk_label_get_text (GTK_LABEL (self->label)), text != NULL ? text : ""))
@@ -145,6 +146,7 @@ quo_sentence_bar_dispose (GObject *object)
   if (self->document != NULL)
     g_signal_handlers_disconnect_by_data (self->document, self);
   g_clear_handle_id (&self->fit_source, g_source_remove);
+  g_clear_pointer (&self->unedited, quo_scenario_unref);
   g_clear_object (&self->document);
   g_clear_object (&self->player);
   G_OBJECT_CLASS (quo_sentence_bar_parent_class)->dispose (object);
@@ -155,8 +157,8 @@ quo_sentence_bar_class_init (QuoSentenceBarClass *klass)
 {
   G_OBJECT_CLASS (klass)->dispose = quo_sentence_bar_dispose;
   GTK_WIDGET_CLASS (klass)->snapshot = quo_sentence_bar_snapshot;
-  g_signal_new ("suggested", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
-                G_TYPE_NONE, 1, G_TYPE_POINTER);
+  g_signal_new ("suggestion-changed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL,
+                NULL, G_TYPE_NONE, 0);
   g_signal_new ("wanted", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
                 G_TYPE_NONE, 0);
   gtk_widget_class_set_css_name (GTK_WIDGET_CLASS (klass), "sentencebar");
@@ -201,8 +203,19 @@ quo_sentence_bar_reset (QuoSentenceBar *self, const QuoStarter *starter)
   g_return_if_fail (QUO_IS_SENTENCE_BAR (self));
 
   self->starter = starter;
+  g_clear_pointer (&self->unedited, quo_scenario_unref);
+  if (starter != NULL)
+    self->unedited = quo_scenario_ref (quo_document_scenario (self->document));
   self->is_wanted = FALSE;
   update (self);
+}
+
+/* Returns the suggestion that is shown, or NULL. */
+const QuoSuggestion *
+quo_sentence_bar_suggestion (QuoSentenceBar *self)
+{
+  g_return_val_if_fail (QUO_IS_SENTENCE_BAR (self), NULL);
+  return is_suggesting (self) ? &self->starter->suggestion : NULL;
 }
 
 /* Once it is wanted it stays so, because hiding it between pauses would move the diagram. */

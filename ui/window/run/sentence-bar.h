@@ -14,10 +14,10 @@ G_BEGIN_DECLS
 #define QUO_TYPE_SENTENCE_BAR (quo_sentence_bar_get_type ())
 G_DECLARE_FINAL_TYPE (QuoSentenceBar, quo_sentence_bar, QUO, SENTENCE_BAR, GtkBox)
 
-/* Signals: "wanted", when it first has a sentence for the open file; and "suggested", with the
- * QuoSuggestion that it begins to show, or NULL when that ends. */
+/* Signals: "wanted", when it first has a sentence for the open file; and "suggestion-changed". */
 
 QuoSentenceBar *quo_sentence_bar_new (QuoDocument *document, QuoPlayer *player);
+const QuoSuggestion *quo_sentence_bar_suggestion (QuoSentenceBar *self);
 void quo_sentence_bar_reset (QuoSentenceBar *self, const QuoStarter *starter);
 gboolean quo_sentence_bar_is_wanted (QuoSentenceBar *self);
 
