@@ -101,6 +101,7 @@ if gtk_x11_dep.found ()
     'live-figure',
     'long-drag',
     'loop',
+    'main-journeys',
     'new',
     'play',
     'pointer',
@@ -115,6 +116,7 @@ if gtk_x11_dep.found ()
     'show-why',
     'sidebar-frame',
     'sketching',
+    'store-journeys',
     'touch-up',
     'verdict-bar',
   ]

@@ -1,0 +1,176 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The four starters that lead the start page, with their textbook experiments. */
+
+#include "starter-journey.h"
+
+static void
+crash_coordinator (Fixture *fixture, InputDevice device)
+{
+  if (device == POINTER)
+    choose_at (fixture, find_mark (fixture).from, "Crash");
+  else
+    {
+      rewind_to (fixture, device, 65 * MS);
+      act_on_node (fixture, device, "C", "Crash", "c");
+    }
+  finish_fault (fixture, "crash");
+}
+
+static void
+vote_no (Fixture *fixture, InputDevice device)
+{
+  act_on_message (fixture, device, find_flight (fixture, "P2", "C", 0), "Vote No");
+  finish_fault (fixture, "refuse");
+}
+
+static void
+sequence_journey (Fixture *fixture, gconstpointer data)
+{
+  static const Journey journey = {
+    "Sequence diagram",
+    "sequence",
+    NULL,
+    "write x = 1",
+    "ack",
+    {
+      { crash_coordinator, "P1 and P2 have been in doubt", "in doubt" },
+      { vote_no, "T1 aborted at C, P1 and P2", "ABORT" },
+    },
+  };
+
+  follow_journey (fixture, &journey);
+}
+
+static void
+crash_leader (Fixture *fixture, InputDevice device)
+{
+  if (device == POINTER)
+    choose_at (fixture, find_mark (fixture).from, "Crash");
+  else
+    act_on_node (fixture, device, "A", "Crash", "c");
+  finish_fault (fixture, "crash");
+}
+
+static void
+isolate_and_heal (Fixture *fixture, InputDevice device)
+{
+  act_on_node (fixture, device, "A", "Isolate", "i");
+  finish_fault (fixture, "isolate");
+  g_assert_true (shows (fixture->window, "would succeed while A is isolated"));
+  act_on_node (fixture, device, "A", "Heal All Links", "h");
+}
+
+static void
+crash_followers (Fixture *fixture, InputDevice device)
+{
+  for (char name[] = "B"; name[0] <= 'C'; name[0]++)
+    {
+      rewind_to (fixture, device, 230 * MS);
+      act_on_node (fixture, device, name, "Crash", "c");
+      finish_fault (fixture, "crash");
+    }
+  g_assert_true (shows (fixture->window, "0 of 2"));
+}
+
+static void
+raft_journey (Fixture *fixture, gconstpointer data)
+{
+  static const Journey journey = {
+    "Raft state transitions",
+    "states",
+    "network",
+    "follower",
+    "leader, term 1",
+    {
+      { crash_leader, "C replaced A", "[|]C[|]term 2" },
+      { isolate_and_heal, "C replaced A", "[|]A[|]term 2" },
+      { crash_followers, "The leader, A, has no quorum", "crash ×2" },
+    },
+  };
+
+  follow_journey (fixture, &journey);
+}
+
+static void
+postpone_local_event (Fixture *fixture, InputDevice device)
+{
+  move_suggested_action (fixture, device, 1, 100 * MS);
+}
+
+static void
+drop_first_message (Fixture *fixture, InputDevice device)
+{
+  act_on_message (fixture, device, find_flight (fixture, "A", "B", 0), "Drop");
+  finish_fault (fixture, "drop");
+}
+
+static void
+vector_clocks_journey (Fixture *fixture, gconstpointer data)
+{
+  static const Journey journey = {
+    "Vector clock timeline",
+    "space-time",
+    NULL,
+    "a1",
+    "a2",
+    {
+      { postpone_local_event, "none are concurrent", "[|]c1[|]1[|]2[|]1[|]" },
+      { drop_first_message, "one of 5 such pairs", "[|]b1[|]0[|]1[|]0[|]" },
+    },
+  };
+
+  follow_journey (fixture, &journey);
+}
+
+static void
+partition_off_four (Fixture *fixture, InputDevice device)
+{
+  if (device == POINTER)
+    drag_along_mark (fixture);
+  else
+    {
+      for (char name[] = "I"; name[0] <= 'L'; name[0]++)
+        act_on_node (fixture, device, name, NULL, "x");
+      hands_press (fixture->window, "Return");
+    }
+  finish_fault (fixture, "partition");
+}
+
+static void
+double_fanout (Fixture *fixture, InputDevice device)
+{
+  show_options (fixture, device);
+  type_value (fixture, device, "/options/fanout", "2");
+}
+
+static void
+gossip_journey (Fixture *fixture, gconstpointer data)
+{
+  static const Journey journey = {
+    "Gossip spread",
+    "network",
+    "spread",
+    "round 0",
+    "round 6",
+    {
+      { partition_off_four, "no value on I, J, K and L", "^(?!(.*?[|]hello){9})(.*?[|]hello){8}" },
+      { double_fanout, "all 12 nodes by 420 ms (round 4)", "^(?!.*round 5).*round 4" },
+    },
+  };
+
+  follow_journey (fixture, &journey);
+}
+
+int
+main (int argc, char **argv)
+{
+  static const Claim claims[] = {
+    { "sequence-shows-its-outcomes", sequence_journey },
+    { "raft-shows-its-outcomes", raft_journey },
+    { "vector-clocks-shows-its-outcomes", vector_clocks_journey },
+    { "gossip-shows-its-outcomes", gossip_journey },
+  };
+
+  return run_journeys (argc, argv, "/ui/window/main-journeys/", claims, G_N_ELEMENTS (claims));
+}
