@@ -40,7 +40,8 @@ lint_node_counts (QuoReader *reader)
     {
       const char *id = quo_json_key (options, i);
       const QuoMainOption *option = quo_main_option_find (&reader->protocol->declaration, id);
-      guint n_missing = option != NULL ? quo_scenario_n_missing_nodes (reader->scenario, option) : 0;
+      guint n_missing
+        = option != NULL ? quo_scenario_n_missing_nodes (reader->scenario, option) : 0;
 
       if (n_missing == 0)
         continue;

@@ -11,21 +11,15 @@ quo_unit_of_form (const QuoForm *form)
 {
   if (form == NULL)
     return NULL;
-  if (g_strcmp0 (form->id, "distribution") == 0)
+  if (form->kind == QUO_FORM_TIME || g_strcmp0 (form->id, "distribution") == 0)
     return QUO_TIME_UNIT;
-  switch (form->kind)
-    {
-    case QUO_FORM_TIME:
-      return QUO_TIME_UNIT;
-    case QUO_FORM_RATE:
-      return "/s";
-    case QUO_FORM_SIZE:
-      return "MiB";
-    case QUO_FORM_BANDWIDTH:
-      return "MB/s";
-    default:
-      return form->takes_time ? "" : NULL;
-    }
+  if (form->kind == QUO_FORM_RATE)
+    return "/s";
+  if (form->kind == QUO_FORM_SIZE)
+    return "MiB";
+  if (form->kind == QUO_FORM_BANDWIDTH)
+    return "MB/s";
+  return form->takes_time ? "" : NULL;
 }
 
 const char *

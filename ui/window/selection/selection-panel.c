@@ -181,7 +181,8 @@ fill_buttons (QuoSelectionPanel *self)
 
   if (actions != NULL && is_of_cluster (self->document))
     {
-      g_autofree char *now = quo_clock_text_rounded (self->document, quo_document_time (self->document));
+      g_autofree char *now
+        = quo_clock_text_rounded (self->document, quo_document_time (self->document));
       g_autofree char *moment = g_strdup_printf (_ ("Add at %s"), now);
 
       gtk_label_set_text (GTK_LABEL (self->moment), moment);
