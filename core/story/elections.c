@@ -33,6 +33,13 @@ find_role_field (const QuoDeclaration *declaration)
   return -1;
 }
 
+/* Returns whether a running node changes its role in @event, in a protocol with a leading role. */
+gboolean
+quo_event_takes_role (QuoTrace *trace, guint32 event)
+{
+  return find_new_role (trace, event, find_role_field (quo_trace_declaration (trace))) >= 0;
+}
+
 /* Returns whether a running node takes the leading role of its protocol in @event. */
 gboolean
 quo_event_takes_lead (QuoTrace *trace, guint32 event)

@@ -16,6 +16,9 @@ G_BEGIN_DECLS
 #define QUO_PACE_HOP   0.7
 #define QUO_PACE_SWEEP 0.2
 
+/* A node takes this long from one role to the next. Its change is in the middle. */
+#define QUO_TRAVEL_SECONDS 0.4
+
 typedef struct
 {
   QuoTime from;

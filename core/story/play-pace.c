@@ -6,6 +6,7 @@
 #include "cards/values.h"
 #include "run/index.h"
 #include "sim/meaning.h"
+#include "story/elections.h"
 #include "story/pace.h"
 #include "story/play-stops.h"
 #include "story/relevance-live.h"
@@ -29,11 +30,17 @@
 #define HIGHLIGHT_SECONDS  20.0
 #define GAPS_SECONDS       8.0
 
+/* For the idle time in which an election timer runs out. */
+#define COUNTDOWN_SECONDS 1.2
+/* So many changes of role, crashes and restarts are slow enough to be followed. */
+#define MOVES_MAX 24
+
 struct _QuoPlayback
 {
   QuoRun *run;
   QuoRelevance *levels;
   GArray *hops;   /* of guint32: the sends and calls that @pace covers */
+  GArray *moves;  /* of guint32: see MOVES_MAX */
   GArray *pace;   /* of the events ahead, or NULL */
   double seconds; /* for which @pace has played */
   QuoTime time;   /* that was returned last */
@@ -93,6 +100,7 @@ quo_playback_new (QuoRun *run, QuoRelevance *levels)
 
   self->run = quo_run_ref (run);
   self->levels = quo_relevance_new_live (levels);
+  self->moves = g_array_new (FALSE, FALSE, sizeof (guint32));
   self->hops = g_array_new (FALSE, FALSE, sizeof (guint32));
   return self;
 }
@@ -102,6 +110,7 @@ quo_playback_free (QuoPlayback *self)
 {
   g_clear_pointer (&self->pace, g_array_unref);
   g_array_unref (self->hops);
+  g_array_unref (self->moves);
   quo_play_stops_clear (&self->stops);
   quo_relevance_unref (self->levels);
   quo_run_unref (self->run);
@@ -135,6 +144,46 @@ claim_hop (QuoPlayback *self, GArray *claims, guint32 event, guint32 end)
 
   quo_pace_claim (claims, from, MAX (to, from + 1), QUO_PACE_HOP);
   return to;
+}
+
+static void
+find_moves (QuoPlayback *self)
+{
+  QuoTrace *trace = quo_run_trace (self->run);
+  guint32 end = MIN (quo_trace_length (trace), EVENTS_MAX);
+
+  if (!quo_declaration_is_about (quo_trace_declaration (trace), QUO_ABOUT_LEADER))
+    return;
+  for (guint32 i = 0; i < end && self->moves->len < MOVES_MAX; i++)
+    {
+      QuoEventKind kind = quo_trace_kind (trace, i);
+
+      if (kind == QUO_EVENT_CRASH || kind == QUO_EVENT_RESTART || quo_event_takes_role (trace, i))
+        g_array_append_val (self->moves, i);
+    }
+}
+
+/* A node travels to its new role at the speed of a message. */
+static void
+claim_moves (QuoPlayback *self, GArray *claims)
+{
+  QuoTrace *trace = quo_run_trace (self->run);
+
+  quo_each (const guint32, event, self->moves)
+    {
+      double flight = (double) quo_trace_index_typical_flight (quo_run_index (self->run));
+      QuoTime reach = (QuoTime) (flight / QUO_PACE_HOP * QUO_TRAVEL_SECONDS / 2);
+      QuoTime time = quo_trace_time (trace, *event), start = time - reach;
+
+      if (quo_trace_kind (trace, quo_trace_step (trace, *event)) == QUO_EVENT_TIMEOUT)
+        {
+          QuoTime idle = quo_pace_idle_since (claims, self->time, start);
+
+          quo_pace_claim (claims, idle, start,
+                          MIN (COUNTDOWN_SECONDS, QUO_PACE_HOP * (double) (start - idle) / flight));
+        }
+      quo_pace_claim (claims, start, time + reach, QUO_TRAVEL_SECONDS);
+    }
 }
 
 /* Paces the events from the current time on, with the pauses from @since on. */
@@ -171,6 +220,7 @@ plan (QuoPlayback *self, QuoTime since)
       if (quo_pace_idle_since (claims, time, time + 1) == time)
         quo_pace_claim_change (claims, self->time, time);
     }
+  claim_moves (self, claims);
   if (self->stops.pauses != NULL)
     quo_each (const QuoPlayPause, pause, self->stops.pauses)
       if (pause->time >= since && pause->time < to)
@@ -263,6 +313,7 @@ quo_playback_follow_story (QuoPlayback *self)
 {
   g_return_if_fail (self->pace == NULL && self->stops.pauses == NULL);
 
+  find_moves (self);
   quo_play_stops_init (&self->stops, self->run);
   self->end = quo_run_end (self->run);
 

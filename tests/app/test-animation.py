@@ -122,6 +122,17 @@ def frames_span_the_stretch():
     tap.same(['It is down.' in text for text in texts], [False, True, True])
 
 
+def a_node_travels_for_400_ms(seconds):
+    """A crashes at 400 ms, and is in one of two seats in all other frames."""
+    export(f'travel{seconds}.svg', '--frames', '--from=380ms', '--to=420ms', '--rate=20',
+           f'--duration={seconds}s', view='states')
+    places = [next((group.find(SVG + 'rect').get('x'), group.find(SVG + 'rect').get('y'))
+                   for group in ElementTree.parse(path).iter(SVG + 'g')
+                   if group.findtext(SVG + 'title', '').startswith('A: '))
+              for path in sorted(folder.glob(f'travel{seconds}-*'))]
+    tap.same(sum(one != other for one, other in zip(places, places[1:])), 8)
+
+
 def three_seconds_are_small_and_repeat(view):
     one, other = (export(name, '--animate', view=view, scenario='raft-leader-crash').read_bytes()
                   for name in ('one.svg', 'other.svg'))
@@ -168,6 +179,8 @@ with contextlib.ExitStack() as cleanup:
     (folder / 'own.quorate.json').write_text(json.dumps(SCENARIO))
     tap.run('/app/animation', [
         frames_span_the_stretch,
+        (a_node_travels_for_400_ms, '1'),
+        (a_node_travels_for_400_ms, '2'),
         what_cannot_play_is_refused,
         narration_belongs_to_its_run,
         ignored_options_are_reported,

@@ -3,6 +3,7 @@
 
 #include "base/gettext.h"
 #include "diagram/shared/moment.h"
+#include "diagram/states/travel.h"
 #include "export/export-private.h"
 #include "export/markup.h"
 #include "scene/reel.h"
@@ -308,8 +309,10 @@ quo_animation_to_file (const QuoAnimation      *self,
     film.duration_s = quo_animation_duration (film.stretch.to - film.stretch.from);
   if (!set_rate (&film, self->rate > 0 ? self->rate : QUO_ANIMATION_RATE, error))
     return NULL;
+  quo_states_set_speed (diagram, (double) (film.stretch.to - film.stretch.from) / film.duration_s);
   paths = self->kind == QUO_ANIMATION_FRAMES ? write_frames (&film, path, error)
                                              : write_player (&film, self, path, error);
+  quo_states_set_speed (diagram, 0);
   quo_frames_free (film.frames);
   return paths;
 }

@@ -140,6 +140,21 @@ workload_plays_mostly_around_its_fault (void)
     }
 }
 
+/* A message takes 0.7 s for its 35 ms, so a node's way is 20 ms long. Nothing else moves then. */
+static void
+a_crashing_node_has_time_to_travel (void)
+{
+  g_autoptr (QuoRun) run = scenario_run_text (
+    "{\"quorate\": 1, \"protocol\": \"raft\", \"nodes\": [\"A\", \"B\", \"C\"], \"until\": \"2s\","
+    " \"network\": {\"latency\": \"35ms\"},"
+    " \"script\": [{\"at\": \"100ms\", \"do\": \"crash\", \"node\": \"C\"}]}");
+  g_autoptr (GArray) frames = play (run, 0);
+
+  g_assert_cmpfloat_with_epsilon (count_seconds (frames, 90 * QUO_MILLISECOND,
+                                                 110 * QUO_MILLISECOND),
+                                  0.4, 0.05);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -150,5 +165,7 @@ main (int argc, char **argv)
   g_test_add_func ("/playback/workload-plays-mostly-around-its-fault",
                    workload_plays_mostly_around_its_fault);
   generated_add_cases ("/playback/pauses-and-ends", 21, 84, playback_pauses_and_ends);
+  g_test_add_func ("/core/run/playback/a-crashing-node-has-time-to-travel",
+                   a_crashing_node_has_time_to_travel);
   return g_test_run ();
 }

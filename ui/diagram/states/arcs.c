@@ -227,6 +227,7 @@ static guint
 arc_spots (const QuoArc   *arc,
            const ArcLabel *label,
            int             first,
+           double          clearance,
            QuoLabelSpot   *ret_spots)
 {
   static const int places[] = { 12, 11, 13, 10, 14, 9, 15, 8, 16, 6, 18, 4, 20 };
@@ -245,7 +246,7 @@ arc_spots (const QuoArc   *arc,
           /* To the left of the way, where a positive bow goes. */
           double nx = sign * dy / length, ny = -sign * dx / length;
           double reach = fabs (nx) * label->width / 2 + fabs (ny) * label->height / 2
-                         + pads[p];
+                         + pads[p] + clearance;
           ret_spots[n].x = (float) (at->x + nx * reach - label->width / 2);
           ret_spots[n++].y = (float) (at->y + ny * reach - label->height / 2);
         }
@@ -300,7 +301,11 @@ place_labels (QuoStatesView        *self,
     {
       const QuoArc *arc = &layout->arcs[a];
       fill_label (self, frame, arc, &labels[a]);
-      guint n_spots = arc_spots (arc, &labels[a], find_side (layout, arc), spots);
+      /* Playback pauses while a new leader is in the middle of its transition. */
+      gboolean holds_node = layout->is_tall && !arc->is_polyline
+                            && quo_states_role (self, arc->to)->is_leading;
+      guint n_spots = arc_spots (arc, &labels[a], find_side (layout, arc),
+                                 holds_node ? quo_states_chip_height (self) / 2 : 0, spots);
 
       /* As a last resort, a number stands on its arc. */
       for (guint i = 4; self->is_numbered && i < QUO_ARC_POINTS - 4; i++)

@@ -14,6 +14,8 @@ diagram_sources += files (
   'states.c',
   'strip.c',
   'timeline.c',
+  'timers.c',
   'travel.c',
   'triggers.c',
+  'trivial.c',
 )

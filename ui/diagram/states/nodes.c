@@ -23,6 +23,9 @@
 #define DOT_PITCH    11.0
 #define COUNT_HEIGHT 36.0
 #define BARE_HEIGHT  44.0 /* of a state without nodes */
+#define SLIM_HEIGHT  19.0 /* of a chip with its name and its epoch on one line */
+#define SLIM_GAP     3.0
+#define TWO_LINE_NODES_MAX 3
 
 /* Whether a state shows the number of its nodes instead of the nodes. */
 gboolean
@@ -36,7 +39,8 @@ quo_states_are_counted (const QuoStatesView *self)
 static QuoFont
 name_font (const QuoStatesView *self)
 {
-  return quo_states_font (self) == QUO_FONT_BODY ? QUO_FONT_TITLE : QUO_FONT_STRONG;
+  return !self->format.has_nodes && self->detail == QUO_DETAIL_ALL ? QUO_FONT_TITLE
+                                                                   : QUO_FONT_STRONG;
 }
 
 static gboolean
@@ -59,9 +63,19 @@ has_values (const QuoStatesView *self)
          quo_held_value_has_room (self->trace, &(QuoView) { 0 });
 }
 
+/* Whether a chip has its epoch beside its name. */
+static gboolean
+is_slim (const QuoStatesView *self)
+{
+  return self->timers != QUO_TIMERS_NONE && self->n_nodes > TWO_LINE_NODES_MAX &&
+         has_epochs (self) && !has_values (self);
+}
+
 double
 quo_states_chip_height (const QuoStatesView *self)
 {
+  if (is_slim (self))
+    return SLIM_HEIGHT;
   return CHIP_HEIGHT + LINE_HEIGHT * (has_epochs (self) + has_values (self) +
                                       self->format.has_pauses);
 }
@@ -83,8 +97,10 @@ quo_states_chip_width (const QuoStatesView *self)
   double pad = 12 + quo_metrics_get_width (self->metrics, QUO_FONT_SMALL_STRONG, 0, suffix);
   char buffer[32];
 
+  if (is_slim (self))
+    pad += self->survey.epoch_width + 4;
   if (has_epochs (self))
-    width = MAX (width, self->survey.epoch_width + 8);
+    width = MAX (width, self->survey.epoch_width + (self->timers == QUO_TIMERS_LARGE ? 18 : 8));
   if (has_values (self) && (self->format.is_picture || self->is_whole))
     width = MAX (width, self->format.value_width + 8);
   if (self->format.has_pauses)
@@ -100,9 +116,20 @@ quo_states_chip_width (const QuoStatesView *self)
                                  floor (self->format.width / 5)));
 }
 
+/* Returns the distances between the seats of @state. A seat holds a chip and its timer. */
+static QuoPoint
+seat_pitch (const QuoStatesView *self,
+            guint                state)
+{
+  return quo_glyph_point (quo_states_chip_width (self) + quo_states_timer_width (self, state)
+                            + CHIP_GAP,
+                          quo_states_chip_height (self) + (is_slim (self) ? SLIM_GAP : CHIP_GAP));
+}
+
 /* Returns the height of a box that is @box_width wide and holds @n nodes. */
 static double
 box_height (const QuoStatesView *self,
+            guint                state,
             double               box_width,
             guint                n)
 {
@@ -117,9 +144,10 @@ box_height (const QuoStatesView *self,
   if (self->n_nodes > QUO_STATES_NAMES_MAX)
     return HEAD_HEIGHT + ceil (n / MAX (floor (inner / DOT_PITCH), 1)) * DOT_PITCH + PAD;
 
-  double a_row = MAX (floor ((inner + CHIP_GAP) / (quo_states_chip_width (self) + CHIP_GAP)), 1);
+  QuoPoint pitch = seat_pitch (self, state);
+  double a_row = MAX (floor ((inner + CHIP_GAP) / pitch.x), 1);
 
-  return HEAD_HEIGHT + ceil (n / a_row) * (quo_states_chip_height (self) + CHIP_GAP) + PAD - 3;
+  return HEAD_HEIGHT + ceil (n / a_row) * pitch.y + PAD - 3;
 }
 
 /* Sizes each box for the most nodes that it ever holds, with up to @n_across chips in a row. */
@@ -135,10 +163,12 @@ quo_states_size_boxes (QuoStatesView *self,
   for (guint s = 0; s < self->n_states; s++)
     {
       const QuoRoleSpec *role = quo_states_role (self, s);
-      guint n = MIN (self->survey.most[self->role_of[s]], n_across);
+      guint most = self->survey.most[self->role_of[s]];
+      guint n_rows = (self->n_members + n_across - 1) / n_across;
+      guint n = layout->is_tall ? (MAX (most, 1) + n_rows - 1) / n_rows : MIN (most, n_across);
       double name = quo_metrics_get_width (self->metrics, name_font (self), 0,
                                            quo_states_name (self, s));
-      double inside = has_chips ? n * (quo_states_chip_width (self) + CHIP_GAP) - CHIP_GAP
+      double inside = has_chips ? n * seat_pitch (self, s).x - CHIP_GAP
                                 : (2 * n_across + 3) * DOT_PITCH;
 
       if (!self->format.has_nodes)
@@ -154,7 +184,7 @@ quo_states_size_boxes (QuoStatesView *self,
 
       if (are_equal)
         layout->w[s] = layout->box_width;
-      layout->box_height = MAX (layout->box_height, box_height (self, layout->w[s], n));
+      layout->box_height = MAX (layout->box_height, box_height (self, s, layout->w[s], n));
     }
 }
 
@@ -256,7 +286,8 @@ draw_chip (QuoStatesFrame *frame,
         : NULL;
   double x = box->x + box->width / 2;
   gboolean is_paused = self->format.has_pauses && pen.style == QUO_STYLE_NODE_PAUSED;
-  int n_lines = has_epochs (self) + (value != NULL) + is_paused;
+  int n_lines = is_slim (self) ? 0 : has_epochs (self) + (value != NULL) + is_paused;
+  double beside = is_slim (self) ? self->survey.epoch_width + 4 : 0;
   double y = box->y + (box->height - LINE_HEIGHT * n_lines) / 2;
   const GArray *looked_at = frame->view->emphasized;
   g_autofree char *suffix
@@ -277,7 +308,7 @@ draw_chip (QuoStatesFrame *frame,
   quo_scene_begin_group (frame->scene, QUO_STYLE_NODE,
                          quo_thing_id (QUO_THING_PARTICIPANT, node), title);
   quo_glyph_rectangle (frame->scene, &pen, *box, 7);
-  quo_glyph_text (frame->scene, &text, x, y, name);
+  quo_glyph_text (frame->scene, &text, x - beside / 2, y, name);
 
   text.font = QUO_FONT_SMALL;
   text.tint = is_solid ? 0 : quo_held_value_tint (&frame->held, replay, node, self->writers);
@@ -299,7 +330,10 @@ draw_chip (QuoStatesFrame *frame,
                               quo_replay_scalar (replay, node, (guint) frame->palette->epoch),
                               epoch);
       text.tint = is_solid ? 0 : node_tint (frame, node);
-      quo_glyph_fit (frame->scene, &text, x, y + LINE_HEIGHT, epoch->str, box->width);
+      if (is_slim (self))
+        quo_glyph_text (frame->scene, &text, box->x + box->width - 3 - beside / 2, y, epoch->str);
+      else
+        quo_glyph_fit (frame->scene, &text, x, y + LINE_HEIGHT, epoch->str, box->width);
     }
   quo_scene_end_group (frame->scene);
 }
@@ -311,29 +345,27 @@ draw_chips (QuoStatesFrame *frame,
             const QuoBox   *box)
 {
   QuoStatesView *self = frame->self;
-  double width = quo_states_chip_width (self);
-  guint a_row = (guint) MAX (floor ((box->width + CHIP_GAP) / (width + CHIP_GAP)), 1);
-  guint seats[QUO_STATES_NAMES_MAX], n_seats = quo_states_find_seats (frame, state, seats);
-  gboolean has_seats = n_seats > 0
-                       && box_height (self, box->width + 2 * PAD, n_seats)
-                            <= box->height + HEAD_HEIGHT + PAD - 3;
-  guint n = has_seats ? n_seats : frame->population[state];
-  double indent = (box->width - MIN (n, a_row) * (width + CHIP_GAP) + CHIP_GAP) / 2;
+  QuoPoint pitch = seat_pitch (self, state);
+  guint a_row = (guint) MAX (floor ((box->width + CHIP_GAP) / pitch.x), 1);
+  guint capacity = a_row * (guint) MAX (floor (box->height / pitch.y), 1);
+  guint seats[QUO_STATES_NAMES_MAX];
+  guint n_seats = quo_states_find_seats (frame, state, capacity, seats);
+  guint n = n_seats > 0 ? n_seats : frame->population[state];
+  double indent = (box->width - MIN (n, a_row) * pitch.x + CHIP_GAP) / 2;
+  gboolean may_travel = frame->view->staging != NULL || frame->view->is_moving;
   guint at = 0;
 
   for (guint node = 0; node < self->n_nodes; node++)
     {
       if (state_of (frame, node) != state)
         continue;
-      if (has_seats && seats[node] != G_MAXUINT)
+      if (n_seats > 0 && seats[node] != G_MAXUINT)
         at = seats[node];
-      QuoBox chip = {
-        (float) (box->x + indent + at % a_row * (width + CHIP_GAP)),
-        (float) (box->y + at / a_row * (quo_states_chip_height (self) + CHIP_GAP)),
-        (float) width, (float) quo_states_chip_height (self)
-      };
-      if (frame->view->staging != NULL || frame->view->is_moving)
-        quo_states_travel (frame, node, &chip);
+      QuoBox chip = quo_glyph_box (box->x + indent + at % a_row * pitch.x,
+                                   box->y + at / a_row * pitch.y,
+                                   quo_states_chip_width (self), quo_states_chip_height (self));
+      if (!may_travel || !quo_states_travel (frame, node, &chip))
+        quo_states_draw_timer (frame, node, state, &chip);
       draw_chip (frame, node, state, &chip);
       at++;
     }
@@ -434,7 +466,8 @@ draw_inside (QuoStatesFrame *frame,
   guint n = frame->population[state];
 
   quo_scene_set_layer (frame->scene, QUO_LAYER_MOVING);
-  if (box_height (frame->self, box->width + 2 * PAD, n) > box->height + HEAD_HEIGHT + PAD - 3)
+  if (box_height (frame->self, state, box->width + 2 * PAD, n)
+      > box->height + HEAD_HEIGHT + PAD - 3)
     {
       if (n > 0 && box->height >= LINE_HEIGHT)
         quo_scene_add_printf (frame->scene, QUO_PEN (.style = QUO_STYLE_TEXT,
@@ -659,10 +692,10 @@ draw_life_arc (QuoStatesFrame *frame,
                                    .opacity = is_dark ? 1 : 0.65f,
                                    .head = QUO_HEAD_FILLED, .title = text),
                           points, 3);
-  if (quo_glyph_width (frame->scene, QUO_FONT_SMALL, text) < room)
+  if (quo_glyph_width (frame->scene, quo_states_font (self), text) < room)
     quo_glyph_text (frame->scene,
                     QUO_PEN (.style = is_dark ? dark : QUO_STYLE_TEXT_MUTED,
-                             .font = QUO_FONT_SMALL, .align = QUO_ALIGN_MIDDLE),
+                             .font = quo_states_font (self), .align = QUO_ALIGN_MIDDLE),
                     x, points[1].y - 11, text);
 }
 
@@ -678,7 +711,11 @@ quo_states_draw_down (const QuoStates *states,
                                                           self->down.height));
   guint n = frame->population[self->n_states];
   double name = quo_glyph_width (frame->scene, QUO_FONT_STRONG, _("crashed")) + 2 * PAD + 4;
-  double chips = MAX (n, 1) * (quo_states_chip_width (self) + CHIP_GAP);
+  double pitch = seat_pitch (self, self->n_states).x;
+  guint most = self->survey.most[self->n_roles];
+  gboolean has_seats = self->layout.is_tall && !frame->view->hides_future
+                       && name + most * pitch < area.width / 2;
+  double chips = MAX (has_seats ? most : n, 1) * pitch;
   gboolean has_chips = self->n_nodes <= QUO_STATES_NAMES_MAX && name + chips < area.width - 60;
   double width = name + (has_chips ? chips + CHIP_GAP : 60);
   QuoBox box = quo_glyph_box (area.x + (area.width - width) / 2, area.y + 10, width,
@@ -698,6 +735,7 @@ quo_states_draw_down (const QuoStates *states,
 
       target = quo_glyph_point (initial.x + QUO_STATES_RESTART_INSET,
                                 initial.y + initial.height + 2);
+      side = MAX ((area.width - width) / 2 - QUO_STATES_CRASH_INSET, MIN (side, 70));
     }
 
   quo_scene_set_layer (frame->scene, QUO_LAYER_MOVING);
@@ -724,7 +762,7 @@ quo_states_draw_down (const QuoStates *states,
   quo_glyph_text (frame->scene,
                   QUO_PEN (.style = n > 0 ? QUO_STYLE_TEXT : QUO_STYLE_TEXT_MUTED,
                            .font = QUO_FONT_STRONG),
-                  box.x + PAD + 2, y, _("crashed"));
+                  box.x + PAD + 2 + (n == 0 && has_chips ? (width - name) / 2 : 0), y, _("crashed"));
 
   QuoBox inside = quo_glyph_box (box.x + name, y - quo_states_chip_height (self) / 2, chips,
                                  box.height);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* Divides the view among the state machines, the crashed nodes and the strip of roles. The
- * labels of transitions come first, then the strip, then the details of the nodes. */
+ * labels of transitions come first, then election timers, the strip, and the details of the nodes. */
 
 #include "diagram/states/states-private.h"
 
@@ -39,9 +39,10 @@ assign_panel (QuoStatesView *self, QuoBox panel)
   layout->top = panel.y + head;
   layout->width = panel.width - 2 * INSET;
   layout->height = panel.height - head - INSET / 2 - quo_states_list_height (self);
-  layout->start_room = self->format.is_staged                    ? 0
-                       : quo_states_font (self) == QUO_FONT_BODY ? 62
-                                                                 : 30;
+  layout->is_tall = self->timers != QUO_TIMERS_NONE;
+  layout->start_room = quo_states_font (self) == QUO_FONT_BODY && !layout->is_tall ? 62 : 30;
+  if (self->format.is_staged)
+    layout->start_room = 0;
   layout->stretch = 1;
   layout->is_row = FALSE;
   layout->is_tight = self->is_numbered;
@@ -103,7 +104,7 @@ try_row (QuoStatesView *self)
     return -1;
   for (guint i = 0; i < G_N_ELEMENTS (orders[0]) && !self->is_numbered; i++)
     {
-      guint n_across = orders[self->format.is_staged ? 1 : 0][i];
+      guint n_across = layout->is_tall ? i + 1 : orders[self->format.is_staged ? 1 : 0][i];
 
       assign_panel (self, self->panel);
       quo_states_size_boxes (self, n_across, !self->format.has_nodes);
@@ -266,6 +267,43 @@ attempt (QuoStates *self, guint nth)
                        needs_rows);
 }
 
+/* Lays out the only machine as a row with timers, above a strip of at least @strip px. */
+static gboolean
+try_timers (QuoStates *self, QuoStatesTimers timers, double strip)
+{
+  QuoStatesView *all = self->all;
+  double most = strip > 0 ? quo_states_strip_height (all, TRUE) : 0;
+
+  all->timers = timers;
+
+  double spare = try_rows (self, strip, FALSE);
+
+  if (spare < 0)
+    return FALSE;
+  if (try_rows (self, MIN (strip + floor (spare), most), FALSE) < 0)
+    try_rows (self, strip, FALSE);
+  all->spare = MAX (spare - (most - strip) - 30, 0);
+  return TRUE;
+}
+
+/* A pane gives up the strip for the timers. A picture would rather keep the strip. */
+static gboolean
+fit_timers (QuoStates *self)
+{
+  QuoStatesView *all = self->all;
+  const QuoStatesFormat *format = &all->format;
+  double strip
+    = format->is_picture ? quo_states_strip_height (all, FALSE) : quo_states_brief_height (all);
+  const double strips[] = { format->has_strip ? strip : 0, 0 };
+
+  set_detail (self, QUO_DETAIL_ALL, FALSE, TRUE);
+  for (guint i = 0; i < (format->is_picture ? 1 : G_N_ELEMENTS (strips)); i++)
+    for (QuoStatesTimers timers = QUO_TIMERS_LARGE; timers > QUO_TIMERS_NONE; timers--)
+      if (try_timers (self, timers, strips[i]))
+        return TRUE;
+  return FALSE;
+}
+
 static gboolean
 is_same_format (const QuoStatesFormat *one, const QuoStatesFormat *other)
 {
@@ -274,7 +312,7 @@ is_same_format (const QuoStatesFormat *one, const QuoStatesFormat *other)
          && one->has_nodes == other->has_nodes && one->has_counts == other->has_counts
          && one->has_strip == other->has_strip && one->has_legend == other->has_legend
          && one->is_picture == other->is_picture && one->is_staged == other->is_staged
-         && one->has_pauses == other->has_pauses;
+         && one->has_pauses == other->has_pauses && one->has_timers == other->has_timers;
 }
 
 /* Lays out the content for @format, unless that has been done. */
@@ -291,8 +329,9 @@ quo_states_lay_out (QuoStates *self, const QuoStatesFormat *format)
       is_laid_out &= is_same_format (&machine->format, format);
       machine->format = *format;
     }
-  if (is_laid_out)
+  if (is_laid_out || (format->has_timers && self->machines[0] == self->all && fit_timers (self)))
     return;
+  self->all->timers = QUO_TIMERS_NONE;
 
   for (guint nth = 0; nth < 32 * QUO_N_DETAILS; nth++)
     {

@@ -44,7 +44,7 @@ static double
 reach (const QuoStatesLayout *self, guint nth)
 {
   const QuoArc *arc = &self->arcs[nth];
-  double base = 8;
+  double base = self->is_tall ? -4 : 8;
 
   for (guint i = 0; i < self->n_arcs; i++)
     if (span (&self->arcs[i]) == 0 && arc->to > arc->from)
@@ -112,7 +112,7 @@ shape_straight (const QuoStatesLayout *self, QuoArc *arc)
 
   for (guint i = 0; i < self->n_arcs; i++)
     if (self->arcs[i].from == arc->to && self->arcs[i].to == arc->from)
-      y -= sign * 10;
+      y -= sign * (self->is_tall ? 18 : 10);
   for (guint i = 0; i < 4; i++)
     shape[i] = quo_glyph_point (from + (to - from) * i / 3, y);
   quo_states_shape (arc, shape);

@@ -36,6 +36,8 @@ G_BEGIN_DECLS
 #define QUO_STATES_MACHINES_MAX 4
 /* Where the restart transition meets the initial state, from its left edge, px. */
 #define QUO_STATES_RESTART_INSET 16.0
+/* Where the crash transition then leaves the machine's panel, from its right edge, px. */
+#define QUO_STATES_CRASH_INSET 44.0
 
 /* What a chip shows below the node's name. With less than all details, many nodes are counted,
  * and a machine without nodes has smaller texts. */
@@ -46,6 +48,15 @@ typedef enum
   QUO_DETAIL_NONE,
   QUO_N_DETAILS
 } QuoStatesDetail;
+
+/* How election timers are drawn. Nodes with timers are listed in columns. */
+typedef enum
+{
+  QUO_TIMERS_NONE,
+  QUO_TIMERS_RINGS,
+  QUO_TIMERS_COUNTDOWNS,
+  QUO_TIMERS_LARGE /* countdowns and transitions have larger text */
+} QuoStatesTimers;
 
 /* All transitions from one state to one other, or to itself. */
 typedef struct
@@ -80,6 +91,7 @@ typedef struct
   double   stretch;           /* of the distances above and below a row */
   double   gap;               /* the least distance between two states; set by routing */
   gboolean is_row;
+  gboolean is_tall;  /* the states of a row are high, so arcs stay close to them */
   gboolean is_tight; /* the labels of arcs are only numbers */
 } QuoStatesLayout;
 
@@ -124,6 +136,7 @@ typedef struct
   gboolean has_nodes;  /* FALSE: only the machines are drawn */
   gboolean has_counts; /* FALSE: nothing tells which transitions the run took */
   gboolean has_strip;
+  gboolean has_timers; /* if there is room for them */
   gboolean has_legend;
   gboolean is_picture;
   gboolean is_staged;
@@ -152,6 +165,8 @@ typedef struct
   const char      *reset;      /* leads from every state to the initial one; or NULL */
   QuoStatesFormat  format;     /* what it was laid out for */
   QuoStatesDetail detail;
+  QuoStatesTimers timers;
+  double          speed;       /* see quo_states_set_speed() */
   gboolean        has_restart_arc; /* it reaches the initial state */
   gboolean        is_whole;    /* chips are as wide as their texts */
   gboolean        is_numbered; /* arcs have numbers, and their names are listed below */
@@ -219,6 +234,7 @@ typedef struct
   guint64         epochs;    /* a bit for each of the first 64 that a bar has */
   guint32         unnamed;   /* a bit for each role with a bar that has no label */
   gboolean        has_unnamed_links;
+  gboolean        is_brief;  /* it has no room for notes above and below the rows */
   gboolean        has_votes;
 } QuoStrips;
 
@@ -240,6 +256,8 @@ quo_states_name (const QuoStatesView *self,
 static inline QuoFont
 quo_states_font (const QuoStatesView *self)
 {
+  if (self->timers == QUO_TIMERS_LARGE)
+    return QUO_FONT_BODY;
   return !self->format.has_nodes && self->detail == QUO_DETAIL_ALL ? QUO_FONT_BODY : QUO_FONT_SMALL;
 }
 
@@ -361,14 +379,27 @@ QuoStatesGrid quo_states_find_shape (QuoStatesView *self,
 /* strip.c */
 double   quo_states_strip_height  (const QuoStatesView   *self,
                                    gboolean               is_roomy);
+double   quo_states_brief_height  (const QuoStatesView   *self);
 void     quo_states_draw_strip    (QuoStatesFrame        *frame);
 
+/* timers.c */
+gboolean quo_states_has_election_timers (const QuoStatesView *self);
+double   quo_states_timer_width   (const QuoStatesView   *self,
+                                   guint                  state);
+void     quo_states_draw_timer    (QuoStatesFrame        *frame,
+                                   guint                  node,
+                                   guint                  state,
+                                   const QuoBox          *chip);
+void     quo_states_draw_timer_key (QuoStatesFrame       *frame,
+                                   QuoBox                 room);
+
 /* travel.c */
-void     quo_states_travel        (const QuoStatesFrame  *frame,
+gboolean quo_states_travel        (const QuoStatesFrame  *frame,
                                    guint                  node,
                                    QuoBox                *chip);
 guint    quo_states_find_seats    (const QuoStatesFrame  *frame,
                                    guint                  state,
+                                   guint                  capacity,
                                    guint                  ret_seats[QUO_STATES_NAMES_MAX]);
 
 /* triggers.c */

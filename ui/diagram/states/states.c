@@ -282,6 +282,10 @@ find_format (QuoStatesView *self,
   /* Panels hide all cards, but they differ in little else than the places of the nodes. */
   gboolean has_nodes = quo_view_shows (view, QUO_FIGURE_CARDS) || view->n_panels > 1;
   gboolean has_counts = quo_view_shows (view, QUO_FIGURE_COUNTS);
+  gboolean has_timers = has_nodes && view->staging == NULL && view->n_panels < 2
+                        && quo_states_has_election_timers (self);
+  /* The states must not move when the user crashes a leader. */
+  gboolean may_crash = view->hides_future || (has_timers && view->has_buttons);
 
   return (QuoStatesFormat) {
     .width = width,
@@ -289,9 +293,10 @@ find_format (QuoStatesView *self,
     .value_width = view->is_picture ? measure_values (self, view) : survey_values (self),
     .has_down = has_nodes && (view->staging != NULL
                                 ? is_ever (self, view, QUO_LIFE_DOWN)
-                                : view->hides_future || self->survey.most[self->n_roles] > 0),
+                                : may_crash || self->survey.most[self->n_roles] > 0),
     .has_nodes = has_nodes,
     .has_counts = has_counts,
+    .has_timers = has_timers,
     .has_strip = has_nodes && quo_view_shows (view, QUO_FIGURE_AXIS) && view->n_panels < 2 &&
                  view->staging == NULL,
     .has_legend = has_counts && quo_view_shows (view, QUO_FIGURE_LEGEND),
@@ -468,6 +473,8 @@ draw_panel (QuoStatesFrame *frame,
   g_autofree char *text = self->n_nodes > QUO_STATES_NAMES_MAX && self->format.has_nodes
     ? quo_held_value_summary (&frame->held, self->replay) : NULL;
 
+  if (has_legend && self->timers != QUO_TIMERS_NONE)
+    quo_states_draw_timer_key (frame, room);
   quo_scene_set_layer (frame->scene, QUO_LAYER_MOVING);
   if (text != NULL)
     write_head (frame, QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL_STRONG), text,

@@ -56,6 +56,13 @@ quo_states_strip_height (const QuoStatesView *self, gboolean is_roomy)
   return CARD_HEAD + NOTES_HEIGHT + rows + foot_height (self);
 }
 
+/* Returns the least height of a strip of named nodes that has only its rows and its axis. */
+double
+quo_states_brief_height (const QuoStatesView *self)
+{
+  return CARD_HEAD + self->n_nodes * 13.0 + AXIS_HEIGHT;
+}
+
 /* Writes a text around @x, unless another is in the way. */
 static gboolean
 annotate (QuoStrips *strip, QuoStyle style, QuoFont font, double x, double y, const char *text)
@@ -67,7 +74,7 @@ annotate (QuoStrips *strip, QuoStyle style, QuoFont font, double x, double y, co
     = MAX (MIN (x - width / 2, strip->card.x + strip->card.width - width - 6), strip->card.x + 6);
   QuoBox box = quo_glyph_box (left - 4, y - 6, width + 8, 12);
 
-  if (!quo_labeler_is_free (labeler, &box))
+  if ((strip->is_brief && y < strip->rows.y) || !quo_labeler_is_free (labeler, &box))
     return FALSE;
   quo_labeler_block (labeler, &box);
   quo_glyph_text (scene, QUO_PEN (.style = style, .font = font), left, y, text);
@@ -361,6 +368,8 @@ draw_axis (QuoStrips *strip)
       double x = quo_timeline_x (line, time);
 
       quo_axis_format (time, step, line->end, text);
+      if (line->end < QUO_SECOND && step >= QUO_MILLISECOND)
+        g_snprintf (text, sizeof text, _ ("%.0f ms"), (double) time / QUO_MILLISECOND);
       quo_scene_add_line (scene, QUO_PEN (.style = QUO_STYLE_AXIS), x, y, x, y + 4);
       annotate (strip, QUO_STYLE_TEXT_MUTED, QUO_FONT_SMALL, x, y + 12, text);
     }
@@ -461,6 +470,27 @@ axis_end (const QuoStatesFrame *frame)
   return end;
 }
 
+/* While the run plays, the future is pale, so that the strip agrees with the states above it. */
+static void
+draw_playhead (const QuoStrips *strip)
+{
+  const QuoStatesFrame *frame = strip->frame;
+  const QuoBox *rows = &strip->rows;
+  double x = quo_timeline_x (&strip->line, MIN (frame->time, strip->line.end));
+  QuoView view = *frame->view;
+
+  if (view.is_moving && !view.hides_future && !view.is_whole && frame->time < strip->line.end)
+    {
+      quo_scene_set_layer (frame->scene, QUO_LAYER_MOVING);
+      quo_scene_add_rectangle (frame->scene,
+                               QUO_PEN (.style = QUO_STYLE_PANEL, .paint = QUO_PAINT_WASH,
+                                        .opacity = 0.8F),
+                               x, rows->y - 2, rows->x + rows->width + 1 - x, rows->height + 3, 0);
+      view.hides_future = TRUE;
+    }
+  quo_cursor_draw (frame->scene, &view, *rows, x, TRUE);
+}
+
 void
 quo_states_draw_strip (QuoStatesFrame *frame)
 {
@@ -473,16 +503,18 @@ quo_states_draw_strip (QuoStatesFrame *frame)
                       .outlined = quo_states_candidates (frame->palette, TRUE),
                       .key_right = card.x + card.width - QUO_CARD_PAD };
   double left = card.x + QUO_CARD_PAD + quo_states_names_width (frame) + 12;
-  double top = CARD_HEAD + NOTES_HEIGHT;
 
   if (card.height <= 0)
     return;
+  strip.is_brief = card.height < quo_states_strip_height (self, FALSE);
 
+  double top = CARD_HEAD + (strip.is_brief ? 0 : NOTES_HEIGHT);
   g_autoptr (GArray) elections
     = quo_timeline_periods (self->trace, self->census, strip.outlined, strip.until);
 
-  strip.rows = quo_glyph_box (left, card.y + top, card.x + card.width - 18 - left,
-                              card.height - top - foot_height (self));
+  strip.rows
+    = quo_glyph_box (left, card.y + top, card.x + card.width - 18 - left,
+                     card.height - top - (strip.is_brief ? AXIS_HEIGHT : foot_height (self)));
   strip.line = quo_timeline_lay_out (elections, axis_end (frame), left, strip.rows.width);
   strip.key_left = quo_glyph_card (frame->scene, card, _ ("Roles over time")) + 12;
   quo_labeler_clear (self->labeler, &card);
@@ -494,11 +526,11 @@ quo_states_draw_strip (QuoStatesFrame *frame)
   draw_links (&strip);
   draw_elections (&strip);
   draw_lives (&strip, QUO_EVENT_RESTART);
-  draw_vacancies (&strip);
+  if (!strip.is_brief)
+    draw_vacancies (&strip);
   quo_states_draw_bars (&strip);
   if (quo_view_shows (frame->view, QUO_FIGURE_LEGEND))
     draw_legend (&strip);
-  quo_cursor_draw (frame->scene, frame->view, strip.rows,
-                   quo_timeline_x (&strip.line, MIN (frame->time, strip.line.end)), TRUE);
+  draw_playhead (&strip);
   quo_scene_set_layer (frame->scene, QUO_LAYER_STILL);
 }

@@ -130,7 +130,7 @@ quo_timeline_lay_out (GArray *elections, QuoTime end, double left, double width)
     {
       QuoPeriod period = g_array_index (elections, QuoPeriod, i);
 
-      if ((double) (period.to - period.from) * plain.px_per_ns > LENS_WIDTH / 2)
+      if ((double) (period.to - period.from) * plain.px_per_ns > 0.9 * LENS_WIDTH)
         continue;
       if (self.n_lenses == QUO_TIMELINE_LENSES_MAX)
         return plain;

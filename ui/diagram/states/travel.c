@@ -2,18 +2,44 @@
 
 /* Where the nodes are while time moves: in their seats, or on their way along a transition. */
 
-#include "diagram/states/states-private.h"
+#include "diagram/states/travel.h"
 
+#include "diagram/states/states-private.h"
 #include "sim/transaction-roles.h"
+#include "story/pace.h"
 
 #include <math.h>
 
-/* A node is on its way for this share of a message's flight before its change, and as long after
- * it. At the normal pace, the two take 400 ms. */
-#define REACH_SHARE 0.29
-
 /* So many moves are followed to find the seats. */
 #define MOVES_MAX 2048
+
+/* Tells a States view how fast an animation plays, so that its nodes travel for
+ * QUO_TRAVEL_SECONDS. 0 stands for the pace of the window. Other views are not affected. */
+void
+quo_states_set_speed (QuoDiagram *diagram, double ns_per_second)
+{
+  QuoStates *self = quo_diagram_get_state (diagram, &quo_states_diagram);
+
+  if (self == NULL)
+    return;
+  self->all->speed = ns_per_second;
+  for (guint i = 0; i < self->n_machines; i++)
+    self->machines[i]->speed = ns_per_second;
+}
+
+/* Returns the middle of the way to the crashed nodes, or back. */
+static QuoPoint
+find_corner (const QuoStatesView *self, const QuoMove *move)
+{
+  const QuoBox *panel = &self->panel;
+  double y = self->down.y + (self->down.height + 10) / 2;
+
+  if (!self->has_restart_arc)
+    return quo_glyph_point (panel->x + panel->width / 2, panel->y + panel->height);
+  if (move->to == self->n_roles)
+    return quo_glyph_point (panel->x + panel->width - QUO_STATES_CRASH_INSET, y);
+  return quo_glyph_point (quo_states_box (&self->layout, 0).x + QUO_STATES_RESTART_INSET, y);
+}
 
 /* Returns the point at @share of the way from @slot to the middle of the transition of @move.
  * Its far end is at 1.5. */
@@ -21,8 +47,7 @@ static QuoPoint
 find_on_way (const QuoStatesView *self, const QuoMove *move, QuoPoint slot, double share, int sign)
 {
   const QuoArc *arc = move->is_move ? quo_states_find_arc (self, move->from, move->to) : NULL;
-  QuoPoint near
-    = quo_glyph_point (self->panel.x + self->panel.width / 2, self->panel.y + self->panel.height);
+  QuoPoint near = find_corner (self, move);
   double along = 2 * share - 1;
 
   if (arc != NULL)
@@ -65,17 +90,18 @@ find_period (const QuoStatesFrame *frame)
   if (staging != NULL)
     return (TravelPeriod){ staging->from, staging->to, quo_states_first_move (frame), flight };
 
-  QuoTime margin = (QuoTime) (2 * flight) + 1, from = MAX (frame->time - margin, 0);
+  double speed = frame->self->speed > 0 ? frame->self->speed : flight / QUO_PACE_HOP;
+  double reach = speed * QUO_TRAVEL_SECONDS / 2;
+  QuoTime margin = (QuoTime) (2 * reach) + 1, from = MAX (frame->time - margin, 0);
   guint32 first_event = quo_trace_find (frame->self->trace, from);
 
   return (TravelPeriod){ from, MIN (frame->time + margin, quo_run_end (frame->self->run)),
-                         quo_census_n_moves (frame->self->census, first_event),
-                         REACH_SHARE * flight };
+                         quo_census_n_moves (frame->self->census, first_event), reach };
 }
 
 /* Moves the @chip of @node along a transition. It passes the middle at the time of the change. A
- * paused node sets out only when it resumes. */
-void
+ * paused node sets out only when it resumes. Returns whether it has left its seat. */
+gboolean
 quo_states_travel (const QuoStatesFrame *frame, guint node, QuoBox *chip)
 {
   QuoStatesView *self = frame->self;
@@ -97,28 +123,32 @@ quo_states_travel (const QuoStatesFrame *frame, guint node, QuoBox *chip)
   double away = (double) (is_leaving ? to - frame->time : frame->time - from);
 
   if (move == NULL || away >= reach)
-    return;
+    return FALSE;
 
+  double dx = frame->view->x + chip->width / 2, dy = frame->view->y + chip->height / 2;
   QuoPoint at
-    = find_on_way (self, move,
-                   quo_glyph_point (chip->x + chip->width / 2, chip->y + chip->height / 2),
+    = find_on_way (self, move, quo_glyph_point (chip->x + dx, chip->y + dy),
                    (1 - away / reach) * (was_paused (self, move) ? 1.49 : 1), is_leaving ? 1 : -1);
 
-  chip->x = at.x - chip->width / 2;
-  chip->y = at.y - chip->height / 2;
+  chip->x = (float) (at.x - dx);
+  chip->y = (float) (at.y - dy);
+  return TRUE;
 }
 
 /**
  * quo_states_find_seats:
+ * @capacity: the number of seats for which @state has room
  * @ret_seats: (out): by node, its place in its state
  *
- * A node takes the first free seat when it arrives, and keeps it until it leaves.
+ * Where the columns of a state have room for all nodes, each has its own seat. Elsewhere, a node takes the first
+ * free seat when it arrives, and keeps it until it leaves.
  *
  * Returns: the number of seats of @state; 0 if its nodes close ranks instead, as in a still picture
  */
 guint
 quo_states_find_seats (const QuoStatesFrame *frame,
                        guint state,
+                       guint capacity,
                        guint ret_seats[QUO_STATES_NAMES_MAX])
 {
   const QuoStatesView *self = frame->self;
@@ -129,8 +159,14 @@ quo_states_find_seats (const QuoStatesFrame *frame,
   gulong taken = 0;
 
   g_assert (self->n_nodes <= QUO_STATES_NAMES_MAX);
+  if (self->layout.is_tall && capacity >= self->n_nodes)
+    {
+      for (guint node = 0; node < self->n_nodes; node++)
+        ret_seats[node] = node;
+      return self->n_nodes;
+    }
   /* The roles of several transactions are not those of the census. */
-  if (is_still || view->staging != NULL || state == self->n_states || frame->n_moves > MOVES_MAX
+  if (is_still || view->staging != NULL || n_seats > capacity || frame->n_moves > MOVES_MAX
       || quo_trace_index_last_of_several (self->index) != 0)
     return 0;
   for (guint node = 0; node < self->n_nodes; node++)
