@@ -20,6 +20,9 @@
 #define LANE_MIN      90.0
 #define PANE_LANE_MIN 72.0
 
+/* In a pane, further lanes move closer together, and then scroll. */
+#define PANE_LANES_MAX 4
+
 static double
 card_width (const QuoSpaceTime *self)
 {
@@ -40,12 +43,13 @@ double
 quo_space_cards_height (QuoSpaceTime *self, const QuoView *view)
 {
   double lane = view->has_buttons ? PANE_LANE_MIN : LANE_MIN;
+  guint n_lanes = view->has_buttons ? MIN (self->lanes.n, PANE_LANES_MAX) : self->lanes.n;
 
   if (!quo_view_shows (view, QUO_FIGURE_CARDS | QUO_FIGURE_VECTORS) || self->n_cells == 0
       || (view->is_presented && view->hides_future)
       || quo_trace_index_palette (self->index)->lamport < 0
       || (view->width > 0 && view->width < quo_space_cards_width (self))
-      || (view->height > 0 && view->height < lane * self->lanes.n + HEIGHT + 50))
+      || (view->height > 0 && view->height < lane * n_lanes + HEIGHT + 50))
     return 0;
   return HEIGHT;
 }
@@ -71,6 +75,19 @@ find_tick (QuoSpaceTime *self, guint32 event, int direction, guint32 end)
   return QUO_NO_EVENT;
 }
 
+/* Two wide cards have larger cells and notes. */
+static gboolean
+is_wide (const QuoSpaceFrame *frame)
+{
+  return frame->view->width >= 2.6 * card_width (frame->self);
+}
+
+static double
+cell_size (const QuoSpaceFrame *frame)
+{
+  return is_wide (frame) ? CELL + 4 : CELL;
+}
+
 static double
 write_text (QuoSpaceFrame *frame, double x, double y, const char *text)
 {
@@ -82,17 +99,19 @@ write_vector (QuoSpaceFrame *frame, double x, double y, const gint64 *counts)
 {
   QuoSpaceVector vector = quo_space_vector_plain (counts);
 
-  return quo_space_draw_cells (frame, &vector, x, y, CELL) + 5;
+  return quo_space_draw_cells (frame, &vector, x, y, cell_size (frame)) + 5;
 }
 
 static void
 write_note (QuoSpaceFrame *frame, QuoBox card, QuoStyle style, QuoPoint at, const char *text)
 {
-  quo_glyph_fit (frame->scene,
-                 QUO_PEN (.style = style, .font = style == QUO_STYLE_TEXT_MUTED
-                                                    ? QUO_FONT_SMALL
-                                                    : QUO_FONT_SMALL_STRONG),
-                 at.x + 3, at.y, text, card.x + card.width - at.x - 8);
+  gboolean is_muted = style == QUO_STYLE_TEXT_MUTED;
+  QuoFont font = is_muted ? QUO_FONT_BODY : QUO_FONT_STRONG;
+  double room = card.x + card.width - at.x - 8;
+
+  if (!is_wide (frame) || quo_glyph_width (frame->scene, font, text) > room)
+    font = is_muted ? QUO_FONT_SMALL : QUO_FONT_SMALL_STRONG;
+  quo_glyph_fit (frame->scene, QUO_PEN (.style = style, .font = font), at.x + 3, at.y, text, room);
 }
 
 /* The steps are those that the run took, so that an injected bug shows. */
@@ -129,7 +148,7 @@ draw_derivation (QuoSpaceFrame *frame, QuoBox card, guint32 event, const QuoSpac
       for (guint i = 0; i < self->n_cells; i++)
         is_maximum &= merged.after[i] == MAX (vector->before[i], message.after[i]);
       y += ROW;
-      x = quo_space_draw_cells (frame, &merged, left, y, CELL) + 5;
+      x = quo_space_draw_cells (frame, &merged, left, y, cell_size (frame)) + 5;
       write_note (frame, card, is_maximum ? QUO_STYLE_TEXT_MUTED : QUO_STYLE_BAD,
                   quo_glyph_point (x, y),
                   is_maximum ? _ ("element-wise maximum")
@@ -137,7 +156,7 @@ draw_derivation (QuoSpaceFrame *frame, QuoBox card, guint32 event, const QuoSpac
                                   "maximum"));
     }
   y += ROW;
-  x = quo_space_draw_cells (frame, &ticked, left, y, CELL) + 5;
+  x = quo_space_draw_cells (frame, &ticked, left, y, cell_size (frame)) + 5;
   write_note (frame, card, QUO_STYLE_TEXT_MUTED, quo_glyph_point (x, y),
               quo_space_vector_has_changed (&ticked) ? tick : _ ("no increment"));
 }
@@ -231,6 +250,54 @@ draw_comparisons (QuoSpaceFrame *frame,
                 _ ("No other process has an event yet"));
 }
 
+/* Names the processes whose entries are greater in @one than in @other. */
+static char *
+describe_lead (QuoSpaceTime *self, const QuoSpaceVector *one, const QuoSpaceVector *other)
+{
+  g_autoptr (GString) names = g_string_new (NULL);
+  char buffer[32];
+
+  for (guint i = 0; i < self->n_cells; i++)
+    if (one->after[i] > other->after[i])
+      g_string_append_printf (names, "%s%s", names->len > 0 ? ", " : "",
+                              quo_trace_label (self->trace, i, buffer));
+  if (names->len == 0)
+    return g_strdup (_ ("is greater for no process"));
+  /* Translators: this follows a vector clock, and lists processes. */
+  return g_strdup_printf (_ ("is greater for %s"), names->str);
+}
+
+/* Explains why the two ringed events are concurrent. */
+static void
+draw_concurrency (QuoSpaceFrame *frame, QuoBox card)
+{
+  QuoSpaceTime *self = frame->self;
+  QuoSpaceVector pair[]
+    = { quo_space_vector (self, self->pair[1]), quo_space_vector (self, self->pair[0]) };
+  g_autofree char *later = quo_space_event_name (self, &pair[0], FALSE);
+  g_autofree char *earlier = quo_space_event_name (self, &pair[1], FALSE);
+  double left = card.x + QUO_CARD_PAD, y = card.y + QUO_CARD_HEAD + 12;
+  double indent = 8
+                  + fmax (quo_glyph_width (frame->scene, QUO_FONT_STRONG, later),
+                          quo_glyph_width (frame->scene, QUO_FONT_STRONG, earlier));
+
+  quo_glyph_card (frame->scene, card, _ ("Element-wise comparison of vector clocks"));
+  for (guint i = 0; i < G_N_ELEMENTS (pair); i++)
+    {
+      g_autofree char *lead = describe_lead (self, &pair[i], &pair[1 - i]);
+
+      quo_glyph_text (frame->scene,
+                      QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_STRONG,
+                               .tint = quo_space_process_tint (pair[i].node)),
+                      left, y, i == 0 ? later : earlier);
+      write_note (frame, card, QUO_STYLE_TEXT_MUTED,
+                  quo_glyph_point (write_vector (frame, left + indent, y, pair[i].after), y), lead);
+      y += ROW;
+    }
+  write_note (frame, card, QUO_STYLE_ACCENT, quo_glyph_point (left - 3, y),
+              _ ("Neither precedes the other, so they are concurrent."));
+}
+
 /* Returns the event that changes the clock in the step of @event, or QUO_NO_EVENT. */
 static guint32
 own_tick (QuoSpaceTime *self, guint32 event, guint32 end)
@@ -252,7 +319,10 @@ quo_space_draw_cards (QuoSpaceFrame *frame, double top, guint32 second)
   QuoTime last = view->to > 0 ? view->to : QUO_TIME_MAX;
   guint32 now
     = view->is_whole ? quo_trace_find (self->trace, last) : quo_playhead_n_events (self->run, view);
-  guint32 end = view->hides_future || view->is_whole ? now : quo_trace_length (self->trace);
+  /* During playback, later events do not show their names yet. */
+  gboolean is_playing = view->is_moving && frame->selected == QUO_NO_EVENT;
+  guint32 end
+    = view->hides_future || view->is_whole || is_playing ? now : quo_trace_length (self->trace);
   double title = quo_glyph_width (frame->scene, QUO_FONT_STRONG,
                                   _ ("Element-wise comparison of vector clocks"));
   guint n = view->width >= 2 * fmax (card_width (self), title + 2 * QUO_CARD_PAD) + 3 * GAP ? 2 : 1;
@@ -282,7 +352,9 @@ quo_space_draw_cards (QuoSpaceFrame *frame, double top, guint32 second)
       if (n > 1 || chosen == QUO_NO_EVENT)
         draw_derivation (frame, card, event, &vector);
       card.x += (float) ((n - 1) * (width + GAP));
-      if (n > 1 || chosen != QUO_NO_EVENT)
+      if (n > 1 && quo_space_shows_pair (self, view))
+        draw_concurrency (frame, card);
+      else if (n > 1 || chosen != QUO_NO_EVENT)
         draw_comparisons (frame, card, event, &vector, chosen, end);
     }
   quo_scene_set_layer (frame->scene, QUO_LAYER_STILL);

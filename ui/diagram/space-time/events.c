@@ -313,7 +313,7 @@ claim_disc (QuoSpaceFrame        *frame,
             double                x,
             double                y)
 {
-  const double r = QUO_SPACE_DISC;
+  const double r = quo_space_disc (frame);
 
   if (!frame->has_cells || vector->node >= frame->self->n_cells ||
       vector->after[vector->node] <= vector->before[vector->node])
@@ -321,7 +321,7 @@ claim_disc (QuoSpaceFrame        *frame,
 
   g_autofree char *name = quo_space_event_name (frame->self, vector, TRUE);
 
-  if (quo_glyph_width (frame->scene, QUO_FONT_SMALL_STRONG, name) > 2 * r + 2 ||
+  if (quo_glyph_width (frame->scene, QUO_FONT_SMALL_STRONG, name) > 2 * QUO_SPACE_DISC + 2 ||
       !quo_space_claim (frame, quo_glyph_box (x - r, y - r, 2 * r, 2 * r)))
     return NULL;
 
@@ -354,7 +354,7 @@ draw_point (QuoSpaceFrame       *frame,
   g_autofree char *title = point_title (self, point);
   g_autofree char *name = claim_disc (frame, &vector, x, y);
   QuoPen pen = point_pen (frame, place, node);
-  double r = name != NULL ? QUO_SPACE_DISC
+  double r = name != NULL ? quo_space_disc (frame)
                           : QUO_SPACE_DOT + (place == QUO_CONE_SELF || frame->has_colors);
   QuoBox box = quo_glyph_box (x - r - 1, y - r - 1, 2 * r + 2, 2 * r + 2);
 
@@ -368,8 +368,8 @@ draw_point (QuoSpaceFrame       *frame,
     quo_glyph_text (frame->scene,
                     QUO_PEN (.style = pen.paint == QUO_PAINT_FILL ? QUO_STYLE_INVERSE
                                                                   : QUO_STYLE_TEXT,
-                             .font = QUO_FONT_SMALL_STRONG, .align = QUO_ALIGN_MIDDLE,
-                             .id = pen.id, .title = title),
+                             .font = r > QUO_SPACE_DISC ? QUO_FONT_STRONG : QUO_FONT_SMALL_STRONG,
+                             .align = QUO_ALIGN_MIDDLE, .id = pen.id, .title = title),
                     x, y, name);
   if (place == QUO_CONE_SELF || is_second)
     quo_scene_add_ellipse (frame->scene,

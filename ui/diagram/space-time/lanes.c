@@ -212,7 +212,7 @@ draw_violation (QuoSpaceFrame *frame,
     quo_scene_add_ellipse (frame->scene,
                            QUO_PEN (.style = QUO_STYLE_BAD, .paint = QUO_PAINT_STROKE, .width = 2,
                                     .id = id, .title = text->str),
-                           x, y, QUO_SPACE_DISC + 3, QUO_SPACE_DISC + 3);
+                           x, y, quo_space_disc (frame) + 3, quo_space_disc (frame) + 3);
   const char *name = quo_invariant_name (
     frame->palette->declaration->invariants[read.what].id);
   g_autofree char *broken = g_strdup_printf (_("%s violated"), name);

@@ -133,6 +133,37 @@ add_cell_entries (QuoSpaceFrame *frame,
     }
 }
 
+/* Names the process of each cell, if the line has room to spare; moves x behind it. */
+static void
+add_order_entry (QuoSpaceFrame *frame,
+                 double        *x,
+                 double         y)
+{
+  QuoSpaceTime *self = frame->self;
+  const char *text = _("one entry per process");
+  QuoPen pen = { .style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL };
+  double total = quo_glyph_width (frame->scene, pen.font, text);
+  char buffer[32];
+
+  for (guint i = 0; i < self->n_cells; i++)
+    total += quo_glyph_width (frame->scene, pen.font, quo_trace_label (self->trace, i, buffer)) + 10;
+  if (total > frame->view->width / 4)
+    return;
+  for (guint i = 0; i < self->n_cells; i++)
+    {
+      const char *name = quo_trace_label (self->trace, i, buffer);
+      double width = quo_glyph_width (frame->scene, pen.font, name) + 8;
+
+      pen.tint = quo_space_process_tint (i);
+      quo_scene_add_rectangle (frame->scene, QUO_PEN (.style = QUO_STYLE_PANEL), *x, y - 8, width,
+                               16, 4);
+      quo_glyph_text (frame->scene, &pen, *x + 4, y, name);
+      *x += width + 2;
+    }
+  pen = (QuoPen) { .style = QUO_STYLE_TEXT_MUTED, .font = pen.font };
+  *x += 4 + GAP + quo_glyph_text (frame->scene, &pen, *x + 4, y, text);
+}
+
 static void
 draw_legend (QuoSpaceFrame *frame,
              double         y)
@@ -149,6 +180,8 @@ draw_legend (QuoSpaceFrame *frame,
                  _("causal future"), &x, y);
       add_entry (frame, QUO_PEN (.style = QUO_STYLE_EVENT), _("concurrent"), &x, y);
     }
+  if (frame->has_cells && quo_space_cards_height (frame->self, frame->view) > 0)
+    add_order_entry (frame, &x, y);
   if (frame->has_colors)
     add_cell_entries (frame, &x, y);
   if (frame->selected != QUO_NO_EVENT)

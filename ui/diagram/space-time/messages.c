@@ -54,7 +54,7 @@ quo_space_shape_arrow (gpointer data, QuoArrow *arrow)
   if (mark->tip != QUO_TIP_FLIGHT)
     quo_space_route_arrow (frame, arrow);
   double dx = mark->to.x - mark->from.x - 4 * mark->bend, dy = mark->to.y - mark->from.y;
-  double share = (QUO_SPACE_DISC + 1.5) / fmax (hypot (dx, dy), 1);
+  double share = (quo_space_disc (frame) + 1.5) / fmax (hypot (dx, dy), 1);
 
   if (!frame->has_cells || arrow->flight.fate != QUO_FLIGHT_DELIVERED || mark->loop != 0
       || share > 0.5 || !is_tick (frame->self, arrow->flight.end))

@@ -99,6 +99,8 @@ quo_space_shows_pair (QuoSpaceTime *self, const QuoView *view)
 
   if (!self->has_pair || has_subject || !quo_view_shows (view, QUO_FIGURE_VERDICT))
     return FALSE;
+  if (view->is_picture && view->is_moving)
+    return view->time >= quo_trace_time (self->trace, self->pair[1]);
   if (view->is_picture)
     return view->is_whole;
   return view->shows_future || view->time <= 0
@@ -134,7 +136,7 @@ void
 quo_space_draw_pair (QuoSpaceFrame *frame)
 {
   QuoSpaceTime *self = frame->self;
-  double radius = (frame->has_cells ? QUO_SPACE_DISC : QUO_SPACE_DOT + 1) + RING_GAP;
+  double radius = (frame->has_cells ? quo_space_disc (frame) : QUO_SPACE_DOT + 1) + RING_GAP;
   QuoPen pen = { .style = QUO_STYLE_TEXT_STRONG,
                  .paint = QUO_PAINT_STROKE,
                  .width = 2,

@@ -166,6 +166,24 @@ typedef struct
   double            now;       /* where a hidden future begins, view px; or G_MAXDOUBLE */
 } QuoSpaceFrame;
 
+/* Returns by how many px cells and discs exceed their usual sizes. A few processes have the room. */
+static inline double
+quo_space_growth (const QuoSpaceFrame *frame)
+{
+  gboolean is_roomy = frame->self->n_cells <= 3 && frame->spacing >= 96 && frame->excerpt == NULL
+                      && frame->view->height >= 400;
+  gboolean has_values = frame->self->chips->breadth > 0
+                        || g_hash_table_size (frame->self->versions) > 0;
+
+  return frame->has_cells && is_roomy && !has_values ? 3 : 0;
+}
+
+static inline double
+quo_space_disc (const QuoSpaceFrame *frame)
+{
+  return QUO_SPACE_DISC + quo_space_growth (frame);
+}
+
 /* arrows.c */
 void quo_space_route_arrow (const QuoSpaceFrame *frame, QuoArrow *arrow);
 gboolean quo_space_covers_arrow (const QuoSpaceFrame *frame, QuoBox box, const QuoArrow *own);

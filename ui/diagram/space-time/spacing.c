@@ -9,6 +9,7 @@
 
 /* With more rows than this, all are evenly spaced. */
 #define ROWS_MAX    20000
+#define FEW_ROWS    12
 
 /* In heights of a row, which is a width here. */
 #define NEAR_ROW    0.5
@@ -144,7 +145,8 @@ quo_space_place_rows (QuoSpaceTime  *self,
       || self->offsets_openings != quo_fold_n_openings (rows->fold))
     {
       g_autofree Last *last = g_new (Last, MAX (n_all, 1));
-      double x = 0;
+      /* A few events with cells have room for all of their times. */
+      double x = 0, near = self->n_cells > 0 && n <= FEW_ROWS ? 2 * NEAR_ROW : NEAR_ROW;
 
       for (guint i = 0; i < n_all; i++)
         last[i] = (Last) { -1, 0 };
@@ -156,7 +158,7 @@ quo_space_place_rows (QuoSpaceTime  *self,
           gboolean is_quiet = quo_rows_is_quiet (rows, row);
           gboolean was_quiet = row > 0 && quo_rows_is_quiet (rows, row - 1);
           if (row > 0)
-            x += is_quiet || was_quiet ? QUIET_ROW : is_at_edge (rows, row) ? EDGE_ROW : NEAR_ROW;
+            x += is_quiet || was_quiet ? QUIET_ROW : is_at_edge (rows, row) ? EDGE_ROW : near;
           if (!is_quiet)
             {
               x = find_place (self, rows, from, to, last, x);

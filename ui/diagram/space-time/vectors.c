@@ -130,6 +130,14 @@ quo_space_event_name (QuoSpaceTime *self, const QuoSpaceVector *vector, gboolean
   return g_strdup_printf ("%s:%" G_GINT64_FORMAT, label, count);
 }
 
+static QuoFont
+cell_font (double size, gboolean is_strong)
+{
+  if (size > QUO_SPACE_CELL)
+    return is_strong ? QUO_FONT_STRONG : QUO_FONT_BODY;
+  return is_strong ? QUO_FONT_SMALL_STRONG : QUO_FONT_SMALL;
+}
+
 static double
 cell_width (QuoSpaceTime *self, gint64 count, double size)
 {
@@ -137,7 +145,7 @@ cell_width (QuoSpaceTime *self, gint64 count, double size)
 
   g_snprintf (text, sizeof text, "%" G_GINT64_FORMAT, count);
   return MAX (size,
-              ceil (quo_metrics_get_width (self->metrics, QUO_FONT_SMALL_STRONG, 0, text)) + 5);
+              ceil (quo_metrics_get_width (self->metrics, cell_font (size, TRUE), 0, text)) + 5);
 }
 
 /* Returns the width of a vector whose cells are @size px high. */
@@ -164,9 +172,10 @@ quo_space_draw_cells (QuoSpaceFrame *frame,
       double width = cell_width (frame->self, vector->after[i], size);
       guint tint = quo_space_process_tint (i);
       QuoPen pen = { .style = QUO_STYLE_PANEL };
-      QuoPen text = {
-        .style = QUO_STYLE_TEXT, .tint = tint, .font = QUO_FONT_SMALL, .align = QUO_ALIGN_MIDDLE
-      };
+      QuoPen text = { .style = QUO_STYLE_TEXT,
+                      .tint = tint,
+                      .font = cell_font (size, FALSE),
+                      .align = QUO_ALIGN_MIDDLE };
       char number[24];
 
       if (vector->after[i] > vector->before[i])
@@ -175,7 +184,7 @@ quo_space_draw_cells (QuoSpaceFrame *frame,
                           .tint = tint,
                           .width = 1.8F,
                           .paint = i == vector->node ? QUO_PAINT_FILL : QUO_PAINT_SOFT };
-          text.font = QUO_FONT_SMALL_STRONG;
+          text.font = cell_font (size, TRUE);
         }
       if (pen.paint == QUO_PAINT_FILL)
         {
@@ -278,11 +287,14 @@ quo_space_draw_vector (QuoSpaceFrame *frame,
                        const QuoSpaceVector *vector)
 {
   QuoSpaceTime *self = frame->self;
-  double away = (frame->has_cells ? QUO_SPACE_DISC : 0) + 6 + QUO_SPACE_CELL / 2;
-  QuoBox box = quo_glyph_box (0, 0, quo_space_stamp_width (self, vector), QUO_SPACE_CELL);
+  double cell = QUO_SPACE_CELL + quo_space_growth (frame);
+  double away = (frame->has_cells ? quo_space_disc (frame) : 0) + 6 + QUO_SPACE_CELL / 2;
+  QuoBox box = quo_glyph_box (0, 0, quo_space_stamp_width (self, vector), cell);
 
   if (box.width <= 0 || point->x < frame->lanes->gutter || point->x > frame->view->width)
     return;
+  box.width += (float) (quo_space_cells_width (self, vector, cell)
+                        - quo_space_cells_width (self, vector, QUO_SPACE_CELL));
   if (quo_space_goes_above (frame, point, vector->node))
     away = -away;
 
@@ -322,9 +334,9 @@ draw_pill (QuoSpaceFrame *frame,
 {
   static const double shares[]
     = { 0.5, 0.44, 0.56, 0.38, 0.62, 0.32, 0.68, 0.26, 0.74, 0.2, 0.8, 0.15, 0.85, 0.1, 0.9 };
-  const double height = SMALL_CELL + 7;
+  double cell = SMALL_CELL + quo_space_growth (frame), height = cell + 7;
   double text = *name != '\0' ? quo_glyph_width (frame->scene, QUO_FONT_SMALL_STRONG, name) + 5 : 0;
-  double width = text + quo_space_cells_width (frame->self, vector, SMALL_CELL) + 10;
+  double width = text + quo_space_cells_width (frame->self, vector, cell) + 10;
   guint sender = quo_trace_node (frame->self->trace, arrow->flight.send);
 
   /* The arrow passes through the middle of the pill, or else through either end. */
@@ -350,7 +362,7 @@ draw_pill (QuoSpaceFrame *frame,
       quo_glyph_text (frame->scene,
                       QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL_STRONG), x + 6, y,
                       name);
-      quo_space_draw_cells (frame, vector, x + 5 + text, y, SMALL_CELL);
+      quo_space_draw_cells (frame, vector, x + 5 + text, y, cell);
       quo_scene_end_group (frame->scene);
       return TRUE;
     }
