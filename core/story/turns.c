@@ -106,8 +106,11 @@ add_leaders (QuoTeller *self)
     }
 }
 
+#define FEW_NODES 3
+
 /* Returns the event after the first election, or 0 if that is a subject: a fault, a command or the
- * script's timeout precedes it, or the run has no operation, command or fault. */
+ * script's timeout precedes it, or the run has no operation, command or fault. A short run also draws
+ * it, unless many nodes need the room for their response to a fault. */
 guint32
 quo_teller_find_initial_election (const QuoTeller *self)
 {
@@ -116,6 +119,8 @@ quo_teller_find_initial_election (const QuoTeller *self)
   guint n, n_faults, n_calls, n_commands;
   const QuoFaultSpan *const *faults = quo_trace_faults (self->index, &n_faults);
 
+  if (self->story->is_short && (n_faults == 0 || self->n_nodes <= FEW_NODES))
+    return 0;
   for (guint node = 0; leaders != 0 && node < self->n_nodes; node++)
     {
       const QuoRoleSpan *spans = quo_trace_index_spans (self->index, node, self->end, &n);

@@ -382,15 +382,19 @@ stale_read_begins_at_its_partition (void)
 }
 
 static void
-initial_election_is_counted_unless_it_is_the_subject (void)
+initial_election_is_drawn_in_short_runs (void)
 {
 #define WRITE "{ 'at': '800ms', 'do': 'write', 'client': 'alice', 'value': 1 }"
-  static const char *const scripts[] = { WRITE, (ELECT "," WRITE), "" };
+  static const char *const parts[] = {
+    "'clients': [{ 'id': 'alice', 'workload': { 'rate': '20/s', 'start': '600ms' } }],",
+    (ALICE "'script': [" WRITE "],"),
+    (ALICE "'script': [" ELECT "," WRITE "],"),
+    ALICE,
+  };
 
-  for (guint i = 0; i < G_N_ELEMENTS (scripts); i++)
+  for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
     {
-      g_autofree char *text
-        = g_strdup_printf (RAFT ("'until': '1s'," ALICE "'script': [%s],"), scripts[i]);
+      g_autofree char *text = g_strdup_printf (RAFT ("'until': '1s', %s"), parts[i]);
       g_autoptr (QuoRun) run = run_text (text);
       g_autoptr (QuoStory) story = quo_story_new (run, &(QuoStoryRequest){ 0 });
 
@@ -433,8 +437,8 @@ main (int argc, char **argv)
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/excerpt/stale-read-begins-at-its-partition",
                    stale_read_begins_at_its_partition);
-  g_test_add_func ("/excerpt/initial-election-is-counted-unless-it-is-the-subject",
-                   initial_election_is_counted_unless_it_is_the_subject);
+  g_test_add_func ("/excerpt/initial-election-is-drawn-in-short-runs",
+                   initial_election_is_drawn_in_short_runs);
   g_test_add_func ("/excerpt/recovery-is-not-shown-late", recovery_is_not_shown_late);
   g_test_add_func ("/excerpt/drawn-write-keeps-its-changes", drawn_write_keeps_its_changes);
   g_test_add_func ("/excerpt/kept-events-are-drawn", kept_events_are_drawn);
