@@ -2,7 +2,6 @@
 
 #include "widget/diagram-view-align.h"
 
-#include "diagram/figure/align.h"
 #include "widget/diagram-view-private.h"
 
 static gboolean
@@ -20,4 +19,19 @@ quo_diagram_view_align (QuoDiagramView *self, QuoDiagramView *guide)
     return;
   quo_diagram_view_lay_out (self, FALSE);
   quo_diagram_view_scroll_to (self, guide->view.x, guide->view.y);
+}
+
+/* Returns: (transfer none) (nullable): the result of quo_diagram_view_align() */
+QuoFigureGuide *
+quo_diagram_view_guide (QuoDiagramView *self)
+{
+  return has_figure (self) ? quo_figure_view_guide (self->diagram) : NULL;
+}
+
+/* Adopts the frame of a preview, if the view shows the run that was previewed. */
+void
+quo_diagram_view_inherit_guide (QuoDiagramView *self, QuoFigureGuide *guide)
+{
+  if (has_figure (self) && quo_figure_view_inherit_guide (self->diagram, guide))
+    quo_diagram_view_lay_out (self, TRUE);
 }

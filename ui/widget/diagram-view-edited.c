@@ -1,15 +1,27 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* Finds the events that the user has edited since the file was opened. A figure draws them even if
- * its story would leave them out. */
+ * its story would leave them out, and keeps an action that is added on a lane at the click. */
 
-#include "widget/diagram-view-private.h"
+#include "widget/diagram-view-edited.h"
 
+#include "diagram/shared/lane-map.h"
+#include "document/preview.h"
 #include "document/script.h"
 #include "document/selector.h"
+#include "widget/diagram-view-private.h"
 
 /* More changed actions than this come from a rewrite of the script, and would crowd the figure. */
 #define EDITS_MAX 16
+
+#define CLICKED_KEY "quo-clicked-figure"
+
+/* A figure as it was at the latest click. */
+typedef struct
+{
+  QuoScenario *scenario;
+  QuoSteadyLayout layout;
+} ClickedFigure;
 
 static const QuoJson *
 script_of (QuoScenario *scenario)
@@ -80,6 +92,57 @@ quo_diagram_view_list_edited (QuoDiagramView *self, QuoRun *run)
   return events;
 }
 
+static void
+clicked_figure_free (gpointer data)
+{
+  ClickedFigure *clicked = data;
+
+  quo_scenario_unref (clicked->scenario);
+  g_clear_pointer (&clicked->layout.map, quo_lane_map_free);
+  g_free (clicked);
+}
+
+/* Remembers the layout of a figure, because the click may lead to a new action. */
+void
+quo_diagram_view_note_click (QuoDiagramView *self)
+{
+  if (self->diagram == NULL || !quo_diagram_class_tells_story (self->klass)
+      || quo_document_scenario (self->document) == NULL)
+    return;
+
+  ClickedFigure *clicked = g_new (ClickedFigure, 1);
+
+  clicked->scenario = quo_scenario_ref (quo_document_scenario (self->document));
+  clicked->layout = (QuoSteadyLayout){ quo_diagram_map_lanes (self->diagram, &self->view), 0,
+                                       self->view.width, self->view.zoom };
+  g_object_set_data_full (G_OBJECT (self), CLICKED_KEY, clicked, clicked_figure_free);
+}
+
+/* If @scenario only adds an action of a node, the figure keeps its axis as it does after a drag. */
+static void
+keep_clicked_layout (QuoDiagramView *self, QuoScenario *scenario, ClickedFigure *clicked)
+{
+  const QuoJson *script = script_of (scenario);
+  g_autoptr (GArray) added = list_changed_actions (scenario, clicked->scenario);
+  gboolean adds_one
+    = added != NULL && added->len == 1
+      && quo_json_length (script) == quo_json_length (script_of (clicked->scenario)) + 1;
+
+  if (!adds_one || self->steadied == scenario || quo_document_is_previewing (self->document))
+    return;
+
+  guint nth = g_array_index (added, guint, 0);
+
+  if (quo_json_get (quo_json_nth (script, nth), "node") == NULL)
+    return;
+  g_clear_pointer (&self->steady.map, quo_lane_map_free);
+  g_clear_pointer (&self->steadied, quo_scenario_unref);
+  self->steadied = quo_scenario_ref (scenario);
+  self->steady = clicked->layout;
+  self->steady.anchor = quo_scenario_action_time (scenario, nth);
+  clicked->layout.map = NULL;
+}
+
 /* Called with each new run, which is NULL while a file is opened. After a rewrite of the script,
  * only later edits count. */
 void
@@ -89,7 +152,11 @@ quo_diagram_view_track_edits (QuoDiagramView *self, QuoRun *run)
   g_autoptr (GArray) changed = scenario != NULL && self->unedited != NULL
                                  ? list_changed_actions (scenario, self->unedited)
                                  : NULL;
+  ClickedFigure *clicked = g_object_get_data (G_OBJECT (self), CLICKED_KEY);
 
+  if (clicked != NULL && scenario != NULL)
+    keep_clicked_layout (self, scenario, clicked);
+  g_object_set_data (G_OBJECT (self), CLICKED_KEY, NULL);
   if (changed != NULL)
     return;
   g_clear_pointer (&self->unedited, quo_scenario_unref);

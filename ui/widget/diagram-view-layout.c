@@ -4,6 +4,7 @@
  * a long run that takes many frames, as does the search for the positions of many cards. A
  * thread does that work while the view has no diagram. */
 
+#include "widget/diagram-view-edited.h"
 #include "widget/diagram-view-private.h"
 #include "widget/diagram-view-steps.h"
 #include "widget/pending-tick.h"
@@ -216,6 +217,8 @@ on_event (QuoDiagramView *self, GdkEvent *event)
 
   if (is_press && keeps_picture (self))
     quo_diagram_view_await_layout (self);
+  if (type == GDK_BUTTON_PRESS)
+    quo_diagram_view_note_click (self);
   return GDK_EVENT_PROPAGATE;
 }
 

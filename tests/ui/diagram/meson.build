@@ -42,6 +42,7 @@ foreach name : [
   'link-faults',
   'logs',
   'machines',
+  'main-views',
   'marks',
   'models',
   'monitor',

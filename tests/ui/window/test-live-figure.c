@@ -211,6 +211,31 @@ click_item (Fixture *fixture, QuoDiagramView *view, const char *label)
 }
 
 static void
+a_new_crash_stays_at_the_click (Fixture *fixture, gconstpointer data)
+{
+  starter_open_text (fixture, "replica", replica);
+
+  QuoDiagramView *view = show_figure (fixture);
+  QuoPoint clicked, drawn;
+
+  g_assert_true (quo_gesture_lane_point (view, 1, 128 * MS, &clicked));
+  hands_click_at (view, GDK_BUTTON_PRIMARY, clicked.x, clicked.y);
+  wait_until (hands_find (view, "Crash") != NULL);
+  hands_hover (hands_find (view, "Crash"));
+  hands_send (fixture->window, "click 1");
+  wait_until (quo_document_undo_name (fixture->document) != NULL);
+  quo_document_wait_for_verdicts (fixture->document);
+  quo_player_pause (quo_window_player (fixture->window));
+  hands_rest (view);
+
+  QuoTrace *trace = starter_trace (fixture);
+  QuoTime time = quo_trace_time (trace, quo_trace_next (trace, QUO_EVENT_CRASH, 0));
+
+  g_assert_true (quo_gesture_lane_point (view, 1, time, &drawn));
+  g_assert_cmpfloat_with_epsilon (drawn.x, clicked.x, 10);
+}
+
+static void
 the_menu_edits_the_run (Fixture *fixture, gconstpointer data)
 {
   starter_open_text (fixture, "replica", replica);
@@ -607,6 +632,7 @@ main (int argc, char **argv)
       a_low_window_has_one_line_cards_and_distant_lanes },
     { "stores-fit-beside-the-sidebar", stores_fit_beside_the_sidebar },
     { "lanes-are-reordered", lanes_are_reordered },
+    { "a-new-crash-stays-at-the-click", a_new_crash_stays_at_the_click },
     { "the-menu-edits-the-run", the_menu_edits_the_run },
     { "a-key-crashes-the-selected-lane", a_key_crashes_the_selected_lane },
     { "an-edited-message-is-drawn", an_edited_message_is_drawn },

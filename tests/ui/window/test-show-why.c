@@ -375,11 +375,67 @@ the_failed_read_is_scrolled_into_view (Fixture *fixture, gconstpointer data)
   g_assert_cmpfloat (box.y + box.height, <=, shown->height);
 }
 
+/* The figure begins at the partition, and has Alice's read at 1.6 s at @read_x. */
+static void
+assert_frame (QuoDiagramView *view, double read_x)
+{
+  const QuoView *shown = quo_diagram_view_view (view);
+  g_autoptr (QuoLaneMap) map = map_lanes (view);
+  double width = 0, height = 0;
+
+  quo_diagram_extent (quo_diagram_view_diagram (view), shown, &width, &height);
+  g_assert_cmpfloat (width, <=, shown->width + 1);
+  g_assert_cmpfloat (height, <=, shown->height + 1);
+  g_assert_cmpuint (map->lanes->len, ==, 7);
+  g_assert_true (draws (view, "600 ms"));
+  g_assert_false (draws (view, "write x = 1"));
+  g_assert_true (draws (view, "A majority has"));
+  g_assert_cmpfloat_with_epsilon (quo_lane_map_place (map, 1600 * QUO_MILLISECOND, 0), read_x, 2);
+}
+
+static void
+a_remedy_keeps_the_frame (Fixture *fixture, gconstpointer data)
+{
+  gtk_window_set_default_size (GTK_WINDOW (fixture->window), 1366, 768);
+  open_bundled (fixture, "raft-stale-read");
+  click_label (fixture, "Investigate");
+  finish (fixture);
+
+  QuoDiagramView *preview = show_preview (fixture);
+  g_autoptr (QuoLaneMap) map = map_lanes (now_view (fixture));
+  double read_x = quo_lane_map_place (map, 1600 * QUO_MILLISECOND, 0);
+
+  click_label (fixture, "Preview");
+  assert_frame (preview, read_x);
+  click_label (fixture, "Try ReadIndex");
+  finish (fixture);
+  assert_frame (now_view (fixture), read_x);
+}
+
+static void
+closing_the_answer_restores_the_playhead (Fixture *fixture, gconstpointer data)
+{
+  open_copy (fixture, "causes/quorum-one.quorate.json");
+  quo_document_set_time (fixture->document, QUO_SECOND / 2);
+  for (guint i = 0; i < 2; i++)
+    {
+      show_preview (fixture);
+      g_assert_cmpint (quo_document_time (fixture->document), >, QUO_SECOND);
+      if (i == 0)
+        click_label (fixture, "Show Why");
+      else
+        hands_press (fixture->window, "Escape");
+      g_assert_cmpint (quo_document_time (fixture->document), ==, QUO_SECOND / 2);
+    }
+}
+
 int
 main (int argc, char **argv)
 {
   static const Claim claims[] = {
     { "the-preview-is-the-run-that-try-gives", the_preview_is_the_run_that_try_gives },
+    { "a-remedy-keeps-the-frame", a_remedy_keeps_the_frame },
+    { "closing-the-answer-restores-the-playhead", closing_the_answer_restores_the_playhead },
     { "a-sketch-is-previewed-until-it-settles", a_sketch_is_previewed_until_it_settles },
     { "both-figures-share-their-lanes-and-axis", both_figures_share_their_lanes_and_axis },
     { "a-chosen-remedy-previews-the-same-operation", a_chosen_remedy_previews_the_same_operation,

@@ -6,6 +6,8 @@
 #include "diagram/figure/align.h"
 
 #include "base/each.h"
+#include "diagram/captions/sentences.h"
+#include "run/algorithm/brief.h"
 #include "sim/scan.h"
 #include "story/lifelines.h"
 
@@ -18,31 +20,78 @@
 #define SLACK         0.4
 #define EXCESS_HEIGHT 24
 
+/* An operation is found by its client and number, because it may begin at another time. The period
+ * grows to include it. */
 static void
-add_same_operation (GArray *events, QuoTrace *trace, const QuoTraceCall *wanted)
+add_same_operation (QuoFigureGuide *self, const QuoTraceCall *wanted, gboolean is_wrong)
 {
-  quo_each_call (call, trace, 0)
+  quo_each_call (call, quo_run_trace (self->run), 0)
     if (call.client == wanted->client && call.serial == wanted->serial)
       {
-        g_array_append_val (events, call.call);
+        g_array_append_val (self->events, call.call);
+        if (wanted->began >= self->from)
+          self->from = MIN (self->from, call.began);
+        self->to = MAX (self->to, call.ended);
+        if (is_wrong)
+          self->remedied = call.call;
         return;
       }
 }
 
-/* Returns the events (guint32) of @run for the subjects of @guide, whose lanes are in @map. An
- * operation is found by its client and number, because it may begin at another time. */
-GArray *
-quo_figure_find_counterparts (const QuoFigureContent *guide, const QuoLaneMap *map, QuoRun *run)
+/* Returns what the figure of @run takes from @figure, which has @map in a pane of @size. */
+QuoFigureGuide *
+quo_figure_guide_new (const QuoFigureContent *figure,
+                      const QuoLaneMap *map,
+                      QuoPoint size,
+                      QuoRun *run)
 {
-  GArray *events = g_array_new (FALSE, FALSE, sizeof (guint32));
+  QuoFigureGuide *self = g_atomic_rc_box_new0 (QuoFigureGuide);
+  const QuoStory *story = figure->story;
+  guint32 finding = story->answer != NULL ? story->answer->main->event : QUO_NO_EVENT;
   QuoTraceCall call;
 
-  quo_figure_pin_find_subjects (quo_figure_pin_of (map), quo_run_trace (run), events);
-  quo_each (const QuoStoryEvent, told, guide->story->events)
-    if (quo_trace_kind (guide->trace, told->event) == QUO_EVENT_INVOKE
-        && quo_trace_call (guide->index, told->event, &call))
-      add_same_operation (events, quo_run_trace (run), &call);
-  return events;
+  *self = (QuoFigureGuide){ .run = quo_run_ref (run),
+                            .map = quo_lane_map_transform (map, 1, 0, 0),
+                            .size = size,
+                            .events = g_array_new (FALSE, FALSE, sizeof (guint32)),
+                            .remedied = QUO_NO_EVENT,
+                            .to = QUO_TIME_NEVER };
+  if (story->is_excerpt && story->first < story->end)
+    {
+      self->from = quo_trace_time (figure->trace, story->first);
+      self->to = quo_trace_time (figure->trace, story->end - 1);
+    }
+  quo_figure_pin_find_subjects (quo_figure_pin_of (map), quo_run_trace (run), self->events);
+  quo_each (const QuoStoryEvent, told, story->events)
+    if (quo_trace_kind (figure->trace, told->event) == QUO_EVENT_INVOKE
+        && quo_trace_call (figure->index, told->event, &call))
+      add_same_operation (self, &call,
+                          finding != QUO_NO_EVENT && (call.call == finding || call.end == finding));
+  if (self->to >= quo_run_end (run))
+    self->to = 0;
+  return self;
+}
+
+QuoFigureGuide *
+quo_figure_guide_ref (QuoFigureGuide *self)
+{
+  return g_atomic_rc_box_acquire (self);
+}
+
+static void
+clear_guide (gpointer data)
+{
+  QuoFigureGuide *self = data;
+
+  quo_run_unref (self->run);
+  quo_lane_map_free (self->map);
+  g_array_unref (self->events);
+}
+
+void
+quo_figure_guide_unref (QuoFigureGuide *self)
+{
+  g_atomic_rc_box_release_full (self, clear_guide);
 }
 
 static gboolean
@@ -216,13 +265,40 @@ keep_latest_notes (GArray *notes, guint n)
     }
 }
 
+/* Keeps few notes, of which one gives the reason for the new result of the remedied operation. */
+void
+quo_figure_choose_guided_notes (QuoFigureContent *figure, const QuoFigureGuide *guide)
+{
+  const QuoStory *story = figure->story;
+  g_autoptr (QuoBriefReader) reader = quo_brief_reader_new (story->run);
+  QuoBrief brief;
+
+  keep_latest_notes (figure->notes, NOTES_MAX);
+  if (guide->remedied == QUO_NO_EVENT || (figure->hidden & QUO_FIGURE_NARRATION) != 0
+      || !quo_brief_of_operation (reader, guide->remedied, &brief))
+    return;
+
+  guint node = quo_trace_node (figure->trace, brief.step);
+
+  if (brief.step < story->first || brief.step >= story->end
+      || !has_lane (figure->participants, node))
+    return;
+  quo_each (const QuoStoryReason, reason, figure->reasons)
+    if (reason->event == brief.step)
+      return;
+  keep_latest_notes (figure->notes, NOTES_MAX - 1);
+
+  QuoFigureNote note = { brief.step, node, quo_figure_bind_values (brief.text),
+                         .mark = { QUO_TOUCH_REASON, brief.step, node } };
+
+  g_array_append_val (figure->notes, note);
+}
+
 /* Returns the row of @figure on the axis of @guide, which is in the px of a row. If its labels have no
  * room there, it has an axis of its own in @room. */
 QuoFigureRow *
 quo_figure_align_row (QuoFigureContent *figure, const QuoLaneMap *guide, QuoPoint room)
 {
-  keep_latest_notes (figure->notes, NOTES_MAX);
-
   QuoFigureRow *row = try_row (figure, guide, TRUE);
 
   if (row == NULL)

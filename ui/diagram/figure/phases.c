@@ -149,7 +149,9 @@ draw_panels (const QuoFigureRow *self, QuoScene *scene, const QuoBox *plate)
                 QUO_STORY_BEAT (self->figure->story, phase->beat)->is_wrong);
   if (self->phases->len > 0)
     return;
-  draw_panel (self, scene, plate, self->area.x, self->size.x, FALSE);
+  /* The window's background is grey already. */
+  if (!self->figure->is_live)
+    draw_panel (self, scene, plate, self->area.x, self->size.x, FALSE);
   quo_each (const QuoFigureBand, bar, self->bands)
     if (bar->mark.kind == QUO_LANE_WRONG && bar->mark.ink.is_strong)
       draw_panel (self, scene, plate, bar->box.x - SEAM, bar->box.x + bar->box.width + SEAM, TRUE);

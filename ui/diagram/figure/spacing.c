@@ -245,7 +245,10 @@ stack_lanes (QuoFigureRow *self, double top, double pitch)
       QuoFigureLane *lane = QUO_FIGURE_LANE (self, i);
 
       lane->y = round (y);
-      if (i + 1 < self->lanes->len)
+      /* In the window, lanes are evenly spaced as far as their labels allow. */
+      if (i + 1 < self->lanes->len && self->figure->is_live)
+        y += fmax (least_pitch (self, lane, lane->extra), pitch);
+      else if (i + 1 < self->lanes->len)
         y += fmax (least_pitch (self, lane, lane->extra),
                    pitch + (lane->reach + lane[1].reach + lane->extra) / 2 - 9);
       else

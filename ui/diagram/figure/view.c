@@ -48,8 +48,8 @@ typedef struct
   double growth; /* its magnification, without the zoom */
   QuoPoint room; /* @size in the px of @row */
   QuoFigureRow *row;
-  QuoLaneMap *guide; /* of the figure with which @row is aligned, or NULL */
-  GArray *guided;    /* of guint32: the events that @guide asks for, or NULL */
+  QuoFigureGuide *guide; /* or NULL */
+  gboolean is_heir;      /* the figure of @guide is gone, so its axis suits only one size */
   QuoScene *scene;
   QuoScenario *edited; /* has later touch-ups than the run's scenario; or NULL */
   char *subtitle;      /* NULL if the pane shows no title */
@@ -59,7 +59,7 @@ typedef struct
   GArray *spots;       /* likewise, in @scene; NULL until needed */
   double scale;        /* of the latest layout */
   double top;          /* the room of @headline */
-  GArray *kept;        /* of guint32: the expanded events, and @guided */
+  GArray *kept;        /* of guint32: the expanded events, and those of @guide */
   QuoLaneMap *map;     /* of @row, in its px; NULL unless the figure is live */
   gboolean is_pinned;  /* @figure is made for the frozen map of a drag */
   QuoSteadyLayout steady;
@@ -106,8 +106,7 @@ figure_destroy (gpointer data)
 
   forget (self);
   g_clear_pointer (&self->edited, quo_scenario_unref);
-  g_clear_pointer (&self->guide, quo_lane_map_free);
-  g_clear_pointer (&self->guided, g_array_unref);
+  g_clear_pointer (&self->guide, quo_figure_guide_unref);
   g_array_unref (self->kept);
   g_clear_pointer (&self->steady.map, quo_lane_map_free);
   g_free (self);
@@ -208,7 +207,7 @@ figure_prepare (gpointer data, const QuoView *view)
       g_array_append_vals (self->kept, view->expanded->data, view->expanded->len);
     }
   if (self->guide != NULL)
-    g_array_append_vals (self->kept, self->guided->data, self->guided->len);
+    g_array_append_vals (self->kept, self->guide->events->data, self->guide->events->len);
 
   QuoFigureEdits edits = { self->edited, self->kept, self->is_pinned ? view->frozen : NULL };
   QuoView shown = *view;
@@ -218,10 +217,17 @@ figure_prepare (gpointer data, const QuoView *view)
     shown.hidden |= QUO_FIGURE_NARRATION;
   /* The scenario's captions are about the run of the guide. */
   shown.is_bare |= self->guide != NULL;
+  if (self->guide != NULL && view->from == 0 && view->to == 0)
+    {
+      shown.from = self->guide->from;
+      shown.to = self->guide->to;
+    }
   self->figure = quo_figure_new_touched (self->run, &edits, self->metrics, &shown);
   self->subtitle = find_subtitle (self->run, view, !self->is_pinned);
-  if (self->guide != NULL)
-    quo_figure_add_guide_lanes (self->figure, self->guide);
+  if (self->guide == NULL)
+    return;
+  quo_figure_add_guide_lanes (self->figure, self->guide->map);
+  quo_figure_choose_guided_notes (self->figure, self->guide);
 }
 
 static QuoScene *
@@ -244,6 +250,15 @@ unscale (const QuoLaneMap *map, double scale, double top)
   return quo_lane_map_transform (map, 1 / scale, -MARGIN / scale, -MARGIN / scale - top);
 }
 
+static gboolean
+takes_guide_axis (const Pane *self)
+{
+  if (self->guide == NULL || self->growth != quo_figure_pin_of (self->guide->map)->growth)
+    return FALSE;
+  return !self->is_heir
+         || (self->size.x == self->guide->size.x && self->size.y == self->guide->size.y);
+}
+
 static void
 make_row (Pane *self, const QuoView *view, double scale)
 {
@@ -260,8 +275,8 @@ make_row (Pane *self, const QuoView *view, double scale)
 
   QuoPoint room = { self->room.x, fmaxf (self->room.y - (float) self->top, 1) };
 
-  self->row = self->guide != NULL
-                ? quo_figure_align_row (self->figure, self->guide, room)
+  self->row = takes_guide_axis (self)
+                ? quo_figure_align_row (self->figure, self->guide->map, room)
                 : quo_figure_fit_row (self->figure, story->first, story->end, room);
   if (!self->figure->is_live)
     return;
@@ -312,6 +327,15 @@ fits_only_unmagnified (const Pane *self)
          && right <= self->size.x + MARGIN && bottom <= SQUEEZE * self->size.y;
 }
 
+/* Whether seeing all of the figure matters more than the size of its text. */
+static gboolean
+should_fit (const Pane *self, const QuoView *view)
+{
+  gboolean is_whole = self->guide != NULL || self->figure->story->is_short;
+
+  return !self->is_pinned && (view->is_beside_graph || (is_whole && quo_figure_is_live (view)));
+}
+
 /* Returns the px of @view for each px of the layout. */
 static double
 lay_out (Pane *self, const QuoView *view)
@@ -326,8 +350,10 @@ lay_out (Pane *self, const QuoView *view)
   if (self->row == NULL || size.x != self->size.x || size.y != self->size.y)
     {
       self->size = size;
+      if (self->guide != NULL && !self->is_heir)
+        growth = quo_figure_pin_of (self->guide->map)->growth;
       fill_room (self, view, self->is_pinned ? quo_figure_pin_of (view->frozen)->growth : growth);
-      if (view->is_beside_graph && !self->is_pinned && fits_only_unmagnified (self))
+      if (should_fit (self, view) && fits_only_unmagnified (self))
         fill_room (self, view, 1);
       self->scene = quo_figure_draw (&self->row, 1);
       self->foot = draw_fixed_foot (self);
@@ -431,6 +457,40 @@ typedef struct
   QuoScene *scene;
 } Frame;
 
+static gboolean
+is_under_label (const QuoFigureRow *row, QuoPoint point)
+{
+  QuoBox dot = quo_glyph_box (point.x - 2, point.y - 2, 4, 4);
+
+  quo_each (const QuoFigureLabel, label, row->labels)
+    if (label->is_placed && quo_boxes_overlap (&label->box, &dot))
+      return TRUE;
+  return FALSE;
+}
+
+/* Like the arrow itself, its highlight is interrupted by labels. */
+static void
+trace_arrow (const Frame *frame, const QuoFigureArrow *arrow, QuoStyle style)
+{
+  QuoPoint from = arrow->mark.from, start = from;
+  double dx = arrow->mark.to.x - from.x, dy = arrow->mark.to.y - from.y;
+  guint n = (guint) (hypot (dx, dy) / 2) + 1;
+  gboolean is_open = FALSE;
+
+  for (guint i = 0; i <= n; i++)
+    {
+      QuoPoint at = quo_glyph_point (from.x + dx * i / n, from.y + dy * i / n);
+      gboolean is_free = i < n && !is_under_label (frame->pane->row, at);
+
+      if (is_open && !is_free)
+        quo_scene_add_line (frame->scene, QUO_PEN (.style = style, .width = 5, .opacity = 0.4F),
+                            start.x, start.y, at.x, at.y);
+      if (!is_open)
+        start = at;
+      is_open = is_free;
+    }
+}
+
 /* Traces the arrow of a send or an arrival, and outlines the name, chips, bands and dots of @thing. */
 static void
 light (gpointer data, guint64 thing, QuoStyle style)
@@ -446,9 +506,7 @@ light (gpointer data, guint64 thing, QuoStyle style)
 
       if (arrow->flight.send == quo_thing_index (thing)
           || arrow->flight.end == quo_thing_index (thing))
-        quo_scene_add_line (frame->scene, QUO_PEN (.style = style, .width = 5, .opacity = 0.4F),
-                            arrow->mark.from.x, arrow->mark.from.y, arrow->mark.to.x,
-                            arrow->mark.to.y);
+        trace_arrow (frame, arrow, style);
     }
   for (guint i = 0; i < quo_scene_get_n_items (drawn); i++)
     {
@@ -611,13 +669,46 @@ quo_figure_view_set_guide (QuoDiagram *diagram, QuoDiagram *guide)
   Pane *self = pane_of (diagram);
   const QuoLaneMap *map = pane_of (guide)->map;
 
-  if (map == NULL || (self->guide != NULL && self->guide->layout == map->layout))
+  if (map == NULL || (self->guide != NULL && self->guide->map->layout == map->layout))
     return FALSE;
   forget (self);
-  g_clear_pointer (&self->guide, quo_lane_map_free);
-  g_clear_pointer (&self->guided, g_array_unref);
-  self->guide = quo_lane_map_transform (map, 1, 0, 0);
-  self->guided = quo_figure_find_counterparts (pane_of (guide)->figure, map, self->run);
+  g_clear_pointer (&self->guide, quo_figure_guide_unref);
+  self->guide
+    = quo_figure_guide_new (pane_of (guide)->figure, map, pane_of (guide)->size, self->run);
+  return TRUE;
+}
+
+/* Returns: (transfer none) (nullable): what @diagram has taken from its guide */
+QuoFigureGuide *
+quo_figure_view_guide (QuoDiagram *diagram)
+{
+  return pane_of (diagram)->guide;
+}
+
+static gboolean
+have_same_events (QuoRun *one, QuoRun *other)
+{
+  if (quo_run_n_events (one) != quo_run_n_events (other))
+    return FALSE;
+
+  g_autofree char *first = quo_trace_digest (quo_run_trace (one));
+  g_autofree char *second = quo_trace_digest (quo_run_trace (other));
+
+  return g_str_equal (first, second);
+}
+
+/* Gives @diagram the frame of a preview, if it shows the run that was previewed. Returns whether it
+ * must be prepared again. */
+gboolean
+quo_figure_view_inherit_guide (QuoDiagram *diagram, QuoFigureGuide *guide)
+{
+  Pane *self = pane_of (diagram);
+
+  if (self->guide != NULL || !have_same_events (self->run, guide->run))
+    return FALSE;
+  forget (self);
+  self->guide = quo_figure_guide_ref (guide);
+  self->is_heir = TRUE;
   return TRUE;
 }
 

@@ -3,11 +3,11 @@
 #include "window/results/answer-canvas.h"
 
 #include "base/each.h"
-#include "diagram/figure/align.h"
 #include "document/preview.h"
 #include "document/remedy-preview.h"
 #include "run/explanations.h"
 #include "scenario/program.h"
+#include "widget/diagram-view-align.h"
 #include "widget/hidden-parts.h"
 #include "widget/names.h"
 #include "widget/parts.h"
@@ -45,6 +45,9 @@ struct _QuoAnswerCanvas
   QuoDocument *document;
   QuoDocument *blank; /* for a pane that must lay nothing out */
   QuoRemedyPreview *preview;
+  QuoFigureGuide *guide; /* of the latest preview, or NULL */
+  QuoTime left_time;     /* that the user's panes showed; negative after an edit */
+  QuoTime answer_time;   /* to which the answer has moved the playhead */
   GSimpleActionGroup *actions;
   const char *explaining; /* the id of the view that explains the answer */
   gboolean is_following;  /* it may select the finding of a new answer */
@@ -141,6 +144,25 @@ update_preview (QuoAnswerCanvas *self)
   arrange_panes (self);
 }
 
+static void
+remember_frame (QuoAnswerCanvas *self, QuoDiagramView *preview)
+{
+  QuoFigureGuide *guide = quo_diagram_view_guide (preview);
+
+  if (guide == NULL)
+    return;
+  g_clear_pointer (&self->guide, quo_figure_guide_unref);
+  self->guide = quo_figure_guide_ref (guide);
+}
+
+/* Once a remedy is applied, the figure has the period, the lanes and the axis of its preview. */
+static void
+keep_frame (QuoAnswerCanvas *self, QuoDiagramView *view)
+{
+  if (self->guide != NULL && !quo_document_is_previewing (self->document))
+    quo_diagram_view_inherit_guide (view, self->guide);
+}
+
 static gboolean
 cuts_off_lane (QuoDiagramView *view)
 {
@@ -206,6 +228,7 @@ go_to_answer (QuoAnswerCanvas *self)
   self->is_fresh = FALSE;
   self->was_harmless = !quo_finding_is_bad (answer->main);
   quo_document_go_to_answer (self->document);
+  self->answer_time = quo_document_time (self->document);
   choose_view (self, ignores_model ? NULL : quo_document_answer_verdict (self->document));
 }
 
@@ -400,8 +423,26 @@ change_extent (GSimpleAction *action, GVariant *extent, gpointer user_data)
 }
 
 static void
+forget_left_time (QuoAnswerCanvas *self)
+{
+  self->left_time = -1;
+}
+
+/* The playhead returns with the user's panes, unless the user has moved it or keeps a selection. */
+static void
+restore_time (QuoAnswerCanvas *self)
+{
+  gboolean is_untouched = quo_document_time (self->document) == self->answer_time
+                          && quo_document_selection (self->document) == 0;
+
+  if (self->left_time >= 0 && is_untouched && !gtk_widget_get_visible (GTK_WIDGET (self)))
+    quo_document_set_time (self->document, self->left_time);
+}
+
+static void
 on_map (QuoAnswerCanvas *self)
 {
+  self->left_time = self->answer_time = quo_document_time (self->document);
   self->is_preview_closed = self->is_low = FALSE;
   self->crowded_height = 0;
   show_answer (NULL, NULL, self);
@@ -415,6 +456,8 @@ on_unmap (QuoAnswerCanvas *self)
   quo_pane_set_document (self->pane, self->blank);
   quo_preview_pane_show (QUO_PREVIEW_PANE (self->preview_pane), self->blank, "");
   g_simple_action_set_enabled (find_action (self, "show-preview"), FALSE);
+  g_clear_pointer (&self->guide, quo_figure_guide_unref);
+  restore_time (self);
 }
 
 static void
@@ -422,6 +465,7 @@ quo_answer_canvas_finalize (GObject *object)
 {
   QuoAnswerCanvas *self = QUO_ANSWER_CANVAS (object);
 
+  g_clear_pointer (&self->guide, quo_figure_guide_unref);
   g_object_unref (self->actions);
   g_object_unref (self->blank);
   g_object_unref (self->preview);
@@ -535,6 +579,11 @@ quo_answer_canvas_new (QuoDocument *document)
   g_signal_connect_object (document, "notify::run", G_CALLBACK (on_run), self, flags);
   g_signal_connect_object (document, "answer-deepened", G_CALLBACK (on_deepened), self, flags);
   g_signal_connect_object (self->preview, "changed", G_CALLBACK (update), self, flags);
+  g_signal_connect_object (document, "notify::run", G_CALLBACK (forget_left_time), self, flags);
+  g_signal_connect_object (quo_preview_pane_view (QUO_PREVIEW_PANE (self->preview_pane)),
+                           "content-changed", G_CALLBACK (remember_frame), self, flags);
+  g_signal_connect_object (quo_pane_diagram_view (self->pane), "content-changed",
+                           G_CALLBACK (keep_frame), self, flags);
   g_signal_connect_after (self, "map", G_CALLBACK (on_map), NULL);
   g_signal_connect_after (self, "unmap", G_CALLBACK (on_unmap), NULL);
   quo_pane_set_view (self->pane, "history");
