@@ -3,12 +3,16 @@
 /* The CPU time of playback in a 1366 × 768 window, in lessons and in the Investigate layout, and the
  * time from a change of a control until its result is on the screen. In Investigate, a frame is
  * compared with one in which both panes are painted in full. With --investigate, it opens runs of a
- * million events instead of lessons. */
+ * million events instead of lessons. With --starters, it plays only the four main starters, also while
+ * a node is dragged, and fails if a frame takes too long or a paused window works. */
 
 #include "bench.h"
 
+#include "scenario/starter.h"
 #include "window/application.h"
 #include "window/common/shipped.h"
+
+#include <math.h>
 
 #define N_FRAMES        150
 #define N_LESSON_FRAMES 400
@@ -16,6 +20,10 @@
 #define N_CHANGES       10
 #define PAUSE_MS        1000
 #define FADE_MS         4000 /* until GTK has hidden the scrollbar of a pane that has scrolled */
+
+#define FRAME_MS_MAX     16.0
+#define PAUSED_SHARE_MAX 0.001
+#define DRAG_RADIUS      40.0
 
 static guint n_frames;
 static guint n_paints;
@@ -205,6 +213,104 @@ open_million (QuoWindow *window, const char *protocol)
   bench_print ("  opening", 1e3 * (double) (clock () - start) / CLOCKS_PER_SEC, "ms");
 }
 
+static int
+compare_costs (gconstpointer a, gconstpointer b)
+{
+  double one = *(const double *) a, other = *(const double *) b;
+
+  return (one > other) - (one < other);
+}
+
+/* Plays the whole run, and moves the first node of @graph, if given, in each frame. Frames in which
+ * nothing moves do not count. Returns whether 95 % of the others are within the limit. */
+static gboolean
+time_frames (QuoWindow *window, QuoDiagramView *graph)
+{
+  QuoDocument *document = quo_window_document (window);
+  QuoPlayer *player = quo_window_player (window);
+  g_autoptr (GArray) costs = g_array_new (FALSE, FALSE, sizeof (double));
+  guint64 node = quo_thing_id (QUO_THING_PARTICIPANT, 0);
+  QuoBox box = { 0 };
+
+  quo_document_set_time (document, 0);
+  idle ();
+  if (graph != NULL && !quo_scene_get_id_bounds (quo_diagram_view_scene (graph), node, &box))
+    g_error ("The graph has no node");
+  for (quo_player_play (player); quo_player_is_playing (player);)
+    {
+      QuoTime before = quo_document_time (document);
+      double start = bench_thread (), angle = 0.1 * costs->len;
+
+      if (graph != NULL
+          && !quo_diagram_view_drag_to (graph, node,
+                                        box.x + box.width / 2 + DRAG_RADIUS * sin (angle),
+                                        box.y + box.height / 2 + DRAG_RADIUS * cos (angle)))
+        g_error ("The node cannot be dragged");
+      for (is_painted = FALSE; !is_painted && quo_player_is_playing (player);)
+        g_main_context_iteration (NULL, TRUE);
+
+      double ms = 1e3 * (bench_thread () - start);
+
+      if (quo_document_time (document) > before)
+        g_array_append_val (costs, ms);
+    }
+  g_assert_cmpuint (costs->len, >, 0);
+  g_array_sort (costs, compare_costs);
+
+  double high = g_array_index (costs, double, costs->len * 95 / 100);
+
+  bench_print ("  a frame, median", g_array_index (costs, double, costs->len / 2), "ms");
+  bench_print ("  a frame, 95th percentile", high, "ms");
+  bench_print ("  a frame, longest", g_array_index (costs, double, costs->len - 1), "ms");
+  return high < FRAME_MS_MAX;
+}
+
+/* Returns whether all threads rest. */
+static gboolean
+time_pause (void)
+{
+  for (guint ms = 0; ms < FADE_MS; ms += PAUSE_MS)
+    idle ();
+  n_paints = 0;
+
+  clock_t start = clock ();
+
+  idle ();
+
+  double share = (double) (clock () - start) / CLOCKS_PER_SEC * 1000 / PAUSE_MS;
+
+  bench_print ("  paused, all threads", 100 * share, "% of a core");
+  bench_print ("  paused", n_paints, "frames");
+  return n_paints == 0 && share < PAUSED_SHARE_MAX;
+}
+
+/* Opens a starter as its card does. Returns whether it meets the targets. */
+static gboolean
+play_starter (QuoWindow *window, const char *name)
+{
+  gtk_widget_activate_action (GTK_WIDGET (window), "win.open-starter", "s", name);
+  while (!quo_player_is_playing (quo_window_player (window)))
+    g_main_context_iteration (NULL, TRUE);
+  quo_player_pause (quo_window_player (window));
+  quo_document_wait_for_verdicts (quo_window_document (window));
+  g_print ("%s\n", name);
+
+  gboolean is_met = time_frames (window, NULL);
+
+  is_met &= time_pause ();
+  for (guint i = 0; i < 2; i++)
+    {
+      QuoPane *pane = quo_run_page_pane (quo_window_page (window), i);
+
+      if (!gtk_widget_get_mapped (GTK_WIDGET (pane))
+          || g_strcmp0 (quo_pane_view (pane), "network") != 0)
+        continue;
+      g_print ("%s, while a node is dragged\n", name);
+      is_met &= time_frames (window, quo_pane_diagram_view (pane));
+    }
+  return is_met;
+}
+
 int
 main (int argc, char **argv)
 {
@@ -229,6 +335,15 @@ main (int argc, char **argv)
   g_signal_connect (gtk_widget_get_frame_clock (GTK_WIDGET (window)), "after-paint", on_painted,
                     NULL);
   quo_settings_set_string (quo_settings_get_default (), "motion", "full");
+  if (g_strcmp0 (argv[1], "--starters") == 0)
+    {
+      gboolean is_met = TRUE;
+
+      for (guint i = 0; i < QUO_N_LEADING_STARTERS; i++)
+        is_met &= play_starter (window, quo_starter_get (i)->name);
+      gtk_window_destroy (GTK_WINDOW (window));
+      return is_met ? 0 : 1;
+    }
   if (has_lessons)
     play_lesson (window, scenarios[0]);
   for (guint i = 0; has_lessons && i < G_N_ELEMENTS (lessons); i++)

@@ -40,7 +40,7 @@ if desktop_enabled
   foreach name : ['playback', 'window']
     benchmark (
       name,
-      executable ('bench-' + name, 'bench-' + name + '.c', dependencies: [window_dep]),
+      executable ('bench-' + name, 'bench-' + name + '.c', dependencies: [window_dep, math_dep]),
       env: test_env,
       timeout: bench_timeout,
     )
