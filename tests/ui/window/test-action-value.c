@@ -72,7 +72,7 @@ static void
 a_number_takes_the_shown_unit (void)
 {
   /* The typed text, the stored value, the default unit and the result. */
-  static const char *const cases[][4] = {
+  static const char *const inputs[][4] = {
     { "30", "250ms", "ms", "30ms" },  { " 2.5 ", "1500ms", "ms", "2.5s" },
     { "50", "0s", "ms", "50ms" },     { "-5", "", "ms", "-5ms" },
     { "1 s", "250ms", "ms", "1 s" },  { "3", "5/m", "/s", "3/m" },
@@ -80,27 +80,27 @@ a_number_takes_the_shown_unit (void)
     { "7", "5ms", NULL, "7" },        { "2", "0", "", "2" },
   };
 
-  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+  for (guint i = 0; i < G_N_ELEMENTS (inputs); i++)
     {
-      g_autofree char *text = quo_quantity_from_text (cases[i][0], cases[i][1], cases[i][2]);
+      g_autofree char *text = quo_quantity_from_text (inputs[i][0], inputs[i][1], inputs[i][2]);
 
-      g_assert_cmpstr (text, ==, cases[i][3]);
+      g_assert_cmpstr (text, ==, inputs[i][3]);
     }
 }
 
 static void
 a_range_has_several_spellings (void)
 {
-  static const char *const cases[][2] = {
+  static const char *const inputs[][2] = {
     { "200–400 ms", "200ms..400ms" }, { "1 - 2 s", "1s..2s" }, { "500ms..1s", "500ms..1s" },
     { "200", "200ms..200ms" },        { "soon", "soon" },      { "", "" },
   };
 
-  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+  for (guint i = 0; i < G_N_ELEMENTS (inputs); i++)
     {
-      g_autofree char *text = quo_time_range_from_text (cases[i][0], "150ms..300ms");
+      g_autofree char *text = quo_time_range_from_text (inputs[i][0], "150ms..300ms");
 
-      g_assert_cmpstr (text, ==, cases[i][1]);
+      g_assert_cmpstr (text, ==, inputs[i][1]);
     }
 }
 
