@@ -6,7 +6,6 @@
 
 #include "base/error.h"
 #include "base/gettext.h"
-#include "cards/vote.h"
 #include "sim/describe.h"
 
 #include <string.h>
@@ -343,11 +342,4 @@ quo_cards_entry (QuoCards *self, const QuoCardRow *row, gint64 index)
   item.index = index;
   item.term = term != NULL ? *term : 0;
   return item;
-}
-
-/* Returns whether a log entry has no command, or the reserved one that does nothing. */
-gboolean
-quo_item_is_no_op (const QuoItem *entry)
-{
-  return g_str_equal (entry->text, C_ ("card", "no-op")) || g_str_equal (entry->text, "no-op");
 }

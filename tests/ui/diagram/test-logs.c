@@ -71,9 +71,8 @@ read_replay (QuoReplay *replay,
   const QuoTable *log = quo_replay_table (replay, node, (guint) field);
   for (guint i = 0; log != NULL && i < quo_table_n_rows (log); i++)
     {
-      g_string_append_printf (column, "%d\n", (int) quo_table_nth (log, i, NULL)[0]);
       quo_describe_name (trace, quo_table_nth (log, i, NULL)[1], column);
-      g_string_append_c (column, '\n');
+      g_string_append_printf (column, "\nterm %d\n", (int) quo_table_nth (log, i, NULL)[0]);
     }
   return g_string_free (g_steal_pointer (&column), FALSE);
 }

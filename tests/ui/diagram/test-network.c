@@ -316,7 +316,7 @@ legend_of_dots_names_who_does_not_know (void)
   g_autofree char *scene = fixture_draw_text (diagram, &view);
 
   g_assert_cmpuint (fixture_count (scene, "^text .*\"not yet informed\""), ==, 1);
-  g_assert_cmpuint (fixture_count (scene, "^text .*\"colour: round in which informed\""), ==, 1);
+  g_assert_cmpuint (fixture_count (scene, "^text .*\"round informed\""), ==, 1);
   g_assert_cmpuint (fixture_count (scene, "^text .*\"susceptible\""), ==, 0);
 }
 
@@ -467,8 +467,8 @@ leader_logs_and_rings_are_also_presented (void)
       g_assert_cmpuint (fixture_count (text, "^ *polygon text "), ==, 1);
       g_assert_cmpuint (fixture_count (text, "^ *text .*\"follower, term 1\""), ==, 4);
       g_assert_cmpuint (fixture_count (text, "^ *arc node-ring "), ==, 4);
-      g_assert_cmpuint (fixture_count (text, "^ *text inverse .*\"t1\""), ==, 1);
-      g_assert_cmpuint (fixture_count (text, "^ *text text .*\"t1\""), ==, 4);
+      g_assert_cmpuint (fixture_count (text, "^ *text inverse .*\"no-op\""), ==, 1);
+      g_assert_cmpuint (fixture_count (text, "^ *text text .*\"no-op\""), ==, 4);
     }
 }
 

@@ -204,7 +204,8 @@ short_log_wraps (void)
       g_autofree char *texts = read_texts (scene, quo_thing_id (QUO_THING_PARTICIPANT, node), " ");
 
       g_assert_nonnull (
-        strstr (texts, "1 t1 2 t1 image = v1.4 3 t1 replicas = 5 4 t1 image = v1.5"));
+        strstr (texts, "1 no-op term 1 2 image = v1.4 term 1 3 replicas = 5 term 1 "
+ "4 image = v1.5 term 1"));
     }
 }
 
@@ -218,8 +219,8 @@ epoch_is_not_called_a_term (void)
   g_autoptr (QuoScene) scene = draw_pane (diagram, 650, 550, quo_run_end (run));
   g_autofree char *texts = read_texts (scene, quo_thing_id (QUO_THING_PARTICIPANT, 0), " ");
 
-  g_assert_null (strstr (texts, "t1"));
-  g_assert_nonnull (strstr (texts, "e1 7"));
+  g_assert_null (strstr (texts, "term"));
+  g_assert_nonnull (strstr (texts, "1 x = 7 epoch 1"));
 }
 
 int

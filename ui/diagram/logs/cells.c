@@ -100,46 +100,72 @@ draw_side_by_side (QuoLogsFrame *frame,
   double y = cell->box.y + cell->box.height / 2;
   Cell left = *cell, right = *cell;
 
-  left.box.width = (float) (frame->layout->term_width + PADDING);
-  right.box.x += (float) frame->layout->term_width;
-  right.box.width -= (float) frame->layout->term_width;
-  draw_line (frame, &left, pen, y, term);
+  left.box.width -= (float) frame->layout->term_width;
+  right.box.x += left.box.width - (float) PADDING;
+  right.box.width = (float) (frame->layout->term_width + PADDING);
+  draw_line (frame, &left, pen, y, command);
   pen.font = QUO_FONT_SMALL;
-  pen.size = (float) (11 * frame->layout->scale);
-  draw_line (frame, &right, pen, y, command);
+  draw_line (frame, &right, pen, y, term);
 }
 
-/* The first line is the term or the value, and the second the command or the version. */
+/* Returns "term 3", or only the number if that is wider than @room px. */
+static char *
+name_term (QuoLogsFrame *frame, const Cell *cell, double room)
+{
+  QuoLogs *self = frame->self;
+  g_autofree char *text = quo_logs_term_text (self, cell->columns);
+
+  if (quo_metrics_get_width (self->metrics, QUO_FONT_SMALL, 11 * frame->layout->scale, text) <= room)
+    return g_steal_pointer (&text);
+  return g_strdup_printf ("%" G_GINT64_FORMAT, cell->columns[self->schema.epoch]);
+}
+
+/* An entry has its command above its term. A small cell has only the number of the term. */
 static void
-draw_texts (QuoLogsFrame *frame, const Cell *cell, const char *value)
+draw_entry (QuoLogsFrame *frame, const Cell *cell, const char *command)
+{
+  const QuoLogsLayout *layout = frame->layout;
+  gboolean has_lines = layout->has_texts && layout->cell >= QUO_LOGS_TWO_LINES && *command != '\0'
+                       && layout->term_width <= 0;
+  double y = cell->box.y + cell->box.height / 2, room = cell->box.width - PADDING;
+  g_autofree char *term = name_term (frame, cell, has_lines ? room : layout->term_width);
+  QuoPen pen = { .style = cell->is_committed ? QUO_STYLE_INVERSE : QUO_STYLE_TEXT,
+                 .font = QUO_FONT_STRONG,
+                 .size = (float) (11 * layout->scale) };
+
+  if (has_lines)
+    {
+      draw_line (frame, cell, pen, y - 7.5 * layout->scale, command);
+      pen.font = QUO_FONT_SMALL;
+      draw_line (frame, cell, pen, y + 7.5 * layout->scale, term);
+      return;
+    }
+  if (layout->term_width > 0 && *command != '\0')
+    {
+      draw_side_by_side (frame, cell, pen, term, command);
+      return;
+    }
+  pen.size = (float) MAX (0.44 * MIN (cell->box.width, cell->box.height), 11);
+  if (quo_metrics_get_width (frame->self->metrics, pen.font, pen.size, term) > room)
+    pen.size = 11;
+  draw_line (frame, cell, pen, y, term);
+}
+
+/* A value stands above its version. */
+static void
+draw_value (QuoLogsFrame *frame, const Cell *cell, const char *value)
 {
   QuoLogs *self = frame->self;
   const QuoLogsLayout *layout = frame->layout;
-  gboolean has_epochs = self->schema.epoch >= 0;
-  g_autofree char *first
-    = has_epochs ? g_strdup_printf ("%" G_GINT64_FORMAT, cell->columns[self->schema.epoch])
-                 : g_strdup (value);
-  g_autofree char *second
-    = has_epochs ? g_strdup (value) : quo_logs_version_text (self, cell->columns);
+  g_autofree char *second = quo_logs_version_text (self, cell->columns);
   gboolean has_second = layout->has_texts && layout->cell >= QUO_LOGS_TWO_LINES && *second != '\0';
   double y = cell->box.y + cell->box.height / 2, apart = has_second ? 7.5 * layout->scale : 0;
   QuoPen pen = { .style = cell->is_committed ? QUO_STYLE_INVERSE : QUO_STYLE_TEXT,
                  .font = QUO_FONT_STRONG,
                  .size = (float) (13 * layout->scale) };
 
-  if (layout->term_width > 0 && *second != '\0')
-    {
-      draw_side_by_side (frame, cell, pen, first, second);
-      return;
-    }
-  if (has_epochs && !has_second)
-    pen.size = (float) MAX (0.44 * MIN (cell->box.width, cell->box.height), 11);
-  if (has_epochs
-      && quo_metrics_get_width (self->metrics, pen.font, pen.size, first)
-           > cell->box.width - PADDING)
-    pen.size = 11;
   if (self->is_log || !draw_siblings (frame, cell, pen, y - apart))
-    draw_line (frame, cell, pen, y - apart, first);
+    draw_line (frame, cell, pen, y - apart, value);
   pen.font = QUO_FONT_SMALL;
   pen.size = (float) (11 * layout->scale);
   if (has_second)
@@ -211,7 +237,7 @@ draw_cell (QuoLogsFrame *frame, const Cell *cell, const char *title)
   if (cell->is_committed || radius > 0)
     quo_glyph_rectangle (frame->scene, &pen, cell->box, radius);
   if (MIN (cell->box.width, cell->box.height) >= TEXT_MIN)
-    draw_texts (frame, cell, value);
+    (self->schema.epoch >= 0 ? draw_entry : draw_value) (frame, cell, value);
   draw_marks (frame, cell);
   quo_scene_end_group (frame->scene);
 }

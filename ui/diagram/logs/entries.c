@@ -197,6 +197,17 @@ quo_logs_value_text (const QuoLogs *self, const gint64 *columns)
   return g_string_free (text, FALSE);
 }
 
+/* Returns "term 3", or the epoch or ballot of an entry. */
+char *
+quo_logs_term_text (const QuoLogs *self, const gint64 *columns)
+{
+  GString *text = g_string_new (NULL);
+
+  g_assert (self->schema.epoch >= 0);
+  quo_palette_epoch_text (&self->palette, self->trace, columns[self->schema.epoch], text);
+  return g_string_free (text, FALSE);
+}
+
 /* Returns the version of a stored value, which may be empty. */
 char *
 quo_logs_version_text (const QuoLogs *self, const gint64 *columns)
@@ -269,9 +280,15 @@ quo_logs_measure (QuoLogs *self)
 
       /* Each sibling has a box of its own. */
       quo_cards_row_values (self->cards, self->schema.field, sample->key, sample->columns, &values);
-      measure_text (self, self->schema.epoch >= 0 ? QUO_FONT_SMALL : QUO_FONT_STRONG, value,
+      measure_text (self, self->schema.epoch >= 0 ? QUO_FONT_SMALL_STRONG : QUO_FONT_STRONG, value,
                     12.0 * (MAX (values.n, 1) - 1));
       measure_text (self, QUO_FONT_SMALL, version, 0);
+      if (self->schema.epoch >= 0 && *value != '\0')
+        {
+          g_autofree char *term = quo_logs_term_text (self, sample->columns);
+
+          measure_text (self, QUO_FONT_SMALL, term, 0);
+        }
       if (!self->is_log)
         measure_text (self, QUO_FONT_STRONG, key, 0);
       self->has_versions |= *version != '\0';

@@ -23,7 +23,7 @@
 #define NATURAL_HEIGHT    675.0
 #define PANE_LEGEND_LINES 2
 #define NOTES_LESSON      150.0
-#define TERM_WIDTH        20.0
+#define TERM_WIDTH        46.0
 
 /* What a picture has to fit. */
 typedef struct

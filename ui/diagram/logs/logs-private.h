@@ -161,6 +161,8 @@ char    *quo_logs_key_text     (const QuoLogs *self,
                                 gint64         key);
 char    *quo_logs_value_text   (const QuoLogs *self,
                                 const gint64  *columns);
+char    *quo_logs_term_text    (const QuoLogs *self,
+                                const gint64  *columns);
 char    *quo_logs_version_text (const QuoLogs *self,
                                 const gint64  *columns);
 void     quo_logs_describe     (const QuoLogs *self,

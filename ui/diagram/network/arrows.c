@@ -119,6 +119,13 @@ find_word_kind (const QuoDeck *self, const Trip *trip)
   return trip->cargo.is_refusal && trip->send.to < self->n_nodes ? QUO_CHIP_NODE : QUO_CHIP_MESSAGE;
 }
 
+/* Whether the label is one pill with the kind of the message and its only log entry. */
+static gboolean
+names_one_entry (const QuoDeck *self, const Trip *trip)
+{
+  return self->surveyed.is_narrow && trip->cargo.is_log && trip->cargo.items.n == 1;
+}
+
 static void
 build_label (QuoDeck *self, const Trip *trip, QuoPhrase *phrase)
 {
@@ -128,6 +135,14 @@ build_label (QuoDeck *self, const Trip *trip, QuoPhrase *phrase)
   gboolean has_cells = (self->parts & QUO_CARD_CELLS) != 0 && cargo->cells.n > 0;
 
   quo_phrase_clear (phrase);
+  if (names_one_entry (self, trip))
+    {
+      const char *text = quo_deck_printf (self, "%s%s%s", cargo->word, C_ ("after a name", ": "),
+                                          cargo->items.at[0].text);
+
+      quo_phrase_add (phrase, QUO_CHIP_MESSAGE, text, size)->chip.tint = trip->tint;
+      return;
+    }
   /* A counter's shares make its total. */
   for (guint i = 0; i < cargo->items.n && (self->has_vectors || !has_cells); i++)
     add_cargo_item (self, trip, cargo->items.at[i], size, phrase);
@@ -280,12 +295,15 @@ draw_line (QuoDeck *self, const Trip *trip)
   if (trip->fate == FLYING)
     {
       build_label (self, trip, &phrase);
-      share = phrase.at[0].chip.kind == QUO_CHIP_PERSON
+      
+      gboolean has_dot = phrase.at[0].chip.kind == QUO_CHIP_PERSON || trip->route->is_in_gutter;
+
+      share = has_dot
                 ? share * MAX (1 - unit / MAX (trip->route->length, 1), 0.5)
                 : find_label_share (trip, &phrase);
       at = quo_route_point (trip->route, share, NULL);
       /* A chip marks the place itself. */
-      if (phrase.at[0].chip.kind == QUO_CHIP_PERSON || trip->is_faint)
+      if (has_dot || trip->is_faint)
         quo_scene_add_mark (self->scene, &pen, QUO_MARK_DOT, at.x, at.y, 0.65 * unit, 0);
     }
   g_ptr_array_add (self->arrows, (gpointer) trip->route);
@@ -477,6 +495,18 @@ try_in_row (QuoDeck *self, const Trip *trips, Trip *trip)
   return FALSE;
 }
 
+/* Whether @trip is in the gutter, and another copy of its broadcast has more room for the label. */
+static gboolean
+leaves_label_to_twin (const Trip *trips, guint n, const Trip *trip)
+{
+  for (const Trip *other = trips; trip->route->is_in_gutter && other < trips + n; other++)
+    if (other->route != NULL && (!other->route->is_in_gutter || other->box.width > 0)
+        && other->send.cause == trip->send.cause && other->send.what == trip->send.what
+        && other->fate == trip->fate && other != trip && !other->is_faint)
+      return TRUE;
+  return FALSE;
+}
+
 /* Context is labelled only with the values in flight. */
 static void
 place_label (QuoDeck *self, const Trip *trips, Trip *trip)
@@ -509,7 +539,7 @@ find_remark (QuoDeck *self, const Trip *trip, const QuoPhrase *label)
   if (trip->fate != FLYING && quo_trace_is_void (self->network->trace, trip->send.index))
     /* Translators: the client does not accept a response, because it has seen a later state. */
     return C_ ("response", "rejected");
-  if (label->at[0].chip.text == trip->cargo.word || trip->is_abridged
+  if (label->at[0].chip.text == trip->cargo.word || trip->is_abridged || names_one_entry (self, trip)
       || trip->send.to >= self->n_nodes)
     return NULL;
   if (trip->send.node >= self->n_nodes || !self->is_lesson
@@ -579,7 +609,8 @@ quo_deck_label_arrows (QuoDeck *self, GArray *array)
 
         if (pass == 2 && trip == trips)
           quo_deck_block_walls (self);
-        if (trip->route == NULL || trip->is_beat || (pass != label_pass && pass != 2))
+        if (trip->route == NULL || trip->is_beat || (pass != label_pass && pass != 2)
+ || leaves_label_to_twin (trips, array->len, trip))
           continue;
         begin_group (self, trip);
         if (pass == label_pass)

@@ -17,6 +17,8 @@
 #define PAD       0.9
 #define NAME_SIZE 1.2
 
+#define REPLICATED_LOG ((guint) (QUO_CARD_VALUE | QUO_CARD_LOG | QUO_CARD_TERM))
+
 /* Readings that change all the time are never marked as new. */
 #define READINGS ((guint) (QUO_CARD_CLOCK | QUO_CARD_TIMER | QUO_CARD_LAG))
 
@@ -90,7 +92,10 @@ read_key (QuoDeck *self,
   size = datum.values.n > 1 ? MIN (size, unit) : size;
   if (shows_pending && datum.is_locked)
     quo_phrase_add_icon (phrase, QUO_ICON_LOCK, size);
-  quo_deck_add_values (self, phrase, &datum.values, size);
+  if (datum.values.n == 0 && !self->is_lesson)
+    quo_phrase_add (phrase, QUO_CHIP_MUTED, C_ ("stored value", "no value"), unit);
+  else
+    quo_deck_add_values (self, phrase, &datum.values, size);
   if (shows_pending && datum.pending.text != NULL)
     {
       quo_phrase_add_icon (phrase, QUO_ICON_ARROW, size);
@@ -211,13 +216,45 @@ read_log (QuoDeck *self, const QuoItems *log, double unit, QuoPhrase *phrase)
   if (log->n == 0 && log->n_omitted > 0)
     quo_phrase_add (phrase, QUO_CHIP_MUTED,
                     quo_deck_printf (self, _ ("snapshot to %u"), log->n_omitted), unit);
-  else if (log->n == 0 || log->n_omitted > 0)
-    quo_phrase_add (phrase, QUO_CHIP_MUTED, log->n == 0 ? C_ ("log", "empty") : "…", unit);
+  else if (log->n == 0)
+    quo_phrase_add (phrase, QUO_CHIP_MUTED, C_ ("log", "empty"), unit);
+
+  const QuoItem *shown[QUO_ITEMS_MAX];
+  guint n = 0;
+
   for (guint i = 0; i < log->n; i++)
     if (!self->is_lesson || !log->at[i].is_bookkeeping)
-      quo_deck_add_entry (self, phrase, &log->at[i], unit)->index
-        = log->at[i].term > 0 ? quo_deck_printf (self, "%" G_GINT64_FORMAT, log->at[i].index)
-                              : NULL;
+      {
+        shown[n++] = &log->at[i];
+        self->has_terms |= log->at[i].term > 0;
+      }
+  /* Where entries have indices, those show that earlier ones are left out. */
+  if (n > 0 && !self->has_terms && (n > QUO_DECK_ENTRIES || log->n_omitted > 0))
+    quo_phrase_add (phrase, QUO_CHIP_MUTED, "…", unit);
+  for (guint i = n - MIN (n, QUO_DECK_ENTRIES); i < n; i++)
+    quo_deck_add_entry (self, phrase, shown[i], unit)->index
+      = self->has_terms ? quo_deck_printf (self, "%" G_GINT64_FORMAT, shown[i]->index) : NULL;
+}
+
+/* Reads the most relevant key as "x = 7", if it has a value. */
+static void
+read_header_value (QuoDeck *self, guint node, double unit, QuoPhrase *phrase)
+{
+  QuoDatum datum;
+
+  if (self->shown_keys->len == 0)
+    return;
+  quo_cards_read_key (self->cards, node, self->shown_keys->pdata[0], &datum);
+  if (datum.values.n != 1)
+    return;
+
+  QuoPiece *piece = quo_deck_add_value (self, phrase, &datum.values.at[0], unit);
+
+  piece->chip.stamp = NULL;
+  piece->chip.text
+    = quo_deck_printf (self, "%s = %s",
+                       quo_cards_key_name (self->cards, self->shown_keys->pdata[0]),
+                       piece->chip.text);
 }
 
 static const char *
@@ -270,6 +307,7 @@ quo_deck_read_face (QuoDeck *self, guint node, const QuoNeeds *needs, double uni
   guint parts = self->parts & needs->parts & card->parts;
 
   face->n_rows = 0;
+  quo_phrase_clear (&face->value);
   read_status (self, node, parts, unit, face);
   if ((parts & QUO_CARD_CLOCK) != 0)
     read_clock (self, card, unit, add_row (self, face, QUO_CARD_CLOCK, NULL));
@@ -277,7 +315,13 @@ quo_deck_read_face (QuoDeck *self, guint node, const QuoNeeds *needs, double uni
     read_tally (self, &card->tally, unit, add_row (self, face, QUO_CARD_TALLY, NULL));
   if ((parts & QUO_CARD_CELLS) != 0 && card->cells.n > 0)
     quo_deck_add_cells (self, add_row (self, face, QUO_CARD_CELLS, NULL), &card->cells, TRUE, unit);
-  if ((parts & QUO_CARD_VALUE) != 0)
+
+  gboolean has_no_key_rows
+    = needs->n_keys == 0 || (self->surveyed.is_narrow && (parts & REPLICATED_LOG) == REPLICATED_LOG);
+
+  if ((parts & QUO_CARD_VALUE) != 0 && has_no_key_rows)
+    read_header_value (self, node, unit, &face->value);
+  else if ((parts & QUO_CARD_VALUE) != 0)
     read_keys (self, node, parts, needs, unit, face);
   if ((parts & QUO_CARD_LOG) != 0)
     read_log (self, &card->log, unit, add_row (self, face, QUO_CARD_LOG, NULL));
@@ -292,15 +336,14 @@ quo_deck_read_face (QuoDeck *self, guint node, const QuoNeeds *needs, double uni
   mark_losses (self, node, unit, face);
 }
 
-/* Moves what exceeds @room px to a new row below @row. A long log drops entries instead. */
+/* Moves what exceeds @room px to a new row below @row. */
 void
 quo_deck_wrap_row (QuoDeck *self, QuoFace *face, QuoFaceRow *row, double room)
 {
   guint n = row->phrase.n;
 
   if (self->is_lesson || face->n_rows == QUO_DECK_ROWS
-      || (row->part & (READINGS | QUO_VOTE_ROW)) != 0
-      || (row->part == QUO_CARD_LOG && face->card.log.n > QUO_DECK_SHORT_LOG))
+      || (row->part & (READINGS | QUO_VOTE_ROW)) != 0)
     return;
   while (row->phrase.n > 1 && quo_phrase_width (&row->phrase, self->network->metrics) > room)
     row->phrase.n--;
@@ -312,9 +355,22 @@ quo_deck_wrap_row (QuoDeck *self, QuoFace *face, QuoFaceRow *row, double room)
   memcpy (row[1].phrase.at, row->phrase.at + row->phrase.n, row[1].phrase.n * sizeof (QuoPiece));
 }
 
-static double
-row_height (guint level)
+/* Returns the height of a card's rows, in ordinary rows. */
+guint
+quo_deck_count_rows (const QuoDeck *self, const QuoFace *face)
 {
+  guint n = 0;
+
+  for (guint i = 0; i < face->n_rows; i++)
+    n += quo_deck_row_span (self, &face->rows[i]);
+  return n;
+}
+
+static double
+row_height (const QuoDeck *self, guint level)
+{
+  if (level == 0 && self->has_terms)
+    return 2.25;
   return level == 0 ? 2.4 : 2.1;
 }
 
@@ -324,7 +380,7 @@ quo_deck_card_height (const QuoDeck *self, guint level, guint node)
 {
   guint n = self->seated.is_flat ? 0 : self->needs[level].n_rows[node];
 
-  return row_height (level) * (1 + n) + (n == 0 ? 0.4 : n == 1 && level == 0 ? 1.1 : 0.5);
+  return row_height (self, level) * (1 + n) + (n == 0 ? 0.4 : n == 1 && level == 0 ? 1.1 : 0.5);
 }
 
 static guint
@@ -454,25 +510,12 @@ mark_changes (QuoDeck *self, guint node, QuoFace *face, QuoFaceRow *row, double 
     quo_phrase_add (&face->status, QUO_CHIP_MUTED, quo_deck_printf (self, _ ("was %s"), was), size);
 }
 
-/* Older entries shrink to their terms before any is dropped, or in a lesson to their commands. The
- * last entry keeps its term, which elections compare, unless the step is about a client. */
+/* Drops the oldest entries that have no room. The indices of the others show the gap. */
 static void
 abridge_log (QuoDeck *self, QuoPhrase *phrase, double room)
 {
-  guint n_kept = self->is_lesson && self->involved >> self->n_nodes != 0 ? 0 : 1;
-
-  for (guint i = 0;
-       i + n_kept < phrase->n && quo_phrase_width (phrase, self->network->metrics) > room; i++)
-    {
-      QuoPiece *piece = &phrase->at[i];
-      const char *term = g_steal_pointer (&piece->chip.stamp);
-
-      if (self->is_lesson)
-        continue;
-      piece->index = NULL;
-      if (term != NULL)
-        piece->chip.text = term;
-    }
+  while (phrase->n > 1 && quo_phrase_width (phrase, self->network->metrics) > room + 0.5)
+    memmove (phrase->at, phrase->at + 1, --phrase->n * sizeof (QuoPiece));
 }
 
 static void
@@ -489,7 +532,9 @@ fit_row (QuoDeck *self, const QuoCard *card, QuoFaceRow *row, double room)
       quo_network_omit (self->frame, _ ("There is no room for all the data of some nodes."));
   if (width <= room)
     return;
-  if (is_log)
+  guint n_pieces = phrase->n;
+
+  if (is_log && self->has_terms)
     abridge_log (self, phrase, room);
   /* Values matter more than their dots, and outside a lesson more than their timestamps. */
   if (row->part == QUO_CARD_VALUE && ((self->parts & QUO_CARD_STAMP) == 0 || !self->is_lesson))
@@ -497,8 +542,8 @@ fit_row (QuoDeck *self, const QuoCard *card, QuoFaceRow *row, double room)
       phrase->at[i].chip.stamp = NULL;
   if (row->is_lost)
     phrase->at[0].chip.text = C_ ("stored value", "lost");
-  if (!quo_phrase_fit (phrase, metrics, room, is_log)
-      && (!is_log || (self->view->is_whole && card->log.n <= QUO_DECK_SHORT_LOG)))
+  if ((!quo_phrase_fit (phrase, metrics, room, is_log) || phrase->n < n_pieces)
+      && (!is_log || (self->view->is_whole && card->log.n <= QUO_DECK_ENTRIES)))
     quo_network_omit (self->frame, _ ("There is no room for all the data of some nodes."));
 }
 
@@ -543,6 +588,8 @@ describe (QuoDeck *self, guint node, const QuoFace *face)
   GString *text = g_string_new (NULL);
   const char *separator = describe_header (self, node, face, text);
 
+  if (face->value.n > 0)
+    g_string_append_printf (text, "%s%s", separator, face->value.at[0].chip.text);
   for (const QuoFaceRow *row = face->rows; row < face->rows + face->n_rows; row++)
     {
       if ((row->part & (QUO_CARD_TIMER | QUO_CARD_CLOCK)) != 0)
@@ -577,6 +624,9 @@ draw_header (QuoDeck *self, guint node, QuoFace *face, QuoBox box, float opacity
   QuoChip name = { QUO_CHIP_PERSON, text, .size = NAME_SIZE * unit, .opacity = opacity };
 
   room -= quo_chip_draw (&name, self->scene, box.x + PAD * unit, y) + 0.5 * unit;
+  if (quo_phrase_width (&face->value, metrics) + quo_phrase_width (status, metrics) + unit <= room)
+    quo_phrase_draw (&face->value, self->scene,
+                     quo_glyph_point (box.x + box.width - (PAD - 0.3) * unit - room, y), opacity);
   if (status->n == 0)
     return;
 
@@ -663,7 +713,7 @@ draw_row (QuoDeck *self, guint node, QuoFace *face, QuoFaceRow *row, double y, f
                                : quo_chip_draw (&label, self->scene, left, y));
   if (self->has_step && !row->is_continued)
     mark_changes (self, node, face, row, right - left);
-  if (face->n_rows < needs->n_rows[node])
+  if (quo_deck_count_rows (self, face) + quo_deck_row_span (self, row) <= needs->n_rows[node])
     quo_deck_wrap_row (self, face, row, right - left);
   if (row->part == QUO_VOTE_ROW)
     draw_shared_timer (self, &row->phrase, right - left, quo_glyph_point (right, y), opacity);
@@ -677,8 +727,8 @@ static void
 draw_rows (QuoDeck *self, guint node, QuoFace *face, QuoBox box, float opacity)
 {
   const QuoNeeds *needs = &self->needs[self->seating.level];
-  double pitch = row_height (self->seating.level) * self->seating.unit;
-  guint n = MIN (face->n_rows, needs->n_rows[node]);
+  double pitch = row_height (self, self->seating.level) * self->seating.unit;
+  guint n = MIN (quo_deck_count_rows (self, face), needs->n_rows[node]);
   double y = box.y + (box.height - pitch * (MAX (n, 1) - 1)) / 2;
 
   /* Where rows come and go, the others stay in place. */
@@ -687,8 +737,16 @@ draw_rows (QuoDeck *self, guint node, QuoFace *face, QuoBox box, float opacity)
   else if ((self->parts & QUO_CARD_PENDING) != 0 && face->card.held.n == 0
            && n < needs->n_rows[node] && (needs->holders >> node & 1) != 0)
     y -= pitch / 2;
-  for (guint i = 0; i < MIN (face->n_rows, needs->n_rows[node]); i++)
-    draw_row (self, node, face, &face->rows[i], y + i * pitch, opacity);
+  for (guint i = 0, line = 0; i < face->n_rows; i++)
+    {
+      guint span = quo_deck_row_span (self, &face->rows[i]);
+      double below_index = (span - 1) * (pitch / 2 + 0.5 * self->seating.unit);
+
+      if (line + span > needs->n_rows[node])
+        return;
+      draw_row (self, node, face, &face->rows[i], y + line * pitch + below_index, opacity);
+      line += span;
+    }
 }
 
 /* A leader's card is shaded and has a heavy outline, and a candidate's has a double one. */
@@ -756,7 +814,7 @@ quo_deck_draw_card (QuoDeck *self, guint node)
     }
   else if (face.n_rows > 0)
     {
-      head.height = (float) (row_height (self->seating.level) * unit);
+      head.height = (float) (row_height (self, self->seating.level) * unit);
       quo_scene_add_line (self->scene, QUO_PEN (.style = QUO_STYLE_AXIS, .opacity = 0.7F * opacity),
                           box.x + 2, box.y + head.height, box.x + box.width - 2,
                           box.y + head.height);

@@ -17,11 +17,19 @@ G_BEGIN_DECLS
 #define QUO_DECK_SEATS     (QUO_DECK_NODES + QUO_DECK_PEOPLE)
 #define QUO_DECK_KEYS      4 /* on one card */
 #define QUO_DECK_ROWS      (QUO_DECK_KEYS * 2 + 19)
-#define QUO_DECK_SHORT_LOG 6 /* entries */
-#define QUO_DECK_LEVELS    3 /* of brevity: everything, narrow rows, a single row */
+#define QUO_DECK_ENTRIES   4 /* of a log, on one card */
+#define QUO_DECK_COLUMN    5 /* nodes */
+#define QUO_DECK_LEVELS    4 /* of brevity: everything, narrow rows, a single row, no row */
 #define QUO_ROUTE_POINTS   21
 #define QUO_WALLS_MAX      48
 #define QUO_PERSON_RADIUS  1.75 /* units */
+
+/* In px. */
+#define QUO_UNIT_MIN    11.0
+#define QUO_UNIT_LESSON 14.0 /* a lesson avoids smaller text */
+#define QUO_DECK_GUTTER 44.0 /* for arrows, at the right of a column */
+#define QUO_DECK_BAND   40.0 /* for clients, at the top and the bottom of a narrow pane */
+#define QUO_BAND_RADIUS 15.0 /* of a client there */
 
 /* The part of the row with a node's vote, which lasts as long as its term. */
 #define QUO_VOTE_ROW QUO_CARD_TERM
@@ -46,7 +54,7 @@ typedef struct
   QuoChip chip;
   QuoIcon icon;
   double amount;     /* a timer's remaining share, a QuoVote, or the index of an entry or cell */
-  const char *index; /* of a log entry, written before it; or NULL */
+  const char *index; /* of a log entry, written above its command and term; or NULL */
   gboolean is_value;
   gboolean is_new; /* it has appeared or changed during the step */
 } QuoPiece;
@@ -74,6 +82,7 @@ typedef struct
 {
   QuoCard card;
   QuoPhrase status;
+  QuoPhrase value; /* beside the name, where a key has no row */
   guint n_rows;
   QuoFaceRow rows[QUO_DECK_ROWS];
 } QuoFace;
@@ -86,7 +95,7 @@ typedef struct
   double head, label, content; /* if long texts are cut */
   double whole;                /* the inner width at which nothing is cut */
   double whole_row;            /* likewise, without the header */
-  guint n_rows[QUO_DECK_NODES];
+  guint n_rows[QUO_DECK_NODES]; /* a tall row counts twice */
   guint32 holders; /* a bit for each node that ever holds a message back */
 } QuoNeeds;
 
@@ -95,6 +104,7 @@ typedef struct
   guint n; /* 0: not computed yet */
   QuoPoint at[QUO_ROUTE_POINTS];
   double length;
+  gboolean is_in_gutter; /* where no label has room */
 } QuoRoute;
 
 /* Seats are indexed by participant. A seat that is not drawn has no width. */
@@ -103,8 +113,8 @@ typedef struct
   double unit; /* px; 0: cards do not fit */
   guint level;
   gboolean is_whole;               /* cards are as wide as their texts */
-  gboolean is_pinned;              /* the map is the pane */
-  QuoBox map;                      /* the area that positions 0 to 1 stand for */
+  gboolean is_pinned;              /* the places are shares of the pane */
+  gboolean is_cramped; /* no room is kept for arrows and callouts */
   QuoPoint places[QUO_DECK_NODES]; /* 0 to 1 */
   QuoBox boxes[QUO_DECK_SEATS];
   QuoPoint centers[QUO_DECK_SEATS]; /* of a card, or of a person's circle */
@@ -119,6 +129,8 @@ typedef struct
   guint64 keys; /* a hash, wide enough to leave no padding */
   guint size_class, parts, n_keys;
   gboolean is_lesson, is_play, is_topology;
+  gboolean is_picture;
+  gboolean is_narrow; /* an upright pane with room for one whole card across */
 } QuoSurveyKey;
 
 typedef struct
@@ -147,6 +159,7 @@ struct _QuoDeck
   GPtrArray *keys;               /* that cards may show; those that vary come first */
   guint32 talks[QUO_DECK_SEATS]; /* a bit for each participant that it exchanges messages with */
   gboolean has_vectors;          /* cells are vector clocks, and not the shares of counters */
+  gboolean has_terms; /* log entries have terms */
   guint32 writers;               /* a bit for each person who writes */
   guint anchors[QUO_DECK_SEATS]; /* the node beside which a person stands */
   double cargo;                  /* the widest label between a person and a node, in units */
@@ -194,6 +207,40 @@ quo_deck_has_seat (const QuoDeck *self, guint who)
          && !quo_staging_is_absent (self->view->staging, who);
 }
 
+/* Whether the run may change under the view, which must not move the nodes. */
+static inline gboolean
+quo_deck_is_editable (const QuoDeck *self)
+{
+  return !self->is_lesson && !self->surveyed.is_picture;
+}
+
+static inline gboolean
+quo_deck_is_column (const QuoDeck *self)
+{
+  return self->surveyed.is_narrow && self->n_nodes <= QUO_DECK_COLUMN;
+}
+
+static inline gboolean
+quo_deck_contains (const QuoDeck *self, QuoBox box)
+{
+  return box.x >= 3 && box.y >= 3 && box.x + box.width <= self->seated.width - 3
+         && box.y + box.height <= self->seated.height - 3;
+}
+
+/* Returns how generous gaps and margins are, from 0 with the smallest text to 1. */
+static inline double
+quo_deck_ease (const QuoDeck *self, double unit)
+{
+  return CLAMP ((unit - (self->is_lesson ? QUO_UNIT_LESSON : QUO_UNIT_MIN)) / 4, 0, 1);
+}
+
+/* A row of entries with indices and terms is twice as tall as the others. */
+static inline guint
+quo_deck_row_span (const QuoDeck *self, const QuoFaceRow *row)
+{
+  return row->part == QUO_CARD_LOG && self->has_terms ? 2 : 1;
+}
+
 /* If a step names participants, those that take no part in it are context. */
 static inline float
 quo_deck_opacity (const QuoDeck *self, guint who)
@@ -215,6 +262,11 @@ quo_deck_small (const QuoDeck *self)
   return unit > 16 ? unit - 2 : unit > 14 ? 14 : unit;
 }
 
+/* arrangement.c */
+void quo_deck_choose_places (const QuoDeck *self, QuoPoint ret_places[QUO_DECK_NODES]);
+QuoBox quo_deck_narrow_area (const QuoDeck *self);
+gboolean quo_deck_spread (const QuoDeck *self, QuoSeating *seating, QuoPoint size);
+
 /* arrows.c */
 void quo_deck_draw_arrows (QuoDeck *self, GArray *array);
 void quo_deck_label_arrows (QuoDeck *self, GArray *array);
@@ -227,9 +279,13 @@ void quo_deck_read_face (QuoDeck *self,
                          double unit,
                          QuoFace *ret_face);
 void quo_deck_wrap_row (QuoDeck *self, QuoFace *face, QuoFaceRow *row, double room);
+guint quo_deck_count_rows (const QuoDeck *self, const QuoFace *face);
 double quo_deck_card_height (const QuoDeck *self, guint level, guint node);
 void quo_deck_remember (QuoDeck *self, QuoTime time);
 void quo_deck_draw_card (QuoDeck *self, guint node);
+
+/* client-seats.c */
+gboolean quo_deck_seat_people (const QuoDeck *self, QuoSeating *seating);
 
 /* groups.c */
 void quo_deck_remember_groups (QuoDeck *self, QuoTime time);
@@ -240,8 +296,6 @@ void quo_deck_draw_links (QuoDeck *self);
 void quo_deck_draw_bands (QuoDeck *self);
 
 /* merge.c */
-gboolean
-quo_deck_find_callout (const QuoDeck *self, const QuoSeating *seating, guint node, QuoBox *box);
 void quo_deck_draw_merge (QuoDeck *self);
 
 /* people.c */
@@ -289,7 +343,7 @@ void
 quo_route_draw (const QuoRoute *self, QuoScene *scene, const QuoPen *pen, double from, double to);
 
 /* seating.c */
-void quo_deck_seat (QuoDeck *self, gboolean keeps_places);
+void quo_deck_seat (QuoDeck *self, gboolean keeps_size);
 void quo_deck_move (QuoDeck *self, guint node, QuoPoint place);
 
 /* survey.c */

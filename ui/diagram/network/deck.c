@@ -174,7 +174,6 @@ quo_deck_drag (QuoDeck *self, const QuoView *view, guint node, double x, double 
       self->seated.y[i] = self->network->y[i] = seating->centers[i].y / height;
       seating->places[i] = quo_glyph_point (self->seated.x[i], self->seated.y[i]);
     }
-  seating->map = quo_glyph_box (0, 0, width, height);
   seating->is_pinned = self->seated.is_pinned = self->network->is_pinned = TRUE;
 
   /* Four digits are finer than a pixel and make files that can be read. */
@@ -317,6 +316,28 @@ draw_halos (QuoDeck *self)
     }
 }
 
+/* A narrow pane explains its log entries below the cards. */
+static void
+draw_legend (QuoDeck *self)
+{
+  g_auto (QuoSigns) signs = { .n = 0 };
+  QuoBox box = quo_glyph_box (4, self->seated.height - QUO_SIGNS_LINE - 3, self->seated.width - 8,
+                              QUO_SIGNS_LINE);
+  gboolean has_entries
+    = self->has_terms && (self->parts & self->needs[self->seating.level].parts & QUO_CARD_LOG) != 0;
+
+  if (!self->surveyed.is_narrow || !has_entries || !quo_view_shows (self->view, QUO_FIGURE_LEGEND)
+      || !quo_labeler_is_free (self->network->labeler, &box))
+    return;
+  quo_labeler_block (self->network->labeler, &box);
+  quo_signs_add (&signs, QUO_SIGN_CELL, QUO_PEN (.style = QUO_STYLE_SOLID, .paint = QUO_PAINT_FILL),
+                 _ ("committed"));
+  quo_signs_add (&signs, QUO_SIGN_CELL,
+                 QUO_PEN (.style = QUO_STYLE_NODE, .dash = QUO_DASH_DASHED, .width = 1),
+                 _ ("not known to be committed"));
+  quo_signs_draw (&signs, self->scene, box);
+}
+
 static void
 begin_frame (QuoDeck *self, QuoNetworkFrame *frame)
 {
@@ -373,6 +394,7 @@ quo_deck_draw (QuoDeck *self, QuoNetworkFrame *frame)
 
   /* A message that moves does not repaint the links under it. */
   quo_scene_set_layer (self->scene, view->is_picture ? QUO_LAYER_MOVING : QUO_LAYER_STILL);
+  draw_legend (self);
   quo_network_draw_regions (frame, quo_deck_small (self));
   quo_deck_draw_bands (self);
   draw_halos (self);

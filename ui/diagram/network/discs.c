@@ -171,6 +171,11 @@ find_lines (QuoNetworkFrame *frame, guint node, const QuoNodeState *state, Line 
 
   g_autofree char *value
     = quo_held_value_fit (&frame->held, frame->replay, node, self->metrics, font, 2 * r - 10);
+
+  /* The empty disc already shows that the node has not heard the only rumor. */
+  if (self->rounds != NULL && self->rounds->updates->all->len <= 1 && !state->knows)
+    g_clear_pointer (&value, g_free);
+
   char *epoch = value == NULL || r >= QUO_NETWORK_LARGE_RADIUS
                   ? quo_network_epoch_text (frame, node, state, 2 * r - 16)
                   : NULL;
@@ -198,10 +203,11 @@ draw_line (QuoNetworkFrame *frame,
   QuoPen pen = { .style = style, .font = line->font, .align = QUO_ALIGN_MIDDLE };
   double width = quo_glyph_width (frame->scene, line->font, line->text) + 6;
 
-  if (line->is_value && line->tint != QUO_TINT_NEUTRAL)
+  gboolean is_coloured = line->is_value && (line->tint != QUO_TINT_NEUTRAL || state->contact != NULL);
+
+  if (is_coloured)
     pen.style = QUO_STYLE_TEXT;
-  if (line->is_value && line->tint != QUO_TINT_NEUTRAL
-      && (state->is_leading || state->contact != NULL))
+  if (is_coloured && (state->is_leading || state->contact != NULL))
     quo_scene_add_rectangle (frame->scene,
                              QUO_PEN (.style = QUO_STYLE_PANEL, .paint = QUO_PAINT_WASH),
                              at.x - width / 2, at.y - 6.2, width, 12.4, 4);

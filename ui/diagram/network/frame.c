@@ -52,7 +52,7 @@ quo_network_state (const QuoNetworkFrame *frame,
   const QuoPalette *palette = frame->palette;
   QuoNodeState state = { .life = quo_replay_life (frame->replay, node), .role = -1 };
 
-  if (palette->role >= 0)
+  if (palette->role >= 0 && frame->self->shows_roles)
     state.role = quo_replay_scalar (frame->replay, node, palette->role);
   if (palette->epoch >= 0)
     state.epoch = quo_replay_scalar (frame->replay, node, palette->epoch);

@@ -13,7 +13,7 @@ add_rumor (const QuoNetworkFrame *frame, QuoSigns *key)
   gboolean is_dot = frame->radius < QUO_NETWORK_NAME_RADIUS;
 
   quo_signs_add (key, QUO_SIGN_RAMP, QUO_PEN (.style = QUO_STYLE_ROUND, .paint = QUO_PAINT_FILL),
-                 _ ("colour: round in which informed"));
+                 _ ("round informed"));
   quo_signs_add (key, QUO_SIGN_LINE, QUO_PEN (.style = QUO_STYLE_MESSAGE, .head = QUO_HEAD_FILLED),
                  _ ("first contact"));
   quo_signs_add (key, QUO_SIGN_DOT,
@@ -21,7 +21,7 @@ add_rumor (const QuoNetworkFrame *frame, QuoSigns *key)
                           .paint = is_dot ? QUO_PAINT_FILL : QUO_PAINT_AUTO,
                           .opacity = is_dot ? QUO_NETWORK_PALE : 1),
                  _ ("not yet informed"));
-  if (!is_dot && frame->self->rounds->updates->all->len <= 1)
+  if (!is_dot && frame->self->shows_roles && frame->self->rounds->updates->all->len <= 1)
     quo_signs_add (key, QUO_SIGN_DOT, QUO_PEN (.style = QUO_STYLE_TEXT, .width = 2),
                    _ ("still spreading"));
 }
@@ -114,7 +114,10 @@ quo_network_collect_signs (const QuoNetworkFrame *frame, QuoSigns *key)
   if (has_leading && may_have (frame, QUO_SIGN_CROWN))
     quo_signs_add (key, QUO_SIGN_CROWN, QUO_PEN (.style = QUO_STYLE_SOLID),
                    frame->self->has_votes ? _ ("leader") : _ ("leading role"));
-  if (is_large && may_have (frame, QUO_SIGN_TAG))
+  if (quo_network_follows_rumor (frame->self, frame->view) && may_have (frame, QUO_SIGN_TAG))
+    quo_signs_add (key, QUO_SIGN_TAG, QUO_PEN (.style = QUO_STYLE_AXIS, .paint = QUO_PAINT_FILL),
+                   _ ("redundant"));
+  else if (is_large && may_have (frame, QUO_SIGN_TAG))
     {
       quo_signs_add (key, QUO_SIGN_TAG,
                      QUO_PEN (.style = QUO_STYLE_MESSAGE, .paint = QUO_PAINT_FILL), _ ("request"));

@@ -17,8 +17,8 @@
 #define TIP   0.8
 
 /* Moves @box, which has its size, to a side of a card where it covers no card or person. */
-gboolean
-quo_deck_find_callout (const QuoDeck *self, const QuoSeating *seating, guint node, QuoBox *box)
+static gboolean
+find_callout (const QuoDeck *self, const QuoSeating *seating, guint node, QuoBox *box)
 {
   QuoBox card = seating->boxes[node];
   QuoPoint middle = quo_box_center (card);
@@ -205,7 +205,7 @@ quo_deck_draw_merge (QuoDeck *self)
 
   QuoBox box = quo_glyph_box (0, 0, width + 2 * PAD * unit, (2.7 + n * PITCH) * unit);
 
-  if (!quo_deck_find_callout (self, &self->seating, merge.node, &box))
+  if (!find_callout (self, &self->seating, merge.node, &box))
     {
       quo_network_omit (self->frame, _ ("There is no room to explain the merge."));
       return;

@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 diagram_sources += files (
+  'arrangement.c',
   'arrows.c',
   'card.c',
+  'client-seats.c',
   'contacts.c',
   'crowd.c',
   'deck.c',

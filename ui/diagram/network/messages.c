@@ -77,9 +77,24 @@ quo_network_progress (QuoNetworkFrame *frame, const QuoEvent *send)
   return CLAMP ((double) (frame->time - send->time) / (double) (end - send->time), 0, 1);
 }
 
+/* Returns the share of @way at which a message is lost: at the line of a partition, if it has one. */
+static double
+find_loss_share (QuoNetworkFrame *frame, const QuoEvent *loss, const double way[4])
+{
+  for (const QuoDivide *line = frame->divides; line < frame->divides + frame->n_divides; line++)
+    {
+      double start = way[0] * line->cos + way[1] * line->sin - line->place;
+      double end = way[2] * line->cos + way[3] * line->sin - line->place;
+
+      if (start * end < 0)
+        return start / (start - end);
+    }
+  return quo_trace_index_lost_at (frame->self->index, loss);
+}
+
 /* How far on its way the message is, 0 to 1. */
 static double
-progress (QuoNetworkFrame *frame, const QuoEvent *send)
+progress (QuoNetworkFrame *frame, const QuoEvent *send, const double way[4])
 {
   QuoTrace *trace = frame->self->trace;
   double share = 1;
@@ -89,7 +104,7 @@ progress (QuoNetworkFrame *frame, const QuoEvent *send)
     {
       QuoEvent loss;
       quo_trace_read (trace, send->peer, &loss);
-      share = quo_trace_index_lost_at (frame->self->index, &loss);
+      share = find_loss_share (frame, &loss, way);
     }
   return share * quo_network_progress (frame, send);
 }
@@ -128,6 +143,71 @@ quo_network_level (QuoRelevance *relevance, const QuoView *view, guint32 send)
   return view->selected == quo_thing_id (QUO_THING_EVENT, send)
            ? QUO_LEVEL_SUBJECT
            : quo_relevance_level (relevance, send);
+}
+
+/* Whether every copy of a rumor is drawn, which needs a small graph of discs. */
+gboolean
+quo_network_follows_rumor (const QuoNetworkView *self, const QuoView *view)
+{
+  return self->rounds != NULL && self->deck == NULL && self->n_nodes <= QUO_NETWORK_ROLES_MAX
+         && view->staging == NULL && view->lowest < QUO_LEVEL_SUBJECT;
+}
+
+/* Returns how @node first heard the rumor, at any time of the run; or NULL. */
+static const QuoContact *
+find_contact (const QuoNetworkView *self, guint node)
+{
+  if (node >= self->n_nodes || self->rounds->place_of[node] == G_MAXUINT)
+    return NULL;
+  return quo_rounds_contact (self->rounds, self->rounds->place_of[node]);
+}
+
+static gboolean
+is_rumor_copy (const QuoNetworkView *self, const QuoView *view, guint32 index)
+{
+  QuoEvent send;
+
+  if (!quo_network_follows_rumor (self, view))
+    return FALSE;
+  quo_trace_read (self->trace, index, &send);
+
+  const QuoContact *sender = find_contact (self, send.node);
+
+  return sender != NULL && sender->event <= index && send.to < self->n_nodes
+         && quo_rounds_is_carried (self->rounds, &send);
+}
+
+static gboolean
+is_drawn (const QuoNetworkView *self, const QuoView *view, guint32 send)
+{
+  return quo_network_level (quo_view_relevance (view, self->run), view, send) >= view->lowest
+         || is_rumor_copy (self, view, send);
+}
+
+/* A redundant copy of a rumor is grey. Another has the colour of its sender, and leaves a trail. */
+static void
+mark_rumor_copy (QuoNetworkFrame *frame,
+                 const QuoEvent *send,
+                 QuoPoint start,
+                 QuoPoint at,
+                 QuoPen *pen)
+{
+  const QuoRounds *rounds = frame->self->rounds;
+  const QuoContact *receiver = find_contact (frame->self, send->to);
+  gboolean is_first = receiver != NULL && receiver->send == send->index;
+
+  pen->opacity = 0;
+  pen->paint = QUO_PAINT_FILL;
+  pen->style = QUO_STYLE_AXIS;
+  pen->tint = 0;
+  if (receiver != NULL && !is_first && receiver->event < send->peer)
+    return;
+  pen->style = QUO_STYLE_ROUND;
+  pen->tint = quo_rounds_shade (rounds, find_contact (frame->self, send->node)->round);
+  quo_scene_add_line (frame->scene,
+                      QUO_PEN (.style = pen->style, .tint = pen->tint, .width = 2,
+                               .dash = QUO_DASH_DOTTED),
+                      start.x, start.y, at.x, at.y);
 }
 
 static void
@@ -216,6 +296,14 @@ ask_for_label (QuoNetworkFrame *frame, const Caption *caption)
 static void
 caption_message (Traffic *self, const QuoEvent *send, Caption caption, QuoPoint at)
 {
+  /* The discs show the rumor itself. */
+  if (is_rumor_copy (self->frame->self, self->frame->view, send->index))
+    {
+      caption.text = quo_describe_message_kind (self->frame->self->trace, send);
+      add_caption (self, caption, at);
+      return;
+    }
+
   GString *text = g_string_new (NULL);
 
   append_label (self->frame, send, text);
@@ -261,7 +349,7 @@ draw_message (Traffic *self, guint32 index, guint32 arrival)
   double way[4];
 
   quo_trace_read (frame->self->trace, index, &send);
-  if (level < frame->view->lowest || !quo_network_find_way (frame, send.node, send.to, way))
+  if (!is_drawn (frame->self, frame->view, index) || !quo_network_find_way (frame, send.node, send.to, way))
     return;
 
   gboolean is_duplicate = arrival != send.peer;
@@ -269,7 +357,7 @@ draw_message (Traffic *self, guint32 index, guint32 arrival)
   send.peer = arrival;
 
   /* A duplicate starts behind the original, which may arrive at the same time. */
-  double share = pow (progress (frame, &send), is_duplicate ? 1.7 : 1);
+  double share = pow (progress (frame, &send, way), is_duplicate ? 1.7 : 1);
   QuoPoint at
     = quo_glyph_point (way[0] + (way[2] - way[0]) * share, way[1] + (way[3] - way[1]) * share);
 
@@ -302,6 +390,8 @@ draw_message (Traffic *self, guint32 index, guint32 arrival)
                       .is_subject = level == QUO_LEVEL_SUBJECT,
                       .away = size / 2 + 4 };
 
+  if (!is_duplicate && is_rumor_copy (frame->self, frame->view, index))
+    mark_rumor_copy (frame, &send, quo_glyph_point (way[0], way[1]), at, &pen);
   draw_tag (frame, &pen, at, size, atan2 (way[3] - way[1], way[2] - way[0]) / (2 * G_PI));
   caption.text = is_duplicate && !is_faint ? g_strdup (_ ("duplicate")) : NULL;
   if (caption.text != NULL)
@@ -324,14 +414,14 @@ draw_loss (Traffic *self, guint32 index, QuoTime shown)
 
   QuoLevel level = quo_network_level (self->relevance, frame->view, send.index);
 
-  if (level < frame->view->lowest || !quo_network_find_way (frame, send.node, send.to, way))
+  if (!is_drawn (frame->self, frame->view, send.index) || !quo_network_find_way (frame, send.node, send.to, way))
     return;
 
-  double share = quo_trace_index_lost_at (frame->self->index, &loss);
+  double share = find_loss_share (frame, &loss, way);
   QuoPoint at
     = quo_glyph_point (way[0] + (way[2] - way[0]) * share, way[1] + (way[3] - way[1]) * share);
   double strength = CLAMP (1.25 - (double) (frame->time - loss.time) / (double) shown, 0.25, 1);
-  gboolean is_faint = level < QUO_LEVEL_SUBJECT
+  gboolean is_faint = level < QUO_LEVEL_SUBJECT && shown < QUO_TIME_MAX
                       && (frame->view->lowest > QUO_LEVEL_ROUTINE || frame->view->is_presented);
   guint64 id = quo_thing_id (QUO_THING_EVENT, send.index);
   g_autoptr (GString) title = g_string_new (NULL);
@@ -344,6 +434,11 @@ draw_loss (Traffic *self, guint32 index, QuoTime shown)
                                .title = title->str),
                       QUO_MARK_CROSS, at.x, at.y, frame->radius >= QUO_NETWORK_FULL_RADIUS ? 12 : 7,
                       0);
+  if (is_rumor_copy (frame->self, frame->view, send.index))
+    quo_scene_add_line (frame->scene,
+                        QUO_PEN (.style = QUO_STYLE_MESSAGE_LOST, .width = 1.6F,
+                                 .dash = QUO_DASH_DOTTED, .opacity = (float) strength),
+                        way[0], way[1], at.x, at.y);
   if (level < QUO_LEVEL_SUBJECT && !self->labels_all)
     return;
   g_string_truncate (title, 0);
@@ -360,6 +455,18 @@ draw_loss (Traffic *self, guint32 index, QuoTime shown)
                at);
 }
 
+/* Whether @loss is that of a copy of the rumor, on a link that is cut now. */
+static gboolean
+is_blocked (QuoNetworkFrame *frame, guint32 loss, QuoEvent *ret_send)
+{
+  guint32 send = quo_trace_cause (frame->self->trace, loss);
+
+  if (send == QUO_NO_EVENT || !is_rumor_copy (frame->self, frame->view, send))
+    return FALSE;
+  quo_trace_read (frame->self->trace, send, ret_send);
+  return quo_replay_is_cut (frame->replay, ret_send->node, ret_send->to);
+}
+
 /* A cross stays a little where a message was lost. */
 static void
 draw_losses (Traffic *self)
@@ -368,11 +475,32 @@ draw_losses (Traffic *self)
   QuoTrace *trace = frame->self->trace;
   QuoTime shown = 2 * quo_trace_index_typical_flight (frame->self->index);
   guint32 now = quo_trace_find (trace, frame->time);
+  QuoEvent send;
 
   for (guint32 i = now;
        i > now - MIN (now, TRACE_BACK) && frame->time - quo_trace_time (trace, i - 1) < shown; i--)
-    if (quo_trace_kind (trace, i - 1) == QUO_EVENT_LOSE)
+    if (quo_trace_kind (trace, i - 1) == QUO_EVENT_LOSE && !is_blocked (frame, i - 1, &send))
       draw_loss (self, i - 1, shown);
+}
+
+/* While a link is cut, it keeps the cross of the latest copy of the rumor that it has stopped. */
+static void
+draw_blocked (Traffic *self)
+{
+  QuoNetworkFrame *frame = self->frame;
+  QuoTrace *trace = frame->self->trace;
+  guint32 now = quo_trace_find (trace, frame->time);
+  guint32 marked[QUO_NETWORK_ROLES_MAX] = { 0 }; /* by sender, a bit for each receiver */
+  QuoEvent send;
+
+  for (guint32 i = now; i > now - MIN (now, TRACE_BACK); i--)
+    {
+      if (quo_trace_kind (trace, i - 1) != QUO_EVENT_LOSE || !is_blocked (frame, i - 1, &send)
+          || (marked[send.node] >> send.to & 1) != 0)
+        continue;
+      marked[send.node] |= 1U << send.to;
+      draw_loss (self, i - 1, QUO_TIME_MAX);
+    }
 }
 
 static void
@@ -455,13 +583,12 @@ draw_ended (Traffic *self, QuoTime shown)
 guint
 quo_network_count_routine (QuoNetworkView *self, const QuoView *view)
 {
-  QuoRelevance *relevance = quo_view_relevance (view, self->run);
   GArray *sends = self->sends;
   guint n = 0;
 
   quo_replay_in_flight (self->replay, sends);
   for (guint i = 0; i < sends->len; i++)
-    if (quo_network_level (relevance, view, g_array_index (sends, guint32, i)) >= view->lowest)
+    if (is_drawn (self, view, g_array_index (sends, guint32, i)))
       g_array_index (sends, guint32, n++) = g_array_index (sends, guint32, i);
 
   guint n_routine = sends->len - n;
@@ -513,6 +640,8 @@ quo_network_draw_messages (QuoNetworkFrame *frame)
       && frame->view->focus != NULL)
     draw_ended (&traffic, 2 * quo_trace_index_typical_flight (frame->self->index));
   draw_losses (&traffic);
+  if (frame->has_cuts && quo_network_follows_rumor (frame->self, frame->view))
+    draw_blocked (&traffic);
   for (guint i = 0; i < sends->len; i += step)
     {
       guint32 send = g_array_index (sends, guint32, i);

@@ -62,6 +62,7 @@ typedef struct
   QuoDeck       *deck;      /* NULL: the cluster is too large for cards */
   QuoDetours    *detours;   /* NULL until a rumor's arrow is drawn between discs */
   gboolean        has_votes;
+  gboolean        shows_roles; /* FALSE: they only repeat who has heard a rumor */
   QuoWriters     *writers;
   QuoRoom         room;
 } QuoNetworkView;
@@ -194,6 +195,7 @@ void quo_network_light_event   (QuoNetworkFrame *frame,
                                 QuoStyle         style);
 
 /* messages.c */
+gboolean quo_network_follows_rumor (const QuoNetworkView *self, const QuoView *view);
 QuoLevel quo_network_level (QuoRelevance *relevance, const QuoView *view, guint32 send);
 QuoTime quo_network_wait_began (QuoNetworkFrame *frame, const QuoEvent *send);
 double quo_network_progress (QuoNetworkFrame *frame, const QuoEvent *send);

@@ -15,6 +15,7 @@
 #define NATURAL_WIDTH   780.0
 #define NATURAL_HEIGHT  660.0
 #define RADIUS          44.0
+#define RADIUS_RUMOR    38.0 /* leaves room for the messages between discs */
 #define RADIUS_MAX      52.0
 #define PANEL_WIDTH     400.0
 #define PANEL_HEIGHT    340.0
@@ -71,6 +72,7 @@ network_create (QuoRun     *run,
     epidemic = declaration->epidemic (self->config->options);
   if (epidemic.pushes || epidemic.pulls)
     self->rounds = quo_rounds_new (run);
+  self->shows_roles = self->rounds == NULL || epidemic.k > 0;
   self->deck = quo_deck_new (self);
   for (guint i = 0; declaration->notes != NULL && declaration->notes[i].id != NULL; i++)
     self->has_votes |= declaration->notes[i].is_vote;
@@ -224,6 +226,8 @@ fit_nodes (QuoNetworkFrame *frame)
   if (self->apart > 0 && (!is_pinned (frame) || self->n_nodes > NEAR_MAX))
     fair = MIN (fair, 0.4 * self->apart * MIN (width, height));
   double most = zoom > 1 ? MIN (RADIUS * sqrt (zoom), RADIUS_MAX) : RADIUS;
+  if (self->rounds != NULL && zoom <= 1 && !view->is_picture)
+    most = RADIUS_RUMOR;
   if (self->n_nodes <= QUO_NETWORK_MESH_MAX)
     most = MAX (most, self->widest[QUO_FONT_SMALL] / 2 + 8);
   frame->has_clients = self->n_clients > 0 && width >= 300
@@ -265,7 +269,7 @@ quo_network_measure (QuoNetworkFrame *frame)
 
   frame->palette = quo_trace_index_palette (frame->self->index);
   if (has_key && view->height > 260 && view->width >= 260 && quo_view_zoom (view) <= 1)
-    frame->n_key_lines = view->width < 900 && view->height > 400 ? 2 : 1;
+    frame->n_key_lines = view->width < (frame->self->rounds != NULL ? 700 : 900) && view->height > 400 ? 2 : 1;
   fit_nodes (frame);
   if (!view->is_picture || frame->n_key_lines == 0 || count_key_lines (frame) == frame->n_key_lines)
     return;
@@ -339,7 +343,8 @@ name_held_key (QuoNetworkFrame *frame)
                     quo_glyph_width (frame->scene, QUO_FONT_SMALL_STRONG, full)
                       > 2 * frame->radius - 10;
     }
-  if (!is_omitted)
+  /* A single rumor needs no key to identify it. */
+  if (!is_omitted || (self->rounds != NULL && self->rounds->updates->all->len <= 1))
     return;
 
   g_autofree char *text

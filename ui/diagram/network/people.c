@@ -103,14 +103,16 @@ quo_deck_judge (QuoDeck *self, guint32 invoke, QuoPhrase *phrase)
 void
 quo_deck_draw_person (QuoDeck *self, guint who)
 {
-  double unit = self->seating.unit, radius = QUO_PERSON_RADIUS * unit;
+  double unit = self->seating.unit;
   QuoBox box = self->seating.boxes[who];
+  gboolean is_in_band = box.height <= 2 * QUO_BAND_RADIUS;
+  double radius = is_in_band ? QUO_BAND_RADIUS : QUO_PERSON_RADIUS * unit;
   QuoPoint at = self->seating.centers[who];
   char buffer[32];
   g_autofree char *text
     = quo_room_fit_name (self->scene,
                          QUO_PEN (.font = QUO_FONT_STRONG, .size = (float) (1.1 * unit)),
-                         self->network->trace, who, box.width);
+                         self->network->trace, who, box.width - (is_in_band ? 2 * radius + 4 : 0));
   QuoChip name = { .kind = QUO_CHIP_PERSON,
                    .size = 1.1 * unit,
                    .text = text,
@@ -121,7 +123,10 @@ quo_deck_draw_person (QuoDeck *self, guint who)
                          quo_trace_label (self->network->trace, who, buffer));
   quo_chip_draw_person (self->scene, QUO_PEN (.tint = name.tint, .opacity = name.opacity), at,
                         radius);
-  quo_chip_draw (&name, self->scene, at.x - quo_chip_width (&name, self->network->metrics) / 2,
+  if (is_in_band)
+    quo_chip_draw (&name, self->scene, box.x, at.y);
+  else
+    quo_chip_draw (&name, self->scene, at.x - quo_chip_width (&name, self->network->metrics) / 2,
                  at.y + (quo_box_center (box).y < at.y ? -1 : 1) * (radius + unit));
   quo_scene_end_group (self->scene);
 }
@@ -164,7 +169,7 @@ describe_outcome (QuoDeck *self, const QuoTraceCall *call, QuoPhrase *phrase)
         .origin = QUO_NO_NODE,
         .value = quo_trace_name (trace, is_write || is_add ? call->argument : call->result) };
 
-  item.text = *item.value != '\0' ? item.value : "–";
+  item.text = *item.value != '\0' ? item.value : C_ ("stored value", "no value");
   if (!is_read && !is_write && !is_add && call->result != 0)
     item.text = quo_result_words (trace, call->result);
   if (call->kind == QUO_OP_REMOVE && *item.value == '\0')
@@ -295,6 +300,8 @@ quo_deck_label_person (QuoDeck *self, guint who)
                     ? (QuoPoint){ 0, 1 }
                     : (QuoPoint){ (box.x < self->seated.width / 2) == is_banded ? 1 : -1, 0 };
 
+  if (self->surveyed.is_narrow)
+    side = (QuoPoint){ 1, 0 };
   /* If there is no room for both, the verdict matters most. */
   if (!put_outcome (self, &phrase, &verdict, box, side, opacity)
       && (verdict.n == 0 || !quo_deck_put_beside (self, &verdict, box, side, opacity))

@@ -4,7 +4,6 @@
 
 #include "diagram/network/deck-private.h"
 
-#include "cards/vote.h"
 #include "diagram/shared/origin.h"
 
 #include <math.h>
@@ -13,6 +12,8 @@
 /* In units of a piece's size. */
 #define GAP       0.32
 #define ICON      1.2
+#define ENTRY_PAD 0.7
+#define ENTRY_HEIGHT 2.8
 #define SHORTENED 6.0 /* a text is cut to this width before other pieces are dropped */
 
 /* Returns a text that lasts until the next frame. */
@@ -85,19 +86,19 @@ quo_deck_add_value (QuoDeck *self, QuoPhrase *phrase, const QuoItem *item, doubl
   return piece;
 }
 
-/* Returns "t3" for a term, "e3" for an epoch or "b3" for a ballot, as the protocol names it. */
+/* Returns "term 3", "epoch 3" or "ballot 3", as the protocol names it. */
 static const char *
-abbreviate_epoch (QuoDeck *self, gint64 epoch)
+name_epoch (QuoDeck *self, gint64 epoch)
 {
   const QuoDeclaration *declaration = quo_trace_declaration (self->network->trace);
   int field = quo_declaration_find_use (declaration, QUO_USE_EPOCH);
 
-  return quo_deck_printf (self, "%.1s%" G_GINT64_FORMAT,
-                          field >= 0 ? declaration->fields[field].id : "term", epoch);
+  return quo_deck_printf (self, "%s %" G_GINT64_FORMAT,
+                          quo_declared_name (field >= 0 ? declaration->fields[field].id : "term"),
+                          epoch);
 }
 
-/* Where there is only one key, an entry is just its value. Outside lessons, one without a command
- * is just its term. */
+/* In a lesson with only one key, a write is just its value, as in the captions. */
 QuoPiece *
 quo_deck_add_entry (QuoDeck *self, QuoPhrase *phrase, const QuoItem *item, double size)
 {
@@ -108,15 +109,13 @@ quo_deck_add_entry (QuoDeck *self, QuoPhrase *phrase, const QuoItem *item, doubl
   piece->chip.stamp = NULL;
   piece->amount = (double) item->index;
   if (item->term > 0 && (self->parts & QUO_CARD_TERM) != 0)
-    piece->chip.stamp = abbreviate_epoch (self, item->term);
+    piece->chip.stamp = name_epoch (self, item->term);
   if (item->term > 0)
     piece->chip.tint
       = quo_palette_term_tint (quo_trace_index_palette (self->network->index), item->term);
-  if (self->surveyed.n_keys == 1 && *item->key != '\0' && *item->value != '\0'
+  if (self->is_lesson && self->surveyed.n_keys == 1 && *item->key != '\0' && *item->value != '\0'
       && strcmp (item->text, quo_deck_printf (self, "%s = %s", item->key, item->value)) == 0)
     piece->chip.text = item->value;
-  if (piece->chip.stamp != NULL && !self->is_lesson && quo_item_is_no_op (item))
-    piece->chip.text = g_steal_pointer (&piece->chip.stamp);
   return piece;
 }
 
@@ -154,19 +153,25 @@ quo_deck_add_cells (QuoDeck *self,
 }
 
 static double
-index_width (const QuoPiece *piece, QuoMetrics *metrics)
+entry_width (const QuoChip *chip, QuoMetrics *metrics)
 {
-  return piece->index != NULL
-           ? quo_metrics_get_width (metrics, QUO_FONT_BODY, piece->chip.size, piece->index) + 3
-           : 0;
+  double command = quo_metrics_get_width (metrics, QUO_FONT_STRONG, chip->size, chip->text);
+  double term = chip->stamp != NULL
+                  ? quo_metrics_get_width (metrics, QUO_FONT_BODY, chip->size, chip->stamp)
+                  : chip->size;
+
+  if (chip->width_max > 0)
+    command = fmin (command, chip->width_max - ENTRY_PAD * chip->size);
+  return fmax (command, term) + ENTRY_PAD * chip->size;
 }
 
 double
 quo_piece_width (const QuoPiece *piece, QuoMetrics *metrics)
 {
-  return piece->icon > QUO_ICON_STRUCK
-           ? ICON * piece->chip.size
-           : quo_chip_width (&piece->chip, metrics) + index_width (piece, metrics);
+  if (piece->index != NULL)
+    return entry_width (&piece->chip, metrics);
+  return piece->icon > QUO_ICON_STRUCK ? ICON * piece->chip.size
+                                       : quo_chip_width (&piece->chip, metrics);
 }
 
 double
@@ -194,7 +199,7 @@ shorten (QuoPhrase *self, QuoMetrics *metrics, double room, double least)
           widest = &self->at[i];
       if (excess > 0.5)
         widest->chip.width_max
-          = MAX (quo_piece_width (widest, metrics) - index_width (widest, metrics) - excess,
+          = MAX (quo_piece_width (widest, metrics) - excess,
                  least * widest->chip.size);
     }
   return quo_phrase_width (self, metrics) <= room + 0.5;
@@ -325,6 +330,41 @@ draw_value (const QuoChip *chip, QuoScene *scene, QuoPoint middle, double width)
                      (QuoPoint){ middle.x - size.x / 2, middle.y - size.y / 2 });
 }
 
+/* A log entry has its command above its term, and its index above the box. */
+static void
+draw_entry (const QuoChip *chip, const char *index, QuoScene *scene, QuoBox box)
+{
+  QuoPoint at = quo_box_center (box);
+  double size = chip->size, apart = chip->stamp != NULL ? 0.6 * size : 0;
+  g_autofree char *command = quo_metrics_fit (quo_scene_get_metrics (scene), QUO_FONT_STRONG, size,
+                                              chip->text, box.width - ENTRY_PAD * size + 1);
+  QuoPen shape = { .style = QUO_STYLE_SOLID, .paint = QUO_PAINT_FILL, .tint = chip->tint,
+                   .width = 1.2F, .opacity = chip->opacity };
+  QuoPen text = { .style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_BODY, .size = (float) size,
+                  .align = QUO_ALIGN_MIDDLE, .opacity = chip->opacity };
+
+  quo_scene_add_text (scene, &text, at.x, quo_chip_baseline (size, box.y - 0.65 * size), index);
+  if (chip->is_dashed)
+    {
+      shape.style = QUO_STYLE_NODE;
+      shape.paint = QUO_PAINT_AUTO;
+      shape.dash = QUO_DASH_DASHED;
+      text.style = QUO_STYLE_TEXT;
+      text.tint = chip->tint;
+    }
+  else
+    {
+      text.style = QUO_STYLE_INVERSE;
+      text.opacity = 1;
+    }
+  quo_glyph_rectangle (scene, &shape, box, 0.35 * size);
+  text.font = QUO_FONT_STRONG;
+  quo_scene_add_text (scene, &text, at.x, quo_chip_baseline (size, at.y - apart), command);
+  text.font = QUO_FONT_BODY;
+  if (chip->stamp != NULL)
+    quo_scene_add_text (scene, &text, at.x, quo_chip_baseline (size, at.y + apart), chip->stamp);
+}
+
 /* @left is the middle of its left edge. A new chip has a halo. */
 void
 quo_phrase_draw (const QuoPhrase *self, QuoScene *scene, QuoPoint left, float opacity)
@@ -335,15 +375,8 @@ quo_phrase_draw (const QuoPhrase *self, QuoScene *scene, QuoPoint left, float op
     {
       const QuoPiece *piece = &self->at[i];
       QuoChip chip = piece->chip;
-      double index = index_width (piece, quo_scene_get_metrics (scene));
-      double width = quo_piece_width (piece, quo_scene_get_metrics (scene)) - index;
-
-      if (piece->index != NULL)
-        quo_chip_draw (QUO_CHIP (QUO_CHIP_MUTED, piece->index, .size = chip.size,
-                                 .opacity = opacity),
-                       scene, x + 1, left.y);
-      x += index;
-
+      double width = quo_piece_width (piece, quo_scene_get_metrics (scene));
+      double height = piece->index != NULL ? ENTRY_HEIGHT * chip.size : quo_chip_height (chip.size);
       QuoPoint middle = quo_glyph_point (x + width / 2, left.y);
 
       chip.opacity = opacity;
@@ -351,12 +384,13 @@ quo_phrase_draw (const QuoPhrase *self, QuoScene *scene, QuoPoint left, float op
         quo_glyph_rectangle (scene,
                              QUO_PEN (.style = QUO_STYLE_SELECTION, .tint = chip.tint,
                                       .paint = QUO_PAINT_FILL, .opacity = 0.28F * opacity),
-                             quo_box_grow (quo_box_around (middle, width,
-                                                           quo_chip_height (chip.size)),
+                             quo_box_grow (quo_box_around (middle, width, height),
                                            0.26 * chip.size),
                              0.55 * chip.size);
       if (piece->icon > QUO_ICON_STRUCK)
         draw_icon (piece, scene, middle, opacity);
+      else if (piece->index != NULL)
+        draw_entry (&chip, piece->index, scene, quo_box_around (middle, width, height));
       else if (piece->is_value)
         draw_value (&chip, scene, middle, width);
       else

@@ -20,13 +20,15 @@
 #define LOOK_BACK   600  /* events that are searched for the keys in use */
 #define LINE        24.0 /* units, beyond which a row wraps or drops pieces */
 #define PANE_LINE   18.0 /* a pane is narrower than a page */
+#define LOG_LINE 22.0 /* holds four short entries */
+#define NARROW 440.0 /* px */
 #define SIZE        16.0 /* px, at which widths are measured */
 
 #define HEADER_PARTS (QUO_CARD_ROLE | QUO_CARD_TERM | QUO_CARD_STAMP)
 
 /* The most room for a row's content and for a status, in units, by level of brevity. */
-static const double content_max[QUO_DECK_LEVELS] = { 20, 12, 7 };
-static const double status_max[QUO_DECK_LEVELS] = { 14, 10, 5.2 };
+static const double content_max[QUO_DECK_LEVELS] = { 20, 12, 7, 0 };
+static const double status_max[QUO_DECK_LEVELS] = { 14, 10, 5.2, 5.2 };
 
 static guint
 find_main_part (guint parts)
@@ -69,8 +71,10 @@ measure_face (QuoDeck *self, guint level, guint node)
                                 : MIN (status, status_max[level])));
   for (QuoFaceRow *row = face.rows; row < face.rows + face.n_rows; row++)
     {
+      double line = quo_deck_row_span (self, row) > 1 ? LOG_LINE : PANE_LINE;
+
       if (level == 0)
-        quo_deck_wrap_row (self, &face, row, (self->surveyed.still >= 0 ? LINE : PANE_LINE) * SIZE);
+        quo_deck_wrap_row (self, &face, row, (self->surveyed.still >= 0 ? LINE : line) * SIZE);
 
       double label = quo_metrics_get_width (metrics, QUO_FONT_BODY, SIZE, row->label) / SIZE;
       double width = quo_phrase_width (&row->phrase, metrics) / SIZE;
@@ -78,7 +82,7 @@ measure_face (QuoDeck *self, guint level, guint node)
       double whole = row->is_lost ? 0 : width;
 
       if (row->part == QUO_CARD_LOG && row->phrase.n > 0
-          && (face.card.log.n > QUO_DECK_SHORT_LOG || width > LINE || level > 0))
+          && (width > LINE || level > 0))
         whole = quo_piece_width (&row->phrase.at[row->phrase.n - 1], metrics) / SIZE + 1.5;
       needs->whole_row = MAX (needs->whole_row, label + 0.9 + 1.03 * whole);
       needs->whole = MAX (needs->whole, needs->whole_row);
@@ -92,7 +96,7 @@ measure_face (QuoDeck *self, guint level, guint node)
       needs->label = MAX (needs->label, MIN (label, 9 - 2.0 * level));
       needs->content = MAX (needs->content, MIN (1.03 * width + 0.2, content_max[level]));
     }
-  needs->n_rows[node] = MAX (needs->n_rows[node], face.n_rows);
+  needs->n_rows[node] = MAX (needs->n_rows[node], quo_deck_count_rows (self, &face));
 }
 
 /* Whether two nodes that store @key hold different values. */
@@ -355,6 +359,7 @@ measure (QuoDeck *self, const QuoStaging *staging)
   self->needs[1] = (QuoNeeds){ .parts = parts, .n_keys = 2 };
   self->needs[2]
     = (QuoNeeds){ .parts = (parts & HEADER_PARTS) | find_main_part (parts), .n_keys = 1 };
+  self->needs[3] = (QuoNeeds){ .parts = parts & (HEADER_PARTS | QUO_CARD_VALUE) };
   /* A still picture needs room only for its own moments, with each of the keys. */
   if (self->surveyed.still >= 0)
     g_array_set_size (times, 0);
@@ -381,7 +386,7 @@ is_for_play (QuoScenario *scenario)
 }
 
 /* Returns the @parts that distract from a replicated log's values: its elections, and the log
- * itself once a card could show little more than terms. The Algorithm view is about both. */
+ * itself once a card could show only a small part of it. The Algorithm view is about both. */
 static guint
 find_background (QuoDeck *self, guint parts)
 {
@@ -408,8 +413,15 @@ quo_deck_survey (QuoDeck *self, const QuoView *view)
   /* Beside a form, cards have only names and roles. */
   gboolean is_topology = is_workbench && !quo_view_shows (view, QUO_FIGURE_CARDS);
 
+  gboolean is_narrow = staging == NULL && !view->is_picture && view->height > 0.9 * view->width
+                       && view->width * quo_view_zoom (view) < NARROW;
+
+  if (!self->network->shows_roles)
+    usual &= ~(guint) QUO_CARD_ROLE;
   if (is_topology)
     usual &= QUO_CARD_ROLE;
+  else if (is_narrow && !is_play)
+    usual &= ~find_background (self, usual) | QUO_CARD_LOG;
   else if (is_workbench && !view->is_presented && !quo_view_shows (view, QUO_FIGURE_NARRATION))
     usual &= ~find_background (self, usual);
   else if (is_play && quo_scenario_lesson_defaults (scenario)->has_parts)
@@ -427,6 +439,8 @@ quo_deck_survey (QuoDeck *self, const QuoView *view)
     .is_lesson = staging != NULL,
     .is_play = is_play || is_topology,
     .is_topology = is_topology,
+    .is_picture = view->is_picture,
+    .is_narrow = is_narrow,
     .n_keys = g_strv_length ((char **) quo_cards_keys (self->cards)),
     /* A run that grows is surveyed again whenever it has doubled. */
     .size_class = 1 + g_bit_storage (MIN (quo_trace_length (self->network->trace), EVENTS_MAX)),

@@ -178,6 +178,29 @@ draw_grid (Plot *plot)
     }
 }
 
+/* Whether a pane shows the rounds that are still to come, faintly. */
+static gboolean
+previews (const Plot *plot)
+{
+  return !plot->frame->view->is_picture && !plot->frame->view->hides_future;
+}
+
+static void
+draw_preview (Plot *plot)
+{
+  QuoSpread *self = plot->frame->self;
+  QuoPoint points[POINTS_MAX];
+
+  for (guint column = 0; column < self->n_columns; column++)
+    {
+      double n = quo_rounds_n_reached (self->rounds, quo_spread_column_end (self, column));
+
+      points[column] = quo_glyph_point (column_x (plot, column), value_y (plot, n / self->n_nodes));
+    }
+  quo_scene_add_polyline (plot->frame->scene, QUO_PEN (.style = QUO_STYLE_GRID, .width = 1.8F),
+                          points, self->n_columns);
+}
+
 static void
 draw_measured (Plot *plot, const QuoPen *reached_pen, const QuoPen *spreading_pen)
 {
@@ -196,6 +219,13 @@ draw_measured (Plot *plot, const QuoPen *reached_pen, const QuoPen *spreading_pe
       spreading[column]
         = quo_glyph_point (x, value_y (plot, quo_spread_n_spreading (self, time) / n));
     }
+
+  /* A round gets its point with its first contact. */
+  guint last = MAX (plot->n_shown, 1) - 1;
+
+  if (previews (plot) && last > 0 && counts[last] == counts[last - 1]
+      && counts[last] < quo_rounds_n_reached (self->rounds, quo_spread_column_end (self, last)))
+    plot->n_shown--;
   if (plot->n_shown > 1 && self->roles != NULL)
     quo_scene_add_polyline (frame->scene, spreading_pen, spreading, plot->n_shown);
   if (plot->n_shown > 1)
@@ -226,13 +256,15 @@ quo_spread_draw_curve (QuoSpreadFrame *frame, QuoBox card)
                                 "faults and latency") };
   QuoPoint points[POINTS_MAX];
 
-  add_key (&plot, &reached, _ ("this run"));
+  /* A single curve needs no legend. */
+  if (self->roles != NULL || self->theory != NULL)
+    add_key (&plot, &reached, _ ("this run"));
   if (self->roles != NULL)
     add_key (&plot, &spreading,
              quo_declared_name (quo_trace_declaration (self->trace)->roles[self->spreading].id));
   if (self->theory != NULL)
     add_key (&plot, &theory, _ ("mean-field theory, no faults"));
-  else if (!frame->view->is_picture)
+  else if (!frame->view->is_picture && !frame->view->is_beside_graph)
     add_key (&plot, NULL, self->no_theory);
   /* The still layer must not change as the run plays, nor reveal a hidden future. */
   QuoSpreadFrame whole
@@ -245,6 +277,8 @@ quo_spread_draw_curve (QuoSpreadFrame *frame, QuoBox card)
     return;
 
   draw_grid (&plot);
+  if (previews (&plot))
+    draw_preview (&plot);
   for (guint column = 0; self->theory != NULL && column < self->n_columns; column++)
     points[column] = quo_glyph_point (column_x (&plot, column),
                                       value_y (&plot, self->theory[(gsize) column * self->step]
@@ -257,12 +291,18 @@ quo_spread_draw_curve (QuoSpreadFrame *frame, QuoBox card)
   quo_scene_set_layer (frame->scene, QUO_LAYER_STILL);
 }
 
+static double
+bar_width (const Plot *plot)
+{
+  return MIN (0.7 * plot->pitch, 30);
+}
+
 static void
 draw_bar (Plot *plot, guint column, guint n, guint n_useful, guint most)
 {
   QuoScene *scene = plot->frame->scene;
   QuoSpread *self = plot->frame->self;
-  double x = column_x (plot, column), width = MIN (0.7 * plot->pitch, 30);
+  double x = column_x (plot, column), width = bar_width (plot);
   double top = value_y (plot, (double) n / most), middle = value_y (plot, (double) n_useful / most);
   g_autofree char *text = g_strdup_printf ("%u", n), *widest = g_strdup_printf ("%u", most);
   g_autofree char *title = g_strdup_printf (_ ("round %u: %u useful, %u redundant"),
@@ -302,11 +342,13 @@ quo_spread_draw_messages (QuoSpreadFrame *frame, QuoBox card)
   QuoSpread *self = frame->self;
   Plot plot = begin_plot (frame, card, _ ("Update messages"));
   guint all[POINTS_MAX + 1] = { 0 }, useful[POINTS_MAX + 1] = { 0 }, most = 1, place = 0;
+  guint totals[POINTS_MAX] = { 0 };
 
   for (guint column = 0; column < self->n_columns; column++)
     {
       all[column + 1] = quo_spread_n_messages (self, quo_spread_column_end (self, column));
-      most = MAX (most, all[column + 1] - all[column]);
+      totals[column] = all[column + 1] - all[column];
+      most = MAX (most, totals[column]);
     }
   for (guint column = 0; column < plot.n_shown; column++)
     {
@@ -324,6 +366,16 @@ quo_spread_draw_messages (QuoSpreadFrame *frame, QuoBox card)
 
   if (!draw_axis (&plot, plot.key.y + 26))
     return;
+  for (guint column = 0; previews (&plot) && column < self->n_columns; column++)
+    {
+      double top = value_y (&plot, (double) totals[column] / most);
+
+      quo_scene_add_rectangle (frame->scene,
+                               QUO_PEN (.style = QUO_STYLE_AXIS, .paint = QUO_PAINT_FILL,
+                                        .opacity = 0.2F),
+                               column_x (&plot, column) - bar_width (&plot) / 2, top,
+                               bar_width (&plot), value_y (&plot, 0) - top, 0);
+    }
   quo_scene_set_layer (frame->scene, QUO_LAYER_MOVING);
   quo_glyph_fit (frame->scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL),
                  plot.key.x, plot.key.y, text, card.width - QUO_CARD_PAD - 4);

@@ -302,9 +302,9 @@ draw_head (QuoSpreadFrame *frame)
   g_autofree char *name = quo_rounds_name (self->rounds);
   g_autofree char *time = quo_time_format_short (frame->time, 4);
   g_autofree char *title
-    = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u of %u node updated (%.1f %%)",
-                                    "%u of %u nodes updated (%.1f %%)", self->n_nodes),
-                       n, self->n_nodes, 100.0 * n / self->n_nodes);
+    = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u of %u node updated (%.*f %%)",
+                                    "%u of %u nodes updated (%.*f %%)", self->n_nodes),
+                       n, self->n_nodes, self->n_nodes > 100 ? 1 : 0, 100.0 * n / self->n_nodes);
   g_autoptr (GString) text = g_string_new (NULL);
 
   append_losses (frame, replay, n, text);
@@ -426,7 +426,7 @@ light (gpointer data, guint64 thing, QuoStyle style)
                            box.x - 2, box.y - 2, box.width + 4, box.height + 4, 6);
 }
 
-/* The network view draws who informed whom, too. Only among many nodes is the tree clearer. */
+/* The network view shows who informed whom, and who is not reached. Only among many nodes is the tree clearer. */
 static gboolean
 leaves_nodes_to_graph (QuoSpread *self, const QuoView *view)
 {
@@ -438,10 +438,8 @@ leaves_nodes_to_graph (QuoSpread *self, const QuoView *view)
 static void
 draw_charts (QuoSpreadFrame *frame, QuoBox all)
 {
-  if (all.height >= 330 && !frame->view->hides_future)
-    quo_spread_draw_unreached (frame, take (&all, 66));
-  if (all.height >= 380)
-    quo_spread_draw_messages (frame, take (&all, 0.35 * all.height));
+  if (all.height >= 290)
+    quo_spread_draw_messages (frame, take (&all, 0.38 * all.height));
   quo_spread_draw_curve (frame, all);
 }
 

@@ -1,0 +1,160 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The nodes of the network view keep their places, and fit beside another diagram. */
+
+#include "apart.h"
+#include "fixture.h"
+
+#include "common/generated.h"
+#include "diagram/network/boxes.h"
+
+#include <string.h>
+
+static const QuoPoint panes[] = { { 340, 500 }, { 720, 520 }, { 1060, 520 }, { 720, 350 } };
+
+static guint n_options;
+
+static QuoScene *
+draw_pane (QuoDiagram *diagram, QuoPoint size, QuoTime time)
+{
+  return fixture_draw (diagram, &(QuoView){ size.x, size.y, .zoom = 1, .time = time,
+                                            .has_buttons = TRUE, .lowest = QUO_LEVEL_CONTEXT });
+}
+
+static QuoBox
+find_outline (QuoScene *scene, guint who)
+{
+  guint item = 0;
+
+  g_assert_true (quo_scene_find_by_id (scene, quo_thing_id (QUO_THING_PARTICIPANT, who), &item));
+  return quo_scene_get_bounds (scene, item);
+}
+
+/* Compares the start of @original with the end of @changed. */
+static void
+assert_same_centers (QuoDiagram *original, QuoScenario *changed)
+{
+  g_autoptr (QuoRun) run = scenario_run (changed);
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
+
+  for (guint i = 0; i < G_N_ELEMENTS (panes); i++)
+    {
+      g_autoptr (QuoScene) before = draw_pane (original, panes[i], 0);
+      g_autoptr (QuoScene) after = draw_pane (diagram, panes[i], quo_run_end (run));
+
+      for (guint node = 0; node < quo_scenario_n_nodes (changed); node++)
+        {
+          QuoPoint a = quo_box_center (find_outline (before, node));
+          QuoPoint b = quo_box_center (find_outline (after, node));
+
+          g_assert_cmpfloat_with_epsilon (a.x, b.x, 0.1);
+          g_assert_cmpfloat_with_epsilon (a.y, b.y, 0.1);
+        }
+    }
+}
+
+static void
+nodes_stay_in_place (guint seed, const char *text)
+{
+  g_autoptr (QuoRun) run = fixture_run (text);
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
+  QuoScenario *scenario = quo_run_scenario (run);
+  QuoTrace *trace = quo_run_trace (run);
+  char buffer[32];
+  g_autofree char *script
+    = g_strdup_printf ("[{\"at\": \"1ms\", \"do\": \"%s\", \"node\": \"%s\"}]",
+                       seed % 2 == 0 ? "crash" : "isolate",
+                       quo_trace_label (trace, seed % quo_trace_n_nodes (trace), buffer));
+  g_autoptr (QuoScenario) faulty = quo_scenario_with_value_json (scenario, "/script", script, NULL);
+
+  g_assert_nonnull (faulty);
+  assert_same_centers (diagram, faulty);
+  for (const QuoOptionSpec *option = quo_trace_declaration (trace)->options;
+       option != NULL && option->id != NULL; option++)
+    {
+      if (option->values == NULL)
+        continue;
+
+      g_autofree char *path = g_strconcat ("/options/", option->id, NULL);
+      const char *value = option->values[seed % g_strv_length ((char **) option->values)];
+      g_autoptr (QuoScenario) changed = quo_scenario_with_value (scenario, path, value, NULL);
+
+      if (changed == NULL)
+        continue;
+      assert_same_centers (diagram, changed);
+      n_options++;
+    }
+}
+
+static void
+options_were_changed (void)
+{
+  g_assert_cmpuint (n_options, >, 10);
+}
+
+/* Its log has a no-op and four commands. */
+static QuoRun *
+run_raft (guint n_nodes)
+{
+  g_autofree char *json = g_strdup_printf (
+    "{'quorate': 1, 'protocol': 'raft', 'nodes': %u, 'clients': ['alice', 'bob'], 'until': '1s',"
+    " 'script': [{'at': '1ms', 'do': 'fire', 'node': 'n1', 'timer': 'election'},"
+    " {'at': '200ms', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': 6},"
+    " {'at': '350ms', 'do': 'write', 'client': 'bob', 'key': 'x', 'value': 7},"
+    " {'at': '500ms', 'do': 'read', 'client': 'alice', 'key': 'x'},"
+    " {'at': '650ms', 'do': 'write', 'client': 'bob', 'key': 'x', 'value': 8}]}",
+    n_nodes);
+
+  return fixture_run (json);
+}
+
+static char *
+read_card (QuoScene *scene, guint node)
+{
+  GString *texts = g_string_new (NULL);
+
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    if (quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_TEXT
+        && quo_scene_get_id (scene, i) == quo_thing_id (QUO_THING_PARTICIPANT, node))
+      g_string_append_printf (texts, "%s|", quo_scene_get_text (scene, i));
+  return g_string_free (texts, FALSE);
+}
+
+static void
+raft_fits_a_companion (void)
+{
+  for (guint n = 1; n <= 9; n++)
+    {
+      g_autoptr (QuoRun) run = run_raft (n);
+      g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
+      g_autoptr (QuoScene) scene = draw_pane (diagram, panes[0], quo_run_end (run));
+      const char *entries = n <= 5
+                              ? "log|2|x = 6|term 1|3|x = 7|term 1|4|read x|term 1|5|x = 8|term 1|"
+                              : "|5|x = 8|term 1|";
+
+      fixture_count_texts_apart (scene, 1, 3);
+      for (guint who = 0; who < n + 2; who++)
+        {
+          g_autofree char *texts = read_card (scene, who);
+          QuoBox box = find_outline (scene, who);
+
+          g_test_message ("%u nodes: %s", n, texts);
+          g_assert_true (who >= n || strstr (texts, entries) != NULL);
+          g_assert_cmpfloat (MIN (box.x, box.y), >=, 0);
+          g_assert_cmpfloat (box.x + box.width, <=, panes[0].x);
+          g_assert_cmpfloat (box.y + box.height, <=, panes[0].y);
+          for (guint other = 0; other < who; other++)
+            g_assert_false (quo_boxes_overlap (&box, (QuoBox[]){ find_outline (scene, other) }));
+        }
+    }
+}
+
+int
+main (int argc, char **argv)
+{
+  g_test_init (&argc, &argv, NULL);
+  g_test_add_func ("/arrangement/raft-fits-a-companion", raft_fits_a_companion);
+  generated_add_cases ("/arrangement/nodes-stay-in-place", 21, 168, nodes_stay_in_place);
+  g_test_add_func ("/arrangement/total/options-were-changed", options_were_changed);
+  return g_test_run ();
+}
