@@ -190,7 +190,7 @@ find_area (const QuoDeck *self, const QuoSeating *seating)
 
   for (guint side = LEFT; side <= BOTTOM; side++)
     {
-      double client = side < TOP ? 8 + 7 * ease : 6.8 + 2.6 * ease;
+      double client = side < TOP ? 8 + 7 * ease : 7.2 + 2.2 * ease;
 
       margins[side] = (EDGE + ((edges >> side & 1) != 0 ? client : 0)) * unit;
     }

@@ -620,14 +620,15 @@ draw_header (QuoDeck *self, guint node, QuoFace *face, QuoBox box, float opacity
   g_autofree char *text
     = quo_room_fit_name (self->scene,
                          QUO_PEN (.font = QUO_FONT_STRONG, .size = (float) (NAME_SIZE * unit)),
-                         self->network->trace, node, room - (status->n > 0 ? 2 * unit : 0));
+                         self->network->trace, node, room - (status->n > 1 ? 2 * unit : 0));
   QuoChip name = { QUO_CHIP_PERSON, text, .size = NAME_SIZE * unit, .opacity = opacity };
 
   room -= quo_chip_draw (&name, self->scene, box.x + PAD * unit, y) + 0.5 * unit;
   if (quo_phrase_width (&face->value, metrics) + quo_phrase_width (status, metrics) + unit <= room)
     quo_phrase_draw (&face->value, self->scene,
                      quo_glyph_point (box.x + box.width - (PAD - 0.3) * unit - room, y), opacity);
-  if (status->n == 0)
+  /* A long name leaves room only for an icon. */
+  if (status->n == 0 || (status->n == 1 && room < 1.8 * unit))
     return;
 
   QuoPiece *words = &status->at[status->n - 1];

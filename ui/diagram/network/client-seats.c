@@ -17,7 +17,7 @@
 #define NAME        1.9 /* the height of a person's name */
 
 /* The room for the arrows between a person and a card: from ample to minimal, and its cost. */
-static const double arms[2][4] = { { 10.5, 8.4, 6.5, 2.5 }, { 5.5, 4.4, 3.4, 1.2 } };
+static const double arms[2][4] = { { 10.5, 8.4, 6.5, 2.5 }, { 5.5, 4.4, 3.4, 2.2 } };
 static const double arm_costs[] = { 0, 2, 9, 30 };
 
 /* Returns how much longer than ample the arrows of people must be for their labels, in units. */

@@ -225,9 +225,11 @@ label_cache (QuoDeck *self, guint who, gint64 key)
 static gboolean
 put_near (QuoDeck *self, const QuoPhrase *phrase, QuoBox box, QuoPoint side, float opacity)
 {
-  return quo_deck_put_beside (self, phrase, box, side, opacity)
-         || quo_deck_put_beside (self, phrase, quo_box_grow (box, self->seating.unit), side,
-                                 opacity);
+  for (guint away = 0; away <= 3; away++)
+    if (quo_deck_put_beside (self, phrase, quo_box_grow (box, away * self->seating.unit), side,
+                             opacity))
+      return TRUE;
+  return FALSE;
 }
 
 /* Draws an outcome and its verdict near @box. The value is cut only if it fits nowhere. */

@@ -12,7 +12,7 @@
 /* In units. */
 #define GAP_MIN     1.1
 #define CELL        ((QuoPoint){ 22, 12 }) /* the room for a card of unknown content */
-#define NARROW_CELL ((QuoPoint){ 22, 7.8F })
+#define NARROW_CELL ((QuoPoint){ 22, 8.4F })
 #define CELL_GROWTH 6 /* in height, where the pane has room */
 #define NARROW_CARD 12.0
 #define LEAST_CARD  ((QuoPoint){ 6, 2.6F })
@@ -27,7 +27,7 @@ typedef struct
 } CardForm;
 
 /* From the most complete to the briefest. */
-static const CardForm forms[] = { { 0, TRUE }, { 1, TRUE },  { 1, FALSE },
+static const CardForm forms[] = { { 0, TRUE }, { 1, TRUE },  { 0, FALSE }, { 1, FALSE },
                                   { 2, TRUE }, { 2, FALSE }, { 3, FALSE } };
 
 /* Pushes two cards apart along the shorter way, or the longer one if @is_stuck. Returns
@@ -149,10 +149,22 @@ find_gap (const QuoDeck *self, const QuoSeating *seating)
   if (seating->is_pinned || seating->is_cramped)
     return quo_glyph_point (GAP_MIN * seating->unit - 2, GAP_MIN * seating->unit - 2);
   if (self->surveyed.is_narrow)
-    return to_pixels (quo_glyph_point (4, GAP_MIN - 0.15 + 4 * ease), seating->unit);
+    return to_pixels (quo_glyph_point (4, 0.7 + 4 * ease), seating->unit);
   if (!has_arrows)
     return to_pixels ((QuoPoint){ 2.5F, 2.5F }, seating->unit);
   return to_pixels (quo_glyph_point (4 + 8 * ease, 2.5 + 3.5 * ease), seating->unit);
+}
+
+/* In a narrow pane, only a drag puts a card into the bands or the gutter. */
+static gboolean
+is_in_bounds (const QuoDeck *self, const QuoSeating *seating, QuoBox box)
+{
+  QuoBox area = quo_box_grow (quo_deck_narrow_area (self), 2);
+
+  if (!self->surveyed.is_narrow || seating->is_pinned)
+    return quo_deck_contains (self, box);
+  return box.y >= QUO_DECK_BAND - 2 && box.y + box.height <= area.y + area.height && box.x >= area.x
+         && box.x + box.width <= area.x + area.width;
 }
 
 /* Whether the boxes of the nodes are in the pane and leave room for the arrows between them. */
@@ -164,7 +176,7 @@ has_room (const QuoDeck *self, const QuoSeating *seating)
 
   for (guint i = 0; i < self->n_nodes; i++)
     {
-      if (!quo_deck_contains (self, seating->boxes[i]))
+      if (!is_in_bounds (self, seating, seating->boxes[i]))
         return FALSE;
       for (guint k = 0; k < i; k++)
         {
@@ -332,7 +344,7 @@ fit_cards (const QuoDeck *self, QuoSeating *seating, double most)
   for (const CardForm *form = forms; form < forms + G_N_ELEMENTS (forms); form++)
     if (form->level >= first_level
         && fit_form (self, seating, *form,
-                     form->level == first_level ? most : fmin (most, QUO_UNIT_MIN + 1),
+                     form->level == first_level && form->is_whole ? most : fmin (most, QUO_UNIT_MIN + 1),
                      QUO_UNIT_MIN))
       return TRUE;
   if (!quo_deck_is_editable (self) || !put_cards (self, seating, LEAST_CARD.x))
