@@ -149,11 +149,30 @@ raft_fits_a_companion (void)
     }
 }
 
+/* The third node has been added after a drag in a wide pane. */
+static void
+pinned_cards_keep_their_logs (void)
+{
+  g_autoptr (QuoRun) run = fixture_run (
+    "{'quorate': 1, 'protocol': 'raft', 'until': '1s', 'pinned': true,"
+    " 'nodes': [{'id': 'A', 'at': [0.2, 0.2]}, {'id': 'B', 'at': [0.8, 0.5]}, 'C']}");
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
+
+  for (guint i = 0; i < 3 * G_N_ELEMENTS (panes); i++)
+    {
+      g_autoptr (QuoScene) scene = draw_pane (diagram, panes[i / 3], quo_run_end (run));
+      g_autofree char *texts = read_card (scene, i % 3);
+
+      g_assert_nonnull (strstr (texts, "log|1|no-op|term "));
+    }
+}
+
 int
 main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/arrangement/raft-fits-a-companion", raft_fits_a_companion);
+  g_test_add_func ("/arrangement/pinned-cards-keep-their-logs", pinned_cards_keep_their_logs);
   generated_add_cases ("/arrangement/nodes-stay-in-place", 21, 168, nodes_stay_in_place);
   g_test_add_func ("/arrangement/total/options-were-changed", options_were_changed);
   return g_test_run ();

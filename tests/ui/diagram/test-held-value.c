@@ -39,7 +39,10 @@ count_texts (const char *id,
                                               quo_diagram_class (diagram)->rows ? "text" : "", text);
   g_autofree char *row = g_strdup_printf ("^group node .*, %s[,\" ]", text);
 
-  return fixture_count (scene, pattern) + (g_str_equal (id, "network") ? fixture_count (scene, row) : 0);
+  guint n_rows = g_str_equal (id, "network") ? fixture_count (scene, row) : 0;
+
+  /* A card's log entries may have the same text as its row. */
+  return n_rows > 0 ? n_rows : fixture_count (scene, pattern);
 }
 
 static void
@@ -50,10 +53,12 @@ every_view_shows_replicas_disagree_and_converge (void)
 
   for (guint i = 0; i < G_N_ELEMENTS (views); i++)
     {
+      const char *empty = g_str_equal (views[i], "network") ? "x = none" : "x = –";
+
       g_test_message ("%s", views[i]);
-      g_assert_cmpuint (count_texts (views[i], run, 200 * QUO_MILLISECOND, "x = –"), ==, 3);
+      g_assert_cmpuint (count_texts (views[i], run, 200 * QUO_MILLISECOND, empty), ==, 3);
       g_assert_cmpuint (count_texts (views[i], run, 370 * QUO_MILLISECOND, "x = 7"), ==, 1);
-      g_assert_cmpuint (count_texts (views[i], run, 370 * QUO_MILLISECOND, "x = –"), ==, 2);
+      g_assert_cmpuint (count_texts (views[i], run, 370 * QUO_MILLISECOND, empty), ==, 2);
       g_assert_cmpuint (count_texts (views[i], run, 900 * QUO_MILLISECOND, "x = 7"), ==, 3);
     }
 }
@@ -103,7 +108,7 @@ key_is_looked_for_past_replicas_that_hold_nothing (void)
     "  \"initial\": { \"B\": { \"store\": { \"y\": 5 } } } }");
 
   g_assert_cmpuint (count_texts ("network", run, 0, "y = 5"), ==, 1);
-  g_assert_cmpuint (count_texts ("network", run, 0, "y = –"), ==, 2);
+  g_assert_cmpuint (count_texts ("network", run, 0, "y = none"), ==, 2);
 }
 
 /* A crash takes the rows out of a table and leaves the table. The engine complains of a

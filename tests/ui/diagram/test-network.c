@@ -535,9 +535,9 @@ replicas_show_that_they_differ (void)
 
   g_autofree char *agreed = fixture_draw_text (diagram, &view);
 
-  g_assert_cmpuint (fixture_count (apart, "^group node .*\"B:.* = –"), ==, 1);
+  g_assert_cmpuint (fixture_count (apart, "^group node .*\"B:.* = none"), ==, 1);
   g_assert_cmpuint (fixture_count (apart, "^group node .*\"A:.* = milk"), ==, 1);
-  g_assert_cmpuint (fixture_count (agreed, "^group node .* = –"), ==, 3);
+  g_assert_cmpuint (fixture_count (agreed, "^group node .* = none"), ==, 3);
 }
 
 static void

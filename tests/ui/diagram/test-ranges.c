@@ -118,31 +118,22 @@ the_network_says_what_it_omits (void)
   fixture_find_text (late, "…");
 }
 
-/* Counts the texts that follow the text @label on its line, except an ellipsis. */
+/* Counts the terms of the entries that follow the text @label on its card. */
 static guint
 count_cells (QuoScene *scene, guint label)
 {
-  QuoBox line = quo_scene_get_bounds (scene, label);
   guint n = 0;
 
   for (guint i = label + 1; i < quo_scene_get_n_items (scene); i++)
-    {
-      if (quo_scene_get_primitive (scene, i) != QUO_PRIMITIVE_TEXT)
-        continue;
-      if (ABS (quo_scene_get_bounds (scene, i).y - line.y) > line.height / 2)
-        break;
-      /* The term beside a command belongs to the same cell, and directly precedes the command. */
-      n += !g_str_equal (quo_scene_get_text (scene, i), "…")
-           && !(quo_scene_get_primitive (scene, i - 1) == QUO_PRIMITIVE_TEXT
-                && g_regex_match_simple ("^t[0-9]+$", quo_scene_get_text (scene, i - 1), 0, 0));
-    }
+    n += quo_scene_get_id (scene, i) == quo_scene_get_id (scene, label)
+         && quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_TEXT
+         && g_str_has_prefix (quo_scene_get_text (scene, i), "term ");
   return n;
 }
 
-/* The scenario takes no snapshot, so a log is cut exactly if its row has fewer cells than it has
- * entries. */
+/* The scenario takes no snapshot, so the last index of a log is its length. */
 static void
-only_a_cut_log_has_an_ellipsis (void)
+a_card_has_the_last_four_entries (void)
 {
   g_autoptr (QuoRun) run = fixture_shipped ("raft-leader-crash");
   g_autoptr (QuoReplay) replay = quo_run_new_replay (run);
@@ -158,7 +149,7 @@ only_a_cut_log_has_an_ellipsis (void)
         if (quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_TEXT
             && g_str_has_prefix (quo_scene_get_text (scene, i), "log"))
           {
-            gboolean has_ellipsis = g_strcmp0 (quo_scene_get_text (scene, i + 1), "…") == 0;
+            guint64 first = g_ascii_strtoull (quo_scene_get_text (scene, i + 1), NULL, 10);
             guint node = (guint) quo_thing_index (quo_scene_get_id (scene, i));
             guint n_cells = count_cells (scene, i);
 
@@ -166,10 +157,11 @@ only_a_cut_log_has_an_ellipsis (void)
             if (quo_replay_life (replay, node) != QUO_LIFE_UP)
               continue;
 
-            gboolean is_cut = n_cells < quo_table_n_rows (quo_replay_table (replay, node, log));
+            guint n_entries = quo_table_n_rows (quo_replay_table (replay, node, log));
 
-            g_assert_cmpint (has_ellipsis, ==, is_cut);
-            n_cut += is_cut;
+            g_assert_cmpuint (n_cells, ==, MIN (n_entries, 4));
+            g_assert_cmpuint (first, ==, n_entries > 0 ? n_entries - n_cells + 1 : 0);
+            n_cut += n_cells < n_entries;
           }
     }
   g_assert_cmpuint (n_cut, >, 0);
@@ -331,8 +323,8 @@ main (int argc, char *argv[])
                    a_range_includes_a_fault_at_its_start);
   g_test_add_func ("/ui/diagram/ranges/the-residue-names-its-population",
                    the_residue_names_its_population);
-  g_test_add_func ("/ui/diagram/ranges/only-a-cut-log-has-an-ellipsis",
-                   only_a_cut_log_has_an_ellipsis);
+  g_test_add_func ("/ui/diagram/ranges/a-card-has-the-last-four-entries",
+                   a_card_has_the_last_four_entries);
   g_test_add_func ("/ui/diagram/ranges/the-strip-explains-many-ballots",
                    the_strip_explains_many_ballots);
   g_test_add_func ("/ui/diagram/ranges/the-network-says-what-it-omits",

@@ -134,7 +134,7 @@ low_logs_keep_their_commands (void)
   QuoView view;
   g_autoptr (QuoScene) scene = draw (first, metrics, first->staging.to, panes[1], &view);
 
-  g_assert_true (fixture_says (scene, "3 door = locked"));
+  g_assert_true (fixture_says (scene, "door = locked term 3"));
   g_assert_cmpfloat (fixture_find_text (scene, "S5").y, >, fixture_find_text (scene, "S3").y);
 }
 

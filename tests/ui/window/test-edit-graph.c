@@ -463,8 +463,12 @@ a_full_pane_makes_room (Fixture *fixture, gconstpointer data)
   starter_open_text (fixture, "full",
                      "{ \"quorate\": 1, \"protocol\": \"raft\", \"until\": \"1s\",\n"
                      "  \"nodes\": [\"frankfurt-production-1\", \"singapore-production-2\",\n"
-                     "    \"sao-paulo-production-3\", \"stockholm-production-4\"] }\n");
-  graph = starter_view (fixture, "network");
+                     "    \"sao-paulo-production-3\", \"stockholm-production-4\"],\n"
+                     "  \"saved-with\": { \"views\": { \"left\": \"states\",\n"
+                     "    \"right\": \"network\", \"front\": \"states\" } } }\n");
+  graph = quo_pane_diagram_view (quo_run_page_pane (quo_window_page (fixture->window), 1));
+  gtk_widget_grab_focus (GTK_WIDGET (graph));
+  hands_rest (graph);
   hands_focus (fixture->window);
   press (fixture, "Down shift+a");
   g_assert_cmpuint (config_of (fixture)->n_nodes, ==, 5);

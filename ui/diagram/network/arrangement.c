@@ -10,9 +10,10 @@
 /* In px. */
 #define PHONE_WIDTH 600.0
 #define ROW_HEIGHT  200.0 /* a lower pane has one row */
+#define RING_HEIGHT 460.0 /* a lower one has two if it is wide */
 #define SMALL_CARD  ((QuoPoint){ 112, 56 })
 
-#define WIDE_RATIO 2.2  /* a wider pane has two rows instead of three */
+#define WIDE_RATIO 2.2
 #define SAME_ROW   0.25 /* the largest difference between places in one row */
 
 /* In units. */
@@ -47,6 +48,12 @@ is_on_phone (const QuoDeck *self)
   return self->is_lesson && self->seated.width < PHONE_WIDTH;
 }
 
+static gboolean
+is_low (const QuoDeck *self)
+{
+  return self->seated.height < RING_HEIGHT && self->seated.width > WIDE_RATIO * self->seated.height;
+}
+
 static QuoPoint
 transpose (QuoPoint point)
 {
@@ -76,7 +83,7 @@ standard_place (const QuoDeck *self, guint rank)
     return transpose (place_in_two_rows (rank, n));
   if (self->seated.height < ROW_HEIGHT)
     return quo_glyph_point (rank, 0);
-  if (n > 4 && self->seated.width > WIDE_RATIO * self->seated.height)
+  if (n > 4 && is_low (self))
     return place_in_two_rows (rank, n);
   return quo_glyph_point (rings[n - 1][0][rank], rings[n - 1][1][rank]);
 }

@@ -433,14 +433,22 @@ try_label (QuoDeck *self, Trip *trip, const QuoPhrase *phrase, gboolean avoids_l
   return FALSE;
 }
 
+static gboolean
+have_same_texts (const QuoItems *one, const QuoItems *other)
+{
+  for (guint i = 0; i < MIN (one->n, other->n); i++)
+    if (g_strcmp0 (one->at[i].text, other->at[i].text) != 0)
+      return FALSE;
+  return one->n == other->n;
+}
+
 /* Whether another copy of the same broadcast has a label. */
 static gboolean
 has_labelled_twin (const Trip *trips, const Trip *trip)
 {
   for (const Trip *other = trips; other < trip; other++)
     if (other->box.width > 0 && other->send.cause == trip->send.cause
-        && other->send.what == trip->send.what && other->cargo.items.n == 0
-        && trip->cargo.items.n == 0 && g_str_equal (other->cargo.word, trip->cargo.word))
+        && other->send.what == trip->send.what && have_same_texts (&other->cargo.items, &trip->cargo.items) && g_str_equal (other->cargo.word, trip->cargo.word))
       return TRUE;
   return FALSE;
 }
@@ -451,11 +459,13 @@ try_elsewhere (QuoDeck *self, Trip *trip, const QuoPhrase *phrase)
 {
   QuoPhrase broken = *phrase;
   QuoBox sender = self->seating.boxes[trip->send.node];
+  QuoBox top = { sender.x, sender.y, sender.width, sender.height / 2 };
 
   if (quo_deck_break_phrase (self, &broken) && try_label (self, trip, &broken, FALSE))
     return TRUE;
-  return phrase->at[0].chip.kind == QUO_CHIP_PERSON
+  return trip->send.node >= self->n_nodes
          && (quo_deck_put_beside (self, phrase, sender, (QuoPoint){ 0, -1 }, 1)
+             || quo_deck_put_beside (self, phrase, top, (QuoPoint){ 1, 0 }, 1)
              || quo_deck_put_beside (self, &broken, sender, (QuoPoint){ 0, -1 }, 1));
 }
 

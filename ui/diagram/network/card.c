@@ -93,7 +93,7 @@ read_key (QuoDeck *self,
   if (shows_pending && datum.is_locked)
     quo_phrase_add_icon (phrase, QUO_ICON_LOCK, size);
   if (datum.values.n == 0 && !self->is_lesson)
-    quo_phrase_add (phrase, QUO_CHIP_MUTED, C_ ("stored value", "no value"), unit);
+    quo_phrase_add (phrase, QUO_CHIP_MUTED, C_ ("stored value", "none"), unit);
   else
     quo_deck_add_values (self, phrase, &datum.values, size);
   if (shows_pending && datum.pending.text != NULL)

@@ -167,13 +167,15 @@ quo_deck_drag (QuoDeck *self, const QuoView *view, guint node, double x, double 
   QuoSeating *seating = &self->seating;
   double width = self->seated.width, height = self->seated.height;
   QuoPoint place = quo_glyph_point ((x + view->x) / width, (y + view->y) / height);
+  gboolean is_automatic = !seating->is_pinned || self->network->lacks_positions;
 
-  for (guint i = 0; i < self->n_nodes && !seating->is_pinned; i++)
+  for (guint i = 0; i < self->n_nodes && is_automatic; i++)
     {
       self->seated.x[i] = self->network->x[i] = seating->centers[i].x / width;
       self->seated.y[i] = self->network->y[i] = seating->centers[i].y / height;
       seating->places[i] = quo_glyph_point (self->seated.x[i], self->seated.y[i]);
     }
+  self->network->lacks_positions = FALSE;
   seating->is_pinned = self->seated.is_pinned = self->network->is_pinned = TRUE;
 
   /* Four digits are finer than a pixel and make files that can be read. */

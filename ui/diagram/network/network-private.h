@@ -50,6 +50,7 @@ typedef struct
   double        *y;
   gboolean       is_pinned;           /* cards stand exactly there in the pane */
   gboolean       is_placed;           /* the scenario or a drag has set a position */
+  gboolean       lacks_positions;     /* some node has none */
   guint         *ranks;               /* of the nodes around the circle; NULL: places are fixed */
   QuoTime        parted_at;           /* a still picture's last moment with a partition, or -1 */
   double         middle;              /* mean of y */

@@ -144,7 +144,11 @@ frame_place (QuoNetworkFrame *frame,
   double reach = frame->radius * QUO_NETWORK_LEADER_SCALE + 8;
   double side = reach, above = reach + 4, below = reach + key_height (frame);
 
-  if (frame->radius >= QUO_NETWORK_FULL_RADIUS)
+  /* The discs of a rumor have at most a role below them. */
+  if (frame->radius >= QUO_NETWORK_FULL_RADIUS && frame->self->rounds != NULL
+      && !frame->view->is_picture)
+    below += 8;
+  else if (frame->radius >= QUO_NETWORK_FULL_RADIUS)
     {
       side += 24;
       above += 14;

@@ -11,6 +11,7 @@
 
 #include <math.h>
 
+#define AWAY_MAX 5 /* units between a person and their outcome */
 #define LOOK_BACK 4096 /* operations that are searched for a write */
 
 /* Returns how many updates of the key were invoked between @read and that of its result. A value that
@@ -225,7 +226,7 @@ label_cache (QuoDeck *self, guint who, gint64 key)
 static gboolean
 put_near (QuoDeck *self, const QuoPhrase *phrase, QuoBox box, QuoPoint side, float opacity)
 {
-  for (guint away = 0; away <= 3; away++)
+  for (guint away = 0; away <= AWAY_MAX; away++)
     if (quo_deck_put_beside (self, phrase, quo_box_grow (box, away * self->seating.unit), side,
                              opacity))
       return TRUE;

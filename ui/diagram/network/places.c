@@ -75,12 +75,15 @@ quo_network_find_places (gpointer     data,
   if (self->n_nodes <= 12 && scenario == NULL)
     start = neighbours = NULL;
   quo_graph_layout_place (self->n_nodes, start, neighbours, self->x, self->y);
-  self->is_placed = FALSE;
+  self->is_placed = self->lacks_positions = FALSE;
   for (guint i = 0; scenario != NULL && i < self->n_nodes; i++)
     {
       double x, y;
       if (!quo_scenario_position (scenario, i, &x, &y))
-        continue;
+        {
+          self->lacks_positions = TRUE;
+          continue;
+        }
       self->is_placed = TRUE;
       self->x[i] = CLAMP (x, 0, 1);
       self->y[i] = CLAMP (y, 0, 1);

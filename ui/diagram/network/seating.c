@@ -15,8 +15,10 @@
 #define NARROW_CELL ((QuoPoint){ 22, 8.4F })
 #define CELL_GROWTH 6 /* in height, where the pane has room */
 #define NARROW_CARD 12.0
+#define SMALL_CELL ((QuoPoint){ 12, 5 })
 #define LEAST_CARD  ((QuoPoint){ 6, 2.6F })
 
+#define COLUMN_SLACK 0.15 /* the share of its pane by which a column lets a card move sideways */
 #define CELL_STEPS 40 /* in which a cell shrinks */
 #define PEOPLE_FEW 3  /* cards are abridged to make room for this many */
 
@@ -236,19 +238,38 @@ fix_centers (const QuoDeck *self, QuoSeating *seating)
   return TRUE;
 }
 
-/* Fixes the centres where the user has put them. Returns FALSE if the pane is too small. */
-static gboolean
-pin_centers (const QuoDeck *self, QuoSeating *seating)
+/* Pins cells of @size units. Returns how far that has displaced them in px, or infinity if they
+ * have no room. */
+static double
+pin_cells (const QuoDeck *self, QuoSeating *seating, QuoPoint size)
 {
-  QuoPoint size = to_pixels (LEAST_CARD, QUO_UNIT_MIN);
+  double displacement = 0;
 
   *seating = (QuoSeating){ .unit = QUO_UNIT_MIN, .is_pinned = TRUE };
   for (guint i = 0; i < self->n_nodes; i++)
     {
       seating->places[i] = quo_glyph_point (self->seated.x[i], self->seated.y[i]);
-      seating->boxes[i] = (QuoBox){ 0, 0, size.x, size.y };
+      seating->boxes[i] = quo_glyph_box (0, 0, size.x * QUO_UNIT_MIN, size.y * QUO_UNIT_MIN);
     }
-  return put_pinned (self, seating, G_MAXUINT);
+  if (!put_pinned (self, seating, G_MAXUINT))
+    return INFINITY;
+  for (guint i = 0; i < self->n_nodes; i++)
+    displacement += hypot (seating->centers[i].x - self->seated.x[i] * self->seated.width,
+                           seating->centers[i].y - self->seated.y[i] * self->seated.height);
+  return displacement;
+}
+
+/* Fixes the centres where the user has put them. If a node has no place of its own, the others make
+ * room for it. Returns FALSE if the positions are meant for a larger pane. */
+static gboolean
+pin_centers (const QuoDeck *self, QuoSeating *seating)
+{
+  for (guint i = 0; quo_deck_is_column (self) && i < self->n_nodes; i++)
+    if (fabs (self->seated.x[i] - 0.5) > COLUMN_SLACK)
+      return FALSE;
+  return (!self->network->lacks_positions && pin_cells (self, seating, LEAST_CARD) < 2)
+         || isfinite (pin_cells (self, seating, NARROW_CELL))
+         || isfinite (pin_cells (self, seating, SMALL_CELL));
 }
 
 /* Gives the cards a @width in units. Returns whether they have room. */
