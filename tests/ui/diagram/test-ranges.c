@@ -115,7 +115,9 @@ the_network_says_what_it_omits (void)
   fixture_find_text (values, "reply");
   fixture_find_text (early, "log");
   g_assert_false (has_text (early, "…"));
-  fixture_find_text (late, "…");
+  /* The indices show that the first entry is left out. */
+  fixture_find_text (late, "log");
+  fixture_find_text (late, "5");
 }
 
 /* Counts the terms of the entries that follow the text @label on its card. */

@@ -464,7 +464,8 @@ a_full_pane_makes_room (Fixture *fixture, gconstpointer data)
                      "{ \"quorate\": 1, \"protocol\": \"raft\", \"until\": \"1s\",\n"
                      "  \"nodes\": [\"frankfurt-production-1\", \"singapore-production-2\",\n"
                      "    \"sao-paulo-production-3\", \"stockholm-production-4\"],\n"
-                     "  \"saved-with\": { \"views\": { \"left\": \"states\",\n"
+                     "  \"saved-with\": { \"version\": \"0.5.0\", \"scenario\": \"0\", \"run\": \"0\",\n"
+                     "    \"views\": { \"left\": \"states\",\n"
                      "    \"right\": \"network\", \"front\": \"states\" } } }\n");
   graph = quo_pane_diagram_view (quo_run_page_pane (quo_window_page (fixture->window), 1));
   gtk_widget_grab_focus (GTK_WIDGET (graph));
@@ -473,8 +474,9 @@ a_full_pane_makes_room (Fixture *fixture, gconstpointer data)
   press (fixture, "Down shift+a");
   g_assert_cmpuint (config_of (fixture)->n_nodes, ==, 5);
   g_assert_false (quo_scenario_position (scenario_of (fixture), 4, &x, &y));
-  click_on (1, GDK_BUTTON_PRIMARY);
+  click_on (3, GDK_BUTTON_PRIMARY);
   press (fixture, "Delete");
+  g_assert_cmpuint (config_of (fixture)->n_nodes, ==, 4);
   assert_no_buttons ();
   starter_check_edits (fixture, 2);
 }
