@@ -203,9 +203,8 @@ short_log_wraps (void)
     {
       g_autofree char *texts = read_texts (scene, quo_thing_id (QUO_THING_PARTICIPANT, node), " ");
 
-      g_assert_nonnull (
-        strstr (texts, "1 no-op term 1 2 image = v1.4 term 1 3 replicas = 5 term 1 "
- "4 image = v1.5 term 1"));
+      g_assert_nonnull (strstr (texts, "1 no-op term 1 2 image = v1.4 term 1 3 replicas = 5 term 1 "
+                                       "4 image = v1.5 term 1"));
     }
 }
 

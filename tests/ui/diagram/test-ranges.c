@@ -115,9 +115,13 @@ the_network_says_what_it_omits (void)
   fixture_find_text (values, "reply");
   fixture_find_text (early, "log");
   g_assert_false (has_text (early, "…"));
-  /* The indices show that the first entry is left out. */
+  /* The indices show that the first entries are left out. */
   fixture_find_text (late, "log");
-  fixture_find_text (late, "5");
+
+  g_autofree char *text = quo_scene_to_text (late);
+
+  g_assert_cmpuint (fixture_count (text, "^ *text text-muted .*\"[0-9]+\""), ==, 5 * 4);
+  g_assert_cmpuint (fixture_count (text, "^ *text text-muted .*\"1\""), ==, 0);
 }
 
 /* Counts the terms of the entries that follow the text @label on its card. */

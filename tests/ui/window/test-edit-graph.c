@@ -460,13 +460,14 @@ a_full_pane_makes_room (Fixture *fixture, gconstpointer data)
 {
   double x = 0, y = 0;
 
-  starter_open_text (fixture, "full",
-                     "{ \"quorate\": 1, \"protocol\": \"raft\", \"until\": \"1s\",\n"
-                     "  \"nodes\": [\"frankfurt-production-1\", \"singapore-production-2\",\n"
-                     "    \"sao-paulo-production-3\", \"stockholm-production-4\"],\n"
-                     "  \"saved-with\": { \"version\": \"0.5.0\", \"scenario\": \"0\", \"run\": \"0\",\n"
-                     "    \"views\": { \"left\": \"states\",\n"
-                     "    \"right\": \"network\", \"front\": \"states\" } } }\n");
+  starter_open_text (
+    fixture, "full",
+    "{ \"quorate\": 1, \"protocol\": \"raft\", \"until\": \"1s\",\n"
+    "  \"nodes\": [\"frankfurt-production-1\", \"singapore-production-2\",\n"
+    "    \"sao-paulo-production-3\", \"stockholm-production-4\"],\n"
+    "  \"saved-with\": { \"version\": \"0.5.0\", \"scenario\": \"0\", \"run\": \"0\",\n"
+    "    \"views\": { \"left\": \"states\",\n"
+    "    \"right\": \"network\", \"front\": \"states\" } } }\n");
   graph = quo_pane_diagram_view (quo_run_page_pane (quo_window_page (fixture->window), 1));
   gtk_widget_grab_focus (GTK_WIDGET (graph));
   hands_rest (graph);

@@ -398,7 +398,8 @@ every_pane_shows_the_step (Fixture *fixture, gconstpointer data)
   g_assert_nonnull (strstr (text, "✕ vote refused"));
   g_assert_nonnull (strstr (text, "✓ vote granted"));
   g_assert_true (g_regex_match_simple ("D: .*term 1(.*term 2){3}.*vote: A", words, 0, 0));
-  g_assert_true (g_regex_match_simple ("E: .*term 1.*term 1(.*term 3){2}.*vote: none", words, 0, 0));
+  g_assert_true (
+    g_regex_match_simple ("E: .*term 1.*term 1(.*term 3){2}.*vote: none", words, 0, 0));
   hands_press (fixture->window, "Menu");
   g_assert_true (shows (view, "Drop") && shows (view, "Delay"));
   hands_send (fixture->window, "key Escape");

@@ -115,7 +115,8 @@ name_term (QuoLogsFrame *frame, const Cell *cell, double room)
   QuoLogs *self = frame->self;
   g_autofree char *text = quo_logs_term_text (self, cell->columns);
 
-  if (quo_metrics_get_width (self->metrics, QUO_FONT_SMALL, 11 * frame->layout->scale, text) <= room)
+  if (quo_metrics_get_width (self->metrics, QUO_FONT_SMALL, 11 * frame->layout->scale, text)
+      <= room)
     return g_steal_pointer (&text);
   return g_strdup_printf ("%" G_GINT64_FORMAT, cell->columns[self->schema.epoch]);
 }

@@ -295,12 +295,11 @@ draw_line (QuoDeck *self, const Trip *trip)
   if (trip->fate == FLYING)
     {
       build_label (self, trip, &phrase);
-      
+
       gboolean has_dot = phrase.at[0].chip.kind == QUO_CHIP_PERSON || trip->route->is_in_gutter;
 
-      share = has_dot
-                ? share * MAX (1 - unit / MAX (trip->route->length, 1), 0.5)
-                : find_label_share (trip, &phrase);
+      share = has_dot ? share * MAX (1 - unit / MAX (trip->route->length, 1), 0.5)
+                      : find_label_share (trip, &phrase);
       at = quo_route_point (trip->route, share, NULL);
       /* A chip marks the place itself. */
       if (has_dot || trip->is_faint)
@@ -448,7 +447,9 @@ has_labelled_twin (const Trip *trips, const Trip *trip)
 {
   for (const Trip *other = trips; other < trip; other++)
     if (other->box.width > 0 && other->send.cause == trip->send.cause
-        && other->send.what == trip->send.what && have_same_texts (&other->cargo.items, &trip->cargo.items) && g_str_equal (other->cargo.word, trip->cargo.word))
+        && other->send.what == trip->send.what
+        && have_same_texts (&other->cargo.items, &trip->cargo.items)
+        && g_str_equal (other->cargo.word, trip->cargo.word))
       return TRUE;
   return FALSE;
 }
@@ -549,8 +550,8 @@ find_remark (QuoDeck *self, const Trip *trip, const QuoPhrase *label)
   if (trip->fate != FLYING && quo_trace_is_void (self->network->trace, trip->send.index))
     /* Translators: the client does not accept a response, because it has seen a later state. */
     return C_ ("response", "rejected");
-  if (label->at[0].chip.text == trip->cargo.word || trip->is_abridged || names_one_entry (self, trip)
-      || trip->send.to >= self->n_nodes)
+  if (label->at[0].chip.text == trip->cargo.word || trip->is_abridged
+      || names_one_entry (self, trip) || trip->send.to >= self->n_nodes)
     return NULL;
   if (trip->send.node >= self->n_nodes || !self->is_lesson
       || ((self->parts & QUO_CARD_TALLY) != 0 && !trip->cargo.is_log))
@@ -620,7 +621,7 @@ quo_deck_label_arrows (QuoDeck *self, GArray *array)
         if (pass == 2 && trip == trips)
           quo_deck_block_walls (self);
         if (trip->route == NULL || trip->is_beat || (pass != label_pass && pass != 2)
- || leaves_label_to_twin (trips, array->len, trip))
+            || leaves_label_to_twin (trips, array->len, trip))
           continue;
         begin_group (self, trip);
         if (pass == label_pass)

@@ -251,10 +251,9 @@ read_header_value (QuoDeck *self, guint node, double unit, QuoPhrase *phrase)
   QuoPiece *piece = quo_deck_add_value (self, phrase, &datum.values.at[0], unit);
 
   piece->chip.stamp = NULL;
-  piece->chip.text
-    = quo_deck_printf (self, "%s = %s",
-                       quo_cards_key_name (self->cards, self->shown_keys->pdata[0]),
-                       piece->chip.text);
+  piece->chip.text = quo_deck_printf (self, "%s = %s",
+                                      quo_cards_key_name (self->cards, self->shown_keys->pdata[0]),
+                                      piece->chip.text);
 }
 
 static const char *
@@ -317,7 +316,8 @@ quo_deck_read_face (QuoDeck *self, guint node, const QuoNeeds *needs, double uni
     quo_deck_add_cells (self, add_row (self, face, QUO_CARD_CELLS, NULL), &card->cells, TRUE, unit);
 
   gboolean has_no_key_rows
-    = needs->n_keys == 0 || (self->surveyed.is_narrow && (parts & REPLICATED_LOG) == REPLICATED_LOG);
+    = needs->n_keys == 0
+      || (self->surveyed.is_narrow && (parts & REPLICATED_LOG) == REPLICATED_LOG);
 
   if ((parts & QUO_CARD_VALUE) != 0 && has_no_key_rows)
     read_header_value (self, node, unit, &face->value);

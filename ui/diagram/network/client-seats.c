@@ -180,9 +180,9 @@ seat_nearby (const QuoDeck *self, QuoSeating *seating, guint who, double width)
   for (guint row = 0; row <= GRID; row++)
     for (guint column = 0; column <= GRID; column++)
       {
-        QuoBox box = quo_glyph_box (4 + (self->seated.width - 8 - width) * column / GRID,
-                                    4 + (self->seated.height - 8 - height) * row / GRID, width,
-                                    height);
+        QuoBox box
+          = quo_glyph_box (4 + (self->seated.width - 8 - width) * column / GRID,
+                           4 + (self->seated.height - 8 - height) * row / GRID, width, height);
         QuoPoint at = quo_box_center (box);
         double distance = hypotf (at.x - home.x, at.y - home.y);
 
@@ -222,7 +222,8 @@ seat_in_band (const QuoDeck *self, QuoSeating *seating, guint who)
   if (n == 1)
     left = fmax (quo_box_center (quo_deck_narrow_area (self)).x + QUO_BAND_RADIUS - width, left);
 
-  QuoBox box = quo_glyph_box (left, is_above ? 3 : self->seated.height - 3 - diameter, width, diameter);
+  QuoBox box
+    = quo_glyph_box (left, is_above ? 3 : self->seated.height - 3 - diameter, width, diameter);
 
   if (nth >= n || !is_free (self, seating, who, box))
     return;

@@ -12,17 +12,17 @@
 
 G_BEGIN_DECLS
 
-#define QUO_DECK_NODES     9
-#define QUO_DECK_PEOPLE    8
-#define QUO_DECK_SEATS     (QUO_DECK_NODES + QUO_DECK_PEOPLE)
-#define QUO_DECK_KEYS      4 /* on one card */
-#define QUO_DECK_ROWS      (QUO_DECK_KEYS * 2 + 19)
-#define QUO_DECK_ENTRIES   4 /* of a log, on one card */
-#define QUO_DECK_COLUMN    5 /* nodes */
-#define QUO_DECK_LEVELS    4 /* of brevity: everything, narrow rows, a single row, no row */
-#define QUO_ROUTE_POINTS   21
-#define QUO_WALLS_MAX      48
-#define QUO_PERSON_RADIUS  1.75 /* units */
+#define QUO_DECK_NODES    9
+#define QUO_DECK_PEOPLE   8
+#define QUO_DECK_SEATS    (QUO_DECK_NODES + QUO_DECK_PEOPLE)
+#define QUO_DECK_KEYS     4 /* on one card */
+#define QUO_DECK_ROWS     (QUO_DECK_KEYS * 2 + 19)
+#define QUO_DECK_ENTRIES  4 /* of a log, on one card */
+#define QUO_DECK_COLUMN   5 /* nodes */
+#define QUO_DECK_LEVELS   4 /* of brevity: everything, narrow rows, a single row, no row */
+#define QUO_ROUTE_POINTS  21
+#define QUO_WALLS_MAX     48
+#define QUO_PERSON_RADIUS 1.75 /* units */
 
 /* In px. */
 #define QUO_UNIT_MIN    11.0
@@ -92,11 +92,11 @@ typedef struct
 {
   guint parts;
   guint n_keys;
-  double head, label, content; /* if long texts are cut */
-  double whole;                /* the inner width at which nothing is cut */
-  double whole_row;            /* likewise, without the header */
+  double head, label, content;  /* if long texts are cut */
+  double whole;                 /* the inner width at which nothing is cut */
+  double whole_row;             /* likewise, without the header */
   guint n_rows[QUO_DECK_NODES]; /* a tall row counts twice */
-  guint32 holders; /* a bit for each node that ever holds a message back */
+  guint32 holders;              /* a bit for each node that ever holds a message back */
 } QuoNeeds;
 
 typedef struct
@@ -114,7 +114,7 @@ typedef struct
   guint level;
   gboolean is_whole;               /* cards are as wide as their texts */
   gboolean is_pinned;              /* the places are shares of the pane */
-  gboolean is_cramped; /* no room is kept for arrows and callouts */
+  gboolean is_cramped;             /* no room is kept for arrows and callouts */
   QuoPoint places[QUO_DECK_NODES]; /* 0 to 1 */
   QuoBox boxes[QUO_DECK_SEATS];
   QuoPoint centers[QUO_DECK_SEATS]; /* of a card, or of a person's circle */
@@ -159,7 +159,7 @@ struct _QuoDeck
   GPtrArray *keys;               /* that cards may show; those that vary come first */
   guint32 talks[QUO_DECK_SEATS]; /* a bit for each participant that it exchanges messages with */
   gboolean has_vectors;          /* cells are vector clocks, and not the shares of counters */
-  gboolean has_terms; /* log entries have terms */
+  gboolean has_terms;            /* log entries have terms */
   guint32 writers;               /* a bit for each person who writes */
   guint anchors[QUO_DECK_SEATS]; /* the node beside which a person stands */
   double cargo;                  /* the widest label between a person and a node, in units */

@@ -203,7 +203,8 @@ draw_line (QuoNetworkFrame *frame,
   QuoPen pen = { .style = style, .font = line->font, .align = QUO_ALIGN_MIDDLE };
   double width = quo_glyph_width (frame->scene, line->font, line->text) + 6;
 
-  gboolean is_coloured = line->is_value && (line->tint != QUO_TINT_NEUTRAL || state->contact != NULL);
+  gboolean is_coloured
+    = line->is_value && (line->tint != QUO_TINT_NEUTRAL || state->contact != NULL);
 
   if (is_coloured)
     pen.style = QUO_STYLE_TEXT;

@@ -349,7 +349,8 @@ draw_message (Traffic *self, guint32 index, guint32 arrival)
   double way[4];
 
   quo_trace_read (frame->self->trace, index, &send);
-  if (!is_drawn (frame->self, frame->view, index) || !quo_network_find_way (frame, send.node, send.to, way))
+  if (!is_drawn (frame->self, frame->view, index)
+      || !quo_network_find_way (frame, send.node, send.to, way))
     return;
 
   gboolean is_duplicate = arrival != send.peer;
@@ -414,7 +415,8 @@ draw_loss (Traffic *self, guint32 index, QuoTime shown)
 
   QuoLevel level = quo_network_level (self->relevance, frame->view, send.index);
 
-  if (!is_drawn (frame->self, frame->view, send.index) || !quo_network_find_way (frame, send.node, send.to, way))
+  if (!is_drawn (frame->self, frame->view, send.index)
+      || !quo_network_find_way (frame, send.node, send.to, way))
     return;
 
   double share = find_loss_share (frame, &loss, way);

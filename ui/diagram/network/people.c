@@ -11,7 +11,7 @@
 
 #include <math.h>
 
-#define AWAY_MAX 5 /* units between a person and their outcome */
+#define AWAY_MAX  5    /* units between a person and their outcome */
 #define LOOK_BACK 4096 /* operations that are searched for a write */
 
 /* Returns how many updates of the key were invoked between @read and that of its result. A value that
@@ -128,7 +128,7 @@ quo_deck_draw_person (QuoDeck *self, guint who)
     quo_chip_draw (&name, self->scene, box.x, at.y);
   else
     quo_chip_draw (&name, self->scene, at.x - quo_chip_width (&name, self->network->metrics) / 2,
-                 at.y + (quo_box_center (box).y < at.y ? -1 : 1) * (radius + unit));
+                   at.y + (quo_box_center (box).y < at.y ? -1 : 1) * (radius + unit));
   quo_scene_end_group (self->scene);
 }
 

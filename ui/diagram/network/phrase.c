@@ -10,11 +10,11 @@
 #include <string.h>
 
 /* In units of a piece's size. */
-#define GAP       0.32
-#define ICON      1.2
-#define ENTRY_PAD 0.7
+#define GAP          0.32
+#define ICON         1.2
+#define ENTRY_PAD    0.7
 #define ENTRY_HEIGHT 2.8
-#define SHORTENED 6.0 /* a text is cut to this width before other pieces are dropped */
+#define SHORTENED    6.0 /* a text is cut to this width before other pieces are dropped */
 
 /* Returns a text that lasts until the next frame. */
 const char *
@@ -199,8 +199,7 @@ shorten (QuoPhrase *self, QuoMetrics *metrics, double room, double least)
           widest = &self->at[i];
       if (excess > 0.5)
         widest->chip.width_max
-          = MAX (quo_piece_width (widest, metrics) - excess,
-                 least * widest->chip.size);
+          = MAX (quo_piece_width (widest, metrics) - excess, least * widest->chip.size);
     }
   return quo_phrase_width (self, metrics) <= room + 0.5;
 }
@@ -338,10 +337,16 @@ draw_entry (const QuoChip *chip, const char *index, QuoScene *scene, QuoBox box)
   double size = chip->size, apart = chip->stamp != NULL ? 0.6 * size : 0;
   g_autofree char *command = quo_metrics_fit (quo_scene_get_metrics (scene), QUO_FONT_STRONG, size,
                                               chip->text, box.width - ENTRY_PAD * size + 1);
-  QuoPen shape = { .style = QUO_STYLE_SOLID, .paint = QUO_PAINT_FILL, .tint = chip->tint,
-                   .width = 1.2F, .opacity = chip->opacity };
-  QuoPen text = { .style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_BODY, .size = (float) size,
-                  .align = QUO_ALIGN_MIDDLE, .opacity = chip->opacity };
+  QuoPen shape = { .style = QUO_STYLE_SOLID,
+                   .paint = QUO_PAINT_FILL,
+                   .tint = chip->tint,
+                   .width = 1.2F,
+                   .opacity = chip->opacity };
+  QuoPen text = { .style = QUO_STYLE_TEXT_MUTED,
+                  .font = QUO_FONT_BODY,
+                  .size = (float) size,
+                  .align = QUO_ALIGN_MIDDLE,
+                  .opacity = chip->opacity };
 
   quo_scene_add_text (scene, &text, at.x, quo_chip_baseline (size, box.y - 0.65 * size), index);
   if (chip->is_dashed)

@@ -176,12 +176,11 @@ needs_gutter (const QuoDeck *self, guint from, guint to)
       /* A dragged card may stand in the gutter. */
       if (seating->boxes[i].x + seating->boxes[i].width > self->seated.width - QUO_DECK_GUTTER / 2)
         return FALSE;
-      is_blocked |= i != from && i != to
-                    && quo_segment_hits (seating->centers[from], seating->centers[to],
-                                         seating->boxes[i]);
+      is_blocked
+        |= i != from && i != to
+           && quo_segment_hits (seating->centers[from], seating->centers[to], seating->boxes[i]);
     }
-  return is_blocked
-         || fmaxf (a.y - b.y - b.height, b.y - a.y - a.height) < 2.2 * seating->unit;
+  return is_blocked || fmaxf (a.y - b.y - b.height, b.y - a.y - a.height) < 2.2 * seating->unit;
 }
 
 /* An arc at the right of a column. A longer one reaches further out. */
@@ -235,9 +234,9 @@ lead_around_column (const QuoDeck *self, guint from, guint to, QuoRoute *route)
   QuoBox person = self->seating.boxes[MAX (from, to)], card = self->seating.boxes[MIN (from, to)];
   double x = self->seated.width - 6, top = person.y + (person.y < card.y ? person.height - 1 : 1);
   double bottom = quo_box_center (card).y;
-  const QuoPoint corners[] = { quo_glyph_point (person.x + person.width - 4, top),
-                               quo_glyph_point (x, top), quo_glyph_point (x, bottom),
-                               quo_glyph_point (card.x + card.width + 3, bottom) };
+  const QuoPoint corners[]
+    = { quo_glyph_point (person.x + person.width - 4, top), quo_glyph_point (x, top),
+        quo_glyph_point (x, bottom), quo_glyph_point (card.x + card.width + 3, bottom) };
   const guint steps[] = { 0, 6, QUO_ROUTE_POINTS - 3, QUO_ROUTE_POINTS - 1 };
 
   route->n = QUO_ROUTE_POINTS;

@@ -15,12 +15,12 @@
 #define NARROW_CELL ((QuoPoint){ 22, 8.4F })
 #define CELL_GROWTH 6 /* in height, where the pane has room */
 #define NARROW_CARD 12.0
-#define SMALL_CELL ((QuoPoint){ 12, 5 })
+#define SMALL_CELL  ((QuoPoint){ 12, 5 })
 #define LEAST_CARD  ((QuoPoint){ 6, 2.6F })
 
 #define COLUMN_SLACK 0.15 /* the share of its pane by which a column lets a card move sideways */
-#define CELL_STEPS 40 /* in which a cell shrinks */
-#define PEOPLE_FEW 3  /* cards are abridged to make room for this many */
+#define CELL_STEPS   40   /* in which a cell shrinks */
+#define PEOPLE_FEW   3    /* cards are abridged to make room for this many */
 
 typedef struct
 {
@@ -154,6 +154,9 @@ find_gap (const QuoDeck *self, const QuoSeating *seating)
     return to_pixels (quo_glyph_point (4, 0.7 + 4 * ease), seating->unit);
   if (!has_arrows)
     return to_pixels ((QuoPoint){ 2.5F, 2.5F }, seating->unit);
+  /* A panel cannot be zoomed or played, so each arrow needs its label. */
+  if (self->view->n_panels > 1)
+    ease = fmax (ease, 0.25);
   return to_pixels (quo_glyph_point (4 + 8 * ease, 2.5 + 3.5 * ease), seating->unit);
 }
 
@@ -347,10 +350,11 @@ fit_form (const QuoDeck *self, QuoSeating *seating, CardForm form, double most, 
       if (put_all (self, seating, width))
         return TRUE;
     }
-  /* Arrows give way before a row is lost, except in a still picture, whose page can grow. */
+  /* Arrows give way before a row is lost. In a still picture, they do so only for the last row. */
   seating->unit = least;
   seating->is_cramped = TRUE;
-  return form.level > 0 && !(self->surveyed.is_narrow && form.is_whole) && self->surveyed.still < 0 && put_all (self, seating, width);
+  return form.level > 0 && !(self->surveyed.is_narrow && form.is_whole) && (self->surveyed.still < 0 || (form.level >= 2 && !form.is_whole))
+         && put_all (self, seating, width);
 }
 
 /* Takes the first form that fits, with text of at most @most px. */
@@ -365,7 +369,8 @@ fit_cards (const QuoDeck *self, QuoSeating *seating, double most)
   for (const CardForm *form = forms; form < forms + G_N_ELEMENTS (forms); form++)
     if (form->level >= first_level
         && fit_form (self, seating, *form,
-                     form->level == first_level && form->is_whole ? most : fmin (most, QUO_UNIT_MIN + 1),
+                     form->level == first_level && form->is_whole ? most
+                                                                  : fmin (most, QUO_UNIT_MIN + 1),
                      QUO_UNIT_MIN))
       return TRUE;
   if (!quo_deck_is_editable (self) || !put_cards (self, seating, LEAST_CARD.x))

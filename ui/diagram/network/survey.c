@@ -16,13 +16,13 @@
 #define SAMPLES     40
 #define CARGOES_MAX 200
 #define KEYS_MAX    64
-#define LOGGED_MAX  12   /* operations */
-#define LOOK_BACK   600  /* events that are searched for the keys in use */
-#define LINE        24.0 /* units, beyond which a row wraps or drops pieces */
-#define PANE_LINE   18.0 /* a pane is narrower than a page */
-#define LOG_LINE 22.0 /* holds four short entries */
-#define NARROW 440.0 /* px */
-#define SIZE        16.0 /* px, at which widths are measured */
+#define LOGGED_MAX  12    /* operations */
+#define LOOK_BACK   600   /* events that are searched for the keys in use */
+#define LINE        24.0  /* units, beyond which a row wraps or drops pieces */
+#define PANE_LINE   18.0  /* a pane is narrower than a page */
+#define LOG_EXTRA   4.0   /* lets a line hold four short entries */
+#define NARROW      440.0 /* px */
+#define SIZE        16.0  /* px, at which widths are measured */
 
 #define HEADER_PARTS (QUO_CARD_ROLE | QUO_CARD_TERM | QUO_CARD_STAMP)
 
@@ -71,18 +71,18 @@ measure_face (QuoDeck *self, guint level, guint node)
                                 : MIN (status, status_max[level])));
   for (QuoFaceRow *row = face.rows; row < face.rows + face.n_rows; row++)
     {
-      double line = quo_deck_row_span (self, row) > 1 ? LOG_LINE : PANE_LINE;
+      double line = (self->surveyed.still >= 0 ? LINE : PANE_LINE)
+                    + (quo_deck_row_span (self, row) - 1) * LOG_EXTRA;
 
       if (level == 0)
-        quo_deck_wrap_row (self, &face, row, (self->surveyed.still >= 0 ? LINE : line) * SIZE);
+        quo_deck_wrap_row (self, &face, row, line * SIZE);
 
       double label = quo_metrics_get_width (metrics, QUO_FONT_BODY, SIZE, row->label) / SIZE;
       double width = quo_phrase_width (&row->phrase, metrics) / SIZE;
 
       double whole = row->is_lost ? 0 : width;
 
-      if (row->part == QUO_CARD_LOG && row->phrase.n > 0
-          && (width > LINE || level > 0))
+      if (row->part == QUO_CARD_LOG && row->phrase.n > 0 && (width > fmax (line, LINE) || level > 0))
         whole = quo_piece_width (&row->phrase.at[row->phrase.n - 1], metrics) / SIZE + 1.5;
       needs->whole_row = MAX (needs->whole_row, label + 0.9 + 1.03 * whole);
       needs->whole = MAX (needs->whole, needs->whole_row);
@@ -400,24 +400,47 @@ find_background (QuoDeck *self, guint parts)
          | (n_operations > LOGGED_MAX ? QUO_CARD_LOG : 0U);
 }
 
+static guint
+find_usual_parts (QuoDeck *self)
+{
+  guint parts = quo_cards_default_parts (self->cards) & ~(guint) QUO_CARD_QUORUM;
+
+  return self->network->shows_roles ? parts : parts & ~(guint) QUO_CARD_ROLE;
+}
+
+static gboolean
+is_narrow_pane (const QuoView *view)
+{
+  return view->staging == NULL && !view->is_picture && view->height > 0.9 * view->width
+         && view->width * quo_view_zoom (view) < NARROW;
+}
+
+static guint64
+hash_keys (const QuoStaging *staging)
+{
+  guint64 hash = 0;
+
+  for (guint i = 0; staging != NULL && staging->all_keys != NULL && staging->all_keys[i] != NULL;
+       i++)
+    hash = hash * 31 + g_str_hash (staging->all_keys[i]);
+  return hash;
+}
+
 /* Measures the cards unless that is done already. Returns whether it has measured. */
 gboolean
 quo_deck_survey (QuoDeck *self, const QuoView *view)
 {
   const QuoStaging *staging = view->staging;
   guint hidden = quo_view_shows (view, QUO_FIGURE_VECTORS) ? 0 : QUO_CARD_CELLS;
-  guint usual = quo_cards_default_parts (self->cards) & ~(guint) QUO_CARD_QUORUM;
+  guint usual = find_usual_parts (self);
   QuoScenario *scenario = quo_run_scenario (self->network->run);
   gboolean is_play = staging == NULL && view->is_presented && is_for_play (scenario);
   gboolean is_workbench = view->has_buttons && !view->is_picture && staging == NULL;
   /* Beside a form, cards have only names and roles. */
   gboolean is_topology = is_workbench && !quo_view_shows (view, QUO_FIGURE_CARDS);
 
-  gboolean is_narrow = staging == NULL && !view->is_picture && view->height > 0.9 * view->width
-                       && view->width * quo_view_zoom (view) < NARROW;
+  gboolean is_narrow = is_narrow_pane (view);
 
-  if (!self->network->shows_roles)
-    usual &= ~(guint) QUO_CARD_ROLE;
   if (is_topology)
     usual &= QUO_CARD_ROLE;
   else if (is_narrow && !is_play)
@@ -436,6 +459,7 @@ quo_deck_survey (QuoDeck *self, const QuoView *view)
                                                                      : view->time,
     .base = staging != NULL ? staging->base : NULL,
     .parts = (staging != NULL && staging->all_parts != 0 ? staging->all_parts : usual) & ~hidden,
+    .keys = hash_keys (staging),
     .is_lesson = staging != NULL,
     .is_play = is_play || is_topology,
     .is_topology = is_topology,
@@ -445,10 +469,6 @@ quo_deck_survey (QuoDeck *self, const QuoView *view)
     /* A run that grows is surveyed again whenever it has doubled. */
     .size_class = 1 + g_bit_storage (MIN (quo_trace_length (self->network->trace), EVENTS_MAX)),
   };
-
-  for (guint i = 0; staging != NULL && staging->all_keys != NULL && staging->all_keys[i] != NULL;
-       i++)
-    key.keys = key.keys * 31 + g_str_hash (staging->all_keys[i]);
 
   gboolean is_new = memcmp (&key, &self->surveyed, sizeof key) != 0;
 
