@@ -52,6 +52,7 @@ typedef struct
   const char *key;
   guint64 node; /* or 0 */
   QuoBox box;
+  gboolean hides_key;
 } Button;
 
 static QuoTrace *
@@ -126,6 +127,7 @@ static char *
 button_text (QuoDiagramView *self, const Button *button)
 {
   return gtk_widget_has_visible_focus (GTK_WIDGET (self)) && button->action != NULL
+             && !button->hides_key
            ? g_strdup_printf ("%s (%s)", button->label, button->key)
            : g_strdup (button->label);
 }
@@ -139,6 +141,22 @@ size_button (QuoDiagramView *self, Button *button)
                                quo_metrics_get_width (self->metrics, QUO_FONT_STRONG, FONT, text)
                                  + 2 * PADDING,
                                BUTTON_HEIGHT);
+}
+
+/* Puts @buttons in a row that begins at 0, and returns its width. */
+static float
+line_up (QuoDiagramView *self, Button *buttons, guint n, gboolean hides_keys)
+{
+  float width = 0;
+
+  for (guint i = 0; i < n; i++)
+    {
+      buttons[i].hides_key = hides_keys;
+      size_button (self, &buttons[i]);
+      buttons[i].box.x = width;
+      width += buttons[i].box.width + 4;
+    }
+  return width;
 }
 
 static guint
@@ -249,18 +267,16 @@ list_buttons (QuoDiagramView *self, Button ret_buttons[BUTTONS_MAX])
       && boxes[quo_thing_index (node)].width > 0)
     {
       QuoBox box = boxes[quo_thing_index (node)];
-      float width = 0;
 
       /* A client's name stands below its symbol. */
       if (!is_node (self, node))
         quo_scene_get_id_bounds (self->scene, node, &box);
       n = list_actions (self, node, ret_buttons);
-      for (guint i = 0; i < n; i++)
-        {
-          size_button (self, &ret_buttons[i]);
-          ret_buttons[i].box.x = width;
-          width += ret_buttons[i].box.width + 4;
-        }
+
+      float width = line_up (self, ret_buttons, n, FALSE);
+
+      if (width > self->view.width)
+        width = line_up (self, ret_buttons, n, TRUE);
       for (guint i = 0; i < n; i++)
         {
           ret_buttons[i].box.x
