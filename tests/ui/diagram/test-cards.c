@@ -360,6 +360,18 @@ held_pictures_say_what_happened (void)
     }
 }
 
+/* Two of its cards do not fit side by side. */
+static void
+a_lesson_keeps_its_rows_on_a_phone (void)
+{
+  g_autoptr (QuoLessonBeats) beats = open_lesson ("coordinator-crash");
+  QuoLessonBeat *beat = quo_lesson_beats_nth (beats, 3);
+  g_autoptr (QuoScene) scene = draw_beat (beat, beat->staging.to, 380, 640);
+
+  assert_tidy (scene, 4);
+  g_assert_true (card_has_text (scene, 1, "PREPARED"));
+}
+
 /* The last step has no subject. It says that both nodes have the new value of k07. */
 static void
 a_step_keeps_the_latest_key (void)
@@ -856,6 +868,7 @@ main (int argc, char **argv)
   ADD ("lessons-are-tidy-legible-and-still", lessons_are_tidy_legible_and_still);
   ADD ("a-band-keeps-its-title-in-a-low-pane", a_band_keeps_its_title_in_a_low_pane);
   ADD ("held-pictures-say-what-happened", held_pictures_say_what_happened);
+  ADD ("a-lesson-keeps-its-rows-on-a-phone", a_lesson_keeps_its_rows_on_a_phone);
   ADD ("a-step-keeps-the-latest-key", a_step_keeps_the_latest_key);
   ADD ("a-step-draws-only-its-subject", a_step_draws_only_its_subject);
   ADD ("an-outcome-keeps-the-lessons-layout", an_outcome_keeps_the_lessons_layout);

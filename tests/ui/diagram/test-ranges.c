@@ -120,7 +120,7 @@ the_network_says_what_it_omits (void)
 
   g_autofree char *text = quo_scene_to_text (late);
 
-  g_assert_cmpuint (fixture_count (text, "^ *text text-muted .*\"[0-9]+\""), ==, 5 * 4);
+  g_assert_cmpuint (fixture_count (text, "^ *text text-muted .*\"[0-9]+\""), ==, 20);
   g_assert_cmpuint (fixture_count (text, "^ *text text-muted .*\"1\""), ==, 0);
 }
 

@@ -353,7 +353,8 @@ fit_form (const QuoDeck *self, QuoSeating *seating, CardForm form, double most, 
   /* Arrows give way before a row is lost. In a still picture, they do so only for the last row. */
   seating->unit = least;
   seating->is_cramped = TRUE;
-  return form.level > 0 && !(self->surveyed.is_narrow && form.is_whole) && (self->surveyed.still < 0 || (form.level >= 2 && !form.is_whole))
+  return form.level > 0 && !(self->surveyed.is_narrow && form.is_whole)
+         && (self->surveyed.still < 0 || (form.level >= 2 && !form.is_whole))
          && put_all (self, seating, width);
 }
 
@@ -379,6 +380,20 @@ fit_cards (const QuoDeck *self, QuoSeating *seating, double most)
   return TRUE;
 }
 
+/* Puts the cards in one column if they keep their rows there. Returns whether so. */
+static gboolean
+stack_cards (const QuoDeck *self, QuoSeating *seating)
+{
+  QuoSeating column = { 0 };
+
+  for (guint i = 0; i < self->n_nodes; i++)
+    column.places[i] = quo_glyph_point (0.5, i / fmax (self->n_nodes - 1, 1));
+  if (!fit_cards (self, &column, self->seated.unit_max) || column.level >= 2)
+    return FALSE;
+  *seating = column;
+  return TRUE;
+}
+
 /* Finds the seating for self->seated. Its unit is 0 if the cards do not fit. With @keeps_size, the
  * size of the text stays if it can. */
 void
@@ -397,6 +412,9 @@ quo_deck_seat (QuoDeck *self, gboolean keeps_size)
   gboolean fits = (!quo_deck_is_editable (self) || fix_centers (self, seating))
                   && fit_cards (self, seating, self->seated.unit_max);
 
+  /* The rows of a lesson matter more than its shape. */
+  if (self->is_lesson && (!fits || seating->level >= 2))
+    fits |= stack_cards (self, seating);
   /* Pinned cards are no larger than in the standard arrangement, so that a drag keeps their size. */
   if (self->seated.is_pinned && pin_centers (self, &pinned)
       && fit_cards (self, &pinned, fits ? seating->unit : QUO_UNIT_MIN))
