@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Compares the CPU time until the window's first frame with that of an earlier release.
+"""Compares the CPU time until the window's first frame with that of an earlier build.
 
 Both builds must have this tree's tests/bench/bench-start, and lie directly in their source trees.
 They take turns on the current display, and the median counts.
@@ -16,7 +16,8 @@ from pathlib import Path
 
 RATIO_MAX = 1.1
 # A lesson opens in Learn, and a starter in Investigate.
-FILES = ['scenarios/raft-leader-crash', 'starters/raft', 'starters/quorum-store']
+FILES = ['scenarios/raft-leader-crash', 'start/two-phase-commit', 'start/raft',
+         'start/vector-clocks', 'start/gossip']
 
 
 def measure(build, name):
