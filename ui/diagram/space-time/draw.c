@@ -48,7 +48,8 @@ outer_room (QuoSpaceTime *self, const QuoView *view)
       && (is_high || self->lanes.n == 1))
     return CELLS_ROOM + self->chips->breadth / 2;
   /* Above the cards, the room between the lanes comes first. */
-  if (view->has_buttons && view->height > 0 && quo_space_cards_height (self, view) > 0)
+  if ((view->has_buttons || view->is_moving) && view->height > 0
+      && quo_space_cards_height (self, view) > 0)
     return self->lanes.n > 3 || !is_high ? CELLS_ROOM_LEAST : CELLS_ROOM - 10;
   return is_high && (!view->is_picture || view->selected != 0) ? CELLS_ROOM : CELLS_ROOM_LEAST;
 }
