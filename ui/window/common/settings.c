@@ -14,6 +14,7 @@ struct _QuoSettings
 
   GSettings *settings; /* NULL: no schema */
   GHashTable *values;  /* key to GVariant; used without a schema */
+  gboolean is_lasting;
 };
 
 static guint changed_signal;
@@ -140,12 +141,31 @@ quo_settings_class_init (QuoSettingsClass *klass)
                                  NULL, NULL, G_TYPE_NONE, 1, G_TYPE_STRING);
 }
 
+/* dconf writes through the session bus. Without one, it reverts every change a moment later. */
+static gboolean
+can_store (GSettings *settings)
+{
+  g_autoptr (GObject) backend = NULL;
+
+  g_object_get (settings, "backend", &backend, NULL);
+  if (!g_str_equal (G_OBJECT_TYPE_NAME (backend), "DConfSettingsBackend"))
+    return TRUE;
+
+  g_autoptr (GDBusConnection) bus = g_bus_get_sync (G_BUS_TYPE_SESSION, NULL, NULL);
+
+  return bus != NULL;
+}
+
 static void
 quo_settings_init (QuoSettings *self)
 {
   if (has_schema ())
     {
       self->settings = g_settings_new (QUO_APPLICATION_ID);
+      self->is_lasting = can_store (self->settings);
+      /* Delayed changes stay in memory, and the stored values can still be read. */
+      if (!self->is_lasting)
+        g_settings_delay (self->settings);
       migrate (self->settings);
       g_signal_connect_swapped (self->settings, "changed",
                                 G_CALLBACK (emit_changed), self);
@@ -183,7 +203,7 @@ gboolean
 quo_settings_is_lasting (QuoSettings *self)
 {
   g_return_val_if_fail (QUO_IS_SETTINGS (self), FALSE);
-  return self->settings != NULL;
+  return self->is_lasting;
 }
 
 static GVariant *
