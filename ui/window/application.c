@@ -53,18 +53,27 @@ on_preferences (GSimpleAction *action, GVariant *parameter, gpointer user_data)
     GTK_WINDOW (quo_preferences_new (parent, quo_settings_get_default ())));
 }
 
+/* Returns NULL for a value of identity.conf that the releaser has yet to fill in. */
+static const char *
+omit_placeholder (const char *value)
+{
+  g_autofree char *lower = g_ascii_strdown (value, -1);
+
+  return strstr (lower, "example") != NULL || strstr (value, "YEAR") != NULL ? NULL : value;
+}
+
 static void
 on_about (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
-  const char *const authors[] = { QUO_MAINTAINER, NULL };
+  const char *const authors[] = { omit_placeholder (QUO_MAINTAINER), NULL };
 
   gtk_show_about_dialog (
     gtk_application_get_active_window (user_data), "program-name",
     _ ("Quorate"), "logo-icon-name", gtk_window_get_default_icon_name (),
-    "version", QUO_VERSION, "copyright", QUO_COPYRIGHT, "website", QUO_HOMEPAGE,
-    "comments",
+    "version", QUO_VERSION, "copyright", omit_placeholder (QUO_COPYRIGHT),
+    "website", omit_placeholder (QUO_HOMEPAGE), "comments",
     _ ("Simulate distributed protocols, inject faults and check consistency"),
-    "license-type", GTK_LICENSE_LGPL_2_1, "authors", authors,
+    "license-type", GTK_LICENSE_LGPL_2_1, "authors", authors[0] != NULL ? authors : NULL,
     /* TRANSLATORS: the names of those who translated, one a line */
     "translator-credits", _ ("translator-credits"), NULL);
 }

@@ -73,6 +73,19 @@ static const struct
   { QUO_KEYS_MARKERS, "Delete", N_ ("Delete the action") },
 };
 
+static const struct
+{
+  const char *title;
+  const char *gesture;
+} gestures[] = {
+  { N_ ("Partition the network"), N_ ("Drag across links") },
+  { N_ ("Delay a message"), N_ ("Drag its arrowhead") },
+  { N_ ("Move a node or an operation"), N_ ("Drag it") },
+  { N_ ("Add an operation or a fault"), N_ ("Click a lane") },
+  { N_ ("Send a read (Shift: a write)"), N_ ("Drag a client’s + to a node") },
+  { N_ ("Crash a node or drop a message"), N_ ("Right-click it") },
+};
+
 static void G_GNUC_PRINTF (2, 3) append_markup (GString *ui, const char *format, ...)
 {
   va_list arguments;
@@ -119,6 +132,22 @@ append_group (GString *ui, QuoKeyGroup group)
   g_string_append (ui, "</object></child>");
 }
 
+static void
+append_gestures (GString *ui)
+{
+  append_markup (ui,
+                 "<child><object class='GtkShortcutsGroup'><property name='title'>%s</property>",
+                 _ ("Gestures"));
+  for (guint i = 0; i < G_N_ELEMENTS (gestures); i++)
+    append_markup (ui,
+                   "<child><object class='GtkShortcutsShortcut'>"
+                   "<property name='shortcut-type'>gesture</property>"
+                   "<property name='title'>%s</property><property name='subtitle'>%s</property>"
+                   "</object></child>",
+                   _ (gestures[i].title), _ (gestures[i].gesture));
+  g_string_append (ui, "</object></child>");
+}
+
 /* Before GTK 4.14, only GtkBuilder can fill a GtkShortcutsWindow. */
 static void
 add_list (GtkApplicationWindow *window)
@@ -129,6 +158,7 @@ add_list (GtkApplicationWindow *window)
                                          "<property name='section-name'>all</property>"
                                          "<property name='max-height'>1000</property>");
 
+  append_gestures (ui);
   for (QuoKeyGroup group = 0; group < QUO_N_KEY_GROUPS; group++)
     append_group (ui, group);
   g_string_append (ui, "</object></child></object></interface>");

@@ -159,6 +159,20 @@ make_head (QuoGuidePage *self)
   return head;
 }
 
+/* The two other pages of advice. */
+static GtkWidget *
+make_links (void)
+{
+  GtkWidget *links = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 8);
+  GtkWidget *costs = quo_box_add (links, quo_button_new (_ ("What Consistency _Costs"), NULL));
+  GtkWidget *strategy = quo_box_add (links, quo_button_new (_ ("New S_trategy"), NULL));
+
+  gtk_widget_set_margin_bottom (links, 12);
+  gtk_actionable_set_action_name (GTK_ACTIONABLE (costs), "win.spectrum");
+  gtk_actionable_set_action_name (GTK_ACTIONABLE (strategy), "win.new-strategy");
+  return links;
+}
+
 static GtkWidget *
 make_scroller (QuoGuidePage *self, GtkWidget *child, const char *css_class)
 {
@@ -213,6 +227,7 @@ quo_guide_page_init (QuoGuidePage *self)
   GtkWidget *left = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
   GtkWidget *right = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
 
+  quo_box_add (left, make_links ());
   quo_box_add (left, make_head (self));
   quo_box_add (left, quo_paragraph_new (_ ("How should this data behave when it is replicated?"),
                                         "guide-lead"));
