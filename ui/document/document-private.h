@@ -106,6 +106,8 @@ struct _QuoDocument
 
   QuoTime time;
   QuoTime ahead;
+  gboolean is_fitted;
+  QuoTime fitted_end; /* 0: the timeline has the whole run */
   guint extend_source;
   guint64 selection;
   guint64 second_selection;

@@ -5,6 +5,7 @@
 #include "document/causality.h"
 #include "document/document-private.h"
 #include "answer/problems.h"
+#include "document/fit.h"
 #include "document/pending.h"
 #include "document/stepping.h"
 #include "run/growth.h"
@@ -117,6 +118,8 @@ move_to (QuoDocument *self, QuoTime time, QuoTime ahead)
   if (time == self->time)
     return;
 
+  if (time > quo_document_timeline_end (self) && !self->preview.is_active)
+    quo_document_set_fitted (self, FALSE);
   self->ahead = ahead;
   self->shows_future &= self->preview.is_active;
   self->time = time;
@@ -142,7 +145,8 @@ quo_document_set_time (QuoDocument *self, QuoTime time)
 void
 quo_document_play_on (QuoDocument *self, QuoTime step)
 {
-  move_to (self, self->time + step, MAX (QUO_AHEAD, 30 * step));
+  move_to (self, MIN (self->time + step, quo_document_timeline_end (self)),
+           MAX (QUO_AHEAD, 30 * step));
 }
 
 /**
@@ -227,7 +231,7 @@ quo_document_step (QuoDocument *self, int direction, QuoLevel lowest, QuoRelevan
             quo_document_set_time (self, quo_trace_time (trace, i));
             return;
           }
-      quo_document_set_time (self, quo_document_end (self));
+      quo_document_set_time (self, quo_document_timeline_end (self));
       return;
     }
 

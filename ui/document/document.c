@@ -5,6 +5,7 @@
 #include "base/gettext.h"
 #include "document/detour.h"
 #include "document/document-private.h"
+#include "document/fit.h"
 #include "document/reading.h"
 #include "document/selected-action.h"
 #include "history/reader.h"
@@ -68,10 +69,10 @@ rests_at_end (QuoDocument *self)
 {
   QuoScenario *scenario = quo_document_scenario (self);
   gboolean is_sketch = scenario != NULL && quo_scenario_task (scenario) == NULL
-                       && !quo_document_is_endless (scenario);
+                       && (!quo_document_is_endless (scenario) || self->fitted_end > 0);
 
   return is_sketch && self->run != NULL && !self->investigation.is_playing && self->time > 0
-         && self->time >= quo_run_end (self->run);
+         && self->time >= quo_document_timeline_end (self);
 }
 
 void
@@ -88,6 +89,7 @@ quo_document_show_run (QuoDocument *self, QuoRun *run)
   g_clear_pointer (&self->replay, quo_replay_free);
   g_clear_pointer (&self->verdicts, quo_verdicts_unref);
   quo_run_prepare_replay (run, NULL);
+  quo_document_update_fit (self);
   if (!self->preview.is_active)
     {
       g_clear_pointer (&self->preview.original, quo_run_unref);
@@ -103,11 +105,11 @@ quo_document_show_run (QuoDocument *self, QuoRun *run)
   quo_document_find_again (self);
   quo_document_select (self, first);
   quo_document_select_second (self, second);
-  if (stays_at_end || self->time > quo_document_end (self))
+  if (stays_at_end || self->time > quo_document_timeline_end (self))
     {
       gboolean shows_future = self->shows_future;
 
-      quo_document_set_time (self, quo_document_end (self));
+      quo_document_set_time (self, quo_document_timeline_end (self));
       self->shows_future = shows_future;
     }
   if (old == NULL)
@@ -273,6 +275,7 @@ take_in (QuoDocument *self,
   g_clear_pointer (&self->verdicts, quo_verdicts_unref);
   quo_document_forget_answer (self);
   quo_document_find_again (self);
+  quo_document_set_fitted (self, FALSE);
   quo_document_set_model (self, 0);
   quo_document_set_shown (self, NULL);
   quo_document_forget_story (self);

@@ -16,6 +16,7 @@ document_sources = files (
   'document.c',
   'draft.c',
   'experiment-task.c',
+  'fit.c',
   'investigation.c',
   'job.c',
   'journal.c',

@@ -3,6 +3,7 @@
 #include "document/player.h"
 
 #include "document/document-private.h"
+#include "document/fit.h"
 #include "story/play-pace.h"
 
 #include <math.h>
@@ -163,11 +164,13 @@ is_over (QuoPlayer *self)
 {
   QuoRun *run = quo_document_run (self->document);
 
-  /* A run that can still grow is not over, nor is one that an edit is about to replace. */
-  return run != NULL && quo_run_status (run) != QUO_SIM_MORE
-         && !quo_document_is_running (self->document)
-         && quo_document_time (self->document)
-              >= quo_document_end (self->document);
+  if (run == NULL || quo_document_is_running (self->document))
+    return FALSE;
+
+  gboolean can_grow = quo_run_status (run) == QUO_SIM_MORE && self->document->fitted_end == 0;
+
+  return !can_grow
+         && quo_document_time (self->document) >= quo_document_timeline_end (self->document);
 }
 
 /**

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "document/fit.h"
 #include "widget/scrubber.h"
 #include "widget/text-size.h"
 #include "widget/time-marks.h"
@@ -33,6 +34,7 @@ struct _QuoScrubber
   QuoTime reach;     /* how far a plain timeline has been watched */
   QuoTime start;     /* of the range that is shown */
   QuoTime length;    /* of that range; 0 for the whole run */
+  QuoTime known_end; /* of the timeline, when the time last moved */
   QuoThemeKind theme;
   GArray *marks;         /* of QuoTimeMark, by time */
   GPtrArray *actions;    /* those of the marks that are actions */
@@ -48,7 +50,7 @@ struct _QuoScrubber
 static inline QuoTime
 get_end (QuoScrubber *self)
 {
-  QuoTime end = self->document != NULL ? quo_document_end (self->document) : 0;
+  QuoTime end = self->document != NULL ? quo_document_timeline_end (self->document) : 0;
 
   return MAX (self->reach > 0 ? MIN (self->reach, end) : end, 1);
 }

@@ -61,6 +61,9 @@ on_time (QuoScrubber *self)
     = self->player != NULL && run != NULL && scenario != NULL && quo_document_is_endless (scenario)
         ? MAX (self->reach, MAX (time, 1))
         : 0;
+  if (self->known_end != quo_document_timeline_end (self->document))
+    redraw (self);
+  self->known_end = quo_document_timeline_end (self->document);
   quo_scrubber_reveal (self, time);
   gtk_widget_queue_draw (GTK_WIDGET (self));
   gtk_accessible_update_property (GTK_ACCESSIBLE (self), GTK_ACCESSIBLE_PROPERTY_VALUE_MIN, 0.0,
