@@ -77,11 +77,11 @@ quo_diagram_class_shows_run (const QuoDiagramClass *klass)
          && klass != &quo_settings_tree_diagram;
 }
 
-/* Returns the views that a pane offers: quo_diagram_classes(), then the figure, and then NULL. */
+/* Returns the views that a pane offers: the figure, then quo_diagram_classes(), and then NULL. */
 const QuoDiagramClass *
 quo_diagram_pane_class (guint nth)
 {
   if (nth >= G_N_ELEMENTS (classes))
     return NULL;
-  return classes[nth] != NULL ? classes[nth] : &quo_figure_diagram;
+  return nth > 0 ? classes[nth - 1] : &quo_figure_diagram;
 }

@@ -4,7 +4,6 @@
 
 #include "diagram/registry.h"
 #include "document/preview.h"
-#include "scenario/program.h"
 #include "widget/names.h"
 #include "widget/pane-tools.h"
 #include "widget/parts.h"
@@ -23,8 +22,8 @@ struct _QuoPane
   GtkWidget parent_instance;
 
   GtkWidget *head;
-  GtkDropDown *chooser;
-  GtkWidget *tabs; /* instead of @chooser; NULL until they are needed */
+  GtkWidget *tabs;
+  GtkWidget *title; /* of a companion, instead of @tabs */
   GtkLabel *name;
   GtkWidget *hint;
   GtkMenuButton *menu_button;
@@ -33,13 +32,9 @@ struct _QuoPane
   QuoDiagramView *diagram_view;
 
   QuoDocument *document;
-  const char *side;   /* as "win.only" knows the pane, or NULL */
   char *view;         /* what a person chose */
-  GPtrArray *offered; /* of const QuoDiagramClass, as the chooser lists them */
+  GPtrArray *offered; /* of const QuoDiagramClass */
   const char *const *tab_ids; /* or NULL */
-  gboolean is_companion;
-  gboolean is_filling;
-  guint costs_source; /* opens that page, or 0 */
   gboolean was_folded; /* before play */
   gboolean is_fresh; /* the next run is the first of its file */
 };
@@ -63,31 +58,15 @@ show_hint (QuoPane *self)
   gboolean is_dragging = scenario != NULL && quo_document_is_previewing (self->document)
                          && gtk_widget_is_focus (GTK_WIDGET (self->diagram_view));
 
-  gtk_label_set_text (GTK_LABEL (self->hint), is_dragging ? _ ("Esc cancels this edit")
-                                                          : _ ("Drag across links to partition"));
-  gtk_widget_set_visible (self->hint,
-                          is_dragging
-                            || (scenario != NULL && !quo_scenario_has_programs (scenario)
-                                && self->side != NULL && *gtk_label_get_text (self->name) == '\0'
-                                && self->tab_ids == NULL && !self->is_companion
-                                && quo_diagram_view_diagram_class (self->diagram_view)
-                                     == quo_diagram_class_find ("network")));
+  gtk_widget_set_visible (self->hint, is_dragging);
 }
 
 static void
 show_view (QuoPane *self, const char *id)
 {
-  const QuoDiagramClass *klass = quo_diagram_class_find (id);
-  const char *summary
-    = klass != NULL && klass->summary != NULL ? klass->summary : "";
-  const char *tip = *summary != '\0' ? g_dgettext (GETTEXT_PACKAGE, summary) : _ ("View");
-
   quo_diagram_view_set_diagram (self->diagram_view, id);
-  show_hint (self);
-  if (self->tab_ids != NULL)
-    quo_view_tabs_show (self->tabs, id);
-  if (g_strcmp0 (gtk_widget_get_tooltip_text (GTK_WIDGET (self->chooser)), tip) != 0)
-    gtk_widget_set_tooltip_text (GTK_WIDGET (self->chooser), tip);
+  gtk_label_set_text (GTK_LABEL (self->title), _ (quo_diagram_class_find (id)->title));
+  quo_view_tabs_show (self->tabs, id);
 }
 
 static void
@@ -107,131 +86,47 @@ choose_spacing (QuoPane *self, QuoRun *run)
   self->is_fresh = FALSE;
 }
 
-/* Until there is a run, the list holds only the chosen view. */
-static void
-show_wanted (QuoPane *self)
+static QuoRun *
+get_run (QuoPane *self)
 {
-  const QuoDiagramClass *klass
-    = self->view != NULL ? quo_diagram_class_find (self->view) : NULL;
-  const char *titles[] = { NULL, NULL };
-  g_autoptr (GtkStringList) list = NULL;
-
-  if (klass == NULL)
-    return;
-  titles[0] = g_dgettext (GETTEXT_PACKAGE, klass->title);
-  list = gtk_string_list_new (titles);
-  self->is_filling = TRUE;
-  g_ptr_array_set_size (self->offered, 0);
-  gtk_drop_down_set_model (self->chooser, G_LIST_MODEL (list));
-  self->is_filling = FALSE;
+  return self->document != NULL ? quo_document_run (self->document) : NULL;
 }
 
 static gboolean
-has_titles (QuoPane *self, GtkStringList *titles)
+can_show (QuoPane *self, const char *id)
 {
-  GtkStringList *own = GTK_STRING_LIST (gtk_drop_down_get_model (self->chooser));
-
-  /* Past its end a list has NULL. */
-  for (guint i = 0; own != NULL && i <= g_list_model_get_n_items (G_LIST_MODEL (titles)); i++)
-    if (g_strcmp0 (gtk_string_list_get_string (own, i), gtk_string_list_get_string (titles, i)))
-      return FALSE;
-  return own != NULL;
+  return id != NULL
+         && (get_run (self) == NULL
+             || g_ptr_array_find (self->offered, quo_diagram_class_find (id), NULL));
 }
 
 /* Only views that have something to show of this run can be chosen. */
 static void
-fill_chooser (QuoPane *self)
+offer_views (QuoPane *self)
 {
-  QuoRun *run
-    = self->document != NULL ? quo_document_run (self->document) : NULL;
+  QuoRun *run = get_run (self);
   const QuoDiagramClass *each = NULL;
-  g_autoptr (GtkStringList) titles = gtk_string_list_new (NULL);
-  guint selected = 0;
 
-  if (run == NULL)
-    {
-      show_wanted (self);
-      return;
-    }
-
-  choose_spacing (self, run);
-  self->is_filling = TRUE;
   g_ptr_array_set_size (self->offered, 0);
-  for (guint i = 0; (each = quo_diagram_pane_class (i)) != NULL; i++)
-    {
-      if (!each->is_offered (run))
-        continue;
-      if (g_strcmp0 (each->id, self->view) == 0)
-        selected = self->offered->len;
+  for (guint i = 0; run != NULL && (each = quo_diagram_pane_class (i)) != NULL; i++)
+    if (each->is_offered (run))
       g_ptr_array_add (self->offered, (gpointer) each);
-      gtk_string_list_append (titles,
-                              g_dgettext (GETTEXT_PACKAGE, each->title));
-    }
-  /* The spectrum needs many runs, so it opens a page of its own. */
-  if (quo_run_scenario (run) != NULL)
-    gtk_string_list_append (titles, _ ("Costs…"));
-  if (!has_titles (self, titles))
-    gtk_drop_down_set_model (self->chooser, G_LIST_MODEL (titles));
-  if (self->tab_ids != NULL)
-    quo_view_tabs_fill (self->tabs, self->tab_ids, self->offered);
-  if (self->offered->len > 0)
-    {
-      const QuoDiagramClass *klass
-        = g_ptr_array_index (self->offered, selected);
-
-      gtk_drop_down_set_selected (self->chooser, selected);
-      show_view (self, klass->id);
-    }
-  self->is_filling = FALSE;
+  if (run != NULL)
+    choose_spacing (self, run);
+  quo_view_tabs_fill (self->tabs, self->tab_ids, run);
+  if (can_show (self, self->view))
+    show_view (self, self->view);
+  else if (self->offered->len > 0)
+    show_view (self, ((const QuoDiagramClass *) self->offered->pdata[0])->id);
 }
 
-/* Selects a view in the present list. The list must not be replaced while it notifies. */
 static void
-select_view (QuoPane *self, const char *id)
-{
-  for (guint i = 0; i < self->offered->len; i++)
-    {
-      const QuoDiagramClass *klass = g_ptr_array_index (self->offered, i);
-
-      if (!g_str_equal (klass->id, id))
-        continue;
-      self->is_filling = TRUE;
-      gtk_drop_down_set_selected (self->chooser, i);
-      self->is_filling = FALSE;
-      show_view (self, id);
-    }
-}
-
-/* Leaving the page can replace the chooser's list, so it waits until the chooser has notified. */
-static gboolean
-open_costs (gpointer user_data)
+fill_more (GtkMenuButton *button, gpointer user_data)
 {
   QuoPane *self = user_data;
+  g_autoptr (GMenuModel) menu = quo_view_tabs_list_more (self->tab_ids, get_run (self));
 
-  self->costs_source = 0;
-  gtk_widget_activate_action (GTK_WIDGET (self), "win.compare", NULL);
-  return G_SOURCE_REMOVE;
-}
-
-static void
-on_chosen (QuoPane *self)
-{
-  guint selected = gtk_drop_down_get_selected (self->chooser);
-
-  if (self->is_filling || self->offered->len == 0
-      || selected == GTK_INVALID_LIST_POSITION)
-    return;
-  if (selected >= self->offered->len)
-    {
-      select_view (self, quo_diagram_view_diagram_class (self->diagram_view)->id);
-      if (self->costs_source == 0)
-        self->costs_source = g_idle_add_full (G_PRIORITY_HIGH, open_costs, self, NULL);
-      return;
-    }
-
-  const QuoDiagramClass *klass = g_ptr_array_index (self->offered, selected);
-
-  quo_pane_set_view (self, klass->id);
+  gtk_menu_button_set_menu_model (button, menu);
 }
 
 static void
@@ -256,7 +151,8 @@ list_companions (QuoPane *self)
       const QuoDiagramClass *klass = g_ptr_array_index (self->offered, i);
       g_autofree char *action = g_strconcat ("tabs.show-beside::", klass->id, NULL);
 
-      if (klass != quo_diagram_view_diagram_class (self->diagram_view))
+      if (klass != quo_diagram_view_diagram_class (self->diagram_view)
+          && quo_view_is_listed (klass, get_run (self)))
         g_menu_append (menu, g_dgettext (GETTEXT_PACKAGE, klass->title), action);
     }
   return G_MENU_MODEL (menu);
@@ -269,7 +165,6 @@ fill_menu (GtkMenuButton *button, gpointer user_data)
   const QuoDiagramClass *klass = quo_diagram_view_diagram_class (self->diagram_view);
   g_autoptr (GMenu) menu = g_menu_new ();
   g_autoptr (GMenu) options = g_menu_new ();
-  g_autofree char *only = g_strconcat ("win.only::", self->side, NULL);
   gboolean is_folded = FALSE;
 
   g_object_get (self->diagram_view, "folded", &is_folded, NULL);
@@ -287,8 +182,6 @@ fill_menu (GtkMenuButton *button, gpointer user_data)
 
       g_menu_append_submenu (options, _ ("Show Beside"), companions);
     }
-  else if (self->side != NULL && !self->is_companion)
-    g_menu_append (options, _ ("Collapse or Expand the Other View"), only);
   g_menu_append_section (menu, NULL, G_MENU_MODEL (options));
   gtk_menu_button_set_menu_model (button, G_MENU_MODEL (menu));
 }
@@ -331,7 +224,6 @@ quo_pane_dispose (GObject *object)
 {
   QuoPane *self = QUO_PANE (object);
 
-  g_clear_handle_id (&self->costs_source, g_source_remove);
   quo_pane_set_document (self, NULL);
   g_clear_pointer (&self->head, gtk_widget_unparent);
   g_clear_pointer (&self->rules, gtk_widget_unparent);
@@ -369,13 +261,12 @@ quo_pane_class_init (QuoPaneClass *klass)
   gtk_widget_class_set_template_from_resource (
     widget_class, "/io/github/quorate/Quorate/pane.ui");
   gtk_widget_class_bind_template_child (widget_class, QuoPane, head);
-  gtk_widget_class_bind_template_child (widget_class, QuoPane, chooser);
+  gtk_widget_class_bind_template_child (widget_class, QuoPane, title);
   gtk_widget_class_bind_template_child (widget_class, QuoPane, name);
   gtk_widget_class_bind_template_child (widget_class, QuoPane, hint);
   gtk_widget_class_bind_template_child (widget_class, QuoPane, menu_button);
   gtk_widget_class_bind_template_child (widget_class, QuoPane, scroller);
   gtk_widget_class_bind_template_child (widget_class, QuoPane, diagram_view);
-  gtk_widget_class_bind_template_callback (widget_class, on_chosen);
   gtk_widget_class_set_css_name (widget_class, "pane");
 }
 
@@ -390,7 +281,8 @@ quo_pane_init (QuoPane *self)
                               self->hint);
   self->rules = quo_rule_bar_new (self->diagram_view);
   gtk_widget_set_parent (self->rules, GTK_WIDGET (self));
-  quo_set_choice (self->chooser, _ ("View"));
+  self->tabs = quo_view_tabs_new (fill_more, self);
+  gtk_box_prepend (GTK_BOX (self->head), self->tabs);
   quo_name_controls (GTK_WIDGET (self));
   gtk_menu_button_set_create_popup_func (self->menu_button, fill_menu, self, NULL);
 }
@@ -414,12 +306,12 @@ quo_pane_set_document (QuoPane *self, QuoDocument *document)
   if (document == NULL)
     return;
   g_signal_connect_swapped (document, "preview", G_CALLBACK (show_hint), self);
-  g_signal_connect_swapped (document, "notify::run", G_CALLBACK (fill_chooser),
+  g_signal_connect_swapped (document, "notify::run", G_CALLBACK (offer_views),
                             self);
   g_signal_connect_swapped (document, "notify::file", G_CALLBACK (on_file),
                             self);
   self->is_fresh = TRUE;
-  fill_chooser (self);
+  offer_views (self);
 }
 
 /**
@@ -448,13 +340,8 @@ quo_pane_set_view (QuoPane *self, const char *id)
     return;
   g_free (self->view);
   self->view = g_strdup (id);
-  if (self->document == NULL || quo_document_run (self->document) == NULL)
-    {
-      show_view (self, id);
-      show_wanted (self);
-    }
-  else
-    select_view (self, id);
+  if (can_show (self, id))
+    show_view (self, id);
   g_object_notify_by_pspec (G_OBJECT (self), props[PROP_VIEW]);
 }
 
@@ -468,17 +355,6 @@ quo_pane_view (QuoPane *self)
 {
   g_return_val_if_fail (QUO_IS_PANE (self), NULL);
   return self->view;
-}
-
-/**
- * quo_pane_set_side:
- * @side: "left" or "right", as "win.only" knows the pane
- */
-void
-quo_pane_set_side (QuoPane *self, const char *side)
-{
-  g_return_if_fail (QUO_IS_PANE (self));
-  self->side = g_intern_string (side);
 }
 
 /**
@@ -502,7 +378,6 @@ quo_pane_set_run_name (QuoPane *self, const char *name)
 {
   g_return_if_fail (QUO_IS_PANE (self));
   gtk_label_set_text (self->name, name);
-  show_hint (self);
 }
 
 /**
@@ -517,7 +392,7 @@ quo_pane_set_learning (QuoPane *self, gboolean is_learning)
   quo_diagram_view_hide_future (self->diagram_view, is_learning);
 }
 
-/* Replaces the list of views with tabs for @ids, which must be static. NULL restores the list. */
+/* Gives tabs to the views @ids, which must be static. With NULL, one menu lists all views. */
 void
 quo_pane_set_tabs (QuoPane *self, const char *const *ids)
 {
@@ -525,30 +400,20 @@ quo_pane_set_tabs (QuoPane *self, const char *const *ids)
 
   if (ids == self->tab_ids)
     return;
-  if (self->tabs == NULL)
-    {
-      self->tabs = quo_view_tabs_new ();
-      gtk_box_insert_child_after (GTK_BOX (self->head), self->tabs, GTK_WIDGET (self->chooser));
-    }
   if (quo_child_with_focus (self->head) != NULL)
     gtk_widget_grab_focus (GTK_WIDGET (self->diagram_view));
   self->tab_ids = ids;
-  gtk_widget_set_visible (self->tabs, ids != NULL);
-  gtk_widget_set_visible (GTK_WIDGET (self->chooser), ids == NULL);
-  show_hint (self);
-  if (ids == NULL)
-    return;
-  quo_view_tabs_fill (self->tabs, ids, self->offered);
+  quo_view_tabs_fill (self->tabs, ids, get_run (self));
   quo_view_tabs_show (self->tabs, self->view);
 }
 
-/* A companion is too narrow for a hint. */
+/* A companion has only a title, because its view is chosen in the main pane. */
 void
-quo_pane_set_companion (QuoPane *self, gboolean is_companion)
+quo_pane_make_companion (QuoPane *self)
 {
   g_return_if_fail (QUO_IS_PANE (self));
-  self->is_companion = is_companion;
-  show_hint (self);
+  gtk_widget_set_visible (self->tabs, FALSE);
+  gtk_widget_set_visible (self->title, TRUE);
 }
 
 /* Adds @tool to the head, before the menu. */

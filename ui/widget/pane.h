@@ -19,8 +19,6 @@ void            quo_pane_set_theme    (QuoPane      *self,
 void            quo_pane_set_view     (QuoPane      *self,
                                        const char   *id);
 const char     *quo_pane_view         (QuoPane      *self);
-void            quo_pane_set_side     (QuoPane      *self,
-                                       const char   *side);
 void            quo_pane_set_run_name (QuoPane      *self,
                                        const char   *name);
 void            quo_pane_set_learning (QuoPane      *self,
@@ -28,7 +26,7 @@ void            quo_pane_set_learning (QuoPane      *self,
 QuoDiagramView *quo_pane_diagram_view (QuoPane      *self);
 
 void quo_pane_set_tabs (QuoPane *self, const char *const *ids);
-void quo_pane_set_companion (QuoPane *self, gboolean is_companion);
+void quo_pane_make_companion (QuoPane *self);
 void quo_pane_add_tool (QuoPane *self, GtkWidget *tool);
 void quo_pane_set_playing (QuoPane *self, gboolean is_playing);
 

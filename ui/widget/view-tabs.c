@@ -15,9 +15,10 @@ make_label (const char *text)
   return g_object_new (GTK_TYPE_LABEL, "label", text, "ellipsize", PANGO_ELLIPSIZE_END, NULL);
 }
 
-/* The box keeps its buttons, so that none is removed while it has the focus. */
+/* The box keeps its buttons, so that none is removed while it has the focus. @fill_more is called
+ * whenever the menu opens. */
 GtkWidget *
-quo_view_tabs_new (void)
+quo_view_tabs_new (GtkMenuButtonCreatePopupFunc fill_more, gpointer user_data)
 {
   GtkWidget *tabs = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 2);
 
@@ -25,55 +26,77 @@ quo_view_tabs_new (void)
   gtk_widget_set_valign (tabs, GTK_ALIGN_CENTER);
   for (guint i = 0; i < QUO_TABS_MAX; i++)
     quo_box_add (tabs, g_object_new (GTK_TYPE_TOGGLE_BUTTON, "child", make_label (""),
-                                     "focus-on-click", FALSE, NULL));
+                                     "focus-on-click", FALSE, "visible", FALSE, NULL));
   quo_box_add (tabs, g_object_new (GTK_TYPE_MENU_BUTTON, "child", make_label (""),
                                    "always-show-arrow", TRUE, NULL));
+  gtk_menu_button_set_create_popup_func (GTK_MENU_BUTTON (gtk_widget_get_last_child (tabs)), fill_more, user_data, NULL);
   return tabs;
 }
 
 static void
 set_tab (GtkWidget *button, const QuoDiagramClass *klass)
 {
-  gtk_label_set_text (GTK_LABEL (gtk_button_get_child (GTK_BUTTON (button))), _ (klass->title));
+  GtkLabel *label = GTK_LABEL (gtk_button_get_child (GTK_BUTTON (button)));
+
+  if (g_str_equal (gtk_label_get_text (label), _ (klass->title)))
+    return;
+  gtk_label_set_text (label, _ (klass->title));
   gtk_widget_set_tooltip_text (button, _ (klass->summary));
   quo_set_name (button, _ (klass->title));
   gtk_actionable_set_action_target (GTK_ACTIONABLE (button), "s", klass->id);
   gtk_actionable_set_action_name (GTK_ACTIONABLE (button), "pane.view");
 }
 
+/* Returns whether a menu lists the view for @run. */
+gboolean
+quo_view_is_listed (const QuoDiagramClass *klass, QuoRun *run)
+{
+  return run != NULL && klass->is_offered (run);
+}
+
 /**
  * quo_view_tabs_fill:
- * @ids: of the views that get a tab if they are offered
- * @offered: (element-type QuoDiagramClass): the views of the run; empty while there is none
+ * @ids: (nullable): of the views that get a tab if @run offers them
+ * @run: (nullable): %NULL while it is being simulated
  */
 void
-quo_view_tabs_fill (GtkWidget *tabs, const char *const *ids, GPtrArray *offered)
+quo_view_tabs_fill (GtkWidget *tabs, const char *const *ids, QuoRun *run)
 {
   GtkWidget *button = gtk_widget_get_first_child (tabs);
-  g_autoptr (GMenu) menu = g_menu_new ();
-  guint n_ids = g_strv_length ((char **) ids);
+  guint n_ids = ids != NULL ? g_strv_length ((char **) ids) : 0;
 
   g_assert (n_ids <= QUO_TABS_MAX);
   for (guint i = 0; i < QUO_TABS_MAX; i++, button = gtk_widget_get_next_sibling (button))
     {
       const QuoDiagramClass *klass = i < n_ids ? quo_diagram_class_find (ids[i]) : NULL;
-      gboolean is_offered
-        = klass != NULL && (offered->len == 0 || g_ptr_array_find (offered, klass, NULL));
+      gboolean is_offered = klass != NULL && (run == NULL || klass->is_offered (run));
 
       if (is_offered)
         set_tab (button, klass);
       gtk_widget_set_visible (button, is_offered);
     }
-  for (guint i = 0; i < offered->len; i++)
-    {
-      const QuoDiagramClass *klass = offered->pdata[i];
-      g_autofree char *action = g_strconcat ("pane.view::", klass->id, NULL);
+}
 
-      if (!g_strv_contains (ids, klass->id))
+/* Returns a menu of the views without a tab. Beside tabs, Algorithm has a button of its own. */
+GMenuModel *
+quo_view_tabs_list_more (const char *const *ids, QuoRun *run)
+{
+  GMenu *menu = g_menu_new ();
+
+  for (guint i = 0; quo_diagram_pane_class (i) != NULL; i++)
+    {
+      const QuoDiagramClass *klass = quo_diagram_pane_class (i);
+      g_autofree char *action = g_strconcat ("pane.view::", klass->id, NULL);
+      gboolean has_button
+        = ids != NULL && (g_strv_contains (ids, klass->id) || g_str_equal (klass->id, "algorithm"));
+
+      if (!has_button && quo_view_is_listed (klass, run))
         g_menu_append (menu, _ (klass->title), action);
     }
-  g_menu_append (menu, _ ("Costs…"), "win.compare");
-  gtk_menu_button_set_menu_model (GTK_MENU_BUTTON (button), G_MENU_MODEL (menu));
+  /* The costs need many runs, so they have a page of their own. */
+  if (run != NULL && quo_run_scenario (run) != NULL)
+    g_menu_append (menu, _ ("Costs…"), "win.compare");
+  return G_MENU_MODEL (menu);
 }
 
 static gboolean

@@ -4,12 +4,16 @@
 /* The tabs that choose the view of a pane, and the menu of its other views. They use the action
  * "pane.view". */
 
+#include "diagram/diagram.h"
+
 #include <gtk/gtk.h>
 
 G_BEGIN_DECLS
 
-GtkWidget *quo_view_tabs_new (void);
-void quo_view_tabs_fill (GtkWidget *tabs, const char *const *ids, GPtrArray *offered);
+GtkWidget *quo_view_tabs_new (GtkMenuButtonCreatePopupFunc fill_more, gpointer user_data);
+gboolean quo_view_is_listed (const QuoDiagramClass *klass, QuoRun *run);
+GMenuModel *quo_view_tabs_list_more (const char *const *ids, QuoRun *run);
+void quo_view_tabs_fill (GtkWidget *tabs, const char *const *ids, QuoRun *run);
 void quo_view_tabs_show (GtkWidget *tabs, const char *id);
 
 G_END_DECLS

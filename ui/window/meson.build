@@ -128,7 +128,6 @@ window_lib = static_library (
   'run/run-page-panels.c',
   'run/run-page-play.c',
   'run/run-page-sidebar.c',
-  'run/run-page-stack.c',
   'run/run-page-tabs.c',
   'run/run-page-text.c',
   'run/run-page-views.c',

@@ -245,6 +245,8 @@ open_file (QuoWindow *self, GFile *file, QuoDraft *agreed)
       quo_recent_files_add (file, description);
       quo_window_fill_recent (self);
     }
+  if (!is_strategy)
+    quo_run_page_play_file (self->page);
   quo_window_show_draft (self, draft);
   return TRUE;
 }

@@ -98,12 +98,14 @@ has_layouts (QuoWindow *self)
          && quo_document_scenario (self->document) != NULL;
 }
 
-/* A starter has nothing to show in Learn until the user adds captions. */
+/* Learn has nothing to add without narration, an exercise or a playground. */
 static gboolean
-lacks_lesson (QuoWindow *self)
+has_lesson (QuoWindow *self)
 {
-  return quo_run_page_has_tabs (self->page)
-         && quo_scenario_n_story (quo_document_scenario (self->document)) == 0;
+  QuoScenario *scenario = quo_document_scenario (self->document);
+
+  return quo_scenario_n_story (scenario) > 0 || quo_scenario_task (scenario) != NULL
+         || g_strv_contains (quo_scenario_tags (scenario), "playground");
 }
 
 /* Returns @model with its submenus as sections. When a submenu is removed, GTK keeps the pages of
@@ -159,6 +161,7 @@ quo_window_update_header (QuoWindow *self)
   gboolean is_page = place == QUO_PLACE_PAGE;
   gboolean is_learning = quo_run_page_layout (self->page) == QUO_LAYOUT_LEARN;
   gboolean is_offered = has_layouts (self);
+  gboolean has_switcher = is_offered && (is_learning || has_lesson (self));
   gboolean has_sidebar = is_page && self->presentation == NULL;
   gboolean is_folded = self->is_narrow && is_page && !is_learning;
   gboolean has_edits = quo_draft_undo_name (draft) != NULL || quo_draft_redo_name (draft) != NULL;
@@ -169,14 +172,14 @@ quo_window_update_header (QuoWindow *self)
   update_action (self, "page", has_sidebar, page_name (self));
   update_action (self, "switch-layout", is_offered, NULL);
   gtk_widget_set_visible (self->sidebar_button, has_sidebar && !is_learning);
-  gtk_widget_set_visible (self->layout_switcher, is_offered && !is_folded && !lacks_lesson (self));
+  gtk_widget_set_visible (self->layout_switcher, has_switcher && !is_folded);
   gtk_widget_set_visible (self->open_button, !is_page);
   gtk_widget_set_visible (self->undo_button, has_undo);
   gtk_widget_set_visible (self->redo_button, has_undo);
   gtk_widget_set_visible (self->export_button,
                           !is_folded && place != QUO_PLACE_START && place != QUO_PLACE_EXPERIMENT);
   fill_overflow (self, (is_page ? OVERFLOW_FILES : 0U) | (is_folded ? OVERFLOW_EDITS : 0U)
-                         | (is_folded && is_offered ? OVERFLOW_LEARN : 0U));
+                         | (is_folded && has_switcher ? OVERFLOW_LEARN : 0U));
 }
 
 /* GTK gives the title its width first, and would shorten the buttons instead. */

@@ -553,9 +553,9 @@ static const QuoForm facts_form = {
   .kind = QUO_FORM_MAP, .item = &hashes_form, .expected = N_("an object of hashes"),
 };
 static const QuoKey views_keys[] = {
-  { "left", &recorded_form, OPT, N_("view of the left pane, unless that was folded away") },
-  { "right", &recorded_form, OPT, N_("view of the right pane, unless that was folded away") },
-  { "front", &recorded_form, OPT, N_("view of the main diagram, which opens with tabs") },
+  { "left", &recorded_form, OPT, N_("view of the left pane") },
+  { "right", &recorded_form, OPT, N_("view of the right pane, if that was open") },
+  { "front", &recorded_form, OPT, N_("which of the two views is the main diagram") },
   { NULL }
 };
 static const QuoForm views_form = {

@@ -62,6 +62,25 @@ write_file (Fixture *fixture, const char *name, const char *text)
   return g_file_new_for_path (path);
 }
 
+/* Chooses the main diagram and its companion, which gets half of the width. NULL closes that. */
+static inline void
+show_views (QuoWindow *window, const char *main_view, const char *companion)
+{
+  GtkWidget *pane = GTK_WIDGET (quo_run_page_pane (quo_window_page (window), 0));
+  GtkWidget *split = gtk_widget_get_parent (pane);
+
+  if (gtk_widget_get_visible (gtk_paned_get_end_child (GTK_PANED (split))))
+    g_assert_true (gtk_widget_activate_action (pane, "win.only", "s", "left"));
+  g_assert_true (gtk_widget_activate_action (pane, "pane.view", "s", main_view));
+  if (companion != NULL)
+    {
+      g_assert_true (gtk_widget_activate_action (pane, "tabs.show-beside", "s", companion));
+      wait_for_layout (window);
+      gtk_paned_set_position (GTK_PANED (split), (int) (gtk_widget_get_width (split) * 0.48));
+    }
+  wait_until_idle (window);
+}
+
 static inline void
 set_up (Fixture *fixture, gconstpointer data)
 {
@@ -77,7 +96,7 @@ set_up (Fixture *fixture, gconstpointer data)
   gtk_window_present (GTK_WINDOW (fixture->window));
   idle_set_skips_jobs (FALSE);
   wait_for_size (fixture);
-  wait_until_idle (fixture->window);
+  show_views (fixture->window, "network", "sequence");
 }
 
 static inline void

@@ -76,12 +76,9 @@ static inline QuoDiagramView *
 starter_view (Fixture *fixture, const char *id)
 {
   QuoRunPage *page = quo_window_page (fixture->window);
+  QuoDiagramView *view = quo_pane_diagram_view (quo_run_page_pane (page, 0));
 
-  quo_run_page_show_view (page, id);
-
-  gboolean is_left = g_str_equal (quo_pane_view (quo_run_page_pane (page, 0)), id);
-  QuoDiagramView *view = quo_pane_diagram_view (quo_run_page_pane (page, is_left ? 0 : 1));
-
+  quo_pane_set_view (quo_run_page_pane (page, 0), id);
   g_assert_cmpstr (quo_diagram_view_diagram_class (view)->id, ==, id);
   gtk_widget_grab_focus (GTK_WIDGET (view));
   hands_rest (view);

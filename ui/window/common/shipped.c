@@ -22,8 +22,8 @@ is_below (const char *path, const char *folder)
 }
 
 /* Returns whether @file, which may be NULL, is in the folder of the start page's starters. */
-gboolean
-quo_is_starter_file (GFile *file)
+static gboolean
+is_starter_file (GFile *file)
 {
   const char *path = file != NULL ? g_file_peek_path (file) : NULL;
   g_autofree char *real = path != NULL ? quo_path_resolve (path) : NULL;
@@ -52,7 +52,7 @@ quo_is_shipped (GFile *file)
 
   if (real == NULL)
     return FALSE;
-  if (is_below (real, gallery) || is_below (real, strategies) || quo_is_starter_file (file))
+  if (is_below (real, gallery) || is_below (real, strategies) || is_starter_file (file))
     return TRUE;
 
   /* Examples in any copy of the source tree count too. */

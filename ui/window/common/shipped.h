@@ -8,7 +8,6 @@
 G_BEGIN_DECLS
 
 gboolean quo_is_shipped     (GFile      *file);
-gboolean quo_is_starter_file (GFile     *file);
 char    *quo_gallery_folder (void);
 GFile   *quo_bundled_file   (const char *name);
 char    *quo_bundled_name   (GFile      *file);

@@ -6,6 +6,7 @@
 #include "window/run/run-page-private.h"
 
 #include "document/detour.h"
+#include "document/fit.h"
 #include "document/investigation.h"
 #include "scenario/origin.h"
 #include "widget/hidden-parts.h"
@@ -55,10 +56,13 @@ quo_run_page_show_bars (QuoRunPage *self)
   gtk_widget_set_visible (GTK_WIDGET (self->story),
                           has_views && (is_learning || self->is_narrating));
   gtk_widget_set_visible (GTK_WIDGET (self->transport), has_views);
+
+  /* Beside narration, or for an imported file, the sentence takes room only once it is needed. */
+  gboolean reserves_sentence
+    = !is_learning && !self->is_narrating && quo_document_scenario (self->document) != NULL;
+
   gtk_widget_set_visible (GTK_WIDGET (self->sentence),
-                          has_views
-                            && (quo_run_page_has_tabs (self)
-                                || quo_sentence_bar_is_wanted (self->sentence)));
+                          has_views && (reserves_sentence || quo_sentence_bar_is_wanted (self->sentence)));
   hide_parts_of_panes (self);
 }
 
@@ -71,7 +75,6 @@ apply (QuoRunPage *self)
   quo_pane_set_learning (self->right, is_learning);
   quo_lesson_player_set_active (self->lesson, is_learning);
   quo_run_page_choose_page (self);
-  quo_run_page_stack_panes (self);
   quo_run_page_show_panels (self);
 }
 
@@ -120,8 +123,7 @@ quo_run_page_set_layout (QuoRunPage *self, QuoLayout layout)
   quo_run_page_leave_answer (self);
   quo_runs_strip_end_comparison (self->runs);
   self->is_narrating = quo_scenario_n_own_steps (quo_document_scenario (self->document)) > 0;
-  if (self->crowded != NULL)
-    gtk_widget_set_visible (GTK_WIDGET (g_steal_pointer (&self->crowded)), TRUE);
+  quo_document_set_fitted (self->document, FALSE);
   if (layout == QUO_LAYOUT_LEARN && quo_document_end_detour (self->document))
     notice = g_strdup (_ ("The lesson continues without your edits. Undo restores them."));
   if (self->layout == QUO_LAYOUT_LEARN)
@@ -233,10 +235,8 @@ follow_step (QuoRunPage *self)
   self->followed_step = step;
   if (step < 0 || quo_document_has_left_story (self->document, (guint) step))
     return;
-  self->is_choosing = TRUE;
   quo_run_page_show_view (
     self, quo_scenario_story (quo_document_scenario (self->document), (guint) step)->show);
-  self->is_choosing = FALSE;
 }
 
 static void
@@ -244,8 +244,6 @@ on_comparing (QuoRunPage *self)
 {
   quo_run_page_set_layout (self, QUO_LAYOUT_SCENARIO);
   quo_run_page_hide_text (self);
-  quo_run_page_set_pane_visible (self, self->left, TRUE);
-  quo_run_page_set_pane_visible (self, self->right, TRUE);
 }
 
 /* To be called once the page has its document. */

@@ -40,19 +40,15 @@ cover (QuoRunPage *self, gboolean is_covered)
 static void
 set_free (QuoRunPage *self, gboolean is_free)
 {
-  g_autofree char *view = quo_settings_get_string (self->settings, "left-view");
-
   if (is_free == self->is_free)
     return;
   self->is_free = is_free;
   self->followed_step = -1;
-  if (quo_run_page_has_tabs (self))
+  quo_run_page_arrange_tabs (self);
+  if (!is_free)
     return;
-  self->is_choosing = TRUE;
-  quo_pane_set_view (self->left, is_free ? "network" : view);
-  self->is_choosing = FALSE;
-  quo_run_page_set_pane_visible (self, self->left, TRUE);
-  quo_run_page_set_pane_visible (self, self->right, !is_free);
+  quo_pane_set_view (self->left, "network");
+  quo_run_page_set_pane_visible (self, self->right, FALSE);
 }
 
 /* Shows the lesson or the panes, with their bars. */
@@ -76,7 +72,7 @@ is_view_of_panes (const QuoDiagramClass *view)
   return FALSE;
 }
 
-/* Gives a pane the view of the lesson's step, for Investigate or an export to start from. */
+/* Makes the view of the lesson's step the main diagram, for Investigate or an export to start from. */
 void
 quo_run_page_adopt_lesson_view (QuoRunPage *self)
 {
@@ -84,11 +80,7 @@ quo_run_page_adopt_lesson_view (QuoRunPage *self)
 
   if (beat == NULL || !is_view_of_panes (beat->view))
     return;
-  self->is_choosing = TRUE;
-  quo_run_page_show_view (self, beat->view->id);
-  self->is_choosing = FALSE;
-  self->active
-    = g_strcmp0 (quo_pane_view (self->left), beat->view->id) == 0 ? self->left : self->right;
+  quo_run_page_set_main_view (self, beat->view->id);
 }
 
 static void

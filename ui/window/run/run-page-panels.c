@@ -5,6 +5,7 @@
 #include "window/run/run-page-private.h"
 
 #include "document/stepping.h"
+#include "widget/diagram-view-excerpt.h"
 #include "widget/diagram-view-steps.h"
 #include "widget/parts.h"
 #include "widget/wrap-layout.h"
@@ -18,24 +19,6 @@ quo_run_page_is_narrow (QuoRunPage *self)
   return self->sides_width > 0 && self->sides_width < TWO_VIEWS_ROOM * self->text_scale;
 }
 
-/* A narrow page shows only the pane in use, unless they are stacked or compare two runs. */
-static void
-give_way (QuoRunPage *self)
-{
-  QuoPane *other = self->active == self->left ? self->right : self->left;
-  gboolean keeps_both = self->layout == QUO_LAYOUT_LEARN || quo_run_page_is_stacked (self)
-                        || gtk_widget_get_visible (GTK_WIDGET (self->runs));
-  gboolean is_crowded = quo_run_page_is_narrow (self) && !keeps_both;
-
-  if (!is_crowded && self->crowded != NULL)
-    gtk_widget_set_visible (GTK_WIDGET (g_steal_pointer (&self->crowded)), TRUE);
-  if (!is_crowded || !gtk_widget_get_visible (GTK_WIDGET (self->left))
-      || !gtk_widget_get_visible (GTK_WIDGET (self->right)))
-    return;
-  self->crowded = other;
-  quo_run_page_set_pane_visible (self, other, FALSE);
-}
-
 void
 quo_run_page_show_panels (QuoRunPage *self)
 {
@@ -43,8 +26,6 @@ quo_run_page_show_panels (QuoRunPage *self)
     return;
   quo_run_page_fit_sidebar (self);
   quo_run_page_arrange_tabs (self);
-  if (!quo_run_page_has_tabs (self))
-    give_way (self);
 }
 
 /* A pane hands the focus to the other one before it is hidden. GTK would move the focus
@@ -107,6 +88,22 @@ update_stepping (QuoRunPage *self)
   quo_run_page_fit_sidebar (self);
 }
 
+static void
+outline_excerpt (QuoRunPage *self)
+{
+  GArray *outlined = NULL;
+
+  for (guint i = 0; i < 2 && outlined == NULL; i++)
+    {
+      QuoPane *pane = quo_run_page_pane (self, i);
+      GArray *periods = quo_diagram_view_drawn_periods (quo_pane_diagram_view (pane));
+
+      if (gtk_widget_get_visible (GTK_WIDGET (pane)) && periods->len > 0)
+        outlined = periods;
+    }
+  quo_scrubber_outline (quo_timeline_bar_scrubber (self->transport), outlined);
+}
+
 void
 quo_run_page_init_dividers (QuoRunPage *self)
 {
@@ -126,12 +123,14 @@ quo_run_page_init_dividers (QuoRunPage *self)
                                G_CONNECT_SWAPPED);
       g_signal_connect_object (quo_pane_diagram_view (panes[i]), "notify::diagram",
                                G_CALLBACK (update_stepping), self, G_CONNECT_SWAPPED);
+      g_signal_connect_object (panes[i], "notify::visible", G_CALLBACK (outline_excerpt), self,
+                               G_CONNECT_SWAPPED);
+      g_signal_connect_object (quo_pane_diagram_view (panes[i]), "excerpt-changed",
+                               G_CALLBACK (outline_excerpt), self, G_CONNECT_SWAPPED);
       g_signal_connect_object (panes[i], "map", G_CALLBACK (update_stepping), self,
                                G_CONNECT_SWAPPED);
     }
   update_stepping (self);
-  g_signal_connect_object (self->split, "notify::orientation", G_CALLBACK (quo_run_page_show_panels),
-                           self, G_CONNECT_SWAPPED);
   for (guint i = 0; i < G_N_ELEMENTS (paneds); i++)
     {
       quo_wrap_layout_watch_paned (QUO_WRAP_LAYOUT (layout), paneds[i]);

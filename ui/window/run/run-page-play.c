@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Sets the page up for a starter, an exercise or a playground (a scenario without an end). */
+/* Sets the page up for a starter, a file, an exercise or a playground (a scenario without an end). */
 
 #include "window/run/run-page-private.h"
 
+#include "document/fit.h"
 #include "scenario/lesson.h"
 #include "scenario/program.h"
 #include "widget/parts.h"
@@ -40,10 +41,8 @@ arrange_panes (QuoRunPage *self, const char *view)
 {
   const char *dragged = quo_scenario_task_view (quo_document_scenario (self->document));
 
-  self->is_choosing = TRUE;
   quo_pane_set_view (self->left, dragged != NULL ? dragged : "network");
   quo_pane_set_view (self->right, view);
-  self->is_choosing = FALSE;
   quo_run_page_set_pane_visible (self, self->left, TRUE);
   quo_run_page_set_pane_visible (self, self->right, view != NULL && dragged == NULL);
   self->active = self->left;
@@ -66,27 +65,67 @@ restore_speed (QuoRunPage *self)
   quo_player_set_tempo (self->player, quo_settings_get_double (self->settings, "tempo"));
 }
 
+/* At a proportional speed, a short run could be over within a few frames. The stored preferences
+ * do not change. */
+static void
+play_paced (QuoRunPage *self)
+{
+  g_signal_handlers_block_by_func (self->player, store_speed, self);
+  if (quo_player_tempo (self->player) == 0)
+    quo_player_set_tempo (self->player, 1);
+  g_signal_handlers_unblock_by_func (self->player, store_speed, self);
+  quo_player_play (self->player);
+}
+
+/* A file stays paused if it opens at a failure or in Algorithm, or if the user has moved on. */
+static void
+play_first_run (QuoRunPage *self)
+{
+  QuoRun *run = quo_document_run (self->document);
+
+  if (!self->awaits_playback || run == NULL)
+    return;
+  self->awaits_playback = FALSE;
+
+  gboolean is_watching
+    = quo_run_page_has_tabs (self) && !self->tabbed.shows_algorithm && !self->is_explaining;
+  gboolean is_playable = quo_run_status (run) != QUO_SIM_PROGRAM && quo_run_end (run) > 0;
+
+  if (is_watching && is_playable && quo_document_time (self->document) == 0)
+    play_paced (self);
+}
+
 /* To be called once the page has its player. */
 void
 quo_run_page_init_speed (QuoRunPage *self)
 {
   restore_speed (self);
   g_signal_connect_swapped (self->player, "notify::speed", G_CALLBACK (store_speed), self);
+  g_signal_connect_swapped (self->document, "notify::run", G_CALLBACK (play_first_run), self);
 }
 
-/* Plays the document on its protocol's first tab. @starter is NULL for one without a suggestion.
- * The stored preferences do not change. */
+/* Plays the document on its protocol's first tab. @starter is NULL for one without a suggestion. */
 void
 quo_run_page_play_starter (QuoRunPage *self, const QuoStarter *starter)
 {
   quo_sentence_bar_reset (self->sentence, starter);
   quo_run_page_open_tabs (self, NULL, NULL);
-  /* At a proportional speed, a starter could be over within a few frames. */
-  g_signal_handlers_block_by_func (self->player, store_speed, self);
-  if (quo_player_tempo (self->player) == 0)
-    quo_player_set_tempo (self->player, 1);
-  g_signal_handlers_unblock_by_func (self->player, store_speed, self);
-  quo_player_play (self->player);
+  play_paced (self);
+}
+
+/* Plays a scenario that was just opened, on a fitted timeline. With reduced motion it stays paused.
+ * Lessons and imported files are left as they are. */
+void
+quo_run_page_play_file (QuoRunPage *self)
+{
+  gboolean is_simulating
+    = quo_document_scenario (self->document) != NULL && quo_document_run (self->document) == NULL;
+
+  if (!is_simulating || self->layout == QUO_LAYOUT_LEARN)
+    return;
+  quo_document_set_fitted (self->document, TRUE);
+  g_object_get (gtk_widget_get_settings (GTK_WIDGET (self)), "gtk-enable-animations",
+                &self->awaits_playback, NULL);
 }
 
 /* Returns whether a bar in @play_foot replaces the narration and the transport. */

@@ -13,13 +13,16 @@ G_BEGIN_DECLS
 /* The state of run-page-tabs.c. The ids of views are interned. */
 typedef struct
 {
-  const QuoTabs *tabs;       /* of the protocol; NULL: the page has two equal panes */
+  const QuoTabs *tabs;       /* of the protocol, or of an imported file */
   const char *main_view;
   const char *companion;     /* or NULL */
   const char *companion_tab; /* the main view to which it belongs */
   int companion_width;       /* px at the default text size */
   gboolean shows_algorithm;
+  QuoTime left_time;      /* at which Algorithm was opened in this run, or -1 */
+  guint64 left_selection; /* at that time */
   gboolean is_comparing;
+  const char *view_before_comparison;
   gboolean is_arranging;
   GtkWidget *algorithm_toggle;
   GtkWidget *close_button;
@@ -39,8 +42,6 @@ struct _QuoRunPage
   QuoPane *right;
   QuoTabState tabbed;
   QuoSentenceBar *sentence;
-  GtkWidget *states_button;
-  GtkWidget *algorithm_button;
   QuoTimelineBar *transport;
   GtkWidget *runs_box;
   QuoRunsStrip *runs;
@@ -65,7 +66,6 @@ struct _QuoRunPage
 
   GActionMap *edits; /* owned by the window */
   QuoPane *active; /* the one that was used last */
-  QuoPane *crowded; /* folded away in a narrow window, or NULL */
   QuoDocument *document;
   QuoPlayer *player;
   QuoSettings *settings;
@@ -80,7 +80,6 @@ struct _QuoRunPage
   guint tick;
   guint next_tick; /* a timeout, between two frames of software rendering */
   int split_length; /* for which the split was placed */
-  double stacked_share; /* of the height, for the upper pane; 0 until the user sets it */
   int sides_width; /* for which the sidebar was placed */
   double text_scale; /* the same */
   gboolean is_sidebar_stale; /* it gets its stored width after the next frame */
@@ -88,9 +87,7 @@ struct _QuoRunPage
   guint selection_idle;
   guint opening_timeout; /* between a click and the opening of the sidebar */
   gboolean is_placing;
-  gboolean is_choosing; /* the views, for a file that was just opened */
-  gboolean is_folded_by_file; /* the open file was saved with only one pane */
-  gboolean has_free_text; /* its long texts get the room of both panes */
+  gboolean awaits_playback; /* of a file that was just opened, until it has a run */
   gboolean lacks_trace; /* a history alone: there is nothing to play or to change */
 };
 
@@ -112,16 +109,11 @@ void quo_run_page_init_lesson (QuoRunPage *self);
 void quo_run_page_init_speed (QuoRunPage *self);
 void quo_run_page_init_tabs (QuoRunPage *self);
 void quo_run_page_open_tabs (QuoRunPage *self, const char *main_view, const char *companion);
-void quo_run_page_close_tabs (QuoRunPage *self);
+void quo_run_page_set_main_view (QuoRunPage *self, const char *view);
 void quo_run_page_arrange_tabs (QuoRunPage *self);
 void quo_run_page_set_companion (QuoRunPage *self, const char *view);
 void quo_run_page_set_algorithm (QuoRunPage *self, gboolean is_shown);
 gboolean quo_run_page_is_narrow (QuoRunPage *self);
-void quo_run_page_init_stack (QuoRunPage *self);
-gboolean quo_run_page_is_stacked (QuoRunPage *self);
-void quo_run_page_stack_panes (QuoRunPage *self);
-int quo_run_page_measure_split (QuoRunPage *self);
-double quo_run_page_split_share (QuoRunPage *self);
 void quo_run_page_open_views (QuoRunPage *self);
 QuoJson *quo_run_page_describe_views (QuoRunPage *self);
 void quo_run_page_choose_page (QuoRunPage *self);

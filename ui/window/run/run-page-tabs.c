@@ -1,10 +1,14 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The left pane as the main diagram, which tabs choose. The right pane is then its companion or the
- * algorithm, or is hidden. Learn and a comparison arrange the panes themselves. */
+/* The left pane is the main diagram, which tabs choose. The right pane is its companion, the
+ * algorithm or the other run of a comparison. A free run in Learn arranges the panes itself. */
 
 #include "window/run/run-page-private.h"
 
+#include "diagram/registry.h"
+#include "diagram/shared/playhead.h"
+#include "run/traits.h"
+#include "widget/diagram-view-steps.h"
 #include "widget/names.h"
 #include "widget/parts.h"
 
@@ -12,12 +16,18 @@
 
 #define COMPANION_WIDTH 340
 
+/* With more nodes, their lanes cannot be told apart. */
+#define LANES_MAX 40
+
+/* These have no protocol, so their first views come from the settings. */
+static const QuoTabs trace_tabs = { { "sequence", "space-time", "network" }, NULL };
+static const QuoTabs recording_tabs = { { "sequence", "figure", "network", "history" }, "network" };
+
 /* Returns whether the page shows tabs now. */
 gboolean
 quo_run_page_has_tabs (QuoRunPage *self)
 {
-  return self->tabbed.tabs != NULL && self->layout != QUO_LAYOUT_LEARN
-         && !self->tabbed.is_comparing;
+  return self->layout != QUO_LAYOUT_LEARN && !self->tabbed.is_comparing;
 }
 
 static gboolean
@@ -34,11 +44,13 @@ choose_side_view (QuoRunPage *self)
 {
   const QuoTabState *state = &self->tabbed;
 
+  if (state->is_comparing)
+    return state->main_view;
   if (state->shows_algorithm)
     return "algorithm";
 
   gboolean has_companion = state->companion != NULL && state->companion_tab == state->main_view
-                           && is_offered (self, state->companion);
+                           && state->companion != state->main_view && is_offered (self, state->companion);
 
   return has_companion && !quo_run_page_is_narrow (self) ? state->companion : NULL;
 }
@@ -48,7 +60,6 @@ arrange_panes (QuoRunPage *self)
 {
   const char *side_view = choose_side_view (self);
 
-  self->crowded = NULL;
   quo_run_page_set_pane_visible (self, self->left, TRUE);
   if (side_view == NULL)
     quo_run_page_set_pane_visible (self, self->right, FALSE);
@@ -65,13 +76,12 @@ quo_run_page_arrange_tabs (QuoRunPage *self)
   QuoTabState *state = &self->tabbed;
   gboolean has_tabs = quo_run_page_has_tabs (self);
 
-  if (state->is_arranging || state->algorithm_toggle == NULL)
+  if (state->is_arranging || state->tabs == NULL)
     return;
   state->is_arranging = TRUE;
-  if (has_tabs)
+  if (!self->is_free)
     arrange_panes (self);
   quo_pane_set_tabs (self->left, has_tabs ? state->tabs->views : NULL);
-  quo_pane_set_companion (self->right, has_tabs);
   gtk_toggle_button_set_active (GTK_TOGGLE_BUTTON (state->algorithm_toggle),
                                 state->shows_algorithm);
   gtk_widget_set_visible (state->algorithm_toggle, has_tabs && is_offered (self, "algorithm"));
@@ -85,14 +95,17 @@ rearrange (QuoRunPage *self)
 {
   self->split_length = 0;
   quo_run_page_arrange_tabs (self);
-  quo_run_page_stack_panes (self);
 }
 
 static const QuoTabs *
 find_tabs (QuoRunPage *self)
 {
-  return quo_protocol_tabs (
-    &quo_scenario_protocol (quo_document_scenario (self->document))->declaration);
+  QuoScenario *scenario = quo_document_scenario (self->document);
+  QuoRun *run = quo_document_run (self->document);
+
+  if (scenario != NULL)
+    return quo_protocol_tabs (&quo_scenario_protocol (scenario)->declaration);
+  return run == NULL || quo_run_is_foreign_trace (run) ? &trace_tabs : &recording_tabs;
 }
 
 static const char *
@@ -101,9 +114,40 @@ intern_view (const char *id)
   return id != NULL && quo_diagram_class_find (id) != NULL ? g_intern_string (id) : NULL;
 }
 
+static gboolean
+can_lead (QuoRunPage *self, const char *view)
+{
+  return intern_view (view) != NULL && !g_str_equal (view, "algorithm") && is_offered (self, view);
+}
+
+static const char *
+read_setting (QuoRunPage *self, const char *key, const char *fallback)
+{
+  g_autofree char *view = quo_settings_get_string (self->settings, key);
+
+  return intern_view (can_lead (self, view) ? view : fallback);
+}
+
+static const char *
+choose_first_view (QuoRunPage *self, const QuoTabs *tabs)
+{
+  QuoScenario *scenario = quo_document_scenario (self->document);
+  const char *const *first = tabs->views;
+
+  while (first[1] != NULL && !is_offered (self, *first))
+    first++;
+  if (scenario == NULL)
+    return read_setting (self, "right-view", *first);
+
+  gboolean has_too_many_lanes = quo_scenario_n_nodes (scenario) > LANES_MAX
+                                && quo_diagram_class_has_axis (quo_diagram_class_find (*first));
+
+  return intern_view (has_too_many_lanes ? "network" : *first);
+}
+
 /**
  * quo_run_page_open_tabs:
- * @main_view: (nullable): %NULL, or an unknown view, stands for the first tab with its companion
+ * @main_view: (nullable): %NULL stands for the first tab with its companion
  * @companion: (nullable): of @main_view
  */
 void
@@ -111,32 +155,40 @@ quo_run_page_open_tabs (QuoRunPage *self, const char *main_view, const char *com
 {
   QuoTabState *state = &self->tabbed;
   const QuoTabs *tabs = find_tabs (self);
-  gboolean is_chosen = intern_view (main_view) != NULL;
 
   state->tabs = tabs;
-  state->main_view = intern_view (is_chosen ? main_view : tabs->views[0]);
-  state->companion = intern_view (companion != NULL && is_chosen ? companion : tabs->companion);
-  state->companion_tab = companion != NULL ? state->main_view : intern_view (tabs->views[0]);
+  state->main_view = state->companion_tab = choose_first_view (self, tabs);
+  state->companion = tabs == &recording_tabs ? read_setting (self, "left-view", tabs->companion)
+                                             : intern_view (tabs->companion);
+  state->companion_width = COMPANION_WIDTH;
   state->shows_algorithm = FALSE;
-  /* A file that was saved on the first tab without its companion had it closed. */
-  if (is_chosen && companion == NULL && state->companion_tab == state->main_view)
-    state->companion = NULL;
+  if (can_lead (self, main_view))
+    {
+      state->main_view = intern_view (main_view);
+      /* A file that was saved on the first tab without its companion had it closed. */
+      if (companion != NULL || state->main_view == state->companion_tab)
+        {
+          state->companion = intern_view (companion);
+          state->companion_tab = state->main_view;
+        }
+    }
+  state->view_before_comparison = state->main_view;
   self->active = self->left;
   rearrange (self);
-  quo_run_page_show_bars (self);
 }
 
-/* Returns to two equal panes. */
+/* Algorithm opens beside the main diagram instead, unless two runs are compared. */
 void
-quo_run_page_close_tabs (QuoRunPage *self)
+quo_run_page_set_main_view (QuoRunPage *self, const char *view)
 {
-  if (self->tabbed.tabs == NULL)
-    return;
-  self->tabbed.tabs = NULL;
-  self->tabbed.shows_algorithm = FALSE;
-  self->is_folded_by_file = TRUE;
+  gboolean opens_beside = g_str_equal (view, "algorithm") && !self->tabbed.is_comparing;
+
+  if (opens_beside)
+    quo_run_page_set_algorithm (self, TRUE);
+  else if (intern_view (view) != NULL && is_offered (self, view))
+    self->tabbed.main_view = intern_view (view);
+  self->active = opens_beside ? self->right : self->left;
   rearrange (self);
-  quo_run_page_show_bars (self);
 }
 
 /* Shows @view beside the main diagram, or in its place if there is no room. NULL closes it. */
@@ -144,50 +196,57 @@ void
 quo_run_page_set_companion (QuoRunPage *self, const char *view)
 {
   QuoTabState *state = &self->tabbed;
+  gboolean is_algorithm = g_strcmp0 (view, "algorithm") == 0;
+  gboolean has_room = !quo_run_page_is_narrow (self) && !state->is_comparing;
 
-  state->shows_algorithm = g_strcmp0 (view, "algorithm") == 0;
-  if (!state->shows_algorithm && view != NULL && quo_run_page_is_narrow (self))
-    state->main_view = intern_view (view);
-  else if (!state->shows_algorithm)
+  state->shows_algorithm &= is_algorithm;
+  if (view != NULL && (is_algorithm || !has_room))
     {
-      state->companion = intern_view (view);
-      state->companion_tab = state->main_view;
+      quo_run_page_set_main_view (self, view);
+      return;
     }
+  state->companion = intern_view (view);
+  state->companion_tab = state->main_view;
   rearrange (self);
 }
 
-/* Algorithm takes the place of the companion, and keeps the main diagram. */
+/* Algorithm takes the place of the companion, and keeps the main diagram. Closing it restores the
+ * time and the selection, unless the run has changed. */
 void
 quo_run_page_set_algorithm (QuoRunPage *self, gboolean is_shown)
 {
-  if (!quo_run_page_has_tabs (self) || is_shown == self->tabbed.shows_algorithm)
+  QuoTabState *state = &self->tabbed;
+
+  if (is_shown == state->shows_algorithm || (is_shown && !is_offered (self, "algorithm")))
     return;
+  quo_player_pause (self->player);
   if (is_shown)
-    quo_player_pause (self->player);
-  self->tabbed.shows_algorithm = is_shown;
+    {
+      state->left_time = quo_document_time (self->document);
+      state->left_selection = quo_document_selection (self->document);
+    }
+  else if (state->left_time >= 0)
+    {
+      quo_document_set_time (self->document, state->left_time);
+      quo_document_select (self->document, state->left_selection);
+    }
+  state->shows_algorithm = is_shown;
   rearrange (self);
 }
 
-/* Returns the pane that Export and Copy Image draw. Of two equal panes it is the right one, unless
- * that only adds to the left one. */
+/* Returns the pane that Export and Copy Image draw. */
 QuoPane *
 quo_run_page_main_pane (QuoRunPage *self)
 {
-  static const char *const additions[] = { "spread", "algorithm", NULL };
-  gboolean has_both = gtk_widget_get_visible (GTK_WIDGET (self->left))
-                      && gtk_widget_get_visible (GTK_WIDGET (self->right));
+  gboolean has_main = quo_run_page_has_tabs (self) && quo_run_page_answer_pane (self) == NULL;
 
-  if (!has_both || self->layout == QUO_LAYOUT_LEARN || quo_run_page_answer_pane (self) != NULL)
-    return quo_run_page_active_pane (self);
-  return quo_run_page_has_tabs (self) || g_strv_contains (additions, quo_pane_view (self->right))
-           ? self->left
-           : self->right;
+  return has_main ? self->left : quo_run_page_active_pane (self);
 }
 
 static gboolean
 is_user_change (QuoRunPage *self)
 {
-  return quo_run_page_has_tabs (self) && !self->tabbed.is_arranging;
+  return !self->is_free && !self->tabbed.is_arranging;
 }
 
 static void
@@ -195,24 +254,43 @@ on_main_view (QuoRunPage *self)
 {
   if (!is_user_change (self))
     return;
-  self->tabbed.main_view = intern_view (quo_pane_view (self->left));
-  self->tabbed.shows_algorithm &= !g_str_equal (self->tabbed.main_view, "algorithm");
-  self->active = self->left;
-  rearrange (self);
+  quo_run_page_set_main_view (self, intern_view (quo_pane_view (self->left)));
+  if (quo_document_scenario (self->document) == NULL)
+    quo_settings_set_string (self->settings, "right-view", self->tabbed.main_view);
 }
 
 static void
 on_side_view (QuoRunPage *self)
 {
   if (is_user_change (self))
-    quo_run_page_set_companion (self, quo_pane_view (self->right));
+    quo_run_page_set_companion (self, intern_view (quo_pane_view (self->right)));
+}
+
+/* Moves the playhead to the step that Algorithm explains, so that both panes show one moment. */
+static void
+go_to_explained_step (QuoRunPage *self)
+{
+  QuoRun *run = quo_document_run (self->document);
+  const QuoView view = { .time = quo_document_time (self->document),
+                         .selected = quo_document_selection (self->document) };
+
+  if (run == NULL || !self->tabbed.shows_algorithm)
+    return;
+
+  guint32 step = quo_playhead_selected_step (run, &view);
+
+  if (step == QUO_NO_EVENT)
+    step = quo_playhead_last_step (run, view.time, view.selected);
+  quo_playhead_go_to (self->document, step);
 }
 
 static void
 on_algorithm_toggled (QuoRunPage *self, GtkToggleButton *toggle)
 {
-  if (is_user_change (self))
-    quo_run_page_set_algorithm (self, gtk_toggle_button_get_active (toggle));
+  if (!is_user_change (self))
+    return;
+  quo_run_page_set_algorithm (self, gtk_toggle_button_get_active (toggle));
+  go_to_explained_step (self);
 }
 
 static void
@@ -234,10 +312,10 @@ on_show_beside (GSimpleAction *action, GVariant *view, gpointer self)
 static void
 on_run (QuoRunPage *self)
 {
-  gboolean has_scenario = quo_document_scenario (self->document) != NULL;
-
-  if (self->tabbed.tabs == NULL || !has_scenario || quo_document_run (self->document) == NULL)
+  self->tabbed.left_time = -1;
+  if (quo_document_run (self->document) == NULL)
     return;
+  self->tabbed.shows_algorithm &= is_offered (self, "algorithm");
   if (find_tabs (self) != self->tabbed.tabs || !is_offered (self, self->tabbed.main_view))
     quo_run_page_open_tabs (self, NULL, NULL);
   else
@@ -245,31 +323,19 @@ on_run (QuoRunPage *self)
 }
 
 static void
-set_comparing (QuoRunPage *self, gboolean is_comparing)
-{
-  if (self->tabbed.tabs == NULL)
-    return;
-  /* Both panes of a comparison show the view of the right one. */
-  if (is_comparing && quo_run_page_has_tabs (self))
-    {
-      self->tabbed.is_comparing = TRUE;
-      quo_pane_set_view (self->right, self->tabbed.main_view);
-    }
-  self->tabbed.is_comparing = is_comparing;
-  rearrange (self);
-}
-
-static void
 on_comparing (QuoRunPage *self)
 {
-  set_comparing (self, TRUE);
+  if (!self->tabbed.is_comparing)
+    self->tabbed.view_before_comparison = self->tabbed.main_view;
+  self->tabbed.is_comparing = TRUE;
+  rearrange (self);
 }
 
 static void
 on_compared (QuoRunPage *self)
 {
-  set_comparing (self, FALSE);
   self->tabbed.is_comparing = FALSE;
+  quo_run_page_set_main_view (self, self->tabbed.view_before_comparison);
 }
 
 static void
@@ -303,8 +369,8 @@ quo_run_page_init_tabs (QuoRunPage *self)
   const GActionEntry entries[] = { { "show-beside", on_show_beside, "s" } };
   g_autoptr (GSimpleActionGroup) actions = g_simple_action_group_new ();
 
-  self->tabbed.companion_width = COMPANION_WIDTH;
   add_buttons (self);
+  quo_run_page_open_tabs (self, NULL, NULL);
   g_action_map_add_action_entries (G_ACTION_MAP (actions), entries, G_N_ELEMENTS (entries), self);
   gtk_widget_insert_action_group (GTK_WIDGET (self->left), "tabs", G_ACTION_GROUP (actions));
   g_signal_connect_swapped (self->left, "notify::view", G_CALLBACK (on_main_view), self);

@@ -3,7 +3,6 @@
 #include "document/reading.h"
 #include "window/run/run-page-private.h"
 
-#include "run/traits.h"
 #include "scenario/lesson.h"
 #include "scenario/origin.h"
 #include "widget/names.h"
@@ -18,10 +17,17 @@
 
 G_DEFINE_FINAL_TYPE (QuoRunPage, quo_run_page, GTK_TYPE_WIDGET)
 
+/* Algorithm, a comparison and a playground give their second pane a share of the width instead. */
+static gboolean
+has_narrow_companion (QuoRunPage *self)
+{
+  return quo_run_page_has_tabs (self) && !self->tabbed.shows_algorithm;
+}
+
 static void
 on_split (QuoRunPage *self)
 {
-  int length = quo_run_page_measure_split (self);
+  int length = gtk_widget_get_width (GTK_WIDGET (self->split));
 
   /* Only what a person moves is remembered, not what a resize brings about. */
   if (self->is_placing || self->settings == NULL || length <= 0 || length != self->split_length)
@@ -29,13 +35,10 @@ on_split (QuoRunPage *self)
 
   double share = CLAMP ((double) gtk_paned_get_position (self->split) / length, 0, 1);
 
-  if (quo_run_page_has_tabs (self))
-    {
-      if (!self->tabbed.shows_algorithm && gtk_widget_get_visible (GTK_WIDGET (self->right)))
-        self->tabbed.companion_width = (int) ((1 - share) * length / self->text_scale);
-    }
-  else if (quo_run_page_is_stacked (self))
-    self->stacked_share = share;
+  if (!gtk_widget_get_visible (GTK_WIDGET (self->right)))
+    return;
+  if (has_narrow_companion (self))
+    self->tabbed.companion_width = (int) ((1 - share) * length / self->text_scale);
   else
     quo_settings_set_double (self->settings, "split-position", share);
 }
@@ -44,12 +47,17 @@ static void
 place_split (GtkWidget *widget)
 {
   QuoRunPage *self = QUO_RUN_PAGE (widget);
-  int length = quo_run_page_measure_split (self);
+  int length = gtk_widget_get_width (GTK_WIDGET (self->split));
 
   if (length == self->split_length || length <= 0)
     return;
+
+  double position = has_narrow_companion (self)
+                      ? length - self->tabbed.companion_width * self->text_scale
+                      : length * quo_settings_get_double (self->settings, "split-position");
+
   self->is_placing = TRUE;
-  gtk_paned_set_position (self->split, (int) (length * quo_run_page_split_share (self)));
+  gtk_paned_set_position (self->split, (int) MAX (position, 0));
   self->is_placing = FALSE;
   self->split_length = length;
 }
@@ -146,7 +154,7 @@ on_file (QuoRunPage *self)
       self->is_narrating = quo_scenario_n_own_steps (scenario) > 0;
       self->lacks_trace = FALSE;
       quo_sentence_bar_reset (self->sentence, NULL);
-      quo_run_page_close_tabs (self);
+      self->awaits_playback = FALSE;
       quo_run_page_hide_text (self);
       quo_run_page_reset_sidebar (self);
       quo_run_page_set_layout (self, is_lesson (self->document) ? QUO_LAYOUT_LEARN
@@ -161,7 +169,6 @@ on_run (QuoRunPage *self)
 {
   QuoRun *run = quo_document_run (self->document);
   const QuoEvidenceInfo *evidence = quo_document_evidence (self->document);
-  gboolean has_free_text = quo_run_is_foreign_trace (run);
 
   self->lacks_trace = run != NULL && quo_run_trace (run) == NULL;
   if (self->lacks_trace || (evidence != NULL && self->layout == QUO_LAYOUT_LEARN))
@@ -169,30 +176,7 @@ on_run (QuoRunPage *self)
   if (self->lacks_trace && !self->is_explaining)
     quo_run_page_reset_sidebar (self);
   quo_run_page_show_bars (self);
-  if (has_free_text != self->has_free_text)
-    {
-      self->has_free_text = has_free_text;
-      self->crowded = NULL;
-      if (!self->is_folded_by_file && !quo_run_page_has_tabs (self))
-        {
-          quo_run_page_set_pane_visible (self, self->right, TRUE);
-          quo_run_page_set_pane_visible (self, self->left, !has_free_text);
-        }
-    }
   quo_run_page_show_panels (self);
-}
-
-static void
-on_view (QuoRunPage *self)
-{
-  /* Only what a person chooses is remembered. A comparison shows one view twice. */
-  if (self->is_choosing || self->tabbed.tabs != NULL
-      || g_strcmp0 (quo_pane_view (self->left), quo_pane_view (self->right)) == 0)
-    return;
-  quo_settings_set_string (self->settings, "left-view",
-                           quo_pane_view (self->left));
-  quo_settings_set_string (self->settings, "right-view",
-                           quo_pane_view (self->right));
 }
 
 static void
@@ -320,9 +304,6 @@ quo_run_page_set_document (QuoRunPage *self,
   g_return_if_fail (QUO_IS_RUN_PAGE (self));
   g_return_if_fail (self->document == NULL);
 
-  g_autofree char *left = quo_settings_get_string (settings, "left-view");
-  g_autofree char *right = quo_settings_get_string (settings, "right-view");
-
   self->document = g_object_ref (document);
   self->player = g_object_ref (player);
   self->settings = g_object_ref (settings);
@@ -334,22 +315,13 @@ quo_run_page_set_document (QuoRunPage *self,
   g_signal_connect_swapped (self->sentence, "wanted", G_CALLBACK (quo_run_page_show_bars), self);
   self->find_bar = QUO_FIND_BAR (quo_find_bar_new (document));
   gtk_box_insert_child_after (GTK_BOX (self->box), GTK_WIDGET (self->find_bar), self->verdict_box);
-  quo_pane_set_side (self->left, "left");
-  quo_pane_set_side (self->right, "right");
-  quo_pane_set_view (self->left, left);
-  quo_pane_set_view (self->right, right);
-  if (quo_pane_view (self->left) == NULL)
-    quo_pane_set_view (self->left, "network");
-  if (quo_pane_view (self->right) == NULL)
-    quo_pane_set_view (self->right, "sequence");
+  quo_pane_make_companion (self->right);
+  quo_pane_set_view (self->left, "network");
+  quo_pane_set_view (self->right, "sequence");
   quo_pane_set_document (self->left, document);
   quo_pane_set_document (self->right, document);
   quo_runs_strip_set_document (self->runs, document, self->left, self->right);
 
-  g_signal_connect_swapped (self->left, "notify::view", G_CALLBACK (on_view),
-                            self);
-  g_signal_connect_swapped (self->right, "notify::view", G_CALLBACK (on_view),
-                            self);
   g_signal_connect_swapped (player, "notify::is-playing",
                             G_CALLBACK (on_playing), self);
   g_signal_connect_swapped (document, "notify::progress",
@@ -359,7 +331,6 @@ quo_run_page_set_document (QuoRunPage *self,
                             self);
   g_signal_connect_swapped (document, "query-views", G_CALLBACK (quo_run_page_describe_views), self);
   quo_run_page_init_speed (self);
-  quo_run_page_init_stack (self);
   quo_run_page_init_lesson (self);
   quo_run_page_init_tabs (self);
   quo_run_page_init_layouts (self);
@@ -420,7 +391,7 @@ quo_run_page_active_pane (QuoRunPage *self)
  * quo_run_page_toggle_only:
  * @nth: 0 for the left pane, 1 for the right one
  *
- * Folds the other pane away, or unfolds it when it is.
+ * Gives the view of that pane all the room, or opens a companion if there is none.
  */
 void
 quo_run_page_toggle_only (QuoRunPage *self, guint nth)
@@ -428,16 +399,21 @@ quo_run_page_toggle_only (QuoRunPage *self, guint nth)
   g_return_if_fail (QUO_IS_RUN_PAGE (self));
 
   GtkWidget *other = GTK_WIDGET (nth == 0 ? self->right : self->left);
+  const char *main_view = self->tabbed.main_view;
+  const char *side_view = g_intern_string (quo_pane_view (self->right));
 
-  if (!quo_run_page_has_tabs (self))
+  if (self->is_free)
     quo_run_page_set_pane_visible (self, QUO_PANE (other), !gtk_widget_get_visible (other));
-  else if (!gtk_widget_get_visible (GTK_WIDGET (self->right)))
-    quo_run_page_set_companion (self, quo_pane_view (self->right));
-  else
+  else if (gtk_widget_get_visible (GTK_WIDGET (self->right)))
     {
-      quo_pane_set_view (self->left, quo_pane_view (quo_run_page_pane (self, nth)));
+      quo_runs_strip_end_comparison (self->runs);
       quo_run_page_set_companion (self, NULL);
+      quo_run_page_set_main_view (self, nth == 0 ? main_view : side_view);
     }
+  else if (side_view != main_view)
+    quo_run_page_set_companion (self, side_view);
+  else
+    quo_run_page_set_companion (self, g_str_equal (main_view, "network") ? "sequence" : "network");
 }
 
 /**
@@ -503,7 +479,7 @@ quo_run_page_find_bar (QuoRunPage *self)
  * quo_run_page_show_view:
  * @view: a diagram's id
  *
- * Shows the network on the left, any other view on the right, unless it is in sight.
+ * Makes it the main diagram, unless it is in sight. A playground keeps its network on the left.
  */
 void
 quo_run_page_show_view (QuoRunPage *self, const char *view)
@@ -512,11 +488,9 @@ quo_run_page_show_view (QuoRunPage *self, const char *view)
 
   if (view == NULL || show_in_answer (self, view) || is_in_sight (self, view))
     return;
-  if (quo_run_page_has_tabs (self))
-    quo_pane_set_view (self->left, view);
-  /* In a lesson or a narrow window, the only pane shows every view that is asked for. */
-  else if ((self->layout == QUO_LAYOUT_LEARN || self->crowded != NULL)
-      && gtk_widget_get_visible (GTK_WIDGET (self->left))
+  if (!self->is_free)
+    quo_run_page_set_main_view (self, view);
+  else if (gtk_widget_get_visible (GTK_WIDGET (self->left))
            != gtk_widget_get_visible (GTK_WIDGET (self->right)))
     quo_pane_set_view (quo_run_page_active_pane (self), view);
   else
@@ -538,13 +512,11 @@ quo_run_page_show_beside (QuoRunPage *self, const char *view)
 
   if (show_in_answer (self, view) || is_in_sight (self, view))
     return;
-  if (quo_run_page_has_tabs (self))
+  if (!self->is_free)
     {
       quo_run_page_set_companion (self, view);
       return;
     }
-  if (other == self->crowded)
-    other = quo_run_page_active_pane (self);
   quo_pane_set_view (other, view);
   gtk_widget_set_visible (GTK_WIDGET (other), TRUE);
 }
@@ -593,9 +565,7 @@ quo_run_page_show_step (QuoRunPage *self, guint step)
   quo_document_set_time (self->document,
                          quo_document_story_time (self->document, step));
   quo_run_page_focus_on_step (self);
-  self->is_choosing = TRUE;
   quo_run_page_show_view (self, shown->show);
-  self->is_choosing = FALSE;
   /* What is selected must not give the answer away. Learn has no inspector for a selection, which
    * would only make one of the emphasized participants stand out. */
   if (shown->question.kind != QUO_ASK_NOTHING || self->layout == QUO_LAYOUT_LEARN)

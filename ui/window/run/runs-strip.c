@@ -24,7 +24,6 @@ struct _QuoRunsStrip
   QuoPane *second;
   QuoComparison *comparison; /* NULL: one run is shown */
   int other;                 /* which one stands beside, or -1 */
-  char *view;                /* what the first pane showed before */
 };
 
 G_DEFINE_FINAL_TYPE (QuoRunsStrip, quo_runs_strip, GTK_TYPE_WIDGET)
@@ -73,14 +72,6 @@ name_pane (QuoRunsStrip *self, QuoPane *pane, int nth)
   quo_pane_set_run_name (pane, title);
   g_object_set (quo_box_add (self->verdicts, quo_label_new (text, tones[kept->result])),
                 "ellipsize", PANGO_ELLIPSIZE_END, "max-width-chars", 1, "tooltip-text", text, NULL);
-}
-
-/* Both panes of a comparison show the same view. */
-static void
-on_view (QuoPane *pane, GParamSpec *pspec, QuoRunsStrip *self)
-{
-  if (self->comparison != NULL)
-    quo_pane_set_view (pane == self->first ? self->second : self->first, quo_pane_view (pane));
 }
 
 static void
@@ -164,7 +155,6 @@ quo_runs_strip_dispose (GObject *object)
   g_clear_object (&self->comparison);
   g_clear_object (&self->runs);
   g_clear_object (&self->document);
-  g_clear_pointer (&self->view, g_free);
   g_clear_pointer (&self->box, gtk_widget_unparent);
   G_OBJECT_CLASS (quo_runs_strip_parent_class)->dispose (object);
 }
@@ -221,8 +211,6 @@ quo_runs_strip_set_document (QuoRunsStrip *self,
   self->runs = quo_kept_runs_of (document);
   g_signal_connect_swapped (self->runs, "compare", G_CALLBACK (quo_runs_strip_compare), self);
   g_signal_connect_swapped (self->runs, "changed", G_CALLBACK (on_runs), self);
-  g_signal_connect_object (first, "notify::view", G_CALLBACK (on_view), self, 0);
-  g_signal_connect_object (second, "notify::view", G_CALLBACK (on_view), self, 0);
   update (self);
 }
 
@@ -242,13 +230,10 @@ quo_runs_strip_compare (QuoRunsStrip *self, int nth)
 
   g_signal_emit_by_name (self, "comparing");
   end_comparison (self);
-  if (self->view == NULL)
-    self->view = g_strdup (quo_pane_view (self->first));
   self->other = nth;
   self->comparison = quo_comparison_new (
     self->document, quo_kept_runs_get (self->runs, (guint) nth), self->second);
   g_signal_connect_swapped (self->comparison, "changed", G_CALLBACK (update), self);
-  quo_pane_set_view (self->first, quo_pane_view (self->second));
   update (self);
 }
 
@@ -265,8 +250,6 @@ quo_runs_strip_end_comparison (QuoRunsStrip *self)
   if (self->comparison == NULL)
     return;
   end_comparison (self);
-  quo_pane_set_view (self->first, self->view);
-  g_clear_pointer (&self->view, g_free);
   update (self);
   g_signal_emit_by_name (self, "compared");
 }
