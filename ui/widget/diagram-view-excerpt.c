@@ -7,6 +7,7 @@
 
 #include "base/each.h"
 #include "diagram/shared/lane-map.h"
+#include "document/fit.h"
 #include "document/pending.h"
 #include "document/script.h"
 #include "widget/diagram-view-private.h"
@@ -246,7 +247,7 @@ quo_unfolding_follow_time (QuoUnfolding *self)
 {
   QuoDiagramView *view = self->view;
   gboolean is_seek = !view->view.is_moving && view->frozen == NULL && view->view.time > 0
-                     && view->view.time < quo_document_end (view->document);
+                     && view->view.time < quo_document_timeline_end (view->document);
 
   g_clear_handle_id (&self->seek_source, g_source_remove);
   if (is_seek && is_left_out (self, view->view.time) && gtk_widget_get_mapped (GTK_WIDGET (view)))

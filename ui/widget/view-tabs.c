@@ -25,8 +25,12 @@ quo_view_tabs_new (GtkMenuButtonCreatePopupFunc fill_more, gpointer user_data)
   gtk_widget_add_css_class (tabs, "view-tabs");
   gtk_widget_set_valign (tabs, GTK_ALIGN_CENTER);
   for (guint i = 0; i < QUO_TABS_MAX; i++)
-    quo_box_add (tabs, g_object_new (GTK_TYPE_TOGGLE_BUTTON, "child", make_label (""),
-                                     "focus-on-click", FALSE, "visible", FALSE, NULL));
+    {
+      GtkWidget *tab = g_object_new (GTK_TYPE_TOGGLE_BUTTON, "child", make_label (""),
+                                     "focus-on-click", FALSE, "visible", FALSE, NULL);
+
+      quo_set_name (quo_box_add (tabs, tab), _ ("View"));
+    }
   quo_box_add (tabs, g_object_new (GTK_TYPE_MENU_BUTTON, "child", make_label (""),
                                    "always-show-arrow", TRUE, NULL));
   gtk_menu_button_set_create_popup_func (GTK_MENU_BUTTON (gtk_widget_get_last_child (tabs)), fill_more, user_data, NULL);

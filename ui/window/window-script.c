@@ -5,6 +5,7 @@
 
 #include "answer/experiment/settling.h"
 #include "document/addition.h"
+#include "document/fit.h"
 #include "document/script.h"
 #include "document/selected-action.h"
 #include "document/veto.h"
@@ -87,8 +88,10 @@ choose_fault_time (QuoDocument *document, JsonObject *fault)
 {
   QuoScenario *scenario = quo_document_scenario (document);
   QuoTime now = quo_document_time (document), first = now;
+  QuoTime end = quo_document_timeline_end (document);
+  gboolean plays_on = quo_document_is_endless (scenario) && end == quo_document_end (document);
 
-  if (now < quo_document_end (document) || quo_document_is_endless (scenario))
+  if (now < end || plays_on)
     return now;
 
   g_autofree char *at = quo_time_format (now);

@@ -64,14 +64,14 @@ write_file (Fixture *fixture, const char *name, const char *text)
 
 /* Chooses the main diagram and its companion, which gets half of the width. NULL closes that. */
 static inline void
-show_views (QuoWindow *window, const char *main_view, const char *companion)
+show_views (QuoWindow *window, const char *first, const char *companion)
 {
   GtkWidget *pane = GTK_WIDGET (quo_run_page_pane (quo_window_page (window), 0));
   GtkWidget *split = gtk_widget_get_parent (pane);
 
   if (gtk_widget_get_visible (gtk_paned_get_end_child (GTK_PANED (split))))
     g_assert_true (gtk_widget_activate_action (pane, "win.only", "s", "left"));
-  g_assert_true (gtk_widget_activate_action (pane, "pane.view", "s", main_view));
+  g_assert_true (gtk_widget_activate_action (pane, "pane.view", "s", first));
   if (companion != NULL)
     {
       g_assert_true (gtk_widget_activate_action (pane, "tabs.show-beside", "s", companion));

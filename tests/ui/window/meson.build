@@ -103,6 +103,7 @@ if gtk_x11_dep.found ()
     'loop',
     'main-journeys',
     'new',
+    'opening',
     'play',
     'pointer',
     'preset-journey',

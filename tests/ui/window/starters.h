@@ -76,7 +76,8 @@ static inline QuoDiagramView *
 starter_view (Fixture *fixture, const char *id)
 {
   QuoRunPage *page = quo_window_page (fixture->window);
-  QuoDiagramView *view = quo_pane_diagram_view (quo_run_page_pane (page, 0));
+  guint side = g_str_equal (id, "algorithm") ? 1 : 0;
+  QuoDiagramView *view = quo_pane_diagram_view (quo_run_page_pane (page, side));
 
   quo_pane_set_view (quo_run_page_pane (page, 0), id);
   g_assert_cmpstr (quo_diagram_view_diagram_class (view)->id, ==, id);

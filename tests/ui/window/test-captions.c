@@ -248,13 +248,14 @@ a_file_reopens_in_its_views (Fixture *fixture, gconstpointer data)
 
   quo_run_page_toggle_only (page_of (fixture), 1);
   open_text (fixture, folded);
-  g_assert_false (gtk_widget_get_visible (GTK_WIDGET (left)));
+  g_assert_false (gtk_widget_get_visible (GTK_WIDGET (right)));
+  g_assert_cmpstr (quo_pane_view (left), ==, "figure");
   open_file (fixture, fixture->file);
-  g_assert_true (gtk_widget_get_visible (GTK_WIDGET (left)));
-  g_assert_cmpstr (quo_pane_view (right), ==, "sequence");
+  g_assert_true (gtk_widget_get_visible (GTK_WIDGET (right)));
+  g_assert_cmpstr (quo_pane_view (left), ==, "states");
   open_text (fixture, "{\"quorate\": 1, \"protocol\": \"vector-clocks\", \"nodes\": [\"A\", \"B\"],"
                       " \"until\": \"1s\", \"saved-with\": {\"version\": \"0.4.0\"}}");
-  g_assert_cmpstr (quo_pane_view (right), ==, "space-time");
+  g_assert_cmpstr (quo_pane_view (left), ==, "space-time");
 }
 
 /* Goes to Investigate and back. */

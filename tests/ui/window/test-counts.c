@@ -63,7 +63,7 @@ a_click_expands_and_collapses_a_count (Fixture *fixture, gconstpointer data)
 
   g_assert_true (quo_window_open (fixture->window, file));
   quo_document_wait (fixture->document);
-  hands_rest (fixture->window);
+  show_views (fixture->window, "network", "sequence");
 
   QuoDiagramView *view
     = quo_pane_diagram_view (quo_run_page_pane (quo_window_page (fixture->window), 1));

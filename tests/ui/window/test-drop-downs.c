@@ -102,7 +102,7 @@ costs_open_from_the_views_of_an_answer (Fixture *fixture, gconstpointer data)
 
   GtkWidget *view = GTK_WIDGET (quo_run_page_shown_view (fixture->window->page, NULL));
   GtkWidget *chooser
-    = find_widget (gtk_widget_get_ancestor (view, QUO_TYPE_PANE), GTK_TYPE_DROP_DOWN);
+    = find_widget (gtk_widget_get_ancestor (view, QUO_TYPE_PANE), GTK_TYPE_MENU_BUTTON);
 
   hands_click (chooser);
   idle_set_skips_jobs (TRUE);

@@ -178,8 +178,7 @@ compare_view (Fixture *fixture, GFile *file, const char *view, const char *model
   g_autofree char *expected = export_from_cli (file, view, model);
   char *found = NULL;
 
-  quo_pane_set_view (active_pane (fixture), view);
-  wait_until_idle (fixture->window);
+  show_views (fixture->window, view, NULL);
   export_from_dialog (fixture, WHOLE, path);
   g_assert_true (g_file_get_contents (path, &found, NULL, NULL));
   g_test_message ("%s: %s", g_file_peek_path (file), view);
@@ -647,12 +646,13 @@ count_chinese_views (Fixture *fixture)
   for (guint i = 0; quo_diagram_pane_class (i) != NULL; i++)
     {
       const QuoDiagramClass *klass = quo_diagram_pane_class (i);
-      QuoDiagramView *view = quo_pane_diagram_view (active_pane (fixture));
 
       if (!klass->is_offered (quo_document_run (fixture->document)))
         continue;
-      quo_pane_set_view (active_pane (fixture), klass->id);
-      wait_until_idle (fixture->window);
+      show_views (fixture->window, klass->id, NULL);
+
+      QuoDiagramView *view = quo_pane_diagram_view (active_pane (fixture));
+
       wait_while (quo_diagram_view_diagram (view) == NULL
                   || quo_diagram_class (quo_diagram_view_diagram (view)) != klass
                   || quo_diagram_view_view (view)->width <= 0);

@@ -136,6 +136,7 @@ a_partitioned_leader_serves_a_stale_read (Fixture *fixture, gconstpointer data)
   guint n_before = hands_n_actions ();
 
   open_cluster (fixture, "one-site");
+  show_views (fixture->window, "network", "sequence");
   click_label (fixture, "Through the log");
   click_item (fixture, fixture->window, "Local");
   g_assert_false (has_stale_read (fixture));
@@ -188,6 +189,7 @@ a_stroke_through_a_card_splits_it_off (Fixture *fixture, gconstpointer data)
 {
   start_afresh (fixture);
   open_cluster (fixture, "one-site");
+  show_views (fixture->window, "network", "sequence");
   click_timeline (fixture, GDK_BUTTON_PRIMARY, 0, TRACK_Y);
 
   QuoBox box = box_of (fixture, 0);

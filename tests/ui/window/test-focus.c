@@ -42,6 +42,7 @@ open_text (Fixture *fixture, const char *text, const char *layout)
 
   g_assert_true (quo_window_open (fixture->window, file));
   quo_document_wait_for_verdicts (fixture->document);
+  show_views (fixture->window, "network", "sequence");
   gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.layout", "s", layout);
   wait_until_idle (fixture->window);
 }

@@ -112,10 +112,10 @@ the_pane_menu_zooms_and_unfolds (Fixture *fixture, gconstpointer data)
   const QuoView *view = quo_diagram_view_view (view_at (fixture, 1));
   double zoom = view->zoom;
 
-  hands_click (find_widget (pane, GTK_TYPE_MENU_BUTTON));
+  hands_click (gtk_widget_get_last_child (gtk_widget_get_first_child (pane)));
   hands_click (hands_find (pane, "Zoom In"));
   g_assert_cmpfloat (view->zoom, >, zoom);
-  hands_click (find_widget (pane, GTK_TYPE_MENU_BUTTON));
+  hands_click (gtk_widget_get_last_child (gtk_widget_get_first_child (pane)));
   hands_click (hands_find (pane, "Collapse Routine Messages"));
   g_assert_cmpint (view->lowest, ==, QUO_LEVEL_ROUTINE);
 }

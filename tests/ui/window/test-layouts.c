@@ -464,6 +464,7 @@ dividers_move_in_one_frame (Fixture *fixture, gconstpointer data)
 
   open_bundled (fixture, "raft-partitioned-leader");
   hands_press (fixture->window, "F6");
+  show_views (fixture->window, "network", "sequence");
   quo_document_set_time (fixture->document, quo_document_end (fixture->document));
   rest (fixture);
   for (int i = 0; i < 4; i++)

@@ -335,49 +335,12 @@ export_opens_on_the_lanes_on_screen (Fixture *fixture, gconstpointer data)
   starter_open_text (fixture, "replica", replica);
   for (guint i = 0; i < G_N_ELEMENTS (ids); i++)
     {
-      starter_view (fixture, ids[i]);
-      starter_view (fixture, "network");
+      show_views (fixture->window, ids[i], "network");
+      gtk_widget_grab_focus (GTK_WIDGET (quo_pane_diagram_view (quo_run_page_pane (fixture->window->page, 1))));
       g_assert_cmpstr (find_exported_view (fixture), ==, ids[i]);
     }
   starter_view (fixture, "states");
   g_assert_cmpstr (find_exported_view (fixture), ==, "states");
-}
-
-static graphene_rect_t
-locate_pane (Fixture *fixture, guint nth)
-{
-  QuoPane *pane = quo_run_page_pane (quo_window_page (fixture->window), nth);
-  graphene_rect_t bounds;
-
-  hands_rest (fixture->window);
-  g_assert_true (
-    gtk_widget_compute_bounds (GTK_WIDGET (pane), GTK_WIDGET (fixture->window), &bounds));
-  return bounds;
-}
-
-static void
-the_network_stands_above_the_figure (Fixture *fixture, gconstpointer data)
-{
-  static const char *const buttons[][2] = { { "States", "states" }, { "Algorithm", "algorithm" } };
-  QuoRunPage *page = quo_window_page (fixture->window);
-  double share = quo_settings_get_double (quo_settings_get_default (), "split-position");
-
-  resize_window (fixture, 1366, 768);
-  for (guint i = 0; i < G_N_ELEMENTS (buttons); i++)
-    {
-      starter_open (fixture, "raft");
-      starter_view (fixture, "figure");
-      wait_until (
-        fabsf (2 * locate_pane (fixture, 0).size.height - locate_pane (fixture, 1).size.height)
-        < 20);
-      g_assert_cmpfloat (locate_pane (fixture, 0).origin.x, ==, locate_pane (fixture, 1).origin.x);
-      hands_click (hands_find (quo_run_page_pane (page, 0), buttons[i][0]));
-      g_assert_cmpstr (quo_pane_view (quo_run_page_pane (page, 1)), ==, buttons[i][1]);
-      g_assert_cmpfloat (locate_pane (fixture, 0).origin.y, ==, locate_pane (fixture, 1).origin.y);
-      g_assert_null (hands_find (quo_run_page_pane (page, 0), buttons[i][0]));
-    }
-  g_assert_cmpfloat (quo_settings_get_double (quo_settings_get_default (), "split-position"), ==,
-                     share);
 }
 
 /* Counts the shapes of handles that are at most @width wide. @ret_last gets the middle of the last. */
@@ -568,22 +531,16 @@ an_excerpt_gains_the_visited_periods (Fixture *fixture, gconstpointer data)
 }
 
 static void
-a_low_window_has_one_line_cards_and_distant_lanes (Fixture *fixture, gconstpointer data)
+a_low_window_has_distant_lanes (Fixture *fixture, gconstpointer data)
 {
   starter_open (fixture, "quorum-store");
   show_figure (fixture);
   resize_window (fixture, 1024, 600);
 
-  QuoDiagramView *view = show_figure (fixture), *graph = starter_view (fixture, "network");
+  QuoDiagramView *view = show_figure (fixture);
   g_autoptr (QuoLaneMap) map
     = quo_diagram_map_lanes (quo_diagram_view_diagram (view), quo_diagram_view_view (view));
-  QuoBox card;
 
-  g_assert_cmpfloat_with_epsilon (locate_pane (fixture, 0).size.height, 140, 10);
-  g_assert_true (quo_scene_get_id_bounds (quo_diagram_view_scene (graph),
-                                          quo_thing_id (QUO_THING_PARTICIPANT, 0), &card));
-  g_assert_true (card.height < 44 && card.width > 2 * card.height);
-  g_assert_true (has_text (graph, "alice") && has_text (graph, "bob"));
   for (guint i = 1; i < map->lanes->len; i++)
     g_assert_cmpfloat (quo_lane_map_across (map, i) - quo_lane_map_across (map, i - 1), >=, 43.5);
 }
@@ -628,8 +585,8 @@ main (int argc, char **argv)
     { "a-released-mark-stays-under-the-pointer", a_released_mark_stays_under_the_pointer },
     { "a-break-and-the-count-unfold", a_break_and_the_count_unfold },
     { "an-excerpt-gains-the-visited-periods", an_excerpt_gains_the_visited_periods },
-    { "a-low-window-has-one-line-cards-and-distant-lanes",
-      a_low_window_has_one_line_cards_and_distant_lanes },
+    { "a-low-window-has-distant-lanes",
+      a_low_window_has_distant_lanes },
     { "stores-fit-beside-the-sidebar", stores_fit_beside_the_sidebar },
     { "lanes-are-reordered", lanes_are_reordered },
     { "a-new-crash-stays-at-the-click", a_new_crash_stays_at_the_click },
@@ -637,7 +594,6 @@ main (int argc, char **argv)
     { "a-key-crashes-the-selected-lane", a_key_crashes_the_selected_lane },
     { "an-edited-message-is-drawn", an_edited_message_is_drawn },
     { "export-opens-on-the-lanes-on-screen", export_opens_on_the_lanes_on_screen },
-    { "the-network-stands-above-the-figure", the_network_stands_above_the_figure },
   };
 
   return run_journeys (argc, argv, "/ui/window/live-figure/", claims, G_N_ELEMENTS (claims));

@@ -66,7 +66,8 @@ begin_drag (LongDrag *self, Fixture *fixture)
   quo_document_set_time (fixture->document, 300 * QUO_MILLISECOND);
   hands_focus (fixture->window);
   self->document = fixture->document;
-  self->graph = starter_view (fixture, "network");
+  show_views (fixture->window, "sequence", "network");
+  self->graph = quo_pane_diagram_view (quo_run_page_pane (fixture->window->page, 1));
   self->lanes = starter_view (fixture, "sequence");
   self->clock = gtk_widget_get_frame_clock (GTK_WIDGET (self->lanes));
   g_assert_true (self->graph != self->lanes);

@@ -65,7 +65,7 @@ a_crowd_opens_in_two_different_views (Fixture *fixture, gconstpointer data)
   g_assert_true (quo_window_open (fixture->window, file));
   quo_document_wait (fixture->document);
   g_assert_cmpstr (quo_diagram_view_diagram_class (quo_pane_diagram_view (right))->id, !=,
-                   "network");
+                   quo_pane_view (quo_run_page_pane (quo_window_page (fixture->window), 0)));
 }
 
 int

@@ -388,9 +388,9 @@ hidden_pane_hands_over_the_focus (Fixture *fixture, gconstpointer data)
 
   for (guint i = 0; i < 2; i++)
     {
-      gtk_widget_grab_focus (GTK_WIDGET (quo_pane_diagram_view (left)));
+      gtk_widget_grab_focus (GTK_WIDGET (quo_pane_diagram_view (right)));
       quo_run_page_toggle_only (page, 1);
-      g_assert_true (gtk_widget_is_focus (GTK_WIDGET (quo_pane_diagram_view (right))));
+      g_assert_true (gtk_widget_is_focus (GTK_WIDGET (quo_pane_diagram_view (left))));
       quo_run_page_toggle_only (page, 1);
     }
 }

@@ -25,8 +25,9 @@ static QuoDiagramView *
 sequence_of (QuoWindow *window)
 {
   quo_document_wait (quo_window_document (window));
+  quo_pane_set_view (quo_run_page_pane (quo_window_page (window), 0), "sequence");
   hands_rest (window);
-  return quo_pane_diagram_view (quo_run_page_pane (quo_window_page (window), 1));
+  return quo_pane_diagram_view (quo_run_page_pane (quo_window_page (window), 0));
 }
 
 static QuoDiagramView *

@@ -196,7 +196,6 @@ every_view_survives_the_pointer (Fixture *fixture, gconstpointer data)
 {
   static const char *const scenarios[] = { "raft-stale-read", "gossip-four-nodes" };
   g_autoptr (GHashTable) swept = g_hash_table_new (NULL, NULL);
-  QuoPane *pane = quo_run_page_pane (quo_window_page (fixture->window), 1);
 
   resize_window (fixture, 1366, 768);
   for (guint i = 0; i < G_N_ELEMENTS (scenarios); i++)
@@ -207,9 +206,8 @@ every_view_survives_the_pointer (Fixture *fixture, gconstpointer data)
         if ((*klass)->is_offered (quo_document_run (fixture->document))
             && g_hash_table_add (swept, (gpointer) *klass))
           {
-            quo_pane_set_view (pane, (*klass)->id);
-            hands_rest (pane);
-            g_assert_true (cross_view (GTK_WIDGET (quo_pane_diagram_view (pane))));
+            show_views (fixture->window, (*klass)->id, NULL);
+            g_assert_true (cross_view (GTK_WIDGET (quo_run_page_shown_view (fixture->window->page, NULL))));
           }
     }
   for (const QuoDiagramClass *const *klass = quo_diagram_classes (); *klass != NULL; klass++)

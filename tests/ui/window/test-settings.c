@@ -53,6 +53,26 @@ works_without_the_schema (void)
   g_test_trap_assert_passed ();
 }
 
+/* Without the dconf module, GLib falls back to another backend, for which this holds too. */
+static void
+works_without_a_session_bus (void)
+{
+  if (g_test_subprocess ())
+    {
+      g_autofree char *folder = g_dir_make_tmp ("quorate-settings-XXXXXX", NULL);
+
+      g_setenv ("XDG_CONFIG_HOME", folder, TRUE);
+      g_setenv ("DBUS_SESSION_BUS_ADDRESS", "disabled:", TRUE);
+      g_unsetenv ("GSETTINGS_BACKEND");
+      remembers_what_is_set ();
+      g_settings_sync ();
+      g_assert_true (quo_settings_get_boolean (quo_settings_get_default (), "inspector-visible"));
+      return;
+    }
+  g_test_trap_subprocess (NULL, 0, 0);
+  g_test_trap_assert_passed ();
+}
+
 static void
 width_outside_the_range_is_not_stored (void)
 {
@@ -70,6 +90,8 @@ main (int argc, char **argv)
   /* First, for the default source of schemas is made once in a process. */
   g_test_add_func ("/ui/window/settings/works-without-the-schema",
                    works_without_the_schema);
+  g_test_add_func ("/ui/window/settings/works-without-a-session-bus",
+                   works_without_a_session_bus);
   g_test_add_func ("/ui/window/settings/remembers-what-is-set",
                    remembers_what_is_set);
   g_test_add_func ("/ui/window/settings/width-outside-the-range-is-not-stored",

@@ -137,7 +137,7 @@ groups_keep_their_order (Fixture *fixture, gconstpointer data)
 
   append_groups (GTK_WIDGET (list), titles);
   g_assert_cmpstr (titles->str, ==,
-                   "Time; Narration; View; Window; Diagram; Scenario; Files; "
+                   "Gestures; Time; Narration; View; Window; Diagram; Scenario; Files; "
                    "Editing on the diagram; Faults; Figure; Timeline markers; General; ");
   gtk_window_close (GTK_WINDOW (list));
 }

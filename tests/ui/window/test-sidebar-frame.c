@@ -162,7 +162,7 @@ algorithm_and_learn_hide_it (Fixture *fixture, gconstpointer data)
   resize_window (fixture, 1366, 768);
   starter_view (fixture, "algorithm");
   g_assert_false (gtk_widget_get_mapped (get_sidebar (fixture)));
-  starter_view (fixture, "sequence");
+  hands_press (fixture->window, "Escape");
   g_assert_true (gtk_widget_get_mapped (get_sidebar (fixture)));
   hands_press (fixture->window, "F6");
   g_assert_false (gtk_widget_get_mapped (get_sidebar (fixture)));

@@ -88,14 +88,19 @@ static void
 view_spectrum_measures_the_open_scenario (Fixture *fixture, gconstpointer data)
 {
   QuoPane *pane = quo_run_page_pane (quo_window_page (fixture->window), 0);
-  GtkDropDown *chooser = GTK_DROP_DOWN (find_widget (GTK_WIDGET (pane), GTK_TYPE_DROP_DOWN));
-  guint n = g_list_model_get_n_items (gtk_drop_down_get_model (chooser));
-  guint before = gtk_drop_down_get_selected (chooser);
+  GtkMenuButton *more = GTK_MENU_BUTTON (find_widget (GTK_WIDGET (pane), GTK_TYPE_MENU_BUTTON));
+  g_autofree char *action = NULL;
 
-  gtk_drop_down_set_selected (chooser, n - 1);
+  gtk_menu_button_popup (more);
+  gtk_menu_button_popdown (more);
+
+  GMenuModel *menu = gtk_menu_button_get_menu_model (more);
+
+  g_menu_model_get_item_attribute (menu, g_menu_model_get_n_items (menu) - 1, "action", "s", &action);
+  do_action (fixture, action);
   wait_for_layout (fixture->window);
   g_assert_cmpint (quo_window_place (fixture->window), ==, QUO_PLACE_SPECTRUM);
-  g_assert_cmpuint (gtk_drop_down_get_selected (chooser), ==, before);
+  g_assert_cmpstr (quo_pane_view (pane), ==, "network");
   wait_for_figures (fixture->window->spectrum_page);
   g_assert_true (says (fixture->window->spectrum_page, "not measured"));
 }

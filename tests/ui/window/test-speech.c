@@ -125,11 +125,11 @@ two_events_can_be_compared_by_keyboard (Fixture *fixture, gconstpointer data)
 static void
 chooser_says_what_is_chosen (Fixture *fixture, gconstpointer data)
 {
-  GtkWidget *chooser = gtk_widget_get_first_child (gtk_widget_get_first_child (
-    GTK_WIDGET (quo_run_page_pane (quo_window_page (fixture->window), 0))));
+  GtkWidget *chooser = gtk_widget_get_first_child (find_widget (
+    GTK_WIDGET (quo_run_page_pane (quo_window_page (fixture->window), 0)), GTK_TYPE_MENU_BUTTON));
   g_autofree char *label = told (chooser, GTK_ACCESSIBLE_PROPERTY_LABEL);
 
-  g_assert_cmpstr (label, ==, "View: Network");
+  g_assert_cmpstr (label, ==, "Network");
 }
 
 static void

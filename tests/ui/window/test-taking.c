@@ -81,10 +81,10 @@ views_are_copied (Fixture *fixture, gconstpointer data)
     {
       quo_pane_set_view (active_pane (fixture), views[i][0]);
       quo_document_set_time (fixture->document, QUO_SECOND * 6 / 10 + i);
-      settle ();
+      wait_until_idle (fixture->window);
       assert_copies (fixture, views[i][1]);
     }
-  quo_pane_set_view (active_pane (fixture), "network");
+  show_views (fixture->window, "network", NULL);
   do_action (fixture, "win.present");
   wait_while (
     gtk_widget_get_width (find_widget (GTK_WIDGET (fixture->window), QUO_TYPE_STAGE))
@@ -109,8 +109,6 @@ spread_is_copied (Fixture       *fixture,
   quo_document_wait (fixture->document);
   quo_pane_set_view (active_pane (fixture), "spread");
   quo_document_set_time (fixture->document, 5 * QUO_SECOND);
-  /* A narrow picture has no room for the cards beside the tree. */
-  gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.only", "s", "left");
   wait_until_idle (fixture->window);
   assert_copies (fixture, "2 of 2 nodes updated.*A informed B in round.*All nodes reached");
 }

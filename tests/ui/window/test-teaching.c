@@ -149,6 +149,7 @@ presentation_shows_values_and_tries_what_if (Fixture *fixture,
   QuoStage *stage = NULL;
 
   open_asking (fixture);
+  show_views (fixture->window, "network", NULL);
   do_action (fixture, "win.present");
   presentation = find_presentation (GTK_WIDGET (fixture->window));
   g_assert_nonnull (presentation);

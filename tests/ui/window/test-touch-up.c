@@ -66,7 +66,7 @@ open_figure (Fixture *fixture)
 
   QuoRunPage *page = quo_window_page (fixture->window);
 
-  quo_pane_set_view (quo_run_page_pane (page, 0), "figure");
+  show_views (fixture->window, "figure", "network");
   figure = quo_pane_diagram_view (quo_run_page_pane (page, 0));
   g_assert_cmpuint (count_drawn ("A stale cache", NULL), ==, 0);
   gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.only", "s", "left");

@@ -178,17 +178,14 @@ show_message_opens_the_messages_beside_the_history (Fixture *fixture,
   QuoTrace *trace = quo_run_trace (quo_document_run (fixture->document));
   guint32 call = 0, shown = 0;
 
-  quo_pane_set_view (quo_run_page_pane (page, 1), "history");
-  gtk_widget_grab_focus (
-    GTK_WIDGET (quo_pane_diagram_view (quo_run_page_pane (page, 1))));
-  settle ();
+  show_views (fixture->window, "history", NULL);
   while (quo_trace_kind (trace, call) != QUO_EVENT_INVOKE)
     call++;
   g_assert_true (gtk_widget_activate_action (GTK_WIDGET (fixture->window),
                                              "win.show-message", "u",
                                              quo_trace_peer (trace, call)));
-  g_assert_cmpstr (quo_pane_view (quo_run_page_pane (page, 0)), ==, "sequence");
-  g_assert_cmpstr (quo_pane_view (quo_run_page_pane (page, 1)), ==, "history");
+  g_assert_cmpstr (quo_pane_view (quo_run_page_pane (page, 0)), ==, "history");
+  g_assert_cmpstr (quo_pane_view (quo_run_page_pane (page, 1)), ==, "sequence");
 
   QuoEvent answer = { 0 };
 

@@ -16,6 +16,22 @@
 
 #include <glib/gi18n-lib.h>
 
+/* Only the sidebar of a scenario with Lamport clocks has the switch. */
+static gboolean
+hides_lamport (QuoRunPage *self)
+{
+  QuoScenario *scenario = quo_document_scenario (self->document);
+
+  if (scenario == NULL)
+    return FALSE;
+
+  const QuoDeclaration *declaration = &quo_scenario_protocol (scenario)->declaration;
+  g_autoptr (GVariant) is_on = g_action_get_state (G_ACTION (self->lamport));
+
+  return quo_declaration_find_use (declaration, QUO_USE_LAMPORT) >= 0
+         && !g_variant_get_boolean (is_on);
+}
+
 /* In Investigate, the history's card would repeat the verdict bar. The figure has its own captions. */
 static void
 hide_parts (QuoRunPage *self, GParamSpec *unused, QuoDiagramView *view)
@@ -28,6 +44,8 @@ hide_parts (QuoRunPage *self, GParamSpec *unused, QuoDiagramView *view)
   if (klass == quo_diagram_class_find ("figure") && gtk_widget_get_visible (GTK_WIDGET (self->left))
       && gtk_widget_get_visible (GTK_WIDGET (self->right)))
     parts |= QUO_FIGURE_TITLE;
+  if (hides_lamport (self))
+    parts |= QUO_FIGURE_LAMPORT;
   if (!quo_diagram_view_view (view)->is_presented)
     quo_diagram_view_hide_parts (view, self->layout == QUO_LAYOUT_LEARN ? 0 : parts);
 }
@@ -119,6 +137,8 @@ quo_run_page_set_layout (QuoRunPage *self, QuoLayout layout)
   /* GTK 4.8 never frees a widget that has the focus while two of its ancestors are hidden. */
   quo_run_page_focus_picture (self);
   quo_run_page_adopt_lesson_view (self);
+  if (self->is_free)
+    quo_run_page_set_main_view (self, quo_pane_view (self->left));
   quo_run_page_hide_text (self);
   quo_run_page_leave_answer (self);
   quo_runs_strip_end_comparison (self->runs);
@@ -246,10 +266,26 @@ on_comparing (QuoRunPage *self)
   quo_run_page_hide_text (self);
 }
 
+static void
+add_lamport_action (QuoRunPage *self)
+{
+  g_autoptr (GSimpleActionGroup) group = g_simple_action_group_new ();
+  g_autoptr (GSimpleAction) action
+    = g_simple_action_new_stateful ("lamport", NULL, g_variant_new_boolean (FALSE));
+
+  self->lamport = action;
+  g_action_map_add_action (G_ACTION_MAP (group), G_ACTION (action));
+  gtk_widget_insert_action_group (GTK_WIDGET (gtk_widget_get_root (GTK_WIDGET (self))), "clocks",
+                                  G_ACTION_GROUP (group));
+  g_signal_connect_object (action, "notify::state", G_CALLBACK (hide_parts_of_panes), self,
+                           G_CONNECT_SWAPPED);
+}
+
 /* To be called once the page has its document. */
 void
 quo_run_page_init_layouts (QuoRunPage *self)
 {
+  add_lamport_action (self);
   quo_run_page_init_answer (self);
   for (guint i = 0; i < 2; i++)
     {

@@ -78,9 +78,8 @@ quo_run_page_adopt_lesson_view (QuoRunPage *self)
 {
   QuoLessonBeat *beat = quo_lesson_player_state (self->lesson)->beat;
 
-  if (beat == NULL || !is_view_of_panes (beat->view))
-    return;
-  quo_run_page_set_main_view (self, beat->view->id);
+  if (beat != NULL && is_view_of_panes (beat->view))
+    quo_run_page_set_main_view (self, beat->view->id);
 }
 
 static void

@@ -113,8 +113,18 @@ quo_run_page_play_starter (QuoRunPage *self, const QuoStarter *starter)
   play_paced (self);
 }
 
-/* Plays a scenario that was just opened, on a fitted timeline. With reduced motion it stays paused.
- * Lessons and imported files are left as they are. */
+/* Returns whether playback may start by itself. With reduced motion, the user starts it first. */
+gboolean
+quo_run_page_may_play (QuoRunPage *self)
+{
+  gboolean has_animations = FALSE;
+
+  g_object_get (gtk_widget_get_settings (GTK_WIDGET (self)), "gtk-enable-animations",
+                &has_animations, NULL);
+  return has_animations || self->has_played;
+}
+
+/* Plays a scenario that was just opened, on a fitted timeline, unless it is a lesson. */
 void
 quo_run_page_play_file (QuoRunPage *self)
 {
@@ -124,8 +134,7 @@ quo_run_page_play_file (QuoRunPage *self)
   if (!is_simulating || self->layout == QUO_LAYOUT_LEARN)
     return;
   quo_document_set_fitted (self->document, TRUE);
-  g_object_get (gtk_widget_get_settings (GTK_WIDGET (self)), "gtk-enable-animations",
-                &self->awaits_playback, NULL);
+  self->awaits_playback = quo_run_page_may_play (self);
 }
 
 /* Returns whether a bar in @play_foot replaces the narration and the transport. */

@@ -65,6 +65,7 @@ struct _QuoRunPage
   QuoClusterText *text; /* NULL until it is asked for */
 
   GActionMap *edits; /* owned by the window */
+  GSimpleAction *lamport; /* the same; whether the diagrams have Lamport timestamps */
   QuoPane *active; /* the one that was used last */
   QuoDocument *document;
   QuoPlayer *player;
@@ -87,6 +88,7 @@ struct _QuoRunPage
   guint selection_idle;
   guint opening_timeout; /* between a click and the opening of the sidebar */
   gboolean is_placing;
+  gboolean has_played; /* the open file */
   gboolean awaits_playback; /* of a file that was just opened, until it has a run */
   gboolean lacks_trace; /* a history alone: there is nothing to play or to change */
 };

@@ -252,9 +252,11 @@ is_user_change (QuoRunPage *self)
 static void
 on_main_view (QuoRunPage *self)
 {
-  if (!is_user_change (self))
+  const char *view = intern_view (quo_pane_view (self->left));
+
+  if (!is_user_change (self) || view == self->tabbed.main_view)
     return;
-  quo_run_page_set_main_view (self, intern_view (quo_pane_view (self->left)));
+  quo_run_page_set_main_view (self, view);
   if (quo_document_scenario (self->document) == NULL)
     quo_settings_set_string (self->settings, "right-view", self->tabbed.main_view);
 }
@@ -328,6 +330,9 @@ on_comparing (QuoRunPage *self)
   if (!self->tabbed.is_comparing)
     self->tabbed.view_before_comparison = self->tabbed.main_view;
   self->tabbed.is_comparing = TRUE;
+  /* Only a time axis can show where the runs part. */
+  if (!quo_diagram_class_has_axis (quo_diagram_class_find (self->tabbed.main_view)))
+    quo_run_page_set_main_view (self, "sequence");
   rearrange (self);
 }
 

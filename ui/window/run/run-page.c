@@ -99,6 +99,7 @@ on_tick (GtkWidget *widget, GdkFrameClock *clock, gpointer user_data)
 static void
 on_playing (QuoRunPage *self)
 {
+  self->has_played |= quo_player_is_playing (self->player);
   if (self->next_tick != 0 || quo_player_is_playing (self->player) == (self->tick != 0))
     return;
   if (self->tick != 0)
@@ -154,7 +155,10 @@ on_file (QuoRunPage *self)
       self->is_narrating = quo_scenario_n_own_steps (scenario) > 0;
       self->lacks_trace = FALSE;
       quo_sentence_bar_reset (self->sentence, NULL);
-      self->awaits_playback = FALSE;
+      self->awaits_playback = self->has_played = FALSE;
+      /* Narration may speak of Lamport timestamps. */
+      g_simple_action_set_state (self->lamport,
+                                 g_variant_new_boolean (quo_scenario_n_story (scenario) > 0));
       quo_run_page_hide_text (self);
       quo_run_page_reset_sidebar (self);
       quo_run_page_set_layout (self, is_lesson (self->document) ? QUO_LAYOUT_LEARN
