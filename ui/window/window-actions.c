@@ -117,6 +117,7 @@ quo_window_on_end_of_time (GSimpleAction *action, GVariant *parameter, gpointer 
 void
 quo_window_on_seek (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
+  quo_player_pause (QUO_WINDOW (user_data)->player);
   quo_document_set_time (QUO_WINDOW (user_data)->document,
                          g_variant_get_int64 (parameter));
 }

@@ -154,6 +154,8 @@ play_from (QuoWindow *self, JsonObject *action)
   const char *at = json_object_get_string_member_with_default (action, "at", NULL);
   QuoTime time = 0;
 
+  if (!quo_run_page_may_play (self->page))
+    return;
   if (!is_watched_fault (self, action) || at == NULL || !quo_time_parse (at, &time, NULL))
     return;
   quo_document_set_time (self->document, time);

@@ -188,20 +188,25 @@ check_views (guint font, guint seed)
 {
   static const char *const states[] = { "fitted", "zoomed out", "zoomed in" };
   Fixture *fixture = &fixtures[font];
-  QuoPane *pane = pane_at (fixture, seed % 2);
-  QuoDiagramView *view = quo_pane_diagram_view (pane);
+  QuoPane *pane = NULL;
+  QuoDiagramView *view = NULL;
   g_autoptr (GRand) rand = g_rand_new_with_seed (seed);
   g_autoptr (GPtrArray) ids = g_ptr_array_new ();
 
   for (guint i = 0; quo_diagram_pane_class (i) != NULL; i++)
     if (quo_diagram_pane_class (i)->is_offered (quo_document_run (fixture->document)))
       g_ptr_array_add (ids, (gpointer) quo_diagram_pane_class (i)->id);
-  gtk_widget_grab_focus (GTK_WIDGET (view));
+  g_assert (ids->len > 0);
   for (guint i = 0; i < ids->len; i++)
     {
       const char *id = ids->pdata[(seed + i) % ids->len];
+      gboolean is_beside = seed % 2 == 1 || g_str_equal (id, "algorithm");
+      const char *other = g_str_equal (id, "network") ? "sequence" : "network";
 
-      quo_pane_set_view (pane, id);
+      show_views (fixture->window, is_beside ? other : id, is_beside ? id : NULL);
+      pane = pane_at (fixture, is_beside ? 1 : 0);
+      view = quo_pane_diagram_view (pane);
+      gtk_widget_grab_focus (GTK_WIDGET (view));
       quo_document_select (fixture->document, 0);
       quo_document_set_time (fixture->document, quo_document_end (fixture->document) / 100
                                                   * g_rand_int_range (rand, 1, 101));
@@ -260,8 +265,7 @@ open_workload (Fixture *fixture)
              g_file_new_for_path (
                g_test_get_filename (G_TEST_DIST, "ui/window/clusters/one-site.quorate.json", NULL)),
              "simulation");
-  quo_pane_set_view (pane_at (fixture, 0), "network");
-  quo_pane_set_view (pane_at (fixture, 1), "sequence");
+  show_views (fixture->window, "network", "sequence");
   quo_diagram_view_fit (quo_pane_diagram_view (pane_at (fixture, 1)));
   quo_document_set_time (fixture->document, quo_document_end (fixture->document) / 2);
   wait_until_idle (fixture->window);
@@ -339,7 +343,7 @@ long_stamps_stay_in_view (gconstpointer data)
 
   open_file (fixture, write_file (fixture, "stamps.quorate.json", g_strdelimit (json, "'", '"')),
              "simulation");
-  quo_pane_set_view (pane_at (fixture, 1), "space-time");
+  show_views (fixture->window, "network", "space-time");
   check_text_boxes ("stamps", quo_diagram_view_scene (quo_pane_diagram_view (pane_at (fixture, 1))),
                     FALSE);
 }

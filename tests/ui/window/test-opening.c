@@ -103,6 +103,10 @@ algorithm_goes_to_its_step_and_back (Fixture *fixture, gconstpointer data)
   assert_views (fixture, "space-time", NULL);
   g_assert_cmpint (quo_document_time (fixture->document), ==, quo_document_end (fixture->document));
   g_assert_nonnull (hands_find (fixture->window, "Edit JSON"));
+  hands_click (hands_find (pane_of (fixture, 0), "More"));
+  g_assert_null (hands_find (pane_of (fixture, 0), "States"));
+  hands_click (hands_find (pane_of (fixture, 0), "Figure"));
+  assert_views (fixture, "figure", NULL);
 }
 
 static void

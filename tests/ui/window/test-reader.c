@@ -27,6 +27,8 @@
 #define SCENARIO                                                              \
   "{ \"quorate\": 1, \"title\": \"Three\", \"protocol\": \"raft\","           \
   "  \"seed\": 3, \"until\": \"2s\","                                         \
+  "  \"saved-with\": { \"version\": \"0.5.0\", \"views\": { \"left\": \"network\"," \
+  "                  \"right\": \"sequence\", \"front\": \"network\" } },"      \
   "  \"nodes\": [ { \"id\": \"A\" }, { \"id\": \"B\" }, { \"id\": \"C\" } ],"     \
   "  \"clients\": [ { \"id\": \"alice\", \"at\": \"A\","                      \
   "                   \"workload\": { \"rate\": \"20/s\" } } ],"           \
@@ -35,7 +37,7 @@
   "                { \"at\": \"1.85s\", \"do\": \"write\", \"client\": \"alice\"," \
   "                  \"value\": 2 } ] }"
 
-/* The window's two diagrams, as a new window shows them. */
+/* The window's two diagrams, as the file stores them. */
 enum
 {
   NETWORK,
@@ -314,6 +316,18 @@ connect_to (const char *address)
   return bus;
 }
 
+/* A file then opens paused. */
+static void
+reduce_motion (GSubprocessLauncher *launcher, const char *home)
+{
+  g_autofree char *folder = g_build_filename (home, "gtk-4.0", NULL);
+  g_autofree char *path = g_build_filename (folder, "settings.ini", NULL);
+
+  g_assert_cmpint (g_mkdir_with_parents (folder, 0700), ==, 0);
+  g_assert_true (g_file_set_contents (path, "[Settings]\ngtk-enable-animations=0\n", -1, NULL));
+  g_subprocess_launcher_setenv (launcher, "XDG_CONFIG_HOME", home, TRUE);
+}
+
 /* Opens @lesson, or SCENARIO if that is NULL. */
 static void
 start (Reader *reader, const char *program, const char *address, const char *lesson)
@@ -328,6 +342,8 @@ start (Reader *reader, const char *program, const char *address, const char *les
   g_subprocess_launcher_setenv (launcher, "AT_SPI_BUS_ADDRESS", address, TRUE);
   g_subprocess_launcher_setenv (launcher, "DISPLAY", display, TRUE);
   g_subprocess_launcher_setenv (launcher, "XDG_STATE_HOME", folder, TRUE);
+  if (lesson == NULL)
+    reduce_motion (launcher, folder);
   g_subprocess_launcher_unsetenv (launcher, "GTK_A11Y");
   reader->process = g_subprocess_launcher_spawn (launcher, &error, program,
                                                  lesson != NULL ? lesson : path, NULL);

@@ -38,7 +38,6 @@ open_at (Fixture *fixture, const char *json, const char *view, QuoTime ms)
 
   starter_open_text (fixture, "rules", text);
   quo_pane_set_view (get_pane (fixture->window, 0), "sequence");
-  quo_pane_set_view (get_pane (fixture->window, 1), view);
   quo_document_set_time (fixture->document, ms * QUO_MILLISECOND);
   return starter_view (fixture, view);
 }

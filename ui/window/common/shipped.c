@@ -32,6 +32,19 @@ is_starter_file (GFile *file)
   return real != NULL && is_below (real, folder);
 }
 
+/* Returns the start page's starter that is stored in @file, or NULL. @file may be NULL. */
+const QuoStarter *
+quo_starter_of_file (GFile *file)
+{
+  if (!is_starter_file (file))
+    return NULL;
+
+  g_autofree char *base = g_file_get_basename (file);
+  g_autofree char *name = g_strdup_printf ("start/%.*s", (int) strcspn (base, "."), base);
+
+  return quo_starter_find (name);
+}
+
 /**
  * quo_is_shipped:
  * @file: need not be there

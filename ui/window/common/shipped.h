@@ -3,6 +3,8 @@
 
 #include "base/data-path.h"
 
+#include "scenario/starter.h"
+
 #include <gio/gio.h>
 
 G_BEGIN_DECLS
@@ -11,5 +13,7 @@ gboolean quo_is_shipped     (GFile      *file);
 char    *quo_gallery_folder (void);
 GFile   *quo_bundled_file   (const char *name);
 char    *quo_bundled_name   (GFile      *file);
+
+const QuoStarter *quo_starter_of_file (GFile *file);
 
 G_END_DECLS

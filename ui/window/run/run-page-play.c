@@ -8,6 +8,7 @@
 #include "scenario/lesson.h"
 #include "scenario/program.h"
 #include "widget/parts.h"
+#include "window/common/shipped.h"
 #include "window/play/exercise-bar.h"
 #include "window/play/playground-bar.h"
 
@@ -133,7 +134,11 @@ quo_run_page_play_file (QuoRunPage *self)
 
   if (!is_simulating || self->layout == QUO_LAYOUT_LEARN)
     return;
-  quo_document_set_fitted (self->document, TRUE);
+
+  const QuoStarter *starter = quo_starter_of_file (quo_document_file (self->document));
+
+  quo_sentence_bar_reset (self->sentence, starter);
+  quo_document_set_fitted (self->document, starter == NULL);
   self->awaits_playback = quo_run_page_may_play (self);
 }
 
