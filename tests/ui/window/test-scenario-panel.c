@@ -554,6 +554,31 @@ rounding_changes_no_stored_value (Fixture *fixture, gconstpointer data)
   starter_check_edits (fixture, 3);
 }
 
+/* The longest causal chain has three messages, so it ends at Lamport time 6. */
+static void
+lamport_timestamps_change_only_the_diagram (Fixture *fixture, gconstpointer data)
+{
+  open_start (fixture, "start/vector-clocks");
+
+  QuoDiagramView *view = starter_view (fixture, "space-time");
+
+  for (guint n_clicks = 0; n_clicks < 3; n_clicks++)
+    {
+      GtkSwitch *toggle = GTK_SWITCH (find_widget (scenario_panel_of (fixture), GTK_TYPE_SWITCH));
+      gboolean is_on = n_clicks == 1;
+
+      if (n_clicks > 0)
+        hands_click (toggle);
+      wait_until (gtk_switch_get_active (toggle) == is_on);
+      hands_rest (view);
+
+      g_autofree char *scene = quo_scene_to_text (quo_diagram_view_scene (view));
+
+      g_assert_cmpint (strstr (scene, "\"L6\"") != NULL, ==, is_on);
+      starter_check_unchanged (fixture);
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -568,6 +593,7 @@ main (int argc, char **argv)
     { "an-expectation-is-changed", an_expectation_is_changed },
     { "the-plus-buttons-add", the_plus_buttons_add },
     { "a-long-script-is-paged-in-time-order", a_long_script_is_paged_in_time_order },
+    { "lamport-timestamps-change-only-the-diagram", lamport_timestamps_change_only_the_diagram },
     { "raising-n-adds-nodes", raising_n_adds_nodes },
     { "too-few-nodes-only-cause-a-warning", too_few_nodes_only_cause_a_warning },
     { "rounding-changes-no-stored-value", rounding_changes_no_stored_value },
