@@ -378,7 +378,7 @@ row_height (const QuoDeck *self, guint level)
 double
 quo_deck_card_height (const QuoDeck *self, guint level, guint node)
 {
-  guint n = self->seated.is_flat ? 0 : self->needs[level].n_rows[node];
+  guint n = self->needs[level].n_rows[node];
 
   return row_height (self, level) * (1 + n) + (n == 0 ? 0.4 : n == 1 && level == 0 ? 1.1 : 0.5);
 }
@@ -704,9 +704,7 @@ draw_row (QuoDeck *self, guint node, QuoFace *face, QuoFaceRow *row, double y, f
          right = box.x + box.width - PAD * unit;
   QuoChip label = { QUO_CHIP_MUTED, row->label, .size = unit, .opacity = opacity };
 
-  if (self->seated.is_flat)
-    left += (needs->head + PAD) * unit;
-  if (!self->seating.is_whole || self->seated.is_flat)
+  if (!self->seating.is_whole)
     label.width_max = fmax (needs->label * unit + 2,
                             right - left - 0.7 * unit - quo_phrase_width (&row->phrase, metrics));
   left += 0.7 * unit
@@ -805,15 +803,7 @@ quo_deck_draw_card (QuoDeck *self, guint node)
                          QUO_PEN (.style = QUO_STYLE_BACKGROUND, .paint = QUO_PAINT_WASH), box,
                          0.75 * unit);
   draw_outline (self, node, pen);
-  if (face.n_rows > 0 && self->seated.is_flat)
-    {
-      head.width = (float) ((needs->head + 2 * PAD) * unit);
-      quo_scene_add_line (self->scene, QUO_PEN (.style = QUO_STYLE_AXIS, .opacity = 0.7F * opacity),
-                          box.x + head.width - PAD / 2 * unit, box.y + 2,
-                          box.x + head.width - PAD / 2 * unit, box.y + box.height - 2);
-      draw_row (self, node, &face, &face.rows[0], box.y + box.height / 2, opacity);
-    }
-  else if (face.n_rows > 0)
+  if (face.n_rows > 0)
     {
       head.height = (float) (row_height (self, self->seating.level) * unit);
       quo_scene_add_line (self->scene, QUO_PEN (.style = QUO_STYLE_AXIS, .opacity = 0.7F * opacity),

@@ -94,7 +94,6 @@ typedef struct
   guint n_keys;
   double head, label, content;  /* if long texts are cut */
   double whole;                 /* the inner width at which nothing is cut */
-  double whole_row;             /* likewise, without the header */
   guint n_rows[QUO_DECK_NODES]; /* a tall row counts twice */
   guint32 holders;              /* a bit for each node that ever holds a message back */
 } QuoNeeds;
@@ -138,7 +137,6 @@ typedef struct
   double width, height, unit_max;
   double x[QUO_DECK_NODES], y[QUO_DECK_NODES];
   gboolean is_pinned;
-  gboolean is_flat; /* the pane is so low that a card has a single row, beside its name */
 } QuoSeatingKey;
 
 typedef struct

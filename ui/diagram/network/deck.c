@@ -17,9 +17,6 @@
 /* Beside the Algorithm view, smaller cards leave room for the messages of a step. */
 #define UNIT_STEPPING 13.0
 
-/* In a lower pane, cards have one line, px. */
-#define FLAT_HEIGHT 135.0
-
 #define VIOLATIONS_MAX 3
 #define HALO           4.0 /* px; a card may be this near to the edge */
 
@@ -91,7 +88,7 @@ is_same_key (const QuoDeck *self, const QuoSeatingKey *old, const QuoSeatingKey 
   for (guint i = 0; i < self->n_nodes; i++)
     difference += fabs (key->x[i] - old->x[i]) + fabs (key->y[i] - old->y[i]);
   /* A scenario rounds the positions that it stores. */
-  return difference < 1.1e-3 && key->is_pinned == old->is_pinned && key->is_flat == old->is_flat;
+  return difference < 1.1e-3 && key->is_pinned == old->is_pinned;
 }
 
 static void
@@ -141,8 +138,7 @@ quo_deck_fits (QuoDeck *self, const QuoView *view)
                                                     : floor (unit * sqrt (MAX (zoom, 1))),
         { 0 },
         { 0 },
-        self->network->is_pinned,
-        view->has_buttons && view->staging == NULL && view->height * zoom < FLAT_HEIGHT };
+        self->network->is_pinned };
 
   memcpy (key.x, self->network->x, self->n_nodes * sizeof (double));
   memcpy (key.y, self->network->y, self->n_nodes * sizeof (double));

@@ -75,11 +75,6 @@ card_width (const QuoDeck *self, guint level, gboolean is_whole)
   double inner
     = fmax (fmax (needs->head, needs->label + 0.7 + needs->content), is_whole ? needs->whole : 0);
 
-  if (self->seated.is_flat)
-    inner = needs->head
-            + (needs->content > 0
-                 ? fmax (needs->label + 0.7 + needs->content, is_whole ? needs->whole_row : 0) + 0.9
-                 : 0);
   return fmax (inner + 1.9, level > 0 || self->surveyed.is_topology ? 6 : 10.5);
 }
 
@@ -362,15 +357,12 @@ fit_form (const QuoDeck *self, QuoSeating *seating, CardForm form, double most, 
 static gboolean
 fit_cards (const QuoDeck *self, QuoSeating *seating, double most)
 {
-  guint first_level = self->seated.is_flat ? 2 : 0;
-
   for (const CardForm *form = forms; self->is_lesson && form->level < 2; form++)
     if (fit_form (self, seating, *form, form == forms ? most : QUO_UNIT_LESSON, QUO_UNIT_LESSON))
       return TRUE;
   for (const CardForm *form = forms; form < forms + G_N_ELEMENTS (forms); form++)
-    if (form->level >= first_level
-        && fit_form (self, seating, *form,
-                     form->level == first_level && form->is_whole ? most
+    if (fit_form (self, seating, *form,
+                     form == forms ? most
                                                                   : fmin (most, QUO_UNIT_MIN + 1),
                      QUO_UNIT_MIN))
       return TRUE;

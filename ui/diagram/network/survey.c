@@ -85,8 +85,7 @@ measure_face (QuoDeck *self, guint level, guint node)
       if (row->part == QUO_CARD_LOG && row->phrase.n > 0
           && (width > fmax (line, LINE) || level > 0))
         whole = quo_piece_width (&row->phrase.at[row->phrase.n - 1], metrics) / SIZE + 1.5;
-      needs->whole_row = MAX (needs->whole_row, label + 0.9 + 1.03 * whole);
-      needs->whole = MAX (needs->whole, needs->whole_row);
+      needs->whole = MAX (needs->whole, label + 0.9 + 1.03 * whole);
       /* A log can drop its older entries, and a timer's reading is never wide. */
       if (row->is_lost)
         width = 0;
