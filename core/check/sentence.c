@@ -66,8 +66,8 @@ describe_missed_cause (QuoHistory *history,
   return g_strdup_printf (_("%s, although “%s” causally precedes that read"), read, cause);
 }
 
-/* A workload names each value after its client, as in “writer.9”, so this sentence says which words
- * are clients and which are values. Returns NULL if @write has another kind of value. */
+/* A workload names each value after its client, as in “writer.9”, so this sentence says which word
+ * is a value. Returns NULL if @write has another kind of value. */
 static char *
 describe_stale_workload_read (QuoHistory *history,
                               guint32     read,
@@ -86,7 +86,7 @@ describe_stale_workload_read (QuoHistory *history,
   g_autofree char *older = quo_name_value (history, o->result[read]);
   g_autofree char *key = quo_history_key_text (history, o->key[read]);
 
-  return g_strdup_printf (_("client %s read the old value %s from %s after client %s had written %s"),
+  return g_strdup_printf (_("%s read the old value %s from %s after %s had written %s"),
                           reader, older, key, writer, newer);
 }
 

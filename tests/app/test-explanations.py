@@ -471,7 +471,7 @@ def an_earlier_first_failure_has_its_time():
 
 def a_stale_read_of_a_workload_labels_clients_and_values():
     contains(' '.join(cli('run', 'practice-monitor').out.split()),
-             'client far read the old value “writer.7” from x after client writer had written '
+             'far read the old value “writer.7” from x after writer had written '
              '“writer.9”')
 
 

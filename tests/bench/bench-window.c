@@ -112,7 +112,7 @@ static void
 use_view (const char *id)
 {
   QuoDocument *document = quo_window_document (window);
-  QuoPane *pane = quo_run_page_pane (quo_window_page (window), 1);
+  QuoPane *pane = quo_run_page_pane (quo_window_page (window), g_str_equal (id, "algorithm"));
   GtkAdjustment *down
     = gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (quo_pane_diagram_view (pane)));
 
@@ -196,7 +196,6 @@ use_steps (void)
   static const char *const starters[] = { "raft", "two-phase-commit", "gossip", "quorum-store" };
   QuoDocument *document = quo_window_document (window);
 
-  quo_settings_set_string (quo_settings_get_default (), "right-view", "algorithm");
   for (guint i = 0; i < G_N_ELEMENTS (starters); i++)
     {
       g_autofree char *path = g_strconcat (g_getenv ("QUORATE_DATA_DIR"), "/starters/", starters[i],
@@ -205,7 +204,7 @@ use_steps (void)
 
       quo_document_set_scenario (document, scenario, NULL);
       quo_document_wait_for_verdicts (document);
-      quo_pane_set_view (quo_run_page_pane (quo_window_page (window), 1), "algorithm");
+      quo_pane_set_view (quo_run_page_pane (quo_window_page (window), 0), "algorithm");
       quo_document_set_time (document, 0);
       report (starters[i], "opened");
       take_steps (starters[i]);
@@ -241,7 +240,7 @@ use_run (guint nth, const char *only)
       use_view ((*klass)->id);
   if (only == NULL || g_str_equal (only, "figure"))
     use_view ("figure");
-  STEP (quo_pane_set_view (quo_run_page_pane (quo_window_page (window), 1), "sequence"));
+  STEP (quo_pane_set_view (quo_run_page_pane (quo_window_page (window), 0), "sequence"));
   report ("sequence", "chosen again");
   use_tools (document);
   STEP (gtk_widget_activate_action (GTK_WIDGET (window), "win.play", NULL));

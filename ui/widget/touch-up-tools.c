@@ -21,7 +21,6 @@ struct _QuoTouchUpTools
   GtkBox parent_instance;
 
   QuoDiagramView *view;
-  GtkLabel *hint;
   GtkMenuButton *hidden, *lost; /* NULL until there is a touch-up */
 };
 
@@ -200,12 +199,7 @@ quo_touch_up_tools_class_init (QuoTouchUpToolsClass *klass)
 static void
 quo_touch_up_tools_init (QuoTouchUpTools *self)
 {
-  self->hint = GTK_LABEL (
-    quo_box_add (GTK_WIDGET (self),
-                 quo_label_new (_ ("Drag an arrowhead, click a lane, or right-click a mark"),
-                                "muted")));
   gtk_widget_add_css_class (GTK_WIDGET (self), "pane-tools");
-  gtk_label_set_ellipsize (self->hint, PANGO_ELLIPSIZE_END);
 }
 
 /* @view must outlive the result. */

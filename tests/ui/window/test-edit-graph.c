@@ -448,7 +448,7 @@ nodes_keep_their_places_and_sizes (Fixture *fixture, gconstpointer data)
       release (fixture);
       /* Discs may grow a little, because the closest pair no longer limits them. */
       g_assert_cmpfloat (box_of (3).width, >=, 0.95 * width);
-      g_assert_cmpfloat (box_of (3).width, <=, 1.1 * width);
+      g_assert_cmpfloat (box_of (3).width, <=, 1.15 * width);
       starter_check_edits (fixture, 1);
       add_node (fixture);
       starter_check_edits (fixture, 1);

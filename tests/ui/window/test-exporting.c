@@ -179,7 +179,12 @@ compare_view (Fixture *fixture, GFile *file, const char *view, const char *model
   char *found = NULL;
 
   show_views (fixture->window, view, NULL);
-  export_from_dialog (fixture, WHOLE, path);
+
+  g_autoptr (QuoExportDialog) dialog
+    = open_dialog (fixture, g_str_equal (view, "algorithm") ? "right" : "left");
+
+  choose (dialog, "extent", WHOLE);
+  save (dialog, path);
   g_assert_true (g_file_get_contents (path, &found, NULL, NULL));
   g_test_message ("%s: %s", g_file_peek_path (file), view);
   assert_same_lines (found, expected);

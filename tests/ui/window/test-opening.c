@@ -40,7 +40,7 @@ stored_views_become_a_main_diagram (Fixture *fixture, gconstpointer data)
     { RAFT, "'left': 'logs', 'right': 'of-a-later-version'", "logs", NULL },
     { GOSSIP, "'left': 'network', 'right': 'spread'", "network", "spread" },
     { GOSSIP, "'left': 'spread', 'right': 'network'", "network", "spread" },
-    { GOSSIP, "'right': 'logs'", "network", "spread" },
+    { RAFT, "'right': 'spread'", "states", "network" },
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)

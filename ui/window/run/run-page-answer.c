@@ -91,6 +91,7 @@ quo_run_page_update_answer (QuoRunPage *self)
       self->is_sidebar_stale = TRUE;
     }
   swap_panes (self);
+  quo_run_page_show_bars (self);
   quo_remedy_preview_set_active (preview, self->is_explaining);
   quo_verdict_bar_set_explaining (QUO_VERDICT_BAR (self->verdict), self->is_explaining);
 }

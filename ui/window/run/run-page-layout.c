@@ -75,9 +75,9 @@ quo_run_page_show_bars (QuoRunPage *self)
                           has_views && (is_learning || self->is_narrating));
   gtk_widget_set_visible (GTK_WIDGET (self->transport), has_views);
 
-  /* Beside narration, or for an imported file, the sentence takes room only once it is needed. */
+  /* With narration, the answer or an imported file, the sentence takes room only when needed. */
   gboolean reserves_sentence
-    = !is_learning && !self->is_narrating && quo_document_scenario (self->document) != NULL;
+    = !is_learning && !self->is_narrating && !self->is_explaining && quo_document_scenario (self->document) != NULL;
 
   gtk_widget_set_visible (GTK_WIDGET (self->sentence),
                           has_views && (reserves_sentence || quo_sentence_bar_is_wanted (self->sentence)));
