@@ -226,7 +226,13 @@ quo_play_stops_sentence (QuoPlayStops *self, QuoRun *run, QuoTime time)
   if (last == NULL || has_fault_between (run, last->time, time))
     return NULL;
   if (last->sentence == NULL)
-    last->sentence = explain_pause (run, last);
+    {
+      g_autofree char *moment = quo_time_format_short (last->time, 4);
+      g_autofree char *reason = explain_pause (run, last);
+
+      /* It stays on the screen after its moment has passed, so it names that. */
+      last->sentence = g_strconcat (moment, " · ", reason, NULL);
+    }
   return last->sentence;
 }
 

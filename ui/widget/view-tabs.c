@@ -34,7 +34,8 @@ quo_view_tabs_new (GtkMenuButtonCreatePopupFunc fill_more, gpointer user_data)
     }
   quo_box_add (tabs, g_object_new (GTK_TYPE_MENU_BUTTON, "child", make_label (""),
                                    "always-show-arrow", TRUE, NULL));
-  gtk_menu_button_set_create_popup_func (GTK_MENU_BUTTON (gtk_widget_get_last_child (tabs)), fill_more, user_data, NULL);
+  gtk_menu_button_set_create_popup_func (GTK_MENU_BUTTON (gtk_widget_get_last_child (tabs)),
+                                         fill_more, user_data, NULL);
   return tabs;
 }
 

@@ -5,6 +5,7 @@
 #include "window/window-handlers.h"
 #include "window/window-private.h"
 
+#include "document/fit.h"
 #include "document/selected-action.h"
 #include "widget/diagram-view-steps.h"
 #include "window/export/export-dialog.h"
@@ -110,8 +111,12 @@ void
 quo_window_on_end_of_time (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
   QuoWindow *self = user_data;
+  QuoTime end = quo_document_timeline_end (self->document);
 
-  quo_document_set_time (self->document, quo_document_end (self->document));
+  /* From the end of a fitted timeline, it goes on to that of the run. */
+  if (quo_document_time (self->document) >= end)
+    end = quo_document_end (self->document);
+  quo_document_set_time (self->document, end);
 }
 
 void

@@ -120,7 +120,7 @@ a_pause_gives_the_reason_of_its_step (Fixture *fixture, gconstpointer data)
   int large = measure_sentence (fixture, 80 * QUO_MILLISECOND, 1);
 
   g_assert_cmpstr (read_sentence (fixture), ==,
-                   "C decides to commit T1: it has 2 of 2 votes, and counts none against.");
+                   "65 ms · C decides to commit T1: it has 2 of 2 votes, and counts none against.");
   open_card (fixture, "Vector clock timeline");
   watch (fixture);
   resize_window (fixture, 1200, 768);

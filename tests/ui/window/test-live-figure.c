@@ -336,7 +336,8 @@ export_opens_on_the_lanes_on_screen (Fixture *fixture, gconstpointer data)
   for (guint i = 0; i < G_N_ELEMENTS (ids); i++)
     {
       show_views (fixture->window, ids[i], "network");
-      gtk_widget_grab_focus (GTK_WIDGET (quo_pane_diagram_view (quo_run_page_pane (fixture->window->page, 1))));
+      gtk_widget_grab_focus (
+        GTK_WIDGET (quo_pane_diagram_view (quo_run_page_pane (fixture->window->page, 1))));
       g_assert_cmpstr (find_exported_view (fixture), ==, ids[i]);
     }
   starter_view (fixture, "states");
@@ -585,8 +586,7 @@ main (int argc, char **argv)
     { "a-released-mark-stays-under-the-pointer", a_released_mark_stays_under_the_pointer },
     { "a-break-and-the-count-unfold", a_break_and_the_count_unfold },
     { "an-excerpt-gains-the-visited-periods", an_excerpt_gains_the_visited_periods },
-    { "a-low-window-has-distant-lanes",
-      a_low_window_has_distant_lanes },
+    { "a-low-window-has-distant-lanes", a_low_window_has_distant_lanes },
     { "stores-fit-beside-the-sidebar", stores_fit_beside_the_sidebar },
     { "lanes-are-reordered", lanes_are_reordered },
     { "a-new-crash-stays-at-the-click", a_new_crash_stays_at_the_click },

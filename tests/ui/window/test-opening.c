@@ -8,7 +8,7 @@
 #define RAFT   "\"protocol\": \"raft\", \"nodes\": [\"A\", \"B\", \"C\"], \"until\": \"1s\""
 
 /* The last acknowledgement arrives at 50.5 ms. */
-#define SHORT_COMMIT                                                          \
+#define SHORT_COMMIT                                                         \
   "\"protocol\": \"two-phase-commit\", \"nodes\": [\"C\", \"N1\", \"N2\"], " \
   "\"script\": [{\"at\": \"10ms\", \"do\": \"transaction\", \"key\": \"x\", \"value\": 1}]"
 
@@ -46,7 +46,8 @@ stored_views_become_a_main_diagram (Fixture *fixture, gconstpointer data)
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
     {
       g_autofree char *members
-        = g_strdup_printf ("%s, 'saved-with': {'version': '0.5.0', 'views': {%s}}", cases[i][0], cases[i][1]);
+        = g_strdup_printf ("%s, 'saved-with': {'version': '0.5.0', 'views': {%s}}", cases[i][0],
+                           cases[i][1]);
       g_autofree char *front = g_strdup_printf ("\"front\": \"%s\"", cases[i][2]);
 
       open_members (fixture, g_strdelimit (members, "'", '"'));
@@ -110,19 +111,19 @@ algorithm_goes_to_its_step_and_back (Fixture *fixture, gconstpointer data)
 }
 
 static void
-lamport_timestamps_are_only_displayed (Fixture *fixture, gconstpointer data)
+algorithm_opens_on_a_rule_of_the_protocol (Fixture *fixture, gconstpointer data)
 {
-  GtkWidget *sidebar = GTK_WIDGET (quo_run_page_sidebar (fixture->window->page));
-
-  open_card (fixture, "Vector clock timeline");
+  open_card (fixture, "Sequence diagram");
   pause_at_end (fixture);
+  click_to_play (fixture, "Show Me");
+  pause_at_end (fixture);
+  hands_click (hands_find (pane_of (fixture, 0), "Algorithm"));
 
-  guint n_items = quo_scene_get_n_items (quo_diagram_view_scene (main_view (fixture)));
+  QuoDiagramView *view = quo_pane_diagram_view (QUO_PANE (pane_of (fixture, 1)));
+  g_autofree char *text = quo_scene_to_text (quo_diagram_view_scene (view));
 
-  hands_click (find_widget (sidebar, GTK_TYPE_SWITCH));
-  /* Each of the seven events gets one. */
-  wait_until (quo_scene_get_n_items (quo_diagram_view_scene (main_view (fixture))) >= n_items + 7);
-  g_assert_null (quo_document_undo_name (fixture->document));
+  g_assert_nonnull (strstr (text, "if I am a participant"));
+  g_assert_null (strstr (text, "alice receives"));
 }
 
 static void
@@ -162,7 +163,7 @@ main (int argc, char **argv)
     { "stored-views-become-a-main-diagram", stored_views_become_a_main_diagram },
     { "a-file-plays-on-a-fitted-timeline", a_file_plays_on_a_fitted_timeline },
     { "algorithm-goes-to-its-step-and-back", algorithm_goes_to_its_step_and_back },
-    { "lamport-timestamps-are-only-displayed", lamport_timestamps_are_only_displayed },
+    { "algorithm-opens-on-a-rule-of-the-protocol", algorithm_opens_on_a_rule_of_the_protocol },
     { "help-me-choose-leads-to-the-other-advice", help_me_choose_leads_to_the_other_advice },
     { "about-has-no-placeholder", about_has_no_placeholder },
   };

@@ -207,7 +207,8 @@ every_view_survives_the_pointer (Fixture *fixture, gconstpointer data)
             && g_hash_table_add (swept, (gpointer) *klass))
           {
             show_views (fixture->window, (*klass)->id, NULL);
-            g_assert_true (cross_view (GTK_WIDGET (quo_run_page_shown_view (fixture->window->page, NULL))));
+            g_assert_true (
+              cross_view (GTK_WIDGET (quo_run_page_shown_view (fixture->window->page, NULL))));
           }
     }
   for (const QuoDiagramClass *const *klass = quo_diagram_classes (); *klass != NULL; klass++)

@@ -361,10 +361,8 @@ fit_cards (const QuoDeck *self, QuoSeating *seating, double most)
     if (fit_form (self, seating, *form, form == forms ? most : QUO_UNIT_LESSON, QUO_UNIT_LESSON))
       return TRUE;
   for (const CardForm *form = forms; form < forms + G_N_ELEMENTS (forms); form++)
-    if (fit_form (self, seating, *form,
-                     form == forms ? most
-                                                                  : fmin (most, QUO_UNIT_MIN + 1),
-                     QUO_UNIT_MIN))
+    if (fit_form (self, seating, *form, form == forms ? most : fmin (most, QUO_UNIT_MIN + 1),
+                  QUO_UNIT_MIN))
       return TRUE;
   if (!quo_deck_is_editable (self) || !put_cards (self, seating, LEAST_CARD.x))
     return FALSE;

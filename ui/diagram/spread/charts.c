@@ -163,18 +163,19 @@ draw_grid (Plot *plot)
 {
   QuoScene *scene = plot->frame->scene;
   guint n_nodes = plot->frame->self->n_nodes;
-  guint n = n_nodes % 4 == 0 && plot->area.height > 90 ? 4 : 1;
+  guint n = plot->area.height > 90 ? MIN (n_nodes, 4) : 1;
 
   for (guint i = 1; i <= n; i++)
     {
-      double y = value_y (plot, (double) i / n);
+      guint count = n_nodes * i / n;
+      double y = value_y (plot, (double) count / n_nodes);
 
       quo_scene_add_line (scene, QUO_PEN (.style = QUO_STYLE_GRID), plot->area.x, y,
                           plot->area.x + plot->area.width, y);
       quo_scene_add_printf (scene,
                             QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL,
                                      .align = QUO_ALIGN_END),
-                            plot->area.x - 5, y + 4, "%u", n_nodes / n * i);
+                            plot->area.x - 5, y + 4, "%u", count);
     }
 }
 

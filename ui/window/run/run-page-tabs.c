@@ -7,7 +7,9 @@
 
 #include "diagram/registry.h"
 #include "diagram/shared/playhead.h"
+#include "document/fit.h"
 #include "run/traits.h"
+#include "sim/step-bounds.h"
 #include "widget/diagram-view-steps.h"
 #include "widget/names.h"
 #include "widget/parts.h"
@@ -50,7 +52,8 @@ choose_side_view (QuoRunPage *self)
     return "algorithm";
 
   gboolean has_companion = state->companion != NULL && state->companion_tab == state->main_view
-                           && state->companion != state->main_view && is_offered (self, state->companion);
+                           && state->companion != state->main_view
+                           && is_offered (self, state->companion);
 
   return has_companion && !quo_run_page_is_narrow (self) ? state->companion : NULL;
 }
@@ -268,6 +271,23 @@ on_side_view (QuoRunPage *self)
     quo_run_page_set_companion (self, intern_view (quo_pane_view (self->right)));
 }
 
+/* A run tends to end with heartbeats or with a client's step, which has no rule of the protocol. */
+static guint32
+find_last_subject_of_node (QuoRun *run)
+{
+  QuoTrace *trace = quo_run_trace (run);
+
+  for (guint32 i = quo_trace_length (trace); i-- > 0;)
+    {
+      gboolean is_of_node = quo_trace_node (trace, i) < quo_trace_n_nodes (trace);
+
+      if (is_of_node && quo_relevance_level (quo_run_relevance (run), i) == QUO_LEVEL_SUBJECT
+          && quo_sim_is_stop (quo_run_sim (run), i))
+        return i;
+    }
+  return QUO_NO_EVENT;
+}
+
 /* Moves the playhead to the step that Algorithm explains, so that both panes show one moment. */
 static void
 go_to_explained_step (QuoRunPage *self)
@@ -281,6 +301,8 @@ go_to_explained_step (QuoRunPage *self)
 
   guint32 step = quo_playhead_selected_step (run, &view);
 
+  if (view.selected == 0 && view.time >= quo_document_timeline_end (self->document))
+    step = find_last_subject_of_node (run);
   if (step == QUO_NO_EVENT)
     step = quo_playhead_last_step (run, view.time, view.selected);
   quo_playhead_go_to (self->document, step);

@@ -3,6 +3,7 @@
 #include "window/selection/selection-panel.h"
 
 #include "document/addition.h"
+#include "document/fit.h"
 #include "document/pending.h"
 #include "document/preview.h"
 #include "document/selected-action.h"
@@ -184,8 +185,11 @@ fill_buttons (QuoSelectionPanel *self)
       g_autofree char *now
         = quo_clock_text_rounded (self->document, quo_document_time (self->document));
       g_autofree char *moment = g_strdup_printf (_ ("Add at %s"), now);
+      /* A fault that is added there may start earlier. */
+      gboolean is_at_end
+        = quo_document_time (self->document) >= quo_document_timeline_end (self->document);
 
-      gtk_label_set_text (GTK_LABEL (self->moment), moment);
+      gtk_label_set_text (GTK_LABEL (self->moment), is_at_end ? _ ("Add an action") : moment);
     }
   quo_menu_buttons_fill (self->buttons, actions, G_MAXUINT);
   fill_appearance (self);
