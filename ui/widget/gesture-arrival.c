@@ -5,6 +5,7 @@
 
 #include "widget/gesture-private.h"
 
+#include "diagram/shared/lane-map.h"
 #include "document/script.h"
 #include "run/index.h"
 #include "sim/flights.h"
@@ -132,6 +133,13 @@ move (QuoGesture *self)
     move_to (self, &flight, round_delay (self, &flight, spot.time));
 }
 
+/* Whether each message has a row, and so an arrow that ends level. */
+static gboolean
+has_rows (const QuoGesture *self)
+{
+  return self->view->frozen != NULL && self->view->frozen->rows != NULL;
+}
+
 static void
 draw_ghost (const QuoGesture *self, const QuoFlight *flight, QuoScene *scene)
 {
@@ -140,7 +148,7 @@ draw_ghost (const QuoGesture *self, const QuoFlight *flight, QuoScene *scene)
     = { .style = QUO_STYLE_TEXT_MUTED, .head = QUO_HEAD_FILLED, .width = 1.5F, .opacity = 0.4F };
   g_autofree char *latency = quo_time_format_short (flight->ended - flight->sent, 3);
 
-  quo_scene_add_line (scene, &pen, tail.x, tail.y, head.x, head.y);
+  quo_scene_add_line (scene, &pen, tail.x, has_rows (self) ? head.y : tail.y, head.x, head.y);
   if (flight->end != QUO_NO_EVENT)
     quo_scene_add_printf (scene,
                           QUO_PEN (.style = pen.style,
@@ -160,7 +168,8 @@ align_head (const QuoGesture *self, QuoPoint head, gboolean is_sideways)
 
   for (guint i = 0; i < quo_scene_get_n_items (self->view->scene); i++)
     if (quo_scene_get_ends (self->view->scene, i, &from, &to)
-        && hypotf (from.x - self->anchor.x, from.y - self->anchor.y) < QUO_GESTURE_REACH
+        && hypotf (from.x - self->anchor.x, has_rows (self) ? 0 : from.y - self->anchor.y)
+             < QUO_GESTURE_REACH
         && hypotf (to.x - head.x, to.y - head.y) < 4 * QUO_GESTURE_REACH
         && fabsf (is_sideways ? to.x - head.x : to.y - head.y) < 2 * QUO_GESTURE_SNAP)
       return to;
@@ -183,9 +192,29 @@ draw (const QuoGesture *self, QuoScene *scene)
       draw_ghost (self, &flight, scene);
       quo_scene_add_line (scene,
                           QUO_PEN (.style = QUO_STYLE_ACCENT, .width = 3, .head = QUO_HEAD_FILLED),
-                          self->anchor.x, self->anchor.y, head.x, head.y);
+                          self->anchor.x, has_rows (self) ? head.y : self->anchor.y, head.x,
+                          head.y);
     }
   quo_gesture_draw_handle (scene, QUO_HANDLE_RING, head);
+}
+
+/* Simultaneous arrivals may have separate rows, so the drawn arrow says where @flight ends. */
+static gboolean
+find_arrival (const QuoGesture *self, const QuoFlight *flight, QuoPoint *ret_point)
+{
+  QuoScene *drawn = self->view->scene;
+  QuoPoint tail, head;
+  QuoLaneSpot spot;
+  guint item = 0;
+
+  if (!quo_gesture_lane_point (self->view, flight->to, flight->ended, ret_point)
+      || !quo_gesture_lane_at (self->view, *ret_point, &spot))
+    return FALSE;
+  if (!spot.is_sideways
+      && quo_scene_find_by_id (drawn, quo_thing_id (QUO_THING_EVENT, flight->send), &item)
+      && quo_scene_get_ends (drawn, item, &tail, &head))
+    ret_point->y = head.y;
+  return TRUE;
 }
 
 static void
@@ -197,8 +226,8 @@ draw_selection (const QuoGesture *self, QuoScene *scene)
 
   if (get_flight (self, self->thing, &flight) && flight.end != QUO_NO_EVENT
       && flight.fate != QUO_FLIGHT_LOST && !self->view->view.hides_future
-      && quo_gesture_lane_point (self->view, flight.to, flight.ended, &head)
-      && quo_gesture_lane_at (self->view, head, &spot) && spot.is_inside)
+      && find_arrival (self, &flight, &head) && quo_gesture_lane_at (self->view, head, &spot)
+      && spot.is_inside)
     quo_gesture_draw_handle (scene, QUO_HANDLE_RING, head);
 }
 

@@ -267,6 +267,8 @@ move (QuoGestures *self)
   clear_result (held);
   clear_refusal (self);
   held->klass->move (held);
+  if (held->klass->is_live && self->view->frozen != NULL)
+    self->view->frozen->dragged_to = held->target_time;
   if (held->error != NULL)
     show_refusal (self, quo_scenario_error_words (held->error), held->pointer);
   if (held->is_keyboard && self->trial.job == NULL && (held->error != NULL || held->label != NULL))

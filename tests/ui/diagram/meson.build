@@ -64,6 +64,7 @@ foreach name : [
   'sequence-calm',
   'sequence-figures',
   'sequence-moments',
+  'sequence-rows',
   'sketch',
   'space-time',
   'spread',

@@ -19,6 +19,9 @@
 /* A shared label is at most this far above or below an arrow, px. */
 #define LABEL_REACH 200
 
+/* So near the top of a pane, the label that an arrow shares may have scrolled away, px. */
+#define SCROLLED_REACH 110
+
 void
 shot_check_node_names (const Shot *shot)
 {
@@ -94,6 +97,8 @@ is_whole_arrow (const Shot *shot, guint item)
   QuoBox box = quo_scene_get_bounds (shot->scene, item);
   QuoPoint tail, head;
 
+  if (shot->view != NULL && shot->view->y > 0 && box.y < SCROLLED_REACH)
+    return FALSE;
   return quo_scene_get_ends (shot->scene, item, &tail, &head) && MIN (tail.x, head.x) >= 0
          && MAX (tail.x, head.x) <= quo_scene_get_width (shot->scene) && tail.y > box.y + 1
          && head.y + 20 < quo_scene_get_height (shot->scene) && box.width >= ARROW_MIN;

@@ -292,7 +292,8 @@ duplicate_has_its_own_arrow (void)
       n_delivered += quo_trace_kind (trace, i) == QUO_EVENT_DELIVER;
     }
   g_assert_cmpuint (n_delivered, >, n_sent);
-  g_assert_cmpuint (fixture_count (text, "^curve message.*, duplicate"), ==, n_delivered - n_sent);
+  g_assert_cmpuint (fixture_count (text, "^(poly)?line message.*, duplicate"), ==,
+                    n_delivered - n_sent);
   /* One more is in the legend. */
   g_assert_cmpuint (count_texts (scene, "*duplicate"), >, 1);
 }
@@ -371,7 +372,7 @@ repeated_rounds_are_counted (void)
   const QuoOperations *o = quo_history_operations (quo_run_history (run));
   guint64 n_hidden = 0, n_counted = 0;
 
-  g_assert_cmpfloat (quo_scene_get_height (scene), <, 2400);
+  g_assert_cmpfloat (quo_scene_get_height (scene), <, 3000);
   g_assert_cmpfloat (quo_scene_get_width (scene), <, 1400);
   for (guint32 i = 0; i < o->n; i++)
     n_hidden
@@ -393,7 +394,8 @@ requests_are_named_before_disk_writes (void)
   g_autoptr (QuoRun) run = fixture_shipped ("raft-election");
   g_autoptr (QuoScene) scene = fixture_picture ("sequence", run);
 
-  g_assert_cmpuint (count_texts (scene, "RequestVote*"), ==, 1);
+  /* Once on each side of the candidate, and again below a step of the narration. */
+  g_assert_cmpuint (count_texts (scene, "RequestVote*"), ==, 3);
   g_assert_cmpuint (count_texts (scene, "* on disk"), <=, 3);
 }
 

@@ -13,6 +13,7 @@
 #include "scene/finish.h"
 #include "scene/scene-private.h"
 #include "sim/flights.h"
+#include "sim/moment.h"
 #include "story/story.h"
 
 #include <math.h>
@@ -172,7 +173,14 @@ check_role (const Drawing *self, const QuoItem *arrow)
   quo_field_uses_init (&palette, quo_trace_declaration (self->trace));
   if (palette.role < 0 || node >= quo_trace_n_nodes (self->trace))
     return;
-  quo_replay_seek (self->replay, event_of (arrow) + 1);
+
+  guint32 step = quo_event_moment (self->trace, event_of (arrow)), end = event_of (arrow) + 1;
+
+  /* In rows, an arrow starts below its whole step. */
+  while (!self->is_sideways && end < quo_trace_length (self->trace)
+         && quo_event_moment (self->trace, end) == step)
+    end++;
+  quo_replay_seek (self->replay, end);
   const char *role
     = quo_palette_role_id (&palette, quo_replay_scalar (self->replay, node, (guint) palette.role));
 

@@ -98,7 +98,8 @@ lost_responses_are_counted (void)
   /* Five responses from the follower C to the leader are lost. The first is drawn. */
   g_autofree char *text = quo_scene_to_text (scene);
 
-  g_assert_cmpuint (fixture_count (text, "^line message-reply .*head=cross.* C: .* to A"), ==, 1);
+  g_assert_cmpuint (fixture_count (text, "^(poly)?line message-reply .*head=cross.* C: .* to A"),
+                    ==, 1);
   fixture_find_text (scene, "Not drawn*periodic messages, of which 4 were lost.");
 }
 

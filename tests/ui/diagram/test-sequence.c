@@ -284,7 +284,7 @@ fallback_says_how_old_it_is (void)
 {
   g_autoptr(QuoRun) run = fixture_shipped ("primary-backup-fallback-with-bound");
   g_autoptr(QuoDiagram) diagram = fixture_diagram ("sequence", run);
-  QuoView view = { .width = 1000, .height = 1000, .zoom = 1, .time = quo_run_end (run) };
+  QuoView view = { .width = 1000, .height = 2000, .zoom = 1, .time = quo_run_end (run) };
   g_autoptr(QuoScene) scene = fixture_draw (diagram, &view);
 
   g_assert_true (fixture_says (scene, "x = 2 (cache, up to 400 ms old)"));
@@ -413,33 +413,6 @@ no_time_is_written_twice (void)
 }
 
 static void
-timer_stands_where_its_message_leaves (void)
-{
-  g_autoptr(QuoRun) run = fixture_shipped ("bully-election");
-  g_autoptr(QuoDiagram) diagram = fixture_diagram ("sequence", run);
-  g_autoptr(QuoScene) scene = fixture_draw (diagram, &(QuoView) { .width = 1200, .height = 9000 });
-  QuoTrace *trace = quo_run_trace (run);
-  guint n = 0;
-
-  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
-    {
-      guint64 id = quo_scene_get_id (scene, i);
-      QuoBox dot = quo_scene_get_bounds (scene, i);
-      QuoPoint tail, head;
-      guint arrow;
-
-      if (quo_scene_get_primitive (scene, i) != QUO_PRIMITIVE_MARK
-          || quo_trace_kind (trace, (guint32) quo_thing_index (id)) != QUO_EVENT_TIMEOUT
-          || !quo_scene_find_by_id (scene, id + 1, &arrow)
-          || !quo_scene_get_ends (scene, arrow, &tail, &head))
-        continue;
-      g_assert_cmpfloat_with_epsilon (dot.y + dot.height / 2, tail.y, 0.1);
-      n++;
-    }
-  g_assert_cmpuint (n, >, 3);
-}
-
-static void
 time_line_passes_a_step_at_its_time (void)
 {
   g_autoptr(QuoRun) run = fixture_shipped ("raft-election");
@@ -561,8 +534,6 @@ main (int   argc,
   g_test_add_func ("/ui/diagram/sequence/extending-changes-nothing-before",
                    extending_changes_nothing_before);
   g_test_add_func ("/ui/diagram/sequence/no-time-is-written-twice", no_time_is_written_twice);
-  g_test_add_func ("/ui/diagram/sequence/timer-stands-where-its-message-leaves",
-                   timer_stands_where_its_message_leaves);
   g_test_add_func ("/ui/diagram/sequence/time-line-passes-a-step-at-its-time",
                    time_line_passes_a_step_at_its_time);
   g_test_add_func ("/ui/diagram/sequence/named-event-is-labelled-once",

@@ -18,6 +18,7 @@
 #define HEAD_MIN 60
 
 #define NODES_MAX         200
+#define ROWS_NODES_MAX    100 /* in Sequence, where each message of a broadcast has a row */
 #define NATURAL_NODES_MAX 40
 
 /* Without @page, the picture has the size that export chooses. */
@@ -132,7 +133,8 @@ check_step (const char *page, QuoRun *run, guint nth, const char *view, QuoPictu
   g_autoptr (QuoScene) scene = draw_on (page, run, view, picture);
 
   /* A slide has no room for so many lifelines, and must say so. */
-  if (quo_trace_n_nodes (trace) > NODES_MAX && quo_scene_get_omissions (scene)[0] != NULL)
+  if (quo_trace_n_nodes (trace) > (g_strcmp0 (view, "sequence") == 0 ? ROWS_NODES_MAX : NODES_MAX)
+      && quo_scene_get_omissions (scene)[0] != NULL)
     {
       g_test_message ("step %u: %s", nth + 1, quo_scene_get_omissions (scene)[0]);
       return 0;
@@ -421,7 +423,7 @@ action_on_two_nodes_occurs_once (void)
 }
 
 static void
-message_that_has_just_left_has_a_slope (void)
+message_that_has_just_left_has_an_arrow (void)
 {
   g_autofree char *json = g_strdup (
     "{'quorate': 1, 'protocol': 'raft', 'until': '1s', 'nodes': [{'id': 'A'}, {'id': 'B'}],"
@@ -429,12 +431,12 @@ message_that_has_just_left_has_a_slope (void)
     " 'story': [{'at': '10ms', 'text': 'A asks.', 'focus': ['kind:RequestVote']}]}");
   g_autoptr (QuoRun) run = fixture_run (g_strdelimit (json, "'", '"'));
   g_autoptr (QuoScene) scene = draw (run, "sequence", (QuoPicture){ .time = 10 * QUO_MILLISECOND });
-  double drop = 0;
+  double length = 0;
 
   for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
     if (message_of (scene, quo_run_trace (run), i, FALSE) != QUO_NO_EVENT)
-      drop = MAX (drop, quo_scene_get_bounds (scene, i).height);
-  g_assert_cmpfloat (drop, >, 25);
+      length = MAX (length, quo_scene_get_bounds (scene, i).width);
+  g_assert_cmpfloat (length, >, 100);
 }
 
 int
@@ -475,7 +477,7 @@ main (int argc, char **argv)
   g_test_add_func ("/steps/transient-role-has-no-label", transient_role_has_no_label);
   g_test_add_func ("/steps/role-needs-a-single-transaction", role_needs_a_single_transaction);
   g_test_add_func ("/steps/action-on-two-nodes-occurs-once", action_on_two_nodes_occurs_once);
-  g_test_add_func ("/steps/message-that-has-just-left-has-a-slope",
-                   message_that_has_just_left_has_a_slope);
+  g_test_add_func ("/steps/message-that-has-just-left-has-an-arrow",
+                   message_that_has_just_left_has_an_arrow);
   return g_test_run ();
 }

@@ -34,7 +34,7 @@ take_census (QuoDiagramView *view)
       QuoStyle style = quo_scene_get_style (scene, i);
       QuoPrimitive primitive = quo_scene_get_primitive (scene, i);
 
-      census.n_arrows += primitive == QUO_PRIMITIVE_LINE
+      census.n_arrows += (primitive == QUO_PRIMITIVE_LINE || primitive == QUO_PRIMITIVE_POLYLINE)
                          && (style == QUO_STYLE_MESSAGE || style == QUO_STYLE_MESSAGE_REPLY);
       if (primitive == QUO_PRIMITIVE_TEXT
           && quo_thing_kind (quo_scene_get_id (scene, i)) == QUO_THING_QUIET)

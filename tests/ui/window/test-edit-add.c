@@ -670,13 +670,15 @@ select_range (Fixture *fixture, const char *name)
           || fabsf (is_sideways ? head.y - tail.y : head.x - tail.x) < 20)
         continue;
 
-      QuoTime sent = quo_trace_time (trace, (guint32) thing);
-      double place = is_sideways ? tail.x : tail.y;
+      /* In Sequence, a message stands where it arrives. */
+      guint32 event = is_sideways ? (guint32) thing : quo_trace_peer (trace, (guint32) thing);
+      QuoTime time = event != QUO_NO_EVENT ? quo_trace_time (trace, event) : quo_trace_end (trace);
+      double place = is_sideways ? tail.x : head.y;
 
       n_arrows++;
-      g_assert_true (place < 190 || sent >= from);
-      g_assert_true (place > 360 || sent <= to);
-      g_assert_true (place < 440 || sent >= to);
+      g_assert_true (place < 190 || time >= from);
+      g_assert_true (place > 360 || time <= to);
+      g_assert_true (place < 440 || time >= to);
     }
   g_assert_cmpuint (n_arrows, >, 0);
   starter_check_unchanged (fixture);

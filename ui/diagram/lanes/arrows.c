@@ -31,14 +31,13 @@ quo_track_message (const QuoTrack *self, const QuoFlight *flight)
   mark.ink.is_strong = self->is_strong != NULL && self->is_strong (self->data, flight->send);
   mark.bend = flight->is_copy && flight->from != flight->to ? COPY_BEND : 0;
   mark.loop = flight->from == flight->to ? QUO_TRACK_LOOP : 0;
-  mark.hides_dot = self->rows->is_sketch;
   return mark;
 }
 
 /* Returns how many lanes a lost message travels: to the first wall in its way, or else to a
  * place that is nearer to its recipient than to any other lane. */
-static double
-measure_loss (const QuoTrack *self, const QuoFlight *flight, int n_lanes)
+double
+quo_track_measure_loss (const QuoTrack *self, const QuoFlight *flight, int n_lanes)
 {
   double to_wall = quo_track_distance_to_wall (self, flight);
 
@@ -132,9 +131,10 @@ quo_track_arrow (const QuoTrack *self, guint32 event, QuoArrow *ret_arrow)
     return FALSE;
   gboolean is_frozen
     = flight->end == QUO_NO_EVENT || (flight->end >= self->n_known && self->view->is_picture);
-  gboolean is_lost = flight->fate == QUO_FLIGHT_LOST && !is_frozen && !self->rows->is_sketch;
+  gboolean is_lost = flight->fate == QUO_FLIGHT_LOST && !is_frozen;
   int n_lanes = (int) head - (int) tail;
-  double way = is_lost ? copysign (measure_loss (self, flight, n_lanes), n_lanes) : n_lanes;
+  double way
+    = is_lost ? copysign (quo_track_measure_loss (self, flight, n_lanes), n_lanes) : n_lanes;
   double across = quo_track_across (self, flight->from),
          from = self->along (self->data, flight->send);
   double to = self->view->hides_future ? self->now : self->end;
@@ -188,15 +188,13 @@ quo_track_each_arrow (QuoTrack *self, void (*func) (gpointer data, QuoArrow *arr
     }
 }
 
+/* Draws @arrow without the part that grows during playback. */
 void
-quo_track_draw_arrow (QuoTrack *self, const QuoArrow *arrow)
+quo_track_draw_still_arrow (QuoTrack *self, const QuoArrow *arrow)
 {
   const QuoFlight *flight = &arrow->flight;
   QuoScene *scene = self->notation.scene;
   QuoMessageMark mark = arrow->mark;
-
-  if (self->trial != QUO_TRIAL_NONE)
-    return;
   g_autofree char *sent
     = quo_message_texts_title (self->message_texts, self->trace, flight->send,
                                flight->end < self->n_known ? flight->end : QUO_NO_EVENT);
@@ -216,6 +214,16 @@ quo_track_draw_arrow (QuoTrack *self, const QuoArrow *arrow)
                                  .id = mark.ink.id, .title = mark.ink.title, .head = QUO_HEAD_OPEN,
                                  .dash = QUO_DASH_DOTTED, .opacity = mark.ink.opacity),
                         mark.to.x, mark.to.y, arrow->goal.x, arrow->goal.y);
+}
+
+void
+quo_track_draw_arrow (QuoTrack *self, const QuoArrow *arrow)
+{
+  const QuoFlight *flight = &arrow->flight;
+  QuoScene *scene = self->notation.scene;
+  QuoMessageMark mark = arrow->mark;
+
+  quo_track_draw_still_arrow (self, arrow);
   if (flight->send >= self->n_past || flight->end < self->n_past || mark.tip >= QUO_TIP_FLIGHT)
     return;
   QuoArrow grown = *arrow;

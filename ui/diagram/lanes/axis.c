@@ -25,7 +25,7 @@ quo_track_list_ticks (const QuoTrack *self)
 
   for (QuoTick tick = { self->start - 1 }; tick.at <= self->stop;)
     {
-      double next = scroll + tick.at + (ticks->len > 0 && rows->row_height < 8 ? 12 : 1);
+      double next = scroll + tick.at + (ticks->len > 0 && rows->row_height < 8 ? 24 : 1);
 
       if (rows->is_to_scale)
         {
@@ -67,7 +67,7 @@ static GArray *
 choose (QuoTrack *self, double axis, const GArray *ticks)
 {
   GArray *chosen = g_array_new (FALSE, FALSE, sizeof (QuoTick));
-  double room = (self->notation.is_sideways ? 5.6 : 1.7) * self->notation.size;
+  double room = (self->notation.is_sideways ? 5.6 : 1.25) * self->notation.size;
   QuoTick before = { G_MAXDOUBLE }, last = { -G_MAXDOUBLE, -1 };
   gboolean is_last_preferred = FALSE;
 
@@ -123,7 +123,7 @@ quo_track_draw_axis (QuoTrack *self, double axis, const GArray *ticks)
                  .align = notation.is_sideways ? QUO_ALIGN_MIDDLE : QUO_ALIGN_END };
   QuoPoint a = quo_mark_point (&notation, axis, self->start);
   QuoPoint b = quo_mark_point (&notation, axis, CLAMP (self->end, self->start, self->stop));
-  double taken = notation.is_sideways ? 0 : self->start - 4;
+  double taken = notation.is_sideways ? 4 : self->start;
   g_autofree char *last = NULL;
 
   quo_scene_add_line (notation.scene, QUO_PEN (.style = QUO_STYLE_AXIS), a.x, a.y, b.x, b.y);
@@ -138,11 +138,11 @@ quo_track_draw_axis (QuoTrack *self, double axis, const GArray *ticks)
       double half = quo_track_along (self, size) / 2;
 
       /* Where time runs down, the playhead has its own label on the axis. */
-      if (tick->at - half < taken + 4 || tick->at + half > self->stop || g_strcmp0 (text, last) == 0
+      if (tick->at - half < taken || tick->at + half > self->stop || g_strcmp0 (text, last) == 0
           || (!notation.is_sideways && !self->view->is_whole
               && fabs (tick->at - self->now) < 7 + half))
         continue;
-      taken = tick->at + half;
+      taken = tick->at + half + (notation.is_sideways ? 4 : 0);
       a = quo_mark_point (&notation, axis - 4, tick->at);
       b = quo_mark_point (&notation, axis, tick->at);
       quo_scene_add_line (notation.scene, QUO_PEN (.style = QUO_STYLE_LINK), a.x, a.y, b.x, b.y);

@@ -86,7 +86,7 @@ lane_band (const QuoTrack *self, guint participant, guint32 n_events)
 double
 quo_track_reach (const QuoTrack *self, guint participant, guint32 event, double at)
 {
-  if (self->rows->is_sketch || !self->has_labels)
+  if (!self->has_labels)
     return MIN (4, self->spacing / 8);
   const QuoLaneChip *chip = quo_track_chip_at (self, participant, at);
   guint32 end = MIN (event + 1, self->n_known);
@@ -130,13 +130,16 @@ change_at (const QuoTrack *self, guint32 event)
            : self->along (self->data, event);
 }
 
-/* A crown stands after the chips with which its band begins. */
+/* A crown stands after the chips with which its band begins. In a list of rows, a pending value
+ * stands on its lane too, before the padlock. */
 static void
 draw_role (QuoTrack *self, guint node, QuoBandMark band, double from, double to)
 {
   double start = fmax (from, self->start);
+  gboolean gives_way
+    = band.kind == QUO_LANE_LEADER || (band.kind == QUO_LANE_LOCK && self->rows->list != NULL);
 
-  while (band.kind == QUO_LANE_LEADER && band.covered < CROWN_REACH
+  while (gives_way && band.covered < CROWN_REACH
          && (quo_track_chip_at (self, node, start + band.covered) != NULL
              || quo_track_chip_at (self, node, start + band.covered + self->notation.size) != NULL))
     band.covered++;
@@ -196,7 +199,12 @@ is_noted (const QuoTrack *self, guint32 event)
 static void
 label_lane (QuoTrack *self, int priority, QuoLabel label, guint node, guint32 event, double at)
 {
-  if (self->has_labels && self->labels != NULL && at >= self->start && at <= self->stop)
+  if (self->listed != NULL)
+    {
+      label.text = g_string_chunk_insert_const (self->texts, label.text);
+      g_array_append_val (self->listed, label);
+    }
+  else if (self->has_labels && self->labels != NULL && at >= self->start && at <= self->stop)
     quo_track_label (self, label.is_optional ? MIN (priority, QUO_PRIORITY_DETAIL) : priority,
                      label, quo_mark_point (&self->notation, quo_track_across (self, node), at),
                      fmax (quo_track_reach (self, node, event, at), 8) + 4);
@@ -215,7 +223,8 @@ label_role (QuoTrack *self,
 
   gboolean is_kept = before != NULL && before->role == span->role && before->life == QUO_LIFE_UP;
 
-  if (!self->has_labels || is_kept || palette->declaration->has_free_text
+  if (!self->has_labels || (self->labels == NULL && self->listed == NULL) || is_kept
+      || palette->declaration->has_free_text
       || state_band (self, node, *span, (QuoLaneData){ 0 }).text == NULL
       || quo_role_is_recovered (self->trace, span, before)
       || (!is_filtered && span->event >= self->first && is_noted (self, span->event)))
@@ -247,6 +256,16 @@ label_role (QuoTrack *self,
     label_lane (self, QUO_PRIORITY_ROLE, label, node, span->event, at);
 }
 
+static QuoLabel
+life_label (const QuoTrack *self, const QuoRoleSpan *span)
+{
+  return (QuoLabel){ .text = quo_event_kind_name (quo_trace_kind (self->trace, span->event)),
+                     .style = span->life == QUO_LIFE_DOWN ? QUO_STYLE_BAD : QUO_STYLE_WARN,
+                     .font = self->strong_font,
+                     .id = quo_thing_id (QUO_THING_EVENT, span->event),
+                     .is_optional = !quo_track_is_subject (self, span->event) };
+}
+
 static void
 mark_life (QuoTrack *self, guint node, const QuoRoleSpan *span, double at)
 {
@@ -254,11 +273,7 @@ mark_life (QuoTrack *self, guint node, const QuoRoleSpan *span, double at)
                                        [QUO_LIFE_DOWN] = QUO_SYMBOL_CRASH,
                                        [QUO_LIFE_PAUSED] = QUO_SYMBOL_PAUSE };
   QuoNotation notation = self->notation;
-  QuoLabel label = { .text = quo_event_kind_name (quo_trace_kind (self->trace, span->event)),
-                     .style = span->life == QUO_LIFE_DOWN ? QUO_STYLE_BAD : QUO_STYLE_WARN,
-                     .font = self->strong_font,
-                     .id = quo_thing_id (QUO_THING_EVENT, span->event),
-                     .is_optional = !quo_track_is_subject (self, span->event) };
+  QuoLabel label = life_label (self, span);
   QuoPoint center = quo_mark_point (&notation, quo_track_across (self, node), at);
   char buffer[32];
   g_autofree char *title = g_strconcat (quo_trace_label (self->trace, node, buffer),
@@ -285,7 +300,8 @@ label_lasting (QuoTrack *self, guint node, const QuoRoleSpan *span)
                      .font = self->strong_font,
                      .is_optional = TRUE };
 
-  if (shown < self->n_known && self->along (self->data, shown) < self->start)
+  if (self->listed == NULL && shown < self->n_known
+      && self->along (self->data, shown) < self->start)
     return;
   if (span->life != QUO_LIFE_UP)
     label_lane (self, QUO_PRIORITY_FAULT, label, node, span->event, self->start + 10);
@@ -394,6 +410,64 @@ label_outcome (QuoTrack *self, const QuoTraceCall *call, const QuoProblem *probl
   if (text->len > 0 && call->ended >= self->view->from)
     label_lane (self, problem != NULL ? QUO_PRIORITY_VIOLATION : QUO_PRIORITY_NOTABLE, label,
                 call->client, call->end, at);
+}
+
+static void
+label_change (QuoTrack *self, guint node, const QuoRoleSpan *spans, guint n, guint nth)
+{
+  guint n_settled = nth;
+
+  while (n_settled > 0 && quo_role_is_transient (self->trace, spans, n, n_settled - 1))
+    n_settled--;
+  if (spans[nth].life != (nth > 0 ? spans[nth - 1].life : QUO_LIFE_UP))
+    label_lane (self, QUO_PRIORITY_FAULT, life_label (self, &spans[nth]), node, spans[nth].event,
+                0);
+  if (!quo_role_is_transient (self->trace, spans, n, nth))
+    label_role (self, node, &spans[nth], n_settled > 0 ? &spans[n_settled - 1] : NULL, 0);
+}
+
+/* Appends to @labels a QuoLabel for the fault, the new role or the outcome of an operation that
+ * @event brings. The track owns their texts. */
+void
+quo_track_list_labels (QuoTrack *self, guint32 event, GArray *labels)
+{
+  guint node = quo_trace_node (self->trace, event), n = 0;
+  const QuoRoleSpan *spans = quo_trace_index_spans (self->index, node, event, &n);
+  QuoTraceCall call;
+
+  self->listed = labels;
+  for (guint i = quo_count_before (spans, n, sizeof *spans, event);
+       i < n && spans[i].event == event; i++)
+    label_change (self, node, spans, n, i);
+  if (quo_trace_kind (self->trace, event) == QUO_EVENT_RETURN
+      && quo_trace_call (self->index, event, &call) && quo_rows_shows (self->rows, call.call))
+    {
+      const QuoProblem *problem = quo_track_problem (self, call.call);
+
+      if (problem != NULL || !quo_track_is_faint (self, call.call))
+        label_outcome (self, &call, problem, 0);
+    }
+  self->listed = NULL;
+}
+
+/* Likewise for the clock and the state with which the lane of @node begins. */
+void
+quo_track_list_first_labels (QuoTrack *self, guint node, GArray *labels)
+{
+  guint n = 0;
+  const QuoRoleSpan *spans = quo_trace_index_spans (self->index, node, self->first, &n);
+  guint i = quo_count_before (spans, n, sizeof *spans, self->first);
+
+  self->listed = labels;
+  label_clock (self, node);
+  if (i > 0)
+    label_lasting (self, node, &spans[i - 1]);
+  for (; i < n
+         && quo_trace_kind (self->trace, quo_trace_step (self->trace, spans[i].event))
+              == QUO_EVENT_START;
+       i++)
+    label_change (self, node, spans, n, i);
+  self->listed = NULL;
 }
 
 static void

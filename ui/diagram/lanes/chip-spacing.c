@@ -100,28 +100,12 @@ typedef struct
   double seam;  /* no chip crosses it */
 } Front;
 
-/* Returns the first event that is drawn in @row. Where time runs down, a timer or a disk write
- * stands with what it causes. */
-static guint32
-find_first (const QuoChips *self, const QuoRows *rows, guint32 row)
-{
-  guint32 first = quo_rows_event_of (rows, row);
-
-  if (self->notation.is_sideways || first == 0 || first >= quo_trace_length (self->trace)
-      || quo_trace_time (self->trace, first - 1) != quo_trace_time (self->trace, first))
-    return first;
-
-  QuoEventKind kind = quo_trace_kind (self->trace, first - 1);
-
-  return kind == QUO_EVENT_TIMEOUT || kind == QUO_EVENT_SYNC ? first - 1 : first;
-}
-
 /* Returns the distance after which @row needs a seam, px. A seam just before a value that reappears
  * costs the whole length of its chip, so it is put off. */
 static double
 find_seam_room (QuoChips *self, const QuoRows *rows, guint32 row)
 {
-  guint32 from = find_first (self, rows, row), to = find_first (self, rows, row + 2);
+  guint32 from = quo_rows_event_of (rows, row), to = quo_rows_event_of (rows, row + 2);
   const GArray *drawn = quo_chips_drawn (self, rows);
   const QuoLaneChip *chips = (gconstpointer) drawn->data;
 
@@ -129,14 +113,14 @@ find_seam_room (QuoChips *self, const QuoRows *rows, guint32 row)
        i < drawn->len && chips[i].event < to; i++)
     if (chips[i].is_before)
       return 3 * SEAM_ROOM;
-  return (self->notation.is_sideways ? 2 : 1) * SEAM_ROOM;
+  return 2 * SEAM_ROOM;
 }
 
 /* Returns the place of @row, which is at least @at. */
 static double
 place_row (QuoChips *self, const QuoRows *rows, guint32 row, double at, double above, Front *front)
 {
-  guint32 from = find_first (self, rows, row), to = find_first (self, rows, row + 1);
+  guint32 from = quo_rows_event_of (rows, row), to = quo_rows_event_of (rows, row + 1);
   guint busy
     = at - front->seam > find_seam_room (self, rows, row) ? G_MAXUINT : find_busy (self, rows, row);
   QuoPoint rooms[QUO_CHIPS_NODES_MAX] = { { 0 } };

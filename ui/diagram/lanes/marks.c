@@ -124,7 +124,12 @@ quo_mark_message (const QuoNotation *lanes, const QuoMessageMark *mark)
   };
 
   pen.head = tips[mark->tip].head;
-  if (mark->loop != 0)
+  if (mark->path != NULL)
+    {
+      path[2] = mark->path[mark->n_points - 2];
+      quo_scene_add_polyline (lanes->scene, &pen, mark->path, mark->n_points);
+    }
+  else if (mark->loop != 0)
     quo_scene_add_polyline (lanes->scene, &pen, path, G_N_ELEMENTS (path));
   else if (mark->bend != 0)
     quo_scene_add_curve (lanes->scene, &pen, path);

@@ -58,6 +58,8 @@ typedef struct
   double bend;          /* how far its middle lies later than that of a straight line, px */
   double loop;          /* how far a message to oneself leaves its lane, px; otherwise 0 */
   gboolean hides_dot;   /* at its start; a line without a tip never has one */
+  const QuoPoint *path; /* from @from to @to, if it has corners; otherwise NULL */
+  guint n_points;
 } QuoMessageMark;
 
 typedef enum

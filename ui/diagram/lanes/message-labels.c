@@ -52,8 +52,6 @@
 
 /* The contents of a message are broken into lines of at least this width. */
 #define WIDTH_MIN 110.0
-/* Between other arrows, a short label may be as narrow as this. */
-#define NARROW_WIDTH 60.0
 
 typedef struct
 {
@@ -112,8 +110,8 @@ typedef enum
 } Place;
 
 /* Whether @box lies across the middle line of a lane. */
-gboolean
-quo_track_covers_lane (const QuoTrack *self, const QuoBox *box)
+static gboolean
+covers_lane (const QuoTrack *self, const QuoBox *box)
 {
   gboolean is_sideways = self->notation.is_sideways;
   double from = (is_sideways ? box->y : box->x) - self->origin;
@@ -143,8 +141,7 @@ add_on (const QuoTrack *self, Spots *spots, const QuoArrow *arrow, gboolean is_o
       QuoBox box
         = { at.x - spots->width / 2, at.y - spots->height / 2, spots->width, spots->height };
 
-      if (quo_track_covers_lane (self, &box) == is_on_lane
-          && !is_near (&box, arrow->mark.from, TAIL_ROOM)
+      if (covers_lane (self, &box) == is_on_lane && !is_near (&box, arrow->mark.from, TAIL_ROOM)
           && !is_near (&box, arrow->goal, HEAD_ROOM))
         add_centered (spots, at.x, at.y);
     }
@@ -224,7 +221,7 @@ avoid_opposites (Spots *spots, const QuoArrow *arrow, const Group *group)
   spots->n = n > 0 ? n : spots->n;
 }
 
-/* @group may be NULL. Returns FALSE if the arrow has no such place. */
+/* Returns FALSE if the arrow has no such place. */
 static gboolean
 ask_at (QuoTrack *self,
         int priority,
@@ -252,22 +249,15 @@ ask_at (QuoTrack *self,
       if (priority == QUO_PRIORITY_CRAMPED || priority == QUO_PRIORITY_SHORTENED)
         add_around (&spots, at, i < 5 ? 1 : 6);
     }
-  if (group != NULL && group->n_round > 0 && place >= PLACE_ALONG)
+  if (group->n_round > 0 && place >= PLACE_ALONG)
     avoid_opposites (&spots, arrow, group);
   if (spots.n > 0)
     quo_labels_add (self->labels, priority, &label, spots.at, spots.n, 0);
   return spots.n > 0;
 }
 
-/* Asks for a place beside @arrow. */
-void
-quo_track_label_along (QuoTrack *self, int priority, QuoLabel label, const QuoArrow *arrow)
-{
-  ask_at (self, priority, label, arrow, PLACE_ALONG, NULL);
-}
-
-static QuoLabel
-label_of (const QuoTrack *self, const QuoInk *ink, const char *text)
+QuoLabel
+quo_track_arrow_label (const QuoTrack *self, const QuoInk *ink, const char *text)
 {
   QuoPen pen = quo_mark_label_pen (*ink);
 
@@ -292,7 +282,7 @@ ask (QuoTrack *self, const Group *group, const char *text, Place place, int prio
   for (guint i = 0; i < group->n && text != NULL; i++)
     {
       const Candidate *member = group->members[i];
-      QuoLabel label = label_of (self, &member->arrow.mark.ink, text);
+      QuoLabel label = quo_track_arrow_label (self, &member->arrow.mark.ink, text);
 
       label.is_optional = is_optional;
       quo_labeler_set_owner (labeler, place != PLACE_END ? member->send + 1 : 0);
@@ -303,8 +293,7 @@ ask (QuoTrack *self, const Group *group, const char *text, Place place, int prio
                          group->short_number);
       if (priority == QUO_PRIORITY_CRAMPED || priority == QUO_PRIORITY_SHORTENED)
         quo_labeler_insist (labeler);
-      if (group->is_subject && self->trial == QUO_TRIAL_NONE
-          && (self->view->is_picture || self->has_chips))
+      if (group->is_subject && (self->view->is_picture || self->has_chips))
         quo_labels_tie (self->labels, quo_track_arrow_point (self, &member->arrow, 0.5));
     }
   quo_labeler_set_owner (labeler, 0);
@@ -345,22 +334,6 @@ hides_vector (const QuoTrack *self, const QuoFlight *flight)
               == QUO_USE_STAMP;
 }
 
-/* Wraps each line of @text by itself, so that the parts of a label stay apart. */
-static char *
-wrap_narrowly (const QuoTrack *self, const char *text)
-{
-  g_auto (GStrv) lines = g_strsplit (text, "\n", -1);
-
-  for (guint i = 0; lines[i] != NULL; i++)
-    {
-      g_autofree char *line = lines[i];
-
-      lines[i]
-        = quo_mark_wrap_words (&self->notation, self->font, line, NARROW_WIDTH, 4 * WIDTH_MIN);
-    }
-  return g_strjoinv ("\n", lines);
-}
-
 /* Asks for places for @best or else @other, which may be NULL, from the clearest to the most cramped. */
 static void
 ask_everywhere (QuoTrack *self, const Group *group, const char *best, const char *other)
@@ -371,26 +344,12 @@ ask_everywhere (QuoTrack *self, const Group *group, const char *best, const char
     = ink->style == QUO_STYLE_BAD || ink->is_strong ? QUO_PRIORITY_FAULT : QUO_PRIORITY_MESSAGE;
 
   priority = group->is_subject ? priority : QUO_PRIORITY_ROUTINE;
-
-  gboolean fits = ask (self, group, best, PLACE_ON, priority);
-
-  fits |= ask (self, group, other, PLACE_ON, priority);
-  if (fits && self->trial == QUO_TRIAL_IDEAL)
-    return;
+  ask (self, group, best, PLACE_ON, priority);
+  ask (self, group, other, PLACE_ON, priority);
   ask (self, group, best, PLACE_ON_LANE, priority - 1);
   ask (self, group, best, PLACE_ALONG, priority - 1);
   ask (self, group, other, PLACE_ALONG, priority - 1);
   ask (self, group, first->is_lost ? best : NULL, PLACE_END, priority - 1);
-  if (self->has_chips && group->is_subject && !self->notation.is_sideways
-      && strchr (best, ' ') != NULL)
-    {
-      g_autofree char *narrow = wrap_narrowly (self, best);
-
-      if (quo_mark_text_size (&self->notation, self->font, narrow).y < NARROW_WIDTH)
-        ask (self, group, narrow, PLACE_ON, priority - 2);
-    }
-  if (quo_trial_is_strict (self->trial))
-    return;
   ask (self, group, best, PLACE_ACROSS, MIN (priority - 1, QUO_PRIORITY_CRAMPED + 1));
   if (!group->is_subject)
     return;
@@ -458,8 +417,8 @@ label_group (QuoTrack *self, Group *group)
     ask_everywhere (self, group, lines, text);
   else
     ask_everywhere (self, group, text, lines);
-  if (group->is_subject && self->trial == QUO_TRIAL_NONE && !self->view->is_picture
-      && !self->has_chips && strcmp (head->str, text) != 0)
+  if (group->is_subject && !self->view->is_picture && !self->has_chips
+      && strcmp (head->str, text) != 0)
     ask (self, group, head->str, PLACE_ACROSS, QUO_PRIORITY_SHORTENED);
 }
 
@@ -547,7 +506,7 @@ label_round (QuoTrack *self, const Candidate *all, guint n)
            end++)
         if (!all[end].arrow.is_faint || (is_split && end == first))
           add_member (&group, &all[end]);
-      if (group.n > 0 && (group.is_subject || is_split || self->trial == QUO_TRIAL_NONE))
+      if (group.n > 0)
         label_group (self, &group);
     }
 }
@@ -617,6 +576,33 @@ round_of (QuoTrace *trace, const QuoEvent *send, gboolean is_reply)
   return quo_trace_cause (trace, quo_trace_cause (trace, step));
 }
 
+/* Returns the label of @flight before it is shortened. The track owns it. */
+static const char *
+read_line (const QuoTrack *self, const QuoFlight *flight)
+{
+  g_autoptr (GString) text = g_string_new (NULL);
+  g_autofree char *name
+    = hides_vector (self, flight) ? quo_message_name (self->trace, flight->send) : NULL;
+
+  if (name != NULL)
+    g_string_assign (text, *name != '\0' ? name : _ ("message"));
+  else
+    quo_message_texts_line (self->message_texts, self->trace, flight->send, text);
+  return g_string_chunk_insert_const (self->texts, text->str);
+}
+
+/* Returns the name, the contents and the fate of @arrow in one line. */
+char *
+quo_track_describe_arrow (const QuoTrack *self, const QuoArrow *arrow)
+{
+  Candidate alone = { *arrow, arrow->flight.send, .text = read_line (self, &arrow->flight) };
+  Group group = { { &alone }, 1, .is_delivered = arrow->mark.tip != QUO_TIP_LOSS };
+  g_autoptr (GString) head = g_string_new (NULL), detail = g_string_new (NULL);
+  g_autofree char *line = describe (self, &alone, head, detail);
+
+  return g_strjoin (", ", line, find_fate (self, &group), NULL);
+}
+
 /* Whether only a lesser end of the arrow between @from and @to is in sight, and another band or page
  * shows the rest. */
 static gboolean
@@ -635,25 +621,17 @@ quo_track_name_arrow (QuoTrack *self, const QuoArrow *arrow)
 {
   const QuoFlight *flight = &arrow->flight;
   double from = quo_track_along (self, arrow->mark.from), to = quo_track_along (self, arrow->goal);
-  g_autoptr (GString) text = g_string_new (NULL);
   QuoEvent send;
 
   if (to < self->start + 6 || from > self->stop - 6 || is_stub (self, from, to)
       || (arrow->mark.loop == 0 && span_of (self, arrow) <= 1))
     return;
-  g_autofree char *name
-    = hides_vector (self, flight) ? quo_message_name (self->trace, flight->send) : NULL;
-
   quo_trace_read (self->trace, flight->send, &send);
-  if (name != NULL)
-    g_string_assign (text, *name != '\0' ? name : _ ("message"));
-  else
-    quo_message_texts_line (self->message_texts, self->trace, flight->send, text);
   /* The label of an arrow that has mostly scrolled away must not crowd out those in sight. */
   Candidate candidate = {
     .arrow = *arrow,
     .send = flight->send,
-    .text = g_string_chunk_insert_const (self->texts, text->str),
+    .text = read_line (self, flight),
     .is_subject = quo_track_is_subject (self, flight->send)
                   && (self->view->is_picture || from + to >= 2 * self->start),
     .is_lost = arrow->mark.tip == QUO_TIP_LOSS,

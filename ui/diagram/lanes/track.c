@@ -10,7 +10,6 @@
 #include "diagram/shared/roles.h"
 #include "diagram/shared/staging.h"
 #include "scene/tense.h"
-#include "sim/moment.h"
 
 #include <math.h>
 
@@ -139,14 +138,11 @@ try_aside (QuoTrack *self, Placed *placed, double across, double along, gboolean
   return TRUE;
 }
 
-/* Whether @box covers a chip. Until they are settled, the labeler does not know them all. */
-gboolean
-quo_track_covers_chip (const QuoTrack *self, const QuoBox *box)
+/* Adds a chip whose place a list of rows has fixed. */
+void
+quo_track_put_chip (QuoTrack *self, const QuoLaneChip *chip, QuoBox box)
 {
-  quo_each (const Placed, placed, self->placed)
-    if (quo_boxes_overlap (box, &placed->box))
-      return TRUE;
-  return FALSE;
+  g_array_append_vals (self->placed, &(Placed){ chip, box, FALSE }, 1);
 }
 
 /* Moves the values that nodes do not serve beside their lanes, if possible clear of the arrows.
@@ -211,23 +207,6 @@ quo_track_draw_chips (QuoTrack *self)
                                   (QuoPoint){ placed->box.x, placed->box.y });
 }
 
-/* Returns the box of a chip that the step of @event has put on its lane, or NULL. */
-const QuoBox *
-quo_track_chip_of_step (const QuoTrack *self, guint32 event)
-{
-  guint32 step = quo_event_moment (self->trace, event);
-
-  quo_each (const Placed, placed, self->placed)
-    {
-      const QuoLaneChip *chip = placed->chip;
-      gboolean is_result = chip->event != QUO_NO_EVENT && !chip->is_before && !placed->is_beside;
-
-      if (is_result && quo_event_moment (self->trace, chip->event) == step)
-        return &placed->box;
-    }
-  return NULL;
-}
-
 /* Returns the chip that covers the lane of @participant at @at, or NULL. */
 const QuoLaneChip *
 quo_track_chip_at (const QuoTrack *self, guint participant, double at)
@@ -268,7 +247,7 @@ quo_track_begin (QuoTrack *self)
   self->groups = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   self->walls = g_hash_table_new (NULL, NULL);
   self->texts = g_string_chunk_new (1024);
-  if (self->has_chips)
+  if (self->has_chips && self->rows->list == NULL)
     place_chips (self);
   if (!self->has_future && self->now < self->stop)
     {
@@ -446,9 +425,9 @@ quo_track_label (QuoTrack *self, int priority, QuoLabel label, QuoPoint at, doub
 
   quo_labels_add (self->labels, priority, &label, spots, find_spots (self, at, away, size, spots),
                   0);
-  if (label.is_optional || quo_trial_is_strict (self->trial))
+  if (label.is_optional)
     return;
   quo_labeler_insist (self->labeler);
-  if (self->view->is_picture && self->trial == QUO_TRIAL_NONE)
+  if (self->view->is_picture)
     quo_labels_tie (self->labels, at);
 }

@@ -29,21 +29,6 @@ enum
   QUO_PRIORITY_VIOLATION = 95
 };
 
-/* A trial places the labels of the whole diagram, to find the rows that need more room. */
-typedef enum
-{
-  QUO_TRIAL_NONE,
-  QUO_TRIAL_IDEAL,  /* strict, and a label that is short enough must interrupt its arrow */
-  QUO_TRIAL_STRICT, /* no label may cover an arrow */
-  QUO_TRIAL_LENIENT
-} QuoTrial;
-
-static inline gboolean
-quo_trial_is_strict (QuoTrial trial)
-{
-  return trial == QUO_TRIAL_IDEAL || trial == QUO_TRIAL_STRICT;
-}
-
 typedef struct
 {
   QuoFlight flight;
@@ -73,7 +58,6 @@ struct _QuoTrack
   QuoLabels *labels; /* NULL: the view writes its own, as a lesson does */
   QuoLabeler *labeler;
   QuoMessageTexts *message_texts; /* or NULL */
-  QuoTrial trial;
 
   gpointer data; /* for the following functions */
   double (*along) (gpointer data, guint32 event);
@@ -113,6 +97,7 @@ struct _QuoTrack
   guint keys; /* of QuoLegendKey: what has been drawn */
   GArray *placed;
   GArray *candidates;
+  GArray *listed; /* gets the labels of the lanes while they are listed, and not placed */
   GHashTable *groups;
   GHashTable *walls; /* a cache, by the number of earlier changes of the links */
   GStringChunk *texts;
@@ -144,8 +129,7 @@ const QuoLaneChip *quo_track_chip_at (const QuoTrack *self, guint participant, d
 guint quo_track_group (QuoTrack *self, const char *format, ...) G_GNUC_PRINTF (2, 3);
 gboolean quo_track_is_in_other_part (const QuoTrack *self, double along);
 void quo_track_label (QuoTrack *self, int priority, QuoLabel label, QuoPoint at, double away);
-const QuoBox *quo_track_chip_of_step (const QuoTrack *self, guint32 event);
-gboolean quo_track_covers_chip (const QuoTrack *self, const QuoBox *box);
+void quo_track_put_chip (QuoTrack *self, const QuoLaneChip *chip, QuoBox box);
 void quo_track_settle_chips (QuoTrack *self, GArray *ret_boxes);
 void quo_track_draw_chips (QuoTrack *self);
 void quo_track_draw_playhead (const QuoTrack *self, QuoBox area, double at);
@@ -157,6 +141,8 @@ void quo_track_draw_lanes (QuoTrack *self);
 void quo_track_draw_call (QuoTrack *self, guint32 invoke);
 void quo_track_draw_calls (QuoTrack *self);
 void quo_track_draw_faults (QuoTrack *self);
+void quo_track_list_labels (QuoTrack *self, guint32 event, GArray *labels);
+void quo_track_list_first_labels (QuoTrack *self, guint node, GArray *labels);
 
 /* walls.c */
 double quo_track_distance_to_wall (const QuoTrack *self, const QuoFlight *flight);
@@ -167,13 +153,15 @@ QuoMessageMark quo_track_message (const QuoTrack *self, const QuoFlight *flight)
 gboolean quo_track_arrow (const QuoTrack *self, guint32 event, QuoArrow *ret_arrow);
 QuoPoint quo_track_arrow_point (const QuoTrack *self, const QuoArrow *arrow, double share);
 void quo_track_each_arrow (QuoTrack *self, void (*func) (gpointer data, QuoArrow *arrow));
+double quo_track_measure_loss (const QuoTrack *self, const QuoFlight *flight, int n_lanes);
+void quo_track_draw_still_arrow (QuoTrack *self, const QuoArrow *arrow);
 void quo_track_draw_arrow (QuoTrack *self, const QuoArrow *arrow);
 void quo_track_block_arrow (QuoTrack *self, const QuoArrow *arrow);
 
 /* message-labels.c */
-gboolean quo_track_covers_lane (const QuoTrack *self, const QuoBox *box);
+char *quo_track_describe_arrow (const QuoTrack *self, const QuoArrow *arrow);
+QuoLabel quo_track_arrow_label (const QuoTrack *self, const QuoInk *ink, const char *text);
 void quo_track_name_arrow (QuoTrack *self, const QuoArrow *arrow);
-void quo_track_label_along (QuoTrack *self, int priority, QuoLabel label, const QuoArrow *arrow);
 void quo_track_label_messages (QuoTrack *self);
 
 /* axis.c */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Draws what lies below the heads of a sequence diagram, for a frame or for a trial. */
+/* Draws what lies below the heads of a sequence diagram. */
 
 #include "diagram/sequence/sequence-private.h"
 
@@ -36,10 +36,8 @@ find_crowds (QuoSequenceFrame *frame)
 {
   const QuoView *view = frame->view;
   GArray *crowds = frame->self->crowds;
-  /* Legible statements have no bursts, and a short run is drawn whole. */
-  gboolean is_even
-    = (frame->rows.is_sketch || (view->is_whole && quo_sequence_is_short (frame->self)))
-      && frame->rows.row_height >= QUO_SEQUENCE_LABEL_ROW;
+  /* A short run is drawn whole. */
+  gboolean is_even = view->is_whole && frame->has_labels && quo_sequence_is_short (frame->self);
   guint n_bands = is_even ? 1 : (guint) CLAMP (ceil (view->height / BAND), 1, BANDS_MAX);
   double height = view->height / n_bands;
   g_autofree guint32 *starts = g_new (guint32, n_bands + 1);
@@ -87,12 +85,13 @@ quo_sequence_frame_new (QuoSequence *self,
     .view = view,
     .scene = scene,
     .rows = *rows,
-    .gutter = rows->is_sketch ? QUO_SKETCH_SIDE : quo_sequence_gutter (self, view),
+    .gutter = self->key.is_sketch ? QUO_SKETCH_SIDE : quo_sequence_gutter (self, view),
     .spacing = quo_sequence_column_width (self, view),
-    .origin = rows->is_sketch ? QUO_SKETCH_SIDE + quo_sequence_column_width (self, view) / 2
-                              : quo_sequence_origin (self, view),
+    .origin = self->key.is_sketch ? QUO_SKETCH_SIDE + quo_sequence_column_width (self, view) / 2
+                                  : quo_sequence_origin (self, view),
     .head = self->head,
-    .margin = quo_sequence_margin (self, view),
+    .margin = self->key.margin,
+    .has_labels = self->key.has_labels,
   };
 }
 
@@ -117,12 +116,13 @@ is_strong_event (gpointer frame, guint32 event)
 }
 
 static void
-begin_track (QuoSequenceFrame *frame)
+fill_track (QuoSequenceFrame *frame)
 {
   QuoSequence *self = frame->self;
   const QuoView *view = frame->view;
   const QuoRows *rows = &frame->rows;
-  double left = rows->is_sketch || !quo_view_shows (view, QUO_FIGURE_AXIS) ? 0 : frame->gutter + 1;
+  double left
+    = self->key.is_sketch || !quo_view_shows (view, QUO_FIGURE_AXIS) ? 0 : frame->gutter + 1;
 
   frame->track = (QuoTrack){
     .notation = quo_sequence_notation (self, view),
@@ -131,15 +131,13 @@ begin_track (QuoSequenceFrame *frame)
     .writers = self->writers,
     .chips = self->chips,
     .rows = rows,
-    .labels = self->labels,
+    .labels = self->key.is_slanted ? self->labels : NULL,
     .labeler = self->labeler,
     .message_texts = view->is_picture ? NULL : self->message_texts,
-    .trial = frame->trial,
     .data = frame,
     .along = event_y,
     .next = next_event,
     .is_strong = is_strong_event,
-    .shape = rows->is_sketch ? quo_sequence_shape_statement : NULL,
     .participant_at = self->participant_at,
     .lane_of = self->column_of,
     .n_lanes = self->n,
@@ -150,25 +148,70 @@ begin_track (QuoSequenceFrame *frame)
     .area
     = quo_glyph_box (left, frame->head, view->width - left, MAX (view->height - frame->head, 1)),
     .end = frame->bottom,
-    .lead = frame->head + 8 - view->y,
+    .lead = self->list.top - view->y,
     .now = frame->now,
     .from = frame->from,
     .to = frame->to,
-    .first = frame->first,
+    .first = self->key.first,
     .n_known = frame->n_past,
     .roles = quo_track_roles (self->trace, view),
     .has_labels = frame->has_labels && !frame->is_dense,
     .hides_vectors = !quo_view_shows (view, QUO_FIGURE_VECTORS),
-    .has_chips = quo_sequence_has_chips (self, view, rows),
-    .has_future = rows->is_sketch,
+    .has_chips = self->key.has_chips,
+    .has_future = self->key.is_sketch,
   };
   frame->track.notation.scene = frame->scene;
-  for (guint i = 0; frame->first > 0 && i < rows->n_gaps; i++)
-    if (((const QuoStop *) self->stops->pdata[rows->gaps[i].what])->is_values)
-      frame->track.lead = quo_rows_gap_y (rows, &rows->gaps[i]) + QUO_CHIPS_GAP - view->y;
-  quo_labels_clear (self->labels, &frame->track.area);
-  quo_sequence_block_stops (frame);
-  quo_track_begin (&frame->track);
+}
+
+/* The layout measures the rows before they have positions. */
+static double
+unknown_y (gpointer frame, guint32 event)
+{
+  return 0;
+}
+
+/* Begins a frame for the layout. It draws nothing, and has every column and event in sight, so its
+ * view px are content px. The caller clears its track. */
+void
+quo_sequence_frame_begin_layout (QuoSequenceFrame *frame)
+{
+  QuoSequence *self = frame->self;
+  QuoTrack *track = &frame->track;
+
+  frame->column_to = self->n;
+  frame->to = frame->n_past = self->key.end;
+  fill_track (frame);
+  track->along = unknown_y;
+  track->origin = frame->origin;
+  track->area.width
+    = (float) (quo_sequence_width (self, frame->view) - frame->margin) - track->area.x;
+  track->lead = frame->head;
+  track->has_future = TRUE;
+  quo_track_begin (track);
+}
+
+/* Finds the rows and the events in sight. */
+static void
+find_rows (QuoSequenceFrame *frame)
+{
+  const QuoRowList *list = frame->rows.list;
+  double top = frame->view->y + frame->head, bottom = frame->view->y + frame->view->height;
+
+  if (list == NULL)
+    {
+      frame->from = quo_rows_event_at (&frame->rows, frame->view->y);
+      frame->to = quo_rows_event_at (&frame->rows, bottom + 1);
+      return;
+    }
+
+  guint32 from = quo_rows_row_at (&frame->rows, top), to = quo_rows_row_at (&frame->rows, bottom);
+
+  frame->row_from
+    = from > 0 && list->at[from - 1].y + list->at[from - 1].below > top + 1 ? from - 1 : from;
+  frame->row_to = to < list->n && list->at[to].y - list->at[to].above < bottom - 1 ? to + 1 : to;
+  frame->from
+    = frame->row_from > 0 ? frame->self->items[frame->row_from - 1].end : list->at[0].event;
+  frame->to = list->at[frame->row_to].event;
 }
 
 /* The caller clears the track of @frame. */
@@ -179,21 +222,17 @@ quo_sequence_frame_begin (QuoSequenceFrame *frame)
   const QuoView *view = frame->view;
 
   find_columns (frame);
-  frame->from = quo_rows_event_at (&frame->rows, view->y);
-  frame->to = quo_rows_event_at (&frame->rows, view->y + view->height + 1);
-  frame->first = quo_rows_first_event (&frame->rows, view);
-  frame->now = quo_sequence_cursor_y (&frame->rows, view) - view->y;
-  frame->n_past = view->hides_future ? quo_trace_find (self->trace, view->time)
-                                     : quo_trace_length (self->trace);
-  /* Messages before the first row are only counted, but may change what a lifeline shows. */
-  if (frame->rows.fold != NULL && frame->from <= quo_rows_event_of (&frame->rows, 0))
-    frame->from = 0;
+  find_rows (frame);
+  frame->now = quo_sequence_cursor_y (self, view, &frame->rows) - view->y;
+  frame->n_past = MIN (self->key.end, view->hides_future ? quo_trace_find (self->trace, view->time)
+                                                         : QUO_NO_EVENT);
   frame->from = MIN (frame->from, frame->n_past);
   frame->to = MIN (frame->to, frame->n_past);
-  find_crowds (frame);
+  g_array_set_size (self->crowds, 0);
+  if (self->key.is_slanted || !frame->has_labels)
+    find_crowds (frame);
   guint32 n_shown = count_shown (frame, frame->from, frame->to);
   double row = (view->height - frame->head) / MAX (n_shown, 1);
-  frame->has_labels = frame->rows.row_height >= QUO_SEQUENCE_LABEL_ROW && !view->is_overview;
   frame->has_routine = frame->has_labels && (!frame->rows.is_to_scale || row > 1.6);
   /* Estimate: a message is two events, and spans a third of the columns. */
   double length = n_shown * 0.45 * frame->spacing * (self->n + 1) / 3.0;
@@ -205,118 +244,90 @@ quo_sequence_frame_begin (QuoSequenceFrame *frame)
   if (view->hides_future)
     frame->bottom
       = MIN (quo_view_ends_at_time (view) ? view->height + 8 : frame->bottom, frame->now);
-  begin_track (frame);
+  fill_track (frame);
+  if (self->key.is_slanted)
+    {
+      QuoBox area = frame->track.area;
+
+      area.width -= (float) frame->margin;
+      quo_labels_clear (self->labels, &area);
+    }
+  quo_track_begin (&frame->track);
+  quo_sequence_put_chips (frame);
+}
+
+/* The rows of one instant share its time, and have a bracket. */
+static void
+draw_axis (QuoSequenceFrame *frame)
+{
+  g_autoptr (GArray) ticks = quo_track_list_ticks (&frame->track);
+  double x = frame->gutter - 4;
+
+  for (guint i = 1; i < ticks->len && frame->has_labels; i++)
+    {
+      const QuoTick *tick = &g_array_index (ticks, QuoTick, i);
+      QuoPoint bracket[] = { quo_glyph_point (x, tick[-1].at), quo_glyph_point (x, tick->at),
+                             quo_glyph_point (frame->gutter, tick->at) };
+
+      if (tick->time == tick[-1].time && tick->at <= frame->view->height)
+        quo_scene_add_polyline (frame->scene, QUO_PEN (.style = QUO_STYLE_AXIS), bracket,
+                                G_N_ELEMENTS (bracket));
+    }
+  quo_track_draw_axis (&frame->track, frame->gutter, ticks);
+}
+
+static void
+draw_run (QuoSequenceFrame *frame)
+{
+  if (quo_view_shows (frame->view, QUO_FIGURE_AXIS))
+    draw_axis (frame);
+  quo_sequence_draw_heading_bands (frame);
+  quo_track_draw_lanes (&frame->track);
+  quo_track_draw_walls (&frame->track);
+  quo_sequence_draw_stale_interval (frame);
+  if (!frame->is_dense)
+    {
+      quo_track_draw_calls (&frame->track);
+      quo_sequence_draw_messages (frame);
+      quo_sequence_draw_events (frame);
+    }
+  quo_sequence_draw_pointers (frame);
+  quo_track_draw_faults (&frame->track);
+  quo_track_draw_chips (&frame->track);
+  if (frame->rows.list != NULL)
+    quo_sequence_draw_labels (frame);
+}
+
+static void
+draw_sketch (QuoSequenceFrame *frame)
+{
+  quo_sequence_draw_decorations (frame);
+  if (!frame->is_dense)
+    {
+      quo_track_draw_calls (&frame->track);
+      quo_sequence_draw_messages (frame);
+    }
+  quo_sequence_draw_pointers (frame);
+  quo_sequence_draw_statements (frame);
 }
 
 /* Draws what lies below the heads. */
 void
 quo_sequence_draw_body (QuoSequenceFrame *frame)
 {
-  QuoSequence *self = frame->self;
-
-  if (!frame->rows.is_sketch && quo_view_shows (frame->view, QUO_FIGURE_AXIS))
-    {
-      g_autoptr (GArray) ticks = quo_track_list_ticks (&frame->track);
-
-      for (guint i = ticks->len; i-- > 0;)
-        if (quo_sequence_is_at_count (frame, g_array_index (ticks, QuoTick, i).at,
-                                      0.6 * frame->track.notation.size))
-          g_array_remove_index (ticks, i);
-      quo_track_draw_axis (&frame->track, frame->gutter, ticks);
-    }
-  quo_sequence_draw_heading_bands (frame);
-  quo_sequence_place_callouts (frame);
-  if (frame->rows.is_sketch)
-    quo_sequence_draw_decorations (frame);
+  if (frame->self->key.is_sketch)
+    draw_sketch (frame);
   else
-    {
-      quo_track_draw_lanes (&frame->track);
-      quo_track_draw_walls (&frame->track);
-    }
-  if (!frame->is_dense)
-    quo_track_draw_calls (&frame->track);
-  if (self->crowds->len > 0 && frame->spacing >= QUO_CROWD_SPACING)
+    draw_run (frame);
+  if (frame->self->crowds->len > 0 && frame->spacing >= QUO_CROWD_SPACING)
     quo_sequence_draw_density (frame);
-  if (!frame->is_dense && !frame->rows.is_sketch)
-    quo_sequence_draw_numbers (frame);
   if (!frame->is_dense)
-    quo_sequence_draw_messages (frame);
-  if (frame->rows.is_sketch)
-    {
-      quo_sequence_draw_statements (frame);
-      quo_sequence_draw_numbers (frame);
-    }
-  else if (!frame->is_dense)
-    quo_sequence_draw_events (frame);
-  quo_sequence_draw_pointers (frame);
-  quo_sequence_draw_stale_interval (frame);
-  quo_track_settle_chips (&frame->track, NULL);
-  quo_track_draw_chips (&frame->track);
-  if (!frame->rows.is_sketch)
-    quo_track_draw_faults (&frame->track);
-  quo_sequence_draw_stops (frame);
-  quo_sequence_draw_headings (frame);
+    quo_sequence_draw_numbers (frame);
   /* What explains the diagram does not fade. */
   quo_scene_set_layer (frame->scene, frame->track.has_future ? QUO_LAYER_STILL : QUO_LAYER_MOVING);
-  quo_sequence_draw_counts (frame);
   quo_sequence_draw_callouts (frame);
-  /* A note avoids the legend, unless its place is fixed. Then the legend gives way. */
-  if (!self->has_fixed_notes)
-    quo_sequence_draw_legend (frame);
-  quo_sequence_draw_reasons (frame);
-  if (self->has_fixed_notes)
-    quo_sequence_draw_legend (frame);
+  quo_sequence_draw_stops (frame);
+  quo_sequence_draw_legend (frame);
   quo_scene_set_layer (frame->scene, QUO_LAYER_STILL);
   quo_track_end (&frame->track);
-}
-
-/* Returns a view that has all of the content of @frame in sight. */
-QuoView
-quo_sequence_whole_view (const QuoSequenceFrame *frame)
-{
-  QuoSequence *self = frame->self;
-  const QuoView *view = frame->view;
-  QuoView whole = *view;
-
-  whole.x = whole.y = 0;
-  whole.width = MAX (view->width, frame->gutter + self->n * frame->spacing + QUO_SEQUENCE_RIGHT_ROOM
-                                    + frame->margin);
-  whole.height = quo_sequence_content_end (self, view, &frame->rows);
-  whole.time = quo_view_ends_at_time (view) ? view->time : quo_trace_end (self->trace);
-  whole.is_whole = TRUE;
-  return whole;
-}
-
-/**
- * quo_sequence_try_labels:
- * @ret_dropped: (element-type guint64): gets the things whose labels find no place
- *
- * Draws all of the content in the shape of @view, and discards it.
- */
-void
-quo_sequence_try_labels (QuoSequence *self,
-                         const QuoView *view,
-                         const QuoRows *rows,
-                         QuoTrial trial,
-                         GArray *ret_dropped)
-{
-  g_autoptr (QuoScene) scene = quo_scene_new (self->metrics);
-  QuoSequenceFrame frame = quo_sequence_frame_new (self, view, rows, scene);
-  QuoView whole = quo_sequence_whole_view (&frame);
-
-  frame.view = &whole;
-  frame.trial = trial;
-  frame.cramped = ret_dropped;
-  quo_sequence_frame_begin (&frame);
-  quo_sequence_draw_body (&frame);
-  quo_track_clear (&frame.track);
-  quo_labels_list_dropped (self->labels, ret_dropped);
-  if (whole.width <= view->width + 1 || quo_trial_is_strict (trial))
-    return;
-  /* A pane that scrolls sideways has less room for the labels at its edge. */
-  whole.width = view->width;
-  quo_sequence_frame_begin (&frame);
-  quo_sequence_draw_body (&frame);
-  quo_track_clear (&frame.track);
-  quo_labels_list_dropped (self->labels, ret_dropped);
 }

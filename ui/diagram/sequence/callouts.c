@@ -4,11 +4,12 @@
  * Boxes with text: steps of the story, and callouts that say what is wrong.
  *
  * No box covers a message. Boxes stand in a margin beside the columns. In a view that is
- * too narrow for one, a callout stands between the rows, where no message is under way.
+ * too narrow for one, a callout has a row of its own.
  */
 
 #include "diagram/sequence/sequence-private.h"
 
+#include "base/each.h"
 #include "base/gettext.h"
 #include "diagram/shared/wrap.h"
 #include "run/steps.h"
@@ -16,25 +17,19 @@
 #include <math.h>
 #include <string.h>
 
-#define TEXT_WIDTH   230.0
+#define TEXT_WIDTH   360.0
 #define TEXT_LINES   40
 #define APART        8.0   /* px between two boxes in the margin */
-#define STEP_ROOM    14.0  /* px between the rows for the number of a step */
-#define CALM_ROWS    8     /* rows that a callout may move down */
 #define PAD          8.0
-#define NEAR         18.0  /* px from the event at the least */
-#define REACH        220.0 /* px that a callout may be away from its event */
 #define ABOVE        7.0   /* px between an event and the callout below it */
 #define CALLOUTS_MAX 60
-#define DRIFT        90.0  /* px that a box may stand below its event before the rows move */
 #define ANCHOR_REACH 4000  /* events that are searched for the subject of a step */
-#define BREAK_REACH  22.0  /* px from the middle of a break to a number above it */
 #define BADGE        9.0   /* radius of a number */
 
 static QuoFont
 box_font (const QuoStop *stop)
 {
-  return stop->is_story ? QUO_FONT_BODY : QUO_FONT_SMALL;
+  return stop->kind == QUO_STOP_STORY ? QUO_FONT_BODY : QUO_FONT_SMALL;
 }
 
 static double
@@ -62,7 +57,8 @@ static void
 break_lines (QuoSequence *self,
              QuoStop     *stop)
 {
-  double width = self->shape.margin > 0 ? self->shape.margin - 2 * APART - 2 * PAD : TEXT_WIDTH;
+  double width = self->key.margin > 0 ? self->key.margin - 2 * APART - 2 * PAD
+                                      : CLAMP (self->key.width / 2, TEXT_WIDTH / 2, TEXT_WIDTH);
   g_autoptr(GStrvBuilder) lines = g_strv_builder_new ();
   g_auto(GStrv) title = quo_wrap_text (self->metrics, QUO_FONT_SMALL_STRONG,
                                        stop->title != NULL ? stop->title : "", width,
@@ -74,6 +70,19 @@ break_lines (QuoSequence *self,
   g_strv_builder_addv (lines, (const char **) text);
   stop->lines = g_strv_builder_end (lines);
   stop->n_lines += stop->n_title_lines;
+}
+
+/* Adds @stop with a box. If that is in the margin, the row has only the line that leads to it. */
+void
+quo_sequence_add_box (QuoSequence *self,
+                      QuoStop      stop)
+{
+  break_lines (self, &stop);
+  stop.is_in_margin = self->key.margin > 0;
+  stop.above = stop.below = stop.kind == QUO_STOP_STORY ? BADGE - 2 : ABOVE / 2;
+  if (!stop.is_in_margin)
+    stop.below += box_height (self, &stop);
+  quo_sequence_add_stop (self, stop);
 }
 
 static gboolean
@@ -137,28 +146,36 @@ find_subject (QuoSequence   *self,
 }
 
 void
-quo_sequence_add_story (QuoSequence   *self,
-                        const QuoRows *rows,
-                        guint          nth)
+quo_sequence_add_story (QuoSequenceFrame *frame,
+                        guint             nth)
 {
+  QuoSequence *self = frame->self;
   const QuoStoryStep *step = quo_run_story (self->run, nth);
 
   if (step == NULL || step->text == NULL || step->at > quo_trace_end (self->trace))
     return;
-  QuoStop *stop = g_new0 (QuoStop, 1);
-  *stop = (QuoStop) { .is_story = TRUE, .nth = nth, .text = step->text,
-                      .style = QUO_STYLE_NOTE, .event = QUO_NO_EVENT };
-  if (self->shape.margin > 0)
+
+  QuoStop stop = { QUO_STOP_STORY, quo_trace_find (self->trace, step->at), FALSE, step->at,
+                   quo_thing_id (QUO_THING_STEP, nth), nth, QUO_STYLE_NOTE, .text = step->text,
+                   .above = quo_sequence_line_height (frame), .below = 2 };
+
+  if (frame->margin <= 0)
     {
-      break_lines (self, stop);
-      /* Under a filter, the nearest event that is drawn may have nothing to do with the step. */
-      if (rows->fold == NULL || !quo_fold_is_only (rows->fold))
-        stop->event = find_subject (self, rows, nth);
+      quo_sequence_add_stop (self, stop);
+      return;
     }
-  quo_sequence_add_stop (self, stop,
-                         stop->event != QUO_NO_EVENT ? quo_trace_time (self->trace, stop->event)
-                                                     : step->at,
-                         self->shape.margin > 0 || self->shape.is_to_scale ? 0 : STEP_ROOM);
+
+  /* Under a filter, the nearest event that is drawn may have nothing to do with the step. */
+  guint32 subject = quo_view_is_filtered (frame->view) ? QUO_NO_EVENT
+                                                       : find_subject (self, &frame->rows, nth);
+
+  if (subject != QUO_NO_EVENT)
+    {
+      stop.event = subject;
+      stop.follows = TRUE;
+      stop.at = quo_trace_time (self->trace, subject);
+    }
+  quo_sequence_add_box (self, stop);
 }
 
 /* Further events with the same problem have only a sign. */
@@ -170,41 +187,6 @@ is_stated (QuoSequence *self,
     if (g_strcmp0 (((const QuoStop *) self->stops->pdata[i])->title, title) == 0)
       return TRUE;
   return FALSE;
-}
-
-/* When a message that is drawn arrives; 0 for any other event. */
-static QuoTime
-arrival_of (const QuoRows *rows,
-            guint32        send)
-{
-  if (quo_trace_kind (rows->trace, send) != QUO_EVENT_SEND ||
-      quo_trace_peer (rows->trace, send) == QUO_NO_EVENT ||
-      !quo_rows_shows (rows, send))
-    return 0;
-  return quo_trace_time (rows->trace, quo_trace_peer (rows->trace, send));
-}
-
-/* The first moment after @event at which no message is under way. If that is far off, the
- * moment right after @event. */
-static QuoTime
-find_calm (const QuoRows *rows,
-           guint32        event)
-{
-  g_autoptr(GArray) crossing = g_array_new (FALSE, FALSE, sizeof (guint32));
-  QuoTime time = quo_trace_time (rows->trace, event), until = time;
-  guint32 last = quo_rows_of_event (rows, event) + CALM_ROWS;
-
-  quo_trace_index_crossing (rows->index, event, crossing);
-  for (guint i = 0; i < crossing->len; i++)
-    until = MAX (until, arrival_of (rows, g_array_index (crossing, guint32, i)));
-  for (guint32 i = event; i < quo_trace_length (rows->trace) &&
-                          quo_trace_time (rows->trace, i) <= until; i++)
-    {
-      if (quo_rows_of_event (rows, i) > last)
-        return time + 1;
-      until = MAX (until, arrival_of (rows, i));
-    }
-  return until + 1;
 }
 
 /* Whether @event is missing from a picture, where a pointer to it would meet something else. A
@@ -220,10 +202,10 @@ is_left_out (const QuoView *view,
 
 /* Adds a stop for each problem. */
 void
-quo_sequence_add_callouts (QuoSequence   *self,
-                           const QuoView *view,
-                           const QuoRows *rows)
+quo_sequence_add_callouts (QuoSequenceFrame *frame)
 {
+  QuoSequence *self = frame->self;
+  const QuoView *view = frame->view;
   guint n = quo_sequence_problems (view) != NULL ? quo_problems_count (view->problems) : 0;
 
   for (guint i = 0, n_added = 0; i < n && n_added < CALLOUTS_MAX; i++)
@@ -231,110 +213,33 @@ quo_sequence_add_callouts (QuoSequence   *self,
       const QuoProblem *problem = quo_problems_nth (view->problems, i);
       if (!quo_sequence_calls_out (self, view, problem) || is_stated (self, problem->title))
         continue;
-      if (quo_view_ends_at_time (view) &&
-          (is_left_out (view, rows, problem->event) ||
-           quo_trace_time (self->trace, problem->event) < view->from ||
-           quo_trace_time (self->trace, problem->event) > view->to))
+      if (quo_view_ends_at_time (view) && is_left_out (view, &frame->rows, problem->event))
         continue;
-      QuoStop *stop = g_new0 (QuoStop, 1);
-      *stop = (QuoStop) { .title = problem->title, .event = problem->event,
-                          .text = problem->text, .style = quo_problem_style (problem) };
-      break_lines (self, stop);
-      if (self->shape.margin > 0 || self->shape.row < QUO_SEQUENCE_LABEL_ROW)
-        quo_sequence_add_stop (self, stop, quo_trace_time (self->trace, stop->event), 0);
-      else
-        quo_sequence_add_stop (self, stop, find_calm (rows, stop->event),
-                               box_height (self, stop) + ABOVE + 6);
+      quo_sequence_add_box (self, (QuoStop) { QUO_STOP_PROBLEM, problem->event, TRUE,
+                                              quo_trace_time (self->trace, problem->event),
+                                              quo_thing_id (QUO_THING_EVENT, problem->event),
+                                              .style = quo_problem_style (problem),
+                                              .title = problem->title, .text = problem->text });
       n_added++;
     }
 }
 
-/* Stacks the boxes in the margin. If @moves_rows, rows move down so that each box stays beside
- * its moment. */
-void
-quo_sequence_spread_margin (QuoSequence *self,
-                            QuoRows     *rows,
-                            gboolean     moves_rows)
-{
-  double free_from = -G_MAXDOUBLE, before = 0;
-  guint32 row = G_MAXUINT32;
-
-  for (guint i = 0; i < self->gaps->len; i++)
-    {
-      QuoGap *gap = &g_array_index (self->gaps, QuoGap, i);
-      QuoStop *stop = g_ptr_array_index (self->stops, gap->what);
-      gap->before = before;
-      if (stop->text != NULL)
-        {
-          double y = quo_rows_gap_y (rows, gap);
-          if (moves_rows)
-            gap->size = rows->is_to_scale || gap->row == row ? 0 : MAX (free_from - y - DRIFT, 0);
-          stop->top = MAX (y + gap->size - APART, free_from);
-          free_from = stop->top + box_height (self, stop) + APART;
-          row = gap->row;
-        }
-      before += gap->size;
-    }
-  self->story_end = free_from;
-}
-
-static gboolean
-is_in_range (const QuoView *view,
-             const QuoGap  *gap)
-{
-  return gap->at >= view->from && (view->to <= 0 || gap->at <= view->to);
-}
-
-/* Returns the height that the boxes of the time range need in the margin, px. */
+/* Returns the height that the box of @stop takes in the margin, px. */
 double
-quo_sequence_boxes_height (QuoSequence   *self,
-                           const QuoView *view)
+quo_sequence_box_room (QuoSequence   *self,
+                       const QuoStop *stop)
+{
+  return stop->is_in_margin ? box_height (self, stop) + APART : 0;
+}
+
+double
+quo_sequence_boxes_height (QuoSequence *self)
 {
   double height = 0;
 
-  for (guint i = 0; i < self->gaps->len && self->shape.margin > 0; i++)
-    {
-      const QuoGap *gap = &g_array_index (self->gaps, QuoGap, i);
-      const QuoStop *stop = g_ptr_array_index (self->stops, gap->what);
-
-      if (stop->text != NULL && is_in_range (view, gap))
-        height += box_height (self, stop) + APART;
-    }
+  quo_each_pointer (const QuoStop, stop, self->stops)
+    height += quo_sequence_box_room (self, stop);
   return height;
-}
-
-/* Returns where the callouts of the events up to @time end between the rows, content px. */
-double
-quo_sequence_callouts_end (QuoSequence   *self,
-                           const QuoRows *rows,
-                           QuoTime        time)
-{
-  double end = 0;
-
-  for (guint i = 0; i < rows->n_gaps; i++)
-    {
-      const QuoStop *stop = g_ptr_array_index (self->stops, rows->gaps[i].what);
-
-      if (stop->title != NULL && quo_trace_time (self->trace, stop->event) <= time)
-        end = MAX (end, quo_rows_gap_y (rows, &rows->gaps[i]) + rows->gaps[i].size);
-    }
-  return end;
-}
-
-/* Where a step without an event points, content px. In the first half of a break, it stands above
- * the break. */
-static double
-step_y (const QuoRows *rows,
-        const QuoGap  *gap)
-{
-  if (gap->row > 0 && quo_rows_is_quiet (rows, gap->row - 1))
-    {
-      const QuoQuiet *quiet = quo_fold_quiet (rows->fold, quo_fold_row (rows->fold, gap->row - 1));
-
-      if (gap->at - quiet->from < quiet->to - gap->at)
-        return quo_rows_row_y (rows, gap->row - 1) - BREAK_REACH;
-    }
-  return quo_rows_gap_y (rows, gap) + gap->size;
 }
 
 /* A picture cannot be scrolled: it has whole boxes, moved in from its edges. */
@@ -395,7 +300,7 @@ has_box (const QuoSequenceFrame *frame,
 
   if (!view->is_whole && !view->is_picture)
     return callout->box.y <= view->height && callout->box.y + callout->box.height >= frame->head;
-  if (!view->is_whole && stop->is_story)
+  if (!view->is_whole && stop->kind == QUO_STOP_STORY)
     {
       if (quo_run_story (frame->self->run, stop->nth)->at > view->time)
         return FALSE;
@@ -408,170 +313,67 @@ has_box (const QuoSequenceFrame *frame,
   return callout->y >= frame->head && callout->y <= view->height;
 }
 
-static void
-place_in_margin (QuoSequenceFrame *frame)
+/* Without a margin, a box stands in its row, below its event. */
+static QuoBox
+find_box (const QuoSequenceFrame *frame,
+          const QuoStop          *stop,
+          double                  x)
 {
-  QuoSequence *self = frame->self;
   const QuoView *view = frame->view;
+  double width = 0, height = box_height (frame->self, stop);
 
-  for (guint i = 0; i < frame->rows.n_gaps; i++)
-    {
-      const QuoGap *gap = &frame->rows.gaps[i];
-      const QuoStop *stop = g_ptr_array_index (self->stops, gap->what);
-      if (stop->text == NULL || !is_in_range (view, gap))
-        continue;
-      QuoCallout callout = {
-        .stop = stop, .x = frame->gutter,
-        .y = stop->event == QUO_NO_EVENT
-               ? step_y (&frame->rows, gap) - view->y
-               : quo_sequence_y (frame, stop->event),
-        .box = { (float) (view->width - frame->margin + APART), (float) (stop->top - view->y),
-                 (float) (frame->margin - 2 * APART), (float) box_height (self, stop) },
-      };
-      guint node = stop->event == QUO_NO_EVENT ? G_MAXUINT
-                                               : quo_trace_node (self->trace, stop->event);
-      if (quo_track_sees (&frame->track, node))
-        callout.x = quo_track_across (&frame->track, node);
-      if (has_box (frame, &callout))
-        g_array_append_val (self->callouts, callout);
-    }
-  if (view->is_picture)
-    drop_excess (frame);
-  if (view->is_whole || view->is_picture)
-    keep_on_page (frame);
+  if (stop->is_in_margin)
+    return quo_glyph_box (view->width - frame->margin + APART, stop->top - view->y,
+                          frame->margin - 2 * APART, height);
+  for (guint i = 0; i < stop->n_lines; i++)
+    width = MAX (width, quo_glyph_width (frame->scene, line_font (stop, i), stop->lines[i]));
+  width = ceil (width) + 2 * PAD;
+  return quo_glyph_box (fmin (fmax (x - width / 2, frame->gutter + 4), view->width - width - 4),
+                        stop->y - view->y, width, height);
 }
 
+/* Among slanted arrows there is no room for a box, so a label stands for it. */
 static void
-measure (QuoSequenceFrame *frame,
-         QuoCallout       *callout)
+add_label (QuoSequenceFrame *frame,
+           const QuoCallout *callout)
 {
   const QuoStop *stop = callout->stop;
-  double width = 0;
+  QuoLabel label = { .text = stop->title != NULL ? stop->title : stop->text, .style = stop->style,
+                     .font = line_font (stop, 0), .id = stop->id, .title = stop->text };
 
-  for (guint i = 0; i < stop->n_lines; i++)
-    width = MAX (width, quo_metrics_get_width (frame->self->metrics, line_font (stop, i), 0,
-                                               stop->lines[i]));
-  callout->box.width = (float) (ceil (width) + 2 * PAD);
-  callout->box.height = (float) box_height (frame->self, stop);
-}
-
-/* Only the part in sight counts, so that a box can be scrolled out. */
-static gboolean
-is_free (QuoSequenceFrame *frame,
-         const QuoBox     *box)
-{
-  QuoBox seen = *box;
-
-  seen.y = (float) MAX (box->y, frame->head);
-  seen.height = (float) MIN (box->y + box->height, frame->view->height - 1) - seen.y;
-  return seen.height <= 0 || (quo_labeler_is_free (frame->self->labeler, &seen) &&
-                              !quo_track_covers_chip (&frame->track, &seen));
-}
-
-/* The nearest free place to the right, else to the left. */
-static gboolean
-find_place (QuoSequenceFrame *frame,
-            QuoCallout       *callout)
-{
-  const double step = 11;
-  QuoBox *box = &callout->box;
-
-  for (double away = 0; away <= REACH; away += step)
-    for (guint spot = 0; spot < 8; spot++)
-      {
-        double aside = NEAR + (spot >> 2) * away;
-        double dy = (spot & 2) == 0 ? away : -away;
-        box->x = (float) (callout->x + ((spot & 1) == 0 ? aside : -aside - box->width));
-        box->y = (float) (callout->y + dy - box->height / 2);
-        if (quo_labeler_is_free (frame->self->labeler, box) &&
-            !quo_track_covers_chip (&frame->track, box))
-          return TRUE;
-      }
-  return FALSE;
-}
-
-/* Finds the place in the callout's gap that is nearest to its event and free of messages. */
-static gboolean
-find_side (QuoSequenceFrame *frame,
-           QuoCallout       *callout,
-           double            top)
-{
-  QuoBox *box = &callout->box;
-  double left = frame->gutter - 6;
-  double right = MAX (frame->view->width - frame->margin - box->width - 4, left);
-  double middle = CLAMP (callout->x - box->width / 2, left, right);
-
-  box->y = (float) top;
-  for (double away = 0; away <= right - left; away += 12)
-    for (int side = -1; side <= 1; side += 2)
-      {
-        box->x = (float) (middle + side * away);
-        if (box->x >= left && box->x <= right && is_free (frame, box))
-          return TRUE;
-      }
-  return FALSE;
+  quo_track_label (&frame->track, QUO_PRIORITY_VIOLATION, label,
+                   quo_glyph_point (callout->x, callout->y), QUO_SEQUENCE_STRIP + 6);
 }
 
 static void
-call_out (QuoSequenceFrame *frame,
-          const QuoStop    *stop,
-          const QuoGap     *gap)
+list_callouts (QuoSequenceFrame *frame)
 {
   QuoSequence *self = frame->self;
-  QuoCallout callout = { .stop = stop,
-                         .x = quo_track_across (&frame->track,
-                                                quo_trace_node (self->trace, stop->event)),
-                         .y = quo_sequence_y (frame, stop->event) };
-  double top = quo_rows_gap_y (&frame->rows, gap) - frame->view->y + ABOVE;
-
-  measure (frame, &callout);
-  if ((frame->rows.is_to_scale || !find_side (frame, &callout, top)) &&
-      !find_place (frame, &callout))
-    {
-      QuoLabel label = { .text = stop->title, .style = stop->style,
-                         .font = QUO_FONT_SMALL_STRONG,
-                         .id = quo_thing_id (QUO_THING_EVENT, stop->event) };
-      quo_track_label (&frame->track, QUO_PRIORITY_VIOLATION, label,
-                       quo_glyph_point (callout.x, callout.y), QUO_SEQUENCE_STRIP + 6);
-      return;
-    }
-  quo_labeler_block (self->labeler, &callout.box);
-  g_array_append_val (self->callouts, callout);
-}
-
-/* Blocks an arrow ahead of drawing it, so that callouts can avoid it. */
-static void
-block_arrow (gpointer  frame,
-             QuoArrow *arrow)
-{
-  quo_track_block_arrow (&((QuoSequenceFrame *) frame)->track, arrow);
-}
-
-/* Places the callouts. They choose before all labels, and cover no message. */
-void
-quo_sequence_place_callouts (QuoSequenceFrame *frame)
-{
-  QuoSequence *self = frame->self;
-  gboolean has_any = FALSE;
 
   g_array_set_size (self->callouts, 0);
-  if (frame->margin > 0)
-    place_in_margin (frame);
-  if (frame->margin > 0 || frame->is_dense || (!frame->has_labels && !frame->rows.is_to_scale))
-    return;
-  for (guint i = 0; i < frame->rows.n_gaps; i++)
+  quo_each_pointer (const QuoStop, stop, self->stops)
     {
-      const QuoGap *gap = &frame->rows.gaps[i];
-      const QuoStop *stop = g_ptr_array_index (self->stops, gap->what);
-      if (stop->title == NULL || stop->event >= frame->to ||
-          quo_rows_gap_y (&frame->rows, gap) + gap->size < frame->view->y ||
-          !quo_track_sees (&frame->track, quo_trace_node (self->trace, stop->event)))
+      gboolean is_boxed = stop->kind == QUO_STOP_PROBLEM ||
+                          (stop->kind == QUO_STOP_REASON && self->key.is_slanted);
+
+      if (!stop->is_in_margin && (!is_boxed || frame->is_dense || !quo_sequence_sees_stop (frame, stop)))
         continue;
-      if (!has_any)
-        quo_track_each_arrow (&frame->track, block_arrow);
-      has_any = TRUE;
-      call_out (frame, stop, gap);
+
+      guint node = stop->follows ? quo_trace_node (self->trace, stop->event) : G_MAXUINT;
+      QuoCallout callout = { stop, frame->gutter, stop->y - frame->view->y };
+
+      if (quo_track_sees (&frame->track, node))
+        callout.x = quo_track_across (&frame->track, node);
+      callout.box = find_box (frame, stop, callout.x);
+      if (!stop->is_in_margin && self->key.is_slanted)
+        add_label (frame, &callout);
+      else if (stop->is_in_margin ? has_box (frame, &callout) : frame->has_labels)
+        g_array_append_val (self->callouts, callout);
     }
+  if (frame->margin > 0 && frame->view->is_picture)
+    drop_excess (frame);
+  if (frame->margin > 0 && (frame->view->is_whole || frame->view->is_picture))
+    keep_on_page (frame);
 }
 
 static void
@@ -584,7 +386,8 @@ draw_badge (QuoSequenceFrame *frame,
 {
   QuoBox box = { (float) (x - BADGE), (float) (y - BADGE), 2 * BADGE, 2 * BADGE };
 
-  quo_labeler_block (frame->self->labeler, &box);
+  if (frame->self->key.is_slanted)
+    quo_labeler_block (frame->self->labeler, &box);
   quo_scene_begin_group (frame->scene, style, id, NULL);
   quo_scene_add_ellipse (frame->scene, QUO_PEN (.style = style, .paint = QUO_PAINT_FILL), x, y,
                          BADGE, BADGE);
@@ -594,44 +397,20 @@ draw_badge (QuoSequenceFrame *frame,
   quo_scene_end_group (frame->scene);
 }
 
-/* Numbers the box of a step, and repeats the number at its event if there is room. */
+/* Numbers the box of a step, and repeats the number where its line begins. */
 static void
 number_step (QuoSequenceFrame *frame,
              const QuoCallout *callout)
 {
-  static const QuoPoint offsets[] = { { -17, 0 }, { 17, 0 }, { -15, -15 }, { 15, -15 },
-                                      { -15, 15 }, { 15, 15 } };
   const QuoStop *stop = callout->stop;
-  guint64 id = quo_thing_id (QUO_THING_STEP, stop->nth);
+  QuoBox box = quo_glyph_box (callout->x + BADGE, callout->y - BADGE, 2 * BADGE, 2 * BADGE);
+  gboolean has_room = frame->self->key.is_slanted ? quo_labeler_is_free (frame->self->labeler, &box)
+                                                  : quo_sequence_sees_box (frame, box);
 
-  draw_badge (frame, QUO_STYLE_NOTE, id, callout->box.x - 4, callout->box.y + PAD + 4,
+  draw_badge (frame, QUO_STYLE_NOTE, stop->id, callout->box.x - 4, callout->box.y + PAD + 4,
               stop->nth + 1);
-  for (guint i = 0; stop->event != QUO_NO_EVENT && i < G_N_ELEMENTS (offsets); i++)
-    {
-      double x = callout->x + offsets[i].x, y = callout->y + offsets[i].y;
-      QuoBox box = { (float) (x - BADGE), (float) (y - BADGE), 2 * BADGE, 2 * BADGE };
-
-      if (!quo_labeler_is_free (frame->self->labeler, &box))
-        continue;
-      draw_badge (frame, QUO_STYLE_NOTE, id, x, y, stop->nth + 1);
-      return;
-    }
-  if (stop->event != QUO_NO_EVENT || frame->rows.fold == NULL ||
-      !quo_fold_is_only (frame->rows.fold) || callout->y < frame->head + BADGE)
-    return;
-  /* Under a filter, the number stands on the line that marks the time of the step, or just off
-   * it if a break is in the way. */
-  for (guint i = 0; i < 9; i++)
-    for (double x = frame->gutter + BADGE; x < callout->box.x - 5 * BADGE; x += 4)
-      {
-        double y = callout->y + (i % 2 == 0 ? -2.5 * i : 2.5 * (i + 1));
-        QuoBox box = { (float) (x - BADGE), (float) (y - BADGE), 2 * BADGE, 2 * BADGE };
-
-        if (!quo_labeler_is_free (frame->self->labeler, &box))
-          continue;
-        draw_badge (frame, QUO_STYLE_NOTE, id, x, y, stop->nth + 1);
-        return;
-      }
+  if (has_room)
+    draw_badge (frame, QUO_STYLE_NOTE, stop->id, box.x + BADGE, callout->y, stop->nth + 1);
 }
 
 static void
@@ -643,20 +422,18 @@ draw_callout (QuoSequenceFrame *frame,
   const QuoStop *stop = callout->stop;
   double y = box->y + PAD - 1 + quo_metrics_get_ascent (self->metrics, box_font (stop), 0);
 
-  quo_scene_begin_group (frame->scene, stop->style,
-                         stop->is_story ? quo_thing_id (QUO_THING_STEP, stop->nth)
-                                        : quo_thing_id (QUO_THING_EVENT, stop->event),
-                         stop->is_story ? stop->text : stop->title);
+  quo_scene_begin_group (frame->scene, stop->style, stop->id,
+                         stop->title != NULL ? stop->title : stop->text);
   quo_scene_add_rectangle (frame->scene,
                            QUO_PEN (.style = stop->style, .paint = QUO_PAINT_SOFT),
                            box->x, box->y, box->width, box->height, 6);
   for (guint i = 0; i < stop->n_lines; i++)
     quo_wrap_line (frame->scene,
-                   QUO_PEN (.style = stop->is_story ? QUO_STYLE_TEXT : stop->style,
+                   QUO_PEN (.style = stop->kind == QUO_STOP_STORY ? QUO_STYLE_TEXT : stop->style,
                             .font = line_font (stop, i)),
                    stop->lines[i], (QuoPoint) { box->x + PAD, y + i * line_height (self, stop) },
                    box->width - 2 * PAD);
-  if (stop->is_story)
+  if (stop->kind == QUO_STOP_STORY)
     number_step (frame, callout);
   quo_scene_end_group (frame->scene);
 }
@@ -668,17 +445,20 @@ draw_pointer (QuoSequenceFrame *frame,
 {
   const QuoBox *box = &callout->box;
   double x = CLAMP (callout->x, box->x, box->x + box->width);
-  double y = callout->stop->is_story
+  double y = callout->stop->kind == QUO_STOP_STORY
                ? box->y + PAD + 4 : CLAMP (callout->y, box->y + PAD, box->y + box->height - PAD);
   double bend = frame->margin > 0 ? box->x - 3 * APART : callout->x;
-  QuoPoint points[] = { { (float) callout->x, (float) callout->y },
+  double top = callout->stop->kind == QUO_STOP_PROBLEM ? quo_sequence_y (frame, callout->stop->event)
+                                                       : callout->y;
+  QuoPoint points[] = { quo_glyph_point (callout->x, top), quo_glyph_point (callout->x, callout->y),
                         { (float) bend, (float) callout->y }, { (float) x, (float) y } };
 
-  if (!callout->stop->is_story && is_left_out (frame->view, &frame->rows, callout->stop->event))
+  if (callout->stop->kind == QUO_STOP_PROBLEM &&
+      is_left_out (frame->view, &frame->rows, callout->stop->event))
     return;
   quo_scene_add_polyline (frame->scene,
                           QUO_PEN (.style = callout->stop->style, .dash = QUO_DASH_DOTTED,
-                                   .opacity = callout->stop->is_story ? 0.7f : 1),
+                                   .opacity = callout->stop->kind == QUO_STOP_STORY ? 0.7f : 1),
                           points, G_N_ELEMENTS (points));
 }
 
@@ -688,11 +468,12 @@ quo_sequence_draw_pointers (QuoSequenceFrame *frame)
 {
   GArray *callouts = frame->self->callouts;
 
+  list_callouts (frame);
   for (guint i = 0; i < callouts->len; i++)
     draw_pointer (frame, &g_array_index (callouts, QuoCallout, i));
 }
 
-/* Draws what quo_sequence_place_callouts() found room for. */
+/* Draws the boxes that quo_sequence_draw_pointers() leads to. */
 void
 quo_sequence_draw_callouts (QuoSequenceFrame *frame)
 {
@@ -724,7 +505,7 @@ draw_number (QuoSequenceFrame *frame,
         away = -away;
     }
   x += away;
-  if (frame->rows.is_sketch)
+  if (frame->self->key.is_sketch)
     quo_sequence_find_note (frame, call, &x, &y);
   draw_badge (frame, style, quo_thing_id (QUO_THING_EVENT, call), x, y, number);
 }

@@ -176,7 +176,7 @@ quo_sequence_order_columns (QuoSequence   *self,
   self->is_lean = is_lean;
   self->lean_openings = quo_fold_n_openings (fold);
   self->n_waiting = n_waiting;
-  self->shape.width = -1;
+  self->key.width = -1;
   self->n = self->n_hidden = 0;
   add_columns (self, parts, view != NULL ? view->time : 0);
   for (guint i = 0; i < n_all; i++)

@@ -22,29 +22,26 @@ measure_height (const QuoSequenceFrame *frame)
   return fmin (round (1.5 * frame->track.notation.size), HEIGHT);
 }
 
-static gboolean
-has_count (const QuoSequenceFrame *frame, guint32 row)
+void
+quo_sequence_add_counts (QuoSequenceFrame *frame)
 {
+  QuoSequence *self = frame->self;
   QuoFold *fold = frame->rows.fold;
+  /* The times of its neighbours are higher than a row without a label. */
+  double half = measure_height (frame) / 2 + INSET;
 
-  return frame->has_labels && row < quo_rows_count (&frame->rows)
-         && quo_rows_is_quiet (&frame->rows, row)
-         && quo_fold_quiet (fold, quo_fold_row (fold, row))->first < frame->n_past;
-}
+  if (fold == NULL || frame->gutter <= QUO_SEQUENCE_RIGHT_ROOM || !frame->has_labels)
+    return;
+  for (guint i = 0; i < quo_fold_n_rows (fold); i++)
+    {
+      const QuoFoldRow *row = quo_fold_row (fold, i);
+      const QuoQuiet *quiet = row->kind == QUO_FOLD_QUIET ? quo_fold_quiet (fold, row) : NULL;
 
-/* Whether a count is within @reach of @y, view px. */
-gboolean
-quo_sequence_is_at_count (const QuoSequenceFrame *frame, double y, double reach)
-{
-  double at = y + frame->view->y, half = reach + measure_height (frame) / 2;
-
-  if (frame->rows.fold == NULL)
-    return FALSE;
-  for (guint32 row = quo_rows_row_at (&frame->rows, at - half);
-       row < quo_rows_count (&frame->rows) && quo_rows_row_y (&frame->rows, row) < at + half; row++)
-    if (has_count (frame, row))
-      return TRUE;
-  return FALSE;
+      if (quiet != NULL && quiet->first < self->key.end)
+        quo_sequence_add_stop (self, (QuoStop){ QUO_STOP_COUNT, quiet->event,
+                                                .at = MAX (quiet->from, self->key.from), .nth = i,
+                                                .above = half, .below = half });
+    }
 }
 
 static char *
@@ -58,10 +55,14 @@ format_count (const QuoSequenceFrame *frame, guint n, double room)
   return g_strdup_printf ("+%u", n);
 }
 
-static void
-draw_count (QuoSequenceFrame *frame, const QuoFoldRow *row, QuoBox box)
+void
+quo_sequence_draw_count (QuoSequenceFrame *frame, const QuoStop *stop)
 {
   QuoFold *fold = frame->rows.fold;
+  const QuoFoldRow *row = quo_fold_row (fold, stop->nth);
+  double height = measure_height (frame);
+  QuoBox box = quo_glyph_box (INSET, stop->y - frame->view->y - height / 2,
+                              frame->gutter - 2 * INSET, height);
   gboolean is_button = !frame->view->is_picture;
   guint64 id = quo_thing_id (QUO_THING_QUIET, row->event);
   QuoStyle style = frame->view->hovered == id ? QUO_STYLE_TEXT : QUO_STYLE_TEXT_MUTED;
@@ -85,69 +86,4 @@ draw_count (QuoSequenceFrame *frame, const QuoFoldRow *row, QuoBox box)
                   QUO_PEN (.style = style, .font = frame->track.font, .align = QUO_ALIGN_END),
                   box.x + box.width - PADDING, y, text);
   quo_scene_end_group (frame->scene);
-}
-
-/* Returns how far the messages that leave at the end of a picture reach, content px; 0 if there are
- * none. They need a slope, and have more room if no row is above theirs. */
-static double
-departures_end (const QuoRows *rows, const QuoView *view)
-{
-  QuoTime time = view->time;
-  guint32 first = quo_trace_find (rows->trace, time - 1), end = quo_trace_find (rows->trace, time);
-
-  for (guint32 i = end; i-- > first;)
-    if (quo_trace_kind (rows->trace, i) == QUO_EVENT_SEND && quo_rows_shows (rows, i)
-        && quo_trace_peer (rows->trace, i) >= end)
-      return quo_rows_event_y (rows, i)
-             + MIN (rows->row_height * (quo_rows_next_shown (rows, 0) >= first ? 8 : 2),
-                    view->height / 3);
-  return 0;
-}
-
-/* Returns the y of the line of the current time, content px. While the future is hidden, the line
- * is below every count that has begun. */
-double
-quo_sequence_cursor_y (const QuoRows *rows, const QuoView *view)
-{
-  double y = quo_rows_cursor_y (rows, view->time);
-
-  if (quo_view_ends_at_time (view) && !rows->is_to_scale && !rows->is_sketch)
-    y = MAX (y, departures_end (rows, view));
-  if (rows->fold == NULL || !view->hides_future)
-    return y;
-
-  guint32 n_past = quo_trace_find (rows->trace, view->time);
-  guint last = quo_fold_row_of (rows->fold, n_past > 0 ? n_past - 1 : 0);
-
-  if (last >= quo_fold_n_rows (rows->fold))
-    return y;
-
-  const QuoFoldRow *row = quo_fold_row (rows->fold, last);
-
-  if (row->kind != QUO_FOLD_QUIET || quo_fold_quiet (rows->fold, row)->first >= n_past)
-    return y;
-  return MAX (y, quo_rows_row_y (rows, last) + HEIGHT);
-}
-
-void
-quo_sequence_draw_counts (QuoSequenceFrame *frame)
-{
-  const QuoView *view = frame->view;
-  double height = measure_height (frame);
-
-  if (frame->rows.fold == NULL || frame->gutter <= QUO_SEQUENCE_RIGHT_ROOM)
-    return;
-  for (guint32 row = quo_rows_row_at (&frame->rows, view->y + frame->head);
-       row < quo_rows_count (&frame->rows); row++)
-    {
-      double middle = quo_rows_row_y (&frame->rows, row) - view->y, top = middle - height / 2;
-
-      if (middle >= view->height)
-        break;
-      if (view->is_picture)
-        top = fmax (fmin (top, view->height - height), frame->head);
-      if (has_count (frame, row))
-        draw_count (frame, quo_fold_row (frame->rows.fold, row),
-                    quo_glyph_box (INSET, top, frame->gutter - 2 * INSET, height));
-    }
 }

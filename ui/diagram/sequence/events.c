@@ -7,7 +7,6 @@
 #include "base/each.h"
 #include "base/gettext.h"
 #include "diagram/lanes/wording.h"
-#include "run/traits.h"
 #include "sim/contents.h"
 
 /* At most this many causes of a selected event are highlighted. */
@@ -34,62 +33,6 @@ is_said_by_chips (const QuoTrack *track,
   return strspn (rest->str, ", ") == rest->len;
 }
 
-static void
-draw_mark (QuoSequenceFrame *frame,
-           const QuoEvent   *event,
-           QuoMark           mark,
-           QuoStyle          style,
-           double            size,
-           int               priority)
-{
-  QuoSequence *self = frame->self;
-  gboolean is_notable = priority >= QUO_PRIORITY_NOTABLE;
-  gboolean is_faint = quo_track_is_faint (&frame->track, event->index);
-  QuoFont font = is_notable ? frame->track.strong_font : frame->track.font;
-  g_autoptr(GString) text = quo_sequence_event_text (self, event);
-  g_autoptr(GString) title = g_string_new (NULL);
-  g_autofree char *time = quo_moment_text (self->run, event->time, 7);
-  guint64 id = quo_thing_id (QUO_THING_EVENT, event->index);
-  double x = quo_track_across (&frame->track, event->node),
-         y = quo_sequence_y (frame, event->index);
-  char buffer[32];
-
-  g_string_printf (title, "%s, %s%s%s", time,
-                   quo_trace_label (self->trace, event->node, buffer),
-                   C_ ("after a name", ": "), text->str);
-  double reach = quo_track_reach (&frame->track, event->node, event->index, y);
-
-  quo_scene_add_mark (frame->scene,
-                      QUO_PEN (.style = style, .paint = QUO_PAINT_FILL, .id = id,
-                               .title = title->str, .opacity = is_faint ? QUO_MARK_CONTEXT : 1),
-                      mark, x, y, mark == QUO_MARK_DOT ? MIN (size, 6) : size, 0);
-  if (priority == 0 || is_faint || !frame->has_labels
-      || is_said_by_chips (&frame->track, event->index, text->str)
-      || quo_sequence_is_said_by_arrow (self, event, text->str))
-    return;
-  QuoBox box = { (float) (x - size / 2), (float) (y - size / 2), (float) size,
-                 (float) size };
-  quo_labeler_block (self->labeler, &box);
-  gboolean is_needed = (is_notable || event->kind == QUO_EVENT_NOTE) &&
-                       quo_track_is_subject (&frame->track, event->index);
-  /* A note that a chip pushes across the next lane has to say whose it is. */
-  if (event->kind == QUO_EVENT_NOTE && reach > QUO_SEQUENCE_STRIP &&
-      reach + MIN (quo_glyph_width (frame->scene, font, text->str), QUO_SEQUENCE_NOTE_ROOM)
-        > frame->spacing - QUO_SEQUENCE_STRIP)
-    g_string_prepend (g_string_prepend (text, C_ ("after a name", ": ")),
-                      quo_trace_label (self->trace, event->node, buffer));
-  QuoLabel label = { .text = text->str, .style = style, .font = font, .id = id,
-                     .is_optional = !is_needed };
-  if (frame->trial != QUO_TRIAL_NONE && !is_needed)
-    return;
-  quo_track_label (&frame->track, is_needed ? MAX (priority, QUO_PRIORITY_CRAMPED + 1)
-                                            : MIN (priority, QUO_PRIORITY_SHORTENED - 1),
-                   label, quo_glyph_point (x, y), MAX (reach, 4) + 5);
-  /* One label explains all disk writes of a kind. */
-  if (event->kind == QUO_EVENT_SYNC)
-    quo_labeler_group (self->labeler, quo_track_group (&frame->track, "disk %u", event->what), 0);
-}
-
 /* Whether a timer or a disk write caused another event. */
 static gboolean
 has_effect (QuoTrace *trace,
@@ -108,7 +51,7 @@ is_named_by_step (QuoSequenceFrame *frame,
   gboolean is_sent = FALSE;
 
   for (guint32 i = command->index + 1;
-       i < frame->to && quo_trace_time (trace, i) == command->time &&
+       i < frame->n_past && quo_trace_time (trace, i) == command->time &&
        quo_trace_node (trace, i) == command->node && quo_trace_kind (trace, i) != command->kind;
        i++)
     {
@@ -175,135 +118,162 @@ is_explained (QuoSequenceFrame *frame,
   return FALSE;
 }
 
-static void
-draw_event (QuoSequenceFrame *frame,
-            guint32           index)
+static QuoEventMark
+choose_mark (QuoSequenceFrame *frame,
+             const QuoEvent   *event)
 {
   QuoTrace *trace = frame->self->trace;
   const QuoDeclaration *d = quo_trace_declaration (trace);
-  QuoEvent event;
+  guint32 index = event->index;
 
-  quo_trace_read (trace, index, &event);
-  /* A mark that the heads cover must not leave its label in the picture. */
-  if (!quo_track_sees (&frame->track, event.node) || index < frame->first
-      || quo_track_is_in_other_part (&frame->track, quo_sequence_y (frame, index))
-      || (event.time < frame->view->from && quo_sequence_y (frame, index) < frame->head))
-    return;
-  if (quo_track_is_restated (&frame->track, index) || is_explained (frame, &event))
-    return;
-  switch (event.kind)
+  switch (event->kind)
     {
     case QUO_EVENT_NOTE:
       {
-        const QuoNoteSpec *spec = &d->notes[event.what];
+        const QuoNoteSpec *spec = &d->notes[event->what];
         QuoStyle style = quo_palette_tone_style (spec->tone);
-        draw_mark (frame, &event, QUO_MARK_DOT, style == QUO_STYLE_BAD ? QUO_STYLE_WARN : style, 8,
-                   !spec->is_notable                      ? QUO_PRIORITY_DETAIL
-                   : is_role_change (frame->self, &event) ? QUO_PRIORITY_ROLE
-                                                          : QUO_PRIORITY_NOTABLE);
+        return (QuoEventMark) { QUO_MARK_DOT, style == QUO_STYLE_BAD ? QUO_STYLE_WARN : style, 6,
+                                !spec->is_notable                     ? QUO_PRIORITY_DETAIL
+                                : is_role_change (frame->self, event) ? QUO_PRIORITY_ROLE
+                                                                      : QUO_PRIORITY_NOTABLE };
       }
-      break;
     case QUO_EVENT_SEND:
       /* An event that sends several messages is labelled once. */
       if (index == 0 || quo_trace_kind (trace, index - 1) != QUO_EVENT_SEND
-          || quo_trace_node (trace, index - 1) != event.node
-          || quo_trace_time (trace, index - 1) != event.time)
-        draw_mark (frame, &event, QUO_MARK_DOT, QUO_STYLE_TEXT, 8, QUO_PRIORITY_NOTABLE);
+          || quo_trace_node (trace, index - 1) != event->node
+          || quo_trace_time (trace, index - 1) != event->time)
+        return (QuoEventMark) { QUO_MARK_DOT, QUO_STYLE_TEXT, 6, QUO_PRIORITY_NOTABLE };
       break;
     case QUO_EVENT_TIMEOUT:
-      if (has_effect (trace, index) && !is_start_of_arrow (frame, &event))
-        draw_mark (frame, &event, QUO_MARK_DOT, QUO_STYLE_TEXT_MUTED, 5,
-                   quo_trace_is_notable (trace, index) ? QUO_PRIORITY_SHORTENED
-                   : event.node >= quo_trace_n_nodes (trace) ? QUO_PRIORITY_DETAIL : 0);
+      if (has_effect (trace, index) && !is_start_of_arrow (frame, event))
+        return (QuoEventMark) { QUO_MARK_DOT, QUO_STYLE_TEXT_MUTED, 5,
+                                quo_trace_is_notable (trace, index) ? QUO_PRIORITY_SHORTENED
+                                : event->node >= quo_trace_n_nodes (trace) || frame->rows.list != NULL
+                                  ? QUO_PRIORITY_DETAIL : 0 };
       break;
     case QUO_EVENT_SYNC:
       if (!frame->view->hides_future)
-        draw_mark (frame, &event, QUO_MARK_SQUARE, QUO_STYLE_TEXT_MUTED, 5,
-                   has_effect (trace, index) && quo_trace_kind (trace, index + 1) == QUO_EVENT_NOTE
-                     && quo_rows_shows (&frame->rows, index + 1) ? 0 : QUO_PRIORITY_DISK);
+        return (QuoEventMark) { QUO_MARK_SQUARE, QUO_STYLE_TEXT_MUTED, 5,
+                                has_effect (trace, index)
+                                && quo_trace_kind (trace, index + 1) == QUO_EVENT_NOTE
+                                && quo_rows_shows (&frame->rows, index + 1) ? 0 : QUO_PRIORITY_DISK };
       break;
     case QUO_EVENT_COMMAND:
-      draw_mark (frame, &event, QUO_MARK_DIAMOND, QUO_STYLE_INFO, 10,
-                 is_named_by_step (frame, &event) ? 0 : QUO_PRIORITY_NOTABLE);
-      break;
+      return (QuoEventMark) { QUO_MARK_DIAMOND, QUO_STYLE_INFO, 10,
+                              is_named_by_step (frame, event) ? 0 : QUO_PRIORITY_NOTABLE };
     case QUO_EVENT_BREAKER:
-      draw_mark (frame, &event, QUO_MARK_DIAMOND,
-                 event.what == QUO_BREAKER_CLOSES ? QUO_STYLE_GOOD : QUO_STYLE_WARN,
-                 10, QUO_PRIORITY_FAULT);
-      break;
+      return (QuoEventMark) { QUO_MARK_DIAMOND,
+                              event->what == QUO_BREAKER_CLOSES ? QUO_STYLE_GOOD : QUO_STYLE_WARN,
+                              10, QUO_PRIORITY_FAULT };
     /* An imported operation may have no request and no answer that name it. */
     case QUO_EVENT_INVOKE:
     case QUO_EVENT_RETURN:
       if (d->has_free_text)
-        draw_mark (frame, &event, QUO_MARK_DOT, QUO_STYLE_TEXT, 4, QUO_PRIORITY_DETAIL);
+        return (QuoEventMark) { QUO_MARK_DOT, QUO_STYLE_TEXT, 4, QUO_PRIORITY_DETAIL };
       break;
     case QUO_EVENT_VIOLATION:
       if (quo_view_shows (frame->view, QUO_FIGURE_VERDICT))
-        draw_mark (frame, &event, QUO_MARK_DIAMOND, QUO_STYLE_BAD, 12, 0);
+        return (QuoEventMark) { QUO_MARK_DIAMOND, QUO_STYLE_BAD, 12, 0 };
       break;
     default:
       break;
     }
+  return (QuoEventMark) { 0 };
 }
 
-/* Whether @event changes links at the time of the event @first. */
-static gboolean
-is_link_change (QuoTrace *trace,
-                guint32   event,
-                guint32   first)
+QuoEventMark
+quo_sequence_event_mark (QuoSequenceFrame *frame,
+                         guint32           index)
 {
-  return event < quo_trace_length (trace) && quo_trace_kind (trace, event) == QUO_EVENT_LINKS
-         && quo_trace_time (trace, event) == quo_trace_time (trace, first);
+  QuoEventKind kind = quo_trace_kind (frame->self->trace, index);
+  QuoEvent event;
+
+  if (kind == QUO_EVENT_DELIVER || !quo_rows_shows (&frame->rows, index)
+      || (kind == QUO_EVENT_SEND && !quo_sequence_labels_senders (frame->self)))
+    return (QuoEventMark) { 0 };
+  quo_trace_read (frame->self->trace, index, &event);
+  if (quo_track_is_restated (&frame->track, index) || is_explained (frame, &event))
+    return (QuoEventMark) { 0 };
+
+  QuoEventMark mark = choose_mark (frame, &event);
+
+  if (!frame->has_labels || quo_track_is_faint (&frame->track, index))
+    mark.priority = 0;
+  return mark;
 }
 
-/* A simulation shows a partition by the messages that it drops, but a recording has none. */
+/* Returns FALSE if the mark of the event @index has no label. The track owns the text. */
+gboolean
+quo_sequence_event_label (QuoSequenceFrame *frame,
+                          guint32           index,
+                          QuoLabel         *ret_label)
+{
+  QuoEventMark mark = quo_sequence_event_mark (frame, index);
+  gboolean is_notable = mark.priority >= QUO_PRIORITY_NOTABLE;
+  QuoEvent event;
+
+  if (mark.priority == 0)
+    return FALSE;
+  quo_trace_read (frame->self->trace, index, &event);
+
+  g_autoptr(GString) text = quo_sequence_event_text (frame->self, &event);
+
+  *ret_label = (QuoLabel) {
+    .text = g_string_chunk_insert_const (frame->track.texts, text->str),
+    .style = mark.style,
+    .font = is_notable ? frame->track.strong_font : frame->track.font,
+    .id = quo_thing_id (QUO_THING_EVENT, index),
+    .is_optional = (!is_notable && event.kind != QUO_EVENT_NOTE)
+                   || !quo_track_is_subject (&frame->track, index),
+  };
+  return !is_said_by_chips (&frame->track, index, text->str)
+         && !quo_sequence_is_said_by_arrow (frame->self, &event, text->str);
+}
+
 static void
-draw_link_change (QuoSequenceFrame *frame,
-                  guint32           index)
+draw_event (QuoSequenceFrame *frame,
+            guint32           index,
+            QuoEventMark      mark)
 {
   QuoSequence *self = frame->self;
-  double left = G_MAXDOUBLE, right = -G_MAXDOUBLE, y = quo_sequence_y (frame, index);
-  g_autoptr(GString) text = g_string_new (NULL);
-  QuoStyle style = QUO_STYLE_GOOD;
-  guint64 id = quo_thing_id (QUO_THING_EVENT, index);
-  guint kinds = 0, n = 0;
+  double y = quo_sequence_y (frame, index);
+  char buffer[32];
+  QuoEvent event;
+  QuoLabel label;
 
-  for (guint node = 0; node < quo_trace_n_nodes (self->trace); node++)
-    if (quo_track_sees (&frame->track, node))
-      {
-        left = MIN (left, quo_track_across (&frame->track, node));
-        right = MAX (right, quo_track_across (&frame->track, node));
-      }
-  if (left > right || y < frame->head || is_link_change (self->trace, index - 1, index))
-    return;
-  for (guint32 i = index; is_link_change (self->trace, i, index); i++, n++)
-    {
-      QuoEvent event;
-
-      quo_trace_read (self->trace, i, &event);
-      quo_describe_event (self->trace, &event, i > index ? g_string_append (text, "; ") : text);
-      if (event.what == QUO_LINKS_PARTITION || event.what == QUO_LINKS_CUT)
-        style = QUO_STYLE_WARN;
-      kinds |= 1u << event.what;
-    }
-  quo_scene_add_line (frame->scene,
-                      QUO_PEN (.style = style, .width = 2, .dash = QUO_DASH_DASHED, .id = id,
-                               .title = text->str),
-                      left - 16, y, right + 16, y);
-  if (!frame->has_labels || quo_track_is_faint (&frame->track, index))
+  quo_trace_read (self->trace, index, &event);
+  /* A mark that the heads cover must not leave its label in the picture. */
+  if (!quo_track_sees (&frame->track, event.node) || index < self->key.first
+      || quo_track_is_in_other_part (&frame->track, y)
+      || (event.time < frame->view->from && y < frame->head))
     return;
 
-  if (kinds == 1u << QUO_LINKS_CUT || kinds == 1u << QUO_LINKS_RESTORE)
-    {
-      g_autofree char *brief = quo_describe_link_changes (self->trace, index, index + n - 1, n);
+  double x = quo_track_across (&frame->track, event.node);
+  g_autoptr(GString) text = quo_sequence_event_text (self, &event);
+  g_autofree char *time = quo_moment_text (self->run, event.time, 7);
+  g_autofree char *title = g_strconcat (time, ", ", quo_trace_label (self->trace, event.node, buffer),
+                                        C_ ("after a name", ": "), text->str, NULL);
 
-      g_string_assign (text, brief);
-    }
+  quo_scene_add_mark (frame->scene,
+                      QUO_PEN (.style = mark.style, .paint = QUO_PAINT_FILL, .title = title,
+                               .id = quo_thing_id (QUO_THING_EVENT, index),
+                               .opacity = quo_track_is_faint (&frame->track, index)
+                                            ? QUO_MARK_CONTEXT : 1),
+                      mark.shape, x, y, mark.size, 0);
+  if (!self->key.is_slanted || !quo_sequence_event_label (frame, index, &label))
+    return;
 
-  QuoLabel label = { .text = text->str, .style = style, .font = frame->track.strong_font,
-                     .id = id };
+  QuoBox box = quo_glyph_box (x - mark.size / 2, y - mark.size / 2, mark.size, mark.size);
 
-  quo_track_label (&frame->track, QUO_PRIORITY_FAULT, label, quo_glyph_point (right, y), 20);
+  quo_labeler_block (self->labeler, &box);
+  quo_track_label (&frame->track,
+                   label.is_optional ? MIN (mark.priority, QUO_PRIORITY_SHORTENED - 1)
+                                     : MAX (mark.priority, QUO_PRIORITY_CRAMPED + 1),
+                   label, quo_glyph_point (x, y),
+                   MAX (quo_track_reach (&frame->track, event.node, index, y), 4) + 5);
+  /* One label explains all disk writes of a kind. */
+  if (event.kind == QUO_EVENT_SYNC)
+    quo_labeler_group (self->labeler, quo_track_group (&frame->track, "disk %u", event.what), 0);
 }
 
 /* Draws what happens on the lifelines: notes, timers, writes, violations. */
@@ -313,14 +283,34 @@ quo_sequence_draw_events (QuoSequenceFrame *frame)
   for (guint32 i = quo_sequence_next (frame, frame->from); i < frame->to;
        i = quo_sequence_next (frame, i + 1))
     {
-      QuoEventKind kind = quo_trace_kind (frame->self->trace, i);
+      QuoEventMark mark = quo_sequence_event_mark (frame, i);
 
-      if (kind == QUO_EVENT_LINKS && quo_run_has_unscripted_faults (frame->self->run))
-        draw_link_change (frame, i);
-      else if (kind == QUO_EVENT_SEND ? quo_sequence_labels_senders (frame->self)
-                                      : kind != QUO_EVENT_DELIVER)
-        draw_event (frame, i);
+      if (mark.size > 0)
+        draw_event (frame, i, mark);
     }
+}
+
+/* A message without a row is slanted, from the time of its send to that of its arrival. */
+static void
+light_arrow (QuoSequenceFrame *frame,
+             guint32           send,
+             QuoPen            pen)
+{
+  guint32 row = frame->rows.list != NULL ? quo_sequence_find_arrow (frame->self, send) : QUO_NO_ROW;
+  QuoRowArrow route;
+  const QuoMessageMark *mark = &route.arrow.mark;
+
+  if (row != QUO_NO_ROW)
+    quo_sequence_route (frame, row, send, &route);
+  else if (!quo_track_arrow (&frame->track, send, &route.arrow) || mark->loop != 0)
+    return;
+  if (mark->to.y < 0 || mark->from.y > frame->view->height)
+    return;
+  pen.head = mark->tip == QUO_TIP_LOSS ? QUO_HEAD_CROSS : QUO_HEAD_FILLED;
+  if (mark->path != NULL)
+    quo_scene_add_polyline (frame->scene, &pen, mark->path, mark->n_points);
+  else
+    quo_scene_add_line (frame->scene, &pen, mark->from.x, mark->from.y, mark->to.x, mark->to.y);
 }
 
 static void
@@ -337,13 +327,7 @@ light_event (QuoSequenceFrame *frame,
     return;
   if (quo_trace_kind (self->trace, event) == QUO_EVENT_SEND)
     {
-      QuoArrow arrow;
-      if (quo_track_arrow (&frame->track, event, &arrow) && arrow.mark.loop == 0)
-        quo_scene_add_line (frame->scene,
-                            QUO_PEN (.style = style, .width = width, .id = id,
-                                     .head = arrow.mark.tip == QUO_TIP_LOSS ? QUO_HEAD_CROSS
-                                                                            : QUO_HEAD_FILLED),
-                            arrow.mark.from.x, arrow.mark.from.y, arrow.mark.to.x, arrow.mark.to.y);
+      light_arrow (frame, event, (QuoPen) { .style = style, .width = width, .id = id });
       return;
     }
   if (!quo_track_sees (&frame->track, quo_trace_node (self->trace, event)))

@@ -63,8 +63,6 @@ add_heading (QuoSequenceExplanation *self, guint nth, guint32 event, int step)
   QuoSequenceHeading heading = { event, step, g_steal_pointer (&text) };
 
   g_array_append_val (self->headings, heading);
-  if (step < 0)
-    g_array_append_val (self->breaks, event);
 }
 
 /* The headings of an excerpt would seem to cover the rest of the run too. */
@@ -104,7 +102,6 @@ quo_sequence_explanation_new (QuoRun *run, const QuoView *view, gboolean is_narr
   self->depth = MIN (quo_run_answer (run)->depth, QUO_DEPTH_CAUSE);
   self->story = quo_story_new (run, &self->request);
   self->headings = g_array_new (FALSE, FALSE, sizeof (QuoSequenceHeading));
-  self->breaks = g_array_new (FALSE, FALSE, sizeof (guint32));
   find_headings (self);
   if (view->frozen == NULL || view->thaw > 0)
     {
@@ -148,7 +145,6 @@ quo_sequence_explanation_free (QuoSequenceExplanation *self)
   quo_each (QuoSequenceHeading, heading, self->headings)
     g_free (heading->text);
   g_array_unref (self->headings);
-  g_array_unref (self->breaks);
   g_clear_pointer (&self->emphasis, quo_emphasis_free);
   g_clear_pointer (&self->reasons, g_array_unref);
   quo_story_free (self->story);

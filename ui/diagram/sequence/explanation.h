@@ -24,7 +24,6 @@ typedef struct
   GArray *reasons;       /* of QuoStoryReason; NULL while the run is only the preview of a drag */
   QuoEmphasis *emphasis; /* likewise */
   GArray *headings;      /* of QuoSequenceHeading */
-  GArray *breaks;        /* of guint32: their events */
   gboolean has_captions; /* the headings are the whole narration */
 } QuoSequenceExplanation;
 

@@ -36,35 +36,47 @@ double
 quo_sequence_y (const QuoSequenceFrame *frame,
                 guint32                 event)
 {
-  QuoTrace *trace = frame->self->trace;
-  QuoEventKind kind = quo_trace_kind (trace, event);
+  const QuoRows *rows = &frame->rows;
 
-  /* A timer or a disk write has no row. It stands with what it causes, because the row
-   * before it may be long ago. */
-  if ((kind == QUO_EVENT_TIMEOUT || kind == QUO_EVENT_SYNC)
-      && event + 1 < quo_trace_length (trace)
-      && quo_trace_time (trace, event + 1) == quo_trace_time (trace, event))
-    event++;
-  /* Any other one stands between the rows, at its time. */
-  else if ((kind == QUO_EVENT_TIMEOUT || kind == QUO_EVENT_SYNC) && !frame->rows.is_sketch)
-    return quo_rows_time_y (&frame->rows, quo_trace_time (trace, event)) - frame->view->y;
-  return quo_rows_event_y (&frame->rows, event) - frame->view->y;
+  /* Both ends of a level statement are in its row. */
+  if (frame->self->key.is_sketch)
+    return quo_rows_row_y (rows, quo_rows_of_event (rows, event)) - frame->view->y;
+  return quo_rows_event_y (rows, event) - frame->view->y;
 }
 
-/**
- * quo_sequence_add_stop:
- * @stop: (transfer full): with lines of its own
- * @at: the room is made before the first row at or after this time
- * @size: of the room, px
- */
-void
-quo_sequence_add_stop (QuoSequence *self,
-                       QuoStop     *stop,
-                       QuoTime      at,
-                       double       size)
+/* Whether a text in @box is drawn. A still picture cannot be scrolled, so it has only whole ones. */
+gboolean
+quo_sequence_sees_box (const QuoSequenceFrame *frame,
+                       QuoBox                  box)
 {
-  QuoGap gap = { .at = at, .size = size, .what = self->stops->len };
+  const QuoView *view = frame->view;
+  double needed = view->is_picture && !view->is_moving ? box.height - 1 : 1;
 
-  g_ptr_array_add (self->stops, stop);
-  g_array_append_val (self->gaps, gap);
+  return box.y + box.height - needed >= frame->head && box.y + needed <= view->height &&
+         box.x < view->width && box.x + box.width > 0 && (view->x <= 0 || box.x >= frame->gutter);
+}
+
+gboolean
+quo_sequence_sees_stop (const QuoSequenceFrame *frame,
+                        const QuoStop          *stop)
+{
+  const QuoView *view = frame->view;
+  double y = stop->y - view->y;
+
+  if (view->hides_future && stop->at > view->time)
+    return FALSE;
+  if (frame->rows.list == NULL || !frame->has_labels)
+    return y >= frame->head && y <= view->height;
+  return quo_sequence_sees_box (frame, quo_glyph_box (frame->gutter, y - stop->above, 1,
+                                                      stop->above + stop->below));
+}
+
+/* Draws @label into @box, unless the names would cut it. It interrupts the lines behind it. */
+void
+quo_sequence_draw_label (const QuoSequenceFrame *frame,
+                         const QuoLabel         *label,
+                         QuoBox                  box)
+{
+  if (box.y >= frame->head - 0.5 && quo_sequence_sees_box (frame, box))
+    quo_labels_draw_at (frame->self->labels, frame->scene, label, box);
 }

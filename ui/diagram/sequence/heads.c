@@ -208,10 +208,10 @@ quo_sequence_draw_legend (QuoSequenceFrame *frame)
 
   if (keys <= QUO_LEGEND_REQUEST || frame->bottom > box.y - 4 || !frame->has_labels
       || !quo_view_shows (frame->view, QUO_FIGURE_LEGEND)
-      || quo_trace_declaration (frame->self->trace)->has_free_text
-      || !quo_labeler_is_free (frame->self->labeler, &box))
+      || quo_trace_declaration (frame->self->trace)->has_free_text || box.x < frame->track.area.x)
     return;
   notation.scene = frame->scene;
-  quo_labeler_block (frame->self->labeler, &box);
+  if (frame->self->key.is_slanted)
+    quo_labeler_block (frame->self->labeler, &box);
   quo_mark_legend (&notation, keys, (QuoPoint){ box.x, box.y + 10 });
 }

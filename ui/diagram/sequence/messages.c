@@ -4,10 +4,13 @@
 
 #include "diagram/sequence/sequence-private.h"
 
+#include "base/each.h"
+
 #include <math.h>
 
 #define DENSITY_RECTS  3000
 #define DENSITY_SAMPLE 48
+#define PASSING_MAX    600 /* bent arrows that end below the view */
 
 /* Whether the message is declared as routine, even if it changed something. */
 static gboolean
@@ -22,16 +25,14 @@ is_routine (QuoTrace *trace,
   return routine != QUO_ROUTINE_NEVER && ((routine & QUO_ROUTINE_EMPTY) == 0 || send.n_rows == 0);
 }
 
-static void
-draw_message (gpointer  data,
-              QuoArrow *arrow)
+/* Leaves out what cannot be seen when the view is zoomed out. Returns whether @arrow has details. */
+static gboolean
+simplify (const QuoSequenceFrame *frame,
+          QuoArrow               *arrow)
 {
-  QuoSequenceFrame *frame = data;
-  QuoSequence *self = frame->self;
   gboolean has_details = frame->has_labels &&
-                         (frame->has_routine || !is_routine (self->trace, arrow->flight.send));
+                         (frame->has_routine || !is_routine (frame->self->trace, arrow->flight.send));
 
-  /* Zoomed out, dashes cannot be told from lines. */
   if (arrow->mark.is_response && (!has_details || frame->is_light))
     {
       arrow->mark.is_response = FALSE;
@@ -39,23 +40,120 @@ draw_message (gpointer  data,
     }
   if (!has_details && (arrow->mark.tip != QUO_TIP_LOSS || frame->rows.row_height <= 3))
     arrow->mark.tip = QUO_TIP_NONE;
+  return has_details;
+}
+
+static void
+draw_slanted (gpointer  data,
+              QuoArrow *arrow)
+{
+  QuoSequenceFrame *frame = data;
+  gboolean has_details = simplify (frame, arrow);
+
   quo_track_draw_arrow (&frame->track, arrow);
-  if (has_details && frame->rows.is_sketch)
-    quo_sequence_draw_barbs (frame, arrow);
-  if (!has_details || (frame->rows.is_sketch && self->sketch->n_delayed == 0))
+  if (!has_details)
     return;
   quo_track_block_arrow (&frame->track, arrow);
-  if (!frame->rows.is_sketch && !quo_sequence_labels_senders (self))
+  if (!quo_sequence_labels_senders (frame->self))
     quo_track_name_arrow (&frame->track, arrow);
 }
 
-/* Draws every message that is in sight one by one, those included that were sent above it,
- * and asks for places for their labels. */
+/* A message in flight grows along its arrow. A statement is never pale, so it has a dot instead. */
+static void
+draw_progress (QuoSequenceFrame *frame,
+               QuoRowArrow      *route)
+{
+  const QuoFlight *flight = &route->arrow.flight;
+  QuoMessageMark *mark = &route->arrow.mark;
+  QuoTime time = frame->view->time;
+  gboolean is_sketch = frame->self->key.is_sketch;
+  gboolean is_flying = is_sketch
+                       ? !frame->view->is_whole && flight->sent <= time && time < flight->ended
+                       : flight->send < frame->track.n_past && flight->end >= frame->track.n_past;
+
+  if (!is_flying || mark->tip == QUO_TIP_FLIGHT)
+    return;
+  quo_sequence_cut_route (route, time);
+  quo_scene_set_layer (frame->scene, QUO_LAYER_MOVING);
+  if (is_sketch)
+    quo_scene_add_mark (frame->scene,
+                        QUO_PEN (.style = QUO_STYLE_ACCENT, .paint = QUO_PAINT_FILL,
+                                 .id = mark->ink.id),
+                        QUO_MARK_DOT, mark->to.x, mark->to.y, 9, 0);
+  else
+    {
+      mark->ink.id = 0;
+      quo_mark_message (&frame->track.notation, mark);
+    }
+  quo_scene_set_layer (frame->scene, QUO_LAYER_STILL);
+}
+
+static void
+draw_route (QuoSequenceFrame *frame,
+            guint32           row,
+            guint32           send)
+{
+  QuoRowArrow route;
+
+  quo_sequence_route (frame, row, send, &route);
+
+  gboolean has_details = simplify (frame, &route.arrow);
+
+  quo_track_draw_still_arrow (&frame->track, &route.arrow);
+  if (has_details && frame->self->key.is_sketch)
+    quo_sequence_draw_barbs (frame, row, &route);
+  if (has_details)
+    draw_progress (frame, &route);
+}
+
+/* Draws the arrows that end in @row. */
+static void
+draw_row (QuoSequenceFrame *frame,
+          guint32           row)
+{
+  QuoSequence *self = frame->self;
+  const QuoRowItem *item = &self->items[row];
+
+  if (MAX (item->from, item->to) < frame->column_from ||
+      MIN (item->from, item->to) >= frame->column_to)
+    return;
+  if (quo_row_has_arrow (item))
+    draw_route (frame, row, item->index);
+  if (item->kind != QUO_ROW_STATEMENT && item->kind != QUO_ROW_ARRIVAL)
+    return;
+
+  const QuoPiece *piece = &self->sketch->pieces[item->index];
+
+  for (guint32 i = piece->event; i < MIN (self->items[piece->row].end, frame->n_past); i++)
+    if (piece->arrival_row == row && quo_trace_kind (self->trace, i) == QUO_EVENT_SEND)
+      draw_route (frame, row, i);
+}
+
+/* Draws every message that is in sight, unless it is part of a crowd. */
 void
 quo_sequence_draw_messages (QuoSequenceFrame *frame)
 {
-  quo_track_each_arrow (&frame->track, draw_message);
-  quo_track_label_messages (&frame->track);
+  QuoSequence *self = frame->self;
+  guint n_passing = 0;
+
+  if (frame->rows.list == NULL)
+    {
+      quo_track_each_arrow (&frame->track, draw_slanted);
+      quo_track_label_messages (&frame->track);
+      return;
+    }
+  for (guint32 row = frame->row_from; row < frame->row_to; row++)
+    {
+      guint32 next = quo_sequence_skip_crowd (frame, self->list.at[row].event);
+
+      if (next > self->list.at[row].event)
+        row = quo_row_list_find (&self->list, next - 1);
+      else
+        draw_row (frame, row);
+    }
+  quo_each (const QuoBentArrow, bent, self->bent)
+    if (bent->row >= frame->row_to && bent->departure < frame->row_to && n_passing++ < PASSING_MAX)
+      draw_row (frame, bent->row);
 }
 
 /* How the events of one band are spread over the columns, from a sample of them. */

@@ -3,6 +3,7 @@
 
 #include "diagram/lanes/track.h"
 #include "diagram/sequence/explanation.h"
+#include "diagram/sequence/layout.h"
 #include "diagram/sequence/sketch.h"
 #include "diagram/shared/axis.h"
 #include "diagram/shared/labels.h"
@@ -19,36 +20,12 @@ G_BEGIN_DECLS
 /* Replies are dashed up to this total length of arrows, px. Dashes are slow to paint. */
 #define QUO_SEQUENCE_DASHES_MAX 80000
 
-/* Height of a row from which there is room for labels. */
-#define QUO_SEQUENCE_LABEL_ROW 7.0
-
 /* Half of the widest band on a lifeline. */
 #define QUO_SEQUENCE_STRIP 8.0
 
 /* Px. */
 #define QUO_SEQUENCE_RIGHT_ROOM  14.0
 #define QUO_SEQUENCE_NOTE_ROOM   84.0 /* for labels right of the last lifeline */
-
-/* What the gaps and the distances of the rows depend on. */
-typedef struct
-{
-  double        width;       /* < 0: they have to be made again */
-  double        height;      /* that the rows should fill, or 0 */
-  double        margin;
-  double        row;         /* height of a row */
-  QuoTime       from;
-  QuoTime       to;
-  guint         hidden;
-  guint         openings;    /* see quo_fold_n_openings() */
-  gboolean      is_to_scale;
-  gboolean      is_picture;
-  gboolean      is_sketch;
-  gboolean      is_lesson;
-  gboolean      has_story;
-  gboolean      has_headings;
-  QuoProblems  *problems;    /* owned */
-  QuoRelevance *focus;       /* owned */
-} QuoSequenceShape;
 
 typedef struct
 {
@@ -80,16 +57,17 @@ typedef struct
   guint         *participant_at; /* by column */
   guint         *column_of;      /* by participant; G_MAXUINT: none */
 
-  /* The gaps between the rows, and the shape that they were made for. QuoGap.what is an index
-   * into stops. */
-  QuoSequenceShape shape;
-  GArray        *steps;          /* of double: between the rows at zoom 1; empty: unknown */
-  GArray        *offsets;        /* of double, see QuoRows; empty: the default */
+  /* The layout. With slanted arrows, it has only stops. */
+  QuoLayoutKey   key;
+  QuoPositionKey position_key;
+  GPtrArray     *stops;          /* of QuoStop, in order */
+  QuoRowList     list;
+  QuoRowItem    *items;          /* by row */
+  GArray        *bent;           /* of QuoBentArrow */
+  gboolean       is_measured;    /* otherwise the kinds of the rows give their heights */
+  GHashTable    *contents;       /* of QuoRowContent, by row */
+  GStringChunk  *texts;          /* of the contents */
   double         story_end;      /* of the last box in the margin, content px */
-  QuoNoteMark    notes[QUO_REASONS_MAX]; /* relative to their events; they own their texts */
-  gboolean       has_fixed_notes; /* otherwise each frame places them */
-  GArray        *gaps;           /* of QuoGap */
-  GPtrArray     *stops;          /* of QuoStop */
 
   /* These belong to one frame. Their memory is reused. */
   QuoLabeler    *labeler;
@@ -105,23 +83,14 @@ typedef struct
   guint32 to;
 } QuoCrowd;
 
-/* What a gap is for: an action of the script, a heading, a step of the story, or a callout. */
+/* The mark of an event on its lifeline. */
 typedef struct
 {
-  const QuoSequenceHeading *heading; /* or NULL */
-  gboolean    is_story;
-  gboolean    is_values; /* room for the values at the start of a time range */
-  gboolean     is_links;      /* a change of the network that no action announces */
-  const char  *title;         /* of a callout, else NULL */
-  guint        nth;           /* of the script or the story */
-  const char  *text;          /* of a callout or a step, unbroken */
-  guint32      event;         /* what it is about; QUO_NO_EVENT for some steps */
-  QuoStyle     style;
-  char       **lines;
-  guint        n_lines;
-  guint        n_title_lines; /* how many of the lines are the title */
-  double       top;           /* of its box in the margin, content px */
-} QuoStop;
+  QuoMark  shape;
+  QuoStyle style;
+  double   size;     /* 0: it has none */
+  int      priority; /* of its label; 0: it has none */
+} QuoEventMark;
 
 /* A box with a step of the story, or with what is wrong. */
 typedef struct
@@ -139,8 +108,6 @@ typedef struct
   QuoScene      *scene;
   QuoRows        rows;
   QuoTrack       track;
-  QuoTrial       trial;
-  GArray        *cramped;             /* in a trial, gets the things whose notes lack room */
   double         gutter;              /* left of the first column */
   double         origin;              /* of the first lifeline, content px */
   double         spacing;             /* of columns */
@@ -150,7 +117,8 @@ typedef struct
   guint          column_to;
   guint32        from;                /* events in sight */
   guint32        to;
-  guint32        first;               /* see quo_rows_first_event() */
+  guint32        row_from;            /* likewise */
+  guint32        row_to;
   guint32        n_past;              /* events that may be shown; see QuoView.hides_future */
   double         now;                 /* where the time shown stands, view px */
   double         bottom;              /* where the lifelines end, view px */
@@ -196,43 +164,38 @@ quo_sequence_emphasis (const QuoSequence *self)
   return self->explanation != NULL ? self->explanation->emphasis : NULL;
 }
 
+static inline double
+quo_sequence_line_height (const QuoSequenceFrame *frame)
+{
+  return quo_labels_height (frame->self->labels, frame->track.strong_font);
+}
+
+/* Returns where a lifeline stands, view px. */
+static inline double
+quo_sequence_x (const QuoSequenceFrame *frame,
+                guint                   column)
+{
+  return frame->track.origin + column * frame->spacing;
+}
+
 /* body.c */
 QuoSequenceFrame quo_sequence_frame_new (QuoSequence   *self,
                                          const QuoView *view,
                                          const QuoRows *rows,
                                          QuoScene      *scene);
-QuoView quo_sequence_whole_view (const QuoSequenceFrame *frame);
+void quo_sequence_frame_begin_layout (QuoSequenceFrame *frame);
 void quo_sequence_frame_begin (QuoSequenceFrame *frame);
 void quo_sequence_draw_body   (QuoSequenceFrame *frame);
-void quo_sequence_try_labels  (QuoSequence      *self,
-                               const QuoView    *view,
-                               const QuoRows    *rows,
-                               QuoTrial          trial,
-                               GArray           *ret_dropped);
 
 /* callouts.c */
-void quo_sequence_add_story      (QuoSequence      *self,
-                                  const QuoRows    *rows,
-                                  guint             nth);
-void quo_sequence_add_callouts   (QuoSequence      *self,
-                                  const QuoView    *view,
-                                  const QuoRows    *rows);
-void quo_sequence_spread_margin  (QuoSequence      *self,
-                                  QuoRows          *rows,
-                                  gboolean          moves_rows);
-void quo_sequence_widen_strip    (QuoSequence      *self,
-                                  const QuoView    *view,
-                                  const QuoRows    *rows,
-                                  QuoStrip         *strip);
-double quo_sequence_boxes_height (QuoSequence      *self,
-                                  const QuoView    *view);
-double quo_sequence_callouts_end (QuoSequence      *self,
-                                  const QuoRows    *rows,
-                                  QuoTime           time);
-void quo_sequence_place_callouts (QuoSequenceFrame *frame);
-void quo_sequence_draw_pointers  (QuoSequenceFrame *frame);
-void quo_sequence_draw_callouts  (QuoSequenceFrame *frame);
-void quo_sequence_draw_numbers   (QuoSequenceFrame *frame);
+void   quo_sequence_add_box       (QuoSequence *self, QuoStop stop);
+void   quo_sequence_add_story     (QuoSequenceFrame *frame, guint nth);
+void   quo_sequence_add_callouts  (QuoSequenceFrame *frame);
+double quo_sequence_box_room      (QuoSequence *self, const QuoStop *stop);
+double quo_sequence_boxes_height  (QuoSequence *self);
+void   quo_sequence_draw_pointers (QuoSequenceFrame *frame);
+void   quo_sequence_draw_callouts (QuoSequenceFrame *frame);
+void   quo_sequence_draw_numbers  (QuoSequenceFrame *frame);
 
 /* columns.c */
 void  quo_sequence_draw_folded   (QuoSequenceFrame *frame);
@@ -243,19 +206,16 @@ char *quo_sequence_add_hidden    (QuoSequence      *self,
                                   char             *tally);
 
 /* counts.c */
-double quo_sequence_cursor_y (const QuoRows *rows, const QuoView *view);
-gboolean quo_sequence_is_at_count (const QuoSequenceFrame *frame, double y, double reach);
-void quo_sequence_draw_counts  (QuoSequenceFrame *frame);
-
-/* crossings.c */
-void quo_sequence_avoid_chips (QuoSequence *self, const QuoView *view, const QuoRows *rows,
-                               double *offsets);
+void quo_sequence_add_counts (QuoSequenceFrame *frame);
+void quo_sequence_draw_count (QuoSequenceFrame *frame, const QuoStop *stop);
 
 /* decorations.c */
 void quo_sequence_draw_decorations (QuoSequenceFrame *frame);
 double quo_sequence_decorate_heads (QuoSequence *self, double spacing, QuoSequenceFrame *frame);
 
 /* events.c */
+QuoEventMark quo_sequence_event_mark (QuoSequenceFrame *frame, guint32 index);
+gboolean quo_sequence_event_label (QuoSequenceFrame *frame, guint32 index, QuoLabel *ret_label);
 void quo_sequence_draw_events (QuoSequenceFrame *frame);
 void quo_sequence_light       (gpointer          data,
                                guint64           thing,
@@ -268,15 +228,18 @@ guint32  quo_sequence_next         (const QuoSequenceFrame *frame,
                                     guint32                 event);
 double   quo_sequence_y            (const QuoSequenceFrame *frame,
                                     guint32                 event);
-void     quo_sequence_add_stop     (QuoSequence            *self,
-                                    QuoStop                *stop,
-                                    QuoTime                 at,
-                                    double                  size);
+gboolean quo_sequence_sees_box     (const QuoSequenceFrame *frame,
+                                    QuoBox                  box);
+gboolean quo_sequence_sees_stop    (const QuoSequenceFrame *frame,
+                                    const QuoStop          *stop);
+void     quo_sequence_draw_label   (const QuoSequenceFrame *frame,
+                                    const QuoLabel         *label,
+                                    QuoBox                  box);
 
 /* headings.c */
-void quo_sequence_add_headings       (QuoSequence *self, const QuoView *view);
+void quo_sequence_add_headings       (QuoSequenceFrame *frame);
 void quo_sequence_draw_heading_bands (QuoSequenceFrame *frame);
-void quo_sequence_draw_headings      (QuoSequenceFrame *frame);
+void quo_sequence_draw_heading       (QuoSequenceFrame *frame, const QuoStop *stop);
 
 /* heads.c */
 double   quo_sequence_head_height (QuoSequence *self, const QuoView *view);
@@ -297,17 +260,44 @@ void     quo_sequence_draw_messages (QuoSequenceFrame       *frame);
 void     quo_sequence_draw_density  (QuoSequenceFrame       *frame);
 
 /* reasons.c */
-void quo_sequence_draw_reasons        (QuoSequenceFrame *frame);
+gboolean quo_sequence_has_reasons     (QuoSequence *self, const QuoView *view);
+void quo_sequence_add_reasons         (QuoSequenceFrame *frame);
+void quo_sequence_draw_reason         (QuoSequenceFrame *frame, const QuoStop *stop);
+void quo_sequence_draw_stale_label    (QuoSequenceFrame *frame, const QuoStop *stop);
 void quo_sequence_draw_stale_interval (QuoSequenceFrame *frame);
+
+/* routes.c */
+double   quo_sequence_turn_distance (const QuoSequenceFrame *frame, guint position);
+void     quo_sequence_level_arrow   (const QuoSequenceFrame *frame, guint32 row, QuoArrow *ret_arrow);
+void     quo_sequence_route         (const QuoSequenceFrame *frame, guint32 row, guint32 send,
+                                     QuoRowArrow *ret_route);
+void     quo_sequence_cut_route     (QuoRowArrow *route, QuoTime time);
+guint32  quo_sequence_find_arrow    (const QuoSequence *self, guint32 send);
+
+/* row-content.c */
+void quo_row_content_free      (gpointer content);
+void quo_sequence_measure_rows (QuoSequenceFrame *frame);
+void quo_sequence_put_chips    (QuoSequenceFrame *frame);
+void quo_sequence_draw_labels  (QuoSequenceFrame *frame);
+
+/* row-items.c */
+void quo_sequence_list_rows (QuoSequenceFrame *frame);
+
+/* row-positions.c */
+void   quo_sequence_position (QuoSequence *self, const QuoView *view, const QuoRows *rows);
+void   quo_sequence_map_rows (QuoSequence *self, QuoLaneMap *map);
+double quo_sequence_cursor_y (QuoSequence *self, const QuoView *view, const QuoRows *rows);
 
 /* sizes.c */
 gboolean quo_sequence_is_short (QuoSequence *self);
-gboolean quo_sequence_is_roomy (QuoSequence *self, const QuoView *view, const QuoRows *rows);
+gboolean quo_sequence_is_slanted (QuoSequence *self, const QuoView *view);
+gboolean quo_sequence_is_sketch (QuoSequence *self, const QuoView *view);
+gboolean quo_sequence_has_labels (QuoSequence *self, const QuoView *view);
+double quo_sequence_width (QuoSequence *self, const QuoView *view);
 double quo_sequence_note_room (QuoSequence *self);
 double quo_sequence_origin (QuoSequence *self, const QuoView *view);
 gboolean quo_sequence_is_narrated (QuoSequence *self, const QuoView *view);
 gboolean quo_sequence_has_headings (QuoSequence *self, const QuoView *view);
-gboolean quo_sequence_moves_rows (QuoSequence *self, const QuoView *view, const QuoRows *rows);
 gboolean quo_sequence_has_chips (QuoSequence *self, const QuoView *view, const QuoRows *rows);
 QuoNotation quo_sequence_notation (QuoSequence *self, const QuoView *view);
 gboolean quo_sequence_has_story    (QuoSequence   *self,
@@ -318,28 +308,21 @@ double   quo_sequence_margin       (QuoSequence   *self,
                                     const QuoView *view);
 double   quo_sequence_column_width (QuoSequence   *self,
                                     const QuoView *view);
-double   quo_sequence_end          (QuoSequence   *self,
-                                    const QuoView *view,
-                                    const QuoRows *rows);
+double   quo_sequence_foot         (QuoSequence   *self,
+                                    const QuoView *view);
 double   quo_sequence_content_end  (QuoSequence   *self,
                                     const QuoView *view,
                                     const QuoRows *rows);
 
-/* spacing.c */
-void quo_sequence_space_rows (QuoSequence   *self,
-                              const QuoView *view,
-                              QuoRows       *rows);
-
 /* stops.c */
-void quo_sequence_make_stops  (QuoSequence      *self,
-                               const QuoView    *view,
-                               QuoRows          *rows);
-void quo_sequence_block_stops (QuoSequenceFrame *frame);
-void quo_sequence_draw_stops  (QuoSequenceFrame *frame);
+void quo_stop_free           (gpointer stop);
+void quo_sequence_add_stop   (QuoSequence *self, QuoStop stop);
+void quo_sequence_make_stops (QuoSequenceFrame *frame);
+void quo_sequence_draw_stops (QuoSequenceFrame *frame);
 
 /* statements.c */
-gboolean quo_sequence_shape_statement (gpointer frame, QuoArrow *arrow);
-void quo_sequence_draw_barbs (QuoSequenceFrame *frame, const QuoArrow *arrow);
+void quo_sequence_shape_statement (const QuoSequenceFrame *frame, guint32 row, QuoArrow *arrow);
+void quo_sequence_draw_barbs (QuoSequenceFrame *frame, guint32 row, const QuoRowArrow *route);
 void quo_sequence_draw_statements (QuoSequenceFrame *frame);
 void quo_sequence_find_note       (QuoSequenceFrame *frame,
                                    guint32           event,

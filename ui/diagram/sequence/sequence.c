@@ -4,18 +4,17 @@
 
 #include "diagram/sequence/sequence-private.h"
 
+#include "base/each.h"
 #include "base/gettext.h"
 #include "diagram/shared/fold-outline.h"
-#include "diagram/shared/selection.h"
+#include "diagram/shared/playhead.h"
 #include "record/record.h"
 
 #include <math.h>
 #include <string.h>
 
-#define TOP_ROOM        28.0 /* between the heads and the first row */
+#define TOP_ROOM        28.0 /* between the heads and time 0, to scale */
 #define ROW_HEIGHT      19.0
-#define PICTURE_ROW     20.5 /* at its natural size */
-#define WINDOW_ROW      28.0
 #define CHIP_SHARE      0.86 /* of the distance between two lifelines */
 #define FLIGHT_HEIGHT   20.0 /* of a typical message, to scale */
 
@@ -40,17 +39,17 @@ sequence_create (QuoRun     *run,
   g_autoptr(QuoScenario) told = quo_record_told (quo_run_scenario (run));
   self->is_told = told == NULL;
   quo_sequence_order_columns (self, NULL, NULL);
-  self->sketch = quo_sketch_new (run, self->index, self->column_of, metrics);
-  self->shape.width = -1;
-  self->gaps = g_array_new (FALSE, TRUE, sizeof (QuoGap));
-  self->offsets = g_array_new (FALSE, TRUE, sizeof (double));
-  self->steps = g_array_new (FALSE, TRUE, sizeof (double));
+  self->sketch = quo_sketch_new (run, self->column_of, metrics);
+  self->key.width = -1;
+  self->bent = g_array_new (FALSE, FALSE, sizeof (QuoBentArrow));
+  self->contents = g_hash_table_new_full (NULL, NULL, NULL, quo_row_content_free);
+  self->texts = g_string_chunk_new (1024);
   self->writers = quo_writers_new (run);
   self->chips = quo_chips_new (run, self->writers);
   self->chips->is_strong = is_strong_value;
   self->chips->strong_data = self;
   self->message_texts = quo_message_texts_new ();
-  self->stops = g_ptr_array_new ();
+  self->stops = g_ptr_array_new_with_free_func (quo_stop_free);
   self->labeler = quo_labeler_new ();
   self->labels = quo_labels_new (metrics, self->labeler);
   self->crowds = g_array_new (FALSE, FALSE, sizeof (QuoCrowd));
@@ -59,10 +58,10 @@ sequence_create (QuoRun     *run,
 }
 
 static void
-clear_shape (QuoSequenceShape *shape)
+clear_key (QuoLayoutKey *key)
 {
-  g_clear_pointer (&shape->problems, quo_problems_unref);
-  g_clear_pointer (&shape->focus, quo_relevance_unref);
+  g_clear_pointer (&key->problems, quo_problems_unref);
+  g_clear_pointer (&key->focus, quo_relevance_unref);
 }
 
 static void
@@ -70,22 +69,22 @@ sequence_destroy (gpointer data)
 {
   QuoSequence *self = data;
 
-  for (guint i = 0; i < G_N_ELEMENTS (self->notes); i++)
-    g_free ((char *) self->notes[i].text);
   quo_chips_free (self->chips);
   quo_message_texts_free (self->message_texts);
   quo_replay_free (self->replay);
   g_array_unref (self->callouts);
-  clear_shape (&self->shape);
+  clear_key (&self->key);
   quo_writers_free (self->writers);
-  g_array_unref (self->steps);
-  g_array_unref (self->offsets);
+  g_free (self->list.at);
+  g_free (self->items);
+  g_hash_table_unref (self->contents);
+  g_string_chunk_free (self->texts);
   g_array_unref (self->crowds);
   g_free (self->first_calls);
   quo_labels_free (self->labels);
   quo_labeler_free (self->labeler);
   g_ptr_array_unref (self->stops);
-  g_array_unref (self->gaps);
+  g_array_unref (self->bent);
   g_free (self->participant_at);
   g_free (self->column_of);
   g_clear_pointer (&self->sketch, quo_sketch_free);
@@ -94,68 +93,99 @@ sequence_destroy (gpointer data)
   g_free (self);
 }
 
-/* Compares all but the zoom and the height. */
 static gboolean
-is_same_shape (const QuoSequenceShape *a,
-               const QuoSequenceShape *b)
+is_same_key (const QuoLayoutKey *a,
+             const QuoLayoutKey *b)
 {
-  return a->width == b->width && a->margin == b->margin && a->is_lesson == b->is_lesson &&
-         a->from == b->from && a->to == b->to && a->hidden == b->hidden &&
-         a->openings == b->openings && a->is_to_scale == b->is_to_scale &&
-         a->is_picture == b->is_picture && a->is_sketch == b->is_sketch &&
-         a->has_headings == b->has_headings &&
-         a->has_story == b->has_story && a->problems == b->problems && a->focus == b->focus;
+  gboolean has_same_sizes = a->width == b->width && a->margin == b->margin &&
+                            a->spacing == b->spacing && a->font_size == b->font_size &&
+                            a->scale == b->scale && a->order == b->order;
+  gboolean has_same_events = a->from == b->from && a->to == b->to && a->end == b->end &&
+                             a->openings == b->openings && a->focus == b->focus &&
+                             a->problems == b->problems && a->model == b->model;
+  gboolean has_same_form = a->is_slanted == b->is_slanted && a->is_sketch == b->is_sketch &&
+                           a->is_picture == b->is_picture && a->is_whole == b->is_whole &&
+                           a->hides_future == b->hides_future;
+  gboolean has_same_parts = a->hidden == b->hidden && a->has_labels == b->has_labels &&
+                            a->has_chips == b->has_chips && a->has_story == b->has_story &&
+                            a->has_headings == b->has_headings;
+
+  return has_same_sizes && has_same_events && has_same_form && has_same_parts;
 }
 
-/* Gives @rows their gaps and distances. These are made anew only if the shape has changed. */
-static void
-shape_rows (QuoSequence   *self,
-            const QuoView *view,
-            QuoRows       *rows)
+/* The result has no references yet. */
+static QuoLayoutKey
+make_key (QuoSequence   *self,
+          const QuoView *view,
+          const QuoRows *rows)
 {
-  /* A picture of a time range is cropped, so its height says nothing about the page. */
-  gboolean fills = quo_view_ends_at_time (view) ||
-                   (view->is_picture ? view->from <= 0 && view->to <= 0
-                                     : !view->hides_future && !rows->is_sketch);
-  QuoSequenceShape shape = {
-    .width = MAX (view->width, 0),
-    .height = fills ? MAX (view->height, 0) * (view->is_picture ? 1 : quo_view_zoom (view)) : 0,
-    .margin = quo_sequence_margin (self, view), .row = rows->row_height,
-    .from = view->from, .to = view->to, .hidden = view->hidden,
-    .openings = quo_fold_n_openings (rows->fold), .is_to_scale = rows->is_to_scale,
-    .is_picture = view->is_picture, .is_sketch = rows->is_sketch,
-    .has_story = quo_sequence_has_story (self, view), .problems = (QuoProblems *) view->problems,
-    .focus = view->focus, .is_lesson = view->hides_future,
+  QuoLayoutKey key = {
+    .width = MAX (view->width, 0), .margin = quo_sequence_margin (self, view),
+    .spacing = quo_sequence_column_width (self, view),
+    .font_size = quo_sequence_notation (self, view).size,
+    .from = view->from, .to = view->to, .end = quo_trace_length (self->trace),
+    .hidden = view->hidden & ~QUO_HIDDEN_LATER_STEPS, .model = view->model,
+    .openings = quo_fold_n_openings (rows->fold),
+    .is_slanted = quo_sequence_is_slanted (self, view),
+    .is_sketch = quo_sequence_is_sketch (self, view),
+    .is_picture = view->is_picture, .is_whole = view->is_whole, .hides_future = view->hides_future,
+    .has_labels = quo_sequence_has_labels (self, view),
+    .has_chips = quo_sequence_has_chips (self, view, rows),
+    .has_story = quo_sequence_has_story (self, view),
     .has_headings = quo_sequence_has_headings (self, view),
+    .problems = (QuoProblems *) view->problems, .focus = view->focus,
   };
 
-  /* Frozen rows need no spacing, which is the slowest part of the layout. */
-  if (view->frozen != NULL && view->thaw == 0 && shape.margin == 0)
-    shape.height = -1;
-  if (!is_same_shape (&shape, &self->shape) || (shape.is_sketch && shape.row != self->shape.row))
-    g_array_set_size (self->steps, 0);
-  if (!is_same_shape (&shape, &self->shape) || shape.row != self->shape.row ||
-      shape.height != self->shape.height)
-    {
-      /* The old stops point into the old problems. */
-      QuoSequenceShape before = self->shape;
+  for (guint i = 0; i < self->n; i++)
+    key.order = 31 * key.order + self->participant_at[i];
+  key.scale = key.is_sketch ? MIN (quo_view_zoom (view), 1) : 1;
+  key.first = key.is_sketch ? 0 : quo_rows_first_event (rows, view);
+  if (key.is_sketch || key.is_slanted)
+    return key;
+  /* The rows of later arrivals would reveal their order. */
+  if (view->hides_future)
+    key.end = quo_trace_find (self->trace, view->time);
+  else if (view->is_picture && view->to > 0)
+    key.end = quo_trace_find (self->trace, view->to);
+  key.first = MIN (key.first, key.end);
+  return key;
+}
 
-      self->shape = shape;
-      self->has_fixed_notes = FALSE;
-      if (shape.problems != NULL)
-        quo_problems_ref (shape.problems);
-      if (shape.focus != NULL)
-        quo_relevance_ref (shape.focus);
-      quo_sequence_make_stops (self, view, rows);
-      clear_shape (&before);
-      g_array_set_size (self->offsets, 0);
-      if (shape.height >= 0)
-        quo_sequence_space_rows (self, view, rows);
+/* Makes the stops and the rows for @key, and invalidates their positions. */
+static void
+update_layout (QuoSequence   *self,
+               const QuoView *view,
+               const QuoRows *rows,
+               QuoLayoutKey   key)
+{
+  g_autoptr(QuoScene) scene = quo_scene_new (self->metrics);
+
+  if (key.problems != NULL)
+    quo_problems_ref (key.problems);
+  if (key.focus != NULL)
+    quo_relevance_ref (key.focus);
+  clear_key (&self->key);
+  self->key = key;
+  self->position_key.zoom = 0;
+  if (key.is_sketch)
+    quo_sketch_lay_out (self->sketch, key.spacing / key.scale);
+  self->head_top = key.is_sketch ? quo_sequence_decorate_heads (self, key.spacing, NULL) : 0;
+  self->head = self->head_top + quo_sequence_head_height (self, view);
+  if (key.has_chips)
+    quo_chips_measure (self->chips, quo_sequence_notation (self, view), CHIP_SHARE * key.spacing,
+                       key.first);
+  quo_chips_set_end (self->chips, view);
+
+  QuoSequenceFrame frame = quo_sequence_frame_new (self, view, rows, scene);
+
+  quo_sequence_frame_begin_layout (&frame);
+  quo_sequence_make_stops (&frame);
+  if (!key.is_slanted)
+    {
+      quo_sequence_list_rows (&frame);
+      quo_sequence_measure_rows (&frame);
     }
-  rows->gaps = (const QuoGap *) self->gaps->data;
-  rows->n_gaps = self->gaps->len;
-  if (self->offsets->len > 0)
-    rows->offsets = (const double *) self->offsets->data;
+  quo_track_clear (&frame.track);
 }
 
 /* Takes @explanation, which may be NULL. */
@@ -170,7 +200,7 @@ set_explanation (QuoSequence   *self,
   g_clear_pointer (&self->explanation, quo_sequence_explanation_free);
   self->explanation = explanation;
   self->chips->width = 0;
-  self->shape.width = -1;
+  self->key.width = -1;
 }
 
 /* Brings the explanation up to date, and the rows that depend on it. */
@@ -199,8 +229,6 @@ update_explanation (QuoSequence   *self,
       outline.story = self->explanation->story;
       outline.reasons = self->explanation->reasons;
     }
-  if (quo_sequence_has_headings (self, view) && self->explanation->breaks->len > 0)
-    outline.breaks = self->explanation->breaks;
   if (fold != NULL)
     quo_fold_set_outline (fold, outline);
 }
@@ -213,43 +241,25 @@ lay_out_rows (gpointer       data,
   QuoSequence *self = data;
 
   quo_rows_make (ret_rows, self->index, &self->fold, &self->chips->steps, view,
-                 self->sketch != NULL || view->lowest == QUO_LEVEL_ROUTINE ||
-                   (view->is_picture && (view->is_bare || !view->is_whole)) ? ROW_HEIGHT
-                 : view->is_picture ? PICTURE_ROW : WINDOW_ROW,
-                 FLIGHT_HEIGHT);
+                 ROW_HEIGHT, FLIGHT_HEIGHT);
   update_explanation (self, view, ret_rows->fold);
-  /* A few rows can be as far apart as in the window, where labels leave more of their arrows. */
-  if (quo_sequence_is_roomy (self, view, ret_rows))
-    ret_rows->row_height = WINDOW_ROW * quo_view_zoom (view);
   quo_sequence_order_columns (self, view, ret_rows->fold);
   if (view->thaw == 0)
     quo_lane_map_order (view->frozen, self->n, self->participant_at, self->column_of);
-  if (self->sketch != NULL && !view->is_overview && !quo_view_is_filtered (view))
+  if (quo_sequence_is_sketch (self, view))
     {
-      quo_sketch_lay_out (self->sketch,
-                          quo_sequence_column_width (self, view) / MIN (quo_view_zoom (view), 1),
-                          ROW_HEIGHT);
-      ret_rows->is_sketch = TRUE;
       ret_rows->is_to_scale = FALSE;
       ret_rows->fold = NULL;
-      ret_rows->offsets = self->sketch->offsets;
     }
-  self->head_top = ret_rows->is_sketch
-                   ? quo_sequence_decorate_heads (self, quo_sequence_column_width (self, view), NULL) : 0;
-  self->head = self->head_top + quo_sequence_head_height (self, view);
-  ret_rows->start = self->head + TOP_ROOM;
-  gboolean has_chips = quo_sequence_has_chips (self, view, ret_rows);
 
-  if (has_chips)
-    quo_chips_measure (self->chips, quo_sequence_notation (self, view),
-                       CHIP_SHARE * quo_sequence_column_width (self, view),
-                       quo_rows_first_event (ret_rows, view));
-  quo_chips_set_end (self->chips, view);
-  if (has_chips && self->chips->first == 0)
-    ret_rows->start += self->chips->lead + (view->is_whole ? 0 : 4);
-  ret_rows->seams = has_chips ? self->chips->seams : NULL;
-  shape_rows (self, view, ret_rows);
+  QuoLayoutKey key = make_key (self, view, ret_rows);
+
+  ret_rows->list = key.is_slanted ? NULL : &self->list;
+  if (!is_same_key (&key, &self->key))
+    update_layout (self, view, ret_rows, key);
+  ret_rows->start = self->head + (key.is_slanted ? TOP_ROOM : 0);
   quo_rows_freeze (ret_rows, view);
+  quo_sequence_position (self, view, ret_rows);
 }
 
 static QuoLaneMap *
@@ -264,6 +274,8 @@ sequence_map_lanes (gpointer       data,
   QuoLaneMap *map = quo_rows_map (&rows, view->y, view->height, view->time);
 
   g_array_append_vals (map->lanes, self->participant_at, self->n);
+  if (rows.list != NULL)
+    quo_sequence_map_rows (self, map);
   map->origin = frame.origin;
   map->spacing = frame.spacing;
   map->area = quo_glyph_box (frame.gutter, frame.head, view->width - frame.gutter - frame.margin,
@@ -281,12 +293,7 @@ sequence_extent (gpointer       data,
   QuoRows rows;
 
   lay_out_rows (self, view, &rows);
-  double width = quo_sequence_gutter (self, view) + self->n * quo_sequence_column_width (self, view)
-                 + QUO_SEQUENCE_RIGHT_ROOM + quo_sequence_margin (self, view);
-  if (view->width <= 0 && self->n <= 12 && self->sketch == NULL)
-    width += quo_trace_declaration (self->trace)->has_free_text
-               ? quo_sequence_column_width (self, view) / 2 : quo_sequence_note_room (self);
-  *ret_width = MAX (width, view->width);
+  *ret_width = quo_sequence_width (self, view);
   *ret_height = MAX (quo_sequence_content_end (self, view, &rows), view->height);
 }
 
@@ -300,12 +307,9 @@ sequence_follow (gpointer  data,
 
   lay_out_rows (self, view, &rows);
   sequence_extent (self, view, &width, &height);
-  double y = quo_sequence_cursor_y (&rows, view);
+  double y = quo_sequence_cursor_y (self, view, &rows);
   /* A hidden future needs room only for the legend. */
   double lowest = view->hides_future ? view->height - 52 : view->height * 0.72;
-  if (view->hides_future)
-    y = MAX (y, MIN (quo_sequence_callouts_end (self, &rows, view->time) - 30,
-                     y + view->height / 3));
   /* A pane scrolls by pages, so that the picture stands still while its arrows grow. */
   gboolean has_pages = view->has_buttons && !view->hides_future;
   if (y > view->y + lowest)
@@ -330,9 +334,16 @@ sequence_strip (gpointer       data,
   *ret_strip = (QuoStrip) { .from = self->head, .to = end,
                             .head = self->head,
                             .axis = quo_sequence_gutter (self, view) };
-  quo_rows_narrow (&rows, from, to, half, ret_strip);
-  if (view->is_whole && (view->from > 0 || view->to > 0) && !rows.is_sketch)
-    quo_sequence_widen_strip (self, view, &rows, ret_strip);
+  if (rows.list == NULL)
+    quo_rows_narrow (&rows, from, to, half, ret_strip);
+  /* The rows of a simulation's picture already keep to its time range. */
+  if (rows.list != NULL && from > self->list.at[0].time)
+    ret_strip->from = quo_row_list_edge (rows.list, quo_row_list_count_until (rows.list, from - 1));
+  if (rows.list != NULL && to < self->list.at[self->list.n].time)
+    ret_strip->to = MAX (quo_row_list_edge (rows.list, quo_row_list_count_until (rows.list, to)),
+                         ret_strip->from + half);
+  if (view->is_whole && (view->from > 0 || view->to > 0))
+    ret_strip->to = MAX (ret_strip->to, ret_strip->from + quo_sequence_boxes_height (self));
 }
 
 static char *
@@ -357,9 +368,19 @@ sequence_extended (gpointer data)
   set_explanation (self, NULL);
   if (self->fold != NULL)
     quo_fold_extend (self->fold);
-  self->shape.width = -1;
+  self->key.width = -1;
   self->has_columns = FALSE;
   g_clear_pointer (&self->first_calls, g_free);
+}
+
+/* Whether the label of the playhead would cover a count. */
+static gboolean
+is_at_count (const QuoSequenceFrame *frame)
+{
+  quo_each_pointer (const QuoStop, stop, frame->self->stops)
+    if (stop->kind == QUO_STOP_COUNT && fabs (stop->y - frame->view->y - frame->now) < stop->above + 5)
+      return TRUE;
+  return FALSE;
 }
 
 static void
@@ -374,11 +395,8 @@ draw_cursor (QuoSequenceFrame *frame)
   if (quo_moment_is_step (frame->self->run) && view->is_picture && view->is_presented
       && view->hides_future)
     return;
-  /* The line must not hide the words or the level arrow of an imported event. */
-  if (!frame->rows.is_to_scale && quo_trace_declaration (frame->self->trace)->has_free_text)
-    y += frame->rows.row_height * 0.4;
-  if (view->is_whole || frame->rows.is_sketch || !quo_view_shows (view, QUO_FIGURE_AXIS) ||
-      y < frame->head + 9 || y > view->height - 9 || quo_sequence_is_at_count (frame, y, 7))
+  if (view->is_whole || frame->self->key.is_sketch || !quo_view_shows (view, QUO_FIGURE_AXIS) ||
+      y < frame->head + 9 || y > view->height - 9 || is_at_count (frame))
     {
       quo_track_draw_playhead (&frame->track, area, y);
       return;
@@ -430,7 +448,7 @@ sequence_draw (gpointer       data,
   quo_track_clear (&frame.track);
   quo_scene_pop_clip (scene);
   quo_sequence_draw_heads (&frame);
-  if (rows.is_sketch)
+  if (self->key.is_sketch)
     quo_sequence_decorate_heads (self, frame.spacing, &frame);
   quo_sequence_draw_folded (&frame);
   if (view->is_picture && !view->is_overview && self->crowds->len > 0)

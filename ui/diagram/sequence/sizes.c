@@ -8,7 +8,6 @@
 
 #define BOTTOM_ROOM    40.0
 #define LEGEND_ROOM    38.0 /* below the last row of a picture */
-#define CURSOR_ROOM    14.0 /* for the labels of messages that have just left */
 #define GUTTER         62.0
 #define LARGE_GUTTER   84.0
 #define LARGE_SPACING  90.0 /* least column width for large labels */
@@ -21,12 +20,14 @@
 #define LABEL_ROOM     95.0  /* between the chips of two columns */
 #define SPACING_MAX    280.0
 
-/* With more drawn events, the rows keep their default distances. Each trial draws them all. */
+/* With more drawn events, there are no chips. */
 #define PICTURE_EVENTS_MAX 2400
 #define WINDOW_EVENTS_MAX  600
-#define ROOMY_ROWS_MAX     40
-/* Zoomed out further, labels make way for the overall shape. */
-#define ZOOM_MIN 0.7
+/* Zoomed out further, chips and then labels make way for the overall shape. */
+#define CHIPS_ZOOM_MIN  0.7
+#define ROWS_ZOOM_MIN   0.5
+#define LABELS_ZOOM_MIN 0.37 /* where their texts shrink, or may be dropped */
+#define LARGE_ZOOM_MIN  0.85
 /* Narrower columns have no room for values, px. */
 #define CHIPS_SPACING 76.0
 
@@ -50,10 +51,36 @@ quo_sequence_is_narrated (QuoSequence *self, const QuoView *view)
          && !view->hides_future && quo_view_shows (view, QUO_FIGURE_NARRATION);
 }
 
+/* Whether @view draws the statements of a Mermaid diagram, and not their events. */
+gboolean
+quo_sequence_is_sketch (QuoSequence *self, const QuoView *view)
+{
+  return self->sketch != NULL && !view->is_overview && !quo_view_is_filtered (view);
+}
+
+/* Whether there is no list of rows, because time is to scale or the run is too long for one. */
+gboolean
+quo_sequence_is_slanted (QuoSequence *self, const QuoView *view)
+{
+  gboolean is_too_long = quo_trace_length (self->trace) > QUO_ROWS_FOLDED_MAX;
+
+  return !quo_sequence_is_sketch (self, view) && !quo_rows_are_folded (self->trace, view)
+         && (view->is_to_scale || is_too_long);
+}
+
+gboolean
+quo_sequence_has_labels (QuoSequence *self, const QuoView *view)
+{
+  gboolean can_shrink = quo_sequence_is_sketch (self, view) || quo_sequence_is_slanted (self, view);
+
+  return !view->is_overview
+         && quo_view_zoom (view) >= (can_shrink ? LABELS_ZOOM_MIN : ROWS_ZOOM_MIN);
+}
+
 static gboolean
 is_legible (const QuoView *view)
 {
-  return quo_view_zoom (view) >= 0.5 && (view->width <= 0 || view->width >= 320);
+  return quo_view_zoom (view) >= ROWS_ZOOM_MIN && (view->width <= 0 || view->width >= 320);
 }
 
 /* A picture of one moment, and a pane that plays a short run, have each caption at its own time,
@@ -69,9 +96,7 @@ has_timed_captions (const QuoSequenceExplanation *explanation, const QuoView *vi
 gboolean
 quo_sequence_has_headings (QuoSequence *self, const QuoView *view)
 {
-  gboolean is_to_scale = view->is_to_scale && view->lowest == QUO_LEVEL_ROUTINE;
-
-  return self->explanation != NULL && !is_to_scale && is_legible (view)
+  return self->explanation != NULL && !quo_sequence_is_slanted (self, view) && is_legible (view)
          && quo_sequence_explains (view) && !has_timed_captions (self->explanation, view);
 }
 
@@ -86,6 +111,8 @@ quo_sequence_has_story (QuoSequence *self, const QuoView *view)
 static gboolean
 has_callouts (QuoSequence *self, const QuoView *view)
 {
+  if (quo_sequence_is_slanted (self, view) && quo_sequence_has_reasons (self, view))
+    return TRUE;
   if (quo_sequence_problems (view) == NULL || (quo_view_zoom (view) < 0.5 && !view->is_overview))
     return FALSE;
   for (guint i = 0; i < quo_problems_count (view->problems); i++)
@@ -139,19 +166,11 @@ quo_sequence_origin (QuoSequence *self, const QuoView *view)
 {
   double gutter = quo_sequence_gutter (self, view),
          spacing = quo_sequence_column_width (self, view);
-  double spare = view->width - gutter - self->n * spacing - QUO_SEQUENCE_RIGHT_ROOM
-                 - quo_sequence_margin (self, view);
+  double spare = quo_sequence_width (self, view) - gutter - self->n * spacing
+                 - QUO_SEQUENCE_RIGHT_ROOM - quo_sequence_margin (self, view);
 
   return gutter + spacing / 2
          + (has_left_notes (self) ? CLAMP (spare / 2, 0, QUO_SEQUENCE_NOTE_ROOM) : 0);
-}
-
-/* Whether a simulation has few rows, and no page limits their height. */
-gboolean
-quo_sequence_is_roomy (QuoSequence *self, const QuoView *view, const QuoRows *rows)
-{
-  return self->explanation != NULL && rows->fold != NULL && quo_rows_count (rows) <= ROOMY_ROWS_MAX
-         && (!view->is_picture || (view->is_whole && !view->is_bare));
 }
 
 static double
@@ -218,67 +237,69 @@ quo_sequence_column_width (QuoSequence *self, const QuoView *view)
 QuoNotation
 quo_sequence_notation (QuoSequence *self, const QuoView *view)
 {
-  gboolean is_large = !view->is_picture && quo_sequence_column_width (self, view) >= LARGE_SPACING;
+  gboolean is_large = !view->is_picture && quo_sequence_column_width (self, view) >= LARGE_SPACING
+                      && quo_view_zoom (view) >= LARGE_ZOOM_MIN;
 
   return (QuoNotation){ .metrics = self->metrics,
                         .size = quo_metrics_get_size (self->metrics,
                                                       is_large ? QUO_FONT_BODY : QUO_FONT_SMALL) };
 }
 
-/* Returns where the rows and the legend end, px. */
+/* Returns the width of the content, px. */
 double
-quo_sequence_end (QuoSequence *self, const QuoView *view, const QuoRows *rows)
+quo_sequence_width (QuoSequence *self, const QuoView *view)
+{
+  double spacing = quo_sequence_column_width (self, view);
+  double width = quo_sequence_gutter (self, view) + self->n * spacing + QUO_SEQUENCE_RIGHT_ROOM
+                 + quo_sequence_margin (self, view);
+
+  if (view->width <= 0 && self->n <= 12 && self->sketch == NULL)
+    width += quo_trace_declaration (self->trace)->has_free_text ? spacing / 2
+                                                                : quo_sequence_note_room (self);
+  return fmax (width, view->width);
+}
+
+/* Returns the room below the rows, which has the legend, px. */
+double
+quo_sequence_foot (QuoSequence *self, const QuoView *view)
 {
   gboolean has_legend = quo_view_shows (view, QUO_FIGURE_LEGEND)
                         && !quo_trace_declaration (self->trace)->has_free_text;
-  double end = quo_rows_end_y (rows);
 
-  if (quo_view_ends_at_time (view))
-    end = MAX (quo_sequence_cursor_y (rows, view) + CURSOR_ROOM,
-               quo_sequence_callouts_end (self, rows, view->time));
-  return end
-         + (!view->is_picture ? BOTTOM_ROOM
-            : has_legend      ? LEGEND_ROOM
-                              : QUO_SEQUENCE_RIGHT_ROOM);
+  if (!view->is_picture)
+    return BOTTOM_ROOM;
+  return has_legend ? LEGEND_ROOM : QUO_SEQUENCE_RIGHT_ROOM;
 }
 
 /* Returns where the rows and the boxes in the margin end, px. */
 double
 quo_sequence_content_end (QuoSequence *self, const QuoView *view, const QuoRows *rows)
 {
-  double end = quo_sequence_end (self, view, rows);
+  double end = quo_sequence_foot (self, view)
+               + (quo_view_ends_at_time (view) ? quo_sequence_cursor_y (self, view, rows)
+                                               : quo_rows_end_y (rows));
 
   if (quo_sequence_margin (self, view) <= 0)
     return end;
   /* A picture moves its last boxes up. */
-  return MAX (end, view->is_picture ? self->head + quo_sequence_boxes_height (self, view)
-                                    : self->story_end);
-}
-
-/* Whether the rows move apart for their labels. */
-gboolean
-quo_sequence_moves_rows (QuoSequence *self, const QuoView *view, const QuoRows *rows)
-{
-  guint32 length = quo_trace_length (self->trace);
-  guint32 n = rows->fold != NULL ? quo_fold_n_shown (rows->fold, 0, length) : length;
-
-  if (rows->is_to_scale || view->width <= 0 || view->is_overview || quo_rows_count (rows) == 0
-      || quo_view_zoom (view) < ZOOM_MIN)
-    return FALSE;
-  if (rows->is_sketch)
-    return self->sketch->n_delayed > 0 || n <= PICTURE_EVENTS_MAX;
-  /* The picture of a short run shows every value, so it must make room for them. */
-  if (view->is_picture && rows->fold != NULL && self->chips->steps.are_subject)
-    return TRUE;
-  return view->is_picture ? n <= PICTURE_EVENTS_MAX : rows->fold != NULL && n <= WINDOW_EVENTS_MAX;
+  return MAX (end,
+              view->is_picture ? self->head + quo_sequence_boxes_height (self) : self->story_end);
 }
 
 /* Whether the rows make room for values. A step that is short of room has them in its heads. */
 gboolean
 quo_sequence_has_chips (QuoSequence *self, const QuoView *view, const QuoRows *rows)
 {
-  return self->chips->data->len > 0 && !quo_view_is_filtered (view)
-         && (!quo_view_ends_at_time (view) || quo_view_zoom (view) >= 1)
-         && quo_sequence_column_width (self, view) >= CHIPS_SPACING
-         && quo_sequence_moves_rows (self, view, rows);
+  guint32 length = quo_trace_length (self->trace);
+  guint32 n = rows->fold != NULL ? quo_fold_n_shown (rows->fold, 0, length) : length;
+  gboolean has_room = quo_view_zoom (view) >= (quo_view_ends_at_time (view) ? 1 : CHIPS_ZOOM_MIN)
+                      && view->width > 0 && quo_sequence_column_width (self, view) >= CHIPS_SPACING;
+
+  if (self->chips->data->len == 0 || !has_room || quo_view_is_filtered (view)
+      || quo_sequence_is_slanted (self, view))
+    return FALSE;
+  if (!view->is_picture)
+    return rows->fold != NULL && n <= WINDOW_EVENTS_MAX;
+  /* The picture of a short run shows every value. */
+  return n <= PICTURE_EVENTS_MAX || (rows->fold != NULL && self->chips->steps.are_subject);
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Where the statements of a Mermaid diagram stand. */
+/* Measures the statements of a Mermaid diagram. */
 
 #include "diagram/sequence/sketch.h"
 
@@ -15,10 +15,8 @@
 #define SPACING_MIN 130.0
 #define SPACING_MAX 260.0
 #define PAD         QUO_SKETCH_PAD
-#define APART       12.0 /* between statements, and beside a lifeline */
+#define APART       12.0 /* beside a lifeline */
 #define OVERHANG    24.0 /* of a note beyond its lifelines */
-#define LATE_HEIGHT 22.0 /* above the arrival of a delayed message */
-#define LOOP_HEIGHT 16.0 /* of a message to oneself */
 
 static double
 text_width (QuoSketch  *self,
@@ -159,56 +157,26 @@ place_sideways (QuoSketch *self)
     }
 }
 
-/* Places the rows before @end that only have an arrival, and returns where they end. */
-static double
-place_arrivals (QuoSketch *self,
-                guint32    row,
-                guint32    end,
-                double     y,
-                double     row_height)
-{
-  for (; row < end; row++)
-    {
-      y += self->is_late[row] ? LATE_HEIGHT : 0;
-      self->offsets[row] = y / row_height;
-    }
-  return y;
-}
-
-/* The first row is the start. A message has two rows, which are level unless it loops or is
- * delayed. */
+/* Wraps the conditions of the blocks to their frames. */
 static void
-place_downwards (QuoSketch *self,
-                 double     row_height)
+break_conditions (QuoSketch *self)
 {
-  double y = -2 * APART;
-  guint32 row = 0;
-
   for (QuoPiece *piece = self->pieces; piece < self->pieces + self->n_pieces; piece++)
     {
       QuoStatementKind kind = piece->statement->kind;
       const QuoPiece *frame = kind == QUO_STATEMENT_BEGIN ? piece : piece->block;
 
-      if (kind == QUO_STATEMENT_BEGIN || kind == QUO_STATEMENT_BRANCH)
-        {
-          break_text (self, piece, frame->right - frame->left - frame->tab - 2 * PAD);
-          piece->height += PAD;
-        }
-      y = place_arrivals (self, row, piece->row, y, row_height) + APART + piece->height;
-      self->offsets[piece->row] = y / row_height;
-      if (kind == QUO_STATEMENT_MESSAGE && piece->first == piece->last)
-        y += LOOP_HEIGHT;
-      row = piece->row + 1;
+      if (kind != QUO_STATEMENT_BEGIN && kind != QUO_STATEMENT_BRANCH)
+        continue;
+      break_text (self, piece, frame->right - frame->left - frame->tab - 2 * PAD);
+      piece->height += PAD;
     }
-  y = place_arrivals (self, row, self->n_rows, y, row_height);
-  self->offsets[self->n_rows] = (y + APART) / row_height;
 }
 
-/* Lays out for columns that are @spacing apart. Offsets count in @row_height. */
+/* Lays out for columns that are @spacing apart. */
 void
 quo_sketch_lay_out (QuoSketch *self,
-                    double     spacing,
-                    double     row_height)
+                    double     spacing)
 {
   double line_height = ceil (quo_metrics_get_height (self->metrics, QUO_FONT_BODY, 0));
 
@@ -217,7 +185,7 @@ quo_sketch_lay_out (QuoSketch *self,
   self->spacing = spacing;
   self->line_height = line_height;
   place_sideways (self);
-  place_downwards (self, row_height);
+  break_conditions (self);
 }
 
 /* Asks for the spacing at which @text fits into @n_columns: as written, and word by word. */
@@ -283,24 +251,12 @@ match_blocks (QuoSketch *self)
 }
 
 static void
-find_delays (QuoSketch     *self,
-             QuoTraceIndex *index)
+find_delays (QuoSketch *self,
+             QuoTrace  *trace)
 {
-  QuoTrace *trace = quo_trace_index_trace (index);
-
-  self->is_late = g_new0 (gboolean, self->n_rows + 1);
-  for (guint i = 0; i < self->n_pieces; i++)
-    {
-      QuoPiece *piece = &self->pieces[i];
-      guint32 arrival = piece->statement->kind == QUO_STATEMENT_MESSAGE
-                          ? quo_trace_peer (trace, piece->event) : QUO_NO_EVENT;
-
-      piece->arrival_row = arrival != QUO_NO_EVENT ? quo_trace_index_row (index, arrival)
-                                                   : piece->row;
-      piece->is_delayed = i + 1 < self->n_pieces && piece[1].row < piece->arrival_row;
-      self->is_late[piece->arrival_row] |= piece->is_delayed;
-      self->n_delayed += piece->is_delayed;
-    }
+  for (QuoPiece *piece = self->pieces; piece + 1 < self->pieces + self->n_pieces; piece++)
+    piece->is_delayed = piece->statement->kind == QUO_STATEMENT_MESSAGE &&
+                        quo_trace_peer (trace, piece->event) > piece[1].event;
 }
 
 /* Returns the number of statements up to the first message that follows the first @n. */
@@ -341,7 +297,6 @@ find_lanes (QuoSketch             *self,
  * Returns: (transfer full) (nullable): NULL unless @run is a Mermaid diagram */
 QuoSketch *
 quo_sketch_new (QuoRun        *run,
-                QuoTraceIndex *index,
                 const guint   *column_of,
                 QuoMetrics    *metrics)
 {
@@ -352,19 +307,18 @@ quo_sketch_new (QuoRun        *run,
 
   QuoSketch *self = g_new (QuoSketch, 1);
   *self = (QuoSketch) { .metrics = metrics, .n_pieces = info->statements->len, .least = SPACING_LEAST,
-                        .n_columns = info->lanes->len, .n_rows = quo_trace_index_n_rows (index) };
+                        .n_columns = info->lanes->len };
   self->pieces = g_new0 (QuoPiece, self->n_pieces + 1);
-  self->offsets = g_new0 (double, self->n_rows + 1);
   for (guint i = 0; i < self->n_pieces; i++)
     {
       const QuoStatement *statement = &g_array_index (info->statements, QuoStatement, i);
       guint32 event = quo_trace_find (quo_run_trace (run), statement->time - 1);
       guint one = column_of[statement->ends[0]], other = column_of[statement->ends[1]];
 
-      self->pieces[i] = (QuoPiece) { statement, event, quo_trace_index_row (index, event),
+      self->pieces[i] = (QuoPiece) { statement, event,
                                      .first = MIN (one, other), .last = MAX (one, other) };
     }
-  find_delays (self, index);
+  find_delays (self, quo_run_trace (run));
   find_lanes (self, info);
   match_blocks (self);
   self->wanted = CLAMP (ceil (self->wanted), SPACING_MIN, SPACING_MAX);
@@ -379,7 +333,5 @@ quo_sketch_free (QuoSketch *self)
     g_strfreev (self->pieces[i].lines);
   g_free (self->lanes);
   g_free (self->pieces);
-  g_free (self->is_late);
-  g_free (self->offsets);
   g_free (self);
 }

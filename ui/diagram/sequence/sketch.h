@@ -4,7 +4,7 @@
 /*
  * A Mermaid diagram has an order but no times. So it is drawn as a sketch, in the way its
  * author saw it: level arrows, whole texts, notes in boxes and blocks in frames. Only a message
- * that arrives after later statements has a sloped arrow.
+ * that arrives after later statements has a bent arrow.
  *
  * Sizes are px of the sketch, which shrinks as a whole when the view is zoomed out.
  */
@@ -28,8 +28,8 @@ struct _QuoPiece
 {
   const QuoStatement *statement;
   guint32             event;
-  guint32             row;
-  guint32             arrival_row; /* of a message, else the same as row */
+  guint32             row;     /* set with the list of rows */
+  guint32             arrival_row; /* of a bent arrow, else the same as row */
   gboolean            is_delayed;  /* it arrives after a later statement */
   guint               first;   /* columns */
   guint               last;
@@ -62,11 +62,7 @@ typedef struct
   gboolean    has_symbols;
   QuoPiece   *pieces;
   guint       n_pieces;
-  guint       n_delayed;
-  gboolean   *is_late;  /* by row: a delayed message arrives */
   guint       n_columns;
-  guint32     n_rows;
-  double     *offsets; /* see QuoRows */
   double      wanted;  /* spacing of columns at which most texts fit */
   double      least;   /* spacing at which most words fit */
   double      spacing; /* that it is laid out for */
@@ -75,10 +71,8 @@ typedef struct
 } QuoSketch;
 
 void       quo_sketch_lay_out (QuoSketch     *self,
-                               double         spacing,
-                               double         row_height);
+                               double         spacing);
 QuoSketch *quo_sketch_new     (QuoRun        *run,
-                               QuoTraceIndex *index,
                                const guint   *column_of,
                                QuoMetrics    *metrics);
 void       quo_sketch_free    (QuoSketch     *self);

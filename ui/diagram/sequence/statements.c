@@ -11,14 +11,8 @@
 #define BARB       10.0 /* px */
 #define BARB_ANGLE 0.5
 
-/* A text moves aside in such steps to let a sloped arrow pass, px. */
-#define SHIFT 8.0
-
-/* Zoomed out further, the text of a sloped arrow shrinks like the others. */
-#define LABEL_SCALE_MIN 0.7
-
-/* A sloped arrow shows through a note. */
-#define CROSSING_OPACITY 0.3f
+/* From a lifeline to the text of a message, px. */
+#define INDENT 20.0
 
 /* Draws one piece. Its coordinates are px of the sketch, with y from the piece's top. */
 typedef struct
@@ -29,7 +23,6 @@ typedef struct
   double            left; /* of the sketch, view px */
   double            top;  /* of the piece, view px */
   guint64           id;
-  const QuoPiece   *oldest; /* no earlier message is under way */
 } Brush;
 
 static QuoPoint
@@ -56,14 +49,8 @@ draw_text (const Brush *brush,
   pen.id = brush->id;
   if (brush->scale < 1)
     pen.size = (float) (quo_metrics_get_size (metrics, pen.font) * brush->scale);
-  guint item = quo_scene_add_text (frame->scene, &pen, top.x,
-                                   top.y + quo_metrics_get_ascent (metrics, pen.font, pen.size),
-                                   text);
-  /* Nothing else in such a picture looks for a free place. */
-  if (frame->view->is_whole && frame->self->sketch->n_delayed == 0 && frame->self->stops->len == 0)
-    return;
-  QuoBox box = quo_scene_get_bounds (frame->scene, item);
-  quo_labeler_block (frame->self->labeler, &box);
+  quo_scene_add_text (frame->scene, &pen, top.x,
+                      top.y + quo_metrics_get_ascent (metrics, pen.font, pen.size), text);
 }
 
 static void
@@ -77,81 +64,26 @@ draw_lines (const Brush *brush,
                brush->piece->lines[i]);
 }
 
-/* Returns the middle of the text of a level arrow, moved off a lifeline and out of the way of
- * sloped arrows. */
-static double
-find_middle (const Brush *brush)
-{
-  const QuoPiece *piece = brush->piece;
-  const QuoSketch *sketch = brush->frame->self->sketch;
-  double middle = (piece->left + piece->right) / 2, width = piece->width + PAD;
-  double reach = ((piece->last - piece->first) * sketch->spacing - width) / 2 - PAD;
-  double start = middle;
-
-  /* The gap on the sender's side is the better one. */
-  if (reach > 0 && (piece->last - piece->first) % 2 == 0 && width + 2 * PAD <= sketch->spacing)
-    start += (brush->frame->self->column_of[piece->statement->ends[0]] == piece->first ? -0.5 : 0.5)
-             * sketch->spacing;
-  for (guint i = 0; sketch->n_delayed > 0 && i / 2 * SHIFT <= 2 * reach; i++)
-    {
-      double x = start + (i % 2 == 0 ? SHIFT : -SHIFT) * floor (i / 2.0);
-      QuoPoint corner = point (brush, x - width / 2, 0);
-      QuoBox box = { corner.x, corner.y, (float) (width * brush->scale),
-                     (float) ((piece->height - PAD) * brush->scale) };
-
-      if (fabs (x - middle) <= reach && quo_labeler_is_free (brush->frame->self->labeler, &box))
-        return x;
-    }
-  return start;
-}
-
-/* The text of a delayed message stands by its arrow, if need be across other arrows. If it is too
- * long for that, it stands above the tail, where its row has room for it. */
-static void
-label_delayed (const Brush    *brush,
-               const QuoArrow *arrow)
-{
-  QuoSequenceFrame *frame = brush->frame;
-  QuoSequence *self = frame->self;
-  g_autofree char *text = g_strjoinv ("\n", brush->piece->lines);
-  QuoLabel label = { .text = text, .style = QUO_STYLE_TEXT, .id = brush->id,
-                     .font = brush->scale < 1 ? QUO_FONT_SMALL : QUO_FONT_BODY };
-  guint group = quo_track_group (&frame->track, "%u", brush->piece->event);
-  double width = quo_labels_width (self->labels, &label);
-  QuoLabelSpot spot = { (float) (arrow->mark.to.x >= arrow->mark.from.x
-                                 ? arrow->mark.from.x + PAD : arrow->mark.from.x - PAD - width),
-                        (float) brush->top };
-
-  quo_labeler_set_owner (self->labeler, brush->piece->event + 1);
-  quo_track_label_along (&frame->track, QUO_PRIORITY_MESSAGE, label, arrow);
-  quo_labeler_group (self->labeler, group, 0);
-  quo_labeler_insist (self->labeler);
-  quo_labeler_set_owner (self->labeler, 0);
-  spot.x = (float) MAX (MIN (spot.x, frame->view->width - width), 0);
-  quo_labels_add (self->labels, QUO_PRIORITY_CRAMPED, &label, &spot, 1, PAD);
-  quo_labeler_group (self->labeler, group, 0);
-  quo_labeler_insist (self->labeler);
-}
-
 static const QuoMermaidArrow *
 find_shape (const QuoSequence *self,
-            const QuoFlight   *flight,
+            guint32            row,
             const QuoPiece   **ret_piece)
 {
   const QuoEvidenceInfo *info = quo_run_evidence (self->run);
-  guint nth = (guint) (flight->sent / info->step - 1);
+  guint nth = self->items[row].index;
 
   *ret_piece = &self->sketch->pieces[nth];
   return quo_mermaid_arrow (info, nth);
 }
 
 /* Ends @arrow at the activations. A level two-way arrow is two halves, so its dashes stay apart. */
-gboolean
-quo_sequence_shape_statement (gpointer  frame,
-                              QuoArrow *arrow)
+void
+quo_sequence_shape_statement (const QuoSequenceFrame *frame,
+                              guint32                 row,
+                              QuoArrow               *arrow)
 {
   const QuoPiece *piece;
-  const QuoMermaidArrow *shape = find_shape (((QuoSequenceFrame *) frame)->self, &arrow->flight, &piece);
+  const QuoMermaidArrow *shape = find_shape (frame->self, row, &piece);
   QuoMessageMark *mark = &arrow->mark;
   gboolean is_back = arrow->flight.send != piece->event;
   gboolean is_on_right[] = { mark->to.x >= mark->from.x, mark->to.x <= mark->from.x };
@@ -164,21 +96,22 @@ quo_sequence_shape_statement (gpointer  frame,
       *(i == 0 ? &mark->from.x : &mark->to.x) +=
         (float) (is_on_right[i] ? MAX (n, 1) * QUO_SKETCH_BAR + gap : -QUO_SKETCH_BAR - gap);
     }
-  if (shape->is_two_way && !piece->is_delayed && mark->loop == 0)
+  if (shape->is_two_way && piece->row == row)
     mark->from.x = (mark->from.x + mark->to.x) / 2;
   if (mark->tip == QUO_TIP_HEAD && shape->barbs != QUO_BARB_ALL)
     mark->tip = QUO_TIP_NONE;
-  return TRUE;
+  mark->hides_dot = TRUE;
 }
 
 /* Draws the heads and the central connections that only Mermaid has. */
 void
-quo_sequence_draw_barbs (QuoSequenceFrame *frame,
-                         const QuoArrow   *arrow)
+quo_sequence_draw_barbs (QuoSequenceFrame  *frame,
+                         guint32            row,
+                         const QuoRowArrow *route)
 {
   const QuoPiece *piece;
-  const QuoMermaidArrow *shape = find_shape (frame->self, &arrow->flight, &piece);
-  const QuoMessageMark *mark = &arrow->mark;
+  const QuoMermaidArrow *shape = find_shape (frame->self, row, &piece);
+  const QuoMessageMark *mark = &route->arrow.mark;
   QuoPen pen = { .style = mark->ink.style != 0 ? mark->ink.style : QUO_STYLE_MESSAGE,
                  .tint = mark->ink.tint, .id = mark->ink.id, .paint = QUO_PAINT_FILL };
   QuoPoint tip = mark->to;
@@ -186,7 +119,7 @@ quo_sequence_draw_barbs (QuoSequenceFrame *frame,
   if (mark->tip != QUO_TIP_NONE && !shape->is_central[0] && !shape->is_central[1])
     return;
 
-  double back = mark->loop != 0 ? 0 : atan2f (mark->from.y - tip.y, mark->from.x - tip.x);
+  double back = route->points[route->n_points - 2].x > tip.x ? 0 : G_PI;
 
   for (guint i = 0; i < 2; i++)
     {
@@ -209,72 +142,29 @@ quo_sequence_draw_barbs (QuoSequenceFrame *frame,
     }
 }
 
-/* A dot runs along the arrow while the message is under way. */
+/* The text stands beside the sender, or beside the receiver of a level response. That of a loop
+ * is centred. */
 static void
 draw_message (const Brush *brush)
 {
-  QuoSequenceFrame *frame = brush->frame;
+  QuoSequence *self = brush->frame->self;
   const QuoPiece *piece = brush->piece;
-  guint32 arrival = quo_trace_peer (frame->self->trace, piece->event);
-  double done = (double) (frame->view->time - piece->statement->time)
-                / (quo_trace_time (frame->self->trace, arrival) - piece->statement->time);
-  gboolean is_moving = done >= 0 && done < 1 && !frame->view->is_whole;
-  QuoArrow arrow;
-  gboolean has_arrow = (is_moving || piece->is_delayed) &&
-                       quo_track_arrow (&frame->track, piece->event, &arrow);
+  double spacing = self->sketch->spacing, x = (piece->left + piece->right) / 2;
+  double indent = MIN (INDENT, ((piece->last - piece->first) * spacing - piece->width) / 2);
+  QuoPen pen = { .align = QUO_ALIGN_MIDDLE, .plate = TRUE };
+  QuoFlight flight;
 
-  if (has_arrow && piece->is_delayed && arrow.mark.loop == 0 && brush->scale >= LABEL_SCALE_MIN &&
-      piece->width > 0)
-    label_delayed (brush, &arrow);
-  else
+  if (piece->first != piece->last && quo_trace_flight (self->index, piece->event, &flight))
     {
-      const QuoSketch *sketch = frame->self->sketch;
-      double x = find_middle (brush);
-      gboolean is_crossed = 2 * fabs (remainder (x, sketch->spacing)) + piece->width + 2 * PAD
-                            > sketch->spacing || sketch->n_delayed > 0;
+      gboolean is_answer = flight.is_reply && flight.fate == QUO_FLIGHT_DELIVERED &&
+                           !piece->is_delayed;
+      guint column = self->column_of[is_answer ? flight.to : flight.from];
 
-      draw_lines (brush, (QuoPen) { .align = QUO_ALIGN_MIDDLE, .plate = is_crossed }, x, 0);
+      x = (column + 0.5) * spacing + (column == piece->first ? indent : -indent);
+      pen.align = column == piece->first ? QUO_ALIGN_START : QUO_ALIGN_END;
+      pen.plate = indent + piece->width + PAD > spacing || self->bent->len > 0;
     }
-  if (!is_moving || !has_arrow || arrow.mark.tip == QUO_TIP_FLIGHT)
-    return;
-  /* The dot of a sloped arrow stays on the line of the time shown. */
-  if (piece->is_delayed)
-    done = CLAMP ((frame->now - arrow.mark.from.y) / (arrow.mark.to.y - arrow.mark.from.y), 0, 1);
-  quo_scene_set_layer (frame->scene, QUO_LAYER_MOVING);
-  quo_scene_add_mark (frame->scene,
-                      QUO_PEN (.style = QUO_STYLE_ACCENT, .paint = QUO_PAINT_FILL,
-                               .id = brush->id),
-                      QUO_MARK_DOT, arrow.mark.from.x + (arrow.mark.to.x - arrow.mark.from.x) * done,
-                      arrow.mark.from.y + (arrow.mark.to.y - arrow.mark.from.y) * done, 9, 0);
-  quo_scene_set_layer (frame->scene, QUO_LAYER_STILL);
-}
-
-/* Draws the part of a delayed message that the note in @box covers. */
-static void
-draw_crossing (QuoSequenceFrame *frame,
-               guint32           send,
-               const QuoBox     *box)
-{
-  QuoArrow arrow;
-
-  if (!quo_track_arrow (&frame->track, send, &arrow) ||
-      arrow.mark.to.y <= MAX (box->y, arrow.mark.from.y))
-    return;
-
-  double slope = (arrow.mark.to.x - arrow.mark.from.x) / (arrow.mark.to.y - arrow.mark.from.y);
-  double bottom = MIN (box->y + box->height, arrow.mark.to.y);
-  double x1 = arrow.mark.from.x + arrow.mark.loop + slope * (box->y - arrow.mark.from.y);
-  double x2 = x1 + slope * (bottom - box->y);
-
-  if (MAX (x1, x2) < box->x || MIN (x1, x2) > box->x + box->width)
-    return;
-  quo_scene_push_clip (frame->scene, box->x, box->y, box->width, box->height);
-  quo_scene_add_line (frame->scene,
-                      QUO_PEN (.style = arrow.mark.is_response ? QUO_STYLE_MESSAGE_REPLY
-                                                               : QUO_STYLE_MESSAGE,
-                               .opacity = CROSSING_OPACITY),
-                      x1, box->y, x2, bottom);
-  quo_scene_pop_clip (frame->scene);
+  draw_lines (brush, pen, x, 0);
 }
 
 static void
@@ -288,10 +178,6 @@ draw_note (const Brush *brush,
   quo_scene_add_rectangle (brush->frame->scene,
                            QUO_PEN (.style = QUO_STYLE_NOTE, .id = brush->id, .title = title),
                            box.x, box.y, box.width, box.height, 3);
-  for (const QuoPiece *other = brush->oldest; other < piece; other++)
-    if (other->arrival_row > piece->row)
-      draw_crossing (brush->frame, other->event, &box);
-  quo_labeler_block (brush->frame->self->labeler, &box);
   draw_lines (brush, (QuoPen) { .align = QUO_ALIGN_MIDDLE }, (piece->left + piece->right) / 2,
               PAD);
 }
@@ -367,18 +253,15 @@ quo_sequence_draw_statements (QuoSequenceFrame *frame)
 {
   const QuoSketch *sketch = frame->self->sketch;
   double scale = frame->spacing / sketch->spacing;
-  const QuoPiece *oldest = sketch->pieces;
 
   for (const QuoPiece *piece = sketch->pieces; piece < sketch->pieces + sketch->n_pieces; piece++)
     {
       const QuoPiece *end = piece->end != NULL ? piece->end : piece;
       double top = quo_rows_row_y (&frame->rows, piece->row) - piece->height * scale;
-      double bottom = quo_rows_row_y (&frame->rows, end->arrival_row) - frame->view->y;
+      double bottom = quo_rows_row_y (&frame->rows, end->row) - frame->view->y;
       Brush brush = { frame, piece, scale, frame->gutter - frame->view->x, top - frame->view->y,
-                      quo_thing_id (QUO_THING_EVENT, piece->event), oldest };
+                      quo_thing_id (QUO_THING_EVENT, piece->event) };
 
-      while (oldest->arrival_row < piece->row)
-        oldest++;
       if (brush.top > frame->view->height || piece->event >= frame->n_past)
         break;
       if (bottom >= frame->head)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The lines across a sequence diagram: script actions, network changes and story steps. */
+/* Collects and draws the stops, and words those of script actions and network changes. */
 
 #include "diagram/sequence/sequence-private.h"
 
@@ -13,19 +13,33 @@
 
 #include <math.h>
 
-#define ACTION_ROOM  24.0
-#define LINE         13.0
+#define LINE_ROOM    4.0 /* px above the text and below the line of an action */
 #define LINES_MAX    6
-#define QUIET_HALF   12.0
 #define STOPS_MAX    2000
 #define CHANGES_MAX  12 /* of the network; beyond these, only a new kind of change is named */
 
-static void
-stop_free (gpointer data)
+void
+quo_stop_free (gpointer data)
 {
   QuoStop *stop = data;
   g_strfreev (stop->lines);
   g_free (stop);
+}
+
+/* Takes the lines of @stop. It is dropped if it lies outside the period that is drawn. */
+void
+quo_sequence_add_stop (QuoSequence *self,
+                       QuoStop      stop)
+{
+  const QuoLayoutKey *key = &self->key;
+  gboolean is_outside = key->is_picture &&
+                        (stop.at < key->from || (key->to > 0 && stop.at > key->to));
+  gboolean needs_event = stop.follows || stop.kind == QUO_STOP_LINE;
+
+  if (is_outside || stop.event + (needs_event ? 1 : 0) > key->end)
+    g_strfreev (stop.lines);
+  else
+    g_ptr_array_add (self->stops, g_memdup2 (&stop, sizeof stop));
 }
 
 /* A fault or a repair stands out among the actions. Red is kept for wrong results. */
@@ -44,15 +58,16 @@ add_line (QuoSequence *self,
           QuoStop      stop,
           const char  *text)
 {
-  double room = self->shape.width - self->shape.margin - 90;
+  double room = self->key.width - self->key.margin - 90;
 
   stop.lines = quo_wrap_strictly (self->metrics, QUO_FONT_SMALL_STRONG, text,
                                   room > 100 ? room : 600, LINES_MAX);
   stop.n_lines = g_strv_length (stop.lines);
-  quo_sequence_add_stop (self, g_memdup2 (&stop, sizeof stop),
-                         MAX (quo_trace_time (self->trace, stop.event), self->shape.from),
-                         self->shape.row >= QUO_SEQUENCE_LABEL_ROW
-                           ? ACTION_ROOM + LINE * (stop.n_lines - 1.0) : 0);
+  stop.kind = QUO_STOP_LINE;
+  stop.at = MAX (quo_trace_time (self->trace, stop.event), self->key.from);
+  stop.above = LINE_ROOM + stop.n_lines * quo_labels_height (self->labels, QUO_FONT_SMALL_STRONG);
+  stop.below = LINE_ROOM;
+  quo_sequence_add_stop (self, stop);
 }
 
 /* Whether @action drops a message of the subject, whose label says so. */
@@ -136,7 +151,7 @@ add_action (QuoSequence *self,
                                         MIN (event + 1, quo_trace_length (self->trace) - 1));
 
   if (effect == QUO_EVENT_COMMAND ||
-      (n_times == 1 && !self->shape.is_lesson && starts_role (self, event)) ||
+      (n_times == 1 && !self->key.hides_future && starts_role (self, event)) ||
       (effect >= QUO_EVENT_CRASH && effect <= QUO_EVENT_RESUME && n_times == 1 &&
        self->n <= QUO_FEW_LIFELINES && quo_trace_cause (self->trace, event + 1) == event))
     return;
@@ -144,12 +159,13 @@ add_action (QuoSequence *self,
   /* An operation is drawn as its request, and needs no line. */
   if (id != NULL && (g_strv_contains (quo_op_names, id) || g_str_equal (id, "increment")))
     return;
+  guint64 thing = quo_thing_id (QUO_THING_ACTION, action.what);
   g_autofree char *text = quo_scenario_action_text (scenario, action.what);
   if (has_message (scenario, action.what) && lacks_message (self->run, action.what))
     {
       g_autofree char *lost = g_strdup_printf (_("%s: no message"), text);
 
-      add_line (self, (QuoStop) { .nth = action.what, .event = event, .style = QUO_STYLE_WARN },
+      add_line (self, (QuoStop) { .id = thing, .event = event, .style = QUO_STYLE_WARN },
                 lost);
       return;
     }
@@ -160,36 +176,23 @@ add_action (QuoSequence *self,
   g_autofree char *counted = g_strdup_printf (ngettext ("%s (%u time)", "%s (%u times)", n_times),
                                               text, n_times);
 
-  add_line (self, (QuoStop) { .nth = action.what, .event = event, .style = action_style (id) },
+  add_line (self, (QuoStop) { .id = thing, .event = event, .style = action_style (id) },
             n_times > 1 ? counted : text);
 }
 
 static int
-rank_stop (const QuoStop *stop)
+compare_stops (gconstpointer a,
+               gconstpointer b)
 {
-  if (stop->heading == NULL)
-    return stop->is_values ? 0 : 2;
-  return stop->heading->step >= 0 ? 1 : 3;
-}
+  const QuoStop *one = *(QuoStop *const *) a, *other = *(QuoStop *const *) b;
 
-static int
-compare_gaps (gconstpointer a,
-              gconstpointer b,
-              gpointer      stops)
-{
-  const QuoGap *one = a, *other = b;
-  const QuoStop *first = ((QuoStop **) stops)[one->what];
-  const QuoStop *second = ((QuoStop **) stops)[other->what];
-
+  if (one->event != other->event)
+    return one->event < other->event ? -1 : 1;
+  if (one->follows != other->follows)
+    return one->follows - other->follows;
   if (one->at != other->at)
     return one->at < other->at ? -1 : 1;
-  /* A caption precedes everything at its time, and a phase follows its causes. */
-  if (rank_stop (first) != rank_stop (second))
-    return rank_stop (first) - rank_stop (second);
-  /* A fault expires before the actions at that time. */
-  if (first->text == NULL && second->text == NULL && first->event != second->event)
-    return first->event < second->event ? -1 : 1;
-  return one->what < other->what ? -1 : one->what > other->what;
+  return (int) one->kind - (int) other->kind;
 }
 
 /* An action that repeats is announced once, where it first occurs in the time range. */
@@ -252,7 +255,8 @@ add_links (QuoSequence *self,
            guint32      event,
            char        *text)
 {
-  add_line (self, (QuoStop) { .is_links = TRUE, .event = event, .style = QUO_STYLE_WARN }, text);
+  add_line (self, (QuoStop) { .id = quo_thing_id (QUO_THING_EVENT, event), .event = event,
+                              .style = QUO_STYLE_WARN }, text);
   g_free (text);
 }
 
@@ -283,7 +287,7 @@ is_announced (QuoSequence    *self,
 {
   quo_each_pointer (const QuoStop, stop, self->stops)
     {
-      if (stop->text != NULL || stop->is_links || stop->style != QUO_STYLE_WARN)
+      if (quo_thing_kind (stop->id) != QUO_THING_ACTION || stop->style != QUO_STYLE_WARN)
         continue;
 
       gboolean is_cause = stop->event == change->cause &&
@@ -306,7 +310,7 @@ add_unannounced (QuoSequence   *self,
       QuoEvent change;
 
       n = read_change (self->trace, events + i, n_events - i, &change);
-      if (self->shape.to > 0 && change.time > self->shape.to)
+      if (self->key.to > 0 && change.time > self->key.to)
         break;
       if (change.what > QUO_LINKS_HEAL || (n_named >= CHANGES_MAX && kinds & 1u << change.what) ||
           is_announced (self, &change) || quo_links_is_superseded (self->trace, &change))
@@ -320,230 +324,135 @@ add_unannounced (QuoSequence   *self,
     }
 }
 
-/* Returns the room for the values with which a range begins at @from, px. They are followed by the
- * "…" of changes before its first drawn moment. */
-static double
-measure_starting_values (QuoChips      *chips,
-                         const QuoRows *rows,
-                         QuoTime        from)
+/* A recording has no script, so each instant among the changes in @events has a line. */
+static void
+add_recorded (QuoSequence   *self,
+              const guint32 *events,
+              guint          n_events)
 {
-  const GArray *drawn = quo_chips_drawn (chips, rows);
-  QuoGap gap = { .at = from, .size = chips->lead + 2 * QUO_CHIPS_GAP };
+  for (guint i = 0, n; i < n_events && self->stops->len < STOPS_MAX; i += n)
+    {
+      QuoStop stop = { .event = events[i], .id = quo_thing_id (QUO_THING_EVENT, events[i]),
+                       .style = QUO_STYLE_GOOD };
+      QuoTime time = quo_trace_time (self->trace, events[i]);
+      g_autoptr(GString) text = g_string_new (NULL);
+      g_autofree char *brief = NULL;
+      guint kinds = 0;
 
-  quo_rows_prepare (rows, &gap, 1);
-  quo_each (const QuoLaneChip, chip, drawn)
-    if (chip->whole[0].kind == QUO_STORED_SKIPPED && quo_rows_of_event (rows, chip->event) < gap.row)
-      return gap.size + chip->length + QUO_CHIPS_GAP;
-  return gap.size;
+      for (n = 0; i + n < n_events && events[i + n] == events[i] + n &&
+                  quo_trace_time (self->trace, events[i + n]) == time; n++)
+        {
+          QuoEvent event;
+
+          quo_trace_read (self->trace, events[i + n], &event);
+          quo_describe_event (self->trace, &event, n > 0 ? g_string_append (text, "; ") : text);
+          if (event.what == QUO_LINKS_PARTITION || event.what == QUO_LINKS_CUT)
+            stop.style = QUO_STYLE_WARN;
+          kinds |= 1u << event.what;
+        }
+      if (kinds == 1u << QUO_LINKS_CUT || kinds == 1u << QUO_LINKS_RESTORE)
+        brief = quo_describe_link_changes (self->trace, events[i], events[i] + n - 1, n);
+      add_line (self, stop, brief != NULL ? brief : text->str);
+    }
 }
 
-/**
- * quo_sequence_make_stops:
- * @rows: (inout): gets the gaps
- *
- * Makes room between the rows for the script's actions, the story and the callouts.
- */
+/* Replaces the stops. @frame is for the layout. */
 void
-quo_sequence_make_stops (QuoSequence   *self,
-                         const QuoView *view,
-                         QuoRows       *rows)
+quo_sequence_make_stops (QuoSequenceFrame *frame)
 {
+  QuoSequence *self = frame->self;
+  const QuoView *view = frame->view;
   QuoScenario *scenario = quo_run_scenario (self->run);
-  guint n_changes;
+  guint n_changes, n_story = self->key.has_story ? quo_scenario_n_story (scenario) : 0;
   const guint32 *changes = quo_trace_index_marks (self->index, QUO_EVENT_LINKS, &n_changes);
   guint n_earlier = view->from > 0
                     ? quo_trace_index_marks_until (self->index, QUO_EVENT_LINKS, view->from - 1) : 0;
 
-  g_array_set_size (self->gaps, 0);
-  g_ptr_array_set_free_func (self->stops, stop_free);
   g_ptr_array_set_size (self->stops, 0);
-  guint n_story = self->shape.has_story ? quo_scenario_n_story (scenario) : 0;
   for (guint i = 0; i < n_story && i < STOPS_MAX; i++)
-    quo_sequence_add_story (self, rows, i);
-  if (quo_sequence_has_chips (self, view, rows) && self->chips->first > 0 && self->chips->lead > 0)
-    quo_sequence_add_stop (self, g_memdup2 (&(QuoStop) { .is_values = TRUE }, sizeof (QuoStop)),
-                           view->from, measure_starting_values (self->chips, rows, view->from));
+    quo_sequence_add_story (frame, i);
   add_active_faults (self, view->from);
   if (scenario != NULL)
-    add_actions (self, view, rows);
-  /* The changes of a recording are drawn as events. */
-  if (n_earlier < n_changes && !quo_run_has_unscripted_faults (self->run))
+    add_actions (self, view, &frame->rows);
+  if (n_earlier < n_changes && quo_run_has_unscripted_faults (self->run))
+    add_recorded (self, changes + n_earlier, n_changes - n_earlier);
+  else if (n_earlier < n_changes)
     add_unannounced (self, changes + n_earlier, n_changes - n_earlier);
-  quo_sequence_add_callouts (self, view, rows);
-  quo_sequence_add_headings (self, view);
-  g_array_sort_with_data (self->gaps, compare_gaps, self->stops->pdata);
-  quo_rows_prepare (rows, (QuoGap *) self->gaps->data, self->gaps->len);
-  /* A phase may begin between the rows of one time. */
-  quo_each (QuoGap, gap, self->gaps)
-    {
-      const QuoSequenceHeading *heading = ((const QuoStop *) self->stops->pdata[gap->what])->heading;
-
-      if (heading != NULL && heading->step < 0)
-        gap->row = MAX (gap->row, quo_rows_of_event (rows, heading->event));
-    }
-  rows->gaps = (const QuoGap *) self->gaps->data;
-  rows->n_gaps = self->gaps->len;
+  quo_sequence_add_callouts (frame);
+  quo_sequence_add_headings (frame);
+  quo_sequence_add_reasons (frame);
+  quo_sequence_add_counts (frame);
+  g_ptr_array_sort (self->stops, compare_stops);
 }
 
+/* Draws a line across, with @text above its right end. */
 static void
-take_whole (QuoStrip *strip,
-            double    top,
-            double    bottom)
+draw_line (QuoSequenceFrame *frame,
+           const QuoStop    *stop,
+           QuoPen            pen,
+           const char       *text)
 {
-  if (bottom <= strip->from || top >= strip->to)
-    return;
-  strip->from = MIN (strip->from, top);
-  strip->to = MAX (strip->to, bottom);
-}
+  QuoLabels *labels = frame->self->labels;
+  QuoLabel label = { .text = text, .style = stop->style, .font = QUO_FONT_SMALL_STRONG,
+                     .align = QUO_ALIGN_END, .id = stop->id };
+  double width = quo_labels_width (labels, &label), right = frame->view->width - frame->margin;
+  double height = quo_labels_measure_height (labels, &label);
+  float y = (float) (stop->y - frame->view->y), left = (float) frame->gutter + 2;
+  QuoBox box = quo_glyph_box (right - width - 4, y - height - 1, width, height);
+  QuoLabelSpot spots[] = { { box.x, box.y }, { box.x, y + 2 }, { left, box.y }, { left, y + 2 } };
 
-/* Widens the strip of a time range so that its edges cut no action, break or box. */
-void
-quo_sequence_widen_strip (QuoSequence   *self,
-                          const QuoView *view,
-                          const QuoRows *rows,
-                          QuoStrip      *strip)
-{
-  QuoStrip before;
-
-  strip->to = MAX (strip->to, strip->from + quo_sequence_boxes_height (self, view));
-  do
-    {
-      before = *strip;
-      for (guint i = 0; i < rows->n_gaps && !rows->is_to_scale; i++)
-        {
-          const QuoStop *stop = g_ptr_array_index (self->stops, rows->gaps[i].what);
-          double y = quo_rows_gap_y (rows, &rows->gaps[i]);
-
-          if (stop->text == NULL && rows->gaps[i].at >= view->from &&
-              (view->to <= 0 || rows->gaps[i].at <= view->to))
-            strip->from = MIN (strip->from, y);
-          if (stop->text == NULL)
-            take_whole (strip, y, y + MAX (rows->gaps[i].size, ACTION_ROOM) - 4);
-        }
-      for (guint32 row = 0; rows->fold != NULL && row < quo_rows_count (rows); row++)
-        if (quo_rows_is_quiet (rows, row))
-          take_whole (strip, quo_rows_row_y (rows, row) - QUIET_HALF,
-                      quo_rows_row_y (rows, row) + QUIET_HALF);
-    }
-  while (strip->from < before.from || strip->to > before.to);
-}
-
-/* In its gap an action's text stands on its line, at the right. */
-static QuoBox
-action_box (QuoSequenceFrame *frame,
-            const QuoStop    *stop,
-            double            y)
-{
-  double width = 0;
-
-  for (guint i = 0; i < stop->n_lines; i++)
-    width = fmax (width, quo_glyph_width (frame->scene, QUO_FONT_SMALL_STRONG, stop->lines[i]) + 2);
-  return quo_glyph_box (frame->view->width - frame->margin - width - 8, y + ACTION_ROOM - 6 - LINE,
-                        width, LINE * stop->n_lines);
+  pen.style = stop->style;
+  pen.id = stop->id;
+  quo_scene_add_line (frame->scene, &pen, frame->gutter, y, right, y);
+  if (frame->has_labels && frame->self->key.is_slanted)
+    quo_labels_add (labels, 100, &label, spots, G_N_ELEMENTS (spots), 40);
+  else if (frame->has_labels)
+    quo_sequence_draw_label (frame, &label, box);
 }
 
 static void
 draw_action (QuoSequenceFrame *frame,
-             const QuoStop    *stop,
-             double            y)
+             const QuoStop    *stop)
 {
   g_autofree char *text = g_strjoinv ("\n", stop->lines);
-  QuoLabel label = { .text = text, .style = stop->style, .font = QUO_FONT_SMALL_STRONG,
-                     .align = QUO_ALIGN_END,
-                     .id = stop->is_links ? quo_thing_id (QUO_THING_EVENT, stop->event)
-                                          : quo_thing_id (QUO_THING_ACTION, stop->nth) };
-  QuoBox box = action_box (frame, stop, y);
-  float line = frame->rows.is_to_scale || !frame->has_labels ? (float) y : box.y + box.height + 1;
-  float left = (float) frame->gutter + 2;
-  QuoLabelSpot spots[] = { { box.x, line - box.height - 1 }, { box.x, line + 2 },
-                           { left, line - box.height - 1 }, { left, line + 2 } };
 
-  quo_scene_add_line (frame->scene,
-                      QUO_PEN (.style = stop->style, .id = label.id, .title = text, .width = 1,
-                               .opacity = 0.4f),
-                      frame->gutter, line, frame->view->width - frame->margin, line);
-  if (frame->has_labels && frame->rows.is_to_scale)
-    quo_labels_add (frame->self->labels, 100, &label, spots, G_N_ELEMENTS (spots), 40);
-  else if (frame->has_labels)
-    quo_labels_put (frame->self->labels, &label, &box);
+  draw_line (frame, stop, (QuoPen) { .title = text, .width = 1, .opacity = 0.4f }, text);
 }
 
-/* Whether the stop is drawn between the rows, and where that begins. */
-static gboolean
-sees_stop (QuoSequenceFrame *frame,
-           const QuoGap     *gap,
-           const QuoStop    *stop,
-           double           *ret_y)
-{
-  *ret_y = quo_rows_gap_y (&frame->rows, gap) - frame->view->y;
-  return stop->title == NULL && stop->heading == NULL && !stop->is_values &&
-         (!frame->view->hides_future || gap->at <= frame->view->time) &&
-         *ret_y <= frame->view->height && *ret_y + gap->size >= frame->head &&
-         !(stop->is_story && (frame->margin > 0 || frame->is_dense));
-}
-
-/* Keeps labels off the margin and off the texts of the actions. */
-void
-quo_sequence_block_stops (QuoSequenceFrame *frame)
-{
-  QuoSequence *self = frame->self;
-  QuoBox margin = { (float) (frame->view->width - frame->margin), 0,
-                    (float) frame->margin, (float) frame->view->height };
-
-  if (frame->margin > 0)
-    quo_labeler_block (self->labeler, &margin);
-  for (guint i = 0; i < frame->rows.n_gaps; i++)
-    {
-      const QuoGap *gap = &frame->rows.gaps[i];
-      const QuoStop *stop = g_ptr_array_index (self->stops, gap->what);
-      double y;
-      if (!sees_stop (frame, gap, stop, &y) || stop->is_story || frame->rows.is_to_scale ||
-          !frame->has_labels)
-        continue;
-      QuoBox box = action_box (frame, stop, y);
-      quo_labeler_block (self->labeler, &box);
-    }
-}
-
-/* Without a margin a box would cover arrows. A step is a line with its number then; the
- * pointer and the story's strip have its text. */
+/* Without a margin, a step is a line with its number. The pointer and the story's strip have its
+ * text. */
 static void
 draw_story_line (QuoSequenceFrame *frame,
-                 const QuoStop    *stop,
-                 double            y)
+                 const QuoStop    *stop)
 {
   g_autofree char *text = g_strdup_printf (_("Step %u"), stop->nth + 1);
-  QuoLabel label = { .text = text, .style = QUO_STYLE_NOTE, .font = QUO_FONT_SMALL_STRONG,
-                     .id = quo_thing_id (QUO_THING_STEP, stop->nth) };
 
   if (frame->view->is_picture)
     quo_scene_add_omission (frame->scene, _("the picture is too narrow for the narration"));
-
-  quo_scene_add_line (frame->scene,
-                      QUO_PEN (.style = QUO_STYLE_NOTE, .dash = QUO_DASH_DOTTED,
-                               .title = stop->text, .id = label.id),
-                      frame->gutter, y, frame->view->width, y);
-  double width = quo_metrics_get_width (frame->self->metrics, label.font, 0, text);
-  float top = (float) (y - quo_labels_height (frame->self->labels, label.font) / 2);
-  QuoLabelSpot spots[] = { { (float) (frame->view->width - width - 8), top },
-                           { (float) frame->gutter + 4, top } };
-  quo_labels_add (frame->self->labels, 85, &label, spots, G_N_ELEMENTS (spots), 30);
+  draw_line (frame, stop, (QuoPen) { .dash = QUO_DASH_DOTTED, .title = stop->text }, text);
 }
 
-/* Draws the script's actions as lines across, and the story too where it has no margin. */
+/* Draws the stops in sight, except for the callouts. */
 void
 quo_sequence_draw_stops (QuoSequenceFrame *frame)
 {
-  for (guint i = 0; i < frame->rows.n_gaps; i++)
+  quo_each_pointer (const QuoStop, stop, frame->self->stops)
     {
-      const QuoGap *gap = &frame->rows.gaps[i];
-      const QuoStop *stop = g_ptr_array_index (frame->self->stops, gap->what);
-      double y;
-      if (!sees_stop (frame, gap, stop, &y))
+      gboolean has_come = frame->track.has_future || stop->at <= frame->view->time;
+
+      if (stop->is_in_margin || !quo_sequence_sees_stop (frame, stop))
         continue;
-      if (stop->is_story)
-        draw_story_line (frame, stop, y + gap->size / 2);
-      else if (frame->track.has_future || gap->at <= frame->view->time)
-        draw_action (frame, stop, y);
+      if (stop->kind == QUO_STOP_COUNT)
+        quo_sequence_draw_count (frame, stop);
+      else if (stop->kind == QUO_STOP_STORY && !frame->is_dense)
+        draw_story_line (frame, stop);
+      else if (stop->kind == QUO_STOP_REASON && !frame->self->key.is_slanted)
+        quo_sequence_draw_reason (frame, stop);
+      else if (stop->kind == QUO_STOP_STALE)
+        quo_sequence_draw_stale_label (frame, stop);
+      else if (stop->kind == QUO_STOP_HEADING && has_come)
+        quo_sequence_draw_heading (frame, stop);
+      else if (stop->kind == QUO_STOP_LINE && has_come)
+        draw_action (frame, stop);
     }
 }

@@ -8,12 +8,11 @@
 
 G_BEGIN_DECLS
 
-/* The story and the arrays must last until the next outline is set. */
+/* The story and the reasons must last until the next outline is set. */
 typedef struct
 {
   const QuoStory *story; /* of a short run, whose choice of messages is adopted; or NULL */
   const GArray *reasons; /* of QuoStoryReason: those of @story; or NULL */
-  const GArray *breaks;  /* of guint32: the events that have a heading above them; or NULL */
   gboolean has_counts;   /* even in a picture */
 } QuoFoldOutline;
 

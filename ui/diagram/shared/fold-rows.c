@@ -335,16 +335,6 @@ say_the_same (QuoTrace *trace,
          memcmp (a.values, b.values, a.n_values * sizeof (gint64)) == 0;
 }
 
-static gboolean
-has_heading (QuoFold *self,
-             guint32  event)
-{
-  quo_each (const guint32, first, self->outline.breaks)
-    if (*first == event)
-      return TRUE;
-  return FALSE;
-}
-
 /* Simultaneous events of one participant share a row, unless its vector clock counts each, or
  * they are notes, commands or arrivals of different messages, which each have a label. */
 static void
@@ -369,7 +359,6 @@ separate (Builder *builder,
 
   if (is_level || (is_tick && last->tick_y == builder->y) || (is_note && last->note_y == builder->y) ||
       (kind == QUO_EVENT_COMMAND && last->command_y == builder->y) ||
-      (last->arrival_y == builder->y && has_heading (self, event)) ||
       (is_labelled && last->arrival_y == builder->y &&
        !say_the_same (self->trace, last->arrived, send)))
     {

@@ -375,8 +375,8 @@ void
 quo_fold_set_outline (QuoFold        *self,
                       QuoFoldOutline  outline)
 {
-  if (self->outline.story == outline.story && self->outline.breaks == outline.breaks &&
-      self->outline.reasons == outline.reasons && self->outline.has_counts == outline.has_counts)
+  if (self->outline.story == outline.story && self->outline.reasons == outline.reasons &&
+      self->outline.has_counts == outline.has_counts)
     return;
   self->outline = outline;
   quo_fold_extend (self);

@@ -278,6 +278,16 @@ draw_entry (QuoLabels   *self,
     draw_line (self, scene, entry, lines[i], i);
 }
 
+/* Draws a label at once, into a box that the caller has kept free. */
+void
+quo_labels_draw_at (QuoLabels      *self,
+                    QuoScene       *scene,
+                    const QuoLabel *label,
+                    QuoBox          box)
+{
+  draw_entry (self, scene, &(Entry) { *label, .box = box });
+}
+
 static gboolean
 place_tied (QuoLabels *self,
             QuoScene  *scene,

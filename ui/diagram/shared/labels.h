@@ -59,5 +59,9 @@ void       quo_labels_list_dropped (QuoLabels       *self,
                                  GArray             *ret_ids);
 void       quo_labels_draw      (QuoLabels          *self,
                                  QuoScene           *scene);
+void       quo_labels_draw_at   (QuoLabels          *self,
+                                 QuoScene           *scene,
+                                 const QuoLabel     *label,
+                                 QuoBox              box);
 
 G_END_DECLS

@@ -34,6 +34,10 @@ quo_lane_map_transform (const QuoLaneMap *self, double factor, double x, double 
       quo_each (double, place, copy->places)
         *place = factor * *place + across;
     }
+  if (self->rows != NULL)
+    copy->rows = g_array_copy (self->rows);
+  quo_each (QuoMappedRow, row, copy->rows)
+    row->knot.place = factor * row->knot.place + along;
   if (self->layout != NULL)
     g_bytes_ref (self->layout);
   return copy;
@@ -45,6 +49,7 @@ quo_lane_map_free (QuoLaneMap *self)
   g_array_unref (self->knots);
   g_array_unref (self->lanes);
   g_clear_pointer (&self->places, g_array_unref);
+  g_clear_pointer (&self->rows, g_array_unref);
   g_clear_pointer (&self->layout, g_bytes_unref);
   g_free (self);
 }

@@ -14,6 +14,14 @@ typedef struct
   double place;
 } QuoKnot;
 
+/* What identifies a row in an edited run, whose events have other numbers. */
+typedef struct
+{
+  QuoKnot knot;
+  guint kind;
+  guint participant, sender; /* G_MAXUINT: none */
+} QuoMappedRow;
+
 struct _QuoLaneMap
 {
   GArray *knots;    /* of QuoKnot, in order. Times between two are interpolated, so two at one
@@ -26,9 +34,11 @@ struct _QuoLaneMap
   double spacing;
   QuoBox area; /* of the lanes, in view px */
   gboolean is_sideways;
-  GArray *places; /* of double, by lane, if they are not evenly spaced; otherwise NULL */
-  QuoBox axis;    /* in view px; empty if the diagram's strip() locates it */
-  GBytes *layout; /* whatever else the diagram keeps during a drag, or NULL */
+  GArray *places;     /* of double, by lane, if they are not evenly spaced; otherwise NULL */
+  QuoBox axis;        /* in view px; empty if the diagram's strip() locates it */
+  GBytes *layout;     /* whatever else the diagram keeps during a drag, or NULL */
+  GArray *rows;       /* of QuoMappedRow, in order, if each thing has its own row; otherwise NULL */
+  QuoTime dragged_to; /* the rows after this time may move during a drag */
 };
 
 QuoLaneMap *quo_lane_map_transform (const QuoLaneMap *self, double factor, double x, double y);

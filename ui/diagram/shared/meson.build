@@ -18,6 +18,7 @@ diagram_sources += files (
   'playhead.c',
   'roles.c',
   'room.c',
+  'row-list.c',
   'rows.c',
   'run-names.c',
   'selection.c',

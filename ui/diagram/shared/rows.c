@@ -10,6 +10,16 @@
 /* On a frozen scale, further rows of one time share a position. */
 #define SIMULTANEOUS_MAX 64
 
+/* Whether @view draws only some events of @trace. Its time is then not to scale. */
+gboolean
+quo_rows_are_folded (QuoTrace      *trace,
+                     const QuoView *view)
+{
+  return view->lowest != QUO_LEVEL_ROUTINE && view->focus != NULL &&
+         !(view->is_picture && view->is_to_scale && quo_view_is_filtered (view)) &&
+         (view->is_whole || quo_trace_length (trace) <= QUO_ROWS_FOLDED_MAX);
+}
+
 /**
  * quo_rows_make:
  * @fold: (inout): the diagram's fold. It is made when a view first needs it.
@@ -39,9 +49,7 @@ quo_rows_make (QuoRows        *self,
     .row_height = row_px * zoom,
     .until = quo_view_ends_at_time (view) ? view->time : 0,
   };
-  if (view->lowest == QUO_LEVEL_ROUTINE || view->focus == NULL ||
-      (view->is_picture && view->is_to_scale && quo_view_is_filtered (view)) ||
-      (!view->is_whole && quo_trace_length (self->trace) > QUO_ROWS_FOLDED_MAX))
+  if (!quo_rows_are_folded (self->trace, view))
     return;
 
   QuoFoldOptions options = {
@@ -63,19 +71,6 @@ quo_rows_make (QuoRows        *self,
   quo_fold_update (*fold, &options);
   self->fold = *fold;
   self->is_to_scale = FALSE;
-}
-
-/* Where the statement of a sketch begins that @row is part of, content px. */
-static double
-statement_top (const QuoRows *self,
-               guint32        row)
-{
-  guint32 cause = row < quo_rows_count (self)
-                  ? quo_trace_cause (self->trace, quo_rows_event_of (self, row)) : QUO_NO_EVENT;
-
-  if (cause != QUO_NO_EVENT && quo_trace_kind (self->trace, cause) == QUO_EVENT_SEND)
-    row--;
-  return quo_rows_row_y (self, MAX (row, 1) - 1) + self->row_height / 3;
 }
 
 /* Whether @event is drawn, and not only counted. */
@@ -104,11 +99,13 @@ quo_rows_next_shown (const QuoRows *self,
   return self->fold != NULL ? quo_fold_next_shown (self->fold, event) : event;
 }
 
-/* Whether @row holds a count. */
+/* Whether @row has no time of its own, like a count. */
 gboolean
 quo_rows_is_quiet (const QuoRows *self,
                    guint32        row)
 {
+  if (self->list != NULL)
+    return !self->list->at[row].is_timed;
   return self->fold != NULL && quo_fold_row (self->fold, row)->kind != QUO_FOLD_MOMENT;
 }
 
@@ -120,6 +117,8 @@ quo_rows_is_quiet (const QuoRows *self,
 guint32
 quo_rows_count (const QuoRows *self)
 {
+  if (self->list != NULL)
+    return self->list->n;
   return self->fold != NULL ? quo_fold_n_rows (self->fold)
                             : quo_trace_index_n_rows (self->index);
 }
@@ -133,6 +132,8 @@ guint32
 quo_rows_of_event (const QuoRows *self,
                    guint32        event)
 {
+  if (self->list != NULL)
+    return quo_row_list_find (self->list, event);
   return self->fold != NULL ? quo_fold_row_of (self->fold, event)
                             : quo_trace_index_row (self->index, event);
 }
@@ -146,6 +147,8 @@ guint32
 quo_rows_event_of (const QuoRows *self,
                    guint32        row)
 {
+  if (self->list != NULL)
+    return self->list->at[MIN (row, self->list->n)].event;
   if (self->fold == NULL)
     return quo_trace_index_row_event (self->index, row);
   return row < quo_fold_n_rows (self->fold) ? quo_fold_row (self->fold, row)->event
@@ -161,6 +164,8 @@ QuoTime
 quo_rows_row_time (const QuoRows *self,
                    guint32        row)
 {
+  if (self->list != NULL)
+    return self->list->at[MIN (row, self->list->n)].time;
   if (row >= quo_rows_count (self))
     return quo_trace_end (self->trace);
   if (self->fold != NULL && quo_fold_row (self->fold, row)->kind != QUO_FOLD_MOMENT)
@@ -283,6 +288,9 @@ double
 quo_rows_row_y (const QuoRows *self,
                 guint32        row)
 {
+  if (self->list != NULL)
+    return self->list->at[MIN (row, self->list->n)].y;
+
   double y = self->start + offset (self, row) * self->row_height + gaps_until (self, row);
 
   return self->frozen == NULL ? y : self->thaw * y + (1 - self->thaw) * frozen_row_y (self, row);
@@ -307,9 +315,6 @@ quo_rows_gap_y (const QuoRows *self,
 {
   if (self->is_to_scale)
     return quo_rows_time_y (self, gap->at);
-  if (self->is_sketch)
-    return self->start + (offset (self, MAX (gap->row, 1) - 1) + 0.5) * self->row_height
-           + gap->before;
   /* Halfway to the row before, which may be a taller count, but clear of the chips of both. */
   double above = gap->row > 0 ? offset (self, gap->row) - offset (self, gap->row - 1) : 1;
   double rise = (self->fold == NULL ? 0.5 : MIN (above / 2, 0.8)) * self->row_height;
@@ -328,6 +333,8 @@ double
 quo_rows_event_y (const QuoRows *self,
                   guint32        event)
 {
+  if (self->list != NULL)
+    return quo_row_list_event_y (self->list, event);
   if (self->is_to_scale)
     return self->start + quo_trace_time (self->trace, event) / self->ns_per_px;
 
@@ -420,6 +427,8 @@ double
 quo_rows_time_y (const QuoRows *self,
                  QuoTime        time)
 {
+  if (self->list != NULL)
+    return quo_row_list_time_y (self->list, time);
   if (self->is_to_scale)
     return self->start + time / self->ns_per_px;
   if (self->frozen != NULL && self->thaw == 0)
@@ -485,7 +494,7 @@ quo_rows_row_at (const QuoRows *self,
 {
   guint low = 0, high = self->n_gaps;
 
-  if (self->fold != NULL || self->offsets != NULL || self->frozen != NULL)
+  if (self->list != NULL || self->fold != NULL || self->offsets != NULL || self->frozen != NULL)
     return folded_row_at (self, y);
   /* The last gap whose rows begin above @y. */
   while (low < high)
@@ -611,11 +620,8 @@ quo_rows_cut (const QuoRows *self,
 
   if (self->is_to_scale)
     return to;
-  if (self->is_sketch)
-    {
-      best = statement_top (self, quo_rows_row_at (self, to - self->row_height / 3));
-      return best >= from && best <= to ? best : to;
-    }
+  if (self->list != NULL)
+    return quo_row_list_cut (self->list, quo_rows_row_at (self, to), from, to);
   /* Values do not stretch, so a page that has them must be fuller. */
   if (self->seams != NULL)
     from += 0.4 * (to - from);
@@ -650,7 +656,7 @@ guint32
 quo_rows_first_event (const QuoRows *self,
                       const QuoView *view)
 {
-  if (!view->is_picture || view->from <= 0 || self->is_sketch)
+  if (!view->is_picture || view->from <= 0)
     return 0;
   return quo_trace_find (self->trace, view->from - 1);
 }
@@ -777,31 +783,10 @@ quo_rows_narrow (const QuoRows *self,
 {
   if (from > 0)
     strip->from = MIN (quo_rows_time_y (self, from) - margin, strip->to - 2 * margin);
-  if (from > 0 && self->is_sketch)
-    strip->from = statement_top (self, quo_rows_row_at (self, quo_rows_time_y (self, from)));
   if (to < quo_trace_end (self->trace))
     strip->to = MAX (quo_rows_time_y (self, to) + margin, strip->from + 2 * margin);
-  if (self->fold != NULL && quo_fold_is_limited (self->fold) && !self->is_sketch)
+  if (self->fold != NULL && quo_fold_is_limited (self->fold))
     exclude_neighbours (self, from, to, strip);
-}
-
-/* As quo_rows_time_y(), but below all gaps whose time has come, and above the others. */
-double
-quo_rows_cursor_y (const QuoRows *self,
-                   QuoTime        time)
-{
-  double y = quo_rows_time_y (self, time);
-  guint n = 0;
-
-  if (self->is_to_scale)
-    return y;
-  while (n < self->n_gaps && self->gaps[n].at <= time)
-    n++;
-  if (n > 0)
-    y = MAX (y, quo_rows_gap_y (self, &self->gaps[n - 1]) + self->gaps[n - 1].size);
-  if (n < self->n_gaps)
-    y = MIN (y, quo_rows_gap_y (self, &self->gaps[n]));
-  return y;
 }
 
 /* Moves finished rows to the frozen scale of @view, if it has one. */

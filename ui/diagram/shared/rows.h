@@ -4,12 +4,13 @@
 /*
  * Where a moment and an event stand along a time axis, in content px: to scale, or
  * in rows of equal height, with gaps before some rows; or folded, where only what
- * matters has a row.
+ * matters has a row; or as a list of rows says.
  */
 
 #include "diagram/diagram.h"
 #include "diagram/shared/fold.h"
 #include "diagram/shared/lane-map.h"
+#include "diagram/shared/row-list.h"
 
 G_BEGIN_DECLS
 
@@ -48,7 +49,7 @@ struct _QuoRows
   QuoFold       *fold;  /* NULL: every moment has a row */
   QuoRelevance  *relevance; /* or NULL */
   gboolean       is_to_scale;
-  gboolean       is_sketch; /* what a row shows stands above it */
+  const QuoRowList *list; /* has all positions, so that @fold only selects events; or NULL */
   double         ns_per_px;
   double         row_height;
   QuoTime        until; /* the time at which a picture ends, or 0 */
@@ -62,6 +63,8 @@ struct _QuoRows
   double         thaw;
 };
 
+gboolean  quo_rows_are_folded (QuoTrace       *trace,
+                               const QuoView  *view);
 void      quo_rows_make       (QuoRows        *self,
                                QuoTraceIndex  *index,
                                QuoFold       **fold,
@@ -118,8 +121,6 @@ void      quo_rows_narrow     (const QuoRows  *self,
                                QuoTime         to,
                                double          margin,
                                QuoStrip       *strip);
-double    quo_rows_cursor_y   (const QuoRows  *self,
-                               QuoTime         time);
 
 guint32     quo_rows_first_event   (const QuoRows     *self,
                                     const QuoView     *view);

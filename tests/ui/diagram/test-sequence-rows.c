@@ -1,0 +1,403 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The rows of Sequence are true to the trace, leave out no message, and keep their labels apart. */
+
+#include "fixture.h"
+#include "scene-check.h"
+
+#include "base/each.h"
+#include "common/generated.h"
+#include "diagram/shared/lane-map.h"
+#include "scene/scene-private.h"
+#include "sim/describe.h"
+#include "sim/moment.h"
+
+#include <math.h>
+#include <string.h>
+
+/* A longer run is only exported. */
+#define EVENTS_MAX 1500
+
+#define MS QUO_MILLISECOND
+
+/* Where an event touches its lifeline. */
+typedef struct
+{
+  guint32 step;
+  float y;
+} Contact;
+
+static QuoMetrics *metrics;
+
+static guint32
+event_of (const QuoItem *item)
+{
+  return quo_thing_kind (item->id) == QUO_THING_EVENT ? (guint32) quo_thing_index (item->id)
+                                                      : QUO_NO_EVENT;
+}
+
+static gboolean
+has_kind (const Shot *shot, const QuoItem *item, QuoEventKind kind)
+{
+  return event_of (item) != QUO_NO_EVENT
+         && quo_trace_kind (quo_run_trace (shot->run), event_of (item)) == kind;
+}
+
+/* Whether @item is the arrow of the first copy of a message. */
+static gboolean
+is_arrow (const Shot *shot, const QuoItem *item)
+{
+  return has_kind (shot, item, QUO_EVENT_SEND) && item->tail == QUO_HEAD_DOT
+         && !g_str_has_suffix (quo_scene_string (shot->scene, item->title), "duplicate");
+}
+
+static int
+compare_contacts (gconstpointer a, gconstpointer b)
+{
+  const Contact *one = a, *other = b;
+
+  if (one->step != other->step)
+    return one->step < other->step ? -1 : 1;
+  return (one->y > other->y) - (one->y < other->y);
+}
+
+static void
+add_contact (GArray *contacts, QuoTrace *trace, guint32 event, float y)
+{
+  if (event != QUO_NO_EVENT && quo_trace_kind (trace, event) != QUO_EVENT_LOSE)
+    g_array_append_vals (contacts, &(Contact){ quo_event_moment (trace, event), y }, 1);
+}
+
+/* Everything that a step draws on its lifeline is below all that the earlier steps draw there. */
+static void
+check_steps (const Shot *shot)
+{
+  QuoTrace *trace = quo_run_trace (shot->run);
+  g_autoptr (GArray) contacts = g_array_new (FALSE, FALSE, sizeof (Contact));
+  g_autofree Contact *latest
+    = g_new0 (Contact, quo_trace_n_nodes (trace) + quo_trace_n_clients (trace));
+
+  quo_each (const QuoItem, item, shot->scene->items)
+    {
+      const QuoPoint *points = quo_scene_points (shot->scene, item);
+      gboolean is_chip = item->primitive == QUO_PRIMITIVE_RECTANGLE && item->group != 0
+                         && quo_scene_group (shot->scene, item->group)->style == QUO_STYLE_STATE;
+
+      if (is_arrow (shot, item))
+        {
+          add_contact (contacts, trace, event_of (item), points[0].y);
+          add_contact (contacts, trace, quo_trace_peer (trace, event_of (item)),
+                       points[item->n_points - 1].y);
+        }
+      else if (is_chip
+               || (item->primitive == QUO_PRIMITIVE_MARK && !has_kind (shot, item, QUO_EVENT_SEND)))
+        add_contact (contacts, trace, event_of (item), (item->top + item->bottom) / 2);
+    }
+  g_array_sort (contacts, compare_contacts);
+  quo_each (const Contact, contact, contacts)
+    {
+      Contact *before = &latest[quo_trace_node (trace, contact->step)];
+
+      if (before->step != contact->step && before->y >= contact->y)
+        shot_fail (shot, "step %u is not below step %u", contact->step, before->step);
+      *before = *contact;
+    }
+}
+
+static void
+check_operations (const Shot *shot)
+{
+  QuoTrace *trace = quo_run_trace (shot->run);
+  g_autoptr (GPtrArray) bars = g_ptr_array_new ();
+
+  quo_each (QuoItem, item, shot->scene->items)
+    if (has_kind (shot, item, QUO_EVENT_INVOKE) && item->primitive == QUO_PRIMITIVE_RECTANGLE
+        && item->width > 1.05F)
+      g_ptr_array_add (bars, item);
+  quo_each_pointer (const QuoItem, one, bars)
+    quo_each_pointer (const QuoItem, other, bars)
+      if ((one->bottom < other->top) != (quo_trace_peer (trace, event_of (one)) < event_of (other)))
+        shot_fail (shot, "operations %u and %u are in the wrong order", event_of (one),
+                   event_of (other));
+}
+
+/* Every message is drawn once or counted, and has a cross exactly if it was lost. */
+static void
+check_messages (const Shot *shot)
+{
+  QuoTrace *trace = quo_run_trace (shot->run);
+  g_autoptr (GHashTable) drawn = g_hash_table_new (NULL, NULL);
+  guint n_counted = 0, n_sent = 0;
+
+  quo_each (const QuoItem, item, shot->scene->items)
+    {
+      if (item->primitive == QUO_PRIMITIVE_TEXT && quo_thing_kind (item->id) == QUO_THING_QUIET)
+        n_counted
+          += (guint) g_ascii_strtoull (quo_scene_string (shot->scene, item->text), NULL, 10);
+      if (!is_arrow (shot, item))
+        continue;
+
+      guint32 end = quo_trace_peer (trace, event_of (item));
+      gboolean is_lost = end != QUO_NO_EVENT && quo_trace_kind (trace, end) == QUO_EVENT_LOSE;
+
+      if (!g_hash_table_add (drawn, GUINT_TO_POINTER (event_of (item)))
+          || is_lost != (item->head == QUO_HEAD_CROSS))
+        shot_fail (shot, "message %u is drawn twice, or with the wrong fate", event_of (item));
+    }
+  for (guint32 i = 0; i < quo_trace_length (trace); i++)
+    n_sent += quo_trace_kind (trace, i) == QUO_EVENT_SEND;
+  if (g_hash_table_size (drawn) + n_counted != n_sent)
+    shot_fail (shot, "of %u messages, %u are drawn and %u counted", n_sent,
+               g_hash_table_size (drawn), n_counted);
+}
+
+/* Returns the letters and digits of @text, which do not depend on how its lines are broken. */
+static GString *
+append_letters (GString *letters, const char *text)
+{
+  for (; *text != '\0'; text++)
+    if (g_ascii_isalnum (*text))
+      g_string_append_c (letters, *text);
+  return letters;
+}
+
+static void
+free_string (gpointer string)
+{
+  g_string_free (string, TRUE);
+}
+
+/* The label of a message between nodes has the first word of its name in the trace. */
+static void
+check_names (const Shot *shot)
+{
+  QuoTrace *trace = quo_run_trace (shot->run);
+  g_autoptr (GHashTable) labels = g_hash_table_new_full (NULL, NULL, NULL, free_string);
+  g_autoptr (GHashTable) arrows = g_hash_table_new (NULL, NULL);
+
+  quo_each (QuoItem, item, shot->scene->items)
+    {
+      gpointer key = GUINT_TO_POINTER (event_of (item));
+      const QuoItem *arrow = g_hash_table_lookup (arrows, key);
+
+      if (is_arrow (shot, item))
+        g_hash_table_insert (arrows, key, item);
+      if (arrow == NULL || item->primitive != QUO_PRIMITIVE_TEXT)
+        continue;
+
+      float rise = quo_scene_points (shot->scene, arrow)[arrow->n_points - 1].y
+                   - quo_scene_points (shot->scene, item)->y;
+
+      if (!g_hash_table_contains (labels, key))
+        g_hash_table_insert (labels, key, g_string_new (NULL));
+
+      GString *label = append_letters (g_hash_table_lookup (labels, key),
+                                       quo_scene_string (shot->scene, item->text));
+      g_autoptr (GString) head = g_string_new (NULL), detail = g_string_new (NULL),
+                          word = g_string_new (NULL);
+      QuoEvent send;
+
+      quo_trace_read (trace, event_of (item), &send);
+      quo_describe_message_parts (trace, &send, head, detail);
+      append_letters (word, g_strdelimit (head->str, " ", '\0'));
+      /* This is the last line above the arrow. */
+      if (rise > 0 && rise < 10 && send.what < QUO_MESSAGE_REQUEST
+          && strstr (label->str, word->str) == NULL)
+        shot_fail (shot, "message %u, “%s”, is labelled “%s”", send.index, head->str, label->str);
+    }
+}
+
+/* Draws all of @diagram. A width of 0 is the natural one. */
+static QuoScene *
+draw_whole (QuoDiagram *diagram, QuoView view)
+{
+  QuoScene *scene = quo_scene_new (metrics);
+  double width = 0, height = 0;
+
+  view.time = quo_run_end (quo_diagram_run (diagram));
+  quo_diagram_extent (diagram, &view, &width, &height);
+  view.width = ceil (width);
+  quo_diagram_extent (diagram, &view, &width, &height);
+  view.height = ceil (height);
+  quo_diagram_draw (diagram, &view, scene);
+  return scene;
+}
+
+static void
+rows_are_true (guint seed, const char *scenario)
+{
+  static const struct
+  {
+    const char *name;
+    QuoView view;
+  } forms[] = {
+    { "export", { .lowest = QUO_LEVEL_CONTEXT, .is_whole = TRUE, .is_picture = TRUE } },
+    { "pane", { .width = 1066, .lowest = QUO_LEVEL_CONTEXT, .has_buttons = TRUE } },
+    { "pane with every event", { .width = 1066, .has_buttons = TRUE } },
+  };
+  g_autoptr (QuoRun) run = fixture_run (scenario);
+  g_autoptr (QuoDiagram) diagram
+    = quo_diagram_new (quo_diagram_class_find ("sequence"), run, metrics);
+
+  for (guint i = 0; i < (quo_run_n_events (run) <= EVENTS_MAX ? G_N_ELEMENTS (forms) : 1); i++)
+    {
+      g_autoptr (QuoScene) scene = draw_whole (diagram, forms[i].view);
+      g_autofree char *name = g_strdup_printf ("seed %u, %s", seed, forms[i].name);
+      Shot shot = { name, run, scene };
+
+      check_steps (&shot);
+      check_operations (&shot);
+      check_messages (&shot);
+      shot_check_overlaps (&shot);
+      shot_check_clipping (&shot);
+      if (i == 0)
+        check_names (&shot);
+    }
+}
+
+/* Returns the starter of two-phase commit, with @more actions. */
+static QuoRun *
+run_commit (const char *more)
+{
+  g_autofree char *text = g_strdup_printf (
+    "{'quorate': 1, 'protocol': 'two-phase-commit', 'nodes': ['C', 'P1', 'P2'], 'until': '200ms',"
+    " 'network': {'latency': '20ms', 'client-latency': '5ms'},"
+    " 'clients': [{'id': 'alice', 'at': 'C'}],"
+    " 'script': [{'at': '20ms', 'do': 'write', 'client': 'alice', 'value': 1}%s]}",
+    more);
+
+  return fixture_run (text);
+}
+
+/* The main pane of a window of 1366 × 768. */
+static const QuoView pane
+  = { 1066, 520, .time = 200 * MS, .lowest = QUO_LEVEL_CONTEXT, .has_buttons = TRUE };
+
+static const QuoItem *
+find_arrow (QuoScene *scene, const char *glob)
+{
+  quo_each (const QuoItem, item, scene->items)
+    if (item->tail == QUO_HEAD_DOT
+        && g_pattern_match_simple (glob, quo_scene_string (scene, item->title)))
+      return item;
+  g_error ("no arrow matches “%s”", glob);
+}
+
+static float
+head_y (QuoScene *scene, const char *glob)
+{
+  const QuoItem *arrow = find_arrow (scene, glob);
+
+  return quo_scene_points (scene, arrow)[arrow->n_points - 1].y;
+}
+
+static void
+commit_is_level_and_fits (void)
+{
+  g_autoptr (QuoRun) run = run_commit ("");
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("sequence", run);
+  g_autoptr (QuoScene) scene = fixture_draw (diagram, &pane);
+  double width = 0, height = 0;
+  guint n_level = 0;
+
+  quo_diagram_extent (diagram, &pane, &width, &height);
+  g_assert_cmpfloat (height, <=, pane.height);
+  quo_each (const QuoItem, item, scene->items)
+    if (is_arrow (&(Shot){ "pane", run, scene }, item))
+      n_level += quo_scene_points (scene, item)[0].y
+                 == quo_scene_points (scene, item)[item->n_points - 1].y;
+  g_assert_cmpuint (n_level, ==, 10);
+}
+
+static void
+arrow_starts_above_a_fault (void)
+{
+  g_autoptr (QuoRun) run = run_commit (", {'at': '30ms', 'do': 'isolate', 'node': 'P2'}");
+  g_autoptr (QuoScene) scene = fixture_picture ("sequence", run);
+  float fault = fixture_find_text (scene, "isolate P2").y;
+
+  g_assert_cmpfloat (find_arrow (scene, "*PREPARE*P1*")->top, <, fault);
+  g_assert_cmpfloat (head_y (scene, "*PREPARE*P1*"), >, fault);
+}
+
+static guint
+count_events (QuoRun *run, const char *prefix)
+{
+  guint n = 0;
+
+  for (guint32 i = 0; i < quo_run_n_events (run); i++)
+    {
+      g_autoptr (GString) text = g_string_new (NULL);
+      QuoEvent event;
+
+      quo_trace_read (quo_run_trace (run), i, &event);
+      quo_describe_event (quo_run_trace (run), &event, text);
+      n += g_str_has_prefix (text->str, prefix) ? 1 : 0;
+    }
+  return n;
+}
+
+/* Only the coordinator commits, wherever the crash is between its decision and the arrows. */
+static void
+crash_above_commit_blocks (void)
+{
+  g_autoptr (QuoRun) run = run_commit ("");
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("sequence", run);
+  g_autoptr (QuoScene) scene = fixture_draw (diagram, &pane);
+  g_autoptr (QuoLaneMap) map = quo_diagram_map_lanes (diagram, &pane);
+  int top = (int) head_y (scene, "*P2: vote YES*") + 4,
+      bottom = (int) head_y (scene, "*COMMIT*P1*");
+
+  g_assert_cmpint (bottom - top, >, 60);
+  for (int y = top; y < bottom; y += 4)
+    {
+      g_autofree char *crash
+        = g_strdup_printf (", {'at': '%" G_GINT64_FORMAT
+                           "ns', 'do': 'crash', 'node': 'C', 'in-flight': 'lost'}",
+                           quo_lane_map_time (map, y));
+      g_autoptr (QuoRun) crashed = run_commit (crash);
+
+      g_assert_cmpuint (count_events (crashed, "prepared on disk"), ==, 2);
+      g_assert_cmpuint (count_events (crashed, "commit on disk"), ==, 1);
+      g_assert_cmpuint (count_events (crashed, "abort"), ==, 0);
+    }
+}
+
+/* The second PREPARE is dragged from 45 ms to 68 ms. */
+static void
+rows_above_a_drag_stay (void)
+{
+  g_autoptr (QuoRun) run = run_commit ("");
+  g_autoptr (QuoRun) edited
+    = run_commit (", {'at': '26ms', 'do': 'delay', 'message': {'to': 'P2'}, 'by': '23ms'}");
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("sequence", run),
+                         preview = fixture_diagram ("sequence", edited);
+  g_autoptr (QuoLaneMap) map = quo_diagram_map_lanes (diagram, &pane);
+  QuoView view = pane;
+
+  map->dragged_to = 68 * MS;
+  view.frozen = map;
+
+  g_autoptr (QuoScene) before = fixture_draw (diagram, &pane),
+                       during = fixture_draw (preview, &view);
+
+  g_assert_cmpfloat (head_y (during, "*PREPARE*P1*"), ==, head_y (before, "*PREPARE*P1*"));
+  g_assert_cmpfloat (head_y (during, "*P1: vote YES*"), ==, head_y (before, "*P1: vote YES*"));
+  g_assert_cmpfloat_with_epsilon (head_y (during, "*PREPARE*P2*"),
+                                  quo_lane_map_place (map, 68 * MS, 0), 0.1);
+  check_steps (&(Shot){ "preview", edited, during });
+  shot_check_overlaps (&(Shot){ "preview", edited, during });
+}
+
+int
+main (int argc, char **argv)
+{
+  g_test_init (&argc, &argv, NULL);
+  metrics = quo_metrics_new (NULL);
+  generated_add_cases ("/sequence-rows/generated", 24, 160, rows_are_true);
+  g_test_add_func ("/sequence-rows/a-commit-is-level-and-fits", commit_is_level_and_fits);
+  g_test_add_func ("/sequence-rows/an-arrow-starts-above-a-fault", arrow_starts_above_a_fault);
+  g_test_add_func ("/sequence-rows/a-crash-above-commit-blocks", crash_above_commit_blocks);
+  g_test_add_func ("/sequence-rows/rows-above-a-drag-stay", rows_above_a_drag_stay);
+  return g_test_run ();
+}
