@@ -213,6 +213,22 @@ test_sequence_without_roles (void)
   g_assert_cmpint (find (plain, "refuse*"), >=, 0);
 }
 
+static float
+distance_to_disc (QuoScene *scene, QuoPoint point)
+{
+  float least = INFINITY;
+
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    {
+      QuoBox box = quo_scene_get_bounds (scene, i);
+      float radius = box.width / 2;
+
+      if (quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_ELLIPSE)
+        least = fminf (least, hypotf (box.x + radius - point.x, box.y + radius - point.y) - radius);
+    }
+  return least;
+}
+
 static void
 test_many_arrows (void)
 {
@@ -226,6 +242,14 @@ test_many_arrows (void)
   g_autofree char *text = quo_scene_to_text (scene);
 
   g_assert_cmpuint (fixture_count (text, "^ *line message .*head=filled"), ==, 10);
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    {
+      QuoPoint tail, head;
+
+      if (quo_scene_get_style (scene, i) == QUO_STYLE_MESSAGE
+          && quo_scene_get_ends (scene, i, &tail, &head))
+        g_assert_cmpfloat (distance_to_disc (scene, tail), <, 0.5);
+    }
 }
 
 /* Both clients wrote before the leader crashed. */

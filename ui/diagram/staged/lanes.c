@@ -230,7 +230,7 @@ measure_gap (QuoLaneView *self, guint participant, guint32 event, QuoPoint at, d
 {
   quo_each (const QuoLaneMoment, other, self->moments)
     if (other->event == event && has_name (self, other))
-      return QUO_LANES_DISC;
+      return QUO_LANES_DISC / hypot (1, slope);
   quo_each (const QuoTag, tag, self->tags)
     if (tag->kind == QUO_TAG_VALUES && quo_boxes_overlap (&tag->box, &(QuoBox){ at.x, at.y, 1, 1 }))
       return fmin (tag->values.breadth / 2, tag->values.length / fmax (slope, 0.01));
