@@ -113,7 +113,8 @@ round_delay (const QuoGesture *self, const QuoFlight *flight, QuoTime time)
   if (flight->end == QUO_NO_EVENT || time <= flight->sent
       || (time < flight->arrived && quo_trace_obstacle (quo_run_index (self->run), flight) == NULL))
     return time;
-  while (time % step != 0)
+  /* Neighbouring rows may be less than a step apart, and a move must not be rounded away. */
+  while (time % step != 0 || (step > 1 && step > ABS (time - flight->arrived)))
     step /= 10;
   time = flight->arrived + llround ((double) (time - flight->arrived) / (double) step) * step;
   return MAX (time, flight->sent);
