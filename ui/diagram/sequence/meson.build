@@ -7,6 +7,7 @@ diagram_sources += files (
   'decorations.c',
   'events.c',
   'explanation.c',
+  'frame-setup.c',
   'frame.c',
   'headings.c',
   'heads.c',

@@ -178,12 +178,15 @@ quo_sequence_x (const QuoSequenceFrame *frame,
   return frame->track.origin + column * frame->spacing;
 }
 
-/* body.c */
+/* frame-setup.c */
 QuoSequenceFrame quo_sequence_frame_new (QuoSequence   *self,
                                          const QuoView *view,
                                          const QuoRows *rows,
                                          QuoScene      *scene);
 void quo_sequence_frame_begin_layout (QuoSequenceFrame *frame);
+void quo_sequence_fill_track  (QuoSequenceFrame *frame);
+
+/* body.c */
 void quo_sequence_frame_begin (QuoSequenceFrame *frame);
 void quo_sequence_draw_body   (QuoSequenceFrame *frame);
 

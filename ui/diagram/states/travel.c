@@ -2,8 +2,6 @@
 
 /* Where the nodes are while time moves: in their seats, or on their way along a transition. */
 
-#include "diagram/states/travel.h"
-
 #include "diagram/states/states-private.h"
 #include "sim/transaction-roles.h"
 #include "story/pace.h"
@@ -12,20 +10,6 @@
 
 /* So many moves are followed to find the seats. */
 #define MOVES_MAX 2048
-
-/* Tells a States view how fast an animation plays, so that its nodes travel for
- * QUO_TRAVEL_SECONDS. 0 stands for the pace of the window. Other views are not affected. */
-void
-quo_states_set_speed (QuoDiagram *diagram, double ns_per_second)
-{
-  QuoStates *self = quo_diagram_get_state (diagram, &quo_states_diagram);
-
-  if (self == NULL)
-    return;
-  self->all->speed = ns_per_second;
-  for (guint i = 0; i < self->n_machines; i++)
-    self->machines[i]->speed = ns_per_second;
-}
 
 /* Returns the middle of the way to the crashed nodes, or back. */
 static QuoPoint
