@@ -404,8 +404,14 @@ static void
 an_edit_without_effect_says_why (Fixture *fixture, gconstpointer data)
 {
   open_sketch (fixture, "last-writer-wins", "sequence");
-  gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.act", "s",
-                              "{\"do\": \"skew\", \"node\": \"A\", \"by\": \"50ms\"}");
+
+  /* As on a lane, this fault has its own time. */
+  g_autofree char *end = quo_time_format (quo_document_end (fixture->document));
+  g_autofree char *skew
+    = g_strdup_printf ("{\"at\": \"%s\", \"do\": \"skew\", \"node\": \"A\", \"by\": \"50ms\"}",
+                       end);
+
+  gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.act", "s", skew);
   wait_until (shows (fixture->window, "has no effect: nothing happens after it"));
   starter_check_edits (fixture, 1);
   g_assert_false (shows (fixture->window, "has no effect"));

@@ -181,6 +181,9 @@ large_text_fits_800_by_600 (Fixture *fixture, gconstpointer data)
 static void
 diagrams_follow_the_size_of_text (Fixture *fixture, gconstpointer data)
 {
+  /* Text of this size leaves no room for a companion. */
+  show_views (fixture->window, "network", NULL);
+
   const QuoView *view = quo_diagram_view_view (view_of (fixture, 0));
   double width = view->width;
 

@@ -138,7 +138,7 @@ quo_run_page_set_layout (QuoRunPage *self, QuoLayout layout)
   /* GTK 4.8 never frees a widget that has the focus while two of its ancestors are hidden. */
   quo_run_page_focus_picture (self);
   quo_run_page_adopt_lesson_view (self);
-  if (self->is_free)
+  if (self->is_play)
     quo_run_page_set_main_view (self, quo_pane_view (self->left));
   quo_run_page_hide_text (self);
   quo_run_page_leave_answer (self);
