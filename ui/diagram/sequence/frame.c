@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Coordinates within one frame of a sequence diagram. */
+/* Coordinates within one frame of a sequence diagram, and what lies within its limits. */
 
 #include "diagram/sequence/sequence-private.h"
 
@@ -79,4 +79,20 @@ quo_sequence_draw_label (const QuoSequenceFrame *frame,
 {
   if (box.y >= frame->head - 0.5 && quo_sequence_sees_box (frame, box))
     quo_labels_draw_at (frame->self->labels, frame->scene, label, box);
+}
+
+/* Takes the lines of @stop. It is dropped if it lies outside the period that is drawn. */
+void
+quo_sequence_add_stop (QuoSequence *self,
+                       QuoStop      stop)
+{
+  const QuoLayoutKey *key = &self->key;
+  gboolean is_outside = key->is_picture &&
+                        (stop.at < key->from || (key->to > 0 && stop.at > key->to));
+  gboolean needs_event = stop.follows || stop.kind == QUO_STOP_LINE;
+
+  if (is_outside || stop.event + (needs_event ? 1 : 0) > key->end)
+    g_strfreev (stop.lines);
+  else
+    g_ptr_array_add (self->stops, g_memdup2 (&stop, sizeof stop));
 }

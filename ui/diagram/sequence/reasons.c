@@ -20,14 +20,6 @@
 #define WIDTH_MAX   460.0
 #define BRACKET_GAP 16.0 /* from its lifeline */
 
-gboolean
-quo_sequence_has_reasons (QuoSequence *self, const QuoView *view)
-{
-  return self->explanation != NULL && self->explanation->reasons != NULL
-         && self->explanation->reasons->len > 0 && quo_sequence_explains (view)
-         && quo_sequence_has_labels (self, view);
-}
-
 static const QuoStaleInterval *
 find_stale_interval (const QuoSequenceFrame *frame)
 {

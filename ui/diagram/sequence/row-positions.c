@@ -283,3 +283,18 @@ quo_sequence_cursor_y (QuoSequence *self, const QuoView *view, const QuoRows *ro
 
   return top + CLAMP (share, 0, 1) * (bottom - top);
 }
+
+/* Returns where the rows and the boxes in the margin end, px. */
+double
+quo_sequence_content_end (QuoSequence *self, const QuoView *view, const QuoRows *rows)
+{
+  double end = quo_sequence_foot (self, view)
+               + (quo_view_ends_at_time (view) ? quo_sequence_cursor_y (self, view, rows)
+                                               : quo_rows_end_y (rows));
+
+  if (quo_sequence_margin (self, view) <= 0)
+    return end;
+  /* A picture moves its last boxes up. */
+  return MAX (end,
+              view->is_picture ? self->head + quo_sequence_boxes_height (self) : self->story_end);
+}

@@ -225,6 +225,7 @@ void quo_sequence_light       (gpointer          data,
                                QuoStyle          style);
 
 /* frame.c */
+void quo_sequence_add_stop   (QuoSequence *self, QuoStop stop);
 guint32  quo_sequence_skip_crowd   (const QuoSequenceFrame *frame,
                                     guint32                 event);
 guint32  quo_sequence_next         (const QuoSequenceFrame *frame,
@@ -263,7 +264,6 @@ void     quo_sequence_draw_messages (QuoSequenceFrame       *frame);
 void     quo_sequence_draw_density  (QuoSequenceFrame       *frame);
 
 /* reasons.c */
-gboolean quo_sequence_has_reasons     (QuoSequence *self, const QuoView *view);
 void quo_sequence_add_reasons         (QuoSequenceFrame *frame);
 void quo_sequence_draw_reason         (QuoSequenceFrame *frame, const QuoStop *stop);
 void quo_sequence_draw_stale_label    (QuoSequenceFrame *frame, const QuoStop *stop);
@@ -287,11 +287,15 @@ void quo_sequence_draw_labels  (QuoSequenceFrame *frame);
 void quo_sequence_list_rows (QuoSequenceFrame *frame);
 
 /* row-positions.c */
+double   quo_sequence_content_end  (QuoSequence   *self,
+                                    const QuoView *view,
+                                    const QuoRows *rows);
 void   quo_sequence_position (QuoSequence *self, const QuoView *view, const QuoRows *rows);
 void   quo_sequence_map_rows (QuoSequence *self, QuoLaneMap *map);
 double quo_sequence_cursor_y (QuoSequence *self, const QuoView *view, const QuoRows *rows);
 
 /* sizes.c */
+gboolean quo_sequence_has_reasons (QuoSequence *self, const QuoView *view);
 gboolean quo_sequence_is_short (QuoSequence *self);
 gboolean quo_sequence_is_slanted (QuoSequence *self, const QuoView *view);
 gboolean quo_sequence_is_sketch (QuoSequence *self, const QuoView *view);
@@ -313,13 +317,9 @@ double   quo_sequence_column_width (QuoSequence   *self,
                                     const QuoView *view);
 double   quo_sequence_foot         (QuoSequence   *self,
                                     const QuoView *view);
-double   quo_sequence_content_end  (QuoSequence   *self,
-                                    const QuoView *view,
-                                    const QuoRows *rows);
 
 /* stops.c */
 void quo_stop_free           (gpointer stop);
-void quo_sequence_add_stop   (QuoSequence *self, QuoStop stop);
 void quo_sequence_make_stops (QuoSequenceFrame *frame);
 void quo_sequence_draw_stops (QuoSequenceFrame *frame);
 

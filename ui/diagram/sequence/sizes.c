@@ -271,21 +271,6 @@ quo_sequence_foot (QuoSequence *self, const QuoView *view)
   return has_legend ? LEGEND_ROOM : QUO_SEQUENCE_RIGHT_ROOM;
 }
 
-/* Returns where the rows and the boxes in the margin end, px. */
-double
-quo_sequence_content_end (QuoSequence *self, const QuoView *view, const QuoRows *rows)
-{
-  double end = quo_sequence_foot (self, view)
-               + (quo_view_ends_at_time (view) ? quo_sequence_cursor_y (self, view, rows)
-                                               : quo_rows_end_y (rows));
-
-  if (quo_sequence_margin (self, view) <= 0)
-    return end;
-  /* A picture moves its last boxes up. */
-  return MAX (end,
-              view->is_picture ? self->head + quo_sequence_boxes_height (self) : self->story_end);
-}
-
 /* Whether the rows make room for values. A step that is short of room has them in its heads. */
 gboolean
 quo_sequence_has_chips (QuoSequence *self, const QuoView *view, const QuoRows *rows)
@@ -302,4 +287,12 @@ quo_sequence_has_chips (QuoSequence *self, const QuoView *view, const QuoRows *r
     return rows->fold != NULL && n <= WINDOW_EVENTS_MAX;
   /* The picture of a short run shows every value. */
   return n <= PICTURE_EVENTS_MAX || (rows->fold != NULL && self->chips->steps.are_subject);
+}
+
+gboolean
+quo_sequence_has_reasons (QuoSequence *self, const QuoView *view)
+{
+  return self->explanation != NULL && self->explanation->reasons != NULL
+         && self->explanation->reasons->len > 0 && quo_sequence_explains (view)
+         && quo_sequence_has_labels (self, view);
 }

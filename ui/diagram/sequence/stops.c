@@ -26,22 +26,6 @@ quo_stop_free (gpointer data)
   g_free (stop);
 }
 
-/* Takes the lines of @stop. It is dropped if it lies outside the period that is drawn. */
-void
-quo_sequence_add_stop (QuoSequence *self,
-                       QuoStop      stop)
-{
-  const QuoLayoutKey *key = &self->key;
-  gboolean is_outside = key->is_picture &&
-                        (stop.at < key->from || (key->to > 0 && stop.at > key->to));
-  gboolean needs_event = stop.follows || stop.kind == QUO_STOP_LINE;
-
-  if (is_outside || stop.event + (needs_event ? 1 : 0) > key->end)
-    g_strfreev (stop.lines);
-  else
-    g_ptr_array_add (self->stops, g_memdup2 (&stop, sizeof stop));
-}
-
 /* A fault or a repair stands out among the actions. Red is kept for wrong results. */
 static QuoStyle
 action_style (const char *id)
