@@ -370,15 +370,16 @@ fit_cards (const QuoDeck *self, QuoSeating *seating, double most)
   return TRUE;
 }
 
-/* Puts the cards in one column if they keep their rows there. Returns whether so. */
+/* Puts the cards in one column if they keep their rows there, with text of at least @least px.
+ * Returns whether so. */
 static gboolean
-stack_cards (const QuoDeck *self, QuoSeating *seating)
+stack_cards (const QuoDeck *self, QuoSeating *seating, double least)
 {
   QuoSeating column = { 0 };
 
   for (guint i = 0; i < self->n_nodes; i++)
     column.places[i] = quo_glyph_point (0.5, i / fmax (self->n_nodes - 1, 1));
-  if (!fit_cards (self, &column, self->seated.unit_max) || column.level >= 2)
+  if (!fit_cards (self, &column, self->seated.unit_max) || column.level >= 2 || column.unit < least)
     return FALSE;
   *seating = column;
   return TRUE;
@@ -402,9 +403,11 @@ quo_deck_seat (QuoDeck *self, gboolean keeps_size)
   gboolean fits = (!quo_deck_is_editable (self) || fix_centers (self, seating))
                   && fit_cards (self, seating, self->seated.unit_max);
 
-  /* The rows of a lesson matter more than its shape. */
+  /* The rows of a lesson matter more than its shape, and so does the size of its text on a phone. */
   if (self->is_lesson && (!fits || seating->level >= 2))
-    fits |= stack_cards (self, seating);
+    fits |= stack_cards (self, seating, 0);
+  else if (quo_deck_is_on_phone (self) && seating->unit < QUO_UNIT_LESSON)
+    stack_cards (self, seating, QUO_UNIT_LESSON);
   /* Pinned cards are no larger than in the standard arrangement, so that a drag keeps their size. */
   if (self->seated.is_pinned && pin_centers (self, &pinned)
       && fit_cards (self, &pinned, fits ? seating->unit : QUO_UNIT_MIN))
