@@ -42,10 +42,12 @@ static const guint8 rings[QUO_DECK_NODES][2][QUO_DECK_NODES] = {
   { { 0, 50, 100, 100, 100, 80, 20, 0, 0 }, { 0, 0, 0, 33, 67, 100, 100, 67, 33 } },
 };
 
+/* Whether a lesson turns its arrangement for a phone. The bands of quorums need theirs in a row. */
 gboolean
-quo_deck_is_on_phone (const QuoDeck *self)
+quo_deck_is_upright (const QuoDeck *self)
 {
-  return self->is_lesson && self->seated.width < PHONE_WIDTH;
+  return self->is_lesson && self->seated.width < PHONE_WIDTH
+         && (self->surveyed.parts & QUO_CARD_QUORUM) == 0;
 }
 
 static gboolean
@@ -79,7 +81,7 @@ standard_place (const QuoDeck *self, guint rank)
   g_assert (rank < n && n <= QUO_DECK_NODES);
   if (quo_deck_is_column (self))
     return quo_glyph_point (0, rank);
-  if (self->surveyed.is_narrow || quo_deck_is_on_phone (self))
+  if (self->surveyed.is_narrow || quo_deck_is_upright (self))
     return transpose (place_in_two_rows (rank, n));
   if (self->seated.height < ROW_HEIGHT)
     return quo_glyph_point (rank, 0);
@@ -132,7 +134,7 @@ quo_deck_choose_places (const QuoDeck *self, QuoPoint ret_places[QUO_DECK_NODES]
     {
       QuoPoint place = quo_glyph_point (self->seated.x[i], self->seated.y[i]);
 
-      ret_places[i] = quo_deck_is_on_phone (self) ? transpose (place) : place;
+      ret_places[i] = quo_deck_is_upright (self) ? transpose (place) : place;
     }
   normalize (ret_places, self->n_nodes);
   if (has_shape && !self->seated.is_pinned && !self->surveyed.is_narrow
@@ -152,8 +154,8 @@ find_client_edge (const QuoDeck *self, const QuoPoint *places, guint node)
 
   for (guint i = 0; i < self->n_nodes; i++)
     n_in_line += places[i].x == own.x;
-  /* A long column needs all the height. */
-  if (self->n_nodes > 2 && n_in_line == self->n_nodes)
+  /* A column needs all the height. */
+  if (self->n_nodes > 1 && n_in_line == self->n_nodes)
     return 1U << LEFT;
   for (guint i = 0; i < self->n_nodes; i++)
     if (i != node && fabsf (places[i].y - own.y) < SAME_ROW)

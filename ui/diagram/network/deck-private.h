@@ -261,7 +261,7 @@ quo_deck_small (const QuoDeck *self)
 }
 
 /* arrangement.c */
-gboolean quo_deck_is_on_phone (const QuoDeck *self);
+gboolean quo_deck_is_upright (const QuoDeck *self);
 void quo_deck_choose_places (const QuoDeck *self, QuoPoint ret_places[QUO_DECK_NODES]);
 QuoBox quo_deck_narrow_area (const QuoDeck *self);
 gboolean quo_deck_spread (const QuoDeck *self, QuoSeating *seating, QuoPoint size);

@@ -406,7 +406,7 @@ quo_deck_seat (QuoDeck *self, gboolean keeps_size)
   /* The rows of a lesson matter more than its shape, and so does the size of its text on a phone. */
   if (self->is_lesson && (!fits || seating->level >= 2))
     fits |= stack_cards (self, seating, 0);
-  else if (quo_deck_is_on_phone (self) && seating->unit < QUO_UNIT_LESSON)
+  else if (quo_deck_is_upright (self) && seating->unit < QUO_UNIT_LESSON)
     stack_cards (self, seating, QUO_UNIT_LESSON);
   /* Pinned cards are no larger than in the standard arrangement, so that a drag keeps their size. */
   if (self->seated.is_pinned && pin_centers (self, &pinned)
