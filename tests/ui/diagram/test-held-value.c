@@ -35,8 +35,9 @@ count_texts (const char *id,
                    /* Lanes repeat the values only once they are scrolled. */
                    .x = g_str_equal (id, "space-time"), .y = g_str_equal (id, "sequence") };
   g_autofree char *scene = fixture_draw_text (diagram, &view);
-  g_autofree char *pattern = g_strdup_printf ("^ *text %s.*\"%s\"",
-                                              quo_diagram_class (diagram)->rows ? "text" : "", text);
+  g_autofree char *pattern = g_strdup_printf ("^ *text %s.*\"%s%s\"",
+                                              quo_diagram_class (diagram)->rows ? "text" : "",
+                                              g_str_equal (id, "sequence") ? "Now: " : "", text);
   g_autofree char *row = g_strdup_printf ("^group node .*, %s[,\" ]", text);
 
   guint n_rows = g_str_equal (id, "network") ? fixture_count (scene, row) : 0;

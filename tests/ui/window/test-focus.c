@@ -71,7 +71,8 @@ has_label (Fixture *fixture, QuoTime from, QuoTime to)
 static gboolean
 labels_write (Fixture *fixture)
 {
-  return has_label (fixture, 200 * MS, 240 * MS);
+  /* The acknowledgement that commits it comes later. It is heavy, and so always has a label. */
+  return has_label (fixture, 200 * MS, 205 * MS);
 }
 
 static gboolean

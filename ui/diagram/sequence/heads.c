@@ -158,6 +158,24 @@ prefer_difference (QuoSequence *self, QuoHeldValue *held)
     }
 }
 
+/* Above the chips of a pane, a bare value would read as the lifeline's first one. */
+static char *
+describe_held_value (QuoSequenceFrame *frame, QuoHeldValue *held, guint node, double room)
+{
+  QuoSequence *self = frame->self;
+  g_autofree char *value
+    = quo_held_value_fit_whole (held, self->replay, node, self->metrics, QUO_FONT_SMALL, room);
+
+  if (value == NULL || !frame->track.has_chips || frame->view->is_picture)
+    return g_steal_pointer (&value);
+
+  g_autofree char *current = g_strconcat (_ ("Now"), C_ ("after a name", ": "), value, NULL);
+
+  return quo_glyph_width (frame->scene, QUO_FONT_SMALL, current) <= room
+           ? g_steal_pointer (&current)
+           : g_steal_pointer (&value);
+}
+
 /* Draws the strip with the names, which stays at the top. */
 void
 quo_sequence_draw_heads (QuoSequenceFrame *frame)
@@ -190,8 +208,7 @@ quo_sequence_draw_heads (QuoSequenceFrame *frame)
       if (c % every != 0)
         continue;
       if (has_values && participant < quo_trace_n_nodes (self->trace))
-        value = quo_held_value_fit_whole (&held, self->replay, participant, self->metrics,
-                                          QUO_FONT_SMALL, room);
+        value = describe_held_value (frame, &held, participant, room);
       draw_head (frame, participant, room, value);
     }
 }
