@@ -122,9 +122,15 @@ progress_survives_an_inserted_step (Fixture *fixture, gconstpointer data)
   g_assert_cmpint (quo_settings_get_int (settings, "current-lesson-step"), ==, 7);
 }
 
-/* Returns the head of the first arrow between two participants. */
+/* Returns the head of the first arrow between two participants. @ret_send is where the time of its
+ * sending is, which may be above its row. */
 static QuoPoint
-find_arrow (QuoDiagramView *view, QuoTrace *trace, guint from, guint to, QuoPoint *ret_tail)
+find_arrow (QuoDiagramView *view,
+            QuoTrace *trace,
+            guint from,
+            guint to,
+            QuoPoint *ret_tail,
+            QuoPoint *ret_send)
 {
   QuoScene *scene = quo_diagram_view_scene (view);
   QuoPoint head;
@@ -136,7 +142,10 @@ find_arrow (QuoDiagramView *view, QuoTrace *trace, guint from, guint to, QuoPoin
       {
         quo_trace_read (trace, (guint32) quo_thing_index (quo_scene_get_id (scene, i)), &send);
         if (send.kind == QUO_EVENT_SEND && send.node == from && send.to == to)
-          return head;
+          {
+            g_assert_true (quo_gesture_lane_point (view, from, send.time, ret_send));
+            return head;
+          }
       }
   g_error ("There is no arrow from %u to %u", from, to);
 }
@@ -146,16 +155,16 @@ static void
 drag_arrow (Fixture *fixture, guint from, guint to, gboolean is_head, QuoTime time)
 {
   QuoDiagramView *view = find (fixture, QUO_TYPE_DIAGRAM_VIEW);
-  QuoPoint tail, target;
+  QuoPoint tail, send, target;
 
   hands_rest (view);
 
-  QuoPoint head
-    = find_arrow (view, quo_run_trace (quo_document_run (fixture->document)), from, to, &tail);
+  QuoPoint head = find_arrow (view, quo_run_trace (quo_document_run (fixture->document)), from, to,
+                              &tail, &send);
   QuoPoint start = is_head ? head : tail;
 
   g_assert_true (quo_gesture_lane_point (view, to, time, &target));
-  hands_drag (view, start.x, start.y, start.x, target.y);
+  hands_drag (view, start.x, start.y, start.x, is_head ? target.y : tail.y + target.y - send.y);
   hands_release (view);
   wait_while (quo_document_is_previewing (fixture->document));
   quo_document_wait (fixture->document);

@@ -168,11 +168,12 @@ quo_run_page_show_play (QuoRunPage *self, gboolean is_free)
   const char *text = is_exercise     ? quo_scenario_task (scenario)->text
                      : is_playground ? quo_scenario_question (scenario)
                                      : NULL;
+  gboolean is_starting = is_play && (!was_play || quo_document_run (self->document) == NULL);
 
   if (was_play && !is_play)
     restore_speed (self);
   self->is_play = is_play;
-  if (is_play && (!was_play || quo_document_run (self->document) == NULL))
+  if (is_starting)
     arrange_panes (self, find_second_view (scenario));
   else if (was_play && !is_play && is_free)
     quo_run_page_set_pane_visible (self, self->right, FALSE);
@@ -181,6 +182,10 @@ quo_run_page_show_play (QuoRunPage *self, gboolean is_free)
   gtk_widget_set_visible (question, text != NULL && *text != '\0');
   quo_pane_set_playing (self->left, is_play);
   quo_pane_set_playing (self->right, is_play);
+  /* A diagram of the whole run would bury the arrows to be dragged under its heartbeats. */
+  if (is_starting)
+    quo_diagram_view_set_folded (quo_pane_diagram_view (self->left),
+                                 quo_scenario_task_view (scenario) != NULL);
   quo_draft_set_playing (QUO_DRAFT (self->document), is_play);
   quo_player_set_pace (self->player,
                        is_exercise     ? quo_exercise_bar_pace
