@@ -86,10 +86,11 @@ make_label (const RowComposer *self, QuoLabel label, double width, double x, int
       g_autofree char *line = g_strdelimit (g_strdup (label.text), "\n", ' ');
       double room = fmax (width, room_to_edge (frame, x, direction));
 
-      label.text = text = sequence->is_measured
-                            ? quo_mark_wrap_words (&frame->track.notation, label.font, line,
-                                                   width - 2, fmin (room - width, WIDTH_MIN))
-                            : quo_metrics_fit (sequence->metrics, label.font, 0, line, width - 2);
+      text = sequence->is_measured
+               ? quo_mark_wrap_words (&frame->track.notation, label.font, line, width - 2,
+                                      fmin (room - width, WIDTH_MIN))
+               : quo_metrics_fit (sequence->metrics, label.font, 0, line, width - 2);
+      label.text = text;
       own = quo_labels_width (sequence->labels, &label);
     }
   label.text = g_string_chunk_insert_const (sequence->texts, label.text);
