@@ -49,6 +49,14 @@ arrange_panes (QuoRunPage *self, const char *view)
   self->active = self->left;
 }
 
+static void
+show_question (GtkWidget *question, const char *text, gboolean is_exercise)
+{
+  gtk_label_set_text (GTK_LABEL (question), text != NULL ? text : "");
+  quo_set_css_class (question, "goal", is_exercise);
+  gtk_widget_set_visible (question, text != NULL && *text != '\0');
+}
+
 /* The speed of a playground or an exercise is not a preference. */
 static void
 store_speed (QuoRunPage *self)
@@ -177,9 +185,7 @@ quo_run_page_show_play (QuoRunPage *self, gboolean is_free)
     arrange_panes (self, find_second_view (scenario));
   else if (was_play && !is_play && is_free)
     quo_run_page_set_pane_visible (self, self->right, FALSE);
-  gtk_label_set_text (GTK_LABEL (question), text != NULL ? text : "");
-  quo_set_css_class (question, "goal", is_exercise);
-  gtk_widget_set_visible (question, text != NULL && *text != '\0');
+  show_question (question, text, is_exercise);
   quo_pane_set_playing (self->left, is_play);
   quo_pane_set_playing (self->right, is_play);
   /* A diagram of the whole run would bury the arrows to be dragged under its heartbeats. */
