@@ -401,6 +401,15 @@ def restart_shows_no_role_of_an_earlier_transaction():
     assert 'aborted' in ' '.join(texts) and 'committed' not in texts, texts
 
 
+def write_without_a_quorum_is_not_called_committed():
+    source = scripted('quorum-store',
+                      [{'at': '10ms', 'do': 'crash', 'node': node} for node in 'BC']
+                      + [{'at': '20ms', 'do': 'write', 'client': 'uma', 'key': 'x', 'value': '1'}],
+                      nodes=['A', 'B', 'C'], clients=[{'id': 'uma', 'at': 'A'}])
+    texts = Picture(source, '--view=sequence').texts
+    assert 'stored' in texts and 'committed' not in texts, texts
+
+
 def coordinator_shows_no_value():
     picture = Picture('two-phase-commit-write-skew', '--view=sequence', '--at=221ms')
     lanes = {round(float(element.get('x')) * picture.scale)
@@ -1061,7 +1070,7 @@ sys.exit(run_claims('/app/figure-options', [
     panels_leave_no_gaps, excerpt_names_the_steps_that_it_draws,
     pending_operations_end_at_the_moment, small_pictures_keep_their_diagram,
     figure_panels_start_with_the_run, legend_of_panels_has_what_they_use,
-    names_that_look_like_labels_stay_whole,
+    names_that_look_like_labels_stay_whole, write_without_a_quorum_is_not_called_committed,
     labels_tell_identities_apart, stored_default_is_for_the_plain_export,
     (passing_history_shows_successes, 0), (passing_history_shows_successes, 3),
 ]))

@@ -386,6 +386,15 @@ quo_mark_break (const QuoNotation *lanes, double axis, double along)
     }
 }
 
+/* Many protocols never commit, so a value is called committed only beside uncommitted ones. */
+static const char *
+name_value_key (guint key, guint keys, const char *name)
+{
+  if (key == QUO_LEGEND_STORED && (keys & QUO_LEGEND_PENDING) == 0)
+    return C_ ("stored value", "stored");
+  return g_dpgettext2 (GETTEXT_PACKAGE, "stored value", name);
+}
+
 /**
  * quo_mark_legend:
  * @lanes: without a scene, the legend is only measured
@@ -424,8 +433,8 @@ quo_mark_legend (const QuoNotation *lanes, guint keys, QuoPoint left)
         continue;
 
       gboolean is_value = key >= QUO_LEGEND_STORED && key != QUO_LEGEND_LOCK;
-      const char *text = is_value ? g_dpgettext2 (GETTEXT_PACKAGE, "stored value", entries[i].text)
-                                  : _ (entries[i].text);
+      const char *text
+        = is_value ? name_value_key (key, keys, entries[i].text) : _ (entries[i].text);
       QuoValueMark value = { .kind = entries[i].kind, .text = _ ("value") };
       QuoPoint chip = quo_mark_values_size (lanes, &value, 1);
       float width = key == QUO_LEGEND_LOCK ? 12 : is_value ? chip.x : 30;
