@@ -72,11 +72,14 @@ open_bundled (Fixture *fixture, const char *name)
 static QuoDiagramView *
 show_view (Fixture *fixture, const char *id)
 {
-  QuoPane *pane = quo_run_page_pane (quo_window_page (fixture->window), 0);
+  QuoRunPage *page = quo_window_page (fixture->window);
+  /* Algorithm opens beside the main diagram. */
+  QuoPane *pane = quo_run_page_pane (page, g_str_equal (id, "algorithm") ? 1 : 0);
   QuoDiagramView *view = quo_pane_diagram_view (pane);
 
   g_test_message ("%s", id);
-  quo_pane_set_view (pane, id);
+  quo_pane_set_view (quo_run_page_pane (page, 0), id);
+  wait_until_idle (fixture->window);
   g_assert_cmpstr (quo_diagram_view_diagram_class (view)->id, ==, id);
   g_assert_nonnull (quo_diagram_view_diagram (view));
   quo_diagram_view_fit (view);
@@ -135,6 +138,8 @@ every_view_pans_and_zooms (Fixture *fixture, gconstpointer data)
   for (guint i = 0; i < G_N_ELEMENTS (names); i++)
     {
       open_bundled (fixture, names[i]);
+      /* Alone, a store with one key would fit at every zoom and have no room to pan. */
+      quo_run_page_show_beside (quo_window_page (fixture->window), "algorithm");
       quo_document_set_time (fixture->document, quo_document_end (fixture->document));
       for (guint k = 0; quo_diagram_pane_class (k) != NULL; k++)
         if (quo_diagram_pane_class (k)->is_offered (quo_document_run (fixture->document))
