@@ -51,11 +51,20 @@ typedef struct
   gboolean is_decision; /* it also begins when the node that began the round commits or aborts */
 } QuoPhaseSpec;
 
+/* An injected bug that can take a transition without its trigger. The members are ids. */
+typedef struct
+{
+  const char *bug; /* NULL ends a table */
+  const char *trigger;
+  const char *from; /* the role that the transition leaves; NULL for any */
+} QuoBypassSpec;
+
 typedef struct
 {
   const char *protocol;
-  const QuoBriefSpec *briefs; /* within a step, the first that applies is used */
-  const QuoPhaseSpec *phases; /* in the order in which a round passes them; or NULL */
+  const QuoBriefSpec *briefs;    /* within a step, the first that applies is used */
+  const QuoPhaseSpec *phases;    /* in the order in which a round passes them; or NULL */
+  const QuoBypassSpec *bypasses; /* or NULL */
 } QuoCommentary;
 
 extern const QuoCommentary quo_best_effort_commentary;

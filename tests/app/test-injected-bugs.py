@@ -60,6 +60,23 @@ def every_view_names_the_bug():
     assert 'Injected' not in drawn('correct.svg')
 
 
+def states_credit_no_trigger_that_a_bug_bypasses():
+    for protocol, bug, trigger in [
+            ('raft', 'lead-without-majority', 'majority of votes'),
+            ('two-phase-commit', 'commit-on-first-vote', 'all YES'),
+            ('two-phase-commit', 'commit-on-timeout', 'COMMIT'),
+            ('three-phase-commit', 'skip-precommit', 'COMMIT'),
+            ('paxos', 'count-old-votes', 'quorum of votes'),
+            ('paxos-commit', 'abort-on-timeout', 'any instance chooses Aborted'),
+            ('primary-backup', 'promote-any', 'enough promises, newest log'),
+            ('chandy-lamport', 'one-marker-ends', 'last marker')]:
+        Path('new.json').write_text(cli('new', protocol).out, encoding='utf-8')
+        cli('export', 'new.json', '--set', f'fault={bug}', '--view', 'states', '-o', 'states.svg')
+        contains(drawn('states.svg'), f'{trigger} or injected bug')
+    call('export', '--view', 'states', '-o', 'states.svg', fault='ack-before-sync')
+    assert 'or injected bug' not in drawn('states.svg')
+
+
 def every_kind_of_export_names_the_bug():
     for options in (['--hide', 'title', '--caption', 'Mine'], ['--at', '50ms,100ms'],
                     ['--view', 'network', '--size', 'slide'], ['--steps', '--to', '40ms'],
@@ -90,4 +107,4 @@ if __name__ == '__main__':
         text_reports_name_the_bug, structured_reports_name_all_bugs,
         a_sweep_over_bugs_names_them_by_row, every_view_names_the_bug,
         every_kind_of_export_names_the_bug, a_lesson_names_the_bug_only_in_the_setting_that_has_it,
-        conversions_name_the_bug]))
+        conversions_name_the_bug, states_credit_no_trigger_that_a_bug_bypasses]))

@@ -16,4 +16,10 @@ static const QuoBriefSpec briefs[] = {
   { 0 },
 };
 
-const QuoCommentary quo_chandy_lamport_commentary = { "chandy-lamport", briefs };
+static const QuoBypassSpec bypasses[] = {
+  { "one-marker-ends", "last marker" },
+  { NULL },
+};
+
+const QuoCommentary quo_chandy_lamport_commentary
+  = { "chandy-lamport", briefs, .bypasses = bypasses };

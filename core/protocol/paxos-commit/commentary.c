@@ -23,4 +23,12 @@ static const QuoPhaseSpec phases[] = {
   { NULL },
 };
 
-const QuoCommentary quo_paxos_commit_commentary = { "paxos-commit", briefs, phases };
+static const QuoBypassSpec bypasses[] = {
+  { "abort-on-timeout", "any instance chooses Aborted" },
+  { "small-quorum", "any instance chooses Aborted" },
+  { "small-quorum", "all instances choose Prepared" },
+  { NULL },
+};
+
+const QuoCommentary quo_paxos_commit_commentary
+  = { "paxos-commit", briefs, phases, .bypasses = bypasses };

@@ -20,4 +20,9 @@ static const QuoPhaseSpec phases[] = {
   { NULL },
 };
 
-const QuoCommentary quo_paxos_commentary = { "paxos", briefs, phases };
+static const QuoBypassSpec bypasses[] = {
+  { "count-old-votes", "quorum of votes" },
+  { NULL },
+};
+
+const QuoCommentary quo_paxos_commentary = { "paxos", briefs, phases, .bypasses = bypasses };

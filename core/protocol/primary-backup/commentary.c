@@ -57,4 +57,10 @@ static const QuoBriefSpec briefs[] = {
   { 0 },
 };
 
-const QuoCommentary quo_primary_backup_commentary = { "primary-backup", briefs };
+static const QuoBypassSpec bypasses[] = {
+  { "promote-any", "enough promises, newest log" },
+  { NULL },
+};
+
+const QuoCommentary quo_primary_backup_commentary
+  = { "primary-backup", briefs, .bypasses = bypasses };

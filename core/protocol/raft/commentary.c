@@ -59,4 +59,11 @@ static const QuoBriefSpec briefs[] = {
   { 0 },
 };
 
-const QuoCommentary quo_raft_commentary = { "raft", briefs };
+static const QuoBypassSpec bypasses[] = {
+  { "lead-without-majority", "majority of votes" },
+  { "count-duplicate-vote", "majority of votes" },
+  { "count-old-vote", "majority of votes" },
+  { NULL },
+};
+
+const QuoCommentary quo_raft_commentary = { "raft", briefs, .bypasses = bypasses };

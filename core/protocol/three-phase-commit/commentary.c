@@ -25,4 +25,11 @@ static const QuoPhaseSpec phases[] = {
   { NULL },
 };
 
-const QuoCommentary quo_three_phase_commit_commentary = { "three-phase-commit", briefs, phases };
+static const QuoBypassSpec bypasses[] = {
+  { "skip-precommit", "COMMIT", "wait" }, { "commit-before-acks", "all ACK" },
+  { "recovered-aborts", "ABORT" },        { "recovered-aborts", "NO vote or timeout" },
+  { "ignore-no-vote", "all YES" },        { NULL },
+};
+
+const QuoCommentary quo_three_phase_commit_commentary
+  = { "three-phase-commit", briefs, phases, .bypasses = bypasses };

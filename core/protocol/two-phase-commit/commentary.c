@@ -56,4 +56,13 @@ static const QuoPhaseSpec phases[] = {
   { NULL },
 };
 
-const QuoCommentary quo_two_phase_commit_commentary = { "two-phase-commit", briefs, phases };
+static const QuoBypassSpec bypasses[] = {
+  { "commit-on-timeout", "COMMIT" },
+  { "abort-on-timeout", "ABORT" },
+  { "ignore-no-vote", "all YES" },
+  { "commit-on-first-vote", "all YES" },
+  { NULL },
+};
+
+const QuoCommentary quo_two_phase_commit_commentary
+  = { "two-phase-commit", briefs, phases, .bypasses = bypasses };

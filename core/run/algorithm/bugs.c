@@ -4,6 +4,7 @@
 
 #include "base/data-path.h"
 #include "base/gettext.h"
+#include "protocol/commentary.h"
 #include "run/run-private.h"
 #include "sim/algorithm.h"
 #include "sim/describe.h"
@@ -43,6 +44,41 @@ quo_scenario_bug_ids (QuoScenario *scenario)
     if (config->faults >> i & 1)
       g_strv_builder_add (ids, faults[i].id);
   return g_strv_builder_end (ids);
+}
+
+static gboolean
+is_bypassed (const QuoSimConfig *config, const QuoTransitionSpec *transition)
+{
+  const QuoDeclaration *declaration = config->declaration;
+  const char *from = declaration->roles[transition->from].id;
+
+  for (const QuoBypassSpec *bypass = quo_commentary_of (declaration)->bypasses;
+       bypass != NULL && bypass->bug != NULL; bypass++)
+    {
+      int fault = quo_declaration_find_fault (declaration, bypass->bug);
+      gboolean is_about_it = g_str_equal (bypass->trigger, transition->id)
+                             && (bypass->from == NULL || g_str_equal (bypass->from, from));
+
+      g_assert (fault >= 0);
+      if (is_about_it && (config->faults >> fault & 1))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Returns: (transfer full): what can take the declared @transition in @run, translated */
+char *
+quo_run_trigger_text (QuoRun *run, guint transition)
+{
+  const QuoTransitionSpec *spec
+    = &quo_trace_declaration (quo_run_trace (run))->transitions[transition];
+  QuoSim *sim = quo_run_sim (run);
+  const QuoSimConfig *config = sim != NULL ? quo_sim_get_config (sim) : NULL;
+
+  if (config == NULL || config->faults == 0 || !is_bypassed (config, spec))
+    return g_strdup (_ (spec->id));
+  /* Translators: the label of a state transition. %s is its trigger, such as "all YES". */
+  return g_strdup_printf (_ ("%s or injected bug"), _ (spec->id));
 }
 
 /* Returns whether the same bugs are injected into all of @n scenarios, where @n is at least 1. */

@@ -6,6 +6,7 @@
 
 #include "base/gettext.h"
 #include "diagram/shared/wrap.h"
+#include "run/algorithm/bugs.h"
 #include "sim/describe.h"
 
 #include <math.h>
@@ -97,7 +98,6 @@ static char *
 arc_title (const QuoStatesFrame *frame,
            const QuoArc         *arc)
 {
-  const QuoDeclaration *declaration = frame->palette->declaration;
   g_autoptr(GString) text = g_string_new (NULL);
   guint n = times_taken (frame, arc);
 
@@ -105,8 +105,11 @@ arc_title (const QuoStatesFrame *frame,
                           quo_states_name (frame->self, arc->from),
                           quo_states_name (frame->self, arc->to));
   for (guint i = 0; i < arc->n_specs; i++)
-    g_string_append_printf (text, "%s%s", i > 0 ? _(" or ") : "",
-                            _(declaration->transitions[arc->specs[i]].id));
+    {
+      g_autofree char *trigger = quo_run_trigger_text (frame->self->run, arc->specs[i]);
+
+      g_string_append_printf (text, "%s%s", i > 0 ? _(" or ") : "", trigger);
+    }
   if (!arc->is_declared)
     g_string_append (text, _("not declared"));
   g_string_append (text, ", ");
@@ -173,7 +176,6 @@ fill_label (QuoStatesView        *self,
 {
   QuoMetrics *metrics = self->metrics;
   QuoFont font = quo_states_font (self);
-  const QuoTransitionSpec *specs = quo_trace_declaration (self->trace)->transitions;
 
   if (self->is_numbered && arc->is_declared)
     {
@@ -181,8 +183,11 @@ fill_label (QuoStatesView        *self,
       label->lines[label->n_lines++] = g_strdup_printf ("(%d)", (int) (arc - self->layout.arcs) + 1);
     }
   for (guint i = 0; i < arc->n_specs && !self->is_numbered; i++)
-    break_line (self, arc, label, _(specs[arc->specs[i]].id), arc->specs[i],
-                times_triggered (frame, arc, i));
+    {
+      g_autofree char *trigger = quo_run_trigger_text (self->run, arc->specs[i]);
+
+      break_line (self, arc, label, trigger, arc->specs[i], times_triggered (frame, arc, i));
+    }
   if (!arc->is_declared)
     break_line (self, arc, label, _("not declared"), 0, times_triggered (frame, arc, 0));
 
@@ -449,14 +454,15 @@ list_entry (QuoStatesView        *self,
             const QuoStatesFrame *frame,
             guint                 a)
 {
-  const QuoTransitionSpec *specs = quo_trace_declaration (self->trace)->transitions;
   const QuoArc *arc = &self->layout.arcs[a];
   GString *text = g_string_new (NULL);
 
   g_string_printf (text, "(%u) ", a + 1);
   for (guint i = 0; i < arc->n_specs; i++)
     {
-      g_string_append_printf (text, "%s%s", i > 0 ? _(" or ") : "", _(specs[arc->specs[i]].id));
+      g_autofree char *trigger = quo_run_trigger_text (self->run, arc->specs[i]);
+
+      g_string_append_printf (text, "%s%s", i > 0 ? _(" or ") : "", trigger);
       if (times_triggered (frame, arc, i) > 0)
         g_string_append_printf (text, " ×%u", times_triggered (frame, arc, i));
     }

@@ -11,6 +11,7 @@
 #include "document/selected-action.h"
 #include "document/stepping.h"
 #include "document/storyline.h"
+#include "run/algorithm/bugs.h"
 #include "sim/contents.h"
 #include "sim/describe.h"
 #include "sim/display-names.h"
@@ -642,9 +643,12 @@ fill_transition (QuoInspector *self,
   while (declaration->transitions != NULL
          && declaration->transitions[n_transitions].id != NULL)
     n_transitions++;
-  if (index < n_transitions)
-    quo_inspector_field (self, _ ("trigger"),
-                         _ (declaration->transitions[index].id), NULL, NULL);
+  if (index >= n_transitions)
+    return;
+
+  g_autofree char *trigger = quo_run_trigger_text (quo_document_run (self->document), index);
+
+  quo_inspector_field (self, _ ("trigger"), trigger, NULL, NULL);
 }
 
 static gboolean
