@@ -212,13 +212,30 @@ loosen_step (const QuoJson *step, const char *key, const QuoJson *old)
   return quo_json_with (step, key, quo_json_with (value, "unchecked", quo_json_new_bool (TRUE)));
 }
 
+/* A stored figure cannot do without its filter or its view. Returns NULL if the edit wrote the @nth
+ * figure, so that @old lacks it. */
+static QuoJson *
+without_figure (const QuoJson *root, guint nth, const QuoJson *old)
+{
+  const QuoJson *figures = quo_json_get (root, "figures");
+  gboolean is_old = FALSE;
+
+  for (guint i = 0; i < quo_json_length (old); i++)
+    is_old |= quo_json_nth (old, i) == quo_json_nth (figures, nth);
+  if (!is_old)
+    return NULL;
+  if (quo_json_length (figures) == 1)
+    return quo_json_without (root, "figures");
+  return quo_json_with (root, "figures", quo_json_without_nth (figures, nth));
+}
+
 /**
  * quo_scenario_without_outdated_focus:
  * @self: a scenario
  * @root: an edited tree of @self
  * @refusal: the error in @root
  *
- * Returns: (transfer full) (nullable): @root without the part of a step or the “figures” that
+ * Returns: (transfer full) (nullable): @root without the part of a step or the figure that
  *   @refusal is about; %NULL if the error is elsewhere, or if the edit itself wrote them
  */
 QuoJson *
@@ -227,12 +244,12 @@ quo_scenario_without_outdated_focus (QuoScenario *self, const QuoJson *root, con
   const QuoJson *story = quo_json_get (root, "story");
   const QuoJson *old = quo_json_get (self->root, "story");
   g_auto (GStrv) path = g_strsplit (quo_scenario_error_pointer (refusal), "/", 5);
-  const QuoJson *figures = quo_json_get (root, "figures");
 
-  /* A stored figure cannot do without its filter or its view. */
+  /* A figure must not give way to another that the edit has given the same name. */
   if (g_strv_length (path) >= 4 && g_str_equal (path[1], "figures")
-      && figures == quo_json_get (self->root, "figures"))
-    return quo_json_without (root, "figures");
+      && !g_str_equal (path[3], "name"))
+    return without_figure (root, (guint) g_ascii_strtoull (path[2], NULL, 10),
+                           quo_json_get (self->root, "figures"));
   if (g_strv_length (path) < 4 || !g_str_equal (path[1], "story"))
     return NULL;
 

@@ -129,6 +129,25 @@ outdated_focus_gives_way_to_an_edit (void)
   g_assert_error (error, QUO_SCENARIO_ERROR, QUO_SCENARIO_ERROR_UNKNOWN);
 }
 
+static void
+only_outdated_figures_give_way_to_an_edit (void)
+{
+  g_autoptr (QuoScenario) scenario
+    = read_text ("{ 'quorate': 1, 'protocol': 'raft', 'until': '1s', 'nodes': ['A', 'B', 'C'],"
+                 "  'figures': [{ 'name': 'votes', 'only': 'kind:RequestVote' },"
+                 "              { 'name': 'inbox', 'only': 'to:A' },"
+                 "              { 'name': 'entries', 'only': 'kind:AppendEntries' }] }",
+                 NULL);
+  g_autoptr (QuoScenario) paxos
+    = quo_scenario_with_value (scenario, "protocol", "multi-paxos", NULL);
+  const QuoJson *figures = quo_json_get (quo_scenario_json (paxos), "figures");
+
+  g_assert_cmpuint (quo_json_length (figures), ==, 1);
+  g_assert_cmpstr (quo_json_text (quo_json_get (quo_json_nth (figures, 0), "name")), ==, "inbox");
+  g_assert_null (quo_scenario_with_value (scenario, "/figures/1/only", "to:Z", NULL));
+  g_assert_null (quo_scenario_with_value (scenario, "/figures/0/name", "inbox", NULL));
+}
+
 int
 main (int argc, char **argv)
 {
@@ -143,6 +162,8 @@ main (int argc, char **argv)
                    other_edits_keep_a_valid_focus);
   g_test_add_func ("/core/scenario/focus/outdated-focus-gives-way-to-an-edit",
                    outdated_focus_gives_way_to_an_edit);
+  g_test_add_func ("/core/scenario/focus/only-outdated-figures-give-way-to-an-edit",
+                   only_outdated_figures_give_way_to_an_edit);
 
   return g_test_run ();
 }
