@@ -106,6 +106,7 @@ the_progress_of_a_release_stays_in_the_gallery (Fixture *fixture, gconstpointer 
   click_label (fixture, "Start the Course");
   go_to_step (fixture, 3);
   click_action (fixture, "win.back");
+  g_assert_nonnull (hands_find (fixture->window, "Continue the Course"));
   click_label (fixture, "Consensus and elections");
   g_assert_nonnull (hands_find (fixture->window, "✓ Completed"));
   click_label (fixture, "step 2 of ");

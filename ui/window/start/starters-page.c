@@ -210,8 +210,9 @@ quo_starters_page_update (QuoStartersPage *self)
     return;
 
   guint next = quo_open_course_up_next (course, quo_settings_get_default ());
-  const char *title = next == 0 ? _ ("Start the Course") : _ ("Continue the Course");
   g_autofree char *key = quo_open_course_key (course, next);
+  gboolean has_begun = next > 0 || quo_lesson_saved_step (quo_settings_get_default (), key) > 0;
+  const char *title = has_begun ? _ ("Continue the Course") : _ ("Start the Course");
   g_autofree char *summary
     = g_strdup_printf (_ ("Lesson %u of %u"), next + 1, quo_course_n_entries (course->course));
   GtkWidget *words
