@@ -569,6 +569,8 @@ say_what_is_ignored (QuoRun                 *run,
                   klass);
   warn_of_option (options->selected != NULL && g_str_equal (klass->id, "models"), "--select",
                   klass);
+  if (!is_still && !is_page (options) && (options->title != NULL || options->caption != NULL))
+    g_printerr ("%s\n", _("An animation shows --title and --caption only in HTML output"));
   if (options->scale != 1 && (export->format != QUO_EXPORT_PNG || is_page (options)))
     g_printerr ("%s\n", _("--scale has an effect only on PNG output"));
   if (g_strcmp0 (options->theme, "auto") == 0 && export->format != QUO_EXPORT_SVG

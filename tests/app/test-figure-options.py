@@ -286,6 +286,8 @@ def other_outputs_need_no_view():
     for each in ('two-phase-commit', source, 'stale-read.edn'):
         cli('export', each, '--duration=1s', '--rate=2', '--title=Film', '-o', 'film.html')
         contains(Path('film.html').read_text(encoding='utf-8'), '>Film</h1>', 'id="reel"')
+    contains(Picture(source, '--animate', '--duration=1s', '--rate=2', '--title=Film').err,
+             'only in HTML')
 
 
 def animation_without_times_counts_steps():
