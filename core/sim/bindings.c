@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "sim/bindings.h"
+
 #include "sim/bindings-private.h"
 
 #include "base/each.h"
@@ -110,4 +112,16 @@ quo_bindings_deliver_later (QuoSim *self, guint32 send)
         && action_at (self, binding->action)->kind == QUO_ACTION_DELIVER)
       return TRUE;
   return FALSE;
+}
+
+/* Returns the index of the "deliver" that is bound to @send, or -1. */
+int
+quo_sim_find_release (QuoSim *self, guint32 send)
+{
+  if (self->bindings == NULL)
+    return -1;
+  quo_each (const QuoMessageBinding, binding, self->bindings)
+    if (binding->send == send && action_at (self, binding->action)->kind == QUO_ACTION_DELIVER)
+      return (int) binding->action;
+  return -1;
 }

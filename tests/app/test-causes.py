@@ -215,6 +215,21 @@ def a_fault_goes_with_its_repair():
     same(paths(verify(scenario)['members']), {'script.7', 'script.8'})
 
 
+def a_hold_goes_with_the_release_of_its_message():
+    message = {'kind': 'REPLICATE', 'from': 'A', 'to': 'B',
+               'origin': {'at': '70ms', 'node': 'alice', 'action': 1}}
+    scenario = load('primary-backup')
+    scenario['script'] += [{'at': '75ms', 'do': 'hold', 'message': message},
+                           {'at': '170ms', 'do': 'deliver', 'message': message}]
+    scenario['until'] = '300ms'
+    same(paths(verify(scenario)['members']), {'script.2', 'script.3'})
+
+
+def a_database_setting_is_blamed_with_its_value():
+    cause = cli('run', 'etcd', '--set', '--consistency=s', '--find-cause', status=(0, 3)).out
+    contains(cause, '“--consistency=s”')
+
+
 def a_selector_stays_symbolic():
     """The pause moves the leadership, but any two leaders are a majority."""
     scenario = load('flapping')
@@ -302,7 +317,8 @@ def other_harm_and_figures_have_the_cause():
 sys.exit(run_claims('/app/causes', [
     *((known_cause_is_named, name) for name in KNOWN), generated_causes_are_minimal,
     a_lost_message_is_not_blamed_on_its_slow_link,
-    a_faster_link_is_no_fault,
+    a_database_setting_is_blamed_with_its_value,
+    a_faster_link_is_no_fault, a_hold_goes_with_the_release_of_its_message,
     the_latest_leader_is_not_blamed_for_an_uncommitted_write,
     a_late_prepare_is_a_timeout, a_quorum_store_names_its_tombstone,
     a_bug_is_blamed_only_if_it_is_needed, a_fault_goes_with_its_repair, a_selector_stays_symbolic,

@@ -5,6 +5,7 @@
 #include "base/each.h"
 #include "run/index.h"
 #include "scenario/faults.h"
+#include "sim/bindings.h"
 #include "sim/link-rules.h"
 #include "sim/scan.h"
 #include "json/members.h"
@@ -147,6 +148,15 @@ find_effects (GArray *actions, QuoRun *run, guint8 *ret_is_repair)
     }
 }
 
+/* Without its "hold", a "deliver" that is bound to the message would still make it wait. */
+static void
+find_releases (GArray *actions, QuoRun *run)
+{
+  quo_each (QuoSuspect, action, actions)
+    if (action->span != NULL && action->span->kind == QUO_FAULT_DELAY)
+      action->repair = quo_sim_find_release (quo_run_sim (run), action->span->send);
+}
+
 static int
 compare_actions (gconstpointer one, gconstpointer other)
 {
@@ -185,6 +195,7 @@ quo_run_suspects (QuoRun *run)
   add_settings (suspects, root, run);
   add_list (actions, QUO_SUSPECT_ACTION, quo_json_get (root, "script"), "script");
   find_effects (actions, run, is_repair);
+  find_releases (actions, run);
   g_array_sort (actions, compare_actions);
   quo_each (QuoSuspect, action, actions)
     if (quo_scenario_fault_name (scenario, action->nth) != NULL && !is_repair[action->nth]

@@ -8,6 +8,7 @@
 #include "base/gettext.h"
 #include "check/explanation.h"
 #include "run/index.h"
+#include "scenario/preset.h"
 #include "sim/flights.h"
 #include "sim/option.h"
 #include "sim/scan.h"
@@ -208,23 +209,28 @@ quo_remedy_blame_settings (const QuoRemedy *self, QuoRun *run)
 {
   g_autoptr (GHashTable) names = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   g_autoptr (GString) list = g_string_new (NULL);
+  g_auto (GStrv) of_database = quo_preset_settings (quo_run_scenario (run));
 
   for (char **setting = self->settings; *setting != NULL; setting++)
     {
       g_autofree char *path = g_strndup (*setting, strcspn (*setting, "="));
       gboolean is_of_item = g_regex_match_simple ("^(clients|script|services)\\.", path, 0, 0);
       const char *dot = is_of_item ? strrchr (path, '.') : strchr (path, '.');
-      const char *name = dot != NULL ? dot + 1 : path;
+      gboolean is_of_database = g_strv_contains ((const char *const *) of_database, path);
+      const char *name = dot != NULL && !is_of_database ? dot + 1 : path;
 
       if (g_str_equal (name, "off") || !g_hash_table_add (names, g_strdup (name)))
         continue;
 
-      g_autofree char *value = read_setting (run, path, name);
+      g_autofree char *value = is_of_database ? quo_preset_get (quo_run_scenario (run), path)
+                                              : read_setting (run, path, name);
+      /* A database's setting lacks a single value if its clients differ. */
+      gboolean is_set = value != NULL || is_of_database;
       g_autofree char *item = g_strjoin ("=", name, value, NULL);
 
       g_string_append (list, list->len > 0 ? ", " : "");
       /* Translators: %s is a key that the scenario does not have. */
-      g_string_append_printf (list, value != NULL ? _ ("“%s”") : _ ("“%s” (not set)"), item);
+      g_string_append_printf (list, is_set ? _ ("“%s”") : _ ("“%s” (not set)"), item);
     }
   if (list->len == 0)
     return NULL;

@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* The actions that an "origin" has bound to messages. */
+
+#include "sim/sim.h"
+
+G_BEGIN_DECLS
+
+int quo_sim_find_release (QuoSim *self, guint32 send);
+
+G_END_DECLS
