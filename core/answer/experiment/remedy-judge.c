@@ -96,14 +96,15 @@ recurs (const QuoAnswer *answer, const QuoFinding *harm)
          || (harm->kind->rank == QUO_CLASS_PURPOSE && quo_answer_find (answer, harm->kind) != NULL);
 }
 
-static guint
-count_without_result (QuoRun *run)
+/* An operation that is served after the end is not refused, and no check has seen its result. */
+static gboolean
+refuses_operation (QuoRun *run)
 {
-  guint n = 0;
-
   quo_each_call (call, quo_run_trace (run), 0)
-    n += call.end == QUO_NO_EVENT || call.status != QUO_STATUS_OK;
-  return n;
+    if (call.end != QUO_NO_EVENT ? call.status != QUO_STATUS_OK
+                                 : count_unserved (quo_run_answer (run)) > 0)
+      return TRUE;
+  return FALSE;
 }
 
 /* Returns the standing of @check in @rerun, which is undecided if it is no longer checked. */
@@ -231,7 +232,7 @@ disables_check (QuoRun *rerun, const QuoAnswer *before)
       QuoStanding standing = recheck (rerun, before->main);
       /* Refusing an operation is how a protocol avoids a wrong result. */
       gboolean is_kept_by_refusal
-        = standing == QUO_STANDING_UNEXERCISED && count_without_result (rerun) > 0;
+        = standing == QUO_STANDING_UNEXERCISED && refuses_operation (rerun);
 
       if (standing != QUO_STANDING_HOLDS && !is_kept_by_refusal)
         return TRUE;
