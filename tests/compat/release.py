@@ -18,8 +18,6 @@ PROSE_KEYS = set(re.findall('`([^`]+)`', re.search(
     r'^These JSON keys hold such text:.*?\n\n',
     (HERE.parents[1] / 'data/help/reference/output-formats.md').read_text(encoding='utf-8'),
     re.M | re.S)[0]))
-# These hold text within `answer`.
-ANSWER_PROSE_KEYS = {'brief', 'effect', 'label', 'mechanism', 'price'}
 # These hold data that a correction may change, or that depends on the machine.
 DATA_KEYS = {'digest', 'file', 'recorded', 'saved', 'scenario', 'setting', 'verified'}
 # These hold text in one place and identifiers in another.
@@ -36,8 +34,6 @@ GENERATED_COMMANDS = {'run': '', 'check': '', 'monitor': '--fail-on-alert',
 
 def is_enumerated(path, value):
     keys = path.replace('[]', '').split('.')
-    if 'answer' in keys and keys[-1] in ANSWER_PROSE_KEYS:
-        return False
     if keys[-1] in MIXED_KEYS:
         return ' ' not in value
     return keys[-1] not in PROSE_KEYS | DATA_KEYS and not {'answers', 'scenario'} & set(keys)
