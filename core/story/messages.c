@@ -194,7 +194,8 @@ add_role_steps (const QuoTeller *self, QuoMap *steps)
     }
 }
 
-/* A change is not skipped if its message, or anything else of its step, is drawn after all. */
+/* A change is not skipped if its message, or anything else of its step, is drawn after all. It
+ * then needs the message from another node that caused it. */
 static void
 restore_changes (QuoTeller *self)
 {
@@ -207,9 +208,17 @@ restore_changes (QuoTeller *self)
   add_role_steps (self, &drawn);
   self->story->skipped = (QuoMap){ 0 };
   for (guint at = 0; quo_map_next (&skipped, &at, &step, &value);)
-    if (!quo_map_contains (&self->picks, quo_event_trigger (self->trace, (guint32) step))
-        && !quo_map_contains (&drawn, quo_event_moment (self->trace, (guint32) step)))
-      quo_map_set (&self->story->skipped, step, TRUE);
+    {
+      guint32 send = quo_event_trigger (self->trace, (guint32) step);
+
+      if (quo_map_contains (&self->picks, send))
+        continue;
+      if (!quo_map_contains (&drawn, quo_event_moment (self->trace, (guint32) step)))
+        quo_map_set (&self->story->skipped, step, TRUE);
+      else if (send != QUO_NO_EVENT && quo_trace_node (self->trace, send) < self->n_nodes)
+        quo_group_add (self, send, QUO_LEVEL_CONTEXT);
+    }
+  quo_teller_take (self, QUO_ANY_EVENTS);
 }
 
 /* Takes replies, requests and connections until none is missing. */
@@ -228,8 +237,9 @@ quo_teller_complete_messages (QuoTeller *self)
       quo_teller_take (self, QUO_ANY_EVENTS);
       quo_group_add_connections (self);
       quo_teller_take (self, QUO_ANY_EVENTS);
+      if (n == self->picks.len)
+        restore_changes (self);
     }
-  restore_changes (self);
   if (!self->story->is_narrated)
     label_each_kind (self);
 }
