@@ -278,6 +278,13 @@ def spread_panels_account_for_crashed_nodes():
              '1 more was informed but is down')
 
 
+def captions_of_one_moment_stay_separate_sentences():
+    story = [{'at': '70ms', 'text': text} for text in ('One', 'Two?', 'Three')]
+    starter = json.loads(cli('new', 'primary-backup').out)
+    Path('captions.json').write_text(json.dumps({**starter, 'story': story}), encoding='utf-8')
+    contains(Picture('captions.json').words, 'One. Two? Three')
+
+
 def other_outputs_need_no_view():
     source = mermaid('many.mmd', 60)
     assert {f'm{i}' for i in range(60)} <= set(Picture(source, '--all').texts)
@@ -991,6 +998,7 @@ sys.exit(run_claims('/app/figure-options', [
     panels_of_changing_logs_stand_in_one_row, panels_count_what_they_leave_out,
     panels_report_shapes_that_they_clip, an_excerpt_without_counts_is_reported,
     moments_report_what_is_cut_off, spread_panels_account_for_crashed_nodes,
+    captions_of_one_moment_stay_separate_sentences,
     other_outputs_need_no_view, animation_without_times_counts_steps, svg_has_no_pixel_limit,
     history_without_times_counts_steps, steps_select_a_part_of_a_run_without_times,
     counts_cover_the_drawn_period, captions_do_not_outlive_their_times,
