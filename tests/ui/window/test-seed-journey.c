@@ -79,12 +79,44 @@ a_failing_seed_becomes_a_figure_in_eight_clicks (Fixture *fixture, gconstpointer
   g_assert_nonnull (strstr (svg, g_string_append (read, "<")->str));
 }
 
+static void
+a_sweep_outlasts_a_new_automatic_duration (Fixture *fixture, gconstpointer data)
+{
+  g_autofree char *text = g_strdup (
+    "{'quorate': 1, 'protocol': 'primary-backup', 'until': '217ms', 'automatic-until': true,"
+    " 'options': {'replication': 'asynchronous', 'reads': 'local', 'fail-over': 'manual'},"
+    " 'nodes': ['A', 'B'], 'clients': [{'id': 'alice', 'at': 'A'}, {'id': 'bob', 'at': 'B'}],"
+    " 'network': {'latency': {'uniform': ['10ms', '70ms']}, 'client-latency': '5ms'},"
+    " 'script': [{'at': '70ms', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': 1},"
+    "            {'at': '130ms', 'do': 'read', 'client': 'bob', 'key': 'x'}],"
+    " 'expect': [{'model': 'linearizable'}]}");
+  g_autoptr (GFile) file = write_file (fixture, "race.quorate.json", g_strdelimit (text, "'", '"'));
+
+  gtk_window_set_default_size (GTK_WINDOW (fixture->window), 1366, 768);
+  start_afresh (fixture);
+  g_assert_true (quo_window_open (fixture->window, file));
+  quo_document_wait_for_verdicts (fixture->document);
+  click_label (fixture, "Show Why");
+  click_label (fixture, "Try 1");
+  wait_while (hands_find (fixture->window, "Try 1000 More") == NULL);
+
+  GtkWidget *page = find_widget (GTK_WIDGET (fixture->window), QUO_TYPE_ANSWER_PANEL);
+  GtkWidget *chips = gtk_widget_get_prev_sibling (find_button (page, "Next failing seed"));
+  QuoTime until = quo_scenario_until (quo_document_scenario (fixture->document));
+
+  hands_click (gtk_widget_get_last_child (chips));
+  quo_document_wait_for_verdicts (fixture->document);
+  g_assert_cmpint (quo_scenario_until (quo_document_scenario (fixture->document)), !=, until);
+  g_assert_nonnull (hands_find (fixture->window, "Try 1000 More"));
+}
+
 int
 main (int argc, char **argv)
 {
   static const Claim claims[] = {
     { "a-failing-seed-becomes-a-figure-in-eight-clicks",
       a_failing_seed_becomes_a_figure_in_eight_clicks },
+    { "a-sweep-outlasts-a-new-automatic-duration", a_sweep_outlasts_a_new_automatic_duration },
   };
 
   return run_journeys (argc, argv, "/ui/window/seed-journey/", claims, G_N_ELEMENTS (claims));

@@ -6,6 +6,7 @@
 #include "check/explanation.h"
 #include "diagram/diagram.h"
 #include "story/lifelines.h"
+#include "scenario/automatic-until.h"
 #include "scenario/program.h"
 #include "explore/goals.h"
 #include "sim/describe.h"
@@ -576,6 +577,17 @@ has_same_command (QuoScenario *one, QuoScenario *other)
   return a == NULL || b == NULL ? a == b : g_strv_equal (a, b);
 }
 
+/* Returns @scenario with the seed 0, and with the end @until unless that is 0; or NULL. */
+static QuoScenario *
+make_comparable (QuoScenario *scenario, QuoTime until)
+{
+  g_autoptr (QuoScenario) seeded = quo_scenario_with_seed (scenario, 0);
+  g_autofree char *end = quo_time_format (until);
+
+  return until == 0 ? g_steal_pointer (&seeded)
+                    : quo_scenario_with_value (seeded, "/until", end, NULL);
+}
+
 /* The results are dropped when more than the seed has changed. */
 static void
 on_scenario (QuoSeedsPanel *self)
@@ -598,18 +610,14 @@ on_scenario (QuoSeedsPanel *self)
   if (self->seeds == NULL)
     return;
 
-  /* A file may leave its seed out, so both scenarios get the same one. */
-  g_autoptr (QuoScenario) tried = quo_scenario_with_seed (quo_seeds_scenario (self->seeds), 0);
-  g_autofree char *until
-    = g_strdup_printf ("%" G_GINT64_FORMAT "ns", quo_scenario_until (tried));
-  g_autoptr (QuoScenario) same
-    = quo_scenario_with_seed (scenario, quo_scenario_seed (tried));
-  g_autoptr (QuoScenario) ended
-    = !quo_document_is_endless (scenario)
-        ? quo_scenario_ref (same)
-        : quo_scenario_with_value (same, "/until", until, NULL);
+  gboolean has_fixed_end
+    = !quo_document_is_endless (scenario) && !quo_scenario_has_automatic_until (scenario);
+  QuoScenario *tried = quo_seeds_scenario (self->seeds);
+  QuoTime until = has_fixed_end ? 0 : quo_scenario_until (tried);
+  g_autoptr (QuoScenario) before = make_comparable (tried, until);
+  g_autoptr (QuoScenario) now = make_comparable (scenario, until);
 
-  if (ended == NULL || !quo_lifelines_alone_differ (ended, tried)
+  if (before == NULL || now == NULL || !quo_lifelines_alone_differ (now, before)
       || !has_same_command (scenario, tried))
     set_seeds (self, NULL);
 }
