@@ -9,6 +9,7 @@
 #include "window/window-private.h"
 
 #include "document/detour.h"
+#include "document/preview.h"
 #include <glib/gi18n-lib.h>
 
 #define STATE_KEY "quo-course-state"
@@ -86,8 +87,12 @@ record_progress (QuoWindow *self)
              : lesson->beat != NULL      ? (int) lesson->beat->step + 1
                                          : quo_document_story_step (self->document) + 1;
 
-  if (is_exercise && quo_run_is_solved (run) && !quo_run_page_has_shown_solution (self->page)
-      && !quo_document_is_running (self->document)
+  /* A drag can pass over a solution without ending there. */
+  gboolean is_final
+    = !quo_document_is_running (self->document) && !quo_document_is_previewing (self->document);
+
+  if (is_exercise && is_final && quo_run_is_solved (run)
+      && !quo_run_page_has_shown_solution (self->page)
       && (!is_learning || quo_document_time (self->document) >= quo_run_end (run)))
     quo_lesson_complete (self->settings, state->key);
   if (step == state->saved_step || (state->course == NULL && step == 0))

@@ -152,7 +152,7 @@ find_arrow (QuoDiagramView *view,
 
 /* Drags the head or tail of the arrow between two participants of a sequence diagram to @time. */
 static void
-drag_arrow (Fixture *fixture, guint from, guint to, gboolean is_head, QuoTime time)
+pull_arrow (Fixture *fixture, guint from, guint to, gboolean is_head, QuoTime time)
 {
   QuoDiagramView *view = find (fixture, QUO_TYPE_DIAGRAM_VIEW);
   QuoPoint tail, send, target;
@@ -165,7 +165,13 @@ drag_arrow (Fixture *fixture, guint from, guint to, gboolean is_head, QuoTime ti
 
   g_assert_true (quo_gesture_lane_point (view, to, time, &target));
   hands_drag (view, start.x, start.y, start.x, is_head ? target.y : tail.y + target.y - send.y);
-  hands_release (view);
+}
+
+static void
+drag_arrow (Fixture *fixture, guint from, guint to, gboolean is_head, QuoTime time)
+{
+  pull_arrow (fixture, from, to, is_head, time);
+  hands_release (find (fixture, QUO_TYPE_DIAGRAM_VIEW));
   wait_while (quo_document_is_previewing (fixture->document));
   quo_document_wait (fixture->document);
 }
@@ -190,7 +196,14 @@ an_arrowhead_solves_an_exercise (Fixture *fixture, gconstpointer data)
   wait_until (shows (fixture->window, "Still to achieve: the history is sequentially"));
   click_label (fixture, "Try Again");
   quo_document_wait (fixture->document);
-  drag_arrow (fixture, 0, 1, TRUE, 550 * MS);
+  pull_arrow (fixture, 0, 1, TRUE, 550 * MS);
+  wait_until (quo_run_is_solved (quo_document_run (fixture->document)));
+  wait_for_layout (fixture->window);
+  g_assert_false (
+    quo_lesson_is_completed (quo_settings_get_default (), "course/stale-but-ordered"));
+  hands_release (find (fixture, QUO_TYPE_DIAGRAM_VIEW));
+  wait_while (quo_document_is_previewing (fixture->document));
+  quo_document_wait (fixture->document);
   wait_until (shows (fixture->window, "Solved."));
   g_assert_true (shows (fixture->window, "The first read is stale"));
 

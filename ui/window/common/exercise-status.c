@@ -88,7 +88,7 @@ quo_exercise_solution_text (QuoScenario *scenario)
       g_autofree char *time = quo_time_format_short (quo_scenario_action_time (solved, *nth), 4);
 
       g_string_append (list, list->len > 0 ? "; " : "");
-      g_string_append_printf (list, _ ("%s (%s)"), action, time);
+      g_string_append_printf (list, _ ("%s at %s"), action, time);
     }
   return g_strdup_printf (_ ("A solution: %s."), list->str);
 }
