@@ -208,6 +208,7 @@ tell_what_was_read (QuoRun *run)
 {
   const QuoEvidenceInfo *info = quo_run_evidence (run);
   g_autofree char *resume = g_strdup_printf ("%" G_GINT64_FORMAT, info->resume);
+  gboolean needs_all_traces = options.is_judged && info->options.format == QUO_EVIDENCE_SPANS;
   guint n_offered = 0;
 
   for (guint i = 0; i < info->remarks->len; i++)
@@ -216,7 +217,7 @@ tell_what_was_read (QuoRun *run)
     g_printerr (_("Use --resume %s to read the next chunk.\n"), resume);
   for (guint i = 0; i < info->sections->len; i++)
     n_offered += info->sections->pdata[i] != NULL;
-  if (n_offered < 2 || options.section > 0
+  if (n_offered < 2 || options.section > 0 || needs_all_traces
       || (reads_all_runs && quo_run_n_repetitions (run) > 0))
     return;
   g_printerr ("%s\n", _("Use --section to select one of:"));

@@ -318,6 +318,21 @@ is_open (const QuoFinding *finding)
          && finding->standing != QUO_STANDING_HOLDS;
 }
 
+static const char *
+explain_lack_of_checks (QuoRun *run)
+{
+  if (run->scenario != NULL)
+    return _ ("No expectation, invariant or consistency model was exercised");
+
+  const QuoEvidenceInfo *info = quo_run_evidence (run);
+  gboolean is_chunk = info != NULL && info->n_kept < info->n_records;
+  gboolean is_section = info != NULL && info->options.section > 0 && info->sections->len > 1;
+
+  return is_chunk || is_section
+           ? _ ("The part that was read does not allow a consistency check")
+           : _ ("The file has no reads and writes whose consistency could be checked");
+}
+
 /* Says that the run is incomplete, or else sums up its checks if nothing else would lead. */
 static void
 add_sum (GArray *findings, QuoRun *run)
@@ -350,11 +365,7 @@ add_sum (GArray *findings, QuoRun *run)
                           n_met > 0 ? _ ("The expectations are met") : _ ("The invariants hold"),
                           "%s", "");
   else
-    quo_finding_describe (sum, _ ("Nothing was checked"), "%s",
-                          run->scenario == NULL
-                            ? _ (
-                              "The file has no reads and writes whose consistency could be checked")
-                            : _ ("No expectation, invariant or consistency model was exercised"));
+    quo_finding_describe (sum, _ ("Nothing was checked"), "%s", explain_lack_of_checks (run));
 }
 
 typedef struct

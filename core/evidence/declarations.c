@@ -72,7 +72,7 @@ static const QuoFieldSpec tlc_fields[] = {
 };
 
 static const QuoInvariantSpec tlc_invariants[] = {
-  [QUO_VIOLATED_PROPERTY] = { "property", N_("The property that TLC checked") },
+  [QUO_VIOLATED_PROPERTY] = { "property", N_("The property that was model-checked") },
   [QUO_VIOLATED_FORM] = { "well-formedness", N_("TLC can evaluate the specification") },
   { NULL }
 };

@@ -136,14 +136,15 @@ read_action (QuoInput *input, const QuoJson *state)
   if (name == NULL)
     return NULL;
   action = quo_json_new_object ();
-  context = quo_json_new_array ();
-  for (guint i = 0; i < quo_json_length (picks); i++)
+  context = quo_json_new_object ();
+  for (guint i = 0; i < quo_json_length (picks) && quo_json_kind (picks) == QUO_JSON_OBJECT; i++)
     {
       const QuoJson *pick = quo_json_nth (picks, i);
 
       if (g_strcmp0 (quo_json_text (quo_json_get (pick, "tag")), "Some") == 0
           && quo_json_get (pick, "value") != NULL)
-        quo_json_append (context, convert (input, quo_json_get (pick, "value")));
+        quo_json_add (context, quo_json_key (picks, i),
+                      convert (input, quo_json_get (pick, "value")));
     }
   quo_json_add_text (action, "name", name);
   quo_json_add (action, "context", context);

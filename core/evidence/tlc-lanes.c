@@ -305,6 +305,27 @@ find_only_process (Behaviour  *self,
   return lane;
 }
 
+/* Returns the process that the action names, or -1. That is its first argument. The choices in an
+ * ITF file are not in the order of the call, so they name a process only if they agree on it. */
+static int
+find_named_process (Behaviour         *self,
+                    const QuoTlcState *state)
+{
+  int named = quo_evidence_find_lane (self->evidence, quo_json_text (quo_tlc_argument (state, 0)));
+
+  for (guint i = 1; self->evidence->is_itf && quo_tlc_argument (state, i) != NULL; i++)
+    {
+      int lane = quo_evidence_find_lane (self->evidence,
+                                         quo_json_text (quo_tlc_argument (state, i)));
+
+      if (lane >= 0 && named >= 0 && lane != named)
+        return -1;
+      named = MAX (named, lane);
+    }
+
+  return named;
+}
+
 /* Who acts is told by the first of these: the process that the action names, if it changes;
  * the process that the messages name, if it changes; the only process whose "pc" changes; the only
  * process that changes; the messages; the action, if nothing changes. Any other step is global.
@@ -317,7 +338,7 @@ find_step (Behaviour *self,
 {
   const QuoTlcState *state = self->states[nth];
   const char *name = quo_json_text (quo_json_get (state->action, "name"));
-  int named = quo_evidence_find_lane (self->evidence, quo_json_text (quo_tlc_argument (state, 0)));
+  int named = find_named_process (self, state);
   int told = quo_tlc_network_compare (self->network, nth);
   QuoTlcStep step = { state, name != NULL ? name : "Next", .lane = -1, .changed = changed,
                       .time = (state->record.rank - self->states[0]->record.rank) * QUO_TICK };
@@ -373,6 +394,9 @@ add_action (Behaviour        *self,
   for (guint i = 0; quo_tlc_argument (state, i) != NULL; i++)
     {
       g_string_append (text, i == 0 ? "(" : ", ");
+      if (evidence->is_itf && quo_tlc_argument (state, 1) != NULL)
+        g_string_append_printf (text, "%s = ",
+                                quo_json_key (quo_json_get (state->action, "context"), i));
       quo_tlc_append (text, quo_tlc_argument (state, i));
       g_string_append (text, quo_tlc_argument (state, i + 1) == NULL ? ")" : "");
     }

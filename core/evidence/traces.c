@@ -148,7 +148,7 @@ quo_trace_summary_describe (const QuoTraceSummary *self, guint name_max)
   if (self->end > self->start)
     g_string_append_printf (text, ", %s", duration);
   if (self->is_failed)
-    g_string_append_printf (text, ", %s", _ ("failed"));
+    g_string_append_printf (text, ", %s", _ ("a span failed"));
 
   return g_string_free (text, FALSE);
 }

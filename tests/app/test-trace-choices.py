@@ -49,7 +49,7 @@ def a_failed_or_large_trace_stands_for_its_file():
             picture, err = draw(file, *words)
             contains(picture, 'pay-1', 'pay-2 failed', f'trace {failed} ')
         same([line.strip() for line in err.splitlines()[1:3]],
-             [f'{failed}  {failed:032x}  pay-0, 20 ms, failed',
+             [f'{failed}  {failed:032x}  pay-0, 20 ms, a span failed',
               f'{large}  {large:032x}  search-0, 20 ms'])
         contains(draw(file, f'--section={large}')[0], 'search-4')
     contains(draw(file, '--all', '--size=1280x720')[0], 'Overview')

@@ -99,6 +99,20 @@ def an_unfinished_span_has_no_duration():
                  's.json:1:', 'no valid end time')
 
 
+def choices_of_quint_keep_their_names():
+    def state(vote, **picks):
+        return {'voted': {'#map': [['b', vote], ['c', '']]}, 'mbt::actionTaken': 'vote',
+                'mbt::nondetPicks': {name: {'tag': 'Some', 'value': value}
+                                     for name, value in picks.items()}}
+
+    states = [state(''), state('c', d='c', n='b'), state('c', d='c', n='b'),
+              state('c', count=1, n='b'), {**state('b'), 'mbt::nondetPicks': [1, 2]}]
+    text = run('t.itf.json', json.dumps({'#meta': {'format': 'ITF'}, 'vars': ['voted'],
+                                         'states': states}))
+    contains(text, 'b 1: vote(d = c, n = b)', '2: vote(d = c', 'b 3: vote(count = 1, n = b)')
+    assert ' c 2: vote' not in text, text
+
+
 def a_reordered_value_is_not_a_change():
     def itf(*values):
         states = [{'n': n, 'v': value} for n, value in enumerate(values)]
@@ -160,6 +174,7 @@ if __name__ == '__main__':
         local_work_is_not_the_remote_side,
         a_waiting_consumer_keeps_its_start,
         an_unfinished_span_has_no_duration,
+        choices_of_quint_keep_their_names,
         a_reordered_value_is_not_a_change,
         a_reordered_message_is_not_sent_again,
         a_message_is_received_if_its_recipient_changes,
