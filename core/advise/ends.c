@@ -197,7 +197,7 @@ static const QuoEndSpec ends[] = {
              QUO_MODEL_LINEARIZABLE, HOLDS) } },
   [QUO_END_QUORUM] = {
     "quorum", N_("Quorums or replica reads"),
-    N_("These requirements allow stale reads, so quorums need not overlap. In a quorum store, a "
+    N_("If stale reads are acceptable, quorums need not overlap. In a quorum store, a "
        "read waits for R of N replicas and a write for W, and R + W > N is optional. A database "
        "with a primary can instead serve reads from its secondaries."),
     QUO_MODEL_EVENTUAL,
