@@ -168,6 +168,8 @@ static void
 claim_moves (QuoPlayback *self, GArray *claims)
 {
   QuoTrace *trace = quo_run_trace (self->run);
+  gboolean shows_timers
+    = quo_declaration_find_use (quo_trace_declaration (trace), QUO_USE_DEADLINE) >= 0;
 
   quo_each (const guint32, event, self->moves)
     {
@@ -175,7 +177,8 @@ claim_moves (QuoPlayback *self, GArray *claims)
       QuoTime reach = (QuoTime) (flight / QUO_PACE_HOP * QUO_TRAVEL_SECONDS / 2);
       QuoTime time = quo_trace_time (trace, *event), start = time - reach;
 
-      if (quo_trace_kind (trace, quo_trace_step (trace, *event)) == QUO_EVENT_TIMEOUT)
+      if (shows_timers
+          && quo_trace_kind (trace, quo_trace_step (trace, *event)) == QUO_EVENT_TIMEOUT)
         {
           QuoTime idle = quo_pace_idle_since (claims, self->time, start);
 
