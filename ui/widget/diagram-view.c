@@ -240,9 +240,10 @@ quo_diagram_view_settle (QuoDiagramView *self, gboolean follows)
     quo_network_reuse_seating (self->diagram, self->seating);
   if (self->diagram != NULL && self->steady.map != NULL)
     quo_figure_view_steady (self->diagram, &self->steady);
-  /* Another diagram may need another enlargement, but nothing may move under a drag. */
+  /* Another diagram may need another enlargement, but nothing may move under a drag. That can
+   * show a scrollbar, so the scrolled window must be allocated with the view. */
   if (quo_text_scale () > 1 && self->diagram != NULL && !quo_document_is_previewing (self->document))
-    gtk_widget_queue_allocate (GTK_WIDGET (self));
+    gtk_widget_queue_resize (GTK_WIDGET (self));
   quo_diagram_view_invalidate (self);
   if (self->is_fitted && follows)
     fit (self);

@@ -213,8 +213,9 @@ quo_run_page_fit_sidebar (QuoRunPage *self)
   /* The divider takes one pixel. */
   gtk_widget_set_size_request (sidebar, (int) (least * self->text_scale) - 1, -1);
   gtk_widget_set_visible (sidebar, is_visible);
-  /* The minimum of the wide arrangement would keep the window from being tiled. */
-  gtk_paned_set_shrink_start_child (self->sides, is_visible && is_wide (self));
+  /* The sum of both minimums would keep the window from being tiled, and from fitting a small
+   * screen with large text. */
+  gtk_paned_set_shrink_start_child (self->sides, is_visible);
   place_bars (self);
 }
 
