@@ -23,11 +23,12 @@ folded_pane_comes_back_as_wide (Fixture *fixture, gconstpointer data)
   right_width = gtk_widget_get_width (right);
   for (guint i = 0; i < 4; i++)
     {
-      GtkWidget *kept = i % 2 == 0 ? left : right;
+      const char *kept = i % 2 == 0 ? "network" : "sequence";
 
       quo_run_page_toggle_only (page, i % 2);
       wait_until_idle (fixture->window);
-      g_assert_cmpint (gtk_widget_get_width (kept), >=,
+      g_assert_cmpstr (quo_pane_view (QUO_PANE (left)), ==, kept);
+      g_assert_cmpint (gtk_widget_get_width (left), >=,
                        left_width + right_width);
       /* The side panels may come and go meanwhile, or the window change. */
       do_action (fixture, "win.panels");
@@ -35,6 +36,10 @@ folded_pane_comes_back_as_wide (Fixture *fixture, gconstpointer data)
       do_action (fixture, "win.panels");
       wait_until_idle (fixture->window);
       quo_run_page_toggle_only (page, i % 2);
+      g_assert_true (gtk_widget_get_visible (right));
+      /* A companion that was shown alone has become the main view. */
+      if (i % 2 == 1)
+        show_views (fixture->window, "network", "sequence");
       wait_until_idle (fixture->window);
       g_assert_cmpint (gtk_widget_get_width (left), ==, left_width);
       g_assert_cmpint (gtk_widget_get_width (right), ==, right_width);
@@ -106,7 +111,8 @@ last_view_used_is_the_active_one (Fixture *fixture, gconstpointer data)
   g_assert_true (quo_run_page_active_pane (page) == quo_run_page_pane (page, 0));
   quo_run_page_toggle_only (page, 0);
   quo_run_page_toggle_only (page, 1);
-  g_assert_true (quo_run_page_active_pane (page) == quo_run_page_pane (page, 1));
+  g_assert_cmpstr (quo_pane_view (quo_run_page_active_pane (page)), ==, "sequence");
+  g_assert_true (gtk_widget_get_visible (GTK_WIDGET (quo_run_page_active_pane (page))));
 }
 
 static gboolean

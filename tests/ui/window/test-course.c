@@ -161,6 +161,7 @@ static void
 chapter_index_and_search_lead_to_scenarios (Fixture *fixture, gconstpointer data)
 {
   start_afresh (fixture);
+  show_course (fixture);
   click_label (fixture, "Raft consensus");
   click_label (fixture, "The leader crashes");
   assert_open (fixture, "course/leader-crash");
@@ -168,7 +169,7 @@ chapter_index_and_search_lead_to_scenarios (Fixture *fixture, gconstpointer data
   click_action (fixture, "win.back");
   click_label (fixture, "Consensus and elections");
   click_label (fixture, "Variants");
-  click_label (fixture, "split vote");
+  click_label (fixture, "Raft: a split vote");
   assert_open (fixture, "raft-split-vote");
 
   click_action (fixture, "win.back");

@@ -654,7 +654,13 @@ select_range (Fixture *fixture, const char *name)
   quo_document_set_time (fixture->document, 0);
   quo_diagram_view_get_stretch (view, &from, &to);
   g_assert_cmpint (to, ==, 0);
-  drag_axis (view, 400, 150);
+
+  /* A count among the times of Sequence is a button, so the drag starts above it. */
+  int start = 400;
+
+  while (!is_sideways && quo_thing_kind (quo_diagram_view_hit (view, 20, start)) == QUO_THING_QUIET)
+    start -= 4;
+  drag_axis (view, start, 150);
   hands_release (view);
   quo_diagram_view_get_stretch (view, &from, &to);
   g_assert_cmpint (from, <, to);

@@ -6,6 +6,7 @@
 
 #include "diagram/registry.h"
 #include "lesson.h"
+#include "scene/scene-private.h"
 
 /* Line heights are rounded. */
 #define TOLERANCE 0.96
@@ -48,8 +49,10 @@ measure_words (QuoScene *scene, double scale, KeptLabels kept)
       gboolean is_kept
         = kept == KEEPS_ALL
           || (kept == KEEPS_PARTICIPANTS && quo_thing_kind (thing) == QUO_THING_PARTICIPANT);
-      /* A text at the edge may be cut off. */
-      gboolean is_whole = box.y > 0 && box.y + box.height < quo_scene_get_height (scene);
+      /* A text at the edge, or below the names of the lifelines, may be cut off. */
+      guint32 clip = quo_scene_item (scene, i)->clip;
+      double top = clip > 0 ? MAX (quo_scene_clip (scene, clip)->y, 0) : 0;
+      gboolean is_whole = box.y > top && box.y + box.height < quo_scene_get_height (scene);
       g_auto (GStrv) words = g_strsplit (is_tick || !(is_kept || is_whole) ? "" : text, " ", -1);
 
       for (guint k = 0; words[k] != NULL; k++)

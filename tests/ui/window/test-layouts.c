@@ -135,7 +135,7 @@ an_exercise_leaves_room_for_the_diagrams (Fixture *fixture, gconstpointer data)
 }
 
 static void
-play_continues_after_a_fault_at_the_end (Fixture *fixture, gconstpointer data)
+a_fault_at_the_end_shows_the_new_end (Fixture *fixture, gconstpointer data)
 {
   open_free_election (fixture);
   hands_press (fixture->window, "End");
@@ -144,9 +144,10 @@ play_continues_after_a_fault_at_the_end (Fixture *fixture, gconstpointer data)
   wait_for_label (fixture->window, "Node S2");
   click_label (fixture, "Crash");
   g_assert_null (hands_find (fixture->window, "Node S2"));
-  hands_click (find_button (GTK_WIDGET (fixture->window), "Play (Space)"));
-  g_assert_cmpint (quo_document_time (fixture->document), >=, 1400 * MS);
-  wait_until (quo_document_time (fixture->document) > 1400 * MS);
+  g_assert_cmpint (quo_scenario_action_time (quo_document_scenario (fixture->document), 2), ==,
+                   1400 * MS);
+  g_assert_cmpint (quo_document_end (fixture->document), >, 1400 * MS);
+  g_assert_cmpint (quo_document_time (fixture->document), ==, quo_document_end (fixture->document));
 
   hands_press (fixture->window, "ctrl+z");
   rest (fixture);
@@ -191,18 +192,18 @@ investigate_works_by_keyboard_and_is_announced (Fixture *fixture, gconstpointer 
 
   g_assert_true (g_regex_match_simple ("^[0-9.]+ m?s, .", event, 0, 0));
   quo_run_page_show_view (page, "sequence");
-  gtk_widget_grab_focus (GTK_WIDGET (view_at (fixture, 1)));
+  gtk_widget_grab_focus (GTK_WIDGET (view_at (fixture, 0)));
   hands_press (fixture->window, "Escape l l");
 
-  g_autofree char *lifeline = spoken (view_at (fixture, 1), GTK_ACCESSIBLE_PROPERTY_LABEL);
+  g_autofree char *lifeline = spoken (view_at (fixture, 0), GTK_ACCESSIBLE_PROPERTY_LABEL);
   QuoTime time = quo_document_time (fixture->document);
 
   g_assert_nonnull (strstr (lifeline, "S2"));
-  g_assert_nonnull (hands_find (fixture->window, "Node S2"));
+  g_assert_nonnull (hands_find (fixture->window, "2 of 5"));
   hands_press (fixture->window, "F6");
-  g_assert_null (hands_find (fixture->window, "Node S2"));
+  g_assert_null (hands_find (fixture->window, "2 of 5"));
   hands_press (fixture->window, "F6");
-  g_assert_false (quo_diagram_view_view (view_at (fixture, 1))->content.hides_future);
+  g_assert_false (quo_diagram_view_view (view_at (fixture, 0))->content.hides_future);
   g_assert_cmpint (quo_document_time (fixture->document), ==, time);
 }
 
@@ -548,8 +549,7 @@ main (int argc, char **argv)
 {
   static const Claim claims[] = {
     { "an-exercise-leaves-room-for-the-diagrams", an_exercise_leaves_room_for_the_diagrams },
-    { "play-continues-after-a-fault-at-the-end", play_continues_after_a_fault_at_the_end,
-      FULL_ONLY },
+    { "a-fault-at-the-end-shows-the-new-end", a_fault_at_the_end_shows_the_new_end, FULL_ONLY },
     { "playgrounds-have-no-end", playgrounds_have_no_end, FULL_ONLY },
     { "investigate-works-by-keyboard-and-is-announced",
       investigate_works_by_keyboard_and_is_announced, FULL_ONLY },
