@@ -423,6 +423,8 @@ draw_pending (const QuoFigureRow *self, const QuoNotation *notation, const QuoFi
   mark.kind = pending.kind;
   mark.thickness = band->box.height;
   mark.text = mark.text != NULL ? text : NULL;
+  /* The shift suits only the width of the finished text. */
+  mark.text_shift = 0;
   quo_figure_draw_plate (self, notation->scene, quo_figure_grow (band->box, 1.5F, 1.5F));
   quo_mark_band (notation, &mark);
 }
