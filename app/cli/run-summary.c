@@ -275,6 +275,14 @@ print_saved_writes (QuoRun *run)
     quo_cli_item ("! ", "%s", text);
 }
 
+/* The full report lists the expectations and the violations, but no other undecided invariant. */
+static gboolean
+is_listed_as_check (const QuoFinding *finding)
+{
+  return finding->is_required
+         && (finding->expectation >= 0 || finding->standing != QUO_STANDING_UNDECIDED);
+}
+
 /* Begins the full report, which goes on to list every check. */
 void
 quo_cli_print_answer (QuoRun *run, const GArray *caveats)
@@ -285,7 +293,7 @@ quo_cli_print_answer (QuoRun *run, const GArray *caveats)
 
   quo_each (const QuoFinding, finding, answer->findings)
     if (is_further_outcome (answer, finding)
-        || (!finding->is_required && is_further_problem (answer, finding)))
+        || (!is_listed_as_check (finding) && is_further_problem (answer, finding)))
       quo_cli_print_finding (run, finding, seen);
   print_tally (run);
   quo_each_pointer (const char, text, texts)

@@ -136,7 +136,9 @@ def unchecked_invariant_is_undecided(invariant):
         result = cli('run', file, status=4)
         # Replicas that refuse to merge also never converge.
         assert result.out.startswith(('Inconclusive: ', 'Stuck: The replicas')), result.out
-        contains(' '.join(map(str.strip, result.out.splitlines())), 'is undecided', reason)
+        contains(' '.join(result.out.split()), 'is undecided')
+        verbose = cli('run', file, '--verbose', status=4)
+        contains(' '.join(map(str.strip, verbose.out.splitlines())), reason)
         contains(result.err, '/protocol: warning: ', f'{invariant} is undecided', reason)
         report = cli('run', file, '-fjson', status=4).json
         same([(each['met'], each['verdict']) for each in report['expectations']],
