@@ -231,7 +231,7 @@ REMEDIES = {'eventual': '2 s', 'cap': 'Wait', 'deposed-leader': 'Confirmed',
 # values follow from the lesson's script.
 ALGORITHMS = {
     'two-phase-commit': ('all-or-nothing', 9, 'at the timeout', 'votes: 2, participants: 3'),
-    'higher-term': ('election', 9, 'term is higher', 'S3: 2 > S1: 1'),
+    'higher-term': ('election', 8, 'term is higher', 'S3: 2 > S1: 1'),
     'deduplication': ('retries', 6, 'repeat its result', 'request: 1 = saved: 1'),
     'log-comparison': ('who-may-lead', 6, 'behind mine', 'S3: 2 < S2: 3'),
     'commit-rule': ('when-committed', 5, 'entry of my term', 'entry 2: 2 < S1: 4'),

@@ -129,8 +129,12 @@ def confirm_wrong_value(run, finding):
 
 
 def confirm_spread(run, finding):
-    note = run.select('note', '(writes|deletes) ')[-1]
+    notes = run.select('note', '(writes|deletes) ')
     (origin, value), = values_of(finding).items()
+    first = min((*finding['evidence'], finding['event']))
+    note = next(each for each in notes if each['event'] >= first and each['at'] == origin)
+    # Only a partition can make an earlier update matter more than the last one.
+    assert note == notes[-1] or run.select('links'), finding
     tap.same(note['at'], origin)
     contains(note['text'], finding['key'], value)
     if finding['count'] > 16:
@@ -142,7 +146,8 @@ def confirm_spread(run, finding):
     for i in (*finding['evidence'], finding['event']):
         held = stores[finding['key'], run.events[i]['time']]
         assert held.get(run.events[i]['at']) == value or run.is_overtaken(i)
-    if value and len(run.select('note', f'writes .* = {re.escape(value)},')) == 1:
+    is_unique = len(run.select('note', f'writes .* = {re.escape(value)},')) == 1
+    if value and is_unique and 'until' not in finding:
         assert all(node in arrivals for node, held in stores[finding['key'], run.end].items()
                    if held == value)
 

@@ -238,7 +238,7 @@ def standard_output_keeps_line_endings():
 
 
 def text_is_utf8_without_a_locale():
-    words = ('run', 'raft-election', '--set', 'title=Zürich')
+    words = ('run', 'raft-election', '--set', 'title=Zürich', '--verbose')
     contains(cli(*words, env={**os.environ, 'LC_ALL': 'C'}).out, '✓', 'Zürich')
 
 

@@ -75,7 +75,8 @@ def run_states_the_result():
         text = cli('run', case.path, status=report['exit-status']).out
         assert result in allowed_results(report), text
         assert flat(text).startswith(flat(report['answer']['text'])), text
-        contains(flat(text), *(flat(each['text']) for each in report['findings']
+        full = cli('run', case.path, '--verbose', status=report['exit-status']).out
+        contains(flat(full), *(flat(each['text']) for each in report['findings']
                                if each['standing'] == 'harm'
                                and (each['kind'] != 'no-service' or 'event' in each)))
         assert ''.join(re.findall(r'^– .*\n(?:  .*\n)*', text, re.M)).count('\n') <= 2, text
@@ -98,8 +99,10 @@ def the_monitor_agrees():
         contains(flat(text), *(flat(each['text']) for each in findings
                                if each['standing'] in ('harm', 'outcome')))
         assert not repeats_a_cause(text), text
-        for harm in (each['kind'] for each in findings if each['standing'] == 'harm'):
-            assert not any(denial in flat(text) for denial in DENIALS.get(harm, ())), text
+        for harm in (each for each in findings if each['standing'] == 'harm'):
+            # The counts end with the run, so they do not deny harm in its continuation.
+            denials = DENIALS.get(harm['kind'], ()) if 'time' in harm else ()
+            assert not any(denial in flat(text) for denial in denials), text
             assert 'Alerts: 0\n' not in text, text
         violated = {each.get('subject') for each in findings if each['standing'] == 'violated'}
         assert {each['id'] for each in report['violation-alerts']} <= violated, text

@@ -114,7 +114,7 @@ def fact_about_another_seed_is_skipped():
     cli('run', name, status=3)
     reseeded = ['run', name, '--seed', '2']
     assert not re.search('[✓✗]', cli(*reseeded).out)
-    contains(cli(*reseeded).out, 'skipped')
+    contains(cli(*reseeded, '--verbose').out, 'skipped')
     same(cli(*reseeded, '-fjson').json['expectations'][0]['skipped'], True)
     same(junit(*reseeded)[name]['expectation 1, model linearizable'], 'skipped')
 

@@ -245,7 +245,12 @@ find_box (QuoScene *scene, guint index, QuoPoint anchor, double height)
     {
       const QuoItem *item = quo_scene_item (scene, i);
       QuoBox shown = quo_scene_get_bounds (scene, i);
+      gboolean is_shaded_period = item->style == QUO_STYLE_TEXT_MUTED
+                                  && item->paint == QUO_PAINT_FILL
+                                  && item->opacity < text->opacity / 4;
 
+      if (is_shaded_period)
+        continue;
       /* Names that do not scroll stand on a cover. */
       if (item->style == QUO_STYLE_BACKGROUND && item->layer == text->layer && item->left <= 1
           && anchor.x < item->right && item->top < anchor.y && anchor.y < item->bottom)

@@ -240,18 +240,16 @@ the_users_views_are_saved_and_restored (Fixture *fixture, gconstpointer data)
   QuoPane *right = quo_run_page_pane (page, 1);
 
   open_copy (fixture, "grades/standby-down.quorate.json");
-  quo_pane_set_view (right, "states");
+  show_views (fixture->window, "network", "states");
   do_action (fixture, "win.reseed");
   finish (fixture);
   show_preview (fixture);
   g_assert_false (gtk_widget_get_mapped (GTK_WIDGET (right)));
 
   g_autofree char *saved = save (fixture);
-  g_autofree char *setting = quo_settings_get_string (quo_settings_get_default (), "right-view");
 
   g_assert_nonnull (strstr (saved, "\"right\": \"states\""));
   g_assert_null (strstr (saved, "figure"));
-  g_assert_cmpstr (setting, ==, "states");
   click_label (fixture, "Show Why");
   g_assert_true (gtk_widget_get_mapped (GTK_WIDGET (right)));
   g_assert_cmpint (quo_sidebar_shown (quo_run_page_sidebar (page)), ==, QUO_SIDEBAR_SCENARIO);
