@@ -394,7 +394,7 @@ quo_space_draw_pill (QuoSpaceFrame *frame, const QuoArrow *arrow)
   gboolean is_step = frame->view->content.staging != NULL;
 
   if (is_step && quo_view_shows (frame->view, QUO_FIGURE_LAMPORT))
-    g_string_append (g_string_append (text, text->len > 0 ? " " : ""), vector.scalar);
+    g_string_append_printf (text, "%s%s", text->len > 0 ? " " : "", vector.scalar);
   /* In a lesson, a delay is the caption's to reveal. */
   if (!is_step)
     quo_message_add_fate (text, fate);
