@@ -87,7 +87,7 @@ arrange_what_if (QuoRunPage *self)
   gboolean was_shown
     = state->what_if_panel != NULL && gtk_widget_get_visible (state->what_if_panel);
 
-  state->shows_what_if &= has_toggle && g_str_equal (state->main_view, "figure");
+  state->shows_what_if &= has_toggle && g_strcmp0 (state->main_view, "figure") == 0;
   gtk_widget_set_visible (state->what_if_toggle, has_toggle);
   gtk_toggle_button_set_active (GTK_TOGGLE_BUTTON (state->what_if_toggle), state->shows_what_if);
   if (state->shows_what_if == was_shown)
