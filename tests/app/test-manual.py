@@ -49,20 +49,28 @@ def in_checkout(script, scenario='', program=PROGRAM):
                         env={**os.environ, 'PATH': f'{folder}/bin:{os.environ["PATH"]}'})
 
 
-def scenario_runs_as_expected(page, number):
-    in_checkout('quorate-cli run --events none example.quorate.json',
-                blocks(page, 'scenario')[number - 1])
-
-
-def commands_succeed(page):
-    """Writes the "file=NAME" blocks, and runs the "commands" and "exit=STATUS" blocks."""
+def script_of(page, kinds):
+    """The script writes the "file=NAME" blocks, and runs "commands" and "exit=STATUS" blocks."""
     script = ''
-    for kind, value, text in re.findall(r'data-meta="(commands|file|exit)=?(.*?)">(.*?)</code>',
+    for kind, value, text in re.findall(f'data-meta="({kinds})=?(.*?)">(.*?)</code>',
                                         read(page), re.DOTALL):
         text = html.unescape(text)
         script += {'commands': text,
                    'file': f"cat > {value} << 'END'\n{text}END\n",
                    'exit': f'status=0; ({text}) || status=$?; test $status = {value}\n'}[kind]
+    return script
+
+
+def scenario_runs_as_expected(page, number):
+    scenario = blocks(page, 'scenario')[number - 1]
+    in_checkout('quorate-cli run --events none example.quorate.json', scenario)
+    if 'controls' in json.loads(scenario).get('lesson', {}):
+        in_checkout(script_of(page, 'file') + 'quorate-cli run --controls example.quorate.json',
+                    scenario)
+
+
+def commands_succeed(page):
+    script = script_of(page, 'commands|file|exit')
     assert script
     output = in_checkout(script,
                          program=TUTORIAL_PROGRAM if page == 'writing-a-protocol' else PROGRAM)
