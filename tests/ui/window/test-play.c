@@ -501,7 +501,7 @@ crashing_the_leader_does_not_stop_the_cluster (Fixture *fixture, gconstpointer d
   click_label (fixture, "Hint");
   click_label (fixture, "Show a Solution");
   g_assert_true (says (fixture, "This run meets the goal."));
-  g_assert_true (says (fixture, "crash S5 (1 s)."));
+  g_assert_true (says (fixture, "crash S5 at 1 s."));
   g_assert_cmpuint (quo_scenario_n_faults (scenario_of (fixture)), ==, 3);
 }
 
