@@ -82,10 +82,47 @@ check_role (QuoScene *scene, QuoReplay *replay, guint node, char **lines)
     }
 }
 
-/* A value follows its key, in the same text or in the next. A stored text lists all siblings. */
-static void
-check_values (QuoReplay *replay, guint node, char **lines, gboolean has_rows)
+/* A stored text lists all siblings. On a card, each of them has its own chip. */
+static gboolean
+shows_value (const char *drawn, const char *held, gboolean has_rows)
 {
+  g_auto (GStrv) siblings = g_strsplit (held, " + ", has_rows ? -1 : 1);
+
+  if (g_strv_length (siblings) > 1 && !g_str_equal (drawn, held))
+    return g_strv_contains ((const char **) siblings, drawn);
+  if (strpbrk (held, ",|{") == NULL)
+    return g_str_equal (drawn, held);
+  return g_str_equal (held, "{}") || strstr (held, drawn) != NULL;
+}
+
+/* Whether the node held @drawn after some event up to the position of @replay. */
+static gboolean
+has_held (QuoRun *run, QuoReplay *replay, guint node, gint64 key, const char *drawn)
+{
+  QuoTrace *trace = quo_run_trace (run);
+  int field = quo_declaration_find_use (quo_trace_declaration (trace), QUO_USE_STORE);
+  g_autoptr (QuoReplay) past = quo_run_new_replay (run);
+
+  for (guint32 position = 0; position <= quo_replay_position (replay); position++)
+    {
+      quo_replay_seek (past, position);
+
+      const QuoTable *table = quo_replay_table (past, node, (guint) field);
+      const gint64 *row = table != NULL ? quo_table_get (table, key) : NULL;
+
+      if (row == NULL || row[0] == 0)
+        continue;
+      if (shows_value (drawn, quo_names_get (quo_trace_names (trace), (guint32) row[0]), FALSE))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* A value follows its key, in the same text or in the next. */
+static void
+check_values (QuoRun *run, QuoReplay *replay, guint node, char **lines, const char *view)
+{
+  gboolean has_rows = g_str_equal (view, "network");
   QuoTrace *trace = quo_replay_trace (replay);
   const QuoDeclaration *declaration = quo_trace_declaration (trace);
   int field = quo_declaration_find_use (declaration, QUO_USE_STORE);
@@ -108,15 +145,12 @@ check_values (QuoReplay *replay, guint node, char **lines, gboolean has_rows)
 
       const char *held = quo_names_get (quo_trace_names (trace), (guint32) row[0]);
 
-      /* On a card, each conflicting value has its own chip. */
-      g_auto (GStrv) siblings = g_strsplit (held, " + ", has_rows ? -1 : 1);
+      /* Spread labels the origin with its update, which a later one may have replaced. */
+      gboolean is_true = g_str_equal (view, "spread") ? has_held (run, replay, node, key, drawn)
+                                                      : shows_value (drawn, held, has_rows);
 
-      if (g_strv_length (siblings) > 1 && !g_str_equal (drawn, held))
-        g_assert_true (g_strv_contains ((const char **) siblings, drawn));
-      else if (strpbrk (held, ",|{") == NULL)
-        g_assert_cmpstr (drawn, ==, held);
-      else if (!g_str_equal (held, "{}"))
-        g_assert_nonnull (strstr (held, drawn));
+      if (!is_true)
+        g_error ("%s draws “%s” at node %u, which holds “%s”", view, drawn, node, held);
     }
 }
 
@@ -147,7 +181,7 @@ check_export (QuoRun *run, const char *view, QuoTime time)
       if (texts[1] == '\0')
         continue;
       check_role (scene, replay, node, lines);
-      check_values (replay, node, lines, g_str_equal (view, "network"));
+      check_values (run, replay, node, lines, view);
     }
 }
 
@@ -333,6 +367,7 @@ main (int argc, char **argv)
   g_test_add_func ("/graphs/removal-names-its-key", removal_names_its_key);
   generated_add_saved ("/graphs/long-entry", "100381,601327", views_are_true);
   generated_add_saved ("/graphs/conflict", "901456", views_are_true);
+  generated_add_saved ("/graphs/replaced-update", "22000203", views_are_true);
   generated_add_cases ("/graphs/generated-are-true", 21, 168, views_are_true);
   g_test_add_func ("/graphs/total/few-are-illegible", few_are_illegible);
   return g_test_run ();
