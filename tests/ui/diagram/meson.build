@@ -3,6 +3,7 @@ diagram_test_deps = [export_dep, input_dep, math_dep, test_common]
 diagram_fixture_lib = static_library (
   'test-diagram-fixture',
   'apart.c',
+  'card-fixture.c',
   'drawn-events.c',
   'figure-fixture.c',
   'fixture.c',
@@ -39,6 +40,7 @@ foreach name : [
   'history',
   'history-forms',
   'labels',
+  'lesson-cards',
   'lessons',
   'link-faults',
   'logs',
