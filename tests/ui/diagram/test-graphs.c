@@ -5,6 +5,8 @@
 #include "apart.h"
 #include "fixture.h"
 
+#include "answer/answer.h"
+#include "base/each.h"
 #include "common/generated.h"
 #include "diagram/shared/staging.h"
 #include "export/export.h"
@@ -82,47 +84,10 @@ check_role (QuoScene *scene, QuoReplay *replay, guint node, char **lines)
     }
 }
 
-/* A stored text lists all siblings. On a card, each of them has its own chip. */
-static gboolean
-shows_value (const char *drawn, const char *held, gboolean has_rows)
-{
-  g_auto (GStrv) siblings = g_strsplit (held, " + ", has_rows ? -1 : 1);
-
-  if (g_strv_length (siblings) > 1 && !g_str_equal (drawn, held))
-    return g_strv_contains ((const char **) siblings, drawn);
-  if (strpbrk (held, ",|{") == NULL)
-    return g_str_equal (drawn, held);
-  return g_str_equal (held, "{}") || strstr (held, drawn) != NULL;
-}
-
-/* Whether the node held @drawn after some event up to the position of @replay. */
-static gboolean
-has_held (QuoRun *run, QuoReplay *replay, guint node, gint64 key, const char *drawn)
-{
-  QuoTrace *trace = quo_run_trace (run);
-  int field = quo_declaration_find_use (quo_trace_declaration (trace), QUO_USE_STORE);
-  g_autoptr (QuoReplay) past = quo_run_new_replay (run);
-
-  for (guint32 position = 0; position <= quo_replay_position (replay); position++)
-    {
-      quo_replay_seek (past, position);
-
-      const QuoTable *table = quo_replay_table (past, node, (guint) field);
-      const gint64 *row = table != NULL ? quo_table_get (table, key) : NULL;
-
-      if (row == NULL || row[0] == 0)
-        continue;
-      if (shows_value (drawn, quo_names_get (quo_trace_names (trace), (guint32) row[0]), FALSE))
-        return TRUE;
-    }
-  return FALSE;
-}
-
-/* A value follows its key, in the same text or in the next. */
+/* A value follows its key, in the same text or in the next. A stored text lists all siblings. */
 static void
-check_values (QuoRun *run, QuoReplay *replay, guint node, char **lines, const char *view)
+check_values (QuoReplay *replay, guint node, char **lines, gboolean has_rows)
 {
-  gboolean has_rows = g_str_equal (view, "network");
   QuoTrace *trace = quo_replay_trace (replay);
   const QuoDeclaration *declaration = quo_trace_declaration (trace);
   int field = quo_declaration_find_use (declaration, QUO_USE_STORE);
@@ -145,13 +110,31 @@ check_values (QuoRun *run, QuoReplay *replay, guint node, char **lines, const ch
 
       const char *held = quo_names_get (quo_trace_names (trace), (guint32) row[0]);
 
-      /* Spread labels the origin with its update, which a later one may have replaced. */
-      gboolean is_true = g_str_equal (view, "spread") ? has_held (run, replay, node, key, drawn)
-                                                      : shows_value (drawn, held, has_rows);
+      /* On a card, each conflicting value has its own chip. */
+      g_auto (GStrv) siblings = g_strsplit (held, " + ", has_rows ? -1 : 1);
 
-      if (!is_true)
-        g_error ("%s draws “%s” at node %u, which holds “%s”", view, drawn, node, held);
+      if (g_strv_length (siblings) > 1 && !g_str_equal (drawn, held))
+        g_assert_true (g_strv_contains ((const char **) siblings, drawn));
+      else if (strpbrk (held, ",|{") == NULL)
+        g_assert_cmpstr (drawn, ==, held);
+      else if (!g_str_equal (held, "{}"))
+        g_assert_nonnull (strstr (held, drawn));
     }
+}
+
+/* A picture that names one of several updates ends with the answer's finding about that update. */
+static QuoTime
+find_picture_end (QuoRun *run, const char *view, const char *texts)
+{
+  if (!g_str_equal (view, "spread") || !g_regex_match_simple ("\nupdate \\d", texts, 0, 0))
+    return quo_run_end (run);
+
+  const GArray *findings = quo_run_answer (run)->findings;
+
+  quo_each (const QuoFinding, finding, findings)
+    if (g_str_equal (finding->kind->id, "spread"))
+      return MIN (finding->until - 1, quo_run_end (run));
+  return quo_run_end (run);
 }
 
 static void
@@ -172,7 +155,7 @@ check_export (QuoRun *run, const char *view, QuoTime time)
       fixture_count_texts_apart (scene, 2, 3);
       g_assert_false (g_regex_match_simple ("\\w…", all, 0, 0));
     }
-  quo_replay_seek_time (replay, time < 0 ? quo_run_end (run) : time);
+  quo_replay_seek_time (replay, time < 0 ? find_picture_end (run, view, all) : time);
   for (guint node = 0; node < quo_trace_n_nodes (quo_run_trace (run)); node++)
     {
       g_autofree char *texts = read_texts (scene, node);
@@ -181,7 +164,7 @@ check_export (QuoRun *run, const char *view, QuoTime time)
       if (texts[1] == '\0')
         continue;
       check_role (scene, replay, node, lines);
-      check_values (run, replay, node, lines, view);
+      check_values (replay, node, lines, g_str_equal (view, "network"));
     }
 }
 
