@@ -8,6 +8,7 @@ diagram_fixture_lib = static_library (
   'figure-fixture.c',
   'fixture.c',
   'regression.c',
+  'replayed-role.c',
   'scene-check.c',
   'scene-labels.c',
   dependencies: diagram_test_deps,

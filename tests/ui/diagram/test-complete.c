@@ -6,6 +6,7 @@
 #include "common/sample.h"
 #include "drawn-events.h"
 #include "fixture.h"
+#include "replayed-role.h"
 
 #include "answer/experiment/investigate.h"
 #include "common/generated.h"
@@ -168,12 +169,13 @@ check_role (QuoReplay *replay, guint node, const char *text)
   const QuoDeclaration *declaration = quo_trace_declaration (quo_replay_trace (replay));
   int field = quo_declaration_find_use (declaration, QUO_USE_ROLE);
   int term = quo_declaration_find_field (declaration, "term");
+  guint transaction = read_count (text, " T(\\d+)");
   g_auto (GStrv) words = g_regex_split_simple (",| T\\d", text, 0, 0);
 
   for (guint role = 0; field >= 0 && declaration->roles[role].id != NULL; role++)
     if (g_strcmp0 (words[0], quo_declared_name (declaration->roles[role].id)) == 0)
       g_assert_cmpstr (quo_declared_name (
-                         declaration->roles[quo_replay_scalar (replay, node, (guint) field)].id),
+                         declaration->roles[replayed_role (replay, node, transaction)].id),
                        ==, words[0]);
   if (term >= 0 && read_count (text, "term (\\d+)") > 0)
     g_assert_cmpint (quo_replay_scalar (replay, node, (guint) term), ==,
@@ -864,6 +866,7 @@ main (int argc, char **argv)
   generated_add_saved ("/figure/repeated-value", "711476", figure_is_complete);
   generated_add_saved ("/figure/many-losses", "720555", figure_is_complete);
   generated_add_saved ("/figure/reads-in-an-excerpt", "920103,920122", figure_is_complete);
+  generated_add_saved ("/figure/earlier-transaction", "24000003", figure_is_complete);
   generated_add_cases ("/figure/generated-is-complete", 7, 168, figure_is_complete);
   generated_add_cases ("/figure/caption-removes-nothing", 7, 42, caption_removes_nothing);
   g_test_add_func ("/figure/generated-is-complete/few-excerpts-warn", few_excerpts_warn);

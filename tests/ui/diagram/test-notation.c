@@ -4,16 +4,19 @@
 
 #include "fixture.h"
 #include "regression.h"
+#include "replayed-role.h"
 #include "scene-check.h"
 
 #include "common/generated.h"
 #include "diagram/picture/picture.h"
 #include "diagram/shared/palette.h"
 #include "evidence/evidence.h"
+#include "run/index.h"
 #include "scene/finish.h"
 #include "scene/scene-private.h"
 #include "sim/flights.h"
 #include "sim/moment.h"
+#include "sim/transaction-roles.h"
 #include "story/story.h"
 
 #include <math.h>
@@ -181,8 +184,9 @@ check_role (const Drawing *self, const QuoItem *arrow)
          && quo_event_moment (self->trace, end) == step)
     end++;
   quo_replay_seek (self->replay, end);
-  const char *role
-    = quo_palette_role_id (&palette, quo_replay_scalar (self->replay, node, (guint) palette.role));
+
+  gint64 shown = quo_trace_index_transaction_at (quo_run_index (self->shot.run), node, end);
+  const char *role = quo_palette_role_id (&palette, replayed_role (self->replay, node, shown));
 
   for (guint i = 0; i < scene->items->len; i++)
     {
@@ -500,6 +504,7 @@ main (int argc, char **argv)
   generated_add_saved ("/ui/diagram/notation/conflict", "901456,910885", holds);
   regression_add ("/ui/diagram/notation/heartbeats-hide-no-value", "many-heartbeats", holds);
   regression_add ("/ui/diagram/notation/long-configuration", "joint-configuration", holds);
+  generated_add_saved ("/ui/diagram/notation/earlier-transaction", "24000044", holds);
   generated_add_cases ("/ui/diagram/notation/agrees-with-replay", 24, 160, holds);
   g_test_add_func ("/ui/diagram/notation/arrows-grow-and-the-future-has-no-labels", test_playback);
   g_test_add_func ("/ui/diagram/notation/a-conflict-shows-its-timestamps", test_conflict);
