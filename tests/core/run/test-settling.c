@@ -219,8 +219,12 @@ generated_scenario_settles (guint seed, const char *text)
   g_autoptr (QuoRun) run = scenario_run (stuck);
   guint64 n_events = 0;
   g_autoptr (QuoRecovery) recovery = quo_run_test_unaided_recovery (run, &n_events, NULL);
+  gboolean is_unfinished = recovery->service.n_pending > 0;
 
-  g_assert_true (recovery->state != QUO_RECOVERY_SETTLED || recovery->service.n_pending > 0);
+  /* A replica that stays behind is open work, even if the recovery test finds it harmless. */
+  quo_each (const QuoWork, work, recovery->work)
+    is_unfinished |= work->closed == QUO_TIME_NEVER;
+  g_assert_true (recovery->state != QUO_RECOVERY_SETTLED || is_unfinished);
 }
 
 int
@@ -239,6 +243,8 @@ main (int argc, char **argv)
                    a_caption_stays_within_the_run);
   g_test_add_func ("/core/run/settling/setting-a-duration-removes-the-key",
                    setting_a_duration_removes_the_key);
+  generated_add_saved ("/core/run/settling/replica-stays-behind", "24000021",
+                       generated_scenario_settles);
   generated_add_cases ("/core/run/settling/generated", 20, 120, generated_scenario_settles);
   return g_test_run ();
 }
