@@ -245,9 +245,9 @@ find_box (QuoScene *scene, guint index, QuoPoint anchor, double height)
     {
       const QuoItem *item = quo_scene_item (scene, i);
       QuoBox shown = quo_scene_get_bounds (scene, i);
-      gboolean is_shaded_period = item->style == QUO_STYLE_TEXT_MUTED
-                                  && item->paint == QUO_PAINT_FILL
-                                  && item->opacity < text->opacity / 4;
+      gboolean is_shaded_period
+        = (item->style == QUO_STYLE_TEXT_MUTED || item->style == QUO_STYLE_WARN)
+          && item->paint == QUO_PAINT_FILL && item->opacity < text->opacity / 4;
 
       if (is_shaded_period)
         continue;
