@@ -55,7 +55,8 @@ def the_stalest_read_is_named_and_drawn():
         _, began, value = max(stale)
         same(report['events'][report['findings'][0]['evidence'][-1]]['time'] >= began, True)
         contains(report['answer']['text'], f'read the old value “{value}”')
-        contains(report['answer']['consistency']['text'], f'{len(stale)} reads are stale')
+        contains(report['answer']['consistency']['text'],
+                 f'{len(stale)} reads are stale' if len(stale) > 1 else '(stale read)')
         contains(text_of(draw(scenario)), f'✗ read x → {value}')
 
 
