@@ -124,6 +124,26 @@ def a_page_has_the_rows_and_boxes_of_the_natural_size():
                 n += 1
         return n
     assert sum(generator.check(holds, 6, 63)) > 0
+    assert holds(*generator.saved(24000044)) > 0
+
+
+def nodes_stay_within_their_states():
+    """Text of a given size does not shrink, so long names must be shortened."""
+    def edges(group):
+        rect = group.find(SVG + 'rect')
+        x, y, width, height = (float(rect.get(key)) for key in ('x', 'y', 'width', 'height'))
+        return x, y, x + width, y + height
+
+    case, = generator.saved(24000044)
+    for width in 850, 1000, 1200:
+        page = svg(case.path, '--view=states', '--at=1s', f'--size={width}x780', '--text-size=9')
+        groups = list(ElementTree.fromstring(page.bytes).iter(SVG + 'g'))
+        states, nodes = ([edges(group) for group in groups if group.get('class') == name]
+                         for name in ('state', 'node'))
+        tap.same(len(nodes), len(case.scenario['nodes']))
+        for left, top, right, bottom in nodes:
+            assert any(box[0] <= left and box[1] <= top and right <= box[2] and bottom <= box[3]
+                       for box in states), (width, left, top)
 
 
 def screenshots_fail_if_something_is_cut_off():
@@ -236,6 +256,7 @@ sys.exit(run_claims('/app/portable-exports', [
                       '--frames --duration=1s --rate=1')),
     a_small_page_keeps_its_content,
     a_page_has_the_rows_and_boxes_of_the_natural_size,
+    nodes_stay_within_their_states,
     screenshots_fail_if_something_is_cut_off,
     pixels_do_not_count_against_the_memory_limit,
     png_ignores_the_subpixel_order,

@@ -25,6 +25,7 @@ typedef struct
   gboolean has_part_before; /* another band or page shows what precedes this one */
   gboolean has_part_after;
   gboolean is_beside_graph; /* another pane shows the network view */
+  gboolean is_smallest;     /* the page cannot shrink the diagram any further */
   const QuoTime *panels;    /* the times of all panels of a figure, or NULL */
   guint n_panels;
   guint panel; /* the index of this one */

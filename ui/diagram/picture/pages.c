@@ -112,6 +112,7 @@ lay_out (Pages  *self,
   self->view.viewport.width = MAX (width - 2 * self->sheet.margin, 1);
   self->view.viewport.height = MAX (self->height - self->sheet.head
                            - quo_sheet_foot (&self->sheet, self->footnote), 1);
+  self->view.viewport.is_smallest = scale <= QUO_PAGE_SCALE_MIN;
   /* A view that counts as cropped does not choose an excerpt by itself. */
   self->view.viewport.full_width = self->is_paged ? self->view.viewport.width : 0;
   self->cuts_step = !quo_picture_step_show (self->step, &self->view);

@@ -353,8 +353,11 @@ draw_chips (QuoStatesFrame *frame,
   guint n = n_seats > 0 ? n_seats : frame->population[state];
   double indent = (box->width - MIN (n, a_row) * pitch.x + CHIP_GAP) / 2;
   gboolean may_travel = frame->view->content.staging != NULL || frame->view->interaction.is_moving;
+  /* A crowded layout narrows its boxes. Their chips take most of the padding, and then shrink. */
+  double whole = quo_states_chip_width (self), width = MIN (whole, box->width + 2 * PAD - CHIP_GAP);
   guint at = 0;
 
+  indent += (whole - width) / 2;
   for (guint node = 0; node < self->n_nodes; node++)
     {
       if (state_of (frame, node) != state)
@@ -363,7 +366,7 @@ draw_chips (QuoStatesFrame *frame,
         at = seats[node];
       QuoBox chip = quo_glyph_box (box->x + indent + at % a_row * pitch.x,
                                    box->y + at / a_row * pitch.y,
-                                   quo_states_chip_width (self), quo_states_chip_height (self));
+                                   width, quo_states_chip_height (self));
       if (!may_travel || !quo_states_travel (frame, node, &chip))
         quo_states_draw_timer (frame, node, state, &chip);
       draw_chip (frame, node, state, &chip);
@@ -464,10 +467,11 @@ draw_inside (QuoStatesFrame *frame,
              const QuoBox   *box)
 {
   guint n = frame->population[state];
+  gboolean is_too_low = box_height (frame->self, state, box->width + 2 * PAD, n)
+                        > box->height + HEAD_HEIGHT + PAD - 3;
 
   quo_scene_set_layer (frame->scene, QUO_LAYER_MOVING);
-  if (box_height (frame->self, state, box->width + 2 * PAD, n)
-      > box->height + HEAD_HEIGHT + PAD - 3)
+  if (is_too_low || box->width < DOT_PITCH)
     {
       if (n > 0 && box->height >= LINE_HEIGHT)
         quo_scene_add_printf (frame->scene, QUO_PEN (.style = QUO_STYLE_TEXT,

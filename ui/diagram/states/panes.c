@@ -242,7 +242,7 @@ is_repeated (QuoStatesView *self, QuoStatesDetail detail)
 
 /* Returns the number of labels that are missing, as try_shape() does. Later attempts give up the
  * details of the nodes, then rows, the natural order of the panels, the whole texts of chips, the
- * strip, and finally the names beside the arcs. */
+ * strip, and finally the names beside the arcs. The format can swap the last two. */
 static guint
 attempt (QuoStates *self, guint nth)
 {
@@ -250,8 +250,9 @@ attempt (QuoStates *self, guint nth)
   QuoStatesDetail detail = (QuoStatesDetail) (nth % QUO_N_DETAILS);
   guint choices = nth / QUO_N_DETAILS;
   gboolean needs_rows = (choices & 1) == 0, is_turned = (choices & 2) != 0;
-  gboolean is_whole = (choices & 4) == 0, has_strip = (choices & 8) == 0;
-  gboolean is_numbered = (choices & 16) != 0;
+  gboolean is_whole = (choices & 4) == 0;
+  gboolean has_strip = (choices & (format->prefers_strip ? 16 : 8)) == 0;
+  gboolean is_numbered = (choices & (format->prefers_strip ? 8 : 16)) != 0;
 
   if ((is_turned && self->n_machines == 1) || is_repeated (self->all, detail)
       || (has_strip && (!format->has_strip || format->width < QUO_STRIP_WIDTH_MIN)))
@@ -312,7 +313,8 @@ is_same_format (const QuoStatesFormat *one, const QuoStatesFormat *other)
          && one->has_nodes == other->has_nodes && one->has_counts == other->has_counts
          && one->has_strip == other->has_strip && one->has_legend == other->has_legend
          && one->is_picture == other->is_picture && one->is_staged == other->is_staged
-         && one->has_pauses == other->has_pauses && one->has_timers == other->has_timers;
+         && one->has_pauses == other->has_pauses && one->has_timers == other->has_timers
+         && one->prefers_strip == other->prefers_strip;
 }
 
 /* Lays out the content for @format, unless that has been done. */

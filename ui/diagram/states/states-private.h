@@ -138,6 +138,7 @@ typedef struct
   gboolean has_nodes;  /* FALSE: only the machines are drawn */
   gboolean has_counts; /* FALSE: nothing tells which transitions the run took */
   gboolean has_strip;
+  gboolean prefers_strip; /* to the names beside the arcs */
   gboolean has_timers; /* if there is room for them */
   gboolean has_legend;
   gboolean is_picture;

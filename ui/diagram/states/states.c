@@ -299,6 +299,8 @@ find_format (QuoStatesView *self,
     .has_timers = has_timers,
     .has_strip = has_nodes && quo_view_shows (view, QUO_FIGURE_AXIS) && view->viewport.n_panels < 2 &&
                  view->content.staging == NULL,
+    /* A page shrinks to fit both. If it cannot, numbered arcs lose nothing. */
+    .prefers_strip = view->viewport.is_smallest,
     .has_legend = has_counts && quo_view_shows (view, QUO_FIGURE_LEGEND),
     .is_picture = view->content.is_picture,
     .is_staged = view->content.staging != NULL,
