@@ -124,6 +124,15 @@ count_cuts (QuoScene *scene, float *ret_end)
 }
 
 static void
+test_partition_within_a_round (void)
+{
+  g_autoptr (QuoRun) run = run_partition (5, 10, 51);
+  g_autoptr (QuoScene) scene = fixture_picture ("spread", run);
+
+  fixture_find_text (scene, "*, in round 0");
+}
+
+static void
 test_partitions (void)
 {
   for (guint seed = 0; seed < N_SEEDS; seed++)
@@ -403,6 +412,7 @@ main (int argc, char **argv)
   g_test_add_func ("/ui/diagram/subjects/network-shows-the-decisive-moment", test_decisive_moment);
   g_test_add_func ("/ui/diagram/subjects/gossip-repeats-no-card", test_gossip_labels);
   g_test_add_func ("/ui/diagram/subjects/spread-draws-partitions", test_partitions);
+  g_test_add_func ("/ui/diagram/subjects/partition-within-a-round", test_partition_within_a_round);
   g_test_add_func ("/ui/diagram/subjects/the-named-pair-is-marked-and-counted", test_pair);
   g_test_add_func ("/ui/diagram/subjects/skipped-changes-have-room", test_skipped_changes);
   g_test_add_func ("/ui/diagram/subjects/a-conclusion-names-its-own-pair", test_concluded_pair);

@@ -88,8 +88,12 @@ add_rounds (const QuoSpreadFrame *frame, const QuoFaultSpan *fault, const char *
 
   if (fault->to > frame->time)
     return g_strdup_printf (_ ("%s, from round %u"), label, first);
-  return g_strdup_printf (_ ("%s, rounds %u to %u"), label, first,
-                          quo_rounds_at (rounds, fault->to));
+
+  guint last = quo_rounds_at (rounds, fault->to);
+
+  if (last == first)
+    return g_strdup_printf (_ ("%s, in round %u"), label, first);
+  return g_strdup_printf (_ ("%s, rounds %u to %u"), label, first, last);
 }
 
 /* Appends the nodes on the side of @first, with ranges for those that follow each other. */
