@@ -46,7 +46,7 @@ typedef struct
 
 typedef enum
 {
-  QUO_RECOVERY_UNKNOWN, /* the budget of events was exhausted */
+  QUO_RECOVERY_UNKNOWN, /* the run cannot be continued to a result */
   QUO_RECOVERY_SETTLED,
   QUO_RECOVERY_STUCK,
 } QuoRecoveryState;

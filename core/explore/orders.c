@@ -21,11 +21,10 @@
 #include "explore/parallel.h"
 #include "explore/variant.h"
 #include "json/members.h"
+#include "run/scripted-delivery.h"
 
 #include <string.h>
 
-#define LATENCY      QUO_HOUR
-#define LATENCY_TEXT "1h"
 /* The time between two scripted steps. */
 #define TICK QUO_MICROSECOND
 
@@ -210,7 +209,7 @@ add_deliveries (const QuoNetworkConfig *network,
       nth = quo_map_get (&counted, link << 8 | send.what) + 1;
       quo_map_set (&counted, link << 8 | send.what, nth);
       content = (gint64) (quo_mix64 (hash_content (&send) ^ send.to) >> 1);
-      if (quo_sim_arrival (sim, i) != send.time + LATENCY
+      if (quo_sim_arrival (sim, i) != send.time + QUO_SCRIPTED_LATENCY
           || quo_map_contains (&seen, content) || quo_map_get (&blocked, link))
         continue;
       quo_map_set (&seen, content, TRUE);
@@ -564,7 +563,7 @@ make_base (QuoScenario     *scenario,
   const QuoJson *topology = quo_json_get (quo_json_get (root, "network"), "topology");
   QuoJson *network = quo_json_new_object ();
 
-  quo_json_add_text (network, "latency", LATENCY_TEXT);
+  quo_json_add_text (network, "latency", QUO_SCRIPTED_LATENCY_TEXT);
   quo_json_add_text (network, "client-latency", "0s");
   if (topology != NULL)
     quo_json_add (network, "topology", without_latencies (topology));

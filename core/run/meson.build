@@ -36,6 +36,7 @@ run_lib = static_library (
   'progress.c',
   'run-verdicts.c',
   'run.c',
+  'scripted-delivery.c',
   'service.c',
   'stalest.c',
   'steps.c',

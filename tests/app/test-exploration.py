@@ -77,6 +77,20 @@ def undecided_runs_neither_pass_nor_fail():
     cli('sweep', 'no-answers.json', '--failed', '--seed=1', status=4)
 
 
+def an_interleaving_says_nothing_about_recovery(protocol):
+    file = write('ordinary.json', {
+        'quorate': 1, 'protocol': protocol, 'nodes': 3, 'until': '1s',
+        'clients': [{'id': 'a', 'at': 'n1'}, {'id': 'b', 'at': 'n2'}],
+        'script': [{'at': '10ms', 'client': 'a', 'do': 'write', 'key': 'x', 'value': 1},
+                   {'at': '20ms', 'client': 'b', 'do': 'read', 'key': 'x'}],
+        'expect': [{'model': 'linearizable'}]})
+    cli('search', file, '--every-order', '--depth=6', '-o', 'order.json', status=3)
+    contains(cli('run', 'order.json').out, 'Unknown, because only the script delivers messages')
+    for words, state in ((), 'unknown'), (('--set=network.latency=5ms',), 'settled'):
+        report = cli('run', 'order.json', *words, '-fjson', status=(0, 3)).json
+        same(report['answer']['recovery']['state'], state)
+
+
 def nothing_to_test_is_not_a_pass():
     invariants = cli(*SWEEP, '-fjson').json['tested']['invariants']
     file = write_variant('facts.json', 'plain.json',
@@ -236,6 +250,8 @@ def tsv_has_no_formulas():
 sys.exit(run_claims('/app/exploration', [
     runs_are_counted_exactly, (limit_is_named, 'events', 5), (limit_is_named, 'time', '1ms'),
     violation_before_a_limit_is_a_failure, undecided_runs_neither_pass_nor_fail,
+    (an_interleaving_says_nothing_about_recovery, 'three-phase-commit'),
+    (an_interleaving_says_nothing_about_recovery, 'gossip'),
     nothing_to_test_is_not_a_pass, facts_are_skipped_and_listed, search_uses_the_scenarios_bound,
     failure_is_captioned_as_one, conflicting_options_are_refused, stopped_search_parts_are_named,
     bad_sets_of_parts_are_explained, parts_are_decoded_like_other_input,

@@ -6,6 +6,7 @@
 #include "answer/recovery-private.h"
 #include "base/each.h"
 #include "run/run-private.h"
+#include "run/scripted-delivery.h"
 #include "scenario/program.h"
 #include "sim/cost.h"
 
@@ -57,9 +58,9 @@ is_testable (QuoRun *run)
 
 /* The run and its copy share the memory limit. */
 static gboolean
-is_at_limit (QuoRun *run)
+cannot_continue (QuoRun *run)
 {
-  return quo_run_is_cut_short (run)
+  return quo_run_is_cut_short (run) || quo_run_has_scripted_delivery (run)
          || quo_sim_bytes (run->sim) >= quo_sim_get_config (run->sim)->max_bytes / 2;
 }
 
@@ -69,7 +70,8 @@ quo_run_test_unaided_recovery (QuoRun *run, guint64 *cost, const volatile gint *
 {
   if (!is_testable (run))
     return NULL;
-  return is_at_limit (run) ? quo_recovery_new () : try_on_rerun (run, FALSE, cost, is_cancelled);
+  return cannot_continue (run) ? quo_recovery_new ()
+                               : try_on_rerun (run, FALSE, cost, is_cancelled);
 }
 
 /**
@@ -83,7 +85,7 @@ quo_run_test_recovery (QuoRun *run, const volatile gint *is_cancelled)
 {
   if (!is_testable (run))
     return NULL;
-  if (is_at_limit (run))
+  if (cannot_continue (run))
     return quo_recovery_new ();
 
   QuoRecovery *self = try_on_copy (run, FALSE, is_cancelled);

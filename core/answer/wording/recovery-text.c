@@ -8,6 +8,7 @@
 #include "answer/wording/lasting-faults.h"
 #include "base/each.h"
 #include "base/gettext.h"
+#include "run/scripted-delivery.h"
 #include "run/service.h"
 #include "scenario/program.h"
 #include "sim/fault-spans.h"
@@ -314,6 +315,8 @@ quo_answer_word_recovery (QuoAnswer *self, QuoRun *run, gboolean is_stated)
   fact->title = _ ("Recovery");
   if (self->recovery == NULL)
     word_untested (fact, run);
+  else if (quo_run_has_scripted_delivery (run))
+    set_texts (fact, _ ("Unknown, because only the script delivers messages"), _ ("unknown"));
   else if (self->recovery->state == QUO_RECOVERY_UNKNOWN && self->recovery->work->len > 0)
     set_texts (fact, _ ("Unknown, because random message loss keeps disrupting the system"),
                _ ("unknown"));
