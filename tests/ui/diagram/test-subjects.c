@@ -126,10 +126,14 @@ count_cuts (QuoScene *scene, float *ret_end)
 static void
 test_partition_within_a_round (void)
 {
-  g_autoptr (QuoRun) run = run_partition (5, 10, 51);
-  g_autoptr (QuoScene) scene = fixture_picture ("spread", run);
+  /* Round 1 begins at 100 ms. */
+  for (int to = 99; to <= 101; to++)
+    {
+      g_autoptr (QuoRun) run = run_partition (5, 10, to);
+      g_autoptr (QuoScene) scene = fixture_picture ("spread", run);
 
-  fixture_find_text (scene, "*, in round 0");
+      fixture_find_text (scene, to <= 100 ? "*, in round 0" : "*, rounds 0 to 1");
+    }
 }
 
 static void

@@ -89,7 +89,8 @@ add_rounds (const QuoSpreadFrame *frame, const QuoFaultSpan *fault, const char *
   if (fault->to > frame->time)
     return g_strdup_printf (_ ("%s, from round %u"), label, first);
 
-  guint last = quo_rounds_at (rounds, fault->to);
+  /* A fault no longer holds at the time at which it ends. */
+  guint last = quo_rounds_at (rounds, MAX (fault->to - 1, fault->from));
 
   if (last == first)
     return g_strdup_printf (_ ("%s, in round %u"), label, first);
