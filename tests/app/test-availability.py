@@ -117,6 +117,17 @@ def idle_time_is_no_wait():
          (failed + succeeded, []))
 
 
+def the_first_decision_ends_a_wait():
+    """C commits after one round trip. P is cut off from that decision, and aborts much later."""
+    report = run({
+        'protocol': 'two-phase-commit', 'fault': 'abort-on-timeout', 'until': '2s',
+        'nodes': ['C', 'P'], 'options': {'coordinator': 'C'}, 'network': {'latency': '10ms'},
+        'script': [{'at': '0ms', 'do': 'begin', 'node': 'C', 'key': 'x', 'value': '1'},
+                   {'at': '15ms', 'do': 'cut', 'from': 'C', 'to': 'P', 'one-way': True}]})
+    same([report['measures'][name]['max'] for name in ('committed', 'aborted')], [1, 1])
+    same(report['answer']['availability']['longest-wait'], 20 * MS)
+
+
 def the_metrics_still_count_operations_that_began():
     report = run(load('half-down'), '--events=all')
     same(sum(report['measures'][f'operations-{end}']['max'] for end in ('ok', 'failed', 'unknown')),
@@ -129,5 +140,6 @@ sys.exit(tap.run('/app/availability', [
     a_wait_includes_the_queue,
     a_remedy_counts_the_queue_too,
     idle_time_is_no_wait,
+    the_first_decision_ends_a_wait,
     the_metrics_still_count_operations_that_began,
 ]))

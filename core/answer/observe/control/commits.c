@@ -437,6 +437,10 @@ report (Commits *self, Transaction *t)
   t->prospect = quo_survey_report (c, work);
   if (waiting->len > 0)
     self->worst = MAX (self->worst, t->prospect);
+  /* The first decision ends the wait, even if another node contradicts it later. */
+  if (kind == &quo_kind_mixed_decisions)
+    decision = MIN (find_decision (self, t, QUO_MEANS_COMMITTED, NULL),
+                    find_decision (self, t, QUO_MEANS_ABORTED, NULL));
   add_request (c, t, kind, decision);
 }
 
