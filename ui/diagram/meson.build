@@ -20,6 +20,7 @@ subdir ('space-time')
 subdir ('spread')
 subdir ('staged')
 subdir ('states')
+subdir ('table')
 
 diagram_lib = static_library (
   'quo-diagram',

@@ -16,7 +16,6 @@
 
 #define MARGIN         10.0
 #define TILE_GAP       16.0
-#define NAME_WIDTH_MAX 400.0
 #define NAME_ROW       14.0 /* a lower row has no name */
 
 static gboolean
@@ -37,32 +36,9 @@ logs_new (QuoRun     *run,
           QuoMetrics *metrics,
           gboolean    wants_store)
 {
-  QuoLogs *self = g_new0 (QuoLogs, 1);
+  QuoLogs *self = quo_log_table_new (run, metrics, wants_store);
 
-  self->run = run;
-  self->replay = quo_run_new_replay (run);
-  self->trace = quo_run_trace (run);
-  self->metrics = metrics;
-  self->palette = *quo_trace_index_palette (quo_run_index (run));
-  self->cards = quo_cards_new (run);
-  quo_logs_find_schema (&self->schema, self->palette.declaration, wants_store);
-  self->is_log = self->schema.commit >= 0;
-  self->n_nodes = MIN (quo_trace_n_nodes (self->trace), QUO_LOGS_NODES_MAX);
-  self->writes = quo_log_writes_new (self->trace, &self->schema, self->n_nodes);
-  self->writers = quo_writers_new (run);
   self->warning = quo_logs_find_warning (self);
-  quo_logs_measure (self);
-
-  const QuoNoteSpec *notes = self->palette.declaration->notes;
-  char buffer[32];
-
-  for (guint i = 0; notes != NULL && notes[i].id != NULL; i++)
-    self->has_votes |= notes[i].is_vote && self->palette.epoch >= 0;
-  for (guint node = 0; node < self->n_nodes; node++)
-    self->name_width = MAX (self->name_width,
-                            quo_metrics_get_width (metrics, QUO_FONT_STRONG, 0,
-                                                   quo_trace_label (self->trace, node, buffer)));
-  self->name_width = MIN (ceil (self->name_width), NAME_WIDTH_MAX);
   return self;
 }
 
@@ -83,23 +59,13 @@ stores_create (QuoRun     *run,
 static void
 logs_destroy (gpointer data)
 {
-  QuoLogs *self = data;
-
-  quo_replay_free (self->replay);
-  quo_log_writes_free (self->writes);
-  quo_cards_free (self->cards);
-  quo_writers_free (self->writers);
-  g_free (self->warning);
-  g_free (self);
+  quo_log_table_free (data);
 }
 
 static void
 logs_extended (gpointer data)
 {
-  QuoLogs *self = data;
-
-  quo_log_writes_read (self->writes);
-  quo_logs_measure (self);
+  quo_log_table_extend (data);
 }
 
 static void

@@ -31,26 +31,6 @@ typedef struct
   const gint64 *entry;
 } Majority;
 
-/* Returns the overwrites to point out: those since the previous panel, or else the latest run of
- * consecutive ones. */
-const QuoOverwrite *
-quo_logs_overwrites (const QuoLogs *self, const QuoView *view, guint node, guint *ret_n)
-{
-  const GArray *array = quo_log_writes_overwrites (self->writes, node);
-  const QuoOverwrite *all = (gconstpointer) array->data;
-  guint end = quo_count_before (all, array->len, sizeof *all, quo_replay_position (self->replay));
-  guint first = end - MIN (end, 1);
-
-  while (first > 0 && all[first - 1].key == all[first].key - 1)
-    first--;
-  if (view->viewport.n_panels > 1 && view->viewport.panel > 0)
-    first = quo_count_before (all, end, sizeof *all,
-                              quo_trace_find (self->trace,
-                                              view->viewport.panels[view->viewport.panel - 1]));
-  *ret_n = end - first;
-  return *ret_n > 0 ? &all[first] : NULL;
-}
-
 /* Returns "3" or "3–5", or NULL if there may be a gap. */
 static char *
 index_range (const QuoOverwrite *all, guint n)

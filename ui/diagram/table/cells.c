@@ -2,7 +2,7 @@
 
 /* The cells of one node. A log entry has the colour of its term, and a value that of its writer. */
 
-#include "diagram/logs/logs-private.h"
+#include "diagram/table/table.h"
 
 #include "base/gettext.h"
 #include "diagram/shared/chip.h"

@@ -7,7 +7,7 @@
  * Writes of one row at one node are a chain, the latest first: eight bytes each.
  */
 
-#include "diagram/logs/logs-private.h"
+#include "diagram/table/table.h"
 
 #include "sim/lookup.h"
 

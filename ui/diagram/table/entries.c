@@ -2,7 +2,7 @@
 
 /* What the entries of a log or a store say, and where the replicas differ. */
 
-#include "diagram/logs/logs-private.h"
+#include "diagram/table/table.h"
 
 #include "base/gettext.h"
 #include "cards/commit.h"

@@ -2,7 +2,7 @@
 
 /* Which of a protocol's fields the logs view shows, and what their columns mean. */
 
-#include "diagram/logs/logs-private.h"
+#include "diagram/table/table.h"
 
 #include <string.h>
 
