@@ -3,6 +3,7 @@ diagram_sources += files (
   'arcs.c',
   'bars.c',
   'detours.c',
+  'growth.c',
   'layers.c',
   'layout.c',
   'machine.c',

@@ -305,8 +305,8 @@ fit_timers (QuoStates *self)
   return FALSE;
 }
 
-static gboolean
-is_same_format (const QuoStatesFormat *one, const QuoStatesFormat *other)
+gboolean
+quo_states_is_same_format (const QuoStatesFormat *one, const QuoStatesFormat *other)
 {
   return one->width == other->width && one->height == other->height
          && one->value_width == other->value_width && one->has_down == other->has_down
@@ -328,7 +328,7 @@ quo_states_lay_out (QuoStates *self, const QuoStatesFormat *format)
     {
       QuoStatesView *machine = i < self->n_machines ? self->machines[i] : self->all;
 
-      is_laid_out &= is_same_format (&machine->format, format);
+      is_laid_out &= quo_states_is_same_format (&machine->format, format);
       machine->format = *format;
     }
   if (is_laid_out || (format->has_timers && self->machines[0] == self->all && fit_timers (self)))

@@ -205,6 +205,8 @@ typedef struct
   QuoStatesView *machines[QUO_STATES_MACHINES_MAX];
   guint          n_machines;
   QuoRoom        room;
+  QuoStatesFormat grown;  /* the last one for which @growth was found */
+  double         growth;
 } QuoStates;
 
 typedef struct
@@ -282,6 +284,9 @@ quo_states_in_view (const QuoStatesFrame *frame,
 {
   return quo_glyph_box (box.x - frame->view->viewport.x, box.y - frame->view->viewport.y, box.width, box.height);
 }
+
+/* growth.c */
+double quo_states_find_growth (QuoStates *self, const QuoStatesFormat *format);
 
 /* arcs.c */
 void  quo_states_light      (QuoStatesFrame *frame);
@@ -370,6 +375,7 @@ void     quo_states_draw_down     (const QuoStates       *states,
                                    QuoStatesFrame        *frame);
 
 /* panes.c */
+gboolean quo_states_is_same_format (const QuoStatesFormat *one, const QuoStatesFormat *other);
 void     quo_states_lay_out       (QuoStates             *self,
                                    const QuoStatesFormat *format);
 

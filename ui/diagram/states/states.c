@@ -8,6 +8,8 @@
 #include "diagram/shared/playhead.h"
 #include "diagram/shared/selection.h"
 #include "diagram/states/travel.h"
+#include "scene/finish.h"
+#include "scene/magnify.h"
 #include "sim/meaning.h"
 #include "sim/describe.h"
 
@@ -592,6 +594,33 @@ draw_machines (gpointer       data,
     report_omissions (self->all, wants_legend, scene);
 }
 
+/* A picture is scaled by its page instead. */
+static void
+draw_grown (QuoStates     *self,
+            const QuoView *view,
+            QuoScene      *scene)
+{
+  QuoStatesFormat format = find_format (self->all, view, view->viewport.width, view->viewport.height);
+  double growth = view->content.is_picture ? 1 : quo_states_find_growth (self, &format);
+
+  if (growth <= 1)
+    {
+      draw_machines (self, view, scene);
+      return;
+    }
+
+  g_autoptr(QuoScene) part = quo_scene_new (quo_scene_get_metrics (scene));
+  QuoView small = *view;
+
+  small.viewport.width /= growth;
+  small.viewport.height /= growth;
+  small.viewport.x /= growth;
+  small.viewport.y /= growth;
+  draw_machines (self, &small, part);
+  quo_scene_magnify (part, growth);
+  quo_scene_append (scene, part, 0, 0);
+}
+
 static void
 states_draw (gpointer       data,
              const QuoView *view,
@@ -604,7 +633,7 @@ states_draw (gpointer       data,
     quo_staged_enlarge (self, view, scene, draw_machines,
                         is_simple ? (QuoPoint) { 710, 275 } : (QuoPoint) { 980, 380 });
   else
-    draw_machines (self, view, scene);
+    draw_grown (self, view, scene);
 }
 
 static double
