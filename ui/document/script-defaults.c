@@ -289,36 +289,55 @@ is_leading (QuoDocument *self, guint node)
               .is_leading;
 }
 
-/* Whether @client has an operation in progress at the time of @action. */
-static gboolean
-is_busy (QuoDocument *self, guint client, JsonObject *action)
+static QuoTime
+time_of (QuoDocument *self, JsonObject *action)
 {
-  QuoRun *run = quo_document_run (self);
-  QuoTrace *trace = run != NULL ? quo_run_trace (run) : NULL;
   QuoTime time = quo_document_time (self);
 
   quo_time_parse (json_object_get_string_member_with_default (action, "at", ""), &time, NULL);
-  for (guint32 end = trace != NULL ? quo_trace_find (trace, time) : 0, i = end; i-- > 0;)
+  return time;
+}
+
+/* Whether @client has an operation in progress after the first @end events. */
+static gboolean
+is_busy (QuoTrace *trace, guint client, guint32 end)
+{
+  for (guint32 i = end; i-- > 0;)
     if (quo_trace_kind (trace, i) == QUO_EVENT_INVOKE && quo_trace_node (trace, i) == client)
       return quo_trace_peer (trace, i) >= end;
   return FALSE;
 }
 
-/* Prefers a free client if @action names its node, then one attached to @node, then the first. */
+/* If @action names its node, prefers a client that can reach it, and then a free one. After that it
+ * prefers one attached to @node, and then the first. */
 static guint
 client_of (QuoDocument *self, JsonObject *action, const char *node)
 {
   QuoScenario *scenario = quo_document_scenario (self);
   const QuoJson *clients = quo_json_get (quo_scenario_json (scenario), "clients");
-  guint first = quo_scenario_n_nodes (scenario), best = first;
+  const char *named = json_object_get_string_member_with_default (action, "node", NULL);
+  int target = named != NULL ? quo_scenario_find (scenario, named) : -1;
+  guint first = quo_scenario_n_nodes (scenario), n = quo_scenario_n_clients (scenario),
+        best = first;
+  QuoTrace *trace
+    = quo_document_run (self) != NULL ? quo_run_trace (quo_document_run (self)) : NULL;
+  /* The run may still be that of the scenario before an edit. */
+  gboolean is_known = target >= 0 && trace != NULL && quo_trace_n_nodes (trace) == first
+                      && quo_trace_n_clients (trace) >= n;
+  g_autoptr (QuoReplay) replay = is_known ? quo_run_new_replay (quo_document_run (self)) : NULL;
 
-  for (guint i = 0, most = 0; i < quo_scenario_n_clients (scenario); i++)
+  if (is_known)
+    quo_replay_seek_time (replay, time_of (self, action));
+  for (guint i = 0, most = 0; i < n; i++)
     {
       guint score = i < quo_json_length (clients)
                     && g_strcmp0 (quo_json_get_text (quo_json_nth (clients, i), "at"), node) == 0;
 
-      if (json_object_has_member (action, "node") && !is_busy (self, first + i, action))
+      if (is_known && !is_busy (trace, first + i, quo_replay_position (replay)))
         score += 2;
+      if (is_known && !quo_replay_is_cut (replay, first + i, (guint) target)
+          && !quo_replay_is_cut (replay, (guint) target, first + i))
+        score += 4;
       best = score > most ? first + i : best;
       most = MAX (most, score);
     }
