@@ -341,13 +341,15 @@ def main():
     parser.add_argument('seeds', type=parse_seeds, metavar='FIRST..LAST')
     parser.add_argument('folder', type=Path, nargs='?',
                         help='default: print each seed, a tab and its scenario')
+    parser.add_argument('--protocol', action='append', dest='protocols', metavar='ID',
+                        help='default: every built-in protocol')
     options = parser.parse_args()
     if options.folder:
         options.folder.mkdir(parents=True, exist_ok=True)
-        generate(options.folder, options.seeds)
+        generate(options.folder, options.seeds, options.protocols)
         return
     with tempfile.TemporaryDirectory() as folder:
-        for case in generate(folder, options.seeds):
+        for case in generate(folder, options.seeds, options.protocols):
             print(case.seed, json.dumps(case.scenario, ensure_ascii=False), sep='\t')
 
 

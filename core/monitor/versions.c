@@ -11,6 +11,8 @@
 
 #include "monitor/monitor-private.h"
 
+#include "sim/consensus.h"
+
 #include <string.h>
 
 static int
@@ -160,33 +162,6 @@ set_owed (QuoMonitor *self,
   self->replicas[node].is_replica |= is_owed;
 }
 
-/* Whether a text has the name as a word; it may stand in brackets or quotes. */
-static gboolean
-is_named (const char *text,
-          const char *name)
-{
-  gsize length = strlen (name);
-
-  for (const char *p = strstr (text, name); p != NULL; p = strstr (p + 1, name))
-    if ((p == text || strchr (" [\"", p[-1]) != NULL)
-        && strchr (" ]\"", p[length]) != NULL)
-      return TRUE;
-
-  return FALSE;
-}
-
-static gboolean
-is_member (QuoMonitor         *self,
-           const QuoLagSource *source,
-           guint               node)
-{
-  char buffer[32];
-
-  return source->names == 0
-         || is_named (quo_names_get (quo_trace_names (self->trace), (guint32) source->names),
-                      quo_trace_label (self->trace, node, buffer));
-}
-
 /* Finds or makes the item. A source with a single order has only the key 0. */
 QuoLagItem *
 quo_monitor_item (QuoMonitor   *self,
@@ -213,7 +188,7 @@ quo_monitor_item (QuoMonitor   *self,
     {
       item->holdings[i].since = QUO_TIME_NEVER;
       item->holdings[i].is_keeper = quo_sim_is_keeper (self->sim, i, key)
-                                    && is_member (self, source, i);
+                                    && quo_trace_names_member (self->trace, source->names, i);
       set_owed (self, item, i, item->holdings[i].is_keeper);
     }
 
@@ -398,7 +373,7 @@ quo_monitor_set_members (QuoMonitor   *self,
   for (guint i = 0; i < self->n_nodes; i++)
     {
       QuoReplica *replica = &self->replicas[i];
-      gboolean is_in = is_member (self, source, i);
+      gboolean is_in = quo_trace_names_member (self->trace, source->names, i);
 
       if (replica->is_out == is_in)
         mark_dirty (self, i);

@@ -4,10 +4,12 @@
 
 #include "base/data-path.h"
 #include "base/gettext.h"
+#include "sim/consensus.h"
 #include "sim/meaning.h"
 
 static const QuoTabs commit_tabs = { { "sequence", "network", "states", "logs" }, NULL };
-static const QuoTabs raft_tabs = { { "states", "figure", "sequence", "logs" }, "network" };
+static const QuoTabs ring_tabs
+  = { { "states", "network", "figure", "sequence", "logs" }, "network" };
 static const QuoTabs clock_tabs = { { "space-time", "sequence", "network" }, NULL };
 static const QuoTabs gossip_tabs = { { "network", "spread", "figure" }, "spread" };
 static const QuoTabs store_tabs = { { "figure", "sequence", "network", "history" }, NULL };
@@ -25,7 +27,7 @@ static const QuoStarter starters[] = {
     "raft",
     N_ ("Raft state transitions"),
     N_ ("A follower becomes leader and replicates a write."),
-    &raft_tabs,
+    &ring_tabs,
     { N_ ("Right-click the leader, A, and choose Crash. Which node takes over?"),
       600 * QUO_MILLISECOND,
       .action = "{\"at\": \"600ms\", \"do\": \"crash\", \"node\": \"A\"}" } },
@@ -150,6 +152,8 @@ quo_protocol_tabs (const QuoDeclaration *declaration)
   for (guint i = 0; i < QUO_N_STARTERS; i++)
     if (g_str_equal (starters[i].protocol, declaration->id))
       return starters[i].tabs;
+  if (quo_declaration_elects_for_log (declaration))
+    return &ring_tabs;
   if (quo_declaration_is_about (declaration,
                                 QUO_ABOUT_CLOCKS | QUO_ABOUT_BROADCAST | QUO_ABOUT_SNAPSHOT))
     return &of_order;

@@ -27,6 +27,7 @@ sim_sources = files (
   'command-latency.c',
   'conditions.c',
   'config.c',
+  'consensus.c',
   'contents.c',
   'continuation-clients.c',
   'continuation.c',

@@ -286,6 +286,31 @@ time_pause (void)
   return n_paints == 0 && share < PAUSED_SHARE_MAX;
 }
 
+/* Plays nine Raft nodes and four busy clients through a partition, in the main pane. */
+static gboolean
+time_ring (QuoWindow *window)
+{
+  QuoDocument *document = quo_window_document (window);
+  QuoPane *pane = quo_run_page_pane (quo_window_page (window), 0);
+  g_autoptr (GString) json = g_string_new (
+    "{'quorate': 1, 'protocol': 'raft', 'nodes': 9, 'until': '1500ms', 'script': [{'at': '700ms',"
+    " 'do': 'partition', 'groups': [['n1', 'n2', 'n3', 'n4']]}], 'clients': [");
+
+  for (guint i = 1; i <= 4; i++)
+    g_string_append_printf (json, "{'id': 'c%u', 'at': 'n%u', 'workload': {'rate': '5/s'}}%s", i,
+                            2 * i, i < 4 ? "," : "]}");
+
+  g_autoptr (QuoScenario) scenario
+    = quo_scenario_new_from_data ("bench", g_strdelimit (json->str, "'", '"'), json->len, NULL);
+
+  quo_document_set_scenario (document, scenario, NULL);
+  quo_document_wait_for_verdicts (document);
+  quo_pane_set_view (pane, "network");
+  quo_player_pause (quo_window_player (window));
+  g_print ("a ring of nine nodes, while a node is dragged\n");
+  return time_frames (window, quo_pane_diagram_view (pane));
+}
+
 /* Opens a starter as its card does. Returns whether it meets the targets. */
 static gboolean
 play_starter (QuoWindow *window, const char *name)
@@ -399,6 +424,7 @@ main (int argc, char **argv)
 
       for (guint i = 0; !has_graphs && i < QUO_N_LEADING_STARTERS; i++)
         is_met &= play_starter (window, quo_starter_get (i)->name);
+      is_met &= time_ring (window);
       gtk_window_destroy (GTK_WINDOW (window));
       return is_met ? 0 : 1;
     }

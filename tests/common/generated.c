@@ -39,10 +39,12 @@ add_case (const char *path, guint seed, const char *scenario, GeneratedProperty 
   g_test_add_data_func_full (name, self, run_case, free_case);
 }
 
+/* @protocol is NULL for all of them. */
 static char *
-generate (const char *seeds)
+generate (const char *seeds, const char *protocol)
 {
-  const char *argv[] = { g_getenv ("QUORATE_TEST_PYTHON"), "-m", "generator", seeds, NULL };
+  const char *argv[] = { g_getenv ("QUORATE_TEST_PYTHON"),       "-m",     "generator", seeds,
+                         protocol != NULL ? "--protocol" : NULL, protocol, NULL };
   g_autoptr (GError) error = NULL;
   char *output = NULL;
   int status = 0;
@@ -54,11 +56,10 @@ generate (const char *seeds)
   return g_strchomp (output);
 }
 
-/* Adds the case PATH/SEED for @seeds, such as "1..20,845". */
-void
-generated_add_seeds (const char *path, const char *seeds, GeneratedProperty holds)
+static void
+add_seeds (const char *path, const char *seeds, const char *protocol, GeneratedProperty holds)
 {
-  g_autofree char *output = generate (seeds);
+  g_autofree char *output = generate (seeds, protocol);
   g_auto (GStrv) lines = g_strsplit (output, "\n", -1);
 
   for (char **line = lines; *line != NULL; line++)
@@ -68,6 +69,13 @@ generated_add_seeds (const char *path, const char *seeds, GeneratedProperty hold
 
       add_case (path, seed, tab + 1, holds);
     }
+}
+
+/* Adds the case PATH/SEED for @seeds, such as "1..20,845". */
+void
+generated_add_seeds (const char *path, const char *seeds, GeneratedProperty holds)
+{
+  add_seeds (path, seeds, NULL, holds);
 }
 
 /* Adds the case PATH/N for each regressions/N.quorate.json in @numbers, such as "27,845". N was the
@@ -104,8 +112,19 @@ count_seeds (guint n_sample, guint n_full)
 void
 generated_add_cases (const char *path, guint n_sample, guint n_full, GeneratedProperty holds)
 {
+  generated_add_protocol_cases (path, NULL, n_sample, n_full, holds);
+}
+
+/* Likewise, but every scenario has @protocol unless that is NULL. */
+void
+generated_add_protocol_cases (const char *path,
+                              const char *protocol,
+                              guint n_sample,
+                              guint n_full,
+                              GeneratedProperty holds)
+{
   const char *requested = g_getenv ("QUORATE_SEEDS");
   g_autofree char *usual = g_strdup_printf ("1..%u", count_seeds (n_sample, n_full));
 
-  generated_add_seeds (path, requested != NULL && *requested != '\0' ? requested : usual, holds);
+  add_seeds (path, requested != NULL && *requested != '\0' ? requested : usual, protocol, holds);
 }

@@ -10,7 +10,7 @@
 
 #include "widget/diagram-view-private.h"
 
-#include "diagram/network/boxes.h"
+#include "diagram/network/pin.h"
 #include "document/addition.h"
 #include "scene/words.h"
 #include "widget/gesture.h"
@@ -196,17 +196,10 @@ list_actions (QuoDiagramView *self, guint64 node, Button *ret_buttons)
   return n + 1;
 }
 
-/* Puts @button below the label of a partition, if there is one. */
+/* Puts @button below the @label of a partition. Returns whether it is in sight there. */
 static gboolean
-place_at_partition (QuoDiagramView *self, Button *button)
+place_at_partition (QuoDiagramView *self, Button *button, QuoBox label)
 {
-  int item = quo_scene_find_landmark (self->scene, QUO_LANDMARK_PARTITION);
-
-  if (item < 0)
-    return FALSE;
-
-  QuoBox label = quo_scene_get_bounds (self->scene, (guint) item);
-
   button->box.x = MAX (MIN (label.x + (label.width - button->box.width) / 2,
                             (float) self->view.viewport.width - button->box.width),
                        0);
@@ -233,21 +226,32 @@ is_in_the_way (QuoDiagramView *self,
   return FALSE;
 }
 
-/* Puts @button at the partition, or else into the first corner where it covers no participant. Near
- * a client, labels come and go, and a button that avoided each of them would jump. */
+/* Puts @button at the partition, or else into the first corner of the graph where it covers no
+ * participant. Near a client, labels come and go, and a button that avoided each would jump. */
 static void
 place_heal (QuoDiagramView *self, Button *button, const QuoBox *boxes, guint n)
 {
+  QuoBox area = quo_network_graph_box (self->diagram, &self->view);
+  float right = MIN (area.x + area.width, (float) self->view.viewport.width);
+  float bottom = MIN (area.y + area.height, (float) self->view.viewport.height);
+
+  int item = quo_scene_find_landmark (self->scene, QUO_LANDMARK_PARTITION);
+  QuoBox label = item >= 0 ? quo_scene_get_bounds (self->scene, (guint) item) : (QuoBox){ 0 };
+  /* Beside a table, the graph has no room to spare at the line. */
+  gboolean has_table
+    = right < self->view.viewport.width - 1 || bottom < self->view.viewport.height - 1;
+
   size_button (self, button);
-  if (place_at_partition (self, button) && !is_in_the_way (self, button, boxes, n, CLIENT_ROOM))
+  if (item >= 0 && !has_table && place_at_partition (self, button, label)
+      && !is_in_the_way (self, button, boxes, n, CLIENT_ROOM))
     return;
   for (guint i = 0; i < 8; i++)
     {
-      button->box.x
-        = i % 2 == 0 ? (float) self->view.viewport.width - button->box.width - PADDING : PADDING;
+      button->box.x = i % 2 == 0 ? right - button->box.width - PADDING : PADDING;
       button->box.y
-        = i % 4 < 2 ? PADDING : (float) self->view.viewport.height - BUTTON_HEIGHT - LEGEND_ROOM;
-      if (!is_in_the_way (self, button, boxes, n, i < 4 ? CLIENT_ROOM : 0))
+        = i % 4 < 2 ? PADDING : bottom - BUTTON_HEIGHT - (has_table ? PADDING : LEGEND_ROOM);
+      if (!quo_boxes_overlap (&button->box, &label)
+          && !is_in_the_way (self, button, boxes, n, i < 4 ? CLIENT_ROOM : 0))
         return;
     }
 }
@@ -551,7 +555,9 @@ draw_partition (QuoDiagramView *self, QuoScene *scene)
 
   for (guint i = 0; i < MIN (side->len, n); i++)
     if (side->data[i] != 0)
-      quo_glyph_rectangle (scene, &pen, quo_box_grow (boxes[i], 3), 14);
+      quo_glyph_rectangle (scene, &pen, quo_box_grow (boxes[i], 3),
+                           fabsf (boxes[i].width - boxes[i].height) < 1 ? boxes[i].width / 2 + 3
+                                                                        : 14);
   if (stroke->len == 0)
     {
       if (sides != NULL)

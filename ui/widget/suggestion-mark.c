@@ -186,12 +186,14 @@ static void
 draw_ring (QuoScene *scene, QuoBox box)
 {
   QuoPen pen = { .style = QUO_STYLE_SELECTION, .paint = QUO_PAINT_STROKE, .width = 2.5F };
+  gboolean is_disc = fabsf (box.width - box.height) < 1;
+  float radius = is_disc ? box.width / 2 : RADIUS;
 
-  quo_scene_add_rectangle (scene, &pen, box.x, box.y, box.width, box.height, RADIUS);
+  quo_scene_add_rectangle (scene, &pen, box.x, box.y, box.width, box.height, radius);
   box = quo_box_grow (box, HALO / 2);
   pen.width = HALO;
   pen.opacity = 0.22F;
-  quo_scene_add_rectangle (scene, &pen, box.x, box.y, box.width, box.height, RADIUS + HALO / 2);
+  quo_scene_add_rectangle (scene, &pen, box.x, box.y, box.width, box.height, radius + HALO / 2);
 }
 
 /* Along a lane, the arrow is a bow, because a straight one would strike through the labels. */

@@ -397,6 +397,7 @@ static const QuoSemantics semantics = {
   .timeout = "election-timeout",
   .n_timeouts = 3,
   .timer_triggers = { "election timeout" },
+  .deadline = QUO_DEADLINE_ELECTION,
   .tested_by = {
     [INVARIANT_AGREEMENT] = QUO_TESTED_BY_UPDATE,
     [INVARIANT_LEARNED_IS_CHOSEN] = QUO_TESTED_BY_UPDATE,

@@ -44,13 +44,14 @@ def mermaid(name, n_messages, head=''):
 
 def a_moment_labels_its_narrated_subject():
     picture = Picture('raft-split-vote', '--view', 'network', '--at', '119ms')
-    tap.same(picture.texts.count('✕ vote refused'), 2)
+    tap.same(picture.texts.count('vote refused'), 2)
     assert 'lost' not in picture.texts, picture.texts
 
 
 def panels_leave_room_for_messages():
     picture = Picture('raft-stale-read', '--view', 'network', '--at', '310ms,780ms,1220ms')
-    tap.same(picture.texts.count('RequestVote'), 3)
+    # One word names each broadcast.
+    tap.same([picture.texts.count(word) for word in ('RequestVote', 'AppendEntries')], [1, 2])
 
 
 def figure_says(source, text):

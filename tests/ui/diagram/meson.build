@@ -62,6 +62,7 @@ foreach name : [
   'ranges',
   'reuse',
   'reasons',
+  'ring',
   'rows',
   'rule-cards',
   'rumor',

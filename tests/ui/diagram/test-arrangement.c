@@ -99,16 +99,15 @@ options_were_changed (void)
   g_assert_cmpuint (n_options, >, 10);
 }
 
-/* Its log has a no-op and four commands. */
+/* Its log has three writes. */
 static QuoRun *
-run_raft (guint n_nodes)
+run_backups (guint n_nodes)
 {
   g_autofree char *json = g_strdup_printf (
-    "{'quorate': 1, 'protocol': 'raft', 'nodes': %u, 'clients': ['alice', 'bob'], 'until': '1s',"
-    " 'script': [{'at': '1ms', 'do': 'fire', 'node': 'n1', 'timer': 'election'},"
+    "{'quorate': 1, 'protocol': 'primary-backup', 'nodes': %u, 'clients': ['alice', 'bob'],"
+    " 'until': '1s', 'script': ["
     " {'at': '200ms', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': 6},"
     " {'at': '350ms', 'do': 'write', 'client': 'bob', 'key': 'x', 'value': 7},"
-    " {'at': '500ms', 'do': 'read', 'client': 'alice', 'key': 'x'},"
     " {'at': '650ms', 'do': 'write', 'client': 'bob', 'key': 'x', 'value': 8}]}",
     n_nodes);
 
@@ -128,16 +127,13 @@ read_card (QuoScene *scene, guint node)
 }
 
 static void
-raft_fits_a_companion (void)
+cards_fit_a_companion (void)
 {
   for (guint n = 1; n <= 9; n++)
     {
-      g_autoptr (QuoRun) run = run_raft (n);
+      g_autoptr (QuoRun) run = run_backups (n);
       g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
       g_autoptr (QuoScene) scene = draw_pane (diagram, panes[0], quo_run_end (run));
-      const char *entries = n <= 5
-                              ? "log|2|x = 6|term 1|3|x = 7|term 1|4|read x|term 1|5|x = 8|term 1|"
-                              : "|5|x = 8|term 1|";
 
       fixture_count_texts_apart (scene, 1, 3);
       for (guint who = 0; who < n + 2; who++)
@@ -146,7 +142,7 @@ raft_fits_a_companion (void)
           QuoBox box = find_outline (scene, who);
 
           g_test_message ("%u nodes: %s", n, texts);
-          g_assert_true (who >= n || strstr (texts, entries) != NULL);
+          g_assert_true (who >= n || strstr (texts, "|3|x = 8|epoch 1|") != NULL);
           g_assert_cmpfloat (MIN (box.x, box.y), >=, 0);
           g_assert_cmpfloat (box.x + box.width, <=, panes[0].x);
           g_assert_cmpfloat (box.y + box.height, <=, panes[0].y);
@@ -161,7 +157,9 @@ static void
 pinned_cards_keep_their_logs (void)
 {
   g_autoptr (QuoRun) run = fixture_run (
-    "{'quorate': 1, 'protocol': 'raft', 'until': '1s', 'pinned': true,"
+    "{'quorate': 1, 'protocol': 'primary-backup', 'until': '1s', 'pinned': true,"
+    " 'clients': ['ann'],"
+    " 'script': [{'at': '1ms', 'do': 'write', 'client': 'ann', 'key': 'x', 'value': 7}],"
     " 'nodes': [{'id': 'A', 'at': [0.2, 0.2]}, {'id': 'B', 'at': [0.8, 0.5]}, 'C']}");
   g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
 
@@ -170,7 +168,7 @@ pinned_cards_keep_their_logs (void)
       g_autoptr (QuoScene) scene = draw_pane (diagram, panes[i / 3], quo_run_end (run));
       g_autofree char *texts = read_card (scene, i % 3);
 
-      g_assert_nonnull (strstr (texts, "log|1|no-op|term "));
+      g_assert_nonnull (strstr (texts, "log|1|x = 7|epoch 1"));
     }
 }
 
@@ -178,7 +176,7 @@ int
 main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
-  g_test_add_func ("/arrangement/raft-fits-a-companion", raft_fits_a_companion);
+  g_test_add_func ("/arrangement/cards-fit-a-companion", cards_fit_a_companion);
   g_test_add_func ("/arrangement/pinned-cards-keep-their-logs", pinned_cards_keep_their_logs);
   generated_add_cases ("/arrangement/nodes-stay-in-place", 21, 168, nodes_stay_in_place);
   g_test_add_func ("/arrangement/total/options-were-changed", options_were_changed);

@@ -62,14 +62,14 @@ every_protocol_has_tidy_cards (void)
 }
 
 static QuoRun *
-run_crowd (guint n_nodes, guint n_clients)
+run_crowd (const char *protocol, guint n_nodes, guint n_clients)
 {
   g_autoptr (GString) json = g_string_new (NULL);
 
   g_string_printf (json,
-                   "{'quorate': 1, 'protocol': 'raft', 'until': '1s', 'nodes': {'count': %u,"
+                   "{'quorate': 1, 'protocol': '%s', 'until': '1s', 'nodes': {'count': %u,"
                    " 'prefix': 'database-server-'}, 'clients': [",
-                   n_nodes);
+                   protocol, n_nodes);
   for (guint i = 0; i < n_clients; i++)
     g_string_append_printf (json, "%s{'id': 'application-client-%u'}", i > 0 ? "," : "", i);
   g_string_append (json, "], 'script': [");
@@ -86,9 +86,11 @@ run_crowd (guint n_nodes, guint n_clients)
 static void
 long_names_and_many_clients_fit (void)
 {
-  for (guint n = 1; n <= 9; n++)
+  for (guint i = 0; i < 2 * 9; i++)
     {
-      g_autoptr (QuoRun) run = run_crowd (n, 13 - n);
+      guint n = 1 + i / 2;
+      gboolean is_ring = i % 2 == 1;
+      g_autoptr (QuoRun) run = run_crowd (is_ring ? "raft" : "primary-backup", n, 13 - n);
       g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
       g_autoptr (QuoScene) scene
         = fixture_draw (diagram, &(QuoView){ .viewport.width = 1300,
@@ -98,7 +100,8 @@ long_names_and_many_clients_fit (void)
       g_autofree char *text = quo_scene_to_text (scene);
       g_autofree char *latest = g_strdup_printf ("^group node .*a-rather-long-key-%u = ", 12 - n);
 
-      assert_tidy (scene, n);
+      /* A long name stands beside its disc. */
+      assert_tidy (scene, is_ring ? 0 : n);
       g_assert_cmpuint (fixture_count (text, latest), ==, n);
     }
 }
@@ -276,10 +279,7 @@ an_exercise_keeps_its_parts_and_places (void)
       /* A card may grow or shrink with its contents. */
       assert_same_centers (before, after, quo_scenario_n_nodes (solved), 30);
       if (i == 0)
-        {
-          g_assert_cmpuint (fixture_count (text, "^ *text .*\"log\""), ==, 5);
-          g_assert_cmpuint (fixture_count (text, "^ *text .*\"(timer|door)\""), ==, 0);
-        }
+        g_assert_cmpuint (fixture_count (text, "^ *text .*\"log\""), ==, 1);
     }
 }
 
@@ -291,7 +291,7 @@ cards_claim_no_loss_and_no_empty_log (void)
     const char *name, *absent, *present;
     int ms;
   } cases[] = { { "raft-membership-bug", "lost in the crash", "crashed", 300 },
-                { "incident-snapshot-again", "\"empty\"", "snapshot to 9", 700 } };
+                { "incident-snapshot-again", "\"empty\"", "\"snapshot\"", 700 } };
 
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
     {
@@ -426,7 +426,7 @@ a_label_stays_with_its_own_arrow (void)
 static void
 labels_keep_off_the_partition_and_the_arrows (void)
 {
-  static const char *const labels[] = { "read x", "lost", "waiting" };
+  static const char *const labels[] = { "read x, lost", "waiting", "partition" };
   g_autofree char *json = g_strdelimit (
     g_strdup ("{'quorate': 1, 'seed': 10, 'until': '5s', 'protocol': 'raft',"
               " 'options': {'reads': 'read-index'}, 'nodes': ['A', 'B', 'C', 'D', 'E', 'F', 'G'],"

@@ -238,7 +238,7 @@ run_case (const char *name)
 
 /* A scenario, a view, and a pattern for its texts. */
 static const char *const cases[][3] = {
-  { "failover", "network", "\nlog\n\\d\n[^\n]+\nterm 1\n\\d\n" },
+  { "failover", "network", "\nlog\n1\n.*\nreplicas = 3\nterm 1\n" },
   { "failover", "states", "\nleader\n" },
   { "lww", "states", "^(?!.*(siblings|concurrent))" },
   { "clocks", "network", "\nvector(\n[^\n]+\n[^\n]+){4}\n" },

@@ -4,6 +4,9 @@
 
 #include "fixture.h"
 
+#include "diagram/network/boxes.h"
+
+#include <math.h>
 #include <string.h>
 
 #define ISOLATED_MINORITY                                                    \
@@ -15,13 +18,36 @@
 #define LANE_END       80
 #define BAR_HEIGHT_MAX 32
 
+/* Returns the one of @n_nodes nodes whose middle is nearest to that of @label. */
+static guint
+find_nearest_node (QuoScene *scene, guint n_nodes, QuoBox label)
+{
+  double least = G_MAXDOUBLE;
+  guint nearest = 0;
+
+  for (guint node = 0; node < n_nodes; node++)
+    {
+      QuoBox box;
+
+      g_assert_true (
+        quo_scene_get_id_bounds (scene, quo_thing_id (QUO_THING_PARTICIPANT, node), &box));
+
+      double distance = hypotf (quo_box_center (box).x - quo_box_center (label).x,
+                                quo_box_center (box).y - quo_box_center (label).y);
+
+      nearest = distance < least ? node : nearest;
+      least = MIN (least, distance);
+    }
+  return nearest;
+}
+
 static gboolean
-is_called_stale (QuoScene *scene, guint node)
+is_called_stale (QuoScene *scene, guint n_nodes, guint node)
 {
   for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
-    if (quo_scene_get_id (scene, i) == quo_thing_id (QUO_THING_PARTICIPANT, node)
-        && quo_scene_get_text (scene, i) != NULL
-        && strstr (quo_scene_get_text (scene, i), "stale") != NULL)
+    if (quo_scene_get_text (scene, i) != NULL
+        && strstr (quo_scene_get_text (scene, i), "stale") != NULL
+        && find_nearest_node (scene, n_nodes, quo_scene_get_bounds (scene, i)) == node)
       return TRUE;
   return FALSE;
 }
@@ -66,7 +92,7 @@ count_stale_leaders (QuoRun *run, double width, double height)
         {
           gboolean is_stale = led_term (replay, node) > 0 && led_term (replay, node) < latest;
 
-          g_assert_cmpint (is_called_stale (scene, node), ==, is_stale);
+          g_assert_cmpint (is_called_stale (scene, n_nodes, node), ==, is_stale);
           n_stale += (guint) is_stale;
         }
     }

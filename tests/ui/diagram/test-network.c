@@ -176,7 +176,7 @@ ring_runs_down_with_time (Fixture       *fixture,
   int leader = leader_at (fixture, view.interaction.time);
   g_autofree char *scene = fixture_draw_text (fixture->diagram, &view);
   /* Four followers wait for the leader, who waits for nobody. */
-  g_assert_cmpuint (fixture_count (scene, "^ *arc node-ring "), ==, 4);
+  g_assert_cmpuint (fixture_count (scene, "^ +arc text "), ==, 4);
   g_assert_cmpint (leader, >=, 0);
 }
 
@@ -188,8 +188,8 @@ down_and_paused_nodes_are_marked (Fixture       *fixture,
 
   view.interaction.time = 2600 * QUO_MILLISECOND;
   g_autofree char *scene = fixture_draw_text (fixture->diagram, &view);
-  g_assert_cmpuint (fixture_count (scene, "^ *rectangle node-down "), ==, 1);
-  g_assert_cmpuint (fixture_count (scene, "^ *rectangle node-paused "), ==, 1);
+  g_assert_cmpuint (fixture_count (scene, "^ *ellipse node-down "), ==, 1);
+  g_assert_cmpuint (fixture_count (scene, "^ *ellipse node-paused "), ==, 1);
   g_assert_cmpuint (fixture_count (scene, "^ *text .*\"crashed\""), ==, 1);
   g_assert_cmpuint (fixture_count (scene, "^ *text .*\"paused\""), ==, 1);
   view.interaction.time = 3 * QUO_SECOND;
@@ -220,8 +220,9 @@ message_is_where_it_is_on_its_way (Fixture       *fixture,
                                               &box));
       QuoPoint from = center_of (scene, event.node), to = center_of (scene, event.to);
       guint index = 0;
-      g_assert_true (quo_scene_find_by_id (scene, quo_thing_id (QUO_THING_EVENT, send),
-                                           &index));
+      while (quo_scene_get_id (scene, index) != quo_thing_id (QUO_THING_EVENT, send) ||
+             quo_scene_get_primitive (scene, index) != QUO_PRIMITIVE_ELLIPSE)
+        g_assert_cmpuint (++index, <, quo_scene_get_n_items (scene));
       box = quo_scene_get_bounds (scene, index);
       double x = box.x + box.width / 2, y = box.y + box.height / 2;
       double length = hypot (to.x - from.x, to.y - from.y);
@@ -229,7 +230,7 @@ message_is_where_it_is_on_its_way (Fixture       *fixture,
                      / (length * length);
       double aside = fabs ((x - from.x) * (to.y - from.y) - (y - from.y) * (to.x - from.x))
                      / length;
-      /* From edge to edge of the cards, so nearer to the middle. */
+      /* From edge to edge of the discs, so nearer to the middle. */
       g_assert_cmpfloat (along, >, before);
       before = along;
       if (quarter == 2)
@@ -279,7 +280,7 @@ client_says_what_it_is_doing (Fixture       *fixture,
 
   view.interaction.time = 601 * QUO_MILLISECOND;
   g_autofree char *during = fixture_draw_text (fixture->diagram, &view);
-  g_assert_cmpuint (fixture_count (during, "^ *text .*\"write x\".*tint=6"), ==, 1);
+  g_assert_cmpuint (fixture_count (during, "^ *text .*\"write x = 1\".*tint=6"), ==, 1);
   view.interaction.time = 990 * QUO_MILLISECOND;
   g_autofree char *after = fixture_draw_text (fixture->diagram, &view);
   g_assert_cmpuint (fixture_count (after, "^group client .*\"write x = 1 → ok\""), ==, 1);
@@ -479,10 +480,10 @@ leader_logs_and_rings_are_also_presented (void)
       g_autoptr(QuoScene) scene = fixture_draw (diagram, &view);
       g_autofree char *text = quo_scene_to_text (scene);
 
-      g_assert_cmpuint (fixture_count (text, "^ *text .*\"leader, term 1\""), ==, 1);
-      g_assert_cmpuint (fixture_count (text, "^ *polygon text "), ==, 1);
-      g_assert_cmpuint (fixture_count (text, "^ *text .*\"follower, term 1\""), ==, 4);
-      g_assert_cmpuint (fixture_count (text, "^ *arc node-ring "), ==, 4);
+      g_assert_cmpuint (fixture_count (text, "^ *text .*\"leader\""), ==, 1);
+      g_assert_cmpuint (fixture_count (text, "^ +polygon inverse "), ==, 1);
+      g_assert_cmpuint (fixture_count (text, "^ *text .*\"follower\""), ==, 4);
+      g_assert_cmpuint (fixture_count (text, "^ +arc text "), ==, 4);
       g_assert_cmpuint (fixture_count (text, "^ *text inverse .*\"no-op\""), ==, 1);
       g_assert_cmpuint (fixture_count (text, "^ *text text .*\"no-op\""), ==, 4);
     }
@@ -592,7 +593,7 @@ a_long_value_is_not_shortened (void)
 static void
 messages_follow_their_relevance (void)
 {
-  g_autoptr(QuoRun) run = fixture_shipped ("raft-leader-crash");
+  g_autoptr(QuoRun) run = fixture_shipped ("primary-backup-deposed");
   g_autoptr(QuoDiagram) diagram = fixture_diagram ("network", run);
   g_autoptr(QuoReplay) replay = quo_replay_new (quo_run_trace (run));
   g_autoptr(GArray) sends = g_array_new (FALSE, FALSE, sizeof (guint32));
@@ -631,7 +632,7 @@ messages_follow_their_relevance (void)
 
       g_assert_cmpuint (fixture_count (text, count), ==, n_routine > 0);
       n_counted += n_routine;
-      n_labelled += fixture_count (text, "^ *text .*\"RequestVote\"");
+      n_labelled += fixture_count (text, "^ *text .*\"REPLICATE\"");
     }
   g_assert_cmpuint (n_counted, >, 0);
   g_assert_cmpuint (n_labelled, >, 0);
@@ -640,7 +641,9 @@ messages_follow_their_relevance (void)
 static void
 only_emphasized_participants_are_strong (void)
 {
-  g_autoptr(QuoRun) run = fixture_shipped ("raft-partitioned-leader");
+  g_autoptr(QuoRun) run = fixture_run ("{'quorate': 1, 'protocol': 'quorum-store', 'until': '1s',"
+                                       " 'nodes': {'count': 5, 'prefix': 'S'},"
+                                       " 'clients': ['alice', 'bob']}");
   g_autoptr(QuoDiagram) diagram = fixture_diagram ("network", run);
   g_autoptr(GArray) emphasized = g_array_new (FALSE, FALSE, sizeof (guint));
   QuoView view = { .viewport.width = 680,

@@ -196,7 +196,8 @@ static void
 short_log_wraps (void)
 {
   g_autoptr (QuoRun) run = fixture_run (
-    "{'quorate': 1, 'protocol': 'raft', 'nodes': 3, 'clients': ['ann'], 'until': '2s', 'script': ["
+    "{'quorate': 1, 'protocol': 'primary-backup', 'nodes': 3, 'clients': ['ann'], 'until': '2s',"
+    " 'script': [{'at': '200ms', 'do': 'write', 'client': 'ann', 'key': 'image', 'value': 'v1.3'},"
     " {'at': '500ms', 'do': 'write', 'client': 'ann', 'key': 'image', 'value': 'v1.4'},"
     " {'at': '800ms', 'do': 'write', 'client': 'ann', 'key': 'replicas', 'value': 5},"
     " {'at': '1100ms', 'do': 'write', 'client': 'ann', 'key': 'image', 'value': 'v1.5'}]}");
@@ -207,8 +208,8 @@ short_log_wraps (void)
     {
       g_autofree char *texts = read_texts (scene, quo_thing_id (QUO_THING_PARTICIPANT, node), " ");
 
-      g_assert_nonnull (strstr (texts, "1 no-op term 1 2 image = v1.4 term 1 3 replicas = 5 term 1 "
-                                       "4 image = v1.5 term 1"));
+      g_assert_nonnull (strstr (texts, "1 image = v1.3 epoch 1 2 image = v1.4 epoch 1 "
+                                       "3 replicas = 5 epoch 1 4 image = v1.5 epoch 1"));
     }
 }
 

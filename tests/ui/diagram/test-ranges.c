@@ -103,15 +103,25 @@ lost_responses_are_counted (void)
   fixture_find_text (scene, "Not drawn*periodic messages, of which 4 were lost.");
 }
 
+/* Five cards, whose logs gain an entry every 200 ms. */
+static QuoRun *
+run_backups (void)
+{
+  return fixture_run ("{'quorate': 1, 'protocol': 'primary-backup', 'nodes': 5, 'until': '2s',"
+                      " 'clients': [{'id': 'ann',"
+                      " 'workload': {'rate': '5/s', 'regular': true, 'reads': 0, 'keys': 1}}]}");
+}
+
 static void
 the_network_says_what_it_omits (void)
 {
   g_autoptr (QuoRun) store = fixture_shipped ("causal-store");
-  g_autoptr (QuoRun) raft = fixture_shipped ("raft-leader-crash");
+  g_autoptr (QuoRun) backups = run_backups ();
   g_autoptr (QuoScene) values
     = draw ("network", store, &(QuoPicture){ .time = 221 * MS, .width = 650, .height = 590 });
-  g_autoptr (QuoScene) early = draw ("network", raft, &(QuoPicture){ .time = 110 * MS });
-  g_autoptr (QuoScene) late = draw ("network", raft, &(QuoPicture){ .time = quo_run_end (raft) });
+  g_autoptr (QuoScene) early = draw ("network", backups, &(QuoPicture){ .time = 110 * MS });
+  g_autoptr (QuoScene) late
+    = draw ("network", backups, &(QuoPicture){ .time = quo_run_end (backups) });
 
   fixture_find_text (values, "reply");
   fixture_find_text (early, "log");
@@ -125,7 +135,7 @@ the_network_says_what_it_omits (void)
   g_assert_cmpuint (fixture_count (text, "^ *text text-muted .*\"1\""), ==, 0);
 }
 
-/* Counts the terms of the entries that follow the text @label on its card. */
+/* Counts the epochs of the entries that follow the text @label on its card. */
 static guint
 count_cells (QuoScene *scene, guint label)
 {
@@ -134,7 +144,7 @@ count_cells (QuoScene *scene, guint label)
   for (guint i = label + 1; i < quo_scene_get_n_items (scene); i++)
     n += quo_scene_get_id (scene, i) == quo_scene_get_id (scene, label)
          && quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_TEXT
-         && g_str_has_prefix (quo_scene_get_text (scene, i), "term ");
+         && g_str_has_prefix (quo_scene_get_text (scene, i), "epoch ");
   return n;
 }
 
@@ -142,7 +152,7 @@ count_cells (QuoScene *scene, guint label)
 static void
 a_card_has_the_last_four_entries (void)
 {
-  g_autoptr (QuoRun) run = fixture_shipped ("raft-leader-crash");
+  g_autoptr (QuoRun) run = run_backups ();
   g_autoptr (QuoReplay) replay = quo_run_new_replay (run);
   guint log
     = (guint) quo_declaration_find_use (quo_trace_declaration (quo_run_trace (run)), QUO_USE_LOG);
@@ -164,7 +174,8 @@ a_card_has_the_last_four_entries (void)
             if (quo_replay_life (replay, node) != QUO_LIFE_UP)
               continue;
 
-            guint n_entries = quo_table_n_rows (quo_replay_table (replay, node, log));
+            const QuoTable *table = quo_replay_table (replay, node, log);
+            guint n_entries = table != NULL ? quo_table_n_rows (table) : 0;
 
             g_assert_cmpuint (n_cells, ==, MIN (n_entries, 4));
             g_assert_cmpuint (first, ==, n_entries > 0 ? n_entries - n_cells + 1 : 0);

@@ -128,9 +128,12 @@ chooser_says_what_is_chosen (Fixture *fixture, gconstpointer data)
 {
   GtkWidget *chooser = gtk_widget_get_first_child (find_widget (
     GTK_WIDGET (quo_run_page_pane (quo_window_page (fixture->window), 0)), GTK_TYPE_MENU_BUTTON));
+
+  show_views (fixture->window, "history", NULL);
+
   g_autofree char *label = told (chooser, GTK_ACCESSIBLE_PROPERTY_LABEL);
 
-  g_assert_cmpstr (label, ==, "Network");
+  g_assert_cmpstr (label, ==, "History");
 }
 
 static void

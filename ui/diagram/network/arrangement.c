@@ -79,8 +79,6 @@ standard_place (const QuoDeck *self, guint rank)
   guint n = self->n_nodes;
 
   g_assert (rank < n && n <= QUO_DECK_NODES);
-  if (quo_deck_is_column (self))
-    return quo_glyph_point (0, rank);
   if (self->surveyed.is_narrow || quo_deck_is_upright (self))
     return transpose (place_in_two_rows (rank, n));
   if (self->seated.height < ROW_HEIGHT)
@@ -224,11 +222,9 @@ find_area (const QuoDeck *self, const QuoSeating *seating)
 QuoBox
 quo_deck_narrow_area (const QuoDeck *self)
 {
-  double right = quo_deck_is_column (self) && self->n_nodes > 1 ? QUO_DECK_GUTTER : 8;
   double top = QUO_DECK_BAND + (self->n_nodes <= 3 ? 20 : 0);
 
-  return quo_glyph_box (8, top, self->seated.width - 8 - right,
-                        self->seated.height - top - QUO_DECK_BAND);
+  return quo_glyph_box (8, top, self->seated.width - 16, self->seated.height - top - QUO_DECK_BAND);
 }
 
 /* Sets the centres, so that cells of @size px fill the pane but neighbours stay within reach.

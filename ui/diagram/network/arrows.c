@@ -296,7 +296,7 @@ draw_line (QuoDeck *self, const Trip *trip)
     {
       build_label (self, trip, &phrase);
 
-      gboolean has_dot = phrase.at[0].chip.kind == QUO_CHIP_PERSON || trip->route->is_in_gutter;
+      gboolean has_dot = phrase.at[0].chip.kind == QUO_CHIP_PERSON || trip->route->is_in_aisle;
 
       share = has_dot ? share * MAX (1 - unit / MAX (trip->route->length, 1), 0.5)
                       : find_label_share (trip, &phrase);
@@ -507,12 +507,12 @@ try_in_row (QuoDeck *self, const Trip *trips, Trip *trip)
   return FALSE;
 }
 
-/* Whether @trip is in the gutter, and another copy of its broadcast has more room for the label. */
+/* Whether @trip is in the aisle, and another copy of its broadcast has more room for the label. */
 static gboolean
 leaves_label_to_twin (const Trip *trips, guint n, const Trip *trip)
 {
-  for (const Trip *other = trips; trip->route->is_in_gutter && other < trips + n; other++)
-    if (other->route != NULL && (!other->route->is_in_gutter || other->box.width > 0)
+  for (const Trip *other = trips; trip->route->is_in_aisle && other < trips + n; other++)
+    if (other->route != NULL && (!other->route->is_in_aisle || other->box.width > 0)
         && other->send.cause == trip->send.cause && other->send.what == trip->send.what
         && other->fate == trip->fate && other != trip && !other->is_faint)
       return TRUE;

@@ -8,7 +8,6 @@
 #include "base/gettext.h"
 #include "cards/clocks.h"
 #include "cards/key-name.h"
-#include "cards/vote.h"
 
 #include <math.h>
 #include <string.h>
@@ -138,31 +137,6 @@ read_tally (QuoDeck *self, const QuoVotes *tally, double unit, QuoPhrase *phrase
                   unit);
 }
 
-/* A node that counts votes has voted for itself, as its tally shows. Returns whether the
- * card has got a row. */
-static gboolean
-read_vote (QuoDeck *self, guint node, double unit, QuoFace *face)
-{
-  int candidate = QUO_NO_NODE;
-  char buffer[32];
-
-  if (self->is_lesson || self->surveyed.is_play || face->card.tally.n > 0
-      || !quo_cards_read_vote (self->cards, node, &candidate))
-    return FALSE;
-
-  QuoPhrase *phrase = add_row (self, face, QUO_VOTE_ROW, C_ ("card", "vote"));
-
-  if (candidate == QUO_NO_NODE)
-    quo_phrase_add (phrase, QUO_CHIP_MUTED, C_ ("vote", "none"), unit);
-  else
-    quo_phrase_add (phrase, QUO_CHIP_PERSON,
-                    quo_deck_printf (self, "%s",
-                                     quo_trace_label (self->network->trace, (guint) candidate,
-                                                      buffer)),
-                    unit);
-  return TRUE;
-}
-
 /* Halves always round up, so that times one @unit apart stay apart. */
 static double
 round_time (QuoTime time, QuoTime unit)
@@ -278,21 +252,18 @@ mark_losses (QuoDeck *self, guint node, double unit, QuoFace *face)
       }
 }
 
-/* A node that counts votes shows them instead of its own vote and its timer, which share a row. */
+/* A node that counts votes shows them instead of its timer. */
 static void
-read_election (QuoDeck *self, guint node, gboolean has_votes, double unit, QuoFace *face)
+read_election (QuoDeck *self, gboolean has_votes, double unit, QuoFace *face)
 {
   const QuoCard *card = &face->card;
   gboolean is_elected = card->is_leading && card->term_text != NULL;
-  gboolean has_row = has_votes && read_vote (self, node, unit, face);
 
   if (has_votes && card->tally.n > 0)
     read_tally (self, &card->tally, unit,
                 add_row (self, face, QUO_CARD_TALLY, is_elected ? C_ ("card", "elected") : NULL));
   else if (card->timer_end <= QUO_TIME_MAX && card->life != QUO_LIFE_DOWN)
-    read_timer (self, card, unit,
-                has_row ? &face->rows[face->n_rows - 1].phrase
-                        : add_row (self, face, QUO_CARD_TIMER, NULL));
+    read_timer (self, card, unit, add_row (self, face, QUO_CARD_TIMER, NULL));
 }
 
 /* Describes a card at the time of the last seek. */
@@ -332,7 +303,7 @@ quo_deck_read_face (QuoDeck *self, guint node, const QuoNeeds *needs, double uni
     quo_phrase_add (add_row (self, face, QUO_CARD_LAG, NULL), QUO_CHIP_PERSON,
                     format_lag (self, card->lag), unit);
   if ((parts & QUO_CARD_TIMER) != 0)
-    read_election (self, node, (parts & QUO_CARD_TALLY) != 0, unit, face);
+    read_election (self, (parts & QUO_CARD_TALLY) != 0, unit, face);
   mark_losses (self, node, unit, face);
 }
 
@@ -342,8 +313,7 @@ quo_deck_wrap_row (QuoDeck *self, QuoFace *face, QuoFaceRow *row, double room)
 {
   guint n = row->phrase.n;
 
-  if (self->is_lesson || face->n_rows == QUO_DECK_ROWS
-      || (row->part & (READINGS | QUO_VOTE_ROW)) != 0)
+  if (self->is_lesson || face->n_rows == QUO_DECK_ROWS || (row->part & READINGS) != 0)
     return;
   while (row->phrase.n > 1 && quo_phrase_width (&row->phrase, self->network->metrics) > room)
     row->phrase.n--;
@@ -708,22 +678,6 @@ draw_header (QuoDeck *self, guint node, QuoFace *face, QuoBox box, float opacity
                    opacity);
 }
 
-/* Draws the timer that follows a vote at the right, as far as it has room, and removes it. */
-static void
-draw_shared_timer (QuoDeck *self, QuoPhrase *phrase, double room, QuoPoint right, float opacity)
-{
-  QuoMetrics *metrics = self->network->metrics;
-  QuoPhrase timer = { .n = 0 };
-
-  while (phrase->n > 1 && quo_phrase_width (phrase, metrics) > room)
-    phrase->n--;
-  for (guint i = 1; i < phrase->n; i++)
-    timer.at[timer.n++] = phrase->at[i];
-  phrase->n = 1;
-  right.x -= (float) quo_phrase_width (&timer, metrics);
-  quo_phrase_draw (&timer, self->scene, right, opacity);
-}
-
 static void
 draw_row (QuoDeck *self, guint node, QuoFace *face, QuoFaceRow *row, double y, float opacity)
 {
@@ -744,10 +698,8 @@ draw_row (QuoDeck *self, guint node, QuoFace *face, QuoFaceRow *row, double y, f
     mark_changes (self, node, face, row, right - left);
   if (quo_deck_count_rows (self, face) + quo_deck_row_span (self, row) <= needs->n_rows[node])
     quo_deck_wrap_row (self, face, row, right - left);
-  if (row->part == QUO_VOTE_ROW)
-    draw_shared_timer (self, &row->phrase, right - left, quo_glyph_point (right, y), opacity);
   fit_row (self, &face->card, row, right - left);
-  if ((row->part & (QUO_CARD_LOG | QUO_CARD_PENDING | QUO_VOTE_ROW)) == 0)
+  if ((row->part & (QUO_CARD_LOG | QUO_CARD_PENDING)) == 0)
     left = right - quo_phrase_width (&row->phrase, metrics);
   quo_phrase_draw (&row->phrase, self->scene, quo_glyph_point (left, y), opacity);
 }

@@ -18,7 +18,6 @@ G_BEGIN_DECLS
 #define QUO_DECK_KEYS     4 /* on one card */
 #define QUO_DECK_ROWS     (QUO_DECK_KEYS * 2 + 19)
 #define QUO_DECK_ENTRIES  4 /* of a log, on one card */
-#define QUO_DECK_COLUMN   5 /* nodes */
 #define QUO_DECK_LEVELS   4 /* of brevity: everything, narrow rows, a single row, no row */
 #define QUO_ROUTE_POINTS  21
 #define QUO_WALLS_MAX     48
@@ -27,12 +26,8 @@ G_BEGIN_DECLS
 /* In px. */
 #define QUO_UNIT_MIN    11.0
 #define QUO_UNIT_LESSON 14.0 /* a lesson avoids smaller text */
-#define QUO_DECK_GUTTER 44.0 /* for arrows, at the right of a column */
 #define QUO_DECK_BAND   40.0 /* for clients, at the top and the bottom of a narrow pane */
 #define QUO_BAND_RADIUS 15.0 /* of a client there */
-
-/* The part of the row with a node's vote, which lasts as long as its term. */
-#define QUO_VOTE_ROW QUO_CARD_TERM
 
 typedef enum
 {
@@ -103,7 +98,7 @@ typedef struct
   guint n; /* 0: not computed yet */
   QuoPoint at[QUO_ROUTE_POINTS];
   double length;
-  gboolean is_in_gutter; /* where no label has room */
+  gboolean is_in_aisle; /* between two columns, where no label has room */
 } QuoRoute;
 
 /* Seats are indexed by participant. A seat that is not drawn has no width. */
@@ -129,7 +124,7 @@ typedef struct
   guint size_class, parts, n_keys;
   gboolean is_lesson, is_play, is_topology;
   gboolean is_picture;
-  gboolean is_narrow; /* an upright pane with room for one whole card across */
+  gboolean is_narrow; /* an upright pane, whose cards stand in two columns */
 } QuoSurveyKey;
 
 typedef struct
@@ -150,7 +145,8 @@ struct _QuoDeck
   QuoCards *cards;
   GStringChunk *texts; /* of one frame */
   guint n_nodes, n_people, n_seats;
-  gboolean is_lesson; /* it shows nothing but its subject */
+  gboolean is_lesson;   /* it shows nothing but its subject */
+  gboolean keeps_links; /* a full mesh is drawn even during a step */
 
   QuoSurveyKey surveyed;
   QuoNeeds needs[QUO_DECK_LEVELS];
@@ -210,12 +206,6 @@ static inline gboolean
 quo_deck_is_editable (const QuoDeck *self)
 {
   return !self->is_lesson && !self->surveyed.is_picture;
-}
-
-static inline gboolean
-quo_deck_is_column (const QuoDeck *self)
-{
-  return self->surveyed.is_narrow && self->n_nodes <= QUO_DECK_COLUMN;
 }
 
 static inline gboolean
@@ -285,6 +275,11 @@ void quo_deck_draw_card (QuoDeck *self, guint node);
 
 /* client-seats.c */
 gboolean quo_deck_seat_people (const QuoDeck *self, QuoSeating *seating);
+
+/* deck.c */
+void quo_deck_begin_frame (QuoDeck *self, QuoNetworkFrame *frame);
+void quo_deck_draw_violations (QuoDeck *self);
+void quo_deck_light (gpointer data, guint64 thing, QuoStyle style);
 
 /* groups.c */
 void quo_deck_remember_groups (QuoDeck *self, QuoTime time);

@@ -183,8 +183,8 @@ quo_deck_drag (QuoDeck *self, const QuoView *view, guint node, double x, double 
   quo_deck_move (self, node, place);
 }
 
-static void
-light (gpointer data, guint64 thing, QuoStyle style)
+void
+quo_deck_light (gpointer data, guint64 thing, QuoStyle style)
 {
   QuoDeck *self = data;
   guint64 index = quo_thing_index (thing);
@@ -221,8 +221,8 @@ light (gpointer data, guint64 thing, QuoStyle style)
 }
 
 /* Names the invariants that are broken. A lesson names only those of its step. */
-static void
-draw_violations (QuoDeck *self)
+void
+quo_deck_draw_violations (QuoDeck *self)
 {
   QuoTraceIndex *index = self->network->index;
   guint n_all = 0,
@@ -339,8 +339,8 @@ draw_legend (QuoDeck *self)
   quo_signs_draw (&signs, self->scene, box);
 }
 
-static void
-begin_frame (QuoDeck *self, QuoNetworkFrame *frame)
+void
+quo_deck_begin_frame (QuoDeck *self, QuoNetworkFrame *frame)
 {
   const QuoView *view = frame->view;
   const QuoStaging *staging = view->content.staging;
@@ -391,7 +391,7 @@ quo_deck_draw (QuoDeck *self, QuoNetworkFrame *frame)
   guint n_routine = quo_network_count_routine (self->network, view), n_seated = 0;
   gboolean is_topology = self->surveyed.is_topology;
 
-  begin_frame (self, frame);
+  quo_deck_begin_frame (self, frame);
 
   g_autoptr (GArray) trips = quo_deck_find_trips (self);
 
@@ -423,7 +423,7 @@ quo_deck_draw (QuoDeck *self, QuoNetworkFrame *frame)
         quo_deck_label_person (self, who);
     }
   if (quo_view_shows (view, QUO_FIGURE_VERDICT))
-    draw_violations (self);
+    quo_deck_draw_violations (self);
   quo_network_write_losses (frame);
   if (!self->is_lesson)
     quo_network_write_count (frame, n_routine);
@@ -432,7 +432,7 @@ quo_deck_draw (QuoDeck *self, QuoNetworkFrame *frame)
     quo_network_omit (frame, _ ("There is no room for some of the clients."));
   if ((self->parts & ~self->needs[self->seating.level].parts & QUO_CARD_LOG) != 0)
     quo_network_omit (frame, _ ("There is no room for the logs."));
-  quo_playhead_light (self->network->run, view, self->scene, light, self);
-  quo_selection_draw (view, self->scene, light, self);
+  quo_playhead_light (self->network->run, view, self->scene, quo_deck_light, self);
+  quo_selection_draw (view, self->scene, quo_deck_light, self);
   quo_scene_shift (self->scene, -view->viewport.x, -view->viewport.y);
 }

@@ -40,27 +40,31 @@ is_contender (const QuoNetworkFrame *frame, const QuoNodeState *state)
          && state->role != palette->declaration->fields[palette->role].initial;
 }
 
-static void
-draw_deadline (QuoNetworkFrame *frame, guint node, guint tint, QuoPoint at, double radius)
+/* Draws the time until the node's deadline as an arc. All arcs share one scale, the longest wait, so
+ * the shortest runs out first. */
+void
+quo_network_draw_timer (QuoNetworkFrame *frame,
+                        guint node,
+                        const QuoPen *pen,
+                        QuoPoint at,
+                        double radius)
 {
   QuoTime whole = quo_trace_index_longest_wait (frame->self->index);
 
-  if (frame->palette->deadline < 0 || whole <= 0 || !frame->has_names)
+  if (frame->palette->deadline < 0 || whole <= 0)
     return;
 
   QuoTime deadline = quo_replay_scalar (frame->replay, node, (guint) frame->palette->deadline);
-  float width = frame->radius >= QUO_NETWORK_FULL_RADIUS ? 5 : 3;
 
   if (deadline <= frame->time || deadline > QUO_TIME_MAX)
     return;
   deadline = quo_trace_true_deadline (frame->self->index, node, quo_replay_position (frame->replay),
                                       deadline);
   quo_network_use_sign (frame, QUO_SIGN_RING);
-  quo_scene_add_arc (frame->scene, QUO_PEN (.style = QUO_STYLE_AXIS, .width = width), at.x, at.y,
-                     radius, 0, 1);
-  quo_scene_add_arc (frame->scene,
-                     QUO_PEN (.style = QUO_STYLE_NODE_RING, .tint = tint, .width = width), at.x,
-                     at.y, radius, 0, MIN ((double) (deadline - frame->time) / (double) whole, 1));
+  quo_scene_add_arc (frame->scene, QUO_PEN (.style = QUO_STYLE_AXIS, .width = pen->width), at.x,
+                     at.y, radius, 0, 1);
+  quo_scene_add_arc (frame->scene, pen, at.x, at.y, radius, 0,
+                     MIN ((double) (deadline - frame->time) / (double) whole, 1));
 }
 
 /* Returns the style of the texts on the disc. */
@@ -89,7 +93,11 @@ draw_shape (QuoNetworkFrame *frame, guint node, const QuoNodeState *state, QuoPo
   else if (state->knows || is_contender (frame, state))
     pen.paint = QUO_PAINT_SOFT;
   quo_scene_add_ellipse (frame->scene, &pen, at.x, at.y, r, r);
-  draw_deadline (frame, node, state->tint, at, state->is_leading ? r + 3 : r);
+  pen = (QuoPen){ .style = QUO_STYLE_NODE_RING,
+                  .tint = state->tint,
+                  .width = frame->radius >= QUO_NETWORK_FULL_RADIUS ? 5 : 3 };
+  if (frame->has_names)
+    quo_network_draw_timer (frame, node, &pen, at, state->is_leading ? r + 3 : r);
   return style;
 }
 

@@ -448,7 +448,7 @@ quo_deck_draw_links (QuoDeck *self)
             || (is_parted && (!is_sparse || b >= self->n_nodes))
             || !(are_neighbours (self, a, b)
                  || (is_cut && b >= self->n_nodes && self->anchors[b] == a))
-            || (!is_cut && !is_sparse && self->has_step))
+            || (!is_cut && !is_sparse && self->has_step && !self->keeps_links))
           continue;
 
         QuoPen pen = { .style = QUO_STYLE_LINK,

@@ -36,6 +36,7 @@ extern const QuoDiagramClass quo_network_diagram;
 #define QUO_NETWORK_DIVIDES_MAX 6
 
 typedef struct _QuoDeck QuoDeck;
+typedef struct _QuoRing QuoRing;
 typedef struct _QuoRumor QuoRumor;
 
 typedef struct
@@ -63,6 +64,7 @@ typedef struct
   GArray        *sends;               /* of guint32 */
   QuoLabels     *labels;
   QuoRounds      *rounds;     /* NULL: the protocol spreads no rumor */
+  QuoRing       *ring;      /* NULL: the protocol or the size of the cluster suits none */
   QuoDeck       *deck;      /* NULL: the cluster is too large for cards */
   QuoRumor      *rumor;     /* NULL if @rounds is */
   gboolean        shows_cards; /* in the view that was last measured */
@@ -152,6 +154,11 @@ char        *quo_network_epoch_text      (QuoNetworkFrame       *frame,
                                           double                 room);
 gboolean     quo_network_has_role_inside (const QuoNetworkFrame *frame,
                                           const QuoNodeState    *state);
+void         quo_network_draw_timer      (QuoNetworkFrame       *frame,
+                                          guint                  node,
+                                          const QuoPen          *pen,
+                                          QuoPoint               at,
+                                          double                 radius);
 void         quo_network_draw_disc       (QuoNetworkFrame       *frame,
                                           guint                  node,
                                           const QuoNodeState    *state,

@@ -6,6 +6,7 @@
 
 #include "base/gettext.h"
 #include "base/sort.h"
+#include "diagram/network/ring.h"
 #include "diagram/shared/playhead.h"
 #include "diagram/shared/selection.h"
 #include "sim/describe.h"
@@ -74,6 +75,7 @@ network_create (QuoRun     *run,
   if (self->rounds != NULL)
     self->rumor = quo_rumor_new (self);
   self->deck = quo_deck_new (self);
+  self->ring = quo_ring_new (self);
   quo_network_find_places (self, quo_run_scenario (run));
   for (guint i = 0; declaration->notes != NULL && declaration->notes[i].id != NULL; i++)
     self->has_votes |= declaration->notes[i].is_vote;
@@ -85,6 +87,7 @@ network_destroy (gpointer data)
 {
   QuoNetworkView *self = data;
 
+  g_clear_pointer (&self->ring, quo_ring_free);
   g_clear_pointer (&self->deck, quo_deck_free);
   g_clear_pointer (&self->rumor, quo_rumor_free);
   quo_replay_free (self->replay);
@@ -106,8 +109,9 @@ static gboolean
 wants_cards (const QuoNetworkView *self,
              const QuoView        *view)
 {
-  return self->deck != NULL && (self->rumor == NULL || !self->rumor->holdings->has_one_key ||
-                                view->content.staging != NULL);
+  return self->deck != NULL && !quo_network_shows_ring (self, view) &&
+         (self->rumor == NULL || !self->rumor->holdings->has_one_key ||
+          view->content.staging != NULL);
 }
 
 /* Lays out the cards if @view has any, which may move the replay. */
@@ -130,6 +134,8 @@ network_extent (gpointer       data,
   QuoPoint size = view->viewport.n_panels > 1 ? (QuoPoint) { PANEL_WIDTH, PANEL_HEIGHT }
                                      : (QuoPoint) { NATURAL_WIDTH, NATURAL_HEIGHT };
 
+  if (quo_network_shows_ring (self, view))
+    size = quo_ring_natural_size (self->ring, view);
   if (quo_network_has_rumor_layout (self) && !wants_cards (self, view) &&
       view->viewport.n_panels < 2)
     size = quo_rumor_natural_size (self);
@@ -545,6 +551,12 @@ network_draw (gpointer       data,
     return;
 
   quo_network_gather_sides (self, view);
+  if (quo_network_shows_ring (self, view))
+    {
+      seek (&frame);
+      quo_ring_draw (self->ring, &frame);
+      return;
+    }
   if (quo_network_has_cards (self, view))
     {
       seek (&frame);
@@ -582,6 +594,8 @@ network_prepare (gpointer       data,
 {
   QuoNetworkView *self = data;
 
+  if (quo_network_shows_ring (self, view))
+    quo_ring_prepare (self->ring);
   if (!wants_cards (self, view))
     return;
   quo_network_gather_sides (self, view);
@@ -613,7 +627,9 @@ network_tally (gpointer       data,
 {
   QuoNetworkView *self = data;
 
-  if (view->viewport.n_panels > 1)
+  /* The ring draws routine messages too. */
+  if (view->viewport.n_panels > 1
+      || (quo_network_shows_ring (self, view) && view->content.lowest < QUO_LEVEL_SUBJECT))
     return NULL;
   quo_replay_seek_time (self->replay, view->interaction.time);
   self->shows_cards = wants_cards (self, view);
@@ -640,6 +656,8 @@ network_legend (gpointer       data,
   QuoNetworkFrame frame = { .self = self, .view = &panel };
   g_auto(QuoSigns) signs = { .n = 0 };
 
+  if (quo_network_shows_ring (self, view))
+    return quo_ring_draw_legend (self->ring, view, scene);
   if (quo_network_has_cards (self, &panel))
     return 0;
   quo_network_measure (&frame);
@@ -667,6 +685,14 @@ network_drag (gpointer       data,
   if (quo_thing_kind (thing) != QUO_THING_PARTICIPANT || node >= self->n_nodes)
     return FALSE;
   quo_network_gather_sides (self, view);
+  if (quo_network_shows_ring (self, view))
+    {
+      QuoPoint place = quo_ring_drag (self->ring, view, (guint) node, quo_glyph_point (x, y));
+
+      *ret_x = place.x;
+      *ret_y = place.y;
+      return TRUE;
+    }
   g_clear_pointer (&self->ranks, g_free);
   if (quo_network_has_rumor_layout (self) && !quo_network_has_cards (self, view))
     {
@@ -700,10 +726,23 @@ network_extended (gpointer data)
 {
   QuoNetworkView *self = data;
 
+  if (self->ring != NULL)
+    quo_ring_extend (self->ring);
   if (self->rounds == NULL)
     return;
   quo_rounds_extend (self->rounds);
   quo_holdings_extend (self->rumor->holdings);
+}
+
+static void
+network_arrange (gpointer     data,
+                 QuoScenario *scenario)
+{
+  QuoNetworkView *self = data;
+
+  quo_network_find_places (self, scenario);
+  if (self->ring != NULL)
+    quo_ring_arrange (self->ring, scenario);
 }
 
 const QuoDiagramClass quo_network_diagram = {
@@ -720,6 +759,6 @@ const QuoDiagramClass quo_network_diagram = {
   .remark = network_remark,
   .legend = network_legend,
   .drag = network_drag,
-  .arrange = quo_network_find_places,
+  .arrange = network_arrange,
   .extended = network_extended,
 };

@@ -6,6 +6,7 @@
 
 #include "diagram/classes-private.h"
 #include "diagram/network/deck-private.h"
+#include "diagram/network/ring.h"
 #include "diagram/network/rumor.h"
 #include "scenario/graph.h"
 
@@ -16,6 +17,14 @@ GArray *
 quo_network_node_boxes (QuoDiagram *diagram, const QuoView *view, gboolean *ret_are_discs)
 {
   QuoNetworkView *self = quo_diagram_get_state (diagram, &quo_network_diagram);
+
+  if (quo_network_shows_ring (self, view))
+    {
+      if (ret_are_discs != NULL)
+        *ret_are_discs = TRUE;
+      return quo_ring_node_boxes (self->ring, view);
+    }
+
   QuoNetworkFrame frame = { .self = self, .view = view };
   GArray *boxes = g_array_new (FALSE, FALSE, sizeof (QuoBox));
   gboolean are_discs = !quo_network_has_cards (self, view);
@@ -57,6 +66,17 @@ quo_network_find_rumor_area (QuoDiagram *diagram, const QuoView *view, QuoBox *r
   return TRUE;
 }
 
+/* Returns the part of @view in which nodes may stand, in view px. */
+QuoBox
+quo_network_graph_box (QuoDiagram *diagram, const QuoView *view)
+{
+  QuoNetworkView *self = quo_diagram_get_state (diagram, &quo_network_diagram);
+
+  if (self != NULL && quo_network_shows_ring (self, view))
+    return quo_ring_stage_box (self->ring, view);
+  return quo_glyph_box (0, 0, view->viewport.width, view->viewport.height);
+}
+
 /* Returns the places of the cards and people, to be freed with g_free(), or NULL. */
 gpointer
 quo_network_copy_seating (QuoDiagram *diagram)
@@ -79,7 +99,7 @@ quo_network_has_many_cards (QuoRun *run)
 {
   guint n_nodes = quo_trace_n_nodes (quo_run_trace (run));
 
-  return n_nodes > CARDS_FEW && n_nodes <= QUO_DECK_NODES;
+  return n_nodes > CARDS_FEW && n_nodes <= QUO_DECK_NODES && !quo_ring_suits (run);
 }
 
 /* Gives a new @diagram the @seating of one with the same participants. */
@@ -92,9 +112,8 @@ quo_network_reuse_seating (QuoDiagram *diagram, gconstpointer seating)
     self->deck->seating = *(const QuoSeating *) seating;
 }
 
-/* Returns @scenario with each node pinned to the centre of its box in @view. */
-QuoScenario *
-quo_network_pin (QuoScenario *scenario, const QuoView *view, const QuoBox *boxes)
+static QuoScenario *
+pin_to_pane (QuoScenario *scenario, const QuoView *view, const QuoBox *boxes)
 {
   guint n = quo_scenario_n_nodes (scenario);
   g_autofree double *at = g_new (double, 2 * (gsize) n);
@@ -176,6 +195,15 @@ quo_network_arrange_by_spread (QuoDiagram *diagram, const QuoView *view, QuoScen
   return store_places (unpinned, &places);
 }
 
+/* Returns @scenario with each node pinned to the centre of its box in @view. */
+QuoScenario *
+quo_network_pin (QuoScenario *scenario, const QuoView *view, const QuoBox *boxes)
+{
+  QuoScenario *on_ring = quo_ring_pin (scenario, view, boxes);
+
+  return on_ring != NULL ? on_ring : pin_to_pane (scenario, view, boxes);
+}
+
 /**
  * quo_network_store_drag:
  * @node: that was dragged in @diagram
@@ -191,6 +219,11 @@ quo_network_store_drag (QuoDiagram *diagram, QuoScenario *scenario, guint node)
 
   if (self == NULL || self->n_nodes != quo_scenario_n_nodes (scenario))
     return NULL;
+
+  QuoScenario *on_ring = self->ring != NULL ? quo_ring_store_drag (self->ring, scenario) : NULL;
+
+  if (on_ring != NULL)
+    return on_ring;
   if (!self->shows_cards && quo_network_has_rumor_layout (self))
     {
       self->rumor->drag_spacing = 0;
@@ -201,7 +234,7 @@ quo_network_store_drag (QuoDiagram *diagram, QuoScenario *scenario, guint node)
 
   QuoDeck *deck = self->deck;
   QuoView pane = { .viewport.width = deck->seated.width, .viewport.height = deck->seated.height };
-  QuoScenario *next = quo_network_pin (scenario, &pane, deck->seating.boxes);
+  QuoScenario *next = pin_to_pane (scenario, &pane, deck->seating.boxes);
 
   /* The seating already suits the new scenario. */
   for (guint i = 0; i < self->n_nodes; i++)

@@ -13,6 +13,7 @@ gboolean quo_network_can_arrange (QuoDiagram *diagram, const QuoView *view);
 QuoScenario *
 quo_network_arrange_by_spread (QuoDiagram *diagram, const QuoView *view, QuoScenario *scenario);
 GArray *quo_network_node_boxes (QuoDiagram *diagram, const QuoView *view, gboolean *ret_are_discs);
+QuoBox quo_network_graph_box (QuoDiagram *diagram, const QuoView *view);
 QuoScenario *quo_network_pin (QuoScenario *scenario, const QuoView *view, const QuoBox *boxes);
 gpointer quo_network_copy_seating (QuoDiagram *diagram);
 gpointer quo_network_duplicate_seating (gconstpointer seating);

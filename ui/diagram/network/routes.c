@@ -161,50 +161,6 @@ space_evenly (QuoRoute *route, const QuoPoint curve[4], double start, double end
     }
 }
 
-/* Whether the way between two seats of a column is blocked, or too short for an arrow. */
-static gboolean
-needs_gutter (const QuoDeck *self, guint from, guint to)
-{
-  const QuoSeating *seating = &self->seating;
-  QuoBox a = seating->boxes[from], b = seating->boxes[to];
-  gboolean is_blocked = FALSE;
-
-  if (!quo_deck_is_column (self) || MIN (from, to) >= self->n_nodes)
-    return FALSE;
-  for (guint i = 0; i < self->n_nodes; i++)
-    {
-      /* A dragged card may stand in the gutter. */
-      if (seating->boxes[i].x + seating->boxes[i].width > self->seated.width - QUO_DECK_GUTTER / 2)
-        return FALSE;
-      is_blocked
-        |= i != from && i != to
-           && quo_segment_hits (seating->centers[from], seating->centers[to], seating->boxes[i]);
-    }
-  return is_blocked || fmaxf (a.y - b.y - b.height, b.y - a.y - a.height) < 2.2 * seating->unit;
-}
-
-/* An arc at the right of a column. A longer one reaches further out. */
-static void
-make_gutter_curve (const QuoDeck *self, guint from, guint to, double lane, QuoPoint curve[4])
-{
-  const QuoSeating *seating = &self->seating;
-  double dy = seating->centers[to].y - seating->centers[from].y;
-  double depth = QUO_DECK_GUTTER * (0.45 + 0.7 * fabs (dy) / self->seated.height);
-
-  for (gsize end = 0; end < 2; end++)
-    {
-      guint who = end == 0 ? from : to;
-      QuoBox box = seating->boxes[who];
-      double inwards = end == 0 ? dy : -dy;
-      double x = self->seated.width - QUO_DECK_GUTTER + depth;
-      double y = seating->centers[who].y + copysign (box.height / 5, inwards)
-                 + (end == 0 ? 0.5 : -0.5) * lane;
-
-      curve[3 * end] = quo_glyph_point (box.x + box.width + 3, y);
-      curve[1 + end] = quo_glyph_point (x, y + 0.15 * inwards);
-    }
-}
-
 /* A curve through the aisle between two columns. */
 static void
 make_aisle_curve (const QuoDeck *self, guint from, guint to, double lane, QuoPoint curve[4])
@@ -224,34 +180,6 @@ make_aisle_curve (const QuoDeck *self, guint from, guint to, double lane, QuoPoi
         at.y += (float) copysign (box.height / 2 + 3, self->seated.height / 2 - at.y);
       curve[3 * end] = at;
       curve[1 + end] = quo_glyph_point (aisle, at.y);
-    }
-}
-
-/* From a client at the end of a column, the way leads along the band and the gutter. */
-static void
-lead_around_column (const QuoDeck *self, guint from, guint to, QuoRoute *route)
-{
-  QuoBox person = self->seating.boxes[MAX (from, to)], card = self->seating.boxes[MIN (from, to)];
-  double x = self->seated.width - 6, top = person.y + (person.y < card.y ? person.height - 1 : 1);
-  double bottom = quo_box_center (card).y;
-  const QuoPoint corners[]
-    = { quo_glyph_point (person.x + person.width - 4, top), quo_glyph_point (x, top),
-        quo_glyph_point (x, bottom), quo_glyph_point (card.x + card.width + 3, bottom) };
-  const guint steps[] = { 0, 6, QUO_ROUTE_POINTS - 3, QUO_ROUTE_POINTS - 1 };
-
-  route->n = QUO_ROUTE_POINTS;
-  for (guint leg = 0; leg < 3; leg++)
-    {
-      QuoPoint a = corners[leg], b = corners[leg + 1];
-
-      route->length += hypotf (b.x - a.x, b.y - a.y);
-      for (guint i = steps[leg]; i <= steps[leg + 1]; i++)
-        {
-          double t = (double) (i - steps[leg]) / (steps[leg + 1] - steps[leg]);
-
-          route->at[from > to ? i : route->n - 1 - i]
-            = quo_glyph_point (a.x + t * (b.x - a.x), a.y + t * (b.y - a.y));
-        }
     }
 }
 
@@ -280,19 +208,9 @@ quo_deck_route (QuoDeck *self, guint from, guint to, gboolean has_lane)
 
   if (route->n > 0)
     return route;
-  if (needs_gutter (self, from, to))
+  if (self->surveyed.is_narrow && !seating->is_pinned)
     {
-      route->is_in_gutter = TRUE;
-      make_gutter_curve (self, from, to, lane, curve);
-      if (is_personal)
-        lead_around_column (self, from, to, route);
-      else
-        follow_curve (route, QUO_ROUTE_POINTS, curve, 0, 1);
-      return route;
-    }
-  if (self->surveyed.is_narrow && !quo_deck_is_column (self) && !seating->is_pinned)
-    {
-      route->is_in_gutter = TRUE;
+      route->is_in_aisle = TRUE;
       make_aisle_curve (self, from, to, lane, curve);
       follow_curve (route, QUO_ROUTE_POINTS, curve, 0, 1);
       return route;

@@ -18,9 +18,8 @@
 #define SMALL_CELL  ((QuoPoint){ 12, 5 })
 #define LEAST_CARD  ((QuoPoint){ 6, 2.6F })
 
-#define COLUMN_SLACK 0.15 /* the share of its pane by which a column lets a card move sideways */
-#define CELL_STEPS   40   /* in which a cell shrinks */
-#define PEOPLE_FEW   3    /* cards are abridged to make room for this many */
+#define CELL_STEPS 40 /* in which a cell shrinks */
+#define PEOPLE_FEW 3  /* cards are abridged to make room for this many */
 
 typedef struct
 {
@@ -155,7 +154,7 @@ find_gap (const QuoDeck *self, const QuoSeating *seating)
   return to_pixels (quo_glyph_point (4 + 8 * ease, 2.5 + 3.5 * ease), seating->unit);
 }
 
-/* In a narrow pane, only a drag puts a card into the bands or the gutter. */
+/* In a narrow pane, only a drag puts a card into the bands. */
 static gboolean
 is_in_bounds (const QuoDeck *self, const QuoSeating *seating, QuoBox box)
 {
@@ -262,9 +261,6 @@ pin_cells (const QuoDeck *self, QuoSeating *seating, QuoPoint size)
 static gboolean
 pin_centers (const QuoDeck *self, QuoSeating *seating)
 {
-  for (guint i = 0; quo_deck_is_column (self) && i < self->n_nodes; i++)
-    if (fabs (self->seated.x[i] - 0.5) > COLUMN_SLACK)
-      return FALSE;
   return (!self->network->lacks_positions && pin_cells (self, seating, LEAST_CARD) < 2)
          || isfinite (pin_cells (self, seating, NARROW_CELL))
          || isfinite (pin_cells (self, seating, SMALL_CELL));
@@ -309,16 +305,14 @@ put_all (const QuoDeck *self, QuoSeating *seating, double width)
          && (is_roomy || seating->is_pinned || quo_deck_ease (self, seating->unit) <= 0);
 }
 
-/* Abridged cards, and those of a column, take the spare width. */
+/* Abridged cards take the spare width. */
 static void
 widen (const QuoDeck *self, QuoSeating *seating)
 {
   double own = seating->boxes[0].width / seating->unit, wanted = card_width (self, 0, TRUE);
   QuoSeating wider = *seating;
 
-  if (quo_deck_is_column (self))
-    wanted = quo_deck_narrow_area (self).width / seating->unit;
-  wider.is_cramped &= quo_deck_is_column (self);
+  wider.is_cramped = FALSE;
   for (guint i = 0; wanted - i > own + 0.1; i++)
     if (put_all (self, &wider, wanted - i))
       {

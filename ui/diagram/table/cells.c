@@ -36,6 +36,12 @@ corner_radius (const QuoBox *box)
   return MIN (box->width, box->height) >= TEXT_MIN ? 4 : 0;
 }
 
+static guint64
+node_id (const QuoLogsFrame *frame, guint node)
+{
+  return frame->is_beside_ring ? 0 : quo_thing_id (QUO_THING_PARTICIPANT, node);
+}
+
 static guint
 cell_tint (const QuoLogs *self, const Cell *cell)
 {
@@ -51,10 +57,15 @@ cell_tint (const QuoLogs *self, const Cell *cell)
 static void
 draw_line (QuoLogsFrame *frame, const Cell *cell, QuoPen pen, double y, const char *text)
 {
-  g_autofree char *fitted
-    = quo_metrics_fit (frame->self->metrics, pen.font, pen.size, text, cell->box.width - PADDING);
+  QuoMetrics *metrics = frame->self->metrics;
+  double room = cell->box.width - PADDING;
+  g_autofree char *fitted = frame->is_beside_ring && pen.font == QUO_FONT_STRONG
+                              ? quo_logs_fit_command (metrics, pen.size, text, room)
+                              : quo_metrics_fit (metrics, pen.font, pen.size, text, room);
 
   pen.align = QUO_ALIGN_MIDDLE;
+  if (frame->is_beside_ring && pen.style == QUO_STYLE_TEXT)
+    pen.tint = cell_tint (frame->self, cell);
   if (*fitted != '\0')
     quo_scene_add_text (frame->scene, &pen, cell->box.x + cell->box.width / 2, y + 0.36 * pen.size,
                         fitted);
@@ -163,7 +174,7 @@ draw_value (QuoLogsFrame *frame, const Cell *cell, const char *value)
   double y = cell->box.y + cell->box.height / 2, apart = has_second ? 7.5 * layout->scale : 0;
   QuoPen pen = { .style = cell->is_committed ? QUO_STYLE_INVERSE : QUO_STYLE_TEXT,
                  .font = QUO_FONT_STRONG,
-                 .size = (float) (13 * layout->scale) };
+                 .size = (float) ((frame->is_beside_ring ? 11 : 13) * layout->scale) };
 
   if (self->is_log || !draw_siblings (frame, cell, pen, y - apart))
     draw_line (frame, cell, pen, y - apart, value);
@@ -183,7 +194,8 @@ draw_corner (QuoLogsFrame *frame, const QuoPen *pen, const QuoBox *box, double s
 }
 
 /* A corner in the colour of the old entry marks an overwritten one. A diamond marks a cell that
- * differs from those of other replicas. A picture omits it where the terms already differ. */
+ * differs from those of other replicas. A picture omits it where the terms already differ, and a ring
+ * unless both entries are committed. */
 static void
 draw_marks (QuoLogsFrame *frame, const Cell *cell)
 {
@@ -198,8 +210,11 @@ draw_marks (QuoLogsFrame *frame, const Cell *cell)
                           .tint
                           = quo_palette_term_tint (&frame->self->palette, cell->overwrite->epoch)),
                  box, size);
-  if (!cell->differs
-      || (frame->view->content.is_picture && frame->self->schema.epoch >= 0 && !cell->is_contested))
+
+  gboolean is_evident
+    = frame->is_beside_ring || (frame->view->content.is_picture && frame->self->schema.epoch >= 0);
+
+  if (!cell->differs || (is_evident && !cell->is_contested))
     return;
 
   double x = box->x + box->width - 0.35 * size, y = box->y + 0.25 * size;
@@ -222,10 +237,15 @@ draw_cell (QuoLogsFrame *frame, const Cell *cell, const char *title)
   /* A cell is state, which a filter of events must not hide. */
   guint64 id = cell->event != QUO_NO_EVENT && !quo_view_is_filtered (frame->view)
                  ? quo_thing_id (QUO_THING_EVENT, cell->event)
-                 : quo_thing_id (QUO_THING_PARTICIPANT, cell->node);
+                 : node_id (frame, cell->node);
 
   quo_scene_begin_group (frame->scene, QUO_STYLE_NODE, id, title);
-  if (!cell->is_committed)
+  /* The entry looks as it does on its way between the discs. */
+  if (!cell->is_committed && frame->is_beside_ring)
+    pen = (QuoPen){
+      .style = QUO_STYLE_NODE, .tint = pen.tint, .dash = QUO_DASH_DASHED, .width = 1.2F
+    };
+  else if (!cell->is_committed)
     {
       quo_glyph_rectangle (frame->scene,
                            QUO_PEN (.style = QUO_STYLE_STRIP, .paint = QUO_PAINT_FILL,
@@ -251,8 +271,8 @@ draw_compacted (QuoLogsFrame *frame, Cell first, const Cell *last)
   QuoPen pen = { .style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL, .size = 11 };
 
   first.box.width = last->box.x + last->box.width - first.box.x;
-  quo_scene_begin_group (frame->scene, QUO_STYLE_NODE,
-                         quo_thing_id (QUO_THING_PARTICIPANT, first.node), _ ("In the snapshot"));
+  quo_scene_begin_group (frame->scene, QUO_STYLE_NODE, node_id (frame, first.node),
+                         _ ("In the snapshot"));
   quo_glyph_rectangle (frame->scene, QUO_PEN (.style = QUO_STYLE_HEAD), first.box,
                        corner_radius (&first.box));
   if (first.box.height >= TEXT_MIN

@@ -197,6 +197,25 @@ quo_logs_value_text (const QuoLogs *self, const gint64 *columns)
   return g_string_free (text, FALSE);
 }
 
+/* Shortens a command in the strong font of @size to @room px. The key of a write gives way first,
+ * because the values tell the writes apart. */
+char *
+quo_logs_fit_command (QuoMetrics *metrics, double size, const char *command, double room)
+{
+  const char *value = strstr (command, " = ");
+
+  if (value == NULL || quo_metrics_get_width (metrics, QUO_FONT_STRONG, size, command) <= room)
+    return quo_metrics_fit (metrics, QUO_FONT_STRONG, size, command, room);
+
+  g_autofree char *key = g_strndup (command, (gsize) (value - command));
+  double left = room - quo_metrics_get_width (metrics, QUO_FONT_STRONG, size, value);
+  g_autofree char *head
+    = quo_metrics_fit (metrics, QUO_FONT_STRONG, size, key, fmax (left - 1, 2 * size));
+  g_autofree char *both = g_strconcat (head, value, NULL);
+
+  return quo_metrics_fit (metrics, QUO_FONT_STRONG, size, both, room);
+}
+
 /* Returns "term 3", or the epoch or ballot of an entry. */
 char *
 quo_logs_term_text (const QuoLogs *self, const gint64 *columns)

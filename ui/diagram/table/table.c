@@ -12,9 +12,7 @@
 
 /* With @wants_store, the table shows the stores even if the protocol has a log. */
 QuoLogs *
-quo_log_table_new (QuoRun     *run,
-          QuoMetrics *metrics,
-          gboolean    wants_store)
+quo_log_table_new (QuoRun *run, QuoMetrics *metrics, gboolean wants_store)
 {
   QuoLogs *self = g_new0 (QuoLogs, 1);
 
@@ -37,9 +35,9 @@ quo_log_table_new (QuoRun     *run,
   for (guint i = 0; notes != NULL && notes[i].id != NULL; i++)
     self->has_votes |= notes[i].is_vote && self->palette.epoch >= 0;
   for (guint node = 0; node < self->n_nodes; node++)
-    self->name_width = MAX (self->name_width,
-                            quo_metrics_get_width (metrics, QUO_FONT_STRONG, 0,
-                                                   quo_trace_label (self->trace, node, buffer)));
+    self->name_width
+      = MAX (self->name_width, quo_metrics_get_width (metrics, QUO_FONT_STRONG, 0,
+                                                      quo_trace_label (self->trace, node, buffer)));
   self->name_width = MIN (ceil (self->name_width), NAME_WIDTH_MAX);
   return self;
 }

@@ -121,6 +121,7 @@ typedef struct
   guint                first_node, last_node;   /* the ends are exclusive */
   guint                first_place, last_place;
   gboolean             has_notes;
+  gboolean             is_beside_ring;          /* where only its disc stands for a node */
   QuoLogsPlace        *places;                  /* from first_place on */
 } QuoLogsFrame;
 
@@ -159,6 +160,10 @@ char    *quo_logs_key_text     (const QuoLogs *self,
                                 gint64         key);
 char    *quo_logs_value_text   (const QuoLogs *self,
                                 const gint64  *columns);
+char    *quo_logs_fit_command  (QuoMetrics    *metrics,
+                                double         size,
+                                const char    *command,
+                                double         room);
 char    *quo_logs_term_text    (const QuoLogs *self,
                                 const gint64  *columns);
 char    *quo_logs_version_text (const QuoLogs *self,

@@ -1,0 +1,263 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The clients stand outside the ring, each near its node. No node moves for a client. */
+
+#include "diagram/network/ring-private.h"
+
+#include "diagram/network/trips.h"
+
+#define DIRECTIONS 32
+#define DISTANCES  7
+#define IMPOSSIBLE 1e9
+#define NAME_CUT   56.0 /* the width of a name that has no room */
+#define OUTCOME    64.0 /* the width of a usual one, such as "wrote 7" */
+#define ROLE       ((QuoBox){ 0, 0, 70, (float) QUO_RING_LINE })
+
+/* Returns the client's own node, unless a partition separates the two. A single still picture prefers
+ * the node that serves the client. */
+static guint
+find_anchor (const QuoRing *self, const QuoNetworkFrame *frame, guint who)
+{
+  guint client = who - self->n_nodes, home = self->network->config->clients[client].home;
+  guint choices[]
+    = { quo_ring_is_still (frame->view) ? quo_network_find_server (frame, client) : home, home };
+  guint group = quo_replay_group (frame->replay, who);
+
+  for (guint i = 0; i < G_N_ELEMENTS (choices); i++)
+    if (choices[i] < self->n_nodes && quo_replay_group (frame->replay, choices[i]) == group)
+      return choices[i];
+  for (guint i = 0; i < self->n_nodes; i++)
+    if (quo_replay_group (frame->replay, (client + i) % self->n_nodes) == group)
+      return (client + i) % self->n_nodes;
+  return home < self->n_nodes ? home : client % self->n_nodes;
+}
+
+static double
+distance_to_box (QuoPoint at, QuoBox box)
+{
+  return quo_ring_distance (at, (QuoPoint){ CLAMP (at.x, box.x, box.x + box.width),
+                                            CLAMP (at.y, box.y, box.y + box.height) });
+}
+
+/* Whether the line between two points passes through the disc of @node. */
+static gboolean
+crosses_node (const QuoRing *self, QuoPoint from, QuoPoint to, guint node)
+{
+  double size = 1.7 * quo_ring_reach (self, node);
+
+  return quo_segment_hits (from, to,
+                           quo_box_around (self->deck->seating.centers[node], size, size));
+}
+
+/* Returns how many nodes lie behind @node, as seen from @at. */
+static guint
+count_hidden (const QuoRing *self, QuoPoint at, guint node)
+{
+  guint n = 0;
+
+  for (guint other = 0; other < self->n_nodes; other++)
+    n += other != node && crosses_node (self, at, self->deck->seating.centers[other], node);
+  return n;
+}
+
+/* The cost of the seat of @who for the nodes and their labels. @box includes room for an outcome. */
+static double
+rate_nodes (const QuoRing *self, guint who, QuoBox box, QuoBox name)
+{
+  const QuoSeating *seating = &self->deck->seating;
+  QuoPoint at = seating->centers[who], home = seating->centers[self->deck->anchors[who]];
+  QuoBox padded = quo_box_grow (box, 3), label = ROLE;
+  guint side = quo_replay_group (self->network->replay, self->deck->anchors[who]);
+  double cost = 0, own = quo_ring_distance (at, home);
+
+  if (!self->has_names_inside)
+    label.width *= 2;
+  for (guint node = 0; node < self->n_nodes; node++)
+    {
+      QuoBox role = quo_ring_label_spot (self, node, label, 0);
+      gboolean is_home = node == self->deck->anchors[who];
+
+      if (distance_to_box (seating->centers[node], seating->boxes[who])
+          < quo_ring_reach (self, node) + 4)
+        return IMPOSSIBLE;
+      cost += distance_to_box (seating->centers[node], box) < quo_ring_reach (self, node) ? 60 : 0;
+      cost += quo_boxes_overlap (&padded, &role) ? 50 : 0;
+      cost += quo_segment_hits (at, home, role) ? 25 : 0;
+      cost += !is_home && crosses_node (self, at, home, node) ? 300 : 0;
+      cost += quo_ring_distance (at, seating->centers[node]) < own ? 25 : 0;
+      /* Across a partition, the client would seem to reach the wrong nodes. */
+      if (quo_replay_group (self->network->replay, node) != side
+          && distance_to_box (seating->centers[node], seating->boxes[who]) < own + 8)
+        cost += 400;
+      cost += quo_segment_hits (at, seating->centers[node], name)
+                ? (is_home ? 45 : 40.0 / self->n_nodes)
+                : 0;
+      /* A request to another node should have a straight way. */
+      cost += 50.0 * count_hidden (self, at, node) / self->n_nodes;
+    }
+  return cost;
+}
+
+/* Likewise, for the clients that have their seats already. */
+static double
+rate_clients (const QuoRing *self, guint who, QuoBox box)
+{
+  const QuoSeating *seating = &self->deck->seating;
+  QuoPoint at = seating->centers[who], home = seating->centers[self->deck->anchors[who]];
+  double cost = 0;
+
+  for (guint other = self->n_nodes; other < who; other++)
+    {
+      QuoBox taken = quo_box_grow (seating->boxes[other], 2);
+      QuoBox spacious = quo_box_grow (taken, QUO_RING_LINE);
+
+      if (!quo_deck_has_seat (self->deck, other))
+        continue;
+      if (quo_boxes_overlap (&seating->boxes[who], &taken))
+        return IMPOSSIBLE;
+      cost += quo_boxes_overlap (&box, &spacious) ? 70 : 0;
+      cost += quo_segment_hits (at, home, taken) ? 120 : 0;
+      cost += quo_segment_hits (seating->centers[other],
+                                seating->centers[self->deck->anchors[other]], box)
+                ? 120
+                : 0;
+    }
+  return cost;
+}
+
+typedef struct
+{
+  QuoPoint at;
+  double width; /* of the name */
+  gboolean is_name_above;
+} ClientSeat;
+
+/* Gives @who the @seat, and returns the cost of that. */
+static double
+try_seat (QuoRing *self, guint who, ClientSeat seat)
+{
+  QuoSeating *seating = &self->deck->seating;
+  QuoPoint at = seat.at, home = seating->centers[self->deck->anchors[who]];
+  double radius = self->client_radius, width = fmax (seat.width, OUTCOME);
+  QuoBox name = quo_glyph_box (at.x - seat.width / 2,
+                               seat.is_name_above ? at.y - radius - QUO_RING_LINE : at.y + radius,
+                               seat.width, QUO_RING_LINE);
+  QuoBox box
+    = quo_glyph_box (name.x, fmin (name.y, at.y - radius), seat.width, 2 * radius + QUO_RING_LINE);
+  QuoBox whole = quo_glyph_box (at.x - width / 2, box.y, width, box.height + QUO_RING_LINE + 6);
+
+  if (!quo_deck_contains (self->deck, box))
+    return IMPOSSIBLE;
+  seating->centers[who] = at;
+  seating->boxes[who] = box;
+
+  double inside = quo_ring_distance (home, self->middle) - quo_ring_distance (at, self->middle);
+
+  return rate_nodes (self, who, whole, name) + rate_clients (self, who, whole)
+         + (quo_deck_contains (self->deck, whole) ? 0 : 30)
+         + 4 * fmax (inside + 0.6 * self->radius, 0);
+}
+
+/* Takes the cheapest place around the client's node. Returns FALSE if none is free. */
+static gboolean
+seat_client (QuoRing *self, guint who, double width)
+{
+  QuoSeating *seating = &self->deck->seating;
+  QuoPoint home = seating->centers[self->deck->anchors[who]];
+  double nearest = quo_ring_reach (self, 0) + self->client_radius + 14;
+  double step = 0.42 * self->radius + 4, ideal = nearest + 4 * step, least = IMPOSSIBLE;
+  ClientSeat best = { home };
+
+  for (guint i = 0; i < DIRECTIONS; i++)
+    {
+      QuoPoint direction = quo_ring_direction (i, DIRECTIONS);
+
+      for (guint k = 0; k < 2 * DISTANCES; k++)
+        {
+          double distance = nearest + k % DISTANCES * step;
+          ClientSeat seat = { quo_glyph_point (round (home.x + distance * direction.x),
+                                               round (home.y + distance * direction.y)),
+                              width, k >= DISTANCES };
+          double cost = 0.6 * fabs (distance - ideal) + (seat.is_name_above ? 15 : 0);
+
+          /* Of two mirrored places, the right one wins. */
+          cost += direction.x < 0 ? 3 : 0;
+          cost += cost < least ? try_seat (self, who, seat) : 0;
+          if (cost < least - 1e-3)
+            {
+              least = cost;
+              best = seat;
+            }
+        }
+    }
+  seating->boxes[who] = (QuoBox){ 0 };
+  return least < IMPOSSIBLE && try_seat (self, who, best) < IMPOSSIBLE;
+}
+
+/* A client for whom there is no room gets no seat. */
+void
+quo_ring_seat_clients (QuoRing *self, const QuoNetworkFrame *frame)
+{
+  char buffer[32];
+
+  self->client_radius = round (CLAMP (0.42 * self->radius + 1, 11, 17));
+  for (guint who = self->n_nodes; who < self->deck->n_seats; who++)
+    {
+      double name = quo_metrics_get_width (self->network->metrics, QUO_FONT_STRONG, QUO_RING_TEXT,
+                                           quo_trace_label (self->network->trace, who, buffer));
+      double width = fmax (ceil (name) + 2, 2 * self->client_radius);
+      gboolean is_whole = frame->view->content.is_picture || width < self->stage.size.x / 3;
+
+      self->deck->anchors[who] = find_anchor (self, frame, who);
+      if (!is_whole || !seat_client (self, who, width))
+        seat_client (self, who, fmin (width, fmax (NAME_CUT, self->stage.size.x / 6)));
+    }
+}
+
+/* A dotted line leads to the client's node, unless a message takes that way. */
+void
+quo_ring_draw_home (QuoRing *self, const GArray *trips, guint who)
+{
+  guint home = self->deck->anchors[who];
+
+  if (!quo_deck_has_seat (self->deck, who))
+    return;
+  for (guint i = 0; i < trips->len; i++)
+    {
+      const Trip *trip = &g_array_index (trips, Trip, i);
+
+      if (MAX (trip->send.node, trip->send.to) == who
+          && MIN (trip->send.node, trip->send.to) == home
+          && (trip->fate != ARRIVED || !trip->is_faint))
+        return;
+    }
+  quo_route_draw (quo_deck_route (self->deck, who, home, FALSE), self->scene,
+                  QUO_PEN (.style = QUO_STYLE_CLIENT, .dash = QUO_DASH_DOTTED, .width = 1.2F,
+                           .tint
+                           = quo_writers_client_tint (self->network->writers, who - self->n_nodes)),
+                  0, 1);
+}
+
+void
+quo_ring_draw_client (QuoRing *self, guint who)
+{
+  QuoPoint at = self->deck->seating.centers[who];
+  QuoPen pen = { .style = QUO_STYLE_TEXT,
+                 .font = QUO_FONT_STRONG,
+                 .size = (float) QUO_RING_TEXT,
+                 .align = QUO_ALIGN_MIDDLE,
+                 .tint = quo_writers_client_tint (self->network->writers, who - self->n_nodes),
+                 .opacity = quo_deck_opacity (self->deck, who) };
+  g_autofree char *name = quo_room_fit_name (self->scene, &pen, self->network->trace, who,
+                                             self->deck->seating.boxes[who].width);
+  gboolean is_name_above = quo_box_center (self->deck->seating.boxes[who]).y < at.y;
+  char buffer[32];
+
+  quo_scene_begin_group (self->scene, QUO_STYLE_CLIENT, quo_thing_id (QUO_THING_PARTICIPANT, who),
+                         quo_trace_label (self->network->trace, who, buffer));
+  quo_chip_draw_person (self->scene, &pen, at, self->client_radius);
+  quo_scene_add_text (self->scene, &pen, at.x,
+                      at.y + (is_name_above ? -self->client_radius - 5 : self->client_radius + 13),
+                      name);
+  quo_scene_end_group (self->scene);
+}
