@@ -86,25 +86,22 @@ place_handle (const QuoGesture *self, guint64 node, QuoPoint *ret_point)
   return TRUE;
 }
 
-/* Only a node that is hovered or selected has a handle, so a stroke can begin near the others. */
+/* Only a node that is hovered has a handle, so a stroke can begin near the others. */
 static gboolean
 find_handle (QuoGesture *self)
 {
-  guint64 nodes[] = { self->view->view.interaction.hovered, self->view->view.interaction.selected };
+  guint64 node = self->view->view.interaction.hovered;
 
-  for (guint i = 0; i < G_N_ELEMENTS (nodes); i++)
-    if (place_handle (self, nodes[i], &self->handle) && node_at (self, 0) == 0
-        && hypotf (self->pointer.x - self->handle.x, self->pointer.y - self->handle.y)
-             <= QUO_GESTURE_REACH)
-      {
-        self->thing = nodes[i];
-        self->label = g_strdup (quo_scenario_protocol (self->scenario)->declaration.uses_topology
-                                    && !quo_scenario_is_full_mesh (self->scenario)
-                                  ? _ ("Drag to add a link or a node")
-                                  : _ ("Drag to add a node"));
-        return TRUE;
-      }
-  return FALSE;
+  if (!place_handle (self, node, &self->handle) || node_at (self, 0) != 0
+      || hypotf (self->pointer.x - self->handle.x, self->pointer.y - self->handle.y)
+           > QUO_GESTURE_REACH)
+    return FALSE;
+  self->thing = node;
+  self->label = g_strdup (quo_scenario_protocol (self->scenario)->declaration.uses_topology
+                              && !quo_scenario_is_full_mesh (self->scenario)
+                            ? _ ("Drag to add a link or a node")
+                            : _ ("Drag to add a node"));
+  return TRUE;
 }
 
 static void
@@ -112,8 +109,7 @@ draw_idle (const QuoGesture *self, QuoScene *scene)
 {
   QuoPoint at;
 
-  if (place_handle (self, self->view->view.interaction.hovered, &at)
-      || place_handle (self, self->thing, &at))
+  if (place_handle (self, self->view->view.interaction.hovered, &at))
     quo_gesture_draw_handle (scene, QUO_HANDLE_DOT, at);
 }
 

@@ -56,6 +56,7 @@ typedef struct
   gboolean are_discs;
   gboolean has_area; /* see quo_network_find_rumor_area() */
   QuoBox area;
+  QuoBox pane; /* without the table beside a ring */
 } GraphPlan;
 
 static void
@@ -69,7 +70,7 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (GraphPlan, graph_plan_clear)
 static GraphPlan
 measure_graph (QuoDiagram *diagram, const QuoView *view)
 {
-  GraphPlan plan = { *view };
+  GraphPlan plan = { *view, .pane = quo_network_graph_box (diagram, view) };
 
   plan.has_area = quo_network_find_rumor_area (diagram, view, &plan.area);
   plan.boxes = quo_network_node_boxes (diagram, view, &plan.are_discs);
@@ -118,9 +119,8 @@ static QuoBox
 find_room (const GraphPlan *plan, guint like, QuoPoint near, double gap)
 {
   QuoBox box = g_array_index (plan->boxes, QuoBox, like), best = box;
-  QuoBox pane = quo_glyph_box (0, 0, plan->view.viewport.width, plan->view.viewport.height);
   QuoBox area
-    = plan->has_area ? quo_box_grow (plan->area, box.width / 2) : quo_box_grow (pane, -EDGE);
+    = plan->has_area ? quo_box_grow (plan->area, box.width / 2) : quo_box_grow (plan->pane, -EDGE);
   double least = G_MAXDOUBLE, left = near.x - box.width / 2, top = near.y - box.height / 2;
 
   for (guint i = 0; i < GRID * GRID; i++)

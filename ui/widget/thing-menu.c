@@ -345,9 +345,9 @@ add_node (GMenu *menu, QuoRun *run, QuoReplay *replay, const Subject *subject)
   if (command != NULL)
     add_question (usual, declaration, command, subject);
   add_commands (rare, declaration, subject, command);
-  add (more, _ ("Partitio_n…"), "win.ask", suggest ("partition", subject));
   add (more, _ ("_Skew Clock…"), "win.ask", suggest ("skew", subject));
   add (more, _ ("_Lose Disk"), "win.act", act_in_order ("lose-disk", subject));
+  add (last, _ ("Partitio_n…"), "win.ask", suggest ("partition", subject));
   if (is_up)
     add (last, _ ("_Pause"), "win.act", act_in_order ("pause", subject));
   add_timers (more, is_up && has_elections ? last : NULL, run, subject);

@@ -206,7 +206,7 @@ def a_countdown_ends_when_the_script_fires_the_timer():
                 'script': [{'at': '50ms', 'do': 'fire', 'node': 'B', 'timer': 'election'}],
                 'story': [{'at': '10ms', 'text': 'All wait.', 'show': 'network',
                            'parts': ['timer']}]}
-    text = text_of(draw(scenario, '--at', '10ms'))
+    text = text_of(draw(scenario, '--steps'))
     left = [int(ms) for ms in re.findall(r'in (\d+) ms', text)]
     same((len(left), min(left)), (3, 40))
 

@@ -113,6 +113,7 @@ if gtk_x11_dep.found ()
     'preset-journey',
     'random-input',
     'remedies',
+    'ring',
     'rule-cards',
     'rules',
     'scenario-panel',
