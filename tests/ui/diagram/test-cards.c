@@ -106,6 +106,27 @@ long_names_and_many_clients_fit (void)
     }
 }
 
+/* The arrows of a narrow pane run down its middle. */
+static void
+a_companion_keeps_an_aisle (void)
+{
+  for (guint n = 3; n <= 9; n++)
+    {
+      g_autoptr (QuoRun) run = run_crowd ("primary-backup", n, 1);
+      g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
+      g_autoptr (QuoScene) scene
+        = fixture_draw (diagram, &(QuoView){ .viewport = { 340, 520, .zoom = 1 } });
+
+      for (guint node = 0; node < n; node++)
+        {
+          QuoBox card = find_seat (scene, node);
+
+          g_assert_cmpfloat (card.width, >, 100);
+          g_assert_true (card.x + card.width < 155 || card.x > 185);
+        }
+    }
+}
+
 static void
 values_equal_the_replayed_state (void)
 {
@@ -459,6 +480,7 @@ main (int argc, char **argv)
   g_test_init (&argc, &argv, NULL);
 #define ADD(name, func) g_test_add_func ("/ui/diagram/cards/" name, func)
   ADD ("every-protocol-has-tidy-cards", every_protocol_has_tidy_cards);
+  ADD ("a-companion-keeps-an-aisle", a_companion_keeps_an_aisle);
   ADD ("long-names-and-many-clients-fit", long_names_and_many_clients_fit);
   ADD ("values-equal-the-replayed-state", values_equal_the_replayed_state);
   ADD ("a-coordinator-has-no-value", a_coordinator_has_no_value);

@@ -234,19 +234,19 @@ the_ring_closes_up (Fixture *fixture, gconstpointer data)
 }
 
 static void
-present_has_the_logs_and_timers (Fixture *fixture, gconstpointer data)
+check_presented_ring (Fixture *fixture, guint n_stages)
 {
   double scale = 1;
   guint n_entries = 0, n_timers = 0;
 
-  open_ring (fixture, TRUE);
   do_action (fixture, "win.present");
   wait_until_idle (fixture->window);
 
-  QuoScene *scene
-    = quo_stage_scene (QUO_STAGE (find_widget (GTK_WIDGET (fixture->window), QUO_TYPE_STAGE)),
-                       &scale);
+  GtkWidget *first = find_widget (GTK_WIDGET (fixture->window), QUO_TYPE_STAGE);
+  GtkWidget *last = gtk_widget_get_last_child (gtk_widget_get_parent (first));
+  QuoScene *scene = quo_stage_scene (QUO_STAGE (last), &scale);
 
+  g_assert_cmpuint (first == last ? 1 : 2, ==, n_stages);
   for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
     {
       n_entries += g_strcmp0 (quo_scene_get_text (scene, i), "x = 7") == 0;
@@ -257,6 +257,17 @@ present_has_the_logs_and_timers (Fixture *fixture, gconstpointer data)
   g_assert_cmpuint (n_entries, ==, 5);
   g_assert_cmpuint (n_timers, ==, 4);
   do_action (fixture, "win.present");
+}
+
+/* The ring stays beside States, and fills the screen from its own tab. */
+static void
+present_has_the_logs_and_timers (Fixture *fixture, gconstpointer data)
+{
+  open_ring (fixture, TRUE);
+  check_presented_ring (fixture, 2);
+  wait_until_idle (fixture->window);
+  click_label (fixture, "Network");
+  check_presented_ring (fixture, 1);
 }
 
 int

@@ -79,6 +79,8 @@ standard_place (const QuoDeck *self, guint rank)
   guint n = self->n_nodes;
 
   g_assert (rank < n && n <= QUO_DECK_NODES);
+  if (self->surveyed.is_narrow && n <= 2)
+    return quo_glyph_point (0, rank);
   if (self->surveyed.is_narrow || quo_deck_is_upright (self))
     return transpose (place_in_two_rows (rank, n));
   if (self->seated.height < ROW_HEIGHT)

@@ -208,6 +208,13 @@ quo_deck_is_editable (const QuoDeck *self)
   return !self->is_lesson && !self->surveyed.is_picture;
 }
 
+/* Whether the cards of @seating stand in two columns, with the arrows between them. */
+static inline gboolean
+quo_deck_has_aisle (const QuoDeck *self, const QuoSeating *seating)
+{
+  return self->surveyed.is_narrow && self->n_nodes > 2 && !seating->is_pinned;
+}
+
 static inline gboolean
 quo_deck_contains (const QuoDeck *self, QuoBox box)
 {

@@ -136,15 +136,16 @@ put_table_beside (QuoRingStage *stage, QuoPoint pane, guint n_nodes, gboolean ha
   stage->legend = quo_glyph_box (left + MARGIN, MARGIN + height, width, legend);
 }
 
-/* In the window, only a pane with height to spare has a legend. */
+/* In the window and in Present, only a pane with height to spare has a legend. */
 static void
 put_table_beneath (QuoRingStage *stage, const QuoView *view, guint n_nodes, gboolean has_legend)
 {
   QuoPoint pane = stage->size;
   double ample = n_nodes > 5 ? STAGE_AMPLE + 40 : STAGE_AMPLE, legend = 2 * QUO_SIGNS_LINE;
   double height = pane.y - QUO_RING_HEAD - MARGIN / 2;
+  gboolean is_live = !view->content.is_picture || view->content.is_presented;
 
-  if (!has_legend || (!view->content.is_picture && height - legend - n_nodes * ROW_DOUBLE < pane.x))
+  if (!has_legend || (is_live && height - legend - n_nodes * ROW_DOUBLE < pane.x))
     legend = 0;
   height -= legend;
   if (height - n_nodes * ROW_DOUBLE >= ample)

@@ -18,6 +18,7 @@
 #define EVEN_MAX    64.0 /* of a text; up to this width, all columns are equally wide */
 #define VALUE_MAX   80.0 /* in the window; a longer value is shortened */
 #define PADDING     13.0 /* around a text, with the gap between cells */
+#define TIGHTENING  4.0
 #define CROWN_ROOM  20.0
 #define ROW_GAP     5.0
 
@@ -105,7 +106,7 @@ static double
 to_column (const LogColumns *columns, double text)
 {
   if (columns->layout.term_width > 0)
-    return text + PADDING - (columns->is_tight ? 5 : 1) + columns->layout.term_width;
+    return text + PADDING - 1 - (columns->is_tight ? TIGHTENING : 0) + columns->layout.term_width;
   return fmax (text + PADDING, COLUMN_MIN);
 }
 
@@ -174,7 +175,9 @@ choose_places (QuoRing *self, LogColumns *columns)
   QuoLogs *logs = self->logs;
   double room = self->stage.table.width - columns->names - columns->n_keys * columns->value;
 
-  columns->is_tight = COLUMNS_FEW * to_column (columns, logs->text_width) > room;
+  double wide = to_column (columns, logs->text_width), n_wide = floor (room / wide);
+
+  columns->is_tight = n_wide < COLUMNS_FEW && floor (room / (wide - TIGHTENING)) > n_wide;
 
   double usual = to_column (columns, logs->text_width);
   guint end = 0, leader_end = find_leader_end (self);

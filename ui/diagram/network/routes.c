@@ -208,7 +208,7 @@ quo_deck_route (QuoDeck *self, guint from, guint to, gboolean has_lane)
 
   if (route->n > 0)
     return route;
-  if (self->surveyed.is_narrow && !seating->is_pinned)
+  if (quo_deck_has_aisle (self, seating))
     {
       route->is_in_aisle = TRUE;
       make_aisle_curve (self, from, to, lane, curve);

@@ -18,6 +18,7 @@
 #define SMALL_CELL  ((QuoPoint){ 12, 5 })
 #define LEAST_CARD  ((QuoPoint){ 6, 2.6F })
 
+#define AISLE      36 /* px */
 #define CELL_STEPS 40 /* in which a cell shrinks */
 #define PEOPLE_FEW 3  /* cards are abridged to make room for this many */
 
@@ -154,7 +155,7 @@ find_gap (const QuoDeck *self, const QuoSeating *seating)
   return to_pixels (quo_glyph_point (4 + 8 * ease, 2.5 + 3.5 * ease), seating->unit);
 }
 
-/* In a narrow pane, only a drag puts a card into the bands. */
+/* In a narrow pane, only a drag puts a card into the bands or the aisle. */
 static gboolean
 is_in_bounds (const QuoDeck *self, const QuoSeating *seating, QuoBox box)
 {
@@ -162,6 +163,9 @@ is_in_bounds (const QuoDeck *self, const QuoSeating *seating, QuoBox box)
 
   if (!self->surveyed.is_narrow || seating->is_pinned)
     return quo_deck_contains (self, box);
+  if (quo_deck_has_aisle (self, seating)
+      && fabs (quo_box_center (box).x - self->seated.width / 2) < (box.width + AISLE) / 2)
+    return FALSE;
   return box.y >= QUO_DECK_BAND - 2 && box.y + box.height <= area.y + area.height && box.x >= area.x
          && box.x + box.width <= area.x + area.width;
 }

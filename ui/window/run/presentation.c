@@ -16,13 +16,17 @@
 #define SIZE_STEP 1.15
 #define SIZE_LEAST 0.5
 #define SIZE_MOST 3.0
+/* Two views side by side are enlarged less than one. */
+#define SIZE_OF_TWO 0.75
 
 struct _QuoPresentation
 {
   GtkWidget parent_instance;
 
   GtkWidget *box;
+  GtkWidget *stages; /* a grid */
   QuoStage *stage;
+  QuoStage *companion; /* may be NULL */
   QuoStoryStrip *strip;
   QuoLearnPage *page; /* replaces both while the lesson has a beat */
   GtkCssProvider *provider;
@@ -140,7 +144,12 @@ static void
 resize (QuoPresentation *self, double factor)
 {
   self->text_size = CLAMP (self->text_size * factor, SIZE_LEAST, SIZE_MOST);
-  quo_stage_set_text_size (self->stage, self->text_size);
+
+  double size = self->text_size * (self->companion != NULL ? SIZE_OF_TWO : 1);
+
+  quo_stage_set_text_size (self->stage, size);
+  if (self->companion != NULL)
+    quo_stage_set_text_size (self->companion, size);
   set_font (self);
 }
 
@@ -149,6 +158,9 @@ show_view (QuoPresentation *self, guint nth)
 {
   const QuoDiagramClass *const *classes = quo_diagram_classes ();
 
+  if (self->companion != NULL)
+    gtk_grid_remove (GTK_GRID (self->stages), GTK_WIDGET (g_steal_pointer (&self->companion)));
+  resize (self, 1);
   for (guint i = 0; classes[i] != NULL; i++)
     if (i == nth)
       quo_stage_set_diagram (self->stage, classes[i]->id);
@@ -239,7 +251,7 @@ on_lesson (QuoPresentation *self)
 
   if (self->box == NULL || has_page == gtk_widget_get_visible (GTK_WIDGET (self->page)))
     return;
-  gtk_widget_set_visible (GTK_WIDGET (self->stage), !has_page);
+  gtk_widget_set_visible (self->stages, !has_page);
   gtk_widget_set_visible (GTK_WIDGET (self->strip), !has_page);
   gtk_widget_set_visible (GTK_WIDGET (self->page), has_page);
   if (gtk_widget_get_mapped (GTK_WIDGET (self)))
@@ -305,6 +317,20 @@ quo_presentation_init (QuoPresentation *self)
                                   _ ("Presentation"), -1);
 }
 
+/* Returns a new stage with the network view. */
+static QuoStage *
+add_stage (QuoPresentation *self, QuoDiagramView *view, int column, int n_columns)
+{
+  QuoStage *stage = QUO_STAGE (quo_stage_new (view));
+
+  g_object_set (stage, "hexpand", TRUE, "vexpand", TRUE, NULL);
+  gtk_grid_attach (GTK_GRID (self->stages), GTK_WIDGET (stage), column, 0, n_columns, 1);
+  quo_stage_set_document (stage, self->document);
+  quo_stage_set_diagram (stage, "network");
+  g_signal_connect_swapped (stage, "clicked", G_CALLBACK (on_clicked), self);
+  return stage;
+}
+
 /**
  * quo_presentation_new:
  * @lesson: plays the document in steps
@@ -319,15 +345,11 @@ quo_presentation_new (QuoLessonPlayer *lesson, QuoDiagramView *view)
   QuoPresentation *self = g_object_new (QUO_TYPE_PRESENTATION, NULL);
 
   self->document = g_object_ref (document);
-  self->stage = QUO_STAGE (quo_stage_new (view));
-  gtk_widget_set_vexpand (GTK_WIDGET (self->stage), TRUE);
-  gtk_box_prepend (GTK_BOX (self->box), GTK_WIDGET (self->stage));
-  quo_stage_set_document (self->stage, document);
-  quo_stage_set_diagram (self->stage, "network");
+  self->stages = g_object_new (GTK_TYPE_GRID, "column-homogeneous", TRUE, NULL);
+  gtk_box_prepend (GTK_BOX (self->box), self->stages);
+  self->stage = add_stage (self, view, 0, 2);
   quo_story_strip_set_document (self->strip, document);
   quo_story_strip_set_presented (self->strip, TRUE);
-  g_signal_connect_swapped (self->stage, "clicked", G_CALLBACK (on_clicked),
-                            self);
   self->lesson = g_object_ref (lesson);
   self->page = quo_learn_page_new (lesson);
   gtk_widget_set_visible (quo_box_add (self->box, GTK_WIDGET (self->page)), FALSE);
@@ -336,9 +358,20 @@ quo_presentation_new (QuoLessonPlayer *lesson, QuoDiagramView *view)
   return GTK_WIDGET (self);
 }
 
+/* Shows the network @view of the window beside the stage, until a key chooses another view. */
+void
+quo_presentation_add_network (QuoPresentation *self, QuoDiagramView *view)
+{
+  g_return_if_fail (QUO_IS_PRESENTATION (self) && self->companion == NULL);
+  self->companion = add_stage (self, view, 2, 1);
+  resize (self, 1);
+}
+
 void
 quo_presentation_set_theme (QuoPresentation *self, QuoThemeKind theme)
 {
+  if (self->companion != NULL)
+    quo_stage_set_theme (self->companion, theme);
   quo_stage_set_theme (self->stage, theme);
   quo_learn_page_set_theme (self->page, theme);
 }

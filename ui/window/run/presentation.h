@@ -14,6 +14,7 @@ G_BEGIN_DECLS
 G_DECLARE_FINAL_TYPE (QuoPresentation, quo_presentation, QUO, PRESENTATION, GtkWidget)
 
 GtkWidget *quo_presentation_new (QuoLessonPlayer *lesson, QuoDiagramView *view);
+void quo_presentation_add_network (QuoPresentation *self, QuoDiagramView *view);
 void quo_presentation_set_theme (QuoPresentation *self, QuoThemeKind theme);
 QuoScene *quo_presentation_draw (QuoPresentation *self);
 QuoStage      *quo_presentation_stage (QuoPresentation *self);
