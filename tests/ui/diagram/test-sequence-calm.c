@@ -155,6 +155,19 @@ check_cover (const Shot *shot)
     }
 }
 
+/* No arrow passes behind a value, a note or any other text. */
+static void
+check_crossings (const Shot *shot)
+{
+  g_autoptr (GArray) arrows = picture_list (shot->scene, QUO_LANDMARK_MESSAGE);
+  g_autoptr (GArray) marks = picture_list (shot->scene, QUO_LANDMARK_NONE);
+
+  quo_each (const PictureMark, arrow, arrows)
+    quo_each (const PictureMark, mark, marks)
+      if (mark->last_line != NULL && picture_reaches (shot->scene, arrow, grow (mark->box, -2)))
+        shot_fail (shot, "“%s” crosses “%s”", arrow->title, mark->text);
+}
+
 /* Draws all of a pane of @width px. */
 static QuoScene *
 draw_pane (QuoRun *run, double width)
@@ -303,6 +316,7 @@ test_starters (void)
       Shot shot = { name, run, scene };
 
       check_texts (&shot);
+      check_crossings (&shot);
     }
 }
 
@@ -497,7 +511,7 @@ main (int argc, char **argv)
   g_test_add_func ("/ui/diagram/sequence-calm/an-isolation-is-named-once", test_isolation);
   g_test_add_func ("/ui/diagram/sequence-calm/receivers-do-not-repeat-a-note", test_repeated_note);
   g_test_add_func ("/ui/diagram/sequence-calm/a-table-shows-its-changed-rows", test_changed_rows);
-  g_test_add_func ("/ui/diagram/sequence-calm/starters-are-legible", test_starters);
+  g_test_add_func ("/ui/diagram/sequence-calm/starters-have-no-crossings", test_starters);
   g_test_add_func ("/ui/diagram/sequence-calm/a-value-is-printed-once-for-each-node", test_once);
   g_test_add_func ("/ui/diagram/sequence-calm/phases-have-their-own-rows", test_phases);
   g_test_add_func ("/ui/diagram/sequence-calm/raft-is-labelled-counted-and-explained", test_raft);

@@ -158,6 +158,24 @@ check_names (const Shot *shot)
   picture_count ("labels above arrows", n_above);
 }
 
+/* No arrow passes behind a mark of @kind. */
+static void
+check_clearance (const Shot *shot, QuoLandmark kind)
+{
+  g_autoptr (GArray) arrows = picture_list (shot->scene, QUO_LANDMARK_MESSAGE);
+  g_autoptr (GArray) marks = picture_list (shot->scene, kind);
+
+  quo_each (const PictureMark, mark, marks)
+    {
+      QuoBox inside
+        = { mark->box.x + 2, mark->box.y + 2, mark->box.width - 4, mark->box.height - 4 };
+
+      quo_each (const PictureMark, arrow, arrows)
+        if (arrow->tail.y != arrow->head.y && picture_reaches (shot->scene, arrow, inside))
+          shot_fail (shot, "“%s” passes behind “%s”", arrow->title, mark->text);
+    }
+}
+
 static void
 rows_are_true (guint seed, const char *scenario)
 {
@@ -190,6 +208,8 @@ rows_are_true (guint seed, const char *scenario)
       check_steps (&shot);
       check_operations (&shot);
       check_messages (&shot);
+      check_clearance (&shot, QUO_LANDMARK_CHIP);
+      check_clearance (&shot, QUO_LANDMARK_NOTE);
       shot_check_overlaps (&shot);
       shot_check_clipping (&shot);
       if (i == 0)

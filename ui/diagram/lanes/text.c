@@ -95,17 +95,30 @@ is_plain_word (const char *word)
   return at[strspn (at, ".,:;")] == '\0';
 }
 
-/* Returns the least width at which quo_mark_wrap() breaks no plain word of @text, px. */
-double
-quo_mark_measure_plain_words (const QuoNotation *lanes, QuoFont font, const char *text)
+static double
+measure_words (const QuoNotation *lanes, QuoFont font, const char *text, gboolean only_plain)
 {
   g_auto (GStrv) words = g_strsplit (text, " ", -1);
   double scale = lanes->size / quo_metrics_get_size (lanes->metrics, font), widest = 0;
 
   for (guint i = 0; words[i] != NULL; i++)
-    if (is_plain_word (words[i]))
+    if (!only_plain || is_plain_word (words[i]))
       widest = fmax (widest, quo_metrics_get_width (lanes->metrics, font, 0, words[i]));
   return scale * widest + 0.01;
+}
+
+/* Returns the least width at which quo_mark_wrap() breaks no word of @text, px. */
+double
+quo_mark_measure_words (const QuoNotation *lanes, QuoFont font, const char *text)
+{
+  return measure_words (lanes, font, text, FALSE);
+}
+
+/* Likewise for its plain words. */
+double
+quo_mark_measure_plain_words (const QuoNotation *lanes, QuoFont font, const char *text)
+{
+  return measure_words (lanes, font, text, TRUE);
 }
 
 /* Returns the size of @text, which may be NULL. */

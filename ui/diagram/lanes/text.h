@@ -8,4 +8,5 @@ char *quo_mark_wrap_words (const QuoNotation *lanes,
                            const char *text,
                            double width,
                            double slack);
+double quo_mark_measure_words (const QuoNotation *lanes, QuoFont font, const char *text);
 double quo_mark_measure_plain_words (const QuoNotation *lanes, QuoFont font, const char *text);

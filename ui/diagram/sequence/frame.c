@@ -6,6 +6,8 @@
 
 #include "sim/lookup.h"
 
+#include <math.h>
+
 /* Returns @event, or the first after the crowd that it is part of. */
 guint32
 quo_sequence_skip_crowd (const QuoSequenceFrame *frame,
@@ -70,6 +72,26 @@ quo_sequence_sees_stop (const QuoSequenceFrame *frame,
     return y >= frame->head && y <= view->viewport.height;
   return quo_sequence_sees_box (frame, quo_glyph_box (frame->gutter, y - stop->above, 1,
                                                       stop->above + stop->below));
+}
+
+/* Returns where a text of @width px begins in the row of @stop, view px. That is @left, unless a bent
+ * arrow passes there and another part of the row has room. */
+double
+quo_sequence_clear_bends (const QuoSequenceFrame *frame,
+                          const QuoStop          *stop,
+                          double                  left,
+                          double                  width)
+{
+  if (frame->rows.list == NULL)
+    return left;
+
+  double scroll = frame->view->viewport.x, wish = left + scroll;
+  QuoRowGap limits = { fmin (frame->gutter + scroll, wish),
+                    fmax (frame->view->viewport.width - frame->margin + scroll, wish + width) };
+  QuoRowGap gap = quo_sequence_find_gap (frame, stop->row,
+                                      &(QuoRowGapRequest) { limits, wish + width / 2, INFINITY, width });
+
+  return quo_row_gap_width (gap) >= width ? CLAMP (wish, gap.left, gap.right - width) - scroll : left;
 }
 
 /* Draws @label into @box, unless the names would cut it. It interrupts the lines behind it. */

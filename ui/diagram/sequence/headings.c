@@ -95,8 +95,9 @@ quo_sequence_draw_heading (QuoSequenceFrame *frame, const QuoStop *stop)
   for (guint i = 0; i < stop->n_lines; i++)
     width = fmax (width, quo_glyph_width (frame->scene, pen.font, stop->lines[i]));
 
-  double left
-    = fmin (measure_indent (frame), fmax (band.x + band.width - width - PADDING, PADDING));
+  double left = quo_sequence_clear_bends (
+    frame, stop,
+    fmin (measure_indent (frame), fmax (band.x + band.width - width - PADDING, PADDING)), width);
   guint first = quo_scene_get_n_items (frame->scene);
 
   quo_scene_begin_group (frame->scene, QUO_STYLE_HEAD, stop->id, stop->text);

@@ -4,8 +4,9 @@
 /*
  * A sequence diagram has one row for each thing that it draws, in the order of the trace.
  *
- * row-items.c lists the rows, row-content.c arranges the labels and chips within each one, and
- * row-positions.c stacks them. A row is as high as its content, so no label needs a search.
+ * row-items.c lists the rows, bends.c places the lines that pass them, row-content.c arranges the
+ * labels and chips within each one, and row-positions.c stacks them. A row is as high as its
+ * content, so no label needs a search.
  */
 
 #include "diagram/lanes/track.h"
@@ -34,17 +35,36 @@ typedef struct
   guint32 index;     /* of its send, its stop or its statement */
   guint32 departure; /* the row in which its arrow starts; QUO_NO_ROW unless that is bent */
   guint from, to;    /* the columns of its arrow */
+  float turn;        /* from a lifeline to the vertical part of its arrow, px */
   guint8 kind;       /* QuoRowKind */
-  guint8 position;   /* of the vertical part of its arrow, from 0 outwards */
-  guint8 n_passing;  /* the positions that are taken where its label begins */
   guint8 n_labels;   /* the most that its lifeline can have */
   guint8 is_answer;  /* a delivered response */
 } QuoRowItem;
 
 typedef struct
 {
-  guint32 departure, row;
+  guint32 row, departure;
 } QuoBentArrow;
+
+/* A part of a row that no bent arrow passes, content px. */
+typedef struct
+{
+  double left, right;
+} QuoRowGap;
+
+typedef struct
+{
+  QuoRowGap limits;
+  double x;      /* where the text would best be */
+  double reach;  /* how far from there its gap may begin */
+  double wanted; /* the width of the text */
+} QuoRowGapRequest;
+
+static inline double
+quo_row_gap_width (QuoRowGap gap)
+{
+  return gap.right - gap.left;
+}
 
 /* Boxes in a row are in content px, with y from the row's line. */
 typedef struct
@@ -95,7 +115,9 @@ typedef struct
   guint n_lines;
   guint n_title_lines; /* how many of the lines are the title */
   gboolean is_in_margin;
+  guint32 row;         /* 0 unless there is a list of rows */
   double above, below; /* the extent of its row */
+  double left;         /* of a note in its row, content px */
   double y;            /* of its line, content px */
   double top;          /* of its box in the margin, likewise */
 } QuoStop;

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 diagram_sources += files (
+  'bends.c',
   'body.c',
   'callouts.c',
   'columns.c',

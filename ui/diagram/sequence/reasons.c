@@ -16,6 +16,8 @@
 #define POINTER     6.0
 #define OVERHANG    20.0 /* of a note beyond its pointer */
 #define CLEARANCE   4.0
+#define POINTER_MAX 70.0 /* from a lifeline to a note beyond the bent arrows, if possible */
+#define GAP_MIN     120.0 /* in which a note stays at its lifeline */
 #define WIDTH_MIN   180.0
 #define WIDTH_MAX   460.0
 #define BRACKET_GAP 16.0 /* from its lifeline */
@@ -31,16 +33,16 @@ find_stale_interval (const QuoSequenceFrame *frame)
            : NULL;
 }
 
-/* Returns the left (x) and right (y) limits of a note at the lifeline of @event, content px. It
- * stays clear of the clients' bars if there is room between them. */
-static QuoPoint
+/* Returns the limits of a note at the lifeline of @event. It stays clear of the clients' bars if
+ * there is room between them. */
+static QuoRowGap
 find_limits (const QuoSequenceFrame *frame, guint32 event)
 {
   QuoSequence *self = frame->self;
   guint own = self->column_of[quo_trace_node (self->trace, event)];
-  QuoPoint all = quo_glyph_point (frame->gutter + CLEARANCE, quo_sequence_width (self, frame->view)
-                                                               - frame->margin - CLEARANCE);
-  QuoPoint clear = all;
+  QuoRowGap all = { frame->gutter + CLEARANCE,
+                 quo_sequence_width (self, frame->view) - frame->margin - CLEARANCE };
+  QuoRowGap clear = all;
 
   for (guint i = 0; i < self->n; i++)
     {
@@ -49,18 +51,17 @@ find_limits (const QuoSequenceFrame *frame, guint32 event)
       if (self->participant_at[i] < quo_trace_n_nodes (self->trace) || i == own)
         continue;
       if (i < own)
-        clear.x = (float) (x + away);
+        clear.left = x + away;
       else
-        clear.y = fminf (clear.y, (float) (x - away));
+        clear.right = fmin (clear.right, x - away);
     }
-  return clear.y - clear.x >= WIDTH_MIN ? clear : all;
+  return quo_row_gap_width (clear) >= WIDTH_MIN ? clear : all;
 }
 
 static void
 add_reason (QuoSequenceFrame *frame, const QuoStoryReason *reason)
 {
   QuoSequence *self = frame->self;
-  const QuoNotation *notation = &frame->track.notation;
   QuoStop stop = { QUO_STOP_REASON,
                    reason->event,
                    TRUE,
@@ -73,20 +74,9 @@ add_reason (QuoSequenceFrame *frame, const QuoStoryReason *reason)
       || !quo_fold_shows_step (frame->rows.fold, quo_event_moment (self->trace, reason->event)))
     return;
   if (self->key.is_slanted)
-    {
-      quo_sequence_add_box (self, stop);
-      return;
-    }
-
-  QuoPoint limits = find_limits (frame, reason->event);
-  g_autofree char *bound = quo_figure_bind_values (reason->text);
-  g_autofree char *text
-    = quo_mark_wrap (notation, QUO_FONT_BODY, bound,
-                     fmin (limits.y - limits.x, WIDTH_MAX) - quo_mark_note_size (notation, "").x);
-
-  stop.lines = g_strsplit (text, "\n", -1);
-  stop.below = POINTER + quo_mark_note_size (notation, text).y + 1;
-  quo_sequence_add_stop (self, stop);
+    quo_sequence_add_box (self, stop);
+  else
+    quo_sequence_add_stop (self, stop);
 }
 
 void
@@ -105,33 +95,67 @@ quo_sequence_add_reasons (QuoSequenceFrame *frame)
                                             .below = quo_sequence_line_height (frame) });
 }
 
-/* Draws a note in its row. It points up at its lifeline, or at the cross of a lost message. */
+/* A note points up at its lifeline, or at the cross of a lost message. */
+static double
+find_target (const QuoSequenceFrame *frame, const QuoStop *stop)
+{
+  guint32 row = quo_row_list_find (&frame->self->list, stop->event);
+  QuoArrow arrow;
+
+  if (!quo_row_has_arrow (&frame->self->items[row]))
+    return quo_track_across (&frame->track, quo_trace_node (frame->self->trace, stop->event));
+  quo_sequence_level_arrow (frame, row, &arrow);
+  return arrow.mark.to.x;
+}
+
+/* Returns the gap between the bent arrows for the note @text. It covers them only if it would break
+ * a plain word in every gap. */
+static QuoRowGap
+find_room (const QuoSequenceFrame *frame, const QuoStop *stop, const char *text, double x)
+{
+  const QuoNotation *notation = &frame->track.notation;
+  double least = quo_mark_note_size (notation, "").x
+                 + quo_mark_measure_plain_words (notation, QUO_FONT_BODY, text);
+  QuoRowGapRequest request = { find_limits (frame, stop->event), x, POINTER_MAX,
+                               fmin (quo_mark_note_size (notation, text).x, GAP_MIN) };
+  QuoRowGap gap = quo_sequence_find_gap (frame, stop->row, &request);
+
+  request.reach = INFINITY;
+  if (quo_row_gap_width (gap) < least)
+    gap = quo_sequence_find_gap (frame, stop->row, &request);
+  return quo_row_gap_width (gap) >= least ? gap : request.limits;
+}
+
+/* Wraps the note of @stop, and gives it its place in its row. @frame is for the layout. */
+void
+quo_sequence_place_reason (QuoSequenceFrame *frame, QuoStop *stop)
+{
+  const QuoNotation *notation = &frame->track.notation;
+  g_autofree char *bound = quo_figure_bind_values (stop->text);
+  double x = find_target (frame, stop), padding = quo_mark_note_size (notation, "").x;
+  QuoRowGap gap = find_room (frame, stop, bound, x);
+  g_autofree char *text = quo_mark_wrap (notation, QUO_FONT_BODY, bound,
+                                         fmin (quo_row_gap_width (gap), WIDTH_MAX) - padding);
+  QuoPoint size = quo_mark_note_size (notation, text);
+
+  g_assert (stop->lines == NULL);
+  stop->lines = g_strsplit (text, "\n", -1);
+  stop->left = fmax (fmin (x - OVERHANG, gap.right - size.x), gap.left);
+  stop->below = POINTER + size.y + 1;
+}
+
 void
 quo_sequence_draw_reason (QuoSequenceFrame *frame, const QuoStop *stop)
 {
-  QuoSequence *self = frame->self;
   g_autofree char *text = g_strjoinv ("\n", stop->lines);
-  guint32 row = quo_row_list_find (&self->list, stop->event);
-  double x = quo_track_across (&frame->track, quo_trace_node (self->trace, stop->event));
-  double y = stop->y - frame->view->viewport.y,
-         width = quo_mark_note_size (&frame->track.notation, text).x;
-  QuoPoint limits = find_limits (frame, stop->event);
-  QuoArrow arrow;
-
-  if (quo_row_has_arrow (&self->items[row]))
-    {
-      quo_sequence_level_arrow (frame, row, &arrow);
-      x = arrow.mark.to.x;
-    }
-
-  double left = fmax (fmin (x - OVERHANG, limits.y - frame->view->viewport.x - width),
-                      limits.x - frame->view->viewport.x);
+  double left = stop->left - frame->view->viewport.x, y = stop->y - frame->view->viewport.y;
 
   if (stop->event < frame->track.n_past)
-    quo_mark_note (&frame->track.notation, &(QuoNoteMark){ { .id = stop->id },
-                                                           text,
-                                                           quo_glyph_point (left, y + POINTER),
-                                                           quo_glyph_point (x, y - 1) });
+    quo_mark_note (&frame->track.notation,
+                   &(QuoNoteMark){ { .id = stop->id },
+                                   text,
+                                   quo_glyph_point (left, y + POINTER),
+                                   quo_glyph_point (find_target (frame, stop), y - 1) });
 }
 
 void
@@ -157,9 +181,7 @@ quo_sequence_draw_stale_label (QuoSequenceFrame *frame, const QuoStop *stop)
     quo_track_label (track, QUO_PRIORITY_SHORTENED, label, quo_glyph_point (x, y + stop->below),
                      CLEARANCE);
   else
-    quo_sequence_draw_label (frame, &label,
-                             quo_glyph_box (fits ? x + CLEARANCE : x - CLEARANCE - width, y, width,
-                                            stop->below));
+    quo_sequence_draw_label (frame, &label, quo_glyph_box (fits ? x + CLEARANCE : x - CLEARANCE - width, y, width, stop->below));
 }
 
 void

@@ -7,19 +7,11 @@
 #include <math.h>
 
 /* Px. */
-#define TURN      22.0 /* from a lifeline to the nearest vertical line */
-#define TURN_STEP 7.0
-#define ROUNDING  6.0
+#define ROUNDING 6.0
+#define LOOP_MIN 12.0 /* from the vertical line of a loop to its head */
 
 /* How much of the last column a message in flight still has to cross, in a picture. */
 #define REMAINDER 0.4
-
-/* Returns how far the vertical line at @position is from its lifeline. */
-double
-quo_sequence_turn_distance (const QuoSequenceFrame *frame, guint position)
-{
-  return (TURN + position * TURN_STEP) * fmin (frame->spacing / (4 * TURN), 1);
-}
 
 /* @event is a send, or the end of one of its copies. */
 static void
@@ -107,13 +99,15 @@ find_turn (const QuoSequenceFrame *frame, const QuoRowItem *item, const QuoArrow
 {
   double from = quo_track_across (&frame->track, arrow->flight.from);
   double to = quo_track_across (&frame->track, arrow->flight.to);
-  double distance = quo_sequence_turn_distance (frame, item->position);
+  double length = fabs (arrow->mark.to.x - from), beyond = item->turn;
 
   if (item->from == item->to)
-    return arrow->mark.to.x + copysign (distance - ROUNDING, arrow->mark.to.x - to);
-  if (frame->self->key.is_sketch)
-    return arrow->mark.to.x - copysign (distance, to - from);
-  return from + copysign (fmin (distance, 0.75 * fabs (arrow->mark.to.x - from)), to - from);
+    beyond = fmax (beyond, length + LOOP_MIN);
+  else if (frame->self->key.is_sketch)
+    return arrow->mark.to.x - copysign (beyond, to - from);
+  else
+    beyond = fmin (beyond, length);
+  return from + quo_row_direction (item, frame->self->n) * beyond;
 }
 
 static void

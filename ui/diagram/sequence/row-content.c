@@ -21,6 +21,9 @@
 #define WIDTH_LINE  300.0 /* up to which the label of a short arrow keeps to one line */
 #define NUMBER_ROOM 22.0  /* see quo_sequence_draw_numbers() */
 
+/* To stay between two bent arrows, a label shrinks to this share of its width. */
+#define WRAPPED_SHARE 0.45
+
 /* Among more lifelines, only their bands show the states in which they begin. */
 #define LEAD_COLUMNS_MAX 20
 
@@ -45,6 +48,7 @@ typedef struct
   QuoSequenceFrame *frame; /* for the layout */
   QuoRowContent *content;
   QuoRow *row;
+  guint32 index; /* of @row */
   const QuoRowItem *item;
   ArrowSeries *series; /* or NULL */
   double x;            /* of the lifeline, or of the cross of a lost message */
@@ -70,6 +74,26 @@ room_to_edge (const QuoSequenceFrame *frame, double x, int direction)
 {
   return direction > 0 ? frame->track.area.x + frame->track.area.width - 2 - x
                        : x - frame->track.area.x - 2;
+}
+
+/* Finds a gap that begins within @reach of @x in @direction, if possible @wanted px wide. */
+static QuoRowGap
+find_gap_ahead (const RowComposer *self, double x, int direction, double reach, double wanted)
+{
+  double edge = x + direction * fmax (room_to_edge (self->frame, x, direction), 0);
+  QuoRowGapRequest request = { { fmin (x, edge), fmax (x, edge) }, x, reach, wanted };
+
+  return quo_sequence_find_gap (self->frame, self->index, &request);
+}
+
+/* Whether @label is legible in @room px: on one line, or on about two without a broken word. */
+static gboolean
+fits (const RowComposer *self, const QuoLabel *label, double wanted, double room)
+{
+  return room >= wanted
+         || (self->frame->self->is_measured && room >= WRAPPED_SHARE * wanted
+             && room - 2 >= quo_mark_measure_words (&self->frame->track.notation, label->font,
+                                                    label->text));
 }
 
 /* Wraps @label to @width, and puts it beside @x in @direction. */
@@ -100,7 +124,15 @@ make_label (const RowComposer *self, QuoLabel label, double width, double x, int
                                        quo_labels_measure_height (sequence->labels, &label)) };
 }
 
-/* Puts @label beside the lifeline, below any others there. It changes sides at an edge. */
+/* Returns the room for a label on @side of the lifeline, up to the first bent arrow. */
+static double
+measure_clear_side (const RowComposer *self, int side)
+{
+  return quo_row_gap_width (find_gap_ahead (self, self->x, side, 0, 0)) - self->reach - GAP;
+}
+
+/* Puts @label beside the lifeline, below any others there. It changes sides at an edge, and to stay
+ * clear of a bent arrow. */
 static void
 add_side_label (RowComposer *self, QuoLabel label, guint32 n_events, int side)
 {
@@ -108,9 +140,13 @@ add_side_label (RowComposer *self, QuoLabel label, guint32 n_events, int side)
   double away = self->reach + GAP, wanted = quo_labels_width (frame->self->labels, &label);
   double line
     = frame->self->is_measured ? fmax (frame->spacing - away - 2 * GAP, 1.5 * WIDTH_MIN) : wanted;
-  double room = room_to_edge (frame, self->x, side) - away;
-  double other = room_to_edge (frame, self->x, -side) - away;
+  double room = measure_clear_side (self, side), other = measure_clear_side (self, -side);
 
+  if (!fits (self, &label, fmin (wanted, line), fmax (room, other)))
+    {
+      room = room_to_edge (frame, self->x, side) - away;
+      other = room_to_edge (frame, self->x, -side) - away;
+    }
   if (room < (frame->self->is_measured ? fmin (wanted, WIDTH_MIN) : wanted) && other > room)
     {
       side = -side;
@@ -238,44 +274,82 @@ lift (QuoBox *box, const QuoBox *other)
     box->y = fminf (box->y, other->y - box->height);
 }
 
-/* Puts @text above @arrow: beside its sender, or beside the receiver of a response. */
+/* Where the label of an arrow can stand. */
+typedef struct
+{
+  int way;       /* in which it extends */
+  double x;      /* where it begins */
+  double length; /* of the arrow from there */
+  double room;   /* up to the edge or the next bent arrow */
+} LabelSpan;
+
+/* A label begins beside the sender, or beside the receiver of a response. */
+static LabelSpan
+find_label_span (const RowComposer *self, int direction)
+{
+  const QuoSequenceFrame *frame = self->frame;
+  const QuoRowItem *item = self->item;
+  gboolean is_loop = item->from == item->to, is_at_head = item->is_answer || is_loop;
+  int way = item->is_answer && !is_loop ? -direction : direction;
+  double x = quo_sequence_x (frame, is_at_head ? item->to : item->from)
+             + way * ((is_at_head ? self->reach : QUO_SEQUENCE_STRIP) + INDENT);
+  double end = is_at_head ? quo_sequence_x (frame, item->from) : self->x - way * self->reach;
+
+  /* A bent arrow is level only beyond its vertical line. */
+  if (item->departure != QUO_NO_ROW && is_at_head && !is_loop)
+    end = quo_sequence_bend_x (frame, item);
+  else if (item->departure != QUO_NO_ROW)
+    x += way * fmax (way * (quo_sequence_bend_x (frame, item) - x) + GAP, 0);
+  return (LabelSpan){ way, x, way * (end - x), room_to_edge (frame, x, way) };
+}
+
+/* Narrows @span to a gap between the bent arrows, if one above the arrow suits @label. That would be
+ * @wanted px wide without them. */
+static void
+avoid_bends (const RowComposer *self, const QuoLabel *label, double wanted, LabelSpan *span)
+{
+  double reach = fmax (span->length - WRAPPED_SHARE * wanted, 0) + GAP;
+  QuoRowGap gap = find_gap_ahead (self, span->x, span->way, reach, wanted);
+  double x = span->way > 0 ? gap.left : gap.right;
+
+  if (fits (self, label, wanted, quo_row_gap_width (gap)))
+    *span = (LabelSpan){ span->way, x, span->length - fabs (x - span->x), quo_row_gap_width (gap) };
+}
+
+/* Puts @text above @arrow. */
 static void
 add_arrow_label (RowComposer *self, const QuoArrow *arrow, const char *text, int direction)
 {
   QuoSequenceFrame *frame = self->frame;
-  const QuoRowItem *item = self->item;
-  gboolean is_loop = item->from == item->to, is_at_head = item->is_answer || is_loop;
-  int way = item->is_answer && !is_loop ? -direction : direction;
-  double lines
-    = item->n_passing > 0 ? quo_sequence_turn_distance (frame, item->n_passing - 1U) + GAP : 0;
-  double indent = fmax ((is_at_head ? self->reach : QUO_SEQUENCE_STRIP) + INDENT, lines);
-  double x = quo_sequence_x (frame, is_at_head ? item->to : item->from) + way * indent;
-  double length = fabs (self->x - quo_sequence_x (frame, item->from)) - indent - self->reach;
-  double room = room_to_edge (frame, x, way), width = fmin (room, fmax (length, WIDTH_LINE));
+  gboolean is_loop = self->item->from == self->item->to;
+  gboolean is_at_head = self->item->is_answer || is_loop;
+  QuoLabel label = quo_track_arrow_label (&frame->track, &arrow->mark.ink, text);
+  LabelSpan span = find_label_span (self, direction);
   const QuoRowChip *top
     = self->content->chips != NULL ? (gconstpointer) self->content->chips->data : NULL;
-
   /* Above a tall chip, a label would be far from its arrow. */
-  if (!is_at_head && top != NULL && top->box.y < -0.75 * quo_sequence_line_height (frame))
-    width = length - GAP;
-  width = fmin (fmax (frame->self->is_measured ? width : room, WIDTH_MIN / 2),
-                frame->track.area.width - GAP);
+  gboolean ends_at_chip
+    = !is_at_head && top != NULL && top->box.y < -0.75 * quo_sequence_line_height (frame);
+  double width = frame->self->is_measured ? fmax (span.length, WIDTH_LINE) : INFINITY;
 
-  QuoRowLabel placed
-    = make_label (self, quo_track_arrow_label (&frame->track, &arrow->mark.ink, text), width, x,
-                  way);
+  width = fmin (width, quo_labels_width (frame->self->labels, &label));
+  avoid_bends (self, &label, ends_at_chip ? fmin (width, span.length) : width, &span);
+  width = fmin (fmin (width, span.room), ends_at_chip ? span.length - GAP : INFINITY);
+  width = fmin (fmax (width, WIDTH_MIN / 2), frame->track.area.width - GAP);
+
+  QuoRowLabel placed = make_label (self, label, width, span.x, span.way);
 
   placed.n_events = arrow->flight.send + 1;
   placed.is_of_arrow = TRUE;
-  placed.box.x -= (float) (way * fmax (placed.box.width - room, 0));
-  placed.box.y = -placed.box.height - (placed.box.width > length && !is_at_head ? self->half : 2);
+  placed.box.x -= (float) (span.way * fmax (placed.box.width - span.room, 0));
+  placed.box.y = -placed.box.height - (placed.box.width > span.length && !is_at_head ? self->half : 2);
   if (is_loop)
     placed.box.y += placed.box.height / 3;
   quo_each (const QuoRowChip, chip, self->content->chips)
     lift (&placed.box, &chip->box);
-  quo_each (const QuoRowLabel, label, self->content->labels)
-    if (label->box.y < 0)
-      lift (&placed.box, &label->box);
+  quo_each (const QuoRowLabel, other, self->content->labels)
+    if (other->box.y < 0)
+      lift (&placed.box, &other->box);
   g_array_append_val (self->content->labels, placed);
 }
 
@@ -386,6 +460,7 @@ compose (QuoSequenceFrame *frame, guint32 row, ArrowSeries *series)
   RowComposer self = { frame,
                        g_new0 (QuoRowContent, 1),
                        &sized,
+                       row,
                        &sequence->items[row],
                        series,
                        .reach = QUO_SEQUENCE_STRIP,
@@ -456,8 +531,13 @@ quo_sequence_measure_rows (QuoSequenceFrame *frame)
         series.text = NULL;
       if (item->kind == QUO_ROW_STOP)
         {
-          row->above = (float) ((const QuoStop *) self->stops->pdata[item->index])->above;
-          row->below = (float) ((const QuoStop *) self->stops->pdata[item->index])->below;
+          QuoStop *stop = self->stops->pdata[item->index];
+
+          stop->row = i;
+          if (stop->kind == QUO_STOP_REASON)
+            quo_sequence_place_reason (frame, stop);
+          row->above = (float) stop->above;
+          row->below = (float) stop->below;
         }
       else if (self->key.is_sketch)
         {

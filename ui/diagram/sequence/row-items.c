@@ -12,9 +12,6 @@
 #include "base/each.h"
 #include "sim/moment.h"
 
-/* Bent arrows have so many positions on each side of a lifeline. */
-#define N_POSITIONS 3
-
 /* Among more lifelines, a new role has a row only if its event is drawn. */
 #define ROLE_COLUMNS_MAX 12
 
@@ -404,7 +401,7 @@ remove_unused (QuoSequence *self)
       if (item.departure != QUO_NO_ROW)
         {
           item.departure = moved_to[item.departure];
-          g_array_append_vals (self->bent, &(QuoBentArrow){ item.departure, n }, 1);
+          g_array_append_vals (self->bent, &(QuoBentArrow){ n, item.departure }, 1);
         }
       named = row.is_timed ? row.time : named;
       moved_to[i] = n;
@@ -412,46 +409,6 @@ remove_unused (QuoSequence *self)
       self->items[n++] = item;
     }
   self->list.n = n - 1;
-}
-
-/* The rows in which the lines on one side of a lifeline start. */
-typedef guint32 SideLines[N_POSITIONS];
-
-/* The arrows of one departure share a line. Any other takes the innermost position that is free. */
-static guint8
-take_position (SideLines starts, guint32 departure, guint32 row)
-{
-  guint8 position = 0;
-
-  for (guint8 i = 0; i < N_POSITIONS; i++)
-    if (starts[i] == departure)
-      return i;
-  while (position + 1 < N_POSITIONS && starts[position] < row)
-    position++;
-  starts[position] = MIN (starts[position], departure);
-  return position;
-}
-
-/* Works upwards, so that an arrow turns into its row without crossing a line that goes on. */
-static void
-assign_positions (QuoSequence *self)
-{
-  g_autofree SideLines *sides = g_new (SideLines, 2 * self->n + 1);
-
-  memset (sides, 0xff, sizeof *sides * 2 * self->n);
-  for (guint32 row = self->list.n; row-- > 0;)
-    {
-      QuoRowItem *item = &self->items[row];
-      guint ahead = quo_row_direction (item, self->n) > 0, tail = 2 * item->from + ahead;
-      guint head = item->from == item->to ? tail : 2 * item->to + 1 - ahead;
-
-      if (item->departure != QUO_NO_ROW)
-        item->position
-          = take_position (sides[self->key.is_sketch ? head : tail], item->departure, row);
-      for (guint8 i = 0; i < N_POSITIONS && quo_row_has_arrow (item); i++)
-        if (sides[item->is_answer ? head : tail][i] < row)
-          item->n_passing = i + 1;
-    }
 }
 
 /* Replaces the rows, which then lack their heights and positions. The stops must be current. */
@@ -492,5 +449,5 @@ quo_sequence_list_rows (QuoSequenceFrame *frame)
   self->list.at = (gpointer) g_array_free (lister.rows, FALSE);
   self->items = (gpointer) g_array_free (lister.items, FALSE);
   remove_unused (self);
-  assign_positions (self);
+  quo_sequence_place_bends (frame);
 }

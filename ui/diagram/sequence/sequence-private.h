@@ -64,7 +64,8 @@ typedef struct
   GPtrArray     *stops;          /* of QuoStop, in order */
   QuoRowList     list;
   QuoRowItem    *items;          /* by row */
-  GArray        *bent;           /* of QuoBentArrow */
+  GArray        *bent;           /* of QuoBentArrow, by row */
+  guint32        longest_bend;   /* in rows */
   gboolean       is_measured;    /* otherwise the kinds of the rows give their heights */
   GHashTable    *contents;       /* of QuoRowContent, by row */
   GStringChunk  *texts;          /* of the contents */
@@ -189,6 +190,12 @@ QuoSequenceFrame quo_sequence_frame_new (QuoSequence   *self,
 void quo_sequence_frame_begin_layout (QuoSequenceFrame *frame);
 void quo_sequence_fill_track  (QuoSequenceFrame *frame);
 
+/* bends.c */
+void   quo_sequence_place_bends (QuoSequenceFrame *frame);
+double quo_sequence_bend_x      (const QuoSequenceFrame *frame, const QuoRowItem *item);
+QuoRowGap quo_sequence_find_gap    (const QuoSequenceFrame *frame, guint32 row,
+                                 const QuoRowGapRequest *request);
+
 /* body.c */
 void quo_sequence_frame_begin (QuoSequenceFrame *frame);
 void quo_sequence_draw_body   (QuoSequenceFrame *frame);
@@ -239,6 +246,10 @@ gboolean quo_sequence_sees_box     (const QuoSequenceFrame *frame,
                                     QuoBox                  box);
 gboolean quo_sequence_sees_stop    (const QuoSequenceFrame *frame,
                                     const QuoStop          *stop);
+double   quo_sequence_clear_bends  (const QuoSequenceFrame *frame,
+                                    const QuoStop          *stop,
+                                    double                  left,
+                                    double                  width);
 void     quo_sequence_draw_label   (const QuoSequenceFrame *frame,
                                     const QuoLabel         *label,
                                     QuoBox                  box);
@@ -278,12 +289,12 @@ void     quo_sequence_draw_density  (QuoSequenceFrame       *frame);
 
 /* reasons.c */
 void quo_sequence_add_reasons         (QuoSequenceFrame *frame);
+void quo_sequence_place_reason        (QuoSequenceFrame *frame, QuoStop *stop);
 void quo_sequence_draw_reason         (QuoSequenceFrame *frame, const QuoStop *stop);
 void quo_sequence_draw_stale_label    (QuoSequenceFrame *frame, const QuoStop *stop);
 void quo_sequence_draw_stale_interval (QuoSequenceFrame *frame);
 
 /* routes.c */
-double   quo_sequence_turn_distance (const QuoSequenceFrame *frame, guint position);
 void     quo_sequence_level_arrow   (const QuoSequenceFrame *frame, guint32 row, QuoArrow *ret_arrow);
 void     quo_sequence_route         (const QuoSequenceFrame *frame, guint32 row, guint32 send,
                                      QuoRowArrow *ret_route);

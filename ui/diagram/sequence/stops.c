@@ -393,7 +393,10 @@ draw_line (QuoSequenceFrame *frame,
   if (frame->has_labels && frame->self->key.is_slanted)
     quo_labels_add (labels, 100, &label, spots, G_N_ELEMENTS (spots), 40);
   else if (frame->has_labels)
-    quo_sequence_draw_label (frame, &label, box);
+    {
+      box.x = (float) quo_sequence_clear_bends (frame, stop, box.x, width);
+      quo_sequence_draw_label (frame, &label, box);
+    }
 }
 
 static void
