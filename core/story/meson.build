@@ -26,6 +26,7 @@ story_lib = static_library (
   'relevance-step.c',
   'relevance.c',
   'repetition.c',
+  'retries.c',
   'run-relevance.c',
   'selection.c',
   'shape.c',

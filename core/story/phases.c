@@ -136,6 +136,11 @@ find_spans (PhaseSearch *self)
       if (send.kind == QUO_EVENT_SEND && phase_of_message (self, &send) != NULL)
         quo_map_set (&self->reached, send.values[0], 0);
     }
+  /* A message in flight at the start of the period belongs to its first phase. */
+  quo_each (const QuoStoryEvent, drawn, self->story->events)
+    if (drawn->event < self->story->first
+        && quo_trace_kind (self->trace, drawn->event) == QUO_EVENT_SEND)
+      read_message (self, drawn->event);
   for (guint32 i = self->story->first; i < self->story->end && self->spans->len <= PHASES_MAX; i++)
     if (quo_trace_kind (self->trace, i) == QUO_EVENT_SEND)
       read_message (self, i);

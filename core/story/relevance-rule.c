@@ -9,8 +9,8 @@
  * first of its kind at its participant since the last turning point.
  *
  * News and its causes are the subject, as are the first refusal of each kind, and on each link the
- * first loss and the first message that the script delays. The first message of each kind on each
- * link is context, unless it is periodic.
+ * first loss and the first message that the script delays. So is the first round of each retry. The
+ * first message of each kind on each link is context, unless it is periodic.
  *
  * The rule looks no further ahead than the current step, so a run that is extended in pieces gets
  * the same levels as one that is judged at once. It reads only the trace and the protocol's
@@ -29,6 +29,7 @@
 #include "sim/trace-annotations.h"
 #include "sim/trace-outline.h"
 #include "story/relevance-private.h"
+#include "story/retries.h"
 
 #include <string.h>
 
@@ -93,6 +94,7 @@ struct _QuoRule
   QuoMap seen_workload; /* those of the workload; a scripted operation does not renew them */
   QuoMap unrepaired;    /* nodes, or G_MAXUINT for the network, whose last fault was news */
   QuoMap lost;          /* links that lost a message since the last fault */
+  QuoRetries *retries;
   guint32 workload_since;
   QuoTime next_sample; /* QUO_TIME_NEVER if the run has an end */
 };
@@ -431,6 +433,16 @@ judge_first_on_link (QuoRule *self, guint32 event, const QuoOutline *outline)
     quo_levels_raise (&self->levels, event, QUO_LEVEL_SUBJECT);
 }
 
+/* Whether @send is made by the timer of a first retry, or answers such a message. */
+static inline gboolean
+is_first_retry (const QuoRule *self, const QuoOutline *send)
+{
+  if (send->cause == QUO_NO_EVENT || !has_mark (self, send->cause, QUO_MARK_RETRY))
+    return FALSE;
+  return quo_trace_kind (self->marks.trace, send->cause) == QUO_EVENT_TIMEOUT
+         || quo_declaration_message (self->declaration, send->what)->is_reply;
+}
+
 static inline void
 judge_send (QuoRule *self, guint32 event, const QuoOutline *send)
 {
@@ -439,6 +451,11 @@ judge_send (QuoRule *self, guint32 event, const QuoOutline *send)
   open_span (self, event);
   if (send->what == QUO_MESSAGE_REPLY)
     join_operation (self, event);
+  if (is_first_retry (self, send))
+    {
+      self->marks.bits[event] |= QUO_MARK_RETRY;
+      quo_levels_raise (&self->levels, event, QUO_LEVEL_SUBJECT);
+    }
   if (kind->may_refuse && !(kind->has_accepted && kind->accepted == send->signature))
     judge_refusal (self, event, send);
   if (is_periodic (self, event, send))
@@ -601,6 +618,16 @@ begins_exchange (const QuoRule *self, const QuoOutline *outline)
   return quo_trace_kind (self->marks.trace, outline->cause) == QUO_EVENT_ACTION;
 }
 
+/* Each scripted operation has a retry of its own, and those of the workload share one. */
+static void
+judge_timeout (QuoRule *self, guint32 event)
+{
+  guint32 operation = has_mark (self, event, QUO_MARK_SCRIPTED) ? self->marks.roots[event] : 0;
+
+  if (quo_retries_add (self->retries, event, operation))
+    self->marks.bits[event] |= QUO_MARK_RETRY;
+}
+
 static void
 judge_other (QuoRule *self, guint32 event, const QuoOutline *outline)
 {
@@ -615,6 +642,8 @@ judge_other (QuoRule *self, guint32 event, const QuoOutline *outline)
     }
   else if (kind == QUO_EVENT_ACTION)
     judge_action (self, event);
+  else if (kind == QUO_EVENT_TIMEOUT)
+    judge_timeout (self, event);
   else if (kind == QUO_EVENT_INVOKE)
     judge_invoke (self, event);
   else if (kind == QUO_EVENT_RETURN)
@@ -643,6 +672,7 @@ judge (QuoRule *self, guint32 event, const QuoOutline *outline)
   else
     {
       close_span (self, outline->cause, event);
+      self->marks.bits[event] |= self->marks.bits[outline->cause] & QUO_MARK_RETRY;
       if (self->has_delays && quo_trace_is_delayed (self->marks.trace, outline->cause))
         judge_delay (self, outline->cause);
       if (has_mark (self, event, QUO_MARK_SCRIPTED) || self->declaration->has_programs)
@@ -781,6 +811,7 @@ quo_rule_new (QuoRun *run)
   self->marks.turning_points = g_array_new (FALSE, FALSE, sizeof (guint32));
   self->levels.marks = &self->marks;
   self->declaration = declaration;
+  self->retries = quo_retries_new (run);
   /* The outcomes of another tool's trace are unknown. And where every event has a logical
    * timestamp, the events themselves are what the run shows. */
   self->is_authored = quo_run_is_foreign_trace (run)
@@ -814,6 +845,7 @@ quo_rule_free (QuoRule *self)
   g_free (self->marks.rounds);
   g_free (self->marks.blocks);
   g_array_unref (self->marks.turning_points);
+  quo_retries_free (self->retries);
   g_free (self->clients);
   g_free (self->roles);
   quo_map_clear (&self->marks.samples);

@@ -209,6 +209,22 @@ quo_relevance_is_periodic (QuoRelevance *self, guint32 send)
 }
 
 /**
+ * quo_relevance_is_first_retry:
+ * @self: a set of levels
+ * @event: an event
+ *
+ * Returns: whether @event sends a message in the first round of a retry, or the reply to one
+ */
+gboolean
+quo_relevance_is_first_retry (QuoRelevance *self, guint32 event)
+{
+  g_return_val_if_fail (self != NULL, FALSE);
+
+  return has_event (self, event) && (self->marks->bits[event] & QUO_MARK_RETRY) != 0
+         && quo_trace_kind (self->marks->trace, event) == QUO_EVENT_SEND;
+}
+
+/**
  * quo_relevance_exchange:
  * @self: a set of levels
  * @event: an event

@@ -46,6 +46,7 @@ void quo_relevance_raise_with_causes (QuoRelevance *self, guint32 event);
 
 QuoLevel quo_relevance_level (QuoRelevance *self, guint32 event);
 gboolean quo_relevance_is_periodic (QuoRelevance *self, guint32 send);
+gboolean quo_relevance_is_first_retry (QuoRelevance *self, guint32 event);
 guint32 quo_relevance_exchange (QuoRelevance *self, guint32 event);
 const guint32 *quo_relevance_turning_points (QuoRelevance *self, guint *ret_n);
 

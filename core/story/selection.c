@@ -213,6 +213,28 @@ explain_repairs (QuoTeller *self)
     }
 }
 
+/* A node that waits in vain would seem to do nothing. Takes the nodes' first retries, round by round. */
+static void
+offer_retries (QuoTeller *self)
+{
+  guint32 round = QUO_NO_EVENT;
+
+  if (!self->story->is_short || self->story->is_narrated)
+    return;
+  for (guint32 i = self->story->first; i < self->story->end; i++)
+    {
+      if (!quo_relevance_is_first_retry (self->levels, i)
+          || !quo_teller_is (self, quo_trace_cause (self->trace, i), QUO_KINDS (TIMEOUT))
+          || quo_trace_node (self->trace, i) >= self->n_nodes)
+        continue;
+      if (quo_trace_cause (self->trace, i) != round)
+        quo_teller_take (self, QUO_SLIDE_EVENTS);
+      round = quo_trace_cause (self->trace, i);
+      quo_group_add (self, i, QUO_LEVEL_SUBJECT);
+    }
+  quo_teller_take (self, QUO_SLIDE_EVENTS);
+}
+
 /* Adds the rest of the exchanges that a turn's events belong to; of a focus, only commands and periodic rounds. */
 static void
 complete_turn (QuoTeller *self, const QuoTurn *turn)
@@ -526,6 +548,7 @@ quo_teller_select (QuoTeller *self)
   quo_teller_fill_lanes (self, TRUE);
   quo_teller_take_change_messages (self);
   quo_teller_choose_notes (self);
+  offer_retries (self);
   if (!has_shape (self))
     {
       add_remainder (self, self->story->first, self->story->end);

@@ -70,6 +70,7 @@ foreach name : [
   'scenes',
   'sequence',
   'sequence-calm',
+  'sequence-causes',
   'sequence-figures',
   'sequence-moments',
   'sequence-rows',

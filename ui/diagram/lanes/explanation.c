@@ -42,10 +42,24 @@ make_request (const QuoView *view, gboolean is_narrated)
                             .hides_verdict = !quo_view_shows (view, QUO_FIGURE_VERDICT) };
 }
 
+/* Returns the step before the period in which its first phase began, or QUO_NO_EVENT. */
+static guint32
+find_earlier_start (const QuoStory *story)
+{
+  g_autoptr (GArray) phases = quo_story_find_phases (story);
+  guint32 step = phases->len > 0 ? g_array_index (phases, QuoStoryPhase, 0).event : QUO_NO_EVENT;
+
+  return step < story->first ? step : QUO_NO_EVENT;
+}
+
 /* A phase begins with the first message of a node. What causes that belongs to the phase before. */
 static guint32
 find_phase_start (QuoTrace *trace, const QuoStory *story, const QuoStoryBeat *beat)
 {
+  guint32 earlier = beat == QUO_STORY_BEAT (story, 0) ? find_earlier_start (story) : QUO_NO_EVENT;
+
+  if (earlier != QUO_NO_EVENT)
+    return earlier;
   for (guint32 i = beat->first; i < beat->end; i++)
     if (quo_trace_kind (trace, i) == QUO_EVENT_SEND
         && quo_trace_node (trace, i) < quo_trace_n_nodes (trace)

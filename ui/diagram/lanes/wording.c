@@ -4,6 +4,7 @@
 
 #include "base/each.h"
 #include "diagram/lanes/message-words.h"
+#include "diagram/shared/fold-outline.h"
 #include "diagram/shared/roles.h"
 #include "sim/contents.h"
 #include "sim/describe.h"
@@ -175,7 +176,8 @@ quo_track_is_restated (const QuoTrack *self, guint32 event)
   QuoEventKind kind = quo_trace_kind (self->trace, event);
 
   if ((kind != QUO_EVENT_NOTE && kind != QUO_EVENT_SYNC) || !is_concise (self)
-      || quo_trace_node (self->trace, event) >= quo_trace_n_nodes (self->trace))
+      || quo_trace_node (self->trace, event) >= quo_trace_n_nodes (self->trace)
+      || quo_fold_names_outcome (self->rows->fold, event))
     return FALSE;
 
   QuoInstantMarks marks = find_marks (self, event);

@@ -7,6 +7,7 @@
 #include "base/each.h"
 #include "base/gettext.h"
 #include "diagram/lanes/wording.h"
+#include "diagram/shared/fold-outline.h"
 #include "scene/words.h"
 #include "sim/contents.h"
 
@@ -111,7 +112,7 @@ is_explained (QuoSequenceFrame *frame,
   QuoSequence *self = frame->self;
 
   if (event->kind != QUO_EVENT_NOTE || self->explanation == NULL || frame->rows.fold == NULL ||
-      !quo_sequence_explains (frame->view))
+      !quo_sequence_explains (frame->view) || quo_fold_names_outcome (frame->rows.fold, event->index))
     return FALSE;
   quo_each (const QuoStoryReason, reason, self->explanation->reasons)
     if (reason->event == quo_event_moment (self->trace, event->index))

@@ -25,7 +25,7 @@ measure_indent (const QuoSequenceFrame *frame)
   return frame->origin + 2.5 * QUO_SEQUENCE_STRIP;
 }
 
-/* A phase follows the arrival that causes it. A caption precedes everything at its time, but does
+/* A phase follows the arrival that causes it, or opens a time range that begins during it. A caption precedes everything at its time, but does
  * not part the start of an operation from its request. */
 static void
 place (const QuoSequence *self, const QuoLaneHeading *heading, QuoStop *stop)
@@ -33,6 +33,12 @@ place (const QuoSequence *self, const QuoLaneHeading *heading, QuoStop *stop)
   guint32 step = quo_event_moment (self->trace, heading->event);
   QuoFlight flight;
 
+  if (heading->step < 0 && step < self->key.first)
+    {
+      stop->at = self->key.content.from;
+      stop->event = self->key.first;
+      return;
+    }
   stop->at = quo_trace_time (self->trace, step);
   stop->event = heading->step >= 0 ? quo_trace_find (self->trace, stop->at - 1) : step;
   if (quo_trace_kind (self->trace, stop->event) != QUO_EVENT_DELIVER)

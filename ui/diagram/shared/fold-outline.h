@@ -18,6 +18,7 @@ typedef struct
 
 void quo_fold_set_outline (QuoFold *self, QuoFoldOutline outline);
 gboolean quo_fold_shows_step (QuoFold *self, guint32 step);
+gboolean quo_fold_names_outcome (QuoFold *self, guint32 event);
 guint quo_fold_quiet_size (QuoFold *self, const QuoFoldRow *row, guint32 end);
 
 G_END_DECLS

@@ -58,6 +58,8 @@ is_counted_by_story (QuoFold *self,
   const QuoStory *story = self->outline.story;
   QuoEvent event;
 
+  if (quo_relevance_is_first_retry (self->options.relevance, send))
+    return FALSE;
   quo_trace_read (self->trace, send, &event);
   if (event.peer != QUO_NO_EVENT && quo_trace_kind (self->trace, event.peer) == QUO_EVENT_LOSE)
     return FALSE;
@@ -260,9 +262,11 @@ list_shown (QuoFold *self)
 static void
 complete_marks (QuoFold *self)
 {
+  g_array_set_size (self->outcomes, 0);
   if (self->options.steps != NULL && self->options.lowest < QUO_LEVEL_SUBJECT)
     {
       mark_changes (self);
+      quo_fold_mark_outcomes (self);
       connect_steps (self);
     }
   list_shown (self);
@@ -399,6 +403,7 @@ quo_fold_new (QuoTraceIndex        *index,
   self->index = index;
   self->marks = g_byte_array_new ();
   self->shown = g_array_new (FALSE, FALSE, sizeof (guint32));
+  self->outcomes = g_array_new (FALSE, FALSE, sizeof (guint32));
   self->rows = g_array_new (FALSE, FALSE, sizeof (QuoFoldRow));
   self->quiets = g_array_new (FALSE, FALSE, sizeof (QuoQuiet));
   quo_fold_update (self, options);
@@ -417,6 +422,7 @@ quo_fold_free (QuoFold *self)
   clear_options (&self->options);
   g_array_unref (self->quiets);
   g_array_unref (self->rows);
+  g_array_unref (self->outcomes);
   g_array_unref (self->shown);
   g_byte_array_unref (self->marks);
   quo_trace_unref (self->trace);

@@ -9,6 +9,7 @@ diagram_sources += files (
   'cursor.c',
   'enlarge.c',
   'fold-events.c',
+  'fold-outcomes.c',
   'fold-rows.c',
   'fold.c',
   'glyphs.c',
