@@ -79,6 +79,7 @@ foreach name : [
   'spread',
   'staged',
   'states',
+  'states-strip',
   'steps',
   'stored-scenes',
   'strategy-map',

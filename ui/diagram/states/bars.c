@@ -9,6 +9,7 @@
 #include "sim/describe.h"
 
 #include <math.h>
+#include <string.h>
 
 #define VOTES_MAX      200
 #define N_SAMPLES      320
@@ -35,10 +36,25 @@ quo_states_names_width (const QuoStatesFrame *frame)
 double
 quo_states_row_y (const QuoStrips *strip, guint node)
 {
-  guint n = strip->frame->self->n_nodes;
+  const QuoStatesView *self = strip->frame->self;
 
-  return strip->rows.y + (n > QUO_STATES_NAMES_MAX ? 0 : strip->rows.height * (node + 0.5) / n);
+  if (self->n_nodes > QUO_STATES_NAMES_MAX)
+    return strip->rows.y;
+
+  guint row = self->splits.row_of[node];
+
+  return strip->rows.y + strip->pitch * (row + 0.5)
+         + strip->wall_room * __builtin_popcount (self->splits.labelled & ((1U << row) - 1));
 }
+
+/* One bar of a node. */
+typedef struct
+{
+  QuoRoleSpan span;
+  gint64 last_epoch;  /* higher than that of @span if it stands for several candidacies */
+  double series_room; /* for the texts of repeated candidacies, which have one form; else 0 */
+  double from, to;
+} RoleBar;
 
 static const char *
 span_name (const QuoStrips *strip, const QuoRoleSpan *span)
@@ -50,38 +66,78 @@ span_name (const QuoStrips *strip, const QuoRoleSpan *span)
   return role != NULL ? role : "";
 }
 
+/* Returns "term 2" or "terms 2–9", or "" without an epoch. */
 static char *
-span_title (const QuoStrips *strip, const QuoRoleSpan *span)
+describe_epochs (const QuoStrips *strip, const RoleBar *bar)
 {
-  GString *text = g_string_new (span_name (strip, span));
+  const QuoPalette *palette = strip->frame->palette;
+  GString *text = g_string_new (NULL);
 
-  if (span->life == QUO_LIFE_UP && strip->frame->palette->epoch >= 0 && span->epoch > 0)
-    quo_palette_epoch_text (strip->frame->palette, strip->frame->self->trace, span->epoch,
-                            g_string_append (text, ", "));
+  if (bar->last_epoch > bar->span.epoch)
+    g_string_printf (text, "%s %" G_GINT64_FORMAT "–%" G_GINT64_FORMAT,
+                     quo_declared_name (quo_semantics_of (palette->declaration)->epochs),
+                     bar->span.epoch, bar->last_epoch);
+  else if (bar->span.epoch > 0)
+    quo_palette_epoch_text (palette, strip->frame->self->trace, bar->span.epoch, text);
   return g_string_free (text, FALSE);
 }
 
-/* Writes the longer of two texts that fits between @from and @to. Returns FALSE if none does. */
+static char *
+bar_title (const QuoStrips *strip, const RoleBar *bar)
+{
+  g_autofree char *epochs = describe_epochs (strip, bar);
+
+  return g_strconcat (span_name (strip, &bar->span), *epochs != '\0' ? ", " : "", epochs, NULL);
+}
+
+/* Returns the shortest text of a candidate's bar: "2" or "2–9". */
+static char *
+abridge_epochs (const QuoStrips *strip, const RoleBar *bar)
+{
+  g_autofree char *epochs = describe_epochs (strip, bar);
+  const char *space = strrchr (epochs, ' ');
+
+  return g_strdup (space != NULL ? space + 1 : epochs);
+}
+
+/* Writes the first text that fits, from @start on or else from the edge of the bar. A candidate who
+ * tries again shows its epochs rather than its role. Returns whether the text names the role. */
 static gboolean
-label_bar (QuoStrips *strip, const QuoPen *pen, const QuoRoleSpan *span, QuoPoint from, double to)
+label_bar (QuoStrips *strip, const QuoPen *pen, const RoleBar *bar, QuoPoint start)
 {
   QuoScene *scene = strip->frame->scene;
-  g_autofree char *title = span_title (strip, span);
-  const char *texts[] = { title, span_name (strip, span) };
+  gboolean is_candidate = (strip->candidates >> bar->span.role & 1) != 0;
+  g_autofree char *title = bar_title (strip, bar);
+  g_autofree char *epochs = is_candidate ? describe_epochs (strip, bar) : NULL;
+  g_autofree char *number = is_candidate ? abridge_epochs (strip, bar) : NULL;
+  const char *name = span_name (strip, &bar->span);
+  const char *texts[] = { title, bar->series_room > 0 ? NULL : name, epochs, number };
+  double earliest = pen->style == QUO_STYLE_INVERSE ? start.x : bar->from + 2;
 
   for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
-    if (from.x + quo_glyph_width (scene, pen->font, texts[i]) + 3 <= to)
-      {
-        quo_glyph_text (scene, pen, from.x, from.y, texts[i]);
-        return TRUE;
-      }
+    {
+      if (texts[i] == NULL || *texts[i] == '\0')
+        continue;
+
+      double width = quo_glyph_width (scene, pen->font, texts[i]) + 3;
+      gboolean suits_series = bar->series_room <= 0 || texts[i] == number
+                              || width + 2 <= bar->series_room;
+
+      if (earliest + width > bar->to || !suits_series)
+        continue;
+      quo_glyph_text (scene, pen, start.x + width <= bar->to ? start.x : earliest, start.y,
+                      texts[i]);
+      return texts[i] == title || texts[i] == name;
+    }
   return FALSE;
 }
 
 static void
-draw_absence (QuoStrips *strip, const QuoRoleSpan *span, double from, double to, double y)
+draw_absence (QuoStrips *strip, const RoleBar *bar, double y)
 {
   QuoScene *scene = strip->frame->scene;
+  const QuoRoleSpan *span = &bar->span;
+  double from = bar->from, to = bar->to;
   const char *text = span_name (strip, span);
   QuoPen pen = { .style = span->life == QUO_LIFE_DOWN ? QUO_STYLE_NODE_DOWN : QUO_STYLE_NODE_PAUSED,
                  .width = 1.2F,
@@ -114,13 +170,16 @@ quo_states_role_pen (const QuoStrips *strip, guint role)
 }
 
 static void
-draw_bar (QuoStrips *strip, const QuoRoleSpan *span, double from, double to, double y)
+draw_bar (QuoStrips *strip, const RoleBar *bar, double y)
 {
   QuoScene *scene = strip->frame->scene;
   const QuoPalette *palette = strip->frame->palette;
-  double tall = MIN (strip->rows.height / (double) strip->frame->self->n_nodes - 2, 27);
-  guint tint = quo_palette_node_tint (palette, span->role, span->epoch);
-  g_autofree char *title = span_title (strip, span);
+  const QuoRoleSpan *span = &bar->span;
+  double from = bar->from, to = bar->to, tall = MIN (strip->pitch - 2, 27);
+  guint tint = bar->last_epoch > span->epoch
+                 ? QUO_TINT_NEUTRAL
+                 : quo_palette_node_tint (palette, span->role, span->epoch);
+  g_autofree char *title = bar_title (strip, bar);
   QuoPen pen = { .style = QUO_STYLE_SOLID, .tint = tint, .paint = QUO_PAINT_FILL, .title = title };
   QuoPen text = { .style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL };
   double start = from + 10;
@@ -148,11 +207,73 @@ draw_bar (QuoStrips *strip, const QuoRoleSpan *span, double from, double to, dou
       quo_glyph_crown (scene, QUO_STYLE_INVERSE, 0, quo_glyph_point (from + 13, y), 13);
       start = from + 25;
     }
-  if (!label_bar (strip, &text, span, quo_glyph_point (start, y), to)
-      && text.style != QUO_STYLE_INVERSE
-      && !label_bar (strip, &text, span, quo_glyph_point (from + 2, y), to)
+  if (!label_bar (strip, &text, bar, quo_glyph_point (start, y)) && text.style != QUO_STYLE_INVERSE
       && (pen.style == QUO_STYLE_STATE || palette->epoch < 0))
     strip->unnamed |= 1U << span->role;
+}
+
+/* Returns the RoleBar of @node, whose first @n @spans have happened. */
+static GArray *
+list_bars (QuoStrips *strip, guint node, const QuoRoleSpan *spans, guint n)
+{
+  QuoStatesView *self = strip->frame->self;
+  GArray *bars = g_array_new (FALSE, FALSE, sizeof (RoleBar));
+  RoleBar bar = { quo_trace_index_span_at (self->index, node, 0), .from = strip->line.left };
+
+  for (guint i = 0; i <= n; i++)
+    {
+      bar.to = quo_timeline_x (&strip->line,
+                               i < n ? quo_trace_time (self->trace, spans[i].event) : strip->until);
+      bar.last_epoch = bar.span.epoch;
+      /* A period of less than a pixel becomes part of the next. */
+      if (bar.to - bar.from >= 1)
+        {
+          g_array_append_val (bars, bar);
+          bar.from = bar.to;
+        }
+      if (i < n)
+        bar.span = spans[i];
+      strip->last_epoch = MAX (strip->last_epoch, bar.span.epoch);
+      if (bar.span.epoch > 0 && bar.span.epoch < 64)
+        strip->epochs |= G_GUINT64_CONSTANT (1) << bar.span.epoch;
+    }
+  return bars;
+}
+
+/* Whether @bar is a candidacy, and the next one repeats it in a higher epoch. */
+static gboolean
+is_repeated (const QuoStrips *strip, const RoleBar *bar)
+{
+  return bar[0].span.life == QUO_LIFE_UP && bar[1].span.life == QUO_LIFE_UP
+         && bar[0].span.role == bar[1].span.role && bar[0].span.epoch < bar[1].span.epoch
+         && (strip->candidates >> bar->span.role & 1) != 0;
+}
+
+/* Draws a series of @n candidacies. They share one bar if any but the last is too narrow for its
+ * number. */
+static void
+draw_series (QuoStrips *strip, RoleBar *bars, guint n, double y)
+{
+  g_autofree char *number = abridge_epochs (strip, &bars[n - 2]);
+  double room = INFINITY;
+
+  for (guint i = 0; i + 1 < n; i++)
+    room = fmin (room, bars[i].to - bars[i].from);
+
+  gboolean is_crowded = room < quo_glyph_width (strip->frame->scene, QUO_FONT_SMALL, number) + 5;
+
+  if (is_crowded && quo_semantics_of (strip->frame->palette->declaration)->epochs != NULL)
+    {
+      bars[0].to = bars[n - 1].to;
+      bars[0].last_epoch = bars[n - 1].span.epoch;
+      room = INFINITY;
+      n = 1;
+    }
+  for (guint i = 0; i < n; i++)
+    {
+      bars[i].series_room = room;
+      draw_bar (strip, &bars[i], y);
+    }
 }
 
 static void
@@ -160,29 +281,25 @@ draw_node (QuoStrips *strip, guint node)
 {
   QuoStatesView *self = strip->frame->self;
   guint32 n_events = quo_trace_find (self->trace, strip->until);
-  QuoRoleSpan span = quo_trace_index_span_at (self->index, node, 0);
-  double y = quo_states_row_y (strip, node), from = strip->line.left, marked = -G_MAXDOUBLE;
+  double y = quo_states_row_y (strip, node), marked = -G_MAXDOUBLE;
   guint n = 0;
   const QuoRoleSpan *spans = quo_trace_index_spans (self->index, node, n_events, &n);
 
   while (n > 0 && spans[n - 1].event >= n_events)
     n--;
-  for (guint i = 0; i <= n; i++)
-    {
-      double to = quo_timeline_x (&strip->line, i < n ? quo_trace_time (self->trace, spans[i].event)
-                                                      : strip->until);
 
-      /* A period of less than a pixel becomes part of the next. */
-      if (to - from >= 1)
-        {
-          (span.life == QUO_LIFE_UP ? draw_bar : draw_absence) (strip, &span, from, to, y);
-          from = to;
-        }
-      if (i < n)
-        span = spans[i];
-      strip->last_epoch = MAX (strip->last_epoch, span.epoch);
-      if (span.epoch > 0 && span.epoch < 64)
-        strip->epochs |= G_GUINT64_CONSTANT (1) << span.epoch;
+  g_autoptr (GArray) bars = list_bars (strip, node, spans, n);
+
+  for (guint i = 0, length = 1; i < bars->len; i += length, length = 1)
+    {
+      RoleBar *bar = &g_array_index (bars, RoleBar, i);
+
+      while (i + length < bars->len && is_repeated (strip, bar + length - 1))
+        length++;
+      if (length > 1)
+        draw_series (strip, bar, length, y);
+      else
+        (bar->span.life == QUO_LIFE_UP ? draw_bar : draw_absence) (strip, bar, y);
     }
   for (guint i = 0; i < n; i++)
     {

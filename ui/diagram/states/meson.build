@@ -13,6 +13,7 @@ diagram_sources += files (
   'panes.c',
   'row.c',
   'shape.c',
+  'splits.c',
   'states.c',
   'strip.c',
   'timeline.c',

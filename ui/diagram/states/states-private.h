@@ -11,6 +11,7 @@
 #include "run/index.h"
 #include "sim/meaning.h"
 #include "diagram/shared/enlarge.h"
+#include "diagram/states/splits.h"
 #include "diagram/states/timeline.h"
 #include "scene/labeler.h"
 #include "sim/machines.h"
@@ -21,7 +22,7 @@ extern const QuoDiagramClass quo_states_diagram;
 
 #define QUO_STATES_MAX      QUO_VIEW_MAX_STATES
 /* Up to this many nodes are chips with names. */
-#define QUO_STATES_NAMES_MAX 12
+#define QUO_STATES_NAMES_MAX QUO_SPLITS_NODES_MAX
 /* Up to this many nodes are dots. */
 #define QUO_STATES_DOTS_MAX  160
 #define QUO_STATES_ARCS_MAX (QUO_STATES_MAX * QUO_STATES_MAX)
@@ -189,6 +190,7 @@ typedef struct
   QuoStatesSurvey survey;
   GArray         *firings;     /* of QuoFiring */
 
+  QuoClusterSplits splits;     /* only of all nodes */
   gboolean        has_votes;   /* the protocol declares them */
   GArray         *votes;       /* of guint32 */
   guint32         n_scanned;   /* events that were searched for votes */
@@ -232,6 +234,8 @@ typedef struct
   QuoStatesFrame *frame;
   QuoBox          card;
   QuoBox          rows;
+  double          pitch;     /* of the rows of named nodes */
+  double          wall_room; /* more, where the sides of a partition are named; may be 0 */
   QuoTimeline     line;
   QuoTime         until;     /* nothing later is drawn */
   guint32         candidates; /* roles, from quo_states_candidates() */

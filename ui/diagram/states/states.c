@@ -152,6 +152,7 @@ states_create (QuoRun     *run,
   all->initial = (guint) palette->declaration->fields[palette->role].initial;
   read_machine (all);
   find_votes (all);
+  quo_cluster_splits_find (&all->splits, all->index);
   for (guint i = 0; i < quo_declaration_n_machines (palette->declaration); i++)
     add_machine (self, i);
   if (self->n_machines == 0)
@@ -170,6 +171,7 @@ states_destroy (gpointer data)
     if (self->machines[i] != all)
       free_machine (self->machines[i]);
   quo_replay_free (all->replay);
+  quo_cluster_splits_clear (&all->splits);
   g_array_unref (all->votes);
   quo_labeler_free (all->labeler);
   quo_writers_free (all->writers);
@@ -348,6 +350,7 @@ states_extended (gpointer data)
   QuoStates *self = data;
 
   find_votes (self->all);
+  quo_cluster_splits_find (&self->all->splits, self->all->index);
   for (guint i = 0; i <= self->n_machines; i++)
     {
       QuoStatesView *machine = i < self->n_machines ? self->machines[i] : self->all;

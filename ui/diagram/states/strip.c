@@ -4,11 +4,14 @@
 
 #include "diagram/states/states-private.h"
 
+#include "base/each.h"
 #include "base/gettext.h"
 #include "base/map.h"
 #include "diagram/shared/axis.h"
 #include "diagram/shared/cursor.h"
+#include "scene/words.h"
 #include "sim/describe.h"
+#include "sim/links.h"
 #include "sim/lookup.h"
 #include "sim/meaning.h"
 
@@ -18,8 +21,11 @@
 #define NOTES_HEIGHT   20.0
 #define AXIS_HEIGHT    26.0
 #define VACANCY_HEIGHT 22.0
+#define ROW_MIN        17.0
+#define WALL_ROOM      13.0 /* for the names of the sides of a partition */
 #define NOTES_MAX      24
 #define LINKS_MAX      200
+#define SIDES_MAX      4
 #define EPOCHS_MAX     5
 #define LABELS_APART   80.0
 
@@ -45,11 +51,17 @@ foot_height (const QuoStatesView *self)
   return AXIS_HEIGHT + (has_vacancies ? VACANCY_HEIGHT : 0);
 }
 
+static guint
+count_labelled_walls (const QuoStatesView *self)
+{
+  return (guint) __builtin_popcount (self->splits.labelled);
+}
+
 /* Returns the height of the strip with roomy rows, or the least with which it is readable. */
 double
 quo_states_strip_height (const QuoStatesView *self, gboolean is_roomy)
 {
-  double rows = is_roomy ? MIN (self->n_nodes * 36.0, 280) : self->n_nodes * 17.0;
+  double rows = is_roomy ? MIN (self->n_nodes * 36.0, 280) : self->n_nodes * ROW_MIN;
 
   if (self->n_nodes > QUO_STATES_NAMES_MAX)
     rows = (is_roomy ? 220 : 56) + quo_states_lanes_height (self);
@@ -141,6 +153,75 @@ follows_lens (const QuoStrips *strip, double x, double reach)
   return FALSE;
 }
 
+/* Draws a line between the rows of each partition's sides. Its first names them, if there is room. */
+static void
+draw_split (QuoStrips *strip, const QuoClusterSplit *split)
+{
+  QuoStatesView *self = strip->frame->self;
+  QuoScene *scene = strip->frame->scene;
+  guint32 walls = quo_cluster_splits_walls (&self->splits, split);
+  g_autofree char *sides = quo_cluster_splits_describe (&self->splits, split, self->trace);
+  QuoPen pen = { .style = QUO_STYLE_LINK_CUT, .title = sides };
+  double from = quo_timeline_x (&strip->line, split->from);
+  double to = quo_timeline_x (&strip->line, MIN (split->to, strip->until)), middle = (from + to) / 2;
+  double half = quo_glyph_width (scene, QUO_FONT_SMALL_STRONG, sides) / 2 + 4;
+  gboolean has_label = strip->wall_room > 0 && 2 * half + 8 <= to - from;
+
+  for (int row = g_bit_nth_lsf (walls, -1); row >= 0; row = g_bit_nth_lsf (walls, row))
+    {
+      double y = (quo_states_row_y (strip, self->splits.node_at[row])
+                  + quo_states_row_y (strip, self->splits.node_at[row + 1]))
+                 / 2;
+      guint first = quo_scene_get_n_items (scene);
+
+      quo_scene_add_line (scene, &pen, from, y, has_label ? middle - half : to, y);
+      if (has_label)
+        {
+          quo_scene_add_line (scene, &pen, middle + half, y, to, y);
+          quo_glyph_text (scene,
+                          QUO_PEN (.style = QUO_STYLE_WARN, .font = QUO_FONT_SMALL_STRONG,
+                                   .align = QUO_ALIGN_MIDDLE),
+                          middle, y, sides);
+        }
+      quo_scene_set_landmark (scene, first, QUO_LANDMARK_INTERVAL);
+      has_label = FALSE;
+    }
+}
+
+/* Returns "partition 7 | 14 nodes". */
+static char *
+count_sides (const QuoStatesView *self, const QuoFaultSpan *partition)
+{
+  g_autofree guint32 *sides = g_new0 (guint32, self->n_nodes);
+  g_autofree guint *sizes = g_new0 (guint, self->n_nodes);
+  g_autoptr (GString) text = g_string_new (NULL);
+
+  quo_links_refine (sides, partition->sides, self->n_nodes);
+  for (guint node = 0; node < self->n_nodes; node++)
+    sizes[sides[node]]++;
+  for (guint i = 0; i < self->n_nodes && sizes[i] > 0 && i <= SIDES_MAX; i++)
+    if (i < SIDES_MAX)
+      g_string_append_printf (text, i > 0 ? " | %u" : "%u", sizes[i]);
+    else
+      g_string_append (text, " | …");
+  /* Translators: the sizes of its sides, as in “partition 7 | 14 nodes”. */
+  return g_strdup_printf (_ ("partition %s nodes"), text->str);
+}
+
+/* A large cluster has no rows to divide, so the label of a partition has the sizes of its sides. */
+static char *
+describe_links (const QuoStatesView *self, const guint32 *marks, guint n)
+{
+  const QuoFaultSpan *span = quo_trace_fault_of (self->index, marks[0]);
+  gboolean begins_split
+    = span != NULL && span->begin == marks[0] && (span->kind & QUO_FAULTS_SPLITTING) != 0;
+
+  if (!begins_split || n > 1 || self->n_nodes <= QUO_STATES_NAMES_MAX)
+    return quo_describe_link_changes (self->trace, marks[0], marks[n - 1], n);
+  return span->kind == QUO_FAULT_PARTITION ? count_sides (self, span)
+                                           : quo_fault_span_label (span, self->trace);
+}
+
 static void
 draw_links (QuoStrips *strip)
 {
@@ -169,8 +250,7 @@ draw_links (QuoStrips *strip)
 
       QuoStyle style = is_healed ? QUO_STYLE_TEXT : QUO_STYLE_WARN;
       double x = quo_timeline_x (&strip->line, event.time), y = strip->rows.y - NOTES_HEIGHT / 2;
-      g_autofree char *text
-        = quo_describe_link_changes (self->trace, marks[i], marks[end - 1], end - i);
+      g_autofree char *text = describe_links (self, marks + i, end - i);
       double aside = quo_glyph_width (strip->frame->scene, QUO_FONT_SMALL_STRONG, text) / 2 - 3;
       double first = follows_lens (strip, x, aside) ? aside : 0;
 
@@ -492,6 +572,18 @@ draw_playhead (const QuoStrips *strip)
   quo_cursor_draw (frame->scene, &view, *rows, x, TRUE);
 }
 
+/* The rows give up room for the names of a partition's sides as long as they stay readable. */
+static void
+share_rows (QuoStrips *strip)
+{
+  const QuoStatesView *self = strip->frame->self;
+  double walls = count_labelled_walls (self) * WALL_ROOM;
+  gboolean has_room = strip->rows.height - walls >= self->n_nodes * ROW_MIN;
+
+  strip->wall_room = has_room ? WALL_ROOM : 0;
+  strip->pitch = (strip->rows.height - (has_room ? walls : 0)) / self->n_nodes;
+}
+
 void
 quo_states_draw_strip (QuoStatesFrame *frame)
 {
@@ -517,6 +609,7 @@ quo_states_draw_strip (QuoStatesFrame *frame)
   strip.rows
     = quo_glyph_box (left, card.y + top, card.x + card.width - 18 - left,
                      card.height - top - (strip.is_brief ? AXIS_HEIGHT : foot_height (self)));
+  share_rows (&strip);
   strip.line = quo_timeline_lay_out (elections, axis_end (frame), left, strip.rows.width);
   strip.key_left = quo_glyph_card (frame->scene, card, _ ("Roles over time")) + 12;
   quo_labeler_clear (self->labeler, &card);
@@ -531,6 +624,9 @@ quo_states_draw_strip (QuoStatesFrame *frame)
   if (!strip.is_brief)
     draw_vacancies (&strip);
   quo_states_draw_bars (&strip);
+  quo_each (const QuoClusterSplit, split, self->splits.splits)
+    if (split->from < strip.until)
+      draw_split (&strip, split);
   if (quo_view_shows (frame->view, QUO_FIGURE_LEGEND))
     draw_legend (&strip);
   draw_playhead (&strip);
