@@ -19,7 +19,7 @@ put_chip (GString *out, const QuoChip *chip)
                                                    : "person",
                   chip->is_dashed ? " chip-down" : "");
   if (chip->tint > 0)
-    quo_markup_put (out, " tint-%u", (chip->tint - 1) % QUO_N_TINTS + 1);
+    quo_markup_put (out, " tint-%u", quo_tint_wrap (chip->tint));
   quo_markup_put (out, "\">%s</bdi>", chip->text);
 }
 

@@ -131,8 +131,10 @@ put_colors (GString *out, const QuoTheme *theme)
     put_color (out, colors[i].name,
                colors[i].is_wash ? quo_theme_get_rule (theme, colors[i].style)->wash
                                  : quo_theme_get_ink (theme, colors[i].style, 0));
-  for (guint tint = 1; tint <= QUO_N_TINTS; tint++)
+  for (guint i = 0; i < QUO_N_TINTS + QUO_N_PROCESS_TINTS; i++)
     {
+      guint tint = i < QUO_N_TINTS ? 1 + i : QUO_FIRST_PROCESS_TINT + i - QUO_N_TINTS;
+
       g_string_append_printf (out, "}\n.tint-%u{--on-solid:var(--inverse);", tint);
       put_color (out, "ink", quo_theme_get_text (theme, QUO_STYLE_TEXT, tint));
       put_color (out, "solid", quo_theme_get_ink (theme, QUO_STYLE_SOLID, tint));

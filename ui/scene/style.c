@@ -44,6 +44,7 @@ static const char *const style_names[QUO_N_STYLES] = {
   [QUO_STYLE_SOLID] = "solid",
   [QUO_STYLE_ROUND] = "round",
   [QUO_STYLE_VALUE] = "value",
+  [QUO_STYLE_PROCESS] = "process",
 };
 
 static const char *const font_names[QUO_N_FONTS] = {

@@ -51,6 +51,7 @@ typedef enum
   QUO_STYLE_SOLID,          /* a tint that is strong enough to stand behind inverse text */
   QUO_STYLE_ROUND,          /* its tint is a shade, from the first round to the last */
   QUO_STYLE_VALUE,          /* its tint is a fill that stands for a value; text is for that fill */
+  QUO_STYLE_PROCESS,        /* its soft shade is the full fill of a process; text is for that fill */
   QUO_N_STYLES
 } QuoStyle;
 
@@ -131,6 +132,23 @@ typedef enum
 
 /* Tints are 1 to QUO_N_TINTS, larger ones wrap around; 0 is the style's own. */
 #define QUO_N_TINTS 10
+
+/* So many tints from this one on do not wrap around. They are the outlines of processes. */
+#define QUO_FIRST_PROCESS_TINT 241
+#define QUO_N_PROCESS_TINTS    8
+
+static inline gboolean
+quo_tint_is_of_process (guint tint)
+{
+  return tint - QUO_FIRST_PROCESS_TINT < QUO_N_PROCESS_TINTS;
+}
+
+/* Returns the least tint that looks like @tint. */
+static inline guint
+quo_tint_wrap (guint tint)
+{
+  return tint == 0 || quo_tint_is_of_process (tint) ? tint : (tint - 1) % QUO_N_TINTS + 1;
+}
 
 /* The tints of QUO_STYLE_ROUND. Text on the first half is inverse, and plain on the rest. */
 #define QUO_N_SHADES 24

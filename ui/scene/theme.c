@@ -6,6 +6,9 @@
 /* How much of the text's colour lies over what comes after the time shown. */
 #define VEIL 0.08f
 
+/* The ordinary tints, and then those of processes. */
+#define N_SLOTS (QUO_N_TINTS + QUO_N_PROCESS_TINTS)
+
 /* The few colours that a theme names; the styles are put together from them. */
 typedef enum
 {
@@ -41,21 +44,26 @@ typedef struct
   double text_contrast;
   guint32 roles[N_GIVEN_ROLES];
   guint32 tints[QUO_N_TINTS];
+  guint32 process_fills[QUO_N_PROCESS_TINTS];
+  guint32 process_outlines[QUO_N_PROCESS_TINTS];
 } ThemeData;
 
 struct _QuoTheme
 {
   const ThemeData *data;
   QuoStyleRule rules[QUO_N_STYLES];
-  QuoColor tints[QUO_N_TINTS];
+  QuoColor tints[N_SLOTS];
   QuoColor style_texts[QUO_N_STYLES];
-  QuoColor tint_texts[QUO_N_TINTS];
+  QuoColor tint_texts[N_SLOTS];
 };
 
 /* The tints are orange, blue, purple, green, brown, teal, magenta, indigo, olive and sky blue.
  * Any two differ for normal, red-blind, green-blind and blue-blind eyes, each stands out from the
  * background, and none resembles the red of a wrong result. tests/ui/scene/test-theme.c computes
- * all three properties. */
+ * all three properties.
+ *
+ * Processes are orange, blue, green, purple, yellow, sky blue, brown and grey. Their fills differ
+ * for all four kinds of eyes, but their outlines, which must stand out, only for normal ones. */
 static const ThemeData theme_data[QUO_N_THEMES] = {
   {
     .kind = QUO_THEME_LIGHT,
@@ -75,6 +83,10 @@ static const ThemeData theme_data[QUO_N_THEMES] = {
     },
     .tints = { 0xd7700a, 0x0c64ad, 0x9d76ad, 0x009044, 0x4b390d,
                0x005445, 0x97007d, 0x3b2b9d, 0x586400, 0x0084ff },
+    .process_fills
+    = { 0xf08c1a, 0x0c64ad, 0x259c4a, 0x861a72, 0xffe66d, 0x56b4e9, 0x5a3a14, 0xb8bcc4 },
+    .process_outlines
+    = { 0xc9690a, 0x0b4f96, 0x1b7f3b, 0x701560, 0x94840a, 0x1f8fc4, 0x462c0e, 0x727882 },
   },
   {
     .kind = QUO_THEME_DARK,
@@ -95,6 +107,10 @@ static const ThemeData theme_data[QUO_N_THEMES] = {
     },
     .tints = { 0xffb136, 0x4c9afe, 0xc894d0, 0x4cdf7a, 0x9c8450,
                0x018f88, 0xcb4fc4, 0x736dff, 0xe8fa6c, 0x96eaff },
+    .process_fills
+    = { 0xffa033, 0x3579d8, 0x3fbf6a, 0x9c2c88, 0xfbf58a, 0x92ddff, 0x80541c, 0xa4a9b2 },
+    .process_outlines
+    = { 0xffa033, 0x5f97f5, 0x4cdf7a, 0xd873c6, 0xfbf58a, 0x8fe6ff, 0xb58c58, 0xb8bcc4 },
   },
   {
     .kind = QUO_THEME_HIGH_CONTRAST,
@@ -114,6 +130,10 @@ static const ThemeData theme_data[QUO_N_THEMES] = {
     },
     .tints = { 0x7f4d03, 0x0004fc, 0x7624ce, 0x046634, 0x1c1300,
                0x053e46, 0x8c1778, 0x06007b, 0x2f3a00, 0x114da6 },
+    .process_fills
+    = { 0xf08c19, 0x0a57aa, 0x22ac56, 0x841870, 0xffe66d, 0x66c4fb, 0x5a3a14, 0xb8bcc4 },
+    .process_outlines
+    = { 0x953e00, 0x0a4c95, 0x006725, 0x701560, 0x615a00, 0x0d5d89, 0x462c0e, 0x525962 },
   },
   {
     .kind = QUO_THEME_HIGH_CONTRAST_DARK,
@@ -134,6 +154,10 @@ static const ThemeData theme_data[QUO_N_THEMES] = {
     },
     .tints = { 0xf0a003, 0x6995ff, 0xb583c9, 0x3bf17f, 0xbf9b50,
                0x10c1ba, 0xfe39f3, 0xb4c0ff, 0xdcff31, 0x98edff },
+    .process_fills
+    = { 0xffa033, 0x5c94f9, 0x40bf6a, 0x972684, 0xfbf58a, 0x8fdcff, 0x795017, 0xa4a9b2 },
+    .process_outlines
+    = { 0xffa033, 0x5f97f5, 0x4cdf7a, 0xd873c6, 0xfbf58a, 0x8fe6ff, 0xb98e5a, 0xb8bcc4 },
   },
 };
 
@@ -187,6 +211,7 @@ static const struct
   [QUO_STYLE_SOLID] = { ROLE_MUTED, ROLE_SOFT, 1.4, QUO_DASH_SOLID },
   [QUO_STYLE_ROUND] = { ROLE_MUTED, ROLE_SURFACE, 1.4, QUO_DASH_SOLID },
   [QUO_STYLE_VALUE] = { ROLE_MUTED, ROLE_SURFACE, 1.4, QUO_DASH_SOLID },
+  [QUO_STYLE_PROCESS] = { ROLE_OUTLINE, ROLE_SURFACE, 1, QUO_DASH_SOLID },
 };
 
 static QuoColor
@@ -303,9 +328,10 @@ build_theme (QuoTheme        *self,
                                ? color_from_rgb (data->roles[ROLE_TEXT])
                                : make_readable (self, ink);
     }
-  for (guint i = 0; i < QUO_N_TINTS; i++)
+  for (guint i = 0; i < N_SLOTS; i++)
     {
-      self->tints[i] = color_from_rgb (data->tints[i]);
+      self->tints[i] = color_from_rgb (i < QUO_N_TINTS ? data->tints[i]
+                                                       : data->process_outlines[i - QUO_N_TINTS]);
       self->tint_texts[i] = make_readable (self, self->tints[i]);
     }
 }
@@ -393,6 +419,26 @@ quo_theme_get_rule (const QuoTheme *self,
   return &self->rules[style];
 }
 
+static guint
+find_slot (guint tint)
+{
+  return quo_tint_is_of_process (tint) ? QUO_N_TINTS + tint - QUO_FIRST_PROCESS_TINT
+                                       : (tint - 1) % QUO_N_TINTS;
+}
+
+static QuoColor
+get_process_fill (const QuoTheme *self,
+                  guint           tint)
+{
+  return color_from_rgb (self->data->process_fills[tint - QUO_FIRST_PROCESS_TINT]);
+}
+
+static QuoColor
+get_text_on (QuoColor fill)
+{
+  return color_from_rgb (luminance (fill) > 0.18 ? 0x000000 : 0xffffff);
+}
+
 /**
  * quo_theme_get_tint:
  * @tint: 1 or more; past QUO_N_TINTS it wraps around
@@ -406,7 +452,7 @@ quo_theme_get_tint (const QuoTheme *self,
   QuoColor none = { 0 };
   g_return_val_if_fail (self != NULL && tint > 0, none);
 
-  return self->tints[(tint - 1) % QUO_N_TINTS];
+  return self->tints[find_slot (tint)];
 }
 
 /* Lightness changes in one direction only, so that the order of rounds needs no hue. */
@@ -459,7 +505,7 @@ quo_theme_get_ink (const QuoTheme *self,
   if (tint != 0 && style == QUO_STYLE_VALUE)
     return get_value_fill (self, tint);
   if (tint != 0 && style == QUO_STYLE_SOLID)
-    return self->tint_texts[(tint - 1) % QUO_N_TINTS];
+    return self->tint_texts[find_slot (tint)];
 
   return tint != 0 ? quo_theme_get_tint (self, tint) : self->rules[style].ink;
 }
@@ -481,9 +527,11 @@ quo_theme_get_text (const QuoTheme *self,
   g_return_val_if_fail (self != NULL && style < QUO_N_STYLES, none);
 
   if (tint != 0 && style == QUO_STYLE_VALUE)
-    return color_from_rgb (luminance (get_value_fill (self, tint)) > 0.2 ? 0x000000 : 0xffffff);
+    return get_text_on (get_value_fill (self, tint));
+  if (style == QUO_STYLE_PROCESS && quo_tint_is_of_process (tint))
+    return get_text_on (get_process_fill (self, tint));
 
-  return tint != 0 ? self->tint_texts[(tint - 1) % QUO_N_TINTS]
+  return tint != 0 ? self->tint_texts[find_slot (tint)]
                    : self->style_texts[style];
 }
 
@@ -501,6 +549,8 @@ quo_theme_get_soft (const QuoTheme *self,
   QuoColor none = { 0 };
   g_return_val_if_fail (self != NULL && style < QUO_N_STYLES, none);
 
+  if (style == QUO_STYLE_PROCESS && quo_tint_is_of_process (tint))
+    return get_process_fill (self, tint);
   return mix (tint != 0 ? quo_theme_get_tint (self, tint) : self->rules[style].ink,
               color_from_rgb (self->data->roles[ROLE_SURFACE]),
               self->data->softness);

@@ -26,7 +26,7 @@ quo_track_message (const QuoTrack *self, const QuoFlight *flight)
                                             quo_track_problem (self, flight->send));
 
   if (self->has_origins && flight->from < quo_trace_n_nodes (self->trace))
-    mark.ink.tint = quo_origin_tint (flight->from);
+    mark.ink.tint = quo_process_tint (flight->from);
   mark.ink.id = quo_thing_id (QUO_THING_EVENT, flight->send);
   mark.ink.is_strong = self->is_strong != NULL && self->is_strong (self->data, flight->send);
   mark.bend = flight->is_copy && flight->from != flight->to ? COPY_BEND : 0;

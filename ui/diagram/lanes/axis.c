@@ -64,6 +64,20 @@ is_named (const QuoTrack *self, const QuoTick *tick)
          && (!self->view->content.hides_future || tick->time <= self->view->interaction.time);
 }
 
+/* Whether @tick would stand over an event of another time. */
+static gboolean
+is_ambiguous (const QuoTrack *self, const GArray *ticks, const QuoTick *tick)
+{
+  const QuoTick *begin = (gconstpointer) ticks->data, *end = begin + ticks->len, *near = tick;
+
+  while (near > begin && tick->at - near[-1].at < self->tick_clearance)
+    near--;
+  for (; near < end && near->at - tick->at < self->tick_clearance; near++)
+    if (near->time != tick->time)
+      return TRUE;
+  return FALSE;
+}
+
 /* Draws the breaks, and returns the ticks that have room. Those of actions and after breaks are
  * preferred. */
 static GArray *
@@ -91,6 +105,7 @@ choose (QuoTrack *self, double axis, const GArray *ticks)
                         fmax ((before.at + tick->at) / 2, tick->at - 0.6 * room));
       before = *tick;
       if (tick->time == last.time
+          || is_ambiguous (self, ticks, tick)
           || (tick->at - last.at < room && (!is_preferred || is_last_preferred)))
         continue;
       if (tick->at - last.at < room)

@@ -60,7 +60,7 @@ node_band (const QuoTrack *self, guint node, guint32 n_events)
                                  find_data (self, node, n_events, &next));
 
   if (self->has_origins && band.kind <= QUO_LANE_THIN)
-    return (QuoBandMark){ { quo_origin_tint (node) }, QUO_LANE_IDLE };
+    return (QuoBandMark){ { quo_process_tint (node) }, QUO_LANE_IDLE };
   band.text = NULL;
   return band;
 }

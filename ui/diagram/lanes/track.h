@@ -76,6 +76,7 @@ struct _QuoTrack
   double end;       /* of the lanes */
   double lead;      /* where the initial values stand */
   double now;       /* the time shown */
+  double tick_clearance; /* a time is not named if another stands this near; or 0 */
   guint32 from, to; /* the events in sight */
   guint32 first;    /* of earlier events, only the resulting state is drawn */
   guint32 n_known;  /* the events that may be revealed */

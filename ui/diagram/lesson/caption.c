@@ -74,7 +74,7 @@ is_down (QuoBeatState *beat, guint node)
 /* Gives @chip the tint of the item that has its value, if that is not a client's tint. With
  * @terms, the items are log cells. */
 static gboolean
-match_item (QuoChip *chip, const QuoItems *items, const QuoPalette *terms)
+match_item (QuoTrace *trace, QuoChip *chip, const QuoItems *items, const QuoPalette *terms)
 {
   for (const QuoItem *item = items->at; item < items->at + items->n; item++)
     {
@@ -83,7 +83,7 @@ match_item (QuoChip *chip, const QuoItems *items, const QuoPalette *terms)
       if (terms != NULL && item->term > 0)
         chip->tint = quo_palette_term_tint (terms, item->term);
       else if (chip->tint == 0 && item->origin >= 0)
-        chip->tint = quo_origin_tint ((guint) item->origin);
+        chip->tint = quo_origin_tint (trace, (guint) item->origin);
       return TRUE;
     }
   return FALSE;
@@ -106,12 +106,12 @@ match_cards (QuoBeatState *beat, QuoChip *chip, QuoTime time)
       QuoDatum datum;
 
       quo_cards_read (cards, node, &card);
-      if (match_item (chip, &card.log, terms) || match_item (chip, &card.held, NULL))
+      if (match_item (beat->all->trace, chip, &card.log, terms) || match_item (beat->all->trace, chip, &card.held, NULL))
         return TRUE;
       for (guint i = 0; chip->tint == 0 && i < QUO_ITEMS_MAX && keys[i] != NULL; i++)
         {
           quo_cards_read_key (cards, node, keys[i], &datum);
-          match_item (chip, &datum.values, NULL);
+          match_item (beat->all->trace, chip, &datum.values, NULL);
         }
     }
   return chip->tint != 0;
@@ -153,7 +153,7 @@ quo_lesson_caption_chip (QuoLessonBeat *beat, const QuoTextSpan *span, const cha
   if (span->kind == QUO_TEXT_SPAN_VALUE)
     return make_value_chip (state, name);
   if (span->kind == QUO_TEXT_SPAN_NODE)
-    return (QuoChip){ QUO_CHIP_NODE, name, .tint = has_tinted_lanes ? quo_origin_tint (index) : 0,
+    return (QuoChip){ QUO_CHIP_NODE, name, .tint = has_tinted_lanes ? quo_process_tint (index) : 0,
                       .is_dashed = index < n_nodes && is_down (state, index) };
   if (span->kind == QUO_TEXT_SPAN_CLIENT)
     return (QuoChip){ QUO_CHIP_PERSON, name,

@@ -62,7 +62,7 @@ find_tint (QuoDeck *self, const QuoItem *item)
   guint tint = quo_writers_text_tint (self->network->writers, item->key != NULL ? item->key : "",
                                       item->value != NULL ? item->value : "");
 
-  return tint == 0 && (guint) item->origin < self->n_nodes ? quo_origin_tint ((guint) item->origin)
+  return tint == 0 && (guint) item->origin < self->n_nodes ? quo_origin_tint (self->network->trace, (guint) item->origin)
                                                            : tint;
 }
 

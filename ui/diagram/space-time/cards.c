@@ -288,7 +288,7 @@ draw_concurrency (QuoSpaceFrame *frame, QuoBox card)
 
       quo_glyph_text (frame->scene,
                       QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_STRONG,
-                               .tint = quo_space_process_tint (pair[i].node)),
+                               .tint = quo_process_tint (pair[i].node)),
                       left, y, i == 0 ? later : earlier);
       write_note (frame, card, QUO_STYLE_TEXT_MUTED,
                   quo_glyph_point (write_vector (frame, left + indent, y, pair[i].after), y), lead);

@@ -20,10 +20,12 @@
 #define SPACING_MANY        14.0
 #define SPACING_CROWD       9.0
 #define SPACING_CELLS       140.0
+#define SPACING_CROWDED     92.0 /* without vectors on arrows */
 #define SPACING_CELLS_LEAST 58.0
 #define CELLS_ROOM          66.0 /* above the first lane and below the last, for cells */
 #define CELLS_ROOM_LEAST    44.0
 #define LANES_FEW           16
+#define LANES_LEAST         6 /* that an excerpt may have, however low it is */
 #define LANES_LABELLED      24 /* the most in an excerpt */
 
 static double
@@ -76,7 +78,7 @@ quo_space_lanes_max (QuoSpaceTime *self, const QuoView *view)
 
   if (view->viewport.height <= 0)
     return LANES_LABELLED;
-  return CLAMP ((guint) (room / SPACING_LABELLED + 1.01), QUO_SPACE_CELLS_MAX, LANES_LABELLED);
+  return CLAMP ((guint) (room / SPACING_LABELLED + 1.01), MAX (LANES_LEAST, self->n_cells), LANES_LABELLED);
 }
 
 /* As high as there is room for, but never so low that lanes run together. */
@@ -87,7 +89,7 @@ lane_spacing (QuoSpaceTime *self, const QuoView *view, const QuoSpaceExcerpt *ex
   double least = n <= LANES_FEW ? SPACING_LEAST : n <= 100 ? SPACING_MANY : SPACING_CROWD;
 
   if (self->n_cells > 0 && (view->viewport.height <= 0 || n == 1))
-    return SPACING_CELLS + self->chips->breadth;
+    return (quo_space_is_crowded (self) ? SPACING_CROWDED : SPACING_CELLS) + self->chips->breadth;
   if (self->n_cells > 0)
     least = SPACING_CELLS_LEAST;
   if (view->viewport.height <= 0 || n == 1)
@@ -254,7 +256,9 @@ begin_track (QuoSpaceFrame *frame)
     .n_known = frame->excerpt != NULL ? frame->to : n_known,
     .roles = quo_track_roles (self->trace, view),
     .has_labels = !frame->is_dense,
-    .hides_vectors = (self->hidden & QUO_FIGURE_VECTORS) != 0,
+    .hides_vectors = (self->hidden & QUO_FIGURE_VECTORS) != 0 || frame->has_cells
+                     || quo_space_is_crowded (self),
+    .tick_clearance = frame->has_discs ? quo_space_disc (frame) : QUO_SPACE_DOT,
     .has_chips
     = quo_space_has_chips (self, view, rows) && self->chips->breadth + 8 < frame->spacing,
     .has_origins = frame->has_colors,

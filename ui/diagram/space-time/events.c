@@ -299,8 +299,7 @@ point_pen (const QuoSpaceFrame *frame,
   };
 
   if (frame->selected == QUO_NO_EVENT && frame->has_colors && node < frame->self->n_cells)
-    return (QuoPen) { .style = QUO_STYLE_SOLID, .tint = quo_space_process_tint (node),
-                      .paint = QUO_PAINT_FILL };
+    return quo_space_process_pen (node);
 
   return (QuoPen) { .style = styles[place],
                     .paint = frame->selected != QUO_NO_EVENT && place == QUO_CONE_CONCURRENT
@@ -318,9 +317,9 @@ step_pen (const QuoSpaceFrame *frame,
                        ? place == QUO_CONE_PAST || place == QUO_CONE_SELF
                        : !quo_space_is_context (frame, point->first, point->last);
 
-  return (QuoPen) { .style = is_filled ? QUO_STYLE_SOLID : QUO_STYLE_EVENT,
-                    .paint = is_filled ? QUO_PAINT_FILL : QUO_PAINT_AUTO,
-                    .tint = quo_space_process_tint (node), .width = 1.4F };
+  if (is_filled)
+    return quo_space_process_pen (node);
+  return (QuoPen) { .style = QUO_STYLE_EVENT, .tint = quo_process_tint (node), .width = 1.4F };
 }
 
 /* Writes the physical clock beside @event, if a lesson asks for that part. */
@@ -407,7 +406,8 @@ draw_point (QuoSpaceFrame       *frame,
   if (name != NULL)
     quo_glyph_text (frame->scene,
                     QUO_PEN (.style = pen.paint == QUO_PAINT_FILL ? QUO_STYLE_INVERSE
-                                                                  : QUO_STYLE_TEXT,
+                                      : pen.style == QUO_STYLE_PROCESS ? pen.style : QUO_STYLE_TEXT,
+                             .tint = pen.style == QUO_STYLE_PROCESS ? pen.tint : 0,
                              .font = r > QUO_SPACE_DISC ? QUO_FONT_STRONG : QUO_FONT_SMALL_STRONG,
                              .align = QUO_ALIGN_MIDDLE, .id = pen.id, .title = title),
                     x, y, name);

@@ -11,6 +11,7 @@
 #include "base/each.h"
 #include "base/gettext.h"
 #include "diagram/shared/moment.h"
+#include "sim/contents.h"
 #include "sim/lookup.h"
 
 #include <math.h>
@@ -140,6 +141,12 @@ measure (const Survey *survey, guint32 index)
       text = quo_space_wrap (self, note->str);
       if (self->labels_senders)
         item.note = text_width (self, text) / 2 + 4;
+      else if (item.stamp > 0 && quo_space_is_crowded (self))
+        {
+          g_autofree char *name = quo_message_name (self->trace, index);
+
+          item.label = text_width (self, name);
+        }
       else
         item.label = text_width (self, text) + (item.stamp > 0 ? 7.0 * self->n_cells : 0);
     }

@@ -43,16 +43,14 @@ draw_badge (QuoSpaceFrame *frame,
 {
   double width = MAX (quo_glyph_width (frame->scene, QUO_FONT_STRONG, name) + 10, 24);
   double x = frame->lanes->gutter - 5 - width;
+  QuoPen pen = quo_space_process_pen (node);
   char buffer[32];
 
   quo_scene_begin_group (frame->scene, QUO_STYLE_NODE, quo_thing_id (QUO_THING_PARTICIPANT, node),
                          quo_trace_label (frame->self->trace, node, buffer));
-  quo_scene_add_rectangle (frame->scene,
-                           QUO_PEN (.style = QUO_STYLE_SOLID, .paint = QUO_PAINT_FILL,
-                                    .tint = quo_space_process_tint (node)),
-                           x, y - 12, width, 24, 12);
+  quo_scene_add_rectangle (frame->scene, &pen, x, y - 12, width, 24, 12);
   quo_glyph_text (frame->scene,
-                  QUO_PEN (.style = QUO_STYLE_INVERSE, .font = QUO_FONT_STRONG,
+                  QUO_PEN (.style = pen.style, .tint = pen.tint, .font = QUO_FONT_STRONG,
                            .align = QUO_ALIGN_MIDDLE),
                   x + width / 2, y, name);
   quo_scene_end_group (frame->scene);

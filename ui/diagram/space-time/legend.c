@@ -134,7 +134,8 @@ add_cell_entries (QuoSpaceFrame *frame,
     }
 }
 
-/* Names the process of each cell, if the line has room to spare; moves x behind it. */
+/* Shows the process of each cell, by its name if the line has room to spare, and else by its colour
+ * alone. Moves x behind it. */
 static void
 add_order_entry (QuoSpaceFrame *frame,
                  double        *x,
@@ -142,27 +143,30 @@ add_order_entry (QuoSpaceFrame *frame,
 {
   QuoSpaceTime *self = frame->self;
   const char *text = _("one entry per process");
-  QuoPen pen = { .style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL };
-  double total = quo_glyph_width (frame->scene, pen.font, text);
+  double total = quo_glyph_width (frame->scene, QUO_FONT_SMALL, text);
   char buffer[32];
 
-  for (guint i = 0; i < self->n_cells; i++)
-    total += quo_glyph_width (frame->scene, pen.font, quo_trace_label (self->trace, i, buffer)) + 10;
-  if (total > frame->view->viewport.width / 4)
+  if (*x + total + 14 * self->n_cells > frame->view->viewport.width / 2)
     return;
   for (guint i = 0; i < self->n_cells; i++)
+    total += quo_glyph_width (frame->scene, QUO_FONT_SMALL_STRONG,
+                              quo_trace_label (self->trace, i, buffer)) + 10;
+  for (guint i = 0; i < self->n_cells; i++)
     {
-      const char *name = quo_trace_label (self->trace, i, buffer);
-      double width = quo_glyph_width (frame->scene, pen.font, name) + 8;
+      const char *name
+        = total <= frame->view->viewport.width / 2 ? quo_trace_label (self->trace, i, buffer) : "";
+      double width = MAX (quo_glyph_width (frame->scene, QUO_FONT_SMALL_STRONG, name) + 8, 12);
+      QuoPen pen = quo_space_process_pen (i);
 
-      pen.tint = quo_space_process_tint (i);
-      quo_scene_add_rectangle (frame->scene, QUO_PEN (.style = QUO_STYLE_PANEL), *x, y - 8, width,
-                               16, 4);
-      quo_glyph_text (frame->scene, &pen, *x + 4, y, name);
+      quo_scene_add_rectangle (frame->scene, &pen, *x, y - 8, width, 16, 4);
+      quo_glyph_text (frame->scene, QUO_PEN (.style = pen.style, .tint = pen.tint,
+                                             .font = QUO_FONT_SMALL_STRONG, .align = QUO_ALIGN_MIDDLE),
+                      *x + width / 2, y, name);
       *x += width + 2;
     }
-  pen = (QuoPen) { .style = QUO_STYLE_TEXT_MUTED, .font = pen.font };
-  *x += 4 + GAP + quo_glyph_text (frame->scene, &pen, *x + 4, y, text);
+  *x += 4 + GAP + quo_glyph_text (frame->scene,
+                                  QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL),
+                                  *x + 4, y, text);
 }
 
 static void
@@ -181,7 +185,7 @@ draw_legend (QuoSpaceFrame *frame,
                  _("causal future"), &x, y);
       add_entry (frame, QUO_PEN (.style = QUO_STYLE_EVENT), _("concurrent"), &x, y);
     }
-  if (frame->has_cells && quo_space_cards_height (frame->self, frame->view) > 0)
+  if (frame->has_cells)
     add_order_entry (frame, &x, y);
   if (frame->has_colors)
     add_cell_entries (frame, &x, y);

@@ -5,6 +5,8 @@
 #include "diagram/space-time/space-time-private.h"
 
 #include "base/each.h"
+#include "diagram/lanes/message-words.h"
+#include "sim/contents.h"
 
 #include <math.h>
 
@@ -133,19 +135,31 @@ label_sender (QuoSpaceFrame *frame, const QuoArrow *arrow)
                      0);
 }
 
-/* Draws the vectors that messages carry, on their arrows, in the room that events have left. Any
- * other message gets a label beside its arrow. */
+/* Whether the label of @arrow would have only a vector, which its sender's stamp shows too. */
+static gboolean
+is_bare_vector (const QuoSpaceFrame *frame, const QuoArrow *arrow)
+{
+  QuoSpaceTime *self = frame->self;
+  g_autofree char *name = quo_message_name (self->trace, arrow->flight.send);
+  g_autofree char *fate = quo_message_fate (self->index, &arrow->flight, TRUE);
+
+  return frame->track.hides_vectors && (self->hidden & QUO_FIGURE_VECTORS) == 0 && *name == '\0'
+         && *fate == '\0';
+}
+
+/* Draws the vectors that the messages of a few processes carry, on their arrows, in the room that
+ * events have left. Any other message gets a label beside its arrow. */
 void
 quo_space_label_messages (QuoSpaceFrame *frame)
 {
   quo_each (const QuoArrow, arrow, frame->self->arrows)
     {
-      if (frame->has_discs && !arrow->is_faint && !arrow->flight.is_copy
+      if (frame->has_discs && !quo_space_is_crowded (frame->self) && !arrow->is_faint && !arrow->flight.is_copy
           && arrow->mark.tip != QUO_TIP_LOSS && quo_space_draw_pill (frame, arrow))
         continue;
       if (frame->self->labels_senders && frame->excerpt != NULL)
         label_sender (frame, arrow);
-      else
+      else if (!is_bare_vector (frame, arrow))
         quo_track_name_arrow (&frame->track, arrow);
     }
   quo_track_label_messages (&frame->track);

@@ -7,6 +7,7 @@
 #include "diagram/shared/glyphs.h"
 #include "diagram/shared/held-value.h"
 #include "diagram/shared/labels.h"
+#include "diagram/shared/origin.h"
 #include "diagram/shared/rows.h"
 #include "diagram/shared/staging.h"
 #include "diagram/shared/writers.h"
@@ -28,7 +29,9 @@ G_BEGIN_DECLS
 /* And more than this are not even looked at one by one. */
 #define QUO_SPACE_SCAN_MAX   60000
 /* The vector clocks of up to this many processes are drawn as cells. */
-#define QUO_SPACE_CELLS_MAX 6
+#define QUO_SPACE_CELLS_MAX QUO_N_PROCESS_TINTS
+/* Among more, cells are narrow, and arrows do not repeat the vectors of their senders. */
+#define QUO_SPACE_PROCESSES_FEW 4
 /* The size of a cell, and the radius of an event that has cells, px. */
 #define QUO_SPACE_CELL 20.0
 #define QUO_SPACE_DISC 13.0
@@ -193,6 +196,19 @@ typedef struct
   double            now;       /* where a hidden future begins, view px; or G_MAXDOUBLE */
 } QuoSpaceFrame;
 
+/* Fills a shape with the colour of a process. A text on it has the same style and tint. */
+static inline QuoPen
+quo_space_process_pen (guint node)
+{
+  return (QuoPen) { .style = QUO_STYLE_PROCESS, .tint = quo_process_tint (node), .paint = QUO_PAINT_SOFT };
+}
+
+static inline gboolean
+quo_space_is_crowded (const QuoSpaceTime *self)
+{
+  return quo_stamps_are_own (self->stamps) && quo_trace_n_nodes (self->trace) > QUO_SPACE_PROCESSES_FEW;
+}
+
 /* Returns by how many px cells and discs exceed their usual sizes. A few processes have the room. */
 static inline double
 quo_space_growth (const QuoSpaceFrame *frame)
@@ -313,7 +329,6 @@ void quo_space_invalidate_step (QuoSpaceTime *self);
 /* vectors.c */
 gboolean       quo_space_is_tick            (QuoSpaceTime         *self,
                                              guint32               event);
-guint          quo_space_process_tint       (guint                 node);
 QuoSpaceVector quo_space_vector             (QuoSpaceTime         *self,
                                              guint32               event);
 QuoSpaceVector quo_space_vector_plain       (const gint64         *counts);

@@ -6,7 +6,6 @@
 #include "diagram/space-time/space-time-private.h"
 
 #include "diagram/lanes/message-words.h"
-#include "diagram/shared/origin.h"
 #include "scene/words.h"
 #include "sim/contents.h"
 #include <math.h>
@@ -15,16 +14,10 @@
 #define CELL_GAP        2.0
 #define VECTOR_GAP      7.0F
 #define SMALL_CELL      16.0
+#define NARROW_SHARE    0.75 /* of its height: the width of a cell among many */
 #define NAME_WIDTH      220.0
 #define CACHED_MAX      50000
 #define NAME_LENGTH_MAX 1 /* of a process whose events are named after it */
-
-/* No process has the dark blue of the causal past or the red of a fault. */
-guint
-quo_space_process_tint (guint node)
-{
-  return quo_origin_tint (node % QUO_SPACE_CELLS_MAX);
-}
 
 static void
 read_clock (QuoSpaceTime *self, guint node, guint32 n_events, gint64 *ret_counts)
@@ -155,7 +148,7 @@ cell_width (QuoSpaceTime *self, gint64 count, double size)
   char text[24];
 
   g_snprintf (text, sizeof text, "%" G_GINT64_FORMAT, count);
-  return MAX (size,
+  return MAX (quo_space_is_crowded (self) ? NARROW_SHARE * size : size,
               ceil (quo_metrics_get_width (self->metrics, cell_font (size, TRUE), 0, text)) + 5);
 }
 
@@ -181,27 +174,24 @@ quo_space_draw_cells (QuoSpaceFrame *frame,
   for (guint i = 0; i < frame->self->n_cells; i++)
     {
       double width = cell_width (frame->self, vector->after[i], size);
-      guint tint = quo_space_process_tint (i);
+      guint tint = quo_process_tint (i);
       QuoPen pen = { .style = QUO_STYLE_PANEL };
-      QuoPen text = { .style = QUO_STYLE_TEXT,
-                      .tint = tint,
-                      .font = cell_font (size, FALSE),
-                      .align = QUO_ALIGN_MIDDLE };
+      QuoPen text = { .style = QUO_STYLE_TEXT_MUTED, .align = QUO_ALIGN_MIDDLE };
+      gboolean is_raised = vector->after[i] > vector->before[i];
       char number[24];
 
-      if (vector->after[i] > vector->before[i])
+      if (is_raised && i == vector->node)
         {
-          pen = (QuoPen){ .style = QUO_STYLE_SOLID,
-                          .tint = tint,
-                          .width = 1.8F,
-                          .paint = i == vector->node ? QUO_PAINT_FILL : QUO_PAINT_SOFT };
-          text.font = cell_font (size, TRUE);
+          pen = quo_space_process_pen (i);
+          text.style = pen.style;
+          text.tint = tint;
         }
-      if (pen.paint == QUO_PAINT_FILL)
+      else if (is_raised)
         {
-          text.style = QUO_STYLE_INVERSE;
-          text.tint = 0;
+          pen = (QuoPen){ .style = QUO_STYLE_EVENT, .tint = tint, .paint = QUO_PAINT_SOFT };
+          text.style = QUO_STYLE_TEXT;
         }
+      text.font = cell_font (size, is_raised);
       g_snprintf (number, sizeof number, "%" G_GINT64_FORMAT, vector->after[i]);
       quo_scene_add_rectangle (frame->scene, &pen, x, y - size / 2, width, size, 4);
       quo_glyph_text (frame->scene, &text, x + width / 2, y, number);
@@ -372,7 +362,7 @@ draw_pill (QuoSpaceFrame *frame,
                              quo_thing_id (QUO_THING_EVENT, arrow->flight.send), NULL);
       quo_glyph_rectangle (frame->scene,
                            QUO_PEN (.style = QUO_STYLE_MESSAGE, .width = 1,
-                                    .tint = quo_space_process_tint (sender)),
+                                    .tint = quo_process_tint (sender)),
                            box, 7);
 
       guint first = quo_scene_get_n_items (frame->scene);

@@ -41,7 +41,7 @@ find_dot_tint (QuoTrace *trace, gint64 dot)
       g_autofree char *prefix = g_strconcat (quo_trace_label (trace, node, buffer), ":", NULL);
 
       if (g_str_has_prefix (quo_trace_name (trace, dot), prefix))
-        return quo_space_process_tint (node);
+        return quo_process_tint (node);
     }
   return QUO_TINT_NEUTRAL;
 }
@@ -100,7 +100,7 @@ describe_version (QuoSpaceTime *self, const Fields *fields, guint32 event)
 
       g_string_printf (text, "%s:%" G_GINT64_FORMAT,
                        quo_trace_label (self->trace, (guint) key, buffer), row[1]);
-      add_value (self, row[0], quo_space_process_tint ((guint) key), has_dots ? text->str : NULL,
+      add_value (self, row[0], quo_process_tint ((guint) key), has_dots ? text->str : NULL,
                  marks);
     }
   return marks;
