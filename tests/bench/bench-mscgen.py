@@ -12,21 +12,41 @@ from pathlib import Path
 import usage
 
 N_RUNS = 15
-N_MESSAGES = 2000
 PARTICIPANTS = ['client', 'gateway', 'orders', 'payments', 'database']
-RATIO_MAX = 1.0
+# By the number of messages.
+RATIOS_MAX = {2000: 1.0, 20000: 1.5}
 SKIPPED = 77
 
 
-def write_diagrams(directory):
+def write_diagrams(directory, n_messages):
     """Writes the same messages in both notations."""
     generator = random.Random(1)
-    messages = [(*generator.sample(PARTICIPANTS, 2), f'request {i}') for i in range(N_MESSAGES)]
+    messages = [(*generator.sample(PARTICIPANTS, 2), f'request {i}') for i in range(n_messages)]
     (directory / 'in.mmd').write_text(
         'sequenceDiagram\n' + ''.join(f'{a}->>{b}: {text}\n' for a, b, text in messages))
     (directory / 'in.msc').write_text(
         f'msc {{ {", ".join(PARTICIPANTS)};\n'
         + ''.join(f'{a}->{b} [label="{text}"];\n' for a, b, text in messages) + '}\n')
+
+
+def compare(cli, n_messages):
+    """Returns the ratio of the CPU times."""
+    with tempfile.TemporaryDirectory() as name:
+        directory = Path(name)
+        write_diagrams(directory, n_messages)
+        ours, theirs = usage.lowest(
+            [[cli, 'export', 'in.mmd', '--view', 'sequence', '--all', '-o', 'quorate.svg'],
+             ['mscgen', '-T', 'svg', '-o', 'mscgen.svg', 'in.msc']], N_RUNS, cwd=directory)
+        if ours.status != 0 or theirs.status != 0:
+            sys.exit('a command failed')
+        for output in 'quorate.svg', 'mscgen.svg':
+            text = (directory / output).read_text()
+            if not all(f'request {i}' in text for i in range(0, n_messages, 37)):
+                sys.exit(f'{output} lacks a label')
+    ratio = ours.seconds / theirs.seconds
+    print(f'{n_messages} messages: quorate-cli {ours.seconds * 1e3:.1f} ms, '
+          f'mscgen {theirs.seconds * 1e3:.1f} ms, ratio {ratio:.2f}')
+    return ratio
 
 
 def main():
@@ -36,22 +56,9 @@ def main():
     if shutil.which('mscgen') is None:
         print('mscgen is not installed')
         return SKIPPED
-    with tempfile.TemporaryDirectory() as name:
-        directory = Path(name)
-        write_diagrams(directory)
-        ours, theirs = usage.lowest(
-            [[cli, 'export', 'in.mmd', '--view', 'sequence', '--all', '-o', 'quorate.svg'],
-             ['mscgen', '-T', 'svg', '-o', 'mscgen.svg', 'in.msc']], N_RUNS, cwd=directory)
-        if ours.status != 0 or theirs.status != 0:
-            return 'a command failed'
-        for output in 'quorate.svg', 'mscgen.svg':
-            text = (directory / output).read_text()
-            if not all(f'request {i}' in text for i in range(0, N_MESSAGES, 37)):
-                return f'{output} lacks a label'
-    ratio = ours.seconds / theirs.seconds
-    print(f'{N_MESSAGES} messages: quorate-cli {ours.seconds * 1e3:.1f} ms, '
-          f'mscgen {theirs.seconds * 1e3:.1f} ms, ratio {ratio:.2f}')
-    return 0 if ratio <= RATIO_MAX else f'the ratio exceeds {RATIO_MAX}'
+    failures = [f'the ratio for {n} messages exceeds {most}'
+                for n, most in RATIOS_MAX.items() if compare(cli, n) > most]
+    return '\n'.join(failures) or 0
 
 
 if __name__ == '__main__':

@@ -20,6 +20,30 @@
 /* A longer run is not searched for a second transaction, and its labels keep their numbers. */
 #define SEARCHED_EVENTS_MAX 400
 
+/* A picture keeps so many characters of an event's text in a log, and at least half of them if it
+ * ends at a word. */
+#define LOG_TEXT_MAX 32
+
+/* Cuts the @text of an event in a log to its beginning, unless @view is a pane or draws everything. */
+void
+quo_log_text_abridge (const QuoView *view, GString *text)
+{
+  if (!view->content.is_picture || view->content.lowest == QUO_LEVEL_ROUTINE
+      || g_utf8_strlen (text->str, -1) <= LOG_TEXT_MAX + 2)
+    return;
+
+  const char *half = g_utf8_offset_to_pointer (text->str, LOG_TEXT_MAX / 2);
+  const char *end = g_utf8_offset_to_pointer (half, LOG_TEXT_MAX / 2), *space = end;
+
+  while (space > half && !g_ascii_isspace (*space))
+    space--;
+  end = g_ascii_isspace (*space) ? space : end;
+  while (end > half && strchr (" ,;:(", end[-1]) != NULL)
+    end--;
+  g_string_truncate (text, (gsize) (end - text->str));
+  g_string_append (text, " …");
+}
+
 /* The texts of an imported trace and of a program are their authors'. */
 static gboolean
 is_authored (QuoTrace *trace)

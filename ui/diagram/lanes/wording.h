@@ -19,6 +19,8 @@ typedef struct
 gboolean quo_note_restates (QuoTrace *trace, guint32 note, QuoInstantMarks marks);
 gboolean quo_chips_show_contents (const QuoChips *chips, guint32 delivery);
 
+void quo_log_text_abridge (const QuoView *view, GString *text);
+
 gboolean quo_track_is_restated (const QuoTrack *self, guint32 event);
 gboolean quo_track_shorten_label (const QuoTrack *self,
                                   const QuoFlight *flight,

@@ -220,10 +220,15 @@ quo_sequence_event_label (QuoSequenceFrame *frame,
 
   g_autoptr(GString) text = quo_sequence_event_text (frame->self, &event);
 
+  /* Every event of a log has a text, so none of them stands out. */
+  gboolean is_logged = quo_sequence_labels_senders (frame->self);
+
+  if (is_logged && event.kind != QUO_EVENT_INVOKE && event.kind != QUO_EVENT_RETURN)
+    quo_log_text_abridge (frame->view, text);
   *ret_label = (QuoLabel) {
     .text = g_string_chunk_insert_const (frame->track.texts, text->str),
     .style = mark.style,
-    .font = is_notable ? frame->track.strong_font : frame->track.font,
+    .font = is_notable && !is_logged ? frame->track.strong_font : frame->track.font,
     .id = quo_thing_id (QUO_THING_EVENT, index),
     .is_optional = (!is_notable && event.kind != QUO_EVENT_NOTE)
                    || !quo_track_is_subject (&frame->track, index),

@@ -4,6 +4,9 @@
 
 #include "diagram/sequence/sequence-private.h"
 
+#include "base/gettext.h"
+#include "sim/scan.h"
+
 #define WORDY_COLUMNS_MAX 12
 #define SPACING_MIN       200.0
 #define SPACING_MAX       460.0
@@ -19,6 +22,49 @@ quo_sequence_labels_senders (const QuoSequence *self)
   const QuoEvidenceInfo *info = quo_run_evidence (self->run);
 
   return info != NULL && info->options.format == QUO_EVIDENCE_SHIVIZ;
+}
+
+static gboolean
+changes_field (QuoTrace *trace, guint32 first, guint32 end, int field)
+{
+  QuoChangeReader reader;
+  QuoChange change;
+
+  for (guint32 i = first; i < end; i++)
+    {
+      quo_trace_changes (trace, i, &reader);
+      if (quo_change_reader_next_of (&reader, quo_field_bit (field), &change))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Returns "clock [2, 0, 1]" if the events from @first to before @end advance the vector clock of a
+ * log's host, or else NULL. The entries are in the order of the lifelines. */
+char *
+quo_sequence_describe_clock (QuoSequence *self, guint32 first, guint32 end)
+{
+  int field = quo_trace_index_palette (self->index)->stamp;
+  guint node = quo_trace_node (self->trace, first);
+
+  if (!quo_sequence_labels_senders (self) || field < 0 || self->n > WORDY_COLUMNS_MAX
+      || node >= quo_trace_n_nodes (self->trace) || !changes_field (self->trace, first, end, field))
+    return NULL;
+  quo_replay_seek (self->replay, end);
+
+  const QuoTable *clock = quo_replay_table (self->replay, node, (guint) field);
+  g_autoptr (GString) entries = g_string_new (NULL);
+
+  for (guint i = 0; i < self->n; i++)
+    {
+      const gint64 *entry = quo_table_get (clock, self->participant_at[i]);
+
+      if (self->participant_at[i] < quo_trace_n_nodes (self->trace))
+        g_string_append_printf (entries, "%s%" G_GINT64_FORMAT, entries->len > 0 ? ", " : "",
+                                entry != NULL ? entry[0] : 0);
+    }
+  /* Translators: a vector clock, as in “clock [2, 0, 1]”. */
+  return g_strdup_printf (_ ("clock [%s]"), entries->str);
 }
 
 /* Returns: (transfer full): the label of an event on its lifeline */

@@ -200,6 +200,34 @@ add_chips (RowComposer *self, gboolean has_symbol)
       add_chip (self, &chips[i], top);
 }
 
+/* Adds the vector clock of an event in a log, below its text. */
+static void
+add_clock (RowComposer *self, int side)
+{
+  QuoSequenceFrame *frame = self->frame;
+  const GArray *labels = self->content->labels;
+
+  if (!frame->self->is_measured || frame->track.hides_vectors)
+    return;
+
+  g_autofree char *text
+    = quo_sequence_describe_clock (frame->self, self->row->event, self->item->end);
+  QuoLabel label = { .text = text,
+                     .style = QUO_STYLE_TEXT_MUTED,
+                     .font = frame->track.font,
+                     .id = quo_thing_id (QUO_THING_EVENT, self->row->event) };
+
+  if (labels->len > 0)
+    {
+      const QuoRowLabel *above = &g_array_index (labels, QuoRowLabel, labels->len - 1);
+
+      label.id = above->label.id;
+      side = above->box.x > self->x ? 1 : -1;
+    }
+  if (text != NULL)
+    add_side_label (self, label, self->item->end, side);
+}
+
 /* Adds what the row's events put on their lifeline. Labels prefer @side, except for a timeout. */
 static void
 add_step (RowComposer *self, int side)
@@ -230,6 +258,7 @@ add_step (RowComposer *self, int side)
       quo_each (const QuoLabel, label, labels)
         add_side_label (self, *label, i + 1, side);
     }
+  add_clock (self, side);
 }
 
 /* Whether an arrow just above has the label @text for @arrow too. */

@@ -270,6 +270,7 @@ gboolean quo_sequence_is_said_by_arrow (const QuoSequence *self,
                                         const char        *text);
 GString *quo_sequence_event_text     (const QuoSequence *self,
                                       const QuoEvent    *event);
+char    *quo_sequence_describe_clock (QuoSequence *self, guint32 first, guint32 end);
 double   quo_sequence_wordy_spacing  (QuoSequence       *self);
 
 /* legend.c */

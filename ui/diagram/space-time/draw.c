@@ -95,9 +95,13 @@ lane_spacing (QuoSpaceTime *self, const QuoView *view, const QuoSpaceExcerpt *ex
   if (view->viewport.height <= 0 || n == 1)
     return n <= LANES_FEW ? SPACING + self->chips->breadth
                           : MAX (least, excerpt != NULL ? SPACING_LABELLED : SPACING_MANY);
-  least = view->content.is_overview || excerpt != NULL
-            ? 1e-3
-            : MAX (least * MIN (quo_view_zoom (view), 1), 6);
+  /* As text, the clocks of many processes would be harder to read than smaller cells. */
+  if (excerpt != NULL && self->n_cells > QUO_SPACE_PROCESSES_FEW && view->content.staging == NULL)
+    least = SPACING_CELLS_LEAST;
+  else if (view->content.is_overview || excerpt != NULL)
+    least = 1e-3;
+  else
+    least = MAX (least * MIN (quo_view_zoom (view), 1), 6);
   return CLAMP ((view->viewport.height - frame_height (self, view)) / MAX (n - 1.0, 1), least,
                 view->content.is_picture ? SPACING_PICTURE : SPACING_MAX);
 }
@@ -385,7 +389,8 @@ quo_space_draw (QuoSpaceTime *self,
                 const QuoSpaceExcerpt *excerpt,
                 QuoScene *scene)
 {
-  quo_space_hide (self, excerpt != NULL ? excerpt->hidden : view->content.hidden);
+  quo_space_hide (self, excerpt != NULL ? excerpt->hidden : view->content.hidden,
+                  excerpt != NULL && excerpt->is_projected ? &excerpt->lanes : NULL);
 
   QuoSpaceFrame frame = {
     .self = self,

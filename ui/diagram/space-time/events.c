@@ -208,6 +208,8 @@ label_note (QuoSpaceFrame       *frame,
       quo_describe_event (self->trace, &note, text);
       g_string_append (text, _(": no effect"));
     }
+  if (self->labels_senders)
+    quo_log_text_abridge (frame->view, text);
   if (name != NULL && repeats_name (self, note.node, text->str, name))
     return;
 

@@ -10,6 +10,7 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
+#include "diagram/lanes/wording.h"
 #include "diagram/shared/moment.h"
 #include "sim/contents.h"
 #include "sim/lookup.h"
@@ -19,6 +20,7 @@
 #define ITEMS_MAX      700 /* events that are measured */
 #define ITEMS_BEFORE   500 /* of those, before a problem */
 #define COLUMN_GAP     6.0
+#define DISC_GAP       14.0
 #define PAUSE_GAP      56.0
 #define POINT_GAP      30.0
 #define FAINT_GAP      12.0
@@ -28,6 +30,7 @@
 #define TIGHTEST       0.55 /* of the room that labels ask for, if the whole run then fits */
 #define LOOSEST        3.0  /* of that room; the columns share the rest evenly */
 #define STAMP_TEXT_MAX 130.0
+#define PROJECTED_MAX  8 /* hosts whose entries are written */
 #define PRELUDE_MAX    4 /* columns before the first message that are always kept */
 
 /* An event that is drawn, and the room that it needs, px. */
@@ -138,6 +141,8 @@ measure (const Survey *survey, guint32 index)
   if (event.kind == QUO_EVENT_SEND)
     {
       quo_describe_arrow (self->trace, &event, note);
+      if (self->labels_senders)
+        quo_log_text_abridge (survey->view, note);
       text = quo_space_wrap (self, note->str);
       if (self->labels_senders)
         item.note = text_width (self, text) / 2 + 4;
@@ -155,6 +160,8 @@ measure (const Survey *survey, guint32 index)
   else if (event.kind == QUO_EVENT_NOTE || quo_space_is_annotation (self, event.kind))
     {
       quo_describe_event (self->trace, &event, note);
+      if (self->labels_senders && event.kind == QUO_EVENT_NOTE)
+        quo_log_text_abridge (survey->view, note);
       text = quo_space_wrap (self, note->str);
       item.note = text_width (self, text) / 2 + 4;
     }
@@ -298,7 +305,9 @@ place (const Survey *survey, guint first, guint end, double *xs)
 {
   QuoTrace *trace = survey->self->trace;
   g_autofree Latest *latest = g_new (Latest, survey->n_all);
-  double x = -COLUMN_GAP, reach = 0;
+  /* A time on the axis must not stand over a disc of another time. */
+  gboolean has_discs = survey->self->n_cells > 0 && survey->view->content.staging == NULL;
+  double gap = has_discs ? DISC_GAP : COLUMN_GAP, x = -gap, reach = 0;
 
   for (guint i = 0; i < survey->n_all; i++)
     latest[i] = (Latest){ .x = -G_MAXFLOAT, .chips_end = -G_MAXFLOAT };
@@ -310,7 +319,7 @@ place (const Survey *survey, guint first, guint end, double *xs)
                && quo_fold_is_pause (survey->self->index, quo_trace_time (trace, from[-1].event),
                                      quo_trace_time (trace, from->event))
              ? PAUSE_GAP
-             : COLUMN_GAP;
+             : gap;
       for (const Item *item = from; item < to; item++)
         if (item->node != G_MAXUINT)
           x = fmax (fmax (x, item->chips.x), find_x (survey, item, latest, xs, first));
@@ -566,12 +575,23 @@ quo_space_excerpt_new (QuoSpaceTime *self,
   excerpt->lanes.lane_of = g_new (guint, survey.n_all);
   excerpt->lanes.participant_at = g_new (guint, survey.n_all);
   excerpt->hidden = view->content.hidden;
-  quo_space_hide (self, excerpt->hidden);
+  quo_space_hide (self, excerpt->hidden, NULL);
   list_items (&survey, from);
   if (!self->is_short && has_long_stamps (&survey))
     {
       excerpt->hidden |= QUO_FIGURE_VECTORS;
-      quo_space_hide (self, excerpt->hidden);
+      quo_space_hide (self, excerpt->hidden, NULL);
+      list_items (&survey, from);
+      /* A log keeps the entries of the few hosts that would be drawn without its clocks. */
+      lanes_max = self->labels_senders ? MIN (lanes_max, PROJECTED_MAX) : lanes_max;
+      excerpt->is_projected = self->labels_senders && survey.n_columns > 0
+                              && grow (&survey, column_of (&survey, anchor),
+                                       problem != QUO_NO_EVENT, lanes_max, columns_max, excerpt);
+    }
+  if (excerpt->is_projected)
+    {
+      excerpt->hidden = view->content.hidden;
+      quo_space_hide (self, excerpt->hidden, &excerpt->lanes);
       list_items (&survey, from);
     }
   /* A lesson may show its lanes before anything happens on them. */

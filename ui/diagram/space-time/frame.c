@@ -14,14 +14,20 @@
 #define OUTSIDE    24.0  /* px beyond the edge: where events outside an excerpt stand */
 #define WRAP_WIDTH 150.0
 
-/* Chooses the clocks that stamps omit. */
+/* Chooses the clocks that stamps omit. With a @projection, they also omit the entries of nodes that
+ * have no lane in it. */
 void
-quo_space_hide (QuoSpaceTime *self,
-                guint         hidden)
+quo_space_hide (QuoSpaceTime        *self,
+                guint                hidden,
+                const QuoSpaceLanes *projection)
 {
   hidden &= QUO_FIGURE_LAMPORT | QUO_FIGURE_VECTORS;
-  if (hidden == self->hidden)
+  if (hidden == self->hidden && projection == NULL && self->entries->len == 0)
     return;
+  g_array_set_size (self->entries, 0);
+  for (guint i = 0; projection != NULL && i < projection->n; i++)
+    if (projection->participant_at[i] < quo_trace_n_nodes (self->trace))
+      g_array_append_val (self->entries, projection->participant_at[i]);
   self->hidden = hidden;
   g_hash_table_remove_all (self->texts_of);
   g_hash_table_remove_all (self->vectors);
@@ -140,6 +146,18 @@ quo_space_is_context (const QuoSpaceFrame *frame,
   return TRUE;
 }
 
+/* Returns "[2, 0, 1]". */
+static char *
+format_entries (QuoSpaceTime *self,
+                const gint64 *counts)
+{
+  GString *text = g_string_new ("[");
+
+  quo_each (const guint, node, self->entries)
+    g_string_append_printf (text, "%s%" G_GINT64_FORMAT, text->len > 1 ? ", " : "", counts[*node]);
+  return g_string_free (g_string_append_c (text, ']'), FALSE);
+}
+
 /**
  * quo_space_stamp_text:
  *
@@ -163,7 +181,8 @@ quo_space_stamp_text (QuoSpaceTime *self,
     }
   g_autofree char *vector = NULL;
   if ((self->hidden & QUO_FIGURE_VECTORS) == 0 && quo_stamps_get (self->stamps, event, counts))
-    vector = quo_stamps_format (self->stamps, counts);
+    vector = self->entries->len > 0 ? format_entries (self, counts)
+                                    : quo_stamps_format (self->stamps, counts);
   const char *text = vector;
   g_autofree char *both = NULL;
   if ((self->hidden & QUO_FIGURE_LAMPORT) == 0 &&

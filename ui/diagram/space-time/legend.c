@@ -43,6 +43,8 @@ legend_text (QuoSpaceTime *self)
     return _("braces: version vector · parentheses: the dot (write ID) of a sibling");
   if (self->n_cells > 0)
     return has_stamps || has_lamport ? "" : NULL;
+  if (self->entries->len > 0)
+    return _("brackets: the vector clock's entries for the hosts shown, from top to bottom");
   if (has_stamps && has_lamport)
     return _("number: Lamport timestamp · braces: vector clock");
   return has_stamps ? _("braces: vector clock") : NULL;

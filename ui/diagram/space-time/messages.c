@@ -6,6 +6,7 @@
 
 #include "base/each.h"
 #include "diagram/lanes/message-words.h"
+#include "diagram/lanes/wording.h"
 #include "sim/contents.h"
 
 #include <math.h>
@@ -121,6 +122,7 @@ label_sender (QuoSpaceFrame *frame, const QuoArrow *arrow)
     return;
   quo_trace_read (frame->self->trace, flight->send, &send);
   quo_describe_arrow (frame->self->trace, &send, text);
+  quo_log_text_abridge (frame->view, text);
   QuoLabel label = { .text = text->str,
                      .style = QUO_STYLE_TEXT,
                      .tint = arrow->mark.ink.tint,

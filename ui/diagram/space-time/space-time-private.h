@@ -76,6 +76,7 @@ typedef struct
   GArray       *columns; /* of QuoSpaceColumn */
   QuoSpaceLanes lanes;
   guint         hidden;  /* of QuoFigurePart: the view's, and vectors that are too long */
+  gboolean      is_projected; /* vectors have only the entries of its lanes */
   gboolean      is_all;
   double        length;  /* that the labels ask for, with margins, px */
 } QuoSpaceExcerpt;
@@ -127,6 +128,7 @@ typedef struct
   gboolean       is_short;       /* see quo_run_is_short() */
   gboolean       labels_senders; /* a log describes the events that send, and not the messages */
   guint          hidden;         /* the clocks that stamps omit; of QuoFigurePart */
+  GArray        *entries;        /* of guint: the only nodes that vectors as text list; or empty */
   GArray        *acted;          /* of guint: nodes, in the order of their first events */
   guint8        *has_acted;      /* by node */
   guint32        n_ordered;      /* events that were looked at for it */
@@ -278,7 +280,7 @@ void quo_space_place_note (QuoSpaceFrame *frame, const QuoLabel *label, guint32 
                            gboolean is_notable);
 gboolean quo_space_has_chips (QuoSpaceTime *self, const QuoView *view, const QuoRows *rows);
 QuoNotation quo_space_notation (QuoSpaceTime *self, const QuoView *view);
-void     quo_space_hide (QuoSpaceTime *self, guint hidden);
+void     quo_space_hide (QuoSpaceTime *self, guint hidden, const QuoSpaceLanes *projection);
 char    *quo_space_wrap (QuoSpaceTime *self, const char *text);
 const char *quo_space_stamp_text    (QuoSpaceTime  *self,
                                      guint32        event);

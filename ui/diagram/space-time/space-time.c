@@ -127,6 +127,7 @@ space_create (QuoRun     *run,
   guint n_all = quo_trace_n_nodes (self->trace) + quo_trace_n_clients (self->trace);
   self->lanes.participant_at = g_new (guint, MAX (n_all, 1));
   self->lanes.lane_of = g_new (guint, MAX (n_all, 1));
+  self->entries = g_array_new (FALSE, FALSE, sizeof (guint));
   self->acted = g_array_new (FALSE, FALSE, sizeof (guint));
   self->has_acted = g_malloc0 (MAX (n_all, 1));
   order_lanes (self);
@@ -160,6 +161,7 @@ space_destroy (gpointer data)
   quo_labeler_free (self->labeler);
   g_string_chunk_free (self->stamp_texts);
   g_hash_table_unref (self->texts_of);
+  g_array_unref (self->entries);
   g_array_unref (self->acted);
   g_free (self->has_acted);
   g_free (self->lanes.participant_at);
@@ -216,7 +218,7 @@ lay_out_rows (gpointer       data,
                       && quo_run_scenario (self->run) != NULL;
   if (self->is_editable != was_editable)
     order_lanes (self);
-  quo_space_hide (self, view->content.hidden);
+  quo_space_hide (self, view->content.hidden, NULL);
   quo_space_make_rows (self, view, ret_rows);
   ret_rows->start = self->lanes.gutter + MAX (START_ROOM, 12.0 * self->n_cells + 10);
   quo_space_place_rows (self, view, ret_rows);
