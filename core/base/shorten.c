@@ -206,6 +206,9 @@ cut_series (const char *text, guint n_max)
 char *
 quo_shorten_value (const char *text, guint n_max)
 {
+  if (strlen (text) <= n_max)
+    return g_strdup (text);
+
   char *series = cut_series (text, n_max);
 
   if (series != NULL)

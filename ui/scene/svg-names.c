@@ -40,7 +40,9 @@ is_attribute (const char *markup, const char *sign, const char *name)
 {
   gsize length = strlen (name);
 
-  return (gsize) (sign - markup) >= length && memcmp (sign - length, name, length) == 0;
+  /* A file has very many attributes, and their last letter rules out most. */
+  return (gsize) (sign - markup) >= length && sign[-1] == name[length - 1]
+         && memcmp (sign - length, name, length) == 0;
 }
 
 /* Returns where the value after @sign may have an ID or a reference to one, or NULL. Texts cannot

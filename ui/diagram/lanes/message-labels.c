@@ -598,11 +598,26 @@ read_line (const QuoTrack *self, const QuoFlight *flight)
 char *
 quo_track_describe_arrow (const QuoTrack *self, const QuoArrow *arrow)
 {
-  Candidate alone = { *arrow, arrow->flight.send, .text = read_line (self, &arrow->flight) };
-  g_autoptr (GString) head = g_string_new (NULL), detail = g_string_new (NULL);
-  g_autofree char *line = describe (self, &alone, head, detail);
+  g_autofree char *line = NULL;
 
-  return g_strjoin (", ", line, find_fate (self, arrow), NULL);
+  if (quo_track_is_concise (self) || hides_vector (self, &arrow->flight))
+    {
+      Candidate alone = { *arrow, arrow->flight.send, .text = read_line (self, &arrow->flight) };
+      g_autoptr (GString) head = g_string_new (NULL), detail = g_string_new (NULL);
+
+      line = describe (self, &alone, head, detail);
+    }
+  else
+    {
+      GString *whole = g_string_new (NULL);
+
+      quo_message_texts_line (self->message_texts, self->trace, arrow->flight.send, whole);
+      line = g_string_free (whole, FALSE);
+    }
+
+  const char *fate = find_fate (self, arrow);
+
+  return fate != NULL ? g_strjoin (", ", line, fate, NULL) : g_steal_pointer (&line);
 }
 
 /* Whether only a lesser end of the arrow between @from and @to is in sight, and another band or page

@@ -156,8 +156,8 @@ find_marks (const QuoTrack *self, guint32 event)
 }
 
 /* A user who asks for everything, or for the matches of a filter, gets whole texts. */
-static gboolean
-is_concise (const QuoTrack *self)
+gboolean
+quo_track_is_concise (const QuoTrack *self)
 {
   return self->rows->fold != NULL && !quo_view_is_filtered (self->view)
          && !is_authored (self->trace);
@@ -199,7 +199,7 @@ quo_track_is_restated (const QuoTrack *self, guint32 event)
 {
   QuoEventKind kind = quo_trace_kind (self->trace, event);
 
-  if ((kind != QUO_EVENT_NOTE && kind != QUO_EVENT_SYNC) || !is_concise (self)
+  if ((kind != QUO_EVENT_NOTE && kind != QUO_EVENT_SYNC) || !quo_track_is_concise (self)
       || quo_trace_node (self->trace, event) >= quo_trace_n_nodes (self->trace)
       || quo_fold_names_outcome (self->rows->fold, event))
     return FALSE;
@@ -314,7 +314,7 @@ quo_track_shorten_label (const QuoTrack *self,
   gsize length = detail->len;
   QuoEvent send;
 
-  if (!is_concise (self) || is_step || flight->is_request || length == 0)
+  if (!quo_track_is_concise (self) || is_step || flight->is_request || length == 0)
     return FALSE;
   quo_trace_read (self->trace, flight->send, &send);
 

@@ -21,6 +21,7 @@ gboolean quo_chips_show_contents (const QuoChips *chips, guint32 delivery);
 
 void quo_log_text_abridge (const QuoView *view, GString *text);
 
+gboolean quo_track_is_concise (const QuoTrack *self);
 gboolean quo_track_is_restated (const QuoTrack *self, guint32 event);
 gboolean quo_track_shorten_label (const QuoTrack *self,
                                   const QuoFlight *flight,

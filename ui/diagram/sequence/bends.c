@@ -169,6 +169,9 @@ quo_sequence_place_bends (QuoSequenceFrame *frame)
   BundleFinder finder = { frame, g_array_set_size (bundles, 1), latest };
   guint n_chips = chips != NULL ? chips->len : 0, n_bent = self->bent->len;
 
+  self->longest_bend = 0;
+  if (n_bent == 0)
+    return;
   for (guint32 row = self->list.n; row-- > 1;)
     {
       if (self->items[row].departure != QUO_NO_ROW)
@@ -186,7 +189,6 @@ quo_sequence_place_bends (QuoSequenceFrame *frame)
   g_assert (n_bent == 0);
   quo_each (const QuoLaneChip, chip, chips != NULL ? self->chips->initial : NULL)
     add_chip (&finder, chip, 0);
-  self->longest_bend = 0;
   for (guint i = 0; i < self->bent->len; i++)
     {
       const QuoBentArrow *bent = &g_array_index (self->bent, QuoBentArrow, i);

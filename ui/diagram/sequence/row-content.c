@@ -117,7 +117,7 @@ make_label (const RowComposer *self, QuoLabel label, double width, double x, int
       label.text = text;
       own = quo_labels_width (sequence->labels, &label);
     }
-  label.text = g_string_chunk_insert_const (sequence->texts, label.text);
+  label.text = g_string_chunk_insert (sequence->texts, label.text);
   label.align = direction > 0 ? QUO_ALIGN_START : QUO_ALIGN_END;
   return (QuoRowLabel){ label,
                         quo_glyph_box (direction > 0 ? x : x - own, 0, own,

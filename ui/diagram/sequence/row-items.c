@@ -449,5 +449,4 @@ quo_sequence_list_rows (QuoSequenceFrame *frame)
   self->list.at = (gpointer) g_array_free (lister.rows, FALSE);
   self->items = (gpointer) g_array_free (lister.items, FALSE);
   remove_unused (self);
-  quo_sequence_place_bends (frame);
 }

@@ -94,20 +94,27 @@ sequence_destroy (gpointer data)
   g_free (self);
 }
 
+/* Whether two layouts draw the same things. Their widths may differ. */
 static gboolean
-is_same_key (const QuoLayoutKey *a,
-             const QuoLayoutKey *b)
+has_same_content (const QuoLayoutKey *a,
+                  const QuoLayoutKey *b)
 {
-  gboolean has_same_sizes = a->width == b->width && a->margin == b->margin &&
-                            a->spacing == b->spacing && a->font_size == b->font_size &&
+  gboolean has_same_sizes = a->margin == b->margin && a->font_size == b->font_size &&
                             a->scale == b->scale && a->order == b->order;
   gboolean has_same_rows = a->end == b->end && a->openings == b->openings &&
                            a->is_slanted == b->is_slanted && a->is_sketch == b->is_sketch;
   gboolean has_same_parts = a->has_labels == b->has_labels && a->has_chips == b->has_chips &&
                             a->has_story == b->has_story && a->has_headings == b->has_headings;
 
-  return has_same_sizes && has_same_rows && has_same_parts &&
+  return a->width >= 0 && b->width >= 0 && has_same_sizes && has_same_rows && has_same_parts &&
          quo_view_content_equal (&a->content, &b->content);
+}
+
+static gboolean
+is_same_key (const QuoLayoutKey *a,
+             const QuoLayoutKey *b)
+{
+  return a->width == b->width && a->spacing == b->spacing && has_same_content (a, b);
 }
 
 /* The result has no references yet. */
@@ -157,6 +164,9 @@ update_layout (QuoSequence   *self,
                QuoLayoutKey   key)
 {
   g_autoptr(QuoScene) scene = quo_scene_new (self->metrics);
+  /* The width of a chip can decide whether a role has a label, and so a row. */
+  gboolean keeps_rows = !key.has_chips && has_same_content (&key, &self->key);
+  guint n_stops = self->stops->len;
 
   if (key.content.problems != NULL)
     quo_problems_ref ((QuoProblems *) key.content.problems);
@@ -181,7 +191,9 @@ update_layout (QuoSequence   *self,
   quo_sequence_make_stops (&frame);
   if (!key.is_slanted)
     {
-      quo_sequence_list_rows (&frame);
+      if (!keeps_rows || self->stops->len != n_stops)
+        quo_sequence_list_rows (&frame);
+      quo_sequence_place_bends (&frame);
       quo_sequence_measure_rows (&frame);
     }
   quo_track_clear (&frame.track);
