@@ -15,7 +15,7 @@ enum
   QUO_MARK_PERIODIC = 1 << 4, /* of a send; any other event has the mark of its trigger, if any */
   QUO_MARK_ENDED = 1 << 5,    /* of a send or an invocation */
   QUO_MARK_FANNED = 1 << 6,   /* of a step: its messages are at least context */
-  QUO_MARK_RETRY = 1 << 7     /* of a timer, a send or a delivery: see quo_relevance_is_first_retry() */
+  QUO_MARK_RETRY = 1 << 7 /* of a timer, a send or a delivery: see quo_relevance_is_first_retry() */
 };
 
 /* Sets of kinds of events. */

@@ -5,8 +5,8 @@
  * Tells the first round of a retry from its repetitions.
  *
  * A participant retries if it has waited in vain, and then sends messages without changing its role
- * or its epoch. A round repeats an earlier one if it has the same sender, timer, kind of message and
- * transaction.
+ * or its epoch. A round repeats an earlier one if it has the same sender, timer, kind of message
+ * and transaction.
  */
 
 #include "run/run.h"

@@ -213,7 +213,8 @@ explain_repairs (QuoTeller *self)
     }
 }
 
-/* A node that waits in vain would seem to do nothing. Takes the nodes' first retries, round by round. */
+/* A node that waits in vain would seem to do nothing. Takes the nodes' first retries, round by
+ * round. */
 static void
 offer_retries (QuoTeller *self)
 {

@@ -51,7 +51,7 @@ typedef enum
   QUO_STYLE_SOLID,          /* a tint that is strong enough to stand behind inverse text */
   QUO_STYLE_ROUND,          /* its tint is a shade, from the first round to the last */
   QUO_STYLE_VALUE,          /* its tint is a fill that stands for a value; text is for that fill */
-  QUO_STYLE_PROCESS,        /* its soft shade is the full fill of a process; text is for that fill */
+  QUO_STYLE_PROCESS,        /* its soft shade is the fill of a process; text is for that fill */
   QUO_N_STYLES
 } QuoStyle;
 

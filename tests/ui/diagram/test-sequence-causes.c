@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Sequence draws the first round of each retry, and how each transaction ends at its coordinator. */
+/* Sequence draws the first round of each retry, and how each transaction ends at its
+ * coordinator. */
 
 #include "fixture.h"
 #include "picture.h"
@@ -65,8 +66,9 @@ check_retries (const Shot *shot)
         continue;
       if (send.cause != step)
         is_first
-          = g_hash_table_add (seen, g_strdup_printf ("%u %u %" G_GINT64_FORMAT, send.node, send.what,
-                                                     quo_trace_transaction (trace, send.index)));
+          = g_hash_table_add (seen,
+                              g_strdup_printf ("%u %u %" G_GINT64_FORMAT, send.node, send.what,
+                                               quo_trace_transaction (trace, send.index)));
       step = send.cause;
 
       const PictureMark *arrow = find_mark (arrows, send.index);
@@ -124,9 +126,8 @@ causes_are_drawn (guint seed, const char *scenario)
     return;
 
   g_autoptr (QuoDiagram) diagram = fixture_diagram ("sequence", run);
-  QuoView pane = { .viewport.width = 1066,
-                   .content.lowest = QUO_LEVEL_CONTEXT,
-                   .content.has_buttons = TRUE };
+  QuoView pane
+    = { .viewport.width = 1066, .content.lowest = QUO_LEVEL_CONTEXT, .content.has_buttons = TRUE };
 
   for (guint i = 0; i < 2; i++)
     {
@@ -151,12 +152,13 @@ make_overlap (guint seed)
   g_autoptr (GRand) random = g_rand_new_with_seed (seed);
   GString *text = g_string_new (NULL);
 
-  g_string_printf (text,
-                   "{'quorate': 1, 'protocol': '%s', 'seed': %u, 'until': '1500ms',"
-                   " 'nodes': ['A', 'B', 'C'], 'network': {'latency': {'uniform': ['5ms', '40ms']}},"
-                   " 'clients': [{'id': 'a', 'at': 'A'}, {'id': 'b', 'at': 'A'},"
-                   " {'id': 'c', 'at': 'A'}, {'id': 'd', 'at': 'A'}], 'script': [",
-                   protocols[seed % G_N_ELEMENTS (protocols)], seed);
+  g_string_printf (
+    text,
+    "{'quorate': 1, 'protocol': '%s', 'seed': %u, 'until': '1500ms',"
+    " 'nodes': ['A', 'B', 'C'], 'network': {'latency': {'uniform': ['5ms', '40ms']}},"
+    " 'clients': [{'id': 'a', 'at': 'A'}, {'id': 'b', 'at': 'A'},"
+    " {'id': 'c', 'at': 'A'}, {'id': 'd', 'at': 'A'}], 'script': [",
+    protocols[seed % G_N_ELEMENTS (protocols)], seed);
   for (int i = 0, n = g_rand_int_range (random, 2, 5); i < n; i++)
     {
       int at = g_rand_int_range (random, 10, 50), key = g_rand_int_range (random, 'x', 'z' + 1);
@@ -169,8 +171,8 @@ make_overlap (guint seed)
   int at = g_rand_int_range (random, 20, 140), node = g_rand_int_range (random, 'A', 'D');
 
   if (seed % 4 != 0)
-    g_string_append_printf (text, ", {'at': '%dms', 'do': '%s', 'node': '%c', 'lasts': '900ms'}", at,
-                            faults[seed % 4 - 1], node);
+    g_string_append_printf (text, ", {'at': '%dms', 'do': '%s', 'node': '%c', 'lasts': '900ms'}",
+                            at, faults[seed % 4 - 1], node);
   return g_string_free (g_string_append (text, "]}"), FALSE);
 }
 

@@ -298,8 +298,8 @@ read_cells (QuoScene *scene,
         quo_scene_get_primitive (scene, i - 1) == QUO_PRIMITIVE_RECTANGLE &&
         quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_TEXT)
       g_string_append_printf (out, "%s%s ", quo_scene_get_text (scene, i),
-                              quo_scene_get_style (scene, i) == QUO_STYLE_INVERSE ? "*"
-                              : quo_scene_get_style (scene, i - 1) == QUO_STYLE_SOLID ? "+" : "");
+                              quo_scene_get_style (scene, i) == QUO_STYLE_PROCESS ? "*"
+                              : quo_scene_get_style (scene, i - 1) == QUO_STYLE_EVENT ? "+" : "");
 
   return g_strchomp (g_string_free (out, FALSE));
 }

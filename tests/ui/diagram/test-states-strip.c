@@ -130,10 +130,10 @@ overlapping_faults_add_sides (void)
 static void
 large_cluster_counts_the_sides (void)
 {
-  g_autoptr (QuoRun) run = run_raft (
-    13, "1s",
-    "{'at': '300ms', 'do': 'partition', 'groups': [['S1', 'S2', 'S3', 'S4'],"
-    " ['S5', 'S6', 'S7', 'S8', 'S9', 'S10', 'S11', 'S12', 'S13']]}");
+  g_autoptr (QuoRun) run
+    = run_raft (13, "1s",
+                "{'at': '300ms', 'do': 'partition', 'groups': [['S1', 'S2', 'S3', 'S4'],"
+                " ['S5', 'S6', 'S7', 'S8', 'S9', 'S10', 'S11', 'S12', 'S13']]}");
   g_autoptr (QuoScene) scene = fixture_picture ("states", run);
 
   g_assert_true (fixture_says (scene, "partition 4 | 9 nodes"));

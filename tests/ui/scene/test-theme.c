@@ -177,6 +177,58 @@ test_tints_differ (void)
     }
 }
 
+static double
+distance_seen_by (QuoColor a,
+                  QuoColor b,
+                  guint    eye)
+{
+  Triple one = lab_seen_by (a, eye), other = lab_seen_by (b, eye);
+
+  return hypot (hypot (one.v[0] - other.v[0], one.v[1] - other.v[1]), one.v[2] - other.v[2]);
+}
+
+/* The fills of processes differ for all eyes, and their outlines for normal ones. */
+static void
+test_processes_differ (void)
+{
+  g_assert_cmpuint (QUO_N_PROCESS_TINTS, ==, 8);
+  for (guint kind = 0; kind < QUO_N_THEMES; kind++)
+    for (guint a = QUO_FIRST_PROCESS_TINT; quo_tint_is_of_process (a); a++)
+      for (guint b = a + 1; quo_tint_is_of_process (b); b++)
+        {
+          const QuoTheme *theme = quo_theme_get (kind);
+
+          for (guint eye = 0; eye < G_N_ELEMENTS (eyes); eye++)
+            g_assert_cmpfloat (distance_seen_by (quo_theme_get_soft (theme, QUO_STYLE_PROCESS, a),
+                                                 quo_theme_get_soft (theme, QUO_STYLE_PROCESS, b),
+                                                 eye),
+                               >=, 19);
+          g_assert_cmpfloat (distance_seen_by (quo_theme_get_ink (theme, QUO_STYLE_PROCESS, a),
+                                               quo_theme_get_ink (theme, QUO_STYLE_PROCESS, b), 0),
+                             >=, 22);
+        }
+}
+
+static void
+test_process_contrast (void)
+{
+  for (guint kind = 0; kind < QUO_N_THEMES; kind++)
+    for (guint tint = QUO_FIRST_PROCESS_TINT; quo_tint_is_of_process (tint); tint++)
+      {
+        const QuoTheme *theme = quo_theme_get (kind);
+        QuoColor ground = quo_theme_get_rule (theme, QUO_STYLE_BACKGROUND)->wash;
+        gboolean is_high = kind >= QUO_THEME_HIGH_CONTRAST;
+
+        g_assert_cmpfloat (contrast (quo_theme_get_text (theme, QUO_STYLE_PROCESS, tint),
+                                     quo_theme_get_soft (theme, QUO_STYLE_PROCESS, tint)),
+                           >=, is_high ? 7 : 4.5);
+        g_assert_cmpfloat (contrast (quo_theme_get_text (theme, QUO_STYLE_TEXT, tint), ground),
+                           >=, is_high ? 7 : 4.5);
+        g_assert_cmpfloat (contrast (quo_theme_get_ink (theme, QUO_STYLE_MESSAGE, tint), ground),
+                           >=, is_high ? 7 : 3);
+      }
+}
+
 /* In CIELAB, reds and pinks have hue angles from about -20 to 55 degrees. */
 static void
 test_tints_are_not_red (void)
@@ -349,6 +401,8 @@ main (int   argc,
   g_test_add_func ("/ui/scene/theme/tints-stand-out", test_tint_contrast);
   g_test_add_func ("/ui/scene/theme/tints-differ-for-all-eyes",
                    test_tints_differ);
+  g_test_add_func ("/ui/scene/theme/processes-differ", test_processes_differ);
+  g_test_add_func ("/ui/scene/theme/processes-have-contrast", test_process_contrast);
   g_test_add_func ("/ui/scene/theme/no-tint-is-red", test_tints_are_not_red);
   g_test_add_func ("/ui/scene/theme/the-future-can-be-read", test_future);
   g_test_add_func ("/ui/scene/theme/good-warn-and-bad-differ-for-the-green-blind",

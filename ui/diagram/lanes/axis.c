@@ -104,8 +104,7 @@ choose (QuoTrack *self, double axis, const GArray *ticks)
         quo_mark_break (&self->notation, axis,
                         fmax ((before.at + tick->at) / 2, tick->at - 0.6 * room));
       before = *tick;
-      if (tick->time == last.time
-          || is_ambiguous (self, ticks, tick)
+      if (tick->time == last.time || is_ambiguous (self, ticks, tick)
           || (tick->at - last.at < room && (!is_preferred || is_last_preferred)))
         continue;
       if (tick->at - last.at < room)

@@ -72,15 +72,15 @@ struct _QuoTrack
   guint lane_from, lane_to; /* in sight */
   double origin;            /* of the first lane */
   double spacing;
-  QuoBox area;      /* of the lanes and their labels */
-  double end;       /* of the lanes */
-  double lead;      /* where the initial values stand */
-  double now;       /* the time shown */
+  QuoBox area;           /* of the lanes and their labels */
+  double end;            /* of the lanes */
+  double lead;           /* where the initial values stand */
+  double now;            /* the time shown */
   double tick_clearance; /* a time is not named if another stands this near; or 0 */
-  guint32 from, to; /* the events in sight */
-  guint32 first;    /* of earlier events, only the resulting state is drawn */
-  guint32 n_known;  /* the events that may be revealed */
-  guint roles;      /* a bit for each QuoTone whose roles are drawn */
+  guint32 from, to;      /* the events in sight */
+  guint32 first;         /* of earlier events, only the resulting state is drawn */
+  guint32 n_known;       /* the events that may be revealed */
+  guint roles;           /* a bit for each QuoTone whose roles are drawn */
   gboolean has_labels;
   gboolean hides_vectors;
   gboolean has_chips;   /* the rows leave room for them */

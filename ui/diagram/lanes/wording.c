@@ -24,7 +24,8 @@
  * ends at a word. */
 #define LOG_TEXT_MAX 32
 
-/* Cuts the @text of an event in a log to its beginning, unless @view is a pane or draws everything. */
+/* Cuts the @text of an event in a log to its beginning, unless @view is a pane or draws
+ * everything. */
 void
 quo_log_text_abridge (const QuoView *view, GString *text)
 {

@@ -106,7 +106,8 @@ match_cards (QuoBeatState *beat, QuoChip *chip, QuoTime time)
       QuoDatum datum;
 
       quo_cards_read (cards, node, &card);
-      if (match_item (beat->all->trace, chip, &card.log, terms) || match_item (beat->all->trace, chip, &card.held, NULL))
+      if (match_item (beat->all->trace, chip, &card.log, terms)
+          || match_item (beat->all->trace, chip, &card.held, NULL))
         return TRUE;
       for (guint i = 0; chip->tint == 0 && i < QUO_ITEMS_MAX && keys[i] != NULL; i++)
         {

@@ -62,8 +62,9 @@ find_tint (QuoDeck *self, const QuoItem *item)
   guint tint = quo_writers_text_tint (self->network->writers, item->key != NULL ? item->key : "",
                                       item->value != NULL ? item->value : "");
 
-  return tint == 0 && (guint) item->origin < self->n_nodes ? quo_origin_tint (self->network->trace, (guint) item->origin)
-                                                           : tint;
+  return tint == 0 && (guint) item->origin < self->n_nodes
+           ? quo_origin_tint (self->network->trace, (guint) item->origin)
+           : tint;
 }
 
 QuoPiece *

@@ -85,7 +85,8 @@ take_position (Bundle *bundle, guint32 departure, guint32 row)
   return position;
 }
 
-/* Returns how far from its sender the arrow of @row is lost, or else the distance of two lifelines. */
+/* Returns how far from its sender the arrow of @row is lost, or else the distance of two
+ * lifelines. */
 static double
 measure_loss (const QuoSequenceFrame *frame, guint32 row)
 {
@@ -193,8 +194,9 @@ quo_sequence_place_bends (QuoSequenceFrame *frame)
     {
       const QuoBentArrow *bent = &g_array_index (self->bent, QuoBentArrow, i);
 
-      self->items[bent->row].turn = (float) measure_turn (
-        &g_array_index (bundles, Bundle, slots[i].bundle), slots[i].position, frame->spacing);
+      self->items[bent->row].turn
+        = (float) measure_turn (&g_array_index (bundles, Bundle, slots[i].bundle),
+                                slots[i].position, frame->spacing);
       self->longest_bend = MAX (self->longest_bend, bent->row - bent->departure);
     }
 }

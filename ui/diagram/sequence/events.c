@@ -112,7 +112,8 @@ is_explained (QuoSequenceFrame *frame,
   QuoSequence *self = frame->self;
 
   if (event->kind != QUO_EVENT_NOTE || self->explanation == NULL || frame->rows.fold == NULL ||
-      !quo_sequence_explains (frame->view) || quo_fold_names_outcome (frame->rows.fold, event->index))
+      !quo_sequence_explains (frame->view) ||
+      quo_fold_names_outcome (frame->rows.fold, event->index))
     return FALSE;
   quo_each (const QuoStoryReason, reason, self->explanation->reasons)
     if (reason->event == quo_event_moment (self->trace, event->index))

@@ -74,8 +74,8 @@ quo_sequence_sees_stop (const QuoSequenceFrame *frame,
                                                       stop->above + stop->below));
 }
 
-/* Returns where a text of @width px begins in the row of @stop, view px. That is @left, unless a bent
- * arrow passes there and another part of the row has room. */
+/* Returns where a text of @width px begins in the row of @stop, view px. That is @left, unless a
+ * bent arrow passes there and another part of the row has room. */
 double
 quo_sequence_clear_bends (const QuoSequenceFrame *frame,
                           const QuoStop          *stop,
@@ -88,10 +88,12 @@ quo_sequence_clear_bends (const QuoSequenceFrame *frame,
   double scroll = frame->view->viewport.x, wish = left + scroll;
   QuoRowGap limits = { fmin (frame->gutter + scroll, wish),
                     fmax (frame->view->viewport.width - frame->margin + scroll, wish + width) };
-  QuoRowGap gap = quo_sequence_find_gap (frame, stop->row,
-                                      &(QuoRowGapRequest) { limits, wish + width / 2, INFINITY, width });
+  QuoRowGapRequest request = { limits, wish + width / 2, INFINITY, width };
+  QuoRowGap gap = quo_sequence_find_gap (frame, stop->row, &request);
 
-  return quo_row_gap_width (gap) >= width ? CLAMP (wish, gap.left, gap.right - width) - scroll : left;
+  if (quo_row_gap_width (gap) < width)
+    return left;
+  return CLAMP (wish, gap.left, gap.right - width) - scroll;
 }
 
 /* Draws @label into @box, unless the names would cut it. It interrupts the lines behind it. */

@@ -25,8 +25,9 @@ measure_indent (const QuoSequenceFrame *frame)
   return frame->origin + 2.5 * QUO_SEQUENCE_STRIP;
 }
 
-/* A phase follows the arrival that causes it, or opens a time range that begins during it. A caption precedes everything at its time, but does
- * not part the start of an operation from its request. */
+/* A phase follows the arrival that causes it, or opens a time range that begins during it. A
+ * caption precedes everything at its time, but does not part the start of an operation from its
+ * request. */
 static void
 place (const QuoSequence *self, const QuoLaneHeading *heading, QuoStop *stop)
 {
@@ -101,9 +102,11 @@ quo_sequence_draw_heading (QuoSequenceFrame *frame, const QuoStop *stop)
   for (guint i = 0; i < stop->n_lines; i++)
     width = fmax (width, quo_glyph_width (frame->scene, pen.font, stop->lines[i]));
 
-  double left = quo_sequence_clear_bends (
-    frame, stop,
-    fmin (measure_indent (frame), fmax (band.x + band.width - width - PADDING, PADDING)), width);
+  double left
+    = quo_sequence_clear_bends (frame, stop,
+                                fmin (measure_indent (frame),
+                                      fmax (band.x + band.width - width - PADDING, PADDING)),
+                                width);
   guint first = quo_scene_get_n_items (frame->scene);
 
   quo_scene_begin_group (frame->scene, QUO_STYLE_HEAD, stop->id, stop->text);

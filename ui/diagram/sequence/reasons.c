@@ -16,7 +16,7 @@
 #define POINTER     6.0
 #define OVERHANG    20.0 /* of a note beyond its pointer */
 #define CLEARANCE   4.0
-#define POINTER_MAX 70.0 /* from a lifeline to a note beyond the bent arrows, if possible */
+#define POINTER_MAX 70.0  /* from a lifeline to a note beyond the bent arrows, if possible */
 #define GAP_MIN     120.0 /* in which a note stays at its lifeline */
 #define WIDTH_MIN   180.0
 #define WIDTH_MAX   460.0
@@ -41,7 +41,7 @@ find_limits (const QuoSequenceFrame *frame, guint32 event)
   QuoSequence *self = frame->self;
   guint own = self->column_of[quo_trace_node (self->trace, event)];
   QuoRowGap all = { frame->gutter + CLEARANCE,
-                 quo_sequence_width (self, frame->view) - frame->margin - CLEARANCE };
+                    quo_sequence_width (self, frame->view) - frame->margin - CLEARANCE };
   QuoRowGap clear = all;
 
   for (guint i = 0; i < self->n; i++)
@@ -181,7 +181,9 @@ quo_sequence_draw_stale_label (QuoSequenceFrame *frame, const QuoStop *stop)
     quo_track_label (track, QUO_PRIORITY_SHORTENED, label, quo_glyph_point (x, y + stop->below),
                      CLEARANCE);
   else
-    quo_sequence_draw_label (frame, &label, quo_glyph_box (fits ? x + CLEARANCE : x - CLEARANCE - width, y, width, stop->below));
+    quo_sequence_draw_label (frame, &label,
+                             quo_glyph_box (fits ? x + CLEARANCE : x - CLEARANCE - width, y, width,
+                                            stop->below));
 }
 
 void

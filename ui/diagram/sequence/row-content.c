@@ -332,8 +332,8 @@ find_label_span (const RowComposer *self, int direction)
   return (LabelSpan){ way, x, way * (end - x), room_to_edge (frame, x, way) };
 }
 
-/* Narrows @span to a gap between the bent arrows, if one above the arrow suits @label. That would be
- * @wanted px wide without them. */
+/* Narrows @span to a gap between the bent arrows, if one above the arrow suits @label. That would
+ * be @wanted px wide without them. */
 static void
 avoid_bends (const RowComposer *self, const QuoLabel *label, double wanted, LabelSpan *span)
 {
@@ -371,7 +371,8 @@ add_arrow_label (RowComposer *self, const QuoArrow *arrow, const char *text, int
   placed.n_events = arrow->flight.send + 1;
   placed.is_of_arrow = TRUE;
   placed.box.x -= (float) (span.way * fmax (placed.box.width - span.room, 0));
-  placed.box.y = -placed.box.height - (placed.box.width > span.length && !is_at_head ? self->half : 2);
+  placed.box.y
+    = -placed.box.height - (placed.box.width > span.length && !is_at_head ? self->half : 2);
   if (is_loop)
     placed.box.y += placed.box.height / 3;
   quo_each (const QuoRowChip, chip, self->content->chips)
@@ -535,6 +536,16 @@ estimate (const QuoSequenceFrame *frame, const QuoRowItem *item, float line, Quo
     row->above = fmaxf (row->above, HALF_SIGN) + line;
 }
 
+static void
+measure_stop (QuoSequenceFrame *frame, QuoStop *stop, guint32 row)
+{
+  stop->row = row;
+  if (stop->kind == QUO_STOP_REASON)
+    quo_sequence_place_reason (frame, stop);
+  frame->self->list.at[row].above = (float) stop->above;
+  frame->self->list.at[row].below = (float) stop->below;
+}
+
 /* Gives each row its extent, and invalidates the old contents. */
 void
 quo_sequence_measure_rows (QuoSequenceFrame *frame)
@@ -559,15 +570,7 @@ quo_sequence_measure_rows (QuoSequenceFrame *frame)
       if (!quo_row_has_arrow (item))
         series.text = NULL;
       if (item->kind == QUO_ROW_STOP)
-        {
-          QuoStop *stop = self->stops->pdata[item->index];
-
-          stop->row = i;
-          if (stop->kind == QUO_STOP_REASON)
-            quo_sequence_place_reason (frame, stop);
-          row->above = (float) stop->above;
-          row->below = (float) stop->below;
-        }
+        measure_stop (frame, self->stops->pdata[item->index], i);
       else if (self->key.is_sketch)
         {
           double height

@@ -8,7 +8,8 @@
 #include "sim/lookup.h"
 #include "sim/meaning.h"
 
-/* Makes those notes the subject. A transaction is drawn if its beginning or one of its messages is. */
+/* Makes those notes the subject. A transaction is drawn if its beginning or one of its messages
+ * is. */
 void
 quo_fold_mark_outcomes (QuoFold *self)
 {

@@ -13,8 +13,8 @@ quo_process_tint (guint node)
   return QUO_FIRST_PROCESS_TINT + node % QUO_N_PROCESS_TINTS;
 }
 
-/* The tint of a value that @node wrote itself, without a client. Beside vector clocks, it is that of
- * the process. */
+/* The tint of a value that @node wrote itself, without a client. Beside vector clocks, it is that
+ * of the process. */
 static inline guint
 quo_origin_tint (QuoTrace *trace, guint node)
 {

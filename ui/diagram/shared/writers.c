@@ -224,8 +224,9 @@ quo_writers_history_tint (QuoWriters *self, QuoValue key, QuoValue value)
 guint
 quo_writers_item_tint (QuoWriters *self, const QuoItem *item)
 {
-  return item->origin != QUO_NO_NODE ? quo_origin_tint (quo_run_trace (self->run), (guint) item->origin)
-                                     : quo_writers_text_tint (self, item->key, item->value);
+  return item->origin != QUO_NO_NODE
+           ? quo_origin_tint (quo_run_trace (self->run), (guint) item->origin)
+           : quo_writers_text_tint (self, item->key, item->value);
 }
 
 /* Returns the tint of the value that is read or written. Another update has that of its client. */

@@ -16,9 +16,13 @@
 #define ROW        28.0
 #define SEARCH_MAX 400 /* events on either side that are searched for an example */
 
-/* The least height of a lane above the cards, px. A pane shares the window's height with others. */
+/* The least height of a lane above the cards, px. A pane shares the window's height with others,
+ * and many processes need no room for vectors on arrows. */
 #define LANE_MIN      90.0
 #define PANE_LANE_MIN 72.0
+
+/* More processes need the height for their lanes. */
+#define PROCESSES_MAX 6
 
 /* In a pane, further lanes move closer together, and then scroll. */
 #define PANE_LANES_MAX 4
@@ -34,7 +38,7 @@ card_width (const QuoSpaceTime *self)
 double
 quo_space_cards_width (QuoSpaceTime *self)
 {
-  return self->n_cells > 0 ? card_width (self) + 2 * GAP : 0;
+  return self->n_cells > 0 && self->n_cells <= PROCESSES_MAX ? card_width (self) + 2 * GAP : 0;
 }
 
 /* Returns the height of the cards, or 0 if the view has no room for them. The rule that they
@@ -42,11 +46,11 @@ quo_space_cards_width (QuoSpaceTime *self)
 double
 quo_space_cards_height (QuoSpaceTime *self, const QuoView *view)
 {
-  double lane = view->content.has_buttons ? PANE_LANE_MIN : LANE_MIN;
+  double lane = view->content.has_buttons || quo_space_is_crowded (self) ? PANE_LANE_MIN : LANE_MIN;
   guint n_lanes = view->content.has_buttons ? MIN (self->lanes.n, PANE_LANES_MAX) : self->lanes.n;
 
   if (!quo_view_shows (view, QUO_FIGURE_CARDS | QUO_FIGURE_VECTORS) || self->n_cells == 0
-      || (view->content.is_presented && view->content.hides_future)
+      || self->n_cells > PROCESSES_MAX || (view->content.is_presented && view->content.hides_future)
       || quo_trace_index_palette (self->index)->lamport < 0
       || (view->viewport.width > 0 && view->viewport.width < quo_space_cards_width (self))
       || (view->viewport.height > 0 && view->viewport.height < lane * n_lanes + HEIGHT + 50))

@@ -20,12 +20,13 @@
 #define SPACING_MANY        14.0
 #define SPACING_CROWD       9.0
 #define SPACING_CELLS       140.0
-#define SPACING_CROWDED     92.0 /* without vectors on arrows */
+#define SPACING_CROWDED     84.0 /* for two rows of cells, without vectors on arrows */
 #define SPACING_CELLS_LEAST 58.0
 #define CELLS_ROOM          66.0 /* above the first lane and below the last, for cells */
 #define CELLS_ROOM_LEAST    44.0
+#define HALF_TIME           20.0
 #define LANES_FEW           16
-#define LANES_LEAST         6 /* that an excerpt may have, however low it is */
+#define LANES_LEAST         6  /* that an excerpt may have, however low it is */
 #define LANES_LABELLED      24 /* the most in an excerpt */
 
 static double
@@ -78,7 +79,8 @@ quo_space_lanes_max (QuoSpaceTime *self, const QuoView *view)
 
   if (view->viewport.height <= 0)
     return LANES_LABELLED;
-  return CLAMP ((guint) (room / SPACING_LABELLED + 1.01), MAX (LANES_LEAST, self->n_cells), LANES_LABELLED);
+  return CLAMP ((guint) (room / SPACING_LABELLED + 1.01), MAX (LANES_LEAST, self->n_cells),
+                LANES_LABELLED);
 }
 
 /* As high as there is room for, but never so low that lanes run together. */
@@ -97,7 +99,7 @@ lane_spacing (QuoSpaceTime *self, const QuoView *view, const QuoSpaceExcerpt *ex
                           : MAX (least, excerpt != NULL ? SPACING_LABELLED : SPACING_MANY);
   /* As text, the clocks of many processes would be harder to read than smaller cells. */
   if (excerpt != NULL && self->n_cells > QUO_SPACE_PROCESSES_FEW && view->content.staging == NULL)
-    least = SPACING_CELLS_LEAST;
+    least = self->labels_senders || excerpt->needs_two_rows ? SPACING_CROWDED : SPACING_CELLS_LEAST;
   else if (view->content.is_overview || excerpt != NULL)
     least = 1e-3;
   else
@@ -219,6 +221,16 @@ event_x (gpointer frame, guint32 event)
   return quo_space_x (frame, event);
 }
 
+/* The text of a time is wider than a disc. A pane's rows are too close to keep clear of all of
+ * it. */
+static double
+tick_clearance (const QuoSpaceFrame *frame)
+{
+  if (!frame->has_discs)
+    return QUO_SPACE_DOT;
+  return frame->excerpt != NULL ? HALF_TIME : quo_space_disc (frame);
+}
+
 static void
 begin_track (QuoSpaceFrame *frame)
 {
@@ -260,12 +272,14 @@ begin_track (QuoSpaceFrame *frame)
     .n_known = frame->excerpt != NULL ? frame->to : n_known,
     .roles = quo_track_roles (self->trace, view),
     .has_labels = !frame->is_dense,
-    .hides_vectors = (self->hidden & QUO_FIGURE_VECTORS) != 0 || frame->has_cells
-                     || quo_space_is_crowded (self),
-    .tick_clearance = frame->has_discs ? quo_space_disc (frame) : QUO_SPACE_DOT,
+    .hides_vectors
+    = (self->hidden & QUO_FIGURE_VECTORS) != 0 || frame->has_cells || quo_space_is_crowded (self),
+    .tick_clearance = tick_clearance (frame),
     .has_chips
     = quo_space_has_chips (self, view, rows) && self->chips->breadth + 8 < frame->spacing,
-    .has_origins = frame->has_colors,
+    /* Beside a selection, blue and magenta lines mean its causal past and future. */
+    .has_origins
+    = frame->has_colors && (frame->selected == QUO_NO_EVENT || view->content.staging != NULL),
     .has_future = frame->selected != QUO_NO_EVENT,
   };
   frame->track.notation.scene = frame->scene;

@@ -346,14 +346,31 @@ label_clock (QuoSpaceFrame *frame,
   quo_space_place_note (frame, &label, event, TRUE);
 }
 
+/* Returns the clock of the process of @point before and after it, if that is drawn as cells. */
+static QuoSpaceVector
+read_vector (const QuoSpaceFrame *frame,
+             const QuoSpacePoint *point)
+{
+  QuoSpaceTime *self = frame->self;
+  QuoSpaceVector vector = { 0 };
+
+  if (frame->has_colors || (frame->excerpt != NULL && self->n_cells > 0))
+    {
+      vector = quo_space_vector (self, point->last);
+      memcpy (vector.before, quo_space_vector (self, point->first).before, sizeof vector.before);
+    }
+  return vector;
+}
+
 /* Returns the name inside the disc of an event that increments its clock and has room. */
 static char *
-claim_disc (QuoSpaceFrame        *frame,
-            const QuoSpaceVector *vector,
-            double                x,
-            double                y)
+claim_disc (QuoSpaceFrame       *frame,
+            const QuoSpacePoint *point)
 {
-  const double r = quo_space_disc (frame);
+  const QuoSpaceVector own = read_vector (frame, point), *vector = &own;
+  const double r = quo_space_disc (frame), x = point->x;
+  const double y
+    = quo_track_across (&frame->track, quo_trace_node (frame->self->trace, point->first));
 
   if (!frame->has_discs || vector->node >= frame->self->n_cells ||
       vector->after[vector->node] <= vector->before[vector->node])
@@ -368,9 +385,11 @@ claim_disc (QuoSpaceFrame        *frame,
   return g_steal_pointer (&name);
 }
 
+/* @name is that in its disc, or NULL for a dot. */
 static void
 draw_point (QuoSpaceFrame       *frame,
-            const QuoSpacePoint *point)
+            const QuoSpacePoint *point,
+            const char          *name)
 {
   QuoSpaceTime *self = frame->self;
   guint node = quo_trace_node (self->trace, point->first);
@@ -381,18 +400,10 @@ draw_point (QuoSpaceFrame       *frame,
                    : QUO_NO_EVENT;
   gboolean is_second = second >= point->first && second <= point->last &&
                        second != QUO_NO_EVENT && quo_trace_node (self->trace, second) == node;
-  QuoSpaceVector vector = { 0 };
-
-  if (frame->has_colors || (frame->excerpt != NULL && self->n_cells > 0))
-    {
-      vector = quo_space_vector (self, point->last);
-      memcpy (vector.before, quo_space_vector (self, point->first).before, sizeof vector.before);
-    }
-
+  QuoSpaceVector vector = read_vector (frame, point);
   gboolean has_text_stamp = !frame->has_colors && (frame->excerpt == NULL || self->n_cells == 0 ||
                                                    quo_space_vector_has_changed (&vector));
   g_autofree char *title = point_title (self, point);
-  g_autofree char *name = claim_disc (frame, &vector, x, y);
   QuoPen pen = frame->view->content.staging != NULL && frame->has_colors && node < self->n_cells
                ? step_pen (frame, point, place, node) : point_pen (frame, place, node);
   double r = name != NULL ? quo_space_disc (frame)
@@ -522,9 +533,20 @@ quo_space_find_points (QuoSpaceFrame *frame)
 void
 quo_space_draw_points (QuoSpaceFrame *frame)
 {
-  quo_each (const QuoSpacePoint, point, frame->self->points)
-    if (!quo_track_is_in_other_part (&frame->track, point->x))
-      draw_point (frame, point);
+  const GArray *points = frame->self->points;
+  g_autoptr(GPtrArray) names = g_ptr_array_new_full (points->len, g_free);
+
+  /* The discs come first, so that no vector takes the place of one. */
+  quo_each (const QuoSpacePoint, point, points)
+    g_ptr_array_add (names, quo_track_is_in_other_part (&frame->track, point->x)
+                              ? NULL : claim_disc (frame, point));
+  for (guint i = 0; i < points->len; i++)
+    {
+      const QuoSpacePoint *point = &g_array_index (points, QuoSpacePoint, i);
+
+      if (!quo_track_is_in_other_part (&frame->track, point->x))
+        draw_point (frame, point, names->pdata[i]);
+    }
 }
 
 /* How busy each lane is within one band, from a sample of its events. */

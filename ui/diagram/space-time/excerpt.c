@@ -20,7 +20,7 @@
 #define ITEMS_MAX      700 /* events that are measured */
 #define ITEMS_BEFORE   500 /* of those, before a problem */
 #define COLUMN_GAP     6.0
-#define DISC_GAP       14.0
+#define DISC_GAP       21.0
 #define PAUSE_GAP      56.0
 #define POINT_GAP      30.0
 #define FAINT_GAP      12.0
@@ -30,8 +30,8 @@
 #define TIGHTEST       0.55 /* of the room that labels ask for, if the whole run then fits */
 #define LOOSEST        3.0  /* of that room; the columns share the rest evenly */
 #define STAMP_TEXT_MAX 130.0
-#define PROJECTED_MAX  8 /* hosts whose entries are written */
-#define PRELUDE_MAX    4 /* columns before the first message that are always kept */
+#define PROJECTED_MAX  12 /* hosts whose entries are written */
+#define PRELUDE_MAX    4  /* columns before the first message that are always kept */
 
 /* An event that is drawn, and the room that it needs, px. */
 typedef struct
@@ -107,12 +107,46 @@ text_width (QuoSpaceTime *self, const char *text)
   return quo_labels_width (self->labels, &(QuoLabel){ .text = text, .font = QUO_FONT_SMALL });
 }
 
+/* Returns the width of the wrapped text of a message, a note or an operation. */
+static double
+measure_text (const Survey *survey, const QuoEvent *event)
+{
+  QuoSpaceTime *self = survey->self;
+  g_autoptr (GString) whole = g_string_new (NULL);
+
+  if (event->kind == QUO_EVENT_SEND)
+    quo_describe_arrow (self->trace, event, whole);
+  else
+    quo_describe_event (self->trace, event, whole);
+  if (self->labels_senders && !quo_space_is_annotation (self, event->kind))
+    quo_log_text_abridge (survey->view, whole);
+
+  g_autofree char *text = quo_space_wrap (self, whole->str);
+
+  return text_width (self, text);
+}
+
+static void
+measure_send (const Survey *survey, const QuoEvent *send, Item *item)
+{
+  QuoSpaceTime *self = survey->self;
+
+  if (self->labels_senders)
+    item->note = measure_text (survey, send) / 2 + 4;
+  else if (item->stamp > 0 && quo_space_is_crowded (self))
+    {
+      g_autofree char *name = quo_message_name (self->trace, send->index);
+
+      item->label = text_width (self, name);
+    }
+  else
+    item->label = measure_text (survey, send) + (item->stamp > 0 ? 7.0 * self->n_cells : 0);
+}
+
 static Item
 measure (const Survey *survey, guint32 index)
 {
   QuoSpaceTime *self = survey->self;
-  g_autoptr (GString) note = g_string_new (NULL);
-  g_autofree char *text = NULL;
   QuoEvent event;
 
   quo_trace_read (self->trace, index, &event);
@@ -139,32 +173,11 @@ measure (const Survey *survey, guint32 index)
   if (item.node == G_MAXUINT || item.is_faint)
     return item;
   if (event.kind == QUO_EVENT_SEND)
-    {
-      quo_describe_arrow (self->trace, &event, note);
-      if (self->labels_senders)
-        quo_log_text_abridge (survey->view, note);
-      text = quo_space_wrap (self, note->str);
-      if (self->labels_senders)
-        item.note = text_width (self, text) / 2 + 4;
-      else if (item.stamp > 0 && quo_space_is_crowded (self))
-        {
-          g_autofree char *name = quo_message_name (self->trace, index);
-
-          item.label = text_width (self, name);
-        }
-      else
-        item.label = text_width (self, text) + (item.stamp > 0 ? 7.0 * self->n_cells : 0);
-    }
+    measure_send (survey, &event, &item);
   else if (quo_space_version_restates (self, index))
     return item;
   else if (event.kind == QUO_EVENT_NOTE || quo_space_is_annotation (self, event.kind))
-    {
-      quo_describe_event (self->trace, &event, note);
-      if (self->labels_senders && event.kind == QUO_EVENT_NOTE)
-        quo_log_text_abridge (survey->view, note);
-      text = quo_space_wrap (self, note->str);
-      item.note = text_width (self, text) / 2 + 4;
-    }
+    item.note = measure_text (survey, &event) / 2 + 4;
   else if (!quo_stamps_is_visible (event.kind) && event.kind != QUO_EVENT_LOSE)
     item.note = POINT_GAP;
   return item;

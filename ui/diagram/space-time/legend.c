@@ -162,7 +162,8 @@ add_order_entry (QuoSpaceFrame *frame,
 
       quo_scene_add_rectangle (frame->scene, &pen, *x, y - 8, width, 16, 4);
       quo_glyph_text (frame->scene, QUO_PEN (.style = pen.style, .tint = pen.tint,
-                                             .font = QUO_FONT_SMALL_STRONG, .align = QUO_ALIGN_MIDDLE),
+                                             .font = QUO_FONT_SMALL_STRONG,
+                                             .align = QUO_ALIGN_MIDDLE),
                       *x + width / 2, y, name);
       *x += width + 2;
     }

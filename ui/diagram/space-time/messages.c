@@ -56,7 +56,7 @@ quo_space_shape_arrow (gpointer data, QuoArrow *arrow)
   const QuoSpaceFrame *frame = data;
   QuoMessageMark *mark = &arrow->mark;
 
-  if (frame->selected != QUO_NO_EVENT && !frame->has_colors)
+  if (frame->selected != QUO_NO_EVENT && !frame->track.has_origins)
     light_message (frame, arrow);
   if (quo_space_is_context (frame, arrow->flight.send, arrow->flight.send))
     mark->ink.opacity = QUO_MARK_CONTEXT;
@@ -156,8 +156,9 @@ quo_space_label_messages (QuoSpaceFrame *frame)
 {
   quo_each (const QuoArrow, arrow, frame->self->arrows)
     {
-      if (frame->has_discs && !quo_space_is_crowded (frame->self) && !arrow->is_faint && !arrow->flight.is_copy
-          && arrow->mark.tip != QUO_TIP_LOSS && quo_space_draw_pill (frame, arrow))
+      if (frame->has_discs && !quo_space_is_crowded (frame->self) && !arrow->is_faint
+          && !arrow->flight.is_copy && arrow->mark.tip != QUO_TIP_LOSS
+          && quo_space_draw_pill (frame, arrow))
         continue;
       if (frame->self->labels_senders && frame->excerpt != NULL)
         label_sender (frame, arrow);

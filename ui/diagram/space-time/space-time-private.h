@@ -77,6 +77,7 @@ typedef struct
   QuoSpaceLanes lanes;
   guint         hidden;  /* of QuoFigurePart: the view's, and vectors that are too long */
   gboolean      is_projected; /* vectors have only the entries of its lanes */
+  gboolean      needs_two_rows; /* of cells between its lanes */
   gboolean      is_all;
   double        length;  /* that the labels ask for, with margins, px */
 } QuoSpaceExcerpt;
@@ -202,13 +203,15 @@ typedef struct
 static inline QuoPen
 quo_space_process_pen (guint node)
 {
-  return (QuoPen) { .style = QUO_STYLE_PROCESS, .tint = quo_process_tint (node), .paint = QUO_PAINT_SOFT };
+  return (QuoPen) { .style = QUO_STYLE_PROCESS, .tint = quo_process_tint (node),
+                    .paint = QUO_PAINT_SOFT };
 }
 
 static inline gboolean
 quo_space_is_crowded (const QuoSpaceTime *self)
 {
-  return quo_stamps_are_own (self->stamps) && quo_trace_n_nodes (self->trace) > QUO_SPACE_PROCESSES_FEW;
+  return quo_stamps_are_own (self->stamps) &&
+         quo_trace_n_nodes (self->trace) > QUO_SPACE_PROCESSES_FEW;
 }
 
 /* Returns by how many px cells and discs exceed their usual sizes. A few processes have the room. */

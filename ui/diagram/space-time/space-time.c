@@ -398,6 +398,8 @@ lay_out (QuoSpaceTime  *self,
     lay_out_rows (self, view, ret_rows);
   else if (view->viewport.height > 0 && may_omit (self, view))
     excerpt = shorten (self, view, ret_rows, excerpt);
+  else if (view->viewport.height > 0 && self->n_cells > QUO_SPACE_PROCESSES_FEW)
+    excerpt->needs_two_rows = count_omissions (self, view, ret_rows, excerpt) > 0;
   return excerpt;
 }
 

@@ -100,8 +100,7 @@ describe_version (QuoSpaceTime *self, const Fields *fields, guint32 event)
 
       g_string_printf (text, "%s:%" G_GINT64_FORMAT,
                        quo_trace_label (self->trace, (guint) key, buffer), row[1]);
-      add_value (self, row[0], quo_process_tint ((guint) key), has_dots ? text->str : NULL,
-                 marks);
+      add_value (self, row[0], quo_process_tint ((guint) key), has_dots ? text->str : NULL, marks);
     }
   return marks;
 }

@@ -42,9 +42,11 @@ quo_states_row_y (const QuoStrips *strip, guint node)
     return strip->rows.y;
 
   guint row = self->splits.row_of[node];
+  guint32 above = (1U << row) - 1;
 
   return strip->rows.y + strip->pitch * (row + 0.5)
-         + strip->wall_room * __builtin_popcount (self->splits.labelled & ((1U << row) - 1));
+         + strip->wall_room * __builtin_popcount (self->splits.walled & above)
+         + strip->name_room * __builtin_popcount (self->splits.labelled & above);
 }
 
 /* One bar of a node. */
@@ -120,8 +122,8 @@ label_bar (QuoStrips *strip, const QuoPen *pen, const RoleBar *bar, QuoPoint sta
         continue;
 
       double width = quo_glyph_width (scene, pen->font, texts[i]) + 3;
-      gboolean suits_series = bar->series_room <= 0 || texts[i] == number
-                              || width + 2 <= bar->series_room;
+      gboolean suits_series
+        = bar->series_room <= 0 || texts[i] == number || width + 2 <= bar->series_room;
 
       if (earliest + width > bar->to || !suits_series)
         continue;

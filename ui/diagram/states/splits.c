@@ -66,7 +66,8 @@ quo_cluster_splits_walls (const QuoClusterSplits *self, const QuoClusterSplit *s
   return walls;
 }
 
-/* Counts the walls that would suggest more sides than there are. Two walls around one side do not. */
+/* Counts the walls that would suggest more sides than there are. Two walls around one side do
+ * not. */
 static guint
 count_misleading (const QuoClusterSplits *self)
 {
@@ -123,7 +124,12 @@ quo_cluster_splits_find (QuoClusterSplits *self, QuoTraceIndex *index)
   for (guint row = 0; row < n_nodes; row++)
     self->row_of[self->node_at[row]] = row;
   quo_each (const QuoClusterSplit, split, self->splits)
-    self->labelled |= 1U << g_bit_nth_lsf (quo_cluster_splits_walls (self, split), -1);
+    {
+      guint32 walls = quo_cluster_splits_walls (self, split);
+
+      self->walled |= walls;
+      self->labelled |= 1U << g_bit_nth_lsf (walls, -1);
+    }
 }
 
 void

@@ -22,7 +22,8 @@ typedef struct
   guint n_nodes;
   guint node_at[QUO_SPLITS_NODES_MAX]; /* by row */
   guint row_of[QUO_SPLITS_NODES_MAX];
-  guint32 labelled; /* a bit for each row below which the sides of some split are named */
+  guint32 walled;   /* a bit for each row below which some split has a wall */
+  guint32 labelled; /* likewise for the first wall of each, which names its sides */
 } QuoClusterSplits;
 
 void quo_cluster_splits_find (QuoClusterSplits *self, QuoTraceIndex *index);

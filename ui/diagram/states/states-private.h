@@ -235,7 +235,8 @@ typedef struct
   QuoBox          card;
   QuoBox          rows;
   double          pitch;     /* of the rows of named nodes */
-  double          wall_room; /* more, where the sides of a partition are named; may be 0 */
+  double          wall_room; /* more, where a partition divides them; may be 0 */
+  double          name_room; /* still more, where its sides are named; likewise */
   QuoTimeline     line;
   QuoTime         until;     /* nothing later is drawn */
   guint32         candidates; /* roles, from quo_states_candidates() */

@@ -22,7 +22,9 @@
 #define AXIS_HEIGHT    26.0
 #define VACANCY_HEIGHT 22.0
 #define ROW_MIN        17.0
-#define WALL_ROOM      13.0 /* for the names of the sides of a partition */
+#define BRIEF_ROW_MIN  13.0
+#define WALL_ROOM      5.0 /* between the sides of a partition */
+#define NAME_ROOM      8.0 /* more, for their names */
 #define NOTES_MAX      24
 #define LINKS_MAX      200
 #define SIDES_MAX      4
@@ -51,12 +53,6 @@ foot_height (const QuoStatesView *self)
   return AXIS_HEIGHT + (has_vacancies ? VACANCY_HEIGHT : 0);
 }
 
-static guint
-count_labelled_walls (const QuoStatesView *self)
-{
-  return (guint) __builtin_popcount (self->splits.labelled);
-}
-
 /* Returns the height of the strip with roomy rows, or the least with which it is readable. */
 double
 quo_states_strip_height (const QuoStatesView *self, gboolean is_roomy)
@@ -72,7 +68,7 @@ quo_states_strip_height (const QuoStatesView *self, gboolean is_roomy)
 double
 quo_states_brief_height (const QuoStatesView *self)
 {
-  return CARD_HEAD + self->n_nodes * 13.0 + AXIS_HEIGHT;
+  return CARD_HEAD + self->n_nodes * BRIEF_ROW_MIN + AXIS_HEIGHT;
 }
 
 /* Writes a text around @x, unless another is in the way. */
@@ -153,7 +149,8 @@ follows_lens (const QuoStrips *strip, double x, double reach)
   return FALSE;
 }
 
-/* Draws a line between the rows of each partition's sides. Its first names them, if there is room. */
+/* Draws a line between the rows of each partition's sides. Its first names them, if there is
+ * room. */
 static void
 draw_split (QuoStrips *strip, const QuoClusterSplit *split)
 {
@@ -163,9 +160,10 @@ draw_split (QuoStrips *strip, const QuoClusterSplit *split)
   g_autofree char *sides = quo_cluster_splits_describe (&self->splits, split, self->trace);
   QuoPen pen = { .style = QUO_STYLE_LINK_CUT, .title = sides };
   double from = quo_timeline_x (&strip->line, split->from);
-  double to = quo_timeline_x (&strip->line, MIN (split->to, strip->until)), middle = (from + to) / 2;
+  double to = quo_timeline_x (&strip->line, MIN (split->to, strip->until)),
+         middle = (from + to) / 2;
   double half = quo_glyph_width (scene, QUO_FONT_SMALL_STRONG, sides) / 2 + 4;
-  gboolean has_label = strip->wall_room > 0 && 2 * half + 8 <= to - from;
+  gboolean has_label = strip->name_room > 0 && 2 * half + 8 <= to - from;
 
   for (int row = g_bit_nth_lsf (walls, -1); row >= 0; row = g_bit_nth_lsf (walls, row))
     {
@@ -572,16 +570,21 @@ draw_playhead (const QuoStrips *strip)
   quo_cursor_draw (frame->scene, &view, *rows, x, TRUE);
 }
 
-/* The rows give up room for the names of a partition's sides as long as they stay readable. */
+/* The rows give up room for partitions, and then for the names of their sides, as long as they stay
+ * readable. */
 static void
 share_rows (QuoStrips *strip)
 {
   const QuoStatesView *self = strip->frame->self;
-  double walls = count_labelled_walls (self) * WALL_ROOM;
-  gboolean has_room = strip->rows.height - walls >= self->n_nodes * ROW_MIN;
+  double walls = WALL_ROOM * __builtin_popcount (self->splits.walled);
+  double names = NAME_ROOM * __builtin_popcount (self->splits.labelled);
+  gboolean has_walls = strip->rows.height - walls >= self->n_nodes * BRIEF_ROW_MIN;
+  gboolean has_names = strip->rows.height - walls - names >= self->n_nodes * ROW_MIN;
 
-  strip->wall_room = has_room ? WALL_ROOM : 0;
-  strip->pitch = (strip->rows.height - (has_room ? walls : 0)) / self->n_nodes;
+  strip->wall_room = has_walls ? WALL_ROOM : 0;
+  strip->name_room = has_names ? NAME_ROOM : 0;
+  strip->pitch
+    = (strip->rows.height - (has_walls ? walls : 0) - (has_names ? names : 0)) / self->n_nodes;
 }
 
 void
