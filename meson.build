@@ -71,6 +71,9 @@ sourceview_dep = dependency (
   required: get_option ('sourceview').disable_auto_if (not desktop_enabled),
 )
 
+# giflib has no pkg-config file of its own.
+gif_dep = cc.find_library ('gif', has_headers: 'gif_lib.h', required: get_option ('gif'))
+
 fs = import ('fs')
 
 identity = import ('keyval').load ('data/identity.conf')
@@ -148,6 +151,7 @@ endif
 summary (
   {
     'desktop': desktop_enabled,
+    'gif': gif_dep.found (),
     'tests': get_option ('tests'),
   },
   bool_yn: true,

@@ -51,10 +51,12 @@ command glib-compile-schemas   libglib2.0-bin   glib2                  glib2
 NEEDS
 }
 
-# The optional libraries: the text editor's, and the clients of quorate-lab. None brings a server.
+# The optional libraries: for GIF files, the text editor's, and the clients of quorate-lab. None
+# brings a server.
 client_needs ()
 {
   cat << 'NEEDS'
+header gif_lib.h            libgif-dev          giflib-devel           giflib
 pc gtksourceview-5          libgtksourceview-5-dev gtksourceview5-devel gtksourceview5
 pc libpq                    libpq-dev           libpq-devel            postgresql-libs
 pc hiredis                  libhiredis-dev      hiredis-devel          hiredis
@@ -82,6 +84,7 @@ command xdotool             xdotool             xdotool                xdotool
 command xauth               xauth               xorg-x11-xauth         xorg-xauth
 command dbus-daemon         dbus-daemon         dbus-daemon            dbus
 command dbus-run-session    dbus-daemon         dbus-daemon            dbus
+command convert/magick      imagemagick         ImageMagick            imagemagick
 command rsvg-convert        librsvg2-bin        librsvg2-tools         librsvg
 pc librsvg-2.0             librsvg2-dev        librsvg2-devel         librsvg
 command xmllint             libxml2-utils       libxml2                libxml2
@@ -311,7 +314,7 @@ install_optional ()
       done
     fi
   fi
-  [ $# -eq 0 ] || say "warning: syntax highlighting and experiments on real databases need these packages: $*"
+  [ $# -eq 0 ] || say "warning: GIF export, syntax highlighting and experiments on real databases need these packages: $*"
 }
 
 # Installs the available client libraries for the build folder $1. The folder remembers which were

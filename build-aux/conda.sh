@@ -13,8 +13,8 @@ conda_packages ()
 {
   case $1 in
     conda)
-      echo cmark-gfm expat gcc gettext glib gtk4 gtksourceview json-glib liblzma-devel \
-        libxml2-devel meson ninja patchelf pkg-config zlib
+      echo cmark-gfm expat gcc gettext giflib glib gtk4 gtksourceview json-glib \
+        liblzma-devel libxml2-devel meson ninja patchelf pkg-config zlib
       ;;
     # The DejaVu package of conda-forge lacks the bold and monospace faces.
     conda-fonts) echo matplotlib-base ;;
@@ -100,7 +100,7 @@ conda_build ()
   toolchain=$(echo "$conda_cache" && cat "$conda_cache/conda/quorate-packages")
   [ "$(cat "$1/conda-packages" 2> /dev/null)" = "$toolchain" ] || forget_build "$1"
   configure "$1" -Ddesktop=enabled -Doptimization=2 -Ddebug=false -Dtests=false \
-    -Dauto_features=disabled -Dsourceview=enabled
+    -Dauto_features=disabled -Dgif=enabled -Dsourceview=enabled
   echo "$toolchain" > "$1/conda-packages"
   compile "$1"
 )

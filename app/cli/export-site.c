@@ -13,7 +13,8 @@ names_picture (const char *output)
   QuoExportFormat format;
 
   return quo_cli_is_stdout (output)
-         || ((quo_animation_is_page (output) || quo_export_format_by_path (output, &format, NULL))
+         || ((quo_animation_is_page (output) || quo_animation_is_gif (output)
+              || quo_export_format_by_path (output, &format, NULL))
              && !g_file_test (output, G_FILE_TEST_IS_DIR));
 }
 

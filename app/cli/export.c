@@ -259,13 +259,22 @@ is_page (const Options *options)
 }
 
 static gboolean
+is_gif (const Options *options)
+{
+  return options->format != NULL ? g_ascii_strcasecmp (options->format, "gif") == 0
+                                 : quo_animation_is_gif (options->output);
+}
+
+static gboolean
 parse_animation (Options         *options,
                  QuoExportFormat  format)
 {
   QuoAnimationKind kind = is_page (options)       ? QUO_ANIMATION_PAGE
+                          : is_gif (options)      ? QUO_ANIMATION_GIF
                           : options->is_in_frames ? QUO_ANIMATION_FRAMES
                           : options->is_animated  ? QUO_ANIMATION_SVG
                                                   : QUO_ANIMATION_NONE;
+  gboolean is_one_file = kind == QUO_ANIMATION_PAGE || kind == QUO_ANIMATION_GIF;
   const char *objection = NULL;
   QuoTime duration = 0;
   guint64 rate = 0;
@@ -273,17 +282,19 @@ parse_animation (Options         *options,
   if (!quo_cli_time ("--duration", options->duration, &duration))
     return FALSE;
   if (kind == QUO_ANIMATION_NONE && (options->duration != NULL || options->rate != NULL))
-    objection = _("--duration and --rate require --animate, --frames or HTML output");
+    objection = _("--duration and --rate require --animate, --frames, or GIF or HTML output");
   else if (kind != QUO_ANIMATION_NONE && (options->at != NULL || options->is_paged))
     objection = _("--at and --pages apply only to still images");
   else if ((kind == QUO_ANIMATION_SVG && format != QUO_EXPORT_SVG)
-           || (kind == QUO_ANIMATION_PAGE && options->is_in_frames))
-    objection = _("--animate writes SVG or HTML; --frames writes PNG, SVG or PDF");
+           || (is_one_file && options->is_in_frames))
+    objection = _("--animate writes SVG, GIF or HTML; --frames writes PNG, SVG or PDF");
   else if (options->duration != NULL && duration == 0)
     objection = _("--duration must be greater than 0");
   else if (options->rate != NULL
            && !g_ascii_string_to_unsigned (options->rate, 10, 1, 120, &rate, NULL))
     objection = _("--rate must be an integer from 1 to 120");
+  else if (kind == QUO_ANIMATION_GIF && rate > QUO_ANIMATION_GIF_RATE_MAX)
+    objection = _("--rate must be at most 50 for a GIF");
   if (objection != NULL)
     quo_cli_usage ("%s", objection);
   options->animation = (QuoAnimation) { kind, (double) duration / QUO_SECOND, (guint) rate };
@@ -348,6 +359,7 @@ check_steps (const Options *options,
     { is_course && options->title != NULL, "--title" },
     { is_course && options->scale != 1, "--scale" },
     { is_course && options->format != NULL && !is_page (options), "--format" },
+    { !is_course && is_gif (options), "--format gif" },
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (others); i++)
@@ -372,6 +384,7 @@ check_what_if (const Options *options)
     { options->figure != NULL, "--figure" }, { options->at != NULL, "--at" },
     { options->is_paged, "--pages" }, { options->is_animated, "--animate" },
     { options->is_in_frames, "--frames" }, { is_page (options), "--format html" },
+    { is_gif (options), "--format gif" },
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (others); i++)
@@ -405,7 +418,8 @@ parse_options (Options          *options,
 
   return parse_figure (NULL, options, &figure)
          && (is_page (options)
-             || quo_cli_picture_format (options->format, options->output, &export->format))
+             || quo_cli_picture_format (is_gif (options) ? "png" : options->format, options->output,
+                                        &export->format))
          && (!options->is_in_steps || check_steps (options, FALSE))
          && (!options->has_what_if || check_what_if (options))
          && parse_animation (options, export->format);
@@ -570,10 +584,10 @@ say_what_is_ignored (QuoRun                 *run,
                   klass);
   warn_of_option (options->selected != NULL && g_str_equal (klass->id, "models"), "--select",
                   klass);
-  if (!is_still && !is_page (options) && (options->title != NULL || options->caption != NULL))
-    g_printerr ("%s\n", _("An animation shows --title and --caption only in HTML output"));
+  if (options->is_transparent && is_gif (options))
+    g_printerr ("%s\n", _("--transparent has no effect on a GIF"));
   if (options->scale != 1 && (export->format != QUO_EXPORT_PNG || is_page (options)))
-    g_printerr ("%s\n", _("--scale has an effect only on PNG output"));
+    g_printerr ("%s\n", _("--scale has an effect only on PNG and GIF output"));
   if (g_strcmp0 (options->theme, "auto") == 0 && export->format != QUO_EXPORT_SVG
       && !is_page (options))
     g_printerr ("%s\n", _("--theme auto has an effect only on SVG and HTML output"));
@@ -720,7 +734,7 @@ read_arguments (Options   *options,
     { "english", 0, 0, G_OPTION_ARG_NONE, &options->is_english,
       N_("Write the picture’s texts in English instead of the user’s language"), NULL },
     { "scale", 0, 0, G_OPTION_ARG_DOUBLE, &options->scale,
-      N_("Scale factor for PNG output (default: 1)"), "S" },
+      N_("Scale factor for PNG and GIF output (default: 1)"), "S" },
     { "size", 0, 0, G_OPTION_ARG_STRING, &options->size,
       N_("Page size: dimensions in pixels, slide, a4 or a4-landscape"),
       "WxH|slide|a4|a4-landscape" },
@@ -729,11 +743,11 @@ read_arguments (Options   *options,
     { "steps", 0, 0, G_OPTION_ARG_NONE, &options->is_in_steps,
       N_("Export step by step: an HTML lesson, PDF or PNG slides, or an SVG loop"), NULL },
     { "animate", 0, 0, G_OPTION_ARG_NONE, &options->is_animated,
-      N_("Write an animated SVG (HTML output is always animated)"), NULL },
+      N_("Write an animated SVG (GIF and HTML output is always animated)"), NULL },
     { "frames", 0, 0, G_OPTION_ARG_NONE, &options->is_in_frames,
       N_("Write the frames of the animation as numbered files"), NULL },
     { "duration", 0, 0, G_OPTION_ARG_STRING, &options->duration,
-      N_("Duration of the animation, such as 20s"), "TIME" },
+      N_("Duration of the animation, such as 20s; its pace is scaled to fit"), "TIME" },
     { "rate", 0, 0, G_OPTION_ARG_STRING, &options->rate,
       N_("Animation frames per second"), "N" },
     { "from", 0, 0, G_OPTION_ARG_STRING, &options->from,
@@ -750,7 +764,7 @@ read_arguments (Options   *options,
     { "to-scale", 0, 0, G_OPTION_ARG_NONE, &options->is_to_scale,
       N_("Sequence diagram: draw the time axis to scale"), NULL },
     { "format", 'f', 0, G_OPTION_ARG_STRING, &options->format,
-      N_("Output format (default: inferred from the file extension)"), "svg|png|pdf|html" },
+      N_("Output format (default: inferred from the file extension)"), "svg|png|pdf|gif|html" },
     { "select", 0, 0, G_OPTION_ARG_STRING_ARRAY, &options->selected,
       N_("Highlight a node or an event (by number); use twice to compare two events"), "ITEM" },
     { "model", 'm', 0, G_OPTION_ARG_STRING, &options->model,

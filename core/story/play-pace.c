@@ -29,6 +29,8 @@
 #define HIGHLIGHTS_SECONDS 60.0
 #define HIGHLIGHT_SECONDS  20.0
 #define GAPS_SECONDS       8.0
+/* Nobody can skip ahead in every kind of export, so there any run is condensed beyond this. */
+#define PERIOD_SECONDS 300.0
 
 /* For the idle time in which an election timer runs out. */
 #define COUNTDOWN_SECONDS 1.2
@@ -44,9 +46,10 @@ struct _QuoPlayback
   GArray *pace;   /* of the events ahead, or NULL */
   double seconds; /* for which @pace has played */
   QuoTime time;   /* that was returned last */
-  QuoTime end;    /* of the run when @pace was made */
+  QuoTime end;    /* of the run when @pace was made, or of the period */
   QuoPlayStops stops;
   gboolean is_condensed; /* @pace covers the whole run */
+  gboolean is_period;    /* nothing after @end is played, even if the run can grow */
 };
 
 /* Makes the operations of a finished run the subject, or an even sample of a large workload. A
@@ -197,7 +200,7 @@ plan (QuoPlayback *self, QuoTime since)
   g_autoptr (GArray) claims = g_array_new (FALSE, FALSE, sizeof (QuoPaceClaim));
   g_autoptr (GArray) subjects = g_array_new (FALSE, FALSE, sizeof (guint32));
   guint32 first = self->time > 0 ? quo_trace_find (trace, self->time - 1) : 0;
-  QuoTime to = look_ahead (self, first, subjects);
+  QuoTime ahead = look_ahead (self, first, subjects), to = MIN (ahead, self->end);
 
   quo_each (const guint32, hop, self->hops)
     if (*hop < first)
@@ -229,7 +232,7 @@ plan (QuoPlayback *self, QuoTime since)
       if (pause->time >= since && pause->time < to)
         quo_pace_claim (claims, pause->time, pause->time + 1, pause->seconds);
   /* If nothing more is known to happen, skipping would simulate without bound. */
-  if (quo_run_status (self->run) == QUO_SIM_MORE)
+  if (quo_run_status (self->run) == QUO_SIM_MORE && !self->is_period)
     {
       QuoTime planned = quo_run_planned_end (quo_run_scenario (self->run));
       QuoTime idle = quo_pace_idle_since (claims, MAX (self->time, planned), to);
@@ -252,13 +255,13 @@ claim_passage (QuoPlayback *self, GArray *claims, double seconds)
     }
 }
 
-/* Passes quickly from the current time to @time, unless that is earlier. */
+/* Passes quickly from the current time to @time, unless that is earlier. Playback began at @from. */
 static void
-claim_gap (QuoPlayback *self, GArray *claims, QuoTime time)
+claim_gap (QuoPlayback *self, GArray *claims, QuoTime from, QuoTime time)
 {
   quo_pace_claim (claims, self->time, time,
                   QUO_PACE_SWEEP
-                    + GAPS_SECONDS * (double) (time - self->time) / (double) self->end);
+                    + GAPS_SECONDS * (double) (time - self->time) / (double) (self->end - from));
   self->time = MAX (self->time, time);
 }
 
@@ -270,38 +273,38 @@ compare_times (gconstpointer a, gconstpointer b)
   return (one > other) - (one < other);
 }
 
-/* Returns a pace for the whole run, or NULL if it plays quickly enough as it is. */
-static GArray *
-condense (QuoPlayback *self)
+/* Claims all from @from to the end. Returns whether that was condensed, because it would take more
+ * than @seconds_max. */
+static gboolean
+claim_period (QuoPlayback *self, GArray *claims, QuoTime from, double seconds_max)
 {
-  g_autoptr (GArray) claims = g_array_new (FALSE, FALSE, sizeof (QuoPaceClaim));
   GArray *highlights = self->stops.highlights;
 
-  claim_passage (self, claims, HIGHLIGHTS_SECONDS);
+  self->time = from;
+  claim_passage (self, claims, seconds_max);
   if (self->time >= self->end)
-    return NULL;
+    return FALSE;
   g_array_set_size (claims, 0);
   g_array_sort (highlights, compare_times);
-  self->time = 0;
+  self->time = from;
   claim_passage (self, claims, highlights->len > 0 ? OPENING_SECONDS : HIGHLIGHTS_SECONDS);
   quo_each (const QuoTime, time, highlights)
     {
-      claim_gap (self, claims, *time);
+      claim_gap (self, claims, from, *time);
       claim_passage (self, claims, MIN (HIGHLIGHTS_SECONDS / highlights->len, HIGHLIGHT_SECONDS));
     }
-  claim_gap (self, claims, self->end);
-  return quo_pace_new (claims, 0, self->end, 0);
+  claim_gap (self, claims, from, self->end);
+  return TRUE;
 }
 
 static gboolean
-is_finite_workload (QuoRun *run)
+is_workload (QuoRun *run)
 {
   guint n_calls;
 
   quo_trace_index_marks (quo_run_index (run), QUO_EVENT_INVOKE, &n_calls);
-  return quo_run_status (run) != QUO_SIM_MORE
-         && (n_calls > SCRIPT_OPERATIONS_MAX
-             || (quo_run_scenario (run) != NULL && quo_run_has_random_load (run)));
+  return n_calls > SCRIPT_OPERATIONS_MAX
+         || (quo_run_scenario (run) != NULL && quo_run_has_random_load (run));
 }
 
 /**
@@ -320,13 +323,50 @@ quo_playback_follow_story (QuoPlayback *self)
   quo_play_stops_init (&self->stops, self->run);
   self->end = quo_run_end (self->run);
 
-  GArray *whole = is_finite_workload (self->run) ? condense (self) : NULL;
+  g_autoptr (GArray) claims = g_array_new (FALSE, FALSE, sizeof (QuoPaceClaim));
 
+  self->is_condensed = quo_run_status (self->run) != QUO_SIM_MORE && is_workload (self->run)
+                       && claim_period (self, claims, 0, HIGHLIGHTS_SECONDS);
   g_clear_pointer (&self->pace, g_array_unref);
   g_array_set_size (self->hops, 0);
-  self->pace = whole;
-  self->is_condensed = whole != NULL;
+  self->pace = self->is_condensed ? quo_pace_new (claims, 0, self->end, 0) : NULL;
   self->time = 0;
+}
+
+/**
+ * quo_playback_plan_period:
+ * @self: a playback that has not begun. Afterwards, it only gives sentences.
+ * @to: later than @from, and within the run so far
+ * @has_pauses: whether it pauses as after quo_playback_follow_story()
+ *
+ * Plans all of the playback of a period at once, for an export.
+ *
+ * Returns: (transfer full) (element-type QuoPaceClaim): adjacent claims that cover the period, in
+ *   order. That of a pause lasts 1 ns.
+ */
+GArray *
+quo_playback_plan_period (QuoPlayback *self, QuoTime from, QuoTime to, gboolean has_pauses)
+{
+  g_return_val_if_fail (self->pace == NULL && self->stops.pauses == NULL, NULL);
+  g_return_val_if_fail (from < to && to <= quo_run_end (self->run), NULL);
+
+  GArray *claims = g_array_new (FALSE, FALSE, sizeof (QuoPaceClaim));
+
+  find_moves (self);
+  quo_play_stops_init (&self->stops, self->run);
+  if (!has_pauses)
+    g_array_set_size (self->stops.pauses, 0);
+  for (guint i = self->stops.highlights->len; i-- > 0;)
+    {
+      QuoTime time = g_array_index (self->stops.highlights, QuoTime, i);
+
+      if (time < from || time > to)
+        g_array_remove_index (self->stops.highlights, i);
+    }
+  self->end = to;
+  self->is_period = TRUE;
+  claim_period (self, claims, from, is_workload (self->run) ? HIGHLIGHTS_SECONDS : PERIOD_SECONDS);
+  return claims;
 }
 
 /* Returns why playback has paused last until @time, as a translated sentence, or NULL. */

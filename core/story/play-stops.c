@@ -184,21 +184,30 @@ quo_play_stops_init (QuoPlayStops *self, QuoRun *run)
 }
 
 static char *
-explain_pause (QuoRun *run, const QuoPlayPause *pause)
+explain (QuoRun *run, guint32 index, const char *note)
 {
-  g_autoptr (QuoEventReason) reason = quo_event_reason_new (run, pause->event, NULL);
-  QuoEvent event;
+  g_autoptr (QuoEventReason) reason = quo_event_reason_new (run, index, NULL);
 
   if (reason->text != NULL)
     return g_steal_pointer (&reason->text);
-  if (pause->note != NULL)
-    return g_strdup (pause->note);
+  if (note != NULL)
+    return g_strdup (note);
 
   GString *description = g_string_new (NULL);
 
-  quo_trace_read (quo_run_trace (run), pause->event, &event);
-  quo_describe_event (quo_run_trace (run), &event, description);
+  quo_describe_with_node (quo_run_trace (run), index, description);
   return g_string_free (description, FALSE);
+}
+
+/* Returns a translated sentence about @event. It stays on the screen after its moment has passed, so
+ * it names that. A @note stands in for a reason that was not recorded. */
+char *
+quo_play_explain_event (QuoRun *run, guint32 event, const char *note)
+{
+  g_autofree char *moment = quo_time_format_short (quo_trace_time (quo_run_trace (run), event), 4);
+  g_autofree char *reason = explain (run, event, note);
+
+  return g_strconcat (moment, " · ", reason, NULL);
 }
 
 static gboolean
@@ -226,13 +235,7 @@ quo_play_stops_sentence (QuoPlayStops *self, QuoRun *run, QuoTime time)
   if (last == NULL || has_fault_between (run, last->time, time))
     return NULL;
   if (last->sentence == NULL)
-    {
-      g_autofree char *moment = quo_time_format_short (last->time, 4);
-      g_autofree char *reason = explain_pause (run, last);
-
-      /* It stays on the screen after its moment has passed, so it names that. */
-      last->sentence = g_strconcat (moment, " · ", reason, NULL);
-    }
+    last->sentence = quo_play_explain_event (run, last->event, last->note);
   return last->sentence;
 }
 

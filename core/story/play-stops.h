@@ -26,6 +26,8 @@ void quo_play_stops_init (QuoPlayStops *self, QuoRun *run);
 const char *quo_play_stops_sentence (QuoPlayStops *self, QuoRun *run, QuoTime time);
 void quo_play_stops_clear (QuoPlayStops *self);
 
+char *quo_play_explain_event (QuoRun *run, guint32 event, const char *note);
+
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (QuoPlayStops, quo_play_stops_clear)
 
 G_END_DECLS

@@ -15,6 +15,7 @@ import tempfile
 from pathlib import Path
 from xml.etree import ElementTree
 
+import reel
 import tap
 from browser import Browser, find_chromium
 
@@ -69,7 +70,7 @@ def drawn(root, style):
 
 
 def shows_what_the_still_pictures_show(suffix, view):
-    stretch = '--from=150ms', '--to=230ms' if view == 'network' else '--to=1s'
+    stretch = '--from=150ms', '--to=230ms' if view == 'network' else '--to=1s', '--title='
     browser = play(suffix, *stretch, view=view)
     export('still.svg', '--frames', '--theme=auto', '--duration=1s', '--rate=20', *stretch,
            view=view)
@@ -97,12 +98,16 @@ def waits_for_keys_where_motion_is_reduced(suffix):
     for _ in range(10):
         browser.paint()
     tap.same(browser.value(CLOCK), '0.000 s')
-    for key, clock in [('ArrowRight', '0.050'), ('n', '0.400'), ('End', '1.000'),
-                       ('p', '0.800'), ('ArrowLeft', '0.750'), ('Home', '0.000')]:
+    clocks = [reel.texts(frame)[-1]
+              for frame in reel.read((folder / ('run.' + suffix)).read_text())[1]]
+    before_step = clocks[clocks.index('0.800 s') - 1]
+    assert '0.000 s' < clocks[1] < '0.400 s' <= before_step < '0.800 s', clocks
+    for key, clock in [('ArrowRight', clocks[1]), ('n', '0.400 s'), ('End', '1.000 s'),
+                       ('p', '0.800 s'), ('ArrowLeft', before_step), ('Home', '0.000 s')]:
         browser.press(key)
-        tap.same(browser.value(CLOCK), clock + ' s')
+        tap.same(browser.value(CLOCK), clock)
     browser.click('input')
-    tap.same(browser.value(CLOCK), '0.500 s')
+    tap.same(browser.value(CLOCK), clocks[10])
     browser.press(' ')
     browser.wait_for(f'{BUTTON} == "Play"')
     tap.same(browser.value(CLOCK), '1.000 s')
@@ -122,15 +127,19 @@ def frames_span_the_stretch():
     tap.same(['It is down.' in text for text in texts], [False, True, True])
 
 
-def a_node_travels_for_400_ms(seconds):
+def a_node_travels_for_400_ms(slowness):
     """A crashes at 400 ms, and is in one of two seats in all other frames."""
-    export(f'travel{seconds}.svg', '--frames', '--from=380ms', '--to=420ms', '--rate=20',
-           f'--duration={seconds}s', view='states')
+    options = '--from=380ms', '--to=420ms', '--hide=narration'
+    film = export('travel.svg', '--animate', '--rate=100', *options, view='states').read_text()
+    seconds = int(re.search(r'max="(\d+)"', film)[1]) / 100 * int(slowness)
+    export(f'travel{slowness}.svg', '--frames', '--rate=20', f'--duration={seconds}s', *options,
+           view='states')
     places = [next((group.find(SVG + 'rect').get('x'), group.find(SVG + 'rect').get('y'))
                    for group in ElementTree.parse(path).iter(SVG + 'g')
                    if group.findtext(SVG + 'title', '').startswith('A: '))
-              for path in sorted(folder.glob(f'travel{seconds}-*'))]
-    tap.same(sum(one != other for one, other in zip(places, places[1:])), 8)
+              for path in sorted(folder.glob(f'travel{slowness}-*'))]
+    n_steps = sum(one != other for one, other in zip(places, places[1:]))
+    assert n_steps - 8 * int(slowness) in (0, 1), n_steps
 
 
 def three_seconds_are_small_and_repeat(view):
@@ -140,9 +149,11 @@ def three_seconds_are_small_and_repeat(view):
 
 
 def largest_of_three_seconds_is_small(scenario, view):
-    """Of all views of the shipped scenarios of up to 3 s, these give the largest files."""
-    size = export('large.svg', '--animate', view=view, scenario=scenario).stat().st_size
-    assert size < 300_000, size
+    """Of all views of the shipped scenarios of up to 3 s, these give the largest files. The
+    manual allows 300 kB, or that much for each 30 s of a longer animation."""
+    data = export('large.svg', '--animate', view=view, scenario=scenario).read_bytes()
+    rate, last = map(int, re.search(rb'(?s)data-rate="(\d+)".*? max="(\d+)"', data).groups())
+    assert len(data) < 300_000 * max(last / rate / 30, 1), len(data)
 
 
 def narration_belongs_to_its_run():

@@ -62,7 +62,7 @@ if desktop_enabled
 endif
 
 foreach name : ['answer', 'experiments', 'figure', 'files', 'memory', 'mscgen', 'scaling', 'site',
-                'traces', 'what-if']
+                'traces', 'what-if'] + (gif_dep.found () ? ['gif'] : [])
   benchmark (
     name,
     find_program ('bench-' + name + '.py'),

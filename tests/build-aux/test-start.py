@@ -116,12 +116,13 @@ def prints_the_install_command(manager, sudo):
 
 
 def installs_the_available_client_libraries():
-    """A mock apt-get lacks one package. The mock pkg-config finds what it has installed."""
+    """A mock apt-get lacks one package. The other mocks find what it has installed."""
     mocks = {
         'id': 'echo 0',
         'apt-get': 'echo "apt-get $*" >> log; case $* in *libmongoc-dev*) exit 100 ;; '
                    '*install*) echo "$*" >> installed ;; esac',
         'pkg-config': 'grep -q "${2%-1.0}-dev" installed',
+        'cc': 'grep -q libgif-dev installed',
         'meson': 'echo "meson $*" >> log',
     }
     with tempfile.TemporaryDirectory() as directory:
@@ -141,7 +142,8 @@ def installs_the_available_client_libraries():
         installed = Path(directory, 'installed')
         output, log = provide()
         tap.same([line.split()[-1] for line in installed.read_text().splitlines()],
-                 ['libgtksourceview-5-dev', 'libhiredis-dev', 'libpq-dev', 'libsoup-3.0-dev'])
+                 ['libgif-dev', 'libgtksourceview-5-dev', 'libhiredis-dev', 'libpq-dev',
+                  'libsoup-3.0-dev'])
         assert output.endswith('need these packages: libmongoc-dev\n'), output
         assert log.endswith('\nconfigure\n') and log.count('apt-get update') == 1, log
         tap.same(provide(), ('', 'configure\n'))

@@ -13,7 +13,12 @@ groups = [
     ],
     [gio_dep, json_glib_dep, math_dep, threads_dep],
   ],
-  ['drawing', 'glib', ['scene', 'diagram', 'export', 'document'], [cairo_pdf_dep, pangocairo_dep]],
+  [
+    'drawing',
+    'glib',
+    ['scene', 'diagram', 'export', 'document'],
+    [cairo_pdf_dep, gif_dep, pangocairo_dep],
+  ],
 ]
 if desktop_enabled
   groups += [['window', 'gtk', ['widget', 'window'], [gtk_dep, gmodule_dep, sourceview_link_dep]]]

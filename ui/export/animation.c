@@ -2,10 +2,12 @@
 #include "export/animation.h"
 
 #include "base/gettext.h"
+#include "diagram/registry.h"
 #include "diagram/shared/moment.h"
-#include "diagram/states/travel.h"
 #include "export/export-private.h"
+#include "export/gif.h"
 #include "export/markup.h"
+#include "export/timetable.h"
 #include "scene/reel.h"
 #include "scene/svg-names.h"
 
@@ -17,12 +19,20 @@
 #define BYTES_WANTED 300000
 #define THINNING_MAX 3
 
+#define GIF_RATE 20
+
+/* The clock changes at least this often in a second, in all but the slowest tenth of the motion. */
+#define CLOCK_TICKS   5
+#define CLOCK_SAMPLES 1000
+
 typedef struct
 {
+  const QuoAnimation *animation;
   const QuoExportOptions *options;
   QuoDiagram *diagram;
   QuoMetrics *metrics;
   QuoPicture stretch;
+  QuoTimetable *timetable;
   double duration_s;
   QuoFrames *frames;
   guint n_frames;
@@ -32,17 +42,14 @@ typedef struct
   GString *out;
 } Film;
 
-/**
- * quo_animation_duration:
- * @length: of the stretch, in simulated time
- *
- * Returns: seconds that it plays by default: ten times its length, from 10 to 30
- */
-double
-quo_animation_duration (QuoTime length)
+static void
+film_clear (Film *self)
 {
-  return CLAMP (round (10.0 * (double) length / QUO_SECOND), 10, 30);
+  g_clear_pointer (&self->frames, quo_frames_free);
+  g_clear_pointer (&self->timetable, quo_timetable_free);
 }
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Film, film_clear)
 
 /**
  * quo_animation_is_page:
@@ -55,6 +62,19 @@ quo_animation_is_page (const char *path)
   g_autofree char *lower = g_ascii_strdown (path, -1);
 
   return g_str_has_suffix (lower, ".html") || g_str_has_suffix (lower, ".htm");
+}
+
+/**
+ * quo_animation_is_gif:
+ *
+ * Returns: whether the suffix of @path is that of a GIF
+ */
+gboolean
+quo_animation_is_gif (const char *path)
+{
+  g_autofree char *lower = g_ascii_strdown (path, -1);
+
+  return g_str_has_suffix (lower, ".gif");
 }
 
 static gboolean
@@ -73,26 +93,154 @@ keep_within_run (QuoDiagram  *diagram,
   return FALSE;
 }
 
+static int
+compare_times (gconstpointer a,
+               gconstpointer b)
+{
+  QuoTime one = *(const QuoTime *) a, other = *(const QuoTime *) b;
+
+  return (one > other) - (one < other);
+}
+
+static QuoTime
+find_clock_resolution (Film *self)
+{
+  g_autoptr (GArray) steps = g_array_new (FALSE, FALSE, sizeof (QuoTime));
+  QuoTime before = self->stretch.from;
+
+  for (guint i = 1; i <= CLOCK_SAMPLES; i++)
+    {
+      QuoTime time = quo_timetable_at (self->timetable, (double) i / CLOCK_SAMPLES).time;
+
+      if (time > before + 1)
+        g_array_append_val (steps, ((QuoTime) { time - before }));
+      before = time;
+    }
+  if (steps->len == 0)
+    return 1;
+  g_array_sort (steps, compare_times);
+
+  double step = (double) g_array_index (steps, QuoTime, steps->len / 10);
+
+  return (QuoTime) CLAMP (step * CLOCK_SAMPLES / (self->duration_s * CLOCK_TICKS), 1, QUO_SECOND);
+}
+
+/* Also starts the frames anew, because a view that scrolls remembers its position. */
+static gboolean
+set_rate (Film    *self,
+          guint    rate,
+          GError **error)
+{
+  double n_frames = MAX (round (self->duration_s * rate), 1) + 1;
+
+  if (n_frames > QUO_ANIMATION_FRAMES_MAX)
+    {
+      g_set_error (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_SIZE,
+                   _ ("The animation needs %.0f frames, but the limit is %d; choose a "
+                      "shorter duration"), n_frames, QUO_ANIMATION_FRAMES_MAX);
+      return FALSE;
+    }
+
+  QuoPicture page = self->stretch;
+  QuoFramesContent content = { quo_timetable_sentences (self->timetable),
+                               quo_timetable_levels (self->timetable),
+                               find_clock_resolution (self) };
+
+  /* A web page has these texts above its frames. */
+  if (self->animation->kind == QUO_ANIMATION_PAGE)
+    page.title = page.subtitle = NULL;
+  self->rate = rate;
+  self->n_frames = (guint) n_frames;
+  g_clear_pointer (&self->frames, quo_frames_free);
+  self->frames = quo_frames_new (self->diagram, &page, self->metrics, &content);
+  return TRUE;
+}
+
+/* Scripts rely on the number of frames, so that does not follow the pace. */
+static double
+choose_duration (Film  *self,
+                 guint  rate)
+{
+  if (self->animation->duration_s > 0)
+    return self->animation->duration_s;
+  if (self->animation->kind == QUO_ANIMATION_FRAMES)
+    return quo_timetable_even_duration (self->stretch.to - self->stretch.from);
+  return MIN (quo_timetable_duration (self->timetable), (QUO_ANIMATION_FRAMES_MAX - 1.0) / rate);
+}
+
+static gboolean
+plan (Film    *self,
+      GError **error)
+{
+  gboolean is_gif = self->animation->kind == QUO_ANIMATION_GIF;
+  guint usual_rate = is_gif ? GIF_RATE : QUO_ANIMATION_RATE;
+  guint rate = self->animation->rate > 0 ? self->animation->rate : usual_rate;
+
+  g_assert (!is_gif || rate <= QUO_ANIMATION_GIF_RATE_MAX);
+  if ((is_gif && !quo_gif_check_support (error))
+      || !keep_within_run (self->diagram, &self->stretch, error))
+    return FALSE;
+  /* A GIF has no partial transparency for the edges of its text. */
+  if (is_gif)
+    self->stretch.is_transparent = FALSE;
+  self->timetable = quo_timetable_new (quo_diagram_run (self->diagram), &self->stretch,
+                                       quo_diagram_class (self->diagram)
+                                         != quo_diagram_class_find ("states"));
+  self->duration_s = choose_duration (self, rate);
+  return set_rate (self, rate, error);
+}
+
+static QuoShot
+find_shot (Film  *self,
+           guint  nth)
+{
+  return quo_timetable_at (self->timetable, (double) nth / (self->n_frames - 1));
+}
+
+static QuoScene *
+draw_frame (Film  *self,
+            guint  nth)
+{
+  QuoShot shot = find_shot (self, nth);
+
+  return quo_frames_draw (self->frames, shot.time, shot.sentence);
+}
+
+/* A pause is drawn only once. */
+static gboolean
+repeats_frame (Film  *self,
+               guint  nth)
+{
+  if (nth == 0 || nth >= self->n_frames)
+    return FALSE;
+
+  QuoShot shot = find_shot (self, nth), before = find_shot (self, nth - 1);
+
+  return shot.time == before.time && shot.sentence == before.sentence;
+}
+
 /**
  * quo_animation_poster:
  * @picture: the size and the stretch of time
+ * @ret_length: (out): of the animation
  *
- * Returns: (transfer full): the frame in the middle of the stretch, or %NULL with @error
- *   set when that is empty
+ * Returns: (transfer full): the middle frame, or %NULL with @error set when the animation
+ *   cannot be made
  */
 QuoScene *
-quo_animation_poster (QuoDiagram        *diagram,
-                      const QuoPicture  *picture,
-                      QuoMetrics        *metrics,
-                      GError           **error)
+quo_animation_poster (const QuoAnimation  *self,
+                      QuoDiagram          *diagram,
+                      const QuoPicture    *picture,
+                      QuoMetrics          *metrics,
+                      QuoAnimationLength  *ret_length,
+                      GError             **error)
 {
-  QuoPicture stretch = *picture;
-  g_autoptr (QuoFrames) frames = NULL;
+  g_auto (Film) film = { self, NULL, diagram, metrics, *picture };
 
-  if (!keep_within_run (diagram, &stretch, error))
+  if (!plan (&film, error))
     return NULL;
-  frames = quo_frames_new (diagram, &stretch, metrics, 3);
-  return quo_frames_draw (frames, 1);
+  *ret_length = (QuoAnimationLength) { film.duration_s, film.n_frames };
+  return draw_frame (&film, film.n_frames / 2);
 }
 
 #define put(self, ...) quo_markup_put ((self)->out, __VA_ARGS__)
@@ -100,7 +248,7 @@ quo_animation_poster (QuoDiagram        *diagram,
 static void
 put_controls (Film *self)
 {
-  GArray *captions = quo_frames_captions (self->frames);
+  const char *const *sentences = quo_timetable_sentences (self->timetable);
 
   put (self, "<div id=\"controls\" class=\"quo-controls\" data-rate=\"%u\" hidden=\"\">\n"
              "<button id=\"play\" data-play=\"%s\" data-pause=\"%s\"></button>\n"
@@ -112,10 +260,10 @@ put_controls (Film *self)
              "<span id=\"said\" role=\"status\"></span>\n<datalist id=\"marks\">\n",
        self->rate, C_ ("animation", "Play"), C_ ("animation", "Pause"), self->n_frames - 1,
        _ ("Time"), _ ("Speed"));
-  for (guint i = 0; i < captions->len; i++)
+  for (guint i = 0; sentences[i] != NULL; i++)
     put (self, "<option value=\"%u\" data-text=\"%s\"></option>\n",
-         g_array_index (captions, QuoCaption, i).frame,
-         g_array_index (captions, QuoCaption, i).text);
+         (guint) ceil (quo_timetable_start (self->timetable, i) * (self->n_frames - 1)),
+         sentences[i]);
   put (self, "</datalist>\n</div>\n");
 }
 
@@ -156,7 +304,7 @@ put_page (Film *self)
 {
   const QuoPictureInfo *info = &self->options->info;
   const char *title = info->title != NULL ? info->title : quo_scene_get_title (self->poster);
-  GArray *captions = quo_frames_captions (self->frames);
+  const char *const *sentences = quo_timetable_sentences (self->timetable);
 
   quo_markup_put_head (self->out, title, self->options->theme);
   quo_markup_put_resource (self->out, "film.css");
@@ -170,9 +318,8 @@ put_page (Film *self)
   put (self, "</svg>\n");
   put_controls (self);
   put (self, "<ol id=\"story\">\n");
-  for (guint i = 0; i < captions->len; i++)
-    put (self, "<li><button dir=\"auto\">%s</button></li>\n",
-         g_array_index (captions, QuoCaption, i).text);
+  for (guint i = 0; sentences[i] != NULL; i++)
+    put (self, "<li><button dir=\"auto\">%s</button></li>\n", sentences[i]);
   put (self, "</ol>\n<p><small>%s</small></p>\n",
        _ ("Space plays or pauses. The arrow keys move one frame backward or forward. N and P go "
           "to the next and previous narration step."));
@@ -180,74 +327,89 @@ put_page (Film *self)
   put (self, "</body>\n</html>\n");
 }
 
-static gboolean
-set_rate (Film    *self,
-          guint    rate,
-          GError **error)
-{
-  double n_frames = MAX (round (self->duration_s * rate), 1) + 1;
-
-  if (n_frames > QUO_ANIMATION_FRAMES_MAX)
-    {
-      g_set_error (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_SIZE,
-                   _ ("The animation needs %.0f frames, but the limit is %d; choose a "
-                      "shorter duration"), n_frames, QUO_ANIMATION_FRAMES_MAX);
-      return FALSE;
-    }
-  self->rate = rate;
-  self->n_frames = (guint) n_frames;
-  g_clear_pointer (&self->frames, quo_frames_free);
-  self->frames = quo_frames_new (self->diagram, &self->stretch, self->metrics, self->n_frames);
-  return TRUE;
-}
-
 static GBytes *
-make_player (Film              *self,
-             QuoAnimationKind   kind,
-             GError           **error)
+make_player (Film    *self,
+             GError **error)
 {
   g_autoptr (QuoReel) reel = quo_reel_new (self->options->theme);
   g_autoptr (QuoScene) poster = NULL;
+  g_autoptr (QuoScene) scene = NULL;
 
   for (guint i = 0; i < self->n_frames; i++)
     {
-      g_autoptr (QuoScene) scene = quo_frames_draw (self->frames, i);
-
       if (quo_export_is_stopped (self->options, (double) i / self->n_frames, error))
         return NULL;
+      if (!repeats_frame (self, i))
+        {
+          g_clear_pointer (&scene, quo_scene_unref);
+          scene = draw_frame (self, i);
+        }
       quo_reel_add (reel, scene);
       if (i == self->n_frames / 2)
-        poster = g_steal_pointer (&scene);
+        poster = quo_scene_ref (scene);
     }
   self->reel = reel;
   self->poster = poster;
   self->out = g_string_new (NULL);
-  if (kind == QUO_ANIMATION_PAGE)
+  if (self->animation->kind == QUO_ANIMATION_PAGE)
     put_page (self);
   else
     put_svg (self);
   return g_string_free_to_bytes (g_steal_pointer (&self->out));
 }
 
-static char **
-write_player (Film                *self,
-              const QuoAnimation  *animation,
-              const char          *path,
-              GError             **error)
+static GBytes *
+make_small_player (Film    *self,
+                   GError **error)
 {
-  g_autoptr (GBytes) bytes = make_player (self, animation->kind, error);
-  double size_max = animation->rate > 0 ? INFINITY : BYTES_WANTED * MAX (self->duration_s / 30, 1);
-  const char *paths[] = { path, NULL };
+  GBytes *bytes = make_player (self, error);
+  double size_max
+    = self->animation->rate > 0 ? INFINITY : BYTES_WANTED * MAX (self->duration_s / 30, 1);
 
   for (guint n = 2; n <= THINNING_MAX && bytes != NULL && g_bytes_get_size (bytes) >= size_max; n++)
     {
       g_bytes_unref (bytes);
       set_rate (self, QUO_ANIMATION_RATE / n, NULL);
-      bytes = make_player (self, animation->kind, error);
+      bytes = make_player (self, error);
     }
-  if (bytes == NULL || !quo_export_write_file (path, self->options, bytes, error))
-    return NULL;
-  return g_strdupv ((char **) paths);
+  return bytes;
+}
+
+/* In hundredths of a second. Rounding each start keeps the errors from adding up. */
+static guint
+find_gif_start (Film  *self,
+                guint  nth)
+{
+  return (100 * nth + self->rate / 2) / self->rate;
+}
+
+/* Unless a rate was asked for, a pause is one long frame. */
+static GBytes *
+make_gif (Film    *self,
+          GError **error)
+{
+  g_autoptr (QuoGif) gif = quo_gif_new ();
+
+  for (guint i = 0, next = 1; i < self->n_frames; i = next++)
+    {
+      cairo_surface_t *surface = NULL;
+
+      while (self->animation->rate == 0 && repeats_frame (self, next))
+        next++;
+      if (quo_export_is_stopped (self->options, (double) i / self->n_frames, error))
+        return NULL;
+      if (!repeats_frame (self, i))
+        {
+          g_autoptr (QuoScene) scene = draw_frame (self, i);
+
+          surface = quo_export_paint_frame (scene, self->options, quo_gif_size (gif), error);
+          if (surface == NULL)
+            return NULL;
+        }
+      if (!quo_gif_add (gif, surface, find_gif_start (self, next) - find_gif_start (self, i), error))
+        return NULL;
+    }
+  return quo_gif_finish (gif, error);
 }
 
 static char **
@@ -256,6 +418,7 @@ write_frames (Film        *self,
               GError     **error)
 {
   g_autoptr (GStrvBuilder) paths = g_strv_builder_new ();
+  g_autoptr (GBytes) bytes = NULL;
   QuoExportOptions options = *self->options;
 
   /* Each frame shows its own time, and is one step of the progress. */
@@ -266,9 +429,14 @@ write_frames (Film        *self,
   for (guint i = 0; i < self->n_frames; i++)
     {
       g_autofree char *name = quo_export_numbered_path (path, i + 1, self->n_frames);
-      g_autoptr (QuoScene) scene = quo_frames_draw (self->frames, i);
-      g_autoptr (GBytes) bytes = quo_export_scene_to_bytes (scene, &options, error);
 
+      if (!repeats_frame (self, i))
+        {
+          g_autoptr (QuoScene) scene = draw_frame (self, i);
+
+          g_clear_pointer (&bytes, g_bytes_unref);
+          bytes = quo_export_scene_to_bytes (scene, &options, error);
+        }
       if (bytes == NULL
           || quo_export_is_stopped (self->options, (double) i / self->n_frames, error)
           || !quo_export_write_file (name, &options, bytes, error))
@@ -300,19 +468,18 @@ quo_animation_to_file (const QuoAnimation      *self,
 {
   g_return_val_if_fail (self != NULL && self->kind != QUO_ANIMATION_NONE, NULL);
 
-  Film film = { options, diagram, metrics, *picture, self->duration_s };
-  char **paths;
+  g_auto (Film) film = { self, options, diagram, metrics, *picture };
+  const char *paths[] = { path, NULL };
 
-  if (!keep_within_run (diagram, &film.stretch, error))
+  if (!plan (&film, error))
     return NULL;
-  if (film.duration_s <= 0)
-    film.duration_s = quo_animation_duration (film.stretch.to - film.stretch.from);
-  if (!set_rate (&film, self->rate > 0 ? self->rate : QUO_ANIMATION_RATE, error))
+  if (self->kind == QUO_ANIMATION_FRAMES)
+    return write_frames (&film, path, error);
+
+  g_autoptr (GBytes) bytes
+    = self->kind == QUO_ANIMATION_GIF ? make_gif (&film, error) : make_small_player (&film, error);
+
+  if (bytes == NULL || !quo_export_write_file (path, options, bytes, error))
     return NULL;
-  quo_states_set_speed (diagram, (double) (film.stretch.to - film.stretch.from) / film.duration_s);
-  paths = self->kind == QUO_ANIMATION_FRAMES ? write_frames (&film, path, error)
-                                             : write_player (&film, self, path, error);
-  quo_states_set_speed (diagram, 0);
-  quo_frames_free (film.frames);
-  return paths;
+  return g_strdupv ((char **) paths);
 }

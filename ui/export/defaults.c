@@ -287,8 +287,9 @@ find_sentence (const QuoExportRequest *self, gboolean is_figure, const QuoPictur
   const char *summary = quo_export_run_summary (self->run);
   gboolean is_narrated = (asked->hidden & QUO_FIGURE_NARRATION) == 0;
 
+  /* Only a web page has room for the summary. */
   if (is_moving (self))
-    return g_strdup (is_narrated ? summary : NULL);
+    return g_strdup (is_narrated && self->animation.kind == QUO_ANIMATION_PAGE ? summary : NULL);
   if (picture->width <= 0 && picture->n_panels < 2)
     return NULL;
   if (is_moment (self))

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include <cairo.h>
+
 #include "export/export.h"
 
 G_BEGIN_DECLS
@@ -23,6 +25,11 @@ gboolean quo_export_needs_strips  (QuoScene                *scene,
                                    const QuoExportOptions  *options);
 gboolean quo_export_is_full_strip (guint32                  width,
                                    guint32                  height);
+
+cairo_surface_t *quo_export_paint_frame (QuoScene                *scene,
+                                         const QuoExportOptions  *options,
+                                         gsize                    n_bytes_held,
+                                         GError                 **error);
 
 /* leftovers.c */
 char    *quo_export_describe_leftovers (const char         *path,

@@ -226,13 +226,24 @@ quo_export_is_full_strip (guint32 width,
   return width == SIDE_MAX || (width > 0 && height == MIN (SIDE_MAX, STRIP_PIXELS_MAX / width));
 }
 
-static GBytes *
-draw_strip (QuoScene                *scene,
-            const QuoExportOptions  *options,
-            const Strips            *strips,
-            gint64                   row,
-            gint64                   column,
-            GError                 **error)
+static void
+fail_to_render (int              width,
+                int              height,
+                cairo_status_t   status,
+                GError         **error)
+{
+  g_set_error (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_DRAW,
+               _ ("Could not render an image of %d × %d px: %s"), width, height,
+               cairo_status_to_string (status));
+}
+
+static cairo_surface_t *
+paint_strip (QuoScene                *scene,
+             const QuoExportOptions  *options,
+             const Strips            *strips,
+             gint64                   row,
+             gint64                   column,
+             GError                 **error)
 {
   gint64 left = column * strips->strip_width, top = row * strips->strip_height;
   int width = (int) MIN (strips->strip_width, strips->width - left);
@@ -253,21 +264,56 @@ draw_strip (QuoScene                *scene,
   paint_part (scene, options, cr, strips->scale, &part);
   cairo_status_t status = cairo_status (cr);
   cairo_destroy (cr);
-  g_autoptr (GByteArray) png = NULL;
   if (status == CAIRO_STATUS_SUCCESS)
-    png = quo_png_encode (surface, &options->info, quo_scene_get_title (scene));
+    return surface;
   cairo_surface_destroy (surface);
+  fail_to_render (width, height, status, error);
+  return NULL;
+}
+
+static GBytes *
+draw_strip (QuoScene                *scene,
+            const QuoExportOptions  *options,
+            const Strips            *strips,
+            gint64                   row,
+            gint64                   column,
+            GError                 **error)
+{
+  cairo_surface_t *surface = paint_strip (scene, options, strips, row, column, error);
+
+  if (surface == NULL)
+    return NULL;
+
+  GByteArray *png = quo_png_encode (surface, &options->info, quo_scene_get_title (scene));
+
   if (png == NULL)
+    fail_to_render (cairo_image_surface_get_width (surface),
+                    cairo_image_surface_get_height (surface), CAIRO_STATUS_NO_MEMORY, error);
+  cairo_surface_destroy (surface);
+  return png != NULL ? g_byte_array_free_to_bytes (png) : NULL;
+}
+
+/* Returns the pixels of a frame of a GIF, or NULL with @error set. The encoder keeps the frame
+ * before, and @n_bytes_held of its file. */
+cairo_surface_t *
+quo_export_paint_frame (QuoScene                *scene,
+                        const QuoExportOptions  *options,
+                        gsize                    n_bytes_held,
+                        GError                 **error)
+{
+  Strips strips;
+
+  if (!find_strips (scene, options, &strips, error))
+    return NULL;
+  if (strips.n_columns * strips.n_rows > 1)
     {
-      g_set_error (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_DRAW,
-                   _ ("Could not render an image of %d × %d px: %s"), width,
-                   height,
-                   cairo_status_to_string (status != CAIRO_STATUS_SUCCESS
-                                             ? status
-                                             : CAIRO_STATUS_NO_MEMORY));
+      g_set_error (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_SIZE,
+                   _ ("An image of %.0f × %.0f px is too large for a GIF; choose a smaller size or "
+                      "scale"), (double) strips.width, (double) strips.height);
       return NULL;
     }
-  return g_byte_array_free_to_bytes (g_steal_pointer (&png));
+  strips.n_bytes_held = n_bytes_held + sizeof (guint32) * (gsize) (strips.width * strips.height);
+  return paint_strip (scene, options, &strips, 0, 0, error);
 }
 
 static cairo_status_t

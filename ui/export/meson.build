@@ -11,6 +11,7 @@ export_lib = static_library (
   'defaults.c',
   'draw.c',
   'export.c',
+  'gif-palette.c',
   'leftovers.c',
   'lesson-clip.c',
   'lesson-controls.c',
@@ -27,9 +28,11 @@ export_lib = static_library (
   'site-files.c',
   'site.c',
   'steps.c',
+  'timetable.c',
+  gif_dep.found () ? 'gif.c' : 'gif-missing.c',
   player_resources,
   c_args: include_args['export'] + ['-I' + meson.current_build_dir ()],
-  dependencies: [base_dep, diagram_dep, cairo_pdf_dep, pch['glib']],
+  dependencies: [base_dep, diagram_dep, cairo_pdf_dep, gif_dep, pch['glib']],
   implicit_include_directories: false,
 )
 

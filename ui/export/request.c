@@ -126,7 +126,8 @@ draw_and_write (const QuoExportRequest *self, QuoExportResult *result, GError **
     }
   if (self->animation.kind != QUO_ANIMATION_NONE)
     {
-      QuoScene *poster = quo_animation_poster (diagram, &self->picture, metrics, error);
+      QuoScene *poster = quo_animation_poster (&self->animation, diagram, &self->picture, metrics,
+                                               &result->length, error);
 
       scenes = poster != NULL ? only_scene (poster) : NULL;
       return scenes != NULL && quo_export_write_scenes (self, scenes, result, error);
@@ -239,8 +240,9 @@ write_request (QuoExportRequest self, gboolean is_default_view, GError **error)
     return NULL;
 
   gboolean has_numbers = is_numbered (&self, result->paths);
+  gboolean is_png = self.options.format == QUO_EXPORT_PNG && self.animation.kind != QUO_ANIMATION_GIF;
 
-  if (has_numbers || (result->paths != NULL && self.options.format == QUO_EXPORT_PNG))
+  if (has_numbers || (result->paths != NULL && is_png))
     result->warning = quo_export_describe_leftovers (self.path, result->paths, has_numbers);
   quo_export_warn_of_lost_captions (&self, result);
   if (is_default_view || self.view == quo_diagram_class_find ("figure"))
@@ -249,12 +251,14 @@ write_request (QuoExportRequest self, gboolean is_default_view, GError **error)
   return g_steal_pointer (&result);
 }
 
-/* The answer also chooses the default view. Other views only draw the trace or the checks. */
+/* The answer also chooses the default view, and ends an animation. Other views only draw the trace
+ * or the checks. */
 static gboolean
 may_show_answer (const QuoExportRequest *self)
 {
   return self->scene == NULL
-         && (self->view == NULL || self->view == quo_diagram_class_find ("figure")
+         && (self->view == NULL || self->animation.kind != QUO_ANIMATION_NONE
+             || self->view == quo_diagram_class_find ("figure")
              || self->view == quo_diagram_class_find ("history")
              || (self->view == quo_diagram_class_find ("sequence")
                  && quo_run_scenario (self->run) != NULL));

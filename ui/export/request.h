@@ -42,6 +42,7 @@ typedef struct
   const QuoDiagramClass *view; /* that was drawn */
   double width;                /* of the first page or the poster, px before options.scale */
   double height;
+  QuoAnimationLength length; /* of the animation of a poster */
 } QuoExportResult;
 
 gboolean quo_export_set_page (QuoPicture *picture, const char *name);

@@ -13,6 +13,7 @@ class Quorate < Formula
   depends_on "adwaita-icon-theme"
   depends_on "cairo"
   depends_on "gettext"
+  depends_on "giflib"
   depends_on "glib"
   depends_on "graphene"
   depends_on "gtk4"

@@ -16,6 +16,7 @@ BuildRequires:  /usr/bin/cmark-gfm
 %endif
 BuildRequires:  gcc
 BuildRequires:  gettext
+BuildRequires:  giflib-devel
 BuildRequires:  meson >= 1.0
 BuildRequires:  pkgconfig(glib-2.0) >= 2.72
 BuildRequires:  pkgconfig(gtk4) >= 4.8

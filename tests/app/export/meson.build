@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 foreach name : [
+  'animation-pace',
   'clocks',
   'conclusions',
   'excerpts',
@@ -14,7 +15,7 @@ foreach name : [
   'text-direction',
   'touch-ups',
   'workload-figures',
-]
+] + (gif_dep.found () ? ['gif'] : [])
   test (
     name,
     find_program ('test-' + name + '.py'),

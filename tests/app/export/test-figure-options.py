@@ -294,8 +294,7 @@ def other_outputs_need_no_view():
     for each in ('two-phase-commit', source, 'stale-read.edn'):
         cli('export', each, '--duration=1s', '--rate=2', '--title=Film', '-o', 'film.html')
         contains(Path('film.html').read_text(encoding='utf-8'), '>Film</h1>', 'id="reel"')
-    contains(Picture(source, '--animate', '--duration=1s', '--rate=2', '--title=Film').err,
-             'only in HTML')
+    assert 'Film' in Picture(source, '--animate', '--duration=1s', '--rate=2', '--title=Film').texts
 
 
 def animation_without_times_counts_steps():
@@ -312,7 +311,7 @@ def history_without_times_counts_steps():
     paths = cli('export', 'queue.edn', '--frames', '--duration=1s', '--rate=2', '-o', 'q.svg').out
     frames = [Path(path).read_text(encoding='utf-8') for path in paths.split()]
     tap.same([re.findall(r'>(step \d|[\d.]+ s)<', frame) for frame in frames],
-             [['step 1'], ['step 3'], ['step 6']])
+             [['step 1'], ['step 4'], ['step 6']])
     tap.same(['violated:' in frame for frame in frames], [False, False, True])
 
 

@@ -5,6 +5,7 @@ foreach name : [
   'notation',
   'sharing',
   'shipped',
+  'timetable',
 ]
   test (
     name,
@@ -15,6 +16,7 @@ foreach name : [
     ),
     suite: slow.get ('export/' + name, 'export'),
     env: test_env,
+    depends: quorate_cli,
     protocol: 'tap',
     timeout: test_timeout,
   )

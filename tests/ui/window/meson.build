@@ -98,6 +98,7 @@ if gtk_x11_dep.found ()
     'faults',
     'four-diagrams',
     'frame',
+    'gif',
     'large-text',
     'layouts',
     'learn',

@@ -194,7 +194,7 @@ dialog_writes_animations (Fixture *fixture, gconstpointer data)
                                    quo_pane_diagram_view (active_pane (fixture)), settings));
       duration = gtk_widget_get_template_child (GTK_WIDGET (dialog), QUO_TYPE_EXPORT_DIALOG,
                                                 "duration");
-      gtk_spin_button_set_value (GTK_SPIN_BUTTON (duration), 1);
+      gtk_editable_set_text (GTK_EDITABLE (duration), "1");
       quo_export_dialog_save (dialog, path);
       text = wait_for_file (fixture, kinds[i][1]);
       g_assert_nonnull (strstr (text, kinds[i][2]));

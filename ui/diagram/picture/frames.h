@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* A diagram at evenly spaced times, with the time and the story beneath it. */
+/* The frames of an animation: a diagram at one time, with that time and a sentence beneath it. */
 
 #include "diagram/picture/picture.h"
 
@@ -13,21 +13,22 @@ G_BEGIN_DECLS
 
 typedef struct _QuoFrames QuoFrames;
 
-/* A sentence of the story. */
+/* What the layout must know in advance. */
 typedef struct
 {
-  guint       frame; /* the first that shows it */
-  const char *text;  /* belongs to the scenario */
-} QuoCaption;
+  const char *const *sentences;  /* all that will be shown, and then NULL */
+  QuoRelevance      *levels;     /* of the events to draw; NULL: the run's own */
+  QuoTime            resolution; /* that the clock needs */
+} QuoFramesContent;
 
-QuoFrames *quo_frames_new      (QuoDiagram       *diagram,
-                                const QuoPicture *picture,
-                                QuoMetrics       *metrics,
-                                guint             n_frames);
-void       quo_frames_free     (QuoFrames        *self);
-GArray    *quo_frames_captions (QuoFrames        *self);
-QuoScene  *quo_frames_draw     (QuoFrames        *self,
-                                guint             nth);
+QuoFrames *quo_frames_new  (QuoDiagram             *diagram,
+                            const QuoPicture       *picture,
+                            QuoMetrics             *metrics,
+                            const QuoFramesContent *content);
+void       quo_frames_free (QuoFrames              *self);
+QuoScene  *quo_frames_draw (QuoFrames              *self,
+                            QuoTime                 time,
+                            const char             *sentence);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoFrames, quo_frames_free)
 

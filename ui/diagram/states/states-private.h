@@ -173,7 +173,6 @@ typedef struct
   QuoStatesFormat  format;     /* what it was laid out for */
   QuoStatesDetail detail;
   QuoStatesTimers timers;
-  double          speed;       /* see quo_states_set_speed() */
   gboolean        has_restart_arc; /* it reaches the initial state */
   gboolean        is_whole;    /* chips are as wide as their texts */
   gboolean        is_numbered; /* arcs have numbers, and their names are listed below */

@@ -7,7 +7,6 @@
 #include "base/gettext.h"
 #include "diagram/shared/playhead.h"
 #include "diagram/shared/selection.h"
-#include "diagram/states/travel.h"
 #include "scene/finish.h"
 #include "scene/magnify.h"
 #include "sim/meaning.h"
@@ -665,17 +664,3 @@ const QuoDiagramClass quo_states_diagram = {
   .extended = states_extended,
   .legend = states_legend,
 };
-
-/* Tells a States view how fast an animation plays, so that its nodes travel for
- * QUO_TRAVEL_SECONDS. 0 stands for the pace of the window. Other views are not affected. */
-void
-quo_states_set_speed (QuoDiagram *diagram, double ns_per_second)
-{
-  QuoStates *self = quo_diagram_get_state (diagram, &quo_states_diagram);
-
-  if (self == NULL)
-    return;
-  self->all->speed = ns_per_second;
-  for (guint i = 0; i < self->n_machines; i++)
-    self->machines[i]->speed = ns_per_second;
-}

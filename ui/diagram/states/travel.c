@@ -74,8 +74,7 @@ find_period (const QuoStatesFrame *frame)
   if (staging != NULL)
     return (TravelPeriod){ staging->from, staging->to, quo_states_first_move (frame), flight };
 
-  double speed = frame->self->speed > 0 ? frame->self->speed : flight / QUO_PACE_HOP;
-  double reach = speed * QUO_TRAVEL_SECONDS / 2;
+  double reach = flight / QUO_PACE_HOP * QUO_TRAVEL_SECONDS / 2;
   QuoTime margin = (QuoTime) (2 * reach) + 1, from = MAX (frame->time - margin, 0);
   guint32 first_event = quo_trace_find (frame->self->trace, from);
 

@@ -19,6 +19,7 @@ typedef enum
   QUO_EXPORT_HAS_SCALE,
   QUO_EXPORT_HAS_DURATION,
   QUO_EXPORT_HAS_LANGUAGE,
+  QUO_EXPORT_HAS_TRANSPARENCY,
   QUO_EXPORT_N_CONTROLS
 } QuoExportControl;
 
@@ -46,7 +47,7 @@ struct _QuoExportDialog
   GtkDropDown *format;
   GtkDropDown *theme;
   GtkSpinButton *scale;
-  GtkSpinButton *duration;
+  GtkEntry *duration;
   GtkWidget *copy_button;
   GtkWidget *export_button;
 
@@ -74,6 +75,7 @@ struct _QuoExportDialog
 
 void quo_export_form_fill (QuoExportDialog *self);
 gboolean quo_export_form_select_view (QuoExportDialog *self, const QuoDiagramClass *klass);
+void quo_export_form_select_gif (QuoExportDialog *self);
 void quo_export_form_add_step (QuoExportDialog *self, gboolean is_selected);
 void quo_export_form_show_source (QuoExportDialog *self);
 void quo_export_form_offer_parts (QuoExportDialog *self, guint parts);

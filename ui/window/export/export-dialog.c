@@ -194,6 +194,8 @@ follow_suffix (QuoPictureChoice *choice, const char *path)
 
   if (*kind == QUO_ANIMATION_NONE || *kind == QUO_ANIMATION_FRAMES)
     return is_picture;
+  if (*kind == QUO_ANIMATION_GIF && quo_animation_is_gif (path))
+    return TRUE;
   *kind = quo_animation_is_page (path) ? QUO_ANIMATION_PAGE : QUO_ANIMATION_SVG;
   return *kind == QUO_ANIMATION_PAGE || (is_picture && choice->format == QUO_EXPORT_SVG);
 }
@@ -235,6 +237,9 @@ quo_export_dialog_save (QuoExportDialog *self, const char *path)
 {
   g_return_if_fail (QUO_IS_EXPORT_DIALOG (self));
   g_return_if_fail (path != NULL);
+
+  if (quo_animation_is_gif (path))
+    quo_export_form_select_gif (self);
 
   QuoPictureChoice choice = get_choice (self);
   g_autofree char *full = NULL;
@@ -352,6 +357,7 @@ install_properties (GObjectClass *object_class)
     [QUO_EXPORT_HAS_SCALE] = "has-scale",
     [QUO_EXPORT_HAS_DURATION] = "has-duration",
     [QUO_EXPORT_HAS_LANGUAGE] = "has-language",
+    [QUO_EXPORT_HAS_TRANSPARENCY] = "has-transparency",
   };
 
   object_class->get_property = quo_export_dialog_get_property;

@@ -22,6 +22,9 @@ enum
 /* The list of themes has this row after those of QuoThemeKind. */
 #define THEME_AUTOMATIC QUO_N_THEMES
 
+/* Seconds. */
+#define DURATION_MAX 300
+
 /* The rows of the list of formats. */
 static const struct
 {
@@ -33,6 +36,7 @@ static const struct
   { "png", "png", QUO_EXPORT_PNG },
   { "svg", "svg", QUO_EXPORT_SVG },
   { "pdf", "pdf", QUO_EXPORT_PDF },
+  { "gif", "gif", QUO_EXPORT_PNG, QUO_ANIMATION_GIF },
   { "animation", "svg", QUO_EXPORT_SVG, QUO_ANIMATION_SVG },
   { "page", "html", QUO_EXPORT_SVG, QUO_ANIMATION_PAGE },
   { "frames", "png", QUO_EXPORT_PNG, QUO_ANIMATION_FRAMES },
@@ -133,10 +137,11 @@ get_part_button (QuoExportDialog *self, guint nth)
 guint
 quo_export_form_controls (QuoExportDialog *self)
 {
-  gboolean is_png = formats[gtk_drop_down_get_selected (self->format)].format == QUO_EXPORT_PNG;
+  guint row = gtk_drop_down_get_selected (self->format);
+  gboolean has_pixels = formats[row].format == QUO_EXPORT_PNG;
 
   if (is_step (self))
-    return is_png ? 1U << QUO_EXPORT_HAS_SCALE : 0;
+    return (has_pixels ? 1U << QUO_EXPORT_HAS_SCALE : 0) | 1U << QUO_EXPORT_HAS_TRANSPARENCY;
 
   guint extent = get_extent (self);
   const char *view = get_source (self)->view;
@@ -156,9 +161,10 @@ quo_export_form_controls (QuoExportDialog *self)
     [QUO_EXPORT_HAS_TITLE] = has_frame,
     [QUO_EXPORT_HAS_TEXT_SIZE] = has_frame && !is_moving (self),
     [QUO_EXPORT_HAS_PAGES] = extent == EXTENT_SLIDES || extent == EXTENT_PAGES,
-    [QUO_EXPORT_HAS_SCALE] = is_png,
+    [QUO_EXPORT_HAS_SCALE] = has_pixels,
     [QUO_EXPORT_HAS_DURATION] = is_moving (self),
     [QUO_EXPORT_HAS_LANGUAGE] = offers_english (self),
+    [QUO_EXPORT_HAS_TRANSPARENCY] = formats[row].animation != QUO_ANIMATION_GIF,
   };
   guint controls = 0;
 
@@ -257,6 +263,24 @@ read_text_size (QuoExportDialog *self, QuoFigureSpec *figure, GError **error)
          || refuse (self->text_size, message, error);
 }
 
+/* An empty entry leaves the duration to the run's pace. */
+static gboolean
+read_duration (QuoExportDialog *self, QuoAnimation *animation, GError **error)
+{
+  const char *text = read_entry (self, self->duration, QUO_EXPORT_HAS_DURATION);
+  g_autofree char *message
+    = g_strdup_printf (_ ("The duration must be a number of seconds from 1 to %d"), DURATION_MAX);
+  char *end = NULL;
+
+  if (text == NULL)
+    return TRUE;
+  animation->duration_s = g_strtod (text, &end);
+  end += strspn (end, " ");
+  return ((*end == '\0' || g_str_equal (end, "s")) && animation->duration_s >= 1
+          && animation->duration_s <= DURATION_MAX)
+         || refuse (self->duration, message, error);
+}
+
 /* An empty entry stands for the automatic text, unless the stored text is empty too. */
 static const char *
 read_heading (QuoExportDialog *self, GtkEntry *entry, const char *stored)
@@ -280,7 +304,7 @@ quo_export_form_read (QuoExportDialog *self, QuoPictureChoice *ret_choice, GErro
     .figure = *get_source (self),
     .is_figure = is_figure (self),
     .format = formats[row].format,
-    .animation = { formats[row].animation, gtk_spin_button_get_value (self->duration) },
+    .animation = { formats[row].animation },
     .scale = gtk_spin_button_get_value (self->scale),
     .theme = theme == THEME_AUTOMATIC ? QUO_THEME_LIGHT : theme,
     .follows_viewer = theme == THEME_AUTOMATIC,
@@ -295,7 +319,8 @@ quo_export_form_read (QuoExportDialog *self, QuoPictureChoice *ret_choice, GErro
   };
   figure->title = read_heading (self, self->heading, figure->title);
   figure->caption = read_heading (self, self->subheading, figure->caption);
-  figure->is_transparent = gtk_check_button_get_active (self->transparent);
+  figure->is_transparent
+    = (self->controls & 1U << QUO_EXPORT_HAS_TRANSPARENCY) != 0 && gtk_check_button_get_active (self->transparent);
   figure->hidden = 0;
   for (guint i = 0; i < QUO_N_FIGURE_PARTS; i++)
     figure->hidden |= gtk_check_button_get_active (get_part_button (self, i)) ? 0 : 1U << i;
@@ -306,7 +331,8 @@ quo_export_form_read (QuoExportDialog *self, QuoPictureChoice *ret_choice, GErro
       return FALSE;
     }
   return read_times (self, figure, error) && read_range (self, figure, error)
-         && read_text_size (self, figure, error);
+         && read_text_size (self, figure, error)
+         && read_duration (self, &ret_choice->animation, error);
 }
 
 /* Shows the buttons of @parts, and of every part that is hidden. */
@@ -446,9 +472,6 @@ adopt_range (QuoExportDialog *self)
   set_time (self->to, to);
   if (from > 0 || to > 0)
     gtk_drop_down_set_selected (self->extent, EXTENT_WHOLE);
-  if (to <= 0)
-    to = quo_document_end (self->document);
-  gtk_spin_button_set_value (self->duration, quo_animation_duration (to - from));
 }
 
 /* Sets the controls from the settings and from the view. */
@@ -492,6 +515,14 @@ quo_export_form_select_view (QuoExportDialog *self, const QuoDiagramClass *klass
                                 & QUO_FIGURE_LAMPORT)
                                  == 0);
   return TRUE;
+}
+
+void
+quo_export_form_select_gif (QuoExportDialog *self)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (formats); i++)
+    if (formats[i].animation == QUO_ANIMATION_GIF)
+      gtk_drop_down_set_selected (self->format, i);
 }
 
 /* The panes are out of sight during a lesson, so its views start with the whole run. */

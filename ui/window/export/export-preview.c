@@ -35,11 +35,22 @@ describe_size (const QuoPictureChoice *choice, const QuoExportResult *result)
 
   if (choice->animation.kind == QUO_ANIMATION_FRAMES)
     return g_strdup_printf (_ ("%.0f files of %.0f × %.0f pixels"),
-                            choice->animation.duration_s * QUO_ANIMATION_RATE + 1, width, height);
+                            (double) result->length.n_frames, width, height);
   if (choice->format == QUO_EXPORT_PNG)
     return g_strdup_printf (_ ("%.0f × %.0f pixels"), width, height);
   return g_strdup_printf (_ ("%.0f × %.0f units, scalable"), round_up (result->width),
                           round_up (result->height));
+}
+
+static char *
+describe_picture (const QuoPictureChoice *choice, const QuoExportResult *result)
+{
+  g_autofree char *size = describe_size (choice, result);
+
+  if (choice->animation.kind == QUO_ANIMATION_NONE)
+    return g_steal_pointer (&size);
+  /* Translators: the size of an animation, and its duration in seconds. */
+  return g_strdup_printf (_ ("%s; plays for %.0f s"), size, result->length.duration_s);
 }
 
 static void
@@ -114,7 +125,7 @@ on_preview (gpointer data, const GError *error, gpointer user_data)
   quo_export_form_read (self, &choice, NULL);
 
   g_autoptr (GdkTexture) texture = gdk_texture_new_from_bytes (result->bytes, NULL);
-  g_autofree char *size = describe_size (&choice, result);
+  g_autofree char *size = describe_picture (&choice, result);
   g_autofree char *warnings = quo_export_dialog_list_warnings (self, result, "\n");
   gboolean is_dark = choice.theme == QUO_THEME_DARK || choice.theme == QUO_THEME_HIGH_CONTRAST_DARK;
 

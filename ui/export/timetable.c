@@ -1,0 +1,503 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/*
+ * The motion has the pace of the window's playback. It is held for each sentence: those of the
+ * narration, or else those of playback and then the finding. Unlike the window, an export may not
+ * let its viewer skip ahead, so a hold and the idle time after it share one limit.
+ */
+
+#include "export/timetable.h"
+
+#include "answer/answer.h"
+#include "answer/problems.h"
+#include "base/each.h"
+#include "diagram/lesson/beats.h"
+#include "diagram/picture/step.h"
+#include "record/record.h"
+#include "run/steps.h"
+#include "story/elections.h"
+#include "story/pace.h"
+#include "story/play-pace.h"
+#include "story/play-stops.h"
+#include "story/relevance-live.h"
+
+#include <math.h>
+
+/* Seconds. The picture changes within three, even at ten frames a second. */
+#define STILL_MAX     2.8
+#define HOLD_MIN      1.0
+#define NARRATION_MIN 2.0
+
+/* A period without a subject shows so many of its routine messages. */
+#define ROUTINE_MESSAGES_MAX 40
+
+typedef struct
+{
+  QuoTime time;
+  double seconds;
+  const char *sentence; /* NULL: the one before stays */
+  gboolean is_pause;    /* of playback, whose sentence a later fault ends */
+  double start;         /* s */
+} Hold;
+
+typedef gboolean (*MoveTest) (QuoTimetable *self, guint32 event);
+
+struct _QuoTimetable
+{
+  QuoRun *run;
+  QuoTime from;
+  QuoTime to;
+  MoveTest shows_move;   /* whether an event changes the picture */
+  QuoRelevance *levels;  /* NULL without a trace */
+  QuoPlayback *playback; /* likewise */
+  QuoAnswer *answer;     /* owns the finding; or NULL */
+  GArray *motion;        /* a pace without the holds */
+  GArray *holds;         /* of Hold, in order; the last is at the end, and only it may lack a sentence */
+  GPtrArray *sentences;  /* of the holds, and then NULL */
+  GPtrArray *reports;    /* owns the sentences about arrivals */
+};
+
+/* Returns the seconds for @length at a constant speed: ten times as long, from 10 to 30. */
+double
+quo_timetable_even_duration (QuoTime length)
+{
+  return CLAMP (round (10.0 * (double) length / QUO_SECOND), 10, 30);
+}
+
+static void
+add_hold (QuoTimetable *self, QuoTime time, double seconds, const char *sentence)
+{
+  g_array_append_val (self->holds, ((Hold){ time, seconds, sentence }));
+}
+
+static void
+add_step (QuoTimetable *self, QuoTime time, const char *text)
+{
+  guint n = self->holds->len;
+
+  if (time > self->to || text == NULL)
+    return;
+  /* Of the sentences before the period, only the last is kept, and it was read before. */
+  if (time < self->from)
+    {
+      g_array_set_size (self->holds, 0);
+      add_hold (self, self->from, 0, text);
+      return;
+    }
+  add_hold (self, MAX (time, n > 0 ? g_array_index (self->holds, Hold, n - 1).time : 0),
+            quo_lesson_reading_time (text), text);
+}
+
+/* A story that was written for another run is left out. */
+static void
+add_narration (QuoTimetable *self, const QuoPicture *picture)
+{
+  QuoScenario *scenario = quo_run_scenario (self->run);
+  g_autoptr (QuoScenario) other = quo_record_told (scenario);
+
+  if (other != NULL || picture->is_bare || (picture->hidden & QUO_FIGURE_NARRATION) != 0)
+    return;
+  for (guint i = 0; i < quo_scenario_n_story (scenario); i++)
+    {
+      const QuoStoryStep *step = quo_run_story (self->run, i);
+
+      add_step (self, step->at, step->text);
+      if (step->question.kind != QUO_ASK_NOTHING)
+        add_step (self, step->question.until, step->question.because);
+    }
+}
+
+/* The reasons and the finding would give away the answer to an exercise. */
+static gboolean
+may_explain (QuoRun *run, const QuoPicture *picture)
+{
+  QuoScenario *scenario = quo_run_scenario (run);
+
+  return scenario != NULL && quo_scenario_task (scenario) == NULL && picture->only == NULL
+         && (picture->hidden & (QUO_FIGURE_NARRATION | QUO_FIGURE_VERDICT)) == 0;
+}
+
+static guint32
+find_first_event (QuoTimetable *self)
+{
+  return self->from > 0 ? quo_trace_find (quo_run_trace (self->run), self->from - 1) : 0;
+}
+
+/* Without any subject, the period would pass in an instant. */
+static void
+ensure_subject (QuoTimetable *self, QuoRelevance *levels)
+{
+  QuoTrace *trace = quo_run_trace (self->run);
+  guint32 first = find_first_event (self), end = quo_trace_find (trace, self->to);
+  guint n = 0;
+
+  for (guint32 i = first; i < end; i++)
+    if (quo_trace_kind (trace, i) == QUO_EVENT_SEND
+        && quo_relevance_level (levels, i) == QUO_LEVEL_SUBJECT)
+      return;
+  for (guint32 i = first; i < end && n < ROUTINE_MESSAGES_MAX; i++)
+    if (quo_trace_kind (trace, i) == QUO_EVENT_SEND)
+      {
+        quo_relevance_raise (levels, i, QUO_LEVEL_SUBJECT);
+        n++;
+      }
+}
+
+/* Returns the levels that the window's player has, with the subject of the narration. */
+static QuoRelevance *
+choose_levels (QuoTimetable *self, const QuoPicture *picture)
+{
+  QuoRun *run = self->run;
+  QuoRelevance *levels = NULL;
+
+  if (picture->only != NULL)
+    return quo_relevance_new_for_filter (run, picture->only);
+  if (self->holds->len > 0 && picture->model == 0)
+    levels = quo_picture_narrated_levels (run);
+  if (levels == NULL)
+    {
+      gboolean checks = picture->model > 0 && picture->verdicts == NULL && !picture->never_checks;
+      g_autoptr (QuoProblems) problems = quo_problems_new_for_model (
+        run, checks ? quo_run_verdicts (run) : picture->verdicts, (int) picture->model - 1);
+
+      levels = quo_relevance_new_for_problems (run, problems);
+      quo_relevance_raise_operations (levels, quo_run_trace (run));
+      quo_relevance_raise_changes (levels, run);
+    }
+  ensure_subject (self, levels);
+  return levels;
+}
+
+static gboolean
+is_subject (QuoTimetable *self, guint32 event)
+{
+  return quo_relevance_level (self->levels, event) == QUO_LEVEL_SUBJECT;
+}
+
+static gboolean
+is_arrival (QuoTimetable *self, guint32 event)
+{
+  QuoTrace *trace = quo_run_trace (self->run);
+  QuoEventKind kind = quo_trace_kind (trace, event);
+
+  return (kind == QUO_EVENT_DELIVER || kind == QUO_EVENT_LOSE)
+         && (is_subject (self, event) || is_subject (self, quo_trace_cause (trace, event)));
+}
+
+static gboolean
+moves_node (QuoTimetable *self, guint32 event)
+{
+  QuoTrace *trace = quo_run_trace (self->run);
+  QuoEventKind kind = quo_trace_kind (trace, event);
+
+  return kind == QUO_EVENT_CRASH || kind == QUO_EVENT_RESTART
+         || (is_subject (self, event) && quo_event_takes_role (trace, event));
+}
+
+static gboolean
+moves_message_or_node (QuoTimetable *self, guint32 event)
+{
+  gboolean is_send = quo_trace_kind (quo_run_trace (self->run), event) == QUO_EVENT_SEND;
+
+  return (is_send && is_subject (self, event)) || is_arrival (self, event)
+         || moves_node (self, event);
+}
+
+/* Returns the first time after @time at which an event @moves something, or else @until. Other
+ * events, such as a timeout or a refused command, may leave a view as it is. */
+static QuoTime
+find_next_move (QuoTimetable *self, MoveTest moves, QuoTime time, QuoTime until)
+{
+  QuoTrace *trace = quo_run_trace (self->run);
+  guint32 end = quo_trace_find (trace, until);
+
+  for (guint32 i = quo_trace_find (trace, time); i < end; i++)
+    if (moves (self, i))
+      return quo_trace_time (trace, i);
+  return until;
+}
+
+static double
+measure_motion (QuoTimetable *self, QuoTime from, QuoTime to)
+{
+  return quo_pace_seconds_at (self->motion, to) - quo_pace_seconds_at (self->motion, from);
+}
+
+/* Turns the pauses among @claims into holds. A condensed run passes the others. */
+static void
+take_pauses (QuoTimetable *self, GArray *claims)
+{
+  quo_each (QuoPaceClaim, claim, claims)
+    {
+      const char *sentence
+        = claim->to == claim->from + 1 ? quo_playback_sentence (self->playback, claim->from) : NULL;
+
+      if (sentence == NULL || sentence == quo_playback_sentence (self->playback, claim->from - 1))
+        continue;
+      g_array_append_val (self->holds, ((Hold){ claim->from, claim->seconds, sentence, TRUE }));
+      claim->seconds = 0;
+    }
+}
+
+/* Playback takes time for events that move nothing, and passes a long idle time in pieces. */
+static void
+shorten_idle_time (QuoTimetable *self, GArray *claims)
+{
+  QuoPaceClaim *all = (QuoPaceClaim *) claims->data;
+
+  for (guint first = 0, end; first < claims->len; first = MAX (end, first + 1))
+    {
+      QuoTime change = find_next_move (self, moves_message_or_node, all[first].from, self->to);
+      double seconds = 0;
+
+      for (end = first; end < claims->len && all[end].to <= change; end++)
+        seconds += all[end].seconds;
+      for (guint i = first; i < end && seconds > STILL_MAX - HOLD_MIN; i++)
+        all[i].seconds *= (STILL_MAX - HOLD_MIN) / seconds;
+    }
+}
+
+static void
+plan_motion (QuoTimetable *self, const QuoPicture *picture, gboolean has_pauses)
+{
+  g_autoptr (QuoRelevance) levels = choose_levels (self, picture);
+
+  self->playback = quo_playback_new (self->run, levels);
+  self->levels = quo_relevance_new_live (levels);
+
+  g_autoptr (GArray) claims
+    = quo_playback_plan_period (self->playback, self->from, self->to, has_pauses);
+
+  take_pauses (self, claims);
+  shorten_idle_time (self, claims);
+  self->motion = quo_pace_new (claims, self->from, self->to, 0);
+}
+
+/* Reports arrivals from @from until @to, whenever more than @seconds would pass without news. */
+static void
+report_arrivals (QuoTimetable *self, QuoTime from, QuoTime to, double seconds)
+{
+  QuoTrace *trace = quo_run_trace (self->run);
+  guint32 end = quo_trace_find (trace, to), latest = QUO_NO_EVENT;
+
+  for (guint32 i = quo_trace_find (trace, from); i <= end; i++)
+    {
+      QuoTime time = i < end ? quo_trace_time (trace, i) : to;
+      gboolean is_move = i < end && moves_node (self, i);
+
+      if (i < end && !is_move && !is_arrival (self, i))
+        continue;
+      if (latest != QUO_NO_EVENT && measure_motion (self, from, time) > seconds)
+        {
+          from = quo_trace_time (trace, latest);
+          g_ptr_array_add (self->reports, quo_play_explain_event (self->run, latest, NULL));
+          add_hold (self, from, 0, self->reports->pdata[self->reports->len - 1]);
+          seconds = STILL_MAX;
+          latest = QUO_NO_EVENT;
+        }
+      if (is_move)
+        {
+          from = time;
+          seconds = STILL_MAX;
+          latest = QUO_NO_EVENT;
+        }
+      else if (time > from && time < to
+               && (latest == QUO_NO_EVENT || time > quo_trace_time (trace, latest)))
+        latest = i;
+    }
+}
+
+/* A view that draws no messages stands still while they fly, so sentences tell of them. */
+static void
+add_reports (QuoTimetable *self)
+{
+  g_autoptr (GArray) pauses = g_steal_pointer (&self->holds);
+  QuoTime from = self->from;
+  double seconds = STILL_MAX;
+
+  self->holds = g_array_new (FALSE, FALSE, sizeof (Hold));
+  quo_each (const Hold, pause, pauses)
+    {
+      report_arrivals (self, from, pause->time, seconds);
+      g_array_append_vals (self->holds, pause, 1);
+      from = pause->time;
+      seconds = STILL_MAX - HOLD_MIN;
+    }
+  report_arrivals (self, from, self->to, seconds);
+}
+
+/* A history has no messages to set a pace. */
+static void
+plan_even_motion (QuoTimetable *self)
+{
+  g_autoptr (GArray) claims = g_array_new (FALSE, FALSE, sizeof (QuoPaceClaim));
+
+  quo_pace_claim (claims, self->from, self->to,
+                  quo_timetable_even_duration (self->to - self->from));
+  self->motion = quo_pace_new (claims, self->from, self->to, 0);
+}
+
+/* The last picture of a whole run has a finding or a verdict to read. Any other is held briefly,
+ * because a GIF then starts again. */
+static void
+add_ending (QuoTimetable *self, const QuoPicture *picture, gboolean explains)
+{
+  gboolean is_end = self->to == quo_run_end (self->run);
+
+  if (is_end && explains)
+    self->answer = quo_answer_new (self->run, (int) picture->model - 1, picture->verdicts);
+
+  gboolean has_verdict = self->answer != NULL || (is_end && self->playback == NULL);
+
+  add_hold (self, self->to, has_verdict ? STILL_MAX : HOLD_MIN,
+            self->answer != NULL ? self->answer->sentence : NULL);
+}
+
+/* A sentence stays while the motion goes on, so its hold can be shorter by that much. */
+static double
+fit_hold (QuoTimetable *self, const Hold *hold, const Hold *next)
+{
+  double ending = next->sentence == NULL ? next->seconds : 0;
+  double until_next = measure_motion (self, hold->time, next->time) + ending;
+
+  if (!hold->is_pause)
+    return MAX (hold->seconds - until_next, MIN (hold->seconds, NARRATION_MIN));
+
+  QuoTime move = find_next_move (self, self->shows_move, hold->time, next->time);
+  double idle = move < next->time ? measure_motion (self, hold->time, move) : until_next;
+
+  return MAX (MIN (hold->seconds, STILL_MAX - idle), HOLD_MIN);
+}
+
+static void
+place_holds (QuoTimetable *self)
+{
+  double held = 0;
+
+  for (guint i = 0; i < self->holds->len; i++)
+    {
+      Hold *hold = &g_array_index (self->holds, Hold, i);
+
+      if (i + 1 < self->holds->len)
+        hold->seconds = fit_hold (self, hold, hold + 1);
+      hold->start = quo_pace_seconds_at (self->motion, hold->time) + held;
+      held += hold->seconds;
+      if (hold->sentence != NULL)
+        g_ptr_array_add (self->sentences, (gpointer) hold->sentence);
+    }
+  g_ptr_array_add (self->sentences, NULL);
+}
+
+/**
+ * quo_timetable_new:
+ * @run: has to outlive the timetable
+ * @picture: has the period, which is not empty and lies within the run. Its filter, its model and
+ *   its hidden parts choose the subject and the sentences.
+ * @draws_messages: whether the view shows them in flight
+ *
+ * Returns: (transfer full): the timetable
+ */
+QuoTimetable *
+quo_timetable_new (QuoRun *run, const QuoPicture *picture, gboolean draws_messages)
+{
+  g_return_val_if_fail (picture->from < picture->to && picture->to <= quo_run_end (run), NULL);
+
+  QuoTimetable *self = g_new (QuoTimetable, 1);
+
+  *self = (QuoTimetable){
+    .run = run,
+    .from = picture->from,
+    .to = picture->to,
+    .shows_move = draws_messages ? moves_message_or_node : moves_node,
+    .holds = g_array_new (FALSE, FALSE, sizeof (Hold)),
+    .sentences = g_ptr_array_new (),
+    .reports = g_ptr_array_new_with_free_func (g_free),
+  };
+  add_narration (self, picture);
+
+  gboolean explains = self->holds->len == 0 && may_explain (run, picture);
+
+  if (quo_run_trace (run) != NULL)
+    plan_motion (self, picture, explains);
+  else
+    plan_even_motion (self);
+  if (explains && !draws_messages)
+    add_reports (self);
+  add_ending (self, picture, explains);
+  place_holds (self);
+  return self;
+}
+
+void
+quo_timetable_free (QuoTimetable *self)
+{
+  g_ptr_array_unref (self->sentences);
+  g_ptr_array_unref (self->reports);
+  g_array_unref (self->holds);
+  g_array_unref (self->motion);
+  g_clear_pointer (&self->answer, quo_answer_free);
+  g_clear_pointer (&self->playback, quo_playback_free);
+  g_clear_pointer (&self->levels, quo_relevance_unref);
+  g_free (self);
+}
+
+/* Returns the seconds that it takes at the window's speed. */
+double
+quo_timetable_duration (QuoTimetable *self)
+{
+  const Hold *ending = &g_array_index (self->holds, Hold, self->holds->len - 1);
+
+  return ending->start + ending->seconds;
+}
+
+/* Returns the levels whose subject has time to be seen, and so must be drawn; NULL for a history. */
+QuoRelevance *
+quo_timetable_levels (QuoTimetable *self)
+{
+  return self->levels;
+}
+
+/* Returns all sentences in order, and then NULL. */
+const char *const *
+quo_timetable_sentences (QuoTimetable *self)
+{
+  return (const char *const *) self->sentences->pdata;
+}
+
+/* Returns the share of the duration after which the sentence @nth appears. */
+double
+quo_timetable_start (QuoTimetable *self, guint nth)
+{
+  g_return_val_if_fail (nth + 1 < self->sentences->len, 1);
+  return g_array_index (self->holds, Hold, nth).start / quo_timetable_duration (self);
+}
+
+/* @share of the duration goes from 0, at the start of the period, to 1, at its end. The time never
+ * decreases with it. */
+QuoShot
+quo_timetable_at (QuoTimetable *self, double share)
+{
+  double seconds = share * quo_timetable_duration (self), held = 0;
+  const Hold *said = NULL;
+  QuoTime time = self->from;
+  gboolean is_held = FALSE;
+
+  quo_each (const Hold, hold, self->holds)
+    if (hold->start <= seconds)
+      {
+        said = hold->sentence != NULL ? hold : said;
+        time = hold->time;
+        held += hold->seconds;
+        is_held = seconds < hold->start + hold->seconds;
+      }
+  if (!is_held && share > 0)
+    {
+      QuoTime moved = quo_pace_time_at (self->motion, MAX (seconds - held, 0));
+
+      time = MAX (time, moved);
+    }
+  if (said != NULL && said->is_pause
+      && quo_playback_sentence (self->playback, time) != said->sentence)
+    said = NULL;
+  return (QuoShot){ time, said != NULL ? said->sentence : NULL };
+}
