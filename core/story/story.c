@@ -39,18 +39,6 @@ quo_filter_is_search (const char *words)
   return words != NULL && g_regex_match_simple ("(^|\\s)[^-\\s]", words, 0, 0);
 }
 
-/* Whether the simulation @run has a workload or chaos. */
-gboolean
-quo_run_has_random_load (QuoRun *run)
-{
-  const QuoSimConfig *config = quo_sim_get_config (quo_run_sim (run));
-
-  for (guint i = 0; i < config->n_clients; i++)
-    if (config->clients[i].rate > 0 || config->clients[i].think != NULL)
-      return TRUE;
-  return quo_scenario_has_chaos (quo_run_scenario (run));
-}
-
 /* Returns the changes of stored values in a range of events, or NULL unless that range is short. */
 static GArray *
 read_if_short (QuoRun *run, QuoCards *cards, guint32 first, guint32 end)

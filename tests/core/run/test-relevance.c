@@ -81,7 +81,10 @@ first_refusal_of_a_kind_is_subject (void)
   g_autofree char *subject = list_messages (run, quo_run_relevance (run), QUO_LEVEL_SUBJECT, 400);
   g_autofree char *routine = list_messages (run, quo_run_relevance (run), QUO_LEVEL_ROUTINE, 400);
 
-  g_assert_cmpstr (subject, ==, "N1>N2 PreVote, N1>N3 PreVote lost, N2>N1 PreVoteReply");
+  /* The second round is the first retry. */
+  g_assert_cmpstr (subject, ==,
+                   "N1>N2 PreVote, N1>N3 PreVote lost, N2>N1 PreVoteReply, "
+                   "N1>N2 PreVote, N1>N3 PreVote lost, N2>N1 PreVoteReply");
   g_assert_nonnull (strstr (routine, "N2>N1 PreVoteReply"));
 }
 
