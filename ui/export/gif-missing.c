@@ -4,9 +4,8 @@
 
 #include "export/gif.h"
 
+#include "base/gettext.h"
 #include "export/export.h"
-
-#include <glib/gi18n-lib.h>
 
 gboolean
 quo_gif_check_support (GError **error)

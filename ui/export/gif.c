@@ -7,11 +7,11 @@
 
 #include "export/gif.h"
 
+#include "base/gettext.h"
 #include "export/export.h"
 #include "export/gif-palette.h"
 
 #include <gif_lib.h>
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define RGB_MASK 0xffffffU
@@ -167,7 +167,11 @@ count_colors (const Patch *patch, QuoGifPalette *palette)
 
 /* The transparent index follows the @n_colors, and the size of a table is a power of two. */
 static gboolean
-put_description (GifFileType *file, const Patch *patch, const guint32 *colors, int n_colors, guint delay_cs)
+put_description (GifFileType *file,
+                 const Patch *patch,
+                 const guint32 *colors,
+                 int n_colors,
+                 guint delay_cs)
 {
   GifColorType table[QUO_GIF_COLORS_MAX + 1] = { { 0 } };
   int n_bits = GifBitSize (n_colors + 1);
@@ -251,8 +255,8 @@ quo_gif_add (QuoGif *self, cairo_surface_t *frame, guint delay_cs, GError **erro
                 && cairo_image_surface_get_height (self->before) == self->file->SHeight));
 
   Patch patch = find_patch (self->before, before);
-  gboolean is_added
-    = (before != NULL || put_header (self->file, frame)) && put_patch (self->file, &patch, delay_cs);
+  gboolean is_added = (before != NULL || put_header (self->file, frame))
+                      && put_patch (self->file, &patch, delay_cs);
 
   g_clear_pointer (&before, cairo_surface_destroy);
   return is_added || fail (self, self->file->Error, error);
