@@ -49,6 +49,16 @@ redundant_copies_are_grey (void)
   g_assert_cmpuint (fixture_count (text, "^ *mark axis .* → "), ==, 2);
 }
 
+static void
+the_last_picture_has_no_redundant_copies (void)
+{
+  g_autofree char *before = draw_starter ("/until", "'1s'", 900);
+  g_autofree char *last = draw_starter ("/until", "'1s'", 1000);
+
+  g_assert_cmpuint (fixture_count (before, "^ *mark axis .* → "), >, 0);
+  g_assert_cmpuint (fixture_count (last, "^ *mark axis .* → "), ==, 0);
+}
+
 /* The round's messages were lost long before the time shown. */
 static void
 a_partition_keeps_what_it_has_stopped (void)
@@ -71,6 +81,8 @@ main (int argc, char **argv)
   g_test_add_func ("/rumor/roles-appear-only-if-spreading-can-stop",
                    roles_appear_only_if_spreading_can_stop);
   g_test_add_func ("/rumor/redundant-copies-are-grey", redundant_copies_are_grey);
+  g_test_add_func ("/rumor/the-last-picture-has-no-redundant-copies",
+                   the_last_picture_has_no_redundant_copies);
   g_test_add_func ("/rumor/a-partition-keeps-what-it-has-stopped",
                    a_partition_keeps_what_it_has_stopped);
   return g_test_run ();

@@ -207,6 +207,16 @@ is_redundant (const QuoNetworkView *self, const QuoEvent *send, const QuoHolding
   return is_delivered || held->version == carried->version;
 }
 
+/* A run usually ends as a round begins. Its useless copies would then rest on the arrowheads. */
+static gboolean
+is_left_over (const QuoNetworkFrame *frame, const QuoEvent *send)
+{
+  const QuoHolding *carried = find_carried (frame->self, frame->view, send->index);
+
+  return carried != NULL && frame->time >= quo_run_end (frame->self->run)
+         && is_redundant (frame->self, send, carried);
+}
+
 /* Returns the point at @share of a @way. Between the discs of a rumor, it follows their arc. */
 static QuoPoint
 find_point (const QuoNetworkFrame *frame, const QuoEvent *send, const double way[4], double share)
@@ -406,7 +416,7 @@ draw_message (Traffic *self, guint32 index, guint32 arrival)
   double way[4];
 
   quo_trace_read (frame->self->trace, index, &send);
-  if (!is_drawn (frame->self, frame->view, index)
+  if (!is_drawn (frame->self, frame->view, index) || is_left_over (frame, &send)
       || !quo_network_find_way (frame, send.node, send.to, way))
     return;
 
