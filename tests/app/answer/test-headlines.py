@@ -217,6 +217,19 @@ def a_node_that_lost_the_update_is_named():
     contains(report['answer']['text'], 'c later lost it; 1 node has “red”')
 
 
+def a_node_that_crashed_later_is_not_called_running():
+    def headline(*crashes):
+        return run({
+            'quorate': 1, 'protocol': 'gossip', 'nodes': list('abcdefgh'), 'until': '4s',
+            'options': {'interval': '100ms'},
+            'script': [act(0, 'crash', node='h'), act(20, 'update', node='a', key='k', value='v'),
+                       *crashes]})['answer']['text']
+
+    assert re.search(r'7 of 8 nodes by [^:,]*: all that are running', headline())
+    assert re.search(r'7 of 8 nodes by [^:,]*, including all that are running',
+                     headline(act(3000, 'crash', node='b')))
+
+
 def initial_values_make_no_replicas():
     report = run({
         'quorate': 1, 'protocol': 'quorum-store', 'nodes': list('ABCDE'), 'until': '1s',
@@ -233,5 +246,6 @@ sys.exit(run_claims('/app/headlines', [
     a_fenced_worker_that_writes_nothing_harms_no_data, a_short_doubt_is_named_if_a_fault_made_it,
     a_truncation_counts_as_settling, an_overwritten_entry_is_named,
     generated_headlines_name_what_became_of_the_work, one_restart_suffices,
-    a_node_that_lost_the_update_is_named, initial_values_make_no_replicas,
+    a_node_that_lost_the_update_is_named, a_node_that_crashed_later_is_not_called_running,
+    initial_values_make_no_replicas,
 ]))

@@ -128,6 +128,16 @@ describe_rivals (QuoSurvey *self, QuoFinding *finding, gint64 predecessor, const
                           quo_survey_value (self, predecessor));
 }
 
+static guint
+count_running (QuoSurvey *self)
+{
+  guint n = 0;
+
+  for (guint node = 0; node < self->n_nodes; node++)
+    n += quo_sim_is_running (self->sim, node) != FALSE;
+  return n;
+}
+
 static void
 describe (QuoSurvey *self, QuoFinding *finding, const QuoNote *note, QuoTime start, guint n_missed)
 {
@@ -157,6 +167,10 @@ describe (QuoSurvey *self, QuoFinding *finding, const QuoNote *note, QuoTime sta
   else if (n == self->n_nodes)
     quo_finding_describe (finding, _ ("All nodes reached"), _ ("%s reached all %u nodes by %s"),
                           update, n, time);
+  else if (n_missed == 0 && n > count_running (self))
+    quo_finding_describe (finding, _ ("Not all nodes reached"),
+                          _ ("%s reached %u of %u nodes by %s, including all that are running"),
+                          update, n, self->n_nodes, time);
   else
     quo_finding_describe (finding, _ ("Not all nodes reached"),
                           n_missed == 0
