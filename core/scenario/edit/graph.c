@@ -238,8 +238,40 @@ append_participant (QuoScenario *self, const char *list, const char *id)
                         quo_json_with_inserted (quo_json_get (self->root, list), G_MAXUINT, item));
 }
 
-/* Appends a node in the region of @neighbour. If the topology lists its links, it gets one between
- * the two. Otherwise its rule covers the new node. */
+static gboolean
+lists_member (const QuoJson *group, const char *id)
+{
+  for (guint i = 0; i < quo_json_length (group); i++)
+    if (g_strcmp0 (quo_json_text (quo_json_nth (group, i)), id) == 0)
+      return TRUE;
+  return FALSE;
+}
+
+/* Lists @id beside @neighbour in every partition. Left out, it would be a side of its own. */
+static void
+join_partitions (QuoJson **root, const char *neighbour, const char *id)
+{
+  for (guint i = 0; i < quo_json_length (quo_json_get (*root, "script")); i++)
+    {
+      const QuoJson *groups
+        = quo_json_get (quo_json_nth (quo_json_get (*root, "script"), i), "groups");
+      guint side = 0;
+
+      while (side < quo_json_length (groups)
+             && !lists_member (quo_json_nth (groups, side), neighbour))
+        side++;
+      if (side == quo_json_length (groups))
+        continue;
+
+      QuoJson *group
+        = quo_json_with_inserted (quo_json_nth (groups, side), G_MAXUINT, quo_json_new_string (id));
+
+      set_in_item (root, "script", i, "groups", quo_json_with_nth (groups, side, group));
+    }
+}
+
+/* Appends a node in the region of @neighbour, and on its side of each partition. If the topology lists
+ * its links, it gets one between the two. Otherwise its rule covers the new node. */
 QuoScenario *
 quo_scenario_with_node (QuoScenario *self, guint neighbour, GError **error)
 {
@@ -247,6 +279,7 @@ quo_scenario_with_node (QuoScenario *self, guint neighbour, GError **error)
 
   guint n = self->n_nodes;
   g_autofree char *id = quo_scenario_next_node_name (self);
+  g_autofree char *neighbour_id = quo_scenario_participant (self, neighbour);
   const QuoJson *nodes = quo_json_get (self->root, "nodes");
   const QuoJson *links = quo_json_get (topology_of (self), "links");
   const QuoJson *region
@@ -258,6 +291,7 @@ quo_scenario_with_node (QuoScenario *self, guint neighbour, GError **error)
 
   if (region != NULL)
     set_in_item (&root, "nodes", n, "region", quo_json_new_string (quo_json_text (region)));
+  join_partitions (&root, neighbour_id, id);
 
   g_autoptr (QuoScenario) next = quo_scenario_with_root (self, root, error);
 

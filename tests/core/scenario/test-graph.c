@@ -317,6 +317,29 @@ a_ring_stays_closed (void)
     }
 }
 
+static void
+a_new_node_is_on_the_side_of_its_neighbour (void)
+{
+  g_autoptr (QuoScenario) three = scenario_parse (
+    "{\"quorate\": 1, \"protocol\": \"raft\", \"nodes\": [\"A\", \"B\", \"C\"], \"script\": ["
+    " {\"at\": \"1s\", \"do\": \"partition\", \"groups\": [[\"A\", \"B\"], [\"C\"]]},"
+    " {\"at\": \"2s\", \"do\": \"partition\", \"groups\": [[\"A\"]]}], \"until\": \"3s\"}");
+
+  for (guint neighbour = 0; neighbour < 3; neighbour++)
+    {
+      g_autoptr (QuoScenario) four = quo_scenario_with_node (three, neighbour, NULL);
+      g_autoptr (QuoRun) run = scenario_run (four);
+      g_autoptr (QuoReplay) replay = quo_run_new_replay (run);
+
+      for (QuoTime time = QUO_SECOND; time < 3 * QUO_SECOND; time += QUO_SECOND)
+        {
+          quo_replay_seek_time (replay, time + 1);
+          g_assert_true (quo_replay_is_cut (replay, 0, 2));
+          g_assert_false (quo_replay_is_cut (replay, neighbour, 3));
+        }
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -325,6 +348,8 @@ main (int argc, char **argv)
   g_test_add_func ("/core/scenario/graph/a-huge-topology-is-not-listed",
                    a_huge_topology_is_not_listed);
   g_test_add_func ("/core/scenario/graph/a-ring-stays-closed", a_ring_stays_closed);
+  g_test_add_func ("/core/scenario/graph/a-new-node-is-on-the-side-of-its-neighbour",
+                   a_new_node_is_on_the_side_of_its_neighbour);
   generated_add_cases ("/core/scenario/graph/edits-change-only-their-subject", 63, 420,
                        edits_change_only_their_subject);
   generated_add_cases ("/core/scenario/graph/listing-links-keeps-the-run", 21, 126,
