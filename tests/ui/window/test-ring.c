@@ -137,6 +137,17 @@ one_stroke_partitions_the_companion (Fixture *fixture, gconstpointer data)
   partition_and_heal (fixture);
 }
 
+/* The divider is only 10 px away. */
+static void
+a_stroke_begins_near_the_edge (Fixture *fixture, gconstpointer data)
+{
+  open_ring (fixture, TRUE);
+  hands_drag (graph, 10, between (E, D).y, center_of (B).x, between (B, C).y);
+  hands_release (graph);
+  finish_edit (fixture);
+  assert_last_action (fixture, "partition C, D | A, B, E");
+}
+
 /* The stroke begins where the handle of a hovered node would be. */
 static void
 a_selected_node_has_no_handle (Fixture *fixture, gconstpointer data)
@@ -276,6 +287,7 @@ main (int argc, char **argv)
   static const Claim claims[] = {
     { "one-stroke-partitions-the-main-pane", one_stroke_partitions_the_main_pane, AS_USER },
     { "one-stroke-partitions-the-companion", one_stroke_partitions_the_companion, AS_USER },
+    { "a-stroke-begins-near-the-edge", a_stroke_begins_near_the_edge, AS_USER },
     { "a-selected-node-has-no-handle", a_selected_node_has_no_handle, AS_USER },
     { "a-menu-offers-partition", a_menu_offers_partition, AS_USER },
     { "a-write-has-a-client-on-its-side", a_write_has_a_client_on_its_side, AS_USER },
