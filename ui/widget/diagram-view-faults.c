@@ -24,6 +24,7 @@
 /* All in px. */
 #define CLIENT_ROOM   60.0F /* for its labels */
 #define LEGEND_ROOM   50.0F /* at the bottom */
+#define NOTES_ROOM    26.0F /* the first line of a graph has notes and counts */
 #define FONT          15.0F
 #define BUTTON_HEIGHT 32.0F
 #define PADDING       10.0F
@@ -240,6 +241,7 @@ place_heal (QuoDiagramView *self, Button *button, const QuoBox *boxes, guint n)
   /* Beside a table, the graph has no room to spare at the line. */
   gboolean has_table
     = right < self->view.viewport.width - 1 || bottom < self->view.viewport.height - 1;
+  float top = has_table ? PADDING : NOTES_ROOM;
 
   size_button (self, button);
   if (item >= 0 && !has_table && place_at_partition (self, button, label)
@@ -249,7 +251,7 @@ place_heal (QuoDiagramView *self, Button *button, const QuoBox *boxes, guint n)
     {
       button->box.x = i % 2 == 0 ? right - button->box.width - PADDING : PADDING;
       button->box.y
-        = i % 4 < 2 ? PADDING : bottom - BUTTON_HEIGHT - (has_table ? PADDING : LEGEND_ROOM);
+        = i % 4 < 2 ? top : bottom - BUTTON_HEIGHT - (has_table ? PADDING : LEGEND_ROOM);
       if (!quo_boxes_overlap (&button->box, &label)
           && !is_in_the_way (self, button, boxes, n, i < 4 ? CLIENT_ROOM : 0))
         return;

@@ -106,7 +106,7 @@ long_names_and_many_clients_fit (void)
     }
 }
 
-/* The arrows of a narrow pane run down its middle. */
+/* The arrows of a narrow pane run down its middle, where only the top of a triangle stands. */
 static void
 a_companion_keeps_an_aisle (void)
 {
@@ -122,7 +122,7 @@ a_companion_keeps_an_aisle (void)
           QuoBox card = find_seat (scene, node);
 
           g_assert_cmpfloat (card.width, >, 100);
-          g_assert_true (card.x + card.width < 155 || card.x > 185);
+          g_assert_cmpint (card.x + card.width < 155 || card.x > 185, ==, n > 3 || node > 0);
         }
     }
 }

@@ -518,6 +518,36 @@ line_parts_the_sides (void)
     }
 }
 
+/* The run ends 1 ms before the partition stops A's heartbeats. */
+static void
+the_last_messages_stay_before_a_cut (void)
+{
+  g_autoptr (QuoRun) run = fixture_run (
+    "{'quorate': 1, 'protocol': 'raft', 'nodes': ['A', 'B', 'C'], 'until': '284ms', 'options':"
+    " {'heartbeat-interval': '100ms'}, 'network': {'latency': '30ms'}, 'script': [{'at': '10ms',"
+    " 'do': 'fire', 'node': 'A', 'timer': 'election'}, {'at': '250ms', 'do': 'partition', 'groups':"
+    " [['A'], ['B', 'C']]}]}");
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
+  g_autoptr (QuoScene) scene = draw_pane (diagram, panes[1], quo_run_end (run));
+  QuoTrace *trace = quo_run_trace (run);
+  guint line = 0, n = 0;
+
+  while (quo_scene_get_style (scene, line) != QUO_STYLE_LINK_CUT)
+    line++;
+  for (guint32 i = quo_trace_find (trace, 269 * MS); i < quo_trace_length (trace); i++)
+    {
+      QuoBox box;
+
+      if (quo_trace_kind (trace, i) != QUO_EVENT_SEND || quo_trace_node (trace, i) != 0)
+        continue;
+      g_assert_true (quo_scene_get_id_bounds (scene, quo_thing_id (QUO_THING_EVENT, i), &box));
+      g_assert_cmpfloat (quo_box_center (box).y, <,
+                         quo_box_center (quo_scene_get_bounds (scene, line)).y);
+      n++;
+    }
+  g_assert_cmpuint (n, ==, 2);
+}
+
 /* Routine messages are drawn too, because heartbeats explain the timers. */
 static void
 every_message_is_on_its_chord (void)
@@ -711,6 +741,8 @@ main (int argc, char **argv)
   g_test_add_func ("/ring/a-declaration-chooses-it", declaration_chooses_the_ring);
   g_test_add_func ("/ring/three-to-nine-nodes-fit", three_to_nine_nodes_fit);
   g_test_add_func ("/ring/a-line-parts-the-sides", line_parts_the_sides);
+  g_test_add_func ("/ring/the-last-messages-stay-before-a-cut",
+                   the_last_messages_stay_before_a_cut);
   g_test_add_func ("/ring/every-message-is-on-its-chord", every_message_is_on_its_chord);
   g_test_add_func ("/ring/a-removed-server-is-no-member", a_removed_server_is_no_member);
   g_test_add_func ("/ring/the-table-follows-the-leader", table_follows_the_leader);

@@ -536,6 +536,78 @@ count_crossings (QuoScene *scene, guint *ret_n_arrows)
   return n;
 }
 
+static gboolean
+crosses_border (QuoScene *scene, QuoPoint from, QuoPoint to)
+{
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    {
+      const QuoItem *item = quo_scene_item (scene, i);
+      const QuoPoint *ends = quo_scene_points (scene, item);
+
+      if (item->style == QUO_STYLE_WARN && item->dash == QUO_DASH_DASHED
+          && is_left_of (from, to, ends[0]) != is_left_of (from, to, ends[1])
+          && is_left_of (ends[0], ends[1], from) != is_left_of (ends[0], ends[1], to))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Runs of nodes form two to five sides, which a straight line can seldom part. */
+static void
+a_line_parts_any_two_sides (void)
+{
+  static const char *const topologies[] = { "'ring'", "{'grid': {'width': 5}}", "'star'" };
+  const guint n = 20;
+
+  for (guint i = 0; i < 4 * G_N_ELEMENTS (topologies); i++)
+    {
+      guint size = (guint[]){ 13, 8, 6, 4 }[i % 4];
+      g_autoptr (GString) groups = g_string_new ("'n1'");
+      Disc discs[20] = { { { 0, 0 } } };
+
+      for (guint node = 1; node < n; node++)
+        g_string_append_printf (groups, node % size == 0 ? "], ['n%u'" : ", 'n%u'", node + 1);
+
+      g_autofree char *json = g_strdup_printf (
+        "{'quorate': 1, 'protocol': 'gossip', 'until': '1s', 'nodes': %u, 'network': {'topology': "
+        "%s}, 'script': [{'at': '0s', 'do': 'partition', 'groups': [[%s]]}, {'at': '20ms', 'do': "
+        "'update', 'node': 'n1', 'key': 'news', 'value': 'hello'}]}",
+        n, topologies[i / 4], groups->str);
+      g_autoptr (QuoRun) run = fixture_run (json);
+      g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
+      QuoView pane = make_view (QUO_MEDIUM_PANE, quo_run_end (run));
+      g_autoptr (QuoScene) scene = fixture_draw (diagram, &pane);
+
+      read_discs (scene, discs);
+      /* The offset keeps a way off the corners of a border. */
+      for (guint one = 0; one < n; one++)
+        for (guint other = 0; other < one - one % size; other++)
+          g_assert_true (
+            crosses_border (scene, quo_glyph_point (discs[one].at.x + 1.3, discs[one].at.y + 0.7),
+                            discs[other].at));
+    }
+}
+
+/* The later update reaches all nodes, but the first dies out, as the sentence says. */
+static void
+a_picture_shows_the_key_of_its_sentence (void)
+{
+  g_autoptr (QuoRun) run = fixture_run (
+    "{'quorate': 1, 'protocol': 'gossip', 'until': '5s', 'seed': 4, 'nodes': 12, 'options': "
+    "{'stop':"
+    " 'counter', 'k': 8, 'interval': '50ms'}, 'script': [{'at': '0s', 'do': 'isolate', 'node':"
+    " 'n12', 'lasts': '2s'}, {'at': '20ms', 'do': 'update', 'node': 'n1', 'key': 'news', 'value':"
+    " 'v1'}, {'at': '2100ms', 'do': 'update', 'node': 'n2', 'key': 'other', 'value': 'v2'}]}");
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
+  QuoView pane = make_view (QUO_MEDIUM_PANE, quo_run_end (run));
+  QuoView picture = make_view (QUO_MEDIUM_PICTURE, quo_run_end (run));
+  g_autofree char *exported = fixture_draw_text (diagram, &picture);
+  g_autofree char *shown = fixture_draw_text (diagram, &pane);
+
+  g_assert_nonnull (strstr (exported, "news = v1, by round"));
+  g_assert_nonnull (strstr (shown, "other = v2: 12 of 12 nodes updated"));
+}
+
 /* The rumor reaches 44 of the 50 nodes. */
 static void
 a_tangle_is_arranged (void)
@@ -660,6 +732,9 @@ main (int argc, char **argv)
   g_test_add_func ("/rumor-graph/the-last-bit-moves-no-node", the_last_bit_moves_no_node);
   g_test_add_func ("/rumor-graph/regular-topologies-have-exact-shapes",
                    regular_topologies_have_exact_shapes);
+  g_test_add_func ("/rumor-graph/a-line-parts-any-two-sides", a_line_parts_any_two_sides);
+  g_test_add_func ("/rumor-graph/a-picture-shows-the-key-of-its-sentence",
+                   a_picture_shows_the_key_of_its_sentence);
   g_test_add_func ("/rumor-graph/a-tangle-is-arranged", a_tangle_is_arranged);
   g_test_add_func ("/rumor-graph/stored-positions-win", stored_positions_win);
   g_test_add_func ("/rumor-graph/the-default-figure-shows-a-topology",

@@ -81,7 +81,7 @@ standard_place (const QuoDeck *self, guint rank)
   g_assert (rank < n && n <= QUO_DECK_NODES);
   if (self->surveyed.is_narrow && n <= 2)
     return quo_glyph_point (0, rank);
-  if (self->surveyed.is_narrow || quo_deck_is_upright (self))
+  if (quo_deck_needs_columns (self) || quo_deck_is_upright (self))
     return transpose (place_in_two_rows (rank, n));
   if (self->seated.height < ROW_HEIGHT)
     return quo_glyph_point (rank, 0);
@@ -139,7 +139,7 @@ quo_deck_choose_places (const QuoDeck *self, QuoPoint ret_places[QUO_DECK_NODES]
       ret_places[i] = quo_deck_is_upright (self) ? transpose (place) : place;
     }
   normalize (ret_places, self->n_nodes);
-  if (has_shape && !self->seated.is_pinned && !self->surveyed.is_narrow
+  if (has_shape && !self->seated.is_pinned && !quo_deck_needs_columns (self)
       && (must_stay || holds_small_cards (self, ret_places)))
     return;
   for (guint i = 0; i < self->n_nodes; i++)

@@ -45,12 +45,9 @@ needs_lane (QuoDeck *self, const GArray *trips, const QuoEvent *send)
 /* Returns the share of the way at which a message is lost: at the partition line, if it crosses
  * one, or at the break in a cut link. Any other loss leaves the label room to travel. */
 static double
-find_loss (QuoDeck *self, const Trip *trip)
+find_loss (QuoDeck *self, const Trip *trip, const QuoEvent *loss)
 {
-  QuoEvent loss;
-
-  quo_trace_read (self->network->trace, trip->send.peer, &loss);
-  for (guint step = 2; loss.what == QUO_LOSS_CUT && step < 40; step++)
+  for (guint step = 2; loss->what == QUO_LOSS_CUT && step < 40; step++)
     {
       QuoBox spot = quo_box_around (quo_route_point (trip->route, step / 40.0, NULL),
                                     0.7 * self->seating.unit, 0.7 * self->seating.unit);
@@ -59,9 +56,9 @@ find_loss (QuoDeck *self, const Trip *trip)
         if (quo_segment_hits (self->walls[i][0], self->walls[i][1], spot))
           return step / 40.0;
     }
-  if (loss.what == QUO_LOSS_CUT)
+  if (loss->what == QUO_LOSS_CUT)
     return 0.5;
-  return MAX (quo_trace_index_lost_at (self->network->index, &loss),
+  return MAX (quo_trace_index_lost_at (self->network->index, loss),
               MIN (2 * trip->margin + 0.3, 0.85));
 }
 
@@ -219,8 +216,8 @@ prepare (QuoDeck *self, const GArray *trips, Trip *trip)
 {
   const QuoEvent *send = &trip->send;
   g_autoptr (GString) title = g_string_new (NULL);
-  gboolean is_doomed = send->peer != QUO_NO_EVENT
-                       && quo_trace_kind (self->network->trace, send->peer) == QUO_EVENT_LOSE;
+  QuoEvent loss;
+  gboolean is_doomed = quo_network_read_loss (self->frame, send, &loss);
   QuoTime wait = quo_network_wait_began (self->frame, send);
   QuoPhrase phrase;
 
@@ -236,8 +233,9 @@ prepare (QuoDeck *self, const GArray *trips, Trip *trip)
   build_label (self, trip, &phrase);
   trip->margin = find_margin (self, trip, quo_deck_phrase_box (self, &phrase));
   trip->is_waiting = trip->fate == FLYING && wait <= self->view->interaction.time;
-  trip->end
-    = is_doomed && (wait == QUO_TIME_NEVER || trip->fate == LOST) ? find_loss (self, trip) : 1;
+  trip->end = is_doomed && (wait == QUO_TIME_NEVER || trip->fate == LOST)
+                ? find_loss (self, trip, &loss)
+                : 1;
   trip->share
     = trip->end * pow (quo_network_progress (self->frame, send), trip->is_duplicate ? 1.7 : 1);
   if (phrase.at[0].chip.tint != 0)

@@ -124,7 +124,7 @@ typedef struct
   guint size_class, parts, n_keys;
   gboolean is_lesson, is_play, is_topology;
   gboolean is_picture;
-  gboolean is_narrow; /* an upright pane, whose cards stand in two columns */
+  gboolean is_narrow; /* an upright pane with room for two small cards across */
 } QuoSurveyKey;
 
 typedef struct
@@ -208,11 +208,18 @@ quo_deck_is_editable (const QuoDeck *self)
   return !self->is_lesson && !self->surveyed.is_picture;
 }
 
+/* A narrow pane still has room for a triangle. */
+static inline gboolean
+quo_deck_needs_columns (const QuoDeck *self)
+{
+  return self->surveyed.is_narrow && self->n_nodes > 3;
+}
+
 /* Whether the cards of @seating stand in two columns, with the arrows between them. */
 static inline gboolean
 quo_deck_has_aisle (const QuoDeck *self, const QuoSeating *seating)
 {
-  return self->surveyed.is_narrow && self->n_nodes > 2 && !seating->is_pinned;
+  return quo_deck_needs_columns (self) && !seating->is_pinned;
 }
 
 static inline gboolean

@@ -5,6 +5,7 @@
 #include "diagram/network/deck-private.h"
 
 #include "base/gettext.h"
+#include "diagram/network/borders.h"
 #include "scene/words.h"
 
 #include <math.h>
@@ -30,18 +31,6 @@ quo_deck_remember_groups (QuoDeck *self, QuoTime time)
   quo_replay_seek (replay, self->now);
 }
 
-/* Narrows the range of t for which @start + t * @step is at most @limit. */
-static void
-limit_range (double start, double step, double limit, double range[2])
-{
-  if (fabs (step) < 1e-9)
-    range[1] = start > limit ? -G_MAXFLOAT : range[1];
-  else if (step > 0)
-    range[1] = MIN (range[1], (limit - start) / step);
-  else
-    range[0] = MAX (range[0], (limit - start) / step);
-}
-
 /* Adds the part of a line that is in @range and near the cards. Between seats of one side, it
  * joins their areas instead. */
 static void
@@ -55,10 +44,10 @@ add_wall (QuoDeck *self, guint one, guint other, QuoPoint at, QuoPoint step, dou
         top = MIN (top, self->seating.boxes[i].y - 3 * unit);
         bottom = MAX (bottom, self->seating.boxes[i].y + self->seating.boxes[i].height + 3 * unit);
       }
-  limit_range (-at.x, -step.x, -unit, range);
-  limit_range (at.x, step.x, self->seated.width - unit, range);
-  limit_range (-at.y, -step.y, -MAX (top, 2 * unit), range);
-  limit_range (at.y, step.y, MIN (bottom, self->seated.height - 0.5 * unit), range);
+  quo_border_limit (-at.x, -step.x, -unit, range);
+  quo_border_limit (at.x, step.x, self->seated.width - unit, range);
+  quo_border_limit (-at.y, -step.y, -MAX (top, 2 * unit), range);
+  quo_border_limit (at.y, step.y, MIN (bottom, self->seated.height - 0.5 * unit), range);
   if (group_of (self, one) == group_of (self, other))
     {
       guint32 both = self->areas[one] | self->areas[other];
@@ -136,8 +125,8 @@ add_border (QuoDeck *self, guint one, guint other)
       double nx = at[i].x - at[one].x, ny = k * (at[i].y - at[one].y);
 
       if (i != one && i != other && self->seating.boxes[i].width > 0)
-        limit_range (middle.x * nx + middle.y * ny, step.x * nx + step.y * ny,
-                     ((at[i].x + at[one].x) * nx + (at[i].y + at[one].y) * ny) / 2, range);
+        quo_border_limit (middle.x * nx + middle.y * ny, step.x * nx + step.y * ny,
+                          ((at[i].x + at[one].x) * nx + (at[i].y + at[one].y) * ny) / 2, range);
     }
   add_wall (self, one, other, middle, step, range);
 }

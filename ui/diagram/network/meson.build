@@ -3,6 +3,7 @@ diagram_sources += files (
   'arcs.c',
   'arrangement.c',
   'arrows.c',
+  'borders.c',
   'card.c',
   'client-seats.c',
   'contacts.c',

@@ -91,23 +91,33 @@ find_loss_share (QuoNetworkFrame *frame, const QuoEvent *loss, const double way[
       if (start * end < 0)
         return start / (start - end);
     }
-  return quo_trace_index_lost_at (frame->self->index, loss);
+  return loss->index != QUO_NO_EVENT ? quo_trace_index_lost_at (frame->self->index, loss) : 0.5;
+}
+
+/* Returns whether @send does not arrive. If the run ends while it heads for a cut, the index of its
+ * loss is QUO_NO_EVENT. */
+gboolean
+quo_network_read_loss (QuoNetworkFrame *frame, const QuoEvent *send, QuoEvent *ret_loss)
+{
+  *ret_loss = (QuoEvent){ .index = QUO_NO_EVENT, .kind = QUO_EVENT_LOSE, .what = QUO_LOSS_CUT };
+  if (send->peer == QUO_NO_EVENT)
+    return quo_replay_is_cut (frame->replay, send->node, send->to);
+  if (quo_trace_kind (frame->self->trace, send->peer) != QUO_EVENT_LOSE)
+    return FALSE;
+  quo_trace_read (frame->self->trace, send->peer, ret_loss);
+  return TRUE;
 }
 
 /* How far on its way the message is, 0 to 1. */
 static double
 progress (QuoNetworkFrame *frame, const QuoEvent *send, const double way[4])
 {
-  QuoTrace *trace = frame->self->trace;
   double share = 1;
+  QuoEvent loss;
 
-  if (send->peer != QUO_NO_EVENT && quo_trace_kind (trace, send->peer) == QUO_EVENT_LOSE
+  if (quo_network_read_loss (frame, send, &loss)
       && quo_network_wait_began (frame, send) == QUO_TIME_NEVER)
-    {
-      QuoEvent loss;
-      quo_trace_read (trace, send->peer, &loss);
-      share = find_loss_share (frame, &loss, way);
-    }
+    share = find_loss_share (frame, &loss, way);
   return share * quo_network_progress (frame, send);
 }
 

@@ -127,6 +127,14 @@ typedef struct
   QuoDivide         divides[QUO_NETWORK_DIVIDES_MAX];
 } QuoNetworkFrame;
 
+/* Whether @view is a picture of one moment, which need not agree with any other. */
+static inline gboolean
+quo_network_is_still (const QuoView *view)
+{
+  return view->content.is_picture && !view->content.is_presented && !view->interaction.is_moving
+         && view->viewport.n_panels < 2;
+}
+
 /* deck.c */
 QuoDeck *quo_deck_new  (QuoNetworkView  *network);
 void      quo_deck_free (QuoDeck        *self);
@@ -210,6 +218,7 @@ void quo_network_light_event   (QuoNetworkFrame *frame,
 gboolean quo_network_follows_rumor (const QuoNetworkView *self, const QuoView *view);
 QuoLevel quo_network_level (QuoRelevance *relevance, const QuoView *view, guint32 send);
 QuoTime quo_network_wait_began (QuoNetworkFrame *frame, const QuoEvent *send);
+gboolean quo_network_read_loss (QuoNetworkFrame *frame, const QuoEvent *send, QuoEvent *ret_loss);
 double quo_network_progress (QuoNetworkFrame *frame, const QuoEvent *send);
 void quo_network_describe_message (QuoNetworkFrame *frame, const QuoEvent *send,
                                    gboolean is_duplicate, GString *out);

@@ -294,6 +294,19 @@ count_used_lines (const QuoNetworkFrame *frame)
   return MIN (n_needed, frame->n_key_lines);
 }
 
+/* Among several keys, a still picture shows the update that its sentence is about. */
+static guint64
+find_subject (QuoNetworkView *self,
+              const QuoView  *view)
+{
+  gboolean is_free = quo_network_is_still (view) && view->content.staging == NULL &&
+                     view->interaction.selected == 0 && !self->rumor->holdings->has_one_key;
+  const QuoFinding *finding = is_free ? quo_rounds_find_named (self->run) : NULL;
+
+  return finding != NULL ? quo_rounds_find_origin (self->rounds, finding)
+                         : view->interaction.selected;
+}
+
 /* Brings the replay and what is read from it to the time shown. */
 static void
 seek (QuoNetworkFrame *frame)
@@ -309,7 +322,7 @@ seek (QuoNetworkFrame *frame)
     = quo_trace_index_led_epoch (self->index, quo_replay_position (frame->replay));
   if (self->rumor == NULL)
     return;
-  quo_rounds_choose (self->rounds, frame->time, view->interaction.selected);
+  quo_rounds_choose (self->rounds, frame->time, find_subject (self, view));
   frame->n_reached = quo_rounds_n_reached (self->rounds, frame->time);
   quo_holdings_seek (self->rumor->holdings, frame->replay);
 }

@@ -5,6 +5,7 @@
 #include "diagram/network/network-private.h"
 
 #include "base/gettext.h"
+#include "diagram/network/borders.h"
 
 #include <math.h>
 
@@ -59,11 +60,12 @@ find_gap (QuoNetworkFrame *frame, guint group, double least, double *ret_angle, 
   return widest;
 }
 
-/* Finds a line for each group that a line can part from the others. Two groups share one. */
+/* Finds a line for each group that a line can part from the others. Two groups share one. It finds
+ * none if two groups would then seem to be on one side. */
 void
 quo_network_find_divides (QuoNetworkFrame *frame)
 {
-  guint n = frame->self->n_nodes;
+  guint n = frame->self->n_nodes, n_unparted = 0;
 
   if (!quo_replay_has_cuts (frame->replay) || n > NODES_MAX)
     return;
@@ -77,7 +79,10 @@ quo_network_find_divides (QuoNetworkFrame *frame)
 
       if (width >= least && width < G_MAXFLOAT && !is_repeated)
         frame->divides[frame->n_divides++] = (QuoDivide){ group, cos (angle), sin (angle), place };
+      n_unparted += width < least;
     }
+  if (n_unparted + frame->n_groups - MIN (frame->n_groups, QUO_NETWORK_DIVIDES_MAX) > 1)
+    frame->n_divides = 0;
 }
 
 /* Returns how much nearer @at is to a node of another group than to one of @group, px. */
@@ -232,6 +237,9 @@ quo_network_draw_cuts (QuoNetworkFrame *frame)
                           ends[0].x, ends[0].y, ends[1].x, ends[1].y);
       is_labelled = is_labelled || label_divide (frame, &label, ends);
     }
+  if (frame->n_divides == 0 && frame->n_groups > 1)
+    quo_network_draw_borders (frame, QUO_PEN (.style = QUO_STYLE_WARN, .dash = QUO_DASH_DASHED,
+                                              .width = 2.4F, .title = text));
   if (!is_labelled)
     quo_network_write_note (frame, QUO_STYLE_WARN, text);
 }

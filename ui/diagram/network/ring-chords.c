@@ -32,15 +32,13 @@ is_reply (const QuoRing *self, const Trip *trip)
 /* Returns the share of its chord at which a message is lost. That is the line of a partition, if it
  * crosses one. */
 static double
-find_loss (const QuoRing *self, const Trip *trip)
+find_loss (const QuoRing *self, const Trip *trip, const QuoEvent *loss)
 {
   const QuoPoint way[] = { trip->route->at[0], trip->route->at[trip->route->n - 1] };
   double first = INFINITY;
-  QuoEvent loss;
 
-  quo_trace_read (self->network->trace, trip->send.peer, &loss);
-  if (loss.what != QUO_LOSS_CUT)
-    return CLAMP (quo_trace_index_lost_at (self->network->index, &loss), 0.4, 0.92);
+  if (loss->what != QUO_LOSS_CUT)
+    return CLAMP (quo_trace_index_lost_at (self->network->index, loss), 0.4, 0.92);
   for (guint i = 0; i < self->deck->n_walls; i++)
     {
       QuoPoint a = self->deck->walls[i][0], b = self->deck->walls[i][1];
@@ -107,12 +105,13 @@ prepare (QuoRing *self, const GArray *trips, Trip *trip)
                  : quo_palette_message_tint (deck->frame->palette, send);
 
   QuoTime wait = quo_network_wait_began (deck->frame, send);
-  gboolean is_doomed = send->peer != QUO_NO_EVENT
-                       && quo_trace_kind (self->network->trace, send->peer) == QUO_EVENT_LOSE;
+  QuoEvent loss;
+  gboolean is_doomed = quo_network_read_loss (deck->frame, send, &loss);
 
   trip->is_waiting = trip->fate == FLYING && wait <= deck->frame->time;
-  trip->end
-    = is_doomed && (wait == QUO_TIME_NEVER || trip->fate == LOST) ? find_loss (self, trip) : 1;
+  trip->end = is_doomed && (wait == QUO_TIME_NEVER || trip->fate == LOST)
+                ? find_loss (self, trip, &loss)
+                : 1;
   trip->share = trip->end * quo_network_progress (deck->frame, send);
   quo_network_describe_message (deck->frame, send, trip->is_duplicate, title);
   if (trip->fate == LOST || trip->is_waiting)
@@ -193,7 +192,7 @@ find_chip (QuoRing *self, const Trip *trip, QuoChip *ret_chip)
 
   const QuoItem *last = &items->at[items->n - 1];
   guint n = items->n + items->n_omitted;
-  double room = quo_ring_is_still (self->deck->view) ? G_MAXFLOAT : CHIP_TEXT;
+  double room = quo_network_is_still (self->deck->view) ? G_MAXFLOAT : CHIP_TEXT;
   g_autofree char *text
     = quo_logs_fit_command (self->network->metrics, QUO_RING_TEXT, last->text, room);
 

@@ -20,7 +20,7 @@ find_anchor (const QuoRing *self, const QuoNetworkFrame *frame, guint who)
 {
   guint client = who - self->n_nodes, home = self->network->config->clients[client].home;
   guint choices[]
-    = { quo_ring_is_still (frame->view) ? quo_network_find_server (frame, client) : home, home };
+    = { quo_network_is_still (frame->view) ? quo_network_find_server (frame, client) : home, home };
   guint group = quo_replay_group (frame->replay, who);
 
   for (guint i = 0; i < G_N_ELEMENTS (choices); i++)

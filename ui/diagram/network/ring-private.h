@@ -55,14 +55,6 @@ struct _QuoRing
   gboolean labels_routine; /* routine messages are drawn like the others */
 };
 
-/* Whether @view is a picture of one moment, which need not agree with any other. */
-static inline gboolean
-quo_ring_is_still (const QuoView *view)
-{
-  return view->content.is_picture && !view->content.is_presented && !view->interaction.is_moving
-         && view->viewport.n_panels < 2;
-}
-
 static inline double
 quo_ring_reach (const QuoRing *self, guint who)
 {

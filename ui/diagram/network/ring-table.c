@@ -131,7 +131,7 @@ measure_column (QuoRing *self, const LogColumns *columns, guint place)
   double most = fmax (floor (columns->cells / COLUMNS_FEW), to_column (columns, EVEN_MAX));
 
   return fmin (to_column (columns, widest),
-               fmin (quo_ring_is_still (self->deck->view) ? INFINITY : most, columns->cells));
+               fmin (quo_network_is_still (self->deck->view) ? INFINITY : most, columns->cells));
 }
 
 /* Takes as many of the columns before @end as fit in @room, and returns their width. */
@@ -186,7 +186,8 @@ choose_places (QuoRing *self, LogColumns *columns)
     end = MAX (end, quo_logs_row_end (logs, node));
 
   double n_ever
-    = MAX (quo_ring_is_still (self->deck->view) ? end : quo_log_writes_n_places (logs->writes), 3);
+    = MAX (quo_network_is_still (self->deck->view) ? end : quo_log_writes_n_places (logs->writes),
+           3);
 
   if (logs->text_width <= EVEN_MAX)
     n_ever = fmin (n_ever, fmax (floor (room / usual), 1));

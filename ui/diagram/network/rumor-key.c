@@ -186,7 +186,7 @@ count_rivals (const QuoNetworkView *network)
 
 /* Returns how many nodes have the update, or each of its rivals. */
 static char *
-sum_up (QuoNetworkFrame *frame)
+count_holders (QuoNetworkFrame *frame)
 {
   const QuoHoldings *holdings = frame->self->rumor->holdings;
   guint n = 0, n_nodes = frame->self->n_nodes;
@@ -201,6 +201,24 @@ sum_up (QuoNetworkFrame *frame)
   return g_strdup_printf (ngettext ("%u of %u node updated by round %u",
                                     "%u of %u nodes updated by round %u", n_nodes),
                           n, n_nodes, quo_holdings_nth (holdings, holdings->n_past - 1)->round);
+}
+
+/* Among several keys, the count says which update it is about. */
+static char *
+sum_up (QuoNetworkFrame *frame)
+{
+  const QuoRounds *rounds = frame->self->rounds;
+  const QuoHoldings *holdings = frame->self->rumor->holdings;
+  g_autofree char *count = count_holders (frame);
+
+  if (holdings->has_one_key || quo_holdings_have_rivals (holdings))
+    return g_steal_pointer (&count);
+
+  g_autofree char *update
+    = quo_updates_describe (rounds->updates, rounds->updates->all->pdata[rounds->chosen]);
+
+  /* Translators: an update such as “x = 1”, and the number of nodes that have it. */
+  return g_strdup_printf (C_ ("update and count", "%s: %s"), update, count);
 }
 
 /* Returns the width of the button, which ends at @right. */

@@ -2,6 +2,8 @@
 
 #include "diagram/shared/rounds.h"
 
+#include "answer/answer.h"
+#include "base/each.h"
 #include "base/gettext.h"
 #include "diagram/shared/broadcasts.h"
 #include "scenario/program.h"
@@ -160,6 +162,28 @@ quo_rounds_choose (QuoRounds *self, QuoTime time, guint64 selected)
   self->n_read = 0;
   quo_rounds_extend (self);
   return TRUE;
+}
+
+/* Returns the finding of the run's answer that is about an update, or NULL. */
+const QuoFinding *
+quo_rounds_find_named (QuoRun *run)
+{
+  const GArray *findings = quo_run_answer (run)->findings;
+
+  quo_each (const QuoFinding, finding, findings)
+    if (g_str_equal (finding->kind->id, "spread"))
+      return finding;
+  return NULL;
+}
+
+/* Returns the thing by which quo_rounds_choose() chooses the update of @finding. */
+guint64
+quo_rounds_find_origin (const QuoRounds *self, const QuoFinding *finding)
+{
+  guint32 first
+    = finding->evidence->len > 0 ? g_array_index (finding->evidence, guint32, 0) : finding->event;
+
+  return quo_thing_id (QUO_THING_EVENT, quo_trace_step (self->trace, first));
 }
 
 /* Whether @node is up and has the update at the position of @replay. A node loses it in a crash,

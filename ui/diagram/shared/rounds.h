@@ -4,6 +4,7 @@
 
 /* Who informed whom of an update, and in which round. Only a node's first contact counts. */
 
+#include "answer/finding.h"
 #include "diagram/shared/held-value.h"
 #include "diagram/shared/updates.h"
 #include "run/run.h"
@@ -37,6 +38,8 @@ QuoRounds *quo_rounds_new (QuoRun *run);
 void quo_rounds_free (QuoRounds *self);
 void quo_rounds_extend (QuoRounds *self);
 gboolean quo_rounds_choose (QuoRounds *self, QuoTime time, guint64 selected);
+const QuoFinding *quo_rounds_find_named (QuoRun *run);
+guint64 quo_rounds_find_origin (const QuoRounds *self, const QuoFinding *finding);
 gboolean quo_rounds_is_carried (const QuoRounds *self, const QuoEvent *message);
 gboolean quo_rounds_has (const QuoRounds *self, QuoReplay *replay, guint node);
 guint quo_rounds_count (const QuoRounds *self, QuoReplay *replay);

@@ -173,13 +173,7 @@ find_named_update (QuoSpread *self, const QuoView *view)
   if (!view->content.is_whole || view->interaction.selected != 0
       || self->rounds->updates->all->len < 2)
     return NULL;
-
-  const GArray *findings = quo_run_answer (self->run)->findings;
-
-  quo_each (const QuoFinding, finding, findings)
-    if (g_str_equal (finding->kind->id, "spread"))
-      return finding;
-  return NULL;
+  return quo_rounds_find_named (self->run);
 }
 
 static QuoTime
@@ -192,23 +186,14 @@ time_shown (QuoSpread *self, const QuoView *view)
   return view->content.is_whole ? quo_run_end (self->run) : view->interaction.time;
 }
 
-static QuoTime
-find_time_of_update (QuoSpread *self, const QuoView *view)
-{
-  const QuoFinding *finding = find_named_update (self, view);
-
-  if (finding == NULL)
-    return time_shown (self, view);
-  return quo_trace_time (self->trace, finding->evidence->len > 0
-                                        ? g_array_index (finding->evidence, guint32, 0)
-                                        : finding->event);
-}
-
 static void
 choose_update (QuoSpread *self, const QuoView *view)
 {
-  if (!quo_rounds_choose (self->rounds, find_time_of_update (self, view),
-                          view->interaction.selected))
+  const QuoFinding *finding = find_named_update (self, view);
+  guint64 subject
+    = finding != NULL ? quo_rounds_find_origin (self->rounds, finding) : view->interaction.selected;
+
+  if (!quo_rounds_choose (self->rounds, time_shown (self, view), subject))
     return;
   forget_deliveries (self);
   self->n_scanned = quo_rounds_contact (self->rounds, 0)->event;
