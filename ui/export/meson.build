@@ -36,6 +36,17 @@ export_lib = static_library (
   implicit_include_directories: false,
 )
 
+# Nothing links this. It lets the compiler and the lint check the file that the build leaves out.
+if gif_dep.found ()
+  static_library (
+    'quo-gif-missing',
+    'gif-missing.c',
+    c_args: include_args['export'],
+    dependencies: [base_dep, diagram_dep],
+    implicit_include_directories: false,
+  )
+endif
+
 export_dep = declare_dependency (
   compile_args: include_args['export'],
   dependencies: [diagram_dep],

@@ -240,7 +240,8 @@ write_request (QuoExportRequest self, gboolean is_default_view, GError **error)
     return NULL;
 
   gboolean has_numbers = is_numbered (&self, result->paths);
-  gboolean is_png = self.options.format == QUO_EXPORT_PNG && self.animation.kind != QUO_ANIMATION_GIF;
+  gboolean is_png
+    = self.options.format == QUO_EXPORT_PNG && self.animation.kind != QUO_ANIMATION_GIF;
 
   if (has_numbers || (result->paths != NULL && is_png))
     result->warning = quo_export_describe_leftovers (self.path, result->paths, has_numbers);

@@ -52,9 +52,9 @@ struct _QuoTimetable
   QuoPlayback *playback; /* likewise */
   QuoAnswer *answer;     /* owns the finding; or NULL */
   GArray *motion;        /* a pace without the holds */
-  GArray *holds;         /* of Hold, in order; the last is at the end, and only it may lack a sentence */
-  GPtrArray *sentences;  /* of the holds, and then NULL */
-  GPtrArray *reports;    /* owns the sentences about arrivals */
+  GArray *holds; /* of Hold, in order; the last is at the end, and only it may lack a sentence */
+  GPtrArray *sentences; /* of the holds, and then NULL */
+  GPtrArray *reports;   /* owns the sentences about arrivals */
 };
 
 /* Returns the seconds for @length at a constant speed: ten times as long, from 10 to 30. */
@@ -157,8 +157,9 @@ choose_levels (QuoTimetable *self, const QuoPicture *picture)
   if (levels == NULL)
     {
       gboolean checks = picture->model > 0 && picture->verdicts == NULL && !picture->never_checks;
-      g_autoptr (QuoProblems) problems = quo_problems_new_for_model (
-        run, checks ? quo_run_verdicts (run) : picture->verdicts, (int) picture->model - 1);
+      g_autoptr (QuoProblems) problems
+        = quo_problems_new_for_model (run, checks ? quo_run_verdicts (run) : picture->verdicts,
+                                      (int) picture->model - 1);
 
       levels = quo_relevance_new_for_problems (run, problems);
       quo_relevance_raise_operations (levels, quo_run_trace (run));

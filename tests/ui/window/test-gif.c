@@ -28,8 +28,8 @@ control (GtkWidget *dialog, const char *id)
 static GtkWidget *
 choose_gif (Fixture *fixture)
 {
-  g_autofree char *path
-    = g_build_filename (g_getenv ("QUORATE_DATA_DIR"), "start", "two-phase-commit.quorate.json", NULL);
+  g_autofree char *path = g_build_filename (g_getenv ("QUORATE_DATA_DIR"), "start",
+                                            "two-phase-commit.quorate.json", NULL);
   g_autoptr (GFile) file = g_file_new_for_path (path);
 
   open_paused (fixture, file);
@@ -149,8 +149,9 @@ cancel_stops_it_and_leaves_no_file (Fixture *fixture, gconstpointer data)
 static void
 a_build_without_giflib_says_so (Fixture *fixture, gconstpointer data)
 {
-  g_autoptr (GFile) file = write_file (fixture, "raft.quorate.json",
-                                       "{ 'quorate': 1, 'protocol': 'raft', 'nodes': 3, 'until': '1s' }");
+  g_autoptr (GFile) file
+    = write_file (fixture, "raft.quorate.json",
+                  "{ 'quorate': 1, 'protocol': 'raft', 'nodes': 3, 'until': '1s' }");
 
   open_paused (fixture, file);
   quo_settings_set_string (quo_settings_get_default (), "export-format", "gif");
@@ -167,7 +168,8 @@ main (int argc, char **argv)
     { "a-starter-becomes-a-gif", a_starter_becomes_a_gif, AS_USER },
     { "cancel-stops-it-and-leaves-no-file", cancel_stops_it_and_leaves_no_file, AS_USER },
   };
-  static const Claim missing = { "a-build-without-giflib-says-so", a_build_without_giflib_says_so, AS_USER };
+  static const Claim missing
+    = { "a-build-without-giflib-says-so", a_build_without_giflib_says_so, AS_USER };
 
   if (!quo_gif_check_support (NULL))
     return run_journeys (argc, argv, "/ui/window/gif/", &missing, 1);

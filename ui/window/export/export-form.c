@@ -319,8 +319,8 @@ quo_export_form_read (QuoExportDialog *self, QuoPictureChoice *ret_choice, GErro
   };
   figure->title = read_heading (self, self->heading, figure->title);
   figure->caption = read_heading (self, self->subheading, figure->caption);
-  figure->is_transparent
-    = (self->controls & 1U << QUO_EXPORT_HAS_TRANSPARENCY) != 0 && gtk_check_button_get_active (self->transparent);
+  figure->is_transparent = (self->controls & 1U << QUO_EXPORT_HAS_TRANSPARENCY) != 0
+                           && gtk_check_button_get_active (self->transparent);
   figure->hidden = 0;
   for (guint i = 0; i < QUO_N_FIGURE_PARTS; i++)
     figure->hidden |= gtk_check_button_get_active (get_part_button (self, i)) ? 0 : 1U << i;
