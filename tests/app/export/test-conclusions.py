@@ -112,7 +112,8 @@ def language_changes_no_arrow():
     for name in 'raft-stale-read', 'swim-restart', 'never-heals.json', 'lease-lock':
         english, german = (counts(name, each, r'(?:period|the whole run|gezeichnet): (\d+)')
                            for each in ('en', 'de'))
-        assert english
+        # The lock's figure draws every message.
+        same(bool(english), name != 'lease-lock')
         same(german, english)
 
 

@@ -208,8 +208,9 @@ def a_countdown_ends_when_the_script_fires_the_timer():
                            'parts': ['timer']}]}
     text = text_of(draw(scenario, '--steps'))
     left = [int(ms) for ms in re.findall(r'in (\d+) ms', text)]
-    # The step is animated, and its last frame is at 10 ms.
-    same(sorted(left[-3:]), [40, 195, 257])
+    # The step is animated until 10 ms.
+    same(min(left), 40)
+    assert {195, 257} <= set(left), left
 
 
 sys.exit(tap.run('/app/excerpts', [

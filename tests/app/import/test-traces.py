@@ -450,7 +450,8 @@ def pictures_have_whole_labels_and_step_numbers():
     sent = 'Sending Deliver(DataMessage(1,Message1)) to the other node'
     received = 'Got ' * 20 + 'it'
     write('l.log', f'a {{"a":1}}\n{sent}\n{host} {{"a":1,"{host}":1}}\n{received}\n')
-    found = texts('l.log')
+    assert {host, sent[:32] + ' …', 'clock [1, 1]'} <= set(texts('l.log'))
+    found = texts('l.log', '--all')
     assert {host, sent, 'step 1'} <= set(found), found
     contains(' '.join(found), received)
     assert not any(text.endswith(' s') for text in found), found
