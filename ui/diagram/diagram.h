@@ -88,8 +88,8 @@ struct _QuoDiagramClass
   guint64   (*walk)       (gpointer self, QuoView *view, QuoWalk walk);
   /* The run was extended: the trace has grown. */
   void      (*extended)   (gpointer self);
-  /* Draws the legend that all panels share, from (0, 0) and at most view->viewport.width wide. Returns
-   * its height. NULL: the last panel draws the legend itself. */
+  /* Draws the legend of a page, from (0, 0) and at most view->viewport.width wide, even if @view
+   * hides its own. Returns its height. NULL: the diagram, or its last panel, keeps its legend. */
   double    (*legend)     (gpointer self, const QuoView *view, QuoScene *scene);
   /* Draws the row names that stand left of a row of panels, from (0, 0), for panels of the size
    * of @view. Returns their width. NULL: each panel has its own names. */

@@ -13,6 +13,7 @@
 #include "record/record.h"
 #include "run/touch-ups.h"
 #include "scenario/focus.h"
+#include "scenario/lesson.h"
 #include "scenario/origin.h"
 
 #include <string.h>
@@ -278,6 +279,22 @@ conclude (const QuoExportRequest *self, const QuoPicture *asked)
   return is_weaker ? g_strconcat (answer->main->title, ". ", text, NULL) : g_steal_pointer (&text);
 }
 
+/* Whether the picture states the run's finding. A lesson that has not reached a step keeps it back,
+ * and so does an exercise outside its figure. */
+static gboolean
+may_conclude (const QuoExportRequest *self, gboolean is_figure)
+{
+  QuoScenario *scenario = quo_run_scenario (self->run);
+  gboolean is_exercise = scenario != NULL && quo_scenario_task (scenario) != NULL;
+
+  if (self->picture.n_panels > 1 || !quo_diagram_class_shows_run (self->view))
+    return FALSE;
+  if (is_moment (self) && !self->picture.is_decisive)
+    return !is_exercise && !quo_scenario_is_lesson (scenario)
+           && self->view != quo_diagram_class_find ("figure");
+  return is_figure || !is_exercise;
+}
+
 /* @asked is the picture before the choice of view changed it. */
 static char *
 find_sentence (const QuoExportRequest *self, gboolean is_figure, const QuoPicture *asked)
@@ -286,30 +303,23 @@ find_sentence (const QuoExportRequest *self, gboolean is_figure, const QuoPictur
   QuoScenario *scenario = quo_run_scenario (self->run);
   const char *summary = quo_export_run_summary (self->run);
   gboolean is_narrated = (asked->hidden & QUO_FIGURE_NARRATION) == 0;
+  gboolean is_given_moment = is_moment (self) && !picture->is_decisive;
+  const QuoStoryStep *step
+    = is_given_moment ? quo_picture_step (picture, self->run, picture->time) : NULL;
 
   /* Only a web page has room for the summary. */
   if (is_moving (self))
     return g_strdup (is_narrated && self->animation.kind == QUO_ANIMATION_PAGE ? summary : NULL);
-  if (picture->width <= 0 && picture->n_panels < 2)
+  if (step != NULL)
+    return g_strdup (is_narrated ? step->text : NULL);
+  /* The summary may give the verdict away too. */
+  if ((asked->hidden & QUO_FIGURE_VERDICT) != 0 && picture->n_panels < 2)
     return NULL;
-  if (is_moment (self))
-    {
-      const QuoStoryStep *step = quo_picture_step (picture, self->run, picture->time);
 
-      return g_strdup (is_narrated && step != NULL ? step->text : NULL);
-    }
-  if (is_figure && picture->n_panels < 2)
-    {
-      /* The summary may give the verdict away too. */
-      if ((asked->hidden & QUO_FIGURE_VERDICT) != 0)
-        return NULL;
+  char *conclusion = may_conclude (self, is_figure) ? conclude (self, asked) : NULL;
 
-      char *conclusion = conclude (self, asked);
-
-      if (conclusion != NULL)
-        return conclusion;
-    }
-
+  if (conclusion != NULL || is_given_moment)
+    return conclusion;
   return is_narrated && scenario != NULL && summary != NULL ? first_sentence (summary) : NULL;
 }
 
@@ -450,7 +460,7 @@ quo_export_fill_in (QuoExportRequest *request, GStringChunk *texts)
     touch_up_titles (request, texts);
   if (picture->title == NULL)
     picture->title = own_title (request->run);
-  if (picture->title == NULL && (is_figure || is_moving (request)))
+  if (picture->title == NULL && request->scene == NULL)
     picture->title = keep (texts, describe_run (request->run));
   if (picture->subtitle == NULL && request->scene == NULL
       && (asks_verdict || !is_beside_the_point (request)))

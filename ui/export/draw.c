@@ -14,7 +14,7 @@
 
 /* A whole run that would have more px than this is fitted on a slide, unless a person has
  * asked for all of it. So many are painted and compressed in about a second. */
-#define USUAL_AREA_MAX 3e7
+#define USUAL_AREA_MAX 4e7
 /* Hundreds of lifelines make a strip, which wrapping the time axis does not shorten. */
 #define STRIP_LENGTH   6000
 #define STRIP_RATIO    6
@@ -45,11 +45,12 @@ needs_slide (QuoDiagram       *diagram,
 {
   if (!picture->is_whole || !picture->is_folded || picture->width > 0 || picture->height > 0)
     return FALSE;
+  if (width > MAX (STRIP_LENGTH * quo_picture_natural_scale (picture), STRIP_RATIO * height))
+    return TRUE;
   /* Every message of an imported diagram is there on purpose. */
   if (is_unlimited (diagram, picture) && quo_run_is_foreign_trace (quo_diagram_run (diagram)))
-    return MAX (width, height) > MAX (STRIP_LENGTH, STRIP_RATIO * MIN (width, height));
-  return width * height > USUAL_AREA_MAX
-         || MAX (width, height) > MAX (STRIP_LENGTH, STRIP_RATIO * MIN (width, height));
+    return FALSE;
+  return width * height > USUAL_AREA_MAX;
 }
 
 static gboolean

@@ -108,8 +108,7 @@ draw_list (const QuoExportRequest *request, QuoScene *page)
   QuoMetrics *metrics = quo_scene_get_metrics (page);
   QuoScene *list = quo_scene_new (metrics);
   QuoBox size = { 0, 0, (float) quo_scene_get_width (page), (float) quo_scene_get_height (page) };
-  double unit
-    = MAX (request->picture.text_size / QUO_PICTURE_SMALL_TEXT / quo_scene_get_scale (page), 1);
+  double unit = MAX (quo_picture_natural_scale (&request->picture) / quo_scene_get_scale (page), 1);
   QuoPen pen = { .style = QUO_STYLE_TEXT_STRONG, .size = (float) (TEXT_SIZE * unit) };
   g_autoptr (GPtrArray) times = g_ptr_array_new_with_free_func (g_free);
   g_auto (QuoSheet) sheet = { 0 };

@@ -57,7 +57,7 @@ check_ahead (const QuoExportRequest *self, GError **error)
 {
   GCancellable *cancellable = self->options.cancellable;
   gboolean is_needed
-    = self->picture.model > 0 || self->view == NULL
+    = self->picture.model > 0 || self->view == NULL || self->picture.subtitle == NULL
       || (self->view->shows_verdicts != NULL && self->view->shows_verdicts (self->run));
 
   if (cancellable != NULL && is_needed && self->picture.verdicts == NULL)
@@ -106,6 +106,17 @@ finish_pages (const QuoExportRequest *request, GPtrArray *scenes, QuoExportResul
     quo_picture_set_background (&request->picture, scenes->pdata[i]);
 }
 
+/* Returns the share of its usual size that the text of @page has, or 1 if it is still readable. */
+static double
+find_shrinkage (const QuoPicture *picture, QuoScene *page)
+{
+  double scale = quo_scene_get_scale (page);
+
+  if (scale >= QUO_READABLE_SCALE)
+    return 1;
+  return MIN (scale / quo_picture_natural_scale (picture), 1);
+}
+
 static gboolean
 draw_and_write (const QuoExportRequest *self, QuoExportResult *result, GError **error)
 {
@@ -140,7 +151,7 @@ draw_and_write (const QuoExportRequest *self, QuoExportResult *result, GError **
                                   : g_strdup (quo_scene_get_tally (scenes->pdata[0]));
   result->is_overview = quo_picture_is_overview (scenes->pdata[0]);
   if (self->picture.text_size <= 0 || (self->picture.may_shrink && self->view->rows != NULL))
-    result->scale = quo_scene_get_scale (scenes->pdata[0]);
+    result->scale = find_shrinkage (&self->picture, scenes->pdata[0]);
   finish_pages (self, scenes, result);
   return quo_export_write_scenes (self, scenes, result, error);
 }
@@ -252,19 +263,6 @@ write_request (QuoExportRequest self, gboolean is_default_view, GError **error)
   return g_steal_pointer (&result);
 }
 
-/* The answer also chooses the default view, and ends an animation. Other views only draw the trace
- * or the checks. */
-static gboolean
-may_show_answer (const QuoExportRequest *self)
-{
-  return self->scene == NULL
-         && (self->view == NULL || self->animation.kind != QUO_ANIMATION_NONE
-             || self->view == quo_diagram_class_find ("figure")
-             || self->view == quo_diagram_class_find ("history")
-             || (self->view == quo_diagram_class_find ("sequence")
-                 && quo_run_scenario (self->run) != NULL));
-}
-
 /* A still picture of the network or the logs shows the decisive moment, unless another is asked for. */
 static gboolean
 choose_instant (QuoExportRequest *self, GError **error)
@@ -330,7 +328,7 @@ quo_export (const QuoExportRequest *request, GError **error)
     }
   if (self.scene == NULL && !self.is_in_steps && !check_ahead (&self, error))
     return NULL;
-  if (may_show_answer (&self) && !quo_export_investigate (self.run, &self.options, error))
+  if (self.scene == NULL && !quo_export_investigate (self.run, &self.options, error))
     return NULL;
   if (!self.is_in_steps)
     quo_export_fill_in (&self, texts);

@@ -36,7 +36,7 @@ typedef struct
   const char *size_warning;    /* about a PNG that was too large for one file, or NULL */
   char *tally;                 /* what a still picture leaves out, or NULL */
   gboolean is_overview;        /* the run was too large for its details to be drawn */
-  double scale;                /* below 1 if the diagram was shrunk to fit a page */
+  double scale;                /* below 1 if a page has shrunk the text below 13 px */
   char **omissions;            /* what did not fit, as warnings; never NULL */
   char **failures;             /* of a site: the errors of the lessons that were left out */
   const QuoDiagramClass *view; /* that was drawn */

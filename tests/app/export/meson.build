@@ -10,6 +10,7 @@ foreach name : [
   'legend',
   'long-faults',
   'own-captions',
+  'page',
   'portable-exports',
   'short-scripts',
   'text-direction',

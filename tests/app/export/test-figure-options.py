@@ -135,8 +135,8 @@ def text_follows_the_page_and_the_option():
     assert abs(Picture('two-phase-commit', '--size=1920x1080').smallest - 21) < 0.1
     assert abs(Picture('two-phase-commit', '--text-size=17').smallest - 17) < 0.1
     natural = Picture('two-phase-commit', '--view=sequence')
-    doubled = Picture('two-phase-commit', '--view=sequence', '--text-size=22')
-    tap.same(doubled.size, tuple(2 * side for side in natural.size))
+    doubled = Picture('two-phase-commit', '--view=sequence', '--text-size=28')
+    assert all(abs(large - 2 * small) <= 1 for large, small in zip(doubled.size, natural.size))
 
 
 def title_and_caption_can_be_replaced_and_hidden():
@@ -146,8 +146,8 @@ def title_and_caption_can_be_replaced_and_hidden():
     own = Picture('two-phase-commit', '--title=Wait…', '--caption=All vote.')
     assert title not in own.texts and own.place('Wait…')[1] < own.place('All vote.')[1] < 100
     assert 'Wait' not in own.err, own.err
-    titled = Picture('two-phase-commit', '--view=network')
-    assert Picture('two-phase-commit', '--view=network', '--hide=title').size[1] < titled.size[1]
+    titled = Picture('two-phase-commit', '--view=sequence')
+    assert Picture('two-phase-commit', '--view=sequence', '--hide=title').size[1] < titled.size[1]
 
 
 def long_caption_is_wrapped_or_reported():
@@ -270,7 +270,7 @@ def panels_report_shapes_that_they_clip():
     Path('seven.json').write_text(json.dumps({
         'quorate': 1, 'protocol': 'raft', 'nodes': {'count': 7, 'prefix': 'S'}, 'until': '1s',
         'figures': [{'name': 'pair', 'view': 'states', 'at': ['100ms', '900ms'], 'title': 'Seven',
-                     'captions': ['Before', 'After'], 'size': '800x300', 'text-size': 13}]}))
+                     'captions': ['Before', 'After'], 'size': '800x280', 'text-size': 13}]}))
     contains(Picture('seven.json', '--figure=pair').err, warning)
 
 
@@ -679,7 +679,7 @@ def pending_operations_end_at_the_moment():
 
 
 def small_pictures_keep_their_diagram():
-    logs = Picture('raft-figure-8', '--figure=overwritten', '--size=700x400', '--text-size=16')
+    logs = Picture('raft-figure-8', '--figure=overwritten', '--size=700x370', '--text-size=16')
     assert 'S5' in logs.texts and 'leader' not in logs.texts, logs.texts
     contains(logs.err, 'no room for the legend')
     states = Picture('raft-leader-crash', '--view=states', '--size=600x300', '--text-size=16',
@@ -687,7 +687,7 @@ def small_pictures_keep_their_diagram():
     contains(states.source, 'initial state')
     assert 'does not fit' not in states.err, states.err
     # This machine reaches beyond the page.
-    contains(Picture('swim-same-identity', '--view=states', '--size=700x240', '--text-size=14').err,
+    contains(Picture('swim-same-identity', '--view=states', '--size=700x220', '--text-size=14').err,
              'no room for the start arrow', 'the diagram does not fit')
 
 

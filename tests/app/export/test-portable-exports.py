@@ -113,7 +113,7 @@ def a_page_has_the_rows_and_boxes_of_the_natural_size():
     def holds(case):
         n = 0
         for view in 'models', 'monitor', 'logs', 'states', 'stores':
-            words = case.path, '--view', view, '--at=1s', '--hide=narration'
+            words = case.path, '--view', view, '--at=1s', '--hide=narration,title', '--caption='
             whole = svg(*words, status=(0, 2))
             if whole.status == 0:
                 page = svg(*words, f'--size=760x{360 + case.seed % 5 * 40}')

@@ -20,12 +20,14 @@ has_kind (QuoRun *run, const QuoItem *item, QuoEventKind kind)
          && quo_trace_kind (quo_run_trace (run), (guint32) quo_thing_index (item->id)) == kind;
 }
 
+/* Without a @text_size, the text may shrink to save a cut. */
 static GPtrArray *
-draw_slides (const char *view, QuoRun *run)
+draw_slides (const char *view, QuoRun *run, double text_size)
 {
   g_autoptr (QuoDiagram) diagram = fixture_diagram (view, run);
   g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
-  QuoPicture slide = { .width = 1600, .height = 900, .is_whole = TRUE, .is_folded = TRUE };
+  QuoPicture slide
+    = { .width = 1600, .height = 900, .is_whole = TRUE, .is_folded = TRUE, .text_size = text_size };
   guint n = 0;
 
   return quo_picture_draw_pages (diagram, &slide, metrics, &n);
@@ -137,7 +139,7 @@ static void
 check_view (const char *view, QuoRun *run)
 {
   g_autoptr (QuoScene) picture = fixture_picture (view, run);
-  g_autoptr (GPtrArray) slides = draw_slides (view, run);
+  g_autoptr (GPtrArray) slides = draw_slides (view, run, 0);
 
   g_test_message ("The view is %s.", view);
   g_assert_cmpuint (count_leader_lines (picture), ==, 0);
@@ -164,7 +166,7 @@ static void
 slides_need_no_leader_lines (guint seed, const char *scenario)
 {
   g_autoptr (QuoRun) run = fixture_run (scenario);
-  g_autoptr (GPtrArray) slides = draw_slides ("sequence", run);
+  g_autoptr (GPtrArray) slides = draw_slides ("sequence", run, 16);
 
   g_assert_cmpuint (slides->len, >, 1);
   quo_each_pointer (QuoScene, slide, slides)

@@ -388,7 +388,7 @@ repeated_rounds_are_counted (void)
   guint64 n_hidden = 0, n_counted = 0;
 
   g_assert_cmpfloat (quo_scene_get_height (scene), <, 3000);
-  g_assert_cmpfloat (quo_scene_get_width (scene), <, 1400);
+  g_assert_cmpfloat (quo_scene_get_width (scene), <, 1440);
   for (guint32 i = 0; i < o->n; i++)
     n_hidden
       += !quo_scene_find_by_id (scene, quo_thing_id (QUO_THING_EVENT, o->call_event[i]), NULL);

@@ -170,11 +170,21 @@ assert_picture_has (const char *view,
 {
   g_autoptr(QuoRun) run = fixture_shipped (scenario);
   g_autoptr(QuoScene) scene = fixture_picture (view, run);
+  const char *before = "";
 
+  /* A footnote beside the legend may take two lines. */
   for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
-    if (quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_TEXT &&
-        g_pattern_match_simple (glob, quo_scene_get_text (scene, i)))
-      return;
+    {
+      if (quo_scene_get_primitive (scene, i) != QUO_PRIMITIVE_TEXT)
+        continue;
+
+      const char *text = quo_scene_get_text (scene, i);
+      g_autofree char *both = g_strjoin (" ", before, text, NULL);
+
+      if (g_pattern_match_simple (glob, text) || g_pattern_match_simple (glob, both))
+        return;
+      before = text;
+    }
   g_error ("the %s view of %s lacks “%s”", view, scenario, glob);
 }
 

@@ -28,7 +28,7 @@ typedef struct
 } Page;
 
 static const Page pages[] = {
-  { "slide", 1600, 900, 16 },
+  { "slide", 1600, 900, 13 },
   { "a4", 794, 1123, 11 }, /* 8 points */
 };
 

@@ -14,6 +14,7 @@
 
 #define TICK_ROOM  80.0 /* between round times, px */
 #define BREAK_ROOM 14.0 /* that a break needs between two moments */
+#define SHARE_MIN  0.93 /* of its text size, that a long time keeps in a picture */
 
 /* Returns the moments of the rows in sight, or round times if they are to scale. */
 GArray *
@@ -153,7 +154,10 @@ quo_track_draw_axis (QuoTrack *self, double axis, const GArray *ticks)
         = quo_mark_time (self->run, tick->time, measure_apart (self, chosen, i));
       QuoPoint size = quo_mark_text_size (&self->notation, pen.font, text);
       double half = quo_track_along (self, size) / 2;
+      double share = notation.is_sideways ? 1 : fmin ((axis - 8) / size.x, 1);
 
+      if (self->view->content.is_picture && share < SHARE_MIN)
+        continue;
       /* Where time runs down, the playhead has its own label on the axis. */
       if (tick->at - half < taken || tick->at + half > self->stop || g_strcmp0 (text, last) == 0
           || (!notation.is_sideways && !self->view->content.is_whole
@@ -163,8 +167,7 @@ quo_track_draw_axis (QuoTrack *self, double axis, const GArray *ticks)
       a = quo_mark_point (&notation, axis - 4, tick->at);
       b = quo_mark_point (&notation, axis, tick->at);
       quo_scene_add_line (notation.scene, QUO_PEN (.style = QUO_STYLE_LINK), a.x, a.y, b.x, b.y);
-      if (!notation.is_sideways)
-        notation.size = self->notation.size * fmin ((axis - 8) / size.x, 1);
+      notation.size = self->notation.size * share;
       quo_mark_text (&notation, &pen,
                      quo_mark_point (&notation, axis - (notation.is_sideways ? 14 : 7), tick->at),
                      text);

@@ -435,11 +435,7 @@ logs_legend (gpointer       data,
   g_auto(QuoSigns) signs = { .n = 0 };
 
   quo_logs_collect_signs (self, view, &signs);
-
-  double height = quo_signs_count_lines (&signs, self->metrics, view->viewport.width) * QUO_SIGNS_LINE;
-
-  quo_signs_draw (&signs, scene, quo_glyph_box (0, 0, view->viewport.width, height));
-  return height;
+  return quo_signs_draw_all (&signs, scene, view->viewport.width);
 }
 
 static double

@@ -552,12 +552,13 @@ draw_moving (QuoNetworkFrame *frame)
     quo_network_draw_summary (frame, frame->view->viewport.height - frame->n_key_lines * QUO_SIGNS_LINE - 9);
 }
 
+/* @signs gets the entries that explain the discs. It may be NULL. */
 static void
-network_draw (gpointer       data,
-              const QuoView *view,
-              QuoScene      *scene)
+draw_frame (QuoNetworkView *self,
+            const QuoView  *view,
+            QuoScene       *scene,
+            QuoSigns       *signs)
 {
-  QuoNetworkView *self = data;
   QuoNetworkFrame frame = { .self = self, .view = view, .scene = scene };
 
   if (view->viewport.width < 1 || view->viewport.height < 1)
@@ -594,11 +595,21 @@ network_draw (gpointer       data,
   draw_moving (&frame);
   if (view->content.is_picture)
     draw_key (&frame);
+  if (signs != NULL)
+    quo_network_collect_signs (&frame, signs);
   report_omissions (&frame);
   quo_playhead_light (self->run, view, scene, light, &frame);
   quo_selection_draw (view, scene, light, &frame);
   g_free (frame.clients);
   g_free (frame.client_width);
+}
+
+static void
+network_draw (gpointer       data,
+              const QuoView *view,
+              QuoScene      *scene)
+{
+  draw_frame (data, view, scene, NULL);
 }
 
 static void
@@ -671,15 +682,19 @@ network_legend (gpointer       data,
 
   if (quo_network_shows_ring (self, view))
     return quo_ring_draw_legend (self->ring, view, scene);
-  if (quo_network_has_cards (self, &panel))
-    return 0;
-  quo_network_measure (&frame);
-  quo_network_collect_signs (&frame, &signs);
+  if (view->viewport.n_panels < 2)
+    {
+      g_autoptr(QuoScene) trial = quo_scene_new (self->metrics);
 
-  double height = quo_signs_count_lines (&signs, self->metrics, view->viewport.width) * QUO_SIGNS_LINE;
-
-  quo_signs_draw (&signs, scene, quo_glyph_box (0, 0, view->viewport.width, height));
-  return height;
+      if (!quo_network_has_cards (self, view))
+        draw_frame (self, view, trial, &signs);
+    }
+  else if (!quo_network_has_cards (self, &panel))
+    {
+      quo_network_measure (&frame);
+      quo_network_collect_signs (&frame, &signs);
+    }
+  return quo_signs_draw_all (&signs, scene, view->viewport.width);
 }
 
 static gboolean

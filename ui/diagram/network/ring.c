@@ -95,20 +95,16 @@ add_table_signs (QuoSigns *signs)
                  _ ("not known to be committed"));
 }
 
-/* Draws the legend that all panels share, and returns its height. */
+/* Draws the legend of a page, and returns its height. */
 double
 quo_ring_draw_legend (QuoRing *self, const QuoView *view, QuoScene *scene)
 {
   g_auto (QuoSigns) signs = { .n = 0 };
 
   add_ring_signs (&signs);
-  add_table_signs (&signs);
-
-  double width = view->viewport.width;
-  double height = quo_signs_count_lines (&signs, self->network->metrics, width) * QUO_SIGNS_LINE;
-
-  quo_signs_draw (&signs, scene, quo_glyph_box (0, 0, width, height));
-  return height;
+  if (quo_view_shows (view, QUO_FIGURE_CARDS) || view->viewport.n_panels > 1)
+    add_table_signs (&signs);
+  return quo_signs_draw_all (&signs, scene, view->viewport.width);
 }
 
 /* The signs of the ring have the last line, and those of the table have the others. */

@@ -14,6 +14,8 @@
 #include "scene/words.h"
 #include "story/story.h"
 
+#include <math.h>
+
 /* The other places that are tried for a cut, and their distance, px. */
 #define N_MOVES 8
 #define MOVE    60.0
@@ -56,6 +58,20 @@ quo_picture_crop (QuoDiagram *diagram,
       view->viewport.width = MIN (length, view->viewport.width);
     }
   view->viewport.x = part.from - part.head;
+}
+
+/* Crops @view to the picture's time range, where the diagram has a time axis. */
+void
+quo_picture_show_stretch (QuoDiagram *diagram, const QuoPicture *picture, QuoView *view)
+{
+  QuoStrip strip = { 0 };
+
+  if ((picture->from <= 0 && picture->to <= 0) || !picture->is_whole
+      || !quo_diagram_strip (diagram, view, picture->from, picture->to, &strip))
+    return;
+  quo_picture_crop (diagram, picture, &strip, view);
+  view->viewport.width = ceil (view->viewport.width);
+  view->viewport.height = ceil (view->viewport.height);
 }
 
 /* Whether @picture has the lanes of a whole short run, which promise every text at its mark. */

@@ -22,6 +22,7 @@ void quo_picture_crop (QuoDiagram *diagram,
                        const QuoPicture *picture,
                        const QuoStrip *strip,
                        QuoView *view);
+void quo_picture_show_stretch (QuoDiagram *diagram, const QuoPicture *picture, QuoView *view);
 gboolean quo_picture_promises_texts (QuoDiagram *diagram, const QuoPicture *picture);
 guint quo_cuts_settle (const QuoCuts *self);
 

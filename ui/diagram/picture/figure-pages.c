@@ -21,7 +21,6 @@
 /* The measured width of a part is this share of its page; the rest is for first values and labels. */
 #define PART_SHARE 0.8
 
-#define MARGIN_SHARE   0.6
 #define ROOM_WIDTH_MIN 560
 #define SHRINK_STEPS   4
 
@@ -43,13 +42,9 @@ frame (const Page *self, QuoSheet *sheet, QuoPoint size, double scale)
                   quo_glyph_box (0, 0, size.x / scale, size.y / scale),
                   quo_picture_natural_scale (self->picture) / scale);
   sheet->width = size.x / scale;
-  /* The names and the phases leave white space of their own, so the margins are narrow. */
-  sheet->margin *= MARGIN_SHARE;
-  sheet->head -= (1 - MARGIN_SHARE) * sheet->gap;
-  sheet->gap *= MARGIN_SHARE;
   return quo_glyph_point (fmax (sheet->width - 2 * sheet->margin, 1),
                           fmax (size.y / scale - sheet->head
-                                  - quo_sheet_foot (sheet, self->footnote),
+                                  - quo_sheet_foot (sheet, self->footnote, NULL),
                                 1));
 }
 
@@ -162,7 +157,7 @@ draw_page (const Page *self)
       room = frame (self, &sheet, size, scale);
     }
   quo_scene_shift (scene, sheet.margin, sheet.head);
-  quo_sheet_draw (&sheet, scene, size.y / scale, self->footnote);
+  quo_sheet_draw (&sheet, scene, size.y / scale, self->footnote, NULL);
   quo_scene_set_scale (scene, scale);
   return scene;
 }

@@ -10,7 +10,7 @@
 #include <math.h>
 
 #define MARGIN      12.0
-#define CLOCK_WIDTH 100.0
+#define CLOCK_WIDTH 106.0
 #define LINE_HEIGHT 18.0
 #define LINES_MAX   4
 
@@ -52,7 +52,6 @@ quo_frames_new (QuoDiagram             *diagram,
   g_return_val_if_fail (content->resolution > 0, NULL);
 
   QuoFrames *self = g_new (QuoFrames, 1);
-  double height = picture->height > 0 ? picture->height : QUO_FRAME_HEIGHT;
   guint n_lines_max = 1;
 
   *self = (QuoFrames) {
@@ -60,14 +59,19 @@ quo_frames_new (QuoDiagram             *diagram,
     .metrics = metrics,
     .picture = *picture,
     .view = quo_picture_view (diagram, picture),
-    .scale = quo_picture_natural_scale (picture),
     .n_decimals = (int) CLAMP (ceil (-log10 ((double) content->resolution / QUO_SECOND)), 3, 9),
   };
+  self->picture.width = picture->width > 0 ? picture->width : QUO_FRAME_WIDTH;
+  self->picture.height = picture->height > 0 ? picture->height : QUO_FRAME_HEIGHT;
+  self->scale = quo_picture_natural_scale (&self->picture);
+
+  double height = self->picture.height / self->scale;
+
   self->view.interaction.is_moving = TRUE;
   quo_view_set_medium (&self->view, QUO_MEDIUM_PICTURE);
   self->view.content.is_bare = TRUE;
   self->view.content.focus = content->levels;
-  self->view.viewport.width = (picture->width > 0 ? picture->width : QUO_FRAME_WIDTH) / self->scale;
+  self->view.viewport.width = self->picture.width / self->scale;
   for (guint i = 0; content->sentences[i] != NULL; i++)
     {
       guint n_lines;
@@ -77,9 +81,9 @@ quo_frames_new (QuoDiagram             *diagram,
     }
   self->foot = MARGIN + n_lines_max * LINE_HEIGHT;
   quo_sheet_init (&self->sheet, quo_diagram_run (diagram), &self->picture, metrics,
-                  (QuoBox) { .width = (float) self->view.viewport.width }, 1);
+                  (QuoBox) { 0, 0, (float) self->view.viewport.width, (float) height }, 1);
   self->sheet.head = ceil (self->sheet.head);
-  self->view.viewport.height = MAX (height / self->scale - self->sheet.head - self->foot, 1);
+  self->view.viewport.height = MAX (height - self->sheet.head - self->foot, 1);
   return self;
 }
 
@@ -129,7 +133,7 @@ draw_foot (QuoFrames  *self,
     quo_scene_add_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT), CLOCK_WIDTH,
                         top + 2 + (i + 1) * LINE_HEIGHT, lines[i]);
   /* The player of an animation takes the last text for the time. */
-  quo_scene_add_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED), MARGIN,
+  quo_scene_add_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED), self->sheet.margin,
                       top + 2 + LINE_HEIGHT, clock);
 }
 
@@ -160,7 +164,7 @@ quo_frames_draw (QuoFrames  *self,
   quo_scene_pop_clip (scene);
   quo_scene_shift (scene, 0, self->sheet.head);
   quo_sheet_draw (&self->sheet, scene, self->sheet.head + self->view.viewport.height + self->foot,
-                  NULL);
+                  NULL, NULL);
   draw_foot (self, sentence, scene);
   quo_scene_set_scale (scene, self->scale);
   quo_picture_set_background (&self->picture, scene);

@@ -117,6 +117,7 @@ quo_picture_choose_instant (QuoPicture *picture, const QuoDiagramClass *view, Qu
     unit *= 10;
   picture->time = MIN ((time + unit - 1) / unit * unit, quo_run_end (run));
   picture->is_whole = FALSE;
+  picture->is_decisive = picture->subtitle == NULL;
 }
 
 /* Returns the footnote that names the moment of a view without a time axis, or NULL. */

@@ -20,6 +20,7 @@
 #include "diagram/registry.h"
 #include "diagram/shared/moment.h"
 #include "diagram/shared/palette.h"
+#include "diagram/shared/signs.h"
 #include "evidence/mermaid.h"
 #include "scene/finish.h"
 #include "scene/words.h"
@@ -31,16 +32,18 @@
 #define ZOOM_MAX       1.5
 #define SINGLE_ZOOM_MAX 2.5
 
-/* A small diagram is enlarged by at most this factor. */
-#define GROWTH_MAX     1.4
-
 /* Steps in which a picture is made smaller until all is on it. */
 #define SHRINK_STEPS   12
 
 /* A narration step that does not fit is drawn smaller by this factor at a time. */
 #define STEP_SHRINK    0.88
 
-#define LEGEND_GAP     6.0
+/* A diagram of at most so many pages is tried on one, with text that shrinks in such steps. */
+#define READABLE_PAGES_MAX 4
+#define READABLE_SHRINK    0.92
+
+/* The diagram matters more than a legend that would take this share of the page. */
+#define FOOT_SHARE_MAX 0.35
 
 #define SCALE_MIN      QUO_PAGE_SCALE_MIN
 /* Up to this many pages, one of them explains more than an overview of all. */
@@ -56,6 +59,7 @@ typedef struct
   QuoMetrics        *metrics;
   gboolean           is_paged;
   char              *footnote; /* that the layout has room for; or NULL */
+  QuoScene          *legend;   /* likewise */
   double             scale; /* px of the page for each of the layout */
   double             height; /* of the page, in px of the layout */
   QuoSheet           sheet;
@@ -66,7 +70,6 @@ typedef struct
   GArray            *cuts;  /* of double: the ends of the pages along the strip; or NULL */
   gboolean           is_excerpt; /* only a part of the strip fits */
   gboolean           cuts_end;   /* that part ends before the strip does */
-  gboolean           has_excerpt_legend; /* it leaves room for a legend */
   QuoPictureStep    *step;  /* that the page illustrates; or NULL */
   gboolean           cuts_step; /* its subject does not fit */
   double             first_scale; /* 0: the natural one */
@@ -78,6 +81,7 @@ static void
 pages_clear (Pages *self)
 {
   g_clear_pointer (&self->footnote, g_free);
+  g_clear_pointer (&self->legend, quo_scene_unref);
   g_clear_pointer (&self->cuts, g_array_unref);
   g_clear_pointer (&self->step, quo_picture_step_free);
   quo_sheet_clear (&self->sheet);
@@ -93,6 +97,21 @@ find_strip (Pages *self)
   if (self->has_strip)
     self->room = MAX ((self->strip.is_sideways ? self->view.viewport.width : self->view.viewport.height)
                       - self->strip.head, 40);
+}
+
+static gboolean
+has_room_for (const Pages *self,
+              QuoScene    *legend)
+{
+  return quo_sheet_foot (&self->sheet, NULL, legend) <= FOOT_SHARE_MAX * self->height;
+}
+
+static double
+measure_foot (const Pages *self,
+              const char  *footnote,
+              QuoScene    *legend)
+{
+  return quo_sheet_foot (&self->sheet, footnote, has_room_for (self, legend) ? legend : NULL);
 }
 
 static void
@@ -113,9 +132,10 @@ lay_out (Pages  *self,
   self->sheet.width = width;
   self->view = quo_picture_view (self->diagram, picture);
   self->view.content.is_bare = TRUE;
+  quo_picture_cede_legend (self->diagram, &self->view);
   self->view.viewport.width = MAX (width - 2 * self->sheet.margin, 1);
   self->view.viewport.height = MAX (self->height - self->sheet.head
-                           - quo_sheet_foot (&self->sheet, self->footnote), 1);
+                           - measure_foot (self, self->footnote, self->legend), 1);
   self->view.viewport.is_smallest = scale <= QUO_PAGE_SCALE_MIN;
   /* A view that counts as cropped does not choose an excerpt by itself. */
   self->view.viewport.full_width = self->is_paged ? self->view.viewport.width : 0;
@@ -171,19 +191,21 @@ fit_across (Pages *self)
     }
 }
 
-/* Enlarges a diagram that is smaller than the page in both directions. */
+/* Enlarges a diagram that is smaller than the page in both directions, up to the default text size. */
 static void
 grow (Pages *self)
 {
   QuoView natural = self->view;
   double width, height;
 
+  if (self->scale >= QUO_PAGE_SCALE)
+    return;
   natural.viewport.width = natural.viewport.height = 0;
   quo_diagram_extent (self->diagram, &natural, &width, &height);
 
   double ratio = 0.9 * MIN (self->view.viewport.width / width, self->view.viewport.height / height);
   if (ratio > 1.05)
-    lay_out (self, self->scale * MIN (ratio, GROWTH_MAX));
+    lay_out (self, MIN (self->scale * ratio, QUO_PAGE_SCALE));
 }
 
 /* Zooms a little in or out, if the run then fills exactly one page. */
@@ -247,26 +269,6 @@ lay_out_overview (Pages *self)
   find_strip (self);
 }
 
-/* An excerpt that ends early lacks the diagram's own legend, which lies at the end. Draws one for
- * the part of the strip between @from and @to, and returns the room that it takes. */
-static double
-draw_excerpt_legend (Pages    *self,
-                     double    from,
-                     double    to,
-                     QuoScene *scene)
-{
-  QuoView view = self->view;
-  QuoStrip part = { .from = from, .to = to, .head = self->strip.head };
-
-  if (!self->cuts_end || self->strip.is_sideways || quo_diagram_class (self->diagram)->rows == NULL)
-    return 0;
-  quo_picture_crop (self->diagram, self->picture, &part, &view);
-
-  double height = quo_diagram_legend (self->diagram, &view, scene);
-
-  return height > 0 ? height + LEGEND_GAP : 0;
-}
-
 /* Narrows the strip to one page: that of the focus, or else the first. */
 static void
 choose_excerpt (Pages *self)
@@ -281,16 +283,9 @@ choose_excerpt (Pages *self)
     self->strip.from = quo_diagram_cut (self->diagram, &self->view, from, from + 0.15 * self->room);
   from = self->strip.from;
   self->cuts_end = from + self->room < self->strip.to;
-
-  g_autoptr (QuoScene) unused = quo_scene_new (self->metrics);
-  double room = self->room - draw_excerpt_legend (self, from, from + self->room, unused);
-
-  /* On a very low page, the rows matter more. */
-  self->has_excerpt_legend = room < self->room && room >= self->room / 2;
-  if (!self->has_excerpt_legend)
-    room = self->room;
   if (self->cuts_end)
-    self->strip.to = quo_diagram_cut (self->diagram, &self->view, from + 0.85 * room, from + room);
+    self->strip.to = quo_diagram_cut (self->diagram, &self->view, from + 0.85 * self->room,
+                                      from + self->room);
   self->is_excerpt = TRUE;
 }
 
@@ -306,12 +301,39 @@ count_pages (const Pages *self)
   return length / self->room;
 }
 
+/* Like lay_out_readable(), but tries the readable sizes of text in small steps, because a layout
+ * that just fails to fit may ask for far more room. */
+static void
+lay_out_on_one_page (Pages *self)
+{
+  double first = self->first_scale;
+  double scale = first > 0 ? first : quo_picture_natural_scale (self->picture);
+
+  lay_out_readable (self);
+
+  double n_pages = count_pages (self);
+  gboolean fits = n_pages <= 1 && self->scale >= QUO_READABLE_SCALE;
+
+  if (fits || n_pages > READABLE_PAGES_MAX || !may_scale (self) || scale <= QUO_READABLE_SCALE ||
+      !has_lanes (self))
+    return;
+  while (scale > QUO_READABLE_SCALE)
+    {
+      self->first_scale = scale = MAX (scale * READABLE_SHRINK, QUO_READABLE_SCALE);
+      lay_out_readable (self);
+      self->first_scale = first;
+      if (count_pages (self) <= 1 && self->scale >= QUO_READABLE_SCALE)
+        return;
+    }
+  lay_out_readable (self);
+}
+
 /* Lays out everything for one page. Text of a given size never shrinks. */
 static void
 lay_out_single (Pages *self)
 {
   self->is_excerpt = FALSE;
-  lay_out_readable (self);
+  lay_out_on_one_page (self);
 
   gboolean is_short = self->scale >= 1 && self->picture->is_folded &&
                       count_pages (self) <= EXCERPT_PAGES_MAX;
@@ -439,32 +461,38 @@ describe_foot (Pages         *self,
   return quo_picture_join (state, text);
 }
 
-/* An overview has no labels, so its foot says what the colours of the lifelines mean. */
-static void
-draw_roles (Pages    *self,
-            QuoScene *scene)
+/* An overview has no labels, so its legend says what the colours of the lifelines mean. */
+static QuoScene *
+draw_roles (Pages *self)
 {
   QuoTrace *trace = quo_run_trace (quo_diagram_run (self->diagram));
-  double x = self->sheet.width - self->sheet.margin, y = self->height - 0.6 * self->sheet.gap - 3;
+  g_auto(QuoSigns) signs = { .n = 0 };
   QuoPalette palette;
 
-  if (trace == NULL || !quo_view_shows (&self->view, QUO_FIGURE_LEGEND))
-    return;
+  if (trace == NULL || (self->picture->hidden & QUO_FIGURE_LEGEND) != 0)
+    return NULL;
   quo_field_uses_init (&palette, quo_trace_declaration (trace));
-  for (int role = palette.n_roles - 1; palette.epoch < 0 && role >= 0; role--)
+  for (int role = 0; palette.epoch < 0 && role < MIN (palette.n_roles, QUO_SIGNS_MAX); role++)
     {
       const char *name = quo_palette_role_id (&palette, role);
       guint tint = quo_palette_node_tint (&palette, role, 0);
-      if (name == NULL || tint == QUO_TINT_NEUTRAL)
-        continue;
-      x -= quo_metrics_get_width (self->metrics, QUO_FONT_SMALL, 0, name);
-      quo_scene_add_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL),
-                          x, y, name);
-      quo_scene_add_rectangle (scene, QUO_PEN (.style = QUO_STYLE_STRIP, .tint = tint,
-                                               .paint = QUO_PAINT_FILL),
-                               x - 14, y - 9, 10, 10, 2);
-      x -= 28;
+
+      if (name != NULL && tint != QUO_TINT_NEUTRAL)
+        quo_signs_add (&signs, QUO_SIGN_CELL,
+                       QUO_PEN (.style = QUO_STYLE_STRIP, .tint = tint, .paint = QUO_PAINT_FILL), name);
     }
+
+  QuoScene *legend = quo_scene_new (self->metrics);
+
+  return quo_picture_trim_legend (legend, quo_signs_draw_all (&signs, legend, self->view.viewport.width));
+}
+
+static QuoScene *
+draw_legend (Pages         *self,
+             const QuoView *view)
+{
+  return view->content.is_overview ? draw_roles (self)
+                                   : quo_picture_draw_legend (self->diagram, self->picture, view);
 }
 
 static QuoScene *
@@ -478,6 +506,7 @@ draw_page (Pages  *self,
   QuoView view = crop (self, from, to);
   g_autofree char *excerpt = describe_excerpt (self);
   g_autofree char *footnote = describe_foot (self, &view, scene);
+  g_autoptr(QuoScene) legend = draw_legend (self, &view);
 
   view.viewport.has_part_before = page > 0;
   view.viewport.has_part_after = page + 1 < n_pages;
@@ -486,12 +515,10 @@ draw_page (Pages  *self,
   quo_diagram_draw (self->diagram, &view, scene);
   if (excerpt != NULL || !view.content.is_whole)
     quo_scene_pop_clip (scene);
-  if (self->is_excerpt && self->has_excerpt_legend)
+  if (legend != NULL && !has_room_for (self, legend))
     {
-      g_autoptr (QuoScene) legend = quo_scene_new (self->metrics);
-
-      draw_excerpt_legend (self, from, to, legend);
-      quo_scene_append (scene, legend, 0, view.viewport.height + LEGEND_GAP);
+      g_clear_pointer (&legend, quo_scene_unref);
+      quo_scene_add_omission (scene, _("There is no room for the legend."));
     }
   if (excerpt != NULL || view.content.is_overview)
     quo_scene_add_omission (scene, view.content.is_overview ? footnote : excerpt);
@@ -510,12 +537,9 @@ draw_page (Pages  *self,
 
   guint n_items = quo_scene_get_n_items (scene);
 
-  quo_sheet_draw (&self->sheet, scene, self->height, footnote);
+  quo_sheet_draw (&self->sheet, scene, self->height, footnote, legend);
   if (view.content.is_overview)
-    {
-      draw_roles (self, scene);
-      quo_scene_set_landmark (scene, n_items, QUO_LANDMARK_OVERVIEW);
-    }
+    quo_scene_set_landmark (scene, n_items, QUO_LANDMARK_OVERVIEW);
   quo_scene_set_scale (scene, self->scale);
   return scene;
 }
@@ -525,12 +549,10 @@ static QuoPictureStep *
 find_step (QuoDiagram       *diagram,
            const QuoPicture *picture)
 {
-  if (picture->is_whole)
-    return NULL;
+  QuoRun *run = quo_diagram_run (diagram);
 
-  const QuoStoryStep *step = quo_picture_step (picture, quo_diagram_run (diagram), picture->time);
-
-  if (step == NULL || (picture->subtitle != NULL && g_strcmp0 (picture->subtitle, step->text) != 0))
+  if (picture->is_whole || quo_picture_step (picture, run, picture->time) == NULL ||
+      !quo_picture_follows_step (picture, run))
     return NULL;
   return quo_picture_step_new (diagram, picture, picture->time);
 }
@@ -608,7 +630,7 @@ draw_single (QuoDiagram       *diagram,
   g_auto(Pages) self = { .diagram = diagram, .picture = &page, .metrics = attempt->metrics,
                          .first_scale = attempt->scale, .step = find_step (diagram, picture) };
 
-  /* The footnote depends on the layout, and the layout on the height of the footnote. */
+  /* The footnote and the legend depend on the layout, and the layout on their height. */
   for (guint i = 0; i < 3; i++)
     {
       if (page.may_grow && has_lanes (&self))
@@ -621,8 +643,11 @@ draw_single (QuoDiagram       *diagram,
 
       QuoView view = crop (&self, self.strip.from, self.strip.to);
       g_autofree char *footnote = describe_foot (&self, &view, NULL);
-      if (quo_sheet_foot (&self.sheet, footnote) <= quo_sheet_foot (&self.sheet, self.footnote))
+      g_autoptr(QuoScene) legend = draw_legend (&self, &view);
+      if (measure_foot (&self, footnote, legend) <= measure_foot (&self, self.footnote, self.legend))
         break;
+      g_clear_pointer (&self.legend, quo_scene_unref);
+      self.legend = g_steal_pointer (&legend);
       g_free (self.footnote);
       self.footnote = g_steal_pointer (&footnote);
     }
@@ -704,6 +729,20 @@ find_cuts (Pages *self)
   return cuts;
 }
 
+/* Leaves room for the legend of the whole run. */
+static void
+lay_out_paged (Pages *self)
+{
+  lay_out_readable (self);
+
+  QuoView whole = self->view;
+
+  if (self->has_strip && !self->strip.is_sideways)
+    whole.viewport.height = self->strip.to;
+  self->legend = draw_legend (self, &whole);
+  lay_out_on_one_page (self);
+}
+
 /**
  * quo_picture_draw_pages:
  * @picture: with the size of a page
@@ -738,7 +777,7 @@ quo_picture_draw_pages (QuoDiagram       *diagram,
                                              QUO_PICTURE_PAGES_MAX);
   g_auto(Pages) self = { .diagram = diagram, .picture = picture, .metrics = metrics,
                          .is_paged = TRUE, .footnote = quo_picture_join (number, tally) };
-  lay_out_readable (&self);
+  lay_out_paged (&self);
   if (self.scale < SCALE_MIN && may_scale (&self))
     lay_out_overview (&self);
 

@@ -20,7 +20,6 @@
 #define LABEL_HEIGHT 30.0
 #define LABEL_SIZE   15.0f
 #define LINE_HEIGHT  17.0
-#define LEGEND_GAP   12.0
 #define LINES_MAX    8
 #define TALLY_LINES  2
 #define TALLY_LINE   14.0
@@ -457,21 +456,16 @@ grid_init (Grid *self, QuoDiagram *diagram, const QuoPicture *picture, QuoMetric
   self->names = quo_diagram_row_names (diagram, &sized, unused);
 }
 
-/* Returns the height that the legend takes below the grid. */
-static double
-draw_legend (const Grid *self, QuoScene *scene)
+/* Returns the legend that all panels share, or NULL. */
+static QuoScene *
+draw_legend (const Grid *self)
 {
   QuoView view = self->view;
 
-  if ((self->picture->hidden & QUO_FIGURE_LEGEND) != 0)
-    return 0;
   view.content.hidden = self->picture->hidden;
   view.viewport.width = self->width;
   view.viewport.height = self->need_height;
-
-  double height = quo_diagram_legend (self->diagram, &view, scene);
-
-  return height > 0 ? height + LEGEND_GAP : 0;
+  return quo_picture_draw_legend (self->diagram, self->picture, &view);
 }
 
 static QuoScene *
@@ -479,13 +473,9 @@ draw_grid (QuoDiagram *diagram, const QuoPicture *picture, QuoPageAttempt *attem
 {
   QuoMetrics *metrics = attempt->metrics;
   gboolean has_size = picture->width > 0 && picture->height > 0;
-  double scale = attempt->scale > 0 ? attempt->scale
-                 : has_size || picture->text_size > 0
-                   ? quo_picture_natural_scale (picture)
-                   : QUO_PICTURE_TEXT_SIZE / QUO_PICTURE_SMALL_TEXT;
+  double scale = attempt->scale > 0 ? attempt->scale : quo_picture_natural_scale (picture);
   double width = (has_size ? picture->width : QUO_PICTURE_WIDTH) / scale;
   double height = (has_size ? picture->height : QUO_PICTURE_HEIGHT) / scale;
-  g_autoptr (QuoScene) legend = quo_scene_new (metrics);
   g_auto (QuoSheet) sheet = { 0 };
   QuoScene *scene = quo_scene_new (metrics);
   g_auto (Grid) grid = { 0 };
@@ -496,8 +486,8 @@ draw_grid (QuoDiagram *diagram, const QuoPicture *picture, QuoPageAttempt *attem
   grid_init (&grid, diagram, picture, metrics);
   grid.width = MAX (width - 2 * sheet.margin, 1);
 
-  double legend_height = draw_legend (&grid, legend);
-  double frame = sheet.head + legend_height + quo_sheet_foot (&sheet, NULL);
+  g_autoptr (QuoScene) legend = draw_legend (&grid);
+  double frame = sheet.head + quo_sheet_foot (&sheet, NULL, legend);
   double body = choose_grid (&grid, height - frame, !has_size);
 
   if (has_tally (&grid))
@@ -505,17 +495,16 @@ draw_grid (QuoDiagram *diagram, const QuoPicture *picture, QuoPageAttempt *attem
       grid.tally_height = TALLY_LINES * TALLY_LINE;
       body = choose_grid (&grid, height - frame, !has_size);
     }
-  if (has_size && legend_height > 0 && is_cramped (&grid))
+  if (has_size && legend != NULL && is_cramped (&grid))
     {
-      quo_scene_clear (legend);
+      g_clear_pointer (&legend, quo_scene_unref);
       quo_scene_add_omission (scene, _ ("There is no room for the legend."));
-      frame -= legend_height;
+      frame = sheet.head + quo_sheet_foot (&sheet, NULL, NULL);
       body = choose_grid (&grid, height - frame, FALSE);
     }
   for (guint i = 0; i < picture->n_panels; i++)
     draw_panel (&grid, i, scene, (QuoPoint){ (float) sheet.margin, (float) sheet.head });
-  quo_scene_append (scene, legend, sheet.margin, sheet.head + body + LEGEND_GAP);
-  quo_sheet_draw (&sheet, scene, round ((frame + body) * scale) / scale, NULL);
+  quo_sheet_draw (&sheet, scene, round ((frame + body) * scale) / scale, NULL, legend);
   quo_scene_set_scale (scene, scale);
   attempt->n_periods = grid.n_periods;
   return scene;

@@ -7,6 +7,8 @@ G_BEGIN_DECLS
 
 /* Nobody reads a page that is drawn smaller. It becomes an excerpt or an overview. */
 #define QUO_PAGE_SCALE_MIN 0.4
+/* That of the default page. */
+#define QUO_PAGE_SCALE (QUO_PICTURE_TEXT_SIZE / QUO_PICTURE_SMALL_TEXT)
 
 typedef struct
 {
@@ -30,7 +32,15 @@ QuoView quo_picture_view          (QuoDiagram       *diagram,
 void    quo_picture_fit           (QuoDiagram       *diagram,
                                    QuoView          *view);
 
-double  quo_picture_natural_scale (const QuoPicture *picture);
+gboolean quo_picture_follows_step (const QuoPicture *picture,
+                                   QuoRun           *run);
+void    quo_picture_cede_legend   (QuoDiagram       *diagram,
+                                   QuoView          *view);
+QuoScene *quo_picture_trim_legend (QuoScene         *legend,
+                                   double            height);
+QuoScene *quo_picture_draw_legend (QuoDiagram       *diagram,
+                                   const QuoPicture *picture,
+                                   const QuoView    *view);
 char   *quo_picture_count         (QuoDiagram       *diagram,
                                    const QuoView    *view);
 char   *quo_picture_footnote      (QuoDiagram       *diagram,

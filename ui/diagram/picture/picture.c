@@ -14,9 +14,10 @@
 
 #include <math.h>
 
-/* Small text has 16 px on a slide of 1600 × 900. */
-#define SLIDE_WIDTH  1100.0
-#define SLIDE_HEIGHT 619.0
+/* The room for a legend beside two lines of a footnote, px. */
+#define USUAL_FOOT 44.0
+/* Sizes are floats. A smaller excess does not earn another px. */
+#define ROUNDING 0.01
 
 /* Ten million rows in the height of a thumbnail. */
 #define ZOOM_MIN 1e-6
@@ -68,23 +69,7 @@ quo_picture_fit (QuoDiagram *diagram,
     }
 }
 
-/* Only the stretch of time that is wanted, where the diagram has a time axis. */
-static void
-show_stretch (QuoDiagram       *diagram,
-              const QuoPicture *picture,
-              QuoView          *view)
-{
-  QuoStrip strip = { 0 };
-
-  if ((picture->from <= 0 && picture->to <= 0) || !picture->is_whole ||
-      !quo_diagram_strip (diagram, view, picture->from, picture->to, &strip))
-    return;
-  quo_picture_crop (diagram, picture, &strip, view);
-  view->viewport.width = ceil (view->viewport.width);
-  view->viewport.height = ceil (view->viewport.height);
-}
-
-/* The view at the diagram's natural size, or fitted into the picture's size. */
+/* The view that is fitted into the picture's size. A side of 0 has the diagram's natural length. */
 static QuoView
 find_view (QuoDiagram       *diagram,
            const QuoPicture *picture)
@@ -106,7 +91,7 @@ find_view (QuoDiagram       *diagram,
     quo_picture_fit (diagram, &view);
   else
     quo_diagram_follow (diagram, &view);
-  show_stretch (diagram, picture, &view);
+  quo_picture_show_stretch (diagram, picture, &view);
   return view;
 }
 
@@ -117,7 +102,7 @@ label_subject (QuoDiagram       *diagram,
                const QuoPicture *picture,
                QuoView          *view)
 {
-  if (picture->is_whole || picture->subtitle != NULL ||
+  if (picture->is_whole || !quo_picture_follows_step (picture, quo_diagram_run (diagram)) ||
       quo_diagram_class (diagram) != quo_diagram_class_find ("network"))
     return NULL;
 
@@ -129,13 +114,74 @@ label_subject (QuoDiagram       *diagram,
   return step;
 }
 
-/* Picture px per layout px. A slide needs larger text than a window of the same size. */
+/* Picture px per layout px. The text grows with its page, as on a projected slide. */
 double
 quo_picture_natural_scale (const QuoPicture *picture)
 {
   if (picture->text_size > 0)
     return picture->text_size / QUO_PICTURE_SMALL_TEXT;
-  return MAX (MIN (picture->width / SLIDE_WIDTH, picture->height / SLIDE_HEIGHT), 1);
+  if (picture->width <= 0 && picture->height <= 0)
+    return QUO_PAGE_SCALE;
+  return MAX (QUO_PAGE_SCALE * MIN (picture->width / QUO_PICTURE_WIDTH,
+                                    picture->height / QUO_PICTURE_HEIGHT), 1);
+}
+
+/* Whether a picture of one moment may illustrate the narration. A caption of its own rules that out. */
+gboolean
+quo_picture_follows_step (const QuoPicture *picture,
+                          QuoRun           *run)
+{
+  const QuoStoryStep *step = quo_picture_step (picture, run, picture->time);
+
+  return picture->subtitle == NULL || picture->is_decisive
+         || (step != NULL && g_strcmp0 (picture->subtitle, step->text) == 0);
+}
+
+/* Takes the legend out of @view, if the diagram can draw it for the sheet. */
+void
+quo_picture_cede_legend (QuoDiagram *diagram,
+                         QuoView    *view)
+{
+  if (quo_diagram_class (diagram)->legend != NULL)
+    view->content.hidden |= QUO_FIGURE_LEGEND;
+}
+
+/* Takes @legend, and returns it with the width of its entries; or NULL if it has none. */
+QuoScene *
+quo_picture_trim_legend (QuoScene *legend,
+                         double    height)
+{
+  double left = INFINITY, right = -INFINITY;
+
+  for (guint i = 0; i < quo_scene_get_n_items (legend); i++)
+    {
+      QuoBox box = quo_scene_get_bounds (legend, i);
+
+      left = MIN (left, box.x);
+      right = MAX (right, box.x + box.width);
+    }
+  if (left >= right)
+    {
+      quo_scene_unref (legend);
+      return NULL;
+    }
+  quo_scene_shift (legend, -left, 0);
+  quo_scene_set_size (legend, right - left, height);
+  return legend;
+}
+
+/* Returns the legend of what @view draws, or NULL. */
+QuoScene *
+quo_picture_draw_legend (QuoDiagram       *diagram,
+                         const QuoPicture *picture,
+                         const QuoView    *view)
+{
+  if ((picture->hidden & QUO_FIGURE_LEGEND) != 0)
+    return NULL;
+
+  QuoScene *legend = quo_scene_new (quo_diagram_metrics (diagram));
+
+  return quo_picture_trim_legend (legend, quo_diagram_legend (diagram, view, legend));
 }
 
 /* Returns what @view leaves out, or NULL. The author is told even if the footnote is hidden. */
@@ -180,33 +226,62 @@ quo_picture_join (const char *first,
   return g_strconcat (first, g_str_has_suffix (first, ".") ? " " : ". ", second, NULL);
 }
 
-/* Draws a picture at its natural size into @scene, unless that is NULL. Returns its size in
- * layout px. */
-static QuoBox
+/* Returns the footnote of a picture at its natural size, or NULL. */
+static char *
+describe_natural (QuoDiagram    *diagram,
+                  const QuoView *view,
+                  QuoScene      *scene)
+{
+  g_autofree char *omitted = quo_picture_footnote (diagram, view, scene);
+  g_autofree char *state = quo_view_class_shows_instant (quo_diagram_class (diagram))
+                             ? quo_picture_describe_instant (diagram, view) : NULL;
+
+  return quo_picture_join (state, omitted);
+}
+
+/* Draws the default page, enlarged as far as the diagram needs, into @scene, unless that is NULL.
+ * Returns its size in px of the picture. */
+static QuoPoint
 draw_natural (QuoDiagram       *diagram,
               const QuoPicture *picture,
               QuoMetrics       *metrics,
               QuoScene         *scene)
 {
-  QuoView view = find_view (diagram, picture);
+  QuoRun *run = quo_diagram_run (diagram);
+  QuoBox page = { 0, 0, (float) (QUO_PICTURE_WIDTH / QUO_PAGE_SCALE),
+                  (float) (QUO_PICTURE_HEIGHT / QUO_PAGE_SCALE) };
+  double scale = quo_picture_natural_scale (picture);
+  QuoView view = quo_picture_view (diagram, picture);
   g_autoptr(QuoPictureStep) step = label_subject (diagram, picture, &view);
-  g_autoptr(QuoWrapping) wrapping = quo_wrapping_new (diagram, picture, &view);
-  QuoBox size = quo_wrapping_draw (wrapping, scene);
-  g_autofree char *omitted = quo_picture_footnote (diagram, &wrapping->view, scene);
-  g_autofree char *state = quo_view_class_shows_instant (quo_diagram_class (diagram))
-                             ? quo_picture_describe_instant (diagram, &view) : NULL;
-  g_autofree char *footnote = quo_picture_join (state, omitted);
   g_auto(QuoSheet) sheet = { 0 };
 
-  quo_sheet_init (&sheet, quo_diagram_run (diagram), picture, metrics,
-                  (QuoBox) { .width = size.width }, 1);
-  sheet.head = ceil (sheet.head);
-  size.height += sheet.head + (footnote != NULL ? ceil (quo_sheet_foot (&sheet, footnote)) : 0);
-  if (scene == NULL)
-    return size;
-  quo_scene_shift (scene, 0, sheet.head);
-  quo_sheet_draw (&sheet, scene, size.height, footnote);
-  return size;
+  quo_sheet_init (&sheet, run, picture, metrics, page, 1);
+  quo_picture_cede_legend (diagram, &view);
+
+  QuoPoint room = { floorf (page.width - 2 * (float) sheet.margin),
+                    floorf (page.height - (float) (sheet.head + USUAL_FOOT)) };
+  g_autoptr(QuoWrapping) wrapping = quo_wrapping_new (diagram, picture, &view, room);
+  QuoBox body = quo_wrapping_draw (wrapping, scene);
+  QuoView band = quo_wrapping_band (wrapping, 0);
+  g_autoptr(QuoScene) legend = quo_picture_draw_legend (diagram, picture, &band);
+  g_autofree char *footnote = describe_natural (diagram, &wrapping->view, scene);
+  double width = ceil (scale * MAX (page.width, body.width + 2 * sheet.margin) - ROUNDING);
+
+  page.width = (float) (width / scale);
+  quo_sheet_clear (&sheet);
+  quo_sheet_init (&sheet, run, picture, metrics, page, 1);
+  sheet.width = width / scale;
+
+  double used = sheet.head + body.height + quo_sheet_foot (&sheet, footnote, legend);
+  /* A short time range leaves no blank half of a page. */
+  double height = ceil (scale * MAX (used, body.height < room.y ? 0 : page.height) - ROUNDING);
+
+  if (scene != NULL)
+    {
+      quo_scene_shift (scene, sheet.margin, sheet.head);
+      quo_sheet_draw (&sheet, scene, height / scale, footnote, legend);
+    }
+  return (QuoPoint) { (float) width, (float) height };
 }
 
 /**
@@ -232,9 +307,9 @@ quo_picture_extent (QuoDiagram       *diagram,
       return;
     }
 
-  QuoBox size = draw_natural (diagram, picture, quo_diagram_metrics (diagram), NULL);
-  *ret_width = size.width * quo_picture_natural_scale (picture);
-  *ret_height = size.height * quo_picture_natural_scale (picture);
+  QuoPoint size = draw_natural (diagram, picture, quo_diagram_metrics (diagram), NULL);
+  *ret_width = size.x;
+  *ret_height = size.y;
 }
 
 /**
@@ -261,8 +336,8 @@ quo_picture_tally (QuoDiagram       *diagram,
  * @picture: what is wanted of it
  * @metrics: what texts are measured with
  *
- * Without a size the whole content is drawn at its natural one, in a frame. With a size there
- * is no frame. With is_whole, the content is then made to fit; else the part around the time
+ * Without a size the whole content is drawn on the default page, which grows as needed. With a size
+ * there is no frame. With is_whole, the content is then made to fit; else the part around the time
  * shown is drawn.
  *
  * Returns: (transfer full): the scene, with its size set

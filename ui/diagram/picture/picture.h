@@ -18,6 +18,8 @@ G_BEGIN_DECLS
 #define QUO_PICTURE_TEXT_SIZE 14
 /* The smallest text of a layout, px. */
 #define QUO_PICTURE_SMALL_TEXT 11.0
+/* It gives the smallest text 13 px, also after rounding. A page that needs less is better split. */
+#define QUO_READABLE_SCALE (13.01 / QUO_PICTURE_SMALL_TEXT)
 
 typedef struct
 {
@@ -25,6 +27,7 @@ typedef struct
   double      height;            /* px; 0: as high as the content is */
   QuoTime     time;              /* shown; the end of the run when is_whole */
   gboolean    is_whole;
+  gboolean    is_decisive;       /* @time was chosen to illustrate the run's sentence */
   gboolean    is_to_scale;
   gboolean    is_folded;         /* what is routine is counted, not drawn */
   gboolean    is_bare;           /* the narration does not apply to this run */
@@ -72,6 +75,7 @@ GPtrArray *quo_picture_draw_pages  (QuoDiagram       *diagram,
 QuoScene  *quo_picture_draw_panels (QuoDiagram       *diagram,
                                     const QuoPicture *picture,
                                     QuoMetrics       *metrics);
+double     quo_picture_natural_scale (const QuoPicture *picture);
 gboolean   quo_picture_is_overview (QuoScene         *page);
 void       quo_picture_set_background (const QuoPicture *picture,
                                        QuoScene         *scene);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The frame of a picture: a title and a sentence above the diagram, and a footnote below it. */
+/* The frame of a picture: a title and a sentence above the diagram, and below it a footnote on the
+ * left and the legend on the right. */
 
 #include "diagram/picture/picture.h"
 
@@ -30,8 +31,12 @@ void quo_sheet_init (QuoSheet *self,
                      QuoBox size,
                      double unit);
 void quo_sheet_clear (QuoSheet *self);
-double quo_sheet_foot (const QuoSheet *self, const char *footnote);
-void quo_sheet_draw (const QuoSheet *self, QuoScene *scene, double height, const char *footnote);
+double quo_sheet_foot (const QuoSheet *self, const char *footnote, QuoScene *legend);
+void quo_sheet_draw (const QuoSheet *self,
+                     QuoScene *scene,
+                     double height,
+                     const char *footnote,
+                     QuoScene *legend);
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (QuoSheet, quo_sheet_clear)
 

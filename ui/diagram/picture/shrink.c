@@ -51,7 +51,9 @@ quo_picture_shrink_to_fit (QuoDiagram *diagram,
 
   while (fewest > 0 && scale > least)
     {
-      attempt = (QuoPageAttempt){ metrics, MAX (scale * STEP, least) };
+      double stop = scale > QUO_READABLE_SCALE ? QUO_READABLE_SCALE : least;
+
+      attempt = (QuoPageAttempt){ metrics, MAX (scale * STEP, stop) };
 
       g_autoptr (QuoScene) page = draw (diagram, picture, &attempt);
       guint n = weigh_omissions (page, diagram, &attempt);

@@ -1,11 +1,15 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Wraps a long time axis into bands, side by side or one below another. */
+/* Finds the natural size of a diagram. A long time axis that runs to the right is wrapped into bands;
+ * one that runs down makes a taller picture. */
 
 #include "diagram/picture/wrapping.h"
 
 #include "diagram/classes-private.h"
 #include "diagram/picture/cuts.h"
+#include "diagram/picture/instant.h"
+#include "diagram/registry.h"
+#include "scene/finish.h"
 
 #include <math.h>
 
@@ -13,9 +17,12 @@
 #define STRIP_LENGTH 2400.0
 #define STRIP_RATIO  3.6
 
-/* Of a typical title and footnote. */
-#define FRAME_HEIGHT   60.0
-#define FOOTNOTE_WIDTH 400.0
+/* A view is tried on the default page if it is at most this much wider. */
+#define CLOSE_RATIO 1.3
+/* A higher diagram is too slow to draw on trial, px. */
+#define TRIAL_HEIGHT_MAX 4000.0
+/* More nodes need the whole natural height of a graph. */
+#define LOW_NODES_MAX 9
 
 /* The sizes that are tried for crowded lanes. */
 #define N_SIZES        5
@@ -37,14 +44,12 @@ plan_bands (QuoWrapping *self)
       || !quo_diagram_strip (self->diagram, &self->view, picture->from, picture->to, &self->strip))
     return 1;
 
-  gboolean is_sideways = self->strip.is_sideways;
-  double along = is_sideways ? self->view.viewport.width : self->view.viewport.height;
-  double across = is_sideways ? self->view.viewport.height : self->view.viewport.width;
+  double along = self->view.viewport.width, across = self->view.viewport.height;
 
-  if (along + FRAME_HEIGHT <= fmax (STRIP_LENGTH, STRIP_RATIO * across))
+  if (!self->strip.is_sideways || along <= fmax (STRIP_LENGTH, STRIP_RATIO * across))
     return 1;
   /* The result is about half as wide again as it is high. */
-  return (guint) fmax (round (sqrt (along / across * (is_sideways ? 0.67 : 1.5))), 2);
+  return (guint) fmax (round (sqrt (along / across * 0.67)), 2);
 }
 
 static void
@@ -75,8 +80,8 @@ count_bands (const QuoWrapping *self)
   return self->cuts->len - 1;
 }
 
-static QuoView
-band_view (const QuoWrapping *self, guint band)
+QuoView
+quo_wrapping_band (const QuoWrapping *self, guint band)
 {
   QuoView view = self->view;
   QuoStrip part = self->strip;
@@ -96,7 +101,7 @@ draw_band (gpointer data, guint band)
 {
   const QuoWrapping *self = data;
   QuoScene *scene = quo_scene_new (quo_diagram_metrics (self->diagram));
-  QuoView view = band_view (self, band);
+  QuoView view = quo_wrapping_band (self, band);
 
   quo_diagram_draw (self->diagram, &view, scene);
   quo_scene_set_size (scene, ceil (view.viewport.width), ceil (view.viewport.height));
@@ -117,7 +122,6 @@ enlarge (QuoWrapping *self)
   double width = 0, height = view->viewport.height * GROWTH;
 
   view->viewport.width = ceil (view->viewport.width * GROWTH);
-  /* Rows stretch to the height of their view, which a band does not share. It does share the zoom. */
   if (!self->strip.is_sideways)
     {
       view->viewport.zoom *= GROWTH;
@@ -155,21 +159,118 @@ make_room (QuoWrapping *self)
     }
 }
 
-/* @view has the natural size of @diagram. The other arguments must outlive the result. */
+/* Gives the view at least @width and @height, and as much more as its content needs. */
+static void
+set_size (QuoWrapping *self, double width, double height)
+{
+  QuoViewport *port = &self->view.viewport;
+  double need_width, need_height;
+
+  port->width = width;
+  port->height = 0;
+  quo_diagram_extent (self->diagram, &self->view, &need_width, &need_height);
+  port->width = ceil (fmax (need_width, width));
+  port->height = ceil (fmax (need_height, height));
+}
+
+/* Counts the texts that belong to things of the run. */
+static guint
+count_facts (QuoScene *scene)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    n += quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_TEXT
+         && quo_scene_get_id (scene, i) != 0;
+  return n;
+}
+
+/* Whether the diagram loses nothing at the size of its view, and has at least @n_facts. */
+static gboolean
+is_complete (QuoWrapping *self, guint n_facts)
+{
+  double width, height;
+
+  quo_diagram_extent (self->diagram, &self->view, &width, &height);
+  if (width > self->view.viewport.width
+      || height > fmin (self->view.viewport.height, TRIAL_HEIGHT_MAX))
+    return FALSE;
+  find_cuts (self);
+  if (quo_picture_promises_texts (self->diagram, self->picture))
+    return settle_cuts (self) == 0;
+
+  g_autoptr (QuoScene) scene = draw_band (self, 0);
+  gboolean has_strip = quo_diagram_class (self->diagram)->strip != NULL;
+
+  quo_scene_check_texts (scene, has_strip ? QUO_COVERAGE_PART : QUO_COVERAGE_ALL);
+  return quo_scene_get_omissions (scene)[0] == NULL && count_facts (scene) >= n_facts;
+}
+
+/* Looks for a size between @room and the @natural width at which the diagram is complete. */
+static gboolean
+fit_room (QuoWrapping *self, QuoPoint room, double natural)
+{
+  QuoTrace *trace = quo_run_trace (quo_diagram_run (self->diagram));
+  gboolean is_promised = quo_picture_promises_texts (self->diagram, self->picture);
+  gboolean has_range = self->picture->from > 0 || self->picture->to > 0;
+  const QuoDiagramClass *klass = quo_diagram_class (self->diagram);
+  gboolean is_small_graph
+    = quo_view_class_shows_instant (klass) && quo_trace_n_nodes (trace) <= LOW_NODES_MAX;
+  gboolean is_space_time = klass == quo_diagram_class_find ("space-time");
+  gboolean is_close = !has_range && natural <= CLOSE_RATIO * room.x;
+  /* Space-time asks for far more than it needs, but turns a long run into an excerpt if it gets less. */
+  gboolean may_narrow = is_space_time ? is_promised : is_close;
+  guint n_facts = 0;
+
+  /* A table of logs omits its first entries without a warning. */
+  if (is_small_graph)
+    {
+      set_size (self, 0, 0);
+      find_cuts (self);
+
+      g_autoptr (QuoScene) scene = draw_band (self, 0);
+
+      n_facts = count_facts (scene);
+    }
+  if ((is_promised && may_narrow) || is_small_graph)
+    {
+      self->view.viewport.width = room.x;
+      self->view.viewport.height = room.y;
+      if (is_complete (self, n_facts))
+        return TRUE;
+    }
+  for (double width = room.x; may_narrow && width < fmin (natural, STRIP_LENGTH);)
+    {
+      set_size (self, width, room.y);
+      if (self->view.viewport.width < natural && is_complete (self, n_facts))
+        return TRUE;
+      width = ceil (self->view.viewport.width * GROWTH);
+    }
+  return FALSE;
+}
+
+/* @view has no size yet. The diagram fills @room, and exceeds it if it must. @diagram and @picture
+ * must outlive the result. */
 QuoWrapping *
-quo_wrapping_new (QuoDiagram *diagram, const QuoPicture *picture, const QuoView *view)
+quo_wrapping_new (QuoDiagram *diagram,
+                  const QuoPicture *picture,
+                  const QuoView *view,
+                  QuoPoint room)
 {
   g_assert (picture->width <= 0 && picture->height <= 0);
 
   QuoWrapping *self = g_new (QuoWrapping, 1);
-  gboolean is_promised = quo_picture_promises_texts (diagram, picture);
+  double width, height;
 
   *self
     = (QuoWrapping){ diagram, picture, *view, .cuts = g_array_new (FALSE, FALSE, sizeof (double)) };
-  if (is_promised)
-    self->view.viewport.width = fmax (view->viewport.width, FOOTNOTE_WIDTH);
+  quo_diagram_extent (diagram, view, &width, &height);
+  if (fit_room (self, room, width))
+    return self;
+  set_size (self, ceil (fmax (width, room.x)), room.y);
+  quo_picture_show_stretch (diagram, picture, &self->view);
   find_cuts (self);
-  if (is_promised)
+  if (quo_picture_promises_texts (diagram, picture))
     make_room (self);
   return self;
 }
@@ -185,21 +286,18 @@ quo_wrapping_free (QuoWrapping *self)
 QuoBox
 quo_wrapping_draw (const QuoWrapping *self, QuoScene *scene)
 {
-  gboolean is_sideways = self->strip.is_sideways;
   double width = 0, height = 0;
 
   /* Each band is drawn at the origin, after the later ones have been moved out of its way. */
   for (guint band = count_bands (self); band-- > 0;)
     {
-      QuoView view = band_view (self, band);
+      QuoView view = quo_wrapping_band (self, band);
 
-      width = ceil (is_sideways ? fmax (width, view.viewport.width) : width + view.viewport.width);
-      height
-        = ceil (is_sideways ? height + view.viewport.height : fmax (height, view.viewport.height));
+      width = ceil (fmax (width, view.viewport.width));
+      height = ceil (height + view.viewport.height);
       if (scene == NULL)
         continue;
-      quo_scene_shift (scene, is_sideways ? 0 : view.viewport.width,
-                       is_sideways ? view.viewport.height : 0);
+      quo_scene_shift (scene, 0, view.viewport.height);
       quo_scene_set_layer (scene, QUO_LAYER_STILL);
       quo_diagram_draw (self->diagram, &view, scene);
     }

@@ -15,8 +15,12 @@ typedef struct
   GArray *cuts; /* of double: along @strip, including both ends */
 } QuoWrapping;
 
-QuoWrapping *quo_wrapping_new (QuoDiagram *diagram, const QuoPicture *picture, const QuoView *view);
+QuoWrapping *quo_wrapping_new (QuoDiagram *diagram,
+                               const QuoPicture *picture,
+                               const QuoView *view,
+                               QuoPoint room);
 void quo_wrapping_free (QuoWrapping *self);
+QuoView quo_wrapping_band (const QuoWrapping *self, guint band);
 QuoBox quo_wrapping_draw (const QuoWrapping *self, QuoScene *scene);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoWrapping, quo_wrapping_free)

@@ -61,20 +61,23 @@ quo_sequence_measure_legend (QuoSequence *self, const QuoView *view, QuoRows *ro
   quo_sequence_position (self, view, rows);
 }
 
-/* Draws a legend from the top of @scene, and returns its height. It explains what an excerpt of a
- * whole run has in sight, or else the run up to the current time. */
+/* Draws a legend from the top of @scene, and returns its height. It explains what is in sight, or
+ * for panels the run up to the current time. */
 double
 quo_sequence_draw_separate_legend (QuoSequence *self,
                                    const QuoView *view,
                                    const QuoRows *rows,
                                    QuoScene *scene)
 {
-  QuoView seen = view->content.is_whole ? *view : widen_to_content (self, view, rows);
+  gboolean is_shared = view->viewport.n_panels > 1;
+  QuoView seen = is_shared ? widen_to_content (self, view, rows) : *view;
+  gboolean is_too_long = !is_shared && seen.viewport.height > TRIAL_HEIGHT;
 
   seen.viewport.y += fmax (seen.viewport.height - TRIAL_HEIGHT, 0);
   seen.viewport.height = fmin (seen.viewport.height, TRIAL_HEIGHT);
 
-  guint keys = find_keys (quo_sequence_frame_new (self, &seen, rows, NULL));
+  guint keys
+    = is_too_long ? ALL_KEYS : find_keys (quo_sequence_frame_new (self, &seen, rows, NULL));
   QuoSequenceFrame frame = quo_sequence_frame_new (self, view, rows, scene);
 
   return quo_sequence_draw_legend_alone (&frame, keys);

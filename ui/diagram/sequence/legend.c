@@ -51,8 +51,7 @@ quo_sequence_count_legend_lines (const QuoSequenceFrame *frame, guint keys)
 static gboolean
 needs_legend (const QuoSequenceFrame *frame, guint keys)
 {
-  return keys > QUO_LEGEND_REQUEST && frame->self->key.has_labels
-         && has_legend (frame->self, frame->view);
+  return keys > QUO_LEGEND_REQUEST && frame->self->key.has_labels;
 }
 
 static void
@@ -89,7 +88,7 @@ quo_sequence_draw_legend (QuoSequenceFrame *frame)
   double y
     = frame->view->viewport.height - 4 - quo_sequence_count_legend_lines (frame, keys) * LINE;
 
-  if (needs_legend (frame, keys) && frame->bottom <= y - 4)
+  if (has_legend (frame->self, frame->view) && needs_legend (frame, keys) && frame->bottom <= y - 4)
     draw_lines (frame, keys, y);
 }
 

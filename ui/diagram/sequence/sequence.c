@@ -489,7 +489,8 @@ sequence_legend (gpointer       data,
   QuoView last = *view;
   QuoRows rows;
 
-  if (view->content.staging != NULL)
+  if (view->content.staging != NULL
+      || quo_trace_declaration (((QuoSequence *) data)->trace)->has_free_text)
     return 0;
   for (guint i = 0; i < view->viewport.n_panels; i++)
     last.interaction.time = MAX (last.interaction.time, view->viewport.panels[i]);

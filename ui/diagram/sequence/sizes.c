@@ -8,6 +8,7 @@
 
 #define BOTTOM_ROOM    40.0
 #define GUTTER         62.0
+#define PICTURE_GUTTER 66.0
 #define LARGE_GUTTER   84.0
 #define LARGE_SPACING  90.0 /* least column width for large labels */
 #define MARGIN         224.0
@@ -129,7 +130,9 @@ quo_sequence_gutter (QuoSequence *self, const QuoView *view)
 {
   if (self->sketch == NULL && view->content.is_picture && !quo_view_shows (view, QUO_FIGURE_AXIS))
     return QUO_SEQUENCE_RIGHT_ROOM;
-  return self->sketch != NULL || view->content.is_picture ? GUTTER : LARGE_GUTTER;
+  if (self->sketch != NULL)
+    return GUTTER;
+  return view->content.is_picture ? PICTURE_GUTTER : LARGE_GUTTER;
 }
 
 /* The room for the story and the callouts beside the columns, px. It is 0 if there are none, or

@@ -161,6 +161,9 @@ draw_shape (QuoScene *scene, const QuoSign *sign, double x, double y)
     case QUO_SIGN_LINE:
       quo_scene_add_line (scene, &pen, x, y, x + 15, y);
       break;
+    case QUO_SIGN_UPRIGHT:
+      quo_scene_add_line (scene, &pen, x + 10, y - 7, x + 10, y + 7);
+      break;
     case QUO_SIGN_ORIGIN:
     case QUO_SIGN_HALO:
     case QUO_SIGN_REPLACED:
@@ -201,4 +204,15 @@ quo_signs_draw (const QuoSigns *self, QuoScene *scene, QuoBox box)
         }
     }
   return self->n - next;
+}
+
+/* Draws all signs from the top of @scene, and returns their height. */
+double
+quo_signs_draw_all (const QuoSigns *self, QuoScene *scene, double width)
+{
+  double height
+    = quo_signs_count_lines (self, quo_scene_get_metrics (scene), width) * QUO_SIGNS_LINE;
+
+  quo_signs_draw (self, scene, quo_glyph_box (0, 0, width, height));
+  return height;
 }

@@ -22,7 +22,8 @@ typedef enum
   QUO_SIGN_TRIANGLE,
   QUO_SIGN_TAG,
   QUO_SIGN_LINE,
-  QUO_SIGN_ORIGIN, /* a dot with a ring */
+  QUO_SIGN_UPRIGHT, /* a vertical line */
+  QUO_SIGN_ORIGIN,  /* a dot with a ring */
   QUO_SIGN_HALO,
   QUO_SIGN_REPLACED, /* a dot on a disc */
   QUO_SIGN_SHADE /* a step of the scale of rounds, with its text inside; it has no gap before it */
@@ -46,6 +47,7 @@ void quo_signs_add (QuoSigns *self, QuoSignShape shape, const QuoPen *pen, const
 void quo_signs_clear (QuoSigns *self);
 guint quo_signs_count_lines (const QuoSigns *self, QuoMetrics *metrics, double width);
 guint quo_signs_draw (const QuoSigns *self, QuoScene *scene, QuoBox box);
+double quo_signs_draw_all (const QuoSigns *self, QuoScene *scene, double width);
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (QuoSigns, quo_signs_clear)
 

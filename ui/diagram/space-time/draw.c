@@ -395,18 +395,24 @@ report_omissions (QuoSpaceFrame *frame)
     quo_scene_add_omission (frame->scene, _ ("the cards do not fit"));
 }
 
-/* Returns the number of timestamps that found no room. */
-guint
-quo_space_draw (QuoSpaceTime *self,
-                const QuoView *view,
-                const QuoRows *rows,
-                const QuoSpaceExcerpt *excerpt,
-                QuoScene *scene)
+static gboolean
+is_too_small (const QuoSpaceFrame *frame)
+{
+  const QuoViewport *port = &frame->view->viewport;
+
+  return port->width < frame->lanes->gutter + 20 || port->height < 80;
+}
+
+static QuoSpaceFrame
+make_frame (QuoSpaceTime *self,
+            const QuoView *view,
+            const QuoRows *rows,
+            const QuoSpaceExcerpt *excerpt,
+            QuoScene *scene)
 {
   quo_space_hide (self, excerpt != NULL ? excerpt->hidden : view->content.hidden,
                   excerpt != NULL && excerpt->is_projected ? &excerpt->lanes : NULL);
-
-  QuoSpaceFrame frame = {
+  return (QuoSpaceFrame){
     .self = self,
     .view = view,
     .scene = scene,
@@ -419,9 +425,41 @@ quo_space_draw (QuoSpaceTime *self,
     .head = head_height (view),
     .foot = quo_space_foot_height (self, view),
   };
+}
+
+/* Draws only the legend, and returns its height. */
+double
+quo_space_draw_legend (QuoSpaceTime *self,
+                       const QuoView *view,
+                       const QuoRows *rows,
+                       const QuoSpaceExcerpt *excerpt,
+                       QuoScene *scene)
+{
+  g_autoptr (QuoScene) trial = quo_scene_new (self->metrics);
+  QuoSpaceFrame frame = make_frame (self, view, rows, excerpt, trial);
+
+  if (is_too_small (&frame))
+    return 0;
+  begin_frame (&frame);
+
+  double height = quo_space_draw_key_alone (&frame, scene);
+
+  quo_track_clear (&frame.track);
+  return height;
+}
+
+/* Returns the number of timestamps that found no room. */
+guint
+quo_space_draw (QuoSpaceTime *self,
+                const QuoView *view,
+                const QuoRows *rows,
+                const QuoSpaceExcerpt *excerpt,
+                QuoScene *scene)
+{
+  QuoSpaceFrame frame = make_frame (self, view, rows, excerpt, scene);
   double gutter = frame.lanes->gutter;
 
-  if (view->viewport.width < gutter + 20 || view->viewport.height < 80)
+  if (is_too_small (&frame))
     {
       quo_scene_add_omission (scene, _ ("the diagram does not fit"));
       return 0;

@@ -172,13 +172,15 @@ add_order_entry (QuoSpaceFrame *frame,
                                   *x + 4, y, text);
 }
 
-static void
+/* Returns the height. Only the legend of a page @may_wrap. */
+static double
 draw_legend (QuoSpaceFrame *frame,
-             double         y)
+             double         y,
+             gboolean       may_wrap)
 {
   const char *text = legend_text (frame->self), *hint = hint_text (frame->self, frame->view);
   const QuoPen pen = { .style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL };
-  double x = INDENT;
+  double x = INDENT, height = LINE;
 
   if (frame->selected != QUO_NO_EVENT)
     {
@@ -193,7 +195,16 @@ draw_legend (QuoSpaceFrame *frame,
   if (frame->has_colors)
     add_cell_entries (frame, &x, y);
   if (frame->selected != QUO_NO_EVENT)
-    return;
+    return height;
+
+  double needed = text != NULL ? quo_glyph_width (frame->scene, pen.font, text) : 0;
+
+  if (may_wrap && needed > 0 && x > INDENT && x + needed + INDENT > frame->view->viewport.width)
+    {
+      x = INDENT;
+      y += LINE;
+      height += LINE;
+    }
   if (text != NULL && *text != '\0' && x + 120 < frame->view->viewport.width)
     x += GAP + quo_glyph_fit (frame->scene, &pen, x, y, text, frame->view->viewport.width - x - INDENT);
 
@@ -202,6 +213,7 @@ draw_legend (QuoSpaceFrame *frame,
   if (hint != NULL && x + 120 < frame->view->viewport.width)
     quo_glyph_fit (frame->scene, &pen, x, y, hint, frame->view->viewport.width - x - INDENT);
   quo_scene_mark_controls (frame->scene, first);
+  return height;
 }
 
 /* "A at 120 ms {A:2}" */
@@ -317,29 +329,22 @@ explain (QuoSpaceTime *self,
     }
 }
 
-/* Draws the strip below the lifelines. */
-void
-quo_space_draw_foot (QuoSpaceFrame *frame)
+/* Draws the legend from @top, and below it the comparison of two events unless a card has that.
+ * Returns their height. */
+static double
+draw_key (QuoSpaceFrame *frame,
+          double         top,
+          gboolean       is_compared,
+          gboolean       may_wrap)
 {
   QuoSpaceTime *self = frame->self;
-  double top = frame->view->viewport.height - frame->foot;
   guint32 second = event_of (self, frame->view->interaction.selected_second);
+  double height = draw_legend (frame, top + LINE / 2, may_wrap);
 
-  if (frame->foot <= 0)
-    return;
-  if (!frame->view->content.is_picture)
-    quo_scene_add_rectangle (frame->scene,
-                             QUO_PEN (.style = QUO_STYLE_HEAD, .paint = QUO_PAINT_WASH),
-                             0, top, frame->view->viewport.width, frame->foot, 0);
-  gboolean is_compared = quo_space_draw_cards (frame, top, second);
-  if (!quo_view_shows (frame->view, QUO_FIGURE_LEGEND))
-    return;
-  top += quo_space_cards_height (self, frame->view);
-  draw_legend (frame, top + 3 + LINE / 2);
   if (is_compared || frame->selected == QUO_NO_EVENT || second == QUO_NO_EVENT
       || (frame->view->content.hides_future
           && quo_trace_time (self->trace, second) > frame->view->interaction.time))
-    return;
+    return height;
   double width = frame->view->viewport.width - 2 * INDENT;
   g_autofree char *text = explain (self, frame->selected, second, width);
   g_autofree char *fitted = quo_metrics_fit (self->metrics, QUO_FONT_SMALL_STRONG, 0, text,
@@ -347,5 +352,42 @@ quo_space_draw_foot (QuoSpaceFrame *frame)
   quo_scene_add_text (frame->scene,
                       QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL_STRONG,
                                .title = text, .id = frame->view->interaction.selected_second),
-                      INDENT, top + LINE + 5 + LINE / 2 + 4, fitted);
+                      INDENT, top + height + 2 + LINE / 2 + 4, fitted);
+  return height + LINE + 2;
+}
+
+static gboolean
+draw_cards (QuoSpaceFrame *frame)
+{
+  return quo_space_draw_cards (frame, frame->view->viewport.height - frame->foot,
+                               event_of (frame->self, frame->view->interaction.selected_second));
+}
+
+/* Draws the strip below the lifelines. */
+void
+quo_space_draw_foot (QuoSpaceFrame *frame)
+{
+  double top = frame->view->viewport.height - frame->foot;
+
+  if (frame->foot <= 0)
+    return;
+  if (!frame->view->content.is_picture)
+    quo_scene_add_rectangle (frame->scene,
+                             QUO_PEN (.style = QUO_STYLE_HEAD, .paint = QUO_PAINT_WASH),
+                             0, top, frame->view->viewport.width, frame->foot, 0);
+  gboolean is_compared = draw_cards (frame);
+  if (quo_view_shows (frame->view, QUO_FIGURE_LEGEND))
+    draw_key (frame, top + quo_space_cards_height (frame->self, frame->view) + 3, is_compared, FALSE);
+}
+
+/* Draws the legend of @frame, whose own scene is only a trial, from the top of @scene. Returns its
+ * height. */
+double
+quo_space_draw_key_alone (QuoSpaceFrame *frame,
+                          QuoScene      *scene)
+{
+  gboolean is_compared = frame->view->viewport.n_panels < 2 && draw_cards (frame);
+
+  frame->scene = scene;
+  return draw_key (frame, 0, is_compared, TRUE);
 }

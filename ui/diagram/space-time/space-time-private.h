@@ -256,6 +256,8 @@ double quo_space_height (QuoSpaceTime *self, const QuoView *view, const QuoSpace
 guint quo_space_lanes_max (QuoSpaceTime *self, const QuoView *view);
 guint quo_space_draw (QuoSpaceTime *self, const QuoView *view, const QuoRows *rows,
                      const QuoSpaceExcerpt *excerpt, QuoScene *scene);
+double quo_space_draw_legend (QuoSpaceTime *self, const QuoView *view, const QuoRows *rows,
+                              const QuoSpaceExcerpt *excerpt, QuoScene *scene);
 
 /* emphasis.c */
 void quo_space_update_emphasis (QuoSpaceTime *self, const QuoView *view);
@@ -303,6 +305,7 @@ void quo_space_light      (gpointer       data,
 double quo_space_foot_height (QuoSpaceTime  *self,
                               const QuoView *view);
 void   quo_space_draw_foot   (QuoSpaceFrame *frame);
+double quo_space_draw_key_alone (QuoSpaceFrame *frame, QuoScene *scene);
 
 /* messages.c */
 gboolean quo_space_shape_arrow (gpointer data, QuoArrow *arrow);

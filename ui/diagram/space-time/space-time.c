@@ -499,6 +499,21 @@ space_draw (gpointer       data,
   quo_space_draw (self, view, &rows, excerpt, scene);
 }
 
+static double
+space_legend (gpointer       data,
+              const QuoView *view,
+              QuoScene      *scene)
+{
+  QuoRows rows;
+
+  if (view->content.staging != NULL)
+    return 0;
+
+  g_autoptr(QuoSpaceExcerpt) excerpt = lay_out (data, view, &rows);
+
+  return quo_space_draw_legend (data, view, &rows, excerpt, scene);
+}
+
 static void
 space_follow (gpointer  data,
               QuoView  *view)
@@ -547,4 +562,5 @@ const QuoDiagramClass quo_space_time_diagram = {
   .map_lanes = space_map_lanes,
   .tally = space_tally,
   .extended = space_extended,
+  .legend = space_legend,
 };

@@ -225,6 +225,7 @@ typedef struct
   QuoHeldValue      held;
   gint64            transaction;              /* that the roles are of; 0: each node's own */
   gboolean          is_fired[QUO_STATES_TRANSITIONS_MAX]; /* in the step of a lesson */
+  QuoSigns         *signs; /* gets the strip's entries for the legend of a page; or NULL */
 } QuoStatesFrame;
 
 /* The strip of roles within one frame, view px. */

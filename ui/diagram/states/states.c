@@ -548,12 +548,13 @@ report_omissions (QuoStatesView *all,
     quo_scene_add_omission (scene, _("There is no room for the legend."));
 }
 
+/* @signs is as in QuoStatesFrame. */
 static void
-draw_machines (gpointer       data,
-               const QuoView *view,
-               QuoScene      *scene)
+draw_frame (QuoStates     *self,
+            const QuoView *view,
+            QuoScene      *scene,
+            QuoSigns      *signs)
 {
-  QuoStates *self = data;
   QuoStatesFrame frame = { .self = NULL };
   double width, height;
 
@@ -586,6 +587,7 @@ draw_machines (gpointer       data,
     }
   if (frame.self != self->all)
     frame_init (&frame, self->all, view, scene);
+  frame.signs = signs;
   quo_states_draw_down (self, &frame);
   quo_states_draw_strip (&frame);
   if (view->content.staging == NULL || self->all->n_nodes > QUO_STATES_NAMES_MAX)
@@ -594,6 +596,14 @@ draw_machines (gpointer       data,
   quo_scene_pop_clip (scene);
   if (view->content.is_picture)
     report_omissions (self->all, wants_legend, scene);
+}
+
+static void
+draw_machines (gpointer       data,
+               const QuoView *view,
+               QuoScene      *scene)
+{
+  draw_frame (data, view, scene, NULL);
 }
 
 /* A picture is scaled by its page instead. */
@@ -643,13 +653,25 @@ states_legend (gpointer       data,
                const QuoView *view,
                QuoScene      *scene)
 {
+  QuoStates *self = data;
   g_auto(QuoSigns) signs = { .n = 0 };
+  g_auto(QuoSigns) of_strip = { .n = 0 };
 
-  if (!quo_view_shows (view, QUO_FIGURE_COUNTS))
-    return 0;
-  collect_signs (&signs);
-  quo_signs_draw (&signs, scene, quo_glyph_box (0, 0, view->viewport.width, QUO_SIGNS_LINE));
-  return QUO_SIGNS_LINE;
+  if (quo_view_shows (view, QUO_FIGURE_COUNTS))
+    collect_signs (&signs);
+  if (view->viewport.n_panels < 2)
+    {
+      g_autoptr(QuoScene) trial = quo_scene_new (quo_scene_get_metrics (scene));
+
+      draw_frame (self, view, trial, &of_strip);
+      if (self->machines[0]->timers != QUO_TIMERS_NONE)
+        quo_signs_add (&signs, QUO_SIGN_RING, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .width = 3),
+                       _("election timer"));
+    }
+  /* The strip lists its entries from the right. */
+  for (guint i = of_strip.n; i-- > 0 && signs.n < QUO_SIGNS_MAX;)
+    quo_signs_add (&signs, of_strip.signs[i].shape, &of_strip.signs[i].pen, of_strip.signs[i].text);
+  return quo_signs_draw_all (&signs, scene, view->viewport.width);
 }
 
 const QuoDiagramClass quo_states_diagram = {

@@ -462,6 +462,17 @@ add_key (QuoStrips *strip, const QuoPen *pen, double radius, const char *text)
   double x = strip->key_right - quo_glyph_width (scene, QUO_FONT_SMALL, text) - 15;
   double y = strip->card.y + 19;
 
+  if (strip->frame->signs != NULL)
+    {
+      QuoSignShape shape = radius < 0   ? QUO_SIGN_UPRIGHT
+                           : radius < 5 ? QUO_SIGN_CELL
+                                        : QUO_SIGN_DOT;
+
+      if (strip->frame->signs->n < QUO_SIGNS_MAX)
+        quo_signs_add (strip->frame->signs, pen != NULL ? shape : QUO_SIGN_NONE,
+                       pen != NULL ? pen : &(QuoPen){ 0 }, text);
+      return;
+    }
   if (x < strip->key_left)
     {
       if (strip->frame->view->content.is_picture)
@@ -581,6 +592,9 @@ share_rows (QuoStrips *strip)
   gboolean has_walls = strip->rows.height - walls >= self->n_nodes * BRIEF_ROW_MIN;
   gboolean has_names = strip->rows.height - walls - names >= self->n_nodes * ROW_MIN;
 
+  if (strip->frame->view->content.is_picture && names > 0 && !has_names)
+    quo_scene_add_omission (strip->frame->scene,
+                            _ ("There is no room for the sides of a partition."));
   strip->wall_room = has_walls ? WALL_ROOM : 0;
   strip->name_room = has_names ? NAME_ROOM : 0;
   strip->pitch
@@ -630,7 +644,7 @@ quo_states_draw_strip (QuoStatesFrame *frame)
   quo_each (const QuoClusterSplit, split, self->splits.splits)
     if (split->from < strip.until)
       draw_split (&strip, split);
-  if (quo_view_shows (frame->view, QUO_FIGURE_LEGEND))
+  if (quo_view_shows (frame->view, QUO_FIGURE_LEGEND) || frame->signs != NULL)
     draw_legend (&strip);
   draw_playhead (&strip);
   quo_scene_set_layer (frame->scene, QUO_LAYER_STILL);

@@ -1,0 +1,168 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Every view is exported on the default figure's page, with its sentence and one legend."""
+
+import itertools
+import json
+import os
+import re
+import sys
+import tempfile
+from pathlib import Path
+from typing import NamedTuple
+from xml.etree import ElementTree
+
+import generator
+import tap
+from command import cli, contains, run_claims
+
+SVG = '{http://www.w3.org/2000/svg}'
+VIEWS = ['sequence', 'states', 'space-time', 'network']
+BLOCKED = {
+    'quorate': 1, 'title': 'Blocked', 'protocol': 'two-phase-commit', 'until': '1.2s',
+    'nodes': ['coord', 'db1', 'db2', 'db3'], 'network': {'latency': '15ms'},
+    'clients': [{'id': 'app', 'at': 'coord', 'tries': 1}],
+    'script': [{'at': '20ms', 'do': 'write', 'client': 'app', 'key': 'seat', 'value': '12A'},
+               {'at': '48ms', 'do': 'crash', 'node': 'coord'}]}
+IN_DOUBT = 'db1, db2 and db3 have been in doubt'
+
+
+class Text(NamedTuple):
+    words: str
+    x: float
+    y: float
+    size: float
+
+
+class Page:
+    """An exported SVG file. Its positions and sizes are in px of the picture."""
+
+    def __init__(self, result):
+        root = ElementTree.fromstring(result.bytes)
+        style = root.find(SVG + 'style').text
+        sizes = dict(re.findall(r'\.(\w+)\{[^}]*font-size:([\d.]+)px', style))
+        self.err = result.err
+        self.width, self.height = float(root.get('width')), float(root.get('height'))
+        scale = self.width / float(root.get('viewBox').split()[2])
+        self.texts = [Text((text[0].tail if len(text) else text.text) or '',
+                           scale * float(text.get('x', 0)), scale * float(text.get('y', 0)),
+                           scale * float(sizes[text.get('class').split()[-1]]))
+                      for text in root.iter(SVG + 'text')]
+        self.title = min((text for text in self.texts if text.y > 0), key=lambda text: text.y)
+        below = self.texts[self.texts.index(self.title) + 1:]
+        lines = itertools.takewhile(lambda text: text.x == self.title.x and text.size > 16, below)
+        self.sentence = ' '.join(' '.join(line.words for line in lines).split())
+        self.smallest = min(text.size for text in self.texts)
+
+
+def export(path, *options):
+    return Page(cli('export', path, *options, '-f', 'svg', '-o', '-'))
+
+
+def write(name, scenario):
+    Path(name).write_text(json.dumps(scenario), encoding='utf-8')
+    return name
+
+
+def is_short(scenario):
+    has_load = 'chaos' in scenario or any('workload' in one for one in scenario.get('clients', []))
+    return (not has_load and len(scenario.get('script', [])) <= 20
+            and generator.milliseconds(scenario['until']) < 60000)
+
+
+def check_views(case):
+    """Returns the views that the run offers."""
+    figure, offered = export(case.path), []
+    for view in VIEWS:
+        result = cli('export', case.path, '--view', view, '-f', 'svg', '-o', '-', status=(0, 1, 2))
+        if result.status != 0:
+            contains(result.err, 'nothing to show')
+            continue
+        page, where = Page(result), f'QUORATE_SEEDS={case.seed}, {view}'
+        assert page.sentence == figure.sentence, (where, page.sentence, figure.sentence)
+        assert page.smallest >= 13, (where, min(page.texts, key=lambda text: text.size))
+        assert page.title.words == figure.title.words and round(page.title.x) == 24, where
+        assert page.width >= 1280, where
+        offered += [view] if figure.sentence else []
+    return offered
+
+
+def generated_runs_have_the_sentence_and_readable_text():
+    with tempfile.TemporaryDirectory() as folder:
+        cases = generator.generate(folder, generator.seeds(30, 210))
+        short = [case for case in cases if is_short(case.scenario)][:100]
+        offered = {view for case in short for view in check_views(case)}
+    if 'QUORATE_SEEDS' not in os.environ:
+        assert len(short) >= tap.sample_size(12, 100), len(short)
+        tap.same(offered, set(VIEWS))
+
+
+def the_only_legend_stands_at_the_bottom_right():
+    for path, view, entries in (('start/raft', 'states', ['not taken', 'vote granted']),
+                                ('start/raft', 'network', ['heartbeat', 'committed']),
+                                ('start/gossip', 'network', ['first contact']),
+                                ('start/vector-clocks', 'space-time', ['incremented', 'merged']),
+                                (write('blocked.json', BLOCKED), 'sequence', ['request', 'lost'])):
+        for options in [], ['--size=slide']:
+            page = export(path, '--view', view, *options)
+            for entry in entries:
+                text, = [text for text in page.texts if text.words == entry]
+                assert text.y > page.height - 40 and text.x > page.width / 4, (view, options, text)
+        words = {text.words for text in export(path, '--view', view, '--hide=legend').texts}
+        tap.same(words & set(entries), set())
+
+
+def options_keep_their_meaning():
+    path = write('blocked.json', BLOCKED)
+    for view in 'sequence', 'states', 'network':
+        for options in [], ['--size=slide'], ['--at=40ms']:
+            contains(export(path, '--view', view, *options).sentence, IN_DOUBT)
+        tap.same(export(path, '--view', view, '--caption=Mine.').sentence, 'Mine.')
+        tap.same(export(path, '--view', view, '--caption=').sentence, '')
+        tap.same(export(path, '--view', view, '--hide=verdict').sentence, '')
+        tap.same(round(export(path, '--view', view, '--text-size=20').smallest), 20)
+
+
+def a_stored_figure_keeps_its_options():
+    figures = [{'name': 'f', 'view': 'states', 'size': '900x700',
+                'caption': 'Stored.', 'text-size': 14}]
+    page = export(write('stored.json', {**BLOCKED, 'figures': figures}), '--figure=f')
+    tap.same((page.width, page.height, page.sentence), (900, 700, 'Stored.'))
+
+
+def an_exercise_keeps_its_answer():
+    task = {'text': 'Block db1.', 'solved': [{'node': 'db1', 'field': 'in-doubt', 'is': 1}],
+            'solution': [{'at': '48ms', 'do': 'crash', 'node': 'coord'}]}
+    path = write('exercise.json', {**BLOCKED, 'task': task})
+    for view in 'sequence', 'states', 'network':
+        tap.same(export(path, '--view', view).sentence, '')
+
+
+def a_tall_diagram_makes_a_taller_picture():
+    writes = [{'at': f'{100 * i + 20}ms', 'do': 'write', 'client': 'app', 'key': 'x', 'value': i}
+              for i in range(10)]
+    page = export(write('tall.json', {**BLOCKED, 'script': writes}), '--view=sequence')
+    assert page.width == 1280 and page.height > 3200 and page.smallest >= 13
+    tap.same(sum(text.words == 'db3' for text in page.texts), 1)
+
+
+def a_fixed_size_is_never_split():
+    path = write('blocked.json', BLOCKED)
+    page = export(path, '--view=sequence', '--size=1280x560')
+    assert (page.width, page.height) == (1280, 560) and page.smallest < 13
+    contains(page.err, 'use --pages')
+    names = cli('export', path, '--view=sequence', '--size=1280x560', '-o', 'one.svg').out.split()
+    tap.same(names, ['one.svg'])
+    roomy = export(path, '--view=sequence', '--size=1280x1200')
+    assert roomy.smallest >= 13 and '--pages' not in roomy.err
+
+
+sys.exit(run_claims('/app/page', [
+    generated_runs_have_the_sentence_and_readable_text,
+    the_only_legend_stands_at_the_bottom_right,
+    options_keep_their_meaning,
+    a_stored_figure_keeps_its_options,
+    an_exercise_keeps_its_answer,
+    a_tall_diagram_makes_a_taller_picture,
+    a_fixed_size_is_never_split,
+]))
