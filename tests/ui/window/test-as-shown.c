@@ -132,6 +132,34 @@ every_card_opens_the_view_that_it_shows (Fixture *fixture, gconstpointer data)
     }
 }
 
+static void
+no_card_has_a_playhead (Fixture *fixture, gconstpointer data)
+{
+  g_autofree char *folder = quo_gallery_folder ();
+  g_autoptr (GPtrArray) gallery = quo_gallery_new (folder);
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+  guint n_lanes = 0;
+
+  for (guint i = 0; i < gallery->len; i++)
+    {
+      const QuoGalleryItem *item = gallery->pdata[i];
+
+      if (item->protocol == NULL || !sample_has (i, item->is_starter ? 1 : 8))
+        continue;
+
+      g_autoptr (QuoScenario) scenario
+        = quo_scenario_new_from_file (g_file_peek_path (item->file), NULL);
+      g_autoptr (QuoScene) scene = quo_preview_draw (scenario, 0, metrics, NULL, NULL);
+
+      g_test_message ("%s", item->name);
+      g_assert_cmpuint (quo_scene_get_n_items (scene), >, 0);
+      for (guint k = 0; k < quo_scene_get_n_items (scene); k++)
+        g_assert_cmpint (quo_scene_get_style (scene, k), !=, QUO_STYLE_TIME_LINE);
+      n_lanes += g_str_equal (quo_preview_choose_view (scenario, 0), "sequence");
+    }
+  g_assert_cmpuint (n_lanes, >, 0);
+}
+
 static gboolean
 is_control (GtkWidget *widget)
 {
@@ -245,6 +273,7 @@ main (int argc, char **argv)
     { "quorum-fields-show-the-values-in-effect", quorum_fields_show_the_values_in_effect, AS_USER },
     { "a-card-opens-the-view-that-it-shows", a_card_opens_the_view_that_it_shows, AS_USER },
     { "every-card-opens-the-view-that-it-shows", every_card_opens_the_view_that_it_shows, AS_USER },
+    { "no-card-has-a-playhead", no_card_has_a_playhead, AS_USER },
     { "a-node-leads-with-crash-isolate-and-write", a_node_leads_with_crash_isolate_and_write,
       AS_USER },
     { "a-dialog-has-an-edge-without-its-shadow", a_dialog_has_an_edge_without_its_shadow, AS_USER },

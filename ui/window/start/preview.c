@@ -5,6 +5,7 @@
 #include "diagram/advice/strategy-map.h"
 #include "diagram/picture/picture.h"
 #include "diagram/registry.h"
+#include "export/export.h"
 #include "input/loader.h"
 #include "run/steps.h"
 #include "scenario/lesson.h"
@@ -17,6 +18,8 @@
 
 /* A diagram is laid out larger than it is shown, so that its labels stay in proportion. */
 #define ZOOM 0.5
+/* A whole run needs more room than one moment. */
+#define WHOLE_ZOOM 0.42
 /* How far an endless scenario is simulated. */
 #define HORIZON (4 * QUO_SECOND)
 
@@ -63,7 +66,8 @@ paint (const Request *request, QuoScene *scene, double zoom)
  * @scenario: of the gallery
  * @step: at which its lesson resumes, from 1; 0 if it begins anew
  *
- * Returns: the id of the view that its card shows, which is the one in which it opens
+ * Returns: the id of the view in which it opens. Its card shows that view, but the lanes of
+ *   Sequence as a figure.
  */
 const char *
 quo_preview_choose_view (QuoScenario *scenario, guint step)
@@ -94,36 +98,88 @@ choose_time (QuoScenario *scenario, QuoRun *run)
   return MIN (time, quo_run_end (run));
 }
 
-static GdkTexture *
-draw_scenario (QuoJob *job, Request *request, QuoMetrics *metrics, GError **error)
+/* Draws the whole run without a playhead, and without any words around it. */
+static QuoScene *
+draw_whole (const QuoDiagramClass *klass, QuoRun *run, QuoMetrics *metrics, GError **error)
 {
-  g_autoptr (QuoScenario) scenario = quo_load_scenario (request->path, error);
+  gboolean is_exercise = quo_scenario_task (quo_run_scenario (run)) != NULL;
+  QuoPicture picture = { .width = QUO_THUMBNAIL_WIDTH / WHOLE_ZOOM,
+                         .height = QUO_THUMBNAIL_HEIGHT / WHOLE_ZOOM,
+                         .is_whole = TRUE,
+                         .is_folded = TRUE,
+                         .never_checks = TRUE,
+                         .hidden = QUO_FIGURE_LEGEND | QUO_FIGURE_AXIS | QUO_FIGURE_NARRATION
+                                   | QUO_FIGURE_CARDS | QUO_FIGURE_MODELS | QUO_FIGURE_COUNTS
+                                   | (is_exercise ? QUO_FIGURE_VERDICT : 0) };
 
-  if (scenario == NULL)
-    return NULL;
+  /* A whole run in Sequence is far higher than a card. */
+  if (klass == quo_diagram_class_find ("sequence"))
+    klass = quo_diagram_class_find ("figure");
 
+  g_autoptr (QuoDiagram) diagram = quo_diagram_new (klass, run, metrics);
+  g_autoptr (GPtrArray) pages = quo_export_draw (diagram, &picture, FALSE, metrics, error);
+
+  return pages != NULL ? quo_scene_ref (pages->pdata[0]) : NULL;
+}
+
+static QuoScene *
+draw_moment (const QuoDiagramClass *klass, QuoRun *run, QuoTime time, QuoMetrics *metrics)
+{
+  QuoPicture picture = { .width = QUO_THUMBNAIL_WIDTH / ZOOM,
+                         .height = QUO_THUMBNAIL_HEIGHT / ZOOM,
+                         .time = time,
+                         .never_checks = TRUE,
+                         .hidden = QUO_FIGURE_LEGEND | QUO_FIGURE_AXIS };
+  g_autoptr (QuoDiagram) diagram = quo_diagram_new (klass, run, metrics);
+
+  return quo_picture_draw (diagram, &picture, metrics);
+}
+
+/**
+ * quo_preview_draw:
+ * @step: as for quo_preview_choose_view()
+ * @is_cancelled: (nullable): stops the simulation
+ *
+ * Returns: (transfer full) (nullable): the picture of a card; %NULL if it was cancelled, or with
+ *   @error set
+ */
+QuoScene *
+quo_preview_draw (QuoScenario *scenario,
+                  guint step,
+                  QuoMetrics *metrics,
+                  const volatile gint *is_cancelled,
+                  GError **error)
+{
   /* The narration's callouts would cover the diagram. */
   g_autoptr (QuoScenario) bare = quo_scenario_with_value (scenario, "/story", "[]", NULL);
   QuoTime until = quo_scenario_until (scenario);
   g_autoptr (QuoRun) run = quo_run_new (bare != NULL ? bare : scenario,
                                         until > 0 && until != QUO_TIME_NEVER ? until : HORIZON,
-                                        quo_job_cancel_flag (job), NULL, NULL);
+                                        is_cancelled, NULL, NULL);
 
-  if (run == NULL || quo_job_is_cancelled (job))
+  if (run == NULL || (is_cancelled != NULL && g_atomic_int_get (is_cancelled)))
     return NULL;
 
-  QuoPicture picture = { .width = QUO_THUMBNAIL_WIDTH / ZOOM,
-                         .height = QUO_THUMBNAIL_HEIGHT / ZOOM,
-                         .time = choose_time (scenario, run),
-                         .never_checks = TRUE };
-  const QuoDiagramClass *klass
-    = quo_diagram_class_find (quo_preview_choose_view (scenario, request->step));
-  g_autoptr (QuoDiagram) diagram
-    = quo_diagram_new (klass->is_offered (run) ? klass : quo_diagram_class_find ("network"), run,
-                       metrics);
-  g_autoptr (QuoScene) scene = quo_picture_draw (diagram, &picture, metrics);
+  const QuoDiagramClass *klass = quo_diagram_class_find (quo_preview_choose_view (scenario, step));
 
-  return paint (request, scene, ZOOM);
+  if (!klass->is_offered (run))
+    klass = quo_diagram_class_find ("network");
+  if (quo_diagram_class_has_axis (klass) || klass == quo_diagram_class_find ("spread"))
+    return draw_whole (klass, run, metrics, error);
+  return draw_moment (klass, run, choose_time (scenario, run), metrics);
+}
+
+static GdkTexture *
+draw_scenario (QuoJob *job, Request *request, QuoMetrics *metrics, GError **error)
+{
+  g_autoptr (QuoScenario) scenario = quo_load_scenario (request->path, error);
+  g_autoptr (QuoScene) scene
+    = scenario != NULL
+        ? quo_preview_draw (scenario, request->step, metrics, quo_job_cancel_flag (job), error)
+        : NULL;
+
+  return scene != NULL ? paint (request, scene, QUO_THUMBNAIL_WIDTH / quo_scene_get_width (scene))
+                       : NULL;
 }
 
 static GdkTexture *

@@ -5,6 +5,7 @@
 
 #include "document/job.h"
 #include "scenario/scenario.h"
+#include "scene/scene.h"
 #include "scene/theme.h"
 #include "window/start/gallery.h"
 
@@ -13,6 +14,11 @@
 G_BEGIN_DECLS
 
 const char *quo_preview_choose_view (QuoScenario *scenario, guint step);
+QuoScene *quo_preview_draw (QuoScenario *scenario,
+                            guint step,
+                            QuoMetrics *metrics,
+                            const volatile gint *is_cancelled,
+                            GError **error);
 QuoJob *quo_preview_start (const QuoGalleryItem *item,
                            guint step,
                            QuoThemeKind theme,
