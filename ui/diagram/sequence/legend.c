@@ -54,8 +54,9 @@ needs_legend (const QuoSequenceFrame *frame, guint keys)
   return keys > QUO_LEGEND_REQUEST && frame->self->key.has_labels;
 }
 
+/* @labeler keeps labels off the legend. It may be NULL. */
 static void
-draw_lines (const QuoSequenceFrame *frame, guint keys, double y)
+draw_lines (const QuoSequenceFrame *frame, guint keys, double y, QuoLabeler *labeler)
 {
   QuoNotation measuring = make_notation (frame), notation = measuring;
 
@@ -66,8 +67,8 @@ draw_lines (const QuoSequenceFrame *frame, guint keys, double y)
       double width = quo_mark_legend (&measuring, line, (QuoPoint){ 0, 0 });
       QuoBox box = quo_glyph_box (find_right_edge (frame) - width, y, width, LINE);
 
-      if (frame->self->key.is_slanted)
-        quo_labeler_block (frame->self->labeler, &box);
+      if (labeler != NULL)
+        quo_labeler_block (labeler, &box);
       quo_mark_legend (&notation, line, (QuoPoint){ box.x, box.y + box.height / 2 });
       y += LINE;
     }
@@ -89,7 +90,7 @@ quo_sequence_draw_legend (QuoSequenceFrame *frame)
     = frame->view->viewport.height - 4 - quo_sequence_count_legend_lines (frame, keys) * LINE;
 
   if (has_legend (frame->self, frame->view) && needs_legend (frame, keys) && frame->bottom <= y - 4)
-    draw_lines (frame, keys, y);
+    draw_lines (frame, keys, y, frame->self->key.is_slanted ? frame->self->labeler : NULL);
 }
 
 /* Draws the legend of @keys from the top of the frame's scene, and returns its height. */
@@ -98,6 +99,6 @@ quo_sequence_draw_legend_alone (const QuoSequenceFrame *frame, guint keys)
 {
   if (!needs_legend (frame, keys))
     return 0;
-  draw_lines (frame, keys, 0);
+  draw_lines (frame, keys, 0, NULL);
   return quo_sequence_count_legend_lines (frame, keys) * LINE;
 }
