@@ -39,7 +39,8 @@ copy (Fixture *fixture, const char *action, GType type, GValue *ret_value)
   g_value_copy (value, g_value_init (ret_value, type));
 }
 
-static void
+/* Returns the width of the copied picture. */
+static int
 assert_copies (Fixture *fixture, const char *pattern)
 {
   g_auto (GValue) text = G_VALUE_INIT;
@@ -51,6 +52,7 @@ assert_copies (Fixture *fixture, const char *pattern)
     g_test_fail_printf ("the text does not match “%s”", pattern);
   copy (fixture, "win.copy-picture", GDK_TYPE_TEXTURE, &picture);
   g_assert_cmpint (gdk_texture_get_width (g_value_get_object (&picture)), >, 200);
+  return gdk_texture_get_width (g_value_get_object (&picture));
 }
 
 static QuoPane *
@@ -83,7 +85,8 @@ views_are_copied (Fixture *fixture, gconstpointer data)
       quo_pane_set_view (active_pane (fixture), views[i][0]);
       quo_document_set_time (fixture->document, QUO_SECOND * 6 / 10 + i);
       wait_until_idle (fixture->window);
-      assert_copies (fixture, views[i][1]);
+      /* It has the page of an export, at twice the resolution. */
+      g_assert_cmpint (assert_copies (fixture, views[i][1]), >=, 2 * 1280);
     }
   show_views (fixture->window, "network", NULL);
   do_action (fixture, "win.present");
