@@ -24,6 +24,23 @@ BLOCKED = {
     'clients': [{'id': 'app', 'at': 'coord', 'tries': 1}],
     'script': [{'at': '20ms', 'do': 'write', 'client': 'app', 'key': 'seat', 'value': '12A'},
                {'at': '48ms', 'do': 'crash', 'node': 'coord'}]}
+REGIONS = {
+    'quorate': 1,
+    'protocol': 'replicated-register',
+    'until': '5s',
+    'nodes': ['tokyo', 'paris', 'ohio'],
+    'clients': [{'id': 'jp',
+                 'at': 'tokyo',
+                 'workload': {'rate': '4/s', 'reads': 0.5, 'stop': '4s'}},
+                {'id': 'fr',
+                 'at': 'paris',
+                 'workload': {'rate': '4/s', 'reads': 0.5, 'stop': '4s'}}],
+    'options': {'type': 'last-writer-wins'},
+    'network': {'latency': '60ms'},
+    'script': [{'at': '1500ms',
+                'do': 'partition',
+                'groups': [['tokyo'], ['paris', 'ohio']],
+                'lasts': '1500ms'}]}
 IN_DOUBT = 'db1, db2 and db3 have been in doubt'
 
 
@@ -157,6 +174,21 @@ def a_fixed_size_is_never_split():
     assert roomy.smallest >= 13 and '--pages' not in roomy.err
 
 
+def the_picture_shows_what_its_sentence_names():
+    crash = write('crash', {
+        'quorate': 1, 'protocol': 'gossip', 'nodes': 4, 'until': '3s',
+        'options': {'interval': '100ms', 'stop': 'never'},
+        'script': [{'at': '0s', 'do': 'crash', 'node': 'n4', 'lasts': '1s'},
+                   {'at': '20ms', 'do': 'update', 'node': 'n1', 'key': 'k', 'value': 'v'}]})
+    page = export(crash, '--view', 'network')
+    contains(page.sentence, 'reached all 4 nodes')
+    assert 'crashed' not in [text.words for text in page.texts]
+
+    page = export(write('regions', REGIONS))
+    values = re.search('Earlier, “(.*?)” and “(.*?)”', page.sentence).groups()
+    assert {f'write x = {value}' for value in values} <= {text.words for text in page.texts}
+
+
 sys.exit(run_claims('/app/page', [
     generated_runs_have_the_sentence_and_readable_text,
     the_only_legend_stands_at_the_bottom_right,
@@ -165,4 +197,5 @@ sys.exit(run_claims('/app/page', [
     an_exercise_keeps_its_answer,
     a_tall_diagram_makes_a_taller_picture,
     a_fixed_size_is_never_split,
+    the_picture_shows_what_its_sentence_names,
 ]))

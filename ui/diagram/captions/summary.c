@@ -17,6 +17,7 @@
 #include "diagram/captions/cause.h"
 #include "scenario/focus.h"
 #include "sim/trace-annotations.h"
+#include "story/shape.h"
 
 #include <string.h>
 
@@ -157,6 +158,31 @@ completes_replication (const QuoFinding *first, const QuoFinding *other)
   return g_str_equal (first->kind->id, "no-convergence") && g_str_equal (other->kind->id, "spread");
 }
 
+/* The excerpt of a workload shows the conflict during a partition, and not the last write. */
+static void
+add_conflict (GString *text, QuoRun *run, const QuoAnswer *answer)
+{
+  QuoTraceIndex *index = quo_run_index (run);
+  QuoTrace *trace = quo_run_trace (run);
+  QuoTraceCall rival, write;
+
+  if (!g_str_equal (answer->main->kind->id, "converged")
+      || quo_trace_next (trace, QUO_EVENT_LINKS, 0) == QUO_NO_EVENT)
+    return;
+
+  g_autoptr (QuoStory) story = quo_story_new (run, &(QuoStoryRequest){ 0 });
+  QuoExcerptShape shape = quo_shape_find (story, 0, quo_trace_length (trace));
+
+  if (!story->is_excerpt || story->end > answer->main->event
+      || !quo_trace_call (index, shape.rival, &rival)
+      || !quo_trace_call (index, shape.victim, &write) || rival.argument == 0 || write.argument == 0)
+    return;
+  /* Translators: two values, and a key. */
+  add_sentence (text, _ ("Earlier, “%s” and “%s” were written to %s while their replicas were apart."),
+                quo_trace_name (trace, rival.argument), quo_trace_name (trace, write.argument),
+                quo_trace_name (trace, write.key));
+}
+
 static char *
 summarize (QuoRun *run, const QuoAnswer *answer)
 {
@@ -168,6 +194,7 @@ summarize (QuoRun *run, const QuoAnswer *answer)
   add_sentence (text, "%s", answer->sentence);
   add_cause (text, run, answer, answer->main);
   add_observation (text, answer);
+  add_conflict (text, run, answer);
   quo_each (const QuoFinding, other, answer->findings)
     if (completes_replication (answer->main, other))
       add_finding (text, other);

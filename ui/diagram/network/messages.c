@@ -562,7 +562,8 @@ draw_losses (Traffic *self)
       draw_loss (self, i - 1, shown);
 }
 
-/* While a link is cut, it keeps the cross of the latest copy of the rumor that it has stopped. */
+/* While a link is cut, it keeps the cross of the latest copy of the rumor that it has stopped. In a
+ * large cluster, only each sender does. */
 static void
 draw_blocked (Traffic *self)
 {
@@ -577,7 +578,8 @@ draw_blocked (Traffic *self)
       if (quo_trace_kind (trace, i - 1) != QUO_EVENT_LOSE || !is_blocked (frame, i - 1, &send)
           || (marked[send.node] >> send.to & 1) != 0)
         continue;
-      marked[send.node] |= 1U << send.to;
+      marked[send.node]
+        |= frame->self->n_nodes > QUO_NETWORK_MESH_MAX ? G_MAXUINT32 : 1U << send.to;
       draw_loss (self, i - 1, QUO_TIME_MAX);
     }
 }

@@ -95,6 +95,10 @@ find_decisive_time (const QuoPicture *picture, const QuoDiagramClass *view, QuoR
   const QuoFaultSpan *fault = find_fault (run, finding);
   gboolean has_moment = finding->event != QUO_NO_EVENT || finding->time != QUO_TIME_NEVER;
 
+  /* The sentence counts the nodes that an update has reached in the end, or before the next one. */
+  if (!quo_finding_is_bad (finding) && g_str_equal (finding->kind->id, "spread"))
+    return finding->until == QUO_TIME_NEVER ? QUO_TIME_NEVER
+                                            : just_before_end (finding->time, finding->until);
   /* Logs keep their past, so without trouble their end says most. */
   if (fault == NULL && !quo_finding_is_bad (finding) && view == quo_diagram_class_find ("logs"))
     return QUO_TIME_NEVER;

@@ -341,6 +341,9 @@ quo_spread_draw_tree (QuoSpreadFrame *frame, QuoBox card)
   draw_columns (&tree);
   quo_spread_draw_partitions (frame, tree.area, time_x, &tree);
 
+  /* A picture of the whole run has no playhead that would explain pale nodes. */
+  gboolean shows_future = !frame->view->content.hides_future && !frame->view->content.is_whole;
+
   quo_scene_set_layer (frame->scene, QUO_LAYER_MOVING);
   for (guint place = 0; place < self->places->len; place++)
     {
@@ -348,12 +351,11 @@ quo_spread_draw_tree (QuoSpreadFrame *frame, QuoBox card)
 
       if (place < frame->n_reached)
         draw_contact (&tree, place);
-      else if (!frame->view->content.hides_future)
+      else if (shows_future)
         draw_disc (&tree,
                    QUO_PEN (.style = QUO_STYLE_LINK, .paint = QUO_PAINT_FILL, .opacity = FADED),
                    position (&tree, place), 0);
-      if (place >= frame->n_reached && !frame->view->content.hides_future
-          && contact->parent != G_MAXUINT)
+      if (place >= frame->n_reached && shows_future && contact->parent != G_MAXUINT)
         draw_arrow (&tree, place, (QuoPen){ .style = QUO_STYLE_LINK, .opacity = FADED });
     }
   draw_chain (&tree);
