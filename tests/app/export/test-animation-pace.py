@@ -164,6 +164,14 @@ def long_runs_are_condensed():
     assert Film('load.json', '--rate=1', '--from=25s').seconds > 20
 
 
+def delivered_messages_leave_the_graph():
+    for source, name in (COMMIT, '>PREPARE<'), ('start/gossip', '>Push'):
+        paths = cli('export', source, '--view=network', '--frames', '--rate=4', '-o',
+                    'f.svg').out.split()
+        counts = [Path(path).read_text(encoding='utf-8').count(name) for path in paths]
+        assert max(counts) > 0 and counts[-1] == 0, counts
+
+
 def high_rate_shortens_instead_of_failing():
     Path('long.mmd').write_text('sequenceDiagram\n' + 'A->>B: m\n' * 130)
     contains(cli('export', 'long.mmd', '--animate', '--rate=120', '--size=200x200', '-o', '-').out,
@@ -181,5 +189,6 @@ sys.exit(run_claims('/app/animation-pace', [
     narration_stays_long_enough_to_read,
     range_without_a_subject_shows_its_routine,
     long_runs_are_condensed,
+    delivered_messages_leave_the_graph,
     *tap.full_only(high_rate_shortens_instead_of_failing),
 ]))

@@ -350,9 +350,7 @@ quo_deck_begin_frame (QuoDeck *self, QuoNetworkFrame *frame)
   frame->cards = self->seating.boxes;
   self->scene = frame->scene;
   self->levels = quo_view_relevance (view, self->network->run);
-  self->has_step = staging != NULL
-                   || (view->content.is_picture && !view->content.is_whole && view->content.to > 0
-                       && view->content.focus != NULL);
+  self->has_step = staging != NULL || quo_network_is_step (view);
   self->now = quo_replay_position (frame->replay);
   self->first = quo_trace_find (self->network->trace, since);
   if (staging != NULL && view->content.from > 0 && view->content.from <= since)

@@ -720,8 +720,7 @@ quo_network_draw_messages (QuoNetworkFrame *frame)
   guint step = MAX ((sends->len + MESSAGES_MAX - 1) / MESSAGES_MAX, 1);
 
   g_array_set_clear_func (captions, clear_caption);
-  if (frame->view->content.is_picture && !frame->view->content.is_whole
-      && frame->view->content.to > 0 && frame->view->content.focus != NULL)
+  if (quo_network_is_step (frame->view))
     draw_ended (&traffic, 2 * quo_trace_index_typical_flight (frame->self->index));
   draw_losses (&traffic);
   if (frame->has_cuts && quo_network_follows_rumor (frame->self, frame->view))

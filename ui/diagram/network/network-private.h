@@ -135,6 +135,14 @@ quo_network_is_still (const QuoView *view)
          && view->viewport.n_panels < 2;
 }
 
+/* Whether @view is the picture of a narration step, which keeps the messages that have ended. */
+static inline gboolean
+quo_network_is_step (const QuoView *view)
+{
+  return view->content.is_picture && !view->content.is_whole && !view->interaction.is_moving &&
+         view->content.to > 0 && view->content.focus != NULL;
+}
+
 /* deck.c */
 QuoDeck *quo_deck_new  (QuoNetworkView  *network);
 void      quo_deck_free (QuoDeck        *self);
