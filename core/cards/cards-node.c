@@ -12,6 +12,7 @@
 #include "sim/deadline.h"
 #include "sim/describe.h"
 #include "sim/display-names.h"
+#include "sim/transaction-roles.h"
 
 #include <string.h>
 
@@ -535,13 +536,22 @@ read_header (QuoCards *self, guint node, guint parts, QuoCard *card)
   if ((parts & QUO_CARD_ROLE) == 0)
     return;
 
-  gint64 role = quo_replay_scalar (self->replay, node, (guint) self->fields.role);
+  /* The role field follows only the highest of several transactions. */
+  QuoTraceIndex *index = quo_run_index (self->run);
+  guint32 now = quo_replay_position (self->replay);
+  gint64 transaction = quo_trace_index_last_of_several (index) > 0
+                         ? quo_trace_index_transaction_at (index, node, now)
+                         : 0;
+  gint64 role = transaction > 0 ? quo_trace_index_span_at (index, node, now).role
+                                : quo_replay_scalar (self->replay, node, (guint) self->fields.role);
   const char *const *labels = fields[self->fields.role].columns[0].labels;
 
   if (role < 0 || role >= quo_declaration_n_roles (self->declaration))
     return;
   card->role
     = labels != NULL ? _ (labels[role]) : quo_display_name (self->declaration->roles[role].id);
+  if (transaction > 0)
+    card->role = quo_cards_keep_printf (self, "%s T%" G_GINT64_FORMAT, card->role, transaction);
   card->is_leading = self->declaration->roles[role].is_leading;
 }
 

@@ -318,6 +318,13 @@ find_sentence (const QuoExportRequest *self, gboolean is_figure, const QuoPictur
 
   char *conclusion = may_conclude (self, is_figure) ? conclude (self, asked) : NULL;
 
+  /* The picture of an earlier moment would seem to contradict it. */
+  if (conclusion != NULL && is_given_moment && picture->time < quo_run_end (self->run))
+    {
+      g_autofree char *outcome = conclusion;
+
+      return g_strdup_printf (_ ("In the whole run: %s"), outcome);
+    }
   if (conclusion != NULL || is_given_moment)
     return conclusion;
   return is_narrated && scenario != NULL && summary != NULL ? first_sentence (summary) : NULL;

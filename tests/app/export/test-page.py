@@ -184,9 +184,24 @@ def the_picture_shows_what_its_sentence_names():
     contains(page.sentence, 'reached all 4 nodes')
     assert 'crashed' not in [text.words for text in page.texts]
 
+    contains(export(crash, '--view', 'network', '--at', '500ms').sentence, 'In the whole run: ')
+
     page = export(write('regions', REGIONS))
     values = re.search('Earlier, “(.*?)” and “(.*?)”', page.sentence).groups()
     assert {f'write x = {value}' for value in values} <= {text.words for text in page.texts}
+
+
+def a_card_names_the_transaction_of_its_state():
+    """db2 misses the decision on T1, and then refuses T2, which wants the same key."""
+    page = export(write('overlap', {
+        'quorate': 1, 'protocol': 'two-phase-commit', 'nodes': ['coord', 'db1', 'db2'],
+        'until': '1s', 'network': {'latency': '15ms'},
+        'script': [{'at': '10ms', 'do': 'transaction', 'key': 'x', 'value': 1},
+                   {'at': '30ms', 'do': 'drop', 'message': {'kind': 'COMMIT', 'to': 'db2'}},
+                   {'at': '100ms', 'do': 'transaction', 'key': 'x', 'value': 2}]}),
+        '--view', 'network', '--at', '300ms')
+    states = [text.words for text in page.texts if re.fullmatch(r'[a-z]+ T\d', text.words)]
+    assert sorted(states) == ['aborted T2', 'aborted T2', 'prepared T1'], states
 
 
 sys.exit(run_claims('/app/page', [
@@ -197,5 +212,6 @@ sys.exit(run_claims('/app/page', [
     an_exercise_keeps_its_answer,
     a_tall_diagram_makes_a_taller_picture,
     a_fixed_size_is_never_split,
+    a_card_names_the_transaction_of_its_state,
     the_picture_shows_what_its_sentence_names,
 ]))
