@@ -214,36 +214,3 @@ quo_run_of_step (QuoRun *self, guint step, const volatile gint *is_cancelled)
   g_rec_mutex_unlock (&self->controls.lock);
   return run;
 }
-
-static QuoTime
-time_of (QuoTrace *trace, guint32 event)
-{
-  return event < quo_trace_length (trace) ? quo_trace_time (trace, event) : QUO_TIME_NEVER;
-}
-
-/* A message that arrives at another time differs from the moment it is sent. */
-static gboolean
-is_same_event (QuoTrace *one, QuoTrace *other, guint32 index)
-{
-  QuoEvent a, b;
-
-  quo_trace_read (one, index, &a);
-  quo_trace_read (other, index, &b);
-  return a.time == b.time && a.kind == b.kind && a.node == b.node && a.what == b.what
-         && a.n_values == b.n_values
-         && memcmp (a.values, b.values, a.n_values * sizeof (gint64)) == 0
-         && (a.kind != QUO_EVENT_SEND
-             || (a.to == b.to && time_of (one, a.peer) == time_of (other, b.peer)));
-}
-
-/* Returns the time of the first event that only one of the runs has, or QUO_TIME_NEVER. */
-QuoTime
-quo_run_first_difference (QuoRun *self, QuoRun *other)
-{
-  QuoTrace *a = quo_run_trace (self), *b = quo_run_trace (other);
-  guint32 i = 0;
-
-  while (i < quo_trace_length (a) && i < quo_trace_length (b) && is_same_event (a, b, i))
-    i++;
-  return MIN (time_of (a, i), time_of (b, i));
-}

@@ -18,6 +18,5 @@ QuoTime quo_run_step_from (QuoRun *self, guint step);
 gboolean quo_run_has_step (QuoRun *self, guint step);
 QuoRun *quo_run_of_step (QuoRun *self, guint step, const volatile gint *is_cancelled);
 QuoControls *quo_run_controls (QuoRun *self, GError **error);
-QuoTime quo_run_first_difference (QuoRun *self, QuoRun *other);
 
 G_END_DECLS

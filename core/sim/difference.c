@@ -119,6 +119,25 @@ quo_trace_find_twin (QuoTrace *one,
   return QUO_NO_EVENT;
 }
 
+static QuoTime
+find_arrival (QuoTrace *trace, guint32 send)
+{
+  guint32 end = quo_trace_peer (trace, send);
+
+  return end != QUO_NO_EVENT ? quo_trace_time (trace, end) : QUO_TIME_NEVER;
+}
+
+/* The traces have their first @n_same events in common. */
+static QuoTime
+find_departure (QuoTrace *one, QuoTrace *other, guint32 n_same)
+{
+  for (guint32 i = 0; i < n_same; i++)
+    if (quo_trace_kind (one, i) == QUO_EVENT_SEND
+        && find_arrival (one, i) != find_arrival (other, i))
+      return quo_trace_time (one, i);
+  return QUO_TIME_NEVER;
+}
+
 /**
  * quo_trace_difference:
  * @one: a trace
@@ -157,6 +176,10 @@ quo_trace_difference (QuoTrace      *one,
                   && quo_trace_kind (other, event) == QUO_EVENT_ACTION)));
   ret_difference->time
     = quo_trace_time (ret_difference->is_second ? other : one, event);
+
+  QuoTime departure = find_departure (one, other, event);
+
+  ret_difference->departure = MIN (departure, ret_difference->time);
 
   return TRUE;
 }

@@ -10,6 +10,7 @@ G_BEGIN_DECLS
 typedef struct
 {
   QuoTime  time;     /* until then both are the same */
+  QuoTime  departure; /* of the first message that then arrives at another time; or @time */
   guint32  events[2]; /* the first of each that the other has not, or %QUO_NO_EVENT */
   gboolean is_second; /* what comes first is in the second run */
 } QuoDifference;

@@ -113,6 +113,24 @@ test_twins (void)
   g_assert_cmpuint (n_lost, >, 0);
 }
 
+/* The runs differ only when the message arrives, but it is drawn differently from its send on. */
+static void
+test_departure (void)
+{
+  g_autoptr (QuoScenario) quick = scenario_parse (
+    "{\"quorate\": 1, \"protocol\": \"vector-clocks\", \"nodes\": [\"A\", \"B\"],"
+    " \"until\": \"1s\", \"network\": {\"latency\": \"20ms\"},"
+    " \"script\": [{\"at\": \"100ms\", \"do\": \"send\", \"node\": \"A\", \"to\": \"B\"}]}");
+  g_autoptr (QuoScenario) slow = quo_scenario_with_value (quick, "/network/latency", "50ms", NULL);
+  g_autoptr (QuoRun) one = scenario_run (quick);
+  g_autoptr (QuoRun) other = scenario_run (slow);
+  QuoDifference difference;
+
+  g_assert_true (quo_trace_difference (quo_run_trace (one), quo_run_trace (other), &difference));
+  g_assert_cmpint (difference.time, ==, 120 * QUO_MILLISECOND);
+  g_assert_cmpint (difference.departure, ==, 100 * QUO_MILLISECOND);
+}
+
 int
 main (int    argc,
       char **argv)
@@ -123,6 +141,7 @@ main (int    argc,
   g_test_add_func ("/core/sim/difference/runs-part-where-the-added-action-comes",
                    test_action);
   g_test_add_func ("/core/sim/difference/names-count-and-not-their-numbers", test_names);
+  g_test_add_func ("/core/sim/difference/a-slower-message-differs-from-its-send", test_departure);
   g_test_add_func ("/core/sim/difference/twins-are-found-by-content", test_twins);
 
   return g_test_run ();

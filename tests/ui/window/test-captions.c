@@ -5,6 +5,7 @@
 #include "document/caption.h"
 #include "document/detour.h"
 #include "run/steps.h"
+#include "sim/difference.h"
 #include "window/window-private.h"
 
 #include "export.h"
@@ -268,8 +269,8 @@ check_investigate (Fixture *fixture)
 
   quo_run_page_investigate (page_of (fixture));
   quo_document_wait (fixture->document);
-  g_assert_cmpint (quo_run_first_difference (quo_document_run (fixture->document), shown), ==,
-                   QUO_TIME_NEVER);
+  g_assert_false (quo_trace_difference (quo_run_trace (quo_document_run (fixture->document)),
+                                        quo_run_trace (shown), &(QuoDifference){ 0 }));
   g_assert_cmpint (quo_document_time (fixture->document), ==, time);
   g_assert_true (quo_document_is_told (fixture->document));
   g_assert_false (quo_window_has_changes (fixture->window));

@@ -8,6 +8,7 @@
 #include "run/language.h"
 #include "run/traits.h"
 #include "scenario/focus.h"
+#include "sim/difference.h"
 
 #include <string.h>
 
@@ -299,7 +300,10 @@ add_step (QuoLessonBeats *self, guint step, QuoTime at, QuoTime since)
 
   if (is_other_run && !quo_scenario_lesson_step (self->lesson, step)->has_start)
     {
-      from = quo_run_first_difference (self->run, last->run) - 1;
+      QuoDifference difference = { .departure = QUO_TIME_NEVER };
+
+      quo_trace_difference (quo_run_trace (self->run), quo_run_trace (last->run), &difference);
+      from = difference.departure - 1;
       from = MAX (from, quo_lesson_beats_nth (self, 0)->staging.from);
     }
   if (from == told_end && !is_other_run)

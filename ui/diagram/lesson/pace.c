@@ -6,6 +6,7 @@
 #include "diagram/lesson/beats-private.h"
 #include "diagram/shared/subject.h"
 #include "run/index.h"
+#include "sim/difference.h"
 
 #include <math.h>
 
@@ -183,9 +184,10 @@ void
 quo_lesson_beat_play_change (QuoLessonBeat *self, QuoRun *before)
 {
   QuoBeatState *state = (QuoBeatState *) self;
-  QuoTime change = quo_run_first_difference (self->run, before) - 1;
+  QuoDifference difference = { .departure = QUO_TIME_NEVER };
 
-  state->start = CLAMP (change, self->staging.lesson_from, self->staging.to);
+  quo_trace_difference (quo_run_trace (self->run), quo_run_trace (before), &difference);
+  state->start = CLAMP (difference.departure - 1, self->staging.lesson_from, self->staging.to);
   g_clear_pointer (&state->pace, g_array_unref);
   if (quo_lesson_beat_duration (self) > 0)
     return;
