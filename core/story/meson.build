@@ -2,6 +2,9 @@
 story_lib = static_library (
   'quo-story',
   'beats.c',
+  'change-captions.c',
+  'change-ending.c',
+  'change.c',
   'contents.c',
   'divergence.c',
   'elections.c',

@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "answer/answer.h"
+#include "story/change.h"
+
+G_BEGIN_DECLS
+
+/* A finished run. */
+typedef struct
+{
+  QuoRun *run;
+  QuoTrace *trace;
+  const QuoAnswer *answer;
+} QuoComparedRun;
+
+/* change-ending.c */
+char *quo_text_without_times (const char *text);
+guint32 quo_change_find_result (const QuoComparedRun *now, const QuoComparedRun *before);
+guint32 quo_change_find_finding (const QuoComparedRun *now, const QuoComparedRun *before);
+void quo_change_word_ending (QuoRunChange *self,
+                             const QuoComparedRun *now,
+                             const QuoComparedRun *before);
+
+/* change-captions.c */
+void quo_change_choose_captions (QuoRunChange *self,
+                                 const QuoComparedRun *now,
+                                 const QuoComparedRun *before,
+                                 QuoRun *continued,
+                                 guint32 first,
+                                 const volatile gint *is_cancelled);
+
+G_END_DECLS

@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* What an edit has changed in a run: where the run first differs, why it goes on differently, and
+ * how its outcome compares with the previous one. */
+
+#include "run/run.h"
+
+G_BEGIN_DECLS
+
+#define QUO_CHANGE_CAPTIONS_MAX 3
+
+typedef struct
+{
+  guint32 event; /* the first of a step, or a loss */
+  QuoTime time;
+  char *text; /* its reason, translated */
+} QuoChangeCaption;
+
+typedef struct
+{
+  /* Translated sentences. If the outcome is the same, @now says so, and @before is NULL. */
+  char *now, *before;
+
+  QuoTime from, to; /* of the playback; the runs are the same before @from */
+  GArray *captions; /* of QuoChangeCaption, in order of time */
+  GArray *pace;     /* see pace.h; NULL if the run ends before it differs */
+} QuoRunChange;
+
+gboolean quo_run_is_comparable (QuoRun *run, QuoRun *previous);
+QuoRunChange *quo_run_change_new (QuoRun *run, QuoRun *previous, const volatile gint *is_cancelled);
+const QuoChangeCaption *quo_run_change_caption (const QuoRunChange *self, QuoTime time);
+void quo_run_change_free (QuoRunChange *self);
+
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoRunChange, quo_run_change_free)
+
+G_END_DECLS

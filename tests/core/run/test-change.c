@@ -1,0 +1,369 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* What Quorate says about an edit, against separate runs of both scenarios. */
+
+#include "answer/experiment/investigate.h"
+#include "answer/reason.h"
+#include "answer/wording/check-text.h"
+#include "base/each.h"
+#include "run/algorithm/brief.h"
+#include "run/index.h"
+#include "scenario/automatic-until.h"
+#include "scenario/starter.h"
+#include "sim/describe.h"
+#include "story/change.h"
+#include "story/pace.h"
+
+#include "common/generated.h"
+#include "common/sample.h"
+#include "common/scenario-fixture.h"
+
+#include <string.h>
+
+#define MS QUO_MILLISECOND
+
+#define N_EDIT_KINDS 6
+
+static guint n_checked;
+
+static QuoRun *
+run_apart (QuoScenario *scenario)
+{
+  g_autofree char *text = quo_scenario_to_json (scenario);
+
+  return scenario_run_text (text);
+}
+
+static gboolean
+is_sentence_of (const char *claim, const char *clause)
+{
+  return clause != NULL && g_str_has_prefix (claim, clause)
+         && strlen (claim) <= strlen (clause) + 1;
+}
+
+static gboolean
+answer_says (QuoRun *run, const char *claim)
+{
+  const QuoAnswer *answer = quo_run_investigate (run, QUO_DEPTH_RECOVERY, QUO_EFFORT_DEFAULT, NULL);
+
+  for (guint i = 0; i < QUO_N_ASPECTS; i++)
+    if (is_sentence_of (claim, answer->facts[i].text))
+      return TRUE;
+  quo_each (const QuoFinding, finding, answer->findings)
+    {
+      g_autofree char *statement = quo_finding_word (finding, run);
+
+      if (is_sentence_of (claim, statement))
+        return TRUE;
+    }
+  return is_sentence_of (claim, answer->sentence);
+}
+
+/* @outcome follows the name of the operation @call. It is compared with the event list. */
+static gboolean
+operation_ends_so (QuoTrace *trace, guint32 call, const char *outcome)
+{
+  guint32 end = quo_trace_peer (trace, call);
+  g_autoptr (GString) listed = g_string_new (NULL);
+  QuoEvent event;
+
+  if (end == QUO_NO_EVENT)
+    return g_str_equal (outcome, "had no reply by the end.");
+  quo_trace_read (trace, end, &event);
+  quo_describe_event (trace, &event, listed);
+  if (event.what != QUO_STATUS_OK)
+    return g_str_equal (outcome, event.what == QUO_STATUS_UNKNOWN ? "ended with an unknown result."
+                                                                  : "failed.");
+  if (event.values[1] == 0)
+    return g_str_equal (outcome,
+                        strstr (listed->str, "(empty)") ? "found no value." : "succeeded.");
+
+  g_autofree char *plain = g_strdup_printf ("returned %s", strstr (listed->str, ": ") + 2);
+  g_autofree char *quoted = g_strdup_printf ("returned “%s”", strstr (listed->str, ": ") + 2);
+
+  return is_sentence_of (outcome, plain) || is_sentence_of (outcome, quoted);
+}
+
+static gboolean
+operation_says (QuoRun *run, const char *claim)
+{
+  QuoTrace *trace = quo_run_trace (run);
+  QuoEvent event;
+
+  for (guint32 i = 0; i < quo_trace_length (trace); i++)
+    {
+      quo_trace_read (trace, i, &event);
+      if (event.kind != QUO_EVENT_INVOKE)
+        continue;
+
+      g_autoptr (GString) name
+        = g_string_new (quo_trace_label (trace, event.node, (char[32]){ 0 }));
+
+      quo_describe_event (trace, &event, g_string_append (name, "'s "));
+      g_string_append_c (name, ' ');
+      if (g_str_has_prefix (claim, name->str) && operation_ends_so (trace, i, claim + name->len))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+static gboolean
+replay_says (QuoRun *run, const char *claim)
+{
+  QuoTrace *trace = quo_run_trace (run);
+  const QuoDeclaration *declaration = quo_trace_declaration (trace);
+  int field = quo_declaration_find_use (declaration, QUO_USE_ROLE);
+  g_autoptr (QuoReplay) replay = quo_run_new_replay (run);
+
+  quo_replay_seek (replay, quo_trace_length (trace));
+  for (guint node = 0; field >= 0 && node < quo_trace_n_nodes (trace); node++)
+    {
+      const char *name = quo_trace_label (trace, node, (char[32]){ 0 });
+      gint64 role = quo_replay_scalar (replay, node, (guint) field);
+
+      if (!g_str_has_prefix (claim, name))
+        continue;
+
+      const char *rest = claim + strlen (name);
+
+      if (quo_replay_life (replay, node) == QUO_LIFE_DOWN
+            ? g_str_equal (rest, " is down at the end.")
+            : g_str_has_prefix (rest, " ends ")
+                && strstr (rest, quo_declared_name (declaration->roles[role].id)) != NULL)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+static void
+check_claim (QuoRun *run, const char *claim)
+{
+  g_test_message ("%s", claim);
+  g_assert_true (answer_says (run, claim) || operation_says (run, claim)
+                 || replay_says (run, claim));
+}
+
+static guint
+count_calls (QuoRun *run)
+{
+  guint n = 0;
+
+  quo_trace_index_marks (quo_run_index (run), QUO_EVENT_INVOKE, &n);
+  return n;
+}
+
+static void
+check_ending (const QuoRunChange *change, QuoRun *now, QuoRun *before)
+{
+  if (change->before == NULL)
+    {
+      g_assert_cmpstr (change->now, ==, "The outcome is the same.");
+      g_assert_cmpstr (quo_run_investigate (now, QUO_DEPTH_RECOVERY, 0, NULL)->sentence, ==,
+                       quo_run_investigate (before, QUO_DEPTH_RECOVERY, 0, NULL)->sentence);
+      return;
+    }
+  g_assert_cmpstr (change->now, !=, change->before);
+  check_claim (now, change->now);
+  if (g_str_equal (change->before, "The run did not have this operation."))
+    g_assert_cmpuint (count_calls (now), >, count_calls (before));
+  else
+    check_claim (before, change->before);
+}
+
+static void
+check_captions (const QuoRunChange *change, QuoRun *now)
+{
+  g_autoptr (QuoBriefReader) briefs = quo_brief_reader_new (now);
+  QuoTime last = change->from - 1;
+
+  g_assert_cmpuint (change->captions->len, <=, 3);
+  quo_each (const QuoChangeCaption, caption, change->captions)
+    {
+      g_autoptr (QuoEventReason) reason = quo_event_reason_new (now, caption->event, NULL);
+      QuoBrief brief = { NULL };
+
+      quo_brief_of_step (briefs, caption->event, NULL, &brief);
+      if (g_strcmp0 (caption->text, brief.text) != 0)
+        g_assert_cmpstr (caption->text, ==, reason->text);
+      g_assert_cmpint (caption->time, ==, quo_trace_time (quo_run_trace (now), caption->event));
+      g_assert_cmpint (caption->time, >, last);
+      last = caption->time;
+    }
+}
+
+/* Returns the event list before @time. An action's own text has its number. */
+static char *
+list_events (QuoScenario *scenario, QuoTime time, QuoTime until)
+{
+  g_autoptr (QuoScenario) longer = quo_scenario_with_computed_until (scenario, until);
+  g_autoptr (QuoRun) run = run_apart (longer);
+  QuoTrace *trace = quo_run_trace (run);
+  GString *list = g_string_new (NULL);
+
+  for (guint32 i = 0; i < quo_trace_length (trace) && quo_trace_time (trace, i) < time; i++)
+    {
+      g_string_append_printf (list, "\n%" G_GINT64_FORMAT " ", quo_trace_time (trace, i));
+      if (quo_trace_kind (trace, i) != QUO_EVENT_ACTION)
+        quo_describe_with_node (trace, i, list);
+    }
+  return g_string_free (list, FALSE);
+}
+
+static void
+check_edit (QuoRun *previous, QuoScenario *edited)
+{
+  QuoScenario *original = quo_run_scenario (previous);
+  g_autoptr (QuoRun) run = scenario_run (edited);
+
+  if (!quo_run_is_comparable (run, previous))
+    return;
+
+  g_autoptr (QuoRunChange) change = quo_run_change_new (run, previous, NULL);
+  QuoTime until = MAX (quo_run_end (run), quo_run_end (previous));
+  QuoTime start = change != NULL ? change->from : QUO_TIME_NEVER;
+  g_autofree char *new_events = list_events (edited, start, until);
+  g_autofree char *old_events = list_events (original, start, until);
+
+  g_assert_cmpstr (new_events, ==, old_events);
+  if (change == NULL)
+    return;
+
+  g_autoptr (QuoRun) now = run_apart (edited);
+  g_autoptr (QuoRun) before = run_apart (original);
+
+  check_ending (change, now, before);
+  check_captions (change, now);
+  if (change->pace != NULL)
+    g_assert_cmpfloat (quo_pace_duration (change->pace), <=, 1 + 8 + 3 * 3 + 1e-6);
+  n_checked++;
+}
+
+static QuoScenario *
+add_action (QuoScenario *scenario, const char *action)
+{
+  return quo_scenario_with_item (scenario, "/script", quo_scenario_n_actions (scenario), action,
+                                 NULL);
+}
+
+/* Returns NULL if the scenario cannot have this kind of edit. */
+static QuoScenario *
+make_edit (QuoRun *run, guint kind, GRand *dice)
+{
+  static const char *const faults[] = { "crash", "isolate" };
+  QuoScenario *scenario = quo_run_scenario (run);
+  guint n_actions = quo_scenario_n_actions (scenario), n_nodes = quo_scenario_n_nodes (scenario);
+  guint nth = g_rand_int (dice) % MAX (n_actions, 1);
+  QuoTime near = n_actions > 0 ? quo_scenario_action_time (scenario, nth) : 0;
+  g_autofree char *at = quo_time_format (near + g_rand_int_range (dice, 1, 60) * MS);
+  g_autofree char *node = quo_scenario_participant (scenario, g_rand_int (dice) % n_nodes);
+  g_autofree char *path = g_strdup_printf ("/script/%u/at", nth);
+  g_autofree char *action = g_strdup_printf ("{\"at\": \"%s\", \"do\": \"%s\", \"node\": \"%s\"}",
+                                             at, faults[kind % 2], node);
+
+  if (kind < 2)
+    return add_action (scenario, action);
+  if (kind == 2)
+    return quo_scenario_with_value (scenario, "/network/latency", "37ms", NULL);
+  if (n_actions == 0)
+    return NULL;
+  if (kind == 3)
+    return quo_scenario_without_action (scenario, nth);
+  if (kind == 4)
+    return quo_scenario_with_value (scenario, path, at, NULL);
+
+  g_autoptr (JsonObject) again = quo_scenario_action_json (scenario, nth);
+
+  json_object_set_string_member (again, "at", at);
+  return quo_scenario_with_action (scenario, again, NULL);
+}
+
+static void
+edits_are_told_truly (guint seed, const char *text)
+{
+  g_autoptr (QuoRun) run = scenario_run_text (text);
+  g_autoptr (GRand) dice = g_rand_new_with_seed (seed);
+
+  for (guint kind = 0; kind < N_EDIT_KINDS && quo_run_is_comparable (run, run); kind++)
+    {
+      g_autoptr (QuoScenario) edited = make_edit (run, kind, dice);
+
+      g_test_message ("edit %u", kind);
+      if (edited != NULL)
+        check_edit (run, edited);
+    }
+}
+
+static void
+enough_edits_were_checked (void)
+{
+  g_test_message ("%u edits", n_checked);
+  if (n_checked == 0 || g_getenv ("QUORATE_SEEDS") != NULL
+      || g_getenv ("QUORATE_MAX_SEEDS") != NULL)
+    g_test_skip ("The usual seeds did not run");
+  else
+    g_assert_cmpuint (n_checked, >=, sample_size (40, 200));
+}
+
+static QuoRunChange *
+compare_raft (const char *const *actions, QuoTime until_before, QuoTime until)
+{
+  g_autofree char *path = quo_starter_path ("start/raft");
+  g_autoptr (QuoScenario) after = quo_scenario_new_from_file (path, NULL);
+  g_autoptr (QuoScenario) before = NULL;
+
+  for (; *actions != NULL; actions++)
+    {
+      g_clear_pointer (&before, quo_scenario_unref);
+      before = quo_scenario_with_computed_until (after, until_before);
+      quo_scenario_unref (after);
+      after = add_action (before, *actions);
+    }
+
+  g_autoptr (QuoScenario) edited = quo_scenario_with_computed_until (after, until);
+  g_autoptr (QuoRun) run = scenario_run (edited);
+  g_autoptr (QuoRun) previous = scenario_run (before);
+
+  return quo_run_change_new (run, previous, NULL);
+}
+
+static void
+a_healed_leader_steps_down (void)
+{
+  const char *const actions[] = { "{\"at\": \"600ms\", \"do\": \"isolate\", \"node\": \"A\"}",
+                                  "{\"at\": \"1s\", \"do\": \"heal\"}", NULL };
+  g_autoptr (QuoRunChange) change = compare_raft (actions, 1000 * MS, 1300 * MS);
+  gboolean tells_step_down = FALSE;
+
+  g_assert_cmpint (change->from, ==, 1000 * MS);
+  g_assert_cmpstr (change->now, ==, "A ends as follower in term 2.");
+  g_assert_cmpstr (change->before, ==, "A ends as leader in term 1.");
+  quo_each (const QuoChangeCaption, caption, change->captions)
+    tells_step_down |= g_str_has_prefix (caption->text, "A steps down");
+  g_assert_true (tells_step_down);
+  g_assert_null (quo_run_change_caption (change, change->from));
+}
+
+/* Neither the end of the old run nor the name of the new key is the difference. */
+static void
+a_late_write_plays_from_its_call (void)
+{
+  const char *const actions[]
+    = { "{\"at\": \"1s\", \"do\": \"write\", \"client\": \"alice\", \"key\": \"a\", \"value\": 3}",
+        NULL };
+  g_autoptr (QuoRunChange) change = compare_raft (actions, 600 * MS, 1200 * MS);
+
+  g_assert_cmpint (change->from, ==, 1000 * MS);
+}
+
+int
+main (int argc, char **argv)
+{
+  g_test_init (&argc, &argv, NULL);
+  g_test_add_func ("/core/run/change/a-healed-leader-steps-down", a_healed_leader_steps_down);
+  g_test_add_func ("/core/run/change/a-late-write-plays-from-its-call",
+                   a_late_write_plays_from_its_call);
+  generated_add_cases ("/core/run/change/generated/edits-are-told-truly", 16, 70,
+                       edits_are_told_truly);
+  g_test_add_func ("/core/run/change/total/enough-edits-were-checked", enough_edits_were_checked);
+  return g_test_run ();
+}
