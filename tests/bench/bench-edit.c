@@ -1,15 +1,17 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Measures how long an edit of a starter with a workload blocks the main thread. */
+/* Measures how long an edit of a starter with a workload blocks the main thread, and how soon an edit
+ * of a starter without one has its captions and its ending. */
 
 #include "base/data-path.h"
-#include "document/document.h"
+#include "document/edit-review.h"
 #include "scenario/automatic-until.h"
 
 #include "bench.h"
 
-#define SECONDS_MAX 0.1
-#define N_EDITS     3
+#define SECONDS_MAX        0.1
+#define ENDING_SECONDS_MAX 0.5
+#define N_EDITS            3
 
 static const char *const workloads[] = {
   "{\"rate\": \"5/s\", \"operations\": 6}",
@@ -64,22 +66,69 @@ time_starter (const char *path)
   return longest;
 }
 
+static QuoReviewExtent
+show_only_ending (gpointer unused)
+{
+  return QUO_REVIEW_ENDING;
+}
+
+/* Returns the seconds from a crash of the first node, just after the first action, to Now and Before;
+ * or 0 without them. @blocked is raised to the CPU time that the main thread has used meanwhile. */
+static double
+time_ending (const char *path, double *blocked)
+{
+  g_autoptr (QuoScenario) starter = quo_scenario_new_from_starter (path, NULL);
+  g_autoptr (QuoDocument) document = quo_document_new ();
+  g_autoptr (QuoPlayer) player = quo_player_new (document);
+  g_autoptr (QuoEditReview) review = quo_edit_review_new (document, player, show_only_ending, NULL);
+  g_autoptr (JsonObject) crash = json_object_new ();
+  g_autofree char *node = quo_scenario_participant (starter, 0);
+  QuoTime first = quo_scenario_n_actions (starter) > 0 ? quo_scenario_action_time (starter, 0) : 0;
+
+  quo_document_set_scenario (document, starter, NULL);
+  quo_document_wait_for_verdicts (document);
+  quo_document_set_time (document, first + QUO_MILLISECOND);
+  json_object_set_string_member (crash, "do", "crash");
+  json_object_set_string_member (crash, "node", node);
+
+  double began = bench_now (), began_thread = bench_thread ();
+
+  if (!quo_document_act (document, crash, NULL))
+    return 0;
+  while (quo_document_is_running (document) || quo_edit_review_is_under_way (review))
+    g_main_context_iteration (NULL, TRUE);
+
+  double used = bench_thread () - began_thread;
+
+  *blocked = MAX (*blocked, used);
+  return quo_edit_review_ending (review) != NULL ? bench_now () - began : 0;
+}
+
 int
 main (void)
 {
-  g_autofree char *folder = quo_data_path ("starters");
-  g_autoptr (GDir) dir = g_dir_open (folder, 0, NULL);
-  double longest = 0;
+  static const char *const folders[] = { "starters", "start" };
+  double longest = 0, latest = 0;
 
-  for (const char *name = NULL; (name = g_dir_read_name (dir)) != NULL;)
+  for (guint i = 0; i < G_N_ELEMENTS (folders); i++)
     {
-      g_autofree char *path = g_build_filename (folder, name, NULL);
-      double seconds = g_str_has_suffix (name, QUO_SCENARIO_SUFFIX) ? time_starter (path) : 0;
+      g_autofree char *folder = quo_data_path (folders[i]);
+      g_autoptr (GDir) dir = g_dir_open (folder, 0, NULL);
 
-      if (seconds > 0)
-        bench_print (name, 1000 * seconds, "ms");
-      longest = MAX (longest, seconds);
+      for (const char *name = NULL; (name = g_dir_read_name (dir)) != NULL;)
+        {
+          if (!g_str_has_suffix (name, QUO_SCENARIO_SUFFIX))
+            continue;
+
+          g_autofree char *path = g_build_filename (folder, name, NULL);
+          double seconds = time_starter (path), ending = time_ending (path, &seconds);
+
+          bench_print (name, 1000 * seconds, "ms");
+          longest = MAX (longest, seconds);
+          latest = MAX (latest, ending);
+        }
     }
+  bench_print ("the latest Now and Before", 1000 * latest, "ms");
   bench_print ("the longest edit", 1000 * longest, "ms");
-  return longest <= 0 || longest > SECONDS_MAX;
+  return longest <= 0 || longest > SECONDS_MAX || latest <= 0 || latest > ENDING_SECONDS_MAX;
 }

@@ -263,6 +263,7 @@ quo_document_edit_text (QuoDocument *self,
   if (next == NULL)
     return FALSE;
   quo_draft_edit (QUO_DRAFT (self), next, name, TRUE);
+  self->effect.is_typed = TRUE;
   quo_draft_kind (QUO_DRAFT (self))->unref (next);
   return TRUE;
 }

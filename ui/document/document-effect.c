@@ -15,6 +15,7 @@ quo_edit_effect_clear (QuoEditEffect *self)
   g_clear_pointer (&self->before, quo_run_unref);
   g_clear_pointer (&self->edited, quo_scenario_unref);
   g_clear_pointer (&self->loss, g_free);
+  self->is_typed = FALSE;
 }
 
 /* To be called just before @edited becomes the document's scenario. An exercise has its own feedback,
@@ -47,8 +48,12 @@ quo_document_report_effect (QuoDocument *self)
   g_autoptr (QuoRun) before = g_steal_pointer (&self->effect.before);
   g_autoptr (QuoScenario) edited = g_steal_pointer (&self->effect.edited);
   g_autofree char *reason = g_steal_pointer (&self->effect.loss);
+  gboolean is_new_edit = edited != NULL && edited == quo_document_scenario (self);
 
-  if (edited == NULL || edited != quo_document_scenario (self) || self->preview.is_active)
+  if (self->preview.is_active)
+    return;
+  g_signal_emit_by_name (self, "run-replaced", is_new_edit && !self->effect.is_typed);
+  if (!is_new_edit)
     return;
   if (reason == NULL && before != NULL)
     reason = quo_run_explain_no_effect (self->run, before);

@@ -78,6 +78,7 @@ typedef struct
   QuoRun *before;       /* the run before an edit that is being simulated; or NULL */
   QuoScenario *edited;  /* by that edit */
   char *loss;           /* a sentence on the figures that it removed, or NULL */
+  gboolean is_typed;    /* it was made in the source text */
   gboolean is_reported; /* the signal "no-effect" has a current text */
 } QuoEditEffect;
 

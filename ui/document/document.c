@@ -535,6 +535,10 @@ quo_document_class_init (QuoDocumentClass *klass)
   /* With whether a player has begun to move the time, or has paused. */
   g_signal_new ("playback", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
                 G_TYPE_NONE, 1, G_TYPE_BOOLEAN);
+  /* A run is shown that is not a preview. With whether it follows from a direct edit, which undo,
+   * redo and the source text are not. */
+  g_signal_new ("run-replaced", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
+                G_TYPE_NONE, 1, G_TYPE_BOOLEAN);
   /* Says why the latest edit has no effect, or which figures it removed. The text is NULL once that
    * no longer applies. */
   g_signal_new ("no-effect", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,

@@ -15,6 +15,7 @@ document_sources = files (
   'document-verdicts.c',
   'document.c',
   'draft.c',
+  'edit-review.c',
   'experiment-task.c',
   'fit.c',
   'investigation.c',

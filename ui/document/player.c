@@ -4,6 +4,7 @@
 
 #include "document/document-private.h"
 #include "document/fit.h"
+#include "story/pace.h"
 #include "story/play-pace.h"
 
 #include <math.h>
@@ -23,6 +24,8 @@ struct _QuoPlayer
   double speed;
   double tempo;
   QuoPlayback *playback; /* NULL until a paced frame needs it */
+  GArray *passage;       /* a pace that replaces it, or NULL */
+  double passage_seconds;
   gint64 last_us; /* of the previous frame; 0: there was none */
   QuoPaceFunc pace;
   gpointer pace_data;
@@ -91,6 +94,7 @@ static void
 quo_player_dispose (GObject *object)
 {
   forget_playback (QUO_PLAYER (object));
+  g_clear_pointer (&QUO_PLAYER (object)->passage, g_array_unref);
   g_clear_object (&QUO_PLAYER (object)->document);
   G_OBJECT_CLASS (quo_player_parent_class)->dispose (object);
 }
@@ -295,6 +299,23 @@ quo_player_set_pace (QuoPlayer *self, QuoPaceFunc pace, gpointer user_data)
   self->pace_data = user_data;
 }
 
+/**
+ * quo_player_set_passage:
+ * @pace: (nullable): of a part of the run; see story/pace.h
+ *
+ * Playback follows @pace at the player's tempo, and passes violations. The caller unsets it once the
+ * time has left that part.
+ */
+void
+quo_player_set_passage (QuoPlayer *self, GArray *pace)
+{
+  g_return_if_fail (QUO_IS_PLAYER (self));
+
+  g_clear_pointer (&self->passage, g_array_unref);
+  self->passage = pace != NULL ? g_array_ref (pace) : NULL;
+  self->passage_seconds = 0;
+}
+
 /* Returns why playback has paused last until the time shown, or NULL. */
 const char *
 quo_player_sentence (QuoPlayer *self)
@@ -318,6 +339,18 @@ stop_at_violation (QuoPlayer *self, QuoTime before)
   return TRUE;
 }
 
+static QuoTime
+advance_passage (QuoPlayer *self, gint64 passed_us)
+{
+  QuoTime time = self->document->time;
+
+  if (quo_pace_time_at (self->passage, self->passage_seconds) != time)
+    self->passage_seconds = quo_pace_seconds_at (self->passage, time);
+  self->passage_seconds
+    += (double) MIN (passed_us, PACED_FRAME_MAX_US) / 1e6 * (self->tempo > 0 ? self->tempo : 1);
+  return MAX (quo_pace_time_at (self->passage, self->passage_seconds) - time, 0);
+}
+
 /* Returns the simulated time that a frame covers, ns. */
 static double
 measure_step (QuoPlayer *self, gint64 passed_us)
@@ -325,6 +358,8 @@ measure_step (QuoPlayer *self, gint64 passed_us)
   QuoDocument *document = self->document;
   QuoRun *run = document->run;
 
+  if (self->passage != NULL)
+    return (double) advance_passage (self, passed_us);
   if (self->tempo == 0)
     return (double) passed_us * 1000 * self->speed;
   if (run == NULL || quo_run_trace (run) == NULL)
@@ -374,10 +409,11 @@ quo_player_frame (QuoPlayer *self, gint64 frame_time_us)
   double whole_ns = floor (step_ns);
 
   QuoTime before = quo_document_time (self->document);
+  gboolean may_stop = self->passage == NULL;
 
   self->last_us = frame_time_us;
   self->rest_ns = step_ns - whole_ns;
   quo_document_play_on (self->document, (QuoTime) whole_ns);
-  if (stop_at_violation (self, before) || is_over (self))
+  if ((may_stop && stop_at_violation (self, before)) || is_over (self))
     set_playing (self, FALSE);
 }

@@ -7,6 +7,7 @@
 #include "diagram/shared/lane-map.h"
 #include "document/stepping.h"
 #include "widget/diagram-view-document.h"
+#include "widget/diagram-view-previous.h"
 #include "widget/diagram-view-steps.h"
 #include "widget/diagram-view-what-if.h"
 #include "widget/edit-controls.h"
@@ -66,6 +67,7 @@ quo_diagram_view_ensure_scene (QuoDiagramView *self)
   self->view.interaction.shows_future
     = self->document != NULL && quo_document_shows_future (self->document);
   quo_diagram_view_adopt_effects (self);
+  quo_diagram_view_adopt_previous_run (self);
   quo_scene_clear (self->scene);
   quo_scene_set_size (self->scene, self->view.viewport.width, self->view.viewport.height);
   if (self->diagram != NULL && self->view.viewport.width > 0 && self->view.viewport.height > 0)

@@ -22,6 +22,7 @@ widget_lib = static_library (
   'diagram-view-layout.c',
   'diagram-view-menu.c',
   'diagram-view-paint.c',
+  'diagram-view-previous.c',
   'diagram-view-speech.c',
   'diagram-view-steps.c',
   'diagram-view-stretch.c',

@@ -72,6 +72,7 @@ quo_window_on_present (GSimpleAction *action, GVariant *parameter, gpointer user
                           quo_pane_diagram_view (pane)));
   if (ring != NULL)
     quo_presentation_add_network (self->presentation, quo_pane_diagram_view (ring));
+  quo_presentation_add_review (self->presentation, quo_run_page_review (self->page));
   quo_presentation_set_theme (self->presentation, quo_appearance_theme (self->appearance));
   quo_stage_set_diagram (quo_presentation_stage (self->presentation), quo_pane_view (pane));
   g_signal_connect (self->presentation, "map", G_CALLBACK (inhibit_idle), self);

@@ -128,6 +128,8 @@ schedule_fault (QuoWindow *self, JsonObject *action)
 static void
 ask (QuoWindow *self, JsonObject *action)
 {
+  if (!json_object_has_member (action, "at") && !json_object_has_member (action, "message"))
+    quo_edit_review_give_way (quo_run_page_review (self->page));
   quo_player_pause (self->player);
   quo_lesson_player_set_automatic (quo_run_page_lesson (self->page), FALSE);
   if (!has_sidebar (self) || !json_object_has_member (action, "do"))
@@ -147,21 +149,6 @@ ask (QuoWindow *self, JsonObject *action)
     edit_selection (self);
 }
 
-/* If the new @action is a fault, playback resumes from it, so that its consequences are seen. */
-static void
-play_from (QuoWindow *self, JsonObject *action)
-{
-  const char *at = json_object_get_string_member_with_default (action, "at", NULL);
-  QuoTime time = 0;
-
-  if (!quo_run_page_may_play (self->page))
-    return;
-  if (!is_watched_fault (self, action) || at == NULL || !quo_time_parse (at, &time, NULL))
-    return;
-  quo_document_set_time (self->document, time);
-  quo_player_play (self->player);
-}
-
 /* An action on a lane has its own time, and becomes selected. Any other leaves its node or link
  * selected, so that the same key or button can end it. */
 void
@@ -176,9 +163,14 @@ quo_window_on_act (GSimpleAction *action, GVariant *parameter, gpointer user_dat
   gboolean has_time = json_object_has_member (what, "at");
 
   if (!has_time)
-    schedule_fault (self, what);
-  if (has_time && has_sidebar (self) ? add_and_select (self, what) : add_action (self, what))
-    play_from (self, what);
+    {
+      quo_edit_review_give_way (quo_run_page_review (self->page));
+      schedule_fault (self, what);
+    }
+  if (has_time && has_sidebar (self))
+    add_and_select (self, what);
+  else
+    add_action (self, what);
 }
 
 static gboolean
@@ -245,8 +237,7 @@ quo_window_on_act_on_message (GSimpleAction *action, GVariant *parameter, gpoint
 
   if (!g_str_equal (what, "delay"))
     {
-      if (add_action (self, made))
-        play_from (self, made);
+      add_action (self, made);
       return;
     }
   quo_document_select (self->document, quo_thing_id (QUO_THING_EVENT, send));

@@ -42,13 +42,17 @@ record_playback (QuoDocument *document, gboolean is_playing)
     played_from = quo_document_time (document);
 }
 
-/* Checks that playback has resumed from an action of the kind @id, and skips to the end. */
+/* Checks that the edit plays from an action of the kind @id, and skips to the end. With reduced
+ * motion, that needs Replay. */
 static inline void
 finish_fault (Fixture *fixture, const char *id)
 {
   QuoScenario *scenario = quo_document_scenario (fixture->document);
   gboolean has_resumed = FALSE;
 
+  hands_rest (fixture->window);
+  if (!quo_player_is_playing (quo_window_player (fixture->window)))
+    quo_edit_review_replay (quo_run_page_review (fixture->window->page));
   for (guint i = 0; i < quo_scenario_n_actions (scenario); i++)
     has_resumed |= g_str_equal (quo_scenario_action_id (scenario, i), id)
                    && quo_scenario_action_time (scenario, i) == played_from;

@@ -94,6 +94,7 @@ if gtk_x11_dep.found ()
     'edit-add',
     'edit-drag',
     'edit-graph',
+    'edit-review',
     'exercise',
     'faults',
     'four-diagrams',

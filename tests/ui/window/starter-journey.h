@@ -150,7 +150,7 @@ follow_journey (Fixture *fixture, const Journey *journey)
   perform_experiments (fixture, journey, KEYBOARD);
   undo_all (fixture);
   check_exports (fixture, journey);
-  click_to_play (fixture, "Show Me");
+  hands_click (hands_find (fixture->window, "Show Me"));
   check_outcome (fixture, &journey->experiments[0]);
   undo_all (fixture);
   do_action (fixture, "win.redo");

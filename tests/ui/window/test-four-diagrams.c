@@ -53,7 +53,8 @@ add_fault_at_end (Fixture *fixture, const char *card, const char *fault)
   open_card (fixture, card);
   pause_at_end (fixture);
   gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.act", "s", fault);
-  g_assert_true (quo_player_is_playing (quo_window_player (fixture->window)));
+  hands_rest (fixture->window);
+  quo_edit_review_replay (quo_run_page_review (fixture->window->page));
 
   QuoTime time = quo_document_time (fixture->document);
 
@@ -74,6 +75,7 @@ a_fault_without_consequences_starts_earlier (Fixture *fixture, gconstpointer dat
                    600 * QUO_MILLISECOND);
   wait_until (shows (fixture->window, "C replaced A"));
   watch (fixture);
+  quo_document_set_time (fixture->document, 800 * QUO_MILLISECOND);
   g_assert_nonnull (strstr (read_sentence (fixture), "C becomes leader"));
   quo_document_set_time (fixture->document, 650 * QUO_MILLISECOND);
   g_assert_cmpstr (read_sentence (fixture), ==, "");

@@ -115,7 +115,7 @@ algorithm_opens_on_a_rule_of_the_protocol (Fixture *fixture, gconstpointer data)
 {
   open_card (fixture, "Sequence diagram");
   pause_at_end (fixture);
-  click_to_play (fixture, "Show Me");
+  hands_click (hands_find (fixture->window, "Show Me"));
   pause_at_end (fixture);
   hands_click (hands_find (pane_of (fixture, 0), "Algorithm"));
 

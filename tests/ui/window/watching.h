@@ -37,9 +37,12 @@ assert_views (Fixture *fixture, const char *view, const char *companion)
     }
 }
 
+/* As the key End does, this also skips the playback of an edit that is still to come. */
 static inline void
 pause_at_end (Fixture *fixture)
 {
+  quo_document_wait (fixture->document);
+  quo_edit_review_interrupt (quo_run_page_review (fixture->window->page), TRUE);
   quo_player_pause (quo_window_player (fixture->window));
   quo_document_wait_for_verdicts (fixture->document);
   quo_document_set_time (fixture->document, quo_document_end (fixture->document));
@@ -78,8 +81,8 @@ static inline GtkLabel *
 sentence_label (Fixture *fixture)
 {
   GtkWidget *transport = GTK_WIDGET (quo_run_page_transport (fixture->window->page));
-  GtkWidget *lead = gtk_widget_get_first_child (gtk_widget_get_prev_sibling (transport));
-  GtkWidget *label = gtk_widget_get_next_sibling (lead);
+  GtkWidget *line = gtk_widget_get_last_child (gtk_widget_get_prev_sibling (transport));
+  GtkWidget *label = gtk_widget_get_next_sibling (gtk_widget_get_first_child (line));
 
   g_assert_true (gtk_widget_get_mapped (label));
   return GTK_LABEL (label);

@@ -216,6 +216,23 @@ draw_preview (Plot *plot)
 }
 
 static void
+draw_previous (Plot *plot, const QuoPen *pen)
+{
+  QuoSpread *self = plot->frame->self;
+  QuoPoint points[POINTS_MAX];
+
+  for (guint column = 0; column < self->n_columns; column++)
+    {
+      double n = quo_rounds_n_reached (self->previous,
+                                       quo_rounds_end (self->previous, column * self->step));
+
+      points[column]
+        = quo_glyph_point (column_x (plot, column), value_y (plot, MIN (n / self->n_nodes, 1)));
+    }
+  quo_scene_add_polyline (plot->frame->scene, pen, points, self->n_columns);
+}
+
+static void
 draw_measured (Plot *plot, const QuoPen *reached_pen, const QuoPen *spreading_pen)
 {
   QuoSpreadFrame *frame = plot->frame;
@@ -266,6 +283,10 @@ quo_spread_draw_curve (QuoSpreadFrame *frame, QuoBox card)
   QuoPen theory = { .style = QUO_STYLE_CURVE_THEORY,
                     .title = _ ("Mean-field prediction from the scenario's options, ignoring "
                                 "faults and latency") };
+  QuoPen previous = { .style = QUO_STYLE_TEXT_MUTED,
+                      .dash = QUO_DASH_DASHED,
+                      .width = 1.5F,
+                      .title = _ ("Nodes reached before the edit") };
   QuoPoint points[POINTS_MAX];
 
   /* A single curve needs no legend. */
@@ -285,12 +306,16 @@ quo_spread_draw_curve (QuoSpreadFrame *frame, QuoBox card)
 
   if (partitions != NULL && !frame->view->content.hides_future)
     add_key (&plot, QUO_SPREAD_CUT_PEN, partitions);
+  if (self->previous != NULL)
+    add_key (&plot, &previous, _ ("before the edit"));
   if (!draw_axis (&plot, plot.key.y + 20))
     return;
 
   draw_grid (&plot);
   if (previews (&plot))
     draw_preview (&plot);
+  if (self->previous != NULL)
+    draw_previous (&plot, &previous);
   for (guint column = 0; self->theory != NULL && column < self->n_columns; column++)
     points[column] = quo_glyph_point (column_x (&plot, column),
                                       value_y (&plot, self->theory[(gsize) column * self->step]

@@ -63,6 +63,9 @@ typedef struct
   guint theory_rounds;   /* its last round */
   const char *no_theory; /* the reason */
 
+  QuoRun *previous_run; /* before the latest edit, or NULL */
+  QuoRounds *previous;  /* of the same update in that run, or NULL */
+
   GArray *places; /* of QuoSpreadPlace, for the first contacts */
   guint rows_max; /* that the tree has room for */
   guint n_rows;

@@ -14,6 +14,7 @@
 #include "diagram/shared/playhead.h"
 #include "diagram/shared/selection.h"
 #include "diagram/spread/mean-field.h"
+#include "diagram/spread/previous.h"
 #include "scenario/program.h"
 #include "sim/lookup.h"
 
@@ -93,6 +94,30 @@ scan_deliveries (QuoSpread *self)
     }
 }
 
+/* Returns the rounds of the chosen update in the previous run, or NULL if that run lacks it. */
+static QuoRounds *
+find_previous_rounds (const QuoSpread *self)
+{
+  if (self->previous_run == NULL || self->rounds->contacts->len == 0)
+    return NULL;
+
+  g_autoptr (QuoRounds) rounds = quo_rounds_new (self->previous_run);
+  const QuoUpdates *updates = self->rounds->updates;
+  g_autofree char *name = quo_updates_describe (updates, updates->all->pdata[self->rounds->chosen]);
+
+  quo_each_pointer (const QuoUpdate, update, rounds->updates->all)
+    {
+      g_autofree char *other = quo_updates_describe (rounds->updates, update);
+
+      if (g_strcmp0 (name, other) != 0)
+        continue;
+      quo_rounds_choose (rounds, quo_trace_time (rounds->trace, update->event),
+                         quo_thing_id (QUO_THING_EVENT, update->event));
+      return g_steal_pointer (&rounds);
+    }
+  return NULL;
+}
+
 static void
 spread_extended (gpointer data)
 {
@@ -116,12 +141,34 @@ spread_extended (gpointer data)
               < n_messages)
     self->n_columns++;
 
+  g_clear_pointer (&self->previous, quo_rounds_free);
+  self->previous = find_previous_rounds (self);
+  if (self->previous != NULL)
+    self->n_columns
+      = MAX (self->n_columns,
+             MIN (quo_spread_column (self, self->previous->last), QUO_SPREAD_COLUMNS_MAX) + 1);
+
   g_clear_pointer (&self->theory, g_free);
   self->theory_rounds = (self->n_columns + TAIL_MAX) * self->step;
   self->no_theory
     = quo_theory_obstacle (self->rounds, sim != NULL ? quo_sim_get_config (sim) : NULL);
   if (self->no_theory == NULL)
     self->theory = quo_theory_predict (&self->rounds->epidemic, self->n_nodes, self->theory_rounds);
+}
+
+/* The curve of @run, which may be NULL, is drawn beside that of the diagram's own run. */
+void
+quo_spread_set_previous_run (QuoDiagram *diagram, QuoRun *run)
+{
+  QuoSpread *self = quo_diagram_get_state (diagram, &quo_spread_diagram);
+
+  if (run == self->previous_run)
+    return;
+
+  g_autoptr (QuoRun) old = self->previous_run;
+
+  self->previous_run = run != NULL ? quo_run_ref (run) : NULL;
+  spread_extended (self);
 }
 
 static gpointer
@@ -212,6 +259,8 @@ spread_destroy (gpointer data)
   g_free (self->graph);
   quo_census_free (self->roles);
   quo_rounds_free (self->rounds);
+  g_clear_pointer (&self->previous, quo_rounds_free);
+  g_clear_pointer (&self->previous_run, quo_run_unref);
   quo_writers_free (self->writers);
   g_free (self);
 }

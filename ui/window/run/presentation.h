@@ -3,6 +3,7 @@
 
 /* Shows a lesson, or one view and the story's sentence, full screen, for a projector. */
 
+#include "document/edit-review.h"
 #include "document/player.h"
 #include "widget/stage.h"
 #include "window/learn/learn-page.h"
@@ -15,6 +16,7 @@ G_DECLARE_FINAL_TYPE (QuoPresentation, quo_presentation, QUO, PRESENTATION, GtkW
 
 GtkWidget *quo_presentation_new (QuoLessonPlayer *lesson, QuoDiagramView *view);
 void quo_presentation_add_network (QuoPresentation *self, QuoDiagramView *view);
+void quo_presentation_add_review (QuoPresentation *self, QuoEditReview *review);
 void quo_presentation_set_theme (QuoPresentation *self, QuoThemeKind theme);
 QuoScene *quo_presentation_draw (QuoPresentation *self);
 QuoStage      *quo_presentation_stage (QuoPresentation *self);

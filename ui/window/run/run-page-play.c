@@ -122,7 +122,7 @@ quo_run_page_play_starter (QuoRunPage *self, const QuoStarter *starter)
   play_paced (self);
 }
 
-/* Returns whether playback may start by itself. With reduced motion, the user starts it first. */
+/* Returns whether playback may start by itself. It may not with reduced motion. */
 gboolean
 quo_run_page_may_play (QuoRunPage *self)
 {
@@ -130,7 +130,7 @@ quo_run_page_may_play (QuoRunPage *self)
 
   g_object_get (gtk_widget_get_settings (GTK_WIDGET (self)), "gtk-enable-animations",
                 &has_animations, NULL);
-  return has_animations || self->has_played;
+  return has_animations;
 }
 
 /* Plays a scenario that was just opened, on a fitted timeline, unless it is a lesson. */

@@ -72,6 +72,8 @@ struct _QuoRunPage
   QuoPane *active; /* the one that was used last */
   QuoDocument *document;
   QuoPlayer *player;
+  QuoEditReview *review;
+  guint speech_source; /* of its ending */
   QuoSettings *settings;
   QuoThemeKind theme;
   QuoLayout layout;
@@ -91,7 +93,6 @@ struct _QuoRunPage
   guint selection_idle;
   guint opening_timeout; /* between a click and the opening of the sidebar */
   gboolean is_placing;
-  gboolean has_played; /* the open file */
   gboolean awaits_playback; /* of a file that was just opened, until it has a run */
   gboolean lacks_trace; /* a history alone: there is nothing to play or to change */
 };
@@ -111,6 +112,9 @@ void quo_run_page_init_focus (QuoRunPage *self);
 void quo_run_page_focus_on_step (QuoRunPage *self);
 void quo_run_page_init_layouts (QuoRunPage *self);
 void quo_run_page_init_lesson (QuoRunPage *self);
+void quo_run_page_init_review (QuoRunPage *self);
+void quo_run_page_clear_review (QuoRunPage *self);
+gboolean quo_run_page_may_play (QuoRunPage *self);
 void quo_run_page_init_speed (QuoRunPage *self);
 void quo_run_page_init_tabs (QuoRunPage *self);
 void quo_run_page_open_tabs (QuoRunPage *self, const char *main_view);

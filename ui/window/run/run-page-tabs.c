@@ -268,6 +268,7 @@ quo_run_page_set_algorithm (QuoRunPage *self, gboolean is_shown)
   quo_player_pause (self->player);
   if (is_shown)
     {
+      quo_edit_review_dismiss (self->review);
       state->left_time = quo_document_time (self->document);
       state->left_selection = quo_document_selection (self->document);
     }
@@ -354,6 +355,7 @@ on_what_if_toggled (QuoRunPage *self, GtkToggleButton *toggle)
   if (self->tabbed.shows_what_if)
     {
       self->tabbed.view_before_what_if = self->tabbed.main_view;
+      quo_edit_review_dismiss (self->review);
       quo_player_pause (self->player);
       quo_document_show_future (self->document);
     }

@@ -99,7 +99,6 @@ on_tick (GtkWidget *widget, GdkFrameClock *clock, gpointer user_data)
 static void
 on_playing (QuoRunPage *self)
 {
-  self->has_played |= quo_player_is_playing (self->player);
   if (self->next_tick != 0 || quo_player_is_playing (self->player) == (self->tick != 0))
     return;
   if (self->tick != 0)
@@ -155,7 +154,7 @@ on_file (QuoRunPage *self)
       self->is_narrating = quo_scenario_n_own_steps (scenario) > 0;
       self->lacks_trace = FALSE;
       quo_sentence_bar_reset (self->sentence, NULL);
-      self->awaits_playback = self->has_played = FALSE;
+      self->awaits_playback = FALSE;
       quo_find_bar_close (self->find_bar);
       quo_run_page_hide_text (self);
       quo_run_page_reset_sidebar (self);
@@ -192,6 +191,7 @@ quo_run_page_dispose (GObject *object)
     g_signal_handlers_disconnect_by_data (self->player, self);
   if (self->lesson != NULL)
     g_signal_handlers_disconnect_by_data (self->lesson, self);
+  quo_run_page_clear_review (self);
   if (self->learn_page != NULL)
     gtk_widget_unparent (GTK_WIDGET (g_steal_pointer (&self->learn_page)));
   g_clear_handle_id (&self->next_tick, g_source_remove);
@@ -313,7 +313,8 @@ quo_run_page_set_document (QuoRunPage *self,
   quo_run_page_init_sidebar (self);
   quo_story_strip_set_document (self->story, document);
   quo_timeline_bar_set_document (self->transport, document, player);
-  self->sentence = quo_sentence_bar_new (document, player);
+  quo_run_page_init_review (self);
+  self->sentence = quo_sentence_bar_new (document, player, self->review);
   gtk_widget_insert_before (GTK_WIDGET (self->sentence), self->bars, GTK_WIDGET (self->transport));
   g_signal_connect_swapped (self->sentence, "wanted", G_CALLBACK (quo_run_page_show_bars), self);
   self->find_bar = QUO_FIND_BAR (quo_find_bar_new (document));

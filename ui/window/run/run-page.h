@@ -3,7 +3,7 @@
 
 /* An open document: its verdict, and the lesson or the canvas and sidebar of Investigate. */
 
-#include "document/player.h"
+#include "document/edit-review.h"
 #include "scenario/starter.h"
 #include "widget/pane.h"
 #include "window/common/layout.h"
@@ -69,7 +69,7 @@ QuoLearnPage *quo_run_page_shown_lesson (QuoRunPage *self);
 void quo_run_page_adopt_lesson_view (QuoRunPage *self);
 gboolean quo_run_page_has_shown_solution (QuoRunPage *self);
 void quo_run_page_play_starter (QuoRunPage *self, const QuoStarter *starter);
-gboolean quo_run_page_may_play (QuoRunPage *self);
+QuoEditReview *quo_run_page_review (QuoRunPage *self);
 void quo_run_page_play_file (QuoRunPage *self);
 gboolean quo_run_page_has_tabs (QuoRunPage *self);
 QuoPane *quo_run_page_main_pane (QuoRunPage *self);

@@ -4,6 +4,7 @@
 
 #include "widget/names.h"
 #include "widget/parts.h"
+#include "window/run/ending-lines.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -16,16 +17,20 @@ struct _QuoSentenceBar
 {
   GtkBox parent_instance;
 
+  QuoEndingLines *ending;
+  GtkWidget *line; /* has the next three */
   GtkWidget *lead;
   GtkWidget *label;
   GtkWidget *button;
 
   QuoDocument *document;
-  QuoPlayer *player;
+  QuoPlayer *player; /* NULL: only edits are explained */
+  QuoEditReview *review;
   const QuoStarter *starter; /* or NULL */
   QuoScenario *unedited;     /* of @starter */
   gboolean is_wanted;
   int fitted_width; /* of the label when its font was chosen, px */
+  int held_width;   /* of the bar when it last kept its height, px */
   guint fit_source;
 };
 
@@ -38,7 +43,24 @@ is_suggesting (QuoSentenceBar *self)
   gboolean is_at_end = quo_document_run (document) != NULL && !quo_document_is_running (document)
                        && quo_document_time (document) >= quo_document_end (document);
 
-  return self->starter != NULL && is_at_end && quo_document_scenario (document) == self->unedited;
+  return self->starter != NULL && is_at_end && quo_document_scenario (document) == self->unedited
+         && !quo_edit_review_is_under_way (self->review);
+}
+
+/* Returns the first colon that is not part of a quotation, or NULL. */
+static const char *
+find_colon (const char *text)
+{
+  gboolean is_quoted = FALSE;
+
+  for (; *text != '\0'; text++)
+    {
+      if (g_str_has_prefix (text, "“") || g_str_has_prefix (text, "”"))
+        is_quoted = g_str_has_prefix (text, "“");
+      else if (!is_quoted && g_str_has_prefix (text, ": "))
+        return text;
+    }
+  return NULL;
 }
 
 /* A sentence has the form "decision: reason", and its decision is bold. */
@@ -46,7 +68,7 @@ static PangoAttrList *
 style_sentence (const char *text, double scale)
 {
   PangoAttrList *attributes = pango_attr_list_new ();
-  const char *colon = strstr (text, ": ");
+  const char *colon = find_colon (text);
 
   pango_attr_list_insert (attributes, pango_attr_scale_new (scale));
   if (colon != NULL)
@@ -99,26 +121,72 @@ quo_sentence_bar_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
   GTK_WIDGET_CLASS (quo_sentence_bar_parent_class)->snapshot (widget, snapshot);
 }
 
+/* A bar that shrank with each edit would move the diagram under the pointer. */
 static void
-update (QuoSentenceBar *self)
+hold_height (QuoSentenceBar *self)
 {
-  gboolean suggests = is_suggesting (self);
-  const char *text
-    = suggests ? _ (self->starter->suggestion.text) : quo_player_sentence (self->player);
+  GtkWidget *widget = GTK_WIDGET (self);
+  int width = gtk_widget_get_width (widget);
 
-  /* GTK 4.8 leaks a widget that is hidden while it has the focus. */
-  if (!suggests && gtk_widget_is_focus (self->button))
-    gtk_widget_child_focus (gtk_widget_get_next_sibling (GTK_WIDGET (self)), GTK_DIR_TAB_FORWARD);
-  if (suggests != gtk_widget_get_visible (self->button))
-    g_signal_emit_by_name (self, "suggestion-changed");
-  gtk_widget_set_visible (self->lead, suggests);
-  gtk_widget_set_visible (self->button, suggests);
+  if (gtk_widget_get_mapped (GTK_WIDGET (self->ending)) && width > 0)
+    {
+      gtk_widget_set_size_request (widget, -1, gtk_widget_get_allocated_height (widget));
+      self->held_width = width;
+    }
+  else if (width > self->held_width)
+    gtk_widget_set_size_request (widget, -1, -1);
+}
+
+/* GTK 4.8 leaks a widget that is hidden while it has the focus. */
+static void
+release_focus (QuoSentenceBar *self, gpointer part)
+{
+  GtkRoot *root = gtk_widget_get_root (GTK_WIDGET (self));
+  GtkWidget *focus = root != NULL ? gtk_root_get_focus (root) : NULL;
+  GtkWidget *next = gtk_widget_get_next_sibling (GTK_WIDGET (self));
+
+  if (focus == NULL || !gtk_widget_is_ancestor (focus, part))
+    return;
+  if (next == NULL || !gtk_widget_child_focus (next, GTK_DIR_TAB_FORWARD))
+    gtk_root_set_focus (root, NULL);
+}
+
+static void
+set_sentence (QuoSentenceBar *self, const char *text)
+{
   if (g_str_equal (gtk_label_get_text (GTK_LABEL (self->label)), text != NULL ? text : ""))
     return;
   gtk_label_set_text (GTK_LABEL (self->label), text != NULL ? text : "");
   gtk_widget_set_tooltip_text (self->label, text);
   fit (self);
-  if (text == NULL || self->is_wanted)
+}
+
+static void
+update (QuoSentenceBar *self)
+{
+  gboolean suggests = is_suggesting (self);
+  gboolean has_ending = quo_edit_review_ending (self->review) != NULL;
+  g_autofree char *caption = quo_edit_review_caption (self->review);
+  const char *text = caption;
+
+  if (suggests)
+    text = _ (self->starter->suggestion.text);
+  else if (caption == NULL && !has_ending && self->player != NULL)
+    text = quo_player_sentence (self->player);
+
+  hold_height (self);
+  if (!has_ending)
+    release_focus (self, self->ending);
+  if (!suggests)
+    release_focus (self, self->line);
+  if (suggests != gtk_widget_get_visible (self->button))
+    g_signal_emit_by_name (self, "suggestion-changed");
+  quo_ending_lines_update (self->ending);
+  gtk_widget_set_visible (self->line, suggests || !has_ending);
+  gtk_widget_set_visible (self->lead, suggests);
+  gtk_widget_set_visible (self->button, suggests);
+  set_sentence (self, text);
+  if ((text == NULL && !has_ending) || self->is_wanted)
     return;
   self->is_wanted = TRUE;
   g_signal_emit_by_name (self, "wanted");
@@ -133,9 +201,8 @@ on_show_me (QuoSentenceBar *self)
     = quo_starter_apply_suggestion (self->starter, quo_document_scenario (self->document));
 
   g_return_if_fail (edited != NULL);
+  quo_edit_review_invite (self->review, quo_document_run (self->document));
   quo_document_edit (self->document, edited, _ ("Suggested Edit"), TRUE);
-  quo_document_set_time (self->document, self->starter->suggestion.from);
-  quo_player_play (self->player);
 }
 
 static void
@@ -144,7 +211,11 @@ quo_sentence_bar_dispose (GObject *object)
   QuoSentenceBar *self = QUO_SENTENCE_BAR (object);
 
   if (self->document != NULL)
-    g_signal_handlers_disconnect_by_data (self->document, self);
+    {
+      g_signal_handlers_disconnect_by_data (self->document, self);
+      g_signal_handlers_disconnect_by_data (self->review, self);
+    }
+  g_clear_object (&self->review);
   g_clear_handle_id (&self->fit_source, g_source_remove);
   g_clear_pointer (&self->unedited, quo_scenario_unref);
   g_clear_object (&self->document);
@@ -167,29 +238,36 @@ quo_sentence_bar_class_init (QuoSentenceBarClass *klass)
 static void
 quo_sentence_bar_init (QuoSentenceBar *self)
 {
-  GtkWidget *box = GTK_WIDGET (self);
+  GtkWidget *box = quo_box_add (GTK_WIDGET (self), gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 6));
 
-  gtk_box_set_spacing (GTK_BOX (self), 6);
+  gtk_orientable_set_orientation (GTK_ORIENTABLE (self), GTK_ORIENTATION_VERTICAL);
+  gtk_widget_set_vexpand (GTK_WIDGET (self), FALSE);
+  gtk_widget_set_vexpand (box, TRUE);
+  self->line = box;
   self->lead = quo_box_add (box, quo_label_new (_ ("Try this:"), "sentence-lead"));
-  self->label = quo_box_add (box, quo_paragraph_new ("", NULL));
-  quo_label_wrap (self->label, 2);
-  gtk_widget_set_hexpand (self->label, TRUE);
+  self->label = quo_box_add (box, quo_sentence_label_new (NULL));
   self->button = quo_box_add (box, quo_button_new (_ ("Show Me"), "suggested-action"));
   gtk_widget_set_valign (self->button, GTK_ALIGN_CENTER);
   gtk_widget_set_focus_on_click (self->button, FALSE);
   g_signal_connect_swapped (self->button, "clicked", G_CALLBACK (on_show_me), self);
 }
 
-/* @player is that of @document, and was made first. */
+/* @player and @review are those of @document. Without a player, the bar only explains edits. */
 QuoSentenceBar *
-quo_sentence_bar_new (QuoDocument *document, QuoPlayer *player)
+quo_sentence_bar_new (QuoDocument *document, QuoPlayer *player, QuoEditReview *review)
 {
   static const char *const signals[]
     = { "notify::time", "notify::run", "notify::scenario", "notify::is-running" };
   QuoSentenceBar *self = g_object_new (QUO_TYPE_SENTENCE_BAR, "visible", FALSE, NULL);
 
   self->document = g_object_ref (document);
-  self->player = g_object_ref (player);
+  g_set_object (&self->player, player);
+  self->review = g_object_ref (review);
+  self->ending = quo_ending_lines_new (review);
+  gtk_widget_set_vexpand (GTK_WIDGET (self->ending), TRUE);
+  gtk_widget_set_valign (GTK_WIDGET (self->ending), GTK_ALIGN_CENTER);
+  gtk_box_prepend (GTK_BOX (self), GTK_WIDGET (self->ending));
+  g_signal_connect_swapped (review, "changed", G_CALLBACK (update), self);
   for (guint i = 0; i < G_N_ELEMENTS (signals); i++)
     g_signal_connect_swapped (document, signals[i], G_CALLBACK (update), self);
   update (self);
@@ -208,6 +286,7 @@ quo_sentence_bar_reset (QuoSentenceBar *self, const QuoStarter *starter)
     self->unedited = quo_scenario_ref (quo_document_scenario (self->document));
   self->is_wanted = FALSE;
   update (self);
+  gtk_widget_set_size_request (GTK_WIDGET (self), -1, -1);
 }
 
 /* Returns the suggestion that is shown, or NULL. */

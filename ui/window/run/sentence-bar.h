@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The line above the playback controls. It says why playback has paused last. At the end of an
- * unedited starter, it suggests an edit instead. */
+/* The lines above the playback controls. They say why playback has paused last, or what an edit has
+ * changed. At the end of an unedited starter, they suggest an edit. */
 
-#include "document/player.h"
+#include "document/edit-review.h"
 #include "scenario/starter.h"
 
 #include <gtk/gtk.h>
@@ -16,7 +16,8 @@ G_DECLARE_FINAL_TYPE (QuoSentenceBar, quo_sentence_bar, QUO, SENTENCE_BAR, GtkBo
 
 /* Signals: "wanted", when it first has a sentence for the open file; and "suggestion-changed". */
 
-QuoSentenceBar *quo_sentence_bar_new (QuoDocument *document, QuoPlayer *player);
+QuoSentenceBar *
+quo_sentence_bar_new (QuoDocument *document, QuoPlayer *player, QuoEditReview *review);
 const QuoSuggestion *quo_sentence_bar_suggestion (QuoSentenceBar *self);
 void quo_sentence_bar_reset (QuoSentenceBar *self, const QuoStarter *starter);
 gboolean quo_sentence_bar_is_wanted (QuoSentenceBar *self);

@@ -3,6 +3,7 @@
 #include "window/selection/selection-panel.h"
 
 #include "document/addition.h"
+#include "document/edit-review.h"
 #include "document/fit.h"
 #include "document/pending.h"
 #include "document/preview.h"
@@ -175,8 +176,9 @@ fill_buttons (QuoSelectionPanel *self)
       /* A fault that is added there may start earlier. */
       gboolean is_at_end
         = quo_document_time (self->document) >= quo_document_timeline_end (self->document);
+      gboolean is_elsewhere = is_at_end || quo_document_is_playhead_borrowed (self->document);
 
-      gtk_label_set_text (GTK_LABEL (self->moment), is_at_end ? _ ("Add an action") : moment);
+      gtk_label_set_text (GTK_LABEL (self->moment), is_elsewhere ? _ ("Add an action") : moment);
     }
   quo_menu_buttons_fill (self->buttons, actions, G_MAXUINT);
   fill_appearance (self);
@@ -493,6 +495,7 @@ quo_selection_panel_new (QuoDocument *document)
   for (guint i = 0; i < G_N_ELEMENTS (changes); i++)
     g_signal_connect_swapped (document, changes[i], G_CALLBACK (queue_refresh), self);
   g_signal_connect_swapped (document, "notify::time", G_CALLBACK (queue_buttons), self);
+  g_signal_connect_swapped (document, "playback", G_CALLBACK (queue_buttons), self);
   g_signal_connect_swapped (document, "notify::second-selection", G_CALLBACK (unfold_if_needed),
                             self);
   g_signal_connect_after (self, "map", G_CALLBACK (on_map), NULL);

@@ -1,0 +1,248 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* What the window shows after an edit: playback from the first difference, and Now and Before. */
+
+#include "window/run/presentation.h"
+
+#include "experiment-steps.h"
+
+static gboolean
+is_playing (Fixture *fixture)
+{
+  return quo_player_is_playing (quo_window_player (fixture->window));
+}
+
+static void
+count_playback (guint *n, gboolean has_begun)
+{
+  *n += has_begun != FALSE;
+}
+
+static void
+open_at_end (Fixture *fixture, const char *card)
+{
+  open_card (fixture, card);
+  pause_at_end (fixture);
+  g_signal_connect (fixture->document, "playback", G_CALLBACK (record_playback), NULL);
+  played_from = -1;
+}
+
+/* Plays to the end, and returns the sentences, each followed by a line break. */
+static char *
+read_playback (Fixture *fixture, GtkLabel *label)
+{
+  GString *sentences = g_string_new (NULL);
+
+  for (gint64 now_us = FRAME_US; is_playing (fixture); now_us += FRAME_US)
+    {
+      g_autofree char *line = g_strconcat (gtk_label_get_text (label), "\n", NULL);
+
+      g_assert_cmpint (now_us, <, (gint64) 20 * G_USEC_PER_SEC);
+      if (!g_str_has_suffix (sentences->str, line))
+        g_string_append (sentences, line);
+      quo_player_frame (quo_window_player (fixture->window), now_us);
+    }
+  hands_rest (fixture->window);
+  g_test_message ("%s", sentences->str);
+  return g_string_free (sentences, FALSE);
+}
+
+static void
+a_heal_plays_the_step_down (Fixture *fixture, gconstpointer data)
+{
+  open_at_end (fixture, "Raft state transitions");
+  act_on_node (fixture, KEYBOARD, "A", "Isolate", "i");
+  wait_until (is_playing (fixture));
+  hands_press (fixture->window, "End");
+  g_assert_false (is_playing (fixture));
+  g_assert_true (shows (fixture->window, "A has been leader since"));
+
+  QuoTime end = quo_document_end (fixture->document);
+
+  hands_press (fixture->window, "h");
+  wait_until (is_playing (fixture));
+  g_assert_cmpint (played_from, ==, end);
+  g_assert_false (shows (fixture->window, "Before:"));
+
+  g_autofree char *told = read_playback (fixture, sentence_label (fixture));
+
+  g_assert_nonnull (strstr (told, "A steps down"));
+  g_assert_null (strstr (told, "becomes leader"));
+  g_assert_true (shows (fixture->window, "A ends as follower in term 2."));
+  g_assert_true (shows (fixture->window, "A ends as leader in term 1."));
+  g_assert_cmpstr (g_object_get_data (G_OBJECT (main_view (fixture)), "quo-said"), ==,
+                   "Now: A ends as follower in term 2. Before: A ends as leader in term 1.");
+
+  played_from = -1;
+  click_to_play (fixture, "Replay");
+  g_assert_cmpint (played_from, ==, end);
+}
+
+static void
+any_input_interrupts_and_has_its_effect (Fixture *fixture, gconstpointer data)
+{
+  GtkWidget *transport = GTK_WIDGET (quo_run_page_transport (fixture->window->page));
+
+  open_at_end (fixture, "Raft state transitions");
+  act_on_node (fixture, KEYBOARD, "A", "Crash", "c");
+  wait_until (is_playing (fixture));
+  hands_press (fixture->window, "F12");
+  g_assert_false (is_playing (fixture));
+  g_assert_true (shows (fixture->window, "Add an action"));
+  hands_press (fixture->window, "space");
+  hands_press (fixture->window, "space");
+  g_assert_false (is_playing (fixture));
+  g_assert_true (shows (fixture->window, "Add at "));
+  hands_press (fixture->window, "space");
+  g_assert_true (is_playing (fixture));
+  hands_click (find_button (transport, "Pause"));
+  g_assert_false (is_playing (fixture));
+  hands_press (fixture->window, "space");
+  hands_click (hands_find (pane_of (fixture, 0), "Sequence"));
+  g_assert_false (is_playing (fixture));
+  assert_views (fixture, "sequence", NULL);
+  g_assert_cmpint (quo_document_time (fixture->document), <, quo_document_end (fixture->document));
+}
+
+/* Returns the script. */
+static char *
+build_ten_steps (Fixture *fixture)
+{
+  static const char *const steps[][2]
+    = { { "A", "c" }, { "A", "c" }, { "C", "i" }, { "C", "h" }, { "B", "c" },
+        { "B", "c" }, { "A", "i" }, { "A", "h" }, { "B", "i" }, { "B", "h" } };
+
+  for (guint i = 0; i < G_N_ELEMENTS (steps); i++)
+    act_on_node (fixture, KEYBOARD, steps[i][0], NULL, steps[i][1]);
+  g_assert_cmpuint (quo_scenario_n_actions (quo_document_scenario (fixture->document)), ==, 12);
+  return quo_scenario_value_json (quo_document_scenario (fixture->document), "/script");
+}
+
+static void
+playback_does_not_change_what_an_author_builds (Fixture *fixture, gconstpointer data)
+{
+  guint n_played = 0;
+
+  open_at_end (fixture, "Raft state transitions");
+  g_signal_connect_swapped (fixture->document, "playback", G_CALLBACK (count_playback), &n_played);
+
+  g_autofree char *interrupted = build_ten_steps (fixture);
+
+  g_assert_cmpuint (n_played, ==, 2);
+  g_assert_true (shows (fixture->window, "Now:"));
+
+  /* After Replay, edits play again. */
+  click_to_play (fixture, "Replay");
+  hands_press (fixture->window, "End");
+  act_on_node (fixture, KEYBOARD, "A", NULL, "c");
+  wait_until (n_played == 4);
+
+  quo_settings_set_string (quo_settings_get_default (), "motion", "reduced");
+  while (quo_document_undo_name (fixture->document) != NULL)
+    do_action (fixture, "win.undo");
+  pause_at_end (fixture);
+
+  g_autofree char *undisturbed = build_ten_steps (fixture);
+
+  g_assert_cmpuint (n_played, ==, 4);
+  g_assert_cmpstr (interrupted, ==, undisturbed);
+  g_signal_handlers_disconnect_by_data (fixture->document, &n_played);
+}
+
+static void
+set_value (Fixture *fixture, const char *path, const char *value)
+{
+  g_autoptr (QuoScenario) edited
+    = quo_scenario_with_value (quo_document_scenario (fixture->document), path, value, NULL);
+
+  quo_document_edit (fixture->document, edited, "Set a value", TRUE);
+  quo_document_wait (fixture->document);
+}
+
+static gboolean
+draws_previous_curve (Fixture *fixture)
+{
+  QuoDiagramView *view = quo_pane_diagram_view (QUO_PANE (pane_of (fixture, 1)));
+  g_autofree char *text = quo_scene_to_text (quo_diagram_view_scene (view));
+
+  return strstr (text, "before the edit") != NULL;
+}
+
+static void
+a_quick_series_is_one_edit (Fixture *fixture, gconstpointer data)
+{
+  open_at_end (fixture, "Gossip spread");
+  g_assert_false (draws_previous_curve (fixture));
+  set_value (fixture, "/options/fanout", "3");
+  set_value (fixture, "/options/fanout", "2");
+  wait_until (is_playing (fixture));
+  pause_at_end (fixture);
+  g_assert_true (shows (fixture->window, "by 420 ms (round 4)."));
+  g_assert_true (shows (fixture->window, "by 620 ms (round 6)."));
+  g_assert_true (draws_previous_curve (fixture));
+}
+
+static void
+assert_only_ending (Fixture *fixture)
+{
+  hands_rest (fixture->window);
+  g_assert_true (shows (fixture->window, "Before:"));
+  g_assert_cmpint (played_from, ==, -1);
+}
+
+static void
+some_edits_are_not_played (Fixture *fixture, gconstpointer data)
+{
+  open_at_end (fixture, "Gossip spread");
+  set_value (fixture, "/seed", "5");
+  assert_only_ending (fixture);
+  do_action (fixture, "win.undo");
+  assert_only_ending (fixture);
+
+  g_autofree char *json = quo_scenario_to_json (quo_document_scenario (fixture->document));
+  g_autoptr (GString) text = g_string_new (json);
+
+  g_assert_cmpuint (g_string_replace (text, "\"100ms\"", "\"50ms\"", 1), ==, 1);
+  g_assert_true (quo_document_edit_text (fixture->document, text->str, 0, "Type", NULL));
+  assert_only_ending (fixture);
+
+  set_value (fixture, "/title", "Mine");
+  hands_rest (fixture->window);
+  g_assert_false (shows (fixture->window, "Before:"));
+
+  hands_click (hands_find (pane_of (fixture, 0), "Algorithm"));
+  set_value (fixture, "/options/fanout", "2");
+  hands_rest (fixture->window);
+  g_assert_false (shows (fixture->window, "Before:"));
+  g_assert_cmpint (played_from, ==, -1);
+}
+
+static void
+present_has_the_captions_and_the_ending (Fixture *fixture, gconstpointer data)
+{
+  open_at_end (fixture, "Quorums");
+  do_action (fixture, "win.present");
+  set_value (fixture, "/options/read-quorum", "1");
+  wait_until (is_playing (fixture));
+  g_assert_true (shows (fixture->window->presentation, "Set a value"));
+  pause_at_end (fixture);
+  g_assert_true (shows (fixture->window->presentation, "bob's read x returned 0."));
+  g_assert_true (shows (fixture->window->presentation, "bob's read x returned 1."));
+  do_action (fixture, "win.present");
+}
+
+int
+main (int argc, char **argv)
+{
+  static const Claim claims[] = {
+    { "a-heal-plays-the-step-down", a_heal_plays_the_step_down, AS_USER },
+    { "any-input-interrupts-and-has-its-effect", any_input_interrupts_and_has_its_effect, AS_USER },
+    { "playback-does-not-change-what-an-author-builds",
+      playback_does_not_change_what_an_author_builds, AS_USER },
+    { "a-quick-series-is-one-edit", a_quick_series_is_one_edit, AS_USER },
+    { "some-edits-are-not-played", some_edits_are_not_played, AS_USER },
+    { "present-has-the-captions-and-the-ending", present_has_the_captions_and_the_ending, AS_USER },
+  };
+
+  return run_journeys (argc, argv, "/ui/window/edit-review/", claims, G_N_ELEMENTS (claims));
+}

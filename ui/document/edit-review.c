@@ -1,0 +1,492 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "document/edit-review.h"
+
+#include "base/gettext.h"
+#include "document/fit.h"
+#include "document/job.h"
+#include "document/pending.h"
+#include "document/preview.h"
+
+/* Edits that follow each other sooner are one series, which is compared with the run before it. */
+#define REST_MS 600
+
+/* After so many in a row, the user evidently prefers editing to watching. */
+#define INTERRUPTIONS_MAX 2
+
+#define REVIEW_KEY "quo-edit-review"
+
+#define NO_TIME ((QuoTime) -1)
+
+struct _QuoEditReview
+{
+  GObject parent_instance;
+
+  QuoDocument *document;
+  QuoPlayer *player;
+  QuoReviewPolicy policy;
+  gpointer policy_data;
+
+  QuoRun *current;  /* the latest run that is not a preview, or NULL */
+  QuoRun *previous; /* what it is compared with, or NULL */
+  char *name;       /* of the edit */
+  QuoJob *job;
+  QuoRunChange *change; /* NULL while @job runs, and without a difference */
+
+  gboolean is_in_series;
+  guint rest_source;
+  gboolean is_due;       /* playback begins once the series has ended and @change is there */
+  gboolean is_following; /* playback has begun and not ended; it may be paused */
+  gboolean is_interrupting;
+  guint n_interrupted;
+  /* From where playback has borrowed the playhead; QUO_TIME_NEVER for the end. It is NO_TIME once
+   * the user has paused or chosen a time. */
+  QuoTime borrowed_from;
+  QuoTime edit_time; /* where the playhead was left by the edit */
+};
+
+G_DEFINE_FINAL_TYPE (QuoEditReview, quo_edit_review, G_TYPE_OBJECT)
+
+typedef struct
+{
+  QuoRun *run, *previous;
+} ComparedRuns;
+
+static void
+compared_runs_free (gpointer data)
+{
+  ComparedRuns *runs = data;
+
+  quo_run_release (runs->run);
+  quo_run_release (runs->previous);
+  g_free (runs);
+}
+
+static gpointer
+compare_runs (QuoJob *job, gpointer input, GError **error)
+{
+  const ComparedRuns *runs = input;
+
+  return quo_run_change_new (runs->run, runs->previous, quo_job_cancel_flag (job));
+}
+
+static void
+emit_changed (QuoEditReview *self)
+{
+  g_signal_emit_by_name (self, "changed");
+}
+
+/* Whether the next edit is being made or simulated. */
+static gboolean
+is_outdated (QuoEditReview *self)
+{
+  return quo_document_is_running (self->document) || quo_document_is_previewing (self->document);
+}
+
+static QuoTime
+find_end (QuoEditReview *self)
+{
+  QuoTime end = quo_document_timeline_end (self->document);
+  gboolean can_grow
+    = quo_run_status (self->current) == QUO_SIM_MORE && end == quo_document_end (self->document);
+
+  return can_grow ? self->change->to : MIN (self->change->to, end);
+}
+
+static void
+stop_following (QuoEditReview *self)
+{
+  self->is_following = FALSE;
+  self->borrowed_from = NO_TIME;
+  quo_player_set_passage (self->player, NULL);
+}
+
+static void
+begin_playback (QuoEditReview *self)
+{
+  QuoTime time = quo_document_time (self->document);
+  QuoTime left = quo_player_is_playing (self->player)                 ? NO_TIME
+                 : time >= quo_document_timeline_end (self->document) ? QUO_TIME_NEVER
+                                                                      : time;
+
+  stop_following (self);
+  quo_player_pause (self->player);
+  quo_document_set_time (self->document, self->change->from);
+  quo_player_set_passage (self->player, self->change->pace);
+  self->is_following = TRUE;
+  self->borrowed_from = left;
+  quo_player_play (self->player);
+}
+
+/* To be called when the change is known, and when the series ends. */
+static void
+proceed (QuoEditReview *self)
+{
+  if (self->job == NULL && !quo_edit_review_can_replay (self))
+    self->is_due = FALSE;
+  if (self->job != NULL || self->is_in_series)
+    {
+      emit_changed (self);
+      return;
+    }
+
+  gboolean plays = self->is_due && self->policy (self->policy_data) == QUO_REVIEW_PLAYBACK;
+
+  self->is_due = FALSE;
+  if (plays)
+    begin_playback (self);
+  emit_changed (self);
+  if (quo_edit_review_ending (self) != NULL)
+    g_signal_emit_by_name (self, "concluded");
+}
+
+static void
+on_compared (gpointer result, const GError *error, gpointer user_data)
+{
+  QuoEditReview *self = user_data;
+
+  g_clear_pointer (&self->job, quo_job_stop);
+  self->change = result;
+  proceed (self);
+}
+
+/* A drag that has begun in time continues the series, however long it takes. */
+static gboolean
+on_rested (gpointer user_data)
+{
+  QuoEditReview *self = user_data;
+
+  self->rest_source = 0;
+  self->is_in_series = is_outdated (self);
+  proceed (self);
+  return G_SOURCE_REMOVE;
+}
+
+static void
+await_rest (QuoEditReview *self)
+{
+  g_clear_handle_id (&self->rest_source, g_source_remove);
+  self->is_in_series = TRUE;
+  self->rest_source = quo_pending_add_timeout (REST_MS, on_rested, self);
+}
+
+static void
+forget_change (QuoEditReview *self)
+{
+  if (self->is_following)
+    quo_player_pause (self->player);
+  stop_following (self);
+  g_clear_handle_id (&self->rest_source, g_source_remove);
+  g_clear_pointer (&self->job, quo_job_stop);
+  g_clear_pointer (&self->change, quo_run_change_free);
+  g_clear_pointer (&self->name, g_free);
+  self->is_in_series = self->is_due = FALSE;
+}
+
+/* With another seed or other participants, everything differs from the start. */
+static gboolean
+has_same_cast (QuoRun *run, QuoRun *previous)
+{
+  QuoScenario *one = quo_run_scenario (run), *other = quo_run_scenario (previous);
+
+  return quo_scenario_seed (one) == quo_scenario_seed (other)
+         && quo_scenario_n_nodes (one) == quo_scenario_n_nodes (other)
+         && quo_scenario_n_clients (one) == quo_scenario_n_clients (other);
+}
+
+static void
+start_comparing (QuoEditReview *self, gboolean is_direct, QuoReviewExtent extent)
+{
+  ComparedRuns runs = { quo_run_hold (self->current), quo_run_hold (self->previous) };
+
+  self->name = g_strdup (is_direct ? quo_document_undo_name (self->document)
+                                   : _ ("The run differs from here on."));
+  self->edit_time = quo_document_time (self->document);
+  self->is_due = is_direct && extent == QUO_REVIEW_PLAYBACK
+                 && self->n_interrupted < INTERRUPTIONS_MAX
+                 && has_same_cast (self->current, self->previous);
+  self->job = quo_job_start (compare_runs, g_memdup2 (&runs, sizeof runs), compared_runs_free,
+                             (GDestroyNotify) quo_run_change_free, on_compared, self);
+  await_rest (self);
+}
+
+static void
+on_run_replaced (QuoEditReview *self, gboolean is_direct)
+{
+  QuoRun *run = quo_document_run (self->document);
+
+  if (run == self->current)
+    return;
+
+  g_autoptr (QuoRun) last = g_steal_pointer (&self->current);
+  g_autoptr (QuoRun) before_series = g_steal_pointer (&self->previous);
+  QuoRun *previous = self->is_in_series && is_direct ? before_series : last;
+  QuoReviewExtent extent = self->policy (self->policy_data);
+
+  self->current = quo_run_ref (run);
+  quo_edit_review_give_way (self);
+  forget_change (self);
+  if (previous != NULL && extent != QUO_REVIEW_NOTHING && quo_run_is_comparable (run, previous))
+    {
+      self->previous = quo_run_ref (previous);
+      start_comparing (self, is_direct, extent);
+    }
+  emit_changed (self);
+}
+
+static void
+on_run (QuoEditReview *self)
+{
+  if (quo_document_run (self->document) != NULL)
+    return;
+  self->n_interrupted = 0;
+  quo_edit_review_dismiss (self);
+}
+
+/* A drag or a simulation may also end without an edit. */
+static void
+on_editing (QuoEditReview *self)
+{
+  if (self->is_in_series && self->rest_source == 0 && !is_outdated (self))
+    await_rest (self);
+  emit_changed (self);
+}
+
+static void
+on_time (QuoEditReview *self)
+{
+  if (!self->is_following || quo_document_run (self->document) != self->current)
+    return;
+
+  QuoTime time = quo_document_time (self->document);
+  gboolean has_ended = time >= find_end (self);
+
+  if (!quo_player_is_playing (self->player))
+    self->borrowed_from = NO_TIME;
+  if (time >= self->change->from && !has_ended)
+    return;
+  stop_following (self);
+  self->n_interrupted = 0;
+  if (has_ended)
+    quo_player_pause (self->player);
+  emit_changed (self);
+  if (has_ended)
+    g_signal_emit_by_name (self, "concluded");
+}
+
+static void
+on_playback (QuoEditReview *self, gboolean is_playing)
+{
+  if (is_playing)
+    self->is_due = FALSE;
+  else if (!self->is_interrupting)
+    self->borrowed_from = NO_TIME;
+  emit_changed (self);
+}
+
+static void
+quo_edit_review_dispose (GObject *object)
+{
+  QuoEditReview *self = QUO_EDIT_REVIEW (object);
+
+  if (self->document != NULL)
+    {
+      g_signal_handlers_disconnect_by_data (self->document, self);
+      g_object_set_data (G_OBJECT (self->document), REVIEW_KEY, NULL);
+      self->is_following = FALSE;
+      forget_change (self);
+    }
+  g_clear_pointer (&self->current, quo_run_unref);
+  g_clear_pointer (&self->previous, quo_run_unref);
+  g_clear_object (&self->document);
+  g_clear_object (&self->player);
+  G_OBJECT_CLASS (quo_edit_review_parent_class)->dispose (object);
+}
+
+static void
+quo_edit_review_class_init (QuoEditReviewClass *klass)
+{
+  G_OBJECT_CLASS (klass)->dispose = quo_edit_review_dispose;
+  g_signal_new ("changed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
+                G_TYPE_NONE, 0);
+  g_signal_new ("concluded", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
+                G_TYPE_NONE, 0);
+}
+
+static void
+quo_edit_review_init (QuoEditReview *self)
+{
+  self->borrowed_from = NO_TIME;
+}
+
+/* @player is that of @document. @user_data must last until the review is disposed of. */
+QuoEditReview *
+quo_edit_review_new (QuoDocument *document,
+                     QuoPlayer *player,
+                     QuoReviewPolicy policy,
+                     gpointer user_data)
+{
+  QuoEditReview *self = g_object_new (QUO_TYPE_EDIT_REVIEW, NULL);
+
+  self->document = g_object_ref (document);
+  self->player = g_object_ref (player);
+  self->policy = policy;
+  self->policy_data = user_data;
+  g_object_set_data (G_OBJECT (document), REVIEW_KEY, self);
+  g_signal_connect_swapped (document, "run-replaced", G_CALLBACK (on_run_replaced), self);
+  g_signal_connect_swapped (document, "notify::run", G_CALLBACK (on_run), self);
+  g_signal_connect_swapped (document, "notify::is-running", G_CALLBACK (on_editing), self);
+  g_signal_connect_swapped (document, "preview", G_CALLBACK (on_editing), self);
+  g_signal_connect_swapped (document, "notify::time", G_CALLBACK (on_time), self);
+  g_signal_connect_swapped (document, "playback", G_CALLBACK (on_playback), self);
+  quo_edit_review_dismiss (self);
+  return self;
+}
+
+/* Shows nothing more of the latest edit, even if that is still being simulated. */
+void
+quo_edit_review_dismiss (QuoEditReview *self)
+{
+  g_return_if_fail (QUO_IS_EDIT_REVIEW (self));
+
+  QuoRun *run = quo_document_original_run (self->document);
+
+  forget_change (self);
+  g_clear_pointer (&self->previous, quo_run_unref);
+  g_clear_pointer (&self->current, quo_run_unref);
+  if (run != NULL && !quo_document_is_running (self->document))
+    self->current = quo_run_ref (run);
+  emit_changed (self);
+}
+
+/* Returns whether the ending of an edit is still to come. */
+gboolean
+quo_edit_review_is_under_way (QuoEditReview *self)
+{
+  return self->job != NULL || self->is_due || self->is_following;
+}
+
+/* Returns the sentence for the time shown, which at first is the name of the edit. Returns NULL
+ * unless playback is due or has begun. */
+char *
+quo_edit_review_caption (QuoEditReview *self)
+{
+  if (is_outdated (self) || (!self->is_due && !self->is_following))
+    return NULL;
+
+  const QuoChangeCaption *caption
+    = self->is_following ? quo_run_change_caption (self->change, quo_document_time (self->document))
+                         : NULL;
+
+  if (caption == NULL)
+    return g_strdup (self->name);
+
+  /* The reason for a loss names its time itself. */
+  if (quo_trace_kind (quo_run_trace (self->current), caption->event) == QUO_EVENT_LOSE)
+    return g_strdup (caption->text);
+
+  g_autofree char *moment = quo_time_format_short (caption->time, 4);
+
+  return g_strconcat (moment, " · ", caption->text, NULL);
+}
+
+/* Returns the change while its ending is to be shown: at the end of the run, or where the edit has
+ * left the playhead. Otherwise returns NULL. */
+const QuoRunChange *
+quo_edit_review_ending (QuoEditReview *self)
+{
+  if (self->change == NULL || is_outdated (self) || quo_edit_review_is_under_way (self)
+      || quo_player_is_playing (self->player))
+    return NULL;
+
+  QuoTime time = quo_document_time (self->document);
+
+  return time >= find_end (self) || time == self->edit_time ? self->change : NULL;
+}
+
+/* Returns the run before an edit that has made a difference, or NULL. */
+QuoRun *
+quo_edit_review_previous_run (QuoEditReview *self)
+{
+  return self->change != NULL ? self->previous : NULL;
+}
+
+gboolean
+quo_edit_review_can_replay (QuoEditReview *self)
+{
+  return self->change != NULL && self->change->pace != NULL && !is_outdated (self)
+         && self->change->from < find_end (self);
+}
+
+/* Plays the change, even with reduced motion. Later edits are played again too. */
+void
+quo_edit_review_replay (QuoEditReview *self)
+{
+  g_return_if_fail (quo_edit_review_can_replay (self));
+
+  g_clear_handle_id (&self->rest_source, g_source_remove);
+  self->is_in_series = self->is_due = FALSE;
+  self->n_interrupted = 0;
+  begin_playback (self);
+  emit_changed (self);
+}
+
+/* To be called just before an edit that the user has asked to see. It will be compared with
+ * @previous, and played although earlier playbacks were interrupted. */
+void
+quo_edit_review_invite (QuoEditReview *self, QuoRun *previous)
+{
+  g_return_if_fail (QUO_IS_EDIT_REVIEW (self) && previous != NULL);
+
+  quo_run_ref (previous);
+  forget_change (self);
+  g_clear_pointer (&self->previous, quo_run_unref);
+  self->previous = previous;
+  self->is_in_series = TRUE;
+  self->n_interrupted = 0;
+}
+
+/* To be called for each input of the user, before that has its effect. Playback that is due does not
+ * begin. @pauses is FALSE for an input that controls playback itself. */
+void
+quo_edit_review_interrupt (QuoEditReview *self, gboolean pauses)
+{
+  g_return_if_fail (QUO_IS_EDIT_REVIEW (self));
+
+  if (self->is_due)
+    {
+      self->is_due = FALSE;
+      emit_changed (self);
+    }
+  if (!self->is_following || !pauses)
+    return;
+  self->is_interrupting = TRUE;
+  quo_player_pause (self->player);
+  self->is_interrupting = FALSE;
+}
+
+/* To be called before an edit reads the time shown. If the edit interrupts playback, the playhead
+ * returns to where the user had left it. A script thus does not depend on how fast it is built. */
+void
+quo_edit_review_give_way (QuoEditReview *self)
+{
+  g_return_if_fail (QUO_IS_EDIT_REVIEW (self));
+
+  QuoTime time = self->borrowed_from;
+
+  if (time == NO_TIME)
+    return;
+  stop_following (self);
+  self->n_interrupted++;
+  quo_player_pause (self->player);
+  quo_document_set_time (self->document, MIN (time, quo_document_timeline_end (self->document)));
+}
+
+/* Returns whether an edit would give the playhead back, and so not be made at the time shown. */
+gboolean
+quo_document_is_playhead_borrowed (QuoDocument *document)
+{
+  QuoEditReview *self = g_object_get_data (G_OBJECT (document), REVIEW_KEY);
+
+  return self != NULL && self->borrowed_from != NO_TIME;
+}

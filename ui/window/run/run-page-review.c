@@ -1,0 +1,157 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Decides how much the page shows of what an edit has changed, and lets any input interrupt it. */
+
+#include "window/run/run-page-private.h"
+
+#include "document/pending.h"
+#include "widget/diagram-view-previous.h"
+#include "widget/names.h"
+
+#include <glib/gi18n-lib.h>
+
+/* The edit and its verdict are announced first. */
+#define SPEECH_DELAY_MS 900
+
+static gboolean
+is_in_popover (QuoRunPage *self)
+{
+  GtkWidget *focus = gtk_root_get_focus (gtk_widget_get_root (GTK_WIDGET (self)));
+
+  return focus != NULL && gtk_widget_get_mapped (focus)
+         && GTK_IS_POPOVER (gtk_widget_get_native (focus));
+}
+
+/* Lessons, exercises, playgrounds, comparisons, Algorithm and What If control the time
+ * themselves. The answer compares a remedy with the run in its own way, and needs its room. */
+static QuoReviewExtent
+choose_extent (gpointer data)
+{
+  QuoRunPage *self = data;
+  QuoScenario *scenario = quo_document_scenario (self->document);
+
+  if (scenario == NULL || quo_scenario_task (scenario) != NULL || !quo_run_page_has_tabs (self)
+      || self->tabbed.shows_algorithm || self->tabbed.shows_what_if || self->is_explaining)
+    return QUO_REVIEW_NOTHING;
+
+  gboolean is_watching
+    = quo_run_page_may_play (self) && !quo_run_page_shows_text (self) && !is_in_popover (self);
+
+  return is_watching ? QUO_REVIEW_PLAYBACK : QUO_REVIEW_ENDING;
+}
+
+/* These inputs toggle playback, so a pause before them would make them resume it. */
+static gboolean
+controls_playback (QuoRunPage *self, GdkEvent *event)
+{
+  GtkWidget *root = GTK_WIDGET (gtk_widget_get_root (GTK_WIDGET (self)));
+  GtkWidget *target = gtk_root_get_focus (GTK_ROOT (root));
+  double x = 0, y = 0, left = 0, top = 0;
+
+  if (gdk_event_get_event_type (event) == GDK_KEY_PRESS)
+    {
+      guint key = gdk_key_event_get_keyval (event);
+      gboolean is_presenting = !gtk_widget_get_mapped (GTK_WIDGET (self));
+
+      if (is_presenting ? gdk_keyval_to_lower (key) == GDK_KEY_p : key == GDK_KEY_space)
+        return !GTK_IS_EDITABLE (target);
+      if (key != GDK_KEY_Return)
+        return FALSE;
+    }
+  else if (gdk_event_get_position (event, &x, &y))
+    {
+      gtk_native_get_surface_transform (GTK_NATIVE (root), &left, &top);
+      target = gtk_widget_pick (root, x - left, y - top, GTK_PICK_DEFAULT);
+    }
+  return target != NULL && gtk_widget_is_ancestor (target, GTK_WIDGET (self->transport));
+}
+
+static gboolean
+on_event (QuoRunPage *self, GdkEvent *event)
+{
+  GdkEventType type = gdk_event_get_event_type (event);
+  gboolean is_input = type == GDK_BUTTON_PRESS || type == GDK_TOUCH_BEGIN || type == GDK_SCROLL
+                      || type == GDK_TOUCHPAD_PINCH
+                      || (type == GDK_KEY_PRESS && !gdk_key_event_is_modifier (event));
+
+  if (is_input && self->review != NULL && quo_edit_review_is_under_way (self->review))
+    quo_edit_review_interrupt (self->review, !controls_playback (self, event));
+  return GDK_EVENT_PROPAGATE;
+}
+
+static void
+show_previous_run (QuoRunPage *self)
+{
+  QuoRun *previous = self->is_comparing ? NULL : quo_edit_review_previous_run (self->review);
+
+  for (guint i = 0; i < 2; i++)
+    quo_diagram_view_set_previous_run (quo_pane_diagram_view (quo_run_page_pane (self, i)),
+                                       previous);
+}
+
+static gboolean
+say_ending (gpointer data)
+{
+  QuoRunPage *self = data;
+  const QuoRunChange *change = quo_edit_review_ending (self->review);
+
+  self->speech_source = 0;
+  if (change == NULL)
+    return G_SOURCE_REMOVE;
+
+  g_autofree char *text
+    = change->before != NULL
+        /* Translators: two sentences on the outcome of a run, after and before an edit. */
+        ? g_strdup_printf (_ ("Now: %s Before: %s"), change->now, change->before)
+        : g_strdup (change->now);
+
+  quo_say (GTK_WIDGET (self), text);
+  return G_SOURCE_REMOVE;
+}
+
+static void
+on_concluded (QuoRunPage *self)
+{
+  g_clear_handle_id (&self->speech_source, g_source_remove);
+  self->speech_source = quo_pending_add_timeout (SPEECH_DELAY_MS, say_ending, self);
+}
+
+static void
+on_mode_changed (QuoRunPage *self)
+{
+  if (self->review != NULL)
+    quo_edit_review_dismiss (self->review);
+}
+
+/* To be called once the page has its document and its player. */
+void
+quo_run_page_init_review (QuoRunPage *self)
+{
+  GtkEventController *input = gtk_event_controller_legacy_new ();
+
+  self->review = quo_edit_review_new (self->document, self->player, choose_extent, self);
+  g_signal_connect_swapped (self->review, "changed", G_CALLBACK (show_previous_run), self);
+  g_signal_connect_swapped (self->review, "concluded", G_CALLBACK (on_concluded), self);
+  g_signal_connect (self, "layout-changed", G_CALLBACK (on_mode_changed), NULL);
+  g_signal_connect_swapped (self->runs, "comparing", G_CALLBACK (on_mode_changed), self);
+  gtk_event_controller_set_propagation_phase (input, GTK_PHASE_CAPTURE);
+  g_signal_connect_object (input, "event", G_CALLBACK (on_event), self, G_CONNECT_SWAPPED);
+  gtk_widget_add_controller (GTK_WIDGET (gtk_widget_get_root (GTK_WIDGET (self))), input);
+}
+
+/* Other widgets may still refer to the review, which must not ask the page any more. */
+void
+quo_run_page_clear_review (QuoRunPage *self)
+{
+  g_clear_handle_id (&self->speech_source, g_source_remove);
+  if (self->review != NULL)
+    g_object_run_dispose (G_OBJECT (self->review));
+  g_clear_object (&self->review);
+}
+
+QuoEditReview *
+quo_run_page_review (QuoRunPage *self)
+{
+  g_return_val_if_fail (QUO_IS_RUN_PAGE (self), NULL);
+  return self->review;
+}
