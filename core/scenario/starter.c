@@ -14,84 +14,145 @@ static const QuoTabs clock_tabs = { { "space-time", "sequence", "network" }, NUL
 static const QuoTabs gossip_tabs = { { "network", "spread", "figure" }, "spread" };
 static const QuoTabs store_tabs = { { "figure", "sequence", "network", "history" }, NULL };
 
+static const QuoSuggestion commit_chain[] = {
+  { N_ ("Right-click C’s lifeline just before the votes arrive, and choose Crash. Can P1 and P2 "
+        "decide?"),
+    .actions
+    = { "{\"at\": \"55ms\", \"do\": \"crash\", \"node\": \"C\", \"in-flight\": \"lost\"}" } },
+  { N_ ("Right-click C’s lifeline at the ring, and choose Restart. What becomes of T1?"),
+    .actions = { "{\"at\": \"400ms\", \"do\": \"restart\", \"node\": \"C\"}" }, .node = "C" },
+  { N_ ("On the timeline, drag the tick of the crash to 75 ms, just after C decides. What becomes "
+        "of T1?"),
+    .moved = "{\"at\": \"75ms\", \"do\": \"crash\", \"node\": \"C\"}",
+    .past = 65 * QUO_MILLISECOND },
+  { NULL },
+};
+
+static const QuoSuggestion raft_chain[] = {
+  { N_ ("Right-click the leader, A, and choose Crash. Which node takes over?"),
+    .actions = { "{\"do\": \"crash\", \"node\": \"A\", \"in-flight\": \"lost\"}" }, .node = "A",
+    .role = "leader" },
+  { N_ ("Right-click A, and choose Restart. Does it lead again?"),
+    .actions = { "{\"do\": \"restart\", \"node\": \"A\"}" }, .node = "A" },
+  { N_ ("Right-click the leader, C, and choose Isolate. How many leaders will there be?"),
+    .actions = { "{\"do\": \"isolate\", \"node\": \"C\"}" }, .node = "C", .role = "leader" },
+  { N_ ("Right-click C, and choose Heal All Links. Which leader gives way?"),
+    .actions = { "{\"do\": \"heal\"}" }, .node = "C", .role = "leader" },
+  { NULL },
+};
+
+static const QuoSuggestion clock_chain[] = {
+  { N_ ("Drag c1 just past c2. Are any events still concurrent?"),
+    .moved = "{\"at\": \"115ms\", \"do\": \"local\", \"node\": \"C\"}",
+    .past = 100 * QUO_MILLISECOND },
+  { N_ ("Right-click A’s message to B, and choose Drop. Which events are concurrent now?"),
+    .actions = { "{\"at\": \"21ms\", \"do\": \"drop\", \"message\": {\"to\": \"B\"}}" } },
+  { N_ ("Drag from the ring on A’s line to B’s line, to send another message. Are the events in "
+        "order again?"),
+    .actions = { "{\"at\": \"45ms\", \"do\": \"send\", \"node\": \"A\", \"to\": \"B\"}" } },
+  { NULL },
+};
+
+static const QuoSuggestion gossip_chain[] = {
+  { N_ ("Drag along the dotted line to partition the network. Who still hears the news?"),
+    .actions = { "{\"at\": \"20ms\", \"do\": \"partition\", \"groups\": [[\"A\", \"B\", \"C\", "
+                 "\"D\", \"E\", \"F\", \"G\", \"H\"], [\"I\", \"J\", \"K\", \"L\"]]}" } },
+  { N_ ("Right-click L, choose Update, and set news to “bye”. What does each side believe?"),
+    .actions = { "{\"do\": \"update\", \"node\": \"L\", \"key\": \"news\", \"value\": \"bye\"}" } },
+  { N_ ("Click Heal. Which value wins, and in which round?"), .actions = { "{\"do\": \"heal\"}" } },
+  { N_ ("Set Fanout to 2 in the sidebar. How many rounds does that save?"),
+    .path = "/options/fanout", .value = "2", .name = N_ ("Set Fanout to 2") },
+  { NULL },
+};
+
+static const QuoSuggestion last_writer_chain[] = {
+  { N_ ("Drag alice’s write past bob’s. Which value wins now?"),
+    .moved = "{\"at\": \"40ms\", \"do\": \"write\", \"client\": \"alice\"}",
+    .past = 25 * QUO_MILLISECOND },
+  { N_ ("Click A, and set the offset of its clock to 50 ms. Can the earlier write win?"),
+    .is_fresh = TRUE, .path = "/nodes/0/clock/offset", .value = "50ms",
+    .name = N_ ("Advance A’s clock by 50 ms") },
+  { NULL },
+};
+
+static const QuoSuggestion multi_value_chain[] = {
+  { N_ ("Drag bob’s write to after alice’s value has reached B. Do both values still remain?"),
+    .moved = "{\"at\": \"150ms\", \"do\": \"write\", \"client\": \"bob\"}",
+    .past = 120 * QUO_MILLISECOND },
+  { N_ ("Click the + at the end of alice’s lane, and send a write. What becomes of the two "
+        "siblings?"),
+    .is_fresh = TRUE,
+    .actions = { "{\"do\": \"write\", \"client\": \"alice\", \"key\": \"x\", \"value\": 3}" } },
+  { NULL },
+};
+
+static const QuoSuggestion causal_chain[] = {
+  { N_ ("Drag carol’s first read to 120 ms. Does she see the reply that has already arrived?"),
+    .moved = "{\"at\": \"120ms\", \"do\": \"read\", \"client\": \"carol\"}",
+    .past = 149 * QUO_MILLISECOND },
+  { N_ ("Set Reads to Wait in the sidebar. What does carol read now?"), .path = "/options/reads",
+    .value = "block", .name = N_ ("Make reads wait") },
+  { NULL },
+};
+
+static const QuoSuggestion quorum_chain[] = {
+  { N_ ("Set the read quorum, R, to 1 in the sidebar. What does bob read?"),
+    .path = "/options/read-quorum", .value = "1", .name = N_ ("Set R to 1") },
+  { N_ ("Crash both B and C before alice writes. Does any operation succeed?"), .is_fresh = TRUE,
+    .actions
+    = { "{\"at\": \"10ms\", \"do\": \"crash\", \"node\": \"B\", \"in-flight\": \"lost\"}",
+        "{\"at\": \"10ms\", \"do\": \"crash\", \"node\": \"C\", \"in-flight\": \"lost\"}" },
+    .name = N_ ("Crash B and C") },
+  { NULL },
+};
+
+static const QuoSuggestion backup_chain[] = {
+  { N_ ("Drag the head of the arrow to B past bob’s read. What does bob read?"),
+    .actions = { "{\"at\": \"76ms\", \"do\": \"delay\", \"by\": \"80ms\", \"message\": {\"kind\": "
+                 "\"REPLICATE\", \"to\": \"B\"}}" } },
+  { N_ ("With the + at the end of their lanes, crash A and promote B. Does B take over?"),
+    .is_fresh = TRUE,
+    .actions = { "{\"at\": \"200ms\", \"do\": \"crash\", \"node\": \"A\", \"in-flight\": \"lost\"}",
+                 "{\"at\": \"220ms\", \"do\": \"promote\", \"node\": \"B\"}" },
+    .name = N_ ("Crash A and promote B") },
+  { NULL },
+};
+
+static const QuoSuggestion cache_chain[] = {
+  { N_ ("Right-click the second update of the cache, and choose Drop. What does bob read?"),
+    .actions = { "{\"at\": \"76ms\", \"do\": \"drop\", \"message\": {\"to\": \"cache\"}}" } },
+  { N_ ("Set Time to live to 50 ms in the sidebar. What does bob read now?"),
+    .path = "/options/time-to-live", .value = "50ms", .name = N_ ("Expire entries after 50 ms") },
+  { NULL },
+};
+
 static const QuoStarter starters[] = {
-  { "start/two-phase-commit",
-    "two-phase-commit",
-    N_ ("Sequence diagram"),
-    N_ ("In two-phase commit, all vote yes, so all commit."),
-    &commit_tabs,
-    { N_ ("Right-click C’s lifeline just before the votes arrive, and choose Crash. Can P1 and P2 "
-          "decide?"),
-      55 * QUO_MILLISECOND, .action = "{\"at\": \"55ms\", \"do\": \"crash\", \"node\": \"C\"}" } },
-  { "start/raft",
-    "raft",
-    N_ ("Raft state transitions"),
-    N_ ("A follower becomes leader and replicates a write."),
-    &ring_tabs,
-    { N_ ("Right-click the leader, A, and choose Crash. Which node takes over?"),
-      600 * QUO_MILLISECOND,
-      .action = "{\"at\": \"600ms\", \"do\": \"crash\", \"node\": \"A\"}" } },
-  { "start/vector-clocks",
-    "vector-clocks",
-    N_ ("Vector clock timeline"),
-    N_ ("Clocks reveal which events are concurrent."),
-    &clock_tabs,
-    { N_ ("Drag c1 just past c2. Are any events still concurrent?"), 50 * QUO_MILLISECOND,
-      .path = "/script/1/at", .value = "115ms" } },
-  { "start/gossip",
-    "gossip",
-    N_ ("Gossip spread"),
-    N_ ("One update crosses a graph that you can drag."),
-    &gossip_tabs,
-    { N_ ("Drag along the dotted line to partition the network. Who still hears the news?"),
-      20 * QUO_MILLISECOND,
-      .action = "{\"at\": \"20ms\", \"do\": \"partition\", \"groups\": [[\"A\", \"B\", \"C\", "
-                "\"D\", \"E\", \"F\", \"G\", \"H\"], [\"I\", \"J\", \"K\", \"L\"]]}" } },
-  { "start/last-writer-wins",
-    "replicated-register",
-    N_ ("Last-writer-wins"),
-    N_ ("Two writes conflict, and one wins."),
-    &store_tabs,
-    { N_ ("Drag alice’s write past bob’s. Which value wins now?"), 20 * QUO_MILLISECOND,
-      .path = "/script/0/at", .value = "40ms" } },
-  { "start/multi-value-register",
-    "replicated-register",
-    N_ ("Multi-value register"),
-    N_ ("Two writes conflict, and both stay."),
-    &store_tabs,
-    { N_ ("Drag bob’s write to after alice’s value has reached B. Do both values still remain?"),
-      25 * QUO_MILLISECOND, .path = "/script/1/at", .value = "150ms" } },
-  { "start/causal-store",
-    "causal-store",
-    N_ ("Causal store"),
-    N_ ("A reply waits for the post it answers."),
-    &store_tabs,
-    { N_ ("Drag carol’s first read to 120 ms. Does she see the reply that has already arrived?"),
-      110 * QUO_MILLISECOND, .path = "/script/3/at", .value = "120ms" } },
-  { "start/quorum-store",
-    "quorum-store",
-    N_ ("Quorums"),
-    N_ ("Read and write share one replica."),
-    &store_tabs,
-    { N_ ("Set the read quorum, R, to 1 in the sidebar. What does bob read?"), 90 * QUO_MILLISECOND,
-      .path = "/options/read-quorum", .value = "1" } },
-  { "start/primary-backup",
-    "primary-backup",
-    N_ ("Primary-backup"),
-    N_ ("A read races with replication."),
-    &store_tabs,
-    { N_ ("Drag the head of the arrow to B past bob’s read. What does bob read?"),
-      70 * QUO_MILLISECOND,
-      .action = "{\"at\": \"76ms\", \"do\": \"delay\", \"by\": \"80ms\", "
-                "\"message\": {\"kind\": \"REPLICATE\", \"to\": \"B\"}}" } },
-  { "start/best-effort",
-    "best-effort",
-    N_ ("Cache"),
-    N_ ("A read races with a cache update."),
-    &store_tabs,
-    { N_ ("Right-click the second update of the cache, and choose Drop. What does bob read?"),
-      70 * QUO_MILLISECOND,
-      .action = "{\"at\": \"76ms\", \"do\": \"drop\", \"message\": {\"to\": \"cache\"}}" } },
+  { "start/two-phase-commit", "two-phase-commit", N_ ("Sequence diagram"),
+    N_ ("In two-phase commit, all vote yes, so all commit."), &commit_tabs, commit_chain,
+    "course/all-or-nothing" },
+  { "start/raft", "raft", N_ ("Raft state transitions"),
+    N_ ("A follower becomes leader and replicates a write."), &ring_tabs, raft_chain,
+    "course/election" },
+  { "start/vector-clocks", "vector-clocks", N_ ("Vector clock timeline"),
+    N_ ("Clocks reveal which events are concurrent."), &clock_tabs, clock_chain,
+    "course/happened-before" },
+  { "start/gossip", "gossip", N_ ("Gossip spread"),
+    N_ ("One update crosses a graph that you can drag."), &gossip_tabs, gossip_chain,
+    "course/pass-it-on" },
+  { "start/last-writer-wins", "replicated-register", N_ ("Last-writer-wins"),
+    N_ ("Two writes conflict, and one wins."), &store_tabs, last_writer_chain,
+    "course/last-writer-wins" },
+  { "start/multi-value-register", "replicated-register", N_ ("Multi-value register"),
+    N_ ("Two writes conflict, and both stay."), &store_tabs, multi_value_chain,
+    "course/keep-both" },
+  { "start/causal-store", "causal-store", N_ ("Causal store"),
+    N_ ("A reply waits for the post it answers."), &store_tabs, causal_chain, "course/causal" },
+  { "start/quorum-store", "quorum-store", N_ ("Quorums"), N_ ("Read and write share one replica."),
+    &store_tabs, quorum_chain, "course/quorums" },
+  { "start/primary-backup", "primary-backup", N_ ("Primary-backup"),
+    N_ ("A read races with replication."), &store_tabs, backup_chain, "course/stale-read" },
+  { "start/best-effort", "best-effort", N_ ("Cache"), N_ ("A read races with a cache update."),
+    &store_tabs, cache_chain, "course/eventual" },
 };
 
 G_STATIC_ASSERT (G_N_ELEMENTS (starters) == QUO_N_STARTERS);
@@ -121,23 +182,6 @@ quo_starter_path (const char *name)
   g_autofree char *file = g_strconcat (folder, name, QUO_SCENARIO_SUFFIX, NULL);
 
   return quo_data_path (file);
-}
-
-/* Returns @scenario, which is the unedited starter, with the suggested edit. */
-QuoScenario *
-quo_starter_apply_suggestion (const QuoStarter *self, QuoScenario *scenario)
-{
-  const QuoSuggestion *suggestion = &self->suggestion;
-
-  if (suggestion->action == NULL)
-    return quo_scenario_with_value (scenario, suggestion->path, suggestion->value, NULL);
-
-  guint place = 0;
-
-  while (place < quo_scenario_n_actions (scenario)
-         && quo_scenario_action_time (scenario, place) <= suggestion->from)
-    place++;
-  return quo_scenario_with_item (scenario, "/script", place, suggestion->action, NULL);
 }
 
 /* A protocol without a starter on the start page leads with the diagram of what it is about. */

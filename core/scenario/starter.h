@@ -18,14 +18,25 @@ typedef struct
   const char *companion;               /* the view beside the first, or NULL */
 } QuoTabs;
 
-/* An edit whose outcome differs from that of the starter. */
+#define QUO_SUGGESTED_ACTIONS_MAX 2
+
+/* An experiment: an edit that changes the outcome. It adds actions, moves one or sets a value. */
 typedef struct
 {
-  const char *text;   /* untranslated: how the user makes it */
-  QuoTime from;       /* the run is the same before this time */
-  const char *action; /* the JSON of a new action, or NULL */
-  const char *path;   /* otherwise, the value that changes */
+  const char *text; /* untranslated: how the user makes it; NULL ends a chain */
+  gboolean
+    is_fresh; /* it starts from the unedited starter, and not from the experiment before it */
+
+  /* As JSON, and then NULL. One without a time comes at the end of the run. */
+  const char *actions[QUO_SUGGESTED_ACTIONS_MAX + 1];
+  const char *moved; /* the JSON of an action with its new time, or NULL */
+  QuoTime past;      /* any move beyond this time will do */
+  const char *path;  /* of the value, or NULL */
   const char *value;
+  const char *name; /* untranslated: of the undo step, unless its action names it */
+
+  const char *node; /* if set, it is offered only if this node ends the run in @role */
+  const char *role; /* NULL: it is down */
 } QuoSuggestion;
 
 typedef struct
@@ -35,13 +46,13 @@ typedef struct
   const char *title;    /* of its card, untranslated */
   const char *summary;
   const QuoTabs *tabs;
-  QuoSuggestion suggestion;
+  const QuoSuggestion *suggestions; /* its chain of experiments */
+  const char *lesson;               /* of the course, to which the chain leads */
 } QuoStarter;
 
 const QuoStarter *quo_starter_get (guint nth);
 const QuoStarter *quo_starter_find (const char *name);
 char *quo_starter_path (const char *name);
-QuoScenario *quo_starter_apply_suggestion (const QuoStarter *self, QuoScenario *scenario);
 const QuoTabs *quo_protocol_tabs (const QuoDeclaration *declaration);
 
 G_END_DECLS

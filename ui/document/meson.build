@@ -3,6 +3,7 @@ document_sources = files (
   'addition.c',
   'caption.c',
   'causality.c',
+  'chain.c',
   'content.c',
   'detour.c',
   'disk-file.c',

@@ -3,18 +3,15 @@
 #include "widget/suggestion-mark.h"
 
 #include "diagram/network/boxes.h"
+#include "document/chain.h"
 #include "document/selector.h"
 #include "run/index.h"
 #include "sim/flights.h"
 #include "widget/diagram-view-private.h"
 #include "widget/gesture.h"
 #include "json/members.h"
-#include "json/scan.h"
 
 #include <math.h>
-#include <string.h>
-
-#define SCRIPT "/script/"
 
 /* All in px. */
 #define RADIUS   12.0F
@@ -126,42 +123,52 @@ mark_message (QuoDiagramView *view, const QuoJson *action, QuoSuggestionMark *ma
   return quo_gesture_lane_point (view, flight.to, flight.ended + delay, &mark->to);
 }
 
+/* A message between nodes is drawn from one lane to the other. */
 static gboolean
 mark_new_action (QuoDiagramView *view, QuoSuggestionMark *mark)
 {
-  const char *text = view->suggestion->action;
-  g_autoptr (QuoJson) action = quo_json_scan ("suggestion", text, strlen (text), NULL);
+  g_autoptr (QuoJson) action = quo_suggestion_read_action (view->suggestion->actions[0]);
+  const char *client = quo_json_get_text (action, "client");
+  const char *name = client != NULL ? client : quo_json_get_text (action, "node");
+  QuoTime time = quo_json_get_time (action, "at", quo_document_end (view->document));
 
   if (quo_json_get (action, "groups") != NULL)
     return mark_partition (view, quo_json_get (action, "groups"), mark);
   if (quo_json_get (action, "message") != NULL)
     return mark_message (view, action, mark);
-  return mark_node (view, quo_json_get_text (action, "node"), quo_json_get_time (action, "at", 0),
-                    mark);
+  if (name == NULL || !mark_node (view, name, time, mark))
+    return FALSE;
+
+  const char *receiver = quo_json_get_text (action, "to");
+  QuoTime flight = quo_trace_index_typical_flight (quo_run_index (quo_diagram_run (view->diagram)));
+
+  mark->is_drag
+    = receiver != NULL
+      && quo_gesture_lane_point (view, find_participant (view, receiver), time + flight, &mark->to);
+  return TRUE;
 }
 
 static gboolean
 mark_moved_action (QuoDiagramView *view, QuoSuggestionMark *mark)
 {
-  const QuoSuggestion *suggestion = view->suggestion;
-  QuoTime time = 0;
+  QuoRun *run = quo_diagram_run (view->diagram);
+  int nth = quo_suggestion_find_moved (view->suggestion, quo_run_scenario (run));
+  guint32 event = nth >= 0 ? quo_run_find_action_subject (run, (guint) nth) : QUO_NO_EVENT;
 
-  if (!g_str_has_prefix (suggestion->path, SCRIPT)
-      || !quo_time_parse (suggestion->value, &time, NULL))
+  if (event == QUO_NO_EVENT)
     return FALSE;
 
-  QuoRun *run = quo_diagram_run (view->diagram);
-  guint nth = (guint) g_ascii_strtoull (suggestion->path + strlen (SCRIPT), NULL, 10);
-  guint32 event = quo_run_find_action_subject (run, nth);
-
-  g_assert (event != QUO_NO_EVENT);
-
+  g_autoptr (QuoJson) moved = quo_suggestion_read_action (view->suggestion->moved);
   QuoTrace *trace = quo_run_trace (run);
   guint lane = quo_trace_node (trace, event);
+  QuoTime time = quo_json_get_time (moved, "at", 0), past = view->suggestion->past;
+  QuoLaneSpot spot;
 
+  /* Where a diagram compresses idle time, a drag cannot hit the destination. */
   mark->is_drag = TRUE;
   return quo_gesture_lane_point (view, lane, quo_trace_time (trace, event), &mark->from)
-         && quo_gesture_lane_point (view, lane, time, &mark->to);
+         && quo_gesture_lane_point (view, lane, time, &mark->to)
+         && quo_gesture_lane_at (view, mark->to, &spot) && (spot.time > past) == (time > past);
 }
 
 /* Returns FALSE if nothing is suggested, or if @view does not show the target. */
@@ -175,8 +182,8 @@ quo_suggestion_mark_find (QuoDiagramView *view, QuoSuggestionMark *ret_mark)
   quo_diagram_view_ensure_scene (view);
   *ret_mark = (QuoSuggestionMark){ 0 };
 
-  gboolean is_found = view->suggestion->action != NULL ? mark_new_action (view, ret_mark)
-                                                       : mark_moved_action (view, ret_mark);
+  gboolean is_found = view->suggestion->actions[0] != NULL ? mark_new_action (view, ret_mark)
+                                                           : mark_moved_action (view, ret_mark);
   QuoLaneSpot spot;
 
   return is_found && (!quo_gesture_lane_at (view, ret_mark->from, &spot) || spot.is_inside);
@@ -203,9 +210,10 @@ draw_arrow (QuoDiagramView *view, QuoScene *scene, QuoPoint from, QuoPoint to)
   QuoPen pen = {
     .style = QUO_STYLE_SELECTION, .dash = QUO_DASH_DOTTED, .head = QUO_HEAD_FILLED, .width = 2.5F
   };
-  QuoLaneSpot spot;
+  QuoLaneSpot spot, end;
 
-  if (!quo_gesture_lane_at (view, from, &spot))
+  if (!quo_gesture_lane_at (view, from, &spot)
+      || (quo_gesture_lane_at (view, to, &end) && end.participant != spot.participant))
     {
       quo_scene_add_line (scene, &pen, from.x, from.y + RADIUS, to.x, to.y);
       return;

@@ -7,7 +7,7 @@
 
 #include "experiment-steps.h"
 
-#define EXPERIMENTS_MAX 3
+#define EXPERIMENTS_MAX 6
 
 typedef struct
 {
@@ -15,6 +15,8 @@ typedef struct
   const char *verdict; /* a part of the verdict bar */
   const char *drawn;   /* a pattern for the texts of the main diagram, each followed by "|" */
   gboolean continues;  /* it builds on the previous experiment */
+  const char *offer;   /* a part of the suggestion for it; NULL if it is not in the chain */
+  const char *ending;  /* a part of Now or Before, or NULL */
 } StarterExperiment;
 
 typedef struct
@@ -24,7 +26,7 @@ typedef struct
   const char *companion;
   const char *first; /* in the diagram */
   const char *last;
-  StarterExperiment experiments[EXPERIMENTS_MAX + 1]; /* the first is the suggested one */
+  StarterExperiment experiments[EXPERIMENTS_MAX + 1]; /* the chain comes first */
 } Journey;
 
 /* Accepts the defaults of Ctrl+E. */
@@ -107,12 +109,8 @@ shows_outcome (Fixture *fixture, const StarterExperiment *experiment)
 static inline void
 check_outcome (Fixture *fixture, const StarterExperiment *experiment)
 {
-  QuoSuggestionMark mark;
-
   pause_at_end (fixture);
   g_assert_true (shows_outcome (fixture, experiment));
-  g_assert_false (shows (fixture->window, "Try this:"));
-  g_assert_false (quo_suggestion_mark_find (main_view (fixture), &mark));
 }
 
 static inline void
@@ -125,6 +123,26 @@ undo_all (Fixture *fixture)
   g_assert_true (shows (fixture->window, "Try this:"));
 }
 
+/* Checks the ending of @done, and that the next experiment or the lesson is offered. The keyboard
+ * moves an action in several edits, so the last of them need not change the outcome. */
+static inline void
+check_chain (Fixture *fixture, const StarterExperiment *done, InputDevice device)
+{
+  GtkWidget *bar
+    = gtk_widget_get_prev_sibling (GTK_WIDGET (quo_run_page_transport (fixture->window->page)));
+
+  g_assert_true (shows (bar, "Before:")
+                 || (device == KEYBOARD && shows (bar, "The outcome is the same.")));
+  g_assert_true (done->ending == NULL || shows (bar, done->ending));
+  if (done->offer == NULL)
+    {
+      g_assert_false (shows (bar, "Try this:"));
+      return;
+    }
+  g_assert_true (shows (bar, done[1].offer != NULL ? done[1].offer : "Open Lesson"));
+  g_assert_true (shows (bar, "Undo your edit") == (done[1].offer != NULL && !done[1].continues));
+}
+
 static inline void
 perform_experiments (Fixture *fixture, const Journey *journey, InputDevice device)
 {
@@ -134,9 +152,27 @@ perform_experiments (Fixture *fixture, const Journey *journey, InputDevice devic
       if (!each->continues)
         undo_all (fixture);
       g_assert_false (shows_outcome (fixture, each));
+      g_assert_true (each->offer == NULL || shows (fixture->window, each->offer));
       each->perform (fixture, device);
       check_outcome (fixture, each);
+      check_chain (fixture, each, device);
     }
+}
+
+/* Returns the last experiment of the chain. */
+static inline const StarterExperiment *
+show_chain (Fixture *fixture, const Journey *journey)
+{
+  const StarterExperiment *each = journey->experiments;
+
+  for (; each->offer != NULL; each++)
+    {
+      g_test_message ("By Show Me: %s", each->verdict);
+      hands_click (hands_find (fixture->window, "Show Me"));
+      check_outcome (fixture, each);
+      check_chain (fixture, each, POINTER);
+    }
+  return each - 1;
 }
 
 static inline void
@@ -150,13 +186,17 @@ follow_journey (Fixture *fixture, const Journey *journey)
   perform_experiments (fixture, journey, KEYBOARD);
   undo_all (fixture);
   check_exports (fixture, journey);
-  hands_click (hands_find (fixture->window, "Show Me"));
-  check_outcome (fixture, &journey->experiments[0]);
-  undo_all (fixture);
+
+  const StarterExperiment *last = show_chain (fixture, journey);
+
+  do_action (fixture, "win.undo");
+  pause_at_end (fixture);
+  g_assert_true (shows (fixture->window, last->offer));
   do_action (fixture, "win.redo");
   quo_document_wait_for_verdicts (fixture->document);
   g_assert_cmpint (quo_document_time (fixture->document), ==, quo_document_end (fixture->document));
   save_and_reopen (fixture);
   assert_views (fixture, journey->view, journey->companion);
-  check_outcome (fixture, &journey->experiments[0]);
+  check_outcome (fixture, last);
+  g_assert_false (shows (fixture->window, "Try this:"));
 }

@@ -231,6 +231,37 @@ present_has_the_captions_and_the_ending (Fixture *fixture, gconstpointer data)
   do_action (fixture, "win.present");
 }
 
+static void
+a_chain_leads_to_its_lesson (Fixture *fixture, gconstpointer data)
+{
+  g_autofree char *folder = g_build_filename (g_getenv ("QUORATE_DATA_DIR"), "scenarios", NULL);
+
+  for (guint i = 0; i < QUO_N_STARTERS; i++)
+    {
+      const QuoStarter *starter = quo_starter_get (i);
+      g_autofree char *path = g_strconcat (folder, "/", starter->lesson, QUO_SCENARIO_SUFFIX, NULL);
+      g_autoptr (QuoScenario) lesson = quo_scenario_new_from_file (path, NULL);
+
+      g_assert_cmpstr (quo_scenario_protocol (lesson)->declaration.id, ==, starter->protocol);
+    }
+  open_at_end (fixture, "Cache");
+  for (guint i = 0; i < 2; i++)
+    {
+      click_to_play (fixture, "Show Me");
+      g_assert_false (shows (fixture->window, "Try this:"));
+      pause_at_end (fixture);
+    }
+  g_assert_true (shows (fixture->window, "Click What If"));
+
+  g_autoptr (GFile) file = g_file_new_build_filename (fixture->folder, "mine.quorate.json", NULL);
+
+  g_assert_true (quo_document_save (fixture->document, file, NULL));
+  hands_click (hands_find (fixture->window, "Open Lesson"));
+  quo_document_wait (fixture->document);
+  g_assert_cmpstr (quo_scenario_title (quo_document_scenario (fixture->document)), ==,
+                   "Eventual and weak consistency");
+}
+
 int
 main (int argc, char **argv)
 {
@@ -242,6 +273,7 @@ main (int argc, char **argv)
     { "a-quick-series-is-one-edit", a_quick_series_is_one_edit, AS_USER },
     { "some-edits-are-not-played", some_edits_are_not_played, AS_USER },
     { "present-has-the-captions-and-the-ending", present_has_the_captions_and_the_ending, AS_USER },
+    { "a-chain-leads-to-its-lesson", a_chain_leads_to_its_lesson, AS_USER },
   };
 
   return run_journeys (argc, argv, "/ui/window/edit-review/", claims, G_N_ELEMENTS (claims));

@@ -18,6 +18,38 @@ crash_coordinator (Fixture *fixture, InputDevice device)
 }
 
 static void
+restart_coordinator (Fixture *fixture, InputDevice device)
+{
+  if (device == POINTER)
+    choose_at (fixture, find_mark (fixture).from, "Restart");
+  else
+    {
+      rewind_to (fixture, device, 400 * MS);
+      act_on_node (fixture, device, "C", "Restart", "c");
+    }
+  finish_fault (fixture, "restart");
+}
+
+static void
+postpone_crash (Fixture *fixture, InputDevice device)
+{
+  gpointer line
+    = find_widget (GTK_WIDGET (quo_run_page_transport (fixture->window->page)), QUO_TYPE_SCRUBBER);
+
+  if (device == POINTER)
+    {
+      hands_drag (line, quo_scrubber_x_at (line, action_time (fixture, 1)), 12,
+                  quo_scrubber_x_at (line, 75 * MS), 12);
+      hands_release (line);
+      return;
+    }
+  focus_diagram (fixture);
+  hands_press (fixture->window, "Escape Home");
+  press_until (fixture, "Down", quo_document_selected_action (fixture->document) == 1);
+  press_until (fixture, "ctrl+Down", action_time (fixture, 1) > 65 * MS);
+}
+
+static void
 vote_no (Fixture *fixture, InputDevice device)
 {
   act_on_message (fixture, device, find_flight (fixture, "P2", "C", 0), "Vote No");
@@ -34,7 +66,11 @@ sequence_journey (Fixture *fixture, gconstpointer data)
     "write x = 1",
     "ack",
     {
-      { crash_coordinator, "P1 and P2 have been in doubt", "in doubt" },
+      { crash_coordinator, "P1 and P2 have been in doubt", "in doubt", FALSE, "choose Crash" },
+      { restart_coordinator, "T1 aborted, and T101 (a retry of T1) committed", "", TRUE,
+        "choose Restart", "returned “committed”" },
+      { postpone_crash, "T1 committed at C, P1 and P2", "", TRUE, "tick of the crash",
+        "before it committed" },
       { vote_no, "T1 aborted at C, P1 and P2", "ABORT" },
     },
   };
@@ -50,6 +86,27 @@ crash_leader (Fixture *fixture, InputDevice device)
   else
     act_on_node (fixture, device, "A", "Crash", "c");
   finish_fault (fixture, "crash");
+}
+
+static void
+restart_old_leader (Fixture *fixture, InputDevice device)
+{
+  act_on_node (fixture, device, "A", "Restart", "c");
+  finish_fault (fixture, "restart");
+}
+
+static void
+isolate_new_leader (Fixture *fixture, InputDevice device)
+{
+  act_on_node (fixture, device, "C", "Isolate", "i");
+  finish_fault (fixture, "isolate");
+}
+
+static void
+heal_new_leader (Fixture *fixture, InputDevice device)
+{
+  act_on_node (fixture, device, "C", "Heal All Links", "h");
+  finish_fault (fixture, "heal");
 }
 
 static void
@@ -83,7 +140,13 @@ raft_journey (Fixture *fixture, gconstpointer data)
     "follower",
     "leader, term 1",
     {
-      { crash_leader, "C replaced A", "[|]C[|]term 2" },
+      { crash_leader, "C replaced A", "[|]C[|]term 2", FALSE, "choose Crash" },
+      { restart_old_leader, "C replaced A", "[|]A[|]term 2", TRUE, "choose Restart",
+        "A ends as follower in term 2" },
+      { isolate_new_leader, "A replaced C", "^(?=.*[|]A[|]term 3)(?=.*[|]C[|]term 2)", TRUE,
+        "choose Isolate" },
+      { heal_new_leader, "A replaced C", "[|]C[|]term 3", TRUE, "choose Heal",
+        "C ends as follower in term 3" },
       { isolate_and_heal, "C replaced A", "[|]A[|]term 2" },
       { crash_followers, "The leader, A, has no quorum", "crash ×2" },
     },
@@ -101,8 +164,23 @@ postpone_local_event (Fixture *fixture, InputDevice device)
 static void
 drop_first_message (Fixture *fixture, InputDevice device)
 {
+  hands_press (fixture->window, "Escape");
   act_on_message (fixture, device, find_flight (fixture, "A", "B", 0), "Drop");
   finish_fault (fixture, "drop");
+}
+
+static void
+send_again (Fixture *fixture, InputDevice device)
+{
+  if (device == POINTER)
+    {
+      drag_along_mark (fixture);
+      return;
+    }
+  rewind_to (fixture, device, 20 * MS);
+  walk_to_participant (fixture, "A");
+  hands_press (fixture->window, "s");
+  hands_press (fixture->window, "Return");
 }
 
 static void
@@ -115,7 +193,10 @@ vector_clocks_journey (Fixture *fixture, gconstpointer data)
     "a1",
     "a2",
     {
-      { postpone_local_event, "none are concurrent", "[|]c1[|]1[|]2[|]1[|]" },
+      { postpone_local_event, "none are concurrent", "[|]c1[|]1[|]2[|]1[|]", FALSE, "Drag c1" },
+      { drop_first_message, "one of 4 such pairs", "[|]b1[|]0[|]1[|]0[|]", TRUE, "choose Drop" },
+      { send_again, "The 8 events form one causal chain", "[|]b1[|]2[|]1[|]0[|]", TRUE,
+        "send another message" },
       { drop_first_message, "one of 5 such pairs", "[|]b1[|]0[|]1[|]0[|]" },
     },
   };
@@ -138,6 +219,26 @@ partition_off_four (Fixture *fixture, InputDevice device)
 }
 
 static void
+update_far_side (Fixture *fixture, InputDevice device)
+{
+  if (device == POINTER)
+    choose_at (fixture, find_mark (fixture).from, "Update");
+  else
+    {
+      walk_to_participant (fixture, "L");
+      choose_by_keys (fixture, "Menu", "Update");
+    }
+  hands_send (fixture->window, "key ctrl+a type --delay 0 -- 'bye\r'");
+}
+
+static void
+heal_partition (Fixture *fixture, InputDevice device)
+{
+  act_on_node (fixture, device, "L", "Heal All Links", "h");
+  finish_fault (fixture, "heal");
+}
+
+static void
 double_fanout (Fixture *fixture, InputDevice device)
 {
   show_options (fixture, device);
@@ -154,7 +255,11 @@ gossip_journey (Fixture *fixture, gconstpointer data)
     "origin",
     "round 6",
     {
-      { partition_off_four, "J, K and L never receive", "[|]H[|]round 2[|]I[|]J[|]K[|]L[|]" },
+      { partition_off_four, "J, K and L never receive", "[|]H[|]round 2[|]I[|]J[|]K[|]L[|]", FALSE,
+        "dotted line" },
+      { update_far_side, "“bye” reached only 4 of 12 nodes", "", TRUE, "choose Update" },
+      { heal_partition, "(round 16), and overwrote “hello”", "", TRUE, "Click Heal" },
+      { double_fanout, "(round 12), and overwrote “hello”", "", TRUE, "Set Fanout", "(round 16)" },
       { double_fanout, "all 12 nodes by 420 ms (round 4)", "^(?!.*round 5).*round 4" },
     },
   };

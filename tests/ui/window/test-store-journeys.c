@@ -44,8 +44,9 @@ last_writer_wins_journey (Fixture *fixture, gconstpointer data)
     "write x = 1",
     "read x",
     {
-      { write_later, "bob's write x = “2” was discarded", "read x → 1" },
-      { advance_clock, "bob's write x = “2” was discarded", "read x → 1" },
+      { write_later, "bob's write x = “2” was discarded", "read x → 1", .offer = "Drag alice" },
+      { advance_clock, "bob's write x = “2” was discarded", "read x → 1",
+        .offer = "offset of its clock" },
     },
   };
 
@@ -74,8 +75,10 @@ multi_value_register_journey (Fixture *fixture, gconstpointer data)
     "write x = 1",
     "read x",
     {
-      { write_after_arrival, "converged on x = “2”", "^(?!.*keeps both).*[|]x = 2[|]" },
-      { overwrite_siblings, "converged on x = “3”", "[|]x = 3[|].*[|]x = 3[|]" },
+      { write_after_arrival, "converged on x = “2”", "^(?!.*keeps both).*[|]x = 2[|]",
+        .offer = "Drag bob" },
+      { overwrite_siblings, "converged on x = “3”", "[|]x = 3[|].*[|]x = 3[|]",
+        .offer = "two siblings" },
     },
   };
 
@@ -105,8 +108,9 @@ causal_store_journey (Fixture *fixture, gconstpointer data)
     "write post",
     "read post",
     {
-      { read_earlier, "Causal consistency holds", "read reply → [(]empty" },
-      { make_reads_wait, "Causal consistency holds", "read reply → hi", .continues = TRUE },
+      { read_earlier, "Causal consistency holds", "read reply → [(]empty", .offer = "Drag carol" },
+      { make_reads_wait, "Causal consistency holds", "read reply → hi", .continues = TRUE,
+        .offer = "Set Reads" },
     },
   };
 
@@ -153,8 +157,8 @@ quorums_journey (Fixture *fixture, gconstpointer data)
     "write x = 1",
     "read x",
     {
-      { read_one_replica, "bob read 0", "read x → 0" },
-      { crash_majority, "0 of 2", "crashed.*crashed" },
+      { read_one_replica, "bob read 0", "read x → 0", .offer = "read quorum" },
+      { crash_majority, "0 of 2", "crashed.*crashed", .offer = "Crash both" },
     },
   };
 
@@ -192,8 +196,9 @@ primary_backup_journey (Fixture *fixture, gconstpointer data)
     "write x = 1",
     "read x",
     {
-      { delay_replication, "bob read an empty value", "read x → [(]empty" },
-      { fail_over, "B replaced A as primary", "primary, epoch 2" },
+      { delay_replication, "bob read an empty value", "read x → [(]empty",
+        .offer = "Drag the head" },
+      { fail_over, "B replaced A as primary", "primary, epoch 2", .offer = "promote B" },
     },
   };
 
@@ -227,8 +232,9 @@ cache_journey (Fixture *fixture, gconstpointer data)
     "write x = 1",
     "read x",
     {
-      { drop_update, "bob read 1", "read x → 1" },
-      { expire_entries, "Linearizability holds", "read x → 2", .continues = TRUE },
+      { drop_update, "bob read 1", "read x → 1", .offer = "choose Drop" },
+      { expire_entries, "Linearizability holds", "read x → 2", .continues = TRUE,
+        .offer = "Time to live" },
     },
   };
 

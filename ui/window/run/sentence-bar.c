@@ -2,6 +2,7 @@
 
 #include "window/run/sentence-bar.h"
 
+#include "document/chain.h"
 #include "widget/names.h"
 #include "widget/parts.h"
 #include "window/run/ending-lines.h"
@@ -18,16 +19,17 @@ struct _QuoSentenceBar
   GtkBox parent_instance;
 
   QuoEndingLines *ending;
-  GtkWidget *line; /* has the next three */
+  GtkWidget *line; /* has the next four */
   GtkWidget *lead;
   GtkWidget *label;
   GtkWidget *button;
+  GtkWidget *lesson_button;
 
   QuoDocument *document;
   QuoPlayer *player; /* NULL: only edits are explained */
   QuoEditReview *review;
-  const QuoStarter *starter; /* or NULL */
-  QuoScenario *unedited;     /* of @starter */
+  QuoChain *chain;             /* NULL unless a starter is open */
+  const QuoSuggestion *marked; /* or NULL */
   gboolean is_wanted;
   int fitted_width; /* of the label when its font was chosen, px */
   int held_width;   /* of the bar when it last kept its height, px */
@@ -36,15 +38,29 @@ struct _QuoSentenceBar
 
 G_DEFINE_FINAL_TYPE (QuoSentenceBar, quo_sentence_bar, GTK_TYPE_BOX)
 
-static gboolean
-is_suggesting (QuoSentenceBar *self)
+/* Returns NULL unless there is something to suggest now. */
+static const QuoChainPosition *
+find_suggestion (QuoSentenceBar *self)
 {
-  QuoDocument *document = self->document;
-  gboolean is_at_end = quo_document_run (document) != NULL && !quo_document_is_running (document)
-                       && quo_document_time (document) >= quo_document_end (document);
+  const QuoChainPosition *position = self->chain != NULL ? quo_chain_position (self->chain) : NULL;
+  gboolean is_at_end = quo_document_time (self->document) >= quo_document_end (self->document)
+                       && !quo_edit_review_is_under_way (self->review);
 
-  return self->starter != NULL && is_at_end && quo_document_scenario (document) == self->unedited
-         && !quo_edit_review_is_under_way (self->review);
+  return position != NULL && is_at_end && (position->next != NULL || position->is_finished)
+           ? position
+           : NULL;
+}
+
+static char *
+word_suggestion (const QuoChainPosition *position)
+{
+  if (position->is_finished)
+    return g_strdup (_ ("Click What If to see where one more fault would harm this run, or go on "
+                        "with the course."));
+  if (position->needs_undo)
+    /* Translators: the sentences that suggest the next experiment. */
+    return g_strdup_printf (_ ("Undo your edit. %s"), _ (position->next->text));
+  return g_strdup (_ (position->next->text));
 }
 
 /* Returns the first colon that is not part of a quotation, or NULL. */
@@ -145,7 +161,7 @@ release_focus (QuoSentenceBar *self, gpointer part)
   GtkWidget *focus = root != NULL ? gtk_root_get_focus (root) : NULL;
   GtkWidget *next = gtk_widget_get_next_sibling (GTK_WIDGET (self));
 
-  if (focus == NULL || !gtk_widget_is_ancestor (focus, part))
+  if (focus == NULL || (focus != part && !gtk_widget_is_ancestor (focus, part)))
     return;
   if (next == NULL || !gtk_widget_child_focus (next, GTK_DIR_TAB_FORWARD))
     gtk_root_set_focus (root, NULL);
@@ -161,30 +177,44 @@ set_sentence (QuoSentenceBar *self, const char *text)
   fit (self);
 }
 
+/* @position may be NULL. */
+static void
+show_suggestion (QuoSentenceBar *self, const QuoChainPosition *position)
+{
+  const QuoSuggestion *next = position != NULL ? position->next : NULL;
+  const QuoSuggestion *marked
+    = next != NULL && !position->needs_undo && !position->is_begun ? next : NULL;
+  gboolean offers_lesson = position != NULL && next == NULL;
+
+  if (next == NULL)
+    release_focus (self, self->button);
+  if (!offers_lesson)
+    release_focus (self, self->lesson_button);
+  gtk_widget_set_visible (self->lead, position != NULL);
+  gtk_widget_set_visible (self->button, next != NULL);
+  gtk_widget_set_visible (self->lesson_button, offers_lesson);
+  if (marked == self->marked)
+    return;
+  self->marked = marked;
+  g_signal_emit_by_name (self, "suggestion-changed");
+}
+
 static void
 update (QuoSentenceBar *self)
 {
-  gboolean suggests = is_suggesting (self);
+  const QuoChainPosition *position = find_suggestion (self);
   gboolean has_ending = quo_edit_review_ending (self->review) != NULL;
-  g_autofree char *caption = quo_edit_review_caption (self->review);
-  const char *text = caption;
+  g_autofree char *text
+    = position != NULL ? word_suggestion (position) : quo_edit_review_caption (self->review);
 
-  if (suggests)
-    text = _ (self->starter->suggestion.text);
-  else if (caption == NULL && !has_ending && self->player != NULL)
-    text = quo_player_sentence (self->player);
-
+  if (text == NULL && !has_ending && self->player != NULL)
+    text = g_strdup (quo_player_sentence (self->player));
   hold_height (self);
   if (!has_ending)
     release_focus (self, self->ending);
-  if (!suggests)
-    release_focus (self, self->line);
-  if (suggests != gtk_widget_get_visible (self->button))
-    g_signal_emit_by_name (self, "suggestion-changed");
+  show_suggestion (self, position);
   quo_ending_lines_update (self->ending);
-  gtk_widget_set_visible (self->line, suggests || !has_ending);
-  gtk_widget_set_visible (self->lead, suggests);
-  gtk_widget_set_visible (self->button, suggests);
+  gtk_widget_set_visible (self->line, position != NULL || !has_ending);
   set_sentence (self, text);
   if ((text == NULL && !has_ending) || self->is_wanted)
     return;
@@ -195,14 +225,7 @@ update (QuoSentenceBar *self)
 static void
 on_show_me (QuoSentenceBar *self)
 {
-  g_return_if_fail (is_suggesting (self));
-
-  g_autoptr (QuoScenario) edited
-    = quo_starter_apply_suggestion (self->starter, quo_document_scenario (self->document));
-
-  g_return_if_fail (edited != NULL);
-  quo_edit_review_invite (self->review, quo_document_run (self->document));
-  quo_document_edit (self->document, edited, _ ("Suggested Edit"), TRUE);
+  quo_chain_perform (self->chain, self->review);
 }
 
 static void
@@ -217,7 +240,7 @@ quo_sentence_bar_dispose (GObject *object)
     }
   g_clear_object (&self->review);
   g_clear_handle_id (&self->fit_source, g_source_remove);
-  g_clear_pointer (&self->unedited, quo_scenario_unref);
+  g_clear_pointer (&self->chain, quo_chain_free);
   g_clear_object (&self->document);
   g_clear_object (&self->player);
   G_OBJECT_CLASS (quo_sentence_bar_parent_class)->dispose (object);
@@ -241,6 +264,7 @@ quo_sentence_bar_init (QuoSentenceBar *self)
   GtkWidget *box = quo_box_add (GTK_WIDGET (self), gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 6));
 
   gtk_orientable_set_orientation (GTK_ORIENTABLE (self), GTK_ORIENTATION_VERTICAL);
+  gtk_box_set_spacing (GTK_BOX (self), 3);
   gtk_widget_set_vexpand (GTK_WIDGET (self), FALSE);
   gtk_widget_set_vexpand (box, TRUE);
   self->line = box;
@@ -250,6 +274,8 @@ quo_sentence_bar_init (QuoSentenceBar *self)
   gtk_widget_set_valign (self->button, GTK_ALIGN_CENTER);
   gtk_widget_set_focus_on_click (self->button, FALSE);
   g_signal_connect_swapped (self->button, "clicked", G_CALLBACK (on_show_me), self);
+  self->lesson_button = quo_box_add (box, quo_button_new (_ ("Open Lesson"), NULL));
+  gtk_widget_set_valign (self->lesson_button, GTK_ALIGN_CENTER);
 }
 
 /* @player and @review are those of @document. Without a player, the bar only explains edits. */
@@ -280,21 +306,24 @@ quo_sentence_bar_reset (QuoSentenceBar *self, const QuoStarter *starter)
 {
   g_return_if_fail (QUO_IS_SENTENCE_BAR (self));
 
-  self->starter = starter;
-  g_clear_pointer (&self->unedited, quo_scenario_unref);
+  g_clear_pointer (&self->chain, quo_chain_free);
   if (starter != NULL)
-    self->unedited = quo_scenario_ref (quo_document_scenario (self->document));
+    {
+      self->chain = quo_chain_new (starter, self->document);
+      gtk_actionable_set_action_target (GTK_ACTIONABLE (self->lesson_button), "s", starter->lesson);
+      gtk_actionable_set_action_name (GTK_ACTIONABLE (self->lesson_button), "win.open-lesson");
+    }
   self->is_wanted = FALSE;
   update (self);
   gtk_widget_set_size_request (GTK_WIDGET (self), -1, -1);
 }
 
-/* Returns the suggestion that is shown, or NULL. */
+/* Returns the suggestion that is shown, if its target can be marked; or NULL. */
 const QuoSuggestion *
 quo_sentence_bar_suggestion (QuoSentenceBar *self)
 {
   g_return_val_if_fail (QUO_IS_SENTENCE_BAR (self), NULL);
-  return is_suggesting (self) ? &self->starter->suggestion : NULL;
+  return self->marked;
 }
 
 /* Once it is wanted it stays so, because hiding it between pauses would move the diagram. */

@@ -2,7 +2,7 @@
 #pragma once
 
 /* The lines above the playback controls. They say why playback has paused last, or what an edit has
- * changed. At the end of an unedited starter, they suggest an edit. */
+ * changed. At the end of a starter, they suggest its next experiment. */
 
 #include "document/edit-review.h"
 #include "scenario/starter.h"

@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* How far the user has come in the experiments of a starter. It is read from the scenario, so it
+ * follows undo, and does not depend on how or exactly when an edit was made. */
+
+#include "document/edit-review.h"
+#include "scenario/starter.h"
+
+G_BEGIN_DECLS
+
+typedef struct _QuoChain QuoChain;
+
+typedef struct
+{
+  const QuoSuggestion *next; /* NULL after the last, and once the scenario has left the chain */
+  gboolean needs_undo;       /* @next starts from the unedited starter, but that is not open */
+  gboolean is_begun;         /* the first of the actions of @next is there already */
+  gboolean is_finished;
+} QuoChainPosition;
+
+QuoChain *quo_chain_new (const QuoStarter *starter, QuoDocument *document);
+void quo_chain_free (QuoChain *self);
+const QuoChainPosition *quo_chain_position (QuoChain *self);
+void quo_chain_perform (QuoChain *self, QuoEditReview *review);
+
+QuoJson *quo_suggestion_read_action (const char *text);
+int quo_suggestion_find_moved (const QuoSuggestion *self, QuoScenario *scenario);
+
+G_END_DECLS
