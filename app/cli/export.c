@@ -519,10 +519,13 @@ choose_only (QuoRun      *run,
 
 /* Tells on standard error what the picture leaves out. */
 static void
-say_what_is_left_out (const QuoPicture      *picture,
-                      const QuoExportResult *result)
+say_what_is_left_out (const QuoExportRequest *request,
+                      const QuoExportResult  *result)
 {
+  const QuoPicture *picture = &request->picture;
   const char *tally = result->tally;
+  gboolean may_split = result->view != NULL && result->view->rows != NULL && picture->is_whole &&
+                       picture->width > 0 && !request->is_paged;
 
   for (guint i = 0; !result->is_overview && result->omissions[i] != NULL; i++)
     g_printerr (_("quorate-cli: warning: %s\n"), result->omissions[i]);
@@ -541,6 +544,8 @@ say_what_is_left_out (const QuoPicture      *picture,
                       "to split it\n")
                   : _("The diagram was scaled to %.0f %% to fit on one page; choose a larger "
                       "--size, or hide parts\n"), 100 * result->scale);
+  else if (may_split && !result->is_overview && result->omissions[0] != NULL)
+    g_printerr ("%s\n", _("Use --pages to split the diagram"));
 }
 
 static void
@@ -673,7 +678,7 @@ draw (QuoExportRequest *request,
   quo_cli_progress_end ();
   if (result == NULL)
     return quo_cli_fail (error);
-  say_what_is_left_out (&request->picture, result);
+  say_what_is_left_out (request, result);
   say_what_is_ignored (run, result->view, options, &request->options);
   warn_of_late_times (run, &figure);
   if (result->warning != NULL && !quo_cli_is_stdout (options->output))

@@ -170,6 +170,8 @@ def a_fixed_size_is_never_split():
     contains(page.err, 'use --pages')
     names = cli('export', path, '--view=sequence', '--size=1280x560', '-o', 'one.svg').out.split()
     tap.same(names, ['one.svg'])
+    part = export(path, '--view=sequence', '--size=1280x360', '--text-size=20')
+    contains(part.err, 'Only the part from', 'Use --pages')
     roomy = export(path, '--view=sequence', '--size=1280x1200')
     assert roomy.smallest >= 13 and '--pages' not in roomy.err
 
