@@ -195,13 +195,13 @@ def the_picture_shows_what_its_sentence_names():
 
 def a_card_names_the_transaction_of_its_state():
     """db2 misses the decision on T1, and then refuses T2, which wants the same key."""
-    page = export(write('overlap', {
+    path = write('overlap', {
         'quorate': 1, 'protocol': 'two-phase-commit', 'nodes': ['coord', 'db1', 'db2'],
         'until': '1s', 'network': {'latency': '15ms'},
         'script': [{'at': '10ms', 'do': 'transaction', 'key': 'x', 'value': 1},
                    {'at': '30ms', 'do': 'drop', 'message': {'kind': 'COMMIT', 'to': 'db2'}},
-                   {'at': '100ms', 'do': 'transaction', 'key': 'x', 'value': 2}]}),
-        '--view', 'network', '--at', '300ms')
+                   {'at': '100ms', 'do': 'transaction', 'key': 'x', 'value': 2}]})
+    page = export(path, '--view', 'network', '--at', '300ms')
     states = [text.words for text in page.texts if re.fullmatch(r'[a-z]+ T\d', text.words)]
     assert sorted(states) == ['aborted T2', 'aborted T2', 'prepared T1'], states
 

@@ -175,10 +175,12 @@ add_conflict (GString *text, QuoRun *run, const QuoAnswer *answer)
 
   if (!story->is_excerpt || story->end > answer->main->event
       || !quo_trace_call (index, shape.rival, &rival)
-      || !quo_trace_call (index, shape.victim, &write) || rival.argument == 0 || write.argument == 0)
+      || !quo_trace_call (index, shape.victim, &write) || rival.argument == 0
+      || write.argument == 0)
     return;
   /* Translators: two values, and a key. */
-  add_sentence (text, _ ("Earlier, “%s” and “%s” were written to %s while their replicas were apart."),
+  add_sentence (text,
+                _ ("Earlier, “%s” and “%s” were written to %s while their replicas were apart."),
                 quo_trace_name (trace, rival.argument), quo_trace_name (trace, write.argument),
                 quo_trace_name (trace, write.key));
 }
