@@ -15,6 +15,9 @@
 
 #include <string.h>
 
+/* A longer vector clock does not fit a line. */
+#define CLOCKS_MAX 16
+
 typedef struct
 {
   QuoRunChange *change;
@@ -282,6 +285,26 @@ compare_main_finding (EndingSearch *self)
          && contrast_findings (self, own, old);
 }
 
+static const QuoFinding *
+find_broken_invariant (const QuoComparedRun *side)
+{
+  const QuoFinding *finding = side->answer->main;
+
+  return finding->kind == &quo_kind_invariant && finding->standing == QUO_STANDING_VIOLATED
+           ? finding
+           : NULL;
+}
+
+/* An invariant that only one run breaks matters more than any result that a client got. */
+static gboolean
+compare_safety (EndingSearch *self)
+{
+  const QuoFinding *own = find_broken_invariant (self->now);
+  const QuoFinding *old = find_broken_invariant (self->before);
+
+  return (own == NULL) != (old == NULL) && contrast_findings (self, own, old);
+}
+
 /* An outcome that the previous run had too does not explain why harm has vanished. */
 static gboolean
 compare_harm (EndingSearch *self)
@@ -408,16 +431,62 @@ compare_roles (EndingSearch *self)
   return contrast (self, now, before);
 }
 
+/* Clocks */
+
+static char *
+describe_clock (const QuoComparedRun *side, guint node)
+{
+  g_autoptr (QuoReplay) replay = quo_run_new_replay (side->run);
+  g_autoptr (GString) entries = g_string_new (NULL);
+  int field = quo_trace_index_uses (quo_run_index (side->run))->stamp;
+  char buffer[32];
+
+  quo_replay_seek (replay, quo_trace_length (side->trace));
+
+  const QuoTable *clock = quo_replay_table (replay, node, (guint) field);
+
+  for (guint i = 0; i < quo_trace_n_nodes (side->trace); i++)
+    {
+      const gint64 *entry = clock != NULL ? quo_table_get (clock, i) : NULL;
+
+      g_string_append_printf (entries, "%s%" G_GINT64_FORMAT, i > 0 ? ", " : "",
+                              entry != NULL ? entry[0] : 0);
+    }
+  /* Translators: a node, and the entries of a vector clock. */
+  return g_strdup_printf (_ ("%s ends with the clock [%s]"),
+                          quo_trace_label (side->trace, node, buffer), entries->str);
+}
+
+/* Where every event has a vector clock, those are the outcome. */
+static gboolean
+compare_clocks (EndingSearch *self)
+{
+  guint n_nodes = quo_trace_n_nodes (self->now->trace);
+
+  if (quo_trace_index_uses (quo_run_index (self->now->run))->stamp < 0 || n_nodes > CLOCKS_MAX
+      || n_nodes != quo_trace_n_nodes (self->before->trace))
+    return FALSE;
+  for (guint node = 0; node < n_nodes; node++)
+    {
+      g_autofree char *now = describe_clock (self->now, node);
+      g_autofree char *before = describe_clock (self->before, node);
+
+      if (contrast (self, now, before))
+        return TRUE;
+    }
+  return FALSE;
+}
+
 void
 quo_change_word_ending (QuoRunChange *self, const QuoComparedRun *now, const QuoComparedRun *before)
 {
   EndingSearch search = { self, now, before, TRUE };
 
-  if (find_operation (&search, FALSE) != QUO_NO_EVENT || compare_main_finding (&search)
-      || compare_harm (&search) || compare_roles (&search) || compare_findings (&search)
-      || find_operation (&search, TRUE) != QUO_NO_EVENT)
+  if (compare_safety (&search) || find_operation (&search, FALSE) != QUO_NO_EVENT
+      || compare_main_finding (&search) || compare_harm (&search) || compare_roles (&search)
+      || compare_findings (&search) || find_operation (&search, TRUE) != QUO_NO_EVENT)
     return;
   search.ignores_times = FALSE;
-  if (!compare_findings (&search) && !compare_facts (&search))
+  if (!compare_findings (&search) && !compare_facts (&search) && !compare_clocks (&search))
     self->now = g_strdup (_ ("The outcome is the same."));
 }

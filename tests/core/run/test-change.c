@@ -135,12 +135,38 @@ replay_says (QuoRun *run, const char *claim)
   return FALSE;
 }
 
+static gboolean
+clock_says (QuoRun *run, const char *claim)
+{
+  QuoTrace *trace = quo_run_trace (run);
+  int field = quo_declaration_find_use (quo_trace_declaration (trace), QUO_USE_STAMP);
+  g_autoptr (QuoReplay) replay = quo_run_new_replay (run);
+  g_auto (GStrv) parts = g_strsplit (claim, " ends with the clock [", 2);
+  int node = parts[1] != NULL ? quo_scenario_find (quo_run_scenario (run), parts[0]) : -1;
+
+  if (node < 0)
+    return FALSE;
+  quo_replay_seek (replay, quo_trace_length (trace));
+
+  g_auto (GStrv) entries = g_strsplit (parts[1], ", ", -1);
+  const QuoTable *clock = quo_replay_table (replay, (guint) node, (guint) field);
+
+  for (guint i = 0; entries[i] != NULL; i++)
+    {
+      const gint64 *entry = clock != NULL ? quo_table_get (clock, i) : NULL;
+
+      if (g_ascii_strtoll (entries[i], NULL, 10) != (entry != NULL ? entry[0] : 0))
+        return FALSE;
+    }
+  return TRUE;
+}
+
 static void
 check_claim (QuoRun *run, const char *claim)
 {
   g_test_message ("%s", claim);
-  g_assert_true (answer_says (run, claim) || operation_says (run, claim)
-                 || replay_says (run, claim));
+  g_assert_true (answer_says (run, claim) || operation_says (run, claim) || replay_says (run, claim)
+                 || clock_says (run, claim));
 }
 
 static guint
@@ -355,6 +381,54 @@ a_late_write_plays_from_its_call (void)
   g_assert_cmpint (change->from, ==, 1000 * MS);
 }
 
+/* @text has single quotes. */
+static QuoRunChange *
+compare_addition (const char *text, const char *action)
+{
+  g_autofree char *json = g_strdelimit (g_strdup (text), "'", '"');
+  g_autofree char *added = g_strdelimit (g_strdup (action), "'", '"');
+  g_autoptr (QuoScenario) before = scenario_parse (json);
+  g_autoptr (QuoScenario) after = add_action (before, added);
+  g_autoptr (QuoRun) run = scenario_run (after);
+  g_autoptr (QuoRun) previous = scenario_run (before);
+
+  return quo_run_change_new (run, previous, NULL);
+}
+
+/* In both runs, three events form one chain. */
+static void
+other_clocks_are_another_outcome (void)
+{
+  g_autoptr (QuoScenario) before
+    = scenario_parse ("{\"quorate\": 1, \"protocol\": \"vector-clocks\", \"nodes\": [\"A\", "
+                      "\"B\"], \"until\": \"1s\","
+                      " \"script\": [{\"at\": \"5ms\", \"do\": \"local\", \"node\": \"A\"},"
+                      " {\"at\": \"10ms\", \"do\": \"send\", \"node\": \"A\", \"to\": \"B\"}]}");
+  g_autoptr (QuoScenario) later = quo_scenario_with_value (before, "/script/0/at", "500ms", NULL);
+  g_autoptr (QuoScenario) after = quo_scenario_with_value (later, "/script/0/node", "B", NULL);
+  g_autoptr (QuoRun) run = scenario_run (after);
+  g_autoptr (QuoRun) previous = scenario_run (before);
+  g_autoptr (QuoRunChange) change = quo_run_change_new (run, previous, NULL);
+
+  g_assert_cmpstr (change->now, ==, "A ends with the clock [1, 0].");
+  g_assert_cmpstr (change->before, ==, "A ends with the clock [2, 0].");
+}
+
+/* Only P1 gets PRE-COMMIT, so the sides of the partition decide differently. */
+static void
+a_split_decision_comes_before_a_result (void)
+{
+  g_autoptr (QuoRunChange) change = compare_addition (
+    "{'quorate': 1, 'protocol': 'three-phase-commit', 'nodes': ['C', 'P1', 'P2'], 'until': '5s',"
+    " 'network': {'latency': '10ms', 'client-latency': '1ms'}, 'clients': [{'id': 'a', 'at': 'C'}],"
+    " 'script': [{'at': '10ms', 'do': 'write', 'client': 'a', 'key': 'x', 'value': 1},"
+    " {'at': '2s', 'do': 'write', 'client': 'a', 'key': 'x', 'value': 2}]}",
+    "{'at': '33ms', 'do': 'partition', 'groups': [['C', 'P1'], ['P2']]}");
+
+  g_assert_cmpstr (change->now, ==,
+                   "C committed transaction 1 while P2 was still in the wait state.");
+}
+
 int
 main (int argc, char **argv)
 {
@@ -362,6 +436,10 @@ main (int argc, char **argv)
   g_test_add_func ("/core/run/change/a-healed-leader-steps-down", a_healed_leader_steps_down);
   g_test_add_func ("/core/run/change/a-late-write-plays-from-its-call",
                    a_late_write_plays_from_its_call);
+  g_test_add_func ("/core/run/change/other-clocks-are-another-outcome",
+                   other_clocks_are_another_outcome);
+  g_test_add_func ("/core/run/change/a-split-decision-comes-before-a-result",
+                   a_split_decision_comes_before_a_result);
   generated_add_cases ("/core/run/change/generated/edits-are-told-truly", 16, 70,
                        edits_are_told_truly);
   g_test_add_func ("/core/run/change/total/enough-edits-were-checked", enough_edits_were_checked);
