@@ -302,6 +302,21 @@ collect_lost_write (Marks *self)
     add_mark (self, loss->time, QUO_TONE_BAD, -2, _("lost write"))->brief = _("lost write");
 }
 
+static gboolean
+has_success_at (QuoTrace *trace,
+                QuoTime   time)
+{
+  QuoEvent event;
+
+  for (guint32 i = quo_trace_find (trace, time); i-- > 0 && quo_trace_time (trace, i) == time;)
+    {
+      quo_trace_read (trace, i, &event);
+      if (event.kind == QUO_EVENT_RETURN && event.what == QUO_STATUS_OK)
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* Where the cluster ceases to answer anybody, and where it answers again. */
 static void
 collect_progress (Marks *self)
@@ -314,7 +329,9 @@ collect_progress (Marks *self)
       QuoSilence silence = quo_sim_silence (sim, i);
 
       add_mark (self, silence.from, QUO_TONE_WARN, 1, _("no progress"));
-      if (silence.to != QUO_TIME_NEVER && !silence.is_abandoned)
+      /* A refusal ends a silence too. */
+      if (silence.to != QUO_TIME_NEVER && !silence.is_abandoned &&
+          has_success_at (quo_run_trace (quo_document_run (self->document)), silence.to))
         add_mark (self, silence.to, QUO_TONE_GOOD, 1, _("progress resumes"));
     }
 }

@@ -221,6 +221,31 @@ assert_label_is_at_shown_violation (QuoDocument *document)
   g_assert_cmpuint (n_labels, ==, 1);
 }
 
+/* Without a quorum, the coordinator refuses both operations in the end. */
+static void
+a_refusal_is_no_progress (Fixture *fixture, gconstpointer data)
+{
+  g_autofree char *text = g_strdelimit (
+    g_strdup (
+      "{'quorate': 1, 'protocol': 'quorum-store', 'nodes': ['A', 'B', 'C'], 'until': '4s',"
+      "'clients': [{'id': 'alice', 'at': 'A'}, {'id': 'bob', 'at': 'C'}], 'script': ["
+      "{'at': '8ms', 'do': 'crash', 'node': 'B'}, {'at': '8ms', 'do': 'crash', 'node': 'C'},"
+      "{'at': '20ms', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': '1'},"
+      "{'at': '90ms', 'do': 'read', 'client': 'bob', 'key': 'x'}]}"),
+    "'", '"');
+
+  open_text (fixture, text);
+
+  g_autoptr (GArray) marks = quo_time_marks_new (fixture->document);
+  QuoSim *sim = quo_run_sim (quo_document_run (fixture->document));
+
+  g_assert_cmpuint (quo_sim_n_silences (sim), >, 0);
+  g_assert_true (quo_sim_silence (sim, 0).to != QUO_TIME_NEVER
+                 && !quo_sim_silence (sim, 0).is_abandoned);
+  for (guint i = 0; i < marks->len; i++)
+    g_assert_cmpstr (g_array_index (marks, QuoTimeMark, i).label, !=, "progress resumes");
+}
+
 /* B is cut off before the write, and then answers three reads. */
 static void
 the_timeline_labels_the_shown_violation (Fixture *fixture, gconstpointer data)
@@ -475,6 +500,7 @@ main (int argc, char **argv)
       a_run_without_reads_lists_a_model_on_request },
     { "the-violation-fills-the-page-and-models-appear-once",
       the_violation_fills_the_page_and_models_appear_once },
+    { "a-refusal-is-no-progress", a_refusal_is_no_progress, AS_USER },
     { "the-timeline-labels-the-shown-violation", the_timeline_labels_the_shown_violation },
     { "an-initial-value-is-named-without-its-option",
       an_initial_value_is_named_without_its_option },
