@@ -16,8 +16,6 @@
 
 #define REVIEW_KEY "quo-edit-review"
 
-#define NO_TIME ((QuoTime) -1)
-
 struct _QuoEditReview
 {
   GObject parent_instance;
@@ -39,9 +37,9 @@ struct _QuoEditReview
   gboolean is_following; /* playback has begun and not ended; it may be paused */
   gboolean is_interrupting;
   guint n_interrupted;
-  /* From where playback has borrowed the playhead; QUO_TIME_NEVER for the end. It is NO_TIME once
-   * the user has paused or chosen a time. */
-  QuoTime borrowed_from;
+  /* Playback has taken the playhead from the end of the run, and the user has neither paused nor
+   * chosen a time. */
+  gboolean is_borrowed;
   QuoTime edit_time; /* where the playhead was left by the edit */
 };
 
@@ -97,24 +95,23 @@ static void
 stop_following (QuoEditReview *self)
 {
   self->is_following = FALSE;
-  self->borrowed_from = NO_TIME;
+  self->is_borrowed = FALSE;
   quo_player_set_passage (self->player, NULL);
 }
 
 static void
 begin_playback (QuoEditReview *self)
 {
-  QuoTime time = quo_document_time (self->document);
-  QuoTime left = quo_player_is_playing (self->player)                 ? NO_TIME
-                 : time >= quo_document_timeline_end (self->document) ? QUO_TIME_NEVER
-                                                                      : time;
+  gboolean was_at_end
+    = !quo_player_is_playing (self->player)
+      && quo_document_time (self->document) >= quo_document_timeline_end (self->document);
 
   stop_following (self);
   quo_player_pause (self->player);
   quo_document_set_time (self->document, self->change->from);
   quo_player_set_passage (self->player, self->change->pace);
   self->is_following = TRUE;
-  self->borrowed_from = left;
+  self->is_borrowed = was_at_end;
   quo_player_play (self->player);
 }
 
@@ -262,7 +259,7 @@ on_time (QuoEditReview *self)
   gboolean has_ended = time >= find_end (self);
 
   if (!quo_player_is_playing (self->player))
-    self->borrowed_from = NO_TIME;
+    self->is_borrowed = FALSE;
   if (time >= self->change->from && !has_ended)
     return;
   stop_following (self);
@@ -280,7 +277,7 @@ on_playback (QuoEditReview *self, gboolean is_playing)
   if (is_playing)
     self->is_due = FALSE;
   else if (!self->is_interrupting)
-    self->borrowed_from = NO_TIME;
+    self->is_borrowed = FALSE;
   emit_changed (self);
 }
 
@@ -316,7 +313,6 @@ quo_edit_review_class_init (QuoEditReviewClass *klass)
 static void
 quo_edit_review_init (QuoEditReview *self)
 {
-  self->borrowed_from = NO_TIME;
 }
 
 /* @player is that of @document. @user_data must last until the review is disposed of. */
@@ -465,21 +461,23 @@ quo_edit_review_interrupt (QuoEditReview *self, gboolean pauses)
   self->is_interrupting = FALSE;
 }
 
-/* To be called before an edit reads the time shown. If the edit interrupts playback, the playhead
- * returns to where the user had left it. A script thus does not depend on how fast it is built. */
+/* To be called before an edit reads the time shown. If the edit interrupts playback that has taken
+ * the playhead from the end of the run, the playhead returns there. A script that grows at its end
+ * thus does not depend on how fast it is built. */
 void
 quo_edit_review_give_way (QuoEditReview *self)
 {
   g_return_if_fail (QUO_IS_EDIT_REVIEW (self));
 
-  QuoTime time = self->borrowed_from;
+  gboolean was_borrowed = self->is_borrowed;
 
-  if (time == NO_TIME)
+  if (!self->is_following)
     return;
   stop_following (self);
   self->n_interrupted++;
   quo_player_pause (self->player);
-  quo_document_set_time (self->document, MIN (time, quo_document_timeline_end (self->document)));
+  if (was_borrowed)
+    quo_document_set_time (self->document, quo_document_timeline_end (self->document));
 }
 
 /* Returns whether an edit would give the playhead back, and so not be made at the time shown. */
@@ -488,5 +486,5 @@ quo_document_is_playhead_borrowed (QuoDocument *document)
 {
   QuoEditReview *self = g_object_get_data (G_OBJECT (document), REVIEW_KEY);
 
-  return self != NULL && self->borrowed_from != NO_TIME;
+  return self != NULL && self->is_borrowed;
 }

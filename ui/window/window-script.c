@@ -9,6 +9,7 @@
 #include "document/script.h"
 #include "document/selected-action.h"
 #include "document/veto.h"
+#include "story/elections.h"
 #include "widget/names.h"
 #include "widget/pending-tick.h"
 #include "widget/thing-menu.h"
@@ -81,6 +82,22 @@ is_watched_fault (QuoWindow *self, JsonObject *action)
          && (g_strv_contains (faults, id) || quo_action_is_veto (&protocol->declaration, id));
 }
 
+/* Playback pauses at the instant of a decision, and an action of that instant would precede it. */
+static QuoTime
+pass_shown_step (QuoTrace *trace, QuoTime time)
+{
+  for (guint32 i = quo_trace_find (trace, time); i-- > 0 && quo_trace_time (trace, i) == time;)
+    {
+      QuoEventKind cause = quo_trace_kind (trace, quo_trace_step (trace, i));
+      gboolean is_decision
+        = quo_trace_kind (trace, i) == QUO_EVENT_NOTE || quo_event_takes_role (trace, i);
+
+      if (is_decision && (cause == QUO_EVENT_DELIVER || cause == QUO_EVENT_TIMEOUT))
+        return (time / QUO_MICROSECOND + 1) * QUO_MICROSECOND;
+    }
+  return time;
+}
+
 /* Returns the time of the playhead. If that is the end and nothing would follow from the fault
  * there, returns that of the first action of the script instead. */
 static QuoTime
@@ -92,7 +109,7 @@ choose_fault_time (QuoDocument *document, JsonObject *fault)
   gboolean plays_on = quo_document_is_endless (scenario) && end == quo_document_end (document);
 
   if (now < end || plays_on)
-    return now;
+    return pass_shown_step (quo_run_trace (quo_document_run (document)), now);
 
   g_autofree char *at = quo_time_format (now);
 

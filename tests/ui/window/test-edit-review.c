@@ -104,6 +104,42 @@ any_input_interrupts_and_has_its_effect (Fixture *fixture, gconstpointer data)
   g_assert_cmpint (quo_document_time (fixture->document), <, quo_document_end (fixture->document));
 }
 
+/* The crash is added at the instant at which A wins its election. */
+static void
+an_edit_follows_what_is_shown (Fixture *fixture, gconstpointer data)
+{
+  open_at_end (fixture, "Raft state transitions");
+
+  QuoTrace *trace = quo_run_trace (quo_document_run (fixture->document));
+  guint n = 0;
+  const QuoRoleSpan *spans
+    = quo_trace_index_spans (quo_run_index (quo_document_run (fixture->document)), 0,
+                             quo_trace_length (trace), &n);
+  QuoTime elected = quo_trace_time (trace, spans[n - 1].event);
+
+  quo_document_set_time (fixture->document, elected);
+  act_on_node (fixture, KEYBOARD, "A", NULL, "c");
+  wait_until (quo_document_time (fixture->document) > elected + QUO_MILLISECOND
+              && is_playing (fixture));
+
+  QuoTime shown = quo_document_time (fixture->document);
+
+  act_on_node (fixture, KEYBOARD, "A", NULL, "c");
+
+  QuoScenario *scenario = quo_document_scenario (fixture->document);
+
+  for (guint i = 0; i < quo_scenario_n_actions (scenario); i++)
+    {
+      g_autofree char *text = quo_scenario_action_text (scenario, i);
+
+      if (strstr (text, "crash") != NULL)
+        g_assert_cmpint (quo_scenario_action_time (scenario, i), >, elected);
+      if (strstr (text, "restart") != NULL)
+        g_assert_cmpint (quo_scenario_action_time (scenario, i), >=, shown);
+    }
+  g_assert_cmpuint (quo_scenario_n_actions (scenario), ==, 4);
+}
+
 /* Returns the script. */
 static char *
 build_ten_steps (Fixture *fixture)
@@ -267,6 +303,7 @@ main (int argc, char **argv)
 {
   static const Claim claims[] = {
     { "a-heal-plays-the-step-down", a_heal_plays_the_step_down, AS_USER },
+    { "an-edit-follows-what-is-shown", an_edit_follows_what_is_shown, AS_USER },
     { "any-input-interrupts-and-has-its-effect", any_input_interrupts_and_has_its_effect, AS_USER },
     { "playback-does-not-change-what-an-author-builds",
       playback_does_not_change_what_an_author_builds, AS_USER },
