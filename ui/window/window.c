@@ -537,6 +537,9 @@ quo_window_show_start (QuoWindow *self)
   quo_start_page_load (self->start_page,
                        quo_appearance_theme (self->appearance));
   quo_window_go (self, QUO_PLACE_START);
+  /* GTK 4.18 would give the first focus to the search field, which would take a pasted history. */
+  if (!gtk_widget_get_visible (GTK_WIDGET (self)))
+    quo_start_page_show_starters (self->start_page);
 }
 
 /**

@@ -13,6 +13,7 @@
 #include "widget/hidden-parts.h"
 #include "widget/names.h"
 #include "widget/parts.h"
+#include "widget/wrap-layout.h"
 #include "window/history/history-editor.h"
 #include "window/history/model-list.h"
 
@@ -21,6 +22,8 @@
 #define SIDE_WIDTH   420
 #define MODELS_MOST  260 /* px of height */
 #define DETAIL_LINES 4
+/* Px. GTK 4.18 warns if the page can be narrower than the header bar. */
+#define CANVAS_MIN 360
 
 /* A history of at most so many operations appears together with its verdicts, and whole. A longer
  * one appears at once, and is then narrowed to its violation. */
@@ -28,7 +31,7 @@
 
 struct _QuoHistoryPage
 {
-  GtkBox parent_instance;
+  GtkWidget parent_instance;
 
   QuoHistoryEditor *editor;
   GtkWidget *hide_button;
@@ -50,7 +53,7 @@ struct _QuoHistoryPage
   int chosen; /* the QuoModel that the user has chosen, or -1 */
 };
 
-G_DEFINE_FINAL_TYPE (QuoHistoryPage, quo_history_page, GTK_TYPE_BOX)
+G_DEFINE_FINAL_TYPE (QuoHistoryPage, quo_history_page, GTK_TYPE_WIDGET)
 
 static gboolean
 is_short (QuoRun *run)
@@ -324,6 +327,8 @@ quo_history_page_dispose (GObject *object)
   if (self->draft != NULL)
     g_signal_handlers_disconnect_by_data (self->draft, self);
   g_clear_object (&self->draft);
+  if (gtk_widget_get_first_child (GTK_WIDGET (self)) != NULL)
+    gtk_widget_unparent (gtk_widget_get_first_child (GTK_WIDGET (self)));
   G_OBJECT_CLASS (quo_history_page_parent_class)->dispose (object);
 }
 
@@ -331,6 +336,7 @@ static void
 quo_history_page_class_init (QuoHistoryPageClass *klass)
 {
   G_OBJECT_CLASS (klass)->dispose = quo_history_page_dispose;
+  gtk_widget_class_set_layout_manager_type (GTK_WIDGET_CLASS (klass), QUO_TYPE_WRAP_LAYOUT);
   /* After each text that was read, with or without an error. */
   g_signal_new ("changed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
                 G_TYPE_NONE, 0);
@@ -375,6 +381,7 @@ make_canvas (QuoHistoryPage *self)
   GtkWidget *canvas = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
   GtkWidget *head = quo_box_add (canvas, gtk_box_new (GTK_ORIENTATION_VERTICAL, 2));
 
+  gtk_widget_set_size_request (canvas, CANVAS_MIN, -1);
   gtk_widget_add_css_class (head, "history-head");
   self->headline = quo_box_add (head, quo_paragraph_new ("", "history-headline"));
   self->detail = quo_box_add (head, quo_paragraph_new ("", "muted"));
@@ -387,6 +394,14 @@ make_canvas (QuoHistoryPage *self)
   return canvas;
 }
 
+/* In a low window the side scrolls. */
+static GtkWidget *
+make_scrolling (GtkWidget *side)
+{
+  return g_object_new (GTK_TYPE_SCROLLED_WINDOW, "child", side, "hscrollbar-policy",
+                       GTK_POLICY_NEVER, NULL);
+}
+
 /* @draft holds a QuoTypedHistory, or nothing yet. */
 QuoHistoryPage *
 quo_history_page_new (QuoDraft *draft)
@@ -396,11 +411,12 @@ quo_history_page_new (QuoDraft *draft)
   self->draft = g_object_ref (draft);
 
   GtkWidget *paned
-    = g_object_new (GTK_TYPE_PANED, "start-child", make_side (self), "end-child",
+    = g_object_new (GTK_TYPE_PANED, "start-child", make_scrolling (make_side (self)), "end-child",
                     make_canvas (self), "position", SIDE_WIDTH, "resize-start-child", FALSE,
                     "shrink-start-child", FALSE, "shrink-end-child", FALSE, "hexpand", TRUE, NULL);
 
-  quo_set_name (quo_box_add (GTK_WIDGET (self), paned), _ ("Position of the pane divider"));
+  gtk_widget_set_parent (paned, GTK_WIDGET (self));
+  quo_set_name (paned, _ ("Position of the pane divider"));
   quo_history_page_clear (self);
   g_signal_connect_swapped (draft, "notify::content", G_CALLBACK (start_reading), self);
   start_reading (self);

@@ -8,7 +8,7 @@
 G_BEGIN_DECLS
 
 #define QUO_TYPE_HISTORY_PAGE (quo_history_page_get_type ())
-G_DECLARE_FINAL_TYPE (QuoHistoryPage, quo_history_page, QUO, HISTORY_PAGE, GtkBox)
+G_DECLARE_FINAL_TYPE (QuoHistoryPage, quo_history_page, QUO, HISTORY_PAGE, GtkWidget)
 
 QuoHistoryPage *quo_history_page_new (QuoDraft *draft);
 void quo_history_page_focus_text (QuoHistoryPage *self, gboolean selects_all);
