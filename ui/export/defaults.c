@@ -7,6 +7,7 @@
 #include "base/gettext.h"
 #include "diagram/captions/captions.h"
 #include "diagram/lesson/still.h"
+#include "diagram/picture/instant.h"
 #include "diagram/picture/view-choice.h"
 #include "diagram/registry.h"
 #include "diagram/shared/roles.h"
@@ -295,6 +296,21 @@ may_conclude (const QuoExportRequest *self, gboolean is_figure)
   return is_figure || !is_exercise;
 }
 
+/* Whether the picture shows neither the end of the run nor the moment that it would choose itself. */
+static gboolean
+is_other_moment (const QuoExportRequest *self)
+{
+  QuoPicture own = self->picture;
+
+  if (own.time >= quo_run_end (self->run))
+    return FALSE;
+  if (!quo_view_class_shows_instant (self->view))
+    return TRUE;
+  own.time = -1;
+  quo_picture_choose_instant (&own, self->view, self->run);
+  return own.time != self->picture.time;
+}
+
 /* @asked is the picture before the choice of view changed it. */
 static char *
 find_sentence (const QuoExportRequest *self, gboolean is_figure, const QuoPicture *asked)
@@ -319,7 +335,7 @@ find_sentence (const QuoExportRequest *self, gboolean is_figure, const QuoPictur
   char *conclusion = may_conclude (self, is_figure) ? conclude (self, asked) : NULL;
 
   /* The picture of an earlier moment would seem to contradict it. */
-  if (conclusion != NULL && is_given_moment && picture->time < quo_run_end (self->run))
+  if (conclusion != NULL && is_given_moment && is_other_moment (self))
     {
       g_autofree char *outcome = conclusion;
 

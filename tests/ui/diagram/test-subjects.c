@@ -92,13 +92,21 @@ run_partition (guint n, int from, int to)
 static void
 test_decisive_moment (void)
 {
-  g_autoptr (QuoRun) run = run_partition (4, 10, 850);
+  g_autoptr (QuoRun) rumor = run_partition (4, 10, 850);
+  g_autofree char *reached = export_network (rumor, (QuoFigureSpec){ 0 });
+  g_autoptr (QuoRun) run = fixture_run (
+    "{'quorate': 1, 'protocol': 'replicated-register', 'until': '3s', 'nodes': ['A', 'B'],"
+    " 'clients': [{'id': 'alice', 'at': 'A'}], 'script': ["
+    " {'at': '10ms', 'do': 'partition', 'groups': [['A'], ['B']], 'lasts': '840ms'},"
+    " {'at': '50ms', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': 1}]}");
   g_autofree char *open = export_network (run, (QuoFigureSpec){ 0 });
   g_autofree char *stored = export_network (run, (QuoFigureSpec){ .name = "final" });
   g_autoptr (QuoRun) stale = fixture_shipped ("raft-stale-read");
   g_autofree char *harm = export_network (stale, (QuoFigureSpec){ 0 });
 
   g_assert_cmpint (read_moment (open), ==, 849 * QUO_MILLISECOND);
+  /* Its sentence says that the update reached all nodes. */
+  g_assert_cmpint (read_moment (reached), ==, 3 * QUO_SECOND);
   g_assert_cmpint (read_moment (stored), ==, 3 * QUO_SECOND);
   /* Alice reads at 1.6 s, and the partition heals at 1.8 s. */
   g_assert_cmpint (read_moment (harm), >, 1600 * QUO_MILLISECOND);
