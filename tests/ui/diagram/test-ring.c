@@ -753,6 +753,7 @@ main (int argc, char **argv)
                                 agrees_with_replay);
   generated_add_protocol_cases ("/ring/agrees-with-the-replay/multi-paxos", "multi-paxos", 4, 30,
                                 agrees_with_replay);
+  generated_add_saved ("/ring/agrees-with-the-replay/saved", "26000037", agrees_with_replay);
   g_test_add_func ("/ring/total/everything-was-compared", everything_was_compared);
   return g_test_run ();
 }

@@ -7,6 +7,7 @@
 
 #define LANE      4.5 /* to the right of the chord */
 #define CLEARANCE 2.0
+#define HEAD_ROOM 14.0 /* between a detour and the edge of the stage, for an arrowhead */
 
 static QuoPoint
 step_towards (QuoPoint from, QuoPoint to, double distance)
@@ -61,16 +62,24 @@ quo_ring_make_chords (QuoRing *self)
 }
 
 static gboolean
+stays_on_stage (const QuoRing *self, const QuoRoute *route)
+{
+  QuoBox inner
+    = quo_box_grow (quo_glyph_box (0, 0, self->stage.size.x, self->stage.size.y), -HEAD_ROOM);
+
+  for (guint i = 0; i < route->n; i++)
+    if (!quo_boxes_overlap (&inner, &(QuoBox){ route->at[i].x, route->at[i].y, 0, 0 }))
+      return FALSE;
+  return TRUE;
+}
+
+static gboolean
 is_clear (const QuoRing *self, guint from, guint to, const QuoRoute *route, double margin)
 {
-  QuoBox stage = quo_glyph_box (0, 0, self->stage.size.x, self->stage.size.y);
-
   for (guint step = 1; step < 30; step++)
     {
       QuoPoint at = quo_route_point (route, step / 30.0, NULL);
 
-      if (!quo_boxes_overlap (&stage, &(QuoBox){ at.x, at.y, 0, 0 }))
-        return FALSE;
       for (guint node = 0; node < self->n_nodes; node++)
         if (node != from && node != to
             && quo_ring_distance (at, self->deck->seating.centers[node])
@@ -95,7 +104,7 @@ quo_ring_route (QuoRing *self, guint from, guint to, gboolean has_lane)
 
       make_route (self, from, to, has_lane ? LANE : 0,
                   (is_right ? 0.3 : -0.3) * self->radius * depth, &bent);
-      if (is_clear (self, from, to, &bent, 5))
+      if (stays_on_stage (self, &bent) && is_clear (self, from, to, &bent, 5))
         {
           *route = bent;
           break;
