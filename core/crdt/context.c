@@ -78,6 +78,14 @@ quo_dot_context_free (QuoDotContext *self)
   g_free (self);
 }
 
+/* Forgets every update, but keeps the memory. */
+void
+quo_dot_context_reset (QuoDotContext *self)
+{
+  g_array_set_size (self->upto, 0);
+  g_array_set_size (self->dots, 0);
+}
+
 /* Where the dot stands in a sorted list, or would. */
 static guint
 position (const GArray *list,

@@ -13,6 +13,7 @@ typedef struct _QuoDotContext QuoDotContext;
 QuoDotContext *quo_dot_context_new      (void);
 QuoDotContext *quo_dot_context_copy     (const QuoDotContext *self);
 void           quo_dot_context_free     (QuoDotContext       *self);
+void           quo_dot_context_reset    (QuoDotContext       *self);
 void           quo_dot_context_add      (QuoDotContext       *self,
                                          QuoDot               dot);
 void           quo_dot_context_add_upto (QuoDotContext       *self,

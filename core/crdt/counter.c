@@ -57,6 +57,13 @@ quo_counter_free (QuoCounter *self)
   g_free (self);
 }
 
+/* Forgets every count, but keeps the memory. */
+void
+quo_counter_reset (QuoCounter *self)
+{
+  g_array_set_size (self->counts, 0);
+}
+
 /* The replica's place, made when it has none. */
 static QuoCount *
 place (QuoCounter *self,

@@ -26,6 +26,7 @@ typedef void (*QuoCountObserver) (const QuoCount *own,
 QuoCounter     *quo_counter_new      (void);
 QuoCounter     *quo_counter_copy     (const QuoCounter *self);
 void            quo_counter_free     (QuoCounter       *self);
+void            quo_counter_reset    (QuoCounter       *self);
 gboolean        quo_counter_add      (QuoCounter       *self,
                                       guint             replica,
                                       gint64            amount,

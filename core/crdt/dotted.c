@@ -60,6 +60,14 @@ quo_dot_store_free (QuoDotStore *self)
   g_free (self);
 }
 
+/* Forgets every value and update, but keeps the memory. */
+void
+quo_dot_store_reset (QuoDotStore *self)
+{
+  quo_dot_context_reset (self->context);
+  g_array_set_size (self->entries, 0);
+}
+
 /**
  * quo_dot_store_put:
  * @self: a store
@@ -210,6 +218,14 @@ quo_dot_store_merge_observed (QuoDotStore       *self,
                               gboolean          *ret_changed)
 {
   g_return_val_if_fail (self != NULL && other != NULL, FALSE);
+
+  /* Most messages of anti-entropy bring no news. */
+  if (observer == NULL && quo_dot_store_equal (self, other))
+    {
+      if (ret_changed != NULL)
+        *ret_changed = FALSE;
+      return TRUE;
+    }
 
   gboolean is_changed = FALSE;
   GArray *merged = merge_entries (self, other, observer, data, &is_changed);

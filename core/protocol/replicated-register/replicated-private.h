@@ -273,6 +273,8 @@ typedef struct
   guint      life;
   QuoStamp   latest;    /* the Lamport or hybrid clock, one for all registers */
   gboolean   is_ready;
+
+  QuoReplicatedCell *spare; /* the next message is decoded into it, or NULL */
 } QuoReplicated;
 
 typedef enum

@@ -516,6 +516,7 @@ clear (gpointer state)
   g_clear_pointer (&self->groups, g_array_unref);
   g_clear_pointer (&self->peers, g_array_unref);
   g_clear_pointer (&self->parcels, g_array_unref);
+  g_clear_pointer (&self->spare, quo_replicated_cell_free);
 }
 
 static QuoResultSyntax

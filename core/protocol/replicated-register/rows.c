@@ -175,6 +175,16 @@ decode_row (QuoNode           *node,
     decode_dot (node, cell, row);
 }
 
+static void
+reset_cell (QuoReplicatedCell *cell)
+{
+  g_assert (cell->on_disk->len == 0);
+  cell->lww = (QuoLwwRegister) { 0 };
+  quo_counter_reset (cell->counter);
+  quo_dot_store_reset (cell->store);
+  g_array_set_size (cell->banned, 0);
+}
+
 /* Returns the cell whose rows begin at @cursor in a state or a delta, and moves @cursor past them.
  * It takes @spare, which is an earlier result or NULL. */
 QuoReplicatedCell *
@@ -190,9 +200,11 @@ quo_replicated_decode (QuoNode           *node,
             == row_sizes[quo_replicated_form_at (node)]);
   g_assert (*cursor <= message->n_rows);
 
-  /* The row of a register overwrites all that its cell holds, which saves most allocations. */
-  if (quo_replicated_form_at (node) != QUO_REPLICATED_REGISTER)
-    g_clear_pointer (&spare, quo_replicated_cell_free);
+  /* The row of a register overwrites all that an earlier row of its message has left. */
+  gboolean is_overwritten = *cursor > 0 && quo_replicated_form_at (node) == QUO_REPLICATED_REGISTER;
+
+  if (spare != NULL && !is_overwritten)
+    reset_cell (spare);
   for (; *cursor <= message->n_rows; ++*cursor)
     {
       const Row *row = *cursor == 0 ? first : message->rows + (*cursor - 1) * message->n_columns;

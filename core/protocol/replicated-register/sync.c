@@ -335,7 +335,7 @@ quo_replicated_merge (QuoNode          *node,
                       const QuoMessage *message)
 {
   const Head *head = (const Head *) message->fields;
-  QuoReplicatedCell *other = NULL;
+  QuoReplicatedCell *other = g_steal_pointer (&self->spare);
   g_autoptr (GPtrArray) changed = quo_replicated_cells_new ();
 
   quo_node_tell (node, &(QuoReplicatedFact) {
@@ -355,7 +355,7 @@ quo_replicated_merge (QuoNode          *node,
       if (has_changed)
         g_ptr_array_add (changed, g_steal_pointer (&other));
     }
-  g_clear_pointer (&other, quo_replicated_cell_free);
+  self->spare = other;
   if (QUO_CHECK (node, RULE_SAVE_MERGE, changed->len > 0))
     quo_replicated_changed (node, self, changed);
 }
