@@ -58,6 +58,31 @@ quo_phi_deviation (const Window  *self,
   return variance > least * least ? sqrt (variance) : least;
 }
 
+static double
+compute_quantile (double phi)
+{
+  return quo_normal_quantile (quo_exact_exp (-phi * G_LN10));
+}
+
+/* Every judgment needs several quantiles, and nearly all are for a whole number of tenths. */
+static double
+find_quantile (double phi)
+{
+  static double by_tenths[TENTHS_MAX + 1];
+  static gsize is_filled;
+  guint tenths = (guint) MIN (phi * 10 + 0.5, TENTHS_MAX);
+
+  if (tenths / 10.0 != phi)
+    return compute_quantile (phi);
+  if (g_once_init_enter (&is_filled))
+    {
+      for (guint i = 1; i <= TENTHS_MAX; i++)
+        by_tenths[i] = compute_quantile (i / 10.0);
+      g_once_init_leave (&is_filled, TRUE);
+    }
+  return by_tenths[tenths];
+}
+
 /* Returns the silence that a gap exceeds with a probability of 10 to the -phi. */
 QuoTime
 quo_phi_silence (const Window  *self,
@@ -70,8 +95,7 @@ quo_phi_silence (const Window  *self,
   if (options->model == MODEL_EXPONENTIAL)
     silence *= phi * G_LN10;
   else
-    silence -= quo_phi_deviation (self, options)
-               * quo_normal_quantile (quo_exact_exp (-phi * G_LN10));
+    silence -= quo_phi_deviation (self, options) * find_quantile (phi);
 
   return options->acceptable_pause + (QuoTime) CLAMP (silence, 1, 1e18);
 }
