@@ -115,7 +115,7 @@ settle (QuoScenario *scenario,
 
   if (run == NULL)
     return NULL;
-  *cost += quo_sim_cost (run->sim);
+  *cost += quo_sim_trial_cost (run->sim);
   /* A repair would change no finding. */
   quo_run_add_recovery (run, quo_run_test_unaided_recovery (run, cost, is_cancelled),
                         (GDestroyNotify) quo_recovery_free);

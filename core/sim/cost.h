@@ -11,5 +11,6 @@ G_BEGIN_DECLS
 #define QUO_COST_BUDGET 1600000
 
 guint64 quo_sim_cost (QuoSim *self);
+guint64 quo_sim_trial_cost (QuoSim *self);
 
 G_END_DECLS

@@ -344,6 +344,7 @@ send (QuoSim       *sim,
   quo_trace_put_all (trace, fields, n_fields);
   if (width > 0)
     {
+      sim->n_rows_sent += n_rows;
       quo_trace_put (trace, n_rows);
       quo_trace_put_all (trace, rows, (gsize) n_rows * width);
     }

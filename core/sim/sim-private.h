@@ -433,6 +433,7 @@ struct _QuoSim
 
   guint64               figures[QUO_N_FIGURES];
   guint64               n_sent[256];
+  guint64               n_rows_sent;
   guint64               n_syncs[256];
   QuoSamples          **measures;
   gboolean              has_increments; /* in a workload */

@@ -34,7 +34,7 @@ try_on_rerun (QuoRun *run, const GArray *spared, guint64 *cost, const volatile g
 
   QuoRecovery *self = quo_recovery_try (copy, spared, is_cancelled);
 
-  *cost += quo_sim_cost (copy->sim);
+  *cost += quo_sim_trial_cost (copy->sim);
   return self;
 }
 

@@ -4,6 +4,7 @@
 
 #include "base/each.h"
 #include "scenario/automatic-until.h"
+#include "sim/cost.h"
 
 #include <string.h>
 
@@ -127,6 +128,26 @@ cancelled_work_has_no_result (void)
   g_assert_null (quo_what_if_new (run, &request));
 }
 
+static guint64
+find_surcharge (const char *starter)
+{
+  g_autoptr (QuoRun) run = run_starter (starter);
+
+  return quo_sim_trial_cost (quo_run_sim (run)) - quo_sim_cost (quo_run_sim (run));
+}
+
+/* Two-phase commit and the register have three nodes each, and gossip has twelve. Only the register's
+ * messages have further rows. */
+static void
+nodes_and_rows_are_charged (void)
+{
+  guint64 of_three_nodes = find_surcharge ("two-phase-commit");
+
+  g_assert_cmpuint (of_three_nodes, >, 0);
+  g_assert_cmpuint (find_surcharge ("gossip"), ==, 4 * of_three_nodes);
+  g_assert_cmpuint (find_surcharge ("multi-value-register"), >, of_three_nodes);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -139,5 +160,6 @@ main (int argc, char **argv)
   g_test_add_func ("/core/explore/what-if/each-round-is-reported", each_round_is_reported);
   g_test_add_func ("/core/explore/what-if/cancelled-work-has-no-result",
                    cancelled_work_has_no_result);
+  g_test_add_func ("/core/explore/what-if/nodes-and-rows-are-charged", nodes_and_rows_are_charged);
   return g_test_run ();
 }
