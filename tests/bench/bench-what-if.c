@@ -96,7 +96,7 @@ int
 main (void)
 {
   static const char *const starters[]
-    = { "starters/two-phase-commit", "starters/raft", "starters/vector-clocks", "starters/gossip" };
+    = { "start/two-phase-commit", "start/raft", "start/vector-clocks", "start/gossip" };
   static const char *const long_runs[]
     = { "scenarios/raft-election", "scenarios/raft-101", "scenarios/presets/cassandra" };
   gboolean is_fast = TRUE;

@@ -136,7 +136,7 @@ find_surcharge (const char *starter)
   return quo_sim_trial_cost (quo_run_sim (run)) - quo_sim_cost (quo_run_sim (run));
 }
 
-/* Two-phase commit and the register have three nodes each, and gossip has twelve. Only the register's
+/* Two-phase commit has three nodes, gossip five and the register two. Only the register's
  * messages have further rows. */
 static void
 nodes_and_rows_are_charged (void)
@@ -144,7 +144,7 @@ nodes_and_rows_are_charged (void)
   guint64 of_three_nodes = find_surcharge ("two-phase-commit");
 
   g_assert_cmpuint (of_three_nodes, >, 0);
-  g_assert_cmpuint (find_surcharge ("gossip"), ==, 4 * of_three_nodes);
+  g_assert_cmpuint (3 * find_surcharge ("gossip"), ==, 5 * of_three_nodes);
   g_assert_cmpuint (find_surcharge ("multi-value-register"), >, of_three_nodes);
 }
 
