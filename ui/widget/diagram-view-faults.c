@@ -814,13 +814,6 @@ quo_fault_input_free (QuoFaultInput *self)
   g_free (self);
 }
 
-/* For a view that shows the cluster, but not a time at which a fault could happen. */
-void
-quo_diagram_view_refuse_faults (QuoDiagramView *self)
-{
-  g_clear_pointer (&self->faults, quo_fault_input_free);
-}
-
 /**
  * quo_diagram_view_set_fault_input:
  * @has_input: whether a click on a message drops it, as in a playground

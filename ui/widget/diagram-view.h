@@ -78,7 +78,6 @@ gboolean               quo_diagram_view_drag_to       (QuoDiagramView        *se
 void                   quo_diagram_view_drop          (QuoDiagramView        *self);
 
 void quo_diagram_view_ask (QuoDiagramView *self, GtkPopover *popover);
-void quo_diagram_view_refuse_faults (QuoDiagramView *self);
 void quo_diagram_view_set_fault_input (QuoDiagramView *self, gboolean has_input);
 QuoScene *quo_diagram_view_fault_scene (QuoDiagramView *self);
 QuoScene *quo_diagram_view_gesture_scene (QuoDiagramView *self);

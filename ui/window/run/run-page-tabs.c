@@ -159,9 +159,9 @@ can_lead (QuoRunPage *self, const char *view)
 }
 
 static const char *
-read_setting (QuoRunPage *self, const char *key, const char *fallback)
+recall_main_view (QuoRunPage *self, const char *fallback)
 {
-  g_autofree char *view = quo_settings_get_string (self->settings, key);
+  g_autofree char *view = quo_settings_get_string (self->settings, "right-view");
 
   return intern_view (can_lead (self, view) ? view : fallback);
 }
@@ -175,7 +175,7 @@ choose_first_view (QuoRunPage *self, const QuoTabs *tabs)
   while (first[1] != NULL && !is_offered (self, *first))
     first++;
   if (scenario == NULL)
-    return read_setting (self, "right-view", *first);
+    return recall_main_view (self, *first);
 
   gboolean has_too_many_lanes = quo_scenario_n_nodes (scenario) > LANES_MAX
                                 && quo_diagram_class_has_axis (quo_diagram_class_find (*first));
@@ -188,11 +188,9 @@ const char *
 quo_run_page_default_companion (QuoRunPage *self, const char *tab)
 {
   const QuoTabs *tabs = self->tabbed.tabs;
-  const char *companion
-    = tabs == &recording_tabs ? read_setting (self, "left-view", tabs->companion) : tabs->companion;
   gboolean is_first = g_str_equal (tab, choose_first_view (self, tabs));
 
-  return is_first && g_strcmp0 (companion, tab) != 0 ? companion : NULL;
+  return is_first && g_strcmp0 (tabs->companion, tab) != 0 ? tabs->companion : NULL;
 }
 
 /* Gives @tab the companion @view, or none if that is NULL. The caller arranges the panes. */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* These tests cover elections (PROTOCOLS.md, rules 1, 2, 5 and 6). */
+/* These tests cover elections. */
 
 #include "cluster.h"
 #include "schedule.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* These tests cover changes of members (PROTOCOLS.md, section 2, rule 7). */
+/* These tests cover changes of members. */
 
 #include "cluster.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* These tests cover replication and commitment (PROTOCOLS.md, rules 1, 3 and 4). */
+/* These tests cover replication and commitment. */
 
 #include "cluster.h"
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* These tests cover compaction and InstallSnapshot (PROTOCOLS.md, section 2, rule
- * 8). */
+/* These tests cover compaction and InstallSnapshot. */
 
 #include "cluster.h"
 
