@@ -128,7 +128,7 @@ list_remarks (const QuoNetworkFrame *frame, guint node, const QuoNodeState *stat
   if (state->life == QUO_LIFE_DOWN)
     g_ptr_array_add (lines, g_strdup (_ ("crashed")));
   else if (is_origin (holding))
-    g_ptr_array_add (lines, g_strdup (_ ("origin")));
+    g_ptr_array_add (lines, g_strdup (C_ ("of an update", "origin")));
   else if (holding != NULL)
     g_ptr_array_add (lines, g_strdup_printf (_ ("round %u"), holding->round));
 }

@@ -28,7 +28,7 @@ name_version (const QuoNetworkView *network, guint version)
 
   for (guint i = 0; i < versions->len; i++)
     if (i != version && ((const QuoUpdate *) versions->pdata[i])->columns[0] == update->columns[0])
-      return g_strdup_printf (_ ("%s from %s"), text,
+      return g_strdup_printf (C_ ("a value and its writer", "%s from %s"), text,
                               quo_trace_label (network->trace,
                                                quo_trace_node (network->trace, update->event),
                                                buffer));
@@ -132,7 +132,7 @@ quo_rumor_collect_signs (const QuoNetworkFrame *frame, QuoSigns *key)
   quo_signs_add (key, QUO_SIGN_ORIGIN,
                  QUO_PEN (.style = has_rivals ? QUO_STYLE_LINK : QUO_STYLE_ROUND,
                           .tint = !has_rivals, .paint = QUO_PAINT_FILL),
-                 _ ("origin"));
+                 C_ ("of an update", "origin"));
   quo_signs_add (key, QUO_SIGN_LINE, QUO_PEN (.style = QUO_STYLE_MESSAGE, .head = QUO_HEAD_FILLED),
                  _ ("first contact"));
   if (may_show (frame, has_blank))

@@ -122,7 +122,7 @@ describe_basis (QuoHistoryPage *self, const QuoVerdict *verdict)
   GString *text = g_string_new (NULL);
 
   if (self->has_error)
-    return g_string_free (g_string_append (text, _ ("This is the last text without an error.")),
+    return g_string_free (g_string_append (text, _ ("The picture shows your last valid text.")),
                           FALSE);
   if (verdict != NULL && *verdict->sentence != '\0' && !is_drawn)
     g_string_append_printf (text, "%s. ", verdict->sentence);
