@@ -60,19 +60,21 @@ def diagrams_are_readable():
         assert smallest * min(float(width), COLUMN_WIDTH) / float(units) >= 10, path
 
 
-def four_animations_loop_in_two_rows() -> None:
+def the_window_leads_four_animations_in_two_rows() -> None:
     opening = README.split('```')[0]
-    gifs = [(SOURCE / path).read_bytes() for path in re.findall(r'\]\((\S+\.gif)\)', opening)]
+    paths = re.findall(r'\]\((\S+\.gif)\)', opening)
+    tap.same(Path(paths[0]).name, 'drag.gif')
+    gifs = [(SOURCE / path).read_bytes() for path in paths]
     endless_loop = b'NETSCAPE2.0\x03\x01\x00\x00'
-    tap.same([endless_loop in gif for gif in gifs], [True] * 4)
-    for row in gifs[:2], gifs[2:]:
+    tap.same([endless_loop in gif for gif in gifs], [True] * 5)
+    for row in gifs[1:3], gifs[3:]:
         widths, heights = zip(*(struct.unpack_from('<HH', gif, 6) for gif in row))
         assert sum(widths) + SPACE_WIDTH <= COLUMN_WIDTH, widths
         tap.same(*heights)
 
 
 tap.run('/app/readme', [
-    commands_succeed, four_animations_loop_in_two_rows, diagrams_are_readable,
+    commands_succeed, the_window_leads_four_animations_in_two_rows, diagrams_are_readable,
     *[(links_resolve, name) for name in ('README.md', 'NEWS.md', 'CONTRIBUTING.md',
                                          'core/README.md', 'ui/README.md',
                                          'tests/README.md', 'tests/compat/README.md')],
