@@ -112,6 +112,10 @@ def index_lists_every_page():
     assert len(set(PAGES)) == len(PAGES), 'two folders have a page of the same name'
 
 
+def index_says_what_each_page_is_for():
+    tap.same(re.findall(r'<li><a href="([\w-]+)\.html">[^<]*</a>(?!: \w)', read('index')), [])
+
+
 def pages_are_readable_without_cmark():
     with tempfile.TemporaryDirectory() as folder:
         tap.call(sys.executable, '-B', DATA / 'help/assemble.py', folder)
@@ -130,7 +134,8 @@ def every_key_has_an_example():
 
 def guides():
     return [*FOUR_DIAGRAMS, *(path.stem for path in DATA.glob('help/guides/*.md')),
-            'first-steps', 'window', 'course', 'sharing', 'real-databases', 'gossip-glomers']
+            'first-steps', 'window', 'first-scenario', 'course', 'sharing', 'real-databases',
+            'gossip-glomers']
 
 
 def manual_starts_with_the_four_diagrams():
@@ -197,7 +202,7 @@ tap.run('/app/manual', [
     *tap.full_only(search_finds_standard_terms), glossary_names_a_scenario_for_each_term,
     every_guide_opens_with_a_picture, manual_starts_with_the_four_diagrams, pictures_stay_small,
     every_model_has_a_picture_of_a_violation,
-    index_lists_every_page, pages_are_readable_without_cmark,
+    index_lists_every_page, index_says_what_each_page_is_for, pages_are_readable_without_cmark,
     *((scenario_runs_as_expected, page, number + 1)
       for page in PAGES for number in range(len(blocks(page, 'scenario')))),
     *((commands_succeed, page) for page in PAGES

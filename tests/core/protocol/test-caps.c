@@ -21,7 +21,7 @@ static void
 test_documented (void)
 {
   g_autofree char *path
-    = g_build_filename (g_getenv ("QUORATE_DATA_DIR"), "help", "reference", "limits.md", NULL);
+    = g_build_filename (g_getenv ("QUORATE_DATA_DIR"), "help/reference/protocol-limits.md", NULL);
   g_autofree char *page = NULL;
   guint n_caps = 0;
 
@@ -34,7 +34,7 @@ test_documented (void)
           = g_strdup_printf ("\n| %s | `%s` | %s |", (*each)->declaration.id, cap->id, value);
 
         if (strstr (page, row) == NULL)
-          g_test_fail_printf ("limits.md lacks the row %s", row + 1);
+          g_test_fail_printf ("protocol-limits.md lacks the row %s", row + 1);
         n_caps++;
       }
   g_assert_cmpuint (n_caps, >, 0);
