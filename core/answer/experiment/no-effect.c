@@ -182,6 +182,12 @@ explain_action (QuoRun *run, QuoRun *before)
           || has_action (before, quo_json_nth (get_script (run), i)))
         continue;
 
+      g_autoptr (QuoScenario) without = quo_scenario_without_action (scenario, i);
+
+      /* The action may do what the edit has removed elsewhere, such as a random fault. */
+      if (without == NULL || !runs_alike (run, without, FALSE))
+        return NULL;
+
       g_autofree char *text = quo_scenario_action_text (scenario, i);
       guint32 first = quo_trace_find (trace, quo_scenario_action_time (scenario, i) - 1);
 

@@ -383,6 +383,22 @@ a_crash_makes_a_delay_moot (void)
     }
 }
 
+static void
+an_action_that_replaces_another_is_not_called_useless (void)
+{
+  g_autoptr (QuoScenario) timed
+    = parse ("{'quorate': 1, 'protocol': 'raft', 'nodes': 3, 'until': '2s', 'script':"
+             " [{'at': '1s', 'do': 'crash', 'node': 'n1', 'lasts': '500ms'}]}");
+  g_autoptr (QuoScenario) spelled_out
+    = parse ("{'quorate': 1, 'protocol': 'raft', 'nodes': 3, 'until': '2s', 'script':"
+             " [{'at': '1s', 'do': 'crash', 'node': 'n1'},"
+             "  {'at': '1.5s', 'do': 'restart', 'node': 'n1'}]}");
+  g_autoptr (QuoRun) before = scenario_run (timed), after = scenario_run (spelled_out);
+  g_autofree char *reason = quo_run_explain_no_effect (after, before);
+
+  g_assert_true (g_str_has_prefix (reason, "This edit has no effect"));
+}
+
 int
 main (int argc, char **argv)
 {
@@ -402,6 +418,8 @@ main (int argc, char **argv)
     { "only-an-edit-without-effect-is-explained", only_an_edit_without_effect_is_explained },
     { "an-edit-that-shortens-the-run-has-an-effect", an_edit_that_shortens_the_run_has_an_effect },
     { "a-crash-makes-a-delay-moot", a_crash_makes_a_delay_moot },
+    { "an-action-that-replaces-another-is-not-called-useless",
+      an_action_that_replaces_another_is_not_called_useless },
   };
 
   g_test_init (&argc, &argv, NULL);
