@@ -39,12 +39,15 @@ endif
 
 if desktop_enabled
   foreach name : ['playback', 'typing', 'window']
-    benchmark (
-      name,
-      executable ('bench-' + name, 'bench-' + name + '.c', dependencies: [window_dep, math_dep]),
-      env: test_env,
-      timeout: bench_timeout,
+    program = executable (
+      'bench-' + name,
+      'bench-' + name + '.c',
+      dependencies: [window_dep, math_dep],
     )
+    benchmark (name, program, env: test_env, timeout: bench_timeout)
+    if name == 'playback'
+      benchmark ('starters', program, args: '--starters', env: test_env, timeout: bench_timeout)
+    endif
   endforeach
   bench_start = executable (
     'bench-start',
@@ -63,7 +66,7 @@ if desktop_enabled
 endif
 
 foreach name : ['answer', 'experiments', 'figure', 'files', 'memory', 'mscgen', 'scaling', 'site',
-                'traces', 'what-if-bundled'] + (gif_dep.found () ? ['gif'] : [])
+                'traces', 'what-if-bundled'] + (gif_dep.found () ? ['gif', 'tasks'] : [])
   benchmark (
     name,
     find_program ('bench-' + name + '.py'),
