@@ -151,7 +151,7 @@ def screenshots_fail_if_something_is_cut_off():
         os.makedirs(folder)
     for name in 'build-aux/screenshots', 'build-aux/common.sh', 'data/identity.conf':
         shutil.copy(DATA.parent / name, Path('tree', name))
-    for name in 'scenarios', 'help/examples':
+    for name in 'scenarios', 'help/examples', 'help/guides', 'help/start':
         Path('tree/data', name).symlink_to(DATA / name)
 
     def run():
