@@ -22,8 +22,8 @@ quo_sim_cost (QuoSim *self)
   return n_events + (n_bytes - MIN (n_bytes, n_events * EVENT_BYTES)) / UNIT_BYTES;
 }
 
-/* As quo_sim_cost(), for one of thousands of short runs. Their time also depends on what a long run
- * can neglect: its nodes, and the rows of messages that are too small to be charged as large. */
+/* Returns quo_sim_cost(), plus a charge for each node and for each row that was sent. What If
+ * simulates thousands of short runs, in which these take much of the time. */
 guint64
 quo_sim_trial_cost (QuoSim *self)
 {

@@ -184,7 +184,7 @@ explain_action (QuoRun *run, QuoRun *before)
 
       g_autoptr (QuoScenario) without = quo_scenario_without_action (scenario, i);
 
-      /* The action may do what the edit has removed elsewhere, such as a random fault. */
+      /* The run is also unchanged if the action replaces an equivalent one or a random fault. */
       if (without == NULL || !runs_alike (run, without, FALSE))
         return NULL;
 

@@ -200,7 +200,7 @@ quo_replicated_decode (QuoNode           *node,
             == row_sizes[quo_replicated_form_at (node)]);
   g_assert (*cursor <= message->n_rows);
 
-  /* The row of a register overwrites all that an earlier row of its message has left. */
+  /* A register needs no reset within a message, because each row sets its whole state. */
   gboolean is_overwritten = *cursor > 0 && quo_replicated_form_at (node) == QUO_REPLICATED_REGISTER;
 
   if (spare != NULL && !is_overwritten)
