@@ -503,8 +503,8 @@ def missing_software_names_its_package():
     contains(attempt(postgresql={'missing': ['initdb']}, status=1).err,
              '“initdb”', 'package postgresql', '--recorded')
     contains(attempt(postgresql={'client': False}, status=1).err, 'libpq-dev', '--recorded')
-    contains(attempt(postgresql={'missing': ['postgres'], 'denied': '/root/postgres'},
-                     status=1).err, 'nobody, who cannot execute /root/postgres')
+    contains(attempt(postgresql={'missing': ['postgres'], 'denied': '/opt/db/postgres'},
+                     status=1).err, 'nobody, who cannot execute /opt/db/postgres')
     assert not Path('request.json').exists()
     contains(cli('try', 'mine.json', env={**os.environ, 'QUORATE_LAB': 'none/quorate-lab'},
                  status=1).err, 'none/quorate-lab', '--recorded')
