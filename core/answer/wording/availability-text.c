@@ -42,9 +42,10 @@ quo_describe_unserved (QuoRun *run, guint n, guint total)
 }
 
 char *
-quo_describe_all_served (QuoRun *run, guint total)
+quo_describe_all_served (QuoRun *run, const QuoServiceCount *service)
 {
-  return describe_served (serves_refusals (run), total, total);
+  return describe_served (service->n_declined > 0 || serves_refusals (run), service->n_operations,
+                          service->n_operations);
 }
 
 static gboolean

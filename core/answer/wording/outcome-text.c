@@ -114,7 +114,7 @@ quo_answer_describe_achievement (const QuoAnswer *self, QuoRun *run)
     return g_strdup (outcome->sentence);
   if (service->n_operations == 0 || service->n_served < service->n_operations)
     return NULL;
-  return quo_describe_all_served (run, service->n_operations);
+  return quo_describe_all_served (run, service);
 }
 
 static gboolean

@@ -146,6 +146,8 @@ def check_commits(run):
 
 
 def tally(finding, word):
+    if named := re.search(rf'(T\d+(, | and ))*T\d+ {word}', finding['text']):
+        return named[0].count('T')
     match = re.search(rf'(\d+|The) (\w+ )*?{word}', finding['text'])
     return int(match[1].replace('The', '1')) if match else 0
 

@@ -52,7 +52,10 @@ def check_result(report):
     is_good = (answer['result'] == 'passed' and all(each['met'] for each in report['expectations'])
                and all(answer[fact]['grade'] == 'good' for fact in FACTS))
     same(answer['text'].startswith('Passed'), is_good)
-    assert answer['text'].startswith(WORDS.get(answer['result'], '')), answer
+    # A run that gets stuck only after its end says first what it has achieved.
+    is_forecast = (answer['result'] == 'anomaly-found' and answer['recovery']['state'] == 'stuck'
+                   and re.search(r'\. (If the run continues,|No [\w ]+ would) ', answer['text']))
+    assert is_forecast or answer['text'].startswith(WORDS.get(answer['result'], '')), answer
     assert not answer['text'].startswith('Stuck') or answer['recovery']['state'] == 'stuck', answer
     same('violate' in answer['consistency'].get('text', '').lower(),
          answer['consistency']['grade'] == 'wrong')
@@ -68,6 +71,8 @@ def check_numbers(report):
     if 'text' in service:
         assert service['text'].startswith(f'{service["served"]} of {service["operations"]} ')
         check_time(f'longest wait {TIME}', service['text'], service['longest-wait'])
+    if match := re.match(r'\d+ of \d+ \w+ (succeeded|served)', answer['text']):
+        assert service['text'].startswith(match[0]), answer
     match = re.search(r'(\d+) of (\d+) \w+ (did not succeed|were not served)', answer['text'])
     if match and recovery['state'] in ('settled', 'stuck'):
         same((int(match[2]) - int(match[1]), int(match[2])),
@@ -75,7 +80,8 @@ def check_numbers(report):
     text, settled = recovery.get('text', ''), recovery.get('settled', -1)
     check_time(f'Settled at {TIME}', text, settled)
     check_time(f'Settles {TIME} after the end', text, settled - report['end'])
-    check_time(f'Settles {TIME} after (?!the end)', text, recovery.get('repair-time', -1))
+    repair = recovery['spared'] if ', even without ' in text else recovery
+    check_time(f'Settles {TIME} after (?!the end)', text, repair.get('repair-time', -1))
     same(recovery.get('brief', '').startswith('stuck'), recovery['state'] == 'stuck')
 
 
