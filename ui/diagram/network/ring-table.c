@@ -14,13 +14,16 @@
 #define COLUMNS_MAX 32
 #define KEYS_MAX    3
 #define COLUMN_MIN  54.0
-#define COLUMNS_FEW 3    /* that commands are shortened for, except in a still picture */
+#define COLUMNS_FEW 3    /* that commands are shortened for, if not even two fit whole */
 #define EVEN_MAX    64.0 /* of a text; up to this width, all columns are equally wide */
-#define VALUE_MAX   80.0 /* in the window; a longer value is shortened */
 #define PADDING     13.0 /* around a text, with the gap between cells */
 #define TIGHTENING  4.0
 #define CROWN_ROOM  20.0
 #define ROW_GAP     5.0
+
+/* A longer key or value is shortened, in a narrow and in a wide table. */
+#define VALUE_NARROW 80.0
+#define VALUE_WIDE   160.0
 
 typedef struct
 {
@@ -28,7 +31,8 @@ typedef struct
   double names; /* their width, with a crown */
   gboolean has_short_names;
   gboolean is_tight; /* a command and its term move closer, so that one more column fits */
-  guint first, n;    /* the places that are drawn */
+  gboolean is_shortened;
+  guint first, n; /* the places that are drawn */
   double widths[COLUMNS_MAX];
   double rest;  /* the width of a last column for the logs that go on, or 0 */
   double cells; /* the width that is kept for them */
@@ -88,15 +92,22 @@ choose_keys (QuoRing *self, LogColumns *columns)
     }
   self->n_sampled = samples->len;
   widest = fmax (widest, self->value_width);
-  columns->value
-    = fmin (widest, self->deck->view->content.is_picture ? 2 * VALUE_MAX : VALUE_MAX) + PADDING + 7;
+
+  double most = self->deck->view->content.is_picture
+                  ? VALUE_WIDE
+                  : CLAMP (self->stage.table.width / 4, VALUE_NARROW, VALUE_WIDE);
+
+  columns->value = fmin (widest, most) + PADDING + 7;
 
   double room = self->stage.table.width - columns->names - 3 * COLUMN_MIN;
+  double beside_two = room + 3 * COLUMN_MIN - 2 * (self->logs->text_width + PADDING);
+  gboolean shortens_commands = beside_two >= 0 && columns->value > beside_two;
 
-  if (keys->len > KEYS_MAX || keys->len * columns->value > room)
+  if (keys->len > KEYS_MAX || keys->len * columns->value > fmin (room, beside_two))
     keys = self->deck->shown_keys;
   columns->n_keys = keys == self->deck->keys ? keys->len : MIN (keys->len, 1);
-  if (columns->value > room + 3 * COLUMN_MIN - 2.2 * fmin (self->logs->text_width + PADDING, 90))
+  if (shortens_commands
+      || columns->value > room + 3 * COLUMN_MIN - 2.2 * fmin (self->logs->text_width + PADDING, 90))
     columns->n_keys = 0;
   for (guint i = 0; i < columns->n_keys; i++)
     columns->keys[i] = keys->pdata[i];
@@ -131,7 +142,7 @@ measure_column (QuoRing *self, const LogColumns *columns, guint place)
   double most = fmax (floor (columns->cells / COLUMNS_FEW), to_column (columns, EVEN_MAX));
 
   return fmin (to_column (columns, widest),
-               fmin (quo_network_is_still (self->deck->view) ? INFINITY : most, columns->cells));
+               fmin (columns->is_shortened ? most : INFINITY, columns->cells));
 }
 
 /* Takes as many of the columns before @end as fit in @room, and returns their width. */
@@ -195,6 +206,10 @@ choose_places (QuoRing *self, LogColumns *columns)
   columns->left = round (self->stage.table.x + (room - columns->cells) / 2);
 
   double used = fill_backwards (self, columns, end, columns->cells);
+
+  columns->is_shortened = columns->n < MIN (end, 2) && !quo_network_is_still (self->deck->view);
+  if (columns->is_shortened)
+    used = fill_backwards (self, columns, end, columns->cells);
 
   /* The doomed entries of a stale log must not push the leader's log out of the table. */
   if (leader_end > 0 && leader_end <= columns->first && columns->cells >= 2 * COLUMN_MIN)
