@@ -13,9 +13,8 @@
 
 #include <math.h>
 
-/* A picture that exceeds both limits is wrapped. */
-#define STRIP_LENGTH 2400.0
-#define STRIP_RATIO  3.6
+/* A picture is wrapped if it exceeds both this ratio and QUO_WRAPPING_LENGTH. */
+#define STRIP_RATIO 3.6
 
 /* A view is tried on the default page if it is at most this much wider. */
 #define CLOSE_RATIO 1.3
@@ -46,7 +45,7 @@ plan_bands (QuoWrapping *self)
 
   double along = self->view.viewport.width, across = self->view.viewport.height;
 
-  if (!self->strip.is_sideways || along <= fmax (STRIP_LENGTH, STRIP_RATIO * across))
+  if (!self->strip.is_sideways || along <= fmax (QUO_WRAPPING_LENGTH, STRIP_RATIO * across))
     return 1;
   /* The result is about half as wide again as it is high. */
   return (guint) fmax (round (sqrt (along / across * 0.67)), 2);
@@ -239,7 +238,7 @@ fit_room (QuoWrapping *self, QuoPoint room, double natural)
       if (is_complete (self, n_facts))
         return TRUE;
     }
-  for (double width = room.x; may_narrow && width < fmin (natural, STRIP_LENGTH);)
+  for (double width = room.x; may_narrow && width < fmin (natural, QUO_WRAPPING_LENGTH);)
     {
       set_size (self, width, room.y);
       if (self->view.viewport.width < natural && is_complete (self, n_facts))

@@ -5,6 +5,7 @@
 #include "diagram/space-time/space-time-private.h"
 
 #include "base/gettext.h"
+#include "diagram/picture/wrapping.h"
 #include "run/traits.h"
 #include "story/lifelines.h"
 #include "story/story.h"
@@ -19,7 +20,7 @@
 #define STRETCH_MAX    2.6   /* of rows, to fill a view */
 #define PICTURE_WIDTH  1400.0 /* a shorter run is stretched, to make room for labels */
 #define EXCERPT_LEAST  900.0  /* natural widths of a picture that is laid out by its labels */
-#define EXCERPT_MOST   2340.0 /* a wider picture is cut into bands, which needs rows */
+#define EXCERPT_MOST   (QUO_WRAPPING_LENGTH - 60) /* bands need the layout in rows */
 #define ROOMY          1.35   /* of the width that labels ask for: more does not help them */
 #define NATURAL_EVENTS 3000   /* a natural picture of more events is an excerpt */
 #define ATTEMPTS       6
