@@ -558,7 +558,8 @@ compare_stops (gconstpointer a, gconstpointer b)
   return first->thing < second->thing ? -1 : first->thing > second->thing;
 }
 
-/* Where keys inject faults, the nodes come first and in their own order, and then the messages. */
+/* Where keys inject faults, the nodes come first and in their own order, and then the messages as
+ * they were sent. Their places would not do, because a selected message grows a label. */
 static guint
 rank_stop (QuoDiagramView *self, guint64 thing)
 {
@@ -569,7 +570,13 @@ rank_stop (QuoDiagramView *self, guint64 thing)
   if (quo_thing_kind (thing) == QUO_THING_PARTICIPANT
       && quo_thing_index (thing) < quo_scenario_n_nodes (scenario))
     return (guint) quo_thing_index (thing);
-  return quo_thing_kind (thing) == QUO_THING_EVENT ? G_MAXUINT - 1 : G_MAXUINT;
+
+  QuoTrace *trace = quo_run_trace (quo_document_run (self->document));
+  guint32 event = (guint32) quo_thing_index (thing);
+  gboolean is_message
+    = quo_thing_kind (thing) == QUO_THING_EVENT && quo_trace_kind (trace, event) == QUO_EVENT_SEND;
+
+  return is_message ? quo_scenario_n_nodes (scenario) + event : G_MAXUINT;
 }
 
 /* Everything in sight that can be selected, each once, in reading order. */

@@ -321,6 +321,29 @@ walk_to (Fixture *fixture, guint64 thing)
   g_assert_not_reached ();
 }
 
+/* The leader's four heartbeats are in flight. */
+static void
+the_keys_reach_every_message (Fixture *fixture, gconstpointer data)
+{
+  open_playground_paused (fixture);
+  walk_to (fixture, 0);
+
+  QuoTrace *trace = quo_run_trace (quo_document_run (fixture->document));
+  guint receivers = 0;
+
+  for (guint i = 0; i < 4; i++)
+    {
+      QuoEvent send;
+
+      quo_trace_read (trace, (guint32) quo_thing_index (quo_document_selection (fixture->document)),
+                      &send);
+      g_assert_cmpint (send.kind, ==, QUO_EVENT_SEND);
+      receivers |= 1U << send.to;
+      hands_press (fixture->window, "Down");
+    }
+  g_assert_cmphex (receivers | 1U << index_of (fixture, "S2"), ==, 0x1f);
+}
+
 static void
 keys_do_the_same (Fixture *fixture, gconstpointer data)
 {
@@ -572,6 +595,7 @@ main (int argc, char **argv)
     { "a-ratio-is-listed-only-while-in-use", a_ratio_is_listed_only_while_in_use },
     { "the-playground-responds", the_playground_responds },
     { "an-exercise-step-keeps-its-subject", an_exercise_step_keeps_its_subject },
+    { "the-keys-reach-every-message", the_keys_reach_every_message },
     { "keys-do-the-same", keys_do_the_same, FULL_ONLY },
     { "hint-blocks-a-commit", hint_blocks_a_commit, FULL_ONLY },
     { "hint-keeps-replicas-apart", hint_keeps_replicas_apart, FULL_ONLY },
