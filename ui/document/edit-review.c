@@ -480,6 +480,16 @@ quo_edit_review_give_way (QuoEditReview *self)
     quo_document_set_time (self->document, quo_document_timeline_end (self->document));
 }
 
+/* To be called just after an edit that must leave the playhead where it is. */
+void
+quo_document_skip_edit_review (QuoDocument *document)
+{
+  QuoEditReview *self = g_object_get_data (G_OBJECT (document), REVIEW_KEY);
+
+  if (self != NULL)
+    quo_edit_review_dismiss (self);
+}
+
 /* Returns whether an edit would give the playhead back, and so not be made at the time shown. */
 gboolean
 quo_document_is_playhead_borrowed (QuoDocument *document)

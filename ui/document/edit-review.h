@@ -41,6 +41,7 @@ void quo_edit_review_replay (QuoEditReview *self);
 void quo_edit_review_invite (QuoEditReview *self, QuoRun *previous);
 void quo_edit_review_interrupt (QuoEditReview *self, gboolean pauses);
 void quo_edit_review_give_way (QuoEditReview *self);
+void quo_document_skip_edit_review (QuoDocument *document);
 gboolean quo_document_is_playhead_borrowed (QuoDocument *document);
 
 G_END_DECLS

@@ -4,6 +4,7 @@
 
 #include "widget/edit-controls.h"
 
+#include "document/edit-review.h"
 #include "scenario/initial-log.h"
 #include "widget/diagram-view-private.h"
 #include "widget/gesture.h"
@@ -103,8 +104,11 @@ apply (QuoDiagramView *view, guint64 control, const QuoInitialEntry *entry, GErr
     return FALSE;
   if (entry == NULL && !is_epoch (control) && view->focused == control)
     view->focused = quo_edit_control_id (QUO_EDIT_NEW_ENTRY, node, 0);
-  if (!quo_json_equal (quo_scenario_json (next), quo_scenario_json (scenario)))
-    quo_gesture_apply (view, next, name);
+  if (quo_json_equal (quo_scenario_json (next), quo_scenario_json (scenario)))
+    return TRUE;
+  quo_gesture_apply (view, next, name);
+  /* The controls exist only at the start of the run. */
+  quo_document_skip_edit_review (view->document);
   return TRUE;
 }
 

@@ -373,6 +373,27 @@ keys_enter_a_log (Fixture *fixture, gconstpointer data)
   starter_check_edits (fixture, 6);
 }
 
+/* Other edits are played after a pause. */
+static void
+a_log_is_entered_slowly (Fixture *fixture, gconstpointer data)
+{
+  g_autofree char *path = quo_starter_path ("start/raft");
+  g_autoptr (GFile) file = g_file_new_for_path (path);
+
+  open_paused (fixture, file);
+  click_label (fixture, "Logs");
+  click_label (fixture, "Edit Initial State");
+  for (guint i = 0; i < 3; i++)
+    {
+      click_item (fixture, quo_pane_diagram_view (get_pane (fixture->window, 0)),
+                  "Add an entry to A's");
+      wait_until_idle (fixture->window);
+      g_assert_false (quo_player_is_playing (quo_window_player (fixture->window)));
+      g_assert_cmpint (quo_document_time (fixture->document), ==, 0);
+    }
+  assert_value (fixture, "/initial/A/log", "[1,1,1]");
+}
+
 /* The logs come from "@all", and an action overrides the first entry of two of them. */
 static void
 an_edit_keeps_the_other_logs (Fixture *fixture, gconstpointer data)
@@ -424,11 +445,13 @@ every_pane_shows_the_step (Fixture *fixture, gconstpointer data)
   g_autofree char *text = quo_scene_to_text (quo_diagram_view_scene (graph));
   g_autofree char *words = quo_scene_to_words (quo_diagram_view_scene (graph));
 
-  g_assert_nonnull (strstr (text, "✕ vote refused"));
-  g_assert_nonnull (strstr (text, "✓ vote granted"));
-  g_assert_true (g_regex_match_simple ("D: .*term 1(.*term 2){3}.*vote: A", words, 0, 0));
-  g_assert_true (
-    g_regex_match_simple ("E: .*term 1.*term 1(.*term 3){2}.*vote: none", words, 0, 0));
+  g_assert_nonnull (strstr (text, "vote refused"));
+  g_assert_nonnull (strstr (text, "vote granted"));
+  g_assert_nonnull (strstr (words, "vote refused (term 4), E → A"));
+  g_assert_nonnull (strstr (words, "D: follower, term 4, voted for A\n"));
+  g_assert_nonnull (strstr (words, "E: follower, term 4\n"));
+  g_assert_true (g_regex_match_simple ("D · 1: term 1(.*term 2){3}", words, 0, 0));
+  g_assert_true (g_regex_match_simple ("E · 1: term 1.*term 1(.*term 3){2}", words, 0, 0));
   hands_press (fixture->window, "Menu");
   g_assert_true (shows (view, "Drop") && shows (view, "Delay"));
   hands_send (fixture->window, "key Escape");
@@ -577,6 +600,7 @@ main (int argc, char **argv)
     { "an-unreachable-state-has-a-warning", an_unreachable_state_has_a_warning, FULL_ONLY },
     { "an-exported-pane-names-the-bug", an_exported_pane_names_the_bug, FULL_ONLY },
     { "keys-enter-a-log", keys_enter_a_log },
+    { "a-log-is-entered-slowly", a_log_is_entered_slowly, AS_USER },
     { "an-edit-keeps-the-other-logs", an_edit_keeps_the_other_logs, FULL_ONLY },
     { "a-switch-leads-to-the-harm", a_switch_leads_to_the_harm },
     { "a-switch-needs-its-feature", a_switch_needs_its_feature },

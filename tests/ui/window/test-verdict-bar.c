@@ -2,6 +2,7 @@
 
 /* The verdict bar and the experiments behind it, with the real pointer and keyboard. */
 
+#include "document/edit-review.h"
 #include "document/investigation.h"
 #include "document/preview.h"
 #include "widget/names.h"
@@ -231,7 +232,13 @@ a_changed_verdict_is_announced_once (Fixture *fixture, gconstpointer data)
   finish (fixture);
 
   gtk_widget_grab_focus (part ("try_button"));
+
+  /* The ending of the edit would be announced too, and only the latest words can be read here. */
+  gulong skipping = g_signal_connect_after (document, "run-replaced",
+                                            G_CALLBACK (quo_document_skip_edit_review), NULL);
+
   hands_press (fixture->window, "Return");
+  g_signal_handler_disconnect (document, skipping);
   wait_until (shows (bar, "Passed") && was_said (gtk_label_get_text (part ("title"))));
 
   g_autoptr (QuoScenario) longer
