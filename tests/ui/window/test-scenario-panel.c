@@ -581,6 +581,32 @@ lamport_timestamps_change_only_the_diagram (Fixture *fixture, gconstpointer data
     }
 }
 
+/* A warning of GTK fails the test. */
+static void
+the_json_shrinks_under_the_pointer (Fixture *fixture, gconstpointer data)
+{
+  g_autofree char *path = quo_starter_path ("start/raft");
+  g_autoptr (GFile) file = g_file_new_for_path (path);
+
+  open_paused (fixture, file);
+  hands_click (hands_find (fixture->window, "Edit JSON"));
+
+  QuoClusterText *text = quo_run_page_text (quo_window_page (fixture->window));
+  GtkWidget *view = find_widget (GTK_WIDGET (text), GTK_TYPE_TEXT_VIEW);
+  GtkAdjustment *down = gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (view));
+  g_autofree char *line = g_strnfill (8000, 'x');
+
+  for (guint i = 0; i < 3; i++)
+    {
+      gtk_text_buffer_set_text (quo_cluster_text_buffer (text), line, -1);
+      wait_until (gtk_adjustment_get_upper (down) > gtk_adjustment_get_page_size (down));
+      hands_hover (view);
+      hands_send (fixture->window, "click 5");
+      hands_press (fixture->window, "ctrl+a Delete");
+      wait_until (gtk_adjustment_get_upper (down) <= gtk_adjustment_get_page_size (down));
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -601,6 +627,7 @@ main (int argc, char **argv)
     { "rounding-changes-no-stored-value", rounding_changes_no_stored_value },
     { "the-starters-read-plainly", the_starters_read_plainly },
     { "every-value-works-or-is-refused", every_value_works_or_is_refused },
+    { "the-json-shrinks-under-the-pointer", the_json_shrinks_under_the_pointer, AS_USER },
   };
 
   return run_journeys (argc, argv, "/ui/window/scenario-panel/", claims, G_N_ELEMENTS (claims));

@@ -395,7 +395,6 @@ quo_cluster_text_new (QuoDocument *document)
   g_return_val_if_fail (QUO_IS_DOCUMENT (document), NULL);
 
   QuoClusterText *self = g_object_new (QUO_TYPE_CLUSTER_TEXT, NULL);
-  GtkWidget *scroller = gtk_scrolled_window_new ();
   GtkEventController *keys = gtk_event_controller_key_new ();
 
   self->document = g_object_ref (document);
@@ -416,11 +415,8 @@ quo_cluster_text_new (QuoDocument *document)
   gtk_event_controller_set_propagation_phase (keys, GTK_PHASE_CAPTURE);
   g_signal_connect (keys, "key-pressed", G_CALLBACK (on_key), self);
   gtk_widget_add_controller (GTK_WIDGET (self->view), keys);
-  gtk_scrolled_window_set_child (GTK_SCROLLED_WINDOW (scroller), GTK_WIDGET (self->view));
-  gtk_widget_set_vexpand (scroller, TRUE);
-  gtk_widget_add_css_class (scroller, "form-card");
   self->box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 8);
-  gtk_box_append (GTK_BOX (self->box), scroller);
+  gtk_box_append (GTK_BOX (self->box), quo_source_view_new_scroller (self->view));
   gtk_box_append (GTK_BOX (self->box), make_buttons (self));
   gtk_widget_set_parent (self->box, GTK_WIDGET (self));
   load (self);

@@ -89,3 +89,16 @@ quo_source_view_mark_error (GtkTextView *self, const GtkTextIter *line)
 }
 
 #endif
+
+/* A text view may measure its changed lines while it is drawn, which moves the sliders. GTK warns
+ * if they are drawn later in that frame, so they come before the view. */
+GtkWidget *
+quo_source_view_new_scroller (GtkTextView *view)
+{
+  GtkWidget *scroller = g_object_new (GTK_TYPE_SCROLLED_WINDOW, "child", view, "vexpand", TRUE,
+                                      "overlay-scrolling", FALSE, NULL);
+
+  gtk_widget_insert_before (GTK_WIDGET (view), scroller, NULL);
+  gtk_widget_add_css_class (scroller, "form-card");
+  return scroller;
+}

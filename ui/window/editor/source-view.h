@@ -8,6 +8,7 @@
 G_BEGIN_DECLS
 
 GtkTextView *quo_source_view_new (const char *language);
+GtkWidget *quo_source_view_new_scroller (GtkTextView *view);
 void quo_source_view_mark_error (GtkTextView *self, const GtkTextIter *line);
 
 G_END_DECLS

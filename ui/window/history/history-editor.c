@@ -198,20 +198,6 @@ quo_history_editor_class_init (QuoHistoryEditorClass *klass)
   G_OBJECT_CLASS (klass)->finalize = quo_history_editor_finalize;
 }
 
-/* A text view may measure its changed lines while it is drawn, which moves the sliders. GTK warns
- * if they are drawn later in that frame, so they come before the view. */
-static GtkWidget *
-make_scroller (GtkWidget *view)
-{
-  GtkWidget *scroller
-    = g_object_new (GTK_TYPE_SCROLLED_WINDOW, "child", view, "vexpand", TRUE, "min-content-height",
-                    BOX_HEIGHT, "overlay-scrolling", FALSE, NULL);
-
-  gtk_widget_insert_before (view, scroller, NULL);
-  gtk_widget_add_css_class (scroller, "form-card");
-  return scroller;
-}
-
 /* Lines do not wrap, because the columns of bars are times. */
 static void
 quo_history_editor_init (QuoHistoryEditor *self)
@@ -225,7 +211,8 @@ quo_history_editor_init (QuoHistoryEditor *self)
   gtk_widget_set_direction (GTK_WIDGET (self->view), GTK_TEXT_DIR_LTR);
   gtk_widget_add_css_class (GTK_WIDGET (self->view), "code");
   quo_set_name (GTK_WIDGET (self->view), _ ("The history in classroom notation"));
-  quo_box_add (GTK_WIDGET (self), make_scroller (GTK_WIDGET (self->view)));
+  g_object_set (quo_box_add (GTK_WIDGET (self), quo_source_view_new_scroller (self->view)),
+                "min-content-height", BOX_HEIGHT, NULL);
   self->message = quo_box_add (GTK_WIDGET (self), quo_paragraph_new ("", "history-message"));
   quo_label_wrap (self->message, MESSAGE_LINES);
   gtk_label_set_yalign (GTK_LABEL (self->message), 0);
