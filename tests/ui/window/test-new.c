@@ -28,6 +28,7 @@ expected_view (const char *name)
     { "causal-broadcast", "space-time" },
     { "chandy-lamport", "space-time" },
     { "*-commit", "sequence" },
+    { "multi-paxos", "states" },
     { "phi-accrual", "states" },
     { "saga", "sequence" },
     { "swim", "states" },
@@ -207,6 +208,27 @@ a_narrow_window_folds_the_export_menu_repeatedly (Fixture *fixture, gconstpointe
     }
 }
 
+static void
+tabs_fold_beside_the_sidebar_of_a_tiled_window (Fixture *fixture, gconstpointer data)
+{
+  GtkWidget *pane = GTK_WIDGET (quo_run_page_pane (fixture->window->page, 0));
+  g_autofree char *path = quo_starter_path ("start/raft");
+  g_autoptr (GFile) file = g_file_new_for_path (path);
+
+  open_paused (fixture, file);
+  resize_window (fixture, 683, 700);
+  g_assert_nonnull (hands_find (pane, "Sequence"));
+  hands_press (fixture->window, "F9");
+  wait_until (hands_find (pane, "Sequence") == NULL);
+  wait_until_idle (fixture->window);
+
+  GtkLabel *name = GTK_LABEL (hands_find (pane, "States"));
+
+  g_assert_false (pango_layout_is_ellipsized (gtk_label_get_layout (name)));
+  hands_press (fixture->window, "F9");
+  wait_until (hands_find (pane, "Sequence") != NULL);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -218,6 +240,8 @@ main (int argc, char **argv)
     { "a-confirmation-does-not-move-the-diagrams", a_confirmation_does_not_move_the_diagrams },
     { "a-narrow-window-folds-the-export-menu-repeatedly",
       a_narrow_window_folds_the_export_menu_repeatedly },
+    { "tabs-fold-beside-the-sidebar-of-a-tiled-window",
+      tabs_fold_beside_the_sidebar_of_a_tiled_window, AS_USER },
   };
 
   return run_journeys (argc, argv, "/ui/window/new/", claims, G_N_ELEMENTS (claims));

@@ -18,6 +18,9 @@
 
 #include <glib/gi18n-lib.h>
 
+/* In px at the usual size of text. */
+#define TABS_AND_SIDEBAR_ROOM 900
+
 #define COMPANION_WIDTH 340
 
 /* With more nodes, their lanes cannot be told apart. */
@@ -107,6 +110,14 @@ arrange_what_if (QuoRunPage *self)
   quo_run_page_show_bars (self);
 }
 
+/* Beside the sidebar of a tiled window, one menu replaces the tabs. */
+static gboolean
+has_room_for_tabs (QuoRunPage *self)
+{
+  return self->sides_width <= 0 || self->sides_width >= TABS_AND_SIDEBAR_ROOM * self->text_scale
+         || !gtk_widget_get_visible (GTK_WIDGET (self->sidebar));
+}
+
 /* Makes the panes and their heads agree with the state. */
 void
 quo_run_page_arrange_tabs (QuoRunPage *self)
@@ -119,7 +130,7 @@ quo_run_page_arrange_tabs (QuoRunPage *self)
   self->is_arranging = TRUE;
   if (!self->is_free)
     arrange_panes (self);
-  quo_pane_set_tabs (self->left, has_tabs ? state->tabs->views : NULL);
+  quo_pane_set_tabs (self->left, has_tabs && has_room_for_tabs (self) ? state->tabs->views : NULL);
   gtk_toggle_button_set_active (GTK_TOGGLE_BUTTON (self->algorithm_toggle), state->shows_algorithm);
   gtk_widget_set_visible (self->algorithm_toggle, has_tabs && is_offered (self, "algorithm"));
   gtk_widget_set_visible (self->close_button, has_tabs);
