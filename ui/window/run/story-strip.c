@@ -74,11 +74,15 @@ left_text (QuoStoryStrip *self)
 
   if (self->is_presented && news != NULL)
     return g_steal_pointer (&news);
+
+  g_autofree char *latest
+    = news != NULL ? g_strdup_printf (_ ("Latest event: %s"), news) : g_strdup ("");
+
   /* An exercise is meant to depart from its narration. */
   if (quo_scenario_task (quo_document_scenario (self->document)) != NULL)
-    return news != NULL ? g_strdup_printf (_ ("Latest event: %s"), news) : g_strdup ("");
+    return g_steal_pointer (&latest);
   return news != NULL
-           ? g_strdup_printf (_ ("This run no longer matches the narration. %s"), news)
+           ? g_strdup_printf (_ ("This run no longer matches the narration. %s"), latest)
            : g_strdup (_ ("This run no longer matches the narration: the remaining steps do not "
                           "apply."));
 }
