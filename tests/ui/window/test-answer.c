@@ -136,7 +136,7 @@ the_bar_states_the_outcome (Fixture *fixture, gconstpointer data)
 {
   static const char *const cases[][2] = {
     { "two-phase-commit", "committed" },
-    { "gossip-playground", "The replicas of key x converge" },
+    { "gossip-playground", "reached all 16 nodes" },
     { "raft-playground", "leader" },
   };
 
