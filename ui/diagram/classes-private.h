@@ -8,6 +8,10 @@
 
 G_BEGIN_DECLS
 
+/* A picture of up to this width is never cut into bands. Its page is then about four times as wide
+ * as it is high. In px of the layout. */
+#define QUO_WRAPPING_LENGTH 2200.0
+
 /* Lifelines closer than this, in px, show only the colours of their roles. */
 #define QUO_CROWD_SPACING 3
 

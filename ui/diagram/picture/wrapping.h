@@ -5,10 +5,6 @@
 
 G_BEGIN_DECLS
 
-/* A diagram of up to this width is never cut into bands. Its page is then about four times as wide
- * as it is high. In px of the layout. */
-#define QUO_WRAPPING_LENGTH 2200.0
-
 /* A diagram at its natural size, in one or more bands. */
 typedef struct
 {

@@ -5,7 +5,6 @@
 #include "diagram/space-time/space-time-private.h"
 
 #include "base/gettext.h"
-#include "diagram/picture/wrapping.h"
 #include "run/traits.h"
 #include "story/lifelines.h"
 #include "story/story.h"
