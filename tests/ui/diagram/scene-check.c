@@ -121,16 +121,14 @@ shot_check_clipping (const Shot *shot)
     }
 }
 
-/* A time axis that runs down stays in one column, however tall that is. */
 void
-shot_check_proportions (const Shot *shot, gboolean runs_down)
+shot_check_proportions (const Shot *shot)
 {
   double scale = quo_scene_get_scale (shot->scene);
   double width = scale * quo_scene_get_width (shot->scene);
   double height = scale * quo_scene_get_height (shot->scene);
 
-  if (width > MAX (STRIP_LENGTH, STRIP_RATIO * height)
-      || (!runs_down && height > MAX (STRIP_LENGTH, STRIP_RATIO * width)))
+  if (MAX (width, height) > MAX (STRIP_LENGTH, STRIP_RATIO * MIN (width, height)))
     shot_fail (shot, "the image is a strip of %.0f × %.0f px", width, height);
   if (scale < SCALE_MIN)
     shot_fail (shot, "the text is scaled to %.0f %%", 100 * scale);

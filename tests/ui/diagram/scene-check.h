@@ -23,7 +23,7 @@ void shot_require_text (const Shot *shot, const char *part);
 
 void shot_check_overlaps (const Shot *shot);
 void shot_check_clipping (const Shot *shot);
-void shot_check_proportions (const Shot *shot, gboolean runs_down);
+void shot_check_proportions (const Shot *shot);
 
 /* The essential labels of each view, in scene-labels.c. */
 void shot_check_node_names (const Shot *shot);

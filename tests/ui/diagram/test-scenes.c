@@ -119,7 +119,7 @@ check_export (const View *view, const char *scenario, QuoDiagram *diagram, QuoMe
   Shot shot = { .name = name, .run = run, .scene = scenes->pdata[0] };
 
   check_shot (view, &shot);
-  shot_check_proportions (&shot, g_str_equal (view->id, "sequence"));
+  shot_check_proportions (&shot);
 }
 
 static void
