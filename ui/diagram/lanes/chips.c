@@ -15,9 +15,9 @@
 #define KEYS_MAX    8    /* with more, a lane begins with only those that change */
 #define WORD_SLACK  0.11 /* of its width, by which a chip may grow into the gap between lanes */
 
-/* A short run has at most so many changes of stored values, and each gets a row. Whom its nodes suspect
- * or follow may change far more often. */
-#define SUBJECTS_MAX 240
+/* Up to so many values of a short run each get a row. Whom its nodes suspect or follow may change
+ * more often, and such a run repeats itself. */
+#define SUBJECTS_MAX 120
 
 /* Takes @text. */
 static const char *
@@ -163,6 +163,16 @@ is_worth_reading (QuoRun *run)
          || (quo_run_status (run) != QUO_SIM_MORE && quo_run_is_short (run));
 }
 
+static guint
+count_stored (const GArray *values)
+{
+  guint n = 0;
+
+  quo_each (const QuoValueChange, change, values)
+    n += (change->effects & QUO_VALUE_STORED) != 0;
+  return n;
+}
+
 /* Reads the changes in the new part of the run. */
 void
 quo_chips_extend (QuoChips *self)
@@ -204,8 +214,8 @@ quo_chips_extend (QuoChips *self)
   self->outcomes = 0;
   for (guint node = 0; node < self->data->len; node++)
     self->outcomes |= quo_chips_show_outcomes (self->run, self->cards, node) ? 1U << node : 0;
-  self->steps.are_subject
-    = self->changes->len > 0 && self->values->len <= SUBJECTS_MAX && quo_run_is_short (self->run);
+  self->steps.are_subject = self->changes->len > 0 && count_stored (self->values) <= SUBJECTS_MAX
+                            && quo_run_is_short (self->run);
 }
 
 /* The arguments must outlive the result. Without @writers, there are no chips. */

@@ -194,6 +194,9 @@ is_complete (QuoWrapping *self, guint n_facts)
   if (width > self->view.viewport.width
       || height > fmin (self->view.viewport.height, TRIAL_HEIGHT_MAX))
     return FALSE;
+  /* A tall diagram is not narrowed into a strip. */
+  if (height > STRIP_RATIO * self->view.viewport.width)
+    return FALSE;
   find_cuts (self);
   if (quo_picture_promises_texts (self->diagram, self->picture))
     return settle_cuts (self) == 0;
