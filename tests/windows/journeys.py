@@ -18,7 +18,6 @@ from desktop import (JOURNALS, act, brightness, click, drag, find, measure, pres
 from wine import HOME
 
 THEME = r'HKCU\Software\Microsoft\Windows\CurrentVersion\Themes\Personalize'
-SCREEN_WIDTH = 1366
 FORMAT_LIST, COPY_BUTTON, EXPORT_BUTTON = (300, 700), (1184, 50), (1268, 50)
 FORMATS = {'png': (200, 458), 'svg': (200, 492), 'gif': (200, 558)}
 
@@ -75,16 +74,8 @@ def is_still():
     return look() == first
 
 
-def shows_card(x, y):
-    """A window that is slow to start is still too, before it is maximized and painted."""
-    is_maximized = any(measure(found)[2] >= SCREEN_WIDTH for found in find('^Quorate$'))
-    colors = tap.call('import', '-window', 'root', '-crop', f'160x160+{x - 80}+{y - 80}',
-                      '-format', '%k', 'info:')
-    return is_maximized and int(colors) > 20
-
-
 def open_starter(card):
-    wine.wait(lambda: shows_card(*card) and is_still())
+    wine.wait(is_still)
     click(*card)
     time.sleep(2)
     first = look()
