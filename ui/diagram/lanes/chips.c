@@ -15,8 +15,8 @@
 #define KEYS_MAX    8    /* with more, a lane begins with only those that change */
 #define WORD_SLACK  0.11 /* of its width, by which a chip may grow into the gap between lanes */
 
-/* Up to so many values of a short run each get a row. Whom its nodes suspect or follow may change
- * more often, and such a run repeats itself. */
+/* If a short run has at most this many changes of stored values, each change gets a row. Only a run
+ * whose nodes keep changing whom they suspect or follow has more, and it repeats itself. */
 #define SUBJECTS_MAX 120
 
 /* Takes @text. */
