@@ -128,3 +128,6 @@ def create_account():
         set_value(rf'HKLM\SYSTEM\CurrentControlSet\Control\Keyboard Layouts\{american_or_japanese}',
                   'Layout File', 'kbdus.dll')
     run('reg', 'add', r'HKCU\Keyboard Layout\Substitutes', '/f')
+    # Unlike Windows, Wine confines the pointer to a window that covers the screen. It then sends
+    # clicks to the desktop that last had input, which can be the closing one of an earlier program.
+    set_value(r'HKCU\Software\Wine\X11 Driver', 'GrabPointer', 'N')
