@@ -84,7 +84,7 @@ command xdotool             xdotool             xdotool                xdotool
 command xauth               xauth               xorg-x11-xauth         xorg-xauth
 command dbus-daemon         dbus-daemon         dbus-daemon            dbus
 command dbus-run-session    dbus-daemon         dbus-daemon            dbus
-command convert/magick      imagemagick         ImageMagick            imagemagick
+command mogrify/magick      imagemagick         ImageMagick            imagemagick
 command rsvg-convert        librsvg2-bin        librsvg2-tools         librsvg
 pc librsvg-2.0             librsvg2-dev        librsvg2-devel         librsvg
 command xmllint             libxml2-utils       libxml2                libxml2

@@ -158,6 +158,17 @@ def each_program_gets_its_own_display():
     tap.same((len(set(displays)), widths), (3, (b'100', b'200', b'300')))
 
 
+def another_program_named_convert_is_not_imagemagick():
+    script = ('source=$0; . "$0/build-aux/common.sh"; '
+              'check_needs | grep imagemagick | (PATH=$1; missing_packages apt-get)')
+    with tempfile.TemporaryDirectory() as directory:
+        for tool in 'tr', 'grep', 'sort':
+            Path(directory, tool).symlink_to(shutil.which(tool))
+        for command, missing in ('convert', ['imagemagick']), ('mogrify', []):
+            Path(directory, command).symlink_to('/bin/false')
+            tap.same(tap.call('sh', '-c', script, ROOT, directory).split(), missing)
+
+
 def a_missing_display_is_a_skip():
     output = tap.call(ROOT / 'build-aux/with-display', '/bin/false', env={'PATH': '/missing'})
     assert output.startswith('1..0 # SKIP') and 'Xvfb' in output, output
@@ -171,5 +182,6 @@ sys.exit(tap.run('/build-aux/commands', [
     only_a_lost_race_of_the_window_is_forgiven,
     each_program_gets_its_own_display,
     the_display_does_not_reset_between_clients,
+    another_program_named_convert_is_not_imagemagick,
     a_missing_display_is_a_skip,
 ]))

@@ -12,7 +12,8 @@ import tap
 from command import cli, contains, run_claims
 
 COMMIT = 'start/two-phase-commit'
-MAGICK = shutil.which('magick') or shutil.which('convert')
+# Other programs are named convert too, so mogrify shows that ImageMagick 6 is installed.
+MAGICK = shutil.which('magick') or (shutil.which('mogrify') and shutil.which('convert'))
 
 
 def magick(*words):
