@@ -51,6 +51,26 @@ FILES = {
 }
 ASSERTION = 'echo "quorate:ERROR:../tests/ui/window/test-keys.c:9:f: assertion failed" >&2; '
 WAIT = 'echo "(test:1): quorate-ERROR **: ../tests/ui/window/idle.c:9: never came true: x" >&2; '
+# A test program that passes, after the fault that $FAULT names.
+FAULTY = r"""#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#define FAULT(name) if (strcmp (getenv ("FAULT"), name) == 0)
+static int *volatile pointer;
+static volatile int number = INT_MAX;
+int main (void) {
+  pointer = calloc (2, sizeof (int));
+  FAULT ("heap-buffer-overflow") number = pointer[2];
+  FAULT ("signed integer overflow") number += 1;
+  FAULT ("detected memory leaks") for (int i = 0; i < 9; i++) pointer = malloc (8);
+  free (pointer);
+  FAULT ("heap-use-after-free") number = *pointer;
+  { int local = 0; pointer = &local; }
+  FAULT ("stack-use-after-scope") number = *pointer;
+  puts ("1..1\nok 1");
+}
+"""
 
 
 @contextlib.contextmanager
@@ -113,6 +133,21 @@ def sanitize_takes_only_the_selected_tests_of_the_core():
         tap.same(run(tree, 'sanitize --thread')[2], ['blame', 'queue', 'step'])
         tap.same(run(tree, 'sanitize --thread keys', status=1)[2], [])
         tap.same(run(tree, 'sanitize --thread --suite=run queue', status=1)[2], [])
+
+
+def the_sanitized_core_fails_on_each_kind_of_fault():
+    with project() as tree:
+        (tree / 'faulty.c').write_text(FAULTY)
+        probe = ['cc', '-fsanitize=address,undefined', 'faulty.c']
+        if subprocess.run(probe, cwd=tree, capture_output=True).returncode != 0:
+            raise tap.Skip('the compiler has no sanitizer runtimes')
+        with (tree / 'meson.build').open('a') as file:
+            file.write("test ('faulty', executable ('faulty', 'faulty.c'), protocol: 'tap')\n")
+        run(tree, 'sanitize --core faulty', FAULT='none')
+        for fault in re.findall(r'FAULT \("(.*?)"\) ', FAULTY):
+            report = '\n'.join(run(tree, 'sanitize --core faulty', status=1, FAULT=fault)[0])
+            assert re.search(f'(Sanitizer|runtime error): {fault}', report), report
+            assert re.search(r' in main \S*faulty\.c:\d+', report), report
 
 
 def only_a_lost_race_of_the_window_is_forgiven():
@@ -179,6 +214,7 @@ sys.exit(tap.run('/build-aux/commands', [
     start_reuses_the_build_of_check,
     slow_tests_and_all_inputs_run_on_request,
     sanitize_takes_only_the_selected_tests_of_the_core,
+    the_sanitized_core_fails_on_each_kind_of_fault,
     only_a_lost_race_of_the_window_is_forgiven,
     each_program_gets_its_own_display,
     the_display_does_not_reset_between_clients,
