@@ -51,7 +51,7 @@ FILES = {
 }
 ASSERTION = 'echo "quorate:ERROR:../tests/ui/window/test-keys.c:9:f: assertion failed" >&2; '
 WAIT = 'echo "(test:1): quorate-ERROR **: ../tests/ui/window/idle.c:9: never came true: x" >&2; '
-# A test program that passes, after the fault that $FAULT names.
+# This program triggers the fault that $FAULT names and reports success. Only a sanitizer fails it.
 FAULTY = r"""#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -144,7 +144,8 @@ def the_sanitized_core_fails_on_each_kind_of_fault():
         with (tree / 'meson.build').open('a') as file:
             file.write("test ('faulty', executable ('faulty', 'faulty.c'), protocol: 'tap')\n")
         run(tree, 'sanitize --core faulty', FAULT='none')
-        for fault in re.findall(r'FAULT \("(.*?)"\) ', FAULTY):
+        for fault in ('heap-buffer-overflow', 'signed integer overflow', 'detected memory leaks',
+                      'heap-use-after-free', 'stack-use-after-scope'):
             report = '\n'.join(run(tree, 'sanitize --core faulty', status=1, FAULT=fault)[0])
             assert re.search(f'(Sanitizer|runtime error): {fault}', report), report
             assert re.search(r' in main \S*faulty\.c:\d+', report), report
