@@ -90,6 +90,18 @@ name_menu_button (GtkMenuButton *button)
     quo_set_name (toggle, label);
 }
 
+/* Returns the focus of @widget's window as a screen reader sees it, or %NULL. The focus of a text
+ * field is on its GtkText, which GTK hides from screen readers. */
+static GtkWidget *
+find_focus (GtkWidget *widget)
+{
+  GtkRoot *root = gtk_widget_get_root (widget);
+  GtkWidget *focus = root != NULL ? gtk_root_get_focus (root) : NULL;
+  gboolean is_in_field = GTK_IS_TEXT (focus) && GTK_IS_EDITABLE (gtk_widget_get_parent (focus));
+
+  return is_in_field ? gtk_widget_get_parent (focus) : focus;
+}
+
 static void
 tell_description (GtkWidget *widget)
 {
@@ -117,15 +129,14 @@ quo_describe (GtkWidget *widget, const char *text)
   g_return_if_fail (GTK_IS_WIDGET (widget));
 
   g_object_set_data_full (G_OBJECT (widget), "quo-description", g_strdup (text), g_free);
-  if (!gtk_widget_is_focus (widget)
-      || g_object_get_data (G_OBJECT (widget), "quo-speaks") == NULL)
+  if (find_focus (widget) != widget || g_object_get_data (G_OBJECT (widget), "quo-speaks") == NULL)
     tell_description (widget);
 }
 
 static gboolean
 restore_description (gpointer widget)
 {
-  if (!gtk_widget_is_focus (widget))
+  if (find_focus (widget) != widget)
     tell_description (widget);
   return G_SOURCE_REMOVE;
 }
@@ -160,8 +171,7 @@ forget_when_left (GtkWidget *widget)
 static GtkWidget *
 find_speaker (GtkWidget *widget)
 {
-  GtkRoot *root = gtk_widget_get_root (widget);
-  GtkWidget *focus = root != NULL ? gtk_root_get_focus (root) : NULL;
+  GtkWidget *focus = find_focus (widget);
 
   return focus != NULL ? focus : widget;
 }
@@ -213,11 +223,12 @@ quo_repeat_focus (GtkWindow *window)
 
   g_return_if_fail (focus != NULL);
 
-  g_autofree char *said = g_strdup (g_object_get_data (G_OBJECT (focus), "quo-said"));
+  GtkWidget *speaker = find_speaker (focus);
+  g_autofree char *said = g_strdup (g_object_get_data (G_OBJECT (speaker), "quo-said"));
 
   gtk_window_set_focus (window, NULL);
   if (said != NULL)
-    gtk_accessible_update_property (GTK_ACCESSIBLE (focus),
+    gtk_accessible_update_property (GTK_ACCESSIBLE (speaker),
                                     GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, said, -1);
   gtk_window_set_focus (window, focus);
 }
@@ -259,6 +270,15 @@ name_drop_down (GtkDropDown *self)
     quo_set_name (GTK_WIDGET (self), name);
 }
 
+/* Names @self now, and again whenever its choice changes. */
+static void
+follow_choice (GtkDropDown *self)
+{
+  g_signal_handlers_disconnect_by_func (self, name_drop_down, NULL);
+  g_signal_connect (self, "notify::selected-item", G_CALLBACK (name_drop_down), NULL);
+  name_drop_down (self);
+}
+
 /**
  * quo_set_choice:
  * @drop_down: without a label of its own
@@ -271,7 +291,7 @@ quo_set_choice (GtkDropDown *drop_down, const char *what)
   g_return_if_fail (what != NULL);
 
   g_object_set_data (G_OBJECT (drop_down), "quo-what", (gpointer) what);
-  name_drop_down (drop_down);
+  follow_choice (drop_down);
 }
 
 /**
@@ -294,8 +314,7 @@ quo_name_controls (GtkWidget *root)
     }
   if (GTK_IS_DROP_DOWN (root))
     {
-      g_signal_connect (root, "notify::selected-item", G_CALLBACK (name_drop_down), NULL);
-      name_drop_down (GTK_DROP_DOWN (root));
+      follow_choice (GTK_DROP_DOWN (root));
       return;
     }
   if (GTK_IS_BUTTON (root) && gtk_button_get_label (GTK_BUTTON (root)) != NULL)

@@ -666,6 +666,69 @@ menu_items_have_names (Reader *reader, gconstpointer program)
   g_assert_null (strstr (names->str, "<>"));
 }
 
+static gboolean
+has_button (Reader *reader, const char *wanted)
+{
+  g_autoptr (GPtrArray) buttons = g_ptr_array_new_with_free_func (g_free);
+
+  find_by_role (reader, ROOT, "button", buttons);
+  for (guint i = 0; i < buttons->len; i++)
+    {
+      g_autofree char *name = name_of (reader, reader->application, buttons->pdata[i]);
+
+      if (g_str_equal (name, wanted))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* The sidebar makes its drop-downs for each scenario, and then selects their items. */
+static void
+drop_downs_name_their_choice (Reader *reader, gconstpointer program)
+{
+  gint64 end = g_get_monotonic_time () + 30 * G_USEC_PER_SEC;
+
+  act (reader, "open-starter", g_variant_new_string ("two-phase-commit"));
+  while (!has_button (reader, "Variant: Basic") && g_get_monotonic_time () < end)
+    g_usleep (20000);
+  g_assert_true (has_button (reader, "Protocol: Two-phase commit"));
+  g_assert_false (has_button (reader, "Protocol: Raft"));
+}
+
+static gboolean
+is_in_text_field (Reader *reader)
+{
+  if (reader->focus == NULL)
+    return FALSE;
+
+  g_autoptr (GVariant) reply
+    = ask (reader, reader->application, reader->focus, ACCESSIBLE, "GetInterfaces", NULL);
+  g_autofree const char **interfaces = NULL;
+
+  if (reply == NULL)
+    return FALSE;
+  g_variant_get (reply, "(^a&s)", &interfaces);
+  return g_strv_contains (interfaces, "org.a11y.atspi.EditableText");
+}
+
+static void
+speech_goes_on_in_a_text_field (Reader *reader, gconstpointer program)
+{
+  gint64 end = g_get_monotonic_time () + 30 * G_USEC_PER_SEC;
+
+  /* Find is disabled until the run is ready. */
+  while (!is_in_text_field (reader) && g_get_monotonic_time () < end)
+    {
+      act (reader, "find", NULL);
+      g_usleep (20000);
+    }
+  g_assert_true (is_in_text_field (reader));
+  g_string_truncate (reader->heard, 0);
+  act (reader, "describe", NULL);
+  g_test_message ("%s", reader->heard->str);
+  g_assert_cmpuint (count_heard (reader, "follower"), >, 0);
+}
+
 /* A folder with the one service that is wanted, not all that the machine has. */
 static char *
 find_service (void)
@@ -715,6 +778,10 @@ main (int argc, char **argv)
               set_up_lesson, announcements_replace_descriptions, tear_down);
   g_test_add ("/ui/window/reader/menu-items-have-names", Reader, argv[1], set_up_lesson,
               menu_items_have_names, tear_down);
+  g_test_add ("/ui/window/reader/drop-downs-name-their-choice", Reader, argv[1], set_up,
+              drop_downs_name_their_choice, tear_down);
+  g_test_add ("/ui/window/reader/speech-goes-on-in-a-text-field", Reader, argv[1], set_up,
+              speech_goes_on_in_a_text_field, tear_down);
   if (sample_is_full ())
     g_test_add ("/ui/window/reader/walk-goes-on-past-the-edge-of-the-view", Reader, argv[1],
                 set_up, walk_goes_on_past_the_edge_of_the_view, tear_down);

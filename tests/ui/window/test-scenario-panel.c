@@ -7,6 +7,7 @@
 #include "document/selected-action.h"
 #include "scenario/starter.h"
 #include "sim/option.h"
+#include "widget/names.h"
 #include "window/common/sidebar-parts.h"
 #include "window/panels/inspector.h"
 
@@ -117,6 +118,31 @@ an_invalid_value_changes_nothing (Fixture *fixture, gconstpointer data)
   hands_press (fixture->window, "Escape");
   g_assert_cmpstr (gtk_editable_get_text (entry), ==, "3");
   g_assert_null (quo_form_field_error (QUO_FORM_FIELD (field)));
+}
+
+static gboolean
+is_described_as (GtkWidget *widget, const char *text)
+{
+  g_autofree char *other = gtk_test_accessible_check_property (
+    GTK_ACCESSIBLE (widget), GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, text);
+
+  return other == NULL;
+}
+
+static void
+an_error_outlasts_speech_in_its_field (Fixture *fixture, gconstpointer data)
+{
+  open_quorums (fixture);
+
+  GtkWidget *field = find_form_field (fixture->window, "/options/replicas");
+  GtkWidget *entry = find_widget (field, GTK_TYPE_ENTRY);
+
+  sidebar_type (fixture, field, "none", "Return");
+  g_assert_nonnull (quo_form_field_error (QUO_FORM_FIELD (field)));
+  quo_say (field, "Passed");
+  g_assert_true (is_described_as (entry, "Passed"));
+  hands_press (fixture->window, "alt+2");
+  wait_until (is_described_as (entry, quo_form_field_error (QUO_FORM_FIELD (field))));
 }
 
 static void
@@ -613,6 +639,7 @@ main (int argc, char **argv)
   static const Claim claims[] = {
     { "an-option-is-stepped-and-typed", an_option_is_stepped_and_typed },
     { "an-invalid-value-changes-nothing", an_invalid_value_changes_nothing },
+    { "an-error-outlasts-speech-in-its-field", an_error_outlasts_speech_in_its_field },
     { "another-protocol-lists-what-it-removed", another_protocol_lists_what_it_removed },
     { "a-node-is-changed", a_node_is_changed, AS_USER },
     { "a-client-is-changed", a_client_is_changed },
