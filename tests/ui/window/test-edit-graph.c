@@ -689,6 +689,8 @@ every_node_is_dragged_during_playback (Fixture *fixture, gconstpointer data)
   QuoPlayer *player = quo_window_player (fixture->window);
 
   open_gossip (fixture, 6, "'complete'");
+  /* The run must outlast each drag, even on a busy machine. */
+  quo_player_set_speed (player, 0.1);
   for (guint node = 0; node < 6; node++)
     {
       QuoPoint from = middle_of (box_of (node)), other = middle_of (box_of ((node + 1) % 6));
