@@ -123,8 +123,9 @@ an_invalid_value_changes_nothing (Fixture *fixture, gconstpointer data)
 static gboolean
 is_described_as (GtkWidget *widget, const char *text)
 {
-  g_autofree char *other = gtk_test_accessible_check_property (
-    GTK_ACCESSIBLE (widget), GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, text);
+  g_autofree char *other
+    = gtk_test_accessible_check_property (GTK_ACCESSIBLE (widget),
+                                          GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, text);
 
   return other == NULL;
 }
