@@ -716,6 +716,11 @@ speech_goes_on_in_a_text_field (Reader *reader, gconstpointer program)
 {
   gint64 end = g_get_monotonic_time () + 30 * G_USEC_PER_SEC;
 
+  /* A new window reports its focus once more, which would hide a Find that reports none. */
+  while (reader->focus == NULL && g_get_monotonic_time () < end)
+    if (!g_main_context_iteration (NULL, FALSE))
+      g_usleep (10000);
+  g_assert_nonnull (reader->focus);
   /* Find is disabled until the run is ready. */
   while (!is_in_text_field (reader) && g_get_monotonic_time () < end)
     {
