@@ -281,7 +281,7 @@ quo_touch_up_menu_new (QuoDiagramView *view, GMenuModel *others)
                  "diagram.touch-up::edit");
   if (spot->kind == QUO_SPOT_NOTE)
     g_menu_append (menu, _ ("Place Automatically"), "diagram.touch-up::place");
-  if (!is_only_lane (spots, spot))
+  if (!is_only_lane (spots, spot) && !spot->reappears)
     offer_hiding (view, hiding, spot);
   g_menu_append_section (menu, NULL, G_MENU_MODEL (hiding));
   if (quo_thing_kind (thing_of (spot)) == QUO_THING_EVENT)

@@ -252,7 +252,7 @@ stays_or_is_reported (guint seed, const char *text)
   check_texts (diagram);
   if (seed % 3 == 0)
     changed = quo_scenario_ref (noted);
-  else if (seed % 3 == 1 && spot.mark.kind != QUO_TOUCH_LANE)
+  else if (seed % 3 == 1 && spot.mark.kind != QUO_TOUCH_LANE && !spot.reappears)
     changed = touch (run, &spot.mark, "hide", quo_json_new_bool (TRUE));
   else
     changed = touch (run, &spot.mark, "emphasize", quo_json_new_bool (!spot.is_strong));
@@ -267,6 +267,29 @@ stays_or_is_reported (guint seed, const char *text)
   g_assert_cmpstr (new_digest, ==, digest);
   check_rename (again, &spot.mark);
   check_edit (again, &spot.mark, random);
+}
+
+/* The menu offers Hide for exactly those values that do not reappear. */
+static void
+hiding_a_value_shows_unless_it_reappears (guint seed, const char *text)
+{
+  g_autoptr (QuoRun) run = run_text (text);
+  g_autoptr (QuoDiagram) diagram
+    = quo_diagram_new (quo_diagram_class_find ("figure"), run, metrics);
+  g_autoptr (QuoDiagram) touched
+    = quo_diagram_new (quo_diagram_class_find ("figure"), run, metrics);
+  g_autofree char *plain = draw (diagram, NULL);
+  g_autoptr (GArray) spots = quo_figure_view_spots (diagram, &pane, &(double){ 0 });
+
+  quo_each (const QuoFigureSpot, spot, spots)
+    if (spot->kind == QUO_SPOT_MARK && spot->mark.kind == QUO_TOUCH_VALUE)
+      {
+        g_autoptr (QuoScenario) hidden = touch (run, &spot->mark, "hide", quo_json_new_bool (TRUE));
+        g_autofree char *drawn = draw (touched, hidden);
+
+        g_test_message ("%s on lane %u", spot->text, spot->mark.lane);
+        g_assert_cmpint (g_str_equal (drawn, plain), ==, spot->reappears);
+      }
 }
 
 #define NETWORK_FAULTS(nodes)                                                            \
@@ -311,6 +334,10 @@ main (int argc, char **argv)
   g_test_init (&argc, &argv, NULL);
   metrics = quo_metrics_new (NULL);
   generated_add_cases ("/ui/diagram/touch-ups/stays-or-is-reported", 8, 24, stays_or_is_reported);
+  generated_add_saved ("/ui/diagram/touch-ups/value-after-skipped-changes", "931000",
+                       hiding_a_value_shows_unless_it_reappears);
+  generated_add_cases ("/ui/diagram/touch-ups/hiding-a-value-shows", 8, 24,
+                       hiding_a_value_shows_unless_it_reappears);
   g_test_add_func ("/ui/diagram/touch-ups/faults-survive-reordering", faults_survive_reordering);
 
   int status = g_test_run ();

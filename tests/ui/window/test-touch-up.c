@@ -162,6 +162,26 @@ marks_are_hidden_and_restored (Fixture *fixture, gconstpointer data)
   wait_until (count_drawn ("FETCH", NULL) == 0);
 }
 
+/* The figure skips the write of bob.1, so each lane shows that value only after a "…" chip. */
+static void
+a_reappearing_value_has_no_hide_item (Fixture *fixture, gconstpointer data)
+{
+  g_autoptr (GFile) file = g_file_new_for_path (
+    g_test_get_filename (G_TEST_DIST, "regressions", "931000.quorate.json", NULL));
+
+  open_paused (fixture, file);
+  show_views (fixture->window, "figure", "network");
+  figure = quo_pane_diagram_view (quo_run_page_pane (quo_window_page (fixture->window), 0));
+  gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.only", "s", "left");
+  wait_until_idle (fixture->window);
+
+  QuoPoint at = find_drawn ("x = bob.1");
+
+  hands_click_at (figure, 3, at.x, at.y);
+  wait_until (hands_find (figure, "Add Note") != NULL);
+  g_assert_null (hands_find (figure, "Hide"));
+}
+
 static void
 texts_are_edited_moved_and_saved (Fixture *fixture, gconstpointer data)
 {
@@ -258,6 +278,7 @@ main (int argc, char **argv)
 {
   static const Claim claims[] = {
     { "marks-are-hidden-and-restored", marks_are_hidden_and_restored },
+    { "a-reappearing-value-has-no-hide-item", a_reappearing_value_has_no_hide_item, AS_USER },
     { "texts-are-edited-moved-and-saved", texts_are_edited_moved_and_saved },
     { "a-note-follows-its-action-and-its-run", a_note_follows_its_action_and_its_run },
     { "the-keyboard-suffices", the_keyboard_suffices },

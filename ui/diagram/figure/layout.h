@@ -174,7 +174,8 @@ typedef struct
   guint first_value, n_values;
   QuoSymbol symbol;
   QuoInk ink;
-  const char *key; /* of its values, or NULL */
+  const char *key;    /* of its values, or NULL */
+  gboolean reappears; /* it shows the value that a "…" chip has stood for */
 } QuoFigureTag;
 
 /* A named period below the lanes. */

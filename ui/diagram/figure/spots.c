@@ -58,7 +58,8 @@ add_marks_on_lanes (const QuoFigureRow *self, GArray *spots)
         add (spots,
              (QuoFigureSpot){ QUO_SPOT_MARK, quo_figure_tag_mark (self, tag),
                               quo_figure_tag_box (self, tag), chip != NULL ? chip->text : tag->word,
-                              chip != NULL ? chip->ink.is_strong : tag->ink.is_strong });
+                              chip != NULL ? chip->ink.is_strong : tag->ink.is_strong,
+                              .reappears = tag->reappears });
     }
 }
 

@@ -23,9 +23,10 @@ typedef struct
   QuoBox box;       /* of an arrow: its label, or its middle */
   const char *text; /* or NULL */
   gboolean is_strong;
-  gboolean has_line; /* of an arrow or a lane */
-  QuoPoint from, to; /* of that line; a note points at @to */
-  gboolean is_state; /* a band of a role or an outage, which also stands for its lane */
+  gboolean has_line;  /* of an arrow or a lane */
+  QuoPoint from, to;  /* of that line; a note points at @to */
+  gboolean is_state;  /* a band of a role or an outage, which also stands for its lane */
+  gboolean reappears; /* a value after "…", which the lane shows even if its change is hidden */
 } QuoFigureSpot;
 
 GArray *quo_figure_view_spots (QuoDiagram *diagram, const QuoView *view, double *ret_scale);

@@ -417,6 +417,7 @@ catch_up (QuoLaneValues *self, guint moment)
     if (slot->is_skipped)
       {
         add_lone_chip (self, moment, x, slot->now.key, add_stored_marks (self, slot));
+        QUO_FIGURE_TAG (row, row->tags->len - 1)->reappears = TRUE;
         slot->shown = slot->now.values;
         slot->is_skipped = FALSE;
       }
