@@ -21,6 +21,8 @@ void quo_scene_use_paper (QuoScene *self);
 QuoColor quo_scene_get_background (QuoScene *self, const QuoTheme *theme);
 void quo_scene_remove_background (QuoScene *self);
 gboolean quo_scene_is_transparent (QuoScene *self);
+void quo_scene_omit_part (QuoScene *self, const char *text);
+guint quo_scene_get_n_omitted_parts (QuoScene *self);
 void quo_scene_set_tally (QuoScene *self, const char *text);
 const char *quo_scene_get_tally (QuoScene *self);
 void quo_scene_check_texts (QuoScene *self, QuoCoverage coverage);

@@ -49,4 +49,5 @@ quo_scene_append (QuoScene *self, QuoScene *part, double x, double y)
   g_string_append_len (self->strings, part->strings->str, (gssize) part->strings->len);
   for (const char *const *text = quo_scene_get_omissions (part); *text != NULL; text++)
     quo_scene_add_omission (self, *text);
+  self->n_omitted_parts += part->n_omitted_parts;
 }

@@ -37,6 +37,20 @@ quo_scene_get_omissions (QuoScene *self)
   return self->omissions != NULL ? (const char *const *) self->omissions->pdata : none;
 }
 
+/* Adds the omission of a whole part of a view, such as a chart, rather than of a detail in one. */
+void
+quo_scene_omit_part (QuoScene *self, const char *text)
+{
+  quo_scene_add_omission (self, text);
+  self->n_omitted_parts++;
+}
+
+guint
+quo_scene_get_n_omitted_parts (QuoScene *self)
+{
+  return self->n_omitted_parts;
+}
+
 /**
  * quo_scene_set_tally:
  * @text: (nullable): a sentence that counts what the scene leaves out on purpose

@@ -66,6 +66,7 @@ struct _QuoScene
   GString         *strings;
   GString         *words;      /* see quo_scene_say() */
   GPtrArray       *omissions;  /* ends with NULL; NULL without any */
+  guint            n_omitted_parts; /* see quo_scene_omit_part() */
   char            *tally;      /* see quo_scene_set_tally() */
   guint32          title;
   guint32          group;

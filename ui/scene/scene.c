@@ -100,6 +100,7 @@ quo_scene_clear (QuoScene *self)
   g_string_append_c (self->strings, '\0');
   g_string_truncate (self->words, 0);
   g_clear_pointer (&self->omissions, g_ptr_array_unref);
+  self->n_omitted_parts = 0;
   g_clear_pointer (&self->tally, g_free);
   self->title = 0;
   self->group = 0;

@@ -124,7 +124,7 @@ def a_page_has_the_rows_and_boxes_of_the_natural_size():
                 n += 1
         return n
     assert sum(generator.check(holds, 6, 63)) > 0
-    assert holds(*generator.saved(24000044)) > 0
+    assert all(holds(case) > 0 for case in generator.saved(24000044, 931035))
 
 
 def nodes_stay_within_their_states():

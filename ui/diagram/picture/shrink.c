@@ -15,7 +15,10 @@
 /* A page with more items is too crowded to become complete, and slow to draw again. */
 #define ITEMS_MAX 20000
 
-/* What the view drops counts twice, so that a part with a shortened text beats a missing part. */
+/* A whole part, such as a chart, outweighs all the details that a page can lack. */
+#define PART_WEIGHT 1000
+
+/* What the view drops counts twice, so that a shortened text beats a missing one. */
 static guint
 weigh_omissions (QuoScene *page, QuoDiagram *diagram, const QuoPageAttempt *attempt)
 {
@@ -25,7 +28,8 @@ weigh_omissions (QuoScene *page, QuoDiagram *diagram, const QuoPageAttempt *atte
   quo_scene_set_size (proof, quo_scene_get_width (page), quo_scene_get_height (page));
   quo_scene_check_texts (proof, quo_diagram_class (diagram)->strip == NULL ? QUO_COVERAGE_ALL
                                                                            : QUO_COVERAGE_PART);
-  return g_strv_length ((char **) quo_scene_get_omissions (proof))
+  return PART_WEIGHT * quo_scene_get_n_omitted_parts (page)
+         + g_strv_length ((char **) quo_scene_get_omissions (proof))
          + g_strv_length ((char **) quo_scene_get_omissions (page)) - 2 * attempt->n_periods;
 }
 

@@ -7,6 +7,7 @@
 #include "base/gettext.h"
 #include "diagram/shared/axis.h"
 #include "diagram/shared/wrap.h"
+#include "scene/finish.h"
 #include "sim/describe.h"
 #include "sim/lookup.h"
 
@@ -147,7 +148,7 @@ draw_axis (Plot *plot, double top)
   if (plot->area.height < PLOT_MIN || plot->area.width < PLOT_MIN)
     {
       if (plot->frame->view->content.is_picture)
-        quo_scene_add_omission (scene, _ ("There is no room for the charts."));
+        quo_scene_omit_part (scene, _ ("There is no room for the charts."));
       return FALSE;
     }
 

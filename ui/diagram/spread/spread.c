@@ -16,6 +16,7 @@
 #include "diagram/spread/mean-field.h"
 #include "diagram/spread/previous.h"
 #include "scenario/program.h"
+#include "scene/finish.h"
 #include "sim/lookup.h"
 
 #include <math.h>
@@ -415,7 +416,7 @@ draw_column (QuoSpreadFrame *frame, QuoBox all)
   if (all.height >= 340)
     quo_spread_draw_curve (frame, take (&all, MIN (0.45 * all.height, 260)));
   else
-    quo_scene_add_omission (frame->scene, _ ("There is no room for the charts."));
+    quo_scene_omit_part (frame->scene, _ ("There is no room for the charts."));
   fit_tree (frame->self, all.height + HEAD_HEIGHT + MARGIN);
   quo_spread_draw_tree (frame, all);
 }

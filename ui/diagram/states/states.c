@@ -541,9 +541,9 @@ report_omissions (QuoStatesView *all,
                   QuoScene      *scene)
 {
   if (all->format.has_strip && all->strip.height <= 0)
-    quo_scene_add_omission (scene, _("There is no room for the roles over time."));
+    quo_scene_omit_part (scene, _("There is no room for the roles over time."));
   if (all->format.has_down && all->down.height <= 0)
-    quo_scene_add_omission (scene, _("There is no room for the crashed nodes."));
+    quo_scene_omit_part (scene, _("There is no room for the crashed nodes."));
   if (lacks_legend)
     quo_scene_add_omission (scene, _("There is no room for the legend."));
 }
