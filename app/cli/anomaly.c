@@ -26,8 +26,8 @@ judge (QuoRun *run)
 
 /* A violated invariant or expected model makes the result "failed", which alone does not fail the
  * monitor. Such a failure also outranks any other anomaly. */
-static gboolean
-has_anomaly (const QuoAnswer *answer)
+gboolean
+quo_cli_has_anomaly (const QuoAnswer *answer)
 {
   if (answer->result != QUO_ANSWER_FAILED)
     return answer->result == QUO_ANSWER_FOUND;
@@ -46,7 +46,7 @@ has_anomaly (const QuoAnswer *answer)
 QuoExit
 quo_cli_fail_on_anomaly (QuoRun *run, QuoExit status)
 {
-  return has_anomaly (judge (run)) ? QUO_EXIT_UNEXPECTED : status;
+  return quo_cli_has_anomaly (judge (run)) ? QUO_EXIT_UNEXPECTED : status;
 }
 
 static void

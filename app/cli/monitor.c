@@ -344,7 +344,7 @@ print_alert_counts (const Report *report)
   append_count (kinds, _("no convergence"), report->n_safety[QUO_ALERT_NO_CONVERGENCE]);
   append_count (kinds, _("lag"), report->alerts->len);
   append_count (kinds, _("violation"), report->violations->len);
-  if (kinds->len == 0 && quo_run_answer (report->run)->result == QUO_ANSWER_FOUND)
+  if (kinds->len == 0 && quo_cli_has_anomaly (quo_run_answer (report->run)))
     g_string_assign (kinds, _("only --fail-on-anomaly covers the anomaly above"));
   if (kinds->len > 0)
     quo_cli_item ("", _("Alerts: %u (%s)"), count_alerts (report), kinds->str);

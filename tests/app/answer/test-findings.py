@@ -116,6 +116,16 @@ def the_monitor_agrees():
     generator.check(holds, 7, 84)
 
 
+def the_monitor_notes_an_anomaly_beside_an_unmet_expectation():
+    case, = generator.saved(931002)
+    contains(flat(cli('monitor', case.path, '--fail-on-alert').out), 'Failed: ',
+             'Alerts: 0 (only --fail-on-anomaly covers the anomaly above)')
+    cli('monitor', case.path, '--fail-on-anomaly', status=3)
+    unmet = write_variant('unmet.json', 'healthy-causal.json',
+                          expect=[{'model': 'causal', 'verdict': 'violated'}])
+    contains(cli('monitor', unmet, '--fail-on-anomaly').out, 'Failed: ', 'Alerts: 0\n')
+
+
 def the_figure_agrees():
     def holds(case):
         report = report_of(case.path)
@@ -243,6 +253,7 @@ def a_set_with_a_foreign_element_never_passes():
 
 sys.exit(run_claims('/app/findings', [
     run_states_the_result, the_monitor_agrees, the_figure_agrees,
+    the_monitor_notes_an_anomaly_beside_an_unmet_expectation,
     findings_ignore_language_title_and_names, an_emptied_cache_keeps_no_disk,
     a_crdt_need_not_be_linearizable, a_missing_violation_is_named,
     a_shared_cause_is_stated_once, a_figure_adds_the_harm_to_an_unmet_expectation,
