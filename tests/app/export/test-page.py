@@ -51,6 +51,11 @@ class Text(NamedTuple):
     size: float
 
 
+def continues_heading(above, text):
+    """The footnote may be the next text of the file, but it is not on the next line."""
+    return text.x == above.x and text.size > 16 and 0 < text.y - above.y < 2 * above.size
+
+
 class Page:
     """An exported SVG file. Its positions and sizes are in px of the picture."""
 
@@ -66,9 +71,9 @@ class Page:
                            scale * float(sizes[text.get('class').split()[-1]]))
                       for text in root.iter(SVG + 'text')]
         self.title = min((text for text in self.texts if text.y > 0), key=lambda text: text.y)
-        below = self.texts[self.texts.index(self.title) + 1:]
-        lines = itertools.takewhile(lambda text: text.x == self.title.x and text.size > 16, below)
-        self.sentence = ' '.join(' '.join(line.words for line in lines).split())
+        pairs = itertools.pairwise(self.texts[self.texts.index(self.title):])
+        lines = itertools.takewhile(lambda pair: continues_heading(*pair), pairs)
+        self.sentence = ' '.join(' '.join(line.words for _, line in lines).split())
         self.smallest = min(text.size for text in self.texts)
 
 
@@ -98,7 +103,11 @@ def check_views(case):
         page, where = Page(result), f'QUORATE_SEEDS={case.seed}, {view}'
         assert page.sentence == figure.sentence, (where, page.sentence, figure.sentence)
         assert page.smallest >= 13, (where, min(page.texts, key=lambda text: text.size))
-        assert page.title.words == figure.title.words and round(page.title.x) == 24, where
+        # A run that is too large for a page goes on a slide, which is a page at 125 %.
+        is_on_slide = 'an overview was drawn' in page.err
+        assert not is_on_slide or (page.width, page.height) == (1600, 900), where
+        assert page.title.words == figure.title.words, where
+        assert round(page.title.x) == (30 if is_on_slide else 24), where
         assert page.width >= 1280, where
         offered += [view] if figure.sentence else []
     return offered
@@ -112,6 +121,12 @@ def generated_runs_have_the_sentence_and_readable_text():
     if 'QUORATE_SEEDS' not in os.environ:
         assert len(short) >= tap.sample_size(12, 100), len(short)
         tap.same(offered, set(VIEWS))
+
+
+def an_overview_has_the_sentence():
+    case, = generator.saved(931005)
+    contains(export(case.path, '--view=sequence').err, 'an overview was drawn')
+    assert 'sequence' in check_views(case)
 
 
 def the_only_legend_stands_at_the_bottom_right():
@@ -208,6 +223,7 @@ def a_card_names_the_transaction_of_its_state():
 
 sys.exit(run_claims('/app/page', [
     generated_runs_have_the_sentence_and_readable_text,
+    an_overview_has_the_sentence,
     the_only_legend_stands_at_the_bottom_right,
     options_keep_their_meaning,
     a_stored_figure_keeps_its_options,

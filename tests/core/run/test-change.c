@@ -84,24 +84,32 @@ operation_ends_so (QuoTrace *trace, guint32 call, const char *outcome)
   return is_sentence_of (outcome, plain) || is_sentence_of (outcome, quoted);
 }
 
+/* Returns what follows the name of the operation @call in @claim, or NULL if it begins otherwise. */
+static const char *
+skip_operation (QuoTrace *trace, guint32 call, const char *claim)
+{
+  QuoEvent event;
+
+  quo_trace_read (trace, call, &event);
+
+  g_autoptr (GString) name = g_string_new (quo_trace_label (trace, event.node, (char[32]){ 0 }));
+
+  quo_describe_event (trace, &event, g_string_append (name, "'s "));
+  g_string_append_c (name, ' ');
+  return g_str_has_prefix (claim, name->str) ? claim + name->len : NULL;
+}
+
 static gboolean
 operation_says (QuoRun *run, const char *claim)
 {
   QuoTrace *trace = quo_run_trace (run);
-  QuoEvent event;
 
   for (guint32 i = 0; i < quo_trace_length (trace); i++)
     {
-      quo_trace_read (trace, i, &event);
-      if (event.kind != QUO_EVENT_INVOKE)
-        continue;
+      const char *outcome
+        = quo_trace_kind (trace, i) == QUO_EVENT_INVOKE ? skip_operation (trace, i, claim) : NULL;
 
-      g_autoptr (GString) name
-        = g_string_new (quo_trace_label (trace, event.node, (char[32]){ 0 }));
-
-      quo_describe_event (trace, &event, g_string_append (name, "'s "));
-      g_string_append_c (name, ' ');
-      if (g_str_has_prefix (claim, name->str) && operation_ends_so (trace, i, claim + name->len))
+      if (outcome != NULL && operation_ends_so (trace, i, outcome))
         return TRUE;
     }
   return FALSE;
@@ -169,13 +177,16 @@ check_claim (QuoRun *run, const char *claim)
                  || clock_says (run, claim));
 }
 
+/* Counts the operations with the name that begins @claim. */
 static guint
-count_calls (QuoRun *run)
+count_calls (QuoRun *run, const char *claim)
 {
-  guint n = 0;
+  guint n_calls = 0, n_named = 0;
+  const guint32 *calls = quo_trace_index_marks (quo_run_index (run), QUO_EVENT_INVOKE, &n_calls);
 
-  quo_trace_index_marks (quo_run_index (run), QUO_EVENT_INVOKE, &n);
-  return n;
+  for (guint i = 0; i < n_calls; i++)
+    n_named += skip_operation (quo_run_trace (run), calls[i], claim) != NULL;
+  return n_named;
 }
 
 static void
@@ -191,7 +202,7 @@ check_ending (const QuoRunChange *change, QuoRun *now, QuoRun *before)
   g_assert_cmpstr (change->now, !=, change->before);
   check_claim (now, change->now);
   if (g_str_equal (change->before, "The run did not have this operation."))
-    g_assert_cmpuint (count_calls (now), >, count_calls (before));
+    g_assert_cmpuint (count_calls (now, change->now), >, count_calls (before, change->now));
   else
     check_claim (before, change->before);
 }
@@ -440,6 +451,8 @@ main (int argc, char **argv)
                    other_clocks_are_another_outcome);
   g_test_add_func ("/core/run/change/a-split-decision-comes-before-a-result",
                    a_split_decision_comes_before_a_result);
+  generated_add_saved ("/core/run/change/one-call-replaces-another", "931053",
+                       edits_are_told_truly);
   generated_add_cases ("/core/run/change/generated/edits-are-told-truly", 16, 70,
                        edits_are_told_truly);
   g_test_add_func ("/core/run/change/total/enough-edits-were-checked", enough_edits_were_checked);

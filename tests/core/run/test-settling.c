@@ -6,6 +6,7 @@
 #include "answer/experiment/recovery-test.h"
 #include "answer/experiment/recovery-trial.h"
 #include "answer/experiment/settling.h"
+#include "answer/observe/open-work.h"
 #include "base/each.h"
 #include "common/generated.h"
 #include "common/scenario-fixture.h"
@@ -195,6 +196,21 @@ may_have_endless_load (QuoScenario *scenario, const char *text)
          || (work != NULL && work->load_timers != 0);
 }
 
+/* Whether new work still opens in every second of the last half of a run of 20 s, as when a failure
+ * detector keeps changing its opinion. */
+static gboolean
+keeps_opening_work (QuoScenario *scenario)
+{
+  g_autoptr (QuoScenario) longer = quo_scenario_with_computed_until (scenario, 20 * QUO_SECOND);
+  g_autoptr (QuoRun) run = scenario_run (longer);
+  g_autoptr (GArray) all = quo_run_work (run, NULL);
+  guint seconds = 0;
+
+  quo_each (const QuoWork, work, all)
+    seconds |= 1U << work->since / QUO_SECOND;
+  return (seconds >> 10 & 0x3FF) == 0x3FF;
+}
+
 static void
 generated_scenario_settles (guint seed, const char *text)
 {
@@ -205,7 +221,7 @@ generated_scenario_settles (guint seed, const char *text)
   g_test_message ("state %d, %" G_GINT64_FORMAT " ms", settling.state, settling.until / MS);
   if (settling.state == QUO_RECOVERY_UNKNOWN)
     {
-      g_assert_true (may_have_endless_load (scenario, text));
+      g_assert_true (may_have_endless_load (scenario, text) || keeps_opening_work (scenario));
       return;
     }
   g_assert_cmpint (quo_scenario_find_settling (brief).until, ==, settling.until);
@@ -244,6 +260,8 @@ main (int argc, char **argv)
   g_test_add_func ("/core/run/settling/setting-a-duration-removes-the-key",
                    setting_a_duration_removes_the_key);
   generated_add_saved ("/core/run/settling/replica-stays-behind", "24000021",
+                       generated_scenario_settles);
+  generated_add_saved ("/core/run/settling/detector-never-agrees", "931032",
                        generated_scenario_settles);
   generated_add_cases ("/core/run/settling/generated", 20, 120, generated_scenario_settles);
   return g_test_run ();

@@ -34,12 +34,22 @@ find_outline (QuoScene *scene, guint who)
   return quo_scene_get_bounds (scene, item);
 }
 
+static gboolean
+has_cards (QuoScene *scene)
+{
+  guint item = 0;
+
+  g_assert_true (quo_scene_find_by_id (scene, quo_thing_id (QUO_THING_PARTICIPANT, 0), &item));
+  return quo_scene_get_primitive (scene, item) == QUO_PRIMITIVE_RECTANGLE;
+}
+
 /* Compares the start of @original with the end of @changed. */
 static void
 assert_same_centers (QuoDiagram *original, QuoScenario *changed)
 {
   g_autoptr (QuoRun) run = scenario_run (changed);
   g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
+  gboolean is_gossip = quo_trace_declaration (quo_run_trace (run))->epidemic != NULL;
 
   for (guint i = 0; i < G_N_ELEMENTS (panes); i++)
     {
@@ -47,7 +57,7 @@ assert_same_centers (QuoDiagram *original, QuoScenario *changed)
       g_autoptr (QuoScene) after = draw_pane (diagram, panes[i], quo_run_end (run));
 
       /* Gossip has cards only while it is about several keys. */
-      if (fixture_says (before, "first contact") != fixture_says (after, "first contact"))
+      if (is_gossip && has_cards (before) != has_cards (after))
         continue;
       for (guint node = 0; node < quo_scenario_n_nodes (changed); node++)
         {
@@ -178,6 +188,7 @@ main (int argc, char **argv)
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/arrangement/cards-fit-a-companion", cards_fit_a_companion);
   g_test_add_func ("/arrangement/pinned-cards-keep-their-logs", pinned_cards_keep_their_logs);
+  generated_add_saved ("/arrangement/gossip-loses-its-cards", "931008", nodes_stay_in_place);
   generated_add_cases ("/arrangement/nodes-stay-in-place", 21, 168, nodes_stay_in_place);
   g_test_add_func ("/arrangement/total/options-were-changed", options_were_changed);
   return g_test_run ();
