@@ -109,7 +109,23 @@ frame_changes_layout (GtkWidget *window)
   return can_settle (window) && (hash_layout (window) != before || quo_pending_has_tick ());
 }
 
-/* Waits until a frame moves no widget. Jobs and timers may still be pending. */
+/* Until the transition of a stack ends, its previous page is mapped and receives clicks. */
+static gboolean
+is_changing_page (GtkWidget *widget)
+{
+  if (!gtk_widget_get_mapped (widget))
+    return FALSE;
+
+  gboolean is_changing
+    = GTK_IS_STACK (widget) && gtk_stack_get_transition_running (GTK_STACK (widget));
+
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL && !is_changing;
+       child = gtk_widget_get_next_sibling (child))
+    is_changing = is_changing_page (child);
+  return is_changing;
+}
+
+/* Waits until a frame moves no widget and fades no page. Jobs and timers may still be pending. */
 void
 wait_for_layout (gpointer widget)
 {
@@ -118,7 +134,7 @@ wait_for_layout (gpointer widget)
 
   /* A new size is requested in one frame, and allocated once the display has confirmed it. */
   wait_for_paint (window);
-  while (frame_changes_layout (window))
+  while (frame_changes_layout (window) || is_changing_page (window))
     wait_check_deadline (deadline, G_STRLOC, "the layout is stable");
 }
 

@@ -6,11 +6,13 @@
 #include "document/job.h"
 #include "document/pending.h"
 #include "widget/pending-tick.h"
+#include "window/window-private.h"
 
 #include "fixture.h"
 
 #define HOUR_MS (3600 * 1000)
 #define N_TICKS 10
+#define FADE_MS 1000
 
 /* A timer starts a job, whose result queues an idle callback, which adds a tick callback. */
 typedef struct
@@ -77,12 +79,28 @@ a_new_fixture_has_its_whole_answer (Fixture *fixture, gconstpointer data)
   g_assert_cmpint (answer->depth, ==, QUO_DEPTH_REMEDIES);
 }
 
+/* A crossfade moves no widget, but the page that fades out still receives clicks. */
+static void
+a_crossfade_is_awaited (Fixture *fixture, gconstpointer data)
+{
+  GtkStack *pages = fixture->window->stack;
+  GtkWidget *start_page = gtk_stack_get_visible_child (pages);
+
+  quo_settings_set_string (quo_settings_get_default (), "motion", "full");
+  gtk_stack_set_transition_duration (pages, FADE_MS);
+  do_action (fixture, "win.guide");
+  g_assert_true (gtk_widget_get_mapped (start_page));
+  wait_for_layout (fixture->window);
+  g_assert_false (gtk_widget_get_mapped (start_page));
+}
+
 int
 main (int argc, char **argv)
 {
   static const Claim claims[] = {
     { "every-kind-of-work-is-awaited", every_kind_of_work_is_awaited },
     { "a-new-fixture-has-its-whole-answer", a_new_fixture_has_its_whole_answer },
+    { "a-crossfade-is-awaited", a_crossfade_is_awaited, AS_USER },
   };
 
   return run_claims (argc, argv, "/ui/window/idle/", claims, G_N_ELEMENTS (claims));

@@ -69,8 +69,6 @@ follow_items (Fixture *fixture, InputDevice device, const char *const *items)
       GtkWidget *menu = find_open_menu (window);
 
       g_assert_nonnull (menu);
-      wait_while (
-        gtk_stack_get_transition_running (GTK_STACK (find_widget (menu, GTK_TYPE_STACK))));
       if (g_str_equal (items[i], "Escape"))
         hands_send (window, "key Escape");
       else if (device == POINTER)
