@@ -120,7 +120,7 @@ def write_settings(release, workspace, app_id):
                     release / 'files/settings.ini')
 
 
-def write_journal(release, workspace, app_id, kind, actions):
+def write_journal(release, workspace, app_id, kind, actions, typed=None):
     """Edits a document in the window until a journal appears, then kills the window."""
     state = workspace.directory / f'state-{kind}'
     environment = {**workspace.environment, 'GSETTINGS_BACKEND': 'memory', 'GTK_A11Y': 'none',
@@ -137,6 +137,10 @@ def write_journal(release, workspace, app_id, kind, actions):
                                     '--method', 'org.gtk.Actions.Activate', action, '[]', '{}'],
                                    capture_output=True, check=False)
                 time.sleep(1)
+                if typed is not None:
+                    subprocess.run(['xdotool', 'mousemove', '300', '300', 'type', typed],
+                                   check=True)
+                    time.sleep(5)
         finally:
             window.kill()
     text = journals[0].read_bytes().replace(bytes(workspace.directory), b'/scenarios')
@@ -171,6 +175,8 @@ def main():
         if arguments.journals:
             write_journal(release, workspace, app_id, 'scenario', ['reseed'])
             write_journal(release, workspace, app_id, 'strategy', ['guide', 'add-to-strategy'])
+            write_journal(release, workspace, app_id, 'history', ['check-history'],
+                          'Ann: W(x)1 R(y)0\rBen: W(y)1 R(x)0')
 
 
 if __name__ == '__main__':

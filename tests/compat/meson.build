@@ -1,5 +1,8 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-foreach release : ['816006e', '2ebdc53', '0a43d3d0', '6ac0d90a', '2fc7a0c6', '58222e79', 'b1b8bcc9']
+releases = [
+  '816006e', '2ebdc53', '0a43d3d0', '6ac0d90a', '2fc7a0c6', '58222e79', 'b1b8bcc9', '9da9db8f',
+]
+foreach release : releases
   foreach part : ['interface', 'scenarios']
     test (
       release + '-' + part,

@@ -16,7 +16,7 @@ from release import HERE, Workspace
 RELEASE, PART, BUILD = sys.argv[1:]
 SOURCE = HERE.parents[1]
 VERSIONS = {'816006e': '0.1.0', '2ebdc53': '0.1.0', '0a43d3d0': '0.2.0', '6ac0d90a': '0.3.0',
-            '2fc7a0c6': '0.4.0', '58222e79': '0.5.0', 'b1b8bcc9': '0.6.0'}
+            '2fc7a0c6': '0.4.0', '58222e79': '0.5.0', 'b1b8bcc9': '0.6.0', '9da9db8f': '0.7.0'}
 
 # Most digests of this release changed before digests were promised to be stable.
 OUTCOMES_ONLY = '816006e'

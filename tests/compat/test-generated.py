@@ -15,7 +15,7 @@ from pathlib import Path
 import tap
 from release import GENERATED_COMMANDS, HERE, Workspace
 
-RELEASES = ['6ac0d90a', '2fc7a0c6', '58222e79', 'b1b8bcc9']
+RELEASES = ['6ac0d90a', '2fc7a0c6', '58222e79', 'b1b8bcc9', '9da9db8f']
 
 
 def read_cases(release):

@@ -99,6 +99,12 @@ strategy_is_recovered (gconstpointer release)
 }
 
 static void
+history_is_recovered (gconstpointer release)
+{
+  assert_recovered_and_versioned (release, "history");
+}
+
+static void
 unreadable_is_reported_and_kept (void)
 {
   g_autofree char *folder = quo_journal_folder ();
@@ -175,6 +181,12 @@ main (int argc, char **argv)
                         scenario_is_recovered);
   g_test_add_data_func ("/compat/journal/2fc7a0c6/strategy-is-recovered", "2fc7a0c6",
                         strategy_is_recovered);
+  g_test_add_data_func ("/compat/journal/9da9db8f/scenario-is-recovered", "9da9db8f",
+                        scenario_is_recovered);
+  g_test_add_data_func ("/compat/journal/9da9db8f/strategy-is-recovered", "9da9db8f",
+                        strategy_is_recovered);
+  g_test_add_data_func ("/compat/journal/9da9db8f/history-is-recovered", "9da9db8f",
+                        history_is_recovered);
   g_test_add_func ("/compat/journal/unreadable-is-reported-and-kept",
                    unreadable_is_reported_and_kept);
   g_test_add_func ("/compat/journal/window-reports-then-offers-the-rest",

@@ -145,6 +145,7 @@ main (int argc, char **argv)
   g_test_add_data_func ("/compat/settings/2fc7a0c6-is-kept", "2fc7a0c6", test_versioned_release);
   g_test_add_data_func ("/compat/settings/58222e79-is-kept", "58222e79", test_versioned_release);
   g_test_add_data_func ("/compat/settings/b1b8bcc9-is-kept", "b1b8bcc9", test_versioned_release);
+  g_test_add_data_func ("/compat/settings/9da9db8f-is-kept", "9da9db8f", test_versioned_release);
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
     {
       g_autofree char *path = g_strconcat ("/compat/settings/", cases[i].name, NULL);
