@@ -107,14 +107,15 @@ draw_list (const QuoExportRequest *request, QuoScene *page)
   g_autoptr (GArray) steps = find_missing (request, page);
   QuoMetrics *metrics = quo_scene_get_metrics (page);
   QuoScene *list = quo_scene_new (metrics);
-  QuoBox size = { 0, 0, (float) quo_scene_get_width (page), (float) quo_scene_get_height (page) };
+  double width = quo_scene_get_width (page);
   double unit = MAX (quo_picture_natural_scale (&request->picture) / quo_scene_get_scale (page), 1);
   QuoPen pen = { .style = QUO_STYLE_TEXT_STRONG, .size = (float) (TEXT_SIZE * unit) };
   g_autoptr (GPtrArray) times = g_ptr_array_new_with_free_func (g_free);
   g_auto (QuoSheet) sheet = { 0 };
   double column = 0, y = 0;
 
-  quo_sheet_init (&sheet, request->run, &request->picture, metrics, size, unit);
+  quo_sheet_init (&sheet, request->run, &request->picture, metrics, width,
+                  quo_scene_get_height (page), unit);
   for (guint i = 0; i < steps->len; i++)
     {
       char *time = quo_moment_text (request->run, g_array_index (steps, QuoStoryStep, i).at, 4);
@@ -123,7 +124,7 @@ draw_list (const QuoExportRequest *request, QuoScene *page)
       g_ptr_array_add (times, time);
     }
 
-  double x = sheet.margin + column + GAP * unit, room = MAX (size.width - sheet.margin - x, 1);
+  double x = sheet.margin + column + GAP * unit, room = MAX (width - sheet.margin - x, 1);
 
   for (guint i = 0, n; i < steps->len; i++)
     {
@@ -139,7 +140,7 @@ draw_list (const QuoExportRequest *request, QuoScene *page)
           y += LINE_HEIGHT * unit;
         }
     }
-  quo_scene_set_size (list, size.width, steps->len > 0 ? y + GAP * unit : 0);
+  quo_scene_set_size (list, width, steps->len > 0 ? y + GAP * unit : 0);
   return list;
 }
 

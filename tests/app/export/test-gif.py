@@ -8,6 +8,7 @@ import sys
 from pathlib import Path
 
 import generator
+import pixels
 import tap
 from command import cli, contains, run_claims
 
@@ -84,6 +85,17 @@ def delays_add_up_to_the_duration():
     tap.same(magick('run.gif[0]', '-format', '%w %h', 'info:'), b'96 60')
 
 
+def frames_have_the_requested_size():
+    sizes = {'slide': (1600, 900), '1920x1080': (1920, 1080), '1280x720': (1280, 720),
+             '1366x768': (1366, 768), '1001x563': (1001, 563)}
+    for size, expected in sizes.items():
+        options = 'start/raft', '--size', size, '--duration=1s', '--rate=1'
+        frames = cli('export', *options, '--frames', '-o', 'sized.png').out.split()
+        tap.same({pixels.size(frame) for frame in frames}, {expected})
+        cli('export', *options, '-o', 'sized.gif')
+        tap.same(magick('sized.gif[0]', '-format', '%w %h', 'info:'), b'%d %d' % expected)
+
+
 def what_a_gif_cannot_hold_is_refused():
     Path('old.gif').write_bytes(b'old')
     for status, word, *options in [
@@ -107,5 +119,6 @@ sys.exit(run_claims('/app/gif', [
     moving_shapes_leave_no_trail,
     pause_is_one_frame_and_the_loop_is_endless,
     delays_add_up_to_the_duration,
+    frames_have_the_requested_size,
     what_a_gif_cannot_hold_is_refused,
 ]))

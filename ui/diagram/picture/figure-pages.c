@@ -39,9 +39,8 @@ frame (const Page *self, QuoSheet *sheet, QuoPoint size, double scale)
 {
   quo_sheet_clear (sheet);
   quo_sheet_init (sheet, self->figure->story->run, self->picture, self->figure->notation.metrics,
-                  quo_glyph_box (0, 0, size.x / scale, size.y / scale),
+                  size.x / scale, size.y / scale,
                   quo_picture_natural_scale (self->picture) / scale);
-  sheet->width = size.x / scale;
   return quo_glyph_point (fmax (sheet->width - 2 * sheet->margin, 1),
                           fmax (size.y / scale - sheet->head
                                   - quo_sheet_foot (sheet, self->footnote, NULL),

@@ -81,7 +81,7 @@ quo_frames_new (QuoDiagram             *diagram,
     }
   self->foot = MARGIN + n_lines_max * LINE_HEIGHT;
   quo_sheet_init (&self->sheet, quo_diagram_run (diagram), &self->picture, metrics,
-                  (QuoBox) { 0, 0, (float) self->view.viewport.width, (float) height }, 1);
+                  self->view.viewport.width, height, 1);
   self->sheet.head = ceil (self->sheet.head);
   self->view.viewport.height = MAX (height - self->sheet.head - self->foot, 1);
   return self;

@@ -128,8 +128,7 @@ lay_out (Pages  *self,
   self->height = picture->height / scale;
   quo_sheet_clear (&self->sheet);
   quo_sheet_init (&self->sheet, quo_diagram_run (self->diagram), picture, self->metrics,
-                  (QuoBox) { 0, 0, (float) width, (float) self->height }, unit);
-  self->sheet.width = width;
+                  width, self->height, unit);
   self->view = quo_picture_view (self->diagram, picture);
   self->view.content.is_bare = TRUE;
   quo_picture_cede_legend (self->diagram, &self->view);

@@ -480,9 +480,7 @@ draw_grid (QuoDiagram *diagram, const QuoPicture *picture, QuoPageAttempt *attem
   QuoScene *scene = quo_scene_new (metrics);
   g_auto (Grid) grid = { 0 };
 
-  quo_sheet_init (&sheet, quo_diagram_run (diagram), picture, metrics,
-                  (QuoBox){ 0, 0, (float) width, (float) height }, 1);
-  sheet.width = width;
+  quo_sheet_init (&sheet, quo_diagram_run (diagram), picture, metrics, width, height, 1);
   grid_init (&grid, diagram, picture, metrics);
   grid.width = MAX (width - 2 * sheet.margin, 1);
 

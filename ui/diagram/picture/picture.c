@@ -255,7 +255,7 @@ draw_natural (QuoDiagram       *diagram,
   g_autoptr(QuoPictureStep) step = label_subject (diagram, picture, &view);
   g_auto(QuoSheet) sheet = { 0 };
 
-  quo_sheet_init (&sheet, run, picture, metrics, page, 1);
+  quo_sheet_init (&sheet, run, picture, metrics, page.width, page.height, 1);
   quo_picture_cede_legend (diagram, &view);
 
   QuoPoint room = { floorf (page.width - 2 * (float) sheet.margin),
@@ -267,10 +267,8 @@ draw_natural (QuoDiagram       *diagram,
   g_autofree char *footnote = describe_natural (diagram, &wrapping->view, scene);
   double width = ceil (scale * MAX (page.width, body.width + 2 * sheet.margin) - ROUNDING);
 
-  page.width = (float) (width / scale);
   quo_sheet_clear (&sheet);
-  quo_sheet_init (&sheet, run, picture, metrics, page, 1);
-  sheet.width = width / scale;
+  quo_sheet_init (&sheet, run, picture, metrics, width / scale, page.height, 1);
 
   double used = sheet.head + body.height + quo_sheet_foot (&sheet, footnote, legend);
   /* A short time range leaves no blank half of a page. */

@@ -50,24 +50,26 @@ height_of (char **lines, double size)
   return g_strv_length (lines) * size * LINE_SPACING;
 }
 
-/* Lays out the texts above the diagram. */
+/* Lays out the texts above the diagram. The size is no QuoBox, because a float would be rounded up
+ * to one pixel more than was requested. */
 void
 quo_sheet_init (QuoSheet *self,
                 QuoRun *run,
                 const QuoPicture *picture,
                 QuoMetrics *metrics,
-                QuoBox size,
+                double width,
+                double height,
                 double unit)
 {
   gboolean is_roomy
-    = round (size.width / unit) >= ROOMY_WIDTH && round (size.height / unit) >= ROOMY_HEIGHT;
+    = round (width / unit) >= ROOMY_WIDTH && round (height / unit) >= ROOMY_HEIGHT;
   const char *title = (picture->hidden & QUO_FIGURE_TITLE) == 0 ? picture->title : NULL;
   g_autofree char *bugs = quo_scenario_bug_notice (quo_run_scenario (run));
 
   *self = (QuoSheet){
     .metrics = metrics,
     .picture = picture,
-    .width = size.width,
+    .width = width,
     .unit = unit,
     .margin = unit * (is_roomy ? MARGIN : TIGHT_MARGIN),
     .gap = unit * (is_roomy ? GAP : TIGHT_GAP),
@@ -75,9 +77,9 @@ quo_sheet_init (QuoSheet *self,
   };
 
   /* A smaller title is better than a second line. */
-  double width
+  double title_width
     = quo_metrics_get_width (metrics, QUO_FONT_TITLE, self->title_size, title != NULL ? title : "");
-  double part = 0.995 * (self->width - 2 * self->margin) / MAX (width, 1);
+  double part = 0.995 * (self->width - 2 * self->margin) / MAX (title_width, 1);
 
   self->title_size = MAX (self->title_size * MIN (part, 1), unit * TITLE_SIZE_MIN);
   self->title_lines = wrap (self, QUO_FONT_TITLE, self->title_size, title, TITLE_LINES_MAX);

@@ -28,7 +28,8 @@ void quo_sheet_init (QuoSheet *self,
                      QuoRun *run,
                      const QuoPicture *picture,
                      QuoMetrics *metrics,
-                     QuoBox size,
+                     double width,
+                     double height,
                      double unit);
 void quo_sheet_clear (QuoSheet *self);
 double quo_sheet_foot (const QuoSheet *self, const char *footnote, QuoScene *legend);
