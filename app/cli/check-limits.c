@@ -2,6 +2,7 @@
 
 #include "check-limits.h"
 
+#include "base/sentences.h"
 #include "cli.h"
 #include "evidence/variants.h"
 #include "history/origin.h"
@@ -167,10 +168,10 @@ report_verdict (const QuoVerdict *verdict, gpointer data)
       gboolean is_violated = verdict->kind == QUO_VERDICT_VIOLATED;
       /* What a simulation shows may still rename the anomaly. */
       gboolean is_told = is_violated && self->n_verdicts == 0 && !quo_run_scenario (self->run);
+      g_autofree char *result = quo_join_sentences (is_violated ? _ ("violated") : _ ("holds"),
+                                                    is_told ? verdict->sentence : NULL);
       g_autofree char *line
-        = g_strdup_printf ("%s: %s: %s%s%s", self->name, quo_model_spec (verdict->model)->id,
-                           is_violated ? _ ("violated") : _ ("holds"), is_told ? ". " : "",
-                           is_told ? verdict->sentence : "");
+        = g_strdup_printf ("%s: %s: %s", self->name, quo_model_spec (verdict->model)->id, result);
       g_autofree char *plain = quo_cli_plain (line);
 
       g_string_append_printf (self->pending, "%s\n", plain);

@@ -2,6 +2,7 @@
 
 #include "overrides.h"
 
+#include "base/sentences.h"
 #include "models.h"
 #include "program.h"
 #include "record/record.h"
@@ -187,8 +188,12 @@ static void
 warn_of_preset_change (QuoScenario *scenario, QuoScenario *original)
 {
   g_auto (GStrv) sentences = quo_preset_describe_change (scenario, original);
-  g_autofree char *text = g_strjoinv (". ", sentences);
-  g_autofree char *message = g_strdup_printf (_ ("warning: %s"), text);
+  g_autoptr (GString) text = g_string_new (NULL);
+
+  for (guint i = 0; sentences[i] != NULL; i++)
+    quo_sentences_append (text, sentences[i]);
+
+  g_autofree char *message = g_strdup_printf (_ ("warning: %s"), text->str);
 
   if (sentences[0] != NULL)
     quo_cli_file_warning ("preset-change", NULL, message);

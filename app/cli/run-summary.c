@@ -5,6 +5,7 @@
 #include "answer/caveats.h"
 #include "answer/wording/outcome-text.h"
 #include "base/each.h"
+#include "base/sentences.h"
 #include "columns.h"
 #include "explore/what-if.h"
 #include "outcomes.h"
@@ -215,7 +216,7 @@ word_caveats (QuoRun *run, const GArray *caveats)
 
   quo_each (const QuoCaveat, caveat, caveats)
     {
-      g_autofree char *both = g_strjoin (". ", caveat->text, caveat->detail, NULL);
+      g_autofree char *both = quo_join_sentences (caveat->text, caveat->detail);
 
       g_ptr_array_add (texts, g_strdup_printf (_ ("Caveat: %s"), both));
     }

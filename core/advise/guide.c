@@ -5,6 +5,7 @@
 #include "advise/databases.h"
 #include "base/error.h"
 #include "base/gettext.h"
+#include "base/sentences.h"
 
 #include <string.h>
 
@@ -346,8 +347,12 @@ quo_answers_describe_assumed (const QuoAnswers *self)
     if (self->answers[q] != QUO_GUIDE_NO_ANSWER)
       n_given++;
     else if (all.answers[q] != QUO_GUIDE_NO_ANSWER)
-      g_string_append_printf (list, "%s%s %s.", n_assumed++ > 0 ? " " : "", _(questions[q].title),
-                              _(questions[q].answers[all.answers[q]].title));
+      {
+        n_assumed++;
+        quo_sentences_append (list, _(questions[q].title));
+        quo_sentences_append (list, _(questions[q].answers[all.answers[q]].title));
+      }
+  quo_sentences_end (list);
   if (n_assumed == 0)
     return NULL;
   if (n_given == 0)

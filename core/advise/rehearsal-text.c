@@ -5,6 +5,7 @@
 #include "advise/rehearsal.h"
 
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "sim/meaning.h"
 #include "json/members.h"
 
@@ -165,8 +166,7 @@ add_result (GString *text, const QuoRehearsal *self)
     {
       g_autofree char *seed = g_strdup_printf ("%" G_GUINT64_FORMAT, self->broken_seed);
 
-      g_string_append_c (text, ' ');
-      g_string_append_printf (text, _ ("First failing seed: %s."), seed);
+      quo_sentences_append_printf (text, _ ("First failing seed: %s."), seed);
     }
   if (self->finding != NULL)
     g_string_append_printf (text, "\n%s", self->finding);
@@ -205,7 +205,7 @@ add_recipe (GString *text, const QuoRehearsal *self)
                                  "and a crash. Properties checked: %s."),
                           self->advice.database->name, checks->str);
   if (omits != NULL)
-    g_string_append_printf (text, " %s", quo_database_prose (omits));
+    quo_sentences_append (text, quo_database_prose (omits));
 }
 
 static void
@@ -218,13 +218,12 @@ add_reference (GString *text, const QuoRehearsal *self)
                              "simulated."),
                           quo_json_get_text (quo_scenario_json (self->scenario), "protocol"));
   if (self->is_changed)
-    g_string_append_printf (text, " %s", _ ("Your changes were applied to it."));
+    quo_sentences_append (text, _ ("Your changes were applied to it."));
   if (isnan (self->latency) || isnan (self->served))
     return;
   latency = quo_time_format_short ((QuoTime) self->latency, 3);
-  g_string_append_c (text, ' ');
-  g_string_append_printf (text, _ ("Latency: %s. Availability during a partition: %.0f %%."),
-                          latency, 100 * self->served);
+  quo_sentences_append_printf (text, _ ("Latency: %s. Availability during a partition: %.0f %%."),
+                               latency, 100 * self->served);
 }
 
 /**
@@ -254,8 +253,7 @@ quo_rehearsal_describe (const QuoRehearsal *self)
     {
       g_autofree char *bound = quo_time_format_short (QUO_REHEARSAL_BOUND, 3);
 
-      g_string_append_c (text, ' ');
-      g_string_append_printf (text, _ ("Staleness was checked against a bound of %s."), bound);
+      quo_sentences_append_printf (text, _ ("Staleness was checked against a bound of %s."), bound);
     }
   if (quo_rehearsal_assumes_lossless (self))
     g_string_append_printf (text, "\n%s",

@@ -5,6 +5,7 @@
 #include "advise/spectrum-private.h"
 
 #include "base/gettext.h"
+#include "base/sentences.h"
 
 #include <math.h>
 
@@ -401,5 +402,5 @@ quo_spectrum_explain_order (QuoSpectrum *self)
       "a read may return, not how soon writes arrive."),
     _(quo_pattern_spec (stronger)->title), _(quo_pattern_spec (weaker)->title));
 
-  return g_strjoin (" ", text, cause, NULL);
+  return quo_join_sentences (text, cause);
 }

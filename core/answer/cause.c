@@ -5,6 +5,7 @@
 #include "answer/observe/kinds.h"
 #include "base/each.h"
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "run/index.h"
 #include "sim/fault-spans.h"
 
@@ -55,7 +56,7 @@ quo_answer_cause_extend (const QuoAnswerCause *self,
   g_array_ref (copy->members);
   copy->excluded = g_strdupv (self->excluded);
   copy->mechanism = g_strdup (self->mechanism);
-  copy->text = g_strconcat (self->text, C_ ("between sentences", ". "), sentence, NULL);
+  copy->text = quo_join_sentences (self->text, sentence);
   copy->brief = g_strdup (self->brief);
   copy->next = NULL;
   return copy;

@@ -4,6 +4,7 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "run/algorithm/brief.h"
 #include "run/algorithm/stepper.h"
 #include "run/index.h"
@@ -70,7 +71,7 @@ explain_loss (ReasonSearch *self, const QuoFlight *flight)
                        quo_trace_label (self->trace, flight->from, from),
                        quo_trace_label (self->trace, flight->to, to), time,
                        quo_describe_loss (self->trace, &loss));
-  g_autofree char *sentence = g_strdup_printf (C_ ("sentence", "%s."), clause);
+  g_autofree char *sentence = quo_end_sentence (clause);
 
   return take (self, sentence, QUO_NO_EVENT);
 }

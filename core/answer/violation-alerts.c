@@ -3,6 +3,7 @@
 #include "answer/violation-alerts.h"
 
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "run/blame-timestamp.h"
 #include "run/first-violation.h"
 #include "run/verdicts.h"
@@ -125,7 +126,7 @@ quo_run_violation_alerts (QuoRun *self, guint32 models, guint32 *ret_undecided)
       const char *id = quo_trace_declaration (trace)->invariants[violation->invariant].id;
       g_autofree char *cause
         = quo_blame_discarded_write (self, quo_trace_step (trace, violation->event));
-      g_autofree char *details = g_strjoin (". ", violation->text, cause, NULL);
+      g_autofree char *details = quo_join_sentences (violation->text, cause);
 
       add (alerts,
            (QuoViolationAlert){

@@ -17,6 +17,7 @@ base_sources = files (
   'quantile.c',
   'random.c',
   'rows.c',
+  'sentences.c',
   'shorten.c',
   'sort.c',
   'suggest.c',

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "check/bank.h"
 #include "check/explanation-private.h"
 #include "check/transactions.h"
@@ -99,7 +100,7 @@ quo_check_note_stop (QuoVerdict *verdict,
     }
   if (stop == QUO_STOP_SHARED_STEPS)
     cause = _("The weaker models share a small step limit. Use --model for a full search");
-  verdict->sentence = g_strjoin (". ", cause, g_str_equal (old, usual) ? NULL : old, NULL);
+  verdict->sentence = quo_join_sentences (cause, g_str_equal (old, usual) ? NULL : old);
 }
 
 static guint64

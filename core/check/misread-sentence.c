@@ -6,6 +6,7 @@
 #include "check/explanation-private.h"
 
 #include "base/gettext.h"
+#include "base/sentences.h"
 
 typedef struct
 {
@@ -293,14 +294,14 @@ quo_describe_other_writes (QuoHistory *history, const QuoVerdict *verdict)
 
       g_autofree char *writer = quo_name_transaction (history, i, 0);
 
-      g_string_append (sentences, sentences->len > 0 ? " " : "");
       if (i == self.reader)
-        g_string_append_printf (sentences, _ ("%s writes %s itself, but only after that read."),
-                                reader, text);
+        quo_sentences_append_printf (sentences,
+                                     _ ("%s writes %s itself, but only after that read."), reader,
+                                     text);
       else
-        g_string_append_printf (sentences,
-                                _ ("%s writes %s too, but overwrites it before it commits."),
-                                writer, text);
+        quo_sentences_append_printf (sentences,
+                                     _ ("%s writes %s too, but overwrites it before it commits."),
+                                     writer, text);
     }
 
   return sentences->len > 0 ? g_strdup (sentences->str) : NULL;

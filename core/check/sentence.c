@@ -5,6 +5,7 @@
 #include "check/explanation-private.h"
 
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "check/culprit.h"
 #include "history/origin.h"
 
@@ -468,7 +469,7 @@ tell_more (QuoVerdict *verdict,
 {
   g_autofree char *sentence = verdict->sentence;
 
-  verdict->sentence = g_strjoin (". ", sentence, addition, NULL);
+  verdict->sentence = quo_join_sentences (sentence, addition);
   g_free (addition);
 }
 

@@ -3,6 +3,7 @@
 #include "check/verdict.h"
 
 #include "base/gettext.h"
+#include "base/sentences.h"
 
 const char * const quo_verdict_ids[] = {
   "holds", "violated", "undecided", NULL
@@ -155,8 +156,7 @@ quo_verdict_assumptions_text (const QuoVerdict *self)
     return NULL;
   text = g_string_new (NULL);
   for (guint i = 0; i < self->assumptions->len; i++)
-    g_string_append_printf (text, "%s%s", i > 0 ? " " : "",
-                            ((const QuoAssumption *) self->assumptions->pdata[i])->text);
+    quo_sentences_append (text, ((const QuoAssumption *) self->assumptions->pdata[i])->text);
 
   return g_string_free (text, FALSE);
 }
@@ -175,5 +175,5 @@ quo_verdict_basis_text (const QuoVerdict *self)
   g_autofree char *assumptions = quo_verdict_assumptions_text (self);
   g_autofree char *first = g_strjoin ("; ", coverage, bound, NULL);
 
-  return g_strconcat (first, assumptions != NULL ? ". " : ".", assumptions, NULL);
+  return assumptions != NULL ? quo_join_sentences (first, assumptions) : quo_end_sentence (first);
 }

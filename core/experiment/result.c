@@ -4,6 +4,7 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "check/explanation.h"
 #include "experiment/anomalies-private.h"
 #include "experiment/responses-private.h"
@@ -86,7 +87,7 @@ describe_other (QuoHistory *history, const QuoVerdict *verdict, QuoExperimentAno
   const char *sentence = stale != NULL ? stale : verdict->sentence;
 
   if (ambiguity != NULL && anomaly != QUO_EXPERIMENT_LOST_WRITE)
-    return g_strdup_printf ("%s. %s", sentence, ambiguity);
+    return quo_join_sentences (sentence, ambiguity);
   if (g_str_has_prefix (sentence, quo_experiment_anomaly_title (anomaly)))
     return g_strdup_printf (_ ("The check found a violation, but the history does not establish "
                                "the order of writes that the anomaly requires. %s"),

@@ -4,6 +4,7 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "experiment/plan.h"
 #include "experiment/responses-private.h"
 #include "experiment/result-private.h"
@@ -182,7 +183,7 @@ warn_of_failures (QuoExperimentSummary *self)
     {
       g_autofree char *headline = self->headline;
 
-      self->headline = g_strdup_printf ("%s. %s", headline, warning);
+      self->headline = quo_join_sentences (headline, warning);
     }
 }
 
@@ -210,7 +211,7 @@ compare (QuoExperimentSummary *self, QuoExperimentAnomaly anomaly, const QuoExpe
   const char *prediction = _ (predictions[anomaly][predicted]);
 
   if (self->counts[QUO_EXPERIMENT_INCONCLUSIVE] == self->runs->len)
-    return g_strjoin (" ", prediction, _ ("No real run can be compared with it."), NULL);
+    return quo_join_sentences (prediction, _ ("No real run can be compared with it."));
   /* An allowed anomaly neither confirms nor refutes the prediction of a violation. */
   quo_each_pointer (const QuoExperimentResult, result, self->runs)
     if (result->is_allowed && self->counts[QUO_EXPERIMENT_SEEN] == 0)
@@ -218,17 +219,16 @@ compare (QuoExperimentSummary *self, QuoExperimentAnomaly anomaly, const QuoExpe
   if ((self->counts[QUO_EXPERIMENT_SEEN] > 0) == (predicted == QUO_EXPERIMENT_SEEN))
     {
       self->agreement = QUO_EXPERIMENT_AGREES;
-      return g_strjoin (" ", prediction, _ ("The real result agrees."), NULL);
+      return quo_join_sentences (prediction, _ ("The real result agrees."));
     }
   if (!plan->is_tested)
-    return g_strjoin (" ", prediction,
-                      _ ("Predictions for this kind of script are not tested on real servers."),
-                      NULL);
+    return quo_join_sentences (
+      prediction, _ ("Predictions for this kind of script are not tested on real servers."));
   if (!is_on_schedule)
-    return g_strjoin (" ", prediction, _ ("A real run did not keep to the script's times."), NULL);
+    return quo_join_sentences (prediction, _ ("A real run did not keep to the script's times."));
   self->agreement = QUO_EXPERIMENT_DISAGREES;
 
-  return g_strjoin (" ", prediction, _ ("The real result disagrees."), NULL);
+  return quo_join_sentences (prediction, _ ("The real result disagrees."));
 }
 
 static void

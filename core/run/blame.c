@@ -12,6 +12,7 @@
 #include "run/blame.h"
 
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "run/blame-timestamp.h"
 #include "sim/conditions.h"
 #include "sim/describe.h"
@@ -635,10 +636,10 @@ explain_cache (const Search *self,
     format, quo_trace_label (self->trace, self->node, buffer), filled, then);
 
   if (is_negative (self, fill))
-    return g_strjoin (". ", cause, _("The entry records a missing key, and lasts for the "
-                                     "“negative-time-to-live”"), NULL);
+    return quo_join_sentences (cause, _("The entry records a missing key, and lasts for the "
+                                        "“negative-time-to-live”"));
   if (sent == QUO_NO_EVENT && quo_condition_holds (config, "time-to-live=0s writers=origin"))
-    return g_strjoin (". ", cause, _("A “time-to-live” of 0 disables expiry"), NULL);
+    return quo_join_sentences (cause, _("A “time-to-live” of 0 disables expiry"));
 
   return g_steal_pointer (&cause);
 }
@@ -670,7 +671,7 @@ explain (Search  *self,
     return g_steal_pointer (&timestamp);
   *ret_event = arrival;
 
-  return g_strjoin (". ", delivery, timestamp, NULL);
+  return quo_join_sentences (delivery, timestamp);
 }
 
 static void

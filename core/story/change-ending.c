@@ -7,6 +7,7 @@
 #include "answer/wording/check-text.h"
 #include "base/each.h"
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "run/index.h"
 #include "sim/describe.h"
 #include "sim/meaning.h"
@@ -56,21 +57,14 @@ say_the_same (const char *one, const char *other, gboolean ignores_times)
   return g_str_equal (first, second);
 }
 
-static char *
-make_sentence (const char *clause)
-{
-  return g_str_has_suffix (clause, ".") ? g_strdup (clause)
-                                        : g_strdup_printf (C_ ("sentence", "%s."), clause);
-}
-
 /* This and each function named compare_…() return whether they have found the ending. */
 static gboolean
 contrast (EndingSearch *self, const char *now, const char *before)
 {
   if (*now == '\0' || *before == '\0' || say_the_same (now, before, self->ignores_times))
     return FALSE;
-  self->change->now = make_sentence (now);
-  self->change->before = make_sentence (before);
+  self->change->now = quo_end_sentence (now);
+  self->change->before = quo_end_sentence (before);
   return TRUE;
 }
 
@@ -181,9 +175,9 @@ find_operation (EndingSearch *self, gboolean is_added)
         continue;
       if (self->change != NULL)
         {
-          self->change->now = make_sentence (own->outcome);
+          self->change->now = quo_end_sentence (own->outcome);
           self->change->before = is_added ? g_strdup (_ ("The run did not have this operation."))
-                                          : make_sentence (twins[i]->outcome);
+                                          : quo_end_sentence (twins[i]->outcome);
         }
       return own->call;
     }

@@ -3,6 +3,7 @@
 #include "story/lesson-outcome.h"
 
 #include "answer/experiment/investigate.h"
+#include "base/sentences.h"
 #include "run/index.h"
 #include "run/narration.h"
 #include "run/run-private.h"
@@ -130,9 +131,12 @@ derive (QuoRun *run, Moment *ret_moment, QuoLessonMark *ret_mark)
 
   *ret_moment = moment_of (run, is_bad ? finding->event : QUO_NO_EVENT);
   *ret_mark = is_bad ? QUO_LESSON_BAD : QUO_LESSON_NEUTRAL;
-  if (is_bad && quo_finding_is_check (finding) && *finding->sentence != '\0')
-    return g_strdup_printf ("%s. %s.", finding->title, finding->sentence);
-  return g_strconcat (quo_finding_statement (finding), ".", NULL);
+
+  gboolean has_reason = is_bad && quo_finding_is_check (finding) && *finding->sentence != '\0';
+  g_autofree char *text = has_reason ? quo_join_sentences (finding->title, finding->sentence)
+                                     : g_strdup (quo_finding_statement (finding));
+
+  return quo_end_sentence (text);
 }
 
 /* Returns the event that begins the deciding exchange, or else the last turning point before it. */

@@ -3,6 +3,7 @@
 #include "document/search-job.h"
 
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "explore/goals.h"
 #include "explore/orders.h"
 #include "explore/search.h"
@@ -179,7 +180,7 @@ try_orders (Search *self, QuoSearchJobResult *result)
     return g_strdup (_ ("Inconclusive: no run finished with a verdict"));
   if (is_whole)
     return g_steal_pointer (&held);
-  return g_strconcat (held, ". ", _ ("Longer interleavings were not fully explored."), NULL);
+  return quo_join_sentences (held, _ ("Longer interleavings were not fully explored."));
 }
 
 /* Searches on all cores, which may take minutes. It finds what the command line finds. */

@@ -5,6 +5,7 @@
 #include "export/defaults-private.h"
 
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "diagram/captions/captions.h"
 #include "diagram/lesson/still.h"
 #include "diagram/picture/instant.h"
@@ -277,7 +278,7 @@ conclude (const QuoExportRequest *self, const QuoPicture *asked)
     = self->view == quo_diagram_class_find ("history") && asked->from <= 0 && asked->to <= 0;
   g_autofree char *text = quo_caption_conclusion (self->run, &request, has_cards);
 
-  return is_weaker ? g_strconcat (answer->main->title, ". ", text, NULL) : g_steal_pointer (&text);
+  return is_weaker ? quo_join_sentences (answer->main->title, text) : g_steal_pointer (&text);
 }
 
 /* Whether the picture states the run's finding. A lesson that has not reached a step keeps it back,

@@ -4,6 +4,7 @@
 
 #include "export/steps.h"
 
+#include "base/sentences.h"
 #include "diagram/lesson/slide.h"
 #include "export/export-private.h"
 #include "export/lesson-page.h"
@@ -88,9 +89,8 @@ write_loop (const QuoExportRequest *request,
         return FALSE;
       time = play_slide (loop, slides, i, is_crowded ? CROWD_EVERY * FRAME : FRAME, time);
       if (caption != NULL && g_strcmp0 (previous, caption) != 0)
-        g_string_append_printf (captions, "%s%s", i > 0 ? " " : "", caption);
-      if (decision != NULL)
-        g_string_append_printf (captions, " %s", decision);
+        quo_sentences_append (captions, caption);
+      quo_sentences_append (captions, decision);
       previous = caption;
       if (quo_loop_n_elements (loop) <= ELEMENTS_MAX)
         continue;

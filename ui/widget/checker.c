@@ -2,6 +2,7 @@
 
 #include "widget/checker.h"
 
+#include "base/sentences.h"
 #include "scene/painter.h"
 #include "widget/names.h"
 #include "widget/text-size.h"
@@ -57,9 +58,12 @@ announce (QuoChecker *self, const char *remark)
 
   g_autofree char *place = quo_board_describe (self->board, selected);
   g_autofree char *count = quo_board_count (self->board);
-  g_autofree char *text = g_strdup_printf ("%s%s %s.", remark, place, count);
+  g_autoptr (GString) text = g_string_new (remark);
 
-  quo_say (GTK_WIDGET (self), text);
+  quo_sentences_append (text, place);
+  quo_sentences_append (text, count);
+  quo_sentences_end (text);
+  quo_say (GTK_WIDGET (self), text->str);
 }
 
 static void
@@ -162,11 +166,10 @@ move_by_key (QuoChecker *self, int direction, gboolean is_to_end)
     }
 
   gboolean has_moved = quo_board_step (self->board, direction);
-  g_autofree char *remark = g_strconcat (_ ("The point cannot move further."), " ", NULL);
 
   while (is_to_end && quo_board_step (self->board, direction))
     ;
-  announce (self, has_moved ? "" : remark);
+  announce (self, has_moved ? "" : _ ("The point cannot move further."));
 }
 
 /* Once the puzzle is answered, the keys that move a point belong to the lesson again, until the

@@ -3,6 +3,7 @@
 #include "widget/what-if-panel.h"
 
 #include "base/each.h"
+#include "base/sentences.h"
 #include "scenario/program.h"
 #include "widget/diagram-view-private.h"
 #include "widget/diagram-view-what-if.h"
@@ -149,10 +150,9 @@ on_done (gpointer data, const GError *error, gpointer user_data)
                                   "The list below the figure has %u harmful faults.", n),
                      n);
   quo_each_pointer (const char, sentence, result->conclusions)
-    g_string_append_printf (speech, " %s", sentence);
-  if (result->coverage != NULL)
-    g_string_append_printf (speech, " %s", result->coverage);
-  quo_say (GTK_WIDGET (self), g_strchug (speech->str));
+    quo_sentences_append (speech, sentence);
+  quo_sentences_append (speech, result->coverage);
+  quo_say (GTK_WIDGET (self), speech->str);
 }
 
 static void

@@ -13,6 +13,7 @@
 #include "window/selection/selection-panel.h"
 
 #include "answer/why.h"
+#include "base/sentences.h"
 #include "widget/names.h"
 
 #include <glib/gi18n-lib.h>
@@ -222,11 +223,12 @@ quo_window_on_why (GSimpleAction *action, GVariant *parameter, gpointer user_dat
   quo_document_select (self->document, quo_thing_id (QUO_THING_EVENT, event));
   quo_run_page_show_details (self->page);
   if (quo_run_page_layout (self->page) != QUO_LAYOUT_LEARN)
-    g_string_printf (text, "%s ", quo_selection_panel_explain (quo_sidebar_panel (
-                                    quo_run_page_sidebar (self->page), QUO_SIDEBAR_SELECTION)));
+    quo_sentences_append (text, quo_selection_panel_explain (quo_sidebar_panel (
+                                  quo_run_page_sidebar (self->page), QUO_SIDEBAR_SELECTION)));
   reasons = quo_run_why (run, event);
   for (guint i = 0; i < reasons->len; i++)
-    g_string_append_printf (text, "%s. ", ((const QuoWhy *) reasons->pdata[i])->sentence);
+    quo_sentences_append (text, ((const QuoWhy *) reasons->pdata[i])->sentence);
+  quo_sentences_end (text);
   quo_say (GTK_WIDGET (self), text->str);
 }
 

@@ -4,6 +4,7 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "check/explanation.h"
 #include "check/stale-reads.h"
 #include "run/exercised.h"
@@ -117,8 +118,7 @@ quo_findings_add_workload (GArray *findings, QuoRun *run, const QuoWorkloadVerdi
   g_autofree char *name
     = g_strdup_printf (_ ("The invariant of the %s workload"), quo_checker_ids[verdict->checker]);
   const char *first = verdict->lines->pdata[0];
-  g_autofree char *reason
-    = g_strjoin (g_str_has_suffix (first, "…") ? " " : ". ", first, verdict->note, NULL);
+  g_autofree char *reason = quo_join_sentences (first, verdict->note);
 
   self->subject = quo_checker_ids[verdict->checker];
   describe_check (self, name, reason);

@@ -5,6 +5,7 @@
 #include "answer/wording/lasting-faults.h"
 #include "base/each.h"
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "run/index.h"
 #include "scenario/faults.h"
 #include "json/members.h"
@@ -254,9 +255,7 @@ name_kind (const QuoSuspect *self, QuoRun *run)
 static void
 add_sentence (GString *text, char *sentence)
 {
-  if (sentence != NULL)
-    g_string_append_printf (text, "%s%s", text->len > 0 ? C_ ("between sentences", ". ") : "",
-                            sentence);
+  quo_sentences_append (text, sentence);
   g_free (sentence);
 }
 

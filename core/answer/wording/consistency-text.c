@@ -6,6 +6,7 @@
 #include "answer/wording/check-text.h"
 #include "base/each.h"
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "check/explanation.h"
 
 /* The checks of one kind and standing. */
@@ -87,7 +88,7 @@ add_sentence (QuoAnswerFact *fact, char *sentence, gboolean is_expected, const c
   /* Translators: %s is a sentence, such as “Linearizability holds”. */
   g_autofree char *whole = g_strdup_printf (is_expected ? _ ("%s, as expected") : "%s", plain);
 
-  fact->text = earlier != NULL ? g_strjoin (". ", earlier, whole, NULL) : g_strdup (whole);
+  fact->text = quo_join_sentences (earlier, whole);
   if (fact->brief == NULL)
     fact->brief = g_strdup (brief != NULL ? brief : plain);
 }

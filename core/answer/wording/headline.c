@@ -11,6 +11,7 @@
 #include "answer/wording/recovery-text.h"
 #include "base/each.h"
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "sim/meaning.h"
 #include "sim/remedy-spec.h"
 

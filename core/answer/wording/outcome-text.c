@@ -9,17 +9,9 @@
 #include "answer/wording/lasting-faults.h"
 #include "base/each.h"
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "sim/fault-spans.h"
 #include "sim/scan.h"
-
-/* Either may be NULL. Returns NULL if both are. */
-char *
-quo_join_sentences (const char *first, const char *second)
-{
-  if (first == NULL || second == NULL)
-    return g_strdup (first != NULL ? first : second);
-  return g_strconcat (first, C_ ("between sentences", ". "), second, NULL);
-}
 
 gboolean
 quo_finding_is_about_service (const QuoFinding *finding)

@@ -13,6 +13,5 @@ gboolean quo_finding_is_notable_outcome (const QuoFinding *self);
 char *quo_answer_describe_outcome (const QuoAnswer *self, QuoRun *run);
 char *quo_answer_describe_fate (const QuoAnswer *self, QuoRun *run);
 char *quo_answer_describe_achievement (const QuoAnswer *self, QuoRun *run);
-char *quo_join_sentences (const char *first, const char *second);
 
 G_END_DECLS

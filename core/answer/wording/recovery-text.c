@@ -8,6 +8,7 @@
 #include "answer/wording/lasting-faults.h"
 #include "base/each.h"
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "run/scripted-delivery.h"
 #include "run/service.h"
 #include "scenario/program.h"
@@ -230,7 +231,7 @@ word_impaired (QuoAnswerFact *fact, const QuoRecovery *recovery, QuoRun *run, gb
   if (is_stated || g_str_has_prefix (repair, symptom))
     fact->text = g_strdup (repair);
   else
-    fact->text = g_strjoin (". ", problem, faults.repair != NULL ? repair : NULL, NULL);
+    fact->text = quo_join_sentences (problem, faults.repair != NULL ? repair : NULL);
   if (recovery->state != QUO_RECOVERY_STUCK)
     fact->brief = g_strdup (symptom);
   else if (faults.repair != NULL && recovery->after_repair == QUO_RECOVERY_SETTLED)

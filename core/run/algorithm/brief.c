@@ -4,6 +4,7 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "run/algorithm/stepper.h"
 #include "run/algorithm/wording.h"
 #include "run/index.h"
@@ -232,7 +233,7 @@ quo_brief_of_step (QuoBriefReader *self, guint32 event, const char *key, QuoBrie
     read_bug (self, execution, &brief);
   if (brief.spec == NULL)
     return FALSE;
-  brief.text = quo_wording_keep (self->texts, g_strdup_printf (C_ ("sentence", "%s."), brief.text));
+  brief.text = quo_wording_keep (self->texts, quo_end_sentence (brief.text));
   *ret_brief = brief;
   return TRUE;
 }

@@ -6,6 +6,7 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "sim/describe.h"
 #include "sim/display-names.h"
 #include "sim/label-list.h"
@@ -144,7 +145,7 @@ make_heading (QuoAlgorithmStep *self, QuoTrace *trace, const QuoExecution *shown
 static const char *
 join_sentences (QuoAlgorithmStep *self, const char *one, const char *other)
 {
-  return quo_wording_keep (self->texts, g_strjoin (" ", one, other, NULL));
+  return quo_wording_keep (self->texts, quo_join_sentences (one, other));
 }
 
 /* A restarted node cannot know what it has lost, so its own sentence does not say it. */

@@ -4,6 +4,7 @@
 
 #include "base/error.h"
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "base/shorten.h"
 #include "sim/describe.h"
 
@@ -327,7 +328,7 @@ quo_scope_sentence (const QuoRuleScope *self, GStringChunk *texts)
   const char *reason = add_asides (self, quo_scope_fill (self, rest, texts), texts);
 
   sentence.conclusion = quo_scope_fill (self, head, texts);
-  sentence.reason = quo_wording_keep (texts, g_strdup_printf (C_ ("sentence", "%s."), reason));
+  sentence.reason = quo_wording_keep (texts, quo_end_sentence (reason));
   sentence.text
     = quo_wording_keep (texts, g_strconcat (sentence.conclusion, separator, sentence.reason, NULL));
   return sentence;

@@ -12,6 +12,7 @@ foreach name : [
   'own-captions',
   'page',
   'portable-exports',
+  'punctuation',
   'short-scripts',
   'text-direction',
   'touch-ups',

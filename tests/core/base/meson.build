@@ -10,6 +10,7 @@ foreach name : [
   'names',
   'quantile',
   'random',
+  'sentences',
   'sort',
   'time',
 ]

@@ -6,6 +6,7 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "base/shorten.h"
 #include "cards/key-name.h"
 #include "cards/values.h"
@@ -413,8 +414,8 @@ add_cause (GString *text, const QuoStory *story, guint32 explained)
 
   if (cause != NULL && g_strcmp0 (reason, cause->brief) == 0)
     reason = cause->decision != explained ? cause->mechanism : NULL;
-  if (reason != NULL)
-    g_string_append_printf (text, " %s.", reason);
+  quo_sentences_append (text, reason);
+  quo_sentences_end (text);
 }
 
 /**
@@ -450,7 +451,7 @@ quo_caption_steps (const QuoStory *story)
           if (brief.note == claim->event)
             g_string_assign (text, brief.text);
           else
-            g_string_append_printf (text, " %s", brief.text);
+            quo_sentences_append (text, brief.text);
           explained = brief.step;
         }
       if (beat->is_wrong && !story->is_warning && claim->kind != QUO_CLAIM_STEP)

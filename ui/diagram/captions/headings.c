@@ -5,6 +5,7 @@
 #include "diagram/captions/captions.h"
 
 #include "base/each.h"
+#include "base/sentences.h"
 #include "diagram/captions/sentences.h"
 #include "story/phases.h"
 
@@ -15,18 +16,6 @@ phase_title (const QuoStory *story, guint nth)
 
   g_assert (nth < phases->len);
   return g_strdup (g_array_index (phases, QuoStoryPhase, nth).title);
-}
-
-/* A caption without final punctuation must not run into the next one. */
-static const char *
-separator_after (const GString *text)
-{
-  if (text->len == 0)
-    return "";
-
-  gunichar last = g_utf8_get_char (g_utf8_prev_char (text->str + text->len));
-
-  return g_unichar_isalnum (last) ? ". " : " ";
 }
 
 char *
@@ -45,8 +34,7 @@ quo_caption_beat (const QuoStory *story, guint nth)
         quo_scenario_story (quo_run_scenario (story->run), claim->step)->text);
       g_autofree char *first = quo_figure_first_sentence (whole);
 
-      g_string_append_printf (text, "%s%s", separator_after (text),
-                              story->n_captions > QUO_HEADINGS_MAX ? first : whole);
+      quo_sentences_append (text, story->n_captions > QUO_HEADINGS_MAX ? first : whole);
     }
   return quo_figure_bind_values (text->str);
 }

@@ -3,6 +3,7 @@
 #include "diagram/captions/sentences.h"
 
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "sim/contents.h"
 #include "sim/describe.h"
 #include "sim/display-names.h"
@@ -226,7 +227,7 @@ event_sentence (QuoTrace *trace, guint32 index)
   g_autofree char *label = quo_figure_event_label (trace, index);
 
   if (event.node >= quo_trace_n_nodes (trace) + quo_trace_n_clients (trace))
-    return g_strconcat (label, ".", NULL);
+    return quo_end_sentence (label);
 
   const char *who = quo_trace_label (trace, event.node, buffer);
 

@@ -12,6 +12,7 @@
 #include "answer/wording/outcome-text.h"
 #include "base/each.h"
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "check/explanation.h"
 #include "check/sensitivity.h"
 #include "diagram/captions/cause.h"
@@ -20,24 +21,6 @@
 #include "story/shape.h"
 
 #include <string.h>
-
-static void add_sentence (GString *text, const char *format, ...) G_GNUC_PRINTF (2, 3);
-
-/* Adds a full stop if there is none. */
-static void
-add_sentence (GString *text, const char *format, ...)
-{
-  va_list arguments;
-
-  if (text->len > 0)
-    g_string_append_c (text, ' ');
-  va_start (arguments, format);
-  g_string_append_vprintf (text, format, arguments);
-  va_end (arguments);
-  if (!g_str_has_suffix (text->str, ".") && !g_str_has_suffix (text->str, "…")
-      && !g_str_has_suffix (text->str, "。"))
-    g_string_append_c (text, '.');
-}
 
 /* A check that does not hold has its reason, and any assumption without which it would differ. */
 static void
@@ -54,23 +37,28 @@ add_finding (GString *text, const QuoFinding *finding)
     {
       /* One finding's sentence can include another's. */
       if (strstr (text->str, statement) == NULL)
-        add_sentence (text, "%s", statement);
+        quo_sentences_append (text, statement);
       if (finding->standing == QUO_STANDING_HARM && finding->cause != NULL)
-        add_sentence (text, "%s", finding->cause);
+        quo_sentences_append (text, finding->cause);
       return;
     }
 
   gboolean is_sentence = (g_str_has_suffix (reason, ".") || strstr (reason, ": ") != NULL)
                          && g_unichar_isupper (g_utf8_get_char (reason));
 
-  /* Translators: a verdict and its reason, as in “Linearizability is violated: …”. */
-  add_sentence (text, is_sentence ? C_ ("verdict", "%s. %s") : C_ ("verdict", "%s: %s"), statement,
-                reason);
+  if (is_sentence)
+    {
+      quo_sentences_append (text, statement);
+      quo_sentences_append (text, reason);
+    }
+  else
+    /* Translators: a verdict and its reason, as in “Linearizability is violated: …”. */
+    quo_sentences_append_printf (text, C_ ("verdict", "%s: %s"), statement, reason);
   if (verdict == NULL)
     return;
   quo_each_pointer (const QuoAssumption, assumption, verdict->assumptions)
     if (g_str_equal (assumption->id, QUO_SENSITIVE_ID))
-      add_sentence (text, "%s", assumption->text);
+      quo_sentences_append (text, assumption->text);
 }
 
 /* Uses the answer's words where the finding's own would name an invariant by its id. */
@@ -89,10 +77,11 @@ add_plainly (GString *text, QuoRun *run, const QuoAnswer *answer, const QuoFindi
                                 ? g_strdup (answer->sentence)
                                 : quo_finding_word (finding, run);
 
-  add_sentence (text,
-                is_invariant && quo_finding_is_bad (finding) ? _ ("An invariant is violated: %s")
-                                                             : "%s",
-                sentence);
+  quo_sentences_append_printf (text,
+                               is_invariant && quo_finding_is_bad (finding)
+                                 ? _ ("An invariant is violated: %s")
+                                 : "%s",
+                               sentence);
 }
 
 /* Whether the answer's sentence sums up the outcome or the service, which no single finding does. */
@@ -125,7 +114,7 @@ add_cause (GString *text, QuoRun *run, const QuoAnswer *answer, const QuoFinding
   g_autofree char *cause = quo_caption_cause (run, answer, finding);
 
   if (cause != NULL && strstr (text->str, cause) == NULL)
-    add_sentence (text, "%s", cause);
+    quo_sentences_append (text, cause);
 }
 
 /* Adds the first thing that happens in the picture, unless the text already has it. */
@@ -142,7 +131,7 @@ add_observation (GString *text, const QuoAnswer *answer)
         continue;
       if (finding->event != QUO_NO_EVENT && strstr (text->str, finding->sentence) == NULL
           && !is_partial_convergence (answer, finding))
-        add_sentence (text, "%s", finding->sentence);
+        quo_sentences_append (text, finding->sentence);
       return;
     }
 }
@@ -179,10 +168,10 @@ add_conflict (GString *text, QuoRun *run, const QuoAnswer *answer)
       || write.argument == 0)
     return;
   /* Translators: two values, and a key. */
-  add_sentence (text,
-                _ ("Earlier, “%s” and “%s” were written to %s while their replicas were apart."),
-                quo_trace_name (trace, rival.argument), quo_trace_name (trace, write.argument),
-                quo_trace_name (trace, write.key));
+  quo_sentences_append_printf (
+    text, _ ("Earlier, “%s” and “%s” were written to %s while their replicas were apart."),
+    quo_trace_name (trace, rival.argument), quo_trace_name (trace, write.argument),
+    quo_trace_name (trace, write.key));
 }
 
 static char *
@@ -193,7 +182,7 @@ summarize (QuoRun *run, const QuoAnswer *answer)
 
   if (model == answer->main)
     add_finding (text, answer->main);
-  add_sentence (text, "%s", answer->sentence);
+  quo_sentences_append (text, answer->sentence);
   add_cause (text, run, answer, answer->main);
   add_observation (text, answer);
   add_conflict (text, run, answer);
@@ -205,6 +194,7 @@ summarize (QuoRun *run, const QuoAnswer *answer)
 
   if (!has_cause && model != NULL && model != answer->main && model->standing == QUO_STANDING_HOLDS)
     add_finding (text, model);
+  quo_sentences_end (text);
   return g_string_free (text, FALSE);
 }
 
@@ -294,7 +284,10 @@ quo_caption_conclusion (QuoRun *run, const QuoStoryRequest *request, gboolean om
       GString *own = g_string_new (quo_scenario_conclusion (quo_run_scenario (run)));
 
       if (is_left_stuck (answer))
-        add_sentence (own, "%s", quo_finding_statement (answer->main));
+        {
+          quo_sentences_append (own, quo_finding_statement (answer->main));
+          quo_sentences_end (own);
+        }
       return g_string_free (own, FALSE);
     }
   if (finding == NULL || (finding->kind == &quo_kind_run && !quo_run_is_cut_short (run)))
@@ -326,8 +319,9 @@ quo_caption_conclusion (QuoRun *run, const QuoStoryRequest *request, gboolean om
       g_autofree char *when
         = quo_time_format_short (quo_trace_time (quo_run_trace (run), finding->event), 4);
 
-      add_sentence (text, _ ("This happens at %s, outside the range shown."), when);
+      quo_sentences_append_printf (text, _ ("This happens at %s, outside the range shown."), when);
     }
+  quo_sentences_end (text);
   return g_string_free (text, FALSE);
 }
 
@@ -339,7 +333,9 @@ add_omitted_captions (GString *text, const QuoStory *story)
   quo_each (const QuoStoryBeat, beat, story->beats)
     n -= MIN (n, beat->claims->len);
   if (n > 0)
-    add_sentence (text, ngettext ("%u caption is omitted.", "%u captions are omitted.", n), n);
+    quo_sentences_append_printf (text,
+                                 ngettext ("%u caption is omitted.", "%u captions are omitted.", n),
+                                 n);
 }
 
 /* The figure of a whole run also counts the messages before and after its drawn events. */
@@ -354,10 +350,10 @@ add_omitted_messages (GString *text, const QuoStory *story)
   g_autofree char *messages = g_strdup_printf (ngettext ("%u message", "%u messages", n), n);
 
   if (story->is_excerpt)
-    add_sentence (text, _ ("Not drawn in this period: %s."), messages);
+    quo_sentences_append_printf (text, _ ("Not drawn in this period: %s."), messages);
   else
     /* Translators: %s is a number of messages, such as “12 messages”. */
-    add_sentence (text, _ ("Not drawn in the whole run: %s."), messages);
+    quo_sentences_append_printf (text, _ ("Not drawn in the whole run: %s."), messages);
 }
 
 char *
@@ -370,30 +366,32 @@ quo_caption_footnote (const QuoStory *story)
 
   if (story->is_excerpt)
     /* Translators: %s is a duration. */
-    add_sentence (text, _ ("Excerpt (whole run: %s)."), end);
+    quo_sentences_append_printf (text, _ ("Excerpt (whole run: %s)."), end);
   add_omitted_messages (text, story);
   if (n_operations > 0)
-    add_sentence (text,
-                  ngettext ("%u operation is not drawn.", "%u operations are not drawn.",
-                            n_operations),
-                  n_operations);
+    quo_sentences_append_printf (text,
+                                 ngettext ("%u operation is not drawn.",
+                                           "%u operations are not drawn.", n_operations),
+                                 n_operations);
   if (story->n_warnings_omitted > 0)
-    add_sentence (text,
-                  ngettext ("%u similar event is not marked.", "%u similar events are not marked.",
-                            story->n_warnings_omitted),
-                  story->n_warnings_omitted);
+    quo_sentences_append_printf (text,
+                                 ngettext ("%u similar event is not marked.",
+                                           "%u similar events are not marked.",
+                                           story->n_warnings_omitted),
+                                 story->n_warnings_omitted);
   if (story->n_faults_omitted > 0)
-    add_sentence (text,
-                  ngettext ("%u fault between the drawn events is not shown.",
-                            "%u faults between the drawn events are not shown.",
-                            story->n_faults_omitted),
-                  story->n_faults_omitted);
+    quo_sentences_append_printf (text,
+                                 ngettext ("%u fault between the drawn events is not shown.",
+                                           "%u faults between the drawn events are not shown.",
+                                           story->n_faults_omitted),
+                                 story->n_faults_omitted);
   if (!story->has_roles && story->keys[0] == NULL)
-    add_sentence (text, _ ("Roles and values are not drawn."));
+    quo_sentences_append_printf (text, _ ("Roles and values are not drawn."));
   if (n_nodes > 0)
-    add_sentence (text,
-                  ngettext ("%u more node is not drawn.", "%u more nodes are not drawn.", n_nodes),
-                  n_nodes);
+    quo_sentences_append_printf (text,
+                                 ngettext ("%u more node is not drawn.",
+                                           "%u more nodes are not drawn.", n_nodes),
+                                 n_nodes);
   add_omitted_captions (text, story);
   return g_string_free (text, FALSE);
 }

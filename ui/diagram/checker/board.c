@@ -5,6 +5,7 @@
 #include "diagram/checker/board-private.h"
 
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "diagram/shared/glyphs.h"
 #include "run/language.h"
 
@@ -421,8 +422,10 @@ quo_board_claim_none (QuoBoard *self)
       && verdict->n_edges > 2)
     return g_strdup (_ ("No order fits. Each arrow leads to an operation that must come later, and "
                         "the arrows form a cycle."));
-  return g_strdup_printf (_ ("No order fits. %s%s"), verdict->sentence,
-                          g_str_has_suffix (verdict->sentence, ".") ? "" : ".");
+
+  g_autofree char *reason = quo_end_sentence (verdict->sentence);
+
+  return quo_join_sentences (_ ("No order fits."), reason);
 }
 
 /* The room for the point of @i between its neighbours in @order. */

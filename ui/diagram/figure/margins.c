@@ -5,6 +5,7 @@
 #include "diagram/figure/layout.h"
 
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "cards/key-name.h"
 #include "diagram/captions/captions.h"
 #include "diagram/figure/live.h"
@@ -233,19 +234,18 @@ footnote_text (const QuoFigureContent *self, QuoScene *scene)
 
   GString *text = g_string_new (counts);
 
-  if (self->hidden_text != NULL)
-    g_string_append_printf (text, " %s", self->hidden_text);
+  quo_sentences_append (text, self->hidden_text);
   if (!self->shows_keys || self->omits_keys)
     {
       g_autofree char *keys = g_strjoinv (", ", self->keys);
 
-      g_string_append_printf (g_string_append_c (text, ' '),
-                              self->keys[1] == NULL ? _ ("Lanes show the key %s.")
-                                                    : _ ("Lanes show the keys %s."),
-                              quo_cards_key_name (self->cards, keys));
+      quo_sentences_append_printf (text,
+                                   self->keys[1] == NULL ? _ ("Lanes show the key %s.")
+                                                         : _ ("Lanes show the keys %s."),
+                                   quo_cards_key_name (self->cards, keys));
     }
   if (quo_trace_step_length (self->trace) == 0)
-    g_string_append_printf (text, " %s", _ ("Not to scale."));
+    quo_sentences_append (text, _ ("Not to scale."));
   return g_strchug (g_string_free (text, FALSE));
 }
 

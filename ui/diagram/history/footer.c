@@ -6,6 +6,7 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "diagram/shared/glyphs.h"
 #include "history/classroom.h"
 
@@ -113,11 +114,8 @@ add_counter_sum (const QuoHistoryFrame *frame, GString *out)
 
   g_autofree char *text = g_strdup_printf ("%" G_GINT64_FORMAT, sum);
 
-  g_string_append_c (out, ' ');
-  g_string_append_printf (out,
-                          _ (
-                            "The other updates that completed before the wrong read add up to %s."),
-                          text);
+  quo_sentences_append_printf (
+    out, _ ("The other updates that completed before the wrong read add up to %s."), text);
 }
 
 /* Returns NULL if every operation is drawn, and to scale. */
@@ -151,8 +149,7 @@ quo_history_footnote (const QuoHistoryFrame *frame)
                      n, frame->o->n);
   if (n < frame->o->n && quo_history_has_serial_order (frame) && frame->verdict->n_ignored > 0)
     {
-      g_string_append_c (text, ' ');
-      g_string_append_printf (
+      quo_sentences_append_printf (
         text,
         g_dngettext (GETTEXT_PACKAGE, "Not checked: %u operation that failed or has no result.",
                      "Not checked: %u operations that failed or have no result.",

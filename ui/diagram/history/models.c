@@ -12,6 +12,7 @@
 #include "diagram/history/models.h"
 
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "check/explanation.h"
 #include "diagram/shared/wrap.h"
 #include "sim/thing.h"
@@ -483,15 +484,17 @@ describe (const QuoVerdict *verdict,
   const QuoModelSpec *spec = quo_model_spec ((QuoModel) model);
 
   if (verdict == NULL)
-    return g_strdup_printf ("%s. %s", _(spec->title), _(spec->summary));
+    return quo_join_sentences (_(spec->title), _(spec->summary));
 
   g_autofree char *basis = quo_verdict_basis_text (verdict);
-  gboolean lacks_stop = verdict->sentence[0] != '\0' && !g_str_has_suffix (verdict->sentence, ".");
+  g_autofree char *reason = quo_end_sentence (verdict->sentence);
   const char *name = quo_violation_name (verdict);
   g_autofree char *anomaly = name != NULL ? g_strdup_printf (" (%s)", name) : g_strdup ("");
-  return g_strconcat (_(spec->title), ": ", _(looks[verdict->kind].word), anomaly, ". ",
-                      _(spec->summary), verdict->sentence[0] != '\0' ? "\n" : "",
-                      verdict->sentence, lacks_stop ? ".\n" : "\n", basis, NULL);
+  g_autofree char *result = g_strconcat (_(spec->title), ": ", _(looks[verdict->kind].word),
+                                         anomaly, NULL);
+  g_autofree char *head = quo_join_sentences (result, _(spec->summary));
+
+  return g_strconcat (head, *reason != '\0' ? "\n" : "", reason, "\n", basis, NULL);
 }
 
 static void

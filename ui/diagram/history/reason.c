@@ -5,6 +5,7 @@
 #include "diagram/history/history-private.h"
 
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "diagram/history/models.h"
 #include "diagram/shared/wrap.h"
 #include "scene/capture.h"
@@ -125,7 +126,12 @@ tell_notes (const QuoHistoryFrame *frame)
   if (frame->explanation == NULL)
     return g_strdup ("");
   notes = quo_explanation_notes (frame->explanation, frame->self->history);
-  return g_strjoinv (" ", notes);
+
+  GString *text = g_string_new (NULL);
+
+  for (guint i = 0; notes[i] != NULL; i++)
+    quo_sentences_append (text, notes[i]);
+  return g_string_free (text, FALSE);
 }
 
 typedef struct

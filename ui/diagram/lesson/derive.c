@@ -6,6 +6,7 @@
  */
 
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "diagram/captions/captions.h"
 #include "diagram/captions/claims.h"
 #include "diagram/captions/sentences.h"
@@ -64,7 +65,7 @@ static void
 add_sentence (QuoBeatState *state, const char *text)
 {
   g_autoptr (QuoRichText) before = state->beat.text;
-  g_autofree char *both = g_strconcat (before->text, " ", text, NULL);
+  g_autofree char *both = quo_join_sentences (before->text, text);
 
   state->beat.text = quo_rich_text_new_plain (quo_run_scenario (state->all->run), both);
 }

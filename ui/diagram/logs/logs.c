@@ -8,6 +8,7 @@
 #include "diagram/logs/logs-private.h"
 
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "diagram/shared/playhead.h"
 #include "diagram/shared/selection.h"
 #include "sim/describe.h"
@@ -328,13 +329,12 @@ describe_cut (QuoLogs             *self,
                                             "%u earlier log entries are not drawn.",
                                             layout->n_earlier), layout->n_earlier);
   if (layout->n_later > 0)
-    g_string_append_printf (text, ngettext ("%u more key is not drawn.",
-                                            "%u more keys are not drawn.", layout->n_later),
-                            layout->n_later);
+    quo_sentences_append_printf (text, ngettext ("%u more key is not drawn.",
+                                                 "%u more keys are not drawn.", layout->n_later),
+                                 layout->n_later);
   if (n_nodes > 0)
-    g_string_append_printf (g_string_append (text, text->len > 0 ? " " : ""),
-                            ngettext ("%u more node is not drawn.", "%u more nodes are not drawn.",
-                                      n_nodes), n_nodes);
+    quo_sentences_append_printf (text, ngettext ("%u more node is not drawn.",
+                                                 "%u more nodes are not drawn.", n_nodes), n_nodes);
   return g_string_free (text, text->len == 0);
 }
 

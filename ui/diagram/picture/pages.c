@@ -11,6 +11,7 @@
 #include "diagram/picture/picture-private.h"
 
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "diagram/history/room.h"
 #include "diagram/picture/cuts.h"
 #include "diagram/picture/excerpt.h"
@@ -427,7 +428,7 @@ describe_cuts (Pages *self)
       g_autofree char *period = describe_period (self);
       gboolean is_too_wide = !self->strip.is_sideways && share_across (self) < 0.98;
 
-      return quo_picture_join (period, is_too_wide ? _("The right side is cut off.") : NULL);
+      return quo_join_sentences (period, is_too_wide ? _("The right side is cut off.") : NULL);
     }
   if (self->is_excerpt || (!self->view.content.is_overview && share_across (self) < 0.98))
     return g_strdup (_("Only a part of the diagram fits at this text size."));
@@ -440,7 +441,7 @@ describe_excerpt (Pages *self)
   g_autofree char *trace = self->trace != NULL ? quo_excerpt_describe_trace (self->trace) : NULL;
   g_autofree char *cuts = describe_cuts (self);
 
-  return quo_picture_join (trace, cuts);
+  return quo_join_sentences (trace, cuts);
 }
 
 static char *
@@ -453,11 +454,11 @@ describe_foot (Pages         *self,
 
   g_autofree char *excerpt = describe_excerpt (self);
   g_autofree char *footnote = quo_picture_footnote (self->diagram, view, scene);
-  g_autofree char *text = quo_picture_join (excerpt, footnote);
+  g_autofree char *text = quo_join_sentences (excerpt, footnote);
   g_autofree char *state
     = self->has_strip ? NULL : quo_picture_describe_instant (self->diagram, view);
 
-  return quo_picture_join (state, text);
+  return quo_join_sentences (state, text);
 }
 
 /* An overview has no labels, so its legend says what the colours of the lifelines mean. */
@@ -531,7 +532,7 @@ draw_page (Pages  *self,
       g_autofree char *number = g_strdup_printf (_("Page %u of %u"), page + 1, n_pages);
       g_autofree char *rest = g_steal_pointer (&footnote);
 
-      footnote = quo_picture_join (number, rest);
+      footnote = quo_join_sentences (number, rest);
     }
 
   guint n_items = quo_scene_get_n_items (scene);
@@ -775,7 +776,7 @@ quo_picture_draw_pages (QuoDiagram       *diagram,
   g_autofree char *number = g_strdup_printf (_("Page %u of %u"), QUO_PICTURE_PAGES_MAX,
                                              QUO_PICTURE_PAGES_MAX);
   g_auto(Pages) self = { .diagram = diagram, .picture = picture, .metrics = metrics,
-                         .is_paged = TRUE, .footnote = quo_picture_join (number, tally) };
+                         .is_paged = TRUE, .footnote = quo_join_sentences (number, tally) };
   lay_out_paged (&self);
   if (self.scale < SCALE_MIN && may_scale (&self))
     lay_out_overview (&self);

@@ -3,6 +3,7 @@
 /* One run at several times: the panels (a), (b), (c) under one title and with one legend. */
 
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "diagram/picture/picture-private.h"
 #include "diagram/picture/sheet.h"
 #include "diagram/picture/step.h"
@@ -380,7 +381,7 @@ report_hidden_tally (const Grid *self, const QuoView *view, QuoScene *scene)
     return;
 
   g_autofree char *own = g_strdup_printf ("(%c) %s", 'a' + (int) view->viewport.panel, tally);
-  g_autofree char *all = quo_picture_join (quo_scene_get_tally (scene), own);
+  g_autofree char *all = quo_join_sentences (quo_scene_get_tally (scene), own);
 
   quo_scene_set_tally (scene, all);
 }

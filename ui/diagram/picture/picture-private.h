@@ -46,8 +46,6 @@ char   *quo_picture_count         (QuoDiagram       *diagram,
 char   *quo_picture_footnote      (QuoDiagram       *diagram,
                                    const QuoView    *view,
                                    QuoScene         *scene);
-char   *quo_picture_join          (const char       *first,
-                                   const char       *second);
 guint   quo_picture_report_scrolling (QuoDiagram    *diagram,
                                       const QuoView *view,
                                       QuoScene      *scene);

@@ -2,6 +2,7 @@
 #include "diagram/picture/picture-private.h"
 
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "diagram/classes-private.h"
 #include "diagram/picture/cuts.h"
 #include "diagram/picture/instant.h"
@@ -212,18 +213,8 @@ quo_picture_footnote (QuoDiagram    *diagram,
   /* A time range crops the operations of a history, but does not change what is checked. */
   if ((view->content.from <= 0 && view->content.to <= 0) || !g_str_equal (klass->id, "history") ||
       !quo_view_shows (view, QUO_FIGURE_VERDICT))
-    return quo_picture_join (remark, tally);
-  return quo_picture_join (tally, _("This is an excerpt; verdicts cover the whole history."));
-}
-
-/* Joins two sentences, either of which may be NULL. */
-char *
-quo_picture_join (const char *first,
-                  const char *second)
-{
-  if (first == NULL || second == NULL)
-    return g_strdup (first != NULL ? first : second);
-  return g_strconcat (first, g_str_has_suffix (first, ".") ? " " : ". ", second, NULL);
+    return quo_join_sentences (remark, tally);
+  return quo_join_sentences (tally, _("This is an excerpt; verdicts cover the whole history."));
 }
 
 /* Returns the footnote of a picture at its natural size, or NULL. */
@@ -236,7 +227,7 @@ describe_natural (QuoDiagram    *diagram,
   g_autofree char *state = quo_view_class_shows_instant (quo_diagram_class (diagram))
                              ? quo_picture_describe_instant (diagram, view) : NULL;
 
-  return quo_picture_join (state, omitted);
+  return quo_join_sentences (state, omitted);
 }
 
 /* Draws the default page, enlarged as far as the diagram needs, into @scene, unless that is NULL.

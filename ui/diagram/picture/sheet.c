@@ -61,8 +61,7 @@ quo_sheet_init (QuoSheet *self,
                 double height,
                 double unit)
 {
-  gboolean is_roomy
-    = round (width / unit) >= ROOMY_WIDTH && round (height / unit) >= ROOMY_HEIGHT;
+  gboolean is_roomy = round (width / unit) >= ROOMY_WIDTH && round (height / unit) >= ROOMY_HEIGHT;
   const char *title = (picture->hidden & QUO_FIGURE_TITLE) == 0 ? picture->title : NULL;
   g_autofree char *bugs = quo_scenario_bug_notice (quo_run_scenario (run));
 

@@ -5,6 +5,7 @@
 #include "diagram/sequence/sequence-private.h"
 
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "sim/flights.h"
 #include "story/lifelines.h"
 
@@ -204,6 +205,5 @@ quo_sequence_add_hidden (QuoSequence *self,
     ngettext ("%u uninvolved lifeline is hidden.",
               "%u uninvolved lifelines are hidden.", self->n_hidden),
     self->n_hidden);
-  return others == NULL ? g_steal_pointer (&hidden)
-                        : g_strconcat (others, " ", hidden, NULL);
+  return quo_join_sentences (others, hidden);
 }

@@ -10,6 +10,7 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "diagram/lanes/wording.h"
 #include "diagram/shared/moment.h"
 #include "sim/contents.h"
@@ -630,13 +631,6 @@ quo_space_excerpt_free (QuoSpaceExcerpt *self)
   g_free (self);
 }
 
-static void
-add_sentence (GString *text, const char *sentence)
-{
-  if (sentence != NULL)
-    g_string_append_printf (text, "%s%s", text->len > 0 ? " " : "", sentence);
-}
-
 static char *
 describe_interval (QuoSpaceTime *self, const QuoSpaceExcerpt *excerpt)
 {
@@ -676,12 +670,12 @@ quo_space_excerpt_tally (QuoSpaceTime *self,
 
   g_autofree char *counted = quo_omitted_text (&omitted);
 
-  add_sentence (text, interval);
+  quo_sentences_append (text, interval);
   if (self->exchanges != NULL && rows->relevance == self->exchanges)
-    add_sentence (text, _ ("Local events and the texts of receive events are omitted."));
-  add_sentence (text, excerpt->lanes.n < self->lanes.n ? lanes : NULL);
-  add_sentence (text, counted);
+    quo_sentences_append (text, _ ("Local events and the texts of receive events are omitted."));
+  quo_sentences_append (text, excerpt->lanes.n < self->lanes.n ? lanes : NULL);
+  quo_sentences_append (text, counted);
   if (text->len > 0 && quo_view_shows (view, QUO_FIGURE_AXIS) && !quo_moment_is_step (self->run))
-    add_sentence (text, _ ("Time is not to scale."));
+    quo_sentences_append (text, _ ("Time is not to scale."));
   return text->len > 0 ? g_strdup (text->str) : NULL;
 }

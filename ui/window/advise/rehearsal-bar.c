@@ -2,6 +2,7 @@
 
 #include "window/advise/rehearsal-bar.h"
 
+#include "base/sentences.h"
 #include "document/job.h"
 #include "widget/names.h"
 #include "widget/parts.h"
@@ -88,10 +89,8 @@ show_sum (QuoRehearsalBar *self)
   if (n_run > 0)
     g_string_printf (text, _ ("Guarantees that held during a simulated partition and crash: %u of "
                               "%u."), n_kept, n_run);
-  if (n_run > 0 && n_run < n)
-    g_string_append_c (text, ' ');
   if (n_run < n)
-    g_string_append_printf (text, _ ("Data sets not simulated: %u."), n - n_run);
+    quo_sentences_append_printf (text, _ ("Data sets not simulated: %u."), n - n_run);
   gtk_label_set_text (GTK_LABEL (self->sum), text->str);
 }
 

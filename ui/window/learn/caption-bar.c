@@ -2,6 +2,7 @@
 
 #include "window/learn/caption-bar.h"
 
+#include "base/sentences.h"
 #include "diagram/lesson/caption.h"
 #include "diagram/shared/chip.h"
 #include "run/language.h"
@@ -557,8 +558,8 @@ quo_caption_bar_update (QuoCaptionBar *self, const char *reply, gboolean hides_o
       choose_caption (self, reply);
       choose_remark (self, hides_outcome);
     }
-  self->spoken = g_strjoin (" ", self->caption.text != NULL ? self->caption.text->text : "",
-                            self->remark.text != NULL ? self->remark.text->text : NULL, NULL);
+  self->spoken = quo_join_sentences (self->caption.text != NULL ? self->caption.text->text : "",
+                                     self->remark.text != NULL ? self->remark.text->text : NULL);
   gtk_widget_queue_allocate (GTK_WIDGET (self));
   gtk_widget_queue_draw (GTK_WIDGET (self));
 }

@@ -2,6 +2,7 @@
 
 #include "window/learn/learn-page.h"
 
+#include "base/sentences.h"
 #include "widget/checker.h"
 #include "widget/names.h"
 #include "widget/parts.h"
@@ -263,7 +264,10 @@ announce (QuoLearnPage *self, gboolean is_aloud)
   if (state->is_moving && state->prediction != QUO_PREDICTION_NONE)
     return;
   for (guint i = 0; self->offered != NULL && self->offered[i] != NULL; i++)
-    g_string_append_printf (text, " %u: %s.", i + 1, self->offered[i]);
+    {
+      quo_sentences_append_printf (text, "%u: %s", i + 1, self->offered[i]);
+      quo_sentences_end (text);
+    }
   for (guint i = 0; state->controls != NULL && i < quo_controls_count (state->controls); i++)
     g_string_append_printf (text, " (%s: %s)", quo_controls_nth (state->controls, i)->label,
                             quo_controls_nth (state->controls, i)

@@ -2,6 +2,7 @@
 
 #include "window/panels/basis-panel.h"
 
+#include "base/sentences.h"
 #include "check/sensitivity.h"
 #include "document/language.h"
 #include "history/origin.h"
@@ -58,7 +59,7 @@ quo_basis_describe_doubts (const QuoVerdict *verdict)
       if (quo_assumption_is_warning (assumption) || g_str_equal (assumption->id, QUO_SENSITIVE_ID)
           || g_str_equal (assumption->id, QUO_OTHER_VIOLATION_ID)
           || g_str_equal (assumption->id, "writes-only"))
-        g_string_append_printf (text, "%s%s", text->len > 0 ? " " : "", worded);
+        quo_sentences_append (text, worded);
     }
   return g_string_free (text, FALSE);
 }

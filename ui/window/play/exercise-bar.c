@@ -3,6 +3,7 @@
 #include "window/play/exercise-bar.h"
 
 #include "base/each.h"
+#include "base/sentences.h"
 #include "document/preview.h"
 #include "run/steps.h"
 #include "scenario/program.h"
@@ -303,12 +304,12 @@ show_texts (QuoExerciseBar *self, QuoRun *run, guint step, gboolean is_judged)
   quo_set_css_class (self->detail, "muted", own == NULL);
 
   g_autofree char *speech
-    = g_strjoin (" ", gtk_label_get_text (GTK_LABEL (self->text)),
-                 *because != '\0' ? gtk_label_get_text (GTK_LABEL (self->because)) : own, NULL);
+    = quo_join_sentences (gtk_label_get_text (GTK_LABEL (self->text)),
+                          *because != '\0' ? gtk_label_get_text (GTK_LABEL (self->because)) : own);
 
   gboolean is_opening = step <= 1 && self->first_action == QUO_TIME_NEVER && own == NULL;
   g_autofree char *with_goal
-    = g_strjoin (" ", quo_scenario_task (self->original)->text, speech, NULL);
+    = quo_join_sentences (quo_scenario_task (self->original)->text, speech);
 
   quo_say (GTK_WIDGET (self), is_opening ? with_goal : speech);
 }

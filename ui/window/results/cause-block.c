@@ -3,6 +3,7 @@
 #include "window/results/cause-block.h"
 
 #include "base/each.h"
+#include "base/sentences.h"
 #include "document/investigation.h"
 #include "document/language.h"
 #include "scenario/program.h"
@@ -45,15 +46,10 @@ set_link (GtkWidget *link, const char *text, guint32 event)
 static const char *
 show_link (QuoCauseBlock *self, const QuoAnswerCause *cause)
 {
-  const char *stop = C_ ("between sentences", ". ");
-
   set_link (self->link, cause->brief, find_event (cause));
-  if (find_event (cause) == QUO_NO_EVENT || !g_str_has_prefix (cause->text, cause->brief))
+  if (find_event (cause) == QUO_NO_EVENT)
     return cause->text;
-
-  const char *rest = cause->text + strlen (cause->brief);
-
-  return g_str_has_prefix (rest, stop) ? rest + strlen (stop) : rest;
+  return quo_skip_sentence (cause->text, cause->brief);
 }
 
 static void

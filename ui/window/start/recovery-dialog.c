@@ -2,6 +2,7 @@
 
 #include "window/start/recovery-dialog.h"
 
+#include "base/sentences.h"
 #include "document/journal.h"
 #include "widget/parts.h"
 #include "window/common/alert.h"
@@ -166,7 +167,7 @@ make_row (QuoJournal *journal)
   GtkWidget *check = gtk_check_button_new ();
   GtkWidget *words = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
   const char *warning = disk_warning (journal);
-  g_autofree char *spoken = g_strjoin (". ", detail, warning, NULL);
+  g_autofree char *spoken = quo_join_sentences (detail, warning);
 
   if (title == NULL || *title == '\0')
     title = _ (kind->untitled);
