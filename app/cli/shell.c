@@ -9,6 +9,21 @@
 /* cmd leaves wildcards to the program. This makes MinGW's startup code expand them. */
 int _dowildcard = -1;
 
+/* cmd acts on these characters outside quotation marks, unless a caret precedes them. */
+#define CMD_OPERATORS "&|<>^()"
+
+/* cmd reads the line before the program does, and takes every quotation mark for a delimiter, even
+ * after a backslash. A mark inside @word may thus expose an operator, or hide a later one. */
+static gboolean
+misleads_cmd (const char *word)
+{
+  guint n_marks = 0;
+
+  for (const char *at = word; *at != '\0'; at++)
+    n_marks += *at == '"';
+  return n_marks % 2 == 1 || (n_marks > 0 && strpbrk (word, CMD_OPERATORS) != NULL);
+}
+
 /* The rules are those of Microsoft's “Parsing C command-line arguments”: backslashes are doubled
  * only before a quotation mark. */
 static void
@@ -22,7 +37,10 @@ append_word (GString *line, const char *word)
       g_string_append (line, word);
       return;
     }
-  g_string_append_c (line, '"');
+
+  gboolean has_carets = misleads_cmd (word);
+
+  g_string_append (line, has_carets ? "^\"" : "\"");
   for (const char *at = word; *at != '\0'; at++)
     {
       char after_backslashes = at[strspn (at, "\\")];
@@ -30,9 +48,11 @@ append_word (GString *line, const char *word)
 
       if (needs_escape)
         g_string_append_c (line, '\\');
+      if (has_carets && strchr (CMD_OPERATORS "\"", *at) != NULL)
+        g_string_append_c (line, '^');
       g_string_append_c (line, *at);
     }
-  g_string_append_c (line, '"');
+  g_string_append (line, has_carets ? "^\"" : "\"");
 }
 
 #endif

@@ -3,7 +3,9 @@
 """Keeps system-dependent code in the files that build-aux/check-windows compiles."""
 
 import os
+import random
 import re
+import shlex
 import shutil
 import sys
 import tempfile
@@ -70,6 +72,52 @@ def windows_programs_have_an_icon_and_a_version():
         assert part in text, part
 
 
+def read_as_cmd(line):
+    """Removes carets as cmd does, and fails where it would split the line."""
+    kept, is_quoted, characters = '', False, iter(line)
+    for character in characters:
+        if character == '^' and not is_quoted:
+            character = next(characters)
+        elif character == '"':
+            is_quoted = not is_quoted
+        else:
+            assert is_quoted or character not in '&|<>', line
+        kept += character
+    assert not is_quoted, line
+    return kept
+
+
+def read_as_program(line):
+    """Follows Microsoft's “Parsing C command-line arguments”."""
+    words, is_quoted = [''], False
+    for backslashes, character in re.findall(r'(\\*)(.|$)', line):
+        is_delimiter = character == '"' and len(backslashes) % 2 == 0
+        words[-1] += backslashes[:len(backslashes) // 2] if character == '"' else backslashes
+        if is_delimiter:
+            is_quoted = not is_quoted
+        elif character == ' ' and not is_quoted:
+            words.append('')
+        else:
+            words[-1] += character
+    return words
+
+
+def suggested_commands_survive_cmd():
+    Path('quote.c').write_text(
+        '#include <glib.h>\n#define G_OS_WIN32\n#include "shell.c"\n'
+        'int main (int n, char **lines)\n'
+        '{ while (*++lines) g_print ("%s\\n", quo_cli_shell_words (*lines)); return 0; }\n')
+    tap.call('cc', '-o', 'quote', 'quote.c', f'-I{SOURCE}/app/cli',
+             *tap.call('pkg-config', '--cflags', '--libs', 'glib-2.0').split())
+    chance = random.Random(1)
+    commands = [['--set', 'script.0.value="tea & cake"'], ['--set', 'nodes=["A","B"]'],
+                *([''.join(chance.choices('ab "\\&|<>^(', k=chance.randrange(8))) for _ in range(3)]
+                  for _ in range(300))]
+    lines = tap.call('./quote', *map(shlex.join, commands)).splitlines()
+    tap.same([read_as_program(read_as_cmd(line)) for line in lines], commands)
+    tap.same(lines[1], r'--set "nodes=[\"A\",\"B\"]"')
+
+
 def forwarded_headers_follow_edits():
     header = Path('a source/part/a.h')
     header.parent.mkdir(parents=True)
@@ -93,6 +141,7 @@ with tempfile.TemporaryDirectory() as scratch:
     os.chdir(scratch)
     sys.exit(tap.run('/build-aux/portability', [
         only_listed_files_depend_on_the_system, windows_programs_have_an_icon_and_a_version,
-        forwarded_headers_follow_edits, recipes_pin_the_same_commit,
+        suggested_commands_survive_cmd, forwarded_headers_follow_edits,
+        recipes_pin_the_same_commit,
         *((mingw_rejects, mistake) for mistake in tap.sample(MISTAKES, 4)),
     ]))
