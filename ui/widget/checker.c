@@ -5,6 +5,7 @@
 #include "base/sentences.h"
 #include "scene/painter.h"
 #include "widget/names.h"
+#include "widget/primary-key.h"
 #include "widget/text-size.h"
 
 #include <glib/gi18n-lib.h>
@@ -199,7 +200,7 @@ on_key (GtkEventControllerKey *controller,
     move_by_key (self, 1, keyval == GDK_KEY_End);
   else if (keyval == GDK_KEY_Up || keyval == GDK_KEY_Down)
     select_next (self, quo_board_selected (self->board), keyval == GDK_KEY_Up ? -1 : 1);
-  else if (keyval == GDK_KEY_Delete || keyval == GDK_KEY_BackSpace)
+  else if (quo_is_delete_key (keyval))
     quo_checker_toggle (self);
   else if (keyval == GDK_KEY_Return || keyval == GDK_KEY_KP_Enter)
     quo_checker_check (self);

@@ -15,6 +15,7 @@
 #include "scene/words.h"
 #include "widget/gesture.h"
 #include "widget/names.h"
+#include "widget/primary-key.h"
 #include "widget/stroke.h"
 #include "widget/thing-menu.h"
 
@@ -744,7 +745,7 @@ mark_side (QuoDiagramView *self, guint64 node)
 gboolean
 quo_diagram_view_press_fault_key (QuoDiagramView *self, guint keyval)
 {
-  if (keyval == GDK_KEY_Delete && self->faults != NULL && !self->is_fixed
+  if (quo_is_delete_key (keyval) && self->faults != NULL && !self->is_fixed
       && quo_document_scenario (self->document) != NULL
       && quo_document_selected_message (self->document) != QUO_NO_EVENT)
     {

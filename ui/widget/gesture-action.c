@@ -4,6 +4,7 @@
  * fault changes its duration. The anchor is where the button went down. */
 
 #include "widget/gesture-private.h"
+#include "widget/primary-key.h"
 
 #include "document/script.h"
 #include "document/selector.h"
@@ -215,7 +216,7 @@ press_key (QuoGesture *self, guint key, GdkModifierType modifiers)
   QuoTime step = quo_gesture_key_step (self, key, modifiers);
   Mark mark;
 
-  if ((step == 0 && (key != GDK_KEY_Delete || modifiers != 0)) || !get_mark (self, &mark)
+  if ((step == 0 && (!quo_is_delete_key (key) || modifiers != 0)) || !get_mark (self, &mark)
       || quo_document_selected_message (self->view->document) != QUO_NO_EVENT)
     return FALSE;
   /* Only the step itself stays selected when it moves. */

@@ -7,6 +7,7 @@
 #include "widget/diagram-view-private.h"
 #include "widget/gesture.h"
 #include "widget/graph-edit.h"
+#include "widget/primary-key.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -232,7 +233,7 @@ press_key (QuoGesture *self, guint key, GdkModifierType modifiers)
   if (modifiers == GDK_SHIFT_MASK && (key == GDK_KEY_a || key == GDK_KEY_n))
     return quo_graph_edit_activate (self->view, key == GDK_KEY_a ? "add-node" : "add-client",
                                     self->thing);
-  if (modifiers == 0 && (key == GDK_KEY_F2 || key == GDK_KEY_Delete))
+  if (modifiers == 0 && (key == GDK_KEY_F2 || quo_is_delete_key (key)))
     return quo_graph_edit_activate (self->view, key == GDK_KEY_F2 ? "rename" : "delete",
                                     self->thing);
 

@@ -10,6 +10,7 @@
 #include "widget/gesture.h"
 #include "widget/names.h"
 #include "widget/parts.h"
+#include "widget/primary-key.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -222,7 +223,7 @@ quo_initial_edit_take_key (QuoDiagramView *view, guint64 control, guint keyval)
   if (!read_control (view, control, &entry))
     return FALSE;
   entry.epoch = g_unichar_digit_value (gdk_keyval_to_unicode (keyval));
-  if (keyval == GDK_KEY_Delete || keyval == GDK_KEY_BackSpace)
+  if (quo_is_delete_key (keyval))
     apply_or_refuse (view, control, NULL);
   else if (entry.epoch >= (is_epoch (control) ? 0 : 1))
     apply_or_refuse (view, control, &entry);

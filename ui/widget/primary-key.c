@@ -17,6 +17,13 @@ quo_primary_mask (void)
   return uses_command ? GDK_META_MASK : GDK_CONTROL_MASK;
 }
 
+/* The key that a Mac or a Chromebook has for deleting sends BackSpace. */
+gboolean
+quo_is_delete_key (guint keyval)
+{
+  return keyval == GDK_KEY_Delete || keyval == GDK_KEY_KP_Delete || keyval == GDK_KEY_BackSpace;
+}
+
 /* Lets a test select the keys of macOS, before the application starts. */
 void
 quo_primary_use_command (void)

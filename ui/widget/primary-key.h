@@ -9,6 +9,7 @@
 G_BEGIN_DECLS
 
 GdkModifierType quo_primary_mask (void);
+gboolean quo_is_delete_key (guint keyval);
 void quo_primary_use_command (void);
 char *quo_primary_accelerator (const char *accelerator);
 void quo_primary_adapt_widgets (void);

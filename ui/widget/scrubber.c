@@ -339,7 +339,7 @@ press_marker_key (QuoScrubber *self, QuoTimeMark mark, guint key, GdkModifierTyp
 {
   QuoTime step = quo_axis_step ((double) get_length (self) / 200, 1);
   const char *action = key == GDK_KEY_Return || key == GDK_KEY_F2 ? "win.edit-action"
-                       : key == GDK_KEY_Delete                    ? "win.delete-action"
+                       : quo_is_delete_key (key)                  ? "win.delete-action"
                                                                   : "win.switch-action";
 
   if ((state & quo_primary_mask ()) != 0 && (key == GDK_KEY_Left || key == GDK_KEY_Right))
@@ -351,7 +351,7 @@ press_marker_key (QuoScrubber *self, QuoTimeMark mark, guint key, GdkModifierTyp
   else if (key == GDK_KEY_Menu || (key == GDK_KEY_F10 && (state & GDK_SHIFT_MASK) != 0))
     g_signal_emit_by_name (self, "marker-menu", mark.action);
   else if ((state & (quo_primary_mask () | GDK_ALT_MASK)) == 0
-           && (key == GDK_KEY_Return || key == GDK_KEY_F2 || key == GDK_KEY_Delete
+           && (key == GDK_KEY_Return || key == GDK_KEY_F2 || quo_is_delete_key (key)
                || key == GDK_KEY_o))
     gtk_widget_activate_action (GTK_WIDGET (self), action, "u", mark.action);
   else

@@ -280,6 +280,11 @@ delete_send (Fixture *fixture, const char *name)
   quo_document_select (fixture->document, quo_thing_id (QUO_THING_EVENT, send.cause));
   hands_press (fixture->window, "Delete");
   g_assert_cmpuint (quo_scenario_n_actions (scenario_of (fixture)), ==, n);
+  hands_press (fixture->window, "ctrl+z");
+  g_assert_cmpuint (quo_scenario_n_actions (scenario_of (fixture)), ==, n + 2);
+  quo_document_select (fixture->document, quo_thing_id (QUO_THING_EVENT, send.cause));
+  hands_press (fixture->window, "BackSpace");
+  g_assert_cmpuint (quo_scenario_n_actions (scenario_of (fixture)), ==, n);
   g_free (starter_save (fixture));
 }
 

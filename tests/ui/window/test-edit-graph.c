@@ -316,7 +316,7 @@ rename_and_delete (Fixture *fixture, guint who)
   g_assert_cmpuint (quo_scenario_n_actions (scenario_of (fixture)), ==, n_actions);
   g_free (starter_save (fixture));
   starter_check_digest (fixture);
-  press (fixture, "Delete");
+  press (fixture, who == 0 ? "Delete" : "BackSpace");
   g_assert_cmpuint (quo_trace_n_nodes (starter_trace (fixture))
                       + quo_trace_n_clients (starter_trace (fixture)),
                     ==, n - 1);

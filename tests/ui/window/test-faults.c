@@ -329,6 +329,9 @@ a_popover_adds_and_changes_an_action (Fixture *fixture, gconstpointer data)
   g_assert_cmpint (quo_document_selected_action (fixture->document), ==, 1);
   hands_press (fixture->window, "Delete");
   g_assert_cmpuint (quo_scenario_n_actions (scenario_of (fixture)), ==, 1);
+  click_timeline (fixture, GDK_BUTTON_PRIMARY, 500 * MS, MARKER_Y);
+  hands_press (fixture->window, "BackSpace");
+  g_assert_cmpuint (quo_scenario_n_actions (scenario_of (fixture)), ==, 0);
 }
 
 /* GTK's entries cut what has more than 65,534 characters. */

@@ -345,6 +345,15 @@ the_keys_reach_every_message (Fixture *fixture, gconstpointer data)
 }
 
 static void
+backspace_drops_a_message (Fixture *fixture, gconstpointer data)
+{
+  open_playground_paused (fixture);
+  walk_to (fixture, 0);
+  hands_press (fixture->window, "BackSpace");
+  g_assert_cmpstr (quo_scenario_action_id (scenario_of (fixture), 2), ==, "drop");
+}
+
+static void
 keys_do_the_same (Fixture *fixture, gconstpointer data)
 {
   open_playground_paused (fixture);
@@ -596,6 +605,7 @@ main (int argc, char **argv)
     { "the-playground-responds", the_playground_responds },
     { "an-exercise-step-keeps-its-subject", an_exercise_step_keeps_its_subject },
     { "the-keys-reach-every-message", the_keys_reach_every_message },
+    { "backspace-drops-a-message", backspace_drops_a_message },
     { "keys-do-the-same", keys_do_the_same, FULL_ONLY },
     { "hint-blocks-a-commit", hint_blocks_a_commit, FULL_ONLY },
     { "hint-keeps-replicas-apart", hint_keeps_replicas_apart, FULL_ONLY },
