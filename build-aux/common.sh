@@ -466,7 +466,8 @@ meson_test ()
   rm -f "$build/meson-logs/$1"*
   # Many tests wait for frames or other processes, so one more runs than there are processors.
   status=0
-  MESON_TESTTHREADS="${MESON_TESTTHREADS:-$(($(nproc) + 1))}" \
+  n_processors=$(nproc 2> /dev/null || getconf _NPROCESSORS_ONLN)
+  MESON_TESTTHREADS="${MESON_TESTTHREADS:-$((n_processors + 1))}" \
     meson test -C "$build" --print-errorlogs \
     --timeout-multiplier "${QUORATE_TIMEOUT_MULTIPLIER:-1}" --logbase "$@" < /dev/null || status=$?
 }

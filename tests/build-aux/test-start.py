@@ -24,7 +24,7 @@ INSTALL = {
 }
 
 
-def start(mocks, *arguments, status=1, **variables):
+def start(mocks, *arguments, script='start', status=1, **variables):
     """Runs the script as an ordinary user, on a mock system that lacks every package."""
     mocks = {'id': 'echo 1000', 'uname': 'echo Linux x86_64', 'getconf': 'echo glibc 2.35', **mocks}
     with tempfile.TemporaryDirectory() as directory:
@@ -40,7 +40,7 @@ def start(mocks, *arguments, status=1, **variables):
         for name, body in {**mocks, '_build/app/quorate': 'echo "window with $PATH"'}.items():
             (tree / name).write_text(f'#!/bin/sh\n{body}\n')
             (tree / name).chmod(0o755)
-        return tap.call(tree / 'build-aux/start', *arguments, status=status,
+        return tap.call(tree / 'build-aux' / script, *arguments, status=status,
                         env={'PATH': directory, 'HOME': directory, 'DISPLAY': 'mock', **variables})
 
 
@@ -104,6 +104,17 @@ def knows_the_system(system, command, package):
     tools = 'cc pkgconf python3 meson ninja msgfmt glib-compile-resources glib-compile-schemas'
     mocks.update(dict.fromkeys(tools.split(), 'case $1 in *version) echo 9.0 ;; esac'))
     assert 'window with' in start(mocks, status=0, DISPLAY='')
+
+
+def check_runs_the_tests_without_a_display_on_macos():
+    mocks = {'uname': 'echo Darwin', 'getconf': 'echo 7'}
+    tap.same(start(mocks, script='check').splitlines()[-1].split()[:2], ['brew', 'install'])
+    tools = 'cc pkgconf python3 ninja msgfmt glib-compile-resources glib-compile-schemas'
+    mocks.update(dict.fromkeys(tools.split(), 'case $1 in *version) echo 9.0 ;; esac'))
+    mocks['meson'] = 'case $1 in *version) echo 9.0 ;; *) echo "$MESON_TESTTHREADS: $*" ;; esac'
+    # The mock leaves no results, so the summary fails.
+    output = start(mocks, script='check', DISPLAY='')
+    assert re.search('^8: test .* --no-suite=window ', output, re.MULTILINE), output
 
 
 def prints_the_install_command(manager, sudo):
@@ -181,6 +192,7 @@ tap.run('/build-aux/start', [
     rejects_a_wrong_checksum,
     (knows_the_system, 'Darwin', 'brew', 'gtk4'),
     (knows_the_system, 'MINGW64_NT-10.0', 'pacman', 'mingw-w64-ucrt-x86_64-gtk4'),
+    check_runs_the_tests_without_a_display_on_macos,
     installs_the_available_client_libraries,
     (exports_without_a_display, 'compat/2ebdc53/files/saved.quorate.json',
      'my run.quorate.json', 'my run-sequence'),
