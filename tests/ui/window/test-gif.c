@@ -120,6 +120,20 @@ a_starter_becomes_a_gif (Fixture *fixture, gconstpointer data)
   g_assert_cmpint (bytes[length - 1], ==, ';');
 }
 
+static void
+the_list_names_the_view_that_is_drawn (Fixture *fixture, gconstpointer data)
+{
+  GtkWidget *dialog = choose_gif (fixture);
+  GtkDropDown *source = control (dialog, "source");
+
+  g_assert_true (shows (GTK_WIDGET (source), "Sequence"));
+  gtk_drop_down_set_selected (source, 0);
+  wait_until (gtk_drop_down_get_selected (source) != 0);
+  g_assert_cmpstr (gtk_string_object_get_string (gtk_drop_down_get_selected_item (source)), ==,
+                   "Network");
+  wait_until (shows (dialog, "plays for"));
+}
+
 /* The bar can only advance, and the button only be pressed, while the main loop runs. */
 static void
 cancel_stops_it_and_leaves_no_file (Fixture *fixture, gconstpointer data)
@@ -166,6 +180,7 @@ main (int argc, char **argv)
 {
   static const Claim claims[] = {
     { "a-starter-becomes-a-gif", a_starter_becomes_a_gif, AS_USER },
+    { "the-list-names-the-view-that-is-drawn", the_list_names_the_view_that_is_drawn, AS_USER },
     { "cancel-stops-it-and-leaves-no-file", cancel_stops_it_and_leaves_no_file, AS_USER },
   };
   static const Claim missing

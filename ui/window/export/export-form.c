@@ -494,17 +494,34 @@ quo_export_form_fill (QuoExportDialog *self)
   self->figures = figures;
 }
 
+static guint
+find_view_row (QuoExportDialog *self, const QuoDiagramClass *klass)
+{
+  for (guint i = self->n_figures; i < self->figures->len; i++)
+    if (g_strcmp0 (g_array_index (self->figures, QuoFigureSpec, i).view, klass->id) == 0)
+      return i;
+  return quo_diagram_class_tells_story (klass) ? 0 : GTK_INVALID_LIST_POSITION;
+}
+
+/* Figure cannot be animated, so the list changes to the view that is drawn in its place. */
+void
+quo_export_form_name_drawn_view (QuoExportDialog *self, const QuoDiagramClass *klass)
+{
+  guint row = find_view_row (self, klass);
+  gboolean names_figure = gtk_drop_down_get_selected (self->source) == 0;
+
+  if (names_figure && is_moving (self) && row != GTK_INVALID_LIST_POSITION)
+    gtk_drop_down_set_selected (self->source, row);
+}
+
 /* Selects all of a view that is on screen, or its selected range. Returns FALSE if the list lacks
  * the view. */
 gboolean
 quo_export_form_select_view (QuoExportDialog *self, const QuoDiagramClass *klass)
 {
-  guint row = quo_diagram_class_tells_story (klass) ? 0 : G_MAXUINT;
+  guint row = find_view_row (self, klass);
 
-  for (guint i = self->n_figures; i < self->figures->len; i++)
-    if (g_strcmp0 (g_array_index (self->figures, QuoFigureSpec, i).view, klass->id) == 0)
-      row = i;
-  if (row == G_MAXUINT)
+  if (row == GTK_INVALID_LIST_POSITION)
     return FALSE;
   gtk_drop_down_set_selected (self->source, row);
   adopt_range (self);

@@ -136,6 +136,8 @@ on_preview (gpointer data, const GError *error, gpointer user_data)
   gtk_label_set_text (self->warnings, warnings);
   if (self->are_parts_stale)
     self->probing = quo_export_find_parts (self->document, self->view, &choice, on_parts, self);
+  if (result->view != NULL)
+    quo_export_form_name_drawn_view (self, result->view);
 }
 
 static void
