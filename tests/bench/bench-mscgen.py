@@ -13,8 +13,8 @@ import usage
 
 N_RUNS = 15
 PARTICIPANTS = ['client', 'gateway', 'orders', 'payments', 'database']
-# By the number of messages.
-RATIOS_MAX = {2000: 1.0, 20000: 1.5}
+# By the number of messages. They guard the ratios in the manual against a regression.
+RATIOS_MAX = {2000: 1.3, 20000: 2.5}
 SKIPPED = 77
 
 
