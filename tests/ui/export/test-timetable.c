@@ -90,11 +90,41 @@ subject_flies_and_pauses_are_short (guint seed, const char *text)
   assert_plays (run, end / (2 + seed % 20), end - end / (3 + seed % 7), TRUE);
 }
 
+static guint
+count_sentences (const char *more_keys, const QuoPicture *picture)
+{
+  g_autofree char *text = g_strdup_printf (
+    "{'quorate': 1, 'protocol': 'raft', 'nodes': ['A', 'B', 'C'], 'until': '600ms'%s}", more_keys);
+  g_autoptr (QuoRun) run = scenario_run_text (g_strdelimit (text, "'", '"'));
+  g_autoptr (QuoTimetable) timetable = quo_timetable_new (run, picture, TRUE);
+  g_autoptr (GArray) shots = list_shots (timetable);
+  guint n = 0;
+
+  quo_each (const QuoShot, shot, shots)
+    n += shot->sentence != NULL;
+  return n;
+}
+
+static void
+an_exercise_gets_no_reasons (void)
+{
+  const char *task = ", 'task': {'text': 'Depose the leader.',"
+                     " 'solved': [{'count': {'note': 'leader'}, 'at-least': 2}],"
+                     " 'solution': [{'at': '300ms', 'do': 'crash', 'node': 'A'}]}";
+  QuoPicture picture = { .to = 600 * QUO_MILLISECOND };
+
+  g_assert_cmpuint (count_sentences ("", &picture), >, 0);
+  g_assert_cmpuint (count_sentences (task, &picture), ==, 0);
+  picture.hidden = QUO_FIGURE_VERDICT;
+  g_assert_cmpuint (count_sentences ("", &picture), ==, 0);
+}
+
 int
 main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
   generated_add_cases ("/ui/export/timetable/subject-flies-and-pauses-are-short", 42, 210,
                        subject_flies_and_pauses_are_short);
+  g_test_add_func ("/ui/export/timetable/an-exercise-gets-no-reasons", an_exercise_gets_no_reasons);
   return g_test_run ();
 }
