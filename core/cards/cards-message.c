@@ -199,6 +199,15 @@ read_entries (QuoCards *self, const Message *message, QuoItems *items)
   return TRUE;
 }
 
+static void
+append_key (GString *keys, const char *key)
+{
+  if (keys->len > 0)
+    g_string_append (keys, C_ ("between keys", ", "));
+  /* Translators: keys are not translated, so put this one in quotation marks. */
+  g_string_append_printf (keys, C_ ("key in a transaction", "%s"), key);
+}
+
 /* A transaction carries its writes, and its word lists the keys that it reads. */
 static void
 read_transaction (QuoCards *self, const char *text, QuoCargo *cargo)
@@ -216,13 +225,16 @@ read_transaction (QuoCards *self, const char *text, QuoCargo *cargo)
       if (part->is_write)
         quo_items_add (&cargo->items, &item);
       else
-        g_string_append_printf (reads, "%s %s", reads->len > 0 ? "," : quo_declared_name ("read"),
-                                part->key);
+        append_key (reads, part->key);
     }
-  if (reads->len > 0 && cargo->items.n > 0)
-    g_string_append_printf (reads, "; %s", quo_declared_name ("write"));
-  if (reads->len > 0)
-    cargo->word = quo_cards_keep (self, reads->str);
+  if (reads->len == 0)
+    return;
+  if (cargo->items.n > 0)
+    /* Translators: %s is a list of keys. What the transaction writes is shown below this label. */
+    cargo->word = quo_cards_keep_printf (self, C_ ("transaction", "read %s; write"), reads->str);
+  else
+    /* Translators: %s is a list of keys. */
+    cargo->word = quo_cards_keep_printf (self, C_ ("transaction", "read %s"), reads->str);
 }
 
 /* Reads the results of a transaction's reads, and the ballots of a proposal. */

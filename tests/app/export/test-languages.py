@@ -356,6 +356,22 @@ def an_arabic_outcome_begins_at_the_right():
         assert (value < x) == (language == 'ar'), (language, x, value)
 
 
+def the_label_of_a_transaction_is_one_phrase():
+    Path('keys.json').write_text(json.dumps({
+        'quorate': 1, 'protocol': 'two-phase-commit', 'nodes': ['A', 'B'], 'until': '900ms',
+        'clients': [{'id': 'alice', 'at': 'A'}, {'id': 'bob', 'at': 'A'}],
+        'network': {'client-latency': '100ms'},
+        'script': [{'at': '10ms', 'do': 'transaction', 'client': client, 'key': 't', 'value': parts}
+                   for client, parts in (('alice', 'read x, read y, write x 1'),
+                                         ('bob', 'read z'))]}))
+    for language, labels in (('en', {'read x, y; write', 'read z'}),
+                             ('de', {'liest „x“, „y“; schreibt', 'liest „z“'}),
+                             ('ja', {'「x」、「y」を読み、書く', '「z」を読む'})):
+        environment = speaking(language) if language == 'en' else real(language)
+        document = export('keys.json', ('--view=network', '--at=60ms', *FIGURE), environment)
+        tap.same(labels - set(re.findall('>([^<]*)</text>', document.decode())), set())
+
+
 def a_lesson_is_translated_wholly_or_not_at_all(language):
     catalog = gettext.translation('quorate', os.environ['QUORATE_LOCALE_DIR'], [language])
     catalog.add_fallback(type('Missing', (), {'pgettext': lambda *_: None})())
@@ -386,4 +402,5 @@ if __name__ == '__main__':
         *((only_published_names_of_messages_stay, language) for language in LANGUAGES),
         french_figures_have_a_space_before_a_colon, german_words_are_not_broken,
         arabic_reports_have_no_escapes, an_arabic_outcome_begins_at_the_right,
+        the_label_of_a_transaction_is_one_phrase,
         *((a_lesson_is_translated_wholly_or_not_at_all, language) for language in LANGUAGES)]))
