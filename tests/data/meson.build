@@ -56,6 +56,15 @@ test (
 )
 
 test (
+  'glosses',
+  find_program ('test-glosses.py'),
+  env: test_env,
+  protocol: 'tap',
+  suite: 'data',
+  timeout: test_timeout,
+)
+
+test (
   'potfiles',
   find_program ('test-potfiles.py'),
   args: [meson.project_source_root ()],
