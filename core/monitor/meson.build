@@ -17,6 +17,7 @@ monitor_lib = static_library (
   'polls-pairs.c',
   'polls-primaries.c',
   'polls.c',
+  'precedence.c',
   'recency.c',
   'store-fates.c',
   'stores.c',

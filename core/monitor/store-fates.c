@@ -7,11 +7,16 @@
  * A write survives if a node holds it, or holds a write that overwrote it and did not complete
  * before it began. A write that no replica ever stored survives if the replicas preferred such a
  * write, and if such a write survives. It is undecided if its copies cannot be told from others.
+ *
+ * A protocol that promises causal consistency does not promise the order of real time. There, the
+ * surviving write may also have completed earlier, unless it causally precedes the other.
  */
 
 #include "monitor/monitor-private.h"
 
 #include "base/each.h"
+#include "monitor/precedence.h"
+#include "sim/meaning.h"
 
 /* The mark of a value is the event that acknowledged it, plus 2 to make room for these. */
 #define MARK_NONE    0
@@ -27,6 +32,8 @@ typedef struct
 typedef struct
 {
   QuoMonitor *monitor;
+  gboolean is_causal;
+  QuoMap calls;  /* of a causal protocol, by their returns */
   QuoMap ends;   /* by value: its mark */
   QuoMap best;   /* by key: the highest mark among its survivors */
   QuoMap newest; /* by key: the highest mark among the first @n_stored stored values */
@@ -171,8 +178,13 @@ judge (Search *self, const QuoWrite *write, guint32 event)
   const QuoStoredValue *value = value_at (self, index);
   gboolean has_siblings = quo_sim_result_syntax (monitor->sim).siblings != NULL;
   guint32 since = write->call + 2;
+  guint32 winner
+    = value->stored != 0 ? self->marks[index] : (guint32) quo_map_get (&self->best, write->key);
+  gboolean has_earlier_winner = winner > MARK_INITIAL && winner < since;
   gboolean survives;
 
+  if (self->is_causal && has_earlier_winner && !has_siblings)
+    return quo_monitor_judge_by_causality (monitor, &self->calls, write, winner - 2);
   if (value->stored != 0 || value->n_hints > 0)
     survives = self->marks[index] >= since;
   else if (quo_map_get (&self->best, write->key) < since)
@@ -196,8 +208,10 @@ void
 quo_monitor_judge_by_stores (QuoMonitor *monitor, GArray *writes, gboolean counts_absent)
 {
   g_autoptr (GArray) order = g_array_new (FALSE, FALSE, sizeof (Marked));
-  Search self = { .monitor = monitor };
+  Search self = { monitor, quo_semantics_of (quo_trace_declaration (monitor->trace))->is_causal };
 
+  if (self.is_causal)
+    quo_monitor_map_returns (monitor, &self.calls);
   for (guint i = 0; i < writes->len; i++)
     {
       const QuoWrite *write = &g_array_index (writes, QuoWrite, i);
@@ -218,6 +232,7 @@ quo_monitor_judge_by_stores (QuoMonitor *monitor, GArray *writes, gboolean count
       write->fate = judge (&self, write, turn->mark);
       write->lost_at = MAX (turn->mark, self.gone[index_of (&self, write)]);
     }
+  quo_map_clear (&self.calls);
   quo_map_clear (&self.ends);
   quo_map_clear (&self.best);
   quo_map_clear (&self.newest);

@@ -408,7 +408,13 @@ def states_decide_only_what_they_prove():
 
 
 def logical_clocks_may_order_writes_under_an_expected_model():
-    scenario = {**load('healthy-causal'), 'network': {'latency': '1s'}}
+    causal = {**load('healthy-causal'), 'network': {'latency': '1s'}}
+    assert 'lost-write' not in confirm({**causal, 'expect': []}).findings
+    scenario = {**causal, 'protocol': 'replicated-register', 'options': {'clock': 'lamport'},
+                'clients': [{'id': 'alice', 'at': 'A'}, {'id': 'bob', 'at': 'C'}],
+                'script': [{'at': at, 'do': 'write', 'client': client, 'key': 'x', 'value': at}
+                           for at, client in (('100ms', 'bob'), ('300ms', 'alice'))]}
+    scenario['network'] = {'latency': '1s', 'client-latency': '1ms'}
     tap.same(confirm(scenario).findings['lost-write']['standing'], 'outcome')
     tap.same(confirm({**scenario, 'expect': []}).findings['lost-write']['standing'], 'harm')
 

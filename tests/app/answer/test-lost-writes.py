@@ -3,6 +3,7 @@
 """A crash can lose messages in flight, and the answer says when that loses or strands a write."""
 
 import json
+import random
 import sys
 
 import generator
@@ -145,6 +146,101 @@ def overwrites_and_resolved_conflicts_keep_their_grade():
         same(harms(run(starter('last-writer-wins', *actions))), [])
 
 
+def kinds(report):
+    return {each['kind'] for each in report['findings']}
+
+
+def either_concurrent_write_may_win_in_a_causal_store():
+    for name, loser in ('tie-won', 'first'), ('tie-lost', 'second'):
+        report = run(load(f'aftermath/{name}'))
+        same((report['answer']['grade'], harms(report)), ('good', []))
+        contains(report['answer']['text'], f'write x = “{loser}” was discarded')
+    contains(cli('run', 'causal-store-partition', '-fjson').json['answer']['text'],
+             "Passed: bob's write caption = “holiday” was discarded")
+    assert 'lost-write' in kinds(cli('run', 'replicated-last-by-lamport', '-fjson').json)
+
+
+def operation(at, client, key, value=None):
+    keys = {'do': 'read'} if value is None else {'do': 'write', 'value': value}
+    return {'at': f'{at}ms', 'client': client, 'key': key, **keys}
+
+
+def the_last_write_may_lose_to_any_earlier_one():
+    script = [operation(100 + 15 * i, client, 'x', client) for i, client in enumerate('cab')]
+    report = run({'protocol': 'causal-store', 'nodes': list('ABC'), 'until': '2s',
+                  'network': {'latency': '100ms', 'client-latency': '5ms'}, 'script': script,
+                  'clients': [{'id': node.lower(), 'at': node} for node in 'ABC']})
+    contains(report['answer']['text'], "b's write x = “b” was discarded, because c's concurrent")
+
+
+def a_write_that_loses_to_its_causal_past_is_lost():
+    """A's clock is ahead, so its write wins. That write reaches B at once, but C only at 1 s."""
+    def is_lost(*actions):
+        return 'lost-write' in kinds(run({
+            'protocol': 'causal-store', 'fault': 'wall-clock', 'nodes': list('ABC'), 'until': '5s',
+            'network': {'latency': '10ms', 'client-latency': '1ms',
+                        'links': [{'from': 'A', 'to': 'C', 'latency': '900ms'}]},
+            'clients': [{'id': node.lower(), 'at': node} for node in 'ABC'],
+            'script': [{'at': '0ms', 'do': 'skew', 'node': 'A', 'by': '2s'},
+                       operation(100, 'a', 'x', 'old'), *actions]}))
+
+    write = operation(500, 'c', 'x', 'new')
+    assert not is_lost(write)
+    assert not is_lost({**write, 'at': '1000.5ms'})
+    assert not is_lost(operation(200, 'b', 'x'), write)
+    assert is_lost({**write, 'client': 'a', 'node': 'C'})
+    assert is_lost({**operation(200, 'c', 'x'), 'node': 'B'}, {**write, 'node': 'C'})
+    relay = operation(200, 'b', 'y', 'reply'), {**operation(300, 'c', 'y'), 'node': 'B'}
+    assert not is_lost(*relay, {**write, 'node': 'C'})
+    assert is_lost(operation(150, 'b', 'x'), *relay, {**write, 'node': 'C'})
+    assert is_lost({**write, 'client': 'b'})
+    assert is_lost(write, {'at': '503ms', 'do': 'lose-disk', 'node': 'C'}, crash('502.5ms', 'C'))
+
+
+def a_store_that_keeps_siblings_may_discard_no_write():
+    script = [operation(100 + 50 * i, client, 'x', client) for i, client in enumerate('abc')]
+    fast = [{'from': 'C', 'to': node, 'latency': '1ms', 'one-way': True} for node in 'AB']
+    assert 'lost-write' in kinds(run({
+        'protocol': 'causal-store', 'options': {'mode': 'cops-cd'}, 'fault': 'overwrite-unseen',
+        'network': {'latency': '200ms', 'client-latency': '1ms', 'links': fast}, 'until': '2s',
+        'nodes': list('ABC'), 'clients': [{'id': node.lower(), 'at': node} for node in 'ABC'],
+        'script': script}))
+
+
+def a_repeated_value_leaves_the_loser_undecided():
+    scenario = load('aftermath/tie-lost')
+    for earlier, n_undecided in ('other', 0), ('first', 1):
+        script = [operation(20, 'ann', 'x', earlier), *scenario['script']]
+        report = cli('monitor', '-', '-fjson',
+                     input=json.dumps({**scenario, 'script': script}).encode())
+        contains(report.out.replace(' ', ''), f'"undecided-writes":{n_undecided}')
+
+
+def a_correct_causal_store_is_never_red():
+    n_discarded = 0
+    for seed in generator.seeds(16, 300):
+        pick = random.Random(seed)
+        regions = 'EWN'[:pick.choice([2, 3])]
+        nodes = [{'id': f'{region}{i}', 'region': region}
+                 for region in regions for i in range(1 + seed % 2)]
+        latencies = {one: {other: '1ms' if one == other else f'{pick.randrange(5, 80)}ms'
+                           for other in regions if other >= one} for one in regions}
+        script = [operation(100 + 15 * i, pick.choice(nodes)['id'].lower(), pick.choice('xy'),
+                            pick.choice([None, f'v{i}', f'v{i}', 'same' if seed % 4 == 0 else i]))
+                  for i in range(12)]
+        scenario = {'protocol': 'causal-store', 'seed': seed, 'nodes': nodes, 'until': '3s',
+                    'network': {'topology': {'complete': {}, 'regions': latencies},
+                                'client-latency': '1ms'},
+                    'disk': {'sync': pick.choice(['0ms', '3ms', '20ms'])},
+                    'clients': [{'id': node['id'].lower(), 'at': node['id']} for node in nodes],
+                    'script': script}
+        report = run(scenario)
+        assert report['answer']['grade'] != 'wrong' and not harms(report), scenario
+        assert all(caveat['kind'] != 'luck' for caveat in report['caveats']), scenario
+        n_discarded += 'discarded-write' in kinds(report)
+    assert n_discarded > 0
+
+
 sys.exit(tap.run('/app/lost-writes', [
     no_message_outlives_such_a_crash,
     a_decision_can_stay_unsent,
@@ -157,4 +253,10 @@ sys.exit(tap.run('/app/lost-writes', [
     a_write_that_no_disk_has_kept_is_lost,
     a_stalled_failover_says_what_it_needs,
     overwrites_and_resolved_conflicts_keep_their_grade,
+    either_concurrent_write_may_win_in_a_causal_store,
+    the_last_write_may_lose_to_any_earlier_one,
+    a_write_that_loses_to_its_causal_past_is_lost,
+    a_store_that_keeps_siblings_may_discard_no_write,
+    a_repeated_value_leaves_the_loser_undecided,
+    a_correct_causal_store_is_never_red,
 ]))

@@ -8,6 +8,8 @@
 #include "common/sample.h"
 #include "common/scenario-fixture.h"
 #include "protocol/protocol.h"
+#include "sim/meaning.h"
+#include "sim/scan.h"
 
 #define N_SEEDS  (g_test_slow () ? 3000 : sample_size (25, 70))
 #define N_NODES  4
@@ -225,6 +227,44 @@ covers (const Oracle *self, gint64 value, const Write *write)
   return FALSE;
 }
 
+/* Returns whether a node's store has held @write, and later another value of its key. */
+static gboolean
+was_overwritten (const Oracle *self, const Write *write)
+{
+  guint32 store = quo_field_bit (quo_declaration_find_use (self->declaration, QUO_USE_STORE));
+  gboolean had_it[N_NODES] = { FALSE };
+
+  for (guint32 i = write->call; i < quo_trace_length (self->trace); i++)
+    {
+      QuoChangeReader reader;
+      QuoChange change;
+
+      quo_trace_changes (self->trace, i, &reader);
+      while (quo_change_reader_next_of (&reader, store, &change))
+        {
+          gboolean *had = &had_it[quo_trace_node (self->trace, i)];
+          gboolean is_row = change.kind == QUO_CHANGE_ROW;
+
+          if (is_row && change.key != write->key)
+            continue;
+          if (is_row && *had && change.columns[0] != write->value)
+            return TRUE;
+          *had = is_row && change.columns[0] == write->value;
+        }
+    }
+
+  return FALSE;
+}
+
+/* Under causal consistency, an earlier write may be concurrent too, and replace this one. */
+static gboolean
+explains (const Oracle *self, gint64 value, const Write *write)
+{
+  return covers (self, value, write)
+         || (quo_semantics_of (self->declaration)->is_causal && value != 0
+             && was_overwritten (self, write));
+}
+
 static gboolean
 is_unique (const Oracle *self, const Write *write)
 {
@@ -310,7 +350,7 @@ check_run (const Oracle *self, guint seed)
     {
       if (write->end == G_MAXUINT32)
         continue;
-      if (!any_copy (self, write, covers))
+      if (!any_copy (self, write, explains))
         {
           n_lost++;
           n_unreported += is_reported (alerts, write) ? 0 : 1;

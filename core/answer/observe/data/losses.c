@@ -287,12 +287,24 @@ has_seen (QuoSurvey *self, const QuoTraceCall *later, const QuoTraceCall *earlie
   return FALSE;
 }
 
+/* Returns the node that accepted @write. In a data centre, the client's node may only pass it on. */
+static guint
+find_origin (QuoSurvey *self, const QuoTraceCall *write)
+{
+  QuoNote note;
+
+  for (guint32 i = write->call; self->semantics->has_data_centres && i < write->end; i++)
+    if (quo_trace_note (self->trace, i, &note) == QUO_MEANS_WRITTEN && note.key == write->key
+        && note.value == write->argument)
+      return note.node;
+  return quo_trace_server (self->trace, write);
+}
+
 /* Adds a finding if the node that accepted @loser ends with @winner, which had not seen it. */
 static gboolean
 add_discarded (QuoSurvey *self, const QuoTraceCall *loser, const QuoTraceCall *winner)
 {
-  guint node = quo_trace_server (self->trace, loser),
-        rival = quo_trace_server (self->trace, winner);
+  guint node = find_origin (self, loser), rival = find_origin (self, winner);
   gboolean are_rivals
     = node != rival && MAX (node, rival) < self->n_nodes && loser->argument != winner->argument;
   gboolean may_conflict = self->semantics->has_lone_reads || loser->end > winner->call;
@@ -334,12 +346,31 @@ read_write (QuoSurvey *self, gint64 event, QuoTraceCall *ret_call)
          && ret_call->kind == QUO_OP_WRITE && ret_call->status == QUO_STATUS_OK;
 }
 
+/* Under causal consistency, the last write of a key may lose to any earlier one that it has not seen.
+ * @writes has the last invocation of a write by its key and value. */
+static gboolean
+add_outdated (QuoSurvey *self, const QuoTraceCall *last, const QuoMap *writes)
+{
+  guint node = find_origin (self, last);
+  gint64 value = 0;
+  QuoTraceCall winner;
+
+  if (node >= self->n_nodes || !quo_monitor_stored_value (self->monitor, node, last->key, &value))
+    return FALSE;
+
+  const gint64 *call = quo_map_find (writes, quo_map_pair (last->key, value));
+
+  return call != NULL && read_write (self, *call, &winner) && winner.client != last->client
+         && add_discarded (self, last, &winner);
+}
+
 /* Last-writer-wins resolves a conflict by discarding a write. That is by design, unless the write
  * followed the winner and is therefore lost. The last two writes of a key decide its outcome. */
 void
 quo_survey_discarded_write (QuoSurvey *self)
 {
   g_autoptr (QuoTable) last = quo_table_new (2); /* by key: two invocations */
+  g_auto (QuoMap) writes = { 0 };
   QuoFirstLoss loss;
 
   if ((self->semantics->about & (QUO_ABOUT_REPLICAS | QUO_ABOUT_LEADER)) != QUO_ABOUT_REPLICAS
@@ -352,6 +383,8 @@ quo_survey_discarded_write (QuoSurvey *self)
 
         quo_table_set (last, call.key,
                        (gint64[]){ row != NULL ? row[1] : QUO_NO_EVENT, call.call });
+        if (self->semantics->is_causal)
+          quo_map_set (&writes, quo_map_pair (call.key, call.argument), call.call);
       }
   for (guint i = 0; i < quo_table_n_rows (last); i++)
     {
@@ -359,8 +392,11 @@ quo_survey_discarded_write (QuoSurvey *self)
       const gint64 *row = quo_table_nth (last, i, &key);
       QuoTraceCall one, other;
 
-      if (read_write (self, row[0], &one) && read_write (self, row[1], &other)
-          && one.client != other.client
+      if (!read_write (self, row[1], &other))
+        continue;
+      if (self->semantics->is_causal && add_outdated (self, &other, &writes))
+        return;
+      if (read_write (self, row[0], &one) && one.client != other.client
           && (add_discarded (self, &one, &other) || add_discarded (self, &other, &one)))
         return;
     }
