@@ -2,6 +2,7 @@
 
 #include "answer-json.h"
 
+#include "answer/observe/settled.h"
 #include "base/each.h"
 
 static const char *const grade_ids[] = {
@@ -143,7 +144,7 @@ write_recovery (JsonBuilder *json, QuoTrace *trace, const QuoRecovery *recovery)
   quo_cli_json_text (json, "state", recovery != NULL ? state_ids[recovery->state] : "untested");
   if (recovery == NULL || recovery->state == QUO_RECOVERY_UNKNOWN)
     return;
-  write_unless (json, "settled", recovery->settled, QUO_TIME_NEVER);
+  write_unless (json, "settled", quo_recovery_settling_time (recovery), QUO_TIME_NEVER);
   quo_cli_json_int (json, "watched-until", recovery->watched_until);
   quo_cli_json_begin_array (json, "work");
   quo_each (const QuoWork, work, recovery->work)

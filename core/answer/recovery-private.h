@@ -23,6 +23,8 @@ typedef struct
   QuoRecovery recovery;
   GArray *forecasts;     /* QuoForecast */
   QuoRecovery *repaired; /* the result after every fault was repaired, or NULL */
+  GArray *stopped_work;  /* QuoWork that only stopped nodes have left unfinished */
+  QuoTime calm;          /* as in QuoSettledTimes */
   gboolean follows_load; /* the last work was the routine of a workload, after all faults */
 } QuoRecoveryDetails;
 

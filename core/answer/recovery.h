@@ -54,7 +54,7 @@ typedef enum
 typedef struct
 {
   QuoRecoveryState state;
-  QuoTime settled;         /* when the last work closed, or QUO_TIME_NEVER if there was none */
+  QuoTime settled;         /* when the last work, repair or wait ended, or QUO_TIME_NEVER */
   GArray *work;            /* QuoWork that was open at the end of the run, or opened later */
   QuoServiceCount service; /* of the run's own operations, after the pending ones have finished */
   guint n_reads, n_reads_served, n_writes, n_writes_served; /* the probes */

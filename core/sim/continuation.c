@@ -23,7 +23,6 @@ struct _QuoContinuation
   guint64 first_cost;
   gboolean is_exhausted;
   QuoTime last_repair;
-  QuoTime longest_timer;
 };
 
 static QuoWorkSemantics
@@ -146,7 +145,6 @@ quo_continuation_new (QuoSim *sim,
     .original_bytes = quo_sim_bytes (sim),
     .n_events_max = n_events_max,
     .last_repair = sim->now,
-    .longest_timer = find_longest_setting (sim->config),
   };
   self->behaviour.check = NULL;
   if (get_semantics (sim).load_timers != 0)
@@ -256,21 +254,29 @@ measure_item (QuoSim *sim, const QuoQueueItem *item)
     }
 }
 
+typedef struct
+{
+  QuoSim *sim;
+  QuoTime longest;
+} TimerSearch;
+
 static void
 add_item (const QuoQueueItem *item, gpointer data)
 {
-  QuoContinuation *self = data;
+  TimerSearch *self = data;
   QuoTime length = measure_item (self->sim, item);
 
-  self->longest_timer = MAX (self->longest_timer, length);
+  self->longest = MAX (self->longest, length);
 }
 
-/* Returns the longest timeout, timer, disk write or message delay that any call has found. */
+/* Returns the longest timeout of the settings, or pending timer, disk write or message delay. */
 QuoTime
-quo_continuation_longest_timer (QuoContinuation *self)
+quo_sim_longest_timer (QuoSim *sim)
 {
-  quo_queue_each (self->sim->queue, add_item, self);
-  return MIN (self->longest_timer, QUO_TIME_MAX);
+  TimerSearch search = { sim, find_longest_setting (sim->config) };
+
+  quo_queue_each (sim->queue, add_item, &search);
+  return MIN (search.longest, QUO_TIME_MAX);
 }
 
 /* Clocks stay as they are, because setting one would be another fault. */

@@ -24,9 +24,9 @@ QuoSim *quo_continuation_sim (QuoContinuation *self);
 gboolean quo_continuation_advance (QuoContinuation *self, QuoTime until);
 gboolean quo_continuation_is_exhausted (QuoContinuation *self);
 QuoTime quo_continuation_last_repair (QuoContinuation *self);
-QuoTime quo_continuation_longest_timer (QuoContinuation *self);
 void quo_continuation_repair (QuoContinuation *self, QuoTraceIndex *index, const GArray *spared);
 
+QuoTime quo_sim_longest_timer (QuoSim *sim);
 gboolean quo_fault_span_needs_repair (const QuoFaultSpan *self);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoContinuation, quo_continuation_free)

@@ -48,6 +48,17 @@ put_text (FILE *stream, const char *text)
 }
 
 static void
+put_work (FILE *stream, GArray *all)
+{
+  put (stream, all->data, sizeof (QuoWork), all->len);
+  quo_each (const QuoWork, work, all)
+    {
+      put_text (stream, work->key);
+      put (stream, work->nodes->data, sizeof (guint), work->nodes->len);
+    }
+}
+
+static void
 write_result (FILE *stream, const QuoRecovery *result)
 {
   const QuoRecoveryDetails *details = quo_recovery_details (result);
@@ -60,12 +71,8 @@ write_result (FILE *stream, const QuoRecovery *result)
       put_text (stream, forecast->sentence);
     }
   put (stream, result->faults->data, sizeof (guint32), result->faults->len);
-  put (stream, result->work->data, sizeof (QuoWork), result->work->len);
-  quo_each (const QuoWork, work, result->work)
-    {
-      put_text (stream, work->key);
-      put (stream, work->nodes->data, sizeof (guint), work->nodes->len);
-    }
+  put_work (stream, result->work);
+  put_work (stream, details->stopped_work);
 }
 
 /* Returns the items of one put(), or an empty array after an error. */
@@ -89,6 +96,24 @@ take_text (FILE *stream)
   g_autoptr (GArray) text = take (stream, 1);
 
   return text->len > 0 ? g_strndup (text->data, text->len) : NULL;
+}
+
+static GArray *
+take_work (FILE *stream)
+{
+  g_autoptr (GArray) all = take (stream, sizeof (QuoWork));
+  GArray *copies = quo_work_array_new ();
+
+  quo_each (QuoWork, work, all)
+    {
+      g_autofree char *key = take_text (stream);
+      g_autoptr (GArray) nodes = take (stream, sizeof (guint));
+
+      work->key = key;
+      work->nodes = nodes;
+      quo_work_array_add_copy (copies, work);
+    }
+  return copies;
 }
 
 /* A kind is a constant, so it has the same address in both processes. */
@@ -118,19 +143,8 @@ read_result (FILE *stream)
 
   quo_recovery_details (result)->forecasts = read_forecasts (stream);
   result->faults = take (stream, sizeof (guint32));
-  result->work = quo_work_array_new ();
-
-  g_autoptr (GArray) all = take (stream, sizeof (QuoWork));
-
-  quo_each (QuoWork, work, all)
-    {
-      g_autofree char *key = take_text (stream);
-      g_autoptr (GArray) nodes = take (stream, sizeof (guint));
-
-      work->key = key;
-      work->nodes = nodes;
-      quo_work_array_add_copy (result->work, work);
-    }
+  result->work = take_work (stream);
+  quo_recovery_details (result)->stopped_work = take_work (stream);
   return feof (stream) || ferror (stream) ? NULL : g_steal_pointer (&result);
 }
 

@@ -4,6 +4,7 @@
 
 #include "answer/experiment/recovery-fork.h"
 #include "answer/observe/grades.h"
+#include "answer/observe/settled.h"
 #include "answer/recovery-private.h"
 #include "base/each.h"
 #include "run/index.h"
@@ -74,7 +75,9 @@ cannot_continue (QuoRun *run)
 static QuoTime
 measure_repair (const QuoRecovery *self, const QuoRecovery *repaired)
 {
-  return repaired->settled != QUO_TIME_NEVER ? MAX (repaired->settled - self->watched_until, 0) : 0;
+  QuoTime settled = quo_recovery_settling_time (repaired);
+
+  return settled != QUO_TIME_NEVER ? MAX (settled - self->watched_until, 0) : 0;
 }
 
 static gboolean

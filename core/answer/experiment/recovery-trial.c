@@ -6,6 +6,7 @@
 #include "answer/observe/availability.h"
 #include "answer/observe/forecasts.h"
 #include "answer/observe/open-work.h"
+#include "answer/observe/settled.h"
 #include "base/each.h"
 #include "run/index.h"
 #include "run/run-private.h"
@@ -16,13 +17,6 @@
 /* A trial may add this many events, and one more for every BUDGET_SHARE events of the run. */
 #define BUDGET_EVENTS 300000
 #define BUDGET_SHARE  20
-
-/* Work is watched for at least two periods. A longer timer lengthens them. */
-#define PERIOD_MIN (15 * QUO_SECOND)
-
-/* The first two periods end at a multiple of this time. A small change of "until" therefore leaves
- * the probes at the same time, with the same random draws. */
-#define GRID (10 * QUO_SECOND)
 
 /* Work keeps recurring if it opens in this many consecutive periods without progress. */
 #define RECURRENCES 4
@@ -58,6 +52,7 @@ quo_recovery_new (void)
   QuoRecovery *self = &details->recovery;
 
   details->forecasts = quo_forecasts_new ();
+  details->stopped_work = quo_work_array_new ();
   self->settled = QUO_TIME_NEVER;
   self->work = quo_work_array_new ();
   self->faults = g_array_new (FALSE, FALSE, sizeof (guint32));
@@ -68,6 +63,7 @@ void
 quo_recovery_free (QuoRecovery *self)
 {
   g_array_unref (quo_recovery_details (self)->forecasts);
+  g_array_unref (quo_recovery_details (self)->stopped_work);
   g_clear_pointer (&quo_recovery_details (self)->repaired, quo_recovery_free);
   g_array_unref (self->work);
   g_array_unref (self->faults);
@@ -175,9 +171,9 @@ static gboolean
 update_period (Trial *self)
 {
   QuoTime before = self->period;
-  QuoTime longest = quo_continuation_longest_timer (self->continuation);
+  QuoTime now = quo_run_watch_period (self->copy);
 
-  self->period = MAX (PERIOD_MIN, longest);
+  self->period = MAX (before, now);
   return self->period > before;
 }
 
@@ -224,10 +220,10 @@ watch (Trial *self)
   self->sporadic_since = QUO_TIME_NEVER;
 
   QuoTime start = quo_continuation_last_repair (self->continuation);
-  QuoTime until = start + 2 * self->period;
+  QuoTime until = quo_find_end_of_watch (start, self->period);
   guint n_recurrences = 0;
 
-  for (until += (GRID - until % GRID) % GRID; advance (self, until); until += self->period)
+  for (; advance (self, until); until += self->period)
     {
       Period period = review_period (self);
       gboolean may_progress = update_period (self) || period.has_closed || period.has_progress;
@@ -254,69 +250,39 @@ watch (Trial *self)
   return FALSE;
 }
 
-static void
-record_work (QuoRecovery *self, GArray *all, QuoTime end)
-{
-  QuoTime settled = -1;
-
-  quo_each (const QuoWork, work, all)
-    {
-      if (work->closed > end)
-        quo_work_array_add_copy (self->work, work);
-      if (work->closed != QUO_TIME_NEVER)
-        settled = MAX (settled, work->closed);
-    }
-  self->settled = settled >= 0 ? settled : QUO_TIME_NEVER;
-}
-
 /* Whether the work that closed last began with an operation of a workload, after the last change
  * of any fault. Its end then says nothing about recovery. */
 static gboolean
-follows_load (const Trial *self, QuoTime settled)
+follows_load (const Trial *self, const QuoSettledTimes *times)
 {
-  guint n_faults = 0;
-  const QuoFaultSpan *const *faults = quo_trace_faults (quo_run_index (self->copy), &n_faults);
   QuoTrace *trace = quo_run_trace (self->copy);
-  QuoTime calm = 0, opened = settled;
+  QuoTime opened = times->closed != QUO_NOT_IN_TRACE ? times->closed : QUO_TIME_NEVER;
 
-  for (guint i = 0; i < n_faults; i++)
-    calm = MAX (calm, faults[i]->to != QUO_TIME_NEVER ? faults[i]->to : faults[i]->from);
   quo_each (const QuoWork, work, self->work)
-    if (work->closed == settled)
+    if (work->closed == times->closed)
       opened = MIN (opened, work->since);
-  quo_each_call (call, trace, quo_trace_find (trace, calm))
+  quo_each_call (call, trace, quo_trace_find (trace, MAX (times->calm, 0)))
     if (call.action == QUO_NO_EVENT && call.kind != QUO_OP_READ)
       return call.began <= opened;
   return FALSE;
 }
 
-/* Replicated logs may still be repaired when there is a leader and the stores agree. */
 static void
-record_log_repair (QuoRecovery *self, QuoTrace *trace, QuoTime end)
+record_settling (QuoRecovery *self, const Trial *trial, QuoTime end)
 {
-  const QuoDeclaration *declaration = quo_trace_declaration (trace);
-  guint32 log = quo_field_bit (quo_declaration_find_use (declaration, QUO_USE_LOG));
+  QuoRecoveryDetails *details = quo_recovery_details (self);
+  QuoSettledTimes times = quo_run_find_settled_times (trial->copy, trial->work);
+  QuoWork log_repair
+    = { QUO_WORK_REPLICAS, .since = MAX (times.closed, 0), .closed = times.log_repaired };
 
-  if (quo_declaration_find_use (declaration, QUO_USE_COMMIT) < 0)
-    return;
-  for (guint32 i = quo_trace_length (trace); i-- > 0 && quo_trace_time (trace, i) > self->settled;)
-    {
-      QuoWork work
-        = { QUO_WORK_REPLICAS, .since = self->settled, .closed = quo_trace_time (trace, i) };
-      QuoChangeReader reader;
-      QuoChange change;
-
-      quo_trace_changes (trace, i, &reader);
-      while (quo_change_reader_next_of (&reader, log, &change))
-        {
-          gboolean is_repair = change.kind == QUO_CHANGE_ROW || change.kind == QUO_CHANGE_TRUNCATE;
-
-          if (is_repair && quo_trace_kind (trace, quo_trace_step (trace, i)) == QUO_EVENT_DELIVER)
-            self->settled = work.closed;
-        }
-      if (self->settled == work.closed && work.closed > end)
-        quo_work_array_add_copy (self->work, &work);
-    }
+  quo_each (const QuoWork, work, trial->work)
+    if (work->closed > end)
+      quo_work_array_add_copy (self->work, work);
+  if (log_repair.closed > end)
+    quo_work_array_add_copy (self->work, &log_repair);
+  self->settled = times.finished != QUO_NOT_IN_TRACE ? times.finished : QUO_TIME_NEVER;
+  details->calm = times.calm;
+  details->follows_load = follows_load (trial, &times);
 }
 
 static void
@@ -326,6 +292,7 @@ record_service_and_data (QuoRecovery *self, Trial *trial)
 
   self->service = quo_run_count_service (trial->copy);
   quo_forecasts_collect (details->forecasts, trial->copy, trial->findings);
+  quo_run_collect_stopped_work (trial->copy, details->stopped_work);
 }
 
 /* The original run has only the first @n_events, so a later effect is named by its action. */
@@ -385,9 +352,7 @@ quo_recovery_try (QuoRun *copy, const GArray *spared, const volatile gint *is_ca
       result->watched_until = quo_run_end (copy) + 1;
       if (spared == NULL)
         record_service_and_data (result, &self);
-      record_work (result, self.work, end);
-      quo_recovery_details (result)->follows_load = follows_load (&self, result->settled);
-      record_log_repair (result, quo_run_trace (copy), end);
+      record_settling (result, &self, end);
       record_faults (result, copy, n_events);
       quo_recovery_probe (result, copy, continuation, 2 * self.period);
       result->state = decide_state (result, self.sporadic_since);

@@ -2,14 +2,16 @@
 
 /*
  * The scenario runs without an end, until it has been quiet for as long as the answer lets anybody
- * wait. It is quiet while no action or fault occurs, no work opens or closes, no operation begins or
- * ends, and no message changes a store. Traffic that goes on even then, such as heartbeats, never
- * counts. If work is still open or an operation is pending, it is stuck.
+ * wait. Its duration then covers the time at which it settled, and whatever else a picture must show:
+ * actions, operations, changes of stores and the messages that follow from them. Traffic that goes
+ * on even then, such as heartbeats, never counts. If work is still open or an operation is pending,
+ * it is stuck.
  */
 
 #include "answer/experiment/settling.h"
 
 #include "answer/observe/open-work.h"
+#include "answer/observe/settled.h"
 #include "answer/observe/survey.h"
 #include "run/run-private.h"
 #include "run/steps.h"
@@ -87,13 +89,6 @@ is_activity (QuoTrace *trace, guint32 event, guint32 store)
   switch ((int) quo_trace_kind (trace, event))
     {
     case QUO_EVENT_ACTION:
-    case QUO_EVENT_CRASH:
-    case QUO_EVENT_RESTART:
-    case QUO_EVENT_PAUSE:
-    case QUO_EVENT_RESUME:
-    case QUO_EVENT_LINKS:
-    case QUO_EVENT_SKEW:
-    case QUO_EVENT_DISK_LOST:
     case QUO_EVENT_INVOKE:
     case QUO_EVENT_RETURN:
     case QUO_EVENT_VIOLATION:
@@ -138,22 +133,6 @@ review_events (Watch *self)
       }
 }
 
-/* Returns when the last fault ended, or the current time while a delayed message is on its way. */
-static QuoTime
-find_last_repair (Watch *self)
-{
-  guint n = 0;
-  const QuoFaultSpan *const *faults = quo_trace_faults (quo_run_index (self->run), &n);
-  QuoTime last = 0;
-
-  for (guint i = 0; i < n; i++)
-    if (faults[i]->to != QUO_TIME_NEVER)
-      last = MAX (last, faults[i]->to);
-    else if (faults[i]->kind == QUO_FAULT_DELAY && faults[i]->amount > 0)
-      last = MAX (last, MIN (faults[i]->from + faults[i]->amount, quo_run_end (self->run)));
-  return last;
-}
-
 /* Returns the latest time that the scenario names for an action or an expectation. */
 static QuoTime
 find_last_named_time (QuoScenario *scenario)
@@ -174,19 +153,19 @@ static gboolean
 review (Watch *self)
 {
   g_autoptr (GArray) all = quo_run_work (self->run, NULL);
+  QuoSettledTimes times = quo_run_find_settled_times (self->run, all);
   g_auto (QuoOutlook) outlook = { NULL };
 
   quo_outlook_init (&outlook, self->run->sim);
   review_events (self);
-  note_progress (self, find_last_repair (self));
+  note_progress (self, MAX (times.repaired, times.calm));
   self->is_unfinished = quo_sim_figure (self->run->sim, QUO_FIGURE_OPS_OPEN) > 0;
   quo_each (const QuoWork, work, all)
-    {
-      gboolean is_open = work->closed == QUO_TIME_NEVER;
-
-      self->is_unfinished |= is_open && !work->is_harmless;
-      note_progress (self, is_open ? work->since : work->closed);
-    }
+    if (work->closed == QUO_TIME_NEVER)
+      {
+        self->is_unfinished = TRUE;
+        note_progress (self, work->since);
+      }
   return !outlook.has_script && quo_run_end (self->run) - self->active >= self->patience;
 }
 
@@ -334,13 +313,24 @@ quo_scenario_find_settling (QuoScenario *scenario)
   run->sim = quo_sim_new (config);
 
   Watch self = { run, quo_run_trace (run), find_patience (run) };
+  QuoSettling result = { QUO_RECOVERY_UNKNOWN };
 
   note_progress (&self, find_last_named_time (scenario));
   /* Each review reads the whole trace, so the steps double. */
   for (QuoTime until = self.active + 2 * self.patience; advance (&self, until); until *= 2)
-    if (review (&self))
-      return conclude (&self);
-  return (QuoSettling){ QUO_RECOVERY_UNKNOWN, .wasted_cost = quo_sim_cost (run->sim) };
+    {
+      if (!review (&self))
+        continue;
+      if (!self.is_unfinished)
+        return conclude (&self);
+      /* It seems stuck, but a slow timer may still finish the work, as in the test of recovery. */
+      if (result.state == QUO_RECOVERY_UNKNOWN || self.progress > result.last)
+        result = conclude (&self);
+      if (until >= quo_find_end_of_watch (result.until, quo_run_watch_period (run)))
+        return result;
+    }
+  result.wasted_cost = quo_sim_cost (run->sim);
+  return result;
 }
 
 /* Returns a new reference to @scenario with the duration that quo_scenario_find_settling() finds.

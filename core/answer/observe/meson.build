@@ -14,6 +14,7 @@ observe_sources = files (
   'open-work.c',
   'outage.c',
   'prospects.c',
+  'settled.c',
   'survey.c',
   'suspects.c',
   'waits.c',

@@ -2,6 +2,7 @@
 
 #include "answer/observe/open-work.h"
 
+#include "answer/observe/control/control-private.h"
 #include "answer/observe/finders.h"
 
 /* @findings receives what the finders of work report. */
@@ -14,6 +15,18 @@ quo_run_work (QuoRun *run, GArray *findings)
   survey.work = quo_work_array_new ();
   quo_survey_find_work (&survey);
   return survey.work;
+}
+
+/* Adds to @work each transaction about which stopped nodes are in doubt. Nobody waits for them. */
+void
+quo_run_collect_stopped_work (QuoRun *run, GArray *work)
+{
+  g_auto (QuoSurvey) survey = { NULL };
+
+  quo_survey_init (&survey, run, NULL);
+  survey.stopped_work = work;
+  if (survey.n_events > 0 && quo_declaration_is_about (survey.declaration, QUO_ABOUT_COMMIT))
+    quo_control_commits (&survey);
 }
 
 /* If every running node is behind, their reads agree although all of them miss an update. */

@@ -11,6 +11,7 @@ G_BEGIN_DECLS
  * has recurred, such as an election, may have several closed items, but at most one that is open.
  * The run's expectations need not have been judged. */
 GArray *quo_run_work (QuoRun *run, GArray *findings);
+void quo_run_collect_stopped_work (QuoRun *run, GArray *work);
 gboolean quo_run_has_current_node (QuoRun *run, const QuoWork *work);
 
 G_END_DECLS

@@ -24,7 +24,8 @@ typedef struct
   guint32 end; /* QUO_NO_EVENT while it is pending */
   QuoCallService service;
   gboolean is_read;
-  QuoTime queue_time; /* for which it was due before it began */
+  gboolean is_declined; /* it was served with a refusal that the scenario or the data asks for */
+  QuoTime queue_time;   /* for which it was due before it began */
 } QuoRequest;
 
 typedef struct
@@ -46,6 +47,7 @@ typedef struct
   QuoTime bound;               /* a longer wait is harm */
   const QuoRecovery *recovery; /* NULL if it is untested or unknown */
   GArray *work;                /* collects QuoWork; NULL if the caller needs only findings */
+  GArray *stopped_work;        /* collects the QuoWork of stopped nodes; or NULL */
   GArray *vacancies;           /* collects QuoVacancy; or NULL */
   GArray *requests;            /* QuoRequest */
   QuoMap later_work;    /* by the hash of its identity: a GPtrArray of the QuoWork of @recovery */

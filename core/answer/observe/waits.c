@@ -10,17 +10,6 @@ is_open (const QuoClientWait *wait)
   return wait->n_refused + wait->n_pending > 0;
 }
 
-static gboolean
-is_failure (QuoTrace *trace, guint32 event)
-{
-  QuoEvent end;
-
-  if (event == QUO_NO_EVENT || quo_trace_kind (trace, event) != QUO_EVENT_RETURN)
-    return FALSE;
-  quo_trace_read (trace, event, &end);
-  return end.what != QUO_STATUS_OK;
-}
-
 static void
 add_request (QuoSurvey *survey,
              QuoClientWaits *waits,
@@ -45,7 +34,7 @@ add_request (QuoSurvey *survey,
   if (request->service != QUO_CALL_SERVED)
     return;
   waits->count.n_served++;
-  waits->count.n_declined += is_failure (survey->trace, request->end) ? 1 : 0;
+  waits->count.n_declined += request->is_declined ? 1 : 0;
   wait->success = request->end;
   if (wait->duration > waits->longest.duration)
     waits->longest = *wait;
@@ -66,6 +55,7 @@ quo_survey_measure_waits (QuoSurvey *self)
       QuoRequest request = { call.call, call.end, quo_run_classify_call (self->run, &call),
                              call.kind == QUO_OP_READ };
 
+      request.is_declined = request.service == QUO_CALL_SERVED && call.status != QUO_STATUS_OK;
       if (self->config != NULL)
         request.queue_time = quo_sim_queue_time (self->sim, call.client, call.serial);
       g_array_append_val (self->requests, request);
@@ -93,4 +83,26 @@ quo_survey_measure_waits (QuoSurvey *self)
         waits.count.longest_wait = MAX (waits.count.longest_wait, slots[i].duration);
       }
   return waits;
+}
+
+/* Whether the event @last followed from @first only after a timeout, a restart or a pause, or through
+ * a message that a fault held up. */
+gboolean
+quo_run_was_held_up (QuoRun *run, guint32 first, guint32 last)
+{
+  QuoTrace *trace = quo_run_trace (run);
+  QuoTraceIndex *index = quo_run_index (run);
+  QuoFlight flight;
+
+  for (guint32 i = last; i != QUO_NO_EVENT && i > first; i = quo_trace_cause (trace, i))
+    {
+      QuoEventKind kind = quo_trace_kind (trace, i);
+      gboolean is_late_message = kind == QUO_EVENT_DELIVER && quo_trace_flight (index, i, &flight)
+                                 && quo_trace_obstacle (index, &flight) != NULL;
+
+      if (is_late_message || kind == QUO_EVENT_TIMEOUT || kind == QUO_EVENT_RESTART
+          || kind == QUO_EVENT_RESUME)
+        return TRUE;
+    }
+  return FALSE;
 }

@@ -25,5 +25,6 @@ typedef struct
 } QuoClientWaits;
 
 QuoClientWaits quo_survey_measure_waits (QuoSurvey *self);
+gboolean quo_run_was_held_up (QuoRun *run, guint32 first, guint32 last);
 
 G_END_DECLS

@@ -3,11 +3,12 @@
 #include "answer/wording/recovery-text.h"
 
 #include "answer/observe/grades.h"
-#include "answer/observe/work.h"
+#include "answer/observe/settled.h"
 #include "answer/recovery-private.h"
 #include "answer/wording/lasting-faults.h"
 #include "base/each.h"
 #include "base/gettext.h"
+#include "base/map.h"
 #include "base/sentences.h"
 #include "run/scripted-delivery.h"
 #include "run/service.h"
@@ -271,12 +272,44 @@ has_running_node (QuoRun *run)
 }
 
 static void
+word_stopped_work (QuoAnswerFact *fact, GArray *transactions, QuoRun *run)
+{
+  g_autoptr (GArray) stopped = g_array_new (FALSE, FALSE, sizeof (guint));
+  g_auto (QuoMap) listed = { 0 };
+  guint n = transactions->len;
+
+  quo_each (const QuoWork, work, transactions)
+    quo_each (const guint, node, work->nodes)
+      if (quo_map_set (&listed, *node, TRUE))
+        g_array_append_val (stopped, *node);
+
+  g_autofree char *nodes = quo_run_list_nodes (run, stopped);
+  g_autofree char *subject
+    = n == 1
+        ? g_strdup_printf ("T%" G_GINT64_FORMAT, g_array_index (transactions, QuoWork, 0).number)
+        : g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u transaction", "%u transactions", n),
+                           n);
+
+  /* Translators: nodes, and a transaction such as “T1” or a count such as “2 transactions”. */
+  fact->text
+    = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s has stopped and stays in doubt about %s",
+                                    "%s have stopped and stay in doubt about %s", stopped->len),
+                       nodes, subject);
+  fact->brief = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s stays in doubt",
+                                              "%s stay in doubt", stopped->len),
+                                 nodes);
+}
+
+static void
 word_settled (QuoAnswerFact *fact, const QuoRecovery *recovery, QuoRun *run, gboolean is_data_wrong)
 {
+  const QuoRecoveryDetails *details = quo_recovery_details (recovery);
   g_autoptr (GArray) behind = quo_recovery_list_unseen_nodes (recovery);
   gboolean is_later = recovery->settled != QUO_TIME_NEVER && recovery->settled > quo_run_end (run);
-  g_autofree char *time
-    = quo_time_format_short (recovery->settled - (is_later ? quo_run_end (run) : 0), 4);
+  QuoTime settled = quo_recovery_settling_time (recovery);
+  g_autofree char *time = quo_time_format_short (settled - (is_later ? quo_run_end (run) : 0), 4);
+  /* Neither the routine of a workload nor a fault that needed no repair is a recovery. */
+  gboolean is_routine = details->follows_load || details->calm > recovery->settled;
 
   /* The probes show only that reads agree, which they may do on a wrong value. */
   if (behind->len > 0 && is_data_wrong)
@@ -292,10 +325,11 @@ word_settled (QuoAnswerFact *fact, const QuoRecovery *recovery, QuoRun *run, gbo
       fact->brief
         = g_strdup_printf (behind->len == 1 ? _ ("%s stays behind") : _ ("%s stay behind"), nodes);
     }
+  else if (details->stopped_work->len > 0)
+    word_stopped_work (fact, details->stopped_work, run);
   else if (!is_later && !has_running_node (run))
     set_texts (fact, _ ("No node is running at the end"), _ ("no node is running"));
-  else if (recovery->settled == QUO_TIME_NEVER
-           || (!is_later && quo_recovery_details (recovery)->follows_load))
+  else if (settled == QUO_TIME_NEVER || (!is_later && is_routine))
     set_texts (fact, _ ("Nothing is left unfinished"), _ ("nothing unfinished"));
   else
     {

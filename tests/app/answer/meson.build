@@ -27,6 +27,7 @@ foreach name : [
   'results',
   'sentences',
   'service',
+  'settled',
   'short-report',
   'textbook',
 ]

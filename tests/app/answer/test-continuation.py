@@ -27,9 +27,9 @@ ALICE = [{'id': 'alice', 'at': 'A'}]
 WRITE = {'at': '500ms', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': 1}
 
 
-def run(scenario, **changes):
+def run(scenario, *words, **changes):
     Path('edited.json').write_text(json.dumps({**scenario, **changes}), encoding='utf-8')
-    return cli('run', 'edited.json', '-f', 'json', status=(0, 3, 4)).json
+    return cli('run', 'edited.json', '-f', 'json', *words, status=(0, 3, 4)).json
 
 
 def recovery(scenario, **changes):
@@ -63,6 +63,17 @@ def closing_times(found):
     return [work['closed'] for work in found['work'] if 'closed' in work]
 
 
+def ends_wait_or_fault(scenario, time):
+    """Whether an operation ends at that time, a fault changes, or a node can learn an epoch."""
+    kinds = {'return', 'crash', 'restart', 'pause', 'resume', 'disk-lost', 'skew', 'links', 'lose',
+             'breaker'}
+    if scenario['protocol'] in ('raft', 'multi-paxos', 'primary-backup', 'chain-replication') \
+            or any('message' in action for action in scenario.get('script', [])):
+        kinds.add('deliver')
+    events = run(scenario, '--events=all', until=f'{time + 1}ns')['events']
+    return any(event['time'] == time and event['kind'] in kinds for event in events)
+
+
 def confirm_settling(scenario, found):
     """Just before the predicted time the work is open, and just after it none is left."""
     settled = found['settled']
@@ -70,7 +81,7 @@ def confirm_settling(scenario, found):
     after = recovery(scenario, until=f'{settled + 1}ns')
     if 'unknown' in (before['state'], after['state']):
         return 'settling time unknown'
-    assert settled in closing_times(before), before
+    assert settled in closing_times(before) or ends_wait_or_fault(scenario, settled), before
     same([work for work in after['work'] if work['since'] <= settled and not work['harmless']], [])
     return 'settling time'
 

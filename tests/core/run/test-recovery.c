@@ -90,6 +90,9 @@ dump (const QuoRecovery *self)
         g_string_append_printf (text, " %u", *node);
     }
   g_string_append_printf (text, "; queued %u", self->service.n_queued);
+  g_string_append_printf (text, "; calm %" PRId64, quo_recovery_details (self)->calm);
+  quo_each (const QuoWork, work, quo_recovery_details (self)->stopped_work)
+    g_string_append_printf (text, "; T%" PRId64 " on %u stopped", work->number, work->nodes->len);
   quo_each (const QuoForecast, forecast, quo_recovery_details (self)->forecasts)
     g_string_append_printf (text, "; %s %u %s", forecast->kind->id, forecast->standing,
                             forecast->sentence);

@@ -3,10 +3,12 @@
 /* The automatic duration of a sketch. */
 
 #include "answer/answer.h"
+#include "answer/experiment/investigate.h"
 #include "answer/experiment/recovery-test.h"
 #include "answer/experiment/recovery-trial.h"
 #include "answer/experiment/settling.h"
 #include "answer/observe/open-work.h"
+#include "answer/observe/settled.h"
 #include "base/each.h"
 #include "common/generated.h"
 #include "common/scenario-fixture.h"
@@ -76,6 +78,9 @@ check_settled (QuoScenario *scenario, QuoTime until)
     g_assert_true (miss->source != QUO_MISS_SCRIPT || miss->reason != QUO_MISS_NOT_REACHED);
   quo_each (const QuoWork, work, recovery->work)
     g_assert_true (work->is_harmless || work->since > until);
+  /* Only random loss can open new work in a quiet system. */
+  if (recovery->work->len == 0 && recovery->settled != QUO_TIME_NEVER)
+    g_assert_cmpint (quo_recovery_settling_time (recovery), <=, until);
 }
 
 static void
@@ -149,6 +154,49 @@ a_stuck_run_ends_at_the_first_repetition (void)
       most = MAX (most, n_timeouts[timeout.node]);
     }
   g_assert_cmpuint (most, ==, 2);
+}
+
+static void
+assert_settles_within_the_run (QuoScenario *scenario)
+{
+  g_autoptr (QuoRun) run = run_settled (scenario);
+  const QuoAnswer *answer = quo_run_investigate (run, QUO_DEPTH_RECOVERY, QUO_EFFORT_DEFAULT, NULL);
+  const char *text = answer->facts[QUO_ASPECT_RECOVERY].text;
+
+  if (!g_str_has_prefix (text, "Settled at"))
+    g_test_fail_printf ("%s", text);
+}
+
+/* A deletes the lost write from its log only after the next heartbeat of the new primary. */
+static void
+an_old_primary_repairs_its_log (void)
+{
+  g_autofree char *text = g_strdelimit (
+    g_strdup (
+      "{'quorate': 1, 'protocol': 'primary-backup', 'nodes': ['A', 'B', 'C'],"
+      " 'seed': 1, 'until': '790ms', 'automatic-until': true,"
+      " 'options': {'replication': 'asynchronous', 'reads': 'local', 'fail-over': 'timeout',"
+      "   'heartbeat-interval': '200ms', 'fail-over-loss': 'accepted'},"
+      " 'network': {'latency': '20ms', 'client-latency': '5ms'},"
+      " 'clients': [{'id': 'alice', 'at': 'A'}, {'id': 'bob', 'at': 'B'}],"
+      " 'script': [{'at': '70ms', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': 1},"
+      "   {'at': '86.5ms', 'do': 'crash', 'node': 'A', 'in-flight': 'lost'},"
+      "   {'at': '130ms', 'do': 'read', 'client': 'bob', 'key': 'x'},"
+      "   {'at': '710ms', 'do': 'restart', 'node': 'A'}]}"),
+    "'", '"');
+  g_autoptr (QuoScenario) scenario = scenario_parse (text);
+
+  g_assert_cmpint (quo_scenario_find_settling (scenario).last, >, 824 * MS);
+  assert_settles_within_the_run (scenario);
+}
+
+static void
+a_slow_timer_is_not_stuck (void)
+{
+  g_autoptr (QuoScenario) starter = open_starter ("gossip");
+  g_autoptr (QuoScenario) slow = quo_scenario_with_setting (starter, "options.interval=25s", NULL);
+
+  assert_settles_within_the_run (slow);
 }
 
 static void
@@ -253,6 +301,9 @@ main (int argc, char **argv)
   g_test_add_func ("/core/run/settling/a-late-message-arrives", a_late_message_arrives);
   g_test_add_func ("/core/run/settling/a-stuck-run-ends-at-the-first-repetition",
                    a_stuck_run_ends_at_the_first_repetition);
+  g_test_add_func ("/core/run/settling/an-old-primary-repairs-its-log",
+                   an_old_primary_repairs_its_log);
+  g_test_add_func ("/core/run/settling/a-slow-timer-is-not-stuck", a_slow_timer_is_not_stuck);
   g_test_add_func ("/core/run/settling/endless-load-keeps-its-duration",
                    endless_load_keeps_its_duration);
   g_test_add_func ("/core/run/settling/a-caption-stays-within-the-run",

@@ -4,6 +4,8 @@
 
 #include "answer/observe/control/control-private.h"
 
+#include "answer/observe/waits.h"
+#include "answer/observe/work.h"
 #include "sim/card-spec.h"
 #include "sim/describe.h"
 
@@ -445,6 +447,7 @@ add_request (QuoSurvey *c, const Transaction *t, const QuoFindingKind *kind, gui
   if (kind == &kind_aborted && t->veto > decision
       && !quo_trace_is_abort_asked_for (c->trace, t->begun, quo_trace_step (c->trace, decision)))
     request.service = QUO_CALL_REFUSED;
+  request.is_declined = kind == &kind_aborted && request.service == QUO_CALL_SERVED;
   g_array_append_val (c->requests, request);
 }
 
@@ -466,6 +469,20 @@ report_late_decision (QuoSurvey *c, const Transaction *t, guint node)
   quo_survey_report (c, (QuoWork){ QUO_WORK_TRANSACTION, NULL, t->id, nodes,
                                    decided - part->blocked, decided });
   return TRUE;
+}
+
+static void
+report_stopped (QuoSurvey *c, const Transaction *t)
+{
+  g_autoptr (GArray) nodes = g_array_new (FALSE, FALSE, sizeof (guint));
+  QuoWork work
+    = { QUO_WORK_TRANSACTION, .number = t->id, .nodes = nodes, .closed = QUO_TIME_NEVER };
+
+  for (guint i = 0; i < c->n_nodes; i++)
+    if (is_in_doubt (&t->parts[i]) && !quo_sim_is_running (c->sim, i))
+      g_array_append_val (nodes, i);
+  if (nodes->len > 0)
+    quo_work_array_add_copy (c->stopped_work, &work);
 }
 
 static void
@@ -491,6 +508,8 @@ report (Commits *self, Transaction *t)
   if (waiting->len > 0 || (kind == &kind_open && is_in_progress (self, t)))
     work.closed = QUO_TIME_NEVER;
   t->prospect = quo_survey_report (c, work);
+  if (c->stopped_work != NULL)
+    report_stopped (c, t);
   if (waiting->len > 0)
     self->worst = MAX (self->worst, t->prospect);
   /* The first decision ends the wait, even if another node contradicts it later. */
@@ -500,28 +519,12 @@ report (Commits *self, Transaction *t)
   add_request (c, t, kind, decision);
 }
 
-/* Every participant is in doubt for a round trip. Returns whether the decision reached this one only
- * after a timeout, a restart or a pause, or in a message that a fault held up. */
+/* Every participant is in doubt for a round trip. Returns whether this one waited longer. */
 static gboolean
 was_held_up (QuoSurvey *c, const Part *part)
 {
-  QuoFlight flight;
-
-  if (part->prepared == QUO_NO_EVENT || part->decided == QUO_NO_EVENT || part->blocked == 0)
-    return FALSE;
-  for (guint32 i = part->decided; i != QUO_NO_EVENT && i > part->prepared;
-       i = quo_trace_cause (c->trace, i))
-    {
-      QuoEventKind kind = quo_trace_kind (c->trace, i);
-      gboolean is_late_message = kind == QUO_EVENT_DELIVER
-                                 && quo_trace_flight (c->index, i, &flight)
-                                 && quo_trace_obstacle (c->index, &flight) != NULL;
-
-      if (is_late_message || kind == QUO_EVENT_TIMEOUT || kind == QUO_EVENT_RESTART
-          || kind == QUO_EVENT_RESUME)
-        return TRUE;
-    }
-  return FALSE;
+  return part->prepared != QUO_NO_EVENT && part->decided != QUO_NO_EVENT && part->blocked > 0
+         && quo_run_was_held_up (c->run, part->prepared, part->decided);
 }
 
 /* How long @node waited for the decision while it was running, or still waits if @is_open. */
