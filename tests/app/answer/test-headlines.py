@@ -16,7 +16,7 @@ from tap import same
 # The result, the grade, and the headline.
 CASES = {
     'late-node': ('anomaly-found', 'impaired', 'Stuck: The update x = “1” reached only 4 of 6 '
-                  'nodes by 1.02 s (round 1). n6 never receives it'),
+                  'nodes by 1.5 s. n6 never receives it'),
     'minority': ('passed', 'impaired', "2 of 4 operations did not succeed. alice's write x = “8” "
                  'was truncated from the logs of A and B (one of 2 such writes)'),
     'moved-client': ('anomaly-found', 'wrong',
@@ -176,6 +176,27 @@ def an_overwritten_entry_is_named():
              "alice's write x = “2” was overwritten in the log of A")
 
 
+def an_isolated_node_is_not_said_to_serve():
+    same(run(load('aftermath/isolated'))['answer']['text'],
+         'Passed: A and B kept serving while C was isolated')
+
+
+def a_spread_that_misses_nodes_is_dated_by_the_end():
+    for until, count in ('2 s', 1), ('3 s', 2):
+        contains(run(load('aftermath/late-rumor', until=until.replace(' ', '')))['answer']['text'],
+                 f'reached only {count} of 6 nodes by {until}.')
+
+
+def a_refusal_is_served_but_does_not_succeed():
+    answer = run(load('aftermath/refused-saga'))['answer']
+    contains(answer['availability']['text'], '2 of 3 requests served, 1 with a refusal')
+    contains(answer['cause']['text'], 'Without this cause, 3 of 3 requests are served')
+    contains(cli('run', 'papers/commit-two-phase-abort', '-fjson').json['answer']['availability']
+             ['text'], '1 of 1 request served, 1 with a refusal')
+    committed = run(load('aftermath/silent-participant'))['answer']
+    assert 'refusal' not in committed['availability']['text']
+
+
 def names_what_became_of_the_work(case):
     report = run(case.scenario)
     answer, main = report['answer'], report['findings'][0]
@@ -247,5 +268,6 @@ sys.exit(run_claims('/app/headlines', [
     a_truncation_counts_as_settling, an_overwritten_entry_is_named,
     generated_headlines_name_what_became_of_the_work, one_restart_suffices,
     a_node_that_lost_the_update_is_named, a_node_that_crashed_later_is_not_called_running,
-    initial_values_make_no_replicas,
+    initial_values_make_no_replicas, an_isolated_node_is_not_said_to_serve,
+    a_spread_that_misses_nodes_is_dated_by_the_end, a_refusal_is_served_but_does_not_succeed,
 ]))

@@ -287,7 +287,7 @@ sys.exit(run_claims('/app/sentences', [
     (graded_case_begins_with, 'follower-isolated',
      'Passed: A and B kept serving while C was isolated'),
     (graded_case_begins_with, 'still-spreading',
-     'Passed: The update x = “1” reached only 12 of 30 nodes by 11.01 s (round 11). '
+     'Passed: The update x = “1” reached only 12 of 30 nodes by 12 s. '
      'The replicas of key x converge if the run continues'),
     (graded_case_begins_with, 'read-index-fix', 'alice got no result for “read x”'),
     (begins_with, 'read-after-newer-read.json',

@@ -72,6 +72,7 @@ report (QuoSurvey *c, gint64 id, const Saga *saga)
     {
       request.end = (guint32) saga->event;
       request.service = saga->is_forced ? QUO_CALL_REFUSED : QUO_CALL_SERVED;
+      request.is_declined = saga->state == QUO_MEANS_COMPENSATED && !saga->is_forced;
       work.since = quo_trace_time (c->trace, request.begun);
       work.closed = moved;
     }

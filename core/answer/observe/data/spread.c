@@ -171,12 +171,15 @@ describe (QuoSurvey *self, QuoFinding *finding, const QuoNote *note, QuoTime sta
     quo_finding_describe (finding, _ ("Not all nodes reached"),
                           _ ("%s reached %u of %u nodes by %s, including all that are running"),
                           update, n, self->n_nodes, time);
-  else
+  else if (n_missed == 0)
     quo_finding_describe (finding, _ ("Not all nodes reached"),
-                          n_missed == 0
-                            ? _ ("%s reached %u of %u nodes by %s: all that are running")
-                            : _ ("%s reached only %u of %u nodes by %s"),
-                          update, n, self->n_nodes, time);
+                          _ ("%s reached %u of %u nodes by %s: all that are running"), update, n,
+                          self->n_nodes, time);
+  else
+    /* Running nodes have missed it for the whole run, and not only until its last arrival. */
+    quo_finding_describe (finding, _ ("Not all nodes reached"),
+                          _ ("%s reached only %u of %u nodes by %s"), update, n, self->n_nodes,
+                          quo_survey_time (self, self->end));
 }
 
 static QuoTime
