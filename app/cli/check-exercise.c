@@ -3,6 +3,7 @@
 #include "check-exercise.h"
 
 #include "base/each.h"
+#include "check/basis.h"
 #include "check/explanation.h"
 #include "explanation.h"
 #include "run/transactions.h"
@@ -17,32 +18,32 @@ find_verdict (GPtrArray *verdicts, QuoModel model)
 }
 
 static void
-print_verdict (const char *name, const QuoVerdict *verdict)
+print_verdict (const QuoVerdict *verdict)
 {
-  if (verdict->kind == QUO_VERDICT_HOLDS)
-    quo_cli_item ("✓ ", _ ("%s holds"), name);
-  else if (verdict->kind == QUO_VERDICT_VIOLATED)
-    quo_cli_item ("✗ ", _ ("%s is violated"), name);
-  else
-    {
-      quo_cli_item ("? ", _ ("%s is undecided"), name);
-      quo_cli_item ("  ", "%s", verdict->sentence);
-    }
+  static const char *const signs[]
+    = { [QUO_VERDICT_HOLDS] = "✓ ", [QUO_VERDICT_VIOLATED] = "✗ ", [QUO_VERDICT_UNDECIDED] = "? " };
+  g_autofree char *headline = quo_describe_exercise_verdict (verdict->model, verdict->kind);
+
+  quo_cli_item (signs[verdict->kind], "%s", headline);
+  if (verdict->kind == QUO_VERDICT_UNDECIDED)
+    quo_cli_item ("  ", "%s", verdict->sentence);
 }
 
 /* Prints the four models of a course, and serializability if it was checked. @verdicts are those on
- * all the models that apply. */
-void
+ * all the models that apply. Returns a QUO_MODEL_BIT() for each model that it may print. */
+guint32
 quo_cli_summarize_exercise (GPtrArray *verdicts)
 {
   const QuoVerdict *serializable = find_verdict (verdicts, QUO_MODEL_SERIALIZABLE);
   const QuoVerdict *weaker = find_verdict (verdicts, QUO_MODEL_CAUSAL);
+  guint32 printed = QUO_MODEL_BIT (QUO_MODEL_SERIALIZABLE);
 
   for (guint i = 0; i < QUO_N_CLASSROOM_MODELS; i++)
     {
       const QuoVerdict *verdict = find_verdict (verdicts, quo_classroom_models[i]);
 
-      print_verdict (quo_classroom_model_name (verdict->model), verdict);
+      print_verdict (verdict);
+      printed |= QUO_MODEL_BIT (verdict->model);
       /* Courses differ in their definition. */
       if (verdict->model == QUO_MODEL_CAUSAL_MEMORY && verdict->kind != QUO_VERDICT_HOLDS
           && weaker->kind == QUO_VERDICT_HOLDS)
@@ -51,7 +52,8 @@ quo_cli_summarize_exercise (GPtrArray *verdicts)
                          "holds"));
     }
   if (serializable != NULL)
-    print_verdict (_ ("Serializability of the lines as transactions"), serializable);
+    print_verdict (serializable);
+  return printed;
 }
 
 /* Returns the models whose reasons settle all four: the weakest that is violated, and the strongest

@@ -8,7 +8,7 @@
 
 G_BEGIN_DECLS
 
-void quo_cli_summarize_exercise (GPtrArray *verdicts);
+guint32 quo_cli_summarize_exercise (GPtrArray *verdicts);
 void quo_cli_print_reasons (QuoRun *run,
                             GPtrArray *verdicts,
                             gboolean are_named,

@@ -6,7 +6,7 @@
 #include "cli.h"
 #include "reading.h"
 
-#include "check/sensitivity.h"
+#include "check/basis.h"
 #include "explanation.h"
 #include "history/classroom.h"
 #include "history/origin.h"
@@ -55,102 +55,19 @@ verdict_word (QuoVerdictKind kind)
   return _(words[kind]);
 }
 
-/* Whether two warnings name the same flag. */
-static gboolean
-has_same_flag (gconstpointer a,
-               gconstpointer b)
-{
-  const char *one = strstr (a, "--"), *other = strstr (b, "--");
-
-  return one != NULL && other != NULL && strncmp (one, other, strcspn (one, " ")) == 0;
-}
-
-/* Whether @warning suggests an initial value with which some violated model may remain violated.
- * Below the verdicts of several models, it would seem to apply to all of them. */
-static gboolean
-is_partial_remedy (GPtrArray  *verdicts,
-                   const char *warning)
-{
-  guint32 open = 0, resolved = 0;
-
-  if (strstr (warning, "--initial") == NULL)
-    return FALSE;
-  for (guint i = 0; i < verdicts->len; i++)
-    {
-      const QuoVerdict *verdict = verdict_of (verdicts, i);
-      gboolean can_hold = verdict->model != QUO_MODEL_LINEARIZABLE
-                          || !quo_assumptions_contain (verdict->assumptions, QUO_ASSUME_CLASSROOM);
-
-      if (verdict->kind == QUO_VERDICT_VIOLATED && can_hold)
-        open |= QUO_MODEL_BIT (verdict->model);
-      for (guint k = 0; verdict->assumptions != NULL && k < verdict->assumptions->len; k++)
-        {
-          const QuoAssumption *other = verdict->assumptions->pdata[k];
-          const char *id = g_strrstr (other->text, quo_model_spec (verdict->model)->id);
-
-          /* The value precedes the id of the model. */
-          if (g_str_equal (other->id, QUO_SENSITIVE_ID) && has_same_flag (other->text, warning)
-              && id != NULL && strncmp (other->text, warning, (gsize) (id - other->text)) == 0)
-            for (QuoModel model = 0; model < QUO_N_MODELS; model++)
-              if (model == verdict->model || quo_model_implies (verdict->model, model))
-                resolved |= QUO_MODEL_BIT (model);
-        }
-    }
-
-  return (open & ~resolved) != 0;
-}
-
-/* Warnings get their own lines, after the assumptions: those about the file, and for each flag
- * that of the first verdict that depends on it. */
+/* @shown: the models whose verdicts were printed */
 static void
 print_assumptions (GPtrArray *verdicts,
+                   guint32    shown,
                    gboolean   is_short)
 {
-  g_autoptr (GPtrArray) warnings = g_ptr_array_new ();
-  g_autoptr (GPtrArray) others = g_ptr_array_new ();
-  guint first_of_other_scope = 0;
+  g_auto (GStrv) lines = quo_describe_basis (verdicts, shown);
 
-  /* The lines of an exercise are transactions only for the isolation levels. */
-  for (guint i = verdicts->len; i-- > 1;)
-    if (quo_assumptions_contain (verdict_of (verdicts, i)->assumptions, QUO_ASSUME_TRANSACTIONS))
-      first_of_other_scope = i;
-  for (guint i = 0; i < verdicts->len; i++)
-    {
-      const GPtrArray *assumptions = verdict_of (verdicts, i)->assumptions;
-
-      for (guint k = 0; assumptions != NULL && k < assumptions->len; k++)
-        {
-          QuoAssumption *assumption = assumptions->pdata[k];
-
-          if (g_str_equal (assumption->id, QUO_SENSITIVE_ID)
-              && is_partial_remedy (verdicts, assumption->text))
-            continue;
-          if (g_str_equal (assumption->id, QUO_SENSITIVE_ID)
-              ? i == 0 || !g_ptr_array_find_with_equal_func (warnings, assumption->text,
-                                                             has_same_flag, NULL)
-              : g_str_equal (assumption->id, QUO_OTHER_VIOLATION_ID)
-                || (i == 0 && quo_assumption_is_warning (assumption)))
-            g_ptr_array_add (warnings, assumption->text);
-          else if (i == 0 || (i == first_of_other_scope
-                              && !quo_assumptions_contain (verdict_of (verdicts, 0)->assumptions,
-                                                           assumption->id)))
-            g_ptr_array_add (others, assumption);
-        }
-    }
-
-  g_autofree char *text = others->len == 0
-                          ? NULL
-                          : quo_verdict_assumptions_text (&(QuoVerdict) { .assumptions = others });
-
-  if (text != NULL && is_short)
-    quo_cli_item ("", _("Assumptions: %s"), text);
-  else if (text != NULL)
-    quo_cli_line (_("Assumptions: %s"), text);
-  for (guint i = 0; i < warnings->len; i++)
+  for (guint i = 0; lines[i] != NULL; i++)
     if (is_short)
-      quo_cli_item ("", _("Warning: %s"), (const char *) warnings->pdata[i]);
+      quo_cli_item ("", "%s", lines[i]);
     else
-      quo_cli_line (_("Warning: %s"), (const char *) warnings->pdata[i]);
+      quo_cli_line ("%s", lines[i]);
 }
 
 static void
@@ -218,21 +135,22 @@ print_text (QuoRun                   *run,
 {
   gboolean is_short = options->models == NULL && !quo_cli_is_verbose ();
   gboolean is_exercise = quo_classroom_is_plain (quo_run_history (run));
+  guint32 shown = G_MAXUINT32;
 
   if (verdicts->len == 0)
     {
       QuoVerdict basis = { .assumptions = workload != NULL ? workload->assumptions : NULL };
 
-      print_assumptions (&(GPtrArray) { (gpointer[]) { &basis }, 1 }, TRUE);
+      print_assumptions (&(GPtrArray) { (gpointer[]) { &basis }, 1 }, 0, TRUE);
       return;
     }
   if (is_short && is_exercise)
-    quo_cli_summarize_exercise (verdicts);
+    shown = quo_cli_summarize_exercise (verdicts);
   else if (is_short)
     quo_cli_summarize_verdicts (run, verdicts);
   else
     print_rows (verdicts);
-  print_assumptions (verdicts, is_short);
+  print_assumptions (verdicts, shown, is_short);
   if (is_exercise)
     {
       quo_cli_print_reasons (run, verdicts, options->models != NULL,

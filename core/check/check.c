@@ -4,7 +4,9 @@
 #include "base/sentences.h"
 #include "check/bank.h"
 #include "check/explanation-private.h"
+#include "check/sources.h"
 #include "check/transactions.h"
+#include "history/classroom.h"
 #include "history/origin.h"
 
 #include <inttypes.h>
@@ -332,6 +334,9 @@ static QuoSearch
 search_for (QuoHistory *history,
             QuoModel    model)
 {
+  if (quo_search_for_exercise (model) != NULL && quo_classroom_is_plain (history))
+    return quo_search_for_exercise (model);
+
   return model == QUO_MODEL_LINEARIZABLE
              && (quo_history_is_untimed (history) || !quo_machine_can_run (history))
            ? NULL : searches[model];
@@ -355,8 +360,8 @@ static QuoVerdict *
 judge_untimed_linearizability (QuoHistory            *history,
                                const QuoCheckOptions *options)
 {
-  g_autoptr (QuoVerdict) verdict = judge (history, QUO_MODEL_SEQUENTIAL, quo_search_sequential,
-                                          options);
+  g_autoptr (QuoVerdict) verdict = judge (history, QUO_MODEL_SEQUENTIAL,
+                                          search_for (history, QUO_MODEL_SEQUENTIAL), options);
 
   if (verdict->kind == QUO_VERDICT_HOLDS)
     return quo_check_undecided (QUO_MODEL_LINEARIZABLE, QUO_REASON_NO_TIMESTAMPS);

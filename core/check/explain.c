@@ -11,6 +11,7 @@
 #include "check/explanation-private.h"
 #include "check/indeterminate.h"
 
+#include "history/classroom.h"
 #include "history/origin.h"
 
 #include <stdlib.h>
@@ -22,6 +23,10 @@
 /* Operations to examine in all. A chain of compare-and-sets cannot be shortened, and trying
  * each of its operations would take quadratic time. */
 #define N_EXAMINED_MAX(n) (1000000 + 16 * (guint64) (n))
+
+/* An exercise can have a process for every two operations, and the cost of a search grows with both.
+ * Its operations count once more for each so many processes. */
+#define N_PROCESSES_LIGHT 32
 
 typedef struct
 {
@@ -457,6 +462,8 @@ quo_explain (QuoHistory            *history,
   guint32 size = MAX (1, core->len / 2);
   QuoBudget budget = { N_EXAMINED_MAX (core->len), options->is_cancelled };
 
+  if (quo_history_is_classroom (history))
+    budget.n_left /= 1 + quo_history_n_processes (history) / N_PROCESSES_LIGHT;
   add_sources (history, search, core);
   g_array_sort (core, quo_compare_numbers);
   for (guint32 i = core->len; i > 1; i--)

@@ -8,6 +8,7 @@
 #include "base/each.h"
 #include "base/gettext.h"
 #include "check/forced-order.h"
+#include "check/sources.h"
 #include "history/classroom.h"
 
 /* Nobody would read longer orders. */
@@ -71,14 +72,22 @@ describe_order (QuoHistory *history, const QuoForcedOrder *forced, guint32 proce
                           text->str);
 }
 
-static gboolean
-has_unknown_source (const QuoOperations *o, const QuoForcedOrder *forced)
+/* Returns a QuoSupposition for each read, with which @model holds; or NULL. */
+static GArray *
+suppose_sources (QuoHistory *history, QuoModel model)
 {
+  const QuoOperations *o = quo_history_operations (history);
+  g_autofree guint32 *sources = quo_choose_sources (history, model);
+  g_autoptr (GArray) suppositions = g_array_new (FALSE, FALSE, sizeof (QuoSupposition));
+
   for (guint32 i = 0; i < o->n; i++)
-    if (o->kind[i] == QUO_OPERATION_READ
-        && quo_forced_order_source (forced, i) == QUO_SOURCE_UNKNOWN)
-      return TRUE;
-  return FALSE;
+    {
+      if (sources == NULL || sources[i] == o->n)
+        return NULL;
+      if (o->kind[i] == QUO_OPERATION_READ)
+        g_array_append_val (suppositions, ((QuoSupposition){ sources[i], i }));
+    }
+  return g_steal_pointer (&suppositions);
 }
 
 /**
@@ -86,7 +95,7 @@ has_unknown_source (const QuoOperations *o, const QuoForcedOrder *forced)
  * @model: one that @history satisfies
  *
  * Returns: (transfer full) (nullable): a line for each process that reads; %NULL unless @model is
- *   causal memory or PRAM, and @history is a short exercise in which each read has one possible write
+ *   causal memory or PRAM, and @history is a short exercise
  */
 char **
 quo_describe_process_orders (QuoHistory *history, QuoModel model)
@@ -101,16 +110,19 @@ quo_describe_process_orders (QuoHistory *history, QuoModel model)
     all[i] = i;
 
   g_autoptr (QuoForcedOrder) forced = quo_forced_order_new (history, all, o->n);
+  g_autoptr (GArray) sources = suppose_sources (history, model);
   g_autoptr (GStrvBuilder) lines = g_strv_builder_new ();
 
+  if (sources == NULL)
+    return NULL;
   for (guint32 process = 0; process < quo_history_n_processes (history); process++)
     {
       QuoOrderRules rules
         = { .process = process, .read = QUO_EVERY_READ, .is_causal = model != QUO_MODEL_PRAM };
 
-      quo_forced_order_derive (forced, &rules, NULL, 0, &(QuoBudget){ G_MAXUINT64 });
-      if (has_unknown_source (o, forced)
-          || quo_forced_order_find_cycle (forced) != QUO_NO_OPERATION)
+      quo_forced_order_derive (forced, &rules, (gconstpointer) sources->data, sources->len,
+                               &(QuoBudget){ G_MAXUINT64 });
+      if (quo_forced_order_find_cycle (forced) != QUO_NO_OPERATION)
         return NULL;
 
       g_autofree char *line = describe_order (history, forced, process);

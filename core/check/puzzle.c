@@ -4,8 +4,12 @@
 
 #include "base/gettext.h"
 #include "check/check-private.h"
+#include "history/classroom.h"
 
 #define CYCLE_MAX 6
+
+/* Enough to put any write directly before any read: the read, the write and the read's predecessor. */
+#define N_PULLS_MAX 3
 
 struct _QuoPuzzle
 {
@@ -256,15 +260,76 @@ quo_puzzle_precedes (QuoPuzzle *self, guint32 a, guint32 b)
                                                         : o->process[a] == o->process[b] && a < b;
 }
 
-/* The order of the invocations, which both models allow. */
+/* The order of the invocations, which both models allow. In an exercise without real time, it goes
+ * column by column. */
 QuoOrder
 quo_puzzle_first_order (QuoPuzzle *self)
 {
+  g_autofree QuoOperations *in_columns = quo_classroom_arrange_in_columns (self->history);
+  const guint32 *calls = in_columns != NULL ? in_columns->call : self->o->call;
   QuoOrder order = { 0 };
 
   for (guint32 i = 0; i < self->o->n; i++)
-    if (quo_puzzle_placing (self, i) != QUO_PLACING_NONE)
+    {
+      guint at = order.n;
+
+      if (quo_puzzle_placing (self, i) == QUO_PLACING_NONE)
+        continue;
+      while (at > 0 && calls[order.operations[at - 1]] > calls[i])
+        at--;
       order.operations[order.n++] = i;
+      quo_order_move (&order, i, at);
+    }
+  return order;
+}
+
+/* Returns @order with @operation at the front, after only what must precede it. */
+static QuoOrder
+pull_forward (QuoPuzzle *self, QuoOrder order, guint32 operation)
+{
+  guint n_pulled = 0;
+
+  for (guint at = 0; at < order.n; at++)
+    {
+      guint32 i = order.operations[at];
+
+      if (i == operation || quo_puzzle_precedes (self, i, operation))
+        quo_order_move (&order, i, n_pulled++);
+    }
+  return order;
+}
+
+/* Changes @order to a wrong one, if pulling @n_pulls operations forward can do that. */
+static gboolean
+spoil (QuoPuzzle *self, QuoOrder *order, guint n_pulls)
+{
+  QuoJudgement judgement;
+
+  if (n_pulls == 0)
+    return !quo_puzzle_judge (self, order, &judgement);
+  for (guint at = 0; at < order->n; at++)
+    {
+      QuoOrder other = pull_forward (self, *order, order->operations[at]);
+
+      if (spoil (self, &other, n_pulls - 1))
+        {
+          *order = other;
+          return TRUE;
+        }
+    }
+  return FALSE;
+}
+
+/* The first order, unless that solves an exercise. It is then a similar one that the model allows
+ * but that is wrong, if there is one. */
+QuoOrder
+quo_puzzle_opening_order (QuoPuzzle *self)
+{
+  QuoOrder order = quo_puzzle_first_order (self);
+
+  for (guint n = 0; n <= N_PULLS_MAX && quo_history_is_classroom (self->history); n++)
+    if (spoil (self, &order, n))
+      break;
   return order;
 }
 

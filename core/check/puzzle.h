@@ -62,6 +62,7 @@ const QuoVerdict *quo_puzzle_verdict (QuoPuzzle *self);
 QuoPlacing quo_puzzle_placing (QuoPuzzle *self, guint32 operation);
 gboolean quo_puzzle_precedes (QuoPuzzle *self, guint32 a, guint32 b);
 QuoOrder quo_puzzle_first_order (QuoPuzzle *self);
+QuoOrder quo_puzzle_opening_order (QuoPuzzle *self);
 gboolean quo_puzzle_judge (QuoPuzzle *self, const QuoOrder *order, QuoJudgement *ret_judgement);
 guint32 quo_puzzle_advance (QuoPuzzle *self, QuoOrder *order);
 

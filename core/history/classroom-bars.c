@@ -11,6 +11,10 @@
 #define DASHES "-–—─━"
 #define BARS   "|│┃├┤┼"
 
+/* An interval that is drawn with these gives no time, but must not go unnoticed. */
+#define STROKES DASHES "_.·…*"
+#define ENDS    BARS "[]<>/\\└┘┌┐╰╯╭╮"
+
 /* The order of events within a column. Operations that touch there overlap, except that a process
  * ends one operation before it begins the next. */
 typedef enum
@@ -34,22 +38,41 @@ is_one_of (const char *at, const char *characters)
   return *at != '\0' && g_utf8_strchr (characters, -1, g_utf8_get_char (at)) != NULL;
 }
 
-/* Goes from @at towards @limit, which is the last character to look at, over dashes and spaces.
- * Returns the bar that ends them, unless a space precedes it, as in a table. */
+gboolean
+quo_classroom_is_bar (const char *at)
+{
+  return is_one_of (at, BARS);
+}
+
+/* Goes from @at towards @limit, which is the last character to look at, over dashes, arrowheads and
+ * spaces. Returns the one of @ends that follows them, unless a space precedes it, as in a table. */
 static const char *
-find_bar (const char *at, const char *limit, gboolean is_forward, gboolean *ret_has_dash)
+find_bar (const char *at, const char *limit, const char *ends, gboolean *ret_has_dash)
 {
   gboolean is_joined = TRUE;
 
   g_assert (at != NULL);
   *ret_has_dash = FALSE;
-  while (at != limit && is_one_of (at, DASHES "> \t"))
+  while (at != limit && is_one_of (at, DASHES "<> \t") && !is_one_of (at, ends))
     {
       is_joined = !g_ascii_isspace (*at);
-      *ret_has_dash |= is_joined && *at != '>';
-      at = is_forward ? g_utf8_next_char (at) : g_utf8_prev_char (at);
+      *ret_has_dash |= is_one_of (at, DASHES);
+      at = limit == NULL ? g_utf8_next_char (at) : g_utf8_prev_char (at);
     }
-  return is_joined && is_one_of (at, BARS) ? at : NULL;
+  return is_joined && is_one_of (at, ends) ? at : NULL;
+}
+
+/* Returns the bar, bracket or arrowhead that opens the interval of the operation at @start. */
+static const char *
+find_left_bar (const QuoClassroomLine *line, const char *start, gboolean *ret_has_dash)
+{
+  if (start == line->text)
+    return NULL;
+
+  const char *left = find_bar (g_utf8_prev_char (start), line->text, BARS "[<", ret_has_dash);
+  const char *before = left != NULL && left > line->text ? g_utf8_prev_char (left) : NULL;
+
+  return before != NULL && *left == '<' && is_one_of (before, BARS) ? before : left;
 }
 
 /* Returns the column of @bar, and notes in @bars the first character that leaves it in doubt. */
@@ -88,15 +111,18 @@ is_timeline (const char *text)
          || is_one_of (g_utf8_next_char (last), DASHES);
 }
 
-/* Returns the bars around the operation that is from @start to @end in @line. */
+/* Returns the bars around the operation that is from @start to @end in @line. Adds the places of an
+ * interval's ends to the set @used. */
 QuoClassroomBars
-quo_classroom_find_bars (const QuoClassroomLine *line, const char *start, const char *end)
+quo_classroom_find_bars (const QuoClassroomLine *line,
+                         const char *start,
+                         const char *end,
+                         GHashTable *used)
 {
   gboolean has_left_dash = FALSE, has_right_dash = FALSE;
-  const char *left = start > line->text
-                       ? find_bar (g_utf8_prev_char (start), line->text, FALSE, &has_left_dash)
-                       : NULL;
-  const char *right = find_bar (end, NULL, TRUE, &has_right_dash);
+  const char *left = find_left_bar (line, start, &has_left_dash);
+  gboolean is_arrow = left != NULL && *left == '<';
+  const char *right = find_bar (end, NULL, is_arrow ? ">" : BARS "]", &has_right_dash);
   gboolean has_inner_dash = (left != NULL && has_left_dash) || (right != NULL && has_right_dash);
   gboolean is_drawn = has_inner_dash || (left != NULL && right != NULL && is_timeline (line->text));
   QuoClassroomBars bars = { .n_bars = is_drawn ? 1 : 0 };
@@ -106,32 +132,68 @@ quo_classroom_find_bars (const QuoClassroomLine *line, const char *start, const 
   bars.n_bars = 2;
   bars.from = find_column (line, left, &bars);
   bars.to = find_column (line, right, &bars);
+  g_hash_table_add (used, (gpointer) left);
+  g_hash_table_add (used, (gpointer) right);
   return bars;
 }
 
-/* Returns whether every operation has an interval. If only some have bars, @history says so. */
+/* Whether @line draws an interval, such as “|-----|”, whose ends are not in the set @used. */
 gboolean
-quo_classroom_has_intervals (GPtrArray *programs, QuoHistory *history)
+quo_classroom_has_stray_interval (const QuoClassroomLine *line, GHashTable *used)
+{
+  const char *before = "", *opening = NULL;
+
+  for (const char *at = line->text; *at != '\0' && *at != '#' && !g_str_has_prefix (at, "//");
+       before = at, at = g_utf8_next_char (at))
+    {
+      if (!is_one_of (at, ENDS))
+        continue;
+
+      gboolean is_free = !g_hash_table_contains (used, at);
+      /* “|---->” is an axis. */
+      gboolean can_close = opening != NULL && (*at != '>' || *opening == '<');
+
+      if (is_free && can_close && is_one_of (before, STROKES))
+        return TRUE;
+
+      gboolean is_inside = *at == '>' || (*at == '<' && g_hash_table_contains (used, before));
+
+      opening = is_free && !is_inside && is_one_of (g_utf8_next_char (at), STROKES) ? at : NULL;
+    }
+  return FALSE;
+}
+
+static void
+report_ignored_bars (QuoHistory *history, const QuoClassroomOperation *bare, guint32 stray_line)
+{
+  g_autofree char *text
+    = bare != NULL
+        ? g_strdup_printf (_ ("The bars are ignored, because an operation in line %u has "
+                              "no interval of its own, as in “|--Rx2--|”."),
+                           bare->line)
+        : g_strdup_printf (_ ("An interval in line %u is ignored, because it has no "
+                              "operation."),
+                           stray_line);
+
+  quo_history_assume (history, "ignored-bars", text);
+}
+
+/* Returns whether every operation has an interval. If some bars give no time, @history says so. */
+gboolean
+quo_classroom_has_intervals (const QuoClassroomText *text, QuoHistory *history)
 {
   const QuoClassroomOperation *bare = NULL;
   gboolean has_bar = FALSE;
 
-  quo_each_pointer (GArray, program, programs)
+  quo_each_pointer (GArray, program, text->programs)
     quo_each (const QuoClassroomOperation, operation, program)
       {
         has_bar |= operation->bars.n_bars > 0;
         if (operation->bars.n_bars < 2 && bare == NULL)
           bare = operation;
       }
-  if (has_bar && bare != NULL)
-    {
-      g_autofree char *text
-        = g_strdup_printf (_ ("The bars are ignored, because an operation in line %u has no "
-                              "interval of its own, as in “|--Rx2--|”."),
-                           bare->line);
-
-      quo_history_assume (history, "ignored-bars", text);
-    }
+  if ((has_bar && bare != NULL) || text->stray_line > 0)
+    report_ignored_bars (history, bare, text->stray_line);
   return bare == NULL;
 }
 

@@ -4,11 +4,41 @@
 
 #include "history/classroom-scan.h"
 
+#include "base/each.h"
 #include "history/history-private.h"
 #include "history/origin.h"
 #include "history/reader.h"
 
 #include <string.h>
+
+static guint
+hash_pair (gconstpointer data)
+{
+  const QuoClassroomOperation *operation = data;
+
+  return operation->key << 16 ^ operation->value;
+}
+
+static gboolean
+is_same_pair (gconstpointer one, gconstpointer other)
+{
+  const QuoClassroomOperation *a = one, *b = other;
+
+  return a->key == b->key && a->value == b->value;
+}
+
+/* Returns the set of the operations of @kind, in which those with the same key and value are equal. */
+GHashTable *
+quo_classroom_collect (GPtrArray *programs, QuoOperationKind kind)
+{
+  GHashTable *pairs = g_hash_table_new (hash_pair, is_same_pair);
+
+  quo_each_pointer (GArray, program, programs)
+    quo_each (QuoClassroomOperation, operation, program)
+      if (operation->kind == kind)
+        g_hash_table_add (pairs, operation);
+  return pairs;
+}
 
 /* Takes @message, and returns FALSE. */
 gboolean

@@ -4,6 +4,7 @@
 
 #include "history/classroom-scan.h"
 
+#include "base/each.h"
 #include "base/error.h"
 #include "base/gettext.h"
 #include "history/reader.h"
@@ -12,17 +13,23 @@
 
 #define QUOTED_CHARS_MAX 24
 
+/* The name of the variable of a text that names none. */
+#define ONLY_KEY "x"
+
 typedef struct
 {
   const char *name;
   QuoHistory *history;
-  GPtrArray *programs;   /* by process: a GArray of QuoClassroomOperation */
+  QuoClassroomText *result;
   GHashTable *processes; /* a case-folded label to its process + 1 */
   GHashTable *keys;      /* a case-folded key to its QuoValue */
-  GHashTable *declared;  /* a key to its declared initial value; QUO_VALUE_NONE stands for all */
+  GHashTable *used_bars; /* places in the lines; see quo_classroom_find_bars() */
   guint32 process;       /* that the next operation belongs to, + 1; 0 if that is unknown */
   guint32 n_closed;      /* processes that precede a blank line */
   guint32 n_operations;
+  guint32 n_keyless;  /* operations that name no variable */
+  QuoValue zero_word; /* as a line of initial values spells 0; or QUO_VALUE_NONE */
+  gboolean is_table;
 
   /* What has happened since the latest name. */
   guint32 name_line;
@@ -45,7 +52,7 @@ typedef struct
   guint n_line_names;
   guint n_doubled_lines; /* on which a name follows itself */
   guint32 doubled_line;  /* the latest of them */
-  GError **error;
+  GError **error;        /* NULL after the first */
 } ClassroomScanner;
 
 /* Takes @message, and returns FALSE. */
@@ -57,9 +64,16 @@ fail (const ClassroomScanner *self, char *message)
                              message);
 }
 
+static void
+note_fit (const ClassroomScanner *self, QuoClassroomFit fit)
+{
+  self->result->fit = MAX (self->result->fit, fit);
+}
+
 static gboolean
 refuse_schedule (const ClassroomScanner *self)
 {
+  note_fit (self, QUO_CLASSROOM_FIT_OPERATION);
   return fail (self, g_strdup_printf (_ ("a schedule without values is not supported; write one "
                                          "line for each process or transaction, with the value of "
                                          "every read and write, as in “%s”"),
@@ -112,10 +126,10 @@ declare_initial (ClassroomScanner *self, QuoValue key, QuoValue value)
 {
   gpointer known = NULL;
 
-  if (g_hash_table_lookup_extended (self->declared, GUINT_TO_POINTER (key), NULL, &known)
+  if (g_hash_table_lookup_extended (self->result->declared, GUINT_TO_POINTER (key), NULL, &known)
       && GPOINTER_TO_UINT (known) != value)
     return fail (self, g_strdup (_ ("this initial value contradicts an earlier one")));
-  g_hash_table_insert (self->declared, GUINT_TO_POINTER (key), GUINT_TO_POINTER (value));
+  g_hash_table_insert (self->result->declared, GUINT_TO_POINTER (key), GUINT_TO_POINTER (value));
   if (key == QUO_VALUE_NONE)
     quo_history_set_initial (self->history, value);
   else
@@ -129,6 +143,11 @@ take_initial_value (ClassroomScanner *self, const GMatchInfo *info)
   g_autofree char *keys = g_match_info_fetch_named (info, "keys");
   QuoValue value = intern_value (self, info), key = QUO_VALUE_NONE;
 
+  if (g_ascii_strcasecmp (quo_history_text (self->history, value), "zero") == 0)
+    {
+      self->zero_word = value;
+      value = quo_names_intern (quo_history_names (self->history), "0");
+    }
   if (!quo_classroom_match_has (info, "keys"))
     return declare_initial (self, QUO_VALUE_NONE, value);
   for (const char *at = keys; *at != '\0'; at += strspn (at, "=, \t"))
@@ -188,7 +207,8 @@ static void
 add_process (ClassroomScanner *self, const char *label)
 {
   self->process = quo_history_add_process (self->history, label) + 1;
-  g_ptr_array_add (self->programs, g_array_new (FALSE, FALSE, sizeof (QuoClassroomOperation)));
+  g_ptr_array_add (self->result->programs,
+                   g_array_new (FALSE, FALSE, sizeof (QuoClassroomOperation)));
 }
 
 /* “P1” and “P2” are, and so are “Alice” and “Bob”. A heading such as “Example” and “P1” are not. */
@@ -228,6 +248,17 @@ note_doubled_name (ClassroomScanner *self, const char *previous, const char *lab
   self->doubled_line = self->number;
 }
 
+/* Whether the name @info begins a row of a table, as in “| P1 | W(x)1 |” and “P1 | W(x)1”. */
+static gboolean
+is_in_cell (const ClassroomScanner *self, const GMatchInfo *info)
+{
+  const char *text = self->line->text, *end = quo_classroom_match_end (info);
+  const char *next = end + strspn (end, " \t");
+
+  return quo_classroom_is_bar (text + strspn (text, " \t"))
+         || (end[-1] != ':' && quo_classroom_is_bar (next) && g_ascii_isspace (next[1]));
+}
+
 static gboolean
 take_label (ClassroomScanner *self, const GMatchInfo *info)
 {
@@ -245,6 +276,8 @@ take_label (ClassroomScanner *self, const GMatchInfo *info)
   self->is_name_stacked = previous != NULL && self->n_since_name == 0
                           && (self->n_line_names == 0 || gap[-1] == ':')
                           && are_similar (previous, label);
+  self->is_table |= is_in_cell (self, info);
+  note_fit (self, QUO_CLASSROOM_FIT_NAME);
   note_doubled_name (self, previous, label);
   self->name_line = self->number;
   self->n_since_name = 0;
@@ -302,15 +335,30 @@ begin_unnamed_process (ClassroomScanner *self)
 }
 
 static gboolean
-take_operation (ClassroomScanner *self, const GMatchInfo *info)
+take_key (ClassroomScanner *self, const GMatchInfo *info, QuoValue *ret_key)
 {
   g_autofree char *key = g_match_info_fetch_named (info, "key");
+  gboolean is_named = quo_classroom_match_has (info, "key");
+
+  if (self->n_keyless != (is_named ? 0 : self->n_operations))
+    return fail (self, g_strdup_printf (_ ("only some operations name their variable; name it in "
+                                           "all of them, as in “%s”"),
+                                        QUO_CLASSROOM_EXAMPLE));
+  self->n_keyless += is_named ? 0 : 1;
+  return intern_key (self, is_named ? key : ONLY_KEY, ret_key);
+}
+
+static gboolean
+take_operation (ClassroomScanner *self, const GMatchInfo *info)
+{
   QuoClassroomOperation operation
-    = { .kind = g_ascii_tolower (*self->at) == 'w' ? QUO_OPERATION_WRITE : QUO_OPERATION_READ,
+    = { .kind = quo_classroom_match_has (info, "write") ? QUO_OPERATION_WRITE : QUO_OPERATION_READ,
         .line = self->number,
         .shares_line = self->n_line_names > 1,
-        .bars = quo_classroom_find_bars (self->line, self->at, quo_classroom_match_end (info)) };
+        .bars = quo_classroom_find_bars (self->line, self->at, quo_classroom_match_end (info),
+                                         self->used_bars) };
 
+  note_fit (self, QUO_CLASSROOM_FIT_OPERATION);
   if (self->process == 0 && g_hash_table_size (self->processes) == 0 && operation.bars.n_bars == 2)
     begin_unnamed_process (self);
   if (!belongs_to_process (self, info))
@@ -324,18 +372,20 @@ take_operation (ClassroomScanner *self, const GMatchInfo *info)
                                            "as in text that a PDF yields column by column; write "
                                            "each process on one line, as in “%s”"),
                                         QUO_CLASSROOM_EXAMPLE));
-  if (!intern_key (self, key, &operation.key))
+  if (!take_key (self, info, &operation.key))
     return FALSE;
+  note_fit (self, QUO_CLASSROOM_FIT_START);
   operation.value = intern_value (self, info);
   operation.process = self->process - 1;
   operation.follows_name = self->n_since_name++ == 0;
   self->has_inline_name |= self->name_line == self->number;
   if (operation.follows_name)
     self->first_line = self->number;
-  if (self->name_line < self->number && self->programs->len > 1 && self->continued_line == 0)
+  if (self->name_line < self->number && self->result->programs->len > 1
+      && self->continued_line == 0)
     self->continued_line = self->number;
   self->n_operations++;
-  g_array_append_val (self->programs->pdata[operation.process], operation);
+  g_array_append_val (self->result->programs->pdata[operation.process], operation);
   return TRUE;
 }
 
@@ -348,10 +398,10 @@ take_marker (ClassroomScanner *self)
   if (marker == NULL || quo_classroom_begins_with (QUO_TOKEN_LABEL, self->at))
     return;
   self->at = quo_classroom_match_end (marker);
-  self->may_list_histories
-    |= quo_classroom_match_has (marker, "letter") || (!self->has_items && self->programs->len > 1);
+  self->may_list_histories |= quo_classroom_match_has (marker, "letter")
+                              || (!self->has_items && self->result->programs->len > 1);
   self->has_items = TRUE;
-  self->n_before_item = self->programs->len;
+  self->n_before_item = self->result->programs->len;
   self->n_item_names = 0;
 }
 
@@ -362,7 +412,7 @@ scan_line (ClassroomScanner *self)
 
   if (text[strspn (text, " \t")] == '\0')
     {
-      self->n_closed = self->programs->len;
+      self->n_closed = self->result->programs->len;
       self->has_blank_line = TRUE;
     }
   self->n_line_names = 0;
@@ -382,6 +432,9 @@ scan_line (ClassroomScanner *self)
       self->at = quo_classroom_skip (QUO_TOKEN_FILLER,
                                      quo_classroom_match_end (label != NULL ? label : operation));
     }
+  if (self->result->stray_line == 0
+      && quo_classroom_has_stray_interval (self->line, self->used_bars))
+    self->result->stray_line = self->number;
   /* The labels may head columns, so the next line need not continue the last of them. */
   if (self->n_line_names > 1 || g_hash_table_size (self->processes) == 0)
     self->process = 0;
@@ -419,30 +472,75 @@ report_side_by_side (const ClassroomScanner *self)
   quo_history_assume (self->history, "side-by-side", text);
 }
 
-/* Adds the processes and the declared initial values of @text to @history. Returns a GArray of
- * QuoClassroomOperation for each process, or NULL after an error. */
-GPtrArray *
-quo_classroom_scan (const char *name, const GString *text, QuoHistory *history, GError **error)
+/* After “Initially x is zero”, R(x)zero is a read of 0 too. */
+static void
+replace_zero_word (const ClassroomScanner *self)
 {
-  g_autoptr (GPtrArray) programs = g_ptr_array_new_with_free_func ((GDestroyNotify) g_array_unref);
+  if (self->zero_word == QUO_VALUE_NONE)
+    return;
+  quo_each_pointer (GArray, program, self->result->programs)
+    quo_each (QuoClassroomOperation, operation, program)
+      if (operation->value == self->zero_word)
+        operation->value = quo_history_lookup (self->history, "0");
+}
+
+static gboolean
+scan_lines (ClassroomScanner *self, const GArray *lines, QuoClassroomFit wanted)
+{
+  gboolean has_failed = FALSE;
+
+  while (self->number < lines->len && !(has_failed && self->result->fit >= wanted))
+    {
+      self->line = &g_array_index (lines, QuoClassroomLine, self->number++);
+      if (scan_line (self))
+        continue;
+      if (wanted == QUO_CLASSROOM_FIT_START)
+        return FALSE;
+      has_failed = TRUE;
+      self->error = NULL;
+    }
+  return !has_failed;
+}
+
+/* Adds the processes and the declared initial values of @text to @history.
+ *
+ * @wanted: the lines after an error are scanned only while they could lead to this fit
+ * @ret_text: (out): to be cleared; after an error, only its fit has a meaning */
+gboolean
+quo_classroom_scan (const char *name,
+                    const GString *text,
+                    QuoClassroomFit wanted,
+                    QuoHistory *history,
+                    QuoClassroomText *ret_text,
+                    GError **error)
+{
   g_autoptr (GHashTable) processes = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   g_autoptr (GHashTable) keys = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  g_autoptr (GHashTable) declared = g_hash_table_new (NULL, NULL);
+  g_autoptr (GHashTable) used_bars = g_hash_table_new (NULL, NULL);
   g_autoptr (GArray) lines = quo_classroom_split_lines (text->str, text->len);
-  ClassroomScanner self = { name, history, programs, processes, keys, declared, .error = error };
+  ClassroomScanner self = { name, history, ret_text, processes, keys, used_bars, .error = error };
 
-  while (self.number < lines->len)
-    {
-      self.line = &g_array_index (lines, QuoClassroomLine, self.number++);
-      if (!scan_line (&self))
-        return NULL;
-    }
+  *ret_text = (QuoClassroomText){ g_ptr_array_new_with_free_func ((GDestroyNotify) g_array_unref),
+                                  g_hash_table_new (NULL, NULL) };
+  if (!scan_lines (&self, lines, wanted))
+    return FALSE;
+  /* The rules of a table are no intervals. */
+  if (self.is_table)
+    ret_text->stray_line = 0;
+  replace_zero_word (&self);
   report_continuation (&self);
   report_side_by_side (&self);
   if (self.n_operations > 0)
-    return g_steal_pointer (&programs);
+    return TRUE;
   g_set_error (error, QUO_HISTORY_ERROR, QUO_HISTORY_ERROR_FORM,
                _ ("%s: no process has an operation; expected a line such as “%s”"), name,
                QUO_CLASSROOM_EXAMPLE);
-  return NULL;
+  return FALSE;
+}
+
+void
+quo_classroom_text_clear (QuoClassroomText *self)
+{
+  g_clear_pointer (&self->programs, g_ptr_array_unref);
+  g_clear_pointer (&self->declared, g_hash_table_unref);
 }

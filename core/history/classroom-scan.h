@@ -27,20 +27,46 @@ typedef struct
   QuoClassroomBars bars;
 } QuoClassroomOperation;
 
+/* What a text says. */
+typedef struct
+{
+  GPtrArray *programs;  /* by process: a GArray of QuoClassroomOperation */
+  GHashTable *declared; /* a key to its stated initial value; QUO_VALUE_NONE stands for all */
+  guint32 stray_line;   /* the first with a drawn interval that has no operation; or 0 */
+  QuoClassroomFit fit;
+} QuoClassroomText;
+
 /* classroom-scan.c */
-GPtrArray *
-quo_classroom_scan (const char *name, const GString *text, QuoHistory *history, GError **error);
+gboolean quo_classroom_scan (const char *name,
+                             const GString *text,
+                             QuoClassroomFit wanted,
+                             QuoHistory *history,
+                             QuoClassroomText *ret_text,
+                             GError **error);
+void quo_classroom_text_clear (QuoClassroomText *self);
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (QuoClassroomText, quo_classroom_text_clear)
+
+/* classroom-initial.c */
+void quo_classroom_resolve_initial_values (const QuoClassroomText *text,
+                                           const char *initial,
+                                           QuoHistory *history);
 
 /* classroom-bars.c */
-QuoClassroomBars
-quo_classroom_find_bars (const QuoClassroomLine *line, const char *start, const char *end);
-gboolean quo_classroom_has_intervals (GPtrArray *programs, QuoHistory *history);
+QuoClassroomBars quo_classroom_find_bars (const QuoClassroomLine *line,
+                                          const char *start,
+                                          const char *end,
+                                          GHashTable *used);
+gboolean quo_classroom_is_bar (const char *at);
+gboolean quo_classroom_has_stray_interval (const QuoClassroomLine *line, GHashTable *used);
+gboolean quo_classroom_has_intervals (const QuoClassroomText *text, QuoHistory *history);
 gboolean quo_classroom_add_intervals (const char *name,
                                       GPtrArray *programs,
                                       QuoHistory *history,
                                       GError **error);
 
 /* classroom-build.c */
+GHashTable *quo_classroom_collect (GPtrArray *programs, QuoOperationKind kind);
 gboolean
 quo_classroom_fail (GError **error, const char *name, guint32 line, guint32 column, char *message);
 guint32

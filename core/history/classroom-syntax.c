@@ -5,36 +5,38 @@
 
 #include "history/classroom-syntax.h"
 
-#include "history/classroom.h"
-
 #include <string.h>
-
-/* A heading of so many lines does not prevent detection, so that its error has a position. */
-#define HEADING_LINES_MAX  3
-#define DETECTED_BYTES_MAX 8192
 
 #define NO_BREAK_SPACE 0xa0
 #define SOFT_HYPHEN    0xad
+#define HYPHEN         0x2010
+#define FIGURE_DASH    0x2012
 #define MINUS_SIGN     0x2212
 
-#define FILLER    "(?:[-\\s,;.|/\\\\>_*`·•…–—→⟶⇒▶►✓✗\\x{2500}-\\x{257f}](?<!/(?=/)))*+"
+/* A bracket that is joined to a dash is part of a drawing, as in “[--W(x)1--]”. */
+#define BRACKET   "[[<](?=[-_–—─━])|(?<=[-_–—─━])]"
+#define STROKE    "[-\\s,;.|/\\\\>_*`·•…–—→⟶⇒▶►✓✗\\x{2500}-\\x{257f}](?<!/(?=/))"
+#define FILLER    "(?:" STROKE "|" BRACKET ")*+"
 #define TIME_AXIS "(?:time\\s*+[-–—─]*+[>→⟶▶►]\\s*+$)?+"
 #define COMMENT   "(?:(?:#|//).*+)?+"
-#define WORD      "[\\pL\\pN][\\pL\\pN\\pM]*+(?:_[\\pL\\pN]++)*+['′’]*+"
+#define LETTERS   "[\\pL\\pN][\\pL\\pN\\pM]*+(?:_[\\pL\\pN]++)*+"
+#define WORD      LETTERS "['′’]*+"
 #define NUMBER    "-?[0-9]++(?:\\.[0-9]++)?+"
-#define NIL       "(?:nil|null|⊥)"
+#define NIL       "(?:nil|null|none|⊥)"
 #define ENDS      "(?![\\pL\\pN]|\\s*+[(:[])"
-#define VERB      "(?:write|read|w|r)"
-#define OPEN      "(?:_?(?<index>[0-9]++))?\\s*+[([]\\s*+(?<key>" WORD ")\\s*+"
+#define VERB      "(?:(?<write>write|put|w)|read|get|r)"
+#define PAREN     "(?:_?(?<index>[0-9]++))?\\s*+[([]\\s*+"
+#define OPEN      PAREN "(?:(?<key>" WORD ")|[\"“'‘](?<key>" LETTERS ")[\"”'’])\\s*+"
 #define CLOSE     "\\s*+[])]"
 #define GIVES     "\\s*+(?:-++>|=>|<-|:=|==|[=:→⟶⇒←])\\s*+"
-#define VALUE     "[\"“]?(?<value>" NUMBER "|⊥|" WORD ")[\"”]?"
+#define QUOTED    "[\"“'‘](?<value>" NUMBER "|" LETTERS ")[\"”'’]"
+#define VALUE     "(?:[\"“]?(?<value>" NUMBER "|⊥|" WORD ")[\"”]?|" QUOTED ")"
 #define COMPACT   "[wr][a-z](?:=|-?[0-9]|" NIL ")"
-#define BEGINS    "(?:(?:write|read|w|r)(?:_?[0-9]++|[a-z])?\\s*+[([]|" COMPACT ")"
 #define ROLE      "(?:process|processor|client|node|thread|session|cpu|transaction)\\s++"
-#define LABEL                                                            \
-  "(?:(?<name>(?:" ROLE ")?" WORD ")\\s*+:|(?<name>p[0-9]++)(?=[\\s|])|" \
-  "(?<name>[cpt]) (?<number>[0-9]++)\\s*+:)"
+#define COLON     "[*_`]*+\\s*+:"
+#define LABEL                                                                      \
+  "(?:(?<name>(?:" ROLE ")?" WORD ")" COLON "|(?<name>p[0-9]++)[*_`]*+(?=[\\s|])|" \
+  "(?<name>[cpt]) (?<number>[0-9]++)" COLON ")"
 
 /* W(x,1) and W(x=1); W(x)1 and R(x)→1; R(x) 1; R(x)1W(x)2; Wx(1); Wx1 and Wx=1. */
 #define INSIDE  OPEN "(?:,\\s*+|" GIVES ")" VALUE CLOSE
@@ -43,6 +45,11 @@
 #define GLUED   OPEN CLOSE "(?<value>" NUMBER ")(?=[wr][([])"
 #define SWAPPED "(?<key>[a-z])\\(" VALUE CLOSE
 #define JOINED  "(?<key>[a-z])=?(?<value>" NUMBER "|" NIL ")" ENDS
+
+/* A history of one register need not name it: put(7) and put('a'); get() -> 7. */
+#define KEYLESS                                                                      \
+  PAREN "(?(<write>)(?:(?<value>" NUMBER ")|" QUOTED ")" CLOSE "|" CLOSE "(?:" GIVES \
+        ")" VALUE ENDS ")"
 
 /* Word's bullets are the letter o, and symbols in the private use area. */
 #define ORDINAL "(?:[0-9]++|(?<letter>[ivx]{2,4}|[a-z]))"
@@ -57,7 +64,8 @@
 #define ALL_KEYS "(?:all|every|each)(?:\\s++(?:variable|register|value|location|key)s?)?"
 #define KEY      "(?=\\pL)" WORD
 #define KEYS     "(?<keys>" KEY "(?:\\s*+(?:=|,(?:\\s*+and\\b)?|and\\b)\\s*+" KEY ")*?)"
-#define IS       "\\s*+(?::=|==|=|(?:is|are)\\s++(?:initially\\s++|initiali[sz]ed to\\s++)?)\\s*+"
+#define ARE      "(?:is|are)\\s++(?:initially\\s++|initiali[sz]ed to\\s++)?"
+#define IS       "\\s*+(?::=|==|=|" ARE "|starts?\\s++(?:at|as|with)\\s)\\s*+"
 #define INITIAL_VALUE                                                              \
   "(?:and\\s++)?(?:" ALL_KEYS "|" KEYS ")" IS "(?!initial)" VALUE "(?!\\s*+[(=[])" \
   "(?:\\s++initially)?(?:\\s*+})?"
@@ -70,15 +78,12 @@ static const char *const patterns[QUO_N_CLASSROOM_TOKENS] = {
   [QUO_TOKEN_MARKER] = MARKER FILLER COMMENT,
   [QUO_TOKEN_LABEL] = LABEL,
   [QUO_TOKEN_OPERATION]
-  = VERB "(?:" INSIDE "|" AFTER "|" SPACED "|" GLUED "|" SWAPPED "|" JOINED ")",
+  = VERB "(?:" INSIDE "|" AFTER "|" SPACED "|" GLUED "|" SWAPPED "|" JOINED "|" KEYLESS ")",
   [QUO_TOKEN_NIL] = NIL "$",
   [QUO_TOKEN_WORD] = WORD,
   [QUO_TOKEN_INITIAL_START] = INITIAL_START,
   [QUO_TOKEN_INITIAL_VALUE] = INITIAL_VALUE,
   [QUO_TOKEN_SCHEDULE] = ".*?(?<![\\pL\\pN])" SCHEDULE,
-  [QUO_TOKEN_EVENT] = ".*(?:\\{\\s*+[:\"]|:(?:invoke|ok)\\b)",
-  [QUO_TOKEN_SIGNATURE] = "(?:" MARKER FILLER ")?(?:(?:" LABEL FILLER ")?" BEGINS
-                          "|p[0-9]++\\s*+:|" WORD "\\s*+=\\s*+" SCHEDULE ")",
 };
 
 /* Returns the match of @token at the start of @text, or NULL. */
@@ -136,7 +141,7 @@ simplify (gunichar c)
 {
   gunichar plain = c;
 
-  if (c == MINUS_SIGN)
+  if (c == MINUS_SIGN || (c >= HYPHEN && c <= FIGURE_DASH))
     return '-';
   if (g_unichar_type (c) == G_UNICODE_FORMAT)
     return ' ';
@@ -207,33 +212,4 @@ quo_classroom_split_lines (const char *text, gsize length)
       g_array_append_val (lines, line);
     }
   return lines;
-}
-
-/**
- * quo_classroom_detect:
- * @text: the start of a file; any bytes
- *
- * Returns: whether it is meant to be in classroom notation, even if it is malformed
- */
-gboolean
-quo_classroom_detect (const char *text, gsize length)
-{
-  g_autoptr (GArray) lines = quo_classroom_split_lines (text, MIN (length, DETECTED_BYTES_MAX));
-  guint n_others = 0;
-
-  /* A file of events may quote an exercise in a comment. */
-  for (guint i = 0; i < lines->len; i++)
-    if (quo_classroom_begins_with (QUO_TOKEN_EVENT,
-                                   g_array_index (lines, QuoClassroomLine, i).text))
-      return FALSE;
-  for (guint i = 0; i < lines->len && n_others <= HEADING_LINES_MAX; i++)
-    {
-      const char *start
-        = quo_classroom_skip (QUO_TOKEN_FILLER, g_array_index (lines, QuoClassroomLine, i).text);
-
-      if (quo_classroom_begins_with (QUO_TOKEN_SIGNATURE, start))
-        return TRUE;
-      n_others += *start != '\0';
-    }
-  return FALSE;
 }

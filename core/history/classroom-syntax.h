@@ -24,14 +24,12 @@ typedef enum
   QUO_TOKEN_FILLER,
   QUO_TOKEN_MARKER,    /* of a list; "letter" */
   QUO_TOKEN_LABEL,     /* "name"; "number" if a space separates it */
-  QUO_TOKEN_OPERATION, /* "index", "key", "value" */
+  QUO_TOKEN_OPERATION, /* "write", "index", "key" unless it names none, "value" */
   QUO_TOKEN_NIL,
   QUO_TOKEN_WORD,
   QUO_TOKEN_INITIAL_START, /* "word" */
   QUO_TOKEN_INITIAL_VALUE, /* "keys" unless it is that of all; "value" */
   QUO_TOKEN_SCHEDULE,      /* anywhere in the line */
-  QUO_TOKEN_EVENT,         /* the same */
-  QUO_TOKEN_SIGNATURE,
   QUO_N_CLASSROOM_TOKENS
 } QuoClassroomToken;
 

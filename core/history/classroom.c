@@ -4,69 +4,19 @@
 
 #include "history/classroom-scan.h"
 
-#include "base/each.h"
 #include "base/gettext.h"
 #include "history/history-private.h"
 #include "history/origin.h"
-#include "history/reader-private.h"
+#include "history/reader.h"
 
 typedef struct
 {
   QuoHistory *history;
-  GPtrArray *programs; /* see quo_classroom_scan() */
+  GPtrArray *programs; /* see QuoClassroomText */
   guint *n_added;      /* by process */
   GHashTable *awaited; /* the pairs of key and value whose first write has not been added */
   guint32 rank;
 } ClassroomBuilder;
-
-static guint
-hash_pair (gconstpointer data)
-{
-  const QuoClassroomOperation *operation = data;
-
-  return operation->key << 16 ^ operation->value;
-}
-
-static gboolean
-is_same_pair (gconstpointer one, gconstpointer other)
-{
-  const QuoClassroomOperation *a = one, *b = other;
-
-  return a->key == b->key && a->value == b->value;
-}
-
-/* Makes an unwritten 0 the initial value of its key, unless the text or @initial gives another, and
- * lets an unwritten NIL stand for the initial value. */
-static void
-resolve_initial_values (ClassroomBuilder *self, const char *initial)
-{
-  QuoHistory *history = self->history;
-  g_autoptr (GPtrArray) all = g_ptr_array_new ();
-
-  quo_each_pointer (GArray, program, self->programs)
-    quo_each (QuoClassroomOperation, operation, program)
-      g_ptr_array_add (all, operation);
-  quo_each_pointer (QuoClassroomOperation, operation, all)
-    if (operation->kind == QUO_OPERATION_WRITE)
-      g_hash_table_add (self->awaited, operation);
-  if (initial != NULL)
-    {
-      g_clear_pointer (&history->initials, g_hash_table_unref);
-      quo_history_set_initial (history, quo_value_from_text (history, initial));
-    }
-  quo_each_pointer (QuoClassroomOperation, operation, all)
-    {
-      gboolean is_zero = g_str_equal (quo_history_text (history, operation->value), "0");
-      gboolean is_given
-        = initial != NULL || quo_history_initial (history, operation->key) != QUO_VALUE_NONE;
-
-      if (!is_given && is_zero && !g_hash_table_contains (self->awaited, operation))
-        quo_history_set_initial_of (history, operation->key, operation->value);
-    }
-  quo_each_pointer (QuoClassroomOperation, operation, all)
-    if (operation->value == QUO_VALUE_NONE && !g_hash_table_contains (self->awaited, operation))
-      operation->value = quo_history_initial (history, operation->key);
-}
 
 static const QuoClassroomOperation *
 peek (const ClassroomBuilder *self, guint32 process)
@@ -75,6 +25,13 @@ peek (const ClassroomBuilder *self, guint32 process)
   guint nth = self->n_added[process];
 
   return nth < program->len ? &g_array_index (program, QuoClassroomOperation, nth) : NULL;
+}
+
+static gboolean
+must_wait (const ClassroomBuilder *self, const QuoClassroomOperation *operation)
+{
+  return operation->kind == QUO_OPERATION_READ && g_hash_table_contains (self->awaited, operation)
+         && operation->value != quo_history_initial (self->history, operation->key);
 }
 
 /* Adds the next operation of each process, and returns whether there was any. Ranks only arrange
@@ -91,8 +48,7 @@ add_column (ClassroomBuilder *self, gboolean reads_wait)
 
       if (next == NULL)
         continue;
-      if (!reads_wait || next->kind == QUO_OPERATION_WRITE
-          || !g_hash_table_contains (self->awaited, next))
+      if (!reads_wait || !must_wait (self, next))
         quo_classroom_add_call (self->history, next, self->rank++);
     }
   for (guint32 i = first; i < o->n; i++, self->rank++)
@@ -132,31 +88,50 @@ quo_classroom_read (const char *name, const GString *text, const char *initial, 
 
   g_autoptr (QuoNames) names = quo_names_new ();
   g_autoptr (QuoHistory) history = quo_history_new (names);
-  g_autoptr (GPtrArray) programs = quo_classroom_scan (name, text, history, error);
+  g_auto (QuoClassroomText) scanned = { 0 };
 
-  if (programs == NULL)
+  if (!quo_classroom_scan (name, text, QUO_CLASSROOM_FIT_START, history, &scanned, error))
     return NULL;
-
-  g_autofree guint *n_added = g_new0 (guint, programs->len);
-  g_autoptr (GHashTable) awaited = g_hash_table_new (hash_pair, is_same_pair);
-  ClassroomBuilder self = { history, programs, n_added, awaited };
-
   history->lists->origins = g_array_new (FALSE, FALSE, sizeof (QuoOrigin));
-  resolve_initial_values (&self, initial);
-  if (quo_classroom_has_intervals (programs, history))
+  quo_classroom_resolve_initial_values (&scanned, initial, history);
+  if (quo_classroom_has_intervals (&scanned, history))
     {
       quo_history_assume (history, QUO_ASSUME_CLASSROOM,
                           _ ("The bars are intervals, and their columns give real time."));
-      return quo_classroom_add_intervals (name, programs, history, error)
+      return quo_classroom_add_intervals (name, scanned.programs, history, error)
                ? g_steal_pointer (&history)
                : NULL;
     }
+
+  g_autofree guint *n_added = g_new0 (guint, scanned.programs->len);
+  g_autoptr (GHashTable) awaited = quo_classroom_collect (scanned.programs, QUO_OPERATION_WRITE);
+  ClassroomBuilder self = { history, scanned.programs, n_added, awaited };
+
   while (add_column (&self, TRUE) || add_column (&self, FALSE))
     continue;
   quo_history_set_untimed (history);
   quo_history_assume (history, QUO_ASSUME_CLASSROOM,
                       _ ("Spacing carries no time: only the order within each process counts."));
   return g_steal_pointer (&history);
+}
+
+/**
+ * quo_classroom_fits:
+ * @text: any bytes, with LF line endings; only the first %QUO_CLASSROOM_BYTES_MAX count
+ *
+ * Returns: whether quo_classroom_read() understands at least so much of @text as @least says
+ */
+gboolean
+quo_classroom_fits (const char *text, gsize length, QuoClassroomFit least)
+{
+  g_autoptr (GString) start
+    = g_string_new_len (text, (gssize) MIN (length, QUO_CLASSROOM_BYTES_MAX));
+  g_autoptr (QuoNames) names = quo_names_new ();
+  g_autoptr (QuoHistory) history = quo_history_new (names);
+  g_auto (QuoClassroomText) scanned = { 0 };
+
+  quo_classroom_scan ("", start, least, history, &scanned, NULL);
+  return scanned.fit >= least;
 }
 
 /**
@@ -217,4 +192,43 @@ quo_classroom_operation_text (QuoHistory *self, guint32 operation)
   return g_strdup_printf ("%c(%s)%s", is_write ? 'W' : 'R',
                           quo_history_text (self, o->key[operation]),
                           value != QUO_VALUE_NONE ? quo_history_text (self, value) : "NIL");
+}
+
+/**
+ * quo_classroom_arrange_in_columns:
+ *
+ * The ranks of an exercise put each read after its write, which gives much of the answer away. Here,
+ * the nth operations of all processes form the nth column. Calls are not in ascending order.
+ *
+ * Returns: (transfer full) (nullable): the operations of @self with other ranks and times, to be
+ *   freed with g_free() before @self; %NULL unless @self is an exercise without real time
+ */
+QuoOperations *
+quo_classroom_arrange_in_columns (QuoHistory *self)
+{
+  if (!quo_history_assumes (self, QUO_ASSUME_CLASSROOM) || !quo_history_is_untimed (self))
+    return NULL;
+
+  gsize n = self->operations.n;
+  guint32 n_processes = quo_history_n_processes (self);
+  g_autofree guint32 *n_placed = g_new0 (guint32, n_processes);
+  QuoOperations *o = g_malloc (sizeof *o + 2 * n * (sizeof (QuoTime) + sizeof (guint32)));
+  QuoTime *times = (gpointer) (o + 1);
+  guint32 *ranks = (gpointer) (times + 2 * n);
+
+  *o = self->operations;
+  o->called_at = times;
+  o->returned_at = times + n;
+  o->call = ranks;
+  o->end = ranks + n;
+  for (gsize i = 0; i < n; i++)
+    {
+      guint32 step = 2 * n_placed[o->process[i]]++;
+
+      times[i] = step;
+      times[n + i] = step + 1;
+      ranks[i] = step * n_processes + o->process[i];
+      ranks[n + i] = ranks[i] + n_processes;
+    }
+  return o;
 }

@@ -3,7 +3,6 @@
 /* Detects the notation of a history, and streams its text through the stages of reading. */
 
 #include "base/gettext.h"
-#include "history/classroom.h"
 #include "history/events.h"
 #include "history/invisible.h"
 #include "history/reader-private.h"
@@ -192,18 +191,6 @@ read_awdit (Source *source, GError **error)
 }
 
 static QuoHistory *
-read_classroom (Source *source, GError **error)
-{
-  while (source->text->len <= QUO_CLASSROOM_BYTES_MAX && read_more (source))
-    continue;
-  if (source->error != NULL)
-    return NULL;
-
-  return quo_classroom_read (quo_decoder_name (source->decoder), source->text,
-                             source->options->initial, error);
-}
-
-static QuoHistory *
 interpret (QuoEventFile *file)
 {
   QuoHistory *history;
@@ -259,7 +246,7 @@ read_events (Source *source, gboolean has_lines, GError **error)
 
 /**
  * quo_history_read_stream:
- * @decoder: at the start of a history in any format, of at most 1 GiB
+ * @decoder: at the start of a history of at most 1 GiB, in any format but classroom notation
  * @options: (nullable): what the file does not say
  * @error: names the file, the line and the column
  *
@@ -279,8 +266,6 @@ quo_history_read_stream (QuoDecoder *decoder, const QuoReadingOptions *options, 
 
   if (is_awdit (text))
     history = read_awdit (&source, error);
-  else if (quo_classroom_detect (text->str, text->len))
-    history = read_classroom (&source, error);
   else
     history = read_events (&source, has_lines, error);
 

@@ -187,6 +187,8 @@ quo_header_read (const QuoJson *header, QuoValueTable *keys, QuoValueTable *valu
       if (initial != NULL)
         quo_history_set_initial_of (history, key,
                                     quo_state_from_json (values, get_type (entry), initial));
+      if (is_set_to (entry, "initial-stated", FALSE))
+        quo_history_mark_unstated (history, key);
     }
   for (guint i = 0; i < quo_json_length (assumptions); i++)
     quo_history_assume (history, get_string (quo_json_nth (assumptions, i), "id"),
@@ -202,6 +204,7 @@ declared_keys (QuoHistory *history)
   g_autoptr (GList) typed = g_hash_table_get_keys (history->objects);
   g_autoptr (GList) initial
     = history->initials != NULL ? g_hash_table_get_keys (history->initials) : NULL;
+  g_autoptr (GList) unstated = quo_history_sort_keys (history, history->lists->unstated);
 
   for (const GList *key = typed; key != NULL; key = key->next)
     if (quo_history_object (history, GPOINTER_TO_UINT (key->data)) != QUO_OBJECT_REGISTER)
@@ -212,6 +215,8 @@ declared_keys (QuoHistory *history)
   for (guint32 i = 0; i < o->n; i++)
     if (o->result[i] != QUO_VALUE_UNKNOWN && (o->result[i] & QUO_VALUE_LIST) != 0)
       g_hash_table_add (keys, GUINT_TO_POINTER (o->key[i]));
+  for (const GList *key = unstated; key != NULL; key = key->next)
+    g_hash_table_add (keys, key->data);
 
   return keys;
 }
@@ -232,6 +237,8 @@ write_keys (QuoHistory *history, GString *out)
       if (history->initials != NULL && g_hash_table_contains (history->initials, item->data))
         quo_value_print (history, quo_history_initial (history, key),
                          g_string_append (out, ",\"initial\":"));
+      if (quo_history_is_unstated (history, key))
+        g_string_append (out, ",\"initial-stated\":false");
       g_string_append (out, item->next != NULL ? "}" : "}]");
     }
 }

@@ -18,12 +18,13 @@ typedef struct
 typedef struct
 {
   gatomicrefcount ref_count;
-  GArray *elements; /* QuoValue, of all lists in turn */
-  GArray *starts;   /* guint32, and the end of the last list */
-  QuoNames *texts;  /* (nullable): see quo_history_intern() */
-  GArray *origins;  /* (nullable): QuoOrigin, by rank */
-  GArray *nemesis;  /* (nullable): QuoNemesisEvent */
-  GArray *threads;  /* (nullable): QuoThreadMember, by process */
+  GArray *elements;     /* QuoValue, of all lists in turn */
+  GArray *starts;       /* guint32, and the end of the last list */
+  QuoNames *texts;      /* (nullable): see quo_history_intern() */
+  GArray *origins;      /* (nullable): QuoOrigin, by rank */
+  GArray *nemesis;      /* (nullable): QuoNemesisEvent */
+  GArray *threads;      /* (nullable): QuoThreadMember, by process */
+  GHashTable *unstated; /* (nullable): the keys that QuoClassroomStart is about */
   QuoConventions conventions;
 } QuoValueStore;
 
@@ -53,6 +54,8 @@ struct _QuoHistory
   QuoParts parts;
 };
 
+void quo_history_mark_unstated (QuoHistory *self, QuoValue key);
+gboolean quo_history_is_unstated (QuoHistory *self, QuoValue key);
 GList *quo_history_sort_keys (QuoHistory *self, GHashTable *table);
 
 G_END_DECLS

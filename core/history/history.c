@@ -30,6 +30,7 @@ lists_unref (QuoValueStore *self)
   g_clear_pointer (&self->origins, g_array_unref);
   g_clear_pointer (&self->nemesis, g_array_unref);
   g_clear_pointer (&self->threads, g_array_unref);
+  g_clear_pointer (&self->unstated, g_hash_table_unref);
   g_free (self);
 }
 

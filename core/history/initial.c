@@ -117,6 +117,7 @@ quo_history_override_initial (QuoHistory *self, const char *text)
   gpointer key;
   gpointer is_appended;
 
+  g_clear_pointer (&self->lists->unstated, g_hash_table_unref);
   convert (self, text, states);
   g_hash_table_iter_init (&iter, keys);
   while (g_hash_table_iter_next (&iter, &key, &is_appended))
@@ -143,6 +144,22 @@ quo_history_override_initial (QuoHistory *self, const char *text)
   for (QuoObject object = 0; object < QUO_N_OBJECTS; object++)
     if (is_present[object] && states[object] == QUO_VALUE_UNKNOWN)
       report_unused (self, text, object);
+}
+
+/* Notes that the initial value of @key may be 0, and that nobody has stated it. */
+void
+quo_history_mark_unstated (QuoHistory *self, QuoValue key)
+{
+  if (self->lists->unstated == NULL)
+    self->lists->unstated = g_hash_table_new (NULL, NULL);
+  g_hash_table_add (self->lists->unstated, GUINT_TO_POINTER (key));
+}
+
+gboolean
+quo_history_is_unstated (QuoHistory *self, QuoValue key)
+{
+  return self->lists->unstated != NULL
+         && g_hash_table_contains (self->lists->unstated, GUINT_TO_POINTER (key));
 }
 
 /* Replaces *@table, which is shared or NULL, with a copy of @source, which may be NULL. */

@@ -4,6 +4,7 @@ history_sources = files (
   'awdit.c',
   'classroom-bars.c',
   'classroom-build.c',
+  'classroom-initial.c',
   'classroom-scan.c',
   'classroom-syntax.c',
   'classroom-transactions.c',

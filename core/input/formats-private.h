@@ -39,7 +39,6 @@ typedef struct
 
 const QuoInputFormat *quo_input_format_of_trace (QuoEvidenceFormat trace_format);
 const QuoInputFormat *quo_input_format_detect (QuoDecoder *decoder, GError **error);
-
-extern const QuoInputFormat quo_classroom_format;
+gboolean quo_input_format_is_classroom (const QuoInputFormat *self);
 
 G_END_DECLS

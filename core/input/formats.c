@@ -42,9 +42,6 @@
 #define SUPPORTED                                                                              \
   N_ ("expected a scenario, a strategy, a history, or a trace (ShiViz, OTLP, Jaeger, Zipkin, " \
       "Mermaid, TLC, ITF)")
-#define SUPPORTED_TEXT                                                                         \
-  N_ ("expected a scenario, a strategy, a history, or a trace (ShiViz, OTLP, Jaeger, Zipkin, " \
-      "Mermaid, TLC, ITF); an exercise has lines such as “P1: W(x)a R(x)b”")
 
 /* @pattern must be a string literal. Compiling costs more than matching a small file, and
  * the gallery loads many, so compiled patterns are cached. */
@@ -111,6 +108,49 @@ read_history (QuoDecoder *decoder,
   return history != NULL;
 }
 
+static gboolean
+read_classroom (QuoDecoder *decoder,
+                const QuoEvidenceOptions *options,
+                QuoLoaded *loaded,
+                GError **error)
+{
+  g_autofree char *title = g_path_get_basename (quo_decoder_name (decoder));
+  g_autoptr (GString) text = g_string_new (NULL);
+  gssize n = 1;
+
+  while (n > 0 && text->len <= QUO_CLASSROOM_BYTES_MAX)
+    n = quo_decoder_read (decoder, QUO_TEXT_NORMALIZED, text, error);
+  if (n < 0)
+    return FALSE;
+
+  g_autoptr (QuoHistory) history
+    = quo_classroom_read (quo_decoder_name (decoder), text, options->reading.initial, error);
+
+  if (history != NULL)
+    loaded->run = quo_run_new_from_history (history, title);
+  return history != NULL;
+}
+
+/* A text without a single operation may be meant as something else than an exercise. */
+static gboolean
+read_short_text (QuoDecoder *decoder,
+                 const QuoEvidenceOptions *options,
+                 QuoLoaded *loaded,
+                 GError **error)
+{
+  g_autoptr (GError) cause = NULL;
+
+  if (read_classroom (decoder, options, loaded, &cause))
+    return TRUE;
+  if (cause->domain == QUO_HISTORY_ERROR)
+    /* Translators: an error with its place, and then “expected a scenario, a strategy, …”. */
+    g_set_error (error, cause->domain, cause->code, _ ("%s; if this is not an exercise: %s"),
+                 cause->message, _ (SUPPORTED));
+  else
+    g_propagate_error (error, g_steal_pointer (&cause));
+  return FALSE;
+}
+
 /* The first operation of a Jepsen log may follow any amount of setup output. */
 static gboolean
 read_long_text (QuoDecoder *decoder,
@@ -147,6 +187,10 @@ static const QuoFormatReader course_reader
   = { "course", QUO_INPUT_COURSE, QUO_EVIDENCE_NONE, read_document };
 static const QuoFormatReader history_reader
   = { "history", QUO_INPUT_HISTORY, QUO_EVIDENCE_NONE, read_history };
+static const QuoFormatReader classroom_reader
+  = { "history", QUO_INPUT_HISTORY, QUO_EVIDENCE_NONE, read_classroom };
+static const QuoFormatReader short_text_reader
+  = { "history", QUO_INPUT_HISTORY, QUO_EVIDENCE_NONE, read_short_text };
 static const QuoFormatReader long_text_reader
   = { "history", QUO_INPUT_HISTORY, QUO_EVIDENCE_NONE, read_long_text };
 static const QuoFormatReader shiviz_reader
@@ -296,8 +340,9 @@ static const QuoInputFormat fallbacks[] = {
     SUPPORTED },
 };
 
-const QuoInputFormat quo_classroom_format = { HISTORY };
-static const QuoInputFormat short_text = { UNKNOWN_TEXT, .advice = SUPPORTED_TEXT };
+static const QuoInputFormat classroom = { N_ ("a history"), &classroom_reader };
+static const QuoInputFormat short_text = { UNKNOWN_TEXT, &short_text_reader };
+static const QuoInputFormat other_text = { UNKNOWN_TEXT, .advice = SUPPORTED };
 static const QuoInputFormat long_text = { UNKNOWN_TEXT, &long_text_reader };
 
 typedef struct
@@ -336,6 +381,34 @@ copy_as_lines (const char *bytes, gsize length)
   return text;
 }
 
+/* The grammars of imported JSON have no comments, but people put notes above it. */
+static gboolean
+ignores_preamble (const QuoInputFormat *format)
+{
+  return format->probe != QUO_PROBE_LINES && format->probe != QUO_PROBE_BYTES
+         && format->reader != NULL && (format->reader->kind & QUO_INPUT_IMPORTED) != 0;
+}
+
+/* Whether the reader of @format accepts @bytes, without the first @n_blanked. */
+static gboolean
+can_read (const QuoInputFormat *format, const char *name, const Subject *bytes, gsize n_blanked)
+{
+  if (format->reader == NULL)
+    return FALSE;
+
+  g_autoptr (QuoDecoder) decoder = quo_decoder_new (name, bytes->text, bytes->length);
+  g_autoptr (QuoLoaded) loaded = g_new0 (QuoLoaded, 1);
+  g_autoptr (GError) error = NULL;
+  QuoEvidenceOptions options = { .format = format->reader->trace_format };
+  gsize length;
+
+  loaded->kind = format->reader->kind;
+  if (quo_decoder_peek (decoder, bytes->length, &length, &error) == NULL)
+    return FALSE;
+  quo_decoder_blank (decoder, n_blanked);
+  return format->reader->read (decoder, &options, loaded, &error);
+}
+
 /* Returns NULL if more than @look_ahead bytes are needed. */
 static const QuoInputFormat *
 probe (QuoDecoder *decoder, const char *bytes, gsize length, gsize look_ahead)
@@ -356,23 +429,38 @@ probe (QuoDecoder *decoder, const char *bytes, gsize length, gsize look_ahead)
     [QUO_PROBE_NAME] = { name, strlen (name) },
   };
   const QuoInputFormat *format = first_match (formats, G_N_ELEMENTS (formats), subjects);
+  gboolean is_short = length <= QUO_CLASSROOM_BYTES_MAX;
 
   if (format != NULL)
     {
-      /* The grammars of imported JSON have no comments, but people put notes above it. */
-      if (format->probe != QUO_PROBE_LINES && format->probe != QUO_PROBE_BYTES
-          && format->reader != NULL && (format->reader->kind & QUO_INPUT_IMPORTED) != 0)
-        quo_decoder_blank (decoder, start);
+      gsize n_blanked = ignores_preamble (format) ? start : 0;
+
+      /* A probe may have matched a comment of an exercise, or a mistake in it. */
+      if (is_short && format->probe != QUO_PROBE_KEYS
+          && quo_classroom_fits (text, length, QUO_CLASSROOM_FIT_START)
+          && !can_read (format, name, &subjects[QUO_PROBE_BYTES], n_blanked))
+        return &classroom;
+      quo_decoder_blank (decoder, n_blanked);
       return format;
     }
   if (can_grow)
     return NULL;
-  if (quo_classroom_detect (text, length))
-    return &quo_classroom_format;
+
+  QuoClassroomFit least = is_short ? QUO_CLASSROOM_FIT_OPERATION : QUO_CLASSROOM_FIT_START;
+  const QuoInputFormat *unknown = length < look_ahead ? &other_text : &long_text;
+
   format = first_match (fallbacks, G_N_ELEMENTS (fallbacks), subjects);
-  if (format != NULL)
+  if (!quo_classroom_fits (text, length, least))
+    return format != NULL ? format : is_short ? &short_text : unknown;
+  if (is_short && format != NULL && can_read (format, name, &subjects[QUO_PROBE_BYTES], 0))
     return format;
-  return length < look_ahead ? &short_text : &long_text;
+  return &classroom;
+}
+
+gboolean
+quo_input_format_is_classroom (const QuoInputFormat *self)
+{
+  return self == &classroom || self == &short_text;
 }
 
 /* Returns a format that has a reader, or NULL with the reason why there is none. */

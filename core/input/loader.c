@@ -182,12 +182,12 @@ quo_loader_trace_format (const QuoLoader *self)
 /**
  * quo_loader_is_classroom:
  *
- * Returns: whether the source is meant to be a history in classroom notation
+ * Returns: whether the source is read as classroom notation, as is any short text in no other format
  */
 gboolean
 quo_loader_is_classroom (const QuoLoader *self)
 {
-  return self->format == &quo_classroom_format;
+  return quo_input_format_is_classroom (self->format);
 }
 
 /**

@@ -3,6 +3,7 @@
 /* The one route from a run to a verdict. */
 
 #include "base/gettext.h"
+#include "check/initial-zero.h"
 #include "check/sensitivity.h"
 #include "evidence/variants.h"
 #include "history/origin.h"
@@ -114,7 +115,7 @@ check_part (QuoRun *self,
   quo_run_check_options (self, &own);
   if (options == NULL)
     options = &own;
-  quo_check_models (part, models, options, ret_verdicts);
+  quo_check_from_best_start (part, models, options, ret_verdicts);
   quo_check_sensitivity (part, options, ret_verdicts);
   if (self->scenario == NULL && quo_run_database (self, NULL) == NULL)
     quo_check_initial (part, options, ret_verdicts);
@@ -134,7 +135,7 @@ check_part (QuoRun *self,
         }
       quo_run_confirm_loss (self, part, verdict);
       verdict->n_ignored = quo_history_operations (history)->n - verdict->n_checked;
-      if (initial != NULL)
+      if (initial != NULL && !quo_assumptions_contain (verdict->assumptions, "initial"))
         quo_assumptions_add (&verdict->assumptions, "initial", initial);
       copy_assumptions (self, verdict, quo_history_assumptions (history));
     }

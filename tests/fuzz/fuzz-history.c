@@ -8,6 +8,7 @@
 #include "target.h"
 
 #include "check/sensitivity.h"
+#include "history/classroom.h"
 #include "history/reader.h"
 
 #include <string.h>
@@ -55,6 +56,26 @@ check_export (QuoHistory *history)
            "the export has another verdict");
 }
 
+static void
+check_reading (QuoHistory *history, const GError *error)
+{
+  PROMISE ((history == NULL) == (error != NULL), "a history and an error, or neither");
+  if (history == NULL)
+    quo_fuzz_check_error (error->message);
+  else
+    check_export (history);
+}
+
+static void
+read_as_exercise (const char *data, gsize length)
+{
+  g_autoptr (GString) text = g_string_new_len (data, (gssize) length);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (QuoHistory) history = quo_classroom_read ("input", text, NULL, &error);
+
+  check_reading (history, error);
+}
+
 void
 quo_fuzz_target (const char *data, gsize length)
 {
@@ -69,9 +90,6 @@ quo_fuzz_target (const char *data, gsize length)
       = (guint8) (1
                   + length / 16 % (convention == QUO_CONVENTION_WORKLOAD ? QUO_WORKLOAD_KAFKA : 2));
   history = quo_history_read ("input", data, length, &options, &error);
-  PROMISE ((history == NULL) == (error != NULL), "a history and an error, or neither");
-  if (history == NULL)
-    quo_fuzz_check_error (error->message);
-  else
-    check_export (history);
+  check_reading (history, error);
+  read_as_exercise (data, length);
 }

@@ -233,21 +233,20 @@ open_file (QuoWindow *self, GFile *file, QuoDraft *agreed)
 {
   g_autoptr (QuoLoader) loader = NULL;
   g_autoptr (GError) error = NULL;
-
-  if (!quo_document_probe (file, &loader, &error))
-    {
-      quo_window_show_error (self, error->message);
-      return FALSE;
-    }
-
-  if (loader != NULL && quo_loader_kind (loader) == QUO_INPUT_COURSE)
-    return quo_window_open_course (self, file);
-
-  g_autoptr (QuoTypedHistory) typed = quo_window_read_history (file, loader);
+  gboolean has_format = quo_document_probe (file, &loader, &error);
+  g_autoptr (QuoTypedHistory) typed
+    = has_format ? quo_window_read_history (file, loader) : quo_window_read_blank_history (file);
 
   if (typed != NULL)
     return !asks_before_opening (self, file, self->drafts[QUO_DRAFT_HISTORY], agreed)
            && open_typed_history (self, file, loader, typed);
+  if (!has_format)
+    {
+      quo_window_show_error (self, error->message);
+      return FALSE;
+    }
+  if (loader != NULL && quo_loader_kind (loader) == QUO_INPUT_COURSE)
+    return quo_window_open_course (self, file);
 
   gboolean is_strategy = loader != NULL && quo_loader_kind (loader) == QUO_INPUT_STRATEGY;
   QuoDraft *draft = self->drafts[is_strategy ? QUO_DRAFT_STRATEGY : QUO_DRAFT_SCENARIO];

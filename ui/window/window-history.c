@@ -13,7 +13,7 @@
 #define EXAMPLE "P1: W(x)a\nP2: R(x)a W(x)b\nP3: R(x)b R(x)a\n"
 
 /* A text box would take seconds to show a much longer text. */
-#define PASTED_BYTES_MAX (4 * (gsize) QUO_CLASSROOM_BYTES_MAX)
+#define TEXT_BYTES_MAX (4 * (gsize) QUO_CLASSROOM_BYTES_MAX)
 
 /* To be called before the draft gets another history. */
 void
@@ -41,11 +41,25 @@ quo_window_read_history (GFile *file, const QuoLoader *loader)
                                         ? quo_typed_history_load (g_file_peek_path (file), NULL)
                                         : NULL;
 
-  return typed != NULL && strlen (typed->text) <= QUO_CLASSROOM_BYTES_MAX ? g_steal_pointer (&typed)
-                                                                          : NULL;
+  return typed != NULL && strlen (typed->text) <= TEXT_BYTES_MAX ? g_steal_pointer (&typed) : NULL;
 }
 
-/* Saving must not change the encoding of @file, which holds @typed. */
+/* The page also saves a blank text, which has no format. Returns NULL for any other file. */
+QuoTypedHistory *
+quo_window_read_blank_history (GFile *file)
+{
+  const char *path = g_file_peek_path (file);
+  g_autoptr (QuoTypedHistory) typed
+    = path != NULL && g_str_has_suffix (path, quo_typed_history_content.suffix)
+        ? quo_typed_history_load (path, NULL)
+        : NULL;
+
+  return typed != NULL && typed->text[strspn (typed->text, " \t\n")] == '\0'
+           ? g_steal_pointer (&typed)
+           : NULL;
+}
+
+/* Saving must not change the encoding of @file, which holds @typed. A blank one has no @loader. */
 gboolean
 quo_window_load_history (QuoWindow *self,
                          GFile *file,
@@ -56,7 +70,7 @@ quo_window_load_history (QuoWindow *self,
   QuoDraft *draft = self->drafts[QUO_DRAFT_HISTORY];
 
   quo_window_clear_history (self);
-  if (quo_loader_can_overwrite (loader) && !typed->is_lossy)
+  if ((loader == NULL || quo_loader_can_overwrite (loader)) && !typed->is_lossy)
     return quo_draft_open (draft, &quo_typed_history_content, file, error);
   quo_draft_import (draft, &quo_typed_history_content, typed, file);
   return TRUE;
@@ -103,13 +117,16 @@ on_pasted (GObject *clipboard, GAsyncResult *result, gpointer user_data)
   /* The window may have been closed meanwhile. */
   if (gtk_window_get_application (GTK_WINDOW (self)) == NULL)
     return;
-  if (text == NULL || !quo_classroom_detect (text, strlen (text)))
+
+  g_autoptr (QuoTypedHistory) typed = quo_typed_history_new (text != NULL ? text : "", NULL);
+
+  if (!quo_classroom_fits (typed->text, strlen (typed->text), QUO_CLASSROOM_FIT_NAME))
     {
       quo_window_show_error (self, _ ("The clipboard has no history in classroom notation, such as "
                                       "“P1: W(x)a R(x)b”."));
       return;
     }
-  if (strlen (text) > PASTED_BYTES_MAX)
+  if (strlen (typed->text) > TEXT_BYTES_MAX)
     {
       quo_window_show_error (self, _ ("The clipboard has too much text for classroom notation."));
       return;
@@ -117,7 +134,7 @@ on_pasted (GObject *clipboard, GAsyncResult *result, gpointer user_data)
 
   g_autoptr (QuoIntent) intent = quo_intent_new (self, QUO_INTENT_OPEN, NULL);
 
-  intent->pasted = quo_typed_history_new (text, NULL);
+  intent->pasted = g_steal_pointer (&typed);
   g_set_object (&intent->draft, self->drafts[QUO_DRAFT_HISTORY]);
   if (quo_draft_file (intent->draft) == NULL)
     quo_intent_carry_out (intent);

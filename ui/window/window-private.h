@@ -196,6 +196,7 @@ void quo_window_clear_history (QuoWindow *self);
 void quo_window_show_history (QuoWindow *self);
 void quo_window_open_pasted (QuoWindow *self, QuoTypedHistory *typed);
 QuoTypedHistory *quo_window_read_history (GFile *file, const QuoLoader *loader);
+QuoTypedHistory *quo_window_read_blank_history (GFile *file);
 gboolean quo_window_load_history (QuoWindow *self,
                                   GFile *file,
                                   const QuoLoader *loader,

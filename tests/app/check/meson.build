@@ -8,6 +8,7 @@ foreach name : [
   'foreign-files',
   'histories',
   'history-records',
+  'initial-values',
   'jepsen',
   'large',
   'prompt-answers',

@@ -34,6 +34,10 @@ def said(text: str, *options: str) -> str:
     return ' '.join(cli('check', write(text), *options, status=(0, 3)).out.split())
 
 
+def assumptions(verdict: dict) -> dict[str, str]:
+    return {each['id']: each['text'] for each in verdict['assumptions']}
+
+
 def drawn(name: str) -> str:
     return ' '.join(' '.join(ElementTree.parse(name).getroot().itertext()).split())
 
@@ -51,7 +55,7 @@ def every_spelling_gives_the_same_operations() -> None:
     expected = ['P1 write k 12', 'P1 read m -3', 'P2 write m -3']
     for form in ('{}({}){}', '{}({},{})', '{}( {}, {} )', '{}({}={})', '{}({})={}', '{}({}) = {}',
                  '{}({})→{}', '{}({}) -> {}', '{}({}):{}', '{}({}) {}', '{}{}{}', '{}{}={}',
-                 '{}{}({})', '{}[{}]{}', '{}({}:={})'):
+                 '{}{}({})', '{}[{}]{}', '{}({}:={})', "{}('{}', '{}')"):
         tap.same(read(f'P1: {form} {form}\nP2: {form}'.format(*'Wk', 12, *'rm', -3, *'wm', -3)),
                  expected)
     for text in ('P1: W(k)12, R(m)-3; P2: W(m)-3.',
@@ -72,9 +76,13 @@ def every_spelling_gives_the_same_operations() -> None:
                  'P0:\nP1: W(k)12 R(m)-3\nP2:\nW(m)-3',
                  'Example:\nP1:\n\nW(k)12 R(m)-3\n\nP2:\n\nW(m)-3',
                  'P1:W(k)12R(m)-3\nP2:   W(m)-3\nTime ---->',
+                 '**P1**: W(k)12 R(m)\u20113\n**P2:** W(m)\u20103',
+                 'P1: put(k,12) get(m)->-3\nP2: Put(m, -3)',
                  'P1: write(k, 12) → Read(m) => -3\nP2: WRITE(m, -3)'):
         tap.same(read(text), expected)
     tap.same(read('Client Zoë: W(door)open'), ['Client Zoë write door open'])
+    tap.same(read("A: put('a') write(7)\nB: get() -> 'a' read() = 7"),
+             ['A write x a', 'A write x 7', 'B read x a', 'B read x 7'])
 
 
 def malformed_text_gets_its_position() -> None:
@@ -103,6 +111,15 @@ def malformed_text_gets_its_position() -> None:
                          ('P1:    P2:\nW(k)1  R(k)0', ':2:1:', 'name of its process'),
                          ('P1: W(k)1 R(K)0', ':1:11:', 'only in case'),
                          ('P1: W(k)1\n\nP1: R(k)0', ':3:1:', 'one history at a time'),
+                         ('put(k,1) get(m)->0', ':1:1:', 'name of its process'),
+                         ('P1: put(1) get(m)->0', ':1:12:', 'only some operations'),
+                         ('P1: put(m,1) get()->0', ':1:14:', 'only some operations'),
+                         ('P1: put(k)', ':1:5:', example),
+                         ('P1: get(1)', ':1:5:', example),
+                         ('P1: (--W(k)1--)', ':1:5:', example),
+                         ('Dear Bob,', ':1:1:', example, 'a scenario'),
+                         ('P1: W(k)1\ntimeline', ':2:1:', example),
+                         ('P1: W(k)1 # {"a":1}\nP2: R(k)', ':2:5:', example),
                          ('P1:\nP2:\n', example),
                          ('P1: W(k)1\n' * 7000, '64 KiB')):
         contains(cli('check', write(text), status=1).err, *parts)
@@ -184,6 +201,13 @@ def bars_give_real_time() -> None:
                          ('A: \u200b\u200b\u200b|-Wk1-|\nB:        |-Rk0-|', 3),
                          ('A: |-Wk1-|-Wk2-|\nB:        |-Rk0-|', 3),
                          ('A: --|Wk1|--------->\nB: --------|Rk0|--->', 3),
+                         ('A: [--Wk1--]\nB:          [--Rk0--]', 3),
+                         ('A: [--Wk1--]\nB:         [--Rk0--]', 0),
+                         ('A: <--Wk1-->\nB:          <--Rk0-->', 3),
+                         ('A: <--Wk1-->\nB:         <--Rk0-->', 0),
+                         ('A: |<--Wk1-->|\nB:           |<--Rk0-->|', 0),
+                         ('A: |\u2011Wk1\u2011|\nB:        |\u2011Rk0\u2011|', 3),
+                         ("A: |-put('1')-|\nB:             |- get() -> '0' -|", 3),
                          ('A: |Wk1|---------\nB: --|Rk0|', 0),
                          ('A: |-Wk1-|-Wk2-|\nB:       |-Rk0-|', 0)):
         report = cli('check', write(text), '-fjson', '-o', 'out.jsonl', status=status).json
@@ -191,7 +215,9 @@ def bars_give_real_time() -> None:
                  ('linearizable', 'holds'))
         tap.same(verdicts(cli('check', 'out.jsonl', '-fjson', status=status).json),
                  verdicts(report))
+        assert 'ignored-bars' not in assumptions(report['models'][0]), text
     contains(said(late), 'columns give real time')
+    contains(said(late + '\n   |---|'), 'Warning: An interval in line 3 is ignored', '✗ Lineariz')
     assert '--initial' not in said('|-Wk1-| |----Wk2----|\n  |---Rk2---|\n              |-Rk1-|')
     tap.same(judge('T1: |-Wk1-|\nT2:         |-Rk0-|', '-mserializable', '-mstrict-serializable'),
              {'serializable': 'holds', 'strict-serializable': 'violated'})
@@ -201,10 +227,18 @@ def tables_and_stray_bars_give_no_time() -> None:
     for text, is_warned in (('| P1 |W(k)1|     |\n|----|-----|-----|\n| P2 |     |R(k)0|', False),
                             ('| P1 | W(k)1 | - |\n| P2 | - | R(k)0 |', False),
                             ('|P1|W(k)1|--|--|\n|P2|--|--|R(k)0|', False),
+                            ('P1 | W(k)1 |\n|--|--|\nP2 | R(k)0 |', False),
+                            ('P1: |W(k)1| # |---|\nP2: --R(k)0-->\n|------>', False),
                             ('P1: |-Wk1-|\nP2:          Rk0', True),
+                            ('A:   W(k)1\n   |-------|\nB:            R(k)0\n', True),
+                            ('A:  W(k)1\n   [-----]\nB: R(k)0', True),
+                            ('A:  W(k)1\n   <----->\nB: R(k)0', True),
+                            ('A:  W(k)1\n   └─────┘\nB: R(k)0', True),
+                            ('A: |__W(k)1__|\nB:             |__R(k)0__|', True),
+                            ('A: |---| W(k)1\nB:       R(k)0 |---|', True),
                             ('P1: |-Wk1 Wk2-|\nP2:              |-Rk0-|', True)):
         tap.same(judge(text)['linearizable'], 'undecided')
-        tap.same('The bars are ignored' in said(text), is_warned)
+        tap.same((text, 'The bars are ignored' in said(text)), (text, is_warned))
 
 
 def ambiguous_bars_are_refused() -> None:
@@ -222,17 +256,34 @@ def events_may_quote_an_exercise() -> None:
              ['4 write m 2'])
 
 
+def an_exercise_may_quote_other_formats() -> None:
+    for comment in '# :ok', '# {"a":1}', '// {:process 1}', '# a :invoke', '#_ sequenceDiagram':
+        for text in f'{comment}\nP1: W(k)1', f'P1: W(k)1 {comment}':
+            tap.same((text, read(text)), (text, ['P1 write k 1']))
+    tap.same(judge('a = 1\nb = 2\nc = 3\nd = 4\nP1: R(a)1 R(d)4')['sequential'], 'holds')
+    for name in 'notes.md', 'table.csv', 'history.edn', 'diagram.mmd':
+        cli('check', write(ONE_ORDER, name))
+        contains(cli('check', write('Task 1\n' + ONE_ORDER, name), status=1).err, ':1:1:', '“Task”')
+
+
+def other_formats_keep_files_that_look_like_exercises() -> None:
+    tap.same(read('P1: W(k)1\n# 4 :invoke :write 2\n# 4 :ok :write 2\n')[0][:8], '4 write ')
+    cli('check', write('put(k,1)\nann :ok :write 2\n', 'history.edn'), '-msequential')
+    cli('export', write('P1: W(k)1\nP1 {"P1":1}\n'), '--view', 'space-time', '-o', 'figure.svg')
+
+
 def an_unwritten_zero_or_nil_is_the_initial_value() -> None:
     for text, options, verdict in (('P1: R(k)0 R(k)NIL R(k)0 R(m)⊥ W(k)1', (), 'holds'),
                                    ('P1: W(k)1 R(k)0', (), 'violated'),
                                    ('P1: W(k)1 R(k)nil', (), 'violated'),
                                    ('P1: W(k)1 W(k)NIL R(k)NIL', (), 'holds'),
-                                   ('P1: R(k)0 W(k)0', (), 'violated'),
+                                   ('P1: R(k)0 W(k)0', ('--initial=nil',), 'violated'),
+                                   ('P1: R(k)None R(m)0 W(k)1', (), 'holds'),
+                                   ('P1: W(k)1 R(k)None', (), 'violated'),
                                    ('P1: R(k)0 W(k)0', ('--initial=0',), 'holds'),
                                    ('P1: R(k)4 R(k)NIL', ('--initial=4',), 'holds'),
                                    ('P1: R(k)0', ('--initial=4',), 'violated')):
         tap.same((text, judge(text, *options)['sequential']), (text, verdict))
-    contains(cli('check', write('P1: R(k)0 W(k)0'), status=3).out, '--initial 0')
     assert '--initial' not in cli('check', write(DISAGREEMENT), status=3).out
 
 
@@ -266,6 +317,59 @@ def the_figure_gives_an_order_or_a_cycle() -> None:
         assert spoiler not in drawn('figure.svg')
 
 
+def list_places(name: str) -> dict[str, float]:
+    """Returns the x of each operation's label."""
+    return {text: float(each.get('x')) for each in ElementTree.parse(name).iter()
+            for text in [''.join(each.itertext())]
+            if each.tag.endswith('text') and re.fullmatch(r'[WR]\(.\)\d', text)}
+
+
+def a_worksheet_has_plain_columns() -> None:
+    programs = 'R(x)2 W(y)3', 'R(x)5 R(y)3 R(x)1', 'R(y)7 W(x)2', 'R(y)9 W(x)1', 'W(y)9'
+    text = 'x = 5, y = 7\n' + ''.join(f'P{i}: {each}\n' for i, each in enumerate(programs))
+    cli('export', write(text), '--hide', 'verdict', '-o', 'figure.svg')
+    places = list_places('figure.svg')
+    columns = [[places[each] for program in programs for each in program.split()[nth:nth + 1]]
+               for nth in range(3)]
+    for column, following in zip(columns, columns[1:]):
+        assert max(column) - min(column) < 10 and max(column) < min(following), columns
+    cli('export', write(text), '-o', 'figure.svg')
+    assert list_places('figure.svg')['W(x)2'] < list_places('figure.svg')['R(x)2']
+    cli('export', write('P1: R(k)0 W(k)1 W(k)0\nP2: R(k)1'), '-o', 'figure.svg')
+    assert list_places('figure.svg')['W(k)1'] < list_places('figure.svg')['R(k)1']
+
+
+def chain(n: int) -> str:
+    """Returns an exercise whose only cycle goes through n processes."""
+    return ''.join(f'P{i}: W(k{i})1 R(k{(i + 1) % n})0\n' for i in range(n))
+
+
+def a_long_cycle_is_a_list_of_sentences() -> None:
+    for n, has_arrows in (8, True), (9, False):
+        cli('export', write(chain(n)), '-o', 'figure.svg')
+        sentence = f'P{n - 1} issued W(k{n - 1})1 before R(k0)0'
+        texts = [''.join(each.itertext()) for each in ElementTree.parse('figure.svg').iter()
+                 if each.tag.endswith('text')]
+        assert any(sentence in each for each in texts), texts
+        # A number stands beside its sentence, and on its arrow.
+        tap.same(texts.count(str(2 * n)), 2 if has_arrows else 1)
+        tap.same('P0' in texts, has_arrows)
+        tap.same(any('→ R(k0)0: ' in each for each in texts), not has_arrows)
+
+
+def a_forced_cycle_needs_no_search() -> None:
+    chance, store = random.Random(1), dict.fromkeys('xyz', 0)
+    programs: list[list[str]] = [[] for _ in range(6)]
+    for _ in range(180):
+        key, letter = chance.choice('xyz'), chance.choice('WR')
+        store[key] = chance.randint(1, 3) if letter == 'W' else store[key]
+        chance.choice(programs).append(f'{letter}({key}){store[key]}')
+    programs[0].append('W(u)1 R(v)0')
+    programs[1].append('W(v)1 R(u)0')
+    text = '\n'.join(f'P{i}: ' + ' '.join(each) for i, each in enumerate(programs))
+    contains(said(text, '-msequential', '--time-limit=20s'), 'Cycle: W(', 'W(u)1 → R(v)0')
+
+
 def has_order(programs: list[Program], store: dict[str, int]) -> bool:
     for i, program in enumerate(programs):
         for letter, key, value in program[:1]:
@@ -279,7 +383,7 @@ def verdicts_agree_with_all_interleavings() -> None:
     chance = random.Random(1)
     answers = set()
     for _ in range(tap.sample_size(40, 1000)):
-        programs = [[(letter, chance.choice('kkm'), chance.randint(letter == 'W', 2))
+        programs = [[(letter, chance.choice('kkm'), chance.randint(0, 2))
                      for letter in chance.choices('WR', k=3)] for _ in range(3)]
         text = '\n'.join(f'P{i}: ' + ' '.join('{}({}){}'.format(*each) for each in program)
                          for i, program in enumerate(programs))
@@ -307,4 +411,7 @@ sys.exit(run_claims('/app/classroom', [
     lines_named_t_get_both_answers, bars_give_real_time, tables_and_stray_bars_give_no_time,
     ambiguous_bars_are_refused, figures_side_by_side_get_a_warning,
     every_write_of_a_misread_value_is_ruled_out, a_worksheet_has_its_initial_values,
+    an_exercise_may_quote_other_formats, other_formats_keep_files_that_look_like_exercises,
+    a_worksheet_has_plain_columns, a_long_cycle_is_a_list_of_sentences,
+    a_forced_cycle_needs_no_search,
 ]))

@@ -33,7 +33,7 @@ def generate(chance):
             column = start + chance.randint(8, 20)
             shapes.append((start, process, column, chance.choice('WR'), chance.choice(keys)))
     shapes.sort()
-    values = {i: chance.randint(1, 2) if repeats else i + 1
+    values = {i: chance.randint(0, 2) if repeats else i + 1
               for i, shape in enumerate(shapes) if shape[3] == 'W'}
     history = []
     for i, (start, process, end, letter, key) in enumerate(shapes):
@@ -51,7 +51,7 @@ def type_in(history, is_timed):
             text = ('|' + text.center(each.end - each.start - 1, '-') + '|').rjust(
                 each.end + 1 - len(lines[each.process]))
         lines[each.process] += text if is_timed else f' {text}'
-    return 'Initially all are 0\n' + ''.join(f'{name}:{line}\n' for name, line in lines.items())
+    return ''.join(f'{name}:{line}\n' for name, line in lines.items())
 
 
 def sources(history, read):
@@ -217,7 +217,7 @@ def check_process_orders(history, name, model):
     required = program_order(history)
     if model == 'causal-memory':
         required = closure(required | {(write, read) for read in history if read.letter == 'R'
-                                       for write in sources(history, read) if write})
+                                       and read.value != 0 for write in sources(history, read)})
     for process, text in orders:
         left, order = sorted(view(history, process), key=lambda each: each.start), []
         for letter, key, value in re.findall(r'([WR])\((\w)\)(\d+)', text):
@@ -234,6 +234,7 @@ def check_exercise(history, is_timed, tally):
     Path('exercise.txt').write_text(type_in(history, is_timed), encoding='utf-8')
     report = cli('check', 'exercise.txt', '--explain', '-fjson', status=(0, 3)).json
     numbered = number_operations(history, 'exercise.txt')
+    # The orders name a write by its value.
     has_repeats = any(count > 1 for count in
                       Counter(each[2:4] for each in history if each.letter == 'W').values())
     for found in report['models']:
@@ -242,8 +243,7 @@ def check_exercise(history, is_timed, tally):
             continue
         expected = holds(history, model if is_timed or model != 'linearizable' else 'sequential')
         if found['verdict'] == 'undecided':
-            assert (model == 'causal-memory' and has_repeats
-                    or model == 'linearizable' and expected and not is_timed)
+            assert model == 'linearizable' and expected and not is_timed
             tally[f'{model} undecided'] += 1
             continue
         tap.same((model, found['verdict']), (model, 'holds' if expected else 'violated'))
@@ -299,6 +299,21 @@ def a_hard_exercise_gets_cases_or_a_search() -> None:
         assert tally[kind] > 0, (text, tally)
 
 
+def an_order_for_causal_memory_respects_causality() -> None:
+    # Only B's read puts W(x)1 before W(y)2 in the order of C.
+    check_exercise(parse('A: Wx1; B: Rx1 Wy2; C: Ry2'), False, Counter())
+
+
+def repeated_values_leave_no_model_undecided() -> None:
+    for text in ('A: Wx1 Ry0 Wy0; B: Wy1 Rx0 Wx0', 'A: Wx1; B: Wx1 Rx2 Rx1; C: Wx2 Rx1 Rx2',
+                 'A: Wx1 Wx1 Wy1; B: Ry1 Wz1; C: Rz1 Rx0', 'A: Rx1 Wy1; B: Ry1 Wx1 Wx1'):
+        check_exercise(parse(text), False, Counter())
+    # A choice of sources has to be taken back.
+    text = 'A: Wx1 Rx1; B: Wx0 Ry0 Ry0; C: Ry0 Rx0 Ry0 Wx1 Rx1 Wx2 Rx1'
+    assert holds(parse(text), 'causal-memory')
+    cli('check', '-', '-mcausal-memory', input=text.encode())
+
+
 def every_arrow_has_a_sentence() -> None:
     for text, *parts in (
             ('A: W(k)7\nB: R(k)7 W(k)8\nC: R(k)8 R(k)7', 'Cycle: W(k)7 → R(k)7 [B] → W(k)8 → W(k)7',
@@ -319,4 +334,5 @@ def every_arrow_has_a_sentence() -> None:
 sys.exit(run_claims('/app/reasons', [
     every_verdict_and_arrow_follows_from_the_definitions, a_hard_exercise_gets_cases_or_a_search,
     every_arrow_has_a_sentence, the_report_leads_with_the_models_of_a_course,
+    an_order_for_causal_memory_respects_causality, repeated_values_leave_no_model_undecided,
 ]))

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "history/classroom.h"
 #include "history/reader.h"
 #include "registers.h"
 #include "shorthand.h"
@@ -157,6 +158,77 @@ a_renumbered_process_does_not_follow_its_predecessor (void)
   g_assert_cmpuint (judgement.first_wrong, ==, 4);
 }
 
+/* Returns the results of three processes that share two variables. */
+static GString *
+generate_exercise (GRand *chance)
+{
+  GString *text = g_string_new (NULL);
+  int values[2] = { 0 };
+
+  for (int i = 1; i <= 6; i++)
+    {
+      int process = g_rand_int_range (chance, 1, 4), key = g_rand_int_range (chance, 0, 2);
+      gboolean writes = i < 6 && g_rand_boolean (chance);
+
+      values[key] = writes ? i : values[key];
+      g_string_append_printf (text, "P%d: %c(%c)%d\n", process, writes ? 'W' : 'R', "kl"[key],
+                              values[key]);
+    }
+  g_string_replace (text, ")0", ")NIL", 0);
+  return text;
+}
+
+static gboolean
+is_allowed_but_wrong (QuoHistory *history, const QuoOrder *order)
+{
+  return keeps_constraints (history, QUO_MODEL_SEQUENTIAL, order)
+         && !explains_results (history, order);
+}
+
+static void
+an_exercise_opens_unsolved_if_it_can (void)
+{
+  g_autoptr (GRand) chance = g_rand_new_with_seed (1);
+  guint n_changed = 0;
+
+  for (guint round = 0; round < 100; round++)
+    {
+      g_autoptr (GString) text = generate_exercise (chance);
+      g_autoptr (QuoHistory) history = quo_classroom_read ("test", text, NULL, NULL);
+      g_autoptr (QuoPuzzle) puzzle = quo_puzzle_new (history, QUO_MODEL_SEQUENTIAL, NULL);
+      QuoOrder order, first = quo_puzzle_first_order (puzzle);
+      QuoOrder opening = quo_puzzle_opening_order (puzzle);
+      gboolean can_be_wrong = FALSE;
+
+      for (guint nth = 0; nth_order (first, nth, &order); nth++)
+        can_be_wrong |= is_allowed_but_wrong (history, &order);
+      g_assert_true (keeps_constraints (history, QUO_MODEL_SEQUENTIAL, &opening));
+      g_assert_cmpint (is_allowed_but_wrong (history, &opening), ==, can_be_wrong);
+      if (is_allowed_but_wrong (history, &first))
+        g_assert_cmpmem (&opening, sizeof opening, &first, sizeof first);
+      else if (can_be_wrong)
+        n_changed++;
+    }
+  g_assert_cmpuint (n_changed, >, 0);
+}
+
+static void
+an_exercise_begins_column_by_column (void)
+{
+  static const char *const expected[] = { "R(x)2", "W(x)1", "R(x)1", "W(x)2" };
+  g_autoptr (GString) text = g_string_new ("P1: R(x)2 R(x)1\nP2: W(x)1 W(x)2");
+  g_autoptr (QuoHistory) history = quo_classroom_read ("test", text, NULL, NULL);
+  g_autoptr (QuoPuzzle) puzzle = quo_puzzle_new (history, QUO_MODEL_SEQUENTIAL, NULL);
+  QuoOrder order = quo_puzzle_opening_order (puzzle);
+
+  for (guint i = 0; i < G_N_ELEMENTS (expected); i++)
+    {
+      g_autofree char *name = quo_classroom_operation_text (history, order.operations[i]);
+
+      g_assert_cmpstr (name, ==, expected[i]);
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -168,5 +240,9 @@ main (int argc, char **argv)
   g_test_add_func ("/core/check/puzzle/a-renumbered-process-does-not-follow-its-predecessor",
                    a_renumbered_process_does_not_follow_its_predecessor);
   g_test_add_func ("/core/check/puzzle/a-proof-has-its-cycle", a_proof_has_its_cycle);
+  g_test_add_func ("/core/check/puzzle/an-exercise-opens-unsolved-if-it-can",
+                   an_exercise_opens_unsolved_if_it_can);
+  g_test_add_func ("/core/check/puzzle/an-exercise-begins-column-by-column",
+                   an_exercise_begins_column_by_column);
   return g_test_run ();
 }

@@ -83,7 +83,7 @@ static const Case cases[] = {
   { "code-block", "```json\n{" SPAN ",'a':{'b':1}}\n```", "f: this is a Markdown code block: *" },
   { "spans-after-headers", "HTTP/1.1 200 OK\n\n{" SPAN "}", "f: *follows other text: *" },
   { "spans-with-trailing-comma", "{" SPAN ",\n}", "f:2:1: a trailing comma *" },
-  { "letter", "Dear Bob,\n", "f: this is text in an unrecognized format: *" },
+  { "letter", "Dear Bob,\n", "f:1:1: *“Dear”*expected a scenario*" },
   { "other-json", "{'name':'quorate','type':'module'}", "f: this is JSON in an unrecognized*" },
   { "sweep-part", "{'part':1,'parts':2,'of':'a','content':[]}", "f: this is a part *--join" },
   { "zipkin-v1", "[{'traceId':'1','id':'2','binaryAnnotations':[]}]", "f:1:2: *Zipkin v1*" },

@@ -3,6 +3,7 @@
 #include "../../core/check/registers.h"
 #include "diagram/checker/board.h"
 #include "fixture.h"
+#include "history/classroom.h"
 
 #include <math.h>
 #include <string.h>
@@ -179,6 +180,31 @@ hints_lead_to_an_order_or_the_claim_is_proved (void)
   g_assert_cmpuint (MIN (n_solved, n_refuted), >, 50);
 }
 
+/* Read from left to right, the usual picture of the first exercise is its solution, and so are the
+ * columns of the second and the starts of the third. */
+static void
+an_exercise_does_not_open_solved (void)
+{
+  static const char *const exercises[] = {
+    "all are 5\nP1: R(k)2 W(l)3\nP2: R(k)5 R(l)3 R(k)1\nP3: R(l)5 W(k)2\nP4: R(l)3 W(k)1",
+    "P1: W(k)1 W(l)1\nP2: R(k)1 R(l)1",
+    "P1: |---Wk1---|\nP2:    |---Rk1---|",
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (exercises); i++)
+    {
+      g_autoptr (GString) text = g_string_new (exercises[i]);
+      g_auto (Game) game = { quo_classroom_read ("test", text, NULL, NULL) };
+      g_autoptr (QuoRun) run = quo_run_new_from_history (game.history, "test");
+
+      game.model
+        = quo_history_is_untimed (game.history) ? QUO_MODEL_SEQUENTIAL : QUO_MODEL_LINEARIZABLE;
+      game.board = quo_board_new (run, game.model, metrics, NULL);
+      assert_sound (&game);
+      g_assert_false (explains_results (game.history, quo_board_order (game.board)));
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -190,6 +216,8 @@ main (int argc, char **argv)
                         every_allowed_order_is_reachable);
   g_test_add_func ("/ui/diagram/checker/hints-lead-to-an-order-or-the-claim-is-proved",
                    hints_lead_to_an_order_or_the_claim_is_proved);
+  g_test_add_func ("/ui/diagram/checker/an-exercise-does-not-open-solved",
+                   an_exercise_does_not_open_solved);
 
   int status = g_test_run ();
 

@@ -148,7 +148,7 @@ lines_can_be_transactions (Fixture *fixture, gconstpointer data)
   paste (fixture, "T1: R(k)0 W(k)1\nT2: R(k)0 W(k)2");
   wait_until (shows (fixture->window, HOLDS));
   hands_click (hands_find (fixture->window, "Serializability"));
-  wait_until (shows (fixture->window, "Serializability is violated"));
+  wait_until (shows (fixture->window, "Serializability of the lines as transactions is violated"));
   g_assert_true (picture_says (fixture, "T2 missed T1’s write to k"));
 }
 
@@ -222,6 +222,85 @@ the_answer_stays_hidden (Fixture *fixture, gconstpointer data)
   assert_answer (fixture, TRUE);
 }
 
+static void
+the_page_has_the_warnings_of_check (Fixture *fixture, gconstpointer data)
+{
+  paste (fixture, "P1: R(lock)0 W(lock)1 W(lock)0\nP2: R(lock)1");
+  wait_until (shows (fixture->window, HOLDS));
+  g_assert_true (shows (fixture->window, "Initial values: lock = 0"));
+  g_assert_true (shows (fixture->window, "start empty, “sequential” is violated"));
+  paste (fixture, "Initially m = 4\nP1: R(k)5");
+  wait_until (shows (fixture->window, VIOLATED));
+  g_assert_true (shows (fixture->window, "Warning: With “--initial 5”, “sequential” holds"));
+  g_assert_true (shows (fixture->window, "Warning: No read returns the initial value m = 4"));
+  hands_click (hands_find (fixture->window, "Hide the Answer"));
+  g_assert_false (shows (fixture->window, "--initial"));
+  g_assert_true (shows (fixture->window, "Warning: No read returns the initial value m = 4"));
+}
+
+/* Saves @text from the page, which then shows @answer. So it does after opening the file again. */
+static void
+assert_reopens (Fixture *fixture, const char *text, const char *answer)
+{
+  g_autoptr (GFile) file = write_file (fixture, "saved.txt", STALE);
+  g_autoptr (GFile) other = write_file (fixture, "other.txt", STALE);
+
+  g_assert_true (quo_window_open (fixture->window, file));
+  wait_until (shows (fixture->window, VIOLATED));
+  gtk_text_buffer_set_text (buffer_of (fixture->window), text, -1);
+  wait_until (shows (fixture->window, answer));
+  g_assert_true (gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.save", NULL));
+  wait_while (quo_draft_is_modified (fixture->window->drafts[QUO_DRAFT_HISTORY]));
+  g_assert_true (quo_window_open (fixture->window, other));
+  wait_until (shows (fixture->window, VIOLATED));
+  g_assert_true (quo_window_open (fixture->window, file));
+  wait_until (shows (fixture->window, answer));
+  assert_text (fixture->window, text);
+  /* The next call writes the file, which must not be open then. */
+  g_assert_true (quo_window_open (fixture->window, other));
+}
+
+static void
+whatever_is_saved_opens (Fixture *fixture, gconstpointer data)
+{
+  assert_reopens (fixture, "a = 1\nb = 2\nc = 3\nd = 4\nP1: R(a)1 R(d)4", HOLDS);
+  assert_reopens (fixture, "P1: W(k)7 # :ok {\"a\":1}", HOLDS);
+  assert_reopens (fixture, "P1: W(k)7 # {\"a\":1}\nP2: R(", "Line 2:");
+  assert_reopens (fixture, "To do", "Line 1:");
+  assert_reopens (fixture, "", "process has an operation");
+}
+
+/* Returns what three processes did with two flags that start at 0. */
+static char *
+execute (guint32 seed)
+{
+  g_autoptr (GRand) chance = g_rand_new_with_seed (seed);
+  g_autoptr (GString) text = g_string_new (NULL);
+  int flags[2] = { 0 };
+
+  for (int n = g_rand_int_range (chance, 4, 11); n > 0; n--)
+    {
+      int process = g_rand_int_range (chance, 1, 4), key = g_rand_int_range (chance, 0, 2);
+      gboolean writes = g_rand_boolean (chance);
+
+      flags[key] = writes ? g_rand_int_range (chance, 0, 2) : flags[key];
+      g_string_append_printf (text, "P%d: %c(%c)%d\n", process, writes ? 'W' : 'R', "xy"[key],
+                              flags[key]);
+    }
+  return g_strdup (text->str);
+}
+
+static void
+a_real_execution_holds_and_reopens (Fixture *fixture, gconstpointer data)
+{
+  for (guint32 seed = 1; seed <= sample_size (3, 200); seed++)
+    {
+      g_autofree char *text = execute (seed);
+
+      assert_reopens (fixture, text, HOLDS);
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -232,6 +311,9 @@ main (int argc, char **argv)
     { "a-file-is-edited-and-saved", a_file_is_edited_and_saved, AS_USER },
     { "unfinished-text-is-recovered", unfinished_text_is_recovered, AS_USER },
     { "the-answer-stays-hidden", the_answer_stays_hidden, AS_USER },
+    { "the-page-has-the-warnings-of-check", the_page_has_the_warnings_of_check, AS_USER },
+    { "whatever-is-saved-opens", whatever_is_saved_opens, AS_USER },
+    { "a-real-execution-holds-and-reopens", a_real_execution_holds_and_reopens, AS_USER },
   };
 
   if (!has_xdotool ())

@@ -14,6 +14,7 @@
 #include "base/gettext.h"
 #include "base/sentences.h"
 #include "check/explanation.h"
+#include "check/initial-zero.h"
 #include "check/sensitivity.h"
 #include "diagram/captions/cause.h"
 #include "scenario/focus.h"
@@ -22,7 +23,16 @@
 
 #include <string.h>
 
-/* A check that does not hold has its reason, and any assumption without which it would differ. */
+/* Adds the assumptions of @verdict, which may be NULL, that have @id. */
+static void
+add_assumptions (GString *text, const QuoVerdict *verdict, const char *id)
+{
+  quo_each_pointer (const QuoAssumption, assumption, verdict != NULL ? verdict->assumptions : NULL)
+    if (g_str_equal (assumption->id, id))
+      quo_sentences_append (text, assumption->text);
+}
+
+/* A check that does not hold has its reason. Each has any assumption without which it would differ. */
 static void
 add_finding (GString *text, const QuoFinding *finding)
 {
@@ -40,6 +50,7 @@ add_finding (GString *text, const QuoFinding *finding)
         quo_sentences_append (text, statement);
       if (finding->standing == QUO_STANDING_HARM && finding->cause != NULL)
         quo_sentences_append (text, finding->cause);
+      add_assumptions (text, verdict, QUO_INITIAL_ZERO_ID);
       return;
     }
 
@@ -54,11 +65,7 @@ add_finding (GString *text, const QuoFinding *finding)
   else
     /* Translators: a verdict and its reason, as in “Linearizability is violated: …”. */
     quo_sentences_append_printf (text, C_ ("verdict", "%s: %s"), statement, reason);
-  if (verdict == NULL)
-    return;
-  quo_each_pointer (const QuoAssumption, assumption, verdict->assumptions)
-    if (g_str_equal (assumption->id, QUO_SENSITIVE_ID))
-      quo_sentences_append (text, assumption->text);
+  add_assumptions (text, verdict, QUO_SENSITIVE_ID);
 }
 
 /* Uses the answer's words where the finding's own would name an invariant by its id. */

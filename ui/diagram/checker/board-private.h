@@ -40,6 +40,7 @@ struct _QuoBoard
   QuoRun *run;
   QuoHistory *history;
   const QuoOperations *o;
+  QuoOperations *in_columns; /* (nullable): @o, for an exercise without real time */
   QuoMetrics *metrics;
   QuoWriters *writers;
   QuoPuzzle *puzzle;

@@ -7,6 +7,7 @@
 #include "base/gettext.h"
 #include "base/sentences.h"
 #include "diagram/shared/glyphs.h"
+#include "history/classroom.h"
 #include "run/language.h"
 
 #include <math.h>
@@ -52,7 +53,7 @@ quo_board_drop (QuoBoard *self)
 static void
 reset (QuoBoard *self)
 {
-  self->order = quo_puzzle_first_order (self->puzzle);
+  self->order = quo_puzzle_opening_order (self->puzzle);
   for (guint32 i = 0; i < self->o->n; i++)
     {
       double x = self->bars[i].box.x, room = self->bars[i].box.width / 4;
@@ -73,7 +74,8 @@ reset (QuoBoard *self)
  * @model: %QUO_MODEL_LINEARIZABLE or %QUO_MODEL_SEQUENTIAL
  * @error: as for quo_puzzle_new()
  *
- * Returns: (transfer full) (nullable): a board with each point at the start of its bar
+ * Returns: (transfer full) (nullable): a board with its points in the opening order, each as near to the
+ *   start of its bar as that allows
  */
 QuoBoard *
 quo_board_new (QuoRun *run, QuoModel model, QuoMetrics *metrics, GError **error)
@@ -86,10 +88,12 @@ quo_board_new (QuoRun *run, QuoModel model, QuoMetrics *metrics, GError **error)
     return NULL;
 
   QuoBoard *self = g_new (QuoBoard, 1);
+  QuoOperations *in_columns = quo_classroom_arrange_in_columns (history);
 
   *self = (QuoBoard){ .run = quo_run_hold (run),
                       .history = history,
-                      .o = quo_history_operations (history),
+                      .o = in_columns != NULL ? in_columns : quo_history_operations (history),
+                      .in_columns = in_columns,
                       .metrics = quo_metrics_ref (metrics),
                       .writers = quo_writers_new (run),
                       .puzzle = puzzle,
@@ -112,6 +116,7 @@ quo_board_free (QuoBoard *self)
       g_free (self->bars[i].values[0]);
       g_free (self->bars[i].values[1]);
     }
+  g_free (self->in_columns);
   quo_puzzle_free (self->puzzle);
   quo_writers_free (self->writers);
   quo_metrics_unref (self->metrics);

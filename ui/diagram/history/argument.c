@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* The reason for the verdict on an exercise: numbered arrows between the bars, and a sentence for
- * each of them below the lanes. */
+ * each of them below the lanes. The sentences of a long cycle can take the place of the lanes. */
 
 #include "diagram/history/history-private.h"
 
@@ -16,6 +16,9 @@
 #define INDENT    26.0
 #define GAP       5.0 /* between two paragraphs */
 #define LINES_MAX 8
+
+/* Nobody could follow more arrows, and routing them is slow. The sentences then stand alone. */
+#define ARROWS_MAX 16
 
 /* The top of the next paragraph, in view px. Without a scene, the list is only measured. */
 typedef struct
@@ -36,6 +39,19 @@ gboolean
 quo_history_has_argument (const QuoHistoryFrame *frame)
 {
   return find_refutation (frame) != NULL;
+}
+
+/* Whether the argument has too many arrows to draw. */
+gboolean
+quo_history_has_long_argument (const QuoHistoryFrame *frame)
+{
+  guint n = 0;
+
+  if (!quo_history_has_argument (frame))
+    return FALSE;
+  quo_each (const QuoProofCase, each, find_refutation (frame)->cases)
+    n += each->n_cycle;
+  return n > ARROWS_MAX;
 }
 
 static QuoStyle
@@ -82,27 +98,32 @@ add_paragraph (ArgumentList *self, const QuoPen *pen, double indent, const char 
 static void
 add_case (ArgumentList *self, const QuoProofCase *each, QuoStyle style, guint *number)
 {
+  gboolean has_arrows = !quo_history_has_long_argument (self->frame);
+
   if (each->heading != NULL)
     add_paragraph (self, QUO_PEN (.style = style, .font = QUO_FONT_STRONG), 0, each->heading);
   for (guint i = 0; i < each->arrows->len; i++)
     {
       const QuoProofArrow *arrow = &g_array_index (each->arrows, QuoProofArrow, i);
+      g_autofree char *ends
+        = quo_classroom_join_operations (self->frame->self->history,
+                                         (guint32[]){ arrow->from, arrow->to }, 2);
 
       if (i < each->n_cycle)
         {
           QuoPoint at = { (float) (QUO_HISTORY_MARGIN + BADGE),
                           (float) (self->y + line_height (self->frame) / 2) };
+          g_autofree char *text = has_arrows
+                                    ? g_strdup (arrow->sentence)
+                                    : g_strdup_printf (_ ("%s: %s"), ends, arrow->sentence);
 
           ++*number;
           if (self->scene != NULL)
             draw_badge (self->scene, style, at, *number);
-          add_paragraph (self, QUO_PEN (.style = QUO_STYLE_TEXT), INDENT, arrow->sentence);
+          add_paragraph (self, QUO_PEN (.style = QUO_STYLE_TEXT), INDENT, text);
         }
       else if (arrow->sentence != NULL)
         {
-          g_autofree char *ends
-            = quo_classroom_join_operations (self->frame->self->history,
-                                             (guint32[]){ arrow->from, arrow->to }, 2);
           g_autofree char *text
             = g_strdup_printf (_ ("Supporting step %s: %s"), ends, arrow->sentence);
 
@@ -160,7 +181,8 @@ quo_history_argument_height (const QuoHistoryFrame *frame)
 void
 quo_history_draw_argument (QuoHistoryFrame *frame)
 {
-  double top = frame->lanes_end + frame->legend_height + GAP - frame->view->viewport.y;
+  double above = frame->shows_cycle ? frame->axis_y : frame->lanes_end + frame->legend_height;
+  double top = above + GAP - frame->view->viewport.y;
 
   if (frame->argument_height > 0)
     add_list (&(ArgumentList){ frame, frame->scene, top });
@@ -228,6 +250,9 @@ list_arrows (const QuoHistoryFrame *frame, QuoArrowRoutes *routes)
 void
 quo_history_draw_cycles (QuoHistoryFrame *frame)
 {
+  if (quo_history_has_long_argument (frame))
+    return;
+
   double top = frame->axis_y + frame->axis_height;
   QuoBox area
     = { (float) (frame->gutter - frame->view->viewport.x), (float) (top - frame->view->viewport.y),

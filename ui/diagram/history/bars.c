@@ -215,7 +215,7 @@ draw_lane (QuoHistoryFrame *frame,
   const QuoOperations *o = frame->o;
   guint32 lane = g_array_index (frame->shown, guint32, row), end = self->starts[lane + 1];
   double y = frame->lanes_y + (row + 0.5) * frame->lane_height - frame->view->viewport.y;
-  guint32 at = quo_history_first (self, lane, 0, time_at (frame, frame->gutter));
+  guint32 at = quo_history_first (frame, lane, 0, time_at (frame, frame->gutter));
   QuoStrips strips = { .index = &self->by_lane, .y = y };
   double covered = frame->gutter;
 
@@ -236,7 +236,7 @@ draw_lane (QuoHistoryFrame *frame,
       if (next - x < MERGED)
         {
           guint32 after
-            = quo_history_first (self, lane, at + 1, time_at (frame, x + QUO_HISTORY_BUCKET));
+            = quo_history_first (frame, lane, at + 1, time_at (frame, x + QUO_HISTORY_BUCKET));
           /* The last operation of a burst may be long. It keeps its bar then. */
           if (after > at + 1 && quo_history_bar (frame, self->operations[after - 1], &box)
               && box.width > 3 * QUO_HISTORY_BUCKET)

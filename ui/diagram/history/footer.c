@@ -126,7 +126,7 @@ quo_history_footnote (const QuoHistoryFrame *frame)
   g_autoptr (GString) text = g_string_new (NULL);
   guint n = frame->o->n;
 
-  if (frame->shows_cycle)
+  if (frame->shows_cycle && frame->has_cycle)
     n = quo_history_cycle_length (frame);
   else if (excerpt != NULL)
     n = excerpt->bars->len;
@@ -180,5 +180,7 @@ quo_history_report_omissions (QuoHistoryFrame *frame)
   if (frame->is_card_short || (frame->dropped & QUO_FIGURE_CARDS) != 0)
     quo_scene_add_omission (frame->scene, _ ("the details of the verdict do not fit"));
   if (frame->height > frame->view->viewport.height + QUO_HISTORY_MARGIN)
-    quo_scene_add_omission (frame->scene, _ ("the lowest lanes do not fit"));
+    quo_scene_add_omission (frame->scene, frame->shows_cycle && !frame->has_cycle
+                                            ? _ ("the last steps of the cycle do not fit")
+                                            : _ ("the lowest lanes do not fit"));
 }

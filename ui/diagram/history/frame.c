@@ -17,16 +17,17 @@
  * quo_history_first:
  * @from: not before this place of @lane
  *
- * Returns: the first place in @self->operations, of @lane, that was called at @time or
+ * Returns: the first place in the diagram's operations, of @lane, that was called at @time or
  *   later; the lane's end when there is none
  */
 guint32
-quo_history_first (QuoHistoryDiagram *self,
-                   guint32            lane,
-                   guint32            from,
-                   QuoTime            time)
+quo_history_first (const QuoHistoryFrame *frame,
+                   guint32                lane,
+                   guint32                from,
+                   QuoTime                time)
 {
-  const QuoOperations *o = quo_history_operations (self->history);
+  const QuoHistoryDiagram *self = frame->self;
+  const QuoOperations *o = frame->o;
   guint32 low = MAX (from, self->starts[lane]), high = self->starts[lane + 1], step = 1;
 
   /* The result is usually near @from, so search in growing steps first. */
@@ -131,7 +132,7 @@ next_call (const QuoHistoryFrame *frame,
 {
   QuoHistoryDiagram *self = frame->self;
   guint32 lane = self->lane_of[frame->o->process[operation]];
-  guint32 at = quo_history_first (self, lane, 0, frame->o->called_at[operation] + 1);
+  guint32 at = quo_history_first (frame, lane, 0, frame->o->called_at[operation] + 1);
 
   return at < self->starts[lane + 1] ? frame->o->called_at[self->operations[at]]
                                      : QUO_TIME_NEVER;

@@ -56,6 +56,7 @@ typedef struct
   QuoMetrics    *metrics;
   QuoTraceIndex *index;      /* of the trace */
   QuoHistory    *history;    /* NULL: the run was extended */
+  QuoOperations *in_columns; /* of an exercise, for a hidden answer; or NULL */
   gboolean       has_requests; /* @history comes from requests.c */
   guint32        n_lanes;
   guint32       *lanes;      /* the first process of each thread that did anything */
@@ -143,7 +144,7 @@ typedef struct
   double               replica_height;
   gboolean             is_split;     /* the replicas stand between the two clients */
   gboolean             has_cycle;    /* of transactions, short enough to draw */
-  gboolean             shows_cycle;  /* in place of the lanes */
+  gboolean             shows_cycle;  /* or a long argument, in place of the lanes */
   QuoHistoryAxis       axis;
   guint                replicas[3];  /* the nodes that the cause involves */
   guint                n_replicas;
@@ -169,6 +170,7 @@ typedef struct
 
 /* argument.c */
 gboolean quo_history_has_argument (const QuoHistoryFrame *frame);
+gboolean quo_history_has_long_argument (const QuoHistoryFrame *frame);
 double quo_history_argument_height (const QuoHistoryFrame *frame);
 void quo_history_draw_argument (QuoHistoryFrame *frame);
 void quo_history_draw_cycles (QuoHistoryFrame *frame);
@@ -233,7 +235,7 @@ guint32  quo_history_lane   (const QuoHistoryFrame *frame,
                              guint32                operation);
 gboolean quo_history_is_involved (const QuoHistoryFrame *frame,
                                   guint32                operation);
-guint32  quo_history_first  (QuoHistoryDiagram     *self,
+guint32  quo_history_first  (const QuoHistoryFrame *frame,
                              guint32                lane,
                              guint32                from,
                              QuoTime                time);

@@ -16,6 +16,7 @@
 #include "diagram/shared/cursor.h"
 #include "diagram/shared/staging.h"
 #include "evidence/variants.h"
+#include "history/classroom.h"
 #include "history/origin.h"
 #include "history/threads.h"
 #include "scenario/program.h"
@@ -36,6 +37,7 @@ history_is_offered (QuoRun *run)
 static void
 forget_history (QuoHistoryDiagram *self)
 {
+  g_clear_pointer (&self->in_columns, g_free);
   g_clear_pointer (&self->history, quo_history_unref);
   g_clear_pointer (&self->faults, g_array_unref);
   g_clear_pointer (&self->answer, quo_answer_free);
@@ -91,6 +93,7 @@ read_history (QuoHistoryDiagram *self)
                                      : quo_history_ref (quo_run_history (self->run));
   const QuoOperations *o = quo_history_operations (self->history);
   sort_into_lanes (self, o);
+  self->in_columns = quo_classroom_arrange_in_columns (self->history);
   quo_outcome_index_init (&self->by_lane, o, self->operations);
   quo_outcome_index_init (&self->by_call, o, NULL);
   self->check = quo_workload_check_new (self->run, self->history);
@@ -270,8 +273,10 @@ draw_all (gpointer       data,
       draw_nothing (&frame);
       return;
     }
-  if (frame.shows_cycle)
+  if (frame.shows_cycle && frame.has_cycle)
     quo_history_draw_cycle (&frame);
+  else if (frame.shows_cycle)
+    quo_history_draw_argument (&frame);
   else
     draw_timeline (&frame);
   quo_history_draw_card (&frame);
@@ -411,7 +416,7 @@ find_across (const QuoHistoryFrame *frame,
 
   if (lane < 0 || lane >= self->n_lanes)
     return operation;
-  guint32 at = quo_history_first (self, (guint32) lane, 0, frame->o->called_at[operation]);
+  guint32 at = quo_history_first (frame, (guint32) lane, 0, frame->o->called_at[operation]);
   return self->operations[MIN (at, self->starts[lane + 1] - 1)];
 }
 

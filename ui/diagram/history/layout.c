@@ -147,6 +147,16 @@ natural_width (QuoHistoryDiagram *self)
                 NATURAL_WIDTH, CLAMP (o->n * OPERATION_ROOM, NATURAL_WIDTH, WIDEST));
 }
 
+/* The usual places of an exercise's operations would give its answer away. */
+static void
+use_columns (QuoHistoryFrame *frame)
+{
+  frame->o = frame->self->in_columns;
+  frame->axis = (QuoHistoryAxis){ 0 };
+  for (guint32 i = 0; i < frame->o->n; i++)
+    frame->axis.to = MAX (frame->axis.to, frame->o->returned_at[i]);
+}
+
 /* The hierarchy has the verdicts on the whole history. */
 static gboolean
 wants_map (const QuoHistoryFrame *frame)
@@ -278,6 +288,13 @@ measure_parts (QuoHistoryFrame *frame)
     frame->card_height = quo_history_card_height (frame);
 }
 
+/* The height of what stands in place of the lanes. @room is the height to fill, or 0. */
+static double
+cycle_height (QuoHistoryFrame *frame, double room)
+{
+  return frame->has_cycle ? quo_history_cycle_height (frame, room) : frame->argument_height;
+}
+
 /* From the top: the lanes, the verdict and the models. A violation's verdict comes first. */
 static void
 stack_parts (QuoHistoryFrame *frame, double needed)
@@ -321,7 +338,7 @@ stack_parts (QuoHistoryFrame *frame, double needed)
     {
       frame->cycle_room
         = (view->content.is_picture || frame->is_alone) && view->viewport.height > 0 ? room : 0;
-      frame->lanes_end = frame->axis_y + quo_history_cycle_height (frame, frame->cycle_room);
+      frame->lanes_end = frame->axis_y + cycle_height (frame, frame->cycle_room);
       frame->map_y = frame->lanes_end;
     }
   if (!frame->is_zoomed)
@@ -382,6 +399,8 @@ quo_history_frame_init (QuoHistoryFrame *frame, QuoHistoryDiagram *self, const Q
     .shown = g_array_new (FALSE, FALSE, sizeof (guint32)),
     .bars = g_array_new (FALSE, FALSE, sizeof (QuoBox)),
   };
+  if (self->in_columns != NULL && !quo_view_shows (view, QUO_FIGURE_VERDICT))
+    use_columns (frame);
   quo_history_find_verdict (frame);
 
   gboolean is_excerpt = quo_excerpt_is_wanted (frame);
@@ -408,7 +427,7 @@ quo_history_frame_init (QuoHistoryFrame *frame, QuoHistoryDiagram *self, const Q
       = CLAMP (view->viewport.height / (frame->shown->len + frame->n_replicas + 0.5),
                QUO_HISTORY_REPLICA, LANE_PICTURE);
 
-  double needed = frame->shows_cycle ? quo_history_cycle_height (frame, 0)
+  double needed = frame->shows_cycle ? cycle_height (frame, 0)
                                      : MIN (frame->shown->len, LANES_ROOMY) * LANE_ROOMY;
 
   if (view->content.is_picture)

@@ -282,5 +282,6 @@ quo_history_find_verdict (QuoHistoryFrame *frame)
   else if (frame->verdicts != NULL)
     find_verdict (frame, model);
   frame->is_zoomed = zooms_to_violation (frame);
-  frame->shows_cycle = frame->is_zoomed && frame->has_cycle;
+  frame->shows_cycle
+    = frame->is_zoomed && (frame->has_cycle || quo_history_has_long_argument (frame));
 }

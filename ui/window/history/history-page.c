@@ -2,6 +2,8 @@
 
 #include "window/history/history-page.h"
 
+#include "base/each.h"
+#include "check/basis.h"
 #include "check/explanation.h"
 #include "document/job.h"
 #include "document/reading.h"
@@ -92,53 +94,61 @@ find_row (QuoHistoryPage *self, QuoModel model)
 }
 
 static char *
-describe_verdict (QuoModel model, const QuoVerdict *verdict)
+describe_headline (QuoHistoryPage *self, const QuoVerdict *verdict)
 {
-  const char *name = quo_classroom_model_name (model);
+  if (verdict != NULL)
+    return quo_describe_exercise_verdict (verdict->model, verdict->kind);
+  return g_strdup (hides_answer (self) ? _ ("The answer is hidden") : _ ("Checking…"));
+}
 
-  if (verdict == NULL)
-    return g_strdup (_ ("Checking…"));
-  if (verdict->kind == QUO_VERDICT_HOLDS)
-    return g_strdup_printf (_ ("%s holds"), name);
-  if (verdict->kind == QUO_VERDICT_VIOLATED)
-    return g_strdup_printf (_ ("%s is violated"), name);
-  return g_strdup_printf (_ ("%s is undecided"), name);
+/* Returns the assumptions and warnings as “check” prints them. Without @verdict, they are those of
+ * the text alone. */
+static char *
+describe_basis (QuoHistory *history, const QuoVerdict *verdict)
+{
+  g_autoptr (QuoVerdict) open = quo_verdict_new (0, QUO_VERDICT_UNDECIDED, QUO_REASON_NONE);
+  g_autofree char *initial = quo_history_initial_text (history);
+  g_autoptr (GPtrArray) verdicts = g_ptr_array_new ();
+
+  if (initial != NULL)
+    quo_assumptions_add (&open->assumptions, "initial", initial);
+  quo_each_pointer (const QuoAssumption, assumption, quo_history_assumptions (history))
+    quo_assumptions_add (&open->assumptions, assumption->id, assumption->text);
+  g_ptr_array_add (verdicts, verdict != NULL ? (gpointer) verdict : open);
+
+  g_auto (GStrv) lines = quo_describe_basis (verdicts, G_MAXUINT32);
+
+  return g_strjoinv ("\n", lines);
 }
 
 /* Says what the picture does not, and how the text was read. @verdict is NULL without an answer. */
 static char *
-describe_basis (QuoHistoryPage *self, const QuoVerdict *verdict)
+describe_detail (QuoHistoryPage *self, const QuoVerdict *verdict)
 {
-  QuoHistory *history = quo_run_history (quo_document_run (self->shown));
-  g_autofree char *initial = quo_history_initial_text (history);
-  g_autofree char *assumptions = quo_verdict_assumptions_text (
-    &(QuoVerdict){ .assumptions = (GPtrArray *) quo_history_assumptions (history) });
+  if (self->has_error)
+    return g_strdup (_ ("The picture shows your last valid text."));
+
   const QuoExplanation *explanation
     = verdict != NULL
         ? quo_verdicts_explanation (quo_document_verdicts (self->shown), verdict->model)
         : NULL;
   gboolean is_drawn
     = explanation != NULL && (explanation->refutation != NULL || explanation->conclusion != NULL);
-  GString *text = g_string_new (NULL);
+  g_autofree char *basis
+    = describe_basis (quo_run_history (quo_document_run (self->shown)), verdict);
 
-  if (self->has_error)
-    return g_string_free (g_string_append (text, _ ("The picture shows your last valid text.")),
-                          FALSE);
-  if (verdict != NULL && *verdict->sentence != '\0' && !is_drawn)
-    g_string_append_printf (text, "%s. ", verdict->sentence);
-  if (initial != NULL)
-    g_string_append_printf (text, "%s ", initial);
-  return g_string_free (g_string_append (text, assumptions), FALSE);
+  if (verdict == NULL || *verdict->sentence == '\0' || is_drawn)
+    return g_steal_pointer (&basis);
+  return g_strjoin ("\n", verdict->sentence, basis, NULL);
 }
 
 /* @verdict is NULL while it is sought or hidden. */
 static void
-show_headline (QuoHistoryPage *self, QuoModel model, const QuoVerdict *verdict)
+show_headline (QuoHistoryPage *self, const QuoVerdict *verdict)
 {
   static const char *const tones[] = { "tone-good", "tone-bad", "tone-warn" };
-  g_autofree char *text = hides_answer (self) ? g_strdup (_ ("The answer is hidden"))
-                                              : describe_verdict (model, verdict);
-  g_autofree char *detail = describe_basis (self, verdict);
+  g_autofree char *text = describe_headline (self, verdict);
+  g_autofree char *detail = describe_detail (self, verdict);
 
   if (!g_str_equal (text, gtk_label_get_text (GTK_LABEL (self->headline))))
     quo_say (GTK_WIDGET (self), text);
@@ -185,7 +195,7 @@ update (QuoHistoryPage *self)
   show_model (self, model);
   self->is_updating = FALSE;
   quo_model_list_show (self->models, rows, model);
-  show_headline (self, model, hides_answer (self) ? NULL : rows[model].verdict);
+  show_headline (self, hides_answer (self) ? NULL : rows[model].verdict);
 }
 
 static void

@@ -1,0 +1,173 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "check/basis.h"
+
+#include "base/each.h"
+#include "base/gettext.h"
+#include "check/explanation.h"
+#include "check/initial-zero.h"
+#include "check/sensitivity.h"
+#include "history/classroom.h"
+#include "history/origin.h"
+
+#include <string.h>
+
+typedef struct
+{
+  const GPtrArray *verdicts;
+  GPtrArray *assumptions; /* QuoAssumption; unowned */
+  GPtrArray *warnings;    /* their texts; unowned */
+} VerdictBasis;
+
+/**
+ * quo_describe_exercise_verdict:
+ *
+ * Returns: (transfer full): a headline such as "Sequential consistency holds"
+ */
+char *
+quo_describe_exercise_verdict (QuoModel model, QuoVerdictKind kind)
+{
+  const char *name = model == QUO_MODEL_SERIALIZABLE
+                       ? _ ("Serializability of the lines as transactions")
+                       : quo_classroom_model_name (model);
+
+  if (kind == QUO_VERDICT_HOLDS)
+    return g_strdup_printf (_ ("%s holds"), name);
+  if (kind == QUO_VERDICT_VIOLATED)
+    return g_strdup_printf (_ ("%s is violated"), name);
+  return g_strdup_printf (_ ("%s is undecided"), name);
+}
+
+/* Whether two warnings name the same flag. */
+static gboolean
+has_same_flag (gconstpointer a, gconstpointer b)
+{
+  const char *one = strstr (a, "--"), *other = strstr (b, "--");
+
+  return one != NULL && other != NULL && strncmp (one, other, strcspn (one, " ")) == 0;
+}
+
+/* Whether @verdict has a warning that suggests the same flag and value as @warning. */
+static gboolean
+has_remedy (const QuoVerdict *verdict, const char *warning)
+{
+  quo_each_pointer (const QuoAssumption, other, verdict->assumptions)
+    {
+      const char *id = g_strrstr (other->text, quo_model_spec (verdict->model)->id);
+
+      /* The value precedes the id of the model. */
+      if (g_str_equal (other->id, QUO_SENSITIVE_ID) && has_same_flag (other->text, warning)
+          && id != NULL && strncmp (other->text, warning, (gsize) (id - other->text)) == 0)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Whether @warning suggests an initial value with which some violated model may remain violated.
+ * Below the verdicts of several models, it would seem to apply to all of them. */
+static gboolean
+is_partial_remedy (const GPtrArray *verdicts, const char *warning)
+{
+  guint32 open = 0, resolved = 0;
+
+  if (strstr (warning, "--initial") == NULL)
+    return FALSE;
+  quo_each_pointer (const QuoVerdict, verdict, verdicts)
+    {
+      gboolean can_hold = verdict->model != QUO_MODEL_LINEARIZABLE
+                          || !quo_assumptions_contain (verdict->assumptions, QUO_ASSUME_CLASSROOM);
+
+      if (verdict->kind == QUO_VERDICT_VIOLATED && can_hold)
+        open |= QUO_MODEL_BIT (verdict->model);
+      if (!has_remedy (verdict, warning))
+        continue;
+      for (QuoModel model = 0; model < QUO_N_MODELS; model++)
+        if (model == verdict->model || quo_model_implies (verdict->model, model))
+          resolved |= QUO_MODEL_BIT (model);
+    }
+  return (open & ~resolved) != 0;
+}
+
+/* The lines of an exercise are transactions only for the isolation levels. Returns the first verdict
+ * on one, or NULL. */
+static const QuoVerdict *
+find_other_scope (const GPtrArray *verdicts)
+{
+  quo_each_pointer (const QuoVerdict, verdict, verdicts)
+    if (quo_assumptions_contain (verdict->assumptions, QUO_ASSUME_TRANSACTIONS))
+      return verdict;
+  return NULL;
+}
+
+/* Takes the assumptions and the warnings about the file from the first verdict, and for each flag
+ * the warning of the first verdict that depends on it. */
+static void
+sort_assumption (VerdictBasis *self, const QuoVerdict *verdict, QuoAssumption *assumption)
+{
+  const QuoVerdict *first = self->verdicts->pdata[0];
+  gboolean is_first = verdict == first;
+
+  if (g_str_equal (assumption->id, QUO_SENSITIVE_ID))
+    {
+      gboolean is_new = is_first
+                        || !g_ptr_array_find_with_equal_func (self->warnings, assumption->text,
+                                                              has_same_flag, NULL);
+
+      if (is_new && !is_partial_remedy (self->verdicts, assumption->text))
+        g_ptr_array_add (self->warnings, assumption->text);
+    }
+  else if (g_str_equal (assumption->id, QUO_OTHER_VIOLATION_ID)
+           || (is_first && quo_assumption_is_warning (assumption)))
+    g_ptr_array_add (self->warnings, assumption->text);
+  else if (is_first
+           || (verdict == find_other_scope (self->verdicts)
+               && !quo_assumptions_contain (first->assumptions, assumption->id)))
+    g_ptr_array_add (self->assumptions, assumption);
+}
+
+/**
+ * quo_describe_basis:
+ * @verdicts: (element-type QuoVerdict): one or more on the same history, the deciding one first
+ * @shown: a QUO_MODEL_BIT() for each model that the lines may name
+ *
+ * Returns: (transfer full): a line with the assumptions, if there are any, and one for each warning
+ */
+char **
+quo_describe_basis (const GPtrArray *verdicts, guint32 shown)
+{
+  g_autoptr (GPtrArray) assumptions = g_ptr_array_new ();
+  g_autoptr (GPtrArray) warnings = g_ptr_array_new ();
+  VerdictBasis self = { verdicts, assumptions, warnings };
+  GPtrArray *lines = g_ptr_array_new ();
+  guint32 needing_zero = 0;
+
+  for (guint i = 0; i < verdicts->len; i++)
+    {
+      const QuoVerdict *verdict = verdicts->pdata[i];
+
+      /* A model may be named twice. */
+      if (i > 0 && verdict == verdicts->pdata[0])
+        continue;
+      quo_each_pointer (QuoAssumption, assumption, verdict->assumptions)
+        if (g_str_equal (assumption->id, QUO_INITIAL_ZERO_ID))
+          needing_zero |= QUO_MODEL_BIT (verdict->model) & shown;
+        else
+          sort_assumption (&self, verdict, assumption);
+    }
+
+  g_autofree char *zero = needing_zero != 0 ? quo_describe_initial_zero (needing_zero) : NULL;
+  QuoAssumption about_zero = { .text = zero };
+
+  if (zero != NULL)
+    g_ptr_array_add (assumptions, &about_zero);
+
+  g_autofree char *text
+    = quo_verdict_assumptions_text (&(QuoVerdict){ .assumptions = assumptions });
+
+  if (assumptions->len > 0)
+    g_ptr_array_add (lines, g_strdup_printf (_ ("Assumptions: %s"), text));
+  quo_each_pointer (const char, warning, warnings)
+    g_ptr_array_add (lines, g_strdup_printf (_ ("Warning: %s"), warning));
+  g_ptr_array_add (lines, NULL);
+  return (char **) g_ptr_array_free (lines, FALSE);
+}
