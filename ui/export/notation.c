@@ -20,6 +20,8 @@
 #include "run/traits.h"
 #include "sim/describe.h"
 #include "sim/machines.h"
+#include "sim/meaning.h"
+#include "sim/moment.h"
 #include "sim/trace-annotations.h"
 
 #include <string.h>
@@ -301,6 +303,25 @@ name_role (const QuoDeclaration *declaration,
   return labels != NULL ? _(labels[role]) : quo_declared_name (declaration->roles[role].id);
 }
 
+/* Whether a note that is written for the step of @event says that its node takes @role. */
+static gboolean
+is_role_noted (Writer  *self,
+               guint32  event,
+               guint    role)
+{
+  QuoMeaning meaning = quo_trace_declaration (self->trace)->roles[role].meaning;
+  guint32 step = quo_event_moment (self->trace, event);
+  QuoNote note;
+
+  if (meaning == QUO_MEANS_NOTHING)
+    return FALSE;
+  for (guint32 i = step; i < self->end && quo_event_moment (self->trace, i) == step; i++)
+    if (quo_trace_note (self->trace, i, &note) == meaning && shows (self, i))
+      return TRUE;
+
+  return FALSE;
+}
+
 static void
 put_role (Writer         *self,
           const QuoEvent *event)
@@ -311,7 +332,8 @@ put_role (Writer         *self,
 
   quo_trace_changes (self->trace, event->index, &reader);
   while (quo_change_reader_next (&reader, &change))
-    if (declaration->fields[change.field].use == QUO_USE_ROLE)
+    if (declaration->fields[change.field].use == QUO_USE_ROLE
+        && !is_role_noted (self, event->index, (guint) change.value))
       put_note (self, event, name_role (declaration, (guint) change.value));
 }
 

@@ -27,7 +27,10 @@ folded_mermaid_fits_a_page (void)
   g_autofree char *folded = quo_notation_write (raft, QUO_NOTATION_MERMAID, NULL, NULL);
   g_autofree char *cut = quo_notation_write (crowd, QUO_NOTATION_MERMAID, NULL, NULL);
 
-  assert_matches (folded, "*: leader\n* routine messages*: crash\n*: leader\n*");
+  assert_matches (folded, "*: becomes leader in term 1\n* routine messages*: crash\n"
+                          "*: becomes leader in term 2\n*");
+  g_assert_null (strstr (folded, ": leader\n"));
+  g_assert_null (strstr (folded, ": candidate\n"));
   assert_matches (cut, "*Lines omitted: *");
   g_assert_cmpuint (strlen (cut), <, 50000);
 }
@@ -195,6 +198,27 @@ races_are_read_back_in_their_order (void)
 }
 
 static void
+outcome_is_stated_once (void)
+{
+  const char *path = g_test_get_filename (G_TEST_DIST, "ui", "diagram", "figures",
+                                          "veto.quorate.json", NULL);
+  g_autoptr (QuoScenario) scenario = quo_scenario_new_from_file (path, NULL);
+  g_autoptr (QuoRun) run = quo_run_new (scenario, QUO_TIME_NEVER, NULL, NULL, NULL);
+  g_autofree char *text = quo_notation_write (run, QUO_NOTATION_MERMAID, NULL, NULL);
+
+  for (guint node = 1; node <= 4; node++)
+    {
+      g_autofree char *note = g_strdup_printf ("note over p%u: aborts T1\n", node);
+      g_autofree char *role = g_strdup_printf ("note over p%u: aborted\n", node);
+
+      g_assert_nonnull (strstr (text, note));
+      g_assert_null (strstr (text, role));
+    }
+  /* No note says this. */
+  g_assert_nonnull (strstr (text, "note over p2: prepared\n"));
+}
+
+static void
 each_kind_of_node_has_its_own_states (void)
 {
   g_autoptr (QuoRun) run = run_shipped ("two-phase-commit");
@@ -214,6 +238,7 @@ main (int    argc,
                    unfolded_mermaid_has_every_message);
   g_test_add_func ("/ui/export/notation/folded-mermaid-fits-a-page",
                    folded_mermaid_fits_a_page);
+  g_test_add_func ("/ui/export/notation/outcome-is-stated-once", outcome_is_stated_once);
   g_test_add_func ("/ui/export/notation/words-cannot-become-syntax",
                    words_cannot_become_syntax);
   g_test_add_func ("/ui/export/notation/diagram-is-written-as-it-was-read",
