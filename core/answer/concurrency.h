@@ -5,7 +5,8 @@
 
 G_BEGIN_DECLS
 
-/* Its event is concurrent with the earlier one in its evidence. Without evidence, no two are. */
+/* Its event is concurrent with the earlier one in its evidence. Without evidence, no two events
+ * are, or no two writes. */
 extern const QuoFindingKind quo_kind_concurrent;
 
 G_END_DECLS

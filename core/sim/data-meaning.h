@@ -28,6 +28,8 @@ typedef struct _QuoDataSemantics
   guint32 invalidations; /* likewise */
 
   guint concurrent_pairs; /* of clocks: the metric that counts pairs of concurrent events */
+  const char
+    *event_count; /* the field that numbers a process's events, even if its clock is wrong */
   const char *hybrid, *hybrid_counter; /* the fields with the two parts of a hybrid timestamp */
   /* The fields with a version vector, the latest value of each writer, and its earlier values. */
   const char *versions, *siblings, *older;

@@ -214,6 +214,7 @@ static const Former notes[] = {
   { "two-phase-commit", "execute", "begins T{transaction}: {parts}" },
   { "two-phase-commit", "ignored", "only {coordinator} begins transactions" },
   { "vector-clocks", "blind-update", "{process} blindly writes {value}" },
+  { "vector-clocks", "event", "{process}{count}" },
   { "vector-clocks", "refused", "{process} rejects {value}: too many siblings" },
   { "vector-clocks", "siblings", "{process} holds {siblings} values" },
   { "vector-clocks", "stopped", "{process} has lost its clock" },

@@ -7,7 +7,9 @@
 #include "base/gettext.h"
 #include "sim/contents.h"
 #include "sim/describe.h"
+#include "sim/event-names.h"
 #include "sim/flights.h"
+#include "sim/meaning.h"
 #include "sim/parts.h"
 #include "sim/row-effects.h"
 #include "sim/trace-annotations.h"
@@ -443,6 +445,16 @@ void
 quo_describe_note (QuoTrace *trace, const QuoEvent *note, GString *out)
 {
   const QuoNoteSpec *spec = &quo_trace_declaration (trace)->notes[note->what];
+
+  /* The name depends on the other processes and events, which a label cannot express. */
+  if (spec->meaning == QUO_MEANS_LOCAL_EVENT)
+    {
+      g_autofree char *name = quo_event_name (trace, note->index);
+
+      g_string_append (out, name);
+      return;
+    }
+
   QuoLabelValues fields = { trace, note, spec->fields, note->values, note->n_values };
   const QuoLabelCase *found = find_case (spec->cases, &fields);
   const char *label = found != NULL ? found->label : spec->label;

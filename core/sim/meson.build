@@ -45,6 +45,7 @@ sim_sources = files (
   'disk.c',
   'display-names.c',
   'ending.c',
+  'event-names.c',
   'facts.c',
   'fault-log.c',
   'fault-spans.c',

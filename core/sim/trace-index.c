@@ -660,6 +660,14 @@ quo_trace_index_transaction_at (QuoTraceIndex *self, guint node, guint32 n_event
            ? quo_transaction_roles_shown_at (self->transactions, node, n_events) : 0;
 }
 
+QuoOtherTransactions
+quo_trace_index_other_transactions (QuoTraceIndex *self, guint node, guint32 n_events)
+{
+  return self->transactions != NULL
+           ? quo_transaction_roles_others_at (self->transactions, node, n_events)
+           : (QuoOtherTransactions) { 0 };
+}
+
 gint64
 quo_trace_index_last_of_several (QuoTraceIndex *self)
 {

@@ -16,12 +16,21 @@ typedef struct
 
 typedef struct
 {
+  guint32 event;
+  QuoOtherTransactions others;
+} OthersChange;
+
+typedef struct
+{
   QuoTable *roles; /* by transaction: the role of its phase */
   gint64 latest;   /* the transaction of the role field */
   int field_role;
   int shown_role;
   gboolean has_roles; /* it is not a node, such as an acceptor, whose role ignores transactions */
   GArray *shown;      /* ShownTransaction */
+  GArray *others;     /* OthersChange */
+  QuoMap decided;     /* the transactions that the node has decided at @changed_at */
+  QuoTime changed_at; /* the latest change of a role */
 } TransactionSite;
 
 struct _QuoTransactionRoles
@@ -62,8 +71,11 @@ quo_transaction_roles_new (QuoTrace *trace)
 
   for (guint i = 0; i < self->n_nodes; i++)
     self->sites[i] = (TransactionSite){
-      quo_table_new (1), 0,     initial,
-      initial,           FALSE, g_array_new (FALSE, FALSE, sizeof (ShownTransaction))
+      .roles = quo_table_new (1),
+      .field_role = initial,
+      .shown_role = initial,
+      .shown = g_array_new (FALSE, FALSE, sizeof (ShownTransaction)),
+      .others = g_array_new (FALSE, FALSE, sizeof (OthersChange)),
     };
   return self;
 }
@@ -75,6 +87,8 @@ quo_transaction_roles_free (QuoTransactionRoles *self)
     {
       quo_table_free (self->sites[i].roles);
       g_array_unref (self->sites[i].shown);
+      g_array_unref (self->sites[i].others);
+      quo_map_clear (&self->sites[i].decided);
     }
   g_free (self->sites);
   g_free (self);
@@ -114,6 +128,19 @@ read_row (QuoTransactionRoles *self, TransactionSite *site, const QuoChange *row
   return before != role;
 }
 
+/* Records that @event changes the role of @transaction, which the node knew already if @is_known. */
+static void
+note_change (QuoTransactionRoles *self, guint32 event, gint64 transaction, gboolean is_known)
+{
+  TransactionSite *site = &self->sites[quo_trace_node (self->trace, event)];
+
+  if (site->changed_at != quo_trace_time (self->trace, event))
+    quo_map_clear (&site->decided);
+  site->changed_at = quo_trace_time (self->trace, event);
+  if (is_known && is_decided (self, *quo_table_get (site->roles, transaction)))
+    quo_map_set (&site->decided, transaction, TRUE);
+}
+
 /* Returns the transaction whose role @event has changed last, or 0. */
 static gint64
 read_changes (QuoTransactionRoles *self, TransactionSite *site, guint32 event, GArray *moves)
@@ -137,8 +164,15 @@ read_changes (QuoTransactionRoles *self, TransactionSite *site, guint32 event, G
       }
     else if (change.kind != QUO_CHANGE_ROW)
       quo_table_remove (site->roles, change.key);
-    else if (read_row (self, site, &change, moves))
-      changed = change.key;
+    else
+      {
+        gboolean is_known = quo_table_get (site->roles, change.key) != NULL;
+
+        if (!read_row (self, site, &change, moves))
+          continue;
+        note_change (self, event, change.key, is_known);
+        changed = change.key;
+      }
   return changed;
 }
 
@@ -156,8 +190,48 @@ choose_shown (const QuoTransactionRoles *self, const TransactionSite *site, gint
   return wanted;
 }
 
+static QuoOtherTransactions
+list_others (const QuoTransactionRoles *self, const TransactionSite *site, gint64 shown)
+{
+  QuoOtherTransactions others = { 0 };
+
+  for (guint i = 0; site->has_roles && !others.has_more && i < quo_table_n_rows (site->roles); i++)
+    {
+      QuoTransactionRole other = { 0 };
+
+      other.role = (int) *quo_table_nth (site->roles, i, &other.transaction);
+      if (other.transaction == site->latest)
+        other.role = site->field_role;
+      other.is_decided = is_decided (self, other.role);
+      if (other.transaction == shown
+          || (other.is_decided && !quo_map_contains (&site->decided, other.transaction)))
+        continue;
+      others.has_more = others.n == QUO_OTHER_TRANSACTIONS_MAX;
+      if (!others.has_more)
+        others.at[others.n++] = other;
+    }
+  return others;
+}
+
+/* Returns whether @event changes the transactions of its node besides @shown. */
+static gboolean
+update_others (QuoTransactionRoles *self, guint32 event, gint64 shown)
+{
+  guint node = quo_trace_node (self->trace, event);
+  OthersChange now = { event, list_others (self, &self->sites[node], shown) };
+  QuoOtherTransactions before = quo_transaction_roles_others_at (self, node, event);
+  gboolean is_same = now.others.n == before.n && now.others.has_more == before.has_more;
+
+  for (guint i = 0; is_same && i < before.n; i++)
+    is_same = now.others.at[i].transaction == before.at[i].transaction
+              && now.others.at[i].role == before.at[i].role;
+  if (!is_same)
+    g_array_append_val (self->sites[node].others, now);
+  return !is_same;
+}
+
 /* Reads the next event of a node, and appends each QuoTransactionMove to @moves unless that is NULL.
- * Returns whether the node now shows another role or transaction. */
+ * Returns whether the node now shows another role or transaction, or others beside it. */
 gboolean
 quo_transaction_roles_read (QuoTransactionRoles *self, guint32 event, GArray *moves)
 {
@@ -171,8 +245,9 @@ quo_transaction_roles_read (QuoTransactionRoles *self, guint32 event, GArray *mo
         ? g_array_index (site->shown, ShownTransaction, site->shown->len - 1).transaction
         : 0;
   int role_before = site->shown_role;
+  gboolean is_crash = quo_trace_kind (self->trace, event) == QUO_EVENT_CRASH;
 
-  if (quo_trace_kind (self->trace, event) == QUO_EVENT_CRASH)
+  if (is_crash)
     {
       quo_table_clear (site->roles);
       site->latest = 0;
@@ -187,7 +262,11 @@ quo_transaction_roles_read (QuoTransactionRoles *self, guint32 event, GArray *mo
                        : (int) *quo_table_get (site->roles, now.transaction);
   if (now.transaction != before)
     g_array_append_val (site->shown, now);
-  return site->shown_role != role_before
+
+  gboolean has_new_others
+    = (changed != 0 || is_crash) && update_others (self, event, now.transaction);
+
+  return has_new_others || site->shown_role != role_before
          || (now.transaction != before && before != 0 && site->has_roles);
 }
 
@@ -204,6 +283,15 @@ quo_transaction_roles_shown_at (const QuoTransactionRoles *self, guint node, gui
   guint n = quo_count_before (shown->data, shown->len, sizeof (ShownTransaction), n_events);
 
   return n > 0 ? g_array_index (shown, ShownTransaction, n - 1).transaction : 0;
+}
+
+QuoOtherTransactions
+quo_transaction_roles_others_at (const QuoTransactionRoles *self, guint node, guint32 n_events)
+{
+  GArray *changes = self->sites[node].others;
+  guint n = quo_count_before (changes->data, changes->len, sizeof (OthersChange), n_events);
+
+  return n > 0 ? g_array_index (changes, OthersChange, n - 1).others : (QuoOtherTransactions){ 0 };
 }
 
 gint64

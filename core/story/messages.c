@@ -111,6 +111,52 @@ quo_teller_take_change_messages (QuoTeller *self)
   quo_teller_take (self, QUO_SLIDE_EVENTS);
 }
 
+/* Returns the partition, isolation or cut in which the first copy of @send is lost, or NULL. */
+static const QuoFaultSpan *
+find_blocker (const QuoTeller *self, guint32 send, QuoFlight *ret_flight)
+{
+  if (!quo_teller_is (self, send, QUO_KINDS (SEND))
+      || !quo_trace_flight (self->index, send, ret_flight) || ret_flight->fate != QUO_FLIGHT_LOST
+      || ret_flight->loss != QUO_LOSS_CUT || ret_flight->end >= self->story->end)
+    return NULL;
+  return quo_trace_obstacle (self->index, ret_flight);
+}
+
+/* A partition that no drawn message runs into would seem to block nothing. Takes the first message
+ * that it blocks, and the first one in the opposite direction. */
+void
+quo_teller_take_blocked_messages (QuoTeller *self)
+{
+  g_auto (QuoMap) shown = { 0 };   /* the events that begin faults with a drawn loss */
+  g_auto (QuoMap) awaited = { 0 }; /* from those of the others to the opposite link */
+  QuoFlight flight;
+  gint64 event, level;
+
+  for (guint at = 0; quo_map_next (&self->picks, &at, &event, &level);)
+    {
+      const QuoFaultSpan *fault = find_blocker (self, (guint32) event, &flight);
+
+      if (fault != NULL)
+        quo_map_set (&shown, fault->begin, TRUE);
+    }
+  for (guint32 i = self->story->first; i < self->story->end; i++)
+    {
+      const QuoFaultSpan *fault = find_blocker (self, i, &flight);
+
+      if (fault == NULL || quo_map_contains (&shown, fault->begin)
+          || MAX (flight.from, flight.to) >= self->n_nodes)
+        continue;
+      if (!quo_map_contains (&awaited, fault->begin))
+        quo_map_set (&awaited, fault->begin, quo_map_pair (flight.to, flight.from));
+      else if (quo_map_get (&awaited, fault->begin) == quo_map_pair (flight.from, flight.to))
+        quo_map_set (&shown, fault->begin, TRUE);
+      else
+        continue;
+      quo_group_add_whole (self, i);
+      quo_teller_take (self, QUO_PAGE_EVENTS);
+    }
+}
+
 /* Whether the step of @request sends that kind of message to another node too. */
 static gboolean
 is_broadcast (const QuoTeller *self, guint32 request)

@@ -557,5 +557,7 @@ quo_teller_select (QuoTeller *self)
       quo_group_add_replies (self, self->has_range);
       quo_teller_take (self, QUO_SLIDE_EVENTS);
     }
+  if (!self->story->is_narrated)
+    quo_teller_take_blocked_messages (self);
   quo_teller_complete_messages (self);
 }

@@ -332,6 +332,7 @@ static const QuoCardSpec card = {
 
 static const QuoDataSemantics data_semantics = {
   .concurrent_pairs = MEASURE_CONCURRENT_PAIRS,
+  .event_count = "events",
   .hybrid = "hybrid",
   .hybrid_counter = "hybrid-counter",
   .versions = "versions",

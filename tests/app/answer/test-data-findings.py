@@ -344,7 +344,8 @@ EXAMPLES = {
     'siblings': ('passed', '“headphones | keyboard”', 'cart = “headphones+keyboard”'),
     'causal': (None, 'feed-singapore held back comment', 'an earlier write to post'),
     'gossip': ('passed', 'reached all 5 nodes'),
-    'clocks': ('passed', "warehouse's send of “reserved” and payment-service's send of “charged”"),
+    'clocks': ('passed', 'warehouse.2 (the send of “reserved”) and '
+                         'payment-service.2 (the send of “charged”)'),
     'best-effort-time-to-live': (None, 'A has the only live copy'),
     'causal-broadcast-fifo': ('passed', 'before its causal predecessor “lunch?”'),
     'causal-broadcast-lost-for-good': ('anomaly-reproduced', 'undelivered at C'),

@@ -22,7 +22,8 @@ CASES = {
     'moved-client': ('anomaly-found', 'wrong',
                      'Anomaly found: a read an empty value from x after a had written 1'),
     'named-events': ('passed', 'good',
-                     'Passed: “e11” and “e21” are concurrent (one of 2 such pairs of events)'),
+                     'Passed: Events “e11” and “e21” are concurrent '
+                     '(one of 2 such pairs of events)'),
     'rescued': ('anomaly-found', 'impaired', 'T1 committed at C, P1, P2 and P3; P2 and P3 were in '
                 'doubt for 540 ms. No write would succeed while C is down'),
     'two-partitions': ('passed', 'impaired', '2 of 2 operations succeeded. Reads and writes would '

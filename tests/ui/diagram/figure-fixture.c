@@ -50,6 +50,19 @@ draw (QuoRun *run, QuoPicture picture)
                    g_string_free (texts, FALSE), prose };
 }
 
+/* Draws the scenario @name of the folder "figures". */
+Figure
+draw_case (const char *name)
+{
+  g_autofree char *file = g_strconcat (name, ".quorate.json", NULL);
+  g_autofree char *path
+    = g_build_filename (g_getenv ("G_TEST_SRCDIR"), "ui/diagram/figures", file, NULL);
+  g_autofree char *json = NULL;
+
+  g_assert_true (g_file_get_contents (path, &json, NULL, NULL));
+  return draw (fixture_run (json), (QuoPicture){ 0 });
+}
+
 QuoRun *
 run_text (const char *text)
 {

@@ -18,6 +18,7 @@ typedef struct
 
 void figure_clear (Figure *self);
 Figure draw (QuoRun *run, QuoPicture picture);
+Figure draw_case (const char *name);
 QuoRun *run_text (const char *text);
 void assert_says (const Figure *self, const char *words);
 void assert_omits (const Figure *self, const char *words);

@@ -617,7 +617,7 @@ events_have_their_vector_clocks (void)
   g_autofree char *prose = read_prose (scene), *plain_prose = read_prose (plain);
 
   /* The clocks are drawn lane by lane. */
-  g_assert_nonnull (strstr (prose, "[1,0,0] [1,1,0] [1,2,0] [0,0,1] [1,2,2]"));
+  g_assert_nonnull (strstr (prose, "a1 [1,0,0] b1 [1,1,0] b2 [1,2,0] c1 [0,0,1] c2 [1,2,2]"));
   g_assert_null (strchr (plain_prose, '['));
   check_legible (scene);
 }
@@ -640,15 +640,15 @@ concurrent_pair_is_marked (void)
     {
       const char *text = quo_scene_get_text (scene, i);
 
-      if (*text == '[' && quo_scene_item (scene, i)->font == QUO_FONT_STRONG)
+      if (strchr (text, '[') != NULL && quo_scene_item (scene, i)->font == QUO_FONT_STRONG)
         g_string_append_printf (marked, "%s ", text);
       if (g_str_equal (text, "concurrent"))
         g_string_append_printf (marked, "%" G_GINT64_FORMAT " ",
                                 quo_trace_time (quo_run_trace (run), event_of (scene, i))
                                   / QUO_MILLISECOND);
     }
-  g_assert_nonnull (strstr (prose, "C's local event at 50 ms and B's send at 90 ms"));
-  g_assert_cmpstr (marked->str, ==, "[1,2,0] [0,0,1] 50 90 ");
+  g_assert_nonnull (strstr (prose, "Events c1 and b2 are concurrent"));
+  g_assert_cmpstr (marked->str, ==, "b2 [1,2,0] c1 [0,0,1] 50 90 ");
   g_assert_false (fixture_says (quiz, "concurrent"));
 }
 

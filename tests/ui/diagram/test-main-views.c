@@ -135,6 +135,16 @@ only_two_plain_roles_are_trivial (void)
     }
 }
 
+/* A card is drawn after the disc that has the same name. */
+static QuoBox
+find_last_text (QuoScene *scene, const char *text)
+{
+  for (guint i = quo_scene_get_n_items (scene); i-- > 0;)
+    if (g_str_equal (quo_scene_get_text (scene, i), text))
+      return quo_scene_get_bounds (scene, i);
+  g_assert_not_reached ();
+}
+
 static void
 five_processes_keep_both_cards (void)
 {
@@ -145,14 +155,14 @@ five_processes_keep_both_cards (void)
                                             "{'at': '50ms', 'do': 'local', 'node': 'S3'}");
       g_autoptr (QuoDiagram) diagram = fixture_diagram ("space-time", run);
       g_autoptr (QuoScene) scene = draw_at (diagram, alone, 100 * MS);
-      QuoBox card = fixture_find_text (scene, "How the vector clock of S3:1 is computed");
+      QuoBox card = fixture_find_text (scene, "How the vector clock of S3.1 is computed");
       g_autofree char *last = g_strdup_printf ("S%u", n);
 
       g_assert_cmpfloat (fixture_find_text (scene, last).y + 40, <, card.y);
       g_assert_cmpfloat_with_epsilon (fixture_find_text (scene, "is greater for S1").y,
-                                      fixture_find_text (scene, "S1:1").y, 2);
+                                      find_last_text (scene, "S1.1").y, 2);
       g_assert_cmpfloat_with_epsilon (fixture_find_text (scene, "is greater for S3").y,
-                                      fixture_find_text (scene, "S3:1").y, 2);
+                                      find_last_text (scene, "S3.1").y, 2);
     }
 }
 

@@ -88,12 +88,12 @@ stamps_say_why_two_are_concurrent (void)
                                        nth_event (trace, QUO_EVENT_DELIVER, 0));
   g_autofree char *text = fixture_draw_text (diagram, &view);
 
-  g_assert_nonnull (strstr (text, "{A:2} vs B at 150 ms {A:1,B:1}: concurrent: A’s entry is "
+  g_assert_nonnull (strstr (text, "{A:2} vs b1 {A:1,B:1}: concurrent: A’s entry is "
                                   "larger, B’s smaller"));
   view.interaction.selected_second = quo_thing_id (QUO_THING_EVENT,
                                        nth_event (trace, QUO_EVENT_DELIVER, 2));
   g_autofree char *later = fixture_draw_text (diagram, &view);
-  g_assert_nonnull (strstr (later, "{A:2} vs C at 450 ms {A:2,B:3,C:1}: before: no entry is "
+  g_assert_nonnull (strstr (later, "{A:2} vs c1 {A:2,B:3,C:1}: before: no entry is "
                                    "larger, B’s, C’s are smaller"));
 }
 

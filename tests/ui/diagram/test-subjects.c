@@ -271,10 +271,15 @@ check_pair (QuoRun *run, const char *sentence)
         continue;
 
       guint32 event = find_ringed (scene, item);
+      guint node = quo_trace_node (trace, event), number = 0;
+
+      for (guint32 k = 0; k <= event; k++)
+        number += quo_trace_node (trace, k) == node
+                  && (quo_trace_kind (trace, k) == QUO_EVENT_COMMAND
+                      || quo_trace_kind (trace, k) == QUO_EVENT_DELIVER);
+
       g_autofree char *name
-        = g_strdup_printf ("%s's [a-z ]+ at %d\\Wms",
-                           quo_trace_label (trace, quo_trace_node (trace, event), buffer),
-                           (int) (quo_trace_time (trace, event) / QUO_MILLISECOND));
+        = g_strdup_printf (" %s\\.%u ", quo_trace_label (trace, node, buffer), number);
       /* The script has one command every 20 ms, and names a local event after its position. */
       g_autofree char *given
         = g_strdup_printf ("“v%d”",
@@ -338,7 +343,7 @@ test_concluded_pair (void)
 {
   static const char *const cases[][2] = { { "vector-clocks-abc", "a2" },
                                           { "vector-clocks-abc", "b1" },
-                                          { "vector-clocks-all-keys", "c1" },
+                                          { "vector-clocks-all-keys", "c" },
                                           { "vector-clocks-all-keys", "b3" },
                                           { "vector-clocks-past-and-future", NULL } };
 

@@ -5,6 +5,7 @@
 
 #include "diagram/figure/values.h"
 
+#include "base/each.h"
 #include "base/gettext.h"
 #include "diagram/figure/touch-ups.h"
 #include "sim/describe.h"
@@ -33,8 +34,8 @@ typedef struct
   QuoRoleSpan drawn;  /* that of the latest band */
   guint32 life_event; /* its latest crash, restart, pause or resumption in the row */
   QuoLaneValues *values;
-  gint64 transaction;   /* that its role belongs to, if there are several */
-  gboolean is_fleeting; /* @span has no band */
+  const char *transactions; /* its roles in them, if there are several; else NULL */
+  gboolean is_fleeting;     /* @span has no band */
 
   /* If later spans are folded into @span: */
   const char *fold;       /* the text of their band; else NULL */
@@ -129,7 +130,7 @@ has_phases (const QuoFigureContent *figure)
   return figure->captions->len > 1 && QUO_STORY_BEAT (figure->story, 0)->claims->len == 0;
 }
 
-/* Returns "leader, term 2" or "prepared T101". Only a leader repeats the term of the band before. */
+/* Returns "leader, term 2". Only a leader repeats the term of the band before. */
 static const char *
 describe_role (const Walk *self, const char *role)
 {
@@ -141,8 +142,6 @@ describe_role (const Walk *self, const char *role)
           || quo_palette_is_leading (&figure->palette, self->span.role)))
     quo_palette_epoch_text (&figure->palette, figure->trace, self->span.epoch,
                             g_string_append (text, self->row->form.has_short_bars ? ",\n" : ", "));
-  if (self->transaction > 0)
-    g_string_append_printf (text, " T%" G_GINT64_FORMAT, self->transaction);
   return g_string_chunk_insert_const (self->row->texts, text->str);
 }
 
@@ -221,24 +220,89 @@ find_text (const Walk *self, const char *role, gboolean follows_role)
     return self->fold;
   if (role == NULL)
     return _ ("locked");
+  if (self->transactions != NULL)
+    return self->transactions;
   if (!follows_role || self->span.role != self->drawn.role || self->span.epoch <= self->drawn.epoch
       || self->row->form.wrap > ROOMY_WRAP || is_winning (self))
     return describe_role (self, role);
   return quo_figure_keep (self->row, g_strdup_printf ("%" G_GINT64_FORMAT, self->span.epoch));
 }
 
-/* Returns whether the node has turned to another transaction by the end of @moment. */
+/* Whether the node's chips, or the label of a note, show how it decides @transaction. */
 static gboolean
-update_transaction (Walk *self, guint moment)
+is_outcome_shown (const Walk *self, gint64 transaction)
 {
   const QuoFigureContent *figure = self->row->figure;
-  gint64 before = self->transaction;
+  QuoNote note;
+
+  quo_each (const QuoStoryEvent, told, figure->story->events)
+    {
+      QuoMeaning meaning = quo_trace_note (figure->trace, told->event, &note);
+
+      if ((meaning == QUO_MEANS_COMMITTED || meaning == QUO_MEANS_ABORTED)
+          && note.number == transaction
+          && quo_trace_node (figure->trace, told->event) == self->node)
+        return TRUE;
+    }
+  return self->facts.has_chips;
+}
+
+/* Lists the node's role in each transaction that matters after @n_events, in ascending order. */
+static GArray *
+list_transactions (const Walk *self, guint32 n_events)
+{
+  QuoTraceIndex *index = self->row->figure->index;
+  QuoOtherTransactions others = quo_trace_index_other_transactions (index, self->node, n_events);
+  QuoTransactionRole shown
+    = { quo_trace_index_transaction_at (index, self->node, n_events), self->span.role };
+  GArray *roles = g_array_new (FALSE, FALSE, sizeof (QuoTransactionRole));
+  guint n_lower = 0;
+
+  for (guint i = 0; i < others.n; i++)
+    if (!others.at[i].is_decided || !is_outcome_shown (self, others.at[i].transaction))
+      {
+        g_array_append_val (roles, others.at[i]);
+        n_lower += others.at[i].transaction < shown.transaction;
+      }
+  if (shown.transaction > 0)
+    g_array_insert_val (roles, n_lower, shown);
+  return roles;
+}
+
+/* Returns "prepared T1, T2" or "committed T1, wait T2", or NULL if the node has no transaction. */
+static const char *
+describe_transactions (const Walk *self, guint32 n_events)
+{
+  const QuoFigureContent *figure = self->row->figure;
+  g_autoptr (GArray) roles = list_transactions (self, n_events);
+  g_autoptr (GString) text = g_string_new (NULL);
+  int role = -1;
+
+  quo_each (const QuoTransactionRole, each, roles)
+    {
+      if (role >= 0)
+        g_string_append (text, each->role != role && self->row->form.has_short_bars ? ",\n" : ", ");
+      if (each->role != role)
+        g_string_append_printf (text, "%s ", quo_palette_role_id (&figure->palette, each->role));
+      g_string_append_printf (text, "T%" G_GINT64_FORMAT, each->transaction);
+      role = each->role;
+    }
+  if (quo_trace_index_other_transactions (figure->index, self->node, n_events).has_more)
+    g_string_append (text, ", …");
+  return roles->len > 0 ? g_string_chunk_insert_const (self->row->texts, text->str) : NULL;
+}
+
+/* Returns whether the node's transactions have changed by the end of @moment. */
+static gboolean
+update_transactions (Walk *self, guint moment)
+{
+  const QuoFigureContent *figure = self->row->figure;
+  const char *before = self->transactions;
 
   if (figure->begun->len < 2 || has_phases (figure))
     return FALSE;
-  self->transaction = quo_trace_index_transaction_at (figure->index, self->node,
-                                                      find_moment_end (self->row, moment));
-  return self->transaction != before;
+  self->transactions = describe_transactions (self, find_moment_end (self->row, moment));
+  return g_strcmp0 (self->transactions, before) != 0;
 }
 
 /* Begins a band for the present state, unless it would look like the one before. */
@@ -249,7 +313,7 @@ show_state (Walk *self, guint moment, guint64 id)
                                        [QUO_LIFE_DOWN] = QUO_SYMBOL_CRASH,
                                        [QUO_LIFE_PAUSED] = QUO_SYMBOL_PAUSE };
   QuoFigureRow *row = self->row;
-  gboolean has_turned = update_transaction (self, moment);
+  gboolean has_turned = update_transactions (self, moment);
   QuoFigureBand *last = moment > 0 ? QUO_FIGURE_BAND (row, row->bands->len - 1) : NULL;
   QuoFigureBand band = { find_mark (self, moment), self->lane, moment, QUO_FIGURE_LAST (row) };
   QuoLaneKind kind = band.mark.kind;

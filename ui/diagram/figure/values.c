@@ -9,6 +9,7 @@
 #include "base/each.h"
 #include "cards/waits.h"
 #include "diagram/figure/touch-ups.h"
+#include "sim/event-names.h"
 #include "sim/lookup.h"
 #include "sim/meaning.h"
 #include "sim/scan.h"
@@ -596,27 +597,56 @@ read_clock (QuoLaneValues *self, guint32 n_events)
   return g_string_free (g_string_append_c (text, ']'), FALSE);
 }
 
-/* Writes the vector clock on the lane if the node's step at @moment changes it. */
-static void
-show_clock (QuoLaneValues *self, guint moment)
+/* Whether the label of a dot has the name of the event in @step. */
+static gboolean
+is_named_by_dot (const QuoFigureContent *figure, guint32 step)
 {
-  guint32 step = self->steps[moment], end = step + 1;
+  quo_each (const QuoStoryEvent, told, figure->story->events)
+    if (quo_event_moment (figure->trace, told->event) == step
+        && (quo_trace_note (figure->trace, told->event, NULL) == QUO_MEANS_LOCAL_EVENT
+            || (quo_trace_kind (figure->trace, told->event) == QUO_EVENT_COMMAND
+                && quo_event_given_name (figure->trace, step) != NULL)))
+      return TRUE;
+  return FALSE;
+}
 
-  while (end < self->row->end && quo_event_moment (self->figure->trace, end) == step)
+/* Returns "b2 [1,2,0]", or as much of that as the lane shows of the event in @step. */
+static char *
+describe_event (QuoLaneValues *self, guint32 step)
+{
+  QuoTrace *trace = self->figure->trace;
+  g_autofree char *name
+    = is_named_by_dot (self->figure, step) ? NULL : quo_event_name (trace, step);
+  guint32 end = step + 1;
+
+  if (self->replay == NULL)
+    return g_steal_pointer (&name);
+  while (end < self->row->end && quo_event_moment (trace, end) == step)
     end++;
 
-  g_autofree char *before = read_clock (self, step);
-  const char *after = quo_figure_keep (self->row, read_clock (self, end));
+  g_autofree char *clock = read_clock (self, end);
 
-  if (g_str_equal (before, after))
+  return name != NULL ? g_strjoin (" ", name, clock, NULL) : g_steal_pointer (&clock);
+}
+
+/* Writes the name and the vector clock of the node's step at @moment, if the node counts it. */
+static void
+show_event (QuoLaneValues *self, guint moment)
+{
+  guint32 step = self->steps[moment];
+  char *text
+    = quo_event_number (self->figure->trace, step) > 0 ? describe_event (self, step) : NULL;
+
+  if (text == NULL)
     return;
 
+  const char *word = quo_figure_keep (self->row, text);
   QuoInk ink = { .is_strong = quo_emphasis_is_concurrent (self->figure->emphasis, step) };
-  QuoPoint size = quo_figure_text_size (self->row, quo_mark_font (ink), after);
+  QuoPoint size = quo_figure_text_size (self->row, quo_mark_font (ink), word);
   QuoBox room = { -CLOCK_GAP, -size.y / 2, size.x + 2 * CLOCK_GAP, size.y };
   double x = quo_figure_reserve (self->row, self->lane, moment, room) + 2 * CLOCK_GAP;
   QuoFigureTag tag
-    = { self->lane, moment, quo_glyph_box (x, room.y, size.x, size.y), after, .ink = ink };
+    = { self->lane, moment, quo_glyph_box (x, room.y, size.x, size.y), word, .ink = ink };
 
   g_array_append_val (self->row->tags, tag);
 }
@@ -630,8 +660,9 @@ quo_lane_values_leave (QuoLaneValues *self, guint moment, QuoLife life)
   else if (self->is_silent)
     show_all (self, moment);
   show_changes (self, moment, QUO_FIGURE_MOMENT (self->row, moment + 1)->event);
-  if (self->replay != NULL && life == QUO_LIFE_UP && self->steps[moment] != QUO_NO_EVENT)
-    show_clock (self, moment);
+  if (quo_declaration_is_about (self->figure->palette.declaration, QUO_ABOUT_CLOCKS)
+      && life == QUO_LIFE_UP && self->steps[moment] != QUO_NO_EVENT)
+    show_event (self, moment);
 }
 
 static void

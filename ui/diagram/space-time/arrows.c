@@ -22,7 +22,7 @@ find_obstacle (const GArray *obstacles, QuoPoint at)
   while (low < high)
     {
       guint middle = low + (high - low) / 2;
-      const QuoPoint *other = &g_array_index (obstacles, QuoPoint, middle);
+      const QuoPoint *other = &g_array_index (obstacles, QuoSpaceObstacle, middle).at;
 
       if (other->y < at.y - 0.5 || (other->y <= at.y + 0.5 && other->x < at.x))
         low = middle + 1;
@@ -40,7 +40,7 @@ measure_contact (const QuoSpaceFrame *frame, const QuoArrow *arrow)
   double dx = arrow->goal.x - arrow->mark.from.x, dy = arrow->goal.y - arrow->mark.from.y,
          contact = 0;
   double clearance = CLAMP (frame->spacing / 10, CLEARANCE, 3 * CLEARANCE);
-  double radius = frame->has_discs ? quo_space_disc (frame) : QUO_SPACE_DOT;
+  double radius = frame->has_colors ? quo_space_disc (frame) : QUO_SPACE_DOT;
 
   for (guint lane = 0; lane * frame->spacing <= fabs (dy) + 0.5; lane++)
     {
@@ -53,13 +53,14 @@ measure_contact (const QuoSpaceFrame *frame, const QuoArrow *arrow)
 
       for (guint i = MAX (next, 2) - 2; i < MIN (next + 2, obstacles->len); i++)
         {
-          const QuoPoint *other = &g_array_index (obstacles, QuoPoint, i);
+          const QuoSpaceObstacle *obstacle = &g_array_index (obstacles, QuoSpaceObstacle, i);
+          const QuoPoint *other = &obstacle->at;
+          double distance = (fabsf (other->x - at.x) - obstacle->stretch) * sine;
 
           if (fabsf (other->y - at.y) > 0.5
               || (is_end && (other->x < arrow->mark.from.x + 1 || other->x > arrow->goal.x - 1)))
             continue;
-          contact += MAX (radius + (is_end ? 1 : clearance) - fabsf (other->x - at.x) * sine, 0)
-                     * (is_end ? 0.2 : 1);
+          contact += MAX (radius + (is_end ? 1 : clearance) - distance, 0) * (is_end ? 0.2 : 1);
         }
     }
   return contact;

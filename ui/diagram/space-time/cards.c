@@ -123,7 +123,7 @@ static void
 draw_derivation (QuoSpaceFrame *frame, QuoBox card, guint32 event, const QuoSpaceVector *vector)
 {
   QuoSpaceTime *self = frame->self;
-  g_autofree char *name = quo_space_event_name (self, vector, FALSE);
+  g_autofree char *name = quo_event_name (self->trace, event);
   g_autofree char *title = g_strdup_printf (_ ("How the vector clock of %s is computed"), name);
   guint32 step = quo_trace_step (self->trace, event);
   double left = card.x + QUO_CARD_PAD, y = card.y + QUO_CARD_HEAD + 12;
@@ -167,32 +167,30 @@ draw_derivation (QuoSpaceFrame *frame, QuoBox card, guint32 event, const QuoSpac
 
 /* The sign compares the vectors. The words give the true order, which a faulty clock denies. */
 static void
-draw_pair (QuoSpaceFrame *frame,
-           QuoBox card,
-           guint row,
-           const QuoSpaceVector *pair[2],
-           QuoCone place)
+draw_pair (QuoSpaceFrame *frame, QuoBox card, guint row, const guint32 events[2], QuoCone place)
 {
   static const char *const signs[] = { "=", "<", ">", "∥" };
-  g_autofree char *one = quo_space_event_name (frame->self, pair[0], FALSE);
-  g_autofree char *other = quo_space_event_name (frame->self, pair[1], FALSE);
+  QuoSpaceVector pair[]
+    = { quo_space_vector (frame->self, events[0]), quo_space_vector (frame->self, events[1]) };
+  g_autofree char *one = quo_event_name (frame->self->trace, events[0]);
+  g_autofree char *other = quo_event_name (frame->self->trace, events[1]);
   g_autofree char *text
     = g_strdup_printf (place == QUO_CONE_PAST     ? _ ("%s happened before %s")
                        : place == QUO_CONE_FUTURE ? _ ("%s happened after %s")
                                                   : _ ("%s is concurrent with %s"),
                        one, other);
   double y = card.y + QUO_CARD_HEAD + 12 + row * ROW;
-  double x = write_vector (frame, card.x + QUO_CARD_PAD, y, pair[0]->after);
+  double x = write_vector (frame, card.x + QUO_CARD_PAD, y, pair[0].after);
   guint order = 0;
 
   for (guint i = 0; i < frame->self->n_cells; i++)
-    order |= (pair[0]->after[i] < pair[1]->after[i] ? 1U : 0)
-             | (pair[0]->after[i] > pair[1]->after[i] ? 2U : 0);
+    order |= (pair[0].after[i] < pair[1].after[i] ? 1U : 0)
+             | (pair[0].after[i] > pair[1].after[i] ? 2U : 0);
   quo_glyph_text (frame->scene,
                   QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_STRONG,
                            .align = QUO_ALIGN_MIDDLE),
                   x + 5, y, signs[order]);
-  x = write_vector (frame, x + 15, y, pair[1]->after);
+  x = write_vector (frame, x + 15, y, pair[1].after);
   write_note (frame, card,
               place == QUO_CONE_PAST     ? QUO_STYLE_PAST
               : place == QUO_CONE_FUTURE ? QUO_STYLE_FUTURE
@@ -223,12 +221,7 @@ find_example (QuoSpaceFrame *frame, guint32 event, QuoCone place, guint32 end)
 }
 
 static void
-draw_comparisons (QuoSpaceFrame *frame,
-                  QuoBox card,
-                  guint32 event,
-                  const QuoSpaceVector *vector,
-                  guint32 chosen,
-                  guint32 end)
+draw_comparisons (QuoSpaceFrame *frame, QuoBox card, guint32 event, guint32 chosen, guint32 end)
 {
   static const QuoCone places[] = { QUO_CONE_PAST, QUO_CONE_FUTURE, QUO_CONE_CONCURRENT };
   guint row = 0;
@@ -242,10 +235,7 @@ draw_comparisons (QuoSpaceFrame *frame,
 
       if (example == QUO_NO_EVENT)
         continue;
-
-      QuoSpaceVector other = quo_space_vector (frame->self, example);
-
-      draw_pair (frame, card, row++, (const QuoSpaceVector *[]){ &other, vector },
+      draw_pair (frame, card, row++, (const guint32[]){ example, event },
                  quo_cones_place (frame->self->card_cones, example));
     }
   if (row == 0)
@@ -278,8 +268,8 @@ draw_concurrency (QuoSpaceFrame *frame, QuoBox card)
   QuoSpaceTime *self = frame->self;
   QuoSpaceVector pair[]
     = { quo_space_vector (self, self->pair[1]), quo_space_vector (self, self->pair[0]) };
-  g_autofree char *later = quo_space_event_name (self, &pair[0], FALSE);
-  g_autofree char *earlier = quo_space_event_name (self, &pair[1], FALSE);
+  g_autofree char *later = quo_event_name (self->trace, self->pair[1]);
+  g_autofree char *earlier = quo_event_name (self->trace, self->pair[0]);
   double left = card.x + QUO_CARD_PAD, y = card.y + QUO_CARD_HEAD + 12;
   double indent = 8
                   + fmax (quo_glyph_width (frame->scene, QUO_FONT_STRONG, later),
@@ -362,7 +352,7 @@ quo_space_draw_cards (QuoSpaceFrame *frame, double top, guint32 second)
       if (n > 1 && quo_space_shows_pair (self, view))
         draw_concurrency (frame, card);
       else if (n > 1 || chosen != QUO_NO_EVENT)
-        draw_comparisons (frame, card, event, &vector, chosen, end);
+        draw_comparisons (frame, card, event, chosen, end);
     }
   quo_scene_set_layer (frame->scene, QUO_LAYER_STILL);
   return chosen != QUO_NO_EVENT;

@@ -226,7 +226,7 @@ event_x (gpointer frame, guint32 event)
 static double
 tick_clearance (const QuoSpaceFrame *frame)
 {
-  if (!frame->has_discs)
+  if (!frame->has_colors)
     return QUO_SPACE_DOT;
   return frame->excerpt != NULL ? HALF_TIME : quo_space_disc (frame);
 }
@@ -364,7 +364,6 @@ begin_frame (QuoSpaceFrame *frame)
                       && !frame->is_dense
                       && (frame->excerpt != NULL || frame->rows.row_height >= QUO_SPACE_STAMP_ROW);
   frame->has_cells = frame->has_colors && (self->hidden & QUO_FIGURE_VECTORS) == 0;
-  frame->has_discs = frame->has_cells || (frame->has_colors && view->content.staging != NULL);
   g_array_set_size (self->claimed, 0);
   g_array_set_size (self->arrows, 0);
   select_event (frame);

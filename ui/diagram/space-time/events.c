@@ -11,6 +11,7 @@
 #include "diagram/shared/wrap.h"
 #include "run/traits.h"
 #include "sim/card-part.h"
+#include "sim/meaning.h"
 
 #include <math.h>
 #include <string.h>
@@ -138,17 +139,16 @@ label_stamp (QuoSpaceFrame       *frame,
     quo_labels_put (self->labels, &label, &box);
 }
 
-/* Whether @text only repeats the name in the disc of an event of @node: "B2" for "b2" or "2". */
-static gboolean
-repeats_name (QuoSpaceTime *self,
-              guint         node,
-              const char   *text,
-              const char   *name)
+/* Returns the event after which @point is named: the last one that its process counts. */
+static guint32
+find_named (QuoTrace            *trace,
+            const QuoSpacePoint *point)
 {
-  char buffer[32];
-  g_autofree char *full = g_strconcat (quo_trace_label (self->trace, node, buffer), name, NULL);
-
-  return g_ascii_strcasecmp (name, text) == 0 || g_str_equal (full, text);
+  for (guint32 i = point->last; i > point->first; i--)
+    if (quo_trace_node (trace, i) == quo_trace_node (trace, point->first) &&
+        quo_event_number (trace, i) > 0)
+      return i;
+  return point->first;
 }
 
 /* Whether @point is only a command that its node ignored. */
@@ -210,7 +210,9 @@ label_note (QuoSpaceFrame       *frame,
     }
   if (self->labels_senders)
     quo_log_text_abridge (frame->view, text);
-  if (name != NULL && repeats_name (self, note.node, text->str, name))
+  /* A disc has the name of a local event, and a log may repeat it too. */
+  if (name != NULL && (spec->meaning == QUO_MEANS_LOCAL_EVENT ||
+                       g_ascii_strcasecmp (name, text->str) == 0))
     return;
 
   if (has_note && frame->view->content.is_picture)
@@ -362,27 +364,22 @@ read_vector (const QuoSpaceFrame *frame,
   return vector;
 }
 
-/* Returns the name inside the disc of an event that increments its clock and has room. */
+/* Returns the name inside the disc of an event that its process counts, if that has room. */
 static char *
 claim_disc (QuoSpaceFrame       *frame,
             const QuoSpacePoint *point)
 {
-  const QuoSpaceVector own = read_vector (frame, point), *vector = &own;
-  const double r = quo_space_disc (frame), x = point->x;
-  const double y
-    = quo_track_across (&frame->track, quo_trace_node (frame->self->trace, point->first));
+  guint32 event = find_named (frame->self->trace, point);
+  g_autofree char *name = frame->has_colors ? quo_space_disc_text (frame->self, event) : NULL;
 
-  if (!frame->has_discs || vector->node >= frame->self->n_cells ||
-      vector->after[vector->node] <= vector->before[vector->node])
+  if (name == NULL)
     return NULL;
 
-  g_autofree char *name = quo_space_event_name (frame->self, vector, TRUE);
+  QuoPoint r = quo_space_radii (frame, event);
+  double y = quo_track_across (&frame->track, quo_trace_node (frame->self->trace, event));
 
-  if (quo_glyph_width (frame->scene, QUO_FONT_SMALL_STRONG, name) > 2 * QUO_SPACE_DISC + 2 ||
-      !quo_space_claim (frame, quo_glyph_box (x - r, y - r, 2 * r, 2 * r)))
-    return NULL;
-
-  return g_steal_pointer (&name);
+  return quo_space_claim (frame, quo_glyph_box (point->x - r.x, y - r.y, 2 * r.x, 2 * r.y), 0)
+           ? g_steal_pointer (&name) : NULL;
 }
 
 /* @name is that in its disc, or NULL for a dot. */
@@ -406,22 +403,23 @@ draw_point (QuoSpaceFrame       *frame,
   g_autofree char *title = point_title (self, point);
   QuoPen pen = frame->view->content.staging != NULL && frame->has_colors && node < self->n_cells
                ? step_pen (frame, point, place, node) : point_pen (frame, place, node);
-  double r = name != NULL ? quo_space_disc (frame)
-                          : QUO_SPACE_DOT + (place == QUO_CONE_SELF || frame->has_colors);
-  QuoBox box = quo_glyph_box (x - r - 1, y - r - 1, 2 * r + 2, 2 * r + 2);
+  double dot = QUO_SPACE_DOT + (place == QUO_CONE_SELF || frame->has_colors);
+  QuoPoint r = name != NULL ? quo_space_radii (frame, find_named (self->trace, point))
+                            : quo_glyph_point (dot, dot);
+  QuoBox box = quo_glyph_box (x - r.x - 1, y - r.y - 1, 2 * r.x + 2, 2 * r.y + 2);
 
   if (quo_track_is_faint (&frame->track, point->first) && quo_track_is_faint (&frame->track, point->last)
       && name == NULL)
     pen.opacity = DIM;
   pen.title = title;
   pen.id = quo_thing_id (QUO_THING_EVENT, place == QUO_CONE_SELF ? frame->selected : point->first);
-  quo_scene_add_ellipse (frame->scene, &pen, x, y, r, r);
+  quo_scene_add_ellipse (frame->scene, &pen, x, y, r.x, r.y);
   if (name != NULL)
     quo_glyph_text (frame->scene,
                     QUO_PEN (.style = pen.paint == QUO_PAINT_FILL ? QUO_STYLE_INVERSE
                                       : pen.style == QUO_STYLE_PROCESS ? pen.style : QUO_STYLE_TEXT,
                              .tint = pen.style == QUO_STYLE_PROCESS ? pen.tint : 0,
-                             .font = r > QUO_SPACE_DISC ? QUO_FONT_STRONG : QUO_FONT_SMALL_STRONG,
+                             .font = r.y > QUO_SPACE_DISC ? QUO_FONT_STRONG : QUO_FONT_SMALL_STRONG,
                              .align = QUO_ALIGN_MIDDLE, .id = pen.id, .title = title),
                     x, y, name);
   if (place == QUO_CONE_SELF || is_second)
@@ -429,7 +427,7 @@ draw_point (QuoSpaceFrame       *frame,
                            QUO_PEN (.style = QUO_STYLE_SELECTION, .width = 1.8f,
                                     .paint = QUO_PAINT_STROKE,
                                     .dash = is_second ? QUO_DASH_DASHED : QUO_DASH_SOLID),
-                           x, y, r + 4, r + 4);
+                           x, y, r.x + 4, r.y + 4);
 
   quo_labeler_block (self->labeler, &box);
   if (frame->has_colors && quo_space_vector_has_changed (&vector))
@@ -438,7 +436,7 @@ draw_point (QuoSpaceFrame       *frame,
     label_stamp (frame, point, is_second ? QUO_CONE_SELF : place, y);
   quo_space_draw_version (frame, point);
   label_note (frame, point, name);
-  if (name != NULL)
+  if (frame->has_colors && quo_event_number (self->trace, point->last) > 0)
     label_clock (frame, point->first);
   if (point->operation != QUO_NO_EVENT && !quo_track_is_faint (&frame->track, point->operation))
     label_operation (frame, point->operation);
@@ -493,7 +491,8 @@ static int
 compare_obstacles (gconstpointer one,
                    gconstpointer other)
 {
-  const QuoPoint *a = one, *b = other;
+  const QuoPoint *a = &((const QuoSpaceObstacle *) one)->at;
+  const QuoPoint *b = &((const QuoSpaceObstacle *) other)->at;
 
   return a->y != b->y ? (a->y > b->y) - (a->y < b->y) : (a->x > b->x) - (a->x < b->x);
 }
@@ -522,9 +521,12 @@ quo_space_find_points (QuoSpaceFrame *frame)
   quo_each (const QuoSpacePoint, point, self->points)
     {
       guint node = quo_trace_node (self->trace, point->first);
-      QuoPoint at = quo_glyph_point (point->x, quo_track_across (&frame->track, node));
+      QuoPoint radii = quo_space_radii (frame, find_named (self->trace, point));
+      QuoSpaceObstacle obstacle
+        = { quo_glyph_point (point->x, quo_track_across (&frame->track, node)),
+            frame->has_colors ? radii.x - radii.y : 0 };
 
-      g_array_append_val (self->obstacles, at);
+      g_array_append_val (self->obstacles, obstacle);
     }
   g_array_sort (self->obstacles, compare_obstacles);
 }

@@ -209,5 +209,5 @@ quo_space_place_note (QuoSpaceFrame  *frame,
                                   : is_notable ? QUO_PRIORITY_NOTABLE : QUO_PRIORITY_CRAMPED + 1,
                    *label, at,
                    4 + fmax (quo_track_reach (&frame->track, node, event, at.x),
-                             frame->has_discs ? quo_space_disc (frame) : QUO_SPACE_DOT));
+                             frame->has_colors ? quo_space_disc (frame) : QUO_SPACE_DOT));
 }

@@ -209,11 +209,11 @@ draw_violation (QuoSpaceFrame *frame,
                                .title = text->str),
                       QUO_MARK_DIAMOND, x, y, 15, 0);
   /* The disc of an event would cover the mark. */
-  if (frame->has_discs)
+  if (frame->has_colors)
     quo_scene_add_ellipse (frame->scene,
                            QUO_PEN (.style = QUO_STYLE_BAD, .paint = QUO_PAINT_STROKE, .width = 2,
                                     .id = id, .title = text->str),
-                           x, y, quo_space_disc (frame) + 3, quo_space_disc (frame) + 3);
+                           x, y, quo_space_radii (frame, event).x + 3, quo_space_disc (frame) + 3);
   const char *name = quo_invariant_name (
     frame->palette->declaration->invariants[read.what].id);
   g_autofree char *broken = g_strdup_printf (_("%s violated"), name);

@@ -216,20 +216,16 @@ draw_legend (QuoSpaceFrame *frame,
   return height;
 }
 
-/* "A at 120 ms {A:2}" */
+/* "a2 {A:2}" */
 static void
-name_event (QuoSpaceTime *self,
-            guint32       event,
-            const char   *stamp,
-            GString      *out)
+append_stamped (QuoSpaceTime *self,
+                guint32       event,
+                const char   *stamp,
+                GString      *out)
 {
-  char buffer[32];
-  g_autofree char *time = quo_moment_text (self->run, quo_trace_time (self->trace, event), 4);
+  g_autofree char *name = quo_event_name (self->trace, event);
 
-  g_string_append_printf (out, _("%s at %s"),
-                          quo_trace_label (self->trace,
-                                           quo_trace_node (self->trace, event), buffer),
-                          time);
+  g_string_append (out, name);
   if (stamp != NULL)
     g_string_append_printf (out, " %s", stamp);
 }
@@ -318,9 +314,9 @@ explain (QuoSpaceTime *self,
           theirs = detail == 0 ? quo_stamps_format (self->stamps, other)
                                : quo_stamps_format_apart (self->stamps, other, one);
         }
-      name_event (self, first, mine, text);
+      append_stamped (self, first, mine, text);
       g_string_append (text, _(" vs "));
-      name_event (self, second, theirs, text);
+      append_stamped (self, second, theirs, text);
       g_string_append (text, ": ");
       give_reason (self, place, has_both ? one : NULL, other, text);
       if (detail == 2 || quo_metrics_get_width (self->metrics, QUO_FONT_SMALL_STRONG, 0,

@@ -3,6 +3,7 @@ diagram_sources += files (
   'arrows.c',
   'cards.c',
   'cones.c',
+  'discs.c',
   'draw.c',
   'emphasis.c',
   'events.c',

@@ -14,6 +14,9 @@
 /* During a question, all messages in flight point this far beyond the present, px. */
 #define UNKNOWN_ARRIVAL 24
 
+/* Between the head of an arrow and a disc, px. */
+#define RIM_GAP 1.5
+
 static gboolean
 is_at_or (QuoCone place, QuoCone other)
 {
@@ -69,10 +72,15 @@ quo_space_shape_arrow (gpointer data, QuoArrow *arrow)
   if (mark->tip != QUO_TIP_FLIGHT)
     quo_space_route_arrow (frame, arrow);
   double dx = mark->to.x - mark->from.x - 4 * mark->bend, dy = mark->to.y - mark->from.y;
-  double share = (quo_space_disc (frame) + 1.5) / fmax (hypot (dx, dy), 1);
 
-  if (!frame->has_discs || arrow->flight.fate != QUO_FLIGHT_DELIVERED || mark->loop != 0
-      || share > 0.5 || !quo_space_is_tick (frame->self, arrow->flight.end))
+  if (!frame->has_colors || arrow->flight.fate != QUO_FLIGHT_DELIVERED || mark->loop != 0
+      || quo_event_number (frame->self->trace, arrow->flight.end) == 0)
+    return FALSE;
+
+  QuoPoint radii = quo_space_radii (frame, arrow->flight.end);
+  double share = 1 / fmax (hypot (dx / (radii.x + RIM_GAP), dy / (radii.y + RIM_GAP)), 1);
+
+  if (share > 0.5)
     return FALSE;
   mark->to = quo_glyph_point (mark->to.x - dx * share, mark->to.y - dy * share);
   return TRUE;
@@ -154,9 +162,13 @@ is_bare_vector (const QuoSpaceFrame *frame, const QuoArrow *arrow)
 void
 quo_space_label_messages (QuoSpaceFrame *frame)
 {
+  /* A lesson writes the Lamport timestamp in place of a hidden vector. */
+  gboolean has_stamps
+    = frame->has_cells || (frame->has_colors && frame->view->content.staging != NULL);
+
   quo_each (const QuoArrow, arrow, frame->self->arrows)
     {
-      if (frame->has_discs && !quo_space_is_crowded (frame->self) && !arrow->is_faint
+      if (has_stamps && !quo_space_is_crowded (frame->self) && !arrow->is_faint
           && !arrow->flight.is_copy && arrow->mark.tip != QUO_TIP_LOSS
           && quo_space_draw_pill (frame, arrow))
         continue;

@@ -23,17 +23,9 @@ list_names (QuoSpaceTime *self)
   GHashTable *events = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
 
   for (guint32 i = MIN (quo_trace_length (self->trace), SEARCHED_MAX); i-- > 0;)
-    {
-      if (quo_trace_node (self->trace, i) >= self->n_cells
-          || !quo_stamps_is_visible (quo_trace_kind (self->trace, i)))
-        continue;
-
-      QuoSpaceVector vector = quo_space_vector (self, i);
-
-      if (vector.after[vector.node] > vector.before[vector.node])
-        g_hash_table_insert (events, quo_space_event_name (self, &vector, FALSE),
-                             GUINT_TO_POINTER (i));
-    }
+    if (quo_stamps_is_visible (quo_trace_kind (self->trace, i))
+        && quo_event_number (self->trace, i) > 0)
+      g_hash_table_insert (events, quo_event_name (self->trace, i), GUINT_TO_POINTER (i));
   return events;
 }
 
@@ -42,7 +34,9 @@ static void
 find_concluded_pair (QuoSpaceTime *self, const char *conclusion)
 {
   g_autoptr (GHashTable) events = list_names (self);
-  g_auto (GStrv) words = g_regex_split_simple ("[^A-Za-z0-9:_-]+", conclusion, 0, 0);
+  /* An author may write P1.2 as P1:2. A full stop without a digit after it ends a word. */
+  g_autofree char *text = g_strdelimit (g_strdup (conclusion), ":", '.');
+  g_auto (GStrv) words = g_regex_split_simple ("[^\\w.-]|\\.(?!\\d)", text, 0, 0);
   guint32 last = QUO_NO_EVENT, previous = QUO_NO_EVENT;
   gpointer event = NULL;
 
@@ -110,8 +104,13 @@ quo_space_shows_pair (QuoSpaceTime *self, const QuoView *view)
 static void
 label_pair (QuoSpaceFrame *frame, QuoPoint from, QuoPoint to)
 {
-  QuoLabels *labels = frame->self->labels;
-  QuoLabel label = { .text = _ ("concurrent"),
+  QuoSpaceTime *self = frame->self;
+  QuoLabels *labels = self->labels;
+  g_autofree char *earlier = quo_event_name (self->trace, self->pair[0]);
+  g_autofree char *later = quo_event_name (self->trace, self->pair[1]);
+  g_autofree char *named = g_strdup_printf (_ ("%s is concurrent with %s"), earlier, later);
+  /* Without discs, nothing else names the two events. */
+  QuoLabel label = { .text = frame->has_colors ? _ ("concurrent") : named,
                      .style = QUO_STYLE_TEXT_STRONG,
                      .font = frame->track.strong_font };
   double width = quo_labels_width (labels, &label), height = quo_labels_height (labels, label.font);
@@ -131,17 +130,25 @@ label_pair (QuoSpaceFrame *frame, QuoPoint from, QuoPoint to)
   quo_labels_tie (labels, quo_glyph_point ((from.x + to.x) / 2, (from.y + to.y) / 2));
 }
 
+static QuoPoint
+find_ring_radii (const QuoSpaceFrame *frame, guint32 event)
+{
+  QuoPoint inner = frame->has_colors ? quo_space_radii (frame, event)
+                                     : quo_glyph_point (QUO_SPACE_DOT + 1, QUO_SPACE_DOT + 1);
+
+  return quo_glyph_point (inner.x + RING_GAP, inner.y + RING_GAP);
+}
+
 /* Rings both events, and joins them with a dotted line, which has no direction. */
 void
 quo_space_draw_pair (QuoSpaceFrame *frame)
 {
   QuoSpaceTime *self = frame->self;
-  double radius = (frame->has_cells ? quo_space_disc (frame) : QUO_SPACE_DOT + 1) + RING_GAP;
   QuoPen pen = { .style = QUO_STYLE_TEXT_STRONG,
                  .paint = QUO_PAINT_STROKE,
                  .width = 2,
                  .title = _ ("Concurrent events") };
-  QuoPoint ends[2];
+  QuoPoint ends[2], radii[2];
   guint n = 0;
 
   if (!quo_space_shows_pair (self, frame->view))
@@ -156,18 +163,20 @@ quo_space_draw_pair (QuoSpaceFrame *frame)
         continue;
       ends[n]
         = quo_glyph_point (quo_space_x (frame, event), quo_track_across (&frame->track, node));
+      radii[n] = find_ring_radii (frame, event);
       pen.id = quo_thing_id (QUO_THING_EVENT, event);
-      quo_scene_add_ellipse (frame->scene, &pen, ends[n].x, ends[n].y, radius, radius);
+      quo_scene_add_ellipse (frame->scene, &pen, ends[n].x, ends[n].y, radii[n].x, radii[n].y);
       n++;
     }
   if (n < 2)
     return;
 
   double dx = ends[1].x - ends[0].x, dy = ends[1].y - ends[0].y;
-  double share = radius / fmax (hypot (dx, dy), 2 * radius);
+  double from = 1 / fmax (hypot (dx / radii[0].x, dy / radii[0].y), 2);
+  double to = 1 / fmax (hypot (dx / radii[1].x, dy / radii[1].y), 2);
 
   pen = (QuoPen){ .style = pen.style, .dash = QUO_DASH_DOTTED, .width = 1.6F };
-  quo_scene_add_line (frame->scene, &pen, ends[0].x + share * dx, ends[0].y + share * dy,
-                      ends[1].x - share * dx, ends[1].y - share * dy);
+  quo_scene_add_line (frame->scene, &pen, ends[0].x + from * dx, ends[0].y + from * dy,
+                      ends[1].x - to * dx, ends[1].y - to * dy);
   label_pair (frame, ends[0], ends[1]);
 }

@@ -28,7 +28,7 @@ find_edge (QuoSpaceFrame *frame, guint lane, gboolean is_past)
   if (frame->view->content.staging != NULL)
     margin = STEP_MARGIN;
   else if (event == frame->selected)
-    margin = frame->has_cells ? QUO_SPACE_DISC / 2 : 0;
+    margin = frame->has_colors ? QUO_SPACE_DISC / 2 : 0;
   return CLAMP (quo_space_x (frame, event) + (is_past ? margin : -margin), frame->lanes->gutter,
                 frame->right);
 }
@@ -72,7 +72,8 @@ name_region (QuoSpaceFrame *frame, guint nth, QuoStyle style, const char *text)
       double x = (edges[nth] + edges[nth + 1] - width) / 2;
       double y = end == 0 ? frame->head + 13 : frame->view->viewport.height - frame->foot - 13;
 
-      if (x >= edges[nth] && quo_space_claim (frame, quo_glyph_box (x, y - 9, width, 18)))
+      if (x >= edges[nth]
+          && quo_space_claim (frame, quo_glyph_box (x, y - 9, width, 18), QUO_SPACE_GAP))
         {
           quo_glyph_text (frame->scene, QUO_PEN (.style = style, .font = QUO_FONT_STRONG), x, y,
                           text);
@@ -96,8 +97,8 @@ static void
 name_comparison (QuoSpaceFrame *frame)
 {
   QuoSpaceTime *self = frame->self;
-  QuoSpaceVector vector = quo_space_vector (self, frame->selected);
-  g_autofree char *name = quo_space_event_name (self, &vector, FALSE);
+  guint node = quo_trace_node (self->trace, frame->selected);
+  g_autofree char *name = quo_event_name (self->trace, frame->selected);
   g_autofree char *past = g_strdup_printf (_ ("causal past of %s"), name);
   g_autofree char *concurrent = g_strdup_printf (_ ("concurrent with %s"), name);
   QuoLabel label = { .text = past, .style = QUO_STYLE_PAST, .font = QUO_FONT_SMALL_STRONG };
@@ -105,8 +106,7 @@ name_comparison (QuoSpaceFrame *frame)
   guint n = 0;
 
   quo_track_label (&frame->track, QUO_PRIORITY_FAULT, label,
-                   quo_glyph_point (x, quo_track_across (&frame->track, vector.node)),
-                   QUO_SPACE_DISC + 4);
+                   quo_glyph_point (x, quo_track_across (&frame->track, node)), QUO_SPACE_DISC + 4);
   label = (QuoLabel){ .text = concurrent, .style = QUO_STYLE_TEXT, .font = label.font };
   for (guint i = self->points->len; i-- > 0 && n < CONCURRENT_MAX;)
     {

@@ -14,6 +14,7 @@
 #include "diagram/space-time/cones.h"
 #include "diagram/space-time/stamps.h"
 #include "sim/describe.h"
+#include "sim/event-names.h"
 
 G_BEGIN_DECLS
 
@@ -35,6 +36,8 @@ G_BEGIN_DECLS
 /* The size of a cell, and the radius of an event that has cells, px. */
 #define QUO_SPACE_CELL 20.0
 #define QUO_SPACE_DISC 13.0
+/* Two vectors or labels side by side must not look like one, px. */
+#define QUO_SPACE_GAP 7.0F
 /* The radius of any other event, px. */
 #define QUO_SPACE_DOT 4.0
 /* A wider value is wrapped, px. */
@@ -60,6 +63,13 @@ typedef struct
   guint *lane_of;        /* by participant; G_MAXUINT: none */
   double gutter;         /* width of the names */
 } QuoSpaceLanes;
+
+/* An event that arrows keep clear of. */
+typedef struct
+{
+  QuoPoint at;
+  double   stretch; /* px by which an oval reaches further to either side than a disc */
+} QuoSpaceObstacle;
 
 /* Events of an excerpt that share their time and their x. */
 typedef struct
@@ -142,11 +152,12 @@ typedef struct
   QuoLabeler    *labeler;
   QuoLabels     *labels;
   GArray        *points;         /* of QuoSpacePoint */
-  GArray        *obstacles;      /* of QuoPoint: the same, by lane and from left to right */
+  GArray        *obstacles;      /* of QuoSpaceObstacle: the same, by lane and from left to right */
   GArray        *claimed;     /* of QuoBox: see quo_space_claim() */
   GArray        *arrows;      /* of QuoArrow */
 
   guint          n_cells;     /* of a vector; 0: vectors are written as text */
+  gboolean       discs_name_processes; /* otherwise they have only the numbers of events */
   GHashTable    *vectors;     /* of QuoSpaceVector, by event */
   GHashTable    *versions;    /* of GArray, by step: see versions.c */
   guint32        n_versioned; /* events that were searched for them */
@@ -192,9 +203,8 @@ typedef struct
   guint             n_seen;              /* events in lanes in sight; at least */
   guint32           selected;            /* QUO_NO_EVENT: nothing to compare with */
   QuoTrack       track;
-  gboolean          has_colors; /* each process has its own */
+  gboolean          has_colors; /* each process has its own, and events are discs with names */
   gboolean          has_cells; /* vectors are shown, and there is room for them */
-  gboolean          has_discs; /* events are large, and have names */
   guint             n_unstamped; /* events whose vectors found no room */
   double            now;       /* where a hidden future begins, view px; or G_MAXDOUBLE */
 } QuoSpaceFrame;
@@ -249,6 +259,12 @@ double quo_space_cards_width  (QuoSpaceTime  *self);
 double      quo_space_cards_height  (QuoSpaceTime        *self,
                                      const QuoView       *view);
 gboolean quo_space_draw_cards (QuoSpaceFrame *frame, double top, guint32 second);
+
+/* discs.c */
+double quo_space_measure_discs (QuoSpaceTime *self);
+char *quo_space_disc_text (QuoSpaceTime *self, guint32 event);
+double quo_space_disc_width (QuoSpaceTime *self, guint32 event);
+QuoPoint quo_space_radii (const QuoSpaceFrame *frame, guint32 event);
 
 /* draw.c */
 QuoLaneMap *quo_space_map_lanes (QuoSpaceTime *self, const QuoView *view, const QuoRows *rows);
@@ -344,16 +360,14 @@ gboolean       quo_space_vector_has_changed (const QuoSpaceVector *vector);
 gboolean       quo_space_message_vector     (QuoSpaceTime         *self,
                                              guint32               send,
                                              QuoSpaceVector       *ret_vector);
-char          *quo_space_event_name         (QuoSpaceTime         *self,
-                                             const QuoSpaceVector *vector,
-                                             gboolean              is_short);
 double         quo_space_stamp_width        (QuoSpaceTime         *self,
                                              const QuoSpaceVector *vector);
 double         quo_space_cells_width        (QuoSpaceTime         *self,
                                              const QuoSpaceVector *vector,
                                              double                size);
 gboolean       quo_space_claim              (QuoSpaceFrame        *frame,
-                                             QuoBox                box);
+                                             QuoBox                box,
+                                             float                 gap);
 double         quo_space_draw_cells         (QuoSpaceFrame        *frame,
                                              const QuoSpaceVector *vector,
                                              double                x,

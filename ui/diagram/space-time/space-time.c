@@ -106,7 +106,7 @@ space_create (QuoRun     *run,
   self->trace = quo_run_trace (run);
   self->metrics = metrics;
   self->writers = quo_writers_new (run);
-  self->obstacles = g_array_new (FALSE, FALSE, sizeof (QuoPoint));
+  self->obstacles = g_array_new (FALSE, FALSE, sizeof (QuoSpaceObstacle));
   self->index = quo_run_index (run);
   self->cones = quo_cones_new (self->trace);
   self->stamps = quo_stamps_new (run);
@@ -123,7 +123,7 @@ space_create (QuoRun     *run,
   quo_space_find_pair (self, FALSE);
   /* A version vector has the chips of its values. */
   self->chips = quo_chips_new (run, g_hash_table_size (self->versions) == 0 ? self->writers : NULL);
-  self->chips->offset = self->n_cells > 0 ? QUO_SPACE_DISC + 3 : 0;
+  self->chips->offset = self->n_cells > 0 ? quo_space_measure_discs (self) + 3 : 0;
   guint n_all = quo_trace_n_nodes (self->trace) + quo_trace_n_clients (self->trace);
   self->lanes.participant_at = g_new (guint, MAX (n_all, 1));
   self->lanes.lane_of = g_new (guint, MAX (n_all, 1));

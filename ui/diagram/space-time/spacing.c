@@ -40,6 +40,8 @@ quo_space_stamp_half (QuoSpaceTime *self,
       double width = MAX (quo_space_stamp_width (self, &vector),
                           quo_space_version_width (self, event));
 
+      if (quo_space_vector_has_changed (&vector))
+        width = MAX (width, quo_space_disc_width (self, event));
       return width > 0 ? (width + STAMP_ROOM) / 2 : 0;
     }
 

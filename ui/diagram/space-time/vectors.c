@@ -11,13 +11,11 @@
 #include <math.h>
 #include <string.h>
 
-#define CELL_GAP        2.0
-#define VECTOR_GAP      7.0F
-#define SMALL_CELL      16.0
-#define NARROW_SHARE    0.75 /* of its height: the width of a cell among many */
-#define NAME_WIDTH      220.0
-#define CACHED_MAX      50000
-#define NAME_LENGTH_MAX 1 /* of a process whose events are named after it */
+#define CELL_GAP     2.0
+#define SMALL_CELL   16.0
+#define NARROW_SHARE 0.75 /* of its height: the width of a cell among many */
+#define NAME_WIDTH   220.0
+#define CACHED_MAX   50000
 
 static void
 read_clock (QuoSpaceTime *self, guint node, guint32 n_events, gint64 *ret_counts)
@@ -118,22 +116,6 @@ quo_space_message_vector (QuoSpaceTime *self, guint32 send, QuoSpaceVector *ret_
   return TRUE;
 }
 
-/* Returns the name of an event, such as "b2" for the second event of process B. The process is
- * left out if its name is long and @is_short. */
-char *
-quo_space_event_name (QuoSpaceTime *self, const QuoSpaceVector *vector, gboolean is_short)
-{
-  char buffer[32];
-  const char *label = quo_trace_label (self->trace, vector->node, buffer);
-  gint64 count = vector->after[vector->node];
-
-  if (strlen (label) <= NAME_LENGTH_MAX && g_ascii_isalpha (label[0]))
-    return g_strdup_printf ("%c%" G_GINT64_FORMAT, g_ascii_tolower (label[0]), count);
-  if (is_short)
-    return g_strdup_printf ("%" G_GINT64_FORMAT, count);
-  return g_strdup_printf ("%s:%" G_GINT64_FORMAT, label, count);
-}
-
 static QuoFont
 cell_font (double size, gboolean is_strong)
 {
@@ -214,21 +196,21 @@ quo_space_stamp_width (QuoSpaceTime *self, const QuoSpaceVector *vector)
               : 0);
 }
 
-/* Reserves @box unless it covers an event, a vector or the edge of the view. It may cover lines. */
+/* Reserves @box unless it covers an event, a vector or the edge of the view. It may cover lines.
+ * It keeps @gap px from its neighbours on either side. */
 gboolean
-quo_space_claim (QuoSpaceFrame *frame, QuoBox box)
+quo_space_claim (QuoSpaceFrame *frame, QuoBox box, float gap)
 {
   GArray *claimed = frame->self->claimed;
 
   if (box.y < frame->head || box.y + box.height > frame->view->viewport.height - frame->foot
       || box.x < frame->lanes->gutter || box.x + box.width > frame->view->viewport.width)
     return FALSE;
-  /* Two vectors side by side must not look like one. */
-  QuoBox wider = { box.x - VECTOR_GAP, box.y, box.width + 2 * VECTOR_GAP, box.height };
+
+  QuoBox wider = { box.x - gap, box.y, box.width + 2 * gap, box.height };
 
   for (guint i = 0; i < claimed->len; i++)
-    if (quo_boxes_overlap (box.width > box.height ? &wider : &box,
-                           &g_array_index (claimed, QuoBox, i)))
+    if (quo_boxes_overlap (&wider, &g_array_index (claimed, QuoBox, i)))
       return FALSE;
   g_array_append_val (claimed, box);
   quo_labeler_block (frame->self->labeler, &box);
@@ -256,7 +238,7 @@ quo_space_claim_near (QuoSpaceFrame *frame,
                               frame->lanes->gutter + 1);
         box->y = (float) (point.y + aways[i / G_N_ELEMENTS (shifts)] - box->height / 2);
         if ((may_cover == 1 || !quo_space_covers_arrow (frame, *box, NULL))
-            && quo_space_claim (frame, *box))
+            && quo_space_claim (frame, *box, box->width > box->height ? QUO_SPACE_GAP : 0))
           return TRUE;
       }
   return FALSE;
@@ -289,7 +271,7 @@ quo_space_draw_vector (QuoSpaceFrame *frame,
 {
   QuoSpaceTime *self = frame->self;
   double cell = QUO_SPACE_CELL + quo_space_growth (frame);
-  double away = (frame->has_discs ? quo_space_disc (frame) : 0) + 6 + QUO_SPACE_CELL / 2;
+  double away = quo_space_disc (frame) + 6 + QUO_SPACE_CELL / 2;
   QuoBox box = quo_glyph_box (0, 0, quo_space_stamp_width (self, vector), cell);
 
   if (box.width <= 0 || point->x < frame->lanes->gutter || point->x > frame->view->viewport.width)
@@ -356,7 +338,7 @@ draw_pill (QuoSpaceFrame *frame,
       if (fabs (remainder (y - quo_track_across (&frame->track, sender), frame->spacing))
             < height / 2 + (frame->spacing > 90 ? 7 : 2)
           || (!may_cover && quo_space_covers_arrow (frame, box, arrow))
-          || !quo_space_claim (frame, box))
+          || !quo_space_claim (frame, box, QUO_SPACE_GAP))
         continue;
       quo_scene_begin_group (frame->scene, QUO_STYLE_MESSAGE,
                              quo_thing_id (QUO_THING_EVENT, arrow->flight.send), NULL);

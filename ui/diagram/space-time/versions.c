@@ -264,7 +264,7 @@ draw_marks (QuoSpaceFrame *frame, const QuoSpacePoint *point, GArray *marks, Quo
   /* Siblings can reach as far as the next event. */
   if (marks->len > 2 && !frame->has_cells)
     quo_scene_add_line (frame->scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED), point->x,
-                        y + (is_above ? -QUO_SPACE_DOT : QUO_SPACE_DOT), point->x,
+                        y + (is_above ? -QUO_SPACE_DISC : QUO_SPACE_DISC), point->x,
                         box.y + (is_above ? box.height : 0));
   quo_mark_values (&notation, values, marks->len - 1,
                    quo_glyph_point (x, box.y + (is_above ? line : 0)));
@@ -288,7 +288,7 @@ quo_space_draw_version (QuoSpaceFrame *frame, const QuoSpacePoint *point)
     return;
 
   double height = self->version_form == QUO_VERSIONS_WHOLE ? QUO_SPACE_VERSION : QUO_SPACE_CELL;
-  double near = (frame->has_discs ? QUO_SPACE_DISC : QUO_SPACE_DOT + 2) + 6 + height / 2;
+  double near = QUO_SPACE_DISC + 6 + height / 2;
   double side = quo_space_goes_above (frame, point, node) ? -1 : 1, far = near + QUO_SPACE_CELL + 2;
   double aways[] = { side * near, side * far, -side * near, -side * far };
   QuoBox box = quo_glyph_box (0, 0, quo_space_version_width (self, point->last), height);

@@ -14,6 +14,8 @@
 #include "run/algorithm/bugs.h"
 #include "sim/contents.h"
 #include "sim/describe.h"
+#include "sim/event-names.h"
+#include "sim/meaning.h"
 #include "sim/display-names.h"
 #include "sim/label-list.h"
 #include "sim/trace-annotations.h"
@@ -115,6 +117,16 @@ add_participant (QuoInspector *self,
                          NULL);
 }
 
+/* Returns the name of an event that has one, unless its description is that name already. */
+static char *
+find_name (QuoTrace *trace, guint32 event)
+{
+  return quo_event_number (trace, event) > 0
+             && quo_trace_note (trace, event, NULL) != QUO_MEANS_LOCAL_EVENT
+           ? quo_event_name (trace, event)
+           : NULL;
+}
+
 static char *
 describe_at (QuoInspector *self, guint32 event)
 {
@@ -122,9 +134,13 @@ describe_at (QuoInspector *self, guint32 event)
   GString *text = g_string_new (NULL);
   g_autofree char *time
     = quo_clock_text_in (self->document, quo_trace_time (quo_run_trace (run), event));
+  g_autofree char *name = find_name (quo_run_trace (run), event);
 
   quo_describe_with_operation (run, event, text);
-  g_string_append_printf (text, " (%s)", time);
+  if (name != NULL)
+    g_string_append_printf (text, " (%s, %s)", name, time);
+  else
+    g_string_append_printf (text, " (%s)", time);
   return g_string_free (text, FALSE);
 }
 
@@ -482,6 +498,11 @@ fill_event (QuoInspector *self, QuoTrace *trace, guint32 index)
   quo_describe_event (trace, &event, text);
   quo_inspector_text (self, text->str,
                       event.kind == QUO_EVENT_VIOLATION ? "tone-bad" : NULL);
+
+  g_autofree char *name = find_name (trace, index);
+
+  if (name != NULL)
+    quo_inspector_field (self, _ ("event"), name, NULL, NULL);
   if (event.kind == QUO_EVENT_SEND)
     {
       add_participant (self, _ ("from"), trace, event.node);

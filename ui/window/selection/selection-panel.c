@@ -10,6 +10,7 @@
 #include "document/selected-action.h"
 #include "document/stepping.h"
 #include "run/index.h"
+#include "sim/event-names.h"
 #include "sim/flights.h"
 #include "widget/clock-text.h"
 #include "widget/graph-edit.h"
@@ -546,7 +547,7 @@ name_action (QuoScenario *scenario, guint nth)
 }
 
 static const char *
-name_event (QuoDocument *document)
+name_kind (QuoDocument *document)
 {
   QuoTraceCall call;
 
@@ -558,7 +559,8 @@ name_event (QuoDocument *document)
   return _ ("Event");
 }
 
-/* Returns a new string. A node's panel begins with its buttons, so the title has its name. */
+/* Returns a new string. A node's panel begins with its buttons, so the title has its name. So has
+ * that of an event with a name. */
 char *
 quo_selection_title (QuoDocument *document)
 {
@@ -566,11 +568,19 @@ quo_selection_title (QuoDocument *document)
   QuoTrace *trace = run != NULL ? quo_run_trace (run) : NULL;
   guint64 index = quo_thing_index (quo_document_selection (document));
   int nth = quo_document_selected_action (document);
+  guint32 event = quo_document_selected_event (document);
 
+  if (event != QUO_NO_EVENT && quo_event_number (trace, event) > 0)
+    {
+      g_autofree char *name = quo_event_name (trace, event);
+
+      /* Translators: %s is the name of an event, such as “b2”. */
+      return g_strdup_printf (_ ("Event %s"), name);
+    }
   if (nth >= 0)
     return g_strdup (name_action (quo_document_scenario (document), (guint) nth));
-  if (quo_document_selected_event (document) != QUO_NO_EVENT)
-    return g_strdup (name_event (document));
+  if (event != QUO_NO_EVENT)
+    return g_strdup (name_kind (document));
   if (is_editable (document) && is_node_selected (document))
     {
       g_autofree char *name
