@@ -221,9 +221,9 @@ list_names (QuoTrace *trace, const Processes *processes)
   return names;
 }
 
-/* Each name stands once, within the outline of its event. */
+/* Each name stands once, and all but @n_dots_max within the discs of their events. */
 static void
-check_discs (QuoRun *run, GPtrArray *names, guint hidden)
+check_discs (QuoRun *run, GPtrArray *names, guint hidden, guint n_dots_max)
 {
   g_autoptr (QuoScene) scene = draw_view (run, "space-time", hidden);
   g_autoptr (GArray) ringed = list_ringed (run, scene);
@@ -242,12 +242,17 @@ check_discs (QuoRun *run, GPtrArray *names, guint hidden)
       if (step == QUO_NO_EVENT
           || g_strcmp0 (names->pdata[step], quo_scene_get_text (scene, i)) != 0)
         continue;
-      g_assert_cmpint (quo_scene_get_primitive (scene, i - 1), ==, QUO_PRIMITIVE_ELLIPSE);
+      if (quo_scene_get_primitive (scene, i - 1) != QUO_PRIMITIVE_ELLIPSE)
+        continue;
       g_assert_cmpfloat (quo_scene_get_bounds (scene, i - 1).width, >,
                          quo_scene_get_bounds (scene, i).width);
       n_discs++;
     }
-  g_assert_cmpuint (n_discs, ==, n_names);
+  g_assert_cmpuint (n_discs + n_dots_max, >=, n_names);
+  /* Without its vector, a message needs no box. */
+  for (guint i = 0; hidden != 0 && i < quo_scene_get_n_items (scene); i++)
+    g_assert_false (quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_RECTANGLE
+                    && quo_scene_get_style (scene, i) == QUO_STYLE_MESSAGE);
   quo_each (const guint32, step, ringed)
     {
       picture_count ("named rings", 1);
@@ -284,9 +289,9 @@ every_event_has_one_name (void)
       g_autoptr (GPtrArray) names = list_names (quo_run_trace (run), processes);
 
       g_test_message ("seed %u", seed);
-      check_discs (run, names, 0);
-      check_discs (run, names, QUO_FIGURE_VECTORS);
-      check_discs (run, names, CLOCKS | QUO_FIGURE_CARDS);
+      check_discs (run, names, 0, 0);
+      check_discs (run, names, QUO_FIGURE_VECTORS, 0);
+      check_discs (run, names, CLOCKS | QUO_FIGURE_CARDS, 0);
       check_lanes (run, names, seed % 2 == 0 ? CLOCKS : 0);
     }
 }
@@ -367,6 +372,22 @@ long_process_leaves_numbers (void)
   fixture_find_text (scene, "2");
 }
 
+/* No timestamp makes room for these ovals. One meets the end of a row. */
+static void
+close_events_keep_their_discs (void)
+{
+  static const Processes processes = { { "Dana", "B" }, { "Dana.", "b" } };
+  g_autoptr (GString) script = g_string_new (SEND (1, "Dana", "B"));
+
+  for (guint i = 2; i <= 24; i++)
+    g_string_append_printf (script, ", {'at': '%ums', 'do': 'send', 'node': 'Dana', 'to': 'B'}", i);
+
+  g_autoptr (QuoRun) run = run_script ("'nodes': ['Dana', 'B']", script->str);
+  g_autoptr (GPtrArray) names = list_names (quo_run_trace (run), &processes);
+
+  check_discs (run, names, CLOCKS | QUO_FIGURE_CARDS, 1);
+}
+
 /* The values of a lane stand beside its discs, and must leave them room. */
 static void
 broadcasts_keep_their_discs (void)
@@ -400,6 +421,7 @@ main (int argc, char **argv)
   ADD ("dinner-names-the-conflict", dinner_names_the_conflict);
   ADD ("textbook-has-its-given-names", textbook_has_its_given_names);
   ADD ("long-process-leaves-numbers", long_process_leaves_numbers);
+  ADD ("close-events-keep-their-discs", close_events_keep_their_discs);
   ADD ("broadcasts-keep-their-discs", broadcasts_keep_their_discs);
   ADD ("stored-filter-finds-its-event", stored_filter_finds_its_event);
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)

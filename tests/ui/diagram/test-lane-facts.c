@@ -172,6 +172,15 @@ labelled_abort_is_not_repeated (void)
 }
 
 static void
+outcome_lasts_until_the_next_change (void)
+{
+  g_auto (Figure) figure = draw (run_transactions (1, 3), (QuoPicture){ 0 });
+
+  assert_says (&figure, "committed T2, wait T3");
+  assert_omits (&figure, "committed T2, T3");
+}
+
+static void
 long_list_is_cut (void)
 {
   g_auto (Figure) figure = draw (run_transactions (1, 5), (QuoPicture){ 0 });
@@ -200,6 +209,22 @@ partition_blocks_one_message_each_way (void)
 
   g_assert_cmpuint (count_blocked (&figure, 0), ==, 1);
   g_assert_cmpuint (count_blocked (&figure, 1), ==, 1);
+}
+
+/* The leader's heartbeats to C are lost too, before the write. */
+static void
+drawn_loss_is_enough (void)
+{
+  g_auto (Figure) figure
+    = draw (fixture_run (
+              "{'quorate': 1, 'protocol': 'raft', 'nodes': ['A', 'B', 'C'], 'until': '320ms',"
+              " 'network': {'latency': '5ms'}, 'clients': [{'id': 'ann', 'at': 'A'}], 'script': ["
+              " {'at': '10ms', 'do': 'fire', 'node': 'A', 'timer': 'election'},"
+              " {'at': '150ms', 'do': 'isolate', 'node': 'C'},"
+              " {'at': '260ms', 'do': 'write', 'client': 'ann', 'key': 'x', 'value': 1}]}"),
+            (QuoPicture){ 0 });
+
+  g_assert_cmpuint (count_blocked (&figure, 0), ==, 1);
 }
 
 static void
@@ -236,6 +261,8 @@ main (int argc, char **argv)
   ADD ("bands-name-every-open-transaction", bands_name_every_open_transaction);
   ADD ("doubt-outlasts-the-next-transaction", doubt_outlasts_the_next_transaction);
   ADD ("labelled-abort-is-not-repeated", labelled_abort_is_not_repeated);
+  ADD ("outcome-lasts-until-the-next-change", outcome_lasts_until_the_next_change);
+  ADD ("drawn-loss-is-enough", drawn_loss_is_enough);
   ADD ("long-list-is-cut", long_list_is_cut);
   ADD ("partition-blocks-one-message-each-way", partition_blocks_one_message_each_way);
   ADD ("every-blocking-fault-has-a-loss", every_blocking_fault_has_a_loss);

@@ -382,6 +382,27 @@ claim_disc (QuoSpaceFrame       *frame,
            ? g_steal_pointer (&name) : NULL;
 }
 
+/* In a picture, a name stands beside an event whose disc has no room. A note names a local event. */
+static void
+label_name (QuoSpaceFrame       *frame,
+            const QuoSpacePoint *point)
+{
+  QuoTrace *trace = frame->self->trace;
+  guint32 event = find_named (trace, point);
+
+  if (!frame->has_colors || !frame->view->content.is_picture ||
+      quo_event_number (trace, event) == 0 ||
+      (point->note != QUO_NO_EVENT &&
+       quo_trace_note (trace, point->note, NULL) == QUO_MEANS_LOCAL_EVENT))
+    return;
+
+  g_autofree char *name = quo_event_name (trace, event);
+  QuoLabel label = { .text = name, .font = QUO_FONT_SMALL_STRONG, .style = QUO_STYLE_TEXT,
+                     .id = quo_thing_id (QUO_THING_EVENT, event) };
+
+  quo_space_place_note (frame, &label, event, TRUE);
+}
+
 /* @name is that in its disc, or NULL for a dot. */
 static void
 draw_point (QuoSpaceFrame       *frame,
@@ -436,6 +457,8 @@ draw_point (QuoSpaceFrame       *frame,
     label_stamp (frame, point, is_second ? QUO_CONE_SELF : place, y);
   quo_space_draw_version (frame, point);
   label_note (frame, point, name);
+  if (name == NULL)
+    label_name (frame, point);
   if (frame->has_colors && quo_event_number (self->trace, point->last) > 0)
     label_clock (frame, point->first);
   if (point->operation != QUO_NO_EVENT && !quo_track_is_faint (&frame->track, point->operation))
