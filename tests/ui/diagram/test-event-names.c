@@ -399,6 +399,17 @@ broadcasts_keep_their_discs (void)
 }
 
 static void
+siblings_keep_the_count_of_pairs (void)
+{
+  g_autoptr (QuoRun) run = fixture_shipped ("vector-clocks-dots");
+  const QuoFinding *second = &g_array_index (quo_run_answer (run)->findings, QuoFinding, 1);
+
+  g_assert_cmpstr (quo_run_answer (run)->main->kind->id, ==, "siblings");
+  g_assert_cmpstr (second->kind->id, ==, "concurrent");
+  g_assert_cmpstr (second->sentence, ==, "2 pairs of events are concurrent");
+}
+
+static void
 stored_filter_finds_its_event (void)
 {
   g_autoptr (QuoRun) run = run_script ("'nodes': ['P1']", LOCAL (10, "P1"));
@@ -423,6 +434,7 @@ main (int argc, char **argv)
   ADD ("long-process-leaves-numbers", long_process_leaves_numbers);
   ADD ("close-events-keep-their-discs", close_events_keep_their_discs);
   ADD ("broadcasts-keep-their-discs", broadcasts_keep_their_discs);
+  ADD ("siblings-keep-the-count-of-pairs", siblings_keep_the_count_of_pairs);
   ADD ("stored-filter-finds-its-event", stored_filter_finds_its_event);
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
     {

@@ -214,9 +214,9 @@ find_concurrent_events (QuoSurvey *self, EventPair *ret_pair, guint *ret_n)
 
 /* The count of the finding is that of all pairs of concurrent events. */
 static QuoFinding *
-add_finding (QuoSurvey *self, guint32 event)
+add_finding (QuoSurvey *self, const QuoFindingKind *kind, guint32 event)
 {
-  QuoFinding *finding = quo_survey_add (self, &quo_kind_concurrent, FALSE, event);
+  QuoFinding *finding = quo_survey_add (self, kind, FALSE, event);
   QuoSamples *pairs = quo_sim_measure (self->sim, self->data->concurrent_pairs);
 
   if (quo_samples_get_n (pairs) > 0)
@@ -227,7 +227,7 @@ add_finding (QuoSurvey *self, guint32 event)
 static void
 add_pair (QuoSurvey *self, EventPair pair)
 {
-  QuoFinding *finding = add_finding (self, pair.later);
+  QuoFinding *finding = add_finding (self, &quo_kind_concurrent, pair.later);
   gboolean are_writes = is_write (self, pair.later);
 
   g_assert (is_write (self, pair.earlier) == are_writes);
@@ -250,6 +250,19 @@ add_pair (QuoSurvey *self, EventPair pair)
                           finding->sentence, (double) n);
 }
 
+/* Blind writes conflict even if one happened before the other. Their siblings then lead the answer. */
+static void
+add_count (QuoSurvey *self, guint32 event)
+{
+  static const QuoFindingKind detail = { "concurrent", QUO_CLASS_DETAIL };
+  QuoFinding *finding = add_finding (self, &detail, event);
+
+  quo_finding_describe (finding, _ ("Concurrent events"),
+                        ngettext ("%.0f pair of events is concurrent",
+                                  "%.0f pairs of events are concurrent", (gulong) finding->count),
+                        (double) finding->count);
+}
+
 /* In a run with writes, messages carry versions, and those of two concurrent sends or receipts may
  * well be ordered. Only two writes, or two local events, can therefore be the example. */
 static void
@@ -260,10 +273,11 @@ add_concurrency_of_writes (QuoSurvey *self, guint32 first_write, gboolean has_si
   if (find_concurrent_notes (self, QUO_MEANS_WRITTEN, &pair)
       || find_concurrent_notes (self, QUO_MEANS_LOCAL_EVENT, &pair))
     add_pair (self, pair);
-  /* Blind writes conflict even if one event happened before the other. */
-  else if (!has_siblings)
-    quo_finding_describe (add_finding (self, first_write), _ ("No concurrent writes"), "%s",
-                          _ ("No two writes are concurrent"));
+  else if (has_siblings)
+    add_count (self, first_write);
+  else
+    quo_finding_describe (add_finding (self, &quo_kind_concurrent, first_write),
+                          _ ("No concurrent writes"), "%s", _ ("No two writes are concurrent"));
 }
 
 static void
@@ -314,7 +328,7 @@ quo_survey_clocks (QuoSurvey *self)
 {
   guint32 siblings = quo_trace_next_note (self->trace, QUO_MEANS_SIBLINGS, 0, NULL);
 
-  add_concurrency (self, siblings != QUO_NO_EVENT);
   if (siblings != QUO_NO_EVENT)
     add_siblings (self, siblings, quo_trace_node (self->trace, siblings));
+  add_concurrency (self, siblings != QUO_NO_EVENT);
 }
