@@ -9,6 +9,7 @@
 #include "cards/clocks.h"
 #include "cards/vote.h"
 #include "run/index.h"
+#include "sim/consensus.h"
 #include "sim/deadline.h"
 #include "sim/describe.h"
 #include "sim/display-names.h"
@@ -548,8 +549,10 @@ read_header (QuoCards *self, guint node, guint parts, QuoCard *card)
 
   if (role < 0 || role >= quo_declaration_n_roles (self->declaration))
     return;
-  card->role
-    = labels != NULL ? _ (labels[role]) : quo_display_name (self->declaration->roles[role].id);
+  card->role = quo_replay_name_nonvoter (self->replay, node);
+  if (card->role == NULL)
+    card->role
+      = labels != NULL ? _ (labels[role]) : quo_display_name (self->declaration->roles[role].id);
   if (transaction > 0)
     card->role = quo_cards_keep_printf (self, "%s T%" G_GINT64_FORMAT, card->role, transaction);
   card->is_leading = self->declaration->roles[role].is_leading;

@@ -2,10 +2,14 @@
 
 #include "sim/consensus.h"
 
+#include "base/gettext.h"
 #include "sim/flights.h"
 #include "sim/meaning.h"
 
 #include <string.h>
+
+/* In a configuration such as "[A B C] learning [D]", the members after this have no vote. */
+#define LEARNERS "] learning ["
 
 /**
  * quo_declaration_elects_for_log:
@@ -23,6 +27,19 @@ quo_declaration_elects_for_log (const QuoDeclaration *self)
   return quo_semantics_of (self)->deadline == QUO_DEADLINE_ELECTION;
 }
 
+/* Returns the first place at which the configuration @text names @node, or NULL. */
+static const char *
+find_member (QuoTrace *trace, const char *text, guint node)
+{
+  char buffer[32];
+  const char *name = quo_trace_label (trace, node, buffer);
+
+  for (const char *p = strstr (text, name); p != NULL; p = strstr (p + 1, name))
+    if ((p == text || strchr (" [\"", p[-1]) != NULL) && strchr (" ]\"", p[strlen (name)]) != NULL)
+      return p;
+  return NULL;
+}
+
 /**
  * quo_trace_names_member:
  * @members: a value of the field that QuoReplicaSpec.members names; 0 stands for all nodes
@@ -32,16 +49,21 @@ quo_declaration_elects_for_log (const QuoDeclaration *self)
 gboolean
 quo_trace_names_member (QuoTrace *self, gint64 members, guint node)
 {
-  if (members == 0)
-    return TRUE;
+  return members == 0 || find_member (self, quo_trace_name (self, members), node) != NULL;
+}
 
-  char buffer[32];
-  const char *text = quo_trace_name (self, members), *name = quo_trace_label (self, node, buffer);
+/* Returns the latest configuration that @node knows, or 0 if that has all nodes as voters. */
+static gint64
+read_members (QuoReplay *replay, guint node)
+{
+  const QuoDeclaration *declaration = quo_trace_declaration (quo_replay_trace (replay));
 
-  for (const char *p = strstr (text, name); p != NULL; p = strstr (p + 1, name))
-    if ((p == text || strchr (" [\"", p[-1]) != NULL) && strchr (" ]\"", p[strlen (name)]) != NULL)
-      return TRUE;
-  return FALSE;
+  for (const QuoReplicaSpec *spec = declaration->replicas; spec != NULL && spec->field != NULL;
+       spec++)
+    if (spec->members != NULL)
+      return quo_replay_scalar (replay, node,
+                                (guint) quo_declaration_find_field (declaration, spec->members));
+  return 0;
 }
 
 /**
@@ -52,16 +74,48 @@ quo_trace_names_member (QuoTrace *self, gint64 members, guint node)
 gboolean
 quo_replay_is_member (QuoReplay *self, guint node)
 {
-  QuoTrace *trace = quo_replay_trace (self);
-  const QuoDeclaration *declaration = quo_trace_declaration (trace);
+  return quo_trace_names_member (quo_replay_trace (self), read_members (self, node), node);
+}
 
-  for (const QuoReplicaSpec *spec = declaration->replicas; spec != NULL && spec->field != NULL;
-       spec++)
-    if (spec->members != NULL)
-      {
-        int field = quo_declaration_find_field (declaration, spec->members);
+/**
+ * quo_replay_is_voter:
+ *
+ * Returns: whether @node is a member, as in quo_replay_is_member(), and not a learner
+ */
+gboolean
+quo_replay_is_voter (QuoReplay *self, guint node)
+{
+  gint64 members = read_members (self, node);
 
-        return quo_trace_names_member (trace, quo_replay_scalar (self, node, (guint) field), node);
-      }
-  return TRUE;
+  if (members == 0)
+    return TRUE;
+
+  const char *text = quo_trace_name (quo_replay_trace (self), members);
+  const char *name = find_member (quo_replay_trace (self), text, node);
+  const char *learners = strstr (text, LEARNERS);
+
+  return name != NULL && (learners == NULL || name < learners);
+}
+
+/**
+ * quo_replay_name_nonvoter:
+ *
+ * A node without a vote rests in the protocol's initial role, whose name would be misleading.
+ *
+ * Returns: (nullable): the translated name that replaces that role, or %NULL if @node is a voter or
+ *   has another role
+ */
+const char *
+quo_replay_name_nonvoter (QuoReplay *self, guint node)
+{
+  if (quo_replay_is_voter (self, node))
+    return NULL;
+
+  const QuoDeclaration *declaration = quo_trace_declaration (quo_replay_trace (self));
+  int role = quo_declaration_find_use (declaration, QUO_USE_ROLE);
+
+  if (role >= 0 && quo_replay_scalar (self, node, (guint) role) != declaration->fields[role].initial)
+    return NULL;
+  /* Translators: a server that receives the log, but has no vote. */
+  return quo_replay_is_member (self, node) ? _ ("learner") : _ ("not a member");
 }

@@ -42,26 +42,6 @@ needs_lane (QuoDeck *self, const GArray *trips, const QuoEvent *send)
   return FALSE;
 }
 
-/* Returns the share of the way at which a message is lost: at the partition line, if it crosses
- * one, or at the break in a cut link. Any other loss leaves the label room to travel. */
-static double
-find_loss (QuoDeck *self, const Trip *trip, const QuoEvent *loss)
-{
-  for (guint step = 2; loss->what == QUO_LOSS_CUT && step < 40; step++)
-    {
-      QuoBox spot = quo_box_around (quo_route_point (trip->route, step / 40.0, NULL),
-                                    0.7 * self->seating.unit, 0.7 * self->seating.unit);
-
-      for (guint i = 0; i < self->n_walls; i++)
-        if (quo_segment_hits (self->walls[i][0], self->walls[i][1], spot))
-          return step / 40.0;
-    }
-  if (loss->what == QUO_LOSS_CUT)
-    return 0.5;
-  return MAX (quo_trace_index_lost_at (self->network->index, loss),
-              MIN (2 * trip->margin + 0.3, 0.85));
-}
-
 /* Returns FALSE unless the message is a client's request. */
 static gboolean
 find_call (QuoDeck *self, const Trip *trip, QuoTraceCall *ret_call)
@@ -215,10 +195,6 @@ static void
 prepare (QuoDeck *self, const GArray *trips, Trip *trip)
 {
   const QuoEvent *send = &trip->send;
-  g_autoptr (GString) title = g_string_new (NULL);
-  QuoEvent loss;
-  gboolean is_doomed = quo_network_read_loss (self->frame, send, &loss);
-  QuoTime wait = quo_network_wait_began (self->frame, send);
   QuoPhrase phrase;
 
   trip->route = quo_deck_route (self, send->node, send->to, needs_lane (self, trips, send));
@@ -232,22 +208,14 @@ prepare (QuoDeck *self, const GArray *trips, Trip *trip)
   mark_answer (self, trip);
   build_label (self, trip, &phrase);
   trip->margin = find_margin (self, trip, quo_deck_phrase_box (self, &phrase));
-  trip->is_waiting = trip->fate == FLYING && wait <= self->view->interaction.time;
-  trip->end = is_doomed && (wait == QUO_TIME_NEVER || trip->fate == LOST)
-                ? find_loss (self, trip, &loss)
-                : 1;
-  trip->share
-    = trip->end * pow (quo_network_progress (self->frame, send), trip->is_duplicate ? 1.7 : 1);
+  /* A message that is lost leaves its label room to travel. */
+  quo_deck_follow_trip (self, trip, MIN (2 * trip->margin + 0.3, 0.85));
   if (phrase.at[0].chip.tint != 0)
     trip->tint = phrase.at[0].chip.tint;
   self->n_flying += trip->fate == FLYING && !trip->is_faint;
   if (trip->is_faint && phrase.at[0].chip.text == trip->cargo.word
       && MAX (send->node, send->to) < self->n_nodes)
     trip->is_beat = TRUE;
-  quo_network_describe_message (self->frame, send, trip->is_duplicate, title);
-  if (trip->fate == LOST || trip->is_waiting)
-    g_string_append_printf (title, ", %s", trip->is_waiting ? _ ("queued") : _ ("lost"));
-  trip->title = quo_deck_printf (self, "%s", title->str);
 }
 
 static void

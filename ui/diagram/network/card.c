@@ -634,8 +634,10 @@ draw_header (QuoDeck *self, guint node, QuoFace *face, QuoBox box, float opacity
   QuoPiece *words = &status->at[status->n - 1];
   const QuoPalette *palette = self->frame->palette;
   QuoNodeState state = quo_network_state (self->frame, node);
-  gboolean is_plain = (face->card.is_leading && self->is_lesson) || palette->role < 0
-                      || state.role == palette->declaration->fields[palette->role].initial;
+  gboolean has_initial_role
+    = palette->role < 0 || state.role == palette->declaration->fields[palette->role].initial;
+  gboolean is_plain
+    = (face->card.is_leading && self->is_lesson) || (has_initial_role && !state.is_nonvoter);
   gboolean is_new = self->has_step && face->card.life == QUO_LIFE_UP && self->in_both == 0
                     && words->chip.size >= unit && words->icon == QUO_ICON_NONE
                     && (self->parts & (QUO_CARD_ROLE | QUO_CARD_TERM)) != 0

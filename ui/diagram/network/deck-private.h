@@ -20,7 +20,6 @@ G_BEGIN_DECLS
 #define QUO_DECK_ENTRIES  4 /* of a log, on one card */
 #define QUO_DECK_LEVELS   4 /* of brevity: everything, narrow rows, a single row, no row */
 #define QUO_ROUTE_POINTS  21
-#define QUO_WALLS_MAX     48
 #define QUO_PERSON_RADIUS 1.75 /* units */
 
 /* In px. */
@@ -189,9 +188,6 @@ struct _QuoDeck
   GPtrArray *arrows;             /* QuoRoute: those of the messages that are drawn as lines */
   guint32 areas[QUO_DECK_SEATS]; /* a bit for each seat that no line parts from this one */
   gboolean is_scattered;         /* a side of the partition has several areas */
-  guint n_walls;
-  guint beside[QUO_WALLS_MAX][2];   /* a seat on each side of a segment */
-  QuoPoint walls[QUO_WALLS_MAX][2]; /* the segments of the partition line */
 };
 
 static inline gboolean
@@ -295,11 +291,14 @@ void quo_deck_begin_frame (QuoDeck *self, QuoNetworkFrame *frame);
 void quo_deck_draw_violations (QuoDeck *self);
 void quo_deck_light (gpointer data, guint64 thing, QuoStyle style);
 
-/* groups.c */
+/* deck-sides.c */
 void quo_deck_remember_groups (QuoDeck *self, QuoTime time);
+void quo_deck_draw_walls (QuoDeck *self, guint n_shaping, gboolean are_round);
 void quo_deck_block_walls (QuoDeck *self);
-void quo_deck_draw_walls (QuoDeck *self);
+const char *quo_deck_side_size (QuoDeck *self, guint who);
 void quo_deck_label_walls (QuoDeck *self);
+
+/* groups.c */
 void quo_deck_draw_links (QuoDeck *self);
 void quo_deck_draw_bands (QuoDeck *self);
 
@@ -342,7 +341,6 @@ gboolean quo_deck_put_beside (QuoDeck *self,
                               float opacity);
 
 /* routes.c */
-gboolean quo_segment_hits (QuoPoint from, QuoPoint to, QuoBox box);
 gboolean quo_deck_suggests_other_arrow (const QuoDeck *self, const QuoRoute *route, QuoBox box);
 gboolean quo_deck_covers_line (const QuoDeck *self, QuoBox box, gboolean counts_arrows);
 const QuoRoute *quo_deck_route (QuoDeck *self, guint from, guint to, gboolean has_lane);

@@ -357,7 +357,6 @@ quo_deck_begin_frame (QuoDeck *self, QuoNetworkFrame *frame)
     self->first = quo_trace_find (self->network->trace, view->content.from - 1);
   self->involved = self->travelling = self->answered = self->in_both = self->banded = 0;
   self->hides_arrows = FALSE;
-  self->n_walls = 0;
   g_ptr_array_set_size (self->arrows, 0);
   g_string_chunk_clear (self->texts);
   quo_deck_choose_keys (self);
@@ -401,7 +400,7 @@ quo_deck_draw (QuoDeck *self, QuoNetworkFrame *frame)
   draw_halos (self);
   quo_deck_draw_links (self);
   draw_contacts (self);
-  quo_deck_draw_walls (self);
+  quo_deck_draw_walls (self, self->n_seats, FALSE);
   if (view->content.has_buttons && !view->content.is_picture && !self->is_lesson)
     draw_homes (self);
   quo_scene_set_layer (self->scene, QUO_LAYER_MOVING);

@@ -28,16 +28,13 @@ is_crowned (const QuoNodeState *state)
   return state->is_leading && state->life == QUO_LIFE_UP;
 }
 
-/* Whether the node is neither a leader nor in its initial role, in a cluster that has no room for
- * the roles beside the nodes and uses colours for epochs. */
+/* Whether the node is a candidate in a cluster that has no room for the roles beside the nodes and
+ * uses colours for epochs. */
 static gboolean
 is_contender (const QuoNetworkFrame *frame, const QuoNodeState *state)
 {
-  const QuoPalette *palette = frame->palette;
-
-  return frame->self->n_nodes > QUO_NETWORK_ROLES_MAX && palette->epoch >= 0 && state->role >= 0
-         && state->life == QUO_LIFE_UP && !state->is_leading
-         && state->role != palette->declaration->fields[palette->role].initial;
+  return state->is_candidate && frame->self->n_nodes > QUO_NETWORK_ROLES_MAX
+         && frame->palette->epoch >= 0;
 }
 
 /* Draws the time until the node's deadline as an arc. All arcs share one scale, the longest wait, so
@@ -92,6 +89,8 @@ draw_shape (QuoNetworkFrame *frame, guint node, const QuoNodeState *state, QuoPo
     }
   else if (state->knows || is_contender (frame, state))
     pen.paint = QUO_PAINT_SOFT;
+  else if (state->is_nonvoter)
+    pen.dash = QUO_DASH_DOTTED;
   quo_scene_add_ellipse (frame->scene, &pen, at.x, at.y, r, r);
   pen = (QuoPen){ .style = QUO_STYLE_NODE_RING,
                   .tint = state->tint,
@@ -125,7 +124,7 @@ quo_network_epoch_text (QuoNetworkFrame *frame, guint node, const QuoNodeState *
 gboolean
 quo_network_has_role_inside (const QuoNetworkFrame *frame, const QuoNodeState *state)
 {
-  const char *role = quo_palette_role_id (frame->palette, state->role);
+  const char *role = state->role_name;
 
   if (role != NULL && frame->radius >= QUO_NETWORK_FULL_RADIUS + 6 && is_contender (frame, state))
     return quo_glyph_width (frame->scene, QUO_FONT_SMALL, role) <= 2 * frame->radius - 5;
@@ -170,7 +169,7 @@ find_lines (QuoNetworkFrame *frame, guint node, const QuoNodeState *state, Line 
 
   if (quo_network_has_role_inside (frame, state))
     lines[n++]
-      = (Line){ g_strdup (quo_palette_role_id (frame->palette, state->role)), QUO_FONT_SMALL };
+      = (Line){ g_strdup (state->role_name), QUO_FONT_SMALL };
   if (value != NULL)
     lines[n++]
       = (Line){ g_steal_pointer (&value), font,

@@ -33,6 +33,7 @@ make_title (QuoNetworkFrame    *frame,
   g_autofree char *held = frame->self->rumor == NULL
                             ? quo_held_value_text (&frame->held, frame->replay, node, FALSE) : NULL;
   const gint64 facts[] = { state->life, state->role, state->epoch, state->knows,
+                           (gint64) (gintptr) state->role_name,
                            state->holding != NULL ? state->holding->round + 1 : 0,
                            state->holding != NULL ? state->holding->version : 0 };
   g_autoptr(GBytes) key = g_string_free_to_bytes (

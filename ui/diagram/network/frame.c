@@ -5,6 +5,7 @@
 #include "diagram/network/rumor.h"
 
 #include "base/gettext.h"
+#include "sim/consensus.h"
 
 #include <math.h>
 
@@ -95,6 +96,12 @@ quo_network_state (const QuoNetworkFrame *frame,
   state.is_spreading = state.holding != NULL && state.role >= 0 && state.life == QUO_LIFE_UP &&
                        palette->declaration->roles[state.role].meaning == QUO_MEANS_SPREADING;
   state.is_leading = quo_palette_is_leading (palette, state.role);
+  state.is_candidate = state.role >= 0 && state.life == QUO_LIFE_UP && !state.is_leading &&
+                       state.role != palette->declaration->fields[palette->role].initial;
+  state.role_name = quo_replay_name_nonvoter (frame->replay, node);
+  state.is_nonvoter = state.role_name != NULL;
+  if (!state.is_nonvoter)
+    state.role_name = quo_palette_role_id (palette, state.role);
   state.is_stale = state.is_leading && palette->epoch >= 0 && state.epoch < frame->latest_epoch;
   return state;
 }

@@ -20,6 +20,7 @@
 #define TRAILS_MAX   40   /* messages in flight */
 #define TRAIL_POINTS 12
 #define FAINT        0.35F
+#define LOSS_MAX     0.92 /* the share of its way that a lost message may cover */
 
 /* One label for identical messages from one node or to one node. */
 typedef struct
@@ -79,46 +80,42 @@ quo_network_progress (QuoNetworkFrame *frame, const QuoEvent *send)
   return CLAMP ((double) (frame->time - send->time) / (double) (end - send->time), 0, 1);
 }
 
-/* Returns the share of @way at which a message is lost: at the line of a partition, if it has one. */
-static double
-find_loss_share (QuoNetworkFrame *frame, const QuoEvent *loss, const double way[4])
+/* Returns the share of a @way of @n points at which @send stops. That is 1 unless it is lost. A cut
+ * stops it at the first wall, or else at the break in the middle of its link. After any other loss, it
+ * has covered at @least that share. */
+double
+quo_network_find_end (QuoNetworkFrame *frame,
+                      const QuoEvent *send,
+                      const QuoPoint *way,
+                      guint n,
+                      double least)
 {
-  for (const QuoDivide *line = frame->divides; line < frame->divides + frame->n_divides; line++)
-    {
-      double start = way[0] * line->cos + way[1] * line->sin - line->place;
-      double end = way[2] * line->cos + way[3] * line->sin - line->place;
+  QuoEvent fate = { .kind = QUO_EVENT_DELIVER };
+  double share = 0.5;
 
-      if (start * end < 0)
-        return start / (start - end);
-    }
-  return loss->index != QUO_NO_EVENT ? quo_trace_index_lost_at (frame->self->index, loss) : 0.5;
+  /* The run may end while a message heads for a cut. */
+  if (send->peer != QUO_NO_EVENT)
+    quo_trace_read (frame->self->trace, send->peer, &fate);
+  else if (quo_replay_is_cut (frame->replay, send->node, send->to))
+    fate = (QuoEvent){ .kind = QUO_EVENT_LOSE, .what = QUO_LOSS_CUT };
+  if (fate.kind != QUO_EVENT_LOSE)
+    return 1;
+  /* A message that waits at its receiver has come all the way. */
+  if (send->peer >= quo_replay_position (frame->replay)
+      && quo_network_wait_began (frame, send) != QUO_TIME_NEVER)
+    return 1;
+  if (fate.what != QUO_LOSS_CUT)
+    return CLAMP (quo_trace_index_lost_at (frame->self->index, &fate), least, LOSS_MAX);
+  quo_walls_cross (&frame->walls, way, n, &share);
+  return share;
 }
 
-/* Returns whether @send does not arrive. If the run ends while it heads for a cut, the index of its
- * loss is QUO_NO_EVENT. */
-gboolean
-quo_network_read_loss (QuoNetworkFrame *frame, const QuoEvent *send, QuoEvent *ret_loss)
-{
-  *ret_loss = (QuoEvent){ .index = QUO_NO_EVENT, .kind = QUO_EVENT_LOSE, .what = QUO_LOSS_CUT };
-  if (send->peer == QUO_NO_EVENT)
-    return quo_replay_is_cut (frame->replay, send->node, send->to);
-  if (quo_trace_kind (frame->self->trace, send->peer) != QUO_EVENT_LOSE)
-    return FALSE;
-  quo_trace_read (frame->self->trace, send->peer, ret_loss);
-  return TRUE;
-}
-
-/* How far on its way the message is, 0 to 1. */
 static double
-progress (QuoNetworkFrame *frame, const QuoEvent *send, const double way[4])
+find_end (QuoNetworkFrame *frame, const QuoEvent *send, const double way[4])
 {
-  double share = 1;
-  QuoEvent loss;
+  const QuoPoint ends[] = { quo_glyph_point (way[0], way[1]), quo_glyph_point (way[2], way[3]) };
 
-  if (quo_network_read_loss (frame, send, &loss)
-      && quo_network_wait_began (frame, send) == QUO_TIME_NEVER)
-    share = find_loss_share (frame, &loss, way);
-  return share * quo_network_progress (frame, send);
+  return quo_network_find_end (frame, send, ends, G_N_ELEMENTS (ends), 0);
 }
 
 /* A client rejects a response only when it arrives. */
@@ -435,7 +432,8 @@ draw_message (Traffic *self, guint32 index, guint32 arrival)
   send.peer = arrival;
 
   /* A duplicate starts behind the original, which may arrive at the same time. */
-  double share = pow (progress (frame, &send, way), is_duplicate ? 1.7 : 1);
+  double share = find_end (frame, &send, way)
+                 * pow (quo_network_progress (frame, &send), is_duplicate ? 1.7 : 1);
   QuoPoint at = find_point (frame, &send, way, share);
 
   if (at.x < -20 || at.y < -20 || at.x > frame->view->viewport.width + 20
@@ -490,6 +488,7 @@ draw_loss (Traffic *self, guint32 index, QuoTime shown)
   if (loss.cause == QUO_NO_EVENT)
     return;
   quo_trace_read (frame->self->trace, loss.cause, &send);
+  send.peer = index;
 
   QuoLevel level = quo_network_level (self->relevance, frame->view, send.index);
 
@@ -497,7 +496,7 @@ draw_loss (Traffic *self, guint32 index, QuoTime shown)
       || !quo_network_find_way (frame, send.node, send.to, way))
     return;
 
-  double share = find_loss_share (frame, &loss, way);
+  double share = find_end (frame, &send, way);
   QuoPoint at = find_point (frame, &send, way, share);
   double strength = CLAMP (1.25 - (double) (frame->time - loss.time) / (double) shown, 0.25, 1);
   gboolean is_faint

@@ -11,6 +11,8 @@
 #include "run/index.h"
 #include "sim/meaning.h"
 #include "diagram/network/holdings.h"
+#include "diagram/network/sides.h"
+#include "diagram/network/walls.h"
 #include "sim/describe.h"
 
 G_BEGIN_DECLS
@@ -32,8 +34,6 @@ extern const QuoDiagramClass quo_network_diagram;
 #define QUO_NETWORK_LEADER_SCALE 1.16
 /* The opacity of a dot that has not heard a rumor. */
 #define QUO_NETWORK_PALE 0.35F
-/* At most this many groups of a partition get a line. */
-#define QUO_NETWORK_DIVIDES_MAX 6
 
 typedef struct _QuoDeck QuoDeck;
 typedef struct _QuoRing QuoRing;
@@ -71,26 +71,20 @@ typedef struct
   gboolean        has_votes;
   gboolean        shows_roles; /* FALSE: they only repeat who has heard a rumor */
   QuoWriters     *writers;
+  QuoSides       *sides;
   QuoRoom         room;
 } QuoNetworkView;
-
-/* A line between one group of a partition and the other nodes. A point is on the side of the
- * group if x * cos + y * sin is less than @place. */
-typedef struct
-{
-  guint  group;
-  double cos;
-  double sin;
-  double place;
-} QuoDivide;
 
 /* What a node is at the time shown. */
 typedef struct
 {
   QuoLife  life;
   gint64   role;
+  const char *role_name; /* translated, or NULL */
   gint64   epoch;
   guint    tint;
+  gboolean is_nonvoter; /* @role_name says so */
+  gboolean is_candidate; /* it is up, and neither leads nor has the initial role */
   gboolean is_leading;
   gboolean is_stale; /* it leads, but a later epoch has had a leader */
   gboolean knows;
@@ -98,6 +92,8 @@ typedef struct
   const QuoHolding *holding; /* of a rumor, or NULL */
 } QuoNodeState;
 
+/* One frame. Discs, cards and the ring take their facts from it: quo_network_state() for a node,
+ * quo_network_side_size() and @walls for a partition, and quo_network_find_end() for a message. */
 typedef struct
 {
   QuoNetworkView   *self;
@@ -122,9 +118,7 @@ typedef struct
   guint             n_key_lines; /* of the legend */
   guint             n_reached;   /* nodes that the rumor has reached */
   guint             absent;           /* 1 << shape for each sign that a picture lacks */
-  guint             n_groups;
-  guint             n_divides;
-  QuoDivide         divides[QUO_NETWORK_DIVIDES_MAX];
+  QuoWalls          walls;
 } QuoNetworkFrame;
 
 /* Whether @view is a picture of one moment, which need not agree with any other. */
@@ -226,7 +220,8 @@ void quo_network_light_event   (QuoNetworkFrame *frame,
 gboolean quo_network_follows_rumor (const QuoNetworkView *self, const QuoView *view);
 QuoLevel quo_network_level (QuoRelevance *relevance, const QuoView *view, guint32 send);
 QuoTime quo_network_wait_began (QuoNetworkFrame *frame, const QuoEvent *send);
-gboolean quo_network_read_loss (QuoNetworkFrame *frame, const QuoEvent *send, QuoEvent *ret_loss);
+double quo_network_find_end (QuoNetworkFrame *frame, const QuoEvent *send, const QuoPoint *way,
+                             guint n, double least);
 double quo_network_progress (QuoNetworkFrame *frame, const QuoEvent *send);
 void quo_network_describe_message (QuoNetworkFrame *frame, const QuoEvent *send,
                                    gboolean is_duplicate, GString *out);
@@ -267,7 +262,9 @@ void quo_network_draw_violations (QuoNetworkFrame       *frame);
 void   quo_network_write_losses (QuoNetworkFrame *frame);
 char  *quo_network_describe_cuts (QuoNetworkFrame *frame, gboolean is_partition);
 gboolean quo_network_omit_if_cut (QuoNetworkFrame *frame, const QuoEvent *send, gboolean warns);
-void   quo_network_find_divides (QuoNetworkFrame       *frame);
+char  *quo_network_side_size    (const QuoNetworkFrame *frame,
+                                 guint                  who);
+void   quo_network_find_walls   (QuoNetworkFrame       *frame);
 double quo_network_trespass     (const QuoNetworkFrame *frame,
                                  guint                  client,
                                  QuoBox                 box);

@@ -43,7 +43,7 @@ quo_network_describe_node (const QuoNetworkFrame *frame,
                            GString               *out)
 {
   char buffer[32];
-  const char *role = quo_palette_role_id (frame->palette, state->role);
+  const char *role = state->role_name;
   g_autofree char *stale = state->is_stale ? stale_text (frame, role) : NULL;
 
   g_string_append (out, quo_trace_label (frame->self->trace, node, buffer));
@@ -133,7 +133,7 @@ role_text (QuoNetworkFrame    *frame,
 {
   const QuoPalette *palette = frame->palette;
   const QuoFieldSpec *fields = palette->declaration->fields;
-  const char *role = quo_palette_role_id (palette, state->role);
+  const char *role = state->role_name;
   gboolean is_inside = frame->self->rumor == NULL && quo_network_has_role_inside (frame, state);
 
   /* A node in its initial role shows its vector stamp instead. */

@@ -1,88 +1,54 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The lines between the groups of a partition, and the side on which a client belongs. */
+/* What a frame says about a partition, and its walls among discs. */
 
 #include "diagram/network/network-private.h"
 
 #include "base/gettext.h"
-#include "diagram/network/borders.h"
 
 #include <math.h>
 
-#define SIDES     48 /* directions in which a line between groups is sought */
-#define NODES_MAX 400
-#define CLEARANCE 6.0
+#define NODES_MAX 400 /* more have no walls */
+#define CLEARANCE 6.0 /* between a wall and a client, or the edge of the view */
+#define OVERHANG  30.0
 
-/* Returns the width of the gap between @group and the other nodes, seen in the direction @angle. It is
- * negative if they overlap there. */
-static double
-measure_gap (QuoNetworkFrame *frame, guint group, double angle, double *ret_place)
+/* The least gap between discs for a straight wall, px. */
+#define GAP       10.0
+#define RUMOR_GAP 2.0
+
+/* Returns the size of the side on which the participant @who is, as "2 of 5". */
+char *
+quo_network_side_size (const QuoNetworkFrame *frame, guint who)
 {
-  double c = cos (angle), d = sin (angle), inside = -G_MAXDOUBLE, outside = G_MAXDOUBLE;
-
-  for (guint i = 0; i < frame->self->n_nodes; i++)
-    {
-      double x = 0, y = 0;
-
-      quo_network_node_at (frame, i, &x, &y);
-      if (quo_replay_group (frame->replay, i) == group)
-        inside = MAX (inside, x * c + y * d);
-      else
-        outside = MIN (outside, x * c + y * d);
-    }
-  *ret_place = (inside + outside) / 2;
-  return outside - inside;
+  return quo_sides_describe (frame->self->sides, frame->replay, who);
 }
 
-/* Finds the straight line that best separates @group from the other nodes. Returns the width of the
- * gap. If that is less than @least, as on a ring of many nodes, it tries finer turns. */
-static double
-find_gap (QuoNetworkFrame *frame, guint group, double least, double *ret_angle, double *ret_place)
-{
-  double widest = -G_MAXDOUBLE, first = 0, step = 2 * G_PI / SIDES;
-
-  for (guint pass = 0; pass < 2 && widest < least; pass++)
-    {
-      for (guint s = 0; s < SIDES; s++)
-        {
-          double place = 0, width = measure_gap (frame, group, first + step * s, &place);
-
-          /* Ties go to the first direction, so that the picture does not jump. */
-          if (width <= widest + 1e-6)
-            continue;
-          widest = width;
-          *ret_angle = first + step * s;
-          *ret_place = place;
-        }
-      first = *ret_angle - step;
-      step *= 2.0 / SIDES;
-    }
-  return widest;
-}
-
-/* Finds a line for each group that a line can part from the others. Two groups share one. It finds
- * none if two groups would then seem to be on one side. */
+/* The clients take their places afterwards, each on its own side. */
 void
-quo_network_find_divides (QuoNetworkFrame *frame)
+quo_network_find_walls (QuoNetworkFrame *frame)
 {
-  guint n = frame->self->n_nodes, n_unparted = 0;
+  const QuoView *view = frame->view;
+  guint n = frame->self->n_nodes;
+  QuoOccupant discs[NODES_MAX];
+  QuoBox above_legend
+    = quo_glyph_box (0, 0, view->viewport.width, view->viewport.height - quo_network_foot (frame));
 
   if (!quo_replay_has_cuts (frame->replay) || n > NODES_MAX)
     return;
-  for (guint i = 0; i < n; i++)
-    frame->n_groups = MAX (frame->n_groups, quo_replay_group (frame->replay, i) + 1);
-  for (guint group = 0; group < MIN (frame->n_groups, QUO_NETWORK_DIVIDES_MAX); group++)
+  for (guint node = 0; node < n; node++)
     {
-      double least = 2 * frame->radius + (frame->self->rumor != NULL ? 2 : 10);
-      double angle = 0, place = 0, width = find_gap (frame, group, least, &angle, &place);
-      gboolean is_repeated = frame->n_divides > 0 && fabs (frame->divides[0].place + place) < 0.01;
+      double x = 0, y = 0, size = 2 * frame->radius;
 
-      if (width >= least && width < G_MAXFLOAT && !is_repeated)
-        frame->divides[frame->n_divides++] = (QuoDivide){ group, cos (angle), sin (angle), place };
-      n_unparted += width < least;
+      quo_network_node_at (frame, node, &x, &y);
+      discs[node] = (QuoOccupant){ quo_box_around (quo_glyph_point (x, y), size, size), TRUE,
+                                   quo_replay_group (frame->replay, node) };
     }
-  if (n_unparted + frame->n_groups - MIN (frame->n_groups, QUO_NETWORK_DIVIDES_MAX) > 1)
-    frame->n_divides = 0;
+  quo_walls_find (&frame->walls, &(QuoFloorPlan){ .occupants = discs,
+                                                  .n = n,
+                                                  .n_shaping = n,
+                                                  .area = quo_box_grow (above_legend, -CLEARANCE),
+                                                  .overhang = OVERHANG,
+                                                  .gap = frame->self->rumor != NULL ? RUMOR_GAP : GAP });
 }
 
 /* Returns how much nearer @at is to a node of another group than to one of @group, px. */
@@ -108,66 +74,27 @@ measure_strangers (const QuoNetworkFrame *frame, guint group, QuoPoint at)
 double
 quo_network_trespass (const QuoNetworkFrame *frame, guint client, QuoBox box)
 {
-  if (frame->n_groups < 2)
+  if (frame->walls.n_sides < 2)
     return 0;
 
+  const QuoWall *wall = &frame->walls.at[0];
   guint group = quo_replay_group (frame->replay, frame->self->n_nodes + client);
-  QuoPoint middle = { box.x + box.width / 2, box.y + box.height / 2 };
-  double depth = frame->n_divides == 0 ? measure_strangers (frame, group, middle) : 0;
+  QuoPoint middle = quo_box_center (box);
 
-  for (guint i = 0; i < frame->n_divides; i++)
-    {
-      const QuoDivide *divide = &frame->divides[i];
-      double beyond = middle.x * divide->cos + middle.y * divide->sin - divide->place;
-      double reach = (fabs (divide->cos) * box.width + fabs (divide->sin) * box.height) / 2;
+  if (!frame->walls.is_straight)
+    return measure_strangers (frame, group, middle);
 
-      depth = MAX (depth, (divide->group == group ? beyond : -beyond) + reach + CLEARANCE);
-    }
-  return depth;
-}
+  double beyond
+    = (middle.x - wall->ends[0].x) * wall->normal.x + (middle.y - wall->ends[0].y) * wall->normal.y;
 
-/* Narrows the range of t for which @start + t * @step is between @low and @high. */
-static void
-limit_range (double start, double step, double low, double high, double range[2])
-{
-  if (fabs (step) < 1e-9)
-    return;
-  range[0] = MAX (range[0], MIN ((low - start) / step, (high - start) / step));
-  range[1] = MIN (range[1], MAX ((low - start) / step, (high - start) / step));
-}
-
-/* The line reaches beyond the nodes, as far as the view allows. */
-static void
-find_ends (const QuoNetworkFrame *frame, const QuoDivide *divide, QuoPoint ret_ends[2])
-{
-  double range[] = { G_MAXDOUBLE, -G_MAXDOUBLE };
-  double x = divide->place * divide->cos, y = divide->place * divide->sin;
-
-  for (guint node = 0; node < frame->self->n_nodes; node++)
-    {
-      double node_x = 0, node_y = 0;
-
-      quo_network_node_at (frame, node, &node_x, &node_y);
-
-      double along = node_y * divide->cos - node_x * divide->sin;
-
-      range[0] = MIN (range[0], along - frame->radius - 40);
-      range[1] = MAX (range[1], along + frame->radius + 40);
-    }
-  limit_range (x, -divide->sin, 6, frame->view->viewport.width - 6, range);
-  limit_range (y, divide->cos, 6, frame->view->viewport.height - quo_network_foot (frame) - 4,
-               range);
-  for (guint i = 0; i < 2; i++)
-    {
-      double along = i == 0 ? range[0] : MAX (range[0], range[1]);
-
-      ret_ends[i] = quo_glyph_point (x - along * divide->sin, y + along * divide->cos);
-    }
+  if (quo_replay_group (frame->replay, wall->beside[0]) != group)
+    beyond = -beyond;
+  return fmax (beyond + quo_box_reach (box, wall->normal) + CLEARANCE, 0);
 }
 
 /* Returns whether there was room for the label beside the line. */
 static gboolean
-label_divide (QuoNetworkFrame *frame, const QuoLabel *label, const QuoPoint ends[2])
+label_wall (QuoNetworkFrame *frame, const QuoLabel *label, const QuoPoint ends[2])
 {
   double width = quo_labels_width (frame->self->labels, label);
   double height = quo_labels_height (frame->self->labels, label->font);
@@ -218,29 +145,18 @@ quo_network_describe_cuts (QuoNetworkFrame *frame, gboolean is_partition)
 void
 quo_network_draw_cuts (QuoNetworkFrame *frame)
 {
-  gboolean is_labelled = FALSE;
+  const QuoWalls *walls = &frame->walls;
 
-  if (frame->n_groups == 0)
+  if (walls->n_sides == 0)
     return;
 
-  g_autofree char *text = quo_network_describe_cuts (frame, frame->n_groups > 1);
+  g_autofree char *text = quo_network_describe_cuts (frame, walls->n_sides > 1);
   QuoLabel label = { .text = text, .style = QUO_STYLE_WARN, .font = QUO_FONT_SMALL_STRONG };
 
-  for (guint i = 0; i < frame->n_divides; i++)
-    {
-      QuoPoint ends[2];
-
-      find_ends (frame, &frame->divides[i], ends);
-      quo_scene_add_line (frame->scene,
-                          QUO_PEN (.style = QUO_STYLE_WARN, .dash = QUO_DASH_DASHED, .width = 2.4F,
-                                   .title = text),
-                          ends[0].x, ends[0].y, ends[1].x, ends[1].y);
-      is_labelled = is_labelled || label_divide (frame, &label, ends);
-    }
-  if (frame->n_divides == 0 && frame->n_groups > 1)
-    quo_network_draw_borders (frame, QUO_PEN (.style = QUO_STYLE_WARN, .dash = QUO_DASH_DASHED,
-                                              .width = 2.4F, .title = text));
-  if (!is_labelled)
+  quo_walls_draw (walls, frame->scene,
+                  QUO_PEN (.style = QUO_STYLE_WARN, .dash = QUO_DASH_DASHED, .width = 2.4F,
+                           .title = text));
+  if (!walls->is_straight || !label_wall (frame, &label, walls->at[0].ends))
     quo_network_write_note (frame, QUO_STYLE_WARN, text);
 }
 

@@ -259,7 +259,7 @@ find_anchor (const QuoNetworkFrame *frame,
                  : frame->self->config->clients[client].home;
   guint group = quo_replay_group (frame->replay, frame->self->n_nodes + client);
 
-  if (frame->n_groups < 2 || quo_replay_group (frame->replay, home) == group)
+  if (frame->walls.n_sides < 2 || quo_replay_group (frame->replay, home) == group)
     return home;
   for (guint node = 0; node < frame->self->n_nodes; node++)
     if (quo_replay_group (frame->replay, node) == group)
@@ -298,7 +298,7 @@ quo_network_place_clients (QuoNetworkFrame *frame)
       for (guint d = 0; d < RINGS_MAX * DIRECTIONS; d++)
         {
           /* Only a crowd of nodes drives a client far from its own. */
-          if (d >= (frame->n_groups > 1 ? 6 : 3) * DIRECTIONS && d % DIRECTIONS == 0 &&
+          if (d >= (frame->walls.n_sides > 1 ? 6 : 3) * DIRECTIONS && d % DIRECTIONS == 0 &&
               (n > CLIENTS_FEW || !covers_node (frame, place, width)))
             break;
           double angle = 2 * G_PI * (d + 0.5) / DIRECTIONS;

@@ -15,6 +15,7 @@
 #define TOKEN     7.0  /* the radius of a tick or a cross */
 #define CHIP_TEXT 90.0 /* the width to which a command is shortened while it moves */
 #define ALONG     7    /* places along a chord that a word tries */
+#define LOSS_MIN  0.4  /* the share of its chord that a lost message covers at least */
 
 static gboolean
 is_personal (const QuoRing *self, const Trip *trip)
@@ -27,30 +28,6 @@ is_reply (const QuoRing *self, const Trip *trip)
 {
   return quo_declaration_message (self->deck->frame->palette->declaration, trip->send.what)
     ->is_reply;
-}
-
-/* Returns the share of its chord at which a message is lost. That is the line of a partition, if it
- * crosses one. */
-static double
-find_loss (const QuoRing *self, const Trip *trip, const QuoEvent *loss)
-{
-  const QuoPoint way[] = { trip->route->at[0], trip->route->at[trip->route->n - 1] };
-  double first = INFINITY;
-
-  if (loss->what != QUO_LOSS_CUT)
-    return CLAMP (quo_trace_index_lost_at (self->network->index, loss), 0.4, 0.92);
-  for (guint i = 0; i < self->deck->n_walls; i++)
-    {
-      QuoPoint a = self->deck->walls[i][0], b = self->deck->walls[i][1];
-      double dx = way[1].x - way[0].x, dy = way[1].y - way[0].y;
-      double cross = dx * (b.y - a.y) - dy * (b.x - a.x);
-      double on_way = (a.x - way[0].x) * (b.y - a.y) - (a.y - way[0].y) * (b.x - a.x);
-      double on_wall = (a.x - way[0].x) * dy - (a.y - way[0].y) * dx;
-
-      if (fabs (cross) > 1e-6 && on_way / cross > 0 && fabs (on_wall / cross - 0.5) <= 0.5)
-        first = fmin (first, on_way / cross);
-    }
-  return first < 1 ? first : 0.5;
 }
 
 /* Whether an earlier trip of the list has an arrow on the chord of @trip. */
@@ -90,7 +67,6 @@ prepare (QuoRing *self, const GArray *trips, Trip *trip)
 {
   QuoDeck *deck = self->deck;
   const QuoEvent *send = &trip->send;
-  g_autoptr (GString) title = g_string_new (NULL);
 
   trip->n_later = is_chord_taken (&g_array_index (trips, Trip, 0), trip) ? 1 : 0;
   if (trip->fate != FLYING && (trip->n_later > 0 || (trip->fate == ARRIVED && trip->is_faint)))
@@ -103,20 +79,7 @@ prepare (QuoRing *self, const GArray *trips, Trip *trip)
                  ? quo_writers_client_tint (self->network->writers,
                                             MAX (send->node, send->to) - self->n_nodes)
                  : quo_palette_message_tint (deck->frame->palette, send);
-
-  QuoTime wait = quo_network_wait_began (deck->frame, send);
-  QuoEvent loss;
-  gboolean is_doomed = quo_network_read_loss (deck->frame, send, &loss);
-
-  trip->is_waiting = trip->fate == FLYING && wait <= deck->frame->time;
-  trip->end = is_doomed && (wait == QUO_TIME_NEVER || trip->fate == LOST)
-                ? find_loss (self, trip, &loss)
-                : 1;
-  trip->share = trip->end * quo_network_progress (deck->frame, send);
-  quo_network_describe_message (deck->frame, send, trip->is_duplicate, title);
-  if (trip->fate == LOST || trip->is_waiting)
-    g_string_append_printf (title, ", %s", trip->is_waiting ? _ ("queued") : _ ("lost"));
-  trip->title = quo_deck_printf (deck, "%s", title->str);
+  quo_deck_follow_trip (deck, trip, LOSS_MIN);
 }
 
 static void

@@ -36,7 +36,7 @@ find_anchor (const QuoRing *self, const QuoNetworkFrame *frame, guint who)
 static double
 distance_to_box (QuoPoint at, QuoBox box)
 {
-  return quo_ring_distance (at, (QuoPoint){ CLAMP (at.x, box.x, box.x + box.width),
+  return quo_point_distance (at, (QuoPoint){ CLAMP (at.x, box.x, box.x + box.width),
                                             CLAMP (at.y, box.y, box.y + box.height) });
 }
 
@@ -69,7 +69,7 @@ rate_nodes (const QuoRing *self, guint who, QuoBox box, QuoBox name)
   QuoPoint at = seating->centers[who], home = seating->centers[self->deck->anchors[who]];
   QuoBox padded = quo_box_grow (box, 3), label = ROLE;
   guint side = quo_replay_group (self->network->replay, self->deck->anchors[who]);
-  double cost = 0, own = quo_ring_distance (at, home);
+  double cost = 0, own = quo_point_distance (at, home);
 
   if (!self->has_names_inside)
     label.width *= 2;
@@ -85,7 +85,7 @@ rate_nodes (const QuoRing *self, guint who, QuoBox box, QuoBox name)
       cost += quo_boxes_overlap (&padded, &role) ? 50 : 0;
       cost += quo_segment_hits (at, home, role) ? 25 : 0;
       cost += !is_home && crosses_node (self, at, home, node) ? 300 : 0;
-      cost += quo_ring_distance (at, seating->centers[node]) < own ? 25 : 0;
+      cost += quo_point_distance (at, seating->centers[node]) < own ? 25 : 0;
       /* Across a partition, the client would seem to reach the wrong nodes. */
       if (quo_replay_group (self->network->replay, node) != side
           && distance_to_box (seating->centers[node], seating->boxes[who]) < own + 8)
@@ -152,7 +152,7 @@ try_seat (QuoRing *self, guint who, ClientSeat seat)
   seating->centers[who] = at;
   seating->boxes[who] = box;
 
-  double inside = quo_ring_distance (home, self->middle) - quo_ring_distance (at, self->middle);
+  double inside = quo_point_distance (home, self->middle) - quo_point_distance (at, self->middle);
 
   return rate_nodes (self, who, whole, name) + rate_clients (self, who, whole)
          + (quo_deck_contains (self->deck, whole) ? 0 : 30)
@@ -171,7 +171,7 @@ seat_client (QuoRing *self, guint who, double width)
 
   for (guint i = 0; i < DIRECTIONS; i++)
     {
-      QuoPoint direction = quo_ring_direction (i, DIRECTIONS);
+      QuoPoint direction = quo_point_on_circle (i, DIRECTIONS);
 
       for (guint k = 0; k < 2 * DISTANCES; k++)
         {

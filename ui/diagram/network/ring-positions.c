@@ -10,6 +10,7 @@
 #include "diagram/network/ring-private.h"
 
 #include "scenario/graph.h"
+#include "sim/consensus.h"
 
 #define INSET      0.1
 #define SLOTS      72 /* on the ring, from which a node without a position chooses */
@@ -134,7 +135,7 @@ measure_clearance (const QuoPoint *centers, guint32 nodes, QuoPoint at)
 
   for (guint i = 0; nodes >> i != 0; i++)
     if ((nodes >> i & 1) != 0)
-      least = fmin (least, quo_ring_distance (centers[i], at));
+      least = fmin (least, quo_point_distance (centers[i], at));
   return least;
 }
 
@@ -150,7 +151,7 @@ find_free_slot (const QuoRing *self, const QuoPoint *centers, guint32 taken, gui
     return best;
   for (guint i = 0; i < SLOTS; i++)
     {
-      QuoPoint at = quo_ring_slot (stage, n, quo_ring_direction (i, SLOTS));
+      QuoPoint at = quo_ring_slot (stage, n, quo_point_on_circle (i, SLOTS));
 
       at = to_stage (stage, to_place (stage, at));
       if (measure_clearance (centers, taken, at) > measure_clearance (centers, taken, best))

@@ -7,7 +7,6 @@
 #include "diagram/network/deck-private.h"
 #include "diagram/network/ring.h"
 #include "diagram/table/table.h"
-#include "sim/consensus.h"
 
 #include <math.h>
 
@@ -51,7 +50,6 @@ struct _QuoRing
   double client_radius;
   QuoPoint middle; /* of the nodes */
   gboolean has_names_inside;
-  gboolean has_divider;    /* one straight line parts the sides of a partition */
   gboolean labels_routine; /* routine messages are drawn like the others */
 };
 
@@ -59,14 +57,6 @@ static inline double
 quo_ring_reach (const QuoRing *self, guint who)
 {
   return who < self->n_nodes ? self->radius + QUO_RING_TIMER : self->client_radius;
-}
-
-static inline double
-quo_ring_distance (QuoPoint one, QuoPoint other)
-{
-  double dx = one.x - other.x, dy = one.y - other.y;
-
-  return sqrt (dx * dx + dy * dy);
 }
 
 /* ring-chords.c */
@@ -98,7 +88,6 @@ void quo_ring_draw_partition (QuoRing *self);
 void quo_ring_label_partition (QuoRing *self);
 
 /* ring-stage.c */
-QuoPoint quo_ring_direction (guint nth, guint n);
 QuoPoint quo_ring_slot (const QuoRingStage *stage, guint n_nodes, QuoPoint direction);
 QuoPoint quo_ring_node_direction (guint rank, guint n_nodes);
 QuoPoint quo_ring_size_pane (const QuoView *view, guint n_nodes, double table_width);

@@ -19,20 +19,16 @@ typedef struct
   QuoNodeState state;
   QuoCard card;
   gboolean is_crowned;
-  gboolean is_candidate; /* it is up, and neither leads nor has the initial role */
 } Server;
 
 static void
 read_server (QuoRing *self, guint node, Server *ret_server)
 {
-  const QuoPalette *palette = self->deck->frame->palette;
   QuoNodeState state = quo_network_state (self->deck->frame, node);
 
   ret_server->node = node;
   ret_server->state = state;
   ret_server->is_crowned = state.is_leading && state.life != QUO_LIFE_DOWN;
-  ret_server->is_candidate = state.life == QUO_LIFE_UP && !state.is_leading
-                             && state.role != palette->declaration->fields[palette->role].initial;
   quo_cards_read (self->deck->cards, node, &ret_server->card);
 }
 
@@ -137,14 +133,14 @@ draw_face (QuoRing *self, const Server *server, QuoPoint at)
   if (term == NULL && self->deck->frame->palette->epoch >= 0 && !self->has_names_inside)
     term = g_strdup_printf ("%" G_GINT64_FORMAT, server->state.epoch);
   if (term == NULL || !self->has_names_inside)
-    y = at.y + (server->is_crowned || server->is_candidate ? 0.12 * r : 0);
+    y = at.y + (server->is_crowned || server->state.is_candidate ? 0.12 * r : 0);
   if (server->state.life == QUO_LIFE_DOWN)
     pen.style = QUO_STYLE_TEXT_MUTED;
   if (server->is_crowned)
     quo_glyph_crown (self->scene, is_filled ? QUO_STYLE_INVERSE : QUO_STYLE_SOLID,
                      is_filled ? 0 : server->state.tint, quo_glyph_point (at.x, y - 0.56 * r),
                      0.48 * r);
-  if (server->is_candidate)
+  if (server->state.is_candidate)
     draw_votes (self, server, quo_glyph_point (at.x, y - 0.46 * r));
   if (self->has_names_inside)
     draw_name (self, server->node, pen, quo_glyph_point (at.x, y));
@@ -168,11 +164,11 @@ draw_body (QuoRing *self, const Server *server, QuoPoint at)
     pen = (QuoPen){ .style = QUO_STYLE_NODE_PAUSED, .width = 2 };
   else if (state->is_leading)
     pen = (QuoPen){ .style = QUO_STYLE_SOLID, .tint = state->tint, .paint = QUO_PAINT_FILL };
-  else if (server->is_candidate)
+  else if (state->is_candidate)
     pen = (QuoPen){
       .style = QUO_STYLE_NODE, .tint = state->tint, .dash = QUO_DASH_DASHED, .width = 2
     };
-  else if (!quo_replay_is_member (self->network->replay, server->node))
+  else if (state->is_nonvoter)
     pen = (QuoPen){ .style = QUO_STYLE_NODE, .dash = QUO_DASH_DOTTED, .width = 1.4F };
   if (state->life == QUO_LIFE_DOWN || pen.paint == QUO_PAINT_FILL)
     radius += QUO_RING_TIMER - 1;
@@ -268,11 +264,11 @@ static gboolean
 suggests_other_node (const QuoRing *self, guint node, QuoBox box)
 {
   const QuoPoint *centers = self->deck->seating.centers;
-  double own = quo_ring_distance (centers[node], quo_box_center (box));
+  double own = quo_point_distance (centers[node], quo_box_center (box));
 
   for (guint i = 0; i < self->n_nodes; i++)
     if (i != node
-        && quo_ring_distance (centers[i], quo_box_center (box)) < own + 0.25 * self->radius)
+        && quo_point_distance (centers[i], quo_box_center (box)) < own + 0.25 * self->radius)
       return TRUE;
   return FALSE;
 }
@@ -287,10 +283,8 @@ put_label (QuoRing *self, guint node, QuoChip chip, guint n_spots)
   for (guint i = 0; i < 2 * n_spots; i++)
     {
       QuoBox box = quo_ring_label_spot (self, node, size, i % n_spots);
-      gboolean is_on_line = FALSE;
+      gboolean is_on_line = i < n_spots && quo_walls_hit (&self->deck->frame->walls, box);
 
-      for (guint k = 0; k < self->deck->n_walls && i < n_spots; k++)
-        is_on_line |= quo_segment_hits (self->deck->walls[k][0], self->deck->walls[k][1], box);
       if (!is_on_line && !suggests_other_node (self, node, box)
           && quo_deck_put (self->deck, &phrase, box, 1))
         return TRUE;
@@ -338,7 +332,7 @@ word_role (QuoRing *self, const Server *server, const char *ret_forms[3])
   const QuoVotes *tally = &server->card.tally;
   int vote = find_vote (self, server->node);
 
-  ret_forms[0] = server->card.role;
+  ret_forms[0] = server->state.role_name;
   ret_forms[1] = ret_forms[2] = NULL;
   if (server->state.life != QUO_LIFE_UP)
     ret_forms[0] = server->state.life == QUO_LIFE_DOWN ? _ ("crashed") : _ ("paused");
@@ -347,17 +341,15 @@ word_role (QuoRing *self, const Server *server, const char *ret_forms[3])
       ret_forms[0] = _ ("stale leader");
       ret_forms[1] = _ ("stale");
     }
-  else if (server->is_candidate && tally->n > 0)
+  else if (server->state.is_candidate && tally->n > 0)
     {
       ret_forms[0]
-        = quo_deck_printf (self->deck, "%s, %s", server->card.role,
+        = quo_deck_printf (self->deck, "%s, %s", server->state.role_name,
                            quo_deck_printf (self->deck, _ ("%u of %u"), tally->n_yes, tally->n));
-      ret_forms[1] = server->card.role;
+      ret_forms[1] = server->state.role_name;
     }
-  else if (server->is_candidate || server->is_crowned)
+  else if (server->state.is_candidate || server->is_crowned || server->state.is_nonvoter)
     return TRUE;
-  else if (!quo_replay_is_member (self->network->replay, server->node))
-    ret_forms[0] = _ ("not a member");
   else if (has_open_vote (self, server, vote))
     {
       ret_forms[0] = describe_vote (self, vote);
@@ -378,12 +370,12 @@ label_role (QuoRing *self, guint node, gboolean wants_notable)
   read_server (self, node, &server);
   if (word_role (self, &server, forms) != wants_notable || forms[0] == NULL)
     return;
-  if (!wants_notable && forms[0] == server.card.role
+  if (!wants_notable && forms[0] == server.state.role_name
       && (self->radius < 31 || !self->has_names_inside))
     return;
 
   gboolean is_strong
-    = server.is_candidate || (server.is_crowned && server.state.life == QUO_LIFE_UP);
+    = server.state.is_candidate || (server.is_crowned && server.state.life == QUO_LIFE_UP);
   QuoChip chip = { is_strong || server.state.life != QUO_LIFE_UP ? QUO_CHIP_PERSON : QUO_CHIP_MUTED,
                    .tint = is_strong ? server.state.tint : 0, .size = QUO_RING_TEXT };
 

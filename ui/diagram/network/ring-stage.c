@@ -27,17 +27,6 @@
 #define ROW_SINGLE 24.0
 #define ROW_MIN    18.0
 
-/* Returns the unit vector at @nth of @n equal parts of a turn, clockwise from the top. It is
- * rounded, because math libraries differ in the last bit. */
-QuoPoint
-quo_ring_direction (guint nth, guint n)
-{
-  double angle = 2 * G_PI * nth / n;
-
-  return quo_glyph_point (round (1e5 * sin (angle)) / 1e5 + 0.0,
-                          round (-1e5 * cos (angle)) / 1e5 + 0.0);
-}
-
 /* Two nodes stand side by side. */
 QuoPoint
 quo_ring_node_direction (guint rank, guint n_nodes)
@@ -45,7 +34,7 @@ quo_ring_node_direction (guint rank, guint n_nodes)
   g_assert (rank < n_nodes);
   if (n_nodes == 1)
     return (QuoPoint){ 0, 0 };
-  return n_nodes == 2 ? quo_ring_direction (3 + 2 * rank, 4) : quo_ring_direction (rank, n_nodes);
+  return n_nodes == 2 ? quo_point_on_circle (3 + 2 * rank, 4) : quo_point_on_circle (rank, n_nodes);
 }
 
 /* Returns the box around evenly spaced nodes on the unit circle. */
@@ -109,7 +98,7 @@ fit_discs (QuoRingStage *stage, guint n_nodes)
           QuoPoint one = quo_ring_node_direction (rank - 1, n_nodes);
           QuoPoint other = quo_ring_node_direction (rank, n_nodes);
 
-          nearest = fmin (nearest, quo_ring_distance (quo_ring_slot (stage, n_nodes, one),
+          nearest = fmin (nearest, quo_point_distance (quo_ring_slot (stage, n_nodes, one),
                                                       quo_ring_slot (stage, n_nodes, other)));
         }
       if (nearest >= 4.9 * radius - 34 && nearest >= 2 * (radius + QUO_RING_TIMER) + 8)

@@ -12,7 +12,7 @@
 static QuoPoint
 step_towards (QuoPoint from, QuoPoint to, double distance)
 {
-  double share = distance / fmax (quo_ring_distance (from, to), 1);
+  double share = distance / fmax (quo_point_distance (from, to), 1);
 
   return quo_glyph_point (from.x + share * (to.x - from.x), from.y + share * (to.y - from.y));
 }
@@ -20,7 +20,7 @@ step_towards (QuoPoint from, QuoPoint to, double distance)
 static QuoPoint
 find_right (QuoPoint from, QuoPoint to)
 {
-  double length = fmax (quo_ring_distance (from, to), 1);
+  double length = fmax (quo_point_distance (from, to), 1);
 
   return quo_glyph_point ((from.y - to.y) / length, (to.x - from.x) / length);
 }
@@ -36,11 +36,11 @@ make_route (const QuoRing *self, guint from, guint to, double lane, double bend,
   QuoPoint control
     = quo_glyph_point ((a.x + b.x) / 2 + 2 * bend * right.x, (a.y + b.y) / 2 + 2 * bend * right.y);
 
-  end = fmin (end, quo_ring_distance (a, b) - start - 1);
+  end = fmin (end, quo_point_distance (a, b) - start - 1);
   a = step_towards (a, control, start);
   b = step_towards (b, control, end);
   route->n = bend != 0 ? QUO_ROUTE_POINTS : 2;
-  route->length = fmax (quo_ring_distance (a, b), 1);
+  route->length = fmax (quo_point_distance (a, b), 1);
   for (guint i = 0; i < route->n; i++)
     {
       double t = (double) i / (route->n - 1), s = 1 - t;
@@ -82,7 +82,7 @@ is_clear (const QuoRing *self, guint from, guint to, const QuoRoute *route, doub
 
       for (guint node = 0; node < self->n_nodes; node++)
         if (node != from && node != to
-            && quo_ring_distance (at, self->deck->seating.centers[node])
+            && quo_point_distance (at, self->deck->seating.centers[node])
                  < quo_ring_reach (self, node) + margin)
           return FALSE;
     }

@@ -8,6 +8,7 @@
 #include "diagram/shared/playhead.h"
 #include "scene/finish.h"
 #include "scene/magnify.h"
+#include "sim/consensus.h"
 
 #define HALO 6.0
 

@@ -13,19 +13,6 @@
 #define BENDS 24
 #define STEPS 96 /* at which a curve is tested */
 
-/* Whether the segment between two points touches @box. */
-gboolean
-quo_segment_hits (QuoPoint from, QuoPoint to, QuoBox box)
-{
-  QuoPoint middle = quo_box_center (box);
-  float dx = to.x - from.x, dy = to.y - from.y;
-
-  return MAX (from.x, to.x) > box.x && MIN (from.x, to.x) < box.x + box.width
-         && MAX (from.y, to.y) > box.y && MIN (from.y, to.y) < box.y + box.height
-         && fabsf ((middle.x - from.x) * dy - (middle.y - from.y) * dx)
-              <= (fabsf (dy) * box.width + fabsf (dx) * box.height) / 2;
-}
-
 /* Whether @box lies on the line of a partition or, with @counts_arrows, on an arrow. A lesson keeps
  * its labels in place while lines come and go, so nothing counts there. */
 gboolean
@@ -35,9 +22,8 @@ quo_deck_covers_line (const QuoDeck *self, QuoBox box, gboolean counts_arrows)
 
   if (self->is_lesson)
     return FALSE;
-  for (guint i = 0; i < self->n_walls; i++)
-    if (quo_segment_hits (self->walls[i][0], self->walls[i][1], wider))
-      return TRUE;
+  if (quo_walls_hit (&self->frame->walls, wider))
+    return TRUE;
   for (guint i = 0; counts_arrows && i < self->arrows->len; i++)
     {
       const QuoRoute *route = self->arrows->pdata[i];

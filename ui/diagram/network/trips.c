@@ -204,3 +204,22 @@ quo_deck_find_trips (QuoDeck *self)
   g_array_sort (trips, compare_trips);
   return trips;
 }
+
+/* Finds how far @trip has come on its route, and gives it a title. For @least, see
+ * quo_network_find_end(). */
+void
+quo_deck_follow_trip (QuoDeck *self, Trip *trip, double least)
+{
+  QuoNetworkFrame *frame = self->frame;
+  const QuoEvent *send = &trip->send;
+  g_autoptr (GString) title = g_string_new (NULL);
+
+  trip->is_waiting = trip->fate == FLYING && quo_network_wait_began (frame, send) <= frame->time;
+  trip->end = quo_network_find_end (frame, send, trip->route->at, trip->route->n, least);
+  /* A duplicate starts behind the original, which may arrive at the same time. */
+  trip->share = trip->end * pow (quo_network_progress (frame, send), trip->is_duplicate ? 1.7 : 1);
+  quo_network_describe_message (frame, send, trip->is_duplicate, title);
+  if (trip->fate == LOST || trip->is_waiting)
+    g_string_append_printf (title, ", %s", trip->is_waiting ? _ ("queued") : _ ("lost"));
+  trip->title = quo_deck_printf (self, "%s", title->str);
+}

@@ -35,3 +35,5 @@ typedef struct
   QuoCargo cargo;
   QuoBox box; /* of its label; without a width if it has none */
 } Trip;
+
+void quo_deck_follow_trip (QuoDeck *self, Trip *trip, double least);
