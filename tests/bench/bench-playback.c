@@ -4,8 +4,9 @@
  * time from a change of a control until its result is on the screen. In Investigate, a frame is
  * compared with one in which both panes are painted in full. With --investigate, it opens runs of a
  * million events instead of lessons. With --starters, it plays only the four main starters, also while
- * a node is dragged, and fails if a frame takes too long or a paused window works. With --graphs, it
- * does the same while one of 100 gossip nodes is dragged, and times Arrange by Spread for 250. */
+ * a node is dragged, and fails if a frame takes too long or a paused window works. It also fails if a
+ * dragged ring of nine costs more than two of the Raft starter's frames. With --graphs, it
+ * checks the time of a frame while one of 100 gossip nodes is dragged, and times Arrange by Spread for 250. */
 
 #include "bench.h"
 
@@ -23,6 +24,7 @@
 #define FADE_MS         4000 /* until GTK has hidden the scrollbar of a pane that has scrolled */
 
 #define FRAME_MS_MAX     16.0
+#define RING_RATIO_MAX   2.0 /* of the median frames */
 #define PAUSED_SHARE_MAX 0.001
 #define ARRANGE_MS_MAX   200.0
 #define DRAG_RADIUS      40.0
@@ -30,6 +32,8 @@
 static guint n_frames;
 static guint n_paints;
 static gboolean is_painted;
+static double median_ms;      /* of the latest time_frames() */
+static double raft_median_ms; /* of the Raft starter, without a drag */
 
 static void
 on_time (void)
@@ -261,7 +265,8 @@ time_frames (QuoWindow *window, QuoDiagramView *graph)
 
   double high = g_array_index (costs, double, costs->len * 95 / 100);
 
-  bench_print ("  a frame, median", g_array_index (costs, double, costs->len / 2), "ms");
+  median_ms = g_array_index (costs, double, costs->len / 2);
+  bench_print ("  a frame, median", median_ms, "ms");
   bench_print ("  a frame, 95th percentile", high, "ms");
   bench_print ("  a frame, longest", g_array_index (costs, double, costs->len - 1), "ms");
   return high < FRAME_MS_MAX;
@@ -308,7 +313,14 @@ time_ring (QuoWindow *window)
   quo_pane_set_view (pane, "network");
   quo_player_pause (quo_window_player (window));
   g_print ("a ring of nine nodes, while a node is dragged\n");
-  return time_frames (window, quo_pane_diagram_view (pane));
+
+  gboolean is_met = time_frames (window, quo_pane_diagram_view (pane));
+
+  /* With --graphs, the Raft starter is not played. */
+  if (raft_median_ms <= 0)
+    return is_met;
+  bench_print ("  a frame, median", median_ms / raft_median_ms, "times the Raft starter's");
+  return is_met && median_ms <= RING_RATIO_MAX * raft_median_ms;
 }
 
 /* Opens a starter as its card does. Returns whether it meets the targets. */
@@ -324,6 +336,8 @@ play_starter (QuoWindow *window, const char *name)
 
   gboolean is_met = time_frames (window, NULL);
 
+  if (g_str_equal (name, "start/raft"))
+    raft_median_ms = median_ms;
   is_met &= time_pause ();
   for (guint i = 0; i < 2; i++)
     {
@@ -424,6 +438,7 @@ main (int argc, char **argv)
 
       for (guint i = 0; !has_graphs && i < QUO_N_LEADING_STARTERS; i++)
         is_met &= play_starter (window, quo_starter_get (i)->name);
+      g_assert_true (has_graphs || raft_median_ms > 0);
       is_met &= time_ring (window);
       gtk_window_destroy (GTK_WINDOW (window));
       return is_met ? 0 : 1;

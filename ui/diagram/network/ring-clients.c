@@ -6,12 +6,14 @@
 
 #include "diagram/network/trips.h"
 
+#include <string.h>
+
 #define DIRECTIONS 32
 #define DISTANCES  7
 #define IMPOSSIBLE 1e9
 #define NAME_CUT   56.0 /* the width of a name that has no room */
 #define OUTCOME    64.0 /* the width of a usual one, such as "wrote 7" */
-#define ROLE       ((QuoBox){ 0, 0, 70, (float) QUO_RING_LINE })
+#define ROLE       70.0 /* the width of a usual label of a node */
 
 /* Returns the client's own node, unless a partition separates the two. A single still picture prefers
  * the node that serves the client. */
@@ -37,7 +39,7 @@ static double
 distance_to_box (QuoPoint at, QuoBox box)
 {
   return quo_point_distance (at, (QuoPoint){ CLAMP (at.x, box.x, box.x + box.width),
-                                            CLAMP (at.y, box.y, box.y + box.height) });
+                                             CLAMP (at.y, box.y, box.y + box.height) });
 }
 
 /* Whether the line between two points passes through the disc of @node. */
@@ -50,51 +52,55 @@ crosses_node (const QuoRing *self, QuoPoint from, QuoPoint to, guint node)
                            quo_box_around (self->deck->seating.centers[node], size, size));
 }
 
-/* Returns how many nodes lie behind @node, as seen from @at. */
-static guint
-count_hidden (const QuoRing *self, QuoPoint at, guint node)
+/* The search for the seat of one client. */
+typedef struct
 {
-  guint n = 0;
+  guint who;
+  QuoBox roles[QUO_DECK_NODES]; /* where the nodes have their labels */
+  double least;                 /* the cost of the best seat so far */
+} SeatSearch;
 
-  for (guint other = 0; other < self->n_nodes; other++)
-    n += other != node && crosses_node (self, at, self->deck->seating.centers[other], node);
-  return n;
+/* A request to another node should have a straight way from @at. Counting stops at @budget. */
+static double
+rate_ways (const QuoRing *self, QuoPoint at, double budget)
+{
+  double cost = 0;
+
+  for (guint target = 0; target < self->n_nodes && cost < budget; target++)
+    for (guint other = 0; other < self->n_nodes; other++)
+      if (other != target && crosses_node (self, at, self->deck->seating.centers[target], other))
+        cost += 50.0 / self->n_nodes;
+  return cost;
 }
 
-/* The cost of the seat of @who for the nodes and their labels. @box includes room for an outcome. */
+/* The cost of the client's seat for the nodes and their labels, counted up to @budget. @box includes
+ * room for an outcome. */
 static double
-rate_nodes (const QuoRing *self, guint who, QuoBox box, QuoBox name)
+rate_nodes (const QuoRing *self, const SeatSearch *search, QuoBox box, QuoBox name, double budget)
 {
   const QuoSeating *seating = &self->deck->seating;
-  QuoPoint at = seating->centers[who], home = seating->centers[self->deck->anchors[who]];
-  QuoBox padded = quo_box_grow (box, 3), label = ROLE;
-  guint side = quo_replay_group (self->network->replay, self->deck->anchors[who]);
+  guint who = search->who, anchor = self->deck->anchors[who];
+  QuoPoint at = seating->centers[who], home = seating->centers[anchor];
+  QuoBox padded = quo_box_grow (box, 3);
   double cost = 0, own = quo_point_distance (at, home);
 
-  if (!self->has_names_inside)
-    label.width *= 2;
-  for (guint node = 0; node < self->n_nodes; node++)
+  for (guint node = 0; node < self->n_nodes && cost < budget; node++)
     {
-      QuoBox role = quo_ring_label_spot (self, node, label, 0);
-      gboolean is_home = node == self->deck->anchors[who];
+      double distance = distance_to_box (seating->centers[node], seating->boxes[who]);
+      gboolean is_home = node == anchor;
 
-      if (distance_to_box (seating->centers[node], seating->boxes[who])
-          < quo_ring_reach (self, node) + 4)
+      if (distance < quo_ring_reach (self, node) + 4)
         return IMPOSSIBLE;
       cost += distance_to_box (seating->centers[node], box) < quo_ring_reach (self, node) ? 60 : 0;
-      cost += quo_boxes_overlap (&padded, &role) ? 50 : 0;
-      cost += quo_segment_hits (at, home, role) ? 25 : 0;
+      cost += quo_boxes_overlap (&padded, &search->roles[node]) ? 50 : 0;
+      cost += quo_segment_hits (at, home, search->roles[node]) ? 25 : 0;
       cost += !is_home && crosses_node (self, at, home, node) ? 300 : 0;
       cost += quo_point_distance (at, seating->centers[node]) < own ? 25 : 0;
       /* Across a partition, the client would seem to reach the wrong nodes. */
-      if (quo_replay_group (self->network->replay, node) != side
-          && distance_to_box (seating->centers[node], seating->boxes[who]) < own + 8)
+      if (self->seated.sides[node] != self->seated.sides[anchor] && distance < own + 8)
         cost += 400;
-      cost += quo_segment_hits (at, seating->centers[node], name)
-                ? (is_home ? 45 : 40.0 / self->n_nodes)
-                : 0;
-      /* A request to another node should have a straight way. */
-      cost += 50.0 * count_hidden (self, at, node) / self->n_nodes;
+      if (quo_segment_hits (at, seating->centers[node], name))
+        cost += is_home ? 45 : 40.0 / self->n_nodes;
     }
   return cost;
 }
@@ -133,10 +139,12 @@ typedef struct
   gboolean is_name_above;
 } ClientSeat;
 
-/* Gives @who the @seat, and returns the cost of that. */
+/* Gives the client the @seat, and returns @cost with the cost of that. The cheap tests come first, and
+ * the others are skipped once the seat cannot be the best. */
 static double
-try_seat (QuoRing *self, guint who, ClientSeat seat)
+try_seat (QuoRing *self, const SeatSearch *search, ClientSeat seat, double cost)
 {
+  guint who = search->who;
   QuoSeating *seating = &self->deck->seating;
   QuoPoint at = seat.at, home = seating->centers[self->deck->anchors[who]];
   double radius = self->client_radius, width = fmax (seat.width, OUTCOME);
@@ -154,9 +162,12 @@ try_seat (QuoRing *self, guint who, ClientSeat seat)
 
   double inside = quo_point_distance (home, self->middle) - quo_point_distance (at, self->middle);
 
-  return rate_nodes (self, who, whole, name) + rate_clients (self, who, whole)
-         + (quo_deck_contains (self->deck, whole) ? 0 : 30)
-         + 4 * fmax (inside + 0.6 * self->radius, 0);
+  cost
+    += (quo_deck_contains (self->deck, whole) ? 0 : 30) + 4 * fmax (inside + 0.6 * self->radius, 0);
+  cost += rate_nodes (self, search, whole, name, search->least - cost);
+  if (cost < search->least)
+    cost += rate_clients (self, who, whole);
+  return cost + rate_ways (self, at, search->least - cost);
 }
 
 /* Takes the cheapest place around the client's node. Returns FALSE if none is free. */
@@ -166,9 +177,13 @@ seat_client (QuoRing *self, guint who, double width)
   QuoSeating *seating = &self->deck->seating;
   QuoPoint home = seating->centers[self->deck->anchors[who]];
   double nearest = quo_ring_reach (self, 0) + self->client_radius + 14;
-  double step = 0.42 * self->radius + 4, ideal = nearest + 4 * step, least = IMPOSSIBLE;
+  double step = 0.42 * self->radius + 4, ideal = nearest + 4 * step;
+  QuoBox role = quo_glyph_box (0, 0, self->has_names_inside ? ROLE : 2 * ROLE, QUO_RING_LINE);
+  SeatSearch search = { .who = who, .least = IMPOSSIBLE };
   ClientSeat best = { home };
 
+  for (guint node = 0; node < self->n_nodes; node++)
+    search.roles[node] = quo_ring_label_spot (self, node, role, 0);
   for (guint i = 0; i < DIRECTIONS; i++)
     {
       QuoPoint direction = quo_point_on_circle (i, DIRECTIONS);
@@ -183,24 +198,58 @@ seat_client (QuoRing *self, guint who, double width)
 
           /* Of two mirrored places, the right one wins. */
           cost += direction.x < 0 ? 3 : 0;
-          cost += cost < least ? try_seat (self, who, seat) : 0;
-          if (cost < least - 1e-3)
+          if (cost < search.least)
+            cost = try_seat (self, &search, seat, cost);
+          if (cost < search.least - 1e-3)
             {
-              least = cost;
+              search.least = cost;
               best = seat;
             }
         }
     }
   seating->boxes[who] = (QuoBox){ 0 };
-  return least < IMPOSSIBLE && try_seat (self, who, best) < IMPOSSIBLE;
+  if (search.least >= IMPOSSIBLE)
+    return FALSE;
+  try_seat (self, &search, best, 0);
+  return TRUE;
 }
 
-/* A client for whom there is no room gets no seat. */
+static gboolean
+is_same_point (QuoPoint one, QuoPoint other)
+{
+  return one.x == other.x && one.y == other.y;
+}
+
+/* Records the layout of @frame. Returns whether it differs from the previous one. */
+static gboolean
+update_layout (QuoRing *self, const QuoNetworkFrame *frame)
+{
+  QuoRingLayout old = self->seated, *now = &self->seated;
+  gboolean has_moved = FALSE;
+
+  *now = (QuoRingLayout){ self->stage.size, self->radius, frame->view->content.is_picture };
+  for (guint node = 0; node < self->n_nodes; node++)
+    {
+      now->centers[node] = self->deck->seating.centers[node];
+      now->sides[node] = quo_replay_group (frame->replay, node);
+      has_moved |= !is_same_point (now->centers[node], old.centers[node]);
+    }
+  for (guint who = self->n_nodes; who < self->deck->n_seats; who++)
+    now->anchors[who] = self->deck->anchors[who] = find_anchor (self, frame, who);
+  return has_moved || !is_same_point (now->size, old.size) || now->radius != old.radius
+         || now->is_picture != old.is_picture
+         || memcmp (now->sides, old.sides, sizeof old.sides) != 0
+         || memcmp (now->anchors, old.anchors, sizeof old.anchors) != 0;
+}
+
+/* The clients keep their seats until the layout changes. One for whom there is no room gets none. */
 void
 quo_ring_seat_clients (QuoRing *self, const QuoNetworkFrame *frame)
 {
   char buffer[32];
 
+  if (!update_layout (self, frame))
+    return;
   self->client_radius = round (CLAMP (0.42 * self->radius + 1, 11, 17));
   for (guint who = self->n_nodes; who < self->deck->n_seats; who++)
     {
@@ -209,7 +258,6 @@ quo_ring_seat_clients (QuoRing *self, const QuoNetworkFrame *frame)
       double width = fmax (ceil (name) + 2, 2 * self->client_radius);
       gboolean is_whole = frame->view->content.is_picture || width < self->stage.size.x / 3;
 
-      self->deck->anchors[who] = find_anchor (self, frame, who);
       if (!is_whole || !seat_client (self, who, width))
         seat_client (self, who, fmin (width, fmax (NAME_CUT, self->stage.size.x / 6)));
     }

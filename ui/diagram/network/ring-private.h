@@ -30,6 +30,17 @@ typedef struct
   QuoBox legend; /* likewise */
 } QuoRingStage;
 
+/* All that decides the seats of the clients. */
+typedef struct
+{
+  QuoPoint size; /* of the stage */
+  double radius;
+  gboolean is_picture;
+  QuoPoint centers[QUO_DECK_NODES];
+  guint sides[QUO_DECK_NODES];
+  guint anchors[QUO_DECK_SEATS];
+} QuoRingLayout;
+
 struct _QuoRing
 {
   QuoNetworkView *network;
@@ -43,6 +54,7 @@ struct _QuoRing
   QuoPoint places[QUO_DECK_NODES]; /* as pinned positions */
   guint32 placed;                  /* a bit for each node that has one */
   gboolean is_dragged;             /* the scenario does not have these places yet */
+  QuoRingLayout seated;            /* for which the clients have their seats */
 
   /* The rest describes one frame. */
   QuoRingStage stage;

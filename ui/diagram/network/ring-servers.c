@@ -17,7 +17,7 @@ typedef struct
 {
   guint node;
   QuoNodeState state;
-  QuoCard card;
+  QuoVotes tally; /* of a candidate */
   gboolean is_crowned;
 } Server;
 
@@ -26,10 +26,16 @@ read_server (QuoRing *self, guint node, Server *ret_server)
 {
   QuoNodeState state = quo_network_state (self->deck->frame, node);
 
-  ret_server->node = node;
-  ret_server->state = state;
-  ret_server->is_crowned = state.is_leading && state.life != QUO_LIFE_DOWN;
-  quo_cards_read (self->deck->cards, node, &ret_server->card);
+  *ret_server = (Server){ .node = node,
+                          .state = state,
+                          .is_crowned = state.is_leading && state.life != QUO_LIFE_DOWN };
+  if (!state.is_candidate)
+    return;
+
+  QuoCard card;
+
+  quo_cards_read (self->deck->cards, node, &card);
+  ret_server->tally = card.tally;
 }
 
 /* Returns the name without the words with which all names begin, as "2" for "replica-2". */
@@ -108,7 +114,7 @@ draw_name (QuoRing *self, guint node, QuoPen pen, QuoPoint at)
 static void
 draw_votes (QuoRing *self, const Server *server, QuoPoint at)
 {
-  const QuoVotes *tally = &server->card.tally;
+  const QuoVotes *tally = &server->tally;
   double pitch = fmin (1.25 * self->radius / tally->n, 10), radius = 0.36 * pitch;
 
   for (guint i = 0; i < tally->n && radius >= 1.5; i++)
@@ -329,7 +335,7 @@ has_open_vote (QuoRing *self, const Server *server, int vote)
 static gboolean
 word_role (QuoRing *self, const Server *server, const char *ret_forms[3])
 {
-  const QuoVotes *tally = &server->card.tally;
+  const QuoVotes *tally = &server->tally;
   int vote = find_vote (self, server->node);
 
   ret_forms[0] = server->state.role_name;

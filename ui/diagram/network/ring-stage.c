@@ -54,22 +54,25 @@ measure_polygon (guint n_nodes)
   return (QuoBox){ -last.x, -1, 2 * last.x, 1 + last.y };
 }
 
+static QuoPoint
+scale_to_ring (QuoBox ring, QuoBox unit, QuoPoint direction)
+{
+  return (QuoPoint){ roundf (ring.x + (direction.x - unit.x) / unit.width * ring.width),
+                     roundf (ring.y + (direction.y - unit.y) / unit.height * ring.height) };
+}
+
 /* Returns the point of the ring that lies in @direction. */
 QuoPoint
 quo_ring_slot (const QuoRingStage *stage, guint n_nodes, QuoPoint direction)
 {
-  QuoBox unit = measure_polygon (n_nodes), ring = stage->ring;
-
-  return (QuoPoint){ roundf (ring.x + (direction.x - unit.x) / unit.width * ring.width),
-                     roundf (ring.y + (direction.y - unit.y) / unit.height * ring.height) };
+  return scale_to_ring (stage->ring, measure_polygon (n_nodes), direction);
 }
 
 /* Sizes the ring for discs of stage->radius. Roles stand above and below it, and clients in the
  * corners. */
 static void
-fit_ring (QuoRingStage *stage, guint n_nodes)
+fit_ring (QuoRingStage *stage, guint n_nodes, QuoBox unit)
 {
-  QuoBox unit = measure_polygon (n_nodes);
   double reach = stage->radius + QUO_RING_TIMER;
   double side = reach + (n_nodes > 5 && stage->size.x > 400 ? 0.1 : 0.07) * stage->size.x;
   double top = reach + QUO_RING_LINE + (n_nodes > 4 ? 0.015 : 0.04) * stage->size.y + 3;
@@ -86,20 +89,21 @@ static void
 fit_discs (QuoRingStage *stage, guint n_nodes)
 {
   double most = CLAMP (0.095 * fminf (stage->size.x, stage->size.y), 22, RADIUS_MAX);
+  QuoBox unit = measure_polygon (n_nodes);
 
   for (int radius = (int) most; radius >= RADIUS_MIN; radius--)
     {
       double nearest = G_MAXDOUBLE;
 
       stage->radius = radius;
-      fit_ring (stage, n_nodes);
+      fit_ring (stage, n_nodes, unit);
       for (guint rank = 1; rank < n_nodes; rank++)
         {
           QuoPoint one = quo_ring_node_direction (rank - 1, n_nodes);
           QuoPoint other = quo_ring_node_direction (rank, n_nodes);
 
-          nearest = fmin (nearest, quo_point_distance (quo_ring_slot (stage, n_nodes, one),
-                                                      quo_ring_slot (stage, n_nodes, other)));
+          nearest = fmin (nearest, quo_point_distance (scale_to_ring (stage->ring, unit, one),
+                                                       scale_to_ring (stage->ring, unit, other)));
         }
       if (nearest >= 4.9 * radius - 34 && nearest >= 2 * (radius + QUO_RING_TIMER) + 8)
         return;
