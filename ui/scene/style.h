@@ -153,9 +153,6 @@ quo_tint_wrap (guint tint)
 /* The tints of QUO_STYLE_ROUND. Text on the first half is inverse, and plain on the rest. */
 #define QUO_N_SHADES 24
 
-/* The tints of QUO_STYLE_VALUE. */
-#define QUO_N_VALUE_FILLS 7
-
 const char *quo_style_get_name (QuoStyle style);
 const char *quo_font_get_name  (QuoFont  font);
 

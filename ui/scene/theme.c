@@ -472,20 +472,6 @@ get_shade (const QuoTheme *self,
   return mix (color_from_rgb (stops[stop + 1]), color_from_rgb (stops[stop]), place - stop);
 }
 
-/* Blue, orange, green, magenta, yellow, sky blue and brown. Unlike tints, they need not be legible
- * as text, so they can differ more in lightness. */
-static QuoColor
-get_value_fill (const QuoTheme *self,
-                guint           tint)
-{
-  static const guint32 fills[2][QUO_N_VALUE_FILLS] = {
-    { 0x08579c, 0xf0a04b, 0x3cab5e, 0x861a72, 0xffe66d, 0x7cc8f2, 0x4a2f10 },
-    { 0x4c9afe, 0xffb136, 0x4cdf7a, 0x931f84, 0xf6fa9c, 0xb4efff, 0x74480f },
-  };
-
-  return color_from_rgb (fills[self->data->is_dark ? 1 : 0][(tint - 1) % QUO_N_VALUE_FILLS]);
-}
-
 /**
  * quo_theme_get_ink:
  * @tint: 0 for the style's own colour
@@ -502,8 +488,6 @@ quo_theme_get_ink (const QuoTheme *self,
 
   if (tint != 0 && style == QUO_STYLE_ROUND)
     return get_shade (self, tint);
-  if (tint != 0 && style == QUO_STYLE_VALUE)
-    return get_value_fill (self, tint);
   if (tint != 0 && style == QUO_STYLE_SOLID)
     return self->tint_texts[find_slot (tint)];
 
@@ -527,7 +511,7 @@ quo_theme_get_text (const QuoTheme *self,
   g_return_val_if_fail (self != NULL && style < QUO_N_STYLES, none);
 
   if (tint != 0 && style == QUO_STYLE_VALUE)
-    return get_text_on (get_value_fill (self, tint));
+    return get_text_on (quo_theme_get_tint (self, tint));
   if (style == QUO_STYLE_PROCESS && quo_tint_is_of_process (tint))
     return get_text_on (get_process_fill (self, tint));
 

@@ -195,7 +195,7 @@ an_informed_node_that_crashed_is_counted (void)
 
   fixture_find_text (down, "0 of 20 nodes updated*");
   fixture_find_text (down, "1 more was informed but is down*2 crashed");
-  fixture_find_text (down, "* reached: 19");
+  fixture_find_text (down, "* reached: 18 live, 1 crashed");
   view.interaction.time = 1500 * QUO_MILLISECOND;
 
   g_autoptr(QuoScene) restarted = fixture_draw (diagram, &view);
@@ -298,8 +298,8 @@ unreached_nodes_are_named (void)
                    .interaction.time = quo_run_end (run) };
   g_autoptr(QuoScene) scene = fixture_draw (diagram, &view);
   g_autoptr(QuoScene) picture = fixture_picture ("spread", run);
-  g_autofree char *title = g_strdup_printf ("Never reached: %u",
-                                            40 - count_knowers (run, quo_run_end (run)));
+  g_autofree char *title = g_strdup_printf ("Never reached: %u live, 1 crashed",
+                                            39 - count_knowers (run, quo_run_end (run)));
   QuoBox head = fixture_find_text (scene, title), node;
 
   g_assert_true (quo_scene_get_id_bounds (scene, quo_thing_id (QUO_THING_PARTICIPANT, 16), &node));

@@ -74,7 +74,7 @@ is_down (QuoBeatState *beat, guint node)
 /* Gives @chip the tint of the item that has its value, if that is not a client's tint. With
  * @terms, the items are log cells. */
 static gboolean
-match_item (QuoTrace *trace, QuoChip *chip, const QuoItems *items, const QuoPalette *terms)
+match_item (QuoWriters *writers, QuoChip *chip, const QuoItems *items, const QuoPalette *terms)
 {
   for (const QuoItem *item = items->at; item < items->at + items->n; item++)
     {
@@ -83,7 +83,7 @@ match_item (QuoTrace *trace, QuoChip *chip, const QuoItems *items, const QuoPale
       if (terms != NULL && item->term > 0)
         chip->tint = quo_palette_term_tint (terms, item->term);
       else if (chip->tint == 0 && item->origin >= 0)
-        chip->tint = quo_origin_tint (trace, (guint) item->origin);
+        chip->tint = quo_writers_item_tint (writers, item);
       return TRUE;
     }
   return FALSE;
@@ -106,13 +106,13 @@ match_cards (QuoBeatState *beat, QuoChip *chip, QuoTime time)
       QuoDatum datum;
 
       quo_cards_read (cards, node, &card);
-      if (match_item (beat->all->trace, chip, &card.log, terms)
-          || match_item (beat->all->trace, chip, &card.held, NULL))
+      if (match_item (beat->all->writers, chip, &card.log, terms)
+          || match_item (beat->all->writers, chip, &card.held, NULL))
         return TRUE;
       for (guint i = 0; chip->tint == 0 && i < QUO_ITEMS_MAX && keys[i] != NULL; i++)
         {
           quo_cards_read_key (cards, node, keys[i], &datum);
-          match_item (beat->all->trace, chip, &datum.values, NULL);
+          match_item (beat->all->writers, chip, &datum.values, NULL);
         }
     }
   return chip->tint != 0;

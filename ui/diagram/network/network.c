@@ -337,7 +337,7 @@ has_changing_key (const QuoNetworkFrame *frame)
 
   return rumor != NULL && frame->view->interaction.is_moving &&
          (!rumor->holdings->has_one_key || frame->view->content.hides_future ||
-          rumor->holdings->versions->len > QUO_N_VALUE_FILLS);
+          rumor->holdings->versions->len > QUO_RUMOR_VERSIONS_MAX);
 }
 
 /* Sizes and places the nodes, and moves the replay to the time shown. A picture has as many lines of

@@ -4,8 +4,6 @@
 
 #include "diagram/network/deck-private.h"
 
-#include "diagram/shared/origin.h"
-
 #include <math.h>
 #include <string.h>
 
@@ -59,12 +57,11 @@ quo_phrase_add_icon (QuoPhrase *self, QuoIcon icon, double size)
 static guint
 find_tint (QuoDeck *self, const QuoItem *item)
 {
-  guint tint = quo_writers_text_tint (self->network->writers, item->key != NULL ? item->key : "",
-                                      item->value != NULL ? item->value : "");
+  QuoItem known = { .key = item->key != NULL ? item->key : "",
+                    .value = item->value != NULL ? item->value : "",
+                    .origin = (guint) item->origin < self->n_nodes ? item->origin : QUO_NO_NODE };
 
-  return tint == 0 && (guint) item->origin < self->n_nodes
-           ? quo_origin_tint (self->network->trace, (guint) item->origin)
-           : tint;
+  return quo_writers_item_tint (self->network->writers, &known);
 }
 
 QuoPiece *

@@ -14,14 +14,18 @@
 #define VALUE_RADIUS 24.0 /* from which a disc states its value among rivals */
 #define SMALL_TEXT   11.0
 
-/* The tints that are the darker forms of the fills of QUO_STYLE_VALUE. */
-static const guint value_tints[QUO_N_VALUE_FILLS] = { 2, 1, 4, 7, 9, 10, 5 };
+static guint
+find_version_tint (const QuoNetworkView *network, const QuoHolding *holding)
+{
+  return quo_writers_update_tint (network->writers,
+                                  network->rumor->holdings->versions->pdata[holding->version]);
+}
 
 QuoPen
 quo_rumor_fill (const QuoNetworkView *network, const QuoHolding *holding)
 {
   if (quo_holdings_have_rivals (network->rumor->holdings))
-    return (QuoPen){ QUO_STYLE_VALUE, holding->version % QUO_N_VALUE_FILLS + 1, QUO_PAINT_FILL };
+    return (QuoPen){ QUO_STYLE_VALUE, find_version_tint (network, holding), QUO_PAINT_FILL };
   return (QuoPen){ QUO_STYLE_ROUND, quo_rounds_shade (network->rounds, holding->round),
                    QUO_PAINT_FILL };
 }
@@ -31,7 +35,7 @@ QuoPen
 quo_rumor_stroke (const QuoNetworkView *network, const QuoHolding *holding)
 {
   if (quo_holdings_have_rivals (network->rumor->holdings))
-    return (QuoPen){ QUO_STYLE_MESSAGE, value_tints[holding->version % QUO_N_VALUE_FILLS] };
+    return (QuoPen){ QUO_STYLE_MESSAGE, find_version_tint (network, holding) };
   return (QuoPen){ QUO_STYLE_TEXT, .opacity = 0.8F };
 }
 

@@ -71,21 +71,21 @@ is_held_anywhere (const QuoHoldings *holdings, guint version)
   return FALSE;
 }
 
-/* Once versions share their fills, only the newest of those that are held have an entry. */
+/* Among many versions, only the newest of those that are held have an entry. */
 static void
 add_versions (const QuoNetworkFrame *frame, QuoSigns *key)
 {
   const QuoNetworkView *network = frame->self;
   const QuoHoldings *holdings = network->rumor->holdings;
-  guint listed[QUO_N_VALUE_FILLS], n = 0, end = 0;
+  guint listed[QUO_RUMOR_VERSIONS_MAX], n = 0, end = 0;
 
   for (guint node = 0; node < holdings->n_nodes; node++)
     if (holdings->latest[node] != QUO_NO_HOLDING)
       end = MAX (end, quo_holdings_nth (holdings, holdings->latest[node])->version + 1);
-  if (holdings->versions->len <= QUO_N_VALUE_FILLS && !frame->view->content.hides_future)
+  if (holdings->versions->len <= QUO_RUMOR_VERSIONS_MAX && !frame->view->content.hides_future)
     end = holdings->versions->len;
-  for (guint version = end; version-- > 0 && n < QUO_N_VALUE_FILLS;)
-    if (holdings->versions->len <= QUO_N_VALUE_FILLS || is_held_anywhere (holdings, version))
+  for (guint version = end; version-- > 0 && n < QUO_RUMOR_VERSIONS_MAX;)
+    if (holdings->versions->len <= QUO_RUMOR_VERSIONS_MAX || is_held_anywhere (holdings, version))
       listed[n++] = version;
   while (n-- > 0)
     {
@@ -195,12 +195,15 @@ count_holders (QuoNetworkFrame *frame)
     n += holdings->is_held[node];
   if (n > 0 && quo_holdings_have_rivals (holdings))
     return count_rivals (frame->self);
-  if (n == 0)
+
+  const QuoContact *last = quo_rounds_date_count (frame->self->rounds, frame->time, n);
+
+  if (last == NULL)
     return g_strdup_printf (ngettext ("%u of %u node updated", "%u of %u nodes updated", n_nodes),
                             n, n_nodes);
   return g_strdup_printf (ngettext ("%u of %u node updated by round %u",
                                     "%u of %u nodes updated by round %u", n_nodes),
-                          n, n_nodes, quo_holdings_nth (holdings, holdings->n_past - 1)->round);
+                          n, n_nodes, last->round);
 }
 
 /* Among several keys, the count says which update it is about. */

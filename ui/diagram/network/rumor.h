@@ -19,6 +19,8 @@ G_BEGIN_DECLS
 #define QUO_RUMOR_SUMMARY 26.0
 /* From this radius on, a disc states its round, px. */
 #define QUO_RUMOR_LARGE_RADIUS 32.0
+/* The legend lists at most this many versions. */
+#define QUO_RUMOR_VERSIONS_MAX 7
 #define QUO_ARC_POINTS         25
 
 typedef struct

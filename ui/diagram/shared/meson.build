@@ -32,6 +32,7 @@ diagram_sources += files (
   'signs.c',
   'subject.c',
   'updates.c',
+  'version-tints.c',
   'wrap.c',
   'writers.c',
 )

@@ -290,6 +290,16 @@ quo_rounds_n_reached (const QuoRounds *self, QuoTime time)
                            quo_trace_find (self->trace, time));
 }
 
+/* Returns the contact by which the @n_holders at @time had all been updated. Returns NULL if there is
+ * none, or if further nodes have had the update, because that round then had another count. */
+const QuoContact *
+quo_rounds_date_count (const QuoRounds *self, QuoTime time, guint n_holders)
+{
+  if (n_holders == 0 || n_holders != quo_rounds_n_reached (self, time))
+    return NULL;
+  return quo_rounds_contact (self, n_holders - 1);
+}
+
 /* Returns the tint of @round in QUO_STYLE_ROUND. Rounds that inform many nodes get more of the
  * ramp, so that a few late contacts do not leave all others in one colour. */
 guint
@@ -302,20 +312,17 @@ quo_rounds_shade (const QuoRounds *self, guint round)
   return 1 + (guint) (share * (QUO_N_SHADES - 1) + 0.4);
 }
 
-/* Returns the tint of the chosen update in QUO_STYLE_VALUE, or 0 if its key has no other version. */
-guint
-quo_rounds_value_fill (const QuoRounds *self)
+/* Whether the key of the chosen update has another version. */
+gboolean
+quo_rounds_has_rivals (const QuoRounds *self)
 {
   const GPtrArray *all = self->updates->all;
-  guint n_earlier = 0, n_versions = 0;
 
   for (guint i = 0; i < all->len && self->updates->has_store; i++)
-    if (((QuoUpdate *) all->pdata[i])->key == ((QuoUpdate *) all->pdata[self->chosen])->key)
-      {
-        n_earlier += i < self->chosen;
-        n_versions++;
-      }
-  return n_versions > 1 ? n_earlier % QUO_N_VALUE_FILLS + 1 : 0;
+    if (i != self->chosen
+        && ((QuoUpdate *) all->pdata[i])->key == ((QuoUpdate *) all->pdata[self->chosen])->key)
+      return TRUE;
+  return FALSE;
 }
 
 /* Returns the style of a text on the shade of @round. */

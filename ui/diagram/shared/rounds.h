@@ -49,8 +49,9 @@ guint quo_rounds_at (const QuoRounds *self, QuoTime time);
 guint quo_rounds_between (const QuoRounds *self, QuoTime start, QuoTime time);
 QuoTime quo_rounds_end (const QuoRounds *self, guint round);
 guint quo_rounds_n_reached (const QuoRounds *self, QuoTime time);
+const QuoContact *quo_rounds_date_count (const QuoRounds *self, QuoTime time, guint n_holders);
 guint quo_rounds_shade (const QuoRounds *self, guint round);
-guint quo_rounds_value_fill (const QuoRounds *self);
+gboolean quo_rounds_has_rivals (const QuoRounds *self);
 QuoStyle quo_rounds_text_style (const QuoRounds *self, guint round);
 char *quo_rounds_describe (const QuoRounds *self, const QuoContact *contact);
 

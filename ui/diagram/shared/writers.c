@@ -4,15 +4,17 @@
 
 #include "cards/writers.h"
 #include "diagram/shared/origin.h"
+#include "diagram/shared/version-tints.h"
 
 #include <string.h>
 
 struct _QuoWriters
 {
   QuoRun *run;
-  QuoTrace *trace;   /* NULL: the run is only a history */
-  QuoCards *cards;   /* NULL until a message needs them */
-  GHashTable *tints; /* a key to its KeyTints */
+  QuoTrace *trace;           /* NULL: the run is only a history */
+  QuoCards *cards;           /* NULL until a message needs them */
+  GHashTable *tints;         /* a key to its KeyTints */
+  QuoVersionTints *versions; /* NULL unless the protocol spreads versions */
   gboolean has_tinted_nodes;
 };
 
@@ -23,6 +25,8 @@ typedef struct
   guint8 recent[QUO_N_TINTS], writers[QUO_N_TINTS];
   guint n_recent;
 } KeyTints;
+
+static guint find_own_tint (gpointer data, const QuoItem *item);
 
 static void
 key_tints_free (gpointer data)
@@ -54,6 +58,7 @@ quo_writers_new (QuoRun *run)
 
   QuoPalette palette;
 
+  self->versions = quo_version_tints_new (run, find_own_tint, self);
   quo_field_uses_init (&palette, quo_trace_declaration (self->trace));
   self->has_tinted_nodes = palette.epoch >= 0 || palette.knows >= 0;
   for (int role = 0; role < palette.n_roles; role++)
@@ -71,6 +76,7 @@ quo_writers_free (QuoWriters *self)
   if (self == NULL)
     return;
   g_hash_table_unref (self->tints);
+  g_clear_pointer (&self->versions, quo_version_tints_free);
   quo_cards_free (self->cards);
   g_free (self);
 }
@@ -155,18 +161,9 @@ take_tint (QuoWriters *self, KeyTints *key, guint writer)
     release_tint (key);
 }
 
-/**
- * quo_writers_text_tint:
- * @value: of a register, or one element of a set, list or queue
- *
- * Returns: the tint of the client that wrote @value to @key, unless a recent value of that register
- *   has it; neutral if the value is initial, or if no client wrote it
- */
-guint
-quo_writers_text_tint (QuoWriters *self, const char *key, const char *value)
+static guint
+find_client_tint (QuoWriters *self, const char *key, const char *value)
 {
-  g_return_val_if_fail (self != NULL && key != NULL && value != NULL, QUO_TINT_NEUTRAL);
-
   guint place = 0;
   const GPtrArray *values = quo_run_assigned_values (self->run, key, value, &place);
   KeyTints *tints = g_hash_table_lookup (self->tints, key);
@@ -182,6 +179,33 @@ quo_writers_text_tint (QuoWriters *self, const char *key, const char *value)
   while (tints->taken->len <= place)
     take_tint (self, tints, writer_tint (self, key, values->pdata[tints->taken->len]));
   return tints->taken->data[place];
+}
+
+/* Returns the tint of the client that wrote @item, or in a run without clients that of the node. */
+static guint
+find_own_tint (gpointer data, const QuoItem *item)
+{
+  QuoWriters *self = data;
+
+  if (item->origin != QUO_NO_NODE)
+    return quo_origin_tint (self->trace, (guint) item->origin);
+  return find_client_tint (self, item->key, item->value);
+}
+
+/**
+ * quo_writers_text_tint:
+ * @value: of a register, or one element of a set, list or queue
+ *
+ * Returns: the tint of the client that wrote @value to @key, unless a recent value of that register
+ *   has it; neutral if the value is initial, or if no client wrote it
+ */
+guint
+quo_writers_text_tint (QuoWriters *self, const char *key, const char *value)
+{
+  g_return_val_if_fail (self != NULL && key != NULL && value != NULL, QUO_TINT_NEUTRAL);
+
+  return quo_writers_item_tint (self,
+                                &(QuoItem){ .key = key, .value = value, .origin = QUO_NO_NODE });
 }
 
 /**
@@ -220,13 +244,23 @@ quo_writers_history_tint (QuoWriters *self, QuoValue key, QuoValue value)
                                 quo_history_text (history, value));
 }
 
-/* Returns the tint of the client that wrote @item, or in a run without clients that of the node. */
+/* Returns the tint of the version that @item shows, or else that of its writer. */
 guint
 quo_writers_item_tint (QuoWriters *self, const QuoItem *item)
 {
-  return item->origin != QUO_NO_NODE
-           ? quo_origin_tint (quo_run_trace (self->run), (guint) item->origin)
-           : quo_writers_text_tint (self, item->key, item->value);
+  guint tint
+    = self->versions != NULL ? quo_version_tints_of_item (self->versions, item) : QUO_TINT_NEUTRAL;
+
+  return tint != QUO_TINT_NEUTRAL ? tint : find_own_tint (self, item);
+}
+
+/* Returns the tint that the items of @update have. The protocol must have a store. */
+guint
+quo_writers_update_tint (QuoWriters *self, const QuoUpdate *update)
+{
+  g_return_val_if_fail (self->versions != NULL, QUO_TINT_NEUTRAL);
+
+  return quo_version_tints_of_update (self->versions, update);
 }
 
 /* Returns the tint of the value that is read or written. Another update has that of its client. */

@@ -10,6 +10,7 @@
 
 #include "cards/cards.h"
 #include "diagram/shared/palette.h"
+#include "diagram/shared/updates.h"
 #include "run/index.h"
 
 G_BEGIN_DECLS
@@ -23,6 +24,7 @@ guint quo_writers_text_tint (QuoWriters *self, const char *key, const char *valu
 guint quo_writers_trace_tint (QuoWriters *self, gint64 key, gint64 value);
 guint quo_writers_history_tint (QuoWriters *self, QuoValue key, QuoValue value);
 guint quo_writers_item_tint (QuoWriters *self, const QuoItem *item);
+guint quo_writers_update_tint (QuoWriters *self, const QuoUpdate *update);
 guint quo_writers_call_tint (QuoWriters *self, const QuoTraceCall *call);
 guint quo_writers_flight_tint (QuoWriters *self, const QuoFlight *flight);
 

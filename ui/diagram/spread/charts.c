@@ -59,10 +59,13 @@ static QuoPen
 column_fill (const QuoSpreadFrame *frame, guint column, const char *title)
 {
   const QuoSpread *self = frame->self;
-  guint value = frame->view->viewport.is_beside_graph ? quo_rounds_value_fill (self->rounds) : 0;
+  const QuoRounds *rounds = self->rounds;
 
-  if (value > 0)
-    return (QuoPen){ QUO_STYLE_VALUE, value, QUO_PAINT_FILL, .title = title };
+  if (frame->view->viewport.is_beside_graph && quo_rounds_has_rivals (rounds))
+    return (
+      QuoPen){ QUO_STYLE_VALUE,
+               quo_writers_update_tint (self->writers, rounds->updates->all->pdata[rounds->chosen]),
+               QUO_PAINT_FILL, .title = title };
   return (QuoPen){ QUO_STYLE_ROUND, quo_rounds_shade (self->rounds, column * self->step),
                    QUO_PAINT_FILL, .title = title };
 }

@@ -332,7 +332,7 @@ count_updated (const QuoSpreadFrame *frame, guint n)
   const QuoRounds *rounds = frame->self->rounds;
   guint n_nodes = frame->self->n_nodes;
 
-  if (!frame->view->viewport.is_beside_graph || quo_rounds_value_fill (rounds) == 0)
+  if (!frame->view->viewport.is_beside_graph || !quo_rounds_has_rivals (rounds))
     return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u of %u node updated (%.*f %%)",
                                          "%u of %u nodes updated (%.*f %%)", n_nodes),
                             n, n_nodes, n_nodes > 100 ? 1 : 0, 100.0 * n / n_nodes);
@@ -356,6 +356,7 @@ draw_head (QuoSpreadFrame *frame)
     n_down += quo_replay_life (replay, node) == QUO_LIFE_DOWN;
 
   guint n = quo_rounds_count (self->rounds, replay);
+  const QuoContact *last = quo_rounds_date_count (self->rounds, frame->time, n);
   g_autofree char *name = quo_rounds_name (self->rounds);
   g_autofree char *time = quo_time_format_short (frame->time, 4);
   g_autofree char *title = count_updated (frame, n);
@@ -364,9 +365,8 @@ draw_head (QuoSpreadFrame *frame)
   append_losses (frame, replay, n, text);
   if (frame->n_reached > 0 && name != NULL)
     g_string_append_printf (text, "%s · ", name);
-  if (frame->n_reached > 0)
-    g_string_append_printf (text, _ ("by round %u · "),
-                            quo_rounds_contact (self->rounds, frame->n_reached - 1)->round);
+  if (last != NULL)
+    g_string_append_printf (text, _ ("by round %u · "), last->round);
   /* The time at which a whole run ends says nothing about the update. */
   if (frame->view->content.is_whole && text->len > 0)
     g_string_truncate (text, text->len - strlen (" · "));

@@ -466,38 +466,75 @@ conclude (QuoSpreadFrame *frame)
 }
 
 static char *
-count_unreached (const QuoSpreadFrame *frame, gboolean is_final)
+word_unreached (guint n, gboolean is_final)
 {
-  guint n = frame->self->n_nodes - frame->n_reached;
+  return g_strdup_printf (is_final ? _ ("Never reached: %u") : _ ("Not yet reached: %u"), n);
+}
+
+/* Crashed nodes are counted apart, as they are in the conclusion. */
+static char *
+count_unreached (QuoSpreadFrame *frame, gboolean is_final)
+{
+  guint n = frame->self->n_nodes - frame->n_reached, n_down = 0;
+  guint n_live = count_missed (frame, &n_down), n_crashed = n - n_live;
 
   if (n == 0)
     return g_strdup (_ ("All nodes reached"));
-  return g_strdup_printf (is_final ? _ ("Never reached: %u") : _ ("Not yet reached: %u"), n);
+  if (n_crashed == 0)
+    return word_unreached (n, is_final);
+  if (is_final)
+    return g_strdup_printf (ngettext ("Never reached: %u live, %u crashed",
+                                      "Never reached: %u live, %u crashed", n_crashed),
+                            n_live, n_crashed);
+  return g_strdup_printf (ngettext ("Not yet reached: %u live, %u crashed",
+                                    "Not yet reached: %u live, %u crashed", n_crashed),
+                          n_live, n_crashed);
+}
+
+/* Returns "Never reached: 2 (B, crashed D)", or NULL unless there are a few such nodes. */
+static char *
+name_unreached (QuoSpreadFrame *frame, gboolean is_final)
+{
+  QuoSpread *self = frame->self;
+  guint n = self->n_nodes - frame->n_reached, n_named = 0;
+  char buffer[32];
+
+  if (n == 0 || n > NAMES_MAX)
+    return NULL;
+
+  g_autofree char *count = word_unreached (n, is_final);
+  GString *text = g_string_new (count);
+
+  for (guint node = 0; node < self->n_nodes; node++)
+    {
+      const char *name = quo_trace_label (self->trace, node, buffer);
+
+      if (self->rounds->place_of[node] < frame->n_reached)
+        continue;
+      g_string_append (text, n_named++ == 0 ? " (" : ", ");
+      if (quo_replay_life (self->replay, node) == QUO_LIFE_DOWN)
+        g_string_append_printf (text, C_ ("a node in a list", "crashed %s"), name);
+      else
+        g_string_append (text, name);
+    }
+  return g_string_free (g_string_append_c (text, ')'), FALSE);
 }
 
 /* Sums up the outcome and its cost for a picture. A few unreached nodes are named. */
 void
 quo_spread_draw_result (QuoSpreadFrame *frame, QuoBox card)
 {
-  QuoSpread *self = frame->self;
   g_autofree char *conclusion = conclude (frame);
   g_autofree char *count = count_unreached (frame, conclusion != NULL);
   g_autofree char *messages = quo_spread_messages_text (frame);
-  g_autoptr (GString) title = g_string_new (count);
+  g_autofree char *names = name_unreached (frame, conclusion != NULL);
   QuoPen pen = { .style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL };
   double y = card.y + 39, room = card.width - 2 * QUO_CARD_PAD;
-  guint n = self->n_nodes - frame->n_reached, n_named = 0;
-  char buffer[32];
+  gboolean has_names
+    = names != NULL && quo_glyph_width (frame->scene, QUO_FONT_STRONG, names) <= room;
 
-  for (guint node = 0; node < self->n_nodes && n <= NAMES_MAX; node++)
-    if (self->rounds->place_of[node] >= frame->n_reached)
-      g_string_append_printf (title, "%s%s", n_named++ == 0 ? " (" : ", ",
-                              quo_trace_label (self->trace, node, buffer));
-  g_string_append (title, n_named > 0 ? ")" : "");
   quo_scene_set_layer (frame->scene, QUO_LAYER_MOVING);
-  quo_glyph_card (frame->scene, card,
-                  quo_glyph_width (frame->scene, QUO_FONT_STRONG, title->str) <= room ? title->str
-                                                                                      : count);
+  quo_glyph_card (frame->scene, card, has_names ? names : count);
   if (conclusion != NULL)
     quo_glyph_fit (frame->scene, &pen, card.x + QUO_CARD_PAD, y, conclusion, room);
   if (quo_view_shows (frame->view, QUO_FIGURE_COUNTS))
