@@ -8,8 +8,9 @@
 
 #include <string.h>
 
-/* In a configuration such as "[A B C] learning [D]", the members after this have no vote. */
-#define LEARNERS "] learning ["
+/* The configuration "[A B] + [B C] learning [D]" has old voters, new voters and a learner. */
+#define NEW_VOTERS "] + ["
+#define LEARNERS   "] learning ["
 
 /**
  * quo_declaration_elects_for_log:
@@ -52,49 +53,52 @@ quo_trace_names_member (QuoTrace *self, gint64 members, guint node)
   return members == 0 || find_member (self, quo_trace_name (self, members), node) != NULL;
 }
 
-/* Returns the latest configuration that @node knows, or 0 if that has all nodes as voters. */
-static gint64
-read_members (QuoReplay *replay, guint node)
+/**
+ * quo_trace_names_voter:
+ *
+ * Returns: as quo_trace_names_member(), but %FALSE for a learner
+ */
+gboolean
+quo_trace_names_voter (QuoTrace *self, gint64 members, guint node)
 {
-  const QuoDeclaration *declaration = quo_trace_declaration (quo_replay_trace (replay));
+  if (members == 0)
+    return TRUE;
+
+  const char *text = quo_trace_name (self, members);
+  const char *name = find_member (self, text, node), *learners = strstr (text, LEARNERS);
+
+  return name != NULL && (learners == NULL || name < learners);
+}
+
+/**
+ * quo_trace_is_joint:
+ * @members: as in quo_trace_names_member()
+ *
+ * Returns: whether a quorum needs a majority of both the old and the new voters
+ */
+gboolean
+quo_trace_is_joint (QuoTrace *self, gint64 members)
+{
+  return members != 0 && strstr (quo_trace_name (self, members), NEW_VOTERS) != NULL;
+}
+
+/**
+ * quo_replay_members:
+ *
+ * Returns: the latest configuration that @node knows, for quo_trace_names_member(); 0 if it has all
+ *   nodes as voters, or if a crash has erased it
+ */
+gint64
+quo_replay_members (QuoReplay *self, guint node)
+{
+  const QuoDeclaration *declaration = quo_trace_declaration (quo_replay_trace (self));
 
   for (const QuoReplicaSpec *spec = declaration->replicas; spec != NULL && spec->field != NULL;
        spec++)
     if (spec->members != NULL)
-      return quo_replay_scalar (replay, node,
+      return quo_replay_scalar (self, node,
                                 (guint) quo_declaration_find_field (declaration, spec->members));
   return 0;
-}
-
-/**
- * quo_replay_is_member:
- *
- * Returns: whether @node is in the latest configuration that it knows itself
- */
-gboolean
-quo_replay_is_member (QuoReplay *self, guint node)
-{
-  return quo_trace_names_member (quo_replay_trace (self), read_members (self, node), node);
-}
-
-/**
- * quo_replay_is_voter:
- *
- * Returns: whether @node is a member, as in quo_replay_is_member(), and not a learner
- */
-gboolean
-quo_replay_is_voter (QuoReplay *self, guint node)
-{
-  gint64 members = read_members (self, node);
-
-  if (members == 0)
-    return TRUE;
-
-  const char *text = quo_trace_name (quo_replay_trace (self), members);
-  const char *name = find_member (quo_replay_trace (self), text, node);
-  const char *learners = strstr (text, LEARNERS);
-
-  return name != NULL && (learners == NULL || name < learners);
 }
 
 /**
@@ -102,20 +106,24 @@ quo_replay_is_voter (QuoReplay *self, guint node)
  *
  * A node without a vote rests in the protocol's initial role, whose name would be misleading.
  *
- * Returns: (nullable): the translated name that replaces that role, or %NULL if @node is a voter or
- *   has another role
+ * Returns: (nullable): the translated name that replaces that role, or %NULL if @node is a voter in
+ *   the configuration that it knows, or has another role
  */
 const char *
 quo_replay_name_nonvoter (QuoReplay *self, guint node)
 {
-  if (quo_replay_is_voter (self, node))
+  QuoTrace *trace = quo_replay_trace (self);
+  gint64 members = quo_replay_members (self, node);
+
+  if (quo_trace_names_voter (trace, members, node))
     return NULL;
 
-  const QuoDeclaration *declaration = quo_trace_declaration (quo_replay_trace (self));
+  const QuoDeclaration *declaration = quo_trace_declaration (trace);
   int role = quo_declaration_find_use (declaration, QUO_USE_ROLE);
 
-  if (role >= 0 && quo_replay_scalar (self, node, (guint) role) != declaration->fields[role].initial)
+  if (role >= 0
+      && quo_replay_scalar (self, node, (guint) role) != declaration->fields[role].initial)
     return NULL;
   /* Translators: a server that receives the log, but has no vote. */
-  return quo_replay_is_member (self, node) ? _ ("learner") : _ ("not a member");
+  return quo_trace_names_member (trace, members, node) ? _ ("learner") : _ ("not a member");
 }

@@ -9,8 +9,9 @@ G_BEGIN_DECLS
 
 gboolean quo_declaration_elects_for_log (const QuoDeclaration *self);
 gboolean quo_trace_names_member (QuoTrace *self, gint64 members, guint node);
-gboolean quo_replay_is_member (QuoReplay *self, guint node);
-gboolean quo_replay_is_voter (QuoReplay *self, guint node);
+gboolean quo_trace_names_voter (QuoTrace *self, gint64 members, guint node);
+gboolean quo_trace_is_joint (QuoTrace *self, gint64 members);
+gint64 quo_replay_members (QuoReplay *self, guint node);
 const char *quo_replay_name_nonvoter (QuoReplay *self, guint node);
 
 G_END_DECLS

@@ -73,12 +73,45 @@ look_at_marks_a_node_of_the_subject (void)
   g_assert_cmpstr (one, !=, other);
 }
 
+/* The discs of the gossip starter stand in columns. F is among the others, and a straight wall before H
+ * and K would cross the first one. */
+static void
+three_sides_have_straight_walls_if_they_can (void)
+{
+  static const struct
+  {
+    const char *groups;
+    gboolean are_straight;
+  } cases[] = { { "['A', 'B', 'D'], ['I', 'L']", TRUE },
+                { "['A', 'B', 'D'], ['F']", FALSE },
+                { "['A', 'B', 'D'], ['H', 'K']", FALSE } };
+  g_autoptr (QuoScenario) starter = scenario_shipped ("../start/gossip");
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autofree char *script
+        = g_strdup_printf ("[{'at': '1ms', 'do': 'partition', 'groups': [%s]}]", cases[i].groups);
+      g_autoptr (QuoScenario) scenario
+        = quo_scenario_with_value_json (starter, "/script", g_strdelimit (script, "'", '"'), NULL);
+      g_autoptr (QuoRun) run = scenario_run (scenario);
+      g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
+      QuoView view
+        = { .viewport = { 1200, 600, .zoom = 1 }, .interaction.time = quo_run_end (run) };
+      g_autofree char *text = fixture_draw_text (diagram, &view);
+      guint n_walls = fixture_count (text, "^polyline .*partitioned at");
+
+      g_assert_cmpuint (n_walls, >=, 2);
+      g_assert_cmpint (n_walls == 2, ==, cases[i].are_straight);
+    }
+}
+
 int
 main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
 #define ADD(name, func) g_test_add_func ("/ui/diagram/partitions/" name, func)
   ADD ("sides-are-together-or-named", sides_are_together_or_named);
+  ADD ("three-sides-have-straight-walls-if-they-can", three_sides_have_straight_walls_if_they_can);
   ADD ("an-earlier-message-passes-no-line", an_earlier_message_passes_no_line);
   ADD ("look-at-marks-a-node-of-the-subject", look_at_marks_a_node_of_the_subject);
   return g_test_run ();

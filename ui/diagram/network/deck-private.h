@@ -295,7 +295,7 @@ void quo_deck_light (gpointer data, guint64 thing, QuoStyle style);
 void quo_deck_remember_groups (QuoDeck *self, QuoTime time);
 void quo_deck_draw_walls (QuoDeck *self, guint n_shaping, gboolean are_round);
 void quo_deck_block_walls (QuoDeck *self);
-const char *quo_deck_side_size (QuoDeck *self, guint who);
+gboolean quo_deck_size_sides (QuoDeck *self, const QuoWall *wall, const char *ret_sizes[2]);
 void quo_deck_label_walls (QuoDeck *self);
 
 /* groups.c */

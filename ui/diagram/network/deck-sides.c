@@ -115,13 +115,20 @@ quo_deck_block_walls (QuoDeck *self)
     }
 }
 
-/* As quo_network_side_size(), but the text lasts for the frame. */
-const char *
-quo_deck_side_size (QuoDeck *self, guint who)
+/* Words the sizes of the sides of @wall, for this frame. Returns FALSE if they have none. */
+gboolean
+quo_deck_size_sides (QuoDeck *self, const QuoWall *wall, const char *ret_sizes[2])
 {
-  g_autofree char *text = quo_network_side_size (self->frame, who);
+  for (guint i = 0; i < 2; i++)
+    {
+      g_autofree char *size
+        = quo_sides_describe (self->network->sides, self->frame->replay, wall->beside[i]);
 
-  return quo_deck_printf (self, "%s", text);
+      if (size == NULL)
+        return FALSE;
+      ret_sizes[i] = quo_deck_printf (self, "%s", size);
+    }
+  return TRUE;
 }
 
 /* Writes the size of each side beside @wall, if there is room. */
@@ -129,10 +136,12 @@ static gboolean
 label_sides (QuoDeck *self, const QuoWall *wall)
 {
   QuoPhrase phrases[2] = { { .n = 0 }, { .n = 0 } };
+  const char *sizes[2];
 
+  if (!quo_deck_size_sides (self, wall, sizes))
+    return FALSE;
   for (guint k = 0; k < 2; k++)
-    quo_phrase_add (&phrases[k], QUO_CHIP_MUTED, quo_deck_side_size (self, wall->beside[k]),
-                    quo_deck_small (self));
+    quo_phrase_add (&phrases[k], QUO_CHIP_MUTED, sizes[k], quo_deck_small (self));
   for (int i = 0; i < 23; i++)
     {
       int step = (i + 1) / 2;

@@ -168,8 +168,7 @@ find_lines (QuoNetworkFrame *frame, guint node, const QuoNodeState *state, Line 
                   : NULL;
 
   if (quo_network_has_role_inside (frame, state))
-    lines[n++]
-      = (Line){ g_strdup (state->role_name), QUO_FONT_SMALL };
+    lines[n++] = (Line){ g_strdup (state->role_name), QUO_FONT_SMALL };
   if (value != NULL)
     lines[n++]
       = (Line){ g_steal_pointer (&value), font,

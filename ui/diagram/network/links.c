@@ -112,7 +112,7 @@ draw_link (QuoNetworkFrame *frame,
     }
   pen->style = QUO_STYLE_LINK_CUT;
   /* The line of a partition already says that these links are cut. */
-  if (frame->walls.is_straight &&
+  if (frame->walls.n > 0 &&
       quo_replay_group (frame->replay, a) != quo_replay_group (frame->replay, b))
     pen->opacity = 0.3f;
   /* One way only: the arrow is the direction that is cut. */

@@ -93,7 +93,7 @@ typedef struct
 } QuoNodeState;
 
 /* One frame. Discs, cards and the ring take their facts from it: quo_network_state() for a node,
- * quo_network_side_size() and @walls for a partition, and quo_network_find_end() for a message. */
+ * quo_sides_describe() and @walls for a partition, and quo_network_find_end() for a message. */
 typedef struct
 {
   QuoNetworkView   *self;
@@ -262,8 +262,6 @@ void quo_network_draw_violations (QuoNetworkFrame       *frame);
 void   quo_network_write_losses (QuoNetworkFrame *frame);
 char  *quo_network_describe_cuts (QuoNetworkFrame *frame, gboolean is_partition);
 gboolean quo_network_omit_if_cut (QuoNetworkFrame *frame, const QuoEvent *send, gboolean warns);
-char  *quo_network_side_size    (const QuoNetworkFrame *frame,
-                                 guint                  who);
 void   quo_network_find_walls   (QuoNetworkFrame       *frame);
 double quo_network_trespass     (const QuoNetworkFrame *frame,
                                  guint                  client,

@@ -16,13 +16,6 @@
 #define GAP       10.0
 #define RUMOR_GAP 2.0
 
-/* Returns the size of the side on which the participant @who is, as "2 of 5". */
-char *
-quo_network_side_size (const QuoNetworkFrame *frame, guint who)
-{
-  return quo_sides_describe (frame->self->sides, frame->replay, who);
-}
-
 /* The clients take their places afterwards, each on its own side. */
 void
 quo_network_find_walls (QuoNetworkFrame *frame)
@@ -43,12 +36,13 @@ quo_network_find_walls (QuoNetworkFrame *frame)
       discs[node] = (QuoOccupant){ quo_box_around (quo_glyph_point (x, y), size, size), TRUE,
                                    quo_replay_group (frame->replay, node) };
     }
-  quo_walls_find (&frame->walls, &(QuoFloorPlan){ .occupants = discs,
-                                                  .n = n,
-                                                  .n_shaping = n,
-                                                  .area = quo_box_grow (above_legend, -CLEARANCE),
-                                                  .overhang = OVERHANG,
-                                                  .gap = frame->self->rumor != NULL ? RUMOR_GAP : GAP });
+  quo_walls_find (&frame->walls,
+                  &(QuoFloorPlan){ .occupants = discs,
+                                   .n = n,
+                                   .n_shaping = n,
+                                   .area = quo_box_grow (above_legend, -CLEARANCE),
+                                   .overhang = OVERHANG,
+                                   .gap = frame->self->rumor != NULL ? RUMOR_GAP : GAP });
 }
 
 /* Returns how much nearer @at is to a node of another group than to one of @group, px. */
@@ -70,26 +64,39 @@ measure_strangers (const QuoNetworkFrame *frame, guint group, QuoPoint at)
   return own < G_MAXDOUBLE ? MAX (own - other, 0) : 0;
 }
 
+/* Returns how far @at is from the line of @wall in the direction of its normal, px. */
+static double
+measure_offset (const QuoWall *wall, QuoPoint at)
+{
+  return (at.x - wall->ends[0].x) * wall->normal.x + (at.y - wall->ends[0].y) * wall->normal.y;
+}
+
 /* Returns how far @box reaches into a side of the partition that is not that of @client, px. */
 double
 quo_network_trespass (const QuoNetworkFrame *frame, guint client, QuoBox box)
 {
-  if (frame->walls.n_sides < 2)
+  const QuoWalls *walls = &frame->walls;
+  guint n_nodes = frame->self->n_nodes, node = 0;
+  guint group = quo_replay_group (frame->replay, n_nodes + client);
+  double x = 0, y = 0, depth = 0;
+
+  if (walls->n_sides < 2)
     return 0;
+  if (!walls->is_straight)
+    return measure_strangers (frame, group, quo_box_center (box));
+  while (node < n_nodes && quo_replay_group (frame->replay, node) != group)
+    node++;
+  if (node == n_nodes)
+    return 0;
+  quo_network_node_at (frame, node, &x, &y);
+  for (const QuoWall *wall = walls->at; wall < walls->at + walls->n; wall++)
+    {
+      double outwards = measure_offset (wall, quo_glyph_point (x, y)) < 0 ? 1 : -1;
+      double beyond = outwards * measure_offset (wall, quo_box_center (box));
 
-  const QuoWall *wall = &frame->walls.at[0];
-  guint group = quo_replay_group (frame->replay, frame->self->n_nodes + client);
-  QuoPoint middle = quo_box_center (box);
-
-  if (!frame->walls.is_straight)
-    return measure_strangers (frame, group, middle);
-
-  double beyond
-    = (middle.x - wall->ends[0].x) * wall->normal.x + (middle.y - wall->ends[0].y) * wall->normal.y;
-
-  if (quo_replay_group (frame->replay, wall->beside[0]) != group)
-    beyond = -beyond;
-  return fmax (beyond + quo_box_reach (box, wall->normal) + CLEARANCE, 0);
+      depth = fmax (depth, beyond + quo_box_reach (box, wall->normal) + CLEARANCE);
+    }
+  return depth;
 }
 
 /* Returns whether there was room for the label beside the line. */
@@ -156,8 +163,10 @@ quo_network_draw_cuts (QuoNetworkFrame *frame)
   quo_walls_draw (walls, frame->scene,
                   QUO_PEN (.style = QUO_STYLE_WARN, .dash = QUO_DASH_DASHED, .width = 2.4F,
                            .title = text));
-  if (!walls->is_straight || !label_wall (frame, &label, walls->at[0].ends))
-    quo_network_write_note (frame, QUO_STYLE_WARN, text);
+  for (guint i = 0; walls->is_straight && i < walls->n; i++)
+    if (label_wall (frame, &label, walls->at[i].ends))
+      return;
+  quo_network_write_note (frame, QUO_STYLE_WARN, text);
 }
 
 /* Names the network's own loss rate, and those that faults have set at the time shown. */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The labels of a straight wall across the ring. Other walls have the labels that they have between
+/* The labels of one straight wall across the ring. Other walls have the labels that they have between
  * cards. */
 
 #include "diagram/network/ring-private.h"
@@ -30,12 +30,13 @@ write_beside (QuoRing *self, const char *text, QuoBox box)
 
 /* The sizes stand near the lower end of the wall. */
 static void
-label_sides (QuoRing *self, const guint beside[2])
+label_sides (QuoRing *self, const QuoWall *wall)
 {
-  const char *sizes[]
-    = { quo_deck_side_size (self->deck, beside[0]), quo_deck_side_size (self->deck, beside[1]) };
   QuoLabeler *labeler = self->network->labeler;
+  const char *sizes[2];
 
+  if (!quo_deck_size_sides (self->deck, wall, sizes))
+    return;
   for (guint i = 0; i < 34; i++)
     {
       double share = i < 26 ? 1 - 0.03 * i : 0.03 * (i - 26);
@@ -78,7 +79,8 @@ quo_ring_draw_partition (QuoRing *self)
   gboolean needs_clients = FALSE;
 
   for (guint who = self->n_nodes; who < deck->n_seats; who++)
-    needs_clients |= quo_replay_group (replay, who) != quo_replay_group (replay, deck->anchors[who]);
+    needs_clients
+      |= quo_replay_group (replay, who) != quo_replay_group (replay, deck->anchors[who]);
   quo_deck_draw_walls (deck, needs_clients ? deck->n_seats : self->n_nodes, TRUE);
 }
 
@@ -88,12 +90,12 @@ quo_ring_label_partition (QuoRing *self)
   const QuoWalls *walls = &self->deck->frame->walls;
   const guint *beside = walls->at[0].beside;
 
-  if (!walls->is_straight)
+  if (!walls->is_straight || walls->n > 1)
     {
       quo_deck_label_walls (self->deck);
       return;
     }
   if (MAX (beside[0], beside[1]) < self->n_nodes)
-    label_sides (self, beside);
+    label_sides (self, &walls->at[0]);
   label_wall (self);
 }

@@ -1,18 +1,19 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Two sides get a straight wall if one fits between them. Otherwise, the walls are the edges of the
- * Voronoi diagram between occupants of different sides. */
+/* If straight walls can part all sides without crossing each other, each side but one gets such a wall.
+ * Otherwise, the walls are the edges of the Voronoi diagram between occupants of different sides. */
 
 #include "diagram/network/walls.h"
 
 #define DIRECTIONS    1440 /* of a straight wall */
 #define COARSE_STEP   20   /* among them, in the first pass */
 #define UPRIGHT_BONUS 8.0  /* among boxes, for a wall along their edges */
+#define SIDES_MAX     6    /* that may have straight walls */
 #define EPSILON       1e-3
 
 /* A way starts and ends at most this far from its occupants, so a wall may stand beyond its ends. */
 #define WAY_CLEARANCE 12.0
-#define SHARE_MIN     0.05
+#define SHARE_MIN     0.001
 
 /* The points @at + t * @step, for t from @low to @high. */
 typedef struct
@@ -21,7 +22,7 @@ typedef struct
   double low, high;
 } Span;
 
-/* The first side has the points whose product with @normal is less than @place. */
+/* One side has the points whose product with @normal is less than @place. */
 typedef struct
 {
   guint direction;
@@ -114,10 +115,16 @@ add_wall (QuoWalls *self, Span span, guint one, guint other)
     }
 }
 
+static gboolean
+is_upright (guint direction)
+{
+  return direction % (DIRECTIONS / 4) == 0;
+}
+
 /* Keeps the line across @direction in @best if it leaves a wider gap. Ties go to the earlier one, so
  * that the picture does not jump. */
 static void
-try_divider (const QuoFloorPlan *plan, guint direction, Divider *best)
+try_divider (const QuoFloorPlan *plan, guint side, guint direction, Divider *best)
 {
   QuoPoint normal = quo_point_on_circle (direction, DIRECTIONS);
   double inside = -G_MAXFLOAT, outside = G_MAXFLOAT;
@@ -128,7 +135,7 @@ try_divider (const QuoFloorPlan *plan, guint direction, Divider *best)
 
       if (!is_drawn (plan, who))
         continue;
-      if (occupant->side == plan->occupants[0].side)
+      if (occupant->side == side)
         inside = fmax (inside, find_edge (occupant, normal));
       else
         outside = fmin (outside, -find_edge (occupant, reverse (normal)));
@@ -136,43 +143,75 @@ try_divider (const QuoFloorPlan *plan, guint direction, Divider *best)
 
   double worth = outside - inside - plan->gap;
 
-  if (worth > 0 && !plan->occupants[0].is_round && direction % (DIRECTIONS / 4) == 0)
+  if (worth > 0 && !plan->occupants[0].is_round && is_upright (direction))
     worth *= UPRIGHT_BONUS;
   if (worth > best->worth + EPSILON)
     *best = (Divider){ direction, normal, (inside + outside) / 2, worth };
 }
 
-/* Parts the side of the first occupant from the only other one, if a straight line can. */
+/* Returns the share of the way from @from to @to at which its line meets @wall, or NaN. */
+static double
+find_crossing (const QuoWall *wall, QuoPoint from, QuoPoint to)
+{
+  QuoPoint step = { to.x - from.x, to.y - from.y }, across = { -step.y, step.x };
+  double first = dot (wall->ends[0], across) - dot (from, across);
+  double second = dot (wall->ends[1], across) - dot (from, across);
+
+  if (first * second > 0 || fabs (dot (step, wall->normal)) < EPSILON)
+    return NAN;
+  return (dot (wall->ends[0], wall->normal) - dot (from, wall->normal)) / dot (step, wall->normal);
+}
+
 static gboolean
-add_straight_wall (QuoWalls *self, const QuoFloorPlan *plan)
+crosses_earlier_wall (const QuoWalls *self, const QuoWall *wall)
+{
+  for (const QuoWall *earlier = self->at; earlier < wall; earlier++)
+    {
+      double share = find_crossing (earlier, wall->ends[0], wall->ends[1]);
+
+      if (share >= 0 && share <= 1)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Parts the side of @who from all others, if a straight wall can. */
+static void
+add_straight_wall (QuoWalls *self, const QuoFloorPlan *plan, guint who)
 {
   Divider line = { .worth = -G_MAXFLOAT };
-  guint opponent = 1;
+  guint side = plan->occupants[who].side, opponent = 0;
 
   for (guint direction = 0; direction < DIRECTIONS; direction += COARSE_STEP)
-    try_divider (plan, direction, &line);
-  for (guint i = 1, first = line.direction + DIRECTIONS - COARSE_STEP; i < 2 * COARSE_STEP; i++)
-    try_divider (plan, (first + i) % DIRECTIONS, &line);
+    try_divider (plan, side, direction, &line);
+
+  /* An upright wall that fits is not tilted for a slightly wider gap. */
+  gboolean is_final = line.worth > 0 && is_upright (line.direction);
+  guint first = line.direction + DIRECTIONS - COARSE_STEP;
+
+  for (guint i = 1; i < 2 * COARSE_STEP && !is_final; i++)
+    try_divider (plan, side, (first + i) % DIRECTIONS, &line);
   if (line.worth <= 0)
-    return FALSE;
+    return;
 
   Span span = { quo_glyph_point (line.place * line.normal.x, line.place * line.normal.y),
                 { -line.normal.y, line.normal.x },
                 -G_MAXFLOAT,
                 G_MAXFLOAT };
 
-  while (!is_drawn (plan, opponent) || plan->occupants[opponent].side == plan->occupants[0].side)
+  while (!is_drawn (plan, opponent) || plan->occupants[opponent].side == side)
     opponent++;
   clip_to_occupants (&span, plan, plan->n_shaping, span.step);
   clip_to_box (&span, plan->area);
   if (span.low >= span.high)
-    return FALSE;
+    return;
   /* The first end is the upper one. */
   if (span.step.y < 0)
-    add_wall (self, (Span){ span.at, reverse (span.step), -span.high, -span.low }, opponent, 0);
+    add_wall (self, (Span){ span.at, reverse (span.step), -span.high, -span.low }, opponent, who);
   else
-    add_wall (self, span, 0, opponent);
-  return TRUE;
+    add_wall (self, span, who, opponent);
+  if (crosses_earlier_wall (self, &self->at[self->n - 1]))
+    self->n--;
 }
 
 /* Returns the normal of the line halfway between two occupants. Heights are stretched until the first
@@ -236,32 +275,30 @@ add_borders (QuoWalls *self, const QuoFloorPlan *plan)
       }
 }
 
-static guint
-count_sides (const QuoFloorPlan *plan)
+static gboolean
+is_first_of_side (const QuoFloorPlan *plan, guint who)
 {
-  guint n = 0;
-
-  for (guint who = 0; who < plan->n; who++)
-    {
-      guint first = 0;
-
-      while (first < who
-             && (!is_drawn (plan, first) || plan->occupants[first].side != plan->occupants[who].side))
-        first++;
-      n += first == who && is_drawn (plan, who);
-    }
-  return n;
+  for (guint other = 0; other < who; other++)
+    if (is_drawn (plan, other) && plan->occupants[other].side == plan->occupants[who].side)
+      return FALSE;
+  return is_drawn (plan, who);
 }
 
 void
 quo_walls_find (QuoWalls *self, const QuoFloorPlan *plan)
 {
   g_assert (plan->n_shaping > 0 && plan->n_shaping <= plan->n && is_drawn (plan, 0));
+  self->n = self->n_sides = 0;
+  for (guint who = 0; who < plan->n; who++)
+    self->n_sides += (guint) is_first_of_side (plan, who);
+  for (guint who = 0; who < plan->n && self->n + 1 < self->n_sides; who++)
+    if (self->n_sides <= SIDES_MAX && is_first_of_side (plan, who))
+      add_straight_wall (self, plan, who);
+  self->is_straight = self->n > 0 && self->n + 1 == self->n_sides;
+  if (self->is_straight)
+    return;
   self->n = 0;
-  self->n_sides = count_sides (plan);
-  self->is_straight = self->n_sides == 2 && add_straight_wall (self, plan);
-  if (self->n_sides > 1 && !self->is_straight)
-    add_borders (self, plan);
+  add_borders (self, plan);
 }
 
 /* Whether the Voronoi cells of two occupants share an edge that is longer than the plan's gap. */
@@ -287,19 +324,6 @@ quo_walls_hit (const QuoWalls *self, QuoBox box)
     if (quo_segment_hits (self->at[i].ends[0], self->at[i].ends[1], box))
       return TRUE;
   return FALSE;
-}
-
-/* Returns the share of the way from @from to @to at which its line meets @wall, or NaN. */
-static double
-find_crossing (const QuoWall *wall, QuoPoint from, QuoPoint to)
-{
-  QuoPoint step = { to.x - from.x, to.y - from.y }, across = { -step.y, step.x };
-  double first = dot (wall->ends[0], across) - dot (from, across);
-  double second = dot (wall->ends[1], across) - dot (from, across);
-
-  if (first * second > 0 || fabs (dot (step, wall->normal)) < EPSILON)
-    return NAN;
-  return (dot (wall->ends[0], wall->normal) - dot (from, wall->normal)) / dot (step, wall->normal);
 }
 
 /* Finds the share of a @way of @n evenly spaced points at which it first meets a wall. */

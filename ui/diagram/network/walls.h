@@ -38,7 +38,7 @@ typedef struct
 typedef struct
 {
   guint n_sides;
-  gboolean is_straight; /* one wall parts two sides */
+  gboolean is_straight; /* each wall parts one side from all others */
   guint n;
   QuoWall at[QUO_WALLS_MAX];
 } QuoWalls;
