@@ -52,6 +52,7 @@ foreach name : [
   'main-views',
   'marks',
   'message-words',
+  'mid-run',
   'models',
   'monitor',
   'network',

@@ -2,7 +2,7 @@
 
 /*
  * Compares the export of each starter of the start page, in each of its tabs, with the scene in
- * tests/scenes. QUORATE_UPDATE=1 rewrites the files.
+ * tests/scenes, and likewise its network at a few instants in mid-run. QUORATE_UPDATE=1 rewrites the files.
  */
 
 #include "fixture.h"
@@ -20,6 +20,9 @@
 /* The file with the size of this text in each font, on the machine that drew the scenes. */
 #define PROBE_FILE "fonts.txt"
 #define PROBE_TEXT "Quorum x = 17 → “A” − µs…"
+
+/* In mid-run, the messages at these shares of a run's messages are in flight, %. */
+static const guint instants[] = { 10, 40, 70 };
 
 static QuoMetrics *metrics;
 
@@ -39,6 +42,46 @@ static char *
 scene_file (const QuoStarter *starter, const char *view)
 {
   return g_strconcat (starter->name + strlen ("start/"), ".", view, ".txt", NULL);
+}
+
+static char *
+instant_file (const QuoStarter *starter, guint nth)
+{
+  g_autofree char *name = g_strdup_printf ("network-%u", nth + 1);
+
+  return scene_file (starter, name);
+}
+
+/* Returns the middle of the flight of the message at @percent of those that have ended. */
+static QuoTime
+find_instant (QuoTrace *trace, guint percent)
+{
+  g_autoptr (GArray) sends = g_array_new (FALSE, FALSE, sizeof (guint32));
+
+  for (guint32 i = 0; i < quo_trace_length (trace); i++)
+    if (quo_trace_kind (trace, i) == QUO_EVENT_SEND && quo_trace_peer (trace, i) != QUO_NO_EVENT)
+      g_array_append_val (sends, i);
+  g_assert_cmpuint (sends->len, >, 0);
+
+  guint32 send = g_array_index (sends, guint32, sends->len * percent / 100);
+
+  return (quo_trace_time (trace, send) + quo_trace_time (trace, quo_trace_peer (trace, send))) / 2;
+}
+
+/* Draws the network as a pane of the window does. */
+static char *
+draw_instant (QuoRun *run, guint percent)
+{
+  g_autoptr (QuoDiagram) diagram
+    = quo_diagram_new (quo_diagram_class_find ("network"), run, metrics);
+  g_autoptr (QuoScene) scene = quo_scene_new (metrics);
+  QuoView view = { .viewport = { 1060, 520, .zoom = 1 },
+                   .content.lowest = QUO_LEVEL_CONTEXT,
+                   .interaction.time = find_instant (quo_run_trace (run), percent) };
+
+  quo_view_set_medium (&view, QUO_MEDIUM_PANE);
+  quo_diagram_draw (diagram, &view, scene);
+  return quo_scene_to_text (scene);
 }
 
 static char *
@@ -115,6 +158,19 @@ report_difference (const char *file, const char *drawn, const char *stored)
 }
 
 static void
+compare_with_file (const char *file, const char *drawn)
+{
+  g_autofree char *path = stored_path (file), *stored = NULL;
+
+  if (is_updating ())
+    g_assert_true (g_file_set_contents (path, drawn, -1, NULL));
+  if (!g_file_get_contents (path, &stored, NULL, NULL))
+    g_test_fail_printf ("tests/scenes/%s is missing", file);
+  else if (!g_str_equal (drawn, stored))
+    report_difference (file, drawn, stored);
+}
+
+static void
 matches_its_scenes (gconstpointer data)
 {
   const QuoStarter *starter = data;
@@ -129,15 +185,15 @@ matches_its_scenes (gconstpointer data)
   quo_declare_run_names (run);
   for (const char *const *view = starter->tabs->views; *view != NULL; view++)
     {
-      g_autofree char *file = scene_file (starter, *view), *path = stored_path (file);
-      g_autofree char *drawn = draw_export (run, *view), *stored = NULL;
+      g_autofree char *file = scene_file (starter, *view), *drawn = draw_export (run, *view);
 
-      if (is_updating ())
-        g_assert_true (g_file_set_contents (path, drawn, -1, NULL));
-      if (!g_file_get_contents (path, &stored, NULL, NULL))
-        g_test_fail_printf ("tests/scenes/%s is missing", file);
-      else if (!g_str_equal (drawn, stored))
-        report_difference (file, drawn, stored);
+      compare_with_file (file, drawn);
+    }
+  for (guint i = 0; i < G_N_ELEMENTS (instants); i++)
+    {
+      g_autofree char *file = instant_file (starter, i), *drawn = draw_instant (run, instants[i]);
+
+      compare_with_file (file, drawn);
     }
 }
 
@@ -150,8 +206,12 @@ every_scene_has_a_tab (void)
 
   g_hash_table_add (files, g_strdup (PROBE_FILE));
   for (guint i = 0; i < QUO_N_STARTERS; i++)
-    for (const char *const *view = quo_starter_get (i)->tabs->views; *view != NULL; view++)
-      g_hash_table_add (files, scene_file (quo_starter_get (i), *view));
+    {
+      for (const char *const *view = quo_starter_get (i)->tabs->views; *view != NULL; view++)
+        g_hash_table_add (files, scene_file (quo_starter_get (i), *view));
+      for (guint nth = 0; nth < G_N_ELEMENTS (instants); nth++)
+        g_hash_table_add (files, instant_file (quo_starter_get (i), nth));
+    }
   for (const char *file; (file = g_dir_read_name (dir)) != NULL;)
     {
       g_autofree char *path = stored_path (file);
