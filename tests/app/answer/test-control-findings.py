@@ -233,7 +233,9 @@ def check_failures(run):
         node, detector = finding['nodes']
         assert run.events[finding['event']] in verdicts(node, 'confirms', 'suspected')
         same(run.events[finding['event']]['at'], detector)
-        same(finding['duration'], finding['time'] - run.events[finding['cause']['event']]['time'])
+        # The evidence of an isolation is the change of the links.
+        stop = finding['cause']['event'] if 'cause' in finding else finding['evidence'][0]
+        same(finding['duration'], finding['time'] - run.events[stop]['time'])
     for finding in run.found('failure-undetected'):
         [node] = finding['nodes']
         back = min([e['event'] for e in run.of('restart') if e['at'] == node

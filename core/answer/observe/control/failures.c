@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* Failure detection. A detector that never declares a failure has only suspicions as its verdicts,
- * and a wrong one is harmless once it is withdrawn. */
+ * and a wrong one is harmless once it is withdrawn. A member that is isolated forever cannot be told
+ * from one that has crashed, so no verdict across its isolation is wrong. */
 
 #include "answer/observe/control/control-private.h"
 
@@ -23,16 +24,24 @@ typedef struct
   guint32 withdrawn; /* an event, or 0 */
 } Mistake;
 
+/* A node's isolation that never ends. Its events are QUO_NO_EVENT if they do not occur. */
+typedef struct
+{
+  guint32 begin;
+  guint32 detection; /* the first verdict of another node */
+} Isolation;
+
 typedef struct
 {
   QuoSurvey *control;
   QuoMeaning verdict;
   GArray *mistakes;
-  QuoMap open;       /* by node and peer: the index of the latest mistake */
-  QuoMap detections; /* by the first event of a failure: the first verdict on it */
-  QuoMap contacts;   /* by sender and receiver: the latest send that arrived or was lost */
-  QuoMap verdicts;   /* by node and peer: whether the node considers the peer failed */
-  QuoMap crashes;    /* by node: its latest crash */
+  Isolation *isolations; /* by node */
+  QuoMap open;           /* by node and peer: the index of the latest mistake */
+  QuoMap detections;     /* by the first event of a failure: the first verdict on it */
+  QuoMap contacts;       /* by sender and receiver: the latest send that arrived or was lost */
+  QuoMap verdicts;       /* by node and peer: whether the node considers the peer failed */
+  QuoMap crashes;        /* by node: its latest crash */
 } Detector;
 
 /* A pause is a failure only if it never ends. */
@@ -42,6 +51,34 @@ is_failure (const QuoFaultSpan *fault)
   return fault != NULL
          && (fault->kind == QUO_FAULT_CRASH
              || (fault->kind == QUO_FAULT_PAUSE && !fault->is_repaired));
+}
+
+/* Whether @fault separates @node from all other nodes for the rest of the run. */
+static gboolean
+isolates_forever (QuoSurvey *c, const QuoFaultSpan *fault, guint node)
+{
+  if ((fault->kind & QUO_FAULTS_SPLITTING) == 0 || fault->end != QUO_NO_EVENT)
+    return FALSE;
+  for (guint other = 0; other < c->n_nodes; other++)
+    if (other != node && !quo_fault_span_affects (fault, node, other))
+      return FALSE;
+  return c->n_nodes > 1;
+}
+
+static void
+find_isolations (Detector *self)
+{
+  QuoSurvey *c = self->control;
+  guint n;
+  const QuoFaultSpan *const *faults = quo_trace_faults (c->index, &n);
+
+  for (guint node = 0; node < c->n_nodes; node++)
+    {
+      self->isolations[node] = (Isolation){ QUO_NO_EVENT, QUO_NO_EVENT };
+      for (guint i = 0; i < n && self->isolations[node].begin == QUO_NO_EVENT; i++)
+        if (isolates_forever (c, faults[i], node))
+          self->isolations[node].begin = faults[i]->begin;
+    }
 }
 
 static void
@@ -72,6 +109,13 @@ judge (Detector *self, const QuoNote *note, guint32 event)
       return;
     }
   if (quo_control_turn (c, mistake.peer, event).meaning == QUO_MEANS_ABSENT)
+    return;
+
+  Isolation *of_peer = &self->isolations[mistake.peer];
+
+  if (of_peer->begin < event && note->meaning == self->verdict)
+    of_peer->detection = MIN (of_peer->detection, event);
+  if (of_peer->begin < event || self->isolations[mistake.node].begin < event)
     return;
   mistake.is_harm = note->meaning == QUO_MEANS_DECLARED_FAILED;
   mistake.is_verdict = note->meaning == self->verdict;
@@ -320,15 +364,73 @@ add_failures (Detector *self, gboolean are_detected)
       }
 }
 
+static void
+add_detected_isolation (Detector *self, guint node)
+{
+  QuoSurvey *c = self->control;
+  const Isolation *isolation = &self->isolations[node];
+  QuoFinding *finding = quo_survey_add (c, &kind_detected, FALSE, isolation->detection);
+  guint observer = quo_trace_node (c->trace, isolation->detection);
+
+  finding->duration = finding->time - quo_trace_time (c->trace, isolation->begin);
+  quo_finding_add_node (finding, node);
+  quo_finding_add_node (finding, observer);
+  quo_finding_add_evidence (finding, isolation->begin);
+  quo_finding_describe (finding, _ ("Failure detected"),
+                        self->verdict == QUO_MEANS_DECLARED_FAILED
+                          ? _ ("%s declared %s failed at %s, %s after it was isolated")
+                          : _ ("%s suspected %s at %s, %s after it was isolated"),
+                        quo_survey_node (c, observer), quo_survey_node (c, node),
+                        quo_survey_time (c, finding->time), quo_survey_time (c, finding->duration));
+}
+
+static void
+add_detected_isolations (Detector *self)
+{
+  guint n_listed = 0;
+
+  for (guint node = 0; node < self->control->n_nodes; node++)
+    if (self->isolations[node].detection != QUO_NO_EVENT && n_listed++ < LISTED_MAX)
+      add_detected_isolation (self, node);
+}
+
+/* Describes a run without any failure, verdict or mistake. It may still have an isolated member. */
+static void
+add_absence (Detector *self)
+{
+  QuoSurvey *c = self->control;
+
+  for (guint node = 0; node < c->n_nodes; node++)
+    {
+      guint32 begin = self->isolations[node].begin;
+
+      if (begin == QUO_NO_EVENT || !is_member (c, node))
+        continue;
+
+      QuoFinding *finding = quo_survey_add (c, &quo_kind_failure_undetected, FALSE, begin);
+
+      quo_finding_add_node (finding, node);
+      quo_finding_describe (
+        finding, _ ("Failure not detected"),
+        _ ("%s was isolated at %s, and no node considered it failed when the run ended"),
+        quo_survey_node (c, node), quo_survey_time (c, finding->time));
+      return;
+    }
+  quo_finding_describe (quo_survey_add (c, &kind_none, FALSE, QUO_NO_EVENT), _ ("No failure"),
+                        _ ("No member failed or was suspected"));
+}
+
 void
 quo_control_failures (QuoSurvey *control)
 {
   g_autoptr (GArray) mistakes = g_array_new (FALSE, FALSE, sizeof (Mistake));
-  Detector self = { control, QUO_MEANS_DECLARED_FAILED, mistakes };
+  g_autofree Isolation *isolations = g_new (Isolation, control->n_nodes);
+  Detector self = { control, QUO_MEANS_DECLARED_FAILED, mistakes, isolations };
   guint n_findings = control->findings->len;
 
   if (!quo_declaration_has_note (control->declaration, self.verdict))
     self.verdict = QUO_MEANS_SUSPECTED;
+  find_isolations (&self);
   for (guint32 i = 0; i <= control->last; i++)
     {
       follow (&self, i);
@@ -337,11 +439,11 @@ quo_control_failures (QuoSurvey *control)
   quo_each (Mistake, mistake, mistakes)
     report_mistake (control, mistake);
   add_failures (&self, TRUE);
+  add_detected_isolations (&self);
   add_mistakes (&self);
   add_failures (&self, FALSE);
   if (control->findings->len == n_findings)
-    quo_finding_describe (quo_survey_add (control, &kind_none, FALSE, QUO_NO_EVENT),
-                          _ ("No failure"), _ ("No member failed or was suspected"));
+    add_absence (&self);
   quo_map_clear (&self.open);
   quo_map_clear (&self.verdicts);
   quo_map_clear (&self.detections);
