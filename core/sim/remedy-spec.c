@@ -163,6 +163,16 @@ quo_invariant_guards_writes (const char *invariant)
   return FALSE;
 }
 
+/* Whether all protocols with clients share @self. */
+gboolean
+quo_remedy_spec_is_of_clients (const QuoRemedySpec *self)
+{
+  for (const QuoRemedySpec *spec = client_remedies; spec->id != NULL; spec++)
+    if (spec == self)
+      return TRUE;
+  return FALSE;
+}
+
 /**
  * quo_declaration_remedies:
  *

@@ -44,7 +44,7 @@ typedef struct
 
 extern const QuoPreventable quo_preventables[];
 
-#define QUO_REMEDY_VARIANTS_MAX 4
+#define QUO_REMEDY_VARIANTS_MAX 5
 
 /*
  * A variant is a list of terms, separated by spaces:
@@ -79,6 +79,7 @@ typedef struct _QuoRemedySpec
 } QuoRemedySpec;
 
 gboolean quo_invariant_guards_writes (const char *invariant);
+gboolean quo_remedy_spec_is_of_clients (const QuoRemedySpec *self);
 GPtrArray *quo_declaration_remedies (const QuoDeclaration *self);
 
 G_END_DECLS

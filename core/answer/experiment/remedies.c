@@ -7,6 +7,7 @@
 #include "answer/experiment/remedy-plan.h"
 #include "answer/experiment/rerun.h"
 #include "answer/observe/kinds.h"
+#include "answer/wording/outcome-text.h"
 #include "answer/wording/remedy-text.h"
 #include "base/each.h"
 #include "scenario/settings.h"
@@ -18,6 +19,9 @@
 /* Wrong data is worse than any number of findings about progress. */
 #define WRONG_DATA_WEIGHT 100
 
+/* An outage is worse if clients notice it. */
+#define NOTICED_OUTAGE_WEIGHT 2
+
 typedef struct
 {
   QuoRemedySide before;
@@ -26,6 +30,7 @@ typedef struct
   QuoRun *controls[N_OTHER_SEEDS]; /* other seeds without a remedy, each run on first use */
   GPtrArray *remedies;
   guint n_harms; /* that each of @remedies leaves */
+  guint n_kept;  /* while other designs are tried: how many of @remedies keep the scenario's */
 } RemedySearch;
 
 static void
@@ -75,9 +80,6 @@ remedy_new (const RemedySearch *search,
   self->settings = g_strdupv (plan->settings);
   self->arguments = g_string_free (arguments, FALSE);
   self->label = g_strdup (plan->label);
-  /* Only the best remedy extends the cause. */
-  if (search->remedies->len == 0)
-    self->blame = quo_remedy_find_blame (spec, plan->settings, search->before.run, search->reruns);
   self->result = quo_answer_result_ids[after.answer->result];
   self->service = after.answer->service;
   self->n_messages = after.n_messages;
@@ -145,31 +147,64 @@ postpones_problem (RemedySearch *self, QuoRun *rerun)
   return continued == NULL || quo_rerun_has_problem (continued, before);
 }
 
+/* A missing leader and the clients that wait for it are one outage. */
 static guint
 count_harms (const QuoAnswer *answer)
 {
-  guint n = 0;
+  guint n = 0, of_outage = 0;
 
   quo_each (const QuoFinding, finding, answer->findings)
-    if (quo_finding_is_bad (finding) && finding->kind != &quo_kind_expectation)
-      n += finding->kind->rank <= QUO_CLASS_SAFETY ? WRONG_DATA_WEIGHT : 1;
-  return n;
+    {
+      if (!quo_finding_is_bad (finding) || finding->kind == &quo_kind_expectation)
+        continue;
+      if (quo_finding_is_outage (finding))
+        of_outage
+          = MAX (of_outage, quo_finding_is_about_service (finding) ? NOTICED_OUTAGE_WEIGHT : 1U);
+      else
+        n += finding->kind->rank <= QUO_CLASS_SAFETY ? WRONG_DATA_WEIGHT : 1;
+    }
+  return n + of_outage;
 }
 
-/* Whether @plan contains all settings of a remedy that has already helped. */
+static gboolean
+is_offered (const RemedySearch *self, const QuoRemedySpec *spec)
+{
+  quo_each_pointer (const QuoRemedy, remedy, self->remedies)
+    if (g_str_equal (remedy->id, spec->id))
+      return TRUE;
+  return FALSE;
+}
+
+static gboolean
+contains_settings (const QuoRemedyPlan *plan, const QuoRemedy *remedy)
+{
+  for (char **setting = remedy->settings; *setting != NULL; setting++)
+    if (!g_strv_contains ((const char *const *) plan->settings, *setting))
+      return FALSE;
+  return TRUE;
+}
+
+/* Whether @plan contains all settings of a remedy that has already helped. Another design is an
+ * alternative even then, because it has another price. */
 static gboolean
 extends_remedy (const RemedySearch *self, const QuoRemedyPlan *plan)
 {
-  quo_each_pointer (const QuoRemedy, remedy, self->remedies)
-    {
-      char **setting = remedy->settings;
-
-      while (*setting != NULL && g_strv_contains ((const char *const *) plan->settings, *setting))
-        setting++;
-      if (*setting == NULL)
-        return TRUE;
-    }
+  for (guint i = self->n_kept; i < self->remedies->len; i++)
+    if (contains_settings (plan, self->remedies->pdata[i]))
+      return TRUE;
   return FALSE;
+}
+
+/* The best remedy extends the cause. One that contains its settings can name more of them. */
+static void
+update_blame (RemedySearch *self, const QuoRemedySpec *spec, const QuoRemedyPlan *plan)
+{
+  QuoRemedy *best = self->remedies->pdata[0];
+
+  if (!contains_settings (plan, best))
+    return;
+  g_free (best->blame);
+  best->blame = quo_remedy_find_blame (spec, plan->settings, self->before.run, self->reruns);
 }
 
 /* Keeps only the remedies that leave the least harm. Returns whether it has added @plan, which must
@@ -200,23 +235,28 @@ try_plan (RemedySearch *self,
     if (!helps_with_other_seed (self, plan->scenario, i))
       return FALSE;
   if (n_harms < self->n_harms)
-    g_ptr_array_set_size (self->remedies, 0);
+    {
+      g_ptr_array_set_size (self->remedies, 0);
+      self->n_kept = 0;
+    }
   self->n_harms = n_harms;
   g_ptr_array_add (self->remedies, remedy_new (self, spec, plan, rerun));
+  update_blame (self, spec, plan);
   return TRUE;
 }
 
+/* Tries either the variants that keep the scenario's design or the others. */
 static void
-try_variants (RemedySearch *self, const QuoRemedySpec *spec)
+try_variants (RemedySearch *self, const QuoRemedySpec *spec, gboolean keeps_design)
 {
-  gboolean is_covered = FALSE;
+  gboolean is_covered = is_offered (self, spec);
 
   for (guint i = 0; spec->variants[i] != NULL; i++)
     {
       g_autoptr (QuoRemedyPlan) plan
         = quo_remedy_plan_new (self->before.run, self->round_trip, spec, i);
 
-      if (plan == NULL)
+      if (plan == NULL || plan->keeps_design != keeps_design)
         continue;
       is_covered |= self->remedies->len == REMEDIES_MAX || extends_remedy (self, plan);
       is_covered |= try_plan (self, spec, plan, is_covered);
@@ -235,6 +275,8 @@ may_have_remedies (QuoRun *run)
          && (quo_json_get (json, "experiment") == NULL || quo_json_get (json, "preset") != NULL);
 }
 
+/* Remedies are offered in the order in which they are tried: those of the protocol that keep the
+ * user's design, then those that change it, and then those of the clients. */
 static void
 try_declared (RemedySearch *self)
 {
@@ -243,8 +285,12 @@ try_declared (RemedySearch *self)
   guint to_prevent = quo_answer_to_prevent (self->before.answer);
 
   quo_each_pointer (const QuoRemedySpec, spec, specs)
+    if ((spec->prevents & to_prevent) != 0 && !quo_remedy_spec_is_of_clients (spec))
+      try_variants (self, spec, TRUE);
+  self->n_kept = self->remedies->len;
+  quo_each_pointer (const QuoRemedySpec, spec, specs)
     if ((spec->prevents & to_prevent) != 0)
-      try_variants (self, spec);
+      try_variants (self, spec, quo_remedy_spec_is_of_clients (spec));
 }
 
 /* Without expectations, a run is measured against the strongest model, which no setting may offer.

@@ -44,6 +44,13 @@ classify (const QuoFinding *finding)
   return flags;
 }
 
+/* A cluster that waits for a leader is as unavailable as one whose leader waits. */
+gboolean
+quo_finding_is_outage (const QuoFinding *finding)
+{
+  return (classify (finding) & (QUO_PREVENTS_OUTAGE | QUO_PREVENTS_NO_LEADER)) != 0;
+}
+
 /* Whether @finding can be why @symptom occurs: a lost write or a diverged replica violates a model,
  * and a missing leader leaves clients waiting. */
 static gboolean
@@ -213,8 +220,8 @@ quo_rerun_adds_harm (QuoRun *rerun, const QuoAnswer *control, const QuoAnswer *p
       if (!quo_finding_is_bad (finding) || has_harm (control, finding))
         continue;
 
-      gboolean is_price = is_about_data && !is_stuck_without_fault (after)
-                          && (classify (finding) & QUO_PREVENTS_OUTAGE) != 0;
+      gboolean is_price
+        = is_about_data && !is_stuck_without_fault (after) && quo_finding_is_outage (finding);
       /* Expectations that describe the problem fail without it. */
       gboolean described_problem
         = problem->result == QUO_ANSWER_REPRODUCED && finding->kind == &quo_kind_expectation;

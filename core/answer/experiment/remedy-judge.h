@@ -10,6 +10,7 @@
 
 G_BEGIN_DECLS
 
+gboolean quo_finding_is_outage (const QuoFinding *finding);
 guint quo_answer_to_prevent (const QuoAnswer *answer);
 gboolean quo_rerun_has_problem (QuoRun *rerun, const QuoAnswer *before);
 const QuoFinding *quo_rerun_find_prevented (QuoRun *rerun, const QuoAnswer *before, guint prevents);

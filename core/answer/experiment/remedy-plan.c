@@ -9,6 +9,7 @@
 #include "scenario/settings.h"
 #include "sim/conditions.h"
 #include "sim/flights.h"
+#include "sim/meaning.h"
 #include "sim/option.h"
 #include "sim/scan.h"
 #include "json/members.h"
@@ -404,6 +405,16 @@ fill_formula (const RemedyPlanner *self, const char *formula)
   return g_strdup (text->str);
 }
 
+/* A protocol's most important option chooses its design, unless it is only a switch or a number. */
+static gboolean
+changes_design (const RemedyPlanner *self)
+{
+  const QuoGuideSpec *guide = quo_semantics_of (self->config->declaration)->guide;
+
+  return guide != NULL && find_option (self, guide->option)->type == QUO_OPTION_ENUM
+         && quo_json_get (self->changed, guide->option) != NULL;
+}
+
 /**
  * quo_remedy_plan_new:
  * @round_trip: the result of quo_run_slowest_round_trip()
@@ -429,6 +440,7 @@ quo_remedy_plan_new (QuoRun *run, QuoTime round_trip, const QuoRemedySpec *spec,
   g_autoptr (GString) names = g_string_new (NULL);
   g_autoptr (QuoRemedyPlan) self = g_new0 (QuoRemedyPlan, 1);
 
+  self->keeps_design = !changes_design (&planner);
   if (database_settings[0] != NULL
       && !use_database_settings (&planner, spec->variants[variant], settings, names))
     return NULL;

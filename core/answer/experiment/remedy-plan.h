@@ -13,6 +13,7 @@ typedef struct
   GStrv settings;        /* for quo_scenario_with_settings(); never empty */
   char *label;           /* translated */
   QuoScenario *scenario; /* with the settings */
+  gboolean keeps_design; /* it keeps the protocol's main choice, such as the kind of replication */
 } QuoRemedyPlan;
 
 QuoTime quo_run_slowest_round_trip (QuoRun *run);

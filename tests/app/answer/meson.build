@@ -24,6 +24,7 @@ foreach name : [
   'protocol-limits',
   'recovery',
   'remedies',
+  'remedy-order',
   'results',
   'sentences',
   'service',

@@ -26,7 +26,7 @@ REMEDIES = {
     'power-loss': ('options.flush-interval=0s', '“flush interval” (10 s)'),
     'short-lease': ('options.renew=true', '“renew” (off)'),
     'slow-disk': ('options.election-timeout=2s..4s', '“election timeout” (150 ms to 300 ms)'),
-    'split-brain': ('options.replication=semi-synchronous', '“replication” (asynchronous)'),
+    'split-brain': ('options.fail-over-loss=never', '“replication” (asynchronous)'),
     'two-increments': ('script.0.using=compare-and-set', 'without a compare-and-set'),
 }
 
