@@ -29,12 +29,15 @@ quo_cli_what_if (QuoRun *run, QuoTime from, QuoTime to)
 
 /* The action stays on one line, so that it can be pasted. */
 static void
-print_mark (const char *lead, const QuoWhatIfMark *mark, QuoScenario *scenario)
+print_mark (const QuoWhatIfMark *mark, gboolean is_first, QuoScenario *scenario)
 {
+  g_autofree char *number = g_strdup_printf ("%3u. ", mark->row);
   g_autofree char *action = quo_json_to_line (mark->lead->action);
   g_autoptr (QuoJson) until = quo_json_new_time (mark->lead->until);
 
-  quo_cli_item (lead, "%s", mark->sentence);
+  quo_cli_item (is_first ? number : "   - ", "%s", mark->sentence);
+  if (mark->caveat != NULL && is_first)
+    quo_cli_item (INDENT, "%s", mark->caveat);
   if (mark->extent != NULL)
     quo_cli_item (INDENT, "%s", mark->extent);
   if (mark->lead->until == quo_scenario_until (scenario))
@@ -48,11 +51,9 @@ print_mark (const char *lead, const QuoWhatIfMark *mark, QuoScenario *scenario)
 static void
 print_row (const QuoWhatIfRow *row, QuoScenario *scenario)
 {
-  g_autofree char *lead = g_strdup_printf ("%3u. ", row->marks->row);
-
-  print_mark (lead, row->marks, scenario);
+  print_mark (row->marks, TRUE, scenario);
   for (guint i = 1; i < row->n_marks && quo_cli_is_verbose (); i++)
-    print_mark ("   - ", &row->marks[i], scenario);
+    print_mark (&row->marks[i], FALSE, scenario);
   if (row->others != NULL && !quo_cli_is_verbose ())
     quo_cli_item (INDENT, "%s", row->others);
 }
@@ -109,12 +110,23 @@ write_mark (JsonBuilder *json, QuoTrace *trace, const QuoWhatIfMark *mark)
 }
 
 static void
-write_counts (JsonBuilder *json, const char *key, const guint *counts)
+write_counts (JsonBuilder *json, const char *key, const guint *counts, gboolean are_further)
 {
   quo_cli_json_begin_object (json, key);
-  for (guint i = 0; i < QUO_N_WHAT_IF_FAULTS; i++)
-    quo_cli_json_int (json, quo_what_if_fault_ids[i], counts[i]);
+  for (QuoWhatIfFault fault = 0; fault < QUO_N_WHAT_IF_FAULTS; fault++)
+    if (quo_what_if_is_further (fault) == are_further)
+      quo_cli_json_int (json, quo_what_if_fault_ids[fault], counts[fault]);
   json_builder_end_object (json);
+}
+
+static void
+write_marks (JsonBuilder *json, QuoTrace *trace, const QuoWhatIf *result, gboolean are_further)
+{
+  quo_cli_json_begin_array (json, are_further ? "further-marks" : "marks");
+  quo_each (const QuoWhatIfMark, mark, result->marks)
+    if (quo_what_if_is_further (mark->lead->fault) == are_further)
+      write_mark (json, trace, mark);
+  json_builder_end_array (json);
 }
 
 static void
@@ -125,17 +137,18 @@ write_result (JsonBuilder *json, QuoTrace *trace, const QuoWhatIf *result)
   quo_cli_json_int (json, "from", result->from);
   quo_cli_json_int (json, "to", result->to);
   quo_cli_json_bool (json, "harmful", result->is_harmful);
-  write_counts (json, "tried", result->n_tried);
-  write_counts (json, "possible", result->n_possible);
-  quo_cli_json_int (json, "undecided", result->n_undecided);
+  write_counts (json, "tried", result->n_tried, FALSE);
+  write_counts (json, "possible", result->n_possible, FALSE);
+  quo_cli_json_int (json, "undecided", quo_what_if_add_up (result->n_undecided, FALSE));
   quo_cli_json_begin_array (json, "needed");
   quo_each (const guint, node, result->needed)
     json_builder_add_string_value (json, quo_trace_label (trace, *node, buffer));
   json_builder_end_array (json);
-  quo_cli_json_begin_array (json, "marks");
-  quo_each (const QuoWhatIfMark, mark, result->marks)
-    write_mark (json, trace, mark);
-  json_builder_end_array (json);
+  write_marks (json, trace, result, FALSE);
+  write_counts (json, "further-tried", result->n_tried, TRUE);
+  write_counts (json, "further-possible", result->n_possible, TRUE);
+  quo_cli_json_int (json, "further-undecided", quo_what_if_add_up (result->n_undecided, TRUE));
+  write_marks (json, trace, result, TRUE);
 }
 
 /* A refusal has no "marks", so that a script cannot mistake it for a run without any. */

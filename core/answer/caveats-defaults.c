@@ -7,6 +7,7 @@
 #include "base/gettext.h"
 #include "run/run-private.h"
 #include "sim/conditions.h"
+#include "sim/dependence.h"
 #include "sim/meaning.h"
 #include "sim/scan.h"
 
@@ -21,16 +22,6 @@ static const QuoDefaultSpec general[] = {
   { "network.client-latency", "100ms" },
   { NULL },
 };
-
-static gboolean
-has_disk (const QuoDeclaration *declaration)
-{
-  for (const QuoFieldSpec *field = declaration->fields; field != NULL && field->id != NULL; field++)
-    if (field->storage != QUO_STORAGE_VOLATILE)
-      return TRUE;
-
-  return FALSE;
-}
 
 static guint
 find_facts (QuoRun *run)
@@ -47,7 +38,8 @@ find_facts (QuoRun *run)
       kinds |= 1U << QUO_EVENT_SKEW;
 
   /* A crash that empties a cache is not kind to it. */
-  gboolean keeps_disk = (kinds & 1U << QUO_EVENT_DISK_LOST) == 0 && has_disk (config->declaration)
+  gboolean keeps_disk = (kinds & 1U << QUO_EVENT_DISK_LOST) == 0
+                        && quo_declaration_has_disk (config->declaration)
                         && !quo_declaration_is_about (config->declaration, QUO_ABOUT_CACHES);
 
   return (quo_run_has_faults (run) ? QUO_WHEN_FAULT : 0U)

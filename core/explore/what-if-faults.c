@@ -7,6 +7,7 @@
 
 #include "base/each.h"
 #include "run/message-selector.h"
+#include "sim/dependence.h"
 #include "sim/scan.h"
 #include "json/members.h"
 
@@ -15,7 +16,7 @@
 #define PIECES_MAX       8
 
 const char *const quo_what_if_fault_ids[]
-  = { "crash", "drop", "isolate", "restart", "pause", "delay", NULL };
+  = { "crash", "drop", "isolate", "restart", "pause", "delay", "lose-disk", "skew", NULL };
 
 typedef struct
 {
@@ -323,6 +324,71 @@ add_messages (GArray *sites, const GArray *messages, QuoTime from, QuoTime to)
       g_array_append_vals (sites, message, 1);
 }
 
+/* Returns the times, in order, at which the clients beside @node begin an operation. */
+static GArray *
+list_invocations (QuoRun *run, guint node)
+{
+  const QuoSimConfig *config = quo_sim_get_config (quo_run_sim (run));
+  GArray *times = g_array_new (FALSE, FALSE, sizeof (QuoTime));
+
+  quo_each_event (call, quo_run_trace (run), QUO_EVENT_INVOKE, 0, QUO_NO_EVENT)
+    if (config->clients[call.node - config->n_nodes].home == node)
+      g_array_append_val (times, call.time);
+  return times;
+}
+
+/* A client stamps an operation with its node's clock, so that also ends an interval. */
+static void
+add_jumps (GArray *sites,
+           const GArray *intervals,
+           const GArray *invocations,
+           QuoTime from,
+           QuoTime to)
+{
+  guint next = 0;
+
+  quo_each (const QuoWhatIfSite, interval, intervals)
+    {
+      QuoTime begin = from;
+
+      for (; next < invocations->len; next++)
+        {
+          QuoTime time = g_array_index (invocations, QuoTime, next);
+
+          if (time >= interval->to)
+            break;
+          add_part (sites, *interval, begin, MIN (time, to));
+          begin = MAX (begin, time);
+        }
+      add_part (sites, *interval, begin, to);
+    }
+}
+
+static void
+add_further_series (GArray *all,
+                    const QuoWhatIfBaseline *baseline,
+                    guint node,
+                    const GArray *intervals,
+                    QuoTime from,
+                    QuoTime to)
+{
+  const QuoTime jumps[] = { baseline->jump, -baseline->jump };
+
+  if (quo_declaration_has_disk (quo_trace_declaration (quo_run_trace (baseline->run))))
+    add_passing_faults (add_series (all, QUO_WHAT_IF_LOSE_DISK, node), intervals,
+                        baseline->fault_length, from, to);
+  if (baseline->jump == 0)
+    return;
+
+  g_autoptr (GArray) invocations = list_invocations (baseline->run, node);
+
+  for (guint i = 0; i < G_N_ELEMENTS (jumps); i++)
+    {
+      add_jumps (add_series (all, QUO_WHAT_IF_SKEW, node), intervals, invocations, from, to);
+      g_array_index (all, QuoWhatIfSeries, all->len - 1).jump = jumps[i];
+    }
+}
+
 /* Returns: (transfer full) (element-type QuoWhatIfSeries): those of messages, then of each node */
 GArray *
 quo_what_if_list_series (const QuoWhatIfBaseline *baseline, QuoTime from, QuoTime to)
@@ -358,6 +424,7 @@ quo_what_if_list_series (const QuoWhatIfBaseline *baseline, QuoTime from, QuoTim
       add_isolations (add_series (all, QUO_WHAT_IF_ISOLATE, node), intervals, from, to);
       add_passing_faults (add_series (all, QUO_WHAT_IF_RESTART, node), intervals, length, from, to);
       add_passing_faults (add_series (all, QUO_WHAT_IF_PAUSE, node), intervals, length, from, to);
+      add_further_series (all, baseline, node, intervals, from, to);
     }
   return all;
 }
@@ -384,9 +451,13 @@ quo_what_if_trial_new (const QuoWhatIfSeries *series, const QuoWhatIfSite *site)
 {
   QuoWhatIfTrial *self = g_atomic_rc_box_new0 (QuoWhatIfTrial);
 
-  self->variant
-    = (QuoWhatIfVariant){ series->fault, series->node, site->send,
-                          site->from,    site->to,     choose_time (site->from, site->to) };
+  self->variant = (QuoWhatIfVariant){ .fault = series->fault,
+                                      .node = series->node,
+                                      .send = site->send,
+                                      .from = site->from,
+                                      .to = site->to,
+                                      .time = choose_time (site->from, site->to),
+                                      .jump = series->jump };
   return self;
 }
 
@@ -412,7 +483,9 @@ quo_what_if_make_action (QuoWhatIfVariant *variant, const QuoWhatIfBaseline *bas
     quo_json_add_text (action, "node", quo_trace_label (trace, variant->node, buffer));
   if (is_crash)
     quo_json_add_text (action, "in-flight", "lost");
-  if (fault >= QUO_WHAT_IF_RESTART)
+  if (fault == QUO_WHAT_IF_SKEW)
+    quo_json_add (action, "by", quo_json_new_time (variant->jump));
+  if (quo_what_if_is_temporary (fault))
     quo_json_add (action, fault == QUO_WHAT_IF_DELAY ? "by" : "lasts",
                   quo_json_new_time (baseline->fault_length));
 }

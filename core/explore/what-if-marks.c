@@ -4,6 +4,7 @@
 
 #include "explore/what-if-private.h"
 
+#include "answer/observe/kinds.h"
 #include "base/each.h"
 
 #include <string.h>
@@ -110,7 +111,7 @@ count_site (QuoWhatIf *self, QuoWhatIfFault fault, const QuoWhatIfSite *site)
 {
   self->n_possible[fault]++;
   self->n_tried[fault] += site->trial != NULL;
-  self->n_undecided += site->trial != NULL && !is_decided (site);
+  self->n_undecided[fault] += site->trial != NULL && !is_decided (site);
 }
 
 /* A mark passes over untried intervals, but not over a time in which its node is down. */
@@ -161,10 +162,29 @@ row_node (const QuoWhatIfMark *mark)
   return quo_what_if_is_about_message (mark->lead->fault) ? G_MAXUINT : mark->lead->node;
 }
 
+/* Returns the further fault whose row has @mark, or QUO_WHAT_IF_CRASH for all other faults. */
+static QuoWhatIfFault
+row_fault (const QuoWhatIfMark *mark)
+{
+  return quo_what_if_is_further (mark->lead->fault) ? mark->lead->fault : QUO_WHAT_IF_CRASH;
+}
+
+/* A split brain has one row, whether or not a client has noticed it. */
+static QuoWhatIfHarm
+row_harm (const QuoWhatIfMark *mark)
+{
+  QuoWhatIfHarm harm = mark->harm;
+
+  if (g_strcmp0 (harm.finding, quo_kind_two_primaries.id) == 0)
+    harm.finding = quo_kind_two_leaders.id;
+  return harm;
+}
+
 static gboolean
 share_row (const QuoWhatIfMark *a, const QuoWhatIfMark *b)
 {
-  return row_node (a) == row_node (b) && quo_what_if_harm_equal (a->harm, b->harm);
+  return row_node (a) == row_node (b) && row_fault (a) == row_fault (b)
+         && quo_what_if_harm_equal (row_harm (a), row_harm (b));
 }
 
 #define COMPARE(a, b) (((a) > (b)) - ((a) < (b)))
@@ -175,9 +195,15 @@ compare_marks (gconstpointer one, gconstpointer other)
 {
   const QuoWhatIfMark *a = one, *b = other;
   const int orders[] = {
-    COMPARE (a->row == 0, b->row == 0),         COMPARE (b->harm.outcome, a->harm.outcome),
-    COMPARE (row_node (a), row_node (b)),       g_strcmp0 (a->harm.finding, b->harm.finding),
-    strcmp (a->harm.title, b->harm.title),      COMPARE (a->lead->fault, b->lead->fault),
+    COMPARE (a->row == 0, b->row == 0),
+    COMPARE (quo_what_if_is_further (a->lead->fault), quo_what_if_is_further (b->lead->fault)),
+    COMPARE (b->harm.outcome, a->harm.outcome),
+    COMPARE (row_fault (a), row_fault (b)),
+    COMPARE (row_node (a), row_node (b)),
+    g_strcmp0 (row_harm (a).finding, row_harm (b).finding),
+    strcmp (a->harm.title, b->harm.title),
+    COMPARE (a->lead->fault, b->lead->fault),
+    g_strcmp0 (a->harm.finding, b->harm.finding),
     COMPARE (b->to - b->from, a->to - a->from),
   };
 

@@ -28,8 +28,8 @@ typedef struct
 
 struct _QuoWhatIfOrder
 {
-  GArray *series;
-  GQueue groups; /* SiteGroup: the one whose turn it is comes first */
+  GPtrArray *series; /* QuoWhatIfSeries */
+  GQueue groups;     /* SiteGroup: the one whose turn it is comes first */
 };
 
 static void
@@ -52,16 +52,19 @@ add_group (QuoWhatIfOrder *self, QuoWhatIfSeries *series, gboolean is_busy)
   g_queue_push_tail (&self->groups, group);
 }
 
-/* @series: (element-type QuoWhatIfSeries): must outlive the result */
+/* Orders either the further faults of @series or the others. @series must outlive the result. */
 QuoWhatIfOrder *
-quo_what_if_order_new (GArray *series)
+quo_what_if_order_new (GArray *series, gboolean are_further)
 {
   QuoWhatIfOrder *self = g_new0 (QuoWhatIfOrder, 1);
 
-  self->series = series;
+  self->series = g_ptr_array_new ();
   quo_each (QuoWhatIfSeries, each, series)
+    if (quo_what_if_is_further (each->fault) == are_further)
+      g_ptr_array_add (self->series, each);
+  quo_each_pointer (QuoWhatIfSeries, each, self->series)
     add_group (self, each, TRUE);
-  quo_each (QuoWhatIfSeries, each, series)
+  quo_each_pointer (QuoWhatIfSeries, each, self->series)
     add_group (self, each, FALSE);
   return self;
 }
@@ -70,6 +73,7 @@ void
 quo_what_if_order_free (QuoWhatIfOrder *self)
 {
   g_queue_clear_full (&self->groups, free_group);
+  g_ptr_array_unref (self->series);
   g_free (self);
 }
 
@@ -179,12 +183,12 @@ quo_what_if_order_next_round (QuoWhatIfOrder *self, guint size)
   GPtrArray *round = g_ptr_array_new ();
   g_autoptr (GArray) gaps = g_array_new (FALSE, FALSE, sizeof (SiteGap));
 
-  quo_each (QuoWhatIfSeries, series, self->series)
+  quo_each_pointer (QuoWhatIfSeries, series, self->series)
     if (!quo_what_if_is_about_message (series->fault))
       find_gaps (gaps, series);
   g_array_sort (gaps, compare_gaps);
 
-  quo_each (QuoWhatIfSeries, series, self->series)
+  quo_each_pointer (QuoWhatIfSeries, series, self->series)
     if (series->fault == QUO_WHAT_IF_CRASH)
       choose_outermost_crashes (round, series);
   quo_each (const SiteGap, gap, gaps)

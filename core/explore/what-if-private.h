@@ -39,6 +39,7 @@ typedef struct
   QuoWhatIfFault fault;
   guint node;
   GArray *sites; /* QuoWhatIfSite, in order of time; those of crashes span the node's whole life */
+  QuoTime jump;  /* of a clock, as in QuoWhatIfVariant */
   guint shared;  /* of crashes: the reasons for which all that were decided are stuck */
 } QuoWhatIfSeries;
 
@@ -46,7 +47,8 @@ typedef struct
 typedef struct
 {
   QuoRun *run;
-  QuoTime fault_length; /* of a restart, a pause and a delay */
+  QuoTime fault_length; /* of a restart, a pause, a delay and the outage after a lost disk */
+  QuoTime jump;         /* the size of a clock's jump; 0 if the protocol reads no clock */
   gboolean settles;     /* otherwise the variants, apart from crashes, keep its duration */
   gboolean is_harmful;
   guint reasons;
@@ -64,7 +66,7 @@ void quo_what_if_trial_unref (QuoWhatIfTrial *self);
 void quo_what_if_make_action (QuoWhatIfVariant *variant, const QuoWhatIfBaseline *baseline);
 
 /* what-if-order.c */
-QuoWhatIfOrder *quo_what_if_order_new (GArray *series);
+QuoWhatIfOrder *quo_what_if_order_new (GArray *series, gboolean are_further);
 void quo_what_if_order_free (QuoWhatIfOrder *self);
 GPtrArray *quo_what_if_order_next_round (QuoWhatIfOrder *self, guint size);
 
@@ -92,6 +94,14 @@ void quo_what_if_word_variant (QuoWhatIfVariant *variant,
                                QuoRun *run);
 void quo_what_if_word_refusal (QuoWhatIf *self);
 void quo_what_if_word_result (QuoWhatIf *self, const QuoWhatIfBaseline *baseline, guint needed_for);
+
+/* Whether the fault ends by itself, after the baseline's fault_length. */
+static inline gboolean
+quo_what_if_is_temporary (QuoWhatIfFault fault)
+{
+  return fault == QUO_WHAT_IF_RESTART || fault == QUO_WHAT_IF_PAUSE || fault == QUO_WHAT_IF_DELAY
+         || fault == QUO_WHAT_IF_LOSE_DISK;
+}
 
 static inline QuoWhatIfSite *
 quo_what_if_site (const QuoWhatIfSeries *series, guint nth)

@@ -109,10 +109,9 @@ static QuoTime
 measure_fault (const QuoWhatIfVariant *variant, QuoRun *run, QuoTime planned)
 {
   static const QuoFaultKind kinds[QUO_N_WHAT_IF_FAULTS] = {
-    [QUO_WHAT_IF_CRASH] = QUO_FAULT_CRASH,
-    [QUO_WHAT_IF_ISOLATE] = QUO_FAULT_ISOLATION,
-    [QUO_WHAT_IF_RESTART] = QUO_FAULT_CRASH,
-    [QUO_WHAT_IF_PAUSE] = QUO_FAULT_PAUSE,
+    [QUO_WHAT_IF_CRASH] = QUO_FAULT_CRASH,     [QUO_WHAT_IF_ISOLATE] = QUO_FAULT_ISOLATION,
+    [QUO_WHAT_IF_RESTART] = QUO_FAULT_CRASH,   [QUO_WHAT_IF_PAUSE] = QUO_FAULT_PAUSE,
+    [QUO_WHAT_IF_LOSE_DISK] = QUO_FAULT_CRASH,
   };
   guint n = 0;
   const QuoFaultSpan *const *spans = quo_trace_faults (quo_run_index (run), &n);
@@ -125,7 +124,7 @@ measure_fault (const QuoWhatIfVariant *variant, QuoRun *run, QuoTime planned)
       if (is_own && spans[i]->to != QUO_TIME_NEVER)
         return spans[i]->to - variant->time;
     }
-  return variant->fault >= QUO_WHAT_IF_RESTART ? planned : QUO_TIME_NEVER;
+  return quo_what_if_is_temporary (variant->fault) ? planned : QUO_TIME_NEVER;
 }
 
 static char *
@@ -148,9 +147,26 @@ describe_node_fault (const QuoWhatIfVariant *variant, QuoTrace *trace, QuoTime l
     return g_strdup_printf (_ ("If %s were isolated at %s for %s"), node, time, length);
   if (variant->fault == QUO_WHAT_IF_PAUSE)
     return g_strdup_printf (_ ("If %s paused at %s for %s"), node, time, length);
+  if (variant->fault == QUO_WHAT_IF_LOSE_DISK)
+    return g_strdup_printf (_ ("If %s lost its disk at %s, and restarted %s later"), node, time,
+                            length);
   return g_strdup_printf (
     _ ("If %s crashed at %s, losing its messages in flight, and restarted %s later"), node, time,
     length);
+}
+
+static char *
+describe_jump (const QuoWhatIfVariant *variant, QuoTrace *trace)
+{
+  char buffer[32];
+  const char *node = quo_trace_label (trace, variant->node, buffer);
+  g_autofree char *size = quo_time_format_short (ABS (variant->jump), DIGITS_MAX);
+  g_autofree char *time = quo_time_format_short (variant->time, DIGITS_MAX);
+
+  /* Translators: a node, a duration and a time. */
+  return g_strdup_printf (variant->jump > 0 ? _ ("If the clock of %s jumped %s ahead at %s")
+                                            : _ ("If the clock of %s jumped %s back at %s"),
+                          node, size, time);
 }
 
 /* @run is that of @variant. */
@@ -161,6 +177,8 @@ quo_what_if_word_variant (QuoWhatIfVariant *variant, const QuoWhatIfBaseline *ba
 
   if (quo_what_if_is_about_message (variant->fault))
     variant->condition = describe_message_fault (variant, trace, baseline->fault_length);
+  else if (variant->fault == QUO_WHAT_IF_SKEW)
+    variant->condition = describe_jump (variant, trace);
   else
     variant->condition
       = describe_node_fault (variant, trace, measure_fault (variant, run, baseline->fault_length));
@@ -214,6 +232,8 @@ word_mark (QuoWhatIfMark *mark)
     mark->lead->condition, mark->harm.title);
   if (!quo_what_if_is_about_message (mark->lead->fault))
     mark->extent = describe_extent (mark);
+  if (quo_what_if_is_further (mark->lead->fault))
+    mark->caveat = _ ("This goes beyond crashes and network faults.");
 }
 
 /* Returns "A, B and C" or "A, B or C". */
@@ -255,6 +275,11 @@ count_faults (QuoWhatIfFault fault, guint n)
     case QUO_WHAT_IF_DELAY:
       return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u delayed message",
                                            "%u delayed messages", n),
+                              n);
+    case QUO_WHAT_IF_LOSE_DISK:
+      return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u lost disk", "%u lost disks", n), n);
+    case QUO_WHAT_IF_SKEW:
+      return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u clock jump", "%u clock jumps", n),
                               n);
     case QUO_N_WHAT_IF_FAULTS:
     default:
@@ -346,18 +371,37 @@ add_own_harm (QuoWhatIf *self, QuoScenario *scenario)
     add_sentence (self->conclusions, _ ("Switch its own faults off to see every kind."));
 }
 
-/* Only a map that has decided every fault speaks of them all. */
+/* Whether a crash or a network fault has a row. Such rows come first. */
+static gboolean
+has_basic_row (const QuoWhatIf *self)
+{
+  return self->rows->len > 0
+         && !quo_what_if_is_further (
+           g_array_index (self->rows, QuoWhatIfRow, 0).marks->lead->fault);
+}
+
+static gboolean
+has_harm_without_row (const QuoWhatIf *self)
+{
+  quo_each (const QuoWhatIfMark, mark, self->marks)
+    if (mark->row == 0)
+      return TRUE;
+  return self->needed->len > 0 || self->is_harmful;
+}
+
+/* Only a map that has decided every crash and network fault speaks of them all. Any rows that it has
+ * are those of further faults. */
 static void
 add_absences (QuoWhatIf *self)
 {
-  gboolean has_exceptions = self->needed->len > 0 || self->marks->len > 0 || self->is_harmful;
+  gboolean is_exhaustive
+    = quo_what_if_add_up (self->n_tried, FALSE) == quo_what_if_add_up (self->n_possible, FALSE)
+      && quo_what_if_add_up (self->n_undecided, FALSE) == 0;
 
-  if (has_exceptions)
+  if (has_harm_without_row (self))
     add_sentence (self->conclusions,
                   _ ("None of the faults that were tried showed any other harm."));
-  else if (self->n_undecided > 0 || self->coverage != NULL)
-    add_sentence (self->conclusions, _ ("None of the faults that were tried showed any harm."));
-  else
+  else if (is_exhaustive)
     {
       add_sentence (
         self->conclusions,
@@ -365,16 +409,17 @@ add_absences (QuoWhatIf *self)
       add_sentence (self->conclusions,
                     _ ("No isolation, restart, pause or delay that was tried showed any harm."));
     }
+  else if (self->rows->len > 0)
+    add_sentence (self->conclusions,
+                  _ ("No crash or network fault that was tried showed any harm."));
+  else
+    add_sentence (self->conclusions, _ ("None of the faults that were tried showed any harm."));
 }
 
 static guint
 add_up (const guint *counts)
 {
-  guint sum = 0;
-
-  for (guint i = 0; i < QUO_N_WHAT_IF_FAULTS; i++)
-    sum += counts[i];
-  return sum;
+  return quo_what_if_add_up (counts, FALSE) + quo_what_if_add_up (counts, TRUE);
 }
 
 static char *
@@ -391,10 +436,11 @@ describe_coverage (const QuoWhatIf *self)
 }
 
 static void
-add_footnotes (QuoWhatIf *self, QuoTime fault_length)
+add_footnotes (QuoWhatIf *self, const QuoWhatIfBaseline *baseline)
 {
   g_autofree char *faults = list_faults (self->n_tried);
-  g_autofree char *length = quo_time_format_short (fault_length, DIGITS_MAX);
+  g_autofree char *length = quo_time_format_short (baseline->fault_length, DIGITS_MAX);
+  g_autofree char *jump = quo_time_format_short (baseline->jump, DIGITS_MAX);
 
   g_ptr_array_add (self->footnotes,
                    g_strdup_printf (_ ("Tried one at a time: %s. Other faults were not tried."),
@@ -403,6 +449,10 @@ add_footnotes (QuoWhatIf *self, QuoTime fault_length)
                    g_strdup_printf (_ ("Crashes and isolations are permanent. Restarts, pauses and "
                                        "delays take %s."),
                                     length));
+  if (self->n_tried[QUO_WHAT_IF_SKEW] > 0)
+    g_ptr_array_add (self->footnotes,
+                     g_strdup_printf (_ ("A clock jumps %s ahead or back, and stays wrong."),
+                                      jump));
   add_sentence (self->footnotes, _ ("An isolation is marked only if the run would go wrong."));
 }
 
@@ -422,6 +472,7 @@ void
 quo_what_if_word_result (QuoWhatIf *self, const QuoWhatIfBaseline *baseline, guint needed_for)
 {
   QuoTrace *trace = quo_run_trace (baseline->run);
+  guint n_undecided = add_up (self->n_undecided);
 
   self->heading = describe_question (self);
   if (add_up (self->n_tried) == 0)
@@ -441,16 +492,16 @@ quo_what_if_word_result (QuoWhatIf *self, const QuoWhatIfBaseline *baseline, gui
   if (self->needed->len > 0)
     g_ptr_array_add (self->conclusions, describe_needed (self, trace, needed_for));
   add_needed_for_a_time (self, trace);
-  if (self->rows->len == 0 && self->is_finished)
+  if (self->is_finished && !has_basic_row (self))
     add_absences (self);
-  if (self->n_undecided > 0)
+  if (n_undecided > 0)
     g_ptr_array_add (self->conclusions,
                      g_strdup_printf (g_dngettext (GETTEXT_PACKAGE,
                                                    "The effect of %u fault is undecided.",
                                                    "The effects of %u faults are undecided.",
-                                                   self->n_undecided),
-                                      self->n_undecided));
-  add_footnotes (self, baseline->fault_length);
+                                                   n_undecided),
+                                      n_undecided));
+  add_footnotes (self, baseline);
 }
 
 void

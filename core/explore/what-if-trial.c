@@ -18,6 +18,7 @@
 #include "scenario/automatic-until.h"
 #include "scenario/json-glib.h"
 #include "sim/cost.h"
+#include "sim/dependence.h"
 
 /* Returns NULL if the scenario cannot have @action. */
 static QuoScenario *
@@ -122,12 +123,22 @@ settle (QuoScenario *scenario,
   return run;
 }
 
+/* Two nodes that would both acknowledge writes are a split brain, whether or not the script happens
+ * to ask the old one. The answer calls it harm only if a client has done so. */
+static gboolean
+is_harm (const QuoFinding *finding)
+{
+  return quo_finding_is_bad (finding) || finding->kind == &quo_kind_two_primaries;
+}
+
 /* Returns a text that is equal for the findings of one kind of harm in any two runs. */
 static char *
 identify (const QuoFinding *finding)
 {
   if (finding->kind == &quo_kind_later_harm)
     return g_strdup (finding->subject);
+  if (finding->kind == &quo_kind_two_primaries)
+    return g_strdup (quo_kind_two_leaders.id);
   if (finding->kind == &quo_kind_expectation)
     return g_strdup_printf ("%s %d", finding->kind->id, finding->expectation);
   return g_strjoin (" ", finding->kind->id, finding->subject, NULL);
@@ -149,10 +160,14 @@ quo_what_if_baseline_init (QuoWhatIfBaseline *self, QuoRun *run, const volatile 
 
   const QuoAnswer *answer = quo_run_answer (settled);
 
+  /* Such a jump outlasts the timeouts, and can reverse the timestamps of any two operations. */
+  if (quo_sim_depends_on_clocks (settled->sim))
+    self->jump = MAX (self->fault_length, quo_run_end (run));
   self->reasons = find_reasons (answer->recovery);
-  self->is_harmful = answer->grade == QUO_GRADE_WRONG || self->reasons != 0;
+  self->is_harmful = answer->grade == QUO_GRADE_WRONG || self->reasons != 0
+                     || quo_answer_find (answer, &quo_kind_two_primaries) != NULL;
   quo_each (const QuoFinding, finding, answer->findings)
-    if (quo_finding_is_bad (finding) && self->is_harmful)
+    if (is_harm (finding) && self->is_harmful)
       g_ptr_array_add (self->harms, identify (finding));
 }
 
@@ -165,7 +180,7 @@ quo_what_if_baseline_clear (QuoWhatIfBaseline *self)
 static gboolean
 is_new_harm (const QuoFinding *finding, const QuoWhatIfBaseline *baseline)
 {
-  if (!quo_finding_is_bad (finding))
+  if (!is_harm (finding))
     return FALSE;
 
   g_autofree char *identity = identify (finding);
@@ -200,6 +215,14 @@ find_wrong (const QuoAnswer *answer, const QuoWhatIfBaseline *baseline)
         first = finding;
     }
   return first;
+}
+
+static const QuoFinding *
+find_split_brain (const QuoAnswer *answer, const QuoWhatIfBaseline *baseline)
+{
+  const QuoFinding *primaries = quo_answer_find (answer, &quo_kind_two_primaries);
+
+  return primaries != NULL && is_new_harm (primaries, baseline) ? primaries : NULL;
 }
 
 /* Returns lasting harm, or NULL if only the test of recovery shows it. */
@@ -278,6 +301,8 @@ quo_what_if_judge (QuoWhatIfTrial *trial,
   const QuoAnswer *answer = quo_run_answer (run);
   const QuoFinding *wrong = find_wrong (answer, baseline);
 
+  if (wrong == NULL)
+    wrong = find_split_brain (answer, baseline);
   variant->until = quo_scenario_until (run->scenario);
   /* No protocol can bring an isolated node up to date. */
   if (variant->fault != QUO_WHAT_IF_ISOLATE)

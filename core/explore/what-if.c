@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* Decides whether a run can be examined, and tries its variants in rounds on all cores, until none
- * is left or the budget is spent. */
+ * is left or the budget is spent. The further faults follow the others, and take nothing from their
+ * budget. */
 
 #include "explore/what-if-private.h"
 
@@ -14,6 +15,9 @@
 
 /* The round that reaches this cost is the last. */
 #define BUDGET (5 * (guint64) QUO_COST_BUDGET)
+
+/* The further faults get this much, and whatever the others have left. */
+#define FURTHER_BUDGET ((guint64) 2000000)
 
 /* What a variant costs besides its simulations, for reading its scenario and for its answer. */
 #define VARIANT_COST 1500
@@ -74,7 +78,8 @@ count_trial (guint index, gpointer trial, gpointer user_data)
   self->n_tried++;
   self->cost += ((const QuoWhatIfTrial *) trial)->cost + VARIANT_COST;
 
-  double share = MAX ((double) self->cost / BUDGET, (double) self->n_tried / self->n_sites);
+  double share
+    = MAX ((double) self->cost / (BUDGET + FURTHER_BUDGET), (double) self->n_tried / self->n_sites);
 
   report (self, JUDGING_SHARE * MIN (share, 1));
   return TRUE;
@@ -169,13 +174,14 @@ try_round (Examination *self, QuoWhatIfOrder *order, guint size)
   return TRUE;
 }
 
+/* @budget: the total cost at which it stops */
 static void
-try_rounds (Examination *self)
+try_rounds (Examination *self, gboolean are_further, guint64 budget)
 {
   const QuoWhatIfRequest *request = self->request;
-  g_autoptr (QuoWhatIfOrder) order = quo_what_if_order_new (self->series);
+  g_autoptr (QuoWhatIfOrder) order = quo_what_if_order_new (self->series, are_further);
 
-  while (self->cost < BUDGET)
+  while (self->cost < budget && !is_cancelled (request))
     {
       guint64 usual = MAX (self->baseline.cost + VARIANT_COST, self->cost / MAX (self->n_tried, 1));
 
@@ -192,7 +198,8 @@ try_rounds (Examination *self)
       request->round_done (unfinished, request->user_data);
     }
   /* The last round may have raised the question whether a node is needed. */
-  try_round (self, order, 0);
+  if (!is_cancelled (request))
+    try_round (self, order, 0);
 }
 
 static void
@@ -208,8 +215,8 @@ examine (QuoWhatIf *result, QuoRun *run, const QuoWhatIfRequest *request)
 
   quo_each (const QuoWhatIfSeries, each, series)
     self.n_sites += each->sites->len;
-  if (!is_cancelled (request))
-    try_rounds (&self);
+  try_rounds (&self, FALSE, BUDGET);
+  try_rounds (&self, TRUE, MAX (self.cost, BUDGET) + FURTHER_BUDGET);
   if (is_cancelled (request))
     return;
   fill_result (&self, result);
@@ -265,6 +272,18 @@ quo_what_if_new (QuoRun *run, const QuoWhatIfRequest *request)
   else
     quo_what_if_word_refusal (self);
   return is_cancelled (request) ? NULL : g_steal_pointer (&self);
+}
+
+/* Returns the sum of @counts, which has one for each fault, over the further ones or the others. */
+guint
+quo_what_if_add_up (const guint *counts, gboolean are_further)
+{
+  guint sum = 0;
+
+  for (QuoWhatIfFault fault = 0; fault < QUO_N_WHAT_IF_FAULTS; fault++)
+    if (quo_what_if_is_further (fault) == are_further)
+      sum += counts[fault];
+  return sum;
 }
 
 QuoWhatIf *

@@ -19,6 +19,9 @@ typedef enum
   QUO_WHAT_IF_RESTART,
   QUO_WHAT_IF_PAUSE,
   QUO_WHAT_IF_DELAY,
+  /* The further faults go beyond crashes and network faults. They are tried and listed last. */
+  QUO_WHAT_IF_LOSE_DISK, /* the node restarts as late as after QUO_WHAT_IF_RESTART */
+  QUO_WHAT_IF_SKEW,      /* the node's clock jumps, and stays wrong */
   QUO_N_WHAT_IF_FAULTS
 } QuoWhatIfFault;
 
@@ -46,6 +49,7 @@ typedef struct
   guint32 send;     /* of the lost or delayed message, or QUO_NO_EVENT */
   QuoTime from, to; /* it stands for the faults that begin after @from, up to @to */
   QuoTime time;     /* of its own fault */
+  QuoTime jump;     /* of a clock; negative if it is set back */
   QuoJson *action;  /* for the script */
   QuoTime until;    /* the duration with which it was judged */
 
@@ -71,12 +75,14 @@ typedef struct
   guint n_intervals; /* including those that were not tried */
   guint row;         /* counts from 1; 0 if the run only waits for a node that it still needs */
 
-  char *sentence; /* the condition of @lead, the outcome and the title */
-  char *extent;   /* "Also when it begins between 80 ms and 95 ms."; NULL for a message */
-  char *headline; /* of the answer with @lead; NULL until the result is finished */
+  char *sentence;     /* the condition of @lead, the outcome and the title */
+  char *extent;       /* "Also when it begins between 80 ms and 95 ms."; NULL for a message */
+  char *headline;     /* of the answer with @lead; NULL until the result is finished */
+  const char *caveat; /* a sentence that says that it has a further fault, or NULL */
 } QuoWhatIfMark;
 
-/* The marks with one harm, either of one node or of all messages. */
+/* The marks with one harm, either of one node or of all messages. Each kind of further fault has
+ * rows of its own. */
 typedef struct
 {
   const QuoWhatIfMark *marks; /* in the result's array; the first has the simplest fault */
@@ -105,10 +111,10 @@ struct QuoWhatIf
   gboolean is_finished; /* no round follows */
   gboolean is_harmful;  /* without a further fault; only other kinds of harm are marked */
   GArray *marks;        /* QuoWhatIfMark, row by row, and then those without a row */
-  GArray *rows;         /* QuoWhatIfRow, the wrong ones first */
+  GArray *rows;         /* QuoWhatIfRow: wrong before stuck, and then the same for further faults */
   GArray *needed;       /* guint: the nodes whose tried crashes all get stuck for one reason */
   guint n_tried[QUO_N_WHAT_IF_FAULTS], n_possible[QUO_N_WHAT_IF_FAULTS];
-  guint n_undecided;
+  guint n_undecided[QUO_N_WHAT_IF_FAULTS];
 
   char *heading;          /* a question that names the range */
   GPtrArray *conclusions; /* sentences that follow the rows, or the reason for the refusal */
@@ -124,12 +130,19 @@ gboolean quo_what_if_suits (QuoRun *run);
 QuoWhatIf *quo_what_if_new (QuoRun *run, const QuoWhatIfRequest *request);
 QuoWhatIf *quo_what_if_ref (QuoWhatIf *self);
 void quo_what_if_unref (QuoWhatIf *self);
+guint quo_what_if_add_up (const guint *counts, gboolean are_further);
 QuoScenario *quo_what_if_apply (const QuoWhatIfVariant *variant, QuoScenario *scenario);
 
 static inline gboolean
 quo_what_if_is_about_message (QuoWhatIfFault fault)
 {
   return fault == QUO_WHAT_IF_DROP || fault == QUO_WHAT_IF_DELAY;
+}
+
+static inline gboolean
+quo_what_if_is_further (QuoWhatIfFault fault)
+{
+  return fault == QUO_WHAT_IF_LOSE_DISK || fault == QUO_WHAT_IF_SKEW;
 }
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoWhatIf, quo_what_if_unref)

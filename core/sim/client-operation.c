@@ -29,7 +29,7 @@ begin (QuoSim              *self,
   c->op.context = quo_map_get (&c->contexts, c->op.key);
   /* A client is beside its node and has the same clock. One that was set back, or two
    * operations in one tick, do not give a stamp again. */
-  c->last_stamp = MAX (quo_node_now (home), c->last_stamp + 1);
+  c->last_stamp = MAX (quo_node_peek_clock (home), c->last_stamp + 1);
   c->op.stamp = c->last_stamp;
   if (c->op.level == 0)
     c->op.level = c->op.kind == QUO_OP_READ ? config->read_level : config->write_level;

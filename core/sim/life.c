@@ -184,7 +184,7 @@ quo_life_skew (QuoSim  *self,
                double   drift,
                guint32  cause)
 {
-  QuoTime shows = quo_node_now (quo_sim_node (self, node)) + jump;
+  QuoTime shows = quo_node_peek_clock (quo_sim_node (self, node)) + jump;
 
   quo_sim_need_clocks (self);
   self->clocks[node] = (QuoClock) { shows, self->now, drift,

@@ -38,6 +38,7 @@ sim_sources = files (
   'decision-log.c',
   'declaration-check.c',
   'declaration.c',
+  'dependence.c',
   'describe-labels.c',
   'describe.c',
   'dice.c',

@@ -194,6 +194,15 @@ clock_at (const QuoNode *self,
 QuoTime
 quo_node_now (const QuoNode *self)
 {
+  self->sim->has_read_clock = TRUE;
+
+  return quo_node_peek_clock (self);
+}
+
+/* As quo_node_now(), for the engine, whose readings do not make a protocol depend on clocks. */
+QuoTime
+quo_node_peek_clock (const QuoNode *self)
+{
   return clock_at (self, self->sim->now);
 }
 

@@ -349,6 +349,7 @@ struct _QuoSim
   QuoNodeRecord        *records; /* of each node */
   gint64               *disk_scalars; /* of each node n_disk_scalars */
   QuoClock             *clocks; /* of each node, or NULL: all are true */
+  gboolean              has_read_clock; /* the protocol has, on any node */
   gpointer              ghost;
 
   guint                 n_timers;
@@ -617,6 +618,7 @@ void     quo_client_doubt      (QuoSim              *self,
 /* node.c */
 const char *quo_sim_label       (const QuoSim  *self,
                                  guint          participant);
+QuoTime     quo_node_peek_clock (const QuoNode *self);
 double      quo_node_drift      (const QuoNode *self);
 QuoTime     quo_node_true_delay (const QuoNode *self,
                                  QuoTime        delay);

@@ -175,11 +175,12 @@ find_choice (QuoDiagramView *view, QuoPoint point)
 char *
 quo_what_if_tooltip_markup (const QuoWhatIfMark *mark, const QuoWhatIfVariant *variant)
 {
-  gboolean has_detail = variant->detail != NULL;
+  const char *detail = mark->caveat != NULL ? mark->caveat : variant->detail;
+  gboolean has_detail = detail != NULL;
   gboolean has_headline = variant == mark->lead && mark->headline != NULL;
 
   return g_markup_printf_escaped ("<b>%s</b>\n%s%s%s\n<small>%s</small>", variant->condition,
-                                  has_detail ? variant->detail : "", has_detail ? "\n" : "",
+                                  has_detail ? detail : "", has_detail ? "\n" : "",
                                   has_headline ? mark->headline : mark->harm.title,
                                   _ ("Click to add this fault."));
 }

@@ -21,7 +21,7 @@
 
 typedef struct
 {
-  GtkWidget *box, *button, *badge, *title, *condition;
+  GtkWidget *box, *button, *badge, *title, *condition, *caveat;
   GtkWidget *toggle, *marks;
 } RowWidgets;
 
@@ -97,11 +97,14 @@ bind_button (QuoWhatIfRows *self, GtkWidget *button, const QuoWhatIfMark *mark)
 {
   const GArray *marks = quo_diagram_view_what_if (self->view)->marks;
   g_autofree char *markup = quo_what_if_tooltip_markup (mark, mark->lead);
+  g_autofree char *description = mark->caveat != NULL
+                                   ? g_strjoin ("\n", mark->caveat, mark->headline, NULL)
+                                   : g_strdup (mark->headline != NULL ? mark->headline : "");
 
   quo_set_index (button, (guint) (mark - (const QuoWhatIfMark *) marks->data));
   gtk_widget_set_tooltip_markup (button, markup);
   quo_set_name (button, mark->sentence);
-  quo_describe (button, mark->headline != NULL ? mark->headline : "");
+  quo_describe (button, description);
 }
 
 /* The row's own button stands for its first mark, so only the extent of that one is added. */
@@ -152,6 +155,7 @@ add_row (QuoWhatIfRows *self)
   row.badge = quo_box_add (content, gtk_drawing_area_new ());
   row.title = quo_box_add (content, quo_label_new ("", "strong"));
   row.condition = quo_box_add (content, quo_label_new ("", NULL));
+  row.caveat = quo_box_add (content, quo_label_new ("", "muted"));
   row.toggle = quo_box_add (line, g_object_new (GTK_TYPE_TOGGLE_BUTTON, "has-frame", FALSE,
                                                 "width-request", BADGE_WIDTH, NULL));
   row.marks = quo_box_add (row.box, gtk_box_new (GTK_ORIENTATION_VERTICAL, 0));
@@ -162,6 +166,7 @@ add_row (QuoWhatIfRows *self)
   g_object_set (row.title, "ellipsize", PANGO_ELLIPSIZE_END, "margin-end", 12, NULL);
   g_object_set (row.condition, "wrap", TRUE, "wrap-mode", PANGO_WRAP_WORD_CHAR, "hexpand", TRUE,
                 NULL);
+  g_object_set (row.caveat, "wrap", TRUE, "wrap-mode", PANGO_WRAP_WORD_CHAR, NULL);
   gtk_size_group_add_widget (self->titles, row.title);
   gtk_widget_add_css_class (row.marks, "marks");
   quo_set_index (row.toggle, self->rows->len);
@@ -181,6 +186,8 @@ fill_row (QuoWhatIfRows *self, guint nth, const QuoWhatIfRow *row)
   gtk_widget_queue_draw (widgets->badge);
   gtk_label_set_text (GTK_LABEL (widgets->title), mark->harm.title);
   gtk_label_set_text (GTK_LABEL (widgets->condition), mark->lead->condition);
+  gtk_label_set_text (GTK_LABEL (widgets->caveat), mark->caveat != NULL ? mark->caveat : "");
+  gtk_widget_set_visible (widgets->caveat, mark->caveat != NULL);
   gtk_widget_set_visible (widgets->toggle, row->n_marks > 1 || mark->extent != NULL);
   gtk_widget_set_tooltip_text (widgets->toggle, row->others != NULL ? row->others : mark->extent);
   fill_marks (self, nth);

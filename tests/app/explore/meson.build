@@ -3,6 +3,7 @@ foreach name : [
   'exploration',
   'search-anomalies',
   'what-if',
+  'what-if-marks',
   'what-if-textbook',
 ]
   test (

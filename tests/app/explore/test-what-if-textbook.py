@@ -4,29 +4,33 @@
 
 import itertools
 import sys
+from collections.abc import Callable
 
 from command import contains, run_claims
 from tap import full_only, same
-from what_if import Json, case, events, examine, load, prose, rows, run, save, starter, stretches
+from what_if import (Json, after_repaired_fault, case, events, examine, load, prose, rows, run,
+                     save, starter, stretches)
+
+Beginning = Callable[[Json], Json]
 
 
 def arrivals(scenario: Json, message: str) -> list[int]:
     return [event['time'] for event in events(scenario, 'deliver', message)]
 
 
-def two_phase_commit_blocks_in_its_uncertainty_period() -> None:
-    scenario = starter('two-phase-commit')
+def two_phase_commit_blocks_in_its_uncertainty_period(begin: Beginning) -> None:
+    scenario = begin(starter('two-phase-commit'))
     prepared, decided = arrivals(scenario, 'prepare'), arrivals(scenario, 'commit')
     result = examine(scenario)['what-if']
     same(stretches(result), [('crash', 'C', min(prepared), max(decided), 'in-doubt')])
     same(result['needed'], ['C', 'P1', 'P2'])
     # Participants that ask each other block only while all of them are in doubt.
-    result = examine(starter('two-phase-commit', cooperative_termination=True))['what-if']
+    result = examine(begin(starter('two-phase-commit', cooperative_termination=True)))['what-if']
     same(stretches(result), [('crash', 'C', max(prepared), min(decided), 'in-doubt')])
 
 
-def an_asynchronous_primary_loses_its_unreplicated_write() -> None:
-    scenario = starter('primary-backup', fail_over='timeout', fail_over_loss='accepted')
+def an_asynchronous_primary_loses_its_unreplicated_write(begin: Beginning) -> None:
+    scenario = begin(starter('primary-backup', fail_over='timeout', fail_over_loss='accepted'))
     report = examine(scenario)
     acknowledged = next(event['time'] for event in report['events'] if event['kind'] == 'return')
     replicated = events(scenario, 'deliver', 'replicate')[0]
@@ -37,30 +41,33 @@ def an_asynchronous_primary_loses_its_unreplicated_write() -> None:
          [(fault, replicated['cause'], 'Stale read') for fault in ('drop', 'delay')])
 
 
-def a_crash_mark_hides_no_isolation() -> None:
+def a_crash_mark_hides_no_isolation(begin: Beginning) -> None:
     # The primary accepts a = 2 at 2.5 s. If it has been isolated by then, its successor lacks that.
-    row, = rows(examine(case('hidden-partition'), '--from=2.4s', '--to=2.6s')['what-if'])
+    result = examine(begin(case('hidden-partition')), '--from=2.4s', '--to=2.6s')['what-if']
+    row, split = rows(result)
+    same([split[0]['fault'], split[0]['node'], split[0]['title']], ['isolate', 'A', 'Two leaders'])
     same([row[0]['fault'], row[0]['node'], row[0]['finding']], ['crash', 'A', 'lost-write'])
     same([mark['from'] for mark in row if mark['fault'] == 'isolate'], [2400 * 10**6])
 
 
-def a_pause_harms_only_the_lock_without_fencing() -> None:
-    same(rows(examine(case('fenced'))['what-if']), [])
-    marks = [mark for row in rows(examine(case('unfenced'))['what-if']) for mark in row]
+def a_pause_harms_only_the_lock_without_fencing(begin: Beginning) -> None:
+    same(rows(examine(begin(case('fenced')))['what-if']), [])
+    marks = [mark for row in rows(examine(begin(case('unfenced')))['what-if']) for mark in row]
     same({(mark['fault'], mark['node']) for mark in marks}, {('pause', 'w1')})
     assert any('no-lost-update' in mark['title'] for mark in marks), marks
     # Without the server or the storage, the workers just wait, which needs no mark.
-    contains(prose('run', save(case('fenced')), '--what-if'), 'If lock crashed before',
+    contains(prose('run', save(begin(case('fenced'))), '--what-if'), 'If lock crashed before',
              'If store crashed before', 'losing its messages in flight',
              'wait for it forever')
 
 
-def a_stale_cache_loses_no_write() -> None:
-    same({row[0]['title'] for row in rows(examine(case('cache'))['what-if'])}, {'Stale read'})
+def a_stale_cache_loses_no_write(begin: Beginning) -> None:
+    same({row[0]['title'] for row in rows(examine(begin(case('cache')))['what-if'])},
+         {'Stale read'})
 
 
-def a_harmful_run_is_marked_only_for_other_harm() -> None:
-    scenario = starter('primary-backup', fail_over='timeout', fail_over_loss='accepted')
+def a_harmful_run_is_marked_only_for_other_harm(begin: Beginning) -> None:
+    scenario = begin(starter('primary-backup', fail_over='timeout', fail_over_loss='accepted'))
     read = next(action for action in scenario['script'] if action['do'] == 'read')
     read['at'] = '81ms'
     result = examine(scenario)['what-if']
@@ -71,9 +78,9 @@ def a_harmful_run_is_marked_only_for_other_harm() -> None:
              'only other kinds of harm are marked')
 
 
-def only_quorums_that_need_not_overlap_go_wrong() -> None:
+def only_quorums_that_need_not_overlap_go_wrong(begin: Beginning) -> None:
     for reads, writes in itertools.product((1, 2, 3), repeat=2):
-        scenario = starter('quorum-store', read_quorum=reads, write_quorum=writes)
+        scenario = begin(starter('quorum-store', read_quorum=reads, write_quorum=writes))
         del scenario['network']['links']
         marks = examine(scenario)['what-if']['marks']
         same((reads, writes, any(mark['outcome'] == 'wrong' for mark in marks)),
@@ -82,26 +89,29 @@ def only_quorums_that_need_not_overlap_go_wrong() -> None:
         same(bool(marks), reads + writes <= 3 or writes == 1)
 
 
-def raft_has_no_marks_and_is_not_called_safe() -> None:
-    text = prose('run', save(starter('raft')), '--what-if', '--verbose')
+def raft_has_no_marks_and_is_not_called_safe(begin: Beginning) -> None:
+    text = prose('run', save(begin(starter('raft'))), '--what-if', '--verbose')
     contains(text, 'No single crash or lost message would', 'No isolation, restart, pause or delay',
-             f' {run(starter("raft"))["counts"]["send"]} lost messages',
+             f' {run(begin(starter("raft")))["counts"]["send"]} lost messages',
              'Other faults were not tried')
     assert 'safe' not in text.partition('What if')[2] and '--what-if' not in text, text
 
 
-def correct_paxos_has_no_marks() -> None:
+def correct_paxos_has_no_marks(begin: Beginning) -> None:
     for name in 'paxos', 'multi-paxos':
-        same((name, rows(examine(starter(name))['what-if'])), (name, []))
+        same((name, rows(examine(begin(starter(name)))['what-if'])), (name, []))
 
 
-def a_long_run_gets_a_partial_map_that_says_so() -> None:
-    text = prose('run', save(case('local-reads')), '--what-if')
+def a_long_run_gets_a_partial_map_that_says_so(begin: Beginning) -> None:
+    text = prose('run', save(begin(case('local-reads'))), '--what-if')
     contains(text, '1. If n1 were isolated from', 'Stale read', 'intervals tried',
              'faults; select a range to try more')
-    text = prose('run', 'raft-election', '--what-if')
-    contains(text, 'None of the faults that were tried', 'select a range to try more')
-    assert 'No single' not in text, text
+    # A lost disk harms Raft, but not SWIM.
+    for scenario, absence in [(load('scenarios/raft-election'), 'No crash or network fault that'),
+                              ({**case('healthy-swim'), 'until': '100s'}, 'None of the faults')]:
+        text = prose('run', save(begin({**scenario, 'expect': []})), '--what-if')
+        contains(text, absence, 'tried showed any harm', 'select a range to try more')
+        assert 'No single' not in text, text
 
 
 def reduced_preset(name: str) -> Json:
@@ -114,15 +124,15 @@ def reduced_preset(name: str) -> Json:
             'script': [action for action in preset['script'] if action['do'] == 'fire'] + script}
 
 
-def redis_loses_a_write_and_etcd_does_not() -> None:
-    marks = examine(reduced_preset('redis'))['what-if']['marks']
+def redis_loses_a_write_and_etcd_does_not(begin: Beginning) -> None:
+    marks = examine(begin(reduced_preset('redis')))['what-if']['marks']
     same([mark['node'] for mark in marks
           if mark.get('finding') == 'lost-write' and mark['fault'] == 'crash'], ['A'])
-    result = examine(reduced_preset('etcd'))['what-if']
+    result = examine(begin(reduced_preset('etcd')))['what-if']
     same([result['marks'], result['needed'], result['undecided']], [[], [], 0])
 
 
-sys.exit(run_claims('/app/what-if', [
+CLAIMS = [
     two_phase_commit_blocks_in_its_uncertainty_period,
     an_asynchronous_primary_loses_its_unreplicated_write,
     a_crash_mark_hides_no_isolation, a_pause_harms_only_the_lock_without_fencing,
@@ -130,4 +140,14 @@ sys.exit(run_claims('/app/what-if', [
     only_quorums_that_need_not_overlap_go_wrong,
     *full_only(correct_paxos_has_no_marks, a_long_run_gets_a_partial_map_that_says_so),
     raft_has_no_marks_and_is_not_called_safe,
-    redis_loses_a_write_and_etcd_does_not]))
+    redis_loses_a_write_and_etcd_does_not]
+BEGINNINGS = {'as-it-is': lambda scenario: scenario, 'after-a-fault': after_repaired_fault}
+
+
+def textbook(name: str, beginning: str) -> None:
+    claim, = (claim for claim in CLAIMS if claim.__name__ == name)
+    claim(BEGINNINGS[beginning])
+
+
+sys.exit(run_claims('/app/what-if', [
+    (textbook, claim.__name__, beginning) for claim in CLAIMS for beginning in BEGINNINGS]))

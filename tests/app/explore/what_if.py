@@ -34,7 +34,7 @@ def examine(scenario: Json, *options: str) -> Json:
     return run(scenario, '--what-if', '--events=all', *options)
 
 
-def prose(*words: str, status: int = 0) -> str:
+def prose(*words: str, status: int | tuple[int, ...] = 0) -> str:
     return ' '.join(cli(*words, status=status).out.split())
 
 
@@ -43,16 +43,25 @@ def events(scenario: Json, kind: str, message: str) -> list[Json]:
             if event['kind'] == kind]
 
 
-def stretches(result: Json) -> list[tuple[Any, ...]]:
+def stretches(result: Json, group: str = 'marks') -> list[tuple[Any, ...]]:
     return [tuple(mark.get(key) for key in ('fault', 'node', 'from', 'to', 'finding'))
-            for mark in result['marks']]
+            for mark in result[group]]
 
 
 def case(name: str) -> Json:
     return json.loads((CASES / f'{name}.quorate.json').read_bytes())
 
 
-def rows(result: Json) -> list[list[Json]]:
+def rows(result: Json, group: str = 'marks') -> list[list[Json]]:
     """Returns the marks of each row of the list. The first one leads its row."""
-    numbers = sorted({mark['row'] for mark in result['marks'] if 'row' in mark})
-    return [[mark for mark in result['marks'] if mark.get('row') == n] for n in numbers]
+    numbers = sorted({mark['row'] for mark in result[group] if 'row' in mark})
+    return [[mark for mark in result[group] if mark.get('row') == n] for n in numbers]
+
+
+def after_repaired_fault(scenario: Json) -> Json:
+    """Stops every node briefly at the start. A primary only pauses, so that it keeps its role."""
+    names = [node['id'] if isinstance(node, dict) else node for node in scenario['nodes']]
+    primary = names[0] if scenario.get('protocol') == 'primary-backup' else None
+    faults = [{'at': '0s', 'do': 'pause' if name == primary else 'crash', 'node': name,
+               'lasts': '2ms'} for name in names]
+    return {**scenario, 'script': [*faults, *scenario.get('script', [])]}

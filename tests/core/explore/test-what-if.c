@@ -101,10 +101,15 @@ each_round_is_reported (void)
     = quo_what_if_new (run, &(QuoWhatIfRequest){ .round_done = keep_round, .user_data = rounds });
   const QuoWhatIf *first = rounds->pdata[0];
 
-  g_assert_cmpuint (rounds->len, ==, (count_tried (result) + 63) / 64);
+  guint n_further = result->n_tried[QUO_WHAT_IF_LOSE_DISK] + result->n_tried[QUO_WHAT_IF_SKEW];
+
+  /* The further faults have rounds of their own, after the others. */
+  g_assert_cmpuint (n_further, >, 0);
+  g_assert_cmpuint (rounds->len, ==,
+                    (count_tried (result) - n_further + 63) / 64 + (n_further + 63) / 64);
   g_assert_cmpuint (count_tried (first), ==, 64);
   for (guint i = 0; i < QUO_N_WHAT_IF_FAULTS; i++)
-    g_assert_cmpuint (first->n_tried[i], >, 0);
+    g_assert_cmpint (first->n_tried[i] > 0, ==, i <= QUO_WHAT_IF_DELAY);
   g_assert_false (first->is_finished);
   g_assert_nonnull (strstr (first->coverage, "so far"));
   g_assert_null (result->coverage);

@@ -117,7 +117,10 @@ the_list_works_by_keyboard (Fixture *fixture, gconstpointer data)
 
   gtk_widget_grab_focus (GTK_WIDGET (view));
   hands_press (fixture->window, "Tab");
-  for (guint i = 1; i < result->rows->len; i++)
+  /* The last row is that of a lost disk. */
+  const QuoWhatIfRow *row = &g_array_index (result->rows, QuoWhatIfRow, result->rows->len - 2);
+
+  for (guint i = 1; i < row->marks->row; i++)
     hands_press (fixture->window, "Down");
   gtk_test_accessible_assert_property (
     gtk_window_get_focus (GTK_WINDOW (fixture->window)), GTK_ACCESSIBLE_PROPERTY_LABEL,
@@ -129,12 +132,25 @@ the_list_works_by_keyboard (Fixture *fixture, gconstpointer data)
   hands_press (fixture->window, "Tab");
   hands_press (fixture->window, "Return");
 
-  const QuoWhatIfMark *delay = get_mark (result, result->marks->len - 1);
+  const QuoWhatIfMark *delay = &row->marks[row->n_marks - 1];
 
   g_assert_cmpint (delay->lead->fault, ==, QUO_WHAT_IF_DELAY);
   check_and_undo (fixture, delay, delay->lead);
   click_label (fixture, "What If");
   g_assert_cmpstr (quo_diagram_view_diagram_class (view)->id, ==, "sequence");
+}
+
+static void
+a_row_of_a_lost_disk_says_so_and_does_its_harm (Fixture *fixture, gconstpointer data)
+{
+  QuoDiagramView *view = turn_on (fixture, "two-phase-commit");
+  g_autoptr (QuoWhatIf) result = quo_what_if_ref (quo_diagram_view_what_if (view));
+  const QuoWhatIfMark *mark = get_mark (result, 1);
+
+  g_assert_cmpint (mark->lead->fault, ==, QUO_WHAT_IF_LOSE_DISK);
+  g_assert_true (shows (find_panel (fixture), "This goes beyond crashes and network faults."));
+  click_label (fixture, mark->lead->condition);
+  check_and_undo (fixture, mark, mark->lead);
 }
 
 static void
@@ -242,6 +258,8 @@ main (int argc, char **argv)
     { "each-click-gives-the-answer-of-its-tooltip", each_click_gives_the_answer_of_its_tooltip,
       AS_USER },
     { "the-list-works-by-keyboard", the_list_works_by_keyboard, AS_USER },
+    { "a-row-of-a-lost-disk-says-so-and-does-its-harm",
+      a_row_of_a_lost_disk_says_so_and_does_its_harm, AS_USER },
     { "marks-follow-edits-and-are-never-outdated", marks_follow_edits_and_are_never_outdated,
       AS_USER },
     { "a-range-restricts-the-marks-and-the-export", a_range_restricts_the_marks_and_the_export,

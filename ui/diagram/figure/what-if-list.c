@@ -30,6 +30,18 @@ draw_text (QuoScene *scene,
                         quo_glyph_box (left, y, fmax (right - left, INDENT), LINE), G_MAXUINT);
 }
 
+static char *
+join_small_print (const QuoWhatIfRow *row)
+{
+  const char *const sentences[] = { row->marks->caveat, row->marks->extent, row->others };
+  GString *text = g_string_new (NULL);
+
+  for (guint i = 0; i < G_N_ELEMENTS (sentences); i++)
+    if (sentences[i] != NULL)
+      g_string_append_printf (text, "%s%s", text->len > 0 ? " " : "", sentences[i]);
+  return g_string_free (text, FALSE);
+}
+
 /* The title has a column of its own, so that a reader can scan the harms. */
 static double
 draw_rows (const QuoWhatIf *result, QuoScene *scene, double width, double y)
@@ -43,9 +55,7 @@ draw_rows (const QuoWhatIf *result, QuoScene *scene, double width, double y)
   quo_each (const QuoWhatIfRow, row, result->rows)
     {
       const QuoWhatIfMark *mark = row->marks;
-      const char *extent = mark->extent != NULL ? mark->extent : row->others;
-      g_autofree char *more
-        = g_strjoin (" ", extent, mark->extent != NULL ? row->others : NULL, NULL);
+      g_autofree char *more = join_small_print (row);
 
       quo_what_if_draw_badge (scene, mark, quo_glyph_point ((INDENT - GAP) / 2, y - LINE / 4), 1);
 
@@ -55,7 +65,7 @@ draw_rows (const QuoWhatIf *result, QuoScene *scene, double width, double y)
 
       y = draw_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT), mark->lead->condition,
                      column + 2 * GAP, width, y);
-      if (extent != NULL)
+      if (*more != '\0')
         y = draw_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL), more,
                        column + 2 * GAP, width, y);
       y = fmax (y, below_title) + GAP;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Each lane has one hatched bar for all its marks, and a marked message has a halo around its arrow.
+/* Each lane has one bar for all its marks, and a marked message has a halo around its arrow. The bar
+ * is hatched, apart from the times at which only a further fault does harm.
  * Each row of the list has one numbered badge. On a bar, it stands at the time of the row's fault. */
 
 #include "diagram/figure/what-if.h"
@@ -24,6 +25,8 @@
 
 #define N_PLACES_ALONG 7
 
+#define FURTHER_OPACITY 0.6F
+
 #define VIOLET(...) QUO_PEN (.style = QUO_STYLE_SOLID, .tint = QUO_WHAT_IF_TINT, __VA_ARGS__)
 
 typedef struct
@@ -41,6 +44,7 @@ struct _QuoWhatIfOverlay
   double scale;
   GArray *placed;    /* PlacedMark, in the order of the result: the wrong ones come first */
   GArray *pieces;    /* QuoBox: the union of the marks of each lane */
+  GArray *hatched;   /* QuoBox: the same without those of further faults */
   GArray *obstacles; /* QuoBox */
 };
 
@@ -110,14 +114,15 @@ compare_boxes (gconstpointer one, gconstpointer other)
 
 /* Returns the separate pieces that the bars of @node cover, from left to right. */
 static GArray *
-unite_bars (const QuoWhatIfOverlay *self, guint node)
+unite_bars (const QuoWhatIfOverlay *self, guint node, gboolean has_further)
 {
   g_autoptr (GArray) bars = g_array_new (FALSE, FALSE, sizeof (QuoBox));
   GArray *pieces = g_array_new (FALSE, FALSE, sizeof (QuoBox));
   QuoBox *last = NULL;
 
   quo_each (const PlacedMark, placed, self->placed)
-    if (is_bar_of (placed, node))
+    if (is_bar_of (placed, node)
+        && (has_further || !quo_what_if_is_further (placed->mark->lead->fault)))
       g_array_append_vals (bars, &placed->bar, 1);
   g_array_sort (bars, compare_boxes);
   quo_each (const QuoBox, bar, bars)
@@ -136,7 +141,7 @@ unite_bars (const QuoWhatIfOverlay *self, guint node)
 static void
 raise_bars (QuoWhatIfOverlay *self, guint node)
 {
-  g_autoptr (GArray) pieces = unite_bars (self, node);
+  g_autoptr (GArray) pieces = unite_bars (self, node, TRUE);
   double reach = 0;
 
   quo_each (const QuoBox, piece, pieces)
@@ -155,6 +160,10 @@ raise_bars (QuoWhatIfOverlay *self, guint node)
         placed->from = quo_glyph_point (placed->bar.x, placed->bar.y + placed->bar.height / 2);
         placed->to = quo_glyph_point (placed->bar.x + placed->bar.width, placed->from.y);
       }
+
+  g_autoptr (GArray) hatched = unite_bars (self, node, FALSE);
+
+  g_array_append_vals (self->hatched, hatched->data, hatched->len);
 }
 
 static gboolean
@@ -252,7 +261,10 @@ quo_what_if_overlay_new (const QuoWhatIf *result, QuoLaneMap *map, GArray *spots
   QuoWhatIfOverlay *self = g_new (QuoWhatIfOverlay, 1);
 
   g_assert (map->is_sideways && map->knots->len > 0);
-  *self = (QuoWhatIfOverlay){ map, scale, g_array_new (FALSE, FALSE, sizeof (PlacedMark)),
+  *self = (QuoWhatIfOverlay){ map,
+                              scale,
+                              g_array_new (FALSE, FALSE, sizeof (PlacedMark)),
+                              g_array_new (FALSE, FALSE, sizeof (QuoBox)),
                               g_array_new (FALSE, FALSE, sizeof (QuoBox)),
                               g_array_new (FALSE, FALSE, sizeof (QuoBox)) };
   /* The names of the lanes do not scroll, and a mark must not move when it passes them. */
@@ -287,6 +299,7 @@ quo_what_if_overlay_free (QuoWhatIfOverlay *self)
   quo_lane_map_free (self->map);
   g_array_unref (self->placed);
   g_array_unref (self->pieces);
+  g_array_unref (self->hatched);
   g_array_unref (self->obstacles);
   g_free (self);
 }
@@ -348,6 +361,15 @@ draw_bar (const QuoWhatIfOverlay *self, QuoScene *scene, QuoBox bar)
     }
 }
 
+static gboolean
+is_all_hatched (const QuoWhatIfOverlay *self, const QuoBox *piece)
+{
+  quo_each (const QuoBox, hatched, self->hatched)
+    if (quo_boxes_overlap (hatched, piece) && hatched->width >= piece->width)
+      return TRUE;
+  return FALSE;
+}
+
 static void
 draw_halo (const QuoWhatIfOverlay *self, QuoScene *scene, const PlacedMark *placed)
 {
@@ -380,6 +402,10 @@ quo_what_if_overlay_draw (const QuoWhatIfOverlay *self, QuoScene *scene)
     if (placed->bar.width == 0 && !repeats_halo (self, placed))
       draw_halo (self, scene, placed);
   quo_each (const QuoBox, piece, self->pieces)
+    if (!is_all_hatched (self, piece))
+      quo_glyph_rectangle (scene, VIOLET (.width = 1, .opacity = FURTHER_OPACITY), *piece,
+                           self->scale);
+  quo_each (const QuoBox, piece, self->hatched)
     draw_bar (self, scene, *piece);
   draw_badges (self, scene);
 }

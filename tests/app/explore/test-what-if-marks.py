@@ -1,0 +1,147 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""What If's marks after an earlier fault, for further faults, and on a few seeds by brute force."""
+
+import random
+import re
+import sys
+from collections import Counter
+from typing import Any
+from xml.etree import ElementTree
+
+import generator
+from command import cli, contains, run_claims
+from tap import same
+from what_if import (Json, after_repaired_fault, case, events, examine, prose, rows, run, save,
+                     starter, stretches)
+from what_if_oracle import MS, check_lead, check_scenario, conclude
+
+CAVEAT = 'This goes beyond crashes and network faults.'
+BASIC_FAULTS = ['crash', 'drop', 'isolate', 'restart', 'pause', 'delay']
+OVERWRITE = {
+    'quorate': 1, 'protocol': 'quorum-store', 'until': '200ms', 'nodes': ['A', 'B', 'C'],
+    'clients': [{'id': 'alice', 'at': 'A'}, {'id': 'bob', 'at': 'B'}],
+    'script': [{'at': '20ms', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': 1},
+               {'at': '90ms', 'do': 'write', 'client': 'bob', 'key': 'x', 'value': 2}]}
+
+
+def with_action(scenario: Json, **action: Any) -> Json:
+    return {**scenario, 'script': [*scenario['script'], action]}
+
+
+def a_restarted_coordinator_still_blocks_the_commit() -> None:
+    scenario = case('restarted')
+    prepared, decided = ([event['time'] for event in events(scenario, 'deliver', message)]
+                         for message in ('prepare', 'commit'))
+    same([each for each in stretches(examine(scenario)['what-if']) if 'in-doubt' in each],
+         [('crash', 'C', min(prepared), max(decided), 'in-doubt')])
+    # From 2 ms to 8 ms, C is down.
+    same(examine(scenario, '--from=3ms', '--to=7ms')['what-if']['possible']['crash'], 2)
+
+
+def a_wrong_clock_loses_a_deletion() -> None:
+    """The deletion loses if the write has a later timestamp. Clients stamp them at 0.1 and 1 s."""
+    scenario = case('healthy-delete')
+    result = examine(scenario)['what-if']
+    same([result['marks'], list(result['tried']), list(result['possible'])],
+         [[], BASIC_FAULTS, BASIC_FAULTS])
+    same(stretches(result, 'further-marks'), [('skew', 's1', 0, 100 * MS, 'lost-write'),
+                                              ('skew', 's2', 0, 1000 * MS, 'lost-write')])
+    same([mark['action']['by'] for mark in result['further-marks']], ['3s', '-3s'])
+    for mark in result['further-marks']:
+        check_lead(scenario, mark, False)
+    text = prose('run', save(scenario), '--what-if')
+    contains(text, 'If the clock of s1 jumped 3 s ahead at', 'If the clock of s2 jumped 3 s back',
+             'No single crash or lost message would')
+    same([text.count(CAVEAT), 'None of the faults' in text], [2, False])
+    ranged = examine(scenario, '--from=50ms', '--to=500ms')['what-if']
+    same([(mark['from'], mark['to']) for mark in ranged['further-marks']],
+         [(50 * MS, 100 * MS), (50 * MS, 500 * MS)])
+
+
+def a_lost_disk_makes_a_reused_replica_id_miscount() -> None:
+    scenario, limits = case('healthy-counter'), ('--from=1.21s', '--to=1.3s')
+    result = examine(scenario, *limits)['what-if']
+    (mark, *_), = rows(result, 'further-marks')
+    same([mark['fault'], mark['node'], mark['finding'], mark['row']],
+         ['lose-disk', 'pod1', 'wrong-value', len(rows(result)) + 1])
+    check_lead(scenario, mark, False)
+    text = prose('run', save(scenario), '--what-if', *limits)
+    assert re.search(r'If pod1 lost its disk at \S+ s, and restarted 1 s later, the run would go '
+                     f'wrong: Wrong value {CAVEAT}', text), text
+    same([text.count(CAVEAT), 'showed any' in text], [1, False])
+
+
+def only_what_a_protocol_uses_is_tried() -> None:
+    for name, tried in [('bully', []), ('paxos', ['lose-disk']), ('vector-clocks', ['skew']),
+                        ('causal-store', ['lose-disk', 'skew']),
+                        ('quorum-store', ['lose-disk', 'skew'])]:
+        counts = examine(starter(name), '--to=1ms')['what-if']['further-tried']
+        same((name, [fault for fault, n in counts.items() if n]), (name, tried))
+
+
+def an_export_says_which_rows_go_beyond() -> None:
+    cli('export', 'start/two-phase-commit', '--what-if', '-o', 'figure.svg')
+    texts = [''.join(text.itertext())
+             for text in ElementTree.parse('figure.svg').iterfind('.//{*}text')]
+    same([' lost its disk ' in texts[i - 1] for i, text in enumerate(texts) if CAVEAT in text],
+         [True, True])
+
+
+def two_primaries_are_marked_whichever_a_client_asks() -> None:
+    scenario = case('healthy-primary')
+    result = examine(scenario, '--from=2914ms', '--to=2916ms')['what-if']
+    leads = [row[0] for row in rows(result)]
+    same([(mark['fault'], mark['node'], mark['outcome'], mark['title']) for mark in leads],
+         [('isolate', node, 'wrong', 'Two leaders') for node in 'ABC'])
+    for mark in leads:
+        check_lead(scenario, mark, False)
+    # A run that already has two primaries gets no mark for them.
+    split = with_action(scenario, at='2s', do='isolate', node='A')
+    result = examine(split, '--from=2914ms', '--to=2916ms')['what-if']
+    same([result['harmful'], 'Two leaders' in [mark['title'] for mark in result['marks']]],
+         [True, False])
+
+
+def the_detection_of_an_isolated_member_is_no_harm() -> None:
+    scenario = {**case('healthy-swim'), 'until': '25s'}
+    same(examine(scenario, '--from=5s', '--to=5001ms')['what-if']['marks'], [])
+    for fault in ({'do': 'isolate', 'node': 'B'},
+                  {'do': 'partition', 'groups': [['B'], ['A', 'C', 'D', 'E']]}):
+        report = run(with_action(scenario, at='5s', **fault), '--events=all')
+        first = next(event for event in report['events'] if event['text'] == 'declares B failed')
+        finding = report['findings'][0]
+        same([report['answer']['grade'], finding['kind'], finding['nodes'], finding['duration']],
+             ['good', 'failure-detected', ['B', first['at']], first['time'] - 5000 * MS])
+    late = run(with_action(scenario, at='24s', do='isolate', node='B'))
+    same([late['findings'][0][key] for key in ('kind', 'nodes')], ['failure-undetected', ['B']])
+    # These members return, or are not alone.
+    for fault in ({'do': 'isolate', 'node': 'B', 'lasts': '15s'},
+                  {'do': 'partition', 'groups': [['A', 'B'], ['C', 'D', 'E']]}):
+        report = run(with_action(scenario, at='5s', **fault))
+        same(report['findings'][0]['kind'], 'wrongly-declared-failed')
+
+
+def plain_runs_confirm_maps_after_a_repaired_fault() -> None:
+    scenarios = [starter('two-phase-commit'), OVERWRITE,
+                 starter('primary-backup', fail_over='timeout', fail_over_loss='accepted')]
+    tally: Counter[str] = Counter()
+    for seed in generator.seeds(3, 30):
+        scenario = after_repaired_fault({**scenarios[seed % len(scenarios)], 'seed': seed})
+        for fault in scenario['script'][:len(scenario['nodes'])]:
+            fault['lasts'] = f'{random.Random(seed).randint(1, 15)}ms'
+        try:
+            check_scenario(scenario, tally)
+        except AssertionError as error:
+            raise AssertionError(f'QUORATE_SEEDS={seed} fails: {scenario}') from error
+    conclude(tally)
+    same(tally['complete'], tally['scenarios'])
+    assert tally['further rows'] and tally['further faults outside marks'], tally
+
+
+sys.exit(run_claims('/app/what-if', [
+    a_restarted_coordinator_still_blocks_the_commit, a_wrong_clock_loses_a_deletion,
+    a_lost_disk_makes_a_reused_replica_id_miscount, only_what_a_protocol_uses_is_tried,
+    an_export_says_which_rows_go_beyond, two_primaries_are_marked_whichever_a_client_asks,
+    the_detection_of_an_isolated_member_is_no_harm,
+    plain_runs_confirm_maps_after_a_repaired_fault]))
