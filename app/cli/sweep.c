@@ -245,7 +245,11 @@ print_identical (const QuoSweep *self)
   if (n_rows == 1)
     g_printerr (_("All seeds gave the same events, so this sweep repeated one run.\n"));
   else
-    g_printerr (_("All seeds gave the same events for %u of %u settings.\n"), n, n_rows);
+    g_printerr (g_dngettext (
+                  GETTEXT_PACKAGE,
+                  "All seeds gave the same events for %u of %u setting.\n",
+                  "All seeds gave the same events for %u of %u settings.\n",
+                  n_rows), n, n_rows);
   for (guint row = 0, n_listed = 0;
        n < n_rows && row < n_rows && n_listed <= IDENTICAL_ROWS_LISTED; row++)
     if (quo_sameness_holds (&self->sameness[row]))

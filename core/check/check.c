@@ -43,7 +43,9 @@ tell_undecided (const QuoVerdict *verdict)
     case QUO_REASON_BUDGET:
       return g_strdup_printf (
         /* xgettext reads on after this macro, and not after GLib's. */
-        _("Undecided after %" PRIu64 " search steps (operations ordered so far: %u)"),
+        ngettext ("Undecided after %" PRIu64 " search step (operations ordered so far: %u)",
+                  "Undecided after %" PRIu64 " search steps (operations ordered so far: %u)",
+                  (gulong) verdict->n_steps_max),
         verdict->n_steps_max, verdict->n_done);
     case QUO_REASON_NEVER_QUIET:
       if (verdict->n_checked > 0)

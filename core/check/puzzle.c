@@ -58,8 +58,11 @@ find_obstacle (QuoHistory *history, QuoModel model)
   gboolean has_any_result = FALSE;
 
   if (o->n > QUO_PUZZLE_OPERATIONS_MAX)
-    return g_strdup_printf (_ ("The history has %u operations, and the limit is %d."), o->n,
-                            QUO_PUZZLE_OPERATIONS_MAX);
+    return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE,
+                                         "The history has %u operation, and the limit is %d.",
+                                         "The history has %u operations, and the limit is %d.",
+                                         o->n),
+                            o->n, QUO_PUZZLE_OPERATIONS_MAX);
   quo_index_init (&keys, 0);
   quo_index_init (&clients, 0);
   for (guint32 i = 0; i < o->n; i++)
@@ -77,11 +80,16 @@ find_obstacle (QuoHistory *history, QuoModel model)
       has_any_result |= has_result (o, i);
     }
   if (clients.n > QUO_PUZZLE_CLIENTS_MAX)
-    return g_strdup_printf (_ ("The history has %u clients, and the limit is %d."), clients.n,
-                            QUO_PUZZLE_CLIENTS_MAX);
+    return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE,
+                                         "The history has %u client, and the limit is %d.",
+                                         "The history has %u clients, and the limit is %d.",
+                                         clients.n),
+                            clients.n, QUO_PUZZLE_CLIENTS_MAX);
   if (keys.n > QUO_PUZZLE_KEYS_MAX)
-    return g_strdup_printf (_ ("The history has %u keys, and the limit is %d."), keys.n,
-                            QUO_PUZZLE_KEYS_MAX);
+    return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE,
+                                         "The history has %u key, and the limit is %d.",
+                                         "The history has %u keys, and the limit is %d.", keys.n),
+                            keys.n, QUO_PUZZLE_KEYS_MAX);
   if (!has_any_result)
     return g_strdup (_ ("No read or compare-and-set returned a result, so every order fits."));
   if (model == QUO_MODEL_LINEARIZABLE && quo_history_is_untimed (history))

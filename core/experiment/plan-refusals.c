@@ -35,8 +35,12 @@ check_replicas (QuoPlanner *self, const char *setting, gint64 n_replicas)
   if (n_replicas < self->plan.n_nodes)
     return TRUE;
   return quo_planner_refuse (
-    self, value, _ ("this value of “%s” needs at least %u nodes, but the scenario has %u"), setting,
-    (guint) n_replicas + 1, self->plan.n_nodes);
+    self, value,
+    g_dngettext (GETTEXT_PACKAGE,
+                 "this value of “%s” needs at least %u node, but the scenario has %u",
+                 "this value of “%s” needs at least %u nodes, but the scenario has %u",
+                 (guint) n_replicas + 1),
+    setting, (guint) n_replicas + 1, self->plan.n_nodes);
 }
 
 static gboolean

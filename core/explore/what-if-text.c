@@ -217,8 +217,12 @@ describe_extent (const QuoWhatIfMark *mark)
 
   if (mark->variants->len == mark->n_intervals)
     return g_strdup_printf (_ ("Also when it begins between %s and %s."), from, to);
-  return g_strdup_printf (_ ("Also when it begins between %s and %s (%u of %u intervals tried)."),
-                          from, to, mark->variants->len, mark->n_intervals);
+  return g_strdup_printf (
+    g_dngettext (GETTEXT_PACKAGE,
+                 "Also when it begins between %s and %s (%u of %u interval tried).",
+                 "Also when it begins between %s and %s (%u of %u intervals tried).",
+                 mark->n_intervals),
+    from, to, mark->variants->len, mark->n_intervals);
 }
 
 static void
@@ -430,8 +434,12 @@ describe_coverage (const QuoWhatIf *self)
   if (n_tried == n_possible)
     return NULL;
   return g_strdup_printf (self->is_finished
-                            ? _ ("Tried %'u of %'u faults; select a range to try more.")
-                            : _ ("Tried %'u of %'u faults so far."),
+                            ? g_dngettext (GETTEXT_PACKAGE,
+                                           "Tried %'u of %'u fault; select a range to try more.",
+                                           "Tried %'u of %'u faults; select a range to try more.",
+                                           n_possible)
+                            : g_dngettext (GETTEXT_PACKAGE, "Tried %'u of %'u fault so far.",
+                                           "Tried %'u of %'u faults so far.", n_possible),
                           n_tried, n_possible);
 }
 

@@ -46,8 +46,13 @@ quo_run_progress_text (QuoRun *self)
     return g_strdup_printf (_("Progress stopped at %s: clients got no result from any node "
                               "after that."), from);
   if (longest.to == QUO_TIME_NEVER)
-    return g_strdup_printf (_("Progress stopped %u times. After %s, clients got no result from "
-                              "any node."), n, from);
+    return g_strdup_printf (g_dngettext (
+                              GETTEXT_PACKAGE,
+                              "Progress stopped %u time. After %s, clients got no result from any"
+                              " node.",
+                              "Progress stopped %u times. After %s, clients got no result from "
+                              "any node.",
+                              n), n, from);
 
   to = quo_time_format_short (longest.to, 4);
   if (n == 1 && longest.is_abandoned)
@@ -57,6 +62,11 @@ quo_run_progress_text (QuoRun *self)
     return g_strdup_printf (_("Progress stopped from %s to %s: clients got no result from "
                               "any node."), from, to);
 
-  return g_strdup_printf (_("Progress stopped %u times. In the longest stall, from %s "
-                            "to %s, clients got no result from any node."), n, from, to);
+  return g_strdup_printf (g_dngettext (
+                            GETTEXT_PACKAGE,
+                            "Progress stopped %u time. In the longest stall, from %s to %s, "
+                            "clients got no result from any node.",
+                            "Progress stopped %u times. In the longest stall, from %s to %s, "
+                            "clients got no result from any node.",
+                            n), n, from, to);
 }

@@ -223,9 +223,13 @@ check_pair (QuoReader *reader, const Control *first, const Control *second)
     return quo_reader_fail (reader, QUO_SCENARIO_ERROR_RANGE, second->json,
                             _ ("only one control can select a scenario"));
   if (first->shown.n_positions * second->shown.n_positions > QUO_MAX_SETTINGS)
-    return quo_reader_fail (reader, QUO_SCENARIO_ERROR_LIMIT, second->json,
-                            _ ("the controls have %u combinations of positions; the limit is %d"),
-                            first->shown.n_positions * second->shown.n_positions, QUO_MAX_SETTINGS);
+    return quo_reader_fail (
+      reader, QUO_SCENARIO_ERROR_LIMIT, second->json,
+      g_dngettext (GETTEXT_PACKAGE,
+                   "the controls have %u combination of positions; the limit is %d",
+                   "the controls have %u combinations of positions; the limit is %d",
+                   first->shown.n_positions * second->shown.n_positions),
+      first->shown.n_positions * second->shown.n_positions, QUO_MAX_SETTINGS);
   for (guint i = 0; i < first->shown.n_positions; i++)
     for (guint k = 0; k < second->shown.n_positions; k++)
       {

@@ -65,6 +65,15 @@ test (
 )
 
 test (
+  'messages',
+  find_program ('test-messages.py'),
+  env: test_env,
+  protocol: 'tap',
+  suite: 'data',
+  timeout: test_timeout,
+)
+
+test (
   'potfiles',
   find_program ('test-potfiles.py'),
   args: [meson.project_source_root ()],

@@ -99,8 +99,13 @@ describe_anomalies (const QuoSearchResult *found)
 {
   const QuoAnomalousRun *first = &g_array_index (found->anomalous, QuoAnomalousRun, 0);
 
-  return g_strdup_printf (_ ("No violation found, but there is an anomaly in %'u of the %'u "
-                             "examined runs. In the first: %s"),
+  return g_strdup_printf (g_dngettext (
+                            GETTEXT_PACKAGE,
+                            "No violation found, but there is an anomaly in %'u of the %'u "
+                            "examined run. In the first: %s",
+                            "No violation found, but there is an anomaly in %'u of the %'u "
+                            "examined runs. In the first: %s",
+                            found->n_examined),
                           found->anomalous->len, found->n_examined,
                           g_array_index (first->harm.anomalies, QuoTrialAnomaly, 0).text);
 }

@@ -68,9 +68,15 @@ is_small_enough (QuoDiagram        *diagram,
   if (picture->is_vector)
     {
       g_set_error (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_SIZE,
-                   _ ("The image would be %.0f × %.0f px with %u events, but the limits of SVG "
-                      "are %.0f px per side and %u events. Split it with --pages, choose a time "
-                      "range or set a smaller size"),
+                   g_dngettext (
+                     GETTEXT_PACKAGE,
+                     "The image would be %.0f × %.0f px with %u event, but the limits of SVG are "
+                     "%.0f px per side and %u events. Split it with --pages, choose a time range "
+                     "or set a smaller size",
+                     "The image would be %.0f × %.0f px with %u events, but the limits of SVG are"
+                     " %.0f px per side and %u events. Split it with --pages, choose a time range"
+                     " or set a smaller size",
+                     quo_run_n_events (quo_diagram_run (diagram))),
                    width, height, quo_run_n_events (quo_diagram_run (diagram)), VECTOR_LENGTH_MAX,
                    VECTOR_EVENTS_MAX);
       return FALSE;
@@ -106,8 +112,11 @@ draw_pages (QuoDiagram        *diagram,
     }
   if (pages == NULL && is_paged)
     g_set_error (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_SIZE,
-                 _ ("The diagram needs %u pages, but the limit is %u; choose a "
-                    "shorter time range"), n_pages, QUO_PICTURE_PAGES_MAX);
+                 g_dngettext (
+                   GETTEXT_PACKAGE,
+                   "The diagram needs %u page, but the limit is %u; choose a shorter time range",
+                   "The diagram needs %u pages, but the limit is %u; choose a shorter time range",
+                   n_pages), n_pages, QUO_PICTURE_PAGES_MAX);
   else if (pages == NULL)
     g_set_error_literal (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_SIZE,
                          _ ("The figure is too large for one image. Split it with --pages, or "

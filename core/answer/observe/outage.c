@@ -91,7 +91,14 @@ quo_run_describe_outage (QuoRun *run, QuoTime time)
     return g_strdup (_ ("The cluster is waiting for a leader."));
   return g_strdup_printf (
     most == n_running
-      ? _ ("The cluster has stopped: it has no quorum with %u of %u nodes running.")
-      : _ ("The cluster has stopped: it has no quorum with at most %u of %u nodes connected."),
+      ? g_dngettext (GETTEXT_PACKAGE,
+                     "The cluster has stopped: it has no quorum with %u of %u node running.",
+                     "The cluster has stopped: it has no quorum with %u of %u nodes running.",
+                     now.n_nodes)
+      : g_dngettext (
+        GETTEXT_PACKAGE,
+        "The cluster has stopped: it has no quorum with at most %u of %u node connected.",
+        "The cluster has stopped: it has no quorum with at most %u of %u nodes connected.",
+        now.n_nodes),
     most, now.n_nodes);
 }

@@ -278,8 +278,13 @@ check_write (QuoCluster          *cluster,
   quo_cluster_exercise (cluster, INVARIANT_WRITE_QUORUM);
   if (n_kept < fact->n_needed)
     quo_cluster_violate (cluster, INVARIANT_WRITE_QUORUM,
-                         _("%s acknowledged the write %s = %s when only %u of %u replicas had "
-                           "persisted it; the write quorum is %u"),
+                         g_dngettext (
+                           GETTEXT_PACKAGE,
+                           "%s acknowledged the write %s = %s when only %u of %u replica had "
+                           "persisted it; the write quorum is %u",
+                           "%s acknowledged the write %s = %s when only %u of %u replicas had "
+                           "persisted it; the write quorum is %u",
+                           fact->n_homes),
                          quo_cluster_label (cluster, node),
                          quo_cluster_text (cluster, fact->key),
                          quo_cluster_text (cluster, fact->record.value), n_kept,

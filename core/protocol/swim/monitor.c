@@ -193,8 +193,11 @@ check_turn (QuoCluster    *cluster,
   quo_cluster_exercise (cluster, INVARIANT_ROUND_ROBIN);
   if (state->n_periods - last.period > bound)
     quo_cluster_violate (cluster, INVARIANT_ROUND_ROBIN,
-                         _("%s has not pinged %s for %" PRIu64 " protocol periods; in a group of "
-                           "%u members, the limit is %" PRIu64),
+                         ngettext ("%s has not pinged %s for %" PRIu64 " protocol period; in a "
+                                   "group of %u members, the limit is %" PRIu64,
+                                   "%s has not pinged %s for %" PRIu64 " protocol periods; in a "
+                                   "group of %u members, the limit is %" PRIu64,
+                                   (gulong) (state->n_periods - last.period)),
                          quo_cluster_label (cluster, node),
                          quo_cluster_label (cluster, member),
                          state->n_periods - last.period, watch->n_most + 1, bound);

@@ -295,8 +295,12 @@ quo_reader_find_more_errors (const char *name, const QuoJson *typed, gsize n_byt
   g_clear_error (error);
   if (has_more)
     {
-      g_autofree char *words = g_strdup_printf (_ ("stopped after %u errors; there may be more"),
-                                                MIN (errors->len, N_ERRORS_MAX));
+      g_autofree char *words
+        = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE,
+                                        "stopped after %u error; there may be more",
+                                        "stopped after %u errors; there may be more",
+                                        MIN (errors->len, N_ERRORS_MAX)),
+                           MIN (errors->len, N_ERRORS_MAX));
 
       g_ptr_array_set_size (errors, (int) MIN (errors->len, N_ERRORS_MAX));
       quo_scenario_set_located_error (error, QUO_SCENARIO_ERROR_LIMIT, name, (QuoJsonPlace){ 0, 0 },

@@ -56,8 +56,13 @@ read_degree (QuoReader     *reader,
     }
   if ((guint64) topology->degree * n % 2 != 0)
     return quo_reader_fail (reader, QUO_SCENARIO_ERROR_RANGE, degree,
-                            _("%u nodes cannot have %u neighbours each: one of "
-                              "the two numbers must be even"), n,
+                            g_dngettext (
+                              GETTEXT_PACKAGE,
+                              "%u nodes cannot have %u neighbour each: one of the two numbers "
+                              "must be even",
+                              "%u nodes cannot have %u neighbours each: one of the two numbers "
+                              "must be even",
+                              topology->degree), n,
                             topology->degree);
 
   return TRUE;

@@ -5,6 +5,7 @@
 #include "diagram/figure/what-if.h"
 
 #include "base/each.h"
+#include "base/sentences.h"
 #include "diagram/shared/glyphs.h"
 #include "diagram/shared/wrap.h"
 
@@ -37,8 +38,7 @@ join_small_print (const QuoWhatIfRow *row)
   GString *text = g_string_new (NULL);
 
   for (guint i = 0; i < G_N_ELEMENTS (sentences); i++)
-    if (sentences[i] != NULL)
-      g_string_append_printf (text, "%s%s", text->len > 0 ? " " : "", sentences[i]);
+    quo_sentences_append (text, sentences[i]);
   return g_string_free (text, FALSE);
 }
 

@@ -135,10 +135,14 @@ draw (gpointer data, const QuoView *view, QuoScene *scene)
   double room = (is_stacked ? view->viewport.width : names) - rail - 16;
   QuoPen muted = { .style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL };
   g_autofree char *trip = quo_time_format_short (costs->load.round_trip, 3);
-  g_autofree char *method
-    = g_strdup_printf (_ ("From separate simulations of %u replicas. Between them, a message and "
-                          "its reply take %s."),
-                       costs->load.n_nodes, trip);
+  g_autofree char *method = g_strdup_printf (
+    g_dngettext (GETTEXT_PACKAGE,
+                 "From separate simulations of %u replica. Between them, a message and "
+                 "its reply take %s.",
+                 "From separate simulations of %u replicas. Between them, a message and "
+                 "its reply take %s.",
+                 costs->load.n_nodes),
+    costs->load.n_nodes, trip);
 
   for (guint r = 0; r < G_N_ELEMENTS (rungs); r++)
     {

@@ -287,7 +287,11 @@ draw_difference (QuoMonitorFrame *frame,
                              ? quo_time_format_short (to, 4) : g_strdup (_("the end"));
   g_autofree char *title = last == first
     ? g_strdup_printf (_("Replicas diverge from %s to %s"), from, until)
-    : g_strdup_printf (_("Replicas diverge %u times between %s and %s"), last - first + 1, from,
+    : g_strdup_printf (g_dngettext (
+                         GETTEXT_PACKAGE,
+                         "Replicas diverge %u time between %s and %s",
+                         "Replicas diverge %u times between %s and %s",
+                         last - first + 1), last - first + 1, from,
                        until);
   x = MAX (x, frame->chart.gutter);
   quo_scene_add_rectangle (frame->scene,
@@ -444,7 +448,11 @@ draw_legend (QuoMonitorFrame *frame)
   QuoMonitorDiagram *self = frame->self;
   g_autofree char *threshold = quo_time_format_short (self->threshold, 3);
   g_autofree char *alert = g_strdup_printf (_("alert above %s"), threshold);
-  g_autofree char *some = g_strdup_printf (_("showing the %u of %u replicas with the highest lag"),
+  g_autofree char *some = g_strdup_printf (g_dngettext (
+                                GETTEXT_PACKAGE,
+                                "showing the %u of %u replica with the highest lag",
+                                "showing the %u of %u replicas with the highest lag",
+                                self->health.n_replicas),
                                            self->nodes->len, self->health.n_replicas);
   const char *texts[] = { _("lag: age of the oldest missing write"), alert, some };
   guint n = self->nodes->len < self->health.n_replicas && !frame->view->content.is_picture ? 3 : 2;
@@ -502,7 +510,11 @@ describe_moment (QuoMonitorFrame *frame)
                                           : _("Every replica is up to date"));
   if (n_behind == 1)
     return g_strdup_printf (_("%s is %s behind"), name, lag);
-  return g_strdup_printf (_("%u replicas lag; %s is %s behind"), n_behind, name, lag);
+  return g_strdup_printf (g_dngettext (
+                            GETTEXT_PACKAGE,
+                            "%u replica lags; %s is %s behind",
+                            "%u replicas lag; %s is %s behind",
+                            n_behind), n_behind, name, lag);
 }
 
 /* Tells the worst lag of the whole run. */

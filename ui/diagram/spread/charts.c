@@ -267,8 +267,10 @@ draw_measured (Plot *plot, const QuoPen *reached_pen, const QuoPen *spreading_pe
     quo_scene_add_polyline (frame->scene, reached_pen, reached, plot->n_shown);
   for (guint column = 0; column < MIN (plot->n_shown, self->n_tree_columns); column++)
     {
-      g_autofree char *title = g_strdup_printf (_ ("round %u: %u of %u nodes reached"),
-                                                column * self->step, counts[column], self->n_nodes);
+      g_autofree char *title
+        = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "round %u: %u of %u node reached",
+                                        "round %u: %u of %u nodes reached", self->n_nodes),
+                           column * self->step, counts[column], self->n_nodes);
       double radius = CLAMP (plot->pitch / 3, 1.5, 5);
       QuoPen fill = column_fill (frame, column, title);
 

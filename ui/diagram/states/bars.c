@@ -484,7 +484,9 @@ draw_majority (QuoStrips *strip, QuoBox area)
 {
   guint n = strip->frame->self->n_nodes, majority = n / 2 + 1;
   double y = area.y + (double) area.height * majority / n;
-  g_autofree char *text = g_strdup_printf (_ ("majority: %u nodes"), majority);
+  g_autofree char *text = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "majority: %u node",
+                                                        "majority: %u nodes", majority),
+                                           majority);
 
   quo_scene_add_line (strip->frame->scene,
                       QUO_PEN (.style = QUO_STYLE_TEXT, .dash = QUO_DASH_DASHED, .width = 1),

@@ -194,8 +194,12 @@ update (QuoRemedyBlock *self)
     return;
 
   /* TRANSLATORS: the effect and the price of a remedy, then two numbers that are at least 6 */
-  g_autofree char *price = g_strdup_printf (_ ("%s. The finding was absent with %u of %u seeds."),
-                                            remedy->text, QUO_REMEDY_N_SEEDS, QUO_REMEDY_N_SEEDS);
+  g_autofree char *price
+    = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE,
+                                    "%s. The finding was absent with %u of %u seed.",
+                                    "%s. The finding was absent with %u of %u seeds.",
+                                    QUO_REMEDY_N_SEEDS),
+                       remedy->text, QUO_REMEDY_N_SEEDS, QUO_REMEDY_N_SEEDS);
 
   quo_answer_part_set_text (self->price, price);
   gtk_widget_set_tooltip_text (self->price, remedy->arguments);

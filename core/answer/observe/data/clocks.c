@@ -297,8 +297,11 @@ add_concurrency (QuoSurvey *self, gboolean has_siblings)
       QuoFinding *finding = quo_survey_add (self, &quo_kind_concurrent, FALSE, pair.later);
 
       finding->count = 0;
-      quo_finding_describe (finding, _ ("No concurrent events"),
-                            _ ("The %u events form one causal chain, so none are concurrent"), n);
+      quo_finding_describe (
+        finding, _ ("No concurrent events"),
+        g_dngettext (GETTEXT_PACKAGE, "The %u event forms one causal chain, so none is concurrent",
+                     "The %u events form one causal chain, so none are concurrent", n),
+        n);
     }
 }
 

@@ -154,32 +154,49 @@ describe (QuoSurvey *self, QuoFinding *finding, const QuoNote *note, QuoTime sta
   if (is_replaced && n < self->n_nodes)
     quo_finding_describe (
       finding, _ ("Not all nodes reached"),
-      _ ("%s began during a partition, and reached %u of %u nodes before the next update"), update,
-      n, self->n_nodes);
+      g_dngettext (GETTEXT_PACKAGE,
+                   "%s began during a partition, and reached %u of %u node before the next update",
+                   "%s began during a partition, and reached %u of %u nodes before the next update",
+                   self->n_nodes),
+      update, n, self->n_nodes);
   else if (!is_replaced && is_discarded (self, note))
     /* Translators: in these sentences, the first %s is as in “The update x = 1”. */
-    quo_finding_describe (finding, _ ("Update discarded"),
-                          _ ("%s reached %u of %u nodes, but no running node has it at the end"),
-                          update, n, self->n_nodes);
+    quo_finding_describe (
+      finding, _ ("Update discarded"),
+      g_dngettext (GETTEXT_PACKAGE,
+                   "%s reached %u of %u node, but no running node has it at the end",
+                   "%s reached %u of %u nodes, but no running node has it at the end",
+                   self->n_nodes),
+      update, n, self->n_nodes);
   else if (n == self->n_nodes && n == 2)
     quo_finding_describe (finding, _ ("All nodes reached"), _ ("%s reached both nodes by %s"),
                           update, time);
   else if (n == self->n_nodes)
-    quo_finding_describe (finding, _ ("All nodes reached"), _ ("%s reached all %u nodes by %s"),
+    quo_finding_describe (finding, _ ("All nodes reached"),
+                          g_dngettext (GETTEXT_PACKAGE, "%s reached all %u node by %s",
+                                       "%s reached all %u nodes by %s", n),
                           update, n, time);
   else if (n_missed == 0 && n > count_running (self))
-    quo_finding_describe (finding, _ ("Not all nodes reached"),
-                          _ ("%s reached %u of %u nodes by %s, including all that are running"),
-                          update, n, self->n_nodes, time);
+    quo_finding_describe (
+      finding, _ ("Not all nodes reached"),
+      g_dngettext (GETTEXT_PACKAGE,
+                   "%s reached %u of %u node by %s, including all that are running",
+                   "%s reached %u of %u nodes by %s, including all that are running",
+                   self->n_nodes),
+      update, n, self->n_nodes, time);
   else if (n_missed == 0)
     quo_finding_describe (finding, _ ("Not all nodes reached"),
-                          _ ("%s reached %u of %u nodes by %s: all that are running"), update, n,
-                          self->n_nodes, time);
+                          g_dngettext (GETTEXT_PACKAGE,
+                                       "%s reached %u of %u node by %s: all that are running",
+                                       "%s reached %u of %u nodes by %s: all that are running",
+                                       self->n_nodes),
+                          update, n, self->n_nodes, time);
   else
     /* Running nodes have missed it for the whole run, and not only until its last arrival. */
     quo_finding_describe (finding, _ ("Not all nodes reached"),
-                          _ ("%s reached only %u of %u nodes by %s"), update, n, self->n_nodes,
-                          quo_survey_time (self, self->end));
+                          g_dngettext (GETTEXT_PACKAGE, "%s reached only %u of %u node by %s",
+                                       "%s reached only %u of %u nodes by %s", self->n_nodes),
+                          update, n, self->n_nodes, quo_survey_time (self, self->end));
 }
 
 static QuoTime
