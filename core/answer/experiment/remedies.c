@@ -195,13 +195,17 @@ extends_remedy (const RemedySearch *self, const QuoRemedyPlan *plan)
   return FALSE;
 }
 
-/* The best remedy extends the cause. One that contains its settings can name more of them. */
+/* The best remedy extends the cause. If another only adds a change of design to it, that one does,
+ * so that the cause can name the design too. */
 static void
 update_blame (RemedySearch *self, const QuoRemedySpec *spec, const QuoRemedyPlan *plan)
 {
   QuoRemedy *best = self->remedies->pdata[0];
+  gboolean is_best = self->remedies->len == 1;
+  gboolean adds_design = !plan->keeps_design && contains_settings (plan, best)
+                         && g_strv_length (plan->settings) == g_strv_length (best->settings) + 1;
 
-  if (!contains_settings (plan, best))
+  if (!is_best && !adds_design)
     return;
   g_free (best->blame);
   best->blame = quo_remedy_find_blame (spec, plan->settings, self->before.run, self->reruns);

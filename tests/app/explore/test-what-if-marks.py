@@ -70,6 +70,11 @@ def a_lost_disk_makes_a_reused_replica_id_miscount() -> None:
     assert re.search(r'If pod1 lost its disk at \S+ s, and restarted 1 s later, the run would go '
                      f'wrong: Wrong value {CAVEAT}', text), text
     same([text.count(CAVEAT), 'showed any' in text], [1, False])
+    # Here a restart of the same node does the same harm, but in another row.
+    result = examine(scenario, '--from=1210600us', '--to=1210900us')['what-if']
+    same([(mark['row'], mark['fault'], mark['node'], mark['finding'])
+          for mark in result['marks'] + result['further-marks']],
+         [(1, 'restart', 'pod1', 'wrong-value'), (2, 'lose-disk', 'pod1', 'wrong-value')])
 
 
 def only_what_a_protocol_uses_is_tried() -> None:
@@ -88,6 +93,19 @@ def an_export_says_which_rows_go_beyond() -> None:
          [True, True])
 
 
+def count_shapes(name: str, *options: str) -> Counter[str]:
+    cli('export', name, *options, '-o', 'figure.svg')
+    return Counter(each.tag.partition('}')[2] for each in ElementTree.parse('figure.svg').iter())
+
+
+def the_bar_of_a_further_fault_is_not_hatched() -> None:
+    name = save(case('healthy-delete'))
+    plain = count_shapes(name, '--view=figure', '--hide=narration')
+    added = count_shapes(name, '--what-if') - plain
+    # Two bars, and the line that separates the list from the figure.
+    same([added['rect'], added['path']], [2, 1])
+
+
 def two_primaries_are_marked_whichever_a_client_asks() -> None:
     scenario = case('healthy-primary')
     result = examine(scenario, '--from=2914ms', '--to=2916ms')['what-if']
@@ -96,6 +114,10 @@ def two_primaries_are_marked_whichever_a_client_asks() -> None:
          [('isolate', node, 'wrong', 'Two leaders') for node in 'ABC'])
     for mark in leads:
         check_lead(scenario, mark, False)
+    # The last read reaches the old primary only if B has taken over by then.
+    result = examine(scenario, '--from=4450ms', '--to=4550ms')['what-if']
+    same([{mark['finding'] for mark in row} for row in rows(result) if row[0]['node'] == 'B'],
+         [{'two-leaders', 'two-primaries'}])
     # A run that already has two primaries gets no mark for them.
     split = with_action(scenario, at='2s', do='isolate', node='A')
     result = examine(split, '--from=2914ms', '--to=2916ms')['what-if']
@@ -113,6 +135,10 @@ def the_detection_of_an_isolated_member_is_no_harm() -> None:
         finding = report['findings'][0]
         same([report['answer']['grade'], finding['kind'], finding['nodes'], finding['duration']],
              ['good', 'failure-detected', ['B', first['at']], first['time'] - 5000 * MS])
+    crashed = with_action(with_action(scenario, at='5s', do='isolate', node='B'),
+                          at='24s', do='crash', node='B')
+    contains([finding['title'] for finding in run(crashed)['findings']],
+             'Already considered failed')
     late = run(with_action(scenario, at='24s', do='isolate', node='B'))
     same([late['findings'][0][key] for key in ('kind', 'nodes')], ['failure-undetected', ['B']])
     # These members return, or are not alone.
@@ -142,6 +168,7 @@ def plain_runs_confirm_maps_after_a_repaired_fault() -> None:
 sys.exit(run_claims('/app/what-if', [
     a_restarted_coordinator_still_blocks_the_commit, a_wrong_clock_loses_a_deletion,
     a_lost_disk_makes_a_reused_replica_id_miscount, only_what_a_protocol_uses_is_tried,
-    an_export_says_which_rows_go_beyond, two_primaries_are_marked_whichever_a_client_asks,
+    an_export_says_which_rows_go_beyond, the_bar_of_a_further_fault_is_not_hatched,
+    two_primaries_are_marked_whichever_a_client_asks,
     the_detection_of_an_isolated_member_is_no_harm,
     plain_runs_confirm_maps_after_a_repaired_fault]))

@@ -229,10 +229,14 @@ report_failure (Detector *self, const QuoFaultSpan *fault)
   return nodes->len > 0 ? quo_survey_report (c, work) : QUO_PROSPECT_CLOSED;
 }
 
-/* Returns a node whose wrong verdict @fault has made right, or QUO_ANYBODY. */
+/* Returns a node that considered the victim of @fault failed beforehand, or QUO_ANYBODY. */
 static guint
 find_earlier_verdict (Detector *self, const QuoFaultSpan *fault)
 {
+  guint32 of_isolation = self->isolations[fault->node].detection;
+
+  if (of_isolation < fault->begin)
+    return quo_trace_node (self->control->trace, of_isolation);
   quo_each (const Mistake, mistake, self->mistakes)
     if (mistake->is_verdict && mistake->peer == fault->node && mistake->event < fault->begin
         && (mistake->withdrawn == 0 || mistake->withdrawn > fault->end))
