@@ -46,7 +46,9 @@ def read_translations(language):
 
 
 def is_glossed_at_first_mention(value, texts):
-    mentions = [text.partition(f'[{value}]')[0] for text in texts if f'[{value}]' in text]
+    """A translation adds no chip, so a text that lacks this one has the bare value."""
+    mention = re.compile(rf'\[{re.escape(value)}]|(?<=[(（\u2066]){re.escape(value)}(?=[)）\u2069])')
+    mentions = [text[:match.start()] for text in texts if (match := mention.search(text))]
     return bool(mentions) and GLOSS.search(mentions[0]) is not None
 
 
