@@ -28,7 +28,9 @@ typedef struct
 typedef struct
 {
   guint32 begin;
-  guint32 detection; /* the first verdict of another node */
+  guint32 detection;       /* the first verdict of another node */
+  guint32 own[LISTED_MAX]; /* its first verdicts on the others */
+  guint n_own;
 } Isolation;
 
 typedef struct
@@ -111,11 +113,13 @@ judge (Detector *self, const QuoNote *note, guint32 event)
   if (quo_control_turn (c, mistake.peer, event).meaning == QUO_MEANS_ABSENT)
     return;
 
-  Isolation *of_peer = &self->isolations[mistake.peer];
+  Isolation *of_peer = &self->isolations[mistake.peer], *of_node = &self->isolations[mistake.node];
 
   if (of_peer->begin < event && note->meaning == self->verdict)
     of_peer->detection = MIN (of_peer->detection, event);
-  if (of_peer->begin < event || self->isolations[mistake.node].begin < event)
+  if (of_node->begin < event && note->meaning == self->verdict && of_node->n_own < LISTED_MAX)
+    of_node->own[of_node->n_own++] = event;
+  if (of_peer->begin < event || of_node->begin < event)
     return;
   mistake.is_harm = note->meaning == QUO_MEANS_DECLARED_FAILED;
   mistake.is_verdict = note->meaning == self->verdict;
@@ -380,6 +384,8 @@ add_detected_isolation (Detector *self, guint node)
   quo_finding_add_node (finding, node);
   quo_finding_add_node (finding, observer);
   quo_finding_add_evidence (finding, isolation->begin);
+  for (guint i = 0; i < isolation->n_own; i++)
+    quo_finding_add_evidence (finding, isolation->own[i]);
   quo_finding_describe (finding, _ ("Failure detected"),
                         self->verdict == QUO_MEANS_DECLARED_FAILED
                           ? _ ("%s declared %s failed at %s, %s after it was isolated")
