@@ -274,18 +274,6 @@ quo_what_if_new (QuoRun *run, const QuoWhatIfRequest *request)
   return is_cancelled (request) ? NULL : g_steal_pointer (&self);
 }
 
-/* Returns the sum of @counts, which has one for each fault, over the further ones or the others. */
-guint
-quo_what_if_add_up (const guint *counts, gboolean are_further)
-{
-  guint sum = 0;
-
-  for (QuoWhatIfFault fault = 0; fault < QUO_N_WHAT_IF_FAULTS; fault++)
-    if (quo_what_if_is_further (fault) == are_further)
-      sum += counts[fault];
-  return sum;
-}
-
 QuoWhatIf *
 quo_what_if_ref (QuoWhatIf *self)
 {

@@ -130,7 +130,6 @@ gboolean quo_what_if_suits (QuoRun *run);
 QuoWhatIf *quo_what_if_new (QuoRun *run, const QuoWhatIfRequest *request);
 QuoWhatIf *quo_what_if_ref (QuoWhatIf *self);
 void quo_what_if_unref (QuoWhatIf *self);
-guint quo_what_if_add_up (const guint *counts, gboolean are_further);
 QuoScenario *quo_what_if_apply (const QuoWhatIfVariant *variant, QuoScenario *scenario);
 
 static inline gboolean
@@ -143,6 +142,18 @@ static inline gboolean
 quo_what_if_is_further (QuoWhatIfFault fault)
 {
   return fault == QUO_WHAT_IF_LOSE_DISK || fault == QUO_WHAT_IF_SKEW;
+}
+
+/* Returns the sum of @counts, which has one for each fault, over the further ones or the others. */
+static inline guint
+quo_what_if_add_up (const guint *counts, gboolean are_further)
+{
+  guint sum = 0;
+
+  for (QuoWhatIfFault fault = 0; fault < QUO_N_WHAT_IF_FAULTS; fault++)
+    if (quo_what_if_is_further (fault) == are_further)
+      sum += counts[fault];
+  return sum;
 }
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoWhatIf, quo_what_if_unref)

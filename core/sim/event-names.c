@@ -93,7 +93,7 @@ quo_event_given_name (QuoTrace *trace, guint32 event)
 
       for (guint k = 0; k < note.n_values; k++)
         if (g_str_equal (fields[k].id, "name") && note.values[k] != 0)
-          return quo_trace_name (trace, note.values[k]);
+          return quo_names_get (quo_trace_names (trace), (guint32) note.values[k]);
     }
   return NULL;
 }
