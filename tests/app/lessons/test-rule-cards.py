@@ -108,7 +108,7 @@ def an_outcome_may_name_another_rule():
 def a_loop_describes_the_decision():
     cli('export', write(), '--steps', '-o', 'loop.svg')
     description = ElementTree.parse('loop.svg').find('{http://www.w3.org/2000/svg}desc').text
-    contains(description, f'Will C vote? See. {REFUSAL} And B?')
+    contains(description, f'Will C vote? See. {REFUSAL}. And B?')
     tap.same(description.count('Try.'), 1)
 
 

@@ -99,8 +99,8 @@ def changed_run_is_told_by_its_turning_points():
 
 
 def diagram_is_revealed_statement_by_statement():
-    tap.same(captions('cache.mmd'), f'Client sends “get x” to Cache. {MARKUP} alt [found] · Cache '
-             'sends “1” to Client. else [missing] · Cache: count')
+    tap.same(captions('cache.mmd'), f'Client sends “get x” to Cache. {MARKUP}. alt [found] · '
+             'Cache sends “1” to Client. else [missing] · Cache: count')
     assert not list(ElementTree.parse('loop.svg').iter(SVG + 'script'))
     tap.same(captions('cache.mmd', '--from=2', '--to=2'), MARKUP)
     slides = pages('cache.mmd')
