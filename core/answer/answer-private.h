@@ -16,4 +16,6 @@ void quo_run_add_remedies (QuoRun *run, GPtrArray *remedies);
 /* The depth of the next answer, without the cost of making it. */
 QuoAnswerDepth quo_run_answer_depth (QuoRun *run);
 
+void quo_answer_choose_subject (QuoAnswer *self, QuoRun *run);
+
 G_END_DECLS

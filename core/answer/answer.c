@@ -555,6 +555,7 @@ quo_answer_new (QuoRun *run, int model, QuoVerdicts *verdicts)
   self->cause = quo_findings_take_causes (self->findings, run, self->cause);
   blame_settings (self);
   quo_answer_grade (self, &shared->totals);
+  quo_answer_choose_subject (self, run);
   quo_answer_word (self, run, &shared->totals.service);
   return self;
 }
@@ -563,6 +564,7 @@ void
 quo_answer_free (QuoAnswer *self)
 {
   g_array_unref (self->findings);
+  g_array_unref (self->subject.trigger);
   g_clear_pointer (&self->verdicts, quo_verdicts_unref);
   g_clear_pointer (&self->own_cause, quo_answer_cause_free);
   quo_answer_clear_words (self);

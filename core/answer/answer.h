@@ -13,6 +13,7 @@
 #include "answer/finding.h"
 #include "answer/recovery.h"
 #include "answer/remedy.h"
+#include "answer/subject.h"
 #include "run/verdicts.h"
 
 G_BEGIN_DECLS
@@ -78,6 +79,7 @@ typedef struct
   const QuoRecovery *recovery; /* NULL if it was not tested */
   const QuoAnswerCause *cause; /* of what the headline says, or NULL */
   const GPtrArray *remedies;   /* QuoRemedy, the best first; or NULL */
+  QuoSubject subject;
   QuoAnswerCause *own_cause;   /* private */
 } QuoAnswer;
 

@@ -17,6 +17,7 @@ answer_lib = static_library (
   'outstanding.c',
   'problems.c',
   'reason.c',
+  'subject.c',
   'violation-alerts.c',
   'warnings.c',
   'why.c',
