@@ -10,6 +10,7 @@
 #include "answer-json.h"
 #include "answer-print.h"
 #include "answer/experiment/investigate.h"
+#include "answer/experiment/rerun.h"
 #include "controls.h"
 #include "find/find.h"
 #include "outcomes.h"
@@ -635,13 +636,16 @@ parse_listing (QuoRun         *run,
   return TRUE;
 }
 
-/* The facts are printed before the reruns, which may take seconds. */
+/* The headline names the cause, unless only a request allows the reruns, which then take long. */
 static void
 investigate (QuoRun   *run,
              Listing  *listing,
              gboolean  is_printed)
 {
-  const QuoAnswer *answer = quo_run_investigate (run, QUO_DEPTH_RECOVERY, listing->effort, NULL);
+  gboolean is_slow = !quo_run_can_rerun (run, QUO_EFFORT_DEFAULT)
+                     && quo_run_can_rerun (run, listing->effort);
+  const QuoAnswer *answer = quo_run_investigate (
+    run, is_slow ? QUO_DEPTH_RECOVERY : QUO_DEPTH_CAUSE, listing->effort, NULL);
 
   if (is_printed && (listing->file == NULL || quo_run_scenario (run) == NULL))
     quo_cli_print_full_facts (run, answer);

@@ -4,6 +4,7 @@
 /* How experiments add their results to the answers of a run. */
 
 #include "answer/answer.h"
+#include "answer/reaction.h"
 
 G_BEGIN_DECLS
 
@@ -16,6 +17,10 @@ void quo_run_add_remedies (QuoRun *run, GPtrArray *remedies);
 /* The depth of the next answer, without the cost of making it. */
 QuoAnswerDepth quo_run_answer_depth (QuoRun *run);
 
+/* It is found once for each run, which owns it. */
+const QuoReaction *quo_run_reaction (QuoRun *run);
+
 void quo_answer_choose_subject (QuoAnswer *self, QuoRun *run);
+void quo_answer_clear_subject (QuoAnswer *self);
 
 G_END_DECLS

@@ -3,6 +3,7 @@
 #include "answer/answer.h"
 
 #include "answer/answer-private.h"
+#include "answer/harm-order.h"
 #include "answer/observe/availability.h"
 #include "answer/observe/checks.h"
 #include "answer/observe/grades.h"
@@ -19,7 +20,6 @@
 #include "run/strongest.h"
 #include "scenario/program.h"
 #include "sim/meaning.h"
-#include "sim/remedy-spec.h"
 #include "json/members.h"
 
 /* These bound a check that nobody asked for. */
@@ -68,6 +68,8 @@ typedef struct
   Result results[QUO_DEPTH_REMEDIES + 1]; /* of the experiment of each depth */
   GPtrArray *answers;                     /* the run's own, of each depth that was asked for */
   QuoAnswer *answer;                      /* that of @depth, or NULL */
+  gboolean has_reaction;
+  QuoReaction reaction;
 } Shared;
 
 /* Checks a model that is not required, and adds a finding unless the run does not test it. */
@@ -246,6 +248,7 @@ shared_free (gpointer data)
   g_array_unref (self->vacancies);
   g_clear_pointer (&self->tested, g_array_unref);
   g_ptr_array_unref (self->probes);
+  g_free (self->reaction.text);
   g_free (self);
 }
 
@@ -272,6 +275,18 @@ const GArray *
 quo_run_vacancies (QuoRun *run)
 {
   return get_shared (run)->vacancies;
+}
+
+const QuoReaction *
+quo_run_reaction (QuoRun *run)
+{
+  Shared *shared = get_shared (run);
+  g_autoptr (GRecMutexLocker) locker = g_rec_mutex_locker_new (&shared->lock);
+
+  if (!shared->has_reaction)
+    shared->reaction = quo_run_find_reaction (run);
+  shared->has_reaction = TRUE;
+  return &shared->reaction;
 }
 
 /* Returns NULL if the model does not apply. */
@@ -444,33 +459,8 @@ compare_findings (gconstpointer one, gconstpointer other, gpointer ranking)
   return (a->event > b->event) - (a->event < b->event);
 }
 
-/* A write that a crash or a failover has removed goes ahead of the stale read that shows it, and of
- * the split brain or the violation that leads to it, unless the scenario names that invariant. A
- * write that has lost a conflict has a timestamp. */
 static void
-lead_with_loss (QuoAnswer *self)
-{
-  QuoFinding *first = &g_array_index (self->findings, QuoFinding, 0);
-  const QuoFinding *loss = quo_answer_find (self, &quo_kind_lost_write);
-  gboolean is_removed = loss != NULL && quo_finding_is_bad (loss) && loss->values->len > 0
-                        && !g_array_index (loss->values, QuoFindingValue, 0).has_timestamp;
-  gboolean is_other_invariant = first->kind == &quo_kind_invariant && first->expectation < 0
-                                && !quo_invariant_guards_writes (first->subject);
-  gboolean is_symptom = quo_finding_is_bad (first)
-                        && (first->kind == &quo_kind_model || first->kind == &quo_kind_two_leaders
-                            || is_other_invariant);
-
-  if (!is_removed || !is_symptom || (first->is_expected && !loss->is_expected))
-    return;
-
-  QuoFinding moved = *loss;
-
-  memmove (first + 1, first, (gsize) (loss - first) * sizeof *first);
-  *first = moved;
-}
-
-static void
-rank (QuoAnswer *self, const QuoVerdict *asked)
+rank (QuoAnswer *self, QuoRun *run, const QuoVerdict *asked)
 {
   static const QuoAnswerResult results[TIER_REST + 1] = {
     [TIER_FAILED] = QUO_ANSWER_FAILED,    [TIER_REPRODUCED] = QUO_ANSWER_REPRODUCED,
@@ -488,7 +478,7 @@ rank (QuoAnswer *self, const QuoVerdict *asked)
   self->main = &g_array_index (self->findings, QuoFinding, 0);
   self->result = results[tier_of (self->main, &ranking)];
   if (asked == NULL)
-    lead_with_loss (self);
+    quo_findings_lead_with_worst_harm (self->findings, run);
 }
 
 /* A remedy that works shows which settings let the cause do harm. */
@@ -551,7 +541,7 @@ quo_answer_new (QuoRun *run, int model, QuoVerdicts *verdicts)
     if (verdict == NULL || finding->kind != &quo_kind_model || finding->is_required)
       add_shared (self, run, finding);
   add_sum (self->findings, run);
-  rank (self, verdict);
+  rank (self, run, verdict);
   self->cause = quo_findings_take_causes (self->findings, run, self->cause);
   blame_settings (self);
   quo_answer_grade (self, &shared->totals);
@@ -564,7 +554,7 @@ void
 quo_answer_free (QuoAnswer *self)
 {
   g_array_unref (self->findings);
-  g_array_unref (self->subject.trigger);
+  quo_answer_clear_subject (self);
   g_clear_pointer (&self->verdicts, quo_verdicts_unref);
   g_clear_pointer (&self->own_cause, quo_answer_cause_free);
   quo_answer_clear_words (self);

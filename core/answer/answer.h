@@ -5,8 +5,8 @@
  * What happened in a run: its findings, ranked once. Commands, the window, figures and lessons
  * only format an answer. It is valid until its run is extended or freed, and does not change.
  *
- * Nothing here repeats the simulation. Experiments do, and give the run a new, deeper answer: see
- * experiment/investigate.h. Caveats are also a separate step: see caveats.h.
+ * The first answer does not repeat the simulation. Experiments do, and give the run a new, deeper
+ * answer: see experiment/investigate.h. Caveats are also a separate step: see caveats.h.
  */
 
 #include "answer/cause.h"
@@ -74,6 +74,10 @@ typedef struct
   QuoGrade grade; /* of the whole run */
   QuoAnswerFact facts[QUO_N_ASPECTS];
   char *sentence; /* the headline without a word for the result */
+  /* These two lack the trigger, the reaction and a client's wait. They serve where the faults are
+   * named already, and to compare what came of two runs. */
+  char *plain_headline, *plain_sentence;
+  char *trigger; /* the part of the sentence that names faults, or NULL */
   char *problem;  /* the part of it that says what went or would go wrong, or NULL */
   QuoServiceCount service;
   const QuoRecovery *recovery; /* NULL if it was not tested */
@@ -99,6 +103,8 @@ QuoAnswer *quo_answer_new (QuoRun *run, int model, QuoVerdicts *verdicts);
 void quo_answer_free (QuoAnswer *self);
 
 const QuoFinding *quo_answer_find (const QuoAnswer *self, const QuoFindingKind *kind);
+const QuoFinding *
+quo_answer_find_in_period (const QuoAnswer *self, QuoRun *run, QuoTime from, QuoTime to);
 const char *quo_answer_result_title (QuoAnswerResult result);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoAnswer, quo_answer_free)

@@ -3,9 +3,29 @@
 #include "answer/subject.h"
 
 #include "answer/answer-private.h"
+#include "answer/observe/kinds.h"
+#include "answer/observe/suspects.h"
+#include "answer/observe/waits.h"
 #include "base/each.h"
 #include "run/index.h"
-#include "sim/fault-spans.h"
+#include "sim/scan.h"
+#include "sim/step-bounds.h"
+
+gboolean
+quo_finding_is_about_service (const QuoFinding *finding)
+{
+  return finding->kind == &quo_kind_no_service || finding->kind == &quo_kind_was_without_service
+         || finding->kind == &quo_kind_service_interrupted;
+}
+
+/* Whether it is an outcome worth a sentence. The facts cover service, and what was true from the
+ * start did not happen in the run. */
+gboolean
+quo_finding_is_notable_outcome (const QuoFinding *self)
+{
+  return self->standing == QUO_STANDING_OUTCOME && !quo_finding_is_about_service (self)
+         && (self->kind->rank != QUO_CLASS_DETAIL || self->time != 0);
+}
 
 /* Keeps @events in order, and without repetitions. */
 static void
@@ -31,25 +51,359 @@ quo_subject_list_events (const QuoSubject *self)
   return events;
 }
 
+/* The outcome */
+
+/* From the best to the worst. */
+typedef enum
+{
+  MERIT_FATE,
+  MERIT_AT_REACTION,
+  MERIT_PURPOSE,
+  MERIT_WAIT,
+  MERIT_DETAIL,
+  MERIT_NONE,
+} OutcomeMerit;
+
+static gboolean
+is_fate (const QuoFinding *finding)
+{
+  return finding->kind->is_fate && finding->standing == QUO_STANDING_OUTCOME && finding->count != 0;
+}
+
+/* Whether all that @finding is about had happened before @event. */
+static gboolean
+precedes (const QuoFinding *finding, guint32 event)
+{
+  gboolean is_earlier = event != QUO_NO_EVENT && finding->event < event;
+
+  quo_each (const guint32, evidence, finding->evidence)
+    is_earlier &= *evidence < event;
+  /* A wait begins with its event. */
+  return is_earlier && finding->kind->rank != QUO_CLASS_LIVENESS;
+}
+
+/* Whether @finding happens in the step of the subject's reaction. */
+gboolean
+quo_subject_is_at_reaction (const QuoSubject *self, const QuoFinding *finding, QuoRun *run)
+{
+  return self->reaction != QUO_NO_EVENT && finding->event != QUO_NO_EVENT
+         && quo_sim_step_first (quo_run_sim (run), finding->event)
+              == quo_sim_step_first (quo_run_sim (run), self->reaction);
+}
+
+static OutcomeMerit
+judge_outcome (const QuoSubject *subject, const QuoFinding *finding, QuoRun *run)
+{
+  if (!quo_finding_is_notable_outcome (finding))
+    return MERIT_NONE;
+  if (is_fate (finding))
+    return MERIT_FATE;
+  if (finding->kind->rank == QUO_CLASS_LIVENESS)
+    return MERIT_WAIT;
+  if (finding->kind != &quo_kind_converged && quo_subject_is_at_reaction (subject, finding, run))
+    return MERIT_AT_REACTION;
+  return finding->kind->rank <= QUO_CLASS_PURPOSE ? MERIT_PURPOSE : MERIT_DETAIL;
+}
+
+/* Returns the best outcome that does not precede the event @since, or NULL. */
+static const QuoFinding *
+find_outcome (const QuoAnswer *self, QuoRun *run, guint32 since)
+{
+  const QuoFinding *best = quo_answer_find (self, &quo_kind_two_primaries);
+  const QuoFinding *first_fate = NULL;
+  OutcomeMerit best_merit = best != NULL ? MERIT_FATE : MERIT_NONE;
+
+  quo_each (const QuoFinding, finding, self->findings)
+    {
+      OutcomeMerit merit = judge_outcome (&self->subject, finding, run);
+
+      /* The first fate sums up the others. */
+      if (merit == MERIT_FATE && first_fate == NULL)
+        first_fate = finding;
+      if (merit < best_merit && !precedes (finding, since))
+        {
+          best = merit == MERIT_FATE ? first_fate : finding;
+          best_merit = merit;
+        }
+    }
+  return best;
+}
+
+/* Whether @other says what @outcome leaves open. An unmet expectation gives only a number or a
+ * state, and a discarded write or a difference does not say what the other replicas received. */
+static gboolean
+supplements (const QuoFinding *outcome, const QuoFinding *other)
+{
+  gboolean has_same_key = g_strcmp0 (outcome->key, other->key) == 0;
+
+  if (outcome->kind == &quo_kind_expectation && outcome->standing == QUO_STANDING_VIOLATED)
+    return other->standing == QUO_STANDING_HARM;
+  if (outcome->standing == QUO_STANDING_HOLDS)
+    return other->standing == QUO_STANDING_OUTCOME;
+  if (outcome->kind == &quo_kind_no_convergence)
+    return has_same_key && is_fate (other);
+  return g_str_equal (outcome->kind->id, "discarded-write") && has_same_key
+         && other->kind == &quo_kind_converged;
+}
+
+static const QuoFinding *
+find_supplement (const QuoAnswer *self, QuoRun *run)
+{
+  const QuoFinding *outcome = self->subject.outcome;
+
+  if (outcome == NULL || quo_finding_is_about_service (outcome))
+    return find_outcome (self, run, QUO_NO_EVENT);
+  quo_each (const QuoFinding, other, self->findings)
+    if (supplements (outcome, other))
+      return other;
+  /* Only the continuation shows this harm, so the run itself may have achieved something. */
+  if (outcome->standing == QUO_STANDING_HARM && outcome->event == QUO_NO_EVENT)
+    return find_outcome (self, run, QUO_NO_EVENT);
+  return NULL;
+}
+
+/* The trigger */
+
+static guint
+script_index (QuoTrace *trace, guint32 action)
+{
+  QuoEvent event;
+
+  quo_trace_read (trace, action, &event);
+  return (guint) event.what;
+}
+
+static gboolean
+is_effect_of (const QuoFaultSpan *fault, const QuoCauseMember *member, QuoTrace *trace)
+{
+  if (fault->action == QUO_NO_EVENT)
+    return quo_fault_span_event (fault) == member->event;
+
+  g_autofree char *path = g_strdup_printf ("script.%u", script_index (trace, fault->action));
+
+  return g_str_equal (path, member->path);
+}
+
+static void
+take_cause (QuoSubject *subject, const QuoAnswerCause *cause, QuoRun *run)
+{
+  guint n = 0;
+  const QuoFaultSpan *const *faults = quo_trace_faults (quo_run_index (run), &n);
+
+  for (guint i = 0; i < n; i++)
+    quo_each (const QuoCauseMember, member, cause->members)
+      if (is_effect_of (faults[i], member, quo_run_trace (run)))
+        g_ptr_array_add (subject->faults, (gpointer) faults[i]);
+  subject->reaction = cause->decision;
+}
+
+/* Takes the faults up to the event @last. Faults that are only counted are all taken. */
+static void
+take_survived_faults (QuoSubject *subject, QuoRun *run, guint32 last)
+{
+  guint n = 0;
+  const QuoFaultSpan *const *faults = quo_trace_faults (quo_run_index (run), &n);
+
+  for (guint i = 0; i < n; i++)
+    if (faults[i]->kind != QUO_FAULT_BREAKER
+        && (faults[i]->begin <= last || subject->faults->len > QUO_TRIGGER_MAX))
+      g_ptr_array_add (subject->faults, (gpointer) faults[i]);
+}
+
+/* Returns the last event of the reaction and the outcome, or QUO_NO_EVENT if neither has one. */
+static guint32
+find_last_event (const QuoSubject *subject)
+{
+  g_autoptr (GArray) events = quo_subject_list_events (subject);
+
+  if (subject->outcome != NULL)
+    quo_each (const guint32, event, subject->outcome->evidence)
+      insert_event (events, *event);
+  return events->len > 0 ? g_array_index (events, guint32, events->len - 1) : QUO_NO_EVENT;
+}
+
+/* The cost */
+
+static gboolean
+is_pending_at (const QuoTraceCall *call, guint32 event)
+{
+  return event != QUO_NO_EVENT && call->call < event && event < call->end;
+}
+
+static gboolean
+meets_subject (const QuoSubject *subject, const QuoTraceCall *call)
+{
+  if (is_pending_at (call, subject->reaction)
+      || (subject->outcome != NULL && is_pending_at (call, subject->outcome->event)))
+    return TRUE;
+  for (guint i = subject->faults->len; i-- > 0 && subject->faults->len - i <= QUO_TRIGGER_MAX;)
+    if (is_pending_at (call, ((const QuoFaultSpan *) subject->faults->pdata[i])->end))
+      return TRUE;
+  return FALSE;
+}
+
+/* Returns the call of the longest operation that had to wait for the reaction, the outcome or a
+ * repair; or QUO_NO_EVENT. */
+static guint32
+find_delayed_call (const QuoSubject *subject, QuoRun *run)
+{
+  guint32 longest = QUO_NO_EVENT;
+  QuoTime most = 0;
+
+  quo_each_call (call, quo_run_trace (run), 0)
+    if (call.end != QUO_NO_EVENT && call.ended - call.began > most && meets_subject (subject, &call)
+        && quo_run_was_held_up (run, call.call, call.end))
+      {
+        longest = call.call;
+        most = call.ended - call.began;
+      }
+  return longest;
+}
+
+/* Whether a fault that the cause does not name may have prolonged @wait. */
+static gboolean
+has_other_cause (const QuoAnswer *self, const QuoFinding *wait, QuoRun *run)
+{
+  guint n = 0;
+  const QuoFaultSpan *const *faults = quo_trace_faults (quo_run_index (run), &n);
+
+  for (guint i = 0; self->cause != NULL && i < n; i++)
+    if (faults[i]->from <= wait->until && faults[i]->to >= wait->time
+        && !g_ptr_array_find (self->subject.faults, faults[i], NULL))
+      return TRUE;
+  return FALSE;
+}
+
+/* Returns a time in doubt or without a leader, or NULL. The outcome of an election includes a time
+ * without a leader that has ended. */
+static const QuoFinding *
+find_wait (const QuoAnswer *self, QuoRun *run)
+{
+  quo_each (const QuoFinding, finding, self->findings)
+    {
+      gboolean is_wait = finding->kind == &quo_kind_was_in_doubt
+                         || finding->kind == &quo_kind_no_leader
+                         || g_str_equal (finding->kind->id, quo_kind_in_doubt.id);
+
+      if (is_wait && !has_other_cause (self, finding, run))
+        return finding;
+    }
+  return NULL;
+}
+
+static guint32
+find_cost (const QuoAnswer *self, QuoRun *run)
+{
+  const QuoSubject *subject = &self->subject;
+  const QuoFinding *unserved = quo_answer_find (self, &quo_kind_service_interrupted);
+
+  if (unserved != NULL)
+    return unserved->event;
+  if (subject->wait != NULL)
+    return subject->wait->event;
+  return subject->faults->len > 0 ? find_delayed_call (subject, run) : QUO_NO_EVENT;
+}
+
+/* Whether a fault has cost clients something, so that only a cause may name it. */
+static gboolean
+needs_cause (const QuoAnswer *self)
+{
+  return self->grade >= QUO_GRADE_IMPAIRED || self->result != QUO_ANSWER_PASSED;
+}
+
+static void
+choose_for_scenario (QuoAnswer *self, QuoRun *run)
+{
+  QuoSubject *subject = &self->subject;
+  gboolean is_about_main = self->result != QUO_ANSWER_PASSED || self->main == self->asked;
+
+  subject->plain_outcome
+    = is_about_main ? self->main : find_outcome (self, run, quo_run_first_fault (run));
+  if (self->cause != NULL)
+    take_cause (subject, self->cause, run);
+  else if (!is_about_main && !needs_cause (self) && self->depth >= QUO_DEPTH_CAUSE)
+    {
+      subject->reaction = quo_run_reaction (run)->event;
+      subject->reason = quo_run_reaction (run)->text;
+    }
+  subject->outcome
+    = is_about_main ? self->main : find_outcome (self, run, quo_run_first_fault (run));
+  subject->wait = find_wait (self, run);
+  if (is_about_main)
+    return;
+  if (!needs_cause (self))
+    take_survived_faults (subject, run, find_last_event (subject));
+  subject->cost = find_cost (self, run);
+}
+
+/* Returns the send of the message that the step of @event receives, or QUO_NO_EVENT. */
+static guint32
+find_message (QuoTrace *trace, guint32 event)
+{
+  guint32 delivery = quo_trace_kind (trace, event) == QUO_EVENT_DELIVER
+                       ? event
+                       : quo_trace_trigger (trace, event);
+
+  return delivery != QUO_NO_EVENT ? quo_trace_cause (trace, delivery) : QUO_NO_EVENT;
+}
+
+/* @self has its findings, its cause and its grades. */
 void
 quo_answer_choose_subject (QuoAnswer *self, QuoRun *run)
 {
   QuoSubject *subject = &self->subject;
-  guint n = 0;
 
-  *subject = (QuoSubject){ g_array_new (FALSE, FALSE, sizeof (guint32)), QUO_NO_EVENT, QUO_NO_EVENT,
-                           self->main, QUO_NO_EVENT };
-  if (self->cause != NULL)
-    {
-      subject->reaction = self->cause->decision;
-      quo_each (const QuoCauseMember, member, self->cause->members)
-        insert_event (subject->trigger, member->event);
-    }
-  else if (!quo_finding_is_bad (self->main) && quo_run_scenario (run) != NULL)
-    {
-      const QuoFaultSpan *const *faults = quo_trace_faults (quo_run_index (run), &n);
+  *subject = (QuoSubject){
+    .trigger = g_array_new (FALSE, FALSE, sizeof (guint32)),
+    .reaction = QUO_NO_EVENT,
+    .message = QUO_NO_EVENT,
+    .cost = QUO_NO_EVENT,
+    .faults = g_ptr_array_new (),
+  };
+  if (quo_run_scenario (run) != NULL)
+    choose_for_scenario (self, run);
+  else
+    subject->outcome = subject->plain_outcome = self->main;
+  subject->supplement = find_supplement (self, run);
+  if (subject->reaction != QUO_NO_EVENT)
+    subject->message = find_message (quo_run_trace (run), subject->reaction);
+  for (guint i = subject->faults->len; i-- > 0 && subject->trigger->len < QUO_TRIGGER_MAX;)
+    insert_event (subject->trigger, quo_fault_span_event (subject->faults->pdata[i]));
+}
 
-      for (guint i = 0; i < n && faults[i]->begin <= self->main->event; i++)
-        insert_event (subject->trigger, faults[i]->begin);
-    }
+void
+quo_answer_clear_subject (QuoAnswer *self)
+{
+  g_array_unref (self->subject.trigger);
+  g_ptr_array_unref (self->subject.faults);
+}
+
+static gboolean
+is_outside (const QuoFinding *finding, QuoRun *run, QuoTime from, QuoTime to)
+{
+  return finding->event < quo_run_n_events (run)
+         && (quo_trace_time (quo_run_trace (run), finding->event) < from
+             || (to > 0 && quo_trace_time (quo_run_trace (run), finding->event) > to));
+}
+
+/**
+ * quo_answer_find_in_period:
+ * @to: 0 for the end of the run
+ *
+ * A period is about what goes wrong in it, and not about an outcome outside it.
+ *
+ * Returns: (transfer none) (nullable): the finding that leads from @from to @to
+ */
+const QuoFinding *
+quo_answer_find_in_period (const QuoAnswer *self, QuoRun *run, QuoTime from, QuoTime to)
+{
+  if (self->asked != NULL)
+    return self->asked;
+  if (!is_outside (self->main, run, from, to))
+    return self->main;
+  quo_each (const QuoFinding, finding, self->findings)
+    if (quo_finding_is_bad (finding) && finding->event != QUO_NO_EVENT
+        && !is_outside (finding, run, from, to))
+      return finding;
+  return quo_finding_is_bad (self->main) ? self->main : NULL;
 }

@@ -61,7 +61,7 @@ quo_trial_harm_init (QuoTrialHarm *self,
       if (self->anomalies == NULL)
         self->event = finding->event;
       quo_trial_harm_add (self, finding->kind->id, finding->title,
-                          finding == answer->main ? answer->sentence
+                          finding == answer->main ? answer->plain_sentence
                                                   : quo_finding_statement (finding));
     }
 }
@@ -129,7 +129,7 @@ quo_trial_harm_init_wrong (QuoTrialHarm *self, QuoRun *run, GPtrArray *expected)
           self->event = finding->event;
         }
       quo_trial_harm_add (self, finding->kind->id, finding->title,
-                          finding == answer->main ? answer->sentence
+                          finding == answer->main ? answer->plain_sentence
                                                   : quo_finding_statement (finding));
     }
   return goal;

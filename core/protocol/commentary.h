@@ -65,6 +65,9 @@ typedef struct
   const QuoBriefSpec *briefs;    /* within a step, the first that applies is used */
   const QuoPhaseSpec *phases;    /* in the order in which a round passes them; or NULL */
   const QuoBypassSpec *bypasses; /* or NULL */
+  /* The ids of the invariants whose violation is wrong data or a wrong decision, rather than a step
+   * towards one. Such harm leads an answer. It ends with NULL, and may be NULL. */
+  const char *const *data_invariants;
 } QuoCommentary;
 
 extern const QuoCommentary quo_best_effort_commentary;

@@ -37,6 +37,7 @@ run_lib = static_library (
   'run-verdicts.c',
   'run.c',
   'scripted-delivery.c',
+  'random-load.c',
   'service.c',
   'stalest.c',
   'steps.c',

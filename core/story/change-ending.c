@@ -265,8 +265,8 @@ contrast_findings (EndingSearch *self, const QuoFinding *now, const QuoFinding *
   g_autofree char *own = now != NULL ? quo_finding_word (now, self->now->run) : NULL;
   g_autofree char *old = before != NULL ? quo_finding_word (before, self->before->run) : NULL;
 
-  return contrast (self, own != NULL ? own : self->now->answer->sentence,
-                   old != NULL ? old : self->before->answer->sentence);
+  return contrast (self, own != NULL ? own : self->now->answer->plain_sentence,
+                   old != NULL ? old : self->before->answer->plain_sentence);
 }
 
 static gboolean
@@ -303,7 +303,7 @@ compare_safety (EndingSearch *self)
 static gboolean
 compare_harm (EndingSearch *self)
 {
-  if (has_statement (self->before, self->now->answer->sentence, TRUE))
+  if (has_statement (self->before, self->now->answer->plain_sentence, TRUE))
     return FALSE;
   quo_each (const QuoFinding, old, self->before->answer->findings)
     {

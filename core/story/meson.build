@@ -22,7 +22,6 @@ story_lib = static_library (
   'phases.c',
   'play-pace.c',
   'play-stops.c',
-  'random-load.c',
   'reasons-harm.c',
   'reasons.c',
   'relevance-causes.c',

@@ -483,16 +483,13 @@ quo_teller_select_in_order (QuoTeller *self, guint n_max)
   quo_teller_take (self, QUO_ANY_EVENTS);
 }
 
-/* Takes the events that the author points at. A step needs only its place on a lane. */
 static void
-take_kept (QuoTeller *self)
+keep_events (QuoTeller *self, const GArray *events)
 {
   const guint marks = QUO_KINDS (SEND) | QUO_KINDS (INVOKE) | QUO_KINDS (NOTE) | QUO_KINDS (COMMAND)
                       | QUO_KINDS (VIOLATION) | QUO_KINDS (BREAKER) | QUO_KINDS_FAULT;
 
-  if (self->request->kept == NULL)
-    return;
-  quo_each (const guint32, event, self->request->kept)
+  quo_each (const guint32, event, events)
     {
       if (*event < self->first || *event >= self->end)
         continue;
@@ -507,6 +504,20 @@ take_kept (QuoTeller *self)
         quo_group_add (self, owner, QUO_LEVEL_SUBJECT);
     }
   quo_teller_take (self, QUO_ANY_EVENTS);
+}
+
+/* Takes what the author points at, and the subject unless an author's captions select the events. */
+static void
+take_kept (QuoTeller *self)
+{
+  if (self->request->kept != NULL)
+    keep_events (self, self->request->kept);
+  if (self->story->is_narrated || self->has_range || self->request->hides_verdict)
+    return;
+
+  g_autoptr (GArray) subject = quo_subject_list_events (&self->story->answer->subject);
+
+  keep_events (self, subject);
 }
 
 /* Takes the turns with the messages that lead to them. */

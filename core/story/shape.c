@@ -56,34 +56,18 @@ is_in_range (const ShapeSearch *self, const QuoFaultSpan *fault)
          && fault->end >= self->first;
 }
 
-/* Returns the fault that @event begins, or that obstructs its message; or NULL. */
+/* Returns the last fault in the range that the answer blames, or NULL. */
 static const QuoFaultSpan *
-find_fault_of (const ShapeSearch *self, guint32 event)
+find_trigger (const ShapeSearch *self)
 {
-  const QuoFaultSpan *fault = quo_trace_fault_of (self->index, event);
-  QuoFlight flight;
-
-  if (fault == NULL && quo_trace_flight (self->index, event, &flight))
-    fault = quo_trace_obstacle (self->index, &flight);
-  return is_in_range (self, fault) ? fault : NULL;
-}
-
-/* Returns the last fault that the answer blames, or NULL. */
-static const QuoFaultSpan *
-find_blamed_fault (const ShapeSearch *self)
-{
-  const QuoAnswerCause *cause = quo_shape_cause (self->story);
   const QuoFaultSpan *last = NULL;
+  guint32 harm = self->harm != NULL ? self->harm->event : QUO_NO_EVENT;
 
-  if (cause != NULL)
-    quo_each (const QuoCauseMember, member, cause->members)
-      {
-        const QuoFaultSpan *fault = find_fault_of (self, member->event);
-
-        if (fault != NULL && (last == NULL || fault->begin > last->begin))
-          last = fault;
-      }
-  return last == NULL && self->harm != NULL ? find_fault_of (self, self->harm->cause_event) : last;
+  if (quo_shape_cause (self->story) != NULL)
+    quo_each_pointer (const QuoFaultSpan, fault, self->story->answer->subject.faults)
+      if (is_in_range (self, fault) && (last == NULL || fault->begin <= harm))
+        last = fault;
+  return last;
 }
 
 /* Returns the latest fault that holds at the event @first, or else the next one up to @last, or
@@ -343,7 +327,7 @@ quo_shape_find (const QuoStory *story, guint32 first, guint32 end)
   if (story->finding != NULL && quo_finding_is_bad (story->finding))
     self.harm = story->finding;
 
-  const QuoFaultSpan *blamed = find_blamed_fault (&self);
+  const QuoFaultSpan *blamed = find_trigger (&self);
   const QuoFaultSpan *fault = blamed != NULL ? blamed : find_nearest_fault (&self, 0, 0);
 
   shape.victim = self.harm != NULL ? find_harmed_call (&self) : find_stalest_read (&self);

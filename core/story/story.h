@@ -10,6 +10,7 @@
 
 #include "answer/answer.h"
 #include "base/map.h"
+#include "run/random-load.h"
 #include "sim/fault-spans.h"
 #include "sim/moment.h"
 #include "story/relevance.h"
@@ -121,7 +122,6 @@ const QuoStoryEvent *quo_story_lookup (const QuoStory *self, guint32 event);
 gboolean quo_story_is_folded (const QuoStory *self, const QuoRoleSpan *span);
 gboolean quo_story_skips_change (const QuoStory *self, guint32 step);
 
-gboolean quo_run_has_random_load (QuoRun *run);
 gboolean quo_run_is_short (QuoRun *run);
 gboolean quo_run_is_narrated (QuoRun *run);
 gboolean quo_filter_is_search (const char *words);

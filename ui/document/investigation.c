@@ -45,19 +45,22 @@ leads_with_discarded_write (const QuoAnswer *answer)
 {
   quo_each (const QuoFinding, finding, answer->findings)
     if (g_str_equal (finding->kind->id, "discarded-write")
-        && g_strcmp0 (finding->sentence, answer->sentence) == 0)
+        && g_strcmp0 (finding->sentence, answer->plain_sentence) == 0)
       return answer->result == QUO_ANSWER_PASSED;
   return FALSE;
 }
 
 /* Returns the headline, without "Passed" until that is known. The word is also left out before a
- * write that the protocol discards by design, where it would seem to contradict the sentence. */
+ * write that the protocol discards by design, where it would seem to contradict the sentence. The
+ * window shows a cause by itself, so the headline then lacks the trigger. */
 const char *
 quo_answer_known_headline (const QuoAnswer *answer, QuoRun *run)
 {
+  gboolean is_plain = answer->cause != NULL;
+
   if (quo_answer_may_still_fail (answer, run) || leads_with_discarded_write (answer))
-    return answer->sentence;
-  return answer->headline;
+    return is_plain ? answer->plain_sentence : answer->sentence;
+  return is_plain ? answer->plain_headline : answer->headline;
 }
 
 static void

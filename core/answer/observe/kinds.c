@@ -79,6 +79,16 @@ const QuoFindingKind quo_kind_unfinished_snapshot = { "unfinished-snapshot", QUO
 const QuoFindingKind quo_kind_lost_update = { "lost-update", QUO_CLASS_SAFETY, G_MAXUINT32 };
 const QuoFindingKind quo_kind_later_harm = { "later-harm", QUO_CLASS_DETAIL };
 const QuoFindingKind quo_kind_service_interrupted = { "service-interrupted", QUO_CLASS_DETAIL };
+const QuoFindingKind quo_kind_converged = { "converged", QUO_CLASS_PURPOSE };
+
+/* Whether data or a decision is wrong. Other harm to safety, such as two leaders, only risks that. */
+gboolean
+quo_finding_kind_harms_data (const QuoFindingKind *kind)
+{
+  return kind == &quo_kind_lost_write || kind == &quo_kind_lost_update
+         || kind == &quo_kind_wrong_value || kind == &quo_kind_mixed_decisions
+         || kind == &quo_kind_two_choices;
+}
 
 static const struct
 {

@@ -40,6 +40,10 @@ extern const QuoFindingKind quo_kind_two_primaries;
 /* Some operations did not succeed. This one is only an outcome. */
 extern const QuoFindingKind quo_kind_service_interrupted;
 
+/* The replicas agree. That is only an outcome too, and the least that a protocol promises. */
+extern const QuoFindingKind quo_kind_converged;
+
+gboolean quo_finding_kind_harms_data (const QuoFindingKind *kind);
 const QuoFindingKind *const *quo_harm_kinds (void);
 gboolean quo_finding_kind_applies (const QuoFindingKind *kind, const QuoDeclaration *declaration);
 

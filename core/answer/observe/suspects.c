@@ -214,15 +214,20 @@ quo_suspect_repair_path (const QuoSuspect *self)
   return self->repair >= 0 ? g_strdup_printf ("script.%d", self->repair) : NULL;
 }
 
+/* Returns the event at which a reader sees the fault take effect. */
+guint32
+quo_fault_span_event (const QuoFaultSpan *self)
+{
+  if (self->kind == QUO_FAULT_DROP && self->end != QUO_NO_EVENT)
+    return self->end;
+  return (self->kind & QUO_FAULTS_OF_MESSAGE) != 0 ? self->send : self->begin;
+}
+
 /* Returns the event at which the fault first takes effect, or QUO_NO_EVENT for a setting. */
 guint32
 quo_suspect_event (const QuoSuspect *self)
 {
-  if (self->span == NULL)
-    return self->action;
-  if (self->span->kind == QUO_FAULT_DROP && self->span->end != QUO_NO_EVENT)
-    return self->span->end;
-  return (self->span->kind & QUO_FAULTS_OF_MESSAGE) != 0 ? self->span->send : self->span->begin;
+  return self->span != NULL ? quo_fault_span_event (self->span) : self->action;
 }
 
 /* Returns: (transfer full): @json without what the path of @steps leads to */

@@ -36,6 +36,7 @@ typedef struct
 
 GArray *quo_run_suspects (QuoRun *run);
 char *quo_suspect_repair_path (const QuoSuspect *self);
+guint32 quo_fault_span_event (const QuoFaultSpan *self);
 guint32 quo_suspect_event (const QuoSuspect *self);
 QuoScenario *
 quo_scenario_with_suspects (QuoScenario *scenario, const GArray *suspects, const guint8 *is_kept);

@@ -9,11 +9,28 @@
 #include "answer/wording/consistency-text.h"
 #include "answer/wording/outcome-text.h"
 #include "answer/wording/recovery-text.h"
+#include "answer/wording/trigger-text.h"
 #include "base/each.h"
 #include "base/gettext.h"
 #include "base/sentences.h"
+#include "run/random-load.h"
 #include "sim/meaning.h"
-#include "sim/remedy-spec.h"
+
+/* Optional sentences are added while the headline stays within these. */
+#define SENTENCES_MAX 3
+#define WORDS_MAX     30
+
+/* The sentences of a headline without harm, in their order. */
+typedef enum
+{
+  PART_EARLIER_FATE,
+  PART_TRIGGER,
+  PART_REACTION,
+  PART_OUTCOME,
+  PART_SUPPLEMENT,
+  PART_COST,
+  N_PARTS
+} HeadlinePart;
 
 /* A headline says what happened, and then what went wrong or would go wrong. */
 typedef struct
@@ -22,6 +39,7 @@ typedef struct
   gboolean is_forecast;     /* only the continuation or a probe has found the problem */
   gboolean is_count;        /* the problem counts operations, and so sums up the outcome too */
   gboolean states_recovery; /* the problem is what does not recover */
+  gboolean names_faults;    /* the problem says which faults last */
 } HeadlineParts;
 
 const char *
@@ -72,17 +90,9 @@ describe_open_model (const QuoFinding *finding, QuoRun *run)
                           reason, n);
 }
 
-/* An invariant against lost writes speaks of a node's state, whereas the loss names the client. */
 static char *
 describe_main (const QuoAnswer *self, QuoRun *run)
 {
-  gboolean is_about_loss = self->main->kind == &quo_kind_invariant
-                           && quo_finding_is_bad (self->main)
-                           && quo_invariant_guards_writes (self->main->subject);
-
-  quo_each (const QuoFinding, finding, self->findings)
-    if (is_about_loss && finding->kind == &quo_kind_lost_write && quo_finding_is_bad (finding))
-      return g_strdup (finding->sentence);
   if (self->result == QUO_ANSWER_INCONCLUSIVE && self->main->kind == &quo_kind_model
       && self->recovery != NULL)
     return describe_open_model (self->main, run);
@@ -115,7 +125,7 @@ choose_problem (HeadlineParts *parts, const QuoAnswer *self, QuoRun *run)
   if (quo_recovery_has_failed (self->recovery) && (has_passed || is_unavailable))
     {
       parts->problem = quo_recovery_describe_problem (self->recovery, run);
-      parts->states_recovery = TRUE;
+      parts->states_recovery = parts->names_faults = TRUE;
     }
   else if (!has_passed)
     {
@@ -125,7 +135,7 @@ choose_problem (HeadlineParts *parts, const QuoAnswer *self, QuoRun *run)
   parts->is_forecast = parts->problem != NULL && is_forecast (self);
 }
 
-/* Whether the problem is only that a transaction without a client has aborted. */
+/* Whether the problem is only that a transaction without a client has aborted, as its fate says. */
 static gboolean
 only_repeats_fate (const HeadlineParts *parts, const QuoAnswer *self, QuoRun *run)
 {
@@ -138,26 +148,130 @@ only_repeats_fate (const HeadlineParts *parts, const QuoAnswer *self, QuoRun *ru
          && quo_trace_kind (quo_run_trace (run), failure->event) != QUO_EVENT_INVOKE;
 }
 
-/* Other harm than a lack of service is itself what happened. */
-static void
-choose_outcome (HeadlineParts *parts, const QuoAnswer *self, QuoRun *run)
+/* Whether @outcome can stand beside a failed probe. The kinds that can violate a model are about
+ * replicas that still differ. */
+static gboolean
+is_achievement (const QuoFinding *outcome)
 {
-  const QuoFinding *primaries = quo_answer_find (self, &quo_kind_two_primaries);
-  gboolean is_other_harm = self->result != QUO_ANSWER_PASSED && !parts->is_forecast
-                           && !quo_finding_is_about_service (self->main);
+  return outcome->event != QUO_NO_EVENT && outcome->kind->rank == QUO_CLASS_PURPOSE
+         && outcome->kind->models == 0;
+}
 
-  if (is_other_harm)
+static char *
+describe_success (const QuoAnswer *self, QuoRun *run)
+{
+  const QuoServiceCount *service = &self->service;
+
+  return service->n_operations > 0 && service->n_served == service->n_operations
+           ? quo_describe_all_served (run, service)
+           : NULL;
+}
+
+/* Says what happened beside a lack of service. Other harm is itself what happened. */
+static char *
+describe_beside_problem (const HeadlineParts *parts, const QuoAnswer *self, QuoRun *run)
+{
+  const QuoSubject *subject = &self->subject;
+  gboolean has_passed = self->result == QUO_ANSWER_PASSED;
+  const QuoFinding *outcome
+    = has_passed && subject->outcome != NULL ? subject->outcome : subject->supplement;
+
+  if (!has_passed && !parts->is_forecast && !quo_finding_is_about_service (self->main))
+    return NULL;
+  if (outcome != NULL
+      && (outcome->kind->is_fate || outcome->kind == &quo_kind_two_primaries
+          || (parts->is_forecast && is_achievement (outcome))))
+    return quo_answer_describe_outcome (self, outcome, run);
+  return parts->is_forecast ? describe_success (self, run) : NULL;
+}
+
+/* Skips the parts that are NULL. */
+static char *
+join_parts (const char *const *parts)
+{
+  GString *text = g_string_new (NULL);
+
+  for (guint i = 0; i < N_PARTS; i++)
+    quo_sentences_append (text, parts[i]);
+  return g_string_free (text, FALSE);
+}
+
+/* Adds @sentence, which may be NULL, if its place is free and the headline stays short. */
+static void
+offer (const char **parts, HeadlinePart place, const char *sentence)
+{
+  guint n_sentences = 0, n_words = 1;
+
+  if (parts[place] != NULL)
     return;
-  if (primaries != NULL)
-    parts->outcome = g_strdup (primaries->sentence);
-  else if (parts->problem == NULL)
-    parts->outcome = quo_answer_describe_outcome (self, run);
-  else if (parts->is_forecast)
-    parts->outcome = quo_answer_describe_achievement (self, run);
-  else
-    parts->outcome = quo_answer_describe_fate (self, run);
-  if (parts->outcome != NULL && primaries == NULL && only_repeats_fate (parts, self, run))
+  parts[place] = sentence;
+
+  g_autofree char *text = join_parts (parts);
+
+  for (guint i = 0; i < N_PARTS; i++)
+    n_sentences += parts[i] != NULL;
+  for (const char *at = parts[PART_TRIGGER]; at != NULL && *at != '\0'; at++)
+    n_sentences += g_str_has_prefix (at, ". ") ? 1 : 0;
+  for (const char *at = text; *at != '\0'; at++)
+    n_words += *at == ' ';
+  if (n_sentences > 1 && (n_sentences > SENTENCES_MAX || n_words > WORDS_MAX))
+    parts[place] = NULL;
+}
+
+/* Sets the sentences of a run in which no fact is bad. */
+static void
+word_without_problem (QuoAnswer *self, QuoRun *run)
+{
+  const QuoSubject *subject = &self->subject;
+  gboolean is_simulated = quo_run_scenario (run) != NULL && self->main != self->asked;
+  gboolean is_weak = subject->outcome != NULL && subject->outcome->kind == &quo_kind_converged;
+  gboolean is_reaction_told = subject->outcome != NULL && !is_weak
+                              && quo_subject_is_at_reaction (subject, subject->outcome, run);
+  gboolean is_stressed = self->trigger != NULL || (is_simulated && quo_run_has_random_load (run));
+  g_autofree char *outcome = quo_answer_describe_outcome (self, subject->outcome, run);
+  g_autofree char *supplement
+    = is_simulated ? quo_answer_describe_outcome (self, subject->supplement, run) : NULL;
+  g_autofree char *wait = quo_answer_describe_wait (self, run);
+  g_autofree char *success = is_stressed ? describe_success (self, run) : NULL;
+  const char *parts[N_PARTS] = { [PART_TRIGGER] = self->trigger };
+
+  self->plain_sentence = quo_answer_describe_outcome (self, subject->plain_outcome, run);
+  if (self->plain_sentence == NULL)
+    self->plain_sentence
+      = g_strdup (supplement != NULL ? supplement : quo_answer_describe_checks (self));
+  if (!is_weak || self->trigger == NULL)
+    parts[PART_OUTCOME] = outcome;
+  if (outcome == NULL && supplement != NULL && subject->supplement->kind->is_fate)
+    parts[PART_EARLIER_FATE] = supplement;
+  offer (parts, PART_COST, wait);
+  offer (parts, PART_REACTION, is_reaction_told ? NULL : subject->reason);
+  offer (parts, PART_OUTCOME, outcome);
+  offer (parts, PART_COST, success);
+  if (parts[PART_EARLIER_FATE] == NULL
+      && (outcome == NULL || (supplement != NULL && strstr (outcome, supplement) == NULL)))
+    offer (parts, PART_SUPPLEMENT, supplement);
+
+  g_autofree char *sentence = join_parts (parts);
+  gboolean says_only_trigger = *sentence == '\0' || g_strcmp0 (sentence, self->trigger) == 0;
+
+  self->sentence = says_only_trigger ? quo_join_sentences (self->trigger, self->plain_sentence)
+                                     : g_steal_pointer (&sentence);
+}
+
+/* Harm precedes its trigger. In a run that passes, the trigger comes first. */
+static void
+word_with_problem (QuoAnswer *self, HeadlineParts *parts, QuoRun *run)
+{
+  parts->outcome = describe_beside_problem (parts, self, run);
+  if (parts->outcome != NULL && only_repeats_fate (parts, self, run))
     g_clear_pointer (&parts->problem, g_free);
+  self->plain_sentence = parts->is_count ? quo_join_sentences (parts->problem, parts->outcome)
+                                         : quo_join_sentences (parts->outcome, parts->problem);
+  if (parts->names_faults)
+    g_clear_pointer (&self->trigger, g_free);
+  self->sentence = self->result == QUO_ANSWER_PASSED
+                     ? quo_join_sentences (self->trigger, self->plain_sentence)
+                     : quo_join_sentences (self->plain_sentence, self->trigger);
 }
 
 /* Returns the word before the sentence, or NULL. "Stuck" would contradict a run's achievement. */
@@ -178,34 +292,40 @@ is_endless (QuoRun *run)
          && quo_scenario_until (quo_run_scenario (run)) == QUO_TIME_NEVER;
 }
 
+static char *
+add_title (const QuoAnswer *self, QuoRun *run, const char *title, const char *sentence)
+{
+  g_autofree char *end = is_endless (run) ? quo_time_format_short (quo_run_end (run), 4) : NULL;
+
+  if (end != NULL && self->result == QUO_ANSWER_PASSED)
+    /* Translators: the time that an endless run has reached, and a sentence. */
+    return g_strdup_printf (title != NULL ? _ ("Passed up to %s: %s") : _ ("Up to %s: %s"), end,
+                            sentence);
+  return title != NULL ? g_strdup_printf (_ ("%s: %s"), title, sentence) : g_strdup (sentence);
+}
+
 void
 quo_answer_word (QuoAnswer *self, QuoRun *run, const QuoServiceCount *observed)
 {
   HeadlineParts parts = { NULL };
 
+  self->trigger = quo_answer_describe_trigger (self, run);
   choose_problem (&parts, self, run);
-  choose_outcome (&parts, self, run);
-  self->sentence = parts.is_count ? quo_join_sentences (parts.problem, parts.outcome)
-                                  : quo_join_sentences (parts.outcome, parts.problem);
-  g_assert (self->sentence != NULL);
+  if (parts.problem != NULL)
+    word_with_problem (self, &parts, run);
+  else
+    word_without_problem (self, run);
+  g_assert (self->sentence != NULL && self->plain_sentence != NULL);
 
   const char *title = choose_title (self, &parts);
-  g_autofree char *end = is_endless (run) ? quo_time_format_short (quo_run_end (run), 4) : NULL;
 
+  self->headline = add_title (self, run, title, self->sentence);
+  self->plain_headline = add_title (self, run, title, self->plain_sentence);
+  self->problem = parts.problem;
   quo_answer_word_consistency (self, run);
   quo_answer_word_availability (self, run, observed);
   quo_answer_word_recovery (self, run, parts.states_recovery);
   g_free (parts.outcome);
-  self->problem = parts.problem;
-  if (end != NULL && self->result == QUO_ANSWER_PASSED)
-    /* Translators: the time that an endless run has reached, and a sentence. */
-    self->headline
-      = g_strdup_printf (title != NULL ? _ ("Passed up to %s: %s") : _ ("Up to %s: %s"), end,
-                         self->sentence);
-  else if (title != NULL)
-    self->headline = g_strdup_printf (_ ("%s: %s"), title, self->sentence);
-  else
-    self->headline = g_strdup (self->sentence);
 }
 
 void
@@ -219,4 +339,7 @@ quo_answer_clear_words (QuoAnswer *self)
   g_free (self->sentence);
   g_free (self->problem);
   g_free (self->headline);
+  g_free (self->plain_sentence);
+  g_free (self->plain_headline);
+  g_free (self->trigger);
 }

@@ -10,4 +10,5 @@ wording_sources = files (
   'recovery-text.c',
   'remedy-text.c',
   'setting-text.c',
+  'trigger-text.c',
 )

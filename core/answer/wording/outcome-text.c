@@ -4,65 +4,28 @@
 
 #include "answer/observe/forecasts.h"
 #include "answer/observe/kinds.h"
-#include "answer/wording/availability-text.h"
 #include "answer/wording/check-text.h"
-#include "answer/wording/lasting-faults.h"
 #include "base/each.h"
 #include "base/gettext.h"
 #include "base/sentences.h"
-#include "sim/fault-spans.h"
+#include "sim/describe.h"
 #include "sim/scan.h"
 
-gboolean
-quo_finding_is_about_service (const QuoFinding *finding)
+/* Whether the sentence of @outcome is extended by @wait. Either may be NULL. */
+static gboolean
+includes_wait (const QuoFinding *outcome, const QuoFinding *wait)
 {
-  return finding->kind == &quo_kind_no_service || finding->kind == &quo_kind_was_without_service
-         || finding->kind == &quo_kind_service_interrupted;
-}
-
-/* Whether it is an outcome worth a sentence. The facts cover service, and what was true from the
- * start did not happen in the run. */
-gboolean
-quo_finding_is_notable_outcome (const QuoFinding *self)
-{
-  return self->standing == QUO_STANDING_OUTCOME && !quo_finding_is_about_service (self)
-         && (self->kind->rank != QUO_CLASS_DETAIL || self->time != 0);
-}
-
-/* What the protocol achieved says more than a wait on the way there. */
-static const QuoFinding *
-find_outcome (const QuoAnswer *self)
-{
-  const QuoFinding *wait = NULL;
-
-  quo_each (const QuoFinding, finding, self->findings)
-    {
-      if (!quo_finding_is_notable_outcome (finding))
-        continue;
-      if (finding->kind->rank != QUO_CLASS_LIVENESS)
-        return wait == NULL || finding->kind->rank == QUO_CLASS_PURPOSE ? finding : wait;
-      if (wait == NULL)
-        wait = finding;
-    }
-  return wait;
-}
-
-static const QuoFinding *
-find_fate (const QuoAnswer *self)
-{
-  quo_each (const QuoFinding, finding, self->findings)
-    if (finding->kind->is_fate && finding->standing == QUO_STANDING_OUTCOME && finding->count != 0)
-      return finding;
-  return NULL;
+  return outcome != NULL && outcome->kind->is_fate && wait != NULL
+         && wait->kind == &quo_kind_was_in_doubt;
 }
 
 /* Adds to the decisions of transactions how long a fault kept their participants in doubt. */
 static char *
 word_outcome (const QuoAnswer *self, const QuoFinding *outcome, QuoRun *run)
 {
-  const QuoFinding *doubt = quo_answer_find (self, &quo_kind_was_in_doubt);
+  const QuoFinding *doubt = self->subject.wait;
 
-  if (doubt == NULL || !outcome->kind->is_fate)
+  if (!includes_wait (outcome, doubt))
     return g_strdup (outcome->sentence);
 
   g_autofree char *nodes = quo_finding_list_nodes (doubt, run);
@@ -76,112 +39,6 @@ word_outcome (const QuoAnswer *self, const QuoFinding *outcome, QuoRun *run)
   return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s; %s was in doubt for %s",
                                        "%s; %s were in doubt for %s", doubt->nodes->len),
                           outcome->sentence, nodes, time);
-}
-
-/* Returns what became of the run's transactions, writes or updates, or NULL if nothing did. */
-char *
-quo_answer_describe_fate (const QuoAnswer *self, QuoRun *run)
-{
-  const QuoFinding *fate = find_fate (self);
-
-  return fate != NULL ? word_outcome (self, fate, run) : NULL;
-}
-
-/* Returns what a run achieved although a probe fails afterwards, or NULL. */
-char *
-quo_answer_describe_achievement (const QuoAnswer *self, QuoRun *run)
-{
-  const QuoFinding *outcome = find_outcome (self);
-  const QuoServiceCount *service = &self->service;
-  char *fate = quo_answer_describe_fate (self, run);
-
-  if (fate != NULL)
-    return fate;
-
-  /* The kinds that can violate a model are about replicas that still differ. */
-  gboolean is_achieved = outcome != NULL && outcome->event != QUO_NO_EVENT
-                         && outcome->kind->rank == QUO_CLASS_PURPOSE && outcome->kind->models == 0;
-
-  if (is_achieved)
-    return g_strdup (outcome->sentence);
-  if (service->n_operations == 0 || service->n_served < service->n_operations)
-    return NULL;
-  return quo_describe_all_served (run, service);
-}
-
-static gboolean
-has_call_after (QuoTrace *trace, guint32 event)
-{
-  quo_each_call (call, trace, event)
-    if (call.status == QUO_STATUS_OK)
-      return TRUE;
-  return FALSE;
-}
-
-/* Returns: (transfer full) (element-type guint): the nodes that store data, without @excluded */
-static GArray *
-list_replicas (QuoTrace *trace, guint excluded)
-{
-  guint32 store
-    = quo_field_bit (quo_declaration_find_use (quo_trace_declaration (trace), QUO_USE_STORE));
-  guint n_nodes = quo_trace_n_nodes (trace);
-  g_autofree guint8 *has_data = g_new0 (guint8, (gsize) n_nodes + 1);
-  GArray *nodes = g_array_new (FALSE, FALSE, sizeof (guint));
-
-  for (guint32 i = 0; i < quo_trace_length (trace); i++)
-    {
-      guint node = quo_trace_node (trace, i);
-      QuoChangeReader reader;
-      QuoChange change;
-
-      if (node >= n_nodes || node == excluded || has_data[node])
-        continue;
-      quo_trace_changes (trace, i, &reader);
-      while (quo_change_reader_next_of (&reader, store, &change))
-        if (change.kind == QUO_CHANGE_ROW)
-          has_data[node] = TRUE;
-    }
-  for (guint i = 0; i < n_nodes; i++)
-    if (has_data[i])
-      g_array_append_val (nodes, i);
-  return nodes;
-}
-
-static gboolean
-has_wait_beyond_timeout (const QuoAnswer *self, QuoRun *run)
-{
-  const QuoSimConfig *config = quo_sim_get_config (quo_run_sim (run));
-
-  for (guint i = 0; i < config->n_clients; i++)
-    if (self->service.longest_wait >= config->clients[i].timeout)
-      return TRUE;
-  return FALSE;
-}
-
-/* Returns a sentence if the other nodes hid an isolated one from the clients, or else NULL. */
-static char *
-describe_tolerance (const QuoAnswer *self, QuoRun *run)
-{
-  if (self->recovery == NULL || self->grade != QUO_GRADE_GOOD)
-    return NULL;
-
-  g_auto (QuoLastingFaults) faults = quo_recovery_name_faults (self->recovery, run);
-  QuoTrace *trace = quo_run_trace (run);
-
-  if (faults.kinds != QUO_FAULT_ISOLATION || faults.nodes->len != 1
-      || !has_call_after (trace, g_array_index (self->recovery->faults, guint32, 0)))
-    return NULL;
-
-  g_autoptr (GArray) others = list_replicas (trace, g_array_index (faults.nodes, guint, 0));
-  g_autofree char *serving = quo_run_list_nodes (run, others);
-  g_autofree char *isolated = quo_run_list_nodes (run, faults.nodes);
-
-  if (others->len == 0 || has_wait_beyond_timeout (self, run))
-    return g_strdup_printf (_ ("Every operation was eventually served, although %s was isolated"),
-                            isolated);
-  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s kept serving while %s was isolated",
-                                       "%s kept serving while %s was isolated", others->len),
-                          serving, isolated);
 }
 
 /* Whether work was open at the end, and the continuation has finished all of it. */
@@ -236,37 +93,65 @@ describe_settling (const QuoAnswer *self, const QuoFinding *outcome, QuoRun *run
   return quo_join_sentences (outcome->kind->is_fate ? sentence : NULL, later);
 }
 
-static gboolean
-has_met_expectation (const QuoAnswer *self)
-{
-  quo_each (const QuoFinding, finding, self->findings)
-    if (finding->is_expected)
-      return TRUE;
-  return FALSE;
-}
-
-/* The sentence of a run in which no fact is bad. */
+/* Returns NULL if there is no @outcome. */
 char *
-quo_answer_describe_outcome (const QuoAnswer *self, QuoRun *run)
+quo_answer_describe_outcome (const QuoAnswer *self, const QuoFinding *outcome, QuoRun *run)
 {
-  gboolean is_about_check = self->main == self->asked || quo_run_scenario (run) == NULL;
-  const QuoFinding *outcome = is_about_check ? self->main : find_outcome (self);
-
-  if (outcome != NULL && outcome->kind->rank <= QUO_CLASS_SAFETY)
+  if (outcome == NULL)
+    return NULL;
+  if (outcome->kind->rank <= QUO_CLASS_SAFETY)
     return quo_finding_word (outcome, run);
 
   const QuoFinding *later = quo_answer_find (self, &quo_kind_later_outcome);
-  g_autofree char *fate = quo_answer_describe_fate (self, run);
-  g_autofree char *tolerance = describe_tolerance (self, run);
 
-  if (later != NULL || tolerance != NULL)
-    return quo_join_sentences (fate, later != NULL ? later->sentence : tolerance);
-  if (outcome == NULL)
-    return g_strdup (has_met_expectation (self) ? _ ("The expectations are met")
-                                                : _ ("No anomaly was found"));
+  if (self->grade == QUO_GRADE_GOOD && later != NULL)
+    {
+      g_autofree char *fate = outcome->kind->is_fate ? word_outcome (self, outcome, run) : NULL;
 
-  g_autofree char *sentence = settles_later (self) ? describe_settling (self, outcome, run)
-                                                   : word_outcome (self, outcome, run);
+      return quo_join_sentences (fate, later->sentence);
+    }
+  return self->grade == QUO_GRADE_GOOD && settles_later (self)
+           ? describe_settling (self, outcome, run)
+           : word_outcome (self, outcome, run);
+}
 
-  return quo_join_sentences (sentence, outcome->kind->is_fate ? NULL : fate);
+/* Returns NULL if the cost is no wait, or if the outcome's sentence has it. */
+char *
+quo_answer_describe_wait (const QuoAnswer *self, QuoRun *run)
+{
+  const QuoSubject *subject = &self->subject;
+  QuoTrace *trace = quo_run_trace (run);
+  QuoTraceCall call;
+  QuoEvent invocation;
+  char buffer[32];
+
+  if (subject->wait != NULL)
+    {
+      gboolean is_told = subject->wait == subject->outcome || self->main == self->asked
+                         || includes_wait (subject->outcome, subject->wait);
+
+      return is_told ? NULL : g_strdup (subject->wait->sentence);
+    }
+  if (subject->cost == QUO_NO_EVENT || quo_answer_find (self, &quo_kind_service_interrupted) != NULL
+      || !quo_trace_read_call (trace, subject->cost, &call))
+    return NULL;
+
+  g_autoptr (GString) operation = g_string_new (NULL);
+  g_autofree char *time = quo_time_format_short (call.ended - call.began, 4);
+
+  quo_trace_read (trace, call.call, &invocation);
+  quo_describe_event (trace, &invocation, operation);
+  /* Translators: a client, an operation such as “write x = 1”, and a duration. */
+  return g_strdup_printf (_ ("%s's %s waited %s"), quo_trace_label (trace, call.client, buffer),
+                          operation->str, time);
+}
+
+/* The sentence of a run in which nothing happened but its checks. */
+const char *
+quo_answer_describe_checks (const QuoAnswer *self)
+{
+  quo_each (const QuoFinding, finding, self->findings)
+    if (finding->is_expected)
+      return _ ("The expectations are met");
+  return _ ("No anomaly was found");
 }

@@ -7,11 +7,8 @@
 
 G_BEGIN_DECLS
 
-gboolean quo_finding_is_about_service (const QuoFinding *finding);
-gboolean quo_finding_is_notable_outcome (const QuoFinding *self);
-
-char *quo_answer_describe_outcome (const QuoAnswer *self, QuoRun *run);
-char *quo_answer_describe_fate (const QuoAnswer *self, QuoRun *run);
-char *quo_answer_describe_achievement (const QuoAnswer *self, QuoRun *run);
+char *quo_answer_describe_outcome (const QuoAnswer *self, const QuoFinding *outcome, QuoRun *run);
+char *quo_answer_describe_wait (const QuoAnswer *self, QuoRun *run);
+const char *quo_answer_describe_checks (const QuoAnswer *self);
 
 G_END_DECLS

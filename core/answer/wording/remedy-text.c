@@ -165,7 +165,7 @@ join_sentence (const char *effect, const char *price, const QuoAnswer *after)
     return g_strdup_printf (_ ("%s, but %s"), effect, price);
   /* Translators: the effect of a remedy, its price, and a sentence about another finding. */
   return g_strdup_printf (_ ("%s, but %s. The run then reports “%s”"), effect, price,
-                          after->problem != NULL ? after->problem : after->sentence);
+                          after->problem != NULL ? after->problem : after->plain_sentence);
 }
 
 /* Sets the effect, the price and the texts that join them. */

@@ -34,4 +34,7 @@ static const QuoBriefSpec briefs[] = {
   { 0 },
 };
 
-const QuoCommentary quo_causal_store_commentary = { "causal-store", briefs };
+static const char *const data_invariants[] = { "visible-kept", NULL };
+
+const QuoCommentary quo_causal_store_commentary
+  = { "causal-store", briefs, .data_invariants = data_invariants };

@@ -16,4 +16,7 @@ static const QuoBriefSpec briefs[] = {
   { 0 },
 };
 
-const QuoCommentary quo_chain_replication_commentary = { "chain-replication", briefs };
+static const char *const data_invariants[] = { "acknowledged-kept", NULL };
+
+const QuoCommentary quo_chain_replication_commentary
+  = { "chain-replication", briefs, .data_invariants = data_invariants };

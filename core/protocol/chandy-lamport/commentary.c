@@ -21,5 +21,7 @@ static const QuoBypassSpec bypasses[] = {
   { NULL },
 };
 
+static const char *const data_invariants[] = { "conservation", NULL };
+
 const QuoCommentary quo_chandy_lamport_commentary
-  = { "chandy-lamport", briefs, .bypasses = bypasses };
+  = { "chandy-lamport", briefs, .bypasses = bypasses, .data_invariants = data_invariants };

@@ -27,4 +27,7 @@ static const QuoBriefSpec briefs[] = {
   { 0 },
 };
 
-const QuoCommentary quo_gossip_commentary = { "gossip", briefs };
+static const char *const data_invariants[] = { "deleted-stays-deleted", NULL };
+
+const QuoCommentary quo_gossip_commentary
+  = { "gossip", briefs, .data_invariants = data_invariants };

@@ -12,4 +12,7 @@ static const QuoBriefSpec briefs[] = {
   { 0 },
 };
 
-const QuoCommentary quo_lease_lock_commentary = { "lease-lock", briefs };
+static const char *const data_invariants[] = { "no-lost-update", NULL };
+
+const QuoCommentary quo_lease_lock_commentary
+  = { "lease-lock", briefs, .data_invariants = data_invariants };

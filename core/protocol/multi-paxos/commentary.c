@@ -22,4 +22,7 @@ static const QuoPhaseSpec phases[] = {
   { NULL },
 };
 
-const QuoCommentary quo_multi_paxos_commentary = { "multi-paxos", briefs, phases };
+static const char *const data_invariants[] = { "agreement", "learned-is-chosen", "applied-once", NULL };
+
+const QuoCommentary quo_multi_paxos_commentary
+  = { "multi-paxos", briefs, phases, .data_invariants = data_invariants };

@@ -30,5 +30,7 @@ static const QuoBypassSpec bypasses[] = {
   { NULL },
 };
 
+static const char *const data_invariants[] = { "atomicity", "stability", NULL };
+
 const QuoCommentary quo_paxos_commit_commentary
-  = { "paxos-commit", briefs, phases, .bypasses = bypasses };
+  = { "paxos-commit", briefs, phases, .bypasses = bypasses, .data_invariants = data_invariants };

@@ -25,4 +25,7 @@ static const QuoBypassSpec bypasses[] = {
   { NULL },
 };
 
-const QuoCommentary quo_paxos_commentary = { "paxos", briefs, phases, .bypasses = bypasses };
+static const char *const data_invariants[] = { "agreement", "learned-is-chosen", NULL };
+
+const QuoCommentary quo_paxos_commentary
+  = { "paxos", briefs, phases, .bypasses = bypasses, .data_invariants = data_invariants };

@@ -64,5 +64,7 @@ static const QuoBypassSpec bypasses[] = {
   { NULL },
 };
 
+static const char *const data_invariants[] = { "acknowledged-kept", NULL };
+
 const QuoCommentary quo_primary_backup_commentary
-  = { "primary-backup", briefs, .bypasses = bypasses };
+  = { "primary-backup", briefs, .bypasses = bypasses, .data_invariants = data_invariants };

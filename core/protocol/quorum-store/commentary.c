@@ -41,4 +41,7 @@ static const QuoBriefSpec briefs[] = {
   { 0 },
 };
 
-const QuoCommentary quo_quorum_store_commentary = { "quorum-store", briefs };
+static const char *const data_invariants[] = { "deleted-stays-deleted", "siblings-kept", NULL };
+
+const QuoCommentary quo_quorum_store_commentary
+  = { "quorum-store", briefs, .data_invariants = data_invariants };

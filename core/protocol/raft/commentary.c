@@ -66,4 +66,7 @@ static const QuoBypassSpec bypasses[] = {
   { NULL },
 };
 
-const QuoCommentary quo_raft_commentary = { "raft", briefs, .bypasses = bypasses };
+static const char *const data_invariants[] = { "leader-completeness", "state-machine-safety", NULL };
+
+const QuoCommentary quo_raft_commentary
+  = { "raft", briefs, .bypasses = bypasses, .data_invariants = data_invariants };

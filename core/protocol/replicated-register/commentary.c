@@ -33,4 +33,7 @@ static const QuoBriefSpec briefs[] = {
   { 0 },
 };
 
-const QuoCommentary quo_replicated_register_commentary = { "replicated-register", briefs };
+static const char *const data_invariants[] = { "no-lost-write", "no-resurfacing", "counter-is-sum", NULL };
+
+const QuoCommentary quo_replicated_register_commentary
+  = { "replicated-register", briefs, .data_invariants = data_invariants };

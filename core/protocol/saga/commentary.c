@@ -22,4 +22,7 @@ static const QuoPhaseSpec phases[] = {
   { NULL },
 };
 
-const QuoCommentary quo_saga_commentary = { "saga", briefs, phases };
+static const char *const data_invariants[] = { "all-or-nothing", "at-most-once", NULL };
+
+const QuoCommentary quo_saga_commentary
+  = { "saga", briefs, phases, .data_invariants = data_invariants };

@@ -31,5 +31,7 @@ static const QuoBypassSpec bypasses[] = {
   { "ignore-no-vote", "all YES" },        { NULL },
 };
 
+static const char *const data_invariants[] = { "atomicity", "stability", NULL };
+
 const QuoCommentary quo_three_phase_commit_commentary
-  = { "three-phase-commit", briefs, phases, .bypasses = bypasses };
+  = { "three-phase-commit", briefs, phases, .bypasses = bypasses, .data_invariants = data_invariants };

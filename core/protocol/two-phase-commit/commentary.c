@@ -64,5 +64,7 @@ static const QuoBypassSpec bypasses[] = {
   { NULL },
 };
 
+static const char *const data_invariants[] = { "atomicity", "stability", NULL };
+
 const QuoCommentary quo_two_phase_commit_commentary
-  = { "two-phase-commit", briefs, phases, .bypasses = bypasses };
+  = { "two-phase-commit", briefs, phases, .bypasses = bypasses, .data_invariants = data_invariants };

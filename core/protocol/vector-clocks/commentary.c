@@ -15,4 +15,7 @@ static const QuoBriefSpec briefs[] = {
   { 0 },
 };
 
-const QuoCommentary quo_vector_clocks_commentary = { "vector-clocks", briefs };
+static const char *const data_invariants[] = { "siblings", NULL };
+
+const QuoCommentary quo_vector_clocks_commentary
+  = { "vector-clocks", briefs, .data_invariants = data_invariants };

@@ -9,7 +9,6 @@
 #include "answer/observe/kinds.h"
 #include "answer/problems.h"
 #include "answer/wording/check-text.h"
-#include "answer/wording/outcome-text.h"
 #include "base/each.h"
 #include "base/gettext.h"
 #include "base/sentences.h"
@@ -19,7 +18,6 @@
 #include "diagram/captions/cause.h"
 #include "scenario/focus.h"
 #include "sim/trace-annotations.h"
-#include "story/shape.h"
 
 #include <string.h>
 
@@ -81,7 +79,7 @@ add_plainly (GString *text, QuoRun *run, const QuoAnswer *answer, const QuoFindi
     }
 
   g_autofree char *sentence = finding == answer->main && quo_finding_is_bad (finding)
-                                ? g_strdup (answer->sentence)
+                                ? g_strdup (answer->plain_sentence)
                                 : quo_finding_word (finding, run);
 
   quo_sentences_append_printf (text,
@@ -91,116 +89,47 @@ add_plainly (GString *text, QuoRun *run, const QuoAnswer *answer, const QuoFindi
                                sentence);
 }
 
-/* Whether the answer's sentence sums up the outcome or the service, which no single finding does. */
-static gboolean
-has_summary (const QuoAnswer *answer)
-{
-  if (answer->result != QUO_ANSWER_PASSED)
-    return quo_finding_is_about_service (answer->main);
-  quo_each (const QuoFinding, finding, answer->findings)
-    if (quo_finding_is_notable_outcome (finding))
-      return TRUE;
-  return answer->grade == QUO_GRADE_IMPAIRED;
-}
-
-/* Whether replicas still differ when the run ends, although @finding says that some converged. */
-static gboolean
-is_partial_convergence (const QuoAnswer *answer, const QuoFinding *finding)
-{
-  if (answer->recovery == NULL || !g_str_equal (finding->kind->id, "converged"))
-    return FALSE;
-  quo_each (const QuoWork, work, answer->recovery->work)
-    if (work->kind == QUO_WORK_REPLICAS)
-      return TRUE;
-  return FALSE;
-}
-
+/* Adds the cause, unless @text has it as the headline's trigger. */
 static void
 add_cause (GString *text, QuoRun *run, const QuoAnswer *answer, const QuoFinding *finding)
 {
   g_autofree char *cause = quo_caption_cause (run, answer, finding);
 
-  if (cause != NULL && strstr (text->str, cause) == NULL)
+  if (cause == NULL || strstr (text->str, cause) != NULL)
+    return;
+
+  gboolean is_named = answer->trigger != NULL && strstr (text->str, answer->trigger) != NULL
+                      && answer->cause != NULL && strstr (cause, answer->cause->brief) != NULL;
+
+  if (!is_named)
     quo_sentences_append (text, cause);
+  else if (answer->cause->has_moved_client)
+    quo_sentences_append (text, answer->cause->mechanism);
 }
 
-/* Adds the first thing that happens in the picture, unless the text already has it. */
-static void
-add_observation (GString *text, const QuoAnswer *answer)
-{
-  quo_each (const QuoFinding, finding, answer->findings)
-    {
-      /* The answer's sentence gives the time in doubt together with the decision. */
-      gboolean is_outcome
-        = quo_finding_is_notable_outcome (finding) && finding->kind != &quo_kind_was_in_doubt;
-
-      if (finding->standing != QUO_STANDING_HARM && !is_outcome)
-        continue;
-      if (finding->event != QUO_NO_EVENT && strstr (text->str, finding->sentence) == NULL
-          && !is_partial_convergence (answer, finding))
-        quo_sentences_append (text, finding->sentence);
-      return;
-    }
-}
-
-/* A discarded write or a difference between replicas does not say what the others received. */
+/* Whether the headline is the caption. A check that has not passed has a fuller statement, and so
+ * has one that holds in a run that has no subject. */
 static gboolean
-completes_replication (const QuoFinding *first, const QuoFinding *other)
+is_told_by_headline (const QuoAnswer *answer)
 {
-  if (g_strcmp0 (first->key, other->key) != 0)
-    return FALSE;
-  if (g_str_equal (first->kind->id, "discarded-write"))
-    return g_str_equal (other->kind->id, "converged");
-  return g_str_equal (first->kind->id, "no-convergence") && g_str_equal (other->kind->id, "spread");
-}
-
-/* The excerpt of a workload shows the conflict during a partition, and not the last write. */
-static void
-add_conflict (GString *text, QuoRun *run, const QuoAnswer *answer)
-{
-  QuoTraceIndex *index = quo_run_index (run);
-  QuoTrace *trace = quo_run_trace (run);
-  QuoTraceCall rival, write;
-
-  if (!g_str_equal (answer->main->kind->id, "converged")
-      || quo_trace_next (trace, QUO_EVENT_LINKS, 0) == QUO_NO_EVENT)
-    return;
-
-  g_autoptr (QuoStory) story = quo_story_new (run, &(QuoStoryRequest){ 0 });
-  QuoExcerptShape shape = quo_shape_find (story, 0, quo_trace_length (trace));
-
-  if (!story->is_excerpt || story->end > answer->main->event
-      || !quo_trace_call (index, shape.rival, &rival)
-      || !quo_trace_call (index, shape.victim, &write) || rival.argument == 0
-      || write.argument == 0)
-    return;
-  /* Translators: two values, and a key. */
-  quo_sentences_append_printf (
-    text, _ ("Earlier, “%s” and “%s” were written to %s while their replicas were apart."),
-    quo_trace_name (trace, rival.argument), quo_trace_name (trace, write.argument),
-    quo_trace_name (trace, write.key));
+  if (answer->result != QUO_ANSWER_PASSED)
+    return !quo_finding_is_check (answer->main);
+  return answer->subject.outcome != NULL || answer->subject.supplement != NULL
+         || answer->trigger != NULL || answer->grade == QUO_GRADE_IMPAIRED;
 }
 
 static char *
-summarize (QuoRun *run, const QuoAnswer *answer)
+word_headline (QuoRun *run, const QuoAnswer *answer)
 {
   GString *text = g_string_new (NULL);
-  const QuoFinding *model = quo_answer_find (answer, &quo_kind_model);
+  const QuoFinding *supplement = answer->subject.supplement;
 
-  if (model == answer->main)
+  if (answer->main->kind == &quo_kind_model)
     add_finding (text, answer->main);
   quo_sentences_append (text, answer->sentence);
   add_cause (text, run, answer, answer->main);
-  add_observation (text, answer);
-  add_conflict (text, run, answer);
-  quo_each (const QuoFinding, other, answer->findings)
-    if (completes_replication (answer->main, other))
-      add_finding (text, other);
-
-  gboolean has_cause = answer->main->standing == QUO_STANDING_HARM && answer->main->cause != NULL;
-
-  if (!has_cause && model != NULL && model != answer->main && model->standing == QUO_STANDING_HOLDS)
-    add_finding (text, model);
+  if (answer->main->kind == &quo_kind_no_convergence && supplement != NULL)
+    add_finding (text, supplement);
   quo_sentences_end (text);
   return g_string_free (text, FALSE);
 }
@@ -250,40 +179,13 @@ is_outside (QuoRun *run, const QuoStoryRequest *request, const QuoFinding *findi
   return time < request->from || (request->to > 0 && time > request->to);
 }
 
-/* A range concludes with what goes wrong in it, and not with an outcome outside it. */
-static const QuoFinding *
-choose_finding (QuoRun *run, const QuoStoryRequest *request, const QuoAnswer *answer)
-{
-  if (answer->asked != NULL || !is_outside (run, request, answer->main))
-    return answer->asked != NULL ? answer->asked : answer->main;
-  quo_each (const QuoFinding, finding, answer->findings)
-    if (quo_finding_is_bad (finding) && finding->event != QUO_NO_EVENT
-        && !is_outside (run, request, finding))
-      return finding;
-  return quo_finding_is_bad (answer->main) ? answer->main : NULL;
-}
-
-/* A check that holds is followed by the outcome, and an outcome by a model that holds. An unmet
- * expectation gives only a number or a state, so the harm follows it. */
-static gboolean
-complements (const QuoFinding *first, const QuoFinding *other)
-{
-  if (first->kind == &quo_kind_expectation && first->standing == QUO_STANDING_VIOLATED)
-    return other->standing == QUO_STANDING_HARM;
-  if (first->standing == QUO_STANDING_HARM)
-    return completes_replication (first, other);
-  if (first->standing == QUO_STANDING_OUTCOME)
-    return other->standing == QUO_STANDING_HOLDS && other->kind == &quo_kind_model;
-  return first->standing == QUO_STANDING_HOLDS && other->standing == QUO_STANDING_OUTCOME;
-}
-
-/* It is the author's, or else the main finding. */
+/* It is the author's, or else it states the answer's subject. */
 char *
 quo_caption_conclusion (QuoRun *run, const QuoStoryRequest *request, gboolean omits_sources)
 {
   int model = (int) request->model - 1;
   g_autoptr (QuoAnswer) answer = quo_answer_new (run, model, request->verdicts);
-  const QuoFinding *finding = choose_finding (run, request, answer);
+  const QuoFinding *finding = quo_answer_find_in_period (answer, run, request->from, request->to);
   gboolean has_range = request->from > 0 || request->to > 0;
 
   if (!request->is_bare && is_concluded (run, answer, model))
@@ -297,10 +199,10 @@ quo_caption_conclusion (QuoRun *run, const QuoStoryRequest *request, gboolean om
         }
       return g_string_free (own, FALSE);
     }
+  if (model < 0 && !has_range && quo_run_scenario (run) != NULL && is_told_by_headline (answer))
+    return word_headline (run, answer);
   if (finding == NULL || (finding->kind == &quo_kind_run && !quo_run_is_cut_short (run)))
     return NULL;
-  if (model < 0 && !has_range && quo_run_scenario (run) != NULL && has_summary (answer))
-    return summarize (run, answer);
 
   GString *text = g_string_new (NULL);
   g_autoptr (GString) sources = g_string_new (NULL);
@@ -311,12 +213,8 @@ quo_caption_conclusion (QuoRun *run, const QuoStoryRequest *request, gboolean om
       && finding->verdict->culprit != QUO_NO_OPERATION
       && quo_append_sources (sources, quo_run_history (run), finding->verdict))
     g_string_replace (text, sources->str, "", 1);
-  quo_each (const QuoFinding, other, answer->findings)
-    if (complements (finding, other) && model < 0 && !has_range)
-      {
-        add_finding (text, other);
-        break;
-      }
+  if (answer->subject.supplement != NULL && model < 0 && !has_range)
+    add_finding (text, answer->subject.supplement);
   /* A lesson gives the cause in the step of the violation. */
   if (finding->standing == QUO_STANDING_VIOLATED && !request->has_all_beats
       && !is_outside (run, request, finding))

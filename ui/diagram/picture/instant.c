@@ -3,6 +3,7 @@
 #include "diagram/picture/instant.h"
 
 #include "answer/answer.h"
+#include "base/each.h"
 #include "base/gettext.h"
 #include "diagram/registry.h"
 #include "diagram/shared/moment.h"
@@ -14,6 +15,8 @@
 
 #define DIGITS       6
 #define DIGITS_LIMIT 1000000
+
+#define SHOWN_FAULTS (QUO_FAULTS_STOPPING | QUO_FAULTS_BLOCKING | QUO_FAULTS_OF_MESSAGE)
 
 gboolean
 quo_view_class_shows_instant (const QuoDiagramClass *view)
@@ -52,30 +55,25 @@ time_of_finding (QuoTrace *trace, const QuoFinding *finding)
   return event != QUO_NO_EVENT ? quo_trace_time (trace, event) : finding->time;
 }
 
-/* Returns the fault that has caused @finding, or else the longest that the network view shows. */
+/* Returns the last fault of the trigger that the network view shows, or NULL. */
 static const QuoFaultSpan *
-find_fault (QuoRun *run, const QuoFinding *finding)
+find_shown_trigger (const QuoSubject *subject)
 {
-  guint n = 0;
-  const QuoFaultSpan *const *faults = quo_trace_faults (quo_run_index (run), &n), *longest = NULL;
-  QuoTime most = 0;
+  const QuoFaultSpan *last = NULL;
 
-  for (guint i = 0; i < n; i++)
-    {
-      QuoTime length = MIN (faults[i]->to, quo_run_end (run)) - faults[i]->from;
+  quo_each_pointer (const QuoFaultSpan, fault, subject->faults)
+    if ((fault->kind & SHOWN_FAULTS) != 0)
+      last = fault;
+  return last;
+}
 
-      if ((faults[i]->kind & (QUO_FAULTS_STOPPING | QUO_FAULTS_BLOCKING | QUO_FAULTS_OF_MESSAGE))
-          == 0)
-        continue;
-      if (faults[i]->begin == finding->cause_event)
-        return faults[i];
-      if (length > most)
-        {
-          most = length;
-          longest = faults[i];
-        }
-    }
-  return longest;
+static gboolean
+reacts_during_fault (const QuoSubject *subject, QuoRun *run)
+{
+  return subject->reaction != QUO_NO_EVENT
+         && quo_trace_fault_at (quo_run_index (run), SHOWN_FAULTS, QUO_ANYBODY, QUO_ANYBODY,
+                                subject->reaction)
+              != NULL;
 }
 
 static QuoTime
@@ -91,8 +89,10 @@ find_decisive_time (const QuoPicture *picture, const QuoDiagramClass *view, QuoR
 
   g_autoptr (QuoAnswer) own
     = picture->model > 0 ? quo_answer_new (run, (int) picture->model - 1, picture->verdicts) : NULL;
-  const QuoFinding *finding = (own != NULL ? own : quo_run_answer (run))->main;
-  const QuoFaultSpan *fault = find_fault (run, finding);
+  const QuoAnswer *answer = own != NULL ? own : quo_run_answer (run);
+  const QuoSubject *subject = &answer->subject;
+  const QuoFinding *finding = subject->outcome != NULL ? subject->outcome : answer->main;
+  const QuoFaultSpan *fault = find_shown_trigger (subject);
   gboolean has_moment = finding->event != QUO_NO_EVENT || finding->time != QUO_TIME_NEVER;
 
   /* The sentence counts the nodes that an update has reached in the end, or before the next one. */
@@ -104,11 +104,13 @@ find_decisive_time (const QuoPicture *picture, const QuoDiagramClass *view, QuoR
     return QUO_TIME_NEVER;
   if (fault == NULL || (quo_finding_is_bad (finding) && has_moment))
     return time_of_finding (quo_run_trace (run), finding);
+  if (reacts_during_fault (subject, run))
+    return quo_trace_time (quo_run_trace (run), subject->reaction);
   return fault->kind == QUO_FAULT_DROP ? fault->to : just_before_end (fault->from, fault->to);
 }
 
-/* Makes @picture show the author's decisive step, or else the harm, the last moment of the main
- * fault, or the outcome. If the run has none of them before its end, @picture stays whole. */
+/* Makes @picture show the author's decisive step, or else the harm, the reaction during a fault, the
+ * trigger's last moment, or the outcome. If none precedes the end, @picture stays whole. */
 void
 quo_picture_choose_instant (QuoPicture *picture, const QuoDiagramClass *view, QuoRun *run)
 {

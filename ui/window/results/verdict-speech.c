@@ -37,11 +37,11 @@ quo_verdict_speech_update (QuoVerdictSpeech *self)
   if (answer == NULL || quo_answer_is_provisional (answer, quo_document_run (document))
       || quo_document_is_investigating (document) || quo_document_is_previewing (document))
     return;
-  if (g_strcmp0 (self->sentence, answer->sentence) != 0 || self->grade != answer->grade)
+  if (g_strcmp0 (self->sentence, answer->plain_sentence) != 0 || self->grade != answer->grade)
     {
       self->is_due = self->sentence != NULL || quo_document_undo_name (document) != NULL;
       g_free (self->sentence);
-      self->sentence = g_strdup (answer->sentence);
+      self->sentence = g_strdup (answer->plain_sentence);
       self->grade = answer->grade;
     }
   if (self->is_due)

@@ -11,7 +11,6 @@
 #define LISTED_MAX 3
 #define COPIES_MAX 16
 
-static const QuoFindingKind kind_converged = { "converged", QUO_CLASS_PURPOSE };
 const QuoFindingKind quo_kind_siblings = { "siblings", QUO_CLASS_DETAIL };
 static const QuoFindingKind kind_unsettled
   = { "not-yet-converged", QUO_CLASS_PURPOSE, QUO_MODEL_BIT (QUO_MODEL_EVENTUAL) };
@@ -234,7 +233,7 @@ static void
 add_convergence (QuoSurvey *self, const QuoFinalKey *last, GArray *keys)
 {
   g_autoptr (GArray) copies = quo_monitor_final_copies (self->monitor, last->key);
-  QuoFinding *finding = add_key (self, &kind_converged, last, copies);
+  QuoFinding *finding = add_key (self, &quo_kind_converged, last, copies);
   gboolean is_alone = TRUE, has_absent = FALSE;
 
   quo_each (const QuoFinalKey, key, keys)

@@ -2,7 +2,7 @@
 
 /* Tells a run that is driven by chance from a scripted one. */
 
-#include "story/story.h"
+#include "run/random-load.h"
 
 /* Whether the simulation @run has a workload or chaos. */
 gboolean

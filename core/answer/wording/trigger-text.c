@@ -1,0 +1,218 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "answer/wording/trigger-text.h"
+
+#include "answer/observe/suspects.h"
+#include "answer/wording/lasting-faults.h"
+#include "base/each.h"
+#include "base/gettext.h"
+#include "base/sentences.h"
+
+#define TIME_DIGITS 4
+
+/* Names the smaller of two sides. */
+static char *
+describe_partition (const QuoFaultSpan *fault, QuoRun *run)
+{
+  g_autoptr (GArray) near = g_array_new (FALSE, FALSE, sizeof (guint));
+  g_autoptr (GArray) far = g_array_new (FALSE, FALSE, sizeof (guint));
+  gboolean has_two_sides = TRUE;
+
+  for (guint node = 0; node < quo_trace_n_nodes (quo_run_trace (run)); node++)
+    g_array_append_val (fault->sides[node] == fault->sides[0] ? near : far, node);
+  quo_each (const guint, node, far)
+    has_two_sides &= fault->sides[*node] == fault->sides[g_array_index (far, guint, 0)]
+                     && quo_fault_span_affects (fault, 0, *node);
+  if (far->len == 0 || !has_two_sides)
+    return g_strdup (_ ("The network was partitioned"));
+
+  g_autofree char *nodes = quo_run_list_nodes (run, near->len < far->len ? near : far);
+
+  return g_strdup_printf (_ ("A partition cut off %s"), nodes);
+}
+
+static char *
+describe_message (const QuoFaultSpan *fault, QuoTrace *trace)
+{
+  char from[32], to[32];
+  QuoEvent send;
+
+  quo_trace_read (trace, fault->send, &send);
+
+  g_autofree char *amount = quo_time_format_short (fault->amount, TIME_DIGITS);
+  /* Translators: a kind of message, such as “Prepare”, and two nodes. */
+  g_autofree char *message
+    = g_strdup_printf (_ ("One “%s” from %s to %s"),
+                       quo_declaration_message (quo_trace_declaration (trace), send.what)->id,
+                       quo_trace_label (trace, send.node, from),
+                       quo_trace_label (trace, send.to, to));
+
+  if (fault->kind != QUO_FAULT_DELAY)
+    return g_strdup_printf (fault->kind == QUO_FAULT_DROP ? _ ("%s was dropped")
+                                                          : _ ("%s was duplicated"),
+                            message);
+  return fault->amount != 0 ? g_strdup_printf (_ ("%s was delayed by %s"), message, amount)
+                            : g_strdup_printf (_ ("%s was held"), message);
+}
+
+/* The sentence lacks the duration. */
+static char *
+describe_state (const QuoFaultSpan *fault, QuoRun *run)
+{
+  QuoTrace *trace = quo_run_trace (run);
+  char one[32], other[32];
+  const char *node = fault->node != QUO_ANYBODY ? quo_trace_label (trace, fault->node, one) : "";
+  const char *peer = fault->peer != QUO_ANYBODY ? quo_trace_label (trace, fault->peer, other) : "";
+  g_autofree char *amount = quo_time_format_short (ABS (fault->amount), TIME_DIGITS);
+  g_autofree char *label = quo_fault_span_label (fault, trace);
+
+  if (fault->kind == QUO_FAULT_CRASH)
+    return g_strdup_printf (fault->to > fault->from && fault->end != QUO_NO_EVENT
+                              ? _ ("%s was down")
+                              : _ ("%s crashed"),
+                            node);
+  if (fault->kind == QUO_FAULT_PAUSE)
+    return g_strdup_printf (_ ("%s was paused"), node);
+  if (fault->kind == QUO_FAULT_DISK_LOSS)
+    return g_strdup_printf (_ ("%s lost its disk"), node);
+  if (fault->kind == QUO_FAULT_ISOLATION)
+    return g_strdup_printf (_ ("%s was isolated"), node);
+  if (fault->kind == QUO_FAULT_PARTITION)
+    return describe_partition (fault, run);
+  if (fault->kind == QUO_FAULT_CUT)
+    return g_strdup_printf (fault->is_two_way ? _ ("The link between %s and %s was cut")
+                                              : _ ("The link from %s to %s was cut"),
+                            node, peer);
+  if (fault->kind == QUO_FAULT_SKEW && fault->amount == 0)
+    return g_strdup_printf (_ ("%s's clock drifted"), node);
+  if (fault->kind == QUO_FAULT_SKEW)
+    return g_strdup_printf (fault->amount > 0 ? _ ("%s's clock was %s ahead")
+                                              : _ ("%s's clock was %s behind"),
+                            node, amount);
+  /* Translators: %s is a label, such as “30 % message loss”. */
+  return g_strdup_printf (_ ("The network was degraded (%s)"), label);
+}
+
+static char *
+describe_fault (const QuoFaultSpan *fault, QuoRun *run)
+{
+  if ((fault->kind & QUO_FAULTS_OF_MESSAGE) != 0)
+    return describe_message (fault, quo_run_trace (run));
+
+  g_autofree char *state = describe_state (fault, run);
+
+  if (fault->end == QUO_NO_EVENT || fault->to == fault->from)
+    return g_steal_pointer (&state);
+
+  g_autofree char *duration = quo_time_format_short (fault->to - fault->from, TIME_DIGITS);
+
+  /* Translators: a sentence such as “A was paused”, and a duration. */
+  return g_strdup_printf (C_ ("fault", "%s for %s"), state, duration);
+}
+
+/* Returns NULL unless several nodes crash, each of them once. */
+static char *
+describe_crashes (const GPtrArray *faults, QuoRun *run)
+{
+  g_autoptr (GArray) crashed = g_array_new (FALSE, FALSE, sizeof (guint));
+  g_autoptr (GArray) restarted = g_array_new (FALSE, FALSE, sizeof (guint));
+
+  quo_each_pointer (const QuoFaultSpan, fault, faults)
+    {
+      if (fault->kind != QUO_FAULT_CRASH)
+        continue;
+      quo_each (const guint, node, crashed)
+        if (*node == fault->node)
+          return NULL;
+      g_array_append_val (crashed, fault->node);
+      if (fault->end != QUO_NO_EVENT)
+        g_array_append_val (restarted, fault->node);
+    }
+  if (crashed->len < 2)
+    return NULL;
+
+  g_autofree char *all = quo_run_list_nodes (run, crashed);
+
+  if (restarted->len == 0 || restarted->len == crashed->len)
+    return g_strdup_printf (restarted->len == 0 ? C_ ("several nodes", "%s crashed")
+                                                : C_ ("several nodes", "%s crashed and restarted"),
+                            all);
+
+  g_autofree char *some = quo_run_list_nodes (run, restarted);
+
+  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s crashed, and %s restarted",
+                                       "%s crashed, and %s restarted", restarted->len),
+                          all, some);
+}
+
+static void
+add_faults (GString *text, const GPtrArray *faults, QuoRun *run)
+{
+  g_autofree char *crashes = describe_crashes (faults, run);
+  gboolean has_told_crashes = FALSE;
+
+  quo_each_pointer (const QuoFaultSpan, fault, faults)
+    {
+      gboolean is_grouped = crashes != NULL && fault->kind == QUO_FAULT_CRASH;
+      g_autofree char *own = is_grouped ? NULL : describe_fault (fault, run);
+
+      if (!is_grouped || !has_told_crashes)
+        quo_sentences_append (text, is_grouped ? crashes : own);
+      has_told_crashes |= is_grouped;
+    }
+}
+
+static char *
+count_faults (const GPtrArray *faults)
+{
+  guint kinds = 0, n = faults->len;
+
+  quo_each_pointer (const QuoFaultSpan, fault, faults)
+    kinds |= fault->kind;
+  if (kinds == QUO_FAULT_CRASH)
+    return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "The run had %u crash",
+                                         "The run had %u crashes", n),
+                            n);
+  if (kinds == QUO_FAULT_PARTITION)
+    return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "The run had %u partition",
+                                         "The run had %u partitions", n),
+                            n);
+  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "The run had %u fault",
+                                       "The run had %u faults", n),
+                          n);
+}
+
+static gboolean
+is_scripted_fault (const QuoCauseMember *member, const GPtrArray *faults)
+{
+  quo_each_pointer (const QuoFaultSpan, fault, faults)
+    if (fault->action != QUO_NO_EVENT && quo_fault_span_event (fault) == member->event)
+      return TRUE;
+  return FALSE;
+}
+
+/* Bugs, settings and series of random faults are left to the cause's own text. */
+static gboolean
+covers_cause (const GPtrArray *faults, const QuoAnswerCause *cause)
+{
+  quo_each (const QuoCauseMember, member, cause->members)
+    if (!is_scripted_fault (member, faults))
+      return FALSE;
+  return cause->is_minimal && faults->len <= QUO_TRIGGER_MAX;
+}
+
+char *
+quo_answer_describe_trigger (const QuoAnswer *self, QuoRun *run)
+{
+  const GPtrArray *faults = self->subject.faults;
+
+  if (faults->len == 0 || (self->cause != NULL && !covers_cause (faults, self->cause)))
+    return NULL;
+  if (faults->len > QUO_TRIGGER_MAX)
+    return count_faults (faults);
+
+  GString *text = g_string_new (NULL);
+
+  add_faults (text, faults, run);
+  return g_string_free (text, FALSE);
+}
