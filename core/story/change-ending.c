@@ -279,14 +279,14 @@ compare_main_finding (EndingSearch *self)
          && contrast_findings (self, own, old);
 }
 
+/* Returns the worst harm if an invariant is broken, or else NULL. */
 static const QuoFinding *
 find_broken_invariant (const QuoComparedRun *side)
 {
-  const QuoFinding *finding = side->answer->main;
-
-  return finding->kind == &quo_kind_invariant && finding->standing == QUO_STANDING_VIOLATED
-           ? finding
-           : NULL;
+  quo_each (const QuoFinding, finding, side->answer->findings)
+    if (finding->kind == &quo_kind_invariant && finding->standing == QUO_STANDING_VIOLATED)
+      return side->answer->main;
+  return NULL;
 }
 
 /* An invariant that only one run breaks matters more than any result that a client got. */

@@ -4,6 +4,7 @@
 
 #include "story/story-private.h"
 
+#include "answer/observe/kinds.h"
 #include "base/each.h"
 #include "sim/trace-annotations.h"
 
@@ -506,6 +507,15 @@ keep_events (QuoTeller *self, const GArray *events)
   quo_teller_take (self, QUO_ANY_EVENTS);
 }
 
+/* An excerpt omits the first election, and the convergence after the last write of a workload. */
+static gboolean
+is_routine_outcome (const QuoTeller *self, const QuoFinding *outcome)
+{
+  return !quo_finding_is_bad (outcome)
+         && (outcome->event < self->election_end
+             || (outcome->kind == &quo_kind_converged && !self->story->is_short));
+}
+
 /* Takes what the author points at, and the subject unless an author's captions select the events. */
 static void
 take_kept (QuoTeller *self)
@@ -515,9 +525,14 @@ take_kept (QuoTeller *self)
   if (self->story->is_narrated || self->has_range || self->request->hides_verdict)
     return;
 
-  g_autoptr (GArray) subject = quo_subject_list_events (&self->story->answer->subject);
+  QuoSubject subject = self->story->answer->subject;
 
-  keep_events (self, subject);
+  if (subject.outcome != NULL && is_routine_outcome (self, subject.outcome))
+    subject.outcome = NULL;
+
+  g_autoptr (GArray) events = quo_subject_list_events (&subject);
+
+  keep_events (self, events);
 }
 
 /* Takes the turns with the messages that lead to them. */

@@ -30,6 +30,7 @@ foreach name : [
   'service',
   'settled',
   'short-report',
+  'subject',
   'textbook',
 ]
   test (

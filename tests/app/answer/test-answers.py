@@ -108,7 +108,7 @@ def an_anomaly_shows_without_expectations():
 def a_skipped_expectation_hides_no_violation():
     # Another seed skips the expectations about these violations, which still occur.
     for name, violation in (('causal-broadcast-on-arrival', 'before its causal predecessor'),
-                            ('bully-partition', 'are both recognized as leader')):
+                            ('bully-partition', 'D and B both acted as leader')):
         for more in ([], ['--verbose']):
             text = cli('run', name, '--seed', '7', *more).out
             assert text.startswith('Anomaly found'), text

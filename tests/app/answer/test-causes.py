@@ -447,7 +447,7 @@ def other_harm_and_figures_have_the_cause():
     lost, = (each for each in run(load('tombstone'))['findings'] if each['kind'] == 'lost-write')
     same(lost['cause']['text'], 'E was isolated at 1 s')
     run(load('late-crash'))
-    contains(figure_text('edited.json'), 'P2 was isolated at 75 ms')
+    contains(figure_text('edited.json'), '. P2 was isolated')
 
 
 sys.exit(run_claims('/app/causes', [

@@ -293,7 +293,8 @@ def a_partition_accounts_for_every_node():
 
 def overlapping_losses_are_distinguished():
     losses = act(10, 'loss', 70, amount=1), act(20, 'loss', 10, amount=.2)
-    tap.same(re.findall(r'(\d+) % message loss', figure_text(*losses)), ['100', '20', '100'])
+    # The labels of the lanes are followed by the caption.
+    tap.same(re.findall(r'(\d+) % message loss', figure_text(*losses)), 2 * ['100', '20', '100'])
     text = lesson_text(*losses)
     assert re.findall(r'now loses (\d+) %', text) == ['100', '20', '100'], text
     assert text.count('loss” ends') == 1, text

@@ -16,8 +16,9 @@ from tap import same
 # The result, the grade, and the headline.
 CASES = {
     'late-node': ('anomaly-found', 'impaired', 'Stuck: The update x = “1” reached only 4 of 6 '
-                  'nodes by 1.5 s. n6 never receives it'),
-    'minority': ('passed', 'impaired', "2 of 4 operations did not succeed. alice's write x = “8” "
+                  'nodes by 1.5 s. n6 never receives it. n6 was isolated'),
+    'minority': ('passed', 'impaired', "A partition cut off A and B for 3.69 s. 2 of 4 operations "
+                 "did not succeed. alice's write x = “8” "
                  'was truncated from the logs of A and B (one of 2 such writes)'),
     'moved-client': ('anomaly-found', 'wrong',
                      'Anomaly found: a read an empty value from x after a had written 1'),
@@ -29,8 +30,10 @@ CASES = {
     'two-partitions': ('passed', 'impaired', '2 of 2 operations succeeded. Reads and writes would '
                        'fail for 1 of 2 clients while the network is partitioned'),
     'two-primaries': ('passed', 'impaired',
-                      'A still acts as primary beside B, and both would acknowledge writes'),
-    'two-rumours': ('passed', 'good', 'Passed: The update news = “bye” reached all 12 nodes by '
+                      'A was isolated. A still acts as primary beside B, and both would '
+                      'acknowledge writes. 2 of 2 operations succeeded'),
+    'two-rumours': ('passed', 'good', 'Passed: The counters are equal, and the higher-numbered '
+                    'site wins. The update news = “bye” reached all 12 nodes by '
                     '820 ms (round 8), and overwrote “hello”'),
     'wiped-disks': ('failed', 'wrong',
                     'Failed: The write x = “1” by a was acknowledged at 641 ms but lost'),
@@ -160,7 +163,8 @@ def a_short_doubt_is_named_if_a_fault_made_it():
     same(run(starter('two-phase-commit'))['answer']['text'], 'Passed: T1 committed at C, P1 and P2')
     late = act(0, 'delay', by='7ms', message={'kind': 'COMMIT', 'to': 'P2'})
     same(run(starter('two-phase-commit', late))['answer']['text'],
-         'Passed: T1 committed at C, P1 and P2; P2 was in doubt for 47 ms')
+         'Passed: One “COMMIT” from C to P2 was delayed by 7 ms. T1 committed at C, P1 and P2; '
+         'P2 was in doubt for 47 ms. 1 of 1 request served')
     answer = cli('run', 'two-phase-commit-coordinator-crash', '-fjson').json['answer']
     contains(answer['text'], 'T1 aborted at P1, P2 and P3 after 2.044 s in doubt')
     contains(answer['remedies'][0]['text'], 'were in doubt for 2.044 s')
@@ -179,7 +183,8 @@ def an_overwritten_entry_is_named():
 
 def an_isolated_node_is_not_said_to_serve():
     same(run(load('aftermath/isolated'))['answer']['text'],
-         'Passed: A and B kept serving while C was isolated')
+         'Passed: C was isolated. New reads of key x agree, although its replicas differ: “8” on '
+         'A and B; “7” on C. 2 of 2 operations succeeded')
 
 
 def a_spread_that_misses_nodes_is_dated_by_the_end():

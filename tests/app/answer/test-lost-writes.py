@@ -156,7 +156,8 @@ def either_concurrent_write_may_win_in_a_causal_store():
         same((report['answer']['grade'], harms(report)), ('good', []))
         contains(report['answer']['text'], f'write x = “{loser}” was discarded')
     contains(cli('run', 'causal-store-partition', '-fjson').json['answer']['text'],
-             "Passed: bob's write caption = “holiday” was discarded")
+             "Passed: A partition cut off W1 and W2 for 1 s. bob's write caption = “holiday” was "
+             'discarded')
     assert 'lost-write' in kinds(cli('run', 'replicated-last-by-lamport', '-fjson').json)
 
 

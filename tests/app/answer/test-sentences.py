@@ -189,7 +189,7 @@ def sentences_claim_only_what_was_tested():
     for name, action, phrase in (
         ('two-phase-commit', act(1, 'loss', amount=0.8), 'rarely or never succeed'),
         ('raft', act(100, 'isolate', 'A'), 'No read or write by alice would succeed'),
-        ('chain-replication', act(30, 'isolate', 'B'), 'eventually served'),
+        ('chain-replication', act(30, 'isolate', 'B'), '2 of 2 operations succeeded'),
         ('quorum-store', act(30, 'isolate', 'B'), 'the run ended with 1 operation in progress'),
         ('best-effort', act(30, 'isolate', 'cache'), 'Reads and writes would fail for 1 of 2'),
         ('best-effort', act(60, 'loss', amount=1, lasts='30ms'), 'converge if the run continues'),
@@ -246,7 +246,8 @@ def figures_have_the_sentence_of_the_answer():
 
 def a_discarded_write_leads_although_a_model_holds():
     begins_with(starter('last-writer-wins', expect=[{'model': 'causal'}]),
-                "Passed: alice's write x = “1” was discarded")
+                "Passed: The timestamp 25 ms loses to 30 ms, so B keeps its value. alice's write "
+                'x = “1” was discarded')
 
 
 def an_endless_run_passes_up_to_its_end():
@@ -285,11 +286,11 @@ sys.exit(run_claims('/app/sentences', [
      'Recovery Settles 61.8 ms after B restarts'),
     (graded_case_begins_with, 'flapping', 'Anomaly found: 56 of 93 operations did not succeed'),
     (graded_case_begins_with, 'follower-isolated',
-     'Passed: A and B kept serving while C was isolated'),
+     'Passed: C was isolated. New reads of key x agree, although its replicas differ'),
     (graded_case_begins_with, 'still-spreading',
      'Passed: The update x = “1” reached only 12 of 30 nodes by 12 s. '
      'The replicas of key x converge if the run continues'),
-    (graded_case_begins_with, 'read-index-fix', 'alice got no result for “read x”'),
+    (graded_case_begins_with, 'read-index-fix', 'A was isolated. alice got no result for “read x”'),
     (begins_with, 'read-after-newer-read.json',
      'Failed: bob read 0 from x after carol had already read 1',
      'Consistency Linearizability is violated (stale read)'),

@@ -129,7 +129,7 @@ def indirect_probe_follows_a_lost_one():
 def main_invariant_is_explained():
     contains(Figure(scenario('three-phase-commit', 'ABCD', at(20, 'begin', 'A', key='x', value=1),
                              split(47, 'AB', 'CD'))).words,
-             '“atomicity” violated', 'aborted', 'Cause: The partition A, B | C, D began')
+             '“atomicity” violated', 'but aborted at C and D. A partition cut off C and D.')
 
 
 def both_sides_suspect():
@@ -159,7 +159,7 @@ def minority_stays_where_it_is():
     contains(Figure(scenario('paxos', 'ABCDE', split(5, 'AB', 'CDE'),
                              at(10, 'propose', 'A', value='red'), options={'proposers': 0},
                              until='800ms')).words,
-             'No node learned a chosen value in 800 ms. The partition A, B | C, D, E began')
+             'No node learned a chosen value in 800 ms. A partition cut off A and B.')
 
 
 def small_epidemic_shows_its_partition():

@@ -436,8 +436,7 @@ a_split_decision_comes_before_a_result (void)
     " {'at': '2s', 'do': 'write', 'client': 'a', 'key': 'x', 'value': 2}]}",
     "{'at': '33ms', 'do': 'partition', 'groups': [['C', 'P1'], ['P2']]}");
 
-  g_assert_cmpstr (change->now, ==,
-                   "C committed transaction 1 while P2 was still in the wait state.");
+  g_assert_cmpstr (change->now, ==, "T1 committed at C and P1 but aborted at P2.");
 }
 
 int

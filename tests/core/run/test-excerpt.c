@@ -431,6 +431,31 @@ healthy_workload_keeps_its_values (void)
   g_assert_cmpuint (story->end - story->first, <, quo_run_n_events (run) / 10);
 }
 
+/* A message is drawn as its send, and any other event lies in the period. */
+static void
+story_has_the_subject (guint seed, const char *text)
+{
+  g_autoptr (QuoScenario) scenario = scenario_parse (text);
+  g_autoptr (QuoRun) run = scenario_run (scenario);
+
+  quo_run_investigate (run, QUO_DEPTH_CAUSE, QUO_EFFORT_DEFAULT, NULL);
+
+  g_autoptr (QuoStory) story = quo_story_new (run, &(QuoStoryRequest){ 0 });
+  const QuoSubject *subject = &story->answer->subject;
+  const QuoFinding *outcome = subject->outcome;
+  /* An excerpt may omit the first election and the last convergence. */
+  gboolean is_routine = outcome == NULL || g_str_equal (outcome->kind->id, "leader")
+                        || (g_str_equal (outcome->kind->id, "converged") && !story->is_short);
+  const guint32 parts[] = { subject->reaction, subject->message, subject->cost,
+                            is_routine ? QUO_NO_EVENT : outcome->event };
+
+  quo_each (const guint32, event, subject->trigger)
+    g_assert_true (is_inside (story, *event));
+  for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
+    g_assert_true (parts[i] == QUO_NO_EVENT || is_inside (story, parts[i]));
+  g_assert_true (subject->message == QUO_NO_EVENT || is_drawn (story, subject->message));
+}
+
 int
 main (int argc, char **argv)
 {
@@ -447,5 +472,6 @@ main (int argc, char **argv)
   g_test_add_func ("/excerpt/stays-at-a-harmless-fault", excerpt_stays_at_a_harmless_fault);
   g_test_add_func ("/excerpt/healthy-workload-keeps-its-values", healthy_workload_keeps_its_values);
   generated_add_cases ("/excerpt/story-has-its-parts", 21, 84, story_has_its_parts);
+  generated_add_cases ("/excerpt/story-has-the-subject", 21, 300, story_has_the_subject);
   return g_test_run ();
 }

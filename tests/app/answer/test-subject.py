@@ -1,0 +1,171 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The headline, its cause, the caption and the instant of a state view follow one subject."""
+
+import json
+import random
+import re
+import sys
+import tempfile
+from pathlib import Path
+from xml.etree import ElementTree
+
+from answer_cases import ANY_RESULT, MS, load, operations, path_of, run
+from command import cli, contains, run_claims
+from tap import same
+
+HEADLINES = {
+    'behind': "Passed: S5 and S1 crashed, and S5 restarted. S5's log is behind S2's, so it gets no "
+              'vote. S2 replaced S1 as leader at 640.3 ms, after 190.3 ms without one',
+    'catchup': "Passed: S3 was down for 550 ms. S3's log does not match, so S1 retries from entry "
+               '2. The replicas converged on x = “3”, y = “9” at 728.7 ms',
+    'chain': 'Passed: B and C crashed. C is silent or not up to date, so M removes it from the '
+             "chain. ann's read y waited 1.06 s",
+    'dinner': 'Passed: Dana kept concurrent writes as siblings at 189.2 ms: “Tue | Thu”',
+    'idle-fault': 'Passed: A crashed. C replaced A as leader at 610.8 ms, after 210.8 ms without '
+                  'one. 1 of 1 operation succeeded',
+    'late-release': 'Failed: the write with token 2 overwrote an update that the worker had not '
+                    'read. job1 was paused for 700 ms',
+    'load-failover': 'Passed: A was down for 1 s. B replaced A as leader at 2.481 s, after '
+                     "481.3 ms without one. u's read x waited 1.024 s",
+    'no-majority': "Passed: B and C crashed, and C restarted. C's log does not match, so A retries "
+                   "from entry 3. ann's write x = 2 waited 1.485 s",
+    'silent-participant': 'Passed: P2 crashed. T1 committed at C and P1. P2 has been in doubt '
+                          'about T1 since 40 ms',
+    'split-decision': 'Failed: T1 committed at C and P1 but aborted at P2 and P3. A partition cut '
+                      'off P2 and P3',
+    'tail': 'Passed: S3 crashed. S3 is silent or not up to date, so master removes it from the '
+            "chain. user's write x = 7 waited 429.5 ms",
+    'two-isolations': 'P1 was isolated for 1 s. T1 aborted at C, P1 and P2. ann got a refusal for '
+                      '“write x = 1”, invoked at 20 ms',
+    'veto': 'Passed: south votes to abort T1. T1 aborted at bank, north, south and west',
+}
+UNITS = {'ms': MS, 's': 1000 * MS}
+TIME = r'([\d.]+)\s(ms|s)\b'
+NODES = r'n\d(?:(?:, | and )n\d)*'
+FAULT = re.compile(rf'(?:({NODES}) (crashed|was down|was paused|was isolated)|'
+                   rf'A partition (cut off) ({NODES}))(?: for {TIME})?')
+
+
+def plain(text):
+    return ' '.join(text.split())
+
+
+def drawn_text(name, *words):
+    with tempfile.TemporaryDirectory() as folder:
+        path = Path(folder) / 'picture.svg'
+        cli('export', path_of(f'subject/{name}'), '-o', str(path), *words)
+        return plain(' '.join(''.join(each.itertext())
+                              for each in ElementTree.parse(path).iterfind('.//{*}text')))
+
+
+def case_has_its_headline(name):
+    same(plain(run(load(f'subject/{name}'))['answer']['text']), HEADLINES[name])
+
+
+def the_report_and_the_caption_have_the_headline(name):
+    contains(plain(cli('run', path_of(f'subject/{name}'), status=ANY_RESULT).out), HEADLINES[name])
+    contains(drawn_text(name), HEADLINES[name].split(': ', 1)[1])
+
+
+def a_partition_is_named_before_the_convergence():
+    text = plain(run(load('subject/add-wins'))['answer']['text'])
+    assert text.startswith('Passed: A partition cut off B for 1 s. '), text
+    contains(text, 'The replicas converged on cart = “{tea}”')
+
+
+def harm_to_decisions_precedes_the_earlier_invariant():
+    report = run(load('subject/split-decision'))
+    same(report['answer']['result'], 'failed')
+    same([each['kind'] for each in report['findings'][:2]], ['mixed-decisions', 'invariant'])
+
+
+def a_named_invariant_stays_first():
+    report = run(load('subject/split-decision', expect=[{'invariant': 'nonblocking'}]))
+    contains(report['answer']['text'], 'while P2 was still in the wait state')
+
+
+def the_figure_draws_the_refusal():
+    contains(drawn_text('behind'), 'vote refused')
+
+
+def a_state_view_shows_the_reaction():
+    events = run(load('subject/behind'), '--events=all')['events']
+    refusal = next(each for each in events if each['text'].startswith('vote refused'))
+    shown = re.search(f'State at {TIME}', drawn_text('behind', '--view', 'network'))
+    assert abs(float(shown[1]) * UNITS[shown[2]] - refusal['time']) < MS / 100, shown[0]
+
+
+def faulty_scenario(seed):
+    """The faults follow one another, and only the last one may last."""
+    rng = random.Random(seed)
+    nodes = ['n1', 'n2', 'n3', 'n4', 'n5']
+    script = []
+    for nth, node in enumerate(rng.sample(nodes, rng.randint(1, 3))):
+        start = 500 + 700 * nth
+        kind = rng.choice(['crash', 'crash', 'pause', 'isolate'])
+        script += [{'at': f'{start}ms', 'do': kind, 'node': node,
+                    'lasts': f'{rng.randrange(100, 600, 10)}ms'},
+                   {'at': f'{start + 20}ms', 'do': 'write', 'client': 'ann', 'key': 'x',
+                    'value': nth + 1}]
+    if rng.random() < 0.4:
+        del script[-2]['lasts']
+    return {'protocol': rng.choice(['raft', 'multi-paxos', 'quorum-store', 'primary-backup']),
+            'seed': seed, 'until': '3s', 'nodes': nodes, 'clients': [{'id': 'ann', 'at': 'n1'}],
+            'script': script}
+
+
+def list_faults(events):
+    """Returns the duration of each fault by its node and kind, or None if it lasts."""
+    began, faults, isolated = {}, {}, None
+    for event in events:
+        kind, node = event['kind'], event.get('at')
+        if kind == 'links':
+            sides = event['text'].removeprefix('partition ').split(' | ')
+            isolated = min(sides, key=len) if len(sides) == 2 else isolated
+            kind, node = 'isolate' if len(sides) == 2 else 'heal', isolated
+        if kind in ('crash', 'pause', 'isolate'):
+            began[node] = kind, event['time']
+            faults[node, kind] = None
+        elif kind in ('restart', 'resume', 'heal'):
+            faults[node, began[node][0]] = event['time'] - began[node][1]
+    return faults
+
+
+def named_faults_and_waits_agree_with_the_events():
+    kinds = {'crashed': 'crash', 'was down': 'crash', 'was paused': 'pause',
+             'was isolated': 'isolate', 'cut off': 'isolate'}
+    seen = set()
+    for seed in range(1, 25):
+        scenario = faulty_scenario(seed)
+        report = run(scenario, '--events=all')
+        text, faults = plain(report['answer']['text']), list_faults(report['events'])
+        context = f'{text}: {json.dumps(scenario)}'
+        assert report['answer']['grade'] != 'good' or FAULT.search(text), context
+        for found in FAULT.finditer(text):
+            nodes, verb = re.findall(r'n\d', found[1] or found[4]), found[2] or found[3]
+            durations = [faults[node, kinds[verb]] for node in nodes]
+            seen.add(verb)
+            if len(nodes) == 1:
+                named = found[5] and round(float(found[5]) * UNITS[found[6]])
+                assert durations == [named], context
+                continue
+            rest = text[found.end():]
+            some = re.match(f', and ({NODES}) restarted', rest)
+            named = nodes if rest.startswith(' and restarted') else re.findall(
+                r'n\d', some[1] if some else '')
+            assert named == [node for node, time in zip(nodes, durations) if time], context
+        if wait := re.search(rf"ann's (write x = \d) waited {TIME}", text):
+            call, end = next(pair for pair in operations(report) if wait[1] in pair[0]['text'])
+            assert abs(end['time'] - call['time'] - float(wait[2]) * UNITS[wait[3]]) < MS, context
+            seen.add('waited')
+    same(seen, {'crashed', 'was down', 'was paused', 'was isolated', 'waited'})
+
+
+sys.exit(run_claims('/app/subject', [
+    *((case_has_its_headline, name) for name in HEADLINES),
+    *((the_report_and_the_caption_have_the_headline, name) for name in ('tail', 'split-decision')),
+    a_partition_is_named_before_the_convergence, harm_to_decisions_precedes_the_earlier_invariant,
+    a_named_invariant_stays_first, the_figure_draws_the_refusal, a_state_view_shows_the_reaction,
+    named_faults_and_waits_agree_with_the_events,
+]))
