@@ -113,7 +113,8 @@ static gboolean
 is_further_problem (const QuoAnswer *answer, const QuoFinding *finding)
 {
   if (quo_finding_is_about_service (finding))
-    return finding->event != QUO_NO_EVENT && !g_str_equal (finding->sentence, answer->plain_sentence);
+    return finding->event != QUO_NO_EVENT
+           && !g_str_equal (finding->sentence, answer->plain_sentence);
   if (finding == answer->main || g_str_equal (finding->sentence, answer->plain_sentence)
       || (finding->verdict != NULL && g_str_equal (finding->sentence, answer->main->sentence)))
     return FALSE;

@@ -591,6 +591,16 @@ quo_answer_find (const QuoAnswer *self, const QuoFindingKind *kind)
   return NULL;
 }
 
+/* Returns: (transfer none) (nullable): the most important one, which worse harm may precede */
+const QuoFinding *
+quo_answer_find_broken_invariant (const QuoAnswer *self)
+{
+  quo_each (const QuoFinding, finding, self->findings)
+    if (finding->kind == &quo_kind_invariant && finding->standing == QUO_STANDING_VIOLATED)
+      return finding;
+  return NULL;
+}
+
 static void
 add_result (QuoRun *run, QuoAnswerDepth depth, gpointer result, GDestroyNotify destroy)
 {

@@ -78,13 +78,13 @@ typedef struct
    * named already, and to compare what came of two runs. */
   char *plain_headline, *plain_sentence;
   char *trigger; /* the part of the sentence that names faults, or NULL */
-  char *problem;  /* the part of it that says what went or would go wrong, or NULL */
+  char *problem; /* the part of it that says what went or would go wrong, or NULL */
   QuoServiceCount service;
   const QuoRecovery *recovery; /* NULL if it was not tested */
   const QuoAnswerCause *cause; /* of what the headline says, or NULL */
   const GPtrArray *remedies;   /* QuoRemedy, the best first; or NULL */
   QuoSubject subject;
-  QuoAnswerCause *own_cause;   /* private */
+  QuoAnswerCause *own_cause; /* private */
 } QuoAnswer;
 
 extern const char *const quo_answer_result_ids[];
@@ -103,6 +103,7 @@ QuoAnswer *quo_answer_new (QuoRun *run, int model, QuoVerdicts *verdicts);
 void quo_answer_free (QuoAnswer *self);
 
 const QuoFinding *quo_answer_find (const QuoAnswer *self, const QuoFindingKind *kind);
+const QuoFinding *quo_answer_find_broken_invariant (const QuoAnswer *self);
 const QuoFinding *
 quo_answer_find_in_period (const QuoAnswer *self, QuoRun *run, QuoTime from, QuoTime to);
 const char *quo_answer_result_title (QuoAnswerResult result);

@@ -340,9 +340,8 @@ choose_for_scenario (QuoAnswer *self, QuoRun *run)
 static guint32
 find_message (QuoTrace *trace, guint32 event)
 {
-  guint32 delivery = quo_trace_kind (trace, event) == QUO_EVENT_DELIVER
-                       ? event
-                       : quo_trace_trigger (trace, event);
+  guint32 delivery
+    = quo_trace_kind (trace, event) == QUO_EVENT_DELIVER ? event : quo_trace_trigger (trace, event);
 
   return delivery != QUO_NO_EVENT ? quo_trace_cause (trace, delivery) : QUO_NO_EVENT;
 }

@@ -334,5 +334,6 @@ quo_what_if_find_headline (const QuoWhatIfVariant *variant,
   if (faulty == NULL)
     return NULL;
   return g_strdup (
-    quo_run_investigate (faulty, QUO_DEPTH_RECOVERY, QUO_EFFORT_DEFAULT, is_cancelled)->plain_headline);
+    quo_run_investigate (faulty, QUO_DEPTH_RECOVERY, QUO_EFFORT_DEFAULT, is_cancelled)
+      ->plain_headline);
 }

@@ -283,10 +283,7 @@ compare_main_finding (EndingSearch *self)
 static const QuoFinding *
 find_broken_invariant (const QuoComparedRun *side)
 {
-  quo_each (const QuoFinding, finding, side->answer->findings)
-    if (finding->kind == &quo_kind_invariant && finding->standing == QUO_STANDING_VIOLATED)
-      return side->answer->main;
-  return NULL;
+  return quo_answer_find_broken_invariant (side->answer) != NULL ? side->answer->main : NULL;
 }
 
 /* An invariant that only one run breaks matters more than any result that a client got. */

@@ -110,8 +110,9 @@ add_finding (QuoTeller *self, const QuoFinding *finding)
   guint32 root = quo_relevance_exchange (self->levels, finding->event);
 
   self->climax = finding->event;
-  story->is_warning = finding->standing == QUO_STANDING_HARM;
-  if (story->is_warning || finding->standing == QUO_STANDING_VIOLATED)
+  story->is_warning = finding->standing == QUO_STANDING_HARM
+                      && quo_answer_find_broken_invariant (story->answer) == NULL;
+  if (quo_finding_is_bad (finding))
     self->problems = quo_problems_ref (story->problems);
   if (self->problems != NULL || finding->event >= self->election_end)
     add_evidence (self, finding->event);

@@ -3,6 +3,7 @@
 #include "story/shape.h"
 
 #include "answer/observe/kinds.h"
+#include "answer/observe/suspects.h"
 #include "answer/problems.h"
 #include "base/each.h"
 #include "check/stale-reads.h"
@@ -56,16 +57,19 @@ is_in_range (const ShapeSearch *self, const QuoFaultSpan *fault)
          && fault->end >= self->first;
 }
 
-/* Returns the last fault in the range that the answer blames, or NULL. */
+/* Returns the last fault in the range that the answer blames, or NULL. Of an action that has several
+ * effects, only the first counts. */
 static const QuoFaultSpan *
 find_trigger (const ShapeSearch *self)
 {
+  const QuoAnswerCause *cause = quo_shape_cause (self->story);
   const QuoFaultSpan *last = NULL;
-  guint32 harm = self->harm != NULL ? self->harm->event : QUO_NO_EVENT;
 
-  if (quo_shape_cause (self->story) != NULL)
-    quo_each_pointer (const QuoFaultSpan, fault, self->story->answer->subject.faults)
-      if (is_in_range (self, fault) && (last == NULL || fault->begin <= harm))
+  if (cause == NULL)
+    return NULL;
+  quo_each_pointer (const QuoFaultSpan, fault, self->story->answer->subject.faults)
+    quo_each (const QuoCauseMember, member, cause->members)
+      if (member->event == quo_fault_span_event (fault) && is_in_range (self, fault))
         last = fault;
   return last;
 }

@@ -51,16 +51,13 @@ leads_with_discarded_write (const QuoAnswer *answer)
 }
 
 /* Returns the headline, without "Passed" until that is known. The word is also left out before a
- * write that the protocol discards by design, where it would seem to contradict the sentence. The
- * window shows a cause by itself, so the headline then lacks the trigger. */
+ * write that the protocol discards by design, where it would seem to contradict the sentence. */
 const char *
 quo_answer_known_headline (const QuoAnswer *answer, QuoRun *run)
 {
-  gboolean is_plain = answer->cause != NULL;
-
   if (quo_answer_may_still_fail (answer, run) || leads_with_discarded_write (answer))
-    return is_plain ? answer->plain_sentence : answer->sentence;
-  return is_plain ? answer->plain_headline : answer->headline;
+    return answer->sentence;
+  return answer->headline;
 }
 
 static void

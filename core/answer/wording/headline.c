@@ -226,7 +226,8 @@ word_without_problem (QuoAnswer *self, QuoRun *run)
   gboolean is_simulated = quo_run_scenario (run) != NULL && self->main != self->asked;
   gboolean is_weak = subject->outcome != NULL && subject->outcome->kind == &quo_kind_converged;
   /* An outcome with a cause of its own, such as a veto, does not state that cause. */
-  gboolean is_reaction_told = subject->outcome != NULL && !is_weak && subject->outcome->cause == NULL
+  gboolean is_reaction_told = subject->outcome != NULL && !is_weak
+                              && subject->outcome->cause == NULL
                               && quo_subject_is_at_reaction (subject, subject->outcome, run);
   gboolean is_stressed = self->trigger != NULL || (is_simulated && quo_run_has_random_load (run));
   g_autofree char *outcome = quo_answer_describe_outcome (self, subject->outcome, run);

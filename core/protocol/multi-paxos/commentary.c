@@ -22,7 +22,8 @@ static const QuoPhaseSpec phases[] = {
   { NULL },
 };
 
-static const char *const data_invariants[] = { "agreement", "learned-is-chosen", "applied-once", NULL };
+static const char *const data_invariants[]
+  = { "agreement", "learned-is-chosen", "applied-once", NULL };
 
 const QuoCommentary quo_multi_paxos_commentary
   = { "multi-paxos", briefs, phases, .data_invariants = data_invariants };

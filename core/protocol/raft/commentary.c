@@ -66,7 +66,8 @@ static const QuoBypassSpec bypasses[] = {
   { NULL },
 };
 
-static const char *const data_invariants[] = { "leader-completeness", "state-machine-safety", NULL };
+static const char *const data_invariants[]
+  = { "leader-completeness", "state-machine-safety", NULL };
 
 const QuoCommentary quo_raft_commentary
   = { "raft", briefs, .bypasses = bypasses, .data_invariants = data_invariants };

@@ -33,7 +33,8 @@ static const QuoBriefSpec briefs[] = {
   { 0 },
 };
 
-static const char *const data_invariants[] = { "no-lost-write", "no-resurfacing", "counter-is-sum", NULL };
+static const char *const data_invariants[]
+  = { "no-lost-write", "no-resurfacing", "counter-is-sum", NULL };
 
 const QuoCommentary quo_replicated_register_commentary
   = { "replicated-register", briefs, .data_invariants = data_invariants };

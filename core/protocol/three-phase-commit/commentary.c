@@ -34,4 +34,5 @@ static const QuoBypassSpec bypasses[] = {
 static const char *const data_invariants[] = { "atomicity", "stability", NULL };
 
 const QuoCommentary quo_three_phase_commit_commentary
-  = { "three-phase-commit", briefs, phases, .bypasses = bypasses, .data_invariants = data_invariants };
+  = { "three-phase-commit", briefs, phases, .bypasses = bypasses,
+      .data_invariants = data_invariants };

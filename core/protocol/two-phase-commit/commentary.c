@@ -67,4 +67,5 @@ static const QuoBypassSpec bypasses[] = {
 static const char *const data_invariants[] = { "atomicity", "stability", NULL };
 
 const QuoCommentary quo_two_phase_commit_commentary
-  = { "two-phase-commit", briefs, phases, .bypasses = bypasses, .data_invariants = data_invariants };
+  = { "two-phase-commit", briefs, phases, .bypasses = bypasses,
+      .data_invariants = data_invariants };

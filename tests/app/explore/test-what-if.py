@@ -14,7 +14,7 @@ import generator
 from command import DATA, cli, contains, run_claims
 from tap import IS_FULL, same, sample
 from what_if import Json, events, examine, load, prose, rows, run, save, starter, stretches
-from what_if_oracle import MS, check_scenario, conclude
+from what_if_oracle import MS, check_headline, check_scenario, conclude
 
 STARTERS = sorted(f'{path.parent.name}/{path.name.split(".")[0]}'
                   for path in DATA.glob('start*/*.quorate.json'))
@@ -71,7 +71,7 @@ def a_printed_action_can_be_pasted() -> None:
     for (until, action), lead in zip(printed, leads):
         faulty = {**scenario, 'script': [*scenario['script'], json.loads(action)],
                   'until': until or scenario['until']}
-        same(run(faulty)['answer']['text'], lead['headline'])
+        check_headline(run(faulty)['answer']['text'], lead['headline'])
 
 
 def a_run_that_never_settles_keeps_its_duration() -> None:

@@ -10,6 +10,8 @@ from tap import same
 from what_if import Json, examine, prose, rows, run, save
 
 MS = 10**6
+OMITTED = re.compile('crashed|down|paused|isolated|cut|dropped|delayed|held|duplicated|degraded'
+                     '|partition|disk|clock|succeeded|served')
 PERMANENT = 'crash', 'drop', 'isolate'
 RANDOM_FAULTS = 12
 RANDOM_FURTHER_FAULTS = 12
@@ -18,6 +20,14 @@ RANDOM_INSTANTS = 12
 HARMLESS_SHARE = 0.02
 # A fault gets this long to do its harm, instead of the duration that What If has chosen.
 AFTERMATH = 30_000 * MS
+
+
+def check_headline(text: str, row: str) -> None:
+    """A row has the run's headline, without the sentences that name the faults or count successes."""
+    before, found, after = text.partition(row)
+    assert found, (text, row)
+    for sentence in filter(None, f'{before}{after}'.split('. ')):
+        assert OMITTED.search(sentence), (text, row)
 
 
 def with_fault(scenario: Json, action: Json, until: int) -> Json:
@@ -55,7 +65,7 @@ def gives_finding(report: Json, mark: Json) -> bool:
 
 def check_lead(scenario: Json, mark: Json, is_harmful: bool) -> None:
     report = with_fault(scenario, mark['action'], mark['until'])
-    same(report['answer']['text'], mark['headline'])
+    check_headline(report['answer']['text'], mark['headline'])
     # A run that is wrong by itself stays so when it also gets stuck.
     is_stuck_too = (is_harmful and report['answer']['recovery']['state'] == mark['outcome']
                     and gives_finding(report, {**mark, 'outcome': 'wrong'}))

@@ -195,8 +195,8 @@ check_ending (const QuoRunChange *change, QuoRun *now, QuoRun *before)
   if (change->before == NULL)
     {
       g_assert_cmpstr (change->now, ==, "The outcome is the same.");
-      g_assert_cmpstr (quo_run_investigate (now, QUO_DEPTH_RECOVERY, 0, NULL)->sentence, ==,
-                       quo_run_investigate (before, QUO_DEPTH_RECOVERY, 0, NULL)->sentence);
+      g_assert_cmpstr (quo_run_investigate (now, QUO_DEPTH_RECOVERY, 0, NULL)->plain_sentence, ==,
+                       quo_run_investigate (before, QUO_DEPTH_RECOVERY, 0, NULL)->plain_sentence);
       return;
     }
   g_assert_cmpstr (change->now, !=, change->before);

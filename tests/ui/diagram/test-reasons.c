@@ -448,14 +448,14 @@ lost_vote_explains_the_abort (void)
     " {'at': '2s', 'do': 'write', 'client': 'ann', 'key': 'x', 'value': '2'}]}");
   g_autofree char *text = outline (run, (QuoStoryRequest){ 0 }), *steps = lesson (run);
 
-  assert_matches (text,
-                  "T1 aborted, and T2 committed; P and Q were in doubt for 500 ms. ann got a "
-                  "refusal for “write x = 1”*. Cause: The link from Q to C was cut at 10 ms.\n"
-                  "# Phase 1: voting on T1\n# Phase 2: decision\n"
-                  "# Phase 1: voting on T2\n# Phase 2: decision\n"
-                  "> Only 1 of 2 votes arrived before the timeout.\n"
-                  "> C counts 2 of 2 votes in favour.\n"
-                  "! ann: write x = 1\n! Q: vote YES (T1) to C\n--*");
+  assert_matches (
+    text, "The link from Q to C was cut for 200 ms. T1 aborted, and T2 committed; P and Q "
+          "were in doubt for 500 ms. ann got a refusal for “write x = 1”, invoked at 50 ms.\n"
+          "# Phase 1: voting on T1\n# Phase 2: decision\n"
+          "# Phase 1: voting on T2\n# Phase 2: decision\n"
+          "> Only 1 of 2 votes arrived before the timeout.\n"
+          "> C counts 2 of 2 votes in favour.\n"
+          "! ann: write x = 1\n! Q: vote YES (T1) to C\n--*");
   assert_matches (steps, "*\nC aborts T1. Only 1 of 2 votes arrived before the timeout.\n*");
 }
 
@@ -555,9 +555,9 @@ static void
 protocols_explain_their_rules (void)
 {
   static const char *const cases[][2] = {
-    { "../starters/raft",
-      "*holds.\n> 2 of 3 votes are a majority.\n> A knows that a majority stores x = 1.\n"
-      "! B: vote granted*\n! C: ack*" },
+    { "../starters/raft", "*has been leader since *.\n> 2 of 3 votes are a majority.\n> A knows "
+                          "that a majority stores x = 1.\n"
+                          "! B: vote granted*\n! C: ack*" },
     { "../starters/three-phase-commit",
       "*\n# Phase 1: voting\n# Phase 2: pre-commit\n# Phase 3: decision\n*" },
     { "../starters/paxos", "*\n# Phase 1: prepare ballot 1\n# Phase 2: accept ballot 1\n>*" },

@@ -53,7 +53,8 @@ assert_agrees (GtkWidget *bar, const char *json)
 
   /* The bar leaves out "Passed" before a discarded write. */
   gboolean omits_result
-    = g_regex_match_simple ("^Passed: \\S+'s write \\S+ = \\S+ was discarded", output, 0, 0);
+    = g_regex_match_simple ("^Passed: ((?!\nConsistency|\nAvailability).)*was\\sdiscarded", output,
+                            G_REGEX_DOTALL, 0);
   g_auto (GStrv) lines
     = g_regex_split_simple ("\n *", output + (omits_result ? strlen ("Passed: ") : 0), 0, 0);
   g_autofree char *joined = g_strjoinv (" ", lines);

@@ -100,10 +100,10 @@ quo_figure_show_conflict (QuoRun *run, QuoPicture *picture, GStringChunk *texts)
       || quo_declaration_find_use (declaration, QUO_USE_EPOCH) < 0)
     return FALSE;
 
-  const QuoFinding *finding = quo_run_answer (run)->main;
+  const QuoFinding *finding = quo_answer_find_broken_invariant (quo_run_answer (run));
   Conflict conflict = { 0 };
 
-  if (finding->kind != &quo_kind_invariant || finding->standing != QUO_STANDING_VIOLATED)
+  if (finding == NULL)
     return FALSE;
 
   QuoTime time = quo_trace_time (trace, finding->event);

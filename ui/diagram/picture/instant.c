@@ -91,7 +91,7 @@ find_decisive_time (const QuoPicture *picture, const QuoDiagramClass *view, QuoR
     = picture->model > 0 ? quo_answer_new (run, (int) picture->model - 1, picture->verdicts) : NULL;
   const QuoAnswer *answer = own != NULL ? own : quo_run_answer (run);
   const QuoSubject *subject = &answer->subject;
-  const QuoFinding *finding = subject->outcome != NULL ? subject->outcome : answer->main;
+  const QuoFinding *finding = answer->main;
   const QuoFaultSpan *fault = find_shown_trigger (subject);
   gboolean has_moment = finding->event != QUO_NO_EVENT || finding->time != QUO_TIME_NEVER;
 

@@ -174,8 +174,13 @@ show_cause (QuoVerdictBar *self, const QuoAnswer *answer)
 {
   QUO_IN_DOCUMENT_LANGUAGE (self->document);
   gboolean has_cause = answer != NULL && answer->cause != NULL && !self->is_explaining;
-  g_autofree char *text
-    = has_cause ? g_strdup_printf (_ ("Cause: %s"), answer->cause->brief) : g_strdup ("");
+  const char *cause = NULL;
+
+  /* If the headline names the faults, only their effect is left to say. */
+  if (has_cause)
+    cause = answer->trigger != NULL ? answer->cause->mechanism : answer->cause->brief;
+
+  g_autofree char *text = cause != NULL ? g_strdup_printf (_ ("Cause: %s"), cause) : g_strdup ("");
 
   quo_label_set_sentence (self->cause, text);
 }
