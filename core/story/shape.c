@@ -57,6 +57,19 @@ is_in_range (const ShapeSearch *self, const QuoFaultSpan *fault)
          && fault->end >= self->first;
 }
 
+/* Returns the fault that the trace itself links to the harm, or NULL. */
+static const QuoFaultSpan *
+find_observed_fault (const ShapeSearch *self)
+{
+  guint32 event = self->harm != NULL ? self->harm->cause_event : QUO_NO_EVENT;
+  const QuoFaultSpan *fault = quo_trace_fault_of (self->index, event);
+  QuoFlight flight;
+
+  if (fault == NULL && quo_trace_flight (self->index, event, &flight))
+    fault = quo_trace_obstacle (self->index, &flight);
+  return is_in_range (self, fault) ? fault : NULL;
+}
+
 /* Returns the last fault in the range that the answer blames, or NULL. Of an action that has several
  * effects, only the first counts. */
 static const QuoFaultSpan *
@@ -66,12 +79,12 @@ find_trigger (const ShapeSearch *self)
   const QuoFaultSpan *last = NULL;
 
   if (cause == NULL)
-    return NULL;
+    return find_observed_fault (self);
   quo_each_pointer (const QuoFaultSpan, fault, self->story->answer->subject.faults)
     quo_each (const QuoCauseMember, member, cause->members)
       if (member->event == quo_fault_span_event (fault) && is_in_range (self, fault))
         last = fault;
-  return last;
+  return last != NULL ? last : find_observed_fault (self);
 }
 
 /* Returns the latest fault that holds at the event @first, or else the next one up to @last, or

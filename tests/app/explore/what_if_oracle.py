@@ -6,7 +6,6 @@ import re
 from collections import Counter
 from typing import Any
 
-from tap import same
 from what_if import Json, examine, prose, rows, run, save
 
 MS = 10**6
@@ -23,7 +22,7 @@ AFTERMATH = 30_000 * MS
 
 
 def check_headline(text: str, row: str) -> None:
-    """A row has the run's headline, without the sentences that name the faults or count successes."""
+    """A row has the run's headline, without the sentences on faults and on successes."""
     before, found, after = text.partition(row)
     assert found, (text, row)
     for sentence in filter(None, f'{before}{after}'.split('. ')):
