@@ -153,6 +153,10 @@ find_supplement (const QuoAnswer *self, QuoRun *run)
 
   if (outcome == NULL || quo_finding_is_about_service (outcome))
     return find_outcome (self, run, QUO_NO_EVENT);
+  /* What the reaction achieved has taken the place of the convergence. */
+  if (outcome != self->subject.plain_outcome
+      && self->subject.plain_outcome->kind == &quo_kind_converged)
+    return self->subject.plain_outcome;
   quo_each (const QuoFinding, other, self->findings)
     if (supplements (outcome, other))
       return other;

@@ -248,9 +248,11 @@ word_without_problem (QuoAnswer *self, QuoRun *run)
   offer (parts, PART_COST, wait);
   offer (parts, PART_REACTION, is_reaction_told ? NULL : subject->reason);
   offer (parts, PART_OUTCOME, outcome);
+  /* A supplement to an outcome is the convergence. Without an outcome, it is an earlier one. */
+  if (outcome != NULL && supplement != NULL && strstr (outcome, supplement) == NULL)
+    offer (parts, PART_SUPPLEMENT, supplement);
   offer (parts, PART_COST, success);
-  if (parts[PART_EARLIER_FATE] == NULL
-      && (outcome == NULL || (supplement != NULL && strstr (outcome, supplement) == NULL)))
+  if (outcome == NULL && parts[PART_EARLIER_FATE] == NULL)
     offer (parts, PART_SUPPLEMENT, supplement);
 
   g_autofree char *sentence = join_parts (parts);

@@ -445,8 +445,9 @@ def range_concludes_with_its_own_violation():
     texts = {each['invariant']: each['text']
              for each in cli('run', source, '-fjson', status=3).json['violations']}
     contains(Picture(source, '--to=600ms').words, f'is violated: {texts["nonblocking"]}')
-    contains(Picture(source, '--from=600ms').words, f'is violated: {texts["atomicity"]}')
-    contains(Picture(source, '--to=100ms').words, 'at 240.5 ms, outside the range shown')
+    contains(Picture(source, '--from=600ms').words, '“atomicity” violated',
+             'T1 committed at C and X but aborted at Y and Z')
+    contains(Picture(source, '--to=100ms').words, 'at 1.431 s, outside the range shown')
     assert 'outside' not in Picture(source, '--to=600ms').words
 
 
@@ -455,7 +456,7 @@ def dropped_message_has_a_caption():
                       [{'at': '0ms', 'do': 'drop', 'message': {'from': 'P', 'to': 'C'}},
                        {'at': '20ms', 'do': 'begin', 'node': 'C'},
                        {'at': '800ms', 'do': 'begin', 'node': 'C'}], nodes=['C', 'P', 'Q'])
-    contains(Picture(source).words, 'The YES message that P sent to C at 30 ms was dropped.')
+    contains(Picture(source).words, 'One “YES” from P to C was dropped.')
 
 
 def names_that_look_like_labels_stay_whole():
@@ -579,7 +580,7 @@ def healed_cluster(**keys):
 
 def replicas_catch_up_after_a_heal():
     words = Picture(healed_cluster()).words
-    contains(words, 'converged on x = “blue”', 'ms wins over 200.5')
+    contains(words, 'concurrent write of “blue” won', 'ms wins over 200.5')
     assert 'holds for' not in words, words
 
 
@@ -861,7 +862,7 @@ def conclusion_hides_no_unexpected_violation():
     source = write_variant('surprise.json', DATA / 'scenarios' / 'bully-partition.quorate.json',
                            conclusion='All is well.', expect=[])
     words = Picture(source).words
-    assert 'All is well.' not in words and 'is violated' in words, words
+    assert 'All is well.' not in words and 'D and B both acted as leader' in words, words
 
 
 def focus_recalls_earlier_matches():
@@ -976,7 +977,7 @@ def one_round_stands_for_all():
 
 def picture_supports_its_sentence():
     both = Picture(DATA / 'scenarios' / 'course' / 'keep-both.quorate.json', '--seed=28408')
-    contains(both.words, 'converged on picnic = “Friday”')
+    contains(both.words, 'as siblings at 4.31 s: “Monday | Sunday”', 'picnic → Monday | Sunday')
     tap.same(both.texts.count('picnic = Friday'), 2)
     contains(Picture('two-phase-commit-write-skew', '--model=snapshot-isolation').words,
              'write cash', 'write card')

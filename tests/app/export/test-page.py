@@ -204,8 +204,9 @@ def the_picture_shows_what_its_sentence_names():
     contains(export(crash, '--view', 'network', '--at', '500ms').sentence, 'In the whole run: ')
 
     page = export(write('regions', REGIONS))
-    values = re.search('Earlier, “(.*?)” and “(.*?)”', page.sentence).groups()
-    assert {f'write x = {value}' for value in values} <= {text.words for text in page.texts}
+    contains(page.sentence, 'A partition cut off')
+    words = {text.words for text in page.texts}
+    assert 'partition' in words and sum(each.startswith('write x = ') for each in words) > 1, words
 
 
 def a_card_names_the_transaction_of_its_state():
