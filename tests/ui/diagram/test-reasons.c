@@ -555,7 +555,7 @@ static void
 protocols_explain_their_rules (void)
 {
   static const char *const cases[][2] = {
-    { "../starters/raft", "*has been leader since *.\n> 2 of 3 votes are a majority.\n> A knows "
+    { "../starters/raft", "*holds.\n> 2 of 3 votes are a majority.\n> A knows "
                           "that a majority stores x = 1.\n"
                           "! B: vote granted*\n! C: ack*" },
     { "../starters/three-phase-commit",

@@ -123,6 +123,8 @@ word_headline (QuoRun *run, const QuoAnswer *answer)
 {
   GString *text = g_string_new (NULL);
   const QuoFinding *supplement = answer->subject.supplement;
+  const QuoFinding *model = quo_answer_find (answer, &quo_kind_model);
+  gboolean is_undisturbed = answer->grade == QUO_GRADE_GOOD && answer->trigger == NULL;
 
   if (answer->main->kind == &quo_kind_model)
     add_finding (text, answer->main);
@@ -130,6 +132,10 @@ word_headline (QuoRun *run, const QuoAnswer *answer)
   add_cause (text, run, answer, answer->main);
   if (answer->main->kind == &quo_kind_no_convergence && supplement != NULL)
     add_finding (text, supplement);
+  /* An undisturbed run has room for its verdict. */
+  if (is_undisturbed && model != NULL && model != answer->main
+      && model->standing == QUO_STANDING_HOLDS)
+    add_finding (text, model);
   quo_sentences_end (text);
   return g_string_free (text, FALSE);
 }
