@@ -5,6 +5,7 @@
  * Nothing here affects a run. */
 
 #include "sim/algorithm.h"
+#include "sim/trace.h"
 
 G_BEGIN_DECLS
 
@@ -38,6 +39,12 @@ typedef struct
    * only placeholder is then {node}. */
   const char *timer;
   const char *role;
+  /* Or the id of a message that the step sends. The placeholders are {node} and its fields. */
+  const char *message;
+  /* It also says what the node does, so a caption does not add the step's conclusion. */
+  gboolean has_conclusion;
+  /* With @rule: a condition on earlier events, or NULL. @value is the rule's “{value}”. */
+  gboolean (*holds) (QuoTrace *trace, guint32 step, gint64 key, const char *value);
 } QuoBriefSpec;
 
 #define QUO_PHASE_MESSAGES_MAX 4

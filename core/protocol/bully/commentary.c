@@ -6,11 +6,13 @@
 
 static const QuoBriefSpec briefs[] = {
   { QUO_BRIEF_OBSTACLE, .timer = "silence", .role = "candidate",
-    .says = N_ ("No higher-ranked node has answered, so {node} takes over") },
+    .says = N_ ("No higher-ranked node has answered, so {node} takes over"),
+    .has_conclusion = TRUE },
   { QUO_BRIEF_OBSTACLE, .timer = "silence", .role = "follower",
-    .says = N_ ("{node} has not heard from its leader in time, so it starts an election") },
+    .says = N_ ("{node} has not heard from its leader in time, so it starts an election"),
+    .has_conclusion = TRUE },
   { QUO_BRIEF_OBSTACLE, .timer = "silence", .role = "waiting",
-    .says = N_ ("{node} still has no leader, so it starts an election") },
+    .says = N_ ("{node} still has no leader, so it starts an election"), .has_conclusion = TRUE },
   { 0 },
 };
 

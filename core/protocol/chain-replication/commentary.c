@@ -6,13 +6,16 @@
 
 static const QuoBriefSpec briefs[] = {
   { QUO_BRIEF_OBSTACLE, .note = "removed",
-    .says = N_ ("{server} is silent or not up to date, so {node} removes it from the chain") },
+    .says = N_ ("{server} is silent or not up to date, so {node} removes it from the chain"),
+    .has_conclusion = TRUE },
   { QUO_BRIEF_OBSTACLE, .note = "added", .bug = "join-empty",
-    .says = N_ ("{server} becomes the tail without first copying the data") },
+    .says = N_ ("{server} becomes the tail without first copying the data"),
+    .has_conclusion = TRUE },
   { QUO_BRIEF_RECOVERY, .note = "added",
-    .says = N_ ("{server} has caught up, so it becomes the tail") },
+    .says = N_ ("{server} has caught up, so it becomes the tail"), .has_conclusion = TRUE },
   { QUO_BRIEF_RULE, .note = "commit",
-    .says = N_ ("{key} = {value} has reached the tail, so it is committed") },
+    .says = N_ ("{key} = {value} has reached the tail, so it is committed"),
+    .has_conclusion = TRUE },
   { 0 },
 };
 

@@ -6,13 +6,17 @@
 
 static const QuoBriefSpec briefs[] = {
   { QUO_BRIEF_OBSTACLE, .note = "caught", .bug = "record-past-marker",
-    .says = N_ ("{node} counts {amount} as in transit, regardless of the channel's marker") },
+    .says = N_ ("{node} counts {amount} as in transit, regardless of the channel's marker"),
+    .has_conclusion = TRUE },
   { QUO_BRIEF_OBSTACLE, .note = "caught",
-    .says = N_ ("{amount} arrives before the channel's marker, so it was in transit") },
+    .says = N_ ("{amount} arrives before the channel's marker, so it was in transit"),
+    .has_conclusion = TRUE },
   { QUO_BRIEF_OBSTACLE, .note = "finished", .bug = "one-marker-ends",
-    .says = N_ ("{node} ends its snapshot at the first marker that arrives") },
+    .says = N_ ("{node} ends its snapshot at the first marker that arrives"),
+    .has_conclusion = TRUE },
   { QUO_BRIEF_RULE, .note = "finished",
-    .says = N_ ("{node} has a marker from every channel, so its snapshot is complete") },
+    .says = N_ ("{node} has a marker from every channel, so its snapshot is complete"),
+    .has_conclusion = TRUE },
   { 0 },
 };
 

@@ -6,7 +6,8 @@
 
 static const QuoBriefSpec briefs[] = {
   { QUO_BRIEF_OBSTACLE, .note = "fenced",
-    .says = N_ ("{node} rejects token {token}, because it has seen token {fence}") },
+    .says = N_ ("{node} rejects token {token}, because it has seen token {fence}"),
+    .has_conclusion = TRUE },
   { QUO_BRIEF_OBSTACLE, .note = "expired",
     .says = N_ ("By {node}'s clock, the lease with token {token} has expired") },
   { 0 },

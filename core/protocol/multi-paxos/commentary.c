@@ -6,13 +6,19 @@
 
 static const QuoBriefSpec briefs[] = {
   { QUO_BRIEF_OBSTACLE, .note = "filled", .bug = "ignore-accepted",
-    .says = N_ ("{node} checks only its own log, and gives slot {slot} a no-op") },
+    .says = N_ ("{node} checks only its own log, and gives slot {slot} a no-op"),
+    .has_conclusion = TRUE },
   { QUO_BRIEF_RECOVERY, .note = "filled",
-    .says = N_ ("No promise reports a value for slot {slot}, so it gets a no-op") },
+    .says = N_ ("No promise reports a value for slot {slot}, so it gets a no-op"),
+    .has_conclusion = TRUE },
   { QUO_BRIEF_RECOVERY, .note = "adopted",
-    .says = N_ ("{command} may already be chosen, so {node} adopts it") },
+    .says = N_ ("{command} may already be chosen, so {node} adopts it"), .has_conclusion = TRUE },
   { QUO_BRIEF_QUORUM, .note = "commit",
-    .says = N_ ("{node} commits slot {slot}, because a quorum has accepted it") },
+    .says = N_ ("{node} commits slot {slot}, because a quorum has accepted it"),
+    .has_conclusion = TRUE },
+  { QUO_BRIEF_RULE, .message = "Prepare",
+    .says = N_ ("{node} asks for promises to ballot {ballot}, because a leader needs a quorum"),
+    .has_conclusion = TRUE },
   { 0 },
 };
 

@@ -6,11 +6,14 @@
 
 static const QuoBriefSpec briefs[] = {
   { QUO_BRIEF_OBSTACLE, .note = "free", .bug = "free-is-prepared",
-    .says = N_ ("{node} finds no vote from {manager}, but treats it as prepared") },
+    .says = N_ ("{node} finds no vote from {manager}, but treats it as prepared"),
+    .has_conclusion = TRUE },
   { QUO_BRIEF_OBSTACLE, .note = "free",
-    .says = N_ ("{node} finds no vote from {manager}, so it proposes to abort") },
+    .says = N_ ("{node} finds no vote from {manager}, so it proposes to abort"),
+    .has_conclusion = TRUE },
   { QUO_BRIEF_RECOVERY, .note = "takeover",
-    .says = N_ ("{node} knows no outcome of T{transaction}, so it takes over") },
+    .says = N_ ("{node} knows no outcome of T{transaction}, so it takes over"),
+    .has_conclusion = TRUE },
   { QUO_BRIEF_RECOVERY, .note = "recover",
     .says = N_ ("{node} finds T{transaction} unfinished in its log") },
   { 0 },

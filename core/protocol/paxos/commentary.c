@@ -6,11 +6,12 @@
 
 static const QuoBriefSpec briefs[] = {
   { QUO_BRIEF_OBSTACLE, .note = "adopted",
-    .says = N_ ("{value} may already be chosen, so {node} adopts it") },
+    .says = N_ ("{value} may already be chosen, so {node} adopts it"), .has_conclusion = TRUE },
   { QUO_BRIEF_QUORUM, .note = "learned", .bug = "count-old-votes",
-    .says = N_ ("{node} decides {value}, but the count can include votes of old ballots") },
+    .says = N_ ("{node} decides {value}, but the count can include votes of old ballots"),
+    .has_conclusion = TRUE },
   { QUO_BRIEF_QUORUM, .note = "learned",
-    .says = N_ ("{node} learns that a quorum has accepted {value}") },
+    .says = N_ ("{node} learns that a quorum has accepted {value}"), .has_conclusion = TRUE },
   { 0 },
 };
 

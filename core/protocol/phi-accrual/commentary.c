@@ -6,9 +6,10 @@
 
 static const QuoBriefSpec briefs[] = {
   { QUO_BRIEF_OBSTACLE, .note = "suspected",
-    .says = N_ ("{node} suspects {peer}, whose silence has raised phi to the threshold") },
+    .says = N_ ("{node} suspects {peer}, whose silence has raised phi to the threshold"),
+    .has_conclusion = TRUE },
   { QUO_BRIEF_RECOVERY, .note = "trusted",
-    .says = N_ ("A heartbeat has arrived, so {node} trusts {peer} again") },
+    .says = N_ ("A heartbeat has arrived, so {node} trusts {peer} again"), .has_conclusion = TRUE },
   { 0 },
 };
 

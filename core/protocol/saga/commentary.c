@@ -6,13 +6,19 @@
 
 static const QuoBriefSpec briefs[] = {
   { QUO_BRIEF_OBSTACLE, .note = "abandoned",
-    .says = N_ ("The outcome of a step is unknown, so {node} aborts saga {saga}") },
+    .says = N_ ("The outcome of a step is unknown, so {node} aborts saga {saga}"),
+    .has_conclusion = TRUE },
   { QUO_BRIEF_OBSTACLE, .note = "overloaded",
-    .says = N_ ("Too many sagas are active, so {node} rejects a new one") },
+    .says = N_ ("Too many sagas are active, so {node} rejects a new one"), .has_conclusion = TRUE },
+  { QUO_BRIEF_OBSTACLE, .message = "Refused",
+    .says = N_ ("{node} refuses its step, so saga {saga} cannot complete"),
+    .has_conclusion = TRUE },
   { QUO_BRIEF_RULE, .note = "completed",
-    .says = N_ ("Every service has confirmed its step, so saga {saga} is complete") },
+    .says = N_ ("Every service has confirmed its step, so saga {saga} is complete"),
+    .has_conclusion = TRUE },
   { QUO_BRIEF_RECOVERY, .note = "compensated",
-    .says = N_ ("{node} awaits no further compensation, so saga {saga} ends") },
+    .says = N_ ("{node} awaits no further compensation, so saga {saga} ends"),
+    .has_conclusion = TRUE },
   { 0 },
 };
 

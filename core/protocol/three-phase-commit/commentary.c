@@ -6,7 +6,8 @@
 
 static const QuoBriefSpec briefs[] = {
   { QUO_BRIEF_OBSTACLE, .note = "silence",
-    .says = N_ ("{coordinator} is silent, so {node} presumes that it has failed") },
+    .says = N_ ("{coordinator} is silent, so {node} presumes that it has failed"),
+    .has_conclusion = TRUE },
   { QUO_BRIEF_RECOVERY, .note = "recover",
     .says = N_ ("{node} finds T{transaction} unfinished in its log") },
   { 0 },

@@ -6,9 +6,10 @@
 
 static const QuoBriefSpec briefs[] = {
   { QUO_BRIEF_OBSTACLE, RULE_SIBLINGS,
-    N_ ("No writer had read the others' values, so {node} keeps all") },
+    N_ ("No writer had read the others' values, so {node} keeps all"), .has_conclusion = TRUE },
   { QUO_BRIEF_OBSTACLE, RULE_BLIND, N_ ("The writer has read nothing, so it replaces nothing") },
-  { QUO_BRIEF_OBSTACLE, RULE_HALT, N_ ("{node} has lost its clocks, so it halts") },
+  { QUO_BRIEF_OBSTACLE, RULE_HALT, N_ ("{node} has lost its clocks, so it halts"),
+    .has_conclusion = TRUE },
   { QUO_BRIEF_RULE, RULE_OVERWRITTEN, N_ ("{other} has seen “{value}”, but no longer holds it") },
   { QUO_BRIEF_RULE, RULE_COUNT,
     N_ ("{node} takes the maximum of both clocks, and adds 1 to its own entry") },

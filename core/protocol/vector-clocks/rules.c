@@ -64,14 +64,14 @@ const QuoRuleSpec quo_clocks_rules[N_RULES] = {
   },
   [RULE_STAMP] = { .id = "stamp",
     .line = N_ ("stamp the event with my clocks"),
-    .says = N_ ("{node} stamps a local event with {vector} and Lamport time {lamport}: an event "
-                "adds 1 to its own entry and to its Lamport clock"),
+    .says = N_ ("{node} stamps a local event with {vector}: an event adds 1 to its own entry, "
+                "and to its Lamport clock, which is now {lamport}"),
   },
   [RULE_SEND] = { .id = "send",
     .line = N_ ("send my timestamps, and any values that I hold"),
     .operands = { { "to", QUO_OPERAND_NODE, N_ ("to") } },
-    .says = N_ ("{node} sends {vector} and Lamport time {lamport} to {to}: sending is an event, "
-                "so it first adds 1 to its own entry and to its Lamport clock"),
+    .says = N_ ("{node} sends {vector} to {to}: sending is an event, so it first adds 1 to its own "
+                "entry, and to its Lamport clock, which is now {lamport}"),
     .source = IR2,
   },
   [RULE_FULL] = { .id = "full",

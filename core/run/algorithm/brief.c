@@ -61,14 +61,26 @@ matches (const QuoBriefSpec *spec, const QuoRuleScope *scope, const char *key)
   const QuoDecision *decision = quo_execution_decision (scope->execution, scope->at);
   gint64 name = 0;
 
-  if (spec->note != NULL || spec->timer != NULL || decision->rule != spec->rule
-      || decision->is_resumption || (decision->answer != FALSE) == spec->after_no)
+  if (spec->note != NULL || spec->timer != NULL || spec->message != NULL
+      || decision->rule != spec->rule || decision->is_resumption
+      || (decision->answer != FALSE) == spec->after_no)
     return FALSE;
   if ((spec->with != 0 && !has_applied (scope->execution, spec->with))
       || (spec->without != 0 && has_applied (scope->execution, spec->without)))
     return FALSE;
   return key == NULL || !quo_scope_number (scope, "key", &name)
          || g_str_equal (quo_trace_name (scope->trace, name), key);
+}
+
+static gboolean
+fits_history (QuoBriefReader *self, const QuoBriefSpec *spec, const QuoRuleScope *scope)
+{
+  gint64 key = 0;
+
+  return spec->holds == NULL
+         || (quo_scope_number (scope, "key", &key)
+             && spec->holds (self->trace, scope->execution->step, key,
+                             quo_scope_fill (scope, "{value}", self->texts)));
 }
 
 /* Replaces @brief if @execution has a decision that comes earlier in the table. The handlers of a
@@ -85,7 +97,7 @@ read_decisions (QuoBriefReader *self,
 
   for (; spec->says != NULL && spec != brief->spec; spec++)
     for (scope.at = execution->n_earlier; scope.at < execution->decisions->len; scope.at++)
-      if (matches (spec, &scope, key))
+      if (matches (spec, &scope, key) && fits_history (self, spec, &scope))
         {
           brief->spec = spec;
           brief->text = quo_scope_fill (&scope, _ (spec->says), self->texts);
@@ -120,23 +132,26 @@ read_bug (QuoBriefReader *self, const QuoExecution *execution, QuoBrief *brief)
 
 /* An unknown placeholder stays in the text, where tests find it. */
 static void
-describe_field (QuoTrace *trace, const QuoEvent *note, const char *id, GString *out)
+describe_field (QuoTrace *trace, const QuoEvent *event, const char *id, GString *out)
 {
-  const QuoColumn *fields = quo_trace_declaration (trace)->notes[note->what].fields;
+  const QuoDeclaration *declaration = quo_trace_declaration (trace);
+  const QuoColumn *fields = event->kind == QUO_EVENT_NOTE
+                              ? declaration->notes[event->what].fields
+                              : quo_declaration_message (declaration, event->what)->fields;
   guint nth = 0;
 
-  while (nth < note->n_values && g_strcmp0 (fields[nth].id, id) != 0)
+  while (nth < event->n_values && g_strcmp0 (fields[nth].id, id) != 0)
     nth++;
-  if (nth < note->n_values)
-    quo_describe_label (trace, &fields[nth], note->values[nth], out);
+  if (nth < event->n_values)
+    quo_describe_label (trace, &fields[nth], event->values[nth], out);
   else if (g_str_equal (id, "node"))
-    quo_describe_participant (trace, note->node, out);
+    quo_describe_participant (trace, event->node, out);
   else
     g_string_append_printf (out, "{?%s}", id);
 }
 
 static const char *
-fill_from_note (QuoBriefReader *self, const char *template, const QuoEvent *note)
+fill_from_event (QuoBriefReader *self, const char *template, const QuoEvent *event)
 {
   g_auto (GStrv) parts = g_strsplit_set (template, "{}", -1);
   g_autoptr (GString) text = g_string_new (NULL);
@@ -145,7 +160,7 @@ fill_from_note (QuoBriefReader *self, const char *template, const QuoEvent *note
     if (i % 2 == 0)
       g_string_append (text, parts[i]);
     else
-      describe_field (self->trace, note, parts[i], text);
+      describe_field (self->trace, event, parts[i], text);
   return g_string_chunk_insert (self->texts, text->str);
 }
 
@@ -170,7 +185,24 @@ read_note (QuoBriefReader *self, guint32 event, QuoBrief *brief)
         && (spec->bug == NULL || is_injected (self, spec->bug)))
       {
         *brief
-          = (QuoBrief){ spec, brief->step, event, fill_from_note (self, _ (spec->says), &note) };
+          = (QuoBrief){ spec, brief->step, event, fill_from_event (self, _ (spec->says), &note) };
+        return;
+      }
+}
+
+static void
+read_send (QuoBriefReader *self, guint32 event, QuoBrief *brief)
+{
+  const QuoDeclaration *declaration = quo_trace_declaration (self->trace);
+  const QuoBriefSpec *spec = quo_commentary_of (declaration)->briefs;
+  QuoEvent send;
+
+  quo_trace_read (self->trace, event, &send);
+  for (; spec->says != NULL && spec != brief->spec; spec++)
+    if (g_strcmp0 (spec->message, quo_declaration_message (declaration, send.what)->id) == 0)
+      {
+        *brief = (QuoBrief){ spec, brief->step, QUO_NO_EVENT,
+                             fill_from_event (self, _ (spec->says), &send) };
         return;
       }
 }
@@ -226,6 +258,8 @@ quo_brief_of_step (QuoBriefReader *self, guint32 event, const char *key, QuoBrie
         read_timeout (self, i, &brief);
       else if (quo_trace_kind (self->trace, i) == QUO_EVENT_NOTE)
         read_note (self, i, &brief);
+      else if (quo_trace_kind (self->trace, i) == QUO_EVENT_SEND)
+        read_send (self, i, &brief);
     }
   quo_each_pointer (const QuoExecution, execution, executions)
     read_decisions (self, execution, key, &brief);

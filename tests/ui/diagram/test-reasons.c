@@ -99,6 +99,12 @@ is_recorded (const NotedStep *step, const char *text)
       if (g_strcmp0 (spec->note, declaration->notes[note.what].id) == 0
           && fits_template (text, spec->says))
         return TRUE;
+  quo_each_event (send, step->trace, QUO_EVENT_SEND, step->first, step->end)
+    for (const QuoBriefSpec *spec = quo_commentary_of (declaration)->briefs; spec->says != NULL;
+         spec++)
+      if (g_strcmp0 (spec->message, quo_declaration_message (declaration, send.what)->id) == 0
+          && fits_template (text, spec->says))
+        return TRUE;
   return is_of_timeout (step, text);
 }
 
@@ -379,6 +385,7 @@ tables_name_declared_things (void)
       for (const QuoBriefSpec *spec = commentary->briefs; spec->says != NULL; spec++)
         {
           g_assert_true (spec->note == NULL || g_hash_table_contains (ids, spec->note));
+          g_assert_true (spec->message == NULL || g_hash_table_contains (ids, spec->message));
           g_assert_true (spec->bug == NULL
                          || quo_declaration_find_fault (declaration, spec->bug) >= 0);
         }
