@@ -4,6 +4,7 @@
 /* What a protocol says in a picture: brief reasons for its decisions, and the names of its phases.
  * Nothing here affects a run. */
 
+#include "protocol/elections.h"
 #include "sim/algorithm.h"
 #include "sim/trace.h"
 
@@ -69,9 +70,10 @@ typedef struct
 typedef struct
 {
   const char *protocol;
-  const QuoBriefSpec *briefs;    /* within a step, the first that applies is used */
-  const QuoPhaseSpec *phases;    /* in the order in which a round passes them; or NULL */
-  const QuoBypassSpec *bypasses; /* or NULL */
+  const QuoBriefSpec *briefs;       /* within a step, the first that applies is used */
+  const QuoPhaseSpec *phases;       /* in the order in which a round passes them; or NULL */
+  const QuoBypassSpec *bypasses;    /* or NULL */
+  const QuoElectionSpec *elections; /* or NULL */
   /* The ids of the invariants whose violation is wrong data or a wrong decision, rather than a step
    * towards one. Such harm leads an answer. It ends with NULL, and may be NULL. */
   const char *const *data_invariants;

@@ -9,6 +9,7 @@
 #include "answer/observe/kinds.h"
 #include "base/each.h"
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "run/index.h"
 #include "run/service.h"
 #include "sim/scan.h"
@@ -311,6 +312,26 @@ explain_outage (MechanismSearch *self, const QuoFinding *finding)
                        g_array_index (finding->evidence, guint32, 0));
 }
 
+/* A rule can say why the leader was lost. The finding's own cause says why no other was elected. */
+static void
+explain_vacancy (MechanismSearch *self, const QuoFinding *finding)
+{
+  choose_period (self, QUO_ANYBODY, finding->event, QUO_NO_EVENT);
+  ask (self, (QuoMechanismQuery){ QUO_EXPLAINS_NO_LEADER });
+  if (finding->cause == NULL || finding->cause_event != QUO_NO_EVENT)
+    return;
+
+  g_autofree char *loss = self->cause->mechanism;
+  GArray *evidence = finding->evidence;
+
+  self->cause->mechanism
+    = loss != NULL ? quo_join_sentences (loss, finding->cause) : g_strdup (finding->cause);
+  if (loss == NULL && evidence->len > 0)
+    self->cause->decision
+      = quo_sim_step_first (quo_run_sim (self->run),
+                            g_array_index (evidence, guint32, evidence->len - 1));
+}
+
 static void
 explain_harm (MechanismSearch *self, const QuoFinding *finding)
 {
@@ -325,10 +346,7 @@ explain_harm (MechanismSearch *self, const QuoFinding *finding)
       ask (self, (QuoMechanismQuery){ QUO_EXPLAINS_DOUBT });
     }
   else if (kind == &quo_kind_no_leader)
-    {
-      choose_period (self, QUO_ANYBODY, finding->event, QUO_NO_EVENT);
-      ask (self, (QuoMechanismQuery){ QUO_EXPLAINS_NO_LEADER });
-    }
+    explain_vacancy (self, finding);
   else if (kind == &quo_kind_no_service || kind == &quo_kind_was_without_service
            || kind == &quo_kind_no_quorum)
     explain_outage (self, finding);

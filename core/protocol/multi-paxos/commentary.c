@@ -3,6 +3,7 @@
 #include "protocol/commentary.h"
 
 #include "base/gettext.h"
+#include "protocol/multi-paxos/multi-paxos-private.h"
 
 static const QuoBriefSpec briefs[] = {
   { QUO_BRIEF_OBSTACLE, .note = "filled", .bug = "ignore-accepted",
@@ -31,5 +32,15 @@ static const QuoPhaseSpec phases[] = {
 static const char *const data_invariants[]
   = { "agreement", "learned-is-chosen", "applied-once", NULL };
 
+static gboolean
+needs_majority (const QuoSimConfig *config)
+{
+  const Options *options = config->options;
+
+  return options->prepare_quorum == 0 || 2 * options->prepare_quorum > config->n_nodes;
+}
+
+static const QuoElectionSpec elections = { needs_majority };
+
 const QuoCommentary quo_multi_paxos_commentary
-  = { "multi-paxos", briefs, phases, .data_invariants = data_invariants };
+  = { "multi-paxos", briefs, phases, .elections = &elections, .data_invariants = data_invariants };

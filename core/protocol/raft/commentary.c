@@ -2,7 +2,7 @@
 
 #include "protocol/commentary.h"
 #include "base/gettext.h"
-#include "protocol/raft/rules.h"
+#include "protocol/raft/raft-private.h"
 
 static const QuoBriefSpec briefs[] = {
   { QUO_BRIEF_OBSTACLE, RULE_DISRUPTED,
@@ -79,5 +79,33 @@ static const QuoBypassSpec bypasses[] = {
 static const char *const data_invariants[]
   = { "leader-completeness", "state-machine-safety", NULL };
 
+static const QuoRefusalSpec refusals[] = {
+  { N_ ("its last log term is lower ({their-last} against {last-term})"), QUO_RAFT_LOG_BEHIND,
+    RULE_OLDER_LOG },
+  { N_ ("its log has the same last term but is shorter (length {their-length} against {length})"),
+    QUO_RAFT_LOG_BEHIND, RULE_SHORTER_LOG },
+  { N_ ("its log is less up to date"), QUO_RAFT_LOG_BEHIND },
+  { N_ ("another candidate already had the vote"), QUO_RAFT_VOTE_GIVEN, .is_taken = TRUE },
+  { N_ ("a later term had begun"), QUO_RAFT_STALE_TERM },
+  { N_ ("a leader seemed to be alive"), QUO_RAFT_LEADER_ALIVE },
+  { NULL },
+};
+
+gboolean
+quo_raft_has_equal_timeouts (const QuoSimConfig *config)
+{
+  const QuoRaftOptions *options = config->options;
+
+  return options->election_timeout.low == options->election_timeout.high;
+}
+
+static const QuoElectionSpec elections = {
+  .requests = { "RequestVote", "PreVote" },
+  .refusal = "refuses",
+  .refusals = refusals,
+  .has_equal_timeouts = quo_raft_has_equal_timeouts,
+};
+
 const QuoCommentary quo_raft_commentary
-  = { "raft", briefs, .bypasses = bypasses, .data_invariants = data_invariants };
+  = { "raft", briefs, .bypasses = bypasses, .elections = &elections,
+      .data_invariants = data_invariants };

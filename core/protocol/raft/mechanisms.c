@@ -23,8 +23,6 @@ static const QuoMechanismSpec specs[] = {
   { QUO_EXPLAINS_NO_LEADER, RULE_DISRUPTED,
     N_ ("{from} is not in the configuration of the leader {node}, but deposed it with a higher "
         "term") },
-  { QUO_EXPLAINS_NO_LEADER, RULE_MAJORITY, N_ ("{node} is not elected: {tally}"), .after_no = TRUE,
-    .unless = RULE_MAJORITY },
   { QUO_EXPLAINS_NO_LEADER, RULE_NO_QUORUM,
     N_ ("{node} stepped down, because no majority answered within the election timeout") },
   { 0 },

@@ -3,6 +3,7 @@
 #include "protocol/remedies.h"
 
 #include "base/gettext.h"
+#include "protocol/elections.h"
 
 const QuoRemedySpec quo_raft_remedies[] = {
   {
@@ -27,6 +28,15 @@ const QuoRemedySpec quo_raft_remedies[] = {
     .variants = { "flush-interval=0s" },
     .prevents = QUO_PREVENTS_LOST_WRITE,
     .trade_off = N_ ("every write waits for the disk"),
+  },
+  {
+    .id = "randomized-election-timeout",
+    .title = N_ ("randomized election timeouts"),
+    .applies = quo_raft_has_equal_timeouts,
+    /* A range that is raised ends at twice its beginning. */
+    .variants = { "election-timeout>=1.1*election-timeout" },
+    .prevents = QUO_PREVENTS_NO_LEADER | QUO_PREVENTS_OUTAGE,
+    .trade_off = N_ ("replacing a failed leader can take longer"),
   },
   {
     .id = "pre-vote",

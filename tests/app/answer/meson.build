@@ -9,6 +9,7 @@ foreach name : [
   'control-findings',
   'data-findings',
   'decisions',
+  'elections',
   'evidence',
   'faults',
   'findings',

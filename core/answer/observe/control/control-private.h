@@ -36,6 +36,8 @@ const char *quo_control_tally (QuoSurvey *self, const char *list, const char *la
 QuoTurn quo_control_turn (QuoSurvey *self, guint node, guint32 event);
 GArray *quo_control_turns (QuoSurvey *self);
 void quo_control_name_stop (QuoSurvey *self, QuoFinding *finding, guint32 event);
+char *
+quo_control_explain_vacancy (QuoSurvey *self, QuoFinding *finding, guint32 lost, guint32 elected);
 
 void quo_control_commits (QuoSurvey *control);
 void quo_control_sagas (QuoSurvey *control);

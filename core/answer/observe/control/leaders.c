@@ -11,6 +11,7 @@
 
 #include "answer/observe/work.h"
 #include "answer/vacancies.h"
+#include "base/sentences.h"
 #include "monitor/monitor.h"
 #include "sim/fault-log.h"
 
@@ -196,6 +197,27 @@ is_elected_later (QuoSurvey *c)
   return TRUE;
 }
 
+/* The reason is the cause of harm. Without harm, there is no cause, so the sentence tells it. */
+static void
+explain_vacancy (Leaders *self, QuoSurvey *c, QuoFinding *finding)
+{
+  g_autofree char *reason = quo_control_explain_vacancy (c, finding, self->lost, QUO_NO_EVENT);
+
+  if (reason == NULL)
+    return;
+  if (finding->standing == QUO_STANDING_HARM)
+    {
+      finding->cause = g_steal_pointer (&reason);
+      return;
+    }
+
+  gboolean has_election = finding->evidence->len > 0;
+  g_autofree char *both = quo_join_sentences (finding->sentence, reason);
+
+  quo_finding_describe (finding, finding->title, "%s",
+                        self->leader.node == QUO_ANYBODY && has_election ? reason : both);
+}
+
 static void
 add_no_leader (Leaders *self, QuoSurvey *c)
 {
@@ -220,6 +242,8 @@ add_no_leader (Leaders *self, QuoSurvey *c)
   else if (self->leader.node == QUO_ANYBODY)
     quo_finding_describe (finding, finding->title, _ ("The run ended before any node became %s"),
                           quo_control_title (c));
+  if (finding->cause == NULL)
+    explain_vacancy (self, c, finding);
   if (!is_harm)
     quo_control_name_stop (c, finding, self->lost);
 }
@@ -237,7 +261,7 @@ add_outage (QuoSurvey *c, const QuoWait *wait)
                         quo_survey_time (c, finding->until));
 }
 
-static void
+static QuoFinding *
 add_leader (Leaders *self, QuoSurvey *c)
 {
   QuoFinding *finding = quo_survey_add (c, &kind_leader, FALSE, self->leader.event);
@@ -255,7 +279,7 @@ add_leader (Leaders *self, QuoSurvey *c)
                                           : _ ("%s has been %s from the start"),
                         name, quo_control_title (c), since);
   if (former == QUO_ANYBODY || gap < 0 || (former == node && gap == 0))
-    return;
+    return finding;
   finding->duration = gap;
   quo_finding_add_evidence (finding, self->lost);
   quo_control_name_stop (c, finding, self->lost);
@@ -265,7 +289,7 @@ add_leader (Leaders *self, QuoSurvey *c)
       quo_finding_describe (finding, finding->title,
                             _ ("%s has been %s again since %s, after %s without one"), name,
                             quo_control_title (c), since, quo_survey_time (c, gap));
-      return;
+      return finding;
     }
   quo_finding_add_node (finding, former);
   quo_finding_describe (finding, _ ("Failover"),
@@ -278,6 +302,17 @@ add_leader (Leaders *self, QuoSurvey *c)
                           g_dngettext (GETTEXT_PACKAGE, "%s (%u change in all)",
                                        "%s (%u changes in all)", self->n_changes),
                           finding->sentence, self->n_changes);
+  return finding;
+}
+
+static void
+tell_lost_election (Leaders *self, QuoSurvey *c, QuoFinding *leader)
+{
+  g_autofree char *reason = quo_control_explain_vacancy (c, leader, self->lost, self->leader.event);
+
+  if (reason != NULL)
+    quo_finding_describe (leader, leader->title, "%s",
+                          quo_survey_keep (c, quo_join_sentences (reason, leader->sentence)));
 }
 
 /* Returns the event since which @leader has lacked a quorum just after @event, or QUO_NO_EVENT.
@@ -481,7 +516,7 @@ quo_control_leaders (QuoSurvey *control)
   if (self.is_vacant)
     add_no_leader (&self, control);
   else
-    add_leader (&self, control);
+    tell_lost_election (&self, control, add_leader (&self, control));
 
   QuoTime told = g_array_index (control->findings, QuoFinding, control->findings->len - 1).duration;
 

@@ -2,6 +2,7 @@
 control_sources = files (
   'commits.c',
   'control.c',
+  'elections.c',
   'failures.c',
   'leaders.c',
   'locks.c',

@@ -1,0 +1,179 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Compares the reasons for lost elections with the event list and the scenario."""
+
+import collections
+import random
+import re
+import sys
+from pathlib import Path
+
+import tap
+from answer_cases import ANY_RESULT, harms, load, path_of, run
+from command import cli, contains, run_claims
+from tap import same
+
+NODES = list('ABCDE')
+SIDES = {'protocol': 'raft', 'until': '3s', 'nodes': NODES, 'script': [
+    {'at': '0ms', 'do': 'fire', 'node': 'A', 'timer': 'election'},
+    {'at': '200ms', 'do': 'partition', 'groups': [['A', 'B', 'C'], ['D', 'E']]},
+    {'at': '300ms', 'do': 'crash', 'node': 'A'}]}
+REASONS = {
+    'lost-election': 'S3 was not elected in term 3: S1, S4 and S5 refused, because its last log '
+                     'term is lower (2 against 3)',
+    'split-vote': 'split the vote in term 13, so no candidate had a majority. All servers have '
+                  'the same election timeout',
+    'behind': 'S2, S3 and S4 refused, because its log has the same last term but is shorter '
+              '(length 1 against 3)',
+    'tie': 'A and D split the vote in term 1',
+}
+NOTES = {'another candidate already had the vote': 'already voted',
+         'a later term had begun': 'stale term', 'its log is less up to date': 'log is behind'}
+
+
+def figure_text(path):
+    cli('export', path, '-o', 'figure.svg', status=ANY_RESULT)
+    svg = Path('figure.svg').read_text(encoding='utf-8')
+    return ' '.join(re.sub(r'<[^>]*>', ' ', svg).split())
+
+
+def the_report_and_the_figure_give_the_reason(name):
+    contains(' '.join(cli('run', path_of(name), status=ANY_RESULT).out.split()), REASONS[name])
+    contains(figure_text(path_of(name)), REASONS[name], 'RequestVote')
+
+
+def no_side_has_a_majority(protocol):
+    cause = run({**SIDES, 'protocol': protocol})['answer']['cause']
+    same(cause['mechanism'], 'No side has a majority of running servers: the largest has 2 of 5')
+
+
+def an_open_election_is_not_lost():
+    same(run(load('lost-election', until='5ms'))['findings'][0]['text'],
+         'The run ended before any node became leader')
+
+
+def equal_timeouts_have_a_remedy_that_works():
+    remedy = run(load('split-vote'))['answer']['remedies'][0]
+    same(remedy['id'], 'randomized-election-timeout')
+    same(harms(run(load('split-vote'), *remedy['arguments'].split())), [])
+
+
+def only_a_concurrent_addition_overrides_a_removal():
+    contains(figure_text(path_of('add-wins')), 'overrides its concurrent removal')
+    text = Path(path_of('add-wins')).read_text(encoding='utf-8')
+    Path('later.json').write_text(text.replace('"700ms"', '"2200ms"').replace('"800ms"', '"650ms"'),
+                                  encoding='utf-8')
+    assert 'overrides its' not in figure_text('later.json')
+
+
+def generate(seed):
+    """Logs are prefixes of two branches, so they match wherever they share a term."""
+    rng = random.Random(seed)
+    nodes = NODES[:rng.randint(3, 5)]
+    logs = {node: rng.choice([[1, 1, 2, 2, 2], [1, 1, 3, 3]])[:rng.randint(1, 5)] for node in nodes}
+    script = []
+    if rng.random() < 0.4:
+        cut = rng.randint(1, len(nodes) - 1)
+        script.append({'at': '0ms', 'do': 'partition', 'groups': [nodes[:cut], nodes[cut:]]})
+    script += [{'at': '0ms', 'do': 'crash', 'node': node} for node in nodes[1:]
+               if rng.random() < 0.15]
+    script += [{'at': '1ms', 'do': 'fire', 'node': node, 'timer': 'election'}
+               for node in nodes if node == 'A' or rng.random() < 0.3]
+    return {'protocol': 'raft', 'seed': seed, 'until': rng.choice(['100ms', '100ms', '500ms']),
+            'nodes': nodes, 'initial': {node: {'log': log} for node, log in logs.items()},
+            'options': {'election-timeout': rng.choice(['150ms', '150ms..300ms'])},
+            'script': script}
+
+
+def names(text, expected):
+    """A long list ends with the number of the other nodes."""
+    more = re.search(r'(\d+) more', text)
+    named = re.findall(r'\b[A-E]\b', text)
+    same(named, sorted(expected)[:len(named)])
+    same(len(named) + (int(more[1]) if more else 0), len(expected))
+
+
+def running_sides(scenario):
+    script = scenario['script']
+    crashed = {action['node'] for action in script if action['do'] == 'crash'}
+    groups = script[0].get('groups', [scenario['nodes']])
+    return [set(group) - crashed for group in groups]
+
+
+def find_reasons(scenario, events, candidate, term):
+    """Maps each reason to the nodes whose votes it cost."""
+    reasons = collections.defaultdict(set)
+    side = next(side for side in running_sides(scenario) if candidate in side)
+    own = scenario['initial'][candidate]['log']
+    for node in set(scenario['nodes']) - side:
+        reasons['unreached'].add(node)
+    for event in events:
+        if not event['text'].startswith(f'denies {candidate} a vote in term {term}:'):
+            continue
+        other = scenario['initial'][event['at']]['log']
+        if 'log is behind' not in event['text']:
+            [reason] = [each for each, note in NOTES.items() if note in event['text']]
+        elif own[-1] < other[-1]:
+            reason = f'its last log term is lower ({own[-1]} against {other[-1]})'
+        else:
+            reason = ('its log has the same last term but is shorter '
+                      f'(length {len(own)} against {len(other)})')
+        reasons[reason].add(event['at'])
+    assert 2 * sum(map(len, reasons.values())) >= len(scenario['nodes'])
+    return reasons
+
+
+def confirm(scenario, events, text):
+    """Returns the kinds of the reasons that the text gives."""
+    notes = [(event['at'], event['text']) for event in events if event['kind'] == 'note']
+    sides = [len(side) for side in running_sides(scenario)]
+    kinds = []
+    if match := re.search(r'(the largest has|Only) (\d) of (\d)', text):
+        same((int(match[2]), int(match[3])), (max(sides), len(scenario['nodes'])))
+        same(match[1] == 'Only', max(sides) == sum(sides))
+        kinds.append('minority')
+    same(bool(kinds), 2 * max(sides) <= len(scenario['nodes']))
+    if match := re.search(r'([^.]*) split the vote in term (\d+)', text):
+        rivals = {node for node, note in notes if note == f'starts election for term {match[2]}'}
+        names(match[1], rivals)
+        assert len(rivals) > 1
+        assert all(note != f'becomes leader in term {match[2]}' for _, note in notes)
+        assert any('another candidate already had the vote' in reasons for reasons in
+                   [find_reasons(scenario, events, rival, match[2]) for rival in rivals])
+        same('same election timeout' in text, '..' not in scenario['options']['election-timeout'])
+        kinds.append('split')
+    if match := re.search(r'(\w) was not elected in term (\d+): ([^.]*)', text):
+        assert (match[1], f'becomes leader in term {match[2]}') not in notes
+        reasons = find_reasons(scenario, events, match[1], match[2])
+        for clause in match[3].split('; '):
+            voters, _, reason = clause.partition(' refused, because ')
+            names(voters, reasons.pop(reason or 'unreached'))
+            kinds.append(re.sub(r' \(.*', '', reason) or 'unreached')
+        same(reasons, {})
+    return kinds
+
+
+def every_reason_is_confirmed():
+    seen = set()
+    for seed in range(tap.sample_size(80, 1500)):
+        scenario = generate(seed)
+        report = run(scenario, '--events=all')
+        [finding] = [each for each in report['findings'] if each['kind'] in ('leader', 'no-leader')]
+        text = f"{finding['text']}. {finding.get('cause', {}).get('text', '')}"
+        try:
+            seen.update(confirm(scenario, report['events'], text))
+        except Exception as error:
+            raise AssertionError(f'{scenario}: {text}') from error
+    assert seen >= {'minority', 'split', 'unreached', 'its last log term is lower',
+                    'its log has the same last term but is shorter'}, seen
+
+
+sys.exit(run_claims('/app/elections', [
+    *[(the_report_and_the_figure_give_the_reason, name) for name in REASONS],
+    (no_side_has_a_majority, 'raft'),
+    (no_side_has_a_majority, 'multi-paxos'),
+    an_open_election_is_not_lost,
+    equal_timeouts_have_a_remedy_that_works,
+    only_a_concurrent_addition_overrides_a_removal,
+    every_reason_is_confirmed,
+]))
