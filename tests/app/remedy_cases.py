@@ -33,6 +33,7 @@ SLOW_LINK = {'latency': '10ms', 'links': [{'from': 'A', 'to': 'C', 'extra': '100
 POWER_FAILURE = (write('1s'), crash('1500ms', '@all', lasts='100ms'), read('4s'))
 SLOW_HEARTBEATS = cluster({'heartbeat-interval': '600ms'})
 HASTY_ELECTIONS = cluster({'election-timeout': ['100ms', '110ms']}, latency='200ms')
+EQUAL_TIMEOUTS = cluster({'election-timeout': '200ms'})
 MISSED_WRITE = cluster({'read-quorum': 1, 'write-quorum': 1, 'read-repair': 'off'},
                        crash('500ms', 'C', lasts='1s'), write('1s'))
 
@@ -62,6 +63,7 @@ OF_PROTOCOLS = {
         'pre-vote': 'incident-hub-partition',
         'frequent-heartbeats': SLOW_HEARTBEATS,
         'longer-election-timeout': HASTY_ELECTIONS,
+        'randomized-election-timeout': EQUAL_TIMEOUTS,
     },
     'paxos': {
         'majority-quorums': cluster({'accept-quorum': 3}, crash('0s', 'C')),

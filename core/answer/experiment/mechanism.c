@@ -322,14 +322,20 @@ explain_vacancy (MechanismSearch *self, const QuoFinding *finding)
     return;
 
   g_autofree char *loss = self->cause->mechanism;
-  GArray *evidence = finding->evidence;
 
   self->cause->mechanism
     = loss != NULL ? quo_join_sentences (loss, finding->cause) : g_strdup (finding->cause);
-  if (loss == NULL && evidence->len > 0)
-    self->cause->decision
-      = quo_sim_step_first (quo_run_sim (self->run),
-                            g_array_index (evidence, guint32, evidence->len - 1));
+  if (loss != NULL)
+    return;
+  /* A voter's step decides. The candidate's own has only a momentary tally. */
+  quo_each (const guint32, event, finding->evidence)
+    {
+      guint32 step = quo_sim_step_first (quo_run_sim (self->run), *event);
+
+      if (quo_trace_kind (self->trace, step) == QUO_EVENT_DELIVER
+          && quo_trace_kind (self->trace, *event) == QUO_EVENT_NOTE)
+        self->cause->decision = step;
+    }
 }
 
 static void

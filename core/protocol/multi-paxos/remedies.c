@@ -3,15 +3,6 @@
 #include "protocol/remedies.h"
 
 #include "base/gettext.h"
-#include "protocol/multi-paxos/multi-paxos-private.h"
-
-static gboolean
-has_equal_timeouts (const QuoSimConfig *config)
-{
-  const Options *options = config->options;
-
-  return options->election_timeout.low == options->election_timeout.high;
-}
 
 const QuoRemedySpec quo_multi_paxos_remedies[] = {
   {
@@ -29,15 +20,6 @@ const QuoRemedySpec quo_multi_paxos_remedies[] = {
                 | QUO_PREVENTS_OUTAGE,
     .trade_off = N_ ("both phases need a majority"),
     .together = "prepare-quorum accept-quorum",
-  },
-  {
-    .id = "randomized-election-timeout",
-    .title = N_ ("randomized election timeouts"),
-    .applies = has_equal_timeouts,
-    /* A range that is raised ends at twice its beginning. */
-    .variants = { "election-timeout>=1.1*election-timeout" },
-    .prevents = QUO_PREVENTS_NO_LEADER | QUO_PREVENTS_OUTAGE,
-    .trade_off = N_ ("replacing a failed leader can take longer"),
   },
   {
     .id = "frequent-heartbeats",

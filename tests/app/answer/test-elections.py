@@ -10,7 +10,7 @@ from pathlib import Path
 
 import tap
 from answer_cases import ANY_RESULT, harms, load, path_of, run
-from command import cli, contains, run_claims
+from command import cli, contains, run_claims, write_variant
 from tap import same
 
 NODES = list('ABCDE')
@@ -45,6 +45,12 @@ def the_report_and_the_figure_give_the_reason(name):
 def no_side_has_a_majority(protocol):
     cause = run({**SIDES, 'protocol': protocol})['answer']['cause']
     same(cause['mechanism'], 'No side has a majority of running servers: the largest has 2 of 5')
+
+
+def a_candidate_asks_for_promises():
+    scenario = write_variant('ballot.json', path_of('tie'), protocol='multi-paxos',
+                             script=SIDES['script'][:1], until='100ms')
+    contains(figure_text(scenario), 'A asks for promises to ballot 1')
 
 
 def an_open_election_is_not_lost():
@@ -172,6 +178,7 @@ sys.exit(run_claims('/app/elections', [
     *[(the_report_and_the_figure_give_the_reason, name) for name in REASONS],
     (no_side_has_a_majority, 'raft'),
     (no_side_has_a_majority, 'multi-paxos'),
+    a_candidate_asks_for_promises,
     an_open_election_is_not_lost,
     equal_timeouts_have_a_remedy_that_works,
     only_a_concurrent_addition_overrides_a_removal,

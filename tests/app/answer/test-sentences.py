@@ -267,8 +267,9 @@ def a_large_run_is_rerun_only_on_request():
     file = write_variant('large.json', APP / 'grades' / 'majority-down.quorate.json',
                          until='1200s')
     unasked, asked = cli('run', file).out, cli('run', file, '--find-cause').out
-    assert '--find-cause' in unasked and '\nCause' not in unasked, unasked
-    assert '--find-cause' not in asked and '\nCause' in asked, asked
+    assert '--find-cause' in unasked and 'crashed' not in unasked, unasked
+    assert '--find-cause' not in asked, asked
+    contains(asked, '\nCause', 'A crashed at 400 ms', 'B crashed at 400 ms')
 
 
 sys.exit(run_claims('/app/sentences', [
