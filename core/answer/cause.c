@@ -101,10 +101,19 @@ copy_into (const QuoAnswerCause *self, QuoFinding *finding, QuoRun *run)
 {
   gboolean has_reason = self->members->len > 0 || self->mechanism != NULL;
 
-  if (finding->cause != NULL ? !quo_finding_names_fault (finding, run) : !has_reason)
+  /* The faults do not replace the reason why no leader was elected, but precede it. */
+  gboolean is_election = finding->kind == &quo_kind_no_leader && finding->cause != NULL
+                         && finding->cause_setting == NULL && self->members->len > 0;
+
+  if (finding->cause != NULL ? !is_election && !quo_finding_names_fault (finding, run)
+                             : !has_reason)
     return;
-  g_free (finding->cause);
-  finding->cause = g_strdup (self->brief);
+
+  g_autofree char *own = finding->cause;
+
+  finding->cause = is_election && finding->cause_event == QUO_NO_EVENT
+                     ? quo_join_sentences (self->brief, own)
+                     : g_strdup (self->brief);
   finding->cause_event = QUO_NO_EVENT;
   quo_each (const QuoCauseMember, member, self->members)
     {
