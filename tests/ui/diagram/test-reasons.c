@@ -8,7 +8,6 @@
 #include "base/each.h"
 #include "common/generated.h"
 #include "diagram/captions/captions.h"
-#include "diagram/captions/claims.h"
 #include "protocol/protocol.h"
 #include "run/algorithm/brief.h"
 #include "run/algorithm/stepper.h"
@@ -17,6 +16,7 @@
 #include "sim/display-names.h"
 #include "sim/scan.h"
 #include "sim/step-bounds.h"
+#include "story/claims.h"
 #include "story/emphasis.h"
 
 #include <string.h>

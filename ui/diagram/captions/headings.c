@@ -7,6 +7,7 @@
 #include "base/each.h"
 #include "base/sentences.h"
 #include "diagram/captions/sentences.h"
+#include "story/sentences.h"
 #include "story/phases.h"
 
 static char *

@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 diagram_sources += files (
   'cause.c',
-  'claims.c',
   'headings.c',
   'sentences.c',
   'summary.c',

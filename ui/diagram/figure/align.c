@@ -6,10 +6,10 @@
 #include "diagram/figure/align.h"
 
 #include "base/each.h"
-#include "diagram/captions/sentences.h"
 #include "run/algorithm/brief.h"
 #include "sim/scan.h"
 #include "story/lifelines.h"
+#include "story/sentences.h"
 
 #include <math.h>
 

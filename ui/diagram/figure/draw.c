@@ -7,7 +7,6 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
-#include "diagram/captions/sentences.h"
 #include "diagram/figure/timeline.h"
 #include "diagram/figure/touch-ups.h"
 #include "diagram/figure/what-if.h"
@@ -15,6 +14,7 @@
 #include "scene/finish.h"
 #include "scene/words.h"
 #include "sim/describe.h"
+#include "story/sentences.h"
 
 #include <math.h>
 

@@ -6,12 +6,12 @@
 
 #include "base/each.h"
 #include "diagram/captions/captions.h"
-#include "diagram/captions/sentences.h"
 #include "diagram/figure/live.h"
 #include "diagram/shared/edit-controls.h"
 #include "diagram/shared/harm-style.h"
 #include "sim/meaning.h"
 #include "story/lifelines.h"
+#include "story/sentences.h"
 
 #define FONT_SIZE 11.0
 

@@ -6,9 +6,9 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
-#include "diagram/captions/sentences.h"
 #include "diagram/lanes/choice.h"
 #include "sim/meaning.h"
+#include "story/sentences.h"
 
 #include <string.h>
 

@@ -8,8 +8,6 @@
 #include "base/gettext.h"
 #include "base/sentences.h"
 #include "diagram/captions/captions.h"
-#include "diagram/captions/claims.h"
-#include "diagram/captions/sentences.h"
 #include "diagram/lesson/beats-private.h"
 #include "diagram/picture/view-choice.h"
 #include "diagram/shared/moment.h"
@@ -17,6 +15,8 @@
 #include "record/record.h"
 #include "run/traits.h"
 #include "sim/describe.h"
+#include "story/claims.h"
+#include "story/sentences.h"
 
 #include <gio/gio.h>
 

@@ -5,7 +5,7 @@
 #include "diagram/picture/view-choice.h"
 
 #include "base/gettext.h"
-#include "diagram/captions/sentences.h"
+#include "story/sentences.h"
 #include "story/story.h"
 
 #include <string.h>

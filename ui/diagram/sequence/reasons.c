@@ -5,10 +5,10 @@
 #include "diagram/sequence/sequence-private.h"
 
 #include "base/each.h"
-#include "diagram/captions/sentences.h"
 #include "diagram/lanes/text.h"
 #include "diagram/shared/fold-outline.h"
 #include "diagram/shared/harm-style.h"
+#include "story/sentences.h"
 
 #include <math.h>
 

@@ -2,8 +2,8 @@
 
 #include "window/run/comparison.h"
 
-#include "diagram/captions/sentences.h"
 #include "answer/captions.h"
+#include "story/sentences.h"
 #include "widget/clock-text.h"
 #include "widget/names.h"
 #include "answer/observe/checks.h"

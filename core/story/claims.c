@@ -2,7 +2,7 @@
 
 /* The steps of a lesson without narration: a sentence for each kind of claim, and its reason. */
 
-#include "diagram/captions/claims.h"
+#include "story/claims.h"
 
 #include "base/each.h"
 #include "base/gettext.h"
@@ -10,12 +10,12 @@
 #include "base/shorten.h"
 #include "cards/key-name.h"
 #include "cards/values.h"
-#include "diagram/captions/sentences.h"
 #include "run/algorithm/brief.h"
 #include "run/index.h"
 #include "sim/describe.h"
 #include "sim/label-list.h"
 #include "sim/meaning.h"
+#include "story/sentences.h"
 
 /* A longer list in a caption says how many items it leaves out. */
 #define LIST_LETTERS 80
@@ -355,8 +355,7 @@ claim_sentence (const QuoStory *story, const QuoClaim *claim)
   switch (claim->kind)
     {
     case QUO_CLAIM_STEP:
-      return quo_figure_without_instructions (
-        quo_scenario_story (quo_run_scenario (run), claim->step)->text);
+      return g_strdup (quo_scenario_story (quo_run_scenario (run), claim->step)->text);
     case QUO_CLAIM_FAULT:
       return fault_sentence (run, claim);
     case QUO_CLAIM_REPAIR:
