@@ -4,6 +4,7 @@
 
 #include "answer/observe/settled.h"
 #include "base/each.h"
+#include "story/moments.h"
 
 static const char *const grade_ids[] = {
   [QUO_GRADE_GOOD] = "good",
@@ -246,5 +247,24 @@ quo_cli_json_answer (JsonBuilder *json, QuoRun *run, const QuoAnswer *answer)
   quo_cli_json_begin_array (json, "findings");
   quo_each (const QuoFinding, finding, answer->findings)
     write_finding (json, quo_run_trace (run), finding);
+  json_builder_end_array (json);
+}
+
+/* Adds "moments" to an open object. */
+void
+quo_cli_json_moments (JsonBuilder *json, QuoRun *run)
+{
+  const QuoNarrative *narrative = quo_run_narrate (run, NULL);
+
+  quo_cli_json_begin_array (json, "moments");
+  quo_each_pointer (const QuoRunMoment, moment, narrative->moments)
+    {
+      json_builder_begin_object (json);
+      quo_cli_json_int (json, "event", moment->event);
+      quo_cli_json_int (json, "time", moment->time);
+      quo_cli_json_int (json, "priority", moment->priority);
+      quo_cli_json_text (json, "text", moment->text);
+      json_builder_end_object (json);
+    }
   json_builder_end_array (json);
 }

@@ -9,5 +9,6 @@
 G_BEGIN_DECLS
 
 void quo_cli_json_answer (JsonBuilder *json, QuoRun *run, const QuoAnswer *answer);
+void quo_cli_json_moments (JsonBuilder *json, QuoRun *run);
 
 G_END_DECLS

@@ -501,6 +501,7 @@ write_json (QuoRun        *run,
   write_silences (run, json);
   quo_cli_json_outcomes (json, run);
   quo_cli_json_answer (json, run, quo_run_answer (run));
+  quo_cli_json_moments (json, run);
   quo_cli_json_caveats (json, run, listing->caveats);
   if (listing->what_if != NULL)
     quo_cli_json_what_if (json, run, listing->what_if);

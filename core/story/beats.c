@@ -306,6 +306,7 @@ add_lesson_steps (QuoTeller *self)
       if (turn->events == decisive->events)
         self->story->decisive = self->story->beats->len;
       add_beat (self->story, turn->end, &turn->claim);
+      QUO_STORY_BEAT (self->story, self->story->beats->len - 1)->is_required = turn->is_required;
     }
 }
 

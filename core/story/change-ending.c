@@ -184,13 +184,6 @@ find_operation (EndingSearch *self, gboolean is_added)
   return QUO_NO_EVENT;
 }
 
-/* Returns the call of the first operation whose result has changed, or QUO_NO_EVENT. */
-guint32
-quo_change_find_result (const QuoComparedRun *now, const QuoComparedRun *before)
-{
-  return find_operation (&(EndingSearch){ NULL, now, before }, FALSE);
-}
-
 /* Findings */
 
 /* A check that the run does not test, and the sum of the checks, say nothing about the run. */
@@ -246,16 +239,6 @@ is_unique (const QuoFinding *finding,
   g_autofree char *statement = is_telling (finding) ? quo_finding_word (finding, side->run) : NULL;
 
   return statement != NULL && !has_statement (other, statement, ignores_times);
-}
-
-/* Returns the decisive event of the most important finding that is new, or QUO_NO_EVENT. */
-guint32
-quo_change_find_finding (const QuoComparedRun *now, const QuoComparedRun *before)
-{
-  quo_each (const QuoFinding, finding, now->answer->findings)
-    if (finding->event < quo_trace_length (now->trace) && is_unique (finding, now, before, TRUE))
-      return finding->event;
-  return QUO_NO_EVENT;
 }
 
 /* A run's outcome stands in for a finding that is NULL. */

@@ -16,8 +16,6 @@ typedef struct
 
 /* change-ending.c */
 char *quo_text_without_times (const char *text);
-guint32 quo_change_find_result (const QuoComparedRun *now, const QuoComparedRun *before);
-guint32 quo_change_find_finding (const QuoComparedRun *now, const QuoComparedRun *before);
 void quo_change_word_ending (QuoRunChange *self,
                              const QuoComparedRun *now,
                              const QuoComparedRun *before);

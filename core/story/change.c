@@ -9,6 +9,7 @@
 #include "scenario/automatic-until.h"
 #include "scenario/program.h"
 #include "sim/difference.h"
+#include "story/moment-steps.h"
 #include "story/pace.h"
 #include "story/play-pace.h"
 #include "story/relevance-private.h"
@@ -19,7 +20,6 @@
 /* All in seconds. If the motion would take longer than its limit, only the captioned messages are
  * slow, and the whole period otherwise passes evenly. */
 #define NAME_PAUSE     1.0
-#define CAPTION_PAUSE  3.0
 #define MOTION_MAX     8.0
 #define HURRIED_MOTION 4.0
 
@@ -83,7 +83,7 @@ claim_motion (const QuoRunChange *self, QuoRun *run)
     quo_relevance_raise (levels, caption->event, QUO_LEVEL_SUBJECT);
 
   g_autoptr (QuoPlayback) playback = quo_playback_new (run, levels);
-  GArray *claims = quo_playback_plan_period (playback, self->from, self->to, FALSE);
+  GArray *claims = quo_playback_plan_period (playback, self->from, self->to, NULL);
 
   quo_each (const QuoPaceClaim, claim, claims)
     seconds += claim->seconds;
@@ -97,11 +97,15 @@ claim_motion (const QuoRunChange *self, QuoRun *run)
   return claims;
 }
 
-/* The first nanosecond belongs to the name of the edit. */
+/* The first nanosecond belongs to the name of the edit, and each caption has one of its own. */
 static QuoTime
 find_pause (const QuoRunChange *self, const QuoChangeCaption *caption)
 {
-  return MAX (caption->time, self->from + 1);
+  QuoTime time = self->from;
+
+  for (const QuoChangeCaption *other = (gpointer) self->captions->data; other <= caption; other++)
+    time = MAX (other->time, time + 1);
+  return time;
 }
 
 static void
@@ -112,7 +116,7 @@ plan_pace (QuoRunChange *self, QuoRun *run)
   quo_pace_claim (claims, self->from, self->from + 1, NAME_PAUSE);
   quo_each (const QuoChangeCaption, caption, self->captions)
     quo_pace_claim (claims, find_pause (self, caption), find_pause (self, caption) + 1,
-                    CAPTION_PAUSE);
+                    quo_caption_pause (caption->text));
   self->pace = quo_pace_new (claims, self->from, self->to, 0);
 }
 

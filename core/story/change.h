@@ -8,13 +8,11 @@
 
 G_BEGIN_DECLS
 
-#define QUO_CHANGE_CAPTIONS_MAX 3
-
 typedef struct
 {
-  guint32 event; /* the first of a step, or a loss */
+  guint32 event; /* of a moment, or the first of a step */
   QuoTime time;
-  char *text; /* its reason, translated */
+  char *text; /* translated */
 } QuoChangeCaption;
 
 typedef struct

@@ -1,12 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The steps of a lesson without narration: a sentence for each kind of claim, and its reason. */
-
 #include "story/claims.h"
 
 #include "base/each.h"
 #include "base/gettext.h"
-#include "base/sentences.h"
 #include "base/shorten.h"
 #include "cards/key-name.h"
 #include "cards/values.h"
@@ -15,7 +12,10 @@
 #include "sim/describe.h"
 #include "sim/label-list.h"
 #include "sim/meaning.h"
+#include "sim/step-bounds.h"
 #include "story/sentences.h"
+
+#include <string.h>
 
 /* A longer list in a caption says how many items it leaves out. */
 #define LIST_LETTERS 80
@@ -141,6 +141,24 @@ fault_sentence (QuoRun *run, const QuoClaim *claim)
   return sentence != NULL ? sentence : g_strdup_printf (_ ("The fault “%s” begins."), label);
 }
 
+/* Returns NULL unless the protocol has a leader, whose role a restart may take away. */
+static char *
+restart_sentence (QuoRun *run, const QuoFaultSpan *fault, const char *node)
+{
+  const QuoDeclaration *declaration = quo_trace_declaration (quo_run_trace (run));
+
+  if (quo_run_scenario (run) == NULL
+      || quo_declaration_roles_meaning (declaration, QUO_MEANS_LEADER) == 0)
+    return NULL;
+
+  QuoRoleSpan span = quo_trace_index_span_at (
+    quo_run_index (run), fault->node, quo_sim_step_last (quo_run_sim (run), fault->end) + 1);
+
+  /* Translators: a node and a role, as in “S1 restarts as follower.” */
+  return g_strdup_printf (_ ("%s restarts as %s."), node,
+                          quo_declared_name (declaration->roles[span.role].id));
+}
+
 /* A repair is called complete only if no other fault has the same effect after that instant. */
 static char *
 repair_sentence (QuoRun *run, const QuoClaim *claim)
@@ -156,6 +174,11 @@ repair_sentence (QuoRun *run, const QuoClaim *claim)
     = quo_trace_fault_at (quo_run_index (run), QUO_FAULTS_BLOCKING, from, to, last) == NULL
       && quo_trace_fault_at (quo_run_index (run), QUO_FAULTS_BLOCKING, to, from, last) == NULL;
 
+  char *restart
+    = fault->kind == QUO_FAULT_CRASH && n == 1 ? restart_sentence (run, fault, places) : NULL;
+
+  if (restart != NULL)
+    return restart;
   if (fault->kind == QUO_FAULT_CRASH)
     return g_strdup_printf (n == 1 ? _ ("%s restarts.") : _ ("%s restart."), places);
   if (fault->kind == QUO_FAULT_PAUSE)
@@ -169,7 +192,7 @@ repair_sentence (QuoRun *run, const QuoClaim *claim)
   return g_strdup_printf (_ ("The fault “%s” ends."), label);
 }
 
-/* A command is told by the note with which its node obeys it. */
+/* A command or a timeout is told by the note with which its node obeys it. */
 static char *
 action_sentence (QuoRun *run, guint32 index)
 {
@@ -178,7 +201,7 @@ action_sentence (QuoRun *run, guint32 index)
   QuoEvent event;
 
   quo_trace_read (trace, index, &event);
-  if (event.kind == QUO_EVENT_COMMAND)
+  if (event.kind == QUO_EVENT_COMMAND || event.kind == QUO_EVENT_TIMEOUT)
     return quo_figure_event_sentence (trace, note != QUO_NO_EVENT ? note : index);
 
   g_autofree char *action = quo_scenario_action_text (quo_run_scenario (run), event.what);
@@ -260,6 +283,23 @@ call_sentence (QuoRun *run, const QuoClaim *claim, const char *client)
   return sentence != NULL ? sentence : g_strdup_printf (_ ("%s completes “%s”."), client, label);
 }
 
+/* Returns another running node that has the role of @span just after @event, or QUO_ANYBODY. */
+static guint
+find_rival (QuoRun *run, guint32 event, const QuoRoleSpan *span)
+{
+  QuoTrace *trace = quo_run_trace (run);
+
+  for (guint node = 0; node < quo_trace_n_nodes (trace); node++)
+    {
+      QuoRoleSpan other = quo_trace_index_span_at (quo_run_index (run), node, event + 1);
+
+      if (node != quo_trace_node (trace, event) && other.life == QUO_LIFE_UP
+          && other.role == span->role)
+        return node;
+    }
+  return QUO_ANYBODY;
+}
+
 static char *
 leader_sentence (QuoRun *run, const QuoClaim *claim, const char *node)
 {
@@ -271,9 +311,17 @@ leader_sentence (QuoRun *run, const QuoClaim *claim, const char *node)
 
   if (quo_trace_declaration (trace)->roles[span.role].meaning == QUO_MEANS_LOCK_HELD)
     return g_strdup_printf (_ ("%s acquires the lock."), node);
+
+  const char *role = quo_declared_name (quo_trace_declaration (trace)->roles[span.role].id);
+  guint rival = leads ? find_rival (run, claim->event, &span) : QUO_ANYBODY;
+  char buffer[32];
+
+  if (rival != QUO_ANYBODY)
+    /* Translators: a node, a role such as “leader”, another node, and the same role. */
+    return g_strdup_printf (_ ("%s becomes %s, while %s still acts as %s."), node, role,
+                            quo_trace_label (trace, rival, buffer), role);
   /* Translators: a node and a role, as in “S1 becomes leader.” */
-  return g_strdup_printf (leads ? _ ("%s becomes %s.") : _ ("%s is no longer %s."), node,
-                          quo_declared_name (quo_trace_declaration (trace)->roles[span.role].id));
+  return g_strdup_printf (leads ? _ ("%s becomes %s.") : _ ("%s is no longer %s."), node, role);
 }
 
 static char *
@@ -286,22 +334,11 @@ list_values (const QuoItems *items)
   return finish_list (g_string_append (list, items->n_omitted > 0 ? ", …" : ""));
 }
 
-static char *
-update_sentence (const QuoStory *story, guint32 step, const char *node)
+char *
+quo_value_change_sentence (QuoRun *run, QuoCards *cards, const QuoValueChange *change)
 {
-  g_autoptr (QuoCards) cards = quo_cards_new (story->run);
-  g_autoptr (GArray) changes
-    = quo_cards_changes (cards, NULL, story->is_short ? 0 : step, step + 1, G_MAXUINT);
-  const QuoValueChange *change = NULL;
-
-  /* A conflict goes first, and then a key that the lanes show. */
-  quo_each (const QuoValueChange, other, changes)
-    if (other->event == step
-        && (change == NULL || other->is_by_stamp > change->is_by_stamp
-            || !g_strv_contains ((const char *const *) story->keys, change->now.key)))
-      change = other;
-  g_return_val_if_fail (change != NULL, g_strdup (""));
-
+  char buffer[32];
+  const char *node = quo_trace_label (quo_run_trace (run), change->node, buffer);
   g_autofree char *values = list_values (&change->now.values),
                   *losers = list_values (&change->losers);
   const char *key = quo_cards_key_name (cards, change->now.key);
@@ -315,6 +352,29 @@ update_sentence (const QuoStory *story, guint32 step, const char *node)
                             losers);
   /* Translators: a node, a key and a value. */
   return g_strdup_printf (_ ("%s now has %s = %s."), node, key, values);
+}
+
+/* Of the values that @step changes, a conflict goes first, and then the key of the outcome. */
+static char *
+update_sentence (QuoRun *run, guint32 step)
+{
+  const QuoFinding *outcome = quo_run_answer (run)->subject.outcome;
+  g_autoptr (QuoCards) cards = quo_cards_new (run);
+  g_autoptr (GArray) changes
+    = quo_cards_changes (cards, NULL, quo_run_is_short (run) ? 0 : step, step + 1, G_MAXUINT);
+  const QuoValueChange *change = NULL;
+
+  quo_each (const QuoValueChange, other, changes)
+    {
+      gboolean has_key = outcome != NULL && g_strcmp0 (other->now.key, outcome->key) == 0;
+
+      if (other->event == step
+          && (change == NULL || other->is_by_stamp > change->is_by_stamp
+              || (has_key && other->is_by_stamp == change->is_by_stamp)))
+        change = other;
+    }
+  g_return_val_if_fail (change != NULL, g_strdup (""));
+  return quo_value_change_sentence (run, cards, change);
 }
 
 static char *
@@ -344,18 +404,15 @@ message_sentence (QuoTrace *trace, const QuoClaim *claim, const char *from)
 }
 
 static char *
-claim_sentence (const QuoStory *story, const QuoClaim *claim)
+word_claim (QuoRun *run, const QuoClaim *claim)
 {
-  QuoRun *run = story->run;
   QuoTrace *trace = quo_run_trace (run);
-  guint node = claim->event != QUO_NO_EVENT ? quo_trace_node (trace, claim->event) : G_MAXUINT;
+  guint node = quo_trace_node (trace, claim->event);
   char buffer[32];
   const char *name = node != G_MAXUINT ? quo_trace_label (trace, node, buffer) : "";
 
   switch (claim->kind)
     {
-    case QUO_CLAIM_STEP:
-      return g_strdup (quo_scenario_story (quo_run_scenario (run), claim->step)->text);
     case QUO_CLAIM_FAULT:
       return fault_sentence (run, claim);
     case QUO_CLAIM_REPAIR:
@@ -370,21 +427,36 @@ claim_sentence (const QuoStory *story, const QuoClaim *claim)
     case QUO_CLAIM_STEP_DOWN:
       return leader_sentence (run, claim, name);
     case QUO_CLAIM_UPDATE:
-      return update_sentence (story, claim->event, name);
+      return update_sentence (run, claim->event);
     case QUO_CLAIM_LOSS:
     case QUO_CLAIM_DELAY:
     case QUO_CLAIM_DUPLICATE:
       return message_sentence (trace, claim, name);
     case QUO_CLAIM_NOTE:
     case QUO_CLAIM_VIOLATION:
+    case QUO_CLAIM_STEP:
     default:
       return quo_figure_event_sentence (trace, claim->event);
     }
 }
 
-/* The script needs no reason for what it does. */
-static gboolean
-find_brief (QuoBriefReader *reader, QuoTrace *trace, const QuoClaim *claim, QuoBrief *ret_brief)
+/* @claim is about an event, and not an author's step. */
+char *
+quo_claim_sentence (QuoRun *run, const QuoClaim *claim)
+{
+  g_assert (claim->kind != QUO_CLAIM_STEP);
+
+  char *sentence = word_claim (run, claim);
+
+  /* A value may bring its own punctuation. */
+  if (g_str_has_suffix (sentence, "?.") || g_str_has_suffix (sentence, "!."))
+    sentence[strlen (sentence) - 1] = '\0';
+  return sentence;
+}
+
+/* Returns whether the protocol gives a reason. The script needs none for what it does. */
+gboolean
+quo_claim_find_brief (QuoBriefReader *reader, QuoTrace *trace, const QuoClaim *claim, QuoBrief *ret_brief)
 {
   switch ((int) claim->kind)
     {
@@ -402,60 +474,4 @@ find_brief (QuoBriefReader *reader, QuoTrace *trace, const QuoClaim *claim, QuoB
     default:
       return FALSE;
     }
-}
-
-/* The faults of a cause have their own steps, so only their mechanism can be missing. */
-static void
-add_cause (GString *text, const QuoStory *story, guint32 explained)
-{
-  const QuoAnswerCause *cause = story->answer->cause;
-  const char *reason = story->finding->cause;
-
-  if (cause != NULL && g_strcmp0 (reason, cause->brief) == 0)
-    reason = cause->decision != explained ? cause->mechanism : NULL;
-  quo_sentences_append (text, reason);
-  quo_sentences_end (text);
-}
-
-/**
- * quo_caption_steps:
- * @story: one that was requested with all beats
- *
- * Returns: (transfer full): the translated caption of each beat
- */
-char **
-quo_caption_steps (const QuoStory *story)
-{
-  QuoRun *run = story->run;
-  g_autoptr (QuoBriefReader) reader
-    = quo_run_scenario (run) != NULL ? quo_brief_reader_new (run) : NULL;
-  char **captions = g_new0 (char *, story->beats->len + 1);
-  guint32 explained = QUO_NO_EVENT;
-
-  for (guint i = 0; i < story->beats->len; i++)
-    {
-      const QuoStoryBeat *beat = QUO_STORY_BEAT (story, i);
-      const QuoClaim *claim = QUO_BEAT_CLAIM (beat, 0);
-      g_autofree char *sentence = claim_sentence (story, claim);
-      g_autoptr (GString) text = g_string_new (sentence);
-      QuoBrief brief;
-
-      /* A value may bring its own punctuation. */
-      if (g_str_has_suffix (sentence, "?.") || g_str_has_suffix (sentence, "!."))
-        g_string_truncate (text, text->len - 1);
-      if (reader != NULL && find_brief (reader, quo_run_trace (run), claim, &brief)
-          && brief.step != explained)
-        {
-          /* The reason for a note includes what the note says. */
-          if (brief.note == claim->event)
-            g_string_assign (text, brief.text);
-          else
-            quo_sentences_append (text, brief.text);
-          explained = brief.step;
-        }
-      if (beat->is_wrong && !story->is_warning && claim->kind != QUO_CLAIM_STEP)
-        add_cause (text, story, explained);
-      captions[i] = quo_figure_bind_values (text->str);
-    }
-  return captions;
 }

@@ -1,10 +1,16 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+/* A translated sentence for each kind of claim, and its reason. */
+
+#include "cards/values.h"
+#include "run/algorithm/brief.h"
 #include "story/story.h"
 
 G_BEGIN_DECLS
 
-char **quo_caption_steps (const QuoStory *story);
+char *quo_claim_sentence (QuoRun *run, const QuoClaim *claim);
+gboolean quo_claim_find_brief (QuoBriefReader *reader, QuoTrace *trace, const QuoClaim *claim, QuoBrief *ret_brief);
+char *quo_value_change_sentence (QuoRun *run, QuoCards *cards, const QuoValueChange *change);
 
 G_END_DECLS

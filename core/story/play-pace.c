@@ -310,17 +310,18 @@ is_workload (QuoRun *run)
 /**
  * quo_playback_follow_story:
  * @self: a playback that has not begun
+ * @narrative: (nullable): of the run so far
  *
- * Makes it pause at the notes, merges and discarded values of the run so far. A finite workload
+ * Makes it pause at the moments of @narrative. A finite workload
  * then takes at most 90 s, because it passes quickly between its faults and findings.
  */
 void
-quo_playback_follow_story (QuoPlayback *self)
+quo_playback_follow_story (QuoPlayback *self, QuoNarrative *narrative)
 {
   g_return_if_fail (self->pace == NULL && self->stops.pauses == NULL);
 
   find_moves (self);
-  quo_play_stops_init (&self->stops, self->run);
+  quo_play_stops_init (&self->stops, self->run, narrative);
   self->end = quo_run_end (self->run);
 
   g_autoptr (GArray) claims = g_array_new (FALSE, FALSE, sizeof (QuoPaceClaim));
@@ -337,7 +338,7 @@ quo_playback_follow_story (QuoPlayback *self)
  * quo_playback_plan_period:
  * @self: a playback that has not begun. Afterwards, it only gives sentences.
  * @to: later than @from, and within the run so far
- * @has_pauses: whether it pauses as after quo_playback_follow_story()
+ * @narrative: (nullable): as for quo_playback_follow_story()
  *
  * Plans all of the playback of a period at once, for an export.
  *
@@ -345,7 +346,7 @@ quo_playback_follow_story (QuoPlayback *self)
  *   order. That of a pause lasts 1 ns.
  */
 GArray *
-quo_playback_plan_period (QuoPlayback *self, QuoTime from, QuoTime to, gboolean has_pauses)
+quo_playback_plan_period (QuoPlayback *self, QuoTime from, QuoTime to, QuoNarrative *narrative)
 {
   g_return_val_if_fail (self->pace == NULL && self->stops.pauses == NULL, NULL);
   g_return_val_if_fail (from < to && to <= quo_run_end (self->run), NULL);
@@ -353,9 +354,7 @@ quo_playback_plan_period (QuoPlayback *self, QuoTime from, QuoTime to, gboolean 
   GArray *claims = g_array_new (FALSE, FALSE, sizeof (QuoPaceClaim));
 
   find_moves (self);
-  quo_play_stops_init (&self->stops, self->run);
-  if (!has_pauses)
-    g_array_set_size (self->stops.pauses, 0);
+  quo_play_stops_init (&self->stops, self->run, narrative);
   for (guint i = self->stops.highlights->len; i-- > 0;)
     {
       QuoTime time = g_array_index (self->stops.highlights, QuoTime, i);

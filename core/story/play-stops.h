@@ -3,7 +3,7 @@
 
 /* Where playback takes its time. */
 
-#include "run/run.h"
+#include "story/moments.h"
 
 G_BEGIN_DECLS
 
@@ -11,22 +11,18 @@ typedef struct
 {
   QuoTime time;
   double seconds;
-  guint32 event;
-  char *note;     /* the story's reason for @event, or NULL */
-  char *sentence; /* NULL until it is needed */
+  char *sentence; /* begins with the time, because it stays after that has passed */
 } QuoPlayPause;
 
 typedef struct
 {
-  GArray *pauses;     /* of QuoPlayPause: at a note, a new leader, a merge or a discarded value */
+  GArray *pauses;     /* of QuoPlayPause, in order */
   GArray *highlights; /* of QuoTime: faults and findings, the most important first */
 } QuoPlayStops;
 
-void quo_play_stops_init (QuoPlayStops *self, QuoRun *run);
+void quo_play_stops_init (QuoPlayStops *self, QuoRun *run, QuoNarrative *narrative);
 const char *quo_play_stops_sentence (QuoPlayStops *self, QuoRun *run, QuoTime time);
 void quo_play_stops_clear (QuoPlayStops *self);
-
-char *quo_play_explain_event (QuoRun *run, guint32 event, const char *note);
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (QuoPlayStops, quo_play_stops_clear)
 

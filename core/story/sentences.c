@@ -12,6 +12,16 @@
 
 #include <string.h>
 
+guint
+quo_count_words (const char *text)
+{
+  guint n = 1;
+
+  for (; *text != '\0'; text++)
+    n += *text == ' ';
+  return n;
+}
+
 /* Returns @text with no-break spaces in "x = 1" and "2 ms", and before a lone letter or digit that
  * ends a clause. */
 char *

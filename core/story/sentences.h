@@ -7,6 +7,10 @@
 
 G_BEGIN_DECLS
 
+/* A caption should have at most so many words. */
+#define QUO_CAPTION_WORDS 20
+
+guint quo_count_words (const char *text);
 char *quo_figure_bind_values (const char *text);
 char *quo_figure_operation_label (QuoTraceIndex *index, guint32 invoke, guint32 end);
 char *quo_figure_event_label (QuoTrace *trace, guint32 index);

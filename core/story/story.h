@@ -76,6 +76,7 @@ typedef struct
   guint32 end;       /* the event after its last one */
   GArray *claims;    /* of QuoClaim, in order; none for a phase that the protocol declares */
   gboolean is_wrong; /* it has the harm of the main finding */
+  gboolean is_required; /* in a lesson: it is evidence, or an action of a short run */
 } QuoStoryBeat;
 
 /* Read-only. Its lanes show every change of a role, a link or one of @keys in the period,

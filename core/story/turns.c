@@ -4,7 +4,9 @@
 
 #include "story/story-private.h"
 
+#include "base/each.h"
 #include "sim/trace-annotations.h"
+#include "story/moments-private.h"
 
 #define MEANS(name) (G_GUINT64_CONSTANT (1) << QUO_MEANS_##name)
 
@@ -329,6 +331,35 @@ compare_turns (gconstpointer a, gconstpointer b)
   const QuoTurn *one = a, *other = b;
 
   return one->end < other->end ? -1 : one->end > other->end;
+}
+
+/* Returns: (transfer full) (element-type QuoClaim): the changes of leader in order, for which no
+ * story is needed */
+GArray *
+quo_run_list_leader_claims (QuoRun *run)
+{
+  QuoTrace *trace = quo_run_trace (run);
+  g_autoptr (GArray) turns = g_array_new (FALSE, FALSE, sizeof (QuoTurn));
+  GArray *claims = g_array_new (FALSE, FALSE, sizeof (QuoClaim));
+  QuoTeller self = {
+    .story = &(QuoStory){ run },
+    .request = &(QuoStoryRequest){ 0 },
+    .trace = trace,
+    .index = quo_run_index (run),
+    .declaration = quo_trace_declaration (trace),
+    .n_nodes = quo_trace_n_nodes (trace),
+    .end = quo_trace_length (trace),
+    .turns = turns,
+  };
+
+  add_leaders (&self);
+  g_array_sort (turns, compare_turns);
+  quo_each (const QuoTurn, turn, turns)
+    {
+      g_array_append_val (claims, turn->claim);
+      g_array_unref (turn->events);
+    }
+  return claims;
 }
 
 /* Faults of one kind at one instant share a claim. */

@@ -7,6 +7,7 @@ foreach name, deps : {
   'frame': [diagram_dep],
   'gossip': [test_common],
   'history': [diagram_dep],
+  'moments': [input_dep, story_dep],
   'monitor': [story_dep],
   'operations': [story_dep],
   'queue': [sim_dep],

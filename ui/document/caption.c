@@ -2,14 +2,17 @@
 
 #include "document/caption.h"
 
+#include "base/each.h"
 #include "base/gettext.h"
 #include "document/document-private.h"
 #include "find/exact.h"
 #include "run/steps.h"
 #include "scenario/message-origin.h"
+#include "scenario/program.h"
 #include "scenario/view.h"
 #include "sim/describe.h"
 #include "sim/origin.h"
+#include "story/moment-steps.h"
 #include "json/members.h"
 #include "json/print.h"
 
@@ -117,20 +120,20 @@ add_cause (QuoJson *anchor, QuoRun *run, QuoFind *filter, guint32 event)
   quo_json_add (anchor, "cause", cause);
 }
 
-/* Ties the current time to @event, and with @is_focus makes that the subject. An endless run keeps
+/* Ties the time @at to @event, and with @is_focus makes that the subject. An endless run keeps
  * the time, which decides how far it is simulated. */
 static void
-anchor_step (QuoJson **step, QuoDocument *document, const QuoEvent *event, gboolean is_focus)
+anchor_step (QuoJson **step, QuoDocument *document, QuoTime at, const QuoEvent *event, gboolean is_focus)
 {
   QuoTrace *trace = quo_run_trace (document->run);
   g_autofree char *words = make_filter (trace, event);
   g_autoptr (QuoFind) filter = quo_find_new_exact (words, trace);
   g_autoptr (QuoJson) anchor = quo_json_new_object ();
   gboolean lasts = event->kind == QUO_EVENT_SEND || event->kind == QUO_EVENT_INVOKE;
-  gboolean is_open = lasts && event->peer >= quo_trace_find (trace, document->time);
+  gboolean is_open = lasts && event->peer >= quo_trace_find (trace, at);
   gboolean is_timed = quo_document_is_endless (quo_document_scenario (document))
                       || (lasts && event->peer == QUO_NO_EVENT);
-  guint32 n_past = quo_trace_find (trace, MAX (document->time, event->time));
+  guint32 n_past = quo_trace_find (trace, MAX (at, event->time));
   guint nth = 0, n = 0;
 
   if (filter == NULL || !quo_anchor_counts (filter, trace, event->index))
@@ -151,7 +154,7 @@ anchor_step (QuoJson **step, QuoDocument *document, const QuoEvent *event, gbool
     quo_json_add (anchor, "nth", quo_json_new_number (number));
   add_cause (anchor, document->run, filter, event->index);
 
-  QuoTime rest = document->time - quo_run_anchor_time (document->run, anchor);
+  QuoTime rest = at - quo_run_anchor_time (document->run, anchor);
 
   if (!is_open && rest > 0)
     quo_json_add (anchor, "plus", quo_json_new_time (rest));
@@ -207,7 +210,7 @@ quo_caption_new (QuoDocument *document, const char *view)
   if (quo_json_length (names) > 0)
     quo_json_add (step, "look-at", g_steal_pointer (&names));
   if (is_event || read_latest (document, &event))
-    anchor_step (&step, document, &event, is_event);
+    anchor_step (&step, document, document->time, &event, is_event);
   return step;
 }
 
@@ -220,6 +223,20 @@ find_place (QuoDocument *self, QuoTime at)
   while (place > 0 && quo_document_story (self, place - 1)->at > at)
     place--;
   return place;
+}
+
+static void
+apply_caption (QuoDocument *self, QuoScenario *next, int nth, const QuoJson *step, QuoTime at)
+{
+  /* The selection would also decide the time of the next caption. */
+  quo_document_select (self, 0);
+  if (nth < 0)
+    quo_document_set_time (self, at);
+  quo_document_edit (self, next,
+                     nth < 0        ? _ ("Add a caption")
+                     : step != NULL ? _ ("Edit a caption")
+                                    : _ ("Remove a caption"),
+                     TRUE);
 }
 
 /**
@@ -247,15 +264,7 @@ quo_document_set_caption (QuoDocument *self, int nth, const QuoJson *step, GErro
 
   if (next == NULL)
     return FALSE;
-  /* The selection would also decide the time of the next caption. */
-  quo_document_select (self, 0);
-  if (nth < 0)
-    quo_document_set_time (self, at);
-  quo_document_edit (self, next,
-                     nth < 0        ? _ ("Add a caption")
-                     : step != NULL ? _ ("Edit a caption")
-                                    : _ ("Remove a caption"),
-                     TRUE);
+  apply_caption (self, next, nth, step, at);
   return TRUE;
 }
 
@@ -284,5 +293,96 @@ quo_document_move_caption (QuoDocument *self, guint nth, GError **error)
 
   if (next != NULL)
     quo_document_edit (self, next, _ ("Move a caption"), TRUE);
+  return next != NULL;
+}
+
+/* Whether the slides of the run are generated, so that the first caption takes them over. An exercise
+ * stays unexplained, and the captions of a program's workload describe no particular run. */
+gboolean
+quo_document_has_generated_steps (QuoDocument *self)
+{
+  QuoScenario *scenario = quo_document_scenario (self);
+
+  return scenario != NULL && self->run != NULL && quo_scenario_n_story (scenario) == 0
+         && quo_scenario_task (scenario) == NULL && !quo_scenario_has_programs (scenario);
+}
+
+/* An anchor that would move the step, as that of an operation in progress does, is left out. */
+static QuoJson *
+new_generated_caption (QuoDocument *document, const QuoMomentStep *generated, const char *view)
+{
+  QuoTrace *trace = quo_run_trace (document->run);
+  g_autoptr (QuoJson) timed = quo_json_new_object ();
+  QuoEvent event;
+
+  quo_json_add (timed, "at", quo_json_new_time (generated->time));
+  quo_json_add_text (timed, "text", generated->text);
+  if (quo_view_is_offered (view, quo_trace_declaration (trace)))
+    quo_json_add_text (timed, "show", view);
+
+  g_autoptr (QuoJson) anchored = quo_json_ref (timed);
+
+  read_whole (trace, generated->event, &event);
+  anchor_step (&anchored, document, generated->time, &event, FALSE);
+  return quo_run_find_time (document->run, anchored, "at", -1) == generated->time
+           ? g_steal_pointer (&anchored)
+           : g_steal_pointer (&timed);
+}
+
+/* Returns: (transfer full) (nullable): an array with a caption for each generated slide, or %NULL
+ * until the document is "narrated". @view is a diagram's id. */
+QuoJson *
+quo_captions_new_generated (QuoDocument *document, const char *view)
+{
+  QuoNarrative *narrative = quo_document_request_narrative (document);
+
+  if (narrative == NULL)
+    return NULL;
+
+  g_autoptr (GArray) steps = quo_narrative_list_slides (narrative, document->run, 0, QUO_TIME_NEVER);
+  QuoJson *captions = quo_json_new_array ();
+
+  quo_each (const QuoMomentStep, step, steps)
+    quo_json_append (captions, new_generated_caption (document, step, view));
+  return captions;
+}
+
+/* Returns how many of @captions, which are in order, are shown by @time. */
+guint
+quo_captions_count_until (QuoDocument *document, const QuoJson *captions, QuoTime time)
+{
+  guint n = 0;
+
+  while (n < quo_json_length (captions)
+         && quo_run_find_time (document->run, quo_json_nth (captions, n), "at", 0) <= time)
+    n++;
+  return n;
+}
+
+/**
+ * quo_document_take_over_steps:
+ * @captions: from quo_captions_new_generated()
+ *
+ * Makes @captions the story, and changes it as quo_document_set_caption() does, in one edit.
+ */
+gboolean
+quo_document_take_over_steps (QuoDocument *self, const QuoJson *captions, int nth, const QuoJson *step, GError **error)
+{
+  QuoScenario *scenario = quo_document_scenario (self);
+  QuoTime at = quo_run_find_time (self->run, step, "at", self->time);
+  guint place = nth < 0 ? quo_captions_count_until (self, captions, at) : (guint) nth;
+  g_autoptr (QuoJson) root = quo_json_ref (quo_scenario_json (scenario));
+  g_autoptr (QuoJson) others
+    = nth < 0 ? quo_json_ref (captions) : quo_json_without_nth (captions, place);
+  g_autoptr (QuoJson) story = step != NULL
+                                ? quo_json_with_inserted (others, place, quo_json_ref (step))
+                                : quo_json_ref (others);
+
+  quo_json_replace (&root, "story", quo_json_length (story) > 0 ? quo_json_ref (story) : NULL);
+
+  g_autoptr (QuoScenario) next = quo_scenario_with_json (scenario, root, error);
+
+  if (next != NULL)
+    apply_caption (self, next, nth, step, at);
   return next != NULL;
 }

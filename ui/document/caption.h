@@ -4,6 +4,7 @@
 /* Narration steps that are written on the diagram. */
 
 #include "document/document.h"
+#include "story/moments.h"
 
 G_BEGIN_DECLS
 
@@ -12,5 +13,14 @@ QuoTime quo_caption_selection_time (QuoDocument *document);
 QuoJson *quo_caption_new (QuoDocument *document, const char *view);
 gboolean quo_document_set_caption (QuoDocument *self, int nth, const QuoJson *step, GError **error);
 gboolean quo_document_move_caption (QuoDocument *self, guint nth, GError **error);
+
+gboolean quo_document_has_generated_steps (QuoDocument *self);
+QuoJson *quo_captions_new_generated (QuoDocument *document, const char *view);
+guint quo_captions_count_until (QuoDocument *document, const QuoJson *captions, QuoTime time);
+gboolean quo_document_take_over_steps (QuoDocument *self, const QuoJson *captions, int nth, const QuoJson *step, GError **error);
+
+/* document-moments.c */
+QuoNarrative *quo_document_known_narrative (QuoDocument *self);
+QuoNarrative *quo_document_request_narrative (QuoDocument *self);
 
 G_END_DECLS

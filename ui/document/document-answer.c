@@ -38,6 +38,7 @@ quo_document_forget_answer (QuoDocument *self)
                      && (is_preview || quo_run_n_events (self->run) <= QUO_ANSWERED_AT_ONCE);
 
   quo_document_stop_investigating (self);
+  quo_document_forget_narrative (self);
   g_clear_pointer (&self->answering, quo_job_stop);
   g_clear_pointer (&self->answer, quo_answer_free);
   self->answered_end = is_read ? quo_run_end (self->run) : -1;

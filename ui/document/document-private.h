@@ -9,6 +9,7 @@
 #include "document/preview.h"
 #include "document/storyline.h"
 #include "history/reader.h"
+#include "story/moments.h"
 
 G_BEGIN_DECLS
 
@@ -123,6 +124,9 @@ struct _QuoDocument
   gboolean is_asked;     /* the user has chosen it */
   guint32 culprit;       /* of the violation that a person chose; or QUO_NO_OPERATION */
 
+  QuoNarrative *narrative; /* that @narrating has found; or NULL */
+  QuoJob *narrating;       /* or NULL */
+
   QuoAnswer *answer;     /* or NULL */
   QuoJob *answering;     /* or NULL */
   int answer_model;      /* of its main finding, or -1 */
@@ -216,5 +220,8 @@ gboolean quo_document_needs_outcomes   (QuoDocument *self);
 void     quo_document_extend_soon      (QuoDocument *self);
 void     quo_document_play_on          (QuoDocument *self,
                                         QuoTime      step);
+
+/* document-moments.c */
+void quo_document_forget_narrative (QuoDocument *self);
 
 G_END_DECLS

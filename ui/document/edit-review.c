@@ -377,10 +377,6 @@ quo_edit_review_caption (QuoEditReview *self)
   if (caption == NULL)
     return g_strdup (self->name);
 
-  /* The reason for a loss names its time itself. */
-  if (quo_trace_kind (quo_run_trace (self->current), caption->event) == QUO_EVENT_LOSE)
-    return g_strdup (caption->text);
-
   g_autofree char *moment = quo_time_format_short (caption->time, 4);
 
   return g_strconcat (moment, " · ", caption->text, NULL);

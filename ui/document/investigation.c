@@ -74,6 +74,9 @@ deepen (QuoJob *job, gpointer input, GError **error)
 {
   const Deepening *self = input;
 
+  /* Playback and captions will ask for the moments. */
+  if (self->depth == QUO_DEPTH_REMEDIES)
+    quo_run_narrate (self->run, quo_job_cancel_flag (job));
   quo_run_investigate (self->run, self->depth, self->effort, quo_job_cancel_flag (job));
   return NULL;
 }

@@ -11,6 +11,7 @@ document_sources = files (
   'document-edit.c',
   'document-effect.c',
   'document-find.c',
+  'document-moments.c',
   'document-story.c',
   'document-time.c',
   'document-verdicts.c',

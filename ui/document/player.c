@@ -2,6 +2,7 @@
 
 #include "document/player.h"
 
+#include "document/caption.h"
 #include "document/document-private.h"
 #include "document/fit.h"
 #include "story/pace.h"
@@ -139,7 +140,7 @@ quo_player_new (QuoDocument *document)
 {
   g_return_val_if_fail (QUO_IS_DOCUMENT (document), NULL);
 
-  static const char *const signals[] = { "notify::run", "notify::model", "notify::find" };
+  static const char *const signals[] = { "notify::run", "notify::model", "notify::find", "narrated" };
   QuoPlayer *self = g_object_new (QUO_TYPE_PLAYER, NULL);
 
   self->document = g_object_ref (document);
@@ -377,7 +378,7 @@ measure_step (QuoPlayer *self, gint64 passed_us)
         quo_relevance_raise_changes (levels, run);
       self->playback = quo_playback_new (run, levels);
       if (!is_filtered && self->pace == NULL)
-        quo_playback_follow_story (self->playback);
+        quo_playback_follow_story (self->playback, quo_document_request_narrative (document));
     }
 
   double seconds = (double) MIN (passed_us, PACED_FRAME_MAX_US) / 1e6 * self->tempo;

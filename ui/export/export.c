@@ -534,6 +534,13 @@ quo_export_numbered_path (const char *path,
                           (int) number, dot);
 }
 
+/* Returns the name of page @number of @total. */
+static char *
+name_page (const char *path, gint64 number, gint64 total, const QuoExportOptions *options)
+{
+  return quo_export_numbered_path (path, number, options->has_two_digits ? MAX (total, 10) : total);
+}
+
 /* Whether all of the files may be written; asked before the first one is. */
 gboolean
 quo_export_may_write (const char              *path,
@@ -550,7 +557,7 @@ quo_export_may_write (const char              *path,
     }
   for (gint64 i = 1; i <= total; i++)
     {
-      g_autofree char *name = quo_export_numbered_path (path, i, total);
+      g_autofree char *name = name_page (path, i, total, options);
 
       if (options->sink != NULL && !options->sink->accept (path, name, error))
         return FALSE;
@@ -630,7 +637,7 @@ draw_files (QuoScene                *scene,
   for (gint64 i = 0; i < n; i++)
     {
       strips.n_bytes_held = count_bytes (files);
-      if (!add_file (files, quo_export_numbered_path (path, i + 1, n),
+      if (!add_file (files, name_page (path, i + 1, n, options),
                      draw_strip (scene, options, &strips, i / strips.n_columns,
                                  i % strips.n_columns, error))
           || quo_export_is_stopped (options, done + share * (double) (i + 1) / (double) (n + 1),
@@ -696,7 +703,7 @@ export_scenes (QuoScene               **scenes,
     return NULL;
   for (guint i = 0; i < n; i++)
     {
-      g_autofree char *name = quo_export_numbered_path (path, i + 1, n);
+      g_autofree char *name = name_page (path, i + 1, n, options);
 
       if (!draw_files (scenes[i], options, name, (double) i / n, 1.0 / n, files, error))
         return NULL;

@@ -129,6 +129,7 @@ write_slides (const QuoExportRequest *request,
     quo_figure_size_parse ("slide", &page->width, &page->height);
   self.options.info.title = page->title != NULL ? page->title : quo_lesson_beats_title (beats);
   self.options.info.time = NULL;
+  self.options.has_two_digits = quo_lesson_beats_need_two_digits (beats);
   if (!quo_lesson_beats_are_narrated (beats))
     self.options.info.caption = NULL;
 

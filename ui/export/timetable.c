@@ -18,7 +18,6 @@
 #include "story/elections.h"
 #include "story/pace.h"
 #include "story/play-pace.h"
-#include "story/play-stops.h"
 #include "story/relevance-live.h"
 
 #include <math.h>
@@ -54,7 +53,6 @@ struct _QuoTimetable
   GArray *motion;        /* a pace without the holds */
   GArray *holds; /* of Hold, in order; the last is at the end, and only it may lack a sentence */
   GPtrArray *sentences; /* of the holds, and then NULL */
-  GPtrArray *reports;   /* owns the sentences about arrivals */
 };
 
 /* Returns the seconds for @length at a constant speed: ten times as long, from 10 to 30. */
@@ -248,7 +246,7 @@ shorten_idle_time (QuoTimetable *self, GArray *claims)
 
   for (guint first = 0, end; first < claims->len; first = MAX (end, first + 1))
     {
-      QuoTime change = find_next_move (self, moves_message_or_node, all[first].from, self->to);
+      QuoTime change = find_next_move (self, self->shows_move, all[first].from, self->to);
       double seconds = 0;
 
       for (end = first; end < claims->len && all[end].to <= change; end++)
@@ -267,64 +265,11 @@ plan_motion (QuoTimetable *self, const QuoPicture *picture, gboolean has_pauses)
   self->levels = quo_relevance_new_live (levels);
 
   g_autoptr (GArray) claims
-    = quo_playback_plan_period (self->playback, self->from, self->to, has_pauses);
+    = quo_playback_plan_period (self->playback, self->from, self->to, has_pauses ? quo_run_narrate (self->run, NULL) : NULL);
 
   take_pauses (self, claims);
   shorten_idle_time (self, claims);
   self->motion = quo_pace_new (claims, self->from, self->to, 0);
-}
-
-/* Reports arrivals from @from until @to, whenever more than @seconds would pass without news. */
-static void
-report_arrivals (QuoTimetable *self, QuoTime from, QuoTime to, double seconds)
-{
-  QuoTrace *trace = quo_run_trace (self->run);
-  guint32 end = quo_trace_find (trace, to), latest = QUO_NO_EVENT;
-
-  for (guint32 i = quo_trace_find (trace, from); i <= end; i++)
-    {
-      QuoTime time = i < end ? quo_trace_time (trace, i) : to;
-      gboolean is_move = i < end && moves_node (self, i);
-
-      if (i < end && !is_move && !is_arrival (self, i))
-        continue;
-      if (latest != QUO_NO_EVENT && measure_motion (self, from, time) > seconds)
-        {
-          from = quo_trace_time (trace, latest);
-          g_ptr_array_add (self->reports, quo_play_explain_event (self->run, latest, NULL));
-          add_hold (self, from, 0, self->reports->pdata[self->reports->len - 1]);
-          seconds = STILL_MAX;
-          latest = QUO_NO_EVENT;
-        }
-      if (is_move)
-        {
-          from = time;
-          seconds = STILL_MAX;
-          latest = QUO_NO_EVENT;
-        }
-      else if (time > from && time < to
-               && (latest == QUO_NO_EVENT || time > quo_trace_time (trace, latest)))
-        latest = i;
-    }
-}
-
-/* A view that draws no messages stands still while they fly, so sentences tell of them. */
-static void
-add_reports (QuoTimetable *self)
-{
-  g_autoptr (GArray) pauses = g_steal_pointer (&self->holds);
-  QuoTime from = self->from;
-  double seconds = STILL_MAX;
-
-  self->holds = g_array_new (FALSE, FALSE, sizeof (Hold));
-  quo_each (const Hold, pause, pauses)
-    {
-      report_arrivals (self, from, pause->time, seconds);
-      g_array_append_vals (self->holds, pause, 1);
-      from = pause->time;
-      seconds = STILL_MAX - HOLD_MIN;
-    }
-  report_arrivals (self, from, self->to, seconds);
 }
 
 /* A history has no messages to set a pace. */
@@ -412,7 +357,6 @@ quo_timetable_new (QuoRun *run, const QuoPicture *picture, gboolean draws_messag
     .shows_move = draws_messages ? moves_message_or_node : moves_node,
     .holds = g_array_new (FALSE, FALSE, sizeof (Hold)),
     .sentences = g_ptr_array_new (),
-    .reports = g_ptr_array_new_with_free_func (g_free),
   };
   add_narration (self, picture);
 
@@ -422,8 +366,6 @@ quo_timetable_new (QuoRun *run, const QuoPicture *picture, gboolean draws_messag
     plan_motion (self, picture, explains);
   else
     plan_even_motion (self);
-  if (explains && !draws_messages)
-    add_reports (self);
   add_ending (self, picture, explains);
   place_holds (self);
   return self;
@@ -433,7 +375,6 @@ void
 quo_timetable_free (QuoTimetable *self)
 {
   g_ptr_array_unref (self->sentences);
-  g_ptr_array_unref (self->reports);
   g_array_unref (self->holds);
   g_array_unref (self->motion);
   g_clear_pointer (&self->answer, quo_answer_free);

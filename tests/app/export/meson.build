@@ -9,6 +9,7 @@ foreach name : [
   'inline-svg',
   'legend',
   'long-faults',
+  'moments',
   'own-captions',
   'page',
   'portable-exports',

@@ -72,7 +72,8 @@ def generated_runs_keep_moving_and_show_their_messages():
             film = Film(case.path, '--view', view)
             times, rounding = film.clocks()
             assert times == sorted(times) and film.longest_standstill() <= 3, view
-            for sent, ended in flights:
+            # States draws no messages, so it does not wait for them.
+            for sent, ended in flights if view != 'states' else []:
                 n_frames = (bisect.bisect_left(times, ended - rounding)
                             - bisect.bisect_right(times, sent + rounding))
                 # The clock cannot tell whether a frame lies within a shorter flight.
@@ -87,11 +88,15 @@ def commit_is_told_and_ends_with_its_finding():
     short, long = (Film(COMMIT, '--view=sequence', f'--set=until={until}')
                    for until in ('120ms', '10m'))
     tap.same(short.sentences,
-             ['65 ms · C decides to commit T1: it has 2 of 2 votes, and counts none against.',
+             ['20 ms · alice begins “write x = 1”.',
+              '25 ms · C asks for votes on T1: a commit needs the consent of 2 participants.',
+              '65 ms · C commits T1. C counts 2 of 2 votes in favour.',
+              '70 ms · alice completes “write x = 1” after 50 ms.',
+              '85 ms · P1 commits T1. P1 has received the decision from C. Likewise P2.',
               'T1 committed at C, P1 and P2'])
     tap.same((long.sentences, long.seconds), (short.sentences, short.seconds))
     times, _ = short.clocks()
-    said = [short.sentences[0] in reel.texts(frame) for frame in short.frames]
+    said = [short.sentences[2] in reel.texts(frame) for frame in short.frames]
     tap.same(times[said.index(True)], 65_000_000)
     assert times.count(65_000_000) >= 2 * short.rate
     assert sum(time > 105_000_000 for time in times) <= 3.1 * short.rate
@@ -108,7 +113,7 @@ def duration_scales_the_pace():
                   (['--duration=20s', '--rate=5'], ['--duration=5s', '--rate=20']))
     tap.same((len(slow), len(fast)), (101, 101))
     assert all(abs(one - other) <= 1_000_000 for one, other in zip(slow, fast))
-    assert slow.count(65_000_000) > 20
+    assert slow.count(65_000_000) > 100 * 2 / Film(COMMIT).seconds
 
 
 def frames_keep_their_count_and_size_and_have_the_title():
@@ -118,7 +123,7 @@ def frames_keep_their_count_and_size_and_have_the_title():
     texts = [Path(path).read_text(encoding='utf-8') for path in paths]
     for text in texts:
         contains(text, 'width="960" height="600"', '>Mine &lt;1&gt;</text>', '>Below</text>')
-    assert sum('>0.065 s<' in text for text in texts) > 60
+    assert sum('>0.065 s<' in text for text in texts) > 300 * 2 / Film(COMMIT).seconds
     assert 'Two-phase commit' not in reel.texts(Film(COMMIT, '--hide=title').frames[0])
 
 

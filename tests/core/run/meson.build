@@ -30,7 +30,7 @@ foreach name : [
 endforeach
 
 # Properties of generated scenarios.
-foreach name : ['change', 'excerpt', 'facts', 'playback', 'recovery', 'settling', 'story']
+foreach name : ['change', 'excerpt', 'facts', 'moments', 'playback', 'recovery', 'settling', 'story']
   test (
     name,
     executable ('test-run-' + name, 'test-' + name + '.c', dependencies: [input_dep, test_common]),

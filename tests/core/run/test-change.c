@@ -12,6 +12,7 @@
 #include "scenario/starter.h"
 #include "sim/describe.h"
 #include "story/change.h"
+#include "story/moments.h"
 #include "story/pace.h"
 
 #include "common/generated.h"
@@ -23,6 +24,9 @@
 #define MS QUO_MILLISECOND
 
 #define N_EDIT_KINDS 6
+
+/* The action or the first new reason, and four moments. */
+#define CAPTIONS_MAX 5
 
 static guint n_checked;
 
@@ -207,25 +211,50 @@ check_ending (const QuoRunChange *change, QuoRun *now, QuoRun *before)
     check_claim (before, change->before);
 }
 
+/* Returns whether @caption ends with the text of a moment of its event. */
+static gboolean
+is_moment (const QuoChangeCaption *caption, QuoRun *run)
+{
+  quo_each_pointer (const QuoRunMoment, moment, quo_run_narrate (run, NULL)->moments)
+    if (moment->event == caption->event && g_str_has_suffix (caption->text, moment->text))
+      return TRUE;
+  return FALSE;
+}
+
+/* Any other caption has the words of its step. */
+static void
+check_reason (const QuoChangeCaption *caption, QuoRun *run)
+{
+  g_autoptr (QuoBriefReader) briefs = quo_brief_reader_new (run);
+  g_autoptr (QuoEventReason) reason = quo_event_reason_new (run, caption->event, NULL);
+  g_autofree char *conclusion = g_strndup (caption->text, strlen (caption->text) - 1);
+  QuoBrief brief;
+
+  g_test_message ("%s", caption->text);
+  if (!quo_brief_of_step (briefs, caption->event, NULL, &brief)
+      || !g_str_has_suffix (caption->text, brief.text))
+    g_assert_nonnull (strstr (reason->text, conclusion));
+}
+
 static void
 check_captions (const QuoRunChange *change, QuoRun *now)
 {
-  g_autoptr (QuoBriefReader) briefs = quo_brief_reader_new (now);
-  QuoTime last = change->from - 1;
+  QuoTime last = change->from;
+  guint n_reasons = 0;
 
-  g_assert_cmpuint (change->captions->len, <=, 3);
+  g_assert_cmpuint (change->captions->len, <=, CAPTIONS_MAX);
   quo_each (const QuoChangeCaption, caption, change->captions)
     {
-      g_autoptr (QuoEventReason) reason = quo_event_reason_new (now, caption->event, NULL);
-      QuoBrief brief = { NULL };
-
-      quo_brief_of_step (briefs, caption->event, NULL, &brief);
-      if (g_strcmp0 (caption->text, brief.text) != 0)
-        g_assert_cmpstr (caption->text, ==, reason->text);
+      if (!is_moment (caption, now))
+        {
+          check_reason (caption, now);
+          n_reasons++;
+        }
       g_assert_cmpint (caption->time, ==, quo_trace_time (quo_run_trace (now), caption->event));
-      g_assert_cmpint (caption->time, >, last);
+      g_assert_cmpint (caption->time, >=, last);
       last = caption->time;
     }
+  g_assert_true (n_reasons <= 1 || change->captions->len <= 3);
 }
 
 /* Returns the event list before @time. An action's own text has its number. */
@@ -271,7 +300,7 @@ check_edit (QuoRun *previous, QuoScenario *edited)
   check_ending (change, now, before);
   check_captions (change, now);
   if (change->pace != NULL)
-    g_assert_cmpfloat (quo_pace_duration (change->pace), <=, 1 + 8 + 3 * 3 + 1e-6);
+    g_assert_cmpfloat (quo_pace_duration (change->pace), <=, 1 + 8 + 3 * CAPTIONS_MAX + 1e-6);
   n_checked++;
 }
 
@@ -375,9 +404,23 @@ a_healed_leader_steps_down (void)
   g_assert_cmpstr (change->now, ==, "A ends as follower in term 2.");
   g_assert_cmpstr (change->before, ==, "A ends as leader in term 1.");
   quo_each (const QuoChangeCaption, caption, change->captions)
-    tells_step_down |= g_str_has_prefix (caption->text, "A steps down");
+    tells_step_down |= g_str_has_prefix (caption->text, "A is no longer leader. Term 2 is higher");
   g_assert_true (tells_step_down);
   g_assert_null (quo_run_change_caption (change, change->from));
+}
+
+static void
+an_edit_tells_its_action_and_its_new_moments (void)
+{
+  const char *const actions[] = { "{\"at\": \"600ms\", \"do\": \"isolate\", \"node\": \"A\"}", NULL };
+  g_autoptr (QuoRunChange) change = compare_raft (actions, 600 * MS, 1000 * MS);
+  g_autoptr (GString) all = g_string_new (NULL);
+
+  quo_each (const QuoChangeCaption, caption, change->captions)
+    g_string_append_printf (all, "%s\n", caption->text);
+  g_test_message ("%s", all->str);
+  g_assert_true (g_pattern_match_simple ("A is isolated.\n*? starts an election*"
+                                         "? becomes leader, while A still acts as leader.*", all->str));
 }
 
 /* Neither the end of the old run nor the name of the new key is the difference. */
@@ -444,6 +487,7 @@ main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/core/run/change/a-healed-leader-steps-down", a_healed_leader_steps_down);
+  g_test_add_func ("/core/run/change/an-edit-tells-its-action-and-its-new-moments", an_edit_tells_its_action_and_its_new_moments);
   g_test_add_func ("/core/run/change/a-late-write-plays-from-its-call",
                    a_late_write_plays_from_its_call);
   g_test_add_func ("/core/run/change/other-clocks-are-another-outcome",

@@ -9,9 +9,10 @@
 #include "levels.h"
 #include "sim/scan.h"
 #include "story/play-pace.h"
-#include "story/reasons.h"
+#include "story/story.h"
 
-#define FPS 20.0
+#define FPS          20.0
+#define CAPTIONS_MAX 100
 
 /* Returns the time of each frame, as the player shows them. */
 static GArray *
@@ -26,7 +27,7 @@ play (QuoRun *run, QuoTime time)
 
   g_autoptr (QuoPlayback) playback = quo_playback_new (run, levels);
 
-  quo_playback_follow_story (playback);
+  quo_playback_follow_story (playback, quo_run_narrate (run, NULL));
   while (time < quo_run_end (run))
     {
       QuoTime next = quo_playback_advance (playback, time, 1 / FPS);
@@ -49,14 +50,14 @@ count_seconds (GArray *frames, QuoTime from, QuoTime to)
   return n / FPS;
 }
 
-/* The last picture stays anyway. */
+/* The last picture stays anyway. The captions of one instant are nanoseconds apart. */
 static void
 assert_pause (QuoRun *run, GArray *frames, guint32 event, double seconds)
 {
   QuoTime time = quo_trace_time (quo_run_trace (run), event);
 
   if (time < quo_run_end (run))
-    g_assert_cmpfloat (count_seconds (frames, time, time), >=, seconds);
+    g_assert_cmpfloat (count_seconds (frames, time, time + CAPTIONS_MAX), >=, seconds);
 }
 
 static void
@@ -71,17 +72,12 @@ playback_pauses_and_ends (guint seed, const char *text)
   if (quo_run_n_events (run) > 100000)
     return;
 
-  g_autoptr (QuoStory) story = quo_story_new (run, &(QuoStoryRequest){ 0 });
-  g_autoptr (GArray) reasons = quo_story_find_reasons (story);
-  g_autoptr (QuoCards) cards = quo_cards_new (run);
-  g_autoptr (GArray) changes
-    = quo_cards_changes (cards, NULL, 0, story->is_short ? story->end : 0, 240);
+  /* A workload is condensed around its subject. */
+  QuoMomentPriority last = quo_run_has_random_load (run) ? QUO_MOMENT_SUBJECT : QUO_MOMENT_CONSEQUENCE;
 
-  quo_each (const QuoStoryReason, reason, reasons)
-    assert_pause (run, frames, reason->event, 2.9);
-  quo_each (const QuoValueChange, change, changes)
-    if (change->losers.n > 0)
-      assert_pause (run, frames, change->event, 1.5);
+  quo_each_pointer (const QuoRunMoment, moment, quo_run_narrate (run, NULL)->moments)
+    if (moment->priority <= last && !moment->is_ending)
+      assert_pause (run, frames, moment->event, 1.9);
 }
 
 static void
@@ -150,8 +146,11 @@ a_crashing_node_has_time_to_travel (void)
     " \"script\": [{\"at\": \"100ms\", \"do\": \"crash\", \"node\": \"C\"}]}");
   g_autoptr (GArray) frames = play (run, 0);
 
+  double pause = count_seconds (frames, 100 * QUO_MILLISECOND, 100 * QUO_MILLISECOND);
+
+  g_assert_cmpfloat (pause, >=, 1.9);
   g_assert_cmpfloat_with_epsilon (count_seconds (frames, 90 * QUO_MILLISECOND,
-                                                 110 * QUO_MILLISECOND),
+                                                 110 * QUO_MILLISECOND) - pause,
                                   0.4, 0.05);
 }
 

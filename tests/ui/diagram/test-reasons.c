@@ -16,7 +16,7 @@
 #include "sim/display-names.h"
 #include "sim/scan.h"
 #include "sim/step-bounds.h"
-#include "story/claims.h"
+#include "story/moments.h"
 #include "story/emphasis.h"
 
 #include <string.h>
@@ -430,11 +430,11 @@ outline (QuoRun *run, QuoStoryRequest request)
 static char *
 lesson (QuoRun *run)
 {
-  g_autoptr (QuoStory) story
-    = quo_story_new (run, &(QuoStoryRequest){ .is_bare = TRUE, .has_all_beats = TRUE });
-  g_auto (GStrv) steps = quo_caption_steps (story);
+  GString *text = g_string_new (NULL);
 
-  return g_strjoinv ("\n", steps);
+  quo_each_pointer (const QuoRunMoment, moment, quo_run_narrate (run, NULL)->moments)
+    g_string_append_printf (text, "%s%s", text->len > 0 ? "\n" : "", moment->text);
+  return g_string_free (text, FALSE);
 }
 
 static void

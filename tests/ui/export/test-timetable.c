@@ -73,7 +73,8 @@ assert_plays (QuoRun *run, QuoTime from, QuoTime to, gboolean draws_messages)
       before = *shot;
     }
   g_assert_cmpint (before.time, ==, to);
-  assert_subject_flies (run, shots, from, to);
+  if (draws_messages)
+    assert_subject_flies (run, shots, from, to);
 }
 
 static void

@@ -7,6 +7,7 @@
 #include "document/caption.h"
 #include "run/narration.h"
 #include "scenario/focus.h"
+#include "story/moment-steps.h"
 #include "widget/diagram-view-private.h"
 #include "widget/gesture.h"
 #include "window/export/export-dialog-private.h"
@@ -419,6 +420,16 @@ choose (Fixture *fixture, QuoDiagramView *view, const char *label)
   hands_send (fixture->window, "click --delay 0 1");
 }
 
+/* Returns the place of the caption with @text in the story. */
+static guint
+find_caption (Fixture *fixture, const char *text)
+{
+  for (guint i = 0; i < quo_scenario_n_story (scenario_of (fixture)); i++)
+    if (g_str_equal (quo_scenario_story (scenario_of (fixture), i)->text, text))
+      return i;
+  g_assert_not_reached ();
+}
+
 static void
 caption_event (Fixture *fixture, QuoDiagramView *view, guint32 event, const char *text)
 {
@@ -445,11 +456,13 @@ add_caption (Fixture *fixture, const char *name)
   caption_event (fixture, view, send.index, "so");
 
   QuoTrace *trace = starter_trace (fixture);
-  const QuoStoryStep *step = quo_document_story (fixture->document, 0);
+  guint nth = find_caption (fixture, "so");
+  const QuoStoryStep *step = quo_document_story (fixture->document, nth);
+  g_autofree char *path = g_strdup_printf ("story.%u.at", nth);
   g_auto (QuoPassage) passage = { 0 };
 
-  quo_passage_init (&passage, quo_document_run (fixture->document), 0);
-  g_assert_cmpuint (quo_scenario_n_values (scenario_of (fixture), "story.0.at"), >, 0);
+  quo_passage_init (&passage, quo_document_run (fixture->document), nth);
+  g_assert_cmpuint (quo_scenario_n_values (scenario_of (fixture), path), >, 0);
   g_assert_cmpint (step->at, ==, quo_trace_time (trace, send.peer));
   g_assert_cmpstr (step->show, ==, "sequence");
   g_assert_cmpint (quo_scenario_find (scenario_of (fixture), step->look_at[1]), ==, send.to);
@@ -482,7 +495,7 @@ caption_earlier_times (Fixture *fixture, const char *view_id)
   hands_click_at (view, GDK_BUTTON_PRIMARY, at.x, at.y);
   hands_press (fixture->window, "t");
   type_and_enter (fixture, view, "one");
-  g_assert_cmpint (quo_document_story (fixture->document, 0)->at, ==,
+  g_assert_cmpint (quo_document_story (fixture->document, find_caption (fixture, "one"))->at, ==,
                    quo_trace_time (starter_trace (fixture), send.peer));
 
   /* Nothing is drawn between the lanes of alice and A after her write. */
@@ -497,8 +510,10 @@ caption_earlier_times (Fixture *fixture, const char *view_id)
   type_and_enter (fixture, view, "two");
 
   /* The captions are in the order of their times. */
-  guint nth = quo_trace_time (starter_trace (fixture), send.peer) < 150 * QUO_MILLISECOND ? 1 : 0;
+  guint nth = find_caption (fixture, "two");
 
+  g_assert_cmpint (find_caption (fixture, "one") < nth, ==,
+                   quo_trace_time (starter_trace (fixture), send.peer) < 150 * QUO_MILLISECOND);
   g_assert_cmpint (ABS (quo_document_story (fixture->document, nth)->at - 150 * QUO_MILLISECOND), <,
                    10 * QUO_MILLISECOND);
   g_assert_null (quo_document_story (fixture->document, nth)->look_at[0]);
@@ -548,9 +563,11 @@ every_view_takes_a_caption (Fixture *fixture, gconstpointer data)
       quo_document_set_time (fixture->document, 30 * QUO_MILLISECOND);
       hands_press (fixture->window, "t");
       type_and_enter (fixture, view, "<b>");
-      g_assert_cmpstr (quo_scenario_story (scenario_of (fixture), 0)->text, ==, "<b>");
-      g_assert_cmpstr (quo_scenario_story (scenario_of (fixture), 0)->show, ==, klass->id);
-      g_assert_cmpint (quo_document_story (fixture->document, 0)->at, ==, 30 * QUO_MILLISECOND);
+
+      const QuoStoryStep *step = quo_document_story (fixture->document, find_caption (fixture, "<b>"));
+
+      g_assert_cmpstr (step->show, ==, klass->id);
+      g_assert_cmpint (step->at, ==, 30 * QUO_MILLISECOND);
       starter_check_edits (fixture, 1);
     }
 }
@@ -566,13 +583,63 @@ a_caption_is_corrected_and_removed (Fixture *fixture, gconstpointer data)
   hands_send (fixture->window, "key Return");
   g_assert_nonnull (hands_find (view, "A caption needs text"));
   type_and_enter (fixture, view, "one");
+
+  guint n = quo_scenario_n_story (scenario_of (fixture)), nth = find_caption (fixture, "one");
+
   click_action (fixture, "edit.change-caption");
   type_and_enter (fixture, view, "two");
-  g_assert_cmpuint (quo_scenario_n_story (scenario_of (fixture)), ==, 1);
-  g_assert_cmpstr (quo_scenario_story (scenario_of (fixture), 0)->text, ==, "two");
-  hands_press (fixture->window, "shift+t");
-  choose (fixture, view, "Remove");
+  g_assert_cmpuint (quo_scenario_n_story (scenario_of (fixture)), ==, n);
+  g_assert_cmpuint (find_caption (fixture, "two"), ==, nth);
+  for (; n > 0; n--)
+    {
+      g_assert_cmpuint (quo_scenario_n_story (scenario_of (fixture)), ==, n);
+      quo_document_set_time (fixture->document, quo_document_end (fixture->document));
+      hands_press (fixture->window, "shift+t");
+      choose (fixture, view, "Remove");
+      wait_for_edit (fixture);
+    }
   g_assert_null (quo_json_get (quo_scenario_json (scenario_of (fixture)), "story"));
+}
+
+static void
+the_first_caption_takes_over_the_steps (Fixture *fixture, gconstpointer data)
+{
+  static const char commit[] = "C commits T1. C counts 2 of 2 votes in favour.";
+
+  hands_focus (fixture->window);
+  starter_open (fixture, "two-phase-commit");
+
+  QuoDiagramView *view = starter_view (fixture, "sequence");
+  g_autoptr (QuoNarrative) narrative
+    = quo_narrative_ref (quo_run_narrate (quo_document_run (fixture->document), NULL));
+  g_autoptr (GArray) slides
+    = quo_narrative_list_slides (narrative, quo_document_run (fixture->document), 0, QUO_TIME_NEVER);
+
+  quo_document_set_time (fixture->document, quo_document_end (fixture->document));
+  hands_press (fixture->window, "t");
+  type_and_enter (fixture, view, "mine");
+  g_assert_cmpuint (quo_scenario_n_story (scenario_of (fixture)), ==, slides->len + 1);
+  g_assert_cmpuint (find_caption (fixture, "mine"), ==, slides->len);
+  quo_each (const QuoMomentStep, slide, slides)
+    g_assert_cmpint (quo_document_story (fixture->document, find_caption (fixture, slide->text))->at,
+                     ==, slide->time);
+
+  guint nth = find_caption (fixture, commit);
+  QuoTime at = quo_document_story (fixture->document, nth)->at;
+
+  g_assert_true (quo_scenario_lesson_step (scenario_of (fixture), nth)->is_anchored);
+  hands_press (fixture->window, "ctrl+z");
+  wait_for_edit (fixture);
+  g_assert_cmpuint (quo_scenario_n_story (scenario_of (fixture)), ==, 0);
+
+  /* The other key replaces the step of the time shown. */
+  wait_until (quo_document_request_narrative (fixture->document) != NULL);
+  quo_document_set_time (fixture->document, at);
+  hands_press (fixture->window, "shift+t");
+  type_and_enter (fixture, view, "decided");
+  g_assert_cmpuint (quo_scenario_n_story (scenario_of (fixture)), ==, slides->len);
+  g_assert_cmpuint (find_caption (fixture, "decided"), ==, nth);
+  starter_check_edits (fixture, 1);
 }
 
 /* The captions are written out of order, and the run is edited after them. */
@@ -798,6 +865,7 @@ main (int argc, char **argv)
     { "a-caption-takes-time-view-and-selection", a_caption_takes_time_view_and_selection },
     { "a-caption-goes-where-the-user-points", a_caption_goes_where_the_user_points },
     { "every-view-takes-a-caption", every_view_takes_a_caption },
+    { "the-first-caption-takes-over-the-steps", the_first_caption_takes_over_the_steps },
     { "a-caption-is-corrected-and-removed", a_caption_is_corrected_and_removed },
     { "a-drawing-is-shared-as-a-lesson", a_drawing_is_shared_as_a_lesson },
     { "the-card-compares-the-chosen-pair", the_card_compares_the_chosen_pair },

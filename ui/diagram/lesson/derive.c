@@ -2,9 +2,10 @@
 
 /*
  * Chooses the steps of an export. They are the narration if it describes the run. Otherwise they
- * are a simulation's turning points, or the messages and notes of an imported trace.
+ * are a simulation's moments, or the messages and notes of an imported trace.
  */
 
+#include "base/each.h"
 #include "base/gettext.h"
 #include "base/sentences.h"
 #include "diagram/captions/captions.h"
@@ -15,7 +16,7 @@
 #include "record/record.h"
 #include "run/traits.h"
 #include "sim/describe.h"
-#include "story/claims.h"
+#include "story/moment-steps.h"
 #include "story/sentences.h"
 
 #include <gio/gio.h>
@@ -105,56 +106,51 @@ find_beginning (QuoLessonBeats *self, guint32 since, guint32 event)
   return quo_trace_time (self->trace, event);
 }
 
-/* A story tells of a message where it is sent. A step follows it, up to the next step or @to. */
-static QuoTime
-find_hold (const QuoStory *story, guint nth, QuoTime to)
+/* Returns the steps of a range. One without a moment still has its operations. */
+static GArray *
+list_moment_steps (QuoLessonBeats *self, QuoTime from, QuoTime to)
 {
-  QuoTrace *trace = quo_run_trace (story->run);
-  guint32 last = QUO_STORY_BEAT (story, nth)->end - 1, arrival = quo_trace_peer (trace, last);
-  QuoTime time = quo_trace_time (trace, last);
+  QuoNarrative *whole = quo_run_narrate (self->run, NULL);
+  g_autoptr (GArray) steps = quo_narrative_list_slides (whole, self->run, from, to);
+  QuoTime end = quo_run_end (self->run);
 
-  if (quo_trace_kind (trace, last) != QUO_EVENT_SEND || arrival == QUO_NO_EVENT)
-    return time;
-  if (nth + 1 < story->beats->len)
-    to = quo_trace_time (trace, QUO_STORY_BEAT (story, nth + 1)->end - 1) - 1;
-  return MAX (time, MIN (quo_trace_time (trace, arrival), to));
+  self->n_turn_steps = whole->n_turn_steps;
+  if (from <= 0 && to >= end)
+    return g_steal_pointer (&steps);
+
+  g_autoptr (QuoNarrative) part = quo_narrative_new_for_range (self->run, from, to < end ? to : 0);
+
+  self->n_turn_steps = part->n_turn_steps;
+  return steps->len > 0 ? g_steal_pointer (&steps)
+                        : quo_narrative_list_slides (part, self->run, from, to);
 }
 
-/* The conclusion is a step of its own: after a violation, or else at the end of the run. */
+/* The conclusion is a step of its own: in the place of a violation, or else at the end of the run. */
 static void
-add_turning_points (QuoLessonBeats *self, QuoTime from, QuoTime to)
+add_moments (QuoLessonBeats *self, QuoTime from, QuoTime to)
 {
   QuoTime end = quo_run_end (self->run);
   QuoStoryRequest request = { from, to < end ? to : 0, .has_all_beats = TRUE };
-  g_autoptr (QuoStory) story = quo_story_new (self->run, &request);
+  g_autoptr (GArray) steps = list_moment_steps (self, from, to);
   g_autofree char *conclusion = quo_caption_conclusion (self->run, &request, FALSE);
-  g_auto (GStrv) captions = quo_caption_steps (story);
   guint32 since = quo_trace_find (self->trace, from - 1);
 
-  for (guint i = 0; i < story->beats->len; i++)
+  quo_each (const QuoMomentStep, step, steps)
     {
-      const QuoStoryBeat *beat = QUO_STORY_BEAT (story, i);
-      guint32 event = QUO_BEAT_CLAIM (beat, 0)->event;
-      const char *text = g_strdelimit (captions[i], "\n", ' ');
-      QuoTime hold = find_hold (story, i, to);
-      QuoBeatState *state = last_beat (self);
+      gboolean concludes = step->is_violation && conclusion != NULL;
+      g_autofree char *text
+        = concludes ? g_steal_pointer (&conclusion) : quo_figure_bind_values (step->text);
+      QuoTime beginning = find_beginning (self, since, g_array_index (step->events, guint32, 0));
+      QuoBeatState *state = add_step (self, beginning, step->time, text);
 
-      /* Turning points of one instant have the same picture. */
-      if (state != NULL && state->beat.staging.to == hold && state->events->len < SENTENCES_MAX
-          && &state->beat != self->decisive)
-        add_sentence (state, text);
-      else
-        state = add_step (self, find_beginning (self, since, event), hold, text);
-      g_array_append_val (state->events, event);
-      if (beat->is_wrong && !story->is_warning && conclusion != NULL)
+      g_array_append_vals (state->events, step->events->data, step->events->len);
+      if (concludes)
         {
-          state = add_step (self, hold, hold, conclusion);
-          g_array_append_val (state->events, event);
-          g_array_append_vals (state->events, story->finding->evidence->data,
-                               story->finding->evidence->len);
-          g_clear_pointer (&conclusion, g_free);
+          GArray *evidence = quo_run_answer (self->run)->subject.outcome->evidence;
+
+          g_array_append_vals (state->events, evidence->data, evidence->len);
         }
-      if (i == story->decisive)
+      if (step->is_decisive || concludes)
         self->decisive = &state->beat;
     }
   if (conclusion != NULL && from <= 0 && to >= end)
@@ -279,7 +275,7 @@ derive (QuoRun *run, QuoMetrics *metrics, QuoTime from, QuoTime to)
   if (quo_run_is_foreign_trace (run))
     add_events (self, from, to);
   else
-    add_turning_points (self, from, to);
+    add_moments (self, from, to);
   quo_lesson_beats_share_staging (self, QUO_TIME_NEVER, 0);
   self->is_cut = to < quo_run_end (run);
   return self;
@@ -360,6 +356,14 @@ quo_lesson_beats_new_for_export (QuoRun *run,
   else
     return g_steal_pointer (&self);
   return NULL;
+}
+
+/* Returns whether slides have numbers of two digits however few they are. A deck that omits the
+ * operations of a workload thus has the same file names as one that tells them. */
+gboolean
+quo_lesson_beats_need_two_digits (QuoLessonBeats *self)
+{
+  return self->n_turn_steps > QUO_STEPS_OF_ONE_DIGIT;
 }
 
 /* Returns the task that follows the last beat of an export, or NULL. */

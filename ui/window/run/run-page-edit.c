@@ -26,6 +26,7 @@ typedef struct
   QuoJson *step;
   int nth; /* of the narration, or -1 for a new step */
   gpointer popover, text, note, remove;
+  gpointer waiting; /* the button that was pressed before the generated steps were known; or NULL */
 } Caption;
 
 static void
@@ -33,6 +34,26 @@ caption_free (gpointer caption)
 {
   quo_json_unref (((Caption *) caption)->step);
   g_free (caption);
+}
+
+/* Returns NULL until the moments of the run are known. */
+static QuoJson *
+generate_captions (QuoRunPage *page)
+{
+  QuoDiagramView *view = quo_run_page_shown_view (page, NULL);
+
+  return quo_captions_new_generated (page->document, quo_diagram_view_diagram_class (view)->id);
+}
+
+/* @generated are the captions that the first edit takes over, or NULL. */
+static gboolean
+set_caption (Caption *self, const QuoJson *generated, const QuoJson *step, GError **error)
+{
+  QuoDocument *document = self->page->document;
+
+  if (generated != NULL)
+    return quo_document_take_over_steps (document, generated, self->nth, step, error);
+  return quo_document_set_caption (document, self->nth, step, error);
 }
 
 static void
@@ -44,9 +65,16 @@ on_clicked (gpointer button, Caption *self)
                                : NULL;
   g_autoptr (GError) error = NULL;
   QuoRunPage *page = self->page;
+  gboolean takes_over = quo_document_has_generated_steps (page->document);
+  g_autoptr (QuoJson) generated = takes_over ? generate_captions (page) : NULL;
 
-  if ((step != NULL && *text == '\0')
-      || !quo_document_set_caption (page->document, self->nth, step, &error))
+  self->waiting = takes_over && generated == NULL && *text != '\0' ? button : NULL;
+  if (self->waiting != NULL)
+    {
+      gtk_label_set_text (self->note, _ ("Preparing the other captions…"));
+      return;
+    }
+  if ((step != NULL && *text == '\0') || !set_caption (self, generated, step, &error))
     {
       gtk_label_set_text (self->note, error != NULL ? quo_scenario_error_words (error)
                                                     : _ ("A caption needs text."));
@@ -57,6 +85,15 @@ on_clicked (gpointer button, Caption *self)
   page->is_narrating = TRUE;
   quo_run_page_show_bars (page);
   quo_story_strip_show (page->story);
+}
+
+static void
+on_narrated (GtkWidget *popover)
+{
+  Caption *self = g_object_get_data (G_OBJECT (popover), "quo-caption");
+
+  if (self->waiting != NULL && gtk_widget_get_visible (popover))
+    on_clicked (self->waiting, self);
 }
 
 /* Takes @step. */
@@ -94,6 +131,8 @@ ask_for_text (QuoRunPage *page, QuoJson *step, int nth)
   g_signal_connect (self->remove, "clicked", G_CALLBACK (on_clicked), self);
   g_signal_connect_object (page->document, "notify::scenario", G_CALLBACK (gtk_popover_popdown),
                            self->popover, G_CONNECT_SWAPPED);
+  g_signal_connect_object (page->document, "narrated", G_CALLBACK (on_narrated), self->popover,
+                           G_CONNECT_SWAPPED);
   quo_player_pause (page->player);
   quo_run_page_hide_text (page);
   quo_diagram_view_ask (quo_run_page_shown_view (page, NULL), self->popover);
@@ -117,14 +156,25 @@ on_add_caption (GSimpleAction *action, GVariant *parameter, gpointer data)
   ask_for_text (self, quo_caption_new (self->document, view->id), -1);
 }
 
+/* Without captions, it edits the generated step of the time shown, or else the first. */
 static void
 on_change_caption (GSimpleAction *action, GVariant *unused, gpointer data)
 {
   QuoRunPage *self = data;
   const QuoJson *root = quo_scenario_json (quo_document_scenario (self->document));
+  const QuoJson *story = quo_json_get (root, "story");
   int nth = quo_document_story_step (self->document);
+  g_autoptr (QuoJson) generated = nth < 0 ? generate_captions (self) : NULL;
 
-  ask_for_text (self, quo_json_ref (quo_json_nth (quo_json_get (root, "story"), (guint) nth)), nth);
+  if (generated != NULL)
+    {
+      guint n = quo_captions_count_until (self->document, generated, quo_document_time (self->document));
+
+      story = generated;
+      nth = (int) MAX (n, 1) - 1;
+    }
+  if (nth >= 0 && (guint) nth < quo_json_length (story))
+    ask_for_text (self, quo_json_ref (quo_json_nth (story, (guint) nth)), nth);
 }
 
 static void
@@ -179,6 +229,17 @@ on_heal_key (GtkWidget *page, GVariant *arguments, gpointer data)
          && gtk_widget_activate_action (page, "win.act", "s", "{\"do\": \"heal\"}");
 }
 
+static gboolean
+has_caption_to_change (QuoDocument *document)
+{
+  if (!quo_document_has_generated_steps (document))
+    return quo_document_story_step (document) >= 0;
+
+  const QuoNarrative *narrative = quo_document_known_narrative (document);
+
+  return narrative != NULL && narrative->moments->len > 0;
+}
+
 static void
 enable_captions (QuoRunPage *self)
 {
@@ -189,7 +250,7 @@ enable_captions (QuoRunPage *self)
   /* Unlike the property, this function emits no signal if nothing changes, as in most frames. */
   g_simple_action_set_enabled (G_SIMPLE_ACTION (add), is_offered);
   g_simple_action_set_enabled (G_SIMPLE_ACTION (change),
-                               is_offered && quo_document_story_step (self->document) >= 0);
+                               is_offered && has_caption_to_change (self->document));
 }
 
 /* Marks the field below @widget that edits @path, which may be NULL, and no other. */
@@ -256,6 +317,7 @@ quo_run_page_init_edits (QuoRunPage *self)
   gtk_shortcut_controller_add_shortcut (GTK_SHORTCUT_CONTROLLER (keys), heal);
   gtk_widget_add_controller (GTK_WIDGET (self), keys);
   g_signal_connect_swapped (self->document, "notify", G_CALLBACK (enable_captions), self);
+  g_signal_connect_swapped (self->document, "narrated", G_CALLBACK (enable_captions), self);
   g_signal_connect_swapped (self->sentence, "suggestion-changed",
                             G_CALLBACK (on_suggestion_changed), self);
   g_signal_connect (self, "map", G_CALLBACK (enable_captions), NULL);

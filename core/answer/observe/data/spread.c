@@ -2,6 +2,7 @@
 
 /* Says how many nodes an update of an epidemic has reached, and when. */
 
+#include "answer/observe/data/arrivals.h"
 #include "answer/observe/data/data-private.h"
 
 #include <string.h>
@@ -11,23 +12,34 @@
 
 const QuoFindingKind quo_kind_spread = { "spread", QUO_CLASS_PURPOSE, .is_fate = TRUE };
 
-/* Lists the event in which each node first stores the version that the note @written announces. */
-static GArray *
-find_arrivals (QuoSurvey *self, guint32 written, const QuoNote *note, guint8 *is_reached)
+/* Returns whether @event stores the value of @note. */
+static gboolean
+find_row (QuoTrace *trace, guint32 event, const QuoNote *note, QuoChange *ret_row)
 {
+  QuoSurvey survey = { .trace = trace, .declaration = quo_trace_declaration (trace) };
+
+  return quo_survey_find_row (&survey, event, note->key, note->value, ret_row);
+}
+
+/* Lists the event in which each node first stores the version that the note @written announces. */
+GArray *
+quo_trace_find_arrivals (QuoTrace *trace, guint32 written, const QuoNote *note)
+{
+  const QuoDeclaration *declaration = quo_trace_declaration (trace);
   const QuoFieldSpec *store
-    = &self->declaration->fields[quo_declaration_find_use (self->declaration, QUO_USE_STORE)];
+    = &declaration->fields[quo_declaration_find_use (declaration, QUO_USE_STORE)];
   gsize size = quo_columns_count (store->columns, QUO_MAX_COLUMNS) * sizeof (gint64);
+  guint n_nodes = quo_trace_n_nodes (trace);
+  g_autofree guint8 *is_reached = g_new0 (guint8, n_nodes);
   GArray *arrivals = g_array_new (FALSE, FALSE, sizeof (guint32));
   QuoChange version = { 0 }, row;
 
-  for (guint32 i = quo_trace_step (self->trace, written);
-       i < self->n_events && arrivals->len < self->n_nodes; i++)
+  for (guint32 i = quo_trace_step (trace, written);
+       i < quo_trace_length (trace) && arrivals->len < n_nodes; i++)
     {
-      guint node = quo_trace_node (self->trace, i);
+      guint node = quo_trace_node (trace, i);
 
-      if (node >= self->n_nodes || is_reached[node]
-          || !quo_survey_find_row (self, i, note->key, note->value, &row))
+      if (node >= n_nodes || is_reached[node] || !find_row (trace, i, note, &row))
         continue;
       if (arrivals->len == 0 && node == note->node)
         version = row;
@@ -40,11 +52,11 @@ find_arrivals (QuoSurvey *self, guint32 written, const QuoNote *note, guint8 *is
   return arrivals;
 }
 
-/* Synchronous rounds count from the first one that begins after @start. */
-static guint
-count_rounds (QuoSurvey *self, QuoTime start, QuoTime end)
+/* Synchronous rounds count from the first one that begins after @start. Returns 0 without rounds. */
+guint
+quo_count_rounds (const QuoSimConfig *config, QuoTime start, QuoTime end)
 {
-  QuoEpidemic epidemic = self->declaration->epidemic (self->config->options);
+  QuoEpidemic epidemic = config->declaration->epidemic (config->options);
 
   if (!epidemic.is_modelled)
     return 0;
@@ -142,7 +154,7 @@ static void
 describe (QuoSurvey *self, QuoFinding *finding, const QuoNote *note, QuoTime start, guint n_missed)
 {
   gboolean is_replaced = finding->until != QUO_TIME_NEVER;
-  guint n = (guint) finding->count, n_rounds = count_rounds (self, start, finding->time);
+  guint n = (guint) finding->count, n_rounds = quo_count_rounds (self->config, start, finding->time);
   const char *time = quo_survey_time (self, finding->time);
   const char *update = note->value == 0
                          ? quo_survey_text (self, _ ("The deletion of %s"), finding->key)
@@ -310,10 +322,12 @@ quo_survey_spread (QuoSurvey *self)
   quo_trace_note (self->trace, written, &note);
 
   g_autofree guint8 *is_reached = g_new0 (guint8, self->n_nodes);
-  g_autoptr (GArray) arrivals = find_arrivals (self, written, &note, is_reached);
+  g_autoptr (GArray) arrivals = quo_trace_find_arrivals (self->trace, written, &note);
   const guint32 *events = (const guint32 *) arrivals->data;
   guint n_missed = 0;
 
+  for (guint i = 0; i < arrivals->len; i++)
+    is_reached[quo_trace_node (self->trace, events[i])] = TRUE;
   while (arrivals->len > 1 && quo_trace_time (self->trace, events[arrivals->len - 1]) >= replaced)
     g_array_set_size (arrivals, arrivals->len - 1);
   for (guint i = 0; i < self->n_nodes; i++)

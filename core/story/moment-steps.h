@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* Which moments slides and playback tell, and which of them share a caption. */
+
+#include "story/moments.h"
+
+G_BEGIN_DECLS
+
+/* A slide tells so many moments of one instant. */
+#define QUO_STEP_MOMENTS 3
+
+/* With the headline, a deck of so many steps has nine slides. */
+#define QUO_STEPS_OF_ONE_DIGIT 8
+
+typedef struct
+{
+  QuoTime time;   /* of its picture */
+  guint32 event;  /* of its last moment */
+  char *text;     /* the texts of its moments */
+  GArray *events; /* of guint32: all that they tell of */
+  guint n_moments;
+  gboolean is_decisive;
+  gboolean is_violation; /* then it has no other moment */
+} QuoMomentStep;
+
+GArray *quo_narrative_list_slides (QuoNarrative *self, QuoRun *run, QuoTime from, QuoTime to);
+GArray *quo_narrative_list_captions (QuoNarrative *self);
+GArray *quo_moments_list_captions (GPtrArray *moments);
+double quo_caption_pause (const char *text);
+
+G_END_DECLS

@@ -1,0 +1,168 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The moments in JSON, and the slides and animations that take their sentences from them."""
+
+import html
+import json
+import re
+import sys
+from pathlib import Path
+
+import generator
+import tap
+from command import cli, run_claims
+
+CASES = Path(__file__).resolve().parent / 'moments'
+
+
+def case(name):
+    return CASES / f'{name}.quorate.json'
+
+
+def report(source, *options):
+    return cli('run', source, '-f', 'json', *options, status=(0, 3)).json
+
+
+def texts(source):
+    return [moment['text'] for moment in report(source)['moments']]
+
+
+def slides(source, *options):
+    """The description of a loop lists its captions."""
+    svg = cli('export', source, '--steps', '-f', 'svg', '-o', '-', *options).out
+    return html.unescape(re.search(r'<desc>(.*?)</desc>', svg, re.DOTALL)[1]).replace('\xa0', ' ')
+
+
+def animation(source):
+    page = cli('export', source, '--animate', '--rate=1', '-o', '-').out
+    return [html.unescape(text) for text in
+            re.findall(r'<option value="\d+" data-text="(.*?)"', page)]
+
+
+def assert_in_order(told, *expected):
+    rest = ' '.join(told)
+    for text in expected:
+        assert text in rest, (text, told)
+        rest = rest.partition(text)[2]
+
+
+def split_vote_is_told():
+    tap.same(texts(case('tie')), [
+        'A starts election for term 1. Likewise D.',
+        'D refuses its vote: its one vote in term 1 went to D. Likewise A.',
+        'A has 2 votes, but needs 3. Likewise D.',
+        'B starts an election: its election timer has run out, so it votes for itself in term 2.',
+        'B becomes leader. 3 of 4 votes are a majority.'])
+
+
+def gossip_is_told_by_its_rounds():
+    tap.same(texts(case('racks')), [
+        'a1 writes config = v2, version 1.',
+        'In round 1, “v2” has reached a1 and a3.',
+        'In round 5, “v2” has reached 6 of 12 nodes. There it stalls.',
+        'In round 9, “v2” moves on again, and reaches b1.',
+        'In round 17, “v2” has reached all 12 nodes.'])
+
+
+def lasting_harm_is_told_only_at_the_end():
+    *captions, headline = animation(case('fanout'))
+    assert all(len(text.split()) <= 20 and 'never' not in text for text in captions), captions
+    assert_in_order(captions, 'reached 4 of 30', 'reached 17 of 30', 'reached 27 of 30')
+    assert 'never' in headline and 'never' in texts(case('fanout'))[-1]
+
+
+def reopened_chain_names_its_faults():
+    for told in animation(case('raft-chain')), [slides(case('raft-chain'))]:
+        assert_in_order(told, 'A crashes.', 'C becomes leader.', 'A restarts as follower.',
+                        'C is isolated.', 'A becomes leader, while C still acts as leader.',
+                        'The partition heals.', 'C starts election for term 4.',
+                        'C becomes leader.')
+
+
+def isolation_leads_to_two_leaders():
+    assert_in_order(texts(case('raft-3')), 'C is isolated.', 'A starts an election',
+                    'A becomes leader, while C still acts as leader.')
+
+
+def split_decision_says_both_outcomes():
+    assert_in_order(animation(case('three-phase')), 'C crashes.', 'P1 is isolated.',
+                    'P1 commits T1.', 'P2 aborts T1. Likewise P3.')
+
+
+def overtaken_message_is_named_without_lamport_times():
+    told = animation(case('overtaken'))
+    tap.same([text.partition(' · ')[0] for text in told if 'overtaken' in text], ['142.5 ms'])
+    assert_in_order(told, 'A message from A reaches D, overtaken by a later one from C.')
+    assert 'Lamport' not in ' '.join(told), told
+
+
+def refused_candidate_and_catching_up_are_told():
+    assert_in_order(texts(case('behind')), 'S5 crashes.', 'from S1 to S5 is lost (S5 crashed).',
+                    'S1 crashes.', 'S5 restarts as follower.', 'S5 starts election for term 2.',
+                    'S2 refuses its vote', 'S2 becomes leader.', 'S5 now has x = 2.')
+
+
+def write_load(until):
+    Path('load.json').write_text(json.dumps({
+        'quorate': 1, 'protocol': 'raft', 'until': until, 'nodes': ['A', 'B', 'C'],
+        'clients': [{'id': 'app', 'workload': {'rate': '200/s', 'reads': 0}}],
+        'script': [{'at': '10ms', 'do': 'fire', 'node': 'A', 'timer': 'election'},
+                   {'at': '1s', 'do': 'crash', 'node': 'A', 'lasts': '500ms'}]}))
+    return 'load.json'
+
+
+def large_runs_tell_only_their_turns():
+    for until, n_events in ('20s', 20_000), ('60s', 100_000):
+        result = report(write_load(until))
+        assert sum(result['counts'].values()) > n_events
+        tap.same({moment['priority'] for moment in result['moments']}, {1, 2})
+        told = [moment['text'] for moment in result['moments']]
+        assert_in_order(told, 'A becomes leader.', 'A crashes.', 'becomes leader.', 'A restarts')
+        assert len(told) < 15, told
+
+
+def range_without_a_moment_still_has_slides():
+    assert 'app ' in slides(write_load('3s'), '--from=2.5s', '--to=2.52s')
+
+
+def slides_keep_their_names():
+    """The second run has more than nine moments, but fewer turning points."""
+    for source in case('tie'), case('raft-3'):
+        paths = cli('export', source, '--steps', '--size=320x180', '-o', 's.png').out.split()
+        tap.same(paths[0], 's-1.png')
+        assert 5 < len(paths) < 10, paths
+
+
+def exports_take_their_sentences_from_the_moments():
+    def holds(generated):
+        if 'workload' in json.dumps(generated.scenario) or 'chaos' in generated.scenario:
+            return 0
+        result = report(generated.path)
+        moments = sorted((moment['text'] for moment in result['moments']), key=len, reverse=True)
+        for caption in animation(generated.path)[:-1]:
+            rest = caption.partition(' · ')[2]
+            for text in moments:
+                rest = rest.replace(text, '')
+            tap.same(rest.strip(), '')
+        deck = slides(generated.path)
+        for moment in result['moments']:
+            assert moment['priority'] != 2 or moment['text'] in deck, moment
+        return len(moments)
+
+    assert sum(generator.check(holds, 4, 63)) > 0
+
+
+sys.exit(run_claims('/app/moments', [
+    split_vote_is_told,
+    gossip_is_told_by_its_rounds,
+    lasting_harm_is_told_only_at_the_end,
+    reopened_chain_names_its_faults,
+    isolation_leads_to_two_leaders,
+    split_decision_says_both_outcomes,
+    overtaken_message_is_named_without_lamport_times,
+    refused_candidate_and_catching_up_are_told,
+    large_runs_tell_only_their_turns,
+    range_without_a_moment_still_has_slides,
+    slides_keep_their_names,
+    exports_take_their_sentences_from_the_moments,
+]))
