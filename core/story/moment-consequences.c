@@ -128,7 +128,7 @@ judge_change (ConsequenceSearch *self, const QuoValueChange *change, StepMerit *
     offer (best, (StepMerit){ QUO_RANK_EXCEPTION, self->repaired, QUO_NO_EVENT, change });
   else if (!self->has_load && is_merge (self, change))
     offer (best, (StepMerit){ QUO_RANK_PROGRESS, NULL, QUO_NO_EVENT, change });
-  else
+  else if (!flight.is_reply)
     offer (best, (StepMerit){ RANK_ROUTINE, &storing, QUO_NO_EVENT, change });
 }
 

@@ -22,6 +22,7 @@ quo_moment_draft_free (gpointer draft)
   g_free (self->moment.text);
   g_array_unref (self->moment.events);
   g_free (self->reason);
+  g_free (self->cause);
   quo_label_list_clear (&self->likewise);
   g_free (self);
 }
@@ -42,6 +43,7 @@ join_reason (const QuoMomentDraft *self)
   GString *text = g_string_new (self->moment.text);
 
   quo_sentences_append (text, self->reason);
+  quo_sentences_append (text, self->cause);
   quo_sentences_end (text);
   return g_strdelimit (g_string_free (text, FALSE), "\n", ' ');
 }
@@ -84,12 +86,12 @@ quo_narrator_add (QuoNarrator *self, guint32 event, QuoMomentPriority priority, 
   return draft;
 }
 
-/* A command is told by its step, unless a note says what the node does. */
+/* A command or a timeout is told by its step, unless a note says what the node does. */
 static char *
 word_claim (QuoNarrator *self, const QuoClaim *claim)
 {
-  if (quo_trace_kind (self->trace, claim->event) != QUO_EVENT_COMMAND
-      || claim->kind != QUO_CLAIM_ACTION || quo_trace_is_void (self->trace, claim->event))
+  if (claim->kind != QUO_CLAIM_ACTION || quo_trace_kind (self->trace, claim->event) == QUO_EVENT_ACTION
+      || quo_trace_is_void (self->trace, claim->event))
     return quo_claim_sentence (self->run, claim);
 
   guint32 event = quo_event_first_note (self->trace, claim->event);
@@ -186,7 +188,7 @@ static gboolean
 involves_node (const QuoNarrator *self, const QuoMomentDraft *draft, guint node)
 {
   quo_each (const guint32, event, draft->moment.events)
-    if (quo_trace_node (self->trace, *event) == node)
+    if (quo_trace_node (self->trace, *event) == node && quo_trace_kind (self->trace, *event) != QUO_EVENT_SEND)
       return TRUE;
   return FALSE;
 }

@@ -5,7 +5,6 @@
 #include "story/moments-private.h"
 
 #include "base/each.h"
-#include "base/sentences.h"
 #include "sim/scan.h"
 #include "story/claims.h"
 #include "story/moment-steps.h"
@@ -65,15 +64,8 @@ add_beat (QuoNarrator *self, const QuoStory *story, const QuoStoryBeat *beat, gb
   QuoMomentDraft *draft = quo_narrator_add_claim (self, claim, !is_plain);
 
   draft->moment.is_action = is_action (self, claim);
-  if (beat->is_wrong && !story->is_warning && find_cause (self, story->finding) != NULL)
-    {
-      GString *reason = g_string_new (draft->reason);
-
-      quo_sentences_append (reason, find_cause (self, story->finding));
-      g_free (draft->reason);
-      draft->reason = g_string_free (reason, FALSE);
-      draft->reason_step = QUO_NO_EVENT;
-    }
+  if (beat->is_wrong && !story->is_warning)
+    draft->cause = g_strdup (find_cause (self, story->finding));
   return draft;
 }
 

@@ -96,7 +96,21 @@ word_finding (const QuoNarrator *self, const QuoFinding *finding)
   return quo_end_sentence (words);
 }
 
-/* Harm has its finding's sentence, after the moment of its event. */
+/* Returns the moment of an invariant that the step of @event breaks, or NULL. */
+static QuoMomentDraft *
+find_violation (const QuoNarrator *self, guint32 event)
+{
+  QuoMomentDraft *found = NULL;
+
+  quo_each_pointer (QuoMomentDraft, draft, self->drafts)
+    if (quo_trace_kind (self->trace, draft->moment.event) == QUO_EVENT_VIOLATION
+        && quo_event_origin (self->trace, draft->moment.event) == quo_event_origin (self->trace, event)
+        && (found == NULL || draft->moment.event == event))
+      found = draft;
+  return found;
+}
+
+/* Harm has its finding's sentence, after the moment of its event, and instead of an invariant's. */
 static void
 tell_harm (QuoNarrator *self, const QuoFinding *harm)
 {
@@ -116,8 +130,10 @@ tell_harm (QuoNarrator *self, const QuoFinding *harm)
     }
   if (draft != NULL)
     raise_to_subject (draft, harm->event);
-  if (draft != NULL && quo_trace_kind (self->trace, draft->moment.event) == QUO_EVENT_VIOLATION)
+  draft = find_violation (self, harm->event);
+  if (draft != NULL)
     {
+      raise_to_subject (draft, harm->event);
       g_free (draft->moment.text);
       draft->moment.text = word_finding (self, harm);
     }

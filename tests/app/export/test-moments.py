@@ -79,6 +79,12 @@ def reopened_chain_names_its_faults():
                         'C becomes leader.')
 
 
+def routine_fills_a_short_list():
+    tap.same([moment['text'] for moment in report('start/raft')['moments']
+              if moment['priority'] == 4], ['B now has x = 7. Likewise C.'])
+    assert_in_order([slides('start/raft')], 'A starts an election', 'B now has x = 7.')
+
+
 def isolation_leads_to_two_leaders():
     assert_in_order(texts(case('raft-3')), 'C is isolated.', 'A starts an election',
                     'A becomes leader, while C still acts as leader.')
@@ -86,7 +92,8 @@ def isolation_leads_to_two_leaders():
 
 def split_decision_says_both_outcomes():
     assert_in_order(animation(case('three-phase')), 'C crashes.', 'P1 is isolated.',
-                    'P1 commits T1.', 'P2 aborts T1. Likewise P3.')
+                    'P1 commits T1.', 'P2 aborts T1.',
+                    'T1 committed at P1 but aborted at P2 and P3.', 'P3 aborts T1.')
 
 
 def overtaken_message_is_named_without_lamport_times():
@@ -105,14 +112,14 @@ def refused_candidate_and_catching_up_are_told():
 def write_load(until):
     Path('load.json').write_text(json.dumps({
         'quorate': 1, 'protocol': 'raft', 'until': until, 'nodes': ['A', 'B', 'C'],
-        'clients': [{'id': 'app', 'workload': {'rate': '200/s', 'reads': 0}}],
+        'clients': [{'id': 'app', 'workload': {'rate': '5/s', 'reads': 0}}],
         'script': [{'at': '10ms', 'do': 'fire', 'node': 'A', 'timer': 'election'},
                    {'at': '1s', 'do': 'crash', 'node': 'A', 'lasts': '500ms'}]}))
     return 'load.json'
 
 
 def large_runs_tell_only_their_turns():
-    for until, n_events in ('20s', 20_000), ('60s', 100_000):
+    for until, n_events in ('150s', 20_000), ('700s', 100_000):
         result = report(write_load(until))
         assert sum(result['counts'].values()) > n_events
         tap.same({moment['priority'] for moment in result['moments']}, {1, 2})
@@ -122,7 +129,7 @@ def large_runs_tell_only_their_turns():
 
 
 def range_without_a_moment_still_has_slides():
-    assert 'app ' in slides(write_load('3s'), '--from=2.5s', '--to=2.52s')
+    assert ' x = app.' in slides(write_load('3s'), '--from=2.2s')
 
 
 def slides_keep_their_names():
@@ -157,6 +164,7 @@ sys.exit(run_claims('/app/moments', [
     gossip_is_told_by_its_rounds,
     lasting_harm_is_told_only_at_the_end,
     reopened_chain_names_its_faults,
+    routine_fills_a_short_list,
     isolation_leads_to_two_leaders,
     split_decision_says_both_outcomes,
     overtaken_message_is_named_without_lamport_times,

@@ -78,7 +78,7 @@ a_fault_without_consequences_starts_earlier (Fixture *fixture, gconstpointer dat
   quo_document_set_time (fixture->document, 800 * QUO_MILLISECOND);
   g_assert_nonnull (strstr (read_sentence (fixture), "C becomes leader"));
   quo_document_set_time (fixture->document, 650 * QUO_MILLISECOND);
-  g_assert_cmpstr (read_sentence (fixture), ==, "");
+  g_assert_cmpstr (read_sentence (fixture), ==, "600 ms · A crashes.");
   do_action (fixture, "win.undo");
 }
 
@@ -119,10 +119,10 @@ a_pause_gives_the_reason_of_its_step (Fixture *fixture, gconstpointer data)
   open_card (fixture, "Sequence diagram");
   watch (fixture);
 
-  int large = measure_sentence (fixture, 80 * QUO_MILLISECOND, 1);
+  int large = measure_sentence (fixture, 68 * QUO_MILLISECOND, 1);
 
   g_assert_cmpstr (read_sentence (fixture), ==,
-                   "65 ms · C decides to commit T1: it has 2 of 2 votes, and counts none against.");
+                   "65 ms · C commits T1. C counts 2 of 2 votes in favour.");
   open_card (fixture, "Vector clock timeline");
   watch (fixture);
   resize_window (fixture, 1200, 768);
