@@ -123,12 +123,15 @@ judge_change (ConsequenceSearch *self, const QuoValueChange *change, StepMerit *
   if ((change->effects & QUO_VALUE_STORED) == 0 || change->now.values.n == 0 || !is_from_node
       || quo_declaration_is_about (self->declaration, QUO_ABOUT_SPREAD))
     return;
+
+  gboolean is_written = quo_cards_writer (self->cards, &change->now.values.at[0]) != QUO_NO_NODE;
+
   if (self->repaired != NULL && quo_fault_span_affects (self->repaired, flight.from, flight.to)
       && (self->repaired->node == QUO_ANYBODY || self->repaired->node == flight.to))
     offer (best, (StepMerit){ QUO_RANK_EXCEPTION, self->repaired, QUO_NO_EVENT, change });
   else if (!self->has_load && is_merge (self, change))
     offer (best, (StepMerit){ QUO_RANK_PROGRESS, NULL, QUO_NO_EVENT, change });
-  else if (!flight.is_reply)
+  else if (!flight.is_reply && is_written)
     offer (best, (StepMerit){ RANK_ROUTINE, &storing, QUO_NO_EVENT, change });
 }
 

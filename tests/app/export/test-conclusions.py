@@ -46,7 +46,7 @@ def imports_get_no_invented_words():
 
 def only_the_fault_with_the_effect_is_named():
     shown = steps('never-heals.json')
-    contains(shown, 'The link D ↔ E is restored.', 'D becomes leader.')
+    contains(shown, 'The link D ↔ E is restored.', 'D becomes leader, while')
     assert 'partition heals' not in shown, shown
     assert 'heal' not in words('never-heals.json')
     contains(steps('wrong-repair.json'), 'C resumes.')

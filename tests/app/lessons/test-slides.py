@@ -88,14 +88,16 @@ def changed_run_is_told_by_its_turning_points():
     write = ('Alice writes picnic = Sunday. '
              'East knows of 1 copy, and asynchronous replication needs 1.')
     slow = captions('course/stale-read', '--set=network.latency=800ms')
-    assert slow.startswith(f'{write} Bob reads picnic = Saturday. '
+    assert slow.startswith(f'{write} West returns Saturday for picnic. '
                            'West answers from its own copy, without asking the primary. '
+                           'Bob reads picnic = Saturday. '
                            'West responded at 1.36 s and received the write at 1.86 s. '
                            'Linearizability is violated'), slow
     fast = captions('course/stale-read', '--set=network.latency=20ms')
     assert 'Bob reads picnic = Sunday.' in fast and fast.endswith('Linearizability holds.'), fast
     assert 'Saturday' not in fast, fast
-    tap.same(captions('course/stale-read', '--set=network.latency=20ms', '--to=1200ms'), write)
+    tap.same(captions('course/stale-read', '--set=network.latency=20ms', '--to=1200ms'),
+             f'{write} West now has picnic = Sunday.')
 
 
 def diagram_is_revealed_statement_by_statement():

@@ -74,7 +74,8 @@ a_fault_without_consequences_starts_earlier (Fixture *fixture, gconstpointer dat
   g_assert_cmpint (add_fault_at_end (fixture, RAFT, "{\"do\":\"crash\",\"node\":\"A\"}"), ==,
                    600 * QUO_MILLISECOND);
   wait_until (shows (fixture->window, "C replaced A"));
-  watch (fixture);
+  /* The crash and its election add four captions of up to 3 s. */
+  watch_within (fixture, 30 + 4 * 3);
   quo_document_set_time (fixture->document, 800 * QUO_MILLISECOND);
   g_assert_nonnull (strstr (read_sentence (fixture), "C becomes leader"));
   quo_document_set_time (fixture->document, 650 * QUO_MILLISECOND);
@@ -125,7 +126,7 @@ a_pause_gives_the_reason_of_its_step (Fixture *fixture, gconstpointer data)
                    "65 ms · C commits T1. C counts 2 of 2 votes in favour.");
   open_card (fixture, "Vector clock timeline");
   watch (fixture);
-  resize_window (fixture, 1200, 768);
+  resize_window (fixture, 900, 768);
   g_assert_cmpint (measure_sentence (fixture, 110 * QUO_MILLISECOND, 2), <, large);
 }
 

@@ -94,9 +94,9 @@ read_sentence (Fixture *fixture)
   return gtk_label_get_text (sentence_label (fixture));
 }
 
-/* Plays the whole run. Each time that it stands still, there must be a sentence. */
+/* Plays the whole run in less than @seconds. Each time that it stands still, there must be a sentence. */
 static inline void
-watch (Fixture *fixture)
+watch_within (Fixture *fixture, int seconds)
 {
   QuoPlayer *player = quo_window_player (fixture->window);
   guint n_still = 0;
@@ -117,6 +117,12 @@ watch (Fixture *fixture)
       g_assert_cmpstr (read_sentence (fixture), !=, "");
     }
   g_test_message ("It plays for %.1f s", (double) now_us / G_USEC_PER_SEC);
-  g_assert_cmpint (now_us, <, (gint64) 30 * G_USEC_PER_SEC);
+  g_assert_cmpint (now_us, <, (gint64) seconds * G_USEC_PER_SEC);
   hands_rest (fixture->window);
+}
+
+static inline void
+watch (Fixture *fixture)
+{
+  watch_within (fixture, 30);
 }
