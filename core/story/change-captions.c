@@ -14,6 +14,7 @@
 #include "sim/step-bounds.h"
 #include "story/moment-steps.h"
 #include "story/moments-private.h"
+#include "story/story-private.h"
 
 /* Besides its action, an edit tells so many moments. Reasons fill up to the second number. */
 #define MOMENTS_MAX  4
@@ -28,9 +29,21 @@ typedef struct
   const volatile gint *is_cancelled;
 } CaptionSearch;
 
+/* The end of an operation moves with any edit, but a fault only if it is edited itself. */
+static gboolean
+is_moved_action (const QuoRunMoment *moment, const QuoNarrative *before, QuoTrace *trace, QuoTime from)
+{
+  gboolean is_fault = quo_kind_is_in (quo_trace_kind (trace, moment->event), QUO_KINDS_FAULT);
+
+  quo_each_pointer (const QuoRunMoment, old, before->moments)
+    if (old->time == moment->time && g_str_equal (old->text, moment->text))
+      return FALSE;
+  return moment->is_action && (is_fault || moment->time == from);
+}
+
 /* Returns the moments of @now from the time @from on that @before does not have as often. */
 static GPtrArray *
-list_new_moments (const QuoNarrative *now, const QuoNarrative *before, QuoTime from)
+list_new_moments (const QuoNarrative *now, const QuoNarrative *before, QuoTrace *trace, QuoTime from)
 {
   g_autoptr (GPtrArray) old = g_ptr_array_new_with_free_func (g_free);
   GPtrArray *moments = g_ptr_array_new ();
@@ -42,8 +55,7 @@ list_new_moments (const QuoNarrative *now, const QuoNarrative *before, QuoTime f
   quo_each_pointer (QuoRunMoment, moment, now->moments)
     {
       g_autofree char *timeless = quo_text_without_times (moment->text);
-      /* The edit may have moved its action. */
-      gboolean is_edited = moment->is_action && moment->time == from;
+      gboolean is_edited = is_moved_action (moment, before, trace, from);
 
       if (moment->time < from || moment->is_ending)
         continue;
@@ -57,9 +69,9 @@ list_new_moments (const QuoNarrative *now, const QuoNarrative *before, QuoTime f
 
 /* Returns whether the edit has an action. */
 static gboolean
-add_moments (QuoRunChange *self, const QuoNarrative *now, const QuoNarrative *before)
+add_moments (QuoRunChange *self, const QuoNarrative *now, const QuoNarrative *before, QuoTrace *trace)
 {
-  g_autoptr (GPtrArray) moments = list_new_moments (now, before, self->from);
+  g_autoptr (GPtrArray) moments = list_new_moments (now, before, trace, self->from);
   g_autoptr (GPtrArray) best = g_ptr_array_new ();
   gboolean has_action = FALSE;
 
@@ -189,7 +201,7 @@ quo_change_choose_captions (QuoRunChange *self,
   if (narrative == NULL || previous == NULL)
     return;
 
-  gboolean has_action = add_moments (self, narrative, previous);
+  gboolean has_action = add_moments (self, narrative, previous, now->trace);
   g_autoptr (GHashTable) given = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   g_autoptr (GHashTable) rules = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   CaptionSearch search = { self, .given = given, .rules = rules, .is_cancelled = is_cancelled };

@@ -151,8 +151,9 @@ restart_sentence (QuoRun *run, const QuoFaultSpan *fault, const char *node)
       || quo_declaration_roles_meaning (declaration, QUO_MEANS_LEADER) == 0)
     return NULL;
 
-  QuoRoleSpan span = quo_trace_index_span_at (
-    quo_run_index (run), fault->node, quo_sim_step_last (quo_run_sim (run), fault->end) + 1);
+  QuoRoleSpan span
+    = quo_trace_index_span_at (quo_run_index (run), fault->node,
+                               quo_sim_step_last (quo_run_sim (run), fault->end) + 1);
 
   /* Translators: a node and a role, as in “S1 restarts as follower.” */
   return g_strdup_printf (_ ("%s restarts as %s."), node,
@@ -456,7 +457,10 @@ quo_claim_sentence (QuoRun *run, const QuoClaim *claim)
 
 /* Returns whether the protocol gives a reason. The script needs none for what it does. */
 gboolean
-quo_claim_find_brief (QuoBriefReader *reader, QuoTrace *trace, const QuoClaim *claim, QuoBrief *ret_brief)
+quo_claim_find_brief (QuoBriefReader *reader,
+                      QuoTrace *trace,
+                      const QuoClaim *claim,
+                      QuoBrief *ret_brief)
 {
   switch ((int) claim->kind)
     {

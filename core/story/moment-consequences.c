@@ -51,6 +51,7 @@ typedef struct
   gconstpointer rule;           /* it is told once; NULL: every time */
   guint32 note;                 /* that says it, or QUO_NO_EVENT */
   const QuoValueChange *change; /* that says it, or NULL */
+  gboolean is_decision;
 } StepMerit;
 
 typedef struct
@@ -87,7 +88,7 @@ judge_note (const ConsequenceSearch *self, guint32 event, StepMerit *best)
   gboolean is_role = (meaning & (MEANS (CANDIDATE) | MEANS (LEADER) | MEANS (IN_DOUBT))) != 0;
 
   if ((meaning & DECISIONS) != 0)
-    offer (best, (StepMerit){ QUO_RANK_DECISION, self->has_load ? spec : NULL, event });
+    offer (best, (StepMerit){ QUO_RANK_DECISION, self->has_load ? spec : NULL, event, .is_decision = TRUE });
   else if (spec->tone >= QUO_TONE_WARN && !is_role)
     offer (best, (StepMerit){ QUO_RANK_EXCEPTION, spec, event });
   else if ((meaning & (PLAIN_NOTES | MEANS (IN_DOUBT))) == 0)
@@ -161,7 +162,8 @@ judge_send (const ConsequenceSearch *self, guint32 event, StepMerit *best)
 
   quo_trace_read (self->trace, event, &send);
   for (; phase != NULL && phase->title != NULL; phase++)
-    if (g_str_equal (phase->messages[0], quo_declaration_message (self->declaration, send.what)->id))
+    if (g_str_equal (phase->messages[0],
+                     quo_declaration_message (self->declaration, send.what)->id))
       offer (best, (StepMerit){ QUO_RANK_PROGRESS, phase, QUO_NO_EVENT });
 }
 
@@ -189,6 +191,9 @@ judge_step (ConsequenceSearch *self, guint32 step)
       judge_change (self, change, &best);
   if (!self->has_load && merges_clocks (self, step))
     offer (&best, (StepMerit){ QUO_RANK_PROGRESS, NULL, QUO_NO_EVENT });
+  /* A node that only carries out another's decision comes after the exceptions. */
+  if (best.rank == QUO_RANK_DECISION && has_brief && brief.spec->kind == QUO_BRIEF_DETAIL)
+    best.rank = QUO_RANK_PROGRESS;
   return best;
 }
 
@@ -198,7 +203,7 @@ draft_step (ConsequenceSearch *self, guint32 step, const StepMerit *merit)
 {
   QuoNarrator *narrator = self->narrator;
 
-  if (merit->rank == QUO_RANK_DECISION)
+  if (merit->is_decision)
     return quo_narrator_add_claim (narrator, &(QuoClaim){ QUO_CLAIM_NOTE, merit->note }, TRUE);
 
   gboolean is_arrival = merit->change != NULL && merit->change->losers.n == 0;
@@ -279,8 +284,9 @@ tell_steps (ConsequenceSearch *self)
   for (guint32 i = 0; i < quo_trace_length (self->trace); i++)
     {
       QuoEventKind kind = quo_trace_kind (self->trace, i);
-      const QuoFaultSpan *fault
-        = quo_kind_is_in (kind, QUO_KINDS_FAULT) ? quo_trace_fault_of (self->narrator->index, i) : NULL;
+      const QuoFaultSpan *fault = quo_kind_is_in (kind, QUO_KINDS_FAULT)
+                                    ? quo_trace_fault_of (self->narrator->index, i)
+                                    : NULL;
 
       if (fault != NULL)
         g_hash_table_remove_all (self->told_rules);
@@ -298,7 +304,11 @@ tell_steps (ConsequenceSearch *self)
 
 /* Returns whether a step of @node in a range counts a reply without reaching a quorum. */
 static gboolean
-find_last_tally (ConsequenceSearch *self, guint node, guint32 first, guint32 end, QuoBrief *ret_brief)
+find_last_tally (ConsequenceSearch *self,
+                 guint node,
+                 guint32 first,
+                 guint32 end,
+                 QuoBrief *ret_brief)
 {
   QuoFlight reply;
 
@@ -357,7 +367,8 @@ tell_tallies (ConsequenceSearch *self)
       set_rank (draft, QUO_RANK_EXCEPTION);
       if (quo_narrator_join_last (self->narrator, self->join_span))
         continue;
-      if (told != QUO_NO_EVENT && quo_trace_next_of (self->trace, QUO_KINDS_FAULT, told) > brief->step)
+      if (told != QUO_NO_EVENT
+          && quo_trace_next_of (self->trace, QUO_KINDS_FAULT, told) > brief->step)
         g_ptr_array_remove (self->narrator->drafts, draft);
       else
         told = brief->step;
@@ -369,7 +380,8 @@ tell_tallies (ConsequenceSearch *self)
 static guint32
 find_overtaker (const ConsequenceSearch *self, const QuoFlight *flight)
 {
-  g_auto (QuoMap) informed = { 0 }; /* from each node that has such news to the event that brings it */
+  g_auto (QuoMap) informed
+    = { 0 }; /* from each node that has such news to the event that brings it */
 
   quo_map_set (&informed, flight->from, flight->send);
   quo_each_event (arrival, self->trace, QUO_EVENT_DELIVER, flight->send, flight->end)
@@ -408,10 +420,11 @@ tell_overtaken (ConsequenceSearch *self)
 
       guint other = quo_trace_node (self->trace, quo_trace_cause (self->trace, overtaker));
       /* Translators: a sender, a receiver, and the sender of another message. */
-      char *text = g_strdup_printf (_ ("A message from %s reaches %s, overtaken by a later one from %s."),
-                                    quo_trace_label (self->trace, flight.from, names[0]),
-                                    quo_trace_label (self->trace, flight.to, names[1]),
-                                    quo_trace_label (self->trace, other, names[2]));
+      char *text
+        = g_strdup_printf (_ ("A message from %s reaches %s, overtaken by a later one from %s."),
+                           quo_trace_label (self->trace, flight.from, names[0]),
+                           quo_trace_label (self->trace, flight.to, names[1]),
+                           quo_trace_label (self->trace, other, names[2]));
 
       set_rank (quo_narrator_add (self->narrator, arrival.index, QUO_MOMENT_CONSEQUENCE, text),
                 QUO_RANK_EXCEPTION);
@@ -449,6 +462,18 @@ limit_between_actions (QuoNarrator *self, guint first)
     }
 }
 
+/* Whom a node trusts or follows is no stored value. */
+static GArray *
+list_changes (QuoCards *cards, QuoTrace *trace)
+{
+  const QuoDeclaration *declaration = quo_trace_declaration (trace);
+
+  if (quo_declaration_is_about (declaration, QUO_ABOUT_LEADER | QUO_ABOUT_FAILURES)
+      && !quo_declaration_is_about (declaration, QUO_ABOUT_REPLICAS))
+    return g_array_new (FALSE, FALSE, sizeof (QuoValueChange));
+  return quo_cards_changes (cards, NULL, 0, quo_trace_length (trace), CHANGES_MAX);
+}
+
 void
 quo_narrator_add_consequences (QuoNarrator *narrator)
 {
@@ -456,8 +481,7 @@ quo_narrator_add_consequences (QuoNarrator *narrator)
 
   QuoTrace *trace = narrator->trace;
   g_autoptr (QuoCards) cards = quo_cards_new (narrator->run);
-  g_autoptr (GArray) changes
-    = quo_cards_changes (cards, NULL, 0, quo_trace_length (trace), CHANGES_MAX);
+  g_autoptr (GArray) changes = list_changes (cards, trace);
   g_autoptr (GHashTable) told_rules = g_hash_table_new (NULL, NULL);
   ConsequenceSearch self = {
     .narrator = narrator,
@@ -477,7 +501,8 @@ quo_narrator_add_consequences (QuoNarrator *narrator)
         quo_map_set (&self.told_steps, quo_event_origin (trace, draft->reason_step), TOLD);
       quo_each (const guint32, event, draft->moment.events)
         if (quo_trace_kind (trace, *event) != QUO_EVENT_SEND)
-          quo_map_set (&self.told_steps, quo_event_origin (trace, *event), draft->moment.is_action ? TOLD_AS_ACTION : TOLD);
+          quo_map_set (&self.told_steps, quo_event_origin (trace, *event),
+                       draft->moment.is_action ? TOLD_AS_ACTION : TOLD);
     }
   if (!self.has_load)
     tell_overtaken (&self);

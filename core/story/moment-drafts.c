@@ -78,8 +78,8 @@ quo_narrator_add (QuoNarrator *self, guint32 event, QuoMomentPriority priority, 
 
   QuoMomentDraft *draft = g_new0 (QuoMomentDraft, 1);
 
-  draft->moment = (QuoRunMoment){ event, quo_trace_time (self->trace, event), priority, 0, text,
-                                  g_array_new (FALSE, FALSE, sizeof (guint32)) };
+  draft->moment = (QuoRunMoment){ event, quo_trace_time (self->trace, event),         priority, 0,
+                                  text,  g_array_new (FALSE, FALSE, sizeof (guint32)) };
   draft->reason_step = QUO_NO_EVENT;
   quo_moment_draft_cover (draft, event);
   g_ptr_array_add (self->drafts, draft);
@@ -90,7 +90,8 @@ quo_narrator_add (QuoNarrator *self, guint32 event, QuoMomentPriority priority, 
 static char *
 word_claim (QuoNarrator *self, const QuoClaim *claim)
 {
-  if (claim->kind != QUO_CLAIM_ACTION || quo_trace_kind (self->trace, claim->event) == QUO_EVENT_ACTION
+  if (claim->kind != QUO_CLAIM_ACTION
+      || quo_trace_kind (self->trace, claim->event) == QUO_EVENT_ACTION
       || quo_trace_is_void (self->trace, claim->event))
     return quo_claim_sentence (self->run, claim);
 
@@ -188,7 +189,8 @@ static gboolean
 involves_node (const QuoNarrator *self, const QuoMomentDraft *draft, guint node)
 {
   quo_each (const guint32, event, draft->moment.events)
-    if (quo_trace_node (self->trace, *event) == node && quo_trace_kind (self->trace, *event) != QUO_EVENT_SEND)
+    if (quo_trace_node (self->trace, *event) == node
+        && quo_trace_kind (self->trace, *event) != QUO_EVENT_SEND)
       return TRUE;
   return FALSE;
 }
@@ -207,8 +209,8 @@ quo_narrator_join_last (QuoNarrator *self, QuoTime span)
   for (guint i = 0; i < n_others && text != NULL && *text == '\n'; i++)
     {
       QuoMomentDraft *draft = self->drafts->pdata[i];
-      gboolean is_near
-        = draft->moment.event < last->moment.event && last->moment.time - draft->moment.time <= span;
+      gboolean is_near = draft->moment.event < last->moment.event
+                         && last->moment.time - draft->moment.time <= span;
 
       if (!is_near || quo_trace_node (self->trace, draft->moment.event) >= n_nodes
           || involves_node (self, draft, node))
@@ -218,7 +220,8 @@ quo_narrator_join_last (QuoNarrator *self, QuoTime span)
 
       if (!g_str_equal (text, other))
         continue;
-      quo_label_list_take (&draft->likewise, g_strdup (quo_trace_label (self->trace, node, buffer)));
+      quo_label_list_take (&draft->likewise,
+                           g_strdup (quo_trace_label (self->trace, node, buffer)));
       quo_moment_draft_cover (draft, last->moment.event);
       g_ptr_array_remove_index (self->drafts, n_others);
       return TRUE;
@@ -241,9 +244,9 @@ quo_narrator_word_step (QuoNarrator *self, guint32 event)
   quo_brief_of_step (self->briefs, event, NULL, &brief);
 
   /* With several handlers, the sentence and the brief may be about different ones. */
-  gboolean is_brief_enough
-    = brief.spec != NULL
-      && (brief.note != QUO_NO_EVENT || brief.spec->kind == QUO_BRIEF_BUG || step->further->len > 0);
+  gboolean is_brief_enough = brief.spec != NULL
+                             && (brief.note != QUO_NO_EVENT || brief.spec->kind == QUO_BRIEF_BUG
+                                 || step->further->len > 0);
 
   if (sentence->conclusion == NULL || is_brief_enough)
     return g_strdup (brief.text);

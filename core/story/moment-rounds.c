@@ -82,7 +82,8 @@ list_nodes (const SpreadUpdate *self, guint first, guint end)
 
   for (guint i = first; i < end; i++)
     quo_label_list_add_text (&nodes,
-                             quo_trace_label (trace, quo_trace_node (trace, ARRIVAL (self, i)), buffer));
+                             quo_trace_label (trace, quo_trace_node (trace, ARRIVAL (self, i)),
+                                              buffer));
   return quo_list_names (&nodes);
 }
 
@@ -94,15 +95,16 @@ word_progress (const SpreadUpdate *self, guint nth, gboolean ends_stall)
 
   if (n == n_nodes && n > 2)
     /* Translators: in these clauses, the first %s is the value of an update. */
-    return g_strdup_printf (ngettext ("“%s” has reached all %u node", "“%s” has reached all %u nodes", n),
+    return g_strdup_printf (ngettext ("“%s” has reached all %u node",
+                                      "“%s” has reached all %u nodes", n),
                             self->value, n);
   if (ends_stall)
     return g_strdup_printf (_ ("“%s” moves on again, and reaches %s"), self->value, nodes);
   if (n <= NAMES_MAX)
     return g_strdup_printf (_ ("“%s” has reached %s"), self->value, nodes);
-  return g_strdup_printf (
-    ngettext ("“%s” has reached %u of %u node", "“%s” has reached %u of %u nodes", n_nodes),
-    self->value, n, n_nodes);
+  return g_strdup_printf (ngettext ("“%s” has reached %u of %u node",
+                                    "“%s” has reached %u of %u nodes", n_nodes),
+                          self->value, n, n_nodes);
 }
 
 static void

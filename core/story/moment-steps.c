@@ -36,8 +36,13 @@ list_steps (GPtrArray *moments)
   g_array_set_clear_func (steps, clear_step);
   quo_each_pointer (const QuoRunMoment, moment, moments)
     {
-      QuoMomentStep step = { moment->time, moment->event,       g_strdup (moment->text), g_array_copy (moment->events),
-                             1,            moment->is_decisive, moment->is_violation };
+      QuoMomentStep step = { moment->time,
+                             moment->event,
+                             g_strdup (moment->text),
+                             g_array_copy (moment->events),
+                             1,
+                             moment->is_decisive,
+                             moment->is_violation };
 
       g_array_append_val (steps, step);
     }

@@ -46,7 +46,8 @@ char *quo_moment_draft_text (const QuoMomentDraft *self);
 void quo_moment_draft_cover (QuoMomentDraft *self, guint32 event);
 QuoMomentDraft *
 quo_narrator_add (QuoNarrator *self, guint32 event, QuoMomentPriority priority, char *text);
-QuoMomentDraft *quo_narrator_add_claim (QuoNarrator *self, const QuoClaim *claim, gboolean explains);
+QuoMomentDraft *
+quo_narrator_add_claim (QuoNarrator *self, const QuoClaim *claim, gboolean explains);
 QuoMomentDraft *quo_narrator_find (const QuoNarrator *self, guint32 event);
 QuoMomentDraft *quo_narrator_find_step (const QuoNarrator *self, guint32 event);
 gboolean quo_narrator_join_last (QuoNarrator *self, QuoTime span);
@@ -58,7 +59,7 @@ void quo_narrator_add_script (QuoNarrator *self);
 QuoMomentDraft *quo_narrator_tell_fault (QuoNarrator *self, const QuoFaultSpan *fault);
 
 /* moment-consequences.c */
-void quo_narrator_add_consequences (QuoNarrator *self);
+void quo_narrator_add_consequences (QuoNarrator *narrator);
 
 /* moment-rounds.c */
 void quo_narrator_add_rounds (QuoNarrator *self);

@@ -34,14 +34,16 @@ add_event (QuoNarrator *self, guint32 event)
 
   if (quo_trace_call (self->index, event, &call))
     {
-      QuoClaim claim = { call.end != QUO_NO_EVENT ? QUO_CLAIM_OPERATION : QUO_CLAIM_CALL, call.call };
+      QuoClaim claim
+        = { call.end != QUO_NO_EVENT ? QUO_CLAIM_OPERATION : QUO_CLAIM_CALL, call.call };
 
       return quo_narrator_add_claim (self, &claim, TRUE);
     }
   if (quo_trace_flight (self->index, event, &flight) && flight.end == event
       && flight.fate == QUO_FLIGHT_LOST)
     {
-      QuoClaim claim = { QUO_CLAIM_LOSS, flight.send, 0, quo_trace_obstacle (self->index, &flight) };
+      QuoClaim claim
+        = { QUO_CLAIM_LOSS, flight.send, 0, quo_trace_obstacle (self->index, &flight) };
 
       return quo_narrator_add_claim (self, &claim, TRUE);
     }
@@ -104,7 +106,8 @@ find_violation (const QuoNarrator *self, guint32 event)
 
   quo_each_pointer (QuoMomentDraft, draft, self->drafts)
     if (quo_trace_kind (self->trace, draft->moment.event) == QUO_EVENT_VIOLATION
-        && quo_event_origin (self->trace, draft->moment.event) == quo_event_origin (self->trace, event)
+        && quo_event_origin (self->trace, draft->moment.event)
+             == quo_event_origin (self->trace, event)
         && (found == NULL || draft->moment.event == event))
       found = draft;
   return found;

@@ -24,9 +24,10 @@ typedef struct
   guint32 event; /* at which the text becomes true */
   QuoTime time;
   QuoMomentPriority priority;
-  guint rank;     /* within the priority; the lowest is the most important */
-  char *text;     /* translated sentences */
-  GArray *events; /* of guint32: all that it tells of, with a message's send or an operation's call */
+  guint rank; /* within the priority; the lowest is the most important */
+  char *text; /* translated sentences */
+  GArray
+    *events; /* of guint32: all that it tells of, with a message's send or an operation's call */
   gboolean is_action;    /* of the script */
   gboolean is_decisive;  /* the default figure is about it */
   gboolean is_violation; /* it states the violation that the headline is about */

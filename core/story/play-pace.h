@@ -13,7 +13,8 @@ typedef struct _QuoPlayback QuoPlayback;
 QuoPlayback *quo_playback_new (QuoRun *run, QuoRelevance *levels);
 void quo_playback_free (QuoPlayback *self);
 void quo_playback_follow_story (QuoPlayback *self, QuoNarrative *narrative);
-GArray *quo_playback_plan_period (QuoPlayback *self, QuoTime from, QuoTime to, QuoNarrative *narrative);
+GArray *
+quo_playback_plan_period (QuoPlayback *self, QuoTime from, QuoTime to, QuoNarrative *narrative);
 const char *quo_playback_sentence (QuoPlayback *self, QuoTime time);
 QuoTime quo_playback_advance (QuoPlayback *self, QuoTime time, double seconds);
 

@@ -73,9 +73,9 @@ typedef struct
 typedef struct
 {
   guint32 first;
-  guint32 end;       /* the event after its last one */
-  GArray *claims;    /* of QuoClaim, in order; none for a phase that the protocol declares */
-  gboolean is_wrong; /* it has the harm of the main finding */
+  guint32 end;          /* the event after its last one */
+  GArray *claims;       /* of QuoClaim, in order; none for a phase that the protocol declares */
+  gboolean is_wrong;    /* it has the harm of the main finding */
   gboolean is_required; /* in a lesson: it is evidence, or an action of a short run */
 } QuoStoryBeat;
 

@@ -66,12 +66,13 @@ measure_starter (const char *name)
 static gboolean
 measure_load (const char *protocol)
 {
-  g_autofree char *text = g_strdup_printf (
-    "{'quorate': 1, 'protocol': '%s', 'until': '500s', 'nodes': ['A', 'B', 'C'],"
-    " 'limits': {'events': 10000000, 'memory': '4GiB'},"
-    " 'clients': [{'id': 'a', 'at': 'B', 'workload': {'rate': '200/s', 'reads': 0.5, 'keys': 100}}],"
-    " 'script': [{'at': '250s', 'do': 'crash', 'node': 'A', 'lasts': '2s'}]}",
-    protocol);
+  g_autofree char *text
+    = g_strdup_printf ("{'quorate': 1, 'protocol': '%s', 'until': '500s', 'nodes': ['A', 'B', 'C'],"
+                       " 'limits': {'events': 10000000, 'memory': '4GiB'},"
+                       " 'clients': [{'id': 'a', 'at': 'B', 'workload': {'rate': '200/s', 'reads': "
+                       "0.5, 'keys': 100}}],"
+                       " 'script': [{'at': '250s', 'do': 'crash', 'node': 'A', 'lasts': '2s'}]}",
+                       protocol);
   g_autoptr (GError) error = NULL;
   g_autoptr (QuoScenario) scenario
     = quo_scenario_new_from_data ("bench", g_strdelimit (text, "'", '"'), strlen (text), &error);

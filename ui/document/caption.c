@@ -123,7 +123,11 @@ add_cause (QuoJson *anchor, QuoRun *run, QuoFind *filter, guint32 event)
 /* Ties the time @at to @event, and with @is_focus makes that the subject. An endless run keeps
  * the time, which decides how far it is simulated. */
 static void
-anchor_step (QuoJson **step, QuoDocument *document, QuoTime at, const QuoEvent *event, gboolean is_focus)
+anchor_step (QuoJson **step,
+             QuoDocument *document,
+             QuoTime at,
+             const QuoEvent *event,
+             gboolean is_focus)
 {
   QuoTrace *trace = quo_run_trace (document->run);
   g_autofree char *words = make_filter (trace, event);
@@ -339,7 +343,8 @@ quo_captions_new_generated (QuoDocument *document, const char *view)
   if (narrative == NULL)
     return NULL;
 
-  g_autoptr (GArray) steps = quo_narrative_list_slides (narrative, document->run, 0, QUO_TIME_NEVER);
+  g_autoptr (GArray) steps
+    = quo_narrative_list_slides (narrative, document->run, 0, QUO_TIME_NEVER);
   QuoJson *captions = quo_json_new_array ();
 
   quo_each (const QuoMomentStep, step, steps)
@@ -366,7 +371,11 @@ quo_captions_count_until (QuoDocument *document, const QuoJson *captions, QuoTim
  * Makes @captions the story, and changes it as quo_document_set_caption() does, in one edit.
  */
 gboolean
-quo_document_take_over_steps (QuoDocument *self, const QuoJson *captions, int nth, const QuoJson *step, GError **error)
+quo_document_take_over_steps (QuoDocument *self,
+                              const QuoJson *captions,
+                              int nth,
+                              const QuoJson *step,
+                              GError **error)
 {
   QuoScenario *scenario = quo_document_scenario (self);
   QuoTime at = quo_run_find_time (self->run, step, "at", self->time);

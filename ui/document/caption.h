@@ -17,7 +17,11 @@ gboolean quo_document_move_caption (QuoDocument *self, guint nth, GError **error
 gboolean quo_document_has_generated_steps (QuoDocument *self);
 QuoJson *quo_captions_new_generated (QuoDocument *document, const char *view);
 guint quo_captions_count_until (QuoDocument *document, const QuoJson *captions, QuoTime time);
-gboolean quo_document_take_over_steps (QuoDocument *self, const QuoJson *captions, int nth, const QuoJson *step, GError **error);
+gboolean quo_document_take_over_steps (QuoDocument *self,
+                                       const QuoJson *captions,
+                                       int nth,
+                                       const QuoJson *step,
+                                       GError **error);
 
 /* document-moments.c */
 QuoNarrative *quo_document_known_narrative (QuoDocument *self);

@@ -54,7 +54,8 @@ quo_document_request_narrative (QuoDocument *self)
 
   if (known == NULL && self->narrating == NULL && self->run != NULL
       && quo_run_scenario (self->run) != NULL)
-    self->narrating = quo_job_start (narrate, quo_run_hold (self->run), (GDestroyNotify) quo_run_release,
-                                     (GDestroyNotify) quo_narrative_unref, on_narrated, self);
+    self->narrating
+      = quo_job_start (narrate, quo_run_hold (self->run), (GDestroyNotify) quo_run_release,
+                       (GDestroyNotify) quo_narrative_unref, on_narrated, self);
   return known;
 }

@@ -265,7 +265,8 @@ plan_motion (QuoTimetable *self, const QuoPicture *picture, gboolean has_pauses)
   self->levels = quo_relevance_new_live (levels);
 
   g_autoptr (GArray) claims
-    = quo_playback_plan_period (self->playback, self->from, self->to, has_pauses ? quo_run_narrate (self->run, NULL) : NULL);
+    = quo_playback_plan_period (self->playback, self->from, self->to,
+                                has_pauses ? quo_run_narrate (self->run, NULL) : NULL);
 
   take_pauses (self, claims);
   shorten_idle_time (self, claims);

@@ -94,10 +94,11 @@ def changed_run_is_told_by_its_turning_points():
                            'West responded at 1.36 s and received the write at 1.86 s. '
                            'Linearizability is violated'), slow
     fast = captions('course/stale-read', '--set=network.latency=20ms')
-    assert 'Bob reads picnic = Sunday.' in fast and fast.endswith('Linearizability holds.'), fast
+    assert 'Bob reads picnic = Sunday.' in fast and 'violated' not in fast, fast
+    assert fast.endswith('The replicas converged on picnic = “Sunday” at 1.08 s.'), fast
     assert 'Saturday' not in fast, fast
     tap.same(captions('course/stale-read', '--set=network.latency=20ms', '--to=1200ms'),
-             f'{write} West now has picnic = Sunday.')
+             f"West accepts entry 2: it fits onto West's log without a gap. {write}")
 
 
 def diagram_is_revealed_statement_by_statement():

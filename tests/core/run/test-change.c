@@ -412,7 +412,8 @@ a_healed_leader_steps_down (void)
 static void
 an_edit_tells_its_action_and_its_new_moments (void)
 {
-  const char *const actions[] = { "{\"at\": \"600ms\", \"do\": \"isolate\", \"node\": \"A\"}", NULL };
+  const char *const actions[]
+    = { "{\"at\": \"600ms\", \"do\": \"isolate\", \"node\": \"A\"}", NULL };
   g_autoptr (QuoRunChange) change = compare_raft (actions, 600 * MS, 1000 * MS);
   g_autoptr (GString) all = g_string_new (NULL);
 
@@ -420,7 +421,8 @@ an_edit_tells_its_action_and_its_new_moments (void)
     g_string_append_printf (all, "%s\n", caption->text);
   g_test_message ("%s", all->str);
   g_assert_true (g_pattern_match_simple ("A is isolated.\n*? starts an election*"
-                                         "? becomes leader, while A still acts as leader.*", all->str));
+                                         "? becomes leader, while A still acts as leader.*",
+                                         all->str));
 }
 
 /* Neither the end of the old run nor the name of the new key is the difference. */
@@ -487,7 +489,8 @@ main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/core/run/change/a-healed-leader-steps-down", a_healed_leader_steps_down);
-  g_test_add_func ("/core/run/change/an-edit-tells-its-action-and-its-new-moments", an_edit_tells_its_action_and_its_new_moments);
+  g_test_add_func ("/core/run/change/an-edit-tells-its-action-and-its-new-moments",
+                   an_edit_tells_its_action_and_its_new_moments);
   g_test_add_func ("/core/run/change/a-late-write-plays-from-its-call",
                    a_late_write_plays_from_its_call);
   g_test_add_func ("/core/run/change/other-clocks-are-another-outcome",

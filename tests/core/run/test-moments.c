@@ -2,6 +2,7 @@
 
 /* The moments of generated runs, against their traces, their replays and their subjects. */
 
+#include "answer/answer.h"
 #include "base/each.h"
 #include "cards/values.h"
 #include "run/index.h"
@@ -9,7 +10,6 @@
 #include "sim/step-bounds.h"
 #include "story/moment-steps.h"
 #include "story/play-pace.h"
-#include "answer/answer.h"
 
 #include "common/generated.h"
 #include "common/scenario-fixture.h"
@@ -86,8 +86,8 @@ assert_operation (const ToldMoment *self)
   g_assert_cmpint (call.status, ==, QUO_STATUS_OK);
   g_assert_cmpstr (quo_trace_label (self->trace, call.client, (char[32]){ 0 }), ==, groups[1]);
   g_assert_cmpstr (quo_trace_name (self->trace, call.key), ==, groups[3]);
-  g_assert_cmpstr (quo_trace_name (self->trace, *groups[2] == 'r' ? call.result : call.argument), ==,
-                   groups[4]);
+  g_assert_cmpstr (quo_trace_name (self->trace, *groups[2] == 'r' ? call.result : call.argument),
+                   ==, groups[4]);
 }
 
 static void
@@ -125,7 +125,8 @@ assert_agreement (QuoRun *run, const QuoNarrative *narrative)
       previous = moment->event;
       self.moment = moment;
       quo_replay_seek (replay, quo_sim_step_last (quo_run_sim (run), moment->event) + 1);
-      assert_role (&self, "^(\\w+) (?:becomes|restarts as) (leader|follower|primary|backup|head)[.,]");
+      assert_role (&self,
+                   "^(\\w+) (?:becomes|restarts as) (leader|follower|primary|backup|head)[.,]");
       assert_role (&self, ", while (\\w+) still acts as ([^.]+)\\.");
       assert_life (&self, "^(\\w+) crashes\\.$", QUO_LIFE_DOWN);
       assert_life (&self, "^(\\w+) pauses\\.$", QUO_LIFE_PAUSED);
@@ -156,7 +157,8 @@ tells_action (const QuoNarrative *narrative, QuoRun *run, guint32 action)
 
   for (guint i = 0; i < n; i++)
     {
-      guint32 event = (faults[i]->kind & QUO_FAULTS_OF_MESSAGE) ? faults[i]->send : faults[i]->begin;
+      guint32 event
+        = (faults[i]->kind & QUO_FAULTS_OF_MESSAGE) ? faults[i]->send : faults[i]->begin;
 
       if (faults[i]->action == action && find_priority (narrative, event) <= QUO_MOMENT_TURN)
         return TRUE;

@@ -73,7 +73,8 @@ playback_pauses_and_ends (guint seed, const char *text)
     return;
 
   /* A workload is condensed around its subject. */
-  QuoMomentPriority last = quo_run_has_random_load (run) ? QUO_MOMENT_SUBJECT : QUO_MOMENT_CONSEQUENCE;
+  QuoMomentPriority last
+    = quo_run_has_random_load (run) ? QUO_MOMENT_SUBJECT : QUO_MOMENT_CONSEQUENCE;
 
   quo_each_pointer (const QuoRunMoment, moment, quo_run_narrate (run, NULL)->moments)
     if (moment->priority <= last && !moment->is_ending)
@@ -150,7 +151,8 @@ a_crashing_node_has_time_to_travel (void)
 
   g_assert_cmpfloat (pause, >=, 1.9);
   g_assert_cmpfloat_with_epsilon (count_seconds (frames, 90 * QUO_MILLISECOND,
-                                                 110 * QUO_MILLISECOND) - pause,
+                                                 110 * QUO_MILLISECOND)
+                                    - pause,
                                   0.4, 0.05);
 }
 

@@ -16,8 +16,8 @@
 #include "sim/display-names.h"
 #include "sim/scan.h"
 #include "sim/step-bounds.h"
-#include "story/moments.h"
 #include "story/emphasis.h"
+#include "story/moments.h"
 
 #include <string.h>
 
@@ -670,8 +670,9 @@ steps_state_invariants_in_words (void)
   g_autoptr (QuoRun) run = fixture_shipped ("paxos-two-values");
   g_autofree char *steps = lesson (run);
 
-  assert_matches (steps, "*ballot 3 chose “blue”, but ballot 1 chose “red”.*"
-                         "The invariant “A node learns only a value that is chosen” no longer holds.*");
+  assert_matches (steps,
+                  "*ballot 3 chose “blue”, but ballot 1 chose “red”.*"
+                  "The invariant “A node learns only a value that is chosen” no longer holds.*");
   g_assert_null (strstr (steps, "learned-is-chosen"));
 }
 

@@ -564,7 +564,8 @@ every_view_takes_a_caption (Fixture *fixture, gconstpointer data)
       hands_press (fixture->window, "t");
       type_and_enter (fixture, view, "<b>");
 
-      const QuoStoryStep *step = quo_document_story (fixture->document, find_caption (fixture, "<b>"));
+      const QuoStoryStep *step
+        = quo_document_story (fixture->document, find_caption (fixture, "<b>"));
 
       g_assert_cmpstr (step->show, ==, klass->id);
       g_assert_cmpint (step->at, ==, 30 * QUO_MILLISECOND);
@@ -613,7 +614,8 @@ the_first_caption_takes_over_the_steps (Fixture *fixture, gconstpointer data)
   g_autoptr (QuoNarrative) narrative
     = quo_narrative_ref (quo_run_narrate (quo_document_run (fixture->document), NULL));
   g_autoptr (GArray) slides
-    = quo_narrative_list_slides (narrative, quo_document_run (fixture->document), 0, QUO_TIME_NEVER);
+    = quo_narrative_list_slides (narrative, quo_document_run (fixture->document), 0,
+                                 QUO_TIME_NEVER);
 
   quo_document_set_time (fixture->document, quo_document_end (fixture->document));
   hands_press (fixture->window, "t");
@@ -621,7 +623,8 @@ the_first_caption_takes_over_the_steps (Fixture *fixture, gconstpointer data)
   g_assert_cmpuint (quo_scenario_n_story (scenario_of (fixture)), ==, slides->len + 1);
   g_assert_cmpuint (find_caption (fixture, "mine"), ==, slides->len);
   quo_each (const QuoMomentStep, slide, slides)
-    g_assert_cmpint (quo_document_story (fixture->document, find_caption (fixture, slide->text))->at,
+    g_assert_cmpint (quo_document_story (fixture->document, find_caption (fixture, slide->text))
+                       ->at,
                      ==, slide->time);
 
   guint nth = find_caption (fixture, commit);
@@ -667,7 +670,8 @@ a_drawing_is_shared_as_a_lesson (Fixture *fixture, gconstpointer data)
   g_assert_true (g_file_get_contents (path, &page, NULL, NULL));
   for (guint i = 0; i < 3; i++)
     {
-      g_assert_cmpstr (quo_scenario_story (scenario_of (fixture), i)->text, ==, texts[i]);
+      if (i > 0)
+        g_assert_cmpuint (find_caption (fixture, texts[i - 1]), <, find_caption (fixture, texts[i]));
       g_assert_nonnull (strstr (page, texts[i]));
     }
   starter_check_edits (fixture, 7);

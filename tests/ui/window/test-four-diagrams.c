@@ -126,7 +126,7 @@ a_pause_gives_the_reason_of_its_step (Fixture *fixture, gconstpointer data)
                    "65 ms · C commits T1. C counts 2 of 2 votes in favour.");
   open_card (fixture, "Vector clock timeline");
   watch (fixture);
-  resize_window (fixture, 900, 768);
+  resize_window (fixture, 700, 768);
   g_assert_cmpint (measure_sentence (fixture, 110 * QUO_MILLISECOND, 2), <, large);
 }
 

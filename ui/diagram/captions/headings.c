@@ -7,8 +7,8 @@
 #include "base/each.h"
 #include "base/sentences.h"
 #include "diagram/captions/sentences.h"
-#include "story/sentences.h"
 #include "story/phases.h"
+#include "story/sentences.h"
 
 static char *
 phase_title (const QuoStory *story, guint nth)

@@ -168,7 +168,8 @@ on_change_caption (GSimpleAction *action, GVariant *unused, gpointer data)
 
   if (generated != NULL)
     {
-      guint n = quo_captions_count_until (self->document, generated, quo_document_time (self->document));
+      guint n
+        = quo_captions_count_until (self->document, generated, quo_document_time (self->document));
 
       story = generated;
       nth = (int) MAX (n, 1) - 1;

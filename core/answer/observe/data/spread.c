@@ -154,7 +154,8 @@ static void
 describe (QuoSurvey *self, QuoFinding *finding, const QuoNote *note, QuoTime start, guint n_missed)
 {
   gboolean is_replaced = finding->until != QUO_TIME_NEVER;
-  guint n = (guint) finding->count, n_rounds = quo_count_rounds (self->config, start, finding->time);
+  guint n = (guint) finding->count,
+        n_rounds = quo_count_rounds (self->config, start, finding->time);
   const char *time = quo_survey_time (self, finding->time);
   const char *update = note->value == 0
                          ? quo_survey_text (self, _ ("The deletion of %s"), finding->key)
