@@ -69,6 +69,16 @@ add_beat (QuoNarrator *self, const QuoStory *story, const QuoStoryBeat *beat, gb
   return draft;
 }
 
+/* Whether @claim is a further note that the harm's sentence covers, such as a second abort. */
+static gboolean
+only_supports_harm (const QuoStory *story, const QuoClaim *claim)
+{
+  const QuoFinding *harm = story->finding;
+
+  return claim->kind == QUO_CLAIM_NOTE && harm != NULL && harm->kind->rank == QUO_CLASS_SAFETY
+         && claim->event > harm->event && quo_events_contain (harm->evidence, claim->event);
+}
+
 /* Turning points of one instant share a slide, up to the decisive one. */
 static guint
 count_steps (const QuoStory *story)
@@ -81,6 +91,8 @@ count_steps (const QuoStory *story)
     {
       QuoTime time = quo_trace_time (trace, QUO_STORY_BEAT (story, i)->end - 1);
 
+      if (only_supports_harm (story, QUO_BEAT_CLAIM (QUO_STORY_BEAT (story, i), 0)))
+        continue;
       if (time != previous || n_shared == QUO_STEP_MOMENTS || i == story->decisive + 1)
         {
           n_steps++;

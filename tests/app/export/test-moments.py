@@ -133,8 +133,8 @@ def range_without_a_moment_still_has_slides():
 
 
 def slides_keep_their_names():
-    """The second run has more than nine moments, but fewer turning points."""
-    for source in case('tie'), case('raft-3'):
+    """The last two runs have more than nine moments, but fewer turning points."""
+    for source in case('tie'), case('raft-3'), case('three-phase'):
         paths = cli('export', source, '--steps', '--size=320x180', '-o', 's.png').out.split()
         tap.same(paths[0], 's-1.png')
         assert 5 < len(paths) < 10, paths
