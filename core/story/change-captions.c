@@ -31,7 +31,10 @@ typedef struct
 
 /* The end of an operation moves with any edit, but a fault only if it is edited itself. */
 static gboolean
-is_moved_action (const QuoRunMoment *moment, const QuoNarrative *before, QuoTrace *trace, QuoTime from)
+is_moved_action (const QuoRunMoment *moment,
+                 const QuoNarrative *before,
+                 QuoTrace *trace,
+                 QuoTime from)
 {
   gboolean is_fault = quo_kind_is_in (quo_trace_kind (trace, moment->event), QUO_KINDS_FAULT);
 
@@ -43,7 +46,10 @@ is_moved_action (const QuoRunMoment *moment, const QuoNarrative *before, QuoTrac
 
 /* Returns the moments of @now from the time @from on that @before does not have as often. */
 static GPtrArray *
-list_new_moments (const QuoNarrative *now, const QuoNarrative *before, QuoTrace *trace, QuoTime from)
+list_new_moments (const QuoNarrative *now,
+                  const QuoNarrative *before,
+                  QuoTrace *trace,
+                  QuoTime from)
 {
   g_autoptr (GPtrArray) old = g_ptr_array_new_with_free_func (g_free);
   GPtrArray *moments = g_ptr_array_new ();
@@ -69,7 +75,10 @@ list_new_moments (const QuoNarrative *now, const QuoNarrative *before, QuoTrace 
 
 /* Returns whether the edit has an action. */
 static gboolean
-add_moments (QuoRunChange *self, const QuoNarrative *now, const QuoNarrative *before, QuoTrace *trace)
+add_moments (QuoRunChange *self,
+             const QuoNarrative *now,
+             const QuoNarrative *before,
+             QuoTrace *trace)
 {
   g_autoptr (GPtrArray) moments = list_new_moments (now, before, trace, self->from);
   g_autoptr (GPtrArray) best = g_ptr_array_new ();

@@ -88,7 +88,8 @@ judge_note (const ConsequenceSearch *self, guint32 event, StepMerit *best)
   gboolean is_role = (meaning & (MEANS (CANDIDATE) | MEANS (LEADER) | MEANS (IN_DOUBT))) != 0;
 
   if ((meaning & DECISIONS) != 0)
-    offer (best, (StepMerit){ QUO_RANK_DECISION, self->has_load ? spec : NULL, event, .is_decision = TRUE });
+    offer (best, (StepMerit){ QUO_RANK_DECISION, self->has_load ? spec : NULL, event,
+                              .is_decision = TRUE });
   else if (spec->tone >= QUO_TONE_WARN && !is_role)
     offer (best, (StepMerit){ QUO_RANK_EXCEPTION, spec, event });
   else if ((meaning & (PLAIN_NOTES | MEANS (IN_DOUBT))) == 0)

@@ -113,6 +113,19 @@ find_violation (const QuoNarrator *self, guint32 event)
   return found;
 }
 
+/* The sentence of @harm names all its evidence, so it is told after the last piece. */
+static void
+await_evidence (QuoNarrator *self, QuoMomentDraft *draft, const QuoFinding *harm)
+{
+  guint nth = 0;
+
+  quo_each (const guint32, event, harm->evidence)
+    draft->moment.event = MAX (draft->moment.event, *event);
+  draft->moment.time = quo_trace_time (self->trace, draft->moment.event);
+  g_ptr_array_find (self->drafts, draft, &nth);
+  g_ptr_array_add (self->drafts, g_ptr_array_steal_index (self->drafts, nth));
+}
+
 /* Harm has its finding's sentence, after the moment of its event, and instead of an invariant's. */
 static void
 tell_harm (QuoNarrator *self, const QuoFinding *harm)
@@ -143,6 +156,8 @@ tell_harm (QuoNarrator *self, const QuoFinding *harm)
   else
     draft = quo_narrator_add (self, harm->event, QUO_MOMENT_SUBJECT, word_finding (self, harm));
   draft->moment.is_violation = is_violation;
+  if (!is_violation)
+    await_evidence (self, draft, harm);
 }
 
 /* Another outcome needs its finding's sentence only if there are no words for its event. */

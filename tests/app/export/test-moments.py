@@ -93,7 +93,7 @@ def isolation_leads_to_two_leaders():
 def split_decision_says_both_outcomes():
     assert_in_order(animation(case('three-phase')), 'C crashes.', 'P1 is isolated.',
                     'P1 commits T1.', 'P2 aborts T1.',
-                    'T1 committed at P1 but aborted at P2 and P3.', 'P3 aborts T1.')
+                    'P3 aborts T1.', 'T1 committed at P1 but aborted at P2 and P3.')
 
 
 def overtaken_message_is_named_without_lamport_times():

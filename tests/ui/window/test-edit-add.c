@@ -671,7 +671,8 @@ a_drawing_is_shared_as_a_lesson (Fixture *fixture, gconstpointer data)
   for (guint i = 0; i < 3; i++)
     {
       if (i > 0)
-        g_assert_cmpuint (find_caption (fixture, texts[i - 1]), <, find_caption (fixture, texts[i]));
+        g_assert_cmpuint (find_caption (fixture, texts[i - 1]), <,
+                          find_caption (fixture, texts[i]));
       g_assert_nonnull (strstr (page, texts[i]));
     }
   starter_check_edits (fixture, 7);
