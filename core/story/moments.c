@@ -113,13 +113,13 @@ find_violation (const QuoNarrator *self, guint32 event)
   return found;
 }
 
-/* The sentence of @harm names all its evidence, so it is told after the last piece. */
+/* The sentence of @finding names all its evidence, so it is told after the last piece. */
 static void
-await_evidence (QuoNarrator *self, QuoMomentDraft *draft, const QuoFinding *harm)
+await_evidence (QuoNarrator *self, QuoMomentDraft *draft, const QuoFinding *finding)
 {
   guint nth = 0;
 
-  quo_each (const guint32, event, harm->evidence)
+  quo_each (const guint32, event, finding->evidence)
     draft->moment.event = MAX (draft->moment.event, *event);
   draft->moment.time = quo_trace_time (self->trace, draft->moment.event);
   g_ptr_array_find (self->drafts, draft, &nth);
@@ -171,7 +171,10 @@ tell_outcome (QuoNarrator *self, const QuoFinding *outcome)
   else if (words != NULL || find_event (self, outcome->event) != NULL)
     tell_event (self, outcome->event);
   else
-    quo_narrator_add (self, outcome->event, QUO_MOMENT_SUBJECT, word_finding (self, outcome));
+    await_evidence (
+      self,
+      quo_narrator_add (self, outcome->event, QUO_MOMENT_SUBJECT, word_finding (self, outcome)),
+      outcome);
 }
 
 static void
