@@ -17,10 +17,8 @@ void quo_run_add_remedies (QuoRun *run, GPtrArray *remedies);
 /* The depth of the next answer, without the cost of making it. */
 QuoAnswerDepth quo_run_answer_depth (QuoRun *run);
 
-/* It is found once for each run, which owns it. */
-const QuoReaction *quo_run_reaction (QuoRun *run);
-
-void quo_answer_choose_subject (QuoAnswer *self, QuoRun *run);
+gboolean quo_answer_wants_reaction (const QuoAnswer *self, QuoRun *run);
+void quo_answer_choose_subject (QuoAnswer *self, QuoRun *run, const QuoReaction *reaction);
 void quo_answer_clear_subject (QuoAnswer *self);
 
 G_END_DECLS

@@ -277,8 +277,9 @@ quo_run_vacancies (QuoRun *run)
   return get_shared (run)->vacancies;
 }
 
-const QuoReaction *
-quo_run_reaction (QuoRun *run)
+/* It is found once for each run, which owns it. */
+static const QuoReaction *
+get_reaction (QuoRun *run)
 {
   Shared *shared = get_shared (run);
   g_autoptr (GRecMutexLocker) locker = g_rec_mutex_locker_new (&shared->lock);
@@ -545,7 +546,8 @@ quo_answer_new (QuoRun *run, int model, QuoVerdicts *verdicts)
   self->cause = quo_findings_take_causes (self->findings, run, self->cause);
   blame_settings (self);
   quo_answer_grade (self, &shared->totals);
-  quo_answer_choose_subject (self, run);
+  quo_answer_choose_subject (self, run,
+                             quo_answer_wants_reaction (self, run) ? get_reaction (run) : NULL);
   quo_answer_word (self, run, &shared->totals.service);
   return self;
 }
@@ -579,26 +581,6 @@ quo_run_answer (QuoRun *run)
       g_ptr_array_add (shared->answers, shared->answer);
     }
   return shared->answer;
-}
-
-/* Returns: (transfer none) (nullable): the most important finding of @kind */
-const QuoFinding *
-quo_answer_find (const QuoAnswer *self, const QuoFindingKind *kind)
-{
-  quo_each (const QuoFinding, finding, self->findings)
-    if (finding->kind == kind)
-      return finding;
-  return NULL;
-}
-
-/* Returns: (transfer none) (nullable): the most important one, which worse harm may precede */
-const QuoFinding *
-quo_answer_find_broken_invariant (const QuoAnswer *self)
-{
-  quo_each (const QuoFinding, finding, self->findings)
-    if (finding->kind == &quo_kind_invariant && finding->standing == QUO_STANDING_VIOLATED)
-      return finding;
-  return NULL;
 }
 
 static void

@@ -15,6 +15,7 @@ answer_lib = static_library (
   'caveats.c',
   'finding.c',
   'harm-order.c',
+  'lookup.c',
   'outstanding.c',
   'problems.c',
   'reaction.c',

@@ -315,20 +315,34 @@ needs_cause (const QuoAnswer *self)
   return self->grade >= QUO_GRADE_IMPAIRED || self->result != QUO_ANSWER_PASSED;
 }
 
+static gboolean
+follows_main (const QuoAnswer *self)
+{
+  return self->result != QUO_ANSWER_PASSED || self->main == self->asked;
+}
+
+/* Whether the subject needs the run's reaction, which is costly to find. */
+gboolean
+quo_answer_wants_reaction (const QuoAnswer *self, QuoRun *run)
+{
+  return quo_run_scenario (run) != NULL && self->cause == NULL && !follows_main (self)
+         && !needs_cause (self) && self->depth >= QUO_DEPTH_CAUSE;
+}
+
 static void
-choose_for_scenario (QuoAnswer *self, QuoRun *run)
+choose_for_scenario (QuoAnswer *self, QuoRun *run, const QuoReaction *reaction)
 {
   QuoSubject *subject = &self->subject;
-  gboolean is_about_main = self->result != QUO_ANSWER_PASSED || self->main == self->asked;
+  gboolean is_about_main = follows_main (self);
 
   subject->plain_outcome
     = is_about_main ? self->main : find_outcome (self, run, quo_run_first_fault (run));
   if (self->cause != NULL)
     take_cause (subject, self->cause, run);
-  else if (!is_about_main && !needs_cause (self) && self->depth >= QUO_DEPTH_CAUSE)
+  else if (reaction != NULL)
     {
-      subject->reaction = quo_run_reaction (run)->event;
-      subject->reason = quo_run_reaction (run)->text;
+      subject->reaction = reaction->event;
+      subject->reason = reaction->text;
     }
   subject->outcome
     = is_about_main ? self->main : find_outcome (self, run, quo_run_first_fault (run));
@@ -350,9 +364,9 @@ find_message (QuoTrace *trace, guint32 event)
   return delivery != QUO_NO_EVENT ? quo_trace_cause (trace, delivery) : QUO_NO_EVENT;
 }
 
-/* @self has its findings, its cause and its grades. */
+/* @self has its findings, its cause and its grades. @reaction is NULL unless it is wanted. */
 void
-quo_answer_choose_subject (QuoAnswer *self, QuoRun *run)
+quo_answer_choose_subject (QuoAnswer *self, QuoRun *run, const QuoReaction *reaction)
 {
   QuoSubject *subject = &self->subject;
 
@@ -364,7 +378,7 @@ quo_answer_choose_subject (QuoAnswer *self, QuoRun *run)
     .faults = g_ptr_array_new (),
   };
   if (quo_run_scenario (run) != NULL)
-    choose_for_scenario (self, run);
+    choose_for_scenario (self, run, reaction);
   else
     subject->outcome = subject->plain_outcome = self->main;
   subject->supplement = find_supplement (self, run);
