@@ -64,18 +64,21 @@ measure_without_stop (const char *sentence)
   return g_str_equal (ended, sentence) ? strlen (bare) : length;
 }
 
-/* Returns the sentence of the exception at @event, or NULL if there is none. */
+/* Returns the sentence of the exception at @event, or NULL if there is none. It stands alone if it
+ * says which node does what. */
 static char *
-describe_exception (const ReactionSearch *self, guint32 event)
+describe_exception (const ReactionSearch *self, guint32 event, gboolean *ret_stands_alone)
 {
   QuoBrief brief;
 
+  *ret_stands_alone = TRUE;
   if (quo_trace_kind (self->trace, event) == QUO_EVENT_NOTE)
     return describe_warning (self, event);
   if (self->briefs == NULL || quo_sim_continues_step (quo_run_sim (self->run), event)
       || !quo_brief_of_step (self->briefs, event, NULL, &brief)
       || !is_exceptional (self, brief.spec->kind))
     return NULL;
+  *ret_stands_alone = brief.spec->has_conclusion || brief.spec->kind == QUO_BRIEF_BUG;
   return g_strndup (brief.text, measure_without_stop (brief.text));
 }
 
@@ -134,13 +137,14 @@ quo_run_find_reaction (QuoRun *run)
       else if (meets_no_fault (&search, i))
         is_awaited = FALSE;
 
-      char *text = describe_exception (&search, i);
+      gboolean stands_alone = FALSE;
+      char *text = describe_exception (&search, i, &stands_alone);
 
       if (text == NULL || !g_hash_table_add (seen, text) || !is_awaited)
         continue;
       found.event = i;
       g_free (found.text);
-      found.text = g_strdup (text);
+      found.text = stands_alone ? g_strdup (text) : NULL;
       is_awaited = FALSE;
     }
   return found;

@@ -10,7 +10,7 @@ G_BEGIN_DECLS
 typedef struct
 {
   guint32 event; /* or QUO_NO_EVENT */
-  char *text;    /* translated, and without a full stop; or NULL */
+  char *text;    /* translated, and without a full stop; NULL unless it can stand alone */
 } QuoReaction;
 
 /* Reads the decisions of @run, which must have a scenario. The caller frees the text. */

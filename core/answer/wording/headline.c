@@ -2,6 +2,7 @@
 
 #include "answer/wording/headline.h"
 
+#include "answer/concurrency.h"
 #include "answer/observe/grades.h"
 #include "answer/observe/kinds.h"
 #include "answer/wording/availability-text.h"
@@ -15,6 +16,7 @@
 #include "base/sentences.h"
 #include "run/random-load.h"
 #include "sim/meaning.h"
+#include "sim/scan.h"
 
 /* Optional sentences are added while the headline stays within these. */
 #define SENTENCES_MAX 3
@@ -218,6 +220,40 @@ offer (const char **parts, HeadlinePart place, const char *sentence)
     parts[place] = NULL;
 }
 
+/* Whether some writes precede @event, and all of them are evidence of @finding. */
+static gboolean
+has_all_earlier_writes (const QuoFinding *finding, QuoRun *run, guint32 event)
+{
+  guint n_writes = 0, n_known = 0;
+
+  quo_each_call (call, quo_run_trace (run), 0)
+    {
+      if (call.call > event || n_known < n_writes)
+        break;
+      if (call.kind == QUO_OP_READ)
+        continue;
+      n_writes++;
+      quo_each (const guint32, evidence, finding->evidence)
+        n_known += *evidence == call.call;
+    }
+  return n_writes > 0 && n_known == n_writes;
+}
+
+/* Whether the reaction would seem to explain what became of the values in @outcome, although it
+ * may be about other writes. The convergence sums up all steps. */
+static gboolean
+is_other_conflict (const QuoSubject *subject, const QuoFinding *outcome, QuoRun *run)
+{
+  if (outcome == NULL || outcome->kind == &quo_kind_converged)
+    return FALSE;
+
+  gboolean is_about_values
+    = outcome->key != NULL || outcome->values->len > 0 || outcome->kind == &quo_kind_concurrent;
+
+  return is_about_values && !quo_subject_is_at_reaction (subject, outcome, run)
+         && !has_all_earlier_writes (outcome, run, subject->reaction);
+}
+
 /* Sets the sentences of a run in which no fact is bad. */
 static void
 word_without_problem (QuoAnswer *self, QuoRun *run)
@@ -246,7 +282,10 @@ word_without_problem (QuoAnswer *self, QuoRun *run)
   if (outcome == NULL && supplement != NULL && subject->supplement->kind->is_fate)
     parts[PART_EARLIER_FATE] = supplement;
   offer (parts, PART_COST, wait);
-  offer (parts, PART_REACTION, is_reaction_told ? NULL : subject->reason);
+  if (!is_reaction_told
+      && !is_other_conflict (subject, outcome != NULL ? subject->outcome : subject->supplement,
+                             run))
+    offer (parts, PART_REACTION, subject->reason);
   offer (parts, PART_OUTCOME, outcome);
   /* A supplement to an outcome is the convergence. Without an outcome, it is an earlier one. */
   if (outcome != NULL && supplement != NULL && strstr (outcome, supplement) == NULL)

@@ -32,8 +32,7 @@ CASES = {
     'two-primaries': ('passed', 'impaired',
                       'A was isolated. A still acts as primary beside B, and both would '
                       'acknowledge writes. 2 of 2 operations succeeded'),
-    'two-rumours': ('passed', 'good', 'Passed: The counters are equal, and the higher-numbered '
-                    'site wins. The update news = “bye” reached all 12 nodes by '
+    'two-rumours': ('passed', 'good', 'Passed: The update news = “bye” reached all 12 nodes by '
                     '820 ms (round 8), and overwrote “hello”'),
     'wiped-disks': ('failed', 'wrong',
                     'Failed: The write x = “1” by a was acknowledged at 641 ms but lost'),
