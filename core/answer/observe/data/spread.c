@@ -115,6 +115,34 @@ find_predecessor (QuoSurvey *self, guint32 written, const QuoNote *note, const g
   return 0;
 }
 
+/* Whether some node has stored @newer directly in place of @older. */
+static gboolean
+has_overwritten (QuoSurvey *self, gint64 key, gint64 newer, gint64 older)
+{
+  guint32 store = quo_field_bit (quo_declaration_find_use (self->declaration, QUO_USE_STORE));
+  g_autofree guint8 *has_older = g_new0 (guint8, self->n_nodes);
+
+  for (guint32 i = 0; i < self->n_events; i++)
+    {
+      guint node = quo_trace_node (self->trace, i);
+      QuoChangeReader reader;
+      QuoChange change;
+
+      quo_trace_changes (self->trace, i, &reader);
+      while (node < self->n_nodes && quo_change_reader_next_of (&reader, store, &change))
+        {
+          gboolean is_row = change.kind == QUO_CHANGE_ROW;
+
+          if (change.kind != QUO_CHANGE_CLEAR && change.key != key)
+            continue;
+          if (is_row && has_older[node] && change.columns[0] == newer)
+            return TRUE;
+          has_older[node] = is_row && change.columns[0] == older;
+        }
+    }
+  return FALSE;
+}
+
 /* Adds what became of the other updates of the key. */
 static void
 describe_rivals (QuoSurvey *self, QuoFinding *finding, gint64 predecessor, const QuoNote *note)
@@ -126,7 +154,8 @@ describe_rivals (QuoSurvey *self, QuoFinding *finding, gint64 predecessor, const
 
   if (finding->until != QUO_TIME_NEVER)
     return;
-  if (rival != 0 && is_discarded (self, note))
+  if (rival != 0 && is_discarded (self, note)
+      && has_overwritten (self, note->key, rival, note->value))
     /* Translators: a sentence about an update, and the value of another. */
     quo_finding_describe (finding, finding->title, _ ("%s; %s overwrote it"), finding->sentence,
                           quo_survey_value (self, rival));
@@ -135,7 +164,8 @@ describe_rivals (QuoSurvey *self, QuoFinding *finding, gint64 predecessor, const
                           g_dngettext (GETTEXT_PACKAGE, "%s; %u node has %s",
                                        "%s; %u nodes have %s", n_nodes),
                           finding->sentence, n_nodes, quo_survey_value (self, rival));
-  else if (has_won && predecessor != 0)
+  else if (has_won && predecessor != 0
+           && has_overwritten (self, note->key, note->value, predecessor))
     quo_finding_describe (finding, finding->title, _ ("%s, and overwrote %s"), finding->sentence,
                           quo_survey_value (self, predecessor));
 }
@@ -410,6 +440,6 @@ quo_survey_stranded_updates (QuoSurvey *self)
   finding->key = g_strdup (key);
   quo_finding_add_node (finding, note.node);
   quo_finding_describe (finding, _ ("No convergence"),
-                        _ ("%s has stopped, and no running node has its update of key %s"),
+                        _ ("No running node has %s's update of key %s"),
                         quo_survey_node (self, note.node), key);
 }
