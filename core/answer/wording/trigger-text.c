@@ -7,10 +7,57 @@
 #include "base/each.h"
 #include "base/gettext.h"
 #include "base/sentences.h"
+#include "run/index.h"
+#include "sim/consensus.h"
+#include "sim/meaning.h"
+#include "sim/scan.h"
+#include "sim/step-bounds.h"
 
 #define TIME_DIGITS 4
 
-/* Names the smaller of two sides. */
+/* Returns the configuration before @event, for quo_trace_names_voter(). It is that of a running node
+ * in the highest epoch, and the leader's if possible. */
+static gint64
+find_members (QuoRun *run, guint32 event)
+{
+  QuoTrace *trace = quo_run_trace (run);
+  const QuoDeclaration *declaration = quo_trace_declaration (trace);
+
+  if (!quo_declaration_elects_for_log (declaration))
+    return 0;
+
+  g_autoptr (QuoReplay) replay = quo_replay_new (trace);
+  gint64 members = 0, epoch = G_MININT64;
+
+  /* Only a command changes the first configuration. */
+  quo_replay_seek_time (replay, 0);
+  if (quo_trace_next (trace, QUO_EVENT_COMMAND, 0) > event)
+    return quo_replay_members (replay, 0);
+  quo_replay_seek (replay, event);
+  for (guint node = 0; node < quo_trace_n_nodes (trace); node++)
+    {
+      QuoRoleSpan span = quo_trace_index_span_at (quo_run_index (run), node, event);
+
+      if (span.life == QUO_LIFE_DOWN || span.epoch < epoch)
+        continue;
+      if (span.epoch > epoch || declaration->roles[span.role].meaning == QUO_MEANS_LEADER)
+        members = quo_replay_members (replay, node);
+      epoch = span.epoch;
+    }
+  return members;
+}
+
+static guint
+count_voters (QuoTrace *trace, gint64 members, const GArray *side)
+{
+  guint n = 0;
+
+  quo_each (const guint, node, side)
+    n += quo_trace_names_voter (trace, members, *node) ? 1 : 0;
+  return n;
+}
+
+/* Names the one of two sides that has fewer voters, or else fewer nodes. */
 static char *
 describe_partition (const QuoFaultSpan *fault, QuoRun *run)
 {
@@ -26,7 +73,11 @@ describe_partition (const QuoFaultSpan *fault, QuoRun *run)
   if (far->len == 0 || !has_two_sides)
     return g_strdup (_ ("The network was partitioned"));
 
-  g_autofree char *nodes = quo_run_list_nodes (run, near->len < far->len ? near : far);
+  gint64 members = find_members (run, fault->begin);
+  guint n_near = count_voters (quo_run_trace (run), members, near);
+  guint n_far = count_voters (quo_run_trace (run), members, far);
+  gboolean is_near_cut_off = n_near != n_far ? n_near < n_far : near->len < far->len;
+  g_autofree char *nodes = quo_run_list_nodes (run, is_near_cut_off ? near : far);
 
   return g_strdup_printf (_ ("A partition cut off %s"), nodes);
 }
@@ -55,6 +106,23 @@ describe_message (const QuoFaultSpan *fault, QuoTrace *trace)
                             : g_strdup_printf (_ ("%s was held"), message);
 }
 
+/* A crash does not end if the node halts in the step of its restart. */
+static gboolean
+has_ended (const QuoFaultSpan *fault, QuoRun *run)
+{
+  QuoNote note;
+
+  if (fault->end == QUO_NO_EVENT || fault->kind != QUO_FAULT_CRASH)
+    return fault->end != QUO_NO_EVENT;
+
+  guint32 last = quo_sim_step_last (quo_run_sim (run), fault->end);
+
+  for (guint32 i = fault->end; i <= last; i++)
+    if (quo_trace_note (quo_run_trace (run), i, &note) == QUO_MEANS_ABSENT)
+      return FALSE;
+  return TRUE;
+}
+
 /* The sentence lacks the duration. */
 static char *
 describe_state (const QuoFaultSpan *fault, QuoRun *run)
@@ -67,9 +135,8 @@ describe_state (const QuoFaultSpan *fault, QuoRun *run)
   g_autofree char *label = quo_fault_span_label (fault, trace);
 
   if (fault->kind == QUO_FAULT_CRASH)
-    return g_strdup_printf (fault->to > fault->from && fault->end != QUO_NO_EVENT
-                              ? _ ("%s was down")
-                              : _ ("%s crashed"),
+    return g_strdup_printf (fault->to > fault->from && has_ended (fault, run) ? _ ("%s was down")
+                                                                              : _ ("%s crashed"),
                             node);
   if (fault->kind == QUO_FAULT_PAUSE)
     return g_strdup_printf (_ ("%s was paused"), node);
@@ -101,7 +168,7 @@ describe_fault (const QuoFaultSpan *fault, QuoRun *run)
 
   g_autofree char *state = describe_state (fault, run);
 
-  if (fault->end == QUO_NO_EVENT || fault->to == fault->from)
+  if (!has_ended (fault, run) || fault->to == fault->from)
     return g_steal_pointer (&state);
 
   g_autofree char *duration = quo_time_format_short (fault->to - fault->from, TIME_DIGITS);
@@ -125,7 +192,7 @@ describe_crashes (const GPtrArray *faults, QuoRun *run)
         if (*node == fault->node)
           return NULL;
       g_array_append_val (crashed, fault->node);
-      if (fault->end != QUO_NO_EVENT)
+      if (has_ended (fault, run))
         g_array_append_val (restarted, fault->node);
     }
   if (crashed->len < 2)

@@ -15,13 +15,18 @@ from command import cli, contains, run_claims
 from tap import same
 
 HEADLINES = {
-    'behind': "Passed: S5 and S1 crashed, and S5 restarted. S5's log is behind S2's, so it gets no "
-              'vote. S2 replaced S1 as leader at 640.3 ms, after 190.3 ms without one',
+    'added-voter': 'Passed: A partition cut off A, B, C and 2 more for 750 ms. G replaced A as '
+                   "leader at 577.6 ms. alice's write x = 2 waited 956.6 ms",
+    'behind': 'Passed: S5 and S1 crashed, and S5 restarted. S5 was not elected in term 2: S2, S3 '
+              'and S4 refused, because its log has the same last term but is shorter (length 1 '
+              'against 3); its request did not reach S1. S2 replaced S1 as leader at 640.3 ms, '
+              'after 190.3 ms without one',
     'catchup': "Passed: S3 was down for 550 ms. S3's log does not match, so S1 retries from entry "
                '2. The replicas converged on x = “3”, y = “9” at 728.7 ms',
     'chain': 'Passed: B and C crashed. C is silent or not up to date, so M removes it from the '
              "chain. ann's read y waited 1.06 s",
     'dinner': 'Passed: Dana kept concurrent writes as siblings at 189.2 ms: “Tue | Thu”',
+    'halted': 'Passed: Cy crashed. Cy has lost its clocks, so it halts',
     'idle-fault': 'Passed: A crashed. C replaced A as leader at 610.8 ms, after 210.8 ms without '
                   'one. 1 of 1 operation succeeded',
     'late-release': 'Failed: the write with token 2 overwrote an update that the worker had not '
@@ -30,10 +35,19 @@ HEADLINES = {
                      "481.3 ms without one. u's read x waited 1.024 s",
     'no-majority': "Passed: B and C crashed, and C restarted. C's log does not match, so A retries "
                    "from entry 3. ann's write x = 2 waited 1.485 s",
+    'other-key': "Passed: alice's write x = “1” was discarded, because bob's concurrent write of "
+                 '“2” won',
+    'other-siblings': 'Passed: The writes P1.2 (“milk”) and P3.1 (“eggs”) are concurrent (one of 3 '
+                      'such pairs of writes)',
+    'other-version': "Passed: alice's write x = “1” was discarded, because bob's concurrent write "
+                     'of “2” won. The replicas converged on x = “2”, y = “4” at 153.4 ms',
+    'released': 'Passed: The link between Oslo and Tokyo was cut for 450 ms. Lima was down for '
+                '300 ms. The replicas converged on post = “lost”, reply = “found” at 707.8 ms',
     'silent-participant': 'Passed: P2 crashed. T1 committed at C and P1. P2 has been in doubt '
                           'about T1 since 40 ms',
     'split-decision': 'Failed: T1 committed at C and P1 but aborted at P2 and P3. A partition cut '
                       'off P2 and P3',
+    'stranded-update': "Stuck: No running node has B's update of key news. B crashed",
     'tail': 'Passed: S3 crashed. S3 is silent or not up to date, so master removes it from the '
             "chain. user's write x = 7 waited 429.5 ms",
     'two-isolations': 'P1 was isolated for 1 s. T1 aborted at C, P1 and P2. ann got a refusal for '
@@ -68,10 +82,19 @@ def the_report_and_the_caption_have_the_headline(name):
     contains(drawn_text(name), HEADLINES[name].split(': ', 1)[1])
 
 
-def a_partition_is_named_before_the_convergence():
+def a_partition_is_named_before_the_conflict():
     text = plain(run(load('subject/add-wins'))['answer']['text'])
     assert text.startswith('Passed: A partition cut off B for 1 s. '), text
-    contains(text, 'The replicas converged on cart = “{tea}”')
+    contains(text, 'B stores the addition of “tea”, which overrides its concurrent removal')
+
+
+def the_side_with_fewer_voters_is_cut_off():
+    contains(plain(run(load('subject/spare-side'))['answer']['text']), 'cut off A, D and E for')
+
+
+def an_update_that_only_a_crashed_node_has_is_not_overwritten():
+    text = json.dumps(run(load('subject/stranded-update'))['findings'], ensure_ascii=False)
+    contains(text, 'no running node has it at the end; 1 node has “cat”')
 
 
 def harm_to_decisions_precedes_the_earlier_invariant():
@@ -165,7 +188,9 @@ def named_faults_and_waits_agree_with_the_events():
 sys.exit(run_claims('/app/subject', [
     *((case_has_its_headline, name) for name in HEADLINES),
     *((the_report_and_the_caption_have_the_headline, name) for name in ('tail', 'split-decision')),
-    a_partition_is_named_before_the_convergence, harm_to_decisions_precedes_the_earlier_invariant,
+    the_side_with_fewer_voters_is_cut_off,
+    an_update_that_only_a_crashed_node_has_is_not_overwritten,
+    a_partition_is_named_before_the_conflict, harm_to_decisions_precedes_the_earlier_invariant,
     a_named_invariant_stays_first, the_figure_draws_the_refusal, a_state_view_shows_the_reaction,
     named_faults_and_waits_agree_with_the_events,
 ]))
