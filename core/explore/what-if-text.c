@@ -123,6 +123,8 @@ measure_fault (const QuoWhatIfVariant *variant, QuoRun *run, QuoTime planned)
 
       if (is_own && spans[i]->to != QUO_TIME_NEVER)
         return spans[i]->to - variant->time;
+      if (is_own && variant->time + planned <= quo_run_end (run))
+        return QUO_TIME_NEVER;
     }
   return quo_what_if_is_temporary (variant->fault) ? planned : QUO_TIME_NEVER;
 }
@@ -134,6 +136,10 @@ describe_node_fault (const QuoWhatIfVariant *variant, QuoTrace *trace, QuoTime l
   const char *node = quo_trace_label (trace, variant->node, buffer);
   g_autofree char *time = quo_time_format_short (variant->time, DIGITS_MAX);
 
+  if (lasts == QUO_TIME_NEVER && variant->fault == QUO_WHAT_IF_PAUSE)
+    return g_strdup_printf (_ ("If %s paused at %s, and never resumed"), node, time);
+  if (lasts == QUO_TIME_NEVER && variant->fault == QUO_WHAT_IF_LOSE_DISK)
+    return g_strdup_printf (_ ("If %s lost its disk at %s, and never restarted"), node, time);
   if (lasts == QUO_TIME_NEVER)
     return g_strdup_printf (
       variant->fault == QUO_WHAT_IF_ISOLATE

@@ -10,6 +10,7 @@ from typing import Any
 from xml.etree import ElementTree
 
 import generator
+from answer_cases import load
 from command import cli, contains, run_claims
 from tap import same
 from what_if import (Json, after_repaired_fault, case, events, examine, prose, rows, run, save,
@@ -37,6 +38,13 @@ def a_restarted_coordinator_still_blocks_the_commit() -> None:
          [('crash', 'C', min(prepared), max(decided), 'in-doubt')])
     # From 2 ms to 8 ms, C is down.
     same(examine(scenario, '--from=3ms', '--to=7ms')['what-if']['possible']['crash'], 2)
+
+
+def a_node_that_the_script_keeps_down_does_not_restart() -> None:
+    """The script crashes Oslo for good at 800 ms, before the added fault would end."""
+    text = prose('run', save(load('subject/stays-down')), '--what-if', '--from=160ms', '--to=165ms')
+    assert re.search(r'If Oslo lost its disk at \S+ ms, and never restarted', text), text
+    assert not re.search(r'If Oslo [^:]* restarted \S+ ms later', text), text
 
 
 def a_wrong_clock_loses_a_deletion() -> None:
@@ -170,5 +178,6 @@ sys.exit(run_claims('/app/what-if', [
     a_lost_disk_makes_a_reused_replica_id_miscount, only_what_a_protocol_uses_is_tried,
     an_export_says_which_rows_go_beyond, the_bar_of_a_further_fault_is_not_hatched,
     two_primaries_are_marked_whichever_a_client_asks,
+    a_node_that_the_script_keeps_down_does_not_restart,
     the_detection_of_an_isolated_member_is_no_harm,
     plain_runs_confirm_maps_after_a_repaired_fault]))
