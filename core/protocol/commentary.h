@@ -77,6 +77,8 @@ typedef struct
   /* The ids of the invariants whose violation is wrong data or a wrong decision, rather than a step
    * towards one. Such harm leads an answer. It ends with NULL, and may be NULL. */
   const char *const *data_invariants;
+  /* The id of the disk write after which a node that has joined begins to serve, or NULL. */
+  const char *join_write;
 } QuoCommentary;
 
 extern const QuoCommentary quo_best_effort_commentary;

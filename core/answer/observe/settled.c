@@ -4,8 +4,10 @@
 
 #include "answer/observe/waits.h"
 #include "answer/recovery-private.h"
+#include "protocol/commentary.h"
 #include "sim/client-queue.h"
 #include "sim/continuation.h"
+#include "sim/scan.h"
 
 #define PERIOD_MIN (15 * QUO_SECOND)
 
@@ -88,6 +90,22 @@ find_reconfiguration (QuoRun *run)
   return last;
 }
 
+/* A node that a reconfiguration adds may still have to catch up before it serves. */
+static QuoTime
+find_end_of_join (QuoTrace *trace)
+{
+  const QuoDeclaration *declaration = quo_trace_declaration (trace);
+  const char *id = quo_commentary_of (declaration)->join_write;
+  QuoTime last = QUO_NOT_IN_TRACE;
+
+  if (id == NULL)
+    return last;
+  quo_each_event (sync, trace, QUO_EVENT_SYNC, 0, QUO_NO_EVENT)
+    if (g_str_equal (declaration->writes[sync.what].id, id))
+      last = sync.time;
+  return last;
+}
+
 /* An operation has waited if it was pending at the last fault or repair, if it was queued behind one
  * that waited, or if it was held up itself, as when its client first tries a crashed node. */
 static QuoTime
@@ -128,7 +146,7 @@ quo_run_find_settled_times (QuoRun *run, GArray *all)
       times.closed = MAX (times.closed, work->closed);
   times.log_repaired = find_log_repair (quo_run_trace (run), times.closed);
 
-  QuoTime reconfigured = find_reconfiguration (run);
+  QuoTime reconfigured = MAX (find_reconfiguration (run), find_end_of_join (quo_run_trace (run)));
 
   times.repaired = MAX (MAX (times.closed, times.log_repaired), reconfigured);
   times.finished = n_faults > 0 ? find_end_of_waits (run, &times, faults[0]->from) : times.repaired;

@@ -22,4 +22,4 @@ static const QuoBriefSpec briefs[] = {
 static const char *const data_invariants[] = { "acknowledged-kept", NULL };
 
 const QuoCommentary quo_chain_replication_commentary
-  = { "chain-replication", briefs, .data_invariants = data_invariants };
+  = { "chain-replication", briefs, .data_invariants = data_invariants, .join_write = "place" };

@@ -38,6 +38,12 @@ def a_reconfiguration_and_the_read_that_waited_count():
          'Settled at 2.32 s')
 
 
+def a_new_tail_settles_when_it_has_joined():
+    report = run(load('subject/rejoin'), '--events=all')
+    joined, = (event['time'] for event in report['events'] if event['text'] == 'place on disk')
+    same(' '.join(report['answer']['recovery']['text'].split()), f'Settled at {joined / 1e9:.3f} s')
+
+
 def an_operation_waits_behind_another():
     scenario = load('aftermath/chain')
     scenario['script'].append(act(2500, 'read', client='ann', key='x'))
@@ -113,6 +119,7 @@ def generated_runs_settle_after_their_faults():
 
 sys.exit(tap.run('/app/settled', [
     a_reconfiguration_and_the_read_that_waited_count,
+    a_new_tail_settles_when_it_has_joined,
     an_operation_waits_behind_another,
     a_fault_that_needs_no_repair_has_no_time,
     an_operation_that_is_pending_at_a_fault_counts,
