@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* Checks an exercise that does not state its initial values. A model holds if it does so when the
- * variables start empty, or when they start at 0. */
+ * variables start empty, or when they start at 0 or false. */
 
 #include "check/initial-zero.h"
 
@@ -26,10 +26,10 @@ quo_describe_initial_zero (guint32 models)
   g_assert (n > 0);
   /* Translators: the argument lists consistency models. */
   return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE,
-                                       "Unstated initial values are assumed to be 0; if those "
-                                       "variables start empty, %s is violated.",
-                                       "Unstated initial values are assumed to be 0; if those "
-                                       "variables start empty, %s are violated.",
+                                       "Unstated initial values are assumed to be 0 or false; if "
+                                       "those variables start empty, %s is violated.",
+                                       "Unstated initial values are assumed to be 0 or false; if "
+                                       "those variables start empty, %s are violated.",
                                        n),
                           list->str);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* The initial values of an exercise. A variable without a stated one starts at 0 or empty, whichever
- * its reads need. */
+ * its reads need. Here, “false” counts as 0. */
 
 #include "history/classroom-scan.h"
 
@@ -25,6 +25,14 @@ is_declared (const QuoClassroomText *text, QuoValue key)
   return g_hash_table_contains (text->declared, GUINT_TO_POINTER (key));
 }
 
+static gboolean
+is_zero (QuoHistory *history, QuoValue value)
+{
+  const char *text = quo_history_text (history, value);
+
+  return g_str_equal (text, "0") || g_ascii_strcasecmp (text, "false") == 0;
+}
+
 /* Starting at 0 only gives the reads of 0 one more source, so it is the better start unless a read
  * needs the variable to be empty. */
 static void
@@ -36,11 +44,14 @@ assume_zeros (const QuoClassroomText *text, GHashTable *writes, QuoHistory *hist
     quo_each (const QuoClassroomOperation, read, program)
       {
         if (read->kind != QUO_OPERATION_READ || is_declared (text, read->key)
-            || !g_str_equal (quo_history_text (history, read->value), "0"))
+            || !is_zero (history, read->value))
           continue;
         quo_history_mark_unstated (history, read->key);
-        if (!has_pair (writes, read->key, read->value)
-            || !has_pair (reads, read->key, QUO_VALUE_NONE))
+
+        gboolean is_free = quo_history_initial (history, read->key) == QUO_VALUE_NONE
+                           && !has_pair (reads, read->key, QUO_VALUE_NONE);
+
+        if (is_free || !has_pair (writes, read->key, read->value))
           quo_history_set_initial_of (history, read->key, read->value);
       }
 }
@@ -174,6 +185,24 @@ resolve_nil_reads (QuoHistory *self)
       ((QuoValue *) all.result)[i] = quo_history_initial (self, all.key[i]);
 }
 
+/* Returns the 0 or “false” at which the unstated @key may start. */
+static QuoValue
+find_zero (QuoHistory *self, QuoValue key)
+{
+  QuoParts all = list_accesses (self);
+
+  if (quo_history_initial (self, key) != QUO_VALUE_NONE)
+    return quo_history_initial (self, key);
+  for (guint32 i = 0; i < all.n; i++)
+    {
+      gboolean has_result = all.kind[i] == QUO_OPERATION_READ && all.result[i] != QUO_VALUE_UNKNOWN;
+
+      if (has_result && all.key[i] == key && is_zero (self, all.result[i]))
+        return all.result[i];
+    }
+  return quo_history_lookup (self, "0");
+}
+
 /**
  * quo_classroom_with_start:
  * @self: any history, which other threads may be reading
@@ -187,14 +216,22 @@ quo_classroom_with_start (QuoHistory *self, QuoClassroomStart start)
   if (self->lists->unstated == NULL)
     return NULL;
 
-  QuoValue zero = quo_history_lookup (self, "0");
-  g_autoptr (GHashTable) written = find_written_keys (self, zero);
+  QuoValue zero = QUO_VALUE_UNKNOWN;
+  g_autoptr (GHashTable) written = NULL; /* the keys to which @zero is written */
   g_autoptr (GList) keys = quo_history_sort_keys (self, self->lists->unstated);
   QuoHistory *other = NULL;
 
   for (const GList *item = keys; item != NULL; item = item->next)
     {
-      QuoValue key = GPOINTER_TO_UINT (item->data);
+      QuoValue key = GPOINTER_TO_UINT (item->data), own_zero = find_zero (self, key);
+
+      if (written == NULL || own_zero != zero)
+        {
+          zero = own_zero;
+          g_clear_pointer (&written, g_hash_table_unref);
+          written = find_written_keys (self, zero);
+        }
+
       gboolean is_empty
         = start == QUO_START_EMPTY
           || (start == QUO_START_EMPTY_IF_WRITTEN && g_hash_table_contains (written, item->data));

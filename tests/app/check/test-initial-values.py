@@ -88,6 +88,20 @@ def each_model_takes_the_start_that_it_needs() -> None:
             tap.same((text, name, signs), (text, name, expected))
 
 
+def false_is_a_start_like_0() -> None:
+    def signs(text: str) -> tuple[dict, set[str]]:
+        found = report(write(text), '-o', 'out.jsonl')
+        tap.same(report('out.jsonl')['models'], found['models'])
+        return verdicts(found), models_with(found, 'initial-zero')
+
+    for text in (LOCK, 'A: R(k)0 W(k)1 W(k)0\nB: R(k)0 W(k)1 W(k)0', 'A: R(k)NIL R(k)0 W(k)0',
+                 'A: W(k)1 R(k)0 W(k)0', 'A: W(k)0\nB: R(k)0'):
+        for word in 'false', 'False':
+            tap.same((text, signs(text.replace(')0', f'){word}'))), (text, signs(text)))
+    contains(said('A: R(k)false R(m)0 W(k)false W(m)0'), 'k = false, m = 0',
+             'assumed to be 0 or false')
+
+
 def real_time_and_transactions_may_start_at_zero() -> None:
     for text, model in (('A: |-Rk0-|\nB:         |-Wk0-|', 'linearizable'),
                         ('T1: R(k)0 W(k)1\nT2: R(k)1 W(k)0', 'serializable')):
@@ -155,6 +169,7 @@ def an_unread_initial_value_gets_a_warning() -> None:
 sys.exit(run_claims('/app/initial-values', [
     no_real_execution_is_a_violation, each_model_takes_the_start_that_it_needs,
     real_time_and_transactions_may_start_at_zero, the_result_says_what_was_assumed,
+    false_is_a_start_like_0,
     an_option_overrides_the_start_of_an_export, other_formats_start_empty, zero_means_0,
     an_unread_initial_value_gets_a_warning, a_written_zero_does_not_make_a_long_history_hard,
 ]))
