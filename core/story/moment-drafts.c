@@ -27,6 +27,19 @@ quo_moment_draft_free (gpointer draft)
   g_free (self);
 }
 
+/* For g_ptr_array_sort(): the most important moment comes first. */
+int
+quo_run_moment_compare_importance (gconstpointer a, gconstpointer b)
+{
+  const QuoRunMoment *one = *(QuoRunMoment *const *) a, *other = *(QuoRunMoment *const *) b;
+
+  if (one->priority != other->priority)
+    return (int) one->priority - (int) other->priority;
+  if (one->rank != other->rank)
+    return (int) one->rank - (int) other->rank;
+  return (one->event > other->event) - (one->event < other->event);
+}
+
 /* Returns “A and B” for two names, and otherwise a list with commas. */
 char *
 quo_list_names (const QuoLabelList *names)

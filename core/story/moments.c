@@ -212,17 +212,6 @@ compare_events (gconstpointer a, gconstpointer b)
   return (one->event > other->event) - (one->event < other->event);
 }
 
-/* For g_ptr_array_sort(): the most important moment comes first. */
-int
-quo_run_moment_compare_importance (gconstpointer a, gconstpointer b)
-{
-  const QuoRunMoment *one = *(QuoRunMoment *const *) a, *other = *(QuoRunMoment *const *) b;
-
-  if (one->priority != other->priority)
-    return (int) one->priority - (int) other->priority;
-  return one->rank != other->rank ? (int) one->rank - (int) other->rank : compare_events (a, b);
-}
-
 static QuoNarrator
 begin_narrating (QuoRun *run)
 {
