@@ -4,9 +4,12 @@
 
 #include "answer/experiment/investigate.h"
 #include "base/each.h"
+#include "base/gettext.h"
+#include "base/sentences.h"
 #include "run/index.h"
 #include "run/language.h"
 #include "scenario/automatic-until.h"
+#include "scenario/origin.h"
 #include "scenario/program.h"
 #include "sim/difference.h"
 #include "story/moment-steps.h"
@@ -129,6 +132,42 @@ examine (QuoRun *run, const volatile gint *is_cancelled)
                                                 is_cancelled) };
 }
 
+static gboolean
+tell_the_same (const QuoNarrative *one, const QuoNarrative *other)
+{
+  if (one->moments->len != other->moments->len)
+    return FALSE;
+  for (guint i = 0; i < one->moments->len; i++)
+    {
+      const QuoRunMoment *moment = one->moments->pdata[i], *counterpart = other->moments->pdata[i];
+
+      if (!g_str_equal (moment->text, counterpart->text))
+        return FALSE;
+    }
+  return TRUE;
+}
+
+/* The user's captions keep their words, whatever the run does now. */
+static void
+warn_of_captions (QuoRunChange *self,
+                  QuoRun *run,
+                  QuoRun *previous,
+                  const volatile gint *is_cancelled)
+{
+  if (quo_scenario_n_own_steps (quo_run_scenario (run)) == 0)
+    return;
+
+  const QuoNarrative *now = quo_run_narrate (run, is_cancelled);
+  const QuoNarrative *before = quo_run_narrate (previous, is_cancelled);
+
+  if (now == NULL || before == NULL || tell_the_same (now, before))
+    return;
+
+  g_autofree char *outcome = self->now;
+
+  self->now = quo_join_sentences (outcome, _ ("Your captions may be out of date."));
+}
+
 static void
 clear_caption (gpointer caption)
 {
@@ -171,6 +210,7 @@ quo_run_change_new (QuoRun *run, QuoRun *previous, const volatile gint *is_cance
   self->captions = g_array_new (FALSE, FALSE, sizeof (QuoChangeCaption));
   g_array_set_clear_func (self->captions, clear_caption);
   quo_change_word_ending (self, &now, &before);
+  warn_of_captions (self, now.run, before.run, is_cancelled);
   if (self->from >= self->to)
     return self;
   quo_change_choose_captions (self, &now, &before, continued,

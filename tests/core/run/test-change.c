@@ -484,6 +484,25 @@ a_split_decision_comes_before_a_result (void)
   g_assert_cmpstr (change->now, ==, "T1 committed at C and P1 but aborted at P2.");
 }
 
+static void
+new_moments_put_captions_in_doubt (void)
+{
+  const char *const stories[] = { "[]", "[{'at': '50ms', 'text': 'A stays up.'}]" };
+
+  for (guint n_captions = 0; n_captions < G_N_ELEMENTS (stories); n_captions++)
+    {
+      g_autofree char *text = g_strdup_printf (
+        "{'quorate': 1, 'protocol': 'raft', 'nodes': ['A', 'B', 'C'], 'until': '1s',"
+        " 'script': [], 'story': %s}",
+        stories[n_captions]);
+      g_autoptr (QuoRunChange) change
+        = compare_addition (text, "{'at': '20ms', 'do': 'crash', 'node': 'A'}");
+
+      g_assert_cmpint (g_str_has_suffix (change->now, ". Your captions may be out of date."), ==,
+                       n_captions > 0);
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -497,6 +516,8 @@ main (int argc, char **argv)
                    other_clocks_are_another_outcome);
   g_test_add_func ("/core/run/change/a-split-decision-comes-before-a-result",
                    a_split_decision_comes_before_a_result);
+  g_test_add_func ("/core/run/change/new-moments-put-captions-in-doubt",
+                   new_moments_put_captions_in_doubt);
   generated_add_saved ("/core/run/change/one-call-replaces-another", "931053",
                        edits_are_told_truly);
   generated_add_cases ("/core/run/change/generated/edits-are-told-truly", 16, 70,
