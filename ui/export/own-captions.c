@@ -2,6 +2,7 @@
 
 #include "export/own-captions.h"
 
+#include "base/each.h"
 #include "base/gettext.h"
 #include "diagram/picture/sheet.h"
 #include "diagram/registry.h"
@@ -12,6 +13,7 @@
 #include "scenario/origin.h"
 #include "scenario/touch-ups.h"
 #include "scene/finish.h"
+#include "story/moments.h"
 #include "story/phases.h"
 #include "json/members.h"
 
@@ -60,6 +62,42 @@ is_touched_up (const QuoExportRequest *request, guint nth)
   return FALSE;
 }
 
+/* Whether @text consists of moments of @run, as a caption does that was taken from its slides. */
+static gboolean
+is_generated (QuoRun *run, const char *text)
+{
+  while (*text != '\0')
+    {
+      gsize longest = 0;
+
+      quo_each_pointer (const QuoRunMoment, moment, quo_run_narrate (run, NULL)->moments)
+        if (g_str_has_prefix (text, moment->text))
+          longest = MAX (longest, strlen (moment->text));
+      if (longest == 0)
+        return FALSE;
+      text += longest + strspn (text + longest, " ");
+    }
+  return TRUE;
+}
+
+/* Figure abridges a long narration and counts the rest, apart from an introduction at time 0. What
+ * the user has written does not give way to generated captions, though. */
+static void
+abridge (QuoRun *run, GArray *missing)
+{
+  gboolean has_generated = FALSE;
+
+  for (guint i = 0; i < quo_scenario_n_story (quo_run_scenario (run)) && !has_generated; i++)
+    has_generated = is_generated (run, quo_run_story (run, i)->text);
+  for (guint i = missing->len; i-- > 0;)
+    {
+      const QuoStoryStep *step = &g_array_index (missing, QuoStoryStep, i);
+
+      if (step->at > 0 && (!has_generated || is_generated (run, step->text)))
+        g_array_remove_index (missing, i);
+    }
+}
+
 /* Returns the user's steps in the picture's range that @scene does not show, in time order. */
 static GArray *
 find_missing (const QuoExportRequest *request, QuoScene *scene)
@@ -89,14 +127,12 @@ find_missing (const QuoExportRequest *request, QuoScene *scene)
     }
   g_array_sort (missing, compare_times);
 
-  /* Figure abridges a long narration and counts the rest, apart from an introduction at time 0. */
   gboolean is_abridged
     = n_headings > QUO_HEADINGS_MAX && request->view == quo_diagram_class_find ("figure")
       && quo_run_is_narrated (request->run) && !quo_scenario_is_lesson (scenario);
 
-  while (is_abridged && missing->len > 0
-         && g_array_index (missing, QuoStoryStep, missing->len - 1).at > 0)
-    g_array_set_size (missing, missing->len - 1);
+  if (is_abridged)
+    abridge (request->run, missing);
   return missing;
 }
 

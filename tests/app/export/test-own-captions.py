@@ -50,6 +50,21 @@ def every_default_figure_has_each_caption_once():
         assert read(f'starters/{name}')['summary'] not in ''.join(svg.itertext()), name
 
 
+def a_written_caption_does_not_give_way_to_generated_ones():
+    script = [{'at': f'{n}00ms', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': n}
+              for n in range(1, 8)]
+    changes = {'script': script, 'until': '1s', 'expect': []}
+    moments = cli('run', write('starters/best-effort', **changes), '-f', 'json').json['moments']
+    story = [{'at': f'{moment["time"]}ns', 'text': moment['text']}
+             for moment in moments if moment['priority'] <= 2]
+    assert len(story) > 5, story
+    for at in '150ms', '450ms', '750ms':
+        own = {'at': at, 'text': 'Look here. Nothing happens.'}
+        text = words(draw(write('starters/best-effort', story=[*story, own], **changes)))
+        assert text.count(own['text']) == 1, text
+        assert not all(step['text'] in text.replace('\xa0', ' ') for step in story), text
+
+
 def only_more_than_five_captions_are_abridged():
     script = [{'at': f'{n}00ms', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': n}
               for n in range(1, 8)]
@@ -130,4 +145,5 @@ with FOLDER:
         the_narration_of_a_search_describes_only_its_run,
         a_starters_summary_goes_with_an_edit_of_its_text,
         a_figure_places_captions_by_time_in_any_order, only_more_than_five_captions_are_abridged,
+        a_written_caption_does_not_give_way_to_generated_ones,
     ]))
