@@ -292,6 +292,20 @@ describe_transactions (const Walk *self, guint32 n_events)
   return roles->len > 0 ? g_string_chunk_insert_const (self->row->texts, text->str) : NULL;
 }
 
+/* Whether the node's role after @n_events is about another transaction than the latest to begin. */
+static gboolean
+is_behind_phase (const Walk *self, guint32 n_events)
+{
+  const QuoFigureContent *figure = self->row->figure;
+  QuoNote latest = { 0 };
+
+  quo_each (const guint32, event, figure->begun)
+    if (*event < n_events)
+      quo_trace_note (figure->trace, *event, &latest);
+  return latest.number > 0
+         && quo_trace_index_transaction_at (figure->index, self->node, n_events) != latest.number;
+}
+
 /* Returns whether the node's transactions have changed by the end of @moment. */
 static gboolean
 update_transactions (Walk *self, guint moment)
@@ -299,9 +313,19 @@ update_transactions (Walk *self, guint moment)
   const QuoFigureContent *figure = self->row->figure;
   const char *before = self->transactions;
 
-  if (figure->begun->len < 2 || has_phases (figure))
+  if (figure->begun->len < 2)
     return FALSE;
-  self->transactions = describe_transactions (self, find_moment_end (self->row, moment));
+
+  guint32 n_events = find_moment_end (self->row, moment);
+
+  /* A phase names the transaction of the bands that begin in it, unless they are about another. */
+  if (has_phases (figure))
+    {
+      self->transactions
+        = is_behind_phase (self, n_events) ? describe_transactions (self, n_events) : NULL;
+      return before != NULL && g_strcmp0 (self->transactions, before) != 0;
+    }
+  self->transactions = describe_transactions (self, n_events);
   return g_strcmp0 (self->transactions, before) != 0;
 }
 
