@@ -356,13 +356,10 @@ quo_value_change_sentence (QuoRun *run, QuoCards *cards, const QuoValueChange *c
 }
 
 /* Of the values that @step changes, a conflict goes first, and then the key of the outcome. */
-static char *
-update_sentence (QuoRun *run, guint32 step)
+static const QuoValueChange *
+choose_update (QuoRun *run, GArray *changes, guint32 step)
 {
   const QuoFinding *outcome = quo_run_answer (run)->subject.outcome;
-  g_autoptr (QuoCards) cards = quo_cards_new (run);
-  g_autoptr (GArray) changes
-    = quo_cards_changes (cards, NULL, quo_run_is_short (run) ? 0 : step, step + 1, G_MAXUINT);
   const QuoValueChange *change = NULL;
 
   quo_each (const QuoValueChange, other, changes)
@@ -374,8 +371,47 @@ update_sentence (QuoRun *run, guint32 step)
               || (has_key && other->is_by_stamp == change->is_by_stamp)))
         change = other;
     }
+  return change;
+}
+
+static GArray *
+list_updates (QuoRun *run, QuoCards *cards, guint32 step)
+{
+  return quo_cards_changes (cards, NULL, quo_run_is_short (run) ? 0 : step, step + 1, G_MAXUINT);
+}
+
+static char *
+update_sentence (QuoRun *run, guint32 step)
+{
+  g_autoptr (QuoCards) cards = quo_cards_new (run);
+  g_autoptr (GArray) changes = list_updates (run, cards, step);
+  const QuoValueChange *change = choose_update (run, changes, step);
+
   g_return_val_if_fail (change != NULL, g_strdup (""));
   return quo_value_change_sentence (run, cards, change);
+}
+
+static gboolean
+find_step_brief (QuoBriefReader *reader,
+                 QuoRun *run,
+                 guint32 event,
+                 const char *key,
+                 QuoBrief *ret_brief)
+{
+  return quo_brief_of_step (reader, event, key, ret_brief)
+         || quo_brief_of_step (reader, quo_event_origin (quo_run_trace (run), event), key,
+                               ret_brief);
+}
+
+/* A step may change several keys, and the sentence tells one of them. */
+static gboolean
+find_update_brief (QuoBriefReader *reader, QuoRun *run, guint32 step, QuoBrief *ret_brief)
+{
+  g_autoptr (QuoCards) cards = quo_cards_new (run);
+  g_autoptr (GArray) changes = list_updates (run, cards, step);
+  const QuoValueChange *change = choose_update (run, changes, step);
+
+  return change != NULL && find_step_brief (reader, run, step, change->now.key, ret_brief);
 }
 
 static char *
@@ -458,7 +494,7 @@ quo_claim_sentence (QuoRun *run, const QuoClaim *claim)
 /* Returns whether the protocol gives a reason. The script needs none for what it does. */
 gboolean
 quo_claim_find_brief (QuoBriefReader *reader,
-                      QuoTrace *trace,
+                      QuoRun *run,
                       const QuoClaim *claim,
                       QuoBrief *ret_brief)
 {
@@ -470,11 +506,14 @@ quo_claim_find_brief (QuoBriefReader *reader,
     case QUO_CLAIM_REPAIR:
     case QUO_CLAIM_TAKEOVER:
     case QUO_CLAIM_STEP_DOWN:
-    case QUO_CLAIM_NOTE:
-    case QUO_CLAIM_UPDATE:
     case QUO_CLAIM_VIOLATION:
-      return quo_brief_of_step (reader, claim->event, NULL, ret_brief)
-             || quo_brief_of_step (reader, quo_event_origin (trace, claim->event), NULL, ret_brief);
+      return find_step_brief (reader, run, claim->event, NULL, ret_brief);
+    case QUO_CLAIM_NOTE:
+      return quo_trace_kind (quo_run_trace (run), claim->event) == QUO_EVENT_NOTE
+               ? quo_brief_of_note (reader, claim->event, ret_brief)
+               : find_step_brief (reader, run, claim->event, NULL, ret_brief);
+    case QUO_CLAIM_UPDATE:
+      return find_update_brief (reader, run, claim->event, ret_brief);
     default:
       return FALSE;
     }

@@ -11,7 +11,7 @@ G_BEGIN_DECLS
 
 char *quo_claim_sentence (QuoRun *run, const QuoClaim *claim);
 gboolean quo_claim_find_brief (QuoBriefReader *reader,
-                               QuoTrace *trace,
+                               QuoRun *run,
                                const QuoClaim *claim,
                                QuoBrief *ret_brief);
 char *quo_value_change_sentence (QuoRun *run, QuoCards *cards, const QuoValueChange *change);

@@ -224,6 +224,18 @@ set_rank (QuoMomentDraft *draft, guint rank)
   draft->moment.rank = rank;
 }
 
+/* Whether another moment has the very words of @draft. */
+static gboolean
+is_said_elsewhere (const QuoNarrator *narrator, const QuoMomentDraft *draft)
+{
+  quo_each_pointer (const QuoMomentDraft, other, narrator->drafts)
+    if (other != draft
+        && (g_str_has_suffix (other->moment.text, draft->moment.text)
+            || g_strcmp0 (other->reason, draft->moment.text) == 0))
+      return TRUE;
+  return FALSE;
+}
+
 static void
 tell_step (ConsequenceSearch *self, guint32 step)
 {
@@ -253,7 +265,10 @@ tell_step (ConsequenceSearch *self, guint32 step)
     return;
   set_rank (draft, merit.rank);
   quo_map_set (&self->told_steps, quo_event_origin (self->trace, step), TOLD);
-  if (!quo_narrator_join_last (self->narrator, self->join_span) && is_repeated)
+  if (quo_narrator_join_last (self->narrator, self->join_span))
+    return;
+  /* Random load gives a rule a new occasion after every fault, which is no news. */
+  if (is_repeated || (self->has_load && is_said_elsewhere (self->narrator, draft)))
     g_ptr_array_remove (self->narrator->drafts, draft);
 }
 

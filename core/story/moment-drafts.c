@@ -23,6 +23,7 @@ quo_moment_draft_free (gpointer draft)
   g_array_unref (self->moment.events);
   g_free (self->reason);
   g_free (self->cause);
+  g_free (self->replaced);
   quo_label_list_clear (&self->likewise);
   g_free (self);
 }
@@ -70,8 +71,15 @@ quo_moment_draft_text (const QuoMomentDraft *self)
     return g_steal_pointer (&text);
 
   g_autofree char *nodes = quo_list_names (&self->likewise);
-  /* Translators: the nodes of which the previous sentence is also true. */
-  g_autofree char *others = g_strdup_printf (_ ("Likewise %s."), nodes);
+  g_autofree char *others = NULL;
+
+  if (self->replaced == NULL)
+    /* Translators: the nodes of which the previous sentence is also true. */
+    others = g_strdup_printf (_ ("Likewise %s."), nodes);
+  else
+    /* Translators: the previous sentence is also true of these nodes, if each replaces that node
+     * wherever it is named. */
+    others = g_strdup_printf (_ ("Likewise with %s in place of %s."), nodes, self->replaced);
 
   return quo_join_sentences (text, others);
 }
@@ -134,7 +142,7 @@ quo_narrator_add_claim (QuoNarrator *self, const QuoClaim *claim, gboolean expla
       draft->moment.time = quo_trace_time (self->trace, end);
     }
   if (!explains || self->briefs == NULL
-      || !quo_claim_find_brief (self->briefs, self->trace, claim, &brief))
+      || !quo_claim_find_brief (self->briefs, self->run, claim, &brief))
     return draft;
   draft->reason_step = brief.step;
   /* The reason for a note includes what the note says. */
@@ -198,6 +206,14 @@ word_without_node (const QuoNarrator *self, const QuoMomentDraft *draft)
   return g_string_free (general, FALSE);
 }
 
+/* Whether @general, from word_without_node(), names its node anywhere but at the start of a sentence.
+ * A reader could take that name to stay the same for the other nodes. */
+static gboolean
+names_node_within (const char *general)
+{
+  return g_regex_match_simple ("[^.] \n|[^ ]\n", general, 0, 0);
+}
+
 static gboolean
 involves_node (const QuoNarrator *self, const QuoMomentDraft *draft, guint node)
 {
@@ -233,6 +249,9 @@ quo_narrator_join_last (QuoNarrator *self, QuoTime span)
 
       if (!g_str_equal (text, other))
         continue;
+      if (draft->replaced == NULL && names_node_within (text))
+        draft->replaced = g_strdup (
+          quo_trace_label (self->trace, quo_trace_node (self->trace, draft->moment.event), buffer));
       quo_label_list_take (&draft->likewise,
                            g_strdup (quo_trace_label (self->trace, node, buffer)));
       quo_moment_draft_cover (draft, last->moment.event);
@@ -261,8 +280,13 @@ quo_narrator_word_step (QuoNarrator *self, guint32 event)
                              && (brief.note != QUO_NO_EVENT || brief.spec->kind == QUO_BRIEF_BUG
                                  || step->further->len > 0);
 
+  /* A detail alone, such as a new candidate's first tally, would hide what the step's note says. */
+  gboolean hides_note = brief.spec != NULL && brief.spec->kind == QUO_BRIEF_DETAIL
+                        && brief.note == QUO_NO_EVENT && !brief.spec->has_conclusion
+                        && quo_event_first_note (self->trace, event) != QUO_NO_EVENT;
+
   if (sentence->conclusion == NULL || is_brief_enough)
-    return g_strdup (brief.text);
+    return hides_note ? NULL : g_strdup (brief.text);
   if (step->violation == NULL && quo_count_words (sentence->text) <= QUO_CAPTION_WORDS)
     return g_strdup (sentence->text);
   if (brief.spec == NULL)

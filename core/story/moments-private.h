@@ -25,6 +25,7 @@ typedef struct
   guint32 reason_step;   /* the step that @reason explains, or QUO_NO_EVENT */
   char *cause;           /* of a wrong result, or NULL */
   QuoLabelList likewise; /* the other nodes that do the same */
+  char *replaced;        /* the node that they stand in for, if a reader needs its name; or NULL */
 } QuoMomentDraft;
 
 typedef struct

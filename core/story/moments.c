@@ -171,10 +171,10 @@ tell_outcome (QuoNarrator *self, const QuoFinding *outcome)
   else if (words != NULL || find_event (self, outcome->event) != NULL)
     tell_event (self, outcome->event);
   else
-    await_evidence (
-      self,
-      quo_narrator_add (self, outcome->event, QUO_MOMENT_SUBJECT, word_finding (self, outcome)),
-      outcome);
+    await_evidence (self,
+                    quo_narrator_add (self, outcome->event, QUO_MOMENT_SUBJECT,
+                                      word_finding (self, outcome)),
+                    outcome);
 }
 
 static void

@@ -3,6 +3,27 @@
 #include "protocol/commentary.h"
 #include "base/gettext.h"
 #include "protocol/primary-backup/rules.h"
+#include "sim/meaning.h"
+#include "sim/scan.h"
+
+/* Whether another node has begun a later epoch than any that the node of @step has begun. */
+static gboolean
+is_superseded (QuoTrace *trace, guint32 step, gint64 key, const char *value)
+{
+  gint64 own = 0, others = 0;
+  QuoNote note;
+
+  quo_each_event (event, trace, QUO_EVENT_NOTE, 0, step)
+    {
+      QuoMeaning meaning = quo_trace_declaration (trace)->notes[event.what].meaning;
+      gint64 *latest = event.node == quo_trace_node (trace, step) ? &own : &others;
+
+      if ((meaning == QUO_MEANS_CANDIDATE || meaning == QUO_MEANS_LEADER)
+          && quo_trace_note (trace, event.index, &note) == meaning)
+        *latest = MAX (*latest, note.number);
+    }
+  return others > own;
+}
 
 static const QuoBriefSpec briefs[] = {
   { QUO_BRIEF_OBSTACLE, RULE_CUT,
@@ -44,9 +65,10 @@ static const QuoBriefSpec briefs[] = {
   { QUO_BRIEF_RULE, RULE_READ_LEASED,
     N_ ("By {node}'s clock, its lease is valid, so it answers alone") },
   { QUO_BRIEF_DETAIL, RULE_READ_AS_PRIMARY,
-    N_ ("{node} answers without checking that it is still the primary") },
+    N_ ("{node} answers without checking that it is still the primary"), .holds = is_superseded },
   { QUO_BRIEF_DETAIL, RULE_READ,
-    N_ ("{node} answers from its own copy, without asking the primary") },
+    N_ ("{node} answers from its own copy, without asking the primary"),
+    .without = RULE_READ_AS_PRIMARY },
   { QUO_BRIEF_RULE, RULE_FOLLOW_COMMIT,
     N_ ("{from} has committed entry {bound}, so {node} does too"), .is_about_value = TRUE,
     .has_conclusion = TRUE },

@@ -10,6 +10,8 @@
 #include "run/index.h"
 #include "sim/describe.h"
 #include "sim/flights.h"
+#include "sim/meaning.h"
+#include "sim/moment.h"
 #include "sim/scan.h"
 #include "sim/step-bounds.h"
 #include "sim/trace-annotations.h"
@@ -24,6 +26,15 @@ struct _QuoBriefReader
   QuoStepper *stepper;
   GStringChunk *texts;
 };
+
+/* What a brief must explain. */
+typedef struct
+{
+  const char *key; /* a decision about another key does not count; or NULL */
+  /* One of several notes of its kind in the step, or QUO_NO_EVENT. Only what is known to be about
+   * this one counts. */
+  guint32 note;
+} BriefTopic;
 
 /* @run has a scenario. Steps are read fastest in ascending order. */
 QuoBriefReader *
@@ -56,10 +67,24 @@ has_applied (const QuoExecution *execution, guint rule)
 }
 
 static gboolean
-matches (const QuoBriefSpec *spec, const QuoRuleScope *scope, const char *key)
+is_on_topic (const QuoRuleScope *scope, const BriefTopic *topic)
+{
+  gint64 key = 0, value = 0;
+  gboolean has_key = quo_scope_number (scope, "key", &key);
+  QuoNote note;
+
+  if (topic->note == QUO_NO_EVENT)
+    return topic->key == NULL || !has_key
+           || g_str_equal (quo_trace_name (scope->trace, key), topic->key);
+  quo_trace_note (scope->trace, topic->note, &note);
+  return has_key && key == note.key && quo_scope_number (scope, "value", &value)
+         && value == note.value;
+}
+
+static gboolean
+matches (const QuoBriefSpec *spec, const QuoRuleScope *scope, const BriefTopic *topic)
 {
   const QuoDecision *decision = quo_execution_decision (scope->execution, scope->at);
-  gint64 name = 0;
 
   if (spec->note != NULL || spec->timer != NULL || spec->message != NULL
       || decision->rule != spec->rule || decision->is_resumption
@@ -68,8 +93,7 @@ matches (const QuoBriefSpec *spec, const QuoRuleScope *scope, const char *key)
   if ((spec->with != 0 && !has_applied (scope->execution, spec->with))
       || (spec->without != 0 && has_applied (scope->execution, spec->without)))
     return FALSE;
-  return key == NULL || !quo_scope_number (scope, "key", &name)
-         || g_str_equal (quo_trace_name (scope->trace, name), key);
+  return is_on_topic (scope, topic);
 }
 
 static gboolean
@@ -88,7 +112,7 @@ fits_history (QuoBriefReader *self, const QuoBriefSpec *spec, const QuoRuleScope
 static void
 read_decisions (QuoBriefReader *self,
                 const QuoExecution *execution,
-                const char *key,
+                const BriefTopic *topic,
                 QuoBrief *brief)
 {
   const QuoBriefSpec *spec
@@ -97,7 +121,7 @@ read_decisions (QuoBriefReader *self,
 
   for (; spec->says != NULL && spec != brief->spec; spec++)
     for (scope.at = execution->n_earlier; scope.at < execution->decisions->len; scope.at++)
-      if (matches (spec, &scope, key) && fits_history (self, spec, &scope))
+      if (matches (spec, &scope, topic) && fits_history (self, spec, &scope))
         {
           brief->spec = spec;
           brief->text = quo_scope_fill (&scope, _ (spec->says), self->texts);
@@ -234,6 +258,37 @@ read_timeout (QuoBriefReader *self, guint32 event, QuoBrief *brief)
       }
 }
 
+static gboolean
+read_step (QuoBriefReader *self, guint32 event, const BriefTopic *topic, QuoBrief *ret_brief)
+{
+  QuoSim *sim = quo_run_sim (self->run);
+  QuoBrief brief = { NULL, quo_sim_step_first (sim, event), QUO_NO_EVENT };
+  guint32 last = quo_sim_step_last (sim, event);
+  g_autoptr (GPtrArray) executions
+    = event < RERUN_EVENTS_MAX ? quo_stepper_executions (self->stepper, event, NULL) : NULL;
+
+  for (guint32 i = brief.step; i <= last; i++)
+    {
+      if (quo_trace_is_void (self->trace, i) || (topic->note != QUO_NO_EVENT && i != topic->note))
+        continue;
+      if (quo_trace_kind (self->trace, i) == QUO_EVENT_TIMEOUT)
+        read_timeout (self, i, &brief);
+      else if (quo_trace_kind (self->trace, i) == QUO_EVENT_NOTE)
+        read_note (self, i, &brief);
+      else if (quo_trace_kind (self->trace, i) == QUO_EVENT_SEND)
+        read_send (self, i, &brief);
+    }
+  quo_each_pointer (const QuoExecution, execution, executions)
+    read_decisions (self, execution, topic, &brief);
+  quo_each_pointer (const QuoExecution, execution, executions)
+    read_bug (self, execution, &brief);
+  if (brief.spec == NULL)
+    return FALSE;
+  brief.text = quo_wording_keep (self->texts, quo_end_sentence (brief.text));
+  *ret_brief = brief;
+  return TRUE;
+}
+
 /**
  * quo_brief_of_step:
  * @event: any event of the step
@@ -244,32 +299,40 @@ read_timeout (QuoBriefReader *self, guint32 event, QuoBrief *brief)
 gboolean
 quo_brief_of_step (QuoBriefReader *self, guint32 event, const char *key, QuoBrief *ret_brief)
 {
-  QuoSim *sim = quo_run_sim (self->run);
-  QuoBrief brief = { NULL, quo_sim_step_first (sim, event), QUO_NO_EVENT };
-  guint32 last = quo_sim_step_last (sim, event);
-  g_autoptr (GPtrArray) executions
-    = event < RERUN_EVENTS_MAX ? quo_stepper_executions (self->stepper, event, NULL) : NULL;
+  return read_step (self, event, &(BriefTopic){ key, QUO_NO_EVENT }, ret_brief);
+}
 
-  for (guint32 i = brief.step; i <= last; i++)
-    {
-      if (quo_trace_is_void (self->trace, i))
-        continue;
-      if (quo_trace_kind (self->trace, i) == QUO_EVENT_TIMEOUT)
-        read_timeout (self, i, &brief);
-      else if (quo_trace_kind (self->trace, i) == QUO_EVENT_NOTE)
-        read_note (self, i, &brief);
-      else if (quo_trace_kind (self->trace, i) == QUO_EVENT_SEND)
-        read_send (self, i, &brief);
-    }
-  quo_each_pointer (const QuoExecution, execution, executions)
-    read_decisions (self, execution, key, &brief);
-  quo_each_pointer (const QuoExecution, execution, executions)
-    read_bug (self, execution, &brief);
-  if (brief.spec == NULL)
-    return FALSE;
-  brief.text = quo_wording_keep (self->texts, quo_end_sentence (brief.text));
-  *ret_brief = brief;
-  return TRUE;
+/* Whether the step of the note @event has another note of the same kind. */
+static gboolean
+has_twin (QuoBriefReader *self, guint32 event)
+{
+  QuoSim *sim = quo_run_sim (self->run);
+  guint32 first = quo_sim_step_first (sim, event), end = quo_sim_step_last (sim, event) + 1;
+  QuoEvent note;
+
+  quo_trace_read (self->trace, event, &note);
+  quo_each_event (other, self->trace, QUO_EVENT_NOTE, first, end)
+    if (other.index != event && other.what == note.what)
+      return TRUE;
+  return FALSE;
+}
+
+/* Returns whether the protocol gives a reason for the note @event. It may be in the step that has
+ * waited for the disk. A reason for another key or value of that step does not count. */
+gboolean
+quo_brief_of_note (QuoBriefReader *self, guint32 event, QuoBrief *ret_brief)
+{
+  g_assert (quo_trace_kind (self->trace, event) == QUO_EVENT_NOTE);
+
+  QuoNote note;
+
+  quo_trace_note (self->trace, event, &note);
+
+  BriefTopic topic = { note.key != 0 ? quo_trace_name (self->trace, note.key) : NULL,
+                       has_twin (self, event) ? event : QUO_NO_EVENT };
+
+  return read_step (self, event, &topic, ret_brief)
+         || read_step (self, quo_event_origin (self->trace, event), &topic, ret_brief);
 }
 
 /* Whether the node that gets a request of @call at the event @arrival sends a reply during @call. */

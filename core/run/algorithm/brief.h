@@ -23,6 +23,7 @@ void quo_brief_reader_free (QuoBriefReader *self);
 
 gboolean
 quo_brief_of_step (QuoBriefReader *self, guint32 event, const char *key, QuoBrief *ret_brief);
+gboolean quo_brief_of_note (QuoBriefReader *self, guint32 event, QuoBrief *ret_brief);
 gboolean quo_brief_of_operation (QuoBriefReader *self, guint32 event, QuoBrief *ret_brief);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoBriefReader, quo_brief_reader_free)

@@ -49,7 +49,7 @@ def assert_in_order(told, *expected):
 def split_vote_is_told():
     tap.same(texts(case('tie')), [
         'A starts election for term 1. Likewise D.',
-        'D refuses its vote: its one vote in term 1 went to D. Likewise A.',
+        'D refuses its vote: its one vote in term 1 went to D. Likewise with A in place of D.',
         'A has 2 votes, but needs 3. Likewise D.',
         'B starts an election: its election timer has run out, so it votes for itself in term 2.',
         'B becomes leader. 3 of 4 votes are a majority.'])
@@ -107,6 +107,35 @@ def refused_candidate_and_catching_up_are_told():
     assert_in_order(texts(case('behind')), 'S5 crashes.', 'from S1 to S5 is lost (S5 crashed).',
                     'S1 crashes.', 'S5 restarts as follower.', 'S5 starts election for term 2.',
                     'S2 refuses its vote', 'S2 becomes leader.', 'S5 now has x = 2.')
+
+
+def reason_belongs_to_its_own_write():
+    told = [text for text in texts(case('release')) if 'Tokyo makes post' in text]
+    tap.same(told, ['Tokyo makes post = lost visible. The write has no dependencies to wait for.'])
+
+
+def rightful_primary_is_not_doubted():
+    told = texts(case('failover'))
+    assert_in_order(told, 'Rome begins to take over', 'Rome becomes primary.', 'ben reads x = 1.')
+    for text in 'but needs', 'still the primary', 'without asking the primary':
+        assert text not in ' '.join(told), told
+
+
+def deposed_primary_is_doubted():
+    assert_in_order(texts(case('deposed')),
+                    'ana reads x = 1. Oslo answers without checking that it is still the primary.')
+
+
+def band_names_an_earlier_transaction():
+    """The restarted coordinator knows only T1, while the headings are about T2."""
+    svg = cli('export', case('presumed-abort'), '-f', 'svg', '-o', '-').out.replace('\xa0', ' ')
+    labels = re.findall(r'>(committed(?: T\d+)?)<', svg)
+    assert 'voting on T2' in svg and 'committed' in labels, labels
+    tap.same([label for label in labels if label != 'committed'], ['committed T1'])
+
+
+def random_load_does_not_repeat_a_rule():
+    tap.same(' '.join(texts(case('small-quorums'))).count('so the read can miss a write'), 1)
 
 
 def write_load(until):
@@ -169,6 +198,11 @@ sys.exit(run_claims('/app/moments', [
     split_decision_says_both_outcomes,
     overtaken_message_is_named_without_lamport_times,
     refused_candidate_and_catching_up_are_told,
+    reason_belongs_to_its_own_write,
+    rightful_primary_is_not_doubted,
+    deposed_primary_is_doubted,
+    band_names_an_earlier_transaction,
+    random_load_does_not_repeat_a_rule,
     large_runs_tell_only_their_turns,
     range_without_a_moment_still_has_slides,
     slides_keep_their_names,

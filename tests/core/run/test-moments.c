@@ -105,6 +105,26 @@ assert_stored (const ToldMoment *self)
     g_assert_cmpstr (datum.values.at[0].text, ==, groups[3]);
 }
 
+/* A reader replaces only the subject of each sentence, unless told to replace the name everywhere. */
+static void
+assert_likewise (const ToldMoment *self)
+{
+  char buffer[32];
+
+  if (strstr (self->moment->text, " Likewise ") == NULL)
+    return;
+
+  const char *name
+    = quo_trace_label (self->trace, quo_trace_node (self->trace, self->moment->event), buffer);
+  g_autofree char *escaped = g_regex_escape_string (name, -1);
+  g_autofree char *pattern = g_strdup_printf ("[^.] %s\\b.* Likewise ", escaped);
+  g_autofree char *ending = g_strdup_printf (" in place of %s.", name);
+  g_auto (GStrv) within = match (self, pattern);
+
+  g_assert_true (g_str_has_prefix (self->moment->text, name));
+  g_assert_cmpint (g_str_has_suffix (self->moment->text, ending), ==, within != NULL);
+}
+
 static void
 assert_agreement (QuoRun *run, const QuoNarrative *narrative)
 {
@@ -132,6 +152,7 @@ assert_agreement (QuoRun *run, const QuoNarrative *narrative)
       assert_life (&self, "^(\\w+) pauses\\.$", QUO_LIFE_PAUSED);
       assert_operation (&self);
       assert_stored (&self);
+      assert_likewise (&self);
     }
 }
 
@@ -259,6 +280,17 @@ moments_tell_the_run (guint seed, const char *text)
   assert_slides (run, narrative);
 }
 
+/* Each candidate's refusal names the candidate as the one that has its vote. */
+static void
+split_vote_tells_the_run (void)
+{
+  moments_tell_the_run (
+    0, "{\"quorate\": 1, \"protocol\": \"raft\", \"nodes\": [\"A\", \"B\"],"
+       "\"until\": \"1s\", \"script\": ["
+       "{\"at\": \"10ms\", \"do\": \"fire\", \"node\": \"A\", \"timer\": \"election\"},"
+       "{\"at\": \"10ms\", \"do\": \"fire\", \"node\": \"B\", \"timer\": \"election\"}]}");
+}
+
 static void
 cancelled_work_leaves_no_moments (void)
 {
@@ -278,6 +310,7 @@ main (int argc, char **argv)
   g_test_init (&argc, &argv, NULL);
   generated_add_cases ("/core/run/moments/generated/moments-tell-the-run", 21, 105,
                        moments_tell_the_run);
+  g_test_add_func ("/core/run/moments/split-vote-tells-the-run", split_vote_tells_the_run);
   g_test_add_func ("/core/run/moments/cancelled-work-leaves-no-moments",
                    cancelled_work_leaves_no_moments);
   return g_test_run ();
