@@ -6,6 +6,7 @@
 #include "document/answer.h"
 #include "document/document-private.h"
 #include "run/growth.h"
+#include "run/index.h"
 
 /* A long run that is playing is read again when it has grown by this part. */
 #define GROWTH 16
@@ -195,6 +196,18 @@ go_to_witness (QuoDocument *self)
                                : quo_thing_id (QUO_THING_EVENT, o->call_event[wrong]));
 }
 
+/* Views know an operation by its call, so a finding about its response selects that. */
+static void
+go_to_finding (QuoDocument *self, guint32 event)
+{
+  QuoTraceCall call;
+
+  quo_document_go_to_event (self, event);
+  if (event < quo_run_n_events (self->run)
+      && quo_trace_call (quo_run_index (self->run), event, &call) && call.end == event)
+    quo_document_select (self, quo_thing_id (QUO_THING_EVENT, call.call));
+}
+
 /* Directs the views to the main finding, if that is a violation or harm. */
 void
 quo_document_go_to_answer (QuoDocument *self)
@@ -215,5 +228,5 @@ quo_document_go_to_answer (QuoDocument *self)
   else if (is_workload)
     go_to_witness (self);
   else
-    quo_document_go_to_event (self, event);
+    go_to_finding (self, event);
 }
