@@ -230,8 +230,12 @@ static QuoFigureRow *
 try_row (QuoFigureContent *figure, const QuoLaneMap *guide, gboolean moves_all)
 {
   const QuoFigurePin *pin = quo_figure_pin_of (guide);
+  QuoFigureForm form = pin->form;
+
+  form.omits_tail = TRUE;
+
   g_autoptr (QuoFigureRow) row
-    = quo_figure_row_new (figure, figure->story->first, figure->story->end, pin->form);
+    = quo_figure_row_new (figure, figure->story->first, figure->story->end, form);
 
   if (row->size.x > pin->size.x)
     return NULL;

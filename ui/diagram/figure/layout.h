@@ -108,6 +108,7 @@ typedef struct
   double wrap;   /* a wider text takes several lines */
   gboolean
     has_short_bars; /* a wide label stands beside the bar of its operation, and a term below its role */
+  gboolean omits_tail; /* the axis is given, so an editable row cannot reserve room after its end */
 } QuoFigureForm;
 
 typedef struct

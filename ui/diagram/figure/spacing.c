@@ -93,7 +93,7 @@ follow_operations (QuoFigureRow *self, const QuoFigureBand *bar)
 static void
 require_lengths (QuoFigureRow *self)
 {
-  float tail = self->figure->is_editable ? QUO_FIGURE_TAIL : 0;
+  float tail = self->figure->is_editable && !self->form.omits_tail ? QUO_FIGURE_TAIL : 0;
 
   for (guint i = 0; i < self->arrows->len; i++)
     {

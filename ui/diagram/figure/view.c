@@ -49,7 +49,7 @@ typedef struct
   QuoPoint room; /* @size in the px of @row */
   QuoFigureRow *row;
   QuoFigureGuide *guide; /* or NULL */
-  gboolean is_heir;      /* the figure of @guide is gone, so its axis suits only one size */
+  gboolean is_heir;      /* the figure of @guide is gone, so its axis suits only one width */
   QuoScene *scene;
   QuoScenario *edited; /* has later touch-ups than the run's scenario; or NULL */
   char *subtitle;      /* NULL if the pane shows no title */
@@ -260,7 +260,7 @@ takes_guide_axis (const Pane *self)
   if (self->guide == NULL || self->growth != quo_figure_pin_of (self->guide->map)->growth)
     return FALSE;
   return !self->is_heir
-         || (self->size.x == self->guide->size.x && self->size.y == self->guide->size.y);
+         || (self->size.x == self->guide->size.x && self->size.y >= self->guide->size.y);
 }
 
 static void
