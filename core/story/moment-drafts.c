@@ -153,6 +153,8 @@ quo_narrator_add_claim (QuoNarrator *self, const QuoClaim *claim, gboolean expla
     }
   else
     draft->reason = g_strdup (brief.text);
+  if (claim->kind == QUO_CLAIM_OPERATION || claim->kind == QUO_CLAIM_RESULT)
+    draft->rule = brief.spec;
   return draft;
 }
 
@@ -291,6 +293,10 @@ quo_narrator_word_step (QuoNarrator *self, guint32 event)
     return g_strdup (sentence->text);
   if (brief.spec == NULL)
     return quo_end_sentence (sentence->conclusion);
-  return brief.spec->has_conclusion ? g_strdup (brief.text)
-                                    : quo_join_sentences (sentence->conclusion, brief.text);
+
+  gboolean says_conclusion
+    = brief.spec->has_conclusion || g_str_has_prefix (brief.text, sentence->conclusion);
+
+  return says_conclusion ? g_strdup (brief.text)
+                         : quo_join_sentences (sentence->conclusion, brief.text);
 }

@@ -42,7 +42,8 @@ list_steps (GPtrArray *moments)
                              g_array_copy (moment->events),
                              1,
                              moment->is_decisive,
-                             moment->is_violation };
+                             moment->is_violation,
+                             moment->priority > QUO_MOMENT_TURN };
 
       g_array_append_val (steps, step);
     }
@@ -61,6 +62,7 @@ join_with_next (GArray *steps, guint nth)
   g_array_append_vals (step->events, next->events->data, next->events->len);
   step->n_moments += next->n_moments;
   step->is_decisive |= next->is_decisive;
+  step->is_minor &= next->is_minor;
   g_array_remove_index (steps, nth + 1);
 }
 
@@ -256,4 +258,11 @@ double
 quo_caption_pause (const char *text)
 {
   return quo_count_words (text) <= FEW_WORDS ? SHORT_PAUSE : LONG_PAUSE;
+}
+
+/* A minor caption stays on the screen while playback continues, so its pause is short. */
+double
+quo_moment_step_pause (const QuoMomentStep *caption)
+{
+  return caption->is_minor ? SHORT_PAUSE : quo_caption_pause (caption->text);
 }

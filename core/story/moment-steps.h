@@ -22,11 +22,13 @@ typedef struct
   guint n_moments;
   gboolean is_decisive;
   gboolean is_violation; /* then it has no other moment */
+  gboolean is_minor;     /* none of its moments is a turning point */
 } QuoMomentStep;
 
 GArray *quo_narrative_list_slides (QuoNarrative *self, QuoRun *run, QuoTime from, QuoTime to);
 GArray *quo_narrative_list_captions (QuoNarrative *self);
 GArray *quo_moments_list_captions (GPtrArray *moments);
 double quo_caption_pause (const char *text);
+double quo_moment_step_pause (const QuoMomentStep *caption);
 
 G_END_DECLS

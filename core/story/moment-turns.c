@@ -48,6 +48,28 @@ find_cause (const QuoNarrator *self, const QuoFinding *finding)
   return finding->cause;
 }
 
+/* One step may apply a value and thereby release another. Returns the later note of the same kind as
+ * @event that ends a wait, or else @event. */
+static guint32
+find_release (const QuoNarrator *self, guint32 event)
+{
+  QuoEvent first;
+  QuoBrief brief;
+
+  quo_trace_read (self->trace, event, &first);
+  if (self->briefs == NULL || first.kind != QUO_EVENT_NOTE)
+    return event;
+
+  guint32 end = quo_trace_find (self->trace, first.time);
+
+  quo_each_event (note, self->trace, QUO_EVENT_NOTE, event, end)
+    if (note.node == first.node && note.what == first.what
+        && quo_brief_of_note (self->briefs, note.index, &brief)
+        && brief.spec->kind == QUO_BRIEF_RECOVERY)
+      return note.index;
+  return event;
+}
+
 /* Returns NULL for a random operation that is no evidence, unless it @tells_load. */
 static QuoMomentDraft *
 add_beat (QuoNarrator *self, const QuoStory *story, const QuoStoryBeat *beat, gboolean tells_load)
@@ -61,11 +83,19 @@ add_beat (QuoNarrator *self, const QuoStory *story, const QuoStoryBeat *beat, gb
     return NULL;
 
   gboolean is_plain = is_random && call.status == QUO_STATUS_OK && !beat->is_wrong;
-  QuoMomentDraft *draft = quo_narrator_add_claim (self, claim, !is_plain);
+  QuoClaim told = *claim;
 
+  if (claim->kind == QUO_CLAIM_NOTE)
+    told.event = find_release (self, claim->event);
+
+  QuoMomentDraft *draft = quo_narrator_add_claim (self, &told, !is_plain);
+
+  quo_moment_draft_cover (draft, claim->event);
   draft->moment.is_action = is_action (self, claim);
   if (beat->is_wrong && !story->is_warning)
     draft->cause = g_strdup (find_cause (self, story->finding));
+  if (beat->is_wrong)
+    draft->rule = NULL;
   return draft;
 }
 

@@ -23,6 +23,7 @@ typedef struct
   QuoRunMoment moment;   /* its text is only the statement */
   char *reason;          /* or NULL */
   guint32 reason_step;   /* the step that @reason explains, or QUO_NO_EVENT */
+  gconstpointer rule;    /* of @reason, if that only explains a usual result; or NULL */
   char *cause;           /* of a wrong result, or NULL */
   QuoLabelList likewise; /* the other nodes that do the same */
   char *replaced;        /* the node that they stand in for, if a reader needs its name; or NULL */

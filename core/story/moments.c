@@ -12,6 +12,8 @@
 #include "run/index.h"
 #include "run/language.h"
 #include "run/traits.h"
+#include "sim/scan.h"
+#include "story/relevance-private.h"
 #include "story/sentences.h"
 
 /* A larger run has no consequences, and one larger than the second limit has no reasons. */
@@ -226,6 +228,21 @@ begin_narrating (QuoRun *run)
   return self;
 }
 
+/* Whether an earlier operation since the last fault or repair has given the reason of @draft. */
+static gboolean
+repeats_reason (const QuoNarrator *self, const QuoMomentDraft *draft)
+{
+  if (draft->rule == NULL || draft->moment.priority == QUO_MOMENT_SUBJECT)
+    return FALSE;
+  quo_each_pointer (const QuoMomentDraft, earlier, self->drafts)
+    if (earlier->rule == draft->rule && earlier->reason != NULL
+        && earlier->moment.event < draft->moment.event
+        && quo_trace_next_of (self->trace, QUO_KINDS_FAULT, earlier->moment.event)
+             > draft->moment.event)
+      return TRUE;
+  return FALSE;
+}
+
 static QuoNarrative *
 finish_narrating (QuoNarrator *self)
 {
@@ -233,6 +250,9 @@ finish_narrating (QuoNarrator *self)
 
   narrative->moments = g_ptr_array_new_with_free_func (moment_free);
   narrative->n_turn_steps = self->n_turn_steps;
+  quo_each_pointer (QuoMomentDraft, draft, self->drafts)
+    if (repeats_reason (self, draft))
+      g_clear_pointer (&draft->reason, g_free);
   quo_each_pointer (const QuoMomentDraft, draft, self->drafts)
     {
       QuoRunMoment *moment = g_memdup2 (&draft->moment, sizeof draft->moment);

@@ -35,23 +35,27 @@ add_pause (QuoPlayStops *self, QuoRun *run, const QuoMomentStep *caption)
 
   g_autofree char *moment = quo_time_format_short (caption->time, 4);
   QuoPlayPause pause
-    = { time, quo_caption_pause (caption->text), g_strconcat (moment, " · ", caption->text, NULL) };
+    = { time, quo_moment_step_pause (caption), g_strconcat (moment, " · ", caption->text, NULL) };
 
   g_array_append_val (self->pauses, pause);
 }
 
 static void
-add_highlight (QuoPlayStops *self, QuoTrace *trace, guint32 event)
+add_highlight_at (QuoPlayStops *self, QuoTime time)
 {
-  if (event >= quo_trace_length (trace) || self->highlights->len == HIGHLIGHTS_MAX)
+  if (self->highlights->len == HIGHLIGHTS_MAX)
     return;
-
-  QuoTime time = quo_trace_time (trace, event);
-
   quo_each (const QuoTime, other, self->highlights)
     if (*other == time)
       return;
   g_array_append_val (self->highlights, time);
+}
+
+static void
+add_highlight (QuoPlayStops *self, QuoTrace *trace, guint32 event)
+{
+  if (event < quo_trace_length (trace))
+    add_highlight_at (self, quo_trace_time (trace, event));
 }
 
 static void
@@ -88,6 +92,8 @@ quo_play_stops_init (QuoPlayStops *self, QuoRun *run, QuoNarrative *narrative)
     add_highlight (self, trace, faults[i]->begin);
   for (guint i = 0; i < n; i++)
     add_highlight (self, trace, faults[i]->end);
+  quo_each (const QuoPlayPause, pause, self->pauses)
+    add_highlight_at (self, pause->time);
 }
 
 static gboolean

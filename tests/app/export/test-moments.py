@@ -114,6 +114,11 @@ def reason_belongs_to_its_own_write():
     tap.same(told, ['Tokyo makes post = lost visible. The write has no dependencies to wait for.'])
 
 
+def reason_does_not_repeat_its_statement():
+    told = [text for text in texts('deposed-leader') if 'own copy' in text]
+    tap.same(told[0], 'S1 answers from its own copy, without asking a majority.')
+
+
 def rightful_primary_is_not_doubted():
     told = texts(case('failover'))
     assert_in_order(told, 'Rome begins to take over', 'Rome becomes primary.', 'ben reads x = 1.')
@@ -199,6 +204,7 @@ sys.exit(run_claims('/app/moments', [
     overtaken_message_is_named_without_lamport_times,
     refused_candidate_and_catching_up_are_told,
     reason_belongs_to_its_own_write,
+    reason_does_not_repeat_its_statement,
     rightful_primary_is_not_doubted,
     deposed_primary_is_doubted,
     band_names_an_earlier_transaction,

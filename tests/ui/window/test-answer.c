@@ -3,6 +3,7 @@
 /* The window gives the answer of quorate-cli, and shows the messages of a new scenario. */
 
 #include "document/answer.h"
+#include "story/moments.h"
 #include "window/common/shipped.h"
 #include "window/results/verdict-bar.h"
 
@@ -218,11 +219,11 @@ draws_a_flight (QuoDiagramView *view, QuoTrace *trace, QuoTime time)
   return FALSE;
 }
 
-/* One frame in each second of playback is sampled, apart from the pauses at notes. */
+/* At least 70 % of the frames show a message, apart from the pauses at moments. */
 static void
 a_new_commit_shows_messages_in_flight (Fixture *fixture, gconstpointer data)
 {
-  guint n_moving[2] = { 0, 0 }, n_paused = 0;
+  guint n_moving[2] = { 0, 0 }, n_paused = 0, n_frames = 0;
 
   open_new (fixture, "one-site.quorate.json", "two-phase-commit");
   do_action (fixture, "win.play");
@@ -230,24 +231,30 @@ a_new_commit_shows_messages_in_flight (Fixture *fixture, gconstpointer data)
     {
       QuoTime before = quo_document_time (fixture->document);
 
+      if (!quo_player_is_playing (quo_window_player (fixture->window)))
+        break;
       quo_player_frame (quo_window_player (fixture->window), frame * 50000);
       if (frame > 1 && quo_document_time (fixture->document) == before)
         {
-          /* At most three notes take 3 s each. */
+          /* Each moment takes at most 3 s. */
+          QuoNarrative *narrative = quo_run_narrate (quo_document_run (fixture->document), NULL);
+
           n_paused++;
-          g_assert_cmpuint (n_paused, <=, 180);
+          g_assert_cmpuint (n_paused, <=, 60ULL * narrative->moments->len);
           continue;
         }
-      for (guint side = 0; side < 2 && (frame - n_paused) % 20 == 0; side++)
+      n_frames++;
+      for (guint side = 0; side < 2; side++)
         if (draws_a_flight (quo_pane_diagram_view (
                               quo_run_page_pane (quo_window_page (fixture->window), side)),
                             quo_run_trace (quo_document_run (fixture->document)),
                             quo_document_time (fixture->document)))
           n_moving[side]++;
     }
-  g_test_message ("Network: %u, Sequence: %u", n_moving[0], n_moving[1]);
-  g_assert_cmpuint (n_moving[0], >=, 14);
-  g_assert_cmpuint (n_moving[1], >=, 14);
+  g_test_message ("Network: %u, Sequence: %u of %u", n_moving[0], n_moving[1], n_frames);
+  g_assert_cmpuint (n_frames, >=, 280);
+  g_assert_cmpfloat (n_moving[0], >=, 0.7 * n_frames);
+  g_assert_cmpfloat (n_moving[1], >=, 0.7 * n_frames);
 }
 
 static void

@@ -7,7 +7,7 @@
 static void
 write_later (Fixture *fixture, InputDevice device)
 {
-  g_assert_nonnull (hands_find (fixture->window, "alice's write x = “1” was discarded"));
+  g_assert_true (shows (fixture->window, "alice's write x = “1” was discarded"));
   move_suggested_action (fixture, device, 0, 25 * MS);
 }
 
