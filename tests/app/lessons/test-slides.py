@@ -95,7 +95,8 @@ def changed_run_is_told_by_its_turning_points():
                            'Linearizability is violated'), slow
     fast = captions('course/stale-read', '--set=network.latency=20ms')
     assert 'Bob reads picnic = Sunday.' in fast and 'violated' not in fast, fast
-    assert fast.endswith('The replicas converged on picnic = “Sunday” at 1.08 s.'), fast
+    assert fast.endswith('The replicas converged on picnic = “Sunday” at 1.08 s. '
+                         'Linearizability holds.'), fast
     assert 'Saturday' not in fast, fast
     tap.same(captions('course/stale-read', '--set=network.latency=20ms', '--to=1200ms'),
              f"West accepts entry 2: it fits onto West's log without a gap. {write}")

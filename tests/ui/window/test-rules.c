@@ -149,7 +149,7 @@ a_switch_leads_to_the_harm (Fixture *fixture, gconstpointer data)
   g_assert_false (shows (pane, "Example"));
   hands_rest (pane);
   hands_click (hands_find (pane, "Violation"));
-  g_assert_cmpint (quo_document_time (fixture->document), ==, 120 * QUO_MILLISECOND);
+  g_assert_cmpint (quo_document_time (fixture->document), ==, 140 * QUO_MILLISECOND);
   g_assert_cmpfloat (find_item (view, "First changed decision").width, ==, 0);
   hands_click (hands_find (pane, "First Change"));
   g_assert_cmpint (quo_document_time (fixture->document), ==, 110 * QUO_MILLISECOND);

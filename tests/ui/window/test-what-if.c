@@ -82,7 +82,7 @@ check_and_undo (Fixture *fixture, const QuoWhatIfMark *mark, const QuoWhatIfVari
   g_assert_cmpint (quo_scenario_until (scenario), ==, variant->until);
   g_assert_true (has_finding (quo_document_answer (fixture->document), mark->harm.finding));
   if (variant == mark->lead)
-    g_assert_cmpstr (quo_document_answer (fixture->document)->headline, ==, mark->headline);
+    g_assert_cmpstr (quo_document_answer (fixture->document)->plain_headline, ==, mark->headline);
   do_action (fixture, "win.undo");
   g_assert_false (quo_document_is_modified (fixture->document));
   wait_for_text (fixture, "What was tried");
