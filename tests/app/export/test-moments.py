@@ -110,8 +110,9 @@ def refused_candidate_and_catching_up_are_told():
 
 
 def reason_belongs_to_its_own_write():
-    told = [text for text in texts(case('release')) if 'Tokyo makes post' in text]
-    tap.same(told, ['Tokyo makes post = lost visible. The write has no dependencies to wait for.'])
+    told = [text for text in texts(case('release')) if 'Tokyo makes' in text]
+    tap.same(told, ['Tokyo makes reply = found visible. '
+                    "The last missing dependency, Oslo's version 1 of post, is now here."])
 
 
 def reason_does_not_repeat_its_statement():
