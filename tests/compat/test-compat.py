@@ -54,6 +54,9 @@ WITHDRAWN = {'2ebdc53': {
 # A recipe's `default` is only yes or no. Its other texts moved to `default-detail`.
 DETAILED_DEFAULT = re.compile(r'\.(data|settings)\[\][^=]*\.default=(?!(yes|no)$)')
 
+# What If's `headline` is a translated sentence. Two releases recorded it as an enumerated value.
+RECORDED_TEXT = re.compile(r'\.what-if\.[^=]*\.headline=')
+
 # Obsolete names that `describe` omits. 816006e/commands.txt tests that files may still use them.
 UNLISTED = {'names describe causal-store': {'join'},
             'names describe quorum-store': {'last-stamp', 'stamp'}}
@@ -82,6 +85,7 @@ def preserves(probe):
     replaced = {**REPLACED, **CORRECTED.get(probe, {})}
     expected = {replaced.get(fact, fact) for fact in recorded[probe]}
     expected = {fact for fact in expected if not DETAILED_DEFAULT.match(fact)}
+    expected = {fact for fact in expected if not RECORDED_TEXT.match(fact)}
     for start, values in WITHDRAWN.get(RELEASE, {}).items():
         expected -= values if probe.startswith(start) else set()
     missing = sorted(expected - facts - UNLISTED.get(probe, set()))
