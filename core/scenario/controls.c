@@ -228,7 +228,7 @@ check_pair (QuoReader *reader, const Control *first, const Control *second)
       g_dngettext (GETTEXT_PACKAGE,
                    "the controls have %u combination of positions; the limit is %d",
                    "the controls have %u combinations of positions; the limit is %d",
-                   first->shown.n_positions * second->shown.n_positions),
+                   (gulong) first->shown.n_positions * second->shown.n_positions),
       first->shown.n_positions * second->shown.n_positions, QUO_MAX_SETTINGS);
   for (guint i = 0; i < first->shown.n_positions; i++)
     for (guint k = 0; k < second->shown.n_positions; k++)
