@@ -9,6 +9,7 @@
 #include "base/gettext.h"
 #include "base/sentences.h"
 #include "sim/describe.h"
+#include "sim/moment.h"
 #include "sim/scan.h"
 
 /* With more updates, their rounds would crowd out everything else. */
@@ -107,6 +108,20 @@ word_progress (const SpreadUpdate *self, guint nth, gboolean ends_stall)
                           self->value, n, n_nodes);
 }
 
+/* Returns the protocol's reason for the message that brings @arrival, or NULL. */
+static char *
+explain_send (const QuoNarrator *narrator, guint32 arrival)
+{
+  guint32 send = quo_event_trigger (narrator->trace, arrival);
+  QuoBrief brief;
+
+  if (narrator->briefs == NULL || send == QUO_NO_EVENT
+      || !quo_brief_of_step (narrator->briefs, send, NULL, &brief))
+    return NULL;
+  return brief.spec->kind == QUO_BRIEF_RULE && !brief.spec->has_conclusion ? g_strdup (brief.text)
+                                                                           : NULL;
+}
+
 static void
 tell_round (const SpreadUpdate *self, guint nth, guint stall)
 {
@@ -131,6 +146,8 @@ tell_round (const SpreadUpdate *self, guint nth, guint stall)
   draft->moment.rank = is_last ? QUO_RANK_DECISION : QUO_RANK_PROGRESS;
   if (nth == stall)
     draft->reason = g_strdup (_ ("There it stalls."));
+  else if (nth == 0)
+    draft->reason = explain_send (self->narrator, arrival);
 }
 
 static void

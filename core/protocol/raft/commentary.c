@@ -51,6 +51,7 @@ static const QuoBriefSpec briefs[] = {
   { QUO_BRIEF_RULE, RULE_FOLLOW_COMMIT,
     N_ ("{from} has committed entry {bound}, so {node} does too"), .is_about_value = TRUE,
     .has_conclusion = TRUE },
+  { QUO_BRIEF_DETAIL, RULE_REJOIN, N_ ("{node} reads only its term, vote and log from disk") },
   { QUO_BRIEF_DETAIL, RULE_READ_COPY,
     N_ ("{node} answers from its own copy, without asking a majority") },
   { QUO_BRIEF_RULE, RULE_READ_LEASED,

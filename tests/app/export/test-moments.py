@@ -58,7 +58,8 @@ def split_vote_is_told():
 def gossip_is_told_by_its_rounds():
     tap.same(texts(case('racks')), [
         'a1 writes config = v2, version 1.',
-        'In round 1, “v2” has reached a1 and a3.',
+        'In round 1, “v2” has reached a1 and a3. '
+        'a1 chooses partners at random, without knowing what they have.',
         'In round 5, “v2” has reached 6 of 12 nodes. There it stalls.',
         'In round 9, “v2” moves on again, and reaches b1.',
         'In round 17, “v2” has reached all 12 nodes.'])
@@ -118,6 +119,12 @@ def reason_belongs_to_its_own_write():
 def reason_does_not_repeat_its_statement():
     told = [text for text in texts('deposed-leader') if 'own copy' in text]
     tap.same(told[0], 'S1 answers from its own copy, without asking a majority.')
+
+
+def first_round_and_restart_have_their_reasons():
+    assert_in_order(texts('start/gossip'), 'A and D. A chooses partners at random')
+    assert_in_order(texts(case('behind')),
+                    'S5 restarts as follower. S5 reads only its term, vote and log from disk.')
 
 
 def rightful_primary_is_not_doubted():
@@ -206,6 +213,7 @@ sys.exit(run_claims('/app/moments', [
     refused_candidate_and_catching_up_are_told,
     reason_belongs_to_its_own_write,
     reason_does_not_repeat_its_statement,
+    first_round_and_restart_have_their_reasons,
     rightful_primary_is_not_doubted,
     deposed_primary_is_doubted,
     band_names_an_earlier_transaction,
