@@ -6,6 +6,7 @@
 #include "check/initial-zero.h"
 
 #include "base/gettext.h"
+#include "check/sensitivity.h"
 #include "history/classroom.h"
 
 /**
@@ -32,17 +33,6 @@ quo_describe_initial_zero (guint32 models)
                                        "those variables start empty, %s are violated.",
                                        n),
                           list->str);
-}
-
-static guint32
-select_models (QuoVerdict *verdicts[QUO_N_MODELS], QuoVerdictKind kind)
-{
-  guint32 models = 0;
-
-  for (QuoModel model = 0; model < QUO_N_MODELS; model++)
-    if (verdicts[model] != NULL && verdicts[model]->kind == kind)
-      models |= QUO_MODEL_BIT (model);
-  return models;
 }
 
 /* Checks another start. Its violations are not reported, so they need no explanation. */
@@ -106,14 +96,14 @@ note_need_for_zero (QuoHistory *history,
                     QuoVerdict *verdicts[QUO_N_MODELS])
 {
   g_autoptr (QuoHistory) empty = quo_classroom_with_start (history, QUO_START_EMPTY);
-  guint32 holding = select_models (verdicts, QUO_VERDICT_HOLDS);
+  guint32 holding = quo_models_with_verdict (verdicts, QUO_VERDICT_HOLDS);
   QuoVerdict *others[QUO_N_MODELS];
 
   if (empty == NULL && switched == 0)
     return;
   check_aside (empty != NULL ? empty : history, holding, *options, others);
 
-  guint32 needy = select_models (others, QUO_VERDICT_VIOLATED);
+  guint32 needy = quo_models_with_verdict (others, QUO_VERDICT_VIOLATED);
 
   for (QuoModel model = 0; model < QUO_N_MODELS; model++)
     {
@@ -161,7 +151,8 @@ quo_check_from_best_start (QuoHistory *history,
 
   /* A variable that is read both as NIL and as a written 0 starts empty in @history. */
   if (at_zero != NULL)
-    switched = adopt_verdicts (at_zero, models & ~select_models (ret_verdicts, QUO_VERDICT_HOLDS),
+    switched = adopt_verdicts (at_zero,
+                               models & ~quo_models_with_verdict (ret_verdicts, QUO_VERDICT_HOLDS),
                                options, ret_verdicts);
   note_need_for_zero (history, at_zero, switched, options, ret_verdicts);
 }

@@ -53,8 +53,9 @@ warn (QuoHistory *history, QuoAssumed assumed, QuoVerdict *verdict, const QuoVer
   quo_assumptions_add (&verdict->assumptions, QUO_SENSITIVE_ID, text);
 }
 
-static guint32
-models_with (QuoVerdict *verdicts[QUO_N_MODELS], QuoVerdictKind kind)
+/* Returns the bits of the models whose verdict is of @kind. */
+guint32
+quo_models_with_verdict (QuoVerdict *verdicts[QUO_N_MODELS], QuoVerdictKind kind)
 {
   guint32 models = 0;
 
@@ -71,7 +72,7 @@ check_last_line (QuoHistory *history,
                  const QuoCheckOptions *options,
                  QuoVerdict *verdicts[QUO_N_MODELS])
 {
-  guint32 models = models_with (verdicts, QUO_VERDICT_VIOLATED);
+  guint32 models = quo_models_with_verdict (verdicts, QUO_VERDICT_VIOLATED);
   g_autoptr (QuoHistory) other
     = models != 0 ? quo_history_reinterpret (history, QUO_ASSUMED_WHOLE_LINE) : NULL;
   QuoVerdict *others[QUO_N_MODELS];
@@ -118,7 +119,7 @@ check_convention (QuoHistory *history,
   QuoCheckOptions other_options = *options;
   g_autoptr (QuoHistory) other = NULL;
   QuoVerdict *others[QUO_N_MODELS];
-  guint32 models = models_with (verdicts, at_risk);
+  guint32 models = quo_models_with_verdict (verdicts, at_risk);
 
   other = models != 0 ? quo_history_reinterpret (history, assumed) : NULL;
   if (other == NULL)

@@ -11,6 +11,7 @@ G_BEGIN_DECLS
 /* The id of a warning that only the counterexample, and not the verdict, depends on an assumption. */
 #define QUO_OTHER_VIOLATION_ID "other-violation"
 
+guint32 quo_models_with_verdict (QuoVerdict *verdicts[QUO_N_MODELS], QuoVerdictKind kind);
 void quo_check_sensitivity (QuoHistory *history,
                             const QuoCheckOptions *options,
                             QuoVerdict *verdicts[QUO_N_MODELS]);
