@@ -127,6 +127,12 @@ def first_round_and_restart_have_their_reasons():
                     'S5 restarts as follower. S5 reads only its term, vote and log from disk.')
 
 
+def each_rule_of_a_script_is_given_once():
+    told = ' '.join(texts('start/causal-store'))
+    for rule in 'A local write waits for no other', 'answers from its own copy':
+        tap.same(told.count(rule), 1)
+
+
 def rightful_primary_is_not_doubted():
     told = texts(case('failover'))
     assert_in_order(told, 'Rome begins to take over', 'Rome becomes primary.', 'ben reads x = 1.')
@@ -214,6 +220,7 @@ sys.exit(run_claims('/app/moments', [
     reason_belongs_to_its_own_write,
     reason_does_not_repeat_its_statement,
     first_round_and_restart_have_their_reasons,
+    each_rule_of_a_script_is_given_once,
     rightful_primary_is_not_doubted,
     deposed_primary_is_doubted,
     band_names_an_earlier_transaction,
