@@ -80,6 +80,19 @@ def announced_names():
     return names
 
 
+def listed_names():
+    """Names that changed-scenarios.tsv lists for later versions, and for this release or all."""
+    def numbers(version):
+        return [int(number) for number in version.split('.')]
+
+    lines = (HERE / 'changed-scenarios.tsv').read_text(encoding='utf-8').splitlines()
+    rows = [line.split('\t') for line in lines if not line.startswith('#')]
+    assert all(numbers(version) < [0, 8, 0] for version, _, _ in rows), \
+        'a change since 0.8.0 belongs in data/help/upgrading.md'
+    return {name for version, release, name in rows
+            if numbers(version) > numbers(VERSIONS[RELEASE]) and release in ('*', RELEASE)}
+
+
 def preserves(probe):
     facts, errors = workspace.observe(probe)
     replaced = {**REPLACED, **CORRECTED.get(probe, {})}
@@ -95,7 +108,7 @@ def preserves(probe):
 def is_unchanged_or_announced(name):
     n_columns = 2 if RELEASE == OUTCOMES_ONLY else 3
     before, now = recorded[name][:n_columns], workspace.outcome(name)[:n_columns]
-    assert before == now or {name, Path(name).name} & announced_names(), \
+    assert before == now or {name, Path(name).name} & (announced_names() | listed_names()), \
         f'{before} became {now}: restore it, or name `{name}` in data/help/upgrading.md'
 
 
