@@ -15,10 +15,19 @@ import tempfile
 import zipfile
 from pathlib import Path, PureWindowsPath
 
-from libraries import CACHE, HERE, HOST, MESON_SETUP, SYSROOT, Library, build_all, output
+from libraries import SOURCE, Library, Platform, build_all, output
 from notices import add_notices
 
-SOURCE = HERE.parent.parent
+HERE = Path(__file__).resolve().parent
+HOST = 'x86_64-w64-mingw32ucrt'
+WINDOWS = Platform(
+    'windows', HERE, compiler=f'{HOST}-gcc', optimization='1',
+    configure=['./configure', f'--host={HOST}', '--disable-static'],
+    cmake=['cmake', '-DCMAKE_SYSTEM_NAME=Windows', '-DCMAKE_SYSTEM_PROCESSOR=x86_64',
+           f'-DCMAKE_C_COMPILER={HOST}-gcc', f'-DCMAKE_CXX_COMPILER={HOST}-g++',
+           f'-DCMAKE_RC_COMPILER={HOST}-windres'],
+    ninja=['ninja'])
+SYSROOT = WINDOWS.sysroot
 BUILD = SOURCE / '_build-windows'
 MAX_BYTES = 40_000_000
 FONTS = sorted(Path('/usr/share/fonts/truetype/dejavu').glob('DejaVuSans*.ttf'))
@@ -46,10 +55,10 @@ def runtime_path(*folders: Path) -> str:
 
 def build_quorate() -> None:
     """The build runs a program of its own, which needs Wine."""
-    os.environ.update(WINEPREFIX=str(CACHE / 'wine'), WINEDEBUG='-all', WINEPATH=runtime_path(),
-                      WINEDLLOVERRIDES='mscoree,mshtml=')
+    os.environ.update(WINEPREFIX=str(WINDOWS.cache / 'wine'), WINEDEBUG='-all',
+                      WINEPATH=runtime_path(), WINEDLLOVERRIDES='mscoree,mshtml=')
     if not (BUILD / 'build.ninja').exists():
-        run(*MESON_SETUP, *OPTIONS, BUILD, SOURCE)
+        run(*WINDOWS.meson_setup, *OPTIONS, BUILD, SOURCE)
     run('ninja', '-C', BUILD, f'-j{os.cpu_count()}', 'product')
 
 
@@ -114,16 +123,21 @@ def add_data(folder: Path) -> None:
         (folder / name).write_text(source.read_text(), newline='\r\n')
 
 
+def list_dlls(library: Library, folder: Path) -> list[str]:
+    return sorted(path.name for path in library.home.glob('files/bin/*.dll')
+                  if (folder / path.name).exists())
+
+
 def fill(folder: Path, libraries: list[Library], app_id: str) -> None:
     add_programs(folder)
     runtime = add_dlls(folder)
     add_data(folder)
     add_icons(folder, app_id)
-    add_notices(folder, libraries, {
+    add_notices(folder, [(library, list_dlls(library, folder)) for library in libraries], {
         **{path: path.name for path in (*runtime, *FONTS)},
         compiler_file('crt2.o'): 'the start-up code of each program and DLL',
         Path('/usr/share/nsis/Stubs/lzma_solid-amd64-unicode'): 'the installer',
-    })
+    }, newline='\r\n')
 
 
 def write_zip(folder: Path, target: Path) -> None:
@@ -148,7 +162,7 @@ def write_installer(folder: Path, target: Path, version: str, publisher: str) ->
 
 
 def main() -> str | None:
-    libraries = build_all()
+    libraries = build_all(WINDOWS)
     build_quorate()
     version = json.loads((BUILD / 'meson-info/intro-projectinfo.json').read_bytes())['version']
     identity = dict(re.findall(r'^(\w+) *= *(.*?) *$', (SOURCE / 'data/identity.conf').read_text(),

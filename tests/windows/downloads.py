@@ -10,8 +10,7 @@ from pathlib import Path
 import desktop
 import tap
 import wine
-from assemble import write_installer
-from libraries import HOST
+from assemble import HOST, write_installer
 from wine import DOCUMENTS, HOME, INSTALLED
 
 # Every edition of Windows 10 has these, and the API sets of the Universal C Runtime.

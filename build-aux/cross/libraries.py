@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Builds the libraries of libraries.ini for Windows. Runs in build-aux/windows/chroot.
+"""Builds the libraries of libraries.ini for another platform. Runs in that platform's chroot.
 
 Each library is installed in a directory of its own, whose name changes with its source, its row of
 the table, its patch and the compiler. A build that was interrupted resumes at the same library.
@@ -17,21 +17,41 @@ from pathlib import Path
 from typing import Iterator, NamedTuple
 
 HERE = Path(__file__).resolve().parent
-HOST = 'x86_64-w64-mingw32ucrt'
-CACHE = Path('/windows')
-SYSROOT = CACHE / 'sysroot'
-MESON_SETUP = ['meson', 'setup', f'--cross-file={HERE / "cross.ini"}', '--libdir=lib',
-               '--wrap-mode=nodownload', '-Dauto_features=disabled', '-Ddebug=false']
+SOURCE = HERE.parent.parent
 
 # The build of a library whose system is "files".
 MESON_BUILD = '''project ('{package}', 'c', version: '{version}')
 install_headers ({headers})
-library = shared_library ('{name}', {sources}, install: true)
-import ('pkgconfig').generate (library, name: '{package}')
+built = library ('{name}', {sources}, install: true)
+import ('pkgconfig').generate (built, name: '{package}')
 '''
 
 
+class Platform(NamedTuple):
+    name: str
+    folder: Path  # has cross.ini and the patches
+    compiler: str
+    optimization: str
+    configure: list[str]
+    cmake: list[str]
+    ninja: list[str]
+
+    @property
+    def cache(self) -> Path:
+        return Path('/', self.name)
+
+    @property
+    def sysroot(self) -> Path:
+        return self.cache / 'sysroot'
+
+    @property
+    def meson_setup(self) -> list[str]:
+        return ['meson', 'setup', f'--cross-file={self.folder / "cross.ini"}', '--libdir=lib',
+                '--wrap-mode=nodownload', '-Dauto_features=disabled', '-Ddebug=false']
+
+
 class Library(NamedTuple):
+    platform: Platform
     package: str
     version: str
     system: str
@@ -41,15 +61,16 @@ class Library(NamedTuple):
 
     @property
     def patch(self) -> Path:
-        return HERE / f'{self.package}.patch'
+        return self.platform.folder / f'{self.package}.patch'
 
     @property
     def home(self) -> Path:
         """Holds the installed files in "files", and the licence and the sources' description."""
-        recipe = [repr(self), output(f'{HOST}-gcc', '--version'), (HERE / 'cross.ini').read_text(),
+        recipe = [repr(self), output(self.platform.compiler, '--version'),
+                  (self.platform.folder / 'cross.ini').read_text(),
                   self.patch.read_text() if self.patch.exists() else '']
         digest = hashlib.sha256('\0'.join(recipe).encode()).hexdigest()
-        return CACHE / 'libraries' / f'{self.package}-{digest[:12]}'
+        return self.platform.cache / 'libraries' / f'{self.package}-{digest[:12]}'
 
 
 def output(*command: str | Path) -> str:
@@ -65,12 +86,14 @@ def latest_version(package: str) -> str:
     return str(latest)
 
 
-def read_table() -> list[Library]:
-    table = configparser.ConfigParser(interpolation=None)
+def read_table(platform: Platform) -> list[Library]:
+    table = configparser.ConfigParser({'platforms': 'windows', 'options': ''}, interpolation=None)
     table.read(HERE / 'libraries.ini', 'utf-8')
-    return [Library(package, latest_version(package), row['system'], row.get('options', '').split(),
+    return [Library(platform, package, latest_version(package), row['system'],
+                    [*row['options'].split(), *row.get(platform.name, '').split()],
                     row.get('directory', ''), row.get('part', ''))
-            for package, row in table.items() if package != table.default_section]
+            for package, row in table.items()
+            if package != table.default_section and platform.name in row['platforms'].split()]
 
 
 def write_meson_build(library: Library, tree: Path) -> None:
@@ -85,25 +108,24 @@ def write_meson_build(library: Library, tree: Path) -> None:
 
 def build_commands(library: Library, tree: Path) -> Iterator[list[str]]:
     """Yields commands to be run in `tree`, which install the library below $DESTDIR."""
+    platform = library.platform
     if library.system == 'autoconf':
         if not (tree / 'configure').exists():
             yield ['autoreconf', '--install']
-        yield ['./configure', f'--host={HOST}', f'--prefix={SYSROOT}', '--disable-static',
-               'CFLAGS=-O1', *library.options]
+        yield [*platform.configure, f'--prefix={platform.sysroot}',
+               f'CFLAGS=-O{platform.optimization}', *library.options]
         make = ['make', '-C', library.part or '.']
         yield [*make, f'-j{os.cpu_count()}']
         yield [*make, 'install']
         return
 
     if library.system == 'cmake':
-        yield ['cmake', '-GNinja', '-B_build', '-DCMAKE_SYSTEM_NAME=Windows',
-               '-DCMAKE_SYSTEM_PROCESSOR=x86_64', f'-DCMAKE_C_COMPILER={HOST}-gcc',
-               f'-DCMAKE_CXX_COMPILER={HOST}-g++', f'-DCMAKE_RC_COMPILER={HOST}-windres',
-               '-DCMAKE_BUILD_TYPE=None', '-DCMAKE_C_FLAGS=-O1',
-               f'-DCMAKE_FIND_ROOT_PATH={SYSROOT}',
+        yield [*platform.cmake, '-GNinja', '-B_build', '-DCMAKE_BUILD_TYPE=None',
+               f'-DCMAKE_C_FLAGS=-O{platform.optimization}',
+               f'-DCMAKE_FIND_ROOT_PATH={platform.sysroot}',
                *(f'-DCMAKE_FIND_ROOT_PATH_MODE_{kind}=ONLY'
                  for kind in ('LIBRARY', 'INCLUDE', 'PACKAGE')),
-               f'-DCMAKE_INSTALL_PREFIX={SYSROOT}', '-DCMAKE_INSTALL_LIBDIR:PATH=lib',
+               f'-DCMAKE_INSTALL_PREFIX={platform.sysroot}', '-DCMAKE_INSTALL_LIBDIR:PATH=lib',
                *library.options]
     else:
         options = library.options
@@ -111,9 +133,9 @@ def build_commands(library: Library, tree: Path) -> Iterator[list[str]]:
             write_meson_build(library, tree)
             options = []
         if not any(option.startswith('-Doptimization=') for option in options):
-            options = [*options, '-Doptimization=1']
-        yield [*MESON_SETUP, f'--prefix={SYSROOT}', *options, '_build']
-    yield ['ninja', '-C', '_build', f'-j{os.cpu_count()}', 'install']
+            options = [*options, f'-Doptimization={platform.optimization}']
+        yield [*platform.meson_setup, f'--prefix={platform.sysroot}', *options, '_build']
+    yield [*platform.ninja, '-C', '_build', f'-j{os.cpu_count()}', 'install']
 
 
 def cpu_seconds() -> float:
@@ -122,13 +144,14 @@ def cpu_seconds() -> float:
 
 
 def build(library: Library) -> None:
-    work = CACHE / 'work'
+    sysroot = library.platform.sysroot
+    work = library.platform.cache / 'work'
     shutil.rmtree(work, ignore_errors=True)
     result = work / 'result'
     result.mkdir(parents=True)
     log = work / 'log'
     environment = {**os.environ, 'DESTDIR': str(work / 'installed'),
-                   'PKG_CONFIG_LIBDIR': f'{SYSROOT}/lib/pkgconfig'}
+                   'PKG_CONFIG_LIBDIR': f'{sysroot}/lib/pkgconfig'}
     began = cpu_seconds()
 
     def run(directory: Path, *command: str | Path) -> None:
@@ -150,7 +173,7 @@ def build(library: Library) -> None:
     for command in build_commands(library, tree / library.directory):
         run(tree / library.directory, *command)
 
-    (work / 'installed' / SYSROOT.relative_to('/')).rename(result / 'files')
+    (work / 'installed' / sysroot.relative_to('/')).rename(result / 'files')
     shutil.copy(description, result / 'source.dsc')
     shutil.copy(tree / 'debian/copyright', result / 'copyright')
     (result / 'seconds').write_text(f'{cpu_seconds() - began:.0f}')
@@ -159,10 +182,10 @@ def build(library: Library) -> None:
     shutil.rmtree(work)
 
 
-def build_all() -> list[Library]:
-    """Builds what the cache lacks, and leaves every library in SYSROOT."""
-    libraries = read_table()
-    shutil.rmtree(SYSROOT, ignore_errors=True)
+def build_all(platform: Platform) -> list[Library]:
+    """Builds what the cache lacks, and leaves every library in the platform's sysroot."""
+    libraries = read_table(platform)
+    shutil.rmtree(platform.sysroot, ignore_errors=True)
     total = 0
     for library in libraries:
         home = library.home
@@ -170,12 +193,8 @@ def build_all() -> list[Library]:
             print(f'Building {library.package} {library.version}', file=sys.stderr, flush=True)
             build(library)
         # The copies keep their times, so Quorate is not compiled again.
-        shutil.copytree(home / 'files', SYSROOT, dirs_exist_ok=True)
+        shutil.copytree(home / 'files', platform.sysroot, dirs_exist_ok=True)
         total += int((home / 'seconds').read_text())
     print(f'The {len(libraries)} libraries took {total / 60:.0f} minutes of CPU time to build.',
           file=sys.stderr)
     return libraries
-
-
-if __name__ == '__main__':
-    build_all()

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Writes the licences, and the list of exact sources, of everything in the Windows downloads."""
+"""Writes the licences, and the list of exact sources, of everything in a download."""
 
 import re
 import shutil
@@ -11,7 +11,7 @@ from libraries import Library, output
 HEADING = '''The sources of the libraries and fonts in this folder
 
 Each is a source package of Debian 13, with Debian's patches. Each file is listed
-with its SHA-256 sum. build-aux/windows in Quorate's own source has the options
+with its SHA-256 sum. build-aux/cross in Quorate's own source has the options
 with which the libraries were built.
 '''
 
@@ -27,18 +27,13 @@ def describe(package: str, version: str, description: str, files: list[str]) -> 
     return '\n'.join(lines) + '\n'
 
 
-def describe_library(library: Library, folder: Path) -> str | None:
-    """Returns None if none of the library's DLLs is in `folder`."""
-    files = sorted(path.name for path in library.home.glob('files/bin/*.dll')
-                   if (folder / path.name).exists())
-    if not files:
-        return None
+def describe_library(library: Library, files: list[str], folder: Path) -> str:
     shutil.copy(library.home / 'copyright', folder / 'licenses' / f'{library.package}.txt')
     text = describe(library.package, library.version, (library.home / 'source.dsc').read_text(),
                     files)
     if library.patch.exists():
         shutil.copy(library.patch, folder / 'licenses')
-        text += f'  Changed by: licenses\\{library.patch.name}\n'
+        text += f'  Changed by: {library.patch.name} in the folder licenses\n'
     return text
 
 
@@ -64,13 +59,14 @@ def describe_installed(uses: dict[Path, str], folder: Path) -> list[str]:
     return texts
 
 
-def add_notices(folder: Path, libraries: list[Library], uses: dict[Path, str]) -> None:
+def add_notices(folder: Path, libraries: list[tuple[Library, list[str]]], uses: dict[Path, str],
+                newline: str = '\n') -> None:
+    """Each library comes with the files of `folder` that contain it, if there are any."""
     licences = folder / 'licenses'
     licences.mkdir()
-    entries = [describe_library(library, folder) for library in libraries]
+    entries = [describe_library(library, files, folder) for library, files in libraries if files]
     entries += describe_installed(uses, folder)
-    (folder / 'SOURCES.txt').write_text('\n'.join([HEADING, *filter(None, entries)]),
-                                        newline='\r\n')
+    (folder / 'SOURCES.txt').write_text('\n'.join([HEADING, *entries]), newline=newline)
 
     # Debian's notices refer to this directory for the text of the common licences.
     shutil.copytree('/usr/share/common-licenses', licences / 'common-licenses')
