@@ -22,6 +22,7 @@ base_sources = files (
   'sort.c',
   'suggest.c',
   'system.c',
+  'threads.c',
   'time.c',
 )
 

@@ -1,14 +1,15 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "base/threads.h"
 #include "base/rows.h"
 #include "check/check.h"
 #include "history/machine.h"
 
 G_BEGIN_DECLS
 
-/* Some seconds' worth. */
-#define QUO_CHECK_STEPS_MAX 20000000
+/* Some seconds' worth. Without threads, nothing can interrupt a check. */
+#define QUO_CHECK_STEPS_MAX (quo_threads_are_allowed () ? 20000000U : 200000U)
 
 /* For quo_check_note_stop(): the search has used up its part of the shared steps. */
 #define QUO_STOP_SHARED_STEPS (-3)

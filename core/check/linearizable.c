@@ -288,7 +288,9 @@ run_round (Rounds *self,
       n_keys++;
     }
   if (n_threads == 0)
-    n_threads = n_steps < N_THREADED_STEPS_MIN ? 1 : g_get_num_processors ();
+    n_threads = n_steps < N_THREADED_STEPS_MIN || !quo_threads_are_allowed ()
+                  ? 1
+                  : g_get_num_processors ();
   self->next = 0;
   for (guint i = 1; i < MIN (n_threads, n_keys); i++)
     {

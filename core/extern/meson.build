@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-has_host = host_machine.system () != 'windows'
+has_host = host_machine.system () != 'windows' and not is_web
 host_dir = get_option ('prefix') / get_option ('libexecdir')
 
 extern_sources = files (

@@ -2,6 +2,7 @@
 
 #include "run/verdicts.h"
 
+#include "base/threads.h"
 #include "check/watchdog.h"
 #include "run/explanations.h"
 #include "run/run-private.h"
@@ -93,7 +94,8 @@ is_wanted (double   time_used,
   return is_cancelled == NULL || g_atomic_int_get ((gint *) is_cancelled) == 0;
 }
 
-/* Puts a check with the full budget under the default time and memory limits. */
+/* Puts a check with the full budget under the default time and memory limits. Without threads,
+ * only its steps limit it, and the result is NULL. */
 static QuoWatchdog *
 watch (const volatile gint *is_cancelled,
        QuoCheckOptions     *options)
@@ -101,6 +103,8 @@ watch (const volatile gint *is_cancelled,
   QuoLimits limits = QUO_LIMITS_DEFAULT;
   QuoWatchdog *watchdog;
 
+  if (!quo_threads_are_allowed ())
+    return NULL;
   quo_limits_start (&limits);
   watchdog = quo_watchdog_new (&limits, is_wanted, (gpointer) is_cancelled);
   options->is_cancelled = quo_watchdog_flag (watchdog);

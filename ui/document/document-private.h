@@ -57,6 +57,8 @@ typedef struct
   guint rest_source;
   QuoAnswerDepth depth; /* that is finished */
   gboolean is_requested;
+  gboolean defers_remedies;
+  gboolean wants_remedies; /* although they are deferred */
   gboolean is_playing;
   gboolean has_open_question;
 } QuoInvestigation;

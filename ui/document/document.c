@@ -9,6 +9,7 @@
 #include "document/reading.h"
 #include "document/selected-action.h"
 #include "history/reader.h"
+#include "marshallers.h"
 #include "record/record.h"
 #include "scenario/program.h"
 
@@ -528,8 +529,8 @@ quo_document_class_init (QuoDocumentClass *klass)
     = g_signal_new ("run-extended", G_TYPE_FROM_CLASS (klass),
                     G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
   /* Its handler returns a new QuoJson for quo_record_with_views(), or NULL. */
-  g_signal_new ("query-views", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
-                G_TYPE_POINTER, 0);
+  g_signal_new ("query-views", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL,
+                quo_marshal_POINTER__VOID, G_TYPE_POINTER, 0);
   g_signal_new ("answer-deepened", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL,
                 NULL, G_TYPE_NONE, 0);
   g_signal_new ("preview", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,

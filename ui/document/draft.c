@@ -3,6 +3,7 @@
 #include "document/draft.h"
 
 #include "base/gettext.h"
+#include "marshallers.h"
 
 typedef struct
 {
@@ -259,10 +260,10 @@ quo_draft_class_init (QuoDraftClass *klass)
   /* Its handler gets the content of an edit that matters. It returns a new reference to the content
    * that the step should have instead, or NULL. */
   amend_signal = g_signal_new ("amend", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL,
-                               NULL, G_TYPE_POINTER, 1, G_TYPE_POINTER);
+                               quo_marshal_POINTER__POINTER, G_TYPE_POINTER, 1, G_TYPE_POINTER);
   saving_signal
     = g_signal_new ("saving", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0,
-                    NULL, NULL, NULL, G_TYPE_NONE, 2, G_TYPE_FILE,
+                    NULL, NULL, quo_marshal_VOID__OBJECT_STRING, G_TYPE_NONE, 2, G_TYPE_FILE,
                     G_TYPE_STRING | G_SIGNAL_TYPE_STATIC_SCOPE);
 }
 

@@ -109,7 +109,9 @@ void
 quo_document_investigate (QuoDocument *self)
 {
   QuoInvestigation *state = &self->investigation;
-  QuoAnswerDepth goal = self->preview.is_active ? QUO_DEPTH_CAUSE : QUO_DEPTH_REMEDIES;
+  gboolean seeks_remedies
+    = !self->preview.is_active && (!state->defers_remedies || state->wants_remedies);
+  QuoAnswerDepth goal = seeks_remedies ? QUO_DEPTH_REMEDIES : QUO_DEPTH_CAUSE;
 
   if (quo_document_is_investigating (self) || !allows_experiments (self->run) || !is_steady (self))
     return;
@@ -132,7 +134,7 @@ quo_document_stop_investigating (QuoDocument *self)
   g_clear_pointer (&state->job, quo_job_stop);
   g_clear_handle_id (&state->rest_source, g_source_remove);
   state->depth = QUO_DEPTH_OBSERVED;
-  state->is_requested = FALSE;
+  state->is_requested = state->wants_remedies = FALSE;
 }
 
 /* An endless run is investigated only while it is paused. */
@@ -177,6 +179,27 @@ quo_document_request_cause (QuoDocument *self)
   quo_document_stop_investigating (self);
   self->investigation.is_requested = TRUE;
   quo_document_update_answer (self);
+}
+
+/* From now on, remedies are sought only by quo_document_request_remedies(). */
+void
+quo_document_defer_remedies (QuoDocument *self)
+{
+  self->investigation.defers_remedies = TRUE;
+}
+
+/* The request lasts until the next edit. */
+void
+quo_document_request_remedies (QuoDocument *self)
+{
+  self->investigation.wants_remedies = TRUE;
+  quo_document_update_answer (self);
+}
+
+gboolean
+quo_document_has_requested_remedies (QuoDocument *self)
+{
+  return self->investigation.wants_remedies;
 }
 
 /* A remedy could reveal the answer to a prediction that the student has yet to make. */

@@ -16,6 +16,9 @@ gboolean quo_document_is_investigating (QuoDocument *self);
 gboolean quo_document_can_request_cause (QuoDocument *self);
 void quo_document_request_cause (QuoDocument *self);
 
+void quo_document_defer_remedies (QuoDocument *self);
+void quo_document_request_remedies (QuoDocument *self);
+gboolean quo_document_has_requested_remedies (QuoDocument *self);
 void quo_document_set_has_open_question (QuoDocument *self, gboolean has_open_question);
 const QuoRemedy *quo_document_remedy (QuoDocument *self, guint nth);
 void quo_document_try_remedy (QuoDocument *self, guint nth);

@@ -2,6 +2,8 @@
 
 #include "document/job.h"
 
+#include "base/threads.h"
+
 #include <stdlib.h>
 
 /* A job that is blocked, as on a pipe, delays the exit by at most this. */
@@ -22,6 +24,7 @@ struct _QuoJob
 
   /* Only the starter's thread uses these. */
   QuoJobDone done; /* NULL once it was called or the job was stopped */
+  gboolean is_stopped;
   QuoJobWatcher watcher;
   gpointer user_data;
   GSource *timer;
@@ -82,9 +85,8 @@ count_unfinished (void)
 }
 
 static void
-work (GTask *task, gpointer source, gpointer data, GCancellable *cancellable)
+perform (QuoJob *self)
 {
-  QuoJob *self = data;
   GError *error = NULL;
   gpointer result = self->func (self, self->input, &error);
 
@@ -94,6 +96,12 @@ work (GTask *task, gpointer source, gpointer data, GCancellable *cancellable)
   self->is_finished = TRUE;
   g_cond_broadcast (&self->finished);
   g_mutex_unlock (&self->lock);
+}
+
+static void
+work (GTask *task, gpointer source, gpointer data, GCancellable *cancellable)
+{
+  perform (data);
   g_task_return_boolean (task, TRUE);
   g_atomic_int_add (&n_unfinished, -1);
 }
@@ -110,15 +118,42 @@ deliver (QuoJob *self)
 }
 
 static void
-on_task_done (GObject *source, GAsyncResult *result, gpointer data)
+finish (QuoJob *self)
 {
-  QuoJob *self = data;
-
   deliver (self);
   if (self->input != NULL && self->free_input != NULL)
     self->free_input (self->input);
   g_rc_box_release_full (self, job_clear);
   g_atomic_int_add (&n_pending, -1);
+}
+
+static void
+on_task_done (GObject *source, GAsyncResult *result, gpointer self)
+{
+  finish (self);
+}
+
+static void
+start_thread (QuoJob *self)
+{
+  g_autoptr (GTask) task
+    = g_task_new (NULL, self->cancellable, on_task_done, g_rc_box_acquire (self));
+
+  g_task_set_task_data (task, self, NULL);
+  count_unfinished ();
+  g_task_run_in_thread (task, work);
+}
+
+/* Without threads, a job that was stopped before its turn never begins. */
+static gboolean
+take_turn (gpointer data)
+{
+  QuoJob *self = data;
+
+  if (!self->is_finished && !self->is_stopped)
+    perform (self);
+  finish (self);
+  return G_SOURCE_REMOVE;
 }
 
 /* Whether any job, even a stopped one, is still running or has a callback to come. */
@@ -130,7 +165,7 @@ quo_jobs_are_pending (void)
 
 /**
  * quo_job_start:
- * @func: called on another thread
+ * @func: called on another thread, or from the main loop if threads are forbidden
  * @input: (transfer full): for @func
  * @free_input: (nullable): called in the starter's context, after @func and @done
  * @free_result: (nullable): frees a result that nobody takes
@@ -147,7 +182,6 @@ quo_job_start (QuoJobFunc func,
                gpointer user_data)
 {
   QuoJob *self = g_rc_box_new0 (QuoJob);
-  g_autoptr (GTask) task = NULL;
 
   self->func = func;
   self->input = input;
@@ -159,11 +193,11 @@ quo_job_start (QuoJobFunc func,
   g_mutex_init (&self->lock);
   g_cond_init (&self->finished);
 
-  task = g_task_new (NULL, self->cancellable, on_task_done, g_rc_box_acquire (self));
-  g_task_set_task_data (task, self, NULL);
-  count_unfinished ();
   g_atomic_int_inc (&n_pending);
-  g_task_run_in_thread (task, work);
+  if (quo_threads_are_allowed ())
+    start_thread (self);
+  else
+    g_idle_add (take_turn, g_rc_box_acquire (self));
   return self;
 }
 
@@ -210,6 +244,8 @@ quo_job_cancel (QuoJob *self)
 void
 quo_job_wait (QuoJob *self)
 {
+  if (!quo_threads_are_allowed () && !self->is_finished)
+    perform (self);
   g_mutex_lock (&self->lock);
   while (!self->is_finished)
     g_cond_wait (&self->finished, &self->lock);
@@ -228,6 +264,7 @@ void
 quo_job_stop (QuoJob *self)
 {
   self->done = NULL;
+  self->is_stopped = TRUE;
   stop_watching (self);
   quo_job_cancel (self);
   g_rc_box_release_full (self, job_clear);

@@ -43,10 +43,17 @@ document_sources = files (
   'veto.c',
 )
 
+marshallers = import ('gnome').genmarshal (
+  'marshallers',
+  sources: 'marshallers.list',
+  prefix: 'quo_marshal',
+)
+
 document_lib = static_library (
   'quorate-document',
   document_sources,
-  c_args: include_args['document'],
+  marshallers,
+  c_args: include_args['document'] + ['-I' + meson.current_build_dir ()],
   dependencies: [find_dep, input_dep, experiment_dep, gio_dep, gobject_dep, pch['glib']],
   implicit_include_directories: false,
 )
