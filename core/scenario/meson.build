@@ -57,6 +57,7 @@ scenario_sources = files (
   'lint/lint.c',
   'lint/report.c',
   'lint/warnings.c',
+  'link.c',
   'load.c',
   'main-options.c',
   'measures.c',
