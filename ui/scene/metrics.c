@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "base/language.h"
 #include "scene/direction.h"
 #include "scene/metrics-private.h"
 #include "scene/metrics-standard.h"
-#include "scene/sprite-private.h"
 
 #include <math.h>
 #include <string.h>
@@ -11,44 +9,20 @@
 /* Advances are taken at this size and scaled: without hinting they are linear. */
 #define REFERENCE_SIZE 128.0
 
-typedef struct
-{
-  guint hash;
-  QuoFont font;
-  double size;
-  char *text;
-  PangoLayout *layout;
-  GList link;
-} CachedLayout;
-
 struct _QuoMetrics
 {
   gatomicrefcount  ref_count;
-  PangoFontMap    *font_map;
-  PangoContext    *context;
   char            *family;
-  gboolean         is_english;              /* the locale does not choose the fonts */
-  GHashTable      *layouts;                 /* set of CachedLayout */
-  GQueue           by_use;                  /* of CachedLayout, the latest first */
+  QuoTypesetter   *typesetter;
   float            ascent[QUO_N_FONTS];     /* in sizes; 0: not asked for yet */
   float            height[QUO_N_FONTS];
   float            ascii[QUO_N_FONTS][128]; /* advances in sizes; 0: not asked for yet */
   GHashTable      *advances[QUO_N_FONTS];   /* gunichar to float in a pointer */
-  QuoSprites      *sprites;                 /* NULL until one is wanted */
 };
 
-static const struct
-{
-  double size;
-  gboolean bold;
-  gboolean mono;
-} fonts[QUO_N_FONTS] = {
-  [QUO_FONT_BODY] = { 13, FALSE, FALSE },
-  [QUO_FONT_SMALL] = { 11, FALSE, FALSE },
-  [QUO_FONT_STRONG] = { 13, TRUE, FALSE },
-  [QUO_FONT_SMALL_STRONG] = { 11, TRUE, FALSE },
-  [QUO_FONT_MONO] = { 12, FALSE, TRUE },
-  [QUO_FONT_TITLE] = { 16, TRUE, FALSE },
+static const double font_sizes[QUO_N_FONTS] = {
+  [QUO_FONT_BODY] = 13,         [QUO_FONT_SMALL] = 11, [QUO_FONT_STRONG] = 13,
+  [QUO_FONT_SMALL_STRONG] = 11, [QUO_FONT_MONO] = 12,  [QUO_FONT_TITLE] = 16,
 };
 
 /* The metrics of DejaVu Sans, in the font's own units. */
@@ -76,36 +50,6 @@ static const guint16 standard_advances[2][95] = {
   },
 };
 
-gboolean
-quo_font_is_bold (QuoFont font)
-{
-  return fonts[font].bold;
-}
-
-static guint
-hash_layout (gconstpointer key)
-{
-  return ((const CachedLayout *) key)->hash;
-}
-
-static gboolean
-equal_layouts (gconstpointer a,
-               gconstpointer b)
-{
-  const CachedLayout *one = a, *other = b;
-  return one->hash == other->hash && one->font == other->font
-         && one->size == other->size && strcmp (one->text, other->text) == 0;
-}
-
-static void
-free_layout (gpointer data)
-{
-  CachedLayout *cached = data;
-  g_object_unref (cached->layout);
-  g_free (cached->text);
-  g_free (cached);
-}
-
 /**
  * quo_metrics_new:
  * @family: (nullable): font families to try in order, or %NULL for the usual ones
@@ -121,10 +65,7 @@ quo_metrics_new (const char *family)
   QuoMetrics *self = g_new0 (QuoMetrics, 1);
   g_atomic_ref_count_init (&self->ref_count);
   self->family = g_strdup (family != NULL ? family : QUO_FONT_FAMILY);
-  self->is_english = quo_language_is_english ();
-  self->layouts
-    = g_hash_table_new_full (hash_layout, equal_layouts, NULL, free_layout);
-  g_queue_init (&self->by_use);
+  self->typesetter = quo_typesetter_new (self->family);
   return self;
 }
 
@@ -141,39 +82,14 @@ quo_metrics_assume_standard_font (QuoMetrics *self)
 
   for (guint font = 0; font < QUO_N_FONTS; font++)
     {
-      if (fonts[font].mono)
+      if (font == QUO_FONT_MONO)
         continue;
       self->ascent[font] = STANDARD_ASCENT / STANDARD_EM;
       self->height[font] = STANDARD_HEIGHT / STANDARD_EM;
       for (guint i = 0; i < G_N_ELEMENTS (standard_advances[0]); i++)
-        self->ascii[font][' ' + i] = (float) (standard_advances[fonts[font].bold][i] / STANDARD_EM);
+        self->ascii[font][' ' + i] = (float) (standard_advances[quo_font_is_bold (font)][i]
+                                              / STANDARD_EM);
     }
-}
-
-/* The fonts are loaded on first use. */
-static PangoContext *
-get_context (QuoMetrics *self)
-{
-  if (self->context != NULL)
-    return self->context;
-  self->font_map = pango_cairo_font_map_new ();
-  /* One px of text is one px of the scene. */
-  pango_cairo_font_map_set_resolution (PANGO_CAIRO_FONT_MAP (self->font_map),
-                                       72);
-  self->context = pango_font_map_create_context (self->font_map);
-  if (self->is_english)
-    pango_context_set_language (self->context, pango_language_from_string ("en"));
-  /* Hinted advances would differ by zoom and machine, and labels would jump. */
-  cairo_font_options_t *options = cairo_font_options_create ();
-  cairo_font_options_set_hint_metrics (options, CAIRO_HINT_METRICS_OFF);
-  cairo_font_options_set_hint_style (options, CAIRO_HINT_STYLE_NONE);
-  /* A picture is scaled and shown on other screens, where subpixels become coloured fringes.
-   * This mode is grey too, but cairo 1.16 lets Fontconfig override CAIRO_ANTIALIAS_GRAY. */
-  cairo_font_options_set_antialias (options, CAIRO_ANTIALIAS_GOOD);
-  pango_cairo_context_set_font_options (self->context, options);
-  cairo_font_options_destroy (options);
-  pango_context_set_round_glyph_positions (self->context, FALSE);
-  return self->context;
 }
 
 /**
@@ -202,12 +118,9 @@ quo_metrics_unref (QuoMetrics *self)
 
   if (!g_atomic_ref_count_dec (&self->ref_count))
     return;
-  g_hash_table_unref (self->layouts);
+  quo_typesetter_free (self->typesetter);
   for (guint i = 0; i < QUO_N_FONTS; i++)
     g_clear_pointer (&self->advances[i], g_hash_table_unref);
-  g_clear_pointer (&self->sprites, quo_sprites_free);
-  g_clear_object (&self->context);
-  g_clear_object (&self->font_map);
   g_free (self->family);
   g_free (self);
 }
@@ -219,19 +132,10 @@ quo_metrics_get_family (QuoMetrics *self)
   return self->family;
 }
 
-/*< private >
- * quo_metrics_get_sprites:
- *
- * Sprites live where layouts do: both are kept from frame to frame, by one thread.
- *
- * Returns: (transfer none): the sprites
- */
-QuoSprites *
-quo_metrics_get_sprites (QuoMetrics *self)
+QuoTypesetter *
+quo_metrics_get_typesetter (QuoMetrics *self)
 {
-  if (self->sprites == NULL)
-    self->sprites = quo_sprites_new ();
-  return self->sprites;
+  return self->typesetter;
 }
 
 /**
@@ -245,7 +149,7 @@ quo_metrics_get_size (QuoMetrics *self,
 {
   g_return_val_if_fail (self != NULL && font < QUO_N_FONTS, 0);
 
-  return fonts[font].size;
+  return font_sizes[font];
 }
 
 static double
@@ -256,115 +160,16 @@ effective_size (QuoMetrics *self,
   return size > 0 ? size : quo_metrics_get_size (self, font);
 }
 
-static PangoFontDescription *
-describe_font (QuoMetrics *self,
-               QuoFont     font,
-               double      size)
-{
-  PangoFontDescription *description = pango_font_description_new ();
-  g_autoptr (GString) list = g_string_new (fonts[font].mono ? QUO_FONT_FAMILY_MONO : self->family);
-
-  /* Pango's Windows backend takes a space after a comma as part of the name. */
-  g_string_replace (list, ", ", ",", 0);
-  pango_font_description_set_family (description, list->str);
-  pango_font_description_set_absolute_size (description, size * PANGO_SCALE);
-  if (fonts[font].bold)
-    pango_font_description_set_weight (description, PANGO_WEIGHT_BOLD);
-  return description;
-}
-
-/*< private >
- * quo_metrics_dup_custom_family:
- *
- * The requested family may be an alias such as "Sans", or not be installed.
- *
- * Returns: (transfer full) (nullable): the family that is really used; %NULL for the usual one
- */
+/* The requested family may be an alias such as "Sans", or not be installed. Returns the family that
+ * is really used, or NULL for the usual one. */
 char *
 quo_metrics_dup_custom_family (QuoMetrics *self)
 {
-  if (g_str_equal (self->family, QUO_FONT_FAMILY))
-    return NULL;
+  g_autofree char *family = g_str_equal (self->family, QUO_FONT_FAMILY)
+                              ? NULL
+                              : quo_typesetter_find_family (self->typesetter);
 
-  g_autoptr (PangoFontDescription) wanted = describe_font (self, QUO_FONT_BODY, REFERENCE_SIZE);
-  g_autoptr (PangoFont) font = pango_context_load_font (get_context (self), wanted);
-  g_autoptr (PangoFontDescription) found = font != NULL ? pango_font_describe (font) : NULL;
-  const char *family = found != NULL ? pango_font_description_get_family (found) : NULL;
-
-  return g_strcmp0 (family, "DejaVu Sans") != 0 ? g_strdup (family) : NULL;
-}
-
-static PangoLayout *
-make_layout (QuoMetrics *self,
-             QuoFont     font,
-             double      size,
-             const char *text)
-{
-  PangoLayout *layout = pango_layout_new (get_context (self));
-  PangoFontDescription *description = describe_font (self, font, size);
-  pango_layout_set_font_description (layout, description);
-  pango_font_description_free (description);
-  pango_layout_set_single_paragraph_mode (layout, TRUE);
-  g_autofree char *valid = NULL;
-  if (!g_utf8_validate (text, -1, NULL))
-    text = valid = g_utf8_make_valid (text, -1);
-  g_autofree char *shown = quo_text_for_display (text);
-  pango_layout_set_text (layout, shown != NULL ? shown : text, -1);
-  return layout;
-}
-
-/*< private >
- * quo_metrics_get_layout:
- *
- * Returns: (transfer none): the text laid out; valid until the next call
- */
-PangoLayout *
-quo_metrics_get_layout (QuoMetrics *self,
-                        QuoFont     font,
-                        double      size,
-                        const char *text)
-{
-  /* A smooth zoom would otherwise fill the cache with sizes no eye can tell apart. */
-  size = MAX (round (effective_size (self, font, size) * 4) / 4, 0.25);
-  CachedLayout key = {
-    .hash
-    = g_str_hash (text) ^ ((guint) font << 24) ^ ((guint) (size * 4) << 8),
-    .font = font,
-    .size = size,
-    .text = (char *) text,
-  };
-  CachedLayout *cached = g_hash_table_lookup (self->layouts, &key);
-  if (cached != NULL)
-    {
-      g_queue_unlink (&self->by_use, &cached->link);
-      g_queue_push_head_link (&self->by_use, &cached->link);
-      return cached->layout;
-    }
-
-  if (self->by_use.length >= QUO_LAYOUTS_MAX)
-    {
-      GList *oldest = g_queue_pop_tail_link (&self->by_use);
-      g_hash_table_remove (self->layouts, oldest->data);
-    }
-  cached = g_new0 (CachedLayout, 1);
-  *cached = key;
-  cached->text = g_strdup (text);
-  cached->layout = make_layout (self, font, size, text);
-  cached->link.data = cached;
-  g_hash_table_add (self->layouts, cached);
-  g_queue_push_head_link (&self->by_use, &cached->link);
-  return cached->layout;
-}
-
-/*< private >
- * quo_metrics_get_n_layouts:
- *
- * Returns: how many layouts are kept
- */
-guint
-quo_metrics_get_n_layouts (QuoMetrics *self)
-{
-  return self->by_use.length;
+  return g_strcmp0 (family, "DejaVu Sans") != 0 ? g_steal_pointer (&family) : NULL;
 }
 
 static void
@@ -375,14 +180,9 @@ measure_font (QuoMetrics *self,
     return;
 
   /* All lines of a font get the height of plain Latin text, whatever they contain. */
-  g_autoptr (PangoLayout) layout
-    = make_layout (self, font, REFERENCE_SIZE, "Ag");
-  PangoRectangle logical;
-  pango_layout_get_extents (layout, NULL, &logical);
-  double baseline = pango_layout_get_baseline (layout);
-  self->ascent[font] = (float) (baseline / PANGO_SCALE / REFERENCE_SIZE);
-  self->height[font]
-    = (float) (logical.height / (double) PANGO_SCALE / REFERENCE_SIZE);
+  QuoTextExtents extents = quo_typesetter_measure (self->typesetter, font, REFERENCE_SIZE, "Ag");
+  self->ascent[font] = (float) (extents.ascent / REFERENCE_SIZE);
+  self->height[font] = (float) (extents.height / REFERENCE_SIZE);
 }
 
 /**
@@ -439,11 +239,8 @@ measure_character (QuoMetrics *self,
 {
   char text[7] = { 0 };
   g_unichar_to_utf8 (c, text);
-  g_autoptr (PangoLayout) layout
-    = make_layout (self, font, REFERENCE_SIZE, text);
-  PangoRectangle logical;
-  pango_layout_get_extents (layout, NULL, &logical);
-  return (float) (logical.width / (double) PANGO_SCALE / REFERENCE_SIZE);
+  return (float) (quo_typesetter_measure (self->typesetter, font, REFERENCE_SIZE, text).width
+                  / REFERENCE_SIZE);
 }
 
 static float
@@ -508,12 +305,7 @@ quo_metrics_get_width (QuoMetrics *self,
       if (character >= 128)
         character = g_utf8_get_char_validated (c, -1);
       if (!is_simple (character))
-        {
-          PangoRectangle logical;
-          PangoLayout *layout = quo_metrics_get_layout (self, font, size, text);
-          pango_layout_get_extents (layout, NULL, &logical);
-          return logical.width / (double) PANGO_SCALE;
-        }
+        return quo_typesetter_measure (self->typesetter, font, size, text).width;
       c = g_utf8_next_char (c);
       sum += advance_of (self, font, character);
     }

@@ -8,7 +8,7 @@
 
 #include "scene/background-private.h"
 #include "scene/geometry-private.h"
-#include "scene/metrics-private.h"
+#include "scene/typesetter-pango.h"
 #include "scene/sprite-private.h"
 
 typedef struct
@@ -405,7 +405,7 @@ paint_sprite (Painter       *self,
     }
 
   int middle;
-  QuoSprites *sprites = quo_metrics_get_sprites (self->scene->metrics);
+  QuoSprites *sprites = quo_typesetter_get_sprites (quo_metrics_get_typesetter (self->scene->metrics));
   cairo_surface_t *surface = quo_sprites_get (sprites, &sprite, &middle);
   if (self->text_cr != NULL && item->clip == 0)
     {

@@ -245,9 +245,10 @@ quo_scene_check_glyphs (QuoScene *self)
       if (!quo_boxes_overlap (&window, &bounds))
         continue;
 
-      PangoLayout *layout = quo_metrics_get_layout (self->metrics, item->font, item->size, text);
+      double size = item->size > 0 ? item->size : quo_metrics_get_size (self->metrics, item->font);
 
-      if (pango_layout_get_unknown_glyphs_count (layout) > 0)
+      if (quo_typesetter_lacks_glyphs (quo_metrics_get_typesetter (self->metrics), item->font, size,
+                                       text))
         return g_strdup_printf (_ ("characters without a font are drawn as boxes, as in “%s”; "
                                    "install a font that has them, or export as SVG"),
                                 text);

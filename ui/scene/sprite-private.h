@@ -30,6 +30,5 @@ cairo_surface_t *quo_sprites_get        (QuoSprites      *self,
                                          const QuoSprite *sprite,
                                          int             *ret_center);
 guint            quo_sprites_get_n      (QuoSprites      *self);
-QuoSprites      *quo_metrics_get_sprites (QuoMetrics     *metrics);
 
 G_END_DECLS

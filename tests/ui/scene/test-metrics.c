@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "scene/metrics-private.h"
+#include "scene/typesetter-pango.h"
 #include "scene/metrics-standard.h"
 
 /* Pango's own answer, in a context of the test's making. */
@@ -117,7 +118,8 @@ test_cache (void)
         g_assert_true (
           quo_metrics_get_layout (metrics, QUO_FONT_BODY, 0, "kept") == first);
     }
-  g_assert_cmpuint (quo_metrics_get_n_layouts (metrics), ==, QUO_LAYOUTS_MAX);
+  g_assert_cmpuint (quo_typesetter_get_n_layouts (quo_metrics_get_typesetter (metrics)), ==,
+                    QUO_LAYOUTS_MAX);
   g_assert_nonnull (first);
   g_object_remove_weak_pointer (G_OBJECT (first), (gpointer *) &first);
   /* Fonts and sizes are told apart. */

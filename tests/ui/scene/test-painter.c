@@ -4,6 +4,7 @@
 #include "sample.h"
 #include "scene/painter.h"
 #include "scene/sprite-private.h"
+#include "scene/typesetter-pango.h"
 
 static const QuoTheme *
 light (void)
@@ -402,7 +403,8 @@ test_sprites_bounded (void)
   cairo_surface_t *surface = paint (scene, 50, 50, 1, QUO_LAYERS_ALL, NULL);
   cairo_surface_destroy (surface);
   guint n = quo_sprites_get_n (
-    quo_metrics_get_sprites (quo_scene_get_metrics (scene)));
+    quo_typesetter_get_sprites (
+      quo_metrics_get_typesetter (quo_scene_get_metrics (scene))));
   g_assert_cmpuint (n, >, 0);
   g_assert_cmpuint (n, <=, QUO_SPRITES_MAX);
 }
