@@ -42,17 +42,31 @@ show_progress (double done, gpointer user_data)
   quo_cli_progress (_ ("Drawing"), done);
 }
 
-/* @theme is a valid name, or NULL. */
+static gboolean
+is_page_address (const char *address)
+{
+  const char *scheme = g_uri_peek_scheme (address);
+  gboolean is_web = scheme == NULL || g_str_equal (scheme, "https") || g_str_equal (scheme, "http");
+
+  return is_web && *address != '\0' && strpbrk (address, "# \t\r\n") == NULL;
+}
+
+/* @theme is a valid name. It and @web_page may be NULL. */
 QuoExit
-quo_cli_export_site (const char *file, const char *output, const char *theme)
+quo_cli_export_site (const char *file, const char *output, const char *theme, const char *web_page)
 {
   g_autofree char *bundled = quo_data_path ("scenarios/" QUO_COURSE_BUNDLED QUO_COURSE_SUFFIX);
-  QuoExportRequest request = { .path = output, .options.progress = show_progress };
+  QuoExportRequest request
+    = { .web_page = web_page, .path = output, .options.progress = show_progress };
   g_autoptr (GError) error = NULL;
 
   if (names_picture (output))
     return quo_cli_usage (_ ("a course is exported as a site, so -o must name a folder, not “%s”"),
                           output);
+  if (web_page != NULL && !is_page_address (web_page))
+    return quo_cli_usage (_ ("--web-page must be a relative or HTTP address without spaces or “#”, "
+                             "not “%s”"),
+                          web_page);
 
   g_autoptr (QuoLoaded) loaded
     = quo_cli_read (g_str_equal (file, QUO_COURSE_BUNDLED) ? bundled : file, QUO_INPUT_COURSE, NULL,

@@ -6,6 +6,7 @@
 G_BEGIN_DECLS
 
 gboolean quo_cli_names_course (const char *file, const char *output);
-QuoExit quo_cli_export_site (const char *file, const char *output, const char *theme);
+QuoExit
+quo_cli_export_site (const char *file, const char *output, const char *theme, const char *web_page);
 
 G_END_DECLS

@@ -37,6 +37,7 @@ typedef struct
   char    *format;
   char    *size;
   char    *output;
+  char    *web_page;
   char    *from;
   char    *to;
   double   scale;
@@ -69,6 +70,7 @@ options_clear (Options *self)
   g_free (self->format);
   g_free (self->size);
   g_free (self->output);
+  g_free (self->web_page);
   g_free (self->from);
   g_free (self->to);
   g_strfreev (self->selected);
@@ -839,6 +841,9 @@ read_arguments (Options   *options,
       N_("Consistency model to explain"), "MODEL" },
     { "only", 0, 0, G_OPTION_ARG_STRING, &options->only,
       N_("Draw only events that match a filter, such as “kind:AppendEntries lost”"), "FILTER" },
+    { "web-page", 0, 0, G_OPTION_ARG_STRING, &options->web_page,
+      N_("Address of Quorate’s web page, in which each lesson of a course can be changed"),
+      "ADDRESS" },
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &options->output,
       N_("Output file, or the folder for the site of a course"), "OUT" },
     { NULL }
@@ -865,12 +870,18 @@ quo_command_export (int    argc,
 
   QUO_LANGUAGE_SCOPE (options.is_english);
 
+  gboolean is_course
+    = argc == 2 && options.output != NULL && quo_cli_names_course (argv[1], options.output);
+
+  if (options.web_page != NULL && !is_course)
+    return quo_cli_usage ("%s", _("--web-page applies only to the site of a course"));
   if (argc > 2)
     return parse_options (&options, &request.options)
            ? draw_worksheet (&request, &options, argv + 1, (guint) argc - 1) : QUO_EXIT_USAGE;
-  if (options.output != NULL && quo_cli_names_course (argv[1], options.output))
+  if (is_course)
     return check_steps (&options, TRUE) && parse_theme (options.theme, &(QuoFigureSpec) { 0 })
-           ? quo_cli_export_site (argv[1], options.output, options.theme) : QUO_EXIT_USAGE;
+           ? quo_cli_export_site (argv[1], options.output, options.theme, options.web_page)
+           : QUO_EXIT_USAGE;
   if (!parse_options (&options, &request.options))
     return QUO_EXIT_USAGE;
 

@@ -252,6 +252,19 @@ put_exercise (QuoLessonPage *self, QuoScenario *scenario, GError **error)
 }
 
 static void
+put_header (GString *out, const char *title, const QuoLessonPlace *place)
+{
+  quo_markup_put (out,
+                  "<body class=\"lesson\" data-page=\"%s\">\n<header>"
+                  "<a href=\"index.html\" data-page=\"index\">‹ %s</a><b dir=\"auto\">%s</b>"
+                  "<small>%s</small>",
+                  place->name, _ ("Course"), title, place->where);
+  if (place->run != NULL)
+    quo_markup_put (out, "<a id=\"change\" href=\"%s\">%s</a>", place->run, _ ("Change This Run"));
+  g_string_append (out, "</header>\n");
+}
+
+static void
 put_top (QuoLessonPage *self, GString *out, const char *heading, const QuoLessonPlace *place)
 {
   QuoRun *run = quo_lesson_beats_run (self->beats);
@@ -263,11 +276,7 @@ put_top (QuoLessonPage *self, GString *out, const char *heading, const QuoLesson
   quo_markup_put_head (out, title, self->options->theme);
   quo_markup_put_lesson_style (out, self->options->theme);
   if (place != NULL)
-    quo_markup_put (out,
-                    "<body class=\"lesson\" data-page=\"%s\">\n<header>"
-                    "<a href=\"index.html\" data-page=\"index\">‹ %s</a><b dir=\"auto\">%s</b>"
-                    "<small>%s</small></header>\n",
-                    place->name, _ ("Course"), title, place->where);
+    put_header (out, title, place);
   else
     g_string_append (out, "<body class=\"lesson\">\n");
   quo_markup_put (out,

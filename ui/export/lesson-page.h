@@ -13,6 +13,7 @@ typedef struct
 {
   const char *name;  /* of its file, without the suffix */
   const char *where; /* its chapter and number, in words */
+  const char *run;   /* the address at which its run can be changed, or NULL */
   gsize link_at;     /* is set to the offset in the page where the link onward belongs */
 } QuoLessonPlace;
 

@@ -1,4 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
+cairo_pdf_dep = dependency ('cairo-pdf')
+
 player_resources = import ('gnome').compile_resources (
   'player-resources',
   'player.gresource.xml',

@@ -23,6 +23,7 @@ typedef struct
    * @is_paged. */
   gboolean is_in_steps;
   QuoCourse *course; /* instead of a run: a site in the directory @path; only the options apply */
+  const char *web_page; /* the address at which a site's lessons can be changed, or NULL */
   QuoAnimation animation;
   QuoExportOptions options; /* the request fills in their info */
   const char *path;         /* NULL: into memory, where an animation is its poster */

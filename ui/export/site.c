@@ -13,6 +13,8 @@
 #include "export/steps.h"
 #include "run/language.h"
 #include "scenario/lesson.h"
+#include "scenario/link.h"
+#include "scenario/program.h"
 #include "scene/metrics-standard.h"
 
 #include <errno.h>
@@ -103,6 +105,21 @@ report_progress (double done, gpointer data)
     options->progress ((self->current + done) / self->n, options->user_data);
 }
 
+/* Returns the address that opens @lesson in the web page, or NULL. */
+static char *
+link_run (Site *self, QuoScenario *lesson)
+{
+  if (self->request->web_page == NULL || quo_scenario_has_programs (lesson))
+    return NULL;
+
+  const QuoCourseEntry *entry = quo_course_entry (self->course, self->current);
+  g_autofree char *text = quo_scenario_to_json (lesson);
+  g_autofree char *fragment
+    = entry->is_bundled ? g_strdup (entry->id) : quo_link_encode (QUO_LINK_SCENARIO, text);
+
+  return g_strconcat (self->request->web_page, "#", fragment, NULL);
+}
+
 static gboolean
 draw_lesson (Site *self, QuoScenario *lesson, GStrvBuilder *omissions, GError **error)
 {
@@ -114,7 +131,8 @@ draw_lesson (Site *self, QuoScenario *lesson, GStrvBuilder *omissions, GError **
   g_autofree char *where
     = g_strdup_printf (_ ("Chapter %u: %s · lesson %u of %u"), nth + 1, chapter.title,
                        self->current - chapter.first + 1, chapter.n_entries);
-  QuoLessonPlace place = { page->name, where };
+  g_autofree char *address = link_run (self, lesson);
+  QuoLessonPlace place = { page->name, where, address };
   g_autoptr (QuoRun) run = quo_export_simulate (lesson, &self->request->options, error);
   g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
   QuoExportRequest request = { .run = run, .options = self->request->options };
