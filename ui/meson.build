@@ -1,13 +1,13 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # In order: each folder sees only those above it.
-cairo_pdf_dep = dependency ('cairo-pdf')
-pangocairo_dep = dependency ('pangocairo')
-
 subdir ('scene')
 subdir ('diagram')
-subdir ('export')
+if not is_web
+  subdir ('export')
+endif
 subdir ('document')
 subdir ('canvas')
+subdir ('presenter')
 if desktop_enabled
   subdir ('widget')
   subdir ('window')

@@ -33,7 +33,7 @@ def every_shared_word_is_reviewed():
 def a_speed_is_not_a_distribution():
     messages = catalogs.template()
     tap.same(messages[None, 'Normal', None].files, ['ui/window/editor/distribution-field.c'])
-    tap.same(messages['playback speed', 'Normal', None].files, ['ui/window/faults/speed-choice.c'])
+    tap.same(messages['playback speed', 'Normal', None].files, ['ui/presenter/playback-text.c'])
 
 
 def an_axis_is_not_an_instant():

@@ -16,8 +16,8 @@ groups = [
   [
     'drawing',
     'glib',
-    ['scene', 'diagram', 'export', 'document', 'canvas'],
-    [cairo_pdf_dep, gif_dep, pangocairo_dep],
+    ['scene', 'diagram', 'export', 'document', 'canvas', 'presenter'],
+    [cairo_pdf_dep, gif_dep, text_dep],
   ],
 ]
 if desktop_enabled

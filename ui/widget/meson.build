@@ -43,12 +43,12 @@ widget_lib = static_library (
   'wrap-layout.c',
   'zoom-input.c',
   c_args: include_args['widget'],
-  dependencies: [canvas_dep, gtk_dep, pch['gtk']],
+  dependencies: [presenter_dep, gtk_dep, pch['gtk']],
   implicit_include_directories: false,
 )
 
 widget_dep = declare_dependency (
   compile_args: include_args['widget'],
   link_with: widget_lib,
-  dependencies: [canvas_dep, gtk_dep, gmodule_dep],
+  dependencies: [presenter_dep, gtk_dep, gmodule_dep],
 )

@@ -4,6 +4,7 @@
 
 #include "diagram/registry.h"
 #include "document/preview.h"
+#include "presenter/view-choice.h"
 #include "widget/names.h"
 #include "widget/pane-foot.h"
 #include "widget/pane-tools.h"
@@ -14,8 +15,6 @@
 #include <glib/gi18n-lib.h>
 
 #define ZOOM_STEP 1.25
-/* A run of no more events is shown with even spacing at first. */
-#define FEW_EVENTS 400
 
 struct _QuoPane
 {
@@ -83,12 +82,11 @@ on_file (QuoPane *self)
     quo_canvas_set_folded (quo_pane_canvas (self), TRUE);
 }
 
-/* A short run begins with even spacing, which leaves room for its notes. */
 static void
 choose_spacing (QuoPane *self, QuoRun *run)
 {
   if (self->is_fresh)
-    quo_canvas_set_to_scale (quo_pane_canvas (self), quo_run_n_events (run) > FEW_EVENTS);
+    quo_canvas_set_to_scale (quo_pane_canvas (self), quo_run_opens_to_scale (run));
   self->is_fresh = FALSE;
 }
 

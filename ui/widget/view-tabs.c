@@ -3,7 +3,7 @@
 #include "widget/view-tabs.h"
 
 #include "diagram/registry.h"
-#include "diagram/states/trivial.h"
+#include "presenter/view-choice.h"
 #include "scenario/starter.h"
 #include "widget/names.h"
 #include "widget/parts.h"
@@ -60,15 +60,6 @@ set_tab (GtkWidget *button, const QuoDiagramClass *klass)
   quo_set_name (button, _ (klass->title));
   gtk_actionable_set_action_target (GTK_ACTIONABLE (button), "s", klass->id);
   gtk_actionable_set_action_name (GTK_ACTIONABLE (button), "pane.view");
-}
-
-/* Returns whether a menu lists the view for @run. A file may still ask for one that it omits. */
-gboolean
-quo_view_is_listed (const QuoDiagramClass *klass, QuoRun *run)
-{
-  if (run == NULL || !klass->is_offered (run))
-    return FALSE;
-  return !g_str_equal (klass->id, "states") || !quo_states_is_trivial (run);
 }
 
 /**

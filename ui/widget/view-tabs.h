@@ -11,7 +11,7 @@
 G_BEGIN_DECLS
 
 GtkWidget *quo_view_tabs_new (GtkMenuButtonCreatePopupFunc fill_more, gpointer user_data);
-gboolean quo_view_is_listed (const QuoDiagramClass *klass, QuoRun *run);
+
 GMenuModel *quo_view_tabs_list_more (const char *const *ids, QuoRun *run);
 void quo_view_tabs_fill (GtkWidget *tabs, const char *const *ids, QuoRun *run);
 void quo_view_tabs_show (GtkWidget *tabs, const char *id);

@@ -12,6 +12,7 @@
 
 #include "answer/why.h"
 #include "base/sentences.h"
+#include "presenter/menu-edits.h"
 #include "widget/names.h"
 
 #include <glib/gi18n-lib.h>
@@ -169,16 +170,7 @@ quo_window_on_show_message (GSimpleAction *action, GVariant *parameter, gpointer
 void
 quo_window_on_add_client (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
-  QuoWindow *self = user_data;
-  QuoScenario *scenario = quo_document_scenario (self->document);
-
-  if (scenario == NULL || quo_scenario_n_clients (scenario) > 0)
-    return;
-
-  g_autoptr (QuoScenario) next = quo_scenario_with_clients (scenario);
-
-  if (next != scenario)
-    quo_document_edit (self->document, next, _ ("Add clients"), TRUE);
+  quo_document_add_clients (QUO_WINDOW (user_data)->document);
 }
 
 void

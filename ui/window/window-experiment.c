@@ -7,6 +7,7 @@
 #include "window/window-private.h"
 
 #include "story/lifelines.h"
+#include "presenter/menu-edits.h"
 #include "widget/names.h"
 
 #include <glib/gi18n-lib.h>
@@ -15,23 +16,9 @@ void
 quo_window_on_fold_lifeline (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
   QuoWindow *self = user_data;
-  QuoScenario *scenario = quo_document_scenario (self->document);
-  const char *who = NULL;
-  gboolean is_folded = FALSE;
 
-  g_variant_get (parameter, "(&sb)", &who, &is_folded);
-  if (scenario == NULL || quo_scenario_find (scenario, who) < 0)
-    return;
-
-  g_autoptr (QuoScenario) next = quo_lifelines_with_folded (
-    scenario, (guint) quo_scenario_find (scenario, who), is_folded);
-  g_autofree char *name = g_strdup_printf (
-    is_folded ? _ ("Collapse the lifeline of %s") : _ ("Show the lifeline of %s"), who);
-
-  if (next == NULL)
-    return;
-  quo_document_edit (self->document, next, name, TRUE);
-  quo_say (GTK_WIDGET (self), name);
+  if (quo_document_fold_lifeline (self->document, parameter))
+    quo_say (GTK_WIDGET (self), quo_document_undo_name (self->document));
 }
 
 /* What was found has fewer nodes and another script than what was searched. It gets a

@@ -7,6 +7,7 @@
 #include "document/addition.h"
 #include "document/script.h"
 #include "document/selected-action.h"
+#include "presenter/menu-edits.h"
 #include "widget/names.h"
 #include "widget/pending-tick.h"
 #include "window/selection/selection-panel.h"
@@ -14,14 +15,6 @@
 #include "window/window-private.h"
 
 #include <glib/gi18n-lib.h>
-
-static JsonObject *
-parse_action (GVariant *parameter)
-{
-  g_autoptr (JsonNode) node = json_from_string (g_variant_get_string (parameter, NULL), NULL);
-
-  return node != NULL && JSON_NODE_HOLDS_OBJECT (node) ? json_node_dup_object (node) : NULL;
-}
 
 /* Returns FALSE if the selection has no value that could take the focus. */
 static gboolean
@@ -95,7 +88,7 @@ void
 quo_window_on_act (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
   QuoWindow *self = user_data;
-  g_autoptr (JsonObject) what = parse_action (parameter);
+  g_autoptr (JsonObject) what = quo_action_from_variant (parameter);
 
   g_return_if_fail (what != NULL);
   quo_action_complete_crash (self->document, what);
@@ -137,7 +130,7 @@ void
 quo_window_on_ask (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
   QuoWindow *self = user_data;
-  g_autoptr (JsonObject) what = parse_action (parameter);
+  g_autoptr (JsonObject) what = quo_action_from_variant (parameter);
 
   g_return_if_fail (what != NULL);
   if (quo_run_page_shown_lesson (self->page) != NULL && self->presentation == NULL)
@@ -217,17 +210,5 @@ quo_window_on_switch_action (GSimpleAction *action, GVariant *parameter, gpointe
 void
 quo_window_on_delete_action (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
-  QuoWindow *self = user_data;
-  QuoScenario *scenario = quo_document_scenario (self->document);
-  guint nth = g_variant_get_uint32 (parameter);
-
-  if (scenario == NULL || nth >= quo_scenario_n_actions (scenario))
-    return;
-
-  g_autofree char *text = quo_scenario_action_text (scenario, nth);
-  g_autofree char *name = g_strdup_printf (_ ("Delete “%s”"), text);
-  QuoRun *run = quo_document_is_running (self->document) ? NULL : quo_document_run (self->document);
-  g_autoptr (QuoScenario) next = quo_script_without_action (scenario, run, nth);
-
-  quo_document_edit (self->document, next, name, TRUE);
+  quo_document_delete_action (QUO_WINDOW (user_data)->document, g_variant_get_uint32 (parameter));
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "window/editor/action-value.h"
-#include "window/editor/field-units.h"
+#include "presenter/action-value.h"
+#include "presenter/field-units.h"
 
 #include <string.h>
 

@@ -180,6 +180,8 @@ main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
   generated_add_cases ("/ui/window/calm/generated/edits-are-calm", 8, 60, edits_are_calm);
+  generated_add_saved ("/ui/window/calm/a-drawn-reason-leaves-the-headline", "77027",
+                       edits_are_calm);
   g_test_add_func ("/ui/window/calm/total/sentences-were-read", sentences_were_read);
   return run_claims (argc, argv, "/ui/window/calm/", NULL, 0);
 }

@@ -62,6 +62,8 @@ quo_canvas_resize (QuoCanvas *self, int width, int height, double text_scale, in
       .draw = draw_for_size,
       .data = self,
     });
-  if (quo_viewport_set_size (self, width, height, layout))
-    quo_unfolding_follow_layout (quo_canvas_unfolding (self));
+  if (!quo_viewport_set_size (self, width, height, layout))
+    return;
+  quo_unfolding_follow_layout (quo_canvas_unfolding (self));
+  g_signal_emit_by_name (self, "resized");
 }

@@ -11,7 +11,7 @@
 #include "sim/meaning.h"
 #include "widget/names.h"
 #include "widget/parts.h"
-#include "window/editor/action-value.h"
+#include "presenter/action-value.h"
 #include "window/editor/cluster-summary.h"
 #include "window/editor/distribution-field.h"
 
@@ -107,29 +107,6 @@ read_in_effect (QuoScenario *scenario, const char *path)
   return g_strdup_printf ("%" G_GINT64_FORMAT, quo_scenario_option_in_effect (scenario, option));
 }
 
-static char *
-name_option (QuoFormSection *self, const QuoOptionSpec *option)
-{
-  const QuoMainOption *declared = quo_main_option_find (declaration_of (self), option->id);
-
-  return declared != NULL ? quo_main_option_title (declared) : quo_title_of (option->id);
-}
-
-static GStrv
-name_values (const QuoOptionSpec *option)
-{
-  g_autoptr (GStrvBuilder) titles = g_strv_builder_new ();
-
-  for (guint i = 0; option->values != NULL && option->values[i] != NULL; i++)
-    {
-      const char *declared = quo_option_value_title (option, option->values[i]);
-      g_autofree char *derived = quo_title_of (option->values[i]);
-
-      g_strv_builder_add (titles, declared != NULL ? declared : derived);
-    }
-  return g_strv_builder_end (titles);
-}
-
 static void
 add_option (QuoFormSection *self, const QuoOptionSpec *option, int width)
 {
@@ -137,8 +114,8 @@ add_option (QuoFormSection *self, const QuoOptionSpec *option, int width)
   const char *zero = declared != NULL ? declared->zero : NULL;
   gboolean is_number = declared != NULL && option->type == QUO_OPTION_INT;
   g_autofree char *path = g_strconcat ("/options/", option->id, NULL);
-  g_autofree char *title = name_option (self, option);
-  g_auto (GStrv) titles = name_values (option);
+  g_autofree char *title = quo_option_title (declaration_of (self), option);
+  g_auto (GStrv) titles = quo_option_list_value_titles (option);
   g_auto (GStrv) nodes = option->type == QUO_OPTION_NODE
                            ? quo_form_choices (quo_form_section_scenario (self), "node")
                            : NULL;
@@ -160,15 +137,6 @@ add_option (QuoFormSection *self, const QuoOptionSpec *option, int width)
                                     });
 }
 
-/* Returns the unfolded options. A preset's settings replace them. */
-static GPtrArray *
-leading_options (QuoScenario *scenario)
-{
-  g_auto (GStrv) settings = quo_preset_settings (scenario);
-
-  return settings[0] != NULL ? g_ptr_array_new () : quo_scenario_main_options (scenario);
-}
-
 static int
 measure_title (QuoFormSection *self, const char *title)
 {
@@ -188,7 +156,7 @@ choose_editor_width (QuoFormSection *self, GPtrArray *options)
   for (guint i = 0; i < options->len; i++)
     {
       const QuoOptionSpec *option = options->pdata[i];
-      g_autofree char *title = name_option (self, option);
+      g_autofree char *title = quo_option_title (declaration_of (self), option);
       int width = option->type == QUO_OPTION_BOOL ? 0 : measure_title (self, title);
 
       longest = MAX (longest, width);
@@ -253,7 +221,7 @@ sign_options (QuoScenario *scenario, gconstpointer data)
 {
   g_autofree char *preset = quo_scenario_value_json (scenario, "/preset");
   g_autofree char *names = quo_cluster_sign_names (scenario, NULL);
-  g_autoptr (GPtrArray) leading = leading_options (scenario);
+  g_autoptr (GPtrArray) leading = quo_scenario_leading_options (scenario);
   GString *text = g_string_new (names);
 
   for (guint i = 0; i < leading->len; i++)
@@ -297,7 +265,7 @@ static void
 fill_consistency (QuoFormSection *self, gconstpointer data)
 {
   g_auto (GStrv) settings = quo_preset_settings (quo_form_section_scenario (self));
-  g_autoptr (GPtrArray) leading = leading_options (quo_form_section_scenario (self));
+  g_autoptr (GPtrArray) leading = quo_scenario_leading_options (quo_form_section_scenario (self));
   g_autofree char *database
     = quo_scenario_value_text (quo_form_section_scenario (self), "/preset/database");
   int width = choose_editor_width (self, leading);
@@ -382,7 +350,7 @@ fill_options (QuoFormSection *self, gconstpointer data)
   const QuoFaultSpec *faults = declaration_of (self)->faults;
   g_auto (GStrv) settings = quo_preset_settings (quo_form_section_scenario (self));
   g_auto (GStrv) limits = quo_preset_limits (quo_form_section_scenario (self));
-  g_autoptr (GPtrArray) leading = leading_options (quo_form_section_scenario (self));
+  g_autoptr (GPtrArray) leading = quo_scenario_leading_options (quo_form_section_scenario (self));
 
   for (guint i = QUO_MAIN_OPTIONS_MAX; i < g_strv_length (settings); i++)
     add_setting (self, settings[i]);

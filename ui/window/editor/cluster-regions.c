@@ -5,7 +5,7 @@
 #include "window/editor/cluster-private.h"
 
 #include "widget/parts.h"
-#include "window/editor/field-units.h"
+#include "presenter/field-units.h"
 #include "window/editor/form-group.h"
 
 #include <glib/gi18n-lib.h>

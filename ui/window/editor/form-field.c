@@ -6,8 +6,8 @@
 #include "document/selector.h"
 #include "widget/names.h"
 #include "widget/parts.h"
-#include "window/editor/action-value.h"
-#include "window/editor/field-units.h"
+#include "presenter/action-value.h"
+#include "presenter/field-units.h"
 #include "window/editor/form-section.h"
 
 #include <glib/gi18n-lib.h>

@@ -5,7 +5,7 @@
  * judged at once, and each change is one step of the document's history. */
 
 #include "document/document.h"
-#include "window/editor/form-words.h"
+#include "presenter/form-words.h"
 
 #include <gtk/gtk.h>
 

@@ -4,6 +4,7 @@
 /* The rows of a part of a form. They are made when they first show, and anew only when other
  * things stand there. A field that is typed into keeps the focus. */
 
+#include "presenter/form-choices.h"
 #include "window/editor/form-field.h"
 
 G_BEGIN_DECLS
@@ -49,7 +50,6 @@ void quo_form_section_add_page (QuoFormSection *self, guint n, guint n_per_page,
 
 QuoScenario *quo_form_prepare (GtkWidget *field, QuoDocument *document, GError **error);
 void quo_form_follow (GtkWidget *widget, QuoDocument *document, QuoFormUpdate update);
-char **quo_form_choices (QuoScenario *scenario, const char *key);
 GtkWidget *quo_form_icon_button (const char *icon, const char *name);
 
 G_END_DECLS

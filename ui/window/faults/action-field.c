@@ -4,10 +4,10 @@
 
 #include "base/error.h"
 #include "canvas/menus/thing-menu.h"
+#include "presenter/field-units.h"
 #include "scenario/scenario.h"
 #include "widget/names.h"
 #include "widget/parts.h"
-#include "window/editor/field-units.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>

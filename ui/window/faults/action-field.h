@@ -4,20 +4,14 @@
 /* A row with the name of a value, its control, and what is wrong with it. It emits "entered" after a
  * choice, and when a changed text is confirmed or left. "stepped" (int) comes from its − and +. */
 
+#include "presenter/action-keys.h"
+
 #include <gtk/gtk.h>
 
 G_BEGIN_DECLS
 
 /* A longer text can be kept but not edited: GTK needs seconds to measure it, and may cut it. */
 #define QUO_ACTION_FIELD_MAX 5000
-
-typedef enum
-{
-  QUO_ACTION_FIELD_TEXT,
-  QUO_ACTION_FIELD_STEPS,
-  QUO_ACTION_FIELD_CHOICE,
-  QUO_ACTION_FIELD_TOGGLES, /* its text is the chosen values, separated by spaces */
-} QuoActionFieldKind;
 
 G_DECLARE_FINAL_TYPE (QuoActionField, quo_action_field, QUO, ACTION_FIELD, GtkBox)
 

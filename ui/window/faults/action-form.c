@@ -11,7 +11,7 @@
 #include "widget/parts.h"
 #include "window/common/sidebar-parts.h"
 #include "window/editor/form-field.h"
-#include "window/faults/action-keys.h"
+#include "window/faults/action-field.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -91,19 +91,12 @@ is_current (QuoActionForm *self)
   return json_object_equal (stored, self->action);
 }
 
-/* Checks what the scenario's reader does not. */
 static const char *
 find_problem (QuoActionForm *self, const QuoActionKey *key, const char *text)
 {
-  g_auto (GStrv) names = g_strsplit (text, " ", -1);
-  gboolean is_side = key->kind == QUO_ACTION_FIELD_TOGGLES && g_str_equal (key->key.name, "groups");
-  guint n = g_strv_length (names);
-
   if (g_utf8_strlen (text, -1) > QUO_ACTION_FIELD_MAX)
     return _ ("this value is too long; enter it in the scenario's text");
-  if (is_side && (n == 0 || n == quo_scenario_n_nodes (quo_document_scenario (self->document))))
-    return _ ("select some of the nodes, but not all");
-  return NULL;
+  return quo_action_key_find_problem (key, quo_document_scenario (self->document), text);
 }
 
 /* Like a drag, a fixed time takes the faults of the action's messages along, and extends the run.
@@ -295,17 +288,6 @@ fill_renaming (QuoActionForm *self)
   quo_sidebar_set_part_visible (GTK_WIDGET (self->new_key), FALSE);
 }
 
-static char *
-name_kind (QuoActionForm *self, const char *id)
-{
-  const QuoDeclaration *declaration
-    = &quo_scenario_protocol (quo_document_scenario (self->document))->declaration;
-
-  return quo_command_is_membership (quo_find_command (declaration, id))
-           ? quo_title_of (id)
-           : quo_action_title (declaration, id);
-}
-
 static void
 add_field (QuoActionForm *self, const QuoActionKey *key)
 {
@@ -314,17 +296,14 @@ add_field (QuoActionForm *self, const QuoActionKey *key)
 
   for (guint i = 0; key->choices != NULL && key->choices[i] != NULL; i++)
     {
-      g_autofree char *title = g_str_equal (name, "do") ? name_kind (self, key->choices[i]) : NULL;
+      g_autofree char *title
+        = quo_action_key_name_choice (key, quo_document_scenario (self->document), i);
 
-      if (key->key.form != NULL && key->key.form->kind == QUO_FORM_ENUM)
-        title = quo_words_of (key->choices[i]);
       quo_action_field_offer (field, key->choices[i], title);
     }
   quo_action_field_set_unit (field, key->unit);
-  if (g_str_equal (name, "lasts"))
-    quo_action_field_set_hint (field, _ ("unlimited"));
-  if (g_str_equal (name, "in-flight"))
-    quo_action_field_set_hint (field, _ ("delivered (default)"));
+  if (quo_action_key_hint (key) != NULL)
+    quo_action_field_set_hint (field, quo_action_key_hint (key));
   if (key->key.summary != NULL)
     quo_action_field_set_help (field, _ (key->key.summary));
   quo_set_index (field, self->fields->len);
@@ -503,13 +482,9 @@ quo_action_form_submit (QuoActionForm *self)
 void
 quo_action_form_focus_value (QuoActionForm *self)
 {
-  static const char *const preferred[]
-    = { "value", "by", "key", "amount", "groups", "latency", "loss" };
-
-  for (guint i = 0; i < G_N_ELEMENTS (preferred); i++)
-    if (json_object_has_member (self->action, preferred[i])
-        && find_field (self, preferred[i]) != NULL
-        && quo_action_field_focus (find_field (self, preferred[i])))
+  for (const char *const *key = quo_action_preferred_keys; *key != NULL; key++)
+    if (json_object_has_member (self->action, *key) && find_field (self, *key) != NULL
+        && quo_action_field_focus (find_field (self, *key)))
       return;
   if (self->fields->len > 0)
     quo_action_field_focus (self->fields->pdata[0]);

@@ -2,16 +2,10 @@
 
 #include "window/faults/speed-choice.h"
 
+#include "presenter/playback-text.h"
 #include "widget/names.h"
 
 #include <glib/gi18n-lib.h>
-
-static const char *const paces[QUO_N_TEMPOS] = {
-  NC_ ("playback speed", "Slow"),
-  NC_ ("playback speed", "Normal"),
-  NC_ ("playback speed", "Fast"),
-  NC_ ("playback speed", "Fastest"),
-};
 
 static void
 on_chosen (GtkDropDown *self, GParamSpec *pspec, QuoPlayer *player)
@@ -33,9 +27,7 @@ on_speed (QuoPlayer *player, GParamSpec *pspec, GtkDropDown *self)
   if (gtk_string_list_get_string (rows, QUO_N_TEMPOS) != NULL)
     gtk_string_list_remove (rows, QUO_N_TEMPOS);
   if (nth >= QUO_N_TEMPOS)
-    gtk_string_list_take (rows, quo_speeds[nth] < 1
-                                  ? g_strdup_printf ("1/%.0f×", 1 / quo_speeds[nth])
-                                  : g_strdup_printf ("%.0f×", quo_speeds[nth]));
+    gtk_string_list_take (rows, quo_speed_ratio_text (nth));
   gtk_drop_down_set_selected (self, MIN (nth, QUO_N_TEMPOS));
   g_signal_handlers_unblock_by_func (self, on_chosen, player);
 }
@@ -46,7 +38,7 @@ quo_speed_choice_new (QuoPlayer *player)
   GtkStringList *rows = gtk_string_list_new (NULL);
 
   for (guint i = 0; i < QUO_N_TEMPOS; i++)
-    gtk_string_list_append (rows, g_dpgettext2 (GETTEXT_PACKAGE, "playback speed", paces[i]));
+    gtk_string_list_append (rows, quo_tempo_title (i));
 
   GtkWidget *self = gtk_drop_down_new (G_LIST_MODEL (rows), NULL);
 

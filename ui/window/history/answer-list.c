@@ -8,37 +8,21 @@
 
 #include <glib/gi18n-lib.h>
 
-/* The rows stay, so that typing neither moves the focus nor builds widgets. The choice stays with
- * its answer while other answers come and go. */
+/* The rows stay, so that typing neither moves the focus nor builds widgets. */
 struct _QuoAnswerList
 {
   GtkBox parent_instance;
 
   GtkListBox *list;
-  const char *chosen_id; /* static; NULL until the user chooses */
-  guint chosen_subject;
 };
 
 G_DEFINE_FINAL_TYPE (QuoAnswerList, quo_answer_list, GTK_TYPE_BOX)
 
-static const QuoExerciseAnswer *
-find_chosen (QuoAnswerList *self, const QuoTypedExercise *exercise)
+void
+quo_answer_list_show (QuoAnswerList *self,
+                      const QuoTypedExercise *exercise,
+                      const QuoExerciseAnswer *chosen)
 {
-  for (guint i = 0; i < exercise->answers->len; i++)
-    {
-      const QuoExerciseAnswer *answer = exercise->answers->pdata[i];
-
-      if (g_strcmp0 (answer->id, self->chosen_id) == 0 && answer->subject == self->chosen_subject)
-        return answer;
-    }
-  return exercise->answers->pdata[exercise->main];
-}
-
-/* Returns: (transfer none): the answer of @exercise that is marked as chosen */
-const QuoExerciseAnswer *
-quo_answer_list_show (QuoAnswerList *self, const QuoTypedExercise *exercise)
-{
-  const QuoExerciseAnswer *chosen = find_chosen (self, exercise);
   GtkListBoxRow *row = NULL;
 
   while (gtk_list_box_get_row_at_index (self->list, (int) exercise->answers->len - 1) == NULL)
@@ -51,35 +35,24 @@ quo_answer_list_show (QuoAnswerList *self, const QuoTypedExercise *exercise)
 
       const QuoExerciseAnswer *answer = exercise->answers->pdata[i];
 
-      g_object_set_data (G_OBJECT (row), "quo-answer", (gpointer) answer->id);
-      quo_set_index (GTK_WIDGET (row), answer->subject);
       quo_verdict_row_set_name (GTK_WIDGET (row), answer->title);
       quo_verdict_row_set_result (GTK_WIDGET (row), answer->has_verdict ? &answer->verdict : NULL,
                                   answer->summary);
       quo_set_css_class (GTK_WIDGET (row), "chosen", answer == chosen);
     }
-  return chosen;
-}
-
-void
-quo_answer_list_forget_choice (QuoAnswerList *self)
-{
-  self->chosen_id = NULL;
 }
 
 static void
 on_activated (QuoAnswerList *self, GtkListBoxRow *row)
 {
-  self->chosen_id = g_object_get_data (G_OBJECT (row), "quo-answer");
-  self->chosen_subject = quo_get_index (row);
-  g_signal_emit_by_name (self, "chosen");
+  g_signal_emit_by_name (self, "chosen", (guint) gtk_list_box_row_get_index (row));
 }
 
 static void
 quo_answer_list_class_init (QuoAnswerListClass *klass)
 {
   g_signal_new ("chosen", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
-                G_TYPE_NONE, 0);
+                G_TYPE_NONE, 1, G_TYPE_UINT);
 }
 
 static void

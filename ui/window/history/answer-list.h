@@ -12,10 +12,10 @@ G_BEGIN_DECLS
 #define QUO_TYPE_ANSWER_LIST (quo_answer_list_get_type ())
 G_DECLARE_FINAL_TYPE (QuoAnswerList, quo_answer_list, QUO, ANSWER_LIST, GtkBox)
 
-/* Signal: "chosen". */
+/* Signal: "chosen" (guint, the index of an answer). */
 
-const QuoExerciseAnswer *quo_answer_list_show (QuoAnswerList *self,
-                                               const QuoTypedExercise *exercise);
-void quo_answer_list_forget_choice (QuoAnswerList *self);
+void quo_answer_list_show (QuoAnswerList *self,
+                           const QuoTypedExercise *exercise,
+                           const QuoExerciseAnswer *chosen);
 
 G_END_DECLS

@@ -3,7 +3,7 @@
 #include "window/history/history-editor.h"
 
 #include "document/typed-history.h"
-#include "history/classroom.h"
+#include "presenter/exercise-state.h"
 #include "widget/names.h"
 #include "widget/parts.h"
 #include "window/editor/source-view.h"
@@ -154,9 +154,8 @@ void
 quo_history_editor_show_message (QuoHistoryEditor *self, const GError *error, const char *hint)
 {
   guint line = 0, column = 0;
-  const char *words = error != NULL ? quo_classroom_split_error (error, &line, &column) : hint;
   g_autofree char *text
-    = line > 0 ? g_strdup_printf (_ ("Line %u: %s"), line, words) : g_strdup (words);
+    = error != NULL ? quo_exercise_describe_error (error, &line, &column) : g_strdup (hint);
   GtkTextIter start, end;
 
   gtk_text_buffer_get_bounds (self->buffer, &start, &end);

@@ -5,14 +5,13 @@
  *
  * Signals: "changed", after each text that was read; "play" (QuoScenario). */
 
+#include "presenter/exercise-state.h"
 #include "widget/diagram-view.h"
 
 G_BEGIN_DECLS
 
 #define QUO_TYPE_HISTORY_PAGE (quo_history_page_get_type ())
 G_DECLARE_FINAL_TYPE (QuoHistoryPage, quo_history_page, QUO, HISTORY_PAGE, GtkWidget)
-
-#define QUO_HISTORY_EXAMPLE "P1: W(x)a\nP2: R(x)a W(x)b\nP3: R(x)b R(x)a\n"
 
 QuoHistoryPage *quo_history_page_new (QuoDraft *draft);
 void quo_history_page_focus_text (QuoHistoryPage *self, gboolean selects_all);

@@ -2,7 +2,6 @@
 
 #include "window/history/model-list.h"
 
-#include "check/explanation.h"
 #include "widget/names.h"
 #include "widget/parts.h"
 #include "window/history/verdict-row.h"
@@ -19,19 +18,6 @@ struct _QuoModelList
 
 G_DEFINE_FINAL_TYPE (QuoModelList, quo_model_list, GTK_TYPE_BOX)
 
-static void
-show_verdict (GtkWidget *row, const QuoVerdict *verdict)
-{
-  static const char *const words[] = { [QUO_VERDICT_HOLDS] = N_ ("holds"),
-                                       [QUO_VERDICT_VIOLATED] = N_ ("violated"),
-                                       [QUO_VERDICT_UNDECIDED] = N_ ("undecided") };
-
-  if (verdict != NULL)
-    quo_verdict_row_set_result (row, &verdict->kind, _ (words[verdict->kind]));
-  else
-    quo_verdict_row_set_result (row, NULL, _ ("Checking…"));
-}
-
 void
 quo_model_list_show (QuoModelList *self, const QuoModelRow rows[QUO_N_MODELS], QuoModel chosen)
 {
@@ -39,7 +25,9 @@ quo_model_list_show (QuoModelList *self, const QuoModelRow rows[QUO_N_MODELS], Q
     {
       gtk_widget_set_visible (self->rows[model], rows[model].applies);
       quo_set_css_class (self->rows[model], "chosen", model == chosen);
-      show_verdict (self->rows[model], rows[model].verdict);
+      quo_verdict_row_set_result (self->rows[model],
+                                  rows[model].verdict != NULL ? &rows[model].verdict->kind : NULL,
+                                  quo_model_row_result (&rows[model]));
     }
 }
 
@@ -89,12 +77,12 @@ quo_model_list_init (QuoModelList *self)
   gtk_orientable_set_orientation (GTK_ORIENTABLE (self), GTK_ORIENTATION_VERTICAL);
   quo_box_add (GTK_WIDGET (self), g_object_new (GTK_TYPE_EXPANDER, "label", _ ("Other Models"),
                                                 "child", others, NULL));
-  for (guint i = 0; i < QUO_N_CLASSROOM_MODELS; i++)
-    add_row (self, leading, quo_classroom_models[i],
-             quo_classroom_model_name (quo_classroom_models[i]));
-  add_row (self, leading, QUO_MODEL_SERIALIZABLE,
-           _ ("Serializability of the lines as transactions"));
-  for (QuoModel model = 0; model < QUO_N_MODELS; model++)
-    if (self->rows[model] == NULL)
-      add_row (self, others, model, _ (quo_model_spec (model)->title));
+  for (guint i = 0; i < QUO_N_MODELS; i++)
+    {
+      const char *title = NULL;
+      gboolean is_leading = FALSE;
+      QuoModel model = quo_model_list_nth (i, &title, &is_leading);
+
+      add_row (self, is_leading ? leading : others, model, title);
+    }
 }

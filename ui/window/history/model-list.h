@@ -3,7 +3,7 @@
 
 /* The verdicts on a typed history, from which the user chooses the one that is explained. */
 
-#include "check/verdict.h"
+#include "presenter/exercise-state.h"
 
 #include <gtk/gtk.h>
 
@@ -13,12 +13,6 @@ G_BEGIN_DECLS
 G_DECLARE_FINAL_TYPE (QuoModelList, quo_model_list, QUO, MODEL_LIST, GtkBox)
 
 /* Signal: "chosen" (guint, a QuoModel). */
-
-typedef struct
-{
-  gboolean applies;
-  const QuoVerdict *verdict; /* NULL while it is being checked */
-} QuoModelRow;
 
 void
 quo_model_list_show (QuoModelList *self, const QuoModelRow rows[QUO_N_MODELS], QuoModel chosen);

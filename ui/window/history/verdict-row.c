@@ -2,19 +2,16 @@
 
 #include "window/history/verdict-row.h"
 
+#include "presenter/exercise-state.h"
 #include "widget/names.h"
 #include "widget/parts.h"
 
 #define RESULT_CHARS_MAX 26
 
-static const struct
-{
-  const char *sign;
-  const char *tone;
-} looks[] = {
-  [QUO_VERDICT_HOLDS] = { "✓", "tone-good" },
-  [QUO_VERDICT_VIOLATED] = { "✗", "tone-bad" },
-  [QUO_VERDICT_UNDECIDED] = { "?", "tone-warn" },
+static const char *const tones[] = {
+  [QUO_VERDICT_HOLDS] = "tone-good",
+  [QUO_VERDICT_VIOLATED] = "tone-bad",
+  [QUO_VERDICT_UNDECIDED] = "tone-warn",
 };
 
 GtkWidget *
@@ -52,8 +49,8 @@ quo_verdict_row_set_name (GtkWidget *row, const char *name)
 void
 quo_verdict_set_tone (GtkWidget *widget, const QuoVerdictKind *verdict)
 {
-  for (guint kind = 0; kind < G_N_ELEMENTS (looks); kind++)
-    quo_set_css_class (widget, looks[kind].tone, verdict != NULL && *verdict == kind);
+  for (guint kind = 0; kind < G_N_ELEMENTS (tones); kind++)
+    quo_set_css_class (widget, tones[kind], verdict != NULL && *verdict == kind);
 }
 
 /* Without @verdict, the row has no sign. */
@@ -62,7 +59,7 @@ quo_verdict_row_set_result (GtkWidget *row, const QuoVerdictKind *verdict, const
 {
   GtkWidget *sign = find_sign (row);
 
-  gtk_label_set_text (GTK_LABEL (sign), verdict != NULL ? looks[*verdict].sign : "");
+  gtk_label_set_text (GTK_LABEL (sign), verdict != NULL ? quo_verdict_kind_sign (*verdict) : "");
   quo_verdict_set_tone (sign, verdict);
   gtk_label_set_text (GTK_LABEL (gtk_widget_get_last_child (gtk_widget_get_parent (sign))), result);
   quo_describe (row, result);

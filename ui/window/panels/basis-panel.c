@@ -6,6 +6,7 @@
 #include "check/sensitivity.h"
 #include "document/language.h"
 #include "history/origin.h"
+#include "presenter/basis-text.h"
 #include "scenario/faults.h"
 #include "scenario/program.h"
 #include "widget/parts.h"
@@ -26,44 +27,6 @@ add_row (GtkGrid *grid, int *row, const char *name, char *value)
   gtk_grid_attach (grid, label, 0, (*row)++, 1, 1);
 }
 
-/* The window has no control for the option --initial, so it names only the value. */
-static char *
-word_assumption (const QuoAssumption *assumption)
-{
-  g_auto (GStrv) parts = g_regex_split_simple ("--initial ((?:'[^']*'|\\\\'|[-A-Za-z0-9_.:])+)",
-                                               assumption->text, 0, 0);
-  g_autofree char *value
-    = g_str_equal (assumption->id, QUO_SENSITIVE_ID) && g_strv_length (parts) > 1
-        ? g_shell_unquote (parts[1], NULL)
-        : NULL;
-
-  if (value == NULL)
-    return g_strdup (assumption->text);
-  return g_strdup_printf (_ ("This violation depends on the assumed initial value. It is not found "
-                             "if the initial value is %s."),
-                          value);
-}
-
-/* Returns the assumptions that decide @verdict, which may be NULL; or "". */
-char *
-quo_basis_describe_doubts (const QuoVerdict *verdict)
-{
-  GPtrArray *assumptions = verdict != NULL ? verdict->assumptions : NULL;
-  GString *text = g_string_new (NULL);
-
-  for (guint i = 0; assumptions != NULL && i < assumptions->len; i++)
-    {
-      const QuoAssumption *assumption = assumptions->pdata[i];
-      g_autofree char *worded = word_assumption (assumption);
-
-      if (quo_assumption_is_warning (assumption) || g_str_equal (assumption->id, QUO_SENSITIVE_ID)
-          || g_str_equal (assumption->id, QUO_OTHER_VIOLATION_ID)
-          || g_str_equal (assumption->id, "writes-only"))
-        quo_sentences_append (text, worded);
-    }
-  return g_string_free (text, FALSE);
-}
-
 static char *
 describe_basis (const QuoVerdict *verdict)
 {
@@ -73,7 +36,7 @@ describe_basis (const QuoVerdict *verdict)
   for (guint i = 0; verdict->assumptions != NULL && i < verdict->assumptions->len; i++)
     {
       const QuoAssumption *assumption = verdict->assumptions->pdata[i];
-      g_autofree char *worded = word_assumption (assumption);
+      g_autofree char *worded = quo_basis_word_assumption (assumption);
 
       g_string_replace (text, assumption->text, worded, 1);
     }

@@ -10,6 +10,5 @@
 G_BEGIN_DECLS
 
 GtkWidget *quo_basis_panel_new (QuoDocument *document);
-char *quo_basis_describe_doubts (const QuoVerdict *verdict);
 
 G_END_DECLS

@@ -5,6 +5,7 @@
 #include "base/each.h"
 #include "base/sentences.h"
 #include "document/preview.h"
+#include "presenter/playback-text.h"
 #include "run/steps.h"
 #include "scenario/program.h"
 #include "scenario/rich-text.h"

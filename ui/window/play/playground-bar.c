@@ -2,9 +2,8 @@
 
 #include "window/play/playground-bar.h"
 
-#include "answer/observe/outage.h"
 #include "canvas/clock-text.h"
-#include "document/investigation.h"
+#include "presenter/playback-text.h"
 #include "run/index.h"
 #include "widget/parts.h"
 #include "widget/scrubber.h"
@@ -49,21 +48,6 @@ quo_playground_bar_pace (gpointer self, double step_ns)
   return step_ns / get_slowdown (self);
 }
 
-/* Returns the sentence of the answer, if playback is paused at or after its harm. */
-static const char *
-describe_harm (QuoPlaygroundBar *self)
-{
-  const QuoAnswer *answer = quo_document_answer (self->document);
-
-  if (answer == NULL || quo_player_is_playing (self->player)
-      || quo_answer_is_provisional (answer, quo_document_run (self->document)))
-    return "";
-  return quo_finding_is_bad (answer->main)
-             && answer->main->time <= quo_document_time (self->document)
-           ? answer->sentence
-           : "";
-}
-
 static void
 on_time (QuoPlaygroundBar *self)
 {
@@ -71,11 +55,9 @@ on_time (QuoPlaygroundBar *self)
     return;
 
   g_autofree char *time = quo_clock_text_running (NULL, quo_document_time (self->document), FALSE);
-  g_autofree char *outage = quo_run_describe_outage (quo_document_run (self->document),
-                                                     quo_document_time (self->document));
+  g_autofree char *outage = quo_playground_describe (self->document, self->player);
 
-  gtk_inscription_set_text (GTK_INSCRIPTION (self->outage),
-                            outage != NULL ? outage : describe_harm (self));
+  gtk_inscription_set_text (GTK_INSCRIPTION (self->outage), outage);
   gtk_inscription_set_text (GTK_INSCRIPTION (self->time), time);
   gtk_inscription_set_text (GTK_INSCRIPTION (self->slow),
                             quo_player_is_playing (self->player) && get_slowdown (self) > 1
@@ -123,14 +105,6 @@ static void
 quo_playground_bar_class_init (QuoPlaygroundBarClass *klass)
 {
   G_OBJECT_CLASS (klass)->dispose = quo_playground_bar_dispose;
-}
-
-/* Returns the sentences that explain the gestures. */
-const char *
-quo_play_gestures_markup (void)
-{
-  return _ ("<b>Drag</b> across links to partition. <b>Hover</b> over a node for its controls. "
-            "<b>Click</b> a message to drop it.");
 }
 
 /* Unlike a label, it causes no layout when its text changes in every frame. */

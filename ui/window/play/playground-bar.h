@@ -15,6 +15,5 @@ G_DECLARE_FINAL_TYPE (QuoPlaygroundBar, quo_playground_bar, QUO, PLAYGROUND_BAR,
 /* The bar acts only while it is visible, and is hidden at first. */
 QuoPlaygroundBar *quo_playground_bar_new (QuoDocument *document, QuoPlayer *player);
 double quo_playground_bar_pace (gpointer self, double step_ns);
-const char *quo_play_gestures_markup (void);
 
 G_END_DECLS

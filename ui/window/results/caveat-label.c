@@ -6,7 +6,7 @@
 #include "base/each.h"
 #include "document/job.h"
 #include "document/language.h"
-#include "window/panels/basis-panel.h"
+#include "presenter/basis-text.h"
 #include "window/results/answer-parts.h"
 #include "window/results/diagram-notes.h"
 

@@ -4,6 +4,7 @@
 
 #include "document/language.h"
 #include "document/preview.h"
+#include "presenter/verdict-text.h"
 #include "widget/names.h"
 #include "window/common/sidebar-parts.h"
 #include "window/panels/basis-panel.h"
@@ -11,7 +12,6 @@
 #include "window/results/answer-parts.h"
 #include "window/results/check-list.h"
 #include "window/results/diagram-notes.h"
-#include "window/results/verdict-text.h"
 
 struct _QuoFactDetails
 {

@@ -8,14 +8,6 @@
 #include "widget/label-direction.h"
 #include "widget/parts.h"
 
-const char *
-quo_grade_sign (QuoGrade grade)
-{
-  static const char *const signs[] = { "✓", "?", "!", "✗" };
-
-  return signs[grade];
-}
-
 QuoShownFact
 quo_shown_fact (QuoDocument *document, QuoAnswerAspect aspect)
 {

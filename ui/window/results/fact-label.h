@@ -3,7 +3,7 @@
 
 /* One of the three facts of a document's answer, with its mark. It follows the document. */
 
-#include "document/answer.h"
+#include "presenter/verdict-text.h"
 
 #include <gtk/gtk.h>
 
@@ -22,6 +22,5 @@ typedef struct
 } QuoShownFact;
 
 QuoShownFact quo_shown_fact (QuoDocument *document, QuoAnswerAspect aspect);
-const char *quo_grade_sign (QuoGrade grade);
 
 G_END_DECLS

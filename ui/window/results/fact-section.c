@@ -3,13 +3,13 @@
 #include "window/results/fact-section.h"
 
 #include "document/language.h"
+#include "presenter/verdict-text.h"
 #include "widget/label-direction.h"
 #include "widget/names.h"
 #include "widget/parts.h"
 #include "window/results/answer-parts.h"
 #include "window/results/caveat-label.h"
 #include "window/results/fact-details.h"
-#include "window/results/verdict-text.h"
 
 struct _QuoFactSection
 {

@@ -4,7 +4,7 @@
 /* Shows sentences in a height that does not depend on them, so that no diagram moves. */
 
 #include "document/edit-review.h"
-#include "window/results/verdict-text.h"
+#include "presenter/verdict-text.h"
 
 #include <gtk/gtk.h>
 

@@ -2,13 +2,7 @@
 
 #include "window/results/verdict-bar.h"
 
-#include "answer/caveats.h"
-#include "base/sentences.h"
-#include "canvas/excerpt.h"
-#include "document/chain.h"
-#include "document/fit.h"
 #include "document/investigation.h"
-#include "document/job.h"
 #include "document/language.h"
 #include "document/preview.h"
 #include "document/remedy-preview.h"
@@ -20,20 +14,12 @@
 #include "widget/wrap-layout.h"
 #include "window/results/fact-label.h"
 #include "window/results/sentence-bar.h"
-#include "window/results/verdict-speech.h"
 
 /* A narrower bar stacks its buttons, px at the default text size. */
 #define NARROW 800
 
 #define TRY_CHARS        21
 #define TRY_CHARS_NARROW 16
-
-typedef enum
-{
-  PHASE_HEADLINE,
-  PHASE_PLAYBACK,       /* the moment replaces the headline, also during a pause */
-  PHASE_FIRST_PLAYBACK, /* the same, and nothing else gives the ending away */
-} BarPhase;
 
 struct _QuoVerdictBar
 {
@@ -50,166 +36,22 @@ struct _QuoVerdictBar
   GtkWidget *button;
 
   QuoDocument *document;
-  QuoPlayer *player;
-  QuoEditReview *review;
+  QuoVerdictState *state;
   QuoRemedyPreview *remedies;
-  QuoChain *chain;             /* NULL unless a starter is open */
   const QuoSuggestion *marked; /* or NULL */
-  QuoJob *luck_job;            /* has looked for luck in this run, or is looking; or NULL */
-  char *luck;                  /* or NULL */
-
-  QuoBarSurroundings around;
-  BarPhase phase;
-  QuoBarText shown;
-  QuoVerdictSpeech speech;
+  gboolean has_answer;
 };
 
 G_DEFINE_FINAL_TYPE (QuoVerdictBar, quo_verdict_bar, GTK_TYPE_WIDGET)
 
-static void update (QuoVerdictBar *self);
-
-/* Luck */
-
-static gpointer
-find_luck (QuoJob *job, gpointer run, GError **error)
-{
-  QUO_IN_RUN_LANGUAGE (run);
-  g_autofree char *luck = quo_run_describe_luck (run, quo_job_cancel_flag (job));
-
-  return luck != NULL ? quo_end_sentence (luck) : NULL;
-}
-
 static void
-on_luck (gpointer luck, const GError *unused, gpointer self)
+show_sign (QuoVerdictBar *self, const QuoBarContent *content)
 {
-  QUO_VERDICT_BAR (self)->luck = luck;
-  update (self);
-}
-
-static void
-forget_luck (QuoVerdictBar *self)
-{
-  g_clear_pointer (&self->luck_job, quo_job_stop);
-  g_clear_pointer (&self->luck, g_free);
-}
-
-static gboolean
-has_final_answer (QuoDocument *document)
-{
-  const QuoAnswer *answer = quo_document_answer (document);
-
-  return answer != NULL && !quo_answer_is_provisional (answer, quo_document_run (document))
-         && !quo_document_is_investigating (document) && !quo_document_is_previewing (document);
-}
-
-/* The job would keep a run without an end from growing. */
-static void
-seek_luck (QuoVerdictBar *self)
-{
-  QuoRun *run = quo_document_run (self->document);
-
-  if (self->luck_job == NULL && gtk_widget_get_mapped (GTK_WIDGET (self))
-      && has_final_answer (self->document) && quo_document_has_passed (self->document)
-      && quo_run_status (run) != QUO_SIM_MORE)
-    self->luck_job = quo_job_start (find_luck, quo_run_hold (run), (GDestroyNotify) quo_run_release,
-                                    g_free, on_luck, self);
-}
-
-/* Sentences */
-
-static char *
-tell_moment (QuoVerdictBar *self)
-{
-  char *caption = quo_edit_review_caption (self->review);
-
-  if (caption != NULL || self->around.has_captions)
-    return caption;
-  return g_strdup (quo_player_sentence (self->player));
-}
-
-/* Leaves out a reason that the diagram has as a note. */
-static char *
-tell_moment_once (QuoVerdictBar *self)
-{
-  char *moment = tell_moment (self);
-  char *stop = moment != NULL ? g_strrstr (moment, ". ") : NULL;
-
-  if (stop != NULL && self->around.view != NULL
-      && quo_canvas_draws_text (quo_diagram_view_canvas (self->around.view), stop + strlen (". ")))
-    stop[1] = '\0';
-  return moment;
-}
-
-static gboolean
-is_at_end (QuoDocument *document)
-{
-  return quo_document_run (document) != NULL
-         && quo_document_time (document) >= quo_document_timeline_end (document);
-}
-
-/* Returns NULL unless the chain has something to offer now. */
-static const QuoChainPosition *
-find_position (QuoVerdictBar *self)
-{
-  const QuoChainPosition *position = self->chain != NULL ? quo_chain_position (self->chain) : NULL;
-  const QuoRunChange *ending = quo_edit_review_ending (self->review);
-
-  if (position == NULL || self->around.has_answer || quo_edit_review_is_under_way (self->review)
-      || (ending != NULL && ending->is_too_late))
-    return NULL;
-
-  gboolean is_at_its_time
-    = position->next != NULL && !quo_player_is_playing (self->player)
-      && quo_document_time (self->document) == quo_suggestion_time (position->next);
-
-  return is_at_end (self->document) || is_at_its_time ? position : NULL;
-}
-
-static char *
-word_suggestion (QuoVerdictBar *self, const QuoChainPosition *position)
-{
-  const char *text = _ (position->next->text);
-
-  if (position->needs_undo)
-    /* Translators: the sentences that suggest the next experiment. */
-    return g_strdup_printf (_ ("Undo your edit. %s"), text);
-  if (quo_suggestion_sets_option (position->next) && !self->around.has_options)
-    /* Translators: the sentences that suggest the next experiment. */
-    return g_strdup_printf (_ ("Press F4 to show the options. %s"), text);
-  return g_strdup (text);
-}
-
-static void
-add_ending (QuoVerdictBar *self, const QuoChainPosition *position)
-{
-  const QuoRunChange *ending = quo_edit_review_ending (self->review);
-  char **parts = self->shown.parts;
-
-  parts[QUO_BAR_LUCK] = g_strdup (self->luck);
-  if (quo_player_is_playing (self->player))
-    parts[QUO_BAR_MOMENT] = tell_moment_once (self);
-  else if (ending != NULL)
-    parts[QUO_BAR_CONTRAST] = g_strdup (ending->contrast);
-  if (position != NULL && position->next != NULL)
-    parts[QUO_BAR_SUGGESTION] = word_suggestion (self, position);
-}
-
-/* Widgets */
-
-static void
-show_sign (QuoVerdictBar *self)
-{
-  const QuoBarText *text = &self->shown;
-  gboolean is_lucky = self->luck != NULL && text->grade == QUO_GRADE_GOOD;
-  gboolean is_good = text->grade == QUO_GRADE_GOOD && !is_lucky;
-  static const char *const tones[] = { "holds", "undecided", "impaired", "violated" };
-  QuoGrade tone = is_lucky ? QUO_GRADE_UNKNOWN : text->grade;
-
-  for (QuoGrade grade = 0; grade < G_N_ELEMENTS (tones); grade++)
-    quo_set_css_class (GTK_WIDGET (self), tones[grade], text->is_graded && grade == tone);
-  gtk_label_set_text (self->sign, quo_grade_sign (is_lucky ? QUO_GRADE_IMPAIRED : text->grade));
-  gtk_widget_set_visible (GTK_WIDGET (self->sign),
-                          text->is_graded && (!is_good || text->is_checked));
+  for (QuoGrade grade = 0; grade < G_N_ELEMENTS (quo_verdict_tones); grade++)
+    quo_set_css_class (GTK_WIDGET (self), quo_verdict_tones[grade],
+                       content->tone == quo_verdict_tones[grade]);
+  gtk_label_set_text (self->sign, content->sign != NULL ? content->sign : "");
+  gtk_widget_set_visible (GTK_WIDGET (self->sign), content->sign != NULL);
 }
 
 static void
@@ -240,19 +82,19 @@ show_remedy (QuoVerdictBar *self, const QuoRemedy *remedy)
   quo_set_css_class (self->try_button, "suggested-action", !gtk_widget_get_visible (self->show_me));
 }
 
-/* @position may be NULL. */
 static void
-show_chain (QuoVerdictBar *self, const QuoChainPosition *position)
+show_chain (QuoVerdictBar *self, const QuoBarContent *content)
 {
-  const QuoSuggestion *next = position != NULL ? position->next : NULL;
-
-  show_button (self, self->show_me, next != NULL);
-  show_button (self, self->lesson_button, position != NULL && position->is_finished);
-  if (next != NULL && (position->needs_undo || position->is_begun))
-    next = NULL;
-  if (next == self->marked)
+  if (content->lesson != NULL)
+    {
+      gtk_actionable_set_action_target (GTK_ACTIONABLE (self->lesson_button), "s", content->lesson);
+      gtk_actionable_set_action_name (GTK_ACTIONABLE (self->lesson_button), "win.open-lesson");
+    }
+  show_button (self, self->show_me, content->offers_show_me);
+  show_button (self, self->lesson_button, content->lesson != NULL);
+  if (content->marked == self->marked)
     return;
-  self->marked = next;
+  self->marked = content->marked;
   g_signal_emit_by_name (self, "suggestion-changed");
 }
 
@@ -278,7 +120,7 @@ arrange_buttons (GtkWidget *widget)
 static void
 describe_button (QuoVerdictBar *self)
 {
-  gboolean has_headline = self->shown.parts[QUO_BAR_HEADLINE] != NULL;
+  gboolean has_headline = quo_verdict_state_content (self->state)->has_headline;
 
   if (!gtk_widget_is_focus (self->button))
     quo_describe (self->button, has_headline ? quo_sentence_bar_text (self->text) : "");
@@ -290,96 +132,41 @@ update (QuoVerdictBar *self)
   QuoDocument *document = self->document;
   QuoRun *run = quo_document_run (document);
   const QuoAnswer *answer = quo_document_answer (document);
-  gboolean is_playing = quo_player_is_playing (self->player);
+  const QuoBarContent *content = quo_verdict_state_content (self->state);
 
-  if (self->around.has_answer || (is_at_end (document) && !is_playing))
-    self->phase = PHASE_HEADLINE;
-
-  gboolean has_headline = self->phase == PHASE_HEADLINE && !quo_edit_review_is_due (self->review);
-  const QuoChainPosition *position = has_headline ? find_position (self) : NULL;
-
-  quo_bar_text_clear (&self->shown);
-  if (self->phase != PHASE_FIRST_PLAYBACK)
-    quo_bar_text_add_answer (&self->shown, document, self->around.has_answer);
-  show_sign (self);
-  if (has_headline)
-    add_ending (self, position);
-  else
-    {
-      quo_bar_text_clear (&self->shown);
-      self->shown.parts[QUO_BAR_MOMENT] = tell_moment_once (self);
-    }
-  quo_sentence_bar_show (self->text, &self->shown, !quo_document_is_previewing (document));
+  show_sign (self, content);
+  quo_sentence_bar_show (self->text, &content->text, !quo_document_is_previewing (document));
   describe_button (self);
-  show_chain (self, position);
-  show_remedy (self, has_headline ? quo_remedy_preview_remedy (self->remedies) : NULL);
+  show_chain (self, content);
+  show_remedy (self, content->has_headline ? quo_remedy_preview_remedy (self->remedies) : NULL);
   arrange_buttons (GTK_WIDGET (self));
   gtk_widget_set_visible (self->buttons, run == NULL || quo_run_trace (run) != NULL);
   /* Most imported diagrams have nothing to check. */
   gtk_widget_set_visible (GTK_WIDGET (self),
                           !quo_run_is_foreign_trace (run)
                             || (answer != NULL && answer->main->kind != &quo_kind_run));
-  g_signal_emit_by_name (self, "withholding", self->phase == PHASE_FIRST_PLAYBACK);
-  seek_luck (self);
-  quo_verdict_speech_update (&self->speech,
-                             has_headline && !is_playing && has_final_answer (document));
+  g_signal_emit_by_name (self, "withholding", content->is_withholding);
 }
 
-/* Signals */
+/* Learn hides the bar, because it would answer a lesson's questions. */
+static void
+on_say (GtkWidget *self, const char *news)
+{
+  if (gtk_widget_get_mapped (self))
+    quo_say (self, news);
+}
 
 static void
-on_time (QuoVerdictBar *self)
+on_mapping (QuoVerdictBar *self)
 {
-  g_autofree char *moment = tell_moment (self);
-  const char *shown = self->shown.parts[QUO_BAR_MOMENT];
-  gboolean is_shown = g_strcmp0 (moment, shown) == 0
-                      || (moment != NULL && shown != NULL && g_str_has_prefix (moment, shown));
-
-  if (!quo_player_is_playing (self->player) || !is_shown)
-    update (self);
-}
-
-/* Playback may end there, by a preference. */
-static gboolean
-is_at_violation (QuoDocument *document)
-{
-  QuoTime time = 0;
-
-  return !quo_document_has_passed (document) && quo_document_violation (document, &time, NULL)
-         && quo_document_time (document) == time;
-}
-
-/* An imported trace, and playback at a proportional speed, have no moments to tell. */
-static void
-on_playback (QuoVerdictBar *self, gboolean is_playing)
-{
-  gboolean has_moments = quo_document_scenario (self->document) != NULL
-                         && quo_player_tempo (self->player) > 0 && !self->around.has_captions;
-
-  if (is_playing && self->phase == PHASE_HEADLINE
-      && (has_moments || quo_edit_review_is_under_way (self->review)))
-    self->phase = PHASE_PLAYBACK;
-  else if (!is_playing && is_at_violation (self->document))
-    self->phase = PHASE_HEADLINE;
-  update (self);
-}
-
-/* The same contrast is news after another edit. */
-static void
-on_edited (QuoVerdictBar *self)
-{
-  if (quo_document_undo_name (self->document) != NULL)
-    self->speech.is_muted = FALSE;
-  g_clear_pointer (&self->speech.said.parts[QUO_BAR_CONTRAST], g_free);
-  forget_luck (self);
-  self->phase = PHASE_HEADLINE;
-  update (self);
+  if (self->state != NULL)
+    quo_verdict_state_set_shown (self->state, gtk_widget_get_mapped (GTK_WIDGET (self)));
 }
 
 static void
 on_show_me (QuoVerdictBar *self)
 {
-  quo_chain_perform (self->chain, self->review);
+  quo_verdict_state_show_me (self->state);
 }
 
 static void
@@ -395,7 +182,7 @@ on_toggled (QuoVerdictBar *self)
   gboolean asks_why = gtk_toggle_button_get_active (GTK_TOGGLE_BUTTON (self->button));
   gboolean had_focus = gtk_widget_is_focus (self->button);
 
-  if (asks_why == self->around.has_answer)
+  if (asks_why == self->has_answer)
     return;
   /* Otherwise the sidebar would turn to the finding that the answer has selected. */
   if (!asks_why)
@@ -413,18 +200,10 @@ quo_verdict_bar_dispose (GObject *object)
 {
   QuoVerdictBar *self = QUO_VERDICT_BAR (object);
 
-  if (self->document != NULL)
-    {
-      g_signal_handlers_disconnect_by_data (self->document, self);
-      g_signal_handlers_disconnect_by_data (self->review, self);
-    }
-  forget_luck (self);
-  quo_verdict_speech_clear (&self->speech);
-  quo_bar_text_clear (&self->shown);
-  g_clear_pointer (&self->chain, quo_chain_free);
+  if (self->state != NULL)
+    g_signal_handlers_disconnect_by_data (self->remedies, self);
+  g_clear_object (&self->state);
   g_clear_object (&self->remedies);
-  g_clear_object (&self->review);
-  g_clear_object (&self->player);
   g_clear_object (&self->document);
   g_clear_pointer (&self->row, gtk_widget_unparent);
   G_OBJECT_CLASS (quo_verdict_bar_parent_class)->dispose (object);
@@ -484,58 +263,37 @@ quo_verdict_bar_new (QuoDocument *document, QuoPlayer *player, QuoEditReview *re
   QuoVerdictBar *self = g_object_new (QUO_TYPE_VERDICT_BAR, NULL);
 
   self->document = g_object_ref (document);
-  self->player = g_object_ref (player);
-  self->review = g_object_ref (review);
-  self->speech = (QuoVerdictSpeech){ .bar = GTK_WIDGET (self), .text = &self->shown };
-  g_signal_connect_swapped (document, "notify::run", G_CALLBACK (forget_luck), self);
-  g_signal_connect_swapped (document, "notify::scenario", G_CALLBACK (on_edited), self);
-  g_signal_connect_object (document, "notify::time", G_CALLBACK (on_time), self,
-                           G_CONNECT_SWAPPED | G_CONNECT_AFTER);
-  g_signal_connect_swapped (document, "playback", G_CALLBACK (on_playback), self);
-  g_signal_connect_swapped (review, "changed", G_CALLBACK (update), self);
-  g_signal_connect_after (self, "map", G_CALLBACK (seek_luck), NULL);
-  /* This signal also follows each change of the answer, and each step of a drag. */
   self->remedies = quo_remedy_preview_of (document);
-  g_signal_connect_object (self->remedies, "changed", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
+  self->state = quo_verdict_state_new (document, player, review);
+  g_signal_connect_swapped (self->state, "changed", G_CALLBACK (update), self);
+  g_signal_connect_swapped (self->state, "say", G_CALLBACK (on_say), self);
+  g_signal_connect_swapped (self->remedies, "changed", G_CALLBACK (update), self);
+  g_signal_connect_after (self, "map", G_CALLBACK (on_mapping), NULL);
+  g_signal_connect_after (self, "unmap", G_CALLBACK (on_mapping), NULL);
   update (self);
   return self;
 }
 
-/* To be called for each file that is opened. @starter may be NULL. The verdict of a file that does
- * not play is no news, so it is not announced. */
+/* See quo_verdict_state_reset(). */
 void
 quo_verdict_bar_reset (QuoVerdictBar *self, const QuoStarter *starter, gboolean will_play)
 {
-  g_clear_pointer (&self->chain, quo_chain_free);
-  if (starter != NULL)
-    {
-      self->chain = quo_chain_new (starter, self->document);
-      gtk_actionable_set_action_target (GTK_ACTIONABLE (self->lesson_button), "s", starter->lesson);
-      gtk_actionable_set_action_name (GTK_ACTIONABLE (self->lesson_button), "win.open-lesson");
-    }
-  quo_verdict_speech_clear (&self->speech);
-  self->speech.is_muted = !will_play;
-  self->phase = will_play ? PHASE_FIRST_PLAYBACK : PHASE_HEADLINE;
   quo_sentence_bar_shrink (self->text);
-  update (self);
+  quo_verdict_state_reset (self->state, starter, will_play);
 }
 
 void
 quo_verdict_bar_set_surroundings (QuoVerdictBar *self, QuoBarSurroundings around)
 {
-  self->around = around;
+  self->has_answer = around.has_answer;
   gtk_toggle_button_set_active (GTK_TOGGLE_BUTTON (self->button), around.has_answer);
-  update (self);
+  quo_verdict_state_set_surroundings (self->state, around);
 }
 
-/* Shows the headline, although playback has not reached the end. */
 void
 quo_verdict_bar_reveal (QuoVerdictBar *self)
 {
-  if (self->phase == PHASE_HEADLINE)
-    return;
-  self->phase = PHASE_HEADLINE;
-  update (self);
+  quo_verdict_state_reveal (self->state);
 }
 
 /* Returns the suggestion that is shown, if its target can be marked; or NULL. */

@@ -1,13 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The one place for sentences. It tells the current moment during playback. Afterwards it has the
- * headline, what was different before an edit, and a starter's next experiment. Its button
- * activates "win.page". */
+/* Shows a QuoVerdictState, with the remedy and Show Why. That button activates "win.page". */
 
-#include "document/edit-review.h"
-#include "scenario/starter.h"
-#include "widget/diagram-view.h"
+#include "presenter/verdict-state.h"
 
 #include <gtk/gtk.h>
 
@@ -18,15 +14,6 @@ G_DECLARE_FINAL_TYPE (QuoVerdictBar, quo_verdict_bar, QUO, VERDICT_BAR, GtkWidge
 
 /* Signals: "suggestion-changed"; and "withholding" (gboolean), which says whether the page must keep
  * the ending to itself. */
-
-/* What else the page shows. */
-typedef struct
-{
-  gboolean has_answer;   /* Show Why is open */
-  gboolean has_captions; /* of the scenario, which tell the playback */
-  gboolean has_options;  /* of the protocol, in the sidebar */
-  QuoDiagramView *view;  /* the main one */
-} QuoBarSurroundings;
 
 QuoVerdictBar *
 quo_verdict_bar_new (QuoDocument *document, QuoPlayer *player, QuoEditReview *review);

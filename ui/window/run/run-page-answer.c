@@ -65,12 +65,13 @@ swap_panes (QuoRunPage *self)
 static void
 inform_bar (QuoRunPage *self)
 {
+  QuoPane *answer = quo_run_page_answer_pane (self);
   QuoBarSurroundings around = {
     .has_answer = self->is_explaining,
     .has_captions = gtk_widget_get_visible (GTK_WIDGET (self->story)),
     .has_options = gtk_widget_get_visible (GTK_WIDGET (self->sidebar))
                    && quo_sidebar_shown (self->sidebar) == QUO_SIDEBAR_SCENARIO,
-    .view = quo_pane_diagram_view (self->left),
+    .canvas = quo_pane_canvas (answer != NULL ? answer : self->left),
   };
 
   quo_verdict_bar_set_surroundings (self->verdict, around);

@@ -5,6 +5,7 @@
 #include "window/run/run-page-private.h"
 
 #include "document/fit.h"
+#include "presenter/view-choice.h"
 #include "scenario/lesson.h"
 #include "scenario/program.h"
 #include "widget/parts.h"
@@ -20,20 +21,6 @@ make_bars (QuoRunPage *self)
   quo_box_add (self->play_head, quo_paragraph_new ("", "learn-question"));
   quo_box_add (self->play_foot, GTK_WIDGET (quo_playground_bar_new (self->document, self->player)));
   quo_box_add (self->play_foot, GTK_WIDGET (quo_exercise_bar_new (self->document, self->player)));
-}
-
-/* Returns the first view of the narration other than the network, or NULL. */
-static const char *
-find_second_view (QuoScenario *scenario)
-{
-  for (guint i = 0; i < quo_scenario_n_story (scenario); i++)
-    {
-      const char *view = quo_scenario_story (scenario, i)->show;
-
-      if (view != NULL && !g_str_equal (view, "network"))
-        return view;
-    }
-  return NULL;
 }
 
 /* The view that takes the gestures stays on the left. */
@@ -184,7 +171,7 @@ quo_run_page_show_play (QuoRunPage *self, gboolean is_free)
     restore_speed (self);
   self->is_play = is_play;
   if (is_starting)
-    arrange_panes (self, find_second_view (scenario));
+    arrange_panes (self, quo_views_find_narrated (scenario));
   else if (was_play && !is_play && is_free)
     quo_run_page_set_pane_visible (self, self->right, FALSE);
   show_question (question, text, is_exercise);

@@ -10,6 +10,7 @@
 #include "diagram/shared/playhead.h"
 #include "document/fit.h"
 #include "document/preview.h"
+#include "presenter/view-choice.h"
 #include "run/traits.h"
 #include "widget/names.h"
 #include "widget/pane-foot.h"
@@ -22,9 +23,6 @@
 
 /* Of the width of both panes. */
 #define COMPANION_SHARE (1.0 / 3)
-
-/* With more nodes, their lanes cannot be told apart. */
-#define LANES_MAX 40
 
 /* These have no protocol, so their first views come from the settings. */
 static const QuoTabs trace_tabs = { { "sequence", "space-time", "network" }, NULL };
@@ -180,17 +178,9 @@ static const char *
 choose_first_view (QuoRunPage *self, const QuoTabs *tabs)
 {
   QuoScenario *scenario = quo_document_scenario (self->document);
-  const char *const *first = tabs->views;
+  const char *first = quo_views_choose_first (tabs, scenario, quo_document_run (self->document));
 
-  while (first[1] != NULL && !is_offered (self, *first))
-    first++;
-  if (scenario == NULL)
-    return recall_main_view (self, *first);
-
-  gboolean has_too_many_lanes = quo_scenario_n_nodes (scenario) > LANES_MAX
-                                && quo_diagram_class_has_axis (quo_diagram_class_find (*first));
-
-  return intern_view (has_too_many_lanes ? "network" : *first);
+  return scenario == NULL ? recall_main_view (self, first) : intern_view (first);
 }
 
 /* Returns the companion that @tab has in a new file. Only the first tab may have one. */
@@ -200,7 +190,7 @@ quo_run_page_default_companion (QuoRunPage *self, const char *tab)
   const QuoTabs *tabs = self->tabbed.tabs;
   gboolean is_first = g_str_equal (tab, choose_first_view (self, tabs));
 
-  return is_first && g_strcmp0 (tabs->companion, tab) != 0 ? tabs->companion : NULL;
+  return is_first ? quo_views_default_companion (tabs, tab) : NULL;
 }
 
 /* Gives @tab the companion @view, or none if that is NULL. The caller arranges the panes. */

@@ -5,35 +5,10 @@
 #include "window/run/run-page-private.h"
 
 #include "diagram/registry.h"
+#include "presenter/view-choice.h"
 #include "record/record.h"
 #include "window/run/run-page-algorithm.h"
 #include "json/members.h"
-
-/* Returns NULL if @views lacks @key, or names a view of a later version. */
-static const char *
-read_view (const QuoJson *views, const char *key)
-{
-  const char *id = quo_json_get_text (views, key);
-
-  return id != NULL && quo_diagram_class_find (id) != NULL ? id : NULL;
-}
-
-/* Before 0.6.0, two views had equal rank unless the window was too narrow for both. */
-static const char *
-choose_front (const char *left, const char *right)
-{
-  gboolean has_graph_and_charts
-    = g_strcmp0 (left, "network") == 0 && g_strcmp0 (right, "spread") == 0;
-
-  return right == NULL || has_graph_and_charts ? left : right;
-}
-
-/* Narration may speak of Lamport timestamps. */
-static gboolean
-has_lamport_by_default (QuoRunPage *self)
-{
-  return quo_scenario_n_story (quo_document_scenario (self->document)) > 0;
-}
 
 static void
 read_companions (QuoRunPage *self, const QuoJson *companions)
@@ -42,7 +17,7 @@ read_companions (QuoRunPage *self, const QuoJson *companions)
     {
       const char *tab = quo_diagram_pane_class (i)->id;
 
-      quo_run_page_assign_companion (self, tab, read_view (companions, tab));
+      quo_run_page_assign_companion (self, tab, quo_views_read_one (companions, tab));
     }
 }
 
@@ -51,21 +26,16 @@ void
 quo_run_page_open_views (QuoRunPage *self)
 {
   const QuoJson *views = quo_record_views (quo_document_scenario (self->document));
-  const QuoJson *lamport = quo_json_get (views, "lamport");
-  const char *left = read_view (views, "left"), *right = read_view (views, "right");
-  const char *front = read_view (views, "front");
+  gboolean has_lamport = quo_views_have_lamport (quo_document_scenario (self->document), views);
+  const char *front = NULL, *other = NULL;
 
-  if (front == NULL)
-    front = choose_front (left, right);
+  quo_views_read (views, &front, &other);
 
-  const char *other = g_strcmp0 (front, left) == 0 ? right : left;
   gboolean leads_with_algorithm = g_strcmp0 (front, "algorithm") == 0;
   gboolean has_algorithm = leads_with_algorithm || g_strcmp0 (other, "algorithm") == 0;
   const char *main_view = leads_with_algorithm ? other : front;
 
-  g_simple_action_set_state (self->lamport, g_variant_new_boolean (
-                                              lamport != NULL ? quo_json_truth (lamport)
-                                                              : has_lamport_by_default (self)));
+  g_simple_action_set_state (self->lamport, g_variant_new_boolean (has_lamport));
   quo_run_page_open_tabs (self, main_view);
   if (!has_algorithm && g_strcmp0 (main_view, self->tabbed.main_view) == 0)
     quo_run_page_assign_companion (self, main_view, other);
@@ -113,7 +83,8 @@ quo_run_page_describe_views (QuoRunPage *self)
   quo_json_add_text (views, "front", state->main_view);
   if (companions != NULL)
     quo_json_add (views, "companions", companions);
-  if (g_variant_get_boolean (lamport) != has_lamport_by_default (self))
+  if (g_variant_get_boolean (lamport)
+      != quo_views_have_lamport (quo_document_scenario (self->document), NULL))
     quo_json_add (views, "lamport", quo_json_new_bool (g_variant_get_boolean (lamport)));
   return views;
 }

@@ -4,13 +4,13 @@
 
 #include "canvas/clock-text.h"
 #include "document/script.h"
+#include "presenter/field-units.h"
 #include "run/index.h"
 #include "sim/describe.h"
 #include "sim/flights.h"
 #include "widget/names.h"
 #include "widget/parts.h"
 #include "window/common/sidebar-parts.h"
-#include "window/editor/field-units.h"
 #include "window/faults/action-field.h"
 #include "window/faults/action-form.h"
 

@@ -31,6 +31,7 @@ typedef struct
 void quo_bar_text_add_answer (QuoBarText *self, QuoDocument *document, gboolean shows_facts);
 void quo_bar_text_clear (QuoBarText *self);
 
+const char *quo_grade_sign (QuoGrade grade);
 char *quo_document_describe_check (QuoDocument *document, gboolean is_for_sidebar);
 gboolean quo_answer_headline_has (const QuoAnswer *answer, const char *text);
 

@@ -3,15 +3,13 @@
 
 /* Announces each new sentence of the verdict bar to screen readers, once. */
 
-#include "window/results/verdict-text.h"
-
-#include <gtk/gtk.h>
+#include "presenter/verdict-text.h"
 
 G_BEGIN_DECLS
 
 typedef struct
 {
-  GtkWidget *bar;
+  GObject *speaker;       /* emits "say" */
   const QuoBarText *text; /* that the bar shows */
   QuoBarText said;
   gboolean is_muted; /* the next sentences are only noted */

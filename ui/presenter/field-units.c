@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "window/editor/field-units.h"
+#include "presenter/field-units.h"
 
 #include "scenario/action-sentence.h"
 

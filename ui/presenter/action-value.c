@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "window/editor/action-value.h"
+#include "presenter/action-value.h"
 
 #include "json/scan.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "window/editor/form-words.h"
+#include "presenter/form-words.h"
 
 #include "canvas/menus/thing-menu.h"
 

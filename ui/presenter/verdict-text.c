@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "window/results/verdict-text.h"
+#include "presenter/verdict-text.h"
 
 #include "answer/wording/check-text.h"
 #include "base/each.h"
@@ -10,9 +10,17 @@
 #include "document/investigation.h"
 #include "document/language.h"
 #include "document/preview.h"
+#include "presenter/basis-text.h"
 #include "run/explanations.h"
 #include "scenario/program.h"
-#include "window/panels/basis-panel.h"
+
+const char *
+quo_grade_sign (QuoGrade grade)
+{
+  static const char *const signs[] = { "✓", "?", "!", "✗" };
+
+  return signs[grade];
+}
 
 gboolean
 quo_answer_headline_has (const QuoAnswer *answer, const char *text)

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "window/results/verdict-speech.h"
+#include "presenter/verdict-speech.h"
 
 #include "base/sentences.h"
 #include "document/pending.h"
-#include "widget/names.h"
 
 /* The edit is announced first, and a repeating key leads to only one verdict. */
 #define DELAY_MS 700
@@ -35,9 +34,8 @@ announce (gpointer user_data)
   g_autofree char *news = take_news (self);
 
   self->source = 0;
-  /* Learn hides the bar, because it would answer a lesson's questions. */
-  if (*news != '\0' && gtk_widget_get_mapped (self->bar))
-    quo_say (self->bar, news);
+  if (*news != '\0')
+    g_signal_emit_by_name (self->speaker, "say", news);
   return G_SOURCE_REMOVE;
 }
 

@@ -1,18 +1,22 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "window/faults/action-keys.h"
+#include "presenter/action-keys.h"
 
 #include "canvas/menus/thing-menu.h"
 #include "document/addition.h"
-#include "window/editor/action-value.h"
-#include "window/editor/field-units.h"
-#include "window/editor/form-section.h"
+#include "presenter/action-value.h"
+#include "presenter/field-units.h"
+#include "presenter/form-choices.h"
+#include "presenter/form-words.h"
 
 #include <glib/gi18n-lib.h>
 
 /* The nodes of a larger cluster are typed. */
 #define CHOICES_MAX 100
 #define TOGGLES_MAX 24
+
+const char *const quo_action_preferred_keys[]
+  = { "value", "by", "key", "amount", "groups", "latency", "loss", NULL };
 
 typedef struct
 {
@@ -298,6 +302,45 @@ quo_action_keys_equal (GArray *keys, GArray *others)
         return FALSE;
     }
   return TRUE;
+}
+
+/* Returns NULL if the choice is shown as it is. */
+char *
+quo_action_key_name_choice (const QuoActionKey *self, QuoScenario *scenario, guint nth)
+{
+  const QuoDeclaration *declaration = &quo_scenario_protocol (scenario)->declaration;
+  const char *id = self->choices[nth];
+
+  if (self->key.form != NULL && self->key.form->kind == QUO_FORM_ENUM)
+    return quo_words_of (id);
+  if (!g_str_equal (self->key.name, "do"))
+    return NULL;
+  return quo_command_is_membership (quo_find_command (declaration, id))
+           ? quo_title_of (id)
+           : quo_action_title (declaration, id);
+}
+
+/* Returns what an empty field stands for, or NULL. */
+const char *
+quo_action_key_hint (const QuoActionKey *self)
+{
+  if (g_str_equal (self->key.name, "lasts"))
+    return _ ("unlimited");
+  return g_str_equal (self->key.name, "in-flight") ? _ ("delivered (default)") : NULL;
+}
+
+/* Checks what the scenario's reader does not. Returns NULL if nothing is wrong with @text. */
+const char *
+quo_action_key_find_problem (const QuoActionKey *self, QuoScenario *scenario, const char *text)
+{
+  g_auto (GStrv) names = g_strsplit (text, " ", -1);
+  gboolean is_side
+    = self->kind == QUO_ACTION_FIELD_TOGGLES && g_str_equal (self->key.name, "groups");
+  guint n = g_strv_length (names);
+
+  if (is_side && (n == 0 || n == quo_scenario_n_nodes (scenario)))
+    return _ ("select some of the nodes, but not all");
+  return NULL;
 }
 
 static JsonObject *

@@ -1,0 +1,47 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "presenter/basis-text.h"
+
+#include "base/sentences.h"
+#include "check/sensitivity.h"
+#include "history/origin.h"
+
+#include <glib/gi18n-lib.h>
+
+/* The window has no control for the option --initial, so it names only the value. */
+char *
+quo_basis_word_assumption (const QuoAssumption *assumption)
+{
+  g_auto (GStrv) parts = g_regex_split_simple ("--initial ((?:'[^']*'|\\\\'|[-A-Za-z0-9_.:])+)",
+                                               assumption->text, 0, 0);
+  g_autofree char *value
+    = g_str_equal (assumption->id, QUO_SENSITIVE_ID) && g_strv_length (parts) > 1
+        ? g_shell_unquote (parts[1], NULL)
+        : NULL;
+
+  if (value == NULL)
+    return g_strdup (assumption->text);
+  return g_strdup_printf (_ ("This violation depends on the assumed initial value. It is not found "
+                             "if the initial value is %s."),
+                          value);
+}
+
+/* Returns the assumptions that decide @verdict, which may be NULL; or "". */
+char *
+quo_basis_describe_doubts (const QuoVerdict *verdict)
+{
+  GPtrArray *assumptions = verdict != NULL ? verdict->assumptions : NULL;
+  GString *text = g_string_new (NULL);
+
+  for (guint i = 0; assumptions != NULL && i < assumptions->len; i++)
+    {
+      const QuoAssumption *assumption = assumptions->pdata[i];
+      g_autofree char *worded = quo_basis_word_assumption (assumption);
+
+      if (quo_assumption_is_warning (assumption) || g_str_equal (assumption->id, QUO_SENSITIVE_ID)
+          || g_str_equal (assumption->id, QUO_OTHER_VIOLATION_ID)
+          || g_str_equal (assumption->id, "writes-only"))
+        quo_sentences_append (text, worded);
+    }
+  return g_string_free (text, FALSE);
+}

@@ -1,0 +1,464 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "presenter/verdict-state.h"
+
+#include "answer/caveats.h"
+#include "base/sentences.h"
+#include "canvas/excerpt.h"
+#include "document/chain.h"
+#include "document/fit.h"
+#include "document/investigation.h"
+#include "document/job.h"
+#include "document/language.h"
+#include "document/pending.h"
+#include "document/preview.h"
+#include "presenter/verdict-speech.h"
+
+#include <glib/gi18n-lib.h>
+
+typedef enum
+{
+  PHASE_HEADLINE,
+  PHASE_PLAYBACK,       /* the moment replaces the headline, also during a pause */
+  PHASE_FIRST_PLAYBACK, /* the same, and nothing else gives the ending away */
+} BarPhase;
+
+struct _QuoVerdictState
+{
+  GObject parent_instance;
+
+  QuoDocument *document;
+  QuoPlayer *player;
+  QuoEditReview *review;
+  const QuoStarter *starter; /* or NULL */
+  QuoChain *chain;           /* of @starter */
+  QuoJob *luck_job;          /* has looked for luck in this run, or is looking; or NULL */
+  char *luck;                /* or NULL */
+
+  QuoBarSurroundings around;
+  guint layout_source;
+  gboolean is_shown;
+  BarPhase phase;
+  QuoBarContent shown;
+  QuoVerdictSpeech speech;
+};
+
+G_DEFINE_FINAL_TYPE (QuoVerdictState, quo_verdict_state, G_TYPE_OBJECT)
+
+const char *const quo_verdict_tones[] = { "holds", "undecided", "impaired", "violated" };
+
+static void update (QuoVerdictState *self);
+
+/* Luck */
+
+static gpointer
+find_luck (QuoJob *job, gpointer run, GError **error)
+{
+  QUO_IN_RUN_LANGUAGE (run);
+  g_autofree char *luck = quo_run_describe_luck (run, quo_job_cancel_flag (job));
+
+  return luck != NULL ? quo_end_sentence (luck) : NULL;
+}
+
+static void
+on_luck (gpointer luck, const GError *unused, gpointer self)
+{
+  QUO_VERDICT_STATE (self)->luck = luck;
+  update (self);
+}
+
+static void
+forget_luck (QuoVerdictState *self)
+{
+  g_clear_pointer (&self->luck_job, quo_job_stop);
+  g_clear_pointer (&self->luck, g_free);
+}
+
+static gboolean
+has_final_answer (QuoDocument *document)
+{
+  const QuoAnswer *answer = quo_document_answer (document);
+
+  return answer != NULL && !quo_answer_is_provisional (answer, quo_document_run (document))
+         && !quo_document_is_investigating (document) && !quo_document_is_previewing (document);
+}
+
+/* The job would keep a run without an end from growing. */
+static void
+seek_luck (QuoVerdictState *self)
+{
+  QuoRun *run = quo_document_run (self->document);
+
+  if (self->luck_job == NULL && self->is_shown && has_final_answer (self->document)
+      && quo_document_has_passed (self->document) && quo_run_status (run) != QUO_SIM_MORE)
+    self->luck_job = quo_job_start (find_luck, quo_run_hold (run), (GDestroyNotify) quo_run_release,
+                                    g_free, on_luck, self);
+}
+
+/* Sentences */
+
+static char *
+tell_moment (QuoVerdictState *self)
+{
+  char *caption = quo_edit_review_caption (self->review);
+
+  if (caption != NULL || self->around.has_captions)
+    return caption;
+  return g_strdup (quo_player_sentence (self->player));
+}
+
+static gboolean
+is_drawn (QuoVerdictState *self, const char *reason)
+{
+  return self->around.canvas != NULL && quo_canvas_draws_text (self->around.canvas, reason);
+}
+
+/* Leaves out a reason that the diagram has as a note. */
+static char *
+tell_moment_once (QuoVerdictState *self)
+{
+  char *moment = tell_moment (self);
+  char *stop = moment != NULL ? g_strrstr (moment, ". ") : NULL;
+
+  if (stop != NULL && is_drawn (self, stop + strlen (". ")))
+    stop[1] = '\0';
+  return moment;
+}
+
+/* Does the same for the headline, unless the reason is all that it says. */
+static void
+omit_drawn_reason (QuoVerdictState *self)
+{
+  const QuoAnswer *answer = quo_document_answer (self->document);
+  char *headline = self->shown.text.parts[QUO_BAR_HEADLINE];
+
+  if (answer == NULL || answer->subject.reason == NULL)
+    return;
+
+  QUO_IN_DOCUMENT_LANGUAGE (self->document);
+  g_autofree char *reason = quo_end_sentence (answer->subject.reason);
+  char *start = strstr (headline, reason);
+
+  if (start == NULL || g_str_equal (headline, reason) || !is_drawn (self, answer->subject.reason))
+    return;
+
+  const char *rest = start + strlen (reason);
+
+  rest += strspn (rest, " ");
+  memmove (start, rest, strlen (rest) + 1);
+  g_strchomp (headline);
+}
+
+static gboolean
+is_at_end (QuoDocument *document)
+{
+  return quo_document_run (document) != NULL
+         && quo_document_time (document) >= quo_document_timeline_end (document);
+}
+
+/* Returns NULL unless the chain has something to offer now. */
+static const QuoChainPosition *
+find_position (QuoVerdictState *self)
+{
+  const QuoChainPosition *position = self->chain != NULL ? quo_chain_position (self->chain) : NULL;
+  const QuoRunChange *ending = quo_edit_review_ending (self->review);
+
+  if (position == NULL || self->around.has_answer || quo_edit_review_is_under_way (self->review)
+      || (ending != NULL && ending->is_too_late))
+    return NULL;
+
+  gboolean is_at_its_time
+    = position->next != NULL && !quo_player_is_playing (self->player)
+      && quo_document_time (self->document) == quo_suggestion_time (position->next);
+
+  return is_at_end (self->document) || is_at_its_time ? position : NULL;
+}
+
+static char *
+word_suggestion (QuoVerdictState *self, const QuoChainPosition *position)
+{
+  const char *text = _ (position->next->text);
+
+  if (position->needs_undo)
+    /* Translators: the sentences that suggest the next experiment. */
+    return g_strdup_printf (_ ("Undo your edit. %s"), text);
+  if (quo_suggestion_sets_option (position->next) && !self->around.has_options)
+    /* Translators: the sentences that suggest the next experiment. */
+    return g_strdup_printf (_ ("Press F4 to show the options. %s"), text);
+  return g_strdup (text);
+}
+
+static void
+add_ending (QuoVerdictState *self, const QuoChainPosition *position)
+{
+  const QuoRunChange *ending = quo_edit_review_ending (self->review);
+  char **parts = self->shown.text.parts;
+
+  parts[QUO_BAR_LUCK] = g_strdup (self->luck);
+  if (quo_player_is_playing (self->player))
+    parts[QUO_BAR_MOMENT] = tell_moment_once (self);
+  else if (ending != NULL)
+    parts[QUO_BAR_CONTRAST] = g_strdup (ending->contrast);
+  if (position != NULL && position->next != NULL)
+    parts[QUO_BAR_SUGGESTION] = word_suggestion (self, position);
+}
+
+static void
+choose_sign (QuoVerdictState *self)
+{
+  const QuoBarText *text = &self->shown.text;
+  gboolean is_lucky = self->luck != NULL && text->grade == QUO_GRADE_GOOD;
+  gboolean is_good = text->grade == QUO_GRADE_GOOD && !is_lucky;
+
+  if (!text->is_graded)
+    return;
+  self->shown.tone = quo_verdict_tones[is_lucky ? QUO_GRADE_UNKNOWN : text->grade];
+  if (!is_good || text->is_checked)
+    self->shown.sign = quo_grade_sign (is_lucky ? QUO_GRADE_IMPAIRED : text->grade);
+}
+
+static void
+offer_chain (QuoVerdictState *self, const QuoChainPosition *position)
+{
+  self->shown.offers_show_me = position->next != NULL;
+  self->shown.lesson = position->is_finished ? self->starter->lesson : NULL;
+  self->shown.marked = position->needs_undo || position->is_begun ? NULL : position->next;
+}
+
+static void
+update (QuoVerdictState *self)
+{
+  QuoDocument *document = self->document;
+  QuoBarText *text = &self->shown.text;
+  gboolean is_playing = quo_player_is_playing (self->player);
+
+  if (self->around.has_answer || (is_at_end (document) && !is_playing))
+    self->phase = PHASE_HEADLINE;
+
+  gboolean has_headline = self->phase == PHASE_HEADLINE && !quo_edit_review_is_due (self->review);
+  const QuoChainPosition *position = has_headline ? find_position (self) : NULL;
+
+  quo_bar_text_clear (text);
+  self->shown = (QuoBarContent){ .is_withholding = self->phase == PHASE_FIRST_PLAYBACK,
+                                 .has_headline = has_headline };
+  if (!self->shown.is_withholding)
+    quo_bar_text_add_answer (text, document, self->around.has_answer);
+  choose_sign (self);
+  if (has_headline)
+    {
+      omit_drawn_reason (self);
+      add_ending (self, position);
+    }
+  else
+    {
+      quo_bar_text_clear (text);
+      text->parts[QUO_BAR_MOMENT] = tell_moment_once (self);
+    }
+  if (position != NULL)
+    offer_chain (self, position);
+  g_signal_emit_by_name (self, "changed");
+  seek_luck (self);
+  quo_verdict_speech_update (&self->speech,
+                             has_headline && !is_playing && has_final_answer (document));
+}
+
+/* Signals */
+
+static void
+on_time (QuoVerdictState *self)
+{
+  g_autofree char *moment = tell_moment (self);
+  const char *shown = self->shown.text.parts[QUO_BAR_MOMENT];
+  gboolean is_shown = g_strcmp0 (moment, shown) == 0
+                      || (moment != NULL && shown != NULL && g_str_has_prefix (moment, shown));
+
+  if (!quo_player_is_playing (self->player) || !is_shown)
+    update (self);
+}
+
+/* Playback may end there, by a preference. */
+static gboolean
+is_at_violation (QuoDocument *document)
+{
+  QuoTime time = 0;
+
+  return !quo_document_has_passed (document) && quo_document_violation (document, &time, NULL)
+         && quo_document_time (document) == time;
+}
+
+/* An imported trace, and playback at a proportional speed, have no moments to tell. */
+static void
+on_playback (QuoVerdictState *self, gboolean is_playing)
+{
+  gboolean has_moments = quo_document_scenario (self->document) != NULL
+                         && quo_player_tempo (self->player) > 0 && !self->around.has_captions;
+
+  if (is_playing && self->phase == PHASE_HEADLINE
+      && (has_moments || quo_edit_review_is_under_way (self->review)))
+    self->phase = PHASE_PLAYBACK;
+  else if (!is_playing && is_at_violation (self->document))
+    self->phase = PHASE_HEADLINE;
+  update (self);
+}
+
+/* The same contrast is news after another edit. */
+static void
+on_edited (QuoVerdictState *self)
+{
+  if (quo_document_undo_name (self->document) != NULL)
+    self->speech.is_muted = FALSE;
+  g_clear_pointer (&self->speech.said.parts[QUO_BAR_CONTRAST], g_free);
+  forget_luck (self);
+  self->phase = PHASE_HEADLINE;
+  update (self);
+}
+
+static gboolean
+follow_layout (gpointer data)
+{
+  QuoVerdictState *self = data;
+
+  self->layout_source = 0;
+  update (self);
+  return G_SOURCE_REMOVE;
+}
+
+/* Another layout or size may show other notes. A widget must not change while it gets its size. */
+static void
+on_laid_out (QuoVerdictState *self)
+{
+  const QuoAnswer *answer = quo_document_answer (self->document);
+  gboolean tells_reason
+    = self->shown.has_headline && answer != NULL && answer->subject.reason != NULL;
+
+  if (tells_reason && self->layout_source == 0)
+    self->layout_source = quo_pending_add_timeout (0, follow_layout, self);
+}
+
+/* @canvas may be NULL. */
+static void
+watch_canvas (QuoVerdictState *self, QuoCanvas *canvas)
+{
+  if (self->around.canvas != NULL)
+    g_signal_handlers_disconnect_by_data (self->around.canvas, self);
+  g_set_object (&self->around.canvas, canvas);
+  if (canvas == NULL)
+    return;
+  g_signal_connect_swapped (canvas, "laid-out", G_CALLBACK (on_laid_out), self);
+  g_signal_connect_swapped (canvas, "resized", G_CALLBACK (on_laid_out), self);
+}
+
+static void
+quo_verdict_state_dispose (GObject *object)
+{
+  QuoVerdictState *self = QUO_VERDICT_STATE (object);
+
+  if (self->document != NULL)
+    {
+      g_signal_handlers_disconnect_by_data (self->document, self);
+      g_signal_handlers_disconnect_by_data (self->review, self);
+    }
+  watch_canvas (self, NULL);
+  g_clear_handle_id (&self->layout_source, g_source_remove);
+  forget_luck (self);
+  quo_verdict_speech_clear (&self->speech);
+  quo_bar_text_clear (&self->shown.text);
+  g_clear_pointer (&self->chain, quo_chain_free);
+  g_clear_object (&self->review);
+  g_clear_object (&self->player);
+  g_clear_object (&self->document);
+  G_OBJECT_CLASS (quo_verdict_state_parent_class)->dispose (object);
+}
+
+static void
+quo_verdict_state_class_init (QuoVerdictStateClass *klass)
+{
+  G_OBJECT_CLASS (klass)->dispose = quo_verdict_state_dispose;
+  g_signal_new ("changed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
+                G_TYPE_NONE, 0);
+  g_signal_new ("say", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
+                G_TYPE_NONE, 1, G_TYPE_STRING);
+}
+
+static void
+quo_verdict_state_init (QuoVerdictState *self)
+{
+  self->speech = (QuoVerdictSpeech){ .speaker = G_OBJECT (self), .text = &self->shown.text };
+}
+
+/* @player and @review are those of @document. */
+QuoVerdictState *
+quo_verdict_state_new (QuoDocument *document, QuoPlayer *player, QuoEditReview *review)
+{
+  QuoVerdictState *self = g_object_new (QUO_TYPE_VERDICT_STATE, NULL);
+  const GConnectFlags after = G_CONNECT_SWAPPED | G_CONNECT_AFTER;
+
+  self->document = g_object_ref (document);
+  self->player = g_object_ref (player);
+  self->review = g_object_ref (review);
+  g_signal_connect_swapped (document, "notify::run", G_CALLBACK (forget_luck), self);
+  g_signal_connect_swapped (document, "notify::scenario", G_CALLBACK (on_edited), self);
+  g_signal_connect_object (document, "notify::time", G_CALLBACK (on_time), self, after);
+  g_signal_connect_swapped (document, "playback", G_CALLBACK (on_playback), self);
+  g_signal_connect_object (document, "notify::answer", G_CALLBACK (update), self, after);
+  g_signal_connect_object (document, "preview", G_CALLBACK (update), self, after);
+  g_signal_connect_swapped (review, "changed", G_CALLBACK (update), self);
+  update (self);
+  return self;
+}
+
+/* The result is valid until "changed" is emitted again. */
+const QuoBarContent *
+quo_verdict_state_content (QuoVerdictState *self)
+{
+  return &self->shown;
+}
+
+/* To be called for each file that is opened. @starter may be NULL. The verdict of a file that does
+ * not play is no news, so it is not announced. */
+void
+quo_verdict_state_reset (QuoVerdictState *self, const QuoStarter *starter, gboolean will_play)
+{
+  g_clear_pointer (&self->chain, quo_chain_free);
+  self->starter = starter;
+  if (starter != NULL)
+    self->chain = quo_chain_new (starter, self->document);
+  quo_verdict_speech_clear (&self->speech);
+  self->speech.is_muted = !will_play;
+  self->phase = will_play ? PHASE_FIRST_PLAYBACK : PHASE_HEADLINE;
+  update (self);
+}
+
+void
+quo_verdict_state_set_surroundings (QuoVerdictState *self, QuoBarSurroundings around)
+{
+  watch_canvas (self, around.canvas);
+  self->around = around;
+  update (self);
+}
+
+/* Luck is sought only while the sentences are on screen. */
+void
+quo_verdict_state_set_shown (QuoVerdictState *self, gboolean is_shown)
+{
+  self->is_shown = is_shown;
+  seek_luck (self);
+}
+
+/* Shows the headline, although playback has not reached the end. */
+void
+quo_verdict_state_reveal (QuoVerdictState *self)
+{
+  if (self->phase == PHASE_HEADLINE)
+    return;
+  self->phase = PHASE_HEADLINE;
+  update (self);
+}
+
+/* Makes the suggested edit. */
+void
+quo_verdict_state_show_me (QuoVerdictState *self)
+{
+  if (self->shown.offers_show_me)
+    quo_chain_perform (self->chain, self->review);
+}
