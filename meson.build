@@ -15,13 +15,14 @@ project (
 )
 
 cc = meson.get_compiler ('c')
+is_web = host_machine.system () == 'emscripten'
 
 # No contraction: a fused multiply-add would round once where other machines
 # round twice, and the same scenario must give the same bytes everywhere.
 add_project_arguments (
   cc.get_supported_arguments (
     '-ffp-contract=off',
-    '-fno-semantic-interposition',
+    is_web ? [] : '-fno-semantic-interposition',
     '-fno-strict-aliasing',
     '-Wno-unused-parameter',
     '-Wno-missing-field-initializers',
@@ -43,6 +44,12 @@ add_project_arguments (
   '-DGDK_VERSION_MAX_ALLOWED=GDK_VERSION_4_8',
   language: 'c',
 )
+
+# The linker of LLVM 19 may take a static function in an unused member of an archive for the C
+# library's function of that name, such as send(). So the page links every member.
+if is_web
+  add_project_link_arguments ('-Wl,--whole-archive', language: 'c')
+endif
 
 # -O1 compiles much faster than -O2. -g1 gives the reports of sanitizers their line numbers.
 is_quick_build = get_option ('optimization') == '1' and not get_option ('debug')
@@ -121,6 +128,7 @@ foreach name, path : {
   'export': 'ui/export',
   'document': 'ui/document',
   'canvas': 'ui/canvas',
+  'presenter': 'ui/presenter',
   'widget': 'ui/widget',
   'window': 'ui/window',
 }
@@ -133,6 +141,10 @@ endforeach
 subdir ('build-aux/pch')
 subdir ('core')
 subdir ('ui')
+subdir ('app/web')
+if is_web
+  subdir_done ()
+endif
 subdir ('data')
 subdir ('app')
 subdir ('po')

@@ -1,0 +1,150 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The sentences above the diagram, and the buttons beside them. */
+
+#include "simulation/parts.h"
+
+#include "document/investigation.h"
+#include "document/preview.h"
+#include "presenter/playback-text.h"
+#include "scenario/lesson.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+static void
+on_show_me (gpointer screen, GVariant *unused, const char *value)
+{
+  quo_verdict_state_show_me (((QuoWebRun *) screen)->verdict);
+}
+
+static void
+on_find_remedy (gpointer screen, GVariant *unused, const char *value)
+{
+  quo_document_request_remedies (((QuoWebRun *) screen)->document);
+}
+
+static void
+on_try_remedy (gpointer screen, GVariant *unused, const char *value)
+{
+  quo_document_try_remedy (((QuoWebRun *) screen)->document, 0);
+}
+
+const QuoWebAction quo_web_bar_actions[] = {
+  { "bar.show-me", NULL, on_show_me },
+  { "bar.find-remedy", NULL, on_find_remedy },
+  { "bar.try-remedy", NULL, on_try_remedy },
+  { NULL },
+};
+
+/* All of it is bold, except for its trigger. */
+static void
+write_headline (QuoWebUpdate *update, const char *headline, const char *trigger)
+{
+  const char *start = trigger != NULL ? strstr (headline, trigger) : NULL;
+  g_autofree char *head
+    = g_strndup (headline, strlen (headline) - (start != NULL ? strlen (start) : 0));
+
+  quo_web_add_text (update, "sentences", "headline", head);
+  if (start == NULL)
+    return;
+  quo_web_add_text (update, "sentences", "trigger", trigger);
+  quo_web_add_text (update, "sentences", "headline rest", start + strlen (trigger));
+}
+
+static void
+write_sentences (QuoWebUpdate *update, const QuoBarText *text)
+{
+  static const char *const looks[QUO_N_BAR_PARTS] = { [QUO_BAR_REMARKS] = "remarks",
+                                                      [QUO_BAR_LUCK] = "luck",
+                                                      [QUO_BAR_MOMENT] = "moment",
+                                                      [QUO_BAR_CONTRAST] = "contrast",
+                                                      [QUO_BAR_SUGGESTION] = "suggestion" };
+
+  for (QuoBarPart part = 0; part < QUO_N_BAR_PARTS; part++)
+    {
+      if (text->parts[part] == NULL)
+        continue;
+      if (part == QUO_BAR_SUGGESTION)
+        quo_web_add_text (update, "sentences", "lead", _ ("Try this:"));
+      if (part == QUO_BAR_HEADLINE)
+        write_headline (update, text->parts[part], text->trigger);
+      else
+        quo_web_add_text (update, "sentences", looks[part], text->parts[part]);
+    }
+}
+
+static void
+write_remedy (QuoWebRun *self)
+{
+  QuoWebUpdate *update = self->stage->update;
+  const QuoAnswer *answer = quo_document_answer (self->document);
+  const QuoRemedy *remedy = quo_document_remedy (self->document, 0);
+  gboolean is_requested = quo_document_has_requested_remedies (self->document);
+
+  if (answer == NULL || answer->grade < QUO_GRADE_IMPAIRED
+      || quo_document_is_previewing (self->document))
+    return;
+  if (remedy != NULL)
+    {
+      g_autofree char *label = g_strdup_printf (_ ("Try %s"), remedy->label);
+
+      quo_json_add_text (quo_web_add_button (update, "offers", "bar.try-remedy", label), "tip",
+                         remedy->text);
+    }
+  else if (is_requested && !quo_document_is_investigating (self->document))
+    quo_web_add_text (update, "offers", "label", _ ("No remedy was found."));
+  else
+    quo_web_add_button (update, "offers", "bar.find-remedy",
+                        is_requested ? _ ("Checking…") : _ ("Find a Remedy"));
+}
+
+static void
+write_chain (QuoWebUpdate *update, const QuoBarContent *content)
+{
+  if (content->offers_show_me)
+    quo_json_add_text (quo_web_add_button (update, "offers", "bar.show-me", _ ("Show Me")), "look",
+                       "main");
+  if (content->lesson == NULL)
+    return;
+
+  g_autofree char *address = g_strconcat (content->lesson, ".html", NULL);
+
+  quo_web_add_link (update, "offers", address, _ ("Open Lesson"));
+}
+
+static void
+write_playground (QuoWebRun *self)
+{
+  QuoWebUpdate *update = self->stage->update;
+  g_autofree char *outage = quo_playground_describe (self->document, self->player);
+  g_autoptr (GString) gestures = g_string_new (quo_play_gestures_markup ());
+
+  g_string_replace (gestures, "<b>", "", 0);
+  g_string_replace (gestures, "</b>", "", 0);
+  quo_web_add_text (update, "sentences", "headline",
+                    quo_scenario_question (quo_document_scenario (self->document)));
+  quo_web_add_text (update, "sentences", "contrast", gestures->str);
+  quo_web_add_text (update, "sentences", "moment", outage);
+}
+
+void
+quo_web_bar_write (QuoWebRun *self)
+{
+  QuoWebUpdate *update = self->stage->update;
+  const QuoBarContent *content = quo_verdict_state_content (self->verdict);
+
+  if (self->is_playground)
+    {
+      write_playground (self);
+      return;
+    }
+  if (content->tone != NULL)
+    quo_web_set_part (update, "tone", quo_json_new_string (content->tone));
+  if (content->sign != NULL)
+    quo_web_add_text (update, "sign", "sign", content->sign);
+  write_sentences (update, &content->text);
+  if (content->has_headline)
+    write_remedy (self);
+  write_chain (update, content);
+}

@@ -1,0 +1,358 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The main view, which tabs choose, and its companion. */
+
+#include "simulation/parts.h"
+
+#include "canvas/menus/thing-menu.h"
+#include "canvas/steps.h"
+#include "diagram/picture/picture.h"
+#include "diagram/registry.h"
+#include "document/answer.h"
+#include "document/fit.h"
+#include "document/stepping.h"
+#include "presenter/view-choice.h"
+#include "record/record.h"
+#include "run/language.h"
+#include "sim/meaning.h"
+
+#include <glib/gi18n-lib.h>
+
+#define ZOOM_STEP 1.25
+
+static const QuoTabs *
+get_tabs (QuoWebRun *self)
+{
+  return quo_protocol_tabs (
+    &quo_scenario_protocol (quo_document_scenario (self->document))->declaration);
+}
+
+static gboolean
+is_offered (QuoWebRun *self, const char *view)
+{
+  return view != NULL
+         && quo_diagram_class_find (view)->is_offered (quo_document_run (self->document));
+}
+
+static gboolean
+is_algorithm (const char *view)
+{
+  return g_strcmp0 (view, "algorithm") == 0;
+}
+
+static const char *
+choose_default_view (QuoWebRun *self)
+{
+  return quo_views_choose_first (get_tabs (self), quo_document_scenario (self->document),
+                                 quo_document_run (self->document));
+}
+
+/* To be called with the first run. A file opens in the views that it was saved with. */
+void
+quo_web_views_open (QuoWebRun *self)
+{
+  QuoScenario *scenario = quo_document_scenario (self->document);
+  const QuoJson *views = quo_record_views (scenario);
+  const char *front = NULL, *other = NULL;
+
+  quo_views_read (views, &front, &other);
+  self->has_lamport = quo_views_have_lamport (scenario, views);
+  self->view = front;
+  self->companion = is_algorithm (other) ? NULL : other;
+  if (self->is_playground)
+    {
+      self->view = "network";
+      self->companion = quo_views_find_narrated (scenario);
+    }
+  else if (!is_offered (self, front) || is_algorithm (front))
+    {
+      self->view = choose_default_view (self);
+      self->companion = quo_views_default_companion (get_tabs (self), self->view);
+    }
+  self->first_view = self->view;
+  for (guint i = 0; i < QUO_WEB_N_PANES; i++)
+    {
+      QuoCanvas *canvas = quo_web_run_canvas (self, i);
+
+      quo_canvas_set_to_scale (canvas, quo_run_opens_to_scale (quo_document_run (self->document)));
+      quo_canvas_show_lane_legend (canvas, FALSE);
+      quo_canvas_set_folded (canvas, !self->is_playground);
+      quo_canvas_set_presented (canvas, self->is_playground);
+      quo_canvas_set_fault_input (canvas, self->is_playground);
+    }
+}
+
+static const char *
+find_companion (QuoWebRun *self)
+{
+  gboolean has_own
+    = g_str_equal (self->view, self->first_view) && is_offered (self, self->companion);
+
+  return has_own ? self->companion : NULL;
+}
+
+static const char *
+find_side_view (QuoWebRun *self)
+{
+  return self->shows_algorithm ? "algorithm" : find_companion (self);
+}
+
+gboolean
+quo_web_views_offer_lamport (QuoWebRun *self)
+{
+  const QuoDeclaration *declaration
+    = &quo_scenario_protocol (quo_document_scenario (self->document))->declaration;
+
+  return quo_declaration_find_use (declaration, QUO_USE_LAMPORT) >= 0;
+}
+
+/* The history's card would repeat the headline. Only the figure has room for captions. */
+static guint
+choose_hidden_parts (QuoWebRun *self, const char *view)
+{
+  gboolean hides_lamport = !self->has_lamport && quo_web_views_offer_lamport (self);
+
+  return (g_str_equal (view, "history") ? QUO_FIGURE_CARDS : 0U)
+         | (g_str_equal (view, "figure") ? 0U : QUO_FIGURE_NARRATION)
+         | (hides_lamport ? QUO_FIGURE_LAMPORT : 0U);
+}
+
+/* Makes the panes agree with the state, and with what the run offers. */
+void
+quo_web_views_arrange (QuoWebRun *self)
+{
+  if (!is_offered (self, self->view))
+    self->view = choose_default_view (self);
+  self->shows_algorithm &= is_offered (self, "algorithm");
+
+  const char *views[QUO_WEB_N_PANES] = { self->view, find_side_view (self) };
+
+  quo_document_set_stepping (self->document, self->shows_algorithm);
+  for (guint i = 0; i < QUO_WEB_N_PANES; i++)
+    {
+      QuoCanvas *canvas = quo_web_run_canvas (self, i);
+
+      quo_web_pane_set_shown (self->stage->panes[i], views[i] != NULL);
+      quo_canvas_set_document (canvas, views[i] != NULL ? self->document : NULL);
+      if (views[i] == NULL)
+        continue;
+      quo_canvas_set_diagram (canvas, views[i]);
+      quo_canvas_set_stepping (canvas, self->shows_algorithm);
+      quo_canvas_set_beside_graph (canvas, g_strcmp0 (views[1 - i], "network") == 0);
+      if (!self->is_playground)
+        quo_canvas_hide_parts (canvas, choose_hidden_parts (self, views[i]));
+    }
+}
+
+/* Returns the member "views" of "saved-with". */
+QuoJson *
+quo_web_views_describe (QuoWebRun *self)
+{
+  const QuoJson *saved = quo_record_views (quo_document_scenario (self->document));
+
+  if (!self->has_begun)
+    return saved != NULL ? quo_json_ref (saved) : NULL;
+
+  QuoJson *views = quo_json_new_object ();
+
+  quo_json_add_text (views, "left", self->view);
+  quo_json_add_text (views, "right", find_companion (self));
+  quo_json_add_text (views, "front", self->view);
+  if (self->has_lamport != quo_views_have_lamport (quo_document_scenario (self->document), NULL))
+    quo_json_add (views, "lamport", quo_json_new_bool (self->has_lamport));
+  return views;
+}
+
+/* Draws the main view: the whole run along a time axis, and otherwise the moment that is shown. */
+QuoScene *
+quo_web_views_draw (gpointer screen)
+{
+  QuoWebRun *self = screen;
+  QuoRun *run = quo_document_run (self->document);
+
+  if (run == NULL)
+    return NULL;
+
+  QUO_IN_RUN_LANGUAGE (run);
+  const QuoDiagramClass *view = quo_diagram_class_find (self->view);
+  const QuoAnswer *answer = quo_document_answer (self->document);
+  gboolean is_whole = view->strip != NULL;
+  gboolean is_at_end
+    = quo_document_time (self->document) >= quo_document_timeline_end (self->document);
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+  g_autoptr (QuoDiagram) diagram = quo_diagram_new (view, run, metrics);
+  const QuoPicture picture = {
+    .time = quo_document_time (self->document),
+    .is_whole = is_whole,
+    .is_folded = TRUE,
+    .is_vector = TRUE,
+    .title = quo_run_title (run),
+    .subtitle = answer != NULL && (is_whole || is_at_end) ? answer->sentence : NULL,
+    .hidden = choose_hidden_parts (self, self->view),
+  };
+
+  quo_diagram_arrange (diagram, quo_document_scenario (self->document));
+  return quo_picture_draw (diagram, &picture, metrics);
+}
+
+/* Actions */
+
+static void
+rearrange (QuoWebRun *self)
+{
+  g_clear_pointer (&self->link, g_free);
+  quo_web_views_arrange (self);
+}
+
+static void
+on_view (gpointer screen, GVariant *target, const char *unused)
+{
+  QuoWebRun *self = screen;
+  const QuoDiagramClass *view = quo_diagram_class_find (g_variant_get_string (target, NULL));
+
+  g_return_if_fail (view != NULL);
+  if (is_algorithm (view->id))
+    {
+      quo_player_pause (self->player);
+      quo_edit_review_dismiss (self->review);
+      self->shows_algorithm = TRUE;
+    }
+  else
+    self->view = view->id;
+  rearrange (self);
+}
+
+static void
+on_beside (gpointer screen, GVariant *target, const char *unused)
+{
+  QuoWebRun *self = screen;
+  const QuoDiagramClass *view = quo_diagram_class_find (g_variant_get_string (target, NULL));
+
+  g_return_if_fail (view != NULL);
+  self->first_view = self->view;
+  self->companion = view->id;
+  self->shows_algorithm = FALSE;
+  rearrange (self);
+}
+
+static void
+on_close (gpointer screen, GVariant *unused, const char *value)
+{
+  QuoWebRun *self = screen;
+
+  if (!self->shows_algorithm)
+    self->companion = NULL;
+  self->shows_algorithm = FALSE;
+  rearrange (self);
+  quo_web_pane_focus (self->stage->panes[0]);
+}
+
+static void
+on_lamport (gpointer screen, GVariant *unused, const char *truth)
+{
+  ((QuoWebRun *) screen)->has_lamport = g_str_equal (truth, "true");
+  rearrange (screen);
+}
+
+static gboolean
+has_tab (QuoWebRun *self, const char *view)
+{
+  return g_strv_contains (get_tabs (self)->views, view);
+}
+
+static void
+on_more (gpointer screen, GVariant *unused, const char *value)
+{
+  QuoWebRun *self = screen;
+  g_autoptr (GMenu) menu = g_menu_new ();
+  g_autoptr (GMenu) beside = g_menu_new ();
+  g_autoptr (GMenu) rest = g_menu_new ();
+
+  for (guint i = 0; quo_diagram_pane_class (i) != NULL; i++)
+    {
+      const QuoDiagramClass *view = quo_diagram_pane_class (i);
+
+      if (!quo_view_is_listed (view, quo_document_run (self->document)))
+        continue;
+      if (!has_tab (self, view->id))
+        quo_menu_add_item (menu, _ (view->title), "views.show", g_variant_new_string (view->id));
+      if (!g_str_equal (view->id, self->view) && !is_algorithm (view->id))
+        quo_menu_add_item (beside, _ (view->title), "views.beside",
+                           g_variant_new_string (view->id));
+    }
+  g_menu_append_submenu (rest, _ ("Show Beside"), G_MENU_MODEL (beside));
+  g_menu_append (rest, _ ("Zoom In"), "views.zoom(1)");
+  g_menu_append (rest, _ ("Zoom Out"), "views.zoom(-1)");
+  g_menu_append (rest, _ ("Fit"), "win.fit");
+  g_menu_append_section (menu, NULL, G_MENU_MODEL (rest));
+  self->stage->active = self->stage->panes[0];
+  quo_web_popup_show_menu (self->stage->popup, G_MENU_MODEL (menu));
+}
+
+static void
+on_zoom (gpointer screen, GVariant *direction, const char *unused)
+{
+  quo_canvas_zoom_by (quo_web_pane_canvas (((QuoWebRun *) screen)->stage->active),
+                      g_variant_get_int32 (direction) > 0 ? ZOOM_STEP : 1 / ZOOM_STEP);
+}
+
+static void
+on_fit (gpointer screen, GVariant *unused, const char *value)
+{
+  quo_canvas_fit (quo_web_pane_canvas (((QuoWebRun *) screen)->stage->active));
+}
+
+const QuoWebAction quo_web_view_actions[] = {
+  { "views.show", "s", on_view },    { "views.beside", "s", on_beside },
+  { "views.close", NULL, on_close }, { "views.lamport", NULL, on_lamport },
+  { "views.more", NULL, on_more },   { "views.zoom", "i", on_zoom },
+  { "win.fit", NULL, on_fit },       { NULL },
+};
+
+/* Controls */
+
+static void
+write_tabs (QuoWebRun *self)
+{
+  QuoWebUpdate *update = self->stage->update;
+  gboolean is_in_menu = !has_tab (self, self->view);
+
+  for (const char *const *tab = get_tabs (self)->views; *tab != NULL; tab++)
+    {
+      if (!is_offered (self, *tab))
+        continue;
+
+      const QuoDiagramClass *view = quo_diagram_class_find (*tab);
+      g_autofree char *id = g_strconcat ("views.show::", *tab, NULL);
+      QuoJson *button = quo_web_add_button (update, "head-0", id, _ (view->title));
+
+      quo_json_add_text (button, "tip", _ (view->summary));
+      quo_web_control_set (button, "pressed", g_str_equal (*tab, self->view));
+    }
+
+  QuoJson *more = quo_web_add_button (update, "head-0", "views.more",
+                                      is_in_menu ? _ (quo_diagram_class_find (self->view)->title)
+                                                 : C_ ("views", "More"));
+
+  quo_json_add_text (more, "look", "submenu");
+  quo_web_control_set (more, "pressed", is_in_menu);
+}
+
+void
+quo_web_views_write (QuoWebRun *self)
+{
+  QuoWebUpdate *update = self->stage->update;
+  const char *side = find_side_view (self);
+
+  if (self->is_playground)
+    return;
+  write_tabs (self);
+  if (side == NULL)
+    return;
+  quo_web_add_text (update, "head-1", "heading", _ (quo_diagram_class_find (side)->title));
+
+  QuoJson *close = quo_web_add_button (update, "head-1", "views.close", _ ("Close This View"));
+
+  quo_json_add_text (close, "look", "symbol close");
+  quo_json_add_text (close, "tip", _ ("Close This View"));
+}
