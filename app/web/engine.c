@@ -154,6 +154,8 @@ perform_in_pane (QuoWebSession *session, QuoWebPane *pane, const QuoJson *comman
 
   if (is_press && quo_web_popup_is_open (session->stage.popup))
     return;
+  if (is_press)
+    quo_web_session_dismiss (session);
   if (is_press || quo_web_command_is (command, "focus"))
     session->stage.active = pane;
   if (is_press || quo_web_command_is (command, "wheel"))

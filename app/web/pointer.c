@@ -88,6 +88,8 @@ open_menu (QuoWebPointer *self, QuoPoint at)
   let_go (self, TRUE);
   self->first.is_down = FALSE;
   quo_canvas_click_secondary (self->canvas, at.x, at.y);
+  if (self->is_touch)
+    quo_canvas_leave (self->canvas);
 }
 
 static gboolean

@@ -7,7 +7,8 @@
 
 #include <glib/gi18n-lib.h>
 
-#define REGION "popup"
+#define REGION          "popup"
+#define N_PROMPT_FIELDS G_N_ELEMENTS (((QuoPrompt *) NULL)->fields)
 
 struct _QuoWebPopup
 {
@@ -22,8 +23,9 @@ struct _QuoWebPopup
   QuoPrompt *prompt;
   QuoWebActionForm *form;
 
-  GPtrArray *submenus; /* that the shown menu lists */
-  char *problem;       /* with the answer to @prompt, or NULL */
+  GPtrArray *submenus;          /* that the shown menu lists */
+  char *typed[N_PROMPT_FIELDS]; /* for @prompt, whose own texts stay as they were given */
+  char *problem;                /* with the answer to @prompt, or NULL */
 };
 
 QuoWebPopup *
@@ -67,6 +69,8 @@ quo_web_popup_close (QuoWebPopup *self)
   g_clear_pointer (&self->prompt, quo_prompt_free);
   g_clear_pointer (&self->form, quo_web_action_form_free);
   g_clear_pointer (&self->problem, g_free);
+  for (guint i = 0; i < N_PROMPT_FIELDS; i++)
+    g_clear_pointer (&self->typed[i], g_free);
 }
 
 static void
@@ -90,6 +94,8 @@ quo_web_popup_show_prompt (QuoWebPopup *self, QuoPrompt *prompt)
 {
   begin (self);
   self->prompt = prompt;
+  for (guint i = 0; i < N_PROMPT_FIELDS; i++)
+    self->typed[i] = g_strdup (prompt->fields[i].text);
 }
 
 /* See quo_web_action_form_new(). */
@@ -198,13 +204,13 @@ write_prompt (QuoWebPopup *self)
 {
   const QuoPrompt *prompt = self->prompt;
 
-  for (guint i = 0; i < G_N_ELEMENTS (prompt->fields) && prompt->fields[i].label != NULL; i++)
+  for (guint i = 0; i < N_PROMPT_FIELDS && prompt->fields[i].label != NULL; i++)
     {
       g_autofree char *id = g_strdup_printf ("popup.set(uint32 %u)", i);
       QuoJson *entry
         = quo_web_add_control (self->update, REGION, "entry", id, prompt->fields[i].label);
 
-      quo_json_add_text (entry, "value", prompt->fields[i].text);
+      quo_json_add_text (entry, "value", self->typed[i]);
       quo_json_add_text (entry, "hint", prompt->fields[i].placeholder);
     }
   if (self->problem != NULL)
@@ -219,12 +225,12 @@ write_prompt (QuoWebPopup *self)
 }
 
 static void
-set_prompt_text (QuoPrompt *prompt, guint nth, const char *text)
+set_typed (QuoWebPopup *self, guint nth, const char *text)
 {
-  if (nth >= G_N_ELEMENTS (prompt->fields))
+  if (nth >= N_PROMPT_FIELDS)
     return;
-  g_free (prompt->fields[nth].text);
-  prompt->fields[nth].text = g_strdup (text);
+  g_free (self->typed[nth]);
+  self->typed[nth] = g_strdup (text);
 }
 
 /* The answer edits the scenario, which closes the popup, so the prompt is taken out of it first. */
@@ -232,7 +238,8 @@ static void
 answer_prompt (QuoWebPopup *self, gboolean removes)
 {
   QuoPrompt *prompt = g_steal_pointer (&self->prompt);
-  const char *texts[] = { prompt->fields[0].text, prompt->fields[1].text };
+  g_autofree char *first = g_strdup (self->typed[0]), *second = g_strdup (self->typed[1]);
+  const char *texts[N_PROMPT_FIELDS] = { first, second };
   g_autoptr (GError) error = NULL;
 
   if (prompt->answer (prompt, removes ? NULL : texts, &error) || error == NULL)
@@ -272,7 +279,7 @@ quo_web_popup_activate (QuoWebPopup *self, const char *name, GVariant *target, c
   else if (g_str_equal (name, "popup.close"))
     quo_web_popup_close (self);
   else if (self->prompt != NULL && is_set)
-    set_prompt_text (self->prompt, nth, value);
+    set_typed (self, nth, value);
   else if (self->prompt != NULL && (is_apply || g_str_equal (name, "popup.remove")))
     answer_prompt (self, !is_apply);
   else if (self->form != NULL && is_set)

@@ -2,8 +2,10 @@
 
 #include "start-screen.h"
 
+#include "base/data-path.h"
 #include "diagram/picture/picture.h"
 #include "diagram/registry.h"
+#include "scenario/lesson.h"
 #include "scenario/link.h"
 #include "scenario/starter.h"
 
@@ -13,10 +15,14 @@
 #define PICTURE_WIDTH  640
 #define PICTURE_HEIGHT 400
 
+/* No lesson of the course leads to these. */
+static const char *const playground_names[] = { "raft-playground", "gossip-playground" };
+
 typedef struct
 {
   QuoWebStage *stage;
   char *pictures[QUO_N_LEADING_STARTERS]; /* SVG */
+  QuoScenario *playgrounds[G_N_ELEMENTS (playground_names)];
 } StartScreen;
 
 static char *
@@ -45,6 +51,17 @@ draw_starter (const QuoStarter *starter, QuoMetrics *metrics)
   return quo_web_write_scene (scene);
 }
 
+static QuoScenario *
+load_playground (const char *name)
+{
+  g_autofree char *file = g_strconcat ("scenarios/", name, QUO_SCENARIO_SUFFIX, NULL);
+  g_autofree char *path = quo_data_path (file);
+  QuoScenario *scenario = quo_scenario_new_from_file (path, NULL);
+
+  g_assert (scenario != NULL);
+  return scenario;
+}
+
 gpointer
 quo_web_start_screen_new (QuoWebStage *stage)
 {
@@ -54,6 +71,8 @@ quo_web_start_screen_new (QuoWebStage *stage)
   self->stage = stage;
   for (guint i = 0; i < QUO_N_LEADING_STARTERS; i++)
     self->pictures[i] = draw_starter (quo_starter_get (i), metrics);
+  for (guint i = 0; i < G_N_ELEMENTS (playground_names); i++)
+    self->playgrounds[i] = load_playground (playground_names[i]);
   return self;
 }
 
@@ -64,7 +83,24 @@ free_screen (gpointer screen)
 
   for (guint i = 0; i < QUO_N_LEADING_STARTERS; i++)
     g_free (self->pictures[i]);
+  for (guint i = 0; i < G_N_ELEMENTS (playground_names); i++)
+    quo_scenario_unref (self->playgrounds[i]);
   g_free (self);
+}
+
+static QuoJson *
+add_card (QuoWebUpdate *update,
+          const char *name,
+          const char *title,
+          const char *detail,
+          const char *look)
+{
+  g_autofree char *address = g_strconcat ("#", name, NULL);
+  QuoJson *card = quo_web_add_link (update, "starters", address, title);
+
+  quo_json_add_text (card, "detail", detail);
+  quo_json_add_text (card, "look", look);
+  return card;
 }
 
 static void
@@ -77,17 +113,20 @@ write_screen (gpointer screen)
   for (guint i = 0; i < QUO_N_STARTERS; i++)
     {
       const QuoStarter *starter = quo_starter_get (i);
-      g_autofree char *address = g_strconcat ("#", starter->name, NULL);
+      gboolean is_leading = i < QUO_N_LEADING_STARTERS;
 
       if (i == QUO_N_LEADING_STARTERS)
         quo_web_add_text (update, "starters", "heading", _ ("More starters"));
 
-      QuoJson *card = quo_web_add_link (update, "starters", address, _ (starter->title));
+      QuoJson *card = add_card (update, starter->name, _ (starter->title), _ (starter->summary),
+                                is_leading ? "card leading" : "card");
 
-      quo_json_add_text (card, "detail", _ (starter->summary));
-      quo_json_add_text (card, "look", i < QUO_N_LEADING_STARTERS ? "card leading" : "card");
-      quo_json_add_text (card, "picture", i < QUO_N_LEADING_STARTERS ? self->pictures[i] : NULL);
+      quo_json_add_text (card, "picture", is_leading ? self->pictures[i] : NULL);
     }
+  quo_web_add_text (update, "starters", "heading playgrounds", _ ("Playgrounds"));
+  for (guint i = 0; i < G_N_ELEMENTS (playground_names); i++)
+    add_card (update, playground_names[i], quo_scenario_title (self->playgrounds[i]),
+              quo_scenario_question (self->playgrounds[i]), "card");
   quo_web_add_link (update, "tools", "#" QUO_LINK_EXAMPLE_EXERCISE, _ ("Check an Exercise"));
   quo_web_add_link (update, "tools", "course/index.html", _ ("Course"));
   quo_web_add_link (update, "tools", "manual/index.html", _ ("Manual"));

@@ -194,7 +194,9 @@ enforce_limits (QuoWebRun *self)
       self->accepted = quo_scenario_ref (scenario);
       return;
     }
+  /* The return alone would leave the run of the refused scenario. */
   quo_draft_return_to (QUO_DRAFT (self->document), self->accepted);
+  QUO_DRAFT_GET_CLASS (self->document)->edited (QUO_DRAFT (self->document), TRUE);
   quo_web_notify (self->stage, error->message, TRUE);
   self->n_refusals++;
 }

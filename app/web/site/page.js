@@ -110,7 +110,10 @@ function show(update) {
   if (update.navigates) {
     history.pushState(null, '', makeAddress());
   }
-  updateAddress();
+  // Otherwise the address may have changed already, and its event be on its way.
+  if (parts.link !== undefined) {
+    updateAddress();
+  }
   // A button that has gone passes the focus on.
   const hasLostFocus = hadFocus && document.activeElement === document.body;
   if (update.focus !== undefined || hasLostFocus) {
