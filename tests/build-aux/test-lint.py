@@ -25,6 +25,11 @@ FAULTS = {
     'mypy': {'script': '#!/usr/bin/env python3\nCOUNT: int = "one"\n'},
     'shellcheck': {'script': '#!/bin/sh\necho $1\n'},
 }
+WEB_FAULTS = {
+    'eslint': ('function unused() {}\n', 'no-unused-vars'),
+    'types': ('activate(1);\n', 'TS2345'),
+    'length': ('//\n' * 1200, r'has \d{4} lines'),
+}
 
 
 def lint(files, *options, exempt=(), status=0, prepare=lambda tree: None):
@@ -98,6 +103,17 @@ def changed_files_are_those_of_the_branch_and_the_work_tree():
     lint(files, '--since=missing', prepare=commit, status=2)
 
 
+def the_javascript_is_checked(fault):
+    addition, words = WEB_FAULTS[fault]
+    with tempfile.TemporaryDirectory(' tree') as directory:
+        for folder in 'app/web', 'tests/web':
+            shutil.copytree(ROOT / folder, Path(directory, folder))
+        with Path(directory, 'app/web/site/page.js').open('a') as file:
+            file.write(addition)
+        output = tap.call(ROOT / 'build-aux/lint-web', directory, status=1)
+    assert re.search(words, output), output
+
+
 sys.exit(tap.run('/build-aux/lint', [
     *((fails_unless_exempt, tool) for tool in FAULTS),
     fix_reformats,
@@ -108,4 +124,5 @@ sys.exit(tap.run('/build-aux/lint', [
     stages_share_the_linters,
     only_the_deep_lint_follows_paths,
     changed_files_are_those_of_the_branch_and_the_work_tree,
+    *((the_javascript_is_checked, fault) for fault in WEB_FAULTS),
 ]))

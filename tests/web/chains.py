@@ -2,9 +2,8 @@
 """Follows the suggestions of the four diagrams by hand. The outcomes are those of the window."""
 
 import tap
-from page import LAPTOP, TABLET, local, served, visit
+from page import DEVICES, visit, visit_with
 
-SETTINGS = {'mouse': (served, LAPTOP, False), 'finger': (local, TABLET, True)}
 MARKS = '[...document.getElementById("marks-0").shadowRoot.querySelectorAll("%s.selection")]'
 
 
@@ -95,9 +94,8 @@ CARDS = dict(zip(CHAINS, ['Sequence diagram', 'Raft state transitions', 'Vector 
 
 
 def a_chain_leads_to_its_lesson(name, device):
-    base, size, touch = SETTINGS[device]
-    with visit(base(), size, touch) as page:
-        page.load(motion='reduce' if touch else 'no-preference')
+    with visit_with(device) as page:
+        page.load(motion='reduce' if page.touch else 'no-preference')
         page.choose(CARDS[name])
         assert page.address().endswith(f'#start/{name}')
         CHAINS[name](page)
@@ -166,5 +164,5 @@ def a_starter_plays_and_then_tells_its_ending():
         assert 'Stuck' in page.text('[role=status]')
 
 
-CLAIMS = [*((a_chain_leads_to_its_lesson, name, device) for name in CHAINS for device in SETTINGS),
+CLAIMS = [*((a_chain_leads_to_its_lesson, name, device) for name in CHAINS for device in DEVICES),
           the_keyboard_follows_a_chain, a_starter_plays_and_then_tells_its_ending]

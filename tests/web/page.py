@@ -12,13 +12,15 @@ import threading
 import time
 from pathlib import Path
 
+import reference
 from browser import Browser, find_chromium
 
 SITE = Path(os.environ['QUORATE_SITE'])
 PROBE = Path(__file__).with_name('probe.js').read_text()
 LAPTOP, TABLET = (1366, 768), (820, 1180)
-PATIENCE_S = 60
+PATIENCE_S = 30
 LONG_PRESS_S = 0.7
+DOUBLE_CLICK_S = 0.5
 DRAG_STEPS = 8
 
 MODIFIERS = {'Alt': 1, 'Control': 2, 'Shift': 8}
@@ -104,6 +106,10 @@ class Page(Browser):
         self.until('addressTimer === 0')
         return self.value('location.href')
 
+    def scenario(self):
+        """Reads the address without the page's help."""
+        return json.loads(reference.decode(self.address()))
+
     def drawn(self, text, layer='picture-0'):
         return self.value(f'probe.findTexts({layer!r}, {json.dumps(text)})')
 
@@ -145,6 +151,11 @@ class Page(Browser):
         self.point('up', at, button)
         if settles:
             self.settle()
+
+    def tap_twice(self, at):
+        time.sleep(DOUBLE_CLICK_S)
+        self.tap(at, settles=False)
+        self.tap(at)
 
     def open_menu(self, at):
         if self.touch:
@@ -224,3 +235,12 @@ def visit(base=None, size=LAPTOP, touch=False, language='en-US', allows_problems
             assert allows_problems or not page.problems(), page.problems()
         finally:
             page.close()
+
+
+DEVICES = {'mouse': (served, LAPTOP, False), 'finger': (local, TABLET, True)}
+
+
+def visit_with(device, **more):
+    """A laptop has a mouse and uses the server. A tablet has a finger and uses file://."""
+    base, size, touch = DEVICES[device]
+    return visit(base(), size, touch, **more)

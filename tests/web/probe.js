@@ -8,8 +8,9 @@ const probe = {
   worker: null,
   nWaiting: 0,
   isActive: true, // the engine has asked for another turn
-  turns: [], // {began, replied, shown, commands, hasPicture}, in ms
+  turns: [], // {began, replied, shown, commands, hasPicture, isDone}, in ms
   spoken: [],
+  longestTask: 0, // of the page's own thread, in ms
 
   isIdle() {
     return this.nWaiting === 0 && !this.isActive;
@@ -47,6 +48,10 @@ const probe = {
   },
 };
 
+new PerformanceObserver((list) => {
+  probe.longestTask = Math.max(probe.longestTask, ...list.getEntries().map((each) => each.duration));
+}).observe({type: 'longtask'});
+
 window.Worker = class extends Worker {
   constructor(address) {
     super(address);
@@ -60,6 +65,7 @@ window.Worker = class extends Worker {
       probe.isActive = update.moves || update.delay >= 0;
       probe.spoken.push(...update.say === undefined ? [] : [update.say]);
       turn.hasPicture = Object.keys(update.parts).some((name) => name.startsWith('picture'));
+      turn.isDone = update.delay !== 0;
       turn.replied = performance.now();
     });
   }

@@ -2,11 +2,13 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The files that the export of a course writes, and those that it leaves alone."""
 
+import base64
 import json
 import os
 import re
 import shutil
 import sys
+import zlib
 from pathlib import Path
 
 import tap
@@ -101,6 +103,23 @@ def an_invalid_lesson_is_located_and_left_out():
     assert not Path('none').exists()
 
 
+def change_links(path):
+    return re.findall(r'<a id="change" href="([^"]*)">Change This Run</a>\n?', Path(path).read_text('utf-8'))
+
+
+def only_web_page_adds_change_this_run():
+    export('plain', lesson('one.json'), 'course/pass-it-on')
+    cli('export', 'c.quorate-course.json', '-o', 'linked', '--web-page', 'https://example.org/?a&b')
+    tap.same([name for name, page in files('plain').items() if b'id="change"' in page], [])
+    tap.same(change_links('linked/pass-it-on.html'), ['https://example.org/?a&amp;b#course/pass-it-on'])
+    digits = change_links('linked/one.html')[0].partition('#scenario1=')[2]
+    linked = json.loads(zlib.decompressobj().decompress(base64.urlsafe_b64decode(digits + '==')))
+    tap.same((linked['title'], linked['story']), ('one.json', LESSON['story']))
+    for address in 'javascript:alert(1)', 'page.html#run', 'two words':
+        cli('export', 'c.quorate-course.json', '-o', 'x', '--web-page', address, status=2)
+    cli('export', 'one.json', '-o', 'x.svg', '--web-page', 'index.html', status=2)
+
+
 def what_is_no_site_is_refused():
     export('course', lesson('one.json'))
     Path('file').write_text('mine')
@@ -118,5 +137,6 @@ sys.exit(run_claims('/app/site', [
       for kind in ('foreign', 'edited', 'copied', 'link', 'dangling', 'folder')),
     colliding_names_get_numbers,
     an_invalid_lesson_is_located_and_left_out,
+    only_web_page_adds_change_this_run,
     what_is_no_site_is_refused,
 ]))

@@ -1,0 +1,197 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The page's engine without a browser. tests/web has the tests with one. */
+
+#include "browser.h"
+#include "scenario/link.h"
+#include "scenario/starter.h"
+
+#include <string.h>
+
+#define SEED        112
+#define N_INPUTS    80
+#define PANE_WIDTH  700
+#define PANE_HEIGHT 500
+
+static void
+press (Browser *browser, const char *key)
+{
+  browser_send (browser, "{`do`: `key`, `pane`: 0, `key`: `%s`}", key);
+}
+
+static void
+assert_listed (Browser *browser, const char *region, const char *words)
+{
+  g_autofree char *labels = browser_read (browser, region);
+
+  if (strstr (labels, words) == NULL)
+    g_error ("“%s” lacks “%s”", labels, words);
+}
+
+static void
+an_edit_is_undone (void)
+{
+  g_autoptr (Browser) browser = browser_new ("start/two-phase-commit");
+
+  assert_listed (browser, "sentences", "T1 committed at C, P1 and P2");
+  browser_activate (browser, "bar.show-me", "");
+  assert_listed (browser, "sentences", "P1 and P2 have been in doubt");
+  g_assert_true (g_str_has_prefix (browser_part (browser, "link"), "scenario1="));
+  browser_activate (browser, "page.undo", "");
+  g_assert_cmpstr (browser_part (browser, "link"), ==, "start/two-phase-commit");
+}
+
+static void
+a_prompt_renames_a_node (void)
+{
+  g_autoptr (Browser) browser = browser_new ("start/gossip");
+
+  press (browser, "l");
+  press (browser, "F2");
+  browser_activate (browser, "popup.set(uint32 0)", "B");
+  browser_activate (browser, "popup.apply", "");
+  assert_listed (browser, "popup", "Apply");
+  browser_activate (browser, "popup.set(uint32 0)", "oslo");
+  browser_activate (browser, "popup.apply", "");
+
+  QuoLinkKind kind = QUO_LINK_START;
+  g_autofree char *text = quo_link_decode (browser_part (browser, "link"), &kind, NULL);
+
+  g_assert_nonnull (strstr (text, "\"oslo\""));
+  g_assert_null (strstr (text, "\"A\""));
+}
+
+static void
+a_refused_edit_is_not_run (void)
+{
+  g_autofree char *fragment = quo_link_encode (
+    QUO_LINK_SCENARIO,
+    "{\"quorate\": 1, \"protocol\": \"gossip\", \"nodes\": 12, \"until\": \"60s\","
+    " \"options\": {\"interval\": \"100ms\", \"stop\": \"never\"}, \"script\":"
+    " [{\"at\": \"0s\", \"do\": \"update\", \"node\": \"n1\", \"key\": \"k\", \"value\": 1}]}");
+  g_autoptr (Browser) browser = browser_new (fragment);
+  g_autofree char *before = browser_read (browser, "sentences");
+
+  assert_listed (browser, "sentences", "all 12 nodes");
+  browser_activate (browser, "options.set::fanout", "8");
+  assert_listed (browser, "notice", "at most 50000 events");
+  assert_listed (browser, "sentences", before);
+}
+
+static void
+point (Browser *browser, GRand *random, const char *kind)
+{
+  browser_send (browser, "{`do`: `%s`, `pane`: 0, `x`: %d, `y`: %d}", kind,
+                g_rand_int_range (random, 0, PANE_WIDTH),
+                g_rand_int_range (random, 0, PANE_HEIGHT));
+}
+
+static JsonObject *
+pick (GRand *random, JsonArray *list)
+{
+  int nth = g_rand_int_range (random, 0, (int) json_array_get_length (list));
+
+  return json_array_get_object_element (list, (guint) nth);
+}
+
+/* Returns FALSE if @region has no control. */
+static gboolean
+use_control (Browser *browser, GRand *random, const char *region)
+{
+  JsonArray *controls = browser_controls (browser, region);
+
+  if (controls == NULL)
+    return FALSE;
+
+  JsonObject *control = pick (random, controls);
+  const char *value = "2";
+
+  if (json_object_has_member (control, "choices"))
+    value = json_object_get_string_member (pick (random,
+                                                 json_object_get_array_member (control, "choices")),
+                                           "value");
+  else if (g_str_equal (json_object_get_string_member (control, "kind"), "check"))
+    value = "true";
+  browser_activate (browser, json_object_get_string_member (control, "id"), value);
+  return TRUE;
+}
+
+static void
+give_input (Browser *browser, GRand *random)
+{
+  static const char *const keys[]
+    = { "l", "c", "i", "h", "s", "a", "ArrowDown", "Enter", "Delete", "F2" };
+  static const char *const regions[] = { "offers", "head-0", "options", "clock" };
+
+  if (browser_controls (browser, "popup") != NULL)
+    {
+      /* A popup takes the focus, which ends a gesture of the keyboard. */
+      browser_send (browser, "{`do`: `blur`, `pane`: 0}");
+      use_control (browser, random, "popup");
+      return;
+    }
+  switch (g_rand_int_range (random, 0, 4))
+    {
+    case 0:
+      press (browser, keys[g_rand_int_range (random, 0, G_N_ELEMENTS (keys))]);
+      break;
+    case 1:
+      point (browser, random, "contextmenu");
+      break;
+    case 2:
+      use_control (browser, random, regions[g_rand_int_range (random, 0, G_N_ELEMENTS (regions))]);
+      break;
+    default:
+      point (browser, random, "pointerdown");
+      point (browser, random, "pointermove");
+      point (browser, random, "pointerup");
+    }
+}
+
+static char *
+read_link (Browser *browser)
+{
+  QuoLinkKind kind = QUO_LINK_START;
+
+  return quo_link_decode (browser_part (browser, "link"), &kind, NULL);
+}
+
+static void
+random_input_leaves_a_link_that_opens (gconstpointer starter)
+{
+  g_autoptr (GRand) random = g_rand_new_with_seed (SEED + g_str_hash (starter));
+  Browser *browser = browser_new (starter);
+
+  for (guint i = 0; i < N_INPUTS; i++)
+    give_input (browser, random);
+
+  g_autofree char *link = g_strdup (browser_part (browser, "link"));
+  g_autofree char *text = read_link (browser);
+
+  browser_free (browser);
+
+  g_autoptr (Browser) other = browser_new (link);
+  g_autofree char *notice = browser_read (other, "notice");
+  g_autofree char *reopened = read_link (other);
+
+  g_assert_cmpstr (notice, ==, "");
+  g_assert_cmpstr (browser_part (other, "screen"), ==, "run");
+  g_assert_cmpstr (reopened, ==, text);
+}
+
+int
+main (int argc, char **argv)
+{
+  g_test_init (&argc, &argv, NULL);
+  g_test_add_func ("/app/web/engine/an-edit-is-undone", an_edit_is_undone);
+  g_test_add_func ("/app/web/engine/a-prompt-renames-a-node", a_prompt_renames_a_node);
+  g_test_add_func ("/app/web/engine/a-refused-edit-is-not-run", a_refused_edit_is_not_run);
+  for (guint i = 0; i < QUO_N_STARTERS; i++)
+    {
+      const char *name = quo_starter_get (i)->name;
+      g_autofree char *path = g_strconcat ("/app/web/engine/random-input/", name, NULL);
+
+      g_test_add_data_func (path, name, random_input_leaves_a_link_that_opens);
+    }
+  return g_test_run ();
+}
