@@ -81,10 +81,15 @@ def reports_equal_those_of_linux():
 
 @contextlib.contextmanager
 def japanese_font():
+    """Fontconfig's cache is removed, so that it cannot go on naming the deleted file."""
     target = wine.DRIVE / 'windows/Fonts' / JAPANESE_FONT.name
     shutil.copy(JAPANESE_FONT, target)
-    yield
-    target.unlink()
+    shutil.rmtree(wine.FONT_CACHE, ignore_errors=True)
+    try:
+        yield
+    finally:
+        target.unlink()
+        shutil.rmtree(wine.FONT_CACHE, ignore_errors=True)
 
 
 def other_scripts_come_from_the_fonts_of_windows():

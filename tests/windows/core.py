@@ -46,7 +46,7 @@ def supply_scenarios(name):
 
 
 def run_test(test):
-    """Returns the output, and whether the program has passed."""
+    """Returns the output and the exit status."""
     variables = {name: value for name, value in test['env'].items()
                  if name.startswith(('G_', 'QUORATE_', 'TZ'))}
     variables.update(QUORATE_GENERATED=str(GENERATED),
@@ -56,7 +56,7 @@ def run_test(test):
         status, output = wine.attempt(*test['cmd'], cwd=wine.BUILD, **variables)
         missing = re.search(r'^missing scenarios: (\S+)', output, re.MULTILINE)
         if missing is None or missing[1] in supplied:
-            return output, status == 0
+            return output, status
         supply_scenarios(missing[1])
         supplied.add(missing[1])
 
@@ -65,10 +65,10 @@ def the_quick_tests_of_the_core_pass():
     GENERATED.mkdir(exist_ok=True)
     tests, tally, failures = list_tests(), Counter(), []
     with ThreadPoolExecutor(os.cpu_count()) as pool:
-        for test, (output, has_passed) in zip(tests, pool.map(run_test, tests)):
+        for test, (output, status) in zip(tests, pool.map(run_test, tests)):
             tally.update('skipped' if '# SKIP' in line else 'passed'
                          for line in output.splitlines() if line.startswith('ok '))
-            if not has_passed:
-                failures.append(f'{test["cmd"][0]}: {output[-600:]}')
+            if status != 0:
+                failures.append(f'{test["cmd"][0]}: exit status {status}: {output[-600:]}')
     print(f'# {len(tests)} programs; cases: {dict(tally)}')
     assert not failures and tally['passed'] > 0, '\n'.join(failures)

@@ -4,6 +4,7 @@
 Arguments: --benchmark, or words of which a test's name must have one.
 """
 
+import functools
 import os
 import subprocess
 import sys
@@ -19,6 +20,17 @@ import wine
 
 def name_of(claim):
     return (claim[0] if isinstance(claim, tuple) else claim).__name__.replace('_', '-')
+
+
+def in_clean_account(claim):
+    function, *arguments = claim if isinstance(claim, tuple) else (claim,)
+
+    @functools.wraps(function)
+    def run(*given):
+        wine.reset_account()
+        function(*given)
+
+    return run, *arguments
 
 
 def main(words):
@@ -37,8 +49,7 @@ def main(words):
     with open(os.devnull, 'wb') as null:
         subprocess.Popen(['openbox'], stdout=null, stderr=null)
     wine.create_account()
-    wine.install()
-    return tap.run('/windows', claims)
+    return tap.run('/windows', list(map(in_clean_account, claims)))
 
 
 sys.exit(main(sys.argv[1:]))

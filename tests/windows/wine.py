@@ -19,6 +19,7 @@ USER = 'Zoë 山田'
 HOME = DRIVE / 'users' / USER
 DOCUMENTS = HOME / 'Documents'
 INSTALLED = HOME / 'AppData/Local/Programs/Quorate'
+FONT_CACHE = HOME / 'AppData/Local/fontconfig'
 
 # Without LANG or a console, GLib asks Wine for a code page, and aborts on its unusual error.
 ENVIRONMENT = {'WINEPREFIX': str(PREFIX), 'WINEDEBUG': '-all', 'USER': USER, 'HOME': '/tmp/home',
@@ -114,6 +115,16 @@ def download(pattern):
 
 def install():
     run(download('*-setup.exe'), '/S')
+
+
+def reset_account():
+    """Removes the files and settings of earlier tests, and installs Quorate if it is missing."""
+    for path in [*DOCUMENTS.iterdir(), *(HOME / 'Desktop').iterdir()]:
+        (shutil.rmtree if path.is_dir() else os.unlink)(path)
+    shutil.rmtree(HOME / 'AppData/Local/quorate', ignore_errors=True)
+    run('reg', 'delete', r'HKCU\Software\GSettings', '/f', status=None)
+    if not (INSTALLED / 'quorate-cli.exe').exists():
+        install()
 
 
 def create_account():
