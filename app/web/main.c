@@ -21,7 +21,7 @@ quo_web_start (const char *language)
 
   g_setenv ("QUORATE_DATA_DIR", "/data", TRUE);
   g_setenv ("LANG", g_str_equal (language, "en") ? "C.UTF-8" : locale, TRUE);
-  setlocale (LC_ALL, "");
+  setlocale (LC_ALL, ""); /* NOLINT(concurrency-mt-unsafe): one thread */
   bindtextdomain (GETTEXT_PACKAGE, "/locale");
   textdomain (GETTEXT_PACKAGE);
   engine = quo_web_engine_new ();

@@ -66,7 +66,7 @@ quo_web_pointer_is_pressed (QuoWebPointer *self)
 static double
 measure (QuoPoint one, QuoPoint other)
 {
-  return hypot (one.x - other.x, one.y - other.y);
+  return hypotf (one.x - other.x, one.y - other.y);
 }
 
 static void

@@ -29,7 +29,7 @@ def measure_download(page):
 
 
 def find_grip(page, name):
-    """Returns the ends of a drag: of a node in gossip, and otherwise of an operation or an event."""
+    """Returns the ends of a drag, which moves an event, a node or an arrowhead."""
     if name == 'vector-clocks':
         return find_ring(page), find_arrow_end(page)
     if name == 'gossip':
@@ -58,7 +58,8 @@ def measure(name):
         page.value('probe.longestTask = 0')
         CHAINS[name](page)
         later = page.value('probe.turns')[first + 1:]
-        block = max(page.value('probe.longestTask'), *(turn['shown'] - turn['began'] for turn in later))
+        block = max(page.value('probe.longestTask'),
+                    *(turn['shown'] - turn['began'] for turn in later))
 
         page.load(f'start/{name}')
         start, end = find_grip(page, name)
@@ -85,7 +86,8 @@ def main():
     print(f'{"":24}{"target":>8}', *(f'{name:>17}' for name in rows))
     for (title, target), values in zip(TARGETS.items(), columns):
         print(f'{title:24}{target:8}', *(f'{value:17.1f}' for value in values))
-    missed = [title for (title, target), values in zip(TARGETS.items(), columns) if max(values) > target]
+    missed = [title for (title, target), values in zip(TARGETS.items(), columns)
+              if max(values) > target]
     return f'missed: {", ".join(missed)}' if missed else 0
 
 

@@ -56,14 +56,16 @@ class Firefox:
         move = {'type': 'pointerMove', 'x': round(box['x'] + box['width'] / 2),
                 'y': round(box['y'] + box['height'] / 2)}
         press = [{'type': kind, 'button': button} for kind in ('pointerDown', 'pointerUp')]
-        self.ask('PerformActions', actions=[{'type': 'pointer', 'id': 'mouse', 'actions': [move, *press]}])
+        self.ask('PerformActions',
+                 actions=[{'type': 'pointer', 'id': 'mouse', 'actions': [move, *press]}])
 
     def choose(self, label):
         self.click('[...document.querySelectorAll("a, button")].findLast((each) =>'
                    f'(each.querySelector(".label") ?? each).textContent === {label!r})')
 
     def await_sentence(self, words):
-        wait_for(lambda: words in self.value('document.getElementById("sentences").textContent'), words)
+        sentences = 'document.getElementById("sentences").textContent'
+        wait_for(lambda: words in self.value(sentences), words)
 
 
 @contextlib.contextmanager
@@ -87,7 +89,8 @@ def a_crash_is_made_and_linked(place):
         browser.ask('Navigate', url=PLACES[place]())
         browser.choose('Sequence diagram')
         browser.await_sentence('choose Crash')
-        wait_for(lambda: browser.value('document.getElementById("marks-0").shadowRoot !== null'), 'marks')
+        wait_for(lambda: browser.value('document.getElementById("marks-0").shadowRoot !== null'),
+                 'the suggestion’s ring')
         browser.click(MARKS % 'rect' + '.at(-1)', RIGHT_BUTTON)
         browser.choose('Crash')
         browser.await_sentence(STUCK)

@@ -1,8 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Makes each kind of edit in the diagrams, and reads its effect from the address."""
 
-import json
-
 import reference
 import tap
 from chains import find_arrow_end, find_ring, focus_by_keys, select_by_keys
@@ -28,7 +26,8 @@ def names(page, member):
 
 def find_plus(page, lane):
     y = page.drawn(lane)[0][1]
-    boxes = page.value(CIRCLES % 'selection' + '.map((each) => each.getBoundingClientRect().toJSON())')
+    boxes = page.value(CIRCLES % 'selection'
+                       + '.map((each) => each.getBoundingClientRect().toJSON())')
     return max((box['x'] + box['width'] / 2, y) for box in boxes if box['top'] < y < box['bottom'])
 
 
@@ -127,7 +126,8 @@ def move_node(page):
     open_starter(page, 'gossip')
     x, y = page.drawn('H')[0]
     page.drag((x, y), (x + 50, y - 40))
-    before, after = (each['nodes'][7]['at'] for each in (reference.starter('gossip'), page.scenario()))
+    before = reference.starter('gossip')['nodes'][7]['at']
+    after = page.scenario()['nodes'][7]['at']
     assert after[0] > before[0] and after[1] < before[1], (before, after)
 
 
@@ -210,7 +210,8 @@ def a_remedy_is_sought_on_request(device):
         assert not page.has('Try *')
         tap.same(page.value('document.body.dataset.tone'), 'violated')
         page.choose('Find a Remedy', 'Try *')
-        tap.same(reference.report_on_text(json.dumps(page.scenario()))['answer']['result'], 'passed')
+        run = reference.report_on_text(reference.decode(page.address()))
+        tap.same(run['answer']['result'], 'passed')
 
 
 def a_playground_takes_faults(device):
@@ -236,7 +237,8 @@ def two_fingers_zoom_and_edit_nothing():
         before, (x, y) = spread(), page.middle(PANE)
         for kind, reach in ('touchStart', 40), ('touchMove', 44), ('touchMove', 48):
             page.ask('Input.dispatchTouchEvent', type=kind,
-                     touchPoints=[{'x': x - reach, 'y': y, 'id': 0}, {'x': x + reach, 'y': y, 'id': 1}])
+                     touchPoints=[{'x': x - reach, 'y': y, 'id': 0},
+                                  {'x': x + reach, 'y': y, 'id': 1}])
             page.settle()
         page.point('up', (x, y))
         page.settle()

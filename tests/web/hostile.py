@@ -28,7 +28,8 @@ REFUSED = {
     'unknown-name': ('no-such-lesson', 'no scenario named'),
     'outside': ('../../etc/passwd', 'damaged'),
     'many-nodes': (reference.encode(json.dumps(
-        {'quorate': 1, 'protocol': 'gossip', 'nodes': 5000, 'until': '1s'})), 'desktop application'),
+        {'quorate': 1, 'protocol': 'gossip', 'nodes': 5000, 'until': '1s'})),
+        'desktop application'),
     'many-events': (link_to('raft', until='100000s'), 'desktop application'),
 }
 
@@ -106,4 +107,5 @@ def an_edit_beyond_the_limits_is_refused():
 CLAIMS = [*((a_bad_link_is_refused, kind) for kind in REFUSED),
           *((claim, device) for claim in (names_stay_text, the_policy_blocks_injected_code)
             for device in DEVICES),
-          a_trap_loses_no_edit, a_hang_loses_only_its_own_edit, an_edit_beyond_the_limits_is_refused]
+          a_trap_loses_no_edit, a_hang_loses_only_its_own_edit,
+          an_edit_beyond_the_limits_is_refused]

@@ -74,7 +74,8 @@ def the_zip_has_the_site_and_its_notices():
     with zipfile.ZipFile(f'{SITE}.zip') as archive:
         packed = {name for name in archive.namelist() if not name.endswith('/')}
         sources = archive.read(f'{SITE.name}/SOURCES.txt').decode()
-    tap.same(packed, {str(path.relative_to(SITE.parent)) for path in SITE.rglob('*') if path.is_file()})
+    tap.same(packed,
+             {str(path.relative_to(SITE.parent)) for path in SITE.rglob('*') if path.is_file()})
     assert f'{SITE.name}/LICENSE.txt' in packed
     for package in 'glib2.0', 'json-glib', 'pango1.0', 'emscripten':
         assert package in sources, package

@@ -82,7 +82,8 @@ class Page(Browser):
     def problems(self):
         """Lists what the page has logged, and its requests to other places."""
         logged = [entry['entry']['text'] for entry in self.seen('Log.entryAdded')]
-        logged += [str(call['args'][0].get('value')) for call in self.seen('Runtime.consoleAPICalled')]
+        logged += [str(call['args'][0].get('value'))
+                   for call in self.seen('Runtime.consoleAPICalled')]
         addresses = [each['request']['url'] for each in self.seen('Network.requestWillBeSent')]
         own = (self.base.removesuffix('index.html'), 'blob:', 'data:')
         return logged + [address for address in addresses if not address.startswith(own)]
@@ -137,9 +138,9 @@ class Page(Browser):
                      type={'down': 'touchStart', 'move': 'touchMove', 'up': 'touchEnd'}[kind],
                      touchPoints=[] if kind == 'up' else [{'x': at[0], 'y': at[1]}])
         else:
-            self.ask('Input.dispatchMouseEvent', x=at[0], y=at[1], button=button, clickCount=1,
-                     type={'down': 'mousePressed', 'move': 'mouseMoved', 'up': 'mouseReleased'}[kind],
-                     **more)
+            event = {'down': 'mousePressed', 'move': 'mouseMoved', 'up': 'mouseReleased'}[kind]
+            self.ask('Input.dispatchMouseEvent', type=event, x=at[0], y=at[1], button=button,
+                     clickCount=1, **more)
 
     def hover(self, at):
         if not self.touch:
@@ -222,7 +223,8 @@ class Page(Browser):
         self.settle()
 
     def count_turns(self, command):
-        return self.value(f'probe.turns.filter((turn) => turn.commands.includes({command!r})).length')
+        return self.value('probe.turns.filter((turn) =>'
+                          f'turn.commands.includes({command!r})).length')
 
 
 @contextlib.contextmanager

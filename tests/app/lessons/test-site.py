@@ -104,14 +104,16 @@ def an_invalid_lesson_is_located_and_left_out():
 
 
 def change_links(path):
-    return re.findall(r'<a id="change" href="([^"]*)">Change This Run</a>\n?', Path(path).read_text('utf-8'))
+    return re.findall(r'<a id="change" href="([^"]*)">Change This Run</a>',
+                      Path(path).read_text('utf-8'))
 
 
 def only_web_page_adds_change_this_run():
     export('plain', lesson('one.json'), 'course/pass-it-on')
     cli('export', 'c.quorate-course.json', '-o', 'linked', '--web-page', 'https://example.org/?a&b')
     tap.same([name for name, page in files('plain').items() if b'id="change"' in page], [])
-    tap.same(change_links('linked/pass-it-on.html'), ['https://example.org/?a&amp;b#course/pass-it-on'])
+    tap.same(change_links('linked/pass-it-on.html'),
+             ['https://example.org/?a&amp;b#course/pass-it-on'])
     digits = change_links('linked/one.html')[0].partition('#scenario1=')[2]
     linked = json.loads(zlib.decompressobj().decompress(base64.urlsafe_b64decode(digits + '==')))
     tap.same((linked['title'], linked['story']), ('one.json', LESSON['story']))
