@@ -571,12 +571,14 @@ quo_logs_solution_word (const QuoLogsSolution *self, QuoTypedExercise *exercise)
   if (self->leaders != 0)
     word_fates (&words);
   else
-    decline (&words, _ ("no answer"), _ ("These entries have no defined fate"), unreachable);
+    decline (&words, C_ ("exercise", "no answer"), _ ("These entries have no defined fate"),
+             unreachable);
   begin (&words, exercise, "repairs", _ ("Commit and repair"));
   if (self->has_repairs)
     word_repairs (&words);
   else if (self->logs.leader >= 0)
-    decline (&words, _ ("no answer"), _ ("These logs have no defined repair"), unreachable);
+    decline (&words, C_ ("exercise", "no answer"), _ ("These logs have no defined repair"),
+             unreachable);
   else
     decline (&words, _ ("mark a leader"), _ ("No leader is marked"),
              _ ("To see what a leader commits and repairs, mark a server as (leader) or (leader, "
