@@ -4,18 +4,25 @@
 import json
 
 import reference
-import tap
 from page import visit
 
 EVENTS_MAX = 50_000
-FILES = {str(path.relative_to(reference.SOURCE / top)).removesuffix('.quorate.json'): path
-         for top, pattern in (('data', 'start/*'), ('data/scenarios', '**/*'))
-         for path in sorted((reference.SOURCE / top).glob(pattern + '.quorate.json'))}
 
 
-def open_by_name(page, name):
+def find_files(top, pattern):
+    folder = reference.SOURCE / top
+    return {str(path.relative_to(folder)).removesuffix('.quorate.json'): path
+            for path in sorted(folder.glob(f'{pattern}.quorate.json'))}
+
+
+NAMED = find_files('data', 'start/*') | find_files('data/scenarios', '**/*')
+FILES = NAMED | find_files('data', 'starters/*') | find_files('data', 'bug-examples/*')
+
+
+def open_bundled(page, name):
+    fragment = name if name in NAMED else reference.encode(FILES[name].read_bytes())
     n_opened = page.count_turns('open-link')
-    page.value(f'location.hash = {name!r}')
+    page.value(f'location.hash = {fragment!r}')
     while page.count_turns('open-link') == n_opened:
         page.paint()
     page.settle()
@@ -24,13 +31,14 @@ def open_by_name(page, name):
 def compare(page, name):
     """Returns what differs. A diagram's note may take the place of a sentence, so the headline is
     read beside the view Network, which has no notes."""
-    linux = reference.report(FILES[name])
-    open_by_name(page, name)
-    if sum(linux['counts'].values()) > EVENTS_MAX:
+    scenario = json.loads(FILES[name].read_text('utf-8'))
+    linux = None if scenario.get('protocol') == 'program' else reference.report(FILES[name])
+    open_bundled(page, name)
+    if linux is None or sum(linux['counts'].values()) > EVENTS_MAX:
         return [] if 'desktop application' in page.notice() else [f'{name} was not refused']
     if page.notice():
         return [f'{name}: {page.notice()}']
-    if 'until' not in json.loads(FILES[name].read_text('utf-8')):
+    if 'until' not in scenario:
         # A playground has no headline, and its run grows while it is watched.
         return [] if page.has('Play') else [f'{name} has no controls']
     if page.headline() != reference.headline(linux):
@@ -47,8 +55,8 @@ def results_equal_those_on_linux():
         page.load()
         differences = [line for name in FILES for line in compare(page, name)]
     print(f'# {len(FILES)} scenarios')
-    assert len(FILES) > 300
-    tap.same('\n'.join(differences), '')
+    assert len(FILES) > 400
+    assert not differences, '\n'.join(differences)
 
 
 CLAIMS = [results_equal_those_on_linux]

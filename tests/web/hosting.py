@@ -6,7 +6,7 @@ import zipfile
 from urllib.parse import unquote
 
 import tap
-from bundled import FILES
+from bundled import NAMED
 from page import DEVICES, SITE, visit, visit_with
 
 # The page's language, and its words for Undo, from po/.
@@ -27,7 +27,7 @@ def a_lesson_opens_its_run(device):
 
 
 def every_lesson_has_change_this_run():
-    lessons = [path for path in SITE.glob('course/*.html') if f'course/{path.stem}' in FILES]
+    lessons = [path for path in SITE.glob('course/*.html') if f'course/{path.stem}' in NAMED]
     assert len(lessons) > 30
     for path in lessons:
         found = re.findall(r'href="\.\./index\.html#([^"]*)"[^>]*>Change This Run<',
