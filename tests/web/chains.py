@@ -21,13 +21,18 @@ def act_at_ring(page, item):
     page.choose(item)
 
 
-def drag_tick(page, label, share):
-    """Drags a tick on the timeline by a share of its time."""
+def find_tick(page, label, factor=1):
+    """Returns where a tick on the timeline would be if its time were multiplied by `factor`."""
     tick = page.control(label)
     box, place = page.box(tick), page.value(f'{tick}.value / {tick}.max')
-    thumb, y = 16, box['y'] + box['height'] / 2
-    start, end = (box['x'] + thumb / 2 + (box['width'] - thumb) * place * factor
-                  for factor in (1, 1 + share))
+    thumb = 16
+    return (box['x'] + thumb / 2 + (box['width'] - thumb) * place * factor,
+            box['y'] + box['height'] / 2)
+
+
+def drag_tick(page, label, share):
+    """Drags a tick on the timeline by a share of its time."""
+    (start, y), (end, _) = find_tick(page, label), find_tick(page, label, 1 + share)
     # A browser ignores the first pixels of a finger's movement.
     page.drag((start, y), (end + 60, y), (end, y))
 

@@ -3,7 +3,7 @@
 
 import reference
 import tap
-from chains import find_arrow_end, find_ring, focus_by_keys, select_by_keys
+from chains import find_arrow_end, find_ring, find_tick, focus_by_keys, select_by_keys
 from page import DEVICES, TABLET, visit, visit_with
 
 PANE = 'document.getElementById("pane-0")'
@@ -96,6 +96,15 @@ def delete_operation(page):
     tap.same(actions(page, 'read'), [])
 
 
+def delete_by_tick(page):
+    open_starter(page, 'primary-backup')
+    x, y = find_tick(page, 'bob*')
+    page.tap((x + 3, y))
+    assert page.address().endswith('#start/primary-backup')
+    page.choose('Delete*')
+    tap.same(actions(page, 'read'), [])
+
+
 def add_note(page):
     open_starter(page, 'primary-backup')
     page.open_menu(page.drawn('B')[0])
@@ -153,8 +162,8 @@ def change_option(page):
 
 EDITS = {edit.__name__.replace('_', '-'): edit
          for edit in (move_arrowhead, move_operation, draw_read, add_on_lane, change_value,
-                      drop_message, delete_operation, add_note, add_and_rename_node,
-                      attach_client, move_node, link_nodes, change_option)}
+                      drop_message, delete_operation, delete_by_tick, add_note,
+                      add_and_rename_node, attach_client, move_node, link_nodes, change_option)}
 
 
 def an_edit_reaches_the_link(edit, device):

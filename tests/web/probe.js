@@ -49,7 +49,8 @@ const probe = {
 };
 
 new PerformanceObserver((list) => {
-  probe.longestTask = Math.max(probe.longestTask, ...list.getEntries().map((each) => each.duration));
+  const durations = list.getEntries().map((each) => each.duration);
+  probe.longestTask = Math.max(probe.longestTask, ...durations);
 }).observe({type: 'longtask'});
 
 window.Worker = class extends Worker {

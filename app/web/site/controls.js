@@ -130,40 +130,51 @@ function buildToggles({id, label, choices = []}) {
   }};
 }
 
-/** @param {Control} first @returns {Widget} */
+/** A pointer that has moved less far along a tick has clicked it, px. */
+const TICK_SLACK = 4;
+
+/** A tick has a drop and a menu. @param {Control} first @returns {Widget} */
 function buildSlider({id, drop, menu}) {
   const slider = make('input', {type: 'range', min: '0'});
-  let isHeld = false;
+  /** @type {{x: number, value: string} | null} */
+  let press = null;
   let hasMoved = false;
+  let isStepping = false; // the latest input came from a key or a screen reader
+  // A mere touch already changes the value.
   slider.oninput = () => {
-    hasMoved = true;
-    activate(id, slider.value, id);
+    isStepping = press === null;
+    if (isStepping || hasMoved || drop === undefined) {
+      activate(id, slider.value, id);
+    }
   };
-  /** @param {Event} event */
-  const openMenu = (event) => {
-    event.preventDefault();
-    activate(menu ?? '');
+  slider.onpointerdown = (event) => {
+    press = event.button === 0 ? {x: event.clientX, value: slider.value} : null;
+    hasMoved = isStepping = false;
   };
-  slider.onpointerdown = () => {
-    isHeld = true;
-    hasMoved = false;
+  slider.onpointermove = (event) => {
+    hasMoved ||= press !== null && Math.abs(event.clientX - press.x) >= TICK_SLACK;
   };
   slider.onpointerup = slider.onpointercancel = () => {
-    if (drop !== undefined && isHeld && hasMoved) {
-      activate(drop, slider.value);
+    if (drop !== undefined && press !== null) {
+      slider.value = hasMoved ? slider.value : press.value;
+      activate(hasMoved ? drop : menu ?? '', slider.value);
     }
-    isHeld = false;
+    press = null;
   };
   if (drop !== undefined) {
-    slider.onchange = () => isHeld || activate(drop, slider.value);
-    slider.onclick = (event) => hasMoved || openMenu(event);
+    /** @param {Event} event */
+    const openMenu = (event) => {
+      event.preventDefault();
+      return press !== null || activate(menu ?? '');
+    };
     slider.oncontextmenu = openMenu;
     slider.onkeydown = (event) => event.key !== 'Enter' || openMenu(event);
+    slider.onchange = () => !isStepping || activate(drop, slider.value);
   }
   return {element: slider, show(control) {
     slider.ariaLabel = control.label;
     slider.ariaValueText = control.detail ?? '';
-    if (!isHeld) {
+    if (press === null) {
       slider.max = String(control.maximum);
       slider.value = control.value ?? '';
     }
