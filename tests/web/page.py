@@ -19,7 +19,6 @@ SITE = Path(os.environ['QUORATE_SITE'])
 PROBE = Path(__file__).with_name('probe.js').read_text()
 LAPTOP, TABLET = (1366, 768), (820, 1180)
 PATIENCE_S = 30
-LONG_PRESS_S = 0.7
 DOUBLE_CLICK_S = 0.5
 DRAG_STEPS = 8
 
@@ -159,13 +158,15 @@ class Page(Browser):
         self.tap(at)
 
     def open_menu(self, at):
+        """A finger leaves as soon as the menu is there, which a browser may take for a tap."""
         if self.touch:
             self.point('down', at)
-            time.sleep(LONG_PRESS_S)
-            self.point('up', at)
         else:
             self.tap(at, 'right', settles=False)
         self.until('document.querySelector("dialog[open] .item") !== null')
+        if self.touch:
+            self.point('up', at)
+            self.settle()
 
     def drag(self, *path, **more):
         self.hover(path[0])

@@ -58,6 +58,12 @@ function listenToPanes() {
       event.preventDefault();
       send(describePointer(pane, event));
     };
+    // The finger that has opened a menu must not also choose the item that appears under it.
+    element.addEventListener('touchend', (event) => {
+      if (event.cancelable && document.querySelector('dialog[open]') !== null) {
+        event.preventDefault();
+      }
+    });
     element.addEventListener('wheel', (event) => {
       const unit = event.deltaMode === WheelEvent.DOM_DELTA_PIXEL ? 1 : LINE_PX;
       event.preventDefault();
