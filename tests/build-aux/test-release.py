@@ -30,6 +30,8 @@ FILES = {
     'build-aux/check-bundle-windows': '''#!/bin/sh
         cd "${0%/*}/.."; mkdir -p _build-windows/downloads; cd _build-windows/downloads
         echo programs | tee windows.zip > windows-setup.exe''',
+    'build-aux/check-web': '''#!/bin/sh
+        cd "${0%/*}/.."; mkdir -p _build-web/site; echo page > _build-web/site/web.zip''',
     'po/coverage': '#!/bin/sh\n',
     'po/mnemonics': '#!/bin/sh\n',
     'NEWS.md': '# News\n\n## 1.2\n\nNew.\n\n## 1.1\n\nOld.\n',
@@ -45,6 +47,7 @@ FLAWS = {
     'file-not-in-tarball': ('.gitignore', 'app/cli', 'tarball'),
     'broken-archive': ('build-aux/check-bundle', '#!/bin/sh\nexit 1\n', 'archive fails'),
     'broken-installer': ('build-aux/check-bundle-windows', '#!/bin/sh\nexit 1\n', 'Windows'),
+    'broken-site': ('build-aux/check-web', '#!/bin/sh\nexit 1\n', 'site'),
 }
 ENVIRONMENT = {name: value for name, value in os.environ.items() if not name.startswith('GIT_')}
 
@@ -79,7 +82,7 @@ def is_a_tag_a_tarball_and_notes():
         digest = hashlib.sha256((folder / 'out/quorate-1.2.tar.gz').read_bytes()).hexdigest()
         for name in 'SHA256SUMS', 'msys2/PKGBUILD', 'homebrew/quorate.rb', 'flatpak/quorate.yml':
             assert digest in (folder / 'out' / name).read_text(), name
-        for name in 'linux.tar.gz', 'windows.zip', 'windows-setup.exe':
+        for name in 'linux.tar.gz', 'windows.zip', 'windows-setup.exe', 'web.zip':
             assert f'{name}: OK' in shell('cd out; sha256sum --check SHA256SUMS')
         again = shell('echo >> NEWS.md; build-aux/release', status=1)
         assert 'v1.2 exists' in again and 'uncommitted changes' in again
