@@ -32,7 +32,7 @@ def crash(node, item):
 JOURNEYS = {
     'sequence': ((400, 200), 'Two-phase commit', lambda: crash((447, 338), (486, 437)), 'in doubt'),
     'states': ((680, 200), 'Raft', lambda: crash((661, 270), (700, 290)), 'replaced A'),
-    'space-time': ((950, 200), 'Vector clocks', lambda: drag((310, 457), (654, 457)),
+    'space-time': ((950, 200), 'Vector clocks', lambda: drag((310, 525), (654, 525)),
                    'none are concurrent'),
     'network': ((1220, 200), 'Gossip', lambda: drag((454, 157), (454, 605)), 'only 8 of 12'),
 }
