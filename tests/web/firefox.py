@@ -19,6 +19,7 @@ PREFERENCES = {'marionette.port': 0, 'network.dns.disabled': True, 'network.prox
                'intl.accept_languages': 'en', 'ui.prefersReducedMotion': 1}
 PLACES = {'server': served, 'file': local}
 RIGHT_BUTTON = 2
+REST_S = 1
 
 
 def wait_for(condition, what):
@@ -51,8 +52,15 @@ class Firefox:
     def value(self, expression):
         return self.ask('ExecuteScript', script=f'return {expression}', args=[])['value']
 
+    def find_at_rest(self, element):
+        """A diagram is laid out again when the engine learns its size."""
+        expression = f'{element}?.getBoundingClientRect().toJSON()'
+        box = self.value(expression)
+        time.sleep(REST_S)
+        return box if box == self.value(expression) else None
+
     def click(self, element, button=0):
-        box = wait_for(lambda: self.value(f'{element}?.getBoundingClientRect().toJSON()'), element)
+        box = wait_for(lambda: self.find_at_rest(element), element)
         move = {'type': 'pointerMove', 'x': round(box['x'] + box['width'] / 2),
                 'y': round(box['y'] + box['height'] / 2)}
         press = [{'type': kind, 'button': button} for kind in ('pointerDown', 'pointerUp')]
