@@ -500,7 +500,12 @@ draw_moving (QuoNetworkFrame *frame)
   if (frame->self->rounds != NULL)
     quo_rounds_hold (frame->self->rounds, &frame->held);
   frame->has_cuts = quo_replay_has_cuts (frame->replay);
-  for (guint i = 0; frame->self->n_nodes <= QUO_NETWORK_MESH_MAX && i < frame->self->n_nodes; i++)
+
+  gboolean places_clients = frame->has_clients && frame->radius >= QUO_NETWORK_NAME_RADIUS;
+  /* A client looks for a place where its operation covers no node. */
+  gboolean blocks_discs = places_clients || frame->self->n_nodes <= QUO_NETWORK_MESH_MAX;
+
+  for (guint i = 0; blocks_discs && i < frame->self->n_nodes; i++)
     {
       double x, y, r = frame->radius + 5;
 
@@ -508,7 +513,7 @@ draw_moving (QuoNetworkFrame *frame)
       QuoBox box = quo_glyph_box (x - r, y - r, 2 * r, 2 * r);
       quo_labeler_block (frame->self->labeler, &box);
     }
-  if (frame->has_clients && frame->radius >= QUO_NETWORK_NAME_RADIUS)
+  if (places_clients)
     quo_network_place_clients (frame);
   quo_scene_set_layer (frame->scene, QUO_LAYER_MOVING);
   draw_halos (frame);
