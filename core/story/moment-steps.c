@@ -253,14 +253,14 @@ quo_narrative_list_captions (QuoNarrative *self)
   return quo_moments_list_captions (moments);
 }
 
-/* Returns the seconds for which playback pauses at @text. */
+/* Returns the seconds that playback gives for reading @text. */
 double
 quo_caption_pause (const char *text)
 {
   return quo_count_words (text) <= FEW_WORDS ? SHORT_PAUSE : LONG_PAUSE;
 }
 
-/* A minor caption stays on the screen while playback continues, so its pause is short. */
+/* A minor caption gets the short time, whatever its length. */
 double
 quo_moment_step_pause (const QuoMomentStep *caption)
 {

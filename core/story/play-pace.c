@@ -36,6 +36,8 @@
 #define COUNTDOWN_SECONDS 1.2
 /* So many changes of role, crashes and restarts are slow enough to be followed. */
 #define MOVES_MAX 24
+/* Playback stands still for at least this share of the time that a caption takes to read. */
+#define STILL_SHARE 0.5
 
 struct _QuoPlayback
 {
@@ -192,6 +194,28 @@ claim_moves (QuoPlayback *self, GArray *claims)
     }
 }
 
+/* A caption stays on the screen while playback continues, so that motion counts towards its reading
+ * time. @claims has the motion from the current time to @to. */
+static void
+claim_pauses (QuoPlayback *self, GArray *claims, QuoTime since, QuoTime to)
+{
+  g_autoptr (GArray) motion
+    = quo_pace_new (claims, self->time, MAX (to, self->time), QUO_PACE_SWEEP);
+
+  quo_each (const QuoPlayPause, pause, self->stops.pauses)
+    {
+      if (pause->time < since || pause->time >= to)
+        continue;
+
+      QuoTime end = quo_play_stops_sentence_end (&self->stops, self->run, pause);
+      QuoTime resumed = pause->time + 1;
+      double moving = quo_pace_seconds_at (motion, end) - quo_pace_seconds_at (motion, resumed);
+
+      quo_pace_claim (claims, pause->time, resumed,
+                      MAX (pause->seconds - moving, pause->seconds * STILL_SHARE));
+    }
+}
+
 /* Paces the events from the current time on, with the pauses from @since on. */
 static void
 plan (QuoPlayback *self, QuoTime since)
@@ -228,9 +252,7 @@ plan (QuoPlayback *self, QuoTime since)
     }
   claim_moves (self, claims);
   if (self->stops.pauses != NULL)
-    quo_each (const QuoPlayPause, pause, self->stops.pauses)
-      if (pause->time >= since && pause->time < to)
-        quo_pace_claim (claims, pause->time, pause->time + 1, pause->seconds);
+    claim_pauses (self, claims, since, to);
   /* If nothing more is known to happen, skipping would simulate without bound. */
   if (quo_run_status (self->run) == QUO_SIM_MORE && !self->is_period)
     {

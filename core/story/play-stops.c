@@ -96,20 +96,23 @@ quo_play_stops_init (QuoPlayStops *self, QuoRun *run, QuoNarrative *narrative)
     add_highlight_at (self, pause->time);
 }
 
-static gboolean
-has_fault_between (QuoRun *run, QuoTime after, QuoTime until)
+/* Returns when the sentence of @pause leaves the screen: at the next pause, or at a fault that may
+ * make it untrue. Returns %QUO_TIME_NEVER if it stays. */
+QuoTime
+quo_play_stops_sentence_end (QuoPlayStops *self, QuoRun *run, const QuoPlayPause *pause)
 {
+  gboolean is_last = pause == &g_array_index (self->pauses, QuoPlayPause, self->pauses->len - 1);
+  QuoTime end = is_last ? QUO_TIME_NEVER : pause[1].time;
   guint n = 0;
   const QuoFaultSpan *const *faults = quo_trace_faults (quo_run_index (run), &n);
 
   for (guint i = 0; i < n; i++)
-    if (faults[i]->from > after && faults[i]->from <= until)
-      return TRUE;
-  return FALSE;
+    if (faults[i]->from > pause->time)
+      end = MIN (end, faults[i]->from);
+  return end;
 }
 
-/* Returns the sentence of the last pause until @time. Returns NULL before the first, and if a later
- * fault may have made it untrue. */
+/* Returns the sentence that is on the screen at @time, or NULL. */
 const char *
 quo_play_stops_sentence (QuoPlayStops *self, QuoRun *run, QuoTime time)
 {
@@ -118,7 +121,7 @@ quo_play_stops_sentence (QuoPlayStops *self, QuoRun *run, QuoTime time)
   quo_each (QuoPlayPause, pause, self->pauses)
     if (pause->time <= time)
       last = pause;
-  if (last == NULL || has_fault_between (run, last->time, time))
+  if (last == NULL || time >= quo_play_stops_sentence_end (self, run, last))
     return NULL;
   return last->sentence;
 }

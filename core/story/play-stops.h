@@ -10,7 +10,7 @@ G_BEGIN_DECLS
 typedef struct
 {
   QuoTime time;
-  double seconds;
+  double seconds; /* that @sentence takes to read */
   char *sentence; /* begins with the time, because it stays after that has passed */
 } QuoPlayPause;
 
@@ -21,6 +21,7 @@ typedef struct
 } QuoPlayStops;
 
 void quo_play_stops_init (QuoPlayStops *self, QuoRun *run, QuoNarrative *narrative);
+QuoTime quo_play_stops_sentence_end (QuoPlayStops *self, QuoRun *run, const QuoPlayPause *pause);
 const char *quo_play_stops_sentence (QuoPlayStops *self, QuoRun *run, QuoTime time);
 void quo_play_stops_clear (QuoPlayStops *self);
 

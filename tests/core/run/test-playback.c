@@ -14,20 +14,33 @@
 #define FPS          20.0
 #define CAPTIONS_MAX 100
 
-/* Returns the time of each frame, as the player shows them. */
-static GArray *
-play (QuoRun *run, QuoTime time)
+/* Seconds, less a frame or two: for which the picture stands still at a moment, and for which its
+ * sentence can be read. */
+#define STILL_MIN   0.9
+#define READING_MIN 1.9
+
+static QuoPlayback *
+new_playback (QuoRun *run)
 {
   g_autoptr (QuoProblems) problems = quo_problems_new (run);
   g_autoptr (QuoRelevance) levels = quo_relevance_new_for_problems (run, problems);
-  GArray *frames = g_array_new (FALSE, FALSE, sizeof (QuoTime));
 
   quo_relevance_raise_operations (levels, quo_run_trace (run));
   quo_relevance_raise_changes (levels, run);
 
-  g_autoptr (QuoPlayback) playback = quo_playback_new (run, levels);
+  QuoPlayback *playback = quo_playback_new (run, levels);
 
   quo_playback_follow_story (playback, quo_run_narrate (run, NULL));
+  return playback;
+}
+
+/* Returns the time of each frame, as the player shows them. */
+static GArray *
+play (QuoRun *run, QuoTime time)
+{
+  g_autoptr (QuoPlayback) playback = new_playback (run);
+  GArray *frames = g_array_new (FALSE, FALSE, sizeof (QuoTime));
+
   while (time < quo_run_end (run))
     {
       QuoTime next = quo_playback_advance (playback, time, 1 / FPS);
@@ -52,12 +65,28 @@ count_seconds (GArray *frames, QuoTime from, QuoTime to)
 
 /* The last picture stays anyway. The captions of one instant are nanoseconds apart. */
 static void
-assert_pause (QuoRun *run, GArray *frames, guint32 event, double seconds)
+assert_pause (QuoRun *run, GArray *frames, guint32 event)
 {
   QuoTime time = quo_trace_time (quo_run_trace (run), event);
 
   if (time < quo_run_end (run))
-    g_assert_cmpfloat (count_seconds (frames, time, time + CAPTIONS_MAX), >=, seconds);
+    g_assert_cmpfloat (count_seconds (frames, time, time + CAPTIONS_MAX), >=, STILL_MIN);
+}
+
+/* Counts the frames from the time of @moment on that show its text. */
+static void
+assert_readable (QuoRun *run, QuoPlayback *playback, GArray *frames, const QuoRunMoment *moment)
+{
+  guint n = 0;
+
+  quo_each (const QuoTime, time, frames)
+    {
+      const char *sentence = quo_playback_sentence (playback, *time);
+
+      n += *time >= moment->time && sentence != NULL && strstr (sentence, moment->text) != NULL;
+    }
+  if (moment->time < quo_run_end (run) && n / FPS < READING_MIN)
+    g_test_fail_printf ("“%s” is shown for only %.2f s", moment->text, n / FPS);
 }
 
 static void
@@ -72,13 +101,17 @@ playback_pauses_and_ends (guint seed, const char *text)
   if (quo_run_n_events (run) > 100000)
     return;
 
+  g_autoptr (QuoPlayback) playback = new_playback (run);
   /* A workload is condensed around its subject. */
   QuoMomentPriority last
     = quo_run_has_random_load (run) ? QUO_MOMENT_SUBJECT : QUO_MOMENT_CONSEQUENCE;
 
   quo_each_pointer (const QuoRunMoment, moment, quo_run_narrate (run, NULL)->moments)
     if (moment->priority <= last && !moment->is_ending)
-      assert_pause (run, frames, moment->event, 1.9);
+      {
+        assert_pause (run, frames, moment->event);
+        assert_readable (run, playback, frames, moment);
+      }
 }
 
 static void
@@ -90,7 +123,7 @@ every_merge_of_clocks_has_a_pause (void)
   g_autoptr (GArray) resumed = play (run, first);
 
   quo_each_event (arrival, quo_run_trace (run), QUO_EVENT_DELIVER, 0, quo_run_n_events (run))
-    assert_pause (run, frames, arrival.index, 1.5);
+    assert_pause (run, frames, arrival.index);
   g_assert_cmpfloat (count_seconds (resumed, first, first), ==, 0);
 }
 
@@ -109,7 +142,7 @@ merge_of_counters_has_a_pause (void)
 
   g_assert_cmpuint (changes->len, ==, 4);
   for (guint i = 2; i < changes->len; i++)
-    assert_pause (run, frames, g_array_index (changes, QuoValueChange, i).event, 1.5);
+    assert_pause (run, frames, g_array_index (changes, QuoValueChange, i).event);
 }
 
 static void
@@ -149,7 +182,7 @@ a_crashing_node_has_time_to_travel (void)
 
   double pause = count_seconds (frames, 100 * QUO_MILLISECOND, 100 * QUO_MILLISECOND);
 
-  g_assert_cmpfloat (pause, >=, 1.9);
+  g_assert_cmpfloat (pause, >=, STILL_MIN);
   g_assert_cmpfloat_with_epsilon (count_seconds (frames, 90 * QUO_MILLISECOND,
                                                  110 * QUO_MILLISECOND)
                                     - pause,
