@@ -22,6 +22,9 @@ extern const QuoDiagramClass quo_network_diagram;
 /* A complete graph has lines up to this many nodes. */
 #define QUO_NETWORK_MESH_MAX 12
 
+/* Up to this many clients are always drawn, and keep their operations off the nodes. */
+#define QUO_NETWORK_FEW_CLIENTS 16
+
 /* Roles are written beside up to this many nodes. */
 #define QUO_NETWORK_ROLES_MAX 20
 

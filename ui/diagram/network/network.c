@@ -502,8 +502,9 @@ draw_moving (QuoNetworkFrame *frame)
   frame->has_cuts = quo_replay_has_cuts (frame->replay);
 
   gboolean places_clients = frame->has_clients && frame->radius >= QUO_NETWORK_NAME_RADIUS;
-  /* A client looks for a place where its operation covers no node. */
-  gboolean blocks_discs = places_clients || frame->self->n_nodes <= QUO_NETWORK_MESH_MAX;
+  /* In a crowd, clients need the corners between the discs to stay clear of each other. */
+  gboolean blocks_discs = (places_clients && frame->self->n_clients <= QUO_NETWORK_FEW_CLIENTS)
+                          || frame->self->n_nodes <= QUO_NETWORK_MESH_MAX;
 
   for (guint i = 0; blocks_discs && i < frame->self->n_nodes; i++)
     {

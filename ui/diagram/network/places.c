@@ -16,7 +16,6 @@
 #define OPERATION_WIDTH 150.0 /* of a typical one, which needs room beside its client */
 #define DIRECTIONS   24
 #define RINGS_MAX    14
-#define CLIENTS_FEW  16
 #define CLIENTS_MAX  64
 #define NEARBY_NODES 256
 #define LINKS_MAX    1000
@@ -299,7 +298,7 @@ quo_network_place_clients (QuoNetworkFrame *frame)
         {
           /* Only a crowd of nodes drives a client far from its own. */
           if (d >= (frame->walls.n_sides > 1 ? 6 : 3) * DIRECTIONS && d % DIRECTIONS == 0 &&
-              (n > CLIENTS_FEW || !covers_node (frame, place, width)))
+              (n > QUO_NETWORK_FEW_CLIENTS || !covers_node (frame, place, width)))
             break;
           double angle = 2 * G_PI * (d + 0.5) / DIRECTIONS;
           double extra = 24.0 * (d / DIRECTIONS);
@@ -312,7 +311,7 @@ quo_network_place_clients (QuoNetworkFrame *frame)
               place = (QuoPoint) { (float) cx, (float) cy };
             }
         }
-      if (n <= CLIENTS_FEW || !covers_node (frame, place, width))
+      if (n <= QUO_NETWORK_FEW_CLIENTS || !covers_node (frame, place, width))
         frame->clients[i] = place;
       else
         quo_network_omit (frame, _("There is no room for some of the clients."));
