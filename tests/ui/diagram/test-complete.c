@@ -693,7 +693,7 @@ static const char *const cases[][5] = {
   { "crash-after-skip", "… .*crashed|crashed .*… " },
   { "lock-after-skip", "locked" },
   { "value-named-by-origin", "n1:1 is number 1" },
-  { "undelivered-at-many", "is still undelivered at A, B, C and 2 more" },
+  { "undelivered-at-many", "still differ .* on A, B, C and 2 more; .* on F\\." },
   { "abort-across-rows", "prepared" },
   { "rollback-then-write", "seat = Beto" },
   { "configuration-with-learner", "learning" },
