@@ -353,6 +353,7 @@ the_form_has_fields_for_a_distribution (Fixture *fixture, gconstpointer data)
                       " 'clients': [{'id': 'alice', 'at': 'A'}],"
                       " 'network': {'latency': {'uniform': ['8ms', '14ms']}, 'reorder': true}}");
   hands_press (fixture->window, "F4");
+  click_label (fixture, "Nodes and clients");
   hands_click (hands_find (quo_run_page_sidebar (quo_window_page (fixture->window)), "alice"));
   wait_for_label (fixture->window, "Local node");
   hands_press (fixture->window, "Escape");
