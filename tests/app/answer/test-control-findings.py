@@ -453,6 +453,18 @@ def a_lost_retry_does_not_explain_why_a_node_gave_up():
             same(finding['cause']['event'], run.of(fault)[0]['event'])
 
 
+def a_disk_can_be_lost_while_a_late_decision_is_written():
+    """B learns the decision at 1.6 s, and needs 50 ms to store it."""
+    for lost in range(1570, 1680, 30):
+        run = confirm_script('two-phase-commit', [
+            {'at': '0ms', 'do': 'begin', 'node': 'A', 'key': 'x', 'value': '1'},
+            {'at': '30ms', 'do': 'pause', 'node': 'A', 'lasts': '1500ms'},
+            {'at': f'{lost}ms', 'do': 'lose-disk', 'node': 'B'}],
+            nodes=list('ABC'), network={'latency': '10ms'}, disk={'sync': '50ms'})
+        [finding] = run.found('was-in-doubt')
+        same(finding['nodes'], ['B', 'C'] if lost > 1650 else ['C'])
+
+
 def only_expectations_are_called_unexercised():
     assert 'did not exercise' not in json.dumps(confirm_script('raft', []).report)
 
@@ -472,5 +484,6 @@ sys.exit(tap.run('/app/control-findings', [
     a_leader_has_a_quorum_exactly_if_it_can_commit,
     a_paused_node_is_wrongly_suspected,
     a_lost_retry_does_not_explain_why_a_node_gave_up,
+    a_disk_can_be_lost_while_a_late_decision_is_written,
     only_expectations_are_called_unexercised,
 ]))

@@ -519,12 +519,14 @@ report (Commits *self, Transaction *t)
   add_request (c, t, kind, decision);
 }
 
-/* Every participant is in doubt for a round trip. Returns whether this one waited longer. */
+/* Every participant is in doubt for a round trip. Returns whether this one waited longer. A crash or
+ * a lost disk can have removed the records at either end of its wait. */
 static gboolean
 was_held_up (QuoSurvey *c, const Part *part)
 {
-  return part->prepared != QUO_NO_EVENT && part->decided != QUO_NO_EVENT && part->blocked > 0
-         && quo_run_was_held_up (c->run, part->prepared, part->decided);
+  if (part->prepared == QUO_NO_EVENT || part->decided == QUO_NO_EVENT || part->blocked == 0)
+    return FALSE;
+  return part->blocked > c->timeouts || quo_run_was_held_up (c->run, part->prepared, part->decided);
 }
 
 /* How long @node waited for the decision while it was running, or still waits if @is_open. */
@@ -536,11 +538,7 @@ wait_of (Commits *self, const Transaction *t, guint node, gboolean is_open)
   if (is_in_doubt (&t->parts[node]) != is_open)
     return -1;
   if (!is_open)
-    {
-      const Part *part = &t->parts[node];
-
-      return part->blocked > c->timeouts || was_held_up (c, part) ? part->blocked : -1;
-    }
+    return was_held_up (c, &t->parts[node]) ? t->parts[node].blocked : -1;
 
   QuoWork work = { QUO_WORK_TRANSACTION, .number = t->id };
   gboolean is_released = c->recovery != NULL && t->prospect >= QUO_PROSPECT_OVERDUE
