@@ -130,7 +130,8 @@ find_outcome (const QuoAnswer *self, QuoRun *run, guint32 since)
 }
 
 /* Whether @other says what @outcome leaves open. An unmet expectation gives only a number or a
- * state, and a discarded write or a difference does not say what the other replicas received. */
+ * state, and a discarded write or a difference does not say what the other replicas received. A wait
+ * does not say what became of the rest of the work. */
 static gboolean
 supplements (const QuoFinding *outcome, const QuoFinding *other)
 {
@@ -142,6 +143,8 @@ supplements (const QuoFinding *outcome, const QuoFinding *other)
     return other->standing == QUO_STANDING_OUTCOME;
   if (outcome->kind == &quo_kind_no_convergence)
     return has_same_key && is_fate (other);
+  if (outcome->standing == QUO_STANDING_OUTCOME && outcome->kind->rank == QUO_CLASS_LIVENESS)
+    return is_fate (other);
   return g_str_equal (outcome->kind->id, "discarded-write") && has_same_key
          && other->kind == &quo_kind_converged;
 }
