@@ -245,9 +245,13 @@ def confirm_clocks(run):
     pairs = {(a, b) for a, b in itertools.combinations(pasts, 2) if a not in pasts[b]}
     finding = run.findings.get('concurrent', {'count': 0})
     tap.same(finding['count'], len(pairs))
-    assert not pairs or (*finding['evidence'], finding['event']) in pairs
-    if pairs:
-        writes = {event['event'] for event in run.select('note', 'writes ')}
+    writes = {event['event'] for event in run.select('note', 'writes ')}
+    if pairs and not finding['evidence']:
+        # In a run with writes, the only examples are two writes or two local events.
+        assert writes and not any(set(pair) <= writes for pair in pairs)
+        tap.same(finding['text'] == 'No two writes are concurrent', 'siblings' not in run.findings)
+    elif pairs:
+        assert (*finding['evidence'], finding['event']) in pairs
         of_writes = {*finding['evidence'], finding['event']} <= writes
         n = sum(not of_writes or set(pair) <= writes for pair in pairs)
         tap.same(re.findall(r'one of (\d+) such pairs of (\w+)', finding['text']),

@@ -3,6 +3,7 @@
 """Compares the reasons for lost elections with the event list and the scenario."""
 
 import collections
+import itertools
 import html
 import json
 import random
@@ -153,7 +154,10 @@ def confirm(scenario, events, text):
         kinds.append('minority')
     same(bool(kinds), 2 * max(sides) <= len(scenario['nodes']))
     if match := re.search(r'([^.]*) split the vote in term (\d+)', text):
-        rivals = {node for node, note in notes if note == f'starts election for term {match[2]}'}
+        # A node that is cut off can still enter the term after a later one has a leader.
+        leaderless = itertools.takewhile(lambda each: 'becomes leader' not in each[1], notes)
+        rivals = {node for node, note in leaderless
+                  if note == f'starts election for term {match[2]}'}
         names(match[1], rivals)
         assert len(rivals) > 1
         assert all(note != f'becomes leader in term {match[2]}' for _, note in notes)

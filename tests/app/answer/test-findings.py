@@ -133,6 +133,9 @@ def the_figure_agrees():
         # A figure has no conclusion if there is only the sum of the checks to state.
         if main['kind'] != 'run':
             sentence = re.sub(f'^({RESULTS}): ', '', report['answer']['text'])
+            # After a violated invariant, a figure has the whole cause instead of its short form.
+            if main['kind'] == 'invariant' and 'cause' in main:
+                sentence = f"{sentence.split('. ')[0]}. Cause: {main['cause']['text']}"
             assert picture_says(case.path, statement(main, sentence)), main
 
     generator.check(holds, 7, 42)

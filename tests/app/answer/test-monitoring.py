@@ -268,8 +268,13 @@ def repeated_values_lose_the_same_writes(protocol, **options):
         # After a lost disk, a write can remain in the log of a node other than the leader.
         if protocol not in ('raft', 'chain-replication'):
             same((seed, n_undecided), (seed, 0))
-        same((seed, overlapping_faults(protocol, options, seed, False)),
-             (seed, (lost, n_undecided)))
+        repeated = overlapping_faults(protocol, options, seed, False)
+        if protocol == 'causal-store':
+            # Whether a write depends on a repeated value can be undecidable.
+            assert set(repeated[0]) <= set(lost), seed
+            assert len(repeated[0]) + repeated[1] >= len(lost), seed
+        else:
+            same((seed, repeated), (seed, (lost, n_undecided)))
         total += len(lost)
     assert total > 0
 
