@@ -192,7 +192,12 @@ def exports_take_their_sentences_from_the_moments():
     def holds(generated):
         if 'workload' in json.dumps(generated.scenario) or 'chaos' in generated.scenario:
             return 0
-        result = report(generated.path)
+        result = report(generated.path, '--events=all')
+        if all(event['kind'] == 'start' for event in result['events']):
+            tap.same(result['moments'], [])
+            refusal = cli('export', generated.path, '--steps', '-o', 's.pdf', status=1)
+            assert 'The run has no steps' in refusal.err
+            return 0
         moments = sorted((moment['text'] for moment in result['moments']), key=len, reverse=True)
         for caption in animation(generated.path)[:-1]:
             rest = caption.partition(' · ')[2]
