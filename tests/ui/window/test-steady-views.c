@@ -176,7 +176,9 @@ only_play_and_steps_fade (Fixture *fixture, gconstpointer data)
     }
 }
 
-/* Without P1, P2 aborts at 1.445 s. Only the client's retries follow, until 5.7 s. */
+/* Without P1, P2 aborts, and P3 follows at 1.465 s. Only the client's retries come after that, until
+ * 5.7 s. The pane scrolls by pages, and the frames decide where a page begins. The window is
+ * therefore so short that no page holds both times. */
 static void
 playback_ends_at_its_last_moment (Fixture *fixture, gconstpointer data)
 {
@@ -193,9 +195,10 @@ playback_ends_at_its_last_moment (Fixture *fixture, gconstpointer data)
   g_autoptr (GFile) file = write_file (fixture, "three-phase.quorate.json", text);
 
   open_paused (fixture, file);
+  resize_window (fixture, 1366, 560);
   show_views (fixture->window, "sequence", NULL);
   hands_focus (fixture->window);
-  quo_canvas_scroll_to (quo_diagram_view_canvas (main_view (fixture)), 0, 100);
+  quo_canvas_scroll_to (quo_diagram_view_canvas (main_view (fixture)), 0, 300);
   choose_at (fixture, locate_on_lane (fixture, "P1", 500 * MS), "Isolate");
   quo_document_wait (fixture->document);
   g_assert_true (is_in_sight (fixture, 500 * MS));
@@ -204,7 +207,7 @@ playback_ends_at_its_last_moment (Fixture *fixture, gconstpointer data)
   QuoTime end = quo_document_timeline_end (fixture->document);
 
   g_assert_cmpint (quo_document_time (fixture->document), ==, end);
-  g_assert_true (is_in_sight (fixture, 1445 * MS));
+  g_assert_true (is_in_sight (fixture, 1465 * MS));
   g_assert_false (is_in_sight (fixture, end));
   focus_diagram (fixture);
   hands_press (fixture->window, "End");
