@@ -57,6 +57,7 @@ typedef struct
   GString *heard;          /* what a reader would have said of the focus, a line each */
   char *focus;             /* the path of the object that last reported the focus */
   char *description; /* of @focus, as last heard */
+  gboolean has_lost_focus, has_regained_focus;
   guint n_announcements;
   char *names[N_VIEWS];    /* what the diagrams are called, as last told */
 } Reader;
@@ -246,7 +247,11 @@ on_state (GDBusConnection *bus, const char *sender, const char *path, const char
 
   g_variant_get_child (arguments, 0, "&s", &state);
   g_variant_get_child (arguments, 1, "i", &is_set);
-  if (!g_str_equal (state, "focused") || !is_set || g_strcmp0 (path, reader->focus) == 0)
+  if (!g_str_equal (state, "focused"))
+    return;
+  reader->has_lost_focus |= !is_set;
+  reader->has_regained_focus |= is_set && reader->has_lost_focus;
+  if (!is_set || g_strcmp0 (path, reader->focus) == 0)
     return;
 
   g_autofree char *name = name_of (reader, sender, path);
@@ -717,10 +722,10 @@ speech_goes_on_in_a_text_field (Reader *reader, gconstpointer program)
   gint64 end = g_get_monotonic_time () + 30 * G_USEC_PER_SEC;
 
   /* A new window reports its focus once more, which would hide a Find that reports none. */
-  while (reader->focus == NULL && g_get_monotonic_time () < end)
+  while (!reader->has_regained_focus && g_get_monotonic_time () < end)
     if (!g_main_context_iteration (NULL, FALSE))
       g_usleep (10000);
-  g_assert_nonnull (reader->focus);
+  g_assert_true (reader->has_regained_focus);
   /* Find is disabled until the run is ready. */
   while (!is_in_text_field (reader) && g_get_monotonic_time () < end)
     {

@@ -249,9 +249,9 @@ quo_find_bar_open (QuoFindBar *self)
   g_return_if_fail (QUO_IS_FIND_BAR (self));
 
   /* The bar focuses the entry before showing it, and GTK tells screen readers nothing about a
-   * widget that is not realized. */
+   * widget that is not realized. The focus goes to the text widget inside the entry. */
   if (gtk_widget_get_realized (GTK_WIDGET (self)))
-    gtk_widget_realize (GTK_WIDGET (self->entry));
+    gtk_widget_realize (GTK_WIDGET (gtk_editable_get_delegate (GTK_EDITABLE (self->entry))));
   gtk_search_bar_set_search_mode (self->bar, TRUE);
   gtk_widget_grab_focus (GTK_WIDGET (self->entry));
   gtk_editable_select_region (GTK_EDITABLE (self->entry), 0, -1);
