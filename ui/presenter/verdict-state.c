@@ -235,13 +235,13 @@ update (QuoVerdictState *self)
   if (self->around.has_answer || (is_at_end (document) && !is_playing))
     self->phase = PHASE_HEADLINE;
 
+  gboolean is_withholding = self->phase == PHASE_FIRST_PLAYBACK;
   gboolean has_headline = self->phase == PHASE_HEADLINE && !quo_edit_review_is_due (self->review);
   const QuoChainPosition *position = has_headline ? find_position (self) : NULL;
 
   quo_bar_text_clear (text);
-  self->shown = (QuoBarContent){ .is_withholding = self->phase == PHASE_FIRST_PLAYBACK,
-                                 .has_headline = has_headline };
-  if (!self->shown.is_withholding)
+  self->shown = (QuoBarContent){ .is_withholding = is_withholding, .has_headline = has_headline };
+  if (!is_withholding)
     quo_bar_text_add_answer (text, document, self->around.has_answer);
   choose_sign (self);
   if (has_headline)
