@@ -319,14 +319,20 @@ claim_period (QuoPlayback *self, GArray *claims, QuoTime from, double seconds_ma
   return TRUE;
 }
 
+/* The final reads of an ending have no action as their cause, and are no part of a script. */
 static gboolean
 is_workload (QuoRun *run)
 {
-  guint n_calls;
+  guint n_calls, n_scripted = 0;
+  const guint32 *calls = quo_trace_index_marks (quo_run_index (run), QUO_EVENT_INVOKE, &n_calls);
 
-  quo_trace_index_marks (quo_run_index (run), QUO_EVENT_INVOKE, &n_calls);
-  return n_calls > SCRIPT_OPERATIONS_MAX
-         || (quo_run_scenario (run) != NULL && quo_run_has_random_load (run));
+  if (quo_run_scenario (run) == NULL)
+    return n_calls > SCRIPT_OPERATIONS_MAX;
+  if (quo_run_has_random_load (run))
+    return TRUE;
+  for (guint i = 0; i < n_calls; i++)
+    n_scripted += quo_trace_cause (quo_run_trace (run), calls[i]) != QUO_NO_EVENT;
+  return n_scripted > SCRIPT_OPERATIONS_MAX;
 }
 
 /**

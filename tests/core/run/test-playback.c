@@ -199,6 +199,7 @@ main (int argc, char **argv)
   g_test_add_func ("/playback/workload-plays-mostly-around-its-fault",
                    workload_plays_mostly_around_its_fault);
   generated_add_cases ("/playback/pauses-and-ends", 21, 84, playback_pauses_and_ends);
+  generated_add_saved ("/playback/script-with-final-reads", "88266", playback_pauses_and_ends);
   g_test_add_func ("/core/run/playback/a-crashing-node-has-time-to-travel",
                    a_crashing_node_has_time_to_travel);
   return g_test_run ();
