@@ -100,12 +100,24 @@ def check_cause(run, finding, cause):
         assert text in [f'{e["at"]} {e["text"]}' for e in run.notes('refuse', 'deadlock')], text
 
 
+def doubt_began(run, prepared, decisions, until):
+    """A node that crashes before its decision is on disk is in doubt again from that crash."""
+    node, number = prepared['at'], number_in(prepared['text'])
+    earlier = [e['event'] for e in decisions if (e['at'], number_in(e['text'])) == (node, number)
+               and prepared['event'] < e['event'] and e['time'] < until]
+    if not earlier:
+        return prepared['time']
+    return next(e['time'] for e in run.of('crash') if e['at'] == node and e['event'] > earlier[-1])
+
+
 def check_doubt(run, decisions):
     prepared = {(e['at'], number_in(e['text'])): e for e in run.only('record:prepared')}
     decided = {(e['at'], number_in(e['text'])): e for e in decisions}
     for finding in run.found('in-doubt', 'was-in-doubt'):
         parts = [(node, number_in(finding['text'], 'about T')) for node in finding['nodes']]
-        same(finding['time'], max(prepared[part]['time'] for part in parts))
+        until = finding.get('until', float('inf'))
+        same(finding['time'],
+             max(doubt_began(run, prepared[part], decisions, until) for part in parts))
         if 'until' in finding:
             same(finding['until'], min(decided[part]['time'] for part in parts))
             assert finding['until'] > finding['time']
@@ -132,6 +144,7 @@ def check_commits(run):
         assert set(finding['nodes']) <= said
         assert all(run.has_crashed(node) for node in (yes | no) - set(finding['nodes']))
         assert finding['kind'] != 'mixed-decisions' or (yes and no)
+        assert finding['kind'] != 'no-decision' or not yes
     if not run.of('crash'):
         split = [t for t, is_commit in list(nodes) if nodes[t, True] and nodes[t, False]]
         same(bool(run.harms('mixed-decisions')), bool(split))
@@ -465,6 +478,26 @@ def a_disk_can_be_lost_while_a_late_decision_is_written():
         same(finding['nodes'], ['B', 'C'] if lost > 1650 else ['C'])
 
 
+def a_decision_counts_although_a_crash_removes_its_record():
+    """A commits at 80 ms, and needs 10 ms to store that. The others commit at 100 ms."""
+    def run_with(fault, **more):
+        return confirm_script('paxos-commit', [
+            {'at': '0ms', 'do': 'begin', 'node': 'A', 'key': 'x', 'value': '1'},
+            {'at': '81ms', 'node': 'A', **fault}],
+            nodes=list('ABC'), network={'latency': '20ms'}, disk={'sync': '10ms'}, **more)
+
+    def committers(run):
+        same(run.notes('commit')[0]['time'], 80_000_000)
+        [finding] = run.found('committed')
+        return finding['nodes']
+
+    same(committers(run_with({'do': 'lose-disk'})), list('ABC'))
+    same(committers(run_with({'do': 'crash'}, until='90ms')), ['A'])
+    same(committers(run_with({'do': 'crash'})), list('BC'))
+    [doubt] = run_with({'do': 'crash', 'lasts': '500ms'}).found('was-in-doubt')
+    same((doubt['nodes'], doubt['time']), (['A'], 81_000_000))
+
+
 def only_expectations_are_called_unexercised():
     assert 'did not exercise' not in json.dumps(confirm_script('raft', []).report)
 
@@ -485,5 +518,6 @@ sys.exit(tap.run('/app/control-findings', [
     a_paused_node_is_wrongly_suspected,
     a_lost_retry_does_not_explain_why_a_node_gave_up,
     a_disk_can_be_lost_while_a_late_decision_is_written,
+    a_decision_counts_although_a_crash_removes_its_record,
     only_expectations_are_called_unexercised,
 ]))

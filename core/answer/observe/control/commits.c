@@ -22,7 +22,8 @@ static const QuoFindingKind kind_pending = { "in-doubt", QUO_CLASS_PURPOSE };
 /* A node's part in a transaction. */
 typedef struct
 {
-  guint32 prepared, decided; /* events, or QUO_NO_EVENT */
+  guint32 prepared, decided; /* the events at the ends of its doubt, or QUO_NO_EVENT */
+  guint32 announced;         /* the note of its last decision, which no crash undoes */
   QuoMeaning decision;
   QuoTime blocked; /* how long it was running and in doubt before it decided */
 } Part;
@@ -38,8 +39,9 @@ typedef struct
 
 typedef struct
 {
-  gint64 index;   /* in the log */
-  guint32 *event; /* the member of a Part that it has set */
+  gint64 index; /* in the log */
+  Part *part;
+  gboolean is_decision; /* otherwise, it is the prepared record */
 } Record;
 
 typedef struct
@@ -67,7 +69,7 @@ transaction_of (Commits *self, gint64 id)
   t = g_malloc (sizeof *t + self->control->n_nodes * sizeof (Part));
   *t = (Transaction){ id, 0, QUO_NO_EVENT, QUO_NO_EVENT, QUO_NO_EVENT };
   for (guint i = 0; i < self->control->n_nodes; i++)
-    t->parts[i] = (Part){ QUO_NO_EVENT, QUO_NO_EVENT };
+    t->parts[i] = (Part){ QUO_NO_EVENT, QUO_NO_EVENT, QUO_NO_EVENT };
   quo_map_insert (&self->by_id, id, t);
   g_ptr_array_add (self->transactions, t);
   return t;
@@ -104,7 +106,10 @@ follow_note (Commits *self, const QuoNote *note, guint32 event)
   QuoFlight request;
 
   if (note->meaning == QUO_MEANS_COMMITTED || note->meaning == QUO_MEANS_ABORTED)
-    decide (self, t, note->node, note->meaning, event);
+    {
+      decide (self, t, note->node, note->meaning, event);
+      t->parts[note->node].announced = event;
+    }
   if (note->meaning == QUO_MEANS_VETO)
     t->veto = MIN (t->veto, event);
   if (note->meaning != QUO_MEANS_BEGUN)
@@ -120,6 +125,22 @@ follow_note (Commits *self, const QuoNote *note, guint32 event)
     }
 }
 
+/* A node that has announced the decision of a removed record is in doubt again from @event on. */
+static void
+remove_record (const Record *record, guint32 event)
+{
+  Part *part = record->part;
+
+  if (!record->is_decision)
+    {
+      part->prepared = QUO_NO_EVENT;
+      return;
+    }
+  part->decided = QUO_NO_EVENT;
+  if (is_in_doubt (part) && part->announced != QUO_NO_EVENT)
+    part->prepared = event;
+}
+
 /* A crash removes the records that were not on disk. A coordinator's commit therefore counts only
  * from its note, unless it is in the initial log. */
 static void
@@ -130,7 +151,7 @@ follow_record (Commits *self, guint node, const QuoChange *change, guint32 event
   while (change->kind == QUO_CHANGE_REMOVE && log->len > 0
          && g_array_index (log, Record, log->len - 1).index >= change->key)
     {
-      *g_array_index (log, Record, log->len - 1).event = QUO_NO_EVENT;
+      remove_record (&g_array_index (log, Record, log->len - 1), event);
       g_array_set_size (log, log->len - 1);
     }
   if (change->kind != QUO_CHANGE_ROW)
@@ -139,10 +160,10 @@ follow_record (Commits *self, guint node, const QuoChange *change, guint32 event
   Transaction *t = transaction_of (self, change->columns[1]);
   Part *part = &t->parts[node];
   QuoMeaning meaning = self->control->semantics->record_meanings[change->columns[0]];
-  Record record = { change->key, meaning == QUO_MEANS_IN_DOUBT ? &part->prepared : &part->decided };
+  Record record = { change->key, part, meaning != QUO_MEANS_IN_DOUBT };
 
   if (meaning == QUO_MEANS_IN_DOUBT)
-    *part = (Part){ event, QUO_NO_EVENT };
+    *part = (Part){ event, QUO_NO_EVENT, part->announced };
   if (meaning == QUO_MEANS_ABORTED || (meaning == QUO_MEANS_COMMITTED && t->begun == QUO_NO_EVENT))
     decide (self, t, node, meaning, event);
   if (meaning != QUO_MEANS_NOTHING)
@@ -231,30 +252,57 @@ follow (Commits *self, guint32 event, int records, int locks)
       follow_lock (self, node, &change, event);
 }
 
-/* Returns the first event of @decision. Adds the nodes that have it to @finding, if any. */
+/* Returns the event in which the node of @part has made @decision, or QUO_NO_EVENT. */
 static guint32
-find_decision (Commits *self, const Transaction *t, QuoMeaning decision, QuoFinding *finding)
+find_own_decision (Commits *self, const Part *part, QuoMeaning decision)
+{
+  QuoNote note;
+
+  if (part->decided != QUO_NO_EVENT)
+    return part->decision == decision ? part->decided : QUO_NO_EVENT;
+  if (part->announced == QUO_NO_EVENT)
+    return QUO_NO_EVENT;
+  return quo_trace_note (self->control->trace, part->announced, &note) == decision ? part->announced
+                                                                                   : QUO_NO_EVENT;
+}
+
+/* Returns the first event of @decision, or QUO_NO_EVENT. */
+static guint32
+find_decision (Commits *self, const Transaction *t, QuoMeaning decision)
 {
   guint32 first = QUO_NO_EVENT;
 
   for (guint i = 0; i < self->control->n_nodes; i++)
-    if (t->parts[i].decided != QUO_NO_EVENT && t->parts[i].decision == decision)
-      {
-        first = MIN (first, t->parts[i].decided);
-        if (finding == NULL)
-          continue;
-        quo_finding_add_node (finding, i);
-        quo_finding_add_evidence (finding, t->parts[i].decided);
-      }
+    first = MIN (first, find_own_decision (self, &t->parts[i], decision));
   return first;
+}
+
+/* Adds the nodes that have made @decision. Those in doubt again count only if there is no other. */
+static void
+add_deciders (Commits *self, const Transaction *t, QuoMeaning decision, QuoFinding *finding)
+{
+  gboolean is_remembered = FALSE;
+
+  for (guint i = 0; i < self->control->n_nodes; i++)
+    is_remembered |= find_own_decision (self, &t->parts[i], decision) != QUO_NO_EVENT
+                     && !is_in_doubt (&t->parts[i]);
+  for (guint i = 0; i < self->control->n_nodes; i++)
+    {
+      guint32 event = find_own_decision (self, &t->parts[i], decision);
+
+      if (event == QUO_NO_EVENT || (is_remembered && is_in_doubt (&t->parts[i])))
+        continue;
+      quo_finding_add_node (finding, i);
+      quo_finding_add_evidence (finding, event);
+    }
 }
 
 /* A transaction that only reads ends with its response, and leaves no record. */
 static const QuoFindingKind *
 classify (Commits *self, const Transaction *t, guint32 *ret_event)
 {
-  guint32 commit = find_decision (self, t, QUO_MEANS_COMMITTED, NULL);
-  guint32 abort = find_decision (self, t, QUO_MEANS_ABORTED, NULL);
+  guint32 commit = find_decision (self, t, QUO_MEANS_COMMITTED);
+  guint32 abort = find_decision (self, t, QUO_MEANS_ABORTED);
   QuoTraceCall call;
 
   *ret_event = MAX (commit, abort);
@@ -299,12 +347,12 @@ add_transaction (Commits *self, const Transaction *t)
   QuoFinding *finding = add_about (self, kind, t, event);
   const char *name = name_with_retried (self, t);
 
-  find_decision (self, t, QUO_MEANS_ABORTED, finding);
+  add_deciders (self, t, QUO_MEANS_ABORTED, finding);
 
   const char *aborters = quo_control_names (c, finding);
 
   g_array_set_size (finding->nodes, 0);
-  find_decision (self, t, QUO_MEANS_COMMITTED, finding);
+  add_deciders (self, t, QUO_MEANS_COMMITTED, finding);
   if (kind == &quo_kind_mixed_decisions)
     quo_finding_describe (finding, _ ("Mixed decisions"),
                           _ ("%s committed at %s but aborted at %s"), name,
@@ -319,9 +367,7 @@ add_transaction (Commits *self, const Transaction *t)
   else
     quo_finding_describe (finding, _ ("No decision"),
                           _ ("The run ended before any node decided %s"), name);
-  for (guint i = 0; i < c->n_nodes; i++)
-    if (t->parts[i].decided != QUO_NO_EVENT && t->parts[i].decision == QUO_MEANS_ABORTED)
-      quo_finding_add_node (finding, i);
+  add_deciders (self, t, QUO_MEANS_ABORTED, finding);
   if (kind == &kind_aborted)
     explain_abort (self, finding, t);
 }
@@ -514,8 +560,8 @@ report (Commits *self, Transaction *t)
     self->worst = MAX (self->worst, t->prospect);
   /* The first decision ends the wait, even if another node contradicts it later. */
   if (kind == &quo_kind_mixed_decisions)
-    decision = MIN (find_decision (self, t, QUO_MEANS_COMMITTED, NULL),
-                    find_decision (self, t, QUO_MEANS_ABORTED, NULL));
+    decision = MIN (find_decision (self, t, QUO_MEANS_COMMITTED),
+                    find_decision (self, t, QUO_MEANS_ABORTED));
   add_request (c, t, kind, decision);
 }
 
@@ -601,8 +647,8 @@ add_doubt (Commits *self)
     return;
 
   const Transaction *t = self->slowest;
-  guint32 commit = find_decision (self, t, QUO_MEANS_COMMITTED, NULL);
-  guint32 abort = find_decision (self, t, QUO_MEANS_ABORTED, NULL);
+  guint32 commit = find_decision (self, t, QUO_MEANS_COMMITTED);
+  guint32 abort = find_decision (self, t, QUO_MEANS_ABORTED);
   gboolean is_blocked = quo_survey_judge (c, finding, self->worst);
 
   /* A node that has stopped waits for nobody. */
