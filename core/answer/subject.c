@@ -217,10 +217,14 @@ take_survived_faults (QuoSubject *subject, QuoRun *run, guint32 last)
       g_ptr_array_add (subject->faults, (gpointer) faults[i]);
 }
 
-/* Returns the last event of the reaction and the outcome, or QUO_NO_EVENT if neither has one. */
+/* Returns the last event of the reaction and the outcome, or QUO_NO_EVENT if neither has one. A tally
+ * has the event of one piece of work, but covers the whole run. */
 static guint32
 find_last_event (const QuoSubject *subject)
 {
+  if (subject->outcome != NULL && subject->outcome->kind->is_tally && subject->outcome->count > 1)
+    return QUO_NO_EVENT;
+
   g_autoptr (GArray) events = quo_subject_list_events (subject);
 
   if (subject->outcome != NULL)

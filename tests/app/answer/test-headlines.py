@@ -169,6 +169,17 @@ def a_short_doubt_is_named_if_a_fault_made_it():
     contains(answer['remedies'][0]['text'], 'were in doubt for 2.044 s')
 
 
+def a_tally_names_the_faults_after_its_first_outcome():
+    script = [act(1, 'pause', node='C', lasts='1ms'), act(10, 'begin', node='A'),
+              act(500, 'begin', node='A'), act(501, 'pause', node='B', lasts='1ms')]
+    for protocol, options, tally in (
+            ('two-phase-commit', {}, '2 transactions committed'),
+            ('saga', {'sagas': 0, 'refusals': 0}, '2 sagas completed')):
+        answer = run({'quorate': 1, 'protocol': protocol, 'options': options, 'nodes': list('ABC'),
+                      'until': '2s', 'network': {'latency': '20ms'}, 'script': script})['answer']
+        contains(answer['text'], f'C was paused for 1 ms. B was paused for 1 ms. {tally}')
+
+
 def a_truncation_counts_as_settling():
     report = run(load('minority'), '--events', 'all')
     times = [event['time'] for event in report['events'] if 'truncates' in event['text']]
@@ -289,6 +300,7 @@ sys.exit(run_claims('/app/headlines', [
     stores_that_only_converge_are_not_graded, two_primaries_are_those_that_acknowledge_writes,
     an_isolated_leader_of_a_consensus_is_no_second_primary,
     a_fenced_worker_that_writes_nothing_harms_no_data, a_short_doubt_is_named_if_a_fault_made_it,
+    a_tally_names_the_faults_after_its_first_outcome,
     a_truncation_counts_as_settling, an_overwritten_entry_is_named,
     generated_headlines_name_what_became_of_the_work, one_restart_suffices,
     a_node_that_lost_the_update_is_named, a_node_that_crashed_later_is_not_called_running,

@@ -16,7 +16,8 @@ static const QuoFindingKind kind_committed = { "committed", QUO_CLASS_PURPOSE, .
 static const QuoFindingKind kind_aborted = { "aborted", QUO_CLASS_PURPOSE, .is_fate = TRUE };
 static const QuoFindingKind kind_read_only = { "read-only", QUO_CLASS_PURPOSE };
 static const QuoFindingKind kind_open = { "no-decision", QUO_CLASS_PURPOSE, .is_fate = TRUE };
-static const QuoFindingKind kind_summary = { "transactions", QUO_CLASS_PURPOSE, .is_fate = TRUE };
+static const QuoFindingKind kind_summary
+  = { "transactions", QUO_CLASS_PURPOSE, .is_fate = TRUE, .is_tally = TRUE };
 static const QuoFindingKind kind_pending = { "in-doubt", QUO_CLASS_PURPOSE };
 
 /* A node's part in a transaction. */

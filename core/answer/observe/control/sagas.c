@@ -4,7 +4,8 @@
 
 #include "answer/observe/control/control-private.h"
 
-static const QuoFindingKind kind_sagas = { "sagas", QUO_CLASS_PURPOSE, .is_fate = TRUE };
+static const QuoFindingKind kind_sagas
+  = { "sagas", QUO_CLASS_PURPOSE, .is_fate = TRUE, .is_tally = TRUE };
 
 typedef struct
 {
