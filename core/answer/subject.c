@@ -105,7 +105,8 @@ judge_outcome (const QuoSubject *subject, const QuoFinding *finding, QuoRun *run
   return finding->kind->rank <= QUO_CLASS_PURPOSE ? MERIT_PURPOSE : MERIT_DETAIL;
 }
 
-/* Returns the best outcome that does not precede the event @since, or NULL. */
+/* Returns the best outcome that does not precede the event @since, or NULL. A wait is only the cost
+ * of the work, so it yields to an earlier fate too. */
 static const QuoFinding *
 find_outcome (const QuoAnswer *self, QuoRun *run, guint32 since)
 {
@@ -126,12 +127,11 @@ find_outcome (const QuoAnswer *self, QuoRun *run, guint32 since)
           best_merit = merit;
         }
     }
-  return best;
+  return best_merit == MERIT_WAIT && first_fate != NULL ? first_fate : best;
 }
 
 /* Whether @other says what @outcome leaves open. An unmet expectation gives only a number or a
- * state, and a discarded write or a difference does not say what the other replicas received. A wait
- * does not say what became of the rest of the work. */
+ * state, and a discarded write or a difference does not say what the other replicas received. */
 static gboolean
 supplements (const QuoFinding *outcome, const QuoFinding *other)
 {
@@ -143,8 +143,6 @@ supplements (const QuoFinding *outcome, const QuoFinding *other)
     return other->standing == QUO_STANDING_OUTCOME;
   if (outcome->kind == &quo_kind_no_convergence)
     return has_same_key && is_fate (other);
-  if (outcome->standing == QUO_STANDING_OUTCOME && outcome->kind->rank == QUO_CLASS_LIVENESS)
-    return is_fate (other);
   return g_str_equal (outcome->kind->id, "discarded-write") && has_same_key
          && other->kind == &quo_kind_converged;
 }

@@ -175,9 +175,8 @@ describe_beside_problem (const HeadlineParts *parts, const QuoAnswer *self, QuoR
 {
   const QuoSubject *subject = &self->subject;
   gboolean has_passed = self->result == QUO_ANSWER_PASSED;
-  gboolean is_wait = subject->outcome != NULL && subject->outcome->kind->rank == QUO_CLASS_LIVENESS;
   const QuoFinding *outcome
-    = has_passed && subject->outcome != NULL && !is_wait ? subject->outcome : subject->supplement;
+    = has_passed && subject->outcome != NULL ? subject->outcome : subject->supplement;
 
   if (!has_passed && !parts->is_forecast && !quo_finding_is_about_service (self->main))
     return NULL;

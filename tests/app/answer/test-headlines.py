@@ -249,6 +249,8 @@ def names_what_became_of_the_work(case):
 
 def generated_headlines_name_what_became_of_the_work():
     generator.check(names_what_became_of_the_work, 21, 210)
+    for case in generator.saved(69, 88080):
+        names_what_became_of_the_work(case)
 
 
 def one_restart_suffices():
