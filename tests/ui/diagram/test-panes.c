@@ -227,6 +227,55 @@ epoch_is_not_called_a_term (void)
   g_assert_nonnull (strstr (texts, "1 x = 7 epoch 1"));
 }
 
+/* Returns how far from the left the backgrounds that are drawn later hide the item @text. */
+static double
+measure_hidden (QuoScene *scene, guint text)
+{
+  QuoBox box = quo_scene_get_bounds (scene, text);
+  double hidden = 0;
+
+  for (guint i = text + 1; i < quo_scene_get_n_items (scene); i++)
+    {
+      QuoBox cover = quo_scene_get_bounds (scene, i);
+
+      if (quo_scene_get_style (scene, i) == QUO_STYLE_BACKGROUND && cover.x <= box.x + hidden
+          && cover.y < box.y + box.height / 2 && box.y + box.height / 2 < cover.y + cover.height)
+        hidden = MAX (hidden, cover.x + cover.width - box.x);
+    }
+  return hidden;
+}
+
+/* What is left of “460 ms” beside the names must not read as “0 ms”. */
+static void
+scrolled_time_is_whole_or_hidden (void)
+{
+  g_autoptr (QuoRun) run = run_profile (0);
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("figure", run);
+  QuoView view = { .viewport = { .width = 500, .height = 550, .zoom = 1 },
+                   .content = { .has_buttons = TRUE, .lowest = QUO_LEVEL_CONTEXT } };
+  guint n_hidden = 0;
+
+  for (int scrolled = 5; scrolled < 300; scrolled += 5)
+    {
+      view.viewport.x = scrolled;
+
+      g_autoptr (QuoScene) scene = fixture_draw (diagram, &view);
+
+      for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+        {
+          QuoBox box = quo_scene_get_bounds (scene, i);
+
+          if (quo_scene_get_primitive (scene, i) != QUO_PRIMITIVE_TEXT || box.x < 0
+              || !g_regex_match_simple ("^[0-9.]+\\sm?s$", quo_scene_get_text (scene, i), 0, 0)
+              || measure_hidden (scene, i) == 0)
+            continue;
+          g_assert_cmpfloat (measure_hidden (scene, i), >, box.width - 0.5);
+          n_hidden++;
+        }
+    }
+  g_assert_cmpuint (n_hidden, >, 0);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -239,6 +288,7 @@ main (int argc, char **argv)
                    half_window_has_room_for_three_clients);
   g_test_add_func ("/panes/a-short-log-wraps", short_log_wraps);
   g_test_add_func ("/panes/an-epoch-is-not-a-term", epoch_is_not_called_a_term);
+  g_test_add_func ("/panes/a-scrolled-time-is-whole-or-hidden", scrolled_time_is_whole_or_hidden);
   generated_add_cases ("/panes/generated", 21, 168, count_cuts);
   g_test_add_func ("/panes/total/few-are-cut", few_are_cut);
   return g_test_run ();

@@ -556,6 +556,29 @@ draw_body (Pane *self, const QuoView *view, double scale, double now, QuoScene *
   quo_selection_draw (view, body, light, &(Frame){ self, body });
 }
 
+/* Adds to @names, which stand at @scrolled, a cover for the time that they cut. The rest of it would
+ * read as another time. */
+static void
+cover_cut_time (const Pane *self, double scrolled, QuoScene *names)
+{
+  const QuoFigureRow *row = self->row;
+  double edge = scrolled + row->area.x, top = row->size.y - quo_figure_axis_height (row->figure);
+
+  for (guint i = 0; i < quo_scene_get_n_items (self->scene); i++)
+    {
+      if (quo_scene_get_primitive (self->scene, i) != QUO_PRIMITIVE_TEXT)
+        continue;
+
+      QuoBox box = quo_scene_get_bounds (self->scene, i);
+      gboolean is_on_axis = box.y >= top && box.y < row->size.y;
+
+      if (is_on_axis && box.x < edge && edge < box.x + box.width)
+        quo_scene_add_rectangle (names,
+                                 QUO_PEN (.style = QUO_STYLE_BACKGROUND, .paint = QUO_PAINT_WASH),
+                                 box.x - scrolled, box.y, box.width + 1, box.height, 0);
+    }
+}
+
 static void
 figure_draw (gpointer data, const QuoView *view, QuoScene *scene)
 {
@@ -576,6 +599,7 @@ figure_draw (gpointer data, const QuoView *view, QuoScene *scene)
       quo_scene_add_rectangle (names,
                                QUO_PEN (.style = QUO_STYLE_BACKGROUND, .paint = QUO_PAINT_WASH),
                                -MARGIN / scale, 0, row->area.x + MARGIN / scale, row->size.y, 0);
+      cover_cut_time (self, view->viewport.x / scale, names);
       quo_figure_draw_names (row, names);
       quo_scene_append (body, names, view->viewport.x / scale, 0);
     }
