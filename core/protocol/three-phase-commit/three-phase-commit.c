@@ -456,7 +456,7 @@ static const QuoMeasureSpec measures[] = {
     = { "aborted", "transactions", N_("Transactions aborted on at least one node") },
   [QUO_COMMIT_MEASURE_IN_DOUBT_AT_END]
     = { "in-doubt-at-end", "participants",
-        N_("Participants that are still in doubt at the end of the run") },
+        N_("Participants that have voted YES and never learn the outcome") },
   { NULL },
 };
 
