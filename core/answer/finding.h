@@ -87,6 +87,8 @@ typedef struct
   QuoTime duration;     /* a total, such as the time without a leader; or -1 */
   gint64 count;         /* of writes, transactions, messages or nodes; or -1 */
 
+  gboolean is_lower_bound; /* some of @nodes waited for longer than @duration */
+
   /* Set only if the trace links the cause to the finding's messages, nodes, state or timestamps. */
   guint32 cause_event;       /* a fault or a delayed message, or QUO_NO_EVENT */
   const char *cause_setting; /* static: a path such as "options.fail-over-timeout"; or NULL */

@@ -29,7 +29,9 @@ word_outcome (const QuoAnswer *self, const QuoFinding *outcome, QuoRun *run)
     return g_strdup (outcome->sentence);
 
   g_autofree char *nodes = quo_finding_list_nodes (doubt, run);
-  g_autofree char *time = quo_time_format_short (doubt->duration, 4);
+  g_autofree char *shared = quo_time_format_short (doubt->duration, 4);
+  g_autofree char *time
+    = doubt->is_lower_bound ? g_strdup_printf (_ ("at least %s"), shared) : g_strdup (shared);
   g_autofree char *deciders = quo_finding_list_nodes (outcome, run);
 
   if (g_str_equal (nodes, deciders))

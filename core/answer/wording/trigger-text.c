@@ -243,13 +243,26 @@ add_faults (GString *text, const GPtrArray *faults, QuoRun *run)
     }
 }
 
+/* The loss of a disk begins with a crash, unless the node is down already. */
+static gboolean
+completes_crash (const QuoFaultSpan *fault, const QuoFaultSpan *previous)
+{
+  return fault->kind == QUO_FAULT_DISK_LOSS && previous != NULL && previous->kind == QUO_FAULT_CRASH
+         && previous->node == fault->node && previous->from == fault->from;
+}
+
 static char *
 count_faults (const GPtrArray *faults)
 {
-  guint kinds = 0, n = faults->len;
+  guint kinds = 0, n = 0;
+  const QuoFaultSpan *previous = NULL;
 
   quo_each_pointer (const QuoFaultSpan, fault, faults)
-    kinds |= fault->kind;
+    {
+      kinds |= fault->kind;
+      n += completes_crash (fault, previous) ? 0 : 1;
+      previous = fault;
+    }
   if (kinds == QUO_FAULT_CRASH)
     return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "The run had %u crash",
                                          "The run had %u crashes", n),

@@ -121,6 +121,8 @@ def check_doubt(run, decisions):
         if 'until' in finding:
             same(finding['until'], min(decided[part]['time'] for part in parts))
             assert finding['until'] > finding['time']
+            if re.search(r'in doubt for \d|after [\d.]+\s\w+ in doubt', run.report['answer']['text']):
+                same({decided[part]['time'] for part in parts}, {finding['until']})
             continue
         assert all(part not in decided or run.has_crashed(part[0], decided[part]['event'])
                    for part in parts)
@@ -143,6 +145,7 @@ def check_commits(run):
         said = {'committed': yes, 'aborted': no}.get(finding['kind'], yes | no)
         assert set(finding['nodes']) <= said
         assert all(run.has_crashed(node) for node in (yes | no) - set(finding['nodes']))
+        assert yes - no <= set(finding['nodes'])
         assert finding['kind'] != 'mixed-decisions' or (yes and no)
         assert finding['kind'] != 'no-decision' or not yes
     if not run.of('crash'):
@@ -493,7 +496,7 @@ def a_decision_counts_although_a_crash_removes_its_record():
 
     same(committers(run_with({'do': 'lose-disk'})), list('ABC'))
     same(committers(run_with({'do': 'crash'}, until='90ms')), ['A'])
-    same(committers(run_with({'do': 'crash'})), list('BC'))
+    same(committers(run_with({'do': 'crash'})), list('ABC'))
     [doubt] = run_with({'do': 'crash', 'lasts': '500ms'}).found('was-in-doubt')
     same((doubt['nodes'], doubt['time']), (['A'], 81_000_000))
 

@@ -165,8 +165,8 @@ def a_short_doubt_is_named_if_a_fault_made_it():
          'Passed: One “COMMIT” from C to P2 was delayed by 7 ms. T1 committed at C, P1 and P2; '
          'P2 was in doubt for 47 ms. 1 of 1 request served')
     answer = cli('run', 'two-phase-commit-coordinator-crash', '-fjson').json['answer']
-    contains(answer['text'], 'T1 aborted at P1, P2 and P3 after 2.044 s in doubt')
-    contains(answer['remedies'][0]['text'], 'were in doubt for 2.044 s')
+    contains(answer['text'], 'T1 aborted at P1, P2 and P3 after at least 2.044 s in doubt')
+    contains(answer['remedies'][0]['text'], 'were in doubt for at least 2.044 s')
 
 
 def a_tally_names_the_faults_after_its_first_outcome():
@@ -178,6 +178,24 @@ def a_tally_names_the_faults_after_its_first_outcome():
         answer = run({'quorate': 1, 'protocol': protocol, 'options': options, 'nodes': list('ABC'),
                       'until': '2s', 'network': {'latency': '20ms'}, 'script': script})['answer']
         contains(answer['text'], f'C was paused for 1 ms. B was paused for 1 ms. {tally}')
+
+
+def a_lost_disk_counts_as_one_fault():
+    faults = [act(200, 'crash', node='P1', lasts='50ms'), act(300, 'crash', node='P2', lasts='50ms'),
+              act(400, 'lose-disk', node='P1', lasts='50ms')]
+    contains(run(starter('two-phase-commit', *faults, until='1s'))['answer']['text'],
+             'The run had 3 faults')
+
+
+def unequal_times_in_doubt_give_a_lower_bound():
+    """The votes are cast at 45 ms, and the decision would arrive at 85 ms."""
+    def headline(*delays):
+        late = [act(0, 'delay', by=f'{delay}ms', message={'kind': 'COMMIT', 'to': node})
+                for node, delay in zip(('P1', 'P2'), delays)]
+        return run(starter('two-phase-commit', *late, until='1s'))['answer']['text']
+
+    contains(headline(200, 200), 'P1 and P2 were in doubt for 240 ms')
+    contains(headline(200, 210), 'P1 and P2 were in doubt for at least 240 ms')
 
 
 def a_truncation_counts_as_settling():
@@ -302,7 +320,8 @@ sys.exit(run_claims('/app/headlines', [
     stores_that_only_converge_are_not_graded, two_primaries_are_those_that_acknowledge_writes,
     an_isolated_leader_of_a_consensus_is_no_second_primary,
     a_fenced_worker_that_writes_nothing_harms_no_data, a_short_doubt_is_named_if_a_fault_made_it,
-    a_tally_names_the_faults_after_its_first_outcome,
+    a_tally_names_the_faults_after_its_first_outcome, a_lost_disk_counts_as_one_fault,
+    unequal_times_in_doubt_give_a_lower_bound,
     a_truncation_counts_as_settling, an_overwritten_entry_is_named,
     generated_headlines_name_what_became_of_the_work, one_restart_suffices,
     a_node_that_lost_the_update_is_named, a_node_that_crashed_later_is_not_called_running,

@@ -278,20 +278,14 @@ find_decision (Commits *self, const Transaction *t, QuoMeaning decision)
   return first;
 }
 
-/* Adds the nodes that have made @decision. Those in doubt again count only if there is no other. */
 static void
 add_deciders (Commits *self, const Transaction *t, QuoMeaning decision, QuoFinding *finding)
 {
-  gboolean is_remembered = FALSE;
-
-  for (guint i = 0; i < self->control->n_nodes; i++)
-    is_remembered |= find_own_decision (self, &t->parts[i], decision) != QUO_NO_EVENT
-                     && !is_in_doubt (&t->parts[i]);
   for (guint i = 0; i < self->control->n_nodes; i++)
     {
       guint32 event = find_own_decision (self, &t->parts[i], decision);
 
-      if (event == QUO_NO_EVENT || (is_remembered && is_in_doubt (&t->parts[i])))
+      if (event == QUO_NO_EVENT)
         continue;
       quo_finding_add_node (finding, i);
       quo_finding_add_evidence (finding, event);
@@ -635,6 +629,10 @@ add_longest_wait (Commits *self, gboolean is_open)
   finding->time = quo_trace_time (c->trace, since);
   finding->until = is_open ? QUO_TIME_NEVER : quo_trace_time (c->trace, until);
   finding->duration = MIN (finding->until, c->end) - finding->time;
+  quo_each (const guint, each, finding->nodes)
+    finding->is_lower_bound
+      |= quo_trace_time (c->trace, parts[*each].prepared) < finding->time
+         || (!is_open && quo_trace_time (c->trace, parts[*each].decided) > finding->until);
   return finding;
 }
 
