@@ -121,7 +121,8 @@ def check_doubt(run, decisions):
         if 'until' in finding:
             same(finding['until'], min(decided[part]['time'] for part in parts))
             assert finding['until'] > finding['time']
-            if re.search(r'in doubt for \d|after [\d.]+\s\w+ in doubt', run.report['answer']['text']):
+            headline = run.report['answer']['text']
+            if re.search(r'in doubt for \d|after [\d.]+\s\w+ in doubt', headline):
                 same({decided[part]['time'] for part in parts}, {finding['until']})
             continue
         assert all(part not in decided or run.has_crashed(part[0], decided[part]['event'])

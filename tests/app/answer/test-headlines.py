@@ -181,7 +181,8 @@ def a_tally_names_the_faults_after_its_first_outcome():
 
 
 def a_lost_disk_counts_as_one_fault():
-    faults = [act(200, 'crash', node='P1', lasts='50ms'), act(300, 'crash', node='P2', lasts='50ms'),
+    faults = [act(200, 'crash', node='P1', lasts='50ms'),
+              act(300, 'crash', node='P2', lasts='50ms'),
               act(400, 'lose-disk', node='P1', lasts='50ms')]
     contains(run(starter('two-phase-commit', *faults, until='1s'))['answer']['text'],
              'The run had 3 faults')
