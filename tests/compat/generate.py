@@ -5,8 +5,6 @@
 import argparse
 import gzip
 import io
-import json
-import lzma
 import os
 import re
 import shutil
@@ -16,17 +14,7 @@ import tempfile
 import time
 from pathlib import Path
 
-import generator
 from release import Workspace
-
-# In the single seeds, an operation fails and no expectation is exercised, which is rare.
-SEEDS = [*range(1, 127), 280, 319, 741, 862, 890, 1097, 1100]
-# Every protocol also gets a long fault, which can make its figure large.
-LONG_FAULT_SEEDS = range(127, 148)
-
-# Consecutive seeds take turns. The number of exports shares no factor with that of the protocols.
-EXPORTS = ['-o out.png', '-o out.svg', '--scale 2 -o out.png', '-o out.pdf', '-o out.svg',
-           '--size slide -o out.png', '--scale 2 -o out.png', '--steps --scale 0.5 -o out.png']
 
 # A value other than the default for every key.
 SETTINGS = {
@@ -58,22 +46,6 @@ def record_outcomes(release, workspace):
         for path in sorted(scenarios.rglob('*.quorate.json')):
             name = str(path.relative_to(scenarios)).removesuffix('.quorate.json')
             print(name, *workspace.outcome(name), sep='\t', file=file)
-
-
-def record_generated(release, workspace):
-    """Stores the scenarios with their results, because the generator may change."""
-    os.environ['QUORATE_CLI'] = str(workspace.build / 'app/quorate-cli')
-    cases = {}
-    for case in (*generator.generate(workspace.directory, SEEDS),
-                 *generator.generate(workspace.directory, LONG_FAULT_SEEDS, fault_seconds=60)):
-        cases[case.seed] = {
-            'scenario': case.scenario, 'results': workspace.results(case.scenario),
-            'export': workspace.export(case.scenario, EXPORTS[case.seed % len(EXPORTS)])}
-    # No generated figure is large enough for strips.
-    tall = json.loads((workspace.directory / 'isolated-follower.quorate.json').read_bytes())
-    cases['strips'] = {'scenario': tall, 'results': workspace.results(tall),
-                       'export': workspace.export(tall, '--scale 2 -o out.png')}
-    (release / 'generated.json.xz').write_bytes(lzma.compress(json.dumps(cases).encode()))
 
 
 def write_file(release, workspace, line):
@@ -151,8 +123,6 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument('--journals', action='store_true',
                         help='also write recovery journals; needs a display and a session bus')
-    parser.add_argument('--generated', action='store_true',
-                        help='also record the results of newly generated scenarios')
     parser.add_argument('release', type=Path, help='the directory that has commands.txt')
     parser.add_argument('source', type=Path, help="the release's source tree")
     parser.add_argument('build', type=Path, help="the release's build directory")
@@ -170,13 +140,13 @@ def main():
         record_interface(release, workspace)
         record_outcomes(release, workspace)
         write_settings(release, workspace, app_id)
-        if arguments.generated:
-            record_generated(release, workspace)
         if arguments.journals:
             write_journal(release, workspace, app_id, 'scenario', ['reseed'])
             write_journal(release, workspace, app_id, 'strategy', ['guide', 'add-to-strategy'])
             write_journal(release, workspace, app_id, 'history', ['check-history'],
                           'Ann: W(x)1 R(y)0\rBen: W(y)1 R(x)0')
+            write_journal(release, workspace, app_id, 'exercise', ['check-history'],
+                          'P1: a b\rP2: c d\ra -> d')
 
 
 if __name__ == '__main__':

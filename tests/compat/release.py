@@ -8,7 +8,6 @@ import shlex
 import shutil
 import subprocess
 import tarfile
-import tempfile
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
@@ -27,9 +26,6 @@ REPLAY_KEYS = {'digest', 'met', 'n-operations', 'name', 'seed'}
 
 JSON_TYPES = {dict: 'object', list: 'array', str: 'string', int: 'number', float: 'number',
               bool: 'boolean'}
-
-GENERATED_COMMANDS = {'run': '', 'check': '', 'monitor': '--fail-on-alert',
-                      'sweep': '--seeds 1..2 --failed --measure sent --jobs 1'}
 
 
 def is_enumerated(path, value):
@@ -60,16 +56,17 @@ def json_facts(node, is_replay=False, path=''):
             yield from json_facts(value, is_replay, f'{path}.{key}')
 
 
-def key_facts(node, path=''):
-    """The path and type of every value except null."""
-    if node is not None:
-        yield f'{path}:{JSON_TYPES[type(node)]}'
+def whole_facts(node, path=''):
+    """Every value with its position, except prose."""
     if isinstance(node, list):
-        for element in node:
-            yield from key_facts(element, path + '[]')
+        for index, element in enumerate(node):
+            yield from whole_facts(element, f'{path}[{index}]')
     elif isinstance(node, dict):
         for key, value in node.items():
-            yield from key_facts(value, f'{path}.{key}')
+            if key not in PROSE_KEYS:
+                yield from whole_facts(value, f'{path}.{key}')
+    else:
+        yield f'{path}={json.dumps(node)}'
 
 
 def page_facts(site):
@@ -117,6 +114,7 @@ EXTRACTORS = {
     'status': lambda text: [],
     'json': lambda text: json_facts(json.loads(text)),
     'replay': lambda text: json_facts(json.loads(text), is_replay=True),
+    'whole': lambda text: whole_facts(json.loads(text)),
     'digest': lambda text: [f'.digest={json.loads(text)["digest"]}'],
     'tsv': tsv_facts,
     'metric': lambda text: re.findall(r'^(\w\S*) ', text, re.M),
@@ -158,26 +156,6 @@ class Workspace:
         else:
             facts = EXTRACTORS[kind](done.stdout) if done.stdout else []
         return {f'exit {done.returncode}', *facts}, done.stderr
-
-    def results(self, scenario):
-        """Returns the exit status and JSON keys of each of GENERATED_COMMANDS."""
-        (self.directory / 'generated.quorate.json').write_text(json.dumps(scenario))
-        results = {}
-        for command, options in GENERATED_COMMANDS.items():
-            done = self.call(f'{command} generated.quorate.json --format json {options}')
-            results[command] = {'status': done.returncode,
-                                'keys': sorted(set(key_facts(json.loads(done.stdout or 'null'))))}
-        return results
-
-    def export(self, scenario, options):
-        """Returns the exit status and the names of the files written, with N for a number."""
-        (self.directory / 'generated.quorate.json').write_text(json.dumps(scenario))
-        with tempfile.TemporaryDirectory(dir=self.directory) as folder:
-            done = self.call('export generated.quorate.json '
-                             + options.replace('-o ', f'-o {Path(folder).name}/'))
-            names = {re.sub(r'\d+', 'N', path.name) for path in Path(folder).iterdir()
-                     if path.stat().st_size > 0}
-        return {'options': options, 'status': done.returncode, 'names': sorted(names)}
 
     def outcome(self, name):
         """Returns a scenario's exit status, a + or - per expectation, and its digest."""
