@@ -14,7 +14,7 @@ import tempfile
 import time
 from pathlib import Path
 
-from release import Workspace
+from release import HERE, RELEASES, Workspace
 
 # A value other than the default for every key.
 SETTINGS = {
@@ -119,6 +119,15 @@ def write_journal(release, workspace, app_id, kind, actions, typed=None):
     (release / 'files' / f'{kind}.journal').write_bytes(text)
 
 
+def remove_copies(release):
+    """Removes each file that is the same as the latest earlier file of its name."""
+    earlier = {path.name: path for name in RELEASES[:RELEASES.index(release.name)]
+               for path in (HERE / name / 'files').iterdir()}
+    for path in (release / 'files').iterdir():
+        if path.name in earlier and earlier[path.name].read_bytes() == path.read_bytes():
+            path.unlink()
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument('--journals', action='store_true',
@@ -145,8 +154,9 @@ def main():
             write_journal(release, workspace, app_id, 'strategy', ['guide', 'add-to-strategy'])
             write_journal(release, workspace, app_id, 'history', ['check-history'],
                           'Ann: W(x)1 R(y)0\rBen: W(y)1 R(x)0')
-            write_journal(release, workspace, app_id, 'exercise', ['check-history'],
+            write_journal(release, workspace, app_id, 'history-of-events', ['check-history'],
                           'P1: a b\rP2: c d\ra -> d')
+    remove_copies(release)
 
 
 if __name__ == '__main__':

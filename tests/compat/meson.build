@@ -1,23 +1,18 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-releases = [
-  '816006e', '2ebdc53', '0a43d3d0', '6ac0d90a', '2fc7a0c6', '58222e79', 'b1b8bcc9', '9da9db8f',
-]
-foreach release : releases
-  foreach part : ['interface', 'scenarios']
-    test (
-      release + '-' + part,
-      find_program ('test-compat.py'),
-      args: [release, part, meson.project_build_root ()],
-      depends: product_targets,
-      suite: slow.get ('compat/' + release + '-' + part, 'compat'),
-      env: test_env,
-      protocol: 'tap',
-      timeout: test_timeout,
-    )
-  endforeach
+foreach part : ['commands', 'scenarios']
+  test (
+    'baseline-' + part,
+    find_program ('test-interface.py'),
+    args: [part, meson.project_build_root ()],
+    depends: product_targets,
+    suite: slow.get ('compat/baseline-' + part, 'compat'),
+    env: test_env,
+    protocol: 'tap',
+    timeout: test_timeout,
+  )
 endforeach
 
-foreach name : ['digests', 'generated', 'parts', 'recordings', 'values']
+foreach name : ['digests', 'parts', 'recordings', 'stored']
   test (
     name,
     find_program ('test-' + name + '.py'),

@@ -12,6 +12,10 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 
+# The oldest comes first. The last one is the baseline, whose interface is under test.
+RELEASES = ['816006e', '2ebdc53', '0a43d3d0', '6ac0d90a', '2fc7a0c6', '58222e79', 'b1b8bcc9',
+            '9da9db8f', '87ed781f']
+
 # Every string in JSON must keep its value, except under the keys that the manual lists as text.
 PROSE_KEYS = set(re.findall('`([^`]+)`', re.search(
     r'^These JSON keys hold such text:.*?\n\n',
@@ -124,17 +128,28 @@ EXTRACTORS = {
 }
 
 
+def met_signs(report):
+    return ''.join('+' if each['met'] else '-' for each in report['expectations'])
+
+
+def read_table(path):
+    """Returns the cells of each line that is not a comment."""
+    lines = path.read_text(encoding='utf-8').splitlines()
+    return [line.split('\t') for line in lines if line and not line.startswith('#')]
+
+
 class Workspace:
-    """Runs a build on a copy of a release's files."""
+    """Runs a build on a copy of a release's files, and of the earlier ones that it lacks."""
 
     def __init__(self, release, source, build, directory):
         self.build = build
         self.directory = directory
         self.environment = {**os.environ, 'LC_ALL': 'C.UTF-8', 'LANGUAGE': '',
                             'QUORATE_DATA_DIR': str(source / 'data')}
-        for files in HERE / 'inputs', release / 'files':
-            shutil.copytree(files, directory, dirs_exist_ok=True)
-        for path in release.rglob('*.tar.gz'):
+        for name in RELEASES[:RELEASES.index(release.name) + 1]:
+            shutil.copytree(HERE / name / 'files', directory, dirs_exist_ok=True)
+        shutil.copytree(HERE / 'inputs', directory, dirs_exist_ok=True)
+        for path in release / 'bundled.tar.gz', *directory.glob('*.tar.gz'):
             with tarfile.open(path) as archive:
                 archive.extraction_filter = getattr(tarfile, 'data_filter', None)
                 archive.extractall(directory)
@@ -165,5 +180,4 @@ class Workspace:
         if command == 'validate':
             return [str(done.returncode), 'none', 'none']
         result = json.loads(done.stdout)
-        met = ''.join('+' if each['met'] else '-' for each in result['expectations'])
-        return [str(done.returncode), met, result['digest']]
+        return [str(done.returncode), met_signs(result), result['digest']]

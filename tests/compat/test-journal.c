@@ -30,14 +30,6 @@ read_file (const char *path)
   return text;
 }
 
-static char *
-read_fixture (const char *release, const char *kind)
-{
-  g_autofree char *name = g_strconcat (kind, ".journal", NULL);
-
-  return read_file (g_test_get_filename (G_TEST_DIST, "compat", release, "files", name, NULL));
-}
-
 /* Writes the files that a killed program leaves, and returns the journal's path. */
 static char *
 leave_journal (const char *folder, const char *name, const char *text)
@@ -60,11 +52,14 @@ read_key (const char *path, const char *key)
   return g_key_file_get_string (keys, "Document", key, NULL);
 }
 
+/* The name of @fixture begins with the key that has its document. */
 static void
-assert_recovered_and_versioned (const char *release, const char *kind)
+is_recovered_and_versioned (gconstpointer fixture)
 {
+  g_autofree char *name = g_path_get_basename (fixture);
+  g_autofree char *kind = g_strndup (name, strcspn (name, "-."));
   g_autofree char *folder = quo_journal_folder ();
-  g_autofree char *text = read_fixture (release, kind);
+  g_autofree char *text = read_file (fixture);
   g_autofree char *path = leave_journal (folder, "old", text);
   g_autofree char *before = read_key (path, kind);
   g_autofree char *uri_before = read_key (path, "file");
@@ -81,27 +76,10 @@ assert_recovered_and_versioned (const char *release, const char *kind)
   g_autofree char *uri_after = read_key (path, "file");
   g_autofree char *version = read_key (path, "version");
 
+  g_assert_nonnull (before);
   g_assert_cmpstr (version, ==, "1");
   g_assert_cmpstr (after, ==, before);
   g_assert_cmpstr (uri_after, ==, uri_before);
-}
-
-static void
-scenario_is_recovered (gconstpointer release)
-{
-  assert_recovered_and_versioned (release, "scenario");
-}
-
-static void
-strategy_is_recovered (gconstpointer release)
-{
-  assert_recovered_and_versioned (release, "strategy");
-}
-
-static void
-history_is_recovered (gconstpointer release)
-{
-  assert_recovered_and_versioned (release, "history");
 }
 
 static void
@@ -147,7 +125,8 @@ window_reports_then_offers_the_rest (void)
     }
 
   g_autofree char *folder = quo_journal_folder ();
-  g_autofree char *text = read_fixture ("2ebdc53", "scenario");
+  g_autofree char *text = read_file (
+    g_test_get_filename (G_TEST_DIST, "compat", "2ebdc53", "files", "scenario.journal", NULL));
   g_autofree char *path = leave_journal (folder, "newer", unreadable[0].text);
   GtkWindow *parent = GTK_WINDOW (gtk_window_new ());
   g_autoptr (QuoRecoveryDialog) recovery = NULL;
@@ -161,32 +140,36 @@ window_reports_then_offers_the_rest (void)
   gtk_window_destroy (parent);
 }
 
+/* Adds nothing unless @release is the folder of a release. */
+static void
+add_journals (const char *release)
+{
+  g_autofree char *files = g_test_build_filename (G_TEST_DIST, "compat", release, "files", NULL);
+  g_autoptr (GDir) folder = g_dir_open (files, 0, NULL);
+
+  if (folder == NULL)
+    return;
+  for (const char *name = g_dir_read_name (folder); name != NULL; name = g_dir_read_name (folder))
+    {
+      g_autofree char *path = g_strdup_printf ("/compat/journal/%s/%s-is-recovered", release, name);
+
+      if (g_str_has_suffix (name, ".journal"))
+        g_test_add_data_func_full (path, g_build_filename (files, name, NULL),
+                                   is_recovered_and_versioned, g_free);
+    }
+}
+
 int
 main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, G_TEST_OPTION_ISOLATE_DIRS, NULL);
-  g_test_add_data_func ("/compat/journal/2ebdc53/scenario-is-recovered", "2ebdc53",
-                        scenario_is_recovered);
-  g_test_add_data_func ("/compat/journal/2ebdc53/strategy-is-recovered", "2ebdc53",
-                        strategy_is_recovered);
-  g_test_add_data_func ("/compat/journal/0a43d3d0/scenario-is-recovered", "0a43d3d0",
-                        scenario_is_recovered);
-  g_test_add_data_func ("/compat/journal/0a43d3d0/strategy-is-recovered", "0a43d3d0",
-                        strategy_is_recovered);
-  g_test_add_data_func ("/compat/journal/6ac0d90a/scenario-is-recovered", "6ac0d90a",
-                        scenario_is_recovered);
-  g_test_add_data_func ("/compat/journal/6ac0d90a/strategy-is-recovered", "6ac0d90a",
-                        strategy_is_recovered);
-  g_test_add_data_func ("/compat/journal/2fc7a0c6/scenario-is-recovered", "2fc7a0c6",
-                        scenario_is_recovered);
-  g_test_add_data_func ("/compat/journal/2fc7a0c6/strategy-is-recovered", "2fc7a0c6",
-                        strategy_is_recovered);
-  g_test_add_data_func ("/compat/journal/9da9db8f/scenario-is-recovered", "9da9db8f",
-                        scenario_is_recovered);
-  g_test_add_data_func ("/compat/journal/9da9db8f/strategy-is-recovered", "9da9db8f",
-                        strategy_is_recovered);
-  g_test_add_data_func ("/compat/journal/9da9db8f/history-is-recovered", "9da9db8f",
-                        history_is_recovered);
+
+  g_autofree char *compat = g_test_build_filename (G_TEST_DIST, "compat", NULL);
+  g_autoptr (GDir) folder = g_dir_open (compat, 0, NULL);
+
+  g_assert_nonnull (folder);
+  for (const char *name = g_dir_read_name (folder); name != NULL; name = g_dir_read_name (folder))
+    add_journals (name);
   g_test_add_func ("/compat/journal/unreadable-is-reported-and-kept",
                    unreadable_is_reported_and_kept);
   g_test_add_func ("/compat/journal/window-reports-then-offers-the-rest",

@@ -14,7 +14,7 @@ from pathlib import Path
 import tap
 from release import HERE, Workspace
 
-RECORDINGS = HERE / '2ebdc53' / 'recordings'
+FILES = HERE / '2ebdc53' / 'files'
 # The number of events in the runs that had violations. Their digests are not comparable.
 VIOLATING = {'kafka-lww-kv': 346, 'no-service': 42}
 
@@ -26,15 +26,19 @@ def replay(name, file, options=''):
     if name in VIOLATING:
         tap.same(sum(result['counts'].values()), VIOLATING[name])
     else:
-        tap.same(result['digest'], read(RECORDINGS / f'{name}.quorate.json')['saved-with']['run'])
+        tap.same(result['digest'], read_recording(name)['saved-with']['run'])
 
 
 def read(path):
     return json.loads(path.read_bytes())
 
 
+def read_recording(name):
+    return read(FILES / f'workload-{name}.quorate.json')
+
+
 def replays_with_and_without_a_version(name):
-    scenario = read(RECORDINGS / f'{name}.quorate.json')
+    scenario = read_recording(name)
     for version in ({}, {'recording-format': 1}):
         scenario['saved-with'].update(version)
         (workspace.directory / 'old.quorate.json').write_text(json.dumps(scenario))
@@ -42,7 +46,7 @@ def replays_with_and_without_a_version(name):
 
 
 def keeps_its_format_when_saved_again(name):
-    scenario = read(RECORDINGS / f'{name}.quorate.json')
+    scenario = read_recording(name)
     del scenario['saved-with']['run']
     (workspace.directory / 'old.quorate.json').write_text(json.dumps(scenario))
     replay(name, 'old.quorate.json', '--save again.quorate.json')
@@ -64,8 +68,8 @@ with tempfile.TemporaryDirectory() as directory:
     workspace = Workspace(HERE / '2ebdc53', HERE.parents[1], Path(sys.argv[1]).resolve(),
                           Path(directory))
     tap.run('/compat/recordings', [
-        *((replays_with_and_without_a_version, path.name.split('.')[0])
-          for path in sorted(RECORDINGS.iterdir())),
+        *((replays_with_and_without_a_version, path.name.split('.')[0].removeprefix('workload-'))
+          for path in sorted(FILES.glob('workload-*'))),
         (keeps_its_format_when_saved_again, 'kafka'),
         (real_runs_keep_their_results, 'format-1.jsonl'),
     ])

@@ -133,19 +133,32 @@ test_case (gconstpointer data)
   g_assert_cmpstr (value, ==, row->expected);
 }
 
+static void
+add_releases (void)
+{
+  g_autofree char *compat = g_test_build_filename (G_TEST_DIST, "compat", NULL);
+  g_autoptr (GDir) folder = g_dir_open (compat, 0, NULL);
+
+  g_assert_nonnull (folder);
+  for (const char *name = g_dir_read_name (folder); name != NULL; name = g_dir_read_name (folder))
+    {
+      g_autofree char *file = g_build_filename (compat, name, "files", "settings.ini", NULL);
+      gboolean is_migrated = g_str_equal (name, "816006e") || g_str_equal (name, "2ebdc53");
+      g_autofree char *path
+        = g_strconcat ("/compat/settings/", name, is_migrated ? "-is-migrated" : "-is-kept", NULL);
+
+      if (g_file_test (file, G_FILE_TEST_EXISTS))
+        g_test_add_data_func_full (path, g_strdup (name),
+                                   is_migrated ? test_release : test_versioned_release, g_free);
+    }
+}
+
 int
 main (int argc, char **argv)
 {
   g_setenv ("GSETTINGS_BACKEND", "keyfile", TRUE);
   g_test_init (&argc, &argv, G_TEST_OPTION_ISOLATE_DIRS, NULL);
-  g_test_add_data_func ("/compat/settings/816006e-is-migrated", "816006e", test_release);
-  g_test_add_data_func ("/compat/settings/2ebdc53-is-migrated", "2ebdc53", test_release);
-  g_test_add_data_func ("/compat/settings/0a43d3d0-is-kept", "0a43d3d0", test_versioned_release);
-  g_test_add_data_func ("/compat/settings/6ac0d90a-is-kept", "6ac0d90a", test_versioned_release);
-  g_test_add_data_func ("/compat/settings/2fc7a0c6-is-kept", "2fc7a0c6", test_versioned_release);
-  g_test_add_data_func ("/compat/settings/58222e79-is-kept", "58222e79", test_versioned_release);
-  g_test_add_data_func ("/compat/settings/b1b8bcc9-is-kept", "b1b8bcc9", test_versioned_release);
-  g_test_add_data_func ("/compat/settings/9da9db8f-is-kept", "9da9db8f", test_versioned_release);
+  add_releases ();
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
     {
       g_autofree char *path = g_strconcat ("/compat/settings/", cases[i].name, NULL);

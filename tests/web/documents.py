@@ -94,7 +94,7 @@ def an_exercise_is_saved_and_opened():
 
 def a_file_for_the_desktop_leaves_the_run_open():
     compat = reference.SOURCE / 'tests/compat'
-    paths = [min(compat.glob('2ebdc53/recordings/*')), min(compat.glob('real-runs/*')),
+    paths = [min(compat.glob('2ebdc53/files/workload-*')), min(compat.glob('real-runs/*')),
              min(reference.SOURCE.glob('data/strategies/*.json'))]
     with visit() as page:
         crash_coordinator(page)

@@ -22,7 +22,8 @@ NAMES = [entry.removeprefix('course/') for chapter in COURSE['chapters']
          for entry in chapter['lessons']]
 MS = 1_000_000
 COMPAT = Path(__file__).resolve().parents[2] / 'compat'
-RELEASES = '6ac0d90a', '2fc7a0c6', '58222e79', 'b1b8bcc9', '9da9db8f'  # those with a course
+# Those with a course.
+RELEASES = '6ac0d90a', '2fc7a0c6', '58222e79', 'b1b8bcc9', '9da9db8f', '87ed781f'
 
 
 def path_of(name):

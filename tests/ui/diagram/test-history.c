@@ -257,8 +257,8 @@ test_empty (void)
 static void
 echo_shows_its_requests (void)
 {
-  g_autofree char *path = g_test_build_filename (G_TEST_DIST, "compat", "2ebdc53", "recordings",
-                                                 "echo.quorate.json", NULL);
+  g_autofree char *path = g_test_build_filename (G_TEST_DIST, "compat", "2ebdc53", "files",
+                                                 "workload-echo.quorate.json", NULL);
   g_autoptr(QuoScenario) scenario = quo_scenario_new_from_file (path, NULL);
   g_autoptr(QuoRun) run = scenario_run (scenario);
   g_autoptr(QuoScene) scene = fixture_picture ("history", run);

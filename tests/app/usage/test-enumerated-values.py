@@ -1,18 +1,17 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""The values that scripts branch on: `status-id`, `default` and `margin`.
+"""The values that scripts branch on: `status-id`, `default` and `margin`."""
 
-Argument: the build directory.
-"""
-
-import json
+import shutil
 import sys
-import tempfile
 from pathlib import Path
 
 import tap
-from release import HERE, Workspace
+from command import cli, run_claims
 
+COMPAT = Path(__file__).resolve().parents[2] / 'compat'
+INPUTS = ['inputs/raft.quorate.json', '0a43d3d0/files/recording.quorate.json',
+          '2ebdc53/files/trace.mmd']
 ENDINGS = {
     'end': 'raft.quorate.json',
     'no-events': 'causal-broadcast-fifo',
@@ -25,7 +24,10 @@ ENDINGS = {
 
 
 def report(command):
-    return json.loads(workspace.call(f'{command} --format json').stdout)
+    for name in INPUTS:
+        shutil.copy(COMPAT / name, '.')
+    Path('endless.json').write_text('{"quorate": 1, "protocol": "raft", "nodes": 3}')
+    return cli(*command.split(), '--format', 'json', status=(0, 3, 4)).json
 
 
 def status_has_an_id(name):
@@ -54,7 +56,7 @@ def recipe_is_the_default_only_if_every_step_is():
     tap.same([recipes[name]['default'] for name in ('dynamodb', 'etcd', 'redis')],
              ['no', 'yes', 'no'])
     tap.same(recipes['dynamodb']['default-detail'], 'no; yes')
-    for row in [*recipes.values(), *report('advise strategies/e-commerce.strategy.json')['data']]:
+    for row in [*recipes.values(), *report('advise e-commerce')['data']]:
         steps = {row[step]['default'] for step in ('read', 'write', 'failover') if step in row}
         tap.same(row['default'], 'yes' if steps == {'yes'} else 'no')
 
@@ -68,13 +70,8 @@ def every_cost_of_two_seeds_has_a_margin():
     assert share['mean'] - share['margin'] <= 0 and share['mean'] + share['margin'] >= 1, share
 
 
-with tempfile.TemporaryDirectory() as directory:
-    workspace = Workspace(HERE / '0a43d3d0', HERE.parents[1], Path(sys.argv[1]).resolve(),
-                          Path(directory))
-    (workspace.directory / 'endless.json').write_text(
-        '{"quorate": 1, "protocol": "raft", "nodes": 3}')
-    tap.run('/compat/values', [
-        *((status_has_an_id, name) for name in ENDINGS), each_file_has_a_status_id,
-        default_of_a_setting_is_yes_or_no, recipe_is_the_default_only_if_every_step_is,
-        every_cost_of_two_seeds_has_a_margin,
-    ])
+sys.exit(run_claims('/app/enumerated-values', [
+    *((status_has_an_id, name) for name in ENDINGS), each_file_has_a_status_id,
+    default_of_a_setting_is_yes_or_no, recipe_is_the_default_only_if_every_step_is,
+    every_cost_of_two_seeds_has_a_margin,
+]))
