@@ -571,6 +571,9 @@ quo_cards_read (QuoCards *self, guint node, QuoCard *ret_card)
                          .life = quo_replay_life (self->replay, node),
                          .lag = -1,
                          .timer_end = QUO_TIME_NEVER };
+  if (ret_card->life != QUO_LIFE_UP)
+    ret_card->stop_name
+      = quo_trace_name_stop (quo_run_index (self->run), node, quo_replay_position (self->replay));
   if (ret_card->life == QUO_LIFE_DOWN)
     ret_card->lost = find_lost_parts (self, node) & ret_card->parts;
 

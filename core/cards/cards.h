@@ -82,7 +82,8 @@ typedef struct
   guint parts; /* as quo_cards_node_parts() */
   guint lost;  /* the parts that a crash erased; they are empty */
   QuoLife life;
-  const char *role; /* translated */
+  const char *stop_name; /* translated: "crashed"; NULL if the node is up */
+  const char *role;      /* translated */
   gboolean is_leading;
   gint64 term;
   const char *term_text; /* "term 2" */

@@ -469,8 +469,12 @@ tell (const Search *self,
       for (guint32 i = event; i < self->answer; i++)
         if (quo_trace_kind (self->trace, i) == QUO_EVENT_DISK_LOST
             && quo_trace_node (self->trace, i) == self->node)
-          return g_strdup_printf (_("%s responded at %s, after crashing at %s and losing its disk"),
-                                  node, answered, then);
+          {
+            g_autofree char *lost = quo_time_format_short (quo_trace_time (self->trace, i), 4);
+
+            return g_strdup_printf (_("%s responded at %s, after losing its disk at %s"), node,
+                                    answered, lost);
+          }
       return g_strdup_printf (_("%s responded at %s, after crashing at %s"), node,
                               answered, then);
     case QUO_EVENT_DELIVER:

@@ -371,6 +371,8 @@ gconstpointer   quo_cluster_state      (const QuoCluster *self,
                                         guint             node);
 gboolean        quo_cluster_is_up      (const QuoCluster *self,
                                         guint             node);
+guint           quo_cluster_n_lost_disks (const QuoCluster *self,
+                                          guint             node);
 guint           quo_cluster_role       (const QuoCluster *self,
                                         guint             node);
 gint64          quo_cluster_field      (const QuoCluster *self,

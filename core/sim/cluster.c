@@ -95,6 +95,22 @@ quo_cluster_is_up (const QuoCluster *self,
 }
 
 /**
+ * quo_cluster_n_lost_disks:
+ * @self: a cluster
+ * @node: index of a node
+ *
+ * An invariant on what a node remembers applies only while it has the same disk.
+ *
+ * Returns: how often the node has lost its disk
+ */
+guint
+quo_cluster_n_lost_disks (const QuoCluster *self,
+                          guint             node)
+{
+  return quo_sim_record (self->sim, node)->n_lost_disks;
+}
+
+/**
  * quo_cluster_field:
  * @self: a cluster
  * @node: index of a node

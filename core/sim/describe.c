@@ -5,6 +5,7 @@
 #include "base/error.h"
 #include "base/gettext.h"
 #include "sim/display-names.h"
+#include "sim/fault-spans.h"
 #include "sim/label-private.h"
 #include "sim/links.h"
 #include "sim/result-words.h"
@@ -47,6 +48,23 @@ const char *
 quo_event_kind_name (QuoEventKind kind)
 {
   return quo_declared_name (quo_event_kind_id (kind));
+}
+
+/**
+ * quo_event_plain_name:
+ * @trace: a trace
+ * @event: an event of @trace
+ *
+ * Returns: (transfer none): the name of its kind, but "disk lost" for the crash that loses a disk
+ */
+const char *
+quo_event_plain_name (QuoTrace *trace,
+                      guint32   event)
+{
+  if (quo_trace_is_disk_crash (trace, event))
+    return _("disk lost");
+
+  return quo_event_kind_name (quo_trace_kind (trace, event));
 }
 
 /**
@@ -463,7 +481,8 @@ quo_describe_event (QuoTrace       *trace,
       quo_label_skew (event, TRUE, out);
       break;
     case QUO_EVENT_DISK_LOST:
-      g_string_append (out, _("disk lost"));
+      g_string_append (out, quo_trace_follows_disk_crash (trace, event->index)
+                            ? _("nothing left on disk") : _("disk lost"));
       break;
     case QUO_EVENT_FALLBACK:
       describe_answer (trace, event, out);
@@ -481,7 +500,7 @@ quo_describe_event (QuoTrace       *trace,
     case QUO_EVENT_RESUME:
     case QUO_N_EVENT_KINDS:
     default:
-      g_string_append (out, quo_event_kind_name (event->kind));
+      g_string_append (out, quo_event_plain_name (trace, event->index));
       break;
     }
 }

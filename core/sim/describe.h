@@ -30,6 +30,8 @@ const char *quo_describe_loss      (QuoTrace        *trace,
                                     const QuoEvent  *loss);
 const char *quo_event_kind_id      (QuoEventKind     kind);
 const char *quo_event_kind_name    (QuoEventKind     kind);
+const char *quo_event_plain_name   (QuoTrace        *trace,
+                                    guint32          event);
 void quo_describe_with_node (QuoTrace *trace, guint32 index, GString *out);
 
 G_END_DECLS

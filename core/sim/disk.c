@@ -261,7 +261,7 @@ quo_node_set_up (QuoNode *self)
 gboolean
 quo_node_has_first_disk (QuoNode *self)
 {
-  return !quo_sim_record (self->sim, self->index)->has_lost_disk;
+  return quo_sim_record (self->sim, self->index)->n_lost_disks == 0;
 }
 
 /**

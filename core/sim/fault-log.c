@@ -291,20 +291,66 @@ add_breaker (QuoFaultLog *self)
     }
 }
 
+/* Only the direct effects of a crash can come between it and the erasure of the disk. */
+static gboolean
+is_effect_of_crash (QuoTrace *trace, guint32 event)
+{
+  QuoEventKind kind = quo_trace_kind (trace, event);
+
+  return kind == QUO_EVENT_LOSE || kind == QUO_EVENT_VIOLATION;
+}
+
+gboolean
+quo_trace_is_disk_crash (QuoTrace *trace, guint32 event)
+{
+  if (quo_trace_kind (trace, event) != QUO_EVENT_CRASH)
+    return FALSE;
+  for (guint32 i = event + 1; i < quo_trace_length (trace); i++)
+    if (!is_effect_of_crash (trace, i))
+      return quo_trace_kind (trace, i) == QUO_EVENT_DISK_LOST
+             && quo_trace_node (trace, i) == quo_trace_node (trace, event);
+
+  return FALSE;
+}
+
+gboolean
+quo_trace_follows_disk_crash (QuoTrace *trace, guint32 event)
+{
+  if (quo_trace_kind (trace, event) != QUO_EVENT_DISK_LOST)
+    return FALSE;
+  for (guint32 i = event; i > 0; i--)
+    if (!is_effect_of_crash (trace, i - 1))
+      return quo_trace_is_disk_crash (trace, i - 1);
+
+  return FALSE;
+}
+
 static void
 add_life (QuoFaultLog *self)
 {
   QuoEventKind kind = self->event.kind;
   guint node = self->event.node;
+  QuoFaultSpan crash = draft (self, QUO_FAULT_CRASH, node);
 
   if (kind == QUO_EVENT_CRASH)
     end (self, find_open (self, QUO_FAULT_PAUSE, node, QUO_ANYBODY), FALSE);
-  if (kind == QUO_EVENT_DISK_LOST)
-    end (self, begin (self, draft (self, QUO_FAULT_DISK_LOSS, node)), FALSE);
-  else if (kind == QUO_EVENT_CRASH || kind == QUO_EVENT_RESTART)
-    replace (self, draft (self, QUO_FAULT_CRASH, node), kind == QUO_EVENT_CRASH);
+  crash.loses_disk = quo_trace_is_disk_crash (self->trace, self->event.index);
+  if (kind == QUO_EVENT_CRASH || kind == QUO_EVENT_RESTART)
+    replace (self, crash, kind == QUO_EVENT_CRASH);
   else
     replace (self, draft (self, QUO_FAULT_PAUSE, node), kind == QUO_EVENT_PAUSE);
+}
+
+/* A running node that loses its disk has one fault, which began with its crash. */
+static void
+add_disk_loss (QuoFaultLog *self)
+{
+  QuoFaultSpan *crash = find_open (self, QUO_FAULT_CRASH, self->event.node, QUO_ANYBODY);
+
+  if (crash != NULL && quo_trace_follows_disk_crash (self->trace, self->event.index))
+    quo_map_insert (&self->by_event, self->event.index, crash);
+  else
+    end (self, begin (self, draft (self, QUO_FAULT_DISK_LOSS, self->event.node)), FALSE);
 }
 
 static void
@@ -339,11 +385,11 @@ void
 quo_fault_log_add (QuoFaultLog *self, guint32 event, QuoEventKind kind)
 {
   static void (*const adders[QUO_N_EVENT_KINDS]) (QuoFaultLog *) = {
-    [QUO_EVENT_CRASH] = add_life,      [QUO_EVENT_RESTART] = add_life,
-    [QUO_EVENT_PAUSE] = add_life,      [QUO_EVENT_RESUME] = add_life,
-    [QUO_EVENT_DISK_LOST] = add_life,  [QUO_EVENT_LINKS] = add_links,
-    [QUO_EVENT_SKEW] = add_skew,       [QUO_EVENT_BREAKER] = add_breaker,
-    [QUO_EVENT_DELIVER] = add_arrival, [QUO_EVENT_LOSE] = add_arrival,
+    [QUO_EVENT_CRASH] = add_life,          [QUO_EVENT_RESTART] = add_life,
+    [QUO_EVENT_PAUSE] = add_life,          [QUO_EVENT_RESUME] = add_life,
+    [QUO_EVENT_DISK_LOST] = add_disk_loss, [QUO_EVENT_LINKS] = add_links,
+    [QUO_EVENT_SKEW] = add_skew,           [QUO_EVENT_BREAKER] = add_breaker,
+    [QUO_EVENT_DELIVER] = add_arrival,     [QUO_EVENT_LOSE] = add_arrival,
   };
   gboolean matters = adders[kind] == add_arrival ? (self->kinds & QUO_FAULTS_OF_MESSAGE) != 0
                                                  : adders[kind] != NULL;

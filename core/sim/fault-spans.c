@@ -99,6 +99,24 @@ quo_trace_fault_of (QuoTraceIndex *index, guint32 event)
   return quo_map_lookup (&quo_trace_index_fault_log (index)->by_event, event);
 }
 
+gboolean
+quo_fault_span_is_disk_loss (const QuoFaultSpan *self)
+{
+  return self->kind == QUO_FAULT_DISK_LOSS || self->loses_disk;
+}
+
+const char *
+quo_trace_name_stop (QuoTraceIndex *index, guint node, guint32 n_events)
+{
+  const QuoFaultSpan *crash
+    = quo_trace_fault_at (index, QUO_FAULT_CRASH, node, node, MAX (n_events, 1) - 1);
+
+  if (quo_trace_index_span_at (index, node, n_events).life == QUO_LIFE_PAUSED)
+    return _ ("paused");
+
+  return crash != NULL && crash->loses_disk ? _ ("disk lost") : _ ("crashed");
+}
+
 static char *
 label_partition (const QuoFaultSpan *self, QuoTrace *trace)
 {
@@ -125,7 +143,7 @@ quo_fault_span_label (const QuoFaultSpan *self, QuoTrace *trace)
                                             quo_trace_label (trace, self->peer, other), NULL);
   double percent = (double) self->amount / 1e4;
 
-  switch (self->kind)
+  switch (self->loses_disk ? QUO_FAULT_DISK_LOSS : self->kind)
     {
     case QUO_FAULT_CRASH:
       return g_strdup_printf (_ ("%s crashed"), place);

@@ -20,7 +20,7 @@ typedef enum
 {
   QUO_FAULT_CRASH = 1 << 0,      /* of @node */
   QUO_FAULT_PAUSE = 1 << 1,      /* of @node */
-  QUO_FAULT_DISK_LOSS = 1 << 2,  /* of @node; it ends where it begins */
+  QUO_FAULT_DISK_LOSS = 1 << 2,  /* of @node, which was down already; it ends where it begins */
   QUO_FAULT_SKEW = 1 << 3,       /* of @node; @amount is how far faults have moved its clock, ns */
   QUO_FAULT_PARTITION = 1 << 4,  /* into @sides */
   QUO_FAULT_ISOLATION = 1 << 5,  /* of @node; it has @sides too */
@@ -49,6 +49,7 @@ struct _QuoFaultSpan
   guint32 action;     /* the event of the script's action, or QUO_NO_EVENT */
   guint node, peer;   /* participants, or QUO_ANYBODY */
   gboolean is_two_way;
+  gboolean loses_disk; /* CRASH: it is the loss of the node's disk, and is named as such */
   /* It has ended, and not by giving way to a crash, another partition or another amount. Other
    * faults may remain: see quo_trace_fault_at(). */
   gboolean is_repaired;
@@ -74,5 +75,18 @@ gboolean quo_fault_span_affects (const QuoFaultSpan *self, guint from, guint to)
 
 /* A translated label: "A crashed", "partition A | B, C", "A ↔ B cut", "30 % message loss". */
 char *quo_fault_span_label (const QuoFaultSpan *self, QuoTrace *trace);
+
+/* Whether the fault erases a disk, of a running node or of one that is down. */
+gboolean quo_fault_span_is_disk_loss (const QuoFaultSpan *self);
+
+/* Whether @event is the crash with which a running node loses its disk. */
+gboolean quo_trace_is_disk_crash (QuoTrace *trace, guint32 event);
+
+/* Whether @event erases a disk right after such a crash. A picture shows only the crash. */
+gboolean quo_trace_follows_disk_crash (QuoTrace *trace, guint32 event);
+
+/* Names the state of @node, which is not running after the first @n_events: "crashed", "disk lost"
+ * or "paused". */
+const char *quo_trace_name_stop (QuoTraceIndex *index, guint node, guint32 n_events);
 
 G_END_DECLS

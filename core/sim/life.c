@@ -222,7 +222,7 @@ quo_disk_lose (QuoNode *node,
   const QuoFieldSpec *fields = sim->declaration->fields;
 
   quo_sim_append (sim, QUO_EVENT_DISK_LOST, node->index, cause);
-  quo_sim_record (sim, node->index)->has_lost_disk = TRUE;
+  quo_sim_record (sim, node->index)->n_lost_disks++;
   for (guint i = 0; i < sim->n_fields; i++)
     {
       if (fields[i].storage != QUO_STORAGE_DURABLE)

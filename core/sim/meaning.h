@@ -183,6 +183,9 @@ struct _QuoSemantics
   QuoMeaning record_meanings[QUO_RECORD_KINDS_MAX];
   const char *transaction; /* the scalar field with the transaction that a node's role is about */
 
+  /* The durable map in which a node has a row for the writes that it alone stores. In a saga, its
+   * key is the saga, and its first column is 0 once the write is undone. */
+  const char *sole_writes;
   /* For locks: the condition, as in QuoOptionSpec, under which the data is safe from an old holder. */
   const char *fencing;
 

@@ -182,6 +182,63 @@ quo_sim_misses (QuoSim *self)
   return misses;
 }
 
+static gboolean
+is_node_or_link_fault (const QuoAction *action)
+{
+  switch ((int) action->kind)
+    {
+    case QUO_ACTION_CRASH:
+    case QUO_ACTION_PAUSE:
+    case QUO_ACTION_LOSE_DISK:
+    case QUO_ACTION_SKEW:
+    case QUO_ACTION_PARTITION:
+    case QUO_ACTION_ISOLATE:
+    case QUO_ACTION_CUT:
+    case QUO_ACTION_SET_LINK:
+      return TRUE;
+    case QUO_ACTION_LOSS:
+      return action->number > 0;
+    default:
+      return FALSE;
+    }
+}
+
+/* With any other reason, the state that the fault asks for held already. */
+static gboolean
+prevents_fault (QuoMissReason reason)
+{
+  return reason == QUO_MISS_NOT_REACHED || reason == QUO_MISS_AT_END || reason == QUO_MISS_NO_NODE
+         || reason == QUO_MISS_SAME_NODE || reason == QUO_MISS_ONE_SIDE;
+}
+
+/**
+ * quo_sim_misses_every_fault:
+ * @self: a simulation
+ * @ret_first: (out): the miss of the first such fault
+ *
+ * Returns: whether the script has faults of nodes or links, and none has taken effect so far
+ */
+gboolean
+quo_sim_misses_every_fault (QuoSim *self, QuoMiss *ret_first)
+{
+  guint n_missed = 0;
+
+  for (guint i = 0; self->is_started && i < self->config->actions->len; i++)
+    {
+      const QuoAction *action = &g_array_index (self->config->actions, QuoAction, i);
+      QuoMissReason reason = self->outcomes.actions[i];
+
+      if (action->is_off || !is_node_or_link_fault (action))
+        continue;
+      if (!prevents_fault (reason) || (reason == QUO_MISS_AT_END && has_loss_at_end (self)))
+        return FALSE;
+      if (n_missed++ == 0)
+        *ret_first = (QuoMiss){ QUO_MISS_SCRIPT, action->script_index, reason };
+    }
+
+  return n_missed > 0;
+}
+
 /**
  * quo_node_reject_command:
  * @self: a node that is handling a scripted command; at other times nothing happens

@@ -57,6 +57,7 @@ typedef struct
 } QuoMiss;
 
 GArray *quo_sim_misses (QuoSim *self);
+gboolean quo_sim_misses_every_fault (QuoSim *self, QuoMiss *ret_first);
 const char *quo_miss_reason_id (QuoMissReason reason);
 const char *quo_miss_reason_text (QuoMissReason reason);
 

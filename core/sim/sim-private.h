@@ -132,7 +132,7 @@ typedef struct
   gsize   state_bytes; /* that its protocol owned at the last look */
   guint   noted;       /* look that counts it anew */
   guint32 n_losses;    /* changes of its entry in node_loss */
-  guint8  has_lost_disk;
+  guint32 n_lost_disks;
 } QuoNodeRecord;
 
 struct _QuoCluster

@@ -178,6 +178,8 @@ event_sentence (QuoTrace *trace, guint32 index)
 
   const char *who = quo_trace_label (trace, event.node, buffer);
 
+  if (event.kind == QUO_EVENT_DISK_LOST || quo_trace_is_disk_crash (trace, index))
+    return g_strdup_printf (_ ("%s loses its disk."), who);
   if (event.kind == QUO_EVENT_CRASH || event.kind == QUO_EVENT_RESTART)
     return g_strdup_printf (event.kind == QUO_EVENT_CRASH ? _ ("%s crashes.") : _ ("%s restarts."),
                             who);

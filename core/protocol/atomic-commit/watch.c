@@ -105,6 +105,7 @@ note_earlier_vote (QuoCluster             *cluster,
 
   mark->vote = QUO_COMMIT_VOTE_YES;
   mark->voted_at = quo_cluster_now (cluster);
+  mark->n_lost_disks = quo_cluster_n_lost_disks (cluster, node);
 }
 
 static gboolean
@@ -118,7 +119,7 @@ is_told (QuoCluster *cluster,
   return FALSE;
 }
 
-/* A node that voted YES must still know that after a crash. */
+/* A node that voted YES must still know that after a crash, unless it has lost its disk. */
 static void
 check_memory (QuoCluster     *cluster,
               QuoCommitGhost *ghost,
@@ -131,6 +132,7 @@ check_memory (QuoCluster     *cluster,
       self->marks[node].was_away = TRUE;
       if (self->marks[node].vote == QUO_COMMIT_VOTE_YES
           && self->marks[node].decision == QUO_COMMIT_DECISION_NONE
+          && self->marks[node].n_lost_disks == quo_cluster_n_lost_disks (cluster, node)
           && !is_told (cluster, self->id))
         quo_cluster_violate (cluster, QUO_COMMIT_INVARIANT_DURABLE_VOTE,
                              _("%s voted YES on transaction %" PRId64 " but lost the vote when "
@@ -160,6 +162,7 @@ follow (QuoCluster             *cluster,
     case QUO_COMMIT_FACT_VOTED_YES:
       self->marks[node].vote = QUO_COMMIT_VOTE_YES;
       self->marks[node].voted_at = quo_cluster_now (cluster);
+      self->marks[node].n_lost_disks = quo_cluster_n_lost_disks (cluster, node);
       break;
     case QUO_COMMIT_FACT_VOTED_NO:
       self->marks[node].vote = QUO_COMMIT_VOTE_NO;

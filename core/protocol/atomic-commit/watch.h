@@ -82,6 +82,7 @@ typedef struct
   guint8  decision; /* QuoCommitDecision */
   guint8  is_precommitted;
   guint8  was_away; /* the node has crashed since its vote */
+  guint32 n_lost_disks; /* when it voted */
   QuoTime voted_at;
 } QuoCommitMark;
 

@@ -409,6 +409,7 @@ static const QuoSemantics semantics = {
   .defaults = defaults,
   .guide = guide,
   .timeout = "lease",
+  .sole_writes = "writers",
   .fencing = "fencing=true",
   .deadline = QUO_DEADLINE_EXPIRY,
   .remedies = quo_lease_lock_remedies,

@@ -19,6 +19,8 @@ typedef struct
   int         vote;
   gint64      acked_term; /* the term of its latest acknowledgement */
   gint64      acked_index;
+  gint64      kept_term;  /* that of the latest vote on its present disk */
+  guint       n_lost_disks;
 } QuoRaftSeen;
 
 typedef struct

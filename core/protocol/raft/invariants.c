@@ -371,6 +371,7 @@ check_vote (QuoCluster    *cluster,
                          seen->vote_term);
 
   seen->vote_term = self->promised_vote_term;
+  seen->kept_term = self->promised_vote_term;
   seen->vote = self->promised_vote;
 }
 
@@ -433,10 +434,24 @@ remember (const QuoRaftGhost *ghost,
 static void
 forget (QuoRaftSeen *seen)
 {
-  seen->term = seen->vote_term;
+  seen->term = seen->kept_term;
   seen->commit = 0;
   seen->applied = 0;
   seen->role = ROLE_FOLLOWER;
+}
+
+/* A lost disk is a fault, and only its consequences are violations. A second vote in a term is one. */
+static void
+forget_lost_disk (QuoRaftSeen *seen,
+                  guint        n_lost_disks)
+{
+  if (seen->n_lost_disks == n_lost_disks)
+    return;
+
+  seen->n_lost_disks = n_lost_disks;
+  seen->kept_term = 0;
+  seen->acked_term = 0;
+  seen->acked_index = 0;
 }
 
 static void
@@ -474,6 +489,7 @@ quo_raft_check (QuoCluster *cluster,
 
   if (n_facts > 0 && facts[0].kind == FACT_STARTED)
     {
+      forget_lost_disk (seen, quo_cluster_n_lost_disks (cluster, node));
       forget (seen);
       if (quo_cluster_now (cluster) == 0)
         inherit_snapshot (self, server);

@@ -386,6 +386,7 @@ static const QuoSemantics semantics = {
   .remedies = quo_saga_remedies,
   .timeout = "step-timeout",
   .n_timeouts = 4,
+  .sole_writes = "bookings",
   .records = "sagas",
   .record_meanings = { [SAGA_RUNNING] = QUO_MEANS_BEGUN,
                        [SAGA_COMPENSATING] = QUO_MEANS_COMPENSATING,

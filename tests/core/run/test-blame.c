@@ -235,7 +235,7 @@ assert_sentence_is_true (QuoRun         *run,
   g_assert_cmpuint (quo_trace_node (trace, answer), ==, cause.node);
   g_assert_false (stores (run, cause.node, &write, quo_trace_time (trace, answer) + 1));
 
-  if (strstr (blame->sentence, "crashing") != NULL)
+  if (strstr (blame->sentence, "crashing") != NULL || strstr (blame->sentence, "its disk") != NULL)
     g_assert_true (cause.kind == QUO_EVENT_CRASH || cause.kind == QUO_EVENT_DISK_LOST);
   else if (strstr (blame->sentence, "discarding") != NULL)
     g_assert_true (stores (run, cause.node, &write, cause.time));

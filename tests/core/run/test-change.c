@@ -397,7 +397,7 @@ a_healed_leader_steps_down (void)
 
   g_assert_cmpint (change->from, ==, 1000 * MS);
   g_assert_cmpstr (change->contrast, ==,
-                   "Before: No read or write by alice would succeed while A is isolated.");
+                   "A ends as follower in term 2. Before: A ends as leader in term 1.");
   quo_each (const QuoChangeCaption, caption, change->captions)
     tells_step_down |= g_str_has_prefix (caption->text, "A is no longer leader. Term 2 is higher");
   g_assert_true (tells_step_down);

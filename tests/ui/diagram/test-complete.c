@@ -344,8 +344,11 @@ check_whole (QuoRun *run, QuoScene *scene)
       gboolean is_scripted = kind == QUO_EVENT_INVOKE
                              && quo_trace_call (quo_run_index (run), i, &call)
                              && call.action != QUO_NO_EVENT;
+      /* The crash with which a running node loses its disk stands for that loss. */
+      guint32 mark
+        = kind == QUO_EVENT_DISK_LOST ? quo_trace_fault_of (quo_run_index (run), i)->begin : i;
 
-      if (drawn[i] == 0
+      if (drawn[mark] == 0
           && (is_scripted || kind == QUO_EVENT_DISK_LOST
               || (kind >= QUO_EVENT_CRASH && kind <= QUO_EVENT_RESUME)))
         g_error ("event %u (%s) is not drawn", i, quo_event_kind_id (kind));

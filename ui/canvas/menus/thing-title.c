@@ -61,7 +61,8 @@ event_title (QuoTrace *trace, guint64 index)
     case QUO_EVENT_SYNC:
       return g_strdup (_ ("Written to disk"));
     case QUO_EVENT_CRASH:
-      return g_strdup (_ ("Crash"));
+      return g_strdup (quo_trace_is_disk_crash (trace, event.index) ? _ ("Lost disk")
+                                                                    : _ ("Crash"));
     case QUO_EVENT_RESTART:
       return g_strdup (_ ("Restart"));
     case QUO_EVENT_PAUSE:

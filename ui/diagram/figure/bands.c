@@ -209,7 +209,7 @@ find_word (const Walk *self, guint moment)
 {
   if (self->span.life == QUO_LIFE_UP || (moment > 0 && self->span.life == self->drawn.life))
     return NULL;
-  return self->span.life == QUO_LIFE_DOWN ? _ ("crashed") : _ ("paused");
+  return quo_trace_name_stop (self->row->figure->index, self->node, self->span.event + 1);
 }
 
 /* Returns the text of a wide band. If it goes on with the role of the one before, the term is enough. */

@@ -250,7 +250,7 @@ add_dot (QuoFigureRow *self, const QuoStoryEvent *told)
   };
 
   /* Lanes and brackets name the other faults. */
-  if (label.lane == QUO_FIGURE_NONE || (fault != NULL && kind != QUO_EVENT_DISK_LOST))
+  if (label.lane == QUO_FIGURE_NONE || (fault != NULL && fault->kind != QUO_FAULT_DISK_LOSS))
     return;
 
   g_autofree char *text = quo_figure_describe (figure, told->event);

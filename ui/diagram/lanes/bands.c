@@ -260,7 +260,7 @@ label_role (QuoTrack *self,
 static QuoLabel
 life_label (const QuoTrack *self, const QuoRoleSpan *span)
 {
-  return (QuoLabel){ .text = quo_event_kind_name (quo_trace_kind (self->trace, span->event)),
+  return (QuoLabel){ .text = quo_event_plain_name (self->trace, span->event),
                      .style = span->life == QUO_LIFE_DOWN ? QUO_STYLE_BAD : QUO_STYLE_WARN,
                      .font = self->strong_font,
                      .id = quo_thing_id (QUO_THING_EVENT, span->event),
@@ -296,7 +296,7 @@ static void
 label_lasting (QuoTrack *self, guint node, const QuoRoleSpan *span)
 {
   guint32 shown = quo_rows_next_shown (self->rows, self->first);
-  QuoLabel label = { .text = span->life == QUO_LIFE_DOWN ? _ ("crashed") : _ ("paused"),
+  QuoLabel label = { .text = quo_trace_name_stop (self->index, node, span->event + 1),
                      .style = QUO_STYLE_TEXT_MUTED,
                      .font = self->strong_font,
                      .is_optional = TRUE };

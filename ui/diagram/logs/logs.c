@@ -120,7 +120,8 @@ describe_node (QuoLogs *self,
     : quo_palette_role_id (palette, quo_replay_scalar (self->replay, node, (guint) palette->role));
 
   if (life != QUO_LIFE_UP)
-    role = life == QUO_LIFE_DOWN ? _("crashed") : _("paused");
+    role = quo_trace_name_stop (quo_run_index (self->run), node,
+                                quo_replay_position (self->replay));
   if (role != NULL)
     g_string_append_printf (text, " · %s", role);
   if (palette->epoch >= 0)

@@ -99,7 +99,8 @@ status_text (const QuoLogs *self, guint node)
   QuoLife life = quo_replay_life (self->replay, node);
 
   if (life != QUO_LIFE_UP)
-    return g_strdup (life == QUO_LIFE_DOWN ? _ ("crashed") : _ ("paused"));
+    return g_strdup (
+      quo_trace_name_stop (quo_run_index (self->run), node, quo_replay_position (self->replay)));
   if (!is_leading (self, node))
     return NULL;
   if (!self->has_votes && self->schema.epoch < 0)

@@ -56,8 +56,7 @@ read_status (QuoDeck *self, guint node, guint parts, double unit, QuoFace *face)
     {
       quo_phrase_add_icon (status, card->life == QUO_LIFE_DOWN ? QUO_ICON_CRASH : QUO_ICON_PAUSE,
                            unit);
-      quo_phrase_add (status, QUO_CHIP_PERSON,
-                      card->life == QUO_LIFE_DOWN ? _ ("crashed") : _ ("paused"), unit);
+      quo_phrase_add (status, QUO_CHIP_PERSON, card->stop_name, unit);
       return;
     }
   if (card->is_leading && (parts & QUO_CARD_ROLE) != 0)

@@ -75,6 +75,9 @@ quo_network_state (const QuoNetworkFrame *frame,
   const QuoPalette *palette = frame->palette;
   QuoNodeState state = { .life = quo_replay_life (frame->replay, node), .role = -1 };
 
+  if (state.life != QUO_LIFE_UP)
+    state.stop_name = quo_trace_name_stop (frame->self->index, node,
+                                           quo_replay_position (frame->replay));
   if (palette->role >= 0 && frame->self->shows_roles)
     state.role = quo_replay_scalar (frame->replay, node, palette->role);
   if (palette->epoch >= 0)

@@ -82,6 +82,7 @@ typedef struct
 typedef struct
 {
   QuoLife  life;
+  const char *stop_name; /* translated: "crashed"; NULL if it is up */
   gint64   role;
   const char *role_name; /* translated, or NULL */
   gint64   epoch;

@@ -47,10 +47,8 @@ quo_network_describe_node (const QuoNetworkFrame *frame,
   g_autofree char *stale = state->is_stale ? stale_text (frame, role) : NULL;
 
   g_string_append (out, quo_trace_label (frame->self->trace, node, buffer));
-  if (state->life == QUO_LIFE_DOWN)
-    g_string_append (out, _(": crashed"));
-  else if (state->life == QUO_LIFE_PAUSED)
-    g_string_append (out, _(": paused"));
+  if (state->life != QUO_LIFE_UP)
+    g_string_append_printf (out, ": %s", state->stop_name);
   else if (role != NULL)
     g_string_append_printf (out, "%s%s", C_ ("after a name", ": "), stale != NULL ? stale : role);
   if (frame->palette->epoch >= 0)
@@ -219,7 +217,7 @@ ask_for_role (QuoNetworkFrame    *frame,
       && frame->radius >= QUO_RUMOR_LARGE_RADIUS)
     return;
   if (state->life == QUO_LIFE_DOWN)
-    label = (QuoLabel) { .text = _("crashed"), .style = QUO_STYLE_TEXT_MUTED,
+    label = (QuoLabel) { .text = state->stop_name, .style = QUO_STYLE_TEXT_MUTED,
                          .font = QUO_FONT_SMALL_STRONG, .id = label.id };
   else if (state->life == QUO_LIFE_PAUSED)
     label = (QuoLabel) { .text = _("paused"), .style = QUO_STYLE_WARN,

@@ -341,7 +341,7 @@ word_role (QuoRing *self, const Server *server, const char *ret_forms[3])
   ret_forms[0] = server->state.role_name;
   ret_forms[1] = ret_forms[2] = NULL;
   if (server->state.life != QUO_LIFE_UP)
-    ret_forms[0] = server->state.life == QUO_LIFE_DOWN ? _ ("crashed") : _ ("paused");
+    ret_forms[0] = server->state.stop_name;
   else if (server->state.is_stale)
     {
       ret_forms[0] = _ ("stale leader");

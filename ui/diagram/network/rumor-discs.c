@@ -130,7 +130,7 @@ list_remarks (const QuoNetworkFrame *frame, guint node, const QuoNodeState *stat
   if (frame->radius < QUO_RUMOR_LARGE_RADIUS)
     return;
   if (state->life == QUO_LIFE_DOWN)
-    g_ptr_array_add (lines, g_strdup (_ ("crashed")));
+    g_ptr_array_add (lines, g_strdup (state->stop_name));
   else if (is_origin (holding))
     g_ptr_array_add (lines, g_strdup (C_ ("of an update", "origin")));
   else if (holding != NULL)

@@ -91,7 +91,8 @@ has_place (const Survey *survey, guint32 event)
   return quo_stamps_is_visible (kind) || kind == QUO_EVENT_LOSE || kind == QUO_EVENT_CRASH
          || kind == QUO_EVENT_RESTART || kind == QUO_EVENT_PAUSE || kind == QUO_EVENT_RESUME
          || kind == QUO_EVENT_LINKS || kind == QUO_EVENT_VIOLATION
-         || quo_space_is_step_fault (survey->view, kind) || measure_chips (survey, event).y > 0;
+         || quo_space_is_step_fault (survey->view, survey->self->trace, event)
+         || measure_chips (survey, event).y > 0;
 }
 
 static guint

@@ -260,8 +260,7 @@ quo_space_draw_marks (QuoSpaceFrame *frame)
 {
   draw_marks (frame, QUO_EVENT_LINKS, draw_link_change);
   for (guint32 i = frame->from; frame->view->content.staging != NULL && i < frame->to; i++)
-    if (quo_space_is_step_fault (frame->view, quo_trace_kind (frame->self->trace, i)) &&
-        is_marked (frame, i))
+    if (quo_space_is_step_fault (frame->view, frame->self->trace, i) && is_marked (frame, i))
       label_fault (frame, i);
   if (quo_view_shows (frame->view, QUO_FIGURE_VERDICT))
     draw_marks (frame, QUO_EVENT_VIOLATION, draw_violation);

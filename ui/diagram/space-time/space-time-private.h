@@ -15,6 +15,7 @@
 #include "diagram/space-time/stamps.h"
 #include "sim/describe.h"
 #include "sim/event-names.h"
+#include "sim/fault-spans.h"
 
 G_BEGIN_DECLS
 
@@ -244,12 +245,16 @@ quo_space_disc (const QuoSpaceFrame *frame)
   return QUO_SPACE_DISC + quo_space_growth (frame);
 }
 
-/* Whether @kind is a fault without a symbol, which a lesson labels because it may be its subject. */
+/* Whether @event is a fault without a symbol, which a lesson labels because it may be its subject. */
 static inline gboolean
 quo_space_is_step_fault (const QuoView *view,
-                         QuoEventKind   kind)
+                         QuoTrace      *trace,
+                         guint32        event)
 {
-  return view->content.staging != NULL && (kind == QUO_EVENT_SKEW || kind == QUO_EVENT_DISK_LOST);
+  QuoEventKind kind = quo_trace_kind (trace, event);
+
+  return view->content.staging != NULL && (kind == QUO_EVENT_SKEW || kind == QUO_EVENT_DISK_LOST)
+         && !quo_trace_follows_disk_crash (trace, event);
 }
 
 /* arrows.c */

@@ -62,9 +62,11 @@ static const char *
 span_name (const QuoStrips *strip, const QuoRoleSpan *span)
 {
   const char *role = quo_palette_role_id (strip->frame->palette, span->role);
+  const QuoStatesView *self = strip->frame->self;
 
   if (span->life != QUO_LIFE_UP)
-    return span->life == QUO_LIFE_DOWN ? _ ("crashed") : _ ("paused");
+    return quo_trace_name_stop (self->index, quo_trace_node (self->trace, span->event),
+                                span->event + 1);
   return role != NULL ? role : "";
 }
 
@@ -314,9 +316,13 @@ draw_node (QuoStrips *strip, guint node)
 
       if (was_down == (spans[i].life == QUO_LIFE_DOWN) || x < marked + 6)
         continue;
+
+      const char *stop
+        = quo_trace_is_disk_crash (self->trace, spans[i].event) ? _ ("disk lost") : _ ("crash");
+
       quo_mark_symbol (&(QuoNotation){ strip->frame->scene, self->metrics, TRUE, 11 },
                        was_down ? QUO_SYMBOL_RESTART : QUO_SYMBOL_CRASH,
-                       (QuoInk){ .title = was_down ? _ ("restart") : _ ("crash") },
+                       (QuoInk){ .title = was_down ? _ ("restart") : stop },
                        quo_glyph_point (x, y));
       marked = x;
     }

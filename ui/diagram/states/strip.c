@@ -95,6 +95,26 @@ event_x (const QuoStrips *strip, guint32 event)
   return quo_timeline_x (&strip->line, quo_trace_time (strip->frame->self->trace, event));
 }
 
+/* @events are @n crashes, or @n restarts. */
+static char *
+describe_lives (QuoTrace *trace, const guint32 *events, guint n)
+{
+  char buffer[32];
+  const char *name = quo_trace_label (trace, quo_trace_node (trace, events[0]), buffer);
+  guint n_disks = 0;
+
+  if (quo_trace_kind (trace, events[0]) == QUO_EVENT_RESTART)
+    return n == 1 ? g_strdup_printf (_ ("%s restarts"), name)
+                  : g_strdup_printf (ngettext ("%u restart", "%u restarts", n), n);
+  for (guint i = 0; i < n; i++)
+    n_disks += quo_trace_is_disk_crash (trace, events[i]) ? 1 : 0;
+  if (n_disks == n)
+    return n == 1 ? g_strdup_printf (_ ("%s loses its disk"), name)
+                  : g_strdup_printf (ngettext ("%u lost disk", "%u lost disks", n), n);
+  return n == 1 ? g_strdup_printf (_ ("%s crashes"), name)
+                : g_strdup_printf (ngettext ("%u crash", "%u crashes", n), n);
+}
+
 static void
 draw_lives (QuoStrips *strip, QuoEventKind kind)
 {
@@ -103,7 +123,6 @@ draw_lives (QuoStrips *strip, QuoEventKind kind)
   const guint32 *marks = quo_trace_index_marks (self->index, kind, &n_all);
   QuoStyle style = QUO_STYLE_TEXT;
   gboolean is_large = self->n_nodes > QUO_STATES_NAMES_MAX;
-  char buffer[32];
 
   /* Events that are too close for a label each share one. */
   for (guint first = 0, end = 0; first < n && (n <= NOTES_MAX || is_large); first = end)
@@ -113,16 +132,7 @@ draw_lives (QuoStrips *strip, QuoEventKind kind)
       while (end < n && event_x (strip, marks[end]) - x < LABELS_APART)
         end++;
 
-      guint count = end - first;
-      const char *name
-        = quo_trace_label (self->trace, quo_trace_node (self->trace, marks[first]), buffer);
-      g_autofree char *text
-        = count == 1
-            ? g_strdup_printf (kind == QUO_EVENT_CRASH ? _ ("%s crashes") : _ ("%s restarts"), name)
-            : g_strdup_printf (kind == QUO_EVENT_CRASH
-                                 ? ngettext ("%u crash", "%u crashes", count)
-                                 : ngettext ("%u restart", "%u restarts", count),
-                               count);
+      g_autofree char *text = describe_lives (self->trace, marks + first, end - first);
 
       if (!annotate (strip, style, QUO_FONT_SMALL_STRONG, (x + event_x (strip, marks[end - 1])) / 2,
                      y, text))
