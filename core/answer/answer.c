@@ -4,6 +4,7 @@
 
 #include "answer/answer-private.h"
 #include "answer/harm-order.h"
+#include "answer/missed-faults.h"
 #include "answer/observe/availability.h"
 #include "answer/observe/checks.h"
 #include "answer/observe/grades.h"
@@ -36,8 +37,9 @@ typedef enum
   TIER_FAILED,
   TIER_REPRODUCED,
   TIER_FOUND,
-  TIER_FOUND_MODEL, /* nothing promises this model, so observed damage says more */
-  TIER_FOUND_WAIT,  /* wrong data is worse */
+  TIER_FOUND_MODEL,     /* nothing promises this model, so observed damage says more */
+  TIER_REPRODUCED_WAIT, /* an expected wait does not account for wrong data */
+  TIER_FOUND_WAIT,      /* wrong data is worse */
   TIER_OPEN,
   TIER_REPRODUCED_OPEN, /* an expected anomaly must not hide an undecided expectation */
   TIER_KEPT_MODEL,
@@ -374,6 +376,15 @@ explain_lack_of_checks (QuoRun *run)
            : _ ("The file has no reads and writes whose consistency could be checked");
 }
 
+static gboolean
+would_pass (const GArray *findings)
+{
+  quo_each (const QuoFinding, finding, findings)
+    if (quo_finding_is_bad (finding) || is_open (finding))
+      return FALSE;
+  return TRUE;
+}
+
 /* Says that the run is incomplete, or else sums up its checks if nothing else would lead. */
 static void
 add_sum (GArray *findings, QuoRun *run)
@@ -418,8 +429,10 @@ typedef struct
 static Tier
 tier_of (const QuoFinding *finding, const Ranking *ranking)
 {
+  if (quo_finding_is_bad (finding) && finding->is_expected && ranking->has_open)
+    return TIER_REPRODUCED_OPEN;
   if (quo_finding_is_bad (finding) && finding->is_expected)
-    return ranking->has_open ? TIER_REPRODUCED_OPEN : TIER_REPRODUCED;
+    return finding->kind->rank > QUO_CLASS_SAFETY ? TIER_REPRODUCED_WAIT : TIER_REPRODUCED;
   if (quo_finding_is_bad (finding) && finding->is_required)
     return TIER_FAILED;
   if (quo_finding_is_bad (finding) && finding->kind->rank > QUO_CLASS_SAFETY)
@@ -464,9 +477,13 @@ static void
 rank (QuoAnswer *self, QuoRun *run, const QuoVerdict *asked)
 {
   static const QuoAnswerResult results[TIER_REST + 1] = {
-    [TIER_FAILED] = QUO_ANSWER_FAILED,    [TIER_REPRODUCED] = QUO_ANSWER_REPRODUCED,
-    [TIER_FOUND] = QUO_ANSWER_FOUND,      [TIER_FOUND_MODEL] = QUO_ANSWER_FOUND,
-    [TIER_FOUND_WAIT] = QUO_ANSWER_FOUND, [TIER_OPEN] = QUO_ANSWER_INCONCLUSIVE,
+    [TIER_FAILED] = QUO_ANSWER_FAILED,
+    [TIER_REPRODUCED] = QUO_ANSWER_REPRODUCED,
+    [TIER_FOUND] = QUO_ANSWER_FOUND,
+    [TIER_FOUND_MODEL] = QUO_ANSWER_FOUND,
+    [TIER_REPRODUCED_WAIT] = QUO_ANSWER_REPRODUCED,
+    [TIER_FOUND_WAIT] = QUO_ANSWER_FOUND,
+    [TIER_OPEN] = QUO_ANSWER_INCONCLUSIVE,
   };
   Ranking ranking = { .asked = asked };
 
@@ -541,6 +558,8 @@ quo_answer_new (QuoRun *run, int model, QuoVerdicts *verdicts)
   quo_each (const QuoFinding, finding, findings)
     if (verdict == NULL || finding->kind != &quo_kind_model || finding->is_required)
       add_shared (self, run, finding);
+  if (asked == NULL && would_pass (self->findings))
+    quo_findings_add_missed_faults (self->findings, run);
   add_sum (self->findings, run);
   rank (self, run, verdict);
   self->cause = quo_findings_take_causes (self->findings, run, self->cause);

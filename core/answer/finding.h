@@ -87,7 +87,8 @@ typedef struct
   QuoTime duration;     /* a total, such as the time without a leader; or -1 */
   gint64 count;         /* of writes, transactions, messages or nodes; or -1 */
 
-  gboolean is_lower_bound; /* some of @nodes waited for longer than @duration */
+  gboolean is_lower_bound;       /* some of @nodes waited for longer than @duration */
+  gboolean outlasts_coordinator; /* the running participants have decided after its crash */
 
   /* Set only if the trace links the cause to the finding's messages, nodes, state or timestamps. */
   guint32 cause_event;       /* a fault or a delayed message, or QUO_NO_EVENT */

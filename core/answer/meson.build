@@ -17,6 +17,7 @@ answer_lib = static_library (
   'finding.c',
   'harm-order.c',
   'lookup.c',
+  'missed-faults.c',
   'outstanding.c',
   'problems.c',
   'reaction.c',

@@ -2,6 +2,8 @@
 
 #include "answer/violation-alerts.h"
 
+#include "answer/answer.h"
+#include "base/each.h"
 #include "base/gettext.h"
 #include "base/sentences.h"
 #include "run/blame-timestamp.h"
@@ -68,19 +70,14 @@ expects_violation (QuoRun *run, QuoExpectKind kind, guint what)
   return is_expected;
 }
 
-/* @expectation: (nullable): may limit @verdict to a key or a client
- * @by_kind: the models that were seen with each verdict */
+/* @expectation: (nullable): may limit @verdict to a key or a client */
 static void
-add_verdict (GArray *alerts,
-             QuoRun *run,
-             const QuoVerdict *verdict,
-             const QuoExpectation *expectation,
-             guint32 *by_kind)
+add_violation (GArray *alerts,
+               QuoRun *run,
+               const QuoVerdict *verdict,
+               const QuoExpectation *expectation,
+               gboolean is_expected)
 {
-  by_kind[verdict->kind] |= QUO_MODEL_BIT (verdict->model);
-  if (verdict->kind != QUO_VERDICT_VIOLATED)
-    return;
-
   const QuoOperations *o = quo_history_operations (quo_run_history (run));
   const char *key = expectation != NULL ? quo_reader_text (expectation->json, "key", NULL) : NULL;
   QuoTime time = verdict->n_operations > 0 ? G_MININT64 : QUO_TIME_NEVER;
@@ -92,14 +89,26 @@ add_verdict (GArray *alerts,
   g_autoptr (QuoVerdict) first
     = quo_run_first_violation (run, verdict, key, expectation != NULL ? expectation->node : -1,
                                &time);
-  gboolean is_expected = expectation != NULL
-                           ? !expectation->is_held
-                           : expects_violation (run, QUO_EXPECT_MODEL, verdict->model);
 
   add (alerts,
        (QuoViolationAlert){ TRUE, quo_model_spec (verdict->model)->id, time, first != NULL, NULL,
                             is_expected },
        (first != NULL ? first : verdict)->sentence);
+}
+
+/* @by_kind: the models that were seen with each verdict */
+static void
+add_verdict (GArray *alerts,
+             QuoRun *run,
+             const QuoVerdict *verdict,
+             const QuoExpectation *expectation,
+             guint32 *by_kind)
+{
+  by_kind[verdict->kind] |= QUO_MODEL_BIT (verdict->model);
+  if (verdict->kind == QUO_VERDICT_VIOLATED)
+    add_violation (alerts, run, verdict, expectation,
+                   expectation != NULL ? !expectation->is_held
+                                       : expects_violation (run, QUO_EXPECT_MODEL, verdict->model));
 }
 
 /**
@@ -149,4 +158,20 @@ quo_run_violation_alerts (QuoRun *self, guint32 models, guint32 *ret_undecided)
     *ret_undecided = by_kind[QUO_VERDICT_UNDECIDED] & ~by_kind[QUO_VERDICT_VIOLATED];
 
   return alerts;
+}
+
+/**
+ * quo_run_add_answer_alerts:
+ * @self: a run with a trace
+ * @alerts: (element-type QuoViolationAlert): from quo_run_violation_alerts()
+ *
+ * Adds the violated models that the run's answer checks although no expectation requires them.
+ */
+void
+quo_run_add_answer_alerts (QuoRun *self, GArray *alerts)
+{
+  quo_each (const QuoFinding, finding, quo_run_answer (self)->findings)
+    if (finding->verdict != NULL && finding->standing == QUO_STANDING_VIOLATED
+        && finding->expectation < 0)
+      add_violation (alerts, self, finding->verdict, NULL, finding->is_expected);
 }

@@ -18,5 +18,6 @@ typedef struct
 } QuoViolationAlert;
 
 GArray *quo_run_violation_alerts (QuoRun *self, guint32 models, guint32 *ret_undecided);
+void quo_run_add_answer_alerts (QuoRun *self, GArray *alerts);
 
 G_END_DECLS

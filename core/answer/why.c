@@ -342,7 +342,8 @@ tell_event (Chain          *self,
 {
   g_autofree char *text = event_text (self, event->index);
   g_autofree char *time = time_of (self, event->index);
-  const char *sentence = life_sentence (event->kind);
+  const char *sentence = quo_trace_is_disk_crash (self->trace, event->index)
+                         ? _("%s lost its disk at %s") : life_sentence (event->kind);
   char who[32];
 
   if (sentence != NULL)

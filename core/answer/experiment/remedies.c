@@ -7,6 +7,7 @@
 #include "answer/experiment/remedy-plan.h"
 #include "answer/experiment/rerun.h"
 #include "answer/observe/kinds.h"
+#include "answer/wording/availability-text.h"
 #include "answer/wording/outcome-text.h"
 #include "answer/wording/remedy-text.h"
 #include "base/each.h"
@@ -157,9 +158,12 @@ count_harms (const QuoAnswer *answer)
     {
       if (!quo_finding_is_bad (finding) || finding->kind == &quo_kind_expectation)
         continue;
+
+      gboolean is_noticed
+        = quo_finding_is_about_service (finding) || quo_answer_count_unserved (answer) > 0;
+
       if (quo_finding_is_outage (finding))
-        of_outage
-          = MAX (of_outage, quo_finding_is_about_service (finding) ? NOTICED_OUTAGE_WEIGHT : 1U);
+        of_outage = MAX (of_outage, is_noticed ? NOTICED_OUTAGE_WEIGHT : 1U);
       else
         n += finding->kind->rank <= QUO_CLASS_SAFETY ? WRONG_DATA_WEIGHT : 1;
     }

@@ -32,7 +32,8 @@ const QuoFindingKind quo_kind_saga_stuck
 const QuoFindingKind quo_kind_saga_was_stuck = { "saga-was-stuck", QUO_CLASS_LIVENESS };
 
 const QuoFindingKind quo_kind_no_leader
-  = { "no-leader", QUO_CLASS_LIVENESS, 0, SUBJECTS ("terms-without-leader", "longest-silence") };
+  = { "no-leader", QUO_CLASS_LIVENESS, 0,
+      SUBJECTS ("terms-without-leader", "turnover", "longest-silence") };
 const QuoFindingKind quo_kind_no_quorum = { "no-quorum", QUO_CLASS_LIVENESS };
 const QuoFindingKind quo_kind_was_without_leader
   = { "was-without-leader", QUO_CLASS_LIVENESS, 0,
@@ -115,7 +116,8 @@ static const struct
   { &quo_kind_no_service, ABOUT_SERVICE },
   { &quo_kind_was_without_service, ABOUT_SERVICE },
   { &quo_kind_no_convergence, ABOUT_STORES },
-  { &quo_kind_lost_write, ABOUT_STORES },
+  { &quo_kind_lost_write,
+    ABOUT_STORES | QUO_ABOUT_COMMIT | QUO_ABOUT_SAGAS | QUO_ABOUT_CHOICE | QUO_ABOUT_LOCK },
   { &quo_kind_wrong_value, ABOUT_STORES },
   { &quo_kind_undelivered, QUO_ABOUT_BROADCAST },
   { &quo_kind_unfinished_snapshot, QUO_ABOUT_SNAPSHOT },

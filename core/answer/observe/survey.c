@@ -91,6 +91,7 @@ quo_survey_init (QuoSurvey *self, QuoRun *run, GArray *findings)
     .n_events = quo_trace_length (trace),
     .last = quo_trace_length (trace) - 1,
     .end = quo_trace_end (trace),
+    .survived = g_ptr_array_new (),
     .requests = g_array_new (FALSE, FALSE, sizeof (QuoRequest)),
     .texts = g_ptr_array_new_with_free_func (g_free),
   };
@@ -104,6 +105,7 @@ quo_survey_clear (QuoSurvey *self)
 {
   g_array_unref (self->findings);
   g_array_unref (self->requests);
+  g_ptr_array_unref (self->survived);
   quo_map_clear_full (&self->later_work, (GDestroyNotify) g_ptr_array_unref);
   g_ptr_array_unref (self->texts);
 }

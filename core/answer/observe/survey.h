@@ -49,6 +49,7 @@ typedef struct
   GArray *work;                /* collects QuoWork; NULL if the caller needs only findings */
   GArray *stopped_work;        /* collects the QuoWork of stopped nodes; or NULL */
   GArray *vacancies;           /* collects QuoVacancy; or NULL */
+  GPtrArray *survived;         /* const QuoFaultSpan: coordinators' crashes that blocked nobody */
   GArray *requests;            /* QuoRequest */
   QuoMap later_work;    /* by the hash of its identity: a GPtrArray of the QuoWork of @recovery */
   gboolean is_forecast; /* the run is a continued copy, whose expectations are not judged */

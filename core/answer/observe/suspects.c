@@ -128,9 +128,7 @@ find_effects (GArray *actions, QuoRun *run, guint8 *ret_is_repair)
 
       if (action == NULL)
         continue;
-      /* The loss of a disk begins with a crash. */
-      if (action->span == NULL
-          || (action->span->kind == QUO_FAULT_CRASH && spans[i]->kind == QUO_FAULT_DISK_LOSS))
+      if (action->span == NULL)
         action->span = spans[i];
       else if (action->span->kind == spans[i]->kind)
         action->n_spans++;

@@ -106,7 +106,7 @@ describe_span (const QuoFaultSpan *span, QuoTrace *trace)
                              ? describe_clock (node, span->amount, span->drift)
                              : quo_fault_span_label (span, trace);
 
-  switch (span->kind)
+  switch (span->loses_disk ? QUO_FAULT_DISK_LOSS : span->kind)
     {
     case QUO_FAULT_CRASH:
       return g_strdup_printf (_ ("%s crashed at %s"), node, time);
@@ -139,7 +139,7 @@ describe_span (const QuoFaultSpan *span, QuoTrace *trace)
     }
 }
 
-/* Returns NULL unless the action crashes or pauses several nodes at once. */
+/* Returns NULL unless the action stops several nodes at once. */
 static char *
 describe_joint_stop (const QuoSuspect *self, QuoRun *run)
 {
@@ -158,6 +158,8 @@ describe_joint_stop (const QuoSuspect *self, QuoRun *run)
   g_autofree char *names = quo_run_list_nodes (run, nodes);
   g_autofree char *time = quo_time_format_short (self->span->from, TIME_DIGITS);
 
+  if (self->span->loses_disk)
+    return g_strdup_printf (_ ("%s lost their disks at %s"), names, time);
   return g_strdup_printf (self->span->kind == QUO_FAULT_CRASH ? _ ("%s crashed together at %s")
                                                               : _ ("%s were paused together at %s"),
                           names, time);

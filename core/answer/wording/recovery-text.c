@@ -51,7 +51,7 @@ denies_writes (const QuoRecovery *recovery)
   return recovery->n_writes > 0 && recovery->n_writes_served == 0;
 }
 
-/* Whether the run's own last operation of that kind was not served. */
+/* Whether the run's own last operation of that kind was not served under the faults that last. */
 static gboolean
 has_failed_last (const QuoRecovery *recovery, QuoRun *run, gboolean is_read)
 {
@@ -60,6 +60,9 @@ has_failed_last (const QuoRecovery *recovery, QuoRun *run, gboolean is_read)
   quo_each_call (call, quo_run_trace (run), 0)
     if ((call.kind == QUO_OP_READ) == is_read)
       last = call;
+  quo_each (const guint32, fault, recovery->faults)
+    if (*fault > last.end)
+      return FALSE;
   return recovery->service.n_served < recovery->service.n_operations
          && quo_run_classify_call (run, &last) != QUO_CALL_SERVED;
 }
@@ -171,8 +174,8 @@ repair_restores_service (const QuoRecovery *recovery)
 }
 
 /* Returns what does not recover: "No write succeeds while B is down". */
-char *
-quo_recovery_describe_problem (const QuoRecovery *recovery, QuoRun *run)
+static char *
+describe_problem (const QuoRecovery *recovery, QuoRun *run)
 {
   g_auto (QuoLastingFaults) faults = quo_recovery_name_faults (recovery, run);
   g_autofree char *symptom = describe_symptom (recovery, run, faults.kinds);
@@ -225,7 +228,7 @@ static void
 word_impaired (QuoAnswerFact *fact, const QuoRecovery *recovery, QuoRun *run, gboolean is_stated)
 {
   g_auto (QuoLastingFaults) faults = quo_recovery_name_faults (recovery, run);
-  g_autofree char *problem = quo_recovery_describe_problem (recovery, run);
+  g_autofree char *problem = describe_problem (recovery, run);
   g_autofree char *repair = describe_repair (recovery, run, faults.repair);
   g_autofree char *symptom = describe_symptom (recovery, run, faults.kinds);
 
@@ -233,7 +236,7 @@ word_impaired (QuoAnswerFact *fact, const QuoRecovery *recovery, QuoRun *run, gb
     fact->text = g_strdup (repair);
   else
     fact->text = quo_join_sentences (problem, faults.repair != NULL ? repair : NULL);
-  if (recovery->state != QUO_RECOVERY_STUCK)
+  if (find_stuck_work (recovery) == NULL)
     fact->brief = g_strdup (symptom);
   else if (faults.repair != NULL && recovery->after_repair == QUO_RECOVERY_SETTLED)
     fact->brief = g_strdup_printf (_ ("stuck; settles if %s"), faults.repair);

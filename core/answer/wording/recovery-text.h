@@ -9,7 +9,6 @@ G_BEGIN_DECLS
 
 /* @is_stated: the answer's sentence already says what does not recover */
 void quo_answer_word_recovery (QuoAnswer *self, QuoRun *run, gboolean is_stated);
-char *quo_recovery_describe_problem (const QuoRecovery *recovery, QuoRun *run);
 GArray *quo_recovery_list_unseen_nodes (const QuoRecovery *recovery);
 
 G_END_DECLS

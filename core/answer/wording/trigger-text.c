@@ -148,14 +148,14 @@ describe_state (const QuoFaultSpan *fault, QuoRun *run)
   g_autofree char *amount = quo_time_format_short (ABS (fault->amount), TIME_DIGITS);
   g_autofree char *label = quo_fault_span_label (fault, trace);
 
+  if (quo_fault_span_is_disk_loss (fault))
+    return g_strdup_printf (_ ("%s lost its disk"), node);
   if (fault->kind == QUO_FAULT_CRASH)
     return g_strdup_printf (fault->to > fault->from && has_ended (fault, run) ? _ ("%s was down")
                                                                               : _ ("%s crashed"),
                             node);
   if (fault->kind == QUO_FAULT_PAUSE)
     return g_strdup_printf (_ ("%s was paused"), node);
-  if (fault->kind == QUO_FAULT_DISK_LOSS)
-    return g_strdup_printf (_ ("%s lost its disk"), node);
   if (fault->kind == QUO_FAULT_ISOLATION)
     return g_strdup_printf (_ ("%s was isolated"), node);
   if (fault->kind == QUO_FAULT_PARTITION)
@@ -182,7 +182,8 @@ describe_fault (const QuoFaultSpan *fault, QuoRun *run)
 
   g_autofree char *state = describe_state (fault, run);
 
-  if (!has_ended (fault, run) || fault->to == fault->from)
+  /* The restart does not bring the disk back. */
+  if (!has_ended (fault, run) || fault->to == fault->from || fault->loses_disk)
     return g_steal_pointer (&state);
 
   g_autofree char *duration = quo_time_format_short (fault->to - fault->from, TIME_DIGITS);
@@ -191,26 +192,42 @@ describe_fault (const QuoFaultSpan *fault, QuoRun *run)
   return g_strdup_printf (C_ ("fault", "%s for %s"), state, duration);
 }
 
+static gboolean
+is_plain_crash (const QuoFaultSpan *fault)
+{
+  return fault->kind == QUO_FAULT_CRASH && !fault->loses_disk;
+}
+
+/* Returns NULL unless the faults that @is_member accepts strike several nodes, each of them once. */
+static GArray *
+list_struck_nodes (const GPtrArray *faults, gboolean (*is_member) (const QuoFaultSpan *))
+{
+  g_autoptr (GArray) nodes = g_array_new (FALSE, FALSE, sizeof (guint));
+
+  quo_each_pointer (const QuoFaultSpan, fault, faults)
+    {
+      if (!is_member (fault))
+        continue;
+      quo_each (const guint, node, nodes)
+        if (*node == fault->node)
+          return NULL;
+      g_array_append_val (nodes, fault->node);
+    }
+  return nodes->len > 1 ? g_steal_pointer (&nodes) : NULL;
+}
+
 /* Returns NULL unless several nodes crash, each of them once. */
 static char *
 describe_crashes (const GPtrArray *faults, QuoRun *run)
 {
-  g_autoptr (GArray) crashed = g_array_new (FALSE, FALSE, sizeof (guint));
+  g_autoptr (GArray) crashed = list_struck_nodes (faults, is_plain_crash);
   g_autoptr (GArray) restarted = g_array_new (FALSE, FALSE, sizeof (guint));
 
-  quo_each_pointer (const QuoFaultSpan, fault, faults)
-    {
-      if (fault->kind != QUO_FAULT_CRASH)
-        continue;
-      quo_each (const guint, node, crashed)
-        if (*node == fault->node)
-          return NULL;
-      g_array_append_val (crashed, fault->node);
-      if (has_ended (fault, run))
-        g_array_append_val (restarted, fault->node);
-    }
-  if (crashed->len < 2)
+  if (crashed == NULL)
     return NULL;
+  quo_each_pointer (const QuoFaultSpan, fault, faults)
+    if (is_plain_crash (fault) && has_ended (fault, run))
+      g_array_append_val (restarted, fault->node);
 
   g_autofree char *all = quo_run_list_nodes (run, crashed);
 
@@ -226,46 +243,56 @@ describe_crashes (const GPtrArray *faults, QuoRun *run)
                           all, some);
 }
 
+/* Returns NULL unless several nodes lose their disks, each of them once. */
+static char *
+describe_disk_losses (const GPtrArray *faults, QuoRun *run)
+{
+  g_autoptr (GArray) nodes = list_struck_nodes (faults, quo_fault_span_is_disk_loss);
+
+  if (nodes == NULL)
+    return NULL;
+
+  g_autofree char *names = quo_run_list_nodes (run, nodes);
+
+  return g_strdup_printf (_ ("%s lost their disks"), names);
+}
+
+/* The crashes of several nodes share a sentence, and so do their lost disks. */
 static void
 add_faults (GString *text, const GPtrArray *faults, QuoRun *run)
 {
   g_autofree char *crashes = describe_crashes (faults, run);
-  gboolean has_told_crashes = FALSE;
+  g_autofree char *disk_losses = describe_disk_losses (faults, run);
+  g_autoptr (GHashTable) told = g_hash_table_new (NULL, NULL);
 
   quo_each_pointer (const QuoFaultSpan, fault, faults)
     {
-      gboolean is_grouped = crashes != NULL && fault->kind == QUO_FAULT_CRASH;
-      g_autofree char *own = is_grouped ? NULL : describe_fault (fault, run);
+      char *shared = is_plain_crash (fault) ? crashes : NULL;
 
-      if (!is_grouped || !has_told_crashes)
-        quo_sentences_append (text, is_grouped ? crashes : own);
-      has_told_crashes |= is_grouped;
+      if (quo_fault_span_is_disk_loss (fault))
+        shared = disk_losses;
+
+      g_autofree char *own = shared == NULL ? describe_fault (fault, run) : NULL;
+
+      if (own != NULL || g_hash_table_add (told, shared))
+        quo_sentences_append (text, own != NULL ? own : shared);
     }
-}
-
-/* The loss of a disk begins with a crash, unless the node is down already. */
-static gboolean
-completes_crash (const QuoFaultSpan *fault, const QuoFaultSpan *previous)
-{
-  return fault->kind == QUO_FAULT_DISK_LOSS && previous != NULL && previous->kind == QUO_FAULT_CRASH
-         && previous->node == fault->node && previous->from == fault->from;
 }
 
 static char *
 count_faults (const GPtrArray *faults)
 {
-  guint kinds = 0, n = 0;
-  const QuoFaultSpan *previous = NULL;
+  guint kinds = 0, n = faults->len;
 
   quo_each_pointer (const QuoFaultSpan, fault, faults)
-    {
-      kinds |= fault->kind;
-      n += completes_crash (fault, previous) ? 0 : 1;
-      previous = fault;
-    }
+    kinds |= fault->loses_disk ? QUO_FAULT_DISK_LOSS : fault->kind;
   if (kinds == QUO_FAULT_CRASH)
     return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "The run had %u crash",
                                          "The run had %u crashes", n),
+                            n);
+  if (kinds == QUO_FAULT_DISK_LOSS)
+    return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "The run had %u lost disk",
+                                         "The run had %u lost disks", n),
                             n);
   if (kinds == QUO_FAULT_PARTITION)
     return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "The run had %u partition",

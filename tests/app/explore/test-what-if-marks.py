@@ -94,11 +94,11 @@ def only_what_a_protocol_uses_is_tried() -> None:
 
 
 def an_export_says_which_rows_go_beyond() -> None:
-    cli('export', 'start/two-phase-commit', '--what-if', '-o', 'figure.svg')
+    cli('export', 'start/causal-store', '--what-if', '-o', 'figure.svg')
     texts = [''.join(text.itertext())
              for text in ElementTree.parse('figure.svg').iterfind('.//{*}text')]
     same([' lost its disk ' in texts[i - 1] for i, text in enumerate(texts) if CAVEAT in text],
-         [True, True])
+         [True, True, True])
 
 
 def count_shapes(name: str, *options: str) -> Counter[str]:

@@ -115,7 +115,7 @@ isolate_and_heal (Fixture *fixture, InputDevice device)
 {
   act_on_node (fixture, device, "A", "Isolate", "i");
   finish_fault (fixture, "isolate");
-  g_assert_true (shows (fixture->window, "would succeed while A is isolated"));
+  g_assert_true (shows (fixture->window, "A was isolated"));
   act_on_node (fixture, device, "A", "Heal All Links", "h");
 }
 

@@ -8,6 +8,7 @@
 #include "answer/observe/work.h"
 #include "sim/card-spec.h"
 #include "sim/describe.h"
+#include "sim/lookup.h"
 
 /* Up to this many transactions get a finding each. */
 #define LISTED_MAX 4
@@ -35,6 +36,7 @@ typedef struct
   gint64 retried;            /* an earlier transaction for the same operation, or 0 */
   guint32 begun, veto, call; /* events, or QUO_NO_EVENT */
   QuoProspect prospect;
+  gboolean has_lost_coordinator; /* and is decided without it */
   Part parts[];
 } Transaction;
 
@@ -342,6 +344,7 @@ add_transaction (Commits *self, const Transaction *t)
   QuoFinding *finding = add_about (self, kind, t, event);
   const char *name = name_with_retried (self, t);
 
+  finding->outlasts_coordinator = t->has_lost_coordinator && kind != &kind_open;
   add_deciders (self, t, QUO_MEANS_ABORTED, finding);
 
   const char *aborters = quo_control_names (c, finding);
@@ -437,6 +440,7 @@ add_outcomes (Commits *self)
       QuoFinding *finding = quo_survey_add (self->control, &kind_summary, FALSE, first);
 
       finding->count = n;
+      finding->outlasts_coordinator = self->control->survived->len > 0;
       quo_finding_describe (finding, _ ("Transactions"),
                             n == 0 ? _ ("No transaction began")
                                    : g_dngettext (GETTEXT_PACKAGE, "%u transaction committed%s",
@@ -558,6 +562,52 @@ report (Commits *self, Transaction *t)
     decision = MIN (find_decision (self, t, QUO_MEANS_COMMITTED),
                     find_decision (self, t, QUO_MEANS_ABORTED));
   add_request (c, t, kind, decision);
+}
+
+/* Whether some participant was left undecided by @crash, and all that run decide in spite of it. */
+static gboolean
+is_decided_during (Commits *self, const Transaction *t, const QuoFaultSpan *crash)
+{
+  QuoSurvey *c = self->control;
+  gboolean will_decide = t->prospect == QUO_PROSPECT_SETTLING && crash->end == QUO_NO_EVENT;
+  guint n_deciders = 0;
+
+  for (guint node = 0; node < c->n_nodes; node++)
+    {
+      const Part *part = &t->parts[node];
+      gboolean is_waiting = is_in_doubt (part) && quo_sim_is_running (c->sim, node);
+      gboolean decides_later = part->decided != QUO_NO_EVENT && part->decided > crash->begin;
+
+      if (node == crash->node)
+        continue;
+      if (is_waiting ? !will_decide : decides_later && part->decided > crash->end)
+        return FALSE;
+      n_deciders += is_waiting || decides_later ? 1 : 0;
+    }
+  return n_deciders > 0;
+}
+
+/* Returns the first crash of the coordinator of @t after it has begun @t, or NULL. */
+static const QuoFaultSpan *
+find_coordinator_crash (QuoSurvey *c, const Transaction *t)
+{
+  guint n = 0;
+  const guint32 *crashes = quo_trace_index_marks (c->index, QUO_EVENT_CRASH, &n);
+
+  for (guint i = quo_count_before (crashes, n, sizeof *crashes, t->begun); i < n; i++)
+    if (quo_trace_node (c->trace, crashes[i]) == quo_trace_node (c->trace, t->begun))
+      return quo_trace_fault_of (c->index, crashes[i]);
+  return NULL;
+}
+
+static void
+record_survived_crash (Commits *self, Transaction *t)
+{
+  const QuoFaultSpan *crash = find_coordinator_crash (self->control, t);
+
+  t->has_lost_coordinator = crash != NULL && is_decided_during (self, t, crash);
+  if (t->has_lost_coordinator)
+    g_ptr_array_add (self->control->survived, (gpointer) crash);
 }
 
 /* Every participant is in doubt for a round trip. Returns whether this one waited longer. A crash or
@@ -706,7 +756,10 @@ quo_control_commits (QuoSurvey *control)
   quo_each_record (i, control->index)
     follow (&self, i, records, locks);
   quo_each_pointer (Transaction, t, transactions)
-    report (&self, t);
+    {
+      report (&self, t);
+      record_survived_crash (&self, t);
+    }
   add_outcomes (&self);
   add_doubt (&self);
   add_past_doubt (&self);

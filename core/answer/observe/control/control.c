@@ -113,10 +113,16 @@ quo_control_name_stop (QuoSurvey *self, QuoFinding *finding, guint32 event)
 
   if (kind != QUO_EVENT_CRASH && kind != QUO_EVENT_PAUSE)
     return;
+
+  const char *node = quo_survey_node (self, quo_trace_node (self->trace, event));
+  const char *time = quo_survey_time (self, quo_trace_time (self->trace, event));
+
   finding->cause_event = event;
-  finding->cause
-    = g_strdup_printf (kind == QUO_EVENT_CRASH ? _ ("%s crashed at %s") : _ ("%s was paused at %s"),
-                       quo_survey_node (self, quo_trace_node (self->trace, event)),
-                       quo_survey_time (self, quo_trace_time (self->trace, event)));
+  if (kind == QUO_EVENT_PAUSE)
+    finding->cause = g_strdup_printf (_ ("%s was paused at %s"), node, time);
+  else if (quo_trace_is_disk_crash (self->trace, event))
+    finding->cause = g_strdup_printf (_ ("%s lost its disk at %s"), node, time);
+  else
+    finding->cause = g_strdup_printf (_ ("%s crashed at %s"), node, time);
   quo_finding_add_evidence (finding, event);
 }

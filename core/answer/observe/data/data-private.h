@@ -18,6 +18,7 @@ void quo_survey_polls (QuoSurvey *self);
 gboolean quo_survey_allows_reordering (QuoSurvey *self, gboolean may_be_undecided);
 void quo_survey_stranded_updates (QuoSurvey *self);
 void quo_survey_lost_writes (QuoSurvey *self);
+void quo_survey_lost_disks (QuoSurvey *self);
 void quo_survey_stranded_write (QuoSurvey *self);
 void quo_survey_discarded_write (QuoSurvey *self);
 void quo_survey_truncations (QuoSurvey *self);

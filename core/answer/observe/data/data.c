@@ -75,6 +75,7 @@ quo_survey_data (QuoSurvey *self)
       quo_survey_lost_writes (self);
       quo_survey_truncations (self);
     }
+  quo_survey_lost_disks (self);
   if (quo_declaration_has_note (self->declaration, QUO_MEANS_HELD_BACK))
     quo_survey_holds (self);
   if ((about & QUO_ABOUT_CLOCKS) != 0)

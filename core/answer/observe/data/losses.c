@@ -28,11 +28,12 @@ blame_erasure (QuoSurvey *self, QuoFinding *finding, guint32 event)
     return FALSE;
 
   const QuoFaultSpan *fault = quo_trace_fault_of (self->index, event);
+  gboolean is_disk_loss = fault != NULL && quo_fault_span_is_disk_loss (fault);
 
-  finding->cause_event = fault != NULL && kind == QUO_EVENT_RESTART ? fault->begin : event;
+  finding->cause_event = fault != NULL ? fault->begin : event;
   finding->cause
-    = g_strdup_printf (kind == QUO_EVENT_DISK_LOST ? _ ("%s lost its copy with its disk at %s")
-                                                   : _ ("%s lost its copy in a crash at %s"),
+    = g_strdup_printf (is_disk_loss ? _ ("%s lost its copy with its disk at %s")
+                                    : _ ("%s lost its copy in a crash at %s"),
                        quo_survey_node (self, node),
                        quo_survey_time (self, quo_trace_time (self->trace, finding->cause_event)));
   return TRUE;

@@ -6,6 +6,7 @@ data_sources = files (
   'evidence.c',
   'increments.c',
   'losses.c',
+  'lost-disks.c',
   'removals.c',
   'replicas.c',
   'snapshots.c',
