@@ -2,6 +2,8 @@
 
 /* Writes the monitor's report as OpenMetrics. */
 
+#include "answer/answer.h"
+#include "answer/observe/kinds.h"
 #include "monitor-report.h"
 #include "run/algorithm/bugs.h"
 
@@ -121,6 +123,15 @@ put_bugs (GString *out, QuoRun *run)
     g_string_append_printf (out, "quorate_injected_bug{id=\"%s\"} 1\n", ids[i]);
 }
 
+/* The answer also knows the losses in protocols whose writes the monitor does not follow. */
+static gint64
+count_lost_writes (const QuoMonitorReport *report)
+{
+  const QuoFinding *loss = quo_answer_find (quo_run_answer (report->run), &quo_kind_lost_write);
+
+  return MAX (report->n_safety[QUO_ALERT_LOST_WRITE], loss != NULL ? loss->count : 0);
+}
+
 void
 quo_cli_print_openmetrics (const QuoMonitorReport *report)
 {
@@ -164,7 +175,7 @@ quo_cli_print_openmetrics (const QuoMonitorReport *report)
   put_single (out, "quorate_split_brains", "counter", NULL, "Split-brain alerts.",
               report->n_safety[QUO_ALERT_SPLIT_BRAIN]);
   put_single (out, "quorate_lost_writes", "counter", NULL, "Acknowledged writes that were lost.",
-              report->n_safety[QUO_ALERT_LOST_WRITE]);
+              (double) count_lost_writes (report));
   put_single (out, "quorate_undecided_writes", "gauge", NULL,
               "Acknowledged writes whose loss is undecided.", report->unchecked.n_undecided);
   put_single (out, "quorate_unconverged_keys", "gauge", NULL,

@@ -2,6 +2,7 @@
 
 #include "outcomes.h"
 
+#include "anomaly.h"
 #include "answer/caveats.h"
 #include "base/each.h"
 #include "run/exercised.h"
@@ -311,7 +312,6 @@ write_caveat (JsonBuilder *json, const char *kind, const char *text)
   json_builder_end_object (json);
 }
 
-/* Scripts also look here for the anomalies that do not affect the exit status. */
 void
 quo_cli_json_caveats (JsonBuilder *json, QuoRun *run, const GArray *caveats)
 {
@@ -322,12 +322,6 @@ quo_cli_json_caveats (JsonBuilder *json, QuoRun *run, const GArray *caveats)
   };
 
   quo_cli_json_begin_array (json, "caveats");
-
-  const GArray *findings = quo_run_answer (run)->findings;
-
-  quo_each (const QuoFinding, finding, findings)
-    if (quo_finding_is_bad (finding) && !finding->is_required)
-      write_caveat (json, "anomaly", quo_finding_statement (finding));
   quo_each (const QuoCaveat, caveat, caveats)
     write_caveat (json, caveat_ids[caveat->kind], caveat->text);
   json_builder_end_array (json);
@@ -399,17 +393,33 @@ add_invariant_case (QuoJunit *junit, QuoRun *run, guint invariant)
   quo_junit_add (junit, &test);
 }
 
+/* Returns why @run shows nothing, although no check has failed or is undecided; or NULL. */
+static const char *
+explain_skip (QuoRun *run)
+{
+  const QuoFinding *missed = quo_cli_find_missed_faults (run);
+  const QuoAnswer *answer = quo_cli_judge (run);
+  gboolean is_unexercised = answer->result == QUO_ANSWER_INCONCLUSIVE
+                            && answer->main->kind == &quo_kind_run && !quo_run_is_cut_short (run);
+
+  if (missed != NULL)
+    return missed->sentence;
+  if (!is_anything_checked (run))
+    return nothing_checked_text ();
+  return is_unexercised ? answer->main->sentence : NULL;
+}
+
 /* Adds a case for each expectation and each invariant. */
 void
 quo_cli_junit_outcomes (QuoJunit *junit, QuoRun *run)
 {
-  const QuoJunitCase nothing
-    = { .name = "run", .result = QUO_JUNIT_SKIPPED, .message = nothing_checked_text () };
+  const QuoJunitCase skipped
+    = { .name = "run", .result = QUO_JUNIT_SKIPPED, .message = explain_skip (run) };
 
   for (guint i = 0; i < quo_run_n_outcomes (run); i++)
     add_expectation_case (junit, run, i);
   for (guint i = 0; i < count_invariants (run); i++)
     add_invariant_case (junit, run, i);
-  if (!is_anything_checked (run))
-    quo_junit_add (junit, &nothing);
+  if (skipped.message != NULL)
+    quo_junit_add (junit, &skipped);
 }

@@ -391,8 +391,11 @@ read_part (const char        *name,
     return NULL;
   file->name = name;
   file->root = quo_json_scan_large (name, text->str, text->len, error);
+  if (file->root == NULL)
+    return NULL;
+  file->is_lenient = key->lenient != NULL && read_header (file, key->lenient, NULL);
 
-  return file->root != NULL && read_header (file, key, error) ? g_steal_pointer (&file) : NULL;
+  return file->is_lenient || read_header (file, key, error) ? g_steal_pointer (&file) : NULL;
 }
 
 /* Checks that @file belongs to the same set as @first, and is not yet among @parts. */

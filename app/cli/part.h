@@ -17,12 +17,13 @@ typedef struct
 } QuoJobPart;
 
 /* Identifies the work that parts belong to. */
-typedef struct
+typedef struct _QuoPartKey
 {
   char *work;        /* digest of the options, and of what the scenario runs and tests */
   char *unversioned; /* digest of the options and the whole scenario */
   char *program;     /* digest of the program, or NULL */
   char *request;     /* digest of the options and a bundled scenario's name, or NULL */
+  const struct _QuoPartKey *lenient; /* (nullable): parts with this key are accepted too */
 } QuoPartKey;
 
 typedef struct
@@ -31,6 +32,7 @@ typedef struct
   QuoJobPart     place;
   gboolean       is_versioned;
   gboolean       matches_key; /* FALSE only if a bundled scenario may have changed since */
+  gboolean       is_lenient;  /* it has the key's lenient alternative */
   gboolean       is_partial;
   QuoJson       *root;
   const QuoJson *content;

@@ -82,8 +82,9 @@ static QuoExit
 search_status (const QuoSearchReport *report, const QuoSearchResult *result)
 {
   const guint *counts = result->totals.counts;
+  gboolean has_anomaly = result->anomalous != NULL && result->anomalous->len > 0;
 
-  if (result->scenario != NULL)
+  if (result->scenario != NULL || (report->fails_on_anomaly && has_anomaly))
     return QUO_EXIT_UNEXPECTED;
   if (counts[QUO_TRIAL_PASSED] == 0 || counts[QUO_TRIAL_CUT_SHORT] > 0
       || (report->is_partial && !report->has_deadline))

@@ -2,6 +2,8 @@
 
 #include "explore/explore.h"
 
+#include "answer/answer.h"
+#include "answer/missed-faults.h"
 #include "explore/goals.h"
 #include "explore/parallel.h"
 #include "explore/sameness.h"
@@ -52,6 +54,20 @@ get_goals (const Work *work,
                        quo_goals_new_sweep (work->plan->scenarios[scenario], work->plan->model));
 
   return work->goals[scenario];
+}
+
+/* A run says nothing about faults that did not happen. */
+static void
+doubt_missed_faults (QuoTrial *self,
+                     QuoRun   *run)
+{
+  const QuoFinding *missed = quo_answer_find (quo_run_answer (run), &quo_kind_no_fault);
+
+  if (missed == NULL || quo_trial_result (self) != QUO_TRIAL_PASSED)
+    return;
+
+  self->reason = g_strdup (missed->sentence);
+  self->is_writes_only = FALSE;
 }
 
 static gpointer
@@ -105,6 +121,8 @@ make_trial (guint                nth,
       && !g_atomic_int_get (&work->varies[self->scenario]))
     self->digest = quo_sameness_digest (quo_run_trace (run));
   quo_trial_harm_init (&self->harm, run, plan->harm_test, is_over);
+  if (plan->harm_test != QUO_HARM_IGNORED && quo_run_status (run) != QUO_SIM_CANCELLED)
+    doubt_missed_faults (self, run);
 
   return self;
 }

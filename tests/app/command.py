@@ -3,6 +3,7 @@
 
 import json
 import os
+import re
 import shutil
 import subprocess
 import tempfile
@@ -30,11 +31,35 @@ class Result:
         return json.loads(self.out)
 
 
-def cli(*words, status=0, **options):
-    """Status is the expected exit status, or a tuple of acceptable ones."""
+def status_of_answer(words, result):
+    """The exit status that a report of "run" or "monitor" calls for if no check has failed."""
+    judges = words[:1] in [('run',), ('monitor',)] and not any(
+        str(word).startswith(('--save', '--controls', '--no-fail-on-anomaly')) for word in words)
+    if not judges:
+        return 0
+    text = result.bytes.decode(errors='replace')
+    reports = re.split(r'^==> |"path" ?:', text, flags=re.M)
+    statuses = set()
+    for report in reports:
+        exercise = re.search(r'"solved" ?: ?(\w+)|^Exercise: (\w+)', report, re.M)
+        if exercise:
+            statuses.add(0 if exercise[exercise.lastindex] in ('true', 'solved') else 3)
+        elif re.search(r'"answer" ?: ?{\s*"result" ?: ?"anomaly-found"|^(Anomaly found|Stuck): ',
+                       report, re.M):
+            statuses.add(3)
+        elif re.search(r'"kind" ?: ?"no-fault"|^Inconclusive: No scripted fault', report, re.M):
+            statuses.add(4)
+    return min(statuses - {0}, default=0)
+
+
+def cli(*words, status=None, **options):
+    """Status is the expected exit status, or a tuple of acceptable ones. By default, it is 0,
+    unless the report itself states an anomaly, an unsolved exercise or that no fault happened."""
     options.setdefault('stdout', subprocess.PIPE)
     result = Result(subprocess.run([PROGRAM, *words], stderr=subprocess.PIPE, check=False,
                                    **options))
+    if status is None:
+        status = status_of_answer(words, result) if result.bytes else 0
     assert result.status in (status if isinstance(status, tuple) else (status,)), \
         f'{words}: exit status {result.status}: {result.err[-1000:]}'
     assert 'CRITICAL' not in result.err, result.err

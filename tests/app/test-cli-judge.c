@@ -186,7 +186,7 @@ advice_does_not_simulate_a_substitute (void)
   g_auto (Result) r = { 0 };
 
   call (&r, "advise", "e-commerce", "--database", "dynamodb", "--run", NULL);
-  g_assert_cmpint (r.status, ==, 0);
+  g_assert_cmpint (r.status, ==, 4);
   g_assert_nonnull (strstr (r.out, "Not simulated: Quorate cannot simulate this recipe."));
   g_assert_null (strstr (r.out, "held"));
 }

@@ -521,7 +521,7 @@ every_shipped_scenario_is_as_expected (void)
       if (!sample_has (i, 12))
         continue;
       call (&r, "run", name, "--verbose", NULL);
-      if (r.status != 0)
+      if (r.status != (strstr (r.out, "Exercise: not solved") != NULL ? 3 : 0))
         g_error ("%s exits with %d: %s%s", name, r.status, r.out, r.err);
       g_assert_nonnull (strstr (r.out, "✓"));
     }

@@ -63,7 +63,10 @@ def script_of(page, kinds):
 
 def scenario_runs_as_expected(page, number):
     scenario = blocks(page, 'scenario')[number - 1]
-    in_checkout('quorate-cli run --events none example.quorate.json', scenario)
+    # An exercise begins unsolved.
+    status = 3 if 'task' in json.loads(scenario) else 0
+    in_checkout('status=0; quorate-cli run --events none example.quorate.json || status=$?\n'
+                f'test $status = {status}', scenario)
     if 'controls' in json.loads(scenario).get('lesson', {}):
         in_checkout(script_of(page, 'file') + 'quorate-cli run --controls example.quorate.json',
                     scenario)

@@ -17,11 +17,18 @@ BASELINE = HERE / RELEASES[-1]
 COMMANDS = {probe: facts for probe, *facts in read_table(BASELINE / 'interface.tsv')}
 OUTCOMES = {name: outcome for name, *outcome in read_table(BASELINE / 'outcomes.tsv')}
 CORRECTIONS = read_table(BASELINE / 'corrections.tsv')
+WITHDRAWN = 'withdrawn'
+
+
+def is_named(fact, name):
+    return fact.startswith(name[:-1]) if name.endswith('*') else fact == name
 
 
 def corrected(row, facts):
-    replacements = {old: new for each, old, new in CORRECTIONS if each == row}
-    return [replacements.get(fact, fact) for fact in facts]
+    for each, old, new in CORRECTIONS:
+        if each == row:
+            facts = [new if is_named(fact, old) else fact for fact in facts]
+    return [fact for fact in facts if fact != WITHDRAWN]
 
 
 def keeps_its_facts(probe):
@@ -36,7 +43,8 @@ def keeps_its_outcome(name):
 
 def corrections_name_recorded_facts():
     for row, old, new in CORRECTIONS:
-        assert old != new and old in (COMMANDS | OUTCOMES)[row], (row, old)
+        facts = (COMMANDS | OUTCOMES)[row]
+        assert old != new and any(is_named(fact, old) for fact in facts), (row, old)
 
 
 with tempfile.TemporaryDirectory() as directory:

@@ -88,8 +88,9 @@ def sweep_agrees(path, models, run):
     undecided = [expectation(each) for each in models if each['verdict'] == 'undecided']
     variants = [expect, *([[*expect, undecided[0]]] if undecided else [])]
     report = cli('sweep', path, '--seed', str(run['seed']), '-j1', '--failed', '-fjson', '--set',
-                 'expect=' + ','.join(map(json.dumps, variants)), status=ANY_VERDICT).json
-    same(report['passed'], 1)
+                 'expect=' + ','.join(map(json.dumps, variants)), '--no-fail-on-anomaly',
+                 status=ANY_VERDICT).json
+    same(report['passed'] + report.get('undecided-reason', '').startswith('No scripted fault'), 1)
     same(report['runs'], len(variants))
 
 

@@ -13,6 +13,7 @@ from command import cli, contains, run_claims, write_variant
 from tap import same
 
 FLAG = '--fail-on-anomaly'
+LENIENT = '--no-fail-on-anomaly'
 ANY = (0, 3, 4)
 LOST = 'failover-loses-write.json'
 BLOCKED = 'blocked-commit.json'
@@ -31,26 +32,26 @@ def without_majority():
     return 'idle.json'
 
 
-def a_sweep_names_its_anomalies_and_keeps_its_status():
+def a_sweep_names_its_anomalies():
     for name, kind in ((LOST, 'lost-write'), (BLOCKED, 'in-doubt')):
         words = ('sweep', name, '--seeds', '3..7')
-        text = cli(*words, '--failed', '-f', 'tsv')
+        text = cli(*words, '--failed', LENIENT, '-f', 'tsv')
         same(text.out, '')
         contains(text.err, 'Anomaly found in 5 of 5 runs', '5 runs, first with seed 3',
                  'Recovery was not tested')
         assert 'Passed' not in text.err, text.err
-        report = cli(*words, '--failed', '-f', 'json').json
+        report = cli(*words, '--failed', LENIENT, '-f', 'json').json
         same([report[key] for key in ('passed', 'failed', 'findings')], [5, 0, []])
         same(report['anomalies']['kinds'][0]['kind'], kind)
         same([run['seed'] for run in report['anomalies']['runs']], [3, 4, 5, 6, 7])
-        report = cli(*words, FLAG, '-f', 'json', status=3).json
+        report = cli(*words, '--failed', '-f', 'json', status=3).json
         same([report['passed'], report['failed'], len(report['findings'])], [0, 5, 5])
         assert 'anomalies' not in cli(*words, '--measure', 'sent', '-f', 'json').json
 
 
-def only_the_option_tests_recovery():
-    words = ('sweep', without_majority(), '--seeds', '1..3', '-f', 'json')
-    for option, status, n in (('--failed', 0, 0), (FLAG, 3, 3)):
+def a_lenient_sweep_does_not_test_recovery():
+    words = ('sweep', without_majority(), '--seeds', '1..3', '--failed', '-f', 'json')
+    for option, status, n in ((LENIENT, 0, 0), (FLAG, 3, 3)):
         found = cli(*words, option, status=status).json['anomalies']
         same([found['count'], found['recovery-tested'], found['examined']], [n, n, 3])
 
@@ -76,14 +77,14 @@ def write_parts(*words):
 
 
 def parts_keep_their_anomalies():
-    for option, status in (('--failed', 0), (FLAG, 3)):
-        words = ('sweep', LOST, '--seeds', '1..5', option, '-f', 'json')
+    for option, status in ((LENIENT, 0), (FLAG, 3)):
+        words = ('sweep', LOST, '--seeds', '1..5', '--failed', option, '-f', 'json')
         same(cli(*words, '--join', *write_parts(*words), status=status).json,
              cli(*words, status=status).json)
 
 
 def parts_without_the_test_do_not_pass_it():
-    words = ('sweep', without_majority(), '--seeds', '1..4', '--failed')
+    words = ('sweep', without_majority(), '--seeds', '1..4', '--failed', LENIENT)
     parts = write_parts(*words)
     contains(cli(*words, FLAG, '--join', *parts, status=4).err, 'Recovery was not tested')
     part = json.loads(Path(parts[0]).read_bytes())
@@ -97,8 +98,8 @@ def parts_without_the_test_do_not_pass_it():
         contains(cli(*words, '--join', *parts, status=1).err, parts[0])
 
 
-def junit_fails_only_with_the_option():
-    for options, status, failures in (((), 0, []), ((FLAG,), 3, ['lost-write'])):
+def junit_fails_unless_it_is_lenient():
+    for options, status, failures in (((LENIENT,), 0, []), ((), 3, ['lost-write'])):
         suite = tree.fromstring(cli('run', LOST, '-f', 'junit', *options, status=status).out)[0]
         same([each.get('type') for each in suite.iter('failure')], failures)
         contains(suite.findtext('system-out'), 'Lost write', 'Availability')
@@ -132,7 +133,7 @@ def a_search_refuses_what_it_cannot_find():
 
 
 def a_search_mentions_the_anomaly_of_its_scenario():
-    same(cli('search', LOST, '--runs', '5', '-f', 'json').json['anomaly']['kind'], 'lost-write')
+    same(cli('search', BLOCKED, '--runs', '5', '-f', 'json').json['anomaly']['kind'], 'in-doubt')
     assert 'anomaly' not in cli('search', 'two-phase-commit', '--runs', '5', '-f', 'json').json
 
 
@@ -140,7 +141,7 @@ def commands_agree(case):
     run = cli('run', case.path, FLAG, '-f', 'json', status=ANY)
     result = run.json['answer']['result']
     is_found = result == 'anomaly-found'
-    junit = cli('run', case.path, '-f', 'junit', status=ANY)
+    junit = cli('run', case.path, LENIENT, '-f', 'junit', status=ANY)
     same(run.status, 3 if is_found else junit.status)
     monitor = cli('monitor', case.path, FLAG, '-f', 'json', status=ANY)
     has_failed_by_harm = result == 'failed' and any(kind != 'expectation'
@@ -165,9 +166,9 @@ def all_commands_report_the_same_harm():
 
 
 sys.exit(run_claims('/app/anomalies', [
-    a_sweep_names_its_anomalies_and_keeps_its_status, only_the_option_tests_recovery,
+    a_sweep_names_its_anomalies, a_lenient_sweep_does_not_test_recovery,
     a_sweep_counts_each_setting_and_seed, parts_keep_their_anomalies,
-    parts_without_the_test_do_not_pass_it, junit_fails_only_with_the_option,
+    parts_without_the_test_do_not_pass_it, junit_fails_unless_it_is_lenient,
     an_expected_anomaly_does_not_fail, a_search_finds_a_kind_of_harm,
     a_search_refuses_what_it_cannot_find, a_search_mentions_the_anomaly_of_its_scenario,
     all_commands_report_the_same_harm]))

@@ -22,8 +22,8 @@ def save(scenario):
     return 's.json'
 
 
-def run(scenario, status=0):
-    return cli('run', save(scenario), '-fjson', status=status).json
+def run(scenario, status=None, *words):
+    return cli('run', save(scenario), '-fjson', *words, status=status).json
 
 
 def warnings(scenario):
@@ -273,7 +273,7 @@ def an_untested_incident_does_not_pass():
             ({**alone, 'nodes': ['A', 'B']}, 3, False, []),
             (bounded('5s'), 3, True, []), (bounded('700ms'), 0, False, []),
             (bounded('100ms'), 3, False, [])]:
-        result = run(scenario, status)
+        result = run(scenario, status, '--no-fail-on-anomaly')
         same(result['expectations'][0]['unexercised'], is_unexercised)
         same([each['id'] for each in result.get('warnings', [])], expected)
 

@@ -159,7 +159,9 @@ def generated_causes_are_minimal():
 
 def the_cause_is_the_fault_in_force():
     """Either partition alone would leave a client without a quorum, or a read stale."""
-    same(verify(answer_cases.load('two-partitions'))['text'],
+    scenario = answer_cases.load('two-partitions')
+    scenario['script'].append({'at': '200ms', 'do': 'write', 'client': 'w', 'value': 30})
+    same(verify(scenario)['text'].partition('. ')[0],
          'The partition A, B | C, D, E began at 100 ms')
     scenario = without(load('quorum-one'), ['network.links'])
     scenario.update(until='4s', expect=[], script=[

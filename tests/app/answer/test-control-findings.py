@@ -25,7 +25,7 @@ LEADERS = {'raft': ['leader'], 'multi-paxos': ['leader'], 'bully': ['leader'],
 def report(*words):
     done = subprocess.run([os.environ['QUORATE_CLI'], 'run', '-fjson', *map(str, words)],
                           capture_output=True, encoding='utf-8', check=False)
-    assert done.returncode in (0, 1, 3), done.stderr
+    assert done.returncode in (0, 1, 3, 4), done.stderr
     return json.loads(done.stdout)
 
 

@@ -20,7 +20,8 @@ DIVERGENT = ['no-convergence', 'not-yet-converged']
 
 
 def ask(scenario, *words):
-    return cli(*words, '-', '-f', 'json', input=json.dumps(scenario).encode(), status=(0, 3)).json
+    return cli(*words, '-', '-f', 'json', input=json.dumps(scenario).encode(),
+               status=(0, 3, 4)).json
 
 
 def by_kind(report):

@@ -15,7 +15,7 @@ SECOND = 10**9
 UNDECIDED = 3
 
 
-def text(*words, status=0):
+def text(*words, status=None):
     return ' '.join(cli(*words, status=status).out.split())
 
 
@@ -109,15 +109,17 @@ def growing_lag_is_one_alert():
 
 def violations_are_alerts():
     def alerts(*words, status=3):
-        report = cli('monitor', *words, '--fail-on-alert', '-fjson', status=status).json
+        report = cli('monitor', *words, '--fail-on-alert', '--no-fail-on-anomaly', '-fjson',
+                     status=status).json
         return [(each['kind'], each['id']) for each in report['violation-alerts']]
     file = 'deposed-leader-read.json'
     same(alerts('lost-cart-item.json'), [('invariant', 'no-lost-write')])
-    same(alerts(file, status=0), [])
+    same(alerts(file), [('model', 'linearizable')])
     same(alerts(file, '--model=strong', '--model=sequential'), [('model', 'linearizable')])
     same(alerts(write_variant('expected.json', file, expect=[{'model': 'linearizable'}])),
          [('model', 'linearizable')])
-    same(alerts(file, '--model=eventual', status=0), [])
+    weak = write_variant('weak.json', file, expect=[{'model': 'sequential'}])
+    same(alerts(weak, '--model=eventual', status=0), [])
     same(alerts(file, '--model=eventual', '--set=until=1ms', status=4), [])
     contains(cli('monitor', file, '--model=lineal', status=2).err, 'unknown consistency model')
 
@@ -194,7 +196,7 @@ def unfinished_operations_are_counted():
                 {'at': '5s', 'do': 'read', 'client': 'pool'}], expect=[{'model': 'linearizable'}])
     report = text('run', file)
     # The workload offers 24 operations in its 6 s, and the script one more.
-    contains(report, 'Stuck: No write succeeds', '5 of 25 operations succeeded')
+    contains(report, 'Anomaly found', 'No write succeeds', '5 of 25 operations succeeded')
     assert 'response' not in report, report
     contains(text('run', file, '--verbose'), 'script action 2 is still queued',
              'pool was still waiting')
@@ -210,16 +212,16 @@ def alert_has_the_time_of_the_first_violation(expectation, second):
                 {'at': f'{i}.5s', 'do': 'read', 'client': 'r', 'key': key},
                 {'at': f'{i}.1s', 'do': 'write', 'client': 'w', 'key': key, 'value': f'{key}{i}'})
             if key == 'x' or i > 5]], expect=expectation)
-    alert, = cli('monitor', file, '-fjson').json['violation-alerts']
+    alert, = cli('monitor', file, '-fjson', status=3).json['violation-alerts']
     same((round(alert['at'] / SECOND, 1), alert['exact']), (second, True))
-    contains(text('monitor', file), f'is violated at {second}')
+    contains(text('monitor', file, status=3), f'is violated at {second}')
     assert 'final read' not in alert['message'], alert
 
 
 def alert_on_convergence_gives_a_bound():
     file = write_variant('both.json', 'stale-for-ever.json', script=[
         *script_of('stale-for-ever.json'), {'at': '9s', 'do': 'read', 'client': 'writer'}])
-    contains(text('monitor', file), 'eventual is violated no later than 9')
+    contains(text('monitor', file, status=3), 'eventual is violated no later than 9')
 
 
 def transaction_model_needs_a_transaction():

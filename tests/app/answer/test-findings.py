@@ -118,9 +118,9 @@ def the_monitor_agrees():
 
 def the_monitor_notes_an_anomaly_beside_an_unmet_expectation():
     case, = generator.saved(931002)
-    contains(flat(cli('monitor', case.path, '--fail-on-alert').out), 'Failed: ',
-             'Alerts: 0 (only --fail-on-anomaly covers the anomaly above)')
-    cli('monitor', case.path, '--fail-on-anomaly', status=3)
+    contains(flat(cli('monitor', case.path, '--fail-on-alert', '--no-fail-on-anomaly').out),
+             'Failed: ', 'Alerts: 0 (the anomaly above raises none)')
+    cli('monitor', case.path, status=3)
     unmet = write_variant('unmet.json', 'healthy-causal.json',
                           expect=[{'model': 'causal', 'verdict': 'violated'}])
     contains(cli('monitor', unmet, '--fail-on-anomaly').out, 'Failed: ', 'Alerts: 0\n')

@@ -56,7 +56,7 @@ def acquire(at, node):
     return act(at, 'acquire', node=node)
 
 
-def run(content, *words, status=0):
+def run(content, *words, status=None):
     Path('s.json').write_text(json.dumps(content), encoding='utf-8')
     return cli('run', 's.json', *words, status=status)
 
@@ -186,7 +186,7 @@ def is_no_plain_pass(report):
     assert flat(text).startswith(result) and len(text.splitlines()) <= 20, text
     contains(flat(text), part)
     assert run(content, '--verbose').out.startswith(result)
-    same(found['caveats'][0]['kind'], head)
+    same([each['kind'] for each in found['caveats'][:1]], [] if head == ANOMALY else [head])
     if head == DEFAULTS:
         again = cli(*shlex.split(re.search('Next: quorate-cli (.*)', text)[1]), status=(0, 3)).out
         assert again.startswith(('Failed', 'Anomaly found', 'Stuck',

@@ -25,17 +25,19 @@ CASES = {
     'named-events': ('passed', 'good',
                      'Passed: Events “e11” and “e21” are concurrent '
                      '(one of 2 such pairs of events)'),
-    'rescued': ('anomaly-found', 'impaired', 'T1 committed at C, P1, P2 and P3; P2 and P3 were in '
-                'doubt for 540 ms. No write would succeed while C is down'),
-    'two-partitions': ('passed', 'impaired', '2 of 2 operations succeeded. Reads and writes would '
-                       'fail for 1 of 2 clients while the network is partitioned'),
+    'rescued': ('passed', 'impaired', 'T1 committed at C, P1, P2 and P3; P2 and P3 were in doubt '
+                'for 540 ms. C crashed. P2 voted YES, so it may not decide alone'),
+    'two-partitions': ('passed', 'impaired', 'A partition cut off D and E for 99 ms. The replicas '
+                       'of key x still differ when the run ends: “20” on A, B and C; “10” on D '
+                       'and E'),
     'two-primaries': ('passed', 'impaired',
                       'A was isolated. A still acts as primary beside B, and both would '
                       'acknowledge writes. 2 of 2 operations succeeded'),
     'two-rumours': ('passed', 'good', 'Passed: The update news = “bye” reached all 12 nodes by '
                     '820 ms (round 8), and overwrote “hello”'),
     'wiped-disks': ('failed', 'wrong',
-                    'Failed: The write x = “1” by a was acknowledged at 641 ms but lost'),
+                    'Failed: The write x = “1” by a was acknowledged at 641 ms but lost. A and B '
+                    'lost their disks. C was down for 1.5 s'),
 }
 
 
@@ -57,11 +59,10 @@ def case_has_its_headline(name):
     same((answer['result'], answer['grade'], answer['text']), CASES[name])
 
 
-def causal_anomalies_fail_only_on_request():
+def causal_anomalies_fail():
     for name in 'moved-client', 'reply-first':
         text = json.dumps(load(name)).encode()
-        contains(cli('run', '-', input=text).out, 'Causal consistency is violated')
-        cli('run', '-', '--fail-on-anomaly', input=text, status=3)
+        contains(cli('run', '-', input=text, status=3).out, 'Causal consistency is violated')
 
 
 def causal_verdict(scenario):
@@ -185,7 +186,10 @@ def a_lost_disk_counts_as_one_fault():
               act(300, 'crash', node='P2', lasts='50ms'),
               act(400, 'lose-disk', node='P1', lasts='50ms')]
     contains(run(starter('two-phase-commit', *faults, until='1s'))['answer']['text'],
-             'The run had 3 faults')
+             'P1 and P2 crashed and restarted. P1 lost its disk')
+    faults.append(act(500, 'lose-disk', node='C', lasts='50ms'))
+    contains(run(starter('two-phase-commit', *faults, until='1s'))['answer']['text'],
+             'The run had 4 faults')
 
 
 def unequal_times_in_doubt_give_a_lower_bound():
@@ -261,9 +265,7 @@ def names_what_became_of_the_work(case):
         'transactions', 'committed', 'aborted', 'truncated-write', 'discarded-write', 'spread')]
     if fates:
         contains(answer['text'], fates[0]['text'])
-    forecast = re.search('would|[Ii]f the run continues', answer['text'])
-    if fates and forecast:
-        assert answer['text'].index(fates[0]['text']) < forecast.start(), answer['text']
+    assert not re.search('would (succeed|fail)', answer['text']), answer['text']
 
 
 def generated_headlines_name_what_became_of_the_work():
@@ -317,7 +319,7 @@ def initial_values_make_no_replicas():
 
 sys.exit(run_claims('/app/headlines', [
     *((case_has_its_headline, name) for name in CASES),
-    causal_anomalies_fail_only_on_request, no_green_run_of_a_causal_protocol_violates_causality,
+    causal_anomalies_fail, no_green_run_of_a_causal_protocol_violates_causality,
     stores_that_only_converge_are_not_graded, two_primaries_are_those_that_acknowledge_writes,
     an_isolated_leader_of_a_consensus_is_no_second_primary,
     a_fenced_worker_that_writes_nothing_harms_no_data, a_short_doubt_is_named_if_a_fault_made_it,

@@ -39,8 +39,8 @@ def limit_leaves_expectations_undecided(limit, value):
     outcome, = cli('run', file, '-fjson', status=4).json['expectations']
     same([outcome[key] for key in ('met', 'undecided', 'reason')], [False, True, 'cut-short'])
     suites = ElementTree.fromstring(cli('run', file, '-fjunit', status=4).out)
-    # Without snapshots, same-state is skipped.
-    same((suites.get('failures'), int(suites.get('errors'))), ('0', int(suites.get('tests')) - 1))
+    # Without snapshots, same-state is skipped. The run has no anomaly.
+    same((suites.get('failures'), int(suites.get('errors'))), ('0', int(suites.get('tests')) - 2))
 
 
 def only_final_results_survive_a_limit():
@@ -236,7 +236,9 @@ def overridden_setting_is_reported():
         options = [f'--set={setting}' for setting in settings]
         same(cli('sweep', scenario(), '--failed', '--seed=1', *options).err.count('no effect'),
              count)
-    contains(cli('run', scenario(), '--within=1s', '--save=saved.json').err, 'does not save')
+    contains(cli('run', scenario(), '--within=1s', '--save=saved.json', status=2).err,
+             'cannot store')
+    assert not Path('saved.json').exists()
 
 
 def decided_expectation_has_a_verdict():

@@ -17,7 +17,7 @@ N_SEEDS = sample_size(4, 12)
 
 
 def monitor(file, *words):
-    return cli('monitor', file, '-fjson', *words).json
+    return cli('monitor', file, '-fjson', '--no-fail-on-anomaly', *words).json
 
 
 def alerts(report, kind):
@@ -36,7 +36,7 @@ def split_brain_is_an_alert():
     same((round(alert['from'] / SECOND), alert['to']), (2, None))
     contains(alert['replicas'], 'A')
     same(lags(report), {'A': 18, 'B': 0, 'C': 0})
-    contains(cli('monitor', 'split-brain.json', '-fopenmetrics').out,
+    contains(cli('monitor', 'split-brain.json', '-fopenmetrics', status=3).out,
              'quorate_split_brains_total 1\n')
 
 
@@ -106,8 +106,10 @@ def abandoned_write_leaves_no_lag():
 
 
 def lost_writes_are_named(file, *values):
-    same([each.get('value') for each in alerts(monitor(file), 'lost-write')], list(values))
-    cli('monitor', file, '--threshold=1h', '--fail-on-alert', status=3 if values else 0)
+    report = monitor(file)
+    same([each.get('value') for each in alerts(report, 'lost-write')], list(values))
+    cli('monitor', file, '--threshold=1h', '--fail-on-alert', '--no-fail-on-anomaly',
+        status=3 if values or report['violation-alerts'] else 0)
 
 
 def bundled(name):

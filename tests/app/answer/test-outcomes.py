@@ -147,7 +147,7 @@ def slow_clock_loses_its_write_only_if_raw():
     for setting in ('--set=options.clock=raw-wall', '--set=fault=clock-as-is'):
         contains(text('run', file, setting, status=3), cause)
         contains(text('check', file, setting, '-mlinearizable', '--explain', status=3), cause)
-        contains(text('monitor', file, setting), cause)
+        contains(text('monitor', file, setting, status=3), cause)
     contains(text('describe', 'replicated-register'), 'timestamps never decrease', 'raw-wall')
 
 
@@ -217,7 +217,7 @@ def identical_seeds_are_reported():
                   'clients': [{'id': 'c', 'at': 'A', 'workload': {'rate': '20/s'}}],
                   'script': [{'at': '0s', 'do': 'crash', 'node': 'A'},
                              {'at': '0s', 'do': 'read', 'client': 'c'}]})
-    contains(cli('sweep', file, '--seeds=1..5', '--failed', status=4).err, SAME_EVENTS)
+    contains(cli('sweep', file, '--seeds=1..5', '--failed', status=3).err, SAME_EVENTS)
 
 
 def each_setting_is_compared_also_across_parts():

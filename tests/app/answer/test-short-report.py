@@ -115,8 +115,8 @@ def only_a_probe_would_fail():
         {'at': '250ms', 'do': 'crash', 'node': 'P2'}])
     answer = run(scenario)['answer']
     same((answer['availability']['served'], answer['availability']['operations']), (1, 1))
-    contains(answer['text'], 'No write would succeed')
-    contains(run(load('write-all'))['answer']['text'], 'No write succeeds')
+    contains(answer['recovery']['text'], 'No write would succeed')
+    contains(run(load('write-all'))['answer']['recovery']['text'], 'No write succeeds')
 
 
 def a_late_result_is_still_a_result():

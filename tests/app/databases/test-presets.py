@@ -324,7 +324,7 @@ def retried_write_takes_effect_twice():
 
 
 def advise_runs(*words):
-    report = cli('advise', 'bank', '--run', '-fjson', *words).json
+    report = cli('advise', 'bank', '--run', '--no-fail-on-violation', '-fjson', *words).json
     return {data['name']: data['run'] for data in report['data']}
 
 
@@ -334,7 +334,7 @@ def advise_takes_seed_and_set():
     same((run['kept'], run['broken'], run['changed']), (1, 0, False))
     run = advise_runs(*stale, '--seed=7')['Card locks']
     same((run['kept'], run['broken'], run['changed'], run['seed']), (0, 1, True, 7))
-    text = ' '.join(cli('advise', 'bank', '--run', *stale, '--seed=7').out.split())
+    text = ' '.join(cli('advise', 'bank', '--run', *stale, '--seed=7', status=3).out.split())
     contains(text, 'in 1 of 1 run.', 'held in 1 run.', 'does not apply to the recipe')
     runs = advise_runs('--set=options.reads=local', '--seed=1')
     contains(runs['Statements']['problem'], 'not an option')
@@ -446,10 +446,10 @@ def quorum_table_explains_itself():
         same('was not measured' in text, reads != 0.5)
 
 
-def advise_fails_only_on_request():
+def advise_fails_unless_it_is_lenient():
     words = ('advise', 'bank', '--run', '--data=Card locks', '--seed=1')
-    contains(cli(*words, '--database=redis').out, 'was violated')
-    cli(*words, '--database=redis', '--fail-on-violation', status=3)
+    contains(cli(*words, '--database=redis', '--no-fail-on-violation').out, 'was violated')
+    cli(*words, '--database=redis', status=3)
     cli(*words, '--database=dynamodb', '--fail-on-violation', status=4)
     data, = cli(*words, '--database=etcd', '--fail-on-violation', '-fjson').json['data']
     same((data['name'], data['run']['kept']), ('Card locks', 1))
@@ -471,7 +471,8 @@ if __name__ == '__main__':
         advise_states_the_staleness_bound, advise_names_unchecked_requirements,
         recovered_write_is_not_lost, mongodb_split_brain_needs_local_reads,
         spectrum_explains_sharding, quorum_table_explains_itself,
-        advise_fails_only_on_request, advise_warns_of_a_replaced_answer, replicas_reject_writes,
+        advise_fails_unless_it_is_lenient, advise_warns_of_a_replaced_answer,
+        replicas_reject_writes,
         presets_repeat_the_recorded_histories, redis_loses_an_element_for_good,
         presets_run_by_name_and_list_their_settings, equivalents_name_real_options,
         in_sync_set_shrinks_to_its_minimum, last_in_sync_replica_loses_unflushed_writes,

@@ -513,7 +513,7 @@ def an_interrupted_run_keeps_its_last_states():
     cluster = failover(True)
     cluster.call(900, 'B', 'read', key='x', result='1')
     file = save(text_of([line for line in cluster.lines(1000) if line['time'] < 1000 * MS]))
-    report = cli('monitor', file, '-fjson', status=4).json
+    report = cli('monitor', file, '-fjson', status=3).json
     same((kinds(report), report['undecided-writes']), (['lost-write'], 0))
     cluster = Cluster()
     cluster.call(100, 'A', 'write', key='x', value='1')

@@ -74,7 +74,7 @@ def undecided_runs_neither_pass_nor_fail():
     orders = ('search', 'plain.json', '--every-order', '--depth=1')
     contains(cli(*orders).out, 'a consistency model is undecided')
     same(cli(*orders, '--for=linearizable', status=4).out, '')
-    cli('sweep', 'no-answers.json', '--failed', '--seed=1', status=4)
+    cli('sweep', 'no-answers.json', '--failed', '--no-fail-on-anomaly', '--seed=1', status=4)
 
 
 def an_interleaving_says_nothing_about_recovery(protocol):

@@ -152,7 +152,7 @@ def refusal_is_the_cause():
 def pending_write_is_drawn():
     contains(Figure(scenario('quorum-store', 'ABC', at(50, 'crash', 'A'), at(70, 'isolate', 'C'),
                              write(100, 1), clients=ALICE, until='900ms')).words,
-             'A crashed at 50 ms.', 'C was isolated at 70 ms.', 'write x = 1 (pending)')
+             'A crashed.', 'C was isolated.', 'write x = 1 (pending)')
 
 
 def minority_stays_where_it_is():

@@ -366,7 +366,7 @@ def outcomes_of(name):
 
 def meets(name, expectations, *settings, **changes):
     write_variant('variant.json', path_of(name), expect=expectations, **changes)
-    return cli('run', 'variant.json', *settings, status=(0, 3)).status == 0
+    return cli('run', 'variant.json', '--no-fail-on-anomaly', *settings, status=(0, 3)).status == 0
 
 
 def prediction_agrees_with_the_run(name):

@@ -56,7 +56,8 @@ def a_failure_can_be_repeated_from_its_message():
 
 def a_saved_scenario_repeats_its_run():
     def holds(case):
-        first = cli('run', case.path, '-f', 'json', '--save', 'saved.json', status=(0, 3, 4))
+        first = cli('run', case.path, '-f', 'json', '--save', 'saved.json', '--fail-on-anomaly',
+                    status=(0, 3, 4))
         again = cli('run', 'saved.json', '-f', 'json', status=first.status)
         same(again.json['digest'], first.json['digest'])
         Path('saved.json').unlink()

@@ -124,7 +124,8 @@ def run_does_not_pass_recorded_data():
     cli('convert', 'bound.json', '-o', 'trace.log')
     contains(cli('run', 'trace.log').out, 'Anomaly found: reader read 1 from x after writer')
     same(cli('run', 'trace.log', '-fjson').json['checked'], False)
-    same(junit('run', 'trace.log'), {'trace.log': {'run': 'skipped'}})
+    same(junit('run', 'trace.log', status=3),
+         {'trace.log': {'run': 'skipped', 'anomaly': 'failure'}})
 
 
 def every_command_warns():
