@@ -26,9 +26,10 @@
 
 #include <string.h>
 
-/* Mermaid refuses more than 50,000 characters, and a page has room for fewer lines. */
-#define BYTES_MAX 45000
-#define LINES_MAX 200
+/* Mermaid draws no longer diagram, unless the site that shows it raises its setting maxTextSize.
+ * PlantUML limits only the size of a PNG file, and not that of a diagram. */
+#define MERMAID_LENGTH_MAX 50000
+
 #define YEAR_2000 (946684800 * QUO_SECOND)
 
 const char * const quo_notation_ids[] = {
@@ -67,10 +68,7 @@ typedef struct
   QuoFold      *fold;
   guint         n_participants;
   guint8       *is_used;  /* by participant */
-  GString      *head;     /* their lines, which count towards the size */
   GString      *body;
-  guint         n_lines;
-  guint         n_left_out;
   gboolean      is_all;
   const QuoEvidenceInfo *diagram; /* a Mermaid diagram that is written whole; or NULL */
   gboolean      has_polled_roles;
@@ -148,15 +146,6 @@ put_participant (Writer  *self,
   g_string_append (out, self->syntax == &mermaid ? "\n" : "\"\n");
 }
 
-static void
-use (Writer *self,
-     guint   participant)
-{
-  if (!self->is_used[participant])
-    put_participant (self, participant, self->head);
-  self->is_used[participant] = TRUE;
-}
-
 /* A message when @arrow is given; else a note from one participant to another. */
 static void
 put_line (Writer     *self,
@@ -165,19 +154,9 @@ put_line (Writer     *self,
           guint       other,
           const char *text)
 {
-  gsize n_comments = self->races != NULL ? quo_races_n_early (self->races) : 0;
-  gsize n_bytes = self->head->len + self->body->len + n_comments * QUO_RACE_COMMENT_BYTES;
-  gboolean is_left_out = !self->is_all && (self->n_lines++ >= LINES_MAX || n_bytes > BYTES_MAX);
-
   if (self->races != NULL)
-    quo_races_count_line (self->races, !is_left_out);
-  if (is_left_out)
-    {
-      self->n_left_out++;
-      return;
-    }
-  use (self, one);
-  use (self, other);
+    quo_races_count_line (self->races);
+  self->is_used[one] = self->is_used[other] = TRUE;
   g_string_append_printf (self->body, "%s%sp%u", self->syntax->indent,
                           arrow != NULL ? "" : "note over ", one + 1);
   if (arrow != NULL || other != one)
@@ -432,16 +411,6 @@ put_events (Writer                   *self,
   if (self->n_folded > 0 && options->only == NULL)
     warn (self->warnings, _("Routine messages that are only counted: %u. Use “convert --all” to include them."),
           self->n_folded);
-  if (self->n_left_out > 0)
-    {
-      g_autofree char *text = g_strdup_printf (_("Lines omitted: %u"),
-                                               self->n_left_out);
-
-      warn (self->warnings, _("Lines omitted at the end: %u. Use “convert --all” to include them."),
-            self->n_left_out);
-      self->is_all = TRUE;
-      put_wide_note (self, text);
-    }
 }
 
 static void
@@ -512,10 +481,9 @@ write_sequence (QuoRun                   *run,
   g_autoptr (QuoFold) fold = quo_fold_new (index, &(QuoFoldOptions) {
     .relevance = relevance, .lowest = QUO_LEVEL_CONTEXT, .from = options->from, .to = options->to,
     .is_filter = options->only != NULL, .has_counts = options->only == NULL });
-  g_autoptr (GString) head = g_string_new (NULL);
   g_autoptr (GString) body = g_string_new (NULL);
   g_autofree guint8 *is_used = g_new0 (guint8, n);
-  Writer writer = { syntax, trace, fold, n, is_used, head, body, .is_all = options->is_all,
+  Writer writer = { syntax, trace, fold, n, is_used, body, .is_all = options->is_all,
                     .warnings = options->warnings };
   const QuoEvidenceInfo *info = quo_run_evidence (run);
   g_autoptr (QuoRaces) races = syntax == &mermaid
@@ -534,7 +502,7 @@ write_sequence (QuoRun                   *run,
     }
   writer.races = races;
   writer.has_polled_roles = quo_run_has_polled_roles (run);
-  use (&writer, 0);
+  is_used[0] = TRUE;
   put_events (&writer, options);
   if (writer.overtaken > 0)
     warn_of_order (&writer);
@@ -556,6 +524,49 @@ write_sequence (QuoRun                   *run,
   g_string_append (out, syntax->end);
 
   return g_string_free (out, FALSE);
+}
+
+/* Returns the length that Mermaid compares with its limit: the UTF-16 code units of all lines but
+ * the comments. Source: mermaidAPI.ts and diagram-api/comments.ts of Mermaid 11 */
+static guint
+measure_mermaid (const char *text)
+{
+  guint length = 0;
+
+  for (const char *line = text, *end; *line != '\0'; line = end)
+    {
+      end = strchr (line, '\n') + 1;
+      if (strncmp (line + strspn (line, " "), "%%", 2) == 0)
+        continue;
+      for (const char *p = line; p < end; p = g_utf8_next_char (p))
+        length += g_utf8_get_char (p) > G_MAXUINT16 ? 2 : 1;
+    }
+
+  return length;
+}
+
+/* An unfolded diagram may have any length, because Quorate can also read it back. */
+static char *
+write_mermaid (QuoRun                   *run,
+               const QuoNotationOptions *options,
+               GError                  **error)
+{
+  g_autofree char *text = write_sequence (run, &mermaid, options);
+  guint length = measure_mermaid (text);
+
+  if (length > MERMAID_LENGTH_MAX && !options->is_all)
+    {
+      g_set_error (error, QUO_BASE_ERROR, QUO_BASE_ERROR_RANGE,
+                   _("the diagram’s length is %u characters, but Mermaid’s limit is %u; export it as "
+                     "PlantUML, or select a time range with --from and --to of “quorate-cli "
+                     "convert”"), length, MERMAID_LENGTH_MAX);
+      return NULL;
+    }
+  if (length > MERMAID_LENGTH_MAX)
+    warn (options->warnings, _("Mermaid draws this diagram only if its setting maxTextSize is at "
+                               "least %u."), length);
+
+  return g_steal_pointer (&text);
 }
 
 /* Which roles the nodes have when they have started. Returns: (transfer full): by role */
@@ -667,8 +678,8 @@ write_states (QuoRun  *run,
  * @options: (nullable): what of it
  * @error: a %QUO_BASE_ERROR_RANGE when the run has nothing of the kind, or too much
  *
- * A folded sequence diagram has at most 200 lines, and a note that counts the rest. A
- * whole diagram that was read from Mermaid is written as it was read.
+ * A folded sequence diagram is refused if Mermaid would not draw it. A whole diagram that was
+ * read from Mermaid is written as it was read.
  *
  * Returns: (transfer full) (nullable): the text
  */
@@ -706,7 +717,7 @@ quo_notation_write (QuoRun                   *run,
   switch (notation)
     {
     case QUO_NOTATION_MERMAID:
-      return write_sequence (run, &mermaid, &chosen);
+      return write_mermaid (run, &chosen, error);
     case QUO_NOTATION_PLANTUML:
       return write_sequence (run, &plantuml, &chosen);
     case QUO_NOTATION_MERMAID_STATES:

@@ -24,7 +24,7 @@ typedef struct
   QuoTime  from;
   QuoTime  to;       /* 0: the end */
   QuoFind *only;     /* what alone is written, or NULL */
-  gboolean is_all;   /* nothing is folded, and nothing cut off */
+  gboolean is_all;   /* nothing is folded */
   gint64   epoch_ns; /* OTLP: when the run began, since 1970; 0: the year 2000 */
   GPtrArray *warnings; /* gets a new string for whatever is omitted or reordered; or NULL */
 } QuoNotationOptions;

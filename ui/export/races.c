@@ -8,7 +8,7 @@
 typedef struct
 {
   gsize offset; /* in the body, after its line */
-  guint line;   /* from 1; 0 if it was left out */
+  guint line;   /* from 1 */
   guint delay;
 } Early;
 
@@ -33,8 +33,6 @@ struct _QuoRaces
   GArray *early;        /* Early, in the order of the lines */
   GHashTable *early_of; /* a send to its index + 1, until the message ends */
   guint n_lines;
-  guint n_early; /* those that were not left out */
-  gboolean is_cut;
 };
 
 /* @body: where @write adds its lines */
@@ -68,12 +66,11 @@ quo_races_free (QuoRaces *self)
   g_free (self);
 }
 
-/* Tells of every message and note. Once a line is left out, one more may follow that says so. */
+/* Tells of every message and note. */
 void
-quo_races_count_line (QuoRaces *self, gboolean is_written)
+quo_races_count_line (QuoRaces *self)
 {
-  self->n_lines += is_written ? 1 : 0;
-  self->is_cut |= !is_written;
+  self->n_lines++;
 }
 
 /* quo_races_end_message() must follow for the peer of @send. */
@@ -90,9 +87,8 @@ write_early (QuoRaces *self, guint32 send)
 {
   self->write (quo_trace_peer (self->trace, send), FALSE, self->user_data);
 
-  Early early = { self->body->len, self->is_cut ? 0 : self->n_lines, 0 };
+  Early early = { self->body->len, self->n_lines, 0 };
 
-  self->n_early += !self->is_cut;
   g_array_append_val (self->early, early);
   g_hash_table_insert (self->early_of, GUINT_TO_POINTER (send),
                        GUINT_TO_POINTER (self->early->len));
@@ -164,14 +160,13 @@ arrive (QuoRaces *self, guint32 delivery, Early *early)
   Participant *receiver = &self->participants[quo_trace_node (self->trace, delivery)];
   guint line = early != NULL ? early->line : self->n_lines;
 
-  if (receiver->after_line == self->n_lines && !self->is_cut
-      && receiver->rank > rank_of (self, line))
+  if (receiver->after_line == self->n_lines && receiver->rank > rank_of (self, line))
     self->write (receiver->arrival, TRUE, self->user_data);
   receiver->arrival = delivery;
   receiver->after_line = self->n_lines;
   receiver->rank = rank_of (self, line);
-  if (early != NULL && line > 0)
-    early->delay = self->n_lines + (guint) self->is_cut - line;
+  if (early != NULL)
+    early->delay = self->n_lines - line;
 }
 
 /* @end: a delivery or a loss. Its send need not have been held. */
@@ -199,13 +194,6 @@ quo_races_end_message (QuoRaces *self, guint32 end)
     }
   if (is_delivery)
     arrive (self, end, nth > 0 ? &g_array_index (self->early, Early, nth - 1) : NULL);
-}
-
-/* Returns how many comments there may be so far. */
-guint
-quo_races_n_early (const QuoRaces *self)
-{
-  return self->n_early;
 }
 
 /* Appends the body with its comments. */

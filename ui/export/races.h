@@ -12,9 +12,6 @@
 
 G_BEGIN_DECLS
 
-/* The most that one comment adds to a diagram of 99,999 lines. */
-#define QUO_RACE_COMMENT_BYTES 36
-
 typedef struct _QuoRaces QuoRaces;
 
 /* Writes one line. That is the message that @event ends, or else with @is_note a note that the
@@ -23,11 +20,10 @@ typedef void (*QuoRaceWriter) (guint32 event, gboolean is_note, gpointer user_da
 
 QuoRaces *quo_races_new (QuoTrace *trace, GString *body, QuoRaceWriter write, gpointer user_data);
 void quo_races_free (QuoRaces *self);
-void quo_races_count_line (QuoRaces *self, gboolean is_written);
+void quo_races_count_line (QuoRaces *self);
 void quo_races_hold (QuoRaces *self, guint32 send);
 void quo_races_flush (QuoRaces *self, QuoTime before);
 void quo_races_end_message (QuoRaces *self, guint32 end);
-guint quo_races_n_early (const QuoRaces *self);
 void quo_races_append_body (const QuoRaces *self, GString *out);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoRaces, quo_races_free)

@@ -3,6 +3,7 @@ foreach name : [
   'animation-pace',
   'clocks',
   'conclusions',
+  'convert',
   'excerpts',
   'export-sizes',
   'figure-options',

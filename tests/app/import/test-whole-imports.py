@@ -238,7 +238,6 @@ def conversions_name_what_they_lose():
     tap.same(warnings(TRACES / 'notation.mmd', 'mermaid'), '')
     contains(warnings(TRACES / 'cross-with-reply.mmd', 'shiviz'), 'partitions: 1.')
     contains(warnings('raft-leader-crash', 'mermaid'), 'only counted')
-    contains(warnings('gossip-64', 'mermaid'), 'Lines omitted')
     tap.same(warnings('raft-leader-crash', 'mermaid', '--all'), '')
 
 

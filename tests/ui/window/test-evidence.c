@@ -256,6 +256,28 @@ exported_spans_open_again (Fixture *fixture, gconstpointer data)
 }
 
 static void
+exported_diagram_is_whole_or_refused (Fixture *fixture, gconstpointer data)
+{
+  g_autoptr (GFile) file = write_file (fixture, "run.txt", "earlier");
+  g_autoptr (GString) log = g_string_new (NULL);
+  g_autofree char *kept = NULL, *whole = NULL;
+
+  for (guint i = 1; i <= 2000; i++)
+    g_string_append_printf (log, "a {\"a\":%u}\nlocal event number %u\n", i, i);
+
+  g_autoptr (GFile) input = write_file (fixture, "long.log", log->str);
+
+  open_file (fixture, input);
+  quo_window_save_notation (fixture->window, "mermaid", g_file_peek_path (file));
+  g_assert_nonnull (strstr (quo_window_error (fixture->window), "--from and --to"));
+  g_assert_true (g_file_get_contents (g_file_peek_path (file), &kept, NULL, NULL));
+  g_assert_cmpstr (kept, ==, "earlier");
+  quo_window_save_notation (fixture->window, "plantuml", g_file_peek_path (file));
+  g_assert_true (g_file_get_contents (g_file_peek_path (file), &whole, NULL, NULL));
+  g_assert_nonnull (strstr (whole, "local event number 2000\n"));
+}
+
+static void
 choose (GtkWidget *bar, QuoConvention convention, guint choice)
 {
   GtkWidget *group = gtk_widget_get_parent (find_widget (bar, GTK_TYPE_DROP_DOWN));
@@ -378,6 +400,7 @@ main (int argc, char **argv)
     { "long-check-shows-progress-and-is-cancelled",
       long_check_shows_progress_and_is_cancelled, FULL_ONLY },
     { "exported-spans-open-again", exported_spans_open_again },
+    { "exported-diagram-is-whole-or-refused", exported_diagram_is_whole_or_refused, AS_USER },
   };
 
   return run_claims (argc, argv, "/ui/window/evidence/", claims, G_N_ELEMENTS (claims));
