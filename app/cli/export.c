@@ -691,7 +691,7 @@ draw (QuoExportRequest *request,
   say_what_is_left_out (request, result);
   say_what_is_ignored (run, result->view, options, &request->options);
   warn_of_late_times (run, &figure);
-  if (result->warning != NULL && !quo_cli_is_stdout (options->output))
+  if (result->warning != NULL)
     g_printerr ("%s\n", result->warning);
   if (!quo_cli_is_stdout (options->output))
     print_paths (result->paths, options);

@@ -38,7 +38,9 @@ write_file (const char  *path,
   return quo_cli_output (path, markup, strlen (markup), error);
 }
 
-const QuoExportSink quo_cli_sink = { accept_file, write_file, quo_cli_allow_memory };
+const QuoExportSink quo_cli_sink = {
+  accept_file, write_file, quo_cli_escape_markup, quo_cli_allow_memory
+};
 
 /* Chooses the format by @name, or else by the suffix of @path. Standard output defaults to SVG.
  * Returns FALSE after it has reported an error. */

@@ -435,19 +435,19 @@ write_frames (Film        *self,
               const char  *path,
               GError     **error)
 {
-  g_autoptr (GStrvBuilder) paths = g_strv_builder_new ();
+  g_auto (GStrv) paths = quo_series_number_paths (path, self->n_frames, 1);
   g_autoptr (GBytes) bytes = NULL;
   QuoExportOptions options = *self->options;
+  const QuoSeries series = { path, &options };
 
   /* Each frame shows its own time, and is one step of the progress. */
   options.info.time = NULL;
   options.progress = NULL;
-  if (!quo_export_may_write (path, self->n_frames, &options, error))
+  options.series = QUO_SERIES_FRAMES;
+  if (!quo_export_may_write (&series, paths, error))
     return NULL;
   for (guint i = 0; i < self->n_frames; i++)
     {
-      g_autofree char *name = quo_export_numbered_path (path, i + 1, self->n_frames);
-
       if (!repeats_frame (self, i))
         {
           g_autoptr (QuoScene) scene = draw_frame (self, i);
@@ -455,13 +455,16 @@ write_frames (Film        *self,
           g_clear_pointer (&bytes, g_bytes_unref);
           bytes = quo_export_scene_to_bytes (scene, &options, error);
         }
-      if (bytes == NULL
-          || quo_export_is_stopped (self->options, (double) i / self->n_frames, error)
-          || !quo_export_write_file (name, &options, bytes, error))
+      if (bytes == NULL || quo_export_is_stopped (self->options, (double) i / self->n_frames, error))
         return NULL;
-      g_strv_builder_add (paths, name);
+
+      g_autoptr (GBytes) file = quo_series_add_record (&series, paths[i], bytes);
+
+      if (!quo_export_write_file (paths[i], &options, file, error))
+        return NULL;
     }
-  return g_strv_builder_end (paths);
+  quo_series_remove_leftovers (&series, paths);
+  return g_steal_pointer (&paths);
 }
 
 /**

@@ -6,22 +6,19 @@
 #include <math.h>
 #include <string.h>
 
+#include "base/each.h"
 #include "base/file.h"
 #include "export/png-private.h"
 #include "scene/finish.h"
 #include "scene/painter.h"
-
-/* cairo's own limit for the side of a picture */
-#define SIDE_MAX 32767
-
-/* A strip takes four bytes a px: 256 MiB at the most. */
-#define STRIP_PIXELS_MAX (64 * 1024 * 1024)
 
 /* Four for the surface, and at most one for the encoded file. */
 #define BYTES_PER_PIXEL 5.0
 
 /* One picture is split into at most this many files. */
 #define STRIPS_MAX 1000
+
+#define SLIDE_DIGITS_MIN 2
 
 /* A PDF page may not be longer (PDF 1.7, annex C), in points. */
 #define PAGE_SIDE_MAX 14400.0
@@ -166,9 +163,9 @@ find_strips (QuoScene                *scene,
     }
 
   Strips strips = { .scale = scale };
-  double strip_width = MIN (width, SIDE_MAX);
-  double strip_height = MIN (MIN (height, SIDE_MAX),
-                             floor (STRIP_PIXELS_MAX / strip_width));
+  double strip_width = MIN (width, QUO_PNG_SIDE_MAX);
+  double strip_height = MIN (MIN (height, QUO_PNG_SIDE_MAX),
+                             floor (QUO_PNG_PIXELS_MAX / strip_width));
   double n = ceil (width / strip_width) * ceil (height / strip_height);
   if (!(n <= STRIPS_MAX))
     {
@@ -196,7 +193,8 @@ static Strips
 reduce (const Strips *whole)
 {
   double width = (double) whole->width, height = (double) whole->height;
-  double share = MIN (SIDE_MAX / MAX (width, height), sqrt (STRIP_PIXELS_MAX / (width * height)));
+  double share = MIN (QUO_PNG_SIDE_MAX / MAX (width, height),
+                      sqrt (QUO_PNG_PIXELS_MAX / (width * height)));
   Strips copy = *whole;
 
   share = MIN (share, 1);
@@ -216,14 +214,6 @@ quo_export_needs_strips (QuoScene               *scene,
 
   return options->format == QUO_EXPORT_PNG && find_strips (scene, options, &strips, NULL)
          && strips.n_columns * strips.n_rows > 1;
-}
-
-/* Whether a PNG of this size is at a limit, as the first strip of every image is. */
-gboolean
-quo_export_is_full_strip (guint32 width,
-                          guint32 height)
-{
-  return width == SIDE_MAX || (width > 0 && height == MIN (SIDE_MAX, STRIP_PIXELS_MAX / width));
 }
 
 static void
@@ -516,55 +506,31 @@ quo_export_write_file (const char              *path,
   return quo_file_replace (path, data, size, &inner) || fail_to_write (path, inner->message, error);
 }
 
-/* The path of one file of several, which are numbered before the extension. */
-char *
-quo_export_numbered_path (const char *path,
-                          gint64      number,
-                          gint64      total)
-{
-  if (total == 1)
-    return g_strdup (path);
-
-  const char *dot = strrchr (path, '.');
-  if (dot == NULL || strchr (dot, G_DIR_SEPARATOR) != NULL)
-    dot = path + strlen (path);
-  /* With as many digits in each as in the last, so that names sort. */
-  int digits = total < 10 ? 1 : total < 100 ? 2 : total < 1000 ? 3 : 4;
-  return g_strdup_printf ("%.*s-%0*d%s", (int) (dot - path), path, digits,
-                          (int) number, dot);
-}
-
-/* Returns the name of page @number of @total. */
-static char *
-name_page (const char *path, gint64 number, gint64 total, const QuoExportOptions *options)
-{
-  return quo_export_numbered_path (path, number, options->numbered_as > 0 ? options->numbered_as : total);
-}
-
-/* Whether all of the files may be written; asked before the first one is. */
+/* Whether all of the numbered @paths may be written; asked before the first one is. */
 gboolean
-quo_export_may_write (const char              *path,
-                      gint64                   total,
-                      const QuoExportOptions  *options,
-                      GError                 **error)
+quo_export_may_write (const QuoSeries  *series,
+                      char            **paths,
+                      GError          **error)
 {
-  if (total > 1 && quo_file_is_granted_alone (path))
+  const QuoExportOptions *options = series->options;
+
+  if (quo_file_is_granted_alone (series->path))
     {
       g_set_error_literal (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_WRITE,
                            _("The image needs several files, but the sandbox only allows "
                              "writing the file that you chose. Export as PDF instead."));
       return FALSE;
     }
-  for (gint64 i = 1; i <= total; i++)
+  for (guint i = 0; paths[i] != NULL; i++)
     {
-      g_autofree char *name = name_page (path, i, total, options);
+      const char *name = paths[i];
 
-      if (options->sink != NULL && !options->sink->accept (path, name, error))
+      if (options->sink != NULL && !options->sink->accept (series->path, name, error))
         return FALSE;
-      if (total > 1 && !can_write (name, error))
+      if (!can_write (name, error))
         return FALSE;
-      if (options->agreed_path == NULL || strcmp (name, options->agreed_path) == 0
-          || !g_file_test (name, G_FILE_TEST_EXISTS))
+      if (options->agreed_path == NULL || !g_file_test (name, G_FILE_TEST_EXISTS)
+          || quo_series_is_intact (series, name, name))
         continue;
       g_set_error (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_WRITE,
                    _("The image needs several files, and “%s” already exists. Choose "
@@ -611,14 +577,15 @@ count_bytes (GArray *files)
 
 /* Adds the files of @scene to @files. Of the whole work, @done is done and @share is this. */
 static gboolean
-draw_files (QuoScene                *scene,
-            const QuoExportOptions  *options,
-            const char              *path,
-            double                   done,
-            double                   share,
-            GArray                  *files,
-            GError                 **error)
+draw_files (QuoScene         *scene,
+            const QuoSeries  *series,
+            const char       *path,
+            double            done,
+            double            share,
+            GArray           *files,
+            GError          **error)
 {
+  const QuoExportOptions *options = series->options;
   Strips strips;
 
   if (quo_export_is_stopped (options, done, error))
@@ -632,12 +599,15 @@ draw_files (QuoScene                *scene,
 
   if (n == 1 || options->omits_strips)
     n = 0;
-  else if (!can_write (path, error) || !quo_export_may_write (path, n, options, error))
+
+  g_auto (GStrv) names = quo_series_number_paths (path, (guint) n, 1);
+
+  if (n > 0 && (!can_write (path, error) || !quo_export_may_write (series, names, error)))
     return FALSE;
   for (gint64 i = 0; i < n; i++)
     {
       strips.n_bytes_held = count_bytes (files);
-      if (!add_file (files, name_page (path, i + 1, n, options),
+      if (!add_file (files, g_strdup (names[i]),
                      draw_strip (scene, options, &strips, i / strips.n_columns,
                                  i % strips.n_columns, error))
           || quo_export_is_stopped (options, done + share * (double) (i + 1) / (double) (n + 1),
@@ -670,20 +640,47 @@ write_files (GArray                  *files,
   return g_strv_builder_end (paths);
 }
 
+static void
+add_record (File            *file,
+            const QuoSeries *series,
+            const char      *member)
+{
+  g_autoptr (GBytes) content = file->bytes;
+
+  file->bytes = quo_series_add_record (series, member, content);
+}
+
 /* The number of pages can change with the scenario or the release, and a document that includes
  * the first page must not keep an old one. */
 static gboolean
-copy_as_first_page (GArray                  *files,
-                    const QuoExportOptions  *options,
-                    GError                 **error)
+copy_as_first_page (GArray           *files,
+                    const QuoSeries  *series,
+                    GError          **error)
 {
-  File page = g_array_index (files, File, 0);
-  g_autofree char *name = quo_export_numbered_path (page.path, 1, 2);
+  File *page = &g_array_index (files, File, 0);
+  g_auto (GStrv) names = quo_series_number_paths (page->path, 1, 1);
 
-  if (options->sink != NULL && !options->sink->accept (page.path, name, error))
-    return FALSE;
-  return can_write (name, error)
-         && add_file (files, g_steal_pointer (&name), g_bytes_ref (page.bytes));
+  add_record (page, series, names[0]);
+  return quo_export_may_write (series, names, error)
+         && add_file (files, g_strdup (names[0]), g_bytes_ref (page->bytes));
+}
+
+/* Returns the paths of @n pages, or NULL with @error set. Even a single slide has a number, so that
+ * one pattern matches every deck. */
+static char **
+name_pages (const QuoSeries  *series,
+            guint             n,
+            GError          **error)
+{
+  gboolean are_slides = series->options->series == QUO_SERIES_SLIDES;
+
+  if (n == 1 && (!are_slides || series->options->omits_strips))
+    return g_strdupv ((char *[]) { (char *) series->path, NULL });
+
+  g_auto (GStrv) names = quo_series_number_paths (series->path, n,
+                                                  are_slides ? SLIDE_DIGITS_MIN : 1);
+
+  return quo_export_may_write (series, names, error) ? g_steal_pointer (&names) : NULL;
 }
 
 static char **
@@ -694,23 +691,31 @@ export_scenes (QuoScene               **scenes,
                GError                 **error)
 {
   g_autoptr (GArray) files = g_array_new (FALSE, FALSE, sizeof (File));
+  const QuoSeries series = { path, options };
 
   g_array_set_clear_func (files, file_clear);
   if (options->format == QUO_EXPORT_PDF)
     return add_file (files, g_strdup (path), draw_pdf (scenes, n, options, error))
            ? write_files (files, options, error) : NULL;
-  if (!quo_export_may_write (path, n, options, error))
+
+  g_auto (GStrv) names = name_pages (&series, n, error);
+
+  if (names == NULL)
     return NULL;
   for (guint i = 0; i < n; i++)
-    {
-      g_autofree char *name = name_page (path, i + 1, n, options);
-
-      if (!draw_files (scenes[i], options, name, (double) i / n, 1.0 / n, files, error))
-        return NULL;
-    }
-  if (options->numbers_single_page && files->len == 1 && !copy_as_first_page (files, options, error))
+    if (!draw_files (scenes[i], &series, names[i], (double) i / n, 1.0 / n, files, error))
+      return NULL;
+  quo_each (File, file, files)
+    if (!g_str_equal (file->path, path))
+      add_record (file, &series, file->path);
+  if (options->numbers_single_page && files->len == 1 && !copy_as_first_page (files, &series, error))
     return NULL;
-  return write_files (files, options, error);
+
+  char **written = write_files (files, options, error);
+
+  if (written != NULL && !options->omits_strips)
+    quo_series_remove_leftovers (&series, written);
+  return written;
 }
 
 /**
@@ -720,7 +725,8 @@ export_scenes (QuoScene               **scenes,
  * Draws the whole scene into a file. A PNG that is too large for one file becomes
  * several, numbered before the extension and in the order they are read in, and then a
  * reduced copy at @path; the caller should say so.
- * All are drawn before the first is written.
+ * All are drawn before the first is written. The unchanged leftovers of an earlier export
+ * of the series are then removed.
  *
  * Returns: (transfer full): the paths of the files written, usually just @path, or
  *   %NULL with @error set

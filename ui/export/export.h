@@ -30,12 +30,23 @@ typedef enum
   QUO_EXPORT_PDF
 } QuoExportFormat;
 
+/* What the numbered files of an export are. Only an export of the same kind removes them. */
+typedef enum
+{
+  QUO_SERIES_STRIPS, /* of one picture, which usually needs none */
+  QUO_SERIES_PAGES,
+  QUO_SERIES_SLIDES,
+  QUO_SERIES_FRAMES
+} QuoSeriesKind;
+
 /* Takes the files of an export in place of the file system. */
 typedef struct
 {
   /* Called for each numbered @path that is derived from @requested, before any is written. */
   gboolean (*accept) (const char *requested, const char *path, GError **error);
   gboolean (*write) (const char *path, const void *data, gsize length, GError **error);
+  /* Returns @markup as write() stores it, or NULL if that changes nothing. */
+  char *(*escape) (const char *markup, gsize length);
   /* Called before a PNG is painted, with the memory that its pixels and earlier pages take. */
   void (*reserve) (double n_bytes);
 } QuoExportSink;
@@ -50,13 +61,16 @@ typedef struct
   /* Gets a warning if a PNG or PDF lacks a glyph, unless it has one already; or NULL. The caller
    * frees the text. quo_export() returns it in its result instead. */
   char **glyph_warning;
+  /* Gets a warning about other files that are named like the series, in the same way; or NULL. */
+  char **leftover_warning;
   QuoPictureInfo info;
-  /* The one file that may be replaced. Numbered files beside it are then never overwritten.
-   * NULL allows replacing all of them. */
+  /* The one file that may be replaced, besides the unchanged files of an earlier export of the
+   * series. NULL allows replacing any numbered file. */
   const char *agreed_path;
-  gboolean omits_strips; /* of a PNG that is too large, only the reduced copy is made */
+  /* Only the requested file can be written. Of a PNG that is too large, that is the reduced copy. */
+  gboolean omits_strips;
   gboolean numbers_single_page; /* a single PNG or SVG page is also written as page 1 */
-  guint numbered_as;            /* pages have the digits of so many; 0: of their own number */
+  QuoSeriesKind series;
   const QuoExportSink *sink; /* or NULL */
   GCancellable *cancellable; /* NULL: goes on to the end */
   /* Called now and then with the share that is done, 0 to 1; or NULL. */

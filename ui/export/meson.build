@@ -27,6 +27,7 @@ export_lib = static_library (
   'races.c',
   'request.c',
   'scenes.c',
+  'series.c',
   'settings.c',
   'site-files.c',
   'site.c',

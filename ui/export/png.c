@@ -243,3 +243,15 @@ quo_png_encode (cairo_surface_t      *surface,
   append_chunk (png, "IEND", NULL, 0);
   return g_steal_pointer (&png);
 }
+
+/* Returns a text chunk and IEND, which can replace the last chunk of a file. */
+GBytes *
+quo_png_make_ending (const char *keyword,
+                     const char *text)
+{
+  GByteArray *ending = g_byte_array_new ();
+
+  append_text (ending, keyword, text);
+  append_chunk (ending, "IEND", NULL, 0);
+  return g_byte_array_free_to_bytes (ending);
+}

@@ -158,17 +158,6 @@ draw_and_write (const QuoExportRequest *self, QuoExportResult *result, GError **
   return quo_export_write_scenes (self, scenes, result, error);
 }
 
-/* Pages and frames are numbered even if this export happens to need only one file. */
-static gboolean
-is_numbered (const QuoExportRequest *self, char **paths)
-{
-  return paths != NULL
-         && (paths[1] != NULL || self->animation.kind == QUO_ANIMATION_FRAMES
-             || (self->is_in_steps && self->animation.kind == QUO_ANIMATION_NONE
-                 && self->options.format == QUO_EXPORT_PNG)
-             || (self->is_paged && self->options.format != QUO_EXPORT_PDF));
-}
-
 static gboolean
 check_view (const QuoExportRequest *self, GError **error)
 {
@@ -235,6 +224,8 @@ write_request (QuoExportRequest self, gboolean is_default_view, GError **error)
   g_autofree char *glyph_warning = NULL;
 
   self.options.glyph_warning = &glyph_warning;
+  self.options.leftover_warning = &result->warning;
+  self.options.series = self.is_paged ? QUO_SERIES_PAGES : QUO_SERIES_STRIPS;
   result->scale = 1;
   result->view = self.view;
   result->omissions = g_new0 (char *, 1);
@@ -244,13 +235,6 @@ write_request (QuoExportRequest self, gboolean is_default_view, GError **error)
       : self.is_in_steps ? !quo_export_steps (&self, result, error)
                          : !draw_and_write (&self, result, error))
     return NULL;
-
-  gboolean has_numbers = is_numbered (&self, result->paths);
-  gboolean is_png
-    = self.options.format == QUO_EXPORT_PNG && self.animation.kind != QUO_ANIMATION_GIF;
-
-  if (has_numbers || (result->paths != NULL && is_png))
-    result->warning = quo_export_describe_leftovers (self.path, result->paths, has_numbers);
   quo_export_warn_of_lost_captions (&self, result);
   if (is_default_view || self.view == quo_diagram_class_find ("figure"))
     warn_of_touch_ups (&self, result);

@@ -33,7 +33,7 @@ typedef struct
 {
   char **paths;                /* the files that were written; NULL without a path */
   GBytes *bytes;               /* NULL with a path */
-  char *warning;               /* about numbered files of an earlier export, or NULL */
+  char *warning;               /* about other files that are named like these, or NULL */
   char *glyph_warning;         /* about characters that a PNG or PDF draws as boxes, or NULL */
   const char *size_warning;    /* about a PNG that was too large for one file, or NULL */
   char *tally;                 /* what a still picture leaves out, or NULL */

@@ -33,10 +33,6 @@
 #define HOLD_MIN  1.6
 #define LAST_HOLD 2.0 /* more, before the loop starts again */
 
-/* Pages are numbered as if they were so many. */
-#define ONE_DIGIT  2
-#define TWO_DIGITS 10
-
 /* The slides of an export, which are of one of two kinds. */
 typedef struct
 {
@@ -268,13 +264,13 @@ fill_in (QuoExportRequest request, QuoLessonBeats *beats)
     options->theme = quo_theme_get (QUO_THEME_LIGHT);
   options->info.title = page->title != NULL ? page->title : quo_lesson_beats_title (beats);
   options->info.time = NULL;
+  options->series = QUO_SERIES_SLIDES;
   options->numbers_single_page = FALSE;
   if (!quo_lesson_beats_are_narrated (beats))
     options->info.caption = NULL;
   return request;
 }
 
-/* The names of a slideshow's files depend only on the steps before any is joined or continued. */
 static gboolean
 make_slides (QuoExportRequest *request,
              QuoLessonBeats *beats,
@@ -283,7 +279,6 @@ make_slides (QuoExportRequest *request,
              GError **error)
 {
   const QuoPicture *page = &request->picture;
-  guint n = quo_lesson_beats_count (beats);
 
   if (is_slideshow)
     {
@@ -299,15 +294,11 @@ make_slides (QuoExportRequest *request,
   if (slides->lesson == NULL && slides->show == NULL)
     return FALSE;
   if (slides->lesson != NULL)
-    {
-      quo_slides_fit (slides->lesson);
-      n = quo_slides_count (slides->lesson);
-    }
+    quo_slides_fit (slides->lesson);
 
-  guint count = is_slideshow ? quo_slideshow_count (slides->show) : n;
+  guint count
+    = is_slideshow ? quo_slideshow_count (slides->show) : quo_slides_count (slides->lesson);
 
-  n = MAX (n, count > 1 || request->is_paged ? ONE_DIGIT : 1);
-  request->options.numbered_as = quo_lesson_beats_need_two_digits (beats) ? MAX (n, TWO_DIGITS) : n;
   slides->stills = g_ptr_array_new_with_free_func ((GDestroyNotify) quo_scene_unref);
   for (guint i = 0; i < count; i++)
     {

@@ -9,7 +9,6 @@
 #include "diagram/shared/glyphs.h"
 #include "diagram/shared/run-names.h"
 #include "diagram/shared/wrap.h"
-#include "export/export-private.h"
 #include "export/steps.h"
 #include "scene/finish.h"
 #include "scene/magnify.h"
@@ -257,12 +256,12 @@ quo_export_worksheet (const QuoExportRequest *request, const GArray *items, GErr
   quo_each_pointer (QuoScene, page, pages)
     quo_picture_set_background (&request->picture, page);
   own.options.glyph_warning = &result->glyph_warning;
+  own.options.leftover_warning = &result->warning;
+  own.options.series = QUO_SERIES_PAGES;
   own.options.info = (QuoPictureInfo){ .title = request->picture.title };
   if (own.options.info.title == NULL)
     own.options.info.title = self.hides_answers ? _ ("Worksheet") : _ ("Answer key");
   if (!quo_export_write_scenes (&own, pages, result, error))
     return NULL;
-  if (result->paths != NULL && request->options.format != QUO_EXPORT_PDF)
-    result->warning = quo_export_describe_leftovers (own.path, result->paths, pages->len > 1);
   return g_steal_pointer (&result);
 }

@@ -15,6 +15,7 @@ foreach name : [
   'page',
   'portable-exports',
   'punctuation',
+  'series',
   'short-scripts',
   'slideshows',
   'text-direction',

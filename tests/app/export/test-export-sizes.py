@@ -45,13 +45,19 @@ def standard_output_gets_the_reduced_copy():
     contains(result.err, 'was reduced')
 
 
-def stale_strips_are_reported():
+def stale_strips_are_removed_or_named():
     small = 'export', 'raft-election', '--scale=0.2', '-o'
     cli(*small, 'stale-1.png')
     assert 'stale-1.png' not in cli(*small, 'stale.png').err
     cli('export', *WIDE, '--scale=4', '-o', 'stale.png')
-    contains(cli('export', *WIDE, '-o', 'stale.png').err, 'unchanged: stale-3.png\n')
-    contains(cli(*small, 'stale.png').err, 'unchanged: stale-1.png, stale-2.png, stale-3.png\n')
+    assert Path('stale-3.png').exists()
+    assert 'unchanged' not in cli('export', *WIDE, '-o', 'stale.png').err
+    tap.same(sorted(Path().glob('stale-*.png')), [Path('stale-1.png'), Path('stale-2.png')])
+    with open('stale-1.png', 'ab') as strip:
+        strip.write(b'edited')
+    for _ in range(2):
+        contains(cli(*small, 'stale.png').err, 'unchanged: stale-1.png\n')
+        tap.same(list(Path().glob('stale-*.png')), [Path('stale-1.png')])
 
 
 def no_strip_is_written_if_the_named_file_cannot_be():
@@ -96,7 +102,7 @@ def no_view_is_blank():
 sys.exit(run_claims('/app/export-sizes', [
     strips_come_with_a_reduced_copy,
     standard_output_gets_the_reduced_copy,
-    stale_strips_are_reported,
+    stale_strips_are_removed_or_named,
     no_strip_is_written_if_the_named_file_cannot_be,
     a_huge_default_figure_is_an_excerpt,
     no_view_of_an_empty_store_is_blank,

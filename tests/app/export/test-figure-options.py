@@ -118,7 +118,7 @@ def steps_are_numbered_slides():
     for words, size in (((), (1600, 900)), (('--theme=dark',), (1600, 900)),
                         (('--size=800x450',), (800, 450))):
         names = cli('export', 's.quorate.json', '--steps', '-o', 's.png', *words).out.split()
-        tap.same(names, ['s-1.png', 's-2.png', 's-3.png'])
+        tap.same(names, ['s-01.png', 's-02.png', 's-03.png'])
         for name in names:
             seen.add(Path(name).read_bytes())
             tap.same(struct.unpack('>II', Path(name).read_bytes()[16:24]), size)

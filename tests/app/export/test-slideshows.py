@@ -28,10 +28,10 @@ def pages(source, *options):
 def each_format_has_the_same_slides():
     n = len(pages(COMMIT))
     tap.same(sorted(path.name for path in Path().glob('s*.svg')),
-             [f's-{i + 1}.svg' for i in range(n)])
+             [f's-{i + 1:02}.svg' for i in range(n)])
     tap.same(cli('export', COMMIT, '--steps', '-o', 's.png').out.split(),
-             [f's-{i + 1}.png' for i in range(n)])
-    tap.same(struct.unpack('>II', Path('s-1.png').read_bytes()[16:24]), (1600, 900))
+             [f's-{i + 1:02}.png' for i in range(n)])
+    tap.same(struct.unpack('>II', Path('s-01.png').read_bytes()[16:24]), (1600, 900))
     loop = cli('export', COMMIT, '--steps', '-f', 'svg', '-o', '-').out
     contains(loop, 'width="1280" height="720"', '<animate', *[f'>{i + 1}/{n}<' for i in range(n)])
 

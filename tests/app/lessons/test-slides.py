@@ -166,10 +166,10 @@ def changed_exercise_keeps_its_task():
 
 
 def failure_leaves_earlier_slides():
-    Path('old-1.png').write_text('earlier')
-    Path('old-3.png').mkdir()
-    assert 'old-3.png' in export('old.png', 'cache.mmd', status=1)
-    tap.same(Path('old-1.png').read_text(), 'earlier')
+    Path('old-01.png').write_text('earlier')
+    Path('old-03.png').mkdir()
+    assert 'old-03.png' in export('old.png', 'cache.mmd', status=1)
+    tap.same(Path('old-01.png').read_text(), 'earlier')
 
 
 def loop_is_small_and_repeats():

@@ -103,14 +103,15 @@ def shorter_export_names_the_files_that_it_leaves():
         Path('left', other).write_text('mine')
     same(frames(6, 'left/a+b.svg').err, '')
     same(frames(6, 'left/a+b.svg').err, '')
-    last = Path('left/a+b-7.svg').read_bytes()
+    Path('left/a+b-7.svg').write_text('mine')
     contains(frames(5, 'left/a+b.svg').err, '1 numbered file is not part', ': a+b-7.svg\n')
-    contains(frames(2, 'left/a+b.svg').err, ': a+b-4.svg, a+b-5.svg, a+b-6.svg, a+b-7.svg\n')
-    contains(frames(10, 'left/a+b.svg').err, '7 numbered files', ': a+b-1.svg, ', '…')
+    for number in range(100, 160):
+        Path(f'left/a+b-{number}.svg').write_text('mine')
+    contains(frames(2, 'left/a+b.svg').err, '61 numbered files', ': a+b-7.svg, a+b-100.svg, ', '…')
     one_page = cli('export', 'plain.json', '--view', 'network', '--pages', '-o', 'left/a+b.svg')
-    contains(one_page.err, '17 numbered files')
+    contains(one_page.err, '63 numbered files')
     same(cli('export', 'plain.json', '--view', 'network', '--all', '-o', 'left/a+b.svg').err, '')
-    same(Path('left/a+b-7.svg').read_bytes(), last)
+    same(Path('left/a+b-7.svg').read_text(), 'mine')
 
 
 def a_single_page_has_both_names():
