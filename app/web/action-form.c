@@ -3,6 +3,7 @@
 #include "action-form.h"
 
 #include "canvas/menus/thing-menu.h"
+#include "document/sender.h"
 #include "presenter/action-keys.h"
 #include "presenter/field-units.h"
 
@@ -168,6 +169,8 @@ quo_web_action_form_set (QuoWebActionForm *self, guint nth, const char *text)
 
   if (!is_kind)
     quo_action_key_write (key, self->action, g_strstrip (full));
+  if (g_str_equal (key->key.name, "node"))
+    quo_action_choose_sender (self->document, self->action, self->nth);
   if (!is_kind && !g_str_equal (key->key.name, "option"))
     return;
   quo_action_convert (self->document, self->action, is_kind ? text : "set-option");

@@ -111,21 +111,19 @@ quo_document_apply (QuoDocument *self, QuoScenario *edited, QuoRun *run, const c
 QuoScenario *
 quo_script_with_action (QuoScenario *scenario, JsonObject *action, guint *ret_nth, GError **error)
 {
-  g_autoptr (QuoScenario) next = quo_scenario_with_action (scenario, action, error);
-  guint nth = 0;
+  g_autoptr (QuoScenario) with_sender = quo_script_with_sender (scenario, action, error);
+  g_autoptr (QuoScenario) next
+    = with_sender != NULL ? quo_scenario_with_action (with_sender, action, error) : NULL;
 
   if (next == NULL)
     return NULL;
-  /* A new action follows the others of its time. */
-  while (nth < quo_scenario_n_actions (scenario)
-         && quo_scenario_action_time (scenario, nth) == quo_scenario_action_time (next, nth))
-    nth++;
-  *ret_nth = nth;
 
+  guint nth = quo_script_find_added (scenario, next);
   const char *id = quo_scenario_action_id (next, nth);
   gboolean is_fault = !json_object_has_member (action, "client")
                       && quo_find_command (&quo_scenario_protocol (next)->declaration, id) == NULL;
 
+  *ret_nth = nth;
   return quo_script_with_room (next, quo_scenario_action_time (next, nth), is_fault);
 }
 

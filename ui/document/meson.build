@@ -36,6 +36,7 @@ document_sources = files (
   'seeds.c',
   'selected-action.c',
   'selector.c',
+  'sender.c',
   'stepping.c',
   'storyline.c',
   'trial.c',

@@ -4,6 +4,7 @@
 
 #include "document/addition.h"
 
+#include "document/sender.h"
 #include "json/members.h"
 
 #include <string.h>
@@ -289,61 +290,6 @@ is_leading (QuoDocument *self, guint node)
               .is_leading;
 }
 
-static QuoTime
-time_of (QuoDocument *self, JsonObject *action)
-{
-  QuoTime time = quo_document_time (self);
-
-  quo_time_parse (json_object_get_string_member_with_default (action, "at", ""), &time, NULL);
-  return time;
-}
-
-/* Whether @client has an operation in progress after the first @end events. */
-static gboolean
-is_busy (QuoTrace *trace, guint client, guint32 end)
-{
-  for (guint32 i = end; i-- > 0;)
-    if (quo_trace_kind (trace, i) == QUO_EVENT_INVOKE && quo_trace_node (trace, i) == client)
-      return quo_trace_peer (trace, i) >= end;
-  return FALSE;
-}
-
-/* If @action names its node, prefers a client that can reach it, and then a free one. After that it
- * prefers one attached to @node, and then the first. */
-static guint
-client_of (QuoDocument *self, JsonObject *action, const char *node)
-{
-  QuoScenario *scenario = quo_document_scenario (self);
-  const QuoJson *clients = quo_json_get (quo_scenario_json (scenario), "clients");
-  const char *named = json_object_get_string_member_with_default (action, "node", NULL);
-  int target = named != NULL ? quo_scenario_find (scenario, named) : -1;
-  guint first = quo_scenario_n_nodes (scenario), n = quo_scenario_n_clients (scenario),
-        best = first;
-  QuoTrace *trace
-    = quo_document_run (self) != NULL ? quo_run_trace (quo_document_run (self)) : NULL;
-  /* The run may still be that of the scenario before an edit. */
-  gboolean is_known = target >= 0 && trace != NULL && quo_trace_n_nodes (trace) == first
-                      && quo_trace_n_clients (trace) >= n;
-  g_autoptr (QuoReplay) replay = is_known ? quo_run_new_replay (quo_document_run (self)) : NULL;
-
-  if (is_known)
-    quo_replay_seek_time (replay, time_of (self, action));
-  for (guint i = 0, most = 0; i < n; i++)
-    {
-      guint score = i < quo_json_length (clients)
-                    && g_strcmp0 (quo_json_get_text (quo_json_nth (clients, i), "at"), node) == 0;
-
-      if (is_known && !is_busy (trace, first + i, quo_replay_position (replay)))
-        score += 2;
-      if (is_known && !quo_replay_is_cut (replay, first + i, (guint) target)
-          && !quo_replay_is_cut (replay, (guint) target, first + i))
-        score += 4;
-      best = score > most ? first + i : best;
-      most = MAX (most, score);
-    }
-  return best;
-}
-
 /* A crash that is made in the window loses the node's messages in flight, so that it can come
  * between a decision and its announcement. An exercise keeps the crash that its author tested. */
 void
@@ -361,12 +307,20 @@ quo_action_complete_crash (QuoDocument *self, JsonObject *action)
  * @self: has a scenario
  * @action: has "do"
  *
- * Adds the keys that @action still needs, from the selection and the current time.
+ * Adds the keys that @action still needs, from the selection and the current time. An operation that
+ * names only its node gets a client that can reach it.
  */
 void
 quo_action_complete (QuoDocument *self, JsonObject *action)
 {
+  gboolean needs_sender
+    = json_object_has_member (action, "node") && !json_object_has_member (action, "client");
+
   quo_action_complete_for (self, action, quo_document_selection (self));
+  if (!needs_sender)
+    return;
+  json_object_remove_member (action, "client");
+  quo_action_choose_sender (self, action, -1);
 }
 
 /* Like quo_action_complete(), with @thing in place of a selected participant or link. */
@@ -386,7 +340,7 @@ quo_action_complete_for (QuoDocument *self, JsonObject *action, guint64 thing)
   g_autofree char *other_name
     = quo_scenario_participant (scenario, is_link && node == who ? quo_thing_link_to (thing)
                                                                  : (node + 1) % MAX (n_nodes, 1));
-  guint client = who >= n_nodes && who < n ? who : client_of (self, action, node_name);
+  guint client = who >= n_nodes && who < n ? who : quo_action_best_client (self, action, node_name);
   g_autofree char *client_name = client < n ? quo_scenario_participant (scenario, client) : NULL;
   g_autofree char *now = quo_time_format (quo_document_time (self));
   Start start = { scenario,   declaration, action, node_name, other_name, is_leading (self, node),
@@ -410,11 +364,8 @@ quo_action_complete_for (QuoDocument *self, JsonObject *action, guint64 thing)
 static guint64
 find_subject (QuoScenario *scenario, JsonObject *action)
 {
-  JsonNode *name
-    = json_object_get_member (action,
-                              json_object_has_member (action, "server") ? "server" : "node");
-  gboolean is_name = name != NULL && json_node_get_value_type (name) == G_TYPE_STRING;
-  int node = is_name ? quo_scenario_find (scenario, json_node_get_string (name)) : -1;
+  const char *key = json_object_has_member (action, "server") ? "server" : "node";
+  int node = quo_action_find_named (scenario, action, key);
 
   return node >= 0 ? quo_thing_id (QUO_THING_PARTICIPANT, (guint) node) : 0;
 }

@@ -5,6 +5,7 @@
 #include "base/gettext.h"
 #include "document/selector.h"
 #include "json/members.h"
+#include "scenario/graph.h"
 #include "scenario/json-glib.h"
 #include "scenario/message-origin.h"
 #include "sim/flights.h"
@@ -28,6 +29,30 @@ set_time (JsonObject *action, const char *key, QuoTime time)
   g_autofree char *text = quo_time_format (time);
 
   json_object_set_string_member (action, key, text);
+}
+
+/* Returns the participant that the member @key of @action names, or -1 if it names none or several. */
+int
+quo_action_find_named (QuoScenario *scenario, JsonObject *action, const char *key)
+{
+  JsonNode *name = json_object_get_member (action, key);
+  gboolean is_name = name != NULL && json_node_get_value_type (name) == G_TYPE_STRING;
+
+  return is_name ? quo_scenario_find (scenario, json_node_get_string (name)) : -1;
+}
+
+/* Returns the index of the action that @after has in addition to those of @before. A new action follows
+ * the others of its time. */
+guint
+quo_script_find_added (QuoScenario *before, QuoScenario *after)
+{
+  guint nth = 0;
+
+  g_assert (quo_scenario_n_actions (after) > quo_scenario_n_actions (before));
+  while (nth < quo_scenario_n_actions (before)
+         && quo_scenario_action_time (before, nth) == quo_scenario_action_time (after, nth))
+    nth++;
+  return nth;
 }
 
 static const QuoJson *
@@ -114,6 +139,36 @@ quo_action_place_after (JsonObject *action, QuoRun *run, guint32 end)
   json_object_set_object_member (action, "after", after);
 }
 
+/* Returns @scenario with the new client that quo_action_choose_sender() has named in @action, if it
+ * has. That client is attached to the action's node, so every partition puts it on that side. It
+ * retries only there, and waits as long as the first client. */
+QuoScenario *
+quo_script_with_sender (QuoScenario *scenario, JsonObject *action, GError **error)
+{
+  g_autofree char *name = quo_scenario_next_client_name (scenario);
+  int node = quo_action_find_named (scenario, action, "node");
+
+  if (node < 0
+      || g_strcmp0 (json_object_get_string_member_with_default (action, "client", NULL), name) != 0)
+    return quo_scenario_ref (scenario);
+
+  g_autoptr (QuoScenario) added = quo_scenario_with_client (scenario, (guint) node, error);
+
+  if (added == NULL)
+    return NULL;
+
+  g_autoptr (QuoJson) root = quo_json_ref (quo_scenario_json (added));
+  const QuoJson *clients = quo_json_get (root, "clients");
+  const QuoJson *timeout = quo_json_get (quo_json_nth (clients, 0), "timeout");
+  guint last = quo_json_length (clients) - 1;
+  QuoJson *client = quo_json_ref (quo_json_nth (clients, last));
+
+  quo_json_replace (&client, "timeout", timeout != NULL ? quo_json_ref (timeout) : NULL);
+  quo_json_replace (&client, "staying", quo_json_new_bool (TRUE));
+  quo_json_replace (&root, "clients", quo_json_with_nth (clients, last, client));
+  return quo_scenario_with_json (added, root, error);
+}
+
 /* Replaces the action @nth. The actions on messages stay with those of @run, which may be NULL. */
 static QuoScenario *
 with_action_at (QuoScenario *scenario, QuoRun *run, guint nth, JsonObject *action, GError **error)
@@ -123,7 +178,9 @@ with_action_at (QuoScenario *scenario, QuoRun *run, guint nth, JsonObject *actio
     json_object_remove_member (action, "after");
 
   g_autoptr (QuoScenario) bound = quo_selectors_bind (scenario, run);
-  g_autoptr (QuoScenario) next = quo_scenario_with_action_at (bound, nth, action, error);
+  g_autoptr (QuoScenario) with_sender = quo_script_with_sender (bound, action, error);
+  g_autoptr (QuoScenario) next
+    = with_sender != NULL ? quo_scenario_with_action_at (with_sender, nth, action, error) : NULL;
 
   return next != NULL ? quo_scenario_with_origins_updated (next, bound, nth) : NULL;
 }

@@ -22,6 +22,7 @@ gboolean quo_document_change_action (QuoDocument *self, guint nth, JsonObject *a
 QuoScenario *quo_script_with_room (QuoScenario *scenario, QuoTime time, gboolean is_fault);
 QuoScenario *quo_script_with_action (QuoScenario *scenario, JsonObject *action, guint *ret_nth,
                                      GError **error);
+QuoScenario *quo_script_with_sender (QuoScenario *scenario, JsonObject *action, GError **error);
 QuoScenario *quo_script_with_arrival (QuoScenario *scenario, QuoRun *run, guint32 send,
                                       QuoTime time, QuoTrial *trial, GError **error);
 QuoScenario *quo_script_with_shift (QuoScenario *scenario, QuoRun *run, guint nth, QuoTime shift,
@@ -31,6 +32,8 @@ QuoScenario *quo_script_with_duration (QuoScenario *scenario, guint nth, QuoTime
 QuoScenario *quo_script_without_action (QuoScenario *scenario, QuoRun *run, guint nth);
 char *quo_script_name_move (QuoScenario *scenario, guint nth, QuoTime time);
 int quo_script_action_of (QuoTrace *trace, guint32 event);
+guint quo_script_find_added (QuoScenario *before, QuoScenario *after);
+int quo_action_find_named (QuoScenario *scenario, JsonObject *action, const char *key);
 
 /* script-defaults.c */
 void quo_action_complete (QuoDocument *self, JsonObject *action);

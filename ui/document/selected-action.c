@@ -144,15 +144,9 @@ void
 quo_document_select_added (QuoDocument *self, QuoScenario *before)
 {
   QuoScenario *after = quo_document_scenario (self);
-  guint nth = 0;
 
-  if (quo_scenario_n_actions (after) <= quo_scenario_n_actions (before))
-    return;
-  /* A new action follows the others of its time. */
-  while (nth < quo_scenario_n_actions (before)
-         && quo_scenario_action_time (before, nth) == quo_scenario_action_time (after, nth))
-    nth++;
-  quo_document_select_action (self, nth);
+  if (quo_scenario_n_actions (after) > quo_scenario_n_actions (before))
+    quo_document_select_action (self, quo_script_find_added (before, after));
 }
 
 /* To be called whenever the scenario has changed. */

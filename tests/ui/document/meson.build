@@ -29,3 +29,13 @@ foreach name : [
     timeout: test_timeout,
   )
 endforeach
+
+test (
+  'sender',
+  executable ('test-document-sender', 'test-sender.c', dependencies: [document_dep, test_common]),
+  suite: 'document',
+  env: test_env,
+  depends: quorate_cli,
+  protocol: 'tap',
+  timeout: test_timeout,
+)

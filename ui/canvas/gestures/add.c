@@ -9,6 +9,8 @@
 #include "canvas/pointer/pointer.h"
 #include "document/addition.h"
 #include "document/selected-action.h"
+#include "run/index.h"
+#include "sim/flights.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -172,6 +174,15 @@ requests_write (QuoGesture *self, gboolean *ret_has_choice)
   return (quo_canvas_pointer (self->canvas)->modifiers & QUO_MODIFIER_SHIFT) != 0;
 }
 
+static gboolean
+is_cut_off (QuoRun *run, guint32 send)
+{
+  QuoFlight flight;
+
+  return quo_trace_flight (quo_run_index (run), send, &flight) && flight.fate == QUO_FLIGHT_LOST
+         && flight.loss == QUO_LOSS_CUT;
+}
+
 /* The link sets the latency, so a rough stroke adds no delay. */
 static void
 send_request (QuoGesture *self)
@@ -192,7 +203,9 @@ send_request (QuoGesture *self)
   self->target_time = arrival != QUO_NO_EVENT ? quo_trace_time (trace, arrival) : self->time;
   self->edited = g_steal_pointer (&added.scenario);
   self->name = g_steal_pointer (&added.name);
-  if (writes)
+  if (trace != NULL && is_cut_off (added.run, added.send))
+    self->label = g_strdup_printf (_ ("This client cannot reach %s"), to);
+  else if (writes)
     self->label = g_strdup_printf (_ ("Write to %s"), to);
   else if (has_choice && !self->is_keyboard)
     self->label = g_strdup_printf (_ ("Read from %s; hold Shift to write"), to);

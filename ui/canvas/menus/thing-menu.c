@@ -189,6 +189,9 @@ suggest (const char *id, const Subject *subject)
                            quo_thing_id (QUO_THING_PARTICIPANT, subject->participant));
   if (subject->at == NULL)
     json_object_remove_member (action, "at");
+  /* A node's operation gets its client when it is added, and its time is known. */
+  if (g_str_equal (subject->key, "node"))
+    json_object_remove_member (action, "client");
   return action;
 }
 

@@ -88,6 +88,30 @@ head_operation (QuoOutcomeBlock *self, QuoTrace *trace, const QuoTraceCall *call
     set_heading (self, MARK_NONE, g_strdup_printf (_ ("Returned %s in %s"), result, span));
 }
 
+/* After a redirection or a retry, the result does not come from the node that was asked. */
+static void
+name_other_node (QuoOutcomeBlock *self, QuoRun *run, const QuoTraceCall *call)
+{
+  QuoTraceIndex *index = quo_run_index (run);
+  g_autoptr (GArray) requests = quo_trace_requests (index, call);
+  QuoFlight first, reply;
+  char asked[32], answering[32];
+
+  if (requests->len == 0 || !quo_trace_flight (index, call->reply, &reply)
+      || !quo_trace_flight (index, g_array_index (requests, guint32, 0), &first)
+      || first.to == reply.from)
+    return;
+
+  /* Translators: an outcome such as “Succeeded in 50 ms”, and two nodes. */
+  g_autofree char *text
+    = g_strdup_printf (_ ("%s, answered by %s instead of %s"),
+                       gtk_label_get_text (GTK_LABEL (self->heading)),
+                       quo_trace_label (quo_run_trace (run), reply.from, answering),
+                       quo_trace_label (quo_run_trace (run), first.to, asked));
+
+  gtk_label_set_text (GTK_LABEL (self->heading), text);
+}
+
 static void
 head_message (QuoOutcomeBlock *self, QuoDocument *document, const QuoFlight *flight)
 {
@@ -243,7 +267,10 @@ quo_outcome_block_show (QuoOutcomeBlock *self, QuoDocument *document)
   if (is_missed)
     return;
   if (quo_trace_call (quo_run_index (run), event, &call))
-    head_operation (self, quo_run_trace (run), &call);
+    {
+      head_operation (self, quo_run_trace (run), &call);
+      name_other_node (self, run, &call);
+    }
   else if (quo_trace_flight (quo_run_index (run), event, &flight))
     head_message (self, document, &flight);
   else
