@@ -6,11 +6,13 @@
 #include "base/gettext.h"
 #include "document/document-private.h"
 #include "find/exact.h"
+#include "run/index.h"
 #include "run/steps.h"
 #include "scenario/message-origin.h"
 #include "scenario/program.h"
 #include "scenario/view.h"
 #include "sim/describe.h"
+#include "sim/flights.h"
 #include "sim/origin.h"
 #include "story/moment-steps.h"
 #include "json/members.h"
@@ -39,6 +41,15 @@ read_selection (QuoDocument *document, QuoEvent *ret_event)
   return TRUE;
 }
 
+static QuoTime
+find_end (QuoTrace *trace, const QuoEvent *whole)
+{
+  gboolean lasts = (whole->kind == QUO_EVENT_SEND || whole->kind == QUO_EVENT_INVOKE)
+                   && whole->peer != QUO_NO_EVENT;
+
+  return lasts ? quo_trace_time (trace, whole->peer) : whole->time;
+}
+
 /* Returns when the selected event ends, or the current time if it is in progress or none is. */
 QuoTime
 quo_caption_selection_time (QuoDocument *document)
@@ -48,9 +59,7 @@ quo_caption_selection_time (QuoDocument *document)
   if (!read_selection (document, &event))
     return document->time;
 
-  gboolean lasts = (event.kind == QUO_EVENT_SEND || event.kind == QUO_EVENT_INVOKE)
-                   && event.peer != QUO_NO_EVENT;
-  QuoTime end = lasts ? quo_trace_time (quo_run_trace (document->run), event.peer) : event.time;
+  QuoTime end = find_end (quo_run_trace (document->run), &event);
 
   return document->time > event.time ? MIN (document->time, end) : end;
 }
@@ -353,8 +362,8 @@ quo_captions_new_generated (QuoDocument *document, const char *view)
 }
 
 /* Returns how many of @captions, which are in order, are shown by @time. */
-guint
-quo_captions_count_until (QuoDocument *document, const QuoJson *captions, QuoTime time)
+static guint
+count_until (QuoDocument *document, const QuoJson *captions, QuoTime time)
 {
   guint n = 0;
 
@@ -379,7 +388,7 @@ quo_document_take_over_steps (QuoDocument *self,
 {
   QuoScenario *scenario = quo_document_scenario (self);
   QuoTime at = quo_run_find_time (self->run, step, "at", self->time);
-  guint place = nth < 0 ? quo_captions_count_until (self, captions, at) : (guint) nth;
+  guint place = nth < 0 ? count_until (self, captions, at) : (guint) nth;
   g_autoptr (QuoJson) root = quo_json_ref (quo_scenario_json (scenario));
   g_autoptr (QuoJson) others
     = nth < 0 ? quo_json_ref (captions) : quo_json_without_nth (captions, place);
@@ -394,4 +403,117 @@ quo_document_take_over_steps (QuoDocument *self,
   if (next != NULL)
     apply_caption (self, next, nth, step, at);
   return next != NULL;
+}
+
+/* When a caption appears, and the event that it follows or QUO_NO_EVENT. */
+typedef struct
+{
+  QuoTime time;
+  guint32 event;
+  gboolean has_focus; /* it was written about that event */
+} CaptionPlace;
+
+/* Returns a CaptionPlace for each step of the story, or else for each generated step that is known. */
+static GArray *
+list_places (QuoDocument *self)
+{
+  QuoScenario *scenario = quo_document_scenario (self);
+  GArray *places = g_array_new (FALSE, FALSE, sizeof (CaptionPlace));
+  QuoNarrative *narrative
+    = quo_document_has_generated_steps (self) ? quo_document_known_narrative (self) : NULL;
+  g_autoptr (GArray) steps
+    = narrative != NULL ? quo_narrative_list_slides (narrative, self->run, 0, QUO_TIME_NEVER) : NULL;
+
+  quo_each (const QuoMomentStep, generated, steps)
+    g_array_append_vals (places, &(CaptionPlace){ generated->time, generated->event }, 1);
+  for (guint i = 0; i < quo_scenario_n_story (scenario); i++)
+    {
+      const QuoJson *step = quo_scenario_step_json (scenario, i), *at = quo_json_get (step, "at");
+      CaptionPlace place
+        = { quo_document_story_time (self, i), QUO_NO_EVENT, quo_json_get (step, "focus") != NULL };
+
+      if (at != NULL && quo_json_kind (at) == QUO_JSON_OBJECT)
+        place.event = quo_run_anchor_event (self->run, at);
+      g_array_append_val (places, place);
+    }
+  return places;
+}
+
+/* Returns the caption that follows @whole, or -1. The start and the end of an operation can each have
+ * one, so it takes the nearest to @time. */
+static int
+find_anchored (GArray *places, QuoTrace *trace, guint32 whole, QuoTime time)
+{
+  QuoTime nearest = QUO_TIME_NEVER;
+  int found = -1;
+
+  for (guint i = 0; i < places->len; i++)
+    {
+      const CaptionPlace *place = &g_array_index (places, CaptionPlace, i);
+      QuoEvent anchor;
+
+      if (place->event == QUO_NO_EVENT)
+        continue;
+      read_whole (trace, place->event, &anchor);
+      if (anchor.index == whole && ABS (place->time - time) < nearest)
+        {
+          nearest = ABS (place->time - time);
+          found = (int) i;
+        }
+    }
+  return found;
+}
+
+/* Returns the caption that is shown at @time, or -1. The first generated step also stands for all that
+ * precedes it. */
+static int
+find_shown (QuoDocument *self, GArray *places, QuoTime time)
+{
+  if (places->len == 0 || !quo_document_has_generated_steps (self))
+    return quo_document_story_step_at (self, time);
+
+  guint nth = 0;
+
+  while (nth + 1 < places->len && g_array_index (places, CaptionPlace, nth + 1).time <= time)
+    nth++;
+  return (int) nth;
+}
+
+/* A message matters when it arrives, but a client's request stands for the start of its operation. */
+static int
+find_for_event (QuoDocument *self, GArray *places, guint32 event)
+{
+  QuoTrace *trace = quo_run_trace (self->run);
+  QuoFlight flight;
+  QuoEvent whole;
+
+  read_whole (trace, event, &whole);
+
+  int nth = find_anchored (places, trace, whole.index, quo_trace_time (trace, event));
+
+  if (nth >= 0 && g_array_index (places, CaptionPlace, nth).has_focus)
+    return nth;
+  if (quo_trace_flight (quo_run_index (self->run), event, &flight) && flight.is_request)
+    return find_shown (self, places, flight.sent);
+  return nth >= 0 ? nth : find_shown (self, places, find_end (trace, &whole));
+}
+
+/**
+ * quo_document_find_caption:
+ * @thing: what the user has pointed at, or 0
+ * @time: where the user has pointed, or -1 for the time shown
+ *
+ * The caption of an event is the one that is anchored to it, or else the one that is shown when it ends.
+ *
+ * Returns: the index of a step of the story or of quo_captions_new_generated(), or -1
+ */
+int
+quo_document_find_caption (QuoDocument *self, guint64 thing, QuoTime time)
+{
+  g_autoptr (GArray) places = list_places (self);
+  guint64 index = quo_thing_index (thing);
+
+  if (quo_thing_kind (thing) == QUO_THING_EVENT && index < quo_run_n_events (self->run))
+    return find_for_event (self, places, (guint32) index);
+  return find_shown (self, places, time >= 0 ? time : self->time);
 }

@@ -16,7 +16,7 @@ gboolean quo_document_move_caption (QuoDocument *self, guint nth, GError **error
 
 gboolean quo_document_has_generated_steps (QuoDocument *self);
 QuoJson *quo_captions_new_generated (QuoDocument *document, const char *view);
-guint quo_captions_count_until (QuoDocument *document, const QuoJson *captions, QuoTime time);
+int quo_document_find_caption (QuoDocument *self, guint64 thing, QuoTime time);
 gboolean quo_document_take_over_steps (QuoDocument *self,
                                        const QuoJson *captions,
                                        int nth,

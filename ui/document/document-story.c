@@ -114,6 +114,13 @@ quo_document_story_step (QuoDocument *self)
 {
   g_return_val_if_fail (QUO_IS_DOCUMENT (self), -1);
 
+  return quo_document_story_step_at (self, self->time);
+}
+
+/* Like quo_document_story_step(), for another time than that shown. */
+int
+quo_document_story_step_at (QuoDocument *self, QuoTime time)
+{
   QuoScenario *scenario = quo_document_scenario (self);
   int step = -1;
 
@@ -124,7 +131,7 @@ quo_document_story_step (QuoDocument *self)
       gboolean is_overtaken = step >= 0 && is_own_step (self, (guint) step)
                               && at < quo_document_story_time (self, (guint) step);
 
-      if (at <= self->time && !is_overtaken)
+      if (at <= time && !is_overtaken)
         step = (int) i;
     }
   return step;

@@ -102,6 +102,8 @@ gboolean     quo_document_find_next         (QuoDocument   *self,
 
 /* The story, as far as the run that is shown follows it. */
 int          quo_document_story_step        (QuoDocument   *self);
+int          quo_document_story_step_at     (QuoDocument   *self,
+                                             QuoTime        time);
 QuoTime      quo_document_story_time        (QuoDocument   *self,
                                              guint          nth);
 gboolean     quo_document_has_left_story    (QuoDocument   *self,

@@ -4,6 +4,7 @@
 
 #include "canvas/edits/edits.h"
 #include "canvas/gestures/gesture.h"
+#include "document/caption.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -14,6 +15,20 @@ offer (GMenu *section, const char *label, const char *action)
 
   g_menu_item_set_attribute (item, "hidden-when", "s", "action-disabled");
   g_menu_append_item (section, item);
+}
+
+static void
+offer_captions (QuoCanvas *self, GMenu *menu, guint64 thing, QuoTime time)
+{
+  int nth = quo_document_find_caption (quo_canvas_document (self), thing, time);
+  g_autofree char *add = g_strdup_printf ("edit.add-caption(int64 %" G_GINT64_FORMAT ")", time);
+  g_autofree char *change = g_strdup_printf ("edit.change-caption(%d)", nth);
+  g_autoptr (GMenu) section = g_menu_new ();
+
+  offer (section, _ ("Add Caption Here"), add);
+  if (nth >= 0)
+    offer (section, _ ("Edit Caption"), change);
+  g_menu_append_section (menu, NULL, G_MENU_MODEL (section));
 }
 
 static GMenuModel *
@@ -39,18 +54,14 @@ show_menu (QuoCanvas *self, guint64 thing, double x, double y, QuoTime time)
                            ? quo_gesture_moment_at (self, (QuoPoint){ (float) x, (float) y })
                            : (QuoLaneMoment){ time, QUO_NO_EVENT };
   g_autoptr (GMenuModel) model = list_actions (self, thing, moment);
-  g_autoptr (GMenu) captions = g_menu_new ();
-  g_autofree char *add = g_strdup_printf ("edit.add-caption(int64 %" G_GINT64_FORMAT ")", time);
 
   quo_operation_edit_offer (self, G_MENU (model), thing);
   quo_graph_edit_offer (self, G_MENU (model), thing);
   if (thing == 0)
     quo_graph_edit_offer_on_canvas (self, G_MENU (model), (QuoPoint){ (float) x, (float) y });
   quo_canvas_offer_folding (self, G_MENU (model), thing);
-  offer (captions, _ ("Add Caption Here"), add);
-  offer (captions, _ ("Edit Caption"), "edit.change-caption");
   if (!quo_canvas_is_fixed (self) && quo_thing_kind (thing) != QUO_THING_FOLDED)
-    g_menu_append_section (G_MENU (model), NULL, G_MENU_MODEL (captions));
+    offer_captions (self, G_MENU (model), thing, time);
 
   /* A lane is touched up at its name. Along it, the actions must not be hidden in a submenu. */
   gboolean is_along_lane = quo_thing_kind (thing) == QUO_THING_PARTICIPANT && time >= 0;

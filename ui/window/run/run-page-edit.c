@@ -158,26 +158,29 @@ on_add_caption (GSimpleAction *action, GVariant *parameter, gpointer data)
   ask_for_text (self, quo_caption_new (self->document, view->id), -1);
 }
 
-/* Without captions, it edits the generated step of the time shown, or else the first. */
+/* The parameter is a result of quo_document_find_caption(), or -1 for the caption of the time shown.
+ * The playhead goes to any other caption, so that the change can be seen. */
 static void
-on_change_caption (GSimpleAction *action, GVariant *unused, gpointer data)
+on_change_caption (GSimpleAction *action, GVariant *parameter, gpointer data)
 {
   QuoRunPage *self = data;
-  const QuoJson *root = quo_scenario_json (quo_document_scenario (self->document));
-  const QuoJson *story = quo_json_get (root, "story");
-  int nth = quo_document_story_step (self->document);
-  g_autoptr (QuoJson) generated = nth < 0 ? generate_captions (self) : NULL;
+  QuoDocument *document = self->document;
+  int shown = quo_document_find_caption (document, 0, -1);
+  int nth = g_variant_get_int32 (parameter) >= 0 ? g_variant_get_int32 (parameter) : shown;
+  g_autoptr (QuoJson) generated
+    = quo_document_has_generated_steps (document) ? generate_captions (self) : NULL;
+  const QuoJson *root = quo_scenario_json (quo_document_scenario (document));
+  const QuoJson *story = generated != NULL ? generated : quo_json_get (root, "story");
 
-  if (generated != NULL)
-    {
-      guint n
-        = quo_captions_count_until (self->document, generated, quo_document_time (self->document));
+  if (nth < 0 || (guint) nth >= quo_json_length (story))
+    return;
 
-      story = generated;
-      nth = (int) MAX (n, 1) - 1;
-    }
-  if (nth >= 0 && (guint) nth < quo_json_length (story))
-    ask_for_text (self, quo_json_ref (quo_json_nth (story, (guint) nth)), nth);
+  const QuoJson *step = quo_json_nth (story, (guint) nth);
+
+  if (nth != shown)
+    quo_document_set_time (document, quo_run_find_time (quo_document_run (document), step, "at",
+                                                        quo_document_time (document)));
+  ask_for_text (self, quo_json_ref (step), nth);
 }
 
 static void
@@ -232,17 +235,6 @@ on_heal_key (GtkWidget *page, GVariant *arguments, gpointer data)
          && gtk_widget_activate_action (page, "win.act", "s", "{\"do\": \"heal\"}");
 }
 
-static gboolean
-has_caption_to_change (QuoDocument *document)
-{
-  if (!quo_document_has_generated_steps (document))
-    return quo_document_story_step (document) >= 0;
-
-  const QuoNarrative *narrative = quo_document_known_narrative (document);
-
-  return narrative != NULL && narrative->moments->len > 0;
-}
-
 static void
 enable_captions (QuoRunPage *self)
 {
@@ -252,8 +244,7 @@ enable_captions (QuoRunPage *self)
 
   /* Unlike the property, this function emits no signal if nothing changes, as in most frames. */
   g_simple_action_set_enabled (G_SIMPLE_ACTION (add), is_offered);
-  g_simple_action_set_enabled (G_SIMPLE_ACTION (change),
-                               is_offered && has_caption_to_change (self->document));
+  g_simple_action_set_enabled (G_SIMPLE_ACTION (change), is_offered);
 }
 
 /* Marks the field below @widget that edits @path, which may be NULL, and no other. */
@@ -302,7 +293,7 @@ quo_run_page_init_edits (QuoRunPage *self)
   static const GActionEntry entries[] = {
     { .name = "add-action", .activate = on_add_action, .parameter_type = "(uxu)" },
     { .name = "add-caption", .activate = on_add_caption, .parameter_type = "x" },
-    { .name = "change-caption", .activate = on_change_caption },
+    { .name = "change-caption", .activate = on_change_caption, .parameter_type = "i" },
     { .name = "show-step", .activate = on_show_step, .parameter_type = "u" },
   };
   g_autoptr (GSimpleActionGroup) group = g_simple_action_group_new ();
@@ -310,8 +301,9 @@ quo_run_page_init_edits (QuoRunPage *self)
   GtkShortcut *add
     = gtk_shortcut_new_with_arguments (gtk_shortcut_trigger_parse_string ("t"),
                                        gtk_named_action_new ("edit.add-caption"), "x", (gint64) -1);
-  GtkShortcut *change = gtk_shortcut_new (gtk_shortcut_trigger_parse_string ("<Shift>t"),
-                                          gtk_named_action_new ("edit.change-caption"));
+  GtkShortcut *change
+    = gtk_shortcut_new_with_arguments (gtk_shortcut_trigger_parse_string ("<Shift>t"),
+                                       gtk_named_action_new ("edit.change-caption"), "i", -1);
   GtkShortcut *heal = gtk_shortcut_new (gtk_shortcut_trigger_parse_string ("h"),
                                         gtk_callback_action_new (on_heal_key, NULL, NULL));
 
@@ -325,7 +317,6 @@ quo_run_page_init_edits (QuoRunPage *self)
   gtk_shortcut_controller_add_shortcut (GTK_SHORTCUT_CONTROLLER (keys), heal);
   gtk_widget_add_controller (GTK_WIDGET (self), keys);
   g_signal_connect_swapped (self->document, "notify", G_CALLBACK (enable_captions), self);
-  g_signal_connect_swapped (self->document, "narrated", G_CALLBACK (enable_captions), self);
   g_signal_connect_swapped (self->verdict, "suggestion-changed", G_CALLBACK (on_suggestion_changed),
                             self);
   g_signal_connect (self, "map", G_CALLBACK (enable_captions), NULL);
