@@ -615,6 +615,35 @@ unfinished_steps_leave_earlier_files (Fixture *fixture, gconstpointer data)
   g_assert_null (read_export (fixture, "old-01.png"));
 }
 
+static guint
+count_slides (Fixture *fixture)
+{
+  g_autoptr (GDir) folder = g_dir_open (fixture->folder, 0, NULL);
+  guint n = 0;
+
+  for (const char *name; (name = g_dir_read_name (folder)) != NULL;)
+    n += g_pattern_match_simple ("s-*.png", name);
+  return n;
+}
+
+static void
+a_deck_replaces_the_earlier_one (Fixture *fixture, gconstpointer data)
+{
+  g_autoptr (GFile) longer = open_bundled (fixture, "raft-leader-crash");
+
+  g_free (export_steps (fixture, "s.png"));
+
+  guint n_longer = count_slides (fixture);
+  g_autoptr (GFile) edited = write_file (fixture, "s-09.png", "edited");
+  g_autoptr (GFile) shorter = open_bundled (fixture, "../start/two-phase-commit");
+
+  g_free (export_steps (fixture, "s.png"));
+  g_assert_cmpuint (n_longer, >, 9);
+  g_assert_cmpuint (count_slides (fixture), <, 9);
+  g_assert_true (g_file_query_exists (edited, NULL));
+  g_assert_true (shows (fixture->window, "was left unchanged: s-09.png"));
+}
+
 static void
 course_is_exported_as_a_site (Fixture *fixture, gconstpointer data)
 {
@@ -777,6 +806,7 @@ main (int argc, char **argv)
     { "steps-are-exported-in-each-format", steps_are_exported_in_each_format },
     { "slides-of-a-view-are-those-of-the-command", slides_of_a_view_are_those_of_the_command },
     { "unfinished-steps-leave-earlier-files", unfinished_steps_leave_earlier_files },
+    { "a-deck-replaces-the-earlier-one", a_deck_replaces_the_earlier_one, AS_USER },
     { "course-is-exported-as-a-site", course_is_exported_as_a_site },
     { "earlier-pages-are-reported-and-kept", earlier_pages_are_reported_and_kept },
     { "english-is-offered-in-other-languages", english_is_offered_in_other_languages },
