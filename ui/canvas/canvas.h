@@ -8,7 +8,7 @@
  * - "diagram-changed" and "folded-changed", after the setters of those names;
  * - "laid-out", after a new layout;
  * - "content-changed", after that, and when the Algorithm view may show another step;
- * - "range-changed", "excerpt-changed", "what-if-changed" and "resized".
+ * - "range-changed", "excerpt-changed", "what-if-changed", "menu-changed" and "resized".
  */
 
 #include "canvas/host.h"

@@ -7,6 +7,7 @@
 #include "document/job.h"
 #include "document/pending.h"
 #include "document/preview.h"
+#include "document/script.h"
 #include "scenario/automatic-until.h"
 
 /* Edits that follow each other sooner are one series, which is compared with the run before it. */
@@ -33,9 +34,6 @@ struct _QuoEditReview
   guint rest_source;
   gboolean is_due;       /* playback begins once the series has ended and @change is there */
   gboolean is_following; /* playback has begun and not ended; it may be paused */
-  gboolean is_interrupting;
-  /* Playback has the playhead: the user has neither paused nor chosen a time. */
-  gboolean is_borrowed;
 };
 
 G_DEFINE_FINAL_TYPE (QuoEditReview, quo_edit_review, G_TYPE_OBJECT)
@@ -90,7 +88,6 @@ static void
 stop_following (QuoEditReview *self)
 {
   self->is_following = FALSE;
-  self->is_borrowed = FALSE;
   quo_player_set_passage (self->player, NULL);
 }
 
@@ -106,7 +103,6 @@ begin_playback (QuoEditReview *self)
   quo_document_set_time (self->document, self->change->from);
   quo_player_set_passage (self->player, self->change->pace);
   self->is_following = TRUE;
-  self->is_borrowed = TRUE;
   quo_player_play (self->player);
 }
 
@@ -180,27 +176,39 @@ forget_change (QuoEditReview *self)
   self->is_in_series = self->is_due = FALSE;
 }
 
+/* Returns the index of the one action that @run has in addition to those of @base, or -1. */
+static int
+find_added_action (QuoRun *run, QuoRun *base)
+{
+  QuoScenario *before = quo_run_scenario (base), *after = quo_run_scenario (run);
+
+  if (quo_scenario_n_actions (after) != quo_scenario_n_actions (before) + 1)
+    return -1;
+  return (int) quo_script_find_added (before, after);
+}
+
 /* Whether @run differs from @last only in the fields of the action that @last has added to @base. A
  * new action has placeholders in them, so the user has not chosen the run @last. */
 static gboolean
 completes_action (QuoRun *run, QuoRun *last, QuoRun *base)
 {
   QuoScenario *edited = quo_run_scenario (run), *added = quo_run_scenario (last);
-  const QuoJson *script = quo_json_get (quo_scenario_json (edited), "script");
-  const QuoJson *old = quo_json_get (quo_scenario_json (added), "script");
-  guint n = quo_json_length (script), nth = 0;
+  int found = find_added_action (last, base);
 
-  if (quo_json_length (old) != n || quo_scenario_n_actions (quo_run_scenario (base)) + 1 != n)
+  if (found < 0 || quo_scenario_n_actions (edited) != quo_scenario_n_actions (added))
     return FALSE;
-  while (nth < n && quo_json_equal (quo_json_nth (script, nth), quo_json_nth (old, nth)))
-    nth++;
-  if (nth == n || quo_scenario_action_is_off (edited, nth)
+
+  guint nth = (guint) found;
+
+  if (quo_scenario_action_is_off (edited, nth)
       || quo_scenario_action_time (edited, nth) != quo_scenario_action_time (added, nth))
     return FALSE;
 
-  g_autoptr (QuoScenario) without = quo_scenario_without_action (edited, nth);
+  g_autoptr (QuoScenario) others = quo_scenario_without_action (edited, nth);
+  g_autoptr (QuoScenario) old_others = quo_scenario_without_action (added, nth);
 
-  return without != NULL && quo_scenario_equal_but_for_until (without, quo_run_scenario (base));
+  return !quo_scenario_equal_but_for_until (edited, added)
+         && quo_scenario_equal_but_for_until (others, old_others);
 }
 
 static void
@@ -231,7 +239,6 @@ on_run_replaced (QuoEditReview *self, gboolean is_direct)
   QuoReviewExtent extent = self->policy (self->policy_data);
 
   self->current = quo_run_ref (run);
-  quo_edit_review_give_way (self);
   forget_change (self);
   if (previous != NULL && extent != QUO_REVIEW_NOTHING && quo_run_is_comparable (run, previous))
     {
@@ -266,8 +273,6 @@ on_time (QuoEditReview *self)
   QuoTime time = quo_document_time (self->document);
   gboolean has_ended = time >= find_end (self);
 
-  if (!quo_player_is_playing (self->player))
-    self->is_borrowed = FALSE;
   if (time >= self->change->from && !has_ended)
     return;
   stop_following (self);
@@ -281,8 +286,6 @@ on_playback (QuoEditReview *self, gboolean is_playing)
 {
   if (is_playing)
     self->is_due = FALSE;
-  else if (!self->is_interrupting)
-    self->is_borrowed = FALSE;
   emit_changed (self);
 }
 
@@ -434,28 +437,8 @@ quo_edit_review_interrupt (QuoEditReview *self, gboolean pauses)
       self->is_due = FALSE;
       emit_changed (self);
     }
-  if (!self->is_following || !pauses)
-    return;
-  self->is_interrupting = TRUE;
-  quo_player_pause (self->player);
-  self->is_interrupting = FALSE;
-}
-
-/* To be called before an edit reads the time shown. If the edit interrupts the playback of another,
- * the playhead goes to the end. A script thus does not depend on how fast it is built. */
-void
-quo_edit_review_give_way (QuoEditReview *self)
-{
-  g_return_if_fail (QUO_IS_EDIT_REVIEW (self));
-
-  gboolean was_borrowed = self->is_borrowed;
-
-  if (!self->is_following)
-    return;
-  stop_following (self);
-  quo_player_pause (self->player);
-  if (was_borrowed)
-    quo_document_set_time (self->document, quo_document_timeline_end (self->document));
+  if (self->is_following && pauses)
+    quo_player_pause (self->player);
 }
 
 /* To be called just after an edit that must leave the playhead where it is. */
@@ -468,11 +451,16 @@ quo_document_skip_edit_review (QuoDocument *document)
     quo_edit_review_dismiss (self);
 }
 
-/* Returns whether an edit would give the playhead back, and so not be made at the time shown. */
-gboolean
-quo_document_is_playhead_borrowed (QuoDocument *document)
+/* To be called when the user accepts a field of the action @nth. If the latest edit has added that
+ * action, it plays now, although the input has interrupted it. */
+void
+quo_document_confirm_action (QuoDocument *document, guint nth)
 {
   QuoEditReview *self = g_object_get_data (G_OBJECT (document), REVIEW_KEY);
 
-  return self != NULL && self->is_borrowed;
+  if (self == NULL || self->previous == NULL || is_outdated (self)
+      || find_added_action (self->current, self->previous) != (int) nth)
+    return;
+  self->is_due = TRUE;
+  proceed (self);
 }

@@ -38,8 +38,7 @@ QuoRun *quo_edit_review_previous_run (QuoEditReview *self);
 
 void quo_edit_review_invite (QuoEditReview *self, QuoRun *previous);
 void quo_edit_review_interrupt (QuoEditReview *self, gboolean pauses);
-void quo_edit_review_give_way (QuoEditReview *self);
 void quo_document_skip_edit_review (QuoDocument *document);
-gboolean quo_document_is_playhead_borrowed (QuoDocument *document);
+void quo_document_confirm_action (QuoDocument *document, guint nth);
 
 G_END_DECLS

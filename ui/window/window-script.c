@@ -66,8 +66,6 @@ ask (QuoWindow *self, JsonObject *action)
   gboolean lacks_time
     = !json_object_has_member (action, "at") && !json_object_has_member (action, "message");
 
-  if (lacks_time)
-    quo_edit_review_give_way (quo_run_page_review (self->page));
   quo_player_pause (self->player);
   quo_lesson_player_set_automatic (quo_run_page_lesson (self->page), FALSE);
   if (!quo_run_page_can_use_sidebar (self->page) || !json_object_has_member (action, "do"))
@@ -96,10 +94,7 @@ quo_window_on_act (GSimpleAction *action, GVariant *parameter, gpointer user_dat
   gboolean has_time = json_object_has_member (what, "at");
 
   if (!has_time)
-    {
-      quo_edit_review_give_way (quo_run_page_review (self->page));
-      place_at_playhead (self, what);
-    }
+    place_at_playhead (self, what);
   if (has_time && quo_run_page_can_use_sidebar (self->page))
     add_and_select (self, what);
   else

@@ -30,10 +30,10 @@ add_action (QuoWebRun *self, JsonObject *action)
 static void
 place_at_playhead (QuoWebRun *self, JsonObject *action)
 {
-  if (json_object_has_member (action, "at") || json_object_has_member (action, "message"))
-    return;
-  quo_edit_review_give_way (self->review);
-  if (!self->is_playground)
+  gboolean has_time
+    = json_object_has_member (action, "at") || json_object_has_member (action, "message");
+
+  if (!has_time && !self->is_playground)
     quo_action_place_at_playhead (self->document, action);
 }
 

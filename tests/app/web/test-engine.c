@@ -10,6 +10,8 @@
 
 #define SEED        112
 #define N_INPUTS    80
+#define N_TURNS_MAX 6000
+#define TURN_US     10000
 #define PANE_WIDTH  700
 #define PANE_HEIGHT 500
 
@@ -76,6 +78,89 @@ a_refused_edit_is_not_run (void)
   browser_activate (browser, "options.set::fanout", "8");
   assert_listed (browser, "notice", "at most 50000 events");
   assert_listed (browser, "sentences", before);
+}
+
+static void
+choose_item (Browser *browser, const char *label)
+{
+  JsonArray *items = browser_controls (browser, "popup");
+
+  for (guint i = 0; i < json_array_get_length (items); i++)
+    {
+      JsonObject *item = json_array_get_object_element (items, i);
+
+      if (g_str_equal (json_object_get_string_member_with_default (item, "label", ""), label))
+        {
+          browser_activate (browser, json_object_get_string_member (item, "id"), "");
+          return;
+        }
+    }
+  g_error ("The menu lacks “%s”", label);
+}
+
+static QuoScenario *
+read_scenario (Browser *browser)
+{
+  QuoLinkKind kind = QUO_LINK_START;
+  g_autofree char *text = quo_link_decode (browser_part (browser, "link"), &kind, NULL);
+
+  return quo_scenario_new_from_data ("link", text, strlen (text), NULL);
+}
+
+static void
+a_write_gets_a_client_beside_its_node (void)
+{
+  g_autofree char *fragment = quo_link_encode (
+    QUO_LINK_SCENARIO,
+    "{\"quorate\": 1, \"protocol\": \"raft\", \"nodes\": [\"A\", \"B\", \"C\"], \"until\": \"1s\","
+    " \"clients\": [{\"id\": \"alice\", \"at\": \"B\"}],"
+    " \"script\": [{\"at\": \"0s\", \"do\": \"isolate\", \"node\": \"A\"}]}");
+  g_autoptr (Browser) browser = browser_new (fragment);
+
+  press (browser, "l");
+  press (browser, "ContextMenu");
+  choose_item (browser, "Send a Write…");
+  browser_activate (browser, "popup.apply", "");
+
+  g_autoptr (QuoScenario) scenario = read_scenario (browser);
+  g_autofree char *sender = quo_scenario_value_json (scenario, "/script/1/client");
+  g_autofree char *home = quo_scenario_value_json (scenario, "/clients/1/at");
+
+  g_assert_cmpstr (sender, ==, "\"bob\"");
+  g_assert_cmpstr (home, ==, "\"A\"");
+}
+
+static gboolean
+is_playing (Browser *browser)
+{
+  g_autofree char *labels = browser_read (browser, "transport");
+
+  return strstr (labels, "Pause") != NULL;
+}
+
+/* The playback has hardly begun, and the crash has made the run more than 100 ms longer. */
+static void
+an_edit_during_playback_is_made_at_the_clock (void)
+{
+  g_autoptr (Browser) browser = browser_new ("start/raft");
+
+  press (browser, "End");
+  browser_send (browser, "{`do`: `motion`, `reduced`: false}");
+  press (browser, "l");
+  press (browser, "c");
+  for (guint n_turns = 0; !is_playing (browser); n_turns++)
+    {
+      g_assert_cmpuint (n_turns, <, N_TURNS_MAX);
+      g_usleep (TURN_US);
+      browser_send (browser, "%s", "");
+    }
+  press (browser, "c");
+
+  g_autoptr (QuoScenario) scenario = read_scenario (browser);
+
+  g_assert_cmpuint (quo_scenario_n_actions (scenario), ==, 4);
+  g_assert_cmpint (quo_scenario_action_time (scenario, 3), <,
+                   quo_scenario_action_time (scenario, 2) + 100 * QUO_MILLISECOND);
 }
 
 static void
@@ -186,6 +271,10 @@ main (int argc, char **argv)
   g_test_add_func ("/app/web/engine/an-edit-is-undone", an_edit_is_undone);
   g_test_add_func ("/app/web/engine/a-prompt-renames-a-node", a_prompt_renames_a_node);
   g_test_add_func ("/app/web/engine/a-refused-edit-is-not-run", a_refused_edit_is_not_run);
+  g_test_add_func ("/app/web/engine/a-write-gets-a-client-beside-its-node",
+                   a_write_gets_a_client_beside_its_node);
+  g_test_add_func ("/app/web/engine/an-edit-during-playback-is-made-at-the-clock",
+                   an_edit_during_playback_is_made_at_the_clock);
   for (guint i = 0; i < QUO_N_STARTERS; i++)
     {
       const char *name = quo_starter_get (i)->name;

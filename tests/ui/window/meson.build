@@ -86,6 +86,7 @@ if gtk_x11_dep.found ()
   hands_deps = [window_test_dep, gtk_x11_dep, dependency ('x11')]
   hands_lib = static_library ('test-hands', 'hands.c', dependencies: hands_deps)
   foreach name : [
+    'acting',
     'as-drawn',
     'as-shown',
     'captions',

@@ -137,12 +137,11 @@ any_input_interrupts_and_has_its_effect (Fixture *fixture, gconstpointer data)
   wait_until (is_playing (fixture));
   hands_press (fixture->window, "F12");
   g_assert_false (is_playing (fixture));
-  g_assert_true (shows (fixture->window, "Add an action"));
+  g_assert_true (shows (fixture->window, "Add at "));
   g_assert_true (shows (fixture->window, "Before: A has been leader since"));
   hands_press (fixture->window, "space");
   hands_press (fixture->window, "space");
   g_assert_false (is_playing (fixture));
-  g_assert_true (shows (fixture->window, "Add at "));
   hands_press (fixture->window, "space");
   g_assert_true (is_playing (fixture));
   hands_click (find_button (transport, "Pause"));
@@ -172,7 +171,9 @@ an_edit_follows_what_is_shown (Fixture *fixture, gconstpointer data)
   wait_until (quo_document_time (fixture->document) > elected + QUO_MILLISECOND
               && is_playing (fixture));
 
-  QuoTime end = quo_document_timeline_end (fixture->document);
+  hands_press (fixture->window, "F12");
+
+  QuoTime clock = quo_document_time (fixture->document);
 
   act_on_node (fixture, KEYBOARD, "A", NULL, "c");
 
@@ -185,12 +186,12 @@ an_edit_follows_what_is_shown (Fixture *fixture, gconstpointer data)
       if (strstr (text, "crash") != NULL)
         g_assert_cmpint (quo_scenario_action_time (scenario, i), >, elected);
       if (strstr (text, "restart") != NULL)
-        g_assert_cmpint (quo_scenario_action_time (scenario, i), ==, end);
+        g_assert_cmpint (quo_scenario_action_time (scenario, i) - clock, <=, QUO_MICROSECOND);
     }
   g_assert_cmpuint (quo_scenario_n_actions (scenario), ==, 4);
 }
 
-/* Returns the script. */
+/* Skips the playback of each edit. Returns the script. */
 static char *
 build_ten_steps (Fixture *fixture)
 {
@@ -199,7 +200,10 @@ build_ten_steps (Fixture *fixture)
         { "B", "c" }, { "A", "i" }, { "A", "h" }, { "B", "i" }, { "B", "h" } };
 
   for (guint i = 0; i < G_N_ELEMENTS (steps); i++)
-    act_on_node (fixture, KEYBOARD, steps[i][0], NULL, steps[i][1]);
+    {
+      hands_press (fixture->window, "End");
+      act_on_node (fixture, KEYBOARD, steps[i][0], NULL, steps[i][1]);
+    }
   g_assert_cmpuint (quo_scenario_n_actions (quo_document_scenario (fixture->document)), ==, 12);
   return quo_scenario_value_json (quo_document_scenario (fixture->document), "/script");
 }

@@ -11,6 +11,7 @@ void
 quo_canvas_set_has_menu (QuoCanvas *self, gboolean has_menu)
 {
   *get_is_open (self) = has_menu;
+  g_signal_emit_by_name (self, "menu-changed");
 }
 
 gboolean

@@ -268,6 +268,16 @@ on_key (QuoActionField *self, guint key)
   return text != NULL;
 }
 
+static void
+on_activated (QuoActionField *self)
+{
+  g_autofree char *text = quo_action_field_changed_text (self);
+
+  quo_action_field_flush (self);
+  if (text == NULL)
+    g_signal_emit_by_name (self, "accepted");
+}
+
 /* A window that is closing takes no more edits. */
 static void
 on_left (QuoActionField *self)
@@ -286,7 +296,7 @@ make_entry (QuoActionField *self)
   GtkEventController *focus = gtk_event_controller_focus_new ();
   GtkEventController *keys = gtk_event_controller_key_new ();
 
-  g_signal_connect_swapped (entry, "activate", G_CALLBACK (quo_action_field_flush), self);
+  g_signal_connect_swapped (entry, "activate", G_CALLBACK (on_activated), self);
   g_signal_connect_swapped (focus, "leave", G_CALLBACK (on_left), self);
   g_signal_connect_swapped (keys, "key-pressed", G_CALLBACK (on_key), self);
   gtk_widget_add_controller (entry, focus);
@@ -342,6 +352,8 @@ quo_action_field_class_init (QuoActionFieldClass *klass)
   G_OBJECT_CLASS (klass)->dispose = quo_action_field_dispose;
   gtk_widget_class_set_css_name (GTK_WIDGET_CLASS (klass), "actionfield");
   g_signal_new ("entered", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
+                G_TYPE_NONE, 0);
+  g_signal_new ("accepted", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
                 G_TYPE_NONE, 0);
   g_signal_new ("stepped", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
                 G_TYPE_NONE, 1, G_TYPE_INT);

@@ -2,7 +2,8 @@
 #pragma once
 
 /* A row with the name of a value, its control, and what is wrong with it. It emits "entered" after a
- * choice, and when a changed text is confirmed or left. "stepped" (int) comes from its − and +. */
+ * choice, and when a changed text is confirmed or left. Enter in an unchanged text emits "accepted".
+ * "stepped" (int) comes from its − and +. */
 
 #include "presenter/action-keys.h"
 

@@ -3,7 +3,9 @@
 #include "window/faults/action-form.h"
 
 #include "canvas/menus/thing-menu.h"
+#include "document/edit-review.h"
 #include "document/selected-action.h"
+#include "document/sender.h"
 #include "run/index.h"
 #include "scenario/keys.h"
 #include "sim/flights.h"
@@ -162,6 +164,7 @@ enter (QuoActionForm *self, QuoActionField *field, const char *text)
   const QuoActionKey *key = key_at (self, quo_get_index (field));
   const char *name = key->key.name, *problem = find_problem (self, key, text);
   gboolean is_kind = g_str_equal (name, "do"), is_option = g_str_equal (name, "option");
+  gboolean is_node = g_str_equal (name, "node");
   g_autoptr (JsonObject) action = copy_object (self->action);
   g_autoptr (GError) error = NULL;
 
@@ -169,6 +172,8 @@ enter (QuoActionForm *self, QuoActionField *field, const char *text)
     quo_action_key_write (key, action, text);
   if (is_kind || is_option)
     quo_action_convert (self->document, action, is_kind ? text : "set-option");
+  if (is_node)
+    quo_action_choose_sender (self->document, action, self->nth);
   if (problem != NULL || !store (self, action, g_str_equal (name, "at") ? text : NULL, &error))
     {
       quo_action_field_refuse (field, problem != NULL ? problem : quo_scenario_error_words (error));
@@ -179,8 +184,9 @@ enter (QuoActionForm *self, QuoActionField *field, const char *text)
 
   quo_action_field_set_text (field, stored);
   quo_action_field_revert (field);
-  /* Another kind has other fields, but @field is still in use. */
-  if (is_kind || is_option)
+  /* Another kind has other fields, and another node may have another client. But @field is still
+   * in use. */
+  if (is_kind || is_option || is_node)
     self->refill_source = g_idle_add_full (G_PRIORITY_DEFAULT, refill, self, NULL);
 }
 
@@ -190,6 +196,13 @@ on_entered (QuoActionField *field, QuoActionForm *self)
   g_autofree char *text = quo_action_field_changed_text (field);
 
   enter (self, field, text);
+}
+
+static void
+on_accepted (QuoActionForm *self)
+{
+  if (!self->is_draft && is_current (self))
+    quo_document_confirm_action (self->document, (guint) self->nth);
 }
 
 /* Returns the next round time after or before @time. A step is a power of ten that suits the run. */
@@ -310,6 +323,7 @@ add_field (QuoActionForm *self, const QuoActionKey *key)
   g_ptr_array_add (self->fields, field);
   quo_box_add (key->is_main ? self->main : self->extras, GTK_WIDGET (field));
   g_signal_connect (field, "entered", G_CALLBACK (on_entered), self);
+  g_signal_connect_swapped (field, "accepted", G_CALLBACK (on_accepted), self);
   g_signal_connect (field, "stepped", G_CALLBACK (on_stepped), self);
   if (g_str_equal (name, "key") && !self->is_draft)
     add_renaming (self);

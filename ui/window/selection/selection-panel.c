@@ -6,7 +6,6 @@
 #include "canvas/edits/edits.h"
 #include "canvas/menus/thing-menu.h"
 #include "document/addition.h"
-#include "document/edit-review.h"
 #include "document/pending.h"
 #include "document/preview.h"
 #include "document/selected-action.h"
@@ -172,10 +171,9 @@ fill_buttons (QuoSelectionPanel *self)
     {
       g_autofree char *now
         = quo_clock_text_rounded (self->document, quo_document_time (self->document));
-      g_autofree char *moment = g_strdup_printf (_ ("Add at %s"), now);
-      gboolean is_elsewhere = quo_document_is_playhead_borrowed (self->document);
+      g_autofree char *moment = g_strdup_printf (_ ("Add at the playhead (%s)"), now);
 
-      gtk_label_set_text (GTK_LABEL (self->moment), is_elsewhere ? _ ("Add an action") : moment);
+      gtk_label_set_text (GTK_LABEL (self->moment), moment);
     }
   quo_menu_buttons_fill (self->buttons, actions, G_MAXUINT);
   fill_appearance (self);
@@ -337,6 +335,19 @@ queue_buttons (QuoSelectionPanel *self)
     self->buttons_source = quo_pending_add_timeout (BUTTONS_EVERY_MS, on_buttons_due, self);
 }
 
+/* The menu of a lane offers the same actions at another time. */
+static void
+yield_to_menu (QuoSelectionPanel *self)
+{
+  if (self->document == NULL)
+    return;
+
+  gboolean is_offered = find_view (self, quo_canvas_has_menu) == NULL;
+
+  gtk_widget_set_sensitive (self->moment, is_offered);
+  gtk_widget_set_sensitive (self->buttons, is_offered);
+}
+
 /* A figure has its marks only after its layout, and a pane may change its view. */
 static void
 watch_views (QuoSelectionPanel *self, GtkWidget *widget)
@@ -345,7 +356,9 @@ watch_views (QuoSelectionPanel *self, GtkWidget *widget)
     {
       QuoCanvas *canvas = quo_diagram_view_canvas (QUO_DIAGRAM_VIEW (widget));
 
-      g_signal_handlers_disconnect_by_func (canvas, queue_buttons, self);
+      g_signal_handlers_disconnect_by_data (canvas, self);
+      g_signal_connect_object (canvas, "menu-changed", G_CALLBACK (yield_to_menu), self,
+                               G_CONNECT_SWAPPED);
       g_signal_connect_object (canvas, "content-changed", G_CALLBACK (queue_buttons), self,
                                G_CONNECT_SWAPPED);
     }
@@ -367,6 +380,7 @@ static void
 on_map (QuoSelectionPanel *self)
 {
   watch_views (self, GTK_WIDGET (gtk_widget_get_root (GTK_WIDGET (self))));
+  yield_to_menu (self);
   unfold_if_needed (self);
   queue_refresh (self);
 }
@@ -494,7 +508,7 @@ quo_selection_panel_new (QuoDocument *document)
   for (guint i = 0; i < G_N_ELEMENTS (changes); i++)
     g_signal_connect_swapped (document, changes[i], G_CALLBACK (queue_refresh), self);
   g_signal_connect_swapped (document, "notify::time", G_CALLBACK (queue_buttons), self);
-  g_signal_connect_swapped (document, "playback", G_CALLBACK (queue_buttons), self);
+  g_signal_connect_swapped (document, "playback", G_CALLBACK (queue_refresh), self);
   g_signal_connect_swapped (document, "notify::second-selection", G_CALLBACK (unfold_if_needed),
                             self);
   g_signal_connect_after (self, "map", G_CALLBACK (on_map), NULL);
