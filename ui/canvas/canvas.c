@@ -121,9 +121,8 @@ static void
 quo_canvas_class_init (QuoCanvasClass *klass)
 {
   static const char *const signals[]
-    = { "diagram-changed", "folded-changed",  "laid-out",        "content-changed",
-        "range-changed",   "excerpt-changed", "what-if-changed", "menu-changed",
-        "resized" };
+    = { "diagram-changed", "folded-changed",  "laid-out",     "content-changed", "range-changed",
+        "excerpt-changed", "what-if-changed", "menu-changed", "resized" };
 
   G_OBJECT_CLASS (klass)->dispose = quo_canvas_dispose;
   G_OBJECT_CLASS (klass)->finalize = quo_canvas_finalize;

@@ -421,8 +421,9 @@ list_places (QuoDocument *self)
   GArray *places = g_array_new (FALSE, FALSE, sizeof (CaptionPlace));
   QuoNarrative *narrative
     = quo_document_has_generated_steps (self) ? quo_document_known_narrative (self) : NULL;
-  g_autoptr (GArray) steps
-    = narrative != NULL ? quo_narrative_list_slides (narrative, self->run, 0, QUO_TIME_NEVER) : NULL;
+  g_autoptr (GArray) steps = narrative != NULL
+                               ? quo_narrative_list_slides (narrative, self->run, 0, QUO_TIME_NEVER)
+                               : NULL;
 
   quo_each (const QuoMomentStep, generated, steps)
     g_array_append_vals (places, &(CaptionPlace){ generated->time, generated->event }, 1);

@@ -96,11 +96,32 @@ a_new_request_leaves_later_ones_at_their_node (Fixture *fixture, gconstpointer d
   g_assert_cmpint (find_message (fixture, ALICE, NODE_A, 80 * MS).time, ==, 200 * MS);
 }
 
+static void
+a_drawn_request_says_that_it_is_cut_off (Fixture *fixture, gconstpointer data)
+{
+  starter_open_text (fixture, "cut-off",
+                     "{\"quorate\": 1, \"protocol\": \"raft\", \"nodes\": [\"A\", \"B\"],"
+                     " \"until\": \"200ms\", \"clients\": [\"alice\"], \"script\": ["
+                     "{\"at\": \"10ms\", \"do\": \"read\", \"client\": \"alice\", \"key\": \"x\"},"
+                     "{\"at\": \"1ms\", \"do\": \"isolate\", \"node\": \"B\"}]}");
+  starter_view (fixture, "sequence");
+  quo_document_set_time (fixture->document, 5 * MS);
+  quo_document_select (fixture->document, quo_thing_id (QUO_THING_PARTICIPANT, ALICE));
+  hands_press (fixture->canvas, "s Right");
+
+  g_autoptr (QuoScene) overlay = quo_canvas_gesture_scene (fixture->canvas);
+  g_autofree char *drawn = quo_scene_to_text (overlay);
+
+  g_assert_nonnull (strstr (drawn, "cannot reach B"));
+  hands_press (fixture->canvas, "Escape");
+}
+
 int
 main (int argc, char **argv)
 {
   static const Claim claims[] = {
     { "keys-send-a-request", keys_send_a_request },
+    { "a-drawn-request-says-that-it-is-cut-off", a_drawn_request_says_that_it_is_cut_off },
     { "a-new-request-leaves-later-ones-at-their-node",
       a_new_request_leaves_later_ones_at_their_node },
   };

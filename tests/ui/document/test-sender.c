@@ -11,14 +11,13 @@
 
 #define N_PROBES 4
 
-#define CLUSTER(clients, script)                                                             \
-  "{'quorate': 1, 'protocol': 'raft', 'until': '3s', 'nodes': ['A', 'B', 'C', 'D', 'E'],"    \
-  " 'network': {'latency': '20ms', 'client-latency': '20ms'}, 'clients': [" clients "],"     \
+#define CLUSTER(clients, script)                                                          \
+  "{'quorate': 1, 'protocol': 'raft', 'until': '3s', 'nodes': ['A', 'B', 'C', 'D', 'E']," \
+  " 'network': {'latency': '20ms', 'client-latency': '20ms'}, 'clients': [" clients "],"  \
   " 'script': [" script "]}"
-#define ALICE "{'id': 'alice', 'at': 'A'}"
-#define CAROL "{'id': 'carol', 'at': 'D'}"
-#define SPLIT(at) \
-  "{'at': '" at "', 'do': 'partition', 'groups': [['A', 'B'], ['C', 'D', 'E']]}"
+#define ALICE     "{'id': 'alice', 'at': 'A'}"
+#define CAROL     "{'id': 'carol', 'at': 'D'}"
+#define SPLIT(at) "{'at': '" at "', 'do': 'partition', 'groups': [['A', 'B'], ['C', 'D', 'E']]}"
 #define CUT(from, to) \
   "{'at': '500ms', 'do': 'cut', 'from': '" from "', 'to': '" to "', 'one-way': true}"
 
@@ -50,8 +49,8 @@ static const SenderCase cases[] = {
   { "busy-but-connected",
     CLUSTER (ALICE, "{'at': '990ms', 'do': 'read', 'client': 'alice', 'key': 'y'}"), "alice" },
   { "busy-until-the-partition",
-    CLUSTER (ALICE, "{'at': '990ms', 'do': 'read', 'client': 'alice', 'key': 'y'}, " SPLIT (
-                      "1025ms")),
+    CLUSTER (ALICE,
+             "{'at': '990ms', 'do': 'read', 'client': 'alice', 'key': 'y'}, " SPLIT ("1025ms")),
     "bob" },
 };
 
@@ -105,7 +104,8 @@ reaches_the_node (gconstpointer data)
       g_autoptr (QuoDocument) document = document_of (text);
       QuoEvent request = { 0 };
       QuoEvent arrival
-        = find_arrival (document, send_to_node (document, operations[i], "C", QUO_SECOND), &request);
+        = find_arrival (document, send_to_node (document, operations[i], "C", QUO_SECOND),
+                        &request);
       QuoScenario *scenario = quo_document_scenario (document);
 
       g_assert_cmpint (arrival.kind, ==, QUO_EVENT_DELIVER);
@@ -129,15 +129,16 @@ an_added_client_stays_with_its_node (void)
   send_to_node (document, "write", "C", QUO_SECOND);
 
   QuoScenario *scenario = quo_document_scenario (document);
-  guint n_requests = 0;
+  gint64 n_requests = 0;
 
-  quo_each_event (send, quo_run_trace (quo_document_run (document)), QUO_EVENT_SEND, 0, QUO_NO_EVENT)
+  quo_each_event (send, quo_run_trace (quo_document_run (document)), QUO_EVENT_SEND, 0,
+                  QUO_NO_EVENT)
     if ((int) send.node == quo_scenario_find (scenario, "bob"))
       {
         g_assert_cmpint (send.to, ==, quo_scenario_find (scenario, "C"));
         g_assert_cmpint (send.time, ==, QUO_SECOND + n_requests++ * 200 * QUO_MILLISECOND);
       }
-  g_assert_cmpuint (n_requests, >, 1);
+  g_assert_cmpint (n_requests, >, 1);
 }
 
 static void

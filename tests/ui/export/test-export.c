@@ -549,6 +549,28 @@ test_cancel_pages (Fixture       *fixture,
   g_assert_cmpint (g_remove (first), ==, 0);
 }
 
+static void
+test_cancel_keeps_leftovers (Fixture       *fixture,
+                             gconstpointer  data)
+{
+  g_autoptr (GCancellable) cancellable = g_cancellable_new ();
+  g_autoptr (GPtrArray) scenes = g_ptr_array_new ();
+  g_autofree char *path = g_build_filename (fixture->folder, "page.png", NULL);
+  QuoExportOptions options = { .series = QUO_SERIES_PAGES };
+
+  for (guint i = 0; i < 4; i++)
+    g_ptr_array_add (scenes, fixture->scene);
+
+  g_auto (GStrv) earlier = quo_export_scenes_to_file (scenes, &options, path, NULL);
+
+  options.cancellable = options.user_data = cancellable;
+  options.progress = cancel_halfway;
+  g_ptr_array_set_size (scenes, 2);
+  g_assert_null (quo_export_scenes_to_file (scenes, &options, path, NULL));
+  for (guint i = 0; i < 4; i++)
+    g_assert_cmpint (g_remove (earlier[i]), ==, 0);
+}
+
 int
 main (int   argc,
       char *argv[])
@@ -567,6 +589,7 @@ main (int   argc,
   ADD ("pages-go-into-one-pdf", test_pages);
   ADD ("cancelled-picture-leaves-no-file", test_cancel);
   ADD ("cancelled-pages-leave-earlier-ones", test_cancel_pages);
+  ADD ("cancelled-export-removes-no-leftover", test_cancel_keeps_leftovers);
   ADD ("svg-replaces-the-old-file", test_svg);
   ADD ("what-cannot-be-written-is-named", test_unwritable);
   g_test_add_func ("/ui/export/extension-names-the-format", test_formats);

@@ -6,17 +6,17 @@
 
 #include "experiment-steps.h"
 
-#define RAFT(nodes, faults)                                                                    \
-  "{'quorate': 1, 'protocol': 'raft', 'seed': 22, 'until': '1.4s', 'automatic-until': true,"   \
-  " 'options': {'heartbeat-interval': '100ms'}, 'nodes': [" nodes "],"                         \
-  " 'network': {'latency': '20ms', 'client-latency': '5ms'},"                                  \
-  " 'clients': [{'id': 'alice', 'at': 'A', 'timeout': '250ms'}],"                              \
+#define RAFT(nodes, faults)                                                                       \
+  "{'quorate': 1, 'protocol': 'raft', 'seed': 22, 'until': '1.4s', 'automatic-until': true,"      \
+  " 'options': {'heartbeat-interval': '100ms'}, 'nodes': [" nodes "],"                            \
+  " 'network': {'latency': '20ms', 'client-latency': '5ms'},"                                     \
+  " 'clients': [{'id': 'alice', 'at': 'A', 'timeout': '250ms'}],"                                 \
   " 'script': [{'at': '300ms', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': 7}," faults \
   "]}"
 
 /* C has replaced A, and is then cut off from alice. */
-#define STALE_LEADER                                                  \
-  RAFT ("'A', 'B', 'C'", "{'at': '600ms', 'do': 'crash', 'node': 'A'}," \
+#define STALE_LEADER                                                      \
+  RAFT ("'A', 'B', 'C'", "{'at': '600ms', 'do': 'crash', 'node': 'A'},"   \
                          "{'at': '850ms', 'do': 'restart', 'node': 'A'}," \
                          "{'at': '960ms', 'do': 'isolate', 'node': 'C'}")
 

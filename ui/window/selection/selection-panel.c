@@ -508,7 +508,6 @@ quo_selection_panel_new (QuoDocument *document)
   for (guint i = 0; i < G_N_ELEMENTS (changes); i++)
     g_signal_connect_swapped (document, changes[i], G_CALLBACK (queue_refresh), self);
   g_signal_connect_swapped (document, "notify::time", G_CALLBACK (queue_buttons), self);
-  g_signal_connect_swapped (document, "playback", G_CALLBACK (queue_refresh), self);
   g_signal_connect_swapped (document, "notify::second-selection", G_CALLBACK (unfold_if_needed),
                             self);
   g_signal_connect_after (self, "map", G_CALLBACK (on_map), NULL);
