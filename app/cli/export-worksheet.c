@@ -24,15 +24,24 @@ clear_item (gpointer data)
 }
 
 static void
-add_item (GArray *items, QuoRun *run, const char *question, const QuoFigureSpec *figure)
+add_item (GArray *items, QuoRun *run, const QuoFigureSpec *figure)
 {
   const QuoTypedExercise *exercise = quo_run_typed_exercise (run);
   QuoWorksheetItem item
-    = { quo_run_ref (run), g_strdup (exercise != NULL ? exercise->question : question) };
+    = { quo_run_ref (run),
+        g_strdup (exercise != NULL ? exercise->question : quo_run_question (run)) };
 
   if (exercise == NULL && (figure->hidden & QUO_FIGURE_VERDICT) == 0)
     item.sentences = quo_cli_word_history_answers (run);
   g_array_append_val (items, item);
+}
+
+/* Whether @run is a history, events or logs in the notation of a class. */
+gboolean
+quo_cli_is_typed_exercise (QuoRun *run)
+{
+  return quo_run_typed_exercise (run) != NULL
+         || (quo_run_trace (run) == NULL && quo_classroom_is_plain (quo_run_history (run)));
 }
 
 static QuoExit
@@ -43,15 +52,11 @@ read_item (GArray *items, const char *file, const QuoFigureSpec *figure)
 
   if (loaded == NULL)
     return quo_cli_refuse (error);
-
-  gboolean is_typed_history
-    = loaded->kind == QUO_INPUT_HISTORY && quo_classroom_is_plain (quo_run_history (loaded->run));
-
-  if (loaded->kind != QUO_INPUT_EXERCISE && !is_typed_history)
+  if (loaded->run == NULL || !quo_cli_is_typed_exercise (loaded->run))
     return quo_cli_usage (_ ("only typed exercises can share a worksheet, and %s is not one"),
                           file);
   quo_run_set_overrides (loaded->run, quo_cli_bounds ());
-  add_item (items, loaded->run, loaded->question, figure);
+  add_item (items, loaded->run, figure);
   return QUO_EXIT_OK;
 }
 
@@ -88,7 +93,7 @@ quo_cli_export_worksheet (QuoExportRequest *request,
 
   g_array_set_clear_func (items, clear_item);
   if (request->run != NULL)
-    add_item (items, request->run, NULL, figure);
+    add_item (items, request->run, figure);
   for (guint i = 0; i < n_files && status == QUO_EXIT_OK; i++)
     status = read_item (items, files[i], figure);
   if (status != QUO_EXIT_OK)

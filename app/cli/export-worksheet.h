@@ -6,6 +6,7 @@
 
 G_BEGIN_DECLS
 
+gboolean quo_cli_is_typed_exercise (QuoRun *run);
 QuoExit quo_cli_export_worksheet (QuoExportRequest *request,
                                   const QuoFigureSpec *figure,
                                   char *const *files,

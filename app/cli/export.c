@@ -722,15 +722,17 @@ find_picture_option (const Options *options)
   return NULL;
 }
 
-/* A single history keeps its own picture on any page. */
+/* A worksheet never splits an exercise, so a history that is to be split stays a figure. */
 static gboolean
 is_worksheet_of_one (QuoRun        *run,
                      const Options *options)
 {
   gboolean is_paper = g_strcmp0 (options->size, "a4") == 0
                       || g_strcmp0 (options->size, "letter") == 0;
+  gboolean is_split = options->is_paged && quo_run_typed_exercise (run) == NULL;
 
-  return is_paper && quo_run_typed_exercise (run) != NULL && find_picture_option (options) == NULL;
+  return is_paper && !is_split && quo_cli_is_typed_exercise (run)
+         && find_picture_option (options) == NULL;
 }
 
 static QuoExit

@@ -4,20 +4,24 @@
 
 #include "evidence/evidence-private.h"
 
-#include "base/error.h"
-#include "base/gettext.h"
+#include "base/each.h"
 #include "sim/describe.h"
 
 #define HEAD "(?<timestamp>\\d+) (?<host>\\S+) (?<clock>{.*})\\n(?<event>.*)\n\n"
-/* Every host has a clock with an entry for every host. */
-#define HOSTS_MAX 1000
+
+/* A clock is an array of these, by host. It omits zeros, so it is no larger than its text. */
+typedef struct
+{
+  guint   host;
+  guint32 count;
+} ClockEntry;
 
 typedef struct
 {
   QuoTrace   *trace;
   QuoHistory *history;
   GPtrArray  *hosts;   /* names */
-  guint32    *clocks;  /* a row for each host */
+  GPtrArray  *clocks;  /* one for each host */
   GHashTable *carried; /* a send to its clock, until its last delivery */
   guint32    *last;    /* by send: its last delivery, or 0 */
   GString    *out;
@@ -29,6 +33,7 @@ name_hosts (QuoTrace *trace,
             guint     n)
 {
   GPtrArray *hosts = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GHashTable) taken = g_hash_table_new (g_str_hash, g_str_equal);
   char buffer[32];
 
   for (guint i = 0; i < n; i++)
@@ -43,35 +48,58 @@ name_hosts (QuoTrace *trace,
           g_string_append_unichar (name, g_unichar_isgraph (c) && c != '"' && c != '\\'
                                          ? c : '_');
         }
-      while (g_ptr_array_find_with_equal_func (hosts, name->str, g_str_equal, NULL))
+      while (g_hash_table_contains (taken, name->str))
         g_string_append_printf (name, "_%u", i + 1);
       g_ptr_array_add (hosts, g_string_free (name, FALSE));
+      g_hash_table_add (taken, hosts->pdata[i]);
     }
 
   return hosts;
 }
 
-static const guint32 *
+static GArray *
+merge_clocks (const GArray *one,
+              const GArray *other)
+{
+  GArray *merged = g_array_new (FALSE, FALSE, sizeof (ClockEntry));
+  const ClockEntry *a = (gpointer) one->data, *a_end = a + one->len;
+  const ClockEntry *b = (gpointer) other->data, *b_end = b + other->len;
+
+  while (a < a_end && b < b_end)
+    {
+      guint host = MIN (a->host, b->host);
+      guint32 here = a->host == host ? (a++)->count : 0;
+      guint32 there = b->host == host ? (b++)->count : 0;
+
+      g_array_append_vals (merged, &(ClockEntry) { host, MAX (here, there) }, 1);
+    }
+  g_array_append_vals (merged, a, (guint) (a_end - a));
+  g_array_append_vals (merged, b, (guint) (b_end - b));
+
+  return merged;
+}
+
+static GArray *
 tick (Writer         *self,
       const QuoEvent *event)
 {
-  guint n = self->hosts->len;
-  guint32 *clock = self->clocks + event->node * n;
+  GArray *clock = self->clocks->pdata[event->node];
 
   if (event->kind == QUO_EVENT_DELIVER)
     {
       gpointer send = GUINT_TO_POINTER (event->cause);
-      const guint32 *carried = g_hash_table_lookup (self->carried, send);
+      g_autoptr (GArray) before = clock;
 
-      for (guint i = 0; i < n; i++)
-        clock[i] = MAX (clock[i], carried[i]);
+      clock = merge_clocks (before, g_hash_table_lookup (self->carried, send));
+      self->clocks->pdata[event->node] = clock;
       if (self->last[event->cause] == event->index)
         g_hash_table_remove (self->carried, send);
     }
-  clock[event->node]++;
+  quo_each (ClockEntry, entry, clock)
+    if (entry->host == event->node)
+      entry->count++;
   if (self->last[event->index] != 0)
-    g_hash_table_insert (self->carried, GUINT_TO_POINTER (event->index),
-                         g_memdup2 (clock, n * sizeof *clock));
+    g_hash_table_insert (self->carried, GUINT_TO_POINTER (event->index), g_array_copy (clock));
 
   return clock;
 }
@@ -94,20 +122,19 @@ static void
 write_event (Writer         *self,
              const QuoEvent *event)
 {
-  const guint32 *clock = tick (self, event);
+  GArray *clock = tick (self, event);
   g_auto (QuoSaid) said = { 0 };
   const char *before = "{";
   gsize start;
 
   g_string_append_printf (self->out, "%" G_GINT64_FORMAT " %s ", event->time,
                           (char *) self->hosts->pdata[event->node]);
-  for (guint i = 0; i < self->hosts->len; i++)
-    if (clock[i] > 0)
-      {
-        g_string_append_printf (self->out, "%s\"%s\":%u", before,
-                                (char *) self->hosts->pdata[i], clock[i]);
-        before = ", ";
-      }
+  quo_each (const ClockEntry, entry, clock)
+    {
+      g_string_append_printf (self->out, "%s\"%s\":%u", before,
+                              (char *) self->hosts->pdata[entry->host], entry->count);
+      before = ", ";
+    }
   g_string_append (self->out, "}\n");
   start = self->out->len;
   if (event->kind == QUO_EVENT_INVOKE || event->kind == QUO_EVENT_RETURN)
@@ -139,20 +166,18 @@ quo_evidence_write_shiviz (QuoTrace    *trace,
 {
   guint n = quo_trace_n_nodes (trace) + quo_trace_n_clients (trace);
   guint32 length = quo_trace_length (trace);
-
-  if (n > HOSTS_MAX)
-    {
-      g_set_error (error, QUO_BASE_ERROR, QUO_BASE_ERROR_RANGE,
-                   _("ShiViz export supports at most %u hosts"), HOSTS_MAX);
-      return NULL;
-    }
-
   g_autoptr (GPtrArray) hosts = name_hosts (trace, n);
-  g_autoptr (GHashTable) carried = g_hash_table_new_full (NULL, NULL, NULL, g_free);
-  g_autofree guint32 *clocks = g_new0 (guint32, n * n);
+  g_autoptr (GHashTable) carried = g_hash_table_new_full (NULL, NULL, NULL,
+                                                          (GDestroyNotify) g_array_unref);
+  g_autoptr (GPtrArray) clocks = g_ptr_array_new_with_free_func ((GDestroyNotify) g_array_unref);
   g_autofree guint32 *last = g_new0 (guint32, length);
   Writer writer = { trace, history, hosts, clocks, carried, last, g_string_new (HEAD) };
 
+  for (guint host = 0; host < n; host++)
+    {
+      g_ptr_array_add (clocks, g_array_new (FALSE, FALSE, sizeof (ClockEntry)));
+      g_array_append_vals (clocks->pdata[host], &(ClockEntry) { host, 0 }, 1);
+    }
   for (guint32 i = 0; i < length; i++)
     if (quo_trace_kind (trace, i) == QUO_EVENT_DELIVER)
       last[quo_trace_cause (trace, i)] = i;

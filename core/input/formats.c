@@ -139,7 +139,7 @@ read_classroom (QuoDecoder *decoder,
   if (history == NULL)
     return FALSE;
   loaded->run = quo_run_new_from_history (history, title);
-  loaded->question = quo_exercise_find_question (text->str, text->len);
+  quo_run_take_question (loaded->run, quo_exercise_find_question (text->str, text->len));
   return TRUE;
 }
 

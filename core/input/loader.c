@@ -347,6 +347,5 @@ quo_loaded_free (QuoLoaded *self)
   g_clear_pointer (&self->strategy, quo_strategy_unref);
   g_clear_pointer (&self->course, quo_course_unref);
   g_clear_pointer (&self->run, quo_run_unref);
-  g_free (self->question);
   g_free (self);
 }

@@ -51,8 +51,7 @@ typedef struct
   QuoScenario *scenario;
   QuoStrategy *strategy;
   QuoCourse *course;
-  QuoRun *run;    /* of a trace, a history or an exercise */
-  char *question; /* (nullable): the first comment of a history in classroom notation */
+  QuoRun *run; /* of a trace, a history or an exercise */
 } QuoLoaded;
 
 QuoLoaded *

@@ -61,3 +61,21 @@ quo_run_new_from_history (QuoHistory *history, const char *title)
 
   return self;
 }
+
+/* Gives a new run of a typed history the comment that its text begins with, which may be NULL. */
+void
+quo_run_take_question (QuoRun *self, char *question)
+{
+  g_return_if_fail (self != NULL && self->question == NULL);
+
+  self->question = question;
+}
+
+/* Returns the question of a typed history, or NULL. */
+const char *
+quo_run_question (QuoRun *self)
+{
+  g_return_val_if_fail (self != NULL, NULL);
+
+  return self->question;
+}

@@ -41,6 +41,7 @@ struct _QuoRun
   QuoOverrides        overrides; /* its text is interned */
   QuoEvidence        *evidence; /* what the trace was read from, or NULL */
   char               *title;    /* of a run without a scenario */
+  char               *question; /* of a typed history, or NULL */
   gboolean            is_english; /* see language.h */
   QuoTime             history_end; /* of a run without a trace */
 

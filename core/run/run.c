@@ -193,6 +193,7 @@ quo_run_unref (QuoRun *self)
   g_clear_pointer (&self->scenario, quo_scenario_unref);
   g_clear_pointer (&self->evidence, quo_evidence_unref);
   g_free (self->title);
+  g_free (self->question);
   g_free (self);
 }
 

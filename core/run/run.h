@@ -62,6 +62,9 @@ QuoRun           *quo_run_hold         (QuoRun              *self);
 void              quo_run_release      (QuoRun              *self);
 gboolean          quo_run_is_held      (QuoRun              *self);
 const char       *quo_run_title        (QuoRun              *self);
+const char       *quo_run_question     (QuoRun              *self);
+void              quo_run_take_question (QuoRun             *self,
+                                         char               *question);
 const char       *quo_run_summary      (QuoRun              *self);
 guint32           quo_run_n_events     (QuoRun              *self);
 const QuoEvidenceInfo *quo_run_evidence (QuoRun             *self);

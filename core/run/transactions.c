@@ -9,8 +9,10 @@ static gpointer
 group_lines (QuoRun *self)
 {
   g_autoptr (QuoHistory) grouped = quo_classroom_as_transactions (quo_run_history (self));
+  QuoRun *run = quo_run_new_from_history (grouped, quo_run_title (self));
 
-  return quo_run_new_from_history (grouped, quo_run_title (self));
+  quo_run_take_question (run, g_strdup (quo_run_question (self)));
+  return run;
 }
 
 /**

@@ -64,8 +64,10 @@ is_same_event (QuoTrace *one,
     return FALSE;
   if (first.kind == QUO_EVENT_ACTION)
     return TRUE;
-  if (first.what != second.what || first.to != second.to
-      || first.n_values != second.n_values || first.n_rows != second.n_rows)
+  if (first.what != second.what || first.to != second.to || first.n_values != second.n_values)
+    return FALSE;
+  /* A partition has a row for each client, but one more client makes no difference until it acts. */
+  if (first.kind != QUO_EVENT_LINKS && first.n_rows != second.n_rows)
     return FALSE;
   if (!has_same_names)
     return say_the_same (one, &first, other, &second);

@@ -23,6 +23,8 @@
 /* Panels of logs have a row for each node. */
 #define LOG_NODES_MAX 9
 
+#define TITLE_CHARS_MAX 90
+
 static gboolean
 is_moving (const QuoExportRequest *self)
 {
@@ -228,6 +230,13 @@ const char *
 quo_export_run_summary (QuoRun *run)
 {
   return is_changed (run) ? NULL : quo_run_summary (run);
+}
+
+/* Whether @question, which may be NULL, is short enough to head its picture. */
+gboolean
+quo_export_fits_title (const char *question)
+{
+  return question != NULL && g_utf8_strlen (question, -1) <= TITLE_CHARS_MAX;
 }
 
 /* Returns the title that the input gives itself, or NULL. Without one, a run is named after its
@@ -506,6 +515,7 @@ quo_export_fill_in (QuoExportRequest *request, GStringChunk *texts)
 {
   QuoPicture *picture = &request->picture;
   const QuoPicture asked = *picture;
+  const char *question = quo_run_question (request->run);
   gboolean is_chosen = request->view == NULL, asks_verdict = picture->model > 0;
   gboolean is_default = is_open (request) && !has_touch_ups (request);
   gboolean is_figure
@@ -519,11 +529,17 @@ quo_export_fill_in (QuoExportRequest *request, GStringChunk *texts)
     touch_up_titles (request, texts);
   if (picture->title == NULL)
     picture->title = own_title (request->run);
+  if (picture->title == NULL && request->scene == NULL && quo_export_fits_title (question))
+    picture->title = question;
   if (picture->title == NULL && request->scene == NULL)
     picture->title = keep (texts, describe_run (request->run));
   if (picture->subtitle == NULL && request->scene == NULL
       && (asks_verdict || !is_beside_the_point (request)))
     picture->subtitle = keep (texts, find_sentence (request, is_figure, &asked));
+  /* A question that is not the title stands before the sentence. */
+  if (question != NULL && asked.subtitle == NULL && request->scene == NULL
+      && g_strcmp0 (picture->title, question) != 0)
+    picture->subtitle = keep (texts, g_strjoin (" ", question, picture->subtitle, NULL));
   if (is_default && request->view == quo_diagram_class_find ("figure")
       && (picture->hidden & QUO_FIGURE_VERDICT) == 0
       && quo_figure_show_conflict (request->run, picture, texts))

@@ -7,6 +7,7 @@
 #include "base/gettext.h"
 #include "diagram/exercise/exercise.h"
 #include "diagram/picture/sheet.h"
+#include "export/defaults-private.h"
 #include "scene/finish.h"
 #include "scene/metrics-standard.h"
 
@@ -14,8 +15,6 @@
 
 /* A page that is too small is laid out again, so much larger, and its scale shrinks to match. */
 #define GROWTH 1.08
-
-#define TITLE_CHARS_MAX 90
 
 /* Lays out a page of at least @width × @height px, before its scale. */
 static QuoScene *
@@ -57,7 +56,7 @@ fill_in_texts (QuoExportRequest *request, GString *subtitle)
 
   if (picture->title == NULL && answer != NULL && (picture->hidden & QUO_FIGURE_VERDICT) == 0)
     picture->title = answer->headline;
-  if (picture->title == NULL && question != NULL && g_utf8_strlen (question, -1) <= TITLE_CHARS_MAX)
+  if (picture->title == NULL && quo_export_fits_title (question))
     picture->title = g_steal_pointer (&question);
   if (picture->title == NULL)
     picture->title = quo_run_title (request->run);

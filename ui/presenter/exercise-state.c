@@ -10,6 +10,7 @@
 #include "document/reading.h"
 #include "document/typed-history.h"
 #include "exercise/kinds.h"
+#include "exercise/lines.h"
 #include "history/classroom.h"
 #include "run/explanations.h"
 #include "run/strongest.h"
@@ -292,6 +293,7 @@ read_history (const TextReading *self, GError **error)
 
   QuoRun *run = quo_run_new_from_history (history, self->title);
 
+  quo_run_take_question (run, quo_exercise_find_question (self->text->str, self->text->len));
   if (is_short (run))
     quo_run_preview_verdicts (run);
   if (is_short (run) && quo_classroom_names_transactions (history))

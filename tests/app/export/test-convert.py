@@ -75,6 +75,14 @@ def all_messages_are_written_beyond_the_limit():
     contains(result.err, f'maxTextSize is at least {mermaid_length(result.out)}.')
 
 
+def shiviz_takes_any_number_of_hosts():
+    Path('crowd.json').write_text(json.dumps(
+        {'quorate': 1, 'protocol': 'gossip', 'nodes': 5000, 'until': '500ms',
+         'script': [{'at': '0s', 'do': 'update', 'node': 'n1', 'key': 'k', 'value': 1}]}))
+    log = cli('convert', 'crowd.json', '-f', 'shiviz').out
+    same(len(set(re.findall(r'(?m)^\d+ (\S+) {', log))), 5000)
+
+
 if __name__ == '__main__':
     sys.exit(run_claims('/app/convert', [
         every_format_has_the_last_write_and_the_crash,
@@ -82,4 +90,5 @@ if __name__ == '__main__':
         mermaid_is_refused_only_beyond_its_limit,
         a_refusal_keeps_the_file_and_its_advice_works,
         all_messages_are_written_beyond_the_limit,
+        shiviz_takes_any_number_of_hosts,
     ]))

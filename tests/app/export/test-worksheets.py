@@ -137,7 +137,26 @@ def a_wide_picture_shrinks_without_its_text():
 def one_exercise_on_paper_is_a_worksheet():
     write_all()
     contains(words_of(export('logs.txt', '--size', 'a4')[0]), '1. Who can win?')
-    assert '1. Is' not in words_of(export('history.txt', '--size', 'a4')[0])
+    for size in 'a4', 'letter':
+        sheet, key = (words_of(export('history.txt', '--size', size, *words)[0])
+                      for words in (['--hide', 'verdict'], []))
+        for text in sheet, key:
+            contains(text, '1. Is <this> sequential & causal?')
+        assert not re.search(ANSWERS, sheet), sheet
+        contains(key, 'violated')
+    piped = cli('export', '-', '--size', 'a4', '-o', '-', input=EXERCISES['history'].encode())
+    contains(piped.out, 'sequential &amp; causal?')
+
+
+def every_picture_of_a_history_has_its_question():
+    short = 'Is this sequential?'
+    for question in short, 'Say whether this history is sequentially consistent. ' * 2 + short:
+        Path('asked.txt').write_text(f'# {question}\nP1: W(x)a R(y)0\nP2: W(y)b R(x)0\n')
+        for words in ([], ['--hide', 'verdict'], ['--title', 'Week 7'], ['--title', short],
+                      ['--size', 'a4', '--model', 'sequential'], ['--model', 'serializable'],
+                      ['--size', 'a4', '--pages'], ['--size', 'slide', '--view', 'history']):
+            text = words_of(export('asked.txt', *words)[0])
+            same((words, text.count(question)), (words, 1))
 
 
 def other_uses_of_several_files_are_refused():
@@ -161,5 +180,6 @@ sys.exit(run_claims('/app/worksheets', [
     *[(a_history_has_plain_columns, seed) for seed in range(tap.sample_size(6, 60))],
     a_wide_picture_shrinks_without_its_text,
     one_exercise_on_paper_is_a_worksheet,
+    every_picture_of_a_history_has_its_question,
     other_uses_of_several_files_are_refused,
 ]))

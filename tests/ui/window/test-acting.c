@@ -104,7 +104,7 @@ send_and_watch (Fixture *fixture, const char *node, const char *keys)
   g_signal_handlers_disconnect_by_data (fixture->document, starts);
   g_assert_true (is_playing (fixture));
   g_assert_cmpint (last_action_time (fixture, "write"), ==, clock);
-  g_assert_cmpint (g_array_index (starts, QuoTime, 0), <=, clock);
+  g_assert_cmpint (g_array_index (starts, QuoTime, 0), ==, clock);
   pause_at_end (fixture);
 }
 

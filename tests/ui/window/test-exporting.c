@@ -615,6 +615,26 @@ unfinished_steps_leave_earlier_files (Fixture *fixture, gconstpointer data)
   g_assert_null (read_export (fixture, "old-01.png"));
 }
 
+static void
+typed_history_keeps_its_question (Fixture *fixture, gconstpointer data)
+{
+  g_autoptr (GFile) typed
+    = write_file (fixture, "typed.txt",
+                  "# Is this sequential?\nP1: W(x)1 R(y)0\nP2: W(y)1 R(x)0\n");
+  g_autofree char *path = g_build_filename (fixture->folder, "sheet.svg", NULL);
+
+  g_assert_true (quo_window_open (fixture->window, typed));
+  wait_until_idle (fixture->window);
+
+  g_autoptr (QuoExportDialog) dialog = open_dialog (fixture, "figure");
+
+  save (dialog, path);
+
+  g_autofree char *sheet = read_export (fixture, "sheet.svg");
+
+  g_assert_nonnull (strstr (sheet, ">Is this sequential?</text>"));
+}
+
 static guint
 count_slides (Fixture *fixture)
 {
@@ -806,6 +826,7 @@ main (int argc, char **argv)
     { "steps-are-exported-in-each-format", steps_are_exported_in_each_format },
     { "slides-of-a-view-are-those-of-the-command", slides_of_a_view_are_those_of_the_command },
     { "unfinished-steps-leave-earlier-files", unfinished_steps_leave_earlier_files },
+    { "typed-history-keeps-its-question", typed_history_keeps_its_question, AS_USER },
     { "a-deck-replaces-the-earlier-one", a_deck_replaces_the_earlier_one, AS_USER },
     { "course-is-exported-as-a-site", course_is_exported_as_a_site },
     { "earlier-pages-are-reported-and-kept", earlier_pages_are_reported_and_kept },

@@ -44,7 +44,6 @@ struct _QuoLessonBeats
   GPtrArray *others; /* QuoLessonBeats, one for each run of steps with “set”; they share @beats */
   QuoLessonStep derived;   /* what every derived step shows */
   QuoLessonBeat *decisive; /* of derived steps */
-  guint n_turn_steps;      /* as in QuoNarrative */
   gboolean is_cut;         /* the time range of an export omits the end */
 };
 
