@@ -94,8 +94,21 @@ decode (const char *name, GBytes *bytes, GError **error)
     }
 
   g_autoptr (QuoDecoder) decoder = quo_decoder_new (name, length > 0 ? data : "", length);
+  g_autoptr (GError) cause = NULL;
+  GString *text
+    = quo_decoder_read_all (decoder, QUO_TEXT_VERBATIM, QUO_LINK_TEXT_BYTES_MAX, &cause);
 
-  return quo_decoder_read_all (decoder, QUO_TEXT_VERBATIM, QUO_LINK_TEXT_BYTES_MAX, error);
+  if (text != NULL)
+    return text;
+
+  /* An image or an archive is no text either, but the loader refuses it by its name. */
+  gboolean is_invalid = g_error_matches (cause, G_IO_ERROR, G_IO_ERROR_INVALID_DATA);
+  g_autoptr (QuoLoader) loader
+    = is_invalid ? quo_loader_new (name, data, length, NULL, error) : NULL;
+
+  if (!is_invalid || loader != NULL)
+    g_propagate_error (error, g_steal_pointer (&cause));
+  return NULL;
 }
 
 /* As quo_web_source_read_link(), for the content of the file @name. */
@@ -115,8 +128,7 @@ quo_web_source_read_file (QuoWebSource *self, const char *name, GBytes *bytes, G
 
   if (is_blank || (loader != NULL && quo_loader_is_classroom (loader)))
     {
-      g_autoptr (QuoTypedHistory) typed
-        = quo_typed_history_content.read_text (name, text->str, text->len, NULL);
+      g_autoptr (QuoTypedHistory) typed = quo_typed_history_new (text->str, NULL);
 
       self->exercise = g_strdup (typed->text);
       return TRUE;

@@ -21,10 +21,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define CHUNK_BYTES          (64u << 10)
-#define CHARSET_SAMPLE_BYTES 1024u
-#define DIAGNOSE_CHUNKS_MAX  1024
-#define CANCEL_POLL_MS       50
+#define CHUNK_BYTES         (64u << 10)
+#define CHARACTER_BYTES_MAX 4 /* in UTF-8 and in UTF-16 */
+#define DIAGNOSE_CHUNKS_MAX 1024
+#define CANCEL_POLL_MS      50
+
+#define UTF16_LE_BOM "\xff\xfe"
+#define UTF16_BE_BOM "\xfe\xff"
 
 #ifdef G_OS_WIN32
 #define OPEN_FLAGS (O_RDONLY | O_BINARY)
@@ -32,6 +35,13 @@
 /* A blocking open of a FIFO could not be cancelled. */
 #define OPEN_FLAGS (O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY)
 #endif
+
+/* The place of the next character. */
+typedef struct
+{
+  guint line, column; /* from 1 */
+  gboolean is_after_cr;
+} TextCursor;
 
 struct _QuoDecoder
 {
@@ -50,13 +60,13 @@ struct _QuoDecoder
   gboolean is_in_member;
 
   GConverter *charset; /* or NULL */
-  const char *charset_name;
   GString *encoded;
-  guint line, column; /* of the next character to convert, from 0 */
-  char last_converted;
+  TextCursor converted;
 
   GString *ahead; /* decoded, but not read yet */
   gint64 size;    /* decoded; -1 if unknown */
+  TextCursor validated;
+  QuoTextForm form;
   gboolean has_started;
   gboolean drops_cr;
   gboolean is_after_cr;
@@ -201,19 +211,63 @@ read_uncompressed (QuoDecoder *self, GString *out)
 }
 
 static void
-advance_location (QuoDecoder *self, const char *text, gsize length)
+advance_cursor (TextCursor *cursor, const char *text, gsize length)
 {
   for (gsize i = 0; i < length; i++)
     {
       if (text[i] == '\r' || text[i] == '\n')
         {
-          self->line += text[i] == '\r' || self->last_converted != '\r';
-          self->column = 0;
+          cursor->line += text[i] == '\r' || !cursor->is_after_cr;
+          cursor->column = 1;
         }
       else
-        self->column += (text[i] & 0xc0) != 0x80;
-      self->last_converted = text[i];
+        cursor->column += (text[i] & 0xc0) != 0x80;
+      cursor->is_after_cr = text[i] == '\r';
     }
+}
+
+/**
+ * quo_text_bom_length:
+ *
+ * Text in %QUO_TEXT_VERBATIM form keeps the byte order mark of UTF-8, which its parser must skip.
+ *
+ * Returns: the bytes of that mark at the start of @text, or 0
+ */
+gsize
+quo_text_bom_length (const char *text, gsize length)
+{
+  gsize n = strlen (QUO_UTF8_BOM);
+
+  return length >= n && memcmp (text, QUO_UTF8_BOM, n) == 0 ? n : 0;
+}
+
+/**
+ * quo_text_validate:
+ * @name: of the source, for the message
+ * @line: where @text begins in the source, from 1
+ * @column: the same, in characters
+ * @error: %G_IO_ERROR_INVALID_DATA, with the place of the first invalid byte
+ *
+ * Returns: whether @text is UTF-8 without NUL, which UTF-16 without a mark and UTF-32 are full of
+ */
+gboolean
+quo_text_validate (const char *name,
+                   guint line,
+                   guint column,
+                   const char *text,
+                   gsize length,
+                   GError **error)
+{
+  TextCursor cursor = { line, column };
+  const char *invalid;
+
+  if (g_utf8_validate_len (text, length, &invalid))
+    return TRUE;
+  advance_cursor (&cursor, text, (gsize) (invalid - text));
+  g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA,
+               _ ("%s:%u:%u: the byte 0x%02X is not valid in UTF-8 text; save the file as UTF-8"),
+               name, cursor.line, cursor.column, (guchar) *invalid);
+  return FALSE;
 }
 
 static gboolean
@@ -224,61 +278,16 @@ read_utf8 (QuoDecoder *self, GString *out)
 
   if (self->charset == NULL)
     return read_uncompressed (self, out);
-  /* Four bytes hold any character, so the converter lacks input only at the end. */
-  if (!fill (self, read_uncompressed, self->encoded, 4) && self->encoded->len == 0)
+  /* With a whole character to convert, the converter lacks input only at the end. */
+  if (!fill (self, read_uncompressed, self->encoded, CHARACTER_BYTES_MAX)
+      && self->encoded->len == 0)
     return FALSE;
   convert (self->charset, self->encoded, out, &error);
-  advance_location (self, out->str + start, out->len - start);
+  advance_cursor (&self->converted, out->str + start, out->len - start);
   return error == NULL
-         || fail (self, G_IO_ERROR_INVALID_DATA, _ ("%s:%u:%u: invalid or incomplete %s character"),
-                  self->name, self->line + 1, self->column + 1, self->charset_name);
-}
-
-/* The syntax of every supported format is ASCII, which has a zero high byte in UTF-16. */
-static const char *
-detect_unmarked_utf16 (const GString *head)
-{
-  gsize n_units = MIN (head->len, CHARSET_SAMPLE_BYTES) / 2;
-  gsize n_little = 0, n_big = 0;
-
-  for (gsize i = 0; i < n_units; i++)
-    {
-      const char *unit = head->str + 2 * i;
-
-      if (unit[0] == 0 && unit[1] == 0)
-        return NULL;
-      n_little += unit[1] == 0 && g_ascii_isprint (unit[0]);
-      n_big += unit[0] == 0 && g_ascii_isprint (unit[1]);
-    }
-  if (MAX (n_little, n_big) <= n_units / 8 + MIN (n_little, n_big))
-    return NULL;
-  return n_little > n_big ? "UTF-16LE" : "UTF-16BE";
-}
-
-/* Returns the character set and removes its byte order mark, or returns NULL for UTF-8. */
-static const char *
-detect_charset (GString *head)
-{
-  static const struct
-  {
-    const char *name;
-    const char *mark;
-    gsize length;
-  } charsets[] = {
-    { "UTF-32LE", "\xff\xfe\0\0", 4 },
-    { "UTF-32BE", "\0\0\xfe\xff", 4 },
-    { "UTF-16LE", "\xff\xfe", 2 },
-    { "UTF-16BE", "\xfe\xff", 2 },
-  };
-
-  for (gsize i = 0; i < G_N_ELEMENTS (charsets); i++)
-    if (head->len >= charsets[i].length
-        && memcmp (head->str, charsets[i].mark, charsets[i].length) == 0)
-      {
-        g_string_erase (head, 0, (gssize) charsets[i].length);
-        return charsets[i].name;
-      }
-  return detect_unmarked_utf16 (head);
+         || fail (self, G_IO_ERROR_INVALID_DATA,
+                  _ ("%s:%u:%u: invalid or incomplete UTF-16 character; save the file as UTF-8"),
+                  self->name, self->converted.line, self->converted.column);
 }
 
 static void
@@ -286,6 +295,28 @@ move_text (GString *from, GString *to)
 {
   g_string_append_len (to, from->str, (gssize) from->len);
   g_string_truncate (from, 0);
+}
+
+static void
+take_byte_order_mark (QuoDecoder *self)
+{
+  GString *head = self->ahead;
+  gboolean is_little_endian = g_str_has_prefix (head->str, UTF16_LE_BOM);
+
+  if (is_little_endian || g_str_has_prefix (head->str, UTF16_BE_BOM))
+    {
+      const char *charset = is_little_endian ? "UTF-16LE" : "UTF-16BE";
+
+      self->charset = G_CONVERTER (g_charset_converter_new ("UTF-8", charset, &self->error));
+      g_prefix_error (&self->error, "%s: ", self->name);
+      move_text (g_string_erase (head, 0, strlen (UTF16_LE_BOM)), self->encoded);
+      return;
+    }
+
+  gsize n_bytes = quo_text_bom_length (head->str, head->len);
+
+  self->form.has_bom = n_bytes > 0;
+  g_string_erase (head, 0, (gssize) n_bytes);
 }
 
 static void
@@ -297,15 +328,9 @@ choose_converters (QuoDecoder *self)
       self->gzip = G_CONVERTER (g_zlib_decompressor_new (G_ZLIB_COMPRESSOR_FORMAT_GZIP));
       move_text (self->ahead, self->compressed);
     }
-  fill (self, read_uncompressed, self->ahead, CHARSET_SAMPLE_BYTES);
-  self->charset_name = detect_charset (self->ahead);
-  if (self->charset_name != NULL && self->error == NULL)
-    {
-      self->charset
-        = G_CONVERTER (g_charset_converter_new ("UTF-8", self->charset_name, &self->error));
-      g_prefix_error (&self->error, "%s: ", self->name);
-      move_text (self->ahead, self->encoded);
-    }
+  fill (self, read_uncompressed, self->ahead, strlen (QUO_UTF8_BOM));
+  if (self->error == NULL)
+    take_byte_order_mark (self);
   self->size = quo_decoder_is_transcoded (self) ? -1 : self->source_size;
 }
 
@@ -317,6 +342,7 @@ allocate (const char *name)
   self->name = g_strdup (name);
   self->fd = -1;
   self->source_size = -1;
+  self->converted = self->validated = (TextCursor){ .line = 1, .column = 1 };
   self->compressed = g_string_new (NULL);
   self->encoded = g_string_new (NULL);
   self->ahead = g_string_new (NULL);
@@ -329,7 +355,7 @@ allocate (const char *name)
  * @is_cancelled: (nullable): see quo_decoder_set_cancel_flag()
  * @error: return location
  *
- * Reads enough to detect the encoding, and so waits for the writer of a pipe.
+ * Reads enough to find a byte order mark, and so waits for the writer of a pipe.
  *
  * Returns: (transfer full) (nullable): the decoder
  */
@@ -446,6 +472,17 @@ quo_decoder_is_transcoded (const QuoDecoder *self)
 }
 
 /**
+ * quo_decoder_form:
+ *
+ * Returns: the form of the text that has been read so far, unless it was read verbatim
+ */
+QuoTextForm
+quo_decoder_form (const QuoDecoder *self)
+{
+  return self->form;
+}
+
+/**
  * quo_decoder_size:
  *
  * Returns: the decoded size in bytes; -1 for a pipe or a transcoded source, unless a peek
@@ -475,7 +512,8 @@ quo_decoder_progress (const QuoDecoder *self)
  * @ret_length: (out): @n_bytes, or less if the text is shorter
  * @error: return location
  *
- * Looks at the beginning of the text, verbatim. Only allowed before the first read.
+ * Looks at the bytes after any byte order mark, without validating or normalizing them. Only allowed
+ * before the first read.
  *
  * Returns: (transfer none) (nullable): the text, valid until the next peek or read
  */
@@ -490,25 +528,21 @@ quo_decoder_peek (QuoDecoder *self, gsize n_bytes, gsize *ret_length, GError **e
   return propagate_error (self, error) ? NULL : self->ahead->str;
 }
 
-static gsize
-bom_length (const GString *text)
-{
-  return g_str_has_prefix (text->str, QUO_UTF8_BOM) ? strlen (QUO_UTF8_BOM) : 0;
-}
-
 /**
  * quo_decoder_blank:
  * @n_bytes: at most the length of the last peek
  *
  * Replaces the beginning of the text by white space, so that a reader skips it and still
- * reports correct line numbers.
+ * reports correct line numbers. If that part is not UTF-8, the next read fails.
  */
 void
 quo_decoder_blank (QuoDecoder *self, gsize n_bytes)
 {
   g_return_if_fail (n_bytes <= self->ahead->len);
 
-  for (gsize i = bom_length (self->ahead); i < n_bytes; i++)
+  if (self->error == NULL)
+    quo_text_validate (self->name, 1, 1, self->ahead->str, n_bytes, &self->error);
+  for (gsize i = 0; i < n_bytes; i++)
     if (!g_ascii_isspace (self->ahead->str[i]))
       self->ahead->str[i] = ' ';
 }
@@ -523,13 +557,34 @@ normalize_newlines (QuoDecoder *self, GString *text, gsize start)
   for (gsize i = start; i < text->len; i++)
     {
       char c = text->str[i];
-      gboolean is_dropped = self->drops_cr ? c == '\r' : c == '\n' && self->is_after_cr;
+      gboolean ends_crlf = c == '\n' && self->is_after_cr;
+      gboolean is_dropped = self->drops_cr ? c == '\r' : ends_crlf;
 
+      self->form.has_crlf |= ends_crlf;
       self->is_after_cr = c == '\r';
       if (!is_dropped)
         text->str[n++] = (char) (c == '\r' ? '\n' : c);
     }
   g_string_truncate (text, n);
+}
+
+/* The chunk at the end of @text may stop within a character, which then waits for the next one. */
+static void
+validate_chunk (QuoDecoder *self, GString *text, gsize start)
+{
+  const char *chunk = text->str + start, *rest;
+  gboolean is_valid = g_utf8_validate_len (chunk, text->len - start, &rest);
+  gsize n_valid = (gsize) (rest - chunk), n_rest = text->len - start - n_valid;
+
+  advance_cursor (&self->validated, chunk, n_valid);
+  if (is_valid)
+    return;
+  if (n_rest < CHARACTER_BYTES_MAX && fill (self, read_utf8, self->ahead, 1))
+    g_string_prepend_len (self->ahead, rest, (gssize) n_rest);
+  else if (self->error == NULL)
+    quo_text_validate (self->name, self->validated.line, self->validated.column, rest, n_rest,
+                       &self->error);
+  g_string_truncate (text, start + n_valid);
 }
 
 static void
@@ -539,10 +594,14 @@ start_reading (QuoDecoder *self, QuoTextMode mode)
 
   self->has_started = TRUE;
   fill (self, read_utf8, head, CHUNK_BYTES);
-  if (mode != QUO_TEXT_VERBATIM)
-    g_string_erase (head, 0, (gssize) bom_length (head));
+  if (mode == QUO_TEXT_VERBATIM && self->form.has_bom)
+    {
+      g_string_prepend (head, QUO_UTF8_BOM);
+      /* The mark takes up no column. */
+      self->validated.column--;
+    }
   /* A final LF does not count: editors append one to a file with CR line endings. */
-  self->drops_cr = mode == QUO_TEXT_LOG && head->len > 0
+  self->drops_cr = mode == QUO_TEXT_LOG_WITHOUT_CR && head->len > 0
                    && memchr (head->str, '\n', MIN (head->len, CHUNK_BYTES) - 1) != NULL;
 }
 
@@ -567,6 +626,8 @@ quo_decoder_read (QuoDecoder *self, QuoTextMode mode, GString *out, GError **err
         move_text (self->ahead, out);
       else if (!read_utf8 (self, out))
         break;
+      if (mode == QUO_TEXT_NORMALIZED || mode == QUO_TEXT_VERBATIM)
+        validate_chunk (self, out, start);
       if (mode != QUO_TEXT_VERBATIM)
         normalize_newlines (self, out, start);
     }
@@ -575,7 +636,7 @@ quo_decoder_read (QuoDecoder *self, QuoTextMode mode, GString *out, GError **err
 
 /**
  * quo_decoder_read_all:
- * @mode: how line endings are treated
+ * @mode: the form of the result
  * @n_bytes_max: limit on the decoded size, a whole number of MiB
  * @error: %G_IO_ERROR_MESSAGE_TOO_LARGE as soon as the limit is known to be exceeded
  *

@@ -129,8 +129,8 @@ quo_evidence_info (const QuoEvidence *self)
   return &self->info;
 }
 
-/* Logs hold any bytes. What is shown is UTF-8, without control characters and without
- * the colour codes of terminals. */
+/* The event text of a ShiViz log holds any bytes. What is shown is UTF-8, without control
+ * characters and without the colour codes of terminals. */
 static char *
 make_plain (const char *text,
             gboolean    has_lines)
@@ -182,10 +182,6 @@ const char *
 quo_evidence_keep (QuoEvidence *self,
                    const char  *text)
 {
-  g_autofree char *valid = NULL;
-
-  if (text != NULL && !g_str_is_ascii (text))
-    text = valid = g_utf8_make_valid (text, -1);
   return text != NULL ? quo_names_get (self->names, quo_names_intern (self->names, text)) : NULL;
 }
 

@@ -289,20 +289,16 @@ static gboolean
 read_text (QuoEvidence *evidence)
 {
   QuoInput *input = evidence->input;
-  const char *invalid;
 
   input->mode = QUO_TEXT_VERBATIM;
   if (quo_input_need (input, BYTES_MAX + 1) > BYTES_MAX)
     return quo_input_fail (input, QUO_NOWHERE, _("a Mermaid file must not exceed %u MiB"),
                            BYTES_MAX >> 20);
   evidence->info.text = g_strdup (input->window->str);
-  if (g_str_has_prefix (input->window->str, QUO_UTF8_BOM))
-    input->at = strlen (QUO_UTF8_BOM);
+  input->at = quo_text_bom_length (input->window->str, input->window->len);
   for (char *p = input->window->str; (p = strchr (p, '\r')) != NULL; p++)
     if (p[1] != '\n')
       *p = '\n';
-  if (!g_utf8_validate_len (input->window->str, input->window->len, &invalid))
-    return quo_input_fail (input, quo_input_place (input, invalid), _("invalid UTF-8"));
 
   return input->error == NULL;
 }

@@ -59,7 +59,7 @@ check_no_heading (const QuoExerciseText *text, GError **error)
 /**
  * quo_typed_exercise_read:
  * @name: of the file, for messages
- * @text: its content, with LF line endings; more than %QUO_CLASSROOM_BYTES_MAX are refused
+ * @text: its content in UTF-8, with LF line endings; more than %QUO_CLASSROOM_BYTES_MAX are refused
  * @error: has the line and column of malformed text
  *
  * Returns: (transfer full) (nullable): the exercise, with all its answers

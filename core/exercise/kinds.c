@@ -32,7 +32,7 @@ has_operation (const GString *text)
 
   g_autoptr (QuoHistory) history = quo_classroom_read ("", text, NULL, NULL);
   g_autoptr (GRegex) receipt = g_regex_new ("\\br_?\\d*+ *+\\[ *+\\d++ *+, *+\\d++ *+]",
-                                            G_REGEX_CASELESS | G_REGEX_RAW, 0, NULL);
+                                            G_REGEX_CASELESS, 0, NULL);
   g_autofree char *rest
     = g_regex_replace_literal (receipt, text->str, (gssize) text->len, 0, "", 0, NULL);
 
@@ -42,7 +42,7 @@ has_operation (const GString *text)
 
 /**
  * quo_exercise_kind_detect:
- * @text: any bytes, with LF line endings; only the first %QUO_CLASSROOM_BYTES_MAX count
+ * @text: UTF-8, with LF line endings; only the first %QUO_CLASSROOM_BYTES_MAX count
  *
  * A text with a complete read or write is a history, even if it is malformed.
  *
@@ -51,8 +51,7 @@ has_operation (const GString *text)
 const QuoExerciseKind *
 quo_exercise_kind_detect (const char *text, gsize length)
 {
-  g_autoptr (GString) start
-    = g_string_new_len (text, (gssize) MIN (length, QUO_CLASSROOM_BYTES_MAX));
+  g_autoptr (GString) start = quo_classroom_copy_start (text, length);
   g_auto (QuoExerciseText) scanned = quo_exercise_text_scan ("", start->str, start->len);
 
   for (guint i = 0; scanned.lines->len > 0 && kinds[i] != NULL; i++)

@@ -49,7 +49,7 @@ clear_line (gpointer line)
 /**
  * quo_exercise_text_scan:
  * @name: of the file; it must outlive the result
- * @bytes: any bytes, with LF line endings
+ * @bytes: UTF-8, with LF line endings
  *
  * Returns: the lines that have more than a bullet, a comment or a code fence
  */
@@ -86,7 +86,7 @@ quo_exercise_text_clear (QuoExerciseText *self)
 
 /**
  * quo_exercise_find_question:
- * @bytes: the text of an exercise or a history, with LF line endings
+ * @bytes: the text of an exercise or a history in UTF-8, with LF line endings
  *
  * Returns: (transfer full) (nullable): the comment that the text begins with, which may continue
  *   on the following lines
@@ -94,8 +94,7 @@ quo_exercise_text_clear (QuoExerciseText *self)
 char *
 quo_exercise_find_question (const char *bytes, gsize length)
 {
-  g_autofree char *valid = g_utf8_make_valid (bytes, (gssize) length);
-  g_autoptr (GString) plain = g_string_new (valid);
+  g_autoptr (GString) plain = g_string_new_len (bytes, (gssize) length);
 
   g_string_replace (plain, NO_BREAK_SPACE, " ", 0);
 

@@ -9,6 +9,7 @@
 #include "history/history-private.h"
 #include "history/reader-private.h"
 
+#include "base/decoder.h"
 #include "base/error.h"
 #include "base/gettext.h"
 
@@ -114,10 +115,9 @@ take_line (Reader     *self,
     }
 
   words = split_words (line);
-  if (!is_part (line) || g_strv_length (words) != 3 || !g_utf8_validate (line, -1, NULL))
+  if (!is_part (line) || g_strv_length (words) != 3)
     {
-      g_autofree char *valid = g_utf8_make_valid (line, -1);
-      g_autofree char *shown = quo_visible_text (valid);
+      g_autofree char *shown = quo_visible_text (line);
 
       g_set_error (self->error, QUO_HISTORY_ERROR, QUO_HISTORY_ERROR_FORM,
                    _("%s:%u:1: expected “r KEY VALUE”, “w KEY VALUE”, “%s” or “%s”, "
@@ -152,6 +152,8 @@ quo_awdit_read (const char  *name,
                   .operation = QUO_NO_OPERATION, .error = error };
   const char *end = text + length;
 
+  if (!quo_text_validate (name, 1, 1, text, length, error))
+    return FALSE;
   quo_history_set_untimed (history);
   history->is_awdit = TRUE;
   for (const char *line = text, *next; line < end; line = next)

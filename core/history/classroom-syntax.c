@@ -195,12 +195,13 @@ clear_line (gpointer data)
   g_free (line->widths);
 }
 
-/* Returns a QuoClassroomLine for each line of @text, which may be any bytes. */
+/* Returns a QuoClassroomLine for each line of @text, which is UTF-8. */
 GArray *
 quo_classroom_split_lines (const char *text, gsize length)
 {
-  g_autofree char *valid = g_utf8_make_valid (text, (gssize) length);
-  g_autofree char *composed = g_utf8_normalize (valid, -1, G_NORMALIZE_NFC);
+  g_assert (g_utf8_validate_len (text, length, NULL));
+
+  g_autofree char *composed = g_utf8_normalize (text, (gssize) length, G_NORMALIZE_NFC);
   g_auto (GStrv) texts = g_strsplit (composed, "\n", -1);
   GArray *lines = g_array_new (FALSE, FALSE, sizeof (QuoClassroomLine));
 

@@ -67,7 +67,7 @@ add_column (ClassroomBuilder *self, gboolean reads_wait)
 /**
  * quo_classroom_read:
  * @name: of the file, for messages
- * @text: its content, with LF line endings; more than %QUO_CLASSROOM_BYTES_MAX are refused
+ * @text: its content in UTF-8, with LF line endings; more than %QUO_CLASSROOM_BYTES_MAX are refused
  * @initial: (nullable): the initial value of every variable
  * @error: has the line and column of malformed text
  *
@@ -116,16 +116,31 @@ quo_classroom_read (const char *name, const GString *text, const char *initial, 
 }
 
 /**
+ * quo_classroom_copy_start:
+ * @text: UTF-8
+ *
+ * Returns: (transfer full): the whole characters in the first %QUO_CLASSROOM_BYTES_MAX of @text
+ */
+GString *
+quo_classroom_copy_start (const char *text, gsize length)
+{
+  const char *end = text + length;
+
+  if (length > QUO_CLASSROOM_BYTES_MAX)
+    end = g_utf8_prev_char (text + QUO_CLASSROOM_BYTES_MAX + 1);
+  return g_string_new_len (text, end - text);
+}
+
+/**
  * quo_classroom_fits:
- * @text: any bytes, with LF line endings; only the first %QUO_CLASSROOM_BYTES_MAX count
+ * @text: UTF-8, with LF line endings; only the first %QUO_CLASSROOM_BYTES_MAX count
  *
  * Returns: whether quo_classroom_read() understands at least so much of @text as @least says
  */
 gboolean
 quo_classroom_fits (const char *text, gsize length, QuoClassroomFit least)
 {
-  g_autoptr (GString) start
-    = g_string_new_len (text, (gssize) MIN (length, QUO_CLASSROOM_BYTES_MAX));
+  g_autoptr (GString) start = quo_classroom_copy_start (text, length);
   g_autoptr (QuoNames) names = quo_names_new ();
   g_autoptr (QuoHistory) history = quo_history_new (names);
   g_auto (QuoClassroomText) scanned = { 0 };

@@ -30,6 +30,7 @@ typedef enum
   QUO_START_AT_ZERO
 } QuoClassroomStart;
 
+GString *quo_classroom_copy_start (const char *text, gsize length);
 gboolean quo_classroom_fits (const char *text, gsize length, QuoClassroomFit least);
 QuoHistory *
 quo_classroom_read (const char *name, const GString *text, const char *initial, GError **error);

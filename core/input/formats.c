@@ -335,14 +335,15 @@ static const QuoInputFormat formats[] = {
     "|gantt|pie|journey|gitGraph|mindmap|timeline)[ \\t]*+$)" },
 };
 
+static const char binary_file[] = N_ ("a binary file");
+
 /* For content that is still inconclusive when the look-ahead is exhausted. The file name
  * only chooses which error is reported. */
 static const QuoInputFormat fallbacks[] = {
   { N_ ("a Fressian file"), NULL, QUO_PROBE_NAME, "(?i)\\.fressian\\z", USE_HISTORY },
   { N_ ("a Protocol Buffers file"), NULL, QUO_PROBE_NAME, "(?i)\\.(pb|binpb|pftrace)\\z",
     USE_OTLP },
-  { N_ ("a binary file"), NULL, QUO_PROBE_BYTES, "(?s)\\A.{0,1024}?[\\x00-\\x06\\x0e-\\x19]",
-    SUPPORTED },
+  { binary_file, NULL, QUO_PROBE_BYTES, "(?s)\\A.{0,1024}?[\\x00-\\x06\\x0e-\\x19]", SUPPORTED },
   { N_ ("an export of OpenTelemetry logs or metrics"), NULL, QUO_PROBE_KEYS,
     "(?i)^\\.resource_?(logs|metrics)$", USE_OTLP },
   { N_ ("a Chrome trace"), NULL, QUO_PROBE_KEYS,
@@ -403,17 +404,16 @@ first_match (const QuoInputFormat *rows, gsize n_rows, const Subject *subjects)
   return NULL;
 }
 
-/* Returns a string of the same length without byte order mark, CR, NUL or invisible characters. */
+/* Returns a string of the same length that is UTF-8, without CR, NUL or invisible characters. */
 static char *
 copy_as_lines (const char *bytes, gsize length)
 {
   char *text = g_malloc0 (length + 1);
 
   memcpy (text, bytes, length);
-  for (char *p = text; (p += strcspn (p, "\r")) < text + length; p++)
-    *p = *p == '\r' ? '\n' : '?';
-  if (g_str_has_prefix (text, QUO_UTF8_BOM))
-    memset (text, '\n', strlen (QUO_UTF8_BOM));
+  for (const char *at = text; !g_utf8_validate_len (at, (gsize) (text + length - at), &at);)
+    text[at - text] = '?';
+  g_strdelimit (text, "\r", '\n');
   for (gsize i = 0; i < length; i++)
     if ((guchar) text[i] >= 0x80)
       memset (text + i, ' ', quo_invisible_length (text + i, text + length));
@@ -532,6 +532,21 @@ quo_input_format_is_classroom (const QuoInputFormat *self)
   return self == &classroom || self == &short_text || self == &exercise;
 }
 
+/* Text in UTF-32, or in UTF-16 without a byte order mark, looks like a binary file. */
+static void
+refuse_binary (QuoDecoder *decoder, GError **error)
+{
+  g_autoptr (GString) text = g_string_new (NULL);
+  g_autoptr (GError) cause = NULL;
+
+  if (quo_decoder_read (decoder, QUO_TEXT_NORMALIZED, text, &cause) >= 0)
+    refuse (decoder, binary_file, SUPPORTED, error);
+  else
+    /* Translators: an error with its place, and then “expected a scenario, a strategy, …”. */
+    g_set_error (error, G_IO_ERROR, G_IO_ERROR_NOT_SUPPORTED, _ ("%s; if this is a binary file: %s"),
+                 cause->message, _ (SUPPORTED));
+}
+
 /* Returns a format that has a reader, or NULL with the reason why there is none. */
 const QuoInputFormat *
 quo_input_format_detect (QuoDecoder *decoder, GError **error)
@@ -545,7 +560,7 @@ quo_input_format_detect (QuoDecoder *decoder, GError **error)
 
       if (bytes == NULL)
         return NULL;
-      if (length < look_ahead && matches ("\\A(\\xef\\xbb\\xbf)?\\s*+\\z", bytes, length))
+      if (length < look_ahead && matches ("\\A\\s*+\\z", bytes, length))
         {
           g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, _ ("%s: the file is empty"),
                        quo_decoder_name (decoder));
@@ -555,7 +570,10 @@ quo_input_format_detect (QuoDecoder *decoder, GError **error)
     }
   if (format->reader != NULL)
     return format;
-  refuse (decoder, format->name, format->advice, error);
+  if (format->name == binary_file)
+    refuse_binary (decoder, error);
+  else
+    refuse (decoder, format->name, format->advice, error);
   return NULL;
 }
 

@@ -10,6 +10,7 @@
 
 #include "json/scan.h"
 
+#include "base/decoder.h"
 #include "base/error.h"
 #include "base/gettext.h"
 #include "json/trivia.h"
@@ -621,35 +622,14 @@ scan_value (Scan *scan)
 static gboolean
 check_encoding (Scan *scan)
 {
-  const char *p = scan->text;
+  g_autoptr (GError) cause = NULL;
 
-  while (p < scan->end)
-    {
-      const char *valid_end;
+  if (quo_text_validate (scan->name, scan->line, scan->indent + 1,
+                         scan->p, (gsize) (scan->end - scan->p), &cause))
+    return TRUE;
+  g_set_error_literal (scan->error, QUO_JSON_ERROR, QUO_JSON_ERROR_SYNTAX, cause->message);
 
-      if (g_utf8_validate_len (p, scan->end - p, &valid_end))
-        return TRUE;
-
-      /* A NUL byte stops the check but is UTF-8: the scan itself will say that
-       * it has no business here. */
-      if (*valid_end == 0)
-        {
-          p = valid_end + 1;
-          continue;
-        }
-
-      for (const char *q = scan->text; q < valid_end; q++)
-        if (*q == '\n')
-          {
-            scan->line++;
-            scan->line_start = q + 1;
-          }
-      return fail_at (scan, QUO_JSON_ERROR_SYNTAX, valid_end,
-                      _("the byte 0x%02X is not valid UTF-8"),
-                      (guchar) *valid_end) != NULL;
-    }
-
-  return TRUE;
+  return FALSE;
 }
 
 static QuoJson *
@@ -691,10 +671,9 @@ scan_document (const char    *name,
     .error = error,
   };
 
+  scan.line_start = scan.p = text + quo_text_bom_length (text, length);
   if (!check_encoding (&scan))
     return NULL;
-  if (length >= 3 && memcmp (text, "\xef\xbb\xbf", 3) == 0)
-    scan.line_start = scan.p = text + 3;
 
   skip_space (&scan);
   if (scan.p >= scan.end)

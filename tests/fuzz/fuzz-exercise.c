@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Typed exercises: any bytes are no exercise, or are refused with one clear message, or have answers
+/* Typed exercises: any text is no exercise, or is refused with one clear message, or has answers
  * that can be written and drawn. */
 
 #include "target.h"
@@ -26,7 +26,8 @@ draw (const QuoTypedExercise *exercise, const QuoExerciseAnswer *answer)
 void
 quo_fuzz_target (const char *data, gsize length)
 {
-  const QuoExerciseKind *kind = quo_exercise_kind_detect (data, length);
+  gboolean is_text = g_utf8_validate_len (data, length, NULL);
+  const QuoExerciseKind *kind = is_text ? quo_exercise_kind_detect (data, length) : NULL;
 
   if (kind == NULL)
     return;

@@ -91,5 +91,6 @@ quo_fuzz_target (const char *data, gsize length)
                   + length / 16 % (convention == QUO_CONVENTION_WORKLOAD ? QUO_WORKLOAD_KAFKA : 2));
   history = quo_history_read ("input", data, length, &options, &error);
   check_reading (history, error);
-  read_as_exercise (data, length);
+  if (g_utf8_validate_len (data, length, NULL))
+    read_as_exercise (data, length);
 }

@@ -2,7 +2,6 @@
 
 #include "document/typed-history.h"
 
-#include "base/decoder.h"
 #include "base/gettext.h"
 
 #include <string.h>
@@ -10,42 +9,47 @@
 #define FILE_BYTES_MAX (1U << 20)
 
 static QuoTypedHistory *
-decode (const char *bytes, gsize length)
+decode (QuoDecoder *decoder, gsize n_bytes_max, GError **error)
 {
+  GString *text = quo_decoder_read_all (decoder, QUO_TEXT_NORMALIZED, n_bytes_max, error);
+
+  if (text == NULL)
+    return NULL;
+
   QuoTypedHistory *self = g_atomic_rc_box_new0 (QuoTypedHistory);
-  g_autofree char *valid = g_utf8_make_valid (bytes, (gssize) length);
 
-  self->is_lossy = !g_utf8_validate_len (bytes, length, NULL);
-  self->has_bom = g_str_has_prefix (valid, QUO_UTF8_BOM);
-
-  GString *text = g_string_new (valid + (self->has_bom ? strlen (QUO_UTF8_BOM) : 0));
-
-  self->has_crlf = g_string_replace (text, "\r\n", "\n", 0) > 0;
-  self->text = g_strdelimit (g_string_free (text, FALSE), "\r", '\n');
+  self->text = g_string_free (text, FALSE);
+  self->form = quo_decoder_form (decoder);
   return self;
 }
 
-/* @before: (nullable): the text that was edited, whose form of file the result keeps */
+static gpointer
+read_text (const char *name, const char *text, gsize length, GError **error)
+{
+  g_autoptr (QuoDecoder) decoder = quo_decoder_new (name, text, length);
+
+  return decode (decoder, G_MAXSSIZE, error);
+}
+
+/* @text: UTF-8
+ * @before: (nullable): the text that was edited, whose form of file the result keeps */
 QuoTypedHistory *
 quo_typed_history_new (const char *text, const QuoTypedHistory *before)
 {
-  QuoTypedHistory *self = decode (text, strlen (text));
+  QuoTypedHistory *self = read_text ("", text, strlen (text), NULL);
 
-  self->has_bom = before != NULL && before->has_bom;
-  self->has_crlf = before != NULL && before->has_crlf;
+  g_assert (self != NULL);
+  self->form = before != NULL ? before->form : (QuoTextForm){ 0 };
   return self;
 }
 
-/* Returns NULL if the file cannot be read, or has more than 1 MiB. */
+/* Returns NULL if the file cannot be read as text, or has more than 1 MiB. */
 QuoTypedHistory *
 quo_typed_history_load (const char *path, GError **error)
 {
   g_autoptr (QuoDecoder) decoder = quo_decoder_open (path, NULL, error);
-  g_autoptr (GString) bytes
-    = decoder != NULL ? quo_decoder_read_all (decoder, QUO_TEXT_VERBATIM, FILE_BYTES_MAX, error)
-                      : NULL;
 
-  return bytes != NULL ? decode (bytes->str, bytes->len) : NULL;
+  return decoder != NULL ? decode (decoder, FILE_BYTES_MAX, error) : NULL;
 }
 
 static void
@@ -82,9 +86,10 @@ static char *
 encode (gpointer content)
 {
   const QuoTypedHistory *self = content;
-  GString *bytes = g_string_append (g_string_new (self->has_bom ? QUO_UTF8_BOM : ""), self->text);
+  GString *bytes = g_string_new (self->form.has_bom ? QUO_UTF8_BOM : "");
 
-  if (self->has_crlf)
+  g_string_append (bytes, self->text);
+  if (self->form.has_crlf)
     g_string_replace (bytes, "\n", "\r\n", 0);
   return g_string_free (bytes, FALSE);
 }
@@ -93,12 +98,6 @@ static gpointer
 read_file (const char *path, gpointer before, GError **error)
 {
   return quo_typed_history_load (path, error);
-}
-
-static gpointer
-read_text (const char *name, const char *text, gsize length, GError **error)
-{
-  return decode (text, length);
 }
 
 const QuoContentKind quo_typed_history_content = {

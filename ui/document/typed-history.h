@@ -4,6 +4,7 @@
 /* The text of a typed history or exercise, as the content of a draft. It need not be valid, so
  * unfinished work can be saved and recovered too. */
 
+#include "base/decoder.h"
 #include "document/draft.h"
 
 G_BEGIN_DECLS
@@ -12,9 +13,7 @@ G_BEGIN_DECLS
 typedef struct
 {
   char *text;       /* valid UTF-8 with LF line endings */
-  gboolean has_bom; /* these two are restored when it is saved */
-  gboolean has_crlf;
-  gboolean is_lossy; /* the file has bytes that are not UTF-8 */
+  QuoTextForm form; /* is restored when it is saved */
 } QuoTypedHistory;
 
 extern const QuoContentKind quo_typed_history_content;

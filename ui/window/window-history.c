@@ -69,7 +69,7 @@ quo_window_load_history (QuoWindow *self,
   QuoDraft *draft = self->drafts[QUO_DRAFT_HISTORY];
 
   quo_window_clear_history (self);
-  if ((loader == NULL || quo_loader_can_overwrite (loader)) && !typed->is_lossy)
+  if (loader == NULL || quo_loader_can_overwrite (loader))
     return quo_draft_open (draft, &quo_typed_history_content, file, error);
   quo_draft_import (draft, &quo_typed_history_content, typed, file);
   return TRUE;

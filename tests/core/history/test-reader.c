@@ -128,7 +128,7 @@ test_mistakes_have_a_place (void)
     { "{\"quorate-history\":1,\n\"keys\":[{\"type\":\"tree\"}]}", "test:2:9: invalid “keys”" },
     { "{\"quorate-history\":1,\n\"bounds\":{\"quiet\":-1}}", "test:2:19: invalid “bounds”" },
     { "", "test:1:1: the history contains no operations" },
-    { "{:process 0 :type :invoke :f \"\xff\"}", "test:1:31: invalid UTF-8" },
+    { "{:process 0 :type :invoke :f \"\xff\"}", "test:1:31: the byte 0xFF is not valid in UTF-8" },
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (mistakes); i++)

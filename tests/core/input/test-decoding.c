@@ -110,8 +110,10 @@ test_encodings (void)
     const char *charset;
     gboolean has_bom;
   } encodings[] = {
-    { "UTF-8", FALSE },    { "UTF-8", TRUE },    { "UTF-16LE", FALSE }, { "UTF-16LE", TRUE },
-    { "UTF-16BE", FALSE }, { "UTF-16BE", TRUE }, { "UTF-32LE", TRUE },  { "UTF-32BE", TRUE },
+    { "UTF-8", FALSE },
+    { "UTF-8", TRUE },
+    { "UTF-16LE", TRUE },
+    { "UTF-16BE", TRUE },
   };
   g_autoptr (GString) log = make_log (8000);
 
@@ -124,7 +126,7 @@ test_encodings (void)
         g_autoptr (GString) members = compress (bytes, (gsize) g_test_rand_int_range (500, 900), 1);
 
         assert_decodes_to (bytes, QUO_TEXT_NORMALIZED, log->str);
-        assert_decodes_to (whole, QUO_TEXT_LOG, log->str);
+        assert_decodes_to (whole, QUO_TEXT_LOG_WITHOUT_CR, log->str);
         assert_decodes_to (g_string_append_len (members, "\0\0\0", 3), QUO_TEXT_NORMALIZED,
                            log->str);
       }
@@ -136,7 +138,7 @@ test_mixed_newlines (void)
   g_autoptr (GString) text = g_string_new ("a\nb\rc\r\nd");
 
   assert_decodes_to (text, QUO_TEXT_NORMALIZED, "a\nb\nc\nd");
-  assert_decodes_to (text, QUO_TEXT_LOG, "a\nbc\nd");
+  assert_decodes_to (text, QUO_TEXT_LOG_WITHOUT_CR, "a\nbc\nd");
 }
 
 static void
@@ -164,12 +166,34 @@ static void
 test_invalid_utf16 (void)
 {
   g_autoptr (GString) bytes = encode ("a\nb\né😀", "\r\n", TRUE, "UTF-16LE");
-  const char *message = "f:3:2: invalid or incomplete UTF-16LE character";
+  const char *message = "f:3:2: invalid or incomplete UTF-16 character; save the file as UTF-8";
 
   bytes->str[bytes->len - 1] = 'x';
   assert_refused (bytes, message);
   for (guint i = 0; i < 3; i++)
     assert_refused (g_string_truncate (bytes, bytes->len - 1), message);
+}
+
+/* The offsets lie around the end of the decoder's first chunk. */
+static void
+test_chunk_boundary (void)
+{
+  for (guint offset = 65530; offset < 65540; offset++)
+    {
+      g_autofree char *padding = g_strnfill (offset, 'a');
+      g_autofree char *valid = g_strconcat ("\n", padding, "😀😀", NULL);
+      g_autoptr (GString) bytes = g_string_new (valid);
+      g_autofree char *place = g_strdup_printf ("f:2:%u: the byte 0xF0", offset + 1);
+
+      assert_decodes_to (bytes, QUO_TEXT_VERBATIM, valid);
+      bytes->str[offset + 4] = 'x';
+
+      g_autoptr (QuoDecoder) decoder = quo_decoder_new ("f", bytes->str, bytes->len);
+      g_autoptr (GError) error = NULL;
+
+      g_assert_null (quo_decoder_read_all (decoder, QUO_TEXT_NORMALIZED, 1 << 20, &error));
+      g_assert_true (g_str_has_prefix (error->message, place));
+    }
 }
 
 static void
@@ -321,6 +345,7 @@ main (int argc, char **argv)
   g_test_add_func ("/core/input/gzip-truncated-anywhere-is-refused", test_truncated_gzip);
   g_test_add_func ("/core/input/corrupt-gzip-is-not-a-syntax-error", test_corrupt_gzip);
   g_test_add_func ("/core/input/invalid-utf-16-has-a-location", test_invalid_utf16);
+  g_test_add_func ("/core/input/a-character-may-span-two-chunks", test_chunk_boundary);
   g_test_add_func ("/core/input/size-limit-counts-decoded-bytes", test_size_limit);
   g_test_add_func ("/core/input/documents-keep-their-line-endings", test_documents_keep_newlines);
   g_test_add_func ("/core/input/only-plain-files-can-be-overwritten", test_overwriting);

@@ -78,7 +78,7 @@ static const Bad bad[] = {
   { "[\"äöü\", 01]", QUO_JSON_ERROR_SYNTAX,
     ":1:9: /1: a number must not have leading zeros" },
   { "[\n\"\xff\"]", QUO_JSON_ERROR_SYNTAX,
-    ":2:2: the byte 0xFF is not valid UTF-8" },
+    ":2:2: the byte 0xFF is not valid in UTF-8 text; save the file as UTF-8" },
 };
 
 static void
@@ -106,8 +106,7 @@ test_nul (void)
 
   g_assert_null (quo_json_scan ("n", text, sizeof text - 1, &error));
   g_assert_cmpstr (error->message, ==,
-                   "n:1:5: /1: expected a value, found the control character "
-                   "U+0000");
+                   "n:1:5: the byte 0x00 is not valid in UTF-8 text; save the file as UTF-8");
 }
 
 static void
