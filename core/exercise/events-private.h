@@ -21,7 +21,8 @@ typedef struct
   const char *message; /* its name, or NULL */
   gboolean is_short;   /* the role and the message are those of a name such as s1 */
   gboolean is_named;
-  guint32 peers; /* a bit for each process after “to” or “from” */
+  gboolean is_separated; /* from the event before it, by more than spaces */
+  guint32 peers;         /* a bit for each process after “to” or “from” */
 } QuoWrittenEvent;
 
 typedef struct
@@ -46,8 +47,13 @@ typedef enum
 } QuoCutCrossing;
 
 /* events-reader.c */
-gboolean quo_events_claims (const QuoExerciseText *text);
+guint quo_events_count_lines (const QuoExerciseText *text);
+gboolean quo_events_find_label (const QuoExerciseLine *line, QuoExerciseLabel *ret_label);
 gboolean quo_events_read (QuoEventsReader *self);
+
+/* events-doubts.c */
+gboolean quo_events_check_words (QuoEventsReader *self);
+gboolean quo_events_check_meaning (QuoEventsReader *self);
 
 /* events-messages.c */
 gboolean

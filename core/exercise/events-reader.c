@@ -11,6 +11,19 @@
 
 #define ARROW "(?:[-–—]++>|[→⟶])"
 
+/* Lines that resemble the notation. */
+#define LABEL        QUO_EXERCISE_LOOSE_NAME "[:|]"
+#define TUPLE        "[[(<] *+\\d++ *+,"
+#define MESSAGE_WORD "\\b(?:[sr]_?\\d++|send|sends|sent|receive)\\b"
+#define SHORT_NAME   "\\pL[_\\d'′’]*+(?!\\pL)"
+#define PUNCTUATION  "[*|,;.\\s]*+"
+
+#define ARROW_LINE       ".*?\\w *+" ARROW
+#define MESSAGE_LINE     LABEL "(?:.*?" MESSAGE_WORD "|.*?\\w *+" TUPLE ")"
+#define NAMES_LINE       LABEL PUNCTUATION "\\pL"
+#define SHORT_NAMES_LINE LABEL "(?:" PUNCTUATION SHORT_NAME ")++" PUNCTUATION "$"
+#define FAINT_LINE       "\\pL\\d*+ *+:\\s*+\\pL|" LABEL PUNCTUATION TUPLE
+
 #define PROCESS_EXAMPLE "P1: a b c"
 #define ARROW_EXAMPLE   "b -> f"
 #define CUT_EXAMPLE     "cut: a f"
@@ -84,7 +97,8 @@ classify (const char *at)
 static const char *
 skip_label (const QuoExerciseLine *line)
 {
-  const char *end = quo_exercise_skip_name (line->start);
+  const char *end = is_one_of (line->start, "cut") ? quo_exercise_skip_name (line->start)
+                                                   : quo_exercise_skip_line_name (line->start);
   const char *colon = quo_exercise_skip_spaces (end);
 
   return end > line->start && *colon == ':' ? quo_exercise_skip_spaces (colon + 1) : NULL;
@@ -96,24 +110,27 @@ is_process_line (const QuoExerciseLine *line)
   return skip_label (line) != NULL && !is_one_of (line->start, "cut");
 }
 
-/* A line such as “Note: see below” is no sign of events, and “P1: W(x” is one of a history. */
 gboolean
-quo_events_claims (const QuoExerciseText *text)
+quo_events_find_label (const QuoExerciseLine *line, QuoExerciseLabel *ret_label)
 {
-  g_autoptr (GString) all = g_string_new (NULL);
-  guint n_processes = 0;
-
-  quo_each (const QuoExerciseLine, line, text->lines)
-    {
-      n_processes += is_process_line (line) ? 1 : 0;
-      g_string_append_printf (all, "%s\n", line->start);
-    }
-  if (n_processes == 0
-      || matches ("\\b(w|r|write|read|put|get)_?\\d*+ *+\\(|\\b\\pL\\(\\w++\\)\\w", all->str))
+  if (!is_process_line (line))
     return FALSE;
-  return matches ("(?m)^\\pL\\d*+ *+:[ \\t]*+\\pL", all->str)
-         || (n_processes > 1
-             && matches ("\\w *+" ARROW "|\\b(s\\d++|send|receive)\\b|\\w\\[\\d++,", all->str));
+  *ret_label = (QuoExerciseLabel){ .end = quo_exercise_skip_line_name (line->start),
+                                   .is_empty = *skip_label (line) == '\0' };
+  return TRUE;
+}
+
+/* A line such as “Note: see below” resembles events only beside an arrow. */
+guint
+quo_events_count_lines (const QuoExerciseText *text)
+{
+  gboolean has_labels = quo_exercise_count_matches (text, LABEL) > 1;
+
+  if (has_labels && quo_exercise_count_matches (text, ARROW_LINE) > 0)
+    return quo_exercise_count_matches (text, ARROW_LINE "|" NAMES_LINE);
+  if (has_labels && quo_exercise_count_matches (text, MESSAGE_LINE) > 0)
+    return quo_exercise_count_matches (text, MESSAGE_LINE "|" SHORT_NAMES_LINE);
+  return quo_exercise_count_matches (text, FAINT_LINE) > 0 ? 1 : 0;
 }
 
 static const char *
@@ -150,10 +167,11 @@ take_until (EventsCursor *self, const char *end)
   return g_string_chunk_insert_len (self->reader->events->texts, start, end - start);
 }
 
+/* Returns the process whose name is the text from @at to @end, or -1. */
 static int
-find_process (const QuoTypedEvents *self, const char *at)
+find_process_named (const QuoTypedEvents *self, const char *at, const char *end)
 {
-  gsize length = (gsize) (quo_exercise_skip_name (at) - at);
+  gsize length = (gsize) (end - at);
 
   for (guint i = 0; i < self->n_processes; i++)
     if (strlen (self->processes[i].name) == length
@@ -162,11 +180,28 @@ find_process (const QuoTypedEvents *self, const char *at)
   return -1;
 }
 
+/* Returns the end of the name at @at, which may be that of a process such as “Process 1”. */
+static const char *
+skip_known_name (const QuoTypedEvents *self, const char *at)
+{
+  const char *word_end = quo_exercise_skip_name (at);
+  const char *end = quo_exercise_skip_ordinal (word_end);
+
+  return find_process_named (self, at, end) >= 0 ? end : word_end;
+}
+
+static int
+find_process (const QuoTypedEvents *self, const char *at)
+{
+  return find_process_named (self, at, skip_known_name (self, at));
+}
+
 static gboolean
 add_process (EventsCursor *self)
 {
   QuoTypedEvents *events = self->reader->events;
-  int known = find_process (events, self->at);
+  const char *end = quo_exercise_skip_line_name (self->at);
+  int known = find_process_named (events, self->at, end);
 
   if (known >= 0)
     return fail (self, _ ("“%s” has a line already; write all its events on one line, as in “%s”"),
@@ -174,7 +209,7 @@ add_process (EventsCursor *self)
   if (events->n_processes == QUO_TYPED_PROCESSES_MAX)
     return fail (self, _ ("an exercise is limited to %u processes"), QUO_TYPED_PROCESSES_MAX);
 
-  const char *name = take_until (self, quo_exercise_skip_name (self->at));
+  const char *name = take_until (self, end);
 
   events->processes[events->n_processes++].name = name;
   return name != NULL;
@@ -196,7 +231,7 @@ take_peers (EventsCursor *self, QuoWrittenEvent *written)
   for (const char *next = self->at; find_process (self->reader->events, next) >= 0;)
     {
       written->peers |= 1U << find_process (self->reader->events, next);
-      self->at = quo_exercise_skip_name (next);
+      self->at = skip_known_name (self->reader->events, next);
       if (!is_send)
         break;
       next = skip_separators (self->at);
@@ -319,14 +354,22 @@ take_any_vector (EventsCursor *self, guint event)
 }
 
 static gboolean
-take_event (EventsCursor *self, guint process)
+is_at_vector (const char *at)
+{
+  g_assert (*at != '\0');
+  return strchr ("[(<", *at) != NULL && g_ascii_isdigit (*quo_exercise_skip_spaces (at + 1));
+}
+
+static gboolean
+take_event (EventsCursor *self, guint process, gboolean is_separated)
 {
   QuoTypedEvents *events = self->reader->events;
   EventWord word = classify (self->at);
   const char *end = quo_exercise_skip_name (self->at);
 
   if (end == self->at)
-    return refuse_text (self, _ ("the name of an event"), PROCESS_EXAMPLE);
+    return refuse_text (self, _ ("the name of an event"),
+                        is_at_vector (self->at) ? "P1: a[1,0] b[2,0]" : PROCESS_EXAMPLE);
   if (word == WORD_RESERVED)
     return refuse_text (self, _ ("an event"), "a, local event, " SEND_EXAMPLE ", receive(m2)");
   if (events->n_events == QUO_TYPED_EVENTS_MAX)
@@ -337,7 +380,7 @@ take_event (EventsCursor *self, guint process)
   QuoWrittenEvent *written = &self->reader->written[index];
 
   *event = (QuoTypedEvent){ .process = process, .send = -1 };
-  *written = (QuoWrittenEvent){ self->line, self->at };
+  *written = (QuoWrittenEvent){ self->line, self->at, .is_separated = is_separated };
   events->processes[process].n_events++;
   if (word == WORD_NAME)
     return take_named (self, event, written) && take_any_vector (self, index);
@@ -367,17 +410,21 @@ take_process (EventsCursor *self)
 {
   QuoTypedEvents *events = self->reader->events;
   guint process = (guint) find_process (events, self->at);
+  gboolean is_separated = FALSE;
 
   events->processes[process].first = events->n_events;
   for (self->at = skip_separators (skip_label (self->line)); *self->at != '\0';
        self->at = skip_separators (self->at))
     {
+      gboolean is_then = classify (self->at) == WORD_THEN;
+
       if (skip_arrow (self->at) > self->at)
         return fail (self, _ ("write messages on a line of their own, as in “%s”"), ARROW_EXAMPLE);
-      if (classify (self->at) == WORD_THEN)
+      if (is_then)
         self->at = quo_exercise_skip_name (self->at);
-      else if (!take_event (self, process))
+      else if (!take_event (self, process, is_separated))
         return FALSE;
+      is_separated = is_then || skip_separators (self->at) > quo_exercise_skip_spaces (self->at);
     }
   return TRUE;
 }
@@ -457,7 +504,7 @@ static int
 take_reference (EventsCursor *self, const char *example)
 {
   const QuoTypedEvents *events = self->reader->events;
-  const char *end = quo_exercise_skip_name (self->at);
+  const char *end = skip_known_name (events, self->at);
   const QuoTypedEvent *namesake = NULL;
 
   if (end == self->at)
@@ -583,7 +630,7 @@ quo_events_read (QuoEventsReader *self)
   quo_each (const QuoExerciseLine, line, self->text->lines)
     if (is_process_line (line) && !take_process (&(EventsCursor){ self, line, line->start }))
       return FALSE;
-  if (!name_events (self, has_arrows))
+  if (!quo_events_check_words (self) || !name_events (self, has_arrows))
     return FALSE;
   quo_each (const QuoExerciseLine, line, self->text->lines)
     {

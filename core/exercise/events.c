@@ -53,7 +53,7 @@ solve (const QuoExerciseText *text, QuoTypedExercise *exercise, GError **error)
                                 "ends of a message s1 and r1"));
   if (self->is_deduced)
     quo_events_deduce_messages (self);
-  if (!quo_events_pair_messages (&reader))
+  if (!quo_events_pair_messages (&reader) || !quo_events_check_meaning (&reader))
     return FALSE;
   if (self->impossible < 0 && !quo_events_stamp (self))
     return quo_events_refuse_cycle (&reader);
@@ -198,7 +198,10 @@ const QuoExerciseKind quo_events_kind = {
   .hint = N_ ("Write one line of events for each process. Give messages as b -> f, or name their "
               "ends s1 and r1."),
   .example = "P1: a b c d\nP2: e f g\nP3: h i j\nb -> f, g -> j, i -> d\ncut: a f i\n",
-  .claims = quo_events_claims,
+  .naming_advice = N_ ("If it is a process, name it like the others"),
+  .has_references = TRUE,
+  .count_lines = quo_events_count_lines,
+  .find_label = quo_events_find_label,
   .solve = solve,
   .free_data = free_events,
   .write_json = write_json,

@@ -4,6 +4,7 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
+#include "exercise/headings.h"
 #include "history/classroom.h"
 #include "run/derived.h"
 
@@ -37,30 +38,33 @@ clear_exercise (gpointer data)
   g_ptr_array_unref (self->answers);
 }
 
-/* A line such as “Exercise 3:”, “term: 4” or “Note: see below” has the form of a server or a process.
- * As one, it would silently change every majority and vector. */
-static gboolean
-check_no_heading (const QuoExerciseText *text, GError **error)
+/* Returns: (transfer full) (nullable): the exercise in which every line of @text counts */
+static QuoTypedExercise *
+solve (const QuoExerciseKind *kind, const QuoExerciseText *text, GError **error)
 {
-  g_autoptr (GRegex) heading
-    = g_regex_new ("^(?:(?:exercise|question|problem|example|figure|note|hint|answer|solution)s?"
-                   "[ .\\d]*+|logs|servers|processes|events|(?:current_? ?)?terms?"
-                   "|commit(?:ted|_? ?index)?) *+:",
-                   G_REGEX_CASELESS, 0, NULL);
+  g_autoptr (QuoTypedExercise) self = g_atomic_rc_box_new0 (QuoTypedExercise);
 
-  quo_each (const QuoExerciseLine, line, text->lines)
-    if (g_regex_match (heading, line->start, 0, NULL))
-      return quo_exercise_fail (text, line, line->start, error, "%s",
-                                _ ("this looks like a heading or a note, not a process or a "
-                                   "server; begin it with “#”, as in “# Exercise 3”"));
-  return TRUE;
+  self->kind = kind;
+  self->answers = g_ptr_array_new_with_free_func (free_answer);
+  if (!kind->solve (text, self, error))
+    return NULL;
+  g_assert (self->basis != NULL && self->main < self->answers->len);
+  return g_steal_pointer (&self);
+}
+
+static gboolean
+can_solve (const QuoExerciseKind *kind, const QuoExerciseText *text)
+{
+  g_autoptr (QuoTypedExercise) exercise = solve (kind, text, NULL);
+
+  return exercise != NULL;
 }
 
 /**
  * quo_typed_exercise_read:
  * @name: of the file, for messages
  * @text: its content in UTF-8, with LF line endings; more than %QUO_CLASSROOM_BYTES_MAX are refused
- * @error: has the line and column of malformed text
+ * @error: has the line and column of malformed or doubtful text
  *
  * Returns: (transfer full) (nullable): the exercise, with all its answers
  */
@@ -78,15 +82,15 @@ quo_typed_exercise_read (const QuoExerciseKind *kind,
     }
 
   g_auto (QuoExerciseText) scanned = quo_exercise_text_scan (name, text->str, text->len);
-  g_autoptr (QuoTypedExercise) self = g_atomic_rc_box_new0 (QuoTypedExercise);
 
-  self->kind = kind;
-  self->question = quo_exercise_find_question (text->str, text->len);
-  self->answers = g_ptr_array_new_with_free_func (free_answer);
-  if (!check_no_heading (&scanned, error) || !kind->solve (&scanned, self, error))
+  if (!quo_exercise_check_headings (kind, &scanned, can_solve, error))
     return NULL;
-  g_assert (self->basis != NULL && self->main < self->answers->len);
-  return g_steal_pointer (&self);
+
+  QuoTypedExercise *self = solve (kind, &scanned, error);
+
+  if (self != NULL)
+    self->question = quo_exercise_find_question (text->str, text->len);
+  return self;
 }
 
 QuoTypedExercise *

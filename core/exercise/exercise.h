@@ -42,8 +42,13 @@ typedef struct
   const char *title;   /* untranslated: "Clocks" */
   const char *hint;    /* untranslated; it explains the notation in two sentences */
   const char *example; /* a text in the notation */
-  /* Whether @text is meant to be in the notation, even if it has mistakes. */
-  gboolean (*claims) (const QuoExerciseText *text);
+  /* Untranslated: what to write if a line that may be a heading is none. */
+  const char *naming_advice;
+  gboolean has_references; /* a line may need another, as a receipt needs its send */
+  /* Returns how many lines resemble the notation; 0 if @text is not meant to be in it. */
+  guint (*count_lines) (const QuoExerciseText *text);
+  /* Returns whether @line has the form of a process or a server. */
+  gboolean (*find_label) (const QuoExerciseLine *line, QuoExerciseLabel *ret_label);
   /* Sets the data, basis, answers and main answer of @exercise. */
   gboolean (*solve) (const QuoExerciseText *text, QuoTypedExercise *exercise, GError **error);
   GDestroyNotify free_data;

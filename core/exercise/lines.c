@@ -2,6 +2,7 @@
 
 #include "exercise/lines.h"
 
+#include "base/each.h"
 #include "base/error.h"
 #include "history/classroom-syntax.h"
 #include "history/reader.h"
@@ -12,14 +13,6 @@
 #define FENCE  "```"
 
 #define NO_BREAK_SPACE "\302\240"
-
-static char *
-find_comment (char *text)
-{
-  char *hash = strchr (text, '#'), *slashes = strstr (text, "//");
-
-  return hash != NULL && (slashes == NULL || hash < slashes) ? hash : slashes;
-}
 
 static const char *
 skip_strokes (const char *at)
@@ -63,10 +56,10 @@ quo_exercise_text_scan (const char *name, const char *bytes, gsize length)
   for (guint i = 0; i < plain->len; i++)
     {
       char **text = &g_array_index (plain, QuoClassroomLine, i).text;
-      char *comment = find_comment (*text);
+      const char *comment = quo_classroom_find_comment (*text);
 
       if (comment != NULL)
-        *comment = '\0';
+        (*text)[comment - *text] = '\0';
 
       QuoExerciseLine line = { i + 1, *text, skip_bullet (g_strchomp (*text)) };
 
@@ -106,7 +99,7 @@ quo_exercise_find_question (const char *bytes, gsize length)
       char *line = g_strstrip (g_strdelimit (lines[i], "\t", ' '));
       gboolean is_blank = *line == '\0' || g_str_has_prefix (line, FENCE);
 
-      if (find_comment (line) != line && (question->len > 0 || !is_blank))
+      if (quo_classroom_find_comment (line) != line && (question->len > 0 || !is_blank))
         break;
       line = g_strchug (line + strspn (line, "#/"));
       if (!is_blank && *line != '\0')
@@ -139,6 +132,44 @@ quo_exercise_skip_name (const char *at)
   while (*at != '\0' && g_utf8_strchr ("'′’", -1, g_utf8_get_char (at)) != NULL)
     at = g_utf8_next_char (at);
   return at;
+}
+
+/* Returns the end of the number or letter that follows a word at @at, as in “Process 1”, “Server A”
+ * and “Process P1”; or @at. */
+const char *
+quo_exercise_skip_ordinal (const char *at)
+{
+  if (*at != ' ')
+    return at;
+
+  gboolean has_letter = g_unichar_isalpha (g_utf8_get_char (at + 1));
+  const char *digits = has_letter ? g_utf8_next_char (at + 1) : at + 1;
+  const char *end = digits + strspn (digits, G_CSET_DIGITS);
+
+  return end > at + 1 && !g_unichar_isalpha (g_utf8_get_char (end)) ? end : at;
+}
+
+/* Returns the end of the name of a process or a server at @at, or @at if none begins there. */
+const char *
+quo_exercise_skip_line_name (const char *at)
+{
+  const char *word_end = quo_exercise_skip_name (at);
+  const char *end = quo_exercise_skip_ordinal (word_end);
+  char next = *quo_exercise_skip_spaces (end);
+
+  return word_end > at && next != '\0' && strchr (":=([", next) != NULL ? end : word_end;
+}
+
+/* Returns how many lines of @text begin with @pattern, which ignores case. */
+guint
+quo_exercise_count_matches (const QuoExerciseText *text, const char *pattern)
+{
+  g_autoptr (GRegex) regex = g_regex_new (pattern, G_REGEX_CASELESS | G_REGEX_ANCHORED, 0, NULL);
+  guint n = 0;
+
+  quo_each (const QuoExerciseLine, line, text->lines)
+    n += g_regex_match (regex, line->start, 0, NULL) ? 1 : 0;
+  return n;
 }
 
 /* Returns: (transfer full): the word at @at, shortened and in quotation marks, for a message */

@@ -6,18 +6,31 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
+#include "exercise/logs-doubts.h"
 
 #include <string.h>
 
 #define DIGITS "0123456789"
 
-G_STATIC_ASSERT (QUO_GIVEN_SERVERS_MAX < 8 * sizeof (QuoServerSet));
+/* In a text that is meant as logs, including its headings and questions. */
+#define LINES_PER_LOG_MAX 5
 
-typedef struct
-{
-  const QuoExerciseLine *line;
-  const char *at;
-} LogsPlace;
+/* Lines that resemble the notation. Without a sign after its name, “Week 3” is no log. */
+#define CLOSED_NAME   "\\(?\\pL\\w*+\\)\\s*+"
+#define NAME          "(?:" CLOSED_NAME "|" QUO_EXERCISE_LOOSE_NAME ")"
+#define MARKS         "(?:\\([^)]*+\\)[*\\s]*+)*+"
+#define SIGN          "(?:[:=|][*|\\s]*+|(?=\\[))"
+#define LABEL         "(?:" CLOSED_NAME MARKS SIGN "?|" QUO_EXERCISE_LOOSE_NAME MARKS SIGN ")"
+#define ENTRY         "(?:[[(<{\\s]*+t?\\d++(?!\\pL)|\\[\\s*+])"
+#define KNOWN_MARK    "\\(\\s*+(?:leader|down|crashed)\\b"
+#define ONLY_NUMBERS  "(?:(?<=\\d\\s)|\\d++[,\\s])[\\d,\\s]++$"
+#define LOG_LINE      LABEL ENTRY "|" NAME "(?:" KNOWN_MARK "|" MARKS ONLY_NUMBERS ")"
+#define LABELLED_LINE LABEL "|" CLOSED_NAME "|" NAME KNOWN_MARK
+
+/* Unlike a log, the first vector of a process may end in zeros, or have others after it. */
+#define VECTOR_LINE LABEL "[[(<](?:[ ,\\d]*?, *+0\\b| *+0[ ,\\d]*+[])>][ ,]*+[[(<])"
+
+G_STATIC_ASSERT (QUO_GIVEN_SERVERS_MAX < 8 * sizeof (QuoServerSet));
 
 typedef struct
 {
@@ -26,9 +39,8 @@ typedef struct
   const QuoExerciseLine *line;
   const char *at; /* never at a space */
   GError **error;
-  LogsPlace leader_mark;
-  LogsPlace first_entry;
-  gboolean has_index;
+  QuoLogsPlace leader_mark;
+  QuoWrittenLogs written;
 } LogsReader;
 
 #define FAIL(self, ...) \
@@ -103,7 +115,7 @@ read_index (LogsReader *self)
 {
   guint64 first = g_ascii_strtoull (self->at, NULL, 10);
 
-  if (self->has_index)
+  if (self->written.has_index)
     return FAIL (self, "%s",
                  _ ("the first index is given twice. Keep one line such as “index: 10”"));
   if (first > QUO_GIVEN_INDEX_MAX)
@@ -115,32 +127,45 @@ read_index (LogsReader *self)
       advance (self, self->at + strspn (self->at, DIGITS));
       accept_sign (self, ',');
     }
-  self->has_index = TRUE;
+  self->written.has_index = TRUE;
   self->logs->first_index = (guint) first;
   return TRUE;
 }
 
-/* Accepts "S1" and "Server 1", and also "(a)" and "a)", which need no colon. Returns NULL if there
- * is no name. */
+/* Returns the end of "S1" or "Server A", or of "(a)" or "a)", which need no colon. Returns @at if
+ * there is no name. */
+static const char *
+skip_name (const char *at, gboolean *ret_is_closed)
+{
+  const char *start = at + (*at == '(' ? 1 : 0);
+  const char *end = quo_exercise_skip_line_name (start);
+
+  *ret_is_closed = *end == ')';
+  if (end == start || (start > at && !*ret_is_closed))
+    return at;
+  return *ret_is_closed ? end + 1 : end;
+}
+
+/* Returns the name without its parentheses, or NULL if there is none. */
 static char *
 accept_name (LogsReader *self, gboolean *ret_is_closed)
 {
   const char *start = self->at + (*self->at == '(' ? 1 : 0);
-  const char *end = quo_exercise_skip_name (start);
+  const char *end = skip_name (self->at, ret_is_closed);
 
-  *ret_is_closed = *end == ')';
-  if (end == start || (start > self->at && !*ret_is_closed))
+  if (end == self->at)
     return NULL;
-  if (end[0] == ' ' && g_ascii_isdigit (end[1]))
-    {
-      const char *number_end = end + 1 + strspn (end + 1, DIGITS);
-      char next = *quo_exercise_skip_spaces (number_end);
+  advance (self, end);
+  return g_strndup (start, (gsize) (end - start) - (*ret_is_closed ? 1 : 0));
+}
 
-      if (next != '\0' && strchr (":([", next) != NULL)
-        end = number_end;
-    }
-  advance (self, end + (*ret_is_closed ? 1 : 0));
-  return g_strndup (start, (gsize) (end - start));
+/* Accepts the “=” of “S1 = [1, 1]” too. Without the bracket, “n = 5” would be a log. */
+static gboolean
+accept_colon (LogsReader *self)
+{
+  gboolean is_assignment = *self->at == '=' && *quo_exercise_skip_spaces (self->at + 1) == '[';
+
+  return accept_sign (self, is_assignment ? '=' : ':');
 }
 
 static gboolean
@@ -174,9 +199,9 @@ static gboolean
 read_mark (LogsReader *self)
 {
   QuoGivenLogs *logs = self->logs;
-  LogsPlace mark = { self->line, self->at };
+  QuoLogsPlace mark = { self->line, self->at };
 
-  if (accept_word (self, "down"))
+  if (accept_word (self, "down") || accept_word (self, "crashed"))
     {
       logs->servers[logs->n_servers - 1].is_down = TRUE;
       return accept_sign (self, ')') || refuse_mark (self);
@@ -240,8 +265,8 @@ read_entries (LogsReader *self, QuoGivenServer *server)
              "“S1 [1, 1, 2]”"));
       if (server->length == QUO_GIVEN_ENTRIES_MAX)
         return FAIL (self, _ ("a log may have at most %u entries"), QUO_GIVEN_ENTRIES_MAX);
-      if (self->first_entry.line == NULL)
-        self->first_entry = (LogsPlace){ self->line, self->at };
+      if (self->written.first_entry.line == NULL)
+        self->written.first_entry = (QuoLogsPlace){ self->line, self->at };
       if (!read_term (self, &server->terms[server->length++]))
         return FALSE;
     }
@@ -268,32 +293,13 @@ read_server (LogsReader *self)
     return FALSE;
   if (*self->at == '(')
     return refuse_mark (self);
-  if (!accept_sign (self, ':') && !is_closed && !has_mark && *self->at != '[')
+  if (!accept_colon (self) && !is_closed && !has_mark && *self->at != '[')
     return FAIL (
       self, "%s",
       _ ("expected a colon after the name, as in “S1: 1 1 2”; a comment begins with “#”"));
+  if (g_ascii_isdigit (*self->at))
+    self->written.bare_logs[self->logs->n_servers - 1] = (QuoLogsPlace){ self->line, self->at };
   return read_entries (self, server);
-}
-
-static gboolean
-may_be_lamport_timestamps (const LogsReader *self)
-{
-  gboolean has_sequence = FALSE;
-
-  if (self->has_index || self->logs->leader >= 0)
-    return FALSE;
-  for (guint i = 0; i < self->logs->n_servers; i++)
-    {
-      const QuoGivenServer *server = &self->logs->servers[i];
-
-      if (server->is_down || !g_regex_match_simple ("^[Pp]_?[0-9]+$", server->name, 0, 0))
-        return FALSE;
-      for (guint k = 1; k < server->length; k++)
-        if (server->terms[k] <= server->terms[k - 1])
-          return FALSE;
-      has_sequence |= server->length > 1;
-    }
-  return has_sequence;
 }
 
 /* A leader has every entry of its own term, and no log has a later one. */
@@ -346,11 +352,8 @@ quo_given_logs_read (QuoGivenLogs *self, const QuoExerciseText *text, GError **e
     return FAIL (&reader, "%s",
                  _ ("an exercise needs the logs of at least two servers. Add a line such as “S2: 1 "
                     "1”, or “S2:” for an empty log"));
-  if (may_be_lamport_timestamps (&reader))
-    return quo_exercise_fail (text, reader.first_entry.line, reader.first_entry.at, error, "%s",
-                              _ ("these numbers may be Lamport timestamps, which do not determine "
-                                 "the messages. Name the events, as in “P1: a s1 b”; or, for Raft "
-                                 "logs, call the servers S1 and S2"));
+  if (!quo_given_logs_check_meaning (self, &reader.written, text, error))
+    return FALSE;
   return self->leader < 0 || settle_term (&reader);
 }
 
@@ -361,60 +364,35 @@ quo_given_logs_clear (QuoGivenLogs *self)
     g_clear_pointer (&self->servers[i].name, g_free);
 }
 
-static gboolean
-accept_mark_or_number (LogsReader *self)
-{
-  if (accept_sign (self, '['))
-    return *self->at == ']' || *self->at == '(' || skip_term (self->at) > self->at;
-  if (accept_sign (self, '(') || accept_sign (self, '<'))
-    return accept_word (self, "down") || accept_word (self, "leader")
-           || g_ascii_isdigit (*self->at);
-  return g_ascii_isdigit (*self->at);
-}
-
-/* Whether a mark or a number follows the first name that anything follows. A line without a colon or
- * a bracket may be a heading above any notation, such as “Week 3 (5 points)”, so it decides only if
- * no line has one. */
-static gboolean
-begins_like_logs (const QuoExerciseText *text)
-{
-  gboolean is_likely = FALSE;
-
-  quo_each (const QuoExerciseLine, line, text->lines)
-    {
-      LogsReader reader = { .at = line->start };
-      gboolean is_closed = FALSE;
-      g_autofree char *name = accept_name (&reader, &is_closed);
-
-      if (name == NULL && line->start[strspn (line->start, DIGITS " \t")] != '\0')
-        return is_likely;
-
-      gboolean is_bare = !is_closed && reader.at[strspn (reader.at, DIGITS)] == '\0';
-      gboolean is_labelled = is_closed || strpbrk (reader.at, ":[") != NULL;
-
-      accept_sign (&reader, ':');
-      if (name == NULL || is_bare || *reader.at == '\0')
-        continue;
-      if (is_labelled)
-        return accept_mark_or_number (&reader);
-      is_likely |= accept_mark_or_number (&reader);
-    }
-  return is_likely;
-}
-
-/* Whether @text is meant as logs, even if it has mistakes. “t1” may also name an event, so such
- * terms count only in valid logs. */
 gboolean
-quo_given_logs_are_meant (const QuoExerciseText *text)
+quo_given_logs_find_label (const QuoExerciseLine *line, QuoExerciseLabel *ret_label)
 {
-  g_auto (QuoGivenLogs) logs = { 0 };
-  gboolean has_entry = FALSE;
+  LogsReader reader = { .at = line->start };
+  gboolean is_closed = FALSE;
 
-  if (begins_like_logs (text))
-    return TRUE;
-  if (!quo_given_logs_read (&logs, text, NULL))
+  if (accept_index_label (&reader))
     return FALSE;
-  for (guint i = 0; i < logs.n_servers; i++)
-    has_entry |= logs.servers[i].length > 0;
-  return has_entry;
+
+  const char *end = skip_name (line->start, &is_closed);
+
+  advance (&reader, end);
+
+  gboolean has_mark = *reader.at == '(';
+  gboolean has_sign = accept_colon (&reader) || *reader.at == '[';
+
+  *ret_label = (QuoExerciseLabel){ end, has_mark, .is_empty = *reader.at == '\0' };
+  return end > line->start && (is_closed || has_mark || has_sign);
+}
+
+/* Any text may have a line such as “pages: 3”, so a few count only among empty logs. */
+guint
+quo_given_logs_count_lines (const QuoExerciseText *text)
+{
+  guint n_logs = quo_exercise_count_matches (text, LOG_LINE);
+  guint n_labelled = quo_exercise_count_matches (text, LABELLED_LINE);
+  gboolean has_vectors = quo_exercise_count_matches (text, VECTOR_LINE) > 0;
+  gboolean has_many_logs = n_logs * LINES_PER_LOG_MAX >= text->lines->len;
+  gboolean has_only_labels = n_labelled + 1 >= text->lines->len;
+
+  return !has_vectors && (has_many_logs || has_only_labels) ? n_logs : 0;
 }

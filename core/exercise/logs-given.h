@@ -41,7 +41,8 @@ typedef struct
   gboolean is_term_stated;
 } QuoGivenLogs;
 
-gboolean quo_given_logs_are_meant (const QuoExerciseText *text);
+guint quo_given_logs_count_lines (const QuoExerciseText *text);
+gboolean quo_given_logs_find_label (const QuoExerciseLine *line, QuoExerciseLabel *ret_label);
 gboolean quo_given_logs_read (QuoGivenLogs *self, const QuoExerciseText *text, GError **error);
 void quo_given_logs_clear (QuoGivenLogs *self);
 

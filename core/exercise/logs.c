@@ -326,7 +326,10 @@ const QuoExerciseKind quo_logs_exercise_kind = {
   .hint = N_ ("Write the terms of each server's entries on one line. Mark a server as (leader), "
               "(leader, term 4) or (down)."),
   .example = "S1 (down): 1 1 2 2 4\nS2: 1 1 2 2\nS3: 1 1 2\nS4: 1 1\nS5: 1 1 3\n",
-  .claims = quo_given_logs_are_meant,
+  .naming_advice = N_ ("If it is a server, name it like the others. If it numbers the columns, "
+                       "write “index: 1”"),
+  .count_lines = quo_given_logs_count_lines,
+  .find_label = quo_given_logs_find_label,
   .solve = solve,
   .free_data = free_solution,
   .write_json = write_json,

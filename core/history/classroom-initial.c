@@ -19,18 +19,23 @@ has_pair (GHashTable *pairs, QuoValue key, QuoValue value)
   return g_hash_table_contains (pairs, &(QuoClassroomOperation){ .key = key, .value = value });
 }
 
-static gboolean
-is_declared (const QuoClassroomText *text, QuoValue key)
+/* @key is QUO_VALUE_NONE for the value of all variables. */
+gboolean
+quo_classroom_is_declared (const QuoClassroomText *text, QuoValue key)
 {
   return g_hash_table_contains (text->declared, GUINT_TO_POINTER (key));
+}
+
+gboolean
+quo_classroom_is_zero (const char *value)
+{
+  return g_str_equal (value, "0") || g_ascii_strcasecmp (value, "false") == 0;
 }
 
 static gboolean
 is_zero (QuoHistory *history, QuoValue value)
 {
-  const char *text = quo_history_text (history, value);
-
-  return g_str_equal (text, "0") || g_ascii_strcasecmp (text, "false") == 0;
+  return quo_classroom_is_zero (quo_history_text (history, value));
 }
 
 /* Starting at 0 only gives the reads of 0 one more source, so it is the better start unless a read
@@ -43,7 +48,7 @@ assume_zeros (const QuoClassroomText *text, GHashTable *writes, QuoHistory *hist
   quo_each_pointer (GArray, program, text->programs)
     quo_each (const QuoClassroomOperation, read, program)
       {
-        if (read->kind != QUO_OPERATION_READ || is_declared (text, read->key)
+        if (read->kind != QUO_OPERATION_READ || quo_classroom_is_declared (text, read->key)
             || !is_zero (history, read->value))
           continue;
         quo_history_mark_unstated (history, read->key);
@@ -66,8 +71,9 @@ find_used_declarations (const QuoClassroomText *text, QuoHistory *history)
     quo_each (const QuoClassroomOperation, read, program)
       if (read->kind == QUO_OPERATION_READ
           && read->value == quo_history_initial (history, read->key))
-        g_hash_table_add (used, GUINT_TO_POINTER (is_declared (text, read->key) ? read->key
-                                                                                : QUO_VALUE_NONE));
+        g_hash_table_add (used, GUINT_TO_POINTER (quo_classroom_is_declared (text, read->key)
+                                                    ? read->key
+                                                    : QUO_VALUE_NONE));
   return used;
 }
 
@@ -118,7 +124,7 @@ quo_classroom_resolve_initial_values (const QuoClassroomText *text,
       g_clear_pointer (&history->initials, g_hash_table_unref);
       quo_history_set_initial (history, quo_value_from_text (history, initial));
     }
-  else if (!is_declared (text, QUO_VALUE_NONE))
+  else if (!quo_classroom_is_declared (text, QUO_VALUE_NONE))
     assume_zeros (text, writes, history);
   quo_each_pointer (GArray, program, text->programs)
     quo_each (QuoClassroomOperation, operation, program)

@@ -46,21 +46,32 @@ typedef struct
   gboolean has_items;
   gboolean may_list_histories;
 
+  /* A rule or a comment between two blocks of lines may separate histories too. */
+  guint32 n_before_rule; /* operations that precede the first such line; or 0 */
+  guint32 first_process; /* that has an operation, + 1 */
+  gboolean has_repeated_name;
+
   guint32 number; /* of the current line */
   const QuoClassroomLine *line;
   const char *at;
   guint n_line_names;
-  guint n_doubled_lines; /* on which a name follows itself */
-  guint32 doubled_line;  /* the latest of them */
-  GError **error;        /* NULL after the first */
+  guint n_named_lines;
+  QuoJsonPlace doubled; /* the first name that follows itself on its line; or line 0 */
+  GError **error;       /* NULL after the first */
 } ClassroomScanner;
+
+static QuoJsonPlace
+find_place (const ClassroomScanner *self)
+{
+  return (QuoJsonPlace){ self->number,
+                         (guint32) g_utf8_pointer_to_offset (self->line->text, self->at) + 1 };
+}
 
 /* Takes @message, and returns FALSE. */
 static gboolean
 fail (const ClassroomScanner *self, char *message)
 {
-  return quo_classroom_fail (self->error, self->name, self->number,
-                             (guint32) g_utf8_pointer_to_offset (self->line->text, self->at) + 1,
+  return quo_classroom_fail (self->error, self->name, self->number, find_place (self).column,
                              message);
 }
 
@@ -137,6 +148,18 @@ declare_initial (ClassroomScanner *self, QuoValue key, QuoValue value)
   return TRUE;
 }
 
+static void
+note_sentence (ClassroomScanner *self, const GMatchInfo *info, QuoValue value)
+{
+  g_autofree char *words = g_match_info_fetch (info, 0);
+  QuoClassroomSentence sentence = { find_place (self), value };
+  gboolean is_marked = strchr (words, '=') != NULL
+                       || quo_classroom_begins_with (QUO_TOKEN_INITIAL_WORD, self->line->text);
+
+  if (!is_marked && value != QUO_VALUE_NONE)
+    g_array_append_val (self->result->sentences, sentence);
+}
+
 static gboolean
 take_initial_value (ClassroomScanner *self, const GMatchInfo *info)
 {
@@ -148,6 +171,7 @@ take_initial_value (ClassroomScanner *self, const GMatchInfo *info)
       self->zero_word = value;
       value = quo_names_intern (quo_history_names (self->history), "0");
     }
+  note_sentence (self, info, value);
   if (!quo_classroom_match_has (info, "keys"))
     return declare_initial (self, QUO_VALUE_NONE, value);
   for (const char *at = keys; *at != '\0'; at += strspn (at, "=, \t"))
@@ -206,7 +230,10 @@ take_initial_values (ClassroomScanner *self)
 static void
 add_process (ClassroomScanner *self, const char *label)
 {
+  QuoJsonPlace place = find_place (self);
+
   self->process = quo_history_add_process (self->history, label) + 1;
+  g_array_append_val (self->result->name_places, place);
   g_ptr_array_add (self->result->programs,
                    g_array_new (FALSE, FALSE, sizeof (QuoClassroomOperation)));
 }
@@ -222,8 +249,22 @@ are_similar (const char *one, const char *other)
   return stem == other_stem && g_ascii_strncasecmp (one, other, stem) == 0;
 }
 
+/* Whether the first repeated name starts over, directly after a heading, a rule or a comment. */
 static gboolean
-check_repeated_name (const ClassroomScanner *self, const char *label)
+may_begin_history (const ClassroomScanner *self, gboolean follows_heading)
+{
+  gboolean follows_rule = self->n_before_rule == self->n_operations;
+
+  if (self->has_repeated_name || self->process != self->first_process)
+    return FALSE;
+
+  const GArray *program = self->result->programs->pdata[self->process - 1];
+
+  return program->len < self->n_operations && (follows_heading || follows_rule);
+}
+
+static gboolean
+check_repeated_name (ClassroomScanner *self, const char *label, gboolean follows_heading)
 {
   if (self->process <= self->n_closed)
     return fail (self, g_strdup_printf (_ ("“%s” appears again after a blank line; check one "
@@ -234,6 +275,12 @@ check_repeated_name (const ClassroomScanner *self, const char *label)
                                            "one history at a time, or write each process on one "
                                            "line"),
                                         label));
+  if (may_begin_history (self, follows_heading))
+    return fail (self, g_strdup_printf (_ ("“%s” appears again after a heading, a rule or a "
+                                           "comment; check one history at a time, or write each "
+                                           "process on one line"),
+                                        label));
+  self->has_repeated_name = TRUE;
   return TRUE;
 }
 
@@ -242,10 +289,8 @@ note_doubled_name (ClassroomScanner *self, const char *previous, const char *lab
 {
   gboolean is_doubled = self->n_line_names > 0 && g_strcmp0 (previous, label) == 0;
 
-  if (!is_doubled || self->doubled_line == self->number)
-    return;
-  self->n_doubled_lines++;
-  self->doubled_line = self->number;
+  if (is_doubled && self->doubled.line == 0)
+    self->doubled = find_place (self);
 }
 
 /* Whether the name @info begins a row of a table, as in “| P1 | W(x)1 |” and “P1 | W(x)1”. */
@@ -268,13 +313,13 @@ take_label (ClassroomScanner *self, const GMatchInfo *info)
   g_autofree char *folded = g_utf8_casefold (label, -1);
   const char *previous
     = self->process > 0 ? quo_history_process_label (self->history, self->process - 1) : NULL;
+  gboolean follows_bare_name = previous != NULL && self->n_since_name == 0;
   const char *gap = self->at;
 
   /* Punctuation between two names, as in “P1: ; P2: W(x)1”, shows that the first is idle. */
   while (gap > self->line->text && g_ascii_isspace (gap[-1]))
     gap--;
-  self->is_name_stacked = previous != NULL && self->n_since_name == 0
-                          && (self->n_line_names == 0 || gap[-1] == ':')
+  self->is_name_stacked = follows_bare_name && (self->n_line_names == 0 || gap[-1] == ':')
                           && are_similar (previous, label);
   self->is_table |= is_in_cell (self, info);
   note_fit (self, QUO_CLASSROOM_FIT_NAME);
@@ -282,11 +327,12 @@ take_label (ClassroomScanner *self, const GMatchInfo *info)
   self->name_line = self->number;
   self->n_since_name = 0;
   self->has_blank_line = FALSE;
+  self->n_named_lines += self->n_line_names == 0 ? 1 : 0;
   self->n_line_names++;
   self->may_list_histories |= self->has_items && ++self->n_item_names > 1;
   self->process = GPOINTER_TO_UINT (g_hash_table_lookup (self->processes, folded));
   if (self->process > 0)
-    return check_repeated_name (self, label);
+    return check_repeated_name (self, label, follows_bare_name);
   add_process (self, label);
   g_hash_table_insert (self->processes, g_steal_pointer (&folded),
                        GUINT_TO_POINTER (self->process));
@@ -378,13 +424,15 @@ take_operation (ClassroomScanner *self, const GMatchInfo *info)
   operation.value = intern_value (self, info);
   operation.process = self->process - 1;
   operation.follows_name = self->n_since_name++ == 0;
-  self->has_inline_name |= self->name_line == self->number;
+  operation.is_beside_name = self->name_line == self->number;
+  self->has_inline_name |= operation.is_beside_name;
   if (operation.follows_name)
     self->first_line = self->number;
   if (self->name_line < self->number && self->result->programs->len > 1
       && self->continued_line == 0)
     self->continued_line = self->number;
-  self->n_operations++;
+  if (self->n_operations++ == 0)
+    self->first_process = self->process;
   g_array_append_val (self->result->programs->pdata[operation.process], operation);
   return TRUE;
 }
@@ -417,6 +465,8 @@ scan_line (ClassroomScanner *self)
     }
   self->n_line_names = 0;
   self->at = quo_classroom_skip (QUO_TOKEN_FILLER, text);
+  if (*self->at == '\0' && self->n_before_rule == 0)
+    self->n_before_rule = self->n_operations;
   take_marker (self);
   if (!take_initial_values (self))
     return FALSE;
@@ -456,20 +506,17 @@ report_continuation (const ClassroomScanner *self)
   quo_history_assume (self->history, "continued-lines", text);
 }
 
-/* Textbooks print two figures beside each other, but a process may also go on after its name. */
-static void
-report_side_by_side (const ClassroomScanner *self)
+/* Textbooks print two figures beside each other. Only in a history of one line is it clear that a
+ * process goes on after its name. */
+static gboolean
+check_side_by_side (const ClassroomScanner *self)
 {
-  if (self->n_doubled_lines < 2)
-    return;
-
-  g_autofree char *text
-    = g_strdup_printf (_ (
-                         "A name that is repeated on its line, as in line %u, continues the same "
-                         "process. If two histories stand side by side, check them one at a time."),
-                       self->doubled_line);
-
-  quo_history_assume (self->history, "side-by-side", text);
+  if (self->doubled.line == 0 || self->n_named_lines == 1)
+    return TRUE;
+  return quo_classroom_fail (self->error, self->name, self->doubled.line, self->doubled.column,
+                             g_strdup (_ ("this name is repeated on its line, so two histories may "
+                                          "stand side by side. If they do, check one at a time. "
+                                          "Otherwise, leave the repeated name out")));
 }
 
 /* After “Initially x is zero”, R(x)zero is a read of 0 too. */
@@ -517,19 +564,22 @@ quo_classroom_scan (const char *name,
   g_autoptr (GHashTable) processes = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   g_autoptr (GHashTable) keys = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   g_autoptr (GHashTable) used_bars = g_hash_table_new (NULL, NULL);
-  g_autoptr (GArray) lines = quo_classroom_split_lines (text->str, text->len);
   ClassroomScanner self = { name, history, ret_text, processes, keys, used_bars, .error = error };
 
-  *ret_text = (QuoClassroomText){ g_ptr_array_new_with_free_func ((GDestroyNotify) g_array_unref),
-                                  g_hash_table_new (NULL, NULL) };
-  if (!scan_lines (&self, lines, wanted))
+  *ret_text = (QuoClassroomText){
+    .lines = quo_classroom_split_lines (text->str, text->len),
+    .name_places = g_array_new (FALSE, FALSE, sizeof (QuoJsonPlace)),
+    .programs = g_ptr_array_new_with_free_func ((GDestroyNotify) g_array_unref),
+    .declared = g_hash_table_new (NULL, NULL),
+    .sentences = g_array_new (FALSE, FALSE, sizeof (QuoClassroomSentence)),
+  };
+  if (!scan_lines (&self, ret_text->lines, wanted) || !check_side_by_side (&self))
     return FALSE;
   /* The rules of a table are no intervals. */
   if (self.is_table)
     ret_text->stray_line = 0;
   replace_zero_word (&self);
   report_continuation (&self);
-  report_side_by_side (&self);
   if (self.n_operations > 0)
     return TRUE;
   g_set_error (error, QUO_HISTORY_ERROR, QUO_HISTORY_ERROR_FORM,
@@ -541,6 +591,9 @@ quo_classroom_scan (const char *name,
 void
 quo_classroom_text_clear (QuoClassroomText *self)
 {
+  g_clear_pointer (&self->lines, g_array_unref);
+  g_clear_pointer (&self->name_places, g_array_unref);
   g_clear_pointer (&self->programs, g_ptr_array_unref);
   g_clear_pointer (&self->declared, g_hash_table_unref);
+  g_clear_pointer (&self->sentences, g_array_unref);
 }

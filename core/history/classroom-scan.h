@@ -3,6 +3,7 @@
 
 #include "history/classroom-syntax.h"
 #include "history/classroom.h"
+#include "json/json.h"
 
 G_BEGIN_DECLS
 
@@ -22,16 +23,27 @@ typedef struct
   QuoValue value; /* QUO_VALUE_NONE for NIL */
   guint32 process;
   guint32 line;
-  gboolean follows_name; /* it is the first after the name of its process */
-  gboolean shares_line;  /* with an earlier process */
+  gboolean follows_name;   /* it is the first after the name of its process */
+  gboolean is_beside_name; /* that name is on its line */
+  gboolean shares_line;    /* with an earlier process */
   QuoClassroomBars bars;
 } QuoClassroomOperation;
+
+/* A sentence such as “x is open”, which neither “=” nor “initially” marks as an initial value. */
+typedef struct
+{
+  QuoJsonPlace place;
+  QuoValue value;
+} QuoClassroomSentence;
 
 /* What a text says. */
 typedef struct
 {
+  GArray *lines;        /* of QuoClassroomLine */
+  GArray *name_places;  /* by process: the QuoJsonPlace at which it first appears */
   GPtrArray *programs;  /* by process: a GArray of QuoClassroomOperation */
   GHashTable *declared; /* a key to its stated initial value; QUO_VALUE_NONE stands for all */
+  GArray *sentences;    /* of QuoClassroomSentence; they count as declared */
   guint32 stray_line;   /* the first with a drawn interval that has no operation; or 0 */
   QuoClassroomFit fit;
 } QuoClassroomText;
@@ -47,7 +59,16 @@ void quo_classroom_text_clear (QuoClassroomText *self);
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (QuoClassroomText, quo_classroom_text_clear)
 
+/* classroom-doubts.c */
+gboolean quo_classroom_check_meaning (const char *name,
+                                      const QuoClassroomText *text,
+                                      const char *initial,
+                                      QuoHistory *history,
+                                      GError **error);
+
 /* classroom-initial.c */
+gboolean quo_classroom_is_declared (const QuoClassroomText *text, QuoValue key);
+gboolean quo_classroom_is_zero (const char *value);
 void quo_classroom_resolve_initial_values (const QuoClassroomText *text,
                                            const char *initial,
                                            QuoHistory *history);

@@ -70,6 +70,11 @@
   "(?:and\\s++)?(?:" ALL_KEYS "|" KEYS ")" IS "(?!initial)" VALUE "(?!\\s*+[(=[])" \
   "(?:\\s++initially)?(?:\\s*+})?"
 
+/* In prose: “x = 1”, “x is 1” and “initial value: 1”. Scripts without case put no space before x. */
+#define WORD_START "(?<![a-z0-9_])(?!\\p{Lo})"
+#define BARE_INITIAL_VALUE \
+  INITIAL "(?:\\s++(?:values?|state|to))?\\s*+[:=]?\\s*+(?<value>" NUMBER ")"
+
 /* r1(x); w2(x) and r1[x] w2[x] c1. */
 #define SCHEDULE "[rw]_?[0-9]++\\s*+[([]\\s*+" WORD CLOSE "(?=\\s*+(?:[,;.]|$|[rwca]_?[0-9]))"
 
@@ -83,6 +88,9 @@ static const char *const patterns[QUO_N_CLASSROOM_TOKENS] = {
   [QUO_TOKEN_WORD] = WORD,
   [QUO_TOKEN_INITIAL_START] = INITIAL_START,
   [QUO_TOKEN_INITIAL_VALUE] = INITIAL_VALUE,
+  [QUO_TOKEN_INITIAL_WORD] = ".*?\\b(?:" INITIAL "|start)",
+  [QUO_TOKEN_VALUE_MENTION]
+  = ".*?" WORD_START "(?<mention>" INITIAL_VALUE "|" BARE_INITIAL_VALUE ")",
   [QUO_TOKEN_SCHEDULE] = ".*?(?<![\\pL\\pN])" SCHEDULE,
 };
 
@@ -133,6 +141,15 @@ quo_classroom_match_has (const GMatchInfo *info, const char *group)
   g_autofree char *text = g_match_info_fetch_named (info, group);
 
   return text != NULL && *text != '\0';
+}
+
+/* Returns the “#” or “//” that begins the comment of @line, or NULL. */
+const char *
+quo_classroom_find_comment (const char *line)
+{
+  const char *hash = strchr (line, '#'), *slashes = strstr (line, "//");
+
+  return hash != NULL && (slashes == NULL || hash < slashes) ? hash : slashes;
 }
 
 /* Text from slides has subscripts, mathematical italics, full-width forms and invisible marks. */

@@ -29,11 +29,14 @@ typedef enum
   QUO_TOKEN_WORD,
   QUO_TOKEN_INITIAL_START, /* "word" */
   QUO_TOKEN_INITIAL_VALUE, /* "keys" unless it is that of all; "value" */
+  QUO_TOKEN_INITIAL_WORD,  /* anywhere in the line */
+  QUO_TOKEN_VALUE_MENTION, /* anywhere in the line; "mention", and the groups of an initial value */
   QUO_TOKEN_SCHEDULE,      /* anywhere in the line */
   QUO_N_CLASSROOM_TOKENS
 } QuoClassroomToken;
 
 GArray *quo_classroom_split_lines (const char *text, gsize length);
+const char *quo_classroom_find_comment (const char *line);
 GMatchInfo *quo_classroom_match (QuoClassroomToken token, const char *text);
 gboolean quo_classroom_begins_with (QuoClassroomToken token, const char *text);
 const char *quo_classroom_match_end (const GMatchInfo *info);

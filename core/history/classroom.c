@@ -90,7 +90,8 @@ quo_classroom_read (const char *name, const GString *text, const char *initial, 
   g_autoptr (QuoHistory) history = quo_history_new (names);
   g_auto (QuoClassroomText) scanned = { 0 };
 
-  if (!quo_classroom_scan (name, text, QUO_CLASSROOM_FIT_START, history, &scanned, error))
+  if (!quo_classroom_scan (name, text, QUO_CLASSROOM_FIT_START, history, &scanned, error)
+      || !quo_classroom_check_meaning (name, &scanned, initial, history, error))
     return NULL;
   history->lists->origins = g_array_new (FALSE, FALSE, sizeof (QuoOrigin));
   quo_classroom_resolve_initial_values (&scanned, initial, history);

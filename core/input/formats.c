@@ -134,7 +134,7 @@ read_classroom (QuoDecoder *decoder,
     return FALSE;
 
   g_autoptr (QuoHistory) history
-    = quo_classroom_read (quo_decoder_name (decoder), text, options->reading.initial, error);
+    = quo_exercise_read_history (quo_decoder_name (decoder), text, options->reading.initial, error);
 
   if (history == NULL)
     return FALSE;
@@ -336,6 +336,7 @@ static const QuoInputFormat formats[] = {
 };
 
 static const char binary_file[] = N_ ("a binary file");
+static const char yaml_file[] = N_ ("a YAML or TOML file");
 
 /* For content that is still inconclusive when the look-ahead is exhausted. The file name
  * only chooses which error is reported. */
@@ -363,7 +364,7 @@ static const QuoInputFormat fallbacks[] = {
   { N_ ("a PlantUML diagram"), NULL, QUO_PROBE_NAME, "(?i)\\.(puml|plantuml)\\z", USE_MERMAID },
   { N_ ("an XML document"), NULL, QUO_PROBE_START, "\\A<\\?xml\\b", SUPPORTED },
   { N_ ("a CSV or TSV table"), NULL, QUO_PROBE_NAME, "(?i)\\.[ct]sv(\\.gz)?\\z", USE_EVENTS },
-  { N_ ("a YAML or TOML file"), NULL, QUO_PROBE_NAME, "(?i)\\.(ya?ml|toml)\\z",
+  { yaml_file, NULL, QUO_PROBE_NAME, "(?i)\\.(ya?ml|toml)\\z",
     N_ ("scenarios, strategies and courses are written in JSON") },
   { N_ ("a Markdown document without a Mermaid block"), NULL, QUO_PROBE_NAME,
     "(?i)\\.(md|markdown)\\z", USE_MERMAID },
@@ -411,9 +412,12 @@ copy_as_lines (const char *bytes, gsize length)
   char *text = g_malloc0 (length + 1);
 
   memcpy (text, bytes, length);
+  for (char *at = text; (at = memchr (at, '\r', (gsize) (text + length - at))) != NULL;)
+    *at = '\n';
+  if (quo_is_ascii (text, length))
+    return text;
   for (const char *at = text; !g_utf8_validate_len (at, (gsize) (text + length - at), &at);)
     text[at - text] = '?';
-  g_strdelimit (text, "\r", '\n');
   for (gsize i = 0; i < length; i++)
     if ((guchar) text[i] >= 0x80)
       memset (text + i, ' ', quo_invisible_length (text + i, text + length));
@@ -449,7 +453,7 @@ can_read (const QuoInputFormat *format, const char *name, const Subject *bytes, 
 }
 
 /* Whether a text is an exercise on clocks or logs. If @format, which a probe has chosen, is not NULL,
- * the exercise must be valid, and the reader of @format must refuse it. */
+ * its reader must refuse the text, and the exercise must be valid or make up most of it. */
 static gboolean
 is_exercise (const QuoInputFormat *format,
              const char *name,
@@ -460,10 +464,19 @@ is_exercise (const QuoInputFormat *format,
   if (format != NULL
       && (bytes->length > QUO_CLASSROOM_BYTES_MAX || format->probe == QUO_PROBE_KEYS))
     return FALSE;
-  if (quo_exercise_kind_detect (text, bytes->length) == NULL)
+
+  const QuoExerciseKind *kind = quo_exercise_kind_detect (text, bytes->length);
+
+  if (kind == NULL || format == NULL)
+    return kind != NULL;
+  if (can_read (format, name, bytes, n_blanked))
     return FALSE;
-  return format == NULL
-         || (!can_read (format, name, bytes, n_blanked) && can_read (&exercise, name, bytes, 0));
+
+  /* The lines of any YAML file have labels, and a binary file opens in no editor. */
+  gboolean may_have_mistakes = format->name != yaml_file && format->name != binary_file;
+
+  return can_read (&exercise, name, bytes, 0)
+         || (may_have_mistakes && quo_exercise_kind_prevails (kind, text, bytes->length));
 }
 
 /* Chooses the format of a source that no conclusive probe has matched. @is_whole says whether @text
@@ -543,8 +556,8 @@ refuse_binary (QuoDecoder *decoder, GError **error)
     refuse (decoder, binary_file, SUPPORTED, error);
   else
     /* Translators: an error with its place, and then “expected a scenario, a strategy, …”. */
-    g_set_error (error, G_IO_ERROR, G_IO_ERROR_NOT_SUPPORTED, _ ("%s; if this is a binary file: %s"),
-                 cause->message, _ (SUPPORTED));
+    g_set_error (error, G_IO_ERROR, G_IO_ERROR_NOT_SUPPORTED,
+                 _ ("%s; if this is a binary file: %s"), cause->message, _ (SUPPORTED));
 }
 
 /* Returns a format that has a reader, or NULL with the reason why there is none. */
@@ -567,6 +580,12 @@ quo_input_format_detect (QuoDecoder *decoder, GError **error)
           return NULL;
         }
       format = probe (decoder, bytes, length, look_ahead);
+
+      /* Typed text goes to an editor without being read, and an editor can only show UTF-8. */
+      gboolean is_typed = quo_input_format_is_classroom (format) && length < look_ahead;
+
+      if (is_typed && !quo_text_validate (quo_decoder_name (decoder), 1, 1, bytes, length, error))
+        return NULL;
     }
   if (format->reader != NULL)
     return format;

@@ -285,7 +285,7 @@ text_reading_free (gpointer data)
 static QuoRun *
 read_history (const TextReading *self, GError **error)
 {
-  g_autoptr (QuoHistory) history = quo_classroom_read ("", self->text, NULL, error);
+  g_autoptr (QuoHistory) history = quo_exercise_read_history ("", self->text, NULL, error);
 
   if (history == NULL)
     return NULL;

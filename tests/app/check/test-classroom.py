@@ -137,12 +137,6 @@ def text_in_columns_is_refused() -> None:
     contains(said('P1: W(k)1\nP2:\nR(k)1'), 'such as line 3, continues the process above it')
 
 
-def figures_side_by_side_get_a_warning() -> None:
-    contains(said('P1: W(k)1      P1: W(k)1\nP2: R(k)1      P2: R(k)0'),
-             'Warning: A name that is repeated', 'side by side')
-    assert 'Warning' not in said('P1: W(k)1; P1: W(k)2; P2: R(k)1; P2: R(k)2')
-
-
 def every_write_of_a_misread_value_is_ruled_out() -> None:
     reason = said('T1: R(k)1\nT2: W(k)1 W(k)4\nT3: W(k)1 W(k)2', '-mserializable')
     tap.same(set(re.findall(r'T\d(?= wrote to| writes 1 too)', reason)), {'T2', 'T3'})
@@ -409,7 +403,7 @@ sys.exit(run_claims('/app/classroom', [
     only_causally_related_writes_need_one_order, text_in_columns_is_refused,
     a_line_gives_initial_values, an_isolation_level_takes_lines_as_transactions,
     lines_named_t_get_both_answers, bars_give_real_time, tables_and_stray_bars_give_no_time,
-    ambiguous_bars_are_refused, figures_side_by_side_get_a_warning,
+    ambiguous_bars_are_refused,
     every_write_of_a_misread_value_is_ruled_out, a_worksheet_has_its_initial_values,
     an_exercise_may_quote_other_formats, other_formats_keep_files_that_look_like_exercises,
     a_worksheet_has_plain_columns, a_long_cycle_is_a_list_of_sentences,

@@ -50,9 +50,9 @@ REFUSALS = {
     'numbered-heading': ('Exercise 3\nP1: s1\nP2: r1', '1:1: expected a process, a message or'),
     'heading-with-points': ('Week 3 (5 points)\nP1: s1\nP2: r1', '1:1: expected a process, a'),
     'dated-heading': ('Exam 2026, part 2\nP1: s1\nP2: r1', '1:1: expected a process, a message'),
-    'heading-with-colon': ('Exercise 3: 5 points\nA: s1\nB: r1', '1:1: this looks like a heading'),
-    'empty-heading': ('Events:\nP1: s1\nP2: r1', '1:1: this looks like a heading'),
-    'note': ('P1: s1\nP2: r1\nNote: hard one', '3:1: this looks like a heading or a note'),
+    'heading-with-colon': ('Exercise 3: 5 points\nA: s1\nB: r1', '1:1: “Exercise 3” is not named'),
+    'empty-heading': ('Events:\nP1: s1\nP2: r1', '1:1: “Events” is not named like “P1”'),
+    'note': ('P1: s1\nP2: r1\nNote: hard one', '3:1: “Note” is not named like “P1”'),
     'two-words': ('P1: s1\nnode-2: r1', '2:1: write one word of letters, digits and “_” before'),
     'numbered-cut': ('P1: s1\nP2: r1\ncut 1: s1', '3:1: write one word of letters'),
     'whole-cut': ('A: a s1\nB: r1\ncut: a s1', '3:8: the cut has two events of A'),
@@ -348,8 +348,9 @@ def a_mistake_gets_its_place(name):
 def histories_keep_their_meaning():
     report = cli('check', write('P1: w[1,2]\nP2: r[1,2]'), '-f', 'json').json
     same(report['n-operations'], 2)
-    for text in ('P1: W(x)1 s1\nP2: r1', 'P1: W(x\nP2: a', 'Note: nothing here'):
+    for text in ('P1: W(x)1 s1\nP2: r1', 'P1: W(x\nP2: a'):
         contains(cli('check', write(text), status=1).err, 'expected a read or write')
+    contains(cli('check', write('Note: nothing here'), status=1).err, '1:1: expected a history')
 
 
 def export(text, *options):

@@ -275,18 +275,23 @@ generate_unusual (guint32 seed)
   g_autoptr (GRand) random = g_rand_new_with_seed (seed);
   GString *text = g_string_new (NULL);
   gboolean is_largest = seed < 2;
-  guint n = is_largest ? QUO_GIVEN_SERVERS_MAX : (guint) g_rand_int_range (random, 2, 8);
+  guint n = is_largest ? QUO_GIVEN_SERVERS_MAX : (guint) g_rand_int_range (random, 3, 10);
+  guint n_unusual = MIN (n - 2, G_N_ELEMENTS (names));
 
   g_string_append_printf (text, "index: %u\n", first_indices[seed % G_N_ELEMENTS (first_indices)]);
   for (guint i = 0; i < n; i++)
     {
       guint length = is_largest ? QUO_GIVEN_ENTRIES_MAX : (guint) g_rand_int_range (random, 0, 5);
 
-      if (i < G_N_ELEMENTS (names))
+      if (i < n_unusual)
         g_string_append (text, names[(seed + i) % G_N_ELEMENTS (names)]);
       else
         g_string_append_printf (text, "N%u", i);
-      g_string_append (text, i == 0 && seed % 2 == 0 ? " (leader):" : i == 1 ? " (down):" : ":");
+      /* Each pattern of names needs a mark, because its lines could otherwise be headings. */
+      if (i == 0 && seed % 2 == 0)
+        g_string_append (text, " (leader):");
+      else
+        g_string_append (text, i <= n_unusual ? " (down):" : ":");
       for (guint k = 0; k < length; k++)
         g_string_append_printf (text, " %d",
                                 is_largest ? QUO_GIVEN_TERM_MAX : g_rand_int_range (random, 1, 5));
