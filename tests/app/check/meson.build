@@ -4,6 +4,8 @@ foreach name : [
   'checking',
   'claims',
   'classroom',
+  'doubtful-lines',
+  'encodings',
   'events',
   'explanations',
   'foreign-files',

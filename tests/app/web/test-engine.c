@@ -42,6 +42,27 @@ an_edit_is_undone (void)
 }
 
 static void
+open_file (Browser *browser, const char *name, const char *bytes)
+{
+  g_autofree char *base64 = g_base64_encode ((const guchar *) bytes, strlen (bytes));
+
+  browser_send (browser, "{`do`: `open-file`, `name`: `%s`, `base64`: `%s`}", name, base64);
+}
+
+static void
+a_refused_exercise_opens_in_the_editor (void)
+{
+  g_autoptr (Browser) browser = browser_new ("");
+
+  open_file (browser, "logs.md", "\357\273\277S1: 1 2\r\nS2: 1\r\nGiven:\r\n");
+  assert_listed (browser, "editor", "Line 3: “Given” is not named like “S1”");
+  open_file (browser, "logs.txt", "S1: 1 2\nS2: 1 # \334bung\n");
+  assert_listed (browser, "notice", "logs.txt:2:9: the byte 0xDC is not valid in UTF-8 text");
+  open_file (browser, "logs.png", "\211PNG\r\n");
+  assert_listed (browser, "notice", "this is an image");
+}
+
+static void
 a_prompt_renames_a_node (void)
 {
   g_autoptr (Browser) browser = browser_new ("start/gossip");
@@ -186,6 +207,8 @@ main (int argc, char **argv)
   g_test_add_func ("/app/web/engine/an-edit-is-undone", an_edit_is_undone);
   g_test_add_func ("/app/web/engine/a-prompt-renames-a-node", a_prompt_renames_a_node);
   g_test_add_func ("/app/web/engine/a-refused-edit-is-not-run", a_refused_edit_is_not_run);
+  g_test_add_func ("/app/web/engine/a-refused-exercise-opens-in-the-editor",
+                   a_refused_exercise_opens_in_the_editor);
   for (guint i = 0; i < QUO_N_STARTERS; i++)
     {
       const char *name = quo_starter_get (i)->name;

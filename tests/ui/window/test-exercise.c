@@ -172,6 +172,15 @@ a_file_is_edited_and_saved (Fixture *fixture, gconstpointer data)
 }
 
 static void
+a_file_in_another_encoding_is_refused (Fixture *fixture, gconstpointer data)
+{
+  g_autoptr (GFile) file = write_file (fixture, "week 3.txt", "S1: 1 2\nS2: 1 # \334bung\n");
+
+  quo_window_open (fixture->window, file);
+  wait_until (shows (fixture->window, ":2:9: the byte 0xDC is not valid in UTF-8 text; save"));
+}
+
+static void
 assert_recovers (Fixture *fixture, const char *text, const char *answer)
 {
   g_autofree char *folder = g_build_filename (fixture->folder, "journals", NULL);
@@ -290,6 +299,8 @@ whatever_is_saved_opens (Fixture *fixture, gconstpointer data)
   assert_reopens (fixture, "A: a\nB: b\na ->", "Line 3:");
   assert_reopens (fixture, "S1 [1, 2]\nS2 [1]", "Who can win");
   assert_reopens (fixture, "S1: 1 2\nS2 (lea", "Line 2:");
+  assert_reopens (fixture, "S1: 1 2\nS2: 1\nGiven: # {\"a\":1}", "Line 3: “Given” is not named");
+  assert_reopens (fixture, "# Initially k = 1\nP1: R(k)0", "Line 1: this comment may state");
   assert_reopens (fixture, "To do", "Line 1:");
   assert_reopens (fixture, "", "process has an operation");
 }
@@ -486,6 +497,7 @@ main (int argc, char **argv)
     { "a-pasted-history-gets-its-verdict", a_pasted_history_gets_its_verdict, AS_USER },
     { "lines-can-be-transactions", lines_can_be_transactions, AS_USER },
     { "a-file-is-edited-and-saved", a_file_is_edited_and_saved, AS_USER },
+    { "a-file-in-another-encoding-is-refused", a_file_in_another_encoding_is_refused, AS_USER },
     { "unfinished-text-is-recovered", unfinished_text_is_recovered, AS_USER },
     { "events-are-recovered", events_are_recovered, AS_USER },
     { "logs-are-recovered", logs_are_recovered, AS_USER },
