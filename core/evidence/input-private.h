@@ -37,6 +37,8 @@ void         quo_input_skip         (QuoInput     *self,
                                      gsize         n_bytes);
 QuoJsonPlace quo_input_place        (QuoInput     *self,
                                      const char   *byte);
+gboolean     quo_input_validate     (QuoInput     *self,
+                                     gsize         n_bytes);
 gboolean     quo_input_fail         (QuoInput     *self,
                                      QuoJsonPlace  place,
                                      const char   *format,

@@ -64,6 +64,17 @@ quo_input_skip (QuoInput *self,
   self->at += n_bytes;
 }
 
+/* Checks the next @n_bytes of a log, which its reader does not skip.
+ * Returns: whether there is no error */
+gboolean
+quo_input_validate (QuoInput *self,
+                    gsize     n_bytes)
+{
+  return self->error == NULL
+         && quo_text_validate (self->name, self->place.line, self->place.column,
+                               quo_input_text (self), n_bytes, &self->error);
+}
+
 /* Keeps the first error only. Line 0 means that the file is not to blame.
  * Returns: FALSE */
 gboolean

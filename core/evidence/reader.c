@@ -25,7 +25,7 @@ run_reader (QuoDecoder               *decoder,
 {
   g_auto (QuoInput) input = {
     .name = quo_decoder_name (decoder), .stream = decoder, .window = g_string_new (NULL),
-    .place = { 1, 1 }, .options = &options->reading,
+    .place = { 1, 1 }, .mode = QUO_TEXT_LOG, .options = &options->reading,
   };
   QuoEvidence *self = quo_evidence_new (&input, options);
 

@@ -108,9 +108,10 @@ take_line (Log         *self,
   gsize length = strcspn (text, "\n");
   g_autofree char *line = g_strndup (text, length);
   QuoJsonPlace place = self->input->place;
+  gboolean is_taken = *expression == NULL && quo_input_validate (self->input, length);
 
   quo_input_skip (self->input, length + (text[length] == '\n'));
-  if (*expression != NULL)
+  if (!is_taken)
     return QUO_NOWHERE;
   *expression = quo_evidence_keep (self->evidence, g_strstrip (line));
 
@@ -679,7 +680,7 @@ quo_shiviz_read (QuoEvidence *evidence)
   const char *path = evidence->info.path;
 
   options->section = MAX (options->section, 1);
-  input->mode = QUO_TEXT_LOG;
+  input->mode = QUO_TEXT_LOG_WITHOUT_CR;
   quo_input_need (input, WINDOW_BYTES);
   if (!read_expressions (&log) || !read_file (&log))
     return FALSE;

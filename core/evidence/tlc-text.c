@@ -140,7 +140,7 @@ read_state (Text *self, gint64 number, const char *heading)
                    && continues_state (quo_input_text (self->input) + length, length == 0);)
     length = next;
   text = g_strndup (quo_input_text (self->input), length);
-  if (is_chosen (self) && self->input->error == NULL)
+  if (is_chosen (self) && quo_input_validate (self->input, length))
     variables = quo_tlc_parse_state (self->input, text);
   if (variables != NULL)
     quo_tlc_add_state (self->reader, number, number, variables, action);
@@ -225,7 +225,9 @@ read_sequence (Text *self)
 
       gboolean is_state
         = *word != '\0' && !g_str_equal (word, "<<") && !g_str_has_prefix (word, "\\*");
-      g_autoptr (QuoJson) variables = is_state ? quo_tlc_parse_record (input, text) : NULL;
+      g_autoptr (QuoJson) variables = is_state && quo_input_validate (input, length)
+                                        ? quo_tlc_parse_record (input, text)
+                                        : NULL;
 
       if (variables != NULL && is_chosen (self))
         quo_tlc_add_state (self->reader, number, number, variables, NULL);

@@ -83,19 +83,10 @@ quo_assumptions_contain (GPtrArray *assumptions, const char *id)
 gboolean
 quo_assumption_is_warning (const QuoAssumption *self)
 {
-  static const char *const ids[] = { "truncated",
-                                     "missing-results",
-                                     "changed-arguments",
-                                     "changed-transactions",
-                                     "timestamp-order",
-                                     "extra-text",
-                                     "overlapping-records",
-                                     "repeated-elements",
-                                     "ignored-versions",
-                                     "ignored-bars",
-                                     "side-by-side",
-                                     "initial-unread",
-                                     NULL };
+  static const char *const ids[]
+    = { "truncated",        "missing-results", "changed-arguments",   "changed-transactions",
+        "timestamp-order",  "extra-text",      "overlapping-records", "repeated-elements",
+        "ignored-versions", "ignored-bars",    "initial-unread",      NULL };
 
   return g_strv_contains (ids, self->id);
 }

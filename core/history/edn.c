@@ -8,6 +8,7 @@
 
 #include "history/edn.h"
 
+#include "base/decoder.h"
 #include "base/gettext.h"
 #include "history/invisible.h"
 #include "history/reader.h"
@@ -83,21 +84,14 @@ pass_newline (QuoScanner *self)
 gboolean
 quo_scanner_feed (QuoScanner *self, const char *text, gsize length)
 {
-  const char *invalid;
-
   self->begin = self->at = self->counted = text;
   self->end = text + length;
   self->n_before = 0;
   self->is_ascii = quo_is_ascii (text, length);
-  if (self->is_ascii || g_utf8_validate_len (text, length, &invalid))
-    return TRUE;
-  while (self->at < invalid)
-    if (*self->at == '\n')
-      pass_newline (self);
-    else
-      self->at++;
 
-  return quo_scanner_fail (self, _ ("invalid UTF-8"));
+  return self->is_ascii
+         || quo_text_validate (self->name, self->line, 1, text, length,
+                               self->error == NULL ? &self->error : NULL);
 }
 
 static const char *

@@ -37,7 +37,7 @@ read_more (Source *self)
       || !quo_reading_goes_on (self->options, SCANNED * quo_decoder_progress (self->decoder),
                                &self->error))
     return FALSE;
-  n = quo_decoder_read (self->decoder, QUO_TEXT_NORMALIZED, self->text, &self->error);
+  n = quo_decoder_read (self->decoder, QUO_TEXT_LOG, self->text, &self->error);
   self->n_read += (gsize) MAX (n, 0);
   if (n >= 0 && MAX ((gint64) self->n_read, quo_decoder_size (self->decoder)) > N_BYTES_MAX)
     g_set_error (&self->error, G_IO_ERROR, G_IO_ERROR_MESSAGE_TOO_LARGE,

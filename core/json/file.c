@@ -4,16 +4,39 @@
 
 #include "json/scan.h"
 
+#include "base/decoder.h"
 #include "base/gettext.h"
 #include "base/system.h"
 
 #include <errno.h>
 #include <glib/gstdio.h>
 
+static gboolean
+decode (const char *name,
+        const char *bytes,
+        gsize n_bytes,
+        char **ret_text,
+        gsize *ret_length,
+        GError **error)
+{
+  g_autoptr (GError) cause = NULL;
+  g_autoptr (QuoDecoder) decoder = quo_decoder_new (name, bytes, n_bytes);
+  GString *text = quo_decoder_read_all (decoder, QUO_TEXT_VERBATIM, QUO_JSON_MAX_BYTES, &cause);
+
+  if (text == NULL)
+    {
+      g_set_error_literal (error, QUO_JSON_ERROR, QUO_JSON_ERROR_SYNTAX, cause->message);
+      return FALSE;
+    }
+  *ret_length = text->len;
+  *ret_text = g_string_free (text, FALSE);
+  return TRUE;
+}
+
 /**
  * quo_json_read_file:
  * @path: a file's name
- * @ret_text: (out) (transfer full): what is in it, not yet looked at
+ * @ret_text: (out) (transfer full): its text, not yet parsed
  * @ret_length: (out): its bytes
  * @error: return location, in the domain %QUO_JSON_ERROR
  *
@@ -58,15 +81,17 @@ quo_json_read_file (const char *path, char **ret_text, gsize *ret_length, GError
     }
 
   g_autoptr (GError) file_error = NULL;
+  g_autofree char *bytes = NULL;
+  gsize n_bytes = 0;
 
-  if (!g_file_get_contents (path, ret_text, ret_length, &file_error))
+  if (!g_file_get_contents (path, &bytes, &n_bytes, &file_error))
     {
       g_set_error (error, QUO_JSON_ERROR, QUO_JSON_ERROR_FILE, _ ("%s: cannot be read: %s"), name,
                    file_error->message);
       return FALSE;
     }
 
-  return TRUE;
+  return decode (name, bytes, n_bytes, ret_text, ret_length, error);
 }
 
 /**
