@@ -134,7 +134,7 @@ read_classroom (QuoDecoder *decoder,
     return FALSE;
 
   g_autoptr (QuoHistory) history
-    = quo_classroom_read (quo_decoder_name (decoder), text, options->reading.initial, error);
+    = quo_exercise_read_history (quo_decoder_name (decoder), text, options->reading.initial, error);
 
   if (history == NULL)
     return FALSE;
@@ -335,14 +335,16 @@ static const QuoInputFormat formats[] = {
     "|gantt|pie|journey|gitGraph|mindmap|timeline)[ \\t]*+$)" },
 };
 
+static const char binary_file[] = N_ ("a binary file");
+static const char yaml_file[] = N_ ("a YAML or TOML file");
+
 /* For content that is still inconclusive when the look-ahead is exhausted. The file name
  * only chooses which error is reported. */
 static const QuoInputFormat fallbacks[] = {
   { N_ ("a Fressian file"), NULL, QUO_PROBE_NAME, "(?i)\\.fressian\\z", USE_HISTORY },
   { N_ ("a Protocol Buffers file"), NULL, QUO_PROBE_NAME, "(?i)\\.(pb|binpb|pftrace)\\z",
     USE_OTLP },
-  { N_ ("a binary file"), NULL, QUO_PROBE_BYTES, "(?s)\\A.{0,1024}?[\\x00-\\x06\\x0e-\\x19]",
-    SUPPORTED },
+  { binary_file, NULL, QUO_PROBE_BYTES, "(?s)\\A.{0,1024}?[\\x00-\\x06\\x0e-\\x19]", SUPPORTED },
   { N_ ("an export of OpenTelemetry logs or metrics"), NULL, QUO_PROBE_KEYS,
     "(?i)^\\.resource_?(logs|metrics)$", USE_OTLP },
   { N_ ("a Chrome trace"), NULL, QUO_PROBE_KEYS,
@@ -362,7 +364,7 @@ static const QuoInputFormat fallbacks[] = {
   { N_ ("a PlantUML diagram"), NULL, QUO_PROBE_NAME, "(?i)\\.(puml|plantuml)\\z", USE_MERMAID },
   { N_ ("an XML document"), NULL, QUO_PROBE_START, "\\A<\\?xml\\b", SUPPORTED },
   { N_ ("a CSV or TSV table"), NULL, QUO_PROBE_NAME, "(?i)\\.[ct]sv(\\.gz)?\\z", USE_EVENTS },
-  { N_ ("a YAML or TOML file"), NULL, QUO_PROBE_NAME, "(?i)\\.(ya?ml|toml)\\z",
+  { yaml_file, NULL, QUO_PROBE_NAME, "(?i)\\.(ya?ml|toml)\\z",
     N_ ("scenarios, strategies and courses are written in JSON") },
   { N_ ("a Markdown document without a Mermaid block"), NULL, QUO_PROBE_NAME,
     "(?i)\\.(md|markdown)\\z", USE_MERMAID },
@@ -403,17 +405,19 @@ first_match (const QuoInputFormat *rows, gsize n_rows, const Subject *subjects)
   return NULL;
 }
 
-/* Returns a string of the same length without byte order mark, CR, NUL or invisible characters. */
+/* Returns a string of the same length that is UTF-8, without CR, NUL or invisible characters. */
 static char *
 copy_as_lines (const char *bytes, gsize length)
 {
   char *text = g_malloc0 (length + 1);
 
   memcpy (text, bytes, length);
-  for (char *p = text; (p += strcspn (p, "\r")) < text + length; p++)
-    *p = *p == '\r' ? '\n' : '?';
-  if (g_str_has_prefix (text, QUO_UTF8_BOM))
-    memset (text, '\n', strlen (QUO_UTF8_BOM));
+  for (char *at = text; (at = memchr (at, '\r', (gsize) (text + length - at))) != NULL;)
+    *at = '\n';
+  if (quo_is_ascii (text, length))
+    return text;
+  for (const char *at = text; !g_utf8_validate_len (at, (gsize) (text + length - at), &at);)
+    text[at - text] = '?';
   for (gsize i = 0; i < length; i++)
     if ((guchar) text[i] >= 0x80)
       memset (text + i, ' ', quo_invisible_length (text + i, text + length));
@@ -449,7 +453,7 @@ can_read (const QuoInputFormat *format, const char *name, const Subject *bytes, 
 }
 
 /* Whether a text is an exercise on clocks or logs. If @format, which a probe has chosen, is not NULL,
- * the exercise must be valid, and the reader of @format must refuse it. */
+ * its reader must refuse the text, and the exercise must be valid or make up most of it. */
 static gboolean
 is_exercise (const QuoInputFormat *format,
              const char *name,
@@ -460,10 +464,19 @@ is_exercise (const QuoInputFormat *format,
   if (format != NULL
       && (bytes->length > QUO_CLASSROOM_BYTES_MAX || format->probe == QUO_PROBE_KEYS))
     return FALSE;
-  if (quo_exercise_kind_detect (text, bytes->length) == NULL)
+
+  const QuoExerciseKind *kind = quo_exercise_kind_detect (text, bytes->length);
+
+  if (kind == NULL || format == NULL)
+    return kind != NULL;
+  if (can_read (format, name, bytes, n_blanked))
     return FALSE;
-  return format == NULL
-         || (!can_read (format, name, bytes, n_blanked) && can_read (&exercise, name, bytes, 0));
+
+  /* The lines of any YAML file have labels, and a binary file opens in no editor. */
+  gboolean may_have_mistakes = format->name != yaml_file && format->name != binary_file;
+
+  return can_read (&exercise, name, bytes, 0)
+         || (may_have_mistakes && quo_exercise_kind_prevails (kind, text, bytes->length));
 }
 
 /* Chooses the format of a source that no conclusive probe has matched. @is_whole says whether @text
@@ -532,6 +545,21 @@ quo_input_format_is_classroom (const QuoInputFormat *self)
   return self == &classroom || self == &short_text || self == &exercise;
 }
 
+/* Text in UTF-32, or in UTF-16 without a byte order mark, looks like a binary file. */
+static void
+refuse_binary (QuoDecoder *decoder, GError **error)
+{
+  g_autoptr (GString) text = g_string_new (NULL);
+  g_autoptr (GError) cause = NULL;
+
+  if (quo_decoder_read (decoder, QUO_TEXT_NORMALIZED, text, &cause) >= 0)
+    refuse (decoder, binary_file, SUPPORTED, error);
+  else
+    /* Translators: an error with its place, and then “expected a scenario, a strategy, …”. */
+    g_set_error (error, G_IO_ERROR, G_IO_ERROR_NOT_SUPPORTED,
+                 _ ("%s; if this is a binary file: %s"), cause->message, _ (SUPPORTED));
+}
+
 /* Returns a format that has a reader, or NULL with the reason why there is none. */
 const QuoInputFormat *
 quo_input_format_detect (QuoDecoder *decoder, GError **error)
@@ -545,17 +573,26 @@ quo_input_format_detect (QuoDecoder *decoder, GError **error)
 
       if (bytes == NULL)
         return NULL;
-      if (length < look_ahead && matches ("\\A(\\xef\\xbb\\xbf)?\\s*+\\z", bytes, length))
+      if (length < look_ahead && matches ("\\A\\s*+\\z", bytes, length))
         {
           g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, _ ("%s: the file is empty"),
                        quo_decoder_name (decoder));
           return NULL;
         }
       format = probe (decoder, bytes, length, look_ahead);
+
+      /* Typed text goes to an editor without being read, and an editor can only show UTF-8. */
+      gboolean is_typed = quo_input_format_is_classroom (format) && length < look_ahead;
+
+      if (is_typed && !quo_text_validate (quo_decoder_name (decoder), 1, 1, bytes, length, error))
+        return NULL;
     }
   if (format->reader != NULL)
     return format;
-  refuse (decoder, format->name, format->advice, error);
+  if (format->name == binary_file)
+    refuse_binary (decoder, error);
+  else
+    refuse (decoder, format->name, format->advice, error);
   return NULL;
 }
 
