@@ -179,7 +179,7 @@ follow_messages (GArray *steps, QuoTrace *trace, QuoTime to)
     }
 }
 
-/* A tenth slide would change the names of a deck's files. A longer script or story has it anyway. */
+/* Only a long script or story gets a long deck. */
 static guint
 find_limit (const QuoNarrative *self, QuoScenario *scenario)
 {
@@ -188,8 +188,8 @@ find_limit (const QuoNarrative *self, QuoScenario *scenario)
   /* The task and its solution follow the steps of an exercise. */
   if (scenario != NULL && quo_scenario_task (scenario) != NULL)
     return CLAMP (self->n_turn_steps, 1, STEPS_MAX);
-  return MAX (self->n_turn_steps, n_actions) > QUO_STEPS_OF_ONE_DIGIT ? STEPS_MAX
-                                                                      : QUO_STEPS_OF_ONE_DIGIT;
+  return MAX (self->n_turn_steps, n_actions) > QUO_SHORT_DECK_STEPS ? STEPS_MAX
+                                                                    : QUO_SHORT_DECK_STEPS;
 }
 
 /**
@@ -212,7 +212,7 @@ quo_narrative_list_slides (QuoNarrative *self, QuoRun *run, QuoTime from, QuoTim
     if (moment->time >= from && moment->time <= to)
       g_ptr_array_add (all, moment);
 
-  g_autoptr (GHashTable) chosen = choose_for_slides (all, MIN (limit, QUO_STEPS_OF_ONE_DIGIT));
+  g_autoptr (GHashTable) chosen = choose_for_slides (all, MIN (limit, QUO_SHORT_DECK_STEPS));
   g_autoptr (GPtrArray) moments = list_chosen (all, chosen);
   GArray *steps = list_pictures (moments);
 
@@ -242,7 +242,7 @@ quo_moments_list_captions (GPtrArray *moments)
 GArray *
 quo_narrative_list_captions (QuoNarrative *self)
 {
-  g_autoptr (GHashTable) chosen = choose_for_slides (self->moments, QUO_STEPS_OF_ONE_DIGIT);
+  g_autoptr (GHashTable) chosen = choose_for_slides (self->moments, QUO_SHORT_DECK_STEPS);
 
   quo_each_pointer (QuoRunMoment, moment, self->moments)
     if (moment->priority == QUO_MOMENT_CONSEQUENCE)

@@ -11,7 +11,7 @@ G_BEGIN_DECLS
 #define QUO_STEP_MOMENTS 3
 
 /* With the headline, a deck of so many steps has nine slides. */
-#define QUO_STEPS_OF_ONE_DIGIT 8
+#define QUO_SHORT_DECK_STEPS 8
 
 typedef struct
 {

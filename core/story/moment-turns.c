@@ -142,7 +142,7 @@ add_leaders (QuoNarrator *self)
   for (guint i = 0; i < MIN (claims->len, LEADERS_MAX); i++)
     quo_narrator_add_claim (self, &g_array_index (claims, QuoClaim, i), FALSE);
   /* Its operations would fill any deck. */
-  self->n_turn_steps = QUO_STEPS_OF_ONE_DIGIT + 1;
+  self->n_turn_steps = QUO_SHORT_DECK_STEPS + 1;
 }
 
 /* Adds the turning points of a range, or with two zeros those of the whole run. */
