@@ -19,6 +19,7 @@
 #include "run/language.h"
 #include "run/traits.h"
 #include "sim/describe.h"
+#include "sim/fault-spans.h"
 #include "sim/machines.h"
 #include "sim/meaning.h"
 #include "sim/moment.h"
@@ -352,7 +353,7 @@ put_event (Writer  *self,
   if (event.kind == QUO_EVENT_DELIVER || event.kind == QUO_EVENT_LOSE
       || event.kind == QUO_EVENT_SEND)
     put_traffic (self, &event);
-  else if (event.kind != QUO_EVENT_SYNC)
+  else if (event.kind != QUO_EVENT_SYNC && !quo_trace_follows_disk_crash (self->trace, event.index))
     {
       quo_describe_event (self->trace, &event, text);
       if (event.node < self->n_participants)

@@ -236,6 +236,9 @@ def a_lost_disk_has_one_name():
         texts = re.findall('>([^<>]+)<', svg.out)
         assert any('disk lost' in text for text in texts), view
         same((view, [text for text in texts if 'crash' in text]), (view, []))
+    for notation in 'mermaid', 'plantuml':
+        text = cli('convert', path, '--format', notation).out
+        same(re.findall('crash|disk lost|on disk', text), ['disk lost'])
 
 
 def statuses_of(result, kind):
