@@ -3,9 +3,9 @@
 #include "check-limits.h"
 
 #include "base/sentences.h"
+#include "check/readings.h"
 #include "cli.h"
 #include "evidence/variants.h"
-#include "history/origin.h"
 #include "interrupt.h"
 #include "memory-guard.h"
 #include "reading.h"
@@ -141,10 +141,8 @@ is_provisional (QuoRun *run, const QuoVerdict *verdict)
   for (QuoVariantDoubt doubt = QUO_DOUBT_NONE + 1; doubt < QUO_N_DOUBTS; doubt++)
     if (quo_history_assumes (history, quo_doubt_ids[doubt]))
       return TRUE;
-  if (verdict->kind == QUO_VERDICT_VIOLATED)
-    for (guint32 i = 0; i < quo_history_operations (history)->n; i++)
-      if (quo_history_rests_on (history, i, QUO_ASSUMED_WHOLE_LINE))
-        return TRUE;
+  if (quo_verdict_needs_confirmation (verdict, history))
+    return TRUE;
   if (verdict->model == QUO_MODEL_EVENTUAL && quo_run_scenario (run) != NULL)
     return TRUE;
 

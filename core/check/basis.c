@@ -99,6 +99,18 @@ find_other_scope (const GPtrArray *verdicts)
   return NULL;
 }
 
+/**
+ * quo_verdict_repeats_warning:
+ *
+ * Returns: whether @warning has made @self undecided, so that its sentence includes that text
+ */
+gboolean
+quo_verdict_repeats_warning (const QuoVerdict *self, const QuoAssumption *warning)
+{
+  return self->kind == QUO_VERDICT_UNDECIDED && quo_assumption_is_warning (warning)
+         && strstr (self->sentence, warning->text) != NULL;
+}
+
 /* Takes the assumptions and the warnings about the file from the first verdict, and for each flag
  * the warning of the first verdict that depends on it. */
 static void
@@ -107,6 +119,8 @@ sort_assumption (VerdictBasis *self, const QuoVerdict *verdict, QuoAssumption *a
   const QuoVerdict *first = self->verdicts->pdata[0];
   gboolean is_first = verdict == first;
 
+  if (quo_verdict_repeats_warning (verdict, assumption))
+    return;
   if (g_str_equal (assumption->id, QUO_SENSITIVE_ID))
     {
       gboolean is_new = is_first

@@ -8,6 +8,7 @@
 G_BEGIN_DECLS
 
 char *quo_describe_exercise_verdict (QuoModel model, QuoVerdictKind kind);
+gboolean quo_verdict_repeats_warning (const QuoVerdict *self, const QuoAssumption *warning);
 char **quo_describe_basis (const GPtrArray *verdicts, guint32 shown);
 
 G_END_DECLS

@@ -4,6 +4,7 @@
 #include "base/sentences.h"
 #include "check/bank.h"
 #include "check/explanation-private.h"
+#include "check/readings.h"
 #include "check/sources.h"
 #include "check/transactions.h"
 #include "history/classroom.h"
@@ -541,7 +542,8 @@ quo_check_for_more (QuoHistory            *history,
 
   g_return_val_if_fail (history != NULL && first != NULL, more);
 
-  if (first->kind != QUO_VERDICT_VIOLATED)
+  /* A further violation need not exist in the other readings of the file. */
+  if (first->kind != QUO_VERDICT_VIOLATED || quo_verdict_needs_confirmation (first, history))
     return more;
   for (guint32 i = 0; i < quo_history_operations (history)->n; i++)
     g_array_append_val (left, i);

@@ -38,6 +38,7 @@ check_sources = files (
   'precedence.c',
   'process-orders.c',
   'puzzle.c',
+  'readings.c',
   'reads-from.c',
   'refutation-text.c',
   'refutation.c',

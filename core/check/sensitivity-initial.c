@@ -285,7 +285,22 @@ quote_argument (const char *text)
   return is_plain ? g_strdup (text) : g_shell_quote (text);
 }
 
-/* Returns those of @models that hold with the initial value @text, and warns about them. */
+/* @verdict is the one with the initial value @argument, which removes the violation. */
+static char *
+describe_remedy (const char *argument, const QuoVerdict *verdict)
+{
+  const char *model = quo_model_spec (verdict->model)->id;
+
+  if (verdict->kind == QUO_VERDICT_HOLDS)
+    return g_strdup_printf (_ ("With “--initial %s”, “%s” holds. The violation depends on "
+                               "the assumed initial value."),
+                            argument, model);
+  return g_strdup_printf (_ ("With “--initial %s”, “%s” is undecided. The violation depends on "
+                             "the assumed initial value."),
+                          argument, model);
+}
+
+/* Returns those of @models whose violation the initial value @text removes, and warns about them. */
 static guint32
 confirm (const Guesser *self,
          const char *text,
@@ -300,32 +315,35 @@ confirm (const Guesser *self,
   QuoSharedSteps shared
     = { ~(QUO_MODEL_BIT (QUO_MODEL_LINEARIZABLE) | QUO_MODEL_BIT (QUO_MODEL_STRICT_SERIALIZABLE)),
         N_STEPS_WRITTEN };
-  guint32 resolved = 0;
 
   if (!is_unwritten)
     options.shared = &shared;
   quo_check_models (other, models, &options, others);
+
+  /* Unlike the search for cycles, that for a linearization copes with repeated values. */
+  QuoVerdict **strict = &others[QUO_MODEL_STRICT_SERIALIZABLE];
+
+  if (*strict != NULL && (*strict)->kind == QUO_VERDICT_UNDECIDED)
+    {
+      QuoCheckOptions brief = options;
+
+      brief.n_steps_max = N_STEPS_WRITTEN;
+      quo_verdict_free (*strict);
+      *strict = quo_check (other, QUO_MODEL_LINEARIZABLE, &brief);
+    }
+
+  guint32 resolved = quo_models_with_verdict (others, QUO_VERDICT_HOLDS);
+
+  quo_confirm_holding (other, self->history, &options, others);
   for (QuoModel model = 0; model < QUO_N_MODELS; model++)
     {
       g_autoptr (QuoVerdict) verdict = others[model];
-      g_autofree char *warning = NULL;
 
-      /* Unlike the search for cycles, that for a linearization copes with repeated values. */
-      if (model == QUO_MODEL_STRICT_SERIALIZABLE && verdict != NULL
-          && verdict->kind == QUO_VERDICT_UNDECIDED)
-        {
-          QuoCheckOptions brief = options;
-
-          brief.n_steps_max = N_STEPS_WRITTEN;
-          quo_verdict_free (verdict);
-          verdict = quo_check (other, QUO_MODEL_LINEARIZABLE, &brief);
-        }
-      if (verdict == NULL || verdict->kind != QUO_VERDICT_HOLDS)
+      if (verdict == NULL)
         continue;
-      resolved |= QUO_MODEL_BIT (model);
-      warning = g_strdup_printf (_ ("With “--initial %s”, “%s” holds. The violation depends on "
-                                    "the assumed initial value."),
-                                 argument, quo_model_spec (verdict->model)->id);
+
+      g_autofree char *warning = describe_remedy (argument, verdict);
+
       quo_assumptions_add (&verdicts[model]->assumptions, QUO_SENSITIVE_ID, warning);
     }
 

@@ -1,36 +1,40 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Finds the verdicts that depend on the default of a convention or on a line that may be truncated,
- * by checking the history again under the opposite assumption. */
+/* Finds the verdicts on models that depend on how a file is read. readings.c withdraws most of
+ * them. A violation that rests on the conventions of a text log stands, and gets a warning. */
 
 #include "check/sensitivity.h"
 
 #include "base/gettext.h"
-#include "history/origin.h"
+#include "check/readings.h"
 
-/* Prefers the culprit of the violation, and then its other operations. */
-static guint32
-find_operation (QuoHistory *history, const QuoVerdict *violation, QuoAssumed assumed)
+/* Returns an operation that rests on @assumed, of which there must be one. Prefers the culprit of
+ * the violation, and then its other operations. */
+guint32
+quo_find_assumed_operation (QuoHistory *history, const QuoVerdict *violation, QuoAssumed assumed)
 {
-  guint32 first = 0;
-
   if (violation->culprit != QUO_NO_OPERATION
       && quo_history_rests_on (history, violation->culprit, assumed))
     return violation->culprit;
   for (guint32 i = violation->n_operations; i-- > 0;)
     if (quo_history_rests_on (history, violation->operations[i], assumed))
       return violation->operations[i];
-  while (!quo_history_rests_on (history, first, assumed))
-    first++;
 
+  guint32 first = quo_history_first_resting_on (history, assumed);
+
+  g_assert (first != QUO_NO_OPERATION);
   return first;
 }
 
-static void
-warn (QuoHistory *history, QuoAssumed assumed, QuoVerdict *verdict, const QuoVerdict *other)
+/* Warns that @other, the opposite of @verdict, is the verdict without @assumed. */
+void
+quo_warn_of_convention (QuoHistory *history,
+                        QuoAssumed assumed,
+                        QuoVerdict *verdict,
+                        const QuoVerdict *other)
 {
   gboolean holds = verdict->kind == QUO_VERDICT_HOLDS;
-  guint32 operation = find_operation (history, holds ? other : verdict, assumed);
+  guint32 operation = quo_find_assumed_operation (history, holds ? other : verdict, assumed);
   const char *model = quo_model_spec (verdict->model)->id;
   g_autofree char *origin = quo_history_origin_text (history, operation);
   g_autofree char *process
@@ -66,73 +70,60 @@ quo_models_with_verdict (QuoVerdict *verdicts[QUO_N_MODELS], QuoVerdictKind kind
   return models;
 }
 
-/* Replaces each violation with one that does not need the last line, or else withdraws it. */
 static void
-check_last_line (QuoHistory *history,
-                 const QuoCheckOptions *options,
-                 QuoVerdict *verdicts[QUO_N_MODELS])
+recheck_models (QuoHistory *reading,
+                guint32 models,
+                gboolean explains,
+                gconstpointer options,
+                QuoVerdict *ret_verdicts[QUO_N_MODELS])
 {
-  guint32 models = quo_models_with_verdict (verdicts, QUO_VERDICT_VIOLATED);
-  g_autoptr (QuoHistory) other
-    = models != 0 ? quo_history_reinterpret (history, QUO_ASSUMED_WHOLE_LINE) : NULL;
-  QuoVerdict *others[QUO_N_MODELS];
+  QuoCheckOptions silent = *(const QuoCheckOptions *) options;
 
-  if (other == NULL)
-    return;
-  quo_check_models (other, models, options, others);
-  for (QuoModel model = 0; model < QUO_N_MODELS; model++)
-    {
-      g_autoptr (QuoVerdict) first = others[model] != NULL ? verdicts[model] : NULL;
-      g_autoptr (QuoVerdict) second = others[model];
-
-      if (second == NULL)
-        continue;
-      if (second->kind == QUO_VERDICT_VIOLATED)
-        {
-          verdicts[model] = g_steal_pointer (&second);
-          continue;
-        }
-      verdicts[model] = quo_verdict_new (model, QUO_VERDICT_UNDECIDED, QUO_REASON_CUT_SHORT);
-      verdicts[model]->n_ignored = quo_history_operations (history)->n;
-      verdicts[model]->within = first->within;
-      verdicts[model]->n_versions = first->n_versions;
-      g_free (verdicts[model]->sentence);
-      /* Translators: the argument is a sentence that describes a violation. */
-      verdicts[model]->sentence
-        = g_strdup_printf (_ ("The last line may be truncated. If that line is complete, the model "
-                              "is violated. %s"),
-                           first->sentence);
-    }
+  silent.explains = silent.explains && explains;
+  silent.report = NULL;
+  quo_check_models (reading, models, &silent, ret_verdicts);
 }
 
+/**
+ * quo_confirm_holding:
+ * @options: those that @verdicts were found with
+ * @verdicts: (inout): the result of quo_check_models() for @history
+ *
+ * Frees the verdicts that do not hold, and passes the others to quo_confirm_verdicts().
+ */
+void
+quo_confirm_holding (QuoHistory *history,
+                     QuoHistory *file,
+                     const QuoCheckOptions *options,
+                     QuoVerdict *verdicts[QUO_N_MODELS])
+{
+  for (QuoModel model = 0; model < QUO_N_MODELS; model++)
+    if (verdicts[model] != NULL && verdicts[model]->kind != QUO_VERDICT_HOLDS)
+      g_clear_pointer (&verdicts[model], quo_verdict_free);
+  quo_confirm_verdicts (history, file, recheck_models, options, verdicts);
+}
+
+/* Warns about each of the violated @models that holds without the observations of @assumed. */
 static void
 check_convention (QuoHistory *history,
                   QuoAssumed assumed,
+                  guint32 models,
                   const QuoCheckOptions *options,
                   QuoVerdict *verdicts[QUO_N_MODELS])
 {
-  /* An observation can only turn "holds" into "violated". */
-  gboolean observes
-    = assumed == QUO_ASSUMED_FAILED_CAS
-      || quo_history_conventions (history)->choice[QUO_CONVENTION_NIL_READS] == QUO_READING_YES;
-  QuoVerdictKind at_risk = observes ? QUO_VERDICT_VIOLATED : QUO_VERDICT_HOLDS;
-  QuoCheckOptions other_options = *options;
-  g_autoptr (QuoHistory) other = NULL;
+  g_autoptr (QuoHistory) other = models != 0 ? quo_history_reinterpret (history, assumed) : NULL;
   QuoVerdict *others[QUO_N_MODELS];
-  guint32 models = quo_models_with_verdict (verdicts, at_risk);
 
-  other = models != 0 ? quo_history_reinterpret (history, assumed) : NULL;
   if (other == NULL)
     return;
-
-  other_options.explains = !observes;
-  quo_check_models (other, models, &other_options, others);
+  recheck_models (other, models, FALSE, options, others);
+  quo_confirm_holding (other, history, options, others);
   for (QuoModel model = 0; model < QUO_N_MODELS; model++)
     {
       g_autoptr (QuoVerdict) verdict = others[model];
 
-      if (verdict != NULL && verdict->kind != at_risk && verdict->kind != QUO_VERDICT_UNDECIDED)
-        warn (history, assumed, verdicts[model], verdict);
+      if (verdict != NULL && verdict->kind == QUO_VERDICT_HOLDS)
+        quo_warn_of_convention (history, assumed, verdicts[model], verdict);
     }
 }
 
@@ -142,19 +133,22 @@ check_convention (QuoHistory *history,
  * @options: those that @verdicts were found with
  * @verdicts: (inout): the result of quo_check_models() for @history
  *
- * Adds the assumption %QUO_SENSITIVE_ID, which names an operation and a flag, to each verdict that
- * the other meaning of nil reads or failed compare-and-sets would reverse. A violation that needs
- * a last line that may be truncated becomes undecided.
+ * Makes each verdict undecided that another reading of the file does not confirm. Adds the
+ * assumption %QUO_SENSITIVE_ID, which names an operation and a flag, to each remaining verdict that
+ * the other meaning of nil reads or failed compare-and-sets would reverse.
  */
 void
 quo_check_sensitivity (QuoHistory *history,
                        const QuoCheckOptions *options,
                        QuoVerdict *verdicts[QUO_N_MODELS])
 {
-  QuoCheckOptions silent = *options;
+  quo_confirm_verdicts (history, history, recheck_models, options, verdicts);
 
-  silent.report = NULL;
-  check_last_line (history, &silent, verdicts);
-  check_convention (history, QUO_ASSUMED_NIL_READS, &silent, verdicts);
-  check_convention (history, QUO_ASSUMED_FAILED_CAS, &silent, verdicts);
+  guint32 violated = quo_models_with_verdict (verdicts, QUO_VERDICT_VIOLATED);
+  gboolean observes_nil
+    = quo_history_conventions (history)->choice[QUO_CONVENTION_NIL_READS] == QUO_READING_YES;
+
+  if (violated != 0 && observes_nil && !quo_history_reads_nil_early (history))
+    check_convention (history, QUO_ASSUMED_NIL_READS, violated, options, verdicts);
+  check_convention (history, QUO_ASSUMED_FAILED_CAS, violated, options, verdicts);
 }

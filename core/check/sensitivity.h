@@ -2,6 +2,7 @@
 #pragma once
 
 #include "check/check.h"
+#include "history/origin.h"
 
 G_BEGIN_DECLS
 
@@ -12,6 +13,16 @@ G_BEGIN_DECLS
 #define QUO_OTHER_VIOLATION_ID "other-violation"
 
 guint32 quo_models_with_verdict (QuoVerdict *verdicts[QUO_N_MODELS], QuoVerdictKind kind);
+guint32
+quo_find_assumed_operation (QuoHistory *history, const QuoVerdict *violation, QuoAssumed assumed);
+void quo_warn_of_convention (QuoHistory *history,
+                             QuoAssumed assumed,
+                             QuoVerdict *verdict,
+                             const QuoVerdict *other);
+void quo_confirm_holding (QuoHistory *history,
+                          QuoHistory *file,
+                          const QuoCheckOptions *options,
+                          QuoVerdict *verdicts[QUO_N_MODELS]);
 void quo_check_sensitivity (QuoHistory *history,
                             const QuoCheckOptions *options,
                             QuoVerdict *verdicts[QUO_N_MODELS]);

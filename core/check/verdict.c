@@ -13,7 +13,7 @@ const char * const quo_reason_ids[] = {
   "", "thin-air", "future-read", "stale-read", "lost-write", "diverged",
   "no-order", "cycle", "dirty-read", "own-write", "budget", "not-defined", "ambiguous", "never-quiet",
   "no-operations", "no-reads", "no-timestamps", "unused-key", "unused-client", "cut-short",
-  "clock-skew", "branch",
+  "clock-skew", "branch", "nil-read", "missing-result", "timestamp-order",
   "time-limit", "memory-limit", NULL
 };
 

@@ -42,6 +42,9 @@ typedef enum
   QUO_REASON_CUT_SHORT,     /* the final reads are unknown */
   QUO_REASON_CLOCK_SKEW,    /* the verdict depends on how timestamps are corrected */
   QUO_REASON_BRANCH,        /* it depends on which branch of a diagram is taken */
+  QUO_REASON_NIL_READ,      /* it depends on what a read of nil means */
+  QUO_REASON_MISSING_RESULT,  /* it depends on a result that the file does not state */
+  QUO_REASON_TIMESTAMP_ORDER, /* it depends on whether the lines or their timestamps are right */
   QUO_REASON_TIME_LIMIT,
   QUO_REASON_MEMORY_LIMIT,
   QUO_N_REASONS

@@ -4,6 +4,8 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
+#include "base/sentences.h"
+#include "check/readings.h"
 #include "check/workload-private.h"
 #include "history/data-type.h"
 #include "history/initial.h"
@@ -83,6 +85,78 @@ run (QuoHistory *history, QuoChecker checker, QuoChecker family)
   g_assert (verdict->kind != QUO_VERDICT_VIOLATED || verdict->n_witnesses > 0);
 
   return verdict;
+}
+
+/* The verdict of a checker takes the place of this model's in the other readings of a file. Unlike
+ * linearizability, it implies nothing about nil reads. */
+#define STAND_IN QUO_MODEL_EVENTUAL
+
+typedef struct
+{
+  QuoChecker checker;
+  QuoChecker family;
+} CheckerChoice;
+
+static QuoVerdict *
+summarize (const QuoWorkloadVerdict *workload)
+{
+  QuoVerdict *verdict = quo_verdict_new (STAND_IN, workload->kind, QUO_REASON_NONE);
+
+  if (workload->kind == QUO_VERDICT_VIOLATED)
+    verdict->culprit = workload->witnesses[0].operation;
+
+  return verdict;
+}
+
+static void
+recheck_workload (QuoHistory *reading,
+                  guint32 models,
+                  gboolean explains,
+                  gconstpointer user_data,
+                  QuoVerdict *ret_verdicts[QUO_N_MODELS])
+{
+  const CheckerChoice *choice = user_data;
+  g_autoptr (QuoWorkloadVerdict) workload = run (reading, choice->checker, choice->family);
+
+  g_assert (models == QUO_MODEL_BIT (STAND_IN));
+  for (QuoModel model = 0; model < QUO_N_MODELS; model++)
+    ret_verdicts[model] = model == STAND_IN ? summarize (workload) : NULL;
+}
+
+/* A later result can disprove a loss or a wrong final read, unlike the other anomalies.
+ *
+ * Returns: (nullable): the warning about the missing results that may do so for @verdict */
+static const char *
+find_missing_results (QuoHistory *history, const QuoWorkloadVerdict *verdict)
+{
+  const char *warning = quo_history_assumption (history, QUO_ASSUME_MISSING_RESULTS);
+
+  if (g_strcmp0 (verdict->anomaly, "lost") != 0
+      && g_strcmp0 (verdict->anomaly, "wrong-final-read") != 0)
+    return NULL;
+
+  return warning != NULL ? warning : quo_history_assumption (history, QUO_ASSUME_EMPTY_RESULTS);
+}
+
+/* Returns: (transfer full) (nullable): why another reading of the file leaves @verdict open */
+static char *
+find_doubt (QuoHistory *history, const CheckerChoice *choice, const QuoWorkloadVerdict *verdict)
+{
+  const char *missing = find_missing_results (history, verdict);
+  QuoVerdict *summaries[QUO_N_MODELS] = { NULL };
+
+  if (verdict->kind == QUO_VERDICT_UNDECIDED)
+    return NULL;
+  if (missing != NULL)
+    return quo_join_sentences (_ ("The verdict depends on a missing result"), missing);
+  summaries[STAND_IN] = summarize (verdict);
+  quo_confirm_verdicts (history, history, recheck_workload, choice, summaries);
+
+  g_autoptr (QuoVerdict) summary = summaries[STAND_IN];
+
+  if (summary->reason == QUO_REASON_CUT_SHORT)
+    return g_strdup (_ ("The violation depends on the last line, which may be truncated"));
+  return summary->kind == QUO_VERDICT_UNDECIDED ? g_strdup (summary->sentence) : NULL;
 }
 
 static void
@@ -170,16 +244,12 @@ quo_check_workload (QuoHistory *history, QuoChecker checker)
 
   QuoChecker family = detect (history);
   QuoWorkloadVerdict *verdict = run (history, checker, family);
-  g_autoptr (QuoHistory) cut = verdict->kind == QUO_VERDICT_VIOLATED
-                                 ? quo_history_reinterpret (history, QUO_ASSUMED_WHOLE_LINE)
-                                 : NULL;
-  g_autoptr (QuoWorkloadVerdict) other = cut != NULL ? run (cut, checker, family) : NULL;
+  g_autofree char *doubt = find_doubt (history, &(CheckerChoice){ checker, family }, verdict);
 
-  if (other != NULL && other->kind != QUO_VERDICT_VIOLATED)
+  if (doubt != NULL)
     {
       verdict->kind = QUO_VERDICT_HOLDS;
-      quo_workload_say (verdict, QUO_VERDICT_UNDECIDED, NULL, "%s",
-                        _ ("The violation depends on the last line, which may be truncated"));
+      quo_workload_say (verdict, QUO_VERDICT_UNDECIDED, NULL, "%s", doubt);
     }
   else if (verdict->kind == QUO_VERDICT_VIOLATED && verdict->initial != NULL)
     suggest_initial (history, family, verdict);

@@ -64,6 +64,14 @@ typedef struct
   const char  *stray_file;
 } QuoLane;
 
+/* Operations that succeeded without a result. */
+typedef struct
+{
+  guint       n;
+  guint       first_line;
+  const char *remark; /* the one among the remarks that reports them; or NULL */
+} QuoMissingResults;
+
 struct _QuoEvidence
 {
   QuoEvidenceInfo info;     /* comes first, so that it leads to the rest */
@@ -87,7 +95,8 @@ struct _QuoEvidence
   const char     *doubt_remark; /* the one among the remarks that explains the doubt; or NULL */
   guint           n_moved;  /* items that would have come before their cause */
   guint           n_opaque; /* transactions that do not say what they read and write */
-  guint           n_empty_reads; /* that succeeded without a result */
+  QuoMissingResults empty_reads;     /* reads, which are taken as empty */
+  QuoMissingResults unknown_results; /* transactions, whose reads are ignored */
   QuoTraceVariants     variants;
   QuoInput       *input;    /* while it is read */
 };
@@ -190,6 +199,7 @@ typedef struct
   char    *problem;   /* why the text is not a valid annotation; else NULL */
   gboolean is_return; /* the text is, or resembles, a response */
   gboolean is_vague;  /* it has a problem, but may be prose */
+  gboolean has_empty_result; /* the result is stated, and is the empty value */
 } QuoSaid;
 
 extern const char * const quo_said_ids[];
@@ -213,6 +223,7 @@ gboolean quo_evidence_is_operation (QuoEvidence   *self,
                                     const QuoSaid *said,
                                     guint          lane,
                                     QuoJsonPlace   place);
+void     quo_evidence_report_results (QuoEvidence *self);
 gboolean quo_evidence_check_returns (QuoEvidence  *self);
 gboolean quo_evidence_operate (QuoEvidence   *self,
                                const QuoSaid *said,

@@ -418,10 +418,7 @@ quo_evidence_finish (QuoEvidence *self)
   if (self->n_opaque > 0)
     quo_evidence_remark (self, _("Number of transactions skipped because their reads "
                                  "and writes are not recorded: %u."), self->n_opaque);
-  if (self->n_empty_reads > 0)
-    quo_evidence_remark (self, _("A read whose response has no “result” is treated as returning "
-                                 "the empty value. Number of such reads: "
-                                 "%u."), self->n_empty_reads);
+  quo_evidence_report_results (self);
   /* The last event can be seen for a while. A recording has an end of its own. */
   self->info.end += self->info.recording != NULL ? self->info.end == 0
                                                  : MAX (self->info.end / 50, 1);

@@ -10,6 +10,7 @@
 
 #include "evidence/evidence-private.h"
 
+#include "base/each.h"
 #include "base/error.h"
 #include "base/gettext.h"
 #include "evidence/semantics.h"
@@ -44,7 +45,7 @@ quo_said_clear (QuoSaid *self)
   g_clear_pointer (&self->problem, g_free);
 }
 
-/* Ignores an id that is not one of quo_said_ids, and an empty text. */
+/* Ignores an id that is not one of quo_said_ids. Only a result can be the empty text. */
 void
 quo_said_set (QuoSaid    *self,
               const char *id,
@@ -52,6 +53,8 @@ quo_said_set (QuoSaid    *self,
 {
   int i = quo_word_index (quo_said_ids, id);
 
+  if (i == QUO_SAID_RESULT && text != NULL)
+    self->has_empty_result |= *text == '\0';
   if (i < 0 || text == NULL || *text == '\0')
     return;
   g_free (self->texts[i]);
@@ -85,6 +88,21 @@ is_first_call (QuoHistory *history,
   return FALSE;
 }
 
+/* In an export with “semantics”, a read without a result has returned the empty value. */
+static gboolean
+must_state_empty_result (QuoTrace       *trace,
+                         QuoHistory     *history,
+                         const QuoEvent *end)
+{
+  QuoEvent call;
+
+  if (quo_history_semantics (history) != NULL || end->what != QUO_STATUS_OK)
+    return FALSE;
+  quo_trace_read (trace, end->cause, &call);
+
+  return call.kind == QUO_EVENT_INVOKE && call.what == QUO_OP_READ;
+}
+
 /* Adds what an invocation or a return of a run says. */
 void
 quo_said_read (QuoSaid    *self,
@@ -100,7 +118,8 @@ quo_said_read (QuoSaid    *self,
   if (read.kind == QUO_EVENT_RETURN)
     {
       quo_said_set (self, "status", quo_status_words[MIN (read.what, QUO_STATUS_UNKNOWN)]);
-      quo_said_set (self, "result", quo_names_get (names, (guint32) read.values[1]));
+      if (read.values[1] != 0 || must_state_empty_result (trace, history, &read))
+        quo_said_set (self, "result", quo_names_get (names, (guint32) read.values[1]));
       return;
     }
   quo_said_set (self, "operation", quo_op_names[read.what]);
@@ -137,6 +156,8 @@ quo_said_write (const QuoSaid *self,
 
         g_string_append_printf (out, " %s=%s", quo_said_ids[i], is_plain ? shown : quoted);
       }
+  if (self->has_empty_result)
+    g_string_append (out, " result=''");
 }
 
 static int
@@ -214,6 +235,71 @@ add_call (QuoEvidence   *self,
   return TRUE;
 }
 
+static void
+count_missing (QuoMissingResults *missing,
+               QuoJsonPlace       place)
+{
+  if (missing->n++ == 0 || place.line < missing->first_line)
+    missing->first_line = place.line;
+}
+
+/* Whether @result, which may be NULL, leaves a read of the transaction @call without a value. */
+static gboolean
+leaves_read_open (QuoEvidence           *self,
+                  const QuoEvidenceItem *call,
+                  const char            *result)
+{
+  g_autoptr (GPtrArray) parts = quo_parts_parse_lists (quo_names_get (self->names, call->texts[1]));
+
+  if (parts == NULL)
+    return FALSE;
+  quo_parts_take_answer (parts, quo_names_get (self->names, intern_value (self, result)));
+  quo_each_pointer (const QuoPart, part, parts)
+    if (!part->is_write && part->value == NULL)
+      return TRUE;
+
+  return FALSE;
+}
+
+static const char *
+last_remark (QuoEvidence *self)
+{
+  return self->info.remarks->pdata[self->info.remarks->len - 1];
+}
+
+/* Adds a remark for each kind of operation that has succeeded without a result. */
+void
+quo_evidence_report_results (QuoEvidence *self)
+{
+  QuoMissingResults *reads = &self->empty_reads;
+  QuoMissingResults *transactions = &self->unknown_results;
+
+  if (reads->n > 0)
+    {
+      quo_evidence_remark (
+        self,
+        g_dngettext (GETTEXT_PACKAGE,
+                     "%u successful read (line %u) has no “result”. Add it, or an empty “result” "
+                     "if the key had no value.",
+                     "%u successful reads (first on line %u) have no “result”. Add it to each, or "
+                     "an empty “result” if the key had no value.", reads->n),
+        reads->n, reads->first_line);
+      reads->remark = last_remark (self);
+    }
+  if (transactions->n > 0)
+    {
+      quo_evidence_remark (
+        self,
+        g_dngettext (GETTEXT_PACKAGE,
+                     "%u successful transaction (line %u) does not report what it read. List the "
+                     "value of each read in “result”, as in “x=0, y=1”.",
+                     "%u successful transactions (first on line %u) do not report what they read. "
+                     "List the value of each read in “result”, as in “x=0, y=1”.", transactions->n),
+        transactions->n, transactions->first_line);
+      transactions->remark = last_remark (self);
+    }
+}
+
 /* Adds the invocation at @begin and the return at @end, as far as @said has them. There
  * has to be an invocation for the return. The lane becomes a client. */
 gboolean
@@ -225,6 +311,8 @@ quo_evidence_operate (QuoEvidence   *self,
                       QuoJsonPlace   place)
 {
   const QuoEvidenceItem *call;
+  const char *result = said->texts[QUO_SAID_RESULT];
+  gboolean needs_result;
   gboolean lacks_result;
   guint32 item;
   int status;
@@ -239,15 +327,18 @@ quo_evidence_operate (QuoEvidence   *self,
   if (status < 0)
     return FALSE;
   call = QUO_ITEM (self, QUO_LANE (self, lane)->open);
-  lacks_result = call->what == QUO_OP_READ && status == QUO_STATUS_OK
-                 && said->texts[QUO_SAID_RESULT] == NULL && self->semantics == NULL;
-  self->n_empty_reads += lacks_result;
+  needs_result = status == QUO_STATUS_OK && self->semantics == NULL;
+  lacks_result = needs_result && call->what == QUO_OP_READ && result == NULL;
+  if (lacks_result && !said->has_empty_result)
+    count_missing (&self->empty_reads, place);
+  if (needs_result && call->what == QUO_OP_TRANSACTION && leaves_read_open (self, call, result))
+    count_missing (&self->unknown_results, place);
   if (lacks_result && call->texts[1] != 0)
     return quo_input_fail (self->input, place, _("malformed operation: %s"),
                            _("the value that a read returned belongs in “result”, not “value”"));
   item = quo_evidence_add (self, QUO_EVENT_RETURN, lane, end, QUO_LANE (self, lane)->open);
   QUO_ITEM (self, item)->what = (guint8) status;
-  QUO_ITEM (self, item)->texts[0] = intern_value (self, said->texts[QUO_SAID_RESULT]);
+  QUO_ITEM (self, item)->texts[0] = intern_value (self, result);
   QUO_LANE (self, lane)->open = QUO_NO_EVENT;
 
   return TRUE;

@@ -86,6 +86,8 @@ put_operation (Writer         *self,
   for (guint i = 0; i < QUO_N_SAID; i++)
     if (said.texts[i] != NULL)
       put_attribute (self->out, "quorate.", quo_said_ids[i], said.texts[i]);
+  if (said.has_empty_result)
+    put_attribute (self->out, "quorate.", quo_said_ids[QUO_SAID_RESULT], "");
 }
 
 /* @end is what ends the span: an arrival, a return, or its own event. */

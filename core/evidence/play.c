@@ -5,6 +5,7 @@
 #include "evidence/recording-private.h"
 
 #include "base/gettext.h"
+#include "history/origin.h"
 #include "sim/adopt.h"
 #include "sim/trace-annotations.h"
 
@@ -242,6 +243,19 @@ quo_evidence_play (const QuoEvidence *self,
   quo_sim_adopt_trace (sim);
 }
 
+/* Returns the id of the assumption that one of the remarks becomes. */
+static const char *
+identify_remark (const QuoEvidence *self,
+                 const char        *remark)
+{
+  if (remark == self->doubt_remark)
+    return quo_doubt_ids[self->variants.doubt];
+  if (remark == self->empty_reads.remark)
+    return QUO_ASSUME_EMPTY_RESULTS;
+
+  return remark == self->unknown_results.remark ? QUO_ASSUME_MISSING_RESULTS : "import";
+}
+
 /**
  * quo_evidence_set_initial:
  * @self: evidence
@@ -263,9 +277,7 @@ quo_evidence_set_initial (const QuoEvidence *self,
     quo_history_assume (history, "cut-short",
                         _("The run was cut short, so later operations are missing."));
   for (guint i = self->n_cosmetic; self->info.recording == NULL && i < self->info.remarks->len; i++)
-    quo_history_assume (history,
-                        self->info.remarks->pdata[i] == self->doubt_remark
-                        ? quo_doubt_ids[self->variants.doubt] : "import",
+    quo_history_assume (history, identify_remark (self, self->info.remarks->pdata[i]),
                         self->info.remarks->pdata[i]);
   if (self->variants.doubt == QUO_DOUBT_SKEW)
     quo_history_assume (history, quo_doubt_ids[QUO_DOUBT_SKEW],

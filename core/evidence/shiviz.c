@@ -287,6 +287,15 @@ fetch (GMatchInfo *match,
                                                                                  : text;
 }
 
+static gboolean
+has_matched (GMatchInfo *match,
+             const char *group)
+{
+  int start = -1;
+
+  return g_match_info_fetch_named_pos (match, group, &start, NULL) && start >= 0;
+}
+
 /* Addresses and dates would fill the label, so they become a field. */
 static void
 move_prefix (Log     *self,
@@ -329,6 +338,7 @@ parse_annotation (QuoSaid    *said,
   is_annotation = quo_said_parse (said, text);
   for (guint i = 0; i < QUO_N_SAID; i++)
     quo_said_set (said, quo_said_ids[i], groups.texts[i]);
+  said->has_empty_result |= groups.has_empty_result;
   quo_said_clear (&groups);
 
   return is_annotation;
@@ -354,7 +364,8 @@ fill_words (Log        *self,
         g_string_append_printf (details, "%s=%s\n", name, value);
       if (g_str_equal (name, "timestamp"))
         read_timestamp (self, event, value);
-      quo_said_set (&said, name, value);
+      if (*value != '\0' || has_matched (match, name))
+        quo_said_set (&said, name, value);
     }
   g_string_append_printf (details, "line=%u", event->record.place.line);
   event->details = g_strdup (details->str);

@@ -84,10 +84,11 @@ gboolean
 quo_assumption_is_warning (const QuoAssumption *self)
 {
   static const char *const ids[] = { "truncated",
-                                     "missing-results",
+                                     QUO_ASSUME_MISSING_RESULTS,
+                                     QUO_ASSUME_EMPTY_RESULTS,
                                      "changed-arguments",
                                      "changed-transactions",
-                                     "timestamp-order",
+                                     QUO_ASSUME_TIMESTAMP_ORDER,
                                      "extra-text",
                                      "overlapping-records",
                                      "repeated-elements",
@@ -111,6 +112,25 @@ gboolean
 quo_history_assumes (QuoHistory *self, const char *id)
 {
   return quo_assumptions_contain (self->assumptions, id);
+}
+
+/**
+ * quo_history_assumption:
+ * @self: a history
+ * @id: identifies a kind of assumption
+ *
+ * Returns: (transfer none) (nullable): the text of its first assumption of this kind
+ */
+const char *
+quo_history_assumption (QuoHistory *self, const char *id)
+{
+  guint nth;
+
+  if (self->assumptions == NULL
+      || !g_ptr_array_find_with_equal_func (self->assumptions, id, has_id, &nth))
+    return NULL;
+
+  return ((const QuoAssumption *) self->assumptions->pdata[nth])->text;
 }
 
 /**

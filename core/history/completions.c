@@ -5,6 +5,7 @@
 #include "history/events.h"
 
 #include "base/gettext.h"
+#include "history/reader-private.h"
 
 /* Larger sets and maps are not compared, because that takes quadratic time. */
 #define N_UNORDERED_MAX 64
@@ -25,7 +26,6 @@ typedef struct
 
 typedef struct
 {
-  Tally missing;
   Tally arguments;
   Tally transactions;
 } Tallies;
@@ -112,20 +112,10 @@ quo_terms_agree (QuoTerms *terms, QuoTerm invoked, QuoTerm completed)
 }
 
 static gboolean
-check_value (QuoEventFile *file, const QuoFileEvent *call, QuoFileEvent *ok, Tallies *tallies)
+check_argument (QuoEventFile *file, const QuoFileEvent *call, QuoFileEvent *ok, Tallies *tallies)
 {
-  Match match;
+  Match match = compare (&file->terms, call->value, ok->value);
 
-  if (quo_operation_is (call->kind, QUO_HAS_RESULT) || call->kind == QUO_VERB_DRAIN)
-    {
-      if (ok->value == QUO_TERM_ABSENT)
-        {
-          ok->type = QUO_EVENT_INFO;
-          count (&tallies->missing, ok);
-        }
-      return TRUE;
-    }
-  match = compare (&file->terms, call->value, ok->value);
   /* The completion of an addition or an append may report the new state. */
   if (match == CONTRADICTS
       && (call->kind == QUO_OPERATION_WRITE || call->kind == QUO_OPERATION_CAS
@@ -163,36 +153,76 @@ check_completion (QuoEventFile *file, QuoFileEvent *end, Tallies *tallies)
   if (quo_term_is_nil (call->key) && !quo_term_is_nil (end->key))
     call->key = end->key;
 
-  return end->type != QUO_EVENT_OK || file->header != NULL || file->is_kafka
-         || check_value (file, call, end, tallies);
+  if (end->type != QUO_EVENT_OK || file->is_kafka)
+    return TRUE;
+  if (!quo_operation_is (call->kind, QUO_HAS_RESULT) && call->kind != QUO_VERB_DRAIN)
+    return file->header != NULL || check_argument (file, call, end, tallies);
+  if (end->value == QUO_TERM_ABSENT)
+    {
+      end->type = QUO_EVENT_INFO;
+      end->lacks_result = TRUE;
+    }
+
+  return TRUE;
 }
 
-/* Only the order between a completion and an invocation affects the real-time order. */
+/* Whether @event is an invocation, or a completion that may precede one in the real-time order. */
+static gboolean
+is_ordered (const QuoEventFile *file, const QuoFileEvent *event)
+{
+  return event->type <= QUO_EVENT_OK
+         || (event->type == QUO_EVENT_FAIL
+             && quo_event_at (file, event->partner)->kind == QUO_OPERATION_CAS);
+}
+
+/* Returns @event if it has a time, and otherwise the other event of its operation, or NULL. */
+static const QuoFileEvent *
+find_timed (const QuoEventFile *file, const QuoFileEvent *event)
+{
+  if (event->has_time)
+    return event;
+  if (event->partner == QUO_NO_EVENT_INDEX || !quo_event_at (file, event->partner)->has_time)
+    return NULL;
+
+  return quo_event_at (file, event->partner);
+}
+
+/* Only the order between a completion and an invocation affects the real-time order. Without a time
+ * of its own, a completion is no earlier than its invocation, and the reverse. */
 static void
 check_timestamps (QuoEventFile *file)
 {
-  QuoTime latest[2] = { G_MININT64, G_MININT64 }; /* of completions, and of invocations */
+  QuoTime last_completion = G_MININT64;
+  QuoTime last_invocation = G_MININT64;
   Tally early = { 0 };
 
   for (guint32 i = 0; i < file->events->len; i++)
     {
       const QuoFileEvent *event = quo_event_at (file, i);
-      guint side = event->type == QUO_EVENT_INVOKE;
+      const QuoFileEvent *timed = is_ordered (file, event) ? find_timed (file, event) : NULL;
 
-      if (!event->has_time || event->type > QUO_EVENT_OK)
+      if (timed == NULL)
         continue;
-      if (event->time < latest[1 - side])
+      if (event->type == QUO_EVENT_INVOKE)
+        {
+          if (timed->time < last_completion)
+            count (&early, event);
+          if (event->has_time)
+            last_invocation = MAX (last_invocation, event->time);
+          continue;
+        }
+      if (event->has_time && event->time < last_invocation)
         count (&early, event);
-      latest[side] = MAX (latest[side], event->time);
+      last_completion = MAX (last_completion, timed->time);
     }
   if (early.n > 0)
     quo_events_note (
-      file, "timestamp-order",
+      file, QUO_ASSUME_TIMESTAMP_ORDER,
       g_dngettext (GETTEXT_PACKAGE,
-                   "The timestamp of %u event (line %u) is out of order. The order of events in "
-                   "the file is used as the real-time order.",
-                   "The timestamps of %u events (first on line %u) are out of order. The order of "
-                   "events in the file is used as the real-time order.",
+                   "The timestamp of %u event (line %u) is out of order. Sort the events by time, "
+                   "or remove the timestamps if the order of the lines is right.",
+                   "The timestamps of %u events (first on line %u) are out of order. Sort the "
+                   "events by time, or remove the timestamps if the order of the lines is right.",
                    early.n),
       early.n, early.first_line);
 }
@@ -200,15 +230,6 @@ check_timestamps (QuoEventFile *file)
 static void
 report (QuoEventFile *file, const Tallies *tallies)
 {
-  if (tallies->missing.n > 0)
-    quo_events_note (file, "missing-results",
-                     g_dngettext (GETTEXT_PACKAGE,
-                                  "%u successful operation (line %u) has no “value”, so its result "
-                                  "is unknown.",
-                                  "%u successful operations (first on line %u) have no “value”, so "
-                                  "their results are unknown.",
-                                  tallies->missing.n),
-                     tallies->missing.n, tallies->missing.first_line);
   if (tallies->arguments.n > 0)
     quo_events_note (file, "changed-arguments",
                      g_dngettext (GETTEXT_PACKAGE,
@@ -247,7 +268,8 @@ quo_events_check_completions (QuoEventFile *file)
         return FALSE;
     }
   report (file, &tallies);
-  if (file->header == NULL && !file->is_untimed && file->has_times)
+  if (!file->is_untimed && file->has_times
+      && (file->header == NULL || quo_header_has_timestamps (file->header)))
     check_timestamps (file);
 
   return TRUE;

@@ -101,7 +101,6 @@ number_at (const char *digits, guint n)
   return number;
 }
 
-/* Threads write their lines in an order that their timestamps do not quite follow. */
 static void
 read_timestamp (QuoLogState *state, const char *line, QuoFileEvent *event)
 {
@@ -120,9 +119,9 @@ read_timestamp (QuoLogState *state, const char *line, QuoFileEvent *event)
   ms = g_date_get_julian (&date) * MS_PER_DAY + (gint64) seconds * 1000 + number_at (line + 20, 3);
   if (state->first_ms == 0)
     state->first_ms = ms;
-  state->latest_ms = CLAMP (ms, state->latest_ms, state->first_ms + SPAN_MS_MAX);
-  event->time = (state->latest_ms - state->first_ms) * (QUO_SECOND / 1000);
+  event->time = CLAMP (ms - state->first_ms, -SPAN_MS_MAX, SPAN_MS_MAX) * (QUO_SECOND / 1000);
   event->has_time = TRUE;
+  state->earliest = MIN (state->earliest, event->time);
 }
 
 /* Whether @process, which a type follows, starts an event. Results and options that Jepsen

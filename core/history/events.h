@@ -62,7 +62,8 @@ typedef struct
   guint8 has_time : 1;
   guint8 has_error : 1;
   guint8 is_final : 1;
-  guint8 assumed; /* of a completion: QuoAssumed */
+  guint8 lacks_result : 1; /* of a completion that was "ok", and is now indeterminate */
+  guint8 assumed;          /* of a completion: QuoAssumed */
 } QuoFileEvent;
 
 typedef struct
@@ -149,8 +150,8 @@ gboolean quo_terms_agree (QuoTerms *terms, QuoTerm invoked, QuoTerm completed);
 /* event-maps.c, event-lines.c: after a failure, the scanner or the file has the error. */
 typedef struct
 {
-  gint64 first_ms; /* the first timestamp */
-  gint64 latest_ms;
+  gint64 first_ms;  /* the first timestamp, from which times count while the log is scanned */
+  QuoTime earliest; /* of those times; at most 0 */
   guint n_skipped;
   gboolean is_unterminated; /* the current line ends the file, without a newline */
 } QuoLogState;
@@ -184,8 +185,7 @@ typedef enum
   QUO_USE_WRITES_MAP = 1 << 4,
   QUO_USE_ADDS_EMPTY = 1 << 5,
   QUO_USE_OCCURS = 1 << 6,
-  QUO_USE_IS_FILLED = 1 << 7,  /* a completed operation has shown that it is not empty */
-  QUO_USE_AS_REGISTER = 1 << 8 /* then a bit for each other QuoObject that an update implies */
+  QUO_USE_AS_REGISTER = 1 << 7 /* then a bit for each other QuoObject that an update implies */
 } QuoKeyUse;
 
 GArray *quo_events_infer_types (QuoEventFile *file, QuoValueTable *keys);

@@ -132,6 +132,8 @@ scan_lines (QuoEventFile *file, QuoScanner *scanner, Source *source)
         line = newline != NULL ? newline + 1 : end;
         scanner->line++;
       }
+  for (guint32 i = 0; state.earliest < 0 && i < file->events->len; i++)
+    quo_event_at (file, i)->time -= state.earliest;
   if (state.n_skipped > 0)
     quo_events_note (file, "other-lines",
                      g_dngettext (GETTEXT_PACKAGE, "%u line is not an event and was skipped.",

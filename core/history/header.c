@@ -158,6 +158,13 @@ quo_header_check (const char *name, const QuoJson *header, GError **error)
   return TRUE;
 }
 
+/* Whether the times of the events were measured with one clock. */
+gboolean
+quo_header_has_timestamps (const QuoJson *header)
+{
+  return !is_set_to (header, "timestamps", FALSE) && !is_set_to (header, "real-time", FALSE);
+}
+
 /* Applies a header that quo_header_check() accepted to the history of the tables. */
 void
 quo_header_read (const QuoJson *header, QuoValueTable *keys, QuoValueTable *values)

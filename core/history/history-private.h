@@ -56,6 +56,7 @@ struct _QuoHistory
 
 void quo_history_mark_unstated (QuoHistory *self, QuoValue key);
 gboolean quo_history_is_unstated (QuoHistory *self, QuoValue key);
+QuoHistory *quo_history_copy_operations (QuoHistory *self, const guint32 *operations, guint32 n);
 GList *quo_history_sort_keys (QuoHistory *self, GHashTable *table);
 
 G_END_DECLS

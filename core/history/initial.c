@@ -179,28 +179,16 @@ copy_table (GHashTable **table, GHashTable *source)
     g_hash_table_insert (*table, key, value);
 }
 
-/**
- * quo_history_with_initial:
- * @self: a history, which other threads may be reading
- * @operations: (array length=n) (nullable): those to select; %NULL for the first @n
- * @text: as for quo_history_override_initial()
- *
- * Returns: (transfer full): a selection from @self with another initial value
- */
+/* Like quo_history_select(), but the tables of the result can be changed while other threads are
+ * reading @self. */
 QuoHistory *
-quo_history_with_initial (QuoHistory *self, const guint32 *operations, guint32 n, const char *text)
+quo_history_copy_operations (QuoHistory *self, const guint32 *operations, guint32 n)
 {
-  g_autofree guint32 *all = operations == NULL ? g_new (guint32, n) : NULL;
   g_autoptr (QuoHistory) spare = quo_history_new (self->names);
   const QuoValueStore *shared = self->lists;
   QuoValueStore *own = spare->lists;
-  QuoHistory *other;
+  QuoHistory *other = quo_history_select (self, operations, n);
 
-  for (guint32 i = 0; all != NULL && i < n; i++)
-    all[i] = i;
-  other = quo_history_select (self, all != NULL ? all : operations, n);
-
-  /* The new value must not be added to the tables that a selection shares. */
   spare->lists = other->lists;
   other->lists = own;
   own->conventions = shared->conventions;
@@ -218,6 +206,28 @@ quo_history_with_initial (QuoHistory *self, const guint32 *operations, guint32 n
   other->quotes_strings = self->quotes_strings;
   if (self->value_types != NULL)
     other->value_types = g_array_ref (self->value_types);
+
+  return other;
+}
+
+/**
+ * quo_history_with_initial:
+ * @self: a history, which other threads may be reading
+ * @operations: (array length=n) (nullable): those to select; %NULL for the first @n
+ * @text: as for quo_history_override_initial()
+ *
+ * Returns: (transfer full): a selection from @self with another initial value
+ */
+QuoHistory *
+quo_history_with_initial (QuoHistory *self, const guint32 *operations, guint32 n, const char *text)
+{
+  g_autofree guint32 *all = operations == NULL ? g_new (guint32, n) : NULL;
+
+  for (guint32 i = 0; all != NULL && i < n; i++)
+    all[i] = i;
+
+  QuoHistory *other = quo_history_copy_operations (self, all != NULL ? all : operations, n);
+
   quo_history_override_initial (other, text);
 
   return other;

@@ -23,6 +23,11 @@ typedef enum
 
 extern const char *const quo_assumed_ids[];
 
+/* The ids of the warnings that give a file a second reading. Their texts name the correction. */
+#define QUO_ASSUME_MISSING_RESULTS "missing-results" /* a result is taken as unknown */
+#define QUO_ASSUME_EMPTY_RESULTS   "empty-results"   /* a missing result is taken as empty */
+#define QUO_ASSUME_TIMESTAMP_ORDER "timestamp-order" /* the lines contradict their timestamps */
+
 /* Where an operation was recorded. As in Elle and Knossos, that is its completion, if any. */
 typedef struct
 {
@@ -63,8 +68,17 @@ GArray *quo_history_faults (QuoHistory *self);
 /* The choices that the history was read with, defaults resolved. 0: it does not apply. */
 const QuoConventions *quo_history_conventions (QuoHistory *self);
 gboolean quo_history_rests_on (QuoHistory *self, guint32 operation, QuoAssumed assumed);
-QuoHistory *quo_history_reinterpret (QuoHistory *self, QuoAssumed assumed);
 
+/* other-readings.c, time-order.c */
+guint32 quo_history_first_resting_on (QuoHistory *self, QuoAssumed assumed);
+gboolean quo_history_reads_nil_early (QuoHistory *self);
+QuoHistory *quo_history_reinterpret (QuoHistory *self, QuoAssumed assumed);
+QuoHistory *quo_history_read_nil_as_initial (QuoHistory *self);
+QuoHistory *quo_history_ignore_empty_reads (QuoHistory *self);
+QuoHistory *quo_history_sort_by_time (QuoHistory *self);
+
+/* assumptions.c */
+const char *quo_history_assumption (QuoHistory *self, const char *id);
 gboolean quo_assumption_is_warning (const QuoAssumption *self);
 
 G_END_DECLS

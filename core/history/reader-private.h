@@ -19,6 +19,7 @@ gboolean quo_history_fail (GError        **error,
 gboolean quo_header_check (const char     *name,
                            const QuoJson  *header,
                            GError        **error);
+gboolean quo_header_has_timestamps (const QuoJson *header);
 void     quo_header_read  (const QuoJson  *header,
                            QuoValueTable  *keys,
                            QuoValueTable  *values);

@@ -24,6 +24,8 @@ typedef struct
   guint32 *operation_of; /* by the position of the invocation */
   QuoTime now;
   guint n_nil_reads;
+  guint n_missing;       /* successful operations without a result */
+  guint first_missing;   /* the line of the first */
   gboolean has_empty_write;
 } Reader;
 
@@ -140,6 +142,27 @@ add_part (Reader *self, const QuoFileEvent *event, QuoTerm part)
   return TRUE;
 }
 
+static void
+count_missing_result (Reader *self, const QuoFileEvent *end)
+{
+  if (self->n_missing++ == 0 || end->place.line < self->first_missing)
+    self->first_missing = end->place.line;
+}
+
+/* Whether the latest operation is a transaction that @ok leaves without the result of a read. */
+static gboolean
+lacks_part_result (const Reader *self, const QuoFileEvent *ok)
+{
+  const QuoOperations *o = &self->history->operations;
+  const QuoParts *parts = &self->history->parts;
+
+  for (guint32 i = o->first_part[o->n - 1]; i < parts->n; i++)
+    if (parts->kind[i] == QUO_OPERATION_READ && parts->result[i] == QUO_VALUE_UNKNOWN)
+      return TRUE;
+
+  return o->n_parts[o->n - 1] == 0 && ok->value == QUO_TERM_ABSENT;
+}
+
 static gboolean
 add_parts (Reader *self, const QuoFileEvent *call)
 {
@@ -152,6 +175,9 @@ add_parts (Reader *self, const QuoFileEvent *call)
   for (guint i = 0; i < quo_term_length (self->terms, event->value); i++)
     if (!add_part (self, event, quo_term_nth (self->terms, event->value, i)))
       return FALSE;
+  /* The Kafka checker has rules of its own for polls without a result. */
+  if (ok != NULL && !self->file->is_kafka && lacks_part_result (self, ok))
+    count_missing_result (self, ok);
 
   return TRUE;
 }
@@ -174,6 +200,22 @@ found_other_value (Reader *self, const QuoFileEvent *event, QuoOrigin *origin)
     origin->assumed |= QUO_ASSUMED_FAILED_CAS;
 
   return TRUE;
+}
+
+/* Clojure has nil for an empty collection. Exports have null for an unknown result. */
+static gboolean
+may_nil_be_unknown (const Reader *self, QuoObject object)
+{
+  return self->file->header != NULL || quo_data_types[object]->shape != QUO_STATE_IS_ELEMENTS;
+}
+
+/* An export states its convention, and marks the reads for which that was only the default. */
+static gboolean
+is_nil_undefined (const Reader *self)
+{
+  return is_default (self, QUO_CONVENTION_NIL_READS)
+         && !quo_history_assumes (self->history,
+                                  quo_convention_spec (QUO_CONVENTION_NIL_READS)->id);
 }
 
 static gboolean
@@ -215,12 +257,8 @@ read_arguments (Reader *self, const QuoFileEvent *event, QuoCall *call, QuoOrigi
     call->expected = value_of (self, call->kind, key, object, event->value);
   else if (!quo_operation_is (call->kind, QUO_HAS_RESULT))
     call->argument = value_of (self, call->kind, key, object, event->value);
-  /* A nil read that starts while the key may still be empty fits either convention. */
   else if (is_read && ok != NULL && quo_term_is_nil (ok->value)
-           && is_default (self, QUO_CONVENTION_NIL_READS) && self->file->header == NULL
-           && (object == QUO_OBJECT_REGISTER || quo_data_type_is_scalar (quo_data_types[object]))
-           && ((*use_of (self, key) & QUO_USE_IS_FILLED) != 0 || self->file->options->initial != NULL
-               || self->file->is_untimed))
+           && may_nil_be_unknown (self, object) && is_nil_undefined (self))
     origin->assumed |= QUO_ASSUMED_NIL_READS;
 
   return TRUE;
@@ -275,9 +313,7 @@ result_of (Reader *self, QuoOperationKind kind, QuoValue key, const QuoFileEvent
   if (!quo_operation_is (kind, QUO_HAS_RESULT))
     return QUO_VALUE_NONE;
   object = (QuoObject) self->objects[key];
-  /* Clojure has nil for an empty collection. Exports have null for an unknown result. */
-  if (kind == QUO_OPERATION_READ && quo_term_is_nil (term)
-      && (self->file->header != NULL || quo_data_types[object]->shape != QUO_STATE_IS_ELEMENTS))
+  if (kind == QUO_OPERATION_READ && quo_term_is_nil (term) && may_nil_be_unknown (self, object))
     {
       self->n_nil_reads++;
       if (!decide (self, QUO_CONVENTION_NIL_READS,
@@ -297,6 +333,8 @@ add_return (Reader *self, const QuoFileEvent *event, guint32 rank)
   QuoReturn result = { QUO_OUTCOME_OK, QUO_VALUE_NONE, rank, time_of (self, event, rank),
                        G_MAXUINT32 };
 
+  if (event->lacks_result)
+    count_missing_result (self, event);
   if (event->type == QUO_EVENT_INFO)
     result.outcome = QUO_OUTCOME_UNKNOWN;
   else if (event->type == QUO_EVENT_FAIL && (kind != QUO_OPERATION_DIFFERS || event->has_error))
@@ -305,13 +343,7 @@ add_return (Reader *self, const QuoFileEvent *event, guint32 rank)
            && !decide (self, QUO_CONVENTION_FAILED_CAS, TRUE))
     result.outcome = QUO_OUTCOME_REFUSED;
   else if (kind != QUO_OPERATION_TRANSACTION)
-    {
-      result.result = result_of (self, kind, key, event);
-      if (kind == QUO_OPERATION_DIFFERS
-            ? self->history->operations.expected[operation] == QUO_VALUE_NONE
-            : kind != QUO_OPERATION_READ || !quo_term_is_nil (event->value))
-        *use_of (self, key) |= QUO_USE_IS_FILLED;
-    }
+    result.result = result_of (self, kind, key, event);
   quo_history_return (self->history, operation, &result);
 }
 
@@ -432,6 +464,19 @@ report_nil_reads (Reader *self)
 }
 
 static void
+report_missing_results (Reader *self)
+{
+  g_autofree char *text = g_strdup_printf (
+    g_dngettext (GETTEXT_PACKAGE,
+                 "%u successful operation (line %u) lacks its result. Add the result as “value”.",
+                 "%u successful operations (first on line %u) lack their results. Add each result "
+                 "as “value”.", self->n_missing), self->n_missing, self->first_missing);
+
+  if (self->n_missing > 0)
+    quo_history_assume (self->history, QUO_ASSUME_MISSING_RESULTS, text);
+}
+
+static void
 report_conventions (Reader *self)
 {
   const QuoEventFile *file = self->file;
@@ -466,11 +511,15 @@ report_conventions (Reader *self)
                  _("Balances may be negative."));
   if (self->has_empty_write && file->header == NULL)
     quo_history_assume (history, "empty-string", _("An empty string counts as an absent value."));
+  report_missing_results (self);
   for (guint i = 0; file->notes != NULL && i < file->notes->len; i++)
     {
       const QuoAssumption *note = file->notes->pdata[i];
 
-      quo_history_assume (history, note->id, note->text);
+      /* An export already has the warning of its source. */
+      if (!g_str_equal (note->id, QUO_ASSUME_TIMESTAMP_ORDER)
+          || !quo_history_assumes (history, note->id))
+        quo_history_assume (history, note->id, note->text);
     }
 }
 

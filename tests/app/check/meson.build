@@ -14,6 +14,7 @@ foreach name : [
   'large',
   'prompt-answers',
   'raft-logs',
+  'readings',
   'reasons',
   'text-round-trips',
 ]

@@ -142,10 +142,10 @@ def samples_have_the_verdicts_of_their_definitions():
             expect(verdict, SAMPLES / name, model=model)
 
 
-def a_verdict_that_depends_on_a_default_has_a_warning():
-    out = cli('check', SAMPLES / 'lost-write.edn').out
-    contains(out, 'Workload: register.', '\nWarning: With “--nil-reads empty”', '(:index 3)')
-    same(out.count('--nil-reads'), 1)
+def a_verdict_that_depends_on_a_default_names_its_flag():
+    out = cli('check', SAMPLES / 'lost-write.edn', status=4).out
+    contains(out, 'Workload: register.', '“--nil-reads empty”', '(:index 3)')
+    assert 'Warning' not in out
     contains(cli('check', SAMPLES / 'lost-write.txt', status=3).out,
              '\nWarning: With “--nil-reads unknown”', '(line 4)')
     for name in ('lost-write.edn', 'lost-write.txt'):
@@ -465,7 +465,7 @@ def an_explanation_is_about_one_operation():
 
 def a_read_without_a_value_has_an_unknown_result():
     for update in (':add 1', ':write 1'):
-        result = expect('holds', text(serial(update) + '; 1 :invoke :read nil; 1 :ok :read'))
+        result = expect('undecided', text(serial(update) + '; 1 :invoke :read nil; 1 :ok :read'))
         contains(assumptions(result)['missing-results'], 'line 4')
 
 
@@ -498,7 +498,7 @@ def messages_name_their_cause():
         counter = edn(serial(f':add {amount}; :add {amount}; :read nil => 1'))
         contains(check(counter)['sentence'], 'integers')
     late = edn(serial(':write 1 :time 100 => 1 :time 110; :read nil :time 20 => 1 :time 30'))
-    contains(cli('check', late, '-m', 'linearizable').out, 'Warning: The timestamps', 'line 3')
+    contains(expect('undecided', late)['sentence'], 'The timestamps', 'line 3')
     colored = serial(':write 1; :cas [1 2]; :read nil => 1').replace(':ok', '\033[32m:ok\033[0m')
     expect('violated', text(colored))
 
@@ -506,7 +506,7 @@ def messages_name_their_cause():
 if __name__ == '__main__':
     sys.exit(run_claims('histories', [
         samples_have_the_verdicts_of_their_definitions,
-        a_verdict_that_depends_on_a_default_has_a_warning,
+        a_verdict_that_depends_on_a_default_names_its_flag,
         a_verdict_that_does_not_depend_on_a_default_has_no_warning,
         flags_override_what_is_detected,
         an_explanation_keeps_a_release_by_another_process,

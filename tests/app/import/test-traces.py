@@ -248,7 +248,7 @@ def a_malformed_annotation_is_an_error():
     refuses(write('d.mmd', 'sequenceDiagram\nNote over A: invoke read key=x\n'
                   'B->>S: invoke write key=x value=2\n'), 'd.mmd:3:8: ', 'belongs in a note')
     contains(run(write('d.mmd', 'sequenceDiagram\nB->>S: invoke write key=x\n')), 'key=x to S')
-    contains(run(diagram('B: invoke read key=x; B: return ok')), 'such reads: 1')
+    contains(run(diagram('B: invoke read key=x; B: return ok')), '(line 3) has no “result”')
     same(check(diagram(f'S: invoke the handler; {WRITE}; T: return ok; A: return home')), 'holds')
 
 

@@ -1,10 +1,24 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "check/check.h"
+#include "check/sensitivity.h"
 #include "corpus.h"
 #include "history/reader.h"
 
 #include <string.h>
+
+/* Many of the files have reads of nil, which must not leave their verdicts undecided. */
+static QuoVerdict *
+check_all_readings (QuoHistory *history)
+{
+  QuoVerdict *verdicts[QUO_N_MODELS] = { NULL };
+  QuoCheckOptions options;
+
+  quo_check_options_init (&options);
+  verdicts[QUO_MODEL_LINEARIZABLE] = quo_check (history, QUO_MODEL_LINEARIZABLE, &options);
+  quo_check_sensitivity (history, &options, verdicts);
+
+  return verdicts[QUO_MODEL_LINEARIZABLE];
+}
 
 /* One line: file, format, model, verdict, number of operations. */
 static void
@@ -25,7 +39,7 @@ judge_file (char **fields)
   g_assert_true (g_file_get_contents (path, &text, &length, NULL));
   history = quo_history_read (fields[0], text, length, &options, &error);
   g_assert_no_error (error);
-  verdict = quo_check (history, QUO_MODEL_LINEARIZABLE, NULL);
+  verdict = check_all_readings (history);
   if (strcmp (fields[3], "ok") == 0)
     {
       if (verdict->kind != QUO_VERDICT_HOLDS)

@@ -1,0 +1,323 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/*
+ * A file may have more than one reasonable reading. A verdict stands only if the others confirm it.
+ * Otherwise it becomes undecided, and its sentence names the option or correction that decides it.
+ *
+ * A reading with more results can only turn "holds" into "violated", and one with fewer results can
+ * only do the reverse. Another order of the events can do both.
+ */
+
+#include "check/readings.h"
+
+#include "base/gettext.h"
+#include "base/sentences.h"
+#include "check/sensitivity.h"
+#include "history/origin.h"
+
+typedef struct
+{
+  QuoHistory *history;
+  QuoRecheckFunc recheck;
+  gconstpointer user_data;
+  const char *disorder; /* (nullable): the warning about the file's timestamps */
+} Confirmation;
+
+static gboolean
+has_reached_limit (const QuoVerdict *verdict)
+{
+  return verdict->reason == QUO_REASON_BUDGET || verdict->reason == QUO_REASON_TIME_LIMIT
+         || verdict->reason == QUO_REASON_MEMORY_LIMIT;
+}
+
+/* Makes *@slot undecided, with the sentences @doubt and @remedy.
+ *
+ * @other: (nullable): the verdict of the reading that did not confirm it */
+static void
+withdraw (QuoVerdict **slot,
+          const QuoVerdict *other,
+          QuoReason reason,
+          const char *doubt,
+          const char *remedy)
+{
+  g_autoptr (QuoVerdict) old = *slot;
+  gboolean is_unfinished = other != NULL && has_reached_limit (other);
+  QuoVerdict *verdict
+    = quo_verdict_new (old->model, QUO_VERDICT_UNDECIDED, is_unfinished ? other->reason : reason);
+
+  g_assert (old->kind != QUO_VERDICT_UNDECIDED);
+  g_free (verdict->sentence);
+  verdict->sentence = quo_join_sentences (doubt, remedy);
+  verdict->n_ignored = old->n_checked + old->n_ignored;
+  verdict->within = old->within;
+  verdict->n_versions = old->n_versions;
+  *slot = verdict;
+}
+
+static void
+free_verdicts (QuoVerdict *verdicts[QUO_N_MODELS])
+{
+  for (QuoModel model = 0; model < QUO_N_MODELS; model++)
+    g_clear_pointer (&verdicts[model], quo_verdict_free);
+}
+
+/* The order of the events */
+
+/* @by_time: (nullable): NULL if the events cannot be sorted */
+static const char *
+describe_orders (const QuoVerdict *by_line, const QuoVerdict *by_time)
+{
+  if (by_time == NULL || by_time->kind == QUO_VERDICT_UNDECIDED)
+    return _ ("The verdict may depend on the order of the events");
+  if (by_line->kind == QUO_VERDICT_HOLDS)
+    return _ ("The order of the timestamps shows a violation, but that of the lines does not");
+  return _ ("The order of the lines shows a violation, but that of the timestamps does not");
+}
+
+static void
+confirm_order (const Confirmation *self, QuoHistory *reading, QuoVerdict *verdicts[QUO_N_MODELS])
+{
+  guint32 decided = quo_models_with_verdict (verdicts, QUO_VERDICT_HOLDS)
+                    | quo_models_with_verdict (verdicts, QUO_VERDICT_VIOLATED);
+  QuoVerdict *others[QUO_N_MODELS] = { NULL };
+
+  if (self->disorder == NULL || decided == 0)
+    return;
+  if (quo_history_has_timestamps (reading))
+    {
+      g_autoptr (QuoHistory) sorted = quo_history_sort_by_time (reading);
+
+      self->recheck (sorted, decided, FALSE, self->user_data, others);
+    }
+  for (QuoModel model = 0; model < QUO_N_MODELS; model++)
+    {
+      g_autoptr (QuoVerdict) other = others[model];
+
+      if ((decided & QUO_MODEL_BIT (model)) == 0)
+        continue;
+      if (other == NULL || other->kind != verdicts[model]->kind)
+        withdraw (&verdicts[model], other, QUO_REASON_TIMESTAMP_ORDER,
+                  describe_orders (verdicts[model], other), self->disorder);
+    }
+}
+
+/* Checks a reading with other results, in both orders. */
+static void
+check_reading (const Confirmation *self,
+               QuoHistory *reading,
+               guint32 models,
+               QuoVerdict *ret_verdicts[QUO_N_MODELS])
+{
+  self->recheck (reading, models, TRUE, self->user_data, ret_verdicts);
+  confirm_order (self, reading, ret_verdicts);
+}
+
+/* Results that may be wrong */
+
+/* Replaces each violation with one that the reading without the doubtful results has too.
+ *
+ * @reading: (nullable): NULL if no result is doubtful
+ * @remedy: (nullable): by default, the sentence of a violation that is withdrawn */
+static void
+confirm_violations (const Confirmation *self,
+                    QuoHistory *reading,
+                    QuoReason reason,
+                    const char *doubt,
+                    const char *remedy,
+                    QuoVerdict *verdicts[QUO_N_MODELS])
+{
+  QuoVerdict *others[QUO_N_MODELS];
+
+  if (reading == NULL)
+    return;
+  check_reading (self, reading, quo_models_with_verdict (verdicts, QUO_VERDICT_VIOLATED), others);
+  for (QuoModel model = 0; model < QUO_N_MODELS; model++)
+    {
+      g_autoptr (QuoVerdict) other = others[model];
+
+      if (other != NULL && other->kind == QUO_VERDICT_VIOLATED)
+        {
+          quo_verdict_free (verdicts[model]);
+          verdicts[model] = g_steal_pointer (&other);
+        }
+      else if (other != NULL)
+        withdraw (&verdicts[model], other, reason, doubt,
+                  remedy != NULL ? remedy : verdicts[model]->sentence);
+    }
+}
+
+static void
+confirm_last_line (const Confirmation *self, QuoVerdict *verdicts[QUO_N_MODELS])
+{
+  if (quo_models_with_verdict (verdicts, QUO_VERDICT_VIOLATED) == 0)
+    return;
+
+  g_autoptr (QuoHistory) cut = quo_history_reinterpret (self->history, QUO_ASSUMED_WHOLE_LINE);
+
+  confirm_violations (self, cut, QUO_REASON_CUT_SHORT,
+                      /* Translators: a sentence that describes a violation follows. */
+                      _ ("The last line may be truncated. If that line is complete, the model is "
+                         "violated"),
+                      NULL, verdicts);
+}
+
+/* @warning: (nullable): the one about reads that are taken as empty because they have no result */
+static void
+confirm_empty_reads (const Confirmation *self,
+                     const char *warning,
+                     QuoVerdict *verdicts[QUO_N_MODELS])
+{
+  if (warning == NULL || quo_models_with_verdict (verdicts, QUO_VERDICT_VIOLATED) == 0)
+    return;
+
+  g_autoptr (QuoHistory) fewer = quo_history_ignore_empty_reads (self->history);
+
+  confirm_violations (self, fewer, QUO_REASON_MISSING_RESULT,
+                      _ ("The verdict depends on a missing result"), warning, verdicts);
+}
+
+/* Results that were ignored */
+
+/* Any model can be violated by a result that nobody knows.
+ *
+ * @warning: (nullable): the one about such results */
+static void
+require_results (const char *warning, QuoVerdict *verdicts[QUO_N_MODELS])
+{
+  for (QuoModel model = 0; model < QUO_N_MODELS && warning != NULL; model++)
+    if (verdicts[model] != NULL && verdicts[model]->kind == QUO_VERDICT_HOLDS)
+      withdraw (&verdicts[model], NULL, QUO_REASON_MISSING_RESULT,
+                _ ("The verdict depends on a missing result"), warning);
+}
+
+static gboolean
+ignores_nil_reads (QuoHistory *history)
+{
+  return quo_history_conventions (history)->choice[QUO_CONVENTION_NIL_READS] == QUO_READING_NO;
+}
+
+/* Returns: (transfer full): a sentence that names the nil read behind @violation */
+static char *
+describe_nil_read (QuoHistory *history, const QuoVerdict *violation)
+{
+  guint32 read = quo_find_assumed_operation (history, violation, QUO_ASSUMED_NIL_READS);
+  g_autofree char *origin = quo_history_origin_text (history, read);
+  g_autofree char *process
+    = quo_history_process_text (history, quo_history_operations (history)->process[read]);
+
+  return g_strdup_printf (_ ("The nil that %s read (%s) may mean that the key had no value, or "
+                             "that the result is unknown"),
+                          process, origin);
+}
+
+/* @if_empty: the verdict with “--nil-reads empty”, which does not confirm *@slot
+ * @if_initial: (nullable): the verdict if nil stands for an initial value that is not empty */
+static void
+judge_nil_reads (QuoHistory *history,
+                 const QuoVerdict *if_empty,
+                 const QuoVerdict *if_initial,
+                 QuoVerdict **slot)
+{
+  gboolean is_violated = if_empty->kind == QUO_VERDICT_VIOLATED;
+
+  if (if_initial != NULL && if_initial->kind == QUO_VERDICT_HOLDS)
+    {
+      if (is_violated)
+        quo_warn_of_convention (history, QUO_ASSUMED_NIL_READS, *slot, if_empty);
+      return;
+    }
+
+  g_autofree char *doubt = describe_nil_read (history, if_empty);
+
+  withdraw (slot, if_initial != NULL ? if_initial : if_empty, QUO_REASON_NIL_READ, doubt,
+            is_violated ? _ ("There is a violation with “--nil-reads empty”, but not with "
+                             "“--nil-reads unknown”.")
+                        : _ ("The verdict is undecided with “--nil-reads empty”, and there is no "
+                             "violation with “--nil-reads unknown”."));
+}
+
+/* A model that holds without the nil reads must also hold if they found their keys empty, or else
+ * if they found the initial values. */
+static void
+confirm_nil_reads (const Confirmation *self, QuoVerdict *verdicts[QUO_N_MODELS])
+{
+  QuoHistory *history = self->history;
+  guint32 models = quo_models_with_verdict (verdicts, QUO_VERDICT_HOLDS);
+  QuoVerdict *if_empty[QUO_N_MODELS];
+  QuoVerdict *if_initial[QUO_N_MODELS] = { NULL };
+
+  if (models == 0 || !ignores_nil_reads (history))
+    return;
+
+  /* Linearizability implies the other models, so the usual history needs no second check. */
+  gboolean is_linearizable = (models & QUO_MODEL_BIT (QUO_MODEL_LINEARIZABLE)) != 0;
+
+  if (is_linearizable && self->disorder == NULL && quo_history_reads_nil_early (history))
+    return;
+
+  g_autoptr (QuoHistory) empty = quo_history_reinterpret (history, QUO_ASSUMED_NIL_READS);
+
+  if (empty == NULL)
+    return;
+  check_reading (self, empty, models, if_empty);
+  models &= ~quo_models_with_verdict (if_empty, QUO_VERDICT_HOLDS);
+
+  g_autoptr (QuoHistory) initial = models != 0 ? quo_history_read_nil_as_initial (history) : NULL;
+
+  if (initial != NULL)
+    check_reading (self, initial, models, if_initial);
+  for (QuoModel model = 0; model < QUO_N_MODELS; model++)
+    if ((models & QUO_MODEL_BIT (model)) != 0)
+      judge_nil_reads (history, if_empty[model], if_initial[model], &verdicts[model]);
+  free_verdicts (if_empty);
+  free_verdicts (if_initial);
+}
+
+/**
+ * quo_confirm_verdicts:
+ * @history: the history that was checked
+ * @file: the history with the reader's warnings; @history is the same, or was made from it
+ * @recheck: checks another reading in the way in which @history was checked
+ * @verdicts: (inout): the verdicts on @history, or %NULL for a model without one
+ *
+ * Makes each verdict undecided that another reading of the file does not confirm.
+ */
+void
+quo_confirm_verdicts (QuoHistory *history,
+                      QuoHistory *file,
+                      QuoRecheckFunc recheck,
+                      gconstpointer user_data,
+                      QuoVerdict *verdicts[QUO_N_MODELS])
+{
+  const Confirmation self
+    = { history, recheck, user_data, quo_history_assumption (file, QUO_ASSUME_TIMESTAMP_ORDER) };
+
+  require_results (quo_history_assumption (file, QUO_ASSUME_MISSING_RESULTS), verdicts);
+  confirm_order (&self, history, verdicts);
+  confirm_last_line (&self, verdicts);
+  confirm_empty_reads (&self, quo_history_assumption (file, QUO_ASSUME_EMPTY_RESULTS), verdicts);
+  confirm_nil_reads (&self, verdicts);
+}
+
+/**
+ * quo_verdict_needs_confirmation:
+ * @self: a verdict that a search has decided on @history
+ *
+ * Returns: whether quo_confirm_verdicts() may still withdraw it
+ */
+gboolean
+quo_verdict_needs_confirmation (const QuoVerdict *self, QuoHistory *history)
+{
+  if (quo_history_assumes (history, QUO_ASSUME_TIMESTAMP_ORDER))
+    return TRUE;
+  if (self->kind == QUO_VERDICT_VIOLATED)
+    return quo_history_assumes (history, QUO_ASSUME_EMPTY_RESULTS)
+           || quo_history_first_resting_on (history, QUO_ASSUMED_WHOLE_LINE) != QUO_NO_OPERATION;
+  if (quo_history_assumes (history, QUO_ASSUME_MISSING_RESULTS))
+    return TRUE;
+  if (self->model == QUO_MODEL_LINEARIZABLE && quo_history_reads_nil_early (history))
+    return FALSE;
+
+  return ignores_nil_reads (history)
+         && quo_history_first_resting_on (history, QUO_ASSUMED_NIL_READS) != QUO_NO_OPERATION;
+}
