@@ -12,8 +12,6 @@
 
 #include "base/gettext.h"
 #include "base/sentences.h"
-#include "check/sensitivity.h"
-#include "history/origin.h"
 
 typedef struct
 {
@@ -22,6 +20,68 @@ typedef struct
   gconstpointer user_data;
   const char *disorder; /* (nullable): the warning about the file's timestamps */
 } Confirmation;
+
+/* Returns an operation that rests on @assumed, of which there must be one. Prefers the culprit of
+ * the violation, and then its other operations. */
+static guint32
+find_assumed_operation (QuoHistory *history, const QuoVerdict *violation, QuoAssumed assumed)
+{
+  if (violation->culprit != QUO_NO_OPERATION
+      && quo_history_rests_on (history, violation->culprit, assumed))
+    return violation->culprit;
+  for (guint32 i = violation->n_operations; i-- > 0;)
+    if (quo_history_rests_on (history, violation->operations[i], assumed))
+      return violation->operations[i];
+
+  guint32 first = quo_history_first_resting_on (history, assumed);
+
+  g_assert (first != QUO_NO_OPERATION);
+  return first;
+}
+
+/* Warns that @other, the opposite of @verdict, is the verdict without @assumed. */
+void
+quo_warn_of_convention (QuoHistory *history,
+                        QuoAssumed assumed,
+                        QuoVerdict *verdict,
+                        const QuoVerdict *other)
+{
+  gboolean holds = verdict->kind == QUO_VERDICT_HOLDS;
+  guint32 operation = find_assumed_operation (history, holds ? other : verdict, assumed);
+  const char *model = quo_model_spec (verdict->model)->id;
+  g_autofree char *origin = quo_history_origin_text (history, operation);
+  g_autofree char *process
+    = quo_history_process_text (history, quo_history_operations (history)->process[operation]);
+  g_autofree char *text = NULL;
+
+  if (assumed == QUO_ASSUMED_FAILED_CAS)
+    text = g_strdup_printf (_ ("With “--failed-cas ignored”, “%s” holds. The violation depends on "
+                               "the assumption that the failed compare-and-set by %s (%s) found an "
+                               "unexpected value."),
+                            model, process, origin);
+  else if (holds)
+    text = g_strdup_printf (_ ("With “--nil-reads empty”, “%s” is violated, because %s read nil "
+                               "(%s). That read was ignored, but it may indicate a lost write."),
+                            model, process, origin);
+  else
+    text = g_strdup_printf (_ ("With “--nil-reads unknown”, “%s” holds. The violation depends on "
+                               "the assumption that the key was empty when %s read nil (%s)."),
+                            model, process, origin);
+  quo_assumptions_add (&verdict->assumptions, QUO_SENSITIVE_ID, text);
+}
+
+/* Returns the bits of the models whose verdict is of @kind. */
+guint32
+quo_models_with_verdict (QuoVerdict *verdicts[QUO_N_MODELS], QuoVerdictKind kind)
+{
+  guint32 models = 0;
+
+  for (QuoModel model = 0; model < QUO_N_MODELS; model++)
+    if (verdicts[model] != NULL && verdicts[model]->kind == kind)
+      models |= QUO_MODEL_BIT (model);
+
+  return models;
+}
 
 static gboolean
 has_reached_limit (const QuoVerdict *verdict)
@@ -200,7 +260,7 @@ ignores_nil_reads (QuoHistory *history)
 static char *
 describe_nil_read (QuoHistory *history, const QuoVerdict *violation)
 {
-  guint32 read = quo_find_assumed_operation (history, violation, QUO_ASSUMED_NIL_READS);
+  guint32 read = find_assumed_operation (history, violation, QUO_ASSUMED_NIL_READS);
   g_autofree char *origin = quo_history_origin_text (history, read);
   g_autofree char *process
     = quo_history_process_text (history, quo_history_operations (history)->process[read]);

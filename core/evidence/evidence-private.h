@@ -223,7 +223,6 @@ gboolean quo_evidence_is_operation (QuoEvidence   *self,
                                     const QuoSaid *said,
                                     guint          lane,
                                     QuoJsonPlace   place);
-void     quo_evidence_report_results (QuoEvidence *self);
 gboolean quo_evidence_check_returns (QuoEvidence  *self);
 gboolean quo_evidence_operate (QuoEvidence   *self,
                                const QuoSaid *said,

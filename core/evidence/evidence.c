@@ -394,6 +394,45 @@ finish_diagram (QuoEvidence *self)
                      self->info.lanes->pdata[QUO_LANE (self, i)->participant]);
 }
 
+static const char *
+last_remark (QuoEvidence *self)
+{
+  return self->info.remarks->pdata[self->info.remarks->len - 1];
+}
+
+/* Adds a remark for each kind of operation that has succeeded without a result. */
+static void
+report_missing_results (QuoEvidence *self)
+{
+  QuoMissingResults *reads = &self->empty_reads;
+  QuoMissingResults *transactions = &self->unknown_results;
+
+  if (reads->n > 0)
+    {
+      quo_evidence_remark (
+        self,
+        g_dngettext (GETTEXT_PACKAGE,
+                     "%u successful read (line %u) has no “result”. Add it, or an empty “result” "
+                     "if the key had no value.",
+                     "%u successful reads (first on line %u) have no “result”. Add it to each, or "
+                     "an empty “result” if the key had no value.", reads->n),
+        reads->n, reads->first_line);
+      reads->remark = last_remark (self);
+    }
+  if (transactions->n > 0)
+    {
+      quo_evidence_remark (
+        self,
+        g_dngettext (GETTEXT_PACKAGE,
+                     "%u successful transaction (line %u) does not report what it read. List the "
+                     "value of each read in “result”, as in “x=0, y=1”.",
+                     "%u successful transactions (first on line %u) do not report what they read. "
+                     "List the value of each read in “result”, as in “x=0, y=1”.", transactions->n),
+        transactions->n, transactions->first_line);
+      transactions->remark = last_remark (self);
+    }
+}
+
 void
 quo_evidence_finish (QuoEvidence *self)
 {
@@ -418,7 +457,7 @@ quo_evidence_finish (QuoEvidence *self)
   if (self->n_opaque > 0)
     quo_evidence_remark (self, _("Number of transactions skipped because their reads "
                                  "and writes are not recorded: %u."), self->n_opaque);
-  quo_evidence_report_results (self);
+  report_missing_results (self);
   /* The last event can be seen for a while. A recording has an end of its own. */
   self->info.end += self->info.recording != NULL ? self->info.end == 0
                                                  : MAX (self->info.end / 50, 1);

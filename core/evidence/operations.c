@@ -261,45 +261,6 @@ leaves_read_open (QuoEvidence           *self,
   return FALSE;
 }
 
-static const char *
-last_remark (QuoEvidence *self)
-{
-  return self->info.remarks->pdata[self->info.remarks->len - 1];
-}
-
-/* Adds a remark for each kind of operation that has succeeded without a result. */
-void
-quo_evidence_report_results (QuoEvidence *self)
-{
-  QuoMissingResults *reads = &self->empty_reads;
-  QuoMissingResults *transactions = &self->unknown_results;
-
-  if (reads->n > 0)
-    {
-      quo_evidence_remark (
-        self,
-        g_dngettext (GETTEXT_PACKAGE,
-                     "%u successful read (line %u) has no “result”. Add it, or an empty “result” "
-                     "if the key had no value.",
-                     "%u successful reads (first on line %u) have no “result”. Add it to each, or "
-                     "an empty “result” if the key had no value.", reads->n),
-        reads->n, reads->first_line);
-      reads->remark = last_remark (self);
-    }
-  if (transactions->n > 0)
-    {
-      quo_evidence_remark (
-        self,
-        g_dngettext (GETTEXT_PACKAGE,
-                     "%u successful transaction (line %u) does not report what it read. List the "
-                     "value of each read in “result”, as in “x=0, y=1”.",
-                     "%u successful transactions (first on line %u) do not report what they read. "
-                     "List the value of each read in “result”, as in “x=0, y=1”.", transactions->n),
-        transactions->n, transactions->first_line);
-      transactions->remark = last_remark (self);
-    }
-}
-
 /* Adds the invocation at @begin and the return at @end, as far as @said has them. There
  * has to be an invocation for the return. The lane becomes a client. */
 gboolean

@@ -109,7 +109,7 @@ def generate(rand, kind, keys):
             op.result = step[1]
 
 
-def has_order(kind, operations, is_real_time, is_text, store):
+def has_order(kind, operations, is_real_time, is_text, ignores_nil, store):
     """The definition: some order of the operations that took effect explains all results."""
     required = [op for op in operations if op.type == 'ok'
                 or (is_text and op.f == 'cas' and op.type == 'fail' and not op.has_error)]
@@ -122,12 +122,21 @@ def has_order(kind, operations, is_real_time, is_text, store):
         if op.type == 'fail':
             step = None if step else (store, None)
         elif step and op.type == 'ok' and step[1] != op.result \
-                and not (op.f == 'read' and op.result is None and not is_text):
+                and not (op.f == 'read' and op.result is None and ignores_nil):
             continue
         if step and has_order(kind, [other for other in operations if other is not op],
-                              is_real_time, is_text, step[0]):
+                              is_real_time, is_text, ignores_nil, step[0]):
             return True
     return False
+
+
+def judge(kind, operations, is_real_time, is_text):
+    """Outside text logs, a read of nil may also mean that the result is unknown."""
+    if has_order(kind, operations, is_real_time, is_text, False, {}):
+        return 'holds'
+    if not is_text and has_order(kind, operations, is_real_time, is_text, True, {}):
+        return 'undecided'
+    return 'violated'
 
 
 def to_edn(value):
@@ -187,16 +196,16 @@ def compare(kind, model):
             if suffix == 'completions.edn' and model != 'serializable':
                 continue
             Path(f'{i}.{suffix}').write_text(write(events_of(operations)), encoding='utf-8')
-            expected[f'{i}.{suffix}'] = has_order(kind.split('-')[0], operations,
-                                                  model != 'serializable',
-                                                  suffix in ('txt', 'log'), {})
+            expected[f'{i}.{suffix}'] = judge(kind.split('-')[0], operations,
+                                              model != 'serializable', suffix in ('txt', 'log'))
 
     reports = cli('check', *expected, '-m', model, '-fjson', status=(0, 3, 4)).json['files']
-    assert len(reports) == len(expected) and set(expected.values()) == {True, False}
+    assert len(reports) == len(expected) and set(expected.values()) >= {'holds', 'violated'}
     for report in reports:
         # A bank history that keeps its total is never refuted.
-        allowed = ['holds'] if expected[report['file']] else \
-            ['violated', 'undecided'] if kind == 'bank' else ['violated']
+        allowed = [expected[report['file']]]
+        if kind == 'bank' and allowed == ['violated']:
+            allowed.append('undecided')
         assert report['models'][0]['verdict'] in allowed, \
             f'seed {SEED}, {kind}, {model}: {report}\n{Path(report["file"]).read_text()}'
 

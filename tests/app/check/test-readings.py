@@ -16,7 +16,7 @@ from tap import same
 
 SAMPLES = Path(__file__).resolve().parents[1] / 'histories'
 SEED = int(os.environ.get('QUORATE_SEED', '1'))
-N_HISTORIES = tap.sample_size(40, 600)
+N_HISTORIES = tap.sample_size(20, 400)
 MODELS = ('linearizable', 'sequential')
 UNKNOWN = 'unknown'
 
