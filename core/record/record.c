@@ -9,7 +9,6 @@
 #include "record/record.h"
 
 #include "base/gettext.h"
-#include "json/scan.h"
 #include "scenario/migrate.h"
 #include "scenario/origin.h"
 #include "scenario/program.h"
@@ -19,9 +18,6 @@
 #include "sim/faults.h"
 
 #include <string.h>
-
-/* A file that is too large to be read again would lose the scenario as well. */
-#define SAVED_BYTES_MAX (QUO_JSON_MAX_BYTES / 4 * 3)
 
 static const char *
 recorded (QuoScenario *scenario,
@@ -73,49 +69,78 @@ matches_digest_after_history (QuoRun *run)
   return strcmp (digest, recorded (quo_run_scenario (run), "run")) == 0;
 }
 
-/* Returns what the program did in @run, or NULL if none ran. */
-static const char *
-whole_recording (QuoRun *run)
+/* Returns the nodes of @run, which may be NULL, if they are programs. */
+static QuoExtern *
+programs_of (QuoRun *run)
 {
-  QuoExtern *programs = quo_sim_get_config (quo_run_sim (run))->programs;
-
-  return programs != NULL ? quo_extern_recording (programs) : NULL;
+  return run != NULL ? quo_sim_get_config (quo_run_sim (run))->programs : NULL;
 }
 
-/* Returns that recording if it can be saved. */
-static const char *
-new_recording (QuoRun *run)
+/* Fills @stored with what the program did in @run. Returns FALSE if none ran, or if its recording
+ * cannot be saved. */
+static gboolean
+store_new_recording (QuoStoredRecording *stored,
+                     QuoRun             *run)
 {
-  const char *text = whole_recording (run);
+  QuoExtern *programs = programs_of (run);
+  const QuoRecording *recording = programs != NULL ? quo_extern_recording (programs) : NULL;
 
-  return text != NULL && strlen (text) < SAVED_BYTES_MAX ? text : NULL;
+  if (recording != NULL)
+    quo_stored_recording_fill (stored, recording);
+
+  return stored->lines != NULL;
 }
 
-/* Without a new recording @text, the one that the scenario has is kept. */
+/* A recording without "logs" may have its logs among the compressed messages. Fills @stored with
+ * the same recording if it does. */
 static void
-put_recording (QuoJson     *record,
-               QuoScenario *scenario,
-               const char  *text)
+uncover_logs (QuoStoredRecording *stored,
+              QuoScenario        *scenario)
 {
-  enum { LINE_LENGTH = 88 };
-  QuoJson *lines = quo_json_get (quo_json_get (scenario->root, "saved-with"), "recording");
-  g_autofree char *name = quo_scenario_program_name (scenario);
-  guint format = text != NULL ? QUO_RECORDING_FORMAT : quo_scenario_recording_format (scenario);
+  const QuoJson *old = quo_json_get (scenario->root, "saved-with");
+  g_autoptr (QuoRecording) recording = NULL;
 
-  if (!quo_scenario_has_programs (scenario) || (text == NULL && lines == NULL))
+  if (quo_json_get (old, "recording") == NULL || quo_json_get (old, "logs") != NULL)
     return;
-  quo_json_add_text (record, "program",
-                     text != NULL ? name : recorded (scenario, "program"));
-  lines = text != NULL ? quo_json_new_array () : quo_json_ref (lines);
-  while (text != NULL && *text != '\0')
-    {
-      g_autofree char *line = g_strndup (text, LINE_LENGTH);
+  recording = quo_scenario_read_recording (scenario, NULL);
+  if (recording != NULL)
+    quo_stored_recording_fill (stored, recording);
+  if (quo_json_length (stored->logs) == 0)
+    quo_stored_recording_clear (stored);
+}
 
-      quo_json_append (lines, quo_json_new_string (line));
-      text += strlen (line);
-    }
-  quo_json_add (record, "recording-format", quo_json_new_int (format));
-  quo_json_add (record, "recording", lines);
+static void
+put_new_recording (QuoJson                  *record,
+                   QuoScenario              *scenario,
+                   const QuoStoredRecording *stored)
+{
+  g_autofree char *name = quo_scenario_program_name (scenario);
+
+  quo_json_add_text (record, "program", name);
+  quo_json_add (record, "recording-format", quo_json_new_int (QUO_RECORDING_FORMAT));
+  quo_json_add (record, "logs", quo_json_ref (stored->logs));
+  quo_json_add (record, "recording", quo_json_ref (stored->lines));
+}
+
+/* Keeps the recording of @scenario, and the format that has the rules of its replay. If @stored is
+ * not empty, it has the same steps. */
+static void
+keep_recording (QuoJson                  *record,
+                QuoScenario              *scenario,
+                const QuoStoredRecording *stored)
+{
+  const QuoJson *old = quo_json_get (scenario->root, "saved-with");
+  const QuoJson *lines = stored->lines != NULL ? stored->lines : quo_json_get (old, "recording");
+  const QuoJson *logs = stored->lines != NULL ? stored->logs : quo_json_get (old, "logs");
+
+  if (!quo_scenario_has_programs (scenario) || lines == NULL)
+    return;
+  quo_json_add_text (record, "program", recorded (scenario, "program"));
+  quo_json_add (record, "recording-format",
+                quo_json_new_int (quo_scenario_recording_format (scenario)));
+  if (logs != NULL)
+    quo_json_add (record, "logs", quo_json_ref (logs));
+  quo_json_add (record, "recording", quo_json_ref (lines));
 }
 
 /* Takes @record, which has the current version. */
@@ -156,21 +181,26 @@ quo_record_add (QuoScenario *scenario,
   g_autofree char *digest = NULL;
   g_autoptr (QuoJson) other = NULL;
   g_autoptr (QuoJson) facts = NULL;
-  const char *recording = run != NULL ? new_recording (run) : NULL;
+  g_auto (QuoStoredRecording) stored = { 0 };
+  gboolean is_new;
   QuoJson *record;
 
   g_return_val_if_fail (scenario != NULL, NULL);
 
+  is_new = store_new_recording (&stored, run);
+  if (!is_new)
+    uncover_logs (&stored, scenario);
   meaning = quo_record_scenario_digest (scenario);
   if (run != NULL)
     of_run = quo_record_scenario_digest (quo_run_scenario (run));
-  if (g_strcmp0 (of_run, meaning) == 0)
+  /* Logs become notes, so a replay without some of them has another digest. */
+  if (g_strcmp0 (of_run, meaning) == 0 && !stored.is_shortened)
     digest = run_digest (run);
   /* The story of a workload fits whatever a program does. */
   if (told != NULL && !quo_scenario_has_programs (scenario))
     other = quo_told_difference (scenario, told);
   facts = quo_facts_to_record (scenario);
-  if (recording == NULL && is_recorded (scenario, "told-of", other)
+  if (stored.lines == NULL && is_recorded (scenario, "told-of", other)
       && is_recorded (scenario, "facts", facts)
       && g_strcmp0 (recorded (scenario, "scenario"), meaning) == 0
       && (digest == NULL || g_strcmp0 (recorded (scenario, "run"), digest) == 0))
@@ -186,7 +216,10 @@ quo_record_add (QuoScenario *scenario,
     quo_json_add (record, "facts", g_steal_pointer (&facts));
   if (quo_record_views (scenario) != NULL)
     quo_json_add (record, "views", quo_json_ref (quo_record_views (scenario)));
-  put_recording (record, recording != NULL ? quo_run_scenario (run) : scenario, recording);
+  if (is_new)
+    put_new_recording (record, quo_run_scenario (run), &stored);
+  else
+    keep_recording (record, scenario, &stored);
 
   return with_record (scenario, record);
 }
@@ -212,20 +245,34 @@ quo_record_stamp (QuoScenario *scenario)
  * @run: (nullable): was given to quo_record_add()
  *
  * Returns: (transfer full) (nullable): a message if the record lacks the recording of the
- *   run's program
+ *   run's program, or a part of its logs
  */
 char *
 quo_record_warning (QuoRun *run)
 {
-  QuoExtern *programs = run != NULL ? quo_sim_get_config (quo_run_sim (run))->programs : NULL;
+  QuoExtern *programs = programs_of (run);
+  g_auto (QuoStoredRecording) stored = { 0 };
+  const QuoRecording *recording;
 
-  if (programs == NULL
-      || (!quo_extern_is_full (programs) && whole_recording (run) == new_recording (run)))
+  if (programs == NULL)
     return NULL;
+  recording = quo_extern_recording (programs);
+  if (recording == NULL && !quo_extern_is_full (programs))
+    uncover_logs (&stored, quo_run_scenario (run));
+  else if (recording != NULL && quo_recording_surely_fits (recording))
+    return NULL;
+  else if (!store_new_recording (&stored, run))
+    return g_strdup_printf (
+      _ ("The scenario was saved without the recording of this run, which is larger than %u MiB. "
+         "Shorten the run or reduce the program's output."),
+      (guint) (QUO_SAVED_BYTES_MAX >> 20));
+  if (!stored.is_shortened)
+    return NULL;
+
   return g_strdup_printf (
-    _ ("The scenario was saved without the recording of this run, which is larger than %u MiB. "
-       "Shorten the run or reduce the program's output."),
-    (guint) (SAVED_BYTES_MAX >> 20));
+    _ ("Only the end of each log was saved, because the recording is larger than %u MiB. The run "
+       "can still be replayed."),
+    (guint) (QUO_SAVED_BYTES_MAX >> 20));
 }
 
 /**

@@ -6,12 +6,12 @@
 
 #include "base/error.h"
 #include "base/gettext.h"
+#include "extern/recording.h"
 #include "protocol/program/diagnosis.h"
 #include "protocol/program/wire-json.h"
 
 #include <string.h>
 
-#define STATE_PREFIX "quorate:"
 #define LOG_LENGTH_MAX 1000
 
 const char * const quo_program_roles[] = {
@@ -64,11 +64,11 @@ take_log (QuoNode    *node,
           const char *line)
 {
   const Options *options = quo_node_options (node);
-  const char *prefix = strstr (line, STATE_PREFIX);
+  const char *prefix = strstr (line, QUO_STATE_PREFIX);
   g_autofree char *shown = NULL;
   g_autofree char *visible = NULL;
 
-  if ((prefix != NULL && show_state (node, prefix + strlen (STATE_PREFIX)))
+  if ((prefix != NULL && show_state (node, prefix + strlen (QUO_STATE_PREFIX)))
       || !options->keeps_log)
     return;
   shown = quo_shorten_text (line, LOG_LENGTH_MAX);

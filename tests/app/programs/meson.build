@@ -3,6 +3,7 @@ if has_host
   foreach name : [
     'maelstrom',
     'maelstrom-rules',
+    'recorded-logs',
   ]
     test (
       name,

@@ -308,7 +308,7 @@ def search_warns_of_an_oversized_recording():
             starts.write(b'.')
             size = 3_300_000 if starts.tell() == int(sys.argv[2]) else 0
         for i in range(12):
-            print(base64.b64encode(random.randbytes(size)), file=sys.stderr)
+            print('quorate:', base64.b64encode(random.randbytes(size)), file=sys.stderr)
             time.sleep(0.001)"""
     starts = Path('starts').resolve()
 
