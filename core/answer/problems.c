@@ -8,6 +8,7 @@
 #include "base/gettext.h"
 #include "check/stale-reads.h"
 #include "evidence/variants.h"
+#include "history/origin.h"
 #include "run/derived.h"
 #include "run/index.h"
 #include "sim/display-names.h"
@@ -310,8 +311,10 @@ add_warnings (QuoProblems *self,
 {
   QuoHistory *history = quo_run_history (run);
 
-  /* Branches and clock skew leave open which operation came first, and thus a read's age. */
+  /* Branches and clock skew leave open which operation came first, and thus a read's age. So does a
+   * missing result. */
   if (quo_history_operations (history)->n <= AGED_MAX &&
+      !quo_history_assumes (history, QUO_ASSUME_EMPTY_RESULTS) &&
       (run->evidence == NULL || quo_evidence_variants (run->evidence)->doubt == QUO_DOUBT_NONE))
     add_old_answers (self, history);
   /* A run that is about a weaker model is not measured against the strongest. */

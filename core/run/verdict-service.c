@@ -82,13 +82,16 @@ infer_isolation (QuoHistory *part, const QuoCheckOptions *options, QuoVerdict **
       || quo_history_has_writing_transactions (part))
     return;
   quo_check_models (part, QUO_MODEL_BIT (QUO_MODEL_LINEARIZABLE), options, single);
+  quo_confirm_holding (part, part, options, single);
 
   g_autoptr (QuoVerdict) linearizable = single[QUO_MODEL_LINEARIZABLE];
 
-  if (linearizable->kind != QUO_VERDICT_HOLDS)
+  if (linearizable == NULL)
     return;
   quo_verdict_free (*verdict);
-  *verdict = quo_verdict_new (model, QUO_VERDICT_HOLDS, QUO_REASON_NONE);
+  *verdict = quo_verdict_new (model, linearizable->kind, linearizable->reason);
+  g_free ((*verdict)->sentence);
+  (*verdict)->sentence = g_strdup (linearizable->sentence);
   (*verdict)->n_checked = linearizable->n_checked;
 }
 

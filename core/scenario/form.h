@@ -101,6 +101,7 @@ struct _QuoForm
   gboolean               has_shorthand; /* the value of the first key may stand for the object */
   gboolean               takes_percent; /* "5%" may stand for 0.05 */
   gboolean               takes_time;    /* of a scalar: a string is a time */
+  gboolean               is_generated;  /* Quorate replaces it as a whole, and it may be huge */
 };
 
 extern const QuoForm quo_form_scenario;

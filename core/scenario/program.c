@@ -124,18 +124,16 @@ quo_scenario_program_name (QuoScenario *self)
 QuoExtern *
 quo_scenario_open_programs (QuoScenario *self)
 {
-  const QuoJson *lines = saved (self, "recording");
   g_autofree char *name = quo_scenario_program_name (self);
-  g_autoptr (GString) text = g_string_new (NULL);
-  QuoExtern *nodes;
+  gboolean is_recorded = saved (self, "recording") != NULL
+                         && g_strcmp0 (name, quo_json_text (saved (self, "program"))) == 0;
+  g_autoptr (GError) error = NULL;
+  QuoExtern *nodes = quo_extern_new (quo_scenario_command (self),
+                                     is_recorded ? quo_scenario_read_recording (self, &error) : NULL);
 
-  if (g_strcmp0 (name, quo_json_text (saved (self, "program"))) != 0)
-    lines = NULL;
-  for (guint i = 0; i < quo_json_length (lines); i++)
-    g_string_append (text, quo_json_text (quo_json_nth (lines, i)));
-
-  nodes = quo_extern_new (quo_scenario_command (self), lines != NULL ? text->str : NULL);
-  if (lines != NULL)
+  if (error != NULL)
+    quo_extern_refuse_replay (nodes, error->message);
+  if (is_recorded)
     quo_extern_set_format (nodes, quo_scenario_recording_format (self));
 
   return nodes;

@@ -22,6 +22,8 @@ const char * const *quo_scenario_command       (QuoScenario        *self);
 char               *quo_scenario_program_name  (QuoScenario        *self);
 QuoExtern          *quo_scenario_open_programs (QuoScenario        *self);
 guint               quo_scenario_recording_format (QuoScenario     *self);
+QuoRecording       *quo_scenario_read_recording (QuoScenario       *self,
+                                                 GError           **error);
 gboolean            quo_scenario_replays_format_1 (QuoScenario     *self);
 gboolean            quo_scenario_has_plain_requests (QuoScenario   *self);
 gboolean            quo_scenario_has_broadcasts (QuoScenario       *self);

@@ -3,6 +3,7 @@
 #include "presenter/basis-text.h"
 
 #include "base/sentences.h"
+#include "check/basis.h"
 #include "check/sensitivity.h"
 #include "history/origin.h"
 
@@ -38,6 +39,8 @@ quo_basis_describe_doubts (const QuoVerdict *verdict)
       const QuoAssumption *assumption = assumptions->pdata[i];
       g_autofree char *worded = quo_basis_word_assumption (assumption);
 
+      if (quo_verdict_repeats_warning (verdict, assumption))
+        continue;
       if (quo_assumption_is_warning (assumption) || g_str_equal (assumption->id, QUO_SENSITIVE_ID)
           || g_str_equal (assumption->id, QUO_OTHER_VIOLATION_ID)
           || g_str_equal (assumption->id, "writes-only"))

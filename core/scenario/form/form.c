@@ -4,6 +4,7 @@
 
 #include "base/gettext.h"
 #include "base/time.h"
+#include "extern/step.h"
 #include "json/members.h"
 #include "scenario/form/form-private.h"
 #include "scenario/touch-ups.h"
@@ -545,8 +546,31 @@ static const QuoForm told_form = {
   .expected = N_("an object with “story”, “with” and “without”"),
 };
 static const QuoForm recording_form = {
-  .kind = QUO_FORM_ARRAY, .item = &recorded_form,
+  .kind = QUO_FORM_ARRAY, .item = &recorded_form, .is_generated = TRUE,
   .expected = N_("an array of strings"),
+};
+static const QuoForm log_node_form = {
+  .kind = QUO_FORM_INT, .max = QUO_EXTERN_NODES_MAX - 1,
+  .expected = N_("the position of a node, from 0 to 99"),
+};
+static const QuoForm log_step_form = {
+  .kind = QUO_FORM_INT, .max = G_MAXINT32, .expected = N_("a non-negative integer"),
+};
+static const QuoForm output_form = { .kind = QUO_FORM_STRING, .expected = N_("a string") };
+static const QuoKey log_keys[] = {
+  { "node", &log_node_form, REQ, N_("position of the node, starting at 0") },
+  { "step", &log_step_form, REQ, N_("number of the node's step, starting at 0") },
+  { "stdout", &output_form, OPT,
+    N_("standard output of the step, if it contains an error message or a line that is no message") },
+  { "stderr", &output_form, OPT, N_("standard error of the step") },
+  { NULL }
+};
+static const QuoForm log_form = {
+  .kind = QUO_FORM_OBJECT, .keys = log_keys, .expected = N_("an object with “node” and “step”"),
+};
+static const QuoForm logs_form = {
+  .kind = QUO_FORM_ARRAY, .item = &log_form, .is_generated = TRUE,
+  .expected = N_("an array of objects"),
 };
 static const QuoForm hashes_form = { .kind = QUO_FORM_STRING, .expected = N_("a string") };
 static const QuoForm facts_form = {
@@ -581,6 +605,7 @@ static const QuoKey record_keys[] = {
     N_("name of the recorded program; displayed only, never executed") },
   { "recording-format", &quo_form_ordinal, OPT,
     N_("the format version of the recording (default: 1)") },
+  { "logs", &logs_form, OPT, N_("what the recorded program logged, as plain text") },
   { "recording", &recording_form, OPT, N_("compressed recording of the program's behaviour") },
   { NULL }
 };

@@ -724,7 +724,8 @@ merge (Keep          *keep,
   if (add_shorthand (keep, old, value))
     return;
   if (kind != quo_json_kind (old) || quo_json_length (old) == 0
-      || quo_json_length (value) == 0 || is_shorthand (keep, old))
+      || quo_json_length (value) == 0 || is_shorthand (keep, old)
+      || (form != NULL && form->is_generated))
     {
       rescue_comments (keep, span.start, span.end);
       end_comment (keep);

@@ -125,13 +125,14 @@ test_evidence (void)
   g_autoptr (QuoRun) sessions = run_of_history ("r x 1\n=====\nw x 1\n");
   g_autoptr (QuoRun) blind = run_of_history (
     "{:process 0 :type :invoke :f :write :value 1 :time 10} {:process 0 :type :ok :time 20}"
-    "{:process 0 :type :invoke :f :read :time 30} {:process 0 :type :ok :value nil :time 40}");
-  g_autoptr (QuoVerdict) verdict = quo_run_check (blind, QUO_MODEL_LINEARIZABLE, NULL, -1, NULL);
+    "{:process 1 :type :invoke :f :read :time 30} {:process 1 :type :ok :value nil :time 40}");
+  g_autoptr (QuoVerdict) verdict = quo_run_check (blind, QUO_MODEL_SEQUENTIAL, NULL, -1, NULL);
   g_autofree char *basis = quo_verdict_basis_text (verdict);
 
   assert_verdict (log, QUO_MODEL_LINEARIZABLE, "holds");
   assert_verdict (log, QUO_MODEL_BOUNDED_TIME, "no-timestamps");
   assert_verdict (sessions, QUO_MODEL_LINEARIZABLE, "no-timestamps");
+  assert_verdict (blind, QUO_MODEL_LINEARIZABLE, "nil-read");
   assert_verdict (blind, QUO_MODEL_EVENTUAL, "never-quiet");
   assert_verdict (blind, QUO_MODEL_BOUNDED_VERSIONS, "no-reads");
   g_assert_true (

@@ -53,8 +53,8 @@ static const struct
   { "'weather': 1, 'saved-with': {'version': '0.100.0'}",
     "saved by a newer Quorate, version 0.100.0" },
   { "'weather': 1, 'saved-with': {'version': '9', 'recording-format':"
-    " 5}",
-    "recording format 5 needs a newer version" },
+    " 6}",
+    "recording format 6 needs a newer version" },
 };
 
 static const struct

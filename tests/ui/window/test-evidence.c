@@ -288,7 +288,7 @@ conventions_of_a_history_are_overridden (Fixture *fixture, gconstpointer data)
 
   g_assert_false (gtk_widget_get_visible (bar));
   open_file (fixture, file);
-  g_assert_cmpint (linearizability (fixture), ==, QUO_VERDICT_HOLDS);
+  g_assert_cmpint (linearizability (fixture), ==, QUO_VERDICT_UNDECIDED);
   g_assert_true (shows (fixture->window, "--nil-reads empty"));
 
   choose (bar, QUO_CONVENTION_NIL_READS, QUO_READING_YES);
@@ -300,7 +300,7 @@ conventions_of_a_history_are_overridden (Fixture *fixture, gconstpointer data)
   g_assert_cmpint (linearizability (fixture), ==, QUO_VERDICT_VIOLATED);
 
   open_file (fixture, file);
-  g_assert_cmpint (linearizability (fixture), ==, QUO_VERDICT_HOLDS);
+  g_assert_cmpint (linearizability (fixture), ==, QUO_VERDICT_UNDECIDED);
 }
 
 static void

@@ -200,8 +200,15 @@ a_deciding_assumption_is_in_sight (Fixture *fixture, gconstpointer data)
                                   "{:process 0 :type :invoke :f :read}\n"
                                   "{:process 0 :type :ok :f :read :value nil}\n"));
 
+  g_assert_true (shows (bar, "Inconclusive"));
+  g_assert_true (shows (bar, "--nil-reads empty"));
+
+  open_file (fixture, write_file (fixture, "nil.log",
+                                  "0 :invoke :write 1\n0 :ok :write 1\n"
+                                  "0 :invoke :read nil\n0 :ok :read nil\n"));
+
   g_assert_true (shows (bar, "Depends on an assumption"));
-  g_assert_true (shows (page, "--nil-reads"));
+  g_assert_true (shows (page, "--nil-reads unknown"));
 }
 
 static void
