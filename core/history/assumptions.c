@@ -83,10 +83,19 @@ quo_assumptions_contain (GPtrArray *assumptions, const char *id)
 gboolean
 quo_assumption_is_warning (const QuoAssumption *self)
 {
-  static const char *const ids[]
-    = { "truncated",        "missing-results", "changed-arguments",   "changed-transactions",
-        "timestamp-order",  "extra-text",      "overlapping-records", "repeated-elements",
-        "ignored-versions", "ignored-bars",    "initial-unread",      NULL };
+  static const char *const ids[] = { "truncated",
+                                     QUO_ASSUME_MISSING_RESULTS,
+                                     QUO_ASSUME_EMPTY_RESULTS,
+                                     "changed-arguments",
+                                     "changed-transactions",
+                                     QUO_ASSUME_TIMESTAMP_ORDER,
+                                     "extra-text",
+                                     "overlapping-records",
+                                     "repeated-elements",
+                                     "ignored-versions",
+                                     "ignored-bars",
+                                     "initial-unread",
+                                     NULL };
 
   return g_strv_contains (ids, self->id);
 }
@@ -102,6 +111,25 @@ gboolean
 quo_history_assumes (QuoHistory *self, const char *id)
 {
   return quo_assumptions_contain (self->assumptions, id);
+}
+
+/**
+ * quo_history_assumption:
+ * @self: a history
+ * @id: identifies a kind of assumption
+ *
+ * Returns: (transfer none) (nullable): the text of its first assumption of this kind
+ */
+const char *
+quo_history_assumption (QuoHistory *self, const char *id)
+{
+  guint nth;
+
+  if (self->assumptions == NULL
+      || !g_ptr_array_find_with_equal_func (self->assumptions, id, has_id, &nth))
+    return NULL;
+
+  return ((const QuoAssumption *) self->assumptions->pdata[nth])->text;
 }
 
 /**
