@@ -241,6 +241,16 @@ def a_lost_disk_has_one_name():
         same(re.findall('crash|disk lost|on disk', text), ['disk lost'])
 
 
+def an_undecided_trace_is_no_success():
+    path = Path('no-result.mmd')
+    path.write_text('sequenceDiagram\nNote over a: invoke write key=x value=1\n'
+                    'Note over a: return ok\nNote over a: invoke read key=x\n'
+                    'Note over a: return ok\n')
+    same(report(path, 4)['answer']['result'], 'inconclusive')
+    same(junit(path, 4)['anomaly'], 'error')
+    cli('run', path, '--no-fail-on-anomaly', status=0)
+
+
 def statuses_of(result, kind):
     if result == 'inconclusive':
         return {'no-fault': {4}, 'run': {0, 4}}.get(kind, {3, 4})
@@ -291,5 +301,6 @@ sys.exit(run_claims('/app/statuses', [
     *((one_lost_disk_of_several_copies_is_no_violation, name)
       for name in (*STORES, 'paxos') if name != 'causal-store'),
     only_the_last_copy_of_a_committed_value_counts, a_lost_disk_has_one_name,
+    an_undecided_trace_is_no_success,
     the_title_the_result_the_status_and_junit_agree,
 ]))
