@@ -224,6 +224,22 @@ def only_the_last_copy_of_a_committed_value_counts():
         same((actions, 'lost-write' in kinds(result), result['violations']), (actions, is_lost, []))
 
 
+def a_scripted_update_without_a_copy_is_a_lost_write():
+    def update(at, node, value):
+        return act(at, 'update', node=node, key='news', value=value)
+
+    def gossip(*script):
+        return save({'protocol': 'gossip', 'nodes': list('ABC'), 'until': '9s', 'script': script,
+                     'options': {'stop': 'never'}})
+
+    wipe_all, wipe_a = (act(4000, 'lose-disk', node=node, lasts='10ms') for node in ('@all', 'A'))
+    result = report(gossip(update(10, 'A', 'old'), update(2000, 'B', 'new'), wipe_all), 3)
+    contains(result['answer']['text'], 'Every copy of the committed value news = “new” was lost.')
+    report(gossip(act(10, 'isolate', node='A', lasts='5s'), update(20, 'A', 'alone'), wipe_a), 3)
+    report(gossip(update(10, 'A', 'spread'), wipe_a), 0)
+    report(gossip(update(10, 'A', 'old'), wipe_all, update(5000, 'B', 'new')), 0)
+
+
 def a_lost_disk_has_one_name():
     for name in 'lost-disks', 'all-disks':
         text = report(case(name), 3)['answer']['text']
@@ -301,6 +317,6 @@ sys.exit(run_claims('/app/statuses', [
     *((one_lost_disk_of_several_copies_is_no_violation, name)
       for name in (*STORES, 'paxos') if name != 'causal-store'),
     only_the_last_copy_of_a_committed_value_counts, a_lost_disk_has_one_name,
-    an_undecided_trace_is_no_success,
+    a_scripted_update_without_a_copy_is_a_lost_write, an_undecided_trace_is_no_success,
     the_title_the_result_the_status_and_junit_agree,
 ]))

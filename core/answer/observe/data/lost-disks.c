@@ -231,8 +231,32 @@ add_lost_value (QuoSurvey *self, const TrackedValue *value, guint32 commit, guin
   quo_finding_describe (finding, quo_alert_kind_title (QUO_ALERT_LOST_WRITE), "%s", text);
 }
 
+/* Returns the latest value of each key, if the script has written it directly at a node. The monitor
+ * follows only the writes of clients. */
+static GHashTable *
+find_scripted_updates (QuoSurvey *self)
+{
+  GHashTable *updates = g_hash_table_new (g_str_hash, g_str_equal);
+  QuoNote note;
+
+  quo_each_note (event, self->trace, QUO_MEANS_WRITTEN, 0, &note)
+    g_hash_table_insert (updates, (gpointer) quo_trace_name (self->trace, note.key),
+                         (gpointer) quo_trace_name (self->trace, note.value));
+  quo_each_call (call, self->trace, 0)
+    {
+      const char *key = quo_trace_name (self->trace, call.key);
+      const char *latest = g_hash_table_lookup (updates, key);
+
+      if (call.kind != QUO_OP_READ
+          && g_strcmp0 (latest, quo_trace_name (self->trace, call.argument)) == 0)
+        g_hash_table_remove (updates, key);
+    }
+  return updates;
+}
+
+/* @only: (nullable): by key, the one value that counts */
 static void
-survey_copies (QuoSurvey *self, guint32 first_erasure, const QuoMap *commits)
+survey_copies (QuoSurvey *self, guint32 first_erasure, const QuoMap *commits, GHashTable *only)
 {
   g_autoptr (QuoCards) cards = quo_cards_new (self->run);
   g_autoptr (GHashTable) by_text = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
@@ -246,8 +270,13 @@ survey_copies (QuoSurvey *self, guint32 first_erasure, const QuoMap *commits)
     g_ptr_array_add (nodes, g_hash_table_new_full (g_str_hash, g_str_equal, NULL, g_free));
   follow_run (&(CopyTracker){ self, by_text, values, nodes, first_erasure }, cards);
   quo_each_pointer (const TrackedValue, value, values)
-    if (find_lost_commit (value, commits) != QUO_NO_EVENT && n_lost++ == 0)
-      first = value;
+    {
+      gboolean counts
+        = only == NULL || g_strcmp0 (g_hash_table_lookup (only, value->key), value->value) == 0;
+
+      if (counts && find_lost_commit (value, commits) != QUO_NO_EVENT && n_lost++ == 0)
+        first = value;
+    }
   if (first != NULL)
     add_lost_value (self, first, find_lost_commit (first, commits), n_lost);
 }
@@ -301,6 +330,15 @@ survey_sole_copies (QuoSurvey *self, guint32 first_erasure, const QuoMap *commit
     }
 }
 
+static gboolean
+has_lost_write (QuoSurvey *self)
+{
+  quo_each (const QuoFinding, finding, self->findings)
+    if (finding->kind == &quo_kind_lost_write)
+      return TRUE;
+  return FALSE;
+}
+
 void
 quo_survey_lost_disks (QuoSurvey *self)
 {
@@ -315,5 +353,11 @@ quo_survey_lost_disks (QuoSurvey *self)
     survey_sole_copies (self, first_erasure, &commits);
   else if (quo_declaration_is_about (self->declaration,
                                      QUO_ABOUT_COMMIT | QUO_ABOUT_CHOICE | QUO_ABOUT_CACHES))
-    survey_copies (self, first_erasure, &commits);
+    survey_copies (self, first_erasure, &commits, NULL);
+  else if (quo_declaration_is_about (self->declaration, QUO_ABOUT_SPREAD) && !has_lost_write (self))
+    {
+      g_autoptr (GHashTable) updates = find_scripted_updates (self);
+
+      survey_copies (self, first_erasure, &commits, updates);
+    }
 }
