@@ -252,6 +252,19 @@ report (QuoEventFile *file, const Tallies *tallies)
       tallies->transactions.n, tallies->transactions.first_line);
 }
 
+/* Whether @call may have stored a value that neither of its events states. That is not nil. */
+static gboolean
+lacks_argument (const QuoEventFile *file, const QuoFileEvent *call)
+{
+  const QuoFileEvent *end
+    = call->partner != QUO_NO_EVENT_INDEX ? quo_event_at (file, call->partner) : NULL;
+  gboolean stores
+    = quo_operation_is (call->kind, QUO_REPLACES) || quo_operation_is (call->kind, QUO_INSERTS);
+
+  return stores && call->value == QUO_TERM_ABSENT
+         && (end == NULL || (end->type != QUO_EVENT_FAIL && end->value == QUO_TERM_ABSENT));
+}
+
 /* Refuses a completion that contradicts its invocation, and records lesser differences. */
 gboolean
 quo_events_check_completions (QuoEventFile *file)
@@ -266,6 +279,10 @@ quo_events_check_completions (QuoEventFile *file)
       if (event->type != QUO_EVENT_INVOKE && event->type != QUO_EVENT_NEMESIS
           && !check_completion (file, event, &tallies))
         return FALSE;
+      if (event->type == QUO_EVENT_INVOKE && !file->is_kafka && lacks_argument (file, event))
+        return quo_events_fail (file, event->place,
+                                _ ("this update has no “value”; add the value that it stores, or "
+                                   "nil if it leaves the key empty"));
     }
   report (file, &tallies);
   if (!file->is_untimed && file->has_times

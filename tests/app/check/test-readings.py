@@ -224,6 +224,15 @@ def a_missing_result_leaves_only_violations():
     same(seen, {'violated', 'undecided'})
 
 
+def an_update_needs_its_value():
+    for f in 'write', 'add', 'append', 'enqueue':
+        events = [{'process': 0, 'type': phase, 'f': f} for phase in ('invoke', 'ok')]
+        for known in events, events[:1]:
+            contains(cli('check', write_json(known), status=1).err, ':1:', 'has no “value”')
+    failed = [{'process': 1, 'type': phase, 'f': 'write'} for phase in ('invoke', 'fail')]
+    same(verdict(write_json(failed + serial(update('write', 1), read(1)))), 'holds')
+
+
 def a_transaction_needs_the_results_of_its_reads():
     parts = [['r', 'x', None], ['w', 'y', 1]]
     for completion, expected in (({'value': parts}, 'holds'), ({'result': parts}, 'undecided'),
@@ -377,6 +386,7 @@ if __name__ == '__main__':
         a_header_does_not_say_what_nil_means,
         an_isolation_level_is_not_inferred_from_a_guess,
         a_missing_result_leaves_only_violations,
+        an_update_needs_its_value,
         a_transaction_needs_the_results_of_its_reads,
         joined_logs_are_checked_in_both_orders,
         joined_text_logs_are_checked_in_both_orders,
