@@ -103,6 +103,16 @@ is_word (const QuoEventsReader *self, guint event)
   return n_letters >= WORD_LETTERS_MIN;
 }
 
+/* Whether @event is named like “rl”, which differs from the receipt “r1” in one character. */
+static gboolean
+resembles_short_receipt (const QuoEventsReader *self, guint event)
+{
+  const char *label = self->events->events[event].label;
+
+  return self->written[event].role == QUO_WRITTEN_PLAIN && g_ascii_tolower (*label) == 'r'
+         && label[1] != '\0' && !is_word (self, event);
+}
+
 /* A word may be the misspelt receipt of a message that never arrives. */
 static gboolean
 check_lost_message (QuoEventsReader *self, const QuoTypedMessage *message)
@@ -117,8 +127,11 @@ check_lost_message (QuoEventsReader *self, const QuoTypedMessage *message)
                                 ? event->process == (guint) message->to
                                 : event->process != events->events[message->send].process;
       gboolean fits = name == NULL || g_str_has_suffix (event->label, name);
+      gboolean is_misspelt
+        = (fits && is_word (self, i))
+          || (self->written[message->send].is_short && resembles_short_receipt (self, i));
 
-      if (is_addressed && fits && is_word (self, i))
+      if (is_addressed && is_misspelt)
         return quo_events_fail_at (self, i,
                                    _ ("“%s” may receive the message of %s, which no event "
                                       "receives. If it does, write it like “r1” or “receive m1”. "

@@ -70,6 +70,8 @@ DOUBTS = {
     'misspelt-unnamed': ('P1: send to P2/P2: recieve', '2:5: “recieve” may receive the message',
                          'P1: send to P2/P2: a'),
     'misspelt-short': ('P1: s1 s2/P2: r1 recv2', '2:8: “recv2” may receive the message of s2'),
+    'look-alike': ('P1: a s1 b/P2: c rl d', '2:7: “rl” may receive the message of s1',
+                   'P1: a s1 b/P2: c r1 d', 'P1: a s1 b/P2: p q r'),
     'named-events': ('P1: e1 local, e2 send m1/P2: e3 receive m1, e4 local',
                      '1:5: these words may be one event or two',
                      'P1: e1, local, e2, send m1/P2: receive m1', 'P1: a send m1 b/P2: receive m1'),
