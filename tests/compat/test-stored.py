@@ -5,12 +5,14 @@
 Argument: the build directory.
 """
 
+import base64
 import functools
 import json
 import re
 import statistics
 import sys
 import tempfile
+import zlib
 from pathlib import Path
 
 import tap
@@ -56,13 +58,26 @@ def logs_of(workspace, name):
         return {path.name: path.read_bytes() for path in Path(folder).iterdir()}
 
 
+def steps_of(record):
+    """Returns the numbers, output and log of each step by node, wherever the file keeps them."""
+    texts = zlib.decompress(base64.b64decode(''.join(record['recording']))).decode().split('\0')
+    nodes = {}
+    for start in range(0, len(texts) - 1, 3):
+        step = dict(zip(('numbers', 'stdout', 'stderr'), texts[start:start + 3]))
+        nodes.setdefault(int(step['numbers'].split()[0]), []).append(step)
+    for entry in record.get('logs', []):
+        nodes[entry['node']][entry['step']].update(
+            (stream, entry[stream]) for stream in entry.keys() - {'node', 'step'})
+    return nodes
+
+
 def check_recording(workspace, name, run):
     record, saved = read(workspace, name)['saved-with'], read(workspace, 'again.json')['saved-with']
     assert run['status-id'] in ('end', 'no-events'), run['status']
     # Version 0.1.0 hashed the English messages of violations, and did not quote an empty value.
     if record['version'] != '0.1.0' or not (run['violations'] or name.startswith('quoted-value')):
         tap.same(run['digest'], record['run'])
-    tap.same(saved['recording'], record['recording'])
+    tap.same(steps_of(saved), steps_of(record))
     tap.same(saved.get('recording-format', 1), record.get('recording-format', 1))
     tap.same(logs_of(workspace, 'again.json'), logs_of(workspace, name))
 

@@ -50,7 +50,7 @@ read_playback (Fixture *fixture, GtkLabel *label)
 static void
 a_heal_plays_the_step_down (Fixture *fixture, gconstpointer data)
 {
-  const char *contrast = "Before: No read or write by alice would succeed while A is isolated.";
+  const char *contrast = "Before: A ends as leader in term 1.";
 
   open_at_end (fixture, "Raft state transitions");
   act_on_node (fixture, KEYBOARD, "A", "Isolate", "i");

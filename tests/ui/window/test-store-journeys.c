@@ -158,7 +158,8 @@ quorums_journey (Fixture *fixture, gconstpointer data)
     "read x",
     {
       { read_one_replica, "bob read 0", "read x → 0", .offer = "read quorum" },
-      { crash_majority, "No read or write succeeds", "crashed.*crashed", .offer = "Crash both" },
+      { crash_majority, "2 of 2 operations did not succeed", "crashed.*crashed",
+        .offer = "Crash both" },
     },
   };
 

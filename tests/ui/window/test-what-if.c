@@ -144,10 +144,10 @@ the_list_works_by_keyboard (Fixture *fixture, gconstpointer data)
 static void
 a_row_of_a_lost_disk_says_so_and_does_its_harm (Fixture *fixture, gconstpointer data)
 {
-  QuoDiagramView *view = turn_on (fixture, "two-phase-commit");
+  QuoDiagramView *view = turn_on (fixture, "primary-backup");
   g_autoptr (QuoWhatIf) result
     = quo_what_if_ref (quo_canvas_what_if (quo_diagram_view_canvas (view)));
-  const QuoWhatIfMark *mark = get_mark (result, 1);
+  const QuoWhatIfMark *mark = get_mark (result, result->marks->len - 1);
 
   g_assert_cmpint (mark->lead->fault, ==, QUO_WHAT_IF_LOSE_DISK);
   g_assert_true (shows (find_panel (fixture), "Beyond crashes and network faults:"));
