@@ -38,6 +38,8 @@ print_details (const QuoFinding *finding, GHashTable *seen)
 {
   if (quo_finding_is_check (finding) && *finding->sentence != '\0')
     quo_cli_item ("  ", "%s", finding->sentence);
+  if (finding->course != NULL)
+    quo_cli_item ("  ", "%s", finding->course);
   print_cause (finding, seen);
 }
 
@@ -112,11 +114,11 @@ is_anomaly (const QuoFinding *finding)
 static gboolean
 is_further_problem (const QuoAnswer *answer, const QuoFinding *finding)
 {
+  if (quo_answer_states (answer, finding))
+    return FALSE;
   if (quo_finding_is_about_service (finding))
-    return finding->event != QUO_NO_EVENT
-           && !g_str_equal (finding->sentence, answer->plain_sentence);
-  if (finding == answer->main || g_str_equal (finding->sentence, answer->plain_sentence)
-      || (finding->verdict != NULL && g_str_equal (finding->sentence, answer->main->sentence)))
+    return finding->event != QUO_NO_EVENT;
+  if (finding == answer->main || g_str_equal (finding->sentence, answer->main->sentence))
     return FALSE;
   return is_unmet (finding) || is_anomaly (finding);
 }
@@ -125,8 +127,7 @@ is_further_problem (const QuoAnswer *answer, const QuoFinding *finding)
 static gboolean
 is_further_outcome (const QuoAnswer *answer, const QuoFinding *finding)
 {
-  return quo_finding_is_notable_outcome (finding)
-         && strstr (answer->sentence, finding->sentence) == NULL;
+  return quo_finding_is_notable_outcome (finding) && !quo_answer_states (answer, finding);
 }
 
 /* Returns a set with the explanations that the facts and the advice have stated. */
@@ -138,10 +139,13 @@ quo_cli_list_stated (const QuoAnswer *answer)
   g_hash_table_add (seen, answer->main->sentence);
   if (answer->main->cause != NULL)
     g_hash_table_add (seen, answer->main->cause);
-  quo_each (const QuoFinding, finding, answer->findings)
-    if (answer->cause != NULL && finding->cause != NULL
-        && strstr (answer->cause->text, finding->cause) != NULL)
-      g_hash_table_add (seen, finding->cause);
+  if (answer->cause == NULL)
+    return seen;
+  g_hash_table_add (seen, answer->cause->brief);
+  quo_each (const QuoCauseMember, member, answer->cause->members)
+    g_hash_table_add (seen, member->text);
+  if (answer->cause->mechanism != NULL)
+    g_hash_table_add (seen, answer->cause->mechanism);
   return seen;
 }
 

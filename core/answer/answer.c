@@ -361,11 +361,20 @@ is_open (const QuoFinding *finding)
          && finding->standing != QUO_STANDING_HOLDS;
 }
 
+/* Whether @run has no action, and its nodes send nothing by themselves. */
+gboolean
+quo_run_is_idle (QuoRun *run)
+{
+  return run->scenario != NULL && quo_scenario_n_actions (run->scenario) == 0
+         && quo_trace_next (quo_run_trace (run), QUO_EVENT_SEND, 0) == QUO_NO_EVENT;
+}
+
 static const char *
 explain_lack_of_checks (QuoRun *run)
 {
   if (run->scenario != NULL)
-    return _ ("No expectation, invariant or consistency model was exercised");
+    return quo_run_is_idle (run) ? _ ("Nothing happens, because the script is empty")
+                                 : _ ("Nothing happened in this run that could be checked");
 
   const QuoEvidenceInfo *info = quo_run_evidence (run);
   gboolean is_chunk = info != NULL && info->n_kept < info->n_records;

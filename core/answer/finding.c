@@ -5,6 +5,8 @@
 #include "base/error.h"
 #include "base/gettext.h"
 
+#include <string.h>
+
 /* Of more participants, a sentence names one fewer than this and counts the rest. */
 #define NAMED_MAX 4
 
@@ -29,6 +31,7 @@ clear_finding (gpointer data)
   g_free (self->title);
   g_free (self->sentence);
   g_free (self->cause);
+  g_free (self->course);
 }
 
 static void
@@ -73,6 +76,7 @@ quo_findings_add (GArray *findings,
     .time = has_event ? quo_trace_time (quo_run_trace (run), event) : QUO_TIME_NEVER,
     .until = QUO_TIME_NEVER,
     .duration = -1,
+    .informant = G_MAXUINT,
     .count = -1,
     .cause_event = QUO_NO_EVENT,
     .expectation = -1,
@@ -97,6 +101,7 @@ quo_findings_add_copy (GArray *findings, const QuoFinding *finding)
   copy.title = g_strdup (copy.title);
   copy.sentence = g_strdup (copy.sentence);
   copy.cause = g_strdup (copy.cause);
+  copy.course = g_strdup (copy.course);
   g_array_append_val (findings, copy);
 }
 
@@ -195,4 +200,13 @@ const char *
 quo_finding_statement (const QuoFinding *self)
 {
   return quo_finding_is_check (self) ? self->title : self->sentence;
+}
+
+/* Whether it is about exactly @nodes, in their order. */
+gboolean
+quo_finding_has_nodes (const QuoFinding *self, const GArray *nodes)
+{
+  return self->nodes->len == nodes->len
+         && (nodes->len == 0
+             || memcmp (self->nodes->data, nodes->data, nodes->len * sizeof (guint)) == 0);
 }

@@ -85,10 +85,12 @@ typedef struct
   QuoTime time;         /* when it happened or began, or QUO_TIME_NEVER */
   QuoTime until;        /* when it ended; QUO_TIME_NEVER if it lasts, or is an instant */
   QuoTime duration;     /* a total, such as the time without a leader; or -1 */
+  guint informant;      /* the node that has ended a doubt by telling the decision, or G_MAXUINT */
   gint64 count;         /* of writes, transactions, messages or nodes; or -1 */
 
   gboolean is_lower_bound;       /* some of @nodes waited for longer than @duration */
   gboolean outlasts_coordinator; /* the running participants have decided after its crash */
+  gboolean names_stuck_nodes;    /* the sentence ends with the nodes that never catch up */
 
   /* Set only if the trace links the cause to the finding's messages, nodes, state or timestamps. */
   guint32 cause_event;       /* a fault or a delayed message, or QUO_NO_EVENT */
@@ -98,6 +100,7 @@ typedef struct
   char *title;    /* a few words: "Commit blocked" */
   char *sentence; /* stands alone: "P2 has been in doubt since 1.02 s"; may be "" for a check */
   char *cause;    /* a sentence, or NULL */
+  char *course;   /* a sentence on how the protocol came to an outcome, or NULL */
 
   /* Of checks. */
   gboolean is_required;      /* the run does not pass if it is undecided or unexpectedly violated */
@@ -121,6 +124,7 @@ void quo_finding_describe (QuoFinding *self, const char *title, const char *form
 void quo_finding_add_evidence (QuoFinding *self, guint32 event);
 void quo_finding_add_node (QuoFinding *self, guint node);
 QuoFindingValue *quo_finding_add_value (QuoFinding *self, guint node, const char *text);
+gboolean quo_finding_has_nodes (const QuoFinding *self, const GArray *nodes);
 char *quo_finding_list_nodes (const QuoFinding *self, QuoRun *run);
 
 gboolean quo_finding_is_check (const QuoFinding *self);

@@ -6,7 +6,6 @@ subdir ('experiment')
 answer_lib = static_library (
   'quo-answer',
   'answer.c',
-  'captions.c',
   'cause.c',
   'caveats-base.c',
   'caveats-defaults.c',

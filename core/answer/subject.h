@@ -8,7 +8,7 @@
 
 G_BEGIN_DECLS
 
-/* A sentence names at most so many faults, and a picture must show no more. */
+/* A picture must show no more than so many faults. */
 #define QUO_TRIGGER_MAX 3
 
 typedef struct
@@ -33,6 +33,7 @@ GArray *quo_subject_list_events (const QuoSubject *self);
 gboolean
 quo_subject_is_at_reaction (const QuoSubject *self, const QuoFinding *finding, QuoRun *run);
 gboolean quo_finding_is_about_service (const QuoFinding *finding);
+gboolean quo_finding_is_about_command (const QuoFinding *finding);
 gboolean quo_finding_is_notable_outcome (const QuoFinding *self);
 
 G_END_DECLS

@@ -2,7 +2,6 @@
 
 #include "explore/checklist.h"
 
-#include "answer/captions.h"
 #include "base/gettext.h"
 #include "check/explanation.h"
 
@@ -27,7 +26,7 @@ name_for_display (const char *text)
   int model = quo_model_find (id);
 
   return model >= 0 ? g_strconcat (quo_model_noun ((QuoModel) model), text + strlen (id), NULL)
-                    : quo_caption_for_display (text);
+                    : g_strdup (text);
 }
 
 /**

@@ -31,7 +31,7 @@ static char *
 caption_verdict (const QuoExpectation *expectation, QuoVerdictKind verdict)
 {
   static const char *const scopes[] = { "key", "client" };
-  const char *name = quo_declared_name (expectation->id);
+  const char *name = quo_expectation_subject_name (expectation);
   GString *caption = g_string_new (NULL);
 
   if (verdict == QUO_VERDICT_VIOLATED)
@@ -146,7 +146,7 @@ mark_unexercised (QuoRun *self, guint first, guint end)
       g_free (outcome->finding);
       outcome->caption
         = g_strdup_printf (_ ("%s was not exercised"),
-                           quo_declared_name (quo_scenario_expectation (self->scenario, i)->id));
+                           quo_expectation_subject_name (quo_scenario_expectation (self->scenario, i)));
       outcome->finding = g_strdup (quo_run_explain_unexercised (self, i));
       outcome->is_met = has_evidence;
       outcome->is_undecided = !has_evidence;

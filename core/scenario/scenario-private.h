@@ -64,6 +64,8 @@ typedef struct
   QuoTime        age;       /* -1: unknown */
 } QuoExpectation;
 
+const char *quo_expectation_subject_name (const QuoExpectation *self);
+
 #define QUO_RESULT_PENDING (-1)
 
 /* The text that was read, from which the writer copies the layout. It is immutable, and

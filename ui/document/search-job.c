@@ -7,7 +7,6 @@
 #include "explore/goals.h"
 #include "explore/orders.h"
 #include "explore/search.h"
-#include "answer/captions.h"
 #include "run/run.h"
 
 typedef struct
@@ -138,7 +137,7 @@ draw_faults (Search *self, QuoSearchJobResult *result)
   keep (result, found.scenario);
   n = quo_scenario_n_faults (found.scenario);
 
-  g_autofree char *finding = quo_caption_for_display (found.finding);
+  const char *finding = found.finding;
 
   if (n == 0)
     return g_strdup_printf (_ ("Violation found without any faults: %s"), finding);
@@ -170,7 +169,7 @@ try_orders (Search *self, QuoSearchJobResult *result)
     return g_strdup (error->message);
   if (tried.scenario != NULL)
     {
-      g_autofree char *finding = quo_caption_for_display (tried.finding);
+      const char *finding = tried.finding;
 
       keep (result, tried.scenario);
       return g_strdup_printf (ngettext ("The shortest failing interleaving has %u step: %s",

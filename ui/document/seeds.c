@@ -6,7 +6,6 @@
 #include "explore/explore.h"
 #include "explore/goals.h"
 #include "explore/sameness.h"
-#include "answer/captions.h"
 #include "answer/observe/checks.h"
 
 #include <math.h>
@@ -139,13 +138,13 @@ on_trial (const QuoTrial *trial, gpointer user_data)
   quo_sameness_add (&work->sameness, trial->digest);
   seed->is_repeat = quo_sameness_holds (&work->sameness);
   seed->seed = trial->seed;
-  seed->failure = trial->caption != NULL ? quo_caption_for_display (trial->caption) : NULL;
+  seed->failure = g_strdup (trial->caption);
   seed->event = trial->event;
   seed->reason = g_strdup (trial->reason);
   seed->warning = g_strdup (trial->warning);
   seed->result = quo_trial_result (trial);
   seed->is_writes_only = trial->is_writes_only;
-  seed->finding = trial->finding != NULL ? quo_caption_for_display (trial->finding) : NULL;
+  seed->finding = g_strdup (trial->finding);
   keep_harm (seed, &trial->harm, work->model != NULL);
   seed->values = g_new (double, n_measures + 1);
   for (guint i = 0; i < n_measures; i++)

@@ -4,6 +4,7 @@
 
 #include "answer/caveats.h"
 #include "base/sentences.h"
+#include "base/each.h"
 #include "canvas/excerpt.h"
 #include "document/chain.h"
 #include "document/fit.h"
@@ -130,23 +131,16 @@ static void
 omit_drawn_reason (QuoVerdictState *self)
 {
   const QuoAnswer *answer = quo_document_answer (self->document);
-  char *headline = self->shown.text.parts[QUO_BAR_HEADLINE];
 
-  if (answer == NULL || answer->subject.reason == NULL)
+  if (answer == NULL || answer->clauses->len == 1)
     return;
 
   QUO_IN_DOCUMENT_LANGUAGE (self->document);
-  g_autofree char *reason = quo_end_sentence (answer->subject.reason);
-  char *start = strstr (headline, reason);
 
-  if (start == NULL || g_str_equal (headline, reason) || !is_drawn (self, answer->subject.reason))
-    return;
-
-  const char *rest = start + strlen (reason);
-
-  rest += strspn (rest, " ");
-  memmove (start, rest, strlen (rest) + 1);
-  g_strchomp (headline);
+  quo_each (const QuoClause, clause, answer->clauses)
+    if (clause->role == QUO_CLAUSE_REACTION && clause->finding == NULL
+        && is_drawn (self, clause->text))
+      quo_bar_text_set_headline (&self->shown.text, answer, clause);
 }
 
 static gboolean
@@ -201,6 +195,9 @@ add_ending (QuoVerdictState *self, const QuoChainPosition *position)
     parts[QUO_BAR_CONTRAST] = g_strdup (ending->contrast);
   if (position != NULL && position->next != NULL)
     parts[QUO_BAR_SUGGESTION] = word_suggestion (self, position);
+  else if (quo_document_run (self->document) != NULL && quo_run_is_idle (quo_document_run (self->document)))
+    parts[QUO_BAR_SUGGESTION]
+      = g_strdup (_ ("Right-click a node or its line, and choose what it does."));
 }
 
 static void

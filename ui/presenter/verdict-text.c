@@ -22,13 +22,14 @@ quo_grade_sign (QuoGrade grade)
   return signs[grade];
 }
 
+/* Whether @text is one of the clauses of the headline. */
 gboolean
-quo_answer_headline_has (const QuoAnswer *answer, const char *text)
+quo_answer_has_sentence (const QuoAnswer *answer, const char *text)
 {
-  g_autofree char *headline = g_utf8_casefold (answer->headline, -1);
-  g_autofree char *part = g_utf8_casefold (text, -1);
-
-  return strstr (headline, part) != NULL;
+  quo_each (const QuoClause, clause, answer->clauses)
+    if (g_str_equal (clause->text, text))
+      return TRUE;
+  return FALSE;
 }
 
 /* Returns the details of the main check that the headline lacks, or NULL. Those of a simulation are
@@ -61,7 +62,14 @@ quo_document_describe_check (QuoDocument *document, gboolean is_for_sidebar)
 
       return g_strjoin ("; ", coverage, bound, NULL);
     }
-  return quo_answer_headline_has (answer, details) ? NULL : g_strdup (details);
+
+  /* A clause has the whole reason of a check, but only a short form of a model's violation. */
+  gboolean is_abridged = first->standing == QUO_STANDING_HOLDS
+                         || (first->verdict != NULL && quo_finding_is_bad (first));
+  gboolean is_stated = is_abridged ? quo_answer_has_sentence (answer, details)
+                                   : quo_answer_states (answer, first);
+
+  return is_stated || *details == '\0' ? NULL : g_strdup (details);
 }
 
 /* Returns the title of a finding that the headline must not hide, or NULL. */
@@ -86,12 +94,15 @@ find_met_expectation (const QuoAnswer *answer)
   return NULL;
 }
 
-/* Returns the fact that explains a check mark or a question mark, or NULL. */
+/* Returns the fact that explains a check mark or a question mark, or NULL. The headline of an
+ * inconclusive run does that itself. */
 static char *
 explain_sign (const QuoAnswer *answer, QuoRun *run)
 {
   const QuoFinding *met = find_met_expectation (answer);
 
+  if (answer->result == QUO_ANSWER_INCONCLUSIVE)
+    return NULL;
   for (guint i = 0; i < QUO_N_ASPECTS && answer->grade == QUO_GRADE_UNKNOWN; i++)
     if (answer->facts[i].grade == QUO_GRADE_UNKNOWN && answer->facts[i].text != NULL)
       return g_strdup (answer->facts[i].text);
@@ -116,7 +127,7 @@ make_remarks (QuoDocument *document, const char *fact, gboolean has_doubts)
   g_autofree char *details = quo_document_describe_check (document, FALSE);
   GString *remarks = g_string_new (NULL);
 
-  if (fact != NULL && !quo_answer_headline_has (answer, fact))
+  if (fact != NULL && !quo_answer_has_sentence (answer, fact))
     quo_sentences_append (remarks, fact);
   if (quo_run_status (quo_document_run (document)) == QUO_SIM_MORE)
     add_extent (remarks, document);
@@ -129,6 +140,35 @@ make_remarks (QuoDocument *document, const char *fact, gboolean has_doubts)
   quo_sentences_append (remarks, details);
   quo_sentences_end (remarks);
   return g_string_free (remarks, remarks->len == 0);
+}
+
+/* Joins the clauses of @answer but @omitted, which may be NULL. A sign stands for "Passed". */
+void
+quo_bar_text_set_headline (QuoBarText *self, const QuoAnswer *answer, const QuoClause *omitted)
+{
+  GString *text = g_string_new (NULL);
+  gboolean has_title = answer->result != QUO_ANSWER_PASSED && answer->title != NULL;
+
+  self->trigger_start = self->trigger_end = 0;
+  quo_each (const QuoClause, clause, answer->clauses)
+    {
+      gsize start = text->len;
+
+      if (clause == omitted)
+        continue;
+      if (start == 0 && has_title)
+        g_string_printf (text, _ ("%s: %s"), answer->title, clause->text);
+      else
+        quo_sentences_append (text, clause->text);
+      quo_sentences_end (text);
+      if (clause->role != QUO_CLAUSE_TRIGGER)
+        continue;
+      if (self->trigger_end == 0)
+        self->trigger_start = start;
+      self->trigger_end = text->len;
+    }
+  g_free (self->parts[QUO_BAR_HEADLINE]);
+  self->parts[QUO_BAR_HEADLINE] = g_string_free (text, FALSE);
 }
 
 /* Sets the headline, the remarks and the grade. With @shows_facts, the page has the three facts. */
@@ -157,9 +197,8 @@ quo_bar_text_add_answer (QuoBarText *self, QuoDocument *document, gboolean shows
   gboolean needs_fact = self->is_graded && !shows_facts;
   g_autofree char *fact = needs_fact ? explain_sign (answer, run) : NULL;
 
-  self->parts[QUO_BAR_HEADLINE] = quo_end_sentence (quo_answer_shown_headline (answer));
+  quo_bar_text_set_headline (self, answer, NULL);
   self->parts[QUO_BAR_REMARKS] = make_remarks (document, fact, *doubts != '\0');
-  self->trigger = answer->trigger != NULL ? quo_end_sentence (answer->trigger) : NULL;
 }
 
 void
@@ -167,6 +206,5 @@ quo_bar_text_clear (QuoBarText *self)
 {
   for (QuoBarPart part = 0; part < QUO_N_BAR_PARTS; part++)
     g_free (self->parts[part]);
-  g_free (self->trigger);
   *self = (QuoBarText){ 0 };
 }

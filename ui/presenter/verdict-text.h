@@ -22,18 +22,19 @@ typedef enum
 typedef struct
 {
   char *parts[QUO_N_BAR_PARTS]; /* translated sentences, or NULL */
-  char *trigger;                /* the part of the headline that names faults, or NULL */
+  gsize trigger_start, trigger_end; /* the bytes of the headline that name faults */
   gboolean is_graded;           /* otherwise @grade is not known yet, or is withheld */
   QuoGrade grade;
   gboolean is_checked; /* against a model or an expectation that the user has given */
 } QuoBarText;
 
 void quo_bar_text_add_answer (QuoBarText *self, QuoDocument *document, gboolean shows_facts);
+void quo_bar_text_set_headline (QuoBarText *self, const QuoAnswer *answer, const QuoClause *omitted);
 void quo_bar_text_clear (QuoBarText *self);
 
 const char *quo_grade_sign (QuoGrade grade);
 char *quo_document_describe_check (QuoDocument *document, gboolean is_for_sidebar);
-gboolean quo_answer_headline_has (const QuoAnswer *answer, const char *text);
+gboolean quo_answer_has_sentence (const QuoAnswer *answer, const char *text);
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (QuoBarText, quo_bar_text_clear)
 

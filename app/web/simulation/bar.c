@@ -39,17 +39,23 @@ const QuoWebAction quo_web_bar_actions[] = {
 
 /* All of it is bold, except for its trigger. */
 static void
-write_headline (QuoWebUpdate *update, const char *headline, const char *trigger)
+write_headline (QuoWebUpdate *update, const QuoBarText *text)
 {
-  const char *start = trigger != NULL ? strstr (headline, trigger) : NULL;
-  g_autofree char *head
-    = g_strndup (headline, strlen (headline) - (start != NULL ? strlen (start) : 0));
+  const char *headline = text->parts[QUO_BAR_HEADLINE];
+
+  if (text->trigger_end == 0)
+    {
+      quo_web_add_text (update, "sentences", "headline", headline);
+      return;
+    }
+
+  g_autofree char *head = g_strndup (headline, text->trigger_start);
+  g_autofree char *trigger
+    = g_strndup (headline + text->trigger_start, text->trigger_end - text->trigger_start);
 
   quo_web_add_text (update, "sentences", "headline", head);
-  if (start == NULL)
-    return;
   quo_web_add_text (update, "sentences", "trigger", trigger);
-  quo_web_add_text (update, "sentences", "headline rest", start + strlen (trigger));
+  quo_web_add_text (update, "sentences", "headline rest", headline + text->trigger_end);
 }
 
 static void
@@ -68,7 +74,7 @@ write_sentences (QuoWebUpdate *update, const QuoBarText *text)
       if (part == QUO_BAR_SUGGESTION)
         quo_web_add_text (update, "sentences", "lead", _ ("Try this:"));
       if (part == QUO_BAR_HEADLINE)
-        write_headline (update, text->parts[part], text->trigger);
+        write_headline (update, text);
       else
         quo_web_add_text (update, "sentences", looks[part], text->parts[part]);
     }

@@ -6,6 +6,7 @@
 
 #include "canvas/menus/thing-menu.h"
 #include "canvas/steps.h"
+#include "diagram/captions/captions.h"
 #include "diagram/picture/picture.h"
 #include "diagram/registry.h"
 #include "document/answer.h"
@@ -181,13 +182,16 @@ quo_web_views_draw (gpointer screen)
     = quo_document_time (self->document) >= quo_document_timeline_end (self->document);
   g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
   g_autoptr (QuoDiagram) diagram = quo_diagram_new (view, run, metrics);
+  g_autofree char *caption = answer != NULL && (is_whole || is_at_end)
+                               ? quo_caption_conclusion (run, &(QuoStoryRequest){ 0 }, FALSE)
+                               : NULL;
   const QuoPicture picture = {
     .time = quo_document_time (self->document),
     .is_whole = is_whole,
     .is_folded = TRUE,
     .is_vector = TRUE,
     .title = quo_run_title (run),
-    .subtitle = answer != NULL && (is_whole || is_at_end) ? answer->sentence : NULL,
+    .subtitle = caption,
     .hidden = choose_hidden_parts (self, self->view),
   };
 

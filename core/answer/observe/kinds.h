@@ -37,6 +37,13 @@ extern const QuoFindingKind quo_kind_lost_update;
 /* The run ends with several leaders that would acknowledge writes. No data is wrong yet. */
 extern const QuoFindingKind quo_kind_two_primaries;
 
+/* A leader was replaced, and has not learned it or has done no harm. */
+extern const QuoFindingKind quo_kind_deposed;
+
+/* What an operator has done: the members at the end, and the response to the last other command. */
+extern const QuoFindingKind quo_kind_members_changed;
+extern const QuoFindingKind quo_kind_command;
+
 /* Some operations did not succeed. This one is only an outcome. */
 extern const QuoFindingKind quo_kind_service_interrupted;
 

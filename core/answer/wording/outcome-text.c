@@ -32,9 +32,23 @@ word_outcome (const QuoAnswer *self, const QuoFinding *outcome, QuoRun *run)
   g_autofree char *shared = quo_time_format_short (doubt->duration, 4);
   g_autofree char *time
     = doubt->is_lower_bound ? g_strdup_printf (_ ("at least %s"), shared) : g_strdup (shared);
-  g_autofree char *deciders = quo_finding_list_nodes (outcome, run);
 
-  if (g_str_equal (nodes, deciders))
+  gboolean is_of_deciders = quo_finding_has_nodes (outcome, doubt->nodes);
+
+  if (doubt->informant != G_MAXUINT && !outcome->kind->is_tally)
+    {
+      char buffer[32];
+      const char *informant = quo_trace_label (quo_run_trace (run), doubt->informant, buffer);
+
+      if (is_of_deciders)
+        /* Translators: a sentence such as “T1 committed at A and B”, a node, and a duration. */
+        return g_strdup_printf (_ ("%s, which learned the decision from %s after %s in doubt"),
+                                outcome->sentence, informant, time);
+      /* Translators: a sentence such as “T1 committed at A and B”, nodes, a node, and a duration. */
+      return g_strdup_printf (_ ("%s; %s learned the decision from %s after %s in doubt"),
+                              outcome->sentence, nodes, informant, time);
+    }
+  if (is_of_deciders)
     /* Translators: a sentence such as “T1 committed at A and B”, and a duration. */
     return g_strdup_printf (_ ("%s after %s in doubt"), outcome->sentence, time);
   /* Translators: a sentence such as “T1 committed at A and B”, nodes, and a duration. */
@@ -55,24 +69,20 @@ settles_later (const QuoAnswer *self)
   return self->recovery->work->len > 0;
 }
 
-/* Unfinished work would sound like a failure without what the continuation found. */
+static gboolean
+is_unfinished (const QuoFinding *outcome)
+{
+  if (outcome->kind->rank == QUO_CLASS_LIVENESS)
+    return outcome->until == QUO_TIME_NEVER;
+  return g_str_equal (outcome->kind->id, "no-decision") || g_str_equal (outcome->kind->id, "sagas");
+}
+
+/* Says which replicas converge in the continuation. Returns NULL if @outcome is about something else,
+ * or leaves nothing open. */
 static char *
-describe_settling (const QuoAnswer *self, const QuoFinding *outcome, QuoRun *run)
+describe_later_convergence (const QuoAnswer *self, const QuoFinding *outcome, QuoRun *run)
 {
   static const char *const about_copies[] = { "converged", "not-yet-converged", "spread", NULL };
-  g_autofree char *sentence = word_outcome (self, outcome, run);
-  gboolean is_unfinished = outcome->kind->rank == QUO_CLASS_LIVENESS
-                             ? outcome->until == QUO_TIME_NEVER
-                             : g_str_equal (outcome->kind->id, "no-decision")
-                                 || g_str_equal (outcome->kind->id, "sagas");
-
-  /* Evidence beyond the leader's crash is of a lost election, whose reason ends the sentence. */
-  if (is_unfinished && outcome->kind == &quo_kind_no_leader && outcome->evidence->len > 1)
-    return quo_join_sentences (sentence, _ ("The system settles if the run continues"));
-  if (is_unfinished)
-    /* Translators: %s is a sentence, such as “There has been no leader since 300 ms”. */
-    return g_strdup_printf (_ ("%s, but the system settles if the run continues"), sentence);
-
   const char *key = NULL;
   gboolean has_several_keys = FALSE;
 
@@ -88,36 +98,46 @@ describe_settling (const QuoAnswer *self, const QuoFinding *outcome, QuoRun *run
                              && outcome->count == quo_trace_n_nodes (quo_run_trace (run));
 
   if (key == NULL || has_reached_all || !g_strv_contains (about_copies, outcome->kind->id))
-    return g_steal_pointer (&sentence);
-
-  g_autofree char *later
-    = has_several_keys
-        ? g_strdup (_ ("The replicas of several keys converge if the run continues"))
-        : g_strdup_printf (_ ("The replicas of key %s converge if the run continues"), key);
-
-  return quo_join_sentences (outcome->kind->is_fate ? sentence : NULL, later);
+    return NULL;
+  return has_several_keys
+           ? g_strdup (_ ("The replicas of several keys converge if the run continues"))
+           : g_strdup_printf (_ ("The replicas of key %s converge if the run continues"), key);
 }
 
-/* Returns NULL if there is no @outcome. */
-char *
+/* Unfinished work would sound like a failure without what the continuation found. That prospect
+ * replaces every outcome but a fate. */
+QuoOutcomeText
 quo_answer_describe_outcome (const QuoAnswer *self, const QuoFinding *outcome, QuoRun *run)
 {
+  QuoOutcomeText text = { NULL };
+
   if (outcome == NULL)
-    return NULL;
+    return text;
   if (outcome->kind->rank <= QUO_CLASS_SAFETY)
-    return quo_finding_word (outcome, run);
+    return (QuoOutcomeText){ quo_finding_word (outcome, run) };
 
   const QuoFinding *later = quo_answer_find (self, &quo_kind_later_outcome);
+  gboolean is_good = self->grade == QUO_GRADE_GOOD;
+  g_autofree char *sentence = word_outcome (self, outcome, run);
 
-  if (self->grade == QUO_GRADE_GOOD && later != NULL)
-    {
-      g_autofree char *fate = outcome->kind->is_fate ? word_outcome (self, outcome, run) : NULL;
+  if (is_good && later != NULL)
+    text.prospect = g_strdup (later->sentence);
+  else if (is_good && settles_later (self) && is_unfinished (outcome))
+    /* Translators: %s is a sentence, such as “There has been no leader since 300 ms”. */
+    return (QuoOutcomeText){ g_strdup_printf (_ ("%s, but the system settles if the run continues"),
+                                              sentence) };
+  else if (is_good && settles_later (self))
+    text.prospect = describe_later_convergence (self, outcome, run);
+  if (text.prospect == NULL || outcome->kind->is_fate)
+    text.sentence = g_steal_pointer (&sentence);
+  return text;
+}
 
-      return quo_join_sentences (fate, later->sentence);
-    }
-  return self->grade == QUO_GRADE_GOOD && settles_later (self)
-           ? describe_settling (self, outcome, run)
-           : word_outcome (self, outcome, run);
+void
+quo_outcome_text_clear (QuoOutcomeText *self)
+{
+  g_clear_pointer (&self->sentence, g_free);
+  g_clear_pointer (&self->prospect, g_free);
 }
 
 /* Returns NULL if the cost is no wait, or if the outcome's sentence has it. */

@@ -224,6 +224,17 @@ describe_repair (const QuoRecovery *recovery, QuoRun *run, const char *repair)
   return g_strdup_printf (_ ("%s, even without %s"), text, spared);
 }
 
+/* Whether the sentence on the repair has @symptom too. */
+static gboolean
+outlasts_repair (const QuoRecovery *recovery, QuoRun *run, const char *symptom)
+{
+  g_autofree char *rest = recovery->after_repair == QUO_RECOVERY_STUCK
+                            ? describe_symptom (quo_recovery_details (recovery)->repaired, run, 0)
+                            : NULL;
+
+  return g_strcmp0 (rest, symptom) == 0;
+}
+
 static void
 word_impaired (QuoAnswerFact *fact, const QuoRecovery *recovery, QuoRun *run, gboolean is_stated)
 {
@@ -232,7 +243,7 @@ word_impaired (QuoAnswerFact *fact, const QuoRecovery *recovery, QuoRun *run, gb
   g_autofree char *repair = describe_repair (recovery, run, faults.repair);
   g_autofree char *symptom = describe_symptom (recovery, run, faults.kinds);
 
-  if (is_stated || g_str_has_prefix (repair, symptom))
+  if (is_stated || (faults.repair != NULL && outlasts_repair (recovery, run, symptom)))
     fact->text = g_strdup (repair);
   else
     fact->text = quo_join_sentences (problem, faults.repair != NULL ? repair : NULL);

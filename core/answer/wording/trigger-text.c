@@ -15,7 +15,8 @@
 
 #include <string.h>
 
-#define TIME_DIGITS 4
+#define TIME_DIGITS      4
+#define NAMED_FAULTS_MAX 2
 
 /* Returns the configuration before @event, for quo_trace_names_voter(). It is that of a running node
  * in the highest epoch, and the leader's if possible. */
@@ -216,17 +217,15 @@ list_struck_nodes (const GPtrArray *faults, gboolean (*is_member) (const QuoFaul
   return nodes->len > 1 ? g_steal_pointer (&nodes) : NULL;
 }
 
-/* Returns NULL unless several nodes crash, each of them once. */
+/* Each of @faults is the crash of another node. */
 static char *
 describe_crashes (const GPtrArray *faults, QuoRun *run)
 {
   g_autoptr (GArray) crashed = list_struck_nodes (faults, is_plain_crash);
   g_autoptr (GArray) restarted = g_array_new (FALSE, FALSE, sizeof (guint));
 
-  if (crashed == NULL)
-    return NULL;
   quo_each_pointer (const QuoFaultSpan, fault, faults)
-    if (is_plain_crash (fault) && has_ended (fault, run))
+    if (has_ended (fault, run))
       g_array_append_val (restarted, fault->node);
 
   g_autofree char *all = quo_run_list_nodes (run, crashed);
@@ -243,49 +242,95 @@ describe_crashes (const GPtrArray *faults, QuoRun *run)
                           all, some);
 }
 
-/* Returns NULL unless several nodes lose their disks, each of them once. */
 static char *
 describe_disk_losses (const GPtrArray *faults, QuoRun *run)
 {
   g_autoptr (GArray) nodes = list_struck_nodes (faults, quo_fault_span_is_disk_loss);
-
-  if (nodes == NULL)
-    return NULL;
-
   g_autofree char *names = quo_run_list_nodes (run, nodes);
 
   return g_strdup_printf (_ ("%s lost their disks"), names);
 }
 
-/* The crashes of several nodes share a sentence, and so do their lost disks. */
-static void
-add_faults (GString *text, const GPtrArray *faults, QuoRun *run)
+static gboolean
+is_repetition (const QuoFaultSpan *one, const QuoFaultSpan *other)
 {
-  g_autofree char *crashes = describe_crashes (faults, run);
-  g_autofree char *disk_losses = describe_disk_losses (faults, run);
-  g_autoptr (GHashTable) told = g_hash_table_new (NULL, NULL);
+  gboolean is_same_target
+    = one->node == other->node && one->peer == other->peer && one->kind != QUO_FAULT_PARTITION;
+
+  return one->kind == other->kind && one->loses_disk == other->loses_disk && is_same_target;
+}
+
+/* One action that strikes several nodes counts as one fault. */
+static gboolean
+are_few (const GPtrArray *faults)
+{
+  guint n_actions = 0;
+  guint32 action = QUO_NO_EVENT;
 
   quo_each_pointer (const QuoFaultSpan, fault, faults)
     {
-      char *shared = is_plain_crash (fault) ? crashes : NULL;
-
-      if (quo_fault_span_is_disk_loss (fault))
-        shared = disk_losses;
-
-      g_autofree char *own = shared == NULL ? describe_fault (fault, run) : NULL;
-
-      if (own != NULL || g_hash_table_add (told, shared))
-        quo_sentences_append (text, own != NULL ? own : shared);
+      n_actions += fault->action == QUO_NO_EVENT || fault->action != action ? 1 : 0;
+      action = fault->action;
     }
+  return n_actions <= NAMED_FAULTS_MAX;
 }
 
-static char *
-count_faults (const GPtrArray *faults)
+static gboolean
+strike_together (const GPtrArray *faults, gboolean (*is_member) (const QuoFaultSpan *))
 {
-  guint kinds = 0, n = faults->len;
+  g_autoptr (GArray) nodes = are_few (faults) ? list_struck_nodes (faults, is_member) : NULL;
+
+  return nodes != NULL && nodes->len == faults->len;
+}
+
+/* Returns how many sentences name @faults, or 0 if they are only counted. The crashes of several
+ * nodes share a sentence, and so do their lost disks. */
+guint
+quo_faults_count_sentences (const GPtrArray *faults)
+{
+  if (strike_together (faults, is_plain_crash)
+      || strike_together (faults, quo_fault_span_is_disk_loss))
+    return 1;
+  if (faults->len > NAMED_FAULTS_MAX
+      || (faults->len > 1 && is_repetition (faults->pdata[0], faults->pdata[1])))
+    return 0;
+  return faults->len;
+}
+
+static guint
+join_kinds (const GPtrArray *faults)
+{
+  guint kinds = 0;
 
   quo_each_pointer (const QuoFaultSpan, fault, faults)
     kinds |= fault->loses_disk ? QUO_FAULT_DISK_LOSS : fault->kind;
+  return kinds;
+}
+
+static char *
+count_cause (const GPtrArray *faults)
+{
+  guint n = faults->len;
+
+  if (join_kinds (faults) == QUO_FAULT_DISK_LOSS)
+    return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u lost disk caused this",
+                                         "%u lost disks together caused this", n),
+                            n);
+  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u fault caused this",
+                                       "%u faults together caused this", n),
+                          n);
+}
+
+static char *
+count_faults (const QuoSubject *subject)
+{
+  guint kinds = join_kinds (subject->faults), n = subject->faults->len;
+
+  if (subject->outcome != NULL && subject->outcome->outlasts_coordinator)
+    return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE,
+                                         "The run had %u fault, including the coordinator's crash",
+                                         "The run had %u faults, including the coordinator's crash", n),
+                            n);
   if (kinds == QUO_FAULT_CRASH)
     return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "The run had %u crash",
                                          "The run had %u crashes", n),
@@ -319,7 +364,7 @@ covers_cause (const GPtrArray *faults, const QuoAnswerCause *cause)
   quo_each (const QuoCauseMember, member, cause->members)
     if (!is_scripted_fault (member, faults))
       return FALSE;
-  return cause->is_minimal && faults->len <= QUO_TRIGGER_MAX;
+  return cause->is_minimal;
 }
 
 /* Whether exactly @nodes are left with some work that never ends. */
@@ -335,39 +380,54 @@ are_stuck (const QuoAnswer *self, const GArray *nodes)
   return FALSE;
 }
 
-/* Whether @fault permanently isolates the nodes that are the subject of @harm's last sentence. */
+/* Whether @fault permanently isolates the nodes with which the sentence on the harm ends. */
 static gboolean
-cuts_off_subject (const QuoAnswer *self, const QuoFaultSpan *fault, const char *harm, QuoRun *run)
+cuts_off_subject (const QuoAnswer *self, const QuoFaultSpan *fault, QuoRun *run)
 {
-  if (fault->kind != QUO_FAULT_PARTITION || has_ended (fault, run))
+  if (!self->main->names_stuck_nodes || fault->kind != QUO_FAULT_PARTITION || has_ended (fault, run))
     return FALSE;
 
   g_autoptr (GArray) side = find_cut_off_side (fault, run);
 
-  if (side == NULL || side->len < 2 || !are_stuck (self, side))
-    return FALSE;
-
-  g_autofree char *nodes = quo_run_list_nodes (run, side);
-  const char *stop = g_strrstr (harm, ". ");
-
-  return g_str_has_prefix (stop != NULL ? stop + strlen (". ") : harm, nodes);
+  return side != NULL && side->len > 1 && are_stuck (self, side);
 }
 
-char *
-quo_answer_describe_trigger (const QuoAnswer *self, QuoRun *run, const char *harm)
+static void
+name_faults (GPtrArray *sentences, const QuoAnswer *self, QuoRun *run)
 {
   const GPtrArray *faults = self->subject.faults;
 
-  if (faults->len == 0 || (self->cause != NULL && !covers_cause (faults, self->cause)))
-    return NULL;
-  if (faults->len > QUO_TRIGGER_MAX)
-    return count_faults (faults);
-  if (faults->len == 1 && harm != NULL && cuts_off_subject (self, faults->pdata[0], harm, run))
-    /* Translators: “them” refers to the nodes that are the subject of the previous sentence. */
-    return g_strdup (_ ("A partition cut them off"));
+  if (strike_together (faults, is_plain_crash))
+    g_ptr_array_add (sentences, describe_crashes (faults, run));
+  else if (strike_together (faults, quo_fault_span_is_disk_loss))
+    g_ptr_array_add (sentences, describe_disk_losses (faults, run));
+  else if (faults->len == 1 && cuts_off_subject (self, faults->pdata[0], run))
+    /* Translators: “them” refers to the nodes with which the previous sentence ends. */
+    g_ptr_array_add (sentences, g_strdup (_ ("A partition cut them off")));
+  else
+    quo_each_pointer (const QuoFaultSpan, fault, faults)
+      g_ptr_array_add (sentences, describe_fault (fault, run));
+}
 
-  GString *text = g_string_new (NULL);
+/* Returns at most @room sentences on the faults of the subject. Without room for two faults, a cause
+ * is counted, because it needs both. Of faults that were survived, the later one stands for both. */
+QuoTriggerText
+quo_answer_describe_trigger (const QuoAnswer *self, QuoRun *run, guint room)
+{
+  const GPtrArray *faults = self->subject.faults;
+  QuoTriggerText text = { g_ptr_array_new_with_free_func (g_free) };
+  guint n_sentences = quo_faults_count_sentences (faults), n = faults->len;
 
-  add_faults (text, faults, run);
-  return g_string_free (text, FALSE);
+  if (n == 0 || room == 0 || (self->cause != NULL && !covers_cause (faults, self->cause)))
+    return text;
+  text.names_all = n_sentences > 0 && n_sentences <= room;
+  if (text.names_all)
+    name_faults (text.sentences, self, run);
+  else if (self->cause != NULL)
+    g_ptr_array_add (text.sentences, count_cause (faults));
+  else if (n_sentences > 0)
+    g_ptr_array_add (text.sentences, describe_fault (faults->pdata[n - 1], run));
+  else
+    g_ptr_array_add (text.sentences, count_faults (&self->subject));
+  return text;
 }

@@ -7,8 +7,13 @@
 
 G_BEGIN_DECLS
 
-/* Returns NULL if there is no trigger, or if naming it would hide a part of the cause. @harm is the
- * text that the trigger follows, or NULL. */
-char *quo_answer_describe_trigger (const QuoAnswer *self, QuoRun *run, const char *harm);
+typedef struct
+{
+  GPtrArray *sentences; /* empty without a trigger, or if naming it would hide a part of the cause */
+  gboolean names_all;   /* no fault is only counted or left out */
+} QuoTriggerText;
+
+QuoTriggerText quo_answer_describe_trigger (const QuoAnswer *self, QuoRun *run, guint room);
+guint quo_faults_count_sentences (const GPtrArray *faults);
 
 G_END_DECLS

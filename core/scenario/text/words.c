@@ -8,6 +8,7 @@
 #include "scenario/text/words-private.h"
 
 #include "base/gettext.h"
+#include "check/explanation.h"
 #include "sim/describe.h"
 #include "sim/label.h"
 
@@ -784,7 +785,7 @@ quo_scenario_expectation_text (QuoScenario *self,
     case QUO_EXPECT_MODEL:
       g_string_printf (text, expectation->is_held ? _("%s holds")
                                                   : _("%s is violated"),
-                       quo_declared_name (expectation->id));
+                       quo_expectation_subject_name (expectation));
       for (guint i = 0; i < G_N_ELEMENTS (scopes); i++)
         if (quo_json_get (expectation->json, scopes[i]) != NULL)
           g_string_append_printf (
@@ -817,4 +818,17 @@ quo_scenario_expectation_text (QuoScenario *self,
     }
 
   return quo_shorten_text (text->str, SHOWN_LINE);
+}
+
+/**
+ * quo_expectation_subject_name:
+ * @self: an expectation on a model or an invariant
+ *
+ * Returns: (transfer none): the translated name of that, as the subject of a sentence
+ */
+const char *
+quo_expectation_subject_name (const QuoExpectation *self)
+{
+  return self->kind == QUO_EXPECT_MODEL ? quo_model_noun ((QuoModel) self->what)
+                                        : quo_declared_name (self->id);
 }

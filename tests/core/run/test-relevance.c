@@ -3,7 +3,6 @@
 /* The levels of a whole run. Expected lists follow from the rule in the manual's architecture
  * page, applied to each scenario's messages. */
 
-#include "answer/captions.h"
 #include "answer/problems.h"
 #include "common/sample.h"
 #include "common/threads.h"
@@ -430,12 +429,11 @@ problem_names_a_model_by_its_noun (void)
 {
   g_autoptr (QuoRun) run = run_shipped ("raft-stale-read");
   g_autoptr (QuoProblems) problems = quo_problems_new (run);
-  g_autofree char *scoped = quo_caption_for_display ("strict-serializable holds (x)");
-  g_autofree char *invariant = quo_caption_for_display ("causal-order holds");
 
   g_assert_cmpstr (quo_problems_nth (problems, 0)->title, ==, "Linearizability is violated");
-  g_assert_cmpstr (scoped, ==, "Strict serializability holds (x)");
-  g_assert_cmpstr (invariant, ==, "causal-order holds");
+  for (guint i = 0; i < quo_run_n_outcomes (run); i++)
+    if (quo_run_outcome (run, i)->check != NULL)
+      g_assert_null (strstr (quo_run_outcome (run, i)->text, "linearizable"));
 }
 
 int

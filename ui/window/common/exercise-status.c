@@ -2,7 +2,6 @@
 
 #include "window/common/exercise-status.h"
 
-#include "answer/captions.h"
 #include "base/each.h"
 #include "scenario/language.h"
 #include "scenario/lesson.h"
@@ -22,7 +21,7 @@ describe_goal (QuoRun *run, guint index, gboolean may_reveal)
   if (!may_reveal)
     return g_strdup (_ ("part of the goal"));
 
-  g_autofree char *text = quo_caption_for_display (goal->text);
+  const char *text = goal->text;
 
   if (*goal->finding == '\0')
     return g_steal_pointer (&text);

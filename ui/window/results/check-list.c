@@ -2,7 +2,6 @@
 
 #include "window/results/check-list.h"
 
-#include "answer/captions.h"
 #include "answer/observe/checks.h"
 #include "answer/wording/outcome-text.h"
 #include "base/each.h"
@@ -172,12 +171,8 @@ list_items (QuoCheckList *self, const QuoAnswer *answer)
       if (find_aspect (answer, finding) != self->aspect)
         continue;
       if (finding->expectation >= 0 && (guint) finding->expectation < quo_run_n_outcomes (run))
-        {
-          g_autofree char *name
-            = quo_caption_for_display (quo_run_outcome (run, (guint) finding->expectation)->text);
-
-          add_item (self, KIND_EXPECTATION, finding, name);
-        }
+        add_item (self, KIND_EXPECTATION, finding,
+                  quo_run_outcome (run, (guint) finding->expectation)->text);
       if (finding->kind == &quo_kind_invariant)
         add_item (self, KIND_INVARIANT, finding, quo_display_name (finding->subject));
       else if (finding->kind != &quo_kind_model && finding->expectation < 0)

@@ -92,7 +92,7 @@ show_fact (QuoFactSection *self)
   gtk_widget_set_css_classes (self->sign, (const char *[]){ "fact-badge", fact.tone, NULL });
   quo_label_set_sentence (GTK_LABEL (self->text), fact.text);
   gtk_widget_set_visible (self->text,
-                          answer == NULL || !quo_answer_headline_has (answer, fact.text));
+                          answer == NULL || !quo_answer_has_sentence (answer, fact.text));
   quo_describe (GTK_WIDGET (self->toggle), fact.text);
 }
 

@@ -151,17 +151,16 @@ append_text (GString *markup, const char *style, const char *text)
 
 /* All of it is bold, except for its trigger. */
 static void
-append_headline (GString *markup, const char *headline, const char *trigger)
+append_headline (GString *markup, const QuoBarText *text)
 {
-  const char *start = trigger != NULL ? strstr (headline, trigger) : NULL;
-  g_autofree char *head
-    = g_strndup (headline, strlen (headline) - (start != NULL ? strlen (start) : 0));
+  const char *headline = text->parts[QUO_BAR_HEADLINE];
+  g_autofree char *head = g_strndup (headline, text->trigger_start);
+  g_autofree char *trigger
+    = g_strndup (headline + text->trigger_start, text->trigger_end - text->trigger_start);
 
   append_text (markup, "weight='bold'", head);
-  if (start == NULL)
-    return;
   append_text (markup, "", trigger);
-  append_text (markup, "weight='bold'", start + strlen (trigger));
+  append_text (markup, "weight='bold'", headline + text->trigger_end);
 }
 
 /* Without @may_grow, the end of a very long text is left to the tooltip. */
@@ -182,7 +181,7 @@ quo_sentence_bar_show (QuoSentenceBar *self, const QuoBarText *text, gboolean ma
           g_string_append_c (markup, ' ');
         }
       if (part == QUO_BAR_HEADLINE)
-        append_headline (markup, text->parts[part], text->trigger);
+        append_headline (markup, text);
       else
         append_text (markup, part == QUO_BAR_CONTRAST ? "alpha='75%'" : "", text->parts[part]);
     }

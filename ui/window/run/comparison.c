@@ -2,7 +2,6 @@
 
 #include "window/run/comparison.h"
 
-#include "answer/captions.h"
 #include "canvas/menus/thing-menu.h"
 #include "story/sentences.h"
 #include "canvas/clock-text.h"
@@ -263,7 +262,7 @@ attach_outcomes (GtkGrid *grid, QuoRun *const runs[2], int *row)
       if ((one->is_met == other->is_met && one->is_undecided == other->is_undecided)
           || one->is_skipped || other->is_skipped || !g_str_equal (one->text, other->text))
         continue;
-      g_autofree char *text = quo_caption_for_display (one->text);
+      const char *text = one->text;
       g_autofree char *name = g_strdup_printf (_ ("Expected: %s"), text);
 
       attach (grid, 0, *row, name, NULL);

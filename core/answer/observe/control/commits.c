@@ -9,6 +9,7 @@
 #include "sim/card-spec.h"
 #include "sim/describe.h"
 #include "sim/lookup.h"
+#include "sim/step-bounds.h"
 
 /* Up to this many transactions get a finding each. */
 #define LISTED_MAX 4
@@ -714,6 +715,47 @@ add_doubt (Commits *self)
                         quo_survey_time (c, finding->time));
 }
 
+/* Returns the node whose message has told @node the decision on @t, or QUO_ANYBODY if it has made the
+ * decision itself. A coordinator needs no record to presume an abort. */
+static guint
+find_informant (QuoSurvey *c, const Transaction *t, guint node)
+{
+  guint32 decided = t->parts[node].decided;
+  guint32 delivery = quo_trace_kind (c->trace, decided) == QUO_EVENT_DELIVER
+                       ? decided
+                       : quo_trace_trigger (c->trace, decided);
+
+  if (delivery == QUO_NO_EVENT)
+    return QUO_ANYBODY;
+
+  guint32 send = quo_trace_cause (c->trace, delivery);
+  guint sender = quo_trace_node (c->trace, send);
+
+  if (sender >= c->n_nodes || sender == node)
+    return QUO_ANYBODY;
+
+  gboolean has_known = MIN (t->parts[sender].decided, t->parts[sender].announced) < send;
+  gboolean is_coordinator
+    = t->begun != QUO_NO_EVENT && sender == quo_trace_node (c->trace, t->begun);
+  gboolean tells_others
+    = quo_trace_next (c->trace, QUO_EVENT_SEND, delivery) <= quo_sim_step_last (c->sim, decided);
+
+  return has_known || (is_coordinator && !tells_others) ? sender : QUO_ANYBODY;
+}
+
+/* Says how the nodes of @doubt have learned the decision, if they all did so from one node. */
+static void
+name_informant (Commits *self, QuoFinding *doubt)
+{
+  QuoSurvey *c = self->control;
+  guint informant = find_informant (c, self->slowest, g_array_index (doubt->nodes, guint, 0));
+
+  quo_each (const guint, node, doubt->nodes)
+    if (informant == QUO_ANYBODY || find_informant (c, self->slowest, *node) != informant)
+      return;
+  doubt->informant = informant;
+}
+
 static void
 add_past_doubt (Commits *self)
 {
@@ -736,6 +778,7 @@ add_past_doubt (Commits *self)
                           ? _ ("%s, before it committed")
                           : _ ("%s, before it aborted"),
                         finding->sentence);
+  name_informant (self, finding);
 }
 
 void

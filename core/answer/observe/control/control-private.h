@@ -43,6 +43,7 @@ void quo_control_commits (QuoSurvey *control);
 void quo_control_sagas (QuoSurvey *control);
 void quo_control_leaders (QuoSurvey *control);
 void quo_control_split_brain (QuoSurvey *control);
+void quo_control_operators (QuoSurvey *control);
 void quo_control_primaries (QuoSurvey *control, const QuoTurn *latest);
 void quo_control_choice (QuoSurvey *control);
 void quo_control_failures (QuoSurvey *control);

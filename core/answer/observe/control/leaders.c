@@ -20,7 +20,7 @@
 static const QuoFindingKind kind_leader = { "leader", QUO_CLASS_PURPOSE };
 static const QuoFindingKind kind_initial_leader = { "leader", QUO_CLASS_DETAIL };
 static const QuoFindingKind kind_vacancy = { "time-without-leader", QUO_CLASS_DETAIL };
-static const QuoFindingKind kind_deposed = { "deposed-leader", QUO_CLASS_PURPOSE };
+const QuoFindingKind quo_kind_deposed = { "deposed-leader", QUO_CLASS_PURPOSE };
 static const QuoFindingKind kind_chosen = { "chosen", QUO_CLASS_PURPOSE };
 
 typedef struct
@@ -197,7 +197,7 @@ is_elected_later (QuoSurvey *c)
   return TRUE;
 }
 
-/* The reason is the cause of harm. Without harm, there is no cause, so the sentence tells it. */
+/* The reason is the cause of harm. Without harm, there is no cause, so it is the course. */
 static void
 explain_vacancy (Leaders *self, QuoSurvey *c, QuoFinding *finding)
 {
@@ -212,10 +212,11 @@ explain_vacancy (Leaders *self, QuoSurvey *c, QuoFinding *finding)
     }
 
   gboolean has_election = finding->evidence->len > 0;
-  g_autofree char *both = quo_join_sentences (finding->sentence, reason);
 
-  quo_finding_describe (finding, finding->title, "%s",
-                        self->leader.node == QUO_ANYBODY && has_election ? reason : both);
+  if (self->leader.node == QUO_ANYBODY && has_election)
+    quo_finding_describe (finding, finding->title, "%s", reason);
+  else
+    finding->course = g_steal_pointer (&reason);
 }
 
 static void
@@ -308,11 +309,7 @@ add_leader (Leaders *self, QuoSurvey *c)
 static void
 tell_lost_election (Leaders *self, QuoSurvey *c, QuoFinding *leader)
 {
-  g_autofree char *reason = quo_control_explain_vacancy (c, leader, self->lost, self->leader.event);
-
-  if (reason != NULL)
-    quo_finding_describe (leader, leader->title, "%s",
-                          quo_survey_keep (c, quo_join_sentences (reason, leader->sentence)));
+  leader->course = quo_control_explain_vacancy (c, leader, self->lost, self->leader.event);
 }
 
 /* Returns the event since which @leader has lacked a quorum just after @event, or QUO_NO_EVENT.
@@ -447,7 +444,7 @@ quo_control_split_brain (QuoSurvey *control)
                            "conflicting write"),
                         quo_control_names (control, finding), quo_control_title (control),
                         quo_survey_time (control, time));
-  finding->kind = &kind_deposed;
+  finding->kind = &quo_kind_deposed;
   finding->standing = QUO_STANDING_OUTCOME;
 }
 
@@ -469,11 +466,12 @@ add_rivals (Leaders *self, QuoSurvey *c)
   quo_each (const Claim, claim, self->claims)
     if (c->findings->len == n && claim->turn.node != self->leader.node)
       {
-        QuoFinding *finding = quo_survey_add (c, &kind_deposed, FALSE, self->leader.event);
+        QuoFinding *finding = quo_survey_add (c, &quo_kind_deposed, FALSE, self->leader.event);
 
         quo_finding_add_node (finding, claim->turn.node);
         quo_finding_describe (finding, _ ("Deposed leader"),
-                              _ ("%s has not learned that it was replaced as %s"),
+                              _ ("%s still acts as %s too, because it has not learned that it was "
+                                 "replaced"),
                               quo_control_names (c, finding), quo_control_title (c));
       }
 }
@@ -538,6 +536,7 @@ quo_control_leaders (QuoSurvey *control)
     quo_control_primaries (control, &self.leader);
   report_open_rivalry (&self, control);
   add_outage (control, &self.longest);
+  quo_control_operators (control);
 }
 
 static QuoTurn

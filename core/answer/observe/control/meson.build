@@ -6,6 +6,7 @@ control_sources = files (
   'failures.c',
   'leaders.c',
   'locks.c',
+  'operators.c',
   'primaries.c',
   'sagas.c',
   'service.c',

@@ -115,13 +115,13 @@ find_stuck_nodes (QuoSurvey *self, const char *key)
   return NULL;
 }
 
-/* Returns the finding on an update of @key that is the newest, and has not reached all nodes; or NULL. */
+/* Returns the finding on an update of @key that has not reached all nodes, or NULL. */
 static const QuoFinding *
 find_spread (QuoSurvey *self, const char *key)
 {
   quo_each (const QuoFinding, finding, self->findings)
-    if (finding->kind == &quo_kind_spread && finding->until == QUO_TIME_NEVER
-        && finding->count < self->n_nodes && g_str_equal (finding->key, key))
+    if (finding->kind == &quo_kind_spread && finding->count < self->n_nodes
+        && g_str_equal (finding->key, key))
       return finding;
   return NULL;
 }
@@ -153,14 +153,12 @@ has_rival (QuoSurvey *self, const QuoFinalKey *key, const char *value)
   return FALSE;
 }
 
-/* The nodes that differ at the end may include some that are merely late. */
 static void
 describe_divergence (QuoSurvey *self, QuoFinding *finding, const QuoFinalKey *key, const char *list)
 {
   const char *title = quo_alert_kind_title (QUO_ALERT_NO_CONVERGENCE);
   const QuoFinding *spread = find_spread (self, finding->key);
   GArray *stuck = find_stuck_nodes (self, finding->key);
-  g_autoptr (GArray) behind = list_behind (self, key);
   const char *value
     = spread != NULL ? g_array_index (spread->values, QuoFindingValue, 0).text : NULL;
   gboolean misses_update
@@ -168,25 +166,16 @@ describe_divergence (QuoSurvey *self, QuoFinding *finding, const QuoFinalKey *ke
   /* The sentence about the update ends with its rival, to which "it" would seem to refer. */
   gboolean names_nodes = misses_update && !has_rival (self, key, value);
 
+  finding->names_stuck_nodes = names_nodes;
   if (names_nodes)
     /* Translators: a sentence about an update, and the nodes that it does not reach. */
-    quo_finding_describe (finding, title,
-                          g_dngettext (GETTEXT_PACKAGE, "%s. %s never receives it",
-                                       "%s. %s never receive it", stuck->len),
-                          spread->sentence, quo_survey_nodes (self, stuck));
+    quo_finding_describe (finding, title, _ ("%s, and never reaches %s"), spread->sentence,
+                          quo_survey_nodes (self, stuck));
   else if (misses_update)
     quo_finding_describe (finding, title, "%s", spread->sentence);
-  else if (spread != NULL)
-    quo_finding_describe (finding, title, _ ("%s. The replicas have differed since %s"),
-                          spread->sentence, quo_survey_time (self, key->diverged));
   else
     quo_finding_describe (finding, title, _ ("The replicas of key %s have differed since %s: %s"),
                           finding->key, quo_survey_time (self, key->diverged), list);
-  if (!names_nodes && stuck != NULL && stuck->len < behind->len)
-    quo_finding_describe (finding, title,
-                          g_dngettext (GETTEXT_PACKAGE, "%s. Only %s stays behind for good",
-                                       "%s. Only %s stay behind for good", stuck->len),
-                          finding->sentence, quo_survey_nodes (self, stuck));
 }
 
 static void
@@ -246,6 +235,23 @@ list_keys (QuoSurvey *self, GArray *keys)
   return list;
 }
 
+/* Whether the nodes that run at the end are those that have been running since @time. */
+static gboolean
+has_same_nodes_since (QuoSurvey *self, QuoTime time)
+{
+  guint n = 0;
+  const QuoFaultSpan *const *faults = quo_trace_faults (self->index, &n);
+
+  for (guint i = 0; i < n; i++)
+    {
+      gboolean ends_later = faults[i]->end != QUO_NO_EVENT && faults[i]->to > time;
+
+      if ((faults[i]->kind & QUO_FAULTS_STOPPING) != 0 && (faults[i]->from > time || ends_later))
+        return FALSE;
+    }
+  return TRUE;
+}
+
 static void
 add_convergence (QuoSurvey *self, const QuoFinalKey *last, GArray *keys)
 {
@@ -262,6 +268,12 @@ add_convergence (QuoSurvey *self, const QuoFinalKey *last, GArray *keys)
     /* Translators: a node, and a list such as “x = 1, y = 2”. */
     quo_finding_describe (finding, _ ("One copy"), _ ("%s has the only live copy at the end: %s"),
                           quo_survey_node (self, last->newer.node), list_keys (self, keys));
+  else if (!has_same_nodes_since (self, last->since))
+    quo_finding_describe (finding, _ ("Converged"),
+                          /* Translators: a list such as “x = 1, y = 2”. */
+                          has_absent ? _ ("The running replicas agree on %s at the end")
+                                     : _ ("The replicas agree on %s at the end"),
+                          list_keys (self, keys));
   else
     quo_finding_describe (finding, _ ("Converged"),
                           /* Translators: a list such as “x = 1, y = 2”, and a time. */

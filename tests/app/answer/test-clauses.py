@@ -1,0 +1,171 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""A headline is a few clauses that agree with the events of their run, in any language."""
+
+import json
+import os
+import re
+import sys
+import xml.etree.ElementTree as tree
+from itertools import dropwhile, takewhile
+from pathlib import Path
+
+import generator
+from answer_cases import load, path_of, run
+from command import cli, contains, run_claims
+from tap import same
+
+ANY = (0, 3, 4)
+JAPANESE = {**os.environ, 'LANGUAGE': 'ja', 'LC_ALL': 'C.UTF-8'}
+SENTENCES_MAX = 3
+EVENTS_MAX = 20000
+
+
+def act(at, do, **members):
+    return {'at': f'{at}ms', 'do': do, **members}
+
+
+def clauses(scenario):
+    return [(each['role'], each['text']) for each in run(scenario)['answer']['clauses']]
+
+
+def case(name):
+    return clauses(load(f'clauses/{name}'))
+
+
+def sentences(text):
+    return [each for each in re.split(r'\.(?: |$)', re.sub('“[^”]*”', '“”', text)) if each]
+
+
+def check_form(answer):
+    texts = [clause['text'] for clause in answer['clauses']]
+    assert answer['text'].endswith('. '.join(text.rstrip('.') for text in texts[:-1] + [''])
+                                   + texts[-1]), answer['text']
+    assert len(sentences(answer['text'])) <= SENTENCES_MAX, answer['text']
+    same(len(set(texts)), len(texts))
+
+
+def check_against_events(report):
+    """An operation that has failed is over, so nothing later has caused that."""
+    answer, events, main = report['answer'], report['events'], report['findings'][0]
+    ends = [events[number] for number in main['evidence'] if events[number]['kind'] == 'return']
+    causes = [events[each['event']] for each in answer.get('cause', {}).get('members', [])
+              if 'event' in each]
+    if main['kind'] == 'no-service' and main.get('count') == 1:
+        same([cause for cause in causes for end in ends if cause['time'] > end['time']], [])
+    for finding in report['findings']:
+        if re.search(' converged on .* at ', finding['text']):
+            same([each for each in events if each['time'] > finding['time']
+                  and each['kind'] in ('crash', 'restart', 'pause', 'resume')], [])
+
+
+def holds_in_any_language(path):
+    words = 'run', path, '-fjson'
+    translated = cli(*words, status=ANY, env=JAPANESE).json
+    is_short = sum(translated['counts'].values()) <= EVENTS_MAX
+    report = cli(*words, *['--events=all'] * is_short, status=ANY).json
+    same(*([clause['role'] for clause in each['answer']['clauses']]
+           for each in (report, translated)))
+    check_form(report['answer'])
+    if is_short:
+        check_against_events(report)
+
+
+def generated_headlines_agree_with_their_runs():
+    holds_in_any_language(path_of('clauses/three-faults'))
+    generator.check(lambda each: holds_in_any_language(each.path), 42, 300)
+
+
+def caption_of(path):
+    """The lines below the title that have the style of the first."""
+    svg = cli('export', path, '--view=figure', '--title=Title', '-fsvg', '-o-').out
+    texts = tree.fromstring(svg).iterfind('.//{*}text')
+    _, *rest = dropwhile(lambda each: each.text != 'Title', texts)
+    lines = takewhile(lambda each: each.get('class') == rest[0].get('class'), rest)
+    return ' '.join(' '.join(''.join(line.itertext()) for line in lines).split())
+
+
+def gives_the_reason_of_the_report(case):
+    report = cli('run', case.path, '-fjson', status=ANY).json
+    answer, main = report['answer'], report['findings'][0]
+    if main['standing'] != 'harm' or 'cause' not in answer:
+        return False
+    texts = [each['text'] for each in (*answer['clauses'], answer['cause'])]
+    stated = [each for text in texts for each in sentences(text)]
+    same([each for each in sentences(caption_of(case.path)) if each not in stated], [])
+    return True
+
+
+def a_caption_gives_the_reason_of_the_report():
+    assert any(generator.check(gives_the_reason_of_the_report, 42, 300))
+
+
+def more_than_two_faults_are_counted():
+    same(case('flaky')[0], ('trigger', 'The run had 3 faults'))
+    crashes = [act(500 * (i + 1), 'crash', node=node) for i, node in enumerate('ABC')]
+    cluster = {'protocol': 'bully', 'nodes': list('ABCDE'), 'until': '3s'}
+    same(clauses({**cluster, 'script': crashes})[0][1], 'The run had 3 crashes')
+    same(clauses({**cluster, 'script': crashes[:2]})[0][1], 'A and B crashed')
+    together = act(500, 'crash', node=list('ABC'))
+    same(clauses({**cluster, 'script': [together]})[0][1], 'A, B and C crashed')
+
+
+def commands_of(*script, **changes):
+    scenario = load('clauses/add-member', **changes)
+    scenario['script'] = [scenario['script'][0], *script]
+    return [text for role, text in clauses(scenario) if role == 'command']
+
+
+def the_headline_tells_what_an_operator_did():
+    same(case('add-member')[0], ('command', 'The voters changed from A, B and C to A, B, C and D'))
+    add = act(400, 'add-member', node='A', server='D')
+    transfer = act(800, 'transfer', node='A', to='B')
+    same(commands_of(transfer), ['A transfers leadership to B'])
+    same(commands_of(add, transfer),
+         ['The voters changed from A, B and C to A, B, C and D', 'A transfers leadership to B'])
+    same(commands_of(act(400, 'add-learner', node='A', server='D')), ['D became a learner'])
+    same(commands_of(act(400, 'change-members', node='A', members='A D')),
+         ['The voters changed from A, B and C to A and D'])
+    same(commands_of({**add, 'node': 'B'}), ['B rejects membership change: not the leader'])
+
+
+def a_recovered_transaction_says_who_told_the_decision():
+    contains(case('ask-peer')[0][1], 'P2 and P3 learned the decision from P1 after')
+    contains(case('retry')[1][1], 'T1 aborted at P1 and P2, which learned the decision from C')
+    # The participants of three-phase commit decide themselves.
+    assert 'learned' not in run(load('statuses/three-phase'))['answer']['text']
+
+
+def a_time_of_convergence_needs_the_same_nodes():
+    contains(run(load('clauses/never-converged'))['answer']['text'],
+             'The running replicas agree on x = “1” at the end')
+
+
+def an_epidemic_is_told_by_its_last_update():
+    contains(case('brief-partition')[1][1], 'The update news = “v2” reached all 12 nodes')
+
+
+def a_leader_that_has_not_stepped_down_is_counted():
+    same(case('stale-leader'), [
+        ('trigger', 'C was isolated'),
+        ('outcome', 'A replaced C as leader at 1.144 s (2 changes in all)'),
+        ('supplement', 'C still acts as leader too, because it has not learned that it was replaced'),
+    ])
+
+
+def a_message_that_is_held_back_is_told():
+    contains(' '.join(text for _, text in case('keys')), 'Cy held back')
+
+
+def an_empty_script_says_so():
+    Path('s.json').write_text(json.dumps({'quorate': 1, 'protocol': 'vector-clocks', 'nodes': 3}))
+    contains(cli('run', 's.json').out, 'Nothing happens, because the script is empty')
+
+
+sys.exit(run_claims('/app/clauses', [
+    more_than_two_faults_are_counted, the_headline_tells_what_an_operator_did,
+    a_recovered_transaction_says_who_told_the_decision, a_time_of_convergence_needs_the_same_nodes,
+    an_epidemic_is_told_by_its_last_update, a_leader_that_has_not_stepped_down_is_counted,
+    a_message_that_is_held_back_is_told, an_empty_script_says_so,
+    generated_headlines_agree_with_their_runs, a_caption_gives_the_reason_of_the_report,
+]))
