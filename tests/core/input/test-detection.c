@@ -23,11 +23,11 @@ typedef struct
 } Case;
 
 static const Case cases[] = {
-  { "history-with-key-quorate", "{" INVOKE ",'key':'quorate'}", "history" },
-  { "history-with-member-quorate", "{'quorate':1," INVOKE "}", "history" },
+  { "history-with-key-quorate", "{" INVOKE ",'key':'quorate','value':1}", "history" },
+  { "history-with-member-quorate", "{'quorate':1," INVOKE ",'value':1}", "history" },
   { "history-with-span-id", "[{" INVOKE ",'value':{'spanID':1}}]", "history" },
   { "history-with-long-first-value", "{'value':'^'," INVOKE "}", "history", 'x' },
-  { "history-after-comment", "// run 3\n{" INVOKE "}", "history" },
+  { "history-after-comment", "// run 3\n{" INVOKE ",'value':1}", "history" },
   { "history-of-records", "; a\n(#jepsen.history.Op{:value #{1} :type :invoke :f :read})",
     "history" },
   { "jepsen-log-after-setup", "Starting^INFO jepsen.util - 0 :invoke :read nil", "history", '\n' },
