@@ -17,6 +17,7 @@ typedef struct
   const GPtrArray *verdicts;
   GPtrArray *assumptions; /* QuoAssumption; unowned */
   GPtrArray *warnings;    /* their texts; unowned */
+  GPtrArray *flags;       /* those that the warnings suggest; static */
 } VerdictBasis;
 
 /**
@@ -38,39 +39,24 @@ quo_describe_exercise_verdict (QuoModel model, QuoVerdictKind kind)
   return g_strdup_printf (_ ("%s is undecided"), name);
 }
 
-/* Whether two warnings name the same flag. */
-static gboolean
-has_same_flag (gconstpointer a, gconstpointer b)
-{
-  const char *one = strstr (a, "--"), *other = strstr (b, "--");
-
-  return one != NULL && other != NULL && strncmp (one, other, strcspn (one, " ")) == 0;
-}
-
 /* Whether @verdict has a warning that suggests the same flag and value as @warning. */
 static gboolean
-has_remedy (const QuoVerdict *verdict, const char *warning)
+has_remedy (const QuoVerdict *verdict, const QuoAssumption *warning)
 {
   quo_each_pointer (const QuoAssumption, other, verdict->assumptions)
-    {
-      const char *id = g_strrstr (other->text, quo_model_spec (verdict->model)->id);
-
-      /* The value precedes the id of the model. */
-      if (g_str_equal (other->id, QUO_SENSITIVE_ID) && has_same_flag (other->text, warning)
-          && id != NULL && strncmp (other->text, warning, (gsize) (id - other->text)) == 0)
-        return TRUE;
-    }
+    if (g_strcmp0 (other->flag, warning->flag) == 0 && g_strcmp0 (other->value, warning->value) == 0)
+      return TRUE;
   return FALSE;
 }
 
 /* Whether @warning suggests an initial value with which some violated model may remain violated.
  * Below the verdicts of several models, it would seem to apply to all of them. */
 static gboolean
-is_partial_remedy (const GPtrArray *verdicts, const char *warning)
+is_partial_remedy (const GPtrArray *verdicts, const QuoAssumption *warning)
 {
   guint32 open = 0, resolved = 0;
 
-  if (strstr (warning, "--initial") == NULL)
+  if (g_strcmp0 (warning->flag, QUO_INITIAL_FLAG) != 0)
     return FALSE;
   quo_each_pointer (const QuoVerdict, verdict, verdicts)
     {
@@ -107,8 +93,11 @@ find_other_scope (const GPtrArray *verdicts)
 gboolean
 quo_verdict_repeats_warning (const QuoVerdict *self, const QuoAssumption *warning)
 {
-  return self->kind == QUO_VERDICT_UNDECIDED && quo_assumption_is_warning (warning)
-         && strstr (self->sentence, warning->text) != NULL;
+  if (self->reason == QUO_REASON_TIMESTAMP_ORDER)
+    return g_str_equal (warning->id, QUO_ASSUME_TIMESTAMP_ORDER);
+  return self->reason == QUO_REASON_MISSING_RESULT
+         && (g_str_equal (warning->id, QUO_ASSUME_MISSING_RESULTS)
+             || g_str_equal (warning->id, QUO_ASSUME_EMPTY_RESULTS));
 }
 
 /* Takes the assumptions and the warnings about the file from the first verdict, and for each flag
@@ -124,11 +113,14 @@ sort_assumption (VerdictBasis *self, const QuoVerdict *verdict, QuoAssumption *a
   if (g_str_equal (assumption->id, QUO_SENSITIVE_ID))
     {
       gboolean is_new = is_first
-                        || !g_ptr_array_find_with_equal_func (self->warnings, assumption->text,
-                                                              has_same_flag, NULL);
+                        || !g_ptr_array_find_with_equal_func (self->flags, assumption->flag,
+                                                              g_str_equal, NULL);
 
-      if (is_new && !is_partial_remedy (self->verdicts, assumption->text))
-        g_ptr_array_add (self->warnings, assumption->text);
+      if (is_new && !is_partial_remedy (self->verdicts, assumption))
+        {
+          g_ptr_array_add (self->warnings, assumption->text);
+          g_ptr_array_add (self->flags, (gpointer) assumption->flag);
+        }
     }
   else if (g_str_equal (assumption->id, QUO_OTHER_VIOLATION_ID)
            || (is_first && quo_assumption_is_warning (assumption)))
@@ -151,7 +143,8 @@ quo_describe_basis (const GPtrArray *verdicts, guint32 shown)
 {
   g_autoptr (GPtrArray) assumptions = g_ptr_array_new ();
   g_autoptr (GPtrArray) warnings = g_ptr_array_new ();
-  VerdictBasis self = { verdicts, assumptions, warnings };
+  g_autoptr (GPtrArray) flags = g_ptr_array_new ();
+  VerdictBasis self = { verdicts, assumptions, warnings, flags };
   GPtrArray *lines = g_ptr_array_new ();
   guint32 needing_zero = 0;
 

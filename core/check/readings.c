@@ -67,7 +67,8 @@ quo_warn_of_convention (QuoHistory *history,
     text = g_strdup_printf (_ ("With “--nil-reads unknown”, “%s” holds. The violation depends on "
                                "the assumption that the key was empty when %s read nil (%s)."),
                             model, process, origin);
-  quo_assumptions_add (&verdict->assumptions, QUO_SENSITIVE_ID, text);
+  quo_assumptions_add (&verdict->assumptions, QUO_SENSITIVE_ID, text)->flag
+    = assumed == QUO_ASSUMED_FAILED_CAS ? "--failed-cas" : "--nil-reads";
 }
 
 /* Returns the bits of the models whose verdict is of @kind. */

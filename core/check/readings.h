@@ -9,6 +9,8 @@ G_BEGIN_DECLS
 /* The id of the assumption on a verdict that the other choice of a convention would reverse. */
 #define QUO_SENSITIVE_ID "sensitive"
 
+#define QUO_INITIAL_FLAG "--initial"
+
 /* Checks another reading of a file. Sets the verdict of each of @models, and NULL for the others.
  * With @explains, a violation has its operations and its sentence. */
 typedef void (*QuoRecheckFunc) (QuoHistory *reading,

@@ -343,8 +343,11 @@ confirm (const Guesser *self,
         continue;
 
       g_autofree char *warning = describe_remedy (argument, verdict);
+      QuoAssumption *added
+        = quo_assumptions_add (&verdicts[model]->assumptions, QUO_SENSITIVE_ID, warning);
 
-      quo_assumptions_add (&verdicts[model]->assumptions, QUO_SENSITIVE_ID, warning);
+      added->flag = QUO_INITIAL_FLAG;
+      added->value = g_strdup (text);
     }
 
   return resolved;

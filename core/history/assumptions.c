@@ -16,6 +16,7 @@ assumption_free (gpointer data)
 
   g_free (self->id);
   g_free (self->text);
+  g_free (self->value);
   g_free (self);
 }
 
@@ -24,8 +25,10 @@ assumption_free (gpointer data)
  * @assumptions: (inout) (element-type QuoAssumption): created if it is %NULL
  * @id: identifies the kind of assumption
  * @text: a sentence
+ *
+ * Returns: (transfer none): the new assumption
  */
-void
+QuoAssumption *
 quo_assumptions_add (GPtrArray **assumptions, const char *id, const char *text)
 {
   QuoAssumption *assumption = g_new (QuoAssumption, 1);
@@ -34,6 +37,8 @@ quo_assumptions_add (GPtrArray **assumptions, const char *id, const char *text)
   if (*assumptions == NULL)
     *assumptions = g_ptr_array_new_with_free_func (assumption_free);
   g_ptr_array_add (*assumptions, assumption);
+
+  return assumption;
 }
 
 /**

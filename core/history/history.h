@@ -141,6 +141,9 @@ typedef struct
 {
   char *id;   /* stable: "initial", "nil-reads", "cut-short", ... */
   char *text; /* a translated sentence */
+  /* (nullable): the option that changes the verdict, such as "--initial", and the value to give it */
+  const char *flag;
+  char *value;
 } QuoAssumption;
 
 typedef struct _QuoHistory QuoHistory;
@@ -248,7 +251,7 @@ const GPtrArray     *quo_history_assumptions   (QuoHistory          *self);
 void                 quo_history_take_semantics (QuoHistory         *self,
                                                 char                *semantics);
 const char          *quo_history_semantics     (QuoHistory          *self);
-void                 quo_assumptions_add       (GPtrArray          **assumptions,
+QuoAssumption       *quo_assumptions_add       (GPtrArray          **assumptions,
                                                 const char          *id,
                                                 const char          *text);
 gboolean             quo_assumptions_contain   (GPtrArray           *assumptions,

@@ -13,18 +13,11 @@
 char *
 quo_basis_word_assumption (const QuoAssumption *assumption)
 {
-  g_auto (GStrv) parts = g_regex_split_simple ("--initial ((?:'[^']*'|\\\\'|[-A-Za-z0-9_.:])+)",
-                                               assumption->text, 0, 0);
-  g_autofree char *value
-    = g_str_equal (assumption->id, QUO_SENSITIVE_ID) && g_strv_length (parts) > 1
-        ? g_shell_unquote (parts[1], NULL)
-        : NULL;
-
-  if (value == NULL)
+  if (assumption->value == NULL)
     return g_strdup (assumption->text);
   return g_strdup_printf (_ ("This violation depends on the assumed initial value. It is not found "
                              "if the initial value is %s."),
-                          value);
+                          assumption->value);
 }
 
 /* Returns the assumptions that decide @verdict, which may be NULL; or "". */
