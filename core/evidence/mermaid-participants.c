@@ -68,6 +68,12 @@ add_lane (QuoMermaidReader *self, const char *id, const char *p)
   return lane;
 }
 
+static gboolean
+is_name (const char *id)
+{
+  return *id != '\0' && strpbrk (id, "<>:,") == NULL && !quo_mermaid_is_comment (id);
+}
+
 /* Returns: the lane that the @length bytes at @p name, or -1 with an error */
 int
 quo_mermaid_find_lane (QuoMermaidReader *self, const char *p, gsize length)
@@ -77,7 +83,7 @@ quo_mermaid_find_lane (QuoMermaidReader *self, const char *p, gsize length)
 
   if (lane >= 0)
     return lane;
-  if (*id != '\0' && strpbrk (id, "<>:,") == NULL)
+  if (is_name (id))
     return add_lane (self, id, p);
   quo_input_fail (self->input, place_of (self, p), _ ("expected the name of a participant"));
 
@@ -168,8 +174,7 @@ gboolean
 quo_mermaid_read_activation (QuoMermaidReader *self, const char *word, const char *rest)
 {
   gboolean is_start = word[0] == 'a';
-  gboolean is_early = *rest != '\0' && strpbrk (rest, "<>:,") == NULL
-                      && quo_evidence_find_lane (self->evidence, rest) < 0;
+  gboolean is_early = is_name (rest) && quo_evidence_find_lane (self->evidence, rest) < 0;
 
   if (is_early && is_start && self->early->len < QUO_LANES_MAX)
     {

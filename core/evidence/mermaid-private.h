@@ -43,6 +43,7 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoMermaidDelays, quo_mermaid_delays_free)
 
 /* mermaid-lexer.c */
 gboolean quo_mermaid_has_keyword (const char *text, const char *keyword);
+gboolean quo_mermaid_is_comment (const char *name);
 const char *quo_mermaid_find_statement_end (const char *text, const char *end);
 
 /* mermaid-text.c */

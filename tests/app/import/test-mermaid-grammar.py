@@ -45,6 +45,14 @@ STATEMENTS = [
      'participant A@{type: queue} as a", type: b\n' + X),
     ("participant A@{\n  alias: 'it''s'\n}\n" + X, "participant A as it's\n\n\n" + X),
 ]
+HASHES = [
+    ('participant W#1 as A, b # c\nW#1->>B: x', f'participant A as A, b\n{X}'),
+    ('participant W#1@{alias: A} # c\nW#1->>B: x', f'participant A\n{X}'),
+    ('participant W#1 # role: leader\nW#1->>B: x', f'participant A as W#35;1\n{X}'),
+    (f'title a # b; c\nautonumber # d; e\nalt f # g; h\n{X}else # i\n{X}end # j; k',
+     f'title a\nautonumber\nalt f\n{X}else\n{X}end'),
+    (f'opt\n{X}end W#1->>B: x', f'opt\n{X}end; W#35;1->>B: x'),
+]
 TITLES = [
     ("title: 'Commit: it''s'", "Commit: it's"), ('title: Commit --- path', 'Commit --- path'),
     (r'title: "a \"b\" \u00e9" # c', 'a "b" é'), ('title: say "a" # c', 'say "a"'),
@@ -90,6 +98,18 @@ def statements_have_several_spellings():
     contains(cli('run', write(f'autonumber 5 x\n{X}activate C')).err, 'line 2', 'line 4')
 
 
+def a_name_may_contain_a_hash():
+    body = ('create actor {0}\n{1} ->> {0}: x\nactivate {1}\n{0}-->>+{1}: y # z\n'
+            'Note over {0},{1}: n\nNote left of {1}: m\ndeactivate {1}\ndestroy {0}\n{1}-x{0}: z')
+    for names in ('Worker#0', 'Worker#1'), ('node #1', "'C#'"), ('a#b#', 'Participant#0'):
+        look_alike(body.format(*names), body.format(*(n.replace('#', '#35;') for n in names)))
+        contains(draw(body.format(*names)), *(f'>{name}<' for name in names if "'" not in name))
+    for body, plain in HASHES:
+        look_alike(body, plain)
+    for body in 'A->>#B: x', 'participant #A', 'Note over A,#B: x', X + 'activate #A':
+        contains(cli('validate', write(body), status=1).err, 'expected the name of a participant')
+
+
 def front_matter_is_yaml():
     for yaml, title in TITLES:
         for before in '', '%% comment\n':
@@ -121,6 +141,7 @@ if __name__ == '__main__':
         keywords_end_at_word_boundaries,
         markup_is_read_in_every_label,
         statements_have_several_spellings,
+        a_name_may_contain_a_hash,
         front_matter_is_yaml,
         notes_that_are_no_history_are_drawn_but_not_checked,
         values_of_operations_have_no_tags,
