@@ -252,7 +252,7 @@ is_loading_logs (QuoSim *sim)
  * quo_cluster_violate:
  * @self: a cluster
  * @invariant: index of a declared invariant
- * @format: a translated description of the violation; it does not affect the digest
+ * @format: a static, translated description of the violation; it does not affect the digest
  * @...: for @format
  *
  * Records the violation behind the step that has just ended. Only the first of
@@ -265,7 +265,7 @@ quo_cluster_violate (QuoCluster *self,
                      ...)
 {
   QuoSim *sim = self->sim;
-  QuoViolation violation = { invariant, 0, NULL, QUO_NO_EVENT };
+  QuoViolation violation = { invariant, 0, NULL, QUO_NO_EVENT, format };
   guint32 step = sim->step;
   g_autofree char *text = NULL;
   va_list args;

@@ -6,7 +6,6 @@
 #include "sim/option.h"
 
 #define BYTES_MAX_DEFAULT  (G_GUINT64_CONSTANT (2) << 30)
-#define CLIENT_LATENCY     (500 * QUO_MICROSECOND)
 
 static void
 action_clear (gpointer data)
@@ -70,9 +69,8 @@ quo_sim_config_new (const QuoDeclaration *declaration,
   self->max_events = QUO_SIM_EVENTS_DEFAULT;
   self->max_bytes = BYTES_MAX_DEFAULT;
   self->n_nodes = n_nodes;
-  self->network.base.latency =
-    quo_distribution_new_constant (10 * QUO_MILLISECOND);
-  self->network.client_latency = quo_distribution_new_constant (CLIENT_LATENCY);
+  self->network.base.latency = quo_distribution_new_constant (QUO_LATENCY_DEFAULT);
+  self->network.client_latency = quo_distribution_new_constant (QUO_CLIENT_LATENCY_DEFAULT);
   self->network.overrides = g_array_new (FALSE, TRUE, sizeof (QuoLinkOverride));
   g_array_set_clear_func (self->network.overrides, override_clear);
   self->actions = g_array_new (FALSE, TRUE, sizeof (QuoAction));

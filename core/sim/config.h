@@ -14,6 +14,9 @@ G_BEGIN_DECLS
 
 #define QUO_SIM_EVENTS_DEFAULT G_GUINT64_CONSTANT (50000000)
 
+#define QUO_LATENCY_DEFAULT        (10 * QUO_MILLISECOND)
+#define QUO_CLIENT_LATENCY_DEFAULT (500 * QUO_MICROSECOND)
+
 typedef struct _QuoExtern QuoExtern;
 
 typedef struct

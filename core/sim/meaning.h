@@ -108,6 +108,7 @@ typedef enum
   QUO_WHEN_PEERS = 1 << 3,     /* there are several nodes */
   QUO_WHEN_NO_LOSS = 1 << 4,
   QUO_WHEN_TRUE_CLOCKS = 1 << 5,
+  QUO_WHEN_WRONG_CLOCK = 1 << 6,
 } QuoWhen;
 
 /* A default that is more optimistic than real systems. It applies unless the scenario sets @key. */
@@ -175,6 +176,9 @@ struct _QuoSemantics
    * commits, sagas, leaders, choices and locks. */
   const char *timeout;
   guint n_timeouts; /* a recovery normally takes at most this many; default: 1 */
+  /* A time after which the nodes have given up on one that they cannot reach, if no single option
+   * sets that time. */
+  QuoTime (*find_detection_time) (const QuoSimConfig *config);
 
   /* For commits and sagas: the durable field with their states. Its first column is an enum with
    * these meanings. The transaction is the key of a map, or the second column of a log. It is also

@@ -57,6 +57,7 @@ typedef struct
   guint32 event;
   char   *text;
   guint32 missed; /* the call whose effect a wrong answer lacks, or QUO_NO_EVENT */
+  const char *format; /* static: it identifies the test that failed; NULL in a trace that was read */
 } QuoViolation;
 
 QuoSim           *quo_sim_new         (QuoSimConfig   *config);
