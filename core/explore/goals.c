@@ -549,6 +549,7 @@ invariant_breach (const QuoGoals     *self,
                        || !g_str_equal (self->declaration->invariants[violation->invariant].id,
                                         "answers");
   breach->text = g_strdup (violation->text);
+  breach->format = violation->format;
   breach->caption = g_strdup_printf (_("%s is violated"), name);
   breach->finding = g_strdup_printf (_("%s is violated at %s: %s"), name, time, violation->text);
 

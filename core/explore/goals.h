@@ -26,6 +26,7 @@ typedef struct
   guint32  event;      /* where to look, or QUO_NO_EVENT */
   QuoTime  time;       /* of that event, or else the end of the run */
   char    *text;       /* a translated sentence */
+  const char *format;  /* of an invariant's text, as in QuoViolation; or NULL */
   char    *caption;    /* the failed goal without details, for grouping runs */
   char    *finding;    /* the caption with the details */
 } QuoBreach;

@@ -4,6 +4,7 @@
 
 #include "explore/narrate.h"
 
+#include "base/gettext.h"
 #include "explore/variant.h"
 #include "json/members.h"
 #include "scenario/program.h"
@@ -14,31 +15,21 @@
 /* A story with more steps than this leaves the operations out. */
 #define N_STEPS_MAX 12
 
-/* Begins with a capital letter, unless its first word is somebody's name. */
 static char *
-sentence (QuoScenario *scenario,
-          const char  *text)
+describe_result (const QuoBreach *breach)
 {
-  g_auto (GStrv) words = g_strsplit_set (text, " '", 2);
-  g_autofree char *first = NULL;
-
-  if (words[0] == NULL || quo_scenario_find (scenario, words[0]) >= 0)
-    return g_strdup (text);
-  first = g_utf8_strup (text, g_utf8_next_char (text) - text);
-
-  return g_strconcat (first, g_utf8_next_char (text), NULL);
+  /* Translators: a clause that says what went wrong. */
+  return g_strdup_printf (_("Result: %s"), breach->text);
 }
 
 static QuoJson *
-step (QuoScenario *scenario,
-      QuoTime      at,
-      const char  *text)
+step (QuoTime     at,
+      const char *text)
 {
   QuoJson *self = quo_json_new_object ();
-  g_autofree char *whole = sentence (scenario, text);
 
   quo_json_add (self, "at", quo_json_new_time (at));
-  quo_json_add_text (self, "text", whole);
+  quo_json_add_text (self, "text", text);
 
   return self;
 }
@@ -80,21 +71,22 @@ put_script_and_story (QuoJson         **root,
   QuoJson *script = quo_json_new_array ();
   QuoJson *story = quo_json_new_array ();
   guint n = quo_json_length (old);
+  g_autofree char *result = describe_result (breach);
 
   for (guint i = 0; i < n; i++)
     {
-      g_autofree char *text = quo_scenario_action_text (scenario, order[i]);
+      g_autofree char *action = quo_scenario_action_text (scenario, order[i]);
+      /* Translators: an action of the script, as in “crash B for 200ms”. */
+      g_autofree char *text = g_strdup_printf (_("Action: %s"), action);
 
       quo_json_append (script, quo_json_ref (quo_json_nth (old, order[i])));
       if (quo_scenario_action_time (scenario, order[i])
           > (breach->is_general ? quo_scenario_until (scenario) : breach->time))
         continue;
       if (n <= N_STEPS_MAX || !quo_variant_is_operation (quo_json_nth (old, order[i])))
-        quo_json_append (story,
-                         step (scenario, quo_scenario_action_time (scenario, order[i]),
-                               text));
+        quo_json_append (story, step (quo_scenario_action_time (scenario, order[i]), text));
     }
-  quo_json_append (story, step (scenario, breach->time, breach->text));
+  quo_json_append (story, step (breach->time, result));
   quo_json_replace (root, "story", story);
   if (n > 0)
     quo_json_replace (root, "script", script);
@@ -112,7 +104,7 @@ quo_narrate (QuoRun          *run,
   QuoJson *root = quo_json_ref (quo_scenario_json (scenario));
   QuoJson *expect = NULL;
   g_autofree char *title = NULL;
-  g_autofree char *summary = sentence (scenario, breach->text);
+  g_autofree char *summary = describe_result (breach);
   g_autofree char *text = NULL;
   g_autoptr (QuoScenario) told = NULL;
   g_autoptr (GError) error = NULL;
