@@ -95,6 +95,7 @@ scenario_sources = files (
   'rich-text.c',
   'scenario.c',
   'search.c',
+  'slow-settings.c',
   'starter.c',
   'task.c',
   'text/action-sentence.c',

@@ -7,6 +7,7 @@
 #include "answer/observe/kinds.h"
 #include "answer/wording/cause-text.h"
 #include "base/each.h"
+#include "base/sentences.h"
 #include "run/index.h"
 #include "sim/flights.h"
 #include "sim/scan.h"
@@ -173,17 +174,17 @@ is_chance (CauseSearch *self, guint suspect)
 
 /* Returns what clients get with all faults but the members, or zeros unless fewer operations fail. */
 static QuoServiceCount
-count_without_members (CauseSearch *self)
+count_without_members (CauseSearch *self, const guint8 *is_member)
 {
   const QuoFinding *finding = self->trials->targets[self->target];
   QuoServiceCount before = self->trials->answer->service, none = { 0 };
   g_autofree guint8 *others = g_new0 (guint8, self->n + 1);
 
-  if (memchr (self->is_kept, TRUE, self->n) == NULL
+  if (memchr (is_member, TRUE, self->n) == NULL
       || (finding != NULL && finding->kind != &quo_kind_was_without_service))
     return none;
   for (guint i = 0; i < self->n; i++)
-    others[i] = !self->is_kept[i];
+    others[i] = !is_member[i];
 
   QuoServiceCount after = quo_cause_trials_try (self->trials, self->target, others, 0).service;
 
@@ -235,6 +236,26 @@ find_strikes (const CauseSearch *outer, guint32 *ret_last)
   return quo_suspects_describe_sufficient (kept, run);
 }
 
+/* Beside other faults, slow settings are only the conditions under which those do harm. Returns
+ * (transfer full) the flags of the members, and describes the other kept suspects in @conditions. */
+static guint8 *
+choose_members (const CauseSearch *self, GString *conditions)
+{
+  const QuoSuspect *suspects = (const QuoSuspect *) self->trials->suspects->data;
+  guint8 *is_member = g_memdup2 (self->is_kept, self->n + 1);
+  gboolean has_other_fault = FALSE;
+
+  for (guint i = 0; i < self->n; i++)
+    has_other_fault |= is_member[i] && suspects[i].kind != QUO_SUSPECT_SLOWNESS;
+  for (guint i = 0; i < self->n && has_other_fault; i++)
+    if (is_member[i] && suspects[i].kind == QUO_SUSPECT_SLOWNESS)
+      {
+        is_member[i] = FALSE;
+        quo_sentences_append (conditions, suspects[i].text);
+      }
+  return is_member;
+}
+
 static GStrv
 list_excluded (const CauseSearch *self)
 {
@@ -266,9 +287,14 @@ find_cause (QuoCauseTrials *trials, guint target, const volatile gint *is_cancel
 
   cause->is_minimal = minimize (&search);
   cause->excluded = list_excluded (&search);
-  context.without = count_without_members (&search);
+
+  g_autoptr (GString) conditions = g_string_new (NULL);
+  g_autofree guint8 *is_member = choose_members (&search, conditions);
+
+  context.conditions = conditions->str;
+  context.without = count_without_members (&search, is_member);
   for (guint i = 0; i < search.n; i++)
-    if (is_kept[i])
+    if (is_member[i])
       {
         QuoSuspect *suspect = &g_array_index (trials->suspects, QuoSuspect, i);
         QuoCauseMember member = {

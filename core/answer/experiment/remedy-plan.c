@@ -7,6 +7,7 @@
 #include "run/index.h"
 #include "scenario/preset.h"
 #include "scenario/settings.h"
+#include "scenario/slow-settings.h"
 #include "sim/conditions.h"
 #include "sim/flights.h"
 #include "sim/meaning.h"
@@ -17,7 +18,6 @@
 #include <string.h>
 
 #define CLIENT_PREFIX "clients."
-#define SLOW_QUANTILE 0.99
 
 typedef enum
 {
@@ -58,25 +58,19 @@ planner_clear (RemedyPlanner *self)
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (RemedyPlanner, planner_clear)
 
-static QuoTime
-slow_time (const QuoDistribution *times)
-{
-  return times != NULL ? quo_distribution_quantile (times, SLOW_QUANTILE) : 0;
-}
-
 /* Returns twice the time of the slowest message, including a wait at a paused node, and of a disk
  * write. */
 QuoTime
 quo_run_slowest_round_trip (QuoRun *run)
 {
   const QuoSimConfig *config = quo_sim_get_config (quo_run_sim (run));
-  QuoTime slowest = slow_time (config->network.base.latency);
+  QuoTime slowest = quo_slow_time (config->network.base.latency);
   QuoFlight flight;
 
   quo_each_of (event, quo_run_trace (run), 1U << QUO_EVENT_DELIVER)
     if (quo_trace_flight (quo_run_index (run), event, &flight))
       slowest = MAX (slowest, flight.ended - flight.sent);
-  return 2 * (slowest + slow_time (config->disk.sync));
+  return 2 * (slowest + quo_sim_config_slowest_write (config));
 }
 
 /* Returns a number, or the nanoseconds of a duration or of the lower end of a range. */

@@ -5,6 +5,7 @@
 #include "base/each.h"
 #include "run/index.h"
 #include "scenario/faults.h"
+#include "scenario/slow-settings.h"
 #include "sim/bindings.h"
 #include "sim/link-rules.h"
 #include "sim/scan.h"
@@ -14,6 +15,7 @@ static void
 suspect_clear (gpointer data)
 {
   g_free (((QuoSuspect *) data)->path);
+  g_free (((QuoSuspect *) data)->text);
 }
 
 /* Takes @path. */
@@ -55,6 +57,18 @@ is_shortcut (QuoRun *run, const QuoJson *link)
 }
 
 static void
+add_slow_settings (GArray *suspects, QuoScenario *scenario, const QuoSimConfig *config)
+{
+  g_autoptr (GArray) settings = quo_scenario_list_slow_settings (scenario, config);
+
+  quo_each (const QuoSlowSetting, setting, settings)
+    {
+      add (suspects, QUO_SUSPECT_SLOWNESS, 0, NULL, g_strdup (setting->path));
+      g_array_index (suspects, QuoSuspect, suspects->len - 1).text = g_strdup (setting->text);
+    }
+}
+
+static void
 add_settings (GArray *suspects, const QuoJson *root, QuoRun *run)
 {
   const QuoSimConfig *config = quo_sim_get_config (quo_run_sim (run));
@@ -75,6 +89,7 @@ add_settings (GArray *suspects, const QuoJson *root, QuoRun *run)
   if (config->network.base.duplicate > 0)
     add_list (suspects, QUO_SUSPECT_DUPLICATION, quo_json_get (network, "duplicate"),
               "network.duplicate");
+  add_slow_settings (suspects, quo_run_scenario (run), config);
   add_list (suspects, QUO_SUSPECT_CHAOS, quo_json_get (root, "chaos"), "chaos");
 }
 

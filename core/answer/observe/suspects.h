@@ -15,6 +15,7 @@ typedef enum
   QUO_SUSPECT_LINK,
   QUO_SUSPECT_LOSS,
   QUO_SUSPECT_DUPLICATION,
+  QUO_SUSPECT_SLOWNESS,
   QUO_SUSPECT_CHAOS,
   QUO_SUSPECT_ACTION,
 } QuoSuspectKind;
@@ -24,7 +25,8 @@ typedef struct
   QuoSuspectKind kind;
   guint nth;           /* in its list */
   char *path;          /* "network.links.0" */
-  const QuoJson *json; /* at that path */
+  const QuoJson *json; /* at that path; NULL for a slow setting */
+  char *text;          /* describes a slow setting; otherwise NULL */
 
   /* Of an action, in the original run. */
   int repair;               /* the action that undoes it and would be a fault alone, or -1 */

@@ -228,6 +228,8 @@ describe_suspect (const QuoSuspect *self, QuoRun *run)
     case QUO_SUSPECT_DUPLICATION:
       return g_strdup_printf (_ ("The network duplicates %.3g %% of all messages"),
                               config->network.base.duplicate * 100);
+    case QUO_SUSPECT_SLOWNESS:
+      return g_strdup (self->text);
     case QUO_SUSPECT_CHAOS:
       return g_strdup (_ (of_chaos[g_array_index (config->chaos, QuoChaos, self->nth).kind]));
     case QUO_SUSPECT_ACTION:
@@ -245,6 +247,7 @@ name_kind (const QuoSuspect *self, QuoRun *run)
     [QUO_SUSPECT_LINK] = NC_ ("fault", "changed link"),
     [QUO_SUSPECT_LOSS] = NC_ ("fault", "message loss"),
     [QUO_SUSPECT_DUPLICATION] = NC_ ("fault", "message duplication"),
+    [QUO_SUSPECT_SLOWNESS] = NC_ ("fault", "slow component"),
     [QUO_SUSPECT_CHAOS] = NC_ ("fault", "series of random faults"),
   };
 
@@ -385,6 +388,7 @@ quo_answer_cause_word (QuoAnswerCause *self, const QuoCauseContext *context)
   if (n > 0 && self->has_moved_client)
     self->brief = g_strdup (text->str);
   add_sentence (text, g_strdup (context->observation));
+  add_sentence (text, g_strdup (context->conditions));
   if (n == 0 && context->has_faults)
     add_sentence (text, g_strdup (_ ("It also occurs without any fault")));
   if (context->without.n_operations > 0)

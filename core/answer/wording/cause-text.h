@@ -17,6 +17,7 @@ typedef struct
   const char *strikes;     /* a sentence on single random faults, or NULL */
   const char *observation; /* a sentence to add, or NULL */
   QuoServiceCount without; /* in a rerun without the members; all 0 if that does not matter */
+  const char *conditions;  /* sentences on the slow settings that the members need */
 } QuoCauseContext;
 
 char *quo_suspects_describe_sufficient (const GPtrArray *suspects, QuoRun *run);

@@ -30,7 +30,7 @@ KNOWN = {
     'majority-down': (['A crashed at 400 ms', 'B crashed at 400 ms'],
                       'Only 1 of 3 servers is running, which is not a majority'),
     'minority-leader': (['The partition A, D | B, C, E began at 900 ms'], 'A had no majority'),
-    'never-commits': ([], 'C timed out with 0 of 3 votes'),
+    'never-commits': (['The network has a latency of 60 ms'], 'C timed out with 0 of 3 votes'),
     'overlapping-quorums': (['The link from A to C is 110 ms slower',
                              'The Write message that A sent to B at 25 ms was delayed by 178 ms'],
                             None),
@@ -237,6 +237,42 @@ def a_lost_message_is_not_blamed_on_its_slow_link():
         scenario['options']['read-quorum'] = 1
         scenario['script'].insert(0, {'at': '10ms', **fault})
         same(paths(verify(scenario)['members']), {'script.0'})
+
+
+def a_slow_setting_is_named():
+    slow_disk = json.loads((APP / 'cases' / 'slow-disk.quorate.json').read_bytes())
+    regions = {'east': {'west': '400ms'}, 'west': {}, 'north': {'east': '1ms', 'west': '400ms'}}
+    for changes, expected, words in (
+        ({'disk': slow_disk['disk']}, {'disk.sync'}, 'A forced disk write takes 250 ms'),
+        ({'disk': {'sync': '1ms', 'writes': {'vote': '400ms'}}}, {'disk.writes.vote'}, '400 ms'),
+        ({'network': {'latency': {'uniform': ['150ms', '250ms']}}}, {'network.latency'},
+         '200 ms on average'),
+        ({'network': {'latency': '20ms', 'extra': '200ms'}}, {'network.extra'}, 'adds 200 ms'),
+        ({'network': {'messages': {'RequestVote': '400ms'}}}, {'network.messages.RequestVote'},
+         '400 ms'),
+        ({'network': {'bandwidth': '100B/s'}}, {'network.bandwidth'}, '100 bytes per second'),
+        ({'network': {'topology': {'regions': regions}}, 'nodes': ['A', 'B']},
+         {'network.topology.regions.east.west'}, 'from east to west is 400 ms'),
+        ({'network': {'client-latency': '3s'},
+          'clients': [{**slow_disk['clients'][0], 'tries': 1}]},
+         {'network.client-latency'}, 'takes 3 s'),
+        ({'capacity': {'request': '3s'}}, {'capacity'}, 'takes 3 s'),
+        ({'disk': {'sync': '90ms'}, 'network': {'latency': '90ms'}},
+         {'disk.sync', 'network.latency'}, 'takes 90 ms'),
+    ):
+        scenario = {**without(slow_disk, ['disk']), **changes}
+        cause = verify(scenario) or run(scenario)['answer']['cause']
+        same(paths(cause['members']), expected)
+        contains(cause['text'], words)
+
+
+def a_slow_setting_does_not_displace_a_fault():
+    answer = cli('run', 'practice-degrade-storm', '-fjson').json['answer']
+    same([member['text'] for member in answer['cause']['members']], ['A was paused at 1 s'])
+    contains(answer['cause']['text'], 'one request at a time, which takes 5 ms')
+    # A stale read needs some latency, however short.
+    answer = cli('run', 'course/stale-read', '-fjson').json['answer']
+    assert 'latency' not in answer['cause']['text'], answer['cause']
 
 
 def a_faster_link_is_no_fault():
@@ -461,6 +497,8 @@ sys.exit(run_claims('/app/causes', [
     a_remedy_promises_nothing_about_absent_writes,
     a_lost_message_is_not_blamed_on_its_slow_link,
     a_database_setting_is_blamed_with_its_value,
+    a_slow_setting_is_named,
+    a_slow_setting_does_not_displace_a_fault,
     a_faster_link_is_no_fault, a_hold_goes_with_the_release_of_its_message,
     the_latest_leader_is_not_blamed_for_an_uncommitted_write,
     a_late_prepare_is_a_timeout, a_quorum_store_names_its_tombstone,
