@@ -44,6 +44,12 @@ typedef struct
   gboolean is_waiting; /* the longest wait has not ended */
 } QuoServiceCount;
 
+static inline guint
+quo_service_count_successes (const QuoServiceCount *self)
+{
+  return self->n_served - self->n_declined;
+}
+
 typedef enum
 {
   QUO_RECOVERY_UNKNOWN, /* the run cannot be continued to a result */

@@ -44,6 +44,7 @@ const QuoPreventable quo_preventables[] = {
     N_ ("No running node is declared failed"),
     { "wrongly-declared-failed" } },
   { QUO_PREVENTS_FALSE_DETECTION, N_ ("No running node is suspected"), { "wrongly-suspected" } },
+  { QUO_PREVENTS_SPLIT_GROUP, N_ ("The group reunites"), { "split-group" } },
   { QUO_PREVENTS_BLOCKING,
     N_ ("No participant stays in doubt"),
     { "in-doubt", "was-in-doubt", "no-decision" } },

@@ -33,6 +33,7 @@ typedef enum
   QUO_PREVENTS_CAUSAL_ANOMALY = 1 << 18,
   QUO_PREVENTS_DIFFERENT_ORDERS = 1 << 19,
   QUO_PREVENTS_DOUBLE_COUNT = 1 << 20,
+  QUO_PREVENTS_SPLIT_GROUP = 1 << 21, /* members that consider each other failed stay apart */
 } QuoPrevents;
 
 typedef struct

@@ -64,10 +64,14 @@ OF_PROTOCOLS = {
         'frequent-heartbeats': SLOW_HEARTBEATS,
         'longer-election-timeout': HASTY_ELECTIONS,
         'randomized-election-timeout': EQUAL_TIMEOUTS,
+        'no-op': cluster({'no-op': False, 'reads': 'read-index'},
+                         act('10ms', 'fire', node='A', timer='election'), write('1s'),
+                         crash('1500ms', 'A'), read('3s')),
     },
     'paxos': {
         'majority-quorums': cluster({'accept-quorum': 3}, crash('0s', 'C')),
         'longer-back-off': cluster({'retry-timeout': ['50ms', '60ms']}, latency='100ms'),
+        'more-proposers': cluster({}, crash('15ms', 'A')),
     },
     'multi-paxos': {
         'log-reads': cluster({'reads': 'local'}, act('10ms', 'fire', node='A', timer='election'),
@@ -109,6 +113,10 @@ OF_PROTOCOLS = {
                                         write('2s')),
         'in-sync-replication': cluster({}, crash('1s', ['B', 'C']), write('2s')),
         'lossy-failover': cluster({'replication': 'asynchronous'}, crash('1s', 'A'), write('2s')),
+        'minority-failover': cluster(
+            {'fail-over-majority': True, 'fail-over-loss': 'accepted',
+             'replication': 'asynchronous'},
+            crash('1s', 'A'), write('2s', client='bob'), nodes=['A', 'C']),
         'longer-failover-timeout': cluster({'take-over-timeout': '5ms'}, crash('1s', 'A'),
                                            latency='400ms'),
     },
@@ -123,6 +131,7 @@ OF_PROTOCOLS = {
             {**write('1030ms', client='carol'), 'key': 'y'}, {**read('1060ms'), 'key': 'y'},
             read('1070ms'), read('2s'), network=SLOW_LINK, expect=[{'model': 'causal'}],
             clients=[*clients(), {'id': 'carol', 'at': 'B'}]),
+        'no-sequencer': cluster({'order': 'total'}, crash('0s', 'A'), write('1s', client='bob')),
         'total-order': 'causal-broadcast-concurrent-writes',
     },
     'causal-store': {'nonblocking-reads': 'causal-store-blocking-reads'},
@@ -164,6 +173,7 @@ OF_PROTOCOLS = {
                                write('1s'), write('1100ms', 2), read('3s')),
         'expiry': cluster({}, write('1s'), act('2s', 'isolate', node='C', lasts='1s'),
                           write('2500ms', 2), read('5s')),
+        'shorter-expiry': 'best-effort-time-to-live',
         'longer-fetch-timeout': cluster({'propagation': 'invalidate'}, write('1s'), read('2s'),
                                         latency='80ms', clients=clients(tries=1)),
         'stale-if-error': 'best-effort-origin-down',
@@ -171,6 +181,7 @@ OF_PROTOCOLS = {
     'swim': {
         'indirect-probes': 'incident-probes-blocked',
         'suspicion': cluster({'suspicion': False}, act('1s', 'isolate', node='C', lasts='2s')),
+        'reconnection': cluster({}, act('5s', 'isolate', node='C', lasts='50s'), until='60s'),
         'longer-period': cluster({'suspicion': False}, latency='600ms'),
     },
     'phi-accrual': {
@@ -181,6 +192,8 @@ OF_PROTOCOLS = {
     'lease-lock': {
         'renewal': 'incident-work-outlasts-lock',
         'fencing': 'incident-lock-held-twice',
+        'shorter-lease': cluster({'lease': '1h', 'work-time': '2s'}, crash('1500ms', 'w1'),
+                                 nodes=['lock', 'store', 'w1', 'w2']),
         'longer-lease': 'incident-work-outlasts-lock --set options.renew=true '
                         '--set options.lease=15ms --set expect=[]',
     },

@@ -317,6 +317,29 @@ try_for_convergence (RemedySearch *self)
   self->before.answer = whole;
 }
 
+/* No setting may prevent a wrong verdict during a long partition, but one can end it afterwards. */
+static void
+try_for_reunion (RemedySearch *self)
+{
+  const QuoAnswer *whole = self->before.answer;
+  QuoAnswer lesser = *whole;
+  QuoFinding split = *whole->main;
+
+  if (split.kind != &quo_kind_wrongly_declared_failed || whole->recovery == NULL
+      || whole->recovery->state != QUO_RECOVERY_STUCK)
+    return;
+
+  g_autoptr (GArray) findings = g_array_new (FALSE, FALSE, sizeof (QuoFinding));
+
+  split.kind = &quo_kind_split_group;
+  lesser.main = &split;
+  lesser.findings = g_array_append_val (findings, split);
+  g_array_append_vals (findings, whole->findings->data, whole->findings->len);
+  self->before.answer = &lesser;
+  try_declared (self);
+  self->before.answer = whole;
+}
+
 /**
  * quo_run_find_remedies:
  *
@@ -345,6 +368,8 @@ quo_run_find_remedies (QuoRun *run, QuoEffort effort, const volatile gint *is_ca
   try_declared (&search);
   if (remedies->len == 0)
     try_for_convergence (&search);
+  if (remedies->len == 0)
+    try_for_reunion (&search);
   for (guint i = 0; i < N_OTHER_SEEDS; i++)
     g_clear_pointer (&search.controls[i], quo_run_unref);
   return remedies->len > 0 ? g_steal_pointer (&remedies) : NULL;

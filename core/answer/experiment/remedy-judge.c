@@ -11,10 +11,19 @@
 
 #define CHECK_STEPS_MAX 200000
 
+const QuoFindingKind quo_kind_split_group = { "split-group", QUO_CLASS_LIVENESS };
+
 static guint
 count_unserved (const QuoAnswer *answer)
 {
   return answer->service.n_operations - answer->service.n_served;
+}
+
+/* A remedy gets no credit for a refusal, even for one that the data asks for. */
+static guint
+count_successes (const QuoAnswer *answer)
+{
+  return quo_service_count_successes (&answer->service);
 }
 
 static double
@@ -100,6 +109,8 @@ has_harm (const QuoAnswer *answer, const QuoFinding *harm)
 static gboolean
 recurs (const QuoAnswer *answer, const QuoFinding *harm)
 {
+  if (harm->kind == &quo_kind_split_group)
+    return answer->recovery == NULL || answer->recovery->state != QUO_RECOVERY_SETTLED;
   return has_harm (answer, harm)
          || (harm->kind->rank == QUO_CLASS_PURPOSE && quo_answer_find (answer, harm->kind) != NULL);
 }
@@ -163,9 +174,13 @@ gboolean
 quo_rerun_has_problem (QuoRun *rerun, const QuoAnswer *before)
 {
   const QuoAnswer *after = quo_run_answer (rerun);
+  gboolean is_harm = quo_finding_is_bad (before->main);
+  gboolean only_refuses_more = after->service.n_declined > before->service.n_declined
+                               && count_successes (after) <= count_successes (before);
 
-  return quo_finding_is_bad (before->main) ? recurs (after, before->main)
-                                           : count_unserved (after) > 0;
+  if (only_refuses_more && (!is_harm || quo_finding_is_about_service (before->main)))
+    return TRUE;
+  return is_harm ? recurs (after, before->main) : count_unserved (after) > 0;
 }
 
 /* Returns the most important finding that @rerun lacks and that is among the QuoPrevents in
@@ -179,9 +194,11 @@ quo_rerun_find_prevented (QuoRun *rerun, const QuoAnswer *before, guint prevents
     if (quo_finding_is_bad (finding) && (classify (finding) & prevents) != 0
         && !recurs (after, finding))
       return finding;
-  return (prevents & QUO_PREVENTS_OUTAGE) != 0 && count_unserved (after) < count_unserved (before)
-           ? before->main
-           : NULL;
+
+  gboolean serves_more = count_unserved (after) < count_unserved (before)
+                         && count_successes (after) > count_successes (before);
+
+  return (prevents & QUO_PREVENTS_OUTAGE) != 0 && serves_more ? before->main : NULL;
 }
 
 /* Whether @finding is an outage that @before has too, where it is reported as the open work. */
@@ -262,15 +279,15 @@ static gboolean
 breaks_service (const QuoAnswer *after, const QuoAnswer *before)
 {
   if (!quo_finding_is_bad (before->main))
-    return after->service.n_served <= before->service.n_served;
+    return count_successes (after) <= count_successes (before);
   if (before->main->kind->rank == QUO_CLASS_LIVENESS)
-    return after->service.n_served < before->service.n_served;
+    return count_successes (after) < count_successes (before);
 
   gboolean serves_probes
     = after->recovery != NULL
       && after->recovery->n_reads_served + after->recovery->n_writes_served > 0;
 
-  return after->service.n_served == 0 && before->service.n_served > 0 && !serves_probes;
+  return count_successes (after) == 0 && count_successes (before) > 0 && !serves_probes;
 }
 
 /* A wait stops being harm as soon as a timeout is longer, so the numbers must improve too. */

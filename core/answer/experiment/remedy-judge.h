@@ -10,6 +10,9 @@
 
 G_BEGIN_DECLS
 
+/* No answer has this finding. It is the problem that a wrong verdict of a detector never ends. */
+extern const QuoFindingKind quo_kind_split_group;
+
 gboolean quo_finding_is_outage (const QuoFinding *finding);
 guint quo_answer_to_prevent (const QuoAnswer *answer);
 gboolean quo_rerun_has_problem (QuoRun *rerun, const QuoAnswer *before);

@@ -48,16 +48,12 @@ describe_read (const QuoRemedySide *before, const QuoRemedySide *after)
 static char *
 describe_service (const QuoServiceCount *service)
 {
-  guint n = service->n_operations;
+  guint n = service->n_operations, n_successes = quo_service_count_successes (service);
 
-  if (service->n_declined > 0)
-    return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u of %u request is served",
-                                         "%u of %u requests are served", n),
-                            service->n_served, n);
-  if (service->n_served < n)
+  if (n_successes < n)
     return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u of %u operations succeeds",
-                                         "%u of %u operations succeed", service->n_served),
-                            service->n_served, n);
+                                         "%u of %u operations succeed", n_successes),
+                            n_successes, n);
   if (n <= 2)
     return g_strdup (n == 1 ? _ ("The operation succeeds") : _ ("Both operations succeed"));
   return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "All %u operation succeeds",
@@ -71,7 +67,9 @@ describe_effect (const QuoFinding *problem, const QuoRemedySide *before, const Q
   gboolean is_about_progress
     = !quo_finding_is_bad (problem) || problem->kind->rank == QUO_CLASS_LIVENESS;
 
-  if (is_about_progress && after->answer->service.n_served > before->answer->service.n_served)
+  if (is_about_progress
+      && quo_service_count_successes (&after->answer->service)
+           > quo_service_count_successes (&before->answer->service))
     return describe_service (&after->answer->service);
 
   char *read = describe_read (before, after);
@@ -116,8 +114,9 @@ static void
 add_service_costs (GPtrArray *costs, const QuoRemedySide *before, const QuoRemedySide *after)
 {
   const QuoServiceCount *old = &before->answer->service, *now = &after->answer->service;
-  guint n_unserved = now->n_operations - now->n_served;
-  guint n_before = old->n_operations - old->n_served;
+  guint n_old = quo_service_count_successes (old), n_now = quo_service_count_successes (now);
+  guint n_unserved = now->n_operations - n_now;
+  guint n_before = old->n_operations - n_old;
 
   if (n_unserved > n_before && n_before > 0)
     g_ptr_array_add (costs, g_strdup_printf (_ ("unsuccessful operations grow from %u to %u"),
@@ -128,9 +127,9 @@ add_service_costs (GPtrArray *costs, const QuoRemedySide *before, const QuoRemed
                                                           "%u of %u operations do not succeed",
                                                           n_unserved),
                                              n_unserved, now->n_operations));
-  else if (now->n_served < old->n_served)
-    g_ptr_array_add (costs, g_strdup_printf (_ ("successful operations fall from %u to %u"),
-                                             old->n_served, now->n_served));
+  else if (n_now < n_old)
+    g_ptr_array_add (costs, g_strdup_printf (_ ("successful operations fall from %u to %u"), n_old,
+                                             n_now));
 
   if (!now->is_waiting && !old->is_waiting
       && (double) now->longest_wait > NOTABLE_GROWTH * (double) old->longest_wait)

@@ -27,5 +27,13 @@ const QuoRemedySpec quo_causal_broadcast_remedies[] = {
     .prevents = QUO_PREVENTS_DIFFERENT_ORDERS | QUO_PREVENTS_DIVERGENCE,
     .trade_off = N_ ("nothing is delivered while the sequencer is unreachable"),
   },
+  {
+    .id = "no-sequencer",
+    .title = N_ ("causal order without a sequencer"),
+    .needs = "order=total",
+    .variants = { "order=causal" },
+    .prevents = QUO_PREVENTS_LOST_MESSAGE | QUO_PREVENTS_OUTAGE,
+    .trade_off = N_ ("processes can deliver concurrent messages in different orders"),
+  },
   { NULL },
 };

@@ -26,5 +26,12 @@ const QuoRemedySpec quo_lease_lock_remedies[] = {
     .prevents = QUO_PREVENTS_LOST_UPDATE | QUO_PREVENTS_TWO_HOLDERS | QUO_PREVENTS_STARVATION,
     .trade_off = N_ ("a crashed holder blocks the others for longer"),
   },
+  {
+    .id = "shorter-lease",
+    .title = N_ ("a shorter lease"),
+    .variants = { "lease<=2*work-time" },
+    .prevents = QUO_PREVENTS_STARVATION,
+    .trade_off = N_ ("a slow holder can outlast its lease"),
+  },
   { NULL },
 };

@@ -20,5 +20,12 @@ const QuoRemedySpec quo_paxos_remedies[] = {
     .prevents = QUO_PREVENTS_NO_CHOICE | QUO_PREVENTS_OUTAGE,
     .trade_off = N_ ("a failed ballot is retried later"),
   },
+  {
+    .id = "more-proposers",
+    .title = N_ ("more proposers"),
+    .variants = { "proposers>=2", "proposers>=3" },
+    .prevents = QUO_PREVENTS_NO_CHOICE,
+    .trade_off = N_ ("proposers can preempt each other"),
+  },
   { NULL },
 };

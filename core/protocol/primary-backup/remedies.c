@@ -118,5 +118,12 @@ const QuoRemedySpec quo_primary_backup_remedies[] = {
     .prevents = QUO_PREVENTS_NO_LEADER | QUO_PREVENTS_OUTAGE,
     .trade_off = N_ ("replacing a failed primary takes longer"),
   },
+  {
+    .id = "minority-failover",
+    .title = N_ ("failover without a majority"),
+    .variants = { "fail-over-majority=false" },
+    .prevents = QUO_PREVENTS_NO_LEADER | QUO_PREVENTS_OUTAGE,
+    .trade_off = N_ ("both sides of a partition can have a primary"),
+  },
   { NULL },
 };

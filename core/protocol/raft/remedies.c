@@ -59,5 +59,12 @@ const QuoRemedySpec quo_raft_remedies[] = {
     .prevents = QUO_PREVENTS_NO_LEADER | QUO_PREVENTS_OUTAGE,
     .trade_off = N_ ("replacing a failed leader takes longer"),
   },
+  {
+    .id = "no-op",
+    .title = N_ ("a no-op entry in each term"),
+    .variants = { "no-op=true" },
+    .prevents = QUO_PREVENTS_OUTAGE,
+    .trade_off = N_ ("every election adds an entry to the log"),
+  },
   { NULL },
 };

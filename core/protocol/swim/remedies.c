@@ -26,5 +26,14 @@ const QuoRemedySpec quo_swim_remedies[] = {
     .prevents = QUO_PREVENTS_FALSE_DETECTION,
     .trade_off = N_ ("a real failure is declared later"),
   },
+  {
+    .id = "reconnection",
+    .title = N_ ("contacting failed members again"),
+    .needs = "reconnect-periods=0",
+    .variants = { "reconnect-periods=5" },
+    .prevents = QUO_PREVENTS_SPLIT_GROUP,
+    .trade_off = N_ ("members keep sending messages to nodes that have really failed"),
+    .lack = N_ ("No member contacts one that it has declared failed"),
+  },
   { NULL },
 };

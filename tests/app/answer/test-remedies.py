@@ -11,7 +11,7 @@ import sys
 from pathlib import Path
 
 import generator
-from command import cli, contains, run_claims
+from command import DATA, cli, contains, run_claims
 from remedy_cases import OF_CLIENTS, OF_PROTOCOLS, SLOW_LINK, act, clients, cluster, read, write
 from tap import same, sample_size
 
@@ -25,6 +25,10 @@ STALE_READ = cluster({'read-quorum': 1, 'write-quorum': 1}, write('1s'), read('1
 
 def run(*words):
     return cli('run', *words, '-f', 'json', status=ANY_RESULT).json
+
+
+def stored_case(name):
+    return str(Path(__file__).parents[1] / 'cases' / f'{name}.quorate.json')
 
 
 def save(scenario, **changes):
@@ -46,6 +50,12 @@ def unserved(report):
     return service['operations'] - service['served']
 
 
+def unsuccessful(report):
+    """Also counts the requests that are served with a refusal."""
+    refusals = re.search(r'(\d+) with a refusal', report['answer']['availability'].get('text', ''))
+    return unserved(report) + (int(refusals[1]) if refusals else 0)
+
+
 def nanoseconds(text):
     return sum(float(number) * UNITS[unit] for number, unit in re.findall(r'([\d.]+)\s(\w+)', text))
 
@@ -56,12 +66,15 @@ def check_numbers(remedy, before, after):
     same(remedy['availability'], {key: new[key] for key in remedy['availability']})
     same(remedy['messages'], after['counts']['send'])
     contains(remedy['text'], remedy['effect'], remedy['price'])
-    if unserved(after) > unserved(before) > 0:
-        contains(remedy['price'], f'grow from {unserved(before)} to {unserved(after)}')
-    elif unserved(after) > unserved(before):
-        contains(remedy['price'], f'{unserved(after)} of {new["operations"]} operations do')
+    n_old, n_new = unsuccessful(before), unsuccessful(after)
+    if n_new > n_old > 0:
+        contains(remedy['price'], f'grow from {n_old} to {n_new}')
+    elif n_new > n_old:
+        contains(remedy['price'], f'{n_new} of {new["operations"]} operations do')
+    assert 'served' not in remedy['effect'] or remedy['effect'] == 'Clients are served', remedy
     if match := re.match(r'(?:All|(\d+) of) (\d+) operations', remedy['effect']):
-        same((int(match[1] or match[2]), int(match[2])), (new['served'], new['operations']))
+        same((int(match[1] or match[2]), int(match[2])),
+             (new['operations'] - n_new, new['operations']))
     if 'number of messages' in remedy['price']:
         contains(remedy['price'], f'from {before["counts"]["send"]} to {after["counts"]["send"]}')
     if match := re.search('longest wait grows from (.*?) to (.*?);', remedy['price']):
@@ -85,7 +98,12 @@ def check_remedies(*words, n_other_seeds=0):
         others = [run(*command, '--seed', str(before['seed'] + 1 + i))
                   for i in range(n_other_seeds)]
         for each in (after, *others):
-            assert harms(before)[0] not in harms(each) if harms(before) else unserved(each) == 0
+            if remedy['id'] == 'reconnection':
+                same(each['answer']['recovery']['state'], 'settled')
+            elif harms(before):
+                assert harms(before)[0] not in harms(each)
+            else:
+                same(unserved(each), 0)
     return before['answer']['remedies']
 
 
@@ -211,6 +229,35 @@ def a_change_that_postpones_the_finding_is_not_offered():
                                              for each in check_remedies(postponing[0])]
 
 
+def a_refusal_is_no_cure():
+    """The retry meets the locks of the first attempt, and aborts."""
+    retried = run(stored_case('retry'), '--set', 'clients.alice.tries=5')
+    same([unserved(retried), unsuccessful(retried)], [0, 1])
+    same(run(stored_case('retry'))['answer']['remedies'], [])
+    # An abort that prevents an anomaly is a part of the price.
+    contains(check_remedies('two-phase-commit-write-skew')[0]['price'],
+             '1 of 3 operations does not succeed')
+
+
+def a_split_group_can_reunite():
+    remedy, = check_remedies(stored_case('split-group'), n_other_seeds=2)
+    same([remedy['settings'], remedy['effect']],
+         [['options.reconnect-periods=5'], 'The group reunites'])
+    contains(remedy['text'], 'wrongly declared')
+    # Nothing reunites the sides of a partition that stays.
+    forever = json.dumps([act('5s', 'partition', groups=[['s1', 's2'], ['s3', 's4']])])
+    same(run(stored_case('split-group'), '--set', 'nodes=["s1", "s2", "s3", "s4"]',
+             '--set', f'script={forever}')['answer']['remedies'], [])
+
+
+def a_time_to_live_ends_a_missed_update():
+    scenario = json.loads((DATA / 'start' / 'best-effort.quorate.json').read_bytes())
+    scenario['script'].append(act('76ms', 'drop', message={'to': 'cache'}))
+    for options, name in ({}, 'expiry'), ({'time-to-live': '500ms'}, 'shorter-expiry'):
+        remedy, = check_remedies(save(scenario, options=options), n_other_seeds=1)
+        same([remedy['id'], remedy['effect'], remedy['result']], [name, 'bob reads 2', 'passed'])
+
+
 def set_edits_every_client_and_removes_keys():
     cli('run', save(STALE_READ, clients=clients(hedge='1s')), '--set', 'clients.*.tries=2',
         '--set', 'clients.bob.hedge=null', '--save', 'saved.json', status=3)
@@ -226,4 +273,5 @@ sys.exit(run_claims('/app/remedies', [
     every_remedy_helps_its_case, the_report_prints_options_and_a_price,
     a_remedy_wins_over_every_override, a_preset_uses_the_settings_of_its_database,
     exercises_and_bugs_get_none, a_change_that_only_hides_the_finding_is_not_offered,
+    a_refusal_is_no_cure, a_split_group_can_reunite, a_time_to_live_ends_a_missed_update,
     a_change_that_postpones_the_finding_is_not_offered, set_edits_every_client_and_removes_keys]))
