@@ -47,7 +47,7 @@ find_facts (QuoRun *run)
          | ((kinds & 1U << QUO_EVENT_CRASH) != 0 ? QUO_WHEN_CRASH : 0U)
          | (keeps_disk ? QUO_WHEN_DISK_KEPT : 0U)
          | ((kinds & 1U << QUO_EVENT_LOSE) == 0 ? QUO_WHEN_NO_LOSS : 0U)
-         | ((kinds & 1U << QUO_EVENT_SKEW) == 0 ? QUO_WHEN_TRUE_CLOCKS : 0U);
+         | ((kinds & 1U << QUO_EVENT_SKEW) == 0 ? QUO_WHEN_TRUE_CLOCKS : QUO_WHEN_WRONG_CLOCK);
 }
 
 static gboolean
@@ -232,7 +232,14 @@ quo_caveats_add_defaults (GArray *caveats, QuoRun *run)
                                 (options >> i & 1) != 0 ? strchr (change, '.') + 1 : change);
         g_string_append_printf (settings, " --set %s", change);
       }
+
   /* Translators: as in “with fencing=false, no-lost-update is violated”. */
-  quo_caveats_add (caveats, QUO_CAVEAT_DEFAULT, _ ("with %s, %s"), names->str + 2, effect)->settings
-    = g_strdup (settings->str);
+  QuoCaveat *caveat
+    = quo_caveats_add (caveats, QUO_CAVEAT_DEFAULT, _ ("with %s, %s"), names->str + 2, effect);
+
+  caveat->settings = g_strdup (settings->str);
+  /* The name of an injected bug does not say what it replaces. */
+  quo_each_pointer (const QuoDefaultSpec, d, defaults)
+    if (g_str_equal (d->key, "fault") && strstr (settings->str, d->harsher) != NULL)
+      caveat->detail = g_strdup_printf (_ ("In this simulation, %s."), _ (d->text));
 }

@@ -234,15 +234,19 @@ try_seeds (LuckSearch *self)
 
   g_autofree char *number = g_strdup_printf ("%" G_GUINT64_FORMAT, seed);
 
-  quo_caveats_add (self->caveats, QUO_CAVEAT_LUCK,
-                   /* Translators: two counts, a seed, and a clause such as “the result is …”. */
-                   _ ("the pass depends on the seed (harm in %u of the next %u); with seed %s, %s"),
-                   n_harmful, n_tried, number, first_harm)
+  quo_caveats_add (
+    self->caveats, QUO_CAVEAT_LUCK,
+    /* Translators: two counts, a seed, and a clause such as “the result is …”. */
+    _ ("the pass depends on chance: %u of %u random reruns went wrong; with seed %s, %s"),
+    n_harmful, n_tried, number, first_harm)
     ->settings
     = g_strconcat (" --seed ", number, NULL);
-  self->brief = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "Harm in %u of the next %u seed",
-                                              "Harm in %u of the next %u seeds", n_tried),
-                                 n_harmful, n_tried);
+  self->brief
+    = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE,
+                                    "The pass depends on chance: %u of %u random rerun went wrong",
+                                    "The pass depends on chance: %u of %u random reruns went wrong",
+                                    n_tried),
+                       n_harmful, n_tried);
   return TRUE;
 }
 
@@ -279,7 +283,8 @@ try_against_disruption (LuckSearch *self, const QuoRemedyPlan *plan, guint32 del
 
   const QuoServiceCount *after = &quo_run_answer (rerun)->service;
 
-  if (after->longest_wait > before->longest_wait / 2 || after->n_served < before->n_served
+  if (after->longest_wait > before->longest_wait / 2
+      || quo_service_count_successes (after) < quo_service_count_successes (before)
       || quo_run_vacancies (rerun)->len >= quo_run_vacancies (self->run)->len)
     return FALSE;
 

@@ -695,6 +695,8 @@ static const QuoCardSpec card = {
 
 static const QuoDefaultSpec defaults[] = {
   { "skew", NULL, QUO_WHEN_TRUE_CLOCKS, "conflicts=last-writer-wins", N_ ("clocks agree") },
+  { "fault", "trust-clock", QUO_WHEN_WRONG_CLOCK, "conflicts=last-writer-wins",
+    N_ ("a write is stamped by its client's node, not by its coordinator") },
   { NULL },
 };
 

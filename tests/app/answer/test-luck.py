@@ -5,6 +5,7 @@
 import json
 import re
 import sys
+from pathlib import Path
 
 import generator
 from answer_cases import MS, harms, load, path_of, run
@@ -27,6 +28,21 @@ def follow_advice(name):
 def a_message_in_flight():
     contains(luck_of(run(load('lucky-crash'))), 'in flight when pg1 crashed', 'in-flight=lost')
     contains(harms(follow_advice('lucky-crash')), 'lost-write')
+
+
+def the_clock_that_stamps_a_write():
+    """A's clock is ahead. The client sits beside A, and sends its second write to B."""
+    path = str(Path(__file__).parents[1] / 'cases' / 'server-clock.quorate.json')
+    scenario = json.loads(Path(path).read_bytes())
+    caveat, = run(scenario)['caveats']
+    contains(caveat['text'], 'fault=trust-clock', 'Lost write')
+    contains(' '.join(cli('run', path).out.split()), "stamped by its client's node")
+    contains(harms(run({**scenario, 'fault': 'trust-clock'})), 'lost-write')
+    # A client beside each coordinator has the same effect.
+    beside = {**scenario, 'clients': [{'id': f'app-{node}', 'at': node} for node in 'ABC'],
+              'script': [{**each, 'client': f'app-{each["node"]}'} for each in scenario['script']]}
+    contains(harms(run(beside)), 'lost-write')
+    assert 'trust-clock' not in str(run({**scenario, 'nodes': list('ABC')})['caveats'])
 
 
 def a_stated_default_is_no_luck():
@@ -61,7 +77,7 @@ def a_disrupted_leader():
 
 def confirm_seeds(scenario):
     """Returns whether the run has a caveat about its seed."""
-    match = re.search(r'harm in (\d+) of the next (\d+)\); with seed (\d+)',
+    match = re.search(r'(\d+) of (\d+) random reruns went wrong; with seed (\d+)',
                       luck_of(run(scenario)) or '')
     if match:
         n_harmful, n_tried, first = map(int, match.groups())
@@ -91,5 +107,6 @@ def generated_caveats_are_confirmed():
 sys.exit(run_claims('/app/luck', [
     a_message_in_flight, a_stated_default_is_no_luck, a_small_margin_before_a_read,
     a_small_margin_before_a_fault, a_disrupted_leader, the_seed_of_a_rumour,
+    the_clock_that_stamps_a_write,
     an_accepted_failure_is_no_harm_of_other_seeds, generated_caveats_are_confirmed,
 ]))

@@ -530,7 +530,7 @@ a_pass_has_a_sign_only_for_an_expectation_or_for_luck (Fixture *fixture, gconstp
   quo_document_edit (fixture->document, lucky, "Stop at random", TRUE);
   finish (fixture);
   g_assert_true (shows (bar, "reached all 12 nodes") && shows (bar, "!"));
-  g_assert_true (shows (bar, "Harm in 7 of the next 10 seeds."));
+  g_assert_true (shows (bar, "The pass depends on chance: 7 of 10 random reruns went wrong."));
   g_assert_true (gtk_widget_has_css_class (bar, "undecided"));
   do_action (fixture, "win.undo");
   g_assert_false (shows (bar, "Harm in"));
