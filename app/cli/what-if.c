@@ -54,6 +54,8 @@ print_row (const QuoWhatIfRow *row, QuoScenario *scenario)
   print_mark (row->marks, TRUE, scenario);
   for (guint i = 1; i < row->n_marks && quo_cli_is_verbose (); i++)
     print_mark (&row->marks[i], FALSE, scenario);
+  if (row->other_nodes != NULL && !quo_cli_is_verbose ())
+    quo_cli_item (INDENT, "%s", row->other_nodes);
   if (row->others != NULL && !quo_cli_is_verbose ())
     quo_cli_item (INDENT, "%s", row->others);
 }
@@ -130,20 +132,27 @@ write_marks (JsonBuilder *json, QuoTrace *trace, const QuoWhatIf *result, gboole
 }
 
 static void
-write_result (JsonBuilder *json, QuoTrace *trace, const QuoWhatIf *result)
+write_nodes (JsonBuilder *json, const char *key, QuoTrace *trace, const GArray *nodes)
 {
   char buffer[32];
 
+  quo_cli_json_begin_array (json, key);
+  quo_each (const guint, node, nodes)
+    json_builder_add_string_value (json, quo_trace_label (trace, *node, buffer));
+  json_builder_end_array (json);
+}
+
+static void
+write_result (JsonBuilder *json, QuoTrace *trace, const QuoWhatIf *result)
+{
   quo_cli_json_int (json, "from", result->from);
   quo_cli_json_int (json, "to", result->to);
   quo_cli_json_bool (json, "harmful", result->is_harmful);
   write_counts (json, "tried", result->n_tried, FALSE);
   write_counts (json, "possible", result->n_possible, FALSE);
   quo_cli_json_int (json, "undecided", quo_what_if_add_up (result->n_undecided, FALSE));
-  quo_cli_json_begin_array (json, "needed");
-  quo_each (const guint, node, result->needed)
-    json_builder_add_string_value (json, quo_trace_label (trace, *node, buffer));
-  json_builder_end_array (json);
+  write_nodes (json, "needed", trace, result->needed);
+  write_nodes (json, "disruptive", trace, result->disruptive);
   write_marks (json, trace, result, FALSE);
   write_counts (json, "further-tried", result->n_tried, TRUE);
   write_counts (json, "further-possible", result->n_possible, TRUE);

@@ -11,12 +11,12 @@
 #include "sim/scan.h"
 #include "json/members.h"
 
-/* A restart or a pause is tried this often within its own length, up to a limit for each interval. */
+/* A temporary fault is tried this often within its own length, up to a limit for each interval. */
 #define PIECES_PER_FAULT 8
 #define PIECES_MAX       8
 
-const char *const quo_what_if_fault_ids[]
-  = { "crash", "drop", "isolate", "restart", "pause", "delay", "lose-disk", "skew", NULL };
+const char *const quo_what_if_fault_ids[] = { "crash", "drop",   "isolate",   "restart", "pause",
+                                              "delay", "rejoin", "lose-disk", "skew",    NULL };
 
 typedef struct
 {
@@ -50,6 +50,17 @@ quo_what_if_find_fault_length (QuoRun *run)
     if (config->clients[i].timeout != QUO_TIME_NEVER)
       length = MAX (length, config->clients[i].timeout);
   return length > 0 ? length : QUO_SECOND;
+}
+
+/* A failure detector may need many timeouts before the two sides give up on each other. */
+QuoTime
+quo_what_if_find_isolation_length (QuoRun *run)
+{
+  const QuoSimConfig *config = quo_sim_get_config (quo_run_sim (run));
+  const QuoSemantics *semantics = quo_semantics_of (config->declaration);
+
+  return semantics->find_detection_time != NULL ? semantics->find_detection_time (config)
+                                                : quo_what_if_find_fault_length (run);
 }
 
 static guint32
@@ -424,6 +435,8 @@ quo_what_if_list_series (const QuoWhatIfBaseline *baseline, QuoTime from, QuoTim
       add_isolations (add_series (all, QUO_WHAT_IF_ISOLATE, node), intervals, from, to);
       add_passing_faults (add_series (all, QUO_WHAT_IF_RESTART, node), intervals, length, from, to);
       add_passing_faults (add_series (all, QUO_WHAT_IF_PAUSE, node), intervals, length, from, to);
+      add_passing_faults (add_series (all, QUO_WHAT_IF_REJOIN, node), intervals,
+                          baseline->isolation_length, from, to);
       add_further_series (all, baseline, node, intervals, from, to);
     }
   return all;
@@ -461,6 +474,14 @@ quo_what_if_trial_new (const QuoWhatIfSeries *series, const QuoWhatIfSite *site)
   return self;
 }
 
+static const char *
+name_action (QuoWhatIfFault fault)
+{
+  if (fault == QUO_WHAT_IF_RESTART)
+    return quo_what_if_fault_ids[QUO_WHAT_IF_CRASH];
+  return quo_what_if_fault_ids[fault == QUO_WHAT_IF_REJOIN ? QUO_WHAT_IF_ISOLATE : fault];
+}
+
 /* Sets the action of @variant, and the sender of its message. */
 void
 quo_what_if_make_action (QuoWhatIfVariant *variant, const QuoWhatIfBaseline *baseline)
@@ -472,7 +493,7 @@ quo_what_if_make_action (QuoWhatIfVariant *variant, const QuoWhatIfBaseline *bas
   char buffer[32];
 
   quo_json_add (action, "at", quo_json_new_time (variant->time));
-  quo_json_add_text (action, "do", is_crash ? "crash" : quo_what_if_fault_ids[fault]);
+  quo_json_add_text (action, "do", name_action (fault));
   if (quo_what_if_is_about_message (fault))
     {
       variant->node = quo_trace_node (trace, variant->send);
@@ -487,5 +508,5 @@ quo_what_if_make_action (QuoWhatIfVariant *variant, const QuoWhatIfBaseline *bas
     quo_json_add (action, "by", quo_json_new_time (variant->jump));
   if (quo_what_if_is_temporary (fault))
     quo_json_add (action, fault == QUO_WHAT_IF_DELAY ? "by" : "lasts",
-                  quo_json_new_time (baseline->fault_length));
+                  quo_json_new_time (quo_what_if_length (baseline, fault)));
 }

@@ -7,8 +7,6 @@
 #include "answer/observe/kinds.h"
 #include "base/each.h"
 
-#include <string.h>
-
 static gboolean
 is_decided (const QuoWhatIfSite *site)
 {
@@ -181,15 +179,42 @@ row_harm (const QuoWhatIfMark *mark)
 }
 
 static gboolean
-share_row (const QuoWhatIfMark *a, const QuoWhatIfMark *b)
+share_harm (const QuoWhatIfMark *a, const QuoWhatIfMark *b)
 {
-  return row_node (a) == row_node (b) && row_fault (a) == row_fault (b)
-         && quo_what_if_harm_equal (row_harm (a), row_harm (b));
+  return row_fault (a) == row_fault (b) && quo_what_if_harm_equal (row_harm (a), row_harm (b));
+}
+
+/* Both marks have the simplest fault of their node. */
+static gboolean
+differ_only_by_node (const QuoWhatIfMark *a, const QuoWhatIfMark *b)
+{
+  return share_harm (a, b) && a->lead->fault == b->lead->fault && a->lead->jump == b->lead->jump;
+}
+
+/* Gives the marks that ask for a row the same number if they have the same harm. The numbers follow
+ * the order of the series, which does not depend on the language. */
+static void
+number_harms (GArray *marks)
+{
+  g_autoptr (GPtrArray) firsts = g_ptr_array_new ();
+
+  quo_each (QuoWhatIfMark, mark, marks)
+    {
+      guint nth = 0;
+
+      if (mark->row == 0)
+        continue;
+      while (nth < firsts->len && !share_harm (firsts->pdata[nth], mark))
+        nth++;
+      if (nth == firsts->len)
+        g_ptr_array_add (firsts, mark);
+      mark->row = nth + 1;
+    }
 }
 
 #define COMPARE(a, b) (((a) > (b)) - ((a) < (b)))
 
-/* The order does not depend on the language, unless two harms differ only in their titles. */
+/* The marks have the numbers of their harms. */
 static int
 compare_marks (gconstpointer one, gconstpointer other)
 {
@@ -201,7 +226,7 @@ compare_marks (gconstpointer one, gconstpointer other)
     COMPARE (row_fault (a), row_fault (b)),
     COMPARE (row_node (a), row_node (b)),
     g_strcmp0 (row_harm (a).finding, row_harm (b).finding),
-    strcmp (a->harm.title, b->harm.title),
+    COMPARE (a->row, b->row),
     COMPARE (a->lead->fault, b->lead->fault),
     g_strcmp0 (a->harm.finding, b->harm.finding),
     COMPARE (b->to - b->from, a->to - a->from),
@@ -213,33 +238,80 @@ compare_marks (gconstpointer one, gconstpointer other)
   return 0;
 }
 
+/* The marks are sorted, so those of one node and one harm are adjacent, and the simplest is first. */
+static void
+number_rows (GArray *marks)
+{
+  g_autoptr (GPtrArray) firsts = g_ptr_array_new ();
+  const QuoWhatIfMark *simplest = NULL;
+
+  quo_each (QuoWhatIfMark, mark, marks)
+    {
+      guint nth = 0;
+
+      if (mark->row == 0)
+        break;
+      if (simplest == NULL || row_node (simplest) != row_node (mark)
+          || !share_harm (simplest, mark))
+        simplest = mark;
+      while (nth < firsts->len && !differ_only_by_node (firsts->pdata[nth], simplest))
+        nth++;
+      if (nth == firsts->len)
+        g_ptr_array_add (firsts, mark);
+      mark->row = nth + 1;
+    }
+}
+
+static int
+compare_rows (gconstpointer one, gconstpointer other)
+{
+  const QuoWhatIfMark *a = one, *b = other;
+
+  return a->row == 0 || b->row == 0 ? COMPARE (a->row == 0, b->row == 0) : COMPARE (a->row, b->row);
+}
+
 static void
 add_rows (QuoWhatIf *self)
 {
-  QuoWhatIfRow *open = NULL;
-
+  number_harms (self->marks);
   g_array_sort (self->marks, compare_marks);
+  number_rows (self->marks);
+  /* The sort is stable. */
+  g_array_sort (self->marks, compare_rows);
   quo_each (QuoWhatIfMark, mark, self->marks)
     {
       if (mark->row == 0)
         break;
-      if (open == NULL || !share_row (open->marks, mark))
+      if (mark->row > self->rows->len)
         {
           QuoWhatIfRow row = { mark };
 
           g_array_append_val (self->rows, row);
-          open = &g_array_index (self->rows, QuoWhatIfRow, self->rows->len - 1);
         }
-      open->n_marks++;
-      mark->row = self->rows->len;
+      g_assert (mark->row == self->rows->len);
+      g_array_index (self->rows, QuoWhatIfRow, mark->row - 1).n_marks++;
     }
+}
+
+static void
+add_disruption (QuoWhatIf *self, const QuoWhatIfSeries *series)
+{
+  quo_each (const QuoWhatIfSite, site, series->sites)
+    if (site->trial != NULL && site->trial->is_disruptive)
+      {
+        if (self->disruption == NULL)
+          self->disruption = &site->trial->variant;
+        g_ptr_array_add (self->trials, g_atomic_rc_box_acquire (site->trial));
+        g_array_append_vals (self->disruptive, &series->node, 1);
+        return;
+      }
 }
 
 /**
  * quo_what_if_add_marks:
  * @series: (element-type QuoWhatIfSeries): reviewed, and with every trial judged
  *
- * Fills in the marks, the rows, the needed nodes and the counts of the empty @self, without texts.
+ * Fills in the marks, the rows, the lists of nodes and the counts of the empty @self, without texts.
  *
  * Returns: the reasons that all needed nodes have in common
  */
@@ -255,6 +327,7 @@ quo_what_if_add_marks (QuoWhatIf *self, const GArray *series)
       QuoTime end_of_need = find_end_of_need (each);
 
       add_marks_of_series (self, each);
+      add_disruption (self, each);
       for (guint i = n_earlier; i < self->marks->len; i++)
         {
           QuoWhatIfMark *mark = &g_array_index (self->marks, QuoWhatIfMark, i);

@@ -52,15 +52,15 @@ add_group (QuoWhatIfOrder *self, QuoWhatIfSeries *series, gboolean is_busy)
   g_queue_push_tail (&self->groups, group);
 }
 
-/* Orders either the further faults of @series or the others. @series must outlive the result. */
+/* Orders the faults of @series from @first to @last. @series must outlive the result. */
 QuoWhatIfOrder *
-quo_what_if_order_new (GArray *series, gboolean are_further)
+quo_what_if_order_new (GArray *series, QuoWhatIfFault first, QuoWhatIfFault last)
 {
   QuoWhatIfOrder *self = g_new0 (QuoWhatIfOrder, 1);
 
   self->series = g_ptr_array_new ();
   quo_each (QuoWhatIfSeries, each, series)
-    if (quo_what_if_is_further (each->fault) == are_further)
+    if (each->fault >= first && each->fault <= last)
       g_ptr_array_add (self->series, each);
   quo_each_pointer (QuoWhatIfSeries, each, self->series)
     add_group (self, each, TRUE);

@@ -16,8 +16,9 @@ typedef struct
 {
   QuoWhatIfVariant variant;
   QuoWhatIfOutcome outcome;
-  guint reasons; /* apart from those of the unchanged run */
-  guint64 cost;  /* as for quo_sim_cost() */
+  guint reasons;          /* apart from those of the unchanged run */
+  guint64 cost;           /* as for quo_sim_cost() */
+  gboolean is_disruptive; /* it does no harm, but its node deposes the leader when it rejoins */
 
   /* Its findings. A title is NULL if there is no such finding. */
   QuoWhatIfHarm wrong, stuck_work, stuck_service;
@@ -47,9 +48,10 @@ typedef struct
 typedef struct
 {
   QuoRun *run;
-  QuoTime fault_length; /* of a restart, a pause, a delay and the outage after a lost disk */
-  QuoTime jump;         /* the size of a clock's jump; 0 if the protocol reads no clock */
-  gboolean settles;     /* otherwise the variants, apart from crashes, keep its duration */
+  QuoTime fault_length;     /* of a restart, a pause, a delay and the outage after a lost disk */
+  QuoTime isolation_length; /* of one that ends */
+  QuoTime jump;             /* the size of a clock's jump; 0 if the protocol reads no clock */
+  gboolean settles;         /* otherwise the variants, apart from crashes, keep its duration */
   gboolean is_harmful;
   guint reasons;
   GPtrArray *harms; /* identifies each of its bad findings */
@@ -60,13 +62,14 @@ typedef struct _QuoWhatIfOrder QuoWhatIfOrder;
 
 /* what-if-faults.c */
 QuoTime quo_what_if_find_fault_length (QuoRun *run);
+QuoTime quo_what_if_find_isolation_length (QuoRun *run);
 GArray *quo_what_if_list_series (const QuoWhatIfBaseline *baseline, QuoTime from, QuoTime to);
 QuoWhatIfTrial *quo_what_if_trial_new (const QuoWhatIfSeries *series, const QuoWhatIfSite *site);
 void quo_what_if_trial_unref (QuoWhatIfTrial *self);
 void quo_what_if_make_action (QuoWhatIfVariant *variant, const QuoWhatIfBaseline *baseline);
 
 /* what-if-order.c */
-QuoWhatIfOrder *quo_what_if_order_new (GArray *series, gboolean are_further);
+QuoWhatIfOrder *quo_what_if_order_new (GArray *series, QuoWhatIfFault first, QuoWhatIfFault last);
 void quo_what_if_order_free (QuoWhatIfOrder *self);
 GPtrArray *quo_what_if_order_next_round (QuoWhatIfOrder *self, guint size);
 
@@ -95,12 +98,19 @@ void quo_what_if_word_variant (QuoWhatIfVariant *variant,
 void quo_what_if_word_refusal (QuoWhatIf *self);
 void quo_what_if_word_result (QuoWhatIf *self, const QuoWhatIfBaseline *baseline, guint needed_for);
 
-/* Whether the fault ends by itself, after the baseline's fault_length. */
+/* Whether the fault ends by itself. */
 static inline gboolean
 quo_what_if_is_temporary (QuoWhatIfFault fault)
 {
   return fault == QUO_WHAT_IF_RESTART || fault == QUO_WHAT_IF_PAUSE || fault == QUO_WHAT_IF_DELAY
-         || fault == QUO_WHAT_IF_LOSE_DISK;
+         || fault == QUO_WHAT_IF_REJOIN || fault == QUO_WHAT_IF_LOSE_DISK;
+}
+
+/* Returns how long @fault lasts if it is temporary. */
+static inline QuoTime
+quo_what_if_length (const QuoWhatIfBaseline *baseline, QuoWhatIfFault fault)
+{
+  return fault == QUO_WHAT_IF_REJOIN ? baseline->isolation_length : baseline->fault_length;
 }
 
 static inline QuoWhatIfSite *

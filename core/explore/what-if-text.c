@@ -5,8 +5,10 @@
 #include "explore/what-if-private.h"
 
 #include "answer/recovery.h"
+#include "answer/wording/lasting-faults.h"
 #include "base/each.h"
 #include "base/gettext.h"
+#include "base/sentences.h"
 #include "run/index.h"
 #include "sim/describe.h"
 #include "sim/fault-spans.h"
@@ -14,6 +16,8 @@
 
 #define DIGITS     3
 #define DIGITS_MAX 12
+
+#define SEPARATE_WAITS_MAX 2
 
 static void
 add_sentence (GPtrArray *sentences, const char *text)
@@ -109,9 +113,9 @@ static QuoTime
 measure_fault (const QuoWhatIfVariant *variant, QuoRun *run, QuoTime planned)
 {
   static const QuoFaultKind kinds[QUO_N_WHAT_IF_FAULTS] = {
-    [QUO_WHAT_IF_CRASH] = QUO_FAULT_CRASH,     [QUO_WHAT_IF_ISOLATE] = QUO_FAULT_ISOLATION,
-    [QUO_WHAT_IF_RESTART] = QUO_FAULT_CRASH,   [QUO_WHAT_IF_PAUSE] = QUO_FAULT_PAUSE,
-    [QUO_WHAT_IF_LOSE_DISK] = QUO_FAULT_CRASH,
+    [QUO_WHAT_IF_CRASH] = QUO_FAULT_CRASH,      [QUO_WHAT_IF_ISOLATE] = QUO_FAULT_ISOLATION,
+    [QUO_WHAT_IF_RESTART] = QUO_FAULT_CRASH,    [QUO_WHAT_IF_PAUSE] = QUO_FAULT_PAUSE,
+    [QUO_WHAT_IF_REJOIN] = QUO_FAULT_ISOLATION, [QUO_WHAT_IF_LOSE_DISK] = QUO_FAULT_CRASH,
   };
   guint n = 0;
   const QuoFaultSpan *const *spans = quo_trace_faults (quo_run_index (run), &n);
@@ -135,6 +139,8 @@ describe_node_fault (const QuoWhatIfVariant *variant, QuoTrace *trace, QuoTime l
   char buffer[32];
   const char *node = quo_trace_label (trace, variant->node, buffer);
   g_autofree char *time = quo_time_format_short (variant->time, DIGITS_MAX);
+  gboolean is_isolation
+    = variant->fault == QUO_WHAT_IF_ISOLATE || variant->fault == QUO_WHAT_IF_REJOIN;
 
   if (lasts == QUO_TIME_NEVER && variant->fault == QUO_WHAT_IF_PAUSE)
     return g_strdup_printf (_ ("If %s paused at %s, and never resumed"), node, time);
@@ -142,14 +148,13 @@ describe_node_fault (const QuoWhatIfVariant *variant, QuoTrace *trace, QuoTime l
     return g_strdup_printf (_ ("If %s lost its disk at %s, and never restarted"), node, time);
   if (lasts == QUO_TIME_NEVER)
     return g_strdup_printf (
-      variant->fault == QUO_WHAT_IF_ISOLATE
-        ? _ ("If %s were isolated from %s on")
-        : _ ("If %s crashed at %s, losing its messages in flight, and never restarted"),
+      is_isolation ? _ ("If %s were isolated from %s on")
+                   : _ ("If %s crashed at %s, losing its messages in flight, and never restarted"),
       node, time);
 
   g_autofree char *length = quo_time_format_short (lasts, DIGITS + 1);
 
-  if (variant->fault == QUO_WHAT_IF_ISOLATE)
+  if (is_isolation)
     return g_strdup_printf (_ ("If %s were isolated at %s for %s"), node, time, length);
   if (variant->fault == QUO_WHAT_IF_PAUSE)
     return g_strdup_printf (_ ("If %s paused at %s for %s"), node, time, length);
@@ -180,14 +185,14 @@ void
 quo_what_if_word_variant (QuoWhatIfVariant *variant, const QuoWhatIfBaseline *baseline, QuoRun *run)
 {
   QuoTrace *trace = quo_run_trace (baseline->run);
+  QuoTime length = quo_what_if_length (baseline, variant->fault);
 
   if (quo_what_if_is_about_message (variant->fault))
-    variant->condition = describe_message_fault (variant, trace, baseline->fault_length);
+    variant->condition = describe_message_fault (variant, trace, length);
   else if (variant->fault == QUO_WHAT_IF_SKEW)
     variant->condition = describe_jump (variant, trace);
   else
-    variant->condition
-      = describe_node_fault (variant, trace, measure_fault (variant, run, baseline->fault_length));
+    variant->condition = describe_node_fault (variant, trace, measure_fault (variant, run, length));
   if (variant->fault == QUO_WHAT_IF_CRASH || variant->fault == QUO_WHAT_IF_RESTART)
     variant->detail = describe_in_flight (trace, variant);
 }
@@ -277,7 +282,9 @@ count_faults (QuoWhatIfFault fault, guint n)
                                            n),
                               n);
     case QUO_WHAT_IF_ISOLATE:
-      return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u isolation", "%u isolations", n), n);
+      return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u permanent isolation",
+                                           "%u permanent isolations", n),
+                              n);
     case QUO_WHAT_IF_RESTART:
       return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u restart", "%u restarts", n), n);
     case QUO_WHAT_IF_PAUSE:
@@ -285,6 +292,10 @@ count_faults (QuoWhatIfFault fault, guint n)
     case QUO_WHAT_IF_DELAY:
       return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u delayed message",
                                            "%u delayed messages", n),
+                              n);
+    case QUO_WHAT_IF_REJOIN:
+      return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u temporary isolation",
+                                           "%u temporary isolations", n),
                               n);
     case QUO_WHAT_IF_LOSE_DISK:
       return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u lost disk", "%u lost disks", n), n);
@@ -309,17 +320,51 @@ list_faults (const guint *counts)
   return join (items, FALSE);
 }
 
-static char *
-describe_others (const QuoWhatIfRow *row)
+static void
+word_row (QuoWhatIfRow *row, QuoRun *run)
 {
+  g_autoptr (GArray) nodes = g_array_new (FALSE, FALSE, sizeof (guint));
   guint counts[QUO_N_WHAT_IF_FAULTS] = { 0 };
 
-  for (guint i = 1; i < row->n_marks; i++)
-    counts[row->marks[i].lead->fault] += row->marks[i].variants->len;
+  for (const QuoWhatIfMark *mark = row->marks + 1; mark < row->marks + row->n_marks; mark++)
+    if (quo_what_if_row_begins_node (row, mark))
+      g_array_append_vals (nodes, &mark->lead->node, 1);
+    else
+      counts[mark->lead->fault] += mark->variants->len;
+  if (nodes->len > 0)
+    {
+      g_autofree char *names = quo_run_list_nodes (run, nodes);
 
-  g_autofree char *faults = list_faults (counts);
+      /* Translators: one or several nodes. */
+      row->other_nodes
+        = g_strdup_printf (_ ("This kind of fault does the same harm at %s."), names);
+    }
+  if (1 + nodes->len < row->n_marks)
+    {
+      g_autofree char *faults = list_faults (counts);
 
-  return g_strdup_printf (_ ("Other faults that did this harm: %s."), faults);
+      row->others = g_strdup_printf (_ ("Other faults that did this harm: %s."), faults);
+    }
+}
+
+static void
+add_disruption (QuoWhatIf *self, QuoRun *run)
+{
+  g_autoptr (GArray) others = g_array_remove_index (g_array_copy (self->disruptive), 0);
+  g_autofree char *names = quo_run_list_nodes (run, others);
+  GString *text = g_string_new (NULL);
+
+  /* Translators: a condition, as in “If B were isolated at 80 ms for 1 s”. */
+  g_string_printf (text, _ ("%s, it would depose the leader when it rejoined."),
+                   self->disruption->condition);
+  if (others->len > 0)
+    {
+      /* Translators: one or several nodes. */
+      g_autofree char *more = g_strdup_printf (_ ("That can also happen with %s."), names);
+
+      quo_sentences_append (text, more);
+    }
+  g_ptr_array_add (self->conclusions, g_string_free (text, FALSE));
 }
 
 static char *
@@ -346,29 +391,46 @@ describe_needed (const QuoWhatIf *self, QuoTrace *trace, guint reasons)
                           names);
 }
 
-/* The marks without a row become one sentence for each node. */
+static char *
+describe_wait (const char *nodes, QuoTime end)
+{
+  g_autofree char *time = format_end (end, end);
+
+  return g_strdup_printf (_ ("If %s crashed before %s, losing its messages in flight, and never "
+                             "restarted, the run would wait for it forever."),
+                          nodes, time);
+}
+
+/* The marks without a row become one sentence for each node. Many nodes share a sentence about the
+ * time in which all of them are needed. */
 static void
 add_needed_for_a_time (QuoWhatIf *self, QuoTrace *trace)
 {
   g_autofree QuoTime *ends = g_new0 (QuoTime, quo_trace_n_nodes (trace));
+  g_autoptr (GPtrArray) labels = g_ptr_array_new_with_free_func (g_free);
+  QuoTime earliest = QUO_TIME_NEVER;
   char buffer[32];
 
   quo_each (const QuoWhatIfMark, mark, self->marks)
     if (mark->row == 0)
       ends[mark->lead->node] = MAX (ends[mark->lead->node], mark->to);
   for (guint node = 0; node < quo_trace_n_nodes (trace); node++)
+    if (ends[node] > 0)
+      {
+        g_ptr_array_add (labels, g_strdup (quo_trace_label (trace, node, buffer)));
+        earliest = MIN (earliest, ends[node]);
+      }
+  if (labels->len > SEPARATE_WAITS_MAX)
     {
-      if (ends[node] == 0)
-        continue;
+      g_autofree char *names = join (labels, TRUE);
 
-      g_autofree char *end = format_end (ends[node], ends[node]);
-
-      g_ptr_array_add (
-        self->conclusions,
-        g_strdup_printf (_ ("If %s crashed before %s, losing its messages in flight, and never "
-                            "restarted, the run would wait for it forever."),
-                         quo_trace_label (trace, node, buffer), end));
+      g_ptr_array_add (self->conclusions, describe_wait (names, earliest));
+      return;
     }
+  for (guint node = 0; node < quo_trace_n_nodes (trace); node++)
+    if (ends[node] > 0)
+      g_ptr_array_add (self->conclusions,
+                       describe_wait (quo_trace_label (trace, node, buffer), ends[node]));
 }
 
 static void
@@ -454,20 +516,23 @@ add_footnotes (QuoWhatIf *self, const QuoWhatIfBaseline *baseline)
 {
   g_autofree char *faults = list_faults (self->n_tried);
   g_autofree char *length = quo_time_format_short (baseline->fault_length, DIGITS_MAX);
+  g_autofree char *isolation = quo_time_format_short (baseline->isolation_length, DIGITS_MAX);
   g_autofree char *jump = quo_time_format_short (baseline->jump, DIGITS_MAX);
 
   g_ptr_array_add (self->footnotes,
                    g_strdup_printf (_ ("Tried one at a time: %s. Other faults were not tried."),
                                     faults));
-  g_ptr_array_add (self->footnotes,
-                   g_strdup_printf (_ ("Crashes and isolations are permanent. Restarts, pauses and "
-                                       "delays take %s."),
-                                    length));
+  g_ptr_array_add (
+    self->footnotes,
+    g_strdup_printf (_ ("Crashes are permanent. Restarts, pauses and delays take %s. A "
+                        "temporary isolation takes %s."),
+                     length, isolation));
   if (self->n_tried[QUO_WHAT_IF_SKEW] > 0)
     g_ptr_array_add (self->footnotes,
                      g_strdup_printf (_ ("A clock jumps %s ahead or back, and stays wrong."),
                                       jump));
-  add_sentence (self->footnotes, _ ("An isolation is marked only if the run would go wrong."));
+  add_sentence (self->footnotes,
+                _ ("A permanent isolation is marked only if the run would go wrong."));
 }
 
 static char *
@@ -499,8 +564,7 @@ quo_what_if_word_result (QuoWhatIf *self, const QuoWhatIfBaseline *baseline, gui
   quo_each (QuoWhatIfMark, mark, self->marks)
     word_mark (mark);
   quo_each (QuoWhatIfRow, row, self->rows)
-    if (row->n_marks > 1)
-      row->others = describe_others (row);
+    word_row (row, baseline->run);
   if (self->is_harmful)
     add_own_harm (self, quo_run_scenario (baseline->run));
   if (self->needed->len > 0)
@@ -508,6 +572,8 @@ quo_what_if_word_result (QuoWhatIf *self, const QuoWhatIfBaseline *baseline, gui
   add_needed_for_a_time (self, trace);
   if (self->is_finished && !has_basic_row (self))
     add_absences (self);
+  if (self->disruption != NULL)
+    add_disruption (self, baseline->run);
   if (n_undecided > 0)
     g_ptr_array_add (self->conclusions,
                      g_strdup_printf (g_dngettext (GETTEXT_PACKAGE,

@@ -9,6 +9,7 @@
 #include "answer/experiment/recovery-test.h"
 #include "answer/experiment/settling.h"
 #include "answer/observe/kinds.h"
+#include "answer/vacancies.h"
 #include "answer/wording/check-text.h"
 #include "answer/wording/outcome-text.h"
 #include "base/each.h"
@@ -19,6 +20,7 @@
 #include "scenario/json-glib.h"
 #include "sim/cost.h"
 #include "sim/dependence.h"
+#include "sim/display-names.h"
 
 /* Returns NULL if the scenario cannot have @action. */
 static QuoScenario *
@@ -149,6 +151,7 @@ void
 quo_what_if_baseline_init (QuoWhatIfBaseline *self, QuoRun *run, const volatile gint *is_cancelled)
 {
   *self = (QuoWhatIfBaseline){ run, quo_what_if_find_fault_length (run),
+                               quo_what_if_find_isolation_length (run),
                                .harms = g_ptr_array_new_with_free_func (g_free) };
 
   QuoSettling settling = quo_scenario_find_settling (run->scenario);
@@ -188,10 +191,13 @@ is_new_harm (const QuoFinding *finding, const QuoWhatIfBaseline *baseline)
   return !g_ptr_array_find_with_equal_func (baseline->harms, identity, g_str_equal, NULL);
 }
 
-/* A scenario that shows an anomaly expects it. A fault that prevents the anomaly does no harm. */
+/* A scenario that shows an anomaly expects it. A fault that prevents the anomaly does no harm. No
+ * detector can tell an isolated node from a failed one, so its mistake counts only if it lasts. */
 static gboolean
-goes_wrong (const QuoFinding *finding, const QuoWhatIfBaseline *baseline)
+goes_wrong (const QuoFinding *finding, QuoWhatIfFault fault, const QuoWhatIfBaseline *baseline)
 {
+  if (finding->kind == &quo_kind_wrongly_declared_failed && fault == QUO_WHAT_IF_REJOIN)
+    return FALSE;
   if (finding->kind == &quo_kind_expectation && baseline->is_harmful)
     return FALSE;
   return finding->kind->rank <= QUO_CLASS_SAFETY && is_new_harm (finding, baseline);
@@ -199,7 +205,7 @@ goes_wrong (const QuoFinding *finding, const QuoWhatIfBaseline *baseline)
 
 /* A lost write says more than the stale read that reveals it. */
 static const QuoFinding *
-find_wrong (const QuoAnswer *answer, const QuoWhatIfBaseline *baseline)
+find_wrong (const QuoAnswer *answer, QuoWhatIfFault fault, const QuoWhatIfBaseline *baseline)
 {
   const QuoFinding *first = NULL;
 
@@ -207,7 +213,7 @@ find_wrong (const QuoAnswer *answer, const QuoWhatIfBaseline *baseline)
     return NULL;
   quo_each (const QuoFinding, finding, answer->findings)
     {
-      if (!goes_wrong (finding, baseline))
+      if (!goes_wrong (finding, fault, baseline))
         continue;
       if (finding->kind == &quo_kind_lost_write)
         return finding;
@@ -234,14 +240,16 @@ find_stuck (const QuoAnswer *answer, const QuoWhatIfBaseline *baseline, gboolean
       gboolean is_lasting
         = finding->standing == QUO_STANDING_HARM && finding->until == QUO_TIME_NEVER;
 
-      if (is_lasting && quo_finding_is_about_service (finding) == is_about_service
+      if (is_lasting && finding->kind->rank != QUO_CLASS_SAFETY
+          && quo_finding_is_about_service (finding) == is_about_service
           && is_new_harm (finding, baseline))
         return finding;
     }
   return NULL;
 }
 
-/* Harm that follows the end of the run is named like that within it. */
+/* Harm that follows the end of the run is named like that within it. A title begins with the words
+ * that tell it from others. */
 static char *
 name_finding (const QuoFinding *finding, QuoRun *run)
 {
@@ -250,6 +258,10 @@ name_finding (const QuoFinding *finding, QuoRun *run)
   for (const QuoFindingKind *const *kind = quo_harm_kinds (); *kind != NULL; kind++)
     if (finding->kind == &quo_kind_later_harm && g_str_equal ((*kind)->id, finding->subject))
       named.kind = *kind;
+
+  if (finding->kind == &quo_kind_invariant)
+    /* Translators: the name of an invariant, as in “monotonic term”. */
+    return g_strdup_printf (_ ("“%s” is violated"), quo_display_name (finding->subject));
 
   const char *name = quo_finding_anomaly_name (&named, run);
 
@@ -269,6 +281,33 @@ name_harm (QuoWhatIfOutcome outcome, const QuoFinding *finding, QuoRun *run)
   if (finding == NULL)
     return (QuoWhatIfHarm){ outcome };
   return (QuoWhatIfHarm){ outcome, finding->kind->id, name_finding (finding, run) };
+}
+
+/* Whether a message from @node makes a leader step down between @from and @to. */
+static gboolean
+deposes_leader (QuoRun *run, guint node, QuoTime from, QuoTime to)
+{
+  QuoTrace *trace = quo_run_trace (run);
+
+  quo_each (const QuoVacancy, vacancy, quo_run_vacancies (run))
+    {
+      guint32 step = quo_trace_step (trace, vacancy->lost);
+      QuoTime time = quo_trace_time (trace, step);
+
+      if (time >= from && time <= to && quo_trace_kind (trace, step) == QUO_EVENT_DELIVER
+          && quo_trace_node (trace, quo_trace_cause (trace, step)) == node)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+static gboolean
+is_disruptive (const QuoWhatIfVariant *variant, const QuoWhatIfBaseline *baseline, QuoRun *run)
+{
+  QuoTime from = variant->time + baseline->isolation_length, to = from + baseline->fault_length;
+
+  return variant->fault == QUO_WHAT_IF_REJOIN && deposes_leader (run, variant->node, from, to)
+         && !deposes_leader (baseline->run, variant->node, from, to);
 }
 
 /* Gives a new @trial its action, and runs it. It stays undecided if the work is cancelled. */
@@ -299,7 +338,7 @@ quo_what_if_judge (QuoWhatIfTrial *trial,
     return;
 
   const QuoAnswer *answer = quo_run_answer (run);
-  const QuoFinding *wrong = find_wrong (answer, baseline);
+  const QuoFinding *wrong = find_wrong (answer, variant->fault, baseline);
 
   if (wrong == NULL)
     wrong = find_split_brain (answer, baseline);
@@ -313,7 +352,9 @@ quo_what_if_judge (QuoWhatIfTrial *trial,
     trial->outcome = QUO_WHAT_IF_STUCK;
   else if (!is_undecided (answer))
     trial->outcome = QUO_WHAT_IF_UNHARMED;
-  if (trial->outcome < QUO_WHAT_IF_STUCK)
+  trial->is_disruptive
+    = trial->outcome == QUO_WHAT_IF_UNHARMED && is_disruptive (variant, baseline, run);
+  if (trial->outcome < QUO_WHAT_IF_STUCK && !trial->is_disruptive)
     return;
   trial->wrong = name_harm (QUO_WHAT_IF_WRONG, wrong, run);
   trial->stuck_work = name_harm (QUO_WHAT_IF_STUCK, find_stuck (answer, baseline, FALSE), run);

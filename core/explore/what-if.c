@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* Decides whether a run can be examined, and tries its variants in rounds on all cores, until none
- * is left or the budget is spent. The further faults follow the others, and take nothing from their
- * budget. */
+ * is left or the budget is spent. Temporary isolations and then the further faults follow the others,
+ * and take nothing from their budget. */
 
 #include "explore/what-if-private.h"
 
@@ -16,7 +16,8 @@
 /* The round that reaches this cost is the last. */
 #define BUDGET (5 * (guint64) QUO_COST_BUDGET)
 
-/* The further faults get this much, and whatever the others have left. */
+/* The later faults get this much, and whatever the others have left. */
+#define REJOIN_BUDGET  ((guint64) 1000000)
 #define FURTHER_BUDGET ((guint64) 2000000)
 
 /* What a variant costs besides its simulations, for reading its scenario and for its answer. */
@@ -78,8 +79,8 @@ count_trial (guint index, gpointer trial, gpointer user_data)
   self->n_tried++;
   self->cost += ((const QuoWhatIfTrial *) trial)->cost + VARIANT_COST;
 
-  double share
-    = MAX ((double) self->cost / (BUDGET + FURTHER_BUDGET), (double) self->n_tried / self->n_sites);
+  double share = MAX ((double) self->cost / (BUDGET + REJOIN_BUDGET + FURTHER_BUDGET),
+                      (double) self->n_tried / self->n_sites);
 
   report (self, JUDGING_SHARE * MIN (share, 1));
   return TRUE;
@@ -123,6 +124,7 @@ clear_mark (gpointer data)
 static void
 clear_row (gpointer row)
 {
+  g_free (((QuoWhatIfRow *) row)->other_nodes);
   g_free (((QuoWhatIfRow *) row)->others);
 }
 
@@ -141,6 +143,7 @@ new_result (QuoRun *run, const QuoWhatIfRequest *request)
   self->rows = g_array_new (FALSE, FALSE, sizeof (QuoWhatIfRow));
   g_array_set_clear_func (self->rows, clear_row);
   self->needed = g_array_new (FALSE, FALSE, sizeof (guint));
+  self->disruptive = g_array_new (FALSE, FALSE, sizeof (guint));
   self->conclusions = g_ptr_array_new_with_free_func (g_free);
   self->footnotes = g_ptr_array_new_with_free_func (g_free);
   self->trials = g_ptr_array_new_with_free_func ((GDestroyNotify) quo_what_if_trial_unref);
@@ -176,10 +179,10 @@ try_round (Examination *self, QuoWhatIfOrder *order, guint size)
 
 /* @budget: the total cost at which it stops */
 static void
-try_rounds (Examination *self, gboolean are_further, guint64 budget)
+try_rounds (Examination *self, QuoWhatIfFault first, QuoWhatIfFault last, guint64 budget)
 {
   const QuoWhatIfRequest *request = self->request;
-  g_autoptr (QuoWhatIfOrder) order = quo_what_if_order_new (self->series, are_further);
+  g_autoptr (QuoWhatIfOrder) order = quo_what_if_order_new (self->series, first, last);
 
   while (self->cost < budget && !is_cancelled (request))
     {
@@ -215,8 +218,11 @@ examine (QuoWhatIf *result, QuoRun *run, const QuoWhatIfRequest *request)
 
   quo_each (const QuoWhatIfSeries, each, series)
     self.n_sites += each->sites->len;
-  try_rounds (&self, FALSE, BUDGET);
-  try_rounds (&self, TRUE, MAX (self.cost, BUDGET) + FURTHER_BUDGET);
+  try_rounds (&self, QUO_WHAT_IF_CRASH, QUO_WHAT_IF_DELAY, BUDGET);
+  try_rounds (&self, QUO_WHAT_IF_REJOIN, QUO_WHAT_IF_REJOIN,
+              MAX (self.cost, BUDGET) + REJOIN_BUDGET);
+  try_rounds (&self, QUO_WHAT_IF_LOSE_DISK, QUO_WHAT_IF_SKEW,
+              MAX (self.cost, BUDGET) + FURTHER_BUDGET);
   if (is_cancelled (request))
     return;
   fill_result (&self, result);
@@ -288,6 +294,7 @@ clear_result (gpointer data)
   g_array_unref (self->marks);
   g_array_unref (self->rows);
   g_array_unref (self->needed);
+  g_array_unref (self->disruptive);
   g_free (self->heading);
   g_free (self->coverage);
   g_ptr_array_unref (self->conclusions);

@@ -19,6 +19,7 @@ typedef enum
   QUO_WHAT_IF_RESTART,
   QUO_WHAT_IF_PAUSE,
   QUO_WHAT_IF_DELAY,
+  QUO_WHAT_IF_REJOIN, /* an isolation that ends */
   /* The further faults go beyond crashes and network faults. They are tried and listed last. */
   QUO_WHAT_IF_LOSE_DISK, /* the node restarts as late as after QUO_WHAT_IF_RESTART */
   QUO_WHAT_IF_SKEW,      /* the node's clock jumps, and stays wrong */
@@ -53,7 +54,7 @@ typedef struct
   QuoJson *action;  /* for the script */
   QuoTime until;    /* the duration with which it was judged */
 
-  /* These are set if it does harm. */
+  /* These are set if it does harm, or deposes a leader. */
   char *condition; /* "If A paused at 90 ms for 1.5 s" */
   char *detail;    /* "Its 2 messages in flight would be lost."; or NULL */
 } QuoWhatIfVariant;
@@ -81,13 +82,15 @@ typedef struct
   const char *caveat; /* a sentence that says that it has a further fault, or NULL */
 } QuoWhatIfMark;
 
-/* The marks with one harm, either of one node or of all messages. Each kind of further fault has
- * rows of its own. */
+/* The marks with one harm, either of all messages or of the nodes at which the same kind of fault is
+ * the simplest that does it. Each kind of further fault has rows of its own. */
 typedef struct
 {
-  const QuoWhatIfMark *marks; /* in the result's array; the first has the simplest fault */
+  const QuoWhatIfMark
+    *marks; /* in the result's array, by node; the first of a node is its simplest */
   guint n_marks;
-  char *others; /* a sentence that counts the faults of the other marks, or NULL */
+  char *other_nodes; /* a sentence that names the nodes after the first, or NULL */
+  char *others;      /* a sentence that counts the faults of each node's other marks, or NULL */
 } QuoWhatIfRow;
 
 typedef struct QuoWhatIf QuoWhatIf;
@@ -113,6 +116,8 @@ struct QuoWhatIf
   GArray *marks;        /* QuoWhatIfMark, row by row, and then those without a row */
   GArray *rows;         /* QuoWhatIfRow: wrong before stuck, and then the same for further faults */
   GArray *needed;       /* guint: the nodes whose tried crashes all get stuck for one reason */
+  GArray *disruptive;   /* guint: the nodes that can depose a leader when they rejoin */
+  const QuoWhatIfVariant *disruption; /* does so with the first of them, without harm; or NULL */
   guint n_tried[QUO_N_WHAT_IF_FAULTS], n_possible[QUO_N_WHAT_IF_FAULTS];
   guint n_undecided[QUO_N_WHAT_IF_FAULTS];
 
@@ -142,6 +147,15 @@ static inline gboolean
 quo_what_if_is_further (QuoWhatIfFault fault)
 {
   return fault == QUO_WHAT_IF_LOSE_DISK || fault == QUO_WHAT_IF_SKEW;
+}
+
+/* Whether @mark is the first of its node in @row. The marks of messages count as those of one node. */
+static inline gboolean
+quo_what_if_row_begins_node (const QuoWhatIfRow *row, const QuoWhatIfMark *mark)
+{
+  return mark == row->marks
+         || (!quo_what_if_is_about_message (mark->lead->fault)
+             && mark->lead->node != mark[-1].lead->node);
 }
 
 /* Returns the sum of @counts, which has one for each fault, over the further ones or the others. */

@@ -17,9 +17,12 @@
 
 #define BADGE_WIDTH 34
 
+/* A longer title wraps, because the words that tell it from another may be anywhere. */
+#define TITLE_CHARS 30
+
 typedef struct
 {
-  GtkWidget *box, *button, *badge, *title, *condition, *caveat;
+  GtkWidget *box, *button, *badge, *title, *condition, *other_nodes, *caveat;
   GtkWidget *toggle, *marks;
 } RowWidgets;
 
@@ -158,7 +161,11 @@ add_row (QuoWhatIfRows *self)
   row.button = quo_box_add (line, new_button (self, content));
   row.badge = quo_box_add (content, gtk_drawing_area_new ());
   row.title = quo_box_add (content, quo_label_new ("", "strong"));
-  row.condition = quo_box_add (content, quo_label_new ("", NULL));
+
+  GtkWidget *faults = quo_box_add (content, gtk_box_new (GTK_ORIENTATION_VERTICAL, 0));
+
+  row.condition = quo_box_add (faults, quo_label_new ("", NULL));
+  row.other_nodes = quo_box_add (faults, quo_paragraph_new ("", "muted"));
   row.toggle = quo_box_add (line, g_object_new (GTK_TYPE_TOGGLE_BUTTON, "has-frame", FALSE,
                                                 "width-request", BADGE_WIDTH, NULL));
   row.marks = quo_box_add (row.box, gtk_box_new (GTK_ORIENTATION_VERTICAL, 0));
@@ -166,7 +173,9 @@ add_row (QuoWhatIfRows *self)
   gtk_widget_set_size_request (row.badge, (int) (BADGE_WIDTH * quo_text_scale ()),
                                (int) (QUO_WHAT_IF_BADGE * quo_text_scale ()));
   gtk_drawing_area_set_draw_func (GTK_DRAWING_AREA (row.badge), draw_badge, self, NULL);
-  g_object_set (row.title, "ellipsize", PANGO_ELLIPSIZE_END, "margin-end", 12, NULL);
+  g_object_set (row.title, "wrap", TRUE, "wrap-mode", PANGO_WRAP_WORD_CHAR, "max-width-chars",
+                TITLE_CHARS, "margin-end", 12, NULL);
+  gtk_widget_set_valign (faults, GTK_ALIGN_CENTER);
   g_object_set (row.condition, "wrap", TRUE, "wrap-mode", PANGO_WRAP_WORD_CHAR, "hexpand", TRUE,
                 NULL);
   gtk_size_group_add_widget (self->titles, row.title);
@@ -190,6 +199,9 @@ fill_row (QuoWhatIfRows *self, guint nth, const QuoWhatIfRow *row)
   gtk_widget_queue_draw (widgets->badge);
   gtk_label_set_text (GTK_LABEL (widgets->title), mark->harm.title);
   gtk_label_set_text (GTK_LABEL (widgets->condition), mark->lead->condition);
+  gtk_label_set_text (GTK_LABEL (widgets->other_nodes),
+                      row->other_nodes != NULL ? row->other_nodes : "");
+  gtk_widget_set_visible (widgets->other_nodes, row->other_nodes != NULL);
   gtk_widget_set_visible (widgets->caveat, mark->caveat != NULL && !is_repeated);
   gtk_widget_set_visible (widgets->toggle, row->n_marks > 1 || mark->extent != NULL);
   gtk_widget_set_tooltip_text (widgets->toggle, row->others != NULL ? row->others : mark->extent);

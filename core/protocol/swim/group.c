@@ -184,14 +184,12 @@ begin_suspicion (QuoNode       *node,
 {
   const QuoSwimOptions *options = quo_swim_options (node);
   QuoSwimSuspicion suspicion = { record, member, ++self->last_serial };
-  guint64 n_periods = (guint64) options->suspicion_periods;
+  gint64 n_periods = quo_swim_count_suspicion_periods (options, self->n_order + 1);
 
-  if (n_periods == 0)
-    n_periods = 3 * quo_swim_log_multiple (1, self->n_order + 1);
   g_assert (self->suspicions->len < self->n_order);
   g_array_append_val (self->suspicions, suspicion);
   quo_node_wake_after (node, TIMER_SUSPICION,
-                       (QuoTime) n_periods * options->period, suspicion.serial);
+                       n_periods * options->period, suspicion.serial);
 }
 
 /* A suspicion that was not refuted in time becomes a Confirm (section 4.2). */

@@ -97,6 +97,17 @@ quo_swim_log_multiple (double factor,
   return MAX (1, whole < exact ? whole + 1 : whole);
 }
 
+/* Returns how long a suspected member of a group of @n_members has to refute the suspicion. */
+gint64
+quo_swim_count_suspicion_periods (const QuoSwimOptions *options,
+                                  guint                 n_members)
+{
+  if (options->suspicion_periods > 0)
+    return options->suspicion_periods;
+
+  return 3 * (gint64) quo_swim_log_multiple (1, n_members);
+}
+
 NewsItem
 quo_swim_row_of (guint         member,
                  QuoSwimRecord record)

@@ -373,6 +373,8 @@ gboolean      quo_swim_overrides    (QuoSwimRecord   self,
                                      QuoSwimRecord   other);
 guint32       quo_swim_log_multiple (double          factor,
                                      guint           n);
+gint64        quo_swim_count_suspicion_periods (const QuoSwimOptions *options,
+                                                guint                 n_members);
 NewsItem      quo_swim_row_of       (guint           member,
                                      QuoSwimRecord   record);
 QuoSwimRecord quo_swim_read_row     (const NewsItem *row,

@@ -544,10 +544,25 @@ static const QuoCardSpec card = {
 
 G_STATIC_ASSERT (STATUS_ALIVE == 0);
 
+/* A member probes each of n others within 2n - 1 periods, and then waits for a refutation (SWIM,
+ * sections 4.2 and 4.3). One more period covers the probe that is under way. */
+static QuoTime
+find_detection_time (const QuoSimConfig *config)
+{
+  const QuoSwimOptions *chosen = config->options;
+  guint n_others = config->n_nodes - 1;
+  gint64 n_periods = 2 * (gint64) n_others + 1;
+
+  if (chosen->has_suspicion)
+    n_periods += quo_swim_count_suspicion_periods (chosen, config->n_nodes);
+  return n_periods * chosen->period;
+}
+
 static const QuoSemantics semantics = {
   .about = QUO_ABOUT_FAILURES,
   .restart_roles = 1 << ROLE_JOINING,
   .remedies = quo_swim_remedies,
+  .find_detection_time = find_detection_time,
   .work = &(const QuoWorkSemantics) { .trust_fields = 1 << FIELD_MEMBERS },
 };
 

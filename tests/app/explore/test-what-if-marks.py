@@ -15,10 +15,10 @@ from command import cli, contains, run_claims
 from tap import same
 from what_if import (Json, after_repaired_fault, case, events, examine, prose, rows, run, save,
                      starter, stretches)
-from what_if_oracle import MS, check_lead, check_scenario, conclude
+from what_if_oracle import MS, check_lead, check_scenario, conclude, with_fault
 
 CAVEAT = 'This goes beyond crashes and network faults.'
-BASIC_FAULTS = ['crash', 'drop', 'isolate', 'restart', 'pause', 'delay']
+BASIC_FAULTS = ['crash', 'drop', 'isolate', 'restart', 'pause', 'delay', 'rejoin']
 OVERWRITE = {
     'quorate': 1, 'protocol': 'quorum-store', 'until': '200ms', 'nodes': ['A', 'B', 'C'],
     'clients': [{'id': 'alice', 'at': 'A'}, {'id': 'bob', 'at': 'B'}],
@@ -98,7 +98,10 @@ def an_export_says_which_rows_go_beyond() -> None:
     texts = [''.join(text.itertext())
              for text in ElementTree.parse('figure.svg').iterfind('.//{*}text')]
     same([' lost its disk ' in texts[i - 1] for i, text in enumerate(texts) if CAVEAT in text],
-         [True, True, True])
+         [True])
+    # The row names the other nodes. Each of the three lanes has its number, and so has the list.
+    contains(' '.join(texts), 'the same harm at B and C.')
+    same(texts.count('2'), 4)
 
 
 def count_shapes(name: str, *options: str) -> Counter[str]:
@@ -117,14 +120,15 @@ def the_bar_of_a_further_fault_is_not_hatched() -> None:
 def two_primaries_are_marked_whichever_a_client_asks() -> None:
     scenario = case('healthy-primary')
     result = examine(scenario, '--from=2914ms', '--to=2916ms')['what-if']
-    leads = [row[0] for row in rows(result)]
+    row, = rows(result)
+    leads = [mark for mark in row if mark['fault'] == 'isolate']
     same([(mark['fault'], mark['node'], mark['outcome'], mark['title']) for mark in leads],
          [('isolate', node, 'wrong', 'Two leaders') for node in 'ABC'])
     for mark in leads:
         check_lead(scenario, mark, False)
     # The last read reaches the old primary only if B has taken over by then.
     result = examine(scenario, '--from=4450ms', '--to=4550ms')['what-if']
-    same([{mark['finding'] for mark in row} for row in rows(result) if row[0]['node'] == 'B'],
+    same([{mark['finding'] for mark in row if mark['node'] == 'B'} for row in rows(result)],
          [{'two-leaders', 'two-primaries'}])
     # A run that already has two primaries gets no mark for them.
     split = with_action(scenario, at='2s', do='isolate', node='A')
@@ -135,7 +139,8 @@ def two_primaries_are_marked_whichever_a_client_asks() -> None:
 
 def the_detection_of_an_isolated_member_is_no_harm() -> None:
     scenario = {**case('healthy-swim'), 'until': '25s'}
-    same(examine(scenario, '--from=5s', '--to=5001ms')['what-if']['marks'], [])
+    same([mark for mark in examine(scenario, '--from=5s', '--to=5001ms')['what-if']['marks']
+          if mark['fault'] != 'rejoin'], [])
     for fault in ({'do': 'isolate', 'node': 'B'},
                   {'do': 'partition', 'groups': [['B'], ['A', 'C', 'D', 'E']]}):
         report = run(with_action(scenario, at='5s', **fault), '--events=all')
@@ -154,6 +159,58 @@ def the_detection_of_an_isolated_member_is_no_harm() -> None:
                   {'do': 'partition', 'groups': [['A', 'B'], ['C', 'D', 'E']]}):
         report = run(with_action(scenario, at='5s', **fault))
         same(report['findings'][0]['kind'], 'wrongly-declared-failed')
+
+
+def an_isolation_that_ends_splits_a_group_unless_it_reconnects() -> None:
+    for nodes, options in (2, {}), (5, {'period': '2s'}), (3, {'suspicion-periods': 12}):
+        scenario = {**case('split-group'), 'nodes': nodes, 'options': options, 'script': []}
+        limits = '--from=5s', '--to=5001ms'
+        row, = rows(examine(scenario, *limits)['what-if'])
+        same([(mark['fault'], mark['outcome']) for mark in row], nodes * [('rejoin', 'stuck')])
+        recovery = with_fault(scenario, row[0]['action'], row[0]['until'])['answer']['recovery']
+        same([recovery['state'], recovery['faults']], ['stuck', []])
+        scenario['options'] = {**options, 'reconnect-periods': 5}
+        same(examine(scenario, *limits)['what-if']['marks'], [])
+
+
+def a_server_that_rejoins_deposes_the_leader_without_pre_vote() -> None:
+    limits = '--from=300ms', '--to=310ms'
+    scenario = starter('raft')
+    result = examine(scenario, *limits)['what-if']
+    same([result['marks'], result['disruptive']], [[], ['B', 'C']])
+    text = prose('run', save(scenario), '--what-if', *limits)
+    at, lasts = re.search(r'If B were isolated at (\S+) ms for (\S+) ms, it would depose the '
+                          r'leader when it rejoined\. That can also happen with C\.',
+                          text).groups()
+    faulty = with_action(scenario, at=f'{at}ms', do='isolate', node='B', lasts=f'{lasts}ms')
+    wins = [event['time'] for event in run({**faulty, 'until': '5s'}, '--events=all')['events']
+            if event['text'].startswith('becomes leader')]
+    same([time > (float(at) + float(lasts)) * MS for time in wins], [False, True])
+    guarded = starter('raft', pre_vote=True, check_quorum=True)
+    same(examine(guarded, *limits)['what-if']['disruptive'], [])
+
+
+def rows_that_differ_only_by_node_are_joined() -> None:
+    scenario, limits = {**case('direct-mail'), 'nodes': 9}, ('--from=1s', '--to=1.1s')
+    result = examine(scenario, *limits)['what-if']
+    same([[(mark['fault'], mark['node']) for mark in row]
+          for row in rows(result) + rows(result, 'further-marks')],
+         [[('restart', f'n{i}') for i in range(2, 10)],
+          [('lose-disk', f'n{i}') for i in range(1, 10)]])
+    short, long = (prose('run', save(scenario), '--what-if', *limits, *more)
+                   for more in ([], ['--verbose']))
+    same([short.count(' If n'), long.count(' If n')], [2, 17])
+    contains(short, 'the same harm at n3, n4, n5 and 4 more.', 'at n2, n3, n4 and 5 more.')
+    # A saga waits for each of its services, and at least until the first has done its step.
+    saga = {**starter('saga'), 'nodes': ['agency', 'flight', 'hotel', 'car'],
+            'script': [{'at': '20ms', 'do': 'begin', 'node': 'agency'}]}
+    text = prose('run', save(saga), '--what-if')
+    same([text.count('wait for it forever'), 'If flight, hotel or car crashed' in text], [1, True])
+
+
+def a_title_begins_with_the_name_of_its_invariant() -> None:
+    same({mark['title'] for mark in examine(starter('lease-lock'))['what-if']['further-marks']
+          if mark.get('finding') == 'invariant'}, {'“increasing tokens” is violated'})
 
 
 def plain_runs_confirm_maps_after_a_repaired_fault() -> None:
@@ -180,4 +237,7 @@ sys.exit(run_claims('/app/what-if', [
     two_primaries_are_marked_whichever_a_client_asks,
     a_node_that_the_script_keeps_down_does_not_restart,
     the_detection_of_an_isolated_member_is_no_harm,
+    an_isolation_that_ends_splits_a_group_unless_it_reconnects,
+    a_server_that_rejoins_deposes_the_leader_without_pre_vote,
+    rows_that_differ_only_by_node_are_joined, a_title_begins_with_the_name_of_its_invariant,
     plain_runs_confirm_maps_after_a_repaired_fault]))

@@ -86,7 +86,9 @@ def only_quorums_that_need_not_overlap_go_wrong(begin: Beginning) -> None:
         same((reads, writes, any(mark['outcome'] == 'wrong' for mark in marks)),
              (reads, writes, reads + writes <= 3))
         # With W = 1, a crash can strand the only copy of a write, whatever R is.
-        same(bool(marks), reads + writes <= 3 or writes == 1)
+        same(any(mark['fault'] != 'rejoin' for mark in marks), reads + writes <= 3 or writes == 1)
+        # Only a read can repair a replica that has missed a write while it was isolated.
+        assert reads > 1 or any(mark['fault'] == 'rejoin' for mark in marks), writes
 
 
 def raft_has_no_marks_and_is_not_called_safe(begin: Beginning) -> None:
@@ -106,9 +108,11 @@ def a_long_run_gets_a_partial_map_that_says_so(begin: Beginning) -> None:
     text = prose('run', save(begin(case('local-reads'))), '--what-if')
     contains(text, '1. If n1 were isolated from', 'Stale read', 'intervals tried',
              'faults; select a range to try more')
-    # A lost disk harms Raft, but not SWIM.
-    for scenario, absence in [(load('scenarios/raft-election'), 'No crash or network fault that'),
-                              ({**case('healthy-swim'), 'until': '100s'}, 'None of the faults')]:
+    # A wrong clock harms the store, but nothing harms Raft.
+    store = case('healthy-delete')
+    store['options'] = {**store.get('options', {}), 'anti-entropy-interval': '100ms'}
+    for scenario, absence in [(store, 'No crash or network fault that'),
+                              (load('scenarios/raft-election'), 'None of the faults')]:
         text = prose('run', save(begin({**scenario, 'expect': []})), '--what-if')
         contains(text, absence, 'tried showed any harm', 'select a range to try more')
         assert 'No single' not in text, text

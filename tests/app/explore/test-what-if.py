@@ -54,7 +54,7 @@ def a_refusal_has_a_reason_and_keeps_the_status() -> None:
 
 
 def the_small_print_is_folded() -> None:
-    small_print = 'Tried one', 'An isolation is marked only if the run would go wrong.'
+    small_print = 'Tried one', 'A permanent isolation is marked only if the run would go wrong.'
     short = prose('run', 'start/primary-backup', '--what-if')
     assert not any(line in short for line in small_print), short
     contains(prose('run', 'start/primary-backup', '--what-if', '--verbose'), *small_print)

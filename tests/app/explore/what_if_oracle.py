@@ -57,6 +57,9 @@ def harms(report: Json) -> set[str]:
 
 def gives_finding(report: Json, mark: Json) -> bool:
     outcome = 'wrong' if 'wrong' in harms(report) else report['answer']['recovery']['state']
+    # A verdict on an isolated member is harm only if it outlasts the isolation.
+    if mark['fault'] == 'rejoin' and report['findings'][0]['kind'] == 'wrongly-declared-failed':
+        outcome = report['answer']['recovery']['state']
     kinds = [each['kind'] for each in report['findings']
              if is_harm(each)]
     return outcome == mark['outcome'] and mark.get('finding') in [None, *kinds]
@@ -184,6 +187,10 @@ def check_scenario(scenario: Json, tally: Counter[str]) -> None:
     tally['further rows'] += len(rows(result, 'further-marks'))
     for row in rows(result) + rows(result, 'further-marks'):
         check_lead(scenario, row[0], result['harmful'])
+        if row[-1].get('node') != row[0].get('node'):
+            last = next(mark for mark in row if mark['node'] == row[-1]['node'])
+            assert last['fault'] == row[0]['fault'], row
+            check_lead(scenario, last, result['harmful'])
     try_random_instants(scenario, result, dice, tally)
     # The other claims are about a map that has tried everything, and has left out no harm.
     if result['harmful'] or result['tried'] != result['possible'] or not is_finite(scenario):

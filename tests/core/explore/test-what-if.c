@@ -102,11 +102,14 @@ each_round_is_reported (void)
   const QuoWhatIf *first = rounds->pdata[0];
 
   guint n_further = result->n_tried[QUO_WHAT_IF_LOSE_DISK] + result->n_tried[QUO_WHAT_IF_SKEW];
+  guint n_rejoins = result->n_tried[QUO_WHAT_IF_REJOIN];
 
-  /* The further faults have rounds of their own, after the others. */
+  /* Temporary isolations and the further faults have rounds of their own, after the others. */
+  g_assert_cmpuint (n_rejoins, >, 0);
   g_assert_cmpuint (n_further, >, 0);
   g_assert_cmpuint (rounds->len, ==,
-                    (count_tried (result) - n_further + 63) / 64 + (n_further + 63) / 64);
+                    (count_tried (result) - n_rejoins - n_further + 63) / 64 + (n_rejoins + 63) / 64
+                      + (n_further + 63) / 64);
   g_assert_cmpuint (count_tried (first), ==, 64);
   for (guint i = 0; i < QUO_N_WHAT_IF_FAULTS; i++)
     g_assert_cmpint (first->n_tried[i] > 0, ==, i <= QUO_WHAT_IF_DELAY);

@@ -156,6 +156,23 @@ a_row_of_a_lost_disk_says_so_and_does_its_harm (Fixture *fixture, gconstpointer 
 }
 
 static void
+a_joined_row_names_its_nodes_and_unfolds_their_faults (Fixture *fixture, gconstpointer data)
+{
+  QuoDiagramView *view = turn_on (fixture, "causal-store");
+  g_autoptr (QuoWhatIf) result
+    = quo_what_if_ref (quo_canvas_what_if (quo_diagram_view_canvas (view)));
+  const QuoWhatIfRow *row = &g_array_index (result->rows, QuoWhatIfRow, 0);
+
+  g_assert_true (shows (find_panel (fixture), "does the same harm at B."));
+  g_assert_false (shows (find_panel (fixture), "If B crashed"));
+  g_assert_cmpuint (row->n_marks, ==, 2);
+  gtk_toggle_button_set_active (GTK_TOGGLE_BUTTON (
+                                  find_widget (find_panel (fixture), GTK_TYPE_TOGGLE_BUTTON)),
+                                TRUE);
+  wait_for_text (fixture, "If B crashed");
+}
+
+static void
 the_list_opens_beneath_any_view (Fixture *fixture, gconstpointer data)
 {
   starter_open (fixture, "two-phase-commit");
@@ -204,8 +221,9 @@ marks_follow_edits_and_are_never_outdated (Fixture *fixture, gconstpointer data)
   set_write_quorum (fixture, "2");
   g_assert_cmpfloat (find_badge (view).width, ==, 0);
   g_assert_false (shows (find_panel (fixture), "Stale read"));
-  wait_for_text (fixture, "No single crash");
-  g_assert_cmpfloat (find_badge (view).width, ==, 0);
+  wait_for_text (fixture, "What was tried");
+  g_assert_true (shows (find_panel (fixture), "No convergence"));
+  g_assert_false (shows (find_panel (fixture), "Stale read"));
   /* The window closes while the next marks are sought. */
   set_write_quorum (fixture, "3");
   quo_document_wait (fixture->document);
@@ -290,6 +308,8 @@ main (int argc, char **argv)
     { "the-list-works-by-keyboard", the_list_works_by_keyboard, AS_USER },
     { "a-row-of-a-lost-disk-says-so-and-does-its-harm",
       a_row_of_a_lost_disk_says_so_and_does_its_harm, AS_USER },
+    { "a-joined-row-names-its-nodes-and-unfolds-their-faults",
+      a_joined_row_names_its_nodes_and_unfolds_their_faults, AS_USER },
     { "the-list-opens-beneath-any-view", the_list_opens_beneath_any_view, AS_USER },
     { "marks-follow-edits-and-are-never-outdated", marks_follow_edits_and_are_never_outdated,
       AS_USER },

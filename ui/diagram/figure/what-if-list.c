@@ -34,7 +34,8 @@ draw_text (QuoScene *scene,
 static char *
 join_small_print (const QuoWhatIfRow *row)
 {
-  const char *const sentences[] = { row->marks->caveat, row->marks->extent, row->others };
+  const char *const sentences[]
+    = { row->marks->caveat, row->marks->extent, row->other_nodes, row->others };
   GString *text = g_string_new (NULL);
 
   for (guint i = 0; i < G_N_ELEMENTS (sentences); i++)

@@ -2,7 +2,8 @@
 
 /* Each lane has one bar for all its marks, and a marked message has a halo around its arrow. The bar
  * is hatched, apart from the times at which only a further fault does harm.
- * Each row of the list has one numbered badge. On a bar, it stands at the time of the row's fault. */
+ * Each row of the list has one numbered badge for each of its nodes, or one for all its messages. On a
+ * bar, the badge stands at the time of the fault. */
 
 #include "diagram/figure/what-if.h"
 
@@ -246,6 +247,12 @@ place_badge (QuoWhatIfOverlay *self, PlacedMark *placed)
   g_array_append_val (self->obstacles, best);
 }
 
+static gboolean
+share_badge (const PlacedMark *a, const PlacedMark *b)
+{
+  return a->mark->row == b->mark->row && (a->bar.width == 0 || is_bar_of (b, a->mark->lead->node));
+}
+
 /**
  * quo_what_if_overlay_new:
  * @result: must outlive the overlay
@@ -282,13 +289,13 @@ quo_what_if_overlay_new (const QuoWhatIf *result, QuoLaneMap *map, GArray *spots
   quo_each (const guint, participant, map->lanes)
     raise_bars (self, *participant);
 
-  guint row = 0;
+  const PlacedMark *before = NULL;
 
   quo_each (PlacedMark, placed, self->placed)
     {
-      if (placed->mark->row != row)
+      if (before == NULL || !share_badge (before, placed))
         place_badge (self, placed);
-      row = placed->mark->row;
+      before = placed;
     }
   return self;
 }
