@@ -80,6 +80,10 @@ def milliseconds(text):
     return int(text.removesuffix('ms'))
 
 
+def list_members(names):
+    return ' '.join(f'"{name}"' if ' ' in name else name for name in names)
+
+
 def ask(*words):
     done = subprocess.run([os.environ['QUORATE_CLI'], *words, '-f', 'json'], capture_output=True,
                           check=False)
@@ -100,11 +104,12 @@ def describe(protocol):
 class Draft:
     """One attempt at a scenario, which the protocol may refuse."""
 
-    def __init__(self, protocol, seed, attempt):
+    def __init__(self, protocol, seed, attempt, node_names=None):
         self.random = random.Random(f'{seed}/{attempt}')
         self.pick = pick = self.random.choice
         self.protocol, self.seed = describe(protocol), seed
-        self.nodes = pick(NODE_NAMES)[:pick([1, 2, 2, 3, 3, 3, 3, 3, 4, 4, 5, 5, 6, 7, 8, 9])]
+        names = pick([node_names] if node_names else NODE_NAMES)
+        self.nodes = names[:pick([1, 2, 2, 3, 3, 3, 3, 3, 4, 4, 5, 5, 6, 7, 8, 9])]
         self.clients = pick(CLIENT_NAMES)[:pick([0, 1, 1, 2, 2, 2, 2, 3, 3, 4])]
         if not self.protocol['operations']:
             self.clients = []
@@ -252,6 +257,21 @@ class Draft:
         made['script'] += [{'at': f'{self.end}ms', **action} for action in last if action]
         made['until'] = f'{self.end + timeout + self.pick([1, 5, 15])}ms'
 
+    def change_of_members(self):
+        server = self.pick(self.nodes)
+        members = self.random.sample(self.nodes, self.random.randint(1, len(self.nodes)))
+        changes = [*({'do': kind, 'server': server}
+                     for kind in ('add-member', 'add-learner', 'remove-member')),
+                   {'do': 'change-members', 'members': list_members(members)}]
+        return {'at': self.instant(), 'node': '@leader', **self.pick(changes)}
+
+    def add_spare_servers(self, made):
+        """Only some servers vote at first, and the script may change which."""
+        voters = self.random.sample(self.nodes, self.random.randint(2, len(self.nodes) - 1))
+        made['options']['members'] = list_members(voters)
+        made['script'] += [self.change_of_members() for _ in range(self.pick([0, 0, 1, 2]))]
+        made['script'].append({'at': self.instant(), **self.lasting_fault()})
+
     def scenario(self, fault_seconds=None):
         has_workloads = self.chance(.3)
         made = {'quorate': 1, 'protocol': self.protocol['id'], 'seed': self.seed,
@@ -272,6 +292,9 @@ class Draft:
             self.add_long_fault(made, fault_seconds or self.pick([120, 120, 180, 300]))
         elif self.seed % SHAPES == OPEN_RETRY:
             self.end_during_retry(made)
+        has_members = any(action['id'] == 'add-member' for action in self.protocol['actions'])
+        if has_members and len(self.nodes) > 2 and self.chance(.6):
+            self.add_spare_servers(made)
         return {key: value for key, value in made.items() if value not in ([], {})}
 
 
@@ -291,16 +314,17 @@ def seeds(n_sample=42, n_full=210):
     return parse_seeds(os.environ.get('QUORATE_SEEDS') or f'1..{n_seeds}')
 
 
-def generate(folder, chosen, protocols=None, fault_seconds=None):
+def generate(folder, chosen, protocols=None, fault_seconds=None, node_names=None):
     """Writes a scenario for each chosen seed, and returns the cases in that order.
 
-    With fault_seconds, every scenario gets a fault of that length.
+    With fault_seconds, every scenario gets a fault of that length. With node_names, its nodes have
+    those names.
     """
     protocols = protocols or protocol_ids()
     cases, pending = {}, list(chosen)
     for attempt in range(MAX_ATTEMPTS):
         for seed in pending:
-            draft = Draft(protocols[(seed - 1) % len(protocols)], seed, attempt)
+            draft = Draft(protocols[(seed - 1) % len(protocols)], seed, attempt, node_names)
             scenario = draft.scenario(fault_seconds)
             path = Path(folder, f'{seed}.quorate.json')
             path.write_text(json.dumps(scenario, ensure_ascii=False) + '\n', encoding='utf-8')
@@ -321,11 +345,11 @@ def saved(*numbers):
             for number, path in paths.items()]
 
 
-def check(holds, n_sample=42, n_full=210, protocols=None):
+def check(holds, n_sample=42, n_full=210, protocols=None, node_names=None):
     """Returns the results of holds (case) for all seeds. A failure gives its seed and scenario."""
     results = []
     with tempfile.TemporaryDirectory() as folder:
-        for case in generate(folder, seeds(n_sample, n_full), protocols):
+        for case in generate(folder, seeds(n_sample, n_full), protocols, node_names=node_names):
             text = Path(case.path).read_text(encoding='utf-8')
             try:
                 results.append(holds(case))

@@ -2,6 +2,7 @@
 #include "sim/trace-index.h"
 
 #include "sim/card-spec.h"
+#include "sim/consensus.h"
 #include "sim/fault-log.h"
 #include "sim/lookup.h"
 #include "sim/scan.h"
@@ -38,6 +39,8 @@ struct _QuoTraceIndex
 
   GArray **spans; /* of QuoRoleSpan, one array a node; NULL: never changed */
   QuoTime longest_wait;
+  int members;        /* the field with a node's configuration, or -1 */
+  QuoMap memberships; /* node to a GArray of QuoMembership */
   QuoMap calls; /* participant to a GArray of its invocations */
   QuoFaultLog faults;
   QuoTransactionRoles *transactions; /* or NULL */
@@ -169,8 +172,9 @@ quo_trace_index_new (QuoTrace *trace)
   self->transactions = quo_transaction_roles_new (trace);
   quo_field_uses_init (&self->uses, quo_trace_declaration (trace));
   self->uses.epoch_classes = &self->epoch_classes;
+  self->members = quo_declaration_find_members (self->uses.declaration);
   self->span_fields = quo_field_bit (self->uses.role) | quo_field_bit (self->uses.epoch)
-                      | quo_field_bit (self->uses.deadline);
+                      | quo_field_bit (self->uses.deadline) | quo_field_bit (self->members);
   self->record_fields = find_record_fields (self->uses.declaration);
   self->blocks = g_array_new (FALSE, FALSE, sizeof (QuoBlock));
   self->flights = g_array_new (FALSE, FALSE, sizeof (QuoTime));
@@ -192,6 +196,7 @@ quo_trace_index_free (QuoTraceIndex *self)
     g_clear_pointer (&self->spans[i], g_array_unref);
   g_free (self->spans);
   quo_map_clear_full (&self->calls, (GDestroyNotify) g_array_unref);
+  quo_map_clear_full (&self->memberships, (GDestroyNotify) g_array_unref);
   quo_map_clear (&self->epoch_classes);
   quo_fault_log_clear (&self->faults);
   g_clear_pointer (&self->transactions, quo_transaction_roles_free);
@@ -525,6 +530,35 @@ classify_epoch (QuoTraceIndex *self, const QuoRoleSpan *span)
     }
 }
 
+/**
+ * quo_trace_index_memberships:
+ * @ret_n: (out): how many there are
+ *
+ * Returns: (array length=ret_n) (nullable): the changes of the configuration that @node knows, in
+ *   order. Before the first, all nodes vote.
+ */
+const QuoMembership *
+quo_trace_index_memberships (QuoTraceIndex *self, guint node, guint *ret_n)
+{
+  const GArray *all = quo_map_lookup (&self->memberships, node);
+
+  *ret_n = all != NULL ? all->len : 0;
+  return all != NULL ? &g_array_index (all, QuoMembership, 0) : NULL;
+}
+
+static void
+index_membership (QuoTraceIndex *self, guint node, QuoMembership membership)
+{
+  guint n = 0;
+  const QuoMembership *all = quo_trace_index_memberships (self, node, &n);
+
+  if (membership.members == (n > 0 ? all[n - 1].members : 0))
+    return;
+  if (n == 0)
+    quo_map_insert (&self->memberships, node, g_array_new (FALSE, FALSE, sizeof membership));
+  g_array_append_val (quo_map_lookup (&self->memberships, node), membership);
+}
+
 static void
 span_event (QuoTraceIndex *self, guint32 event, QuoEventKind kind)
 {
@@ -538,6 +572,8 @@ span_event (QuoTraceIndex *self, guint32 event, QuoEventKind kind)
 
   QuoRoleSpan *span = NULL;
   guint32 others = 0;
+  /* A node that restarts knows only the configuration that it sets. */
+  QuoMembership membership = { kind == QUO_EVENT_RESTART ? event : QUO_NO_EVENT, 0 };
   QuoChangeReader reader;
   QuoChange change;
   quo_trace_changes (self->trace, event, &reader);
@@ -550,11 +586,15 @@ span_event (QuoTraceIndex *self, guint32 event, QuoEventKind kind)
         (span = open_span (self, node, event))->role = (gint16) change.value;
       else if ((int) change.field == self->uses.epoch)
         (span = open_span (self, node, event))->epoch = change.value;
+      else if ((int) change.field == self->members)
+        membership = (QuoMembership){ event, change.value };
       else if ((int) change.field == self->uses.deadline && event < WAITS_MAX
                && change.value < QUO_TIME_MAX)
         self->longest_wait
           = MAX (self->longest_wait, change.value - quo_trace_time (self->trace, event));
     }
+  if (membership.event != QUO_NO_EVENT)
+    index_membership (self, node, membership);
   if (self->transactions != NULL && quo_transaction_roles_read (self->transactions, event, NULL))
     (span = open_span (self, node, event))->role
       = (gint16) quo_transaction_roles_role (self->transactions, node);

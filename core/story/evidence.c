@@ -37,47 +37,12 @@ choose_finding (const QuoTeller *self, const QuoAnswer *answer)
   return NULL;
 }
 
-/* Whether @finding compares different copies of a key that no node stores up to @event. */
-static gboolean
-disputes_later_key (const QuoTeller *self, const QuoFinding *finding, guint32 event)
-{
-  gboolean is_disputed = FALSE;
-  QuoDatum datum;
-
-  if (finding->key == NULL)
-    return FALSE;
-  quo_each (const QuoFindingValue, value, finding->values)
-    is_disputed
-      |= !g_str_equal (value->text, g_array_index (finding->values, QuoFindingValue, 0).text);
-  for (guint node = 0; is_disputed && node < self->n_nodes; node++)
-    {
-      quo_cards_stored (self->cards, node, finding->key, event + 1, &datum);
-      if (datum.values.n > 0)
-        return FALSE;
-    }
-  return is_disputed;
-}
-
-/* An outcome adds nothing to an excerpt if it precedes the fault, or if it follows the first
- * success, as the convergence after a workload's last write does. But the lanes must have the key on
- * which it says that replicas differ. */
+/* Beside a fault, an excerpt has room only for harm and for the outcome that its caption states. */
 static gboolean
 is_outside_shape (const QuoTeller *self, const QuoFinding *finding)
 {
-  const QuoExcerptShape *shape = &self->shape;
-
-  if (quo_finding_is_bad (finding) || shape->fault == QUO_NO_EVENT)
-    return FALSE;
-  if (finding->event < shape->fault)
-    return TRUE;
-  if (shape->merge != QUO_NO_EVENT)
-    return finding->event > shape->merge;
-  if (shape->success == QUO_NO_EVENT)
-    return FALSE;
-
-  guint32 last = quo_teller_completion (self, shape->success);
-
-  return finding->event > last && !disputes_later_key (self, finding, last);
+  return !quo_finding_is_bad (finding) && self->shape.fault != QUO_NO_EVENT
+         && finding != self->story->answer->subject.outcome;
 }
 
 /* Whether the starting state replaces a piece of evidence: what precedes the fault in an outcome,

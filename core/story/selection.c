@@ -4,8 +4,9 @@
 
 #include "story/story-private.h"
 
-#include "answer/observe/kinds.h"
+#include "answer/anchor.h"
 #include "base/each.h"
+#include "scenario/focus.h"
 #include "sim/trace-annotations.h"
 
 /* A story is extended to so many turns, or to half as many if a fault explains it. */
@@ -485,12 +486,12 @@ quo_teller_select_in_order (QuoTeller *self, guint n_max)
 }
 
 static void
-keep_events (QuoTeller *self, const GArray *events)
+keep_events (QuoTeller *self, const guint32 *events, guint n_events)
 {
   const guint marks = QUO_KINDS (SEND) | QUO_KINDS (INVOKE) | QUO_KINDS (NOTE) | QUO_KINDS (COMMAND)
                       | QUO_KINDS (VIOLATION) | QUO_KINDS (BREAKER) | QUO_KINDS_FAULT;
 
-  quo_each (const guint32, event, events)
+  for (const guint32 *event = events; event < events + n_events; event++)
     {
       if (*event < self->first || *event >= self->end)
         continue;
@@ -507,32 +508,26 @@ keep_events (QuoTeller *self, const GArray *events)
   quo_teller_take (self, QUO_ANY_EVENTS);
 }
 
-/* An excerpt omits the first election, and the convergence after the last write of a workload. */
-static gboolean
-is_routine_outcome (const QuoTeller *self, const QuoFinding *outcome)
-{
-  return !quo_finding_is_bad (outcome)
-         && (outcome->event < self->election_end
-             || (outcome->kind == &quo_kind_converged && !self->story->is_short));
-}
-
-/* Takes what the author points at, and the subject unless an author's captions select the events. */
+/* Takes what the author points at, and the anchor. If the author's captions select the events, only
+ * a generated conclusion needs its outcome. */
 static void
 take_kept (QuoTeller *self)
 {
-  if (self->request->kept != NULL)
-    keep_events (self, self->request->kept);
-  if (self->story->is_narrated || self->has_range || self->request->hides_verdict)
-    return;
+  const QuoStory *story = self->story;
+  const QuoStoryRequest *request = self->request;
+  QuoAnchor anchor = quo_answer_find_anchor (story->answer, story->run, request->from, request->to);
 
-  QuoSubject subject = self->story->answer->subject;
+  if (request->kept != NULL)
+    keep_events (self, (gconstpointer) request->kept->data, request->kept->len);
+  if (story->is_narrated)
+    {
+      gboolean is_concluded = *quo_scenario_conclusion (quo_run_scenario (story->run)) != '\0'
+                              && story->answer->result != QUO_ANSWER_FOUND;
 
-  if (subject.outcome != NULL && is_routine_outcome (self, subject.outcome))
-    subject.outcome = NULL;
-
-  g_autoptr (GArray) events = quo_subject_list_events (&subject);
-
-  keep_events (self, events);
+      anchor.n_events = anchor.has_outcome && !is_concluded ? 1 : 0;
+    }
+  if (!request->hides_verdict)
+    keep_events (self, anchor.events, anchor.n_events);
 }
 
 /* Takes the turns with the messages that lead to them. */
@@ -565,6 +560,7 @@ quo_teller_select (QuoTeller *self)
 {
   take_turns (self);
   take_kept (self);
+  quo_teller_take_votes (self);
   fix_period (self);
   offer_operations (self);
   /* The lanes keep the changes that drawn writes make, so those writes must be known. */

@@ -128,6 +128,7 @@ void quo_group_add_carriers (QuoTeller *self);
 /* messages.c */
 void quo_group_add_replies (QuoTeller *self, gboolean has_all);
 void quo_teller_take_change_messages (QuoTeller *self);
+void quo_teller_take_votes (QuoTeller *self);
 void quo_teller_take_blocked_messages (QuoTeller *self);
 void quo_teller_complete_messages (QuoTeller *self);
 

@@ -8,11 +8,11 @@
  *    run has both, unless its author selects from it with “focus”, “decisive” or a range.
  * 2. The evidence of the main finding is required, with its cause and its deciding step, and so is
  *    a step that is marked “decisive”. A short run adds every action and every change of a stored
- *    value. An excerpt adds the parts in shape.h. These make the period: see selection.c.
+ *    value. An excerpt adds the parts in shape.h. These and the anchor make the period (selection.c).
  * 3. The other turns of the period, and the messages that lead to a turn, are added up to a limit.
  *    So is an example of the messages that a partition blocks.
  * 4. Whatever the limit, a drawn change gets its message, a request its reply, a reply its request,
- *    and two drawn steps the message that connects them: see messages.c.
+ *    an election its votes, and two drawn steps the message that connects them: see messages.c.
  * 5. Every other message and operation that begins in the period is counted.
  * 6. Roles and faults that merely repeat are folded, as repetition.c describes.
  */

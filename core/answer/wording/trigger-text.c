@@ -18,45 +18,13 @@
 #define TIME_DIGITS      4
 #define NAMED_FAULTS_MAX 2
 
-/* Returns the configuration before @event, for quo_trace_names_voter(). It is that of a running node
- * in the highest epoch, and the leader's if possible. */
-static gint64
-find_members (QuoRun *run, guint32 event)
-{
-  QuoTrace *trace = quo_run_trace (run);
-  const QuoDeclaration *declaration = quo_trace_declaration (trace);
-
-  if (!quo_declaration_elects_for_log (declaration))
-    return 0;
-
-  g_autoptr (QuoReplay) replay = quo_replay_new (trace);
-  gint64 members = 0, epoch = G_MININT64;
-
-  /* Only a command changes the first configuration. */
-  quo_replay_seek_time (replay, 0);
-  if (quo_trace_next (trace, QUO_EVENT_COMMAND, 0) > event)
-    return quo_replay_members (replay, 0);
-  quo_replay_seek (replay, event);
-  for (guint node = 0; node < quo_trace_n_nodes (trace); node++)
-    {
-      QuoRoleSpan span = quo_trace_index_span_at (quo_run_index (run), node, event);
-
-      if (span.life == QUO_LIFE_DOWN || span.epoch < epoch)
-        continue;
-      if (span.epoch > epoch || declaration->roles[span.role].meaning == QUO_MEANS_LEADER)
-        members = quo_replay_members (replay, node);
-      epoch = span.epoch;
-    }
-  return members;
-}
-
 static guint
-count_voters (QuoTrace *trace, gint64 members, const GArray *side)
+count_voters (const QuoVoters *voters, const GArray *side)
 {
   guint n = 0;
 
   quo_each (const guint, node, side)
-    n += quo_trace_names_voter (trace, members, *node) ? 1 : 0;
+    n += quo_voters_contain (voters, *node) ? 1 : 0;
   return n;
 }
 
@@ -76,9 +44,8 @@ find_cut_off_side (const QuoFaultSpan *fault, QuoRun *run)
   if (far->len == 0 || !has_two_sides)
     return NULL;
 
-  gint64 members = find_members (run, fault->begin);
-  guint n_near = count_voters (quo_run_trace (run), members, near);
-  guint n_far = count_voters (quo_run_trace (run), members, far);
+  QuoVoters voters = quo_voters_at (quo_run_index (run), fault->begin);
+  guint n_near = count_voters (&voters, near), n_far = count_voters (&voters, far);
   gboolean is_near_cut_off = n_near != n_far ? n_near < n_far : near->len < far->len;
 
   return g_array_ref (is_near_cut_off ? near : far);

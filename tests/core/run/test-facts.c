@@ -346,6 +346,20 @@ test_changes (void)
     }
 }
 
+static void
+test_outage_counts_voters (void)
+{
+  g_autoptr (QuoRun) run = run_members (
+    "'protocol': 'raft', 'nodes': ['A', 'B', 'C', 'D', 'E'], 'options': {'members': 'A B C'},"
+    "'script': [{'at': '1s', 'do': 'add-member', 'node': '@leader', 'server': 'D'},"
+    "{'at': '2s', 'do': 'crash', 'node': 'A'}, {'at': '2s', 'do': 'crash', 'node': 'B'}]",
+    QUO_TIME_NEVER);
+  g_autofree char *outage = quo_run_describe_outage (run, 2 * QUO_SECOND);
+
+  g_assert_cmpstr (
+    outage, ==, "The cluster has stopped: it has no quorum with at most 2 of 4 voters connected.");
+}
+
 int
 main (int argc, char **argv)
 {
@@ -353,6 +367,7 @@ main (int argc, char **argv)
   g_test_add_func ("/facts/overlapping-faults", test_overlapping_faults);
   g_test_add_func ("/facts/paused-receiver", test_paused_receiver);
   g_test_add_func ("/facts/changes", test_changes);
+  g_test_add_func ("/facts/outage-counts-voters", test_outage_counts_voters);
   generated_add_cases ("/facts/generated", 21, 210, holds);
   return g_test_run ();
 }

@@ -3,6 +3,7 @@
 /* Playgrounds and exercises, with real pointer and key events. */
 
 #include "run/index.h"
+#include "scenario/settings.h"
 #include "sim/scan.h"
 #include "window/run/run-page-private.h"
 
@@ -274,6 +275,24 @@ find_scripted_call (Fixture *fixture, guint nth)
     if (call.action != QUO_NO_EVENT && nth-- == 0)
       return call;
   g_assert_not_reached ();
+}
+
+static void
+a_stroke_counts_only_voters (Fixture *fixture, gconstpointer data)
+{
+  char *settings[] = { (char *) "options.members=S1 S2 S3", NULL };
+
+  open_playground_paused (fixture);
+
+  g_autoptr (QuoScenario) spares
+    = quo_scenario_with_settings (scenario_of (fixture), settings, NULL);
+
+  quo_document_edit (fixture->document, spares, "members");
+  quo_document_wait (fixture->document);
+  stroke_below (fixture, "S5", 0);
+  g_assert_true (offers (fixture, "1 of 3", NULL));
+  g_assert_true (offers (fixture, "2 of 3", NULL));
+  hands_release (graph (fixture));
 }
 
 static void
@@ -605,6 +624,7 @@ main (int argc, char **argv)
       playgrounds_open_running_and_slow_down_for_elections },
     { "the-pointer-injects-and-repairs-faults", the_pointer_injects_and_repairs_faults },
     { "a-ratio-is-listed-only-while-in-use", a_ratio_is_listed_only_while_in_use },
+    { "a-stroke-counts-only-voters", a_stroke_counts_only_voters },
     { "the-playground-responds", the_playground_responds },
     { "an-exercise-step-keeps-its-subject", an_exercise_step_keeps_its_subject },
     { "the-keys-reach-every-message", the_keys_reach_every_message },

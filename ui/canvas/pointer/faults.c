@@ -12,7 +12,9 @@
 #include "canvas/pointer/pointer.h"
 #include "diagram/network/pin.h"
 #include "document/addition.h"
+#include "run/index.h"
 #include "scene/words.h"
+#include "sim/consensus.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -526,7 +528,7 @@ draw_tip (QuoScene *scene, QuoPoint at, const char *text, const char *detail)
   quo_gesture_draw_label (scene, QUO_STYLE_TEXT_STRONG, at, lines);
 }
 
-/* Writes the size of each side beside the start of the stroke. */
+/* Writes the number of voters on each side beside the start of the stroke. */
 static void
 draw_counts (QuoCanvas *self, QuoScene *scene, const GArray *line, QuoPoint first_node)
 {
@@ -536,8 +538,12 @@ draw_counts (QuoCanvas *self, QuoScene *scene, const GArray *line, QuoPoint firs
   QuoPoint beyond = quo_stroke_extend (&g_array_index (stroke, QuoPoint, 0), stroke->len, 1);
   float dx = (float) ((beyond.x - start.x) / QUO_STROKE_DISTANT),
         dy = (float) ((beyond.y - start.y) / QUO_STROKE_DISTANT);
+  QuoDocument *document = quo_canvas_document (self);
+  QuoVoters voters = quo_voters_at (quo_run_index (quo_document_run (document)),
+                                    quo_replay_position (quo_document_replay (document)));
+  guint n_split = quo_voters_count (&voters, (const guint8 *) side->data);
 
-  for (guint i = 0; i < 2; i++)
+  for (guint i = 0; i < 2 && voters.n > 0; i++)
     {
       float sign = i == 0 ? -1 : 1;
       QuoPoint beside = { start.x + sign * dy * 3 - dx * 8, start.y - sign * dx * 3 - dy * 8 };
@@ -545,8 +551,7 @@ draw_counts (QuoCanvas *self, QuoScene *scene, const GArray *line, QuoPoint firs
                                                     first_node, beside);
       gboolean is_split = (crossings % 2 != 0) != (side->data[0] != 0);
       g_autofree char *text
-        = g_strdup_printf (_ ("%u of %u"),
-                           is_split ? count_side (side) : side->len - count_side (side), side->len);
+        = g_strdup_printf (_ ("%u of %u"), is_split ? n_split : voters.n - n_split, voters.n);
 
       quo_scene_add_text (scene,
                           QUO_PEN (.style = QUO_STYLE_ACCENT, .font = QUO_FONT_STRONG, .size = 17,

@@ -6,6 +6,7 @@
 #include "diagram/logs/logs-private.h"
 
 #include "base/gettext.h"
+#include "sim/consensus.h"
 #include "sim/describe.h"
 #include "sim/lookup.h"
 #include "sim/meaning.h"
@@ -29,6 +30,7 @@ typedef struct
   gint64 epoch;
   gint64 key;
   const gint64 *entry;
+  QuoVoters voters;
 } Majority;
 
 /* Returns "3" or "3–5", or NULL if there may be a gap. */
@@ -134,27 +136,32 @@ is_holder (const QuoLogs *self, const Majority *majority, guint node)
   const QuoTable *table = quo_logs_table (self, node);
   const gint64 *held = table != NULL ? quo_table_get (table, majority->key) : NULL;
 
-  return held != NULL && quo_logs_is_same (self, held, majority->entry);
+  return held != NULL && quo_logs_is_same (self, held, majority->entry)
+         && quo_voters_contain (&majority->voters, node);
 }
 
-/* Returns the number of nodes that store the entry @key of @leader. */
-static guint
+/* Returns whether a majority of the voters, but not all of them, store the entry @key of @leader. */
+static gboolean
 find_holders (const QuoLogs *self, guint leader, gint64 key, Majority *majority)
 {
+  QuoTraceIndex *index = quo_run_index (self->run);
+  guint32 position = quo_replay_position (self->replay);
+  g_autofree guint8 *holders = g_new0 (guint8, self->n_nodes);
   guint n = 0;
 
-  majority->key = key;
+  *majority = (Majority){ .key = key, .voters = quo_voters_at (index, position) };
   majority->entry = quo_table_get (quo_logs_table (self, leader), key);
   majority->epoch = majority->entry[self->schema.epoch];
   for (guint node = 0; node < self->n_nodes; node++)
     if (is_holder (self, majority, node))
       {
+        holders[node] = TRUE;
         majority->first_node = n++ == 0 ? node : majority->first_node;
         majority->end_node = node + 1;
       }
   for (guint node = majority->first_node; node < majority->end_node; node++)
     majority->end_place = MAX (majority->end_place, quo_logs_row_end (self, node));
-  return n;
+  return n != majority->voters.n && quo_trace_is_majority_for (index, position, leader, holders);
 }
 
 /* An entry of an earlier term is not committed just because a majority stores it (Raft, section
@@ -170,11 +177,7 @@ find_majority (const QuoLogs *self, Majority *majority)
       if (!is_leading (self, node) || table == NULL || !quo_table_last (table, &key)
           || quo_logs_is_committed (self, node, key))
         continue;
-      *majority = (Majority){ 0 };
-
-      guint n = find_holders (self, node, key, majority);
-
-      if (2 * n > self->n_nodes && n < self->n_nodes
+      if (find_holders (self, node, key, majority)
           && majority->epoch < read_scalar (self, node, self->palette.epoch))
         return TRUE;
     }

@@ -6,6 +6,7 @@
 
 #include "base/gettext.h"
 #include "scene/words.h"
+#include "sim/consensus.h"
 
 /* In units. */
 #define EDGE          0.5 /* of the pane, which the walls keep clear of */
@@ -115,19 +116,40 @@ quo_deck_block_walls (QuoDeck *self)
     }
 }
 
+/* Returns "3 of 5" for the side of the participant @who. Crashed voters belong to their side, but
+ * are named, because it may lack a majority without them. */
+static const char *
+size_side (QuoDeck *self, const QuoVoters *voters, guint who)
+{
+  QuoReplay *replay = self->frame->replay;
+  guint n = 0, n_crashed = 0;
+
+  for (guint node = 0; node < self->n_nodes; node++)
+    if (quo_replay_group (replay, node) == quo_replay_group (replay, who)
+        && quo_voters_contain (voters, node))
+      {
+        n++;
+        n_crashed += quo_replay_life (replay, node) == QUO_LIFE_DOWN ? 1 : 0;
+      }
+  if (n_crashed == 0)
+    return quo_deck_printf (self, _ ("%u of %u"), n, voters->n);
+  /* Translators: one side of a partition has 3 of 5 servers, and 1 of these 3 has crashed. */
+  return quo_deck_printf (self,
+                          ngettext ("%u of %u (%u crashed)", "%u of %u (%u crashed)", n_crashed), n,
+                          voters->n, n_crashed);
+}
+
 /* Words the sizes of the sides of @wall, for this frame. Returns FALSE if they have none. */
 gboolean
 quo_deck_size_sides (QuoDeck *self, const QuoWall *wall, const char *ret_sizes[2])
 {
-  for (guint i = 0; i < 2; i++)
-    {
-      g_autofree char *size
-        = quo_sides_describe (self->network->sides, self->frame->replay, wall->beside[i]);
+  QuoVoters voters
+    = quo_voters_at (quo_run_index (self->network->run), quo_replay_position (self->frame->replay));
 
-      if (size == NULL)
-        return FALSE;
-      ret_sizes[i] = quo_deck_printf (self, "%s", size);
-    }
+  if (voters.n == 0)
+    return FALSE;
+  for (guint i = 0; i < 2; i++)
+    ret_sizes[i] = size_side (self, &voters, wall->beside[i]);
   return TRUE;
 }
 

@@ -41,7 +41,6 @@ diagram_sources += files (
   'rumor-key.c',
   'rumor-layout.c',
   'seating.c',
-  'sides.c',
   'survey.c',
   'tangles.c',
   'trips.c',

@@ -11,7 +11,6 @@
 #include "run/index.h"
 #include "sim/meaning.h"
 #include "diagram/network/holdings.h"
-#include "diagram/network/sides.h"
 #include "diagram/network/walls.h"
 #include "sim/describe.h"
 
@@ -74,7 +73,6 @@ typedef struct
   gboolean        has_votes;
   gboolean        shows_roles; /* FALSE: they only repeat who has heard a rumor */
   QuoWriters     *writers;
-  QuoSides       *sides;
   QuoRoom         room;
 } QuoNetworkView;
 
@@ -97,7 +95,7 @@ typedef struct
 } QuoNodeState;
 
 /* One frame. Discs, cards and the ring take their facts from it: quo_network_state() for a node,
- * quo_sides_describe() and @walls for a partition, and quo_network_find_end() for a message. */
+ * quo_deck_size_sides() and @walls for a partition, and quo_network_find_end() for a message. */
 typedef struct
 {
   QuoNetworkView   *self;

@@ -58,7 +58,6 @@ network_create (QuoRun     *run,
   self->has_position = g_new0 (guint8, MAX (self->n_nodes, 1));
   self->labeler = quo_labeler_new ();
   self->writers = quo_writers_new (run);
-  self->sides = quo_sides_new (run);
   self->sends = g_array_new (FALSE, FALSE, sizeof (guint32));
   self->labels = quo_labels_new (metrics, self->labeler);
   self->widest[QUO_FONT_SMALL] = find_widest (self, QUO_FONT_SMALL);
@@ -94,7 +93,6 @@ network_destroy (gpointer data)
   quo_replay_free (self->replay);
   quo_rounds_free (self->rounds);
   quo_writers_free (self->writers);
-  quo_sides_free (self->sides);
   quo_labels_free (self->labels);
   g_array_unref (self->sends);
   quo_labeler_free (self->labeler);

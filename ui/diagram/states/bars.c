@@ -6,6 +6,7 @@
 #include "diagram/states/states-private.h"
 
 #include "base/gettext.h"
+#include "sim/consensus.h"
 #include "sim/describe.h"
 
 #include <math.h>
@@ -488,19 +489,33 @@ draw_operations (QuoStrips *strip, double y)
     }
 }
 
-/* Marks the number of crashed nodes that leaves exactly a majority. */
+/* Marks the number of crashed nodes that leaves exactly a majority. There is no such number if some
+ * nodes have no vote, so the majority is then only stated. */
 static void
 draw_majority (QuoStrips *strip, QuoBox area)
 {
-  guint n = strip->frame->self->n_nodes, majority = n / 2 + 1;
-  double y = area.y + (double) area.height * majority / n;
-  g_autofree char *text = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "majority: %u node",
-                                                        "majority: %u nodes", majority),
-                                           majority);
+  QuoStatesView *self = strip->frame->self;
+  QuoVoters voters = quo_voters_at (self->index, quo_trace_length (self->trace));
 
-  quo_scene_add_line (strip->frame->scene,
-                      QUO_PEN (.style = QUO_STYLE_TEXT, .dash = QUO_DASH_DASHED, .width = 1),
-                      area.x, y, area.x + area.width, y);
+  if (voters.n == 0 || !quo_trace_has_fixed_voters (self->index))
+    return;
+
+  double y = area.y + area.height / 2;
+  g_autofree char *text = NULL;
+
+  if (voters.n == self->n_nodes)
+    {
+      y = area.y + (double) area.height * voters.majority / voters.n;
+      text = g_strdup_printf (ngettext ("majority: %u node", "majority: %u nodes", voters.majority),
+                              voters.majority);
+      quo_scene_add_line (strip->frame->scene,
+                          QUO_PEN (.style = QUO_STYLE_TEXT, .dash = QUO_DASH_DASHED, .width = 1),
+                          area.x, y, area.x + area.width, y);
+    }
+  else
+    text = g_strdup_printf (ngettext ("majority: %u of %u voter", "majority: %u of %u voters",
+                                      voters.n),
+                            voters.majority, voters.n);
   write_if_free (strip, QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL),
                  quo_glyph_point (area.x + 6, y - 9), area.width, text);
 }

@@ -13,7 +13,7 @@
 #include "protocol/commentary.h"
 #include "run/algorithm/stepper.h"
 #include "run/algorithm/wording.h"
-#include "sim/fault-log.h"
+#include "sim/consensus.h"
 #include "sim/step-bounds.h"
 
 #define SEARCHED_MAX    20000 /* events; decisions are read only among the first of a run */
@@ -82,13 +82,24 @@ find_refusal (const ElectionSearch *self, guint32 arrival)
   return QUO_NO_EVENT;
 }
 
+static gboolean
+can_win (QuoSurvey *c, const Candidacy *candidacy, const GArray *missing)
+{
+  g_autofree guint8 *may_vote = g_new (guint8, c->n_nodes);
+
+  memset (may_vote, TRUE, c->n_nodes);
+  quo_each (const MissingVote, vote, missing)
+    may_vote[vote->voter] = FALSE;
+  return quo_trace_is_majority_for (c->index, candidacy->event, candidacy->node, may_vote);
+}
+
 /* Returns each MissingVote, the refusals first, or NULL unless they decide the election. */
 static GArray *
 list_missing_votes (const ElectionSearch *self, const Candidacy *candidacy)
 {
   QuoSurvey *c = self->survey;
   g_autoptr (GArray) missing = g_array_new (FALSE, FALSE, sizeof (MissingVote));
-  guint n_voters = 1, n_refusals = 0;
+  guint n_refusals = 0;
   QuoFlight flight;
 
   quo_each_event (send, c->trace, QUO_EVENT_SEND, candidacy->event, candidacy->end)
@@ -101,7 +112,6 @@ list_missing_votes (const ElectionSearch *self, const Candidacy *candidacy)
 
       MissingVote vote = { send.to, send.index, QUO_NO_EVENT };
 
-      n_voters++;
       if (flight.fate == QUO_FLIGHT_DELIVERED)
         vote.refusal = find_refusal (self, flight.end);
       if (vote.refusal != QUO_NO_EVENT)
@@ -109,7 +119,7 @@ list_missing_votes (const ElectionSearch *self, const Candidacy *candidacy)
       else if (flight.fate == QUO_FLIGHT_LOST && quo_trace_obstacle (c->index, &flight) != NULL)
         g_array_append_val (missing, vote);
     }
-  if (2 * missing->len < n_voters || has_led (self, candidacy->node, candidacy->term))
+  if (can_win (c, candidacy, missing) || has_led (self, candidacy->node, candidacy->term))
     return NULL;
   return g_steal_pointer (&missing);
 }
@@ -287,51 +297,42 @@ explain_candidacy (const ElectionSearch *self, const Candidacy *candidacy, QuoFi
   return split != NULL ? split : word_defeat (self, candidacy, missing);
 }
 
-static gboolean
-is_stopped (QuoSurvey *c, guint node)
+static char *
+word_largest_side (const QuoVoters *voters, guint n, gboolean has_spares)
 {
-  return quo_trace_fault_at (c->index, QUO_FAULTS_STOPPING, node, node, c->last) != NULL;
+  if (n < quo_voters_count_running (voters))
+    return g_strdup_printf (
+      has_spares
+        ? ngettext ("No side has a majority of running voters: the largest has %u of %u",
+                    "No side has a majority of running voters: the largest has %u of %u", n)
+        : ngettext ("No side has a majority of running servers: the largest has %u of %u",
+                    "No side has a majority of running servers: the largest has %u of %u", n),
+      n, voters->n);
+  return g_strdup_printf (
+    has_spares ? ngettext ("Only %u of %u voters is running, which is not a majority",
+                           "Only %u of %u voters are running, which is not a majority", n)
+               : ngettext ("Only %u of %u servers is running, which is not a majority",
+                           "Only %u of %u servers are running, which is not a majority", n),
+    n, voters->n);
 }
 
 /* Returns NULL if, at the end of the run, a running node can exchange messages with a majority. */
 static char *
 explain_minority (QuoSurvey *c)
 {
-  g_autofree guint8 *is_reached = g_new0 (guint8, c->n_nodes);
-  guint n_running = 0, largest = 0;
+  QuoVoters voters = quo_voters_at (c->index, c->n_events);
 
   for (guint node = 0; node < c->n_nodes; node++)
-    {
-      guint size = 0;
+    if (quo_voters_side_has_majority (&voters, node))
+      return NULL;
 
-      if (is_stopped (c, node))
-        continue;
-      for (guint i = 0; i < c->n_nodes; i++)
-        {
-          is_reached[i]
-            = i == node
-              || (!is_stopped (c, i) && quo_trace_cut_at (c->index, node, i, c->last) == NULL
-                  && quo_trace_cut_at (c->index, i, node, c->last) == NULL);
-          size += is_reached[i];
-        }
-      /* Not every node need be a voting member. */
-      if (2 * size > c->n_nodes
-          || (c->data != NULL && c->data->is_quorum != NULL
-              && quo_sim_is_quorum (c->sim, node, is_reached)))
-        return NULL;
-      n_running++;
-      largest = MAX (largest, size);
-    }
-  if (n_running == 0)
+  guint largest = quo_voters_count_largest_side (&voters);
+
+  if (largest == 0 && voters.n == c->n_nodes)
     return g_strdup (_ ("No server is running"));
-  return g_strdup_printf (
-    largest < n_running
-      ? g_dngettext (GETTEXT_PACKAGE,
-                     "No side has a majority of running servers: the largest has %u of %u",
-                     "No side has a majority of running servers: the largest has %u of %u", largest)
-      : g_dngettext (GETTEXT_PACKAGE, "Only %u of %u servers is running, which is not a majority",
-                     "Only %u of %u servers are running, which is not a majority", largest),
-    largest, c->n_nodes);
+  if (largest == 0 || voters.n == 0)
+    return g_strdup (_ ("No running server can reach a quorum"));
+  return word_largest_side (&voters, largest, voters.n < c->n_nodes);
 }
 
 /* Returns NULL if the protocol has no elections to explain, or if nobody reads the sentences. */

@@ -13,6 +13,7 @@
 #include "answer/vacancies.h"
 #include "base/sentences.h"
 #include "monitor/monitor.h"
+#include "sim/consensus.h"
 #include "sim/fault-log.h"
 
 #define ROUND_TRIPS_MAX 20000 /* events that are searched for a slow one */
@@ -384,9 +385,10 @@ add_no_quorum (QuoSurvey *c, const QuoTurn *turn)
     }
 
   QuoFinding *finding = quo_survey_add (c, &quo_kind_no_quorum, FALSE, since);
+  QuoVoters voters = quo_voters_at (c->index, c->n_events);
 
   for (guint i = 0; i < c->n_nodes; i++)
-    if (!is_reached[i])
+    if (!is_reached[i] && quo_voters_contain (&voters, i))
       quo_finding_add_node (finding, i);
   quo_finding_describe (finding, _ ("No quorum"),
                         _ ("The leader, %s, has no quorum: %s could not answer it after %s"),
