@@ -5,6 +5,7 @@ subdir ('experiment')
 
 answer_lib = static_library (
   'quo-answer',
+  'anchor.c',
   'answer.c',
   'cause.c',
   'caveats-base.c',

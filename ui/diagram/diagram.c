@@ -4,6 +4,7 @@
 
 #include "diagram/shared/rows.h"
 #include "diagram/shared/run-names.h"
+#include "diagram/shared/subject.h"
 #include "run/language.h"
 #include "run/steps.h"
 #include "scenario/touch-ups.h"
@@ -36,6 +37,7 @@ struct _QuoDiagram
   QuoVerdicts           *verdicts; /* the verdicts that the problems are for */
   QuoRelevance          *blamed;   /* the run's levels with those problems; or NULL */
   Told                   told;     /* and with what the narration names */
+  guint32                outcome;  /* and with this event, unless it is QUO_NO_EVENT */
   QuoRelevance          *live;     /* live_base, as the window draws it; or NULL */
   QuoRelevance          *live_base;
   QuoFind               *filter;   /* that was applied last; or NULL */
@@ -189,8 +191,26 @@ choose_told (QuoDiagram    *self,
            : TOLD_NONE;
 }
 
+/* Returns the outcome that the caption of a whole picture states, if the run's levels would only
+ * count it; or else QUO_NO_EVENT. The problems of a selected model are always drawn. */
+static guint32
+find_routine_outcome (QuoDiagram    *self,
+                      const QuoView *view)
+{
+  if (!view->content.is_picture || !view->content.is_whole || view->content.model > 0 ||
+      quo_run_scenario (self->run) == NULL)
+    return QUO_NO_EVENT;
+
+  QuoAnchor anchor = quo_subject_find_anchor (self->run, view);
+  QuoRelevance *levels = quo_run_relevance (self->run);
+
+  if (!anchor.has_outcome || quo_relevance_level (levels, anchor.events[0]) > QUO_LEVEL_ROUTINE)
+    return QUO_NO_EVENT;
+  return anchor.events[0];
+}
+
 /* Returns the levels that rows are laid out by: those of the filter, of the caller, or of the
- * run with its narration and the selected model. */
+ * run with its narration, its outcome and the selected model. */
 static QuoRelevance *
 find_focus (QuoDiagram    *self,
             const QuoView *view)
@@ -210,15 +230,20 @@ find_focus (QuoDiagram    *self,
     }
 
   Told told = choose_told (self, view);
+  guint32 outcome = find_routine_outcome (self, view);
+  gboolean has_additions = told != TOLD_NONE || outcome != QUO_NO_EVENT ||
+                           (view->content.model > 0 && quo_problems_count (view->content.problems) > 0);
 
-  if (view->content.focus != NULL || view->content.problems != self->problems ||
-      (told == TOLD_NONE && (view->content.model == 0 || quo_problems_count (self->problems) == 0)))
+  if (view->content.focus != NULL || view->content.problems != self->problems || !has_additions)
     return quo_view_relevance (view, self->run);
-  if (self->blamed == NULL || self->told != told)
+  if (self->blamed == NULL || self->told != told || self->outcome != outcome)
     {
       g_clear_pointer (&self->blamed, quo_relevance_unref);
       self->blamed = quo_relevance_new_for_problems (self->run, self->problems);
       self->told = told;
+      self->outcome = outcome;
+      if (outcome != QUO_NO_EVENT)
+        quo_relevance_raise_with_causes (self->blamed, outcome);
       if (told == TOLD_OPERATIONS)
         quo_relevance_raise_operations (self->blamed, quo_run_trace (self->run));
       else if (told != TOLD_NONE)
@@ -571,6 +596,28 @@ quo_diagram_time_at (QuoDiagram    *self,
 
   QuoTime time = quo_rows_time_at (&rows, place);
   return CLAMP (time, 0, quo_run_end (self->run));
+}
+
+/**
+ * quo_diagram_event_place:
+ * @self: a diagram with a time axis, of a run with a trace
+ *
+ * Returns: where @event stands on that axis, content px
+ */
+double
+quo_diagram_event_place (QuoDiagram    *self,
+                         const QuoView *view,
+                         guint32        event)
+{
+  g_return_val_if_fail (self != NULL && view != NULL, 0);
+
+  QuoRows rows;
+  QuoStrip rest = { 0 };
+
+  if (lay_out_rows (self, view, &rows))
+    return quo_rows_event_y (&rows, event);
+  quo_diagram_strip (self, view, quo_trace_time (quo_run_trace (self->run), event), 0, &rest);
+  return rest.from;
 }
 
 /* Returns where the lanes and times of @view are, or NULL if the diagram has no lanes. */

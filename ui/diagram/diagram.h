@@ -140,6 +140,9 @@ gboolean               quo_diagram_strip            (QuoDiagram            *self
 QuoTime                quo_diagram_time_at          (QuoDiagram            *self,
                                                      const QuoView         *view,
                                                      double                 place);
+double                 quo_diagram_event_place      (QuoDiagram            *self,
+                                                     const QuoView         *view,
+                                                     guint32                event);
 QuoLaneMap            *quo_diagram_map_lanes        (QuoDiagram            *self,
                                                      const QuoView         *view);
 void                   quo_diagram_steady           (QuoDiagram            *self,

@@ -18,6 +18,7 @@ foreach name : [
   'accuracy',
   'agreement',
   'algorithm',
+  'anchors',
   'arrangement',
   'axis',
   'beats',

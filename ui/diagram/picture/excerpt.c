@@ -2,22 +2,15 @@
 
 #include "diagram/picture/excerpt.h"
 
-#include "answer/problems.h"
 #include "base/each.h"
 #include "base/gettext.h"
+#include "diagram/shared/subject.h"
 #include "run/traits.h"
 
 #define ROOT_NAME_MAX 40
 
-static guint32
-find_problem (QuoRun *run, const QuoView *view)
-{
-  QuoVerdicts *verdicts = view->content.model > 0 ? quo_view_verdicts (view, run) : NULL;
-  g_autoptr (QuoProblems) problems
-    = quo_problems_new_for_model (run, verdicts, (int) view->content.model - 1);
-
-  return quo_problems_count (problems) > 0 ? quo_problems_nth (problems, 0)->event : QUO_NO_EVENT;
-}
+/* An event needs this share of the page on each side, for its labels. */
+#define MARGIN_SHARE 0.08
 
 /* Returns the first send in a Mermaid diagram that is lost, or else the first arrival that another
  * has overtaken at its recipient, or else the first late arrival, or QUO_NO_EVENT. */
@@ -88,7 +81,7 @@ find_main_trace (QuoRun *run, const QuoView *view)
   return NULL;
 }
 
-/* Returns: (nullable): the trace that stands for a file of several, unless the run has a problem
+/* Returns: (nullable): the trace that stands for a file of several, unless the run has an outcome
  * or the user has chosen what to show */
 const QuoTraceSummary *
 quo_excerpt_choose_trace (QuoRun *run, const QuoView *view)
@@ -97,7 +90,7 @@ quo_excerpt_choose_trace (QuoRun *run, const QuoView *view)
   gboolean has_several = info != NULL && info->options.section == 0 && info->sections->len > 1;
   gboolean is_chosen = view->content.from > 0 || view->content.to > 0;
 
-  if (!has_several || is_chosen || find_problem (run, view) != QUO_NO_EVENT)
+  if (!has_several || is_chosen || quo_subject_find_anchor (run, view).has_outcome)
     return NULL;
 
   return find_main_trace (run, view);
@@ -116,24 +109,59 @@ quo_excerpt_describe_trace (const QuoTraceSummary *trace)
                           summary);
 }
 
-/* Returns the time that an excerpt must include, or QUO_TIME_NEVER. */
-QuoTime
-quo_excerpt_find_focus (QuoRun *run, const QuoView *view)
+/* Returns the time that stands for an imported trace without an outcome, or QUO_TIME_NEVER. */
+static QuoTime
+find_foreign_focus (QuoRun *run, const QuoView *view)
 {
-  QuoTrace *trace = quo_run_trace (run);
-  guint32 event = trace != NULL ? find_problem (run, view) : QUO_NO_EVENT;
+  const QuoTraceSummary *main_trace = find_main_trace (run, view);
+  guint32 event = QUO_NO_EVENT;
 
-  if (event == QUO_NO_EVENT && quo_run_is_foreign_trace (run))
-    {
-      const QuoTraceSummary *main_trace = find_main_trace (run, view);
+  if (main_trace != NULL)
+    return main_trace->focus;
+  if (quo_run_evidence (run)->options.format == QUO_EVIDENCE_MERMAID)
+    event = find_loss_or_race (run);
+  if (event == QUO_NO_EVENT)
+    event = find_first_subject (quo_run_trace (run), view);
+  return event != QUO_NO_EVENT ? quo_trace_time (quo_run_trace (run), event) : QUO_TIME_NEVER;
+}
 
-      if (main_trace != NULL)
-        return main_trace->focus;
-      if (quo_run_evidence (run)->options.format == QUO_EVIDENCE_MERMAID)
-        event = find_loss_or_race (run);
-      if (event == QUO_NO_EVENT)
-        event = find_first_subject (trace, view);
-    }
+/* Widens @core to @place, which has an event at @time, unless it would then be longer than @room. */
+static void
+widen_core (QuoExcerptCore *core, double place, QuoTime time, double room)
+{
+  double from = MIN (core->from, place - MARGIN_SHARE * room);
+  double to = MAX (core->to, place + MARGIN_SHARE * room);
 
-  return event != QUO_NO_EVENT ? quo_trace_time (trace, event) : QUO_TIME_NEVER;
+  if (to - from > room)
+    return;
+  core->from = from;
+  core->to = to;
+  core->latest = MAX (core->latest, time);
+}
+
+/* Returns the part of the strip that has as much of the anchor as fits into @room. */
+QuoExcerptCore
+quo_excerpt_find_core (QuoDiagram *diagram, const QuoView *view, double room)
+{
+  QuoRun *run = quo_diagram_run (diagram);
+  QuoExcerptCore core = { G_MAXDOUBLE, -G_MAXDOUBLE };
+  QuoStrip rest;
+
+  if (quo_run_trace (run) == NULL)
+    return core;
+
+  QuoAnchor anchor = quo_subject_find_anchor (run, view);
+
+  for (guint i = 0; i < anchor.n_events; i++)
+    widen_core (&core, quo_diagram_event_place (diagram, view, anchor.events[i]),
+                quo_trace_time (quo_run_trace (run), anchor.events[i]), room);
+  core.is_beginning = anchor.is_beginning && anchor.n_events > 0;
+  if (anchor.n_events > 0 || !quo_run_is_foreign_trace (run))
+    return core;
+
+  QuoTime focus = find_foreign_focus (run, view);
+
+  if (focus != QUO_TIME_NEVER && quo_diagram_strip (diagram, view, focus, 0, &rest))
+    widen_core (&core, rest.from, focus, room);
+  return core;
 }

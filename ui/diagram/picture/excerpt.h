@@ -8,8 +8,16 @@
 
 G_BEGIN_DECLS
 
+/* The part of a strip that an excerpt must have, in content px. @from exceeds @to if there is none. */
+typedef struct
+{
+  double from, to;
+  QuoTime latest;        /* of the events in it, or 0 */
+  gboolean is_beginning; /* as in QuoAnchor */
+} QuoExcerptCore;
+
 const QuoTraceSummary *quo_excerpt_choose_trace (QuoRun *run, const QuoView *view);
 char *quo_excerpt_describe_trace (const QuoTraceSummary *trace);
-QuoTime quo_excerpt_find_focus (QuoRun *run, const QuoView *view);
+QuoExcerptCore quo_excerpt_find_core (QuoDiagram *diagram, const QuoView *view, double room);
 
 G_END_DECLS

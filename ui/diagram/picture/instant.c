@@ -2,7 +2,7 @@
 
 #include "diagram/picture/instant.h"
 
-#include "answer/answer.h"
+#include "answer/anchor.h"
 #include "base/each.h"
 #include "base/gettext.h"
 #include "diagram/registry.h"
@@ -55,6 +55,17 @@ time_of_finding (QuoTrace *trace, const QuoFinding *finding)
   return event != QUO_NO_EVENT ? quo_trace_time (trace, event) : finding->time;
 }
 
+/* A state has all that precedes it, so the main finding's serves unless the outcome is later. */
+static QuoTime
+time_of_outcome (const QuoAnswer *answer, QuoRun *run)
+{
+  QuoTrace *trace = quo_run_trace (run);
+  QuoAnchor anchor = quo_answer_find_anchor (answer, run, 0, 0);
+  QuoTime time = time_of_finding (trace, answer->main);
+
+  return anchor.has_outcome ? MAX (time, quo_trace_time (trace, anchor.events[0])) : time;
+}
+
 /* Returns the last fault of the trigger that the network view shows, or NULL. */
 static const QuoFaultSpan *
 find_shown_trigger (const QuoSubject *subject)
@@ -103,7 +114,7 @@ find_decisive_time (const QuoPicture *picture, const QuoDiagramClass *view, QuoR
   if (fault == NULL && !quo_finding_is_bad (finding) && view == quo_diagram_class_find ("logs"))
     return QUO_TIME_NEVER;
   if (fault == NULL || (quo_finding_is_bad (finding) && has_moment))
-    return time_of_finding (quo_run_trace (run), finding);
+    return time_of_outcome (answer, run);
   if (reacts_during_fault (subject, run))
     return quo_trace_time (quo_run_trace (run), subject->reaction);
   return fault->kind == QUO_FAULT_DROP ? fault->to : just_before_end (fault->from, fault->to);

@@ -46,6 +46,11 @@
 /* The diagram matters more than a legend that would take this share of the page. */
 #define FOOT_SHARE_MAX 0.35
 
+/* Of the room that the anchor leaves on an excerpt, this share shows what leads to it. */
+#define LEAD_SHARE     0.75
+/* An excerpt gives up at most this share of the page at each end, to be cut at a quiet place. */
+#define CUT_SLACK      0.15
+
 #define SCALE_MIN      QUO_PAGE_SCALE_MIN
 /* Up to this many pages, one of them explains more than an overview of all. */
 #define EXCERPT_PAGES_MAX 8
@@ -71,6 +76,7 @@ typedef struct
   GArray            *cuts;  /* of double: the ends of the pages along the strip; or NULL */
   gboolean           is_excerpt; /* only a part of the strip fits */
   gboolean           cuts_end;   /* that part ends before the strip does */
+  QuoTime            latest;     /* an instant of which it is known to have an event */
   QuoPictureStep    *step;  /* that the page illustrates; or NULL */
   gboolean           cuts_step; /* its subject does not fit */
   double             first_scale; /* 0: the natural one */
@@ -269,23 +275,38 @@ lay_out_overview (Pages *self)
   find_strip (self);
 }
 
-/* Narrows the strip to one page: that of the focus, or else the first. */
+/* Narrows the strip to one page: that around the anchor, or else the first. */
 static void
 choose_excerpt (Pages *self)
 {
-  QuoTime focus = quo_excerpt_find_focus (quo_diagram_run (self->diagram), &self->view);
-  double from = self->strip.from;
-  QuoStrip rest;
+  QuoExcerptCore core = quo_excerpt_find_core (self->diagram, &self->view, self->room);
+  double from = self->strip.from, slack = CUT_SLACK * self->room;
 
-  if (focus != QUO_TIME_NEVER && quo_diagram_strip (self->diagram, &self->view, focus, 0, &rest))
-    from = CLAMP (rest.from - 0.7 * self->room, from, self->strip.to - self->room);
+  if (core.from <= core.to)
+    {
+      double spare = self->room - (core.to - core.from);
+
+      from = CLAMP (core.from - (core.is_beginning ? 1 - LEAD_SHARE : LEAD_SHARE) * spare, from,
+                    self->strip.to - self->room);
+    }
+  /* A cut may fall before the range that it is given, but must not cost a part of the core. */
   if (from > self->strip.from)
-    self->strip.from = quo_diagram_cut (self->diagram, &self->view, from, from + 0.15 * self->room);
-  from = self->strip.from;
-  self->cuts_end = from + self->room < self->strip.to;
+    {
+      double cut = quo_diagram_cut (self->diagram, &self->view, from, MIN (from + slack, core.from));
+
+      self->strip.from = MAX (cut, MIN (core.to - self->room, from));
+    }
+
+  double end = self->strip.from + self->room;
+
+  self->cuts_end = end < self->strip.to;
   if (self->cuts_end)
-    self->strip.to = quo_diagram_cut (self->diagram, &self->view, from + 0.85 * self->room,
-                                      from + self->room);
+    {
+      double cut = quo_diagram_cut (self->diagram, &self->view, MAX (end - slack, core.to), end);
+
+      self->strip.to = MAX (cut, MIN (core.to, end));
+    }
+  self->latest = core.latest;
   self->is_excerpt = TRUE;
 }
 
@@ -381,7 +402,7 @@ describe_period (Pages *self)
   guint32 n_drawn = quo_trace_find (trace, last - self->cuts_end);
 
   if (n_drawn > 0 && (self->cuts_end || step > 0))
-    last = quo_trace_time (trace, n_drawn - 1);
+    last = MAX (quo_trace_time (trace, n_drawn - 1), self->latest);
 
   g_autofree char *from = quo_moment_text (run, first, 3);
   g_autofree char *to = quo_moment_text (run, MAX (last, first), 3);

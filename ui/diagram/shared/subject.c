@@ -92,3 +92,15 @@ quo_subject_raise_notes (QuoTrace *trace, QuoRelevance *levels, guint32 first, g
         }
     }
 }
+
+/* Returns what an excerpt of @view must contain. */
+QuoAnchor
+quo_subject_find_anchor (QuoRun *run, const QuoView *view)
+{
+  QuoVerdicts *verdicts = view->content.model > 0 ? quo_view_verdicts (view, run) : NULL;
+  g_autoptr (QuoAnswer) own
+    = verdicts != NULL ? quo_answer_new (run, (int) view->content.model - 1, verdicts) : NULL;
+
+  return quo_answer_find_anchor (own != NULL ? own : quo_run_answer (run), run, view->content.from,
+                                 view->content.to);
+}

@@ -3,7 +3,9 @@
 
 /* What a narrated interval is about. Beats and pictures of a moment both decide that here. */
 
+#include "answer/anchor.h"
 #include "diagram/shared/palette.h"
+#include "diagram/view.h"
 #include "run/narration.h"
 #include "story/relevance.h"
 
@@ -18,5 +20,6 @@ guint32 quo_subject_find (QuoTrace *trace,
                           guint32 end,
                           QuoLevel lowest);
 void quo_subject_raise_notes (QuoTrace *trace, QuoRelevance *levels, guint32 first, guint32 end);
+QuoAnchor quo_subject_find_anchor (QuoRun *run, const QuoView *view);
 
 G_END_DECLS

@@ -2,8 +2,8 @@
 
 /*
  * Lays out a picture by its labels. Events keep their order, and stand as far apart as their
- * stamps, notes and messages need. If the run does not fit, the picture shows the interval that
- * ends in its first problem, or else the one that begins with its first message.
+ * stamps, notes and messages need. If the run does not fit, the picture shows the interval around
+ * its anchor, or else the one that begins with its first message.
  */
 
 #include "diagram/space-time/space-time-private.h"
@@ -13,13 +13,14 @@
 #include "base/sentences.h"
 #include "diagram/lanes/wording.h"
 #include "diagram/shared/moment.h"
+#include "diagram/shared/subject.h"
 #include "sim/contents.h"
 #include "sim/lookup.h"
 
 #include <math.h>
 
 #define ITEMS_MAX      700 /* events that are measured */
-#define ITEMS_BEFORE   500 /* of those, before a problem */
+#define ITEMS_BEFORE   500 /* of those, before the anchor */
 #define COLUMN_GAP     6.0
 #define DISC_GAP       21.0
 #define PAUSE_GAP      56.0
@@ -32,7 +33,7 @@
 #define LOOSEST        3.0  /* of that room; the columns share the rest evenly */
 #define STAMP_TEXT_MAX 130.0
 #define PROJECTED_MAX  12 /* hosts whose entries are written */
-#define PRELUDE_MAX    4  /* columns before the first message that are always kept */
+#define PRELUDE_MAX    4  /* columns before a beginning that are kept if they fit */
 
 /* An event that is drawn, and the room that it needs, px. */
 typedef struct
@@ -472,36 +473,6 @@ try_columns (const Survey *survey,
   return TRUE;
 }
 
-/* Returns the event at which the first problem shows, or QUO_NO_EVENT. A broken promise counts
- * more than a warning, and that more than the answer's concurrent pair. A lesson's step needs its end. */
-static guint32
-find_problem (const Survey *survey)
-{
-  const QuoProblems *problems = survey->view->content.problems;
-  const QuoProblem *best = NULL;
-
-  if (survey->view->content.staging != NULL)
-    return MAX (survey->end, survey->begin + 1) - 1;
-  for (guint i = 0; i < quo_problems_count (problems); i++)
-    {
-      const QuoProblem *problem = quo_problems_nth (problems, i);
-
-      if (!problem->is_cause && problem->event >= survey->begin && problem->event < survey->end
-          && (best == NULL || (best->is_warning && !problem->is_warning)))
-        best = problem;
-    }
-  if (best != NULL && best->invoke != QUO_NO_EVENT
-      && quo_trace_peer (survey->self->trace, best->invoke) < survey->end)
-    return MAX (best->event, quo_trace_peer (survey->self->trace, best->invoke));
-  if (best != NULL)
-    return best->event;
-
-  guint32 later = survey->self->pair[1];
-  gboolean is_in_range = later >= survey->begin && later < survey->end;
-
-  return is_in_range && quo_space_shows_pair (survey->self, survey->view) ? later : QUO_NO_EVENT;
-}
-
 /* Returns the sending of the first message that arrives. */
 static guint32
 find_first_message (const Survey *survey)
@@ -510,6 +481,20 @@ find_first_message (const Survey *survey)
     if (quo_trace_kind (survey->self->trace, i) == QUO_EVENT_DELIVER)
       return MAX (quo_trace_cause (survey->self->trace, i), survey->begin);
   return survey->begin;
+}
+
+/* A lesson's step needs its end. Without any other event, an excerpt begins with the first message. */
+static QuoAnchor
+find_anchor (const Survey *survey)
+{
+  if (survey->view->content.staging != NULL)
+    return (QuoAnchor){ .events = { MAX (survey->end, survey->begin + 1) - 1 }, .n_events = 1 };
+
+  QuoAnchor anchor = quo_subject_find_anchor (survey->self->run, survey->view);
+
+  if (anchor.n_events == 0)
+    anchor.events[anchor.n_events++] = find_first_message (survey);
+  return anchor;
 }
 
 /* Returns the event that is @n items before @event, or the first. */
@@ -531,30 +516,70 @@ has_long_stamps (const Survey *survey)
   return FALSE;
 }
 
-/* Grows an interval from the column @anchor: backwards from a problem, and then forwards. */
+/* The columns from @first to before @end, and the limits on them. */
+typedef struct
+{
+  guint first, end;
+  guint lanes_max, columns_max;
+} Interval;
+
+/* Widens @interval to the columns from @first to before @end. Returns FALSE if they do not fit. */
+static gboolean
+widen (const Survey *survey, Interval *interval, guint first, guint end, QuoSpaceExcerpt *excerpt)
+{
+  first = MIN (first, interval->first);
+  end = MAX (end, interval->end);
+  if (end > survey->n_columns || end - first > interval->columns_max
+      || !try_columns (survey, first, end, interval->lanes_max, excerpt))
+    return FALSE;
+  interval->first = first;
+  interval->end = end;
+  return TRUE;
+}
+
+static void
+widen_backwards (const Survey *survey, Interval *interval, QuoSpaceExcerpt *excerpt)
+{
+  while (interval->first > 0 && widen (survey, interval, interval->first - 1, 0, excerpt))
+    continue;
+}
+
+/* Takes the column of @event, or else the two between which it happens. */
+static void
+widen_to_event (const Survey *survey, Interval *interval, guint32 event, QuoSpaceExcerpt *excerpt)
+{
+  QuoTrace *trace = survey->self->trace;
+  guint column = column_of (survey, event);
+  gboolean is_later
+    = quo_trace_time (trace, event) > quo_trace_time (trace, first_item (survey, column)->event);
+
+  widen (survey, interval, column, MIN (column + (is_later ? 2 : 1), survey->n_columns), excerpt);
+}
+
+/* Takes as much of the anchor as fits, and then what leads to it or what follows a beginning. */
 static gboolean
 grow (const Survey *survey,
-      guint anchor,
-      gboolean is_problem,
+      const QuoAnchor *anchor,
       guint lanes_max,
       guint columns_max,
       QuoSpaceExcerpt *excerpt)
 {
-  guint first = !is_problem && anchor <= PRELUDE_MAX ? 0 : anchor, end = first + 1;
+  guint column = column_of (survey, anchor->events[0]);
+  Interval interval = { column, column + 1, lanes_max, columns_max };
 
-  if (survey->has_all && survey->n_columns <= columns_max
-      && try_columns (survey, 0, survey->n_columns, lanes_max, excerpt))
+  if (survey->has_all && widen (survey, &interval, 0, survey->n_columns, excerpt))
     return TRUE;
-  while (is_problem && first > 0 && end - first < columns_max
-         && try_columns (survey, first - 1, end, lanes_max, excerpt))
-    first--;
-  while ((!is_problem || first == 0) && end < survey->n_columns && end - first < columns_max
-         && try_columns (survey, first, end + 1, lanes_max, excerpt))
-    end++;
-  while (!is_problem && end == survey->n_columns && first > 0 && end - first < columns_max
-         && try_columns (survey, first - 1, end, lanes_max, excerpt))
-    first--;
-  return end - first > 1 && try_columns (survey, first, end, lanes_max, excerpt);
+  for (guint i = 0; i < anchor->n_events; i++)
+    widen_to_event (survey, &interval, anchor->events[i], excerpt);
+  if (!anchor->is_beginning || interval.first <= PRELUDE_MAX)
+    widen_backwards (survey, &interval, excerpt);
+  while ((anchor->is_beginning || interval.first == 0)
+         && widen (survey, &interval, interval.first, interval.end + 1, excerpt))
+    continue;
+  if (interval.end == survey->n_columns)
+    widen_backwards (survey, &interval, excerpt);
+  return interval.end - interval.first > 1
+         && try_columns (survey, interval.first, interval.end, lanes_max, excerpt);
 }
 
 /* Returns the interval that fits into the view's width, or NULL if not even two columns do. */
@@ -582,9 +607,8 @@ quo_space_excerpt_new (QuoSpaceTime *self,
 
   quo_chips_measure (self->chips, self->chips->notation, QUO_SPACE_CHIP, survey.begin);
 
-  guint32 problem = find_problem (&survey);
-  guint32 anchor = problem != QUO_NO_EVENT ? problem : find_first_message (&survey);
-  guint32 from = go_back (&survey, anchor, ITEMS_BEFORE);
+  QuoAnchor anchor = find_anchor (&survey);
+  guint32 from = go_back (&survey, anchor.events[0], ITEMS_BEFORE);
 
   excerpt->columns = g_array_new (FALSE, FALSE, sizeof (QuoSpaceColumn));
   excerpt->lanes.lane_of = g_new (guint, survey.n_all);
@@ -600,8 +624,7 @@ quo_space_excerpt_new (QuoSpaceTime *self,
       /* A log keeps the entries of the few hosts that would be drawn without its clocks. */
       lanes_max = self->labels_senders ? MIN (lanes_max, PROJECTED_MAX) : lanes_max;
       excerpt->is_projected = self->labels_senders && survey.n_columns > 0
-                              && grow (&survey, column_of (&survey, anchor),
-                                       problem != QUO_NO_EVENT, lanes_max, columns_max, excerpt);
+                              && grow (&survey, &anchor, lanes_max, columns_max, excerpt);
     }
   if (excerpt->is_projected)
     {
@@ -616,9 +639,7 @@ quo_space_excerpt_new (QuoSpaceTime *self,
       excerpt->from = excerpt->to = survey.end;
       excerpt->is_all = TRUE;
     }
-  else if (survey.n_columns == 0
-           || !grow (&survey, column_of (&survey, anchor), problem != QUO_NO_EVENT, lanes_max,
-                     columns_max, excerpt))
+  else if (survey.n_columns == 0 || !grow (&survey, &anchor, lanes_max, columns_max, excerpt))
     return NULL;
   return g_steal_pointer (&excerpt);
 }
