@@ -111,9 +111,8 @@ copy_into (const QuoAnswerCause *self, QuoFinding *finding, QuoRun *run)
 
   g_autofree char *own = finding->cause;
 
-  finding->cause = is_election && finding->cause_event == QUO_NO_EVENT
-                     ? quo_join_sentences (self->brief, own)
-                     : g_strdup (self->brief);
+  finding->has_tested_cause = !is_election || finding->cause_event != QUO_NO_EVENT;
+  finding->cause = quo_join_sentences (self->brief, finding->has_tested_cause ? NULL : own);
   finding->cause_event = QUO_NO_EVENT;
   quo_each (const QuoCauseMember, member, self->members)
     {

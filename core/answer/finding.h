@@ -96,6 +96,8 @@ typedef struct
   guint32 cause_event;       /* a fault or a delayed message, or QUO_NO_EVENT */
   const char *cause_setting; /* static: a path such as "options.fail-over-timeout"; or NULL */
 
+  gboolean has_tested_cause; /* @cause is only the brief of a QuoAnswerCause */
+
   /* Translated, and without a final period. */
   char *title;    /* a few words: "Commit blocked" */
   char *sentence; /* stands alone: "P2 has been in doubt since 1.02 s"; may be "" for a check */

@@ -240,6 +240,7 @@ add_old_answers (QuoProblems *self,
 {
   const QuoOperations *o = quo_history_operations (history);
   g_autofree QuoTime *ages = quo_register_read_ages (history);
+  guint first = quo_problems_count (self);
 
   for (guint32 i = 0; i < o->n; i++)
     {
@@ -263,6 +264,8 @@ add_old_answers (QuoProblems *self,
         quo_history_process_label (history, o->process[i]));
       add_warning (self, o, i, _("Stale read"), text, mark);
     }
+  for (guint i = first; i < quo_problems_count (self); i++)
+    ((QuoProblem *) quo_problems_nth (self, i))->is_stale = TRUE;
 }
 
 /* Sets, counters and transactions have no age. The strongest model finds the answers that

@@ -18,6 +18,7 @@ typedef struct
   char     *text;   /* the reason, as a sentence */
   char     *mark;   /* stands beside the answer: "old by 20 ms" */
   gboolean  is_warning; /* it is not itself the subject of a finding */
+  gboolean  is_stale;   /* the warning is about the age of a read */
   gboolean  is_cause;   /* it is the cause of another problem, and not wrong itself */
   GArray   *related;    /* guint32: the other operations of the violation, and its causes */
   gboolean  is_violation; /* a model or an invariant of the run's answer forbids it */

@@ -134,3 +134,37 @@ quo_skip_sentence (const char *text, const char *first)
     rest = g_utf8_next_char (rest);
   return rest + (*rest == ' ');
 }
+
+/* Returns @text with no-break spaces in "x = 1" and "2 ms", and before a lone letter or digit that
+ * ends a clause. */
+char *
+quo_figure_bind_values (const char *text)
+{
+  GString *bound = g_string_new (text);
+
+  g_string_replace (bound, " = ", "\u00a0=\u00a0", 0);
+  g_string_replace (bound, " %", "\u00a0%", 0);
+  for (gsize i = 1; i < bound->len; i++)
+    {
+      const char *unit = bound->str + i + (bound->str[i + 1] == 'm' ? 2 : 1);
+
+      if (bound->str[i] == ' '
+          && ((g_ascii_isdigit (bound->str[i - 1]) && *unit == 's'
+               && !g_unichar_isalpha (g_utf8_get_char (unit + 1)))
+              || (g_ascii_isalnum (bound->str[i + 1]) && bound->str[i + 2] != '\0'
+                  && strchr (".,:)", bound->str[i + 2]) != NULL)))
+        g_string_insert (g_string_erase (bound, (gssize) i, 1), (gssize) i, "\u00a0");
+    }
+  return g_string_free (bound, FALSE);
+}
+
+/* Removes the final full stop of @sentence if it follows a value's own punctuation. Returns @sentence. */
+char *
+quo_trim_double_stop (char *sentence)
+{
+  gsize n = strlen (sentence);
+
+  if (n > 1 && sentence[n - 1] == '.' && strchr (".?!", sentence[n - 2]) != NULL)
+    sentence[n - 1] = '\0';
+  return sentence;
+}

@@ -14,5 +14,7 @@ void quo_sentences_end (GString *text);
 char *quo_join_sentences (const char *first, const char *second);
 char *quo_end_sentence (const char *sentence);
 const char *quo_skip_sentence (const char *text, const char *first);
+char *quo_trim_double_stop (char *sentence);
+char *quo_figure_bind_values (const char *text);
 
 G_END_DECLS

@@ -20,7 +20,16 @@ typedef enum
   QUO_BRIEF_DETAIL, /* only for the deciding step of harm, and for the steps of a lesson */
 } QuoBriefKind;
 
-/* The short form of a decision's sentence. It must be true whenever its conditions hold. */
+/* The result that a step must give to a client's read. */
+typedef enum
+{
+  QUO_BRIEF_ANY_RESULT,
+  QUO_BRIEF_STALE_READ, /* it misses a write that had been acknowledged when it began */
+  QUO_BRIEF_FRESH_READ, /* it returns the latest such write */
+} QuoBriefResult;
+
+/* The short form of a decision's sentence. It must be true whenever its conditions hold, and must
+ * explain what the step does. */
 typedef struct
 {
   QuoBriefKind kind;
@@ -30,12 +39,15 @@ typedef struct
   guint with;        /* a rule that the handler must also apply, or 0 */
   guint without;     /* one that it must not apply, or 0 */
   gboolean is_about_value; /* a figure uses it only for a drawn value or result */
+  gboolean is_aside;       /* it explains a side effect, and never the result of an operation */
   /* Instead of @rule, for a step without a listing: the id of a note. The placeholders are then
    * {node} and the fields of that note. */
   const char *note;
   /* With @note: the id of a bug that must be injected. Such an entry precedes the ordinary one,
    * which the bug can make false. */
   const char *bug;
+  /* With @note: the id of the message that must lead to it. Its sender is {from}. */
+  const char *received;
   /* Or the ids of a timer and of the role in which it expires, if they alone decide the step. The
    * only placeholder is then {node}. */
   const char *timer;
@@ -44,8 +56,12 @@ typedef struct
   const char *message;
   /* It also says what the node does, so a caption does not add the step's conclusion. */
   gboolean has_conclusion;
-  /* With @rule: a condition on earlier events, or NULL. @value is the rule's “{value}”. */
+  /* A condition on the trace, or NULL. @value is the rule's “{value}”, or that of the note. For
+   * a note or a message, @step is that event. */
   gboolean (*holds) (QuoTrace *trace, guint32 step, gint64 key, const char *value);
+  /* With @rule: the result that it explains, and a feature with which it does not; or NULL. */
+  QuoBriefResult read;
+  QuoFeatureTest unless;
 } QuoBriefSpec;
 
 #define QUO_PHASE_MESSAGES_MAX 4
@@ -79,6 +95,9 @@ typedef struct
   const char *const *data_invariants;
   /* The id of the disk write after which a node that has joined begins to serve, or NULL. */
   const char *join_write;
+  /* Notes and messages that mark progress, or NULL. The narrator tells them beside the step's own
+   * sentence, and never as a reason. Their kind is not used. */
+  const QuoBriefSpec *milestones;
 } QuoCommentary;
 
 extern const QuoCommentary quo_best_effort_commentary;

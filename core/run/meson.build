@@ -6,6 +6,7 @@ run_lib = static_library (
   'algorithm/bugs.c',
   'algorithm/excerpt.c',
   'algorithm/first-change.c',
+  'algorithm/gist.c',
   'algorithm/listing.c',
   'algorithm/ruling.c',
   'algorithm/state.c',

@@ -2,6 +2,9 @@
 
 #include "sim/moment.h"
 
+/* The first note of a step is looked for among this many events. */
+#define NOTE_DISTANCE_MAX 64
+
 static gboolean
 is_effect (QuoEventKind kind)
 {
@@ -47,4 +50,14 @@ quo_event_trigger (QuoTrace *trace, guint32 event)
 
   return quo_trace_kind (trace, step) == QUO_EVENT_DELIVER ? quo_trace_cause (trace, step)
                                                            : QUO_NO_EVENT;
+}
+
+/* Returns the first note that @step leads to, or QUO_NO_EVENT. */
+guint32
+quo_event_first_note (QuoTrace *trace, guint32 step)
+{
+  for (guint32 i = step; i < quo_trace_length (trace) && i - step < NOTE_DISTANCE_MAX; i++)
+    if (quo_trace_kind (trace, i) == QUO_EVENT_NOTE && quo_event_origin (trace, i) == step)
+      return i;
+  return QUO_NO_EVENT;
 }

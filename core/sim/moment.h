@@ -10,5 +10,6 @@ G_BEGIN_DECLS
 guint32 quo_event_moment (QuoTrace *trace, guint32 event);
 guint32 quo_event_origin (QuoTrace *trace, guint32 event);
 guint32 quo_event_trigger (QuoTrace *trace, guint32 event);
+guint32 quo_event_first_note (QuoTrace *trace, guint32 step);
 
 G_END_DECLS

@@ -10,10 +10,11 @@
 #include "story/change-private.h"
 
 #include "base/each.h"
+#include "run/algorithm/brief.h"
+#include "run/algorithm/stepper.h"
 #include "run/index.h"
 #include "sim/step-bounds.h"
 #include "story/moment-steps.h"
-#include "story/moments-private.h"
 #include "story/story-private.h"
 
 /* Besides its action, an edit tells so many moments. Reasons fill up to the second number. */
@@ -23,9 +24,9 @@
 typedef struct
 {
   QuoRunChange *change;
-  QuoNarrator narrator; /* of the run that is being read, without drafts */
-  GHashTable *given;    /* the reasons that the previous run, or an earlier step, has given */
-  GHashTable *rules;    /* the names of those that a caption tells */
+  QuoBriefReader *briefs; /* of the run that is being read */
+  QuoMap given;         /* the reasons that the previous run, or an earlier step, has given */
+  GHashTable *rules;    /* the briefs and rules that a caption tells */
   const volatile gint *is_cancelled;
 } CaptionSearch;
 
@@ -39,7 +40,7 @@ is_moved_action (const QuoRunMoment *moment,
   gboolean is_fault = quo_kind_is_in (quo_trace_kind (trace, moment->event), QUO_KINDS_FAULT);
 
   quo_each_pointer (const QuoRunMoment, old, before->moments)
-    if (old->time == moment->time && g_str_equal (old->text, moment->text))
+    if (old->time == moment->time && quo_gist_equal (&old->gist, &moment->gist))
       return FALSE;
   return moment->is_action && (is_fault || moment->time == from);
 }
@@ -51,21 +52,20 @@ list_new_moments (const QuoNarrative *now,
                   QuoTrace *trace,
                   QuoTime from)
 {
-  g_autoptr (GPtrArray) old = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GPtrArray) old = g_ptr_array_new ();
   GPtrArray *moments = g_ptr_array_new ();
   guint nth;
 
-  quo_each_pointer (const QuoRunMoment, moment, before->moments)
+  quo_each_pointer (QuoRunMoment, moment, before->moments)
     if (moment->time >= from)
-      g_ptr_array_add (old, quo_text_without_times (moment->text));
+      g_ptr_array_add (old, &moment->gist);
   quo_each_pointer (QuoRunMoment, moment, now->moments)
     {
-      g_autofree char *timeless = quo_text_without_times (moment->text);
       gboolean is_edited = is_moved_action (moment, before, trace, from);
 
       if (moment->time < from || moment->is_ending)
         continue;
-      if (!is_edited && g_ptr_array_find_with_equal_func (old, timeless, g_str_equal, &nth))
+      if (!is_edited && g_ptr_array_find_with_equal_func (old, &moment->gist, (GEqualFunc) quo_gist_equal_but_for_times, &nth))
         g_ptr_array_remove_index_fast (old, nth);
       else
         g_ptr_array_add (moments, moment);
@@ -88,7 +88,7 @@ add_moments (QuoRunChange *self,
     if (moment->is_action && !has_action)
       {
         has_action = TRUE;
-        self->needs_name = moment->time > self->from;
+        self->needs_intro = moment->time > self->from;
       }
     else
       g_ptr_array_add (best, moment);
@@ -100,7 +100,7 @@ add_moments (QuoRunChange *self,
 
   quo_each (const QuoMomentStep, step, steps)
     {
-      QuoChangeCaption caption = { step->event, step->time, g_strdup (step->text) };
+      QuoChangeCaption caption = { step->event, step->time, g_strdup (step->text), step->until };
 
       g_array_append_val (self->captions, caption);
     }
@@ -109,43 +109,29 @@ add_moments (QuoRunChange *self,
 
 /* Returns whether the node of @event gives @reason for the first time. */
 static gboolean
-note_reason (CaptionSearch *self, QuoTrace *trace, guint32 event, const char *reason)
+note_reason (CaptionSearch *self, QuoTrace *trace, guint32 event, QuoGist reason)
 {
-  g_autofree char *timeless = quo_text_without_times (reason);
-  char buffer[32];
-  const char *node = quo_trace_label (trace, quo_trace_node (trace, event), buffer);
-
-  return g_hash_table_add (self->given, g_strconcat (node, "\n", timeless, NULL));
-}
-
-static const char *
-name_rule (const QuoAlgorithmStep *step, const QuoBrief *brief)
-{
-  if (brief->spec != NULL && brief->spec->says != NULL)
-    return brief->spec->says;
-  if (step->listing == NULL)
-    return step->heading;
-  quo_each (const QuoListingLine, line, step->listing->lines)
-    if (line->is_deciding)
-      return line->text;
-  return step->listing->id;
+  quo_gist_add_participant (&reason, trace, quo_trace_node (trace, event));
+  return quo_map_set (&self->given, (gint64) (reason.timeless >> 1), TRUE);
 }
 
 /* Each rule and each instant has at most one caption. */
 static void
 add_step (CaptionSearch *self, const QuoAlgorithmStep *step, const QuoBrief *brief)
 {
-  QuoChangeCaption caption = { step->first, step->time };
+  QuoChangeCaption caption = { step->first, step->time, .until = QUO_TIME_NEVER };
+  gconstpointer rule = brief->spec != NULL ? (gconstpointer) brief->spec : step->sentence.rule;
+  QuoGist gist;
   guint place = 0;
 
-  if (!g_hash_table_add (self->rules, g_strdup (name_rule (step, brief))))
+  if (!g_hash_table_add (self->rules, (gpointer) rule))
     return;
   quo_each (const QuoChangeCaption, other, self->change->captions)
     if (other->time == caption.time)
       return;
     else if (other->time < caption.time)
       place++;
-  caption.text = quo_narrator_word_step (&self->narrator, step->first);
+  caption.text = quo_brief_caption (self->briefs, step->first, &gist);
   if (caption.text != NULL)
     g_array_insert_val (self->change->captions, place, caption);
 }
@@ -169,7 +155,7 @@ read_reasons (CaptionSearch *self, QuoRun *run, guint32 first, gboolean adds, gb
   g_autoptr (QuoBriefReader) briefs = quo_brief_reader_new (run);
   QuoTrace *trace = quo_run_trace (run);
 
-  self->narrator = (QuoNarrator){ run, trace, .briefs = briefs, .stepper = stepper };
+  self->briefs = briefs;
   for (guint32 i = first; i < quo_trace_length (trace); i++)
     {
       gboolean is_done = adds && !needs_first && self->change->captions->len >= CAPTIONS_MIN;
@@ -187,9 +173,9 @@ read_reasons (CaptionSearch *self, QuoRun *run, guint32 first, gboolean adds, gb
         continue;
       quo_brief_of_step (briefs, i, NULL, &brief);
 
-      const char *reason = step->sentence.text != NULL ? step->sentence.text : brief.text;
+      QuoGist reason = step->sentence.text != NULL ? step->sentence.gist : brief.gist;
 
-      if (reason == NULL || !note_reason (self, trace, step->first, reason) || !adds)
+      if (reason.n_words == 0 || !note_reason (self, trace, step->first, reason) || !adds)
         continue;
       if (needs_first || is_news (run, step, &brief))
         add_step (self, step, &brief);
@@ -214,12 +200,12 @@ quo_change_choose_captions (QuoRunChange *self,
     return;
 
   gboolean has_action = add_moments (self, narrative, previous, now->trace);
-  g_autoptr (GHashTable) given = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  g_autoptr (GHashTable) rules = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  CaptionSearch search = { self, .given = given, .rules = rules, .is_cancelled = is_cancelled };
+  g_autoptr (GHashTable) rules = g_hash_table_new (NULL, NULL);
+  CaptionSearch search = { self, .rules = rules, .is_cancelled = is_cancelled };
 
   if (has_action && self->captions->len >= CAPTIONS_MIN)
     return;
   read_reasons (&search, continued, first, FALSE, FALSE);
   read_reasons (&search, now->run, first, TRUE, !has_action);
+  quo_map_clear (&search.given);
 }

@@ -6,8 +6,8 @@
 #include "story/change-private.h"
 
 #include "answer/observe/kinds.h"
+#include "answer/wording/availability-text.h"
 #include "answer/wording/check-text.h"
-#include "answer/wording/outcome-text.h"
 #include "base/each.h"
 #include "base/gettext.h"
 #include "base/sentences.h"
@@ -16,9 +16,9 @@
 #include "sim/describe.h"
 #include "sim/meaning.h"
 #include "sim/result-words.h"
+#include "sim/scan.h"
 #include "sim/trace-annotations.h"
-
-#include <string.h>
+#include "story/moments-private.h"
 
 typedef struct
 {
@@ -29,42 +29,24 @@ typedef struct
 typedef struct
 {
   guint32 call, end;
-  char *name;    /* "bob's read x" */
-  char *outcome; /* a clause that begins with @name */
+  QuoGist request, result;
+  char *outcome; /* a clause that begins with the operation, such as "bob's read x" */
 } NamedOperation;
 
-/* Returns @text with a placeholder for each time or duration. */
-char *
-quo_text_without_times (const char *text)
-{
-  static GRegex *times;
-
-  if (g_once_init_enter (&times))
-    g_once_init_leave (&times, g_regex_new ("\\b[0-9][0-9.,]*\\h?(ns|µs|us|ms|s|min|h)\\b",
-                                            G_REGEX_OPTIMIZE, 0, NULL));
-  return g_regex_replace_literal (times, text, -1, 0, "#", 0, NULL);
-}
-
 static gboolean
-say_the_same (const char *one, const char *other, gboolean ignores_times)
+say_the_same (QuoGist one, QuoGist other, gboolean ignores_times)
 {
-  if (!ignores_times)
-    return g_str_equal (one, other);
-
-  g_autofree char *first = quo_text_without_times (one);
-  g_autofree char *second = quo_text_without_times (other);
-
-  return g_str_equal (first, second);
+  return ignores_times ? quo_gist_equal_but_for_times (&one, &other) : quo_gist_equal (&one, &other);
 }
 
-/* Whether the headline is about @event, which may be QUO_NO_EVENT. */
+/* Whether the headline is about @event, which may be QUO_NO_EVENT. It names a single failure. */
 static gboolean
 is_in_headline (const QuoComparedRun *side, guint32 event)
 {
   const QuoFinding *outcome = side->answer->subject.outcome;
   const QuoFinding *failure = quo_answer_find (side->answer, &quo_kind_service_interrupted);
-  gboolean names_failure
-    = failure != NULL && strstr (side->answer->sentence, failure->sentence) != NULL;
+  gboolean names_failure = failure != NULL && side->answer->result == QUO_ANSWER_PASSED
+                           && quo_answer_count_unserved (side->answer) == 1;
 
   return event != QUO_NO_EVENT
          && ((outcome != NULL && outcome->event == event)
@@ -99,7 +81,6 @@ describe_outcome (QuoTrace *trace, const QuoTraceCall *call, const char *name)
 static void
 clear_operation (gpointer data)
 {
-  g_free (((NamedOperation *) data)->name);
   g_free (((NamedOperation *) data)->outcome);
 }
 
@@ -126,17 +107,21 @@ list_operations (const QuoComparedRun *side)
       operation.end = call.end;
       quo_trace_read (side->trace, calls[i], &event);
       quo_describe_event (side->trace, &event, label);
+      quo_gist_add_request (&operation.request, side->trace, &call);
+      quo_gist_add_result (&operation.result, side->trace, &call);
+
       /* Translators: a client, and an operation such as “read x”. */
-      operation.name
+      g_autofree char *name
         = g_strdup_printf (C_ ("operation", "%s's %s"),
                            quo_trace_label (side->trace, call.client, buffer), label->str);
-      operation.outcome = describe_outcome (side->trace, &call, operation.name);
+
+      operation.outcome = describe_outcome (side->trace, &call, name);
       g_array_append_val (operations, operation);
     }
   return operations;
 }
 
-/* Gives each operation of @now one of @before with the same name, or NULL. Those that begin at the
+/* Gives each operation of @now one of @before with the same request, or NULL. Those that begin at the
  * same time are paired first, so that a new read does not shift the others. */
 static const NamedOperation **
 pair_operations (const EndingSearch *self, GArray *now, GArray *before)
@@ -151,7 +136,7 @@ pair_operations (const EndingSearch *self, GArray *now, GArray *before)
           const NamedOperation *own = &g_array_index (now, NamedOperation, i);
           const NamedOperation *other = &g_array_index (before, NamedOperation, k);
 
-          if (is_taken[k] || !g_str_equal (own->name, other->name))
+          if (is_taken[k] || !quo_gist_equal (&own->request, &other->request))
             continue;
           is_taken[k] = pass > 0
                         || quo_trace_time (self->now->trace, own->call)
@@ -173,7 +158,7 @@ compare_operations (EndingSearch *self, gboolean is_added)
   for (guint i = 0; i < now->len; i++)
     {
       const NamedOperation *own = &g_array_index (now, NamedOperation, i);
-      gboolean has_changed = twins[i] != NULL && !g_str_equal (own->outcome, twins[i]->outcome);
+      gboolean has_changed = twins[i] != NULL && !quo_gist_equal (&own->result, &twins[i]->result);
 
       if (is_added ? twins[i] != NULL : !has_changed)
         continue;
@@ -188,102 +173,143 @@ compare_operations (EndingSearch *self, gboolean is_added)
 
 /* Outcomes */
 
-/* Returns a text by which to compare the convergence, or NULL if there is none. It is the same,
- * whichever of the replicas are running; only a time after @from can have changed. */
-static char *
-identify_convergence (const QuoComparedRun *side, QuoTime from)
+/* Adds how many transactions or sagas have each decision. */
+static void
+add_tally (QuoGist *gist, QuoTrace *trace)
 {
-  const QuoFinding *outcome = quo_answer_find (side->answer, &quo_kind_converged);
+  static const QuoMeaning decisions[]
+    = { QUO_MEANS_COMMITTED, QUO_MEANS_ABORTED, QUO_MEANS_COMPENSATED };
+  QuoNote note;
 
-  if (outcome == NULL)
-    return NULL;
+  for (guint i = 0; i < G_N_ELEMENTS (decisions); i++)
+    {
+      g_auto (QuoMap) decided = { 0 };
 
+      quo_each_note (event, trace, decisions[i], 0, &note)
+        quo_map_set (&decided, note.number, TRUE);
+      quo_gist_add_number (gist, decided.len);
+    }
+}
+
+/* It has only what the sentence of @finding is sure to state, so that two findings with different
+ * gists never read alike. */
+QuoGist
+quo_finding_gist (const QuoFinding *finding, QuoRun *run)
+{
+  QuoTrace *trace = quo_run_trace (run);
+  gboolean is_about_leader = finding->kind->rank == QUO_CLASS_PURPOSE
+                             && quo_declaration_is_about (quo_trace_declaration (trace), QUO_ABOUT_LEADER);
+  QuoGist gist = { 0 };
+
+  if (quo_finding_is_about_service (finding))
+    return gist;
+  quo_gist_add_id (&gist, finding->kind->id);
+  quo_gist_add_id (&gist, finding->subject);
+  quo_gist_add_id (&gist, finding->key);
+  quo_gist_add_number (&gist, finding->standing);
+  quo_gist_add_number (&gist, finding->kind->is_fate ? finding->count : 0);
+  quo_each (const guint, node, is_about_leader ? finding->nodes : NULL)
+    quo_gist_add_participant (&gist, trace, *node);
+  if (is_about_leader || finding->kind == &quo_kind_spread)
+    quo_gist_add_time (&gist, finding->time);
+  if (finding->kind == &quo_kind_was_in_doubt)
+    quo_gist_add_time (&gist, finding->duration);
+  if (finding->kind->is_tally)
+    add_tally (&gist, trace);
+  return gist;
+}
+
+/* Returns what the headline states besides the faults and the reaction, or NULL. */
+static const QuoFinding *
+find_outcome (const QuoAnswer *answer)
+{
+  const QuoSubject *subject = &answer->subject;
+
+  return subject->plain_outcome != NULL ? subject->plain_outcome : subject->supplement;
+}
+
+/* Returns a gist by which to compare the convergence. It is the same, whichever of the replicas are
+ * running; only a time after @from can have changed. */
+static QuoGist
+identify_convergence (const QuoComparedRun *side, const QuoFinding *convergence, QuoTime from)
+{
   g_autoptr (GArray) keys = quo_monitor_final_keys (quo_run_monitor (side->run), QUO_TIME_NEVER);
-  g_autofree char *time = quo_time_format_short (MAX (outcome->time, from), 4);
-  GString *text = g_string_new (time);
+  QuoGist gist = { 0 };
 
+  if (convergence->nodes->len != 1)
+    quo_gist_add_time (&gist, MAX (convergence->time, from));
   quo_each (const QuoFinalKey, key, keys)
-    g_string_append_printf (text, "\n%s\n%s", quo_trace_name (side->trace, key->key),
-                            key->newer.value != 0 ? quo_trace_name (side->trace, key->newer.value)
-                                                  : "");
-  return g_string_free (text, FALSE);
+    {
+      quo_gist_add_value (&gist, side->trace, QUO_TYPE_NAME, key->key);
+      quo_gist_add_value (&gist, side->trace, QUO_TYPE_NAME, key->newer.value);
+    }
+  return gist;
 }
 
-/* Whether the outcome is the convergence, or what became of a key before @from. */
+/* Whether @outcome is the convergence, or what became of a key before the edit, and the data of both
+ * runs ends alike. */
 static gboolean
-is_about_data (const QuoAnswer *answer, QuoTime from)
+is_about_kept_data (const EndingSearch *self, const QuoFinding *outcome, gboolean ignores_times)
 {
-  quo_each (const QuoFinding, finding, answer->findings)
-    if (g_strcmp0 (finding->sentence, answer->plain_sentence) == 0)
-      return finding->kind == &quo_kind_converged
-             || (finding->key != NULL && finding->standing == QUO_STANDING_OUTCOME
-                 && finding->time < from);
-  return FALSE;
+  const QuoFinding *now = quo_answer_find (self->now->answer, &quo_kind_converged);
+  const QuoFinding *before = quo_answer_find (self->before->answer, &quo_kind_converged);
+  QuoTime from = self->change->from;
+  gboolean is_about_data
+    = outcome->kind == &quo_kind_converged
+      || (outcome->key != NULL && outcome->standing == QUO_STANDING_OUTCOME && outcome->time < from);
+
+  return is_about_data && now != NULL && before != NULL
+         && say_the_same (identify_convergence (self->now, now, from),
+                          identify_convergence (self->before, before, from), ignores_times);
 }
 
-/* Whether the old outcome is about data that ends as it did, whatever the new headline is about. */
+/* Whether @outcome of the run @side is true of the other run too. */
 static gboolean
-keeps_data (const EndingSearch *self, gboolean ignores_times)
+is_shared (const EndingSearch *self,
+           const QuoComparedRun *side,
+           const QuoFinding *outcome,
+           gboolean ignores_times)
 {
-  g_autofree char *now = identify_convergence (self->now, self->change->from);
-  g_autofree char *before = identify_convergence (self->before, self->change->from);
+  const QuoComparedRun *other = side == self->now ? self->before : self->now;
+  QuoGist gist = quo_finding_gist (outcome, side->run);
 
-  return is_about_data (self->before->answer, self->change->from) && now != NULL && before != NULL
-         && say_the_same (now, before, ignores_times);
+  if (outcome->kind == &quo_kind_converged)
+    return is_about_kept_data (self, outcome, ignores_times);
+  quo_each (const QuoFinding, finding, other->answer->findings)
+    if (say_the_same (gist, quo_finding_gist (finding, other->run), ignores_times))
+      return TRUE;
+  return is_about_kept_data (self, outcome, ignores_times);
 }
 
+/* Whether the new headline states only what was true before. A gist says little about harm, which
+ * is therefore known to be the same only if it precedes the edit. */
 static gboolean
-have_same_outcome (const EndingSearch *self, gboolean ignores_times)
-{
-  const QuoAnswer *now = self->now->answer;
-
-  return say_the_same (now->plain_sentence, self->before->answer->plain_sentence, ignores_times)
-         || (is_about_data (now, self->change->from) && keeps_data (self, ignores_times));
-}
-
-static gboolean
-still_holds (const EndingSearch *self, gboolean ignores_times)
+has_same_outcome (const EndingSearch *self)
 {
   const QuoAnswer *now = self->now->answer, *before = self->before->answer;
-  gboolean claims_only_a_pass
-    = g_str_equal (before->plain_sentence, quo_answer_describe_checks (before));
+  const QuoFinding *outcome = find_outcome (now);
+  gboolean is_known = now->result == QUO_ANSWER_PASSED
+                        ? quo_answer_count_unserved (now) + quo_answer_count_unserved (before) == 0
+                        : now->main->time < self->change->from && now->main->kind->rank < QUO_CLASS_LIVENESS;
 
-  if (claims_only_a_pass)
-    return now->result == QUO_ANSWER_PASSED;
-  quo_each (const QuoFinding, finding, now->findings)
-    {
-      g_autofree char *statement = quo_finding_word (finding, self->now->run);
-
-      if (say_the_same (statement, before->plain_sentence, ignores_times))
-        return TRUE;
-    }
-  return keeps_data (self, ignores_times) || have_same_outcome (self, ignores_times);
+  return is_known && now->result == before->result && now->grade == before->grade
+         && (outcome == NULL || is_shared (self, self->now, outcome, FALSE));
 }
 
-static GStrv
-split_sentences (const char *text)
-{
-  g_autofree char *ended = quo_end_sentence (text);
-
-  return g_regex_split_simple ("(?<=\\.) |(?<=。)(?=.)", ended, 0, 0);
-}
-
-/* Of an outcome in several sentences, those that the new headline has too are left out. */
 static gboolean
 compare_outcomes (EndingSearch *self, gboolean ignores_times)
 {
-  if (still_holds (self, ignores_times))
+  const QuoAnswer *before = self->before->answer;
+  const QuoFinding *outcome = find_outcome (before);
+
+  if (outcome != NULL ? is_shared (self, self->before, outcome, ignores_times)
+                      : self->now->answer->result == before->result)
     return FALSE;
 
-  g_auto (GStrv) old = split_sentences (self->before->answer->plain_sentence);
-  g_auto (GStrv) headline = split_sentences (self->now->answer->sentence);
-  GString *rest = g_string_new (NULL);
+  g_autofree char *statement = outcome != NULL ? quo_finding_word (outcome, self->before->run) : NULL;
 
-  for (guint i = 0; old[i] != NULL; i++)
-    if (!g_strv_contains ((const char *const *) headline, old[i]))
-      quo_sentences_append (rest, old[i]);
-  self->change->before = g_string_free (rest, rest->len == 0);
-  return self->change->before != NULL;
+  self->change->before = quo_end_sentence (statement != NULL ? statement : before->plain_sentence);
+  return TRUE;
 }
 
 /* Roles */
@@ -379,5 +405,5 @@ quo_change_compare_endings (QuoRunChange *self,
       || compare_roles (&search) || compare_operations (&search, TRUE)
       || compare_outcomes (&search, FALSE))
     return FALSE;
-  return now->answer->grade == before->answer->grade && have_same_outcome (&search, FALSE);
+  return has_same_outcome (&search);
 }

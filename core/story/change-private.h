@@ -15,7 +15,6 @@ typedef struct
 } QuoComparedRun;
 
 /* change-ending.c */
-char *quo_text_without_times (const char *text);
 gboolean quo_change_compare_endings (QuoRunChange *self,
                                      const QuoComparedRun *now,
                                      const QuoComparedRun *before);

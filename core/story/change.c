@@ -22,7 +22,7 @@
 
 /* All in seconds. If the motion would take longer than its limit, only the captioned messages are
  * slow, and the whole period otherwise passes evenly. */
-#define NAME_PAUSE     1.0
+#define INTRO_PAUSE    1.0
 #define MOTION_MAX     8.0
 #define HURRIED_MOTION 4.0
 
@@ -100,11 +100,11 @@ claim_motion (const QuoRunChange *self, QuoRun *run)
   return claims;
 }
 
-/* The name of the edit, if it is needed, and each caption have a nanosecond of their own. */
+/* The introduction, if it is needed, and each caption have a nanosecond of their own. */
 static QuoTime
 find_pause (const QuoRunChange *self, const QuoChangeCaption *caption)
 {
-  QuoTime time = self->needs_name ? self->from : self->from - 1;
+  QuoTime time = self->needs_intro ? self->from : self->from - 1;
 
   for (const QuoChangeCaption *other = (gpointer) self->captions->data; other <= caption; other++)
     time = MAX (other->time, time + 1);
@@ -116,8 +116,8 @@ plan_pace (QuoRunChange *self, QuoRun *run)
 {
   g_autoptr (GArray) claims = claim_motion (self, run);
 
-  if (self->needs_name)
-    quo_pace_claim (claims, self->from, self->from + 1, NAME_PAUSE);
+  if (self->needs_intro)
+    quo_pace_claim (claims, self->from, self->from + 1, INTRO_PAUSE);
   quo_each (const QuoChangeCaption, caption, self->captions)
     quo_pace_claim (claims, find_pause (self, caption), find_pause (self, caption) + 1,
                     quo_caption_pause (caption->text));
@@ -142,7 +142,7 @@ tell_the_same (const QuoNarrative *one, const QuoNarrative *other)
     {
       const QuoRunMoment *moment = one->moments->pdata[i], *counterpart = other->moments->pdata[i];
 
-      if (!g_str_equal (moment->text, counterpart->text))
+      if (!quo_gist_equal_but_for_times (&moment->gist, &counterpart->gist))
         return FALSE;
     }
   return TRUE;
@@ -184,8 +184,7 @@ word_contrast (QuoRunChange *self, gboolean is_same, gboolean has_old_captions)
     /* Translators: a sentence about the run before an edit. */
     quo_sentences_append_printf (text, _ ("Before: %s"), self->before);
   if (self->is_too_late)
-    /* Translators: “its” refers to the action that the user has just added. */
-    quo_sentences_append (text, _ ("Drag its tick to make it earlier."));
+    quo_sentences_append (text, _ ("To make the new action earlier, drag its tick on the timeline."));
   if (has_old_captions)
     quo_sentences_append (text, _ ("Your captions may be out of date."));
   self->contrast = g_string_free (text, text->len == 0);
@@ -230,7 +229,7 @@ quo_run_change_new (QuoRun *run, QuoRun *previous, const volatile gint *is_cance
 
   self->from = find_start (quo_run_trace (continued), quo_run_trace (longer), &difference);
   self->to = quo_run_end (now.run);
-  self->needs_name = TRUE;
+  self->needs_intro = TRUE;
   self->captions = g_array_new (FALSE, FALSE, sizeof (QuoChangeCaption));
   g_array_set_clear_func (self->captions, clear_caption);
 
@@ -251,7 +250,7 @@ quo_run_change_new (QuoRun *run, QuoRun *previous, const volatile gint *is_cance
   return self;
 }
 
-/* Returns the caption that is shown at @time, or NULL before the first. */
+/* Returns the latest caption up to @time, or NULL before the first. */
 const QuoChangeCaption *
 quo_run_change_caption (const QuoRunChange *self, QuoTime time)
 {

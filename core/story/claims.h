@@ -9,11 +9,14 @@
 
 G_BEGIN_DECLS
 
-char *quo_claim_sentence (QuoRun *run, const QuoClaim *claim);
+char *quo_claim_sentence (QuoRun *run, const QuoClaim *claim, QuoGist *ret_gist);
 gboolean quo_claim_find_brief (QuoBriefReader *reader,
                                QuoRun *run,
                                const QuoClaim *claim,
                                QuoBrief *ret_brief);
-char *quo_value_change_sentence (QuoRun *run, QuoCards *cards, const QuoValueChange *change);
+char *quo_value_change_sentence (QuoRun *run,
+                                 QuoCards *cards,
+                                 const QuoValueChange *change,
+                                 QuoGist *ret_gist);
 
 G_END_DECLS

@@ -5,9 +5,6 @@
 #include "story/echo.h"
 #include "story/story-private.h"
 
-/* The first note of a step is looked for among this many events. */
-#define NOTE_DISTANCE_MAX 64
-
 /* Whether the fields of the message @send only repeat those of the message that it answers. */
 gboolean
 quo_event_is_echo (QuoTrace *trace, guint32 send)
@@ -31,16 +28,6 @@ quo_event_is_echo (QuoTrace *trace, guint32 send)
       n_echoed += reply.values[i] == request.values[j]
                   && g_str_equal (answer->fields[i].id, question->fields[j].id);
   return reply.n_rows == 0 && n_echoed == reply.n_values;
-}
-
-/* Returns the first note that @step leads to, or QUO_NO_EVENT. */
-guint32
-quo_event_first_note (QuoTrace *trace, guint32 step)
-{
-  for (guint32 i = step; i < quo_trace_length (trace) && i - step < NOTE_DISTANCE_MAX; i++)
-    if (quo_trace_kind (trace, i) == QUO_EVENT_NOTE && quo_event_origin (trace, i) == step)
-      return i;
-  return QUO_NO_EVENT;
 }
 
 /* Whether @event is an operation, a command or a timeout that the script asks for. */

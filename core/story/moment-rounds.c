@@ -108,18 +108,19 @@ word_progress (const SpreadUpdate *self, guint nth, gboolean ends_stall)
                           self->value, n, n_nodes);
 }
 
-/* Returns the protocol's reason for the message that brings @arrival, or NULL. */
-static char *
-explain_send (const QuoNarrator *narrator, guint32 arrival)
+/* Adds the protocol's reason for the message that brings the arrival of @draft, if it has one. */
+static void
+explain_send (const QuoNarrator *narrator, QuoMomentDraft *draft)
 {
-  guint32 send = quo_event_trigger (narrator->trace, arrival);
+  guint32 send = quo_event_trigger (narrator->trace, draft->moment.event);
   QuoBrief brief;
 
   if (narrator->briefs == NULL || send == QUO_NO_EVENT
-      || !quo_brief_of_step (narrator->briefs, send, NULL, &brief))
-    return NULL;
-  return brief.spec->kind == QUO_BRIEF_RULE && !brief.spec->has_conclusion ? g_strdup (brief.text)
-                                                                           : NULL;
+      || !quo_brief_of_step (narrator->briefs, send, NULL, &brief)
+      || brief.spec->kind != QUO_BRIEF_RULE || brief.spec->has_conclusion)
+    return;
+  draft->reason = g_strdup (brief.text);
+  draft->reason_gist = brief.gist;
 }
 
 static void
@@ -133,21 +134,25 @@ tell_round (const SpreadUpdate *self, guint nth, guint stall)
   guint32 arrival = ARRIVAL (self, round->n_reached - 1);
   gboolean is_last = nth + 1 == self->rounds->len;
   QuoMomentDraft *draft = is_last ? quo_narrator_find_step (self->narrator, arrival) : NULL;
+  QuoGist gist = { 0 };
 
+  quo_gist_add_id (&gist, self->value);
+  quo_gist_add_number (&gist, quo_map_pair (round->number, round->n_reached));
   /* The turn for the last arrival says less. */
   if (draft != NULL && !draft->moment.is_action)
     {
       g_clear_pointer (&draft->reason, g_free);
-      g_free (draft->moment.text);
-      draft->moment.text = text;
+      quo_moment_draft_reword (draft, text, gist);
       return;
     }
-  draft = quo_narrator_add (self->narrator, arrival, QUO_MOMENT_CONSEQUENCE, text);
+  draft = quo_narrator_add (self->narrator, arrival, QUO_MOMENT_CONSEQUENCE, text, gist);
+  if (!is_last)
+    draft->moment.until = quo_trace_time (self->narrator->trace, ARRIVAL (self, round->n_reached));
   draft->moment.rank = is_last ? QUO_RANK_DECISION : QUO_RANK_PROGRESS;
   if (nth == stall)
     draft->reason = g_strdup (_ ("There it stalls."));
   else if (nth == 0)
-    draft->reason = explain_send (self->narrator, arrival);
+    explain_send (self->narrator, draft);
 }
 
 static void

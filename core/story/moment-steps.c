@@ -5,7 +5,6 @@
 #include "base/each.h"
 #include "base/sentences.h"
 #include "run/language.h"
-#include "story/sentences.h"
 
 /* Slides add routine moments up to so many steps. */
 #define ROUTINE_STEPS 6
@@ -13,8 +12,11 @@
 /* The steps of a longer script are joined, so that an export still has room for them. */
 #define STEPS_MAX 150
 
-/* Seconds: for a caption of a few words, and for a longer one. */
-#define FEW_WORDS   8
+/* Moments share a caption if their gists have at most so many words. */
+#define CAPTION_WORDS 20
+
+/* Seconds: for a caption of a few characters, and for a longer one. */
+#define FEW_LETTERS 40
 #define SHORT_PAUSE 2.0
 #define LONG_PAUSE  3.0
 
@@ -41,7 +43,10 @@ list_steps (GPtrArray *moments)
                              g_strdup (moment->text),
                              g_array_copy (moment->events),
                              1,
+                             moment->gist.n_words,
+                             moment->until,
                              moment->is_decisive,
+                             moment->is_outcome,
                              moment->is_violation,
                              moment->priority > QUO_MOMENT_TURN };
 
@@ -61,6 +66,8 @@ join_with_next (GArray *steps, guint nth)
   step->text = quo_join_sentences (text, next->text);
   g_array_append_vals (step->events, next->events->data, next->events->len);
   step->n_moments += next->n_moments;
+  step->n_words += next->n_words;
+  step->until = MIN (step->until, next->until);
   step->is_decisive |= next->is_decisive;
   step->is_minor &= next->is_minor;
   g_array_remove_index (steps, nth + 1);
@@ -69,13 +76,13 @@ join_with_next (GArray *steps, guint nth)
 static guint
 count_words_of_pair (GArray *steps, guint nth)
 {
-  return quo_count_words (STEP (steps, nth)->text) + quo_count_words (STEP (steps, nth + 1)->text);
+  return STEP (steps, nth)->n_words + STEP (steps, nth + 1)->n_words;
 }
 
 static gboolean
 may_join (GArray *steps, guint nth)
 {
-  return !STEP (steps, nth)->is_violation && !STEP (steps, nth + 1)->is_violation;
+  return !STEP (steps, nth)->is_outcome && !STEP (steps, nth + 1)->is_outcome;
 }
 
 /* Moments of one instant have the same picture. */
@@ -230,7 +237,7 @@ quo_moments_list_captions (GPtrArray *moments)
 
   for (guint i = 0; i + 1 < steps->len;)
     if (STEP (steps, i)->time == STEP (steps, i + 1)->time
-        && count_words_of_pair (steps, i) <= QUO_CAPTION_WORDS)
+        && count_words_of_pair (steps, i) <= CAPTION_WORDS)
       join_with_next (steps, i);
     else
       i++;
@@ -257,7 +264,7 @@ quo_narrative_list_captions (QuoNarrative *self)
 double
 quo_caption_pause (const char *text)
 {
-  return quo_count_words (text) <= FEW_WORDS ? SHORT_PAUSE : LONG_PAUSE;
+  return g_utf8_strlen (text, -1) <= FEW_LETTERS ? SHORT_PAUSE : LONG_PAUSE;
 }
 
 /* A minor caption gets the short time, whatever its length. */

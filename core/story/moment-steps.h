@@ -20,8 +20,11 @@ typedef struct
   char *text;     /* the texts of its moments */
   GArray *events; /* of guint32: all that they tell of */
   guint n_moments;
+  guint n_words; /* of their gists */
+  QuoTime until; /* when a count in the text ceases to hold, or QUO_TIME_NEVER */
   gboolean is_decisive;
-  gboolean is_violation; /* then it has no other moment */
+  gboolean is_outcome;   /* then a slide has no other moment */
+  gboolean is_violation; /* that outcome is a violation */
   gboolean is_minor;     /* none of its moments is a turning point */
 } QuoMomentStep;
 

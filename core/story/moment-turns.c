@@ -43,7 +43,7 @@ find_cause (const QuoNarrator *self, const QuoFinding *finding)
 {
   const QuoAnswerCause *cause = self->answer->cause;
 
-  if (cause != NULL && g_strcmp0 (finding->cause, cause->brief) == 0)
+  if (cause != NULL && finding->has_tested_cause)
     return cause->decision == QUO_NO_EVENT ? cause->mechanism : NULL;
   return finding->cause;
 }
@@ -187,7 +187,7 @@ tell_once (QuoNarrator *self, const QuoClaim *claim)
   added->moment.is_action = is_action (self, claim);
   quo_each_pointer (QuoMomentDraft, draft, self->drafts)
     if (draft != added && draft->moment.time == added->moment.time
-        && g_str_equal (draft->moment.text, added->moment.text))
+        && quo_gist_equal (&draft->moment.gist, &added->moment.gist))
       {
         quo_moment_draft_cover (draft, claim->event);
         g_ptr_array_remove_index (self->drafts, self->drafts->len - 1);

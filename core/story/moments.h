@@ -6,6 +6,7 @@
  * sentences. It depends on the run alone, and ignores an author's captions.
  */
 
+#include "run/algorithm/gist.h"
 #include "run/run.h"
 
 G_BEGIN_DECLS
@@ -28,9 +29,12 @@ typedef struct
   char *text; /* translated sentences */
   GArray
     *events; /* of guint32: all that it tells of, with a message's send or an operation's call */
+  QuoGist gist;
+  QuoTime until;         /* when a count in the text ceases to hold, or QUO_TIME_NEVER */
   gboolean is_action;    /* of the script */
   gboolean is_decisive;  /* the default figure is about it */
-  gboolean is_violation; /* it states the violation that the headline is about */
+  gboolean is_outcome;   /* it states the finding that the headline is about */
+  gboolean is_violation; /* that finding is a violation */
   gboolean is_ending;    /* it states harm that lasts; consumers end with the headline instead */
 } QuoRunMoment;
 

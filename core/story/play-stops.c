@@ -35,7 +35,8 @@ add_pause (QuoPlayStops *self, QuoRun *run, const QuoMomentStep *caption)
 
   g_autofree char *moment = quo_time_format_short (caption->time, 4);
   QuoPlayPause pause
-    = { time, quo_moment_step_pause (caption), g_strconcat (moment, " · ", caption->text, NULL) };
+    = { time, quo_moment_step_pause (caption), g_strconcat (moment, " · ", caption->text, NULL),
+        MAX (caption->until, time + 1) };
 
   g_array_append_val (self->pauses, pause);
 }
@@ -96,13 +97,13 @@ quo_play_stops_init (QuoPlayStops *self, QuoRun *run, QuoNarrative *narrative)
     add_highlight_at (self, pause->time);
 }
 
-/* Returns when the sentence of @pause leaves the screen: at the next pause, or at a fault that may
- * make it untrue. Returns %QUO_TIME_NEVER if it stays. */
+/* Returns when the sentence of @pause leaves the screen: at the next pause, when its count changes,
+ * or at a fault that may make it untrue. Returns %QUO_TIME_NEVER if it stays. */
 QuoTime
 quo_play_stops_sentence_end (QuoPlayStops *self, QuoRun *run, const QuoPlayPause *pause)
 {
   gboolean is_last = pause == &g_array_index (self->pauses, QuoPlayPause, self->pauses->len - 1);
-  QuoTime end = is_last ? QUO_TIME_NEVER : pause[1].time;
+  QuoTime end = is_last ? pause->until : MIN (pause->until, pause[1].time);
   guint n = 0;
   const QuoFaultSpan *const *faults = quo_trace_faults (quo_run_index (run), &n);
 

@@ -12,6 +12,7 @@ typedef struct
   QuoTime time;
   double seconds; /* that @sentence takes to read */
   char *sentence; /* begins with the time, because it stays after that has passed */
+  QuoTime until;  /* when a count in it ceases to hold, or QUO_TIME_NEVER */
 } QuoPlayPause;
 
 typedef struct

@@ -170,7 +170,7 @@ static gboolean
 is_repetition (const ReasonSearch *self, const QuoBrief *brief)
 {
   quo_each (const QuoStoryReason, reason, self->reasons)
-    if (reason->event == brief->step || g_str_equal (reason->text, brief->text))
+    if (reason->event == brief->step || quo_gist_equal (&reason->gist, &brief->gist))
       return TRUE;
   return FALSE;
 }
@@ -210,7 +210,8 @@ add (ReasonSearch *self, QuoStoryReasonKind kind, const QuoBrief *brief)
                             quo_trace_node (self->trace, brief->step),
                             QUO_NO_EVENT,
                             g_strdup (brief->text),
-                            brief->note };
+                            brief->note,
+                            brief->gist };
   QuoFlight flight;
 
   if (brief->spec->kind == QUO_BRIEF_QUORUM
@@ -266,7 +267,7 @@ add_decision (ReasonSearch *self, const QuoBrief *decision)
   if (quo_map_contains (&self->steps, decision->step))
     return add (self, QUO_WHY_DECISION, decision);
   quo_each (const QuoBrief, brief, self->briefs)
-    if (g_str_equal (brief->text, decision->text))
+    if (quo_gist_equal (&brief->gist, &decision->gist))
       return add (self, QUO_WHY_DECISION, brief);
   return FALSE;
 }
@@ -305,7 +306,7 @@ find_recovery_behind (const ReasonSearch *self, const QuoBrief *detail)
     if (brief->step == step && brief->spec->kind == QUO_BRIEF_RECOVERY)
       sender = brief;
   quo_each (const QuoBrief, brief, self->briefs)
-    if (sender != NULL && g_str_equal (brief->text, sender->text))
+    if (sender != NULL && quo_gist_equal (&brief->gist, &sender->gist))
       return brief;
   return NULL;
 }
@@ -477,6 +478,7 @@ quote_program (ReasonSearch *self, guint32 end)
                          g_strstrip (line->str) };
       gboolean fits = *brief.text != '\0' && g_utf8_strlen (brief.text, -1) <= LOG_LINE_MAX;
 
+      quo_gist_add_event (&brief.gist, self->trace, i);
       if (fits && quo_map_contains (&self->steps, brief.step) && !is_repetition (self, &brief))
         add (self, QUO_WHY_RULE, &brief);
     }

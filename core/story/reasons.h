@@ -3,6 +3,7 @@
 
 /* The notes of a picture that say why something happened. */
 
+#include "run/algorithm/gist.h"
 #include "story/story.h"
 
 G_BEGIN_DECLS
@@ -28,6 +29,7 @@ typedef struct
     reply; /* the send of the refusal, or of the reply that completes the quorum; or QUO_NO_EVENT */
   char *text;   /* translated: one sentence without line breaks, to be wrapped into two lines */
   guint32 note; /* the protocol's note that @text replaces, or QUO_NO_EVENT */
+  QuoGist gist; /* of a brief */
 } QuoStoryReason;
 
 /* Returns at most QUO_REASONS_MAX of QuoStoryReason in the order of their events. The array owns the

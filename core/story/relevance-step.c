@@ -8,6 +8,7 @@
  */
 
 #include "answer/problems.h"
+#include "base/language.h"
 #include "run/narration.h"
 #include "scenario/focus.h"
 #include "scenario/lesson.h"
@@ -471,6 +472,7 @@ apply_rule (Step *self)
 static void
 raise_twins (Step *self)
 {
+  QUO_LANGUAGE_SCOPE (TRUE); /* A translation may give two messages the same label. */
   g_auto (QuoMap) exchanges = { 0 };
   g_auto (QuoMap) n_twins = { 0 };
 

@@ -20,18 +20,18 @@ explain_problem (QuoRelevance *self, const QuoProblem *problem)
     quo_levels_explain (&levels, g_array_index (problem->related, guint32, i));
 }
 
-/* A run can have thousands of warnings, such as stale reads. Only the first of each title is
- * the subject. */
+/* A run can have thousands of warnings, such as stale reads. Only the first stale read and the
+ * first other warning are the subject. */
 static void
 explain_problems (QuoRelevance *self, const QuoProblems *problems)
 {
-  g_autoptr (GHashTable) titles = g_hash_table_new (g_str_hash, g_str_equal);
+  g_auto (QuoMap) kinds = { 0 };
 
   for (guint i = 0; self->marks != NULL && i < quo_problems_count (problems); i++)
     {
       const QuoProblem *problem = quo_problems_nth (problems, i);
 
-      if (!problem->is_warning || g_hash_table_add (titles, problem->title))
+      if (!problem->is_warning || quo_map_set (&kinds, problem->is_stale, TRUE))
         explain_problem (self, problem);
     }
 }

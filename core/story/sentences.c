@@ -3,7 +3,6 @@
 #include "story/sentences.h"
 
 #include "base/gettext.h"
-#include "base/sentences.h"
 #include "sim/contents.h"
 #include "sim/describe.h"
 #include "sim/display-names.h"
@@ -11,39 +10,6 @@
 #include "sim/trace-annotations.h"
 
 #include <string.h>
-
-guint
-quo_count_words (const char *text)
-{
-  guint n = 1;
-
-  for (; *text != '\0'; text++)
-    n += *text == ' ';
-  return n;
-}
-
-/* Returns @text with no-break spaces in "x = 1" and "2 ms", and before a lone letter or digit that
- * ends a clause. */
-char *
-quo_figure_bind_values (const char *text)
-{
-  GString *bound = g_string_new (text);
-
-  g_string_replace (bound, " = ", "\u00a0=\u00a0", 0);
-  g_string_replace (bound, " %", "\u00a0%", 0);
-  for (gsize i = 1; i < bound->len; i++)
-    {
-      const char *unit = bound->str + i + (bound->str[i + 1] == 'm' ? 2 : 1);
-
-      if (bound->str[i] == ' '
-          && ((g_ascii_isdigit (bound->str[i - 1]) && *unit == 's'
-               && !g_unichar_isalpha (g_utf8_get_char (unit + 1)))
-              || (g_ascii_isalnum (bound->str[i + 1]) && bound->str[i + 2] != '\0'
-                  && strchr (".,:)", bound->str[i + 2]) != NULL)))
-        g_string_insert (g_string_erase (bound, (gssize) i, 1), (gssize) i, "\u00a0");
-    }
-  return g_string_free (bound, FALSE);
-}
 
 static char *
 describe (QuoTrace *trace, const QuoEvent *event)
@@ -199,11 +165,5 @@ event_sentence (QuoTrace *trace, guint32 index)
 char *
 quo_figure_event_sentence (QuoTrace *trace, guint32 index)
 {
-  char *text = event_sentence (trace, index);
-  gsize n = strlen (text);
-
-  /* A value may bring its own punctuation. */
-  if (n > 1 && text[n - 1] == '.' && strchr (".?!", text[n - 2]) != NULL)
-    text[n - 1] = '\0';
-  return text;
+  return quo_trim_double_stop (event_sentence (trace, index));
 }

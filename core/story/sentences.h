@@ -3,15 +3,11 @@
 
 /* Labels and sentences for single events. All results are translated and newly allocated. */
 
+#include "base/sentences.h"
 #include "sim/flights.h"
 
 G_BEGIN_DECLS
 
-/* A caption should have at most so many words. */
-#define QUO_CAPTION_WORDS 20
-
-guint quo_count_words (const char *text);
-char *quo_figure_bind_values (const char *text);
 char *quo_figure_operation_label (QuoTraceIndex *index, guint32 invoke, guint32 end);
 char *quo_figure_event_label (QuoTrace *trace, guint32 index);
 char *quo_figure_event_sentence (QuoTrace *trace, guint32 index);

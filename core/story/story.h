@@ -127,8 +127,6 @@ gboolean quo_run_is_short (QuoRun *run);
 gboolean quo_run_is_narrated (QuoRun *run);
 gboolean quo_filter_is_search (const char *words);
 
-guint32 quo_event_first_note (QuoTrace *trace, guint32 step);
-
 #define QUO_STORY_EVENT(self, i) (&g_array_index ((self)->events, QuoStoryEvent, (i)))
 #define QUO_STORY_BEAT(self, i)  (&g_array_index ((self)->beats, QuoStoryBeat, (i)))
 #define QUO_BEAT_CLAIM(beat, i)  (&g_array_index ((beat)->claims, QuoClaim, (i)))

@@ -26,7 +26,6 @@ struct _QuoEditReview
 
   QuoRun *current;  /* the latest run that is not a preview, or NULL */
   QuoRun *previous; /* what it is compared with, or NULL */
-  char *name;       /* of the edit */
   QuoJob *job;
   QuoRunChange *change; /* NULL while @job runs, and without a difference */
 
@@ -172,7 +171,6 @@ forget_change (QuoEditReview *self)
   g_clear_handle_id (&self->rest_source, g_source_remove);
   g_clear_pointer (&self->job, quo_job_stop);
   g_clear_pointer (&self->change, quo_run_change_free);
-  g_clear_pointer (&self->name, g_free);
   self->is_in_series = self->is_due = FALSE;
 }
 
@@ -216,7 +214,6 @@ start_comparing (QuoEditReview *self, gboolean plays)
 {
   ComparedRuns runs = { quo_run_hold (self->current), quo_run_hold (self->previous) };
 
-  self->name = g_strdup (quo_document_undo_name (self->document));
   self->is_due = plays;
   self->job = quo_job_start (compare_runs, g_memdup2 (&runs, sizeof runs), compared_runs_free,
                              (GDestroyNotify) quo_run_change_free, on_compared, self);
@@ -375,8 +372,8 @@ quo_edit_review_is_due (QuoEditReview *self)
   return self->is_due;
 }
 
-/* Returns the sentence for the time shown, or the name of the edit before the first. Returns NULL
- * unless playback is due or has begun. */
+/* Returns the sentence for the time shown, which is empty if the latest no longer holds. Returns
+ * NULL unless playback is due or has begun. */
 char *
 quo_edit_review_caption (QuoEditReview *self)
 {
@@ -388,13 +385,13 @@ quo_edit_review_caption (QuoEditReview *self)
 
   QuoTime time = self->is_following ? quo_document_time (self->document) : self->change->from;
   const QuoChangeCaption *caption = quo_run_change_caption (self->change, time);
+  g_autofree char *moment
+    = quo_time_format_short (caption != NULL ? caption->time : self->change->from, 4);
 
   if (caption == NULL)
-    return g_strdup (self->name);
-
-  g_autofree char *moment = quo_time_format_short (caption->time, 4);
-
-  return g_strconcat (moment, " · ", caption->text, NULL);
+    /* Translators: %s is a time, such as “45 ms”. */
+    return g_strdup_printf (_ ("The edit changes the run from %s on."), moment);
+  return time < caption->until ? g_strconcat (moment, " · ", caption->text, NULL) : g_strdup ("");
 }
 
 /* Returns the change, or NULL while its playback is still to begin. */

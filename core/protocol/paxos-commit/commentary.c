@@ -16,6 +16,23 @@ static const QuoBriefSpec briefs[] = {
     .has_conclusion = TRUE },
   { QUO_BRIEF_RECOVERY, .note = "recover",
     .says = N_ ("{node} finds T{transaction} unfinished in its log") },
+  { QUO_BRIEF_RULE, .note = "commit", .received = "2B",
+    .says = N_ ("{node} learns from the acceptors what is chosen, and commits T{transaction}"),
+    .has_conclusion = TRUE },
+  { QUO_BRIEF_RULE, .note = "abort", .received = "2B",
+    .says = N_ ("{node} learns from the acceptors what is chosen, and aborts T{transaction}"),
+    .has_conclusion = TRUE },
+  { QUO_BRIEF_DETAIL, .note = "commit", .received = "COMMIT",
+    .says = N_ ("{node} receives the decision from {from}, and commits T{transaction}"),
+    .has_conclusion = TRUE },
+  { QUO_BRIEF_DETAIL, .note = "abort", .received = "ABORT",
+    .says = N_ ("{node} receives the decision from {from}, and aborts T{transaction}"),
+    .has_conclusion = TRUE },
+  { 0 },
+};
+
+static const QuoBriefSpec milestones[] = {
+  { .message = "PREPARE", .says = N_ ("{node} asks for votes on T{transaction}") },
   { 0 },
 };
 
@@ -36,4 +53,5 @@ static const QuoBypassSpec bypasses[] = {
 static const char *const data_invariants[] = { "atomicity", "stability", NULL };
 
 const QuoCommentary quo_paxos_commit_commentary
-  = { "paxos-commit", briefs, phases, .bypasses = bypasses, .data_invariants = data_invariants };
+  = { "paxos-commit", briefs, phases, .bypasses = bypasses, .data_invariants = data_invariants,
+      .milestones = milestones };

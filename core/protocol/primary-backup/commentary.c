@@ -71,6 +71,7 @@ static const QuoBriefSpec briefs[] = {
     .without = RULE_READ_AS_PRIMARY },
   { QUO_BRIEF_RULE, RULE_FOLLOW_COMMIT,
     N_ ("{from} has committed entry {bound}, so {node} does too"), .is_about_value = TRUE,
+    .is_aside = TRUE,
     .has_conclusion = TRUE },
   { QUO_BRIEF_DETAIL, RULE_NO_PRIMARY, N_ ("{node} knows of no primary") },
   { QUO_BRIEF_DETAIL, RULE_NOT_KEPT, N_ ("Fewer than {minimum} replicas are in sync"),

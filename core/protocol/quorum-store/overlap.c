@@ -9,8 +9,8 @@
 #include "sim/config.h"
 
 /* Whether a client or an action can use other quorums than those of the initial options. */
-static gboolean
-has_other_quorums (const QuoSimConfig *config)
+gboolean
+quo_quorum_has_other_quorums (const QuoSimConfig *config)
 {
   for (guint i = 0; i < config->n_clients; i++)
     if (config->clients[i].read_level != 0 || config->clients[i].write_level != 0)
@@ -30,7 +30,7 @@ quo_quorum_explain_no_overlap (const QuoSimConfig *config)
   guint r = quo_quorum_needed (options, TRUE, options->read_level, n, n);
   guint w = quo_quorum_needed (options, FALSE, options->write_level, n, n);
 
-  if (has_other_quorums (config))
+  if (quo_quorum_has_other_quorums (config))
     return NULL;
 
   gboolean has_local_level

@@ -650,6 +650,7 @@ gint64 quo_quorum_nodes_operand   (QuoNode               *node,
                                    guint                  n_asked);
 
 /* overlap.c */
+gboolean quo_quorum_has_other_quorums (const QuoSimConfig *config);
 char *quo_quorum_explain_no_overlap (const QuoSimConfig *config);
 void  quo_quorum_report_overlap     (QuoNode                *node,
                                      const QuoQuorumRequest *read);

@@ -330,8 +330,8 @@ const QuoRuleSpec quo_quorum_rules[N_RULES] = {
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* the quorum is sloppy and a fallback node is free: ask that one"),
     .operands = { { "fallback", QUO_OPERAND_NODE, N_ ("fallback") } },
-    .says = N_ ("{node} asks {fallback} in place of {silent}: it has had no answer within "
-                "{timeout}, and a sloppy quorum may use other nodes"),
+    .says = N_ ("{fallback} stands in for {silent}: {node} has had no answer within {timeout}, "
+                "and a sloppy quorum may use other nodes"),
     .weight = 1,
     .source = HINTS,
   },

@@ -10,6 +10,32 @@ static const QuoBriefSpec briefs[] = {
     .has_conclusion = TRUE },
   { QUO_BRIEF_RECOVERY, .note = "recover",
     .says = N_ ("{node} finds T{transaction} unfinished in its log") },
+  { QUO_BRIEF_DETAIL, .note = "commit", .received = "COMMIT",
+    .says = N_ ("{node} receives the decision from {from}, and commits T{transaction}"),
+    .has_conclusion = TRUE },
+  { QUO_BRIEF_DETAIL, .note = "commit", .received = "DECISION",
+    .says = N_ ("{node} receives the decision from {from}, and commits T{transaction}"),
+    .has_conclusion = TRUE },
+  { QUO_BRIEF_DETAIL, .note = "abort", .received = "ABORT",
+    .says = N_ ("{node} receives the decision from {from}, and aborts T{transaction}"),
+    .has_conclusion = TRUE },
+  { QUO_BRIEF_DETAIL, .note = "abort", .received = "DECISION",
+    .says = N_ ("{node} receives the decision from {from}, and aborts T{transaction}"),
+    .has_conclusion = TRUE },
+  { QUO_BRIEF_RULE, .note = "commit", .received = "STATE",
+    .says = N_ ("{node} has collected the participants' states, and commits T{transaction}"),
+    .has_conclusion = TRUE },
+  { QUO_BRIEF_RULE, .note = "abort", .received = "STATE",
+    .says = N_ ("{node} has collected the participants' states, and aborts T{transaction}"),
+    .has_conclusion = TRUE },
+  { 0 },
+};
+
+static const QuoBriefSpec milestones[] = {
+  { .message = "PREPARE", .says = N_ ("{node} asks for votes on T{transaction}") },
+  { .message = "PRE-COMMIT",
+    .says = N_ ("{node} sends PRE-COMMIT to announce that it intends to commit T{transaction}") },
+  { .note = "backup", .says = N_ ("{node} takes over T{transaction} as the backup coordinator") },
   { 0 },
 };
 
@@ -36,4 +62,4 @@ static const char *const data_invariants[] = { "atomicity", "stability", NULL };
 
 const QuoCommentary quo_three_phase_commit_commentary
   = { "three-phase-commit", briefs, phases, .bypasses = bypasses,
-      .data_invariants = data_invariants };
+      .data_invariants = data_invariants, .milestones = milestones };

@@ -3,6 +3,7 @@
 #include "protocol/commentary.h"
 #include "base/gettext.h"
 #include "protocol/two-phase-commit/rules.h"
+#include "sim/moment.h"
 
 static const QuoBriefSpec briefs[] = {
   { QUO_BRIEF_OBSTACLE, RULE_VOTES_OVERDUE,
@@ -46,6 +47,19 @@ static const QuoBriefSpec briefs[] = {
   { 0 },
 };
 
+/* A command is told by its note. In any other step, the rule says that the votes are asked for. */
+static gboolean
+is_commanded (QuoTrace *trace, guint32 send, gint64 key, const char *value)
+{
+  return quo_trace_kind (trace, quo_event_origin (trace, send)) == QUO_EVENT_COMMAND;
+}
+
+static const QuoBriefSpec milestones[] = {
+  { .message = "PREPARE", .holds = is_commanded,
+    .says = N_ ("{node} asks for votes on T{transaction}") },
+  { 0 },
+};
+
 static const QuoPhaseSpec phases[] = {
   { N_ ("Execution"), N_ ("Execution of T{round}"), { "FETCH", "VALUES" } },
   { N_ ("Phase 1: voting"),
@@ -70,4 +84,4 @@ static const char *const data_invariants[] = { "atomicity", "stability", NULL };
 
 const QuoCommentary quo_two_phase_commit_commentary
   = { "two-phase-commit", briefs, phases, .bypasses = bypasses,
-      .data_invariants = data_invariants };
+      .data_invariants = data_invariants, .milestones = milestones };

@@ -92,8 +92,8 @@ const QuoRuleSpec quo_2pc_rules[N_RULES] = {
   },
   [RULE_WILL_OBJECT] = { .id = "will-object",
     .line = N_ ("object to the next transaction that I vote on"),
-    .says = N_ ("{node} will object at its next vote: a vote that it has already given still "
-                "stands"),
+    .says = N_ ("{node} will object at its next vote: the scenario tells it to, which changes no "
+                "earlier vote"),
   },
   [RULE_OBJECTS] = { .id = "objects",
     .kind = QUO_RULE_TEST,

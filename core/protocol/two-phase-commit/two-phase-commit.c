@@ -260,7 +260,7 @@ static const QuoNoteSpec notes[] = {
     = { "refuse", N_("votes to abort T{transaction}"), N_("The node votes to abort"),
         QUO_TONE_WARN, TRUE, { { "transaction", QUO_TYPE_INT } }, .meaning = QUO_MEANS_VETO },
   [NOTE_IN_DOUBT]
-    = { "in-doubt", N_("is in doubt about T{transaction}"),
+    = { "in-doubt", N_("is still in doubt about T{transaction}"),
         N_("The participant is blocked: it has not received the decision and cannot decide "
            "unilaterally"),
         QUO_TONE_WARN, TRUE, { { "transaction", QUO_TYPE_INT } }, .meaning = QUO_MEANS_IN_DOUBT },

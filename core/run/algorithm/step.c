@@ -167,6 +167,7 @@ add_losses (QuoAlgorithmStep *self, QuoReplay *replay)
 
   self->sentence.reason = join_sentences (self, self->sentence.reason, text);
   self->sentence.text = join_sentences (self, self->sentence.text, text);
+  self->has_losses = TRUE;
 }
 
 /* The node's reason may sound correct, so the harm comes first. */

@@ -8,6 +8,7 @@
  * from run/algorithm/stepper.h, and stay valid without it.
  */
 
+#include "run/algorithm/gist.h"
 #include "sim/algorithm.h"
 #include "sim/trace.h"
 
@@ -85,6 +86,8 @@ typedef struct
   const char *conclusion; /* "E refuses its vote" */
   const char *reason;     /* "both logs end in term 3, but A has 3 entries and E has 4." */
   const char *text;       /* both, with the colon */
+  const QuoRuleSpec *rule;
+  QuoGist gist, conclusion_gist;
 } QuoStepSentence;
 
 typedef struct
@@ -137,6 +140,7 @@ typedef struct
   const char *heading;      /* "E receives RequestVote from A" */
   const char *violation;    /* a sentence on the first invariant that the step violates, or NULL */
   QuoStepSentence sentence; /* its text begins with @violation */
+  gboolean has_losses;      /* its text ends with what a restarted node has lost */
   QuoListing *listing;      /* or NULL */
   GArray *further;          /* QuoStepSentence of the other handlers that ran in this step */
   GArray *other_bugs;       /* QuoLineBug: those that no listing of the protocol has */

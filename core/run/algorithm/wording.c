@@ -60,12 +60,14 @@ template_at (const QuoExecution *execution, guint nth)
 }
 
 static void
-describe_value (QuoTrace *trace, const QuoColumn *column, gint64 value, GString *out)
+describe_value (const QuoRuleScope *self, const QuoColumn *column, gint64 value, GString *out)
 {
+  if (self->gist != NULL)
+    quo_gist_add_value (self->gist, self->trace, column->type, value);
   if (column->type == QUO_TYPE_NAME && value == 0)
     g_string_append (out, _ ("nothing"));
   else
-    quo_describe_label (trace, column, value, out);
+    quo_describe_label (self->trace, column, value, out);
 }
 
 static void
@@ -83,8 +85,7 @@ describe_operand (const QuoRuleScope *self, guint nth, GString *out)
 
   if (spec->kind != QUO_OPERAND_TEXT && spec->kind != QUO_OPERAND_VECTOR)
     {
-      describe_value (self->trace, &(QuoColumn){ spec->id, types[spec->kind], spec->values }, value,
-                      out);
+      describe_value (self, &(QuoColumn){ spec->id, types[spec->kind], spec->values }, value, out);
       return;
     }
   g_assert (value >= 0 && value < self->execution->texts->len);
@@ -92,6 +93,8 @@ describe_operand (const QuoRuleScope *self, guint nth, GString *out)
   g_autofree char *shown
     = quo_shorten_value (self->execution->texts->pdata[value], QUO_SHOWN_VALUE);
 
+  if (self->gist != NULL)
+    quo_gist_add_id (self->gist, self->execution->texts->pdata[value]);
   g_string_append (out, shown);
 }
 
@@ -109,11 +112,15 @@ find_in_event (const QuoRuleScope *self, const char *id, gint64 *ret_number, GSt
     {
       *ret_number = g_str_equal (id, "node") ? event.node : event.to;
       quo_describe_participant (self->trace, *ret_number, out);
+      if (self->gist != NULL && g_str_equal (id, "from"))
+        quo_gist_add_participant (self->gist, self->trace, event.to);
       return TRUE;
     }
   if (is_delivery && g_str_equal (id, "message"))
     {
       quo_describe_message (self->trace, &event, out);
+      if (self->gist != NULL)
+        quo_gist_add_event (self->gist, self->trace, event.index);
       return TRUE;
     }
   if (!is_delivery || !g_str_has_prefix (id, MESSAGE_PREFIX))
@@ -126,7 +133,7 @@ find_in_event (const QuoRuleScope *self, const char *id, gint64 *ret_number, GSt
     if (g_strcmp0 (fields[i].id, id + strlen (MESSAGE_PREFIX)) == 0)
       {
         *ret_number = event.values[i];
-        describe_value (self->trace, &fields[i], event.values[i], out);
+        describe_value (self, &fields[i], event.values[i], out);
         return TRUE;
       }
   return FALSE;
@@ -148,6 +155,24 @@ find_operand (const QuoRuleScope *self, const char *id, gint64 *ret_number, GStr
   return FALSE;
 }
 
+static guint
+find_node (const QuoRuleScope *self)
+{
+  return quo_trace_node (self->trace, self->execution->origin);
+}
+
+/* Appends the untranslated @template. A gist is made without translating it. */
+static void
+fill_clause (const QuoRuleScope *self, const char *template, GString *out)
+{
+  char buffer[32];
+
+  if (self->gist != NULL)
+    quo_gist_add_clause (self->gist, template,
+                         quo_trace_label (self->trace, find_node (self), buffer));
+  fill (self, self->gist != NULL ? template : _ (template), out);
+}
+
 static gboolean
 find_clause (const QuoRuleScope *self, const char *id, GString *out)
 {
@@ -155,7 +180,7 @@ find_clause (const QuoRuleScope *self, const char *id, GString *out)
 
   if (template == NULL || g_strcmp0 (rule_at (self->execution, self->at)->clause, id) != 0)
     return FALSE;
-  fill (self, _ (template), out);
+  fill_clause (self, template, out);
   return TRUE;
 }
 
@@ -238,6 +263,18 @@ quo_scope_fill (const QuoRuleScope *self, const char *template, GStringChunk *te
   return g_string_chunk_insert (texts, text->str);
 }
 
+/* Returns the gist of what quo_scope_fill() makes of the translation of @template. */
+QuoGist
+quo_scope_gist (const QuoRuleScope *self, const char *template)
+{
+  QuoGist gist = quo_gist_of_template (self->trace, find_node (self), template);
+  QuoRuleScope scope = { self->trace, self->execution, self->at, &gist };
+  g_autoptr (GString) unused = g_string_new (NULL);
+
+  fill (&scope, template, unused);
+  return gist;
+}
+
 /* Formats an operand of the scope's decision. The result belongs to @texts. */
 const char *
 quo_scope_operand (const QuoRuleScope *self, guint nth, GStringChunk *texts)
@@ -287,8 +324,9 @@ quo_execution_deciding_among (const QuoExecution *self, guint first, guint end)
 }
 
 static const char *
-add_asides (const QuoRuleScope *deciding, const char *reason, GStringChunk *texts)
+add_asides (const QuoRuleScope *deciding, const char *reason, QuoGist *gist, GStringChunk *texts)
 {
+  g_autoptr (GString) unused = g_string_new (NULL);
   const QuoExecution *execution = deciding->execution;
   g_autofree gboolean *is_told = g_new0 (gboolean, execution->algorithm->n_rules);
   QuoRuleScope scope = *deciding;
@@ -304,6 +342,7 @@ add_asides (const QuoRuleScope *deciding, const char *reason, GStringChunk *text
       if (also == NULL || !is_done || is_told[decision->rule])
         continue;
       is_told[decision->rule] = TRUE;
+      fill_clause (&(QuoRuleScope){ scope.trace, execution, scope.at, gist }, also, unused);
       reason = quo_wording_keep (texts, g_strdup_printf (C_ ("two clauses", "%s; %s"), reason,
                                                          quo_scope_fill (&scope, _ (also), texts)));
     }
@@ -319,13 +358,21 @@ quo_scope_sentence (const QuoRuleScope *self, GStringChunk *texts)
   if (self->at == 0)
     return sentence;
 
-  /* The template is split before it is filled, because values may contain colons. */
-  const char *template = _ (template_at (self->execution, self->at));
+  const char *source = template_at (self->execution, self->at);
   const char *rest = NULL;
+  g_autofree char *source_head
+    = g_strndup (source, (gsize) (quo_wording_colon (source, &rest) - source));
+
+  sentence.rule = rule_at (self->execution, self->at);
+  sentence.gist = quo_scope_gist (self, source);
+  sentence.conclusion_gist = quo_scope_gist (self, source_head);
+
+  /* The template is split before it is filled, because values may contain colons. */
+  const char *template = _ (source);
   const char *colon = quo_wording_colon (template, &rest);
   g_autofree char *head = g_strndup (template, (gsize) (colon - template));
   g_autofree char *separator = g_strndup (colon, (gsize) (rest - colon));
-  const char *reason = add_asides (self, quo_scope_fill (self, rest, texts), texts);
+  const char *reason = add_asides (self, quo_scope_fill (self, rest, texts), &sentence.gist, texts);
 
   sentence.conclusion = quo_scope_fill (self, head, texts);
   sentence.reason = quo_wording_keep (texts, quo_end_sentence (reason));

@@ -12,11 +12,13 @@ typedef struct
 {
   QuoTrace *trace;
   const QuoExecution *execution;
-  guint at; /* the decision whose template is filled */
+  guint at;      /* the decision whose template is filled */
+  QuoGist *gist; /* private: it collects the values and clauses that are filled in; or NULL */
 } QuoRuleScope;
 
 gboolean quo_scope_number (const QuoRuleScope *self, const char *id, gint64 *ret_number);
 const char *quo_scope_fill (const QuoRuleScope *self, const char *template, GStringChunk *texts);
+QuoGist quo_scope_gist (const QuoRuleScope *self, const char *template);
 const char *quo_scope_operand (const QuoRuleScope *self, guint nth, GStringChunk *texts);
 
 guint quo_execution_deciding (const QuoExecution *self);

@@ -10,6 +10,7 @@ foreach name : [
   'inline-svg',
   'legend',
   'long-faults',
+  'moment-witnesses',
   'moments',
   'own-captions',
   'page',

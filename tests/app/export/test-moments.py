@@ -49,10 +49,10 @@ def assert_in_order(told, *expected):
 def split_vote_is_told():
     tap.same(texts(case('tie')), [
         'A starts election for term 1. Likewise D.',
-        'D refuses its vote: its one vote in term 1 went to D. Likewise with A in place of D.',
+        'D refuses its vote: its one vote in term 1 went to D.',
         'A has 2 votes, but needs 3. Likewise D.',
         'B starts an election: its election timer has run out, so it votes for itself in term 2.',
-        'B becomes leader. 3 of 4 votes are a majority.'])
+        'B becomes leader in term 2. 3 of 4 votes are a majority.'])
 
 
 def gossip_is_told_by_its_rounds():
@@ -74,27 +74,30 @@ def lasting_harm_is_told_only_at_the_end():
 
 def reopened_chain_names_its_faults():
     for told in animation(case('raft-chain')), [slides(case('raft-chain'))]:
-        assert_in_order(told, 'A crashes.', 'C becomes leader.', 'A restarts as follower.',
-                        'C is isolated.', 'A becomes leader, while C still acts as leader.',
-                        'The partition heals.', 'C starts election for term 4.',
-                        'C becomes leader.')
+        assert_in_order(told, 'A crashes.', 'C becomes leader in term 2.',
+                        'A restarts as follower.',
+                        'C is isolated.',
+                        'A becomes leader in term 3, while C still acts as leader.',
+                        'The isolation of C ends.', 'C starts election for term 4.',
+                        'C becomes leader in term 4.')
 
 
 def routine_fills_a_short_list():
     tap.same([moment['text'] for moment in report('start/raft')['moments']
-              if moment['priority'] == 4], ['B now has x = 7. Likewise C.'])
-    assert_in_order([slides('start/raft')], 'A starts an election', 'B now has x = 7.')
+              if moment['priority'] == 4], ['B applies x = 7. Likewise C.'])
+    assert_in_order([slides('start/raft')], 'A starts an election', 'B applies x = 7.')
 
 
 def isolation_leads_to_two_leaders():
     assert_in_order(texts(case('raft-3')), 'C is isolated.', 'A starts an election',
-                    'A becomes leader, while C still acts as leader.')
+                    'A becomes leader in term 3, while C still acts as leader.')
 
 
 def split_decision_says_both_outcomes():
     assert_in_order(animation(case('three-phase')), 'C crashes.', 'P1 is isolated.',
                     'P1 commits T1.', 'P2 aborts T1.',
-                    'P3 aborts T1.', 'T1 committed at P1 but aborted at P2 and P3.')
+                    'P3 receives the decision from P2, and aborts T1.',
+                    'T1 committed at P1 but aborted at P2 and P3.')
 
 
 def overtaken_message_is_named_without_lamport_times():
@@ -105,9 +108,10 @@ def overtaken_message_is_named_without_lamport_times():
 
 
 def refused_candidate_and_catching_up_are_told():
-    assert_in_order(texts(case('behind')), 'S5 crashes.', 'from S1 to S5 is lost (S5 crashed).',
+    assert_in_order(texts(case('behind')), 'S5 crashes.',
                     'S1 crashes.', 'S5 restarts as follower.', 'S5 starts election for term 2.',
-                    'S2 refuses its vote', 'S2 becomes leader.', 'S5 now has x = 2.')
+                    'S2 refuses its vote', 'S2 becomes leader in term 3.', 'S5 applies x = 2.')
+    assert 'is lost' not in ' '.join(texts(case('behind')))
 
 
 def reason_belongs_to_its_own_write():
@@ -135,7 +139,7 @@ def each_rule_of_a_script_is_given_once():
 
 def rightful_primary_is_not_doubted():
     told = texts(case('failover'))
-    assert_in_order(told, 'Rome begins to take over', 'Rome becomes primary.', 'ben reads x = 1.')
+    assert_in_order(told, 'Rome begins to take over', 'Rome becomes primary in epoch 3.', 'ben reads x = 1.')
     for text in 'but needs', 'still the primary', 'without asking the primary':
         assert text not in ' '.join(told), told
 
@@ -157,6 +161,79 @@ def random_load_does_not_repeat_a_rule():
     tap.same(' '.join(texts(case('small-quorums'))).count('so the read can miss a write'), 1)
 
 
+def snapshot_is_no_retry():
+    for source in case('snapshot'), 'raft-snapshot-catch-up':
+        assert_in_order(texts(source), 'has compacted its log, so it sends a snapshot',
+                        "installs the leader's snapshot")
+        figure = cli('export', source, '-f', 'svg', '-o', '-').out
+        assert 'retries' not in ' '.join(texts(source)) + figure
+
+
+def winning_election_is_told_with_its_term():
+    assert_in_order(texts(case('rejoin')), 'B applies x = 1.', 'The isolation of C ends.',
+                    'A starts an election', 'itself in term 8.', 'A becomes leader in term 8.',
+                    "C's log does not match, so A retries from entry 2.")
+
+
+def commands_to_a_leader_are_told():
+    assert_in_order(texts(case('transfer')), 'A is asked to transfer leadership to C.',
+                    'C starts election for term 2.', 'C becomes leader in term 2.')
+    tap.same(texts(case('remove-leader'))[2:5], [
+        'A is asked to remove member A.', 'A commits the configuration [B C D].',
+        'A is no longer leader. A steps down because it is no longer a voter.'])
+
+
+def three_phases_and_takeover_are_told():
+    told = ['C begins T1: x = 1.', 'C asks for votes on T1.',
+            'C sends PRE-COMMIT to announce that it intends to commit T1.', 'C crashes.',
+            'C is silent, so P1 presumes that it has failed.',
+            'P1 takes over T1 as the backup coordinator.',
+            "P1 has collected the participants' states, and commits T1.",
+            'P2 receives the decision from P1, and commits T1. Likewise P3.']
+    tap.same(texts(case('termination')), told)
+    assert_in_order([slides(case('termination'))], *told)
+
+
+def recovered_node_says_how_it_learns_the_decision():
+    assert_in_order(texts(case('ask-peer')), 'P2 is still in doubt about T1.',
+                    'P2 commits T1. P2 has received the decision from P1.')
+    assert_in_order(texts(case('two-phase-restart')), 'C asks for votes on T1.', 'P2 restarts.',
+                    'P2 commits T1. P2 has received the decision from C.')
+    assert_in_order(texts(case('three-phase-restart')), 'P2 restarts.',
+                    'P2 receives the decision from C, and commits T1.')
+
+
+def clocks_tell_names_and_concurrency():
+    assert_in_order(texts(case('named-events')), 'Event “a3”: A stamps a local event with [3,0].',
+                    'Event “b1”: B stamps', 'Events “a3” and “b1” are concurrent')
+    assert_in_order(texts('vector-clocks-siblings'), 'are concurrent', 'holds 2 values')
+
+
+def overlap_explains_only_its_own_results():
+    # Both reads are concurrent with the write, and the second misses it.
+    assert 'R + W' not in ' '.join(texts(case('new-then-old'))) + slides(case('new-then-old'))
+    reads = [text for text in texts(case('stale-quorum')) if text.startswith('bob reads')]
+    tap.same(reads[:2], ['bob reads x = 1.',
+                         'bob reads x = 1. R + W ≤ N (1 + 1 ≤ 3), so the read can miss a write.'])
+    majorities = report(case('stale-quorum'), '--set=options.read-quorum=2',
+                        '--set=options.write-quorum=2')
+    assert_in_order([moment['text'] for moment in majorities['moments']],
+                    'bob reads x = 1. R + W > N (2 + 2 > 3), so the quorums overlap.')
+
+
+def reason_is_about_its_own_result():
+    assert_in_order(texts('two-phase-commit-lost-update-prevented'), 'commits T1. C counts',
+                    'aborts T2. Another transaction has committed seats since T2 began.')
+    for source, pattern in [('practice-degrade-cache', r'reads .* knows of no primary'),
+                            ('incident-new-leader-reads', r'\. A majority has confirmed'),
+                            ('chandy-lamport-balances-only', r'holds\. .* has a marker')]:
+        tap.same([text for text in texts(source) if re.search(pattern, text)], [])
+
+
+def conclusion_does_not_repeat_the_harm():
+    tap.same(slides(case('lost-write')).count('was acknowledged at 80 ms but lost'), 1)
+
+
 def write_load(until):
     Path('load.json').write_text(json.dumps({
         'quorate': 1, 'protocol': 'raft', 'until': until, 'nodes': ['A', 'B', 'C'],
@@ -172,7 +249,8 @@ def large_runs_tell_only_their_turns():
         assert sum(result['counts'].values()) > n_events
         tap.same({moment['priority'] for moment in result['moments']}, {1, 2})
         told = [moment['text'] for moment in result['moments']]
-        assert_in_order(told, 'A becomes leader.', 'A crashes.', 'becomes leader.', 'A restarts')
+        assert_in_order(told, 'A becomes leader in term 1.', 'A crashes.',
+                        'becomes leader in term 2.', 'A restarts')
         assert len(told) < 15, told
 
 
@@ -230,6 +308,15 @@ sys.exit(run_claims('/app/moments', [
     deposed_primary_is_doubted,
     band_names_an_earlier_transaction,
     random_load_does_not_repeat_a_rule,
+    snapshot_is_no_retry,
+    winning_election_is_told_with_its_term,
+    commands_to_a_leader_are_told,
+    three_phases_and_takeover_are_told,
+    recovered_node_says_how_it_learns_the_decision,
+    clocks_tell_names_and_concurrency,
+    overlap_explains_only_its_own_results,
+    reason_is_about_its_own_result,
+    conclusion_does_not_repeat_the_harm,
     large_runs_tell_only_their_turns,
     range_without_a_moment_still_has_slides,
     slides_keep_their_names,

@@ -401,7 +401,8 @@ a_healed_leader_steps_down (void)
   quo_each (const QuoChangeCaption, caption, change->captions)
     tells_step_down |= g_str_has_prefix (caption->text, "A is no longer leader. Term 2 is higher");
   g_assert_true (tells_step_down);
-  g_assert_nonnull (strstr (quo_run_change_caption (change, change->from)->text, "heal"));
+  g_assert_cmpstr (quo_run_change_caption (change, change->from)->text, ==,
+                   "The isolation of A ends.");
 }
 
 static void
@@ -416,7 +417,7 @@ an_edit_tells_its_action_and_its_new_moments (void)
     g_string_append_printf (all, "%s\n", caption->text);
   g_test_message ("%s", all->str);
   g_assert_true (g_pattern_match_simple ("A is isolated.\n*? starts an election*"
-                                         "? becomes leader, while A still acts as leader.*",
+                                         "? becomes leader in term 2, while A still acts as leader.*",
                                          all->str));
 }
 
@@ -456,7 +457,8 @@ a_late_crash_of_a_replica_contrasts_nothing (void)
     "{'at': '900ms', 'do': 'crash', 'node': 'C'}");
 
   g_assert_cmpstr (change->contrast, ==,
-                   "The outcome is the same. Drag its tick to make it earlier.");
+                   "The outcome is the same. To make the new action earlier, drag its tick on the "
+                   "timeline.");
 }
 
 #define TWO_REPLICAS(protocol, second)                                             \
@@ -536,6 +538,7 @@ int
 main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
+  g_test_set_nonfatal_assertions ();
   g_test_add_func ("/core/run/change/a-healed-leader-steps-down", a_healed_leader_steps_down);
   g_test_add_func ("/core/run/change/an-edit-tells-its-action-and-its-new-moments",
                    an_edit_tells_its_action_and_its_new_moments);

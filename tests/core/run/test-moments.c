@@ -6,6 +6,7 @@
 #include "base/each.h"
 #include "cards/values.h"
 #include "run/index.h"
+#include "scenario/starter.h"
 #include "sim/describe.h"
 #include "sim/step-bounds.h"
 #include "story/moment-steps.h"
@@ -93,7 +94,7 @@ assert_operation (const ToldMoment *self)
 static void
 assert_stored (const ToldMoment *self)
 {
-  g_auto (GStrv) groups = match (self, "^(\\w+) now has (\\w+) = (\\w+)\\.(?: |$)");
+  g_auto (GStrv) groups = match (self, "^(\\w+) (?:now has|applies) (\\w+) = (\\w+)\\.(?: |$)");
   g_autoptr (QuoCards) cards = quo_cards_new (self->run);
   QuoDatum datum;
 
@@ -105,7 +106,7 @@ assert_stored (const ToldMoment *self)
     g_assert_cmpstr (datum.values.at[0].text, ==, groups[3]);
 }
 
-/* A reader replaces only the subject of each sentence, unless told to replace the name everywhere. */
+/* A reader replaces only the subject of each sentence, and expects all the nodes to have done it. */
 static void
 assert_likewise (const ToldMoment *self)
 {
@@ -114,15 +115,18 @@ assert_likewise (const ToldMoment *self)
   if (strstr (self->moment->text, " Likewise ") == NULL)
     return;
 
-  const char *name
-    = quo_trace_label (self->trace, quo_trace_node (self->trace, self->moment->event), buffer);
+  guint32 first = g_array_index (self->moment->events, guint32, 0);
+  const char *name = quo_trace_label (self->trace, quo_trace_node (self->trace, first), buffer);
   g_autofree char *escaped = g_regex_escape_string (name, -1);
-  g_autofree char *pattern = g_strdup_printf ("[^.] %s\\b.* Likewise ", escaped);
-  g_autofree char *ending = g_strdup_printf (" in place of %s.", name);
+  g_autofree char *pattern = g_strdup_printf ("[^.] %s[., ].*Likewise ", escaped);
   g_auto (GStrv) within = match (self, pattern);
 
   g_assert_true (g_str_has_prefix (self->moment->text, name));
-  g_assert_cmpint (g_str_has_suffix (self->moment->text, ending), ==, within != NULL);
+  g_assert_null (within);
+  g_assert_cmpuint (quo_trace_node (self->trace, self->moment->event), !=,
+                    quo_trace_node (self->trace, first));
+  quo_each (const guint32, event, self->moment->events)
+    g_assert_cmpint (quo_trace_time (self->trace, *event), <=, self->moment->time);
 }
 
 static void
@@ -146,7 +150,7 @@ assert_agreement (QuoRun *run, const QuoNarrative *narrative)
       self.moment = moment;
       quo_replay_seek (replay, quo_sim_step_last (quo_run_sim (run), moment->event) + 1);
       assert_role (&self,
-                   "^(\\w+) (?:becomes|restarts as) (leader|follower|primary|backup|head)[.,]");
+                   "^(\\w+) (?:becomes|restarts as) (leader|follower|primary|backup|head)[., ]");
       assert_role (&self, ", while (\\w+) still acts as ([^.]+)\\.");
       assert_life (&self, "^(\\w+) crashes\\.$", QUO_LIFE_DOWN);
       assert_life (&self, "^(\\w+) pauses\\.$", QUO_LIFE_PAUSED);
@@ -291,6 +295,47 @@ split_vote_tells_the_run (void)
        "{\"at\": \"10ms\", \"do\": \"fire\", \"node\": \"B\", \"timer\": \"election\"}]}");
 }
 
+/* Returns how many nodes store @key at @time. */
+static guint
+count_holders (QuoRun *run, const char *key, QuoTime time)
+{
+  g_autoptr (QuoCards) cards = quo_cards_new (run);
+  QuoTrace *trace = quo_run_trace (run);
+  QuoDatum datum;
+  guint n = 0;
+
+  for (guint node = 0; node < quo_trace_n_nodes (trace); node++)
+    {
+      quo_cards_stored (cards, node, key, quo_trace_find (trace, time), &datum);
+      n += datum.values.n > 0;
+    }
+  return n;
+}
+
+static void
+count_of_nodes_holds_while_it_is_shown (void)
+{
+  g_autofree char *path = quo_starter_path ("start/gossip");
+  g_autoptr (QuoScenario) scenario = quo_scenario_new_from_file (path, NULL);
+  g_autoptr (QuoRun) run = scenario_run (scenario);
+  g_autoptr (QuoPlayback) playback = quo_playback_new (run, quo_run_relevance (run));
+  guint n_shown = 0;
+
+  quo_playback_follow_story (playback, quo_run_narrate (run, NULL));
+  for (QuoTime time = 0; time < quo_run_end (run); time += 5 * QUO_MILLISECOND)
+    {
+      const char *sentence = quo_playback_sentence (playback, time);
+      g_autofree char *count
+        = g_strdup_printf ("reached %u of 12", count_holders (run, "news", time));
+
+      if (sentence == NULL || strstr (sentence, " of 12") == NULL)
+        continue;
+      g_assert_nonnull (strstr (sentence, count));
+      n_shown++;
+    }
+  g_assert_cmpuint (n_shown, >, 0);
+}
+
 static void
 cancelled_work_leaves_no_moments (void)
 {
@@ -311,6 +356,8 @@ main (int argc, char **argv)
   generated_add_cases ("/core/run/moments/generated/moments-tell-the-run", 21, 105,
                        moments_tell_the_run);
   g_test_add_func ("/core/run/moments/split-vote-tells-the-run", split_vote_tells_the_run);
+  g_test_add_func ("/core/run/moments/count-of-nodes-holds-while-it-is-shown",
+                   count_of_nodes_holds_while_it_is_shown);
   g_test_add_func ("/core/run/moments/cancelled-work-leaves-no-moments",
                    cancelled_work_leaves_no_moments);
   return g_test_run ();

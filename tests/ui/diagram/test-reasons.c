@@ -366,6 +366,19 @@ notes_are_recorded_and_true (guint seed, const char *scenario)
   check_run (run, seed % 4 != 0);
 }
 
+/* @spec may be NULL. */
+static void
+check_ids (const QuoBriefSpec *spec, const QuoDeclaration *declaration, GHashTable *ids)
+{
+  for (; spec != NULL && spec->says != NULL; spec++)
+    {
+      g_assert_true (spec->note == NULL || g_hash_table_contains (ids, spec->note));
+      g_assert_true (spec->message == NULL || g_hash_table_contains (ids, spec->message));
+      g_assert_true (spec->received == NULL || g_hash_table_contains (ids, spec->received));
+      g_assert_true (spec->bug == NULL || quo_declaration_find_fault (declaration, spec->bug) >= 0);
+    }
+}
+
 static void
 tables_name_declared_things (void)
 {
@@ -382,13 +395,8 @@ tables_name_declared_things (void)
         if (message->fields[0].type == QUO_TYPE_INT)
           g_hash_table_add (ids, (gpointer) message->id);
       g_assert_true (quo_algorithm_of (declaration) == NULL || commentary->briefs->says != NULL);
-      for (const QuoBriefSpec *spec = commentary->briefs; spec->says != NULL; spec++)
-        {
-          g_assert_true (spec->note == NULL || g_hash_table_contains (ids, spec->note));
-          g_assert_true (spec->message == NULL || g_hash_table_contains (ids, spec->message));
-          g_assert_true (spec->bug == NULL
-                         || quo_declaration_find_fault (declaration, spec->bug) >= 0);
-        }
+      check_ids (commentary->briefs, declaration, ids);
+      check_ids (commentary->milestones, declaration, ids);
       for (const QuoPhaseSpec *spec = commentary->phases; spec != NULL && spec->title != NULL;
            spec++)
         for (guint i = 0; spec->messages[i] != NULL; i++)

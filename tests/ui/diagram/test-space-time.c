@@ -345,6 +345,34 @@ selection_is_shaded_and_explained (void)
   g_assert_nonnull (strstr (text, "a2 is concurrent with b2"));
 }
 
+/* B's only event has the timestamp 1, and A's second has 2. */
+static void
+smaller_lamport_timestamp_need_not_be_earlier (void)
+{
+  g_autoptr (QuoRun) run = fixture_run (
+    "{\"quorate\": 1, \"protocol\": \"vector-clocks\", \"nodes\": [\"A\", \"B\"],"
+    "\"until\": \"50ms\", \"script\": [{\"at\": \"10ms\", \"do\": \"local\", \"node\": \"A\"},"
+    "{\"at\": \"20ms\", \"do\": \"local\", \"node\": \"A\"},"
+    "{\"at\": \"30ms\", \"do\": \"local\", \"node\": \"B\"}]}");
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("space-time", run);
+  QuoTrace *trace = quo_run_trace (run);
+  QuoView view = view_of (1200, 700);
+
+  view.interaction.selected = quo_thing_id (QUO_THING_EVENT, nth_event (trace, QUO_EVENT_NOTE, 2));
+  for (guint nth = 0; nth < 2; nth++)
+    {
+      view.interaction.selected_second
+        = quo_thing_id (QUO_THING_EVENT, nth_event (trace, QUO_EVENT_NOTE, nth));
+
+      g_autofree char *text = fixture_draw_text (diagram, &view);
+
+      g_assert_cmpuint (fixture_count (text, "is concurrent with b1"), ==, 1);
+      g_assert_cmpuint (fixture_count (text, "b1 has the smaller Lamport timestamp .1 < 2., but did "
+                                             "not happen before a2"),
+                        ==, nth);
+    }
+}
+
 static void
 hidden_future_is_not_drawn (void)
 {
@@ -398,6 +426,8 @@ main (int   argc,
                    cells_mark_incremented_and_merged_entries);
   g_test_add_func ("/ui/diagram/space-time/selection-is-shaded-and-explained",
                    selection_is_shaded_and_explained);
+  g_test_add_func ("/ui/diagram/space-time/smaller-lamport-timestamp-need-not-be-earlier",
+                   smaller_lamport_timestamp_need_not_be_earlier);
   g_test_add_func ("/ui/diagram/space-time/hidden-future-is-not-drawn",
                    hidden_future_is_not_drawn);
   return g_test_run ();

@@ -73,7 +73,7 @@ add_fault_at_end (Fixture *fixture, const char *card, const char *fault)
 static void
 a_fault_that_is_too_late_says_so (Fixture *fixture, gconstpointer data)
 {
-  static const char *const hint = "The outcome is the same. Drag its tick to make it earlier.";
+  static const char *const hint = "The outcome is the same. To make the new action earlier, drag its tick on the timeline.";
 
   g_assert_cmpint (add_fault_at_end (fixture, GOSSIP, "{\"do\":\"isolate\",\"node\":\"L\"}"), ==,
                    650 * QUO_MILLISECOND);
@@ -86,7 +86,7 @@ a_fault_that_is_too_late_says_so (Fixture *fixture, gconstpointer data)
   g_assert_cmpint (add_fault_at_end (fixture, RAFT, "{\"do\":\"crash\",\"node\":\"A\"}"), ==,
                    600 * QUO_MILLISECOND);
   g_assert_true (shows (fixture->window, "C replaced A"));
-  g_assert_false (shows (fixture->window, "Drag its tick"));
+  g_assert_false (shows (fixture->window, "drag its tick"));
   /* The crash and its election add four captions of up to 3 s. */
   watch_within (fixture, 30 + 4 * 3);
   g_assert_nonnull (strstr (read_moment (fixture, 800 * QUO_MILLISECOND), "C becomes leader"));

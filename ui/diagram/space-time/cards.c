@@ -220,6 +220,20 @@ find_example (QuoSpaceFrame *frame, guint32 event, QuoCone place, guint32 end)
   return QUO_NO_EVENT;
 }
 
+/* Writes below the vectors of two concurrent events that their Lamport timestamps prove nothing. */
+static void
+compare_lamport (QuoSpaceFrame *frame, QuoBox card, guint32 one, guint32 other)
+{
+  if ((frame->self->hidden & QUO_FIGURE_LAMPORT) != 0)
+    return;
+
+  g_autofree char *text = quo_stamps_describe_concurrent (frame->self->stamps, one, other);
+
+  if (text != NULL)
+    write_note (frame, card, QUO_STYLE_ACCENT,
+                quo_glyph_point (card.x + QUO_CARD_PAD - 3, card.y + QUO_CARD_HEAD + 12 + ROW), text);
+}
+
 static void
 draw_comparisons (QuoSpaceFrame *frame, QuoBox card, guint32 event, guint32 chosen, guint32 end)
 {
@@ -238,6 +252,9 @@ draw_comparisons (QuoSpaceFrame *frame, QuoBox card, guint32 event, guint32 chos
       draw_pair (frame, card, row++, (const guint32[]){ example, event },
                  quo_cones_place (frame->self->card_cones, example));
     }
+  if (chosen != QUO_NO_EVENT
+      && quo_cones_place (frame->self->card_cones, chosen) == QUO_CONE_CONCURRENT)
+    compare_lamport (frame, card, event, chosen);
   if (row == 0)
     write_note (frame, card, QUO_STYLE_TEXT_MUTED,
                 quo_glyph_point (card.x + QUO_CARD_PAD - 3, card.y + QUO_CARD_HEAD + 12),

@@ -4,6 +4,7 @@
 #include "base/gettext.h"
 #include "clock/vector.h"
 #include "sim/data-meaning.h"
+#include "sim/event-names.h"
 #include "sim/lookup.h"
 
 /* Stamps are counted only within these limits of time and memory. */
@@ -502,4 +503,29 @@ quo_stamps_compare (QuoStamps    *self,
     default:
       return g_strdup (_("equal: every entry is the same"));
     }
+}
+
+/**
+ * quo_stamps_describe_concurrent:
+ * @one: an event that is concurrent with @other
+ *
+ * Returns: (transfer full) (nullable): a sentence that denies the order which their Lamport
+ *   timestamps suggest; %NULL if they suggest none
+ */
+char *
+quo_stamps_describe_concurrent (QuoStamps *self, guint32 one, guint32 other)
+{
+  gint64 own = 0, others = 0;
+
+  if (quo_stamps_are_hybrid (self) || !quo_stamps_lamport (self, one, &own)
+      || !quo_stamps_lamport (self, other, &others) || own == others || MIN (own, others) == 0)
+    return NULL;
+
+  g_autofree char *smaller = quo_event_name (self->trace, own < others ? one : other);
+  g_autofree char *larger = quo_event_name (self->trace, own < others ? other : one);
+
+  /* Translators: an event, two numbers, and another event. */
+  return g_strdup_printf (_ ("%s has the smaller Lamport timestamp (%.0f < %.0f), but did not "
+                             "happen before %s."),
+                          smaller, (double) MIN (own, others), (double) MAX (own, others), larger);
 }

@@ -38,6 +38,7 @@ char      *quo_stamps_format_apart (QuoStamps    *self,
 char      *quo_stamps_compare      (QuoStamps    *self,
                                     const gint64 *one,
                                     const gint64 *other);
+char      *quo_stamps_describe_concurrent (QuoStamps *self, guint32 one, guint32 other);
 gboolean   quo_stamps_is_visible   (QuoEventKind  kind);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoStamps, quo_stamps_free)

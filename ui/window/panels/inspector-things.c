@@ -6,6 +6,7 @@
 
 #include "base/error.h"
 #include "diagram/diagram.h"
+#include "diagram/space-time/stamps.h"
 #include "document/causality.h"
 #include "document/language.h"
 #include "document/selected-action.h"
@@ -532,6 +533,17 @@ fill_event (QuoInspector *self, QuoTrace *trace, guint32 index)
   add_reasons (self, quo_document_run (self->document), index);
 }
 
+/* @first and @second are concurrent. */
+static void
+add_lamport_order (QuoInspector *self, guint32 first, guint32 second)
+{
+  g_autoptr (QuoStamps) stamps = quo_stamps_new (quo_document_run (self->document));
+  g_autofree char *text = quo_stamps_describe_concurrent (stamps, first, second);
+
+  if (text != NULL)
+    quo_inspector_text (self, text, NULL);
+}
+
 /* Says whether one of two selected events happened before the other. */
 static void
 add_order (QuoInspector *self, QuoTrace *trace, guint32 first, guint32 second)
@@ -566,6 +578,7 @@ add_order (QuoInspector *self, QuoTrace *trace, guint32 first, guint32 second)
         _ ("Concurrent: no causal path connects the two events, so neither can have influenced "
            "the other."),
         "tone-warn");
+      add_lamport_order (self, first, second);
       break;
     case QUO_CAUSALITY_UNRECORDED:
       quo_inspector_text (
