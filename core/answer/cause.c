@@ -49,6 +49,7 @@ quo_answer_cause_extend (const QuoAnswerCause *self,
       copy->is_minimal = copy->is_confirmed = TRUE;
       copy->text = g_strdup (sentence);
       copy->brief = g_strdup (sentence);
+      copy->rest = g_strdup ("");
       return copy;
     }
   g_array_unref (copy->members);
@@ -58,6 +59,7 @@ quo_answer_cause_extend (const QuoAnswerCause *self,
   copy->mechanism = g_strdup (self->mechanism);
   copy->text = quo_join_sentences (self->text, sentence);
   copy->brief = g_strdup (self->brief);
+  copy->rest = quo_join_sentences (self->rest, sentence);
   copy->next = NULL;
   return copy;
 }
@@ -72,6 +74,7 @@ quo_answer_cause_free (QuoAnswerCause *self)
   g_free (self->mechanism);
   g_free (self->text);
   g_free (self->brief);
+  g_free (self->rest);
   g_free (self);
 }
 

@@ -31,6 +31,7 @@ struct _QuoAnswerCause
   char *mechanism;           /* translated, or NULL */
   char *text;                /* translated: the members and the mechanism */
   char *brief;               /* translated: the members, or else the mechanism */
+  char *rest;                /* translated: what @text adds to @brief */
   QuoAnswerCause *next;      /* of a less important finding, or NULL */
 };
 

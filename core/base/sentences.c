@@ -115,26 +115,6 @@ quo_end_sentence (const char *sentence)
   return g_string_free (text, FALSE);
 }
 
-/**
- * quo_skip_sentence:
- *
- * Undoes quo_join_sentences(), in whichever language it joined them.
- *
- * Returns: (transfer none): what follows @first and its full stop, or @text if it begins otherwise
- */
-const char *
-quo_skip_sentence (const char *text, const char *first)
-{
-  if (!g_str_has_prefix (text, first))
-    return text;
-
-  const char *rest = text + strlen (first);
-
-  if (*rest != '\0' && g_utf8_strchr (FINAL_PUNCTUATION, -1, g_utf8_get_char (rest)) != NULL)
-    rest = g_utf8_next_char (rest);
-  return rest + (*rest == ' ');
-}
-
 /* Returns @text with no-break spaces in "x = 1" and "2 ms", and before a lone letter or digit that
  * ends a clause. */
 char *

@@ -13,7 +13,6 @@ void quo_sentences_append_printf (GString *text, const char *format, ...) G_GNUC
 void quo_sentences_end (GString *text);
 char *quo_join_sentences (const char *first, const char *second);
 char *quo_end_sentence (const char *sentence);
-const char *quo_skip_sentence (const char *text, const char *first);
 char *quo_trim_double_stop (char *sentence);
 char *quo_figure_bind_values (const char *text);
 

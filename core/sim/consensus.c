@@ -144,6 +144,23 @@ quo_trace_has_fixed_voters (QuoTraceIndex *index)
   return TRUE;
 }
 
+/**
+ * quo_trace_step_changes_members:
+ * @step: the first event of a step
+ *
+ * Returns: whether its node adopts another configuration in that step
+ */
+gboolean
+quo_trace_step_changes_members (QuoTraceIndex *index, guint32 step)
+{
+  QuoTrace *trace = quo_trace_index_trace (index);
+  guint n = 0;
+  const QuoMembership *all = quo_trace_index_memberships (index, quo_trace_node (trace, step), &n);
+  guint next = quo_count_before (all, n, sizeof *all, step);
+
+  return next < n && quo_trace_step (trace, all[next].event) == step;
+}
+
 /* A joint configuration needs a majority of both its sets of voters (Ongaro 2014, section 4.3). */
 static gboolean
 is_majority (QuoTrace *trace, gint64 members, const guint8 *nodes)
@@ -261,6 +278,63 @@ static guint
 count_nodes (const QuoVoters *self)
 {
   return quo_trace_n_nodes (quo_trace_index_trace (self->index));
+}
+
+/**
+ * quo_voters_list:
+ *
+ * Returns: (element-type guint) (transfer full): the nodes of quo_voters_contain()
+ */
+GArray *
+quo_voters_list (const QuoVoters *self)
+{
+  GArray *nodes = g_array_new (FALSE, FALSE, sizeof (guint));
+
+  for (guint node = 0; node < count_nodes (self); node++)
+    if (quo_voters_contain (self, node))
+      g_array_append_val (nodes, node);
+  return nodes;
+}
+
+/**
+ * quo_voters_list_new_learners:
+ *
+ * Returns: (element-type guint) (transfer full): the members without a vote that were no members
+ *   in @before
+ */
+GArray *
+quo_voters_list_new_learners (const QuoVoters *self, const QuoVoters *before)
+{
+  QuoTrace *trace = quo_trace_index_trace (self->index);
+  GArray *nodes = g_array_new (FALSE, FALSE, sizeof (guint));
+
+  for (guint node = 0; node < count_nodes (self); node++)
+    if (quo_trace_names_member (trace, self->members, node) && !quo_voters_contain (self, node)
+        && !quo_trace_names_member (trace, before->members, node))
+      g_array_append_val (nodes, node);
+  return nodes;
+}
+
+/**
+ * quo_voters_find_origin:
+ *
+ * Returns: the first event from which a node has kept the configuration of @self, or %QUO_NO_EVENT
+ */
+guint32
+quo_voters_find_origin (const QuoVoters *self)
+{
+  guint32 first = QUO_NO_EVENT;
+
+  for (guint node = 0; node < count_nodes (self); node++)
+    {
+      guint n = 0;
+      const QuoMembership *all = quo_trace_index_memberships (self->index, node, &n);
+
+      n = quo_count_before (all, n, sizeof *all, self->n_events);
+      if (n > 0 && all[n - 1].members == self->members)
+        first = MIN (first, all[n - 1].event);
+    }
+  return first;
 }
 
 /**

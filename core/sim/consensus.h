@@ -33,11 +33,15 @@ const char *quo_replay_name_nonvoter (QuoReplay *self, guint node);
 
 const QuoMembership *quo_trace_index_memberships (QuoTraceIndex *self, guint node, guint *ret_n);
 gboolean quo_trace_has_fixed_voters (QuoTraceIndex *index);
+gboolean quo_trace_step_changes_members (QuoTraceIndex *index, guint32 step);
 gboolean
 quo_trace_is_majority_for (QuoTraceIndex *index, guint32 n_events, guint node, const guint8 *nodes);
 
 QuoVoters quo_voters_at (QuoTraceIndex *index, guint32 n_events);
 gboolean quo_voters_contain (const QuoVoters *self, guint node);
+GArray *quo_voters_list (const QuoVoters *self);
+GArray *quo_voters_list_new_learners (const QuoVoters *self, const QuoVoters *before);
+guint32 quo_voters_find_origin (const QuoVoters *self);
 guint quo_voters_count (const QuoVoters *self, const guint8 *nodes);
 guint quo_voters_count_running (const QuoVoters *self);
 guint quo_voters_count_largest_side (const QuoVoters *self);

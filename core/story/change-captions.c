@@ -100,7 +100,7 @@ add_moments (QuoRunChange *self,
 
   quo_each (const QuoMomentStep, step, steps)
     {
-      QuoChangeCaption caption = { step->event, step->time, g_strdup (step->text), step->until };
+      QuoChangeCaption caption = { step->event, step->time, g_strdup (step->text), step->until, step->reason_length };
 
       g_array_append_val (self->captions, caption);
     }

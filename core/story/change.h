@@ -14,6 +14,7 @@ typedef struct
   QuoTime time;
   char *text;    /* translated */
   QuoTime until; /* when a count in it ceases to hold, or QUO_TIME_NEVER */
+  gsize reason_length; /* as in QuoRunMoment */
 } QuoChangeCaption;
 
 typedef struct

@@ -42,6 +42,7 @@ list_steps (GPtrArray *moments)
                              moment->event,
                              g_strdup (moment->text),
                              g_array_copy (moment->events),
+                             moment->reason_length,
                              1,
                              moment->gist.n_words,
                              moment->until,
@@ -65,6 +66,7 @@ join_with_next (GArray *steps, guint nth)
   step->event = next->event;
   step->text = quo_join_sentences (text, next->text);
   g_array_append_vals (step->events, next->events->data, next->events->len);
+  step->reason_length = next->reason_length;
   step->n_moments += next->n_moments;
   step->n_words += next->n_words;
   step->until = MIN (step->until, next->until);

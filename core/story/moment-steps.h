@@ -19,6 +19,7 @@ typedef struct
   guint32 event;  /* of its last moment */
   char *text;     /* the texts of its moments */
   GArray *events; /* of guint32: all that they tell of */
+  gsize reason_length; /* as in its last moment */
   guint n_moments;
   guint n_words; /* of their gists */
   QuoTime until; /* when a count in the text ceases to hold, or QUO_TIME_NEVER */

@@ -30,6 +30,7 @@ typedef struct
   GArray
     *events; /* of guint32: all that it tells of, with a message's send or an operation's call */
   QuoGist gist;
+  gsize reason_length;   /* the bytes at the end of @text that are the protocol's reason */
   QuoTime until;         /* when a count in the text ceases to hold, or QUO_TIME_NEVER */
   gboolean is_action;    /* of the script */
   gboolean is_decisive;  /* the default figure is about it */

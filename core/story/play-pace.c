@@ -396,12 +396,16 @@ quo_playback_plan_period (QuoPlayback *self, QuoTime from, QuoTime to, QuoNarrat
   return claims;
 }
 
-/* Returns why playback has paused last until @time, as a translated sentence, or NULL. */
+/* Returns why playback has paused last until @time, as a translated sentence, or NULL.
+ * @ret_reason_length may be NULL; see QuoRunMoment. */
 const char *
-quo_playback_sentence (QuoPlayback *self, QuoTime time)
+quo_playback_sentence (QuoPlayback *self, QuoTime time, gsize *ret_reason_length)
 {
-  return self->stops.pauses != NULL ? quo_play_stops_sentence (&self->stops, self->run, time)
-                                    : NULL;
+  const QuoPlayPause *pause = quo_play_stops_find (&self->stops, self->run, time);
+
+  if (pause != NULL && ret_reason_length != NULL)
+    *ret_reason_length = pause->reason_length;
+  return pause != NULL ? pause->sentence : NULL;
 }
 
 /**

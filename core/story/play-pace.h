@@ -15,7 +15,7 @@ void quo_playback_free (QuoPlayback *self);
 void quo_playback_follow_story (QuoPlayback *self, QuoNarrative *narrative);
 GArray *
 quo_playback_plan_period (QuoPlayback *self, QuoTime from, QuoTime to, QuoNarrative *narrative);
-const char *quo_playback_sentence (QuoPlayback *self, QuoTime time);
+const char *quo_playback_sentence (QuoPlayback *self, QuoTime time, gsize *ret_reason_length);
 QuoTime quo_playback_advance (QuoPlayback *self, QuoTime time, double seconds);
 
 void quo_relevance_raise_operations (QuoRelevance *self, QuoTrace *trace);

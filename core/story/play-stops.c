@@ -36,7 +36,7 @@ add_pause (QuoPlayStops *self, QuoRun *run, const QuoMomentStep *caption)
   g_autofree char *moment = quo_time_format_short (caption->time, 4);
   QuoPlayPause pause
     = { time, quo_moment_step_pause (caption), g_strconcat (moment, " · ", caption->text, NULL),
-        MAX (caption->until, time + 1) };
+        MAX (caption->until, time + 1), caption->reason_length };
 
   g_array_append_val (self->pauses, pause);
 }
@@ -113,18 +113,16 @@ quo_play_stops_sentence_end (QuoPlayStops *self, QuoRun *run, const QuoPlayPause
   return end;
 }
 
-/* Returns the sentence that is on the screen at @time, or NULL. */
-const char *
-quo_play_stops_sentence (QuoPlayStops *self, QuoRun *run, QuoTime time)
+/* Returns the pause whose sentence is on the screen at @time, or NULL. */
+const QuoPlayPause *
+quo_play_stops_find (QuoPlayStops *self, QuoRun *run, QuoTime time)
 {
   QuoPlayPause *last = NULL;
 
   quo_each (QuoPlayPause, pause, self->pauses)
     if (pause->time <= time)
       last = pause;
-  if (last == NULL || time >= quo_play_stops_sentence_end (self, run, last))
-    return NULL;
-  return last->sentence;
+  return last != NULL && time < quo_play_stops_sentence_end (self, run, last) ? last : NULL;
 }
 
 void

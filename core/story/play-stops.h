@@ -13,6 +13,7 @@ typedef struct
   double seconds; /* that @sentence takes to read */
   char *sentence; /* begins with the time, because it stays after that has passed */
   QuoTime until;  /* when a count in it ceases to hold, or QUO_TIME_NEVER */
+  gsize reason_length; /* as in QuoRunMoment */
 } QuoPlayPause;
 
 typedef struct
@@ -23,7 +24,7 @@ typedef struct
 
 void quo_play_stops_init (QuoPlayStops *self, QuoRun *run, QuoNarrative *narrative);
 QuoTime quo_play_stops_sentence_end (QuoPlayStops *self, QuoRun *run, const QuoPlayPause *pause);
-const char *quo_play_stops_sentence (QuoPlayStops *self, QuoRun *run, QuoTime time);
+const QuoPlayPause *quo_play_stops_find (QuoPlayStops *self, QuoRun *run, QuoTime time);
 void quo_play_stops_clear (QuoPlayStops *self);
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (QuoPlayStops, quo_play_stops_clear)

@@ -359,7 +359,7 @@ quo_canvas_draws_text (QuoCanvas *canvas, const char *text)
 
   /* This makes no-break spaces plain. */
   g_autofree char *drawn = g_utf8_normalize (all->str, -1, G_NORMALIZE_ALL);
-  g_autofree char *sought = g_utf8_normalize (text, -1, G_NORMALIZE_ALL);
+  g_autofree char *sought = g_strstrip (g_utf8_normalize (text, -1, G_NORMALIZE_ALL));
 
   return strstr (drawn, sought) != NULL;
 }

@@ -373,9 +373,9 @@ quo_edit_review_is_due (QuoEditReview *self)
 }
 
 /* Returns the sentence for the time shown, which is empty if the latest no longer holds. Returns
- * NULL unless playback is due or has begun. */
+ * NULL unless playback is due or has begun. @ret_reason_length may be NULL; see QuoRunMoment. */
 char *
-quo_edit_review_caption (QuoEditReview *self)
+quo_edit_review_caption (QuoEditReview *self, gsize *ret_reason_length)
 {
   if (is_outdated (self) || (!self->is_due && !self->is_following))
     return NULL;
@@ -391,7 +391,11 @@ quo_edit_review_caption (QuoEditReview *self)
   if (caption == NULL)
     /* Translators: %s is a time, such as “45 ms”. */
     return g_strdup_printf (_ ("The edit changes the run from %s on."), moment);
-  return time < caption->until ? g_strconcat (moment, " · ", caption->text, NULL) : g_strdup ("");
+  if (time >= caption->until)
+    return g_strdup ("");
+  if (ret_reason_length != NULL)
+    *ret_reason_length = caption->reason_length;
+  return g_strconcat (moment, " · ", caption->text, NULL);
 }
 
 /* Returns the change, or NULL while its playback is still to begin. */

@@ -32,7 +32,7 @@ void quo_edit_review_dismiss (QuoEditReview *self);
 
 gboolean quo_edit_review_is_under_way (QuoEditReview *self);
 gboolean quo_edit_review_is_due (QuoEditReview *self);
-char *quo_edit_review_caption (QuoEditReview *self);
+char *quo_edit_review_caption (QuoEditReview *self, gsize *ret_reason_length);
 const QuoRunChange *quo_edit_review_ending (QuoEditReview *self);
 QuoRun *quo_edit_review_previous_run (QuoEditReview *self);
 

@@ -325,10 +325,10 @@ quo_player_set_passage (QuoPlayer *self, GArray *pace)
 
 /* Returns why playback has paused last until the time shown, or NULL. */
 const char *
-quo_player_sentence (QuoPlayer *self)
+quo_player_sentence (QuoPlayer *self, gsize *ret_reason_length)
 {
   g_return_val_if_fail (QUO_IS_PLAYER (self), NULL);
-  return self->playback != NULL ? quo_playback_sentence (self->playback, self->document->time)
+  return self->playback != NULL ? quo_playback_sentence (self->playback, self->document->time, ret_reason_length)
                                 : NULL;
 }
 

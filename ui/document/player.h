@@ -33,7 +33,7 @@ void       quo_player_frame       (QuoPlayer   *self,
                                    gint64       frame_time_us);
 
 void quo_player_set_passage (QuoPlayer *self, GArray *pace);
-const char *quo_player_sentence (QuoPlayer *self);
+const char *quo_player_sentence (QuoPlayer *self, gsize *ret_reason_length);
 
 /* Gets the simulated time that a frame covers at the player's speed, and returns what it is to
  * cover instead, ns. */

@@ -229,9 +229,9 @@ take_pauses (QuoTimetable *self, GArray *claims)
   quo_each (QuoPaceClaim, claim, claims)
     {
       const char *sentence
-        = claim->to == claim->from + 1 ? quo_playback_sentence (self->playback, claim->from) : NULL;
+        = claim->to == claim->from + 1 ? quo_playback_sentence (self->playback, claim->from, NULL) : NULL;
 
-      if (sentence == NULL || sentence == quo_playback_sentence (self->playback, claim->from - 1))
+      if (sentence == NULL || sentence == quo_playback_sentence (self->playback, claim->from - 1, NULL))
         continue;
       g_array_append_val (self->holds, ((Hold){ claim->from, claim->seconds, sentence, TRUE }));
       claim->seconds = 0;
@@ -440,7 +440,7 @@ quo_timetable_at (QuoTimetable *self, double share)
       time = MAX (time, moved);
     }
   if (said != NULL && said->is_pause
-      && quo_playback_sentence (self->playback, time) != said->sentence)
+      && quo_playback_sentence (self->playback, time, NULL) != said->sentence)
     said = NULL;
   return (QuoShot){ time, said != NULL ? said->sentence : NULL };
 }

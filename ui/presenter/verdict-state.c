@@ -41,6 +41,7 @@ struct _QuoVerdictState
   gboolean is_shown;
   BarPhase phase;
   QuoBarContent shown;
+  char *moment; /* that @shown tells, with its reason; or NULL */
   QuoVerdictSpeech speech;
 };
 
@@ -99,13 +100,13 @@ seek_luck (QuoVerdictState *self)
 /* Sentences */
 
 static char *
-tell_moment (QuoVerdictState *self)
+tell_moment (QuoVerdictState *self, gsize *ret_reason_length)
 {
-  char *caption = quo_edit_review_caption (self->review);
+  char *caption = quo_edit_review_caption (self->review, ret_reason_length);
 
   if (caption != NULL || self->around.has_captions)
     return caption;
-  return g_strdup (quo_player_sentence (self->player));
+  return g_strdup (quo_player_sentence (self->player, ret_reason_length));
 }
 
 static gboolean
@@ -118,11 +119,17 @@ is_drawn (QuoVerdictState *self, const char *reason)
 static char *
 tell_moment_once (QuoVerdictState *self)
 {
-  char *moment = tell_moment (self);
-  char *stop = moment != NULL ? g_strrstr (moment, ". ") : NULL;
+  gsize reason_length = 0;
+  char *moment = tell_moment (self, &reason_length);
 
-  if (stop != NULL && is_drawn (self, stop + strlen (". ")))
-    stop[1] = '\0';
+  self->moment = g_strdup (moment);
+  if (reason_length == 0)
+    return moment;
+
+  char *reason = moment + strlen (moment) - reason_length;
+
+  if (is_drawn (self, reason))
+    *reason = '\0';
   return moment;
 }
 
@@ -237,6 +244,7 @@ update (QuoVerdictState *self)
   const QuoChainPosition *position = has_headline ? find_position (self) : NULL;
 
   quo_bar_text_clear (text);
+  g_clear_pointer (&self->moment, g_free);
   self->shown = (QuoBarContent){ .is_withholding = is_withholding, .has_headline = has_headline };
   if (!is_withholding)
     quo_bar_text_add_answer (text, document, self->around.has_answer);
@@ -264,12 +272,9 @@ update (QuoVerdictState *self)
 static void
 on_time (QuoVerdictState *self)
 {
-  g_autofree char *moment = tell_moment (self);
-  const char *shown = self->shown.text.parts[QUO_BAR_MOMENT];
-  gboolean is_shown = g_strcmp0 (moment, shown) == 0
-                      || (moment != NULL && shown != NULL && g_str_has_prefix (moment, shown));
+  g_autofree char *moment = tell_moment (self, NULL);
 
-  if (!quo_player_is_playing (self->player) || !is_shown)
+  if (!quo_player_is_playing (self->player) || g_strcmp0 (moment, self->moment) != 0)
     update (self);
 }
 
@@ -360,6 +365,7 @@ quo_verdict_state_dispose (GObject *object)
   forget_luck (self);
   quo_verdict_speech_clear (&self->speech);
   quo_bar_text_clear (&self->shown.text);
+  g_clear_pointer (&self->moment, g_free);
   g_clear_pointer (&self->chain, quo_chain_free);
   g_clear_object (&self->review);
   g_clear_object (&self->player);

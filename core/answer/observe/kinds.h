@@ -44,6 +44,9 @@ extern const QuoFindingKind quo_kind_deposed;
 extern const QuoFindingKind quo_kind_members_changed;
 extern const QuoFindingKind quo_kind_command;
 
+/* How far an update has spread. */
+extern const QuoFindingKind quo_kind_spread;
+
 /* Some operations did not succeed. This one is only an outcome. */
 extern const QuoFindingKind quo_kind_service_interrupted;
 

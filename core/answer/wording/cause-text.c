@@ -374,29 +374,28 @@ describe_service_without (const QuoServiceCount *service)
 void
 quo_answer_cause_word (QuoAnswerCause *self, const QuoCauseContext *context)
 {
-  GString *text = g_string_new (NULL);
+  GString *brief = g_string_new (NULL), *rest = g_string_new (NULL);
   guint n = self->members->len;
 
   for (guint i = 0; i < n; i++)
     g_array_index (self->members, QuoCauseMember, i).text
       = describe_suspect (context->suspects->pdata[i], context->run);
-  add_members (text, self, context);
-  add_sentence (text, g_strdup (context->strikes));
-  if (n > 0 && !self->has_moved_client)
-    self->brief = g_strdup (text->str);
-  add_sentence (text, g_strdup (self->mechanism));
-  if (n > 0 && self->has_moved_client)
-    self->brief = g_strdup (text->str);
-  add_sentence (text, g_strdup (context->observation));
-  add_sentence (text, g_strdup (context->conditions));
+  add_members (brief, self, context);
+  quo_sentences_append (brief, context->strikes);
+  quo_sentences_append (n == 0 || self->has_moved_client ? brief : rest, self->mechanism);
+
+  GString *details = n > 0 || self->mechanism != NULL ? rest : brief;
+
+  quo_sentences_append (details, context->observation);
+  quo_sentences_append (details, context->conditions);
   if (n == 0 && context->has_faults)
-    add_sentence (text, g_strdup (_ ("It also occurs without any fault")));
+    quo_sentences_append (details, _ ("It also occurs without any fault"));
   if (context->without.n_operations > 0)
-    add_sentence (text, describe_service_without (&context->without));
+    add_sentence (details, describe_service_without (&context->without));
   if (self->is_minimal && !self->is_confirmed)
-    add_sentence (text,
-                  g_strdup (_ ("The reruns reached a limit before all other seeds were tried")));
-  if (n == 0)
-    self->brief = g_strdup (self->mechanism != NULL ? self->mechanism : text->str);
-  self->text = g_string_free (text, FALSE);
+    quo_sentences_append (details,
+                          _ ("The reruns reached a limit before all other seeds were tried"));
+  self->text = quo_join_sentences (brief->str, rest->str);
+  self->brief = g_string_free (brief, FALSE);
+  self->rest = g_string_free (rest, FALSE);
 }

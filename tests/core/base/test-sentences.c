@@ -33,16 +33,6 @@ one_stop_separates_two_sentences (void)
 }
 
 static void
-skipping_undoes_joining (void)
-{
-  for (guint i = 0; i < G_N_ELEMENTS (pairs); i++)
-    if (pairs[i].first != NULL && pairs[i].second != NULL)
-      g_assert_cmpstr (quo_skip_sentence (pairs[i].joined, pairs[i].first), ==, pairs[i].second);
-  g_assert_cmpstr (quo_skip_sentence ("停止した。次", "停止した"), ==, "次");
-  g_assert_cmpstr (quo_skip_sentence ("A crashed. B leads", "C"), ==, "A crashed. B leads");
-}
-
-static void
 a_sentence_is_ended_once (void)
 {
   g_autofree char *once = quo_end_sentence ("A crashed");
@@ -60,7 +50,6 @@ main (int argc, char **argv)
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/core/base/sentences/one-stop-separates-two-sentences",
                    one_stop_separates_two_sentences);
-  g_test_add_func ("/core/base/sentences/skipping-undoes-joining", skipping_undoes_joining);
   g_test_add_func ("/core/base/sentences/a-sentence-is-ended-once", a_sentence_is_ended_once);
   return g_test_run ();
 }

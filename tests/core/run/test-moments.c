@@ -233,7 +233,7 @@ plays (QuoPlayback *playback, const QuoRunMoment *moment, guint n_moments)
 {
   for (guint i = 0; i < n_moments; i++)
     {
-      const char *sentence = quo_playback_sentence (playback, moment->time + i);
+      const char *sentence = quo_playback_sentence (playback, moment->time + i, NULL);
 
       if (sentence != NULL && strstr (sentence, moment->text) != NULL)
         return TRUE;
@@ -324,7 +324,7 @@ count_of_nodes_holds_while_it_is_shown (void)
   quo_playback_follow_story (playback, quo_run_narrate (run, NULL));
   for (QuoTime time = 0; time < quo_run_end (run); time += 5 * QUO_MILLISECOND)
     {
-      const char *sentence = quo_playback_sentence (playback, time);
+      const char *sentence = quo_playback_sentence (playback, time, NULL);
       g_autofree char *count
         = g_strdup_printf ("reached %u of 12", count_holders (run, "news", time));
 

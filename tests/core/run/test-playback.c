@@ -81,7 +81,7 @@ assert_readable (QuoRun *run, QuoPlayback *playback, GArray *frames, const QuoRu
 
   quo_each (const QuoTime, time, frames)
     {
-      const char *sentence = quo_playback_sentence (playback, *time);
+      const char *sentence = quo_playback_sentence (playback, *time, NULL);
 
       n += *time >= moment->time && sentence != NULL && strstr (sentence, moment->text) != NULL;
     }

@@ -2,6 +2,5 @@
 diagram_sources += files (
   'cause.c',
   'headings.c',
-  'sentences.c',
   'summary.c',
 )

@@ -20,13 +20,10 @@ describe_goal (QuoRun *run, guint index, gboolean may_reveal)
     return g_strdup (quo_scenario_translate (quo_run_scenario (run), own));
   if (!may_reveal)
     return g_strdup (_ ("part of the goal"));
-
-  const char *text = goal->text;
-
   if (*goal->finding == '\0')
-    return g_steal_pointer (&text);
+    return g_strdup (goal->text);
   /* TRANSLATORS: a condition of an exercise, and what happened instead */
-  return g_strdup_printf (_ ("%s (in this run: %s)"), text, goal->finding);
+  return g_strdup_printf (_ ("%s (in this run: %s)"), goal->text, goal->finding);
 }
 
 /**

@@ -47,9 +47,7 @@ static const char *
 show_link (QuoCauseBlock *self, const QuoAnswerCause *cause)
 {
   set_link (self->link, cause->brief, find_event (cause));
-  if (find_event (cause) == QUO_NO_EVENT)
-    return cause->text;
-  return quo_skip_sentence (cause->text, cause->brief);
+  return find_event (cause) == QUO_NO_EVENT ? cause->text : cause->rest;
 }
 
 static void

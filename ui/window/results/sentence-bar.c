@@ -284,7 +284,7 @@ follow_edit (QuoSentenceBar *self)
   const QuoRunChange *ending = quo_edit_review_ending (self->review);
   g_auto (QuoBarText) text = { 0 };
 
-  text.parts[QUO_BAR_MOMENT] = quo_edit_review_caption (self->review);
+  text.parts[QUO_BAR_MOMENT] = quo_edit_review_caption (self->review, NULL);
   if (ending != NULL && text.parts[QUO_BAR_MOMENT] == NULL)
     {
       quo_bar_text_add_answer (&text, self->document, FALSE);

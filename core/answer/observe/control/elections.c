@@ -266,13 +266,11 @@ word_split (const ElectionSearch *self, gint64 term, QuoFinding *finding)
   quo_each (const Candidacy, rival, rivals)
     quo_finding_add_evidence (finding, rival->event);
 
-  const char *split
-    = quo_survey_text (c, _ ("%s split the vote in term %s, so no candidate had a majority"),
-                       quo_survey_nodes (c, nodes), quo_survey_text (c, "%" G_GINT64_FORMAT, term));
-
-  if (!self->spec->has_equal_timeouts (c->config))
-    return g_strdup (split);
-  return quo_join_sentences (split, _ ("All servers have the same election timeout"));
+  return g_strdup_printf (
+    self->spec->has_equal_timeouts (c->config)
+      ? _ ("%s split the vote in term %s, because all servers have the same election timeout")
+      : _ ("%s split the vote in term %s, so no candidate had a majority"),
+    quo_survey_nodes (c, nodes), quo_survey_text (c, "%" G_GINT64_FORMAT, term));
 }
 
 /* Returns NULL unless @candidacy is lost. */

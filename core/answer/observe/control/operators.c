@@ -44,16 +44,50 @@ add_response (QuoSurvey *self, guint32 event)
   quo_finding_describe (finding, _ ("Command"), "%s", text->str);
 }
 
+/* Returns whether the commands from @first on have changed the members, and all voters know it. */
+static gboolean
+add_members (QuoSurvey *self, guint32 first)
+{
+  QuoVoters before = quo_voters_at (self->index, first);
+  QuoVoters after = quo_voters_at (self->index, self->n_events);
+  g_autoptr (GArray) old = quo_voters_list (&before), now = quo_voters_list (&after);
+  g_autoptr (GArray) learners = quo_voters_list_new_learners (&after, &before);
+  gboolean has_same_voters
+    = old->len == now->len && memcmp (old->data, now->data, now->len * sizeof (guint)) == 0;
+
+  if (before.n == 0 || after.n == 0 || (has_same_voters && learners->len == 0))
+    return FALSE;
+
+  QuoFinding *finding
+    = quo_survey_add (self, &quo_kind_members_changed, FALSE, quo_voters_find_origin (&after));
+
+  if (has_same_voters)
+    quo_finding_describe (finding, _ ("Members"),
+                          ngettext ("%s became a learner", "%s became learners", learners->len),
+                          quo_survey_nodes (self, learners));
+  else
+    quo_finding_describe (finding, _ ("Members"), _ ("The voters changed from %s to %s"),
+                          quo_survey_nodes (self, old), quo_survey_nodes (self, now));
+  return TRUE;
+}
+
 void
 quo_control_operators (QuoSurvey *control)
 {
+  guint32 first = quo_trace_next (control->trace, QUO_EVENT_COMMAND, 0);
   guint32 last_response = QUO_NO_EVENT;
 
-  quo_each_event (command, control->trace, QUO_EVENT_COMMAND, 0, control->n_events)
+  if (first >= control->n_events)
+    return;
+
+  gboolean tells_members = !quo_trace_has_fixed_voters (control->index) && add_members (control, first);
+
+  quo_each_event (command, control->trace, QUO_EVENT_COMMAND, first, control->n_events)
     {
       guint32 response = find_response (control, command.index);
+      gboolean is_told = tells_members && quo_trace_step_changes_members (control->index, command.index);
 
-      if (response != QUO_NO_EVENT)
+      if (response != QUO_NO_EVENT && !is_told)
         last_response = response;
     }
   if (last_response != QUO_NO_EVENT)
