@@ -44,7 +44,8 @@ static gboolean
 has_remedy (const QuoVerdict *verdict, const QuoAssumption *warning)
 {
   quo_each_pointer (const QuoAssumption, other, verdict->assumptions)
-    if (g_strcmp0 (other->flag, warning->flag) == 0 && g_strcmp0 (other->value, warning->value) == 0)
+    if (g_strcmp0 (other->flag, warning->flag) == 0
+        && g_strcmp0 (other->value, warning->value) == 0)
       return TRUE;
   return FALSE;
 }
@@ -112,9 +113,9 @@ sort_assumption (VerdictBasis *self, const QuoVerdict *verdict, QuoAssumption *a
     return;
   if (g_str_equal (assumption->id, QUO_SENSITIVE_ID))
     {
-      gboolean is_new = is_first
-                        || !g_ptr_array_find_with_equal_func (self->flags, assumption->flag,
-                                                              g_str_equal, NULL);
+      gboolean is_new
+        = is_first
+          || !g_ptr_array_find_with_equal_func (self->flags, assumption->flag, g_str_equal, NULL);
 
       if (is_new && !is_partial_remedy (self->verdicts, assumption))
         {

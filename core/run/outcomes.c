@@ -144,9 +144,9 @@ mark_unexercised (QuoRun *self, guint first, guint end)
         continue;
       g_free (outcome->caption);
       g_free (outcome->finding);
-      outcome->caption
-        = g_strdup_printf (_ ("%s was not exercised"),
-                           quo_expectation_subject_name (quo_scenario_expectation (self->scenario, i)));
+      outcome->caption = g_strdup_printf (_ ("%s was not exercised"),
+                                          quo_expectation_subject_name (
+                                            quo_scenario_expectation (self->scenario, i)));
       outcome->finding = g_strdup (quo_run_explain_unexercised (self, i));
       outcome->is_met = has_evidence;
       outcome->is_undecided = !has_evidence;

@@ -25,8 +25,8 @@ typedef struct
 {
   QuoRunChange *change;
   QuoBriefReader *briefs; /* of the run that is being read */
-  QuoMap given;         /* the reasons that the previous run, or an earlier step, has given */
-  GHashTable *rules;    /* the briefs and rules that a caption tells */
+  QuoMap given;           /* the reasons that the previous run, or an earlier step, has given */
+  GHashTable *rules;      /* the briefs and rules that a caption tells */
   const volatile gint *is_cancelled;
 } CaptionSearch;
 
@@ -65,7 +65,9 @@ list_new_moments (const QuoNarrative *now,
 
       if (moment->time < from || moment->is_ending)
         continue;
-      if (!is_edited && g_ptr_array_find_with_equal_func (old, &moment->gist, (GEqualFunc) quo_gist_equal_but_for_times, &nth))
+      if (!is_edited
+          && g_ptr_array_find_with_equal_func (old, &moment->gist,
+                                               (GEqualFunc) quo_gist_equal_but_for_times, &nth))
         g_ptr_array_remove_index_fast (old, nth);
       else
         g_ptr_array_add (moments, moment);
@@ -100,7 +102,8 @@ add_moments (QuoRunChange *self,
 
   quo_each (const QuoMomentStep, step, steps)
     {
-      QuoChangeCaption caption = { step->event, step->time, g_strdup (step->text), step->until, step->reason_length };
+      QuoChangeCaption caption
+        = { step->event, step->time, g_strdup (step->text), step->until, step->reason_length };
 
       g_array_append_val (self->captions, caption);
     }

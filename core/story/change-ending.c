@@ -36,7 +36,8 @@ typedef struct
 static gboolean
 say_the_same (QuoGist one, QuoGist other, gboolean ignores_times)
 {
-  return ignores_times ? quo_gist_equal_but_for_times (&one, &other) : quo_gist_equal (&one, &other);
+  return ignores_times ? quo_gist_equal_but_for_times (&one, &other)
+                       : quo_gist_equal (&one, &other);
 }
 
 /* Whether the headline is about @event, which may be QUO_NO_EVENT. It names a single failure. */
@@ -197,8 +198,9 @@ QuoGist
 quo_finding_gist (const QuoFinding *finding, QuoRun *run)
 {
   QuoTrace *trace = quo_run_trace (run);
-  gboolean is_about_leader = finding->kind->rank == QUO_CLASS_PURPOSE
-                             && quo_declaration_is_about (quo_trace_declaration (trace), QUO_ABOUT_LEADER);
+  gboolean is_about_leader
+    = finding->kind->rank == QUO_CLASS_PURPOSE
+      && quo_declaration_is_about (quo_trace_declaration (trace), QUO_ABOUT_LEADER);
   QuoGist gist = { 0 };
 
   if (quo_finding_is_about_service (finding))
@@ -254,9 +256,9 @@ is_about_kept_data (const EndingSearch *self, const QuoFinding *outcome, gboolea
   const QuoFinding *now = quo_answer_find (self->now->answer, &quo_kind_converged);
   const QuoFinding *before = quo_answer_find (self->before->answer, &quo_kind_converged);
   QuoTime from = self->change->from;
-  gboolean is_about_data
-    = outcome->kind == &quo_kind_converged
-      || (outcome->key != NULL && outcome->standing == QUO_STANDING_OUTCOME && outcome->time < from);
+  gboolean is_about_data = outcome->kind == &quo_kind_converged
+                           || (outcome->key != NULL && outcome->standing == QUO_STANDING_OUTCOME
+                               && outcome->time < from);
 
   return is_about_data && now != NULL && before != NULL
          && say_the_same (identify_convergence (self->now, now, from),
@@ -288,9 +290,10 @@ has_same_outcome (const EndingSearch *self)
 {
   const QuoAnswer *now = self->now->answer, *before = self->before->answer;
   const QuoFinding *outcome = find_outcome (now);
-  gboolean is_known = now->result == QUO_ANSWER_PASSED
-                        ? quo_answer_count_unserved (now) + quo_answer_count_unserved (before) == 0
-                        : now->main->time < self->change->from && now->main->kind->rank < QUO_CLASS_LIVENESS;
+  gboolean is_known
+    = now->result == QUO_ANSWER_PASSED
+        ? quo_answer_count_unserved (now) + quo_answer_count_unserved (before) == 0
+        : now->main->time < self->change->from && now->main->kind->rank < QUO_CLASS_LIVENESS;
 
   return is_known && now->result == before->result && now->grade == before->grade
          && (outcome == NULL || is_shared (self, self->now, outcome, FALSE));
@@ -306,7 +309,8 @@ compare_outcomes (EndingSearch *self, gboolean ignores_times)
                       : self->now->answer->result == before->result)
     return FALSE;
 
-  g_autofree char *statement = outcome != NULL ? quo_finding_word (outcome, self->before->run) : NULL;
+  g_autofree char *statement
+    = outcome != NULL ? quo_finding_word (outcome, self->before->run) : NULL;
 
   self->change->before = quo_end_sentence (statement != NULL ? statement : before->plain_sentence);
   return TRUE;

@@ -184,7 +184,8 @@ word_contrast (QuoRunChange *self, gboolean is_same, gboolean has_old_captions)
     /* Translators: a sentence about the run before an edit. */
     quo_sentences_append_printf (text, _ ("Before: %s"), self->before);
   if (self->is_too_late)
-    quo_sentences_append (text, _ ("To make the new action earlier, drag its tick on the timeline."));
+    quo_sentences_append (text,
+                          _ ("To make the new action earlier, drag its tick on the timeline."));
   if (has_old_captions)
     quo_sentences_append (text, _ ("Your captions may be out of date."));
   self->contrast = g_string_free (text, text->len == 0);

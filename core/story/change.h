@@ -12,8 +12,8 @@ typedef struct
 {
   guint32 event; /* of a moment, or the first of a step */
   QuoTime time;
-  char *text;    /* translated */
-  QuoTime until; /* when a count in it ceases to hold, or QUO_TIME_NEVER */
+  char *text;          /* translated */
+  QuoTime until;       /* when a count in it ceases to hold, or QUO_TIME_NEVER */
   gsize reason_length; /* as in QuoRunMoment */
 } QuoChangeCaption;
 
@@ -25,7 +25,7 @@ typedef struct
   char *contrast; /* all that is to be shown */
 
   gboolean is_too_late; /* the edit is an action that comes after all that matters */
-  gboolean needs_intro;  /* no caption tells the edit itself when the playback begins */
+  gboolean needs_intro; /* no caption tells the edit itself when the playback begins */
 
   QuoTime from, to; /* of the playback; the runs are the same before @from */
   GArray *captions; /* of QuoChangeCaption, in order of time */

@@ -15,10 +15,10 @@ G_BEGIN_DECLS
 
 typedef struct
 {
-  QuoTime time;   /* of its picture */
-  guint32 event;  /* of its last moment */
-  char *text;     /* the texts of its moments */
-  GArray *events; /* of guint32: all that they tell of */
+  QuoTime time;        /* of its picture */
+  guint32 event;       /* of its last moment */
+  char *text;          /* the texts of its moments */
+  GArray *events;      /* of guint32: all that they tell of */
   gsize reason_length; /* as in its last moment */
   guint n_moments;
   guint n_words; /* of their gists */

@@ -228,10 +228,12 @@ take_pauses (QuoTimetable *self, GArray *claims)
 {
   quo_each (QuoPaceClaim, claim, claims)
     {
-      const char *sentence
-        = claim->to == claim->from + 1 ? quo_playback_sentence (self->playback, claim->from, NULL) : NULL;
+      const char *sentence = claim->to == claim->from + 1
+                               ? quo_playback_sentence (self->playback, claim->from, NULL)
+                               : NULL;
 
-      if (sentence == NULL || sentence == quo_playback_sentence (self->playback, claim->from - 1, NULL))
+      if (sentence == NULL
+          || sentence == quo_playback_sentence (self->playback, claim->from - 1, NULL))
         continue;
       g_array_append_val (self->holds, ((Hold){ claim->from, claim->seconds, sentence, TRUE }));
       claim->seconds = 0;

@@ -3,8 +3,8 @@
 #include "presenter/verdict-state.h"
 
 #include "answer/caveats.h"
-#include "base/sentences.h"
 #include "base/each.h"
+#include "base/sentences.h"
 #include "canvas/excerpt.h"
 #include "document/chain.h"
 #include "document/fit.h"
@@ -202,7 +202,8 @@ add_ending (QuoVerdictState *self, const QuoChainPosition *position)
     parts[QUO_BAR_CONTRAST] = g_strdup (ending->contrast);
   if (position != NULL && position->next != NULL)
     parts[QUO_BAR_SUGGESTION] = word_suggestion (self, position);
-  else if (quo_document_run (self->document) != NULL && quo_run_is_idle (quo_document_run (self->document)))
+  else if (quo_document_run (self->document) != NULL
+           && quo_run_is_idle (quo_document_run (self->document)))
     parts[QUO_BAR_SUGGESTION]
       = g_strdup (_ ("Right-click a node or its line, and choose what it does."));
 }

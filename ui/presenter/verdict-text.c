@@ -66,8 +66,8 @@ quo_document_describe_check (QuoDocument *document, gboolean is_for_sidebar)
   /* A clause has the whole reason of a check, but only a short form of a model's violation. */
   gboolean is_abridged = first->standing == QUO_STANDING_HOLDS
                          || (first->verdict != NULL && quo_finding_is_bad (first));
-  gboolean is_stated = is_abridged ? quo_answer_has_sentence (answer, details)
-                                   : quo_answer_states (answer, first);
+  gboolean is_stated
+    = is_abridged ? quo_answer_has_sentence (answer, details) : quo_answer_states (answer, first);
 
   return is_stated || *details == '\0' ? NULL : g_strdup (details);
 }

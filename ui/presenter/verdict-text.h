@@ -21,15 +21,16 @@ typedef enum
 
 typedef struct
 {
-  char *parts[QUO_N_BAR_PARTS]; /* translated sentences, or NULL */
+  char *parts[QUO_N_BAR_PARTS];     /* translated sentences, or NULL */
   gsize trigger_start, trigger_end; /* the bytes of the headline that name faults */
-  gboolean is_graded;           /* otherwise @grade is not known yet, or is withheld */
+  gboolean is_graded;               /* otherwise @grade is not known yet, or is withheld */
   QuoGrade grade;
   gboolean is_checked; /* against a model or an expectation that the user has given */
 } QuoBarText;
 
 void quo_bar_text_add_answer (QuoBarText *self, QuoDocument *document, gboolean shows_facts);
-void quo_bar_text_set_headline (QuoBarText *self, const QuoAnswer *answer, const QuoClause *omitted);
+void
+quo_bar_text_set_headline (QuoBarText *self, const QuoAnswer *answer, const QuoClause *omitted);
 void quo_bar_text_clear (QuoBarText *self);
 
 const char *quo_grade_sign (QuoGrade grade);

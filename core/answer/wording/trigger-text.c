@@ -296,7 +296,8 @@ count_faults (const QuoSubject *subject)
   if (subject->outcome != NULL && subject->outcome->outlasts_coordinator)
     return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE,
                                          "The run had %u fault, including the coordinator's crash",
-                                         "The run had %u faults, including the coordinator's crash", n),
+                                         "The run had %u faults, including the coordinator's crash",
+                                         n),
                             n);
   if (kinds == QUO_FAULT_CRASH)
     return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "The run had %u crash",
@@ -351,7 +352,8 @@ are_stuck (const QuoAnswer *self, const GArray *nodes)
 static gboolean
 cuts_off_subject (const QuoAnswer *self, const QuoFaultSpan *fault, QuoRun *run)
 {
-  if (!self->main->names_stuck_nodes || fault->kind != QUO_FAULT_PARTITION || has_ended (fault, run))
+  if (!self->main->names_stuck_nodes || fault->kind != QUO_FAULT_PARTITION
+      || has_ended (fault, run))
     return FALSE;
 
   g_autoptr (GArray) side = find_cut_off_side (fault, run);

@@ -9,8 +9,9 @@ G_BEGIN_DECLS
 
 typedef struct
 {
-  GPtrArray *sentences; /* empty without a trigger, or if naming it would hide a part of the cause */
-  gboolean names_all;   /* no fault is only counted or left out */
+  GPtrArray
+    *sentences;       /* empty without a trigger, or if naming it would hide a part of the cause */
+  gboolean names_all; /* no fault is only counted or left out */
 } QuoTriggerText;
 
 QuoTriggerText quo_answer_describe_trigger (const QuoAnswer *self, QuoRun *run, guint room);

@@ -52,6 +52,7 @@ static const QuoBypassSpec bypasses[] = {
 
 static const char *const data_invariants[] = { "atomicity", "stability", NULL };
 
-const QuoCommentary quo_paxos_commit_commentary
-  = { "paxos-commit", briefs, phases, .bypasses = bypasses, .data_invariants = data_invariants,
-      .milestones = milestones };
+const QuoCommentary quo_paxos_commit_commentary = {
+  "paxos-commit",          briefs, phases, .bypasses = bypasses, .data_invariants = data_invariants,
+  .milestones = milestones
+};

@@ -60,6 +60,7 @@ static const QuoBypassSpec bypasses[] = {
 
 static const char *const data_invariants[] = { "atomicity", "stability", NULL };
 
-const QuoCommentary quo_three_phase_commit_commentary
-  = { "three-phase-commit", briefs, phases, .bypasses = bypasses,
-      .data_invariants = data_invariants, .milestones = milestones };
+const QuoCommentary quo_three_phase_commit_commentary = {
+  "three-phase-commit",    briefs, phases, .bypasses = bypasses, .data_invariants = data_invariants,
+  .milestones = milestones
+};

@@ -55,7 +55,8 @@ is_commanded (QuoTrace *trace, guint32 send, gint64 key, const char *value)
 }
 
 static const QuoBriefSpec milestones[] = {
-  { .message = "PREPARE", .holds = is_commanded,
+  { .message = "PREPARE",
+    .holds = is_commanded,
     .says = N_ ("{node} asks for votes on T{transaction}") },
   { 0 },
 };
@@ -82,6 +83,7 @@ static const QuoBypassSpec bypasses[] = {
 
 static const char *const data_invariants[] = { "atomicity", "stability", NULL };
 
-const QuoCommentary quo_two_phase_commit_commentary
-  = { "two-phase-commit", briefs, phases, .bypasses = bypasses,
-      .data_invariants = data_invariants, .milestones = milestones };
+const QuoCommentary quo_two_phase_commit_commentary = {
+  "two-phase-commit",      briefs, phases, .bypasses = bypasses, .data_invariants = data_invariants,
+  .milestones = milestones
+};

@@ -164,7 +164,8 @@ returns_acknowledged (const QuoOperations *operations, guint32 read)
   for (guint32 i = read; i-- > 0;)
     if (operations->kind[i] == QUO_OPERATION_WRITE && operations->key[i] == operations->key[read]
         && operations->argument[i] == operations->result[read])
-      return operations->outcome[i] == QUO_OUTCOME_OK && operations->end[i] < operations->call[read];
+      return operations->outcome[i] == QUO_OUTCOME_OK
+             && operations->end[i] < operations->call[read];
   return FALSE;
 }
 
@@ -350,7 +351,8 @@ matches_timeout (QuoBriefReader *self, const QuoBriefSpec *spec, const QuoEvent 
   if (spec->timer == NULL || timeout->node >= quo_trace_n_nodes (self->trace))
     return FALSE;
 
-  int role = quo_trace_index_span_at (quo_run_index (self->run), timeout->node, timeout->index).role;
+  int role
+    = quo_trace_index_span_at (quo_run_index (self->run), timeout->node, timeout->index).role;
 
   return g_str_equal (spec->timer, declaration->timers[timeout->what].id)
          && g_str_equal (spec->role, declaration->roles[role].id);
@@ -459,8 +461,9 @@ quo_brief_of_note (QuoBriefReader *self, guint32 event, QuoBrief *ret_brief)
   QuoNote note;
   QuoMeaning meaning = quo_trace_note (self->trace, event, &note);
   gboolean is_decision = meaning == QUO_MEANS_COMMITTED || meaning == QUO_MEANS_ABORTED;
-  BriefTopic topic = { note.key != 0 ? quo_trace_name (self->trace, note.key) : NULL,
-                       has_twin (self, event) ? event : QUO_NO_EVENT, is_decision ? note.number : 0 };
+  BriefTopic topic
+    = { note.key != 0 ? quo_trace_name (self->trace, note.key) : NULL,
+        has_twin (self, event) ? event : QUO_NO_EVENT, is_decision ? note.number : 0 };
 
   return read_step (self, event, &topic, ret_brief)
          || read_step (self, quo_event_origin (self->trace, event), &topic, ret_brief);
@@ -575,8 +578,7 @@ is_brief_enough (const QuoBrief *brief, const QuoAlgorithmStep *step)
   gboolean is_catching_up = brief->spec->kind == QUO_BRIEF_RECOVERY || brief->spec->is_aside;
 
   return brief->note != QUO_NO_EVENT || brief->spec->kind == QUO_BRIEF_BUG
-         || (is_catching_up && brief->spec->has_conclusion)
-         || step->further->len > 0;
+         || (is_catching_up && brief->spec->has_conclusion) || step->further->len > 0;
 }
 
 /* A detail alone, such as a new candidate's first tally, would hide what the step's note says. */

@@ -16,10 +16,10 @@ G_BEGIN_DECLS
 
 typedef struct
 {
-  guint64 timeless;  /* a hash of everything but times and durations */
-  guint64 predicate; /* a hash of everything but the node that acts */
-  guint n_words;     /* of the untranslated templates */
-  guint64 subject;   /* a hash of the node with which it begins, or 0 */
+  guint64 timeless;        /* a hash of everything but times and durations */
+  guint64 predicate;       /* a hash of everything but the node that acts */
+  guint n_words;           /* of the untranslated templates */
+  guint64 subject;         /* a hash of the node with which it begins, or 0 */
   gboolean has_inner_node; /* it names the node that acts elsewhere than at a sentence's start */
 } QuoGist;
 

@@ -416,9 +416,10 @@ an_edit_tells_its_action_and_its_new_moments (void)
   quo_each (const QuoChangeCaption, caption, change->captions)
     g_string_append_printf (all, "%s\n", caption->text);
   g_test_message ("%s", all->str);
-  g_assert_true (g_pattern_match_simple ("A is isolated.\n*? starts an election*"
-                                         "? becomes leader in term 2, while A still acts as leader.*",
-                                         all->str));
+  g_assert_true (
+    g_pattern_match_simple ("A is isolated.\n*? starts an election*"
+                            "? becomes leader in term 2, while A still acts as leader.*",
+                            all->str));
 }
 
 /* Neither the end of the old run nor the name of the new key is the difference. */

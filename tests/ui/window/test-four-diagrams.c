@@ -73,7 +73,8 @@ add_fault_at_end (Fixture *fixture, const char *card, const char *fault)
 static void
 a_fault_that_is_too_late_says_so (Fixture *fixture, gconstpointer data)
 {
-  static const char *const hint = "The outcome is the same. To make the new action earlier, drag its tick on the timeline.";
+  static const char *const hint
+    = "The outcome is the same. To make the new action earlier, drag its tick on the timeline.";
 
   g_assert_cmpint (add_fault_at_end (fixture, GOSSIP, "{\"do\":\"isolate\",\"node\":\"L\"}"), ==,
                    650 * QUO_MILLISECOND);

@@ -35,8 +35,8 @@ select_for_harm (QuoRun *run, const QuoAnswer *answer, gboolean omits_faults)
   const QuoAnswerCause *cause = answer->cause;
   gboolean is_election = answer->main->kind == &quo_kind_no_leader;
   gboolean is_explained = has_own_reason (cause->finding, run);
-  const char *reason = cause->mechanism != NULL || !is_explained ? cause->mechanism
-                                                                  : cause->finding->cause;
+  const char *reason
+    = cause->mechanism != NULL || !is_explained ? cause->mechanism : cause->finding->cause;
 
   if (cause->members->len == 0 || omits_faults)
     return is_election || is_explained || !omits_faults || cause->has_moved_client

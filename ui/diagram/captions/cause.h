@@ -7,6 +7,9 @@
 
 G_BEGIN_DECLS
 
-char *quo_caption_cause (QuoRun *run, const QuoAnswer *answer, const QuoFinding *finding, gboolean omits_faults);
+char *quo_caption_cause (QuoRun *run,
+                         const QuoAnswer *answer,
+                         const QuoFinding *finding,
+                         gboolean omits_faults);
 
 G_END_DECLS

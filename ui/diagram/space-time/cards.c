@@ -231,7 +231,8 @@ compare_lamport (QuoSpaceFrame *frame, QuoBox card, guint32 one, guint32 other)
 
   if (text != NULL)
     write_note (frame, card, QUO_STYLE_ACCENT,
-                quo_glyph_point (card.x + QUO_CARD_PAD - 3, card.y + QUO_CARD_HEAD + 12 + ROW), text);
+                quo_glyph_point (card.x + QUO_CARD_PAD - 3, card.y + QUO_CARD_HEAD + 12 + ROW),
+                text);
 }
 
 static void

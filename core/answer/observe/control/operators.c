@@ -80,12 +80,14 @@ quo_control_operators (QuoSurvey *control)
   if (first >= control->n_events)
     return;
 
-  gboolean tells_members = !quo_trace_has_fixed_voters (control->index) && add_members (control, first);
+  gboolean tells_members
+    = !quo_trace_has_fixed_voters (control->index) && add_members (control, first);
 
   quo_each_event (command, control->trace, QUO_EVENT_COMMAND, first, control->n_events)
     {
       guint32 response = find_response (control, command.index);
-      gboolean is_told = tells_members && quo_trace_step_changes_members (control->index, command.index);
+      gboolean is_told
+        = tells_members && quo_trace_step_changes_members (control->index, command.index);
 
       if (response != QUO_NO_EVENT && !is_told)
         last_response = response;
