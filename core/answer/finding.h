@@ -54,7 +54,8 @@ typedef struct
   /* It says what became of a transaction, a write or an update. Every headline that is not about
    * other harm includes the first such outcome. */
   gboolean is_fate;
-  gboolean is_tally; /* it counts the work of the whole run, such as its transactions */
+  gboolean is_tally;   /* it counts the work of the whole run, such as its transactions */
+  gboolean is_command; /* it says what an operator has done */
 } QuoFindingKind;
 
 extern const QuoFindingKind quo_kind_workload;    /* the checker of a Jepsen workload */

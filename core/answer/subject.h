@@ -33,7 +33,6 @@ GArray *quo_subject_list_events (const QuoSubject *self);
 gboolean
 quo_subject_is_at_reaction (const QuoSubject *self, const QuoFinding *finding, QuoRun *run);
 gboolean quo_finding_is_about_service (const QuoFinding *finding);
-gboolean quo_finding_is_about_command (const QuoFinding *finding);
 gboolean quo_finding_is_notable_outcome (const QuoFinding *self);
 
 G_END_DECLS

@@ -136,6 +136,7 @@ quo_verdict_rename_anomaly (QuoVerdict *self, const char *id)
   g_free (self->anomaly);
   self->anomaly = g_strdup (id);
   self->sentence = g_strconcat (quo_name_anomaly (self).title, old + strlen (title), NULL);
+  self->name_length += strlen (self->sentence) - strlen (old);
 }
 
 /* Whether @verdict comes from a dependency graph, and not from a search for an order. */

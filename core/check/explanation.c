@@ -54,18 +54,6 @@ quo_classroom_model_name (QuoModel model)
   return model == QUO_MODEL_PRAM ? _ ("FIFO consistency (PRAM)") : quo_model_noun (model);
 }
 
-static const char *
-skip_name (const char *sentence, const char *name)
-{
-  const char *colon;
-
-  if (!g_str_has_prefix (sentence, name))
-    return sentence;
-  colon = strstr (sentence, ": ");
-
-  return colon != NULL ? colon + 2 : sentence;
-}
-
 static void
 clear_dependency (gpointer dependency)
 {
@@ -497,7 +485,8 @@ quo_violation_name (const QuoVerdict *verdict)
 const char *
 quo_violation_reason (const QuoVerdict *verdict)
 {
-  return skip_name (verdict->sentence, quo_name_anomaly (verdict).title);
+  g_assert (verdict->name_length <= strlen (verdict->sentence));
+  return verdict->sentence + verdict->name_length;
 }
 
 /**

@@ -71,7 +71,6 @@ void quo_explanation_free (QuoExplanation *self);
 const char *quo_model_noun (QuoModel model);
 const char *quo_classroom_model_name (QuoModel model);
 const char *quo_violation_reason (const QuoVerdict *verdict);
-gboolean quo_append_sources (GString *text, QuoHistory *history, const QuoVerdict *verdict);
 const char *quo_violation_name (const QuoVerdict *verdict);
 char *quo_violation_title (const QuoVerdict *verdict);
 char **quo_explanation_notes (const QuoExplanation *self, QuoHistory *history);

@@ -23,6 +23,7 @@ tell (QuoVerdict *verdict,
 {
   verdict->anomaly = g_strdup (anomaly);
   verdict->sentence = g_strconcat (quo_name_anomaly (verdict).title, ": ", details, NULL);
+  verdict->name_length = strlen (verdict->sentence) - strlen (details);
   g_free (details);
 }
 

@@ -395,8 +395,8 @@ quo_describe_cycle_by_clients (QuoHistory *history, const QuoVerdict *verdict)
 
 /* Appends the process and line of the transactions of a violation, unless they have names of their
  * own. Returns whether it names several. */
-gboolean
-quo_append_sources (GString *text, QuoHistory *history, const QuoVerdict *verdict)
+static gboolean
+append_sources (GString *text, QuoHistory *history, const QuoVerdict *verdict)
 {
   g_autoptr (GArray) transactions = g_array_new (FALSE, FALSE, sizeof (guint32));
 
@@ -443,11 +443,15 @@ quo_explain_transactions (QuoHistory *history, QuoVerdict *verdict)
 
   label = quo_label_anomaly (quo_name_anomaly (verdict).title, verdict->anomaly);
   text = g_string_append (g_string_new (label), ": ");
+  verdict->name_length = text->len;
   if (misread != NULL)
     g_string_append (text, misread);
   else
     append_cycle (text, history, verdict, NAMED_BY_NUMBER);
-  quo_append_sources (text, history, verdict);
+
+  gsize length = text->len;
+
+  verdict->sources_length = append_sources (text, history, verdict) ? text->len - length : 0;
   g_free (verdict->sentence);
   verdict->sentence = g_string_free (text, FALSE);
 }

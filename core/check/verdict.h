@@ -75,6 +75,8 @@ typedef struct
   QuoVerdictKind  kind;
   QuoReason       reason;
   char           *sentence;     /* translated; "" when it holds */
+  gsize           name_length;  /* of the anomaly's name and its colon, with which @sentence begins */
+  gsize           sources_length; /* of the list of several transactions with which it ends; or 0 */
 
   /* HOLDS: the operations that took effect, in an order that proves it; NULL for
    * models that give each process or each key an order of its own, and for what was

@@ -30,20 +30,6 @@ quo_declaration_elects_for_log (const QuoDeclaration *self)
   return quo_semantics_of (self)->deadline == QUO_DEADLINE_ELECTION;
 }
 
-/**
- * quo_declaration_find_members:
- *
- * Returns: the field with a node's configuration of members, or -1 if the protocol has none
- */
-int
-quo_declaration_find_members (const QuoDeclaration *self)
-{
-  for (const QuoReplicaSpec *spec = self->replicas; spec != NULL && spec->field != NULL; spec++)
-    if (spec->members != NULL)
-      return quo_declaration_find_field (self, spec->members);
-  return -1;
-}
-
 /* Whether a configuration names @node from @text on, and before the separator @end if it has that. */
 static gboolean
 names_before (QuoTrace *trace, const char *text, const char *end, guint node)
@@ -281,17 +267,17 @@ count_nodes (const QuoVoters *self)
 }
 
 /**
- * quo_voters_list:
+ * quo_voters_list_new:
  *
- * Returns: (element-type guint) (transfer full): the nodes of quo_voters_contain()
+ * Returns: (element-type guint) (transfer full): the voters that are none in @before
  */
 GArray *
-quo_voters_list (const QuoVoters *self)
+quo_voters_list_new (const QuoVoters *self, const QuoVoters *before)
 {
   GArray *nodes = g_array_new (FALSE, FALSE, sizeof (guint));
 
   for (guint node = 0; node < count_nodes (self); node++)
-    if (quo_voters_contain (self, node))
+    if (quo_voters_contain (self, node) && !quo_voters_contain (before, node))
       g_array_append_val (nodes, node);
   return nodes;
 }

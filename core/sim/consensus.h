@@ -27,7 +27,6 @@ typedef struct
 } QuoVoters;
 
 gboolean quo_declaration_elects_for_log (const QuoDeclaration *self);
-int quo_declaration_find_members (const QuoDeclaration *self);
 gboolean quo_trace_names_member (QuoTrace *self, gint64 members, guint node);
 const char *quo_replay_name_nonvoter (QuoReplay *self, guint node);
 
@@ -39,7 +38,7 @@ quo_trace_is_majority_for (QuoTraceIndex *index, guint32 n_events, guint node, c
 
 QuoVoters quo_voters_at (QuoTraceIndex *index, guint32 n_events);
 gboolean quo_voters_contain (const QuoVoters *self, guint node);
-GArray *quo_voters_list (const QuoVoters *self);
+GArray *quo_voters_list_new (const QuoVoters *self, const QuoVoters *before);
 GArray *quo_voters_list_new_learners (const QuoVoters *self, const QuoVoters *before);
 guint32 quo_voters_find_origin (const QuoVoters *self);
 guint quo_voters_count (const QuoVoters *self, const guint8 *nodes);

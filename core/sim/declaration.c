@@ -289,6 +289,20 @@ quo_declaration_find_use (const QuoDeclaration *self,
 }
 
 /**
+ * quo_declaration_find_members:
+ *
+ * Returns: the field with a node's configuration of members, or -1 if the protocol has none
+ */
+int
+quo_declaration_find_members (const QuoDeclaration *self)
+{
+  for (const QuoReplicaSpec *spec = self->replicas; spec != NULL && spec->field != NULL; spec++)
+    if (spec->members != NULL)
+      return quo_declaration_find_field (self, spec->members);
+  return -1;
+}
+
+/**
  * quo_declaration_position:
  * @self: a declaration
  *

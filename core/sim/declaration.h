@@ -481,6 +481,7 @@ const QuoMessageSpec   *quo_declaration_message      (const QuoDeclaration *self
                                                       guint                 kind);
 int                     quo_declaration_find_field   (const QuoDeclaration *self,
                                                       const char           *id);
+int                     quo_declaration_find_members (const QuoDeclaration *self);
 int                     quo_declaration_find_use     (const QuoDeclaration *self,
                                                       QuoUse                use);
 int                     quo_declaration_position     (const QuoDeclaration *self);

@@ -178,3 +178,20 @@ quo_fault_span_label (const QuoFaultSpan *self, QuoTrace *trace)
       return g_strdup (_ ("circuit breaker open"));
     }
 }
+
+/* Whether the nodes that run at the end are those that have been running since @time. */
+gboolean
+quo_trace_has_same_nodes_since (QuoTraceIndex *index, QuoTime time)
+{
+  guint n = 0;
+  const QuoFaultSpan *const *faults = quo_trace_faults (index, &n);
+
+  for (guint i = 0; i < n; i++)
+    {
+      gboolean ends_later = faults[i]->end != QUO_NO_EVENT && faults[i]->to > time;
+
+      if ((faults[i]->kind & QUO_FAULTS_STOPPING) != 0 && (faults[i]->from > time || ends_later))
+        return FALSE;
+    }
+  return TRUE;
+}

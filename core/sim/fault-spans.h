@@ -61,6 +61,7 @@ struct _QuoFaultSpan
 
 /* All spans, in the order of @begin. The array is valid until the index is extended. */
 const QuoFaultSpan *const *quo_trace_faults (QuoTraceIndex *index, guint *ret_n);
+gboolean quo_trace_has_same_nodes_since (QuoTraceIndex *index, QuoTime time);
 
 /* The latest span of one of @kinds that holds just after @event and affects @from and @to. */
 const QuoFaultSpan *

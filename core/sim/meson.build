@@ -101,6 +101,7 @@ sim_sources = files (
   'trace.c',
   'transaction-roles.c',
   'void-note.c',
+  'votes.c',
   'waits.c',
   'wake.c',
 )

@@ -16,7 +16,6 @@
 #include "sim/describe.h"
 #include "sim/meaning.h"
 #include "sim/result-words.h"
-#include "sim/scan.h"
 #include "sim/trace-annotations.h"
 #include "story/moments-private.h"
 
@@ -32,13 +31,6 @@ typedef struct
   QuoGist request, result;
   char *outcome; /* a clause that begins with the operation, such as "bob's read x" */
 } NamedOperation;
-
-static gboolean
-say_the_same (QuoGist one, QuoGist other, gboolean ignores_times)
-{
-  return ignores_times ? quo_gist_equal_but_for_times (&one, &other)
-                       : quo_gist_equal (&one, &other);
-}
 
 /* Whether the headline is about @event, which may be QUO_NO_EVENT. It names a single failure. */
 static gboolean
@@ -174,26 +166,7 @@ compare_operations (EndingSearch *self, gboolean is_added)
 
 /* Outcomes */
 
-/* Adds how many transactions or sagas have each decision. */
-static void
-add_tally (QuoGist *gist, QuoTrace *trace)
-{
-  static const QuoMeaning decisions[]
-    = { QUO_MEANS_COMMITTED, QUO_MEANS_ABORTED, QUO_MEANS_COMPENSATED };
-  QuoNote note;
-
-  for (guint i = 0; i < G_N_ELEMENTS (decisions); i++)
-    {
-      g_auto (QuoMap) decided = { 0 };
-
-      quo_each_note (event, trace, decisions[i], 0, &note)
-        quo_map_set (&decided, note.number, TRUE);
-      quo_gist_add_number (gist, decided.len);
-    }
-}
-
-/* It has only what the sentence of @finding is sure to state, so that two findings with different
- * gists never read alike. */
+/* It has what @finding is about, but neither its times nor its values. */
 QuoGist
 quo_finding_gist (const QuoFinding *finding, QuoRun *run)
 {
@@ -212,12 +185,6 @@ quo_finding_gist (const QuoFinding *finding, QuoRun *run)
   quo_gist_add_number (&gist, finding->kind->is_fate ? finding->count : 0);
   quo_each (const guint, node, is_about_leader ? finding->nodes : NULL)
     quo_gist_add_participant (&gist, trace, *node);
-  if (is_about_leader || finding->kind == &quo_kind_spread)
-    quo_gist_add_time (&gist, finding->time);
-  if (finding->kind == &quo_kind_was_in_doubt)
-    quo_gist_add_time (&gist, finding->duration);
-  if (finding->kind->is_tally)
-    add_tally (&gist, trace);
   return gist;
 }
 
@@ -230,16 +197,13 @@ find_outcome (const QuoAnswer *answer)
   return subject->plain_outcome != NULL ? subject->plain_outcome : subject->supplement;
 }
 
-/* Returns a gist by which to compare the convergence. It is the same, whichever of the replicas are
- * running; only a time after @from can have changed. */
+/* Returns a gist of the values on which the replicas agree, whichever of them are running. */
 static QuoGist
-identify_convergence (const QuoComparedRun *side, const QuoFinding *convergence, QuoTime from)
+identify_data (const QuoComparedRun *side)
 {
   g_autoptr (GArray) keys = quo_monitor_final_keys (quo_run_monitor (side->run), QUO_TIME_NEVER);
   QuoGist gist = { 0 };
 
-  if (convergence->nodes->len != 1)
-    quo_gist_add_time (&gist, MAX (convergence->time, from));
   quo_each (const QuoFinalKey, key, keys)
     {
       quo_gist_add_value (&gist, side->trace, QUO_TYPE_NAME, key->key);
@@ -260,43 +224,45 @@ is_about_kept_data (const EndingSearch *self, const QuoFinding *outcome, gboolea
                            || (outcome->key != NULL && outcome->standing == QUO_STANDING_OUTCOME
                                && outcome->time < from);
 
-  return is_about_data && now != NULL && before != NULL
-         && say_the_same (identify_convergence (self->now, now, from),
-                          identify_convergence (self->before, before, from), ignores_times);
+  if (!is_about_data || now == NULL || before == NULL)
+    return FALSE;
+
+  QuoGist data = identify_data (self->now), old_data = identify_data (self->before);
+
+  /* Only a time after the edit can have changed. */
+  return quo_gist_equal (&data, &old_data)
+         && (ignores_times || MAX (now->time, from) == MAX (before->time, from));
 }
 
-/* Whether @outcome of the run @side is true of the other run too. */
+/* Whether @outcome of the run before the edit is still true. */
 static gboolean
-is_shared (const EndingSearch *self,
-           const QuoComparedRun *side,
-           const QuoFinding *outcome,
-           gboolean ignores_times)
+still_holds (const EndingSearch *self, const QuoFinding *outcome, gboolean ignores_times)
 {
-  const QuoComparedRun *other = side == self->now ? self->before : self->now;
-  QuoGist gist = quo_finding_gist (outcome, side->run);
+  QuoGist gist = quo_finding_gist (outcome, self->before->run);
 
-  if (outcome->kind == &quo_kind_converged)
-    return is_about_kept_data (self, outcome, ignores_times);
-  quo_each (const QuoFinding, finding, other->answer->findings)
-    if (say_the_same (gist, quo_finding_gist (finding, other->run), ignores_times))
-      return TRUE;
+  quo_each (const QuoFinding, finding, self->now->answer->findings)
+    {
+      QuoGist other = quo_finding_gist (finding, self->now->run);
+      gboolean is_alike = ignores_times && outcome->kind != &quo_kind_converged;
+
+      if (quo_gist_equal (&gist, &other)
+          && (is_alike || g_str_equal (finding->sentence, outcome->sentence)))
+        return TRUE;
+    }
   return is_about_kept_data (self, outcome, ignores_times);
 }
 
-/* Whether the new headline states only what was true before. A gist says little about harm, which
- * is therefore known to be the same only if it precedes the edit. */
 static gboolean
 has_same_outcome (const EndingSearch *self)
 {
   const QuoAnswer *now = self->now->answer, *before = self->before->answer;
-  const QuoFinding *outcome = find_outcome (now);
-  gboolean is_known
-    = now->result == QUO_ANSWER_PASSED
-        ? quo_answer_count_unserved (now) + quo_answer_count_unserved (before) == 0
-        : now->main->time < self->change->from && now->main->kind->rank < QUO_CLASS_LIVENESS;
+  const QuoFinding *outcome = find_outcome (now), *old_outcome = find_outcome (before);
+  gboolean keeps_data = now->problem == NULL && before->problem == NULL && outcome != NULL
+                        && old_outcome != NULL && is_about_kept_data (self, outcome, FALSE)
+                        && is_about_kept_data (self, old_outcome, FALSE);
 
-  return is_known && now->result == before->result && now->grade == before->grade
-         && (outcome == NULL || is_shared (self, self->now, outcome, FALSE));
+  return now->grade == before->grade
+         && (keeps_data || g_str_equal (now->plain_sentence, before->plain_sentence));
 }
 
 static gboolean
@@ -305,7 +271,7 @@ compare_outcomes (EndingSearch *self, gboolean ignores_times)
   const QuoAnswer *before = self->before->answer;
   const QuoFinding *outcome = find_outcome (before);
 
-  if (outcome != NULL ? is_shared (self, self->before, outcome, ignores_times)
+  if (outcome != NULL ? still_holds (self, outcome, ignores_times)
                       : self->now->answer->result == before->result)
     return FALSE;
 

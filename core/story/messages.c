@@ -6,7 +6,7 @@
 
 #include "base/each.h"
 #include "sim/lookup.h"
-#include "sim/scan.h"
+#include "sim/votes.h"
 
 /* Among more nodes, any figure counts the replies to a broadcast that decide nothing. */
 #define REPLIES_NODES_MAX 5
@@ -203,72 +203,15 @@ quo_group_add_replies (QuoTeller *self, gboolean has_all)
     }
 }
 
-/* Returns the term for which the message @send asks a node for its vote, or else -1. */
-static gint64
-read_requested_term (const QuoTeller *self, guint32 send)
-{
-  QuoFlight flight;
-
-  if (!quo_teller_is (self, send, QUO_KINDS (SEND))
-      || !quo_trace_flight (self->index, send, &flight) || flight.is_reply
-      || MAX (flight.from, flight.to) >= self->n_nodes)
-    return -1;
-
-  QuoRoleSpan span = quo_trace_index_span_at (self->index, flight.from, send + 1);
-
-  return self->declaration->roles[span.role].meaning == QUO_MEANS_CANDIDATE ? span.epoch : -1;
-}
-
-/* Adds the requests for @term that had reached the sender of @refusal, unless it votes for itself. */
-static void
-add_rivals (QuoTeller *self, guint32 refusal, gint64 term, QuoLevel level)
-{
-  guint voter = quo_trace_node (self->trace, refusal);
-  QuoRoleSpan span = quo_trace_index_span_at (self->index, voter, refusal);
-
-  if (span.epoch != term || self->declaration->roles[span.role].meaning == QUO_MEANS_CANDIDATE)
-    return;
-  quo_each_event (arrival, self->trace, QUO_EVENT_DELIVER, quo_trace_step (self->trace, span.event),
-                  refusal)
-    if (arrival.node == voter && read_requested_term (self, arrival.cause) == term
-        && !quo_map_contains (&self->picks, arrival.cause))
-      quo_group_add (self, arrival.cause, level);
-}
-
-/* Adds what decides the candidacy of the drawn @request. A winner has the votes that made its
- * majority. A loser has all replies, its rivals' requests, and as a subject all its own. */
 static void
 add_votes (QuoTeller *self, guint32 request, QuoLevel level)
 {
-  guint n = 0;
-  const QuoRoleSpan *spans
-    = quo_trace_index_spans (self->index, quo_trace_node (self->trace, request), self->end, &n);
-  guint next = quo_count_before (spans, n, sizeof *spans, request + 1);
-  guint32 step = quo_trace_step (self->trace, request);
-  guint32 end = MIN (next < n ? spans[next].event + 1 : self->end, step + QUO_SEARCH_MAX);
-  gboolean wins
-    = next < n && self->declaration->roles[spans[next].role].meaning == QUO_MEANS_LEADER;
-  /* A node that only asks whether it could win does not enter a term. */
-  gboolean is_new_term = next < 2 || spans[next - 1].epoch > spans[next - 2].epoch;
-  QuoFlight flight;
+  g_autoptr (GArray) sends
+    = quo_trace_list_deciding_votes (self->index, request, self->end, level == QUO_LEVEL_SUBJECT);
 
-  for (guint32 i = step; i < end; i++)
-    {
-      guint32 asked = quo_teller_request_of (self, i);
-
-      if (!quo_teller_is (self, i, QUO_KINDS (SEND)) || !quo_trace_flight (self->index, i, &flight)
-          || quo_trace_step (self->trace, asked != QUO_NO_EVENT ? asked : i) != step)
-        continue;
-
-      gboolean is_counted = flight.is_reply && !flight.is_refusal && flight.end < end
-                            && flight.fate == QUO_FLIGHT_DELIVERED;
-      gboolean explains_defeat = !wins && (flight.is_reply || level == QUO_LEVEL_SUBJECT);
-
-      if ((is_counted || explains_defeat) && !quo_map_contains (&self->picks, i))
-        quo_group_add (self, i, level);
-      if (flight.is_refusal && !wins && is_new_term)
-        add_rivals (self, i, read_requested_term (self, request), level);
-    }
+  quo_each (const guint32, send, sends)
+    if (!quo_map_contains (&self->picks, *send))
+      quo_group_add (self, *send, level);
 }
 
 /* Takes the votes that decided each election of which a request is drawn. */
@@ -283,7 +226,7 @@ quo_teller_take_votes (QuoTeller *self)
       || uses->role < 0)
     return;
   for (guint at = 0; quo_map_next (&self->picks, &at, &event, &level);)
-    if (read_requested_term (self, (guint32) event) >= 0
+    if (quo_trace_requested_term (self->index, (guint32) event) >= 0
         && quo_map_set (&steps, quo_map_pair (quo_trace_step (self->trace, (guint32) event), level),
                         TRUE))
       add_votes (self, (guint32) event, (QuoLevel) level);

@@ -30,6 +30,7 @@ add_pause (QuoPlayStops *self, QuoRun *run, const QuoMomentStep *caption)
       g_autofree char *sentence = last->sentence;
 
       last->sentence = quo_join_sentences (sentence, caption->text);
+      last->reason_length = caption->reason_length;
       return;
     }
 

@@ -40,13 +40,6 @@ extern const QuoFindingKind quo_kind_two_primaries;
 /* A leader was replaced, and has not learned it or has done no harm. */
 extern const QuoFindingKind quo_kind_deposed;
 
-/* What an operator has done: the members at the end, and the response to the last other command. */
-extern const QuoFindingKind quo_kind_members_changed;
-extern const QuoFindingKind quo_kind_command;
-
-/* How far an update has spread. */
-extern const QuoFindingKind quo_kind_spread;
-
 /* Some operations did not succeed. This one is only an outcome. */
 extern const QuoFindingKind quo_kind_service_interrupted;
 

@@ -166,56 +166,29 @@ is_plain_crash (const QuoFaultSpan *fault)
   return fault->kind == QUO_FAULT_CRASH && !fault->loses_disk;
 }
 
-/* Returns NULL unless the faults that @is_member accepts strike several nodes, each of them once. */
-static GArray *
-list_struck_nodes (const GPtrArray *faults, gboolean (*is_member) (const QuoFaultSpan *))
+/* @faults are the crashes of two nodes, or their lost disks. */
+static char *
+describe_pair (const GPtrArray *faults, QuoRun *run)
 {
+  const QuoFaultSpan *one = faults->pdata[0], *other = faults->pdata[1];
   g_autoptr (GArray) nodes = g_array_new (FALSE, FALSE, sizeof (guint));
+  char buffer[32];
 
-  quo_each_pointer (const QuoFaultSpan, fault, faults)
-    {
-      if (!is_member (fault))
-        continue;
-      quo_each (const guint, node, nodes)
-        if (*node == fault->node)
-          return NULL;
-      g_array_append_val (nodes, fault->node);
-    }
-  return nodes->len > 1 ? g_steal_pointer (&nodes) : NULL;
-}
+  g_array_append_vals (nodes, (guint[]){ one->node, other->node }, 2);
 
-/* Each of @faults is the crash of another node. */
-static char *
-describe_crashes (const GPtrArray *faults, QuoRun *run)
-{
-  g_autoptr (GArray) crashed = list_struck_nodes (faults, is_plain_crash);
-  g_autoptr (GArray) restarted = g_array_new (FALSE, FALSE, sizeof (guint));
-
-  quo_each_pointer (const QuoFaultSpan, fault, faults)
-    if (has_ended (fault, run))
-      g_array_append_val (restarted, fault->node);
-
-  g_autofree char *all = quo_run_list_nodes (run, crashed);
-
-  if (restarted->len == 0 || restarted->len == crashed->len)
-    return g_strdup_printf (restarted->len == 0 ? C_ ("several nodes", "%s crashed")
-                                                : C_ ("several nodes", "%s crashed and restarted"),
-                            all);
-
-  g_autofree char *some = quo_run_list_nodes (run, restarted);
-
-  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s crashed, and %s restarted",
-                                       "%s crashed, and %s restarted", restarted->len),
-                          all, some);
-}
-
-static char *
-describe_disk_losses (const GPtrArray *faults, QuoRun *run)
-{
-  g_autoptr (GArray) nodes = list_struck_nodes (faults, quo_fault_span_is_disk_loss);
   g_autofree char *names = quo_run_list_nodes (run, nodes);
 
-  return g_strdup_printf (_ ("%s lost their disks"), names);
+  if (quo_fault_span_is_disk_loss (one))
+    return g_strdup_printf (_ ("%s lost their disks"), names);
+  if (has_ended (one, run) == has_ended (other, run))
+    return g_strdup_printf (has_ended (one, run) ? C_ ("several nodes", "%s crashed and restarted")
+                                                 : C_ ("several nodes", "%s crashed"),
+                            names);
+
+  guint restarted = has_ended (one, run) ? one->node : other->node;
+
+  return g_strdup_printf (_ ("%s crashed, and %s restarted"), names,
+                          quo_trace_label (quo_run_trace (run), restarted, buffer));
 }
 
 static gboolean
@@ -227,41 +200,28 @@ is_repetition (const QuoFaultSpan *one, const QuoFaultSpan *other)
   return one->kind == other->kind && one->loses_disk == other->loses_disk && is_same_target;
 }
 
-/* One action that strikes several nodes counts as one fault. */
+/* The crashes of two nodes share a sentence, and so do their lost disks. */
 static gboolean
-are_few (const GPtrArray *faults)
+are_pair (const GPtrArray *faults)
 {
-  guint n_actions = 0;
-  guint32 action = QUO_NO_EVENT;
+  if (faults->len != 2)
+    return FALSE;
 
-  quo_each_pointer (const QuoFaultSpan, fault, faults)
-    {
-      n_actions += fault->action == QUO_NO_EVENT || fault->action != action ? 1 : 0;
-      action = fault->action;
-    }
-  return n_actions <= NAMED_FAULTS_MAX;
+  const QuoFaultSpan *one = faults->pdata[0], *other = faults->pdata[1];
+  gboolean are_crashes = is_plain_crash (one) && is_plain_crash (other);
+  gboolean are_losses = quo_fault_span_is_disk_loss (one) && quo_fault_span_is_disk_loss (other);
+
+  return (are_crashes || are_losses) && one->node != other->node;
 }
 
-static gboolean
-strike_together (const GPtrArray *faults, gboolean (*is_member) (const QuoFaultSpan *))
-{
-  g_autoptr (GArray) nodes = are_few (faults) ? list_struck_nodes (faults, is_member) : NULL;
-
-  return nodes != NULL && nodes->len == faults->len;
-}
-
-/* Returns how many sentences name @faults, or 0 if they are only counted. The crashes of several
- * nodes share a sentence, and so do their lost disks. */
+/* Returns how many sentences name @faults, or 0 if they are only counted. */
 guint
 quo_faults_count_sentences (const GPtrArray *faults)
 {
-  if (strike_together (faults, is_plain_crash)
-      || strike_together (faults, quo_fault_span_is_disk_loss))
-    return 1;
   if (faults->len > NAMED_FAULTS_MAX
       || (faults->len > 1 && is_repetition (faults->pdata[0], faults->pdata[1])))
     return 0;
-  return faults->len;
+  return are_pair (faults) ? 1 : faults->len;
 }
 
 static guint
@@ -366,10 +326,8 @@ name_faults (GPtrArray *sentences, const QuoAnswer *self, QuoRun *run)
 {
   const GPtrArray *faults = self->subject.faults;
 
-  if (strike_together (faults, is_plain_crash))
-    g_ptr_array_add (sentences, describe_crashes (faults, run));
-  else if (strike_together (faults, quo_fault_span_is_disk_loss))
-    g_ptr_array_add (sentences, describe_disk_losses (faults, run));
+  if (are_pair (faults))
+    g_ptr_array_add (sentences, describe_pair (faults, run));
   else if (faults->len == 1 && cuts_off_subject (self, faults->pdata[0], run))
     /* Translators: “them” refers to the nodes with which the previous sentence ends. */
     g_ptr_array_add (sentences, g_strdup (_ ("A partition cut them off")));

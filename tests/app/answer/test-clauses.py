@@ -107,7 +107,7 @@ def more_than_two_faults_are_counted():
     same(clauses({**cluster, 'script': crashes})[0][1], 'The run had 3 crashes')
     same(clauses({**cluster, 'script': crashes[:2]})[0][1], 'A and B crashed')
     together = act(500, 'crash', node=list('ABC'))
-    same(clauses({**cluster, 'script': [together]})[0][1], 'A, B and C crashed')
+    same(clauses({**cluster, 'script': [together]})[0][1], 'The run had 3 crashes')
 
 
 def commands_of(*script, **changes):
@@ -117,15 +117,15 @@ def commands_of(*script, **changes):
 
 
 def the_headline_tells_what_an_operator_did():
-    same(case('add-member')[0], ('command', 'The voters changed from A, B and C to A, B, C and D'))
+    same(case('add-member')[0], ('command', 'D joined the voters'))
     add = act(400, 'add-member', node='A', server='D')
     transfer = act(800, 'transfer', node='A', to='B')
     same(commands_of(transfer), ['A transfers leadership to B'])
     same(commands_of(add, transfer),
-         ['The voters changed from A, B and C to A, B, C and D', 'A transfers leadership to B'])
-    same(commands_of(act(400, 'add-learner', node='A', server='D')), ['D became a learner'])
+         ['D joined the voters', 'A transfers leadership to B'])
+    same(commands_of(act(400, 'add-learner', node='A', server='D')), ['D joined the cluster without a vote'])
     same(commands_of(act(400, 'change-members', node='A', members='A D')),
-         ['The voters changed from A, B and C to A and D'])
+         ['D joined the voters, and B and C left them'])
     same(commands_of({**add, 'node': 'B'}), ['B rejects membership change: not the leader'])
 
 
@@ -149,7 +149,8 @@ def a_leader_that_has_not_stepped_down_is_counted():
     same(case('stale-leader'), [
         ('trigger', 'C was isolated'),
         ('outcome', 'A replaced C as leader at 1.144 s (2 changes in all)'),
-        ('supplement', 'C still acts as leader too, because it has not learned that it was replaced'),
+        ('supplement',
+         'C still acts as leader too, because it has not learned that it was replaced'),
     ])
 
 

@@ -16,7 +16,7 @@ from tap import same
 # The result, the grade, and the headline.
 CASES = {
     'late-node': ('anomaly-found', 'impaired', 'Stuck: The update x = “1” reached only 4 of 6 '
-                  'nodes by 1.5 s. n6 never receives it. n6 was isolated'),
+                  'nodes by 1.5 s, and never reaches n6. n6 was isolated'),
     'minority': ('passed', 'impaired', "A partition cut off A and B for 3.69 s. 2 of 4 operations "
                  "did not succeed. alice's write x = “8” "
                  'was truncated from the logs of A and B (one of 2 such writes)'),
@@ -25,19 +25,19 @@ CASES = {
     'named-events': ('passed', 'good',
                      'Passed: Events “e11” and “e21” are concurrent '
                      '(one of 2 such pairs of events)'),
-    'rescued': ('passed', 'impaired', 'T1 committed at C, P1, P2 and P3; P2 and P3 were in doubt '
-                'for 540 ms. C crashed. P2 voted YES, so it may not decide alone'),
+    'rescued': ('passed', 'impaired', 'T1 committed at C, P1, P2 and P3; P2 and P3 learned the '
+                'decision from P1 after 540 ms in doubt. C crashed. 1 of 1 request served'),
     'two-partitions': ('passed', 'impaired', 'A partition cut off D and E for 99 ms. The replicas '
                        'of key x still differ when the run ends: “20” on A, B and C; “10” on D '
-                       'and E'),
+                       'and E. 2 of 2 operations succeeded'),
     'two-primaries': ('passed', 'impaired',
                       'A was isolated. A still acts as primary beside B, and both would '
                       'acknowledge writes. 2 of 2 operations succeeded'),
     'two-rumours': ('passed', 'good', 'Passed: The update news = “bye” reached all 12 nodes by '
                     '820 ms (round 8), and overwrote “hello”'),
     'wiped-disks': ('failed', 'wrong',
-                    'Failed: The write x = “1” by a was acknowledged at 641 ms but lost. A and B '
-                    'lost their disks. C was down for 1.5 s'),
+                    'Failed: The write x = “1” by a was acknowledged at 641 ms but lost. 3 faults '
+                    'together caused this'),
 }
 
 
@@ -164,7 +164,7 @@ def a_short_doubt_is_named_if_a_fault_made_it():
     late = act(0, 'delay', by='7ms', message={'kind': 'COMMIT', 'to': 'P2'})
     same(run(starter('two-phase-commit', late))['answer']['text'],
          'Passed: One “COMMIT” from C to P2 was delayed by 7 ms. T1 committed at C, P1 and P2; '
-         'P2 was in doubt for 47 ms. 1 of 1 request served')
+         'P2 learned the decision from C after 47 ms in doubt. 1 of 1 request served')
     answer = cli('run', 'two-phase-commit-coordinator-crash', '-fjson').json['answer']
     contains(answer['text'], 'T1 aborted at P1, P2 and P3 after at least 2.044 s in doubt')
     contains(answer['remedies'][0]['text'], 'were in doubt for at least 2.044 s')
@@ -186,7 +186,7 @@ def a_lost_disk_counts_as_one_fault():
               act(300, 'crash', node='P2', lasts='50ms'),
               act(400, 'lose-disk', node='P1', lasts='50ms')]
     contains(run(starter('two-phase-commit', *faults, until='1s'))['answer']['text'],
-             'P1 and P2 crashed and restarted. P1 lost its disk')
+             'The run had 3 faults')
     faults.append(act(500, 'lose-disk', node='C', lasts='50ms'))
     contains(run(starter('two-phase-commit', *faults, until='1s'))['answer']['text'],
              'The run had 4 faults')
@@ -199,7 +199,7 @@ def unequal_times_in_doubt_give_a_lower_bound():
                 for node, delay in zip(('P1', 'P2'), delays)]
         return run(starter('two-phase-commit', *late, until='1s'))['answer']['text']
 
-    contains(headline(200, 200), 'P1 and P2 were in doubt for 240 ms')
+    contains(headline(200, 200), 'P1 and P2 learned the decision from C after 240 ms in doubt')
     contains(headline(200, 210), 'P1 and P2 were in doubt for at least 240 ms')
 
 
@@ -223,7 +223,7 @@ def an_isolated_node_is_not_said_to_serve():
 def a_spread_that_misses_nodes_is_dated_by_the_end():
     for until, count in ('2 s', 1), ('3 s', 2):
         contains(run(load('aftermath/late-rumor', until=until.replace(' ', '')))['answer']['text'],
-                 f'reached only {count} of 6 nodes by {until}.')
+                 f'reached only {count} of 6 nodes by {until}, and never reaches')
 
 
 def partitioned_gossip(*actions, cut_off='IJKL'):
@@ -233,11 +233,11 @@ def partitioned_gossip(*actions, cut_off='IJKL'):
 
 
 def nodes_that_are_cut_off_are_listed_once():
-    contains(partitioned_gossip(), '. I, J, K and L never receive it. A partition cut them off')
+    contains(partitioned_gossip(), ', and never reaches I, J, K and L. A partition cut them off')
     contains(partitioned_gossip(cut_off='HIJKL'),
-             '. H, I, J and 2 more never receive it. A partition cut them off')
+             ', and never reaches H, I, J and 2 more. A partition cut them off')
     # The origin is on the smaller side, so the others miss the update.
-    contains(partitioned_gossip(cut_off='AB'), 'more never receive it. A partition cut off A and B')
+    contains(partitioned_gossip(cut_off='AB'), 'more. A partition cut off A and B')
 
 
 def no_node_is_said_to_miss_the_value_that_it_has():
@@ -293,7 +293,8 @@ def a_node_that_lost_the_update_is_named():
         'script': [act(20, 'update', node='a', key='k', value='red'),
                    act(20, 'update', node='h', key='k', value='blue'),
                    act(450, 'crash', node='c', lasts='1s')]})
-    contains(report['answer']['text'], 'c later lost it; 1 node has “red”')
+    contains(report['answer']['text'], 'no value on c; “red” on f')
+    contains(' '.join(finding['text'] for finding in report['findings']), 'c later lost it')
 
 
 def a_node_that_crashed_later_is_not_called_running():

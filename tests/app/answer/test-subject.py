@@ -15,8 +15,8 @@ from command import cli, contains, run_claims
 from tap import same
 
 HEADLINES = {
-    'added-voter': 'Passed: A partition cut off A, B, C and 2 more for 750 ms. G replaced A as '
-                   "leader at 577.6 ms. alice's write x = 2 waited 956.6 ms",
+    'added-voter': 'Passed: H joined the voters. A partition cut off A, B, C and 2 more for '
+                   '750 ms. G replaced A as leader at 577.6 ms',
     'behind': 'Passed: S5 and S1 crashed, and S5 restarted. S5 was not elected in term 2: S2, S3 '
               "and S4 refused, because S5's log has the same last term but is shorter (length 1 "
               'against 3); its request did not reach S1. S2 replaced S1 as leader at 640.3 ms, '
@@ -164,7 +164,10 @@ def named_faults_and_waits_agree_with_the_events():
         report = run(scenario, '--events=all')
         text, faults = plain(report['answer']['text']), list_faults(report['events'])
         context = f'{text}: {json.dumps(scenario)}'
-        assert report['answer']['grade'] != 'good' or FAULT.search(text), context
+        counted = re.search(r'The run had (\d+) ', text)
+        n_faults = sum(each['do'] not in ('read', 'write') for each in scenario['script'])
+        assert report['answer']['grade'] != 'good' or FAULT.search(text) or counted, context
+        assert not counted or int(counted[1]) == n_faults > 2, context
         for found in FAULT.finditer(text):
             nodes, verb = re.findall(r'n\d', found[1] or found[4]), found[2] or found[3]
             durations = [faults[node, kinds[verb]] for node in nodes]

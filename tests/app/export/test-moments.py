@@ -139,7 +139,8 @@ def each_rule_of_a_script_is_given_once():
 
 def rightful_primary_is_not_doubted():
     told = texts(case('failover'))
-    assert_in_order(told, 'Rome begins to take over', 'Rome becomes primary in epoch 3.', 'ben reads x = 1.')
+    assert_in_order(told, 'Rome begins to take over', 'Rome becomes primary in epoch 3.',
+                    'ben reads x = 1.')
     for text in 'but needs', 'still the primary', 'without asking the primary':
         assert text not in ' '.join(told), told
 

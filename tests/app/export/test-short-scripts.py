@@ -204,7 +204,7 @@ def earlier_commits_do_not_follow_the_crash():
                              at(10, 'drop', message={'kind': 'COMMIT', 'to': 'C'}),
                              at(20, 'begin', 'A', key='x', value=1), at(55, 'crash', 'A'),
                              options={'cooperative-termination': True})).words,
-             'C was in doubt for 520 ms', 'B knows the outcome of T1')
+             'C learned the decision from B after 520 ms in doubt', 'B knows the outcome of T1')
 
 
 def deciding_timeout_is_marked():

@@ -99,9 +99,9 @@ def tsv_has_no_formulas():
 
 
 def failure_is_captioned_with_what_happened():
-    for form, model in (('text', 'Bounded staleness'), ('junit', 'bounded-staleness')):
+    for form in 'text', 'junit':
         out = cli('run', 'bound.json', '-f', form, status=3).out
-        assert re.search(f'{model} .*is violated', out), out
+        assert re.search('Bounded staleness .*is violated', out), out
         assert 'holds' not in out
     [outcome] = cli('run', 'bound.json', '-fjson', status=3).json['expectations']
     contains(outcome['text'], 'bounded-staleness holds')

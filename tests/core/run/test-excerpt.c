@@ -381,8 +381,9 @@ stale_read_begins_at_its_partition (void)
   g_assert_cmpuint (count_drawn (story, "AppendEntriesReply"), ==, 3);
 }
 
+/* Without a fault, it is the outcome that the caption states. */
 static void
-initial_election_is_drawn_in_short_runs (void)
+initial_election_is_drawn_without_faults (void)
 {
 #define WRITE "{ 'at': '800ms', 'do': 'write', 'client': 'alice', 'value': 1 }"
   static const char *const parts[] = {
@@ -398,7 +399,7 @@ initial_election_is_drawn_in_short_runs (void)
       g_autoptr (QuoRun) run = run_text (text);
       g_autoptr (QuoStory) story = quo_story_new (run, &(QuoStoryRequest){ 0 });
 
-      g_assert_cmpint (count_drawn (story, "RequestVote") > 0, ==, i > 0);
+      g_assert_cmpint (count_drawn (story, "RequestVote"), >, 0);
     }
 }
 
@@ -462,8 +463,8 @@ main (int argc, char **argv)
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/excerpt/stale-read-begins-at-its-partition",
                    stale_read_begins_at_its_partition);
-  g_test_add_func ("/excerpt/initial-election-is-drawn-in-short-runs",
-                   initial_election_is_drawn_in_short_runs);
+  g_test_add_func ("/excerpt/initial-election-is-drawn-without-faults",
+                   initial_election_is_drawn_without_faults);
   g_test_add_func ("/excerpt/recovery-is-not-shown-late", recovery_is_not_shown_late);
   g_test_add_func ("/excerpt/drawn-write-keeps-its-changes", drawn_write_keeps_its_changes);
   g_test_add_func ("/excerpt/kept-events-are-drawn", kept_events_are_drawn);

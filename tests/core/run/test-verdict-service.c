@@ -63,12 +63,14 @@ static void
 test_captions (void)
 {
   static const char *const cases[][2] = {
-    { "{'model':'linearizable'}", "linearizable is violated: Stale read: r read 1 from x *" },
+    { "{'model':'linearizable'}", "Linearizability is violated: Stale read: r read 1 from x *" },
     { "{'model':'causal','verdict':'violated'}", "the expected violation of causal did not occur" },
-    { "{'model':'causal','key':'xx'}", "causal is undecided (xx): No operation uses the key “xx”" },
+    { "{'model':'causal','key':'xx'}",
+      "Causal consistency is undecided (xx): No operation uses the key “xx”" },
     { "{'model':'causal','key':'1','verdict':'violated'}",
-      "causal is undecided (1): No operation uses *" },
-    { "{'model':'causal','client':'idle'}", "causal is undecided (idle): Client “idle” has no *" },
+      "Causal consistency is undecided (1): No operation uses *" },
+    { "{'model':'causal','client':'idle'}",
+      "Causal consistency is undecided (idle): Client “idle” has no *" },
     { "{'client':'r','nth':1,'value':2}", "unmet expectation “*”: the operation returned ok, “1”" },
     { "{'count':{'event':'crash','after':'3s'},'is':0}",
       "undecided expectation “*”: the run ended *" },

@@ -65,7 +65,7 @@ static const Case actions[] = {
 
 static const Case expectations[] = {
   { "{\"invariant\": \"small-terms\"}", "small-terms holds" },
-  { "{\"model\": \"causal\", \"verdict\": \"violated\"}", "causal is violated" },
+  { "{\"model\": \"causal\", \"verdict\": \"violated\"}", "Causal consistency is violated" },
   { "{\"at\": \"3s\", \"node\": \"A\", \"field\": \"role\", \"is\": \"leader\"}",
     "role of A is leader at 3 s" },
   { "{\"node\": \"@leader\", \"field\": \"log\", \"is\": [1, 1, 4]}",

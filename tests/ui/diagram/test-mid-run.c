@@ -598,8 +598,8 @@ cluster_agrees_with_replay (gconstpointer data)
   check_run (run, G_MAXUINT);
 }
 
-/* A, B, C and D vote, and D and the spare server E are cut off. A crash changes no size. Once A has
- * removed D, which cannot know that, the two sides count different voters. */
+/* A, B, C and D vote, and D and the spare server E are cut off. A crash changes no size. While A
+ * removes D, there is no single majority. Afterwards D has no vote, although it cannot know that. */
 static void
 sides_have_sizes_while_the_voters_agree (void)
 {
@@ -609,7 +609,8 @@ sides_have_sizes_while_the_voters_agree (void)
     const char *sizes[2];
   } cases[] = { { 250, { "3 of 4", "1 of 4" } },
                 { 350, { "3 of 4", "1 of 4" } },
-                { 900, { NULL } },
+                { 601, { NULL } },
+                { 900, { "3 of 3", "0 of 3" } },
                 { 450, { "3 of 4 (1 crashed)", "1 of 4" } } };
   g_autoptr (QuoRun) run = fixture_run (
     "{'quorate': 1, 'protocol': 'raft', 'nodes': ['A', 'B', 'C', 'D', 'E'], 'until': '1s',"

@@ -261,7 +261,8 @@ marks_finding (QuoScene *slide, const PictureMark *mark)
 static void
 check_nothing_is_early (const Case *self)
 {
-  g_autofree char *conclusion = quo_caption_conclusion (self->run, &(QuoStoryRequest){ 0 }, FALSE);
+  QuoStoryRequest request = { .has_all_beats = TRUE };
+  g_autofree char *conclusion = quo_caption_conclusion (self->run, &request, FALSE);
   guint concluding = conclusion != NULL ? find_telling (self, conclusion, 0) : 0;
 
   CHECK (self, concluding < self->slides->len, "no slide has the conclusion “%s”", conclusion);

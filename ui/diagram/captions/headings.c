@@ -6,22 +6,8 @@
 
 #include "base/each.h"
 #include "base/sentences.h"
+#include "diagram/shared/wrap.h"
 #include "story/phases.h"
-
-#include <pango/pango.h>
-
-/* Uses the sentence boundaries of Unicode (UAX #29). @text is an author's. */
-static char *
-take_first_sentence (const char *text)
-{
-  int length = (int) g_utf8_strlen (text, -1), end = MIN (1, length);
-  g_autofree PangoLogAttr *attrs = g_new0 (PangoLogAttr, (gsize) length + 1);
-
-  pango_get_log_attrs (text, -1, -1, pango_language_from_string ("und"), attrs, length + 1);
-  while (end < length && !attrs[end].is_sentence_boundary)
-    end++;
-  return g_strstrip (g_utf8_substring (text, 0, end));
-}
 
 static char *
 phase_title (const QuoStory *story, guint nth)
@@ -45,7 +31,7 @@ quo_caption_beat (const QuoStory *story, guint nth)
       g_assert (claim->kind == QUO_CLAIM_STEP);
 
       const char *whole = quo_scenario_story (quo_run_scenario (story->run), claim->step)->text;
-      g_autofree char *first = take_first_sentence (whole);
+      g_autofree char *first = quo_text_first_sentence (whole);
 
       quo_sentences_append (text, story->n_captions > QUO_HEADINGS_MAX ? first : whole);
     }

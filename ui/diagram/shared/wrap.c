@@ -228,3 +228,16 @@ quo_wrap_in_two (QuoMetrics *metrics,
     }
   return lines;
 }
+
+/* Returns the first sentence of an author's @text, by the boundaries of Unicode (UAX #29). */
+char *
+quo_text_first_sentence (const char *text)
+{
+  int length = (int) g_utf8_strlen (text, -1), end = MIN (1, length);
+  g_autofree PangoLogAttr *attrs = g_new0 (PangoLogAttr, (gsize) length + 1);
+
+  pango_get_log_attrs (text, -1, -1, pango_language_from_string ("und"), attrs, length + 1);
+  while (end < length && !attrs[end].is_sentence_boundary)
+    end++;
+  return g_strstrip (g_utf8_substring (text, 0, end));
+}

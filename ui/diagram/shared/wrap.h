@@ -3,6 +3,7 @@
 
 #include "scene/scene.h"
 
+char    *quo_text_first_sentence (const char *text);
 char   **quo_wrap_text     (QuoMetrics   *metrics,
                             QuoFont       font,
                             const char   *text,

@@ -8,8 +8,9 @@
 #include "sim/describe.h"
 #include "sim/step-bounds.h"
 
-const QuoFindingKind quo_kind_members_changed = { "members-changed", QUO_CLASS_DETAIL };
-const QuoFindingKind quo_kind_command = { "command", QUO_CLASS_DETAIL };
+static const QuoFindingKind members_changed
+  = { "members-changed", QUO_CLASS_DETAIL, .is_command = TRUE };
+static const QuoFindingKind response_kind = { "command", QUO_CLASS_DETAIL, .is_command = TRUE };
 
 /* Returns the first notable note of the step of @command, or QUO_NO_EVENT. The finding on the leader
  * tells a promotion. */
@@ -33,7 +34,7 @@ find_response (QuoSurvey *self, guint32 command)
 static void
 add_response (QuoSurvey *self, guint32 event)
 {
-  QuoFinding *finding = quo_survey_add (self, &quo_kind_command, FALSE, event);
+  QuoFinding *finding = quo_survey_add (self, &response_kind, FALSE, event);
   g_autoptr (GString) text = g_string_new (NULL);
   QuoEvent note;
 
@@ -50,24 +51,28 @@ add_members (QuoSurvey *self, guint32 first)
 {
   QuoVoters before = quo_voters_at (self->index, first);
   QuoVoters after = quo_voters_at (self->index, self->n_events);
-  g_autoptr (GArray) old = quo_voters_list (&before), now = quo_voters_list (&after);
+  g_autoptr (GArray) joined = quo_voters_list_new (&after, &before);
+  g_autoptr (GArray) left = quo_voters_list_new (&before, &after);
   g_autoptr (GArray) learners = quo_voters_list_new_learners (&after, &before);
-  gboolean has_same_voters
-    = old->len == now->len && memcmp (old->data, now->data, now->len * sizeof (guint)) == 0;
 
-  if (before.n == 0 || after.n == 0 || (has_same_voters && learners->len == 0))
+  if (before.n == 0 || after.n == 0 || joined->len + left->len + learners->len == 0)
     return FALSE;
 
   QuoFinding *finding
-    = quo_survey_add (self, &quo_kind_members_changed, FALSE, quo_voters_find_origin (&after));
+    = quo_survey_add (self, &members_changed, FALSE, quo_voters_find_origin (&after));
+  const char *title = _ ("Members");
 
-  if (has_same_voters)
-    quo_finding_describe (finding, _ ("Members"),
-                          ngettext ("%s became a learner", "%s became learners", learners->len),
-                          quo_survey_nodes (self, learners));
+  if (joined->len > 0 && left->len > 0)
+    quo_finding_describe (finding, title, _ ("%s joined the voters, and %s left them"),
+                          quo_survey_nodes (self, joined), quo_survey_nodes (self, left));
+  else if (joined->len > 0)
+    quo_finding_describe (finding, title, _ ("%s joined the voters"),
+                          quo_survey_nodes (self, joined));
+  else if (left->len > 0)
+    quo_finding_describe (finding, title, _ ("%s left the voters"), quo_survey_nodes (self, left));
   else
-    quo_finding_describe (finding, _ ("Members"), _ ("The voters changed from %s to %s"),
-                          quo_survey_nodes (self, old), quo_survey_nodes (self, now));
+    quo_finding_describe (finding, title, _ ("%s joined the cluster without a vote"),
+                          quo_survey_nodes (self, learners));
   return TRUE;
 }
 

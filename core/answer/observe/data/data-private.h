@@ -8,6 +8,7 @@
 G_BEGIN_DECLS
 
 extern const QuoFindingKind quo_kind_siblings;
+extern const QuoFindingKind quo_kind_spread;
 
 gboolean
 quo_survey_find_row (QuoSurvey *self, guint32 event, gint64 key, gint64 value, QuoChange *ret_row);

@@ -235,23 +235,6 @@ list_keys (QuoSurvey *self, GArray *keys)
   return list;
 }
 
-/* Whether the nodes that run at the end are those that have been running since @time. */
-static gboolean
-has_same_nodes_since (QuoSurvey *self, QuoTime time)
-{
-  guint n = 0;
-  const QuoFaultSpan *const *faults = quo_trace_faults (self->index, &n);
-
-  for (guint i = 0; i < n; i++)
-    {
-      gboolean ends_later = faults[i]->end != QUO_NO_EVENT && faults[i]->to > time;
-
-      if ((faults[i]->kind & QUO_FAULTS_STOPPING) != 0 && (faults[i]->from > time || ends_later))
-        return FALSE;
-    }
-  return TRUE;
-}
-
 static void
 add_convergence (QuoSurvey *self, const QuoFinalKey *last, GArray *keys)
 {
@@ -268,7 +251,7 @@ add_convergence (QuoSurvey *self, const QuoFinalKey *last, GArray *keys)
     /* Translators: a node, and a list such as “x = 1, y = 2”. */
     quo_finding_describe (finding, _ ("One copy"), _ ("%s has the only live copy at the end: %s"),
                           quo_survey_node (self, last->newer.node), list_keys (self, keys));
-  else if (!has_same_nodes_since (self, last->since))
+  else if (!quo_trace_has_same_nodes_since (self->index, last->since))
     quo_finding_describe (finding, _ ("Converged"),
                           /* Translators: a list such as “x = 1, y = 2”. */
                           has_absent ? _ ("The running replicas agree on %s at the end")
