@@ -26,6 +26,7 @@ struct _QuoAnswerCause
   GStrv excluded;            /* the paths of the other faults and their repairs */
   gboolean is_minimal;       /* FALSE if a limit left a removal undecided */
   gboolean is_confirmed;     /* all removals were repeated with the other seeds */
+  gboolean has_fault;        /* a member is more than a slow setting */
   gboolean has_moved_client; /* the mechanism says so, and belongs in the brief */
   guint32 decision;          /* the event of the deciding step, or QUO_NO_EVENT */
   char *mechanism;           /* translated, or NULL */

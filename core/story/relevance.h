@@ -36,8 +36,8 @@ typedef struct _QuoProblems QuoProblems;
 QuoRelevance *quo_run_relevance (QuoRun *run);
 QuoRelevance *quo_relevance_new_for_step (QuoRun *run, guint step);
 QuoRelevance *quo_relevance_new_for_filter (QuoRun *run, QuoFind *filter);
-QuoRelevance *quo_relevance_new_for_problems (QuoRun *run, const QuoProblems *problems);
-QuoRelevance *quo_relevance_new_for_violation (QuoRun *run, const QuoProblems *problems);
+QuoRelevance *
+quo_relevance_new_for_problems (QuoRun *run, const QuoProblems *problems, QuoLevel own_max);
 QuoRelevance *quo_relevance_new_for_events (QuoRun *run);
 QuoRelevance *quo_relevance_ref (QuoRelevance *self);
 void quo_relevance_unref (QuoRelevance *self);

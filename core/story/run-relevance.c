@@ -129,43 +129,22 @@ quo_relevance_new_for_filter (QuoRun *run, QuoFind *filter)
   return self;
 }
 
-static QuoRelevance *
-new_with_problems (QuoRun *run, const QuoProblems *problems, QuoLevel own_max)
-{
-  QuoRelevance *self = quo_relevance_derive (quo_run_relevance (run), own_max);
-
-  explain_problems (self, problems);
-  return self;
-}
-
 /**
  * quo_relevance_new_for_problems:
  * @run: a run
  * @problems: problems of @run
+ * @own_max: the highest level that the run's own events keep
  *
  * Returns: (transfer full): the run's levels, with the operations of @problems and their causes
  *   as further subject
  */
 QuoRelevance *
-quo_relevance_new_for_problems (QuoRun *run, const QuoProblems *problems)
+quo_relevance_new_for_problems (QuoRun *run, const QuoProblems *problems, QuoLevel own_max)
 {
   g_return_val_if_fail (run != NULL && problems != NULL, NULL);
 
-  return new_with_problems (run, problems, QUO_LEVEL_SUBJECT);
-}
+  QuoRelevance *self = quo_relevance_derive (quo_run_relevance (run), own_max);
 
-/**
- * quo_relevance_new_for_violation:
- * @run: a run
- * @problems: problems of @run
- *
- * Returns: (transfer full): a set in which only the operations of @problems and their causes are
- *   the subject; the run's own subject is context
- */
-QuoRelevance *
-quo_relevance_new_for_violation (QuoRun *run, const QuoProblems *problems)
-{
-  g_return_val_if_fail (run != NULL && problems != NULL, NULL);
-
-  return new_with_problems (run, problems, QUO_LEVEL_CONTEXT);
+  explain_problems (self, problems);
+  return self;
 }

@@ -85,7 +85,7 @@ def gossip(page):
         page.keys('Enter')
 
     expect(page, 'dotted line', lambda: page.drag(find_ring(page), find_arrow_end(page)),
-           'J, K and L never receive')
+           'never reaches I, J, K and L')
     expect(page, 'choose Update', update, '“bye” reached only 4 of 12 nodes')
     expect(page, 'Click Heal', lambda: page.tap(page.drawn('Heal', 'marks-0')[0]),
            '(round 16), and overwrote “hello”')

@@ -239,7 +239,7 @@ find_focus (QuoDiagram    *self,
   if (self->blamed == NULL || self->told != told || self->outcome != outcome)
     {
       g_clear_pointer (&self->blamed, quo_relevance_unref);
-      self->blamed = quo_relevance_new_for_problems (self->run, self->problems);
+      self->blamed = quo_relevance_new_for_problems (self->run, self->problems, QUO_LEVEL_SUBJECT);
       self->told = told;
       self->outcome = outcome;
       if (outcome != QUO_NO_EVENT)

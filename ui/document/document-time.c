@@ -199,7 +199,7 @@ quo_document_new_levels (QuoDocument *self)
   g_autoptr (QuoProblems) problems
     = quo_problems_new_for_model (self->run, self->verdicts, (int) self->model - 1);
 
-  return quo_relevance_new_for_problems (self->run, problems);
+  return quo_relevance_new_for_problems (self->run, problems, QUO_LEVEL_SUBJECT);
 }
 
 /**

@@ -159,7 +159,7 @@ choose_levels (QuoTimetable *self, const QuoPicture *picture)
         = quo_problems_new_for_model (run, checks ? quo_run_verdicts (run) : picture->verdicts,
                                       (int) picture->model - 1);
 
-      levels = quo_relevance_new_for_problems (run, problems);
+      levels = quo_relevance_new_for_problems (run, problems, QUO_LEVEL_SUBJECT);
       quo_relevance_raise_operations (levels, quo_run_trace (run));
       quo_relevance_raise_changes (levels, run);
     }

@@ -239,15 +239,14 @@ find_strikes (const CauseSearch *outer, guint32 *ret_last)
 /* Beside other faults, slow settings are only the conditions under which those do harm. Returns
  * (transfer full) the flags of the members, and describes the other kept suspects in @conditions. */
 static guint8 *
-choose_members (const CauseSearch *self, GString *conditions)
+choose_members (const CauseSearch *self, QuoAnswerCause *cause, GString *conditions)
 {
   const QuoSuspect *suspects = (const QuoSuspect *) self->trials->suspects->data;
   guint8 *is_member = g_memdup2 (self->is_kept, self->n + 1);
-  gboolean has_other_fault = FALSE;
 
   for (guint i = 0; i < self->n; i++)
-    has_other_fault |= is_member[i] && suspects[i].kind != QUO_SUSPECT_SLOWNESS;
-  for (guint i = 0; i < self->n && has_other_fault; i++)
+    cause->has_fault |= is_member[i] && suspects[i].kind != QUO_SUSPECT_SLOWNESS;
+  for (guint i = 0; i < self->n && cause->has_fault; i++)
     if (is_member[i] && suspects[i].kind == QUO_SUSPECT_SLOWNESS)
       {
         is_member[i] = FALSE;
@@ -289,7 +288,7 @@ find_cause (QuoCauseTrials *trials, guint target, const volatile gint *is_cancel
   cause->excluded = list_excluded (&search);
 
   g_autoptr (GString) conditions = g_string_new (NULL);
-  g_autofree guint8 *is_member = choose_members (&search, conditions);
+  g_autofree guint8 *is_member = choose_members (&search, cause, conditions);
 
   context.conditions = conditions->str;
   context.without = count_without_members (&search, is_member);

@@ -240,7 +240,7 @@ static void
 explain_operation (MechanismSearch *self, guint32 begun, guint32 end)
 {
   /* Without a fault, a majority that answers after the client has given up was not missing. */
-  guint32 deadline = self->cause->members->len > 0 ? end : QUO_NO_EVENT;
+  guint32 deadline = self->cause->has_fault ? end : QUO_NO_EVENT;
 
   choose_effects (self, begun, end != QUO_NO_EVENT ? end + 1 : end);
   if (ask (self, (QuoMechanismQuery){ QUO_EXPLAINS_TIMEOUT, .end = deadline }))

@@ -9,7 +9,6 @@
 #include "monitor/stores.h"
 #include "run/run-private.h"
 #include "sim/conditions.h"
-#include "sim/describe.h"
 
 /* Returns what the invariant requires: "At most one leader in a term". */
 const char *
@@ -84,7 +83,7 @@ word_expectation (const QuoFinding *self, QuoRun *run)
                             quo_model_noun ((QuoModel) expectation->what));
   if (quo_finding_is_bad (self) && expectation->kind == QUO_EXPECT_INVARIANT)
     return g_strdup_printf (_ ("The invariant “%s” holds, but the scenario expects a violation"),
-                            quo_declared_name (expectation->id));
+                            quo_invariant_statement (run, expectation->id));
   if (expectation->kind != QUO_EXPECT_MODEL)
     return add_reason (self->title, self->sentence);
 
@@ -105,12 +104,7 @@ word_undecided_invariant (const QuoFinding *self, QuoRun *run)
         : NULL;
 
   if (condition == NULL)
-    {
-      g_autofree char *title = g_strdup_printf (_ ("The invariant “%s” is undecided"),
-                                                quo_declared_name (self->subject));
-
-      return add_reason (title, self->sentence);
-    }
+    return add_reason (_ ("An invariant is undecided"), self->sentence);
   /* Translators: %s is a condition such as “reads” is “local”. */
   return g_strdup_printf (_ ("An expected invariant is not checked while %s"), condition);
 }

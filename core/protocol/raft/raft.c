@@ -25,10 +25,10 @@ static const char * const reasons[] = {
   "higher term seen", "leader heard", "no majority answers", "no voter any more", NULL
 };
 static const char * const reason_labels[] = {
-  N_("it has seen a higher term"),
-  N_("it has heard from a leader"),
-  N_("no majority has answered"),
-  N_("it is no longer a voter"),
+  N_("higher term seen"),
+  N_("heard from a leader"),
+  N_("no response from a majority"),
+  N_("no longer a voter"),
 };
 G_STATIC_ASSERT (G_N_ELEMENTS (reason_labels) == G_N_ELEMENTS (reasons) - 1);
 /* QuoRaftRefusal */
@@ -352,7 +352,7 @@ static const QuoNoteSpec notes[] = {
     { { "term", QUO_TYPE_INT } }, .meaning = QUO_MEANS_LEADER
   },
   [NOTE_STEPS_DOWN] = {
-    "steps-down", N_("steps down because {reason}"),
+    "steps-down", N_("steps down in term {term}: {reason}"),
     N_("A leader becomes a follower"), QUO_TONE_WARN, TRUE,
     { { "term", QUO_TYPE_INT },
       { "reason", QUO_TYPE_ENUM, reasons, .labels = reason_labels } }, .meaning = QUO_MEANS_DEPOSED

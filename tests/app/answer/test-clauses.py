@@ -123,7 +123,8 @@ def the_headline_tells_what_an_operator_did():
     same(commands_of(transfer), ['A transfers leadership to B'])
     same(commands_of(add, transfer),
          ['D joined the voters', 'A transfers leadership to B'])
-    same(commands_of(act(400, 'add-learner', node='A', server='D')), ['D joined the cluster without a vote'])
+    same(commands_of(act(400, 'add-learner', node='A', server='D')),
+         ['D joined the cluster without a vote'])
     same(commands_of(act(400, 'change-members', node='A', members='A D')),
          ['D joined the voters, and B and C left them'])
     same(commands_of({**add, 'node': 'B'}), ['B rejects membership change: not the leader'])

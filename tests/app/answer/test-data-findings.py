@@ -356,7 +356,7 @@ EXAMPLES = {
     'causal-broadcast-lost-for-good': ('anomaly-reproduced', 'undelivered at C'),
     'causal-broadcast-concurrent-writes': ('anomaly-reproduced', 'writes in different orders'),
     'chandy-lamport-overtaken-marker': ('anomaly-reproduced', 'Snapshot 1 adds up to 330'),
-    'gossip-direct-mail': ('anomaly-reproduced', 'D never receives it',
+    'gossip-direct-mail': ('anomaly-reproduced', 'never reaches D',
                            'reached only 4 of 5 nodes'),
     'quorum-overlap': ('passed', '“old” on C'),
     'replicated-add-wins': ('passed', 'cart = “{milk}”'),

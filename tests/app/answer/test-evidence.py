@@ -13,6 +13,8 @@ from tap import same
 SECOND = 10**9
 # The exit status of "run" for an expectation that is not met, because it is undecided.
 UNDECIDED = 3
+NOUNS = {'linearizable': 'Linearizability', 'read-your-writes': 'Read your writes',
+         'monotonic-reads': 'Monotonic reads'}
 
 
 def text(*words, status=None):
@@ -30,14 +32,14 @@ def outcomes(file, status):
 
 def convergence_needs_every_replica_that_differs():
     file = 'stale-for-ever.json'
-    same(outcomes(file, 3), [(False, False, 'eventual is violated')])
+    same(outcomes(file, 3), [(False, False, 'Eventual consistency is violated')])
     expiring = write_variant('expiring.json', file,
                              options={'propagation': 'invalidate', 'time-to-live': '60s'})
     same(outcomes(expiring, UNDECIDED), [(False, True, 'eventual is undecided')])
     contains(text('run', expiring, status=UNDECIDED), 'redis has “new” for x', '“ending”')
     both = write_variant('both.json', file, script=[
         *script_of(file), {'at': '9s', 'do': 'read', 'client': 'writer'}])
-    same(outcomes(both, 3), [(False, False, 'eventual is violated')])
+    same(outcomes(both, 3), [(False, False, 'Eventual consistency is violated')])
     leased = write_variant('leased.json', file,
                            options={'propagation': 'invalidate', 'leases': True})
     same(outcomes(leased, 0), [(True, False, 'eventual holds')])
@@ -77,7 +79,7 @@ def unexercised_model_is_undecided(model, operations, reason):
     file = write_variant('vacuous.json', 'expired-entry.json', expect=[{'model': model}], script=[
         {'at': f'{i + 1}s', 'do': do, 'client': client, **({'value': i} if do == 'write' else {})}
         for i, (client, do) in enumerate(each.split() for each in operations)])
-    same(outcomes(file, UNDECIDED), [(False, True, f'{model} was not exercised')])
+    same(outcomes(file, UNDECIDED), [(False, True, f'{NOUNS[model]} was not exercised')])
     contains(text('run', file, status=UNDECIDED), reason)
 
 
@@ -229,7 +231,7 @@ def transaction_model_needs_a_transaction():
         return write_scenario(nodes=['pg'], clients=['a'], expect=[{'model': 'serializable'}],
                               script=[{'at': '1s', 'client': 'a', **each} for each in actions])
     plain = file({'do': 'read'}, {'do': 'write', 'value': 1}, {'do': 'read'})
-    same(outcomes(plain, UNDECIDED), [(False, True, 'serializable was not exercised')])
+    same(outcomes(plain, UNDECIDED), [(False, True, 'Serializability was not exercised')])
     contains(text('run', plain, status=UNDECIDED), 'use “increment”')
     same(outcomes(file({'do': 'increment'}, {'do': 'read'}), 0),
          [(True, False, 'serializable holds')])

@@ -262,9 +262,10 @@ def lesson_text(*faults):
 
 def lessons_name_only_repairs_that_take_effect():
     text = lesson_text(act(10, 'isolate', 10, node='B', every='1s', until='6s'))
-    assert text.count('heals') == 1 and text.rindex('is isolated') < text.index('heals'), text
+    ending = 'The isolation of B ends'
+    assert text.count(ending) == 1 and text.rindex('is isolated') < text.index(ending), text
     text = lesson_text(act(10, 'isolate', 5, node='B', every='1s', until='6s'))
-    assert text.rindex('is isolated') < text.rindex('heals'), text
+    assert text.rindex('is isolated') < text.rindex(ending), text
     for repair in act(35, 'restore', **A_B), act(30, 'cut', 5, **A_B):
         text = lesson_text(act(10, 'isolate', node='B'), repair)
         assert 'is isolated' in text and 'restored' not in text, text
@@ -293,8 +294,8 @@ def a_partition_accounts_for_every_node():
 
 def overlapping_losses_are_distinguished():
     losses = act(10, 'loss', 70, amount=1), act(20, 'loss', 10, amount=.2)
-    # The labels of the lanes are followed by the caption.
-    tap.same(re.findall(r'(\d+) % message loss', figure_text(*losses)), 2 * ['100', '20', '100'])
+    tap.same(re.findall(r'(\d+) % message loss', figure_text(*losses)), ['100', '20', '100'])
+    assert 'The run had 3 faults' in figure_text(*losses)
     text = lesson_text(*losses)
     assert re.findall(r'now loses (\d+) %', text) == ['100', '20', '100'], text
     assert text.count('loss” ends') == 1, text

@@ -240,7 +240,8 @@ def figures_have_the_sentence_of_the_answer():
         report = cli('run', file, '-fjson', status=ANY).json
         if report['answer']['result'] == 'passed' or report['findings'][0]['kind'] == 'invariant':
             cli('export', file, '-o', 'figure.svg')
-            figure = flat(html.unescape(Path('figure.svg').read_text(encoding='utf-8')))
+            svg = Path('figure.svg').read_text(encoding='utf-8')
+            figure = flat(html.unescape(re.sub('<[^>]*>', ' ', svg)))
             contains(figure, report['answer']['text'].removeprefix('Failed: '))
             assert '” is violated' not in figure, file
 

@@ -130,7 +130,7 @@ def search_uses_the_scenarios_bound():
 def failure_is_captioned_as_one():
     result = cli('sweep', 'bound.json', '--failed', '--seed=7', '-fjson', status=3)
     same([each['seed'] for each in result.json['findings']], [7])
-    contains(result.json['findings'][0]['finding'], 'bounded-staleness is violated')
+    contains(result.json['findings'][0]['finding'], 'Bounded staleness (time) is violated')
     assert 'holds' not in result.out + result.err
 
 

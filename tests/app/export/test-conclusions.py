@@ -46,7 +46,7 @@ def imports_get_no_invented_words():
 
 def only_the_fault_with_the_effect_is_named():
     shown = steps('never-heals.json')
-    contains(shown, 'The link D ↔ E is restored.', 'D becomes leader, while')
+    contains(shown, 'The link D ↔ E is restored.', 'D becomes leader in term 2, while')
     assert 'partition heals' not in shown, shown
     assert 'heal' not in words('never-heals.json')
     contains(steps('wrong-repair.json'), 'C resumes.')
@@ -181,7 +181,7 @@ sys.exit(run_claims('/app/conclusions', [
     (step_is_one_sentence,
      {'protocol': 'raft', 'nodes': list('ABCD'), 'script': cuts('AB', 'BC', 'CD')},
      'Links are cut: A'),
-    (spread_is_the_conclusion, '3s', {}, 'reached only {} of 30 nodes', 'never receives it.'),
+    (spread_is_the_conclusion, '3s', {}, 'reached only {} of 30 nodes', ', and never reaches'),
     (spread_is_the_conclusion, '60s', {'strategy': 'anti-entropy'}, 'reached all 30 nodes'),
     (spread_is_the_conclusion, '60s', {'strategy': 'rumor', 'mode': 'push', 'k': 1},
      'No running node spreads the update any more'),

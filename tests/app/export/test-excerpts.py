@@ -87,8 +87,9 @@ def both_sides_of_a_partition_are_drawn():
         contains(text, 'state')
 
 
-def spread_follows_the_update_that_stalled():
-    contains(text_of(draw(load('fleet'))), '16 of 20 nodes updated')
+def spread_follows_the_update_of_its_caption():
+    contains(text_of(draw(load('fleet'))), '“ops.9” reached all 20 nodes', '20 of 20 nodes updated',
+             'update 9: x = ops.9')
 
 
 def a_long_wait_is_stated():
@@ -218,7 +219,7 @@ sys.exit(tap.run('/app/excerpts', [
     a_range_draws_its_own_stalest_read,
     the_success_that_ends_an_outage_is_drawn,
     both_sides_of_a_partition_are_drawn,
-    spread_follows_the_update_that_stalled,
+    spread_follows_the_update_of_its_caption,
     a_long_wait_is_stated,
     the_overview_is_to_scale,
     only_a_default_excerpt_has_an_overview,

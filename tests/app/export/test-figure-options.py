@@ -1064,7 +1064,7 @@ sys.exit(run_claims('/app/figure-options', [
     delays_keep_notes_and_labels_clear,
     steps_are_numbered_slides,
     (derived_conclusion_tells_the_data, 'causal-store-conflict', '= “summer-holiday” at'),
-    (derived_conclusion_tells_the_data, 'gossip-direct-mail', '4 of 5', 'D never receives it'),
+    (derived_conclusion_tells_the_data, 'gossip-direct-mail', '4 of 5', 'never reaches D'),
     (derived_conclusion_tells_the_data, 'causal-broadcast-fifo',
      'C delivered “yes” (B:1) at 140 ms, before its causal predecessor “lunch?” (A:1)'),
     (derived_conclusion_tells_the_data, 'vector-clocks-all-keys', 'one of 7 such pairs'),

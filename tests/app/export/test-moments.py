@@ -181,7 +181,7 @@ def commands_to_a_leader_are_told():
                     'C starts election for term 2.', 'C becomes leader in term 2.')
     tap.same(texts(case('remove-leader'))[2:5], [
         'A is asked to remove member A.', 'A commits the configuration [B C D].',
-        'A is no longer leader. A steps down because it is no longer a voter.'])
+        'A is no longer leader. A steps down: no longer a voter.'])
 
 
 def three_phases_and_takeover_are_told():

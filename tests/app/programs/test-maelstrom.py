@@ -150,7 +150,7 @@ def a_check_without_evidence_is_undecided():
                            ([add, read], 'no final read succeeded')):
         write_variant('part.json', 'whole.json', clients=clients, script=script, until='2s')
         contains(cli('run', '-v', 'part.json', '--program', NODE, status=3).out,
-                 f'The invariant “nothing-lost” is undecided: {reason}')
+                 f'An invariant is undecided: {reason}')
 
 
 def periodic_gossip_is_no_storm(period):

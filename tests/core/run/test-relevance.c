@@ -176,7 +176,8 @@ violation_is_its_operations_and_their_causes (void)
 {
   g_autoptr (QuoRun) run = run_shipped ("raft-stale-read");
   g_autoptr (QuoProblems) problems = quo_problems_new (run);
-  g_autoptr (QuoRelevance) levels = quo_relevance_new_for_violation (run, problems);
+  g_autoptr (QuoRelevance) levels
+    = quo_relevance_new_for_problems (run, problems, QUO_LEVEL_CONTEXT);
   g_autofree char *subject = list_messages (run, levels, QUO_LEVEL_SUBJECT, 0);
 
   g_assert_nonnull (strstr (subject, "bob>S3 Request"));
@@ -194,7 +195,8 @@ lost_broadcast_is_subject (void)
 {
   g_autoptr (QuoRun) run = run_shipped ("program-lost-broadcast");
   g_autoptr (QuoProblems) problems = quo_problems_new (run);
-  g_autoptr (QuoRelevance) levels = quo_relevance_new_for_violation (run, problems);
+  g_autoptr (QuoRelevance) levels
+    = quo_relevance_new_for_problems (run, problems, QUO_LEVEL_CONTEXT);
 
   assert_messages (run, levels, SUBJECT, 0,
                    "c1>n0 Request, n0>n2 Message lost, n0>c1 Reply, c1>n2 Request, n2>c1 Reply");
@@ -213,7 +215,8 @@ recorded_violation_is_its_operations (void)
   g_autoptr (QuoRun) run = import (QUO_EVIDENCE_RECORDING, text);
   g_autoptr (QuoProblems) problems
     = quo_problems_new_for_model (run, quo_run_verdicts (run), QUO_MODEL_LINEARIZABLE);
-  g_autoptr (QuoRelevance) levels = quo_relevance_new_for_violation (run, problems);
+  g_autoptr (QuoRelevance) levels
+    = quo_relevance_new_for_problems (run, problems, QUO_LEVEL_CONTEXT);
 
   assert_messages (run, levels, SUBJECT, 0,
                    "alice>A Request, A>alice Reply, alice>A Request, A>alice Reply, "

@@ -242,8 +242,6 @@ raft_transitions_are_counted_by_their_cause (void)
 {
   static const char *const reasons[]
     = { "higher term seen", "no response from a majority", "no longer a voter" };
-  static const char *const clauses[]
-    = { "it has seen a higher term", "no majority has answered", "it is no longer a voter" };
   guint n_seen[G_N_ELEMENTS (reasons)] = { 0 };
 
   for (guint i = 0; i < all_runs ()->len; i++)
@@ -257,7 +255,7 @@ raft_transitions_are_counted_by_their_cause (void)
 
       for (guint k = 0; k < G_N_ELEMENTS (reasons); k++)
         {
-          g_autofree char *glob = g_strconcat ("steps down because ", clauses[k], NULL);
+          g_autofree char *glob = g_strconcat ("steps down in term *: ", reasons[k], NULL);
           guint n = count_notes (trace, glob, FALSE);
 
           expect_equal (runs->pdata[i], reasons[k], count_beside (scene, trace, reasons[k]), n);

@@ -165,7 +165,7 @@ step_without_listing_shows_effects (void)
 {
   g_autoptr (QuoRun) run = fixture_shipped ("paxos-commit");
   g_autoptr (QuoScene) scene = fixture_picture ("algorithm", run);
-  const char *texts[] = { "Received", "COMMIT (T1) from", "prepared → committed", "Sent" };
+  const char *texts[] = { "Received", "phase 2b (T1", "prepared → committed", "COMMIT (T1) to" };
 
   for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
     shot_require_text (&(Shot){ .name = "paxos-commit", .scene = scene }, texts[i]);

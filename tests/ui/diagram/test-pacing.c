@@ -95,7 +95,8 @@ subject_messages_are_seen (guint seed, const char *scenario)
 {
   g_autoptr (QuoRun) run = simulate (scenario);
   g_autoptr (QuoProblems) problems = quo_problems_new (run);
-  g_autoptr (QuoRelevance) levels = quo_relevance_new_for_problems (run, problems);
+  g_autoptr (QuoRelevance) levels
+    = quo_relevance_new_for_problems (run, problems, QUO_LEVEL_SUBJECT);
 
   quo_relevance_raise_operations (levels, quo_run_trace (run));
   quo_relevance_raise_changes (levels, run);

@@ -3,6 +3,7 @@
 /* The graph of gossip on generated runs of 3 to 250 nodes: its colours and arrows against a plain
  * replay, and the places of its discs. */
 
+#include "answer/experiment/investigate.h"
 #include "fixture.h"
 #include "picture.h"
 
@@ -598,6 +599,9 @@ a_picture_shows_the_key_of_its_sentence (void)
     " 'counter', 'k': 8, 'interval': '50ms'}, 'script': [{'at': '0s', 'do': 'isolate', 'node':"
     " 'n12', 'lasts': '2s'}, {'at': '20ms', 'do': 'update', 'node': 'n1', 'key': 'news', 'value':"
     " 'v1'}, {'at': '2100ms', 'do': 'update', 'node': 'n2', 'key': 'other', 'value': 'v2'}]}");
+
+  g_assert_nonnull (strstr (quo_run_investigate (run, QUO_DEPTH_RECOVERY, 0, NULL)->sentence, "news"));
+
   g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
   QuoView pane = make_view (QUO_MEDIUM_PANE, quo_run_end (run));
   QuoView picture = make_view (QUO_MEDIUM_PICTURE, quo_run_end (run));

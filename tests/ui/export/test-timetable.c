@@ -35,7 +35,8 @@ assert_subject_flies (QuoRun *run, GArray *shots, QuoTime from, QuoTime to)
 {
   QuoTrace *trace = quo_run_trace (run);
   g_autoptr (QuoProblems) problems = quo_problems_new (run);
-  g_autoptr (QuoRelevance) levels = quo_relevance_new_for_problems (run, problems);
+  g_autoptr (QuoRelevance) levels
+    = quo_relevance_new_for_problems (run, problems, QUO_LEVEL_SUBJECT);
 
   quo_relevance_raise_operations (levels, trace);
   quo_relevance_raise_changes (levels, run);

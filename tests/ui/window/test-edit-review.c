@@ -68,7 +68,7 @@ a_heal_plays_the_step_down (Fixture *fixture, gconstpointer data)
 
   g_autofree char *told = read_playback (fixture, sentence_label (fixture));
 
-  g_assert_true (g_pattern_match_simple ("* · *heal*", told));
+  g_assert_true (g_pattern_match_simple ("* · The isolation of A ends*", told));
   g_assert_true (strstr (told, " · ") < strchr (told, '\n'));
   g_assert_nonnull (strstr (told, "A steps down"));
   g_assert_null (strstr (told, "becomes leader"));

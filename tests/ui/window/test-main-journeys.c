@@ -261,7 +261,7 @@ gossip_journey (Fixture *fixture, gconstpointer data)
     "origin",
     "round 6",
     {
-      { partition_off_four, "J, K and L never receive", "[|]H[|]round 2[|]I[|]J[|]K[|]L[|]", FALSE,
+      { partition_off_four, "never reaches I, J, K and L", "[|]H[|]round 2[|]I[|]J[|]K[|]L[|]", FALSE,
         "dotted line" },
       { update_far_side, "“bye” reached only 4 of 12 nodes", "", TRUE, "choose Update",
         "Before: The update news = “hello”" },

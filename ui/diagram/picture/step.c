@@ -387,7 +387,7 @@ quo_picture_narrated_levels (QuoRun *run)
 
   QuoScenario *scenario = quo_run_scenario (run);
   g_autoptr (QuoProblems) problems = quo_problems_new (run);
-  QuoRelevance *all = quo_relevance_new_for_problems (run, problems);
+  QuoRelevance *all = quo_relevance_new_for_problems (run, problems, QUO_LEVEL_SUBJECT);
 
   for (guint nth = 0; nth < quo_scenario_n_story (scenario); nth++)
     {

@@ -34,7 +34,8 @@ wrong_counter_shows_each_response_of_the_service (gconstpointer nodes)
     = quo_scenario_with_command (bare, (const char *[]){ "/bin/sh", "-c", script, NULL });
   g_autoptr (QuoRun) run = scenario_run (scenario);
   g_autoptr (QuoProblems) problems = quo_problems_new (run);
-  g_autoptr (QuoRelevance) levels = quo_relevance_new_for_violation (run, problems);
+  g_autoptr (QuoRelevance) levels
+    = quo_relevance_new_for_problems (run, problems, QUO_LEVEL_CONTEXT);
   QuoTrace *trace = quo_run_trace (run);
   guint n_subject = 0;
 

@@ -29,7 +29,7 @@ static const NegligentCase negligent_cases[] = {
   { "g-set", "forget", "acknowledged values are missing" },
   { "g-counter", "forget", "possible-total" },
   { "pn-counter", "forget", "possible-total" },
-  { "lin-kv", "forget", "linearizable" },
+  { "lin-kv", "forget", "Linearizability" },
   { "kafka", "forget", "never returned by" },
   { "txn-list-append", "forget", "strict-serializable" },
   { "txn-rw-register", "forget", "after writing to it" },
