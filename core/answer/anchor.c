@@ -32,14 +32,8 @@ find_result (const QuoFinding *finding, QuoRun *run)
   return call != QUO_NO_EVENT ? quo_trace_peer (trace, call) : QUO_NO_EVENT;
 }
 
-/**
- * quo_answer_find_anchor:
- * @run: a run with a trace
- * @to: 0 for the end of the run
- *
- * Returns: for the period from @from to @to, the outcome and then the rest of the subject, the
- *   latest first. An outcome without an event gives way to the worst harm that has one.
- */
+/* Returns the outcome and then the rest of the subject, the latest first, from @from to @to or, if that
+ * is 0, to the end. An outcome without an event gives way to the worst harm that has one. */
 QuoAnchor
 quo_answer_find_anchor (const QuoAnswer *self, QuoRun *run, QuoTime from, QuoTime to)
 {

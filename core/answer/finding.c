@@ -5,8 +5,6 @@
 #include "base/error.h"
 #include "base/gettext.h"
 
-#include <string.h>
-
 /* Of more participants, a sentence names one fewer than this and counts the rest. */
 #define NAMED_MAX 4
 

@@ -39,7 +39,7 @@ caption_verdict (const QuoExpectation *expectation, QuoVerdictKind verdict)
   else if (verdict == QUO_VERDICT_UNDECIDED)
     g_string_printf (caption, _ ("%s is undecided"), name);
   else
-    g_string_printf (caption, _ ("the expected violation of %s did not occur"), name);
+    g_string_printf (caption, _ ("%s was expected to fail, but did not"), name);
   for (guint i = 0; i < G_N_ELEMENTS (scopes); i++)
     {
       const char *scope = quo_reader_text (expectation->json, scopes[i], NULL);

@@ -166,7 +166,7 @@ compare_operations (EndingSearch *self, gboolean is_added)
 
 /* Outcomes */
 
-/* It has what @finding is about, but neither its times nor its values. */
+/* It has what @finding is about, but not its times. */
 QuoGist
 quo_finding_gist (const QuoFinding *finding, QuoRun *run)
 {
@@ -183,6 +183,8 @@ quo_finding_gist (const QuoFinding *finding, QuoRun *run)
   quo_gist_add_id (&gist, finding->key);
   quo_gist_add_number (&gist, finding->standing);
   quo_gist_add_number (&gist, finding->kind->is_fate ? finding->count : 0);
+  quo_each (const QuoFindingValue, value, finding->values)
+    quo_gist_add_id (&gist, value->text);
   quo_each (const guint, node, is_about_leader ? finding->nodes : NULL)
     quo_gist_add_participant (&gist, trace, *node);
   return gist;
@@ -243,7 +245,8 @@ still_holds (const EndingSearch *self, const QuoFinding *outcome, gboolean ignor
   quo_each (const QuoFinding, finding, self->now->answer->findings)
     {
       QuoGist other = quo_finding_gist (finding, self->now->run);
-      gboolean is_alike = ignores_times && outcome->kind != &quo_kind_converged;
+      gboolean is_alike
+        = ignores_times && outcome->kind != &quo_kind_converged && !outcome->kind->is_tally;
 
       if (quo_gist_equal (&gist, &other)
           && (is_alike || g_str_equal (finding->sentence, outcome->sentence)))

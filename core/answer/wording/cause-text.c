@@ -194,7 +194,7 @@ describe_action (const QuoSuspect *self, QuoRun *run)
                                                    : quo_scenario_action_time (scenario, self->nth),
                                                  TIME_DIGITS);
 
-  return g_strdup_printf (_ ("The script injected the fault “%s” at %s"), text, time);
+  return g_strdup_printf (_ ("The script asked for “%s” at %s"), text, time);
 }
 
 static char *
@@ -389,7 +389,7 @@ quo_answer_cause_word (QuoAnswerCause *self, const QuoCauseContext *context)
   quo_sentences_append (details, context->observation);
   quo_sentences_append (details, context->conditions);
   if (n == 0 && context->has_faults)
-    quo_sentences_append (details, _ ("It also occurs without any fault"));
+    quo_sentences_append (details, _ ("The problem also occurs without any fault"));
   if (context->without.n_operations > 0)
     add_sentence (details, describe_service_without (&context->without));
   if (self->is_minimal && !self->is_confirmed)

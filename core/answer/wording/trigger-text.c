@@ -337,7 +337,7 @@ name_faults (GPtrArray *sentences, const QuoAnswer *self, QuoRun *run)
 }
 
 /* Returns at most @room sentences on the faults of the subject. Without room for two faults, a cause
- * is counted, because it needs both. Of faults that were survived, the later one stands for both. */
+ * is counted, because it needs both. Of two faults before an outcome, the later stands for both. */
 QuoTriggerText
 quo_answer_describe_trigger (const QuoAnswer *self, QuoRun *run, guint room)
 {
@@ -347,13 +347,17 @@ quo_answer_describe_trigger (const QuoAnswer *self, QuoRun *run, guint room)
 
   if (n == 0 || room == 0 || (self->cause != NULL && !covers_cause (faults, self->cause)))
     return text;
+
+  const QuoFaultSpan *latest = faults->pdata[n - 1];
+  const QuoFinding *outcome = self->subject.outcome;
+
   text.names_all = n_sentences > 0 && n_sentences <= room;
   if (text.names_all)
     name_faults (text.sentences, self, run);
   else if (self->cause != NULL)
     g_ptr_array_add (text.sentences, count_cause (faults));
-  else if (n_sentences > 0)
-    g_ptr_array_add (text.sentences, describe_fault (faults->pdata[n - 1], run));
+  else if (n_sentences > 0 && outcome != NULL && latest->begin <= outcome->event)
+    g_ptr_array_add (text.sentences, describe_fault (latest, run));
   else
     g_ptr_array_add (text.sentences, count_faults (&self->subject));
   return text;

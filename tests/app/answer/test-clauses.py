@@ -130,6 +130,31 @@ def the_headline_tells_what_an_operator_did():
     same(commands_of({**add, 'node': 'B'}), ['B rejects membership change: not the leader'])
 
 
+def commands_are_told_in_order_and_never_by_an_old_configuration():
+    transfer = act(300, 'transfer', node='A', to='B')
+    same(commands_of(transfer, act(600, 'add-member', node='B', server='D')),
+         ['A transfers leadership to B', 'D joined the voters'])
+    # B does not learn of the change, so the voters at the end are not agreed.
+    same(commands_of(act(300, 'crash', node='B'),
+                     act(400, 'change-members', node='A', members='A B C D')),
+         ['A began a change of members'])
+
+
+def a_fault_is_named_only_beside_what_it_can_explain():
+    store = {'protocol': 'quorum-store', 'nodes': list('ABC'), 'until': '1s',
+             'clients': [{'id': 'ann', 'at': 'A'}]}
+    script = [act(20, 'write', client='ann', value=1), act(500, 'crash', node='C')]
+    same(clauses({**store, 'script': script})[:2],
+         [('trigger', 'C crashed'),
+          ('supplement', 'The running replicas agree on x = “1” at the end')])
+    # D crashes after the election that the partition has made C lose.
+    script = [act(1, 'partition', groups=[['A', 'B'], ['C', 'D']], lasts='99ms'),
+              *(act(20, 'fire', node=node, timer='election') for node in 'AC'),
+              act(110, 'crash', node='D')]
+    told = clauses({'protocol': 'raft', 'nodes': list('ABCD'), 'until': '1s', 'script': script})
+    assert told[0] != ('trigger', 'D crashed') and 'not elected in term 1' in str(told), told
+
+
 def a_recovered_transaction_says_who_told_the_decision():
     contains(case('ask-peer')[0][1], 'P2 and P3 learned the decision from P1 after')
     contains(case('retry')[1][1], 'T1 aborted at P1 and P2, which learned the decision from C')
@@ -166,6 +191,8 @@ def an_empty_script_says_so():
 
 sys.exit(run_claims('/app/clauses', [
     more_than_two_faults_are_counted, the_headline_tells_what_an_operator_did,
+    commands_are_told_in_order_and_never_by_an_old_configuration,
+    a_fault_is_named_only_beside_what_it_can_explain,
     a_recovered_transaction_says_who_told_the_decision, a_time_of_convergence_needs_the_same_nodes,
     an_epidemic_is_told_by_its_last_update, a_leader_that_has_not_stepped_down_is_counted,
     a_message_that_is_held_back_is_told, an_empty_script_says_so,

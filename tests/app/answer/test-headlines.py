@@ -166,7 +166,8 @@ def a_short_doubt_is_named_if_a_fault_made_it():
          'Passed: One “COMMIT” from C to P2 was delayed by 7 ms. T1 committed at C, P1 and P2; '
          'P2 learned the decision from C after 47 ms in doubt. 1 of 1 request served')
     answer = cli('run', 'two-phase-commit-coordinator-crash', '-fjson').json['answer']
-    contains(answer['text'], 'T1 aborted at P1, P2 and P3 after at least 2.044 s in doubt')
+    contains(answer['text'], 'T1 aborted at P1, P2 and P3, which learned the decision from C after '
+                             'at least 2.044 s in doubt')
     contains(answer['remedies'][0]['text'], 'were in doubt for at least 2.044 s')
 
 
@@ -200,7 +201,7 @@ def unequal_times_in_doubt_give_a_lower_bound():
         return run(starter('two-phase-commit', *late, until='1s'))['answer']['text']
 
     contains(headline(200, 200), 'P1 and P2 learned the decision from C after 240 ms in doubt')
-    contains(headline(200, 210), 'P1 and P2 were in doubt for at least 240 ms')
+    contains(headline(200, 210), 'P1 and P2 learned the decision from C after at least 240 ms')
 
 
 def a_truncation_counts_as_settling():

@@ -112,11 +112,11 @@ def the_figure_draws_the_refusal():
     contains(drawn_text('behind'), 'vote refused')
 
 
-def a_state_view_shows_the_reaction():
+def a_state_view_shows_the_outcome():
     events = run(load('subject/behind'), '--events=all')['events']
-    refusal = next(each for each in events if each['text'].startswith('vote refused'))
+    win = [each for each in events if 'becomes leader' in each['text']][-1]
     shown = re.search(f'State at {TIME}', drawn_text('behind', '--view', 'network'))
-    assert abs(float(shown[1]) * UNITS[shown[2]] - refusal['time']) < MS / 100, shown[0]
+    assert abs(float(shown[1]) * UNITS[shown[2]] - win['time']) < MS / 100, shown[0]
 
 
 def faulty_scenario(seed):
@@ -194,6 +194,6 @@ sys.exit(run_claims('/app/subject', [
     the_side_with_fewer_voters_is_cut_off,
     an_update_that_only_a_crashed_node_has_is_not_overwritten,
     a_partition_is_named_before_the_conflict, harm_to_decisions_precedes_the_earlier_invariant,
-    a_named_invariant_stays_first, the_figure_draws_the_refusal, a_state_view_shows_the_reaction,
+    a_named_invariant_stays_first, the_figure_draws_the_refusal, a_state_view_shows_the_outcome,
     named_faults_and_waits_agree_with_the_events,
 ]))

@@ -104,8 +104,8 @@ def failure_is_captioned_with_what_happened():
         assert re.search('Bounded staleness .*is violated', out), out
         assert 'holds' not in out
     [outcome] = cli('run', 'bound.json', '-fjson', status=3).json['expectations']
-    contains(outcome['text'], 'bounded-staleness holds')
-    contains(outcome['caption'], 'bounded-staleness is violated')
+    contains(outcome['text'], 'Bounded staleness (time) holds')
+    contains(outcome['caption'], 'Bounded staleness (time) is violated')
 
 
 def fact_about_another_seed_is_skipped():

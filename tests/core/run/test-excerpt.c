@@ -290,7 +290,14 @@ excerpt_stays_at_a_harmless_fault (void)
   g_autoptr (QuoStory) story = quo_story_new (run, &(QuoStoryRequest){ 0 });
 
   check_excerpt (story);
-  g_assert_cmpint (quo_trace_time (quo_run_trace (run), story->end - 1), <, 3 * QUO_SECOND);
+  /* Only the convergence that the caption states follows later. */
+  for (guint i = 0; i < story->events->len; i++)
+    {
+      QuoTime time = quo_trace_time (quo_run_trace (run), QUO_STORY_EVENT (story, i)->event);
+
+      g_assert_true (time < 3 * QUO_SECOND
+                     || time > story->answer->subject.outcome->time - 100 * QUO_MILLISECOND);
+    }
 }
 
 static void

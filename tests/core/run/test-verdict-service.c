@@ -64,7 +64,8 @@ test_captions (void)
 {
   static const char *const cases[][2] = {
     { "{'model':'linearizable'}", "Linearizability is violated: Stale read: r read 1 from x *" },
-    { "{'model':'causal','verdict':'violated'}", "the expected violation of causal did not occur" },
+    { "{'model':'causal','verdict':'violated'}",
+      "Causal consistency was expected to fail, but did not" },
     { "{'model':'causal','key':'xx'}",
       "Causal consistency is undecided (xx): No operation uses the key “xx”" },
     { "{'model':'causal','key':'1','verdict':'violated'}",

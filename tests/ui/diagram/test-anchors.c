@@ -11,6 +11,7 @@
 #include "export/defaults-private.h"
 #include "export/own-captions.h"
 #include "scene/metrics-standard.h"
+#include "scene/words.h"
 #include "sim/moment.h"
 #include "sim/scan.h"
 
@@ -190,6 +191,22 @@ check_contains (QuoRun *run, QuoScene *scene, guint32 event)
     g_error ("the picture lacks the outcome, which is event %u", event);
 }
 
+/* A picture of one instant must not precede @event. */
+static void
+check_instant (QuoRun *run, const char *view, guint32 event)
+{
+  g_autoptr (QuoScene) scene = export_scene (run, view, NULL);
+  g_autoptr (GRegex) instant = g_regex_new ("State at ([\\d.]+)\\W(\\w+)", 0, 0, NULL);
+  g_autofree char *words = quo_scene_to_words (scene);
+  g_autoptr (GMatchInfo) match = NULL;
+  double seconds = (double) quo_trace_time (quo_run_trace (run), event) / QUO_SECOND;
+
+  if (quo_picture_is_overview (scene))
+    return;
+  g_assert_true (g_regex_match (instant, words, 0, &match));
+  g_assert_cmpfloat (read_seconds (match, 1) * (1 + ROUNDING), >=, seconds);
+}
+
 static void
 pictures_contain_outcome (guint seed, const char *scenario)
 {
@@ -211,6 +228,8 @@ pictures_contain_outcome (guint seed, const char *scenario)
 
         check_contains (run, scene, outcome->event);
       }
+  if (quo_diagram_class_find ("network")->is_offered (run))
+    check_instant (run, "network", outcome->event);
 }
 
 static void

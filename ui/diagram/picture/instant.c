@@ -55,15 +55,18 @@ time_of_finding (QuoTrace *trace, const QuoFinding *finding)
   return event != QUO_NO_EVENT ? quo_trace_time (trace, event) : finding->time;
 }
 
-/* A state has all that precedes it, so the main finding's serves unless the outcome is later. */
+/* A state has all that precedes it, so @time serves unless the outcome is later. A tally counts the
+ * work of the whole run. */
 static QuoTime
-time_of_outcome (const QuoAnswer *answer, QuoRun *run)
+await_outcome (QuoTime time, const QuoAnswer *answer, QuoRun *run)
 {
-  QuoTrace *trace = quo_run_trace (run);
+  const QuoFinding *outcome = answer->subject.outcome;
   QuoAnchor anchor = quo_answer_find_anchor (answer, run, 0, 0);
-  QuoTime time = time_of_finding (trace, answer->main);
 
-  return anchor.has_outcome ? MAX (time, quo_trace_time (trace, anchor.events[0])) : time;
+  if (outcome != NULL && outcome->kind->is_tally && outcome->count > 1)
+    return QUO_TIME_NEVER;
+  return anchor.has_outcome ? MAX (time, quo_trace_time (quo_run_trace (run), anchor.events[0]))
+                            : time;
 }
 
 /* Returns the last fault of the trigger that the network view shows, or NULL. */
@@ -113,15 +116,21 @@ find_decisive_time (const QuoPicture *picture, const QuoDiagramClass *view, QuoR
   /* Logs keep their past, so without trouble their end says most. */
   if (fault == NULL && !quo_finding_is_bad (finding) && view == quo_diagram_class_find ("logs"))
     return QUO_TIME_NEVER;
+
+  QuoTime time;
+
   if (fault == NULL || (quo_finding_is_bad (finding) && has_moment))
-    return time_of_outcome (answer, run);
-  if (reacts_during_fault (subject, run))
-    return quo_trace_time (quo_run_trace (run), subject->reaction);
-  return fault->kind == QUO_FAULT_DROP ? fault->to : just_before_end (fault->from, fault->to);
+    time = time_of_finding (quo_run_trace (run), finding);
+  else if (reacts_during_fault (subject, run))
+    time = quo_trace_time (quo_run_trace (run), subject->reaction);
+  else
+    time = fault->kind == QUO_FAULT_DROP ? fault->to : just_before_end (fault->from, fault->to);
+  return await_outcome (time, answer, run);
 }
 
-/* Makes @picture show the author's decisive step, or else the harm, the reaction during a fault, the
- * trigger's last moment, or the outcome. If none precedes the end, @picture stays whole. */
+/* Makes @picture show the author's decisive step, or else the harm, the reaction during a fault or the
+ * trigger's last moment, but no state before the outcome. If none precedes the end, @picture stays
+ * whole. */
 void
 quo_picture_choose_instant (QuoPicture *picture, const QuoDiagramClass *view, QuoRun *run)
 {

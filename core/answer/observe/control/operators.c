@@ -6,29 +6,26 @@
 
 #include "sim/consensus.h"
 #include "sim/describe.h"
-#include "sim/step-bounds.h"
+#include "sim/moment.h"
+#include "sim/trace-annotations.h"
 
 static const QuoFindingKind members_changed
   = { "members-changed", QUO_CLASS_DETAIL, .is_command = TRUE };
 static const QuoFindingKind response_kind = { "command", QUO_CLASS_DETAIL, .is_command = TRUE };
 
-/* Returns the first notable note of the step of @command, or QUO_NO_EVENT. The finding on the leader
- * tells a promotion. */
+/* Returns the note with which a node responds to @command if it is notable, or else QUO_NO_EVENT. The
+ * finding on the leader tells a promotion. */
 static guint32
 find_response (QuoSurvey *self, guint32 command)
 {
-  guint32 last = quo_sim_step_last (self->sim, command);
+  guint32 event = quo_event_first_note (self->trace, command);
+  QuoNote note;
+  QuoMeaning meaning = event != QUO_NO_EVENT ? quo_trace_note (self->trace, event, &note) : 0;
+  gboolean is_promotion = meaning == QUO_MEANS_CANDIDATE || meaning == QUO_MEANS_LEADER;
 
-  quo_each_event (note, self->trace, QUO_EVENT_NOTE, command, last + 1)
-    {
-      const QuoNoteSpec *spec = &self->declaration->notes[note.what];
-
-      if (spec->meaning == QUO_MEANS_CANDIDATE || spec->meaning == QUO_MEANS_LEADER)
-        break;
-      if (spec->is_notable)
-        return note.index;
-    }
-  return QUO_NO_EVENT;
+  return event != QUO_NO_EVENT && !is_promotion && quo_trace_is_notable (self->trace, event)
+           ? event
+           : QUO_NO_EVENT;
 }
 
 static void
@@ -39,27 +36,27 @@ add_response (QuoSurvey *self, guint32 event)
   QuoEvent note;
 
   quo_trace_read (self->trace, event, &note);
-  quo_describe_participant (self->trace, note.node, text);
-  quo_describe_note (self->trace, &note, g_string_append_c (text, ' '));
+  quo_describe_note (self->trace, &note, text);
   quo_finding_add_node (finding, note.node);
-  quo_finding_describe (finding, _ ("Command"), "%s", text->str);
+  /* A later configuration may replace the one that the note names. */
+  if (quo_trace_step_changes_members (self->index, quo_trace_step (self->trace, event)))
+    g_string_assign (text, _ ("began a change of members"));
+  quo_finding_describe (finding, _ ("Command"), "%s %s", quo_survey_node (self, note.node),
+                        text->str);
 }
 
-/* Returns whether the commands from @first on have changed the members, and all voters know it. */
-static gboolean
-add_members (QuoSurvey *self, guint32 first)
+static void
+add_members (QuoSurvey *self, const QuoVoters *before, const QuoVoters *after)
 {
-  QuoVoters before = quo_voters_at (self->index, first);
-  QuoVoters after = quo_voters_at (self->index, self->n_events);
-  g_autoptr (GArray) joined = quo_voters_list_new (&after, &before);
-  g_autoptr (GArray) left = quo_voters_list_new (&before, &after);
-  g_autoptr (GArray) learners = quo_voters_list_new_learners (&after, &before);
+  g_autoptr (GArray) joined = quo_voters_list_new (after, before);
+  g_autoptr (GArray) left = quo_voters_list_new (before, after);
+  g_autoptr (GArray) learners = quo_voters_list_new_learners (after, before);
 
-  if (before.n == 0 || after.n == 0 || joined->len + left->len + learners->len == 0)
-    return FALSE;
+  if (joined->len + left->len + learners->len == 0)
+    return;
 
   QuoFinding *finding
-    = quo_survey_add (self, &members_changed, FALSE, quo_voters_find_origin (&after));
+    = quo_survey_add (self, &members_changed, FALSE, quo_voters_find_origin (after));
   const char *title = _ ("Members");
 
   if (joined->len > 0 && left->len > 0)
@@ -73,30 +70,34 @@ add_members (QuoSurvey *self, guint32 first)
   else
     quo_finding_describe (finding, title, _ ("%s joined the cluster without a vote"),
                           quo_survey_nodes (self, learners));
-  return TRUE;
 }
 
+/* Tells the last response, and any change of members that all voters know, in their order. */
 void
 quo_control_operators (QuoSurvey *control)
 {
-  guint32 first = quo_trace_next (control->trace, QUO_EVENT_COMMAND, 0);
-  guint32 last_response = QUO_NO_EVENT;
+  guint32 first = quo_trace_next (control->trace, QUO_EVENT_COMMAND, 0), last = QUO_NO_EVENT;
 
   if (first >= control->n_events)
     return;
 
-  gboolean tells_members
-    = !quo_trace_has_fixed_voters (control->index) && add_members (control, first);
+  QuoVoters before = quo_voters_at (control->index, first);
+  QuoVoters after = quo_voters_at (control->index, control->n_events);
+  gboolean is_agreed = before.n > 0 && after.n > 0;
+  guint32 origin = quo_voters_find_origin (&after);
 
   quo_each_event (command, control->trace, QUO_EVENT_COMMAND, first, control->n_events)
     {
       guint32 response = find_response (control, command.index);
-      gboolean is_told
-        = tells_members && quo_trace_step_changes_members (control->index, command.index);
 
-      if (response != QUO_NO_EVENT && !is_told)
-        last_response = response;
+      if (response != QUO_NO_EVENT
+          && !(is_agreed && quo_trace_step_changes_members (control->index, command.index)))
+        last = response;
     }
-  if (last_response != QUO_NO_EVENT)
-    add_response (control, last_response);
+  if (last < origin)
+    add_response (control, last);
+  if (is_agreed)
+    add_members (control, &before, &after);
+  if (last != QUO_NO_EVENT && last >= origin)
+    add_response (control, last);
 }
