@@ -95,13 +95,15 @@ find_met_expectation (const QuoAnswer *answer)
 }
 
 /* Returns the fact that explains a check mark or a question mark, or NULL. The headline of an
- * inconclusive run does that itself. */
+ * inconclusive run does that itself, but does not name a model that was not exercised. */
 static char *
 explain_sign (const QuoAnswer *answer, QuoRun *run)
 {
   const QuoFinding *met = find_met_expectation (answer);
+  gboolean lacks_model
+    = answer->main->kind == &quo_kind_model && answer->main->standing == QUO_STANDING_UNEXERCISED;
 
-  if (answer->result == QUO_ANSWER_INCONCLUSIVE)
+  if (answer->result == QUO_ANSWER_INCONCLUSIVE && !lacks_model)
     return NULL;
   for (guint i = 0; i < QUO_N_ASPECTS && answer->grade == QUO_GRADE_UNKNOWN; i++)
     if (answer->facts[i].grade == QUO_GRADE_UNKNOWN && answer->facts[i].text != NULL)

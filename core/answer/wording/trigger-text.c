@@ -350,13 +350,15 @@ quo_answer_describe_trigger (const QuoAnswer *self, QuoRun *run, guint room)
 
   const QuoFaultSpan *latest = faults->pdata[n - 1];
   const QuoFinding *outcome = self->subject.outcome;
+  gboolean may_explain
+    = outcome != NULL && outcome->course == NULL && latest->begin <= outcome->event;
 
   text.names_all = n_sentences > 0 && n_sentences <= room;
   if (text.names_all)
     name_faults (text.sentences, self, run);
   else if (self->cause != NULL)
     g_ptr_array_add (text.sentences, count_cause (faults));
-  else if (n_sentences > 0 && outcome != NULL && latest->begin <= outcome->event)
+  else if (n_sentences > 0 && may_explain)
     g_ptr_array_add (text.sentences, describe_fault (latest, run));
   else
     g_ptr_array_add (text.sentences, count_faults (&self->subject));

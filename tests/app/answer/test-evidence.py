@@ -35,14 +35,14 @@ def convergence_needs_every_replica_that_differs():
     same(outcomes(file, 3), [(False, False, 'Eventual consistency is violated')])
     expiring = write_variant('expiring.json', file,
                              options={'propagation': 'invalidate', 'time-to-live': '60s'})
-    same(outcomes(expiring, UNDECIDED), [(False, True, 'eventual is undecided')])
+    same(outcomes(expiring, UNDECIDED), [(False, True, 'Eventual consistency is undecided')])
     contains(text('run', expiring, status=UNDECIDED), 'redis has “new” for x', '“ending”')
     both = write_variant('both.json', file, script=[
         *script_of(file), {'at': '9s', 'do': 'read', 'client': 'writer'}])
     same(outcomes(both, 3), [(False, False, 'Eventual consistency is violated')])
     leased = write_variant('leased.json', file,
                            options={'propagation': 'invalidate', 'leases': True})
-    same(outcomes(leased, 0), [(True, False, 'eventual holds')])
+    same(outcomes(leased, 0), [(True, False, 'Eventual consistency holds')])
 
 
 def isolated_follower_has_not_converged():
@@ -234,7 +234,7 @@ def transaction_model_needs_a_transaction():
     same(outcomes(plain, UNDECIDED), [(False, True, 'Serializability was not exercised')])
     contains(text('run', plain, status=UNDECIDED), 'use “increment”')
     same(outcomes(file({'do': 'increment'}, {'do': 'read'}), 0),
-         [(True, False, 'serializable holds')])
+         [(True, False, 'Serializability holds')])
 
 
 sys.exit(run_claims('evidence', [

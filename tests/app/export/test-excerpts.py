@@ -182,7 +182,7 @@ def a_causally_correct_read_is_not_marked():
 
 
 def logs_and_algorithm_show_the_moment_that_matters():
-    contains(text_of(draw(load('catch-up'), '--view', 'logs')), 'crashed', 'State at 1.299 s')
+    contains(text_of(draw(load('catch-up'), '--view', 'logs')), 'at 1.353 s', 'State at 1.353')
     contains(text_of(draw(load('veto'), '--view', 'algorithm')), 'agency aborts T1')
     contains(text_of(draw(load('short-log'), '--view', 'algorithm')), 'refuses its vote')
 

@@ -38,7 +38,7 @@ def an_excerpt_explains_what_it_shows():
     Path('recovery.json').write_text(json.dumps(RECOVERY))
     texts, warning = export('recovery.json', '--size=900x420', '--text-size=12')
     assert 'Only the part' in warning
-    assert {'request', 'response', 'lost', 'locked'} <= texts and 'discarded' not in texts
+    assert {'request', 'response', 'discarded', 'locked'} <= texts and 'lost' not in texts
 
 
 def check_labelled_answers(case):

@@ -309,7 +309,7 @@ present_has_the_captions_and_the_ending (Fixture *fixture, gconstpointer data)
   do_action (fixture, "win.present");
   set_value (fixture, "/options/read-quorum", "1");
   wait_until (is_playing (fixture));
-  g_assert_true (shows (fixture->window->presentation, "Set a value"));
+  g_assert_true (shows (fixture->window->presentation, "The edit changes the run from"));
   pause_at_end (fixture);
   g_assert_true (shows (fixture->window->presentation, "bob read 0"));
   g_assert_true (shows (fixture->window->presentation, "bob's read x returned 1."));

@@ -287,7 +287,7 @@ a_stroke_counts_only_voters (Fixture *fixture, gconstpointer data)
   g_autoptr (QuoScenario) spares
     = quo_scenario_with_settings (scenario_of (fixture), settings, NULL);
 
-  quo_document_edit (fixture->document, spares, "members", FALSE);
+  quo_document_edit (fixture->document, spares, "members", TRUE);
   quo_document_wait (fixture->document);
   stroke_below (fixture, "S5", 0);
   g_assert_true (offers (fixture, "1 of 3", NULL));

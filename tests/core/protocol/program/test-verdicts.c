@@ -31,7 +31,7 @@ static const NegligentCase negligent_cases[] = {
   { "pn-counter", "forget", "possible-total" },
   { "lin-kv", "forget", "Linearizability" },
   { "kafka", "forget", "never returned by" },
-  { "txn-list-append", "forget", "strict-serializable" },
+  { "txn-list-append", "forget", "Strict serializability" },
   { "txn-rw-register", "forget", "after writing to it" },
   { "broadcast", "broadcast", "no “broadcast” request succeeded" },
   { "broadcast", "init", "must respond to “init” with “init_ok”" },

@@ -50,12 +50,12 @@ static const Case cases[] = {
   { "node.py", "kafka", "repeat", "rising-offsets" },
   { "node.py", "kafka", "denying", "aborted read" },
   { "node.py", "txn-list-append", "right" },
-  { "node.py", "txn-list-append", "blind", "strict-serializable" },
-  { "node.py", "txn-list-append", "local", "strict-serializable" },
+  { "node.py", "txn-list-append", "blind", "Strict serializability" },
+  { "node.py", "txn-list-append", "local", "Strict serializability" },
   { "node.py", "txn-rw-register", "right" },
   /* Read committed lets a transaction miss its own writes. */
   { "node.py", "txn-rw-register", "buffered" },
-  { "node.py", "txn-rw-register", "dirty", "read-committed" },
+  { "node.py", "txn-rw-register", "dirty", "Read committed" },
 };
 
 static void
