@@ -181,6 +181,17 @@ quo_trace_is_majority_for (QuoTraceIndex *index, guint32 n_events, guint node, c
   return is_majority (quo_trace_index_trace (index), read_members (index, n_events, node), nodes);
 }
 
+/**
+ * quo_trace_is_voter_for:
+ *
+ * Returns: whether @other has a vote in the configuration that @node knows after @n_events
+ */
+gboolean
+quo_trace_is_voter_for (QuoTraceIndex *index, guint32 n_events, guint node, guint other)
+{
+  return names_voter (quo_trace_index_trace (index), read_members (index, n_events, node), other);
+}
+
 static gboolean
 has_same_voters (QuoTrace *trace, gint64 one, gint64 other)
 {

@@ -35,6 +35,7 @@ gboolean quo_trace_has_fixed_voters (QuoTraceIndex *index);
 gboolean quo_trace_step_changes_members (QuoTraceIndex *index, guint32 step);
 gboolean
 quo_trace_is_majority_for (QuoTraceIndex *index, guint32 n_events, guint node, const guint8 *nodes);
+gboolean quo_trace_is_voter_for (QuoTraceIndex *index, guint32 n_events, guint node, guint other);
 
 QuoVoters quo_voters_at (QuoTraceIndex *index, guint32 n_events);
 gboolean quo_voters_contain (const QuoVoters *self, guint node);

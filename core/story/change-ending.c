@@ -248,8 +248,8 @@ still_holds (const EndingSearch *self, const QuoFinding *outcome, gboolean ignor
       gboolean is_alike
         = ignores_times && outcome->kind != &quo_kind_converged && !outcome->kind->is_tally;
 
-      if (quo_gist_equal (&gist, &other)
-          && (is_alike || g_str_equal (finding->sentence, outcome->sentence)))
+      if ((is_alike && quo_gist_equal (&gist, &other))
+          || g_str_equal (quo_finding_statement (finding), quo_finding_statement (outcome)))
         return TRUE;
     }
   return is_about_kept_data (self, outcome, ignores_times);

@@ -489,7 +489,8 @@ static void
 keep_events (QuoTeller *self, const guint32 *events, guint n_events)
 {
   const guint marks = QUO_KINDS (SEND) | QUO_KINDS (INVOKE) | QUO_KINDS (NOTE) | QUO_KINDS (COMMAND)
-                      | QUO_KINDS (VIOLATION) | QUO_KINDS (BREAKER) | QUO_KINDS_FAULT;
+                      | QUO_KINDS (VIOLATION) | QUO_KINDS (BREAKER) | QUO_KINDS (TIMEOUT)
+                      | QUO_KINDS_FAULT;
 
   for (const guint32 *event = events; event < events + n_events; event++)
     {

@@ -71,7 +71,7 @@ def leader_lacks_voters(replay, _, names):
     return any(named <= set().union(*configuration) for configuration in replay.end.configurations)
 
 
-@rule(r'split the vote in term (\d+), so no candidate had a majority')
+@rule(r'split the vote in term (\d+)')
 def split_vote(replay, _, term):
     return all(win.term != term for win in replay.wins)
 
@@ -112,6 +112,12 @@ def side_of_wall(replay, now, n, total, n_crashed):
     if replay.protocol == 'raft':
         return is_side or (n_crashed is None and tally(replay, now, n, total))
     return is_side or (n_crashed is None and replies(replay, now, n, total))
+
+
+@rule(r'without (\d+) promises?, because .*? as few as (\d+) of the (\d+) nodes')
+def overlap(replay, _, n_promises, n_copies, total):
+    """The promises are the fewest that are sure to include a node with the write."""
+    return total == len(replay.nodes) and n_promises + n_copies == total + 1
 
 
 @rule(r'(\d+) of (?:the )?(\d+) (?:required )?(?:votes?|promises?|acks?|responses|nodes had)')
@@ -211,6 +217,18 @@ def text_of(scenario, *options):
     return draw('scenario.json', *options)
 
 
+def a_removed_server_is_not_missed_during_a_change():
+    """C does not learn that it was removed, and still takes itself for a voter."""
+    script = [{'at': '0ms', 'do': 'fire', 'node': 'A', 'timer': 'election'},
+              {'at': '200ms', 'do': 'isolate', 'node': 'C'},
+              {'at': '210ms', 'do': 'remove-member', 'node': 'A', 'server': 'C'},
+              {'at': '400ms', 'do': 'isolate', 'node': 'A'},
+              {'at': '500ms', 'do': 'add-member', 'node': 'A', 'server': 'D'}]
+    findings = run({**SPARES, 'script': script})['findings']
+    [text] = [each['text'] for each in findings if each['kind'] == 'no-quorum']
+    same(re.search('no quorum: (.*) could not', text)[1], 'B and D')
+
+
 def mechanism_of(script):
     return run({**SPARES, 'script': script})['answer']['cause']['mechanism']
 
@@ -271,4 +289,4 @@ if __name__ == '__main__':
         a_learner_has_no_vote, a_removed_server_has_no_vote,
         a_joint_configuration_needs_both_majorities, a_leader_misses_only_its_voters,
         logs_mark_a_majority_of_the_voters, counts_agree_with_the_replay,
-        counts_of_voters_agree_with_the_replay]))
+        counts_of_voters_agree_with_the_replay, a_removed_server_is_not_missed_during_a_change]))

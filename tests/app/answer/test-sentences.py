@@ -82,7 +82,10 @@ def check_numbers(report):
     check_time(f'Settles {TIME} after the end', text, settled - report['end'])
     repair = recovery['spared'] if ', even without ' in text else recovery
     check_time(f'Settles {TIME} after (?!the end)', text, repair.get('repair-time', -1))
-    same(recovery.get('brief', '').startswith('stuck'), recovery['state'] == 'stuck')
+    brief, is_stuck = recovery.get('brief', ''), recovery['state'] == 'stuck'
+    assert is_stuck or not brief.startswith('stuck'), recovery
+    # If no work stays open, the brief says which probes fail.
+    assert not is_stuck or re.search('^stuck|succeed|fail', brief), recovery
 
 
 def check_agreement(report):

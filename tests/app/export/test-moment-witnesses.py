@@ -46,6 +46,16 @@ def list_step(events, number):
     return [each for each in events[first:last + 1] if each.get('at') == events[number].get('at')]
 
 
+def list_effects(events, number):
+    """Returns what an event leads to in its step, also through an instant disk write."""
+    causes, effects = {number}, []
+    for each in list_step(events, number):
+        if each.get('cause') in causes and each['kind'] != 'deliver':
+            causes.add(each['event'])
+            effects.append(each)
+    return effects
+
+
 def doubt_moments(report):
     """Returns the moments that are told before one of their events."""
     return [moment['text'] for moment in report['moments']
@@ -64,8 +74,7 @@ class Effects:
         for moment in report['moments']:
             if events[moment['event']]['kind'] != 'deliver' or len(moment['events']) > 2:
                 continue
-            step = [each for each in list_step(events, moment['event'])
-                    if each.get('cause') == moment['event']]
+            step = list_effects(events, moment['event'])
             effects = frozenset(each.get('note') or re.split(r' \(| to ', each['text'])[0]
                                 for each in step if each['kind'] in ('send', 'note'))
             form = re.sub(r'\d+', '#', names.sub('@', moment['text'].rstrip('.').split('. ')[0]))

@@ -183,6 +183,10 @@ check_contains (QuoRun *run, QuoScene *scene, guint32 event)
   if (kind == QUO_EVENT_START || is_marked (trace, is_visible, event)
       || has_action_mark (trace, scene, event))
     return;
+  /* A lost disk is one fault, with the mark of the crash that precedes it. */
+  if (kind == QUO_EVENT_DISK_LOST && quo_trace_kind (trace, event - 1) == QUO_EVENT_CRASH
+      && is_marked (trace, is_visible, event - 1))
+    return;
 
   /* These need no mark of their own: simultaneous changes of links share one. */
   gboolean may_lack_mark = kind == QUO_EVENT_TIMEOUT || kind == QUO_EVENT_LINKS;
@@ -230,6 +234,19 @@ pictures_contain_outcome (guint seed, const char *scenario)
       }
   if (quo_diagram_class_find ("network")->is_offered (run))
     check_instant (run, "network", outcome->event);
+}
+
+/* The first has no leader from its start on, and the second converges in the step of a timer. */
+static void
+outcome_needs_no_message (void)
+{
+  pictures_contain_outcome (1, "{'quorate': 1, 'protocol': 'raft', 'until': '20s', 'nodes': 3,"
+                               " 'network': {'latency': '300ms'}}");
+  pictures_contain_outcome (
+    2, "{'quorate': 1, 'protocol': 'primary-backup', 'until': '2s', 'nodes': ['A', 'B', 'C'],"
+       " 'options': {'execution-time': '20ms'},"
+       " 'clients': [{'id': 'ann', 'at': 'A', 'workload': {'rate': '8/s', 'keys': 3}}],"
+       " 'script': [{'at': '500ms', 'do': 'pause', 'node': 'C', 'lasts': '50ms'}]}");
 }
 
 static void
@@ -366,6 +383,7 @@ main (int argc, char **argv)
                         slide_has_crash_and_new_leader);
   g_test_add_func ("/ui/diagram/anchors/split-vote-has-granted-votes",
                    split_vote_has_granted_votes);
+  g_test_add_func ("/ui/diagram/anchors/outcome-needs-no-message", outcome_needs_no_message);
   generated_add_cases ("/ui/diagram/anchors/pictures-contain-outcome", 21, 210,
                        pictures_contain_outcome);
   generated_add_protocol_cases ("/ui/diagram/anchors/raft-pictures-contain-outcome", "raft", 6, 40,

@@ -75,6 +75,7 @@ typedef struct
   double             room;  /* for the strip on one page */
   GArray            *cuts;  /* of double: the ends of the pages along the strip; or NULL */
   gboolean           is_excerpt; /* only a part of the strip fits */
+  gboolean           has_start;  /* that part begins where the strip does */
   gboolean           cuts_end;   /* that part ends before the strip does */
   QuoTime            latest;     /* an instant of which it is known to have an event */
   QuoPictureStep    *step;  /* that the page illustrates; or NULL */
@@ -289,6 +290,7 @@ choose_excerpt (Pages *self)
       from = CLAMP (core.from - (core.is_beginning ? 1 - LEAD_SHARE : LEAD_SHARE) * spare, from,
                     self->strip.to - self->room);
     }
+  self->has_start = from <= self->strip.from;
   /* A cut may fall before the range that it is given, but must not cost a part of the core. */
   if (from > self->strip.from)
     {
@@ -396,7 +398,9 @@ describe_period (Pages *self)
   QuoRun *run = quo_diagram_run (self->diagram);
   QuoTrace *trace = quo_run_trace (run);
   QuoTime step = quo_moment_step_length (run);
-  QuoTime first = MAX (quo_diagram_time_at (self->diagram, &self->view, self->strip.from), step);
+  QuoTime start = self->has_start ? self->view.content.from
+                                  : quo_diagram_time_at (self->diagram, &self->view, self->strip.from);
+  QuoTime first = MAX (start, step);
   QuoTime last = quo_diagram_time_at (self->diagram, &self->view, self->strip.to);
   /* At a cut, @last is the time of the first event that is not drawn. */
   guint32 n_drawn = quo_trace_find (trace, last - self->cuts_end);

@@ -70,6 +70,7 @@ typedef struct
   GArray *items;
   GArray *columns; /* of guint: the first item of each, and then the number of items */
   guint n_columns;
+  gboolean has_start;
   gboolean has_all;
 } Survey;
 
@@ -255,7 +256,8 @@ list_items (Survey *survey, guint32 from)
       item.column = survey->columns->len - 1;
       g_array_append_val (survey->items, item);
     }
-  survey->has_all = from == survey->begin && i >= survey->end;
+  survey->has_start = from == survey->begin;
+  survey->has_all = survey->has_start && i >= survey->end;
   survey->n_columns = survey->columns->len;
   g_array_append_val (survey->columns, survey->items->len);
 }
@@ -441,7 +443,8 @@ try_columns (const Survey *survey,
   double length = place (survey, first, end, xs);
   QuoChips *chips = survey->self->chips;
   gboolean has_chips = quo_space_has_chips (survey->self, survey->view, survey->rows);
-  guint32 from = first == 0 && survey->has_all ? survey->begin : first_item (survey, first)->event;
+  guint32 from
+    = first == 0 && survey->has_start ? survey->begin : first_item (survey, first)->event;
 
   quo_chips_measure (chips, chips->notation, QUO_SPACE_CHIP, from);
   double left = excerpt->lanes.gutter
@@ -658,7 +661,8 @@ describe_interval (QuoSpaceTime *self, const QuoSpaceExcerpt *excerpt)
 {
   guint32 first = g_array_index (excerpt->columns, QuoSpaceColumn, 0).event;
   guint32 last = g_array_index (excerpt->columns, QuoSpaceColumn, excerpt->columns->len - 1).event;
-  g_autofree char *from = quo_moment_text (self->run, quo_trace_time (self->trace, first), 4);
+  QuoTime start = excerpt->from == 0 ? 0 : quo_trace_time (self->trace, first);
+  g_autofree char *from = quo_moment_text (self->run, start, 4);
   g_autofree char *to = quo_moment_text (self->run, quo_trace_time (self->trace, last), 4);
   guint n = 0;
 

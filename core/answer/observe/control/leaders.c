@@ -385,10 +385,9 @@ add_no_quorum (QuoSurvey *c, const QuoTurn *turn)
     }
 
   QuoFinding *finding = quo_survey_add (c, &quo_kind_no_quorum, FALSE, since);
-  QuoVoters voters = quo_voters_at (c->index, c->n_events);
 
   for (guint i = 0; i < c->n_nodes; i++)
-    if (!is_reached[i] && quo_voters_contain (&voters, i))
+    if (!is_reached[i] && quo_trace_is_voter_for (c->index, c->n_events, leader, i))
       quo_finding_add_node (finding, i);
   quo_finding_describe (finding, _ ("No quorum"),
                         _ ("The leader, %s, has no quorum: %s could not answer it after %s"),
