@@ -180,7 +180,7 @@ try_margins (LuckSearch *self)
         self->caveats, QUO_CAVEAT_LUCK,
         call->fault != NULL
           /* Translators: a node, a duration, and a clause such as “the result is …”. */
-          ? _ ("a write reached %s only %s before the fault; if it is too late, %s")
+          ? _ ("an update reached %s only %s before the fault; if it is too late, %s")
           : _ ("a write reached %s only %s before the read; if it is too late, %s"),
         quo_trace_label (self->trace, call->flight.to, buffer), margin, harm);
       /* Translators: a duration. */

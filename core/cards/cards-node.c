@@ -549,7 +549,7 @@ read_header (QuoCards *self, guint node, guint parts, QuoCard *card)
 
   if (role < 0 || role >= quo_declaration_n_roles (self->declaration))
     return;
-  card->role = quo_replay_name_nonvoter (self->replay, node);
+  card->role = quo_replay_name_nonvoter (self->replay, index, node);
   if (card->role == NULL)
     card->role
       = labels != NULL ? _ (labels[role]) : quo_display_name (self->declaration->roles[role].id);

@@ -74,11 +74,11 @@ find_new_voters (QuoTrace *trace, gint64 members)
  *
  * A node without a vote rests in the protocol's initial role, whose name would be misleading.
  *
- * Returns: (nullable): the translated name that replaces that role, or %NULL if @node is a voter in
- *   the configuration that it knows, or has another role
+ * Returns: (nullable): the translated name that replaces that role, or %NULL if @node is a voter,
+ *   or has another role
  */
 const char *
-quo_replay_name_nonvoter (QuoReplay *self, guint node)
+quo_replay_name_nonvoter (QuoReplay *self, QuoTraceIndex *index, guint node)
 {
   QuoTrace *trace = quo_replay_trace (self);
   const QuoDeclaration *declaration = quo_trace_declaration (trace);
@@ -88,8 +88,12 @@ quo_replay_name_nonvoter (QuoReplay *self, guint node)
   if (names_voter (trace, members, node))
     return NULL;
 
+  QuoVoters voters = quo_voters_at (index, quo_replay_position (self));
   int role = quo_declaration_find_use (declaration, QUO_USE_ROLE);
 
+  /* A new voter may not have heard yet that it is one. */
+  if (quo_voters_contain (&voters, node))
+    return NULL;
   if (role >= 0
       && quo_replay_scalar (self, node, (guint) role) != declaration->fields[role].initial)
     return NULL;

@@ -28,7 +28,7 @@ typedef struct
 
 gboolean quo_declaration_elects_for_log (const QuoDeclaration *self);
 gboolean quo_trace_names_member (QuoTrace *self, gint64 members, guint node);
-const char *quo_replay_name_nonvoter (QuoReplay *self, guint node);
+const char *quo_replay_name_nonvoter (QuoReplay *self, QuoTraceIndex *index, guint node);
 
 const QuoMembership *quo_trace_index_memberships (QuoTraceIndex *self, guint node, guint *ret_n);
 gboolean quo_trace_has_fixed_voters (QuoTraceIndex *index);

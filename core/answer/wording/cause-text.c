@@ -388,7 +388,7 @@ quo_answer_cause_word (QuoAnswerCause *self, const QuoCauseContext *context)
 
   quo_sentences_append (details, context->observation);
   quo_sentences_append (details, context->conditions);
-  if (n == 0 && context->has_faults)
+  if (n == 0 && context->has_faults && context->observation == NULL)
     quo_sentences_append (details, _ ("The problem also occurs without any fault"));
   if (context->without.n_operations > 0)
     add_sentence (details, describe_service_without (&context->without));

@@ -7,7 +7,6 @@
 #include "answer/wording/check-text.h"
 #include "base/each.h"
 #include "base/gettext.h"
-#include "base/sentences.h"
 #include "sim/describe.h"
 #include "sim/scan.h"
 

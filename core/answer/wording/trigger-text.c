@@ -6,7 +6,6 @@
 #include "answer/wording/lasting-faults.h"
 #include "base/each.h"
 #include "base/gettext.h"
-#include "base/sentences.h"
 #include "run/index.h"
 #include "sim/consensus.h"
 #include "sim/meaning.h"

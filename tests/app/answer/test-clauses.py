@@ -104,10 +104,10 @@ def more_than_two_faults_are_counted():
     same(case('flaky')[0], ('trigger', 'The run had 3 faults'))
     crashes = [act(500 * (i + 1), 'crash', node=node) for i, node in enumerate('ABC')]
     cluster = {'protocol': 'bully', 'nodes': list('ABCDE'), 'until': '3s'}
-    same(clauses({**cluster, 'script': crashes})[0][1], 'The run had 3 crashes')
-    same(clauses({**cluster, 'script': crashes[:2]})[0][1], 'A and B crashed')
+    same(dict(clauses({**cluster, 'script': crashes}))['trigger'], 'The run had 3 crashes')
+    same(dict(clauses({**cluster, 'script': crashes[:2]}))['trigger'], 'A and B crashed')
     together = act(500, 'crash', node=list('ABC'))
-    same(clauses({**cluster, 'script': [together]})[0][1], 'The run had 3 crashes')
+    same(dict(clauses({**cluster, 'script': [together]}))['trigger'], 'The run had 3 crashes')
 
 
 def commands_of(*script, **changes):
@@ -120,9 +120,9 @@ def the_headline_tells_what_an_operator_did():
     same(case('add-member')[0], ('command', 'D joined the voters'))
     add = act(400, 'add-member', node='A', server='D')
     transfer = act(800, 'transfer', node='A', to='B')
-    same(commands_of(transfer), ['A transfers leadership to B'])
+    same(commands_of(transfer), ['A was asked to transfer leadership to B'])
     same(commands_of(add, transfer),
-         ['D joined the voters', 'A transfers leadership to B'])
+         ['D joined the voters', 'A was asked to transfer leadership to B'])
     same(commands_of(act(400, 'add-learner', node='A', server='D')),
          ['D joined the cluster without a vote'])
     same(commands_of(act(400, 'change-members', node='A', members='A D')),
@@ -133,11 +133,11 @@ def the_headline_tells_what_an_operator_did():
 def commands_are_told_in_order_and_never_by_an_old_configuration():
     transfer = act(300, 'transfer', node='A', to='B')
     same(commands_of(transfer, act(600, 'add-member', node='B', server='D')),
-         ['A transfers leadership to B', 'D joined the voters'])
+         ['A was asked to transfer leadership to B', 'D joined the voters'])
     # B does not learn of the change, so the voters at the end are not agreed.
     same(commands_of(act(300, 'crash', node='B'),
                      act(400, 'change-members', node='A', members='A B C D')),
-         ['A began a change of members'])
+         ['A was asked to change members to A B C D'])
 
 
 def a_fault_is_named_only_beside_what_it_can_explain():
@@ -147,6 +147,10 @@ def a_fault_is_named_only_beside_what_it_can_explain():
     same(clauses({**store, 'script': script})[:2],
          [('trigger', 'C crashed'),
           ('supplement', 'The running replicas agree on x = “1” at the end')])
+    script = [act(20, 'fire', node='A', timer='election'), act(250, 'transfer', node='A', to='C'),
+              act(450, 'crash', node='A')]
+    told = clauses({'protocol': 'raft', 'nodes': list('ABC'), 'until': '1s', 'script': script})
+    same([text[:12] for _, text in told], ['A was asked ', 'C replaced A', 'A crashed'])
     # D crashes after the election that the partition has made C lose.
     script = [act(1, 'partition', groups=[['A', 'B'], ['C', 'D']], lasts='99ms'),
               *(act(20, 'fire', node=node, timer='election') for node in 'AC'),

@@ -229,6 +229,14 @@ def a_removed_server_is_not_missed_during_a_change():
     same(re.search('no quorum: (.*) could not', text)[1], 'B and D')
 
 
+def a_voter_that_does_not_know_it_is_a_member():
+    script = [{'at': '0ms', 'do': 'fire', 'node': 'A', 'timer': 'election'},
+              {'at': '200ms', 'do': 'isolate', 'node': 'D'},
+              {'at': '210ms', 'do': 'change-members', 'node': 'A', 'members': 'A B C D'}]
+    *_, text = text_of({**SPARES, 'script': script}, '--view=network', '--at=1s')
+    same(text.count('not a member'), len('EFG'))
+
+
 def mechanism_of(script):
     return run({**SPARES, 'script': script})['answer']['cause']['mechanism']
 
@@ -289,4 +297,5 @@ if __name__ == '__main__':
         a_learner_has_no_vote, a_removed_server_has_no_vote,
         a_joint_configuration_needs_both_majorities, a_leader_misses_only_its_voters,
         logs_mark_a_majority_of_the_voters, counts_agree_with_the_replay,
-        counts_of_voters_agree_with_the_replay, a_removed_server_is_not_missed_during_a_change]))
+        counts_of_voters_agree_with_the_replay, a_removed_server_is_not_missed_during_a_change,
+        a_voter_that_does_not_know_it_is_a_member]))

@@ -249,6 +249,23 @@ outcome_needs_no_message (void)
        " 'script': [{'at': '500ms', 'do': 'pause', 'node': 'C', 'lasts': '50ms'}]}");
 }
 
+/* P2 learns the decision only after its restart. */
+static void
+network_waits_for_the_last_decision (void)
+{
+  g_autoptr (QuoRun) run = fixture_run (
+    "{'quorate': 1, 'protocol': 'two-phase-commit', 'until': '1s', 'nodes': ['C', 'P1', 'P2'],"
+    " 'network': {'latency': '20ms'}, 'script': [{'at': '10ms', 'do': 'begin', 'node': 'C'},"
+    " {'at': '60ms', 'do': 'crash', 'node': 'P2', 'lasts': '300ms'}]}");
+  guint32 last = QUO_NO_EVENT;
+  QuoNote note;
+
+  quo_each_note (event, quo_run_trace (run), QUO_MEANS_COMMITTED, 0, &note)
+    last = event;
+  g_assert_cmpint (quo_trace_time (quo_run_trace (run), last), >, 360 * QUO_MILLISECOND);
+  check_instant (run, "network", last);
+}
+
 static void
 slide_has_crash_and_new_leader (gconstpointer view)
 {
@@ -384,6 +401,8 @@ main (int argc, char **argv)
   g_test_add_func ("/ui/diagram/anchors/split-vote-has-granted-votes",
                    split_vote_has_granted_votes);
   g_test_add_func ("/ui/diagram/anchors/outcome-needs-no-message", outcome_needs_no_message);
+  g_test_add_func ("/ui/diagram/anchors/network-waits-for-the-last-decision",
+                   network_waits_for_the_last_decision);
   generated_add_cases ("/ui/diagram/anchors/pictures-contain-outcome", 21, 210,
                        pictures_contain_outcome);
   generated_add_protocol_cases ("/ui/diagram/anchors/raft-pictures-contain-outcome", "raft", 6, 40,

@@ -600,7 +600,8 @@ a_picture_shows_the_key_of_its_sentence (void)
     " 'n12', 'lasts': '2s'}, {'at': '20ms', 'do': 'update', 'node': 'n1', 'key': 'news', 'value':"
     " 'v1'}, {'at': '2100ms', 'do': 'update', 'node': 'n2', 'key': 'other', 'value': 'v2'}]}");
 
-  g_assert_nonnull (strstr (quo_run_investigate (run, QUO_DEPTH_RECOVERY, 0, NULL)->sentence, "news"));
+  g_assert_nonnull (
+    strstr (quo_run_investigate (run, QUO_DEPTH_RECOVERY, 0, NULL)->sentence, "news"));
 
   g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
   QuoView pane = make_view (QUO_MEDIUM_PANE, quo_run_end (run));

@@ -5,8 +5,6 @@
 #include "answer/observe/kinds.h"
 #include "base/gettext.h"
 #include "base/sentences.h"
-#include "sim/describe.h"
-#include "sim/scan.h"
 #include "story/reasons-harm.h"
 
 /* The faults that merely expose an injected bug are left to the picture. */

@@ -101,7 +101,7 @@ quo_network_state (const QuoNetworkFrame *frame,
   state.is_leading = quo_palette_is_leading (palette, state.role);
   state.is_candidate = state.role >= 0 && state.life == QUO_LIFE_UP && !state.is_leading &&
                        state.role != palette->declaration->fields[palette->role].initial;
-  state.role_name = quo_replay_name_nonvoter (frame->replay, node);
+  state.role_name = quo_replay_name_nonvoter (frame->replay, frame->self->index, node);
   state.is_nonvoter = state.role_name != NULL;
   if (!state.is_nonvoter)
     state.role_name = quo_palette_role_id (palette, state.role);

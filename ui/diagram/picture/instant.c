@@ -55,15 +55,19 @@ time_of_finding (QuoTrace *trace, const QuoFinding *finding)
   return event != QUO_NO_EVENT ? quo_trace_time (trace, event) : finding->time;
 }
 
-/* A state has all that precedes it, so @time serves unless the outcome is later. A tally counts the
- * work of the whole run. */
+/* A state has all that precedes it, so @time serves unless the outcome is later. A tally, and the fate
+ * of a transaction at several nodes, hold only at the end. */
 static QuoTime
 await_outcome (QuoTime time, const QuoAnswer *answer, QuoRun *run)
 {
   const QuoFinding *outcome = answer->subject.outcome;
   QuoAnchor anchor = quo_answer_find_anchor (answer, run, 0, 0);
+  gboolean sums_up
+    = outcome != NULL
+      && (outcome->kind->is_tally ? outcome->count > 1
+                                  : outcome->kind->is_fate && outcome->nodes->len > 1);
 
-  if (outcome != NULL && outcome->kind->is_tally && outcome->count > 1)
+  if (sums_up)
     return QUO_TIME_NEVER;
   return anchor.has_outcome ? MAX (time, quo_trace_time (quo_run_trace (run), anchor.events[0]))
                             : time;

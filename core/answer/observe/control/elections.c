@@ -9,7 +9,6 @@
 
 #include "answer/observe/control/control-private.h"
 
-#include "base/sentences.h"
 #include "protocol/commentary.h"
 #include "run/algorithm/stepper.h"
 #include "run/algorithm/wording.h"

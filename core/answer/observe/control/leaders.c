@@ -11,7 +11,6 @@
 
 #include "answer/observe/work.h"
 #include "answer/vacancies.h"
-#include "base/sentences.h"
 #include "monitor/monitor.h"
 #include "sim/consensus.h"
 #include "sim/fault-log.h"

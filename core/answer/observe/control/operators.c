@@ -7,7 +7,6 @@
 #include "sim/consensus.h"
 #include "sim/describe.h"
 #include "sim/moment.h"
-#include "sim/trace-annotations.h"
 
 static const QuoFindingKind members_changed
   = { "members-changed", QUO_CLASS_DETAIL, .is_command = TRUE };
@@ -28,21 +27,23 @@ find_response (QuoSurvey *self, guint32 command)
            : QUO_NO_EVENT;
 }
 
+/* A node that obeys has only begun its work, which may still fail. */
 static void
 add_response (QuoSurvey *self, guint32 event)
 {
   QuoFinding *finding = quo_survey_add (self, &response_kind, FALSE, event);
   g_autoptr (GString) text = g_string_new (NULL);
-  QuoEvent note;
+  QuoEvent told;
 
-  quo_trace_read (self->trace, event, &note);
-  quo_describe_note (self->trace, &note, text);
-  quo_finding_add_node (finding, note.node);
-  /* A later configuration may replace the one that the note names. */
-  if (quo_trace_step_changes_members (self->index, quo_trace_step (self->trace, event)))
-    g_string_assign (text, _ ("began a change of members"));
-  quo_finding_describe (finding, _ ("Command"), "%s %s", quo_survey_node (self, note.node),
-                        text->str);
+  quo_trace_read (self->trace, event, &told);
+
+  gboolean obeys = self->declaration->notes[told.what].tone < QUO_TONE_WARN;
+
+  quo_trace_read (self->trace, obeys ? quo_event_origin (self->trace, event) : event, &told);
+  quo_describe_event (self->trace, &told, text);
+  quo_finding_add_node (finding, told.node);
+  quo_finding_describe (finding, _ ("Command"), obeys ? _ ("%s was asked to %s") : "%s %s",
+                        quo_survey_node (self, told.node), text->str);
 }
 
 static void
