@@ -5,7 +5,6 @@
 #include "story/moments-private.h"
 
 #include "answer/observe/data/arrivals.h"
-#include "base/each.h"
 #include "base/gettext.h"
 #include "base/sentences.h"
 #include "sim/describe.h"

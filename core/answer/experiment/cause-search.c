@@ -6,7 +6,6 @@
 #include "answer/experiment/mechanism.h"
 #include "answer/observe/kinds.h"
 #include "answer/wording/cause-text.h"
-#include "base/each.h"
 #include "base/sentences.h"
 #include "run/index.h"
 #include "sim/flights.h"

@@ -8,7 +8,6 @@
 #include "answer/experiment/rerun.h"
 #include "answer/observe/kinds.h"
 #include "answer/wording/availability-text.h"
-#include "answer/wording/outcome-text.h"
 #include "answer/wording/remedy-text.h"
 #include "base/each.h"
 #include "scenario/settings.h"

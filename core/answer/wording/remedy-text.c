@@ -3,9 +3,7 @@
 #include "answer/wording/remedy-text.h"
 
 #include "answer/observe/kinds.h"
-#include "answer/wording/outcome-text.h"
 #include "answer/wording/recovery-text.h"
-#include "base/each.h"
 #include "base/gettext.h"
 #include "check/explanation.h"
 #include "run/index.h"
