@@ -241,9 +241,9 @@ def a_scripted_update_without_a_copy_is_a_lost_write():
 
 
 def a_lost_disk_has_one_name():
-    for name in 'lost-disks', 'all-disks':
+    for name, faults in ('lost-disks', 'lost their disks'), ('all-disks', '3 lost disks'):
         text = report(case(name), 3)['answer']['text']
-        contains(text, 'Every copy of the committed value x = “1” was lost', '3 lost disks')
+        contains(text, 'Every copy of the committed value x = “1” was lost', faults)
     path = case('wiped-member', until='1200ms')
     moments = [each['text'] for each in report(path, 0)['moments']]
     same([text for text in moments if re.search('crash|disk', text)], ['e2 loses its disk.'])
