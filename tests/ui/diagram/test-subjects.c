@@ -104,7 +104,10 @@ test_decisive_moment (void)
   g_autoptr (QuoRun) stale = fixture_shipped ("raft-stale-read");
   g_autofree char *harm = export_network (stale, (QuoFigureSpec){ 0 });
 
-  g_assert_cmpint (read_moment (open), ==, 849 * QUO_MILLISECOND);
+  /* Its sentence says that the replicas converged, which they do after the partition. */
+  g_assert_nonnull (strstr (open, "converged on"));
+  g_assert_cmpint (read_moment (open), >, 850 * QUO_MILLISECOND);
+  g_assert_cmpint (read_moment (open), <, QUO_SECOND);
   /* Its sentence says that the update reached all nodes. */
   g_assert_cmpint (read_moment (reached), ==, 3 * QUO_SECOND);
   g_assert_cmpint (read_moment (stored), ==, 3 * QUO_SECOND);
