@@ -188,6 +188,14 @@ def a_message_that_is_held_back_is_told():
     contains(' '.join(text for _, text in case('keys')), 'Cy held back')
 
 
+def failures_are_counted_among_the_operations_that_have_a_result():
+    """The loss never ends, so most operations are still queued behind the first."""
+    report = run({'protocol': 'quorum-store', 'nodes': 3, 'until': '20s', 'network': {'loss': 1},
+                  'clients': [{'id': 'ann', 'workload': {'rate': '8/s'}}]})
+    n, total = re.search(r'(\d+) of (\d+) operations did not', report['answer']['text']).groups()
+    same(int(total) - int(n), report['answer']['availability']['served'])
+
+
 def an_empty_script_says_so():
     Path('s.json').write_text(json.dumps({'quorate': 1, 'protocol': 'vector-clocks', 'nodes': 3}))
     contains(cli('run', 's.json').out, 'Nothing happens, because the script is empty')
@@ -199,6 +207,7 @@ sys.exit(run_claims('/app/clauses', [
     a_fault_is_named_only_beside_what_it_can_explain,
     a_recovered_transaction_says_who_told_the_decision, a_time_of_convergence_needs_the_same_nodes,
     an_epidemic_is_told_by_its_last_update, a_leader_that_has_not_stepped_down_is_counted,
+    failures_are_counted_among_the_operations_that_have_a_result,
     a_message_that_is_held_back_is_told, an_empty_script_says_so,
     generated_headlines_agree_with_their_runs, a_caption_gives_the_reason_of_the_report,
 ]))

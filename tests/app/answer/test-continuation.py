@@ -194,14 +194,17 @@ def longer_runs_confirm_the_predictions():
     assert len(results) < 42 or (counts['stuck'] and counts['settling time']), counts
 
 
-def experiments_change_neither_digest_nor_status():
+def experiments_change_no_digest_and_no_check():
     def holds(case):
         tested = run(case.scenario)
         # This limit leaves the run complete, but allows no continuation.
         untested = run(case.scenario, limits={'time': case.scenario['until']})
         same(untested['answer']['recovery']['state'], 'unknown')
-        for key in 'digest', 'exit-status', 'expectations', 'measures':
+        for key in 'digest', 'expectations', 'measures':
             same(tested[key], untested[key])
+        # Only the continuation may show whether open work is harm.
+        if 'anomaly-found' not in (tested['answer']['result'], untested['answer']['result']):
+            same(tested['exit-status'], untested['exit-status'])
     generator.check(holds, 7)
 
 
@@ -302,7 +305,7 @@ def a_run_larger_than_the_budget_is_tested():
 if __name__ == '__main__':
     sys.exit(run_claims('continuation', [
         longer_runs_confirm_the_predictions,
-        experiments_change_neither_digest_nor_status,
+        experiments_change_no_digest_and_no_check,
         (stopped_nodes_have_no_open_work, 'swim-restart'),
         (stopped_nodes_have_no_open_work, 'paxos-commit-leader-crash'),
         probes_expose_an_idle_system,

@@ -133,6 +133,10 @@ def the_figure_agrees():
         # A figure has no conclusion if there is only the sum of the checks to state.
         if main['kind'] != 'run':
             sentence = re.sub(f'^({RESULTS}): ', '', report['answer']['text'])
+            # A figure has the cause instead of the count of its faults.
+            if re.search(r'\d+ [a-z ]+ caused this$', sentence):
+                sentence = sentence.rsplit('. ', 1)[0]
+                assert picture_says(case.path, main['cause']['text']), main
             # After a violated invariant, a figure has the whole cause instead of its short form.
             if main['kind'] == 'invariant' and 'cause' in main:
                 sentence = f"{sentence.split('. ')[0]}. Cause: {main['cause']['text']}"

@@ -181,8 +181,11 @@ def the_grade_follows_from_the_facts():
         report = run(case.scenario)
         answer = report['answer']
         service = answer.get('availability', {'operations': 0, 'served': 0, 'pending': 0})
-        if answer.get('recovery', {}).get('state') == 'stuck':
-            assert harms(report), answer
+        recovery = answer.get('recovery', {})
+        # Probes that fail impair the grade, but are no harm.
+        if recovery.get('state') == 'stuck':
+            assert harms(report) or not recovery['brief'].startswith('stuck'), answer
+            assert answer['grade'] != 'good', answer
         if harms(report):
             assert answer['result'] != 'passed', answer
         if answer['result'] != 'passed' \

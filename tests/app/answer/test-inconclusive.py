@@ -131,9 +131,9 @@ def scripting_keeps_facts():
 
 def sweep_counts_missed_faults():
     file = scenario(script=[{'at': '215ms', 'do': 'crash', 'node': '@leader'}])
-    missed = sum(cli('run', file, f'--seed={seed}', '-fjson').json['counts']['crash'] == 0
-                 for seed in range(1, 13))
-    result = cli('sweep', file, '--seeds=1..12', '--failed', '-fjson')
+    missed = sum(cli('run', file, f'--seed={seed}', '-fjson', status=(0, 4))
+                 .json['counts']['crash'] == 0 for seed in range(1, 13))
+    result = cli('sweep', file, '--seeds=1..12', '--failed', '-fjson', status=4)
     contains(result.err, f'/script/0 did not take effect in {missed} of 12 runs')
     same([warning['runs'] for warning in result.json['warnings']], [missed])
     file = scenario(until='2s', clients=[{'id': 'c', 'workload': {'rate': '500/s', 'start': '1s'}}])
@@ -183,8 +183,9 @@ def parts_do_not_depend_on_prose():
 
 
 def untested_invariant_is_named():
-    for words in (('search', '--runs=1'), ('sweep', '--seed=2', '--failed')):
-        contains(cli(*words, 'paxos-two-values').err, 'not guaranteed by this scenario): agreement')
+    for *words, status in (('search', '--runs=1', 0), ('sweep', '--seed=2', '--failed', 3)):
+        contains(cli(*words, 'paxos-two-values', status=status).err,
+                 'not guaranteed by this scenario): agreement')
 
 
 def pass_without_a_read_is_reported():

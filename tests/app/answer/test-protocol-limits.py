@@ -133,18 +133,20 @@ def unchecked_invariant_is_undecided(invariant):
     make, reason = UNCHECKED[invariant]
     for expect in ([], [{'invariant': invariant}]):
         file = make(expect=expect)
-        result = cli('run', file, status=4)
         # Replicas that refuse to merge also never converge.
-        assert result.out.startswith(('Inconclusive: ', 'Stuck: The replicas')), result.out
+        status, start = (3, 'Stuck: The replicas') if make is oversized_merge and not expect \
+            else (4, ('Inconclusive: ', 'Stuck: The replicas'))
+        result = cli('run', file, status=status)
+        assert result.out.startswith(start), result.out
         contains(' '.join(result.out.split()), 'is undecided')
-        verbose = cli('run', file, '--verbose', status=4)
+        verbose = cli('run', file, '--verbose', status=status)
         contains(' '.join(map(str.strip, verbose.out.splitlines())), reason)
         contains(result.err, '/protocol: warning: ', f'{invariant} is undecided', reason)
-        report = cli('run', file, '-fjson', status=4).json
+        report = cli('run', file, '-fjson', status=status).json
         same([(each['met'], each['verdict']) for each in report['expectations']],
              [(False, 'undecided')] * len(expect))
         assert invariant in [each['invariant'] for each in report['undecided-invariants']]
-        suite = ElementTree.fromstring(cli('run', file, '-fjunit', status=4).out)
+        suite = ElementTree.fromstring(cli('run', file, '-fjunit', status=status).out)
         case, = [each for each in suite.iter('testcase')
                  if each.get('name').endswith(f'invariant {invariant}')]
         same(case.find('error').get('type'), 'undecided')

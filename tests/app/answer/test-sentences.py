@@ -245,7 +245,10 @@ def figures_have_the_sentence_of_the_answer():
             cli('export', file, '-o', 'figure.svg')
             svg = Path('figure.svg').read_text(encoding='utf-8')
             figure = flat(html.unescape(re.sub('<[^>]*>', ' ', svg)))
-            contains(figure, report['answer']['text'].removeprefix('Failed: '))
+            # After a violated invariant, the cause takes the place of the other clauses.
+            is_failed = report['answer']['result'] == 'failed'
+            contains(figure, *(each['text'] for each in report['answer']['clauses']
+                               if each['role'] == 'problem' or not is_failed))
             assert '” is violated' not in figure, file
 
 

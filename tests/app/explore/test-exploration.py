@@ -210,7 +210,8 @@ def unversioned_parts_join_with_a_warning():
 
 def warnings_are_printed_once():
     for words in BOTH:
-        result = cli(*words, 'faults-that-miss.json', '-fjson')
+        result = cli(*words, 'faults-that-miss.json', '-fjson',
+                     status=4 if words[0] == 'sweep' else 0)
         warnings = '\n'.join(line for line in result.err.splitlines() if 'warning:' in line)
         same([warnings.count(f'/script/{index}') for index in range(3)], [1, 1, 1])
         same(len(result.json['warnings']), 3)
