@@ -134,8 +134,8 @@ def unchecked_invariant_is_undecided(invariant):
     for expect in ([], [{'invariant': invariant}]):
         file = make(expect=expect)
         # Replicas that refuse to merge also never converge.
-        status, start = (3, 'Stuck: The replicas') if make is oversized_merge and not expect \
-            else (4, ('Inconclusive: ', 'Stuck: The replicas'))
+        is_stuck = make is oversized_merge
+        status, start = (3, 'Stuck: The replicas') if is_stuck else (4, 'Inconclusive: ')
         result = cli('run', file, status=status)
         assert result.out.startswith(start), result.out
         contains(' '.join(result.out.split()), 'is undecided')
