@@ -26,6 +26,7 @@ typedef struct
   gboolean has_part_after;
   gboolean is_beside_graph; /* another pane shows the network view */
   gboolean is_smallest;     /* the page cannot shrink the diagram any further */
+  gboolean is_tight;        /* rows have no more space between them than they need */
   const QuoTime *panels;    /* the times of all panels of a figure, or NULL */
   guint n_panels;
   guint panel; /* the index of this one */
@@ -50,6 +51,7 @@ typedef struct
   gboolean has_all_lifelines;  /* a crowded picture keeps idle participants too */
   gboolean is_bare;            /* the story is left out */
   gboolean is_overview;        /* all lifelines are in sight, however many they are */
+  gboolean is_revealed;        /* slides show it in steps, and their sentences explain it */
   gboolean hides_future;       /* nothing after the time shown is drawn, listed or selectable */
   const QuoStaging *staging;   /* in a lesson, see shared/staging.h; or NULL */
 

@@ -7,6 +7,7 @@
 #include "base/each.h"
 #include "base/gettext.h"
 #include "diagram/lanes/choice.h"
+#include "diagram/lanes/wording.h"
 #include "sim/meaning.h"
 #include "story/sentences.h"
 
@@ -254,8 +255,11 @@ add_dot (QuoFigureRow *self, const QuoStoryEvent *told)
     return;
 
   g_autofree char *text = quo_figure_describe (figure, told->event);
+  gboolean is_on_arrow
+    = kind == QUO_EVENT_NOTE && label.font == QUO_FONT_BODY
+      && quo_story_lookup (figure->story, quo_note_find_carrier (figure->trace, told->event)) != NULL;
 
-  if (is_explained (figure, told, text))
+  if (is_on_arrow || is_explained (figure, told, text))
     return;
   label.line = quo_figure_wrap (self, label.font, text, G_MAXINT);
   label.head = quo_figure_wrap (self, label.font, text, NOTE_WRAP);

@@ -194,6 +194,57 @@ repeats_sender (const QuoTrack *self, guint32 note)
   return FALSE;
 }
 
+/* Whether @event sends a message that has the value @name. */
+static gboolean
+carries_name (QuoTrace *trace, guint32 event, gint64 name)
+{
+  QuoEvent send;
+
+  if (event == QUO_NO_EVENT || quo_trace_kind (trace, event) != QUO_EVENT_SEND)
+    return FALSE;
+  quo_trace_read (trace, event, &send);
+
+  const QuoMessageSpec *spec = quo_declaration_message (quo_trace_declaration (trace), send.what);
+
+  for (guint i = 0; i < send.n_values; i++)
+    if (send.values[i] == name && spec->fields[i].type == QUO_TYPE_NAME)
+      return TRUE;
+  return FALSE;
+}
+
+/* Returns a message of the step of @note that names the value which it broadcasts or delivers, or
+ * else QUO_NO_EVENT. */
+guint32
+quo_note_find_carrier (QuoTrace *trace, guint32 note)
+{
+  QuoNote decoded;
+  QuoMeaning meaning = quo_trace_note (trace, note, &decoded);
+  gboolean is_delivery = meaning == QUO_MEANS_DELIVERED;
+
+  if ((meaning != QUO_MEANS_WRITTEN && !is_delivery) || decoded.value == 0)
+    return QUO_NO_EVENT;
+
+  guint32 step = quo_event_moment (trace, note), end = find_instant (trace, note).end;
+  guint32 trigger = quo_event_trigger (trace, note);
+
+  /* A delivery that releases others keeps its note, since their order is the point. */
+  for (guint32 i = note + 1; is_delivery && i < end; i++)
+    if (quo_trace_node (trace, i) == decoded.node && quo_trace_note (trace, i, NULL) == meaning)
+      return QUO_NO_EVENT;
+  for (guint32 i = step; i < end; i++)
+    if (quo_event_moment (trace, i) == step && carries_name (trace, i, decoded.value))
+      return i;
+  return is_delivery && carries_name (trace, trigger, decoded.value) ? trigger : QUO_NO_EVENT;
+}
+
+static gboolean
+has_drawn_carrier (const QuoTrack *self, guint32 note)
+{
+  guint32 carrier = quo_note_find_carrier (self->trace, note);
+
+  return carrier != QUO_NO_EVENT && quo_track_is_subject (self, carrier);
+}
+
 /* Whether @event is a note or a disk write that other marks already show. */
 gboolean
 quo_track_is_restated (const QuoTrack *self, guint32 event)
@@ -208,7 +259,7 @@ quo_track_is_restated (const QuoTrack *self, guint32 event)
   QuoInstantMarks marks = find_marks (self, event);
 
   if (kind == QUO_EVENT_NOTE)
-    return quo_note_restates (self->trace, event, marks) || repeats_sender (self, event);
+    return quo_note_restates (self->trace, event, marks) || repeats_sender (self, event) || has_drawn_carrier (self, event);
 
   guint32 cause = MIN (quo_trace_cause (self->trace, event), event);
 

@@ -28,4 +28,6 @@ gboolean quo_track_shorten_label (const QuoTrack *self,
                                   GString *head,
                                   GString *detail);
 
+guint32 quo_note_find_carrier (QuoTrace *trace, guint32 note);
+
 G_END_DECLS

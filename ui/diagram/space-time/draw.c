@@ -98,8 +98,8 @@ lane_spacing (QuoSpaceTime *self, const QuoView *view, const QuoSpaceExcerpt *ex
     return n <= LANES_FEW ? SPACING + self->chips->breadth
                           : MAX (least, excerpt != NULL ? SPACING_LABELLED : SPACING_MANY);
   /* As text, the clocks of many processes would be harder to read than smaller cells. */
-  if (excerpt != NULL && self->n_cells > QUO_SPACE_PROCESSES_FEW && view->content.staging == NULL)
-    least = self->labels_senders || excerpt->needs_two_rows ? SPACING_CROWDED : SPACING_CELLS_LEAST;
+  if (excerpt != NULL && self->n_cells > 0 && view->content.staging == NULL)
+    least = self->labels_senders ? SPACING_CROWDED : QUO_SPACE_TWO_ROWS;
   else if (view->content.is_overview || excerpt != NULL)
     least = 1e-3;
   else

@@ -30,6 +30,10 @@
 #define FLIGHT_FAINT   20.0
 #define MARGIN         34.0 /* before the first column and after the last, at the least */
 #define TIGHTEST       0.55 /* of the room that labels ask for, if the whole run then fits */
+#define TIGHTEST_CELLS 0.2  /* likewise, among vectors, which always have their room */
+#define AIR_STEP       0.05
+#define NUDGE          4.0 /* by which a column moves until its arrows are clear */
+#define DISC_CLEARANCE 5.0
 #define LOOSEST        3.0  /* of that room; the columns share the rest evenly */
 #define STAMP_TEXT_MAX 130.0
 #define PROJECTED_MAX  12 /* hosts whose entries are written */
@@ -44,6 +48,7 @@ typedef struct
   guint peer; /* the other end of its message, or G_MAXUINT */
   gboolean is_faint;
   double stamp;   /* half the width */
+  double disc;    /* half the width; 0 without cells */
   double note;    /* half the width */
   QuoPoint chips; /* see quo_chips_room() */
   double label;   /* the width of its message's label */
@@ -134,10 +139,11 @@ static void
 measure_send (const Survey *survey, const QuoEvent *send, Item *item)
 {
   QuoSpaceTime *self = survey->self;
+  gboolean has_pills = quo_space_has_pills (self, survey->view);
 
   if (self->labels_senders)
     item->note = measure_text (survey, send) / 2 + 4;
-  else if (item->stamp > 0 && quo_space_is_crowded (self))
+  else if (item->stamp > 0 && !has_pills)
     {
       g_autofree char *name = quo_message_name (self->trace, send->index);
 
@@ -174,6 +180,8 @@ measure (const Survey *survey, guint32 index)
       = with_lane (survey, quo_trace_node (self->trace, quo_trace_cause (self->trace, index)));
   if (item.node != G_MAXUINT && quo_stamps_is_visible (event.kind))
     item.stamp = quo_space_stamp_half (self, index);
+  if (item.stamp > 0 && self->n_cells > 0)
+    item.disc = fmax (quo_space_disc_width (self, index) / 2, QUO_SPACE_DOT);
   if (item.node == G_MAXUINT || item.is_faint)
     return item;
   if (event.kind == QUO_EVENT_SEND)
@@ -287,17 +295,37 @@ label_lane (const Survey *survey, const Item *item)
   return lane_of[item->node] < lane_of[item->peer] ? item->node : item->peer;
 }
 
-/* Returns the least x of an item. @xs has those of the columns from @first on. */
-static double
-find_x (const Survey *survey, const Item *item, const Latest *latest, const double *xs, guint first)
+/* The columns from @first to before @end, while they are placed. */
+typedef struct
 {
-  QuoTrace *trace = survey->self->trace;
-  QuoEventKind kind = quo_trace_kind (trace, item->event);
-  const Latest *last = &latest[item->node];
+  const Survey *survey;
+  guint first, end;
+  double air;     /* the share of their room that flights, gaps and notes get */
+  double *xs;     /* of the columns from @first on */
+  Latest *latest; /* by participant */
+} Placing;
+
+/* Returns the column in which the message of @item was sent, or G_MAXUINT if that is not placed. */
+static guint
+find_departure (const Placing *self, const Item *item)
+{
+  guint32 send = quo_trace_cause (self->survey->self->trace, item->event);
+
+  return send >= first_item (self->survey, self->first)->event ? column_of (self->survey, send)
+                                                               : G_MAXUINT;
+}
+
+/* Returns the least x of an item. Stamps and chips get all of their room. */
+static double
+find_x (const Placing *self, const Item *item)
+{
+  const Survey *survey = self->survey;
+  QuoEventKind kind = quo_trace_kind (survey->self->trace, item->event);
+  const Latest *last = &self->latest[item->node];
   /* Notes take turns above and below a lane, unless stamps take one of the sides. */
   double notes = (last->note + item->note) * (last->stamp + item->stamp > 0 ? 0.9 : 0.62);
-  double x = last->x
-             + MAX (MAX (last->stamp + item->stamp, notes), item->is_faint ? FAINT_GAP : POINT_GAP);
+  double gap = self->air * fmax (notes, item->is_faint ? FAINT_GAP : POINT_GAP);
+  double x = last->x + fmax (last->stamp + item->stamp, gap);
 
   x = kind == QUO_EVENT_LOSE
         ? 0
@@ -306,60 +334,142 @@ find_x (const Survey *survey, const Item *item, const Latest *latest, const doub
     return x;
   /* A sender's label needs room to the left of its arrow, or it would hide the arrow. */
   if (kind == QUO_EVENT_SEND && item->note > 0)
-    x = MAX (x, last->x + 2 * item->note + MAX (last->stamp, QUO_SPACE_DISC));
+    x = MAX (x, last->x + self->air * 2 * item->note + MAX (last->stamp, QUO_SPACE_DISC));
   if (kind == QUO_EVENT_SEND)
-    return MAX (x, item->label > 0 ? latest[label_lane (survey, item)].label_end : 0);
+    return MAX (x, item->label > 0 ? self->latest[label_lane (survey, item)].label_end : 0);
 
-  guint32 send = quo_trace_cause (trace, item->event);
-  guint column = column_of (survey, send);
-  double sent = send >= first_item (survey, first)->event ? xs[column - first] : 0;
+  guint column = find_departure (self, item);
+  double sent = column != G_MAXUINT ? self->xs[column - self->first] : 0;
 
-  return column >= item->column ? x : MAX (x, sent + (item->is_faint ? FLIGHT_FAINT : FLIGHT));
+  if (column == item->column)
+    return x;
+  return fmax (x, sent + self->air * (item->is_faint ? FLIGHT_FAINT : FLIGHT));
 }
 
-/* Places the columns from @first to before @end, from 0. Returns their length. */
-static double
-place (const Survey *survey, guint first, guint end, double *xs)
+/* Whether the arrow to @receipt passes through the disc of @item, or with much air its stamp. */
+static gboolean
+is_in_the_way (const Placing *self, const Item *receipt, const Item *item)
 {
+  const guint *lane_of = self->survey->self->lanes.lane_of;
+  gboolean has_arrow
+    = receipt->peer != G_MAXUINT && receipt->node != G_MAXUINT && receipt->peer != receipt->node
+      && quo_trace_kind (self->survey->self->trace, receipt->event) == QUO_EVENT_DELIVER;
+
+  if (item->disc == 0 || !has_arrow)
+    return FALSE;
+
+  double n_lanes = (double) lane_of[receipt->node] - lane_of[receipt->peer];
+  double share = ((double) lane_of[item->node] - lane_of[receipt->peer]) / n_lanes;
+  guint departure = share > 0 && share < 1 ? find_departure (self, receipt) : G_MAXUINT;
+
+  if (departure == G_MAXUINT)
+    return FALSE;
+
+  double sent = self->xs[departure - self->first];
+  double length = self->xs[receipt->column - self->first] - sent;
+  double slant = length / fabs (n_lanes) / QUO_SPACE_TWO_ROWS;
+  double around_disc
+    = hypot (item->disc + DISC_CLEARANCE, slant * (QUO_SPACE_DISC + DISC_CLEARANCE));
+  double around_stamp = item->stamp + fmin (slant, 1) * (QUO_SPACE_DISC + QUO_SPACE_CELL);
+  double distance = fabs (sent + share * length - self->xs[item->column - self->first]);
+
+  return distance < fmax (around_disc, self->air * around_stamp);
+}
+
+/* Whether an event or an arrow of @column meets an earlier arrow or event. */
+static gboolean
+collides (const Placing *self, guint column)
+{
+  const Item *start = first_item (self->survey, self->first);
+  const Item *end = first_item (self->survey, column + 1);
+
+  for (const Item *item = first_item (self->survey, column); item < end; item++)
+    for (const Item *other = start; other < item; other++)
+      if (is_in_the_way (self, item, other) || is_in_the_way (self, other, item))
+        return TRUE;
+  return FALSE;
+}
+
+/* Notes the room that the items of @column take. Returns how far their chips reach. */
+static double
+occupy (const Placing *self, guint column)
+{
+  const Survey *survey = self->survey;
+  double x = self->xs[column - self->first], reach = 0;
+
+  for (const Item *item = first_item (survey, column); item < first_item (survey, column + 1);
+       item++)
+    {
+      if (item->node == G_MAXUINT)
+        continue;
+
+      Latest *last = &self->latest[item->node];
+
+      if (last->x < x)
+        *last = (Latest){ .x = x, .chips_end = last->chips_end, .label_end = last->label_end };
+      last->chips_end = MAX (last->chips_end, x + item->chips.y);
+      reach = MAX (reach, last->chips_end - MARGIN + 10);
+      last->stamp = MAX (last->stamp, item->stamp);
+      last->note = MAX (last->note, item->note);
+      if (item->label > 0 && item->peer != G_MAXUINT)
+        self->latest[label_lane (survey, item)].label_end = x + self->air * 0.7 * item->label;
+    }
+  return reach;
+}
+
+/* Places the columns from 0, and returns their length. It stops once that exceeds @room. */
+static double
+place (const Placing *self, double room)
+{
+  const Survey *survey = self->survey;
   QuoTrace *trace = survey->self->trace;
-  g_autofree Latest *latest = g_new (Latest, survey->n_all);
+  gboolean is_step = survey->view->content.staging != NULL;
   /* A time on the axis must not stand over a disc of another time. */
-  gboolean has_discs = survey->self->n_cells > 0 && survey->view->content.staging == NULL;
-  double gap = has_discs ? DISC_GAP : COLUMN_GAP, x = -gap, reach = 0;
+  gboolean has_discs = survey->self->n_cells > 0 && !is_step;
+  double gap = self->air * (has_discs ? DISC_GAP : COLUMN_GAP), x = -gap, reach = 0;
 
   for (guint i = 0; i < survey->n_all; i++)
-    latest[i] = (Latest){ .x = -G_MAXFLOAT, .chips_end = -G_MAXFLOAT };
-  for (guint column = first; column < end; column++)
+    self->latest[i] = (Latest){ .x = -G_MAXFLOAT, .chips_end = -G_MAXFLOAT };
+  for (guint column = self->first; column < self->end && x <= room; column++)
     {
       const Item *from = first_item (survey, column), *to = first_item (survey, column + 1);
+      gboolean follows_pause
+        = column > self->first && !is_step
+          && quo_fold_is_pause (survey->self->index, quo_trace_time (trace, from[-1].event),
+                                quo_trace_time (trace, from->event));
+      double *own = &self->xs[column - self->first];
 
-      x += column > first && survey->view->content.staging == NULL
-               && quo_fold_is_pause (survey->self->index, quo_trace_time (trace, from[-1].event),
-                                     quo_trace_time (trace, from->event))
-             ? PAUSE_GAP
-             : gap;
+      *own = x + (follows_pause ? self->air * PAUSE_GAP : gap);
       for (const Item *item = from; item < to; item++)
         if (item->node != G_MAXUINT)
-          x = fmax (fmax (x, item->chips.x), find_x (survey, item, latest, xs, first));
-      xs[column - first] = x;
-      for (const Item *item = from; item < to; item++)
-        {
-          if (item->node == G_MAXUINT)
-            continue;
-
-          Latest *last = &latest[item->node];
-
-          if (last->x < x)
-            *last = (Latest){ .x = x, .chips_end = last->chips_end, .label_end = last->label_end };
-          last->chips_end = MAX (last->chips_end, x + item->chips.y);
-          reach = MAX (reach, last->chips_end - MARGIN + 10);
-          last->stamp = MAX (last->stamp, item->stamp);
-          last->note = MAX (last->note, item->note);
-          if (item->label > 0 && item->peer != G_MAXUINT)
-            latest[label_lane (survey, item)].label_end = x + 0.7 * item->label;
-        }
+          *own = fmax (fmax (*own, item->chips.x), find_x (self, item));
+      while (has_discs && *own <= room && collides (self, column))
+        *own += NUDGE;
+      x = *own;
+      reach = fmax (reach, occupy (self, column));
     }
-  return MAX (x, reach);
+  return fmax (x, reach);
+}
+
+/* Takes air from between the marks until they fit into @room, but keeps the share @tightest. Returns
+ * their length. */
+static double
+squeeze (Placing *self, double room, double tightest)
+{
+  self->air = tightest;
+
+  double length = place (self, room);
+
+  for (int i = 0; length <= room && 1 - i * AIR_STEP > tightest - AIR_STEP / 2; i++)
+    {
+      self->air = fmax (1 - i * AIR_STEP, tightest);
+
+      double own = tightest < 1 ? place (self, room) : length;
+
+      if (own <= room)
+        return own;
+    }
+  return length;
 }
 
 /* Half the width of what stands at a column, but no less than a margin. */
@@ -370,7 +480,7 @@ margin_of (const Survey *survey, guint column)
 
   for (const Item *item = first_item (survey, column); item < first_item (survey, column + 1);
        item++)
-    margin = MAX (margin, MAX (item->stamp, item->note) + 4);
+    margin = MAX (margin, MAX (item->stamp + 4, item->note) + 4);
   return margin;
 }
 
@@ -429,6 +539,8 @@ try_columns (const Survey *survey,
 {
   g_autofree gboolean *is_wanted = g_new (gboolean, survey->n_all);
   g_autofree double *xs = g_new0 (double, end - first);
+  g_autofree Latest *latest = g_new (Latest, survey->n_all);
+  Placing placing = { survey, first, end, 1, xs, latest };
   gboolean is_all = survey->has_all && end - first == survey->n_columns;
 
   if (find_participants (survey, first, end, is_wanted) > lanes_max)
@@ -440,7 +552,6 @@ try_columns (const Survey *survey,
                   : is_wanted,
                 &excerpt->lanes);
 
-  double length = place (survey, first, end, xs);
   QuoChips *chips = survey->self->chips;
   gboolean has_chips = quo_space_has_chips (survey->self, survey->view, survey->rows);
   guint32 from
@@ -450,11 +561,15 @@ try_columns (const Survey *survey,
   double left = excerpt->lanes.gutter
                 + fmax (margin_of (survey, first), has_chips ? chips->lead + MARGIN / 2 : 0);
   double room = survey->view->viewport.width - left - margin_of (survey, end - 1);
+  gboolean has_cells = survey->self->n_cells > 0;
+  double natural = has_cells ? 0 : place (&placing, G_MAXDOUBLE);
+  double tightest = has_cells ? TIGHTEST_CELLS : TIGHTEST;
+  double length = squeeze (&placing, room, is_all ? tightest : 1);
 
-  if (length * (is_all && (!has_chips || chips->changes->len == 0) ? TIGHTEST : 1) > room)
+  if (length > room)
     return FALSE;
   excerpt->is_all = is_all;
-  excerpt->length = length + survey->view->viewport.width - room;
+  excerpt->length = fmax (natural, length) + survey->view->viewport.width - room;
   excerpt->from = from;
   /* The first steps of a narration leave room for what follows. */
   if (survey->view->content.staging != NULL)

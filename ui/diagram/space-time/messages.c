@@ -157,8 +157,8 @@ is_bare_vector (const QuoSpaceFrame *frame, const QuoArrow *arrow)
          && *fate == '\0';
 }
 
-/* Draws the vectors that the messages of a few processes carry, on their arrows, in the room that
- * events have left. Any other message gets a label beside its arrow. */
+/* Draws the vectors that a few messages carry, on their arrows, in the room that events have
+ * left. Any other message gets a label beside its arrow. */
 void
 quo_space_label_messages (QuoSpaceFrame *frame)
 {
@@ -168,7 +168,7 @@ quo_space_label_messages (QuoSpaceFrame *frame)
 
   quo_each (const QuoArrow, arrow, frame->self->arrows)
     {
-      if (has_stamps && !quo_space_is_crowded (frame->self) && !arrow->is_faint
+      if (has_stamps && quo_space_has_pills (frame->self, frame->view) && !arrow->is_faint
           && !arrow->flight.is_copy && arrow->mark.tip != QUO_TIP_LOSS
           && quo_space_draw_pill (frame, arrow))
         continue;

@@ -32,11 +32,15 @@ G_BEGIN_DECLS
 #define QUO_SPACE_SCAN_MAX   60000
 /* The vector clocks of up to this many processes are drawn as cells. */
 #define QUO_SPACE_CELLS_MAX QUO_N_PROCESS_TINTS
-/* Among more, cells are narrow, and arrows do not repeat the vectors of their senders. */
+/* Among more, arrows do not repeat the vectors of their senders. */
 #define QUO_SPACE_PROCESSES_FEW 4
 /* The size of a cell, and the radius of an event that has cells, px. */
 #define QUO_SPACE_CELL 20.0
 #define QUO_SPACE_DISC 13.0
+/* Lanes that are so far apart have room for two rows of cells between them, px. */
+#define QUO_SPACE_TWO_ROWS (2 * (QUO_SPACE_DISC + QUO_SPACE_CELL) + 4)
+/* Among more arrows, none repeats the vector of its sender. */
+#define QUO_SPACE_PILLS_MAX 4
 /* Two vectors or labels side by side must not look like one, px. */
 #define QUO_SPACE_GAP 7.0F
 /* The radius of any other event, px. */
@@ -88,7 +92,6 @@ typedef struct
   QuoSpaceLanes lanes;
   guint         hidden;  /* of QuoFigurePart: the view's, and vectors that are too long */
   gboolean      is_projected; /* vectors have only the entries of its lanes */
-  gboolean      needs_two_rows; /* of cells between its lanes */
   gboolean      is_all;
   double        length;  /* that the labels ask for, with margins, px */
 } QuoSpaceExcerpt;
@@ -160,6 +163,7 @@ typedef struct
   GArray        *arrows;      /* of QuoArrow */
 
   guint          n_cells;     /* of a vector; 0: vectors are written as text */
+  guint          n_sends;     /* of the run, up to one more than QUO_SPACE_PILLS_MAX */
   gboolean       discs_name_processes; /* otherwise they have only the numbers of events */
   GHashTable    *vectors;     /* of QuoSpaceVector, by event */
   GHashTable    *versions;    /* of GArray, by step: see versions.c */
@@ -225,6 +229,15 @@ quo_space_is_crowded (const QuoSpaceTime *self)
 {
   return quo_stamps_are_own (self->stamps) &&
          quo_trace_n_nodes (self->trace) > QUO_SPACE_PROCESSES_FEW;
+}
+
+/* Whether arrows repeat the vectors of their senders. */
+static inline gboolean
+quo_space_has_pills (const QuoSpaceTime *self,
+                     const QuoView      *view)
+{
+  return !quo_space_is_crowded (self)
+         && (view->content.staging != NULL || self->n_sends <= QUO_SPACE_PILLS_MAX);
 }
 
 /* Returns by how many px cells and discs exceed their usual sizes. A few processes have the room. */

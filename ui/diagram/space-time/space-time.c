@@ -97,6 +97,15 @@ order_lanes (QuoSpaceTime *self)
   self->lanes.gutter = CLAMP (ceil (widest) + 22, least, 420);
 }
 
+/* The whole run decides whether arrows have vectors, so they do not come and go as it scrolls. */
+static void
+count_sends (QuoSpaceTime *self)
+{
+  self->n_sends = 0;
+  for (guint32 i = 0; i < quo_trace_length (self->trace) && self->n_sends <= QUO_SPACE_PILLS_MAX; i++)
+    self->n_sends += quo_trace_kind (self->trace, i) == QUO_EVENT_SEND ? 1 : 0;
+}
+
 static gpointer
 space_create (QuoRun     *run,
               QuoMetrics *metrics)
@@ -123,6 +132,7 @@ space_create (QuoRun     *run,
   if (quo_stamps_are_own (self->stamps) && quo_trace_n_nodes (self->trace) <= QUO_SPACE_CELLS_MAX)
     self->n_cells = quo_trace_n_nodes (self->trace);
   quo_space_find_pair (self, FALSE);
+  count_sends (self);
   /* A version vector has the chips of its values. */
   self->chips = quo_chips_new (run, g_hash_table_size (self->versions) == 0 ? self->writers : NULL);
   self->chips->offset = self->n_cells > 0 ? quo_space_measure_discs (self) + 3 : 0;
@@ -193,6 +203,7 @@ space_extended (gpointer data)
   if (self->fold != NULL)
     quo_fold_extend (self->fold);
   quo_space_find_versions (self);
+  count_sends (self);
   order_lanes (self);
 }
 
@@ -325,13 +336,16 @@ shorten (QuoSpaceTime    *self,
   return excerpt;
 }
 
-/* Whoever asks for everything, a time range or a short run gets all of it. */
+/* Whoever asks for everything, a time range or a short run gets all of it. So does a slide, whose
+ * sentence may name any event. */
 static gboolean
 may_omit (QuoSpaceTime  *self,
           const QuoView *view)
 {
-  return !self->is_short && view->content.lowest > QUO_LEVEL_ROUTINE && view->content.from <= 0
-         && view->content.to <= 0;
+  gboolean is_whole_run = view->content.from <= 0 && view->content.to <= 0;
+
+  return is_whole_run && !self->is_short && view->content.lowest > QUO_LEVEL_ROUTINE
+         && !view->content.is_revealed;
 }
 
 /* Counts the messages with both ends in @excerpt. @ret_columns is the number of columns up to the
@@ -430,8 +444,6 @@ lay_out (QuoSpaceTime  *self,
     lay_out_rows (self, view, ret_rows);
   else if (view->viewport.height > 0 && may_omit (self, view))
     excerpt = shorten (self, view, ret_rows, excerpt);
-  else if (view->viewport.height > 0 && self->n_cells > QUO_SPACE_PROCESSES_FEW)
-    excerpt->needs_two_rows = count_omissions (self, view, ret_rows, excerpt) > 0;
   return excerpt;
 }
 

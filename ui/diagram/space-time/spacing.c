@@ -17,7 +17,7 @@
 #define FLIGHT_ROW  1.4
 #define QUIET_ROW   1.3
 
-#define STAMP_ROOM  16.0 /* px between two stamps of one participant */
+#define STAMP_ROOM  8.0  /* px between two stamps of one participant */
 #define MARGIN      30.0 /* px before the first row and after the last, at least */
 #define EDGE_ROW    2.0
 #define QUIET_WIDTH 14.0

@@ -11,9 +11,10 @@
 #include <math.h>
 #include <string.h>
 
-#define CELL_GAP     2.0
 #define SMALL_CELL   16.0
-#define NARROW_SHARE 0.75 /* of its height: the width of a cell among many */
+#define CELL_SHARE   0.72 /* of its height: the width of a cell */
+#define CELL_PADDING 5.0  /* px beside the digits of a cell */
+#define CORNER       4.0
 #define NAME_WIDTH   220.0
 #define CACHED_MAX   50000
 
@@ -130,22 +131,24 @@ cell_width (QuoSpaceTime *self, gint64 count, double size)
   char text[24];
 
   g_snprintf (text, sizeof text, "%" G_GINT64_FORMAT, count);
-  return MAX (quo_space_is_crowded (self) ? NARROW_SHARE * size : size,
-              ceil (quo_metrics_get_width (self->metrics, cell_font (size, TRUE), 0, text)) + 5);
+  return fmax (CELL_SHARE * size,
+               ceil (quo_metrics_get_width (self->metrics, cell_font (size, TRUE), 0, text))
+                 + CELL_PADDING);
 }
 
 /* Returns the width of a vector whose cells are @size px high. */
 double
 quo_space_cells_width (QuoSpaceTime *self, const QuoSpaceVector *vector, double size)
 {
-  double width = -CELL_GAP;
+  double width = 0;
 
   for (guint i = 0; i < self->n_cells; i++)
-    width += cell_width (self, vector->after[i], size) + CELL_GAP;
+    width += cell_width (self, vector->after[i], size);
   return width;
 }
 
-/* Draws a vector from @x on, centred on @y, and returns the x at which it ends. */
+/* Draws a vector as one strip from @x on, centred on @y, and returns the x at which it ends. Only an
+ * entry that has grown has a cell of its own. */
 double
 quo_space_draw_cells (QuoSpaceFrame *frame,
                       const QuoSpaceVector *vector,
@@ -153,21 +156,29 @@ quo_space_draw_cells (QuoSpaceFrame *frame,
                       double y,
                       double size)
 {
+  QuoBox strip
+    = quo_glyph_box (x, y - size / 2, quo_space_cells_width (frame->self, vector, size), size);
+
+  quo_glyph_rectangle (frame->scene, QUO_PEN (.style = QUO_STYLE_PANEL), strip, CORNER);
   for (guint i = 0; i < frame->self->n_cells; i++)
     {
       double width = cell_width (frame->self, vector->after[i], size);
-      gboolean is_raised = vector->after[i] > vector->before[i];
-      QuoClockCellKind raised
+      QuoClockCellKind kind
         = i == vector->node ? QUO_CLOCK_CELL_INCREMENTED : QUO_CLOCK_CELL_MERGED;
       char number[24];
 
       g_snprintf (number, sizeof number, "%" G_GINT64_FORMAT, vector->after[i]);
-      quo_clock_cell_draw (frame->scene, quo_glyph_box (x, y - size / 2, width, size),
-                           is_raised ? raised : QUO_CLOCK_CELL_PLAIN, i,
-                           cell_font (size, is_raised), number);
-      x += width + CELL_GAP;
+      if (vector->after[i] > vector->before[i])
+        quo_clock_cell_draw (frame->scene, quo_glyph_box (x, strip.y, width, size), kind, i,
+                             cell_font (size, TRUE), number);
+      else
+        quo_glyph_text (frame->scene,
+                        QUO_PEN (.style = QUO_STYLE_TEXT, .align = QUO_ALIGN_MIDDLE,
+                                 .font = cell_font (size, FALSE)),
+                        x + width / 2, y, number);
+      x += width;
     }
-  return x - CELL_GAP;
+  return x;
 }
 
 /* Returns the width of an event's cells and its scalar timestamp, or 0 if it shows none. */
@@ -206,7 +217,7 @@ quo_space_claim (QuoSpaceFrame *frame, QuoBox box, float gap)
 }
 
 /* Reserves a place for @box, whose size is set, at one of the vertical distances @aways from
- * @point. It is centred, or moved sideways to keep clear of an arrow. */
+ * @point. It is centred there, so that it cannot seem to belong to a neighbour. */
 gboolean
 quo_space_claim_near (QuoSpaceFrame *frame,
                       QuoPoint point,
@@ -214,19 +225,15 @@ quo_space_claim_near (QuoSpaceFrame *frame,
                       guint n_aways,
                       QuoBox *box)
 {
-  static const double shifts[] = { 0, 0.5, -0.5, 1, -1 };
-  double reach = MAX (box->width / 2 - 6, 0);
+  double x = fmin (point.x - box->width / 2, frame->view->viewport.width - box->width - 1);
 
+  box->x = (float) fmax (x, frame->lanes->gutter + 1);
   for (guint may_cover = 0; may_cover < 2; may_cover++)
-    for (guint i = 0; i < n_aways * G_N_ELEMENTS (shifts); i++)
+    for (guint i = 0; i < n_aways; i++)
       {
-        double x = point.x - box->width / 2 + shifts[i % G_N_ELEMENTS (shifts)] * reach;
-
-        box->x = (float) MAX (MIN (x, frame->view->viewport.width - box->width - 1),
-                              frame->lanes->gutter + 1);
-        box->y = (float) (point.y + aways[i / G_N_ELEMENTS (shifts)] - box->height / 2);
+        box->y = (float) (point.y + aways[i] - box->height / 2);
         if ((may_cover == 1 || !quo_space_covers_arrow (frame, *box, NULL))
-            && quo_space_claim (frame, *box, box->width > box->height ? QUO_SPACE_GAP : 0))
+            && quo_space_claim (frame, *box, 0))
           return TRUE;
       }
   return FALSE;
@@ -239,7 +246,7 @@ quo_space_goes_above (const QuoSpaceFrame *frame, const QuoSpacePoint *point, gu
   QuoSpaceTime *self = frame->self;
   QuoEvent event;
 
-  if (frame->spacing < 2 * (QUO_SPACE_DISC + QUO_SPACE_CELL) + 16)
+  if (frame->spacing < QUO_SPACE_TWO_ROWS)
     return frame->view->content.is_picture && frame->lanes->lane_of[node] == 0;
   for (guint32 i = point->first; i <= point->last; i++)
     {
@@ -259,7 +266,7 @@ quo_space_draw_vector (QuoSpaceFrame *frame,
 {
   QuoSpaceTime *self = frame->self;
   double cell = QUO_SPACE_CELL + quo_space_growth (frame);
-  double away = quo_space_disc (frame) + 6 + QUO_SPACE_CELL / 2;
+  double away = quo_space_disc (frame) + 1 + cell / 2;
   QuoBox box = quo_glyph_box (0, 0, quo_space_stamp_width (self, vector), cell);
 
   if (box.width <= 0 || point->x < frame->lanes->gutter || point->x > frame->view->viewport.width)
@@ -275,9 +282,11 @@ quo_space_draw_vector (QuoSpaceFrame *frame,
     = point->x
       + (frame->has_cells ? box.width - quo_space_cells_width (self, vector, box.height) : 0) / 2;
 
-  if (!quo_space_claim_near (frame,
-                             quo_glyph_point (x, quo_track_across (&frame->track, vector->node)),
-                             (double[]){ away, -away, beyond, -beyond }, 4, &box))
+  QuoPoint at = quo_glyph_point (x, quo_track_across (&frame->track, vector->node));
+
+  /* A vector leaves its disc only if chips take the room on both sides. */
+  if (!quo_space_claim_near (frame, at, (double[]){ away, -away }, 2, &box)
+      && !quo_space_claim_near (frame, at, (double[]){ beyond, -beyond }, 2, &box))
     {
       frame->n_unstamped++;
       return;
