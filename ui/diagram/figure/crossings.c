@@ -116,7 +116,8 @@ is_taken (const QuoFigureRow *self, const QuoFigureBand *band, QuoBox text)
   return FALSE;
 }
 
-/* Puts the text of @band at the nearest place that the fewest arrows cross. */
+/* Puts the text of an operation at the nearest place that the fewest arrows cross. The name of a role
+ * stays at the start of its bar. */
 void
 quo_figure_slide_text (const QuoFigureRow *self, QuoFigureBand *band)
 {
@@ -131,8 +132,8 @@ quo_figure_slide_text (const QuoFigureRow *self, QuoFigureBand *band)
     return;
   band->text_box = home;
   band->cost = quo_figure_crossing_cost (self, home);
-  for (guint i = 1; band->cost > 0 && (float) (i - 1) * SLIDE_STEP < slack; i++)
-    for (int side = 1; side >= (is_centered ? -1 : 1); side -= 2)
+  for (guint i = 1; is_centered && band->cost > 0 && (float) (i - 1) * SLIDE_STEP < slack; i++)
+    for (int side = 1; side >= -1; side -= 2)
       {
         QuoBox box = home;
 

@@ -15,6 +15,10 @@
 #define STEP_GAP   2.5
 #define PAUSE_GAP  14.0
 
+/* The least and the greatest share of spare room for a gap. A typical flight has the share 1. */
+#define GIVE_MIN 0.2
+#define GIVE_MAX 2.0
+
 /* The greatest distance between the middles of two lanes. */
 #define LANE_MAX 140.0
 
@@ -44,19 +48,19 @@ measure_gap (const QuoFigureRow *self, guint m)
   if (moment->is_border || moment[-1].is_border)
     return;
 
-  gboolean is_later = quo_trace_time (trace, event) > quo_trace_time (trace, before);
+  QuoTime duration = quo_trace_time (trace, event) - quo_trace_time (trace, before);
+  QuoTime idle = quo_figure_idle_time (self, m - 1, m);
+  QuoTime flight = MAX (quo_trace_index_typical_flight (self->figure->index), 1);
+  gboolean has_arrival = quo_trace_kind (trace, before) == QUO_EVENT_DELIVER
+                         || quo_trace_kind (trace, event) == QUO_EVENT_DELIVER;
 
   moment->gap
     = quo_trace_node (trace, before) == quo_trace_node (trace, event) ? LANE_GAP : STEP_GAP;
-  moment->give = is_later ? 1 : 0.2;
+  /* Spare room goes to the time for which messages fly, so that a slow message looks slow. */
+  moment->give = CLAMP ((double) (duration - idle) / (double) flight, GIVE_MIN, GIVE_MAX);
   /* Two steps that no message connects must not look simultaneous if they are not. */
-  if (quo_figure_idle_time (self, m - 1, m) > quo_trace_index_typical_flight (self->figure->index)
-      || (is_later && quo_trace_kind (trace, before) != QUO_EVENT_DELIVER
-          && quo_trace_kind (trace, event) != QUO_EVENT_DELIVER))
-    {
-      moment->gap = PAUSE_GAP;
-      moment->give = 1.2;
-    }
+  if (idle > flight || (duration > 0 && !has_arrival))
+    moment->gap = PAUSE_GAP;
 }
 
 static int

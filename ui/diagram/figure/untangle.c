@@ -14,8 +14,8 @@
 #define TESTS_MAX 14e6
 
 /* The weights of a change to the distances between moments, and between lanes. */
-#define MOMENT_STIFFNESS 0.4
-#define LANE_STIFFNESS   1.0
+#define MOMENT_STIFFNESS 8.0
+#define LANE_STIFFNESS   8.0
 
 /* An arrow behind a chip seems to start there, which is worse than a crossed label. */
 #define CHIP_WEIGHT 2.0
