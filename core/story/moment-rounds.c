@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The moments of an epidemic: an update's first round, its half, its longest stall and its last round. */
+/* The moments of an epidemic. Of many rounds, they are an update's first, its half, its longest stall
+ * and its last. */
 
 #include "story/moments-private.h"
 
@@ -13,6 +14,9 @@
 
 /* With more updates, their rounds would crowd out everything else. */
 #define UPDATES_MAX 4
+
+/* Each of so many rounds is told. */
+#define TOLD_ROUNDS_MAX 8
 
 /* So many nodes are named instead of counted. */
 #define NAMES_MAX 3
@@ -175,8 +179,9 @@ tell_update (QuoNarrator *narrator, guint32 written, const QuoNote *note)
       gboolean is_end = i == 0 || i + 1 == rounds->len;
       gboolean is_half = i > 0 && 2 * ROUND (&self, i - 1)->n_reached < n_nodes
                          && 2 * ROUND (&self, i)->n_reached >= n_nodes;
+      gboolean is_at_stall = i == stall || i - 1 == stall;
 
-      if (is_end || is_half || i == stall || i - 1 == stall)
+      if (rounds->len <= TOLD_ROUNDS_MAX || is_end || is_half || is_at_stall)
         tell_round (&self, i, stall);
     }
 }
