@@ -14,7 +14,7 @@
 #include "run/algorithm/stepper.h"
 #include "run/index.h"
 #include "sim/step-bounds.h"
-#include "story/moment-steps.h"
+#include "story/moments.h"
 #include "story/story-private.h"
 
 /* Besides its action, an edit tells so many moments. Reasons fill up to the second number. */
@@ -97,13 +97,10 @@ add_moments (QuoRunChange *self,
   g_ptr_array_sort (best, quo_run_moment_compare_importance);
   for (guint i = MOMENTS_MAX; i < best->len; i++)
     g_ptr_array_remove (moments, best->pdata[i]);
-
-  g_autoptr (GArray) steps = quo_moments_list_captions (moments);
-
-  quo_each (const QuoMomentStep, step, steps)
+  quo_each_pointer (const QuoRunMoment, moment, moments)
     {
-      QuoChangeCaption caption
-        = { step->event, step->time, g_strdup (step->text), step->until, step->reason_length };
+      QuoChangeCaption caption = { moment->event, moment->time, g_strdup (moment->text),
+                                   moment->until, moment->reason_length };
 
       g_array_append_val (self->captions, caption);
     }

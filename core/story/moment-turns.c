@@ -7,7 +7,6 @@
 #include "base/each.h"
 #include "sim/scan.h"
 #include "story/claims.h"
-#include "story/moment-steps.h"
 #include "story/story-private.h"
 
 /* The story of a larger run costs a good part of its simulation. */
@@ -99,41 +98,6 @@ add_beat (QuoNarrator *self, const QuoStory *story, const QuoStoryBeat *beat, gb
   return draft;
 }
 
-/* Whether @claim is a further note that the harm's sentence covers, such as a second abort. */
-static gboolean
-only_supports_harm (const QuoStory *story, const QuoClaim *claim)
-{
-  const QuoFinding *harm = story->finding;
-
-  return claim->kind == QUO_CLAIM_NOTE && harm != NULL && harm->kind->rank == QUO_CLASS_SAFETY
-         && claim->event > harm->event && quo_events_contain (harm->evidence, claim->event);
-}
-
-/* Turning points of one instant share a slide, up to the decisive one. */
-static guint
-count_steps (const QuoStory *story)
-{
-  QuoTrace *trace = quo_run_trace (story->run);
-  QuoTime previous = -1;
-  guint n_steps = 0, n_shared = 0;
-
-  for (guint i = 0; i < story->beats->len; i++)
-    {
-      QuoTime time = quo_trace_time (trace, QUO_STORY_BEAT (story, i)->end - 1);
-
-      if (only_supports_harm (story, QUO_BEAT_CLAIM (QUO_STORY_BEAT (story, i), 0)))
-        continue;
-      if (time != previous || n_shared == QUO_STEP_MOMENTS || i == story->decisive + 1)
-        {
-          n_steps++;
-          n_shared = 0;
-        }
-      n_shared++;
-      previous = time;
-    }
-  return n_steps;
-}
-
 static void
 add_leaders (QuoNarrator *self)
 {
@@ -141,8 +105,6 @@ add_leaders (QuoNarrator *self)
 
   for (guint i = 0; i < MIN (claims->len, LEADERS_MAX); i++)
     quo_narrator_add_claim (self, &g_array_index (claims, QuoClaim, i), FALSE);
-  /* Its operations would fill any deck. */
-  self->n_turn_steps = QUO_SHORT_DECK_STEPS + 1;
 }
 
 /* Adds the turning points of a range, or with two zeros those of the whole run. */
@@ -162,7 +124,6 @@ quo_narrator_add_turns (QuoNarrator *self, QuoTime from, QuoTime to)
   gboolean tells_load = has_range || quo_run_scenario (self->run) == NULL;
   guint32 explained = QUO_NO_EVENT;
 
-  self->n_turn_steps = count_steps (story);
   for (guint i = 0; i < story->beats->len; i++)
     {
       QuoMomentDraft *draft = add_beat (self, story, QUO_STORY_BEAT (story, i), tells_load);
@@ -237,32 +198,39 @@ add_faults (QuoNarrator *self)
 
 /* Returns the operations, commands and timeouts that the script asks for. */
 static GArray *
-list_requests (const QuoNarrator *self)
+list_requests (const QuoNarrator *self, QuoTime from, QuoTime to)
 {
   const guint kinds = QUO_KINDS (INVOKE) | QUO_KINDS (COMMAND) | QUO_KINDS (TIMEOUT);
   GArray *requests = g_array_new (FALSE, FALSE, sizeof (guint32));
 
   quo_each_of (event, self->trace, kinds)
-    if (is_scripted (self, event))
-      g_array_append_val (requests, event);
+    {
+      QuoTime time = quo_trace_time (self->trace, event);
+
+      if (time >= from && time <= to && is_scripted (self, event))
+        g_array_append_val (requests, event);
+    }
   return requests;
 }
 
-/* Adds the actions that are no turning points. */
+/* Adds the faults, and the requests of a range, unless they are turning points. */
 void
-quo_narrator_add_script (QuoNarrator *self)
+quo_narrator_add_script (QuoNarrator *self, QuoTime from, QuoTime to)
 {
-  g_autoptr (GArray) requests = list_requests (self);
+  g_autoptr (GArray) requests = list_requests (self, from, to);
 
   add_faults (self);
-  if (requests->len > SCRIPT_CALLS_MAX)
-    return;
   quo_each (const guint32, event, requests)
     {
       QuoClaim claim = { QUO_CLAIM_ACTION, *event };
 
       if (quo_narrator_find (self, *event) != NULL)
         continue;
+      if (requests->len > SCRIPT_CALLS_MAX)
+        {
+          g_array_append_val (self->untold, ((QuoTime){ quo_trace_time (self->trace, *event) }));
+          continue;
+        }
       if (quo_trace_kind (self->trace, *event) == QUO_EVENT_INVOKE)
         claim.kind = quo_trace_peer (self->trace, *event) != QUO_NO_EVENT ? QUO_CLAIM_OPERATION
                                                                           : QUO_CLAIM_CALL;

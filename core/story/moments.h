@@ -43,7 +43,7 @@ typedef struct
 typedef struct
 {
   GPtrArray *moments; /* of QuoRunMoment, in the order of their events */
-  guint n_turn_steps; /* the slides that the turning points alone would take */
+  GArray *untold;     /* of QuoTime: the requests of a long script that have no moment */
 } QuoNarrative;
 
 QuoNarrative *quo_run_narrate (QuoRun *run, const volatile gint *is_cancelled);

@@ -19,7 +19,7 @@ clear_pause (gpointer pause)
 
 /* Captions of one instant follow each other by a nanosecond, if the run lasts that long. */
 static void
-add_pause (QuoPlayStops *self, QuoRun *run, const QuoMomentStep *caption)
+add_pause (QuoPlayStops *self, QuoRun *run, const QuoRunMoment *caption)
 {
   guint n = self->pauses->len;
   QuoPlayPause *last = n > 0 ? &g_array_index (self->pauses, QuoPlayPause, n - 1) : NULL;
@@ -36,7 +36,7 @@ add_pause (QuoPlayStops *self, QuoRun *run, const QuoMomentStep *caption)
 
   g_autofree char *moment = quo_time_format_short (caption->time, 4);
   QuoPlayPause pause
-    = { time, quo_moment_step_pause (caption), g_strconcat (moment, " · ", caption->text, NULL),
+    = { time, quo_run_moment_pause (caption), g_strconcat (moment, " · ", caption->text, NULL),
         MAX (caption->until, time + 1), caption->reason_length };
 
   g_array_append_val (self->pauses, pause);
@@ -64,10 +64,17 @@ static void
 add_moments (QuoPlayStops *self, QuoRun *run, QuoNarrative *narrative)
 {
   QUO_IN_RUN_LANGUAGE (run);
-  g_autoptr (GArray) captions = quo_narrative_list_captions (narrative);
+  guint n_notable = 0;
 
-  quo_each (const QuoMomentStep, caption, captions)
-    add_pause (self, run, caption);
+  /* Playback has time for more than a deck, but not for more routine. */
+  quo_each_pointer (const QuoRunMoment, moment, narrative->moments)
+    n_notable += moment->priority < QUO_MOMENT_ROUTINE && !moment->is_ending ? 1 : 0;
+
+  g_autoptr (GArray) steps = quo_narrative_list_steps (narrative, run, 0, QUO_TIME_NEVER,
+                                                       MAX (n_notable, QUO_DECK_STEPS_MAX));
+
+  quo_each (const QuoMomentStep, step, steps)
+    add_pause (self, run, step->moment);
   quo_each_pointer (const QuoRunMoment, moment, narrative->moments)
     if (moment->priority == QUO_MOMENT_SUBJECT)
       add_highlight (self, quo_run_trace (run), moment->event);

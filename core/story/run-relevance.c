@@ -106,6 +106,15 @@ quo_relevance_new_for_events (QuoRun *run)
   return quo_relevance_derive (quo_run_relevance (run), QUO_LEVEL_ROUTINE);
 }
 
+/* Returns: (transfer full): the levels of @run, in a set in which further events can be raised */
+QuoRelevance *
+quo_relevance_new_copy (QuoRun *run)
+{
+  g_return_val_if_fail (run != NULL, NULL);
+
+  return quo_relevance_derive (quo_run_relevance (run), QUO_LEVEL_SUBJECT);
+}
+
 /**
  * quo_relevance_new_for_filter:
  * @run: a run

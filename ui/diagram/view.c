@@ -59,7 +59,8 @@ quo_view_content_equal (const QuoViewContent *a, const QuoViewContent *b)
   gboolean has_same_verdict = a->model == b->model && a->verdicts == b->verdicts
                               && a->never_checks == b->never_checks && a->problems == b->problems;
   gboolean has_same_parts = a->hidden == b->hidden && a->has_all_lifelines == b->has_all_lifelines
-                            && a->is_bare == b->is_bare && a->is_revealed == b->is_revealed && a->hides_future == b->hides_future;
+                            && a->is_bare == b->is_bare && a->is_revealed == b->is_revealed
+                            && a->hides_future == b->hides_future;
   gboolean has_same_form = a->is_to_scale == b->is_to_scale && a->is_overview == b->is_overview
                            && a->staging == b->staging && is_same_medium (a, b);
 

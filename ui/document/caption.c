@@ -329,13 +329,13 @@ new_generated_caption (QuoDocument *document, const QuoMomentStep *generated, co
   QuoEvent event;
 
   quo_json_add (timed, "at", quo_json_new_time (generated->time));
-  quo_json_add_text (timed, "text", generated->text);
+  quo_json_add_text (timed, "text", generated->moment->text);
   if (quo_view_is_offered (view, quo_trace_declaration (trace)))
     quo_json_add_text (timed, "show", view);
 
   g_autoptr (QuoJson) anchored = quo_json_ref (timed);
 
-  read_whole (trace, generated->event, &event);
+  read_whole (trace, generated->moment->event, &event);
   anchor_step (&anchored, document, generated->time, &event, FALSE);
   return quo_run_find_time (document->run, anchored, "at", -1) == generated->time
            ? g_steal_pointer (&anchored)
@@ -353,7 +353,7 @@ quo_captions_new_generated (QuoDocument *document, const char *view)
     return NULL;
 
   g_autoptr (GArray) steps
-    = quo_narrative_list_slides (narrative, document->run, 0, QUO_TIME_NEVER);
+    = quo_narrative_list_steps (narrative, document->run, 0, QUO_TIME_NEVER, QUO_DECK_STEPS_MAX);
   QuoJson *captions = quo_json_new_array ();
 
   quo_each (const QuoMomentStep, step, steps)
@@ -421,12 +421,13 @@ list_places (QuoDocument *self)
   GArray *places = g_array_new (FALSE, FALSE, sizeof (CaptionPlace));
   QuoNarrative *narrative
     = quo_document_has_generated_steps (self) ? quo_document_known_narrative (self) : NULL;
-  g_autoptr (GArray) steps = narrative != NULL
-                               ? quo_narrative_list_slides (narrative, self->run, 0, QUO_TIME_NEVER)
-                               : NULL;
+  g_autoptr (GArray) steps
+    = narrative != NULL
+        ? quo_narrative_list_steps (narrative, self->run, 0, QUO_TIME_NEVER, QUO_DECK_STEPS_MAX)
+        : NULL;
 
   quo_each (const QuoMomentStep, generated, steps)
-    g_array_append_vals (places, &(CaptionPlace){ generated->time, generated->event }, 1);
+    g_array_append_vals (places, &(CaptionPlace){ generated->time, generated->moment->event }, 1);
   for (guint i = 0; i < quo_scenario_n_story (scenario); i++)
     {
       const QuoJson *step = quo_scenario_step_json (scenario, i), *at = quo_json_get (step, "at");

@@ -161,6 +161,8 @@ quo_export_choose_slide_view (const QuoExportRequest *request)
     = request->view != NULL ? request->view : find_stored_view (request->run);
   QuoPicture picture = request->picture;
 
+  /* Captions change the sentences of a deck, and not its diagram. */
+  picture.is_bare = TRUE;
   if (view == NULL)
     view = has_touch_ups (request) ? figure : quo_figure_choose (request->run, &picture);
   return request->view == NULL && view == quo_diagram_class_find ("history") ? figure : view;

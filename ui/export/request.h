@@ -22,6 +22,7 @@ typedef struct
    * QUO_ANIMATION_PAGE, a GIF if it is one, and otherwise in options.format. SVG is one loop unless
    * @is_paged. */
   gboolean is_in_steps;
+  gboolean shows_lamport; /* slides have Lamport timestamps beside their vectors */
   QuoCourse *course; /* instead of a run: a site in the directory @path; only the options apply */
   const char *web_page; /* the address at which a site's lessons can be changed, or NULL */
   QuoAnimation animation;

@@ -13,6 +13,8 @@
 #include "export/gif.h"
 #include "export/lesson-page.h"
 #include "export/settings.h"
+#include "record/record.h"
+#include "scenario/lesson.h"
 #include "scene/loop.h"
 #include "scene/metrics-standard.h"
 
@@ -214,26 +216,38 @@ write_moving (const QuoExportRequest *request,
   return result->bytes != NULL || result->paths != NULL;
 }
 
-/* Narration, exercises and imported traces have the slides of a lesson, unless the request asks for
+/* Lessons, exercises and imported traces have the slides of a lesson, unless the request asks for
  * something that only a slideshow has. */
 static gboolean
-wants_slideshow (const QuoExportRequest *request, QuoLessonBeats *beats)
+wants_slideshow (const QuoExportRequest *request)
 {
   QuoScenario *scenario = quo_run_scenario (request->run);
   const QuoPicture *picture = &request->picture;
 
   if (request->view != NULL || picture->hidden != 0 || picture->text_size > 0
       || picture->is_transparent)
-    return request->animation.kind != QUO_ANIMATION_PAGE;
+    return TRUE;
   return scenario != NULL && quo_scenario_task (scenario) == NULL
-         && !quo_lesson_beats_are_narrated (beats);
+         && !quo_scenario_is_lesson (scenario);
+}
+
+/* Whether the author has switched on Lamport timestamps, in the window or before saving. */
+static gboolean
+wants_lamport (const QuoExportRequest *request)
+{
+  QuoScenario *scenario = quo_run_scenario (request->run);
+  const QuoJson *saved
+    = scenario != NULL ? quo_json_get (quo_record_views (scenario), "lamport") : NULL;
+
+  return request->shows_lamport || (saved != NULL && quo_json_truth (saved));
 }
 
 static QuoSlideshowRequest
 describe_slideshow (const QuoExportRequest *request)
 {
   return (QuoSlideshowRequest){ quo_export_choose_slide_view (request), request->picture,
-                                request->positions, request->options.cancellable };
+                                request->positions, request->options.cancellable,
+                                wants_lamport (request) };
 }
 
 /* Gives the slides of @request their usual size, unless they have one. */
@@ -285,7 +299,6 @@ make_slides (QuoExportRequest *request,
       QuoSlideshowRequest show = describe_slideshow (request);
 
       request->view = show.view;
-      quo_slideshow_join_steps (beats, &show);
       slides->show = quo_slideshow_new (beats, &show, error);
     }
   else
@@ -309,6 +322,22 @@ make_slides (QuoExportRequest *request,
   return TRUE;
 }
 
+/* Takes @text, which may be NULL. */
+static void
+prepend_warning (QuoExportResult *result, char *text)
+{
+  if (text == NULL)
+    return;
+
+  g_auto (GStrv) others = result->omissions;
+  g_autofree char *first = text;
+  g_autoptr (GStrvBuilder) all = g_strv_builder_new ();
+
+  g_strv_builder_add (all, first);
+  g_strv_builder_addv (all, (const char **) others);
+  result->omissions = g_strv_builder_end (all);
+}
+
 static gboolean
 write_slides (const QuoExportRequest *request,
               QuoLessonBeats *beats,
@@ -319,23 +348,14 @@ write_slides (const QuoExportRequest *request,
   g_auto (SlideSet) slides = { 0 };
 
   if ((is_gif (&self) && !quo_gif_check_support (error))
-      || !make_slides (&self, beats, wants_slideshow (request, beats), &slides, error))
+      || !make_slides (&self, beats, wants_slideshow (request), &slides, error))
     return FALSE;
-
-  g_autofree char *shrinkage
-    = slides.show != NULL ? quo_slideshow_describe_shrinkage (slides.show) : NULL;
 
   result->view = slides.show != NULL ? self.view : result->view;
   quo_export_list_omissions (slides.stills, QUO_COVERAGE_PART, result);
-  if (shrinkage != NULL)
-    {
-      g_auto (GStrv) others = result->omissions;
-      g_autoptr (GStrvBuilder) all = g_strv_builder_new ();
-
-      g_strv_builder_add (all, shrinkage);
-      g_strv_builder_addv (all, (const char **) others);
-      result->omissions = g_strv_builder_end (all);
-    }
+  if (slides.show != NULL)
+    prepend_warning (result, quo_slideshow_describe_shrinkage (slides.show));
+  prepend_warning (result, quo_lesson_beats_describe_omission (beats));
   result->n_slides = slides.stills->len;
   return is_moving (&self) || self.path == NULL
            ? write_moving (&self, &slides, result, error)
@@ -358,12 +378,5 @@ quo_export_steps (const QuoExportRequest *request, QuoExportResult *result, GErr
   result->view = quo_lesson_beats_nth (beats, 0)->view;
   if (!is_page)
     return write_slides (request, beats, result, error);
-  /* A page has the steps of the slides. */
-  if (wants_slideshow (request, beats))
-    {
-      QuoSlideshowRequest show = describe_slideshow (request);
-
-      quo_slideshow_join_steps (beats, &show);
-    }
   return quo_export_lesson (request, beats, result, error);
 }

@@ -12,6 +12,7 @@
 #include <string.h>
 
 #define PALE        0.4F
+#define OLD_WIDTH   1.0F /* of an arrow that recedes */
 #define LANE_WIDTH  1.4F
 #define TEXT_MARGIN 5.0  /* px of a band after its text */
 #define PALE_LENGTH 48.0 /* px of a pale line that show where it goes; at most half of it */
@@ -116,6 +117,46 @@ make_plain (const Pass *self, QuoItem *item)
     item->style = QUO_STYLE_TEXT;
 }
 
+/* Lines and texts become grey, and discs hollow. Nothing becomes transparent, because lanes would
+ * show through discs, and arrows through plates. */
+static void
+recede (QuoItem *item)
+{
+  if (item->primitive == QUO_PRIMITIVE_TEXT)
+    {
+      item->style = QUO_STYLE_TEXT_MUTED;
+      item->tint = 0;
+    }
+  else if (item->style == QUO_STYLE_PROCESS)
+    {
+      item->style = QUO_STYLE_EVENT;
+      item->paint = QUO_PAINT_AUTO;
+    }
+  else if (item->primitive != QUO_PRIMITIVE_RECTANGLE && item->style != QUO_STYLE_INVERSE)
+    {
+      item->dash = item->style == QUO_STYLE_MESSAGE_REPLY ? QUO_DASH_DASHED : item->dash;
+      item->style = QUO_STYLE_LINK;
+      item->tint = 0;
+      item->width = OLD_WIDTH;
+    }
+}
+
+/* A new arrow or label that would be grey like the old ones becomes dark. */
+static void
+stand_out (QuoItem *item)
+{
+  gboolean is_grey = item->style == QUO_STYLE_MESSAGE || item->style == QUO_STYLE_MESSAGE_REPLY
+                     || item->style == QUO_STYLE_TEXT_MUTED;
+
+  if (item->primitive == QUO_PRIMITIVE_RECTANGLE || item->primitive == QUO_PRIMITIVE_ELLIPSE)
+    return;
+  item->opacity = 1;
+  if (!is_grey || item->tint != 0)
+    return;
+  item->dash = item->style == QUO_STYLE_MESSAGE_REPLY ? QUO_DASH_DASHED : item->dash;
+  item->style = QUO_STYLE_TEXT;
+}
+
 /* A curve or a loop becomes straight. Returns the least limit of the line. */
 static double
 make_pale (const Pass *self, QuoItem *item)
@@ -211,6 +252,8 @@ treat_mark (const Pass *self, guint first, guint end)
     }
   for (guint i = 0; how.is_plain && i < end - first; i++)
     make_plain (self, &items[i]);
+  for (guint i = 0; how.age != QUO_MARK_AGELESS && i < end - first; i++)
+    (how.age == QUO_MARK_OLD ? recede : stand_out) (&items[i]);
   if (mark.landmark == QUO_LANDMARK_INTERVAL && how.limit > 0 && !self->reveal->is_sideways)
     return shorten_bracket (self, first, end, (float) how.limit);
   if (how.limit <= 0 || mark.end <= how.limit)
@@ -271,7 +314,8 @@ quo_scene_reveal (QuoScene *finished, const QuoSceneReveal *reveal)
   return scene;
 }
 
-/* Makes every arrow at least @least px wide. Heavy ones stay heavier than the others. */
+/* Makes every arrow that does not recede at least @least px wide. Heavy ones stay heavier than the
+ * others. */
 void
 quo_scene_widen_arrows (QuoScene *self, double least)
 {
@@ -283,6 +327,8 @@ quo_scene_widen_arrows (QuoScene *self, double least)
                     ? item->width
                     : quo_theme_get_rule (quo_theme_get (QUO_THEME_LIGHT), item->style)->width;
 
+      if (is_message && item->style == QUO_STYLE_LINK)
+        continue;
       if (item->head != QUO_HEAD_NONE || (is_message && !item->continues_mark))
         item->width = fmaxf ((float) least, own + (float) least / 4);
     }
@@ -299,25 +345,4 @@ quo_scene_find_smallest_text (QuoScene *self)
       least = fmin (least,
                     item->size > 0 ? item->size : quo_metrics_get_size (self->metrics, item->font));
   return least;
-}
-
-/* Returns a text that is the same for scenes that differ only in the time that has passed: in their
- * lanes, bars and timers. */
-char *
-quo_scene_describe_look (QuoScene *self)
-{
-  GString *look = g_string_new (NULL);
-
-  quo_each (const QuoItem, item, self->items)
-    {
-      gboolean only_grows = item->landmark == QUO_LANDMARK_LANE || item->style == QUO_STYLE_LIFELINE
-                            || item->landmark == QUO_LANDMARK_OPERATION
-                            || item->primitive == QUO_PRIMITIVE_ARC;
-
-      if (item->text != 0 || !only_grows)
-        g_string_append_printf (look, "%u %u %u %u %" G_GUINT64_FORMAT " %s\n", item->style,
-                                item->tint, item->paint, item->head, item->id,
-                                quo_scene_string (self, item->text));
-    }
-  return g_string_free (look, FALSE);
 }

@@ -18,13 +18,21 @@ typedef struct
   double start, end;
 } QuoSceneMark;
 
+typedef enum
+{
+  QUO_MARK_AGELESS,
+  QUO_MARK_NEW, /* the slide adds it, so it stands out */
+  QUO_MARK_OLD  /* an earlier slide has added it, so it recedes */
+} QuoMarkAge;
+
 /* All zero shows a mark as it is. */
 typedef struct
 {
   gboolean is_hidden;
   gboolean is_plain; /* it has no colour that tells a value or a verdict */
-  gboolean is_pale;  /* of an arrow, only a pale line remains */
-  double limit;      /* it ends here, or else after its text; 0: nowhere */
+  QuoMarkAge age;
+  gboolean is_pale; /* of an arrow, only a pale line remains */
+  double limit;     /* it ends here, or else after its text; 0: nowhere */
 } QuoMarkTreatment;
 
 typedef struct
@@ -39,6 +47,5 @@ typedef struct
 QuoScene *quo_scene_reveal (QuoScene *finished, const QuoSceneReveal *reveal);
 void quo_scene_widen_arrows (QuoScene *self, double least);
 double quo_scene_find_smallest_text (QuoScene *self);
-char *quo_scene_describe_look (QuoScene *self);
 
 G_END_DECLS

@@ -87,7 +87,8 @@ lay_out (Deck *self, QuoJob *job)
                                     .is_whole = TRUE,
                                     .hidden = format->hidden },
                                   self->positions,
-                                  quo_job_cancellable (job) };
+                                  quo_job_cancellable (job),
+                                  .shows_lamport = (format->hidden & QUO_FIGURE_LAMPORT) == 0 };
 
   if (quo_run_scenario (self->run) != NULL)
     quo_run_narrate (self->run, quo_job_cancel_flag (job));
@@ -96,7 +97,6 @@ lay_out (Deck *self, QuoJob *job)
   self->beats = quo_lesson_beats_new_for_export (self->run, self->metrics, 0, 0, NULL);
   if (self->beats == NULL)
     return FALSE;
-  quo_slideshow_join_steps (self->beats, &request);
   self->show = quo_slideshow_new (self->beats, &request, NULL);
   if (self->show == NULL || fabs (format->text_size - 1) < 0.01)
     return self->show != NULL;

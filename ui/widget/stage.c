@@ -56,7 +56,7 @@ draw_slide (QuoStage *self, double *ret_scale)
   QuoSlideFormat format = { self->klass, gtk_widget_get_width (GTK_WIDGET (self)),
                             gtk_widget_get_height (GTK_WIDGET (self)), self->text_size,
                             quo_canvas_view (quo_diagram_view_canvas (self->source))->content.hidden
-                              & QUO_FIGURE_VERDICT };
+                              & (QUO_FIGURE_VERDICT | QUO_FIGURE_LAMPORT) };
 
   g_clear_pointer (&self->slide, quo_scene_unref);
   if (self->slides == NULL || format.view == NULL || format.width < 1 || format.height < 1)

@@ -252,23 +252,31 @@ assert_playback (QuoRun *run, QuoNarrative *narrative)
       g_assert_true (plays (playback, moment, narrative->moments->len));
 }
 
+/* Each moment is one step, in order. Of too many, no omitted one is more important than a told one. */
 static void
 assert_slides (QuoRun *run, QuoNarrative *narrative)
 {
-  g_autoptr (GArray) steps = quo_narrative_list_slides (narrative, run, 0, QUO_TIME_NEVER);
-  g_autoptr (GString) all = g_string_new (NULL);
-  guint n_steps = 0;
+  g_autoptr (GArray) steps
+    = quo_narrative_list_steps (narrative, run, 0, QUO_TIME_NEVER, QUO_DECK_STEPS_MAX);
+  QuoMomentPriority least_told = QUO_MOMENT_SUBJECT, most_omitted = QUO_MOMENT_ROUTINE;
+  guint n_told = 0, n = 0;
 
-  quo_each (const QuoMomentStep, step, steps)
-    {
-      g_string_append (all, step->text);
-      n_steps += step->is_violation ? 0 : 1;
-    }
   quo_each_pointer (const QuoRunMoment, moment, narrative->moments)
-    if (moment->priority <= QUO_MOMENT_TURN && !moment->is_ending)
-      g_assert_nonnull (strstr (all->str, moment->text));
-  if (narrative->n_turn_steps < 9 && quo_scenario_n_actions (quo_run_scenario (run)) < 9)
-    g_assert_cmpuint (n_steps, <, 9);
+    {
+      if (moment->is_ending)
+        continue;
+      n++;
+      if (n_told < steps->len && g_array_index (steps, QuoMomentStep, n_told).moment == moment)
+        {
+          n_told++;
+          least_told = MAX (least_told, moment->priority);
+        }
+      else
+        most_omitted = MIN (most_omitted, moment->priority);
+    }
+  g_assert_cmpuint (n_told, ==, steps->len);
+  g_assert_cmpuint (n_told, ==, MIN (n, 50));
+  g_assert_cmpint (least_told, <=, most_omitted);
 }
 
 static void

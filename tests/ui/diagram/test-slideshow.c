@@ -546,7 +546,6 @@ check_run (const Subject *subject, const char *json, QuoRun *run, guint *n_small
     = { subject, json, run, quo_run_trace (run), slides, !g_str_equal (subject->view, "sequence") };
 
   g_assert_no_error (error);
-  quo_slideshow_join_steps (beats, &request);
 
   g_autoptr (QuoSlideshow) show = quo_slideshow_new (beats, &request, &error);
 

@@ -453,8 +453,8 @@ the_first_caption_takes_over_the_steps (Fixture *fixture, gconstpointer data)
   g_autoptr (QuoNarrative) narrative
     = quo_narrative_ref (quo_run_narrate (quo_document_run (fixture->document), NULL));
   g_autoptr (GArray) slides
-    = quo_narrative_list_slides (narrative, quo_document_run (fixture->document), 0,
-                                 QUO_TIME_NEVER);
+    = quo_narrative_list_steps (narrative, quo_document_run (fixture->document), 0, QUO_TIME_NEVER,
+                                QUO_DECK_STEPS_MAX);
 
   quo_document_set_time (fixture->document, quo_document_end (fixture->document));
   hands_press (fixture->window, "t");
@@ -462,9 +462,9 @@ the_first_caption_takes_over_the_steps (Fixture *fixture, gconstpointer data)
   g_assert_cmpuint (quo_scenario_n_story (scenario_of (fixture)), ==, slides->len + 1);
   g_assert_cmpuint (find_caption (fixture, "mine"), ==, slides->len);
   quo_each (const QuoMomentStep, slide, slides)
-    g_assert_cmpint (quo_document_story (fixture->document, find_caption (fixture, slide->text))
-                       ->at,
-                     ==, slide->time);
+    g_assert_cmpint (
+      quo_document_story (fixture->document, find_caption (fixture, slide->moment->text))->at, ==,
+      slide->time);
 
   guint nth = find_caption (fixture, commit);
   QuoTime at = quo_document_story (fixture->document, nth)->at;

@@ -108,7 +108,6 @@ draw_crossed_band (const QuoFigureRow *self, const QuoNotation *notation, const 
   quo_each (const QuoFigureArrow, arrow, self->arrows)
     {
       QuoMessageMark mark = arrow->mark;
-      /* The piece names no event, so it could not be told from the past later. */
       gboolean is_withheld = self->n_revealed > 0 && arrow->flight.end >= self->n_revealed;
 
       if (is_withheld || (mark.from.y - y) * (mark.to.y - y) >= 0
@@ -119,7 +118,8 @@ draw_crossed_band (const QuoFigureRow *self, const QuoNotation *notation, const 
       double slope = (mark.to.x - mark.from.x) / (mark.to.y - mark.from.y);
       double x = mark.from.x + slope * (y - mark.from.y);
 
-      mark.ink.id = 0;
+      /* On a slide, it recedes with its arrow. */
+      mark.ink.id = self->n_revealed > 0 ? mark.ink.id : 0;
       mark.tip = QUO_TIP_NONE;
       mark.from = quo_glyph_point (x - slope * reach, y - reach);
       mark.to = quo_glyph_point (x + slope * reach, y + reach);

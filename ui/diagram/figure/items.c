@@ -257,7 +257,8 @@ add_dot (QuoFigureRow *self, const QuoStoryEvent *told)
   g_autofree char *text = quo_figure_describe (figure, told->event);
   gboolean is_on_arrow
     = kind == QUO_EVENT_NOTE && label.font == QUO_FONT_BODY
-      && quo_story_lookup (figure->story, quo_note_find_carrier (figure->trace, told->event)) != NULL;
+      && quo_story_lookup (figure->story, quo_note_find_carrier (figure->trace, told->event))
+           != NULL;
 
   if (is_on_arrow || is_explained (figure, told, text))
     return;

@@ -259,7 +259,8 @@ quo_track_is_restated (const QuoTrack *self, guint32 event)
   QuoInstantMarks marks = find_marks (self, event);
 
   if (kind == QUO_EVENT_NOTE)
-    return quo_note_restates (self->trace, event, marks) || repeats_sender (self, event) || has_drawn_carrier (self, event);
+    return quo_note_restates (self->trace, event, marks) || repeats_sender (self, event)
+           || has_drawn_carrier (self, event);
 
   guint32 cause = MIN (quo_trace_cause (self->trace, event), event);
 

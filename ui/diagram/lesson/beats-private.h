@@ -44,6 +44,7 @@ struct _QuoLessonBeats
   GPtrArray *others; /* QuoLessonBeats, one for each run of steps with “set”; they share @beats */
   QuoLessonStep derived;   /* what every derived step shows */
   QuoLessonBeat *decisive; /* of derived steps */
+  guint n_told, n_moments; /* the moments that derived steps tell, and all that there are */
   gboolean is_cut;         /* the time range of an export omits the end */
 };
 
@@ -65,9 +66,8 @@ typedef struct
   QuoPassage passage;
   QuoTime start; /* of its motion */
   guint8 *is_absent;
-  GArray *events;       /* of guint32: what a derived step is about; or NULL */
-  gboolean is_minor;    /* a derived step without an action or a turning point */
-  gboolean is_restated; /* by the conclusion */
+  GArray *events;      /* of guint32: what a derived step is about; or NULL */
+  gboolean is_outcome; /* a derived step that states the finding, as the conclusion does */
   gboolean concludes;
 
   QuoRelevance *levels; /* this and the next two are set by quo_lesson_beat_prepare() */
@@ -82,6 +82,8 @@ typedef struct
 } QuoBeatState;
 
 QuoLessonBeats *quo_lesson_beats_new_empty (QuoRun *run, QuoScenario *lesson, QuoMetrics *metrics);
+QuoLessonBeats *
+quo_lesson_beats_new_generated (QuoRun *run, QuoMetrics *metrics, QuoTime from, QuoTime to);
 QuoBeatState *quo_lesson_beats_add (QuoLessonBeats *self,
                                     QuoLessonBeatKind kind,
                                     guint step,
@@ -90,7 +92,6 @@ QuoBeatState *quo_lesson_beats_add (QuoLessonBeats *self,
 void
 quo_lesson_beats_keep_layout (QuoLessonBeats *self, QuoLessonBeats *lesson, QuoStaging *staging);
 void quo_lesson_beats_share_staging (QuoLessonBeats *self, QuoTime from, QuoTime to);
-void quo_lesson_beats_join (QuoBeatState *beat, QuoBeatState *next, const char *text);
 QuoBeatState *quo_lesson_beat_prepare (QuoLessonBeat *beat);
 void quo_lesson_beat_draw_view (QuoBeatState *self, const QuoView *view, QuoScene *scene);
 QuoChip quo_lesson_value_chip (QuoBeatState *self, const char *key, const char *value);

@@ -59,6 +59,7 @@ QuoRun *quo_lesson_beats_run (QuoLessonBeats *self);
 const char *quo_lesson_beats_title (QuoLessonBeats *self);
 const QuoTask *quo_lesson_beats_task (QuoLessonBeats *self);
 gboolean quo_lesson_beats_are_narrated (QuoLessonBeats *self);
+char *quo_lesson_beats_describe_omission (QuoLessonBeats *self);
 guint quo_lesson_beats_n_steps (QuoLessonBeats *self);
 guint quo_lesson_beats_count (QuoLessonBeats *self);
 QuoLessonBeat *quo_lesson_beats_decisive (QuoLessonBeats *self);

@@ -27,19 +27,28 @@
 #define LOG_EVENTS_FEW   12
 #define LOG_HOSTS_FEW    6
 
+/* Returns how many steps of a narration @picture has. */
 static guint
-count_steps_showing (QuoRun *run, const char *id)
+count_steps (QuoRun *run, const QuoPicture *picture)
+{
+  return !picture->is_bare && quo_run_is_narrated (run)
+           ? quo_scenario_n_story (quo_run_scenario (run))
+           : 0;
+}
+
+static guint
+count_steps_showing (QuoRun *run, const QuoPicture *picture, const char *id)
 {
   QuoScenario *scenario = quo_run_scenario (run);
   guint n = 0;
 
-  for (guint i = 0; quo_run_is_narrated (run) && i < quo_scenario_n_story (scenario); i++)
+  for (guint i = count_steps (run, picture); i-- > 0;)
     n += g_strcmp0 (quo_scenario_story (scenario, i)->show, id) == 0 ? 1 : 0;
   return n;
 }
 
 static gboolean
-is_about_clocks (QuoRun *run)
+is_about_clocks (QuoRun *run, const QuoPicture *picture)
 {
   const QuoDeclaration *declaration = quo_trace_declaration (quo_run_trace (run));
 
@@ -47,7 +56,8 @@ is_about_clocks (QuoRun *run)
             ? quo_declaration_find_use (declaration, QUO_USE_STAMP) >= 0
             : quo_declaration_is_about (declaration, QUO_ABOUT_CLOCKS))
          && quo_space_time_diagram.is_offered (run)
-         && count_steps_showing (run, "space-time") >= count_steps_showing (run, "sequence");
+         && count_steps_showing (run, picture, "space-time")
+              >= count_steps_showing (run, picture, "sequence");
 }
 
 /* Whether a node changes a version vector, which is any vector but its clock. */
@@ -96,7 +106,7 @@ find_transaction_model (QuoRun *run, const QuoPicture *picture)
 
 /* Unless a narration or a violation has another point, that of an epidemic is how it spreads. */
 static gboolean
-is_about_spread (QuoRun *run)
+is_about_spread (QuoRun *run, const QuoPicture *picture)
 {
   QuoTrace *trace = quo_run_trace (run);
   guint n;
@@ -109,7 +119,7 @@ is_about_spread (QuoRun *run)
   return quo_declaration_is_about (quo_trace_declaration (trace), QUO_ABOUT_SPREAD)
          && quo_trace_n_nodes (trace) > LANES_MAX / 2 && !quo_run_is_short (run)
          && quo_run_answer (run)->main->standing != QUO_STANDING_VIOLATED
-         && (!quo_run_is_narrated (run) || quo_scenario_n_story (quo_run_scenario (run)) == 0);
+         && count_steps (run, picture) == 0;
 }
 
 /* Whether an update reaches a second node. */
@@ -127,7 +137,7 @@ has_spread (QuoRun *run)
 /* Whether the links decide how the updates of one key spread, and the end of the run shows its outcome. A few nodes
  * have room for all their messages in lanes. */
 static gboolean
-is_about_topology (QuoRun *run)
+is_about_topology (QuoRun *run, const QuoPicture *picture)
 {
   static const char *const outcomes[] = { "spread", "no-convergence", NULL };
   QuoTrace *trace = quo_run_trace (run);
@@ -136,7 +146,7 @@ is_about_topology (QuoRun *run)
   if (!quo_declaration_is_about (quo_trace_declaration (trace), QUO_ABOUT_SPREAD)
       || quo_run_scenario (run) == NULL || n <= LANES_MAX / 2 || n > QUO_GRAPH_LAYOUT_SPACING_MAX
       || quo_sim_get_config (quo_run_sim (run))->network.neighbour_start == NULL
-      || (quo_run_is_narrated (run) && quo_scenario_n_story (quo_run_scenario (run)) > 0)
+      || count_steps (run, picture) > 0
       || !g_strv_contains (outcomes, quo_run_answer (run)->main->kind->id))
     return FALSE;
 
@@ -206,7 +216,7 @@ choose_view (QuoRun *run, QuoPicture *picture)
   if (info != NULL && info->n_records <= LOG_EVENTS_SHORT
       && (info->n_records > LOG_EVENTS_FEW || info->lanes->len > LOG_HOSTS_FEW))
     return &quo_sequence_diagram;
-  if (is_about_clocks (run))
+  if (is_about_clocks (run, picture))
     return &quo_space_time_diagram;
   if (info != NULL && info->statements != NULL)
     return &quo_sequence_diagram;
@@ -215,9 +225,9 @@ choose_view (QuoRun *run, QuoPicture *picture)
       picture->model = find_transaction_model (run, picture);
       return &quo_history_diagram;
     }
-  if (picture->from <= 0 && picture->to <= 0 && is_about_topology (run))
+  if (picture->from <= 0 && picture->to <= 0 && is_about_topology (run, picture))
     return quo_diagram_class_find ("network");
-  if ((quo_trace_n_nodes (trace) > LANES_MAX || is_about_spread (run)) && has_spread (run))
+  if ((quo_trace_n_nodes (trace) > LANES_MAX || is_about_spread (run, picture)) && has_spread (run))
     return &quo_spread_diagram;
   if (quo_trace_n_nodes (trace) > LANES_MAX && quo_states_diagram.is_offered (run))
     return &quo_states_diagram;

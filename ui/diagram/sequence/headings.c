@@ -118,3 +118,40 @@ quo_sequence_draw_heading (QuoSequenceFrame *frame, const QuoStop *stop)
   quo_scene_end_group (frame->scene);
   quo_scene_set_landmark (frame->scene, first, QUO_LANDMARK_HEADING);
 }
+
+/* Returns the height of the band in which a slide that has scrolled keeps its heading, px. */
+double
+quo_sequence_kept_heading_height (QuoSequence *self, const QuoView *view)
+{
+  gboolean has_headings = self->key.has_headings && self->explanation->headings->len > 0;
+
+  if (!view->content.is_revealed || !has_headings)
+    return 0;
+  return ceil (quo_labels_height (self->labels, QUO_FONT_SMALL_STRONG) + 2 * PADDING);
+}
+
+/* Repeats the last heading that has scrolled out of sight, between the names and the rows. */
+void
+quo_sequence_draw_kept_heading (QuoSequenceFrame *frame)
+{
+  QuoSequence *self = frame->self;
+  QuoBox band
+    = quo_glyph_box (0, self->head, frame->view->viewport.width, frame->head - self->head);
+  const QuoStop *kept = NULL;
+
+  quo_each_pointer (const QuoStop, stop, self->stops)
+    if (stop->kind == QUO_STOP_HEADING && stop->y - frame->view->viewport.y < frame->head)
+      kept = stop;
+  if (kept == NULL || band.height <= 0)
+    return;
+
+  g_autofree char *text = quo_metrics_fit (self->metrics, QUO_FONT_SMALL_STRONG, 0, kept->text,
+                                           band.width - measure_indent (frame));
+  guint first = quo_scene_get_n_items (frame->scene);
+
+  quo_glyph_rectangle (frame->scene, QUO_PEN (.style = QUO_STYLE_HEAD, .paint = QUO_PAINT_WASH),
+                       band, 0);
+  quo_glyph_text (frame->scene, QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL_STRONG),
+                  measure_indent (frame), band.y + band.height / 2, text);
+  quo_scene_set_landmark (frame->scene, first, QUO_LANDMARK_HEADING);
+}

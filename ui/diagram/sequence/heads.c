@@ -11,11 +11,12 @@
 #include <string.h>
 
 /* In narrower columns, only some names are written, px. */
-#define NAMED_SPACING 40.0
-#define HEIGHT_MIN    34.0
-#define VALUE_LINE    14.0
-#define MEASURED_MAX  100 /* names */
-#define KEYS_MAX      256 /* of a node that are compared with the next node's */
+#define NAMED_SPACING    40.0
+#define HEIGHT_MIN       34.0
+#define SLIDE_HEIGHT_MIN 24.0
+#define VALUE_LINE       14.0
+#define MEASURED_MAX     100 /* names */
+#define KEYS_MAX         256 /* of a node that are compared with the next node's */
 
 /* Returns n if only every nth column has room for its name. */
 static guint
@@ -63,6 +64,8 @@ quo_sequence_head_height (QuoSequence *self, const QuoView *view)
 
       height = fmax (height, quo_mark_text_size (&notation, QUO_FONT_STRONG, name).y);
     }
+  if (view->content.is_revealed)
+    return fmax (height + 4, SLIDE_HEIGHT_MIN);
   return fmax (height + 4
                  + (quo_held_value_has_room (self->trace, &(QuoView){ 0 }) ? VALUE_LINE : 0),
                HEIGHT_MIN);
@@ -186,7 +189,9 @@ quo_sequence_draw_heads (QuoSequenceFrame *frame)
   gboolean are_chips_in_sight = frame->track.has_chips && view->viewport.y <= 0
                                 && frame->now <= view->viewport.height
                                 && !view->content.hides_future;
-  gboolean has_values = !are_chips_in_sight && frame->spacing >= NAMED_SPACING
+  /* One drawing serves several slides, so a value in its head would become outdated. */
+  gboolean has_values = !are_chips_in_sight && !view->content.is_revealed
+                        && frame->spacing >= NAMED_SPACING
                         && quo_held_value_has_room (self->trace, view);
   QuoHeldValue held = { .field = -1 };
 

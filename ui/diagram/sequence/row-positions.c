@@ -224,11 +224,13 @@ quo_sequence_position (QuoSequence *self, const QuoView *view, const QuoRows *ro
 {
   gboolean is_cropped = self->key.is_sketch && (view->content.from > 0 || view->content.to > 0);
   gboolean fills = view->content.is_picture ? !is_cropped : !view->content.hides_future;
+  gboolean has_space
+    = view->content.is_revealed ? !view->viewport.is_tight : !view->content.is_bare;
   QuoPositionKey old = self->position_key, key = {
     .zoom = quo_view_zoom (view),
     .height = fills ? view->viewport.height - quo_sequence_foot (self, view) : 0,
     .thaw = view->interaction.thaw,
-    .is_roomy = view->content.is_picture && view->content.is_whole && !view->content.is_bare
+    .is_roomy = view->content.is_picture && view->content.is_whole && has_space
                 && self->list.n <= ROOMY_ROWS_MAX,
     .frozen = view->interaction.frozen,
     .dragged_to = view->interaction.frozen != NULL ? view->interaction.frozen->dragged_to : 0,

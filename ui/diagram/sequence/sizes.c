@@ -100,7 +100,8 @@ gboolean
 quo_sequence_has_headings (QuoSequence *self, const QuoView *view)
 {
   return self->explanation != NULL && !quo_sequence_is_slanted (self, view) && is_legible (view)
-         && quo_sequence_explains (view) && !has_timed_captions (self->explanation, view);
+         && (quo_sequence_explains (view) || view->content.is_revealed)
+         && !has_timed_captions (self->explanation, view);
 }
 
 /* Whether the narration is drawn as numbered steps, and not as headings. */

@@ -75,7 +75,7 @@ adopt_story (QuoFold *self)
 {
   const QuoStory *story = self->outline.story;
   guint8 *marks = self->marks->data;
-  gboolean has_narration = quo_run_is_narrated (story->run);
+  gboolean has_narration = self->outline.is_narrated;
 
   for (guint32 i = 0; i < self->marks->len; i++)
     {
@@ -380,7 +380,8 @@ quo_fold_set_outline (QuoFold        *self,
                       QuoFoldOutline  outline)
 {
   if (self->outline.story == outline.story && self->outline.reasons == outline.reasons &&
-      self->outline.has_counts == outline.has_counts)
+      self->outline.has_counts == outline.has_counts &&
+      self->outline.is_narrated == outline.is_narrated)
     return;
   self->outline = outline;
   quo_fold_extend (self);

@@ -112,7 +112,7 @@ lay_out (QuoFrames *self, const QuoView *view, gboolean is_revealed)
                                                  { self->room.width, self->room.height },
                                                  size,
                                                  size,
-                                                 times,
+                                                 .times = times,
                                                  .n_added_max = CONTINUATIONS_MAX });
 }
 
@@ -290,9 +290,9 @@ quo_frames_draw (QuoFrames *self, QuoTime time, const char *sentence)
 {
   g_return_val_if_fail (self != NULL, NULL);
 
-  QuoScene *scene = self->lanes != NULL
-                      ? quo_show_layout_draw (self->lanes, time, time >= self->finding_time)
-                      : draw_view (self, time);
+  const QuoShowCue cue = { time, QUO_SHOW_NO_STEP, .shows_findings = time >= self->finding_time };
+  QuoScene *scene
+    = self->lanes != NULL ? quo_show_layout_draw (self->lanes, &cue) : draw_view (self, time);
   g_autoptr (QuoScene) legend = copy_legend (self);
   g_auto (QuoSheet) sheet = { 0 };
   QuoPicture page;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The least size of text decides how many parts there are. The text then grows while that stays so. */
+/* Lanes stay on one page if their text can shrink enough. Otherwise the least size of text decides how
+ * many parts there are. The text then grows while that stays so. */
 
 #include "base/each.h"
 #include "diagram/slideshow/part.h"
@@ -9,6 +10,9 @@
 
 /* From the least size to the most: steps of 1 px on a slide. */
 #define N_SIZES 11
+
+/* Likewise, from the least size down to that for a whole diagram. */
+#define N_WHOLE_SIZES 5
 
 /* Text shrinks in such steps. For fewer faults it goes down to one share of the least size, and to
  * fit at all down to another. */
@@ -22,7 +26,7 @@
 typedef struct
 {
   const QuoShowSource *source;
-  double text_size;
+  QuoShowType type;
   GPtrArray *parts;
   GArray *steps;
   QuoShowRating rating;
@@ -50,7 +54,7 @@ count_faults (const QuoShowPart *part)
 {
   g_auto (QuoShowRating) rating = { 0 };
 
-  quo_show_rating_add (&rating, part, part->to);
+  quo_show_rating_add (&rating, part, part->to, QUO_SHOW_NO_STEP);
   return rating.n_faults;
 }
 
@@ -58,7 +62,7 @@ count_faults (const QuoShowPart *part)
 static gboolean
 try_period (const Plan *self, QuoTime from, QuoTime to, guint n_faults, QuoShowPart **best)
 {
-  g_autoptr (QuoShowPart) part = quo_show_part_new (self->source, self->text_size, from, to);
+  g_autoptr (QuoShowPart) part = quo_show_part_new (self->source, self->type, from, to);
 
   if (!part->is_inside || (n_faults < G_MAXUINT && count_faults (part) > n_faults))
     return FALSE;
@@ -125,6 +129,8 @@ fill_part (Plan *self, QuoTime from, guint nth)
     return part;
   if (!try_period (self, from, STEP (self->steps, nth)->time, G_MAXUINT, &part))
     return divide_step (self, from, nth);
+  if (self->source->scrolls)
+    return part;
   for (guint n_faults = count_faults (part), stride = 2; low + 1 < high; stride *= 2)
     {
       guint next = MIN (low + MIN (stride, self->steps->len), (low + high + 1) / 2);
@@ -165,7 +171,7 @@ divide_lanes (Plan *self, guint n_parts_max, guint n_steps_max)
       for (; nth < self->steps->len && STEP (self->steps, nth)->time <= part->to; nth++)
         STEP (self->steps, nth)->part = self->parts->len;
       g_ptr_array_add (self->parts, part);
-      quo_show_rating_add (&self->rating, part, part->to);
+      quo_show_rating_add (&self->rating, part, part->to, QUO_SHOW_NO_STEP);
       from = part->to + 1;
     }
 
@@ -181,13 +187,13 @@ divide_lanes (Plan *self, guint n_parts_max, guint n_steps_max)
 
 /* Returns NULL if the view does not fit with text of that size. */
 static Plan *
-plan_new (const QuoShowSource *source, double text_size, guint n_parts_max, guint n_steps_max)
+plan_new (const QuoShowSource *source, QuoShowType type, guint n_parts_max, guint n_steps_max)
 {
   g_autoptr (Plan) self = g_new (Plan, 1);
 
-  *self = (Plan){ source, text_size,
-                  g_ptr_array_new_with_free_func ((GDestroyNotify) quo_show_part_free),
-                  g_array_new (FALSE, FALSE, sizeof (QuoShowStep)) };
+  *self
+    = (Plan){ source, type, g_ptr_array_new_with_free_func ((GDestroyNotify) quo_show_part_free),
+              g_array_new (FALSE, FALSE, sizeof (QuoShowStep)) };
   if (g_cancellable_is_cancelled (source->request.cancellable))
     return NULL;
   quo_each (const QuoTime, time, source->request.times)
@@ -199,10 +205,29 @@ plan_new (const QuoShowSource *source, double text_size, guint n_parts_max, guin
     }
   if (source->request.is_revealed)
     return divide_lanes (self, n_parts_max, n_steps_max) ? g_steal_pointer (&self) : NULL;
-  g_ptr_array_add (self->parts, quo_show_part_new (source, text_size, 0, source->end));
+  g_ptr_array_add (self->parts, quo_show_part_new (source, type, 0, source->end));
   quo_each (const QuoShowStep, step, self->steps)
-    quo_show_rating_add (&self->rating, self->parts->pdata[0], step->time);
+    quo_show_rating_add (&self->rating, self->parts->pdata[0], step->time, step->told);
   return g_steal_pointer (&self);
+}
+
+/* Returns the faultless plan with one part and the largest text up to the least size, or NULL. Rows
+ * become tight before their text shrinks. */
+static Plan *
+fit_whole (const QuoShowSource *source)
+{
+  const QuoShowRequest *request = &source->request;
+  double step = (request->least - request->least_whole) / (N_WHOLE_SIZES - 1);
+
+  for (int i = source->scrolls ? -1 : 0; i < N_WHOLE_SIZES; i++)
+    {
+      QuoShowType type = { request->least - MAX (i, 0) * step, source->scrolls && i >= 0 };
+      g_autoptr (Plan) plan = plan_new (source, type, 1, request->times->len + 1);
+
+      if (plan != NULL && plan->rating.n_faults == 0)
+        return g_steal_pointer (&plan);
+    }
+  return NULL;
 }
 
 /* Returns the plan with the fewest faults, and then the largest text up to the least size. */
@@ -214,8 +239,9 @@ shrink (const QuoShowSource *source)
 
   for (int i = 0; pow (SHRINK, i) >= (best != NULL ? FAULTS_SHARE_MIN : FIT_SHARE_MIN); i++)
     {
-      g_autoptr (Plan) plan = plan_new (source, pow (SHRINK, i) * request->least, G_MAXUINT,
-                                        request->times->len + request->n_added_max);
+      QuoShowType type = { pow (SHRINK, i) * request->least, source->scrolls };
+      g_autoptr (Plan) plan
+        = plan_new (source, type, G_MAXUINT, request->times->len + request->n_added_max);
 
       if (plan == NULL || (best != NULL && plan->rating.n_faults >= best->rating.n_faults))
         continue;
@@ -238,8 +264,9 @@ grow (Plan *smallest)
   for (guint low = 0, high = N_SIZES; low + 1 < high;)
     {
       guint middle = (low + high + 1) / 2;
-      g_autoptr (Plan) plan = plan_new (smallest->source, request->least + middle * step,
-                                        smallest->parts->len, smallest->steps->len);
+      QuoShowType type = { request->least + middle * step, smallest->type.is_tight };
+      g_autoptr (Plan) plan
+        = plan_new (smallest->source, type, smallest->parts->len, smallest->steps->len);
 
       if (plan == NULL || !quo_show_rating_keeps (&plan->rating, &smallest->rating))
         {
@@ -275,25 +302,6 @@ extend_part (Plan *self, QuoShowPart **part)
     }
 }
 
-/* Rows are quick to lay out, and can begin within a step. */
-static void
-extend_rows (Plan *self, QuoShowPart **part)
-{
-  QuoTrace *trace = self->source->trace;
-  guint32 low = quo_trace_find (trace, self->source->request.view.content.from - 1);
-  guint32 high = quo_trace_find (trace, (*part)->from - 1);
-
-  for (guint n_faults = count_faults (*part); low < high;)
-    {
-      guint32 middle = low + (high - low) / 2;
-
-      if (try_period (self, quo_trace_time (trace, middle), (*part)->to, n_faults, part))
-        high = middle;
-      else
-        low = middle + 1;
-    }
-}
-
 /* A later part ends with the finding, which leaves it room for the steps that lead there. */
 static void
 end_part_at_finding (Plan *self)
@@ -319,18 +327,22 @@ quo_show_layout_new (const QuoShowRequest *request)
   g_autoptr (QuoShowLayout) self = g_new0 (QuoShowLayout, 1);
 
   quo_show_source_init (&self->source, request);
-  self->plan = shrink (&self->source);
+  if (request->is_revealed && request->least_whole > 0)
+    self->plan = fit_whole (&self->source);
+  if (self->plan == NULL)
+    self->plan = shrink (&self->source);
   if (self->plan == NULL)
     return NULL;
-  if (self->plan->text_size >= request->least && request->most > request->least)
+
+  gboolean has_spare_room = self->plan->type.size >= request->least && !self->plan->type.is_tight;
+
+  if (has_spare_room && request->most > request->least)
     self->plan = grow (self->plan);
+  if (self->source.scrolls)
+    return g_steal_pointer (&self);
   end_part_at_finding (self->plan);
   for (guint i = 1; i < self->plan->parts->len; i++)
-    {
-      QuoShowPart **part = (QuoShowPart **) &self->plan->parts->pdata[i];
-
-      ((*part)->knots == NULL ? extend_rows : extend_part) (self->plan, part);
-    }
+    extend_part (self->plan, (QuoShowPart **) &self->plan->parts->pdata[i]);
   return g_steal_pointer (&self);
 }
 
@@ -346,7 +358,7 @@ quo_show_layout_free (QuoShowLayout *self)
 double
 quo_show_layout_text_size (QuoShowLayout *self)
 {
-  return self->plan->text_size;
+  return self->plan->type.size;
 }
 
 /* Returns the QuoShowStep of the request, with those that were added, in order. */
@@ -356,15 +368,15 @@ quo_show_layout_steps (QuoShowLayout *self)
   return self->plan->steps;
 }
 
-/* Returns the view at @time. Its smallest text has QUO_PICTURE_SMALL_TEXT px, so it is still to be
+/* Returns the view at @cue. Its smallest text has QUO_PICTURE_SMALL_TEXT px, so it is still to be
  * scaled to the size of the room. */
 QuoScene *
-quo_show_layout_draw (QuoShowLayout *self, QuoTime time, gboolean shows_findings)
+quo_show_layout_draw (QuoShowLayout *self, const QuoShowCue *cue)
 {
   GPtrArray *parts = self->plan->parts;
   guint nth = 0;
 
-  while (nth + 1 < parts->len && ((QuoShowPart *) parts->pdata[nth])->to < time)
+  while (nth + 1 < parts->len && ((QuoShowPart *) parts->pdata[nth])->to < cue->time)
     nth++;
-  return quo_show_part_draw (parts->pdata[nth], time, shows_findings);
+  return quo_show_part_draw (parts->pdata[nth], cue);
 }

@@ -17,11 +17,27 @@ G_BEGIN_DECLS
 
 typedef struct _QuoShowLayout QuoShowLayout;
 
-/* The times of the first and the last event that a step tells of. It may show more after those. */
+/* The value of QuoShowCue.told for a frame that belongs to no step. */
+#define QUO_SHOW_NO_STEP G_MAXUINT
+
+/* What a step tells of. */
 typedef struct
 {
-  QuoTime first, last;
+  QuoTime first, last; /* the times of its first and its last event; it may show more after those */
+  guint32 n_events;    /* that it shows; the next step may show more of the same instant */
+  GArray *messages;    /* of guint32: the sends that it draws whole, even if they end later */
+  QuoRelevance *levels; /* of a view that is not revealed; or NULL */
 } QuoShowTelling;
+
+/* What is drawn. */
+typedef struct
+{
+  QuoTime time;
+  guint told; /* the step of the request that it is, or that it leads to or follows */
+  gboolean shows_findings;
+  gboolean recedes;  /* what earlier slides have added is grey */
+  guint32 n_earlier; /* the events of those slides */
+} QuoShowCue;
 
 /* Sizes are in px of the page. */
 typedef struct
@@ -31,6 +47,7 @@ typedef struct
   gboolean is_revealed; /* only if quo_show_can_reveal() */
   QuoPoint room;
   double least, most;   /* of the smallest text; it shrinks below @least only if it must */
+  double least_whole;   /* it shrinks so far if the lanes then need only one part; or 0 */
   GArray *times;        /* of QuoTime: those of the steps, in order; at least one */
   const GArray *told;   /* of QuoShowTelling, likewise; or NULL */
   GArray *events;       /* of guint32: what the steps tell of; or NULL */
@@ -53,7 +70,7 @@ QuoShowLayout *quo_show_layout_new (const QuoShowRequest *request);
 void quo_show_layout_free (QuoShowLayout *self);
 double quo_show_layout_text_size (QuoShowLayout *self);
 const GArray *quo_show_layout_steps (QuoShowLayout *self);
-QuoScene *quo_show_layout_draw (QuoShowLayout *self, QuoTime time, gboolean shows_findings);
+QuoScene *quo_show_layout_draw (QuoShowLayout *self, const QuoShowCue *cue);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoShowLayout, quo_show_layout_free)
 

@@ -8,4 +8,5 @@ diagram_sources += files (
   'rating.c',
   'reveal.c',
   'slideshow.c',
+  'tellings.c',
 )

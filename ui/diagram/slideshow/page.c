@@ -24,6 +24,7 @@
 #define COUNT_ROOM    110.0
 
 #define LINE_SPACING 1.22
+#define LINES_GOOD   3 /* a longer sentence gets smaller letters */
 #define LINES_MAX    8
 
 static char **
@@ -37,15 +38,6 @@ wrap (QuoMetrics *metrics, const char *text, double size, double width)
                         LINES_MAX, &n);
 }
 
-/* Returns the lines that @sentence takes at its usual size. */
-guint
-quo_slide_page_count_lines (QuoMetrics *metrics, const char *sentence)
-{
-  g_auto (GStrv) lines = wrap (metrics, sentence, SENTENCE_SIZE, QUO_PICTURE_WIDTH - 2 * MARGIN);
-
-  return g_strv_length (lines);
-}
-
 /* Returns the lines of @sentence, and their size in @ret_size. */
 static char **
 wrap_sentence (const QuoSlidePage *self, const char *sentence, double *ret_size)
@@ -55,8 +47,7 @@ wrap_sentence (const QuoSlidePage *self, const char *sentence, double *ret_size)
       g_auto (GStrv) lines = wrap (self->metrics, sentence, size * self->unit, self->room.width);
 
       *ret_size = size * self->unit;
-      if (g_strv_length (lines) * (double) size <= QUO_SLIDE_LINES_GOOD * SENTENCE_SIZE
-          || size <= SMALL_SIZE)
+      if (g_strv_length (lines) * (double) size <= LINES_GOOD * SENTENCE_SIZE || size <= SMALL_SIZE)
         return g_steal_pointer (&lines);
     }
 }
@@ -67,12 +58,14 @@ find_sentence_top (const QuoSlidePage *self)
   return self->unit * (TOP + TITLE_SIZE * LINE_SPACING + 2);
 }
 
-/* Leaves room for the longest of @sentences, so that the diagram stays in its place. */
+/* Leaves room for the longest of @sentences, so that the diagram stays in its place. @ending is a
+ * footnote for the last slide, or NULL. */
 void
 quo_slide_page_init (QuoSlidePage *self,
                      QuoDiagram *diagram,
                      const QuoPicture *picture,
-                     GPtrArray *sentences)
+                     GPtrArray *sentences,
+                     const char *ending)
 {
   double unit = fmin (picture->width / QUO_PICTURE_WIDTH, picture->height / QUO_PICTURE_HEIGHT);
   g_autofree char *bugs = quo_scenario_bug_notice (quo_run_scenario (quo_diagram_run (diagram)));
@@ -87,6 +80,7 @@ quo_slide_page_init (QuoSlidePage *self,
     .room = quo_glyph_box (unit * MARGIN, 0, picture->width - 2 * unit * MARGIN, 0),
   };
   self->bug_lines = wrap (self->metrics, bugs, unit * SMALL_SIZE, self->room.width);
+  self->ending_lines = wrap (self->metrics, ending, unit * SMALL_SIZE, self->room.width);
   for (guint i = 0; i < sentences->len; i++)
     {
       double size = 0;
@@ -96,7 +90,8 @@ quo_slide_page_init (QuoSlidePage *self,
     }
 
   double top = find_sentence_top (self) + highest + unit * GAP;
-  double foot = unit * (GAP + g_strv_length (self->bug_lines) * SMALL_SIZE * LINE_SPACING);
+  guint n_foot_lines = g_strv_length (self->bug_lines) + g_strv_length (self->ending_lines);
+  double foot = unit * (GAP + n_foot_lines * SMALL_SIZE * LINE_SPACING);
 
   self->room.y = (float) top;
   self->room.height = (float) fmax (self->height - top - foot, 1);
@@ -106,6 +101,7 @@ void
 quo_slide_page_clear (QuoSlidePage *self)
 {
   g_clear_pointer (&self->bug_lines, g_strfreev);
+  g_clear_pointer (&self->ending_lines, g_strfreev);
 }
 
 static void
@@ -141,13 +137,28 @@ draw_title (const QuoSlidePage *self, QuoScene *scene, const char *count)
   quo_scene_add_text (scene, &pen, at.x + self->room.width, at.y, count);
 }
 
+static void
+draw_foot (const QuoSlidePage *self, QuoScene *scene, gboolean is_last)
+{
+  QuoPen pen = { .style = QUO_STYLE_TEXT_MUTED,
+                 .font = QUO_FONT_STRONG,
+                 .size = (float) (self->unit * SMALL_SIZE) };
+  double top = self->room.y + self->room.height;
+
+  draw_lines (self, scene, &pen, self->bug_lines, top);
+  if (is_last)
+    draw_lines (self, scene, &pen, self->ending_lines,
+                top + g_strv_length (self->bug_lines) * pen.size * LINE_SPACING);
+}
+
 /* Returns the slide. It moves @diagram, and takes over its scale, so that dashes and arrowheads grow
  * with the text. The texts are painted in reading order. */
 QuoScene *
 quo_slide_page_draw (const QuoSlidePage *self,
                      QuoScene *diagram,
                      const char *sentence,
-                     const char *count)
+                     const char *count,
+                     gboolean is_last)
 {
   QuoScene *scene = quo_scene_new (self->metrics);
   double scale = quo_scene_get_scale (diagram), size = 0;
@@ -160,10 +171,7 @@ quo_slide_page_draw (const QuoSlidePage *self,
                        .size = (float) size,
                        .title = strstr (sentence, "…") != NULL ? sentence : NULL),
               lines, find_sentence_top (self));
-  draw_lines (self, scene,
-              QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_STRONG,
-                       .size = (float) (self->unit * SMALL_SIZE)),
-              self->bug_lines, self->room.y + self->room.height);
+  draw_foot (self, scene, is_last);
   quo_scene_set_landmark (scene, 0, QUO_LANDMARK_FRAME);
   quo_scene_magnify (scene, 1 / scale);
   quo_scene_append (scene, diagram, self->room.x / scale, self->room.y / scale);

@@ -7,9 +7,6 @@
 
 G_BEGIN_DECLS
 
-/* A longer sentence gets smaller letters. */
-#define QUO_SLIDE_LINES_GOOD 3
-
 /* Lengths are in px of the slide. */
 typedef struct
 {
@@ -18,18 +15,20 @@ typedef struct
   double unit; /* px for each px of a slide of 1280 × 720 */
   const char *title;
   char **bug_lines;
-  QuoBox room; /* for the diagram */
+  char **ending_lines; /* below those, on the last slide */
+  QuoBox room;         /* for the diagram */
 } QuoSlidePage;
 
-guint quo_slide_page_count_lines (QuoMetrics *metrics, const char *sentence);
 void quo_slide_page_init (QuoSlidePage *self,
                           QuoDiagram *diagram,
                           const QuoPicture *picture,
-                          GPtrArray *sentences);
+                          GPtrArray *sentences,
+                          const char *ending);
 void quo_slide_page_clear (QuoSlidePage *self);
 QuoScene *quo_slide_page_draw (const QuoSlidePage *self,
                                QuoScene *diagram,
                                const char *sentence,
-                               const char *count);
+                               const char *count,
+                               gboolean is_last);
 
 G_END_DECLS

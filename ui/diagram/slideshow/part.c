@@ -70,6 +70,8 @@ quo_show_source_init (QuoShowSource *self, const QuoShowRequest *request)
       && quo_diagram_class (request->diagram) == quo_diagram_class_find ("figure"))
     self->figure = make_told_figure (self);
   self->request.events = NULL;
+  self->scrolls = request->is_revealed
+                  && quo_diagram_class (request->diagram) == quo_diagram_class_find ("sequence");
 }
 
 void
@@ -169,20 +171,86 @@ draw_finished (QuoShowPart *self)
   quo_diagram_draw (diagram, &self->view, self->scene);
 }
 
-/* All parts of Sequence have one layout, which moves up below its names. */
+/* Returns the rows of Sequence from @from to @to. */
+static QuoStrip
+find_rows (const QuoShowPart *self, QuoTime from, QuoTime to)
+{
+  QuoStrip strip;
+
+  quo_diagram_strip (self->source->request.diagram, &self->view, from,
+                     to < self->source->end ? MAX (to, 1) : self->view.content.to, &strip);
+  return strip;
+}
+
+static gboolean
+has_room_for (const QuoShowPart *self, QuoTime from, QuoTime to)
+{
+  QuoStrip strip = find_rows (self, from, to);
+
+  return strip.head + strip.to - strip.from <= self->room.y + 1;
+}
+
+/* Returns when the last message ends that the steps of the part draw whole, as far as that fits. */
+static QuoTime
+find_reach (const QuoShowPart *self)
+{
+  QuoTrace *trace = self->source->trace;
+  QuoTime reach = self->to;
+
+  quo_each (const QuoShowTelling, telling, self->source->request.told)
+    quo_each (const guint32, send, telling->last <= self->to ? telling->messages : NULL)
+      {
+        QuoTime end = quo_trace_time (trace, quo_trace_peer (trace, *send));
+
+        if (end > reach && telling->last >= self->from && has_room_for (self, self->from, end))
+          reach = end;
+      }
+  return reach;
+}
+
+/* Returns the earliest time from which the rows up to @reach fit. */
+static QuoTime
+find_top (const QuoShowPart *self, QuoTime reach)
+{
+  QuoTrace *trace = self->source->trace;
+  QuoTime top = self->from, start = self->view.content.from;
+  guint32 low = quo_trace_find (trace, start - 1), high = quo_trace_find (trace, top - 1);
+
+  if (has_room_for (self, start, reach))
+    return start;
+  while (low < high)
+    {
+      guint32 middle = low + (high - low) / 2;
+
+      if (has_room_for (self, quo_trace_time (trace, middle), reach))
+        {
+          top = quo_trace_time (trace, middle);
+          high = middle;
+        }
+      else
+        low = middle + 1;
+    }
+  return top;
+}
+
+/* All parts of Sequence have one layout, which moves up below its names only as far as it must. */
 static void
-scroll_rows (QuoShowPart *self, const QuoStrip *strip)
+scroll_rows (QuoShowPart *self)
 {
   double width = 0, height = 0;
 
   quo_diagram_extent (self->source->request.diagram, &self->view, &width, &height);
-  self->is_inside
-    = width <= self->room.x + 1 && strip->head + strip->to - strip->from <= self->room.y + 1;
-  self->start = strip->head;
-  self->view.viewport.y = strip->from - strip->head;
-  self->view.viewport.has_part_before = strip->from > strip->head;
-  if (self->is_inside)
-    draw_finished (self);
+  self->is_inside = width <= self->room.x + 1 && has_room_for (self, self->from, self->to);
+  if (!self->is_inside)
+    return;
+
+  QuoTime top = find_top (self, find_reach (self));
+  QuoStrip strip = find_rows (self, top, self->to);
+
+  self->start = strip.head;
+  self->view.viewport.y = strip.from - strip.head;
+  self->view.viewport.has_part_before = self->view.viewport.y != 0;
+  draw_finished (self);
 }
 
 /* Space-time spreads the events of a period over the page. */
@@ -208,25 +276,12 @@ spread_events (QuoShowPart *self)
   find_knots (self, strip.head);
 }
 
-static void
-lay_out_lanes (QuoShowPart *self)
-{
-  QuoTime to = self->to < self->source->end ? MAX (self->to, 1) : self->view.content.to;
-  QuoStrip strip;
-
-  quo_diagram_strip (self->source->request.diagram, &self->view, self->from, to, &strip);
-  if (strip.is_sideways)
-    spread_events (self);
-  else
-    scroll_rows (self, &strip);
-}
-
-/* @text_size is in px of the page. The period includes @from and @to. */
+/* The period includes @from and @to. */
 QuoShowPart *
-quo_show_part_new (const QuoShowSource *source, double text_size, QuoTime from, QuoTime to)
+quo_show_part_new (const QuoShowSource *source, QuoShowType type, QuoTime from, QuoTime to)
 {
   QuoShowPart *self = g_new (QuoShowPart, 1);
-  double scale = text_size / QUO_PICTURE_SMALL_TEXT;
+  double scale = type.size / QUO_PICTURE_SMALL_TEXT;
   QuoPoint room = source->request.room;
 
   *self = (QuoShowPart){
@@ -239,10 +294,13 @@ quo_show_part_new (const QuoShowSource *source, double text_size, QuoTime from, 
   };
   self->view.viewport.width = self->room.x;
   self->view.viewport.height = self->room.y;
+  self->view.viewport.is_tight = type.is_tight;
   if (source->figure != NULL)
     lay_out_figure (self);
+  else if (source->scrolls)
+    scroll_rows (self);
   else if (source->request.is_revealed)
-    lay_out_lanes (self);
+    spread_events (self);
   return self;
 }
 

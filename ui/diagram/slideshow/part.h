@@ -15,8 +15,16 @@ typedef struct
   QuoRun *run;
   QuoTrace *trace;          /* NULL for a history */
   QuoTime end;              /* of the time range */
+  gboolean scrolls;         /* all parts have one layout, of which each shows some rows */
   QuoFigureContent *figure; /* NULL unless the view is Figure */
 } QuoShowSource;
+
+/* How the texts of a part are set. */
+typedef struct
+{
+  double size;       /* of the smallest, px of the page */
+  gboolean is_tight; /* see QuoViewport */
+} QuoShowType;
 
 /* Lengths are in px of the layout. */
 typedef struct
@@ -45,15 +53,15 @@ typedef struct
 void quo_show_source_init (QuoShowSource *self, const QuoShowRequest *request);
 void quo_show_source_clear (QuoShowSource *self);
 QuoShowPart *
-quo_show_part_new (const QuoShowSource *source, double text_size, QuoTime from, QuoTime to);
+quo_show_part_new (const QuoShowSource *source, QuoShowType type, QuoTime from, QuoTime to);
 void quo_show_part_free (QuoShowPart *self);
 double quo_show_part_edge (const QuoShowPart *self, QuoTime time);
 
 /* reveal.c */
-QuoScene *quo_show_part_draw (const QuoShowPart *self, QuoTime time, gboolean shows_findings);
+QuoScene *quo_show_part_draw (const QuoShowPart *self, const QuoShowCue *cue);
 
 /* rating.c */
-void quo_show_rating_add (QuoShowRating *self, const QuoShowPart *part, QuoTime time);
+void quo_show_rating_add (QuoShowRating *self, const QuoShowPart *part, QuoTime time, guint told);
 gboolean quo_show_rating_keeps (const QuoShowRating *self, const QuoShowRating *smaller);
 void quo_show_rating_clear (QuoShowRating *self);
 

@@ -117,12 +117,13 @@ add_letters (QuoShowRating *self, const QuoShowPart *part, QuoScene *scene, QuoT
     }
 }
 
-/* Adds what @part shows at @time. */
+/* Adds what @part shows at @time. For @told, see QuoShowCue. */
 void
-quo_show_rating_add (QuoShowRating *self, const QuoShowPart *part, QuoTime time)
+quo_show_rating_add (QuoShowRating *self, const QuoShowPart *part, QuoTime time, guint told)
 {
   const QuoShowRequest *request = &part->source->request;
-  g_autoptr (QuoScene) scene = quo_show_part_draw (part, time, TRUE);
+  const QuoShowCue cue = { time, told, .shows_findings = TRUE };
+  g_autoptr (QuoScene) scene = quo_show_part_draw (part, &cue);
   gboolean has_axis = request->is_revealed || quo_diagram_class (request->diagram)->strip != NULL;
   double area = 0;
 

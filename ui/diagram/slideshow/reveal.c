@@ -24,12 +24,20 @@ typedef struct
   double edge;
   double wall_edge; /* the line of a partition reaches its label */
   gboolean shows_findings;
+  const QuoShowCue *cue;
+  GHashTable *announced; /* maps each send that is drawn whole to the first step that tells of it */
 } Moment;
 
 static guint32
 event_of (guint64 id)
 {
   return quo_thing_kind (id) == QUO_THING_EVENT ? (guint32) quo_thing_index (id) : QUO_NO_EVENT;
+}
+
+static gboolean
+is_announced (const Moment *self, guint32 event)
+{
+  return g_hash_table_contains (self->announced, GUINT_TO_POINTER (event));
 }
 
 /* At the end of the time range, what has not ended is shown as the still picture has it. */
@@ -67,7 +75,7 @@ treat_message (const Moment *self, const QuoSceneMark *mark, guint32 event)
 {
   gboolean is_late = mark->landmark == QUO_LANDMARK_DUPLICATE && mark->end > self->edge;
 
-  if (has_ended (self, event) && !is_late)
+  if ((has_ended (self, event) || is_announced (self, event)) && !is_late)
     return (QuoMarkTreatment){ .is_plain = !self->shows_findings && has_verdict_colour (mark) };
   if (!is_arrow (mark) || self->part->knots == NULL)
     return HIDDEN;
@@ -117,17 +125,19 @@ is_timed_by_place (const Moment *self, const QuoSceneMark *mark)
 }
 
 static QuoMarkTreatment
-treat (const QuoSceneMark *mark, gpointer data)
+choose_form (const Moment *self, const QuoSceneMark *mark)
 {
-  const Moment *self = data;
   guint32 event = event_of (mark->id);
   gboolean is_future = event != QUO_NO_EVENT && event >= self->n_past;
 
   if (mark->landmark == QUO_LANDMARK_LANE || mark->landmark == QUO_LANDMARK_BAND)
     return (QuoMarkTreatment){ .is_hidden = self->part->row == NULL && mark->start >= self->edge,
                                .limit = self->edge };
-  if (is_future || (!self->shows_findings && is_finding (self, mark, event))
-      || (mark->start > self->edge && is_timed_by_place (self, mark)))
+  if (is_future || (!self->shows_findings && is_finding (self, mark, event)))
+    return HIDDEN;
+  if (is_of_message (mark) && is_announced (self, event))
+    return treat_message (self, mark, event);
+  if (mark->start > self->edge && is_timed_by_place (self, mark))
     return HIDDEN;
   if (mark->style == QUO_STYLE_LINK_CUT || mark->landmark == QUO_LANDMARK_INTERVAL)
     return (QuoMarkTreatment){ .limit = self->wall_edge };
@@ -144,6 +154,53 @@ treat (const QuoSceneMark *mark, gpointer data)
   return (QuoMarkTreatment){ .is_hidden = is_outcome && !has_ended (self, event) };
 }
 
+/* A message is new on the slide that announces it, and on the one on which it ends. */
+static QuoMarkAge
+find_message_age (const Moment *self, guint32 send)
+{
+  guint32 end = quo_trace_peer (self->trace, send);
+  gpointer told = NULL;
+
+  if (end < self->cue->n_earlier)
+    return QUO_MARK_OLD;
+  if (end < self->n_past
+      || !g_hash_table_lookup_extended (self->announced, GUINT_TO_POINTER (send), NULL, &told))
+    return QUO_MARK_NEW;
+  return GPOINTER_TO_UINT (told) == self->cue->told ? QUO_MARK_NEW : QUO_MARK_OLD;
+}
+
+/* Messages, labels and discs recede after their slide. Vectors, chips and bands are state, and the
+ * marks of a finding stay too. */
+static QuoMarkAge
+find_age (const Moment *self, const QuoSceneMark *mark)
+{
+  guint32 event = event_of (mark->id);
+
+  if (!self->cue->recedes || event == QUO_NO_EVENT
+      || (self->shows_findings && has_verdict_colour (mark)))
+    return QUO_MARK_AGELESS;
+  if (is_of_message (mark) && quo_trace_kind (self->trace, event) == QUO_EVENT_SEND)
+    return find_message_age (self, event);
+
+  gboolean is_disc = mark->style == QUO_STYLE_PROCESS && mark->group_style == 0;
+
+  if (!is_disc && mark->landmark != QUO_LANDMARK_LABEL)
+    return QUO_MARK_AGELESS;
+  /* The label of an outcome names the call. */
+  if (quo_trace_kind (self->trace, event) == QUO_EVENT_INVOKE)
+    event = quo_trace_peer (self->trace, event);
+  return event < self->cue->n_earlier ? QUO_MARK_OLD : QUO_MARK_NEW;
+}
+
+static QuoMarkTreatment
+treat (const QuoSceneMark *mark, gpointer data)
+{
+  QuoMarkTreatment how = choose_form (data, mark);
+
+  how.age = how.is_pale ? QUO_MARK_AGELESS : find_age (data, mark);
+  return how;
+}
+
 static gboolean
 is_label_due (const Moment *self, const QuoFigureRow *row, const QuoFigureLabel *label)
 {
@@ -158,7 +215,8 @@ is_label_due (const Moment *self, const QuoFigureRow *row, const QuoFigureLabel 
   if (isinf (self->edge))
     return TRUE;
   if (label->anchor == QUO_ANCHOR_ARROWS)
-    return QUO_FIGURE_ARROW (row, label->arrow)->flight.end < self->n_past;
+    return QUO_FIGURE_ARROW (row, label->arrow)->flight.end < self->n_past
+           || is_announced (self, QUO_FIGURE_ARROW (row, label->arrow)->flight.send);
   if (event != QUO_NO_EVENT && !has_ended (self, event))
     return FALSE;
   return quo_figure_is_past (row,
@@ -241,15 +299,76 @@ add_omissions (const QuoShowPart *self, QuoScene *scene)
         quo_scene_add_omission (scene, _ ("some labels do not fit"));
 }
 
-static QuoScene *
-draw_lanes (const QuoShowPart *self, QuoTime time, gboolean shows_findings)
+/* Returns the messages that are drawn whole at @cue, each with the first step that tells of it. */
+static GHashTable *
+list_announced (const QuoShowSource *source, const QuoShowCue *cue)
 {
-  QuoTrace *trace = self->source->trace;
-  double edge = quo_show_part_edge (self, time);
-  Moment moment = { self, trace, quo_trace_find (trace, time), edge, edge, shows_findings };
+  GHashTable *announced = g_hash_table_new (NULL, NULL);
+
+  for (guint i = cue->told != QUO_SHOW_NO_STEP ? cue->told + 1 : 0; i-- > 0;)
+    {
+      const QuoShowTelling *telling = &g_array_index (source->request.told, QuoShowTelling, i);
+
+      quo_each (const guint32, send, telling->last <= cue->time ? telling->messages : NULL)
+        g_hash_table_insert (announced, GUINT_TO_POINTER (*send), GUINT_TO_POINTER (i));
+    }
+  return announced;
+}
+
+/* Returns how many events are shown. Simultaneous steps share one place in Figure, so they appear
+ * together. */
+static guint32
+count_past (const QuoShowPart *self, const QuoShowCue *cue)
+{
+  const QuoShowRequest *request = &self->source->request;
+  guint32 n = quo_trace_find (self->source->trace, cue->time);
+
+  if (cue->told == QUO_SHOW_NO_STEP || self->row != NULL
+      || cue->time != g_array_index (request->times, QuoTime, cue->told))
+    return n;
+  return MIN (n, g_array_index (request->told, QuoShowTelling, cue->told).n_events);
+}
+
+/* Returns where the first row of Sequence begins that is withheld from the instant shown. */
+static double
+find_withheld_row (const Moment *self)
+{
+  QuoScene *scene = self->part->scene;
+  guint32 end = quo_trace_find (self->trace, self->cue->time);
+  double top = self->edge;
+
+  for (guint i = 0; self->n_past < end && i < quo_scene_get_n_items (scene); i++)
+    {
+      QuoLandmark landmark = quo_scene_get_landmark (scene, i);
+      guint32 event = event_of (quo_scene_get_id (scene, i));
+
+      if (event != QUO_NO_EVENT && landmark == QUO_LANDMARK_MESSAGE_LABEL)
+        event = quo_trace_peer (self->trace, event);
+      if (event >= self->n_past && event < end && landmark != QUO_LANDMARK_MESSAGE)
+        top = fmin (top, quo_scene_get_bounds (scene, i).y - 1);
+    }
+  return top;
+}
+
+static QuoScene *
+draw_lanes (const QuoShowPart *self, const QuoShowCue *cue)
+{
+  g_autoptr (GHashTable) announced = list_announced (self->source, cue);
+  gboolean is_sideways = self->knots != NULL;
+  Moment moment = { .part = self,
+                    .trace = self->source->trace,
+                    .n_past = count_past (self, cue),
+                    .edge = quo_show_part_edge (self, cue->time),
+                    .shows_findings = cue->shows_findings,
+                    .cue = cue,
+                    .announced = announced };
+
+  if (!is_sideways)
+    moment.edge = find_withheld_row (&moment);
+  moment.wall_edge = moment.edge;
+
   g_autoptr (QuoScene) finished
     = self->row != NULL ? draw_past (&moment) : quo_scene_ref (self->scene);
-  gboolean is_sideways = self->knots != NULL;
   QuoScene *scene
     = quo_scene_reveal (finished, &(QuoSceneReveal){ is_sideways, self->start,
                                                      is_sideways ? self->room.x : self->room.y,
@@ -260,8 +379,9 @@ draw_lanes (const QuoShowPart *self, QuoTime time, gboolean shows_findings)
 }
 
 static QuoScene *
-draw_state (const QuoShowPart *self, QuoTime time, gboolean shows_findings)
+draw_state (const QuoShowPart *self, const QuoShowCue *cue)
 {
+  QuoTime time = cue->time;
   QuoDiagram *diagram = self->source->request.diagram;
   QuoScene *scene = quo_scene_new (quo_diagram_metrics (diagram));
   QuoView view = self->view;
@@ -272,7 +392,10 @@ draw_state (const QuoShowPart *self, QuoTime time, gboolean shows_findings)
       view.content.from = *earlier + 1;
   view.content.to = view.content.from > 0 ? MAX (view.content.to, time) : view.content.to;
   view.interaction.time = time;
-  view.content.hidden |= shows_findings ? 0 : QUO_FIGURE_VERDICT;
+  if (cue->told != QUO_SHOW_NO_STEP)
+    view.content.focus
+      = g_array_index (self->source->request.told, QuoShowTelling, cue->told).levels;
+  view.content.hidden |= cue->shows_findings ? 0 : QUO_FIGURE_VERDICT;
   if (quo_diagram_follow (diagram, &view))
     quo_scene_push_clip (scene, 0, 0, self->room.x, self->room.y);
   quo_diagram_draw (diagram, &view, scene);
@@ -281,12 +404,11 @@ draw_state (const QuoShowPart *self, QuoTime time, gboolean shows_findings)
 
 /* Returns a scene of the size of the room. */
 QuoScene *
-quo_show_part_draw (const QuoShowPart *self, QuoTime time, gboolean shows_findings)
+quo_show_part_draw (const QuoShowPart *self, const QuoShowCue *cue)
 {
   g_assert (self->is_inside);
 
-  QuoScene *scene
-    = (self->source->request.is_revealed ? draw_lanes : draw_state) (self, time, shows_findings);
+  QuoScene *scene = (self->source->request.is_revealed ? draw_lanes : draw_state) (self, cue);
 
   quo_scene_set_size (scene, self->room.x, self->room.y);
   return scene;

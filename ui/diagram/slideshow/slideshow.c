@@ -4,36 +4,32 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
-#include "base/sentences.h"
 #include "diagram/lesson/beats-private.h"
 #include "diagram/picture/view-choice.h"
 #include "diagram/registry.h"
 #include "diagram/shared/hidden-boxes.h"
 #include "diagram/slideshow/layout.h"
 #include "diagram/slideshow/page.h"
+#include "diagram/slideshow/tellings.h"
 #include "run/language.h"
 #include "scene/magnify.h"
 #include "scene/reveal.h"
 #include "sim/meaning.h"
-#include "sim/step-bounds.h"
 
 #include <math.h>
 
 /* The smallest text on a slide of 1280 × 720, px. */
-#define TEXT_SIZE_MIN 18.0
-#define TEXT_SIZE_MAX 28.0
+#define TEXT_SIZE_MIN    18.0
+#define TEXT_SIZE_MAX    28.0
+#define TEXT_SIZE_WHOLE  14.0  /* of lanes that would otherwise need several pages */
+#define TEXT_SIZE_WARNED 15.99 /* smaller text gets a warning */
 
 /* In sizes of the smallest text. */
 #define ARROW_WIDTH 0.15
 
 #define OMITTED_PARTS                                                              \
   (QUO_FIGURE_TITLE | QUO_FIGURE_NARRATION | QUO_FIGURE_COUNTS | QUO_FIGURE_MODELS \
-   | QUO_FIGURE_LAMPORT | QUO_FIGURE_OVERVIEW | QUO_HIDDEN_BOXES)
-
-/* The steps of lanes are compared on a page so many times as large as a slide, where they need no more. */
-#define ROOMY 1.5F
-/* Of the height of a usual slide. */
-#define DIAGRAM_SHARE 0.8F
+   | QUO_FIGURE_OVERVIEW | QUO_HIDDEN_BOXES)
 
 /* Seconds for each instant of a step, and for all of them. */
 #define INSTANT_S    0.3
@@ -44,12 +40,13 @@ struct _QuoSlideshow
   QuoLessonBeats *beats;
   QuoPicture picture;
   QuoDiagram *diagram;
-  QuoRelevance *levels; /* of the run, with all that the steps tell of */
+  QuoRelevance *levels; /* of the lanes: those of the run, with all that the steps tell of */
   GPtrArray *told;      /* of QuoBeatState: those about this run */
   GPtrArray *sentences; /* of these */
   GArray *times;        /* of QuoTime, likewise */
   GArray *tellings;     /* of QuoShowTelling, likewise */
-  guint concluding;     /* the first of these that shows the findings */
+  guint concluding;     /* the one of these that stands for the deck */
+  guint finding;        /* the first of these that shows the findings */
   QuoSlidePage page;
   QuoShowLayout *layout;
   guint paced;      /* the slide that has @instants */
@@ -71,6 +68,8 @@ choose_beats (QuoSlideshow *self)
         continue;
       if (beat->concludes || (&beat->beat == decisive && self->concluding == G_MAXUINT))
         self->concluding = self->told->len;
+      if (beat->is_outcome && !hides_verdict)
+        self->finding = MIN (self->finding, self->told->len);
       g_ptr_array_add (self->told, beat);
       g_ptr_array_add (self->sentences,
                        is_withheld || (self->picture.hidden & QUO_FIGURE_NARRATION) != 0
@@ -78,74 +77,24 @@ choose_beats (QuoSlideshow *self)
                          : (char *) beat->beat.text->text);
     }
   self->concluding = MIN (self->concluding, self->told->len - 1);
+  self->finding = MIN (self->finding, self->concluding);
 }
 
-/* Returns @time, or the latest up to @limit at which something that @beat tells of happens. With
- * @waits_for_arrivals, that includes the ends of the messages that it sends. */
-static QuoTime
-follow_step (const QuoBeatState *beat, QuoTime time, QuoTime limit, gboolean waits_for_arrivals)
-{
-  QuoTrace *trace = beat->all->trace;
-  QuoSim *sim = quo_run_sim (beat->all->run);
-
-  quo_each (const guint32, event, beat->events)
-    {
-      if (quo_trace_time (trace, *event) <= limit)
-        time = MAX (time, quo_trace_time (trace, *event));
-      for (guint32 i = *event; waits_for_arrivals && i <= quo_sim_step_last (sim, *event); i++)
-        if (quo_trace_kind (trace, i) == QUO_EVENT_SEND
-            && quo_trace_peer (trace, i) != QUO_NO_EVENT)
-          time = MAX (time, MIN (quo_trace_time (trace, quo_trace_peer (trace, i)), limit));
-    }
-  return time;
-}
-
-/* Returns the first time from @time on at which something that @beat tells of happens. An operation
- * is named by its call, even if only its end is told. */
-static QuoTime
-find_beginning (QuoTrace *trace, const QuoBeatState *beat, QuoTime time)
-{
-  QuoTime first = beat->beat.staging.to;
-
-  quo_each (const guint32, event, beat->events)
-    {
-      gboolean has_end = quo_trace_kind (trace, *event) == QUO_EVENT_INVOKE
-                         && quo_trace_peer (trace, *event) != QUO_NO_EVENT;
-      QuoTime own = quo_trace_time (trace, *event);
-
-      if (own < time && has_end)
-        own = quo_trace_time (trace, quo_trace_peer (trace, *event));
-      first = own >= time ? MIN (first, own) : first;
-    }
-  return first;
-}
-
-/* A generated step ends before the next one begins. Lanes wait for the messages that it sends, which
- * otherwise they would hardly show. */
+/* Slides have one kind of clock, unless the author has switched on Lamport timestamps too. */
 static void
-choose_times (QuoSlideshow *self)
+choose_clocks (QuoSlideshow *self, const QuoSlideshowRequest *request)
 {
-  gboolean is_generated
-    = self->beats->lesson == NULL && quo_run_scenario (self->beats->run) != NULL;
-  gboolean has_lanes = quo_show_can_reveal (quo_diagram_class (self->diagram));
-  QuoTime time = 0;
+  QuoPicture usual = request->picture;
+  gboolean hides_vectors = (request->picture.hidden & QUO_FIGURE_VECTORS) != 0;
 
-  for (guint i = 0; i < self->told->len; i++)
-    {
-      const QuoBeatState *beat = self->told->pdata[i];
-      QuoShowTelling telling = { find_beginning (self->beats->trace, beat, time + 1) };
-
-      telling.last = time = MAX (time, beat->beat.staging.to);
-      if (is_generated && i + 1 < self->told->len && !beat->concludes)
-        {
-          QuoTime limit = find_beginning (self->beats->trace, self->told->pdata[i + 1], time) - 1;
-
-          telling.last = follow_step (beat, time, limit, FALSE);
-          time = follow_step (beat, time, limit, has_lanes);
-        }
-      g_array_append_val (self->tellings, telling);
-      g_array_append_val (self->times, time);
-    }
+  /* The default figure hides the clocks that it does not need. */
+  usual.is_bare = TRUE;
+  if (quo_figure_choose (self->beats->run, &usual) == request->view)
+    self->picture = usual;
+  self->picture.hidden |= QUO_FIGURE_LAMPORT;
+  if ((request->shows_lamport || hides_vectors)
+      && (request->picture.hidden & QUO_FIGURE_LAMPORT) == 0)
+    self->picture.hidden &= ~(guint) QUO_FIGURE_LAMPORT;
 }
 
 static QuoSlideshow *
@@ -157,23 +106,22 @@ slideshow_new (QuoLessonBeats *beats, const QuoSlideshowRequest *request)
     .beats = beats,
     .picture = request->picture,
     .diagram = quo_diagram_new (request->view, beats->run, beats->metrics),
-    .levels = quo_relevance_new_for_events (beats->run),
+    .levels = quo_relevance_new_copy (beats->run),
     .told = g_ptr_array_new (),
     .sentences = g_ptr_array_new (),
     .times = g_array_new (FALSE, FALSE, sizeof (QuoTime)),
-    .tellings = g_array_new (FALSE, FALSE, sizeof (QuoShowTelling)),
     .concluding = G_MAXUINT,
+    .finding = G_MAXUINT,
     .paced = G_MAXUINT,
     .instants = g_array_new (FALSE, FALSE, sizeof (QuoTime)),
   };
-  /* The default figure hides the clocks that it does not need. */
-  if (quo_figure_choose (beats->run, &self->picture) != request->view)
-    self->picture = request->picture;
+  choose_clocks (self, request);
   if (self->picture.title == NULL)
     self->picture.title = quo_lesson_beats_title (beats);
   quo_diagram_arrange (self->diagram, request->positions);
   choose_beats (self);
-  choose_times (self);
+  self->tellings
+    = quo_show_tellings_new (self->told, quo_show_can_reveal (request->view), self->times);
   return self;
 }
 
@@ -192,7 +140,8 @@ quo_slideshow_free (QuoSlideshow *self)
   g_free (self);
 }
 
-/* Lanes are the still picture's. A state view has only the messages that the steps tell of. */
+/* Lanes are the still picture's, without the author's captions. A state view has only the messages
+ * that each step tells of. */
 static QuoView
 make_view (QuoSlideshow *self)
 {
@@ -200,121 +149,80 @@ make_view (QuoSlideshow *self)
   const QuoPicture *picture = &self->picture;
   gboolean is_chart
     = klass == quo_diagram_class_find ("spread") || klass == quo_diagram_class_find ("monitor");
+  /* The colours of an epidemic mean nothing without their key. */
+  gboolean has_key = is_chart
+                     || (!quo_show_can_reveal (klass)
+                         && quo_declaration_is_about (quo_trace_declaration (self->beats->trace),
+                                                      QUO_ABOUT_SPREAD));
   QuoView view = {
     .viewport.zoom = 1,
     .interaction.time = quo_run_end (self->beats->run),
-    .content = { picture->from, picture->to, .lowest = QUO_LEVEL_CONTEXT, .model = picture->model,
-                 .verdicts = picture->verdicts, .hidden = picture->hidden | OMITTED_PARTS },
+    .content
+    = { picture->from, picture->to, .lowest = QUO_LEVEL_CONTEXT, .model = picture->model,
+        .verdicts = picture->verdicts, .hidden = picture->hidden | OMITTED_PARTS, .is_bare = TRUE },
   };
 
-  view.content.hidden |= is_chart ? 0 : QUO_FIGURE_AXIS | QUO_FIGURE_LEGEND;
+  view.content.hidden |= (is_chart ? 0 : QUO_FIGURE_AXIS) | (has_key ? 0 : QUO_FIGURE_LEGEND);
   /* The cards of Network and States are the state itself. */
   view.content.hidden |= klass->strip != NULL ? QUO_FIGURE_CARDS : 0;
-  quo_view_set_medium (&view, QUO_MEDIUM_WHOLE_PICTURE);
   if (quo_show_can_reveal (klass))
-    return view;
+    {
+      quo_view_set_medium (&view, QUO_MEDIUM_WHOLE_PICTURE);
+      view.content.is_revealed = TRUE;
+      view.content.focus = self->levels;
+      return view;
+    }
   quo_view_set_medium (&view, QUO_MEDIUM_SLIDE);
-  view.content.is_bare = view.content.hides_future = TRUE;
+  view.content.hides_future = TRUE;
   view.content.lowest = QUO_LEVEL_SUBJECT;
-  view.content.focus = self->levels;
   return view;
 }
 
-/* @request has the room and the sizes of text. */
-static QuoShowLayout *
-lay_out (QuoSlideshow *self, QuoShowRequest request)
+/* Returns the events that the lanes must draw. Captions leave those of the generated steps, so that
+ * they change no mark. */
+static GArray *
+list_told_events (QuoSlideshow *self)
 {
-  g_autoptr (GArray) events = g_array_new (FALSE, FALSE, sizeof (guint32));
-  gboolean is_epidemic
-    = quo_declaration_is_about (quo_trace_declaration (self->beats->trace), QUO_ABOUT_SPREAD);
-  gboolean has_rows = quo_diagram_class (self->diagram) == quo_diagram_class_find ("sequence");
+  QuoRun *run = self->beats->run;
+  GArray *events = g_array_new (FALSE, FALSE, sizeof (guint32));
+  g_autoptr (QuoLessonBeats) generated
+    = quo_lesson_beats_are_narrated (self->beats)
+        ? quo_lesson_beats_new_generated (run, self->beats->metrics, self->picture.from,
+                                          self->picture.to)
+        : NULL;
 
-  quo_each_pointer (QuoBeatState, beat, self->told)
-    if (beat->events != NULL)
-      g_array_append_vals (events, beat->events->data, beat->events->len);
-  /* An epidemic has arrows of its own. */
-  quo_each (const guint32, event, is_epidemic ? NULL : events)
-    quo_relevance_raise_with_causes (self->levels, *event);
-  request.diagram = self->diagram;
-  request.view = make_view (self);
-  request.is_revealed = quo_show_can_reveal (quo_diagram_class (self->diagram));
-  request.times = self->times;
-  request.told = self->tellings;
+  quo_each_pointer (QuoBeatState, beat, generated != NULL ? generated->beats : self->told)
+    g_array_append_vals (events, beat->events->data, beat->events->len);
+  return events;
+}
+
+static QuoShowLayout *
+lay_out (QuoSlideshow *self, GCancellable *cancellable)
+{
+  const QuoDiagramClass *klass = quo_diagram_class (self->diagram);
+  g_autoptr (GArray) events = list_told_events (self);
+  double given = self->picture.text_size, unit = self->page.unit;
+  QuoShowRequest request = {
+    .diagram = self->diagram,
+    .view = make_view (self),
+    .is_revealed = quo_show_can_reveal (klass),
+    .room = { self->page.room.width, self->page.room.height },
+    .least = given > 0 ? given : unit * TEXT_SIZE_MIN,
+    .most = given > 0 ? given : unit * TEXT_SIZE_MAX,
+    .least_whole = given > 0 ? 0 : unit * TEXT_SIZE_WHOLE,
+    .times = self->times,
+    .told = self->tellings,
+    .events = events,
+    .n_added_max
+    = klass == quo_diagram_class_find ("sequence") ? QUO_PICTURE_PAGES_MAX : 2 + self->times->len,
+    .cancellable = cancellable,
+  };
+
+  quo_each (const guint32, event, events)
+    quo_relevance_raise (self->levels, *event, QUO_LEVEL_SUBJECT);
   if (self->concluding + 1 < self->times->len)
     request.finding_time = g_array_index (self->times, QuoTime, self->concluding);
-  request.events = events;
-  request.n_added_max = has_rows ? QUO_PICTURE_PAGES_MAX : 2 + self->times->len;
   return quo_show_layout_new (&request);
-}
-
-static char *
-describe_look (QuoSlideshow *self, QuoTime time, gboolean shows_findings)
-{
-  g_autoptr (QuoScene) scene = quo_show_layout_draw (self->layout, time, shows_findings);
-
-  return quo_scene_describe_look (scene);
-}
-
-/* Joins two steps, unless their sentences are too long and both must be told. */
-static void
-join_pair (QuoBeatState *beat, QuoBeatState *next)
-{
-  const char *first = beat->beat.text->text, *second = next->beat.text->text;
-  g_autofree char *both = quo_join_sentences (first, second);
-  guint n_lines = quo_slide_page_count_lines (beat->all->metrics, both);
-  gboolean has_minor = beat->is_minor || next->is_minor;
-
-  if (beat->is_restated && next->concludes)
-    quo_lesson_beats_join (beat, next, second);
-  else if (n_lines <= (has_minor ? QUO_SLIDE_LINES_GOOD - 1 : QUO_SLIDE_LINES_GOOD))
-    quo_lesson_beats_join (beat, next, both);
-  else if (has_minor)
-    quo_lesson_beats_join (beat, next, next->is_minor ? first : second);
-}
-
-/**
- * quo_slideshow_join_steps:
- * @beats: for an export; an author's captions and the steps of an imported trace stay as they are
- *
- * Joins the generated steps that look alike in the view of @request. No scripted action or turning
- * point is dropped.
- */
-void
-quo_slideshow_join_steps (QuoLessonBeats *beats, const QuoSlideshowRequest *request)
-{
-  QUO_IN_RUN_LANGUAGE (beats->run);
-
-  if (beats->lesson != NULL || quo_run_scenario (beats->run) == NULL)
-    return;
-
-  g_autoptr (QuoSlideshow) self = slideshow_new (beats, request);
-  g_autofree char *later = NULL;
-  /* A state view shows more as its text shrinks, so it is compared as it is on a slide. */
-  const QuoShowRequest slide = { .room = { QUO_PICTURE_WIDTH, DIAGRAM_SHARE * QUO_PICTURE_HEIGHT },
-                                 .least = TEXT_SIZE_MIN,
-                                 .most = TEXT_SIZE_MAX,
-                                 .cancellable = request->cancellable };
-  const QuoShowRequest roomy = { .room = { ROOMY * QUO_PICTURE_WIDTH, ROOMY * QUO_PICTURE_HEIGHT },
-                                 .least = QUO_PICTURE_SMALL_TEXT,
-                                 .cancellable = request->cancellable };
-
-  self->layout = lay_out (self, quo_show_can_reveal (request->view) ? roomy : slide);
-  if (self->layout == NULL)
-    return;
-
-  const QuoTime *times = &g_array_index (self->times, QuoTime, 0);
-  g_autofree char *empty = describe_look (self, request->picture.from, FALSE);
-
-  for (guint i = self->told->len; i-- > 0;)
-    {
-      g_autofree char *look = describe_look (self, times[i], i >= self->concluding);
-      gboolean is_empty = i == 0 && g_str_equal (look, empty);
-
-      if (later != NULL && (g_str_equal (look, later) || is_empty) && i != self->concluding)
-        join_pair (self->told->pdata[i], self->told->pdata[i + 1]);
-      g_free (later);
-      later = g_steal_pointer (&look);
-    }
 }
 
 /**
@@ -329,19 +237,15 @@ quo_slideshow_new (QuoLessonBeats *beats, const QuoSlideshowRequest *request, GE
   QUO_IN_RUN_LANGUAGE (beats->run);
 
   g_autoptr (QuoSlideshow) self = slideshow_new (beats, request);
-  double given = request->picture.text_size;
+  g_autofree char *omission = quo_lesson_beats_describe_omission (beats);
 
   if (self->told->len == 0)
     {
       g_set_error_literal (error, G_IO_ERROR, G_IO_ERROR_NOT_FOUND, _ ("The run has no steps"));
       return NULL;
     }
-  quo_slide_page_init (&self->page, self->diagram, &self->picture, self->sentences);
-  self->layout
-    = lay_out (self, (QuoShowRequest){ .room = { self->page.room.width, self->page.room.height },
-                                       .least = given > 0 ? given : self->page.unit * TEXT_SIZE_MIN,
-                                       .most = given > 0 ? given : self->page.unit * TEXT_SIZE_MAX,
-                                       .cancellable = request->cancellable });
+  quo_slide_page_init (&self->page, self->diagram, &self->picture, self->sentences, omission);
+  self->layout = lay_out (self, request->cancellable);
   if (g_cancellable_set_error_if_cancelled (request->cancellable, error))
     return NULL;
   if (self->layout != NULL)
@@ -365,15 +269,21 @@ get_step (QuoSlideshow *self, guint nth)
   return &g_array_index (quo_show_layout_steps (self->layout), QuoShowStep, nth);
 }
 
-/* Returns the slide that states the finding. */
-guint
-quo_slideshow_decisive (QuoSlideshow *self)
+static guint
+find_slide (QuoSlideshow *self, guint told)
 {
   guint nth = 0;
 
-  while (get_step (self, nth)->told != self->concluding)
+  while (get_step (self, nth)->told != told)
     nth++;
   return nth;
+}
+
+/* Returns the slide that concludes, or else the one that matters most. */
+guint
+quo_slideshow_decisive (QuoSlideshow *self)
+{
+  return find_slide (self, self->concluding);
 }
 
 /* Returns the time that slide @nth holds. */
@@ -409,7 +319,8 @@ measure_smallest_text (QuoSlideshow *self)
 
   quo_each (const QuoShowStep, step, quo_show_layout_steps (self->layout))
     {
-      g_autoptr (QuoScene) scene = quo_show_layout_draw (self->layout, step->time, TRUE);
+      const QuoShowCue cue = { step->time, step->told, .shows_findings = TRUE };
+      g_autoptr (QuoScene) scene = quo_show_layout_draw (self->layout, &cue);
 
       least = fmin (least, quo_scene_find_smallest_text (scene));
     }
@@ -421,7 +332,7 @@ char *
 quo_slideshow_describe_shrinkage (QuoSlideshow *self)
 {
   double size = quo_slideshow_text_size (self), given = self->picture.text_size;
-  double wanted = given > 0 ? given : self->page.unit * TEXT_SIZE_MIN;
+  double wanted = given > 0 ? given : self->page.unit * TEXT_SIZE_WARNED;
 
   if (size < wanted)
     size = measure_smallest_text (self);
@@ -479,6 +390,21 @@ quo_slideshow_time_at (QuoSlideshow *self, guint nth, double seconds)
   return at[0] + (QuoTime) ((place - floor (place)) * (double) (at[1] - at[0]));
 }
 
+/* Returns how many events the slides before slide @nth show. */
+static guint32
+count_earlier (QuoSlideshow *self, guint nth)
+{
+  if (nth == 0)
+    return 0;
+
+  const QuoShowStep *before = get_step (self, nth - 1);
+  guint32 n = quo_trace_find (self->beats->trace, before->time);
+
+  return before->is_added
+           ? n
+           : MIN (n, g_array_index (self->tellings, QuoShowTelling, before->told).n_events);
+}
+
 /**
  * quo_slideshow_draw:
  * @time: that of slide @nth, or any other while it grows or the run plays
@@ -490,17 +416,26 @@ quo_slideshow_draw (QuoSlideshow *self, guint nth, QuoTime time)
 {
   QUO_IN_RUN_LANGUAGE (self->beats->run);
 
-  guint decisive = quo_slideshow_decisive (self);
-  gboolean shows_findings = nth >= decisive && time >= quo_slideshow_time (self, decisive);
-  g_autoptr (QuoScene) diagram = quo_show_layout_draw (self->layout, time, shows_findings);
+  guint finding = find_slide (self, self->finding);
+  gboolean is_last = nth + 1 == quo_slideshow_count (self);
+  gboolean concludes = nth == quo_slideshow_decisive (self)
+                       && ((QuoBeatState *) self->told->pdata[self->concluding])->concludes;
+  const QuoShowCue cue = {
+    .time = time,
+    .told = get_step (self, nth)->told,
+    .shows_findings = nth >= finding && time >= quo_slideshow_time (self, finding),
+    .recedes = !is_last && !concludes,
+    .n_earlier = count_earlier (self, nth),
+  };
+  g_autoptr (QuoScene) diagram = quo_show_layout_draw (self->layout, &cue);
   g_autofree char *count = g_strdup_printf ("%u/%u", nth + 1, quo_slideshow_count (self));
 
   quo_scene_flatten (diagram);
   quo_scene_widen_arrows (diagram, ARROW_WIDTH * QUO_PICTURE_SMALL_TEXT);
   quo_scene_set_scale (diagram, quo_show_layout_text_size (self->layout) / QUO_PICTURE_SMALL_TEXT);
 
-  QuoScene *slide
-    = quo_slide_page_draw (&self->page, diagram, quo_slideshow_sentence (self, nth), count);
+  QuoScene *slide = quo_slide_page_draw (&self->page, diagram, quo_slideshow_sentence (self, nth),
+                                         count, is_last);
 
   quo_picture_set_background (&self->picture, slide);
   return slide;

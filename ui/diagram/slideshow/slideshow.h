@@ -20,9 +20,8 @@ typedef struct
   QuoPicture picture;
   QuoScenario *positions; /* as for quo_diagram_arrange() */
   GCancellable *cancellable;
+  gboolean shows_lamport; /* beside the vectors, unless @picture hides it */
 } QuoSlideshowRequest;
-
-void quo_slideshow_join_steps (QuoLessonBeats *beats, const QuoSlideshowRequest *request);
 
 QuoSlideshow *
 quo_slideshow_new (QuoLessonBeats *beats, const QuoSlideshowRequest *request, GError **error);

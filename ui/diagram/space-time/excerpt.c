@@ -34,7 +34,7 @@
 #define AIR_STEP       0.05
 #define NUDGE          4.0 /* by which a column moves until its arrows are clear */
 #define DISC_CLEARANCE 5.0
-#define LOOSEST        3.0  /* of that room; the columns share the rest evenly */
+#define LOOSEST        3.0 /* of that room; the columns share the rest evenly */
 #define STAMP_TEXT_MAX 130.0
 #define PROJECTED_MAX  12 /* hosts whose entries are written */
 #define PRELUDE_MAX    4  /* columns before a beginning that are kept if they fit */

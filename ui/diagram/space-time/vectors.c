@@ -147,19 +147,10 @@ quo_space_cells_width (QuoSpaceTime *self, const QuoSpaceVector *vector, double 
   return width;
 }
 
-/* Draws a vector as one strip from @x on, centred on @y, and returns the x at which it ends. Only an
- * entry that has grown has a cell of its own. */
-double
-quo_space_draw_cells (QuoSpaceFrame *frame,
-                      const QuoSpaceVector *vector,
-                      double x,
-                      double y,
-                      double size)
+/* Only an entry that has grown has a cell of its own. */
+static void
+draw_entries (QuoSpaceFrame *frame, const QuoSpaceVector *vector, double x, double y, double size)
 {
-  QuoBox strip
-    = quo_glyph_box (x, y - size / 2, quo_space_cells_width (frame->self, vector, size), size);
-
-  quo_glyph_rectangle (frame->scene, QUO_PEN (.style = QUO_STYLE_PANEL), strip, CORNER);
   for (guint i = 0; i < frame->self->n_cells; i++)
     {
       double width = cell_width (frame->self, vector->after[i], size);
@@ -169,7 +160,7 @@ quo_space_draw_cells (QuoSpaceFrame *frame,
 
       g_snprintf (number, sizeof number, "%" G_GINT64_FORMAT, vector->after[i]);
       if (vector->after[i] > vector->before[i])
-        quo_clock_cell_draw (frame->scene, quo_glyph_box (x, strip.y, width, size), kind, i,
+        quo_clock_cell_draw (frame->scene, quo_glyph_box (x, y - size / 2, width, size), kind, i,
                              cell_font (size, TRUE), number);
       else
         quo_glyph_text (frame->scene,
@@ -178,7 +169,22 @@ quo_space_draw_cells (QuoSpaceFrame *frame,
                         x + width / 2, y, number);
       x += width;
     }
-  return x;
+}
+
+/* Draws a vector as one strip from @x on, centred on @y, and returns the x at which it ends. */
+double
+quo_space_draw_cells (QuoSpaceFrame *frame,
+                      const QuoSpaceVector *vector,
+                      double x,
+                      double y,
+                      double size)
+{
+  double width = quo_space_cells_width (frame->self, vector, size);
+
+  quo_glyph_rectangle (frame->scene, QUO_PEN (.style = QUO_STYLE_PANEL),
+                       quo_glyph_box (x, y - size / 2, width, size), CORNER);
+  draw_entries (frame, vector, x, y, size);
+  return x + width;
 }
 
 /* Returns the width of an event's cells and its scalar timestamp, or 0 if it shows none. */
@@ -349,7 +355,7 @@ draw_pill (QuoSpaceFrame *frame,
       quo_glyph_text (frame->scene, &pen, x + 6, y, name);
       quo_scene_set_landmark (frame->scene, first, QUO_LANDMARK_MESSAGE_LABEL);
       if (frame->has_cells)
-        quo_space_draw_cells (frame, vector, x + 5 + text, y, cell);
+        draw_entries (frame, vector, x + 5 + text, y, cell);
       quo_scene_end_group (frame->scene);
       return TRUE;
     }

@@ -309,6 +309,12 @@ export_new (QuoDocument *document,
   if (!quo_view_shows (view, QUO_FIGURE_VERDICT) && !(choice->is_in_steps && choice->is_figure))
     self->withheld = QUO_FIGURE_VERDICT | QUO_FIGURE_MODELS;
   figure.hidden |= self->withheld;
+  /* Slides have the clocks that are on the screen. */
+  if (choice->is_in_steps && !choice->is_figure)
+    {
+      self->request.shows_lamport = quo_view_shows (view, QUO_FIGURE_LAMPORT);
+      figure.hidden |= view->content.hidden & QUO_FIGURE_LAMPORT;
+    }
   quo_export_request_set_figure (&self->request, &figure);
   if (!choice->is_figure)
     follow_widget (&self->request, widget, choice);

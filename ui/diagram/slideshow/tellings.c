@@ -1,0 +1,206 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "diagram/slideshow/tellings.h"
+
+#include "base/each.h"
+#include "diagram/lesson/beats-private.h"
+#include "sim/meaning.h"
+#include "sim/scan.h"
+#include "sim/step-bounds.h"
+
+/* Returns @time, or the latest up to @limit at which something that @beat tells of happens. With
+ * @waits_for_arrivals, that includes the ends of the messages that it sends. */
+static QuoTime
+follow_step (const QuoBeatState *beat, QuoTime time, QuoTime limit, gboolean waits_for_arrivals)
+{
+  QuoTrace *trace = beat->all->trace;
+  QuoSim *sim = quo_run_sim (beat->all->run);
+
+  quo_each (const guint32, event, beat->events)
+    {
+      if (quo_trace_time (trace, *event) <= limit)
+        time = MAX (time, quo_trace_time (trace, *event));
+      for (guint32 i = *event; waits_for_arrivals && i <= quo_sim_step_last (sim, *event); i++)
+        if (quo_trace_kind (trace, i) == QUO_EVENT_SEND
+            && quo_trace_peer (trace, i) != QUO_NO_EVENT)
+          time = MAX (time, MIN (quo_trace_time (trace, quo_trace_peer (trace, i)), limit));
+    }
+  return time;
+}
+
+/* Returns the first time from @time on at which something that @beat tells of happens. An operation
+ * is named by its call, even if only its end is told. */
+static QuoTime
+find_beginning (QuoTrace *trace, const QuoBeatState *beat, QuoTime time)
+{
+  QuoTime first = beat->beat.staging.to;
+
+  quo_each (const guint32, event, beat->events)
+    {
+      gboolean has_end = quo_trace_kind (trace, *event) == QUO_EVENT_INVOKE
+                         && quo_trace_peer (trace, *event) != QUO_NO_EVENT;
+      QuoTime own = quo_trace_time (trace, *event);
+
+      if (own < time && has_end)
+        own = quo_trace_time (trace, quo_trace_peer (trace, *event));
+      first = own >= time ? MIN (first, own) : first;
+    }
+  return first;
+}
+
+/* Returns the number of events up to the end of the last step that @beat tells of by @time. */
+static guint32
+find_end (const QuoBeatState *beat, QuoTime time)
+{
+  guint32 end = quo_trace_find (beat->all->trace, time - 1);
+
+  quo_each (const guint32, event, beat->events)
+    {
+      guint32 last = *event, peer = quo_trace_peer (beat->all->trace, *event);
+
+      if (peer != QUO_NO_EVENT && quo_trace_time (beat->all->trace, peer) <= time)
+        last = MAX (last, peer);
+      if (quo_trace_time (beat->all->trace, last) <= time)
+        end = MAX (end, quo_sim_step_last (quo_run_sim (beat->all->run), last) + 1);
+    }
+  return end;
+}
+
+/* Adds the message that @event is, or else those that its step sends and that arrive. A loss is told
+ * only by a sentence about that message. */
+static void
+add_messages (GArray *messages, QuoRun *run, guint32 event)
+{
+  QuoTrace *trace = quo_run_trace (run);
+  gboolean is_message = quo_trace_kind (trace, event) == QUO_EVENT_SEND;
+  guint32 first = is_message ? event : quo_sim_step_first (quo_run_sim (run), event);
+  guint32 last = is_message ? event : quo_sim_step_last (quo_run_sim (run), event);
+
+  for (guint32 i = first; i <= last; i++)
+    {
+      guint32 end = quo_trace_peer (trace, i);
+
+      if (quo_trace_kind (trace, i) == QUO_EVENT_SEND && end != QUO_NO_EVENT
+          && (is_message || quo_trace_kind (trace, end) == QUO_EVENT_DELIVER))
+        g_array_append_val (messages, i);
+    }
+}
+
+/* A broadcast is drawn whole, even if only one of its messages was needed. */
+static void
+raise_broadcast (QuoRelevance *levels, QuoTrace *trace, guint32 send)
+{
+  QuoTime time = quo_trace_time (trace, send);
+  QuoEvent own;
+
+  quo_trace_read (trace, send, &own);
+  quo_each_event (other, trace, QUO_EVENT_SEND, quo_trace_find (trace, time - 1),
+                  quo_trace_find (trace, time))
+    if (other.node == own.node && other.what == own.what)
+      quo_relevance_raise (levels, other.index, QUO_LEVEL_SUBJECT);
+}
+
+/* Returns the levels for a view of one instant: the messages that @beat is about, and no others. An
+ * epidemic has arrows of its own. */
+static QuoRelevance *
+find_levels (QuoBeatState *beat, const QuoShowTelling *telling, guint32 since)
+{
+  QuoTrace *trace = beat->all->trace;
+
+  if (beat->events == NULL)
+    return quo_relevance_ref (quo_lesson_beat_prepare (&beat->beat)->levels);
+
+  QuoRelevance *levels = quo_relevance_new_for_events (beat->all->run);
+
+  if (quo_declaration_is_about (quo_trace_declaration (trace), QUO_ABOUT_SPREAD))
+    return levels;
+  quo_each (const guint32, event, beat->events)
+    quo_relevance_raise_with_causes (levels, *event);
+  quo_each (const guint32, send, telling->messages)
+    quo_relevance_raise (levels, *send, QUO_LEVEL_SUBJECT);
+  for (guint32 i = since; i < telling->n_events; i++)
+    if (quo_trace_kind (trace, i) == QUO_EVENT_SEND
+        && quo_relevance_level (levels, i) == QUO_LEVEL_SUBJECT)
+      raise_broadcast (levels, trace, i);
+  return levels;
+}
+
+static void
+clear_telling (gpointer data)
+{
+  QuoShowTelling *self = data;
+
+  g_array_unref (self->messages);
+  g_clear_pointer (&self->levels, quo_relevance_unref);
+}
+
+/* Steps of one instant each show its events up to their own. */
+static void
+share_instants (GArray *tellings, GPtrArray *beats, const GArray *times)
+{
+  guint32 n_events = 0;
+
+  for (guint i = 0; i < tellings->len; i++)
+    {
+      const QuoBeatState *beat = beats->pdata[i];
+      QuoTime time = g_array_index (times, QuoTime, i);
+      gboolean is_shared = i + 1 < times->len && g_array_index (times, QuoTime, i + 1) == time
+                           && beat->events != NULL && !beat->concludes
+                           && quo_run_sim (beat->all->run) != NULL;
+
+      n_events = MAX (n_events,
+                      is_shared ? find_end (beat, time) : quo_trace_find (beat->all->trace, time));
+      g_array_index (tellings, QuoShowTelling, i).n_events = n_events;
+    }
+}
+
+/**
+ * quo_show_tellings_new:
+ * @beats: (element-type QuoBeatState): in order
+ * @times: (element-type QuoTime): gets the time that each of @beats holds
+ *
+ * A generated step ends before the next one begins. Lanes wait for the messages that it sends, which
+ * otherwise they would hardly show.
+ *
+ * Returns: (transfer full) (element-type QuoShowTelling): what each of @beats tells of
+ */
+GArray *
+quo_show_tellings_new (GPtrArray *beats, gboolean has_lanes, GArray *times)
+{
+  GArray *tellings = g_array_new (FALSE, FALSE, sizeof (QuoShowTelling));
+  QuoTime time = 0;
+
+  g_array_set_clear_func (tellings, clear_telling);
+  for (guint i = 0; i < beats->len; i++)
+    {
+      const QuoBeatState *beat = beats->pdata[i];
+      QuoTrace *trace = beat->all->trace;
+      gboolean is_generated
+        = beat->events != NULL && quo_run_scenario (beat->all->run) != NULL && !beat->concludes;
+      QuoShowTelling telling = { .first = find_beginning (trace, beat, time + 1),
+                                 .messages = g_array_new (FALSE, FALSE, sizeof (guint32)) };
+
+      telling.last = time = MAX (time, beat->beat.staging.to);
+      if (is_generated && i + 1 < beats->len)
+        {
+          QuoTime limit = find_beginning (trace, beats->pdata[i + 1], time) - 1;
+
+          telling.last = follow_step (beat, time, limit, FALSE);
+          time = follow_step (beat, time, limit, has_lanes);
+        }
+      quo_each (const guint32, event, is_generated ? beat->events : NULL)
+        if (quo_trace_time (trace, *event) <= time)
+          add_messages (telling.messages, beat->all->run, *event);
+      g_array_append_val (tellings, telling);
+      g_array_append_val (times, time);
+    }
+  share_instants (tellings, beats, times);
+  for (guint i = 0, since = 0; !has_lanes && i < tellings->len; i++)
+    {
+      QuoShowTelling *telling = &g_array_index (tellings, QuoShowTelling, i);
+
+      telling->levels = find_levels (beats->pdata[i], telling, since);
+      since = quo_trace_find (((QuoBeatState *) beats->pdata[i])->all->trace, telling->first - 1);
+    }
+  return tellings;
+}
