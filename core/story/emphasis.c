@@ -290,6 +290,17 @@ add_quorum (EmphasisSearch *self, const QuoStoryReason *reason)
       add_value (self, change->node, change->now.key, change->event);
 }
 
+/* The outcome of a transaction is the values that it commits. */
+static void
+add_committed_values (EmphasisSearch *self)
+{
+  if (!quo_declaration_is_about (quo_trace_declaration (self->trace), QUO_ABOUT_COMMIT))
+    return;
+  quo_each (const QuoValueChange, change, self->changes)
+    if ((change->effects & QUO_VALUE_STORED) != 0 && change->now.values.n > 0)
+      add_value (self, change->node, change->now.key, change->event);
+}
+
 /* Whether the story draws the step of @event, as a mark or as an end of an arrow. */
 static gboolean
 draws_step (const EmphasisSearch *self, guint32 event)
@@ -329,8 +340,8 @@ add_concurrent_pair (EmphasisSearch *self)
  * quo_emphasis_new:
  * @reasons: from quo_story_find_reasons()
  *
- * Without harm, the emphasis is on the noted refusals, or else on each reply that completes a noted
- * quorum, and on its value.
+ * Without harm, the emphasis is on what transactions commit, and on the noted refusals, or else on each
+ * reply that completes a noted quorum, and on its value.
  *
  * Returns: (transfer full): the emphasis, which needs neither argument afterwards
  */
@@ -353,6 +364,7 @@ quo_emphasis_new (const QuoStory *story, GArray *reasons)
       return self;
     }
   add_concurrent_pair (&search);
+  add_committed_values (&search);
   quo_each (const QuoStoryReason, reason, reasons)
     {
       QuoFlight reply;

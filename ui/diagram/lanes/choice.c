@@ -146,9 +146,12 @@ quo_choose_state (const QuoPalette *palette, const QuoStateFacts *facts)
   gboolean has_role = palette->role >= 0 && span->role >= 0 && span->role < palette->n_roles;
   const char *name
     = has_role && !is_idle (palette, facts) ? quo_palette_role_id (palette, span->role) : NULL;
+  /* A state has one colour, with or without a lock. Waiting is amber, like the padlock. */
+  gboolean has_own_colour = name != NULL && palette->epoch < 0 && ink.tint != QUO_TINT_NEUTRAL
+                            && palette->declaration->roles[span->role].tone != QUO_TONE_WARN;
 
   if (facts->is_locked)
-    return (QuoBandMark){ .kind = QUO_LANE_LOCK, .text = name };
+    return (QuoBandMark){ has_own_colour ? ink : (QuoInk){ 0 }, QUO_LANE_LOCK, .text = name };
   if (name != NULL)
     return (QuoBandMark){ ink, palette->epoch >= 0 ? QUO_LANE_CANDIDATE : QUO_LANE_ROLE,
                           .text = name };

@@ -182,6 +182,14 @@ quo_mark_band_length (const QuoNotation *lanes, const QuoBandMark *mark)
          + emblem_room (lanes, mark);
 }
 
+/* A lock with a tint looks like its role, and differs only by its padlock. */
+static QuoLaneKind
+look_of (const QuoBandMark *mark)
+{
+  return mark->kind == QUO_LANE_LOCK && mark->ink.tint != QUO_TINT_NEUTRAL ? QUO_LANE_ROLE
+                                                                           : mark->kind;
+}
+
 static QuoPen
 band_pen (const QuoBandMark *mark)
 {
@@ -207,10 +215,11 @@ band_pen (const QuoBandMark *mark)
     [QUO_LANE_UNKNOWN] = { QUO_STYLE_CLIENT, TRUE, .dash = QUO_DASH_DASHED },
     [QUO_LANE_WRONG] = { QUO_STYLE_BAD },
   };
-  QuoPen pen = make_pen (mark->ink, looks[mark->kind].style, looks[mark->kind].paint);
+  QuoLaneKind kind = look_of (mark);
+  QuoPen pen = make_pen (mark->ink, looks[kind].style, looks[kind].paint);
 
-  pen.tint = looks[mark->kind].has_tint ? pen.tint : QUO_TINT_NEUTRAL;
-  pen.dash = looks[mark->kind].dash;
+  pen.tint = looks[kind].has_tint ? pen.tint : QUO_TINT_NEUTRAL;
+  pen.dash = looks[kind].dash;
   pen.width = 1.4F;
   if (mark->ink.is_strong)
     pen.width = 2.2F;
@@ -232,7 +241,7 @@ soften_band (const QuoBandMark *mark, QuoPen *pen)
     return;
   if (mark->kind == QUO_LANE_THIN || (mark->kind == QUO_LANE_IDLE && pen->tint == 0))
     pen->opacity = 0.4F * opacity;
-  if (mark->kind == QUO_LANE_ROLE || mark->kind == QUO_LANE_LEADER)
+  if (look_of (mark) == QUO_LANE_ROLE || mark->kind == QUO_LANE_LEADER)
     {
       pen->style = pen->style == QUO_STYLE_SOLID ? QUO_STYLE_STRIP : pen->style;
       pen->paint = QUO_PAINT_FILL;

@@ -74,7 +74,7 @@ typedef enum
   QUO_LANE_ROLE,
   QUO_LANE_CANDIDATE, /* hollow: a role within a term that does not lead it */
   QUO_LANE_LEADER,    /* with a crown */
-  QUO_LANE_LOCK,      /* amber, with a padlock */
+  QUO_LANE_LOCK,      /* with a padlock; amber unless it has a tint */
   /* The following are the rounded bars of operations. */
   QUO_LANE_COMPLETED,
   QUO_LANE_PENDING, /* open at its end */
