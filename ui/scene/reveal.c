@@ -122,6 +122,8 @@ make_plain (const Pass *self, QuoItem *item)
 static void
 recede (QuoItem *item)
 {
+  if (item->primitive != QUO_PRIMITIVE_RECTANGLE)
+    item->opacity = 1;
   if (item->primitive == QUO_PRIMITIVE_TEXT)
     {
       item->style = QUO_STYLE_TEXT_MUTED;

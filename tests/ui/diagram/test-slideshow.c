@@ -7,15 +7,15 @@
 
 #include "answer/answer.h"
 #include "common/sample.h"
+#include "deck.h"
 #include "diagram/captions/captions.h"
 #include "diagram/registry.h"
 #include "diagram/shared/palette.h"
-#include "diagram/slideshow/slideshow.h"
-#include "export/request.h"
 #include "fixture.h"
 #include "picture.h"
 #include "run/index.h"
 #include "scene/finish.h"
+#include "sim/step-bounds.h"
 #include "story/moments.h"
 #include "story/story.h"
 
@@ -56,113 +56,6 @@ typedef struct
       }                                        \
   }                                            \
   G_STMT_END
-
-static char *
-name_node (guint style, guint i)
-{
-  static const char *const cities[]
-    = { "paris", "tokyo", "lima", "oslo", "nairobi", "denver", "seoul", "rome" };
-
-  if (style == 0)
-    return g_strdup_printf ("%c", 'A' + i);
-  if (style == 1 && i < G_N_ELEMENTS (cities))
-    return g_strdup (cities[i]);
-  return g_strdup_printf (style == 2 ? "node-%u" : "n%u", i + 1);
-}
-
-static guint
-pick (GRand *rand, guint from, guint to)
-{
-  return (guint) g_rand_int_range (rand, (int) from, (int) to + 1);
-}
-
-static void
-add_work (GString *json, GRand *rand, const char *protocol, char **nodes, guint nth)
-{
-  guint n = g_strv_length (nodes), node = pick (rand, 0, n - 1);
-  const char *client = pick (rand, 0, 1) == 0 ? "ann" : "bob";
-
-  if (g_str_equal (protocol, "gossip"))
-    g_string_append_printf (json, "'do':'update','node':'%s','key':'k','value':'v%u'", nodes[node],
-                            nth);
-  else if (g_str_equal (protocol, "vector-clocks") && pick (rand, 0, 3) == 0)
-    g_string_append_printf (json, "'do':'local','node':'%s'", nodes[node]);
-  else if (g_str_equal (protocol, "vector-clocks"))
-    g_string_append_printf (json, "'do':'send','node':'%s','to':'%s'", nodes[node],
-                            nodes[(node + pick (rand, 1, n - 1)) % n]);
-  else if (nth > 0 && pick (rand, 0, 1) == 0)
-    g_string_append_printf (json, "'do':'read','client':'%s','key':'x'", client);
-  else
-    g_string_append_printf (json, "'do':'write','client':'%s','key':'x','value':%u", client,
-                            nth + 1);
-}
-
-/* Adds work, and to most runs a fault that some repair. Returns the time of the last action, ms. */
-static guint
-add_script (GString *json, GRand *rand, const char *protocol, char **nodes)
-{
-  static const char *const faults[][2]
-    = { { "crash", "restart" }, { "isolate", "heal" }, { "pause", "resume" } };
-  gboolean has_clocks = g_str_equal (protocol, "vector-clocks");
-  guint n
-    = has_clocks ? pick (rand, 3, 9) : pick (rand, 1, g_str_equal (protocol, "gossip") ? 2 : 3);
-  guint time = g_str_equal (protocol, "raft") ? 320 : 10, first = time;
-  guint fault = pick (rand, 0, G_N_ELEMENTS (faults));
-  const char *victim = nodes[pick (rand, 0, g_strv_length (nodes) - 1)];
-
-  for (guint i = 0; i < n; i++, time += has_clocks ? pick (rand, 5, 50) : pick (rand, 60, 160))
-    {
-      g_string_append_printf (json, "%s{'at':'%ums',", i > 0 ? "," : "", time);
-      add_work (json, rand, protocol, nodes, i);
-      g_string_append_c (json, '}');
-    }
-  if (fault == G_N_ELEMENTS (faults))
-    return time;
-  first = pick (rand, first + 5, time);
-  g_string_append_printf (json, ",{'at':'%ums','do':'%s','node':'%s'}", first, faults[fault][0],
-                          victim);
-  if (pick (rand, 0, 2) == 0)
-    return time;
-  first += pick (rand, 50, 300);
-  g_string_append_printf (json, ",{'at':'%ums','do':'%s'", first, faults[fault][1]);
-  g_string_append_printf (json, fault == 1 ? "}" : ",'node':'%s'}", victim);
-  return MAX (time, first);
-}
-
-static char *
-generate (const char *protocol, guint seed)
-{
-  g_autoptr (GRand) rand = g_rand_new_with_seed (seed);
-  gboolean is_gossip = g_str_equal (protocol, "gossip");
-  guint n = is_gossip ? pick (rand, 6, 20) : pick (rand, 3, 5), style = pick (rand, 0, 3);
-  g_auto (GStrv) nodes = g_new0 (char *, n + 1);
-  GString *json = g_string_new (NULL);
-
-  for (guint i = 0; i < n; i++)
-    nodes[i] = name_node (style, i);
-
-  g_autofree char *names = g_strjoinv ("','", nodes);
-
-  g_string_printf (json,
-                   "{'quorate':1,'seed':%u,'protocol':'%s','nodes':['%s'],"
-                   "'network':{'latency':{'uniform':['10ms','%ums']}",
-                   seed, protocol, names, pick (rand, 11, 30));
-  for (guint i = 0, leap = pick (rand, 2, 4); is_gossip && i < n; i++)
-    g_string_append_printf (json, "%s['%s','%s'],['%s','%s']%s",
-                            i == 0 ? ",'topology':{'links':[" : ",", nodes[i], nodes[(i + 1) % n],
-                            nodes[i], nodes[(i + leap) % n], i + 1 == n ? "]}" : "");
-  g_string_append (json, is_gossip ? "},'options':{'interval':'100ms','stop':'never'}," : "},");
-  if (g_str_equal (protocol, "primary-backup"))
-    g_string_append (json, "'options':{'replication':'asynchronous','reads':'local'},");
-  if (!is_gossip && !g_str_equal (protocol, "vector-clocks"))
-    g_string_append_printf (json, "'clients':[{'id':'ann','at':'%s'},{'id':'bob','at':'%s'}],",
-                            nodes[0], nodes[n - 1]);
-
-  guint last = add_script (g_string_append (json, "'script':["), rand, protocol, nodes);
-
-  g_string_append_printf (json, "],'until':'%ums'}", last + (is_gossip ? 1200 : 250));
-  return g_strdelimit (g_string_free (json, FALSE), "'", '"');
-}
 
 static const char *
 sentence_of (const Case *self, guint nth)
@@ -224,20 +117,12 @@ find_next_step (const Case *self, guint nth)
   return QUO_TIME_NEVER;
 }
 
-static gboolean
-is_complete_arrow (const PictureMark *mark)
-{
-  return (mark->kind == QUO_LANDMARK_MESSAGE || mark->kind == QUO_LANDMARK_DUPLICATE)
-         && mark->event != QUO_NO_EVENT
-         && (mark->shape->head != QUO_HEAD_NONE || mark->end > mark->first + 1);
-}
-
 /* Returns when all that @mark says has happened. */
 static QuoTime
 find_due_time (const Case *self, const PictureMark *mark)
 {
   gboolean tells_end
-    = is_complete_arrow (mark) || mark->kind == QUO_LANDMARK_MESSAGE_LABEL
+    = deck_is_complete_arrow (mark) || mark->kind == QUO_LANDMARK_MESSAGE_LABEL
       || (mark->kind == QUO_LANDMARK_OPERATION && strstr (mark->text, "→") != NULL);
   guint32 end = tells_end ? quo_trace_peer (self->trace, mark->event) : mark->event;
 
@@ -258,6 +143,43 @@ marks_finding (QuoScene *slide, const PictureMark *mark)
              || strstr (mark->text, "stale") != NULL || strstr (mark->text, "violated") != NULL);
 }
 
+/* Whether a slide up to @nth tells of the message @send, or of the step that sends it. That slide
+ * draws the message whole. */
+static gboolean
+is_announced (const Case *self, guint32 send, guint nth)
+{
+  QuoSim *sim = quo_run_sim (self->run);
+
+  if (quo_trace_kind (self->trace, send) != QUO_EVENT_SEND)
+    return FALSE;
+
+  gboolean arrives
+    = quo_trace_peer (self->trace, send) != QUO_NO_EVENT
+      && quo_trace_kind (self->trace, quo_trace_peer (self->trace, send)) == QUO_EVENT_DELIVER;
+
+  quo_each_pointer (const QuoRunMoment, moment, quo_run_narrate (self->run, NULL)->moments)
+    quo_each (const guint32, event, moment->events)
+      {
+        gboolean is_named
+          = *event == send
+            || (arrives && quo_sim_step_first (sim, *event) == quo_sim_step_first (sim, send));
+
+        if (is_named && find_telling (self, moment->text, 0) <= nth)
+          return quo_trace_time (self->trace, send) <= find_next_step (self, nth);
+      }
+  return FALSE;
+}
+
+/* Returns the first slide that states the finding. */
+static guint
+find_finding (const Case *self, guint concluding)
+{
+  quo_each_pointer (const QuoRunMoment, moment, quo_run_narrate (self->run, NULL)->moments)
+    if (moment->is_outcome)
+      return MIN (concluding, find_telling (self, moment->text, 0));
+  return concluding;
+}
+
 static void
 check_nothing_is_early (const Case *self)
 {
@@ -276,9 +198,11 @@ check_nothing_is_early (const Case *self)
           gboolean is_finding = marks_finding (self->slides->pdata[i], mark);
 
           picture_count ("findings", is_finding ? 1 : 0);
-          CHECK (self, !is_finding || i >= concluding, "slide %u marks the finding: “%s”", i + 1,
-                 mark->text);
-          CHECK (self, mark->event == QUO_NO_EVENT || find_due_time (self, mark) < next,
+          CHECK (self, !is_finding || i >= find_finding (self, concluding),
+                 "slide %u marks the finding: “%s”", i + 1, mark->text);
+          CHECK (self,
+                 mark->event == QUO_NO_EVENT || find_due_time (self, mark) < next
+                   || is_announced (self, mark->event, i),
                  "slide %u shows “%s” of event %u before its step", i + 1, mark->text, mark->event);
         }
     }
@@ -294,14 +218,14 @@ is_on_arrow (GArray *marks, const PictureMark *piece)
     {
       double share = (at.y - mark->tail.y) / (mark->head.y - mark->tail.y);
 
-      if (is_complete_arrow (mark) && share > 0 && share < 1
+      if (deck_is_complete_arrow (mark) && share > 0 && share < 1
           && fabs (mark->tail.x + share * (mark->head.x - mark->tail.x) - at.x) < 0.5)
         return TRUE;
     }
   return FALSE;
 }
 
-/* The line of a partition names no event, and neither does the piece of an arrow across a band. */
+/* The line of a partition names no event, and the piece of an arrow across a band has no ends. */
 static void
 check_nameless_lines (const Case *self)
 {
@@ -317,7 +241,10 @@ check_nameless_lines (const Case *self)
 
       quo_each (const PictureMark, mark, marks)
         {
-          gboolean is_piece = mark->kind == QUO_LANDMARK_MESSAGE && mark->event == QUO_NO_EVENT;
+          gboolean is_piece
+            = mark->kind == QUO_LANDMARK_MESSAGE
+              && (mark->event == QUO_NO_EVENT
+                  || (mark->shape->tail == QUO_HEAD_NONE && mark->shape->head == QUO_HEAD_NONE));
 
           CHECK (self, !is_piece || is_on_arrow (marks, mark),
                  "slide %u has a piece of an arrow before the arrow", i + 1);
@@ -331,11 +258,11 @@ static gboolean
 is_lasting (const PictureMark *mark)
 {
   return mark->event != QUO_NO_EVENT
-         && (is_complete_arrow (mark) || mark->kind == QUO_LANDMARK_CHIP
+         && (deck_is_complete_arrow (mark) || mark->kind == QUO_LANDMARK_CHIP
              || mark->kind == QUO_LANDMARK_EVENT || mark->kind == QUO_LANDMARK_LABEL
              || mark->kind == QUO_LANDMARK_MESSAGE_LABEL || mark->kind == QUO_LANDMARK_NONE)
          && (mark->shape == NULL || mark->shape->primitive != QUO_PRIMITIVE_LINE
-             || is_complete_arrow (mark));
+             || deck_is_complete_arrow (mark));
 }
 
 /* Returns whether @marks have @mark, in the same place unless @is_anywhere. */
@@ -353,6 +280,23 @@ has_mark (GArray *marks, const PictureMark *mark, gboolean is_anywhere)
   return FALSE;
 }
 
+/* Whether all that two slides of Sequence share has moved up by one distance. */
+static gboolean
+has_scrolled (const Case *self, GArray *marks, GArray *next)
+{
+  float shift = 0;
+
+  quo_each (const PictureMark, mark, self->is_sideways ? NULL : marks)
+    quo_each (const PictureMark, other, next)
+      if (deck_is_complete_arrow (mark) && other->kind == mark->kind && other->event == mark->event)
+        {
+          if (shift > 0 && fabsf (mark->head.y - other->head.y - shift) > 0.5)
+            return FALSE;
+          shift = mark->head.y - other->head.y;
+        }
+  return shift > 0.5;
+}
+
 /* A diagram continues on a slide that no longer has all that was before. Returns the slides after
  * which it does, and the last. */
 static void
@@ -362,7 +306,7 @@ check_places (const Case *self, GPtrArray *last_slides)
     {
       g_autoptr (GArray) marks = picture_list (self->slides->pdata[i], QUO_LANDMARK_NONE);
       g_autoptr (GArray) next = picture_list (self->slides->pdata[i + 1], QUO_LANDMARK_NONE);
-      gboolean continues = FALSE;
+      gboolean continues = has_scrolled (self, marks, next);
 
       quo_each (const PictureMark, mark, marks)
         continues |= is_lasting (mark) && !has_mark (next, mark, TRUE);
@@ -378,25 +322,25 @@ check_places (const Case *self, GPtrArray *last_slides)
 static void
 check_messages (const Case *self, GPtrArray *last_slides)
 {
-  g_autoptr (QuoDiagram) diagram = fixture_diagram (self->subject->view, self->run);
-  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+  GPtrArray *moments = quo_run_narrate (self->run, NULL)->moments;
+  const QuoRunMoment *last = moments->pdata[moments->len - 1];
   g_autoptr (GHashTable) shown = g_hash_table_new (NULL, NULL);
-  QuoPicture picture
-    = { QUO_PICTURE_WIDTH, QUO_PICTURE_HEIGHT, .is_whole = TRUE,
-        .is_folded = TRUE, .may_grow = TRUE,   .text_size = QUO_PICTURE_TEXT_SIZE };
-  g_autoptr (GPtrArray) pages = quo_export_draw (diagram, &picture, FALSE, metrics, NULL);
-  g_autoptr (GArray) still = picture_list (pages->pdata[0], QUO_LANDMARK_MESSAGE);
+  g_autoptr (QuoScene) picture = deck_draw_still (self->run, self->subject->view);
+  g_autoptr (GArray) still = picture_list (picture, QUO_LANDMARK_MESSAGE);
 
   quo_each_pointer (QuoScene, slide, last_slides)
     {
       g_autoptr (GArray) marks = picture_list (slide, QUO_LANDMARK_MESSAGE);
 
       quo_each (const PictureMark, mark, marks)
-        if (is_complete_arrow (mark))
+        if (deck_is_complete_arrow (mark))
           g_hash_table_add (shown, GUINT_TO_POINTER (mark->event));
     }
+  /* A deck of several pages has none for what follows its last moment. */
   quo_each (const PictureMark, mark, still)
-    CHECK (self, g_hash_table_contains (shown, GUINT_TO_POINTER (mark->event)),
+    CHECK (self,
+           (last_slides->len > 1 && quo_trace_peer (self->trace, mark->event) > last->event)
+             || g_hash_table_contains (shown, GUINT_TO_POINTER (mark->event)),
            "the last slides lack “%s” of event %u", mark->title, mark->event);
 }
 
@@ -528,32 +472,18 @@ check_text_size (const Case *self, const char *warning, guint *n_small)
   double size = measure_text (self);
 
   g_test_message ("%s: %u slides with %.1f px", self->subject->name, self->slides->len, size);
-  *n_small += size < 17.99 ? 1 : 0;
-  CHECK (self, (size < 17.99) == (warning != NULL), "text of %.1f px has the warning “%s”", size,
+  *n_small += size < (self->subject->has_lanes ? 13.99 : 17.99) ? 1 : 0;
+  CHECK (self, (size < 15.99) == (warning != NULL), "text of %.1f px has the warning “%s”", size,
          warning != NULL ? warning : "");
 }
 
 static void
 check_run (const Subject *subject, const char *json, QuoRun *run, guint *n_small)
 {
-  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
-  g_autoptr (GError) error = NULL;
-  g_autoptr (QuoLessonBeats) beats = quo_lesson_beats_new_for_export (run, metrics, 0, 0, &error);
-  g_autoptr (GPtrArray) slides = g_ptr_array_new_with_free_func ((GDestroyNotify) quo_scene_unref);
-  QuoSlideshowRequest request
-    = { quo_diagram_class_find (subject->view), { QUO_PICTURE_WIDTH, QUO_PICTURE_HEIGHT } };
+  g_autofree char *warning = NULL;
+  g_autoptr (GPtrArray) slides = deck_draw (run, subject->view, 0, &warning);
   Case self
     = { subject, json, run, quo_run_trace (run), slides, !g_str_equal (subject->view, "sequence") };
-
-  g_assert_no_error (error);
-
-  g_autoptr (QuoSlideshow) show = quo_slideshow_new (beats, &request, &error);
-
-  g_assert_no_error (error);
-  for (guint i = 0; i < quo_slideshow_count (show); i++)
-    g_ptr_array_add (slides, quo_slideshow_draw (show, i, quo_slideshow_time (show, i)));
-
-  g_autofree char *warning = quo_slideshow_describe_shrinkage (show);
 
   check_text_size (&self, warning, n_small);
   if (warning != NULL)
@@ -565,31 +495,16 @@ check_run (const Subject *subject, const char *json, QuoRun *run, guint *n_small
     check_nodes_stay (&self);
 }
 
-/* Returns whether QUORATE_SEEDS asks for a seed or a range. */
-static gboolean
-read_seeds (guint *ret_first, guint *ret_last)
-{
-  const char *text = g_getenv ("QUORATE_SEEDS");
-  char *rest = NULL;
-
-  if (text == NULL || *text == '\0')
-    return FALSE;
-  *ret_first = *ret_last = (guint) g_ascii_strtoull (text, &rest, 10);
-  if (g_str_has_prefix (rest, ".."))
-    *ret_last = (guint) g_ascii_strtoull (rest + 2, NULL, 10);
-  return TRUE;
-}
-
 static void
 test_generated (gconstpointer data)
 {
   const Subject *subject = data;
   guint n_small = 0, n = 0, first = 1, last = G_MAXUINT;
-  guint most = read_seeds (&first, &last) ? G_MAXUINT : sample_size (N_SAMPLE, N_RUNS);
+  guint most = deck_read_seeds (&first, &last) ? G_MAXUINT : sample_size (N_SAMPLE, N_RUNS);
 
   for (guint seed = first; seed <= last && n < most; seed++)
     {
-      g_autofree char *json = generate (subject->protocol, seed);
+      g_autofree char *json = deck_generate (subject->protocol, seed, DECK_SHORT);
       g_autoptr (QuoRun) run = fixture_run (json);
 
       /* Gossip on a graph has more nodes than a short run. */

@@ -19,6 +19,12 @@
 #define GIVE_MIN 0.2
 #define GIVE_MAX 2.0
 
+/* Arrows whose latencies differ by less than this share should differ in width by at most these
+ * factors. */
+#define EQUAL_LATENCY    0.1
+#define WIDTH_RATIO_GOOD 2.5
+#define WIDTH_RATIO_MAX  3.6
+
 /* The greatest distance between the middles of two lanes. */
 #define LANE_MAX 140.0
 
@@ -191,6 +197,50 @@ place_moments (QuoFigureRow *self, double width)
     }
 }
 
+static double
+arrow_width (const QuoFigureRow *self, const QuoFigureArrow *arrow)
+{
+  return QUO_FIGURE_X (self, arrow->end) - QUO_FIGURE_X (self, arrow->start);
+}
+
+/* Returns the time for which @arrow flies, or 0 if its width does not stand for that. */
+static QuoTime
+find_latency (const QuoFigureRow *self, const QuoFigureArrow *arrow)
+{
+  if (arrow->is_open || arrow->start == 0)
+    return 0;
+  return quo_trace_time (self->figure->trace, arrow->flight.end) - arrow->flight.sent;
+}
+
+/* Texts make some arrows wide. Others that are as slow must then not be narrower by more than @ratio.
+ * Returns FALSE, and requires nothing, if the row has no room for that. */
+static gboolean
+widen_steep_arrows (QuoFigureRow *self, double ratio)
+{
+  g_autoptr (GArray) before = g_array_copy (self->pairs);
+
+  quo_each (const QuoFigureArrow, arrow, self->arrows)
+    {
+      double latency = (double) find_latency (self, arrow), widest = 0;
+
+      quo_each (const QuoFigureArrow, other, latency > 0 ? self->arrows : NULL)
+        if (fabs ((double) find_latency (self, other) / latency - 1) < EQUAL_LATENCY)
+          widest = fmax (widest, arrow_width (self, other));
+      if (arrow_width (self, arrow) * ratio < widest)
+        quo_figure_require (self, arrow->start, arrow->end, widest / ratio);
+    }
+  if (self->pairs->len == before->len)
+    return TRUE;
+  g_array_sort (self->pairs, compare_pairs);
+
+  gboolean fits = push_right (self, NULL, NULL, 0) <= self->size.x;
+
+  if (!fits)
+    g_array_append_vals (g_array_set_size (self->pairs, 0), before->data, before->len);
+  place_moments (self, self->size.x);
+  return fits;
+}
+
 /* A text stands within its bracket or else beside it, in the first track that has room for both.
  * Returns the height of the tracks. */
 double
@@ -326,6 +376,8 @@ void
 quo_figure_space (QuoFigureRow *self, QuoPoint room)
 {
   place_moments (self, room.x);
+  if (!widen_steep_arrows (self, WIDTH_RATIO_GOOD))
+    widen_steep_arrows (self, WIDTH_RATIO_MAX);
   self->tracks = quo_figure_place_brackets (self);
   place_lanes (self, quo_figure_captions_height (self), room.y);
   quo_figure_locate (self);

@@ -327,12 +327,14 @@ seek (QuoNetworkFrame *frame)
   quo_holdings_seek (self->rumor->holdings, frame->replay);
 }
 
-/* Whether the legend of a rumor lists other keys or versions as an animation goes on. */
+/* Whether the legend of a rumor lists other keys or versions as an animation or a deck goes on. */
 static gboolean
 has_changing_key (const QuoNetworkFrame *frame)
 {
   const QuoRumor *rumor = frame->self->rumor;
 
+  if (rumor != NULL && frame->view->content.is_presented && frame->view->content.hides_future)
+    return TRUE;
   return rumor != NULL && frame->view->interaction.is_moving &&
          (!rumor->holdings->has_one_key || frame->view->content.hides_future ||
           rumor->holdings->versions->len > QUO_RUMOR_VERSIONS_MAX);

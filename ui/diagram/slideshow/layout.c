@@ -22,6 +22,15 @@
 
 #define STEP(steps, i) (&g_array_index ((steps), QuoShowStep, (i)))
 
+/* The time up to which a part is filled. */
+typedef struct
+{
+  QuoTime time;
+  guint told;        /* the step of the request that it is, or that it follows */
+  gboolean is_added; /* only motion shows it; its @told is G_MAXUINT if it precedes all steps */
+  guint part;
+} QuoShowStep;
+
 /* The parts and the steps with text of one size. */
 typedef struct
 {
@@ -36,6 +45,7 @@ struct _QuoShowLayout
 {
   QuoShowSource source;
   Plan *plan;
+  GHashTable *recalls; /* by step of the request: a QuoShowPart that replaces its own */
 };
 
 static void
@@ -320,12 +330,77 @@ end_part_at_finding (Plan *self)
     }
 }
 
+static const QuoShowPart *
+find_part (const Plan *self, QuoTime time)
+{
+  guint nth = 0;
+
+  while (nth + 1 < self->parts->len && ((QuoShowPart *) self->parts->pdata[nth])->to < time)
+    nth++;
+  return self->parts->pdata[nth];
+}
+
+/* Returns a part with as many of @events as fit, and with what follows them up to @limit. Returns
+ * NULL if @own has those. */
+static QuoShowPart *
+recall (Plan *self, const GArray *events, const QuoShowPart *own, QuoTime limit)
+{
+  QuoTrace *trace = self->source->trace;
+  QuoTime from = QUO_TIME_NEVER, to = 0;
+  g_autoptr (QuoShowPart) part = NULL;
+
+  quo_each (const guint32, event, events)
+    {
+      QuoTime time
+        = CLAMP (quo_trace_time (trace, *event), self->source->request.view.content.from, limit);
+      gboolean is_in_own = MIN (from, time) >= own->top;
+
+      if (is_in_own || try_period (self, MIN (from, time), MAX (to, time), G_MAXUINT, &part))
+        {
+          from = MIN (from, time);
+          to = MAX (to, time);
+        }
+    }
+  if (part == NULL)
+    return NULL;
+  find_longest (self, from, limit + 1, &part);
+  return part->to >= to ? g_steal_pointer (&part) : NULL;
+}
+
+/* A step about a finding turns back to its events if those are on an earlier page. */
+static void
+add_recalls (QuoShowLayout *self)
+{
+  const GArray *told = self->source.request.told;
+
+  for (guint i = 0; told != NULL && self->plan->parts->len > 1 && i < told->len; i++)
+    {
+      const GArray *events = g_array_index (told, QuoShowTelling, i).recalled;
+      QuoTime time = quo_show_layout_time (self, i);
+      QuoShowPart *part
+        = events != NULL ? recall (self->plan, events, find_part (self->plan, time), time) : NULL;
+
+      if (part != NULL)
+        g_hash_table_insert (self->recalls, GUINT_TO_POINTER (i), part);
+    }
+}
+
+/* Lets each later page begin with what leads to its steps. */
+static void
+extend_parts (Plan *self)
+{
+  end_part_at_finding (self);
+  for (guint i = 1; i < self->parts->len; i++)
+    extend_part (self, (QuoShowPart **) &self->parts->pdata[i]);
+}
+
 /* Returns NULL if the view does not fit with any size of text, or if the request is cancelled. */
 QuoShowLayout *
 quo_show_layout_new (const QuoShowRequest *request)
 {
   g_autoptr (QuoShowLayout) self = g_new0 (QuoShowLayout, 1);
 
+  self->recalls = g_hash_table_new_full (NULL, NULL, NULL, (GDestroyNotify) quo_show_part_free);
   quo_show_source_init (&self->source, request);
   if (request->is_revealed && request->least_whole > 0)
     self->plan = fit_whole (&self->source);
@@ -338,17 +413,16 @@ quo_show_layout_new (const QuoShowRequest *request)
 
   if (has_spare_room && request->most > request->least)
     self->plan = grow (self->plan);
-  if (self->source.scrolls)
-    return g_steal_pointer (&self);
-  end_part_at_finding (self->plan);
-  for (guint i = 1; i < self->plan->parts->len; i++)
-    extend_part (self->plan, (QuoShowPart **) &self->plan->parts->pdata[i]);
+  if (!self->source.scrolls)
+    extend_parts (self->plan);
+  add_recalls (self);
   return g_steal_pointer (&self);
 }
 
 void
 quo_show_layout_free (QuoShowLayout *self)
 {
+  g_hash_table_unref (self->recalls);
   g_clear_pointer (&self->plan, plan_free);
   quo_show_source_clear (&self->source);
   g_free (self);
@@ -361,11 +435,15 @@ quo_show_layout_text_size (QuoShowLayout *self)
   return self->plan->type.size;
 }
 
-/* Returns the QuoShowStep of the request, with those that were added, in order. */
-const GArray *
-quo_show_layout_steps (QuoShowLayout *self)
+/* Returns the time that step @told of the request holds. The last one has all of the still picture,
+ * if its page has room for that. */
+QuoTime
+quo_show_layout_time (QuoShowLayout *self, guint told)
 {
-  return self->plan->steps;
+  quo_each (const QuoShowStep, step, self->plan->steps)
+    if (step->told == told && !step->is_added)
+      return step->time;
+  g_assert_not_reached ();
 }
 
 /* Returns the view at @cue. Its smallest text has QUO_PICTURE_SMALL_TEXT px, so it is still to be
@@ -373,10 +451,9 @@ quo_show_layout_steps (QuoShowLayout *self)
 QuoScene *
 quo_show_layout_draw (QuoShowLayout *self, const QuoShowCue *cue)
 {
-  GPtrArray *parts = self->plan->parts;
-  guint nth = 0;
+  const QuoShowPart *recalled = g_hash_table_lookup (self->recalls, GUINT_TO_POINTER (cue->told));
 
-  while (nth + 1 < parts->len && ((QuoShowPart *) parts->pdata[nth])->to < cue->time)
-    nth++;
-  return quo_show_part_draw (parts->pdata[nth], cue);
+  if (recalled != NULL && cue->time == quo_show_layout_time (self, cue->told))
+    return quo_show_part_draw (recalled, cue);
+  return quo_show_part_draw (find_part (self->plan, cue->time), cue);
 }

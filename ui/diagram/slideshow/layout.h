@@ -26,6 +26,7 @@ typedef struct
   QuoTime first, last; /* the times of its first and its last event; it may show more after those */
   guint32 n_events;    /* that it shows; the next step may show more of the same instant */
   GArray *messages;    /* of guint32: the sends that it draws whole, even if they end later */
+  GArray *recalled;    /* of guint32: earlier events that it needs, the main one first; or NULL */
   QuoRelevance *levels; /* of a view that is not revealed; or NULL */
 } QuoShowTelling;
 
@@ -33,7 +34,7 @@ typedef struct
 typedef struct
 {
   QuoTime time;
-  guint told; /* the step of the request that it is, or that it leads to or follows */
+  guint told; /* the step of the request that it is, or that it leads to */
   gboolean shows_findings;
   gboolean recedes;  /* what earlier slides have added is grey */
   guint32 n_earlier; /* the events of those slides */
@@ -52,24 +53,16 @@ typedef struct
   const GArray *told;   /* of QuoShowTelling, likewise; or NULL */
   GArray *events;       /* of guint32: what the steps tell of; or NULL */
   QuoTime finding_time; /* of the step that states the finding, or 0 */
-  guint n_added_max;    /* steps that may be added where one does not fit */
+  guint n_added_max;    /* parts that may be added where a step does not fit */
   GCancellable *cancellable;
 } QuoShowRequest;
-
-typedef struct
-{
-  QuoTime time;
-  guint told;        /* the step of the request that it is, or that it follows */
-  gboolean is_added; /* its @told is G_MAXUINT if it precedes all of those */
-  guint part;
-} QuoShowStep;
 
 gboolean quo_show_can_reveal (const QuoDiagramClass *view);
 
 QuoShowLayout *quo_show_layout_new (const QuoShowRequest *request);
 void quo_show_layout_free (QuoShowLayout *self);
 double quo_show_layout_text_size (QuoShowLayout *self);
-const GArray *quo_show_layout_steps (QuoShowLayout *self);
+QuoTime quo_show_layout_time (QuoShowLayout *self, guint told);
 QuoScene *quo_show_layout_draw (QuoShowLayout *self, const QuoShowCue *cue);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoShowLayout, quo_show_layout_free)

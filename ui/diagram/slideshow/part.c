@@ -35,7 +35,17 @@ make_figure (QuoDiagram *diagram, const QuoView *view, GArray *kept)
                                  quo_diagram_metrics (diagram), view);
 }
 
-/* The figure of a long run is an excerpt, which may lack what the steps tell of. */
+static gboolean
+has_messages (const QuoFigureContent *figure, const GArray *events)
+{
+  quo_each (const guint32, event, events)
+    if (quo_trace_kind (figure->trace, *event) == QUO_EVENT_SEND
+        && quo_story_lookup (figure->story, *event) == NULL)
+      return FALSE;
+  return TRUE;
+}
+
+/* The still figure may lack what the steps tell of, above all if it is an excerpt. */
 static QuoFigureContent *
 make_told_figure (const QuoShowSource *self)
 {
@@ -44,7 +54,7 @@ make_told_figure (const QuoShowSource *self)
     = make_figure (request->diagram, &request->view, request->view.content.expanded);
   QuoView view = request->view;
 
-  if (still->story->is_short || request->events == NULL)
+  if (request->events == NULL || (still->story->is_short && has_messages (still, request->events)))
     return g_steal_pointer (&still);
 
   g_autoptr (GArray) kept = g_array_copy (request->events);
@@ -244,8 +254,9 @@ scroll_rows (QuoShowPart *self)
   if (!self->is_inside)
     return;
 
-  QuoTime top = find_top (self, find_reach (self));
-  QuoStrip strip = find_rows (self, top, self->to);
+  self->top = find_top (self, find_reach (self));
+
+  QuoStrip strip = find_rows (self, self->top, self->to);
 
   self->start = strip.head;
   self->view.viewport.y = strip.from - strip.head;
@@ -288,6 +299,7 @@ quo_show_part_new (const QuoShowSource *source, QuoShowType type, QuoTime from, 
     .source = source,
     .from = from,
     .to = to,
+    .top = from,
     .room = quo_glyph_point (fmax (floor (room.x / scale), 1), fmax (floor (room.y / scale), 1)),
     .is_inside = !source->request.is_revealed,
     .view = source->request.view,
@@ -319,7 +331,7 @@ quo_show_part_edge (const QuoShowPart *self, QuoTime time)
 {
   QuoStrip strip;
 
-  if (time >= self->source->end)
+  if (time >= self->source->end || time > self->to)
     return INFINITY;
   if (self->knots == NULL)
     {

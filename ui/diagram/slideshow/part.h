@@ -31,6 +31,7 @@ typedef struct
 {
   const QuoShowSource *source;
   QuoTime from, to;
+  QuoTime top; /* the first time that is drawn; rows fill their page from before @from */
   QuoPoint room;
   gboolean is_inside; /* otherwise it cannot be drawn */
   double start;       /* of the rows of Sequence, below its names */

@@ -120,8 +120,6 @@ slideshow_new (QuoLessonBeats *beats, const QuoSlideshowRequest *request)
     self->picture.title = quo_lesson_beats_title (beats);
   quo_diagram_arrange (self->diagram, request->positions);
   choose_beats (self);
-  self->tellings
-    = quo_show_tellings_new (self->told, quo_show_can_reveal (request->view), self->times);
   return self;
 }
 
@@ -135,7 +133,7 @@ quo_slideshow_free (QuoSlideshow *self)
   g_ptr_array_unref (self->told);
   g_ptr_array_unref (self->sentences);
   g_array_unref (self->times);
-  g_array_unref (self->tellings);
+  g_clear_pointer (&self->tellings, g_array_unref);
   g_array_unref (self->instants);
   g_free (self);
 }
@@ -192,7 +190,15 @@ list_told_events (QuoSlideshow *self)
         : NULL;
 
   quo_each_pointer (QuoBeatState, beat, generated != NULL ? generated->beats : self->told)
-    g_array_append_vals (events, beat->events->data, beat->events->len);
+    quo_each (const guint32, event, beat->events)
+      {
+        guint32 cause = quo_trace_cause (self->beats->trace, *event);
+
+        /* A receipt is seen by its message. */
+        g_array_append_val (events, *event);
+        if (quo_trace_kind (self->beats->trace, *event) == QUO_EVENT_DELIVER)
+          g_array_append_val (events, cause);
+      }
   return events;
 }
 
@@ -211,13 +217,13 @@ lay_out (QuoSlideshow *self, GCancellable *cancellable)
     .most = given > 0 ? given : unit * TEXT_SIZE_MAX,
     .least_whole = given > 0 ? 0 : unit * TEXT_SIZE_WHOLE,
     .times = self->times,
-    .told = self->tellings,
     .events = events,
     .n_added_max
     = klass == quo_diagram_class_find ("sequence") ? QUO_PICTURE_PAGES_MAX : 2 + self->times->len,
     .cancellable = cancellable,
   };
 
+  request.told = self->tellings = quo_show_tellings_new (self->told, &request.view, self->times);
   quo_each (const guint32, event, events)
     quo_relevance_raise (self->levels, *event, QUO_LEVEL_SUBJECT);
   if (self->concluding + 1 < self->times->len)
@@ -259,47 +265,29 @@ quo_slideshow_new (QuoLessonBeats *beats, const QuoSlideshowRequest *request, GE
 guint
 quo_slideshow_count (QuoSlideshow *self)
 {
-  return quo_show_layout_steps (self->layout)->len;
-}
-
-static const QuoShowStep *
-get_step (QuoSlideshow *self, guint nth)
-{
-  g_assert (nth < quo_slideshow_count (self));
-  return &g_array_index (quo_show_layout_steps (self->layout), QuoShowStep, nth);
-}
-
-static guint
-find_slide (QuoSlideshow *self, guint told)
-{
-  guint nth = 0;
-
-  while (get_step (self, nth)->told != told)
-    nth++;
-  return nth;
+  return self->told->len;
 }
 
 /* Returns the slide that concludes, or else the one that matters most. */
 guint
 quo_slideshow_decisive (QuoSlideshow *self)
 {
-  return find_slide (self, self->concluding);
+  return self->concluding;
 }
 
 /* Returns the time that slide @nth holds. */
 QuoTime
 quo_slideshow_time (QuoSlideshow *self, guint nth)
 {
-  return get_step (self, nth)->time;
+  g_assert (nth < self->told->len);
+  return quo_show_layout_time (self->layout, nth);
 }
 
-/* A slide that only continues the diagram keeps the sentence before it. */
 const char *
 quo_slideshow_sentence (QuoSlideshow *self, guint nth)
 {
-  guint told = get_step (self, nth)->told;
-
-  return told != G_MAXUINT ? self->sentences->pdata[told] : "";
+  g_assert (nth < self->told->len);
+  return self->sentences->pdata[nth];
 }
 
 /* Returns the size of the diagram's smallest text, px. */
@@ -317,9 +305,9 @@ measure_smallest_text (QuoSlideshow *self)
 
   double least = INFINITY;
 
-  quo_each (const QuoShowStep, step, quo_show_layout_steps (self->layout))
+  for (guint i = 0; i < self->told->len; i++)
     {
-      const QuoShowCue cue = { step->time, step->told, .shows_findings = TRUE };
+      const QuoShowCue cue = { quo_slideshow_time (self, i), i, .shows_findings = TRUE };
       g_autoptr (QuoScene) scene = quo_show_layout_draw (self->layout, &cue);
 
       least = fmin (least, quo_scene_find_smallest_text (scene));
@@ -397,12 +385,8 @@ count_earlier (QuoSlideshow *self, guint nth)
   if (nth == 0)
     return 0;
 
-  const QuoShowStep *before = get_step (self, nth - 1);
-  guint32 n = quo_trace_find (self->beats->trace, before->time);
-
-  return before->is_added
-           ? n
-           : MIN (n, g_array_index (self->tellings, QuoShowTelling, before->told).n_events);
+  return MIN (quo_trace_find (self->beats->trace, quo_slideshow_time (self, nth - 1)),
+              g_array_index (self->tellings, QuoShowTelling, nth - 1).n_events);
 }
 
 /**
@@ -416,14 +400,12 @@ quo_slideshow_draw (QuoSlideshow *self, guint nth, QuoTime time)
 {
   QUO_IN_RUN_LANGUAGE (self->beats->run);
 
-  guint finding = find_slide (self, self->finding);
   gboolean is_last = nth + 1 == quo_slideshow_count (self);
-  gboolean concludes = nth == quo_slideshow_decisive (self)
-                       && ((QuoBeatState *) self->told->pdata[self->concluding])->concludes;
+  gboolean concludes = ((QuoBeatState *) self->told->pdata[nth])->concludes;
   const QuoShowCue cue = {
     .time = time,
-    .told = get_step (self, nth)->told,
-    .shows_findings = nth >= finding && time >= quo_slideshow_time (self, finding),
+    .told = nth,
+    .shows_findings = nth >= self->finding && time >= quo_slideshow_time (self, self->finding),
     .recedes = !is_last && !concludes,
     .n_earlier = count_earlier (self, nth),
   };

@@ -4,6 +4,7 @@
 
 #include "base/each.h"
 #include "diagram/lesson/beats-private.h"
+#include "diagram/shared/subject.h"
 #include "sim/meaning.h"
 #include "sim/scan.h"
 #include "sim/step-bounds.h"
@@ -125,12 +126,23 @@ find_levels (QuoBeatState *beat, const QuoShowTelling *telling, guint32 since)
   return levels;
 }
 
+/* Returns the events without which no picture shows the finding of @run. */
+static GArray *
+list_anchored (QuoRun *run, const QuoView *view)
+{
+  QuoAnchor anchor = quo_subject_find_anchor (run, view);
+
+  return g_array_append_vals (g_array_new (FALSE, FALSE, sizeof (guint32)), anchor.events,
+                              anchor.n_events);
+}
+
 static void
 clear_telling (gpointer data)
 {
   QuoShowTelling *self = data;
 
   g_array_unref (self->messages);
+  g_clear_pointer (&self->recalled, g_array_unref);
   g_clear_pointer (&self->levels, quo_relevance_unref);
 }
 
@@ -165,8 +177,9 @@ share_instants (GArray *tellings, GPtrArray *beats, const GArray *times)
  * Returns: (transfer full) (element-type QuoShowTelling): what each of @beats tells of
  */
 GArray *
-quo_show_tellings_new (GPtrArray *beats, gboolean has_lanes, GArray *times)
+quo_show_tellings_new (GPtrArray *beats, const QuoView *view, GArray *times)
 {
+  gboolean has_lanes = view->content.is_revealed;
   GArray *tellings = g_array_new (FALSE, FALSE, sizeof (QuoShowTelling));
   QuoTime time = 0;
 
@@ -191,6 +204,8 @@ quo_show_tellings_new (GPtrArray *beats, gboolean has_lanes, GArray *times)
       quo_each (const guint32, event, is_generated ? beat->events : NULL)
         if (quo_trace_time (trace, *event) <= time)
           add_messages (telling.messages, beat->all->run, *event);
+      if (has_lanes && (beat->concludes || beat->is_outcome))
+        telling.recalled = list_anchored (beat->all->run, view);
       g_array_append_val (tellings, telling);
       g_array_append_val (times, time);
     }

@@ -7,6 +7,6 @@
 
 G_BEGIN_DECLS
 
-GArray *quo_show_tellings_new (GPtrArray *beats, gboolean has_lanes, GArray *times);
+GArray *quo_show_tellings_new (GPtrArray *beats, const QuoView *view, GArray *times);
 
 G_END_DECLS

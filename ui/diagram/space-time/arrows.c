@@ -99,6 +99,26 @@ quo_space_route_arrow (const QuoSpaceFrame *frame, QuoArrow *arrow)
     }
 }
 
+/* Whether a straight arrow would pass through the disc of an event between its ends. With much @air,
+ * from 0 to 1, it also keeps clear of the vector. */
+gboolean
+quo_space_is_in_the_way (const QuoSpaceCrossing *crossing, double air)
+{
+  if (crossing->lane <= MIN (crossing->from, crossing->to)
+      || crossing->lane >= MAX (crossing->from, crossing->to))
+    return FALSE;
+
+  double n_lanes = (double) crossing->to - crossing->from;
+  double share = ((double) crossing->lane - crossing->from) / n_lanes;
+  double length = crossing->received - crossing->sent;
+  double slant = length / fabs (n_lanes) / QUO_SPACE_TWO_ROWS;
+  double around_disc = hypot (crossing->disc + CLEARANCE, slant * (QUO_SPACE_DISC + CLEARANCE));
+  double around_stamp = crossing->stamp + fmin (slant, 1) * (QUO_SPACE_DISC + QUO_SPACE_CELL);
+
+  return fabs (crossing->sent + share * length - crossing->x)
+         < fmax (around_disc, air * around_stamp);
+}
+
 /* Whether @box covers an arrow other than @own, which may be NULL. */
 gboolean
 quo_space_covers_arrow (const QuoSpaceFrame *frame, QuoBox box, const QuoArrow *own)

@@ -452,7 +452,7 @@ draw_point (QuoSpaceFrame       *frame,
 
   quo_labeler_block (self->labeler, &box);
   if (frame->has_colors && quo_space_vector_has_changed (&vector))
-    quo_space_draw_vector (frame, point, &vector);
+    quo_space_draw_vector (frame, point, &vector, r.y);
   else if (frame->n_seen <= STAMPS_MAX && (place == QUO_CONE_SELF || has_text_stamp))
     label_stamp (frame, point, is_second ? QUO_CONE_SELF : place, y);
   quo_space_draw_version (frame, point);

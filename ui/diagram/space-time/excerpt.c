@@ -33,7 +33,6 @@
 #define TIGHTEST_CELLS 0.2  /* likewise, among vectors, which always have their room */
 #define AIR_STEP       0.05
 #define NUDGE          4.0 /* by which a column moves until its arrows are clear */
-#define DISC_CLEARANCE 5.0
 #define LOOSEST        3.0 /* of that room; the columns share the rest evenly */
 #define STAMP_TEXT_MAX 130.0
 #define PROJECTED_MAX  12 /* hosts whose entries are written */
@@ -47,11 +46,12 @@ typedef struct
   guint node; /* G_MAXUINT: it has no point */
   guint peer; /* the other end of its message, or G_MAXUINT */
   gboolean is_faint;
-  double stamp;   /* half the width */
-  double disc;    /* half the width; 0 without cells */
-  double note;    /* half the width */
-  QuoPoint chips; /* see quo_chips_room() */
-  double label;   /* the width of its message's label */
+  double stamp;    /* half the width */
+  double disc;     /* half the width; 0 without cells */
+  guint departure; /* the column in which its message was sent, or G_MAXUINT */
+  double note;     /* half the width */
+  QuoPoint chips;  /* see quo_chips_room() */
+  double label;    /* the width of its message's label */
 } Item;
 
 /* The latest point of a lane. */
@@ -241,6 +241,27 @@ find_next (const Survey *survey, guint32 from)
   return n < chips->len ? MIN (shown, g_array_index (chips, QuoLaneChip, n).event) : shown;
 }
 
+/* Returns the column of the last item at or before @event. */
+static guint
+column_of (const Survey *survey, guint32 event)
+{
+  guint n = quo_count_before (survey->items->data, survey->items->len, sizeof (Item),
+                              (guint64) event + 1);
+
+  return n > 0 ? g_array_index (survey->items, Item, n - 1).column : 0;
+}
+
+/* Sets the departure of the last item. */
+static void
+find_departure_column (const Survey *survey)
+{
+  Item *items = (gpointer) survey->items->data, *item = &items[survey->items->len - 1];
+  guint32 send = quo_trace_cause (survey->self->trace, item->event);
+
+  item->departure
+    = send >= items[0].event && send < item->event ? column_of (survey, send) : G_MAXUINT;
+}
+
 static void
 list_items (Survey *survey, guint32 from)
 {
@@ -263,6 +284,7 @@ list_items (Survey *survey, guint32 from)
         }
       item.column = survey->columns->len - 1;
       g_array_append_val (survey->items, item);
+      find_departure_column (survey);
     }
   survey->has_start = from == survey->begin;
   survey->has_all = survey->has_start && i >= survey->end;
@@ -274,16 +296,6 @@ static const Item *
 first_item (const Survey *survey, guint column)
 {
   return &g_array_index (survey->items, Item, g_array_index (survey->columns, guint, column));
-}
-
-/* Returns the column of the last item at or before @event. */
-static guint
-column_of (const Survey *survey, guint32 event)
-{
-  guint n = quo_count_before (survey->items->data, survey->items->len, sizeof (Item),
-                              (guint64) event + 1);
-
-  return n > 0 ? g_array_index (survey->items, Item, n - 1).column : 0;
 }
 
 /* The upper end of a message. Its label stands below that lane. */
@@ -309,10 +321,7 @@ typedef struct
 static guint
 find_departure (const Placing *self, const Item *item)
 {
-  guint32 send = quo_trace_cause (self->survey->self->trace, item->event);
-
-  return send >= first_item (self->survey, self->first)->event ? column_of (self->survey, send)
-                                                               : G_MAXUINT;
+  return item->departure >= self->first ? item->departure : G_MAXUINT;
 }
 
 /* Returns the least x of an item. Stamps and chips get all of their room. */
@@ -358,22 +367,21 @@ is_in_the_way (const Placing *self, const Item *receipt, const Item *item)
   if (item->disc == 0 || !has_arrow)
     return FALSE;
 
-  double n_lanes = (double) lane_of[receipt->node] - lane_of[receipt->peer];
-  double share = ((double) lane_of[item->node] - lane_of[receipt->peer]) / n_lanes;
-  guint departure = share > 0 && share < 1 ? find_departure (self, receipt) : G_MAXUINT;
+  guint departure = find_departure (self, receipt);
 
   if (departure == G_MAXUINT)
     return FALSE;
 
-  double sent = self->xs[departure - self->first];
-  double length = self->xs[receipt->column - self->first] - sent;
-  double slant = length / fabs (n_lanes) / QUO_SPACE_TWO_ROWS;
-  double around_disc
-    = hypot (item->disc + DISC_CLEARANCE, slant * (QUO_SPACE_DISC + DISC_CLEARANCE));
-  double around_stamp = item->stamp + fmin (slant, 1) * (QUO_SPACE_DISC + QUO_SPACE_CELL);
-  double distance = fabs (sent + share * length - self->xs[item->column - self->first]);
+  const QuoSpaceCrossing crossing = { .from = lane_of[receipt->peer],
+                                      .to = lane_of[receipt->node],
+                                      .lane = lane_of[item->node],
+                                      .sent = self->xs[departure - self->first],
+                                      .received = self->xs[receipt->column - self->first],
+                                      .x = self->xs[item->column - self->first],
+                                      .disc = item->disc,
+                                      .stamp = item->stamp };
 
-  return distance < fmax (around_disc, self->air * around_stamp);
+  return quo_space_is_in_the_way (&crossing, self->air);
 }
 
 /* Whether an event or an arrow of @column meets an earlier arrow or event. */

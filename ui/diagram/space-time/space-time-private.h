@@ -270,7 +270,18 @@ quo_space_is_step_fault (const QuoView *view,
          && !quo_trace_follows_disk_crash (trace, event);
 }
 
+/* An arrow, and an event on a lane that it may cross. Lengths are in px. */
+typedef struct
+{
+  guint from, to, lane;  /* the lanes of the sender, the receiver and the event */
+  double sent, received; /* the x of the ends of the arrow */
+  double x;
+  double disc;  /* half the width of the event's disc */
+  double stamp; /* half the width of its vector */
+} QuoSpaceCrossing;
+
 /* arrows.c */
+gboolean quo_space_is_in_the_way (const QuoSpaceCrossing *crossing, double air);
 void quo_space_route_arrow (const QuoSpaceFrame *frame, QuoArrow *arrow);
 gboolean quo_space_covers_arrow (const QuoSpaceFrame *frame, QuoBox box, const QuoArrow *own);
 
@@ -395,7 +406,8 @@ double         quo_space_draw_cells         (QuoSpaceFrame        *frame,
                                              double                size);
 void           quo_space_draw_vector        (QuoSpaceFrame        *frame,
                                              const QuoSpacePoint  *point,
-                                             const QuoSpaceVector *vector);
+                                             const QuoSpaceVector *vector,
+                                             double                radius);
 gboolean       quo_space_draw_pill          (QuoSpaceFrame        *frame,
                                              const QuoArrow  *arrow);
 gboolean       quo_space_claim_near         (QuoSpaceFrame        *frame,

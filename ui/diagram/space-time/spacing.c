@@ -23,6 +23,13 @@
 #define QUIET_WIDTH 14.0
 #define CELLS_FLIGHT 64.0 /* px of a message that carries cells */
 
+/* In a run of at most so many events, a row moves in steps until its arrows clear the discs among the
+ * events before it. Other arrows only bend. */
+#define NUDGED_MAX  2000
+#define NUDGE       4.0  /* px */
+#define LOOK_BACK   100  /* events */
+#define WIDEST_DISC 36.0 /* px from its middle */
+
 typedef struct
 {
   double x;    /* of the latest point, in heights of a row */
@@ -93,6 +100,65 @@ find_place (QuoSpaceTime  *self,
   return x;
 }
 
+/* Returns where @event stands, px. The row that is being placed stands at @x. */
+static double
+placed_x (QuoSpaceTime  *self,
+          const QuoRows *rows,
+          guint32        event,
+          double         x)
+{
+  guint32 row = quo_rows_of_event (rows, event);
+
+  return self->offsets_row * (row < self->offsets->len ? g_array_index (self->offsets, double, row) : x);
+}
+
+/* Whether the arrow to @receipt passes through the disc of @event. */
+static gboolean
+is_in_the_way (QuoSpaceTime  *self,
+               const QuoRows *rows,
+               guint32        receipt,
+               guint32        event,
+               double         x)
+{
+  QuoTrace *trace = self->trace;
+  guint32 send = quo_trace_cause (trace, receipt);
+
+  if (quo_trace_kind (trace, receipt) != QUO_EVENT_DELIVER || quo_trace_node (trace, event) >= self->n_cells
+      || !quo_stamps_is_visible (quo_trace_kind (trace, event))
+      || !quo_rows_shows (rows, receipt) || !quo_rows_shows (rows, event))
+    return FALSE;
+
+  const guint *lane_of = self->lanes.lane_of;
+  QuoSpaceCrossing crossing = { .from = lane_of[quo_trace_node (trace, send)],
+                                .to = lane_of[quo_trace_node (trace, receipt)],
+                                .lane = lane_of[quo_trace_node (trace, event)],
+                                .sent = placed_x (self, rows, send, x),
+                                .received = placed_x (self, rows, receipt, x),
+                                .x = placed_x (self, rows, event, x),
+                                .disc = WIDEST_DISC };
+
+  /* Measuring a disc is slow. */
+  if (crossing.from == G_MAXUINT || crossing.to == G_MAXUINT || !quo_space_is_in_the_way (&crossing, 0))
+    return FALSE;
+  crossing.disc = quo_space_disc_width (self, event) / 2;
+  return crossing.disc > 0 && quo_space_is_in_the_way (&crossing, 0);
+}
+
+/* Whether an event from @from to @to, or its arrow, meets an earlier arrow or event if it stands at @x. */
+static gboolean
+collides (QuoSpaceTime  *self,
+          const QuoRows *rows,
+          guint32        from,
+          guint32        to,
+          double         x)
+{
+  for (guint32 i = from; i < to; i++)
+    for (guint32 other = i - MIN (i, LOOK_BACK); other < i; other++)
+      if (is_in_the_way (self, rows, i, other, x) || is_in_the_way (self, rows, other, i, x))
+        return TRUE;
+  return FALSE;
+}
+
 static void
 note_places (QuoSpaceTime *self,
              guint32       from,
@@ -149,6 +215,7 @@ quo_space_place_rows (QuoSpaceTime  *self,
       g_autofree Last *last = g_new (Last, MAX (n_all, 1));
       /* A few events with cells have room for all of their times. */
       double x = 0, near = self->n_cells > 0 && n <= FEW_ROWS ? 2 * NEAR_ROW : NEAR_ROW;
+      gboolean avoids_discs = self->n_cells > 2 && length <= NUDGED_MAX;
 
       for (guint i = 0; i < n_all; i++)
         last[i] = (Last) { -1, 0 };
@@ -164,6 +231,8 @@ quo_space_place_rows (QuoSpaceTime  *self,
           if (!is_quiet)
             {
               x = find_place (self, rows, from, to, last, x);
+              while (avoids_discs && collides (self, rows, from, to, x))
+                x += NUDGE / row_width;
               note_places (self, from, to, x, last);
             }
           g_array_append_val (self->offsets, x);

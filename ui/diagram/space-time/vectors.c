@@ -231,9 +231,12 @@ quo_space_claim_near (QuoSpaceFrame *frame,
                       guint n_aways,
                       QuoBox *box)
 {
-  double x = fmin (point.x - box->width / 2, frame->view->viewport.width - box->width - 1);
+  double right = frame->view->viewport.width - box->width - 1;
 
-  box->x = (float) fmax (x, frame->lanes->gutter + 1);
+  box->x = point.x - box->width / 2;
+  /* A picture cannot be scrolled to what does not fit at its edge. */
+  if (frame->view->content.is_picture)
+    box->x = (float) fmax (fmin (box->x, right), frame->lanes->gutter + 1);
   for (guint may_cover = 0; may_cover < 2; may_cover++)
     for (guint i = 0; i < n_aways; i++)
       {
@@ -264,15 +267,16 @@ quo_space_goes_above (const QuoSpaceFrame *frame, const QuoSpacePoint *point, gu
   return 2 * frame->lanes->lane_of[node] + 1 < frame->lanes->n;
 }
 
-/* Draws the vector of a point above or below it. */
+/* Draws the vector of a point above or below it. Its disc or dot has @radius across its lane. */
 void
 quo_space_draw_vector (QuoSpaceFrame *frame,
                        const QuoSpacePoint *point,
-                       const QuoSpaceVector *vector)
+                       const QuoSpaceVector *vector,
+                       double radius)
 {
   QuoSpaceTime *self = frame->self;
   double cell = QUO_SPACE_CELL + quo_space_growth (frame);
-  double away = quo_space_disc (frame) + 1 + cell / 2;
+  double away = radius + 1 + cell / 2;
   QuoBox box = quo_glyph_box (0, 0, quo_space_stamp_width (self, vector), cell);
 
   if (box.width <= 0 || point->x < frame->lanes->gutter || point->x > frame->view->viewport.width)
@@ -282,7 +286,9 @@ quo_space_draw_vector (QuoSpaceFrame *frame,
   if (quo_space_goes_above (frame, point, vector->node))
     away = -away;
 
-  double beyond = away + (frame->track.has_chips ? copysign (self->chips->breadth / 2, away) : 0);
+  double beyond = copysign (quo_space_disc (frame) + 1 + cell / 2, away);
+  double farthest
+    = beyond + (frame->track.has_chips ? copysign (self->chips->breadth / 2, away) : 0);
   /* The cells are centred on the event, and not the scalar behind them. */
   double x
     = point->x
@@ -290,9 +296,10 @@ quo_space_draw_vector (QuoSpaceFrame *frame,
 
   QuoPoint at = quo_glyph_point (x, quo_track_across (&frame->track, vector->node));
 
-  /* A vector leaves its disc only if chips take the room on both sides. */
+  /* A vector leaves its disc only if other marks take the room on both sides. */
   if (!quo_space_claim_near (frame, at, (double[]){ away, -away }, 2, &box)
-      && !quo_space_claim_near (frame, at, (double[]){ beyond, -beyond }, 2, &box))
+      && !quo_space_claim_near (frame, at, (double[]){ beyond, -beyond, farthest, -farthest }, 4,
+                                &box))
     {
       frame->n_unstamped++;
       return;
