@@ -13,9 +13,10 @@
 /* The comparisons of two shapes that a search with the effort 1 may make. */
 #define TESTS_MAX 14e6
 
-/* The weights of a change to the distances between moments, and between lanes. */
+/* The weights of a change to the distances between moments, and between lanes. Widths stand for
+ * latencies, and lanes would become uneven if they gave way instead. */
 #define MOMENT_STIFFNESS 8.0
-#define LANE_STIFFNESS   8.0
+#define LANE_STIFFNESS   48.0
 
 /* An arrow behind a chip seems to start there, which is worse than a crossed label. */
 #define CHIP_WEIGHT 2.0
