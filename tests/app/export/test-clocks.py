@@ -42,10 +42,10 @@ class Picture:
         return scale * min(float(self.style(text, 'font-size')[:-2]) for text in self.texts)
 
     def cells(self, n):
-        """Returns the vectors of events. Each is a group of cells, with a tooltip."""
+        """Returns the vectors of events. Each is a strip of entries, with a tooltip."""
         groups = [[text.text for text in group.findall(SVG + 'text')][:n]
                   for group in self.root.iter(SVG + 'g')
-                  if len(group.findall(SVG + 'rect')) == n
+                  if group.find(SVG + 'rect') is not None and len(group.findall(SVG + 'text')) >= n
                   and group.find(SVG + 'title') is not None]
         return sorted(tuple(map(int, group)) for group in groups)
 

@@ -205,6 +205,7 @@ def a_majority_need_not_be_adjacent():
 def a_countdown_ends_when_the_script_fires_the_timer():
     scenario = {'quorate': 1, 'protocol': 'raft', 'nodes': list('ABC'), 'until': '1s',
                 'script': [{'at': '50ms', 'do': 'fire', 'node': 'B', 'timer': 'election'}],
+                'lesson': {},
                 'story': [{'at': '10ms', 'text': 'All wait.', 'show': 'network',
                            'parts': ['timer']}]}
     text = text_of(draw(scenario, '--steps'))

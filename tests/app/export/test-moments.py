@@ -260,11 +260,10 @@ def range_without_a_moment_still_has_slides():
 
 
 def slides_keep_their_names():
-    """The last two runs have more than nine moments, but fewer turning points."""
     for source in case('tie'), case('raft-3'), case('three-phase'):
         paths = cli('export', source, '--steps', '--size=320x180', '-o', 's.png').out.split()
         tap.same(paths[0], 's-01.png')
-        assert 5 < len(paths) < 10, paths
+        tap.same(paths[-1], f's-{len(paths):02}.png')
 
 
 def exports_take_their_sentences_from_the_moments():

@@ -81,6 +81,7 @@ foreach name : [
   'sequence-moments',
   'sequence-rows',
   'sketch',
+  'slide-sentences',
   'slideshow',
   'space-time',
   'spread',

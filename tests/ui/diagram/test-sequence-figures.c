@@ -193,7 +193,7 @@ a_short_diagram_fills_its_page (void)
   g_autofree char *json = g_strdup_printf (overtaken, 60);
   g_autoptr (QuoRun) run = run_text (json);
   g_autoptr (QuoScene) natural = draw (run, (QuoView){ .viewport.width = 965 });
-  double height = 2 * quo_scene_get_height (natural), lowest = 0;
+  double height = 1.8 * quo_scene_get_height (natural), lowest = 0;
   g_autoptr (QuoScene) scene
     = draw (run, (QuoView){ .viewport.width = 965, .viewport.height = height });
   QuoPoint tail, head;

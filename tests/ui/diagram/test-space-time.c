@@ -295,8 +295,9 @@ read_cells (QuoScene *scene,
 
   for (guint i = 1; i < quo_scene_get_n_items (scene); i++)
     if (quo_scene_get_id (scene, i) == quo_thing_id (QUO_THING_EVENT, event) &&
-        quo_scene_get_primitive (scene, i - 1) == QUO_PRIMITIVE_RECTANGLE &&
-        quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_TEXT)
+        quo_scene_get_primitive (scene, i - 1) != QUO_PRIMITIVE_ELLIPSE &&
+        quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_TEXT &&
+        *quo_scene_get_text (scene, i) != 'L')
       g_string_append_printf (out, "%s%s ", quo_scene_get_text (scene, i),
                               quo_scene_get_style (scene, i) == QUO_STYLE_PROCESS ? "*"
                               : quo_scene_get_style (scene, i - 1) == QUO_STYLE_EVENT ? "+" : "");

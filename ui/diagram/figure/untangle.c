@@ -21,6 +21,9 @@
 /* An arrow behind a chip seems to start there, which is worse than a crossed label. */
 #define CHIP_WEIGHT 2.0
 
+/* The name of a role cannot make way for an arrow, so the moments have to. */
+#define NAME_WEIGHT 4.0
+
 /* A move must lower the cost by this much. */
 #define GAIN_MIN 2.0
 
@@ -110,7 +113,7 @@ band_spot (const QuoFigureRow *row, QuoFigureBand *band)
 {
   quo_figure_slide_text (row, band);
 
-  Spot spot = { band->cost, band->text_box, { band->start, band->end } };
+  Spot spot = { (quo_figure_is_state (band) ? NAME_WEIGHT : 1) * band->cost, band->text_box, { band->start, band->end } };
   QuoBox emblem = { band->box.x + 5, band->box.y + 3, 8, band->box.height - 6 };
 
   if (band->texts[0] != NULL && band->mark.text != band->texts[0])

@@ -217,7 +217,8 @@ plan_new (const QuoShowSource *source, QuoShowType type, guint n_parts_max, guin
     return divide_lanes (self, n_parts_max, n_steps_max) ? g_steal_pointer (&self) : NULL;
   g_ptr_array_add (self->parts, quo_show_part_new (source, type, 0, source->end));
   quo_each (const QuoShowStep, step, self->steps)
-    quo_show_rating_add (&self->rating, self->parts->pdata[0], step->time, step->told);
+    quo_show_rating_add (&self->rating, self->parts->pdata[0], step->time,
+ source->request.told != NULL ? step->told : QUO_SHOW_NO_STEP);
   return g_steal_pointer (&self);
 }
 
