@@ -33,6 +33,7 @@ sim_sources = files (
   'continuation.c',
   'cost.c',
   'deadline.c',
+  'epoch-classes.c',
   'remedy-spec.c',
   'row-effects.c',
   'decision-log.c',

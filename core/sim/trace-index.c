@@ -44,9 +44,9 @@ struct _QuoTraceIndex
   QuoMap calls; /* participant to a GArray of its invocations */
   QuoFaultLog faults;
   QuoTransactionRoles *transactions; /* or NULL */
-  QuoMap epoch_classes;
-  guint led_classes[3]; /* a bit for the class of each of the last led epochs */
-  guint newest_class;   /* likewise, of the epoch that appeared last */
+  QuoEpochClasses *epoch_classes;
+  int log;         /* the field whose entries have an epoch, or -1 */
+  int entry_epoch; /* the column of that epoch */
 };
 
 /* Kinds that are few enough to be listed one by one. */
@@ -171,10 +171,15 @@ quo_trace_index_new (QuoTrace *trace)
   quo_fault_log_init (&self->faults, trace);
   self->transactions = quo_transaction_roles_new (trace);
   quo_field_uses_init (&self->uses, quo_trace_declaration (trace));
-  self->uses.epoch_classes = &self->epoch_classes;
+  self->epoch_classes = quo_epoch_classes_new (QUO_N_EPOCH_CLASSES);
+  self->uses.epoch_classes = self->epoch_classes;
+  self->entry_epoch = quo_declaration_find_entry_epoch (self->uses.declaration);
+  self->log
+    = self->entry_epoch >= 0 ? quo_declaration_find_use (self->uses.declaration, QUO_USE_LOG) : -1;
   self->members = quo_declaration_find_members (self->uses.declaration);
   self->span_fields = quo_field_bit (self->uses.role) | quo_field_bit (self->uses.epoch)
-                      | quo_field_bit (self->uses.deadline) | quo_field_bit (self->members);
+                      | quo_field_bit (self->uses.deadline) | quo_field_bit (self->members)
+                      | quo_field_bit (self->log);
   self->record_fields = find_record_fields (self->uses.declaration);
   self->blocks = g_array_new (FALSE, FALSE, sizeof (QuoBlock));
   self->flights = g_array_new (FALSE, FALSE, sizeof (QuoTime));
@@ -197,7 +202,7 @@ quo_trace_index_free (QuoTraceIndex *self)
   g_free (self->spans);
   quo_map_clear_full (&self->calls, (GDestroyNotify) g_array_unref);
   quo_map_clear_full (&self->memberships, (GDestroyNotify) g_array_unref);
-  quo_map_clear (&self->epoch_classes);
+  quo_epoch_classes_free (self->epoch_classes);
   quo_fault_log_clear (&self->faults);
   g_clear_pointer (&self->transactions, quo_transaction_roles_free);
   for (guint i = 0; i < QUO_N_EVENT_KINDS; i++)
@@ -265,6 +270,7 @@ quo_trace_index_extend (QuoTraceIndex *self)
   guint32 length = quo_trace_length (self->trace);
   while (self->n_indexed < length)
     index_event (self, self->n_indexed++);
+  quo_epoch_classes_assign (self->epoch_classes);
   if (self->typical == 0 && self->flights->len > 0)
     self->typical = MAX (quo_median_time (self->flights), 1);
 }
@@ -499,35 +505,51 @@ is_leading (const QuoFieldUses *uses, int role)
   return role >= 0 && role < uses->n_roles && uses->declaration->roles[role].is_leading;
 }
 
-/* Positive epochs cycle through a few classes, by which views tell them apart. In an index, each
- * skips the classes of the previous epoch and of the last three that had a leader. */
+/* Returns the column of the log that has the epoch of an entry, or -1. */
+int
+quo_declaration_find_entry_epoch (const QuoDeclaration *declaration)
+{
+  int log = quo_declaration_find_use (declaration, QUO_USE_LOG);
+  int epoch = quo_declaration_find_use (declaration, QUO_USE_EPOCH);
+
+  if (log < 0 || epoch < 0)
+    return -1;
+
+  const QuoColumn *columns = declaration->fields[log].columns;
+
+  for (guint i = 0; i < quo_columns_count (columns, QUO_MAX_COLUMNS); i++)
+    if (g_str_equal (columns[i].id, declaration->fields[epoch].columns[0].id))
+      return (int) i;
+  return -1;
+}
+
+/* Returns the class by which views tell a positive @epoch from others. @self must be that of an
+ * index. Extending the index may change the class. */
 guint
 quo_field_uses_epoch_class (const QuoFieldUses *self, gint64 epoch)
 {
-  const gint64 *own
-    = self->epoch_classes != NULL ? quo_map_find (self->epoch_classes, epoch) : NULL;
+  g_assert (self->epoch_classes != NULL);
+  return quo_epoch_classes_get (self->epoch_classes, epoch);
+}
 
-  return (guint) (own != NULL ? *own : (epoch - 1) % QUO_N_EPOCH_CLASSES);
+/* Records the epoch of the latest span of @node, and that it follows the one before. */
+static void
+classify_epoch (QuoTraceIndex *self, guint node)
+{
+  const GArray *spans = self->spans[node];
+  const QuoRoleSpan *span = &g_array_index (spans, QuoRoleSpan, spans->len - 1);
+
+  quo_epoch_classes_add (self->epoch_classes, span->epoch, is_leading (&self->uses, span->role));
+  if (spans->len > 1)
+    quo_epoch_classes_separate (self->epoch_classes, span[-1].epoch, span->epoch);
 }
 
 static void
-classify_epoch (QuoTraceIndex *self, const QuoRoleSpan *span)
+classify_entry (QuoTraceIndex *self, guint node, const QuoChange *change)
 {
-  guint *led = self->led_classes, own = quo_field_uses_epoch_class (&self->uses, span->epoch);
-
-  if (!quo_map_contains (&self->epoch_classes, span->epoch))
-    {
-      while ((led[0] | led[1] | led[2] | self->newest_class) >> own & 1)
-        own = (own + 1) % QUO_N_EPOCH_CLASSES;
-      quo_map_set (&self->epoch_classes, span->epoch, own);
-      self->newest_class = 1u << own;
-    }
-  if (is_leading (&self->uses, span->role) && led[0] != 1u << own)
-    {
-      led[2] = led[1];
-      led[1] = led[0];
-      led[0] = 1u << own;
-    }
+  if ((int) change->field == self->log && change->kind == QUO_CHANGE_ROW)
+    quo_epoch_classes_add_entry (self->epoch_classes, node, change->key,
+                                 change->columns[self->entry_epoch]);
 }
 
 /**
@@ -580,8 +602,14 @@ span_event (QuoTraceIndex *self, guint32 event, QuoEventKind kind)
   while (reader.next < reader.end)
     {
       others |= quo_change_reader_skip (&reader, self->span_fields);
-      if (!quo_change_reader_next (&reader, &change) || change.kind != QUO_CHANGE_SET)
-        continue;
+      if (!quo_change_reader_next (&reader, &change))
+        break;
+      if (change.kind != QUO_CHANGE_SET)
+        {
+          others |= quo_field_bit (self->log) & quo_field_bit ((int) change.field);
+          classify_entry (self, node, &change);
+          continue;
+        }
       if ((int) change.field == self->uses.role && self->transactions == NULL)
         (span = open_span (self, node, event))->role = (gint16) change.value;
       else if ((int) change.field == self->uses.epoch)
@@ -599,7 +627,7 @@ span_event (QuoTraceIndex *self, guint32 event, QuoEventKind kind)
     (span = open_span (self, node, event))->role
       = (gint16) quo_transaction_roles_role (self->transactions, node);
   if (span != NULL && span->epoch > 0)
-    classify_epoch (self, span);
+    classify_epoch (self, node);
   if ((others & self->record_fields) != 0 || is_life || kind == QUO_EVENT_NOTE
       || kind == QUO_EVENT_DISK_LOST)
     g_array_index (self->blocks, QuoBlock, event >> BLOCK_BITS).records

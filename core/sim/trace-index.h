@@ -9,7 +9,7 @@
  * operation: nothing is kept for a message. Only quo_trace_index_extend() changes an index.
  */
 
-#include "base/map.h"
+#include "sim/epoch-classes.h"
 #include "sim/replay.h"
 
 G_BEGIN_DECLS
@@ -27,7 +27,7 @@ typedef struct
   int lamport;
   int stamp;
   int n_roles;
-  const QuoMap *epoch_classes; /* NULL unless it belongs to an index */
+  const QuoEpochClasses *epoch_classes; /* NULL unless it belongs to an index */
 } QuoFieldUses;
 
 /* A node's role, life and epoch from an event until its next span. */
@@ -51,6 +51,7 @@ quo_is_duplicate (QuoTrace *trace, guint32 event)
 }
 
 void quo_field_uses_init (QuoFieldUses *self, const QuoDeclaration *declaration);
+int quo_declaration_find_entry_epoch (const QuoDeclaration *declaration);
 guint quo_field_uses_epoch_class (const QuoFieldUses *self, gint64 epoch);
 
 typedef struct _QuoTraceIndex QuoTraceIndex;

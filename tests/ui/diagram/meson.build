@@ -92,6 +92,7 @@ foreach name : [
   'strategy-map',
   'subjects',
   'summaries',
+  'term-colours',
   'timelines',
   'trace-index',
   'views',

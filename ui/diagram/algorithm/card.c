@@ -10,6 +10,7 @@
 #include "diagram/shared/glyphs.h"
 #include "diagram/shared/palette.h"
 #include "diagram/shared/playhead.h"
+#include "run/index.h"
 #include "scene/finish.h"
 #include "scene/magnify.h"
 
@@ -174,9 +175,8 @@ draw_logs (QuoStepCard *self)
   const QuoStepLog *logs = self->step->logs, *end = logs + self->step->n_logs;
   double names = 0, right = LEFT;
   EntryColumns columns = measure_columns (self, TRUE);
-  QuoPalette palette;
+  const QuoPalette *palette = quo_trace_index_palette (quo_run_index (self->run));
 
-  quo_field_uses_init (&palette, quo_trace_declaration (quo_run_trace (self->run)));
   for (const QuoStepLog *log = logs; log < end; log++)
     names = MAX (names, quo_text_flow_measure (self->front, QUO_STEP_STRONG, log->name));
   if (names + 2 * QUO_STEP_GAP + columns.total > self->width - 2 * LEFT)
@@ -189,7 +189,7 @@ draw_logs (QuoStepCard *self)
       flow.leading = LOG_ROW;
       quo_text_flow_add (&flow, QUO_STEP_STRONG, log->name);
       flow.x = LEFT + names + 2 * QUO_STEP_GAP;
-      add_entries (&flow, log, &columns, &palette);
+      add_entries (&flow, log, &columns, palette);
       if (log->n_entries == 0)
         quo_text_flow_add_item (&flow, QUO_STEP_MUTED, _ ("no log entries"));
       else if (log->entries[log->n_entries - 1].index < log->length)

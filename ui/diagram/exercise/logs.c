@@ -30,6 +30,7 @@ typedef struct
   const QuoGivenLogs *logs;
   QuoScene *scene;
   QuoServerSet running;
+  const QuoEpochClasses *terms;
   guint n_columns; /* of the logs */
   double name_width, gutter;
   double cell, row;
@@ -217,7 +218,7 @@ static void
 draw_cell (const LogsPicture *self, guint server, guint nth)
 {
   const QuoGivenServer *given = &self->logs->servers[server];
-  guint term = given->terms[nth - 1], tint = 1 + (term - 1) % QUO_N_EPOCH_CLASSES;
+  guint term = given->terms[nth - 1], tint = 1 + quo_epoch_classes_get (self->terms, term);
   const char *loss = find_loss (self, server, nth);
   gboolean is_flawed = shows (self, QUO_LOGS_POSSIBLE) && has_flaw (self, server, nth);
   float opacity = given->is_down ? 0.5F : 1;
@@ -381,12 +382,32 @@ draw_table (const LogsPicture *self, QuoPoint logs_size)
   return quo_glyph_point (fmax (x, left + PAD / 2 + width), top + n * row + LINE + 4);
 }
 
+/* An exercise has no writers, so its terms may use every tint. The terms of a column differ as
+ * those of a row do. */
+static QuoEpochClasses *
+classify_terms (const QuoGivenLogs *logs)
+{
+  QuoEpochClasses *terms = quo_epoch_classes_new (QUO_N_TINTS);
+
+  for (guint i = 0; i < logs->n_servers; i++)
+    for (guint k = 0; k < logs->servers[i].length; k++)
+      {
+        quo_epoch_classes_add_entry (terms, i, k, logs->servers[i].terms[k]);
+        if (i > 0 && k < logs->servers[i - 1].length)
+          quo_epoch_classes_separate (terms, logs->servers[i - 1].terms[k],
+                                      logs->servers[i].terms[k]);
+      }
+  quo_epoch_classes_assign (terms);
+  return terms;
+}
+
 QuoPoint
 quo_exercise_paint_logs (const QuoExerciseView *view, QuoScene *scene)
 {
   const QuoLogsSolution *solution = view->exercise->data;
+  g_autoptr (QuoEpochClasses) terms = classify_terms (&solution->logs);
   LogsPicture self
-    = { view, solution, &solution->logs, scene, quo_given_logs_running (&solution->logs) };
+    = { view, solution, &solution->logs, scene, quo_given_logs_running (&solution->logs), terms };
 
   measure_texts (&self);
   lay_out (&self);

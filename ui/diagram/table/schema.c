@@ -35,10 +35,8 @@ find_log_columns (QuoLogsSchema        *schema,
                   const QuoDeclaration *declaration)
 {
   const QuoFieldSpec *field = &declaration->fields[schema->field];
-  int epoch = quo_declaration_find_use (declaration, QUO_USE_EPOCH);
 
-  if (epoch >= 0)
-    schema->epoch = find_column (field, declaration->fields[epoch].columns[0].id);
+  schema->epoch = quo_declaration_find_entry_epoch (declaration);
   schema->key = find_column (field, "key");
   schema->value = find_column (field, "value");
   for (guint i = 0; schema->value < 0 && i < schema->n_columns; i++)
