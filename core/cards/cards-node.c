@@ -332,11 +332,9 @@ find_last_synced (QuoCards *self, guint node)
 }
 
 /* A crash may erase the commit index, but the entries stay committed. */
-gint64
-quo_cards_commit (QuoCards *self, QuoReplay *replay, guint node)
+static gint64
+read_commit (QuoCards *self, QuoReplay *replay, guint node)
 {
-  quo_cards_update (self);
-
   QuoCardHolder *holder = &self->holders[node];
   const guint32 *crash = quo_cards_find_before (holder->crashes, quo_replay_position (replay));
   guint field = (guint) self->fields.commit;
@@ -347,6 +345,51 @@ quo_cards_commit (QuoCards *self, QuoReplay *replay, guint node)
     holder->commit = quo_replay_scalar (quo_cards_probe (self, *crash), node, field);
   holder->commit_crash = *crash;
   return holder->commit;
+}
+
+/* Returns the first index at which @node has replaced an entry that it had committed, or 0. */
+static gint64
+find_broken_commit (QuoCards *self, QuoReplay *replay, guint node)
+{
+  const QuoBrokenCommit *mark
+    = quo_cards_find_before (self->holders[node].broken_commits, quo_replay_position (replay));
+
+  return mark != NULL ? mark->first : 0;
+}
+
+static gboolean
+is_committed_elsewhere (QuoCards *self, QuoReplay *replay, guint node, gint64 index)
+{
+  const QuoTable *log = find_table (replay, node, self->fields.log);
+  const gint64 *entry = log != NULL ? quo_table_get (log, index) : NULL;
+  guint n_columns
+    = quo_columns_count (self->declaration->fields[self->fields.log].columns, QUO_MAX_COLUMNS);
+
+  for (guint other = 0; entry != NULL && other < self->n_nodes; other++)
+    {
+      const QuoTable *table = find_table (replay, other, self->fields.log);
+      const gint64 *copy = table != NULL ? quo_table_get (table, index) : NULL;
+
+      if (copy != NULL && memcmp (copy, entry, n_columns * sizeof *entry) == 0
+          && find_broken_commit (self, replay, other) == 0
+          && read_commit (self, replay, other) >= index)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Returns the last entry of @node that is known to be committed. An entry that has replaced a
+ * committed one lies below the commit index, but counts only once another node has committed it. */
+gint64
+quo_cards_commit (QuoCards *self, QuoReplay *replay, guint node)
+{
+  quo_cards_update (self);
+
+  gint64 commit = read_commit (self, replay, node), first = find_broken_commit (self, replay, node);
+
+  while (first > 0 && commit >= first && !is_committed_elsewhere (self, replay, node, commit))
+    commit--;
+  return commit;
 }
 
 static void

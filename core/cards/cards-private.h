@@ -19,12 +19,21 @@ typedef struct
   int applied; /* the last index of the log that the store reflects */
 } QuoCardFields;
 
+/* From this event on, the commit index of a node covers entries that it has since replaced. */
+typedef struct
+{
+  guint32 event;
+  gint64 first; /* the lowest such index; 0: the commit index is valid again */
+} QuoBrokenCommit;
+
 /* The arrays are NULL while empty. Their elements begin with an event, and are sorted by it. */
 typedef struct
 {
-  GArray *crashes; /* guint32 */
-  GArray *skews;   /* QuoClockSpan */
-  GArray *tallies; /* QuoPoll, added up */
+  GArray *crashes;        /* guint32 */
+  GArray *skews;          /* QuoClockSpan */
+  GArray *tallies;        /* QuoPoll, added up */
+  GArray *broken_commits; /* QuoBrokenCommit */
+  gint64 surveyed_commit;
   gboolean has_held_values;
   guint readings;       /* a bit for each of the declaration's that it ever sets */
   guint32 commit_crash; /* @commit is the commit index just before this crash */

@@ -129,6 +129,7 @@ quo_cards_free (QuoCards *self)
       g_clear_pointer (&self->holders[i].crashes, g_array_unref);
       g_clear_pointer (&self->holders[i].skews, g_array_unref);
       g_clear_pointer (&self->holders[i].tallies, g_array_unref);
+      g_clear_pointer (&self->holders[i].broken_commits, g_array_unref);
     }
   g_free (self->holders);
   g_clear_pointer (&self->probe, quo_replay_free);
@@ -280,6 +281,27 @@ survey_change (QuoCards *self, guint node, const QuoChange *change)
 }
 
 static void
+survey_commit (QuoCards *self, guint node, guint32 event, const QuoChange *change)
+{
+  QuoCardHolder *holder = &self->holders[node];
+  const QuoBrokenCommit *last = quo_cards_find_before (holder->broken_commits, QUO_NO_EVENT);
+  gint64 before = last != NULL ? last->first : 0;
+  QuoBrokenCommit mark = { event, before };
+  gboolean cuts_log
+    = change->kind == QUO_CHANGE_TRUNCATE && (int) change->field == self->fields.log;
+
+  if (change->kind == QUO_CHANGE_SET && (int) change->field == self->fields.commit)
+    {
+      holder->surveyed_commit = change->value;
+      mark.first = 0;
+    }
+  else if (cuts_log && change->key <= holder->surveyed_commit)
+    mark.first = before > 0 ? MIN (before, change->key) : change->key;
+  if (mark.first != before)
+    add_mark (&holder->broken_commits, &mark, sizeof mark);
+}
+
+static void
 add_event (QuoCards *self, guint32 index)
 {
   QuoEventKind kind = quo_trace_kind (self->trace, index);
@@ -299,7 +321,10 @@ add_event (QuoCards *self, guint32 index)
     return;
   quo_trace_changes (self->trace, index, &reader);
   while (quo_change_reader_next (&reader, &change))
-    survey_change (self, node, &change);
+    {
+      survey_change (self, node, &change);
+      survey_commit (self, node, index, &change);
+    }
 }
 
 static void

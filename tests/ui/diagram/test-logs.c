@@ -399,6 +399,38 @@ the_end_of_a_long_log_is_followed (void)
   g_assert_cmpfloat (fixture_find_text (scene, "300").x, <, view.viewport.width);
 }
 
+/* Counts the solid log entries with "locked" that the view @id draws at @ms. */
+static guint
+count_solid_locked (QuoRun *run, const char *id, QuoTime ms)
+{
+  g_autoptr (QuoDiagram) diagram = fixture_diagram (id, run);
+  QuoView view = { .viewport = { .width = 1400, .height = 700, .zoom = 1 },
+                   .interaction.time = ms * QUO_MILLISECOND };
+  g_autoptr (QuoScene) scene = fixture_draw (diagram, &view);
+  guint n = 0;
+
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    n += quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_TEXT
+         && quo_scene_get_style (scene, i) == QUO_STYLE_INVERSE
+         && g_str_equal (quo_scene_get_text (scene, i), "door = locked");
+  return n;
+}
+
+/* S2 and S3 have committed index 2 when S5 overwrites it. S5 commits its own entry only later. */
+static void
+a_replaced_entry_inherits_no_commit (void)
+{
+  static const char *const ids[] = { "logs", "network" };
+  g_autoptr (QuoRun) run = fixture_shipped ("course/when-committed");
+
+  for (guint i = 0; i < G_N_ELEMENTS (ids); i++)
+    {
+      for (QuoTime ms = 500; ms < 570; ms += 5)
+        g_assert_cmpuint (count_solid_locked (run, ids[i], ms), ==, 0);
+      g_assert_cmpuint (count_solid_locked (run, ids[i], 1200), ==, 4);
+    }
+}
+
 int
 main (int    argc,
       char **argv)
@@ -419,5 +451,6 @@ main (int    argc,
   ADD ("panels-are-those-of-the-paper", panels_are_those_of_the_paper);
   ADD ("a-picture-has-every-entry-or-says-so", a_picture_has_every_entry_or_says_so);
   ADD ("the-end-of-a-long-log-is-followed", the_end_of_a_long_log_is_followed);
+  ADD ("a-replaced-entry-inherits-no-commit", a_replaced_entry_inherits_no_commit);
   return g_test_run ();
 }
