@@ -132,7 +132,7 @@ quo_lesson_page_open_beat (QuoLessonPage *self,
 void
 quo_lesson_put_bugs (GString *out, QuoRun *run)
 {
-  g_autofree char *notice = quo_scenario_bug_notice (quo_run_scenario (run));
+  g_autofree char *notice = quo_lesson_bug_notice (quo_run_scenario (run));
 
   if (notice != NULL)
     quo_markup_put (out, "<small class=\"remark\">%s</small>", notice);

@@ -444,7 +444,8 @@ answered (QuoNode               *node,
   asked->has_answered = TRUE;
   asked->record = *record;
   quo_quorum_merge (node, &request->newest, record);
-  QUO_DID (node, RULE_MERGE, quo_quorum_version_operand (node, request->key, record),
+  QUO_DID (node, RULE_MERGE, quo_quorum_stamped_operand (node, request->key, record),
+           quo_quorum_stamped_operand (node, request->key, &request->newest),
            quo_quorum_version_operand (node, request->key, &request->newest));
   if (QUO_CHECK (node, RULE_READING, request->phase == PHASE_ASKING))
     {

@@ -27,6 +27,29 @@ quo_quorum_version_operand (QuoNode *node, gint64 key, const QuoQuorumRecord *re
   return quo_operand_take (node, describe_version (node, key, record));
 }
 
+static gboolean
+has_stamp (QuoNode *node, const QuoQuorumRecord *record)
+{
+  return !quo_quorum_is_nothing (record) && !quo_quorum_is_siblings (&(QuoQuorumWorld){ node });
+}
+
+/* Like quo_quorum_version_operand(), for a rule that compares the versions of one key. A value has
+ * its timestamp instead of that key. */
+gint64
+quo_quorum_stamped_operand (QuoNode *node, gint64 key, const QuoQuorumRecord *record)
+{
+  if (!has_stamp (node, record))
+    return quo_quorum_version_operand (node, key, record);
+
+  g_autofree char *version = quo_quorum_is_tombstone (record)
+                               ? describe_version (node, key, record)
+                               : g_strdup (quo_node_text (node, record->value));
+  g_autofree char *stamp = quo_time_format_short (record->stamp, 6);
+
+  /* Translators: a value and its timestamp, as in “Sunday, stamped 10 ms”. */
+  return quo_operand_take (node, g_strdup_printf (_ ("%s, stamped %s"), version, stamp));
+}
+
 static char *
 describe_answer (QuoNode *node, gint64 key, const QuoQuorumAsked *asked)
 {
@@ -34,7 +57,7 @@ describe_answer (QuoNode *node, gint64 key, const QuoQuorumAsked *asked)
   g_autofree char *stamp = quo_time_format_short (asked->record.stamp, 6);
   const char *replica = quo_node_label (node, asked->node);
 
-  if (quo_quorum_is_nothing (&asked->record) || quo_quorum_is_siblings (&(QuoQuorumWorld){ node }))
+  if (!has_stamp (node, &asked->record))
     return g_strdup_printf ("%s (%s)", replica, version);
   /* Translators: a replica and its answer, as in “B (x = 1, stamped 10 ms)”. */
   return g_strdup_printf (_ ("%s (%s, stamped %s)"), replica, version, stamp);

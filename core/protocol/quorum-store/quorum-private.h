@@ -645,6 +645,9 @@ gint64 quo_quorum_answers_operand (QuoNode *node, const QuoQuorumRequest *read);
 gint64 quo_quorum_version_operand (QuoNode               *node,
                                    gint64                 key,
                                    const QuoQuorumRecord *record);
+gint64 quo_quorum_stamped_operand (QuoNode               *node,
+                                   gint64                 key,
+                                   const QuoQuorumRecord *record);
 gint64 quo_quorum_nodes_operand   (QuoNode               *node,
                                    const QuoQuorumAsked  *asked,
                                    guint                  n_asked);

@@ -6,6 +6,7 @@
 #include "base/gettext.h"
 #include "protocol/commentary.h"
 #include "run/run-private.h"
+#include "scenario/lesson.h"
 #include "sim/algorithm.h"
 #include "sim/describe.h"
 
@@ -116,6 +117,23 @@ quo_scenario_bug_notice (QuoScenario *scenario)
     g_string_append_printf (list, "%s%s", i > 0 ? ", " : "", quo_declared_name (ids[i]));
   return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "Injected bug: %s", "Injected bugs: %s", n),
                           list->str);
+}
+
+/* Like quo_scenario_bug_notice(), for the steps of a story. A lesson explains its bugs in its own
+ * words and at its own pace, so the notice of a lesson has no ids. */
+char *
+quo_lesson_bug_notice (QuoScenario *scenario)
+{
+  if (scenario == NULL || !quo_scenario_is_lesson (scenario))
+    return quo_scenario_bug_notice (scenario);
+
+  g_auto (GStrv) ids = quo_scenario_bug_ids (scenario);
+  guint n = g_strv_length (ids);
+
+  if (n == 0)
+    return NULL;
+  return g_strdup (g_dngettext (GETTEXT_PACKAGE, "This run has an injected bug.",
+                                "This run has injected bugs.", n));
 }
 
 static QuoScenario *

@@ -11,6 +11,7 @@ const char *quo_bug_rule_name (const QuoDeclaration *declaration, guint fault);
 char **quo_scenario_bug_ids (QuoScenario *scenario);
 gboolean quo_scenarios_share_bugs (QuoScenario *const *scenarios, guint n);
 char *quo_scenario_bug_notice (QuoScenario *scenario);
+char *quo_lesson_bug_notice (QuoScenario *scenario);
 char *quo_run_trigger_text (QuoRun *run, guint transition);
 QuoScenario *quo_bug_prepare_search (QuoScenario *scenario, guint fault);
 QuoRun *quo_rerun_with_bugs (QuoRun *run, guint64 faults, const volatile gint *is_cancelled);

@@ -92,7 +92,7 @@ def a_lesson_names_the_bug_only_in_the_setting_that_has_it():
     cli('export', 'course/counter', '--steps', '-o', 'lesson.html')
     outcomes = re.findall(r'<div class="outcome".*?</div>',
                           Path('lesson.html').read_text(encoding='utf-8'), re.S)
-    assert {'Injected bug: merge-by-sum' in each for each in outcomes} == {False, True}
+    assert {'This run has an injected bug.' in each for each in outcomes} == {False, True}
 
 
 def conversions_name_the_bug():

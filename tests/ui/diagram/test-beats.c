@@ -10,6 +10,7 @@
 #include "common/sample.h"
 #include "diagram/lesson/caption.h"
 #include "diagram/lesson/slide.h"
+#include "run/algorithm/bugs.h"
 #include "scenario/lesson.h"
 #include "scene/finish.h"
 
@@ -552,6 +553,35 @@ rounds_take_equal_time (void)
                    <, MS);
 }
 
+/* A projector may cut off the outer 2 % of a slide. */
+static void
+assert_side_margins (QuoScene *slide)
+{
+  double width = quo_scene_get_width (slide);
+
+  for (guint i = 0; i < quo_scene_get_n_items (slide); i++)
+    {
+      QuoBox box = quo_scene_get_bounds (slide, i);
+
+      if (quo_scene_get_primitive (slide, i) == QUO_PRIMITIVE_TEXT && box.width > 0
+          && MIN (box.x, width - box.x - box.width) < 0.02 * width)
+        g_error ("“%s” is at the edge, from %g to %g of %g px", quo_scene_get_text (slide, i),
+                 box.x, box.x + box.width, width);
+    }
+}
+
+/* Only a legend could explain the diamonds of a table, and only the manual the id of a bug. */
+static void
+assert_nothing_is_unexplained (QuoScene *slide, QuoScenario *scenario)
+{
+  g_auto (GStrv) bugs = quo_scenario_bug_ids (scenario);
+  g_autofree char *text = quo_scene_to_text (slide);
+
+  for (guint i = 0; bugs[i] != NULL; i++)
+    g_assert_false (fixture_says (slide, bugs[i]));
+  g_assert_cmpuint (fixture_count (text, "mark warn .*diamond"), ==, 0);
+}
+
 static void
 bundled_slides_are_legible (gconstpointer path)
 {
@@ -572,10 +602,47 @@ bundled_slides_are_legible (gconstpointer path)
 
           g_test_message ("slide %u at %u px", i + 1, width);
           g_assert_cmpuint (fixture_count_texts_apart (slide, 2, 4), >, 2);
+          assert_side_margins (slide);
+          assert_nothing_is_unexplained (slide, scenario);
           for (const char *const *text = quo_scene_get_omissions (slide); *text != NULL; text++)
             g_assert_true (strstr (*text, "strip") == NULL && strstr (*text, "caption") == NULL);
         }
     }
+}
+
+/* A caption that lets a value win by its timestamp needs that timestamp in the picture. */
+static void
+timestamps_of_values_are_drawn (void)
+{
+  g_autoptr (GPtrArray) paths = scenario_paths ("scenarios/course");
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+  guint n_checked = 0;
+
+  for (guint i = 0; i < paths->len; i++)
+    {
+      g_autofree char *source = NULL;
+
+      g_assert_true (g_file_get_contents (paths->pdata[i], &source, NULL, NULL));
+      if (strstr (source, "timestamp") == NULL || strstr (source, "\"vector-clocks\"") != NULL)
+        continue;
+
+      g_autoptr (QuoRun) run = scenario_run_text (source);
+      g_autoptr (QuoLessonBeats) beats = quo_lesson_beats_new (run, metrics, NULL, 0);
+      g_autoptr (QuoSlides) slides = quo_slides_new (beats, NULL, 1600, 900, NULL, NULL);
+
+      for (guint k = 0; k < quo_slides_count (slides); k++)
+        {
+          g_autoptr (QuoScene) slide = quo_slides_draw (slides, k, INFINITY);
+          g_autofree char *text = quo_scene_to_text (slide);
+
+          if (!g_regex_match_simple ("(its|the|a) timestamp", quo_scene_get_title (slide), 0, 0))
+            continue;
+          g_test_message ("%s", quo_scene_get_title (slide));
+          g_assert_cmpuint (fixture_count (text, "^ *text .*(\"|stamped )[0-9.]+.m?s\\b"), >, 0);
+          n_checked++;
+        }
+    }
+  g_assert_cmpuint (n_checked, >=, 3);
 }
 
 int
@@ -587,6 +654,7 @@ main (int argc, char **argv)
   guint n_narrated = 0, n_lessons = 0, n_described = 0;
 
   g_ptr_array_extend_and_steal (paths, scenario_paths ("scenarios/course"));
+  g_test_add_func ("/beats/timestamps", timestamps_of_values_are_drawn);
   g_test_add_func ("/beats/causal-past", look_at_chooses_the_causal_past);
   g_test_add_func ("/beats/follow-each-other", beats_follow_each_other);
   g_test_add_func ("/beats/strip", strip_compares_operations);

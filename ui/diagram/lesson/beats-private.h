@@ -93,6 +93,10 @@ void
 quo_lesson_beats_keep_layout (QuoLessonBeats *self, QuoLessonBeats *lesson, QuoStaging *staging);
 void quo_lesson_beats_share_staging (QuoLessonBeats *self, QuoTime from, QuoTime to);
 QuoBeatState *quo_lesson_beat_prepare (QuoLessonBeat *beat);
+void quo_lesson_beat_draw_inset (QuoLessonBeat *self,
+                                 const QuoView *view,
+                                 double inset,
+                                 QuoScene *scene);
 void quo_lesson_beat_draw_view (QuoBeatState *self, const QuoView *view, QuoScene *scene);
 QuoChip quo_lesson_value_chip (QuoBeatState *self, const char *key, const char *value);
 

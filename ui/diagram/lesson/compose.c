@@ -218,15 +218,21 @@ quo_lesson_beat_draw_view (QuoBeatState *self, const QuoView *view, QuoScene *sc
     quo_diagram_draw (quo_lesson_beat_diagram (&self->beat), view, scene);
 }
 
-/**
- * quo_lesson_beat_draw:
- * @view: from the latest quo_lesson_beat_view()
- * @scene: an empty scene; gets the size of the pane
- *
- * Draws the diagram, and under it the card of its rule and the strip of operations.
- */
+static void
+draw_inset_view (QuoBeatState *self, const QuoView *view, double inset, QuoScene *scene)
+{
+  g_autoptr (QuoScene) part = quo_scene_new (self->all->metrics);
+  QuoView narrow = *view;
+
+  narrow.viewport.width -= 2 * inset;
+  quo_lesson_beat_draw_view (self, &narrow, part);
+  quo_scene_set_size (scene, view->viewport.width, view->viewport.height);
+  quo_scene_append (scene, part, inset, 0);
+}
+
+/* Like quo_lesson_beat_draw(), but keeps @inset px free at each side of the diagram. */
 void
-quo_lesson_beat_draw (QuoLessonBeat *self, const QuoView *view, QuoScene *scene)
+quo_lesson_beat_draw_inset (QuoLessonBeat *self, const QuoView *view, double inset, QuoScene *scene)
 {
   QUO_IN_RUN_LANGUAGE (self->run);
   QuoBeatState *state = quo_lesson_beat_prepare (self);
@@ -244,13 +250,29 @@ quo_lesson_beat_draw (QuoLessonBeat *self, const QuoView *view, QuoScene *scene)
       row.width -= band.width + (float) BESIDE_GAP;
     }
   quo_scene_push_clip (scene, 0, 0, view->viewport.width, view->viewport.height);
-  quo_lesson_beat_draw_view (state, view, scene);
+  if (inset > 0)
+    draw_inset_view (state, view, inset, scene);
+  else
+    quo_lesson_beat_draw_view (state, view, scene);
   quo_scene_pop_clip (scene);
   if (measure_foot (foot) > 0)
     quo_scene_set_size (scene, view->viewport.width, view->viewport.height + measure_foot (foot));
   quo_lesson_band_draw (state, scene, band, view->interaction.time);
   if (self->staging.has_strip)
     quo_lesson_strip_draw (state, scene, row, view->interaction.time);
+}
+
+/**
+ * quo_lesson_beat_draw:
+ * @view: from the latest quo_lesson_beat_view()
+ * @scene: an empty scene; gets the size of the pane
+ *
+ * Draws the diagram, and under it the card of its rule and the strip of operations.
+ */
+void
+quo_lesson_beat_draw (QuoLessonBeat *self, const QuoView *view, QuoScene *scene)
+{
+  quo_lesson_beat_draw_inset (self, view, 0, scene);
 }
 
 /**

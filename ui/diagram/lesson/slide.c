@@ -22,6 +22,10 @@
 
 #define TITLE_SIZE_MIN 16.0
 
+/* A projector may cut off the edges. Diagrams pad themselves a little, so this share of the margin
+ * is enough for them. */
+#define PICTURE_INSET 0.75
+
 /* Boxes that flow over the lines of a scene. */
 typedef struct
 {
@@ -166,7 +170,7 @@ draw_words (const QuoSlides *self, const QuoSlide *slide, gboolean has_result)
     = quo_lesson_caption_new (beat, text, flow.width,
                               self->width < 1200 ? QUO_LESSON_CAPTION_SIZE_MIN
                                                  : QUO_LESSON_CAPTION_SIZE);
-  g_autofree char *bugs = quo_scenario_bug_notice (quo_run_scenario (slide->shown->run));
+  g_autofree char *bugs = quo_lesson_bug_notice (quo_run_scenario (slide->shown->run));
   QuoBox box = flow_take (&flow, quo_scene_get_width (caption), quo_scene_get_height (caption));
 
   quo_scene_append (flow.scene, caption, box.x, box.y);
@@ -279,17 +283,18 @@ quo_slides_draw (QuoSlides *self, guint nth, double seconds)
   double foot = find_foot (self);
   QuoTime time = is_held ? shown->staging.to : quo_lesson_beat_time_at (shown, seconds);
   QuoView view = quo_lesson_beat_view (shown, time, self->width, foot - HEAD);
-  g_autofree char *puzzle
-    = quo_lesson_beat_draw_puzzle (shown, self->width, foot - HEAD, slide->is_solved, picture);
+  double inset = round (PICTURE_INSET * get_margin (self));
+  g_autofree char *puzzle = quo_lesson_beat_draw_puzzle (shown, self->width - 2 * inset,
+                                                         foot - HEAD, slide->is_solved, picture);
 
   quo_view_set_medium (&view, QUO_MEDIUM_PICTURE);
   if (puzzle == NULL)
-    quo_lesson_beat_draw (shown, &view, picture);
+    quo_lesson_beat_draw_inset (shown, &view, inset, picture);
   quo_scene_set_size (scene, self->width, self->height);
   quo_scene_set_title (scene, quo_scene_get_title (self->words[TRUE]));
   draw_title (self, scene, slide->title, shown == slide->beat ? shown->setting : NULL);
   quo_scene_flatten (picture);
-  quo_scene_append (scene, picture, 0, HEAD);
+  quo_scene_append (scene, picture, puzzle != NULL ? inset : 0, HEAD);
   draw_progress (self, scene, slide->beat, foot);
   quo_scene_append (scene, self->words[is_held], 0, 0);
   if (foot + FOOT + quo_scene_get_height (self->words[TRUE]) > self->height)

@@ -195,7 +195,7 @@ draw_corner (QuoLogsFrame *frame, const QuoPen *pen, const QuoBox *box, double s
 
 /* A corner in the colour of the old entry marks an overwritten one. A diamond marks a cell that
  * differs from those of other replicas. A picture omits it where the terms already differ, and a ring
- * unless both entries are committed. */
+ * unless both entries are committed. A lesson has no legend that could explain it. */
 static void
 draw_marks (QuoLogsFrame *frame, const Cell *cell)
 {
@@ -214,7 +214,7 @@ draw_marks (QuoLogsFrame *frame, const Cell *cell)
   gboolean is_evident
     = frame->is_beside_ring || (frame->view->content.is_picture && frame->self->schema.epoch >= 0);
 
-  if (!cell->differs || (is_evident && !cell->is_contested))
+  if (!cell->differs || (is_evident && !cell->is_contested) || frame->view->content.staging != NULL)
     return;
 
   double x = box->x + box->width - 0.35 * size, y = box->y + 0.25 * size;
