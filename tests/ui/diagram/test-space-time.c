@@ -405,6 +405,54 @@ hidden_future_is_not_drawn (void)
   g_assert_cmpuint (n, >, 100);
 }
 
+/* Returns the heights at which a pane draws the names of the lanes. */
+static char *
+locate_lanes (QuoDiagram *diagram, const QuoView *view)
+{
+  g_autoptr (QuoScene) scene = fixture_draw (diagram, view);
+
+  return g_strdup_printf ("%g %g", fixture_find_text (scene, "A").y,
+                          fixture_find_text (scene, "C").y);
+}
+
+static void
+selecting_moves_no_lane (void)
+{
+  static const guint hidden[] = { 0, QUO_FIGURE_LEGEND, QUO_FIGURE_LEGEND | QUO_FIGURE_CARDS,
+                                  QUO_FIGURE_VECTORS | QUO_FIGURE_LAMPORT };
+  g_autoptr (QuoRun) plain = fixture_run (three_json);
+  g_autoptr (QuoRun) clocks = fixture_shipped ("../start/vector-clocks");
+  QuoRun *runs[] = { plain, clocks };
+
+  for (guint i = 0; i < G_N_ELEMENTS (runs) * G_N_ELEMENTS (hidden); i++)
+    for (int height = 300; height <= 700; height += 200)
+      {
+        QuoRun *run = runs[i / G_N_ELEMENTS (hidden)];
+        g_autoptr (QuoDiagram) diagram = fixture_diagram ("space-time", run);
+        QuoView view = view_of (1000, height);
+
+        view.content.hidden = hidden[i % G_N_ELEMENTS (hidden)];
+
+        g_autofree char *before = locate_lanes (diagram, &view);
+
+        view.interaction.selected
+          = quo_thing_id (QUO_THING_EVENT, nth_event (quo_run_trace (run), QUO_EVENT_SEND, 1));
+
+        g_autofree char *with_one = locate_lanes (diagram, &view);
+
+        view.interaction.selected_second
+          = quo_thing_id (QUO_THING_EVENT, nth_event (quo_run_trace (run), QUO_EVENT_DELIVER, 0));
+
+        g_autofree char *with_two = locate_lanes (diagram, &view);
+        g_autofree char *text = fixture_draw_text (diagram, &view);
+
+        g_assert_cmpstr (with_one, ==, before);
+        g_assert_cmpstr (with_two, ==, before);
+        g_assert_cmpuint (fixture_count (text, "^ *text .*( vs | happened | is concurrent with )"),
+                          ==, 1);
+      }
+}
+
 int
 main (int   argc,
       char *argv[])
@@ -430,5 +478,6 @@ main (int   argc,
                    smaller_lamport_timestamp_need_not_be_earlier);
   g_test_add_func ("/ui/diagram/space-time/hidden-future-is-not-drawn",
                    hidden_future_is_not_drawn);
+  g_test_add_func ("/ui/diagram/space-time/selecting-moves-no-lane", selecting_moves_no_lane);
   return g_test_run ();
 }

@@ -13,6 +13,8 @@
 #define INDENT 14.0
 #define GAP    18.0
 
+#define KEY_HEIGHT (LINE + 6)
+
 static guint32
 event_of (QuoSpaceTime *self,
           guint64       thing)
@@ -57,30 +59,26 @@ has_two_selected (QuoSpaceTime  *self,
          && event_of (self, view->interaction.selected_second) != QUO_NO_EVENT;
 }
 
-/* A pane compares two selected events even if its legend is switched off. */
-static gboolean
-shows_key (QuoSpaceTime  *self,
-           const QuoView *view)
+/* Returns the height of the legend under the cards. Only that of a still picture depends on the
+ * selection, so that selecting an event moves no lane. */
+static double
+key_height (QuoSpaceTime  *self,
+            const QuoView *view)
 {
-  return quo_view_shows (view, QUO_FIGURE_LEGEND)
-         || (!view->content.is_picture && !view->content.is_presented
-             && view->content.staging == NULL && has_two_selected (self, view));
+  gboolean is_still = view->content.is_picture && !view->content.is_presented;
+  gboolean has_one = is_still && event_of (self, view->interaction.selected) != QUO_NO_EVENT;
+
+  if (!quo_view_shows (view, QUO_FIGURE_LEGEND) || (!has_one && legend_text (self) == NULL))
+    return 0;
+  return is_still && has_two_selected (self, view) ? 2 * LINE + 10 : KEY_HEIGHT;
 }
 
-/* Returns how high the strip with the legend is: a line more with two events selected, and 0
- * when there is nothing to say. */
+/* Returns the height of the strip with the cards and the legend, or 0 if there is none. */
 double
 quo_space_foot_height (QuoSpaceTime  *self,
                        const QuoView *view)
 {
-  gboolean has_one = event_of (self, view->interaction.selected) != QUO_NO_EVENT;
-  gboolean has_two = has_two_selected (self, view);
-
-  if (!shows_key (self, view))
-    return quo_space_cards_height (self, view);
-  if (!has_one && legend_text (self) == NULL)
-    return 0;
-  return quo_space_cards_height (self, view) + (has_two ? 2 * LINE + 10 : LINE + 6);
+  return quo_space_cards_height (self, view) + key_height (self, view);
 }
 
 /* A sign and what it means; moves x behind it. */
@@ -318,6 +316,32 @@ explain (QuoSpaceTime *self,
     }
 }
 
+static gboolean
+has_comparison (QuoSpaceFrame *frame)
+{
+  guint32 second = event_of (frame->self, frame->view->interaction.selected_second);
+
+  return frame->selected != QUO_NO_EVENT && second != QUO_NO_EVENT
+         && (!frame->view->content.hides_future
+             || quo_trace_time (frame->self->trace, second) <= frame->view->interaction.time);
+}
+
+static void
+draw_comparison (QuoSpaceFrame *frame,
+                 double         top)
+{
+  QuoSpaceTime *self = frame->self;
+  guint32 second = event_of (self, frame->view->interaction.selected_second);
+  double width = frame->view->viewport.width - 2 * INDENT;
+  g_autofree char *text = explain (self, frame->selected, second, width);
+  g_autofree char *fitted = quo_metrics_fit (self->metrics, QUO_FONT_SMALL_STRONG, 0, text,
+                                             width);
+  quo_scene_add_text (frame->scene,
+                      QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL_STRONG,
+                               .title = text, .id = frame->view->interaction.selected_second),
+                      INDENT, top + LINE / 2 + 4, fitted);
+}
+
 /* Draws the legend from @top, and below it the comparison of two events unless a card has that.
  * Returns their height. */
 static double
@@ -326,22 +350,11 @@ draw_key (QuoSpaceFrame *frame,
           gboolean       is_compared,
           gboolean       may_wrap)
 {
-  QuoSpaceTime *self = frame->self;
-  guint32 second = event_of (self, frame->view->interaction.selected_second);
   double height = draw_legend (frame, top + LINE / 2, may_wrap);
 
-  if (is_compared || frame->selected == QUO_NO_EVENT || second == QUO_NO_EVENT
-      || (frame->view->content.hides_future
-          && quo_trace_time (self->trace, second) > frame->view->interaction.time))
+  if (is_compared || !has_comparison (frame))
     return height;
-  double width = frame->view->viewport.width - 2 * INDENT;
-  g_autofree char *text = explain (self, frame->selected, second, width);
-  g_autofree char *fitted = quo_metrics_fit (self->metrics, QUO_FONT_SMALL_STRONG, 0, text,
-                                             width);
-  quo_scene_add_text (frame->scene,
-                      QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL_STRONG,
-                               .title = text, .id = frame->view->interaction.selected_second),
-                      INDENT, top + height + 2 + LINE / 2 + 4, fitted);
+  draw_comparison (frame, top + height + 2);
   return height + LINE + 2;
 }
 
@@ -352,21 +365,54 @@ draw_cards (QuoSpaceFrame *frame)
                                event_of (frame->self, frame->view->interaction.selected_second));
 }
 
+static void
+draw_strip (QuoSpaceFrame *frame,
+            double         top,
+            double         height)
+{
+  quo_scene_add_rectangle (frame->scene, QUO_PEN (.style = QUO_STYLE_HEAD, .paint = QUO_PAINT_WASH),
+                           0, top, frame->view->viewport.width, height, 0);
+}
+
+/* A pane has one line for the legend or the comparison. If no room is kept for that line, it lies
+ * over the time axis for as long as the selection needs it. */
+static void
+draw_pane_key (QuoSpaceFrame *frame,
+               gboolean       is_compared)
+{
+  const QuoView *view = frame->view;
+  gboolean has_room = key_height (frame->self, view) > 0;
+  gboolean has_legend = quo_view_shows (view, QUO_FIGURE_LEGEND);
+  gboolean is_editor = !view->content.is_presented && view->content.staging == NULL;
+  gboolean compares = !is_compared && has_comparison (frame) && (has_legend || is_editor);
+  double top = has_room ? view->viewport.height - KEY_HEIGHT + 3 : 0;
+
+  if (!has_room && !compares && !(has_legend && frame->selected != QUO_NO_EVENT))
+    return;
+  if (!has_room)
+    draw_strip (frame, top, LINE + 2);
+  if (compares)
+    draw_comparison (frame, top);
+  else
+    draw_legend (frame, top + LINE / 2, FALSE);
+}
+
 /* Draws the strip below the lifelines. */
 void
 quo_space_draw_foot (QuoSpaceFrame *frame)
 {
-  double top = frame->view->viewport.height - frame->foot;
+  const QuoView *view = frame->view;
+  double top = view->viewport.height - frame->foot;
 
-  if (frame->foot <= 0)
-    return;
-  if (!frame->view->content.is_picture)
-    quo_scene_add_rectangle (frame->scene,
-                             QUO_PEN (.style = QUO_STYLE_HEAD, .paint = QUO_PAINT_WASH),
-                             0, top, frame->view->viewport.width, frame->foot, 0);
-  gboolean is_compared = draw_cards (frame);
-  if (shows_key (frame->self, frame->view))
-    draw_key (frame, top + quo_space_cards_height (frame->self, frame->view) + 3, is_compared, FALSE);
+  if (frame->foot > 0 && !view->content.is_picture)
+    draw_strip (frame, top, frame->foot);
+
+  gboolean is_compared = frame->foot > 0 && draw_cards (frame);
+
+  if (!view->content.is_picture || view->content.is_presented)
+    draw_pane_key (frame, is_compared);
+  else if (key_height (frame->self, view) > 0)
+    draw_key (frame, top + quo_space_cards_height (frame->self, view) + 3, is_compared, FALSE);
 }
 
 /* Draws the legend of @frame, whose own scene is only a trial, from the top of @scene. Returns its
