@@ -43,6 +43,9 @@ quo_canvas_tooltip (QuoCanvas *self, QuoPoint at, gboolean is_keyboard, QuoToolt
   if (quo_canvas_has_menu (self) || quo_gestures_are_shown (quo_canvas_gestures (self))
       || quo_canvas_shows_faults (self))
     return FALSE;
+  /* A tip at the end of a drag would hide its result. */
+  if (!is_keyboard && quo_canvas_pointer (self)->is_at_drop)
+    return FALSE;
   *ret = (QuoTooltip){ 0 };
   for (const QuoOverlay *const *each = quo_canvas_overlays (self); *each != NULL; each++)
     if (!is_keyboard && (*each)->tip != NULL && (ret->text = (*each)->tip (self, at)) != NULL)

@@ -420,6 +420,51 @@ an_imported_trace_has_no_handles (Fixture *fixture, gconstpointer data)
   g_assert_false (hover (view, head_of (view, send), send.index));
 }
 
+static gboolean
+has_tooltip (QuoCanvas *view, float x, float y)
+{
+  QuoTooltip tip = { 0 };
+
+  quo_canvas_hover (view, x, y);
+
+  gboolean is_shown = quo_canvas_tooltip (view, (QuoPoint){ x, y }, FALSE, &tip);
+
+  g_free (tip.text);
+  return is_shown;
+}
+
+/* Counts the points around @at that have a tooltip. */
+static guint
+count_tooltips (QuoCanvas *view, QuoPoint at)
+{
+  guint n = 0;
+
+  for (int dx = -10; dx <= 10; dx += 2)
+    for (int dy = -10; dy <= 10; dy += 2)
+      n += has_tooltip (view, at.x + (float) dx, at.y + (float) dy);
+  return n;
+}
+
+static void
+no_tooltip_covers_the_end_of_a_drag (Fixture *fixture, gconstpointer data)
+{
+  static const char *const ids[] = { "space-time", "sequence", "figure" };
+  guint n_on_return = 0;
+
+  for (guint i = 0; i < G_N_ELEMENTS (ids); i++)
+    {
+      starter_open (fixture, "vector-clocks");
+
+      QuoCanvas *view = starter_view (fixture, ids[i]);
+
+      drag_arrow (fixture, view);
+      g_assert_cmpuint (count_tooltips (view, fixture->pointer), ==, 0);
+      quo_canvas_hover (view, 0, 0);
+      n_on_return += count_tooltips (view, fixture->pointer);
+    }
+  g_assert_cmpuint (n_on_return, >, 0);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -429,6 +474,7 @@ main (int argc, char **argv)
     { "nothing-is-dragged-into-a-break", nothing_is_dragged_into_a_break },
     { "a-long-run-is-edited", a_long_run_is_edited },
     { "an-imported-trace-has-no-handles", an_imported_trace_has_no_handles },
+    { "no-tooltip-covers-the-end-of-a-drag", no_tooltip_covers_the_end_of_a_drag },
     { "every-starter-is-edited", every_starter_is_edited },
   };
 

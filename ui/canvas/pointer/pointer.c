@@ -12,6 +12,8 @@
 
 /* A button that moved less far is a click, px. */
 #define CLICK_SLACK 4.0
+/* The pointer has left the end of a drag once it is this far from it, px. */
+#define DROP_SLACK 16.0
 
 /* What is known since the button went down. */
 typedef struct
@@ -21,6 +23,7 @@ typedef struct
   guint64 node;        /* that is held */
   double dx, dy;       /* from the pointer to its centre */
   QuoBox lasso;
+  QuoPoint end; /* of the drag so far */
 } Press;
 
 QUO_DEFINE_PRIVATE_PART (Press, get_press, NULL, NULL)
@@ -44,6 +47,9 @@ quo_canvas_hover (QuoCanvas *self, double x, double y)
   if (pointer->state == QUO_POINTER_PANS || quo_pointer_has_node (self)
       || quo_pointer_has_handle (self) || quo_pointer_has_stroke (self))
     return;
+  if (pointer->state == QUO_POINTER_HOVERS
+      && quo_point_distance (get_press (self)->end, quo_glyph_point (x, y)) > DROP_SLACK)
+    pointer->is_at_drop = FALSE;
   if (quo_canvas_point_at_faults (self, TRUE))
     {
       quo_gestures_hover (quo_canvas_gestures (self), FALSE, NULL);
@@ -216,6 +222,8 @@ quo_canvas_update_drag (QuoCanvas *self, double x, double y)
   if (state < QUO_POINTER_PRESSES
       || (state < QUO_POINTER_PANS && is_still_click (self, press, x, y)))
     return FALSE;
+  pointer->is_at_drop = TRUE;
+  press->end = quo_glyph_point (x, y);
   if (state == QUO_POINTER_CANCELLED)
     return TRUE;
   if (quo_pointer_has_handle (self))
