@@ -6,6 +6,10 @@
 /* How much of the text's colour lies over what comes after the time shown. */
 #define VEIL 0.08f
 
+/* The least luminance of a fill with black text, and the least contrast of any text on a fill. */
+#define BLACK_TEXT_LUMINANCE 0.25
+#define FILL_CONTRAST        4.5
+
 /* The ordinary tints, and then those of processes. */
 #define N_SLOTS (QUO_N_TINTS + QUO_N_PROCESS_TINTS)
 
@@ -426,17 +430,27 @@ find_slot (guint tint)
                                        : (tint - 1) % QUO_N_TINTS;
 }
 
+/* Black text on a medium colour is hard to read, even where its contrast ratio is the higher one. */
+static QuoColor
+get_text_on (QuoColor fill)
+{
+  return color_from_rgb (luminance (fill) >= BLACK_TEXT_LUMINANCE ? 0x000000 : 0xffffff);
+}
+
+/* Darkens a medium colour until its white text has enough contrast. */
+static QuoColor
+make_fill (QuoColor color)
+{
+  while (quo_color_get_contrast (color, get_text_on (color)) < FILL_CONTRAST)
+    color = mix (color, color_from_rgb (0x000000), 0.99);
+  return color;
+}
+
 static QuoColor
 get_process_fill (const QuoTheme *self,
                   guint           tint)
 {
-  return color_from_rgb (self->data->process_fills[tint - QUO_FIRST_PROCESS_TINT]);
-}
-
-static QuoColor
-get_text_on (QuoColor fill)
-{
-  return color_from_rgb (luminance (fill) > 0.18 ? 0x000000 : 0xffffff);
+  return make_fill (color_from_rgb (self->data->process_fills[tint - QUO_FIRST_PROCESS_TINT]));
 }
 
 /**
@@ -490,6 +504,8 @@ quo_theme_get_ink (const QuoTheme *self,
     return get_shade (self, tint);
   if (tint != 0 && style == QUO_STYLE_SOLID)
     return self->tint_texts[find_slot (tint)];
+  if (tint != 0 && style == QUO_STYLE_VALUE)
+    return make_fill (quo_theme_get_tint (self, tint));
 
   return tint != 0 ? quo_theme_get_tint (self, tint) : self->rules[style].ink;
 }

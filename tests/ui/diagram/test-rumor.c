@@ -8,6 +8,8 @@
 
 #include "scene/theme.h"
 
+#include <math.h>
+
 /* Draws the gossip starter with the value at @path replaced by @json. */
 static char *
 draw_starter (const char *path, const char *json, QuoTime time_ms)
@@ -255,6 +257,63 @@ crashed_nodes_are_no_residue (guint seed, const char *scenario)
   fixture_find_text (scene, "The update reached every live node.");
 }
 
+/* Checks the remarks on the disc @index, and returns how many of them name a round. */
+static guint
+check_remarks (QuoScene *scene, guint index)
+{
+  QuoBox disc = quo_scene_get_bounds (scene, index);
+  double x = disc.x + disc.width / 2, y = disc.y + disc.height / 2;
+  guint n = 0;
+
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    {
+      const QuoItem *item = quo_scene_item (scene, i);
+      QuoBox box = quo_scene_get_bounds (scene, i);
+      double across = box.x + box.width / 2 - x, down = box.y + box.height / 2 - y;
+
+      if (item->primitive != QUO_PRIMITIVE_TEXT || fabs (across) > 1 || down <= 0
+          || down > disc.height / 2)
+        continue;
+      g_assert_cmpfloat (hypot (box.width / 2, down + item->size / 3), <, disc.width / 2 - 2);
+      n += g_str_has_prefix (quo_scene_get_text (scene, i), "round ");
+      g_assert_false (g_pattern_match_simple ("ro*…", quo_scene_get_text (scene, i)));
+    }
+  return n;
+}
+
+/* Over slow links, the updates take more than ten rounds. */
+static void
+remarks_stay_inside_their_discs (void)
+{
+  static const char *const rivals[]
+    = { "", ", {'at': '30ms', 'do': 'update', 'node': 'n8', 'key': 'x', 'value': 'a longer one'}" };
+  guint n_rounds = 0;
+
+  for (guint i = 0; i < G_N_ELEMENTS (rivals); i++)
+    {
+      g_autofree char *json = g_strdup_printf (
+        "{'quorate': 1, 'protocol': 'gossip', 'nodes': 8, 'until': '3s', 'options': {'interval':"
+        " '50ms', 'stop': 'never'}, 'network': {'latency': '400ms'}, 'script': ["
+        " {'at': '20ms', 'do': 'update', 'node': 'n1', 'key': 'x', 'value': 'red'}%s]}",
+        rivals[i]);
+      g_autoptr (QuoRun) run = fixture_run (json);
+      g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
+
+      for (int height = 300; height <= 1000; height += 35)
+        {
+          QuoView view = { .viewport = { .width = 1.4 * height, .height = height, .zoom = 1 },
+                           .interaction.time = quo_run_end (run) };
+          g_autoptr (QuoScene) scene = fixture_draw (diagram, &view);
+
+          for (guint k = 0; k < quo_scene_get_n_items (scene); k++)
+            if (quo_scene_get_primitive (scene, k) == QUO_PRIMITIVE_ELLIPSE
+                && quo_scene_get_bounds (scene, k).width > 40)
+              n_rounds += check_remarks (scene, k);
+        }
+    }
+  g_assert_cmpuint (n_rounds, >, 100);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -273,5 +332,6 @@ main (int argc, char **argv)
   g_test_add_func ("/rumor/crashed-nodes-are-counted-apart", crashed_nodes_are_counted_apart);
   regression_add ("/rumor/crashed-nodes-are-no-residue", "gossip-crashes",
                   crashed_nodes_are_no_residue);
+  g_test_add_func ("/rumor/remarks-stay-inside-their-discs", remarks_stay_inside_their_discs);
   return picture_run_tests ();
 }

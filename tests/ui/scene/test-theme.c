@@ -390,6 +390,25 @@ test_styles_named (void)
     }
 }
 
+/* Black text needs a light fill. On a medium one, it is hard to read at the least allowed ratio. */
+static void
+test_black_text (void)
+{
+  const QuoColor black = { 0, 0, 0, 1 };
+
+  for (guint kind = 0; kind < QUO_N_THEMES; kind++)
+    for (guint tint = 1; tint < QUO_FIRST_PROCESS_TINT + QUO_N_PROCESS_TINTS; tint++)
+      {
+        const QuoTheme *theme = quo_theme_get (kind);
+        gboolean is_process = quo_tint_is_of_process (tint);
+        QuoStyle style = is_process ? QUO_STYLE_PROCESS : QUO_STYLE_VALUE;
+        QuoColor fill = (is_process ? quo_theme_get_soft : quo_theme_get_ink) (theme, style, tint);
+
+        if (contrast (quo_theme_get_text (theme, style, tint), black) < 2)
+          g_assert_cmpfloat (contrast (black, fill), >=, 6);
+      }
+}
+
 int
 main (int   argc,
       char *argv[])
@@ -411,5 +430,6 @@ main (int   argc,
   g_test_add_func ("/ui/scene/theme/names-lead-back", test_names);
   g_test_add_func ("/ui/scene/theme/every-style-has-name-and-rule",
                    test_styles_named);
+  g_test_add_func ("/ui/scene/theme/black-text-has-a-light-fill", test_black_text);
   return g_test_run ();
 }

@@ -13,6 +13,7 @@
 /* In px. */
 #define VALUE_RADIUS 24.0 /* from which a disc states its value among rivals */
 #define SMALL_TEXT   11.0
+#define RIM          2.5 /* between a remark and the edge of its disc */
 
 static guint
 find_version_tint (const QuoNetworkView *network, const QuoHolding *holding)
@@ -143,39 +144,92 @@ write_line (QuoScene *scene, const QuoPen *pen, QuoPoint at, const char *text)
   quo_scene_add_text (scene, pen, at.x, at.y + 0.36 * pen->size, text);
 }
 
+/* The lines of a disc: its name, and below it the remarks. */
+typedef struct
+{
+  double radius;
+  double name_size; /* 0 if it has no name */
+  double size;      /* of a remark */
+  GPtrArray *remarks;
+} DiscLines;
+
+/* Returns the middle of the name, px below the centre. */
+static double
+find_name_y (const DiscLines *lines)
+{
+  return -0.6 * lines->size * lines->remarks->len;
+}
+
+static double
+find_remark_y (const DiscLines *lines, guint nth)
+{
+  return find_name_y (lines) + 0.6 * (lines->name_size + lines->size) + 1.2 * lines->size * nth;
+}
+
+/* Returns the width of the disc at the outer edge of the letters of a remark. */
+static double
+measure_room (const DiscLines *lines, guint nth)
+{
+  double radius = lines->radius - RIM, y = fabs (find_remark_y (lines, nth)) + 0.36 * lines->size;
+
+  return 2 * sqrt (fmax (radius * radius - y * y, 0));
+}
+
+static gboolean
+has_room (const DiscLines *lines, QuoMetrics *metrics)
+{
+  for (guint i = 0; i < lines->remarks->len; i++)
+    if (quo_metrics_get_width (metrics, QUO_FONT_BODY, lines->size, lines->remarks->pdata[i])
+        > measure_room (lines, i))
+      return FALSE;
+  return TRUE;
+}
+
+/* Remarks shrink, and then the value stands alone. */
+static void
+fit_remarks (DiscLines *lines, QuoMetrics *metrics)
+{
+  while (lines->size > SMALL_TEXT && !has_room (lines, metrics))
+    lines->size--;
+  if (lines->remarks->len > 1 && !has_room (lines, metrics))
+    g_ptr_array_set_size (lines->remarks, 1);
+}
+
 static void
 write_texts (QuoNetworkFrame *frame, guint node, const QuoNodeState *state, QuoPen pen, QuoPoint at)
 {
   QuoNetworkView *network = frame->self;
   QuoDiscNames names = network->rumor->names;
   g_autoptr (GPtrArray) remarks = g_ptr_array_new_with_free_func (g_free);
-  double r = frame->radius, small = MAX (floor (r / 3), SMALL_TEXT), line = 1.2 * small;
+  double r = frame->radius;
+  DiscLines lines = { r, .size = MAX (floor (r / 3), SMALL_TEXT), .remarks = remarks };
   char buffer[32];
   const char *name = quo_trace_label (network->trace, node, buffer) + names.prefix;
 
   list_remarks (frame, node, state, remarks);
   /* Among dots, zooming in makes room for names. */
-  if (frame->has_names && names.size <= 0)
-    names.size = SMALL_TEXT;
+  if (frame->has_names)
+    lines.name_size = names.size > 0 ? names.size : SMALL_TEXT;
+  fit_remarks (&lines, network->metrics);
   pen.align = QUO_ALIGN_MIDDLE;
-  at.y -= (float) ((remarks->len * line - (frame->has_names ? 0 : line)) / 2);
   if (frame->has_names)
     {
-      double bold = quo_metrics_get_width (network->metrics, QUO_FONT_STRONG, names.size, name);
+      double bold
+        = quo_metrics_get_width (network->metrics, QUO_FONT_STRONG, lines.name_size, name);
 
       pen.font = bold <= 2 * r - 3 - r / 6 ? QUO_FONT_STRONG : QUO_FONT_BODY;
-      pen.size = (float) names.size;
-      write_line (frame->scene, &pen, at, name);
-      at.y += (float) (0.6 * (names.size + small));
+      pen.size = (float) lines.name_size;
+      write_line (frame->scene, &pen, quo_glyph_point (at.x, at.y + find_name_y (&lines)), name);
     }
   pen.font = QUO_FONT_BODY;
-  pen.size = (float) small;
+  pen.size = (float) lines.size;
   for (guint i = 0; i < remarks->len; i++)
     {
-      g_autofree char *fitted
-        = quo_metrics_fit (network->metrics, pen.font, small, remarks->pdata[i], 1.8 * r);
+      g_autofree char *fitted = quo_metrics_fit (network->metrics, pen.font, lines.size,
+                                                 remarks->pdata[i], measure_room (&lines, i));
 
-      write_line (frame->scene, &pen, quo_glyph_point (at.x, at.y + i * line), fitted);
+      write_line (frame->scene, &pen, quo_glyph_point (at.x, at.y + find_remark_y (&lines, i)),
+                  fitted);
     }
 }
 
