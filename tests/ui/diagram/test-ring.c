@@ -734,6 +734,32 @@ last_bit_moves_nothing (void)
     g_test_skip ("a program cannot replace the math library's functions on this system");
 }
 
+static guint
+count_entries (QuoDiagram *diagram, double width, double height)
+{
+  QuoView view = { .viewport = { .width = width, .height = height, .zoom = 1 },
+                   .interaction.time = 2 * QUO_SECOND };
+  g_autofree char *text = fixture_draw_text (diagram, &view);
+
+  return fixture_count (text, "^ *text .*\"x = 7\"");
+}
+
+/* The pane beside States is 352 by 565 px on a screen of 1366 by 768. */
+static void
+a_larger_screen_shows_no_fewer_entries (void)
+{
+  g_autoptr (QuoRun) run = fixture_run (
+    "{'quorate': 1, 'protocol': 'raft', 'until': '2s', 'nodes': ['A', 'B', 'C'],"
+    " 'clients': [{'id': 'alice'}], 'script': [{'at': '400ms', 'every': '100ms',"
+    " 'until': '1600ms', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': 7}]}");
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
+  guint on_laptop = count_entries (diagram, 352, 565);
+
+  g_assert_cmpuint (on_laptop, >=, 15);
+  for (int width = 353; width <= 700; width += 4)
+    g_assert_cmpuint (count_entries (diagram, width, 1.63 * width), >=, on_laptop);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -755,5 +781,7 @@ main (int argc, char **argv)
                                 agrees_with_replay);
   generated_add_saved ("/ring/agrees-with-the-replay/saved", "26000037", agrees_with_replay);
   g_test_add_func ("/ring/total/everything-was-compared", everything_was_compared);
+  g_test_add_func ("/ring/a-larger-screen-shows-no-fewer-entries",
+                   a_larger_screen_shows_no_fewer_entries);
   return g_test_run ();
 }

@@ -30,6 +30,13 @@ tabs_and_algorithm_lead_back (Fixture *fixture, gconstpointer data)
     do_action (fixture, "win.switch-layout");
   assert_views (fixture, "states", "network");
   resize_window (fixture, 1024, 600);
+  assert_views (fixture, "states", "network");
+
+  QuoCanvas *ring = quo_pane_canvas (QUO_PANE (pane_of (fixture, 1)));
+  g_autofree char *drawn = quo_scene_to_text (quo_canvas_scene (ring));
+
+  g_assert_nonnull (strstr (drawn, "\"log\""));
+  resize_window (fixture, 900, 600);
   wait_while (gtk_widget_get_visible (pane_of (fixture, 1)));
   resize_window (fixture, 1366, 768);
   wait_until (gtk_widget_get_visible (pane_of (fixture, 1)));

@@ -4,9 +4,10 @@
 
 #include "diagram/network/ring-private.h"
 
-/* A larger pane than these is magnified, and a smaller one than the last is shrunk. */
+/* A larger pane than these is magnified, and a smaller one than the last is shrunk. A tall pane
+ * keeps at least the width that it has on a laptop, so that magnifying it costs no log entry. */
 #define WIDE_PANE  ((QuoPoint){ 940, 470 })
-#define TALL_PANE  ((QuoPoint){ 340, 520 })
+#define TALL_PANE  ((QuoPoint){ 356, 520 })
 #define LEAST_PANE ((QuoPoint){ 240, 170 })
 #define SCALE_MAX  2.0
 

@@ -11,7 +11,7 @@
 #include "widget/wrap-layout.h"
 
 /* A narrower page has no room for two views side by side, px at the usual size of text. */
-#define TWO_VIEWS_ROOM 1100
+#define TWO_VIEWS_ROOM 1000
 
 gboolean
 quo_run_page_is_narrow (QuoRunPage *self)

@@ -20,6 +20,7 @@
 
 /* In px at the usual size of text. */
 #define TABS_AND_SIDEBAR_ROOM 900
+#define COMPANION_ROOM        200 /* in addition */
 
 /* Of the width of both panes. */
 #define COMPANION_SHARE (1.0 / 3)
@@ -111,7 +112,10 @@ arrange_what_if (QuoRunPage *self)
 static gboolean
 has_room_for_tabs (QuoRunPage *self)
 {
-  return self->sides_width <= 0 || self->sides_width >= TABS_AND_SIDEBAR_ROOM * self->text_scale
+  gboolean has_companion = choose_side_view (self) != NULL && !quo_run_page_is_narrow (self);
+  int room = TABS_AND_SIDEBAR_ROOM + (has_companion ? COMPANION_ROOM : 0);
+
+  return self->sides_width <= 0 || self->sides_width >= room * self->text_scale
          || !gtk_widget_get_visible (GTK_WIDGET (self->sidebar));
 }
 
