@@ -39,7 +39,7 @@ QuoRelevance *quo_relevance_new_for_filter (QuoRun *run, QuoFind *filter);
 QuoRelevance *
 quo_relevance_new_for_problems (QuoRun *run, const QuoProblems *problems, QuoLevel own_max);
 QuoRelevance *quo_relevance_new_for_events (QuoRun *run);
-QuoRelevance *quo_relevance_new_copy (QuoRun *run);
+QuoRelevance *quo_relevance_new_copy (QuoRelevance *self);
 QuoRelevance *quo_relevance_ref (QuoRelevance *self);
 void quo_relevance_unref (QuoRelevance *self);
 void quo_relevance_raise (QuoRelevance *self, guint32 event, QuoLevel level);

@@ -106,13 +106,13 @@ quo_relevance_new_for_events (QuoRun *run)
   return quo_relevance_derive (quo_run_relevance (run), QUO_LEVEL_ROUTINE);
 }
 
-/* Returns: (transfer full): the levels of @run, in a set in which further events can be raised */
+/* Returns: (transfer full): the levels of @self, in a set in which further events can be raised */
 QuoRelevance *
-quo_relevance_new_copy (QuoRun *run)
+quo_relevance_new_copy (QuoRelevance *self)
 {
-  g_return_val_if_fail (run != NULL, NULL);
+  g_return_val_if_fail (self != NULL, NULL);
 
-  return quo_relevance_derive (quo_run_relevance (run), QUO_LEVEL_SUBJECT);
+  return quo_relevance_derive (self, QUO_LEVEL_SUBJECT);
 }
 
 /**

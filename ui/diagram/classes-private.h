@@ -26,4 +26,6 @@ QuoMetrics *quo_diagram_metrics (QuoDiagram *self);
 
 gpointer quo_diagram_get_state (QuoDiagram *self, const QuoDiagramClass *klass);
 
+QuoRelevance *quo_diagram_copy_levels (QuoDiagram *self, const QuoView *view);
+
 G_END_DECLS

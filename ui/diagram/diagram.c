@@ -301,6 +301,17 @@ complete (QuoDiagram    *self,
   return full;
 }
 
+/* Returns: (transfer full): a copy of the levels by which @view chooses its events. The run has a
+ * trace. */
+QuoRelevance *
+quo_diagram_copy_levels (QuoDiagram    *self,
+                         const QuoView *view)
+{
+  QuoView full = complete (self, view);
+
+  return quo_relevance_new_copy (quo_view_relevance (&full, self->run));
+}
+
 /**
  * quo_diagram_prepare:
  * @view: what is drawn, expanded and searched for in the frames to come

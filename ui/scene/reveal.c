@@ -159,6 +159,17 @@ stand_out (QuoItem *item)
   item->style = QUO_STYLE_TEXT;
 }
 
+static void
+recolour (const Pass *self, const QuoMarkTreatment *how, QuoItem *item)
+{
+  if (how->is_plain)
+    make_plain (self, item);
+  if (how->age == QUO_MARK_OLD)
+    recede (item);
+  else if (how->age == QUO_MARK_NEW)
+    stand_out (item);
+}
+
 /* A curve or a loop becomes straight. Returns the least limit of the line. */
 static double
 make_pale (const Pass *self, QuoItem *item)
@@ -252,10 +263,8 @@ treat_mark (const Pass *self, guint first, guint end)
       how.limit = how.limit > 0 ? fmax (how.limit, least) : 0;
       end = first + 1;
     }
-  for (guint i = 0; how.is_plain && i < end - first; i++)
-    make_plain (self, &items[i]);
-  for (guint i = 0; how.age != QUO_MARK_AGELESS && i < end - first; i++)
-    (how.age == QUO_MARK_OLD ? recede : stand_out) (&items[i]);
+  for (guint i = 0; i < end - first; i++)
+    recolour (self, &how, &items[i]);
   if (mark.landmark == QUO_LANDMARK_INTERVAL && how.limit > 0 && !self->reveal->is_sideways)
     return shorten_bracket (self, first, end, (float) how.limit);
   if (how.limit <= 0 || mark.end <= how.limit)

@@ -702,8 +702,12 @@ def legend_of_panels_has_what_they_use():
     assert 'overwritten' in Picture('raft-figure-8', '--view=logs', '--at=0ms,480ms').texts
 
 
-def every_receiver_keeps_its_note():
-    tap.same(Picture('causal-broadcast-restart').words.count('delivers “two”'), 2)
+def only_a_held_broadcast_has_notes_of_delivery():
+    for view in 'figure', 'sequence', 'space-time':
+        plain = Picture('causal-broadcast-restart', '--view', view, '--hide=narration').words
+        assert 'two' in plain and 'delivers “' not in plain, plain
+        held = Picture('course/reply-first', '--view', view, '--hide=narration').words
+        assert 'delivers “Noon?”' in held and 'delivers “Fine!”' in held, held
 
 
 def commit_after_a_timeout_is_named():
@@ -1072,7 +1076,7 @@ sys.exit(run_claims('/app/figure-options', [
     a_pending_operation_has_an_open_bar,
     hidden_faults_keep_their_order_with_roles, roles_last_until_the_end_of_a_step,
     a_leap_in_a_history_gets_the_tick, stored_captions_are_for_their_run, logs_are_compared_whole,
-    every_receiver_keeps_its_note, commit_after_a_timeout_is_named,
+    only_a_held_broadcast_has_notes_of_delivery, commit_after_a_timeout_is_named,
     excerpt_has_the_writes_that_it_reads,
     range_tells_only_what_is_known_in_it, matches_are_the_subject,
     history_keeps_to_its_range, takeover_follows_the_repair, one_round_stands_for_all,

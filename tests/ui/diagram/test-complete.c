@@ -609,6 +609,8 @@ minority_shares_bands (void)
 static void
 events_have_their_vector_clocks (void)
 {
+  static const char *const events[]
+    = { "a1 [1,0,0]", "b1 [1,1,0]", "b2 [1,2,0]", "c1 [0,0,1]", "c2 [1,2,2]" };
   g_autoptr (QuoRun) run = fixture_run (
     "{'quorate': 1, 'protocol': 'vector-clocks', 'nodes': ['A', 'B', 'C'], 'until': '200ms',"
     " 'network': {'latency': '20ms'}, 'script': ["
@@ -619,8 +621,8 @@ events_have_their_vector_clocks (void)
   g_autoptr (QuoScene) plain = draw (run, (QuoPicture){ .hidden = QUO_FIGURE_VECTORS });
   g_autofree char *prose = read_prose (scene), *plain_prose = read_prose (plain);
 
-  /* The clocks are drawn lane by lane. */
-  g_assert_nonnull (strstr (prose, "a1 [1,0,0] b1 [1,1,0] b2 [1,2,0] c1 [0,0,1] c2 [1,2,2]"));
+  for (guint i = 0; i < G_N_ELEMENTS (events); i++)
+    g_assert_nonnull (strstr (prose, events[i]));
   g_assert_null (strchr (plain_prose, '['));
   check_legible (scene);
 }

@@ -131,7 +131,7 @@ conclusion_is_drawn (void)
   assert_says (&slow, "raises its incarnation to 1");
   assert_omits (&slow, "refutes suspicion");
   assert_says (&calm, "read mallory");
-  assert_says (&chat, "delivers “Yes!” (Bob:1)");
+  assert_says (&chat, "delivers “Fine!” (Bob:2)");
   assert_says (&chat, "message Alice:1");
   assert_says (&chat, "message Bob:1");
   assert_omits (&chat, "!.");

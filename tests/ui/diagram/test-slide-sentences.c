@@ -6,6 +6,7 @@
 #include "deck.h"
 #include "diagram/lesson/beats.h"
 #include "fixture.h"
+#include "story/moments.h"
 
 #define SENTENCES_MAX 3
 #define WORDS_MAX     32
@@ -25,8 +26,10 @@ headings_are_short (guint seed, const char *json)
   g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
   g_autoptr (QuoLessonBeats) beats = quo_lesson_beats_new_for_export (run, metrics, 0, 0, NULL);
 
-  g_assert_nonnull (beats);
-  for (guint i = 0; i < quo_lesson_beats_count (beats); i++)
+  /* In some runs, nothing happens. */
+  if (beats == NULL)
+    g_assert_cmpuint (quo_run_narrate (run, NULL)->moments->len, ==, 0);
+  for (guint i = 0; beats != NULL && i < quo_lesson_beats_count (beats); i++)
     {
       const char *text = quo_lesson_beats_nth (beats, i)->text->text;
       /* A quoted value is one word, and signs such as “=” are none. */
@@ -44,6 +47,10 @@ static void
 views_have_the_same_sentences (guint seed, const char *json)
 {
   g_autoptr (QuoRun) run = fixture_run (json);
+
+  if (quo_run_narrate (run, NULL)->moments->len == 0)
+    return;
+
   g_autoptr (GPtrArray) network = deck_draw (run, "network", 14, NULL);
   g_autoptr (GPtrArray) sequence = deck_draw (run, "sequence", 14, NULL);
 

@@ -20,8 +20,7 @@ quo_sequence_frame_new (QuoSequence *self,
     .spacing = quo_sequence_column_width (self, view),
     .origin = self->key.is_sketch ? QUO_SKETCH_SIDE + quo_sequence_column_width (self, view) / 2
                                   : quo_sequence_origin (self, view),
-    .head = self->head
-            + (view->viewport.has_part_before ? quo_sequence_kept_heading_height (self, view) : 0),
+    .head = quo_sequence_fixed_height (self, view),
     .margin = self->key.margin,
     .has_labels = self->key.has_labels,
   };

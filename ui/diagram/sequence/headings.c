@@ -119,15 +119,39 @@ quo_sequence_draw_heading (QuoSequenceFrame *frame, const QuoStop *stop)
   quo_scene_set_landmark (frame->scene, first, QUO_LANDMARK_HEADING);
 }
 
-/* Returns the height of the band in which a slide that has scrolled keeps its heading, px. */
-double
-quo_sequence_kept_heading_height (QuoSequence *self, const QuoView *view)
+/* Returns the last heading above @top, which is in content px, if a slide keeps it in sight. */
+static const QuoStop *
+find_kept (QuoSequence *self, const QuoView *view, double top)
 {
-  gboolean has_headings = self->key.has_headings && self->explanation->headings->len > 0;
+  const QuoStop *kept = NULL;
 
-  if (!view->content.is_revealed || !has_headings)
-    return 0;
+  quo_each_pointer (const QuoStop, stop, view->content.is_revealed ? self->stops : NULL)
+    if (stop->kind == QUO_STOP_HEADING && stop->y < top)
+      kept = stop;
+  return kept;
+}
+
+static double
+kept_height (QuoSequence *self)
+{
   return ceil (quo_labels_height (self->labels, QUO_FONT_SMALL_STRONG) + 2 * PADDING);
+}
+
+/* Returns the height of the band below the names, if the rows begin at the content y @top. */
+double
+quo_sequence_kept_heading_height (QuoSequence *self, const QuoView *view, double top)
+{
+  return find_kept (self, view, top) != NULL ? kept_height (self) : 0;
+}
+
+/* Returns the height of the names and of a kept heading in @view. */
+double
+quo_sequence_fixed_height (QuoSequence *self, const QuoView *view)
+{
+  double top = view->viewport.y + self->head + kept_height (self);
+
+  return self->head
+         + (view->viewport.has_part_before ? quo_sequence_kept_heading_height (self, view, top) : 0);
 }
 
 /* Repeats the last heading that has scrolled out of sight, between the names and the rows. */
@@ -137,11 +161,8 @@ quo_sequence_draw_kept_heading (QuoSequenceFrame *frame)
   QuoSequence *self = frame->self;
   QuoBox band
     = quo_glyph_box (0, self->head, frame->view->viewport.width, frame->head - self->head);
-  const QuoStop *kept = NULL;
+  const QuoStop *kept = find_kept (self, frame->view, frame->view->viewport.y + frame->head);
 
-  quo_each_pointer (const QuoStop, stop, self->stops)
-    if (stop->kind == QUO_STOP_HEADING && stop->y - frame->view->viewport.y < frame->head)
-      kept = stop;
   if (kept == NULL || band.height <= 0)
     return;
 

@@ -261,7 +261,8 @@ void     quo_sequence_draw_label   (const QuoSequenceFrame *frame,
 void quo_sequence_add_headings       (QuoSequenceFrame *frame);
 void quo_sequence_draw_heading_bands (QuoSequenceFrame *frame);
 void quo_sequence_draw_heading       (QuoSequenceFrame *frame, const QuoStop *stop);
-double quo_sequence_kept_heading_height (QuoSequence *self, const QuoView *view);
+double quo_sequence_kept_heading_height (QuoSequence *self, const QuoView *view, double top);
+double quo_sequence_fixed_height (QuoSequence *self, const QuoView *view);
 void quo_sequence_draw_kept_heading (QuoSequenceFrame *frame);
 
 /* heads.c */

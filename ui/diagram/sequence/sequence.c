@@ -240,7 +240,6 @@ update_explanation (QuoSequence   *self,
     {
       outline.story = self->explanation->story;
       outline.reasons = self->explanation->reasons;
-      outline.is_narrated = !view->content.is_revealed && quo_run_is_narrated (self->run);
     }
   if (fold != NULL)
     quo_fold_set_outline (fold, outline);
@@ -357,8 +356,7 @@ sequence_strip (gpointer       data,
   /* The rows of a simulation's picture already keep to its time range. */
   if (rows.list != NULL && from > self->list.at[0].time)
     ret_strip->from = quo_row_list_edge (rows.list, quo_row_list_count_until (rows.list, from - 1));
-  if (ret_strip->from > self->head)
-    ret_strip->head += quo_sequence_kept_heading_height (self, view);
+  ret_strip->head += quo_sequence_kept_heading_height (self, view, ret_strip->from);
   if (rows.list != NULL && to < self->list.at[self->list.n].time)
     ret_strip->to = MAX (quo_row_list_edge (rows.list, quo_row_list_count_until (rows.list, to)),
                          ret_strip->from + half);

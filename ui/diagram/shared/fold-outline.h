@@ -13,7 +13,6 @@ typedef struct
 {
   const QuoStory *story; /* of a short run, whose choice of messages is adopted; or NULL */
   const GArray *reasons; /* of QuoStoryReason: those of @story; or NULL */
-  gboolean is_narrated;  /* captions may quote more than @story has */
   gboolean has_counts;   /* even in a picture */
 } QuoFoldOutline;
 

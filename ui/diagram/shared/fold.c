@@ -75,7 +75,7 @@ adopt_story (QuoFold *self)
 {
   const QuoStory *story = self->outline.story;
   guint8 *marks = self->marks->data;
-  gboolean has_narration = self->outline.is_narrated;
+  gboolean has_narration = quo_run_is_narrated (story->run);
 
   for (guint32 i = 0; i < self->marks->len; i++)
     {
@@ -380,8 +380,7 @@ quo_fold_set_outline (QuoFold        *self,
                       QuoFoldOutline  outline)
 {
   if (self->outline.story == outline.story && self->outline.reasons == outline.reasons &&
-      self->outline.has_counts == outline.has_counts &&
-      self->outline.is_narrated == outline.is_narrated)
+      self->outline.has_counts == outline.has_counts)
     return;
   self->outline = outline;
   quo_fold_extend (self);

@@ -386,6 +386,20 @@ add_recalls (QuoShowLayout *self)
     }
 }
 
+/* A step may need fewer rows than the one before it, which has looked ahead to its messages. */
+static void
+keep_scrolling_down (Plan *self)
+{
+  QuoTime top = 0;
+
+  quo_each_pointer (QuoShowPart, part, self->parts)
+    {
+      if (part->top < top)
+        quo_show_part_scroll (part, top);
+      top = part->top;
+    }
+}
+
 /* Lets each later page begin with what leads to its steps. */
 static void
 extend_parts (Plan *self)
@@ -414,7 +428,9 @@ quo_show_layout_new (const QuoShowRequest *request)
 
   if (has_spare_room && request->most > request->least)
     self->plan = grow (self->plan);
-  if (!self->source.scrolls)
+  if (self->source.scrolls)
+    keep_scrolling_down (self->plan);
+  else
     extend_parts (self->plan);
   add_recalls (self);
   return g_steal_pointer (&self);

@@ -243,6 +243,21 @@ find_top (const QuoShowPart *self, QuoTime reach)
   return top;
 }
 
+/* Draws the rows of Sequence from the time @top on. */
+void
+quo_show_part_scroll (QuoShowPart *self, QuoTime top)
+{
+  QuoStrip strip = find_rows (self, top, self->to);
+
+  g_assert (self->source->scrolls && top <= self->from);
+  self->top = top;
+  self->start = strip.head;
+  self->view.viewport.y = strip.from - strip.head;
+  self->view.viewport.has_part_before = strip.from > find_rows (self, 0, self->to).from;
+  g_clear_pointer (&self->scene, quo_scene_unref);
+  draw_finished (self);
+}
+
 /* All parts of Sequence have one layout, which moves up below its names only as far as it must. */
 static void
 scroll_rows (QuoShowPart *self)
@@ -251,17 +266,8 @@ scroll_rows (QuoShowPart *self)
 
   quo_diagram_extent (self->source->request.diagram, &self->view, &width, &height);
   self->is_inside = width <= self->room.x + 1 && has_room_for (self, self->from, self->to);
-  if (!self->is_inside)
-    return;
-
-  self->top = find_top (self, find_reach (self));
-
-  QuoStrip strip = find_rows (self, self->top, self->to);
-
-  self->start = strip.head;
-  self->view.viewport.y = strip.from - strip.head;
-  self->view.viewport.has_part_before = self->view.viewport.y != 0;
-  draw_finished (self);
+  if (self->is_inside)
+    quo_show_part_scroll (self, find_top (self, find_reach (self)));
 }
 
 /* Space-time spreads the events of a period over the page. */

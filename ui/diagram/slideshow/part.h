@@ -56,6 +56,7 @@ void quo_show_source_clear (QuoShowSource *self);
 QuoShowPart *
 quo_show_part_new (const QuoShowSource *source, QuoShowType type, QuoTime from, QuoTime to);
 void quo_show_part_free (QuoShowPart *self);
+void quo_show_part_scroll (QuoShowPart *self, QuoTime top);
 double quo_show_part_edge (const QuoShowPart *self, QuoTime time);
 
 /* reveal.c */

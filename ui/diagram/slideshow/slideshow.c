@@ -4,6 +4,7 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
+#include "diagram/classes-private.h"
 #include "diagram/lesson/beats-private.h"
 #include "diagram/picture/view-choice.h"
 #include "diagram/registry.h"
@@ -106,7 +107,6 @@ slideshow_new (QuoLessonBeats *beats, const QuoSlideshowRequest *request)
     .beats = beats,
     .picture = request->picture,
     .diagram = quo_diagram_new (request->view, beats->run, beats->metrics),
-    .levels = quo_relevance_new_copy (beats->run),
     .told = g_ptr_array_new (),
     .sentences = g_ptr_array_new (),
     .times = g_array_new (FALSE, FALSE, sizeof (QuoTime)),
@@ -129,7 +129,7 @@ quo_slideshow_free (QuoSlideshow *self)
   g_clear_pointer (&self->layout, quo_show_layout_free);
   quo_slide_page_clear (&self->page);
   quo_diagram_free (self->diagram);
-  quo_relevance_unref (self->levels);
+  g_clear_pointer (&self->levels, quo_relevance_unref);
   g_ptr_array_unref (self->told);
   g_ptr_array_unref (self->sentences);
   g_array_unref (self->times);
@@ -167,7 +167,6 @@ make_view (QuoSlideshow *self)
     {
       quo_view_set_medium (&view, QUO_MEDIUM_WHOLE_PICTURE);
       view.content.is_revealed = TRUE;
-      view.content.focus = self->levels;
       return view;
     }
   quo_view_set_medium (&view, QUO_MEDIUM_SLIDE);
@@ -224,7 +223,9 @@ lay_out (QuoSlideshow *self, GCancellable *cancellable)
   };
 
   request.told = self->tellings = quo_show_tellings_new (self->told, &request.view, self->times);
-  quo_each (const guint32, event, events)
+  if (request.is_revealed)
+    request.view.content.focus = self->levels = quo_diagram_copy_levels (self->diagram, &request.view);
+  quo_each (const guint32, event, request.is_revealed ? events : NULL)
     quo_relevance_raise (self->levels, *event, QUO_LEVEL_SUBJECT);
   if (self->concluding + 1 < self->times->len)
     request.finding_time = g_array_index (self->times, QuoTime, self->concluding);

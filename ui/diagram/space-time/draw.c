@@ -465,7 +465,7 @@ quo_space_draw (QuoSpaceTime *self,
     }
   begin_frame (&frame);
   quo_scene_set_layer (scene, view->content.hides_future ? QUO_LAYER_MOVING : QUO_LAYER_STILL);
-  if (frame.head > 0)
+  if (frame.head > 0 && !quo_space_compares_on_axis (&frame))
     draw_axis (&frame);
   quo_scene_push_clip (scene, gutter, frame.head, view->viewport.width - gutter,
                        MAX (view->viewport.height - frame.head - frame.foot, 0));

@@ -66,9 +66,10 @@ key_height (QuoSpaceTime  *self,
             const QuoView *view)
 {
   gboolean is_still = view->content.is_picture && !view->content.is_presented;
-  gboolean has_one = is_still && event_of (self, view->interaction.selected) != QUO_NO_EVENT;
+  gboolean may_select = !view->content.is_picture
+                        || (is_still && event_of (self, view->interaction.selected) != QUO_NO_EVENT);
 
-  if (!quo_view_shows (view, QUO_FIGURE_LEGEND) || (!has_one && legend_text (self) == NULL))
+  if (!quo_view_shows (view, QUO_FIGURE_LEGEND) || (!may_select && legend_text (self) == NULL))
     return 0;
   return is_still && has_two_selected (self, view) ? 2 * LINE + 10 : KEY_HEIGHT;
 }
@@ -374,24 +375,33 @@ draw_strip (QuoSpaceFrame *frame,
                            0, top, frame->view->viewport.width, height, 0);
 }
 
-/* A pane has one line for the legend or the comparison. If no room is kept for that line, it lies
- * over the time axis for as long as the selection needs it. */
+/* Whether the comparison of two events takes the place of the time axis, because a pane has neither a
+ * legend nor cards for it. */
+gboolean
+quo_space_compares_on_axis (QuoSpaceFrame *frame)
+{
+  const QuoView *view = frame->view;
+  gboolean is_editor = !view->content.is_picture && !view->content.is_presented
+                       && view->content.staging == NULL;
+
+  return is_editor && frame->foot <= 0 && has_comparison (frame);
+}
+
+/* A pane has one line for the legend or the comparison. */
 static void
 draw_pane_key (QuoSpaceFrame *frame,
                gboolean       is_compared)
 {
-  const QuoView *view = frame->view;
-  gboolean has_room = key_height (frame->self, view) > 0;
-  gboolean has_legend = quo_view_shows (view, QUO_FIGURE_LEGEND);
-  gboolean is_editor = !view->content.is_presented && view->content.staging == NULL;
-  gboolean compares = !is_compared && has_comparison (frame) && (has_legend || is_editor);
-  double top = has_room ? view->viewport.height - KEY_HEIGHT + 3 : 0;
+  double top = frame->view->viewport.height - KEY_HEIGHT + 3;
 
-  if (!has_room && !compares && !(has_legend && frame->selected != QUO_NO_EVENT))
+  if (quo_space_compares_on_axis (frame))
+    {
+      draw_strip (frame, 0, LINE + 2);
+      draw_comparison (frame, 0);
+    }
+  if (key_height (frame->self, frame->view) == 0)
     return;
-  if (!has_room)
-    draw_strip (frame, top, LINE + 2);
-  if (compares)
+  if (!is_compared && has_comparison (frame))
     draw_comparison (frame, top);
   else
     draw_legend (frame, top + LINE / 2, FALSE);

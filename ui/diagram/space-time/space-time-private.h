@@ -351,6 +351,7 @@ void quo_space_light      (gpointer       data,
 /* legend.c */
 double quo_space_foot_height (QuoSpaceTime  *self,
                               const QuoView *view);
+gboolean quo_space_compares_on_axis (QuoSpaceFrame *frame);
 void   quo_space_draw_foot   (QuoSpaceFrame *frame);
 double quo_space_draw_key_alone (QuoSpaceFrame *frame, QuoScene *scene);
 
