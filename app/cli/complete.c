@@ -11,6 +11,7 @@
 #include "advise/databases.h"
 #include "advise/guide.h"
 #include "advise/spectrum.h"
+#include "diagram/pair.h"
 #include "diagram/registry.h"
 #include "help.h"
 #include "scenario/figures.h"
@@ -177,6 +178,15 @@ offer_parts (Line line)
 }
 
 static void
+offer_views (Line *self)
+{
+  for (const QuoDiagramClass * const *view = quo_diagram_classes (); *view != NULL; view++)
+    offer (self, (*view)->id, (*view)->summary);
+  for (guint i = 0; quo_diagram_pair_get (i) != NULL; i++)
+    offer (self, quo_diagram_pair_get (i)->id, quo_diagram_pair_get (i)->summary);
+}
+
+static void
 offer_figures (Line *self)
 {
   for (guint i = 0; i < quo_scenario_n_figures (self->scenario); i++)
@@ -222,8 +232,7 @@ offer_value (Line               *self,
   else if (g_strv_length (choices) > 1)
     offer_all (self, (const char * const *) choices + (g_ascii_isupper (choices[0][0]) ? 1 : 0));
   else if (g_str_equal (option, "view"))
-    for (const QuoDiagramClass * const *view = quo_diagram_classes (); *view != NULL; view++)
-      offer (self, (*view)->id, (*view)->summary);
+    offer_views (self);
   else if (g_str_equal (option, "hide"))
     offer_parts (*self);
   else if (g_str_equal (option, "figure"))

@@ -3,6 +3,7 @@
 /* The command "export": a view as a picture. */
 
 #include "cli.h"
+#include "diagram/pair.h"
 #include "diagram/registry.h"
 #include "export-site.h"
 #include "export-worksheet.h"
@@ -102,6 +103,9 @@ check_view (QuoRun     *run,
       g_ptr_array_add (ids, (gpointer) classes[i]->id);
   if (figure != NULL && figure->is_offered (run))
     g_ptr_array_add (ids, (gpointer) figure->id);
+  for (guint i = 0; quo_diagram_pair_get (i) != NULL; i++)
+    if (quo_diagram_pair_get (i)->is_offered (run))
+      g_ptr_array_add (ids, (gpointer) quo_diagram_pair_get (i)->id);
   g_ptr_array_add (ids, NULL);
   all = g_strjoinv (", ", (char **) ids->pdata);
   quo_cli_usage (_("--view must be one of %s, not “%s”"), all, id);
@@ -575,12 +579,13 @@ say_what_is_ignored (QuoRun                 *run,
                      const QuoExportOptions *export)
 {
   static const char * const without_events[] = { "models", "monitor", NULL };
-  static const char * const with_model[] = { "sequence", "history", "models", "network",
-                                             "space-time", "figure", NULL };
+  static const char * const with_model[] = { "sequence", "history", "models", "space-time",
+                                             "figure", NULL };
   g_autoptr (QuoScenario) narrated = quo_record_told (quo_run_scenario (run));
   gboolean is_still = options->animation.kind == QUO_ANIMATION_NONE;
   gboolean is_figure = g_str_equal (klass->id, "figure");
   gboolean has_time_axis = klass->strip != NULL || is_figure;
+  gboolean has_network = quo_diagram_class_includes (klass, &quo_network_diagram);
 
   if (narrated != NULL && (!is_still || is_figure || options->at != NULL || options->is_in_steps
                            || options->figure != NULL || g_str_equal (klass->id, "sequence")))
@@ -590,13 +595,12 @@ say_what_is_ignored (QuoRun                 *run,
       && (options->from != NULL || options->to != NULL))
     g_printerr (_("--from and --to have no effect on a still image of the %s view; use --at or "
                   "--animate\n"), klass->id);
-  warn_of_option (options->is_all && !has_time_axis && !g_str_equal (klass->id, "network"), "--all",
-                  klass);
+  warn_of_option (options->is_all && !has_time_axis && !has_network, "--all", klass);
   warn_of_option (options->is_to_scale && klass->rows == NULL, "--to-scale", klass);
   warn_of_option (options->only != NULL && g_strv_contains (without_events, klass->id), "--only",
                   klass);
-  warn_of_option (options->model != NULL && !g_strv_contains (with_model, klass->id), "--model",
-                  klass);
+  warn_of_option (options->model != NULL && !has_network && !g_strv_contains (with_model, klass->id),
+                  "--model", klass);
   warn_of_option (options->selected != NULL && g_str_equal (klass->id, "models"), "--select",
                   klass);
   if (options->is_transparent && is_gif (options))

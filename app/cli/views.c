@@ -4,6 +4,7 @@
 
 #include "cli.h"
 
+#include "diagram/pair.h"
 #include "diagram/registry.h"
 
 QuoExit
@@ -28,6 +29,9 @@ quo_command_views (int    argc,
       g_print ("%s\n", classes[i]->id);
   if (quo_diagram_class_find ("figure")->is_offered (run))
     g_print ("figure\n");
+  for (guint i = 0; quo_diagram_pair_get (i) != NULL; i++)
+    if (quo_diagram_pair_get (i)->is_offered (run))
+      g_print ("%s\n", quo_diagram_pair_get (i)->id);
 
   return quo_cli_limit (run);
 }

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-diagram_sources = files ('diagram.c', 'registry.c', 'view.c')
+diagram_sources = files ('diagram.c', 'pair.c', 'registry.c', 'view.c')
 subdir ('advice')
 subdir ('algorithm')
 subdir ('captions')

@@ -7,6 +7,7 @@
 #include "diagram/algorithm/algorithm.h"
 #include "diagram/classes-private.h"
 #include "diagram/exercise/exercise.h"
+#include "diagram/pair.h"
 
 #include <string.h>
 
@@ -54,6 +55,9 @@ quo_diagram_class_find (const char *id)
   for (guint i = 0; classes[i] != NULL; i++)
     if (strcmp (classes[i]->id, id) == 0)
       return classes[i];
+  for (guint i = 0; quo_diagram_pair_get (i) != NULL; i++)
+    if (strcmp (quo_diagram_pair_get (i)->id, id) == 0)
+      return quo_diagram_pair_get (i);
   if (strcmp (id, quo_exercise_diagram.id) == 0)
     return &quo_exercise_diagram;
   /* These three are only for lessons, and the figure cannot be the view of a step. */

@@ -119,6 +119,14 @@ quo_window_export_drawing (QuoWindow *self)
                          &self->chooser, on_file_chosen, self, NULL);
 }
 
+/* Returns the pair of views that the two panes show, or NULL. */
+const QuoDiagramClass *
+quo_window_shown_pair (QuoWindow *self)
+{
+  return quo_export_find_pair (quo_pane_diagram_view (quo_run_page_pane (self->page, 0)),
+                               quo_pane_diagram_view (quo_run_page_pane (self->page, 1)));
+}
+
 /* Draws the active view or page. Returns NULL if it shows nothing. */
 QuoScene *
 quo_window_draw_in_use (QuoWindow *self)
@@ -181,6 +189,10 @@ copy_diagram (QuoWindow *self)
     view = quo_pane_diagram_view (quo_run_page_main_pane (self->page));
   if (!gtk_widget_get_mapped (GTK_WIDGET (view)))
     return FALSE;
+
+  const QuoDiagramClass *pair = quo_window_shown_pair (self);
+
+  choice.figure.view = pair != NULL ? pair->id : NULL;
   choice.figure.hidden
     = quo_canvas_view (quo_diagram_view_canvas (view))->content.hidden & QUO_FIGURE_LAMPORT;
 

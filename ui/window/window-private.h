@@ -202,6 +202,7 @@ gboolean quo_window_load_history (QuoWindow *self,
                                   QuoTypedHistory *typed,
                                   GError **error);
 
+const QuoDiagramClass *quo_window_shown_pair (QuoWindow *self);
 QuoScene *quo_window_draw_in_use (QuoWindow *self);
 void quo_window_enable_exports (QuoWindow *self);
 

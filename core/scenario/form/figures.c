@@ -10,8 +10,9 @@
 #define REQ QUO_KEY_REQUIRED
 
 static const char *const views[] = {
-  "figure", "network", "sequence", "space-time", "states",    "logs", "stores",
-  "spread", "history", "models",   "monitor",    "algorithm", NULL,
+  "figure",  "network",   "sequence",       "space-time",     "states",
+  "logs",    "stores",    "spread",         "history",        "models",
+  "monitor", "algorithm", "states+network", "network+spread", NULL,
 };
 static const QuoForm view_form = {
   .kind = QUO_FORM_ENUM,

@@ -23,6 +23,11 @@ quo_view_is_offered (const char           *id,
 
   g_return_val_if_fail (id != NULL && declaration != NULL, FALSE);
 
+  /* The other view of each pair, Network, suits every protocol. */
+  if (strcmp (id, "states+network") == 0)
+    id = "states";
+  else if (strcmp (id, "network+spread") == 0)
+    id = "spread";
   if (strcmp (id, "space-time") == 0)
     return quo_declaration_n_messages (declaration) > 0;
   if (strcmp (id, "logs") == 0)

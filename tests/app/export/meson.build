@@ -14,6 +14,7 @@ foreach name : [
   'moments',
   'own-captions',
   'page',
+  'pairs',
   'portable-exports',
   'punctuation',
   'series',

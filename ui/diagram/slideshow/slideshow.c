@@ -5,6 +5,7 @@
 #include "base/each.h"
 #include "base/gettext.h"
 #include "diagram/lesson/beats-private.h"
+#include "diagram/pair.h"
 #include "diagram/picture/view-choice.h"
 #include "diagram/registry.h"
 #include "diagram/shared/hidden-boxes.h"
@@ -213,7 +214,7 @@ lay_out (QuoSlideshow *self, GCancellable *cancellable)
     .view = make_view (self),
     .is_revealed = quo_show_can_reveal (klass),
     .room = { self->page.room.width, self->page.room.height },
-    .least = given > 0 ? given : unit * TEXT_SIZE_MIN,
+    .least = given > 0 ? given : unit * TEXT_SIZE_MIN * quo_diagram_class_text_share (klass),
     .most = given > 0 ? given : unit * TEXT_SIZE_MAX,
     .least_whole = given > 0 ? 0 : unit * TEXT_SIZE_WHOLE,
     .times = self->times,
@@ -275,6 +276,24 @@ quo_slideshow_decisive (QuoSlideshow *self)
   return self->concluding;
 }
 
+/* Returns the slide that tells of @event or of its cause. If none does, returns the last slide that
+ * is not later than @event, or else the first. */
+guint
+quo_slideshow_find_event (QuoSlideshow *self, guint32 event)
+{
+  QuoEvent sought;
+  guint nth = quo_slideshow_count (self) - 1;
+
+  quo_trace_read (self->beats->trace, event, &sought);
+  for (guint i = 0; i < self->told->len; i++)
+    quo_each (const guint32, told, ((QuoBeatState *) self->told->pdata[i])->events)
+      if (*told == event || *told == sought.cause)
+        return i;
+  while (nth > 0 && quo_slideshow_time (self, nth) > sought.time)
+    nth--;
+  return nth;
+}
+
 /* Returns the time that slide @nth holds. */
 QuoTime
 quo_slideshow_time (QuoSlideshow *self, guint nth)
@@ -320,7 +339,9 @@ char *
 quo_slideshow_describe_shrinkage (QuoSlideshow *self)
 {
   double size = quo_slideshow_text_size (self), given = self->picture.text_size;
-  double wanted = given > 0 ? given : self->page.unit * TEXT_SIZE_WARNED;
+  double share = quo_diagram_class_text_share (quo_diagram_class (self->diagram));
+  double warned = TEXT_SIZE_WARNED - (1 - share) * TEXT_SIZE_MIN;
+  double wanted = given > 0 ? given : self->page.unit * warned;
 
   if (size < wanted)
     size = measure_smallest_text (self);

@@ -29,6 +29,7 @@ void quo_slideshow_free (QuoSlideshow *self);
 
 guint quo_slideshow_count (QuoSlideshow *self);
 guint quo_slideshow_decisive (QuoSlideshow *self);
+guint quo_slideshow_find_event (QuoSlideshow *self, guint32 event);
 QuoTime quo_slideshow_time (QuoSlideshow *self, guint nth);
 const char *quo_slideshow_sentence (QuoSlideshow *self, guint nth);
 double quo_slideshow_text_size (QuoSlideshow *self);

@@ -467,7 +467,7 @@ light (gpointer data, guint64 thing, QuoStyle style)
 static gboolean
 leaves_nodes_to_graph (QuoSpread *self, const QuoView *view)
 {
-  return view->viewport.is_beside_graph && !view->content.is_picture
+  return view->viewport.is_beside_graph
          && (self->rounds->epidemic.pushes || self->rounds->epidemic.pulls)
          && (view->content.is_presented || self->n_nodes <= QUO_SPREAD_NAMES_MAX);
 }

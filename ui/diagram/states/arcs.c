@@ -34,6 +34,36 @@ typedef struct
   guint   number;
 } ArcLabel;
 
+static void
+light_move (QuoStatesFrame *frame,
+            const QuoMove  *move,
+            double          strength)
+{
+  QuoStatesView *self = frame->self;
+
+  for (guint a = 0; a < self->layout.n_arcs; a++)
+    if (self->layout.arcs[a].from == self->state_of[move->from] &&
+        self->layout.arcs[a].to == self->state_of[move->to])
+      frame->lit[a] = MAX (frame->lit[a], strength);
+}
+
+/* A slide marks the arcs that were taken since the slide before it. */
+static void
+light_slide (QuoStatesFrame *frame)
+{
+  const QuoMove *moves = quo_census_moves (frame->self->census);
+
+  for (guint i = frame->n_moves; i > 0 && frame->n_moves - i < LOOK_BACK; i--)
+    {
+      const QuoMove *move = &moves[i - 1];
+
+      if (quo_trace_time (frame->self->trace, move->event) < frame->view->content.from)
+        break;
+      if (move->is_move)
+        light_move (frame, move, 1);
+    }
+}
+
 /* Finds out which arcs were taken so lately that they still glow. The latest one does until
  * the next is taken. */
 void
@@ -46,6 +76,8 @@ quo_states_light (QuoStatesFrame *frame)
 
   if (frame->view->content.staging != NULL)
     quo_states_light_step (frame);
+  else if (quo_states_is_slide (frame))
+    light_slide (frame);
   for (guint i = self->format.has_counts ? frame->n_moves : 0;
        i > 0 && frame->n_moves - i < LOOK_BACK; i--)
     {
@@ -56,10 +88,7 @@ quo_states_light (QuoStatesFrame *frame)
       if (!move->is_move)
         continue;
       double strength = MAX (1 - (double) age / (double) glow, is_latest ? LIT_LAST : 0);
-      for (guint a = 0; a < self->layout.n_arcs; a++)
-        if (self->layout.arcs[a].from == self->state_of[move->from] &&
-            self->layout.arcs[a].to == self->state_of[move->to])
-          frame->lit[a] = MAX (frame->lit[a], strength);
+      light_move (frame, move, strength);
       is_latest = FALSE;
     }
 }

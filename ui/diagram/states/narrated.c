@@ -145,3 +145,12 @@ quo_states_is_in_step (const QuoStatesFrame *frame, QuoEventKind kind)
       return TRUE;
   return FALSE;
 }
+
+/* A slide has no counts. Its time range begins after the slide before it. */
+gboolean
+quo_states_is_slide (const QuoStatesFrame *frame)
+{
+  const QuoViewContent *content = &frame->view->content;
+
+  return content->is_presented && content->staging == NULL && !frame->self->format.has_counts;
+}

@@ -679,7 +679,9 @@ draw_life_arc (QuoStatesFrame *frame,
   guint n = quo_trace_index_marks_until (frame->self->index, kind, frame->time);
   QuoStatesView *self = frame->self;
   gboolean is_staged = frame->view->content.staging != NULL;
-  gboolean is_lit = is_staged && quo_states_is_in_step (frame, kind);
+  guint n_earlier = quo_trace_index_marks_until (self->index, kind, frame->view->content.from - 1);
+  gboolean is_lit = is_staged ? quo_states_is_in_step (frame, kind)
+                              : quo_states_is_slide (frame) && n > n_earlier;
   gboolean is_dark = is_staged ? is_lit : n > 0 || !self->format.has_counts;
   QuoStyle dark = is_lit ? QUO_STYLE_TRANSITION_LIT : QUO_STYLE_TEXT;
   g_autofree char *name

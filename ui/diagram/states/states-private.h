@@ -356,6 +356,7 @@ guint32  quo_states_candidates    (const QuoPalette      *palette,
 gboolean quo_states_restarts_anew (const QuoStatesView   *self);
 
 /* narrated.c */
+gboolean quo_states_is_slide (const QuoStatesFrame *frame);
 void     quo_states_narrate       (QuoStatesFrame        *frame);
 gint64   quo_states_role_of       (const QuoStatesFrame  *frame,
                                    guint                  node);

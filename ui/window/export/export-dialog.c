@@ -465,14 +465,26 @@ quo_export_dialog_present (GtkWindow *parent,
   return self;
 }
 
+/* Returns the diagram of the dialog's own view, or its pair with another that is on screen. */
+static const QuoDiagramClass *
+find_shown_class (QuoExportDialog *self)
+{
+  for (guint i = 1; i < self->views->len; i++)
+    {
+      const QuoDiagramClass *pair
+        = quo_export_find_pair (self->views->pdata[0], self->views->pdata[i]);
+
+      if (pair != NULL)
+        return pair;
+    }
+  return quo_canvas_diagram_class (quo_diagram_view_canvas (self->views->pdata[0]));
+}
+
 static void
 select_own_view (QuoExportDialog *self)
 {
-  QuoDiagramView *view = self->views->pdata[0];
-
-  if (!gtk_widget_get_mapped (GTK_WIDGET (view))
-      || !quo_export_form_select_view (self,
-                                       quo_canvas_diagram_class (quo_diagram_view_canvas (view))))
+  if (!gtk_widget_get_mapped (self->views->pdata[0])
+      || !quo_export_form_select_view (self, find_shown_class (self)))
     gtk_drop_down_set_selected (self->source, 0);
 }
 

@@ -5,6 +5,7 @@
 #include "window/export/export-dialog-private.h"
 
 #include "diagram/figure/live.h"
+#include "diagram/pair.h"
 #include "diagram/registry.h"
 #include "exercise/exercise.h"
 #include "history/classroom.h"
@@ -488,6 +489,15 @@ list_sources (QuoExportDialog *self, GArray *figures, GtkStringList *titles)
         continue;
       g_array_append_vals (figures, &(QuoFigureSpec){ .view = klass->id }, 1);
       gtk_string_list_append (titles, _ (klass->title));
+    }
+  for (guint i = 0; diagram != NULL && quo_diagram_pair_get (i) != NULL; i++)
+    {
+      const QuoDiagramClass *pair = quo_diagram_pair_get (i);
+
+      if (!pair->is_offered (quo_diagram_run (diagram)))
+        continue;
+      g_array_append_vals (figures, &(QuoFigureSpec){ .view = pair->id }, 1);
+      gtk_string_list_append (titles, _ (pair->title));
     }
   return row;
 }

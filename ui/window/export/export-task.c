@@ -5,6 +5,7 @@
 
 #include "window/export/export-task.h"
 
+#include "diagram/pair.h"
 #include "diagram/registry.h"
 #include "document/reading.h"
 #include "export/steps.h"
@@ -163,6 +164,21 @@ keep_texts (Export *self)
     picture->captions[i] = keep_text (self, picture->captions[i]);
 }
 
+/* Returns the pair that these two views form on the screen, or NULL. */
+const QuoDiagramClass *
+quo_export_find_pair (QuoDiagramView *one, QuoDiagramView *other)
+{
+  QuoCanvas *first = quo_diagram_view_canvas (one), *second = quo_diagram_view_canvas (other);
+  QuoRun *run = quo_document_run (quo_canvas_document (first));
+  const QuoDiagramClass *pair
+    = quo_diagram_pair_find (quo_canvas_diagram_class (first), quo_canvas_diagram_class (second));
+  gboolean are_shown
+    = gtk_widget_get_mapped (GTK_WIDGET (one)) && gtk_widget_get_mapped (GTK_WIDGET (other));
+  gboolean share_run = run != NULL && quo_canvas_document (first) == quo_canvas_document (second);
+
+  return pair != NULL && are_shown && share_run && pair->is_offered (run) ? pair : NULL;
+}
+
 /* At time 0 nothing has happened yet, so the export chooses the moment. */
 static gboolean
 shows_current_moment (const QuoExportRequest *request,
@@ -173,7 +189,7 @@ shows_current_moment (const QuoExportRequest *request,
   gboolean is_still = choice->animation.kind == QUO_ANIMATION_NONE && choice->page == NULL;
 
   return choice->follows_playhead && is_still && choice->figure.n_times == 0
-         && request->view == quo_canvas_diagram_class (canvas)
+         && quo_diagram_class_includes (request->view, quo_canvas_diagram_class (canvas))
          && !quo_diagram_class_has_axis (request->view)
          && quo_canvas_view (canvas)->interaction.time > 0;
 }

@@ -40,6 +40,7 @@ typedef struct
 gboolean  quo_export_omits_narration (QuoDocument *document);
 const char *quo_export_describe_omitted_narration (void);
 gboolean  quo_export_can_be_english (QuoDiagramView      *widget);
+const QuoDiagramClass *quo_export_find_pair (QuoDiagramView *one, QuoDiagramView *other);
 gboolean  quo_export_is_in_sight (QuoDiagramView         *widget,
                                   const QuoPictureChoice *choice);
 QuoJob   *quo_export_start       (QuoDocument            *document,
