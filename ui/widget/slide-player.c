@@ -16,6 +16,8 @@
 /* Motion that starts within a slide finds its place in such steps, s. */
 #define SEEK_S 0.02
 
+#define LIFE_EVENTS (1U << QUO_EVENT_CRASH | 1U << QUO_EVENT_RESTART | 1U << QUO_EVENT_RESUME)
+
 /* The input and the result of a job. */
 typedef struct
 {
@@ -39,12 +41,16 @@ struct _QuoSlidePlayer
   GtkWidget *widget;
 
   QuoSlideFormat format; /* of the latest job */
-  gboolean is_stale;     /* the run has changed since */
+  gboolean is_stale;     /* the scenario or its run has changed since */
   gboolean has_failed;
   QuoJob *job;
   Deck *deck; /* may be NULL */
   gboolean has_begun;
   guint nth;
+
+  gboolean has_fault; /* new slides stop at it, unless the time has moved on */
+  guint fault_node;
+  QuoTime fault_time;
 
   guint tick;      /* 0 while the slide holds */
   double seconds;  /* of its motion */
@@ -147,6 +153,12 @@ set_slide (QuoSlidePlayer *self, guint nth)
   self->nth = nth;
 }
 
+static gboolean
+is_at_fault (QuoSlidePlayer *self)
+{
+  return self->has_fault && quo_document_time (self->document) == self->reached;
+}
+
 /* Several slides may have one time, so the current one stays for as long as it can. */
 static void
 follow_time (QuoSlidePlayer *self)
@@ -163,6 +175,46 @@ follow_time (QuoSlidePlayer *self)
 }
 
 static void
+hold_slide (QuoSlidePlayer *self, guint nth)
+{
+  quo_player_pause (self->player);
+  stop_motion (self);
+  set_slide (self, nth);
+  set_time (self, quo_slideshow_time (self->deck->show, nth));
+}
+
+/* Returns QUO_NO_EVENT if the run lacks the fault, as it does after an undo. */
+static guint32
+find_fault (QuoSlidePlayer *self)
+{
+  QuoTrace *trace = quo_run_trace (self->deck->run);
+  guint32 first = quo_trace_find (trace, self->fault_time - 1);
+
+  for (guint32 i = quo_trace_find (trace, self->fault_time); i-- > first;)
+    if ((LIFE_EVENTS & 1U << quo_trace_kind (trace, i)) != 0
+        && quo_trace_node (trace, i) == self->fault_node)
+      return i;
+  return QUO_NO_EVENT;
+}
+
+/* A fault that no slide tells of appears under the sentence before it, since the next one would give
+ * away what comes of it. */
+static void
+choose_slide (QuoSlidePlayer *self)
+{
+  guint32 fault = is_at_fault (self) ? find_fault (self) : QUO_NO_EVENT;
+
+  self->has_fault = fault != QUO_NO_EVENT;
+  if (self->has_fault)
+    {
+      hold_slide (self, quo_slideshow_find_event (self->deck->show, fault));
+      set_time (self, MAX (self->reached, self->fault_time));
+    }
+  else if (!self->has_begun)
+    hold_slide (self, 0);
+}
+
+static void
 on_laid_out (gpointer deck, const GError *error, gpointer user_data)
 {
   QuoSlidePlayer *self = user_data;
@@ -172,12 +224,8 @@ on_laid_out (gpointer deck, const GError *error, gpointer user_data)
   g_clear_pointer (&self->deck, deck_free);
   self->deck = deck;
   self->has_failed = deck == NULL;
-  if (deck != NULL && !self->has_begun)
-    {
-      quo_player_pause (self->player);
-      set_slide (self, 0);
-      set_time (self, quo_slideshow_time (self->deck->show, 0));
-    }
+  if (deck != NULL)
+    choose_slide (self);
   self->has_begun = TRUE;
   g_signal_emit (self, changed_signal, 0);
 }
@@ -220,12 +268,22 @@ start (QuoSlidePlayer *self, const QuoSlideFormat *format)
 }
 
 static void
-on_run (QuoSlidePlayer *self)
+forget_deck (QuoSlidePlayer *self)
 {
   self->is_stale = TRUE;
   self->nth = 0;
   stop_motion (self);
+  g_clear_pointer (&self->job, quo_job_stop);
+  g_clear_pointer (&self->deck, deck_free);
   g_signal_emit (self, changed_signal, 0);
+}
+
+/* A simulation may also end without a new run. */
+static void
+on_running (QuoSlidePlayer *self)
+{
+  if (self->is_stale)
+    g_signal_emit (self, changed_signal, 0);
 }
 
 static void
@@ -269,7 +327,12 @@ quo_slide_player_new (QuoDocument *document, QuoPlayer *player, GtkWidget *widge
   self->document = g_object_ref (document);
   self->player = g_object_ref (player);
   self->widget = widget;
-  g_signal_connect_object (document, "notify::run", G_CALLBACK (on_run), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (document, "notify::run", G_CALLBACK (forget_deck), self,
+                           G_CONNECT_SWAPPED);
+  g_signal_connect_object (document, "notify::scenario", G_CALLBACK (forget_deck), self,
+                           G_CONNECT_SWAPPED);
+  g_signal_connect_object (document, "notify::is-running", G_CALLBACK (on_running), self,
+                           G_CONNECT_SWAPPED);
   return self;
 }
 
@@ -312,20 +375,22 @@ needs_layout (QuoSlidePlayer *self, const QuoSlideFormat *format)
  * quo_slide_player_draw:
  *
  * Returns: (transfer full) (nullable): the slide at the document's time. It has an earlier format
- *   until "changed" is emitted.
+ *   until "changed" is emitted. After an edit, there is none until then.
  */
 QuoScene *
 quo_slide_player_draw (QuoSlidePlayer *self, const QuoSlideFormat *format)
 {
   QuoRun *run = quo_document_run (self->document);
+  gboolean awaits_run = self->is_stale && quo_document_is_running (self->document);
 
-  if (run == NULL || !suits (run))
+  if (run == NULL || !suits (run) || awaits_run)
     return NULL;
   if (needs_layout (self, format))
     start (self, format);
   if (self->deck == NULL)
     return NULL;
-  follow_time (self);
+  if (!is_at_fault (self))
+    follow_time (self);
   return quo_slideshow_draw (self->deck->show, self->nth,
                              MIN (quo_document_time (self->document),
                                   quo_run_end (self->deck->run)));
@@ -375,6 +440,7 @@ quo_slide_player_go (QuoSlidePlayer *self, gboolean is_forward)
 
   g_object_get (gtk_widget_get_settings (self->widget), "gtk-enable-animations", &is_animated,
                 NULL);
+  self->has_fault = FALSE;
   quo_player_pause (self->player);
   stop_motion (self);
   follow_time (self);
@@ -386,4 +452,36 @@ quo_slide_player_go (QuoSlidePlayer *self, gboolean is_forward)
     start_motion (self);
   else
     set_time (self, quo_slideshow_time (show, self->nth));
+}
+
+/* Shows slide @nth at once, or the last if there are fewer. */
+void
+quo_slide_player_go_to (QuoSlidePlayer *self, guint nth)
+{
+  if (self->deck == NULL)
+    return;
+  self->has_fault = FALSE;
+  hold_slide (self, MIN (nth, quo_slideshow_count (self->deck->show) - 1));
+}
+
+/* To be called after an edit that crashes, restarts or resumes @node at @time. The new slides then
+ * stop at the one that tells of it. */
+void
+quo_slide_player_stop_at_fault (QuoSlidePlayer *self, guint node, QuoTime time)
+{
+  if (!quo_slide_player_has_slides (self))
+    return;
+  quo_player_pause (self->player);
+  self->has_fault = TRUE;
+  self->fault_node = node;
+  self->fault_time = time;
+  self->reached = quo_document_time (self->document);
+}
+
+/* Returns the number of slides, which is 0 until they are laid out, and the current one. */
+guint
+quo_slide_player_count (QuoSlidePlayer *self, guint *ret_nth)
+{
+  *ret_nth = self->nth;
+  return self->deck != NULL ? quo_slideshow_count (self->deck->show) : 0;
 }

@@ -2,7 +2,8 @@
 #pragma once
 
 /* Keeps the slides of a document's run, and plays from one to the next. The slide follows the
- * document's time. A thread lays the slides out; the earlier ones stay until it has finished. */
+ * document's time. A thread lays the slides out. Those of an earlier format stay until it has
+ * finished, but those of an earlier run do not. */
 
 #include "diagram/diagram.h"
 #include "document/player.h"
@@ -28,5 +29,8 @@ QuoSlidePlayer *quo_slide_player_new (QuoDocument *document, QuoPlayer *player, 
 gboolean quo_slide_player_has_slides (QuoSlidePlayer *self);
 QuoScene *quo_slide_player_draw (QuoSlidePlayer *self, const QuoSlideFormat *format);
 void quo_slide_player_go (QuoSlidePlayer *self, gboolean is_forward);
+void quo_slide_player_go_to (QuoSlidePlayer *self, guint nth);
+void quo_slide_player_stop_at_fault (QuoSlidePlayer *self, guint node, QuoTime time);
+guint quo_slide_player_count (QuoSlidePlayer *self, guint *ret_nth);
 
 G_END_DECLS

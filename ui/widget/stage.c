@@ -2,6 +2,7 @@
 
 #include "widget/stage.h"
 
+#include "diagram/pair.h"
 #include "diagram/registry.h"
 #include "widget/mosaic.h"
 #include "widget/step-loader.h"
@@ -12,6 +13,8 @@
 
 /* The diagram is laid out for this height, px, and then enlarged for the projector. */
 #define LAYOUT_HEIGHT 380.0
+
+#define WITHHELD_PARTS (QUO_FIGURE_AXIS | QUO_FIGURE_MODELS | QUO_FIGURE_VERDICT)
 
 struct _QuoStage
 {
@@ -49,7 +52,7 @@ on_extended (QuoStage *self)
   gtk_widget_queue_draw (GTK_WIDGET (self));
 }
 
-/* Returns NULL if there are no slides, and an empty scene while the first ones are laid out. */
+/* Returns NULL if there are no slides, or while they are laid out. */
 static QuoScene *
 draw_slide (QuoStage *self, double *ret_scale)
 {
@@ -63,7 +66,7 @@ draw_slide (QuoStage *self, double *ret_scale)
     return NULL;
   self->slide = quo_slide_player_draw (self->slides, &format);
   if (self->slide == NULL)
-    return quo_slide_player_has_slides (self->slides) ? self->scene : NULL;
+    return NULL;
   *ret_scale = fmin (format.width / quo_scene_get_width (self->slide),
                      format.height / quo_scene_get_height (self->slide));
   return self->slide;
@@ -83,7 +86,8 @@ quo_stage_scene (QuoStage *self, double *ret_scale)
   QuoRun *run
     = self->document != NULL ? quo_document_run (self->document) : NULL;
   double height = gtk_widget_get_height (GTK_WIDGET (self));
-  double scale = MAX (height / LAYOUT_HEIGHT, 1) * self->text_size;
+  double share = quo_diagram_class_text_share (self->klass);
+  double scale = MAX (share * height / LAYOUT_HEIGHT, 1) * self->text_size;
   QuoView view = *quo_canvas_view (quo_diagram_view_canvas (self->source));
 
   view.viewport.width = gtk_widget_get_width (GTK_WIDGET (self)) / scale;
@@ -102,6 +106,12 @@ quo_stage_scene (QuoStage *self, double *ret_scale)
 
   if (slide != NULL)
     return slide;
+  /* The diagram that stands in for a slide gives away as little. */
+  if (self->slides != NULL && quo_slide_player_has_slides (self->slides))
+    {
+      view.content.hides_future = TRUE;
+      view.content.hidden |= WITHHELD_PARTS;
+    }
   if (self->diagram == NULL && run != NULL && self->klass != NULL
       && self->klass->is_offered (run))
     self->diagram = quo_diagram_new (self->klass, run, self->metrics);

@@ -5,8 +5,6 @@
 #include "window/window-handlers.h"
 #include "window/window-private.h"
 
-#include "sim/consensus.h"
-
 #include <glib/gi18n-lib.h>
 
 static void
@@ -32,27 +30,6 @@ inhibit_idle (GtkWidget *presentation, GtkWindow *window)
     g_signal_connect (presentation, "unmap", G_CALLBACK (allow_idle), GUINT_TO_POINTER (cookie));
 }
 
-/* States has no logs, although the narration speaks of them. Returns the pane beside @pane that has
- * them on a ring, or NULL. */
-static QuoPane *
-find_missing_ring (QuoWindow *self, QuoPane *pane)
-{
-  QuoRun *run = quo_document_run (self->document);
-
-  if (run == NULL || g_strcmp0 (quo_pane_view (pane), "states") != 0
-      || !quo_declaration_elects_for_log (quo_trace_declaration (quo_run_trace (run))))
-    return NULL;
-  for (guint i = 0; i < 2; i++)
-    {
-      QuoPane *other = quo_run_page_pane (self->page, i);
-
-      if (gtk_widget_get_mapped (GTK_WIDGET (other))
-          && g_strcmp0 (quo_pane_view (other), "network") == 0)
-        return other;
-    }
-  return NULL;
-}
-
 void
 quo_window_on_present (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
@@ -65,16 +42,14 @@ quo_window_on_present (GSimpleAction *action, GVariant *parameter, gpointer user
     }
 
   QuoPane *pane = quo_run_page_active_pane (self->page);
-  QuoPane *ring = find_missing_ring (self, pane);
+  const QuoDiagramClass *pair = quo_window_shown_pair (self);
 
   self->presentation = QUO_PRESENTATION (
     quo_presentation_new (quo_run_page_lesson (self->page), self->player,
                           quo_pane_diagram_view (pane)));
-  if (ring != NULL)
-    quo_presentation_add_network (self->presentation, quo_pane_diagram_view (ring));
-  quo_presentation_add_review (self->presentation, quo_run_page_review (self->page));
   quo_presentation_set_theme (self->presentation, quo_appearance_theme (self->appearance));
-  quo_stage_set_diagram (quo_presentation_stage (self->presentation), quo_pane_view (pane));
+  quo_stage_set_diagram (quo_presentation_stage (self->presentation),
+                         pair != NULL ? pair->id : quo_pane_view (pane));
   g_signal_connect (self->presentation, "map", G_CALLBACK (inhibit_idle), self);
   gtk_stack_add_named (self->stack, GTK_WIDGET (self->presentation), "present");
   gtk_stack_set_visible_child_name (self->stack, "present");

@@ -303,17 +303,18 @@ some_edits_are_not_played (Fixture *fixture, gconstpointer data)
 }
 
 static void
-present_has_the_captions_and_the_ending (Fixture *fixture, gconstpointer data)
+present_leaves_the_ending_to_the_window (Fixture *fixture, gconstpointer data)
 {
   open_at_end (fixture, "Quorums");
   do_action (fixture, "win.present");
   set_value (fixture, "/options/read-quorum", "1");
-  wait_until (is_playing (fixture));
-  g_assert_true (shows (fixture->window->presentation, "The edit changes the run from"));
-  pause_at_end (fixture);
-  g_assert_true (shows (fixture->window->presentation, "bob read 0"));
-  g_assert_true (shows (fixture->window->presentation, "bob's read x returned 1."));
+  hands_rest (fixture->window);
+  g_assert_cmpint (played_from, ==, -1);
+  g_assert_false (shows (fixture->window->presentation, "Before:"));
   do_action (fixture, "win.present");
+  pause_at_end (fixture);
+  g_assert_true (shows (fixture->window, "bob read 0"));
+  g_assert_true (shows (fixture->window, "bob's read x returned 1."));
 }
 
 /* The first slide must not tell the outcome. */
@@ -378,7 +379,7 @@ main (int argc, char **argv)
       playback_does_not_change_what_an_author_builds, AS_USER },
     { "a-quick-series-is-one-edit", a_quick_series_is_one_edit, AS_USER },
     { "some-edits-are-not-played", some_edits_are_not_played, AS_USER },
-    { "present-has-the-captions-and-the-ending", present_has_the_captions_and_the_ending, AS_USER },
+    { "present-leaves-the-ending-to-the-window", present_leaves_the_ending_to_the_window, AS_USER },
     { "present-omits-an-earlier-ending", present_omits_an_earlier_ending, AS_USER },
     { "a-chain-leads-to-its-lesson", a_chain_leads_to_its_lesson, AS_USER },
   };

@@ -232,10 +232,10 @@ the_ring_closes_up (Fixture *fixture, gconstpointer data)
 }
 
 static void
-check_presented_ring (Fixture *fixture, guint n_stages)
+check_presented_ring (Fixture *fixture, gboolean has_states)
 {
   double scale = 1;
-  guint n_entries = 0, n_timers = 0;
+  guint n_entries = 0, n_timers = 0, n_states = 0;
   QuoTime time = quo_document_time (fixture->document);
 
   do_action (fixture, "win.present");
@@ -244,18 +244,18 @@ check_presented_ring (Fixture *fixture, guint n_stages)
   wait_until_idle (fixture->window);
   quo_document_set_time (fixture->document, time);
 
-  GtkWidget *first = find_widget (GTK_WIDGET (fixture->window), QUO_TYPE_STAGE);
-  GtkWidget *last = gtk_widget_get_last_child (gtk_widget_get_parent (first));
-  QuoScene *scene = quo_stage_scene (QUO_STAGE (last), &scale);
+  QuoScene *scene
+    = quo_stage_scene (quo_presentation_stage (fixture->window->presentation), &scale);
 
-  g_assert_cmpuint (first == last ? 1 : 2, ==, n_stages);
   for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
     {
       n_entries += g_strcmp0 (quo_scene_get_text (scene, i), "x = 7") == 0;
+      n_states += g_strcmp0 (quo_scene_get_text (scene, i), "candidate") == 0;
       n_timers += quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_ARC
                   && quo_scene_get_style (scene, i) == QUO_STYLE_TEXT
                   && quo_scene_get_id (scene, i) != 0;
     }
+  g_assert_cmpuint (n_states, ==, has_states ? 1 : 0);
   g_assert_cmpuint (n_entries, ==, 5);
   g_assert_cmpuint (n_timers, ==, 4);
   do_action (fixture, "win.present");
@@ -266,10 +266,10 @@ static void
 present_has_the_logs_and_timers (Fixture *fixture, gconstpointer data)
 {
   open_ring (fixture, TRUE);
-  check_presented_ring (fixture, 2);
+  check_presented_ring (fixture, TRUE);
   wait_until_idle (fixture->window);
   click_label (fixture, "Network");
-  check_presented_ring (fixture, 1);
+  check_presented_ring (fixture, FALSE);
 }
 
 int

@@ -160,6 +160,115 @@ the_menu_exports_the_active_view (Fixture *fixture, gconstpointer data)
   g_assert_true (g_str_has_prefix (bytes, "%PDF"));
 }
 
+static void
+open_starter (Fixture *fixture, const char *card)
+{
+  click_label (fixture, card);
+  wait_until (quo_player_is_playing (quo_window_player (fixture->window)));
+  hands_press (fixture->window, "End");
+  wait_until_idle (fixture->window);
+}
+
+static void
+press_for (Fixture *fixture, const char *key, const char *part)
+{
+  hands_press (fixture->window, key);
+  wait_until (slide_has (fixture, part));
+  wait_until_idle (fixture->window);
+}
+
+static void
+click_node (Fixture *fixture, const char *node)
+{
+  QuoPoint at;
+
+  g_assert_true (find_text (fixture, node, &at));
+  hands_click_at (get_stage (fixture), GDK_BUTTON_PRIMARY, at.x, at.y);
+}
+
+static void
+assert_diagram_stands_in (Fixture *fixture)
+{
+  g_assert_true (slide_has (fixture, "candidate"));
+  g_assert_false (slide_has (fixture, "A becomes leader"));
+  g_assert_false (slide_has (fixture, "term 2"));
+}
+
+static void
+present_stops_at_a_fault (Fixture *fixture, gconstpointer data)
+{
+  open_starter (fixture, "Raft state transitions");
+  present (fixture);
+  press_for (fixture, "space", "A becomes leader");
+  wait_until (slide_has (fixture, "no-op"));
+  /* These come after the handlers of the slides. */
+  g_signal_connect_swapped (fixture->document, "notify::scenario",
+                            G_CALLBACK (assert_diagram_stands_in), fixture);
+  g_signal_connect_swapped (fixture->document, "run-replaced",
+                            G_CALLBACK (assert_diagram_stands_in), fixture);
+  click_node (fixture, "A");
+  wait_until (slide_has (fixture, "A crashes"));
+  wait_until_idle (fixture->window);
+  g_signal_handlers_disconnect_by_func (fixture->document, assert_diagram_stands_in, fixture);
+  g_assert_true (slide_has (fixture, "A crashes") && slide_has (fixture, "3/"));
+  g_assert_false (quo_player_is_playing (quo_window_player (fixture->window)));
+  g_assert_false (shows (fixture->window->presentation, "A crashes"));
+  /* The fault has not undone what the class has seen. */
+  press_for (fixture, "Left", "A becomes leader");
+  press_for (fixture, "space", "A crashes");
+  click_node (fixture, "A");
+  wait_until (slide_has (fixture, "A restarts") && slide_has (fixture, "4/"));
+}
+
+static void
+click_control (Fixture *fixture, const char *label)
+{
+  hands_glide (get_stage (fixture), 20, 20);
+  hands_glide (get_stage (fixture), 40, 40);
+  click_label (fixture, label);
+}
+
+static void
+the_pointer_brings_the_controls (Fixture *fixture, gconstpointer data)
+{
+  open_starter (fixture, "Raft state transitions");
+  present (fixture);
+  wait_until (hands_find (fixture->window, "Leave") == NULL);
+  click_control (fixture, "Next");
+  wait_until (slide_has (fixture, "2/") && hands_find (fixture->window, "2/") != NULL);
+  click_control (fixture, "Previous");
+  wait_until (slide_has (fixture, "1/") && hands_find (fixture->window, "1/") != NULL);
+  press_for (fixture, "End", "Linearizability holds");
+  press_for (fixture, "Home", "A starts an election");
+  click_control (fixture, "Leave");
+  wait_until (fixture->window->presentation == NULL);
+}
+
+static void
+check_picture (Fixture *fixture, const char *item, const char *title)
+{
+  GtkWidget *dialog = open_dialog (fixture, item);
+  GObject *chosen = gtk_drop_down_get_selected_item (GTK_DROP_DOWN (control (dialog, "source")));
+
+  g_assert_cmpstr (gtk_string_object_get_string (GTK_STRING_OBJECT (chosen)), ==, title);
+  gtk_window_close (GTK_WINDOW (dialog));
+  hands_focus (fixture->window);
+}
+
+static void
+both_panes_are_exported_and_presented (Fixture *fixture, gconstpointer data)
+{
+  open_starter (fixture, "Gossip spread");
+  check_picture (fixture, "Slides", "Network and Spread");
+  check_picture (fixture, "Animation", "Network and Spread");
+  present (fixture);
+  g_assert_true (slide_has (fixture, "Nodes reached") && slide_has (fixture, "first contact"));
+  hands_press (fixture->window, "Escape");
+  show_views (fixture->window, "network", NULL);
+  wait_until_idle (fixture->window);
+  check_picture (fixture, "Slides", "Network");
+}
+
 int
 main (int argc, char **argv)
 {
@@ -168,6 +277,9 @@ main (int argc, char **argv)
     { "a-click-crashes-a-node-on-the-slide", a_click_crashes_a_node_on_the_slide, AS_USER },
     { "only-the-users-captions-outlast-a-crash", only_the_users_captions_outlast_a_crash, AS_USER },
     { "the-menu-exports-the-active-view", the_menu_exports_the_active_view, AS_USER },
+    { "present-stops-at-a-fault", present_stops_at_a_fault, AS_USER },
+    { "the-pointer-brings-the-controls", the_pointer_brings_the_controls, AS_USER },
+    { "both-panes-are-exported-and-presented", both_panes_are_exported_and_presented, AS_USER },
   };
 
   return run_journeys (argc, argv, "/ui/window/slideshow/", claims, G_N_ELEMENTS (claims));

@@ -13,11 +13,10 @@
 #include <math.h>
 
 /* The height is counted in lines of the smallest font. A narrow window gets one more. */
-#define SCALE_MIN       0.85
-#define LINES           4
-#define LINES_PRESENTED 3
-#define LINES_MAX       12
-#define WIDE            1200 /* px at the default text size */
+#define SCALE_MIN 0.85
+#define LINES     4
+#define LINES_MAX 12
+#define WIDE      1200 /* px at the default text size */
 
 #define LINE_SEPARATOR "\u2028"
 
@@ -29,15 +28,10 @@ struct _QuoSentenceBar
   GString *markup; /* with LINE_SEPARATOR between the lines */
   gboolean may_grow;
   int n_lines;     /* that the bar has room for */
-  int n_reserved;  /* the least of those in a wide window */
   int line_height; /* px */
   /* The text was fitted to these. */
   int width, window_width;
   guint serial; /* of the Pango context */
-
-  QuoDocument *document; /* both NULL unless the bar follows edits by itself */
-  QuoEditReview *review;
-  gboolean has_seen_edit;
 };
 
 G_DEFINE_FINAL_TYPE (QuoSentenceBar, quo_sentence_bar, GTK_TYPE_WIDGET)
@@ -85,7 +79,7 @@ reserve_lines (QuoSentenceBar *self)
   self->window_width = window_width;
   self->serial = serial;
   self->line_height = MAX (measure_text (self, sample, 0), 1);
-  self->n_lines = self->n_reserved + (is_narrow ? 1 : 0);
+  self->n_lines = LINES + (is_narrow ? 1 : 0);
   gtk_widget_queue_resize (widget);
 }
 
@@ -246,8 +240,6 @@ quo_sentence_bar_dispose (GObject *object)
       gtk_widget_unparent (GTK_WIDGET (g_steal_pointer (&self->label)));
       g_string_free (self->markup, TRUE);
     }
-  g_clear_object (&self->review);
-  g_clear_object (&self->document);
   G_OBJECT_CLASS (quo_sentence_bar_parent_class)->dispose (object);
 }
 
@@ -267,55 +259,9 @@ quo_sentence_bar_init (QuoSentenceBar *self)
 
   self->label = GTK_LABEL (label);
   self->markup = g_string_new (NULL);
-  self->n_reserved = LINES;
   quo_label_wrap (label, LINES);
   gtk_widget_set_parent (label, GTK_WIDGET (self));
   gtk_widget_set_overflow (GTK_WIDGET (self), GTK_OVERFLOW_HIDDEN);
   quo_wrap_tooltip (GTK_WIDGET (self));
   quo_after_each_frame (GTK_WIDGET (self), follow_width);
-}
-
-static void
-follow_edit (QuoSentenceBar *self)
-{
-  if (!self->has_seen_edit)
-    return;
-
-  const QuoRunChange *ending = quo_edit_review_ending (self->review);
-  g_auto (QuoBarText) text = { 0 };
-
-  text.parts[QUO_BAR_MOMENT] = quo_edit_review_caption (self->review, NULL);
-  if (ending != NULL && text.parts[QUO_BAR_MOMENT] == NULL)
-    {
-      quo_bar_text_add_answer (&text, self->document, FALSE);
-      text.parts[QUO_BAR_CONTRAST] = g_strdup (ending->contrast);
-    }
-  if (ending != NULL || text.parts[QUO_BAR_MOMENT] != NULL)
-    gtk_widget_set_visible (GTK_WIDGET (self), TRUE);
-  quo_sentence_bar_show (self, &text, TRUE);
-}
-
-static void
-on_edit (QuoSentenceBar *self)
-{
-  self->has_seen_edit = TRUE;
-}
-
-/* Returns a bar that tells the captions and the ending of each edit from now on. It is hidden until
- * the first, because the ending of an earlier edit would give the outcome away. */
-GtkWidget *
-quo_sentence_bar_new_for_edits (QuoDocument *document, QuoEditReview *review)
-{
-  QuoSentenceBar *self = g_object_new (QUO_TYPE_SENTENCE_BAR, "visible", FALSE, NULL);
-  GCallback follow = G_CALLBACK (follow_edit);
-
-  self->document = g_object_ref (document);
-  self->review = g_object_ref (review);
-  self->n_reserved = LINES_PRESENTED;
-  g_signal_connect_object (review, "changed", follow, self, G_CONNECT_SWAPPED);
-  g_signal_connect_object (document, "notify::time", follow, self, G_CONNECT_SWAPPED);
-  g_signal_connect_object (document, "notify::answer", follow, self, G_CONNECT_SWAPPED);
-  g_signal_connect_object (document, "notify::scenario", G_CALLBACK (on_edit), self,
-                           G_CONNECT_SWAPPED);
-  return GTK_WIDGET (self);
 }

@@ -3,7 +3,6 @@
 
 /* Shows sentences in a height that does not depend on them, so that no diagram moves. */
 
-#include "document/edit-review.h"
 #include "presenter/verdict-text.h"
 
 #include <gtk/gtk.h>
@@ -13,7 +12,6 @@ G_BEGIN_DECLS
 #define QUO_TYPE_SENTENCE_BAR (quo_sentence_bar_get_type ())
 G_DECLARE_FINAL_TYPE (QuoSentenceBar, quo_sentence_bar, QUO, SENTENCE_BAR, GtkWidget)
 
-GtkWidget *quo_sentence_bar_new_for_edits (QuoDocument *document, QuoEditReview *review);
 void quo_sentence_bar_show (QuoSentenceBar *self, const QuoBarText *text, gboolean may_grow);
 void quo_sentence_bar_shrink (QuoSentenceBar *self);
 const char *quo_sentence_bar_text (QuoSentenceBar *self);

@@ -7,28 +7,26 @@
 #include "widget/parts.h"
 #include "widget/primary-key.h"
 #include "widget/wrap-layout.h"
-#include "window/results/sentence-bar.h"
 
 #include <glib/gi18n-lib.h>
 
-/* The pointer goes when it has not moved for so long, s. */
+/* The pointer and the controls go when it has not moved for so long, s. */
 #define POINTER_S 2
 /* The sentence's letters are this part of the height. */
 #define SENTENCE 25
 #define SIZE_STEP 1.15
 #define SIZE_LEAST 0.5
 #define SIZE_MOST 3.0
-/* Two views side by side are enlarged less than one. */
-#define SIZE_OF_TWO 0.75
 
 struct _QuoPresentation
 {
   GtkWidget parent_instance;
 
   GtkWidget *box;
-  GtkWidget *stages; /* a grid */
+  GtkWidget *overlay; /* has @controls over @stage */
   QuoStage *stage;
-  QuoStage *companion; /* may be NULL */
+  GtkWidget *controls;
+  GtkWidget *counter;
   QuoSlidePlayer *slides; /* of @stage */
   QuoStoryStrip *strip;   /* only without slides */
   QuoLearnPage *page; /* replaces all these while the lesson has a beat */
@@ -57,17 +55,27 @@ set_font (QuoPresentation *self)
   self->font_px = font_px;
   quo_learn_page_set_font (self->page, MAX (height / SENTENCE * 4 / 7, 16), self->text_size);
   css = g_strdup_printf ("presentation storystrip { font-size: %dpx; }"
-                         "presentation sentencebar { font-size: %dpx; }"
                          "presentation learnpage { font-size: %dpx; }",
-                         font_px, MAX (font_px * 3 / 4, 14),
-                         MAX (font_px * 4 / 7, (int) (16 * self->text_size)));
+                         font_px, MAX (font_px * 4 / 7, (int) (16 * self->text_size)));
   gtk_css_provider_load_from_data (self->provider, css, -1);
 }
 
 static void
-follow_height (GtkWidget *widget)
+update_counter (QuoPresentation *self)
+{
+  guint nth = 0, count = quo_slide_player_count (self->slides, &nth);
+  g_autofree char *text = count > 0 ? g_strdup_printf ("%u/%u", nth + 1, count) : g_strdup ("");
+
+  if (!g_str_equal (text, gtk_label_get_text (GTK_LABEL (self->counter))))
+    gtk_label_set_text (GTK_LABEL (self->counter), text);
+}
+
+/* A frame decides the height, and which slide goes with the time. */
+static void
+follow_frame (GtkWidget *widget)
 {
   set_font (QUO_PRESENTATION (widget));
+  update_counter (QUO_PRESENTATION (widget));
 }
 
 static gboolean
@@ -75,7 +83,10 @@ hide_pointer (gpointer user_data)
 {
   QuoPresentation *self = user_data;
 
+  if ((gtk_widget_get_state_flags (self->controls) & GTK_STATE_FLAG_PRELIGHT) != 0)
+    return G_SOURCE_CONTINUE;
   self->pointer_source = 0;
+  gtk_widget_set_visible (self->controls, FALSE);
   gtk_widget_set_cursor_from_name (GTK_WIDGET (self), "none");
   return G_SOURCE_REMOVE;
 }
@@ -92,11 +103,27 @@ on_motion (GtkEventControllerMotion *controller,
   self->pointer_x = x;
   self->pointer_y = y;
   gtk_widget_set_cursor (GTK_WIDGET (self), NULL);
+  gtk_widget_set_visible (self->controls, TRUE);
   g_clear_handle_id (&self->pointer_source, g_source_remove);
   self->pointer_source = g_timeout_add_seconds (POINTER_S, hide_pointer, self);
 }
 
-/* A click crashes or revives a node. */
+static gboolean
+shows_slides (QuoPresentation *self)
+{
+  return gtk_widget_get_visible (self->overlay) && quo_slide_player_has_slides (self->slides);
+}
+
+/* An action precedes the other events of its instant, and could undo what the slide has told. */
+static QuoTime
+find_time_after_shown (QuoTrace *trace, QuoTime shown)
+{
+  gboolean has_events = quo_trace_find (trace, shown) > quo_trace_find (trace, shown - 1);
+
+  return has_events ? (shown / QUO_MICROSECOND + 1) * QUO_MICROSECOND : shown;
+}
+
+/* A click crashes or revives a node, and the slide that says so comes next. */
 static void
 on_clicked (QuoPresentation *self, guint64 thing)
 {
@@ -113,6 +140,12 @@ on_clicked (QuoPresentation *self, guint64 thing)
   QuoReplay *replay = quo_document_replay (self->document);
   g_autofree char *id = quo_scenario_participant (
     quo_document_scenario (self->document), (guint) node);
+  QuoTime time = quo_document_time (self->document);
+
+  if (shows_slides (self))
+    time = find_time_after_shown (quo_run_trace (run), time);
+
+  g_autofree char *at = quo_time_format (time);
 
   action = json_object_new ();
   json_object_set_string_member (
@@ -121,8 +154,11 @@ on_clicked (QuoPresentation *self, guint64 thing)
     : quo_replay_life (replay, (guint) node) == QUO_LIFE_DOWN ? "restart"
                                                               : "resume");
   json_object_set_string_member (action, "node", id);
+  json_object_set_string_member (action, "at", at);
   quo_action_complete_crash (self->document, action);
-  if (!quo_document_act (self->document, action, &error))
+  if (quo_document_act (self->document, action, &error))
+    quo_slide_player_stop_at_fault (self->slides, (guint) node, time);
+  else
     g_signal_emit_by_name (self->document, "failed", error);
 }
 
@@ -139,7 +175,7 @@ go (QuoPresentation *self, gboolean is_forward)
   QuoScenario *scenario = quo_document_scenario (self->document);
   gboolean has_story = quo_scenario_n_story (scenario) > 0;
 
-  if (gtk_widget_get_visible (self->stages) && quo_slide_player_has_slides (self->slides))
+  if (shows_slides (self))
     quo_slide_player_go (self->slides, is_forward);
   else if (has_story)
     activate (self, is_forward ? "win.story-next" : "win.story-back");
@@ -148,16 +184,28 @@ go (QuoPresentation *self, gboolean is_forward)
 }
 
 static void
+go_back (QuoPresentation *self)
+{
+  go (self, FALSE);
+}
+
+static void
+go_on (QuoPresentation *self)
+{
+  go (self, TRUE);
+}
+
+static void
+leave (QuoPresentation *self)
+{
+  activate (self, "win.present");
+}
+
+static void
 resize (QuoPresentation *self, double factor)
 {
   self->text_size = CLAMP (self->text_size * factor, SIZE_LEAST, SIZE_MOST);
-
-  double size = self->text_size * (self->companion != NULL ? SIZE_OF_TWO : 1);
-
-  quo_stage_set_text_size (self->stage,
-                           quo_slide_player_has_slides (self->slides) ? self->text_size : size);
-  if (self->companion != NULL)
-    quo_stage_set_text_size (self->companion, size);
+  quo_stage_set_text_size (self->stage, self->text_size);
   set_font (self);
 }
 
@@ -166,9 +214,6 @@ show_view (QuoPresentation *self, guint nth)
 {
   const QuoDiagramClass *const *classes = quo_diagram_classes ();
 
-  if (self->companion != NULL)
-    gtk_grid_remove (GTK_GRID (self->stages), GTK_WIDGET (g_steal_pointer (&self->companion)));
-  resize (self, 1);
   for (guint i = 0; classes[i] != NULL; i++)
     if (i == nth)
       quo_stage_set_diagram (self->stage, classes[i]->id);
@@ -202,6 +247,12 @@ handle_key (QuoPresentation *self, guint keyval)
     case GDK_KEY_Page_Up:
       go (self, FALSE);
       return TRUE;
+    case GDK_KEY_Home:
+    case GDK_KEY_End:
+      if (!shows_slides (self))
+        return FALSE;
+      quo_slide_player_go_to (self->slides, keyval == GDK_KEY_Home ? 0 : G_MAXUINT);
+      return TRUE;
     case GDK_KEY_p:
       activate (self, "win.play");
       return TRUE;
@@ -223,7 +274,7 @@ handle_key (QuoPresentation *self, guint keyval)
       activate (self, "win.story-return");
       return TRUE;
     case GDK_KEY_Escape:
-      activate (self, "win.present");
+      leave (self);
       return TRUE;
     default:
       return FALSE;
@@ -256,8 +307,8 @@ static void
 update_strip (QuoPresentation *self)
 {
   if (self->box != NULL)
-    gtk_widget_set_visible (GTK_WIDGET (self->strip), gtk_widget_get_visible (self->stages)
-                                                        && !quo_slide_player_has_slides (self->slides));
+    gtk_widget_set_visible (GTK_WIDGET (self->strip),
+                            gtk_widget_get_visible (self->overlay) && !shows_slides (self));
 }
 
 static void
@@ -267,7 +318,7 @@ on_lesson (QuoPresentation *self)
 
   if (self->box == NULL || has_page == gtk_widget_get_visible (GTK_WIDGET (self->page)))
     return;
-  gtk_widget_set_visible (self->stages, !has_page);
+  gtk_widget_set_visible (self->overlay, !has_page);
   update_strip (self);
   gtk_widget_set_visible (GTK_WIDGET (self->page), has_page);
   if (gtk_widget_get_mapped (GTK_WIDGET (self)))
@@ -327,24 +378,48 @@ quo_presentation_init (QuoPresentation *self)
   gtk_widget_add_controller (GTK_WIDGET (self), keys);
   g_signal_connect (motion, "motion", G_CALLBACK (on_motion), self);
   gtk_widget_add_controller (GTK_WIDGET (self), motion);
-  quo_after_each_frame (GTK_WIDGET (self), follow_height);
+  quo_after_each_frame (GTK_WIDGET (self), follow_frame);
   gtk_accessible_update_property (GTK_ACCESSIBLE (self),
                                   GTK_ACCESSIBLE_PROPERTY_LABEL,
                                   _ ("Presentation"), -1);
 }
 
-/* Returns a new stage with the network view. */
-static QuoStage *
-add_stage (QuoPresentation *self, QuoDiagramView *view, int column, int n_columns)
+/* Keys do the same as these buttons, which therefore leave the focus where it is. */
+static void
+add_control (QuoPresentation *self, const char *label, GCallback on_click)
 {
-  QuoStage *stage = QUO_STAGE (quo_stage_new (view));
+  GtkWidget *button = quo_box_add (self->controls, gtk_button_new_with_label (label));
 
-  g_object_set (stage, "hexpand", TRUE, "vexpand", TRUE, NULL);
-  gtk_grid_attach (GTK_GRID (self->stages), GTK_WIDGET (stage), column, 0, n_columns, 1);
-  quo_stage_set_document (stage, self->document);
-  quo_stage_set_diagram (stage, "network");
-  g_signal_connect_swapped (stage, "clicked", G_CALLBACK (on_clicked), self);
-  return stage;
+  gtk_widget_set_focusable (button, FALSE);
+  gtk_widget_add_css_class (button, "flat");
+  g_signal_connect_swapped (button, "clicked", on_click, self);
+}
+
+/* They stand beside the slide's title, where they cover no node. */
+static void
+add_controls (QuoPresentation *self)
+{
+  self->controls = g_object_new (GTK_TYPE_BOX, "halign", GTK_ALIGN_END, "valign", GTK_ALIGN_START,
+                                 "visible", FALSE, NULL);
+  gtk_widget_add_css_class (self->controls, "slide-controls");
+  add_control (self, C_ ("slide", "Previous"), G_CALLBACK (go_back));
+  self->counter = quo_box_add (self->controls, gtk_label_new (""));
+  gtk_label_set_width_chars (GTK_LABEL (self->counter), sizeof "00/00" - 1);
+  add_control (self, C_ ("slide", "Next"), G_CALLBACK (go_on));
+  add_control (self, C_ ("presentation", "Leave"), G_CALLBACK (leave));
+  gtk_overlay_add_overlay (GTK_OVERLAY (self->overlay), self->controls);
+}
+
+/* The stage begins with the network view. */
+static void
+add_stage (QuoPresentation *self, QuoDiagramView *view)
+{
+  self->stage = QUO_STAGE (quo_stage_new (view));
+  self->overlay = g_object_new (GTK_TYPE_OVERLAY, "child", self->stage, "vexpand", TRUE, NULL);
+  gtk_box_prepend (GTK_BOX (self->box), self->overlay);
+  quo_stage_set_document (self->stage, self->document);
+  quo_stage_set_diagram (self->stage, "network");
+  g_signal_connect_swapped (self->stage, "clicked", G_CALLBACK (on_clicked), self);
 }
 
 /**
@@ -362,9 +437,8 @@ quo_presentation_new (QuoLessonPlayer *lesson, QuoPlayer *player, QuoDiagramView
   QuoPresentation *self = g_object_new (QUO_TYPE_PRESENTATION, NULL);
 
   self->document = g_object_ref (document);
-  self->stages = g_object_new (GTK_TYPE_GRID, "column-homogeneous", TRUE, NULL);
-  gtk_box_prepend (GTK_BOX (self->box), self->stages);
-  self->stage = add_stage (self, view, 0, 2);
+  add_stage (self, view);
+  add_controls (self);
   self->slides = quo_stage_add_slides (self->stage, player);
   g_signal_connect_object (self->slides, "changed", G_CALLBACK (update_strip), self,
                            G_CONNECT_SWAPPED);
@@ -379,30 +453,9 @@ quo_presentation_new (QuoLessonPlayer *lesson, QuoPlayer *player, QuoDiagramView
   return GTK_WIDGET (self);
 }
 
-/* Shows the network @view of the window beside the stage, until a key chooses another view. */
-void
-quo_presentation_add_network (QuoPresentation *self, QuoDiagramView *view)
-{
-  g_return_if_fail (QUO_IS_PRESENTATION (self) && self->companion == NULL);
-  self->companion = add_stage (self, view, 2, 1);
-  resize (self, 1);
-}
-
-/* Adds a bar for the captions and the ending of an edit. It takes room from the first edit on. */
-void
-quo_presentation_add_review (QuoPresentation *self, QuoEditReview *review)
-{
-  g_return_if_fail (QUO_IS_PRESENTATION (self));
-
-  gtk_box_insert_child_after (GTK_BOX (self->box),
-                              quo_sentence_bar_new_for_edits (self->document, review), self->stages);
-}
-
 void
 quo_presentation_set_theme (QuoPresentation *self, QuoThemeKind theme)
 {
-  if (self->companion != NULL)
-    quo_stage_set_theme (self->companion, theme);
   quo_stage_set_theme (self->stage, theme);
   quo_learn_page_set_theme (self->page, theme);
 }

@@ -3,7 +3,6 @@
 
 /* Shows a lesson, or one view and the story's sentence, full screen, for a projector. */
 
-#include "document/edit-review.h"
 #include "document/player.h"
 #include "widget/stage.h"
 #include "window/learn/learn-page.h"
@@ -15,8 +14,6 @@ G_BEGIN_DECLS
 G_DECLARE_FINAL_TYPE (QuoPresentation, quo_presentation, QUO, PRESENTATION, GtkWidget)
 
 GtkWidget *quo_presentation_new (QuoLessonPlayer *lesson, QuoPlayer *player, QuoDiagramView *view);
-void quo_presentation_add_network (QuoPresentation *self, QuoDiagramView *view);
-void quo_presentation_add_review (QuoPresentation *self, QuoEditReview *review);
 void quo_presentation_set_theme (QuoPresentation *self, QuoThemeKind theme);
 QuoScene *quo_presentation_draw (QuoPresentation *self);
 QuoStage      *quo_presentation_stage (QuoPresentation *self);

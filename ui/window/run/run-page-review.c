@@ -25,8 +25,9 @@ choose_extent (gpointer data)
       || self->tabbed.shows_algorithm || self->tabbed.shows_what_if || self->is_explaining)
     return QUO_REVIEW_NOTHING;
 
-  gboolean is_watching
-    = quo_run_page_may_play (self) && !quo_run_page_shows_text (self) && !is_in_popover (self);
+  /* A presentation hides the page, and goes on only when the presenter says so. */
+  gboolean is_watching = gtk_widget_get_mapped (GTK_WIDGET (self)) && quo_run_page_may_play (self)
+                         && !quo_run_page_shows_text (self) && !is_in_popover (self);
 
   return is_watching ? QUO_REVIEW_PLAYBACK : QUO_REVIEW_ENDING;
 }
