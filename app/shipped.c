@@ -100,7 +100,7 @@ quo_shipped_find (const char *file)
     return g_strdup (file);
   if (g_str_equal (file, QUO_COURSE_BUNDLED))
     return g_build_filename (folder, QUO_COURSE_BUNDLED QUO_COURSE_SUFFIX, NULL);
-  if (quo_starter_find (wanted) != NULL)
+  if (quo_starter_find (wanted) != NULL || quo_is_empty_page (wanted))
     return quo_starter_path (wanted);
 
   names = quo_shipped_names (NULL);

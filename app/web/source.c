@@ -33,7 +33,7 @@ static gboolean
 read_bundled (QuoWebSource *self, const char *name, GError **error)
 {
   g_autofree char *file = g_strconcat ("scenarios/", name, QUO_SCENARIO_SUFFIX, NULL);
-  gboolean is_starter = quo_starter_find (name) != NULL;
+  gboolean is_starter = quo_starter_find (name) != NULL || quo_is_empty_page (name);
   g_autofree char *path = is_starter ? quo_starter_path (name) : quo_data_path (file);
 
   if (g_str_equal (name, QUO_LINK_EXAMPLE_EXERCISE))

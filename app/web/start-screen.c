@@ -104,6 +104,14 @@ add_card (QuoWebUpdate *update,
 }
 
 static void
+add_empty_pages (QuoWebUpdate *update)
+{
+  for (guint i = 0; i < QUO_N_LEADING_STARTERS; i++)
+    add_card (update, quo_starter_get (i)->empty_page, _ ("Empty Page"),
+              _ (quo_starter_get (i)->title), "card empty");
+}
+
+static void
 write_screen (gpointer screen)
 {
   StartScreen *self = screen;
@@ -116,7 +124,10 @@ write_screen (gpointer screen)
       gboolean is_leading = i < QUO_N_LEADING_STARTERS;
 
       if (i == QUO_N_LEADING_STARTERS)
-        quo_web_add_text (update, "starters", "heading", _ ("More starters"));
+        {
+          add_empty_pages (update);
+          quo_web_add_text (update, "starters", "heading", _ ("More starters"));
+        }
 
       QuoJson *card = add_card (update, starter->name, _ (starter->title), _ (starter->summary),
                                 is_leading ? "card leading" : "card");

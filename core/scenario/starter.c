@@ -129,16 +129,16 @@ static const QuoSuggestion cache_chain[] = {
 static const QuoStarter starters[] = {
   { "start/two-phase-commit", "two-phase-commit", N_ ("Sequence diagram"),
     N_ ("In two-phase commit, all vote yes, so all commit."), &commit_tabs, commit_chain,
-    "course/all-or-nothing" },
+    "course/all-or-nothing", "start/empty/two-phase-commit" },
   { "start/raft", "raft", N_ ("Raft state transitions"),
     N_ ("A follower becomes leader and replicates a write."), &ring_tabs, raft_chain,
-    "course/election" },
+    "course/election", "start/empty/raft" },
   { "start/vector-clocks", "vector-clocks", N_ ("Vector clock timeline"),
     N_ ("Clocks reveal which events are concurrent."), &clock_tabs, clock_chain,
-    "course/happened-before" },
+    "course/happened-before", "start/empty/vector-clocks" },
   { "start/gossip", "gossip", N_ ("Gossip spread"),
     N_ ("One update crosses a graph that you can drag."), &gossip_tabs, gossip_chain,
-    "course/pass-it-on" },
+    "course/pass-it-on", "start/empty/gossip" },
   { "start/last-writer-wins", "replicated-register", N_ ("Last-writer-wins"),
     N_ ("Two writes conflict, and one wins."), &store_tabs, last_writer_chain,
     "course/last-writer-wins" },
@@ -174,11 +174,22 @@ quo_starter_find (const char *name)
   return NULL;
 }
 
-/* Returns the file of any starter: "start/raft" or "paxos". */
+/* Returns whether @name, which may be NULL, is that of a leading starter's empty page. */
+gboolean
+quo_is_empty_page (const char *name)
+{
+  for (guint i = 0; i < QUO_N_LEADING_STARTERS; i++)
+    if (g_strcmp0 (starters[i].empty_page, name) == 0)
+      return TRUE;
+  return FALSE;
+}
+
+/* Returns the file of any starter or empty page: "start/raft", "start/empty/raft" or "paxos". */
 char *
 quo_starter_path (const char *name)
 {
-  const char *folder = quo_starter_find (name) != NULL ? "" : "starters/";
+  const char *folder
+    = quo_starter_find (name) != NULL || quo_is_empty_page (name) ? "" : "starters/";
   g_autofree char *file = g_strconcat (folder, name, QUO_SCENARIO_SUFFIX, NULL);
 
   return quo_data_path (file);

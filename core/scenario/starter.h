@@ -48,10 +48,12 @@ typedef struct
   const QuoTabs *tabs;
   const QuoSuggestion *suggestions; /* its chain of experiments */
   const char *lesson;               /* of the course, to which the chain leads */
+  const char *empty_page;           /* of a leading starter: "start/empty/raft"; or NULL */
 } QuoStarter;
 
 const QuoStarter *quo_starter_get (guint nth);
 const QuoStarter *quo_starter_find (const char *name);
+gboolean quo_is_empty_page (const char *name);
 char *quo_starter_path (const char *name);
 const QuoTabs *quo_protocol_tabs (const QuoDeclaration *declaration);
 

@@ -9,6 +9,7 @@ presenter_lib = static_library (
   'field-units.c',
   'form-choices.c',
   'form-words.c',
+  'hint.c',
   'menu-edits.c',
   'playback-text.c',
   'verdict-speech.c',

@@ -13,6 +13,7 @@
 #include "document/language.h"
 #include "document/pending.h"
 #include "document/preview.h"
+#include "presenter/hint.h"
 #include "presenter/verdict-speech.h"
 
 #include <glib/gi18n-lib.h>
@@ -189,6 +190,19 @@ word_suggestion (QuoVerdictState *self, const QuoChainPosition *position)
   return g_strdup (text);
 }
 
+/* Returns NULL unless the scenario is empty. */
+static const char *
+find_hint (QuoVerdictState *self)
+{
+  const QuoAnswer *answer = quo_document_answer (self->document);
+  QuoCanvas *canvas = self->around.canvas;
+
+  if (answer == NULL)
+    return NULL;
+  return quo_hint_choose (quo_document_run (self->document), answer,
+                          canvas != NULL ? quo_canvas_diagram_class (canvas) : NULL);
+}
+
 static void
 add_ending (QuoVerdictState *self, const QuoChainPosition *position)
 {
@@ -202,10 +216,8 @@ add_ending (QuoVerdictState *self, const QuoChainPosition *position)
     parts[QUO_BAR_CONTRAST] = g_strdup (ending->contrast);
   if (position != NULL && position->next != NULL)
     parts[QUO_BAR_SUGGESTION] = word_suggestion (self, position);
-  else if (quo_document_run (self->document) != NULL
-           && quo_run_is_idle (quo_document_run (self->document)))
-    parts[QUO_BAR_SUGGESTION]
-      = g_strdup (_ ("Right-click a node or its line, and choose what it does."));
+  else
+    parts[QUO_BAR_SUGGESTION] = g_strdup (find_hint (self));
 }
 
 static void
@@ -240,6 +252,9 @@ update (QuoVerdictState *self)
   if (self->around.has_answer || (is_at_end (document) && !is_playing))
     self->phase = PHASE_HEADLINE;
 
+  const QuoAnswer *answer = quo_document_answer (document);
+  gboolean is_empty
+    = answer != NULL && quo_hint_replaces_answer (quo_document_run (document), answer);
   gboolean is_withholding = self->phase == PHASE_FIRST_PLAYBACK;
   gboolean has_headline = self->phase == PHASE_HEADLINE && !quo_edit_review_is_due (self->review);
   const QuoChainPosition *position = has_headline ? find_position (self) : NULL;
@@ -247,12 +262,13 @@ update (QuoVerdictState *self)
   quo_bar_text_clear (text);
   g_clear_pointer (&self->moment, g_free);
   self->shown = (QuoBarContent){ .is_withholding = is_withholding, .has_headline = has_headline };
-  if (!is_withholding)
+  if (!is_withholding && !is_empty)
     quo_bar_text_add_answer (text, document, self->around.has_answer);
   choose_sign (self);
   if (has_headline)
     {
-      omit_drawn_reason (self);
+      if (!is_empty)
+        omit_drawn_reason (self);
       add_ending (self, position);
     }
   else
@@ -326,7 +342,8 @@ follow_layout (gpointer data)
   return G_SOURCE_REMOVE;
 }
 
-/* Another layout or size may show other notes. A widget must not change while it gets its size. */
+/* Another layout or size may show other notes, and another view has other gestures. A widget must not
+ * change while it gets its size. */
 static void
 on_laid_out (QuoVerdictState *self)
 {
@@ -334,7 +351,7 @@ on_laid_out (QuoVerdictState *self)
   gboolean tells_reason
     = self->shown.has_headline && answer != NULL && answer->subject.reason != NULL;
 
-  if (tells_reason && self->layout_source == 0)
+  if ((tells_reason || find_hint (self) != NULL) && self->layout_source == 0)
     self->layout_source = quo_pending_add_timeout (0, follow_layout, self);
 }
 

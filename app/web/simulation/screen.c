@@ -108,7 +108,7 @@ follow_document (QuoWebRun *self)
 }
 
 /* @scenario is within the page's limits. @name is NULL unless it is bundled. Unless it @plays, it
- * opens at its end. */
+ * opens at its end. An empty page waits at its beginning. */
 gpointer
 quo_web_run_screen_new (QuoWebStage *stage, QuoScenario *scenario, const char *name, gboolean plays)
 {
@@ -119,7 +119,7 @@ quo_web_run_screen_new (QuoWebStage *stage, QuoScenario *scenario, const char *n
   self->name = g_strdup (name);
   self->opened = quo_scenario_ref (scenario);
   self->accepted = quo_scenario_ref (scenario);
-  self->plays = plays;
+  self->plays = plays && !quo_is_empty_page (name);
   self->is_playground = quo_document_is_endless (scenario) && quo_scenario_task (scenario) == NULL;
   self->document = quo_document_new ();
   self->player = quo_player_new (self->document);
@@ -129,14 +129,15 @@ quo_web_run_screen_new (QuoWebStage *stage, QuoScenario *scenario, const char *n
     quo_canvas_set_document (quo_web_run_canvas (self, i), self->document);
   quo_document_defer_remedies (self->document);
   quo_document_set_scenario (self->document, scenario, NULL);
-  quo_document_set_fitted (self->document, starter == NULL && !self->is_playground);
+  quo_document_set_fitted (self->document,
+                           starter == NULL && !quo_is_empty_page (name) && !self->is_playground);
   quo_draft_set_playing (QUO_DRAFT (self->document), self->is_playground);
   follow_document (self);
   quo_verdict_state_set_surroundings (self->verdict, (QuoBarSurroundings){
                                                        .has_options = TRUE,
                                                        .canvas = quo_web_run_canvas (self, 0) });
   quo_verdict_state_set_shown (self->verdict, !self->is_playground);
-  quo_verdict_state_reset (self->verdict, starter, plays);
+  quo_verdict_state_reset (self->verdict, starter, self->plays);
   quo_web_pane_set_shown (stage->panes[0], TRUE);
   return self;
 }

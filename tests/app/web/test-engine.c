@@ -44,6 +44,30 @@ an_edit_is_undone (void)
 }
 
 static void
+an_empty_page_has_a_hint (void)
+{
+  static const char *const hints[QUO_N_LEADING_STARTERS]
+    = { "Click a client’s +", "Play the run.", "Drag a node’s +", "choose Update" };
+
+  for (guint i = 0; i < QUO_N_LEADING_STARTERS; i++)
+    {
+      const char *name = quo_starter_get (i)->empty_page;
+      g_autoptr (Browser) browser = browser_new (name);
+      g_autofree char *sentences = browser_read (browser, "sentences");
+
+      assert_listed (browser, "sentences", hints[i]);
+      g_assert_null (strstr (sentences, "Inconclusive"));
+      assert_listed (browser, "transport", "Play");
+      assert_listed (browser, "clock", "0.00 ms");
+      g_assert_cmpstr (browser_part (browser, "link"), ==, name);
+    }
+
+  g_autoptr (Browser) start = browser_new ("");
+
+  assert_listed (start, "starters", "Gossip spread|Empty Page|Empty Page|Empty Page|Empty Page|");
+}
+
+static void
 open_file (Browser *browser, const char *name, const char *bytes)
 {
   g_autofree char *base64 = g_base64_encode ((const guchar *) bytes, strlen (bytes));
@@ -290,6 +314,7 @@ main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/app/web/engine/an-edit-is-undone", an_edit_is_undone);
+  g_test_add_func ("/app/web/engine/an-empty-page-has-a-hint", an_empty_page_has_a_hint);
   g_test_add_func ("/app/web/engine/a-prompt-renames-a-node", a_prompt_renames_a_node);
   g_test_add_func ("/app/web/engine/a-refused-edit-is-not-run", a_refused_edit_is_not_run);
   g_test_add_func ("/app/web/engine/a-write-gets-a-client-beside-its-node",

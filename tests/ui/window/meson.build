@@ -98,6 +98,7 @@ if gtk_x11_dep.found ()
     'edit-drag',
     'edit-graph',
     'edit-review',
+    'empty-pages',
     'exercise',
     'faults',
     'four-diagrams',

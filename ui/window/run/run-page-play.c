@@ -106,9 +106,15 @@ quo_run_page_init_speed (QuoRunPage *self)
 void
 quo_run_page_play_starter (QuoRunPage *self, const QuoStarter *starter)
 {
-  quo_verdict_bar_reset (self->verdict, starter, TRUE);
+  QuoScenario *scenario = quo_document_scenario (self->document);
+  /* An empty page waits for its first action. */
+  gboolean plays
+    = quo_scenario_n_actions (scenario) > 0 || *quo_scenario_summary (scenario) != '\0';
+
+  quo_verdict_bar_reset (self->verdict, starter, plays);
   quo_run_page_open_tabs (self, NULL);
-  play_paced (self);
+  if (plays)
+    play_paced (self);
 }
 
 /* Returns whether playback may start by itself. It may not with reduced motion. */

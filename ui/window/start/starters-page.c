@@ -83,6 +83,28 @@ make_link (const char *title, const char *page)
   return button;
 }
 
+static GtkWidget *
+make_empty_page_link (void)
+{
+  g_autoptr (GMenu) menu = g_menu_new ();
+
+  for (guint i = 0; i < QUO_N_LEADING_STARTERS; i++)
+    {
+      const QuoStarter *starter = quo_starter_get (i);
+      g_autofree char *action = g_strconcat ("win.open-starter::", starter->empty_page, NULL);
+
+      g_menu_append (menu, _ (starter->title), action);
+    }
+
+  GtkWidget *link = g_object_new (GTK_TYPE_MENU_BUTTON, "label", _ ("Empty Page"), "menu-model",
+                                  menu, "valign", GTK_ALIGN_CENTER, NULL);
+  GtkWidget *button = gtk_widget_get_first_child (link);
+
+  gtk_widget_add_css_class (button, "start-item");
+  gtk_widget_add_css_class (button, "start-link");
+  return link;
+}
+
 static void
 place_cards (QuoStartersPage *self)
 {
@@ -134,11 +156,12 @@ static void
 quo_starters_page_init (QuoStartersPage *self)
 {
   GtkWidget *content = quo_start_box_new (GTK_ORIENTATION_VERTICAL, 10, "start-content");
+  GtkWidget *title = quo_paragraph_new (_ ("Watch a protocol run, then change it"), "start-title");
   GtkWidget *heading = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 6);
 
   gtk_widget_add_css_class (content, "starters");
-  quo_box_add (content,
-               quo_paragraph_new (_ ("Watch a protocol run, then change it"), "start-title"));
+  gtk_widget_set_hexpand (title, TRUE);
+  quo_box_add (content, quo_start_row_new (title, make_empty_page_link (), 6));
   add_grid (self, content, STARTERS_LEADING);
   quo_box_add (content, heading);
   quo_box_add (heading, quo_start_line_new (_ ("More starters"), "start-subtitle"));
