@@ -170,6 +170,7 @@ add_settings (QuoDigest *digest, QuoScenario *scenario)
   g_autofree char *digits = quo_scenario_tree_digest (settings);
 
   quo_digest_add_string (digest, digits);
+  quo_digest_add_u64 (digest, quo_scenario_seed (scenario));
 }
 
 /**

@@ -563,7 +563,9 @@ def stored_default_is_for_the_plain_export():
 
 
 def derived_conclusion_tells_the_data(name, *words):
-    contains(Picture(name, '--seed=257').words, *words)
+    source = write_variant('derived.json', DATA / 'scenarios' / f'{name}.quorate.json',
+                           conclusion='', story=[], figures=[])
+    contains(Picture(source, '--seed=257').words, *words)
 
 
 def healed_cluster(**keys):
@@ -818,7 +820,7 @@ def options_override_a_stored_figure():
     source = stored({'name': 'bare', 'title': 'Shown', 'hide': ['title']})
     assert 'Shown' not in Picture(source, '--figure=bare').texts
     assert 'Shown' in Picture(source, '--figure=bare', '--hide=').texts
-    other = Picture('raft-figure-8', '--figure=overwritten', '--seed=7')
+    other = Picture('raft-figure-8', '--figure=overwritten', '--set=network.latency=3ms')
     assert 'only to S2' not in other.words and 'written for another run' in other.err
 
 
@@ -853,11 +855,11 @@ def conclusion_stands_for_the_expected_run(name):
     source = write_variant('concluded.json', original, conclusion=point)
     assert point in Picture(source).texts
     tap.same(*(cli('run', each, '-fjson').json['digest'] for each in (source, original)))
-    for option in ('--seed=77', '--hide=verdict'):
+    for option in ('--set=network.latency=3ms', '--hide=verdict'):
         assert point not in Picture(source, option).words, option
     source = write_variant('silent.json', original, conclusion=point, story=[])
     assert point in Picture(source).texts
-    assert point not in Picture(source, '--seed=77').words
+    assert point not in Picture(source, '--set=network.latency=3ms').words
 
 
 def conclusion_hides_no_unexpected_violation():
@@ -940,7 +942,7 @@ def matches_are_the_subject():
     part = Picture('bully-election', '--only=from:B', '--from=300ms', '--to=340ms')
     contains(part.words, 'Not drawn in this period: 6 messages')
     assert 'sends' not in part.words and 'restarts' not in part.words, part.words
-    lost = Picture('raft-stale-read', '--seed=77', '--only=lost')
+    lost = Picture('raft-stale-read', '--seed=77', '--only=lost', '--keep-captions')
     assert 'operations' not in lost.err and 'alice' not in lost.words, lost.err
     assert lost.size[1] > 720 and 'warning' not in lost.err, lost.err
 

@@ -136,8 +136,8 @@ def own_texts_do_not_make_a_scenario_english():
                   story=story + [{'at': story[-1]['at'], 'text': 'My own caption.'}])
     write_variant('own.json', path, title='Mine', summary='', conclusion='', figures=[],
                   story=[{'at': story[-1]['at'], 'text': 'My own caption.'}])
-    assert export('copy.json', FIGURE, cyrillic()) == english('copy.json', FIGURE)
-    assert export('copy.json', FIGURE, cyrillic(also=name)) != english('copy.json', FIGURE)
+    assert export(name, FIGURE, cyrillic()) == english(name, FIGURE)
+    assert export('copy.json', FIGURE, cyrillic()) != english('copy.json', FIGURE)
     assert export('own.json', FIGURE, cyrillic()) != english('own.json', FIGURE)
 
 

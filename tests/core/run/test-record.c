@@ -194,18 +194,19 @@ edited_participants_do_not_revive_bundled_narration (void)
   for (guint i = 0; i < 2 * paths->len; i++)
     {
       g_autoptr (QuoScenario) told = quo_scenario_new_from_file (paths->pdata[i / 2], NULL);
-      g_autoptr (QuoScenario) slower = quo_scenario_with_value (told, "network.latency", "77ms",
-                                                                NULL);
-      g_autoptr (QuoScenario) dated = quo_record_edit (slower, told, NULL);
+      g_autoptr (QuoScenario) seeded = quo_scenario_with_seed (told, 987);
+      g_autoptr (QuoScenario) dated = quo_record_edit (seeded, told, NULL);
       g_autoptr (QuoScenario) changed = i % 2 == 0
                                           ? quo_scenario_with_name (dated, 0, "Zed", NULL)
                                           : quo_scenario_without_participant (dated, 0, NULL);
+
+      if (quo_scenario_n_story (changed) != quo_scenario_n_story (told))
+        continue;
+
       g_autoptr (QuoScenario) edited = quo_record_edit (changed, dated, NULL);
       g_autoptr (QuoRun) before = scenario_run (dated), after = scenario_run (edited);
 
       g_test_message ("%s, edit %u", (char *) paths->pdata[i / 2], i % 2);
-      if (quo_scenario_n_story (edited) != quo_scenario_n_story (told))
-        continue;
       for (guint k = 0; k < quo_scenario_n_story (edited); k++)
         g_assert_cmpint (quo_run_has_step (after, k), <=, quo_run_has_step (before, k));
     }
