@@ -118,3 +118,21 @@ quo_imported_details (QuoTrace *trace, const QuoEvent *event)
 {
   return quo_trace_name (trace, event->values[1]);
 }
+
+/* Whether @event, which may be QUO_NO_EVENT, sends a message that has the value @name. */
+gboolean
+quo_message_has_name (QuoTrace *trace, guint32 event, gint64 name)
+{
+  QuoEvent send;
+
+  if (event == QUO_NO_EVENT || quo_trace_kind (trace, event) != QUO_EVENT_SEND)
+    return FALSE;
+  quo_trace_read (trace, event, &send);
+
+  const QuoMessageSpec *spec = quo_declaration_message (quo_trace_declaration (trace), send.what);
+
+  for (guint i = 0; i < send.n_values; i++)
+    if (send.values[i] == name && spec->fields[i].type == QUO_TYPE_NAME)
+      return TRUE;
+  return FALSE;
+}

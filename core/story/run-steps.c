@@ -99,14 +99,18 @@ add_generated (GArray *steps, QuoRun *run, const QuoStepsRequest *request)
   g_autoptr (GArray) moments = quo_narrative_list_steps (request->narrative, run, request->from,
                                                          request->to, request->n_max);
   QuoTime told = request->is_bare ? -1 : find_end_of_story (run), end = quo_run_end (run);
+  gboolean is_whole = request->from <= 0 && request->to >= end;
   gboolean needs_headline
     = request->headline != NULL || (request->conclusion != NULL && !request->is_bare);
 
   quo_each (const QuoMomentStep, each, moments)
     {
       QuoRunStep step = { each->time, each->moment, each->moment->event };
+      /* The headline would repeat it on the next slide. */
+      gboolean is_restated = each->moment->is_outcome && !each->moment->is_violation && is_whole
+                             && needs_headline && each == &g_array_index (moments, QuoMomentStep, moments->len - 1);
 
-      if (each->moment->time <= told)
+      if (each->moment->time <= told || is_restated)
         continue;
       step.is_hidden = !request->is_bare && quo_run_hides_event (run, step.event);
       if (each->moment->is_violation && needs_headline)
@@ -119,7 +123,7 @@ add_generated (GArray *steps, QuoRun *run, const QuoStepsRequest *request)
       needs_headline &= !step.is_headline;
       g_array_append_val (steps, step);
     }
-  if (needs_headline && request->from <= 0 && request->to >= end)
+  if (needs_headline && is_whole)
     {
       QuoRunStep step = { end, .event = QUO_NO_EVENT };
 

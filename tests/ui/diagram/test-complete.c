@@ -653,7 +653,8 @@ concurrent_pair_is_marked (void)
                                   / QUO_MILLISECOND);
     }
   g_assert_nonnull (strstr (prose, "Events c1 and b2 are concurrent"));
-  g_assert_cmpstr (marked->str, ==, "b2 [1,2,0] c1 [0,0,1] 50 90 ");
+  g_assert_true (g_str_equal (marked->str, "b2 [1,2,0] c1 [0,0,1] 50 90 ")
+                 || g_str_equal (marked->str, "c1 [0,0,1] b2 [1,2,0] 50 90 "));
   g_assert_false (fixture_says (quiz, "concurrent"));
 }
 

@@ -306,7 +306,7 @@ check_named_events (const Trial *self)
 
       QuoScene *slide = self->slides->pdata[nth++];
 
-      CHECK (self, moment->is_violation || is_titled (slide, moment->text),
+      CHECK (self, moment->is_outcome || is_titled (slide, moment->text),
              "slide %u does not say “%s”", nth, moment->text);
       picture_count ("moments", 1);
       quo_each (const guint32, event, moment->events)

@@ -194,24 +194,6 @@ repeats_sender (const QuoTrack *self, guint32 note)
   return FALSE;
 }
 
-/* Whether @event sends a message that has the value @name. */
-static gboolean
-carries_name (QuoTrace *trace, guint32 event, gint64 name)
-{
-  QuoEvent send;
-
-  if (event == QUO_NO_EVENT || quo_trace_kind (trace, event) != QUO_EVENT_SEND)
-    return FALSE;
-  quo_trace_read (trace, event, &send);
-
-  const QuoMessageSpec *spec = quo_declaration_message (quo_trace_declaration (trace), send.what);
-
-  for (guint i = 0; i < send.n_values; i++)
-    if (send.values[i] == name && spec->fields[i].type == QUO_TYPE_NAME)
-      return TRUE;
-  return FALSE;
-}
-
 /* Returns a message of the step of @note that names the value which it broadcasts or delivers, or
  * else QUO_NO_EVENT. */
 guint32
@@ -232,9 +214,9 @@ quo_note_find_carrier (QuoTrace *trace, guint32 note)
     if (quo_trace_node (trace, i) == decoded.node && quo_trace_note (trace, i, NULL) == meaning)
       return QUO_NO_EVENT;
   for (guint32 i = step; i < end; i++)
-    if (quo_event_moment (trace, i) == step && carries_name (trace, i, decoded.value))
+    if (quo_event_moment (trace, i) == step && quo_message_has_name (trace, i, decoded.value))
       return i;
-  return is_delivery && carries_name (trace, trigger, decoded.value) ? trigger : QUO_NO_EVENT;
+  return is_delivery && quo_message_has_name (trace, trigger, decoded.value) ? trigger : QUO_NO_EVENT;
 }
 
 static gboolean

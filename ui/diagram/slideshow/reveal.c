@@ -392,7 +392,7 @@ draw_state (const QuoShowPart *self, const QuoShowCue *cue)
       view.content.from = *earlier + 1;
   view.content.to = view.content.from > 0 ? MAX (view.content.to, time) : view.content.to;
   view.interaction.time = time;
-  if (cue->told != QUO_SHOW_NO_STEP && self->source->request.told != NULL)
+  if (cue->told != QUO_SHOW_NO_STEP)
     view.content.focus
       = g_array_index (self->source->request.told, QuoShowTelling, cue->told).levels;
   view.content.hidden |= cue->shows_findings ? 0 : QUO_FIGURE_VERDICT;

@@ -5,8 +5,10 @@
 #include "base/each.h"
 #include "diagram/lesson/beats-private.h"
 #include "diagram/shared/subject.h"
+#include "run/index.h"
 #include "sim/meaning.h"
 #include "sim/scan.h"
+#include "sim/moment.h"
 #include "sim/step-bounds.h"
 
 /* Returns @time, or the latest up to @limit at which something that @beat tells of happens. With
@@ -101,10 +103,35 @@ raise_broadcast (QuoRelevance *levels, QuoTrace *trace, guint32 send)
       quo_relevance_raise (levels, other.index, QUO_LEVEL_SUBJECT);
 }
 
+/* Whether a message from a node has caused @send. The sentence of its step is about that message. */
+static gboolean
+answers_node (QuoTrace *trace, guint32 send)
+{
+  guint32 trigger = quo_event_trigger (trace, send);
+
+  return trigger != QUO_NO_EVENT && quo_trace_node (trace, trigger) < quo_trace_n_nodes (trace);
+}
+
+/* Whether @send is the request of an operation that only leads, through other nodes, to what @beat
+ * tells of. */
+static gboolean
+is_of_other_call (const QuoBeatState *beat, guint32 send)
+{
+  QuoFlight flight;
+
+  if (!quo_trace_flight (quo_run_index (beat->all->run), send, &flight) || !flight.is_request)
+    return FALSE;
+  quo_each (const guint32, event, beat->events)
+    if (*event == send || *event == flight.operation || *event == flight.end
+        || quo_event_trigger (beat->all->trace, *event) == send)
+      return FALSE;
+  return TRUE;
+}
+
 /* Returns the levels for a view of one instant: the messages that @beat is about, and no others. An
  * epidemic has arrows of its own. */
 static QuoRelevance *
-find_levels (QuoBeatState *beat, const QuoShowTelling *telling, guint32 since)
+find_levels (QuoBeatState *beat, const QuoShowTelling *telling)
 {
   QuoTrace *trace = beat->all->trace;
 
@@ -115,13 +142,20 @@ find_levels (QuoBeatState *beat, const QuoShowTelling *telling, guint32 since)
 
   if (quo_declaration_is_about (quo_trace_declaration (trace), QUO_ABOUT_SPREAD))
     return levels;
+
+  g_autoptr (QuoRelevance) causes = quo_relevance_new_for_events (beat->all->run);
+
   quo_each (const guint32, event, beat->events)
-    quo_relevance_raise_with_causes (levels, *event);
+    {
+      quo_relevance_raise (levels, *event, QUO_LEVEL_SUBJECT);
+      quo_relevance_raise_with_causes (causes, *event);
+    }
   quo_each (const guint32, send, telling->messages)
-    quo_relevance_raise (levels, *send, QUO_LEVEL_SUBJECT);
-  for (guint32 i = since; i < telling->n_events; i++)
+    if (!answers_node (trace, *send))
+      quo_relevance_raise (causes, *send, QUO_LEVEL_SUBJECT);
+  for (guint32 i = 0; i < telling->n_events; i++)
     if (quo_trace_kind (trace, i) == QUO_EVENT_SEND
-        && quo_relevance_level (levels, i) == QUO_LEVEL_SUBJECT)
+        && quo_relevance_level (causes, i) == QUO_LEVEL_SUBJECT && !is_of_other_call (beat, i))
       raise_broadcast (levels, trace, i);
   return levels;
 }
@@ -210,12 +244,11 @@ quo_show_tellings_new (GPtrArray *beats, const QuoView *view, GArray *times)
       g_array_append_val (times, time);
     }
   share_instants (tellings, beats, times);
-  for (guint i = 0, since = 0; !has_lanes && i < tellings->len; i++)
+  for (guint i = 0; !has_lanes && i < tellings->len; i++)
     {
       QuoShowTelling *telling = &g_array_index (tellings, QuoShowTelling, i);
 
-      telling->levels = find_levels (beats->pdata[i], telling, since);
-      since = quo_trace_find (((QuoBeatState *) beats->pdata[i])->all->trace, telling->first - 1);
+      telling->levels = find_levels (beats->pdata[i], telling);
     }
   return tellings;
 }
