@@ -18,7 +18,7 @@
 #include "diagram/shared/moment.h"
 #include "exercise/exercise.h"
 #include "export/request.h"
-#include "record/record.h"
+#include "record/lost-captions.h"
 #include "run/transactions.h"
 #include "models.h"
 
@@ -33,6 +33,7 @@ typedef struct
   char    *text_size;
   gboolean is_transparent;
   gboolean is_english;
+  gboolean keeps_captions;
   char    *theme;
   char    *format;
   char    *size;
@@ -567,25 +568,35 @@ warn_of_option (gboolean               is_ignored,
     g_printerr (_("%s has no effect on the %s view\n"), option, klass->id);
 }
 
-/* Tells on standard error which options the view ignores, and whether it omits the narration. */
 static void
-say_what_is_ignored (QuoRun                 *run,
-                     const QuoDiagramClass  *klass,
+warn_of_outdated_captions (QuoRun *run)
+{
+  g_autoptr (GArray) outdated = quo_run_outdated_captions (run);
+
+  for (guint i = 0; i < outdated->len; i++)
+    {
+      g_autofree char *warning
+        = quo_run_describe_outdated_caption (run, g_array_index (outdated, QuoCaptionId, i));
+
+      g_printerr (_("quorate-cli: warning: %s\n"), warning);
+    }
+  if (outdated->len > 0)
+    g_printerr ("%s\n", _("Use --keep-captions to draw captions that are still true"));
+}
+
+/* Tells on standard error which options the view ignores. */
+static void
+say_what_is_ignored (const QuoDiagramClass  *klass,
                      const Options          *options,
                      const QuoExportOptions *export)
 {
   static const char * const without_events[] = { "models", "monitor", NULL };
   static const char * const with_model[] = { "sequence", "history", "models", "network",
                                              "space-time", "figure", NULL };
-  g_autoptr (QuoScenario) narrated = quo_record_told (quo_run_scenario (run));
   gboolean is_still = options->animation.kind == QUO_ANIMATION_NONE;
   gboolean is_figure = g_str_equal (klass->id, "figure");
   gboolean has_time_axis = klass->strip != NULL || is_figure;
 
-  if (narrated != NULL && (!is_still || is_figure || options->at != NULL || options->is_in_steps
-                           || options->figure != NULL || g_str_equal (klass->id, "sequence")))
-    g_printerr ("%s\n", _("The narration was omitted because it was written for a different seed "
-                          "or different settings"));
   if (is_still && !has_time_axis && !options->is_in_steps
       && (options->from != NULL || options->to != NULL))
     g_printerr (_("--from and --to have no effect on a still image of the %s view; use --at or "
@@ -689,7 +700,8 @@ draw (QuoExportRequest *request,
   if (result == NULL)
     return quo_cli_fail (error);
   say_what_is_left_out (request, result);
-  say_what_is_ignored (run, result->view, options, &request->options);
+  warn_of_outdated_captions (run);
+  say_what_is_ignored (result->view, options, &request->options);
   warn_of_late_times (run, &figure);
   if (result->warning != NULL)
     g_printerr ("%s\n", result->warning);
@@ -754,19 +766,6 @@ draw_worksheet (QuoExportRequest *request,
   return quo_cli_export_worksheet (request, &figure, files, n_files);
 }
 
-/* Replaces a run whose outdated narration would hide the user's own captions too. */
-static void
-keep_own_captions (QuoRun **run)
-{
-  g_autoptr (QuoScenario) captioned = quo_record_own_captions (quo_run_scenario (*run));
-
-  if (captioned == NULL)
-    return;
-  quo_run_unref (*run);
-  *run = quo_run_new (captioned, QUO_TIME_NEVER, NULL, NULL, NULL);
-  quo_run_set_overrides (*run, quo_cli_bounds ());
-}
-
 /* The text is interned, because completion keeps the options after they have been declared. */
 static const char *
 describe_hiding (void)
@@ -795,6 +794,8 @@ read_arguments (Options   *options,
     { "title", 0, 0, G_OPTION_ARG_STRING, &options->title, N_("Title of the figure"), "TEXT" },
     { "caption", 0, 0, G_OPTION_ARG_STRING, &options->caption,
       N_("Sentence below the title"), "TEXT" },
+    { "keep-captions", 0, 0, G_OPTION_ARG_NONE, &options->keeps_captions,
+      N_("Also draw the captions that were written for another run"), NULL },
     { "hide", 0, 0, G_OPTION_ARG_STRING_ARRAY, &options->hide,
       describe_hiding (), "PARTS" },
     { "text-size", 0, 0, G_OPTION_ARG_STRING, &options->text_size,
@@ -889,10 +890,11 @@ quo_command_export (int    argc,
 
   if (options.view == NULL && options.selected == NULL && options.only == NULL)
     quo_cli_read_for_slide ();
+  if (options.keeps_captions)
+    quo_cli_keep_captions ();
   run = quo_cli_load_run (argv[1], QUO_INPUT_CHECKABLE, &error);
   if (run == NULL)
     return quo_cli_refuse (error);
-  keep_own_captions (&run);
   request.run = quo_model_find (options.model) >= 0
                 ? quo_run_for_model (run, (QuoModel) quo_model_find (options.model)) : run;
   /* A picture tests recovery before Pango starts its threads, but a lesson does so afterwards.

@@ -6,6 +6,7 @@
 #include "models.h"
 #include "program.h"
 #include "record/record.h"
+#include "scenario/captions.h"
 #include "scenario/preset.h"
 #include "scenario/removed.h"
 #include "scenario/settings.h"
@@ -23,6 +24,7 @@ static struct
   char *versions_text;
   QuoOverrides bounds;
   QuoScenario *original;
+  gboolean keeps_captions;
 } given;
 
 const GOptionEntry quo_cli_scenario_options[] = {
@@ -215,6 +217,13 @@ quo_cli_original (void)
   return given.original;
 }
 
+/* Makes the texts of all scenarios that are read from now on count as written for their run. */
+void
+quo_cli_keep_captions (void)
+{
+  given.keeps_captions = TRUE;
+}
+
 /* Returns @scenario with --set, --seed and --program applied. A command that declares --set
  * itself passes its values as @settings. */
 QuoScenario *
@@ -248,5 +257,12 @@ quo_cli_override (QuoScenario *scenario, char **settings, GError **error)
 
   g_autoptr (QuoScenario) overridden = quo_cli_with_program (result, error);
 
-  return overridden != NULL ? quo_record_variant (overridden, scenario) : NULL;
+  if (overridden == NULL)
+    return NULL;
+  if (!given.keeps_captions)
+    return quo_record_edit (overridden, scenario, NULL);
+
+  g_autoptr (GArray) captions = quo_scenario_list_captions (overridden);
+
+  return quo_scenario_with_captions_kept (overridden, captions);
 }

@@ -15,6 +15,7 @@ gboolean quo_cli_check_overrides (void);
 const char *quo_cli_scenario_option (void);
 gboolean quo_cli_has_settings (void);
 void quo_cli_warn_of_database_settings (char **settings);
+void quo_cli_keep_captions (void);
 QuoScenario *quo_cli_override (QuoScenario *scenario, char **settings, GError **error);
 QuoScenario *quo_cli_original (void);
 const QuoOverrides *quo_cli_bounds (void);

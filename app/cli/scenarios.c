@@ -126,8 +126,7 @@ quo_cli_save (QuoScenario  *scenario,
   /* With the digest of its run, a later version can tell that the scenario runs differently. */
   g_autoptr (QuoRun) own = run == NULL && is_self_contained (scenario)
                            ? quo_run_new (scenario, QUO_TIME_NEVER, NULL, NULL, NULL) : NULL;
-  g_autoptr (QuoScenario) told = quo_record_told (scenario);
-  g_autoptr (QuoScenario) stamped = quo_record_add (scenario, run != NULL ? run : own, told);
+  g_autoptr (QuoScenario) stamped = quo_record_add (scenario, run != NULL ? run : own);
   g_autofree char *json = quo_scenario_to_json (stamped);
   g_autofree char *escaped = quo_cli_escape_json (json);
   const char *text = path == NULL || quo_cli_is_stdout (path) ? escaped : json;

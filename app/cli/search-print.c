@@ -42,7 +42,7 @@ begin_json (const QuoSearchReport *report,
 static void
 add_counterexample (JsonBuilder *json, QuoScenario *found, const char *finding)
 {
-  g_autoptr (QuoScenario) stamped = quo_record_stamp (found);
+  g_autoptr (QuoScenario) stamped = quo_record_add (found, NULL);
   g_autofree char *text = quo_json_to_line (quo_scenario_json (stamped));
 
   quo_cli_json_text (json, "finding", finding);

@@ -8,6 +8,7 @@
 #include "input/loader.h"
 #include "page-limits.h"
 #include "presenter/exercise-state.h"
+#include "record/record.h"
 #include "scenario/automatic-until.h"
 #include "scenario/link.h"
 #include "scenario/starter.h"
@@ -69,8 +70,8 @@ quo_web_source_read_link (QuoWebSource *self, const char *fragment, GError **err
     case QUO_LINK_NAME:
       return read_bundled (self, text, error);
     case QUO_LINK_SCENARIO:
-      self->scenario
-        = quo_scenario_new_from_data (C_ ("web address", "Link"), text, strlen (text), error);
+      self->scenario = quo_record_migrate (
+        quo_scenario_new_from_data (C_ ("web address", "Link"), text, strlen (text), error));
       return accept_scenario (self, error);
     case QUO_LINK_EXERCISE:
       self->exercise = g_steal_pointer (&text);

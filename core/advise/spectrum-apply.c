@@ -63,7 +63,8 @@ forget_protocol (QuoJson **scenario)
 {
   static const char * const keys[] = {
     "options", "fault", "expect", "story", "task", "lifelines", "initial", "saved-with",
-    "lesson", "figures", "touch-ups", "conclusion", "pinned", "automatic-until"
+    "lesson", "figures", "touch-ups", "conclusion", "pinned", "automatic-until",
+    "generated-steps", "hidden-steps", "written-for"
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (keys); i++)

@@ -4,7 +4,6 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
-#include "record/record.h"
 #include "run/algorithm/ruling.h"
 #include "run/exercised.h"
 #include "run/index.h"
@@ -384,9 +383,8 @@ quo_run_add_focus_warnings (QuoRun *self, GPtrArray *warnings)
   g_return_if_fail (self != NULL && warnings != NULL);
 
   QuoScenario *scenario = quo_run_scenario (self);
-  g_autoptr (QuoScenario) original = quo_record_told (scenario);
 
-  if (scenario == NULL || original != NULL || quo_run_is_cut_short (self)
+  if (scenario == NULL || quo_run_departs_from_story (self) || quo_run_is_cut_short (self)
       || quo_run_status (self) == QUO_SIM_CANCELLED)
     return;
   for (guint i = 0; i < quo_scenario_n_story (scenario); i++)

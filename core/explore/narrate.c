@@ -7,6 +7,7 @@
 #include "base/gettext.h"
 #include "explore/variant.h"
 #include "json/members.h"
+#include "scenario/captions.h"
 #include "scenario/program.h"
 #include "record/record.h"
 
@@ -125,6 +126,9 @@ quo_narrate (QuoRun          *run,
   quo_json_replace (&root, "summary", quo_json_new_string (summary));
   quo_json_replace (&root, "conclusion", NULL);
   quo_json_replace (&root, "lesson", NULL);
+  quo_json_replace (&root, QUO_GENERATED_STEPS, NULL);
+  quo_json_replace (&root, QUO_HIDDEN_STEPS, NULL);
+  quo_json_replace (&root, QUO_WRITTEN_FOR, NULL);
   told = quo_scenario_with_json (scenario, root, &error);
   quo_json_unref (root);
   if (told == NULL)
@@ -143,5 +147,5 @@ quo_narrate (QuoRun          *run,
          : quo_scenario_ref (own);
   again = quo_run_new (live, QUO_TIME_NEVER, NULL, NULL, NULL);
 
-  return quo_record_add (live, again, NULL);
+  return quo_record_add (live, again);
 }

@@ -13,7 +13,8 @@ quo_variant_base (QuoScenario    *scenario,
 {
   static const char * const left_out[] = {
     "chaos", "story", "task", "saved-with", "summary", "tags", "lifelines", "preset",
-    "experiment", "lesson", "figures", "touch-ups", "conclusion", "automatic-until"
+    "experiment", "lesson", "figures", "touch-ups", "conclusion", "automatic-until",
+    "generated-steps", "hidden-steps", "written-for"
   };
   QuoJson *root = quo_goals_put (goals, quo_scenario_json (scenario));
 

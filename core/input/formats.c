@@ -10,6 +10,7 @@
 #include "history/invisible.h"
 #include "input/outline-private.h"
 #include "json/scan.h"
+#include "record/record.h"
 
 #include <string.h>
 
@@ -87,7 +88,8 @@ read_document (QuoDecoder *decoder,
   if (text == NULL)
     return FALSE;
   if (loaded->kind == QUO_INPUT_SCENARIO)
-    loaded->scenario = quo_scenario_new_from_data (name, text->str, text->len, error);
+    loaded->scenario
+      = quo_record_migrate (quo_scenario_new_from_data (name, text->str, text->len, error));
   else if (loaded->kind == QUO_INPUT_COURSE)
     loaded->course = quo_course_new_from_data (name, text->str, text->len, error);
   else

@@ -2,9 +2,9 @@
 record_lib = static_library (
   'quo-record',
   'lost-captions.c',
-  'record-digest.c',
+  'record-captions.c',
+  'record-migrate.c',
   'record-program.c',
-  'record-story.c',
   'record.c',
   c_args: [include_args['record'], '-DQUO_VERSION="@0@"'.format (meson.project_version ())],
   dependencies: [run_dep, pch['glib']],

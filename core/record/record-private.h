@@ -3,16 +3,14 @@
 
 #include "extern/recording.h"
 #include "json/scan.h"
+#include "run/run.h"
 #include "scenario/scenario-private.h"
 
 G_BEGIN_DECLS
 
-QuoJson *quo_told_difference (QuoScenario *scenario,
-                              QuoScenario *told);
-char    *quo_record_digest   (QuoScenario *scenario,
-                              const char  *key);
-
-char *quo_record_scenario_digest (QuoScenario *scenario);
+/* record-captions.c */
+QuoScenario *quo_record_date_captions (QuoScenario *scenario, QuoRun *run);
+QuoScenario *quo_record_copy_digests (QuoScenario *edited, QuoScenario *dated);
 
 /* A file that is too large to be read again would lose the scenario as well. */
 #define QUO_SAVED_BYTES_MAX (QUO_JSON_MAX_BYTES / 4 * 3)

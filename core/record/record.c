@@ -9,6 +9,7 @@
 #include "record/record.h"
 
 #include "base/gettext.h"
+#include "scenario/digest.h"
 #include "scenario/migrate.h"
 #include "scenario/origin.h"
 #include "scenario/program.h"
@@ -150,7 +151,9 @@ with_record (QuoScenario *scenario,
 {
   QuoJson *root = quo_json_with (scenario->root, "saved-with", record);
 
-  /* The new version must not bring back a summary that the old one marks as outdated. */
+  /* A copy does not know that it was bundled. */
+  if (quo_scenario_has_outdated_title (scenario))
+    quo_json_replace (&root, "title", NULL);
   if (!g_str_equal (quo_scenario_current_summary (scenario), quo_scenario_summary (scenario)))
     quo_json_replace (&root, "summary", NULL);
 
@@ -159,48 +162,31 @@ with_record (QuoScenario *scenario,
   return with != NULL ? with : quo_scenario_ref (scenario);
 }
 
-/**
- * quo_record_add:
- * @scenario: is about to be saved
- * @run: (nullable): its run, or that of a scenario that only looks different
- * @told: (nullable): what its story was written for
- *
- * A record that is still true stays as it is, so that a file in which a node was
- * moved differs by that node. Where the run has not come to its end, only the
- * version is known.
- *
- * Returns: (transfer full): @scenario with the record
- */
-QuoScenario *
-quo_record_add (QuoScenario *scenario,
-                QuoRun      *run,
-                QuoScenario *told)
+/* A record that is still true stays as it is, so that a file in which a node was moved differs by
+ * that node. Where the run has not come to its end, only the version is known. */
+static QuoScenario *
+add_record (QuoScenario *scenario,
+            QuoRun      *run)
 {
   g_autofree char *meaning = NULL;
   g_autofree char *of_run = NULL;
   g_autofree char *digest = NULL;
-  g_autoptr (QuoJson) other = NULL;
   g_autoptr (QuoJson) facts = NULL;
   g_auto (QuoStoredRecording) stored = { 0 };
   gboolean is_new;
   QuoJson *record;
 
-  g_return_val_if_fail (scenario != NULL, NULL);
-
   is_new = store_new_recording (&stored, run);
   if (!is_new)
     uncover_logs (&stored, scenario);
-  meaning = quo_record_scenario_digest (scenario);
+  meaning = quo_scenario_tree_digest (scenario->root);
   if (run != NULL)
-    of_run = quo_record_scenario_digest (quo_run_scenario (run));
+    of_run = quo_scenario_tree_digest (quo_run_scenario (run)->root);
   /* Logs become notes, so a replay without some of them has another digest. */
   if (g_strcmp0 (of_run, meaning) == 0 && !stored.is_shortened)
     digest = run_digest (run);
-  /* The story of a workload fits whatever a program does. */
-  if (told != NULL && !quo_scenario_has_programs (scenario))
-    other = quo_told_difference (scenario, told);
   facts = quo_facts_to_record (scenario);
-  if (stored.lines == NULL && is_recorded (scenario, "told-of", other)
+  if (stored.lines == NULL && is_recorded (scenario, "told-of", NULL)
       && is_recorded (scenario, "facts", facts)
       && g_strcmp0 (recorded (scenario, "scenario"), meaning) == 0
       && (digest == NULL || g_strcmp0 (recorded (scenario, "run"), digest) == 0))
@@ -210,8 +196,6 @@ quo_record_add (QuoScenario *scenario,
   quo_json_add_text (record, "version", QUO_VERSION);
   quo_json_add_text (record, "scenario", digest != NULL ? meaning : NULL);
   quo_json_add_text (record, "run", digest);
-  if (other != NULL)
-    quo_json_add (record, "told-of", g_steal_pointer (&other));
   if (facts != NULL)
     quo_json_add (record, "facts", g_steal_pointer (&facts));
   if (quo_record_views (scenario) != NULL)
@@ -225,19 +209,23 @@ quo_record_add (QuoScenario *scenario,
 }
 
 /**
- * quo_record_stamp:
- * @scenario: is about to be written, and no run of it is at hand
+ * quo_record_add:
+ * @scenario: is about to be saved
+ * @run: (nullable): its run, or that of a scenario that only looks different. Without one, trusted
+ *   texts get no digest.
  *
  * Returns: (transfer full): @scenario with an up-to-date "saved-with"
  */
 QuoScenario *
-quo_record_stamp (QuoScenario *scenario)
+quo_record_add (QuoScenario *scenario,
+                QuoRun      *run)
 {
   g_return_val_if_fail (scenario != NULL, NULL);
 
-  g_autoptr (QuoScenario) told = quo_record_told (scenario);
+  g_autoptr (QuoScenario) dated = run != NULL ? quo_record_date_captions (scenario, run)
+                                              : quo_scenario_ref (scenario);
 
-  return quo_record_add (scenario, NULL, told);
+  return add_record (dated, run);
 }
 
 /**
@@ -309,7 +297,7 @@ quo_record_check (QuoRun *run)
       || matches_digest_after_history (run))
     return NULL;
 
-  meaning = quo_record_scenario_digest (scenario);
+  meaning = quo_scenario_tree_digest (scenario->root);
   if (g_strcmp0 (meaning, recorded (scenario, "scenario")) != 0)
     return NULL;
 

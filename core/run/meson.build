@@ -35,6 +35,7 @@ run_lib = static_library (
   'once.c',
   'outcomes.c',
   'progress.c',
+  'run-digest.c',
   'run-verdicts.c',
   'run.c',
   'scripted-delivery.c',

@@ -3,9 +3,12 @@
 #include "run/steps.h"
 
 #include "find/exact.h"
+#include "run/run-digest.h"
 #include "run/run-private.h"
+#include "scenario/focus.h"
 #include "scenario/lesson-private.h"
 #include "scenario/message-origin.h"
+#include "scenario/program.h"
 #include "sim/origin.h"
 
 #include <string.h>
@@ -14,7 +17,19 @@ typedef struct
 {
   QuoStoryStep told;
   QuoTime from;
+  QuoTime place;   /* its time, even if it is not shown; or QUO_TIME_NEVER */
+  QuoTime horizon; /* likewise, the time of its answer */
+  gboolean is_outdated;
+  gboolean is_hidden;
 } Step;
+
+typedef struct
+{
+  QuoRunDigest digest; /* as far as the texts needed it */
+  gboolean has_outdated_ending;
+  gboolean has_outdated_step;
+  Step steps[];
+} PlacedStory;
 
 /* Whether @event is a match of an anchor. A message or an operation counts only once. */
 gboolean
@@ -26,14 +41,21 @@ quo_anchor_counts (QuoFind *filter, QuoTrace *trace, guint32 event)
              || !quo_find_matches (filter, quo_trace_peer (trace, event)));
 }
 
+/* Returns the event that ends @event: itself, unless it is a message or an operation. */
+static guint32
+find_last (QuoTrace *trace, guint32 event)
+{
+  QuoEventKind kind = quo_trace_kind (trace, event);
+
+  return kind == QUO_EVENT_SEND || kind == QUO_EVENT_INVOKE ? quo_trace_peer (trace, event) : event;
+}
+
 /* A message or an operation that never ends lasts until the end of the run. */
 static QuoTime
 time_in_event (QuoRun *self, const QuoJson *anchor, guint32 event)
 {
   QuoTrace *trace = quo_run_trace (self);
-  QuoEventKind kind = quo_trace_kind (trace, event);
-  guint32 last
-    = kind == QUO_EVENT_SEND || kind == QUO_EVENT_INVOKE ? quo_trace_peer (trace, event) : event;
+  guint32 last = find_last (trace, event);
   QuoTime start = quo_trace_time (trace, event);
   QuoTime end = last != QUO_NO_EVENT ? quo_trace_time (trace, last) : quo_run_end (self);
 
@@ -91,6 +113,31 @@ quo_run_anchor_event (QuoRun *self, const QuoJson *anchor)
            : QUO_NO_EVENT;
 }
 
+/* Returns the event at whose very instant @anchor is, or QUO_NO_EVENT. That of “after” is the end of
+ * a message or an operation. Its start is “before” with 1 ns added. */
+guint32
+quo_run_anchor_moment (QuoRun *self, const QuoJson *anchor)
+{
+  QuoTime plus = quo_json_get_time (anchor, "plus", 0);
+  gboolean is_start = quo_json_get (anchor, "before") != NULL && plus == 1;
+  gboolean is_end = quo_json_get (anchor, "after") != NULL && plus == 0;
+  guint32 event = is_start || is_end ? quo_run_anchor_event (self, anchor) : QUO_NO_EVENT;
+
+  return is_end && event != QUO_NO_EVENT ? find_last (quo_run_trace (self), event) : event;
+}
+
+/* Whether “hidden-steps” names @event, which may be QUO_NO_EVENT. */
+gboolean
+quo_run_hides_event (QuoRun *self, guint32 event)
+{
+  const QuoJson *hidden = quo_scenario_hidden_steps (self->scenario);
+
+  for (guint i = 0; event != QUO_NO_EVENT && i < quo_json_length (hidden); i++)
+    if (quo_run_anchor_moment (self, quo_json_nth (hidden, i)) == event)
+      return TRUE;
+  return FALSE;
+}
+
 /* Returns the time of @anchor, at most the end of the run; QUO_TIME_NEVER if nothing matches. */
 QuoTime
 quo_run_anchor_time (QuoRun *self, const QuoJson *anchor)
@@ -116,35 +163,91 @@ quo_run_find_time (QuoRun *self, const QuoJson *object, const char *key, QuoTime
   return time != QUO_TIME_NEVER ? time : otherwise;
 }
 
-static const Step *
-get_steps (QuoRun *self)
+static gboolean
+is_hidden (QuoRun *self, const QuoJson *at)
+{
+  const QuoJson *hidden = quo_scenario_hidden_steps (self->scenario);
+
+  for (guint i = 0; i < quo_json_length (hidden); i++)
+    if (quo_json_equal (quo_json_nth (hidden, i), at))
+      return TRUE;
+  return hidden != NULL && quo_run_hides_event (self, quo_run_anchor_moment (self, at));
+}
+
+/* Whether the text @id was written for other events than this run has up to @horizon. The texts of a
+ * workload fit whatever a program does. */
+static gboolean
+differs (QuoRun *self, QuoRunDigest *digest, QuoCaptionId id, QuoTime horizon)
+{
+  g_autofree char *written_for = quo_scenario_written_for (self->scenario, id);
+
+  if (written_for == NULL || quo_scenario_has_programs (self->scenario))
+    return FALSE;
+  if (horizon == QUO_TIME_NEVER)
+    return TRUE;
+  quo_run_digest_seek (digest, self, horizon);
+
+  g_autofree char *actual = quo_run_digest_finish (digest, self->scenario, id);
+
+  return !g_str_equal (written_for, actual);
+}
+
+/* Finds the times of step @nth. @end is that of the previous step that is shown. */
+static Step
+place_step (QuoRun *self, guint nth, QuoRunDigest *digest, QuoTime end)
+{
+  const QuoJson *json = quo_scenario_step_json (self->scenario, nth);
+  Step step = { *quo_scenario_story (self->scenario, nth), .from = QUO_TIME_NEVER,
+                .place = QUO_TIME_NEVER, .horizon = QUO_TIME_NEVER };
+
+  step.told.at = step.told.question.until = QUO_TIME_NEVER;
+  if (quo_json_get (json, "set") != NULL)
+    return step;
+  step.place = quo_run_find_time (self, json, "at", QUO_TIME_NEVER);
+
+  QuoTime until = quo_run_find_time (self, quo_json_get (json, "ask"), "until", step.place);
+
+  step.horizon = MAX (until, step.place);
+  step.is_outdated = differs (self, digest, QUO_STEP_CAPTION (nth), step.horizon);
+  step.is_hidden = is_hidden (self, quo_json_get (json, "at"));
+  if (step.place == QUO_TIME_NEVER || step.is_outdated || step.is_hidden)
+    return step;
+
+  QuoTime from = quo_run_find_time (self, json, "from", end);
+
+  step.from = MIN (from, step.place);
+  step.told.at = step.place;
+  step.told.question.until = step.horizon;
+  return step;
+}
+
+static const PlacedStory *
+get_story (QuoRun *self)
 {
   if (!quo_once_enter (&self->steps))
     return quo_once_get (&self->steps);
 
-  Step *steps = g_new (Step, quo_scenario_n_story (self->scenario));
+  guint n = quo_scenario_n_story (self->scenario);
+  PlacedStory *story = g_malloc0 (sizeof (PlacedStory) + n * sizeof (Step));
   QuoTime end = 0;
 
-  for (guint i = 0; i < quo_scenario_n_story (self->scenario); i++)
+  for (guint i = 0; i < n; i++)
     {
-      const QuoJson *json = quo_scenario_step_json (self->scenario, i);
-      QuoTime at = quo_json_get (json, "set") == NULL
-                     ? quo_run_find_time (self, json, "at", QUO_TIME_NEVER)
-                     : QUO_TIME_NEVER;
-
-      steps[i].told = *quo_scenario_story (self->scenario, i);
-      steps[i].told.at = steps[i].told.question.until = steps[i].from = at;
-      if (at == QUO_TIME_NEVER)
-        continue;
-
-      QuoTime from = quo_run_find_time (self, json, "from", end);
-      QuoTime until = quo_run_find_time (self, quo_json_get (json, "ask"), "until", at);
-
-      steps[i].from = MIN (from, at);
-      steps[i].told.question.until = end = MAX (until, at);
+      story->steps[i] = place_step (self, i, &story->digest, end);
+      story->has_outdated_step |= story->steps[i].is_outdated;
+      if (story->steps[i].told.at != QUO_TIME_NEVER)
+        end = story->steps[i].horizon;
     }
-  quo_once_leave (&self->steps, steps);
-  return steps;
+  story->has_outdated_ending
+    = differs (self, &story->digest, QUO_CONCLUSION, quo_run_planned_end (self->scenario));
+  quo_once_leave (&self->steps, story);
+  return story;
+}
+
+static const Step *
+get_steps (QuoRun *self)
+{
+  return get_story (self)->steps;
 }
 
 /* Like quo_scenario_story(), with the times that the step has in this run. They are QUO_TIME_NEVER
@@ -164,11 +267,72 @@ quo_run_step_from (QuoRun *self, guint step)
   return get_steps (self)[step].from;
 }
 
-/* Returns FALSE if the step is about another run, or if its anchor matches nothing. */
+/* Returns FALSE if the step has “set”, is outdated or hidden, or if its anchor matches nothing. */
 gboolean
 quo_run_has_step (QuoRun *self, guint step)
 {
   return quo_run_story (self, step)->at != QUO_TIME_NEVER;
+}
+
+/* Whether quo_run_has_step() holds for any step. */
+gboolean
+quo_run_has_any_step (QuoRun *self)
+{
+  for (guint i = 0; i < quo_scenario_n_story (self->scenario); i++)
+    if (quo_run_has_step (self, i))
+      return TRUE;
+  return FALSE;
+}
+
+/* Returns the time of a step even if it is outdated or hidden; QUO_TIME_NEVER if it has none. */
+QuoTime
+quo_run_step_place (QuoRun *self, guint step)
+{
+  return get_steps (self)[step].place;
+}
+
+/* Returns the time up to which a text describes the run; QUO_TIME_NEVER if it has no place. */
+QuoTime
+quo_run_caption_horizon (QuoRun *self, QuoCaptionId id)
+{
+  return id.kind == QUO_CAPTION_STEP ? get_steps (self)[id.nth].horizon
+                                     : quo_run_planned_end (self->scenario);
+}
+
+gboolean
+quo_run_hides_step (QuoRun *self, guint step)
+{
+  return get_steps (self)[step].is_hidden;
+}
+
+/* Whether a text was written for another run, and so must not be drawn. */
+gboolean
+quo_run_is_outdated (QuoRun *self, QuoCaptionId id)
+{
+  const PlacedStory *story = get_story (self);
+  QuoRunDigest digest = story->digest;
+
+  if (id.kind == QUO_CAPTION_FIGURE)
+    return differs (self, &digest, id, quo_run_caption_horizon (self, id));
+  return id.kind == QUO_CAPTION_STEP ? story->steps[id.nth].is_outdated
+                                     : story->has_outdated_ending;
+}
+
+/* Whether a step or the ending of the story was written for another run. @self may be any run. */
+gboolean
+quo_run_departs_from_story (QuoRun *self)
+{
+  return self->scenario != NULL
+         && (get_story (self)->has_outdated_step || get_story (self)->has_outdated_ending);
+}
+
+/* Returns the author's conclusion, or "" if there is none for this run. @self may be any run. */
+const char *
+quo_run_conclusion (QuoRun *self)
+{
+  if (self->scenario == NULL || quo_run_is_outdated (self, QUO_CONCLUSION))
+    return "";
+  return quo_scenario_conclusion (self->scenario);
 }
 
 /* Returns the controls of the run's scenario, which the run owns; or NULL with @error set. */

@@ -3,6 +3,7 @@
 #include "scenario/controls.h"
 
 #include "base/gettext.h"
+#include "scenario/captions.h"
 #include "scenario/language.h"
 #include "scenario/lesson-private.h"
 #include "sim/describe.h"
@@ -317,13 +318,18 @@ narrate (QuoControls *self, guint step, GError **error)
     }
 
   g_autoptr (QuoJson) root = quo_json_with (applied->root, "story", story);
-  QuoScenario *narrated = quo_scenario_new_from_tree (self->lesson->name, root, error);
+
+  /* The lesson's ending was written for its own setting, and must not outdate this run. */
+  quo_json_replace (&root, QUO_WRITTEN_FOR, NULL);
+
+  g_autoptr (QuoScenario) narrated = quo_scenario_new_from_tree (self->lesson->name, root, error);
 
   if (narrated == NULL)
     return NULL;
   narrated->command = g_strdupv (applied->command);
   quo_facts_inherit (narrated, applied);
-  return narrated;
+  return self->lesson->is_english ? quo_scenario_in_english (narrated)
+                                  : g_steal_pointer (&narrated);
 }
 
 /**

@@ -51,33 +51,16 @@ has_untranslated_text (const QuoForm *form, const QuoJson *json)
   return FALSE;
 }
 
-/* Returns whether the user's language lacks a bundled text of @self. */
-static gboolean
-lacks_translation (QuoScenario *self)
+/* Returns whether @self is bundled, and the user's language lacks one of its texts. */
+gboolean
+quo_scenario_lacks_translation (QuoScenario *self)
 {
-  if (!quo_language_has_catalog ())
+  if (self->is_english || !quo_language_has_catalog ())
     return FALSE;
 
   QUO_LANGUAGE_SCOPE (FALSE);
-  g_autoptr (QuoJson) bundled = quo_scenario_bundled_part (self);
 
-  return has_untranslated_text (&quo_form_scenario, bundled);
-}
-
-/* @name is the file's name in messages. The scenario keeps the canonical form of @root. */
-QuoScenario *
-quo_scenario_new_from_tree (const char *name, QuoJson *root, GError **error)
-{
-  g_return_val_if_fail (name != NULL && root != NULL, NULL);
-
-  g_autoptr (QuoScenario) self = quo_scenario_read_tree (name, root, error);
-
-  if (self == NULL || self->is_english || !lacks_translation (self))
-    return g_steal_pointer (&self);
-
-  QUO_LANGUAGE_SCOPE (TRUE);
-
-  return quo_scenario_read_tree (name, root, error);
+  return has_untranslated_text (&quo_form_scenario, self->bundled);
 }
 
 /* Returns: (transfer full): a scenario with the same events, which is shown in English */

@@ -2,6 +2,7 @@
 
 /* Reads a scenario from text, which it keeps for the writer. */
 
+#include "scenario/language.h"
 #include "scenario/migrate.h"
 #include "scenario/reader/reader-private.h"
 #include "json/scan.h"
@@ -40,6 +41,32 @@ new_from_text (const char *name, char *text, gsize length, GError **error)
   return self;
 }
 
+/* Takes @read, which may be NULL. A bundled scenario is shown in one language. */
+static QuoScenario *
+settle_origin (QuoScenario *read)
+{
+  g_autoptr (QuoScenario) self = read;
+
+  if (self == NULL)
+    return NULL;
+  quo_scenario_find_origin (self);
+
+  return quo_scenario_lacks_translation (self) ? quo_scenario_in_english (self)
+                                               : g_steal_pointer (&self);
+}
+
+static char *
+copy_text (const char *data, gsize length)
+{
+  char *text = g_malloc (length + 1);
+
+  if (length > 0)
+    memcpy (text, data, length);
+  text[length] = 0;
+
+  return text;
+}
+
 /**
  * quo_scenario_new_from_data:
  * @name: what to call it in messages, as a rule the file's name
@@ -58,13 +85,7 @@ quo_scenario_new_from_data (const char *name, const char *data, gsize length, GE
   g_return_val_if_fail (name != NULL, NULL);
   g_return_val_if_fail (data != NULL || length == 0, NULL);
 
-  char *text = g_malloc (length + 1);
-
-  if (length > 0)
-    memcpy (text, data, length);
-  text[length] = 0;
-
-  return new_from_text (name, text, length, error);
+  return settle_origin (new_from_text (name, copy_text (data, length), length, error));
 }
 
 /**
@@ -83,14 +104,16 @@ quo_scenario_with_source (QuoScenario *self, const char *text, gsize length, GEr
 {
   g_return_val_if_fail (self != NULL, NULL);
 
-  QuoScenario *scenario = quo_scenario_new_from_data (self->name, text, length, error);
+  g_autoptr (QuoScenario) scenario
+    = new_from_text (self->name, copy_text (text, length), length, error);
 
   if (scenario == NULL)
     return NULL;
   scenario->command = g_strdupv (self->command);
   quo_facts_inherit (scenario, self);
+  quo_scenario_inherit_origin (scenario, self);
 
-  return scenario;
+  return self->is_english ? quo_scenario_in_english (scenario) : g_steal_pointer (&scenario);
 }
 
 /**
@@ -116,5 +139,5 @@ quo_scenario_new_from_file (const char *path, GError **error)
 
   g_autofree char *name = g_filename_display_name (path);
 
-  return new_from_text (name, text, length, error);
+  return settle_origin (new_from_text (name, text, length, error));
 }

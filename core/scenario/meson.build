@@ -9,8 +9,10 @@
 #   text    scenarios in sentences for people
 #   tools   programs that the build runs
 scenario_sources = files (
+  'captions.c',
   'controls.c',
   'course.c',
+  'digest.c',
   'edit/automatic-until.c',
   'edit/edit.c',
   'edit/graph.c',

@@ -2,19 +2,17 @@
 #pragma once
 
 /*
- * Who wrote a scenario's texts. The user's own captions apply after any edit. Supplied narration,
- * which is bundled or was written by a search, describes only its original run.
+ * A scenario that was read from the data folder remembers that through all edits. Its title and
+ * summary describe the bundled run. A saved copy is like any other file.
  */
 
 #include "scenario/scenario.h"
 
 G_BEGIN_DECLS
 
-gboolean *quo_scenario_own_steps (QuoScenario *self);
-guint quo_scenario_n_own_steps (QuoScenario *self);
-gboolean quo_scenario_has_supplied_texts (QuoScenario *self);
-gboolean quo_scenario_has_preset_title (QuoScenario *self);
-QuoScenario *quo_scenario_without_supplied_texts (QuoScenario *self);
+gboolean quo_scenario_is_edited_example (QuoScenario *self);
+gboolean quo_scenario_has_outdated_title (QuoScenario *self);
+gboolean quo_scenario_has_bundled_story (QuoScenario *self);
 const char *quo_scenario_current_summary (QuoScenario *self);
 QuoScenario *quo_scenario_without_starter_summary (QuoScenario *self);
 QuoScenario *quo_scenario_without_starter_title (QuoScenario *self);

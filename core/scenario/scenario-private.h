@@ -87,6 +87,8 @@ struct _QuoScenario
   const QuoProtocol *protocol;
   char             **command; /* see program.h; NULL: nothing is started */
   gboolean           is_english; /* see language.h */
+  QuoJson           *bundled; /* the file in the data folder that it comes from, or NULL */
+  gboolean           is_starter; /* that file is one */
 
   const char        *title;
   const char        *summary;
@@ -143,13 +145,13 @@ void                  quo_scenario_set_error   (GError      **error,
 const QuoExpectation *quo_scenario_expectation   (QuoScenario  *self,
                                                   guint         nth);
 
-/* scenario.c */
-QuoScenario          *quo_scenario_read_tree     (const char   *name,
-                                                  QuoJson      *root,
-                                                  GError      **error);
-
 /* origin.c */
-QuoJson              *quo_scenario_bundled_part  (QuoScenario  *self);
+void                  quo_scenario_find_origin   (QuoScenario  *self);
+void                  quo_scenario_inherit_origin (QuoScenario *self,
+                                                   QuoScenario *original);
+
+/* language-choice.c */
+gboolean              quo_scenario_lacks_translation (QuoScenario *self);
 
 /* facts.c */
 void                  quo_facts_inherit          (QuoScenario  *self,

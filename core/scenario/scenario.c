@@ -220,12 +220,14 @@ read_tree (const char  *name,
   return is_right ? g_steal_pointer (&self) : NULL;
 }
 
-/* Like quo_scenario_new_from_tree(), but in the language that the calling thread writes. */
+/* @name is the file's name in messages. The scenario keeps the canonical form of @root. */
 QuoScenario *
-quo_scenario_read_tree (const char  *name,
-                        QuoJson     *root,
-                        GError     **error)
+quo_scenario_new_from_tree (const char  *name,
+                            QuoJson     *root,
+                            GError     **error)
 {
+  g_return_val_if_fail (name != NULL && root != NULL, NULL);
+
   return read_tree (name, root, FALSE, error);
 }
 
@@ -261,6 +263,7 @@ read_edit (QuoScenario  *self,
     return NULL;
   scenario->command = g_strdupv (self->command);
   quo_facts_inherit (scenario, self);
+  quo_scenario_inherit_origin (scenario, self);
   if (self->source != NULL)
     {
       g_atomic_ref_count_inc (&self->source->ref_count);
@@ -373,7 +376,7 @@ quo_scenario_new_empty (const QuoProtocol *protocol,
   quo_json_add_text (root, "title", _("New scenario"));
   quo_json_add_text (root, "protocol", protocol->declaration.id);
   quo_json_add (root, "nodes", nodes);
-  self = quo_scenario_read_tree (_("New scenario"), root, &error);
+  self = quo_scenario_new_from_tree (_("New scenario"), root, &error);
   g_assert_no_error (error);
 
   return self;
@@ -420,6 +423,7 @@ quo_scenario_unref (QuoScenario *self)
   g_free (self->tags);
   g_strfreev (self->command);
   g_clear_pointer (&self->source, source_unref);
+  g_clear_pointer (&self->bundled, quo_json_unref);
   quo_json_unref (self->root);
   g_free (self->name);
   g_free (self);

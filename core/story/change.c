@@ -9,7 +9,6 @@
 #include "run/index.h"
 #include "run/language.h"
 #include "scenario/automatic-until.h"
-#include "scenario/origin.h"
 #include "scenario/program.h"
 #include "sim/difference.h"
 #include "story/moment-steps.h"
@@ -133,34 +132,6 @@ examine (QuoRun *run, const volatile gint *is_cancelled)
                      quo_run_investigate (run, QUO_DEPTH_CAUSE, QUO_EFFORT_DEFAULT, is_cancelled) };
 }
 
-static gboolean
-tell_the_same (const QuoNarrative *one, const QuoNarrative *other)
-{
-  if (one->moments->len != other->moments->len)
-    return FALSE;
-  for (guint i = 0; i < one->moments->len; i++)
-    {
-      const QuoRunMoment *moment = one->moments->pdata[i], *counterpart = other->moments->pdata[i];
-
-      if (!quo_gist_equal_but_for_times (&moment->gist, &counterpart->gist))
-        return FALSE;
-    }
-  return TRUE;
-}
-
-/* The user's captions keep their words, whatever the run does now. */
-static gboolean
-outdates_captions (QuoRun *run, QuoRun *previous, const volatile gint *is_cancelled)
-{
-  if (quo_scenario_n_own_steps (quo_run_scenario (run)) == 0)
-    return FALSE;
-
-  const QuoNarrative *now = quo_run_narrate (run, is_cancelled);
-  const QuoNarrative *before = quo_run_narrate (previous, is_cancelled);
-
-  return now != NULL && before != NULL && !tell_the_same (now, before);
-}
-
 /* Whether @run has moments, and all of them precede @time. */
 static gboolean
 is_told_before (QuoRun *run, QuoTime time, const volatile gint *is_cancelled)
@@ -176,7 +147,7 @@ is_told_before (QuoRun *run, QuoTime time, const volatile gint *is_cancelled)
 }
 
 static void
-word_contrast (QuoRunChange *self, gboolean is_same, gboolean has_old_captions)
+word_contrast (QuoRunChange *self, gboolean is_same)
 {
   GString *text = g_string_new (is_same ? _ ("The outcome is the same.") : self->now);
 
@@ -186,8 +157,6 @@ word_contrast (QuoRunChange *self, gboolean is_same, gboolean has_old_captions)
   if (self->is_too_late)
     quo_sentences_append (text,
                           _ ("To make the new action earlier, drag its tick on the timeline."));
-  if (has_old_captions)
-    quo_sentences_append (text, _ ("Your captions may be out of date."));
   self->contrast = g_string_free (text, text->len == 0);
 }
 
@@ -241,7 +210,7 @@ quo_run_change_new (QuoRun *run, QuoRun *previous, const volatile gint *is_cance
 
   self->is_too_late
     = is_same && is_new_action && is_told_before (before.run, self->from, is_cancelled);
-  word_contrast (self, is_same, outdates_captions (now.run, before.run, is_cancelled));
+  word_contrast (self, is_same);
   if (self->from >= self->to)
     return self;
   quo_change_choose_captions (self, &now, &before, continued,

@@ -7,6 +7,7 @@
 #include "base/gettext.h"
 #include "cards/values.h"
 #include "run/index.h"
+#include "run/steps.h"
 #include "scenario/focus.h"
 #include "sim/scan.h"
 #include "story/reasons-harm.h"
@@ -323,7 +324,7 @@ add_concurrent_pair (EmphasisSearch *self)
   const QuoFinding *finding = self->story->answer->main;
   QuoScenario *scenario = quo_run_scenario (self->story->run);
   gboolean states_answer = !self->story->hides_verdict && self->story->answer->asked == NULL
-                           && scenario != NULL && *quo_scenario_conclusion (scenario) == '\0';
+                           && scenario != NULL && *quo_run_conclusion (self->story->run) == '\0';
 
   if (!states_answer || finding == NULL || finding->kind != &quo_kind_concurrent
       || finding->evidence->len == 0)

@@ -38,6 +38,7 @@ story_lib = static_library (
   'repetition.c',
   'retries.c',
   'run-relevance.c',
+  'run-steps.c',
   'selection.c',
   'sentences.c',
   'shape.c',

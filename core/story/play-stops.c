@@ -8,6 +8,7 @@
 #include "run/index.h"
 #include "run/language.h"
 #include "story/moment-steps.h"
+#include "story/run-steps.h"
 
 #define HIGHLIGHTS_MAX 10
 
@@ -42,6 +43,18 @@ add_pause (QuoPlayStops *self, QuoRun *run, const QuoRunMoment *caption)
   g_array_append_val (self->pauses, pause);
 }
 
+/* An author's text keeps the time of the moment that it rewords, and has no count and no reason. */
+static void
+add_step (QuoPlayStops *self, QuoRun *run, const QuoRunStep *step)
+{
+  const QuoRunMoment caption = { .time = step->moment != NULL ? step->moment->time : step->time,
+                                 .priority = QUO_MOMENT_TURN,
+                                 .text = step->text,
+                                 .until = QUO_TIME_NEVER };
+
+  add_pause (self, run, step->caption == NULL ? step->moment : &caption);
+}
+
 static void
 add_highlight_at (QuoPlayStops *self, QuoTime time)
 {
@@ -70,11 +83,15 @@ add_moments (QuoPlayStops *self, QuoRun *run, QuoNarrative *narrative)
   quo_each_pointer (const QuoRunMoment, moment, narrative->moments)
     n_notable += moment->priority < QUO_MOMENT_ROUTINE && !moment->is_ending ? 1 : 0;
 
-  g_autoptr (GArray) steps = quo_narrative_list_steps (narrative, run, 0, QUO_TIME_NEVER,
-                                                       MAX (n_notable, QUO_DECK_STEPS_MAX));
+  /* A story that replaces the generated steps is shown beside the playback. */
+  QuoStepsRequest request
+    = { narrative, .to = QUO_TIME_NEVER, .n_max = MAX (n_notable, QUO_DECK_STEPS_MAX),
+        .is_bare = quo_run_is_told_by_story (run) };
+  g_autoptr (GArray) steps = quo_run_list_steps (run, &request);
 
-  quo_each (const QuoMomentStep, step, steps)
-    add_pause (self, run, step->moment);
+  quo_each (const QuoRunStep, step, steps)
+    if (quo_run_step_is_shown (step))
+      add_step (self, run, step);
   quo_each_pointer (const QuoRunMoment, moment, narrative->moments)
     if (moment->priority == QUO_MOMENT_SUBJECT)
       add_highlight (self, quo_run_trace (run), moment->event);

@@ -4,7 +4,6 @@
 
 #include "story/story-private.h"
 
-#include "record/record.h"
 #include "run/narration.h"
 #include "run/steps.h"
 #include "scenario/lesson.h"
@@ -14,8 +13,8 @@
 #define STEP_EVENTS_MAX 256
 #define COMMANDS_MAX    4
 
-/* Whether the scenario's texts describe this very run. Those of a program's workload describe a
- * task, unless it has a conclusion. */
+/* Whether the scenario's texts describe this very run, in place of the generated ones. Those of a
+ * program's workload describe a task, unless it has a conclusion. */
 gboolean
 quo_run_is_narrated (QuoRun *run)
 {
@@ -24,10 +23,7 @@ quo_run_is_narrated (QuoRun *run)
   if (scenario == NULL
       || (quo_scenario_has_programs (scenario) && *quo_scenario_conclusion (scenario) == '\0'))
     return FALSE;
-
-  g_autoptr (QuoScenario) original = quo_record_told (scenario);
-
-  return original == NULL;
+  return !quo_scenario_has_generated_steps (scenario) && !quo_run_departs_from_story (run);
 }
 
 static gboolean

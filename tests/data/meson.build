@@ -39,14 +39,6 @@ test (
 )
 
 test (
-  'bundled-texts',
-  find_program ('../../core/scenario/tools/hash-texts.py'),
-  args: '--check',
-  suite: 'data',
-  timeout: test_timeout,
-)
-
-test (
   'shared-words',
   find_program ('test-shared-words.py'),
   env: test_env,

@@ -28,8 +28,6 @@ quo_canvas_make_diagram (QuoCanvas *self)
   adopt_verdicts (self);
   quo_canvas_track_edits (self, run);
   quo_unfolding_adopt_run (quo_canvas_unfolding (self), run);
-  /* The story is left out if it does not fit this run. */
-  self->view.content.is_bare = run != NULL && !quo_document_is_told (self->document);
   self->view.interaction.hovered = 0;
   if (!quo_thing_is_edit_control (self->focused))
     self->focused = 0;

@@ -5,16 +5,15 @@
 #include "base/each.h"
 #include "base/gettext.h"
 #include "document/document-private.h"
+#include "document/step-edits.h"
 #include "find/exact.h"
 #include "run/index.h"
 #include "run/steps.h"
 #include "scenario/message-origin.h"
-#include "scenario/program.h"
 #include "scenario/view.h"
 #include "sim/describe.h"
 #include "sim/flights.h"
 #include "sim/origin.h"
-#include "story/moment-steps.h"
 #include "json/members.h"
 #include "json/print.h"
 
@@ -129,6 +128,59 @@ add_cause (QuoJson *anchor, QuoRun *run, QuoFind *filter, guint32 event)
   quo_json_add (anchor, "cause", cause);
 }
 
+/* Returns an anchor with the key @key for @event, or NULL if no filter finds that. @ret_is_unique
+ * tells whether it is the only match among the first @n_events. */
+static QuoJson *
+new_anchor (QuoRun *run,
+            const QuoEvent *event,
+            const char *key,
+            guint32 n_events,
+            gboolean *ret_is_unique)
+{
+  QuoTrace *trace = quo_run_trace (run);
+  g_autofree char *words = make_filter (trace, event);
+  g_autoptr (QuoFind) filter = quo_find_new_exact (words, trace);
+  guint nth = 0, n = 0;
+
+  if (filter == NULL || !quo_anchor_counts (filter, trace, event->index))
+    return NULL;
+  for (guint32 i = 0; i < n_events; i++)
+    if (quo_anchor_counts (filter, trace, i))
+      {
+        nth += i <= event->index;
+        n++;
+      }
+
+  QuoJson *anchor = quo_json_new_object ();
+
+  quo_json_add_text (anchor, key, words);
+  if (n > 1)
+    quo_json_add (anchor, "nth", quo_json_new_int (nth));
+  add_cause (anchor, run, filter, event->index);
+  *ret_is_unique = n == 1;
+  return anchor;
+}
+
+/* Returns an anchor for which quo_run_anchor_moment() gives @event, or NULL if there is none. */
+QuoJson *
+quo_caption_new_anchor (QuoRun *run, guint32 event)
+{
+  QuoEvent whole;
+  gboolean is_unique;
+
+  read_whole (quo_run_trace (run), event, &whole);
+
+  gboolean lasts = whole.kind == QUO_EVENT_SEND || whole.kind == QUO_EVENT_INVOKE;
+  gboolean is_start = lasts && whole.index == event;
+  g_autoptr (QuoJson) anchor
+    = new_anchor (run, &whole, is_start ? "before" : "after", quo_run_n_events (run), &is_unique);
+
+  if (anchor != NULL && is_start)
+    quo_json_add (anchor, "plus", quo_json_new_time (1));
+  return anchor != NULL && quo_run_anchor_moment (run, anchor) == event ? g_steal_pointer (&anchor)
+                                                                        : NULL;
+}
+
 /* Ties the time @at to @event, and with @is_focus makes that the subject. An endless run keeps
  * the time, which decides how far it is simulated. */
 static void
@@ -139,34 +191,21 @@ anchor_step (QuoJson **step,
              gboolean is_focus)
 {
   QuoTrace *trace = quo_run_trace (document->run);
-  g_autofree char *words = make_filter (trace, event);
-  g_autoptr (QuoFind) filter = quo_find_new_exact (words, trace);
-  g_autoptr (QuoJson) anchor = quo_json_new_object ();
   gboolean lasts = event->kind == QUO_EVENT_SEND || event->kind == QUO_EVENT_INVOKE;
   gboolean is_open = lasts && event->peer >= quo_trace_find (trace, at);
   gboolean is_timed = quo_document_is_endless (quo_document_scenario (document))
                       || (lasts && event->peer == QUO_NO_EVENT);
   guint32 n_past = quo_trace_find (trace, MAX (at, event->time));
-  guint nth = 0, n = 0;
+  gboolean is_unique = FALSE;
+  g_autoptr (QuoJson) anchor = new_anchor (document->run, event, is_open ? "during" : "after",
+                                           is_timed ? n_past : quo_trace_length (trace), &is_unique);
 
-  if (filter == NULL || !quo_anchor_counts (filter, trace, event->index))
+  if (anchor == NULL)
     return;
-  for (guint32 i = is_timed ? n_past : quo_trace_length (trace); i-- > 0;)
-    if (quo_anchor_counts (filter, trace, i))
-      {
-        nth += i <= event->index;
-        n++;
-      }
 
-  g_autofree char *number = g_strdup_printf ("%u", nth);
+  g_autofree char *words = make_filter (trace, event);
   g_autofree char *time = quo_time_format (event->time);
-  g_autofree char *focus = g_strjoin (" time:", words, is_timed && n > 1 ? time : NULL, NULL);
-
-  quo_json_add_text (anchor, is_open ? "during" : "after", words);
-  if (n > 1)
-    quo_json_add (anchor, "nth", quo_json_new_number (number));
-  add_cause (anchor, document->run, filter, event->index);
-
+  g_autofree char *focus = g_strjoin (" time:", words, is_timed && !is_unique ? time : NULL, NULL);
   QuoTime rest = at - quo_run_anchor_time (document->run, anchor);
 
   if (!is_open && rest > 0)
@@ -228,12 +267,12 @@ quo_caption_new (QuoDocument *document, const char *view)
 }
 
 /* Returns the index for a step at the time @at. */
-static guint
-find_place (QuoDocument *self, QuoTime at)
+guint
+quo_document_find_place (QuoDocument *self, QuoTime at)
 {
   guint place = quo_scenario_n_story (quo_document_scenario (self));
 
-  while (place > 0 && quo_document_story (self, place - 1)->at > at)
+  while (place > 0 && quo_document_story_time (self, place - 1) > at)
     place--;
   return place;
 }
@@ -262,19 +301,20 @@ gboolean
 quo_document_set_caption (QuoDocument *self, int nth, const QuoJson *step, GError **error)
 {
   QuoScenario *scenario = quo_document_scenario (self);
-  guint place = quo_scenario_n_story (scenario);
-  g_autofree char *path = g_strdup_printf ("/story/%d", nth);
-  g_autofree char *json = step != NULL ? quo_json_to_line (step) : NULL;
   QuoTime at = quo_run_find_time (self->run, step, "at", self->time);
+  g_autoptr (QuoScenario) next = NULL;
 
   if (nth < 0)
-    place = find_place (self, at);
+    next = quo_document_with_caption (self, step, at, error);
+  else if (step == NULL)
+    next = quo_scenario_without_caption (scenario, QUO_STEP_CAPTION ((guint) nth), error);
+  else
+    {
+      g_autofree char *path = g_strdup_printf ("/story/%d", nth);
+      g_autofree char *json = quo_json_to_line (step);
 
-  g_autoptr (QuoScenario) next
-    = nth < 0        ? quo_scenario_with_item (scenario, "/story", place, json, error)
-      : step != NULL ? quo_scenario_with_value_json (scenario, path, json, error)
-                     : quo_scenario_without_value (scenario, place > 1 ? path : "/story", error);
-
+      next = quo_scenario_with_value_json (scenario, path, json, error);
+    }
   if (next == NULL)
     return FALSE;
   apply_caption (self, next, nth, step, at);
@@ -285,13 +325,13 @@ quo_document_set_caption (QuoDocument *self, int nth, const QuoJson *step, GErro
 gboolean
 quo_document_move_caption (QuoDocument *self, guint nth, GError **error)
 {
-  static const char *const keys[] = { "at", "from", "look-at", "focus" };
+  static const char *const keys[] = { "at", "from", "look-at", "focus", QUO_WRITTEN_FOR };
   QuoScenario *scenario = quo_document_scenario (self);
   g_autoptr (QuoJson) here = quo_caption_new (self, "network");
   g_autoptr (QuoJson) root = quo_json_ref (quo_scenario_json (scenario));
   g_autoptr (QuoJson) others = quo_json_without_nth (quo_json_get (root, "story"), nth);
   QuoJson *step = quo_json_ref (quo_scenario_step_json (scenario, nth));
-  guint place = find_place (self, self->time);
+  guint place = quo_document_find_place (self, self->time);
 
   for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
     {
@@ -309,100 +349,11 @@ quo_document_move_caption (QuoDocument *self, guint nth, GError **error)
   return next != NULL;
 }
 
-/* Whether the slides of the run are generated, so that the first caption takes them over. An exercise
- * stays unexplained, and the captions of a program's workload describe no particular run. */
+/* Whether the run has generated steps that the user can reword. */
 gboolean
 quo_document_has_generated_steps (QuoDocument *self)
 {
-  QuoScenario *scenario = quo_document_scenario (self);
-
-  return scenario != NULL && self->run != NULL && quo_scenario_n_story (scenario) == 0
-         && quo_scenario_task (scenario) == NULL && !quo_scenario_has_programs (scenario);
-}
-
-/* An anchor that would move the step, as that of an operation in progress does, is left out. */
-static QuoJson *
-new_generated_caption (QuoDocument *document, const QuoMomentStep *generated, const char *view)
-{
-  QuoTrace *trace = quo_run_trace (document->run);
-  g_autoptr (QuoJson) timed = quo_json_new_object ();
-  QuoEvent event;
-
-  quo_json_add (timed, "at", quo_json_new_time (generated->time));
-  quo_json_add_text (timed, "text", generated->moment->text);
-  if (quo_view_is_offered (view, quo_trace_declaration (trace)))
-    quo_json_add_text (timed, "show", view);
-
-  g_autoptr (QuoJson) anchored = quo_json_ref (timed);
-
-  read_whole (trace, generated->moment->event, &event);
-  anchor_step (&anchored, document, generated->time, &event, FALSE);
-  return quo_run_find_time (document->run, anchored, "at", -1) == generated->time
-           ? g_steal_pointer (&anchored)
-           : g_steal_pointer (&timed);
-}
-
-/* Returns: (transfer full) (nullable): an array with a caption for each generated slide, or %NULL
- * until the document is "narrated". @view is a diagram's id. */
-QuoJson *
-quo_captions_new_generated (QuoDocument *document, const char *view)
-{
-  QuoNarrative *narrative = quo_document_request_narrative (document);
-
-  if (narrative == NULL)
-    return NULL;
-
-  g_autoptr (GArray) steps
-    = quo_narrative_list_steps (narrative, document->run, 0, QUO_TIME_NEVER, QUO_DECK_STEPS_MAX);
-  QuoJson *captions = quo_json_new_array ();
-
-  quo_each (const QuoMomentStep, step, steps)
-    quo_json_append (captions, new_generated_caption (document, step, view));
-  return captions;
-}
-
-/* Returns how many of @captions, which are in order, are shown by @time. */
-static guint
-count_until (QuoDocument *document, const QuoJson *captions, QuoTime time)
-{
-  guint n = 0;
-
-  while (n < quo_json_length (captions)
-         && quo_run_find_time (document->run, quo_json_nth (captions, n), "at", 0) <= time)
-    n++;
-  return n;
-}
-
-/**
- * quo_document_take_over_steps:
- * @captions: from quo_captions_new_generated()
- *
- * Makes @captions the story, and changes it as quo_document_set_caption() does, in one edit.
- */
-gboolean
-quo_document_take_over_steps (QuoDocument *self,
-                              const QuoJson *captions,
-                              int nth,
-                              const QuoJson *step,
-                              GError **error)
-{
-  QuoScenario *scenario = quo_document_scenario (self);
-  QuoTime at = quo_run_find_time (self->run, step, "at", self->time);
-  guint place = nth < 0 ? count_until (self, captions, at) : (guint) nth;
-  g_autoptr (QuoJson) root = quo_json_ref (quo_scenario_json (scenario));
-  g_autoptr (QuoJson) others
-    = nth < 0 ? quo_json_ref (captions) : quo_json_without_nth (captions, place);
-  g_autoptr (QuoJson) story = step != NULL
-                                ? quo_json_with_inserted (others, place, quo_json_ref (step))
-                                : quo_json_ref (others);
-
-  quo_json_replace (&root, "story", quo_json_length (story) > 0 ? quo_json_ref (story) : NULL);
-
-  g_autoptr (QuoScenario) next = quo_scenario_with_json (scenario, root, error);
-
-  if (next != NULL)
-    apply_caption (self, next, nth, step, at);
-  return next != NULL;
+  return quo_document_can_edit_steps (self) && !quo_run_is_told_by_story (self->run);
 }
 
 /* When a caption appears, and the event that it follows or QUO_NO_EVENT. */
@@ -413,29 +364,51 @@ typedef struct
   gboolean has_focus; /* it was written about that event */
 } CaptionPlace;
 
-/* Returns a CaptionPlace for each step of the story, or else for each generated step that is known. */
+static CaptionPlace
+place_caption (QuoRun *run, QuoScenario *scenario, guint nth, QuoTime time)
+{
+  const QuoJson *step = quo_scenario_step_json (scenario, nth), *at = quo_json_get (step, "at");
+  gboolean is_anchored = quo_json_kind (at) == QUO_JSON_OBJECT;
+
+  return (CaptionPlace){ time, is_anchored ? quo_run_anchor_event (run, at) : QUO_NO_EVENT,
+                         quo_json_get (step, "focus") != NULL };
+}
+
+static CaptionPlace
+place_step (QuoRun *run, const QuoRunStep *step)
+{
+  if (!quo_run_step_is_shown (step))
+    return (CaptionPlace){ QUO_TIME_NEVER, QUO_NO_EVENT };
+  if (step->moment != NULL)
+    return (CaptionPlace){ step->time, step->event };
+  return place_caption (run, quo_run_scenario (run), step->caption_id.nth, step->time);
+}
+
+/* Returns a CaptionPlace for each step of the story, or else for each step that is known. */
 static GArray *
 list_places (QuoDocument *self)
 {
   QuoScenario *scenario = quo_document_scenario (self);
   GArray *places = g_array_new (FALSE, FALSE, sizeof (CaptionPlace));
-  QuoNarrative *narrative
-    = quo_document_has_generated_steps (self) ? quo_document_known_narrative (self) : NULL;
-  g_autoptr (GArray) steps
-    = narrative != NULL
-        ? quo_narrative_list_steps (narrative, self->run, 0, QUO_TIME_NEVER, QUO_DECK_STEPS_MAX)
-        : NULL;
 
-  quo_each (const QuoMomentStep, generated, steps)
-    g_array_append_vals (places, &(CaptionPlace){ generated->time, generated->moment->event }, 1);
-  for (guint i = 0; i < quo_scenario_n_story (scenario); i++)
+  if (!quo_document_has_generated_steps (self))
     {
-      const QuoJson *step = quo_scenario_step_json (scenario, i), *at = quo_json_get (step, "at");
-      CaptionPlace place
-        = { quo_document_story_time (self, i), QUO_NO_EVENT, quo_json_get (step, "focus") != NULL };
+      for (guint i = 0; i < quo_scenario_n_story (scenario); i++)
+        {
+          CaptionPlace place
+            = place_caption (self->run, scenario, i, quo_document_story_time (self, i));
 
-      if (at != NULL && quo_json_kind (at) == QUO_JSON_OBJECT)
-        place.event = quo_run_anchor_event (self->run, at);
+          g_array_append_val (places, place);
+        }
+      return places;
+    }
+
+  g_autoptr (GArray) steps = quo_document_list_moments (self);
+
+  quo_each (const QuoRunStep, step, steps)
+    {
+      CaptionPlace place = place_step (self->run, step);
+
       g_array_append_val (places, place);
     }
   return places;
@@ -471,14 +444,19 @@ find_anchored (GArray *places, QuoTrace *trace, guint32 whole, QuoTime time)
 static int
 find_shown (QuoDocument *self, GArray *places, QuoTime time)
 {
-  if (places->len == 0 || !quo_document_has_generated_steps (self))
+  if (!quo_document_has_generated_steps (self))
     return quo_document_story_step_at (self, time);
 
-  guint nth = 0;
+  int found = -1;
 
-  while (nth + 1 < places->len && g_array_index (places, CaptionPlace, nth + 1).time <= time)
-    nth++;
-  return (int) nth;
+  for (guint i = 0; i < places->len; i++)
+    {
+      QuoTime at = g_array_index (places, CaptionPlace, i).time;
+
+      if (at != QUO_TIME_NEVER && (found < 0 || at <= time))
+        found = (int) i;
+    }
+  return found;
 }
 
 /* A message matters when it arrives, but a client's request stands for the start of its operation. */
@@ -507,7 +485,8 @@ find_for_event (QuoDocument *self, GArray *places, guint32 event)
  *
  * The caption of an event is the one that is anchored to it, or else the one that is shown when it ends.
  *
- * Returns: the index of a step of the story or of quo_captions_new_generated(), or -1
+ * Returns: the index of a step of the story, or -1. If quo_document_has_generated_steps(), it is the
+ *   index in the list of all steps.
  */
 int
 quo_document_find_caption (QuoDocument *self, guint64 thing, QuoTime time)

@@ -7,6 +7,7 @@
 #include "base/gettext.h"
 #include "document/typed-history.h"
 #include "input/loader.h"
+#include "record/record.h"
 
 typedef gpointer (*RefFunc) (gpointer content);
 typedef void (*UnrefFunc) (gpointer content);
@@ -24,6 +25,12 @@ read_scenario_file (const char *path, gpointer before, GError **error)
   return quo_load_scenario (path, error);
 }
 
+static gpointer
+read_scenario_text (const char *name, const char *text, gsize length, GError **error)
+{
+  return quo_record_migrate (quo_scenario_new_from_data (name, text, length, error));
+}
+
 const QuoContentKind quo_scenario_content = {
   .id = "scenario",
   .suffix = QUO_SCENARIO_SUFFIX,
@@ -34,7 +41,7 @@ const QuoContentKind quo_scenario_content = {
   .title = (TitleFunc) quo_scenario_title,
   .write = (WriteFunc) quo_scenario_to_json,
   .read_file = read_scenario_file,
-  .read_text = (ReadTextFunc) quo_scenario_new_from_data,
+  .read_text = read_scenario_text,
 };
 
 /* A Mermaid diagram keeps its text, so it can be edited and saved. Other runs cannot. */

@@ -4,6 +4,7 @@
 
 #include "base/gettext.h"
 #include "document/document-private.h"
+#include "scenario/captions.h"
 #include "scenario/lesson-private.h"
 
 /* The tag stays with a variant through edits, undo and crash recovery. */
@@ -55,12 +56,9 @@ find_narrated (QuoDocument *self, QuoControls *controls, QuoControlSetting setti
 static QuoScenario *
 make_variant (QuoScenario *applied, gboolean is_narrated, const char *title, GError **error)
 {
-  static const char *const left_out[] = { "summary", "conclusion", "figures", "task" };
+  static const char *const left_out[] = { "summary", "conclusion", "figures", "task", QUO_WRITTEN_FOR };
   QuoJson *root = quo_lesson_without_controls (quo_scenario_json (applied));
-  const QuoJson *record = quo_json_get (root, "saved-with");
 
-  if (record != NULL)
-    quo_json_replace (&root, "saved-with", quo_json_without (record, "told-of"));
   for (guint i = 0; i < G_N_ELEMENTS (left_out); i++)
     quo_json_replace (&root, left_out[i], NULL);
   if (!is_narrated)

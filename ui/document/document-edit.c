@@ -5,10 +5,13 @@
 #include "document/document-private.h"
 
 #include "answer/experiment/settling.h"
+#include "document/detour.h"
 #include "document/script.h"
 #include "document/selector.h"
+#include "record/record.h"
 #include "run/index.h"
 #include "scenario/automatic-until.h"
+#include "scenario/captions.h"
 #include "scenario/origin.h"
 #include "sim/flights.h"
 #include "json/members.h"
@@ -66,14 +69,27 @@ has_same_member (QuoScenario *one, QuoScenario *other, const char *key)
   return g_strcmp0 (first, second) == 0;
 }
 
+/* Returns @edited with the digests of the texts that it takes over. A lesson and its variant each
+ * have their own. */
+QuoScenario *
+quo_document_date_edit (QuoDocument *self, QuoScenario *edited)
+{
+  QuoScenario *before = quo_document_scenario (self);
+
+  if (quo_is_lesson_variant (before) != quo_is_lesson_variant (edited))
+    return quo_scenario_ref (edited);
+  return quo_record_edit (edited, before, quo_document_original_run (self));
+}
+
 /* Returns @edited as the undo step should have it. An edit of the texts keeps the duration. */
 QuoScenario *
 quo_document_amend (QuoDocument *self, QuoScenario *edited)
 {
   QuoScenario *before = quo_document_scenario (self);
   gboolean keeps_title = self->is_restoring || has_same_member (before, edited, "protocol");
+  g_autoptr (QuoScenario) dated = quo_document_date_edit (self, edited);
   g_autoptr (QuoScenario) titled
-    = keeps_title ? quo_scenario_ref (edited) : quo_scenario_without_starter_title (edited);
+    = keeps_title ? quo_scenario_ref (dated) : quo_scenario_without_starter_title (dated);
   g_autoptr (QuoScenario) next = quo_scenario_without_starter_summary (titled);
   gboolean keeps_duration = self->is_restoring
                             || (quo_scenario_equal_but_for_until (before, edited)
@@ -89,8 +105,15 @@ quo_document_amend (QuoDocument *self, QuoScenario *edited)
   return settled;
 }
 
+static gboolean
+has_same_digests (QuoScenario *one, QuoScenario *other)
+{
+  return has_same_member (one, other, "story") && has_same_member (one, other, "figures")
+         && has_same_member (one, other, QUO_WRITTEN_FOR);
+}
+
 /* Applies @edited as the undo step @name. @run is its run, or NULL. It is shown unless the edit gets
- * another duration. */
+ * another duration, or its texts get digests. */
 void
 quo_document_apply (QuoDocument *self, QuoScenario *edited, QuoRun *run, const char *name)
 {
@@ -99,7 +122,8 @@ quo_document_apply (QuoDocument *self, QuoScenario *edited, QuoRun *run, const c
   g_object_freeze_notify (G_OBJECT (self));
   quo_document_edit (self, edited, name, TRUE);
   self->is_restoring = FALSE;
-  if (run != NULL && quo_scenario_until (quo_document_scenario (self)) == until)
+  if (run != NULL && quo_scenario_until (quo_document_scenario (self)) == until
+      && has_same_digests (quo_document_scenario (self), edited))
     {
       quo_document_end_job (self);
       quo_document_show_run (self, run);

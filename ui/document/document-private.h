@@ -138,12 +138,9 @@ struct _QuoDocument
   guint32 n_answered;    /* its events then */
   QuoInvestigation investigation;
 
-  QuoStoryline *told;    /* the run that the story was written for */
+  QuoStoryline *told;    /* the latest run that the story was valid for; or NULL */
   QuoScenario *told_scenario;
   QuoStoryline *now;     /* the one that is shown; NULL: the same */
-  GArray *story_times;   /* of QuoTime, by step; empty: as the scenario says */
-  GArray *own_steps;     /* of gboolean, by step: it is the user's caption; may be empty */
-  guint n_fitting;       /* supplied steps from this one on are not true in the run that is shown */
   QuoDetour detour;
 };
 
@@ -181,6 +178,8 @@ void     quo_document_set_shown        (QuoDocument *self,
 void     quo_document_show_run         (QuoDocument *self,
                                         QuoRun      *run);
 QuoScenario *quo_document_amend        (QuoDocument *self,
+                                        QuoScenario *edited);
+QuoScenario *quo_document_date_edit    (QuoDocument *self,
                                         QuoScenario *edited);
 void     quo_edit_effect_clear         (QuoEditEffect *self);
 void     quo_document_await_effect     (QuoDocument *self,

@@ -6,59 +6,24 @@
 
 #include "base/gettext.h"
 #include "document/caption.h"
-#include "record/record.h"
 #include "run/steps.h"
-#include "scenario/origin.h"
-#include "scenario/program.h"
 #include "scenario/touch-ups.h"
+#include "json/members.h"
 
-static gboolean
-is_own_step (QuoDocument *self, guint nth)
-{
-  return nth < self->own_steps->len && g_array_index (self->own_steps, gboolean, nth);
-}
-
-/* Whether an anchored story has followed a change of the network. */
-static gboolean
-is_retimed (QuoDocument *self)
-{
-  QuoTime time;
-
-  return quo_record_is_retimed (self->shown, self->told_scenario)
-         && quo_storyline_news (self->told, self->now, QUO_TIME_NEVER, &time) == NULL
-         && quo_storyline_news (self->now, self->told, QUO_TIME_NEVER, &time) == NULL;
-}
-
-/* Compares the run with the first run of this file, for which the story was written. */
+/* Remembers the latest run for which the whole story is valid. */
 void
 quo_document_compare_story (QuoDocument *self)
 {
-  guint n_steps = quo_scenario_n_story (self->shown);
-  g_autofree gboolean *is_own = quo_scenario_own_steps (self->shown);
-
-  g_array_append_vals (g_array_set_size (self->own_steps, 0), is_own, n_steps);
   g_clear_pointer (&self->now, quo_storyline_free);
-  g_array_set_size (self->story_times, 0);
-  self->n_fitting = n_steps;
-  /* The story of a workload fits whatever a program does. */
-  if (n_steps == 0 || quo_scenario_has_programs (self->shown)
-      || n_steps != quo_scenario_n_story (quo_run_scenario (self->run)))
+  if (quo_scenario_n_story (self->shown) == 0)
     return;
-
   self->now = quo_storyline_new (self->run);
-  if (self->told == NULL || !quo_record_is_tied (self->shown, self->told_scenario)
-      || is_retimed (self))
-    {
-      g_clear_pointer (&self->told, quo_storyline_free);
-      g_clear_pointer (&self->told_scenario, quo_scenario_unref);
-      self->told = g_steal_pointer (&self->now);
-      self->told_scenario = quo_scenario_ref (self->shown);
-      return;
-    }
-  g_array_set_size (self->story_times, n_steps);
-  self->n_fitting
-    = quo_storyline_follow (self->told, self->now, self->run,
-                            (QuoTime *) (gpointer) self->story_times->data);
+  if (quo_run_departs_from_story (self->run))
+    return;
+  g_clear_pointer (&self->told, quo_storyline_free);
+  g_clear_pointer (&self->told_scenario, quo_scenario_unref);
+  self->told = g_steal_pointer (&self->now);
+  self->told_scenario = quo_scenario_ref (self->shown);
 }
 
 void
@@ -67,30 +32,44 @@ quo_document_forget_story (QuoDocument *self)
   g_clear_pointer (&self->told, quo_storyline_free);
   g_clear_pointer (&self->now, quo_storyline_free);
   g_clear_pointer (&self->told_scenario, quo_scenario_unref);
-  g_array_set_size (self->story_times, 0);
-  self->n_fitting = G_MAXUINT;
-  g_array_set_size (self->own_steps, 0);
 }
 
-/* Returns a step with the times of its anchors. The run may lag behind an edit of the story. */
+/* Whether the run has step @nth as the scenario has it. The run may lag behind an edit. */
+static gboolean
+is_simulated (QuoDocument *self, guint nth)
+{
+  QuoScenario *simulated = self->run != NULL ? quo_run_scenario (self->run) : NULL;
+
+  if (nth >= quo_scenario_n_story (simulated))
+    return FALSE;
+
+  const QuoJson *old = quo_scenario_step_json (simulated, nth);
+  const QuoJson *step = quo_scenario_step_json (quo_document_scenario (self), nth);
+
+  if (old == step || step == NULL)
+    return old == step;
+
+  g_autoptr (QuoJson) old_content = quo_json_without (old, QUO_WRITTEN_FOR);
+  g_autoptr (QuoJson) content = quo_json_without (step, QUO_WRITTEN_FOR);
+
+  return quo_json_equal (old_content, content);
+}
+
+/* Returns a step with the times of its anchors. */
 const QuoStoryStep *
 quo_document_story (QuoDocument *self, guint nth)
 {
-  QuoScenario *scenario = quo_document_scenario (self);
-  QuoScenario *simulated = self->run != NULL ? quo_run_scenario (self->run) : NULL;
-
-  return nth < quo_scenario_n_story (simulated)
-             && quo_json_equal (quo_scenario_step_json (simulated, nth),
-                                quo_scenario_step_json (scenario, nth))
-           ? quo_run_story (self->run, nth)
-           : quo_scenario_story (scenario, nth);
+  return is_simulated (self, nth) ? quo_run_story (self->run, nth)
+                                  : quo_scenario_story (quo_document_scenario (self), nth);
 }
 
 /**
  * quo_document_story_time:
  * @nth: a step of the scenario's story
  *
- * Returns: when the step is true in the run that is shown, ns; or %QUO_TIME_NEVER
+ * An outdated step keeps its time, unless generated steps stand in for it.
+ *
+ * Returns: when the step is reached in the run that is shown, ns; or %QUO_TIME_NEVER
  */
 QuoTime
 quo_document_story_time (QuoDocument *self, guint nth)
@@ -99,9 +78,10 @@ quo_document_story_time (QuoDocument *self, guint nth)
 
   g_return_val_if_fail (scenario != NULL, 0);
 
-  return nth < self->story_times->len
-           ? g_array_index (self->story_times, QuoTime, nth)
-           : quo_document_story (self, nth)->at;
+  if (!is_simulated (self, nth) || quo_scenario_has_generated_steps (scenario)
+      || quo_run_hides_step (self->run, nth))
+    return quo_document_story (self, nth)->at;
+  return quo_run_step_place (self->run, nth);
 }
 
 /**
@@ -128,7 +108,7 @@ quo_document_story_step_at (QuoDocument *self, QuoTime time)
     {
       QuoTime at = quo_document_story_time (self, i);
       /* An edit may have moved a caption past the following steps. */
-      gboolean is_overtaken = step >= 0 && is_own_step (self, (guint) step)
+      gboolean is_overtaken = step >= 0 && !quo_scenario_is_lesson (scenario)
                               && at < quo_document_story_time (self, (guint) step);
 
       if (at <= time && !is_overtaken)
@@ -137,39 +117,39 @@ quo_document_story_step_at (QuoDocument *self, QuoTime time)
   return step;
 }
 
+/* Whether any of the first @n steps was written for another run than the one that is shown. */
+static gboolean
+has_outdated_step (QuoDocument *self, guint n)
+{
+  for (guint i = 0; i < n; i++)
+    if (is_simulated (self, i) && quo_run_is_outdated (self->run, QUO_STEP_CAPTION (i)))
+      return TRUE;
+  return FALSE;
+}
+
 /**
  * quo_document_has_left_story:
  * @nth: a step of the scenario's story
  *
- * Returns: whether something is missing in the run without which the step is not true
+ * Returns: whether the step is outdated. In a lesson, so are all steps after such a step.
  */
 gboolean
 quo_document_has_left_story (QuoDocument *self, guint nth)
 {
   g_return_val_if_fail (QUO_IS_DOCUMENT (self), FALSE);
-  return nth >= self->n_fitting && !is_own_step (self, nth);
+
+  if (quo_scenario_is_lesson (quo_document_scenario (self)))
+    return has_outdated_step (self, nth + 1);
+  return is_simulated (self, nth) && quo_run_is_outdated (self->run, QUO_STEP_CAPTION (nth));
 }
 
-/**
- * quo_document_is_told:
- *
- * Returns: whether every step of the story is true in the run that is shown, and when
- *   the scenario says
- */
+/* Whether every step of the story was written for the run that is shown. */
 gboolean
 quo_document_is_told (QuoDocument *self)
 {
   g_return_val_if_fail (QUO_IS_DOCUMENT (self), FALSE);
 
-  QuoScenario *scenario = quo_document_scenario (self);
-  guint n_steps = quo_scenario_n_story (scenario);
-
-  for (guint i = 0; i < n_steps; i++)
-    if (quo_document_has_left_story (self, i)
-        || quo_document_story_time (self, i)
-             != quo_document_story (self, i)->at)
-      return FALSE;
-  return TRUE;
+  return !has_outdated_step (self, quo_scenario_n_story (quo_document_scenario (self)));
 }
 
 /**
@@ -194,6 +174,45 @@ quo_document_story_news (QuoDocument *self)
   return news != NULL ? g_strdup_printf (_ ("%s (%s)"), news, when) : NULL;
 }
 
+/* Whether the run has left a story that was valid earlier, since the file was opened. */
+gboolean
+quo_document_can_return_to_story (QuoDocument *self)
+{
+  return self->told_scenario != NULL && self->now != NULL;
+}
+
+/* Whether the user has added captions or touch-ups since the run left the story. */
+static gboolean
+has_later_work (QuoDocument *self)
+{
+  QuoScenario *scenario = quo_document_scenario (self);
+  guint n = quo_scenario_n_story (scenario);
+
+  if (quo_scenario_touch_ups (scenario) != NULL || n != quo_scenario_n_story (self->told_scenario))
+    return TRUE;
+  for (guint i = 0; i < n; i++)
+    if (!quo_scenario_has_same_caption (scenario, QUO_STEP_CAPTION (i), self->told_scenario,
+                                        QUO_STEP_CAPTION (i)))
+      return TRUE;
+  return FALSE;
+}
+
+/* Returns the present scenario with the settings of the story's run, or NULL if they conflict. */
+static QuoScenario *
+restore_settings (QuoDocument *self)
+{
+  QuoScenario *scenario = quo_document_scenario (self);
+  g_autoptr (QuoJson) root = quo_json_ref (quo_scenario_json (scenario));
+
+  for (const QuoKey *key = quo_form_other_run.keys; key->name != NULL; key++)
+    {
+      const QuoJson *value = quo_json_get (quo_scenario_json (self->told_scenario), key->name);
+
+      quo_json_replace (&root, key->name, value != NULL ? quo_json_ref (value) : NULL);
+    }
+  return quo_scenario_with_json (scenario, root, NULL);
+}
+
 /**
  * quo_document_return_to_story:
  *
@@ -204,14 +223,11 @@ quo_document_return_to_story (QuoDocument *self)
 {
   g_return_if_fail (QUO_IS_DOCUMENT (self));
 
-  if (self->told_scenario == NULL || self->now == NULL)
+  if (!quo_document_can_return_to_story (self))
     return;
 
-  g_autoptr (QuoScenario) recorded = quo_document_recorded_scenario (self);
-  gboolean has_own_work
-    = quo_scenario_n_own_steps (recorded) > 0 || quo_scenario_touch_ups (recorded) != NULL;
-  g_autoptr (QuoScenario) captioned = has_own_work ? quo_record_told (recorded) : NULL;
+  g_autoptr (QuoScenario) restored = has_later_work (self) ? restore_settings (self) : NULL;
 
-  quo_document_edit (self, captioned != NULL ? captioned : self->told_scenario,
+  quo_document_edit (self, restored != NULL ? restored : self->told_scenario,
                      _ ("Restore the narrated run"), TRUE);
 }

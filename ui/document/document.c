@@ -11,6 +11,7 @@
 #include "history/reader.h"
 #include "marshallers.h"
 #include "record/record.h"
+#include "scenario/captions.h"
 #include "scenario/program.h"
 
 #include <string.h>
@@ -201,20 +202,6 @@ on_job_done (gpointer result, const GError *unused, gpointer user_data)
   quo_document_show_run (self, made);
 }
 
-/* The run that the story was written for: only what happened in it is kept. */
-static void
-on_told (gpointer result, const GError *unused, gpointer user_data)
-{
-  g_autoptr (QuoDocument) self = g_object_ref (user_data);
-  g_autoptr (QuoRun) run = result;
-
-  if (run != NULL && !quo_job_is_cancelled (self->job))
-    self->told = quo_storyline_new (run);
-  else
-    g_clear_pointer (&self->told_scenario, quo_scenario_unref);
-  quo_document_start_job (self);
-}
-
 /* Returns the time up to which @scenario is simulated at first. */
 QuoTime
 quo_document_horizon (QuoDocument *self, QuoScenario *scenario)
@@ -224,17 +211,13 @@ quo_document_horizon (QuoDocument *self, QuoScenario *scenario)
            : quo_scenario_until (scenario);
 }
 
-/* A file that was saved after its run had left the story is run twice: first as the
- * story was written for. */
 void
 quo_document_start_job (QuoDocument *self)
 {
   gboolean was_running = self->job != NULL;
-  gboolean is_told = self->told_scenario == NULL || self->told != NULL;
-  QuoScenario *scenario
-    = is_told ? quo_document_scenario (self) : self->told_scenario;
+  QuoScenario *scenario = quo_document_scenario (self);
   QuoTime until = quo_document_horizon (self, scenario);
-  gboolean is_lesson = is_told && quo_scenario_n_story (scenario) > 0
+  gboolean is_lesson = quo_scenario_n_story (scenario) > 0
                        && (self->run == NULL || scenario == self->told_scenario);
 
   quo_document_stop_investigating (self);
@@ -243,7 +226,7 @@ quo_document_start_job (QuoDocument *self)
 
   self->job
     = is_lesson ? quo_simulation_start_lesson (scenario, until, on_job_done, self)
-                : quo_simulation_start (scenario, until, is_told ? on_job_done : on_told, self);
+                : quo_simulation_start (scenario, until, on_job_done, self);
   quo_document_watch_progress (self);
   if (!was_running)
     quo_document_notify (self, QUO_DOCUMENT_IS_RUNNING);
@@ -294,7 +277,6 @@ take_in (QuoDocument *self,
   quo_document_notify (self, QUO_DOCUMENT_TIME);
   quo_detour_clear (&self->detour);
   self->detour.is_shown = quo_is_lesson_variant (quo_document_scenario (self));
-  self->told_scenario = quo_record_told (quo_document_scenario (self));
   if (run == NULL)
     quo_document_start_job (self);
   g_object_thaw_notify (G_OBJECT (self));
@@ -334,13 +316,12 @@ quo_document_edited (QuoDraft *draft, gboolean matters)
     g_signal_emit_by_name (self, "preview");
 }
 
-/* Returns the scenario as it is saved: with a record of its run, and of the scenario that the
- * narration was written for. The document must have a scenario. */
+/* Returns the scenario as it is saved: with a record of its run, and the digests of its texts. The
+ * document must have a scenario. */
 QuoScenario *
 quo_document_recorded_scenario (QuoDocument *self)
 {
-  return quo_record_add (quo_document_scenario (self), quo_document_original_run (self),
-                         self->told_scenario);
+  return quo_record_add (quo_document_scenario (self), quo_document_original_run (self));
 }
 
 static char *
@@ -361,16 +342,17 @@ quo_document_write (QuoDraft *draft)
   return quo_scenario_to_json (saved);
 }
 
-/* The journal must also keep the scenario that the story was written for. */
+/* The journal is read like a file, so it must have no record or title of an earlier state. */
 static gpointer
 quo_document_keep (QuoDraft *draft)
 {
   QuoDocument *self = QUO_DOCUMENT (draft);
   QuoScenario *scenario = quo_document_scenario (self);
+  g_autoptr (GArray) captions = quo_scenario_list_captions (scenario);
 
-  if (self->told_scenario == NULL || self->told_scenario == scenario)
+  if (captions->len == 0)
     return QUO_DRAFT_CLASS (quo_document_parent_class)->keep (draft);
-  return quo_record_add (scenario, NULL, self->told_scenario);
+  return quo_record_add (scenario, NULL);
 }
 
 static void
@@ -469,8 +451,6 @@ quo_document_dispose (GObject *object)
   g_clear_pointer (&self->now, quo_storyline_free);
   g_clear_pointer (&self->told_scenario, quo_scenario_unref);
   g_clear_object (&self->source);
-  g_clear_pointer (&self->story_times, g_array_unref);
-  g_clear_pointer (&self->own_steps, g_array_unref);
   quo_detour_clear (&self->detour);
 
   G_OBJECT_CLASS (quo_document_parent_class)->dispose (object);
@@ -572,9 +552,6 @@ quo_document_init (QuoDocument *self)
 {
   g_signal_connect (self, "amend", G_CALLBACK (on_amend), NULL);
   g_signal_connect (self, "notify::content", G_CALLBACK (on_content), NULL);
-  self->story_times = g_array_new (FALSE, TRUE, sizeof (QuoTime));
-  self->own_steps = g_array_new (FALSE, TRUE, sizeof (gboolean));
-  self->n_fitting = G_MAXUINT;
   self->ahead = QUO_AHEAD;
   self->culprit = QUO_NO_OPERATION;
   self->found = g_array_new (FALSE, FALSE, sizeof (guint32));

@@ -37,6 +37,7 @@ document_sources = files (
   'selected-action.c',
   'selector.c',
   'sender.c',
+  'step-edits.c',
   'stepping.c',
   'storyline.c',
   'trial.c',

@@ -113,21 +113,23 @@ void
 quo_document_preview (QuoDocument *self, QuoScenario *edited)
 {
   QuoPreview *preview = &self->preview;
+  g_autoptr (QuoScenario) dated
+    = preview->is_active && edited != NULL ? quo_document_date_edit (self, edited) : NULL;
 
-  if (!preview->is_active || edited == preview->edited
-      || (edited != NULL && preview->edited != NULL
-          && quo_scenario_content.equal (edited, preview->edited)))
+  if (!preview->is_active || dated == preview->edited
+      || (dated != NULL && preview->edited != NULL
+          && quo_scenario_content.equal (dated, preview->edited)))
     return;
   g_clear_pointer (&preview->edited, quo_scenario_unref);
-  preview->is_queued = edited != NULL && !quo_scenario_has_programs (edited);
-  if (edited == NULL)
+  preview->is_queued = dated != NULL && !quo_scenario_has_programs (dated);
+  if (dated == NULL)
     {
       on_simulated (quo_run_ref (preview->original), NULL, self);
       return;
     }
   quo_document_stop_investigating (self);
   self->shows_future = TRUE;
-  preview->edited = quo_scenario_ref (edited);
+  preview->edited = quo_scenario_ref (dated);
   /* While results keep arriving, each answer stays with its picture. */
   if (!is_busy (self) && preview->grace_source == 0 && !preview->is_late)
     preview->grace_source = quo_pending_add_timeout (GRACE_MS, on_late, self);
@@ -153,8 +155,9 @@ quo_document_end_preview (QuoDocument *self, QuoScenario *edited, const char *na
 {
   if (edited != NULL)
     {
+      g_autoptr (QuoScenario) dated = quo_document_date_edit (self, edited);
       gboolean is_ready = self->preview.edited != NULL
-                          && quo_scenario_content.equal (edited, quo_run_scenario (self->run));
+                          && quo_scenario_content.equal (dated, quo_run_scenario (self->run));
 
       self->shows_future |= self->preview.is_active;
       quo_document_apply (self, is_ready ? quo_run_scenario (self->run) : edited,

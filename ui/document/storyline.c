@@ -5,8 +5,6 @@
 #include "base/gettext.h"
 #include "run/index.h"
 #include "run/language.h"
-#include "run/steps.h"
-#include "scenario/origin.h"
 #include "sim/describe.h"
 #include "sim/result-words.h"
 
@@ -24,7 +22,6 @@ struct _QuoStoryline
 {
   GArray *beats; /* of Beat */
   GStringChunk *texts;
-  GArray *steps; /* of Beat: the narration */
   GHashTable *places; /* a Beat's text and number to its place + 1 */
 };
 
@@ -116,15 +113,7 @@ quo_storyline_new (QuoRun *run)
   g_autoptr (GHashTable) counts = g_hash_table_new (g_str_hash, g_str_equal);
 
   self->beats = g_array_new (FALSE, FALSE, sizeof (Beat));
-  self->steps = g_array_new (FALSE, FALSE, sizeof (Beat));
   self->texts = g_string_chunk_new (4096);
-  for (guint i = 0; i < quo_scenario_n_story (quo_run_scenario (run)); i++)
-    {
-      const QuoStoryStep *step = quo_run_story (run, i);
-      Beat told = { step->at, g_string_chunk_insert (self->texts, step->text) };
-
-      g_array_append_val (self->steps, told);
-    }
   self->places = g_hash_table_new (beat_hash, beat_equal);
   /* An action of the script has a number there, which changes with the script; what
    * it does is an event of its own. */
@@ -150,83 +139,8 @@ quo_storyline_free (QuoStoryline *self)
 
   g_hash_table_unref (self->places);
   g_array_unref (self->beats);
-  g_array_unref (self->steps);
   g_string_chunk_free (self->texts);
   g_free (self);
-}
-
-/* Returns the time that @step had, and advances @next past it. Other steps may have been added or
- * removed since. */
-static QuoTime
-find_told_time (const QuoStoryline *told, const QuoStoryStep *step, guint *next)
-{
-  for (guint i = *next; i < told->steps->len; i++)
-    if (g_str_equal (g_array_index (told->steps, Beat, i).text, step->text))
-      {
-        *next = i + 1;
-        return g_array_index (told->steps, Beat, i).time;
-      }
-  return step->at;
-}
-
-/**
- * quo_storyline_follow:
- * @told: what happened when the story was written
- * @now: what happens in the run that is shown
- * @run: that run
- * @ret_times: (out caller-allocates): when each step is true in @now, ns; as many as
- *   there are steps
- *
- * A supplied step without an anchor moves as much as the last thing that happened before it.
- *
- * Returns: how many steps, from the first on, still fit
- */
-guint
-quo_storyline_follow (const QuoStoryline *told,
-                      const QuoStoryline *now,
-                      QuoRun *run,
-                      QuoTime *ret_times)
-{
-  g_return_val_if_fail (told != NULL && now != NULL && run != NULL, 0);
-
-  QuoScenario *scenario = quo_run_scenario (run);
-  guint n_steps = quo_scenario_n_story (scenario), n_fitting = 0, place = 0;
-  g_autofree gboolean *is_own = quo_scenario_own_steps (scenario);
-  guint next_told = 0;
-  gboolean fits = TRUE;
-  QuoTime shift = 0, last = 0;
-
-  for (guint i = 0; i < n_steps; i++)
-    {
-      gboolean is_anchored = quo_scenario_lesson_step (scenario, i)->is_anchored;
-      QuoTime own = quo_run_story (run, i)->at;
-
-      if (is_own[i])
-        {
-          n_fitting += fits;
-          ret_times[i] = own;
-          continue;
-        }
-
-      QuoTime at = is_anchored ? find_told_time (told, quo_run_story (run, i), &next_told) : own;
-
-      fits &= own != QUO_TIME_NEVER || at == QUO_TIME_NEVER;
-      for (; fits && at != QUO_TIME_NEVER && place < told->beats->len
-             && beat_at (told, place)->time <= at; place++)
-        {
-          const Beat *beat = beat_at (told, place);
-          const Beat *again = find (now, beat);
-
-          fits = again != NULL;
-          if (fits)
-            shift = again->time - beat->time;
-        }
-      n_fitting += fits;
-      if (own != QUO_TIME_NEVER)
-        last = is_anchored ? own : MAX (fits ? at + shift : at, last);
-      ret_times[i] = own != QUO_TIME_NEVER ? last : own;
-    }
-  return n_fitting;
 }
 
 /**

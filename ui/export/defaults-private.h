@@ -6,7 +6,6 @@
 G_BEGIN_DECLS
 
 const char *quo_export_run_title (QuoRun *run);
-const char *quo_export_run_summary (QuoRun *run);
 gboolean quo_export_fits_title (const char *question);
 void quo_export_take_stored_default (QuoExportRequest *request);
 void quo_export_fill_in (QuoExportRequest *request, GStringChunk *texts);

@@ -12,7 +12,7 @@
 #include "diagram/picture/view-choice.h"
 #include "diagram/registry.h"
 #include "diagram/shared/roles.h"
-#include "record/record.h"
+#include "run/steps.h"
 #include "run/touch-ups.h"
 #include "scenario/focus.h"
 #include "scenario/lesson.h"
@@ -210,28 +210,13 @@ set_figure_size (QuoPicture *picture)
   picture->height = height;
 }
 
-static gboolean
-is_changed (QuoRun *run)
-{
-  g_autoptr (QuoScenario) original = quo_record_told (quo_run_scenario (run));
-
-  return original != NULL;
-}
-
 /* A title may state an outcome that a changed run does not have. The protocol's replaces it. */
 const char *
 quo_export_run_title (QuoRun *run)
 {
-  if (is_changed (run) && !quo_scenario_has_preset_title (quo_run_scenario (run)))
+  if (quo_scenario_has_outdated_title (quo_run_scenario (run)))
     return _ (quo_trace_declaration (quo_run_trace (run))->title);
   return quo_run_title (run);
-}
-
-/* Returns NULL for a changed scenario, whose summary was written for another run. */
-const char *
-quo_export_run_summary (QuoRun *run)
-{
-  return is_changed (run) ? NULL : quo_run_summary (run);
 }
 
 /* Whether @question, which may be NULL, is short enough to head its picture. */
@@ -364,7 +349,7 @@ find_sentence (const QuoExportRequest *self, gboolean is_figure, const QuoPictur
 {
   const QuoPicture *picture = &self->picture;
   QuoScenario *scenario = quo_run_scenario (self->run);
-  const char *summary = quo_export_run_summary (self->run);
+  const char *summary = quo_run_summary (self->run);
   gboolean is_narrated = (asked->hidden & QUO_FIGURE_NARRATION) == 0;
   gboolean is_given_moment = is_moment (self) && !picture->is_decisive;
   const QuoStoryStep *step
@@ -401,6 +386,25 @@ keep (GStringChunk *texts, char *text)
   return owned != NULL ? g_string_chunk_insert (texts, owned) : NULL;
 }
 
+/* Returns @text, or NULL if it is the caption of a stored figure that was written for another run. */
+static const char *
+unless_outdated (QuoRun *run, const char *text)
+{
+  QuoScenario *scenario = quo_run_scenario (run);
+
+  for (guint i = 0; text != NULL && i < quo_scenario_n_figures (scenario); i++)
+    {
+      QuoFigureSpec stored = quo_scenario_figure (scenario, i);
+      gboolean has_text = g_strcmp0 (stored.caption, text) == 0;
+
+      for (guint k = 0; k < QUO_FIGURE_PANELS_MAX; k++)
+        has_text |= g_strcmp0 (stored.captions[k], text) == 0;
+      if (has_text && quo_run_is_outdated (run, QUO_FIGURE_CAPTION (i)))
+        return NULL;
+    }
+  return text;
+}
+
 /**
  * quo_export_request_set_figure:
  * @self: a request that has its run
@@ -413,7 +417,6 @@ void
 quo_export_request_set_figure (QuoExportRequest *self, const QuoFigureSpec *figure)
 {
   QuoPicture *picture = &self->picture;
-  g_autoptr (QuoScenario) narrated = quo_record_told (quo_run_scenario (self->run));
 
   self->view = figure->view != NULL ? quo_diagram_class_find (figure->view) : NULL;
   self->filter = figure->only;
@@ -433,7 +436,7 @@ quo_export_request_set_figure (QuoExportRequest *self, const QuoFigureSpec *figu
     .from = figure->from,
     .to = figure->to,
     .title = figure->title,
-    .subtitle = figure->caption,
+    .subtitle = unless_outdated (self->run, figure->caption),
     .hidden = figure->hidden,
     .text_size = figure->text_size,
     .has_overview
@@ -441,20 +444,18 @@ quo_export_request_set_figure (QuoExportRequest *self, const QuoFigureSpec *figu
     .is_transparent = figure->is_transparent,
     .n_panels = figure->n_times > 1 ? figure->n_times : 0,
   };
-  for (guint i = 0; narrated != NULL && i < quo_scenario_n_figures (narrated); i++)
-    if (g_strcmp0 (figure->caption, quo_scenario_figure (narrated, i).caption) == 0)
-      picture->subtitle = NULL;
   for (guint i = 0; i < figure->n_times; i++)
     {
       picture->panels[i] = figure->times[i];
-      picture->captions[i] = narrated == NULL ? figure->captions[i] : NULL;
+      picture->captions[i] = unless_outdated (self->run, figure->captions[i]);
     }
   if (figure->n_times == 1 && figure->caption == NULL
       && (figure->hidden & QUO_FIGURE_NARRATION) == 0)
     picture->subtitle = picture->captions[0];
 }
 
-/* A scenario's figure named “default” answers a request that does not say what to draw. */
+/* A scenario's figure named “default” answers a request that does not say what to draw. That of
+ * a bundled scenario was chosen for its own run. */
 void
 quo_export_take_stored_default (QuoExportRequest *request)
 {
@@ -464,8 +465,8 @@ quo_export_take_stored_default (QuoExportRequest *request)
   QuoPicture *picture = &request->picture;
   QuoFigureSpec figure;
 
-  if (scenario == NULL || !is_open (&asked)
-      || !quo_scenario_find_figure (scenario, "default", &figure, NULL) || is_changed (asked.run))
+  if (scenario == NULL || !is_open (&asked) || quo_scenario_is_edited_example (scenario)
+      || !quo_scenario_find_figure (scenario, "default", &figure, NULL))
     return;
   quo_export_request_set_figure (request, &figure);
   if (asked.options.theme != NULL || asked.options.follows_viewer)
@@ -481,9 +482,9 @@ quo_export_take_stored_default (QuoExportRequest *request)
     picture->title = own->title;
   if (own->subtitle != NULL)
     picture->subtitle = own->subtitle;
-  else if (picture->subtitle == NULL && *quo_scenario_conclusion (scenario) != '\0')
+  else if (picture->subtitle == NULL && *quo_run_conclusion (request->run) != '\0')
     picture->subtitle
-      = (own->hidden & QUO_FIGURE_VERDICT) == 0 ? quo_scenario_conclusion (scenario) : "";
+      = (own->hidden & QUO_FIGURE_VERDICT) == 0 ? quo_run_conclusion (request->run) : "";
   picture->hidden |= own->hidden;
   picture->is_transparent |= own->is_transparent;
   picture->verdicts = own->verdicts;

@@ -2,7 +2,6 @@
 
 #include "export/own-captions.h"
 
-#include "base/each.h"
 #include "base/gettext.h"
 #include "diagram/picture/sheet.h"
 #include "diagram/registry.h"
@@ -13,7 +12,6 @@
 #include "scenario/origin.h"
 #include "scenario/touch-ups.h"
 #include "scene/finish.h"
-#include "story/moments.h"
 #include "story/phases.h"
 #include "json/members.h"
 
@@ -62,49 +60,21 @@ is_touched_up (const QuoExportRequest *request, guint nth)
   return FALSE;
 }
 
-/* Whether @text consists of moments of @run, as a caption does that was taken from its slides. */
-static gboolean
-is_generated (QuoRun *run, const char *text)
-{
-  while (*text != '\0')
-    {
-      gsize longest = 0;
-
-      quo_each_pointer (const QuoRunMoment, moment, quo_run_narrate (run, NULL)->moments)
-        if (g_str_has_prefix (text, moment->text))
-          longest = MAX (longest, strlen (moment->text));
-      if (longest == 0)
-        return FALSE;
-      text += longest + strspn (text + longest, " ");
-    }
-  return TRUE;
-}
-
-/* Figure abridges a long narration and counts the rest, apart from an introduction at time 0. What
- * the user has written does not give way to generated captions, though. */
+/* Figure abridges a long narration and counts the rest, apart from an introduction at time 0. */
 static void
-abridge (QuoRun *run, GArray *missing)
+abridge (GArray *missing)
 {
-  gboolean has_generated = FALSE;
-
-  for (guint i = 0; i < quo_scenario_n_story (quo_run_scenario (run)) && !has_generated; i++)
-    has_generated = is_generated (run, quo_run_story (run, i)->text);
   for (guint i = missing->len; i-- > 0;)
-    {
-      const QuoStoryStep *step = &g_array_index (missing, QuoStoryStep, i);
-
-      if (step->at > 0 && (!has_generated || is_generated (run, step->text)))
-        g_array_remove_index (missing, i);
-    }
+    if (g_array_index (missing, QuoStoryStep, i).at > 0)
+      g_array_remove_index (missing, i);
 }
 
-/* Returns the user's steps in the picture's range that @scene does not show, in time order. */
+/* Returns the steps in the picture's range that @scene does not show, in time order. */
 static GArray *
 find_missing (const QuoExportRequest *request, QuoScene *scene)
 {
   QuoScenario *scenario = quo_run_scenario (request->run);
   QuoTime to = request->picture.to > 0 ? request->picture.to : quo_run_end (request->run);
-  g_autofree gboolean *is_own = quo_scenario_own_steps (scenario);
   g_autoptr (GString) drawn = g_string_new (NULL);
   g_autoptr (GString) text = g_string_new (NULL);
   GArray *missing = g_array_new (FALSE, FALSE, sizeof (QuoStoryStep));
@@ -116,7 +86,7 @@ find_missing (const QuoExportRequest *request, QuoScene *scene)
   for (guint i = 0; i < quo_scenario_n_story (scenario); i++)
     {
       const QuoStoryStep *step = quo_run_story (request->run, i);
-      gboolean is_caption = is_own[i] && step->question.kind == QUO_ASK_NOTHING;
+      gboolean is_caption = step->question.kind == QUO_ASK_NOTHING;
       gboolean is_in_range = step->at >= request->picture.from && step->at <= to;
 
       n_headings += is_caption && is_in_range && step->at > 0 ? 1 : 0;
@@ -132,7 +102,7 @@ find_missing (const QuoExportRequest *request, QuoScene *scene)
       && quo_run_is_narrated (request->run) && !quo_scenario_is_lesson (scenario);
 
   if (is_abridged)
-    abridge (request->run, missing);
+    abridge (missing);
   return missing;
 }
 
@@ -180,17 +150,18 @@ draw_list (const QuoExportRequest *request, QuoScene *page)
   return list;
 }
 
-/* A lesson's figure is one of its steps, and a filter selects another subject. */
+/* A lesson's figure is one of its steps, a bundled story was written to fit its figure, and a filter
+ * selects another subject. */
 static gboolean
 wants_all_captions (const QuoExportRequest *request)
 {
   const QuoPicture *picture = &request->picture;
   QuoScenario *scenario = quo_run_scenario (request->run);
-  guint n_own = quo_scenario_n_own_steps (scenario);
 
-  if (n_own == 0 || (picture->hidden & QUO_FIGURE_NARRATION) != 0)
+  if (!quo_run_has_any_step (request->run) || (picture->hidden & QUO_FIGURE_NARRATION) != 0)
     return FALSE;
-  if (quo_scenario_is_lesson (scenario) && n_own == quo_scenario_n_story (scenario))
+  if (quo_scenario_is_lesson (scenario) || quo_scenario_task (scenario) != NULL
+      || quo_scenario_has_bundled_story (scenario))
     return FALSE;
   return picture->is_whole && picture->n_panels < 2 && picture->only == NULL && !request->is_paged;
 }

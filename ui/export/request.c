@@ -333,7 +333,7 @@ quo_export (const QuoExportRequest *request, GError **error)
   self.options.info = (QuoPictureInfo){
     .title = self.picture.title,
     .caption = request->picture.subtitle != NULL ? request->picture.subtitle
-                                                 : quo_export_run_summary (self.run),
+                                                 : quo_run_summary (self.run),
     .seed = seed,
     .time = quo_moment_is_step (self.run) ? NULL : time,
     .source = self.source,

@@ -13,12 +13,12 @@
 #include "base/each.h"
 #include "diagram/lesson/beats.h"
 #include "diagram/picture/step.h"
-#include "record/record.h"
 #include "run/steps.h"
 #include "story/elections.h"
 #include "story/pace.h"
 #include "story/play-pace.h"
 #include "story/relevance-live.h"
+#include "story/run-steps.h"
 
 #include <math.h>
 
@@ -86,14 +86,27 @@ add_step (QuoTimetable *self, QuoTime time, const char *text)
             quo_lesson_reading_time (text), text);
 }
 
-/* A story that was written for another run is left out. */
+/* The reasons and the finding would give away the answer to an exercise. */
+static gboolean
+may_explain (QuoRun *run, const QuoPicture *picture)
+{
+  QuoScenario *scenario = quo_run_scenario (run);
+
+  return scenario != NULL && quo_scenario_task (scenario) == NULL && picture->only == NULL
+         && (picture->hidden & (QUO_FIGURE_NARRATION | QUO_FIGURE_VERDICT)) == 0;
+}
+
+/* Playback tells the captions among generated steps, unless it explains nothing. */
 static void
 add_narration (QuoTimetable *self, const QuoPicture *picture)
 {
   QuoScenario *scenario = quo_run_scenario (self->run);
-  g_autoptr (QuoScenario) other = quo_record_told (scenario);
+  gboolean is_merged = quo_scenario_has_generated_steps (scenario)
+                       || quo_run_departs_from_story (self->run);
 
-  if (other != NULL || picture->is_bare || (picture->hidden & QUO_FIGURE_NARRATION) != 0)
+  if (is_merged && may_explain (self->run, picture))
+    return;
+  if (picture->is_bare || (picture->hidden & QUO_FIGURE_NARRATION) != 0)
     return;
   for (guint i = 0; i < quo_scenario_n_story (scenario); i++)
     {
@@ -103,16 +116,6 @@ add_narration (QuoTimetable *self, const QuoPicture *picture)
       if (step->question.kind != QUO_ASK_NOTHING)
         add_step (self, step->question.until, step->question.because);
     }
-}
-
-/* The reasons and the finding would give away the answer to an exercise. */
-static gboolean
-may_explain (QuoRun *run, const QuoPicture *picture)
-{
-  QuoScenario *scenario = quo_run_scenario (run);
-
-  return scenario != NULL && quo_scenario_task (scenario) == NULL && picture->only == NULL
-         && (picture->hidden & (QUO_FIGURE_NARRATION | QUO_FIGURE_VERDICT)) == 0;
 }
 
 static guint32

@@ -4,8 +4,6 @@
 
 #include "diagram/slideshow/slideshow.h"
 #include "document/job.h"
-#include "record/record.h"
-#include "scenario/origin.h"
 #include "scenario/program.h"
 #include "story/moments.h"
 #include "widget/names.h"
@@ -182,25 +180,20 @@ on_laid_out (gpointer deck, const GError *error, gpointer user_data)
   g_signal_emit (self, changed_signal, 0);
 }
 
-/* The document's run will not do if it grows, or if it has a narration that no longer fits. */
+/* The document's run will not do if it grows. */
 static void
 choose_run (Deck *deck, QuoDocument *document)
 {
   QuoRun *run = quo_document_run (document);
   QuoScenario *scenario = quo_run_scenario (run);
-  g_autoptr (QuoScenario) recorded = scenario != NULL && !quo_scenario_has_programs (scenario)
-                                       ? quo_document_recorded_scenario (document)
-                                       : NULL;
-  g_autoptr (QuoScenario) told = quo_record_told (recorded);
-  g_autoptr (QuoScenario) captioned = quo_record_own_captions (recorded);
 
-  if (recorded == NULL
-      || (told == NULL && captioned == NULL && quo_run_status (run) != QUO_SIM_MORE))
+  if (scenario == NULL || quo_scenario_has_programs (scenario)
+      || quo_run_status (run) != QUO_SIM_MORE)
     {
       deck->held = quo_run_hold (run);
       return;
     }
-  deck->scenario = quo_scenario_ref (captioned != NULL ? captioned : recorded);
+  deck->scenario = quo_scenario_ref (scenario);
   deck->until
     = quo_document_is_endless (scenario) ? quo_run_end (run) : quo_scenario_until (scenario);
 }

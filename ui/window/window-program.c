@@ -26,7 +26,7 @@ quo_window_on_run_program (GSimpleAction *action, GVariant *value, gpointer wind
     return;
 
   g_autoptr (QuoScenario) next
-    = quo_record_add (quo_document_scenario (document), quo_document_run (document), NULL);
+    = quo_record_add (quo_document_scenario (document), quo_document_run (document));
 
   quo_document_edit (document, next, _ ("Run the program again"), TRUE);
 }

@@ -10,9 +10,8 @@
 #include "document/reading.h"
 #include "export/request.h"
 #include "input/english.h"
-#include "record/record.h"
+#include "record/lost-captions.h"
 #include "scenario/language.h"
-#include "scenario/origin.h"
 #include "scenario/program.h"
 #include "window/common/alert.h"
 #include "window/common/file-chooser.h"
@@ -41,7 +40,6 @@ typedef struct
   GtkWidget *dialog;
   GtkWidget *bar;
   QuoJob *job;
-  gboolean omits_narration;
 } Progress;
 
 static void
@@ -63,8 +61,7 @@ work (QuoJob *job, gpointer input, GError **error)
   Export *self = input;
   QuoExportRequest request = self->request;
   QUO_LANGUAGE_SCOPE (self->is_english);
-  g_autoptr (QuoScenario) captioned = quo_record_own_captions (self->scenario);
-  QuoScenario *scenario = captioned != NULL ? captioned : self->scenario;
+  QuoScenario *scenario = self->scenario;
   g_autoptr (QuoRun) run = scenario != NULL ? quo_run_new (scenario, QUO_TIME_NEVER,
                                                            quo_job_cancel_flag (job), NULL, NULL)
                                             : NULL;
@@ -108,11 +105,13 @@ on_done (gpointer data, const GError *error, gpointer user_data)
     quo_window_show_error (window, error->message);
   else
     {
+      g_autofree char *outdated
+        = quo_run_summarize_outdated_captions (quo_document_run (window->document));
+
       quo_window_confirm_export (window, (const char *const *) result->paths);
       warn (window, result->failures);
       warn (window, result->omissions);
-      if (((Progress *) user_data)->omits_narration)
-        quo_window_warn_of_export (window, quo_export_describe_omitted_narration ());
+      warn (window, (char *[]){ outdated, NULL });
       warn (window, (char *[]){ result->warning, NULL });
       warn (window, (char *[]){ result->glyph_warning, NULL });
     }
@@ -141,7 +140,6 @@ start (QuoWindow *window, Export *export)
   *self
     = (Progress){ window, quo_alert_new (GTK_WINDOW (window), _ ("Exporting"), name, &cancel, 1),
                   gtk_progress_bar_new () };
-  self->omits_narration = export->scenario != NULL && quo_export_omits_narration (window->document);
   gtk_widget_remove_css_class (gtk_dialog_get_widget_for_response (GTK_DIALOG (self->dialog), 0),
                                "suggested-action");
   gtk_accessible_update_property (GTK_ACCESSIBLE (self->bar), GTK_ACCESSIBLE_PROPERTY_LABEL,

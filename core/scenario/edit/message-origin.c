@@ -2,6 +2,7 @@
 
 #include "scenario/message-origin.h"
 
+#include "scenario/captions.h"
 #include "scenario/touch-ups.h"
 #include "sim/origin.h"
 #include "json/members.h"
@@ -71,17 +72,26 @@ update_action (const QuoJson *action, const QuoJson *script, const QuoJson *old,
   return updated;
 }
 
-/* Like update_origin(), for a narration step whose anchor has a cause. */
+/* Like update_origin(), for an anchor with a cause. */
 static QuoJson *
-update_step (const QuoJson *step, const QuoJson *script, const QuoJson *old, guint changed)
+update_anchor (const QuoJson *anchor, const QuoJson *script, const QuoJson *old, guint changed)
 {
-  const QuoJson *anchor = quo_json_get (step, "at"), *before = quo_json_get (anchor, "cause");
+  const QuoJson *before = quo_json_get (anchor, "cause");
   gboolean is_removed = quo_json_length (script) < quo_json_length (old)
                         && quo_origin_action (old, before) == changed;
   QuoJson *cause = is_removed ? quo_json_with (before, "removed", quo_json_new_bool (TRUE))
                               : update_origin (before, script, old, changed);
 
-  return cause != NULL ? quo_json_with (step, "at", quo_json_with (anchor, "cause", cause)) : NULL;
+  return cause != NULL ? quo_json_with (anchor, "cause", cause) : NULL;
+}
+
+/* Like update_origin(), for a narration step. */
+static QuoJson *
+update_step (const QuoJson *step, const QuoJson *script, const QuoJson *old, guint changed)
+{
+  QuoJson *anchor = update_anchor (quo_json_get (step, "at"), script, old, changed);
+
+  return anchor != NULL ? quo_json_with (step, "at", anchor) : NULL;
 }
 
 /* An action on the network has no participant, and so no rank. Returns the time by which it has
@@ -147,12 +157,16 @@ quo_scenario_with_origins_updated (QuoScenario *self, QuoScenario *before, guint
   const QuoJson *old = quo_json_get (quo_scenario_json (before), "script");
   const QuoJson *script = quo_json_get (quo_scenario_json (self), "script");
   const QuoJson *story = quo_json_get (quo_scenario_json (self), "story");
+  const QuoJson *hidden = quo_scenario_hidden_steps (self);
   g_autoptr (QuoJson) root = quo_json_ref (quo_scenario_json (self));
 
   for (guint i = 0; i < quo_json_length (script); i++)
     replace_item (&root, "script", i, update_action (quo_json_nth (script, i), script, old, nth));
   for (guint i = 0; i < quo_json_length (story); i++)
     replace_item (&root, "story", i, update_step (quo_json_nth (story, i), script, old, nth));
+  for (guint i = 0; i < quo_json_length (hidden); i++)
+    replace_item (&root, QUO_HIDDEN_STEPS, i,
+                  update_anchor (quo_json_nth (hidden, i), script, old, nth));
   for (guint i = 0; i < quo_json_length (quo_scenario_touch_ups (self)); i++)
     replace_item (&root, "touch-ups", i,
                   update_touch_up (quo_json_nth (quo_scenario_touch_ups (self), i), script, old,

@@ -360,7 +360,7 @@ static QuoJson *
 rename_in_section (const Renaming *self, const char *name, const QuoJson *value, gconstpointer data)
 {
   static const char *const sections[]
-    = { "script", "expect", "task", "story", "lesson", "figures", "touch-ups", NULL };
+    = { "script", "expect", "task", "story", "hidden-steps", "lesson", "figures", "touch-ups", NULL };
 
   g_assert (name != NULL);
   if (g_str_equal (name, "initial"))

@@ -343,7 +343,7 @@ change_all (QuoScenario  *self,
       /* The touch-ups of a removed participant stay, and are reported. */
       if (new_name == NULL && strcmp (key, "touch-ups") == 0)
         continue;
-      change.is_in_story = strcmp (key, "story") == 0;
+      change.is_in_story = strcmp (key, "story") == 0 || strcmp (key, "hidden-steps") == 0;
       change.has_marks = quo_scenario_is_lesson (self)
                          && (strcmp (key, "lesson") == 0 || strcmp (key, "task") == 0
                              || change.is_in_story);

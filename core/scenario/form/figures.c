@@ -88,6 +88,8 @@ static const QuoKey figure_keys[] = {
   { "theme", &theme_form, OPT, N_ ("colour theme") },
   { "transparent", &quo_form_bool, OPT,
     N_ ("whether to leave out the background (default: false)") },
+  { "written-for", &quo_form_written_for, OPT,
+    N_ ("digests of the run and of the figure's captions, added automatically") },
   { NULL },
 };
 static const QuoForm figure_form = {

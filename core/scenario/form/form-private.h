@@ -41,6 +41,8 @@ extern const QuoForm quo_form_increment;
 extern const QuoForm quo_form_selectors;
 extern const QuoForm quo_form_chaos;
 extern const QuoForm quo_form_story;
+extern const QuoForm quo_form_hidden_steps;
+extern const QuoForm quo_form_written_for;
 extern const QuoForm quo_form_figures;
 extern const QuoForm quo_form_expect;
 extern const QuoForm quo_form_count_of;

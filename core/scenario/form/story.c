@@ -47,6 +47,14 @@ static const QuoForm moment_form = {
   .expected = N_("a time such as “150ms”, or an object with “after”, “before” or “during”"),
 };
 
+const QuoForm quo_form_hidden_steps = {
+  .kind = QUO_FORM_ARRAY, .item = &moment_form, .n_max = 10000,
+  .expected = N_("an array of anchors"),
+};
+const QuoForm quo_form_written_for = {
+  .kind = QUO_FORM_STRING, .n_max = 100, .expected = N_("a string"),
+};
+
 static const QuoKey rule_keys[] = {
   { "id", &quo_form_name, REQ, N_("id of the rule, as “describe --algorithm” lists it") },
   { "node", &quo_form_name, OPT, N_("node or client that applies the rule (default: any)") },
@@ -200,6 +208,8 @@ static const QuoKey story_keys[] = {
     N_("labels of controls, and their positions in the run that the step is about") },
   { "expect", &quo_form_expect, OPT, N_("expectations about the run of this step") },
   { "id", &quo_form_ordinal, OPT, N_("number of the step in addresses and saved progress") },
+  { "written-for", &quo_form_written_for, OPT,
+    N_("digests of the run up to this step and of the text, added automatically") },
   { NULL }
 };
 static const QuoForm story_item = {

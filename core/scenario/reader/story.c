@@ -4,6 +4,7 @@
 
 #include "base/gettext.h"
 #include "find/find.h"
+#include "scenario/captions.h"
 #include "scenario/lesson-private.h"
 #include "scenario/rich-text.h"
 #include "scenario/view.h"
@@ -321,12 +322,26 @@ check_anchor (QuoReader     *reader,
   return quo_reader_filter (reader, filter, trace);
 }
 
+/* An anchor that is not valid has no match, and is ignored. */
+static void
+read_hidden_steps (QuoReader *reader,
+                   QuoTrace **trace)
+{
+  const QuoJson *anchors = quo_scenario_hidden_steps (reader->scenario);
+  QuoReader lenient = *reader;
+
+  lenient.error = NULL;
+  for (guint i = 0; i < quo_json_length (anchors); i++)
+    check_anchor (&lenient, quo_json_nth (anchors, i), trace);
+}
+
 gboolean
 quo_reader_story (QuoReader *reader)
 {
   const QuoJson *story = quo_json_get (reader->scenario->root, "story");
   g_autoptr (QuoTrace) trace = NULL;
 
+  read_hidden_steps (reader, &trace);
   for (guint i = 0; i < quo_json_length (story); i++)
     {
       const QuoJson *value = quo_json_nth (story, i);

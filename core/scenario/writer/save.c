@@ -76,7 +76,10 @@ quo_scenario_equal (QuoScenario *self,
 static QuoJson *
 without_narration (QuoScenario *self)
 {
-  static const char *const keys[] = { "lesson", "story", "summary", "conclusion", "figures" };
+  static const char *const keys[] = {
+    "lesson", "story", "summary", "conclusion", "figures", "generated-steps", "hidden-steps",
+    "written-for",
+  };
   QuoJson *root = quo_json_without (self->root, "saved-with");
 
   for (guint i = 0; i < G_N_ELEMENTS (keys); i++)

@@ -20,7 +20,7 @@ saved (void)
 {
   g_autoptr (QuoScenario) scenario = scenario_parse (text);
   g_autoptr (QuoRun) first = scenario_run (scenario);
-  g_autoptr (QuoScenario) with = quo_record_add (scenario, first, NULL);
+  g_autoptr (QuoScenario) with = quo_record_add (scenario, first);
 
   return quo_scenario_to_json (with);
 }
@@ -106,7 +106,7 @@ test_moved (void)
   g_autoptr (QuoRun) first = scenario_run (scenario);
   g_autoptr (QuoScenario) moved
     = quo_scenario_with_position (scenario, 0, 0.25, 0.75);
-  g_autoptr (QuoScenario) with = quo_record_add (moved, first, NULL);
+  g_autoptr (QuoScenario) with = quo_record_add (moved, first);
   g_autofree char *after = quo_scenario_to_json (with);
   g_autofree char *expected
     = replace (data, "{ \"id\": \"A\" }", "{ \"id\": \"A\", \"at\": [0.25, 0.75] }");
@@ -122,9 +122,9 @@ test_edited (void)
   g_autoptr (QuoRun) old = scenario_run (scenario);
   g_autoptr (QuoScenario) edited = quo_scenario_with_seed (scenario, 9);
   /* Its own run is not ready when it is saved. */
-  g_autoptr (QuoScenario) early = quo_record_add (edited, old, NULL);
+  g_autoptr (QuoScenario) early = quo_record_add (edited, old);
   g_autoptr (QuoRun) new = scenario_run (edited);
-  g_autoptr (QuoScenario) late = quo_record_add (edited, new, NULL);
+  g_autoptr (QuoScenario) late = quo_record_add (edited, new);
   g_autofree char *early_text = quo_scenario_to_json (early);
   g_autofree char *late_text = quo_scenario_to_json (late);
 

@@ -194,7 +194,7 @@ reading_does_not_change_the_digest (void)
   g_free (read_everything (run));
 
   g_autofree char *digest = quo_trace_digest (quo_run_trace (run));
-  g_autoptr (QuoScenario) saved = quo_record_add (scenario, run, NULL);
+  g_autoptr (QuoScenario) saved = quo_record_add (scenario, run);
 
   g_assert_cmpstr (digest, ==, "0669acabe6eb7792c04b2e7ec0c85344");
   for (guint i = 0; i < 2; i++)

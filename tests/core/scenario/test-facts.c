@@ -18,7 +18,7 @@ static const char text[]
 static QuoScenario *
 reopen (QuoScenario *scenario)
 {
-  g_autoptr (QuoScenario) stamped = quo_record_stamp (scenario);
+  g_autoptr (QuoScenario) stamped = quo_record_add (scenario, NULL);
   g_autofree char *saved = quo_scenario_to_json (stamped);
 
   return scenario_parse (saved);
@@ -81,7 +81,7 @@ static void
 test_text_edit (void)
 {
   g_autoptr (QuoScenario) scenario = scenario_parse (text);
-  g_autoptr (QuoScenario) stamped = quo_record_stamp (scenario);
+  g_autoptr (QuoScenario) stamped = quo_record_add (scenario, NULL);
   g_autofree char *saved = quo_scenario_to_json (stamped);
   g_autofree char *file = g_strconcat ("{\"seed\": 2,", &saved[1], NULL);
   g_autofree char *buffer = g_strconcat ("{\"seed\": 2,", &text[1], NULL);

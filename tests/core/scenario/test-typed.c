@@ -158,7 +158,7 @@ static void
 test_recording (void)
 {
   g_autoptr (QuoScenario) old = scenario_shipped ("program-lost-broadcast");
-  g_autoptr (QuoScenario) stamped = quo_record_stamp (old);
+  g_autoptr (QuoScenario) stamped = quo_record_add (old, NULL);
   g_autofree char *format = quo_scenario_value_json (stamped, "saved-with.recording-format");
   g_autoptr (QuoRun) old_run = scenario_run (old);
   g_autoptr (QuoRun) run = scenario_run (stamped);
@@ -219,7 +219,7 @@ edit_randomly (QuoScenario *scenario)
       return quo_scenario_with_value (scenario, "chaos", "[{\"do\": \"cut\", \"rate\": \"1/s\"}]",
                                       NULL);
     case 7:
-      return pick (2) ? quo_record_stamp (scenario)
+      return pick (2) ? quo_record_add (scenario, NULL)
                       : quo_scenario_with_value (scenario, "nodes", "3", NULL);
     default:
       return quo_scenario_without_value (scenario, parts[pick (G_N_ELEMENTS (parts))], NULL);

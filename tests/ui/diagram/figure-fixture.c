@@ -237,7 +237,7 @@ draw_reseeded (const char *name, guint seed)
 {
   g_autoptr (QuoScenario) bundled = scenario_shipped (name);
   g_autoptr (QuoScenario) reseeded = quo_scenario_with_seed (bundled, seed);
-  g_autoptr (QuoScenario) scenario = quo_record_variant (reseeded, bundled);
+  g_autoptr (QuoScenario) scenario = quo_record_edit (reseeded, bundled, NULL);
 
   return draw (scenario_run (scenario), (QuoPicture){ 0 });
 }

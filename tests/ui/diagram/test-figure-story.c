@@ -221,7 +221,7 @@ changed_run_loses_its_title (void)
   g_autoptr (QuoScenario) bundled = scenario_shipped ("raft-stale-read");
   g_autoptr (QuoScenario) safe
     = quo_scenario_with_value (bundled, "options.reads", "read-index", NULL);
-  g_autoptr (QuoScenario) untold = quo_record_variant (safe, bundled);
+  g_autoptr (QuoScenario) untold = quo_record_edit (safe, bundled, NULL);
   g_auto (Figure) figure = draw (scenario_run (untold), (QuoPicture){ 0 });
 
   assert_omits (&figure, "stale");

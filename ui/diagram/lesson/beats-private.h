@@ -46,6 +46,7 @@ struct _QuoLessonBeats
   QuoLessonBeat *decisive; /* of derived steps */
   guint n_told, n_moments; /* the moments that derived steps tell, and all that there are */
   gboolean is_cut;         /* the time range of an export omits the end */
+  gboolean is_edited;      /* captions and hiding may have changed the derived steps */
 };
 
 /* What lies under a beat's diagram, in the pane of its latest view. Lengths are in px. */

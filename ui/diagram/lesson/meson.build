@@ -12,6 +12,7 @@ diagram_sources += files (
   'slide-fit.c',
   'slide-plan.c',
   'slide.c',
+  'step-list.c',
   'still.c',
   'strip.c',
 )

@@ -197,7 +197,14 @@ add_task (QuoSlides *self, GError **error)
   if (solved == NULL || solved == lesson)
     return solved != NULL;
 
-  g_autoptr (QuoScenario) variant = quo_record_variant (solved, lesson);
+  gboolean shows_last_step = quo_scenario_task_view (lesson) != NULL
+                             && self->lesson->lesson != NULL
+                             && *quo_scenario_task_because (lesson) != '\0';
+  g_autoptr (GArray) captions = quo_scenario_list_captions (solved);
+  /* Of the last step, only the picture is used. */
+  g_autoptr (QuoScenario) variant = shows_last_step
+                                      ? quo_scenario_with_captions_kept (solved, captions)
+                                      : quo_record_edit (solved, lesson, self->lesson->run);
   g_autoptr (QuoRun) run = simulate (variant);
 
   if (!quo_run_is_solved (run))
@@ -208,10 +215,8 @@ add_task (QuoSlides *self, GError **error)
   quo_run_investigate (run, QUO_DEPTH_CAUSE, QUO_EFFORT_DEFAULT, NULL);
 
   QuoLessonBeats *beats
-    = quo_scenario_task_view (lesson) != NULL && self->lesson->lesson != NULL
-          && *quo_scenario_task_because (lesson) != '\0'
-        ? quo_lesson_beats_new (run, self->lesson->metrics, NULL, 0)
-        : quo_lesson_beats_new_for_export (run, self->lesson->metrics, 0, 0, error);
+    = shows_last_step ? quo_lesson_beats_new (run, self->lesson->metrics, NULL, 0)
+                      : quo_lesson_beats_new_for_export (run, self->lesson->metrics, 0, 0, error);
 
   if (beats == NULL)
     return FALSE;

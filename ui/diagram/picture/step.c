@@ -7,7 +7,6 @@
 #include "base/gettext.h"
 #include "diagram/registry.h"
 #include "diagram/shared/subject.h"
-#include "record/record.h"
 #include "run/steps.h"
 
 /* Rows may move this close together, and sideways this far apart. */
@@ -80,11 +79,10 @@ static int
 find_step (const QuoPicture *picture, QuoRun *run, QuoTime time)
 {
   QuoScenario *scenario = quo_run_scenario (run);
-  g_autoptr (QuoScenario) other = quo_record_told (scenario);
   QuoTime latest = -1;
   int found = -1;
 
-  for (guint i = 0; other == NULL && !picture->is_bare && i < quo_scenario_n_story (scenario); i++)
+  for (guint i = 0; !picture->is_bare && i < quo_scenario_n_story (scenario); i++)
     {
       QuoTime at = quo_run_story (run, i)->at;
 

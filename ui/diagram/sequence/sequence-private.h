@@ -37,7 +37,6 @@ typedef struct
   QuoMetrics    *metrics;
   QuoTraceIndex *index;
   QuoWriters    *writers;
-  gboolean       is_told;        /* the story was written for this run */
   gboolean       is_short;       /* see quo_sequence_is_short() */
   guint32        n_judged;       /* the length of the run when that was found */
   QuoFold       *fold;           /* NULL until it is asked for */

@@ -8,7 +8,6 @@
 #include "base/gettext.h"
 #include "diagram/shared/fold-outline.h"
 #include "diagram/shared/playhead.h"
-#include "record/record.h"
 
 #include <math.h>
 #include <string.h>
@@ -36,8 +35,6 @@ sequence_create (QuoRun     *run,
   self->trace = quo_run_trace (run);
   self->metrics = metrics;
   self->index = quo_run_index (run);
-  g_autoptr(QuoScenario) told = quo_record_told (quo_run_scenario (run));
-  self->is_told = told == NULL;
   quo_sequence_order_columns (self, NULL, NULL);
   self->sketch = quo_sketch_new (run, self->column_of, metrics);
   self->key.width = -1;

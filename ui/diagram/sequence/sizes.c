@@ -3,6 +3,7 @@
 /* The sizes of the parts of a sequence diagram. */
 
 #include "diagram/sequence/sequence-private.h"
+#include "run/steps.h"
 
 #include <math.h>
 
@@ -48,9 +49,8 @@ quo_sequence_is_short (QuoSequence *self)
 gboolean
 quo_sequence_is_narrated (QuoSequence *self, const QuoView *view)
 {
-  return quo_scenario_n_story (quo_run_scenario (self->run)) > 0 && self->is_told
-         && !view->content.is_bare && !view->content.hides_future
-         && quo_view_shows (view, QUO_FIGURE_NARRATION);
+  return quo_run_has_any_step (self->run) && !view->content.is_bare
+         && !view->content.hides_future && quo_view_shows (view, QUO_FIGURE_NARRATION);
 }
 
 /* Whether @view draws the statements of a Mermaid diagram, and not their events. */

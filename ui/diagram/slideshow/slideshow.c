@@ -184,7 +184,7 @@ list_told_events (QuoSlideshow *self)
   QuoRun *run = self->beats->run;
   GArray *events = g_array_new (FALSE, FALSE, sizeof (guint32));
   g_autoptr (QuoLessonBeats) generated
-    = quo_lesson_beats_are_narrated (self->beats)
+    = quo_lesson_beats_are_narrated (self->beats) || self->beats->is_edited
         ? quo_lesson_beats_new_generated (run, self->beats->metrics, self->picture.from,
                                           self->picture.to)
         : NULL;

@@ -7,6 +7,7 @@
 #include "answer/answer.h"
 #include "answer/concurrency.h"
 #include "base/gettext.h"
+#include "run/steps.h"
 #include "scenario/focus.h"
 #include "sim/meaning.h"
 
@@ -67,7 +68,7 @@ quo_space_find_pair (QuoSpaceTime *self, gboolean is_picture)
       || !quo_declaration_is_about (quo_trace_declaration (self->trace), QUO_ABOUT_CLOCKS))
     return;
 
-  const char *conclusion = quo_scenario_conclusion (quo_run_scenario (self->run));
+  const char *conclusion = quo_run_conclusion (self->run);
 
   if (is_picture && *conclusion != '\0')
     {

@@ -5,6 +5,7 @@
 #include "window/export/export-dialog-private.h"
 
 #include "document/pending.h"
+#include "record/lost-captions.h"
 #include "widget/parts.h"
 
 #include <glib/gi18n-lib.h>
@@ -77,6 +78,8 @@ quo_export_dialog_list_warnings (QuoExportDialog *self,
   QuoTime end = quo_document_end (self->document);
   g_autofree char *when = quo_time_format_short (end, 6);
   g_autofree char *late = g_strdup_printf (_ ("A time is after the end of the run at %s"), when);
+  g_autofree char *outdated
+    = quo_run_summarize_outdated_captions (quo_document_run (self->document));
   QuoPictureChoice choice;
 
   quo_export_form_read (self, &choice, NULL);
@@ -88,8 +91,8 @@ quo_export_dialog_list_warnings (QuoExportDialog *self,
   if (choice.step == NULL && self->step.run != NULL
       && self->step.run != quo_document_run (self->document))
     add_warning (warnings, separator, _ ("This picture ignores the lesson's controls"));
-  if (self->is_in_steps && quo_export_omits_narration (self->document))
-    add_warning (warnings, separator, quo_export_describe_omitted_narration ());
+  if (outdated != NULL)
+    add_warning (warnings, separator, outdated);
   if (last > end)
     add_warning (warnings, separator, late);
   if (result->is_overview)

@@ -9,9 +9,7 @@
 #include "document/reading.h"
 #include "export/steps.h"
 #include "input/english.h"
-#include "record/record.h"
 #include "scenario/language.h"
-#include "scenario/origin.h"
 #include "scene/capture.h"
 #include "canvas/overlays/overlays.h"
 
@@ -27,7 +25,6 @@
 typedef struct
 {
   QuoExportRequest request;
-  QuoScenario *edited; /* to be simulated and drawn instead of the run on screen, or NULL */
   QuoRun *shown; /* the run on screen, once it has been replaced in the request */
   gboolean is_english; /* the run on screen is replaced with an English one */
   const char *history_path;   /* that the run on screen was read from, or NULL */
@@ -46,7 +43,6 @@ export_free (gpointer data)
 
   quo_run_release (self->request.run);
   g_clear_pointer (&self->shown, quo_run_release);
-  g_clear_pointer (&self->edited, quo_scenario_unref);
   g_clear_pointer (&self->request.positions, quo_scenario_unref);
   g_clear_pointer (&self->request.scene, quo_scene_unref);
   g_clear_pointer (&self->request.picture.opened, g_array_unref);
@@ -85,26 +81,6 @@ quo_export_is_in_sight (QuoDiagramView *widget, const QuoPictureChoice *choice)
          && (view == NULL
              || g_str_equal (view,
                              quo_canvas_diagram_class (quo_diagram_view_canvas (widget))->id));
-}
-
-/* Returns whether the steps of an export are generated, although the scenario has a narration. */
-gboolean
-quo_export_omits_narration (QuoDocument *document)
-{
-  if (quo_document_scenario (document) == NULL)
-    return FALSE;
-
-  g_autoptr (QuoScenario) recorded = quo_document_recorded_scenario (document);
-  g_autoptr (QuoScenario) told = quo_record_told (recorded);
-
-  return told != NULL && quo_scenario_n_own_steps (recorded) == 0;
-}
-
-const char *
-quo_export_describe_omitted_narration (void)
-{
-  return _ ("The narration was omitted because it was written for a different seed or different "
-            "settings");
 }
 
 /* Returns the path of the file that @widget shows, or NULL. In a comparison, each view has its own
@@ -209,40 +185,6 @@ follow_widget (QuoExportRequest *request, QuoDiagramView *widget, const QuoPictu
     quo_export_set_page (picture, choice->page);
 }
 
-/* Only a saved scenario records that its narration describes another run. This adds the record
- * after unsaved edits, and returns @figure without the captions that were written earlier. */
-static QuoFigureSpec
-record_edits (Export *self, QuoDocument *document, QuoFigureSpec figure)
-{
-  QuoScenario *scenario = quo_run_scenario (self->request.run);
-
-  if (scenario == NULL || quo_document_scenario (document) == NULL)
-    return figure;
-
-  g_autoptr (QuoScenario) saved_told = quo_record_told (scenario);
-  g_autoptr (QuoScenario) recorded = quo_document_recorded_scenario (document);
-  g_autoptr (QuoScenario) told = quo_record_told (recorded);
-  g_autoptr (QuoScenario) edited = NULL;
-
-  /* The run of a drag was simulated before the edit removed a starter's summary. */
-  if (told == NULL && *quo_scenario_summary (recorded) == '\0')
-    edited = quo_scenario_without_starter_summary (scenario);
-  else if (told != NULL && saved_told == NULL)
-    edited = quo_record_variant (scenario, told);
-  else
-    edited = quo_scenario_ref (scenario);
-  self->edited = quo_record_own_captions (edited);
-  if (self->edited == NULL && edited != scenario)
-    self->edited = g_steal_pointer (&edited);
-  if (self->edited == NULL || told == NULL)
-    return figure;
-  memset (figure.captions, 0, sizeof figure.captions);
-  for (guint i = 0; i < quo_scenario_n_figures (told); i++)
-    if (g_strcmp0 (figure.caption, quo_scenario_figure (told, i).caption) == 0)
-      figure.caption = NULL;
-  return figure;
-}
-
 /* A still picture of the figure has the marks that are on screen. */
 static void
 take_what_if (QuoExportRequest *request, QuoDiagramView *widget)
@@ -296,8 +238,7 @@ export_new (QuoDocument *document,
     .path = keep_text (self, path),
   };
 
-  QuoFigureSpec figure
-    = choice->step != NULL ? choice->figure : record_edits (self, document, choice->figure);
+  QuoFigureSpec figure = choice->figure;
   QuoScenario *scenario = quo_run_scenario (self->request.run);
   g_autoptr (QuoScenario) english = choice->is_english && figure.name != NULL && scenario != NULL
                                       ? quo_scenario_in_english (scenario)
@@ -330,7 +271,7 @@ export_new (QuoDocument *document,
   self->request.options.theme = choice->follows_viewer ? NULL : quo_theme_get (choice->theme);
   self->request.options.follows_viewer = choice->follows_viewer;
   self->request.options.agreed_path = self->request.path;
-  picture->is_bare = view->content.is_bare && self->edited == NULL;
+  picture->is_bare = view->content.is_bare;
   picture->selected = choice->has_selection ? view->interaction.selected : 0;
   picture->selected_second = choice->has_selection ? view->interaction.selected_second : 0;
   g_object_get (drawn, "scenario", &self->request.positions, NULL);
@@ -347,21 +288,13 @@ export_new (QuoDocument *document,
   return self;
 }
 
-/* Returns the run to draw instead of the one on screen, or NULL with @error set. */
+/* Returns the English run to draw instead of the one on screen, or NULL with @error set. */
 static QuoRun *
 make_run (Export *self, const volatile gint *is_cancelled, GError **error)
 {
   QuoReadingOptions reading = { .conventions = self->conventions, .is_cancelled = is_cancelled };
 
-  if (self->edited == NULL)
-    return quo_run_new_in_english (self->request.run, self->history_path, &reading, error);
-
-  g_autoptr (QuoScenario) scenario
-    = self->is_english ? quo_scenario_in_english (self->edited) : quo_scenario_ref (self->edited);
-  QuoTime until = quo_document_is_endless (scenario) ? quo_run_end (self->request.run)
-                                                     : quo_scenario_until (scenario);
-
-  return quo_run_new (scenario, until, is_cancelled, NULL, NULL);
+  return quo_run_new_in_english (self->request.run, self->history_path, &reading, error);
 }
 
 /* The verdicts with the violation that the user chose have the language of the run on screen. */
@@ -390,7 +323,7 @@ work (QuoJob *job, gpointer input, GError **error)
 {
   Export *self = input;
 
-  if ((self->edited != NULL || self->is_english) && self->shown == NULL)
+  if (self->is_english && self->shown == NULL)
     {
       g_autoptr (QuoRun) run = make_run (self, quo_job_cancel_flag (job), error);
 

@@ -37,8 +37,6 @@ typedef struct
   gboolean        is_paged;    /* their SVG is a file for each, and not a loop */
 } QuoPictureChoice;
 
-gboolean  quo_export_omits_narration (QuoDocument *document);
-const char *quo_export_describe_omitted_narration (void);
 gboolean  quo_export_can_be_english (QuoDiagramView      *widget);
 gboolean  quo_export_is_in_sight (QuoDiagramView         *widget,
                                   const QuoPictureChoice *choice);

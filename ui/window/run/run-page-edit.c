@@ -9,9 +9,11 @@
 #include "canvas/gestures/gesture.h"
 #include "canvas/menus/thing-menu.h"
 #include "canvas/overlays/overlays.h"
+#include "diagram/lesson/step-list.h"
 #include "diagram/registry.h"
 #include "document/caption.h"
 #include "document/chain.h"
+#include "document/step-edits.h"
 #include "run/steps.h"
 #include "widget/names.h"
 #include "widget/parts.h"
@@ -27,35 +29,40 @@ typedef struct
   QuoJson *step;
   int nth; /* of the narration, or -1 for a new step */
   gpointer popover, text, note, remove;
-  gpointer waiting; /* the button that was pressed before the generated steps were known; or NULL */
+  GArray *steps; /* of QuoRunStep, if @nth is an index into them; or NULL */
 } Caption;
 
 static void
 caption_free (gpointer caption)
 {
   quo_json_unref (((Caption *) caption)->step);
+  g_clear_pointer (&((Caption *) caption)->steps, g_array_unref);
   g_free (caption);
 }
 
-/* Returns NULL until the moments of the run are known. */
-static QuoJson *
-generate_captions (QuoRunPage *page)
-{
-  QuoDiagramView *view = quo_run_page_shown_view (page, NULL);
-
-  return quo_captions_new_generated (page->document,
-                                     quo_canvas_diagram_class (quo_diagram_view_canvas (view))->id);
-}
-
-/* @generated are the captions that the first edit takes over, or NULL. */
+/* A NULL @step removes the caption, or hides a generated step. */
 static gboolean
-set_caption (Caption *self, const QuoJson *generated, const QuoJson *step, GError **error)
+set_caption (Caption *self, const QuoJson *step, GError **error)
 {
   QuoDocument *document = self->page->document;
 
-  if (generated != NULL)
-    return quo_document_take_over_steps (document, generated, self->nth, step, error);
-  return quo_document_set_caption (document, self->nth, step, error);
+  if (self->steps == NULL)
+    return quo_document_set_caption (document, self->nth, step, error);
+
+  const QuoRunStep *listed = &g_array_index (self->steps, QuoRunStep, self->nth);
+
+  if (step == NULL && listed->caption == NULL)
+    return quo_document_hide_step (document, listed, TRUE, error);
+  return quo_document_reword_step (document, listed,
+                                   step != NULL ? quo_json_get_text (step, "text") : "", error);
+}
+
+static const char *
+describe_refusal (const GError *error)
+{
+  if (error == NULL)
+    return _ ("A caption needs text.");
+  return error->domain == QUO_SCENARIO_ERROR ? quo_scenario_error_words (error) : error->message;
 }
 
 static void
@@ -67,19 +74,10 @@ on_clicked (gpointer button, Caption *self)
                                : NULL;
   g_autoptr (GError) error = NULL;
   QuoRunPage *page = self->page;
-  gboolean takes_over = quo_document_has_generated_steps (page->document);
-  g_autoptr (QuoJson) generated = takes_over ? generate_captions (page) : NULL;
 
-  self->waiting = takes_over && generated == NULL && *text != '\0' ? button : NULL;
-  if (self->waiting != NULL)
+  if ((step != NULL && *text == '\0') || !set_caption (self, step, &error))
     {
-      gtk_label_set_text (self->note, _ ("Preparing the other captions…"));
-      return;
-    }
-  if ((step != NULL && *text == '\0') || !set_caption (self, generated, step, &error))
-    {
-      gtk_label_set_text (self->note, error != NULL ? quo_scenario_error_words (error)
-                                                    : _ ("A caption needs text."));
+      gtk_label_set_text (self->note, describe_refusal (error));
       quo_say (self->note, gtk_label_get_text (self->note));
       return;
     }
@@ -89,18 +87,9 @@ on_clicked (gpointer button, Caption *self)
   quo_story_strip_show (page->story);
 }
 
+/* Takes @step and @steps. */
 static void
-on_narrated (GtkWidget *popover)
-{
-  Caption *self = g_object_get_data (G_OBJECT (popover), "quo-caption");
-
-  if (self->waiting != NULL && gtk_widget_get_visible (popover))
-    on_clicked (self->waiting, self);
-}
-
-/* Takes @step. */
-static void
-ask_for_text (QuoRunPage *page, QuoJson *step, int nth)
+ask_for_text (QuoRunPage *page, QuoJson *step, int nth, GArray *steps)
 {
   g_autoptr (GtkBuilder) builder
     = gtk_builder_new_from_resource ("/io/github/quorate/Quorate/run/caption-popover.ui");
@@ -113,7 +102,7 @@ ask_for_text (QuoRunPage *page, QuoJson *step, int nth)
   const QuoJson *names = quo_json_get (step, "look-at");
   Caption *self = g_new (Caption, 1);
 
-  *self = (Caption){ .page = page, .step = step, .nth = nth };
+  *self = (Caption){ .page = page, .step = step, .nth = nth, .steps = steps };
   self->popover = gtk_builder_get_object (builder, "popover");
   self->text = gtk_builder_get_object (builder, "text");
   self->note = gtk_builder_get_object (builder, "note");
@@ -133,8 +122,6 @@ ask_for_text (QuoRunPage *page, QuoJson *step, int nth)
   g_signal_connect (self->remove, "clicked", G_CALLBACK (on_clicked), self);
   g_signal_connect_object (page->document, "notify::scenario", G_CALLBACK (gtk_popover_popdown),
                            self->popover, G_CONNECT_SWAPPED);
-  g_signal_connect_object (page->document, "narrated", G_CALLBACK (on_narrated), self->popover,
-                           G_CONNECT_SWAPPED);
   quo_player_pause (page->player);
   quo_run_page_hide_text (page);
   quo_diagram_view_ask (quo_run_page_shown_view (page, NULL), self->popover);
@@ -155,7 +142,38 @@ on_add_caption (GSimpleAction *action, GVariant *parameter, gpointer data)
     quo_document_select (self->document, 0);
   if (time > quo_document_time (self->document) || quo_diagram_class_has_axis (view))
     quo_document_set_time (self->document, time);
-  ask_for_text (self, quo_caption_new (self->document, view->id), -1);
+  ask_for_text (self, quo_caption_new (self->document, view->id), -1, NULL);
+}
+
+/* Returns no steps until the moments of the run are known. */
+static GArray *
+list_steps (QuoDocument *document)
+{
+  QuoNarrative *narrative = quo_document_request_narrative (document);
+
+  return narrative != NULL ? quo_list_slide_steps (quo_document_run (document), narrative)
+                           : g_array_new (FALSE, FALSE, sizeof (QuoRunStep));
+}
+
+/* Returns step @nth of @steps, or without them of the story, as a story has it; or else NULL. */
+static QuoJson *
+describe_step (QuoDocument *document, GArray *steps, guint nth)
+{
+  QuoScenario *scenario = quo_document_scenario (document);
+
+  if (steps == NULL)
+    return nth < quo_scenario_n_story (scenario)
+             ? quo_json_ref (quo_scenario_step_json (scenario, nth))
+             : NULL;
+  if (nth >= steps->len || !quo_run_step_is_shown (&g_array_index (steps, QuoRunStep, nth)))
+    return NULL;
+
+  const QuoRunStep *listed = &g_array_index (steps, QuoRunStep, nth);
+  QuoJson *step = quo_json_new_object ();
+
+  quo_json_add (step, "at", quo_json_new_time (listed->time));
+  quo_json_add_text (step, "text", listed->caption != NULL ? listed->caption : listed->text);
+  return step;
 }
 
 /* The parameter is a result of quo_document_find_caption(), or -1 for the caption of the time shown.
@@ -167,20 +185,26 @@ on_change_caption (GSimpleAction *action, GVariant *parameter, gpointer data)
   QuoDocument *document = self->document;
   int shown = quo_document_find_caption (document, 0, -1);
   int nth = g_variant_get_int32 (parameter) >= 0 ? g_variant_get_int32 (parameter) : shown;
-  g_autoptr (QuoJson) generated
-    = quo_document_has_generated_steps (document) ? generate_captions (self) : NULL;
-  const QuoJson *root = quo_scenario_json (quo_document_scenario (document));
-  const QuoJson *story = generated != NULL ? generated : quo_json_get (root, "story");
+  g_autoptr (GArray) steps
+    = nth >= 0 && quo_document_has_generated_steps (document) ? list_steps (document) : NULL;
+  g_autoptr (QuoJson) step = nth >= 0 ? describe_step (document, steps, (guint) nth) : NULL;
 
-  if (nth < 0 || (guint) nth >= quo_json_length (story))
+  if (step == NULL)
     return;
-
-  const QuoJson *step = quo_json_nth (story, (guint) nth);
-
   if (nth != shown)
     quo_document_set_time (document, quo_run_find_time (quo_document_run (document), step, "at",
                                                         quo_document_time (document)));
-  ask_for_text (self, quo_json_ref (step), nth);
+  ask_for_text (self, g_steal_pointer (&step), nth, g_steal_pointer (&steps));
+}
+
+/* A caption that is not shown is reported, even while the narration is out of sight. */
+static void
+reveal_notice (QuoRunPage *self)
+{
+  if (self->is_narrating || !quo_story_strip_has_notice (self->story))
+    return;
+  self->is_narrating = TRUE;
+  quo_run_page_show_bars (self);
 }
 
 static void
@@ -319,6 +343,8 @@ quo_run_page_init_edits (QuoRunPage *self)
   g_signal_connect_swapped (self->document, "notify", G_CALLBACK (enable_captions), self);
   g_signal_connect_swapped (self->verdict, "suggestion-changed", G_CALLBACK (on_suggestion_changed),
                             self);
+  g_signal_connect_object (self->document, "notify::run", G_CALLBACK (reveal_notice), self,
+                           G_CONNECT_SWAPPED | G_CONNECT_AFTER);
   g_signal_connect (self, "map", G_CALLBACK (enable_captions), NULL);
   g_signal_connect (self, "unmap", G_CALLBACK (enable_captions), NULL);
   g_signal_connect (self, "layout-changed", G_CALLBACK (enable_captions), NULL);

@@ -10,7 +10,6 @@
 #include "document/detour.h"
 #include "document/fit.h"
 #include "document/investigation.h"
-#include "scenario/origin.h"
 #include "window/common/layout.h"
 #include "window/panels/inspector.h"
 
@@ -134,7 +133,8 @@ quo_run_page_set_layout (QuoRunPage *self, QuoLayout layout)
   quo_run_page_hide_text (self);
   quo_run_page_leave_answer (self);
   quo_runs_strip_end_comparison (self->runs);
-  self->is_narrating = quo_scenario_n_own_steps (quo_document_scenario (self->document)) > 0;
+  self->is_narrating = quo_story_strip_has_own_story (quo_document_scenario (self->document))
+                       || quo_story_strip_has_notice (self->story);
   quo_document_set_fitted (self->document, FALSE);
   if (layout == QUO_LAYOUT_LEARN && quo_document_end_detour (self->document))
     notice = g_strdup (_ ("The lesson continues without your edits. Undo restores them."));

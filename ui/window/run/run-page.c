@@ -4,7 +4,6 @@
 #include "window/run/run-page-private.h"
 
 #include "scenario/lesson.h"
-#include "scenario/origin.h"
 #include "widget/names.h"
 #include "widget/parts.h"
 #include "widget/wrap-layout.h"
@@ -151,7 +150,7 @@ on_file (QuoRunPage *self)
   /* A save names another file too, but the run stays. */
   if (!quo_document_is_empty (self->document) && quo_document_run (self->document) == NULL)
     {
-      self->is_narrating = quo_scenario_n_own_steps (scenario) > 0;
+      self->is_narrating = quo_story_strip_has_own_story (scenario);
       self->lacks_trace = FALSE;
       quo_verdict_bar_reset (self->verdict, NULL, FALSE);
       self->awaits_playback = FALSE;

@@ -4,6 +4,7 @@
 
 #include "document/caption.h"
 #include "document/preview.h"
+#include "document/step-edits.h"
 #include "document/storyline.h"
 #include "record/lost-captions.h"
 #include "scenario/origin.h"
@@ -20,6 +21,8 @@ struct _QuoStoryStrip
 
   GtkWidget *box;
   GtkLabel *task;
+  GtkWidget *outdated;
+  GtkLabel *outdated_text;
   GtkWidget *lost;
   GtkLabel *lost_text;
   GtkWidget *story;
@@ -139,7 +142,46 @@ update (QuoStoryStrip *self)
     quo_say (GTK_WIDGET (self), text);
   gtk_label_set_text (self->text, text);
   gtk_widget_set_visible (self->return_button,
-                          is_left && !self->is_presented && !is_solved (self));
+                          is_left && !self->is_presented && !is_solved (self)
+                            && quo_document_can_return_to_story (self->document));
+}
+
+/* Whoever explores a bundled scenario or solves an exercise has no captions to maintain. */
+static gboolean
+offers_repairs (QuoStoryStrip *self)
+{
+  QuoRun *run = quo_document_run (self->document);
+  QuoScenario *scenario = run != NULL ? quo_run_scenario (run) : NULL;
+
+  return scenario != NULL && !self->is_presented && quo_scenario_task (scenario) == NULL
+         && !quo_scenario_has_bundled_story (scenario);
+}
+
+/* Counts the outdated captions. During a drag, a new row would move the diagram. */
+static void
+update_outdated (QuoStoryStrip *self)
+{
+  if (quo_document_is_previewing (self->document))
+    return;
+
+  g_autofree char *count = quo_run_summarize_outdated_captions (
+    offers_repairs (self) ? quo_document_run (self->document) : NULL);
+
+  gtk_widget_set_visible (self->outdated, count != NULL);
+  if (count == NULL)
+    return;
+
+  g_autofree char *text = g_strconcat ("⚠ ", count, NULL);
+
+  if (gtk_widget_get_mapped (self->outdated) && !quo_label_shows (self->outdated_text, text))
+    quo_say (GTK_WIDGET (self), count);
+  gtk_label_set_text (self->outdated_text, text);
+}
+
+static void
+on_keep (QuoStoryStrip *self)
+{
+  quo_document_keep_all_captions (self->document);
 }
 
 /* Marks the first caption whose anchor is gone. During a drag, a new row would move the diagram. */
@@ -151,7 +193,7 @@ update_lost (QuoStoryStrip *self)
   if (quo_document_is_previewing (self->document))
     return;
 
-  g_autoptr (GArray) lost = run != NULL && !self->is_presented ? quo_run_lost_captions (run) : NULL;
+  g_autoptr (GArray) lost = offers_repairs (self) ? quo_run_lost_captions (run) : NULL;
 
   gtk_widget_set_visible (self->lost, lost != NULL && lost->len > 0);
   if (lost == NULL || lost->len == 0)
@@ -192,6 +234,7 @@ on_remove_lost (QuoStoryStrip *self)
 static void
 on_run (QuoStoryStrip *self)
 {
+  update_outdated (self);
   update_lost (self);
   update (self);
   update_task (self);
@@ -239,6 +282,8 @@ quo_story_strip_class_init (QuoStoryStripClass *klass)
     widget_class, "/io/github/quorate/Quorate/run/story-strip.ui");
   BIND (box);
   BIND (task);
+  BIND (outdated);
+  BIND (outdated_text);
   BIND (lost);
   BIND (lost_text);
   BIND (story);
@@ -249,6 +294,7 @@ quo_story_strip_class_init (QuoStoryStripClass *klass)
   BIND (return_button);
   BIND (close);
   gtk_widget_class_bind_template_callback (widget_class, on_closed);
+  gtk_widget_class_bind_template_callback (widget_class, on_keep);
   gtk_widget_class_bind_template_callback (widget_class, on_move_lost);
   gtk_widget_class_bind_template_callback (widget_class, on_remove_lost);
   gtk_widget_class_set_css_name (widget_class, "storystrip");
@@ -341,4 +387,19 @@ quo_story_strip_text (QuoStoryStrip *self)
 {
   g_return_val_if_fail (QUO_IS_STORY_STRIP (self), NULL);
   return gtk_label_get_text (self->text);
+}
+
+/* Whether the strip says that a caption is not shown. */
+gboolean
+quo_story_strip_has_notice (QuoStoryStrip *self)
+{
+  return gtk_widget_get_visible (self->outdated) || gtk_widget_get_visible (self->lost);
+}
+
+/* Whether @scenario, which may be NULL, has a story that is shown without being asked for. */
+gboolean
+quo_story_strip_has_own_story (QuoScenario *scenario)
+{
+  return quo_scenario_n_story (scenario) > 0 && quo_scenario_task (scenario) == NULL
+         && !quo_scenario_has_bundled_story (scenario);
 }

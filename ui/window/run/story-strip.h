@@ -19,5 +19,7 @@ void        quo_story_strip_set_presented (QuoStoryStrip *self,
                                            gboolean       is_presented);
 void        quo_story_strip_show          (QuoStoryStrip *self);
 const char *quo_story_strip_text          (QuoStoryStrip *self);
+gboolean quo_story_strip_has_notice (QuoStoryStrip *self);
+gboolean quo_story_strip_has_own_story (QuoScenario *scenario);
 
 G_END_DECLS

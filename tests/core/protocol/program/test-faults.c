@@ -119,7 +119,7 @@ static QuoScenario *
 send_away (QuoScenario *scenario,
            QuoRun      *run)
 {
-  g_autoptr (QuoScenario) recorded = quo_record_add (scenario, run, NULL);
+  g_autoptr (QuoScenario) recorded = quo_record_add (scenario, run);
   g_autofree char *text = quo_scenario_to_json (recorded);
   QuoScenario *opened = quo_scenario_new_from_data ("sent", text, strlen (text), NULL);
 

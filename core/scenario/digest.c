@@ -2,9 +2,10 @@
 
 /* Digests of what a scenario says, whatever the order of its keys. */
 
+#include "scenario/digest.h"
+
 #include "base/digest.h"
 #include "scenario/scenario-private.h"
-#include "record/record-private.h"
 
 #include <string.h>
 
@@ -12,7 +13,7 @@
 static const char * const root_left_out[] = {
   "$schema", "title", "summary", "tags", "story", "expect", "saved-with", "lifelines", "preset",
   "experiment", "ignore-warnings", "lesson", "figures", "touch-ups", "conclusion", "pinned",
-  "automatic-until", NULL
+  "automatic-until", "generated-steps", "hidden-steps", "written-for", NULL
 };
 static const char * const nodes_left_out[] = { "at", NULL };
 
@@ -67,29 +68,28 @@ add_value (QuoDigest           *digest,
   quo_digest_add_u64 (digest, n_added);
 }
 
-/* Returns the digest of a top-level member, without the parts that do not affect a
- * run. */
+/* Returns the digest of the parts of a scenario's tree that decide its run. */
 char *
-quo_record_digest (QuoScenario *scenario,
-                   const char  *key)
+quo_scenario_tree_digest (const QuoJson *root)
 {
   QuoDigest digest;
-  const QuoJson *value = quo_json_get (scenario->root, key);
 
   quo_digest_init (&digest);
-  if (value != NULL)
-    add_value (&digest, value, strcmp (key, "nodes") == 0 ? nodes_left_out : NULL, FALSE);
+  add_value (&digest, root, root_left_out, TRUE);
 
   return quo_digest_finish_hex (&digest);
 }
 
-char *
-quo_record_scenario_digest (QuoScenario *scenario)
+/* Whether two trees differ only in what does not affect a run. */
+gboolean
+quo_scenario_trees_run_alike (const QuoJson *one,
+                              const QuoJson *other)
 {
-  QuoDigest digest;
+  if (one == other)
+    return TRUE;
 
-  quo_digest_init (&digest);
-  add_value (&digest, scenario->root, root_left_out, TRUE);
+  g_autofree char *first = quo_scenario_tree_digest (one);
+  g_autofree char *second = quo_scenario_tree_digest (other);
 
-  return quo_digest_finish_hex (&digest);
+  return g_str_equal (first, second);
 }
