@@ -44,6 +44,7 @@ quo_export_result_free (QuoExportResult *self)
   g_free (self->tally);
   g_strfreev (self->omissions);
   g_strfreev (self->failures);
+  g_clear_pointer (&self->slides, g_array_unref);
   g_free (self);
 }
 
@@ -332,8 +333,8 @@ quo_export (const QuoExportRequest *request, GError **error)
     quo_export_fill_in (&self, texts);
   self.options.info = (QuoPictureInfo){
     .title = self.picture.title,
-    .caption = request->picture.subtitle != NULL ? request->picture.subtitle
-                                                 : quo_run_summary (self.run),
+    .caption
+    = request->picture.subtitle != NULL ? request->picture.subtitle : quo_run_summary (self.run),
     .seed = seed,
     .time = quo_moment_is_step (self.run) ? NULL : time,
     .source = self.source,

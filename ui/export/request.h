@@ -22,6 +22,7 @@ typedef struct
    * QUO_ANIMATION_PAGE, a GIF if it is one, and otherwise in options.format. SVG is one loop unless
    * @is_paged. */
   gboolean is_in_steps;
+  guint slide;            /* that stands for all of them in memory, from 1; 0: the decisive one */
   gboolean shows_lamport; /* slides have Lamport timestamps beside their vectors */
   QuoCourse *course; /* instead of a run: a site in the directory @path; only the options apply */
   const char *web_page; /* the address at which a site's lessons can be changed, or NULL */
@@ -29,6 +30,13 @@ typedef struct
   QuoExportOptions options; /* the request fills in their info */
   const char *path;         /* NULL: into memory, where an animation is its poster */
 } QuoExportRequest;
+
+typedef struct
+{
+  QuoScene *scene;
+  QuoTime time; /* of its step; QUO_TIME_NEVER for the slides of a lesson */
+  gboolean is_headline;
+} QuoExportedSlide;
 
 typedef struct
 {
@@ -46,6 +54,7 @@ typedef struct
   double width;                /* of the first page or the poster, px before options.scale */
   double height;
   guint n_slides;
+  GArray *slides;            /* of QuoExportedSlide, for slides without a path; or NULL */
   QuoAnimationLength length; /* of the animation of a poster */
 } QuoExportResult;
 

@@ -188,6 +188,15 @@ is_moving (const QuoExportRequest *request)
   return is_gif (request) || (request->options.format == QUO_EXPORT_SVG && !request->is_paged);
 }
 
+static guint
+choose_poster (const QuoExportRequest *request, const SlideSet *slides)
+{
+  if (request->slide > 0)
+    return MIN (request->slide, slides->stills->len) - 1;
+  return slides->lesson != NULL ? quo_slides_decisive (slides->lesson)
+                                : quo_slideshow_decisive (slides->show);
+}
+
 /* Writes the loop or the GIF. In memory, anything but a loop is its poster. */
 static gboolean
 write_moving (const QuoExportRequest *request,
@@ -196,9 +205,7 @@ write_moving (const QuoExportRequest *request,
               GError **error)
 {
   const QuoExportOptions *options = &request->options;
-  QuoScene *poster
-    = slides->stills->pdata[slides->lesson != NULL ? quo_slides_decisive (slides->lesson)
-                                                   : quo_slideshow_decisive (slides->show)];
+  QuoScene *poster = slides->stills->pdata[choose_poster (request, slides)];
   g_autoptr (GBytes) bytes = NULL;
 
   if (is_moving (request) && !is_gif (request))
@@ -338,6 +345,29 @@ prepend_warning (QuoExportResult *result, char *text)
   result->omissions = g_strv_builder_end (all);
 }
 
+static void
+clear_exported_slide (gpointer slide)
+{
+  quo_scene_unref (((QuoExportedSlide *) slide)->scene);
+}
+
+static GArray *
+list_slides (const SlideSet *slides)
+{
+  GArray *list = g_array_new (FALSE, FALSE, sizeof (QuoExportedSlide));
+
+  g_array_set_clear_func (list, clear_exported_slide);
+  for (guint i = 0; i < slides->stills->len; i++)
+    {
+      QuoExportedSlide slide = { quo_scene_ref (slides->stills->pdata[i]), QUO_TIME_NEVER };
+
+      if (slides->show != NULL)
+        slide.time = quo_slideshow_step_time (slides->show, i, &slide.is_headline);
+      g_array_append_val (list, slide);
+    }
+  return list;
+}
+
 static gboolean
 write_slides (const QuoExportRequest *request,
               QuoLessonBeats *beats,
@@ -357,6 +387,7 @@ write_slides (const QuoExportRequest *request,
     prepend_warning (result, quo_slideshow_describe_shrinkage (slides.show));
   prepend_warning (result, quo_lesson_beats_describe_omission (beats));
   result->n_slides = slides.stills->len;
+  result->slides = self.path == NULL ? list_slides (&slides) : NULL;
   return is_moving (&self) || self.path == NULL
            ? write_moving (&self, &slides, result, error)
            : quo_export_write_scenes (&self, slides.stills, result, error);

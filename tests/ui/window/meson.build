@@ -128,6 +128,7 @@ if gtk_x11_dep.found ()
     'sidebar-frame',
     'sketching',
     'steady-views',
+    'slide-list',
     'slideshow',
     'store-journeys',
     'tabs',

@@ -283,6 +283,18 @@ quo_slideshow_time (QuoSlideshow *self, guint nth)
   return quo_show_layout_time (self->layout, nth);
 }
 
+/* Returns the time of the step that slide @nth tells, which may differ from that of its picture. */
+QuoTime
+quo_slideshow_step_time (QuoSlideshow *self, guint nth, gboolean *ret_is_headline)
+{
+  g_assert (nth < self->told->len);
+
+  const QuoBeatState *beat = self->told->pdata[nth];
+
+  *ret_is_headline = beat->concludes;
+  return beat->beat.staging.to;
+}
+
 const char *
 quo_slideshow_sentence (QuoSlideshow *self, guint nth)
 {

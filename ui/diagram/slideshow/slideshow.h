@@ -30,6 +30,7 @@ void quo_slideshow_free (QuoSlideshow *self);
 guint quo_slideshow_count (QuoSlideshow *self);
 guint quo_slideshow_decisive (QuoSlideshow *self);
 QuoTime quo_slideshow_time (QuoSlideshow *self, guint nth);
+QuoTime quo_slideshow_step_time (QuoSlideshow *self, guint nth, gboolean *ret_is_headline);
 const char *quo_slideshow_sentence (QuoSlideshow *self, guint nth);
 double quo_slideshow_text_size (QuoSlideshow *self);
 char *quo_slideshow_describe_shrinkage (QuoSlideshow *self);

@@ -4,6 +4,7 @@
 #include "window/export/export-dialog.h"
 
 #include "widget/thumbnail.h"
+#include "window/export/slide-list.h"
 
 G_BEGIN_DECLS
 
@@ -50,6 +51,9 @@ struct _QuoExportDialog
   GtkEntry *duration;
   GtkWidget *copy_button;
   GtkWidget *export_button;
+  GtkWidget *close_button;
+  GtkWidget *form;
+  GtkWidget *no_slide;
 
   QuoDocument *document;
   GPtrArray *views;     /* of QuoDiagramView: those on screen; the first is the default */
@@ -65,6 +69,11 @@ struct _QuoExportDialog
   guint controls;              /* bits of QuoExportControl */
   QuoShownStep step;           /* the last row of @source, if it has a scene */
   GtkNativeDialog *chooser;
+
+  QuoSlideList *slide_list;      /* NULL unless the dialog is for slides */
+  GArray *slides;                /* of QuoExportedSlide: those of the preview, or NULL */
+  GtkWidget *history_buttons[2]; /* Undo and Redo */
+  guint n_changes[2];            /* that each of them has left */
 
   guint preview_source;
   gboolean are_parts_stale;
@@ -87,6 +96,9 @@ gboolean quo_export_form_read (QuoExportDialog *self, QuoPictureChoice *ret_choi
 const char *quo_export_form_name (QuoExportDialog *self);
 const char *quo_export_form_suffix (QuoExportDialog *self);
 void quo_export_form_remember (QuoExportDialog *self);
+
+void quo_export_slides_add_list (QuoExportDialog *self);
+void quo_export_slides_show (QuoExportDialog *self, const QuoExportResult *result);
 
 void quo_export_dialog_changed (QuoExportDialog *self);
 void quo_export_dialog_say (QuoExportDialog *self, const char *text, gboolean is_error);

@@ -102,7 +102,11 @@ start (QuoExportDialog *self,
   g_autoptr (GError) error = NULL;
 
   g_clear_pointer (slot, quo_job_stop);
-  if (quo_export_form_read (self, &(QuoPictureChoice){ 0 }, &error))
+  /* The run on screen does not have the latest change to a step yet. */
+  if (self->slide_list != NULL && quo_document_is_running (self->document))
+    g_set_error_literal (&error, G_IO_ERROR, G_IO_ERROR_BUSY,
+                         _ ("Cannot export while the simulation is still running"));
+  else if (quo_export_form_read (self, &(QuoPictureChoice){ 0 }, &error))
     *slot = quo_export_start (self->document, self->view, choice, path, done, self, &error);
   if (*slot == NULL)
     done (NULL, error, self);
@@ -135,6 +139,8 @@ on_copy (QuoExportDialog *self)
   QuoPictureChoice choice = get_choice (self);
 
   choice.format = QUO_EXPORT_PNG;
+  if (self->slide_list != NULL)
+    choice.slide = (guint) (quo_slide_list_selected_slide (self->slide_list) + 1);
   start (self, &self->copying, &choice, NULL, on_copied);
 }
 
@@ -331,6 +337,7 @@ quo_export_dialog_dispose (GObject *object)
 
   stop_jobs (self);
   g_clear_pointer (&self->figures, g_array_unref);
+  g_clear_pointer (&self->slides, g_array_unref);
   g_clear_pointer (&self->scenario, quo_scenario_unref);
   g_clear_pointer (&self->step.scene, quo_scene_unref);
   g_clear_pointer (&self->step.run, quo_run_unref);
@@ -406,6 +413,9 @@ quo_export_dialog_class_init (QuoExportDialogClass *klass)
   gtk_widget_class_bind_template_child (widget_class, QuoExportDialog, duration);
   gtk_widget_class_bind_template_child (widget_class, QuoExportDialog, copy_button);
   gtk_widget_class_bind_template_child (widget_class, QuoExportDialog, export_button);
+  gtk_widget_class_bind_template_child (widget_class, QuoExportDialog, close_button);
+  gtk_widget_class_bind_template_child (widget_class, QuoExportDialog, form);
+  gtk_widget_class_bind_template_child (widget_class, QuoExportDialog, no_slide);
   gtk_widget_class_bind_template_callback (widget_class, quo_export_dialog_changed);
   gtk_widget_class_bind_template_callback (widget_class, on_content_changed);
   gtk_widget_class_bind_template_callback (widget_class, on_source);
@@ -502,6 +512,7 @@ quo_export_dialog_select_slides (QuoExportDialog *self)
 
   gtk_window_set_title (GTK_WINDOW (self), _ ("Export Slides"));
   quo_export_form_select_slides (self);
+  quo_export_slides_add_list (self);
   select_own_view (self);
   on_content_changed (self);
 }

@@ -126,6 +126,8 @@ on_preview (gpointer data, const GError *error, gpointer user_data)
   QuoPictureChoice choice;
 
   g_clear_pointer (&self->previewing, quo_job_stop);
+  if (self->slide_list != NULL)
+    quo_export_slides_show (self, result);
   if (result == NULL)
     {
       quo_thumbnail_set_texture (self->preview, NULL);
@@ -139,7 +141,8 @@ on_preview (gpointer data, const GError *error, gpointer user_data)
   g_autofree char *warnings = quo_export_dialog_list_warnings (self, result, "\n");
   gboolean is_dark = choice.theme == QUO_THEME_DARK || choice.theme == QUO_THEME_HIGH_CONTRAST_DARK;
 
-  quo_thumbnail_set_texture (self->preview, texture);
+  if (self->slide_list == NULL)
+    quo_thumbnail_set_texture (self->preview, texture);
   quo_set_css_class (GTK_WIDGET (self->preview), "transparent", choice.figure.is_transparent);
   quo_set_css_class (GTK_WIDGET (self->preview), "dark", is_dark);
   quo_export_dialog_say (self, size, FALSE);

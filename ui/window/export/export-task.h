@@ -33,7 +33,8 @@ typedef struct
   QuoAnimation    animation; /* of a whole run; in memory it is its poster */
   gboolean        is_english; /* only if quo_export_can_be_english(); the view is drawn anew */
   gboolean        follows_playhead; /* with @is_whole, a view of one moment shows the widget's */
-  gboolean        is_in_steps; /* slides; in memory they are the decisive one */
+  gboolean        is_in_steps; /* slides; in memory they are one of them */
+  guint           slide;       /* that one, as in QuoExportRequest */
   gboolean        is_paged;    /* their SVG is a file for each, and not a loop */
 } QuoPictureChoice;
 
