@@ -160,7 +160,7 @@ def narration_belongs_to_its_run():
     def draw(name, *options, scenario='raft-leader-crash', view='sequence'):
         said = subprocess.run([sys.argv[1], 'export', scenario, '--view', view, '-o', name,
                                *options], cwd=folder, check=True, capture_output=True, text=True)
-        return 'Alice' in (folder / name).read_text(), 'narration was omitted' in said.stderr
+        return 'Alice' in (folder / name).read_text(), 'for another run' in said.stderr
 
     tap.same(draw('told.svg'), (True, False))
     tap.same(draw('told.svg', '--seed=1', '--set=title=Another'), (True, False))

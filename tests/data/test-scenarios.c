@@ -69,7 +69,7 @@ test_story (gconstpointer path)
 
   g_assert_cmpstr (quo_scenario_title (scenario), !=, "");
   g_assert_cmpstr (quo_scenario_summary (scenario), !=, "");
-  g_assert_cmpuint (quo_scenario_n_own_steps (scenario), ==, 0);
+  g_assert_true (quo_scenario_has_bundled_story (scenario));
   g_assert_cmpuint (g_strv_length ((char **) quo_scenario_tags (scenario)), >, 0);
   g_assert_cmpuint (quo_scenario_n_story (scenario), >, quo_scenario_task_view (scenario) == NULL);
 

@@ -819,7 +819,7 @@ def options_override_a_stored_figure():
     assert 'Shown' not in Picture(source, '--figure=bare').texts
     assert 'Shown' in Picture(source, '--figure=bare', '--hide=').texts
     other = Picture('raft-figure-8', '--figure=overwritten', '--seed=7')
-    assert 'only to S2' not in other.words and 'narration was omitted' in other.err
+    assert 'only to S2' not in other.words and 'written for another run' in other.err
 
 
 def bad_option_is_refused(words, message):

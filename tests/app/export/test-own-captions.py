@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""The user's captions reach every export after an edit, and outdated narration does not."""
+"""Captions reach every export of the run that they were written for, and of no other."""
 
 import itertools
 import json
@@ -14,7 +14,6 @@ from command import cli, contains, run_claims
 
 DATA = Path(os.environ['QUORATE_DATA_DIR'])
 FOLDER = tempfile.TemporaryDirectory()
-# A bundled scenario has the second text too.
 STORY = [{'at': '0ms', 'text': 'Before <anything> & all.'}, {'at': '60ms', 'text': 'C joins.'},
          {'at': '61ms', 'text': 'Hardly anything has happened since then.'}]
 TEXTS = [step['text'] for step in STORY]
@@ -45,24 +44,20 @@ def every_default_figure_has_each_caption_once():
     if os.environ.get('QUORATE_FULL') == '1':
         names = [path.name.split('.')[0] for path in sorted(DATA.glob('starters/*'))]
     for name in names:
-        svg = draw(write(f'starters/{name}', story=STORY), '--seed=5')
+        svg = draw(write(f'starters/{name}', story=STORY, summary=''), '--seed=5',
+                   '--keep-captions')
         assert [words(svg).count(text) for text in TEXTS] == [1, 1, 1], (name, words(svg))
-        assert read(f'starters/{name}')['summary'] not in ''.join(svg.itertext()), name
 
 
-def a_written_caption_does_not_give_way_to_generated_ones():
+def a_caption_among_generated_steps_is_in_the_figure():
     script = [{'at': f'{n}00ms', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': n}
               for n in range(1, 8)]
-    changes = {'script': script, 'until': '1s', 'expect': []}
-    moments = cli('run', write('starters/best-effort', **changes), '-f', 'json').json['moments']
-    story = [{'at': f'{moment["time"]}ns', 'text': moment['text']}
-             for moment in moments if moment['priority'] <= 2]
-    assert len(story) > 5, story
+    changes = {'script': script, 'until': '1s', 'expect': [], 'generated-steps': True}
+    generated = words(draw(write('starters/best-effort', **changes)))
     for at in '150ms', '450ms', '750ms':
         own = {'at': at, 'text': 'Look here. Nothing happens.'}
-        text = words(draw(write('starters/best-effort', story=[*story, own], **changes)))
-        assert text.count(own['text']) == 1, text
-        assert not all(step['text'] in text.replace('\xa0', ' ') for step in story), text
+        text = words(draw(write('starters/best-effort', story=[own], **changes)))
+        assert text.count(own['text']) == 1 and text.startswith(generated), text
 
 
 def only_more_than_five_captions_are_abridged():
@@ -85,15 +80,13 @@ def a_figure_places_captions_by_time_in_any_order():
     contains(words(ElementTree.fromstring(figures.pop())), *(step['text'] for step in story))
 
 
-def a_starters_summary_goes_with_an_edit_of_its_text():
+def a_starters_summary_goes_with_an_override():
     paths = sorted(DATA.glob('starters/*'))
     for path in paths if os.environ.get('QUORATE_FULL') == '1' else paths[::8]:
-        name = 'starters/' + path.name.split('.')[0]
-        starter = read(name)
-        longer = [*starter['script'], {'at': '30ms', 'do': 'crash', 'node': '@random'}]
-        for script, has_summary in (starter['script'], True), (longer, False):
-            text = ''.join(draw(write(name, script=script), '--view=sequence').itertext())
-            assert (starter['summary'] in text) == has_summary, (name, script)
+        summary = json.loads(path.read_bytes())['summary']
+        for options, has_summary in ([], True), (['--seed=987'], False):
+            text = ''.join(draw(path, '--view=sequence', *options).itertext())
+            assert (summary in text) == has_summary, (path, options)
 
 
 def the_list_respects_the_options():
@@ -110,40 +103,78 @@ def steps_have_the_captions_and_warn_of_a_lost_one():
     path = write('starters/two-phase-commit', story=[*STORY, lost])
     for suffix in 'html', 'svg', 'pdf':
         output = path.with_name(f'steps.{suffix}')
-        contains(cli('export', path, '--seed=5', '--steps', '-o', output).err, 'caption “Gone.”')
+        contains(cli('export', path, '--steps', '-o', output).err, 'caption “Gone.”')
         assert suffix == 'pdf' or 'Hardly' in output.read_text(encoding='utf-8'), suffix
 
 
 def an_edited_file_of_an_earlier_release_has_them():
     old = Path(__file__).parents[2] / 'compat' / 'inputs' / 'told.quorate.json'
-    contains(words(draw(old)), 'A leader has been elected.')
+    assert 'A leader has been elected.' not in words(draw(old))
+    contains(words(draw(old, '--keep-captions')), 'A leader has been elected.')
 
 
-def a_copy_hides_only_its_bundled_steps():
-    for name in 'scenarios/quorum-overlap', 'scenarios/course/who-may-lead':
-        bundled = read(name)
-        path = write(name, story=[*bundled['story'], STORY[2]])
-        contains(words(draw(path)), TEXTS[2], bundled['title'])
-        changed = words(draw(path, '--seed=77'))
-        contains(changed, TEXTS[2])
-        for text in bundled['title'], *(step['text'] for step in bundled['story']):
-            assert text not in changed, text
+def write_election(node, **more):
+    path = Path(FOLDER.name, 'election.quorate.json')
+    path.write_text(json.dumps({
+        'quorate': 1, 'protocol': 'raft', 'until': '1s', 'nodes': ['A', 'B', 'C'],
+        'script': [{'at': '10ms', 'do': 'fire', 'node': node, 'timer': 'election'}],
+        'conclusion': 'A wins the election.',
+        'story': [{'at': '100ms', 'text': 'A is now the leader.'}], **more}))
+    return path
+
+
+def no_export_has_a_caption_of_another_run():
+    path = write_election('A', figures=[{'name': 'mine', 'at': '200ms', 'caption': 'A reigns.'}])
+    for suffix, options, text in [
+            ('svg', [], 'A wins the'), ('svg', ['--view=sequence'], 'is now the'),
+            ('svg', ['--figure=mine'], 'A reigns.'), ('svg', ['--at=100ms'], 'is now the'),
+            ('svg', ['--steps'], 'is now the'), ('html', ['--steps'], 'is now the'),
+            ('svg', ['--animate', '--rate=1'], 'is now the')]:
+        output = path.with_name(f'election.{suffix}')
+        command = ['export', path, '--set=script.0.node=B', '-o', output, *options]
+        contains(cli(*command).err, '“A is now the leader.”', '“A wins the election.”',
+                 '“A reigns.”', '--keep-captions')
+        drawn = output.read_text(encoding='utf-8')
+        assert not any(part in drawn for part in ('A wins the', 'is now the', 'reigns')), options
+        assert 'another run' not in cli(*command, '--keep-captions').err
+        contains(output.read_text(encoding='utf-8'), text)
+
+
+def a_file_edited_after_an_earlier_release_saved_it():
+    record = {'version': '0.8.0', 'scenario': '1ddabab1468abf476bca44652ff6d4a6',
+              'run': '2eba80bd5c6bcef8965d7c1eea9da504'}
+    for node in 'A', 'B':
+        text = words(draw(write_election(node, **{'saved-with': record})))
+        assert ('A is now the leader.' in text) == (node == 'A'), text
+        assert ('A wins the election.' in text) == (node == 'A'), text
+
+
+def a_copy_is_like_any_other_file():
+    bundled = read('scenarios/quorum-overlap')
+    path = write('scenarios/quorum-overlap', story=[*bundled['story'], STORY[2]])
+    contains(words(draw(path)), TEXTS[2], bundled['title'])
+    changed = words(draw(path, '--set=network.latency=33ms'))
+    contains(changed, bundled['title'])
+    for text in TEXTS[2], *(step['text'] for step in bundled['story']):
+        assert text not in changed, text
+    assert bundled['title'] not in words(draw('quorum-overlap', '--set=network.latency=33ms'))
 
 
 def the_narration_of_a_search_describes_only_its_run():
     found = Path(FOLDER.name, 'found.quorate.json')
     cli('search', write('starters/raft', fault=['forget-vote']), '-o', found, status=3)
     contains(cli('export', found, '--set=fault=[]', '-f', 'svg', '-o', '-').err,
-             'narration was omitted')
+             'written for another run')
 
 
 with FOLDER:
     sys.exit(run_claims('/app/own-captions', [
         every_default_figure_has_each_caption_once, the_list_respects_the_options,
         steps_have_the_captions_and_warn_of_a_lost_one,
-        an_edited_file_of_an_earlier_release_has_them, a_copy_hides_only_its_bundled_steps,
+        an_edited_file_of_an_earlier_release_has_them, a_copy_is_like_any_other_file,
         the_narration_of_a_search_describes_only_its_run,
-        a_starters_summary_goes_with_an_edit_of_its_text,
+        a_starters_summary_goes_with_an_override,
         a_figure_places_captions_by_time_in_any_order, only_more_than_five_captions_are_abridged,
-        a_written_caption_does_not_give_way_to_generated_ones,
+        a_caption_among_generated_steps_is_in_the_figure,
+        no_export_has_a_caption_of_another_run, a_file_edited_after_an_earlier_release_saved_it,
     ]))

@@ -152,7 +152,7 @@ def slides_solve_challenges():
 
 
 def changed_exercise_keeps_its_task():
-    assert 'The narration was omitted' in export('x.pdf', 'course/lose-a-write', '--seed=4')
+    assert 'written for another run' in export('x.pdf', 'course/lose-a-write', '--seed=4')
     for name in 'x.pdf', 'x.svg', 'x.html':
         assert 'The solution was omitted' in export(name, 'course/lose-a-write',
                                                     '--set=until=700ms'), name

@@ -516,25 +516,6 @@ an_outcome_comes_before_a_result (void)
   g_assert_cmpstr (change->contrast, ==, "Before: 2 transactions committed.");
 }
 
-static void
-new_moments_put_captions_in_doubt (void)
-{
-  const char *const stories[] = { "[]", "[{'at': '50ms', 'text': 'A stays up.'}]" };
-
-  for (guint n_captions = 0; n_captions < G_N_ELEMENTS (stories); n_captions++)
-    {
-      g_autofree char *text = g_strdup_printf (
-        "{'quorate': 1, 'protocol': 'raft', 'nodes': ['A', 'B', 'C'], 'until': '1s',"
-        " 'script': [], 'story': %s}",
-        stories[n_captions]);
-      g_autoptr (QuoRunChange) change
-        = compare_addition (text, "{'at': '20ms', 'do': 'crash', 'node': 'A'}");
-
-      g_assert_cmpint (g_str_has_suffix (change->contrast, ". Your captions may be out of date."),
-                       ==, n_captions > 0);
-    }
-}
-
 int
 main (int argc, char **argv)
 {
@@ -553,8 +534,6 @@ main (int argc, char **argv)
                    a_failure_in_the_headline_is_not_repeated);
   g_test_add_func ("/core/run/change/an-outcome-comes-before-a-result",
                    an_outcome_comes_before_a_result);
-  g_test_add_func ("/core/run/change/new-moments-put-captions-in-doubt",
-                   new_moments_put_captions_in_doubt);
   generated_add_saved ("/core/run/change/one-call-replaces-another", "931053",
                        edits_are_told_truly);
   generated_add_cases ("/core/run/change/generated/edits-are-told-truly", 16, 70,

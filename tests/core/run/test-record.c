@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "common/sample.h"
 #include "common/scenario-fixture.h"
 #include "record/record.h"
 #include "run/steps.h"
-#include "scenario/origin.h"
 #include "toy.h"
 
 #include <string.h>
@@ -135,35 +135,39 @@ test_edited (void)
   g_assert_null (check (late_text));
 }
 
-#define TOLD                                                                  \
-  "{ \"quorate\": 1, \"protocol\": \"raft\", \"until\": \"1s\","                    \
-  "  \"nodes\": [ { \"id\": \"A\" }, { \"id\": \"B\" }, { \"id\": \"C\" } ],"       \
-  "  \"task\": { \"text\": \"Elect twice.\", \"solution\": [],"                  \
-  "    \"solved\": [ { \"count\": { \"note\": \"leader\" }, \"at-least\": 2 } ] }," \
-  "  \"story\": [ { \"at\": \"0s\", \"text\": \"%s\" } ] }"
+/* It was saved with a fault that the scenario of its story did not have. */
+#define TOLD                                                                                   \
+  "{ \"quorate\": 1, \"protocol\": \"raft\", \"until\": \"1s\", \"nodes\": [\"A\", \"B\", \"C\"]," \
+  "  \"script\": [ { \"at\": \"500ms\", \"do\": \"crash\", \"node\": \"A\" } ],"               \
+  "  \"story\": [ { \"at\": \"400ms\", \"text\": \"Before.\" },"                               \
+  "             { \"at\": \"600ms\", \"text\": \"After.\" } ],"                                \
+  "  \"saved-with\": { \"version\": \"0.8.0\","                                                \
+  "                  \"told-of\": { \"story\": \"00\", \"without\": [\"script\"] } } }"
 
-/* With another seed, and a fault that it did not have. */
 static void
-told_scenario_comes_back_from_the_file (void)
+assert_steps (QuoScenario *scenario,
+              gboolean     has_first,
+              gboolean     has_second)
 {
-  g_autofree char *first = g_strdup_printf (TOLD, "Three.");
-  g_autoptr (QuoScenario) told = scenario_parse (first);
-  g_autoptr (QuoScenario) seeded = quo_scenario_with_seed (told, G_MAXUINT64);
-  g_autoptr (QuoScenario) left = quo_scenario_with_value (
-    seeded, "/script", "[ { \"at\": \"5ms\", \"do\": \"crash\", \"node\": \"A\" } ]", NULL);
-  g_autoptr (QuoScenario) saved_left = quo_record_add (left, NULL, told);
-  g_autofree char *data = quo_scenario_to_json (saved_left);
-  g_autoptr (QuoScenario) opened = scenario_parse (data);
-  g_autoptr (QuoScenario) back = quo_record_told (opened);
-  g_autoptr (QuoScenario) same = quo_record_add (told, NULL, told);
+  g_autoptr (QuoRun) run = scenario_run (scenario);
 
-  g_assert_nonnull (back);
-  g_assert_true (quo_scenario_equal (back, told));
-  g_assert_null (quo_record_told (same));
-  /* Who writes the story anew writes it for the run that is there. */
-  g_autofree char *rewritten = replace (data, "Three.", "A crashes at once.");
-  g_autoptr (QuoScenario) other = scenario_parse (rewritten);
-  g_assert_null (quo_record_told (other));
+  g_assert_cmpint (quo_run_has_step (run, 0), ==, has_first);
+  g_assert_cmpint (quo_run_has_step (run, 1), ==, has_second);
+}
+
+static void
+told_of_becomes_digests (void)
+{
+  g_autoptr (QuoScenario) opened = quo_record_migrate (scenario_parse (TOLD));
+  g_autoptr (QuoScenario) recorded = quo_record_add (opened, NULL);
+  g_autofree char *data = quo_scenario_to_json (recorded);
+  g_autoptr (QuoScenario) again = quo_record_migrate (scenario_parse (data));
+  g_autoptr (QuoScenario) back = quo_scenario_without_action (again, 0);
+
+  g_assert_null (strstr (data, "told-of"));
+  assert_steps (opened, TRUE, FALSE);
+  assert_steps (again, TRUE, FALSE);
+  assert_steps (back, TRUE, TRUE);
 }
 
 static void
@@ -181,29 +185,29 @@ captions_outlast_their_protocol (void)
   g_assert_true (quo_run_has_step (back_run, 0));
 }
 
-/* The original is rebuilt around steps that follow a renaming or a removal. */
+/* A renaming or a removal rewrites the marks in a lesson's texts, which is no new wording. */
 static void
 edited_participants_do_not_revive_bundled_narration (void)
 {
-  g_autoptr (GPtrArray) paths = scenario_paths ("scenarios/course");
+  g_autoptr (GPtrArray) paths = sample_array (scenario_paths ("scenarios/course"), 4);
 
   for (guint i = 0; i < 2 * paths->len; i++)
     {
       g_autoptr (QuoScenario) told = quo_scenario_new_from_file (paths->pdata[i / 2], NULL);
-      g_autoptr (QuoScenario) seeded = quo_scenario_with_seed (told, 987);
-      g_autoptr (QuoScenario) edited = i % 2 == 0
-                                         ? quo_scenario_with_name (seeded, 0, "Zed", NULL)
-                                         : quo_scenario_without_participant (seeded, 0, NULL);
-
-      if (quo_scenario_n_story (edited) == 0)
-        continue;
-
-      g_autoptr (QuoScenario) saved_edit = quo_record_add (edited, NULL, told);
-      g_autoptr (QuoScenario) back = quo_record_told (saved_edit);
+      g_autoptr (QuoScenario) slower = quo_scenario_with_value (told, "network.latency", "77ms",
+                                                                NULL);
+      g_autoptr (QuoScenario) dated = quo_record_edit (slower, told, NULL);
+      g_autoptr (QuoScenario) changed = i % 2 == 0
+                                          ? quo_scenario_with_name (dated, 0, "Zed", NULL)
+                                          : quo_scenario_without_participant (dated, 0, NULL);
+      g_autoptr (QuoScenario) edited = quo_record_edit (changed, dated, NULL);
+      g_autoptr (QuoRun) before = scenario_run (dated), after = scenario_run (edited);
 
       g_test_message ("%s, edit %u", (char *) paths->pdata[i / 2], i % 2);
-      g_assert_nonnull (back);
-      g_assert_cmpuint (quo_scenario_n_own_steps (saved_edit), ==, 0);
+      if (quo_scenario_n_story (edited) != quo_scenario_n_story (told))
+        continue;
+      for (guint k = 0; k < quo_scenario_n_story (edited); k++)
+        g_assert_cmpint (quo_run_has_step (after, k), <=, quo_run_has_step (before, k));
     }
 }
 
@@ -225,7 +229,6 @@ main (int    argc,
   g_test_add_func ("/core/scenario/record/moved-node-leaves-it-as-it-is", test_moved);
   g_test_add_func ("/core/scenario/record/edit-replaces-it", test_edited);
 
-  g_test_add_func ("/core/scenario/record/told-scenario-comes-back-from-the-file",
-                   told_scenario_comes_back_from_the_file);
+  g_test_add_func ("/core/scenario/record/told-of-becomes-digests", told_of_becomes_digests);
   return g_test_run ();
 }

@@ -39,3 +39,17 @@ test (
   protocol: 'tap',
   timeout: test_timeout,
 )
+
+test (
+  'captions',
+  executable (
+    'test-document-captions',
+    'test-captions.c',
+    dependencies: [document_dep, export_dep, test_common],
+  ),
+  suite: 'document',
+  env: test_env,
+  depends: quorate_cli,
+  protocol: 'tap',
+  timeout: test_timeout,
+)

@@ -415,7 +415,7 @@ add_caption (QuoDocument *document, const QuoFlight *flight)
 static QuoTime
 caption_time (QuoDocument *document)
 {
-  return quo_run_story (run_of (document), 0)->at;
+  return quo_run_step_place (run_of (document), 0);
 }
 
 /* Adds a caption to a message of an operation, and then moves or copies an action. */

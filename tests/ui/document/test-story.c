@@ -82,9 +82,9 @@ test_return_makes_it_fit (void)
   g_assert_true (quo_document_has_left_story (document, 2));
 }
 
-/* Alice's second write is asked for a little later: what is told of it moves along. */
+/* Alice's second write is asked for a little later, so its step would tell it too early. */
 static void
-test_step_moves_with_its_event (void)
+test_moved_action_leaves_its_step (void)
 {
   g_autoptr (QuoDocument) document = document_of (TOLD);
   g_autoptr (GError) error = NULL;
@@ -97,13 +97,18 @@ test_step_moves_with_its_event (void)
   g_assert_no_error (error);
   quo_document_edit (document, next, "later", TRUE);
   quo_document_wait (document);
-  g_assert_false (quo_document_has_left_story (document, 2));
-  g_assert_cmpint (quo_document_story_time (document, 1), ==,
-                   600 * QUO_MILLISECOND);
-  g_assert_cmpint (quo_document_story_time (document, 2), >=,
-                   1780 * QUO_MILLISECOND);
-  g_assert_cmpint (quo_document_story_time (document, 2), <=,
-                   1820 * QUO_MILLISECOND);
+  g_assert_false (quo_document_has_left_story (document, 1));
+  g_assert_true (quo_document_has_left_story (document, 2));
+}
+
+static QuoScenario *
+without_crash (QuoScenario *scenario)
+{
+  guint nth = 0;
+
+  while (!g_str_equal (quo_scenario_action_id (scenario, nth), "crash"))
+    nth++;
+  return quo_scenario_without_action (scenario, nth);
 }
 
 /* The file knows what the story was written for, and so does what a killed program left. */
@@ -135,7 +140,10 @@ test_left_story_is_left_when_opened_again (void)
       quo_document_wait (again);
       g_assert_false (quo_document_has_left_story (again, 1));
       g_assert_true (quo_document_has_left_story (again, 2));
-      quo_document_return_to_story (again);
+
+      g_autoptr (QuoScenario) back = without_crash (quo_document_scenario (again));
+
+      quo_document_edit (again, back, "Remove", TRUE);
       quo_document_wait (again);
       g_assert_false (quo_document_has_left_story (again, 2));
       g_assert_cmpuint (quo_scenario_n_actions (quo_document_scenario (again)), ==, 3);
@@ -154,8 +162,8 @@ main (int argc, char **argv)
                    test_fault_leaves_later_steps);
   g_test_add_func ("/ui/document/story/fits-again-after-going-back",
                    test_return_makes_it_fit);
-  g_test_add_func ("/ui/document/story/step-moves-with-what-it-tells",
-                   test_step_moves_with_its_event);
+  g_test_add_func ("/ui/document/story/moved-action-leaves-its-step",
+                   test_moved_action_leaves_its_step);
   g_test_add_func ("/ui/document/story/left-story-is-left-when-opened-again",
                    test_left_story_is_left_when_opened_again);
   return g_test_run ();

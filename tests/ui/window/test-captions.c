@@ -118,6 +118,10 @@ a_long_partition_keeps_its_captions (Fixture *fixture, gconstpointer data)
   open_partition (fixture);
   edit (fixture, "script.1.at", "900ms");
   save_and_reopen (fixture);
+  g_assert_true (shows (page_of (fixture), "2 captions were written for another run"));
+  g_assert_false (figure_has (fixture, FIRST));
+  click (find_button (GTK_WIDGET (fixture->window), "Keep"));
+  wait_while (shows (page_of (fixture), "written for another run"));
   quo_player_set_tempo (quo_window_player (fixture->window), 0);
   quo_player_set_speed (quo_window_player (fixture->window), 4);
   do_action (fixture, "win.play");
@@ -195,9 +199,8 @@ a_caption_does_not_revive_bundled_narration (Fixture *fixture, gconstpointer dat
 
   g_assert_nonnull (strstr (page, FIRST));
   g_assert_null (strstr (page, "acknowledges"));
-  do_action (fixture, "win.story-return");
-  quo_document_wait (fixture->document);
-  g_assert_true (figure_has (fixture, FIRST));
+  edit (fixture, "options.write-quorum", "2");
+  g_assert_false (figure_has (fixture, FIRST));
   g_assert_true (figure_has (fixture, "acknowledges"));
 }
 
@@ -206,10 +209,9 @@ a_starters_summary_goes_with_the_first_edit (Fixture *fixture, gconstpointer dat
 {
   g_autofree char *path = g_build_filename (g_getenv ("QUORATE_DATA_DIR"), "starters",
                                             "two-phase-commit.quorate.json", NULL);
-  g_autofree char *text = NULL;
+  g_autoptr (GFile) starter = g_file_new_for_path (path);
 
-  g_assert_true (g_file_get_contents (path, &text, NULL, NULL));
-  open_text (fixture, text);
+  open_file (fixture, starter);
 
   g_autoptr (QuoScenario) dragged
     = quo_scenario_with_value (quo_document_scenario (fixture->document), "script.0.at", "9ms",
@@ -219,7 +221,7 @@ a_starters_summary_goes_with_the_first_edit (Fixture *fixture, gconstpointer dat
   quo_document_show (fixture->document, dragged, preview, "Drag");
   g_assert_false (figure_has (fixture, "All vote yes"));
 
-  g_autofree char *saved = save (fixture);
+  g_autofree char *saved = QUO_DRAFT_GET_CLASS (fixture->document)->write (QUO_DRAFT (fixture->document));
 
   g_assert_null (strstr (saved, "All vote yes"));
   do_action (fixture, "win.undo");

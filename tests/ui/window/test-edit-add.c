@@ -442,7 +442,7 @@ a_caption_is_corrected_and_removed (Fixture *fixture, gconstpointer data)
 }
 
 static void
-the_first_caption_takes_over_the_steps (Fixture *fixture, gconstpointer data)
+a_file_gets_only_the_authors_words (Fixture *fixture, gconstpointer data)
 {
   static const char commit[] = "C commits T1. C counts 2 of 2 votes in favour.";
 
@@ -459,17 +459,15 @@ the_first_caption_takes_over_the_steps (Fixture *fixture, gconstpointer data)
   quo_document_set_time (fixture->document, quo_document_end (fixture->document));
   hands_press (fixture->window, "t");
   type_and_enter (fixture, view, "mine");
-  g_assert_cmpuint (quo_scenario_n_story (scenario_of (fixture)), ==, slides->len + 1);
-  g_assert_cmpuint (find_caption (fixture, "mine"), ==, slides->len);
+  g_assert_cmpuint (quo_scenario_n_story (scenario_of (fixture)), ==, 1);
+  g_assert_true (quo_scenario_has_generated_steps (scenario_of (fixture)));
+
+  QuoTime at = QUO_TIME_NEVER;
+
   quo_each (const QuoMomentStep, slide, slides)
-    g_assert_cmpint (
-      quo_document_story (fixture->document, find_caption (fixture, slide->moment->text))->at, ==,
-      slide->time);
-
-  guint nth = find_caption (fixture, commit);
-  QuoTime at = quo_document_story (fixture->document, nth)->at;
-
-  g_assert_true (quo_scenario_lesson_step (scenario_of (fixture), nth)->is_anchored);
+    if (g_str_equal (slide->moment->text, commit))
+      at = slide->time;
+  g_assert_cmpint (at, !=, QUO_TIME_NEVER);
   hands_press (fixture->window, "ctrl+z");
   wait_for_edit (fixture);
   g_assert_cmpuint (quo_scenario_n_story (scenario_of (fixture)), ==, 0);
@@ -479,8 +477,9 @@ the_first_caption_takes_over_the_steps (Fixture *fixture, gconstpointer data)
   quo_document_set_time (fixture->document, at);
   hands_press (fixture->window, "shift+t");
   type_and_enter (fixture, view, "decided");
-  g_assert_cmpuint (quo_scenario_n_story (scenario_of (fixture)), ==, slides->len);
-  g_assert_cmpuint (find_caption (fixture, "decided"), ==, nth);
+  g_assert_cmpuint (quo_scenario_n_story (scenario_of (fixture)), ==, 1);
+  g_assert_cmpint (quo_document_story (fixture->document, find_caption (fixture, "decided"))->at,
+                   ==, at);
   starter_check_edits (fixture, 1);
 }
 
@@ -655,7 +654,7 @@ main (int argc, char **argv)
     { "a-caption-takes-time-view-and-selection", a_caption_takes_time_view_and_selection },
     { "a-caption-goes-where-the-user-points", a_caption_goes_where_the_user_points },
     { "every-view-takes-a-caption", every_view_takes_a_caption },
-    { "the-first-caption-takes-over-the-steps", the_first_caption_takes_over_the_steps },
+    { "a-file-gets-only-the-authors-words", a_file_gets_only_the_authors_words },
     { "a-caption-is-corrected-and-removed", a_caption_is_corrected_and_removed },
     { "a-drawing-is-shared-as-a-lesson", a_drawing_is_shared_as_a_lesson },
     { "the-card-compares-the-chosen-pair", the_card_compares_the_chosen_pair },
