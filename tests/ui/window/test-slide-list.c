@@ -269,6 +269,40 @@ a_row_shows_its_slide (Fixture *fixture, gconstpointer data)
 }
 
 static void
+on_pasted (GObject *clipboard, GAsyncResult *result, gpointer ret_texture)
+{
+  *(GdkTexture **) ret_texture
+    = gdk_clipboard_read_texture_finish (GDK_CLIPBOARD (clipboard), result, NULL);
+}
+
+static void
+the_selected_slide_is_copied (Fixture *fixture, gconstpointer data)
+{
+  g_autoptr (GdkTexture) pasted = NULL;
+
+  open_raft (fixture);
+
+  GtkWidget *dialog = open_slides (fixture);
+
+  hands_click (row_of (dialog, VICTORY));
+  hands_click (control (dialog, "copy_button"));
+  wait_until (shows (dialog, "Image copied"));
+  gdk_clipboard_read_texture_async (gtk_widget_get_clipboard (dialog), NULL, on_pasted, &pasted);
+  wait_until (pasted != NULL);
+  export_files (fixture, dialog, FORMAT_PNG);
+
+  g_autoptr (GskRenderNode) node
+    = gsk_texture_node_new (pasted, &GRAPHENE_RECT_INIT (0, 0, SMALL_WIDTH, SMALL_HEIGHT));
+  cairo_t *cr = begin_small_picture (SMALL_WIDTH, SMALL_HEIGHT);
+
+  gsk_render_node_draw (node, cr);
+
+  g_autoptr (GBytes) picture = end_small_picture (cr);
+
+  g_assert_cmpuint (find_likeness (fixture, picture, N_STEPS), ==, VICTORY + 1);
+}
+
+static void
 a_time_range_renumbers_the_steps (Fixture *fixture, gconstpointer data)
 {
   open_raft (fixture);
@@ -313,7 +347,7 @@ changes_reach_the_file_and_the_export (Fixture *fixture, gconstpointer data)
 }
 
 static void
-rewording_ends_in_four_ways (Fixture *fixture, gconstpointer data)
+rewording_is_applied_or_abandoned (Fixture *fixture, gconstpointer data)
 {
   open_raft (fixture);
 
@@ -340,7 +374,12 @@ rewording_ends_in_four_ways (Fixture *fixture, gconstpointer data)
   hands_click (check_box_of (dialog, ELECTION));
   assert_numbers (dialog, "-12345");
   g_assert_true (shows (row_of (dialog, READ), "Kept"));
+
+  /* So does closing the dialog. */
+  begin_rewording (dialog, WRITE);
+  type_text (dialog, "Last");
   close_dialog (fixture, dialog);
+  g_assert_cmpuint (quo_scenario_n_story (quo_document_scenario (fixture->document)), ==, 2);
 }
 
 static void
@@ -398,6 +437,32 @@ an_outdated_caption_is_kept_or_removed (Fixture *fixture, gconstpointer data)
   g_assert_cmpuint (find_exported (fixture, "Goes"), ==, 0);
 }
 
+/* The outdated conclusion is the last of many rows. */
+static void
+the_first_outdated_caption_is_in_sight (Fixture *fixture, gconstpointer data)
+{
+  g_autoptr (GString) script = g_string_new ("[");
+  graphene_rect_t box;
+
+  open_raft (fixture);
+  edit_value (fixture, "/until", "\"3s\"");
+  for (guint i = 0; i < 10; i++)
+    g_string_append_printf (script,
+                            "%s{'at': '%ums', 'do': 'write', 'client': 'alice', 'value': %u}",
+                            i > 0 ? ", " : "", 500 + 200 * i, i);
+  edit_value (fixture, "/script", g_strdelimit (g_string_append (script, "]")->str, "'", '"'));
+  edit_value (fixture, "/conclusion", "\"Finis\"");
+  edit_value (fixture, "/network/latency", "\"18ms\"");
+
+  GtkWidget *dialog = open_slides (fixture), *list = find_widget (dialog, QUO_TYPE_SLIDE_LIST);
+
+  g_assert_cmpint (gtk_widget_get_height (GTK_WIDGET (list_of (dialog))), >,
+                   gtk_widget_get_height (list));
+  g_assert_true (gtk_widget_compute_bounds (find_button (list, "Keep"), list, &box));
+  g_assert_cmpfloat (box.origin.y + box.size.height, <=, gtk_widget_get_height (list));
+  close_dialog (fixture, dialog);
+}
+
 static void
 a_lesson_is_read_only (Fixture *fixture, gconstpointer data)
 {
@@ -445,11 +510,13 @@ main (int argc, char **argv)
 {
   static const Claim claims[] = {
     { "a-row-shows-its-slide", a_row_shows_its_slide, AS_USER },
+    { "the-selected-slide-is-copied", the_selected_slide_is_copied, AS_USER },
     { "a-time-range-renumbers-the-steps", a_time_range_renumbers_the_steps, AS_USER },
     { "changes-reach-the-file-and-the-export", changes_reach_the_file_and_the_export, AS_USER },
-    { "rewording-ends-in-four-ways", rewording_ends_in_four_ways, AS_USER },
+    { "rewording-is-applied-or-abandoned", rewording_is_applied_or_abandoned, AS_USER },
     { "each-change-is-undone-and-redone", each_change_is_undone_and_redone, AS_USER },
     { "an-outdated-caption-is-kept-or-removed", an_outdated_caption_is_kept_or_removed, AS_USER },
+    { "the-first-outdated-caption-is-in-sight", the_first_outdated_caption_is_in_sight, AS_USER },
     { "a-lesson-is-read-only", a_lesson_is_read_only, AS_USER },
     { "the-dialog-fits-its-window", the_dialog_fits_its_window, AS_USER },
   };

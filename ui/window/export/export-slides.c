@@ -30,13 +30,15 @@ static GdkTexture *
 paint_slide (QuoExportDialog *self, QuoScene *scene)
 {
   GtkWidget *preview = GTK_WIDGET (self->preview);
-  double width = gtk_widget_get_scale_factor (preview) * gtk_widget_get_width (preview);
+  double fitting = MIN (gtk_widget_get_width (preview) / quo_scene_get_width (scene),
+                        gtk_widget_get_height (preview) / quo_scene_get_height (scene));
   QuoPictureChoice choice;
 
   quo_export_form_read (self, &choice, NULL);
 
   QuoExportOptions options
-    = { QUO_EXPORT_PNG, width / (quo_scene_get_width (scene) * quo_scene_get_scale (scene)),
+    = { QUO_EXPORT_PNG,
+        gtk_widget_get_scale_factor (preview) * fitting / quo_scene_get_scale (scene),
         quo_theme_get (choice.theme) };
   g_autoptr (GBytes) bytes = quo_export_scene_to_bytes (scene, &options, NULL);
 
@@ -58,6 +60,7 @@ show_selected_slide (QuoExportDialog *self)
 
   quo_thumbnail_set_texture (self->preview, texture);
   gtk_widget_set_visible (self->no_slide, !has_slide);
+  gtk_widget_set_sensitive (self->copy_button, has_slide);
 }
 
 /* Takes the slides of the latest preview. @result is NULL if it has failed. */

@@ -7,6 +7,7 @@
 #include "document/step-edits.h"
 #include "export/request.h"
 #include "widget/names.h"
+#include "widget/parts.h"
 #include "window/export/slide-row.h"
 
 #include <glib/gi18n-lib.h>
@@ -25,6 +26,7 @@ struct _QuoSlideList
   GtkWidget *scroller;
   GtkListBox *box;
   guint n_rows;
+  gboolean reveals_selection; /* as soon as its row has been laid out */
 
   QuoDocument *document; /* NULL: the list is read-only */
   GArray *steps;         /* of QuoRunStep, by row; NULL until those of the run are known */
@@ -179,6 +181,23 @@ ensure_selection (QuoSlideList *self)
 
   gtk_list_box_select_row (self->box, GTK_LIST_BOX_ROW (row));
   gtk_widget_grab_focus (GTK_WIDGET (row));
+  self->reveals_selection = TRUE;
+}
+
+static void
+reveal_selection (GtkWidget *widget)
+{
+  QuoSlideList *self = QUO_SLIDE_LIST (widget);
+  GtkWidget *row = GTK_WIDGET (gtk_list_box_get_selected_row (self->box));
+  graphene_rect_t box;
+
+  if (!self->reveals_selection || row == NULL || gtk_widget_get_height (row) <= 0
+      || !gtk_widget_compute_bounds (row, GTK_WIDGET (self->box), &box))
+    return;
+  self->reveals_selection = FALSE;
+  gtk_adjustment_clamp_page (gtk_scrolled_window_get_vadjustment (
+                               GTK_SCROLLED_WINDOW (self->scroller)),
+                             box.origin.y, box.origin.y + box.size.height);
 }
 
 /* Returns the row of @slide from @first on, or -1. A time range may omit steps, and several steps
@@ -269,8 +288,9 @@ on_row_selected (QuoSlideList *self)
 }
 
 static void
-on_row_activated (GtkListBox *box, GtkListBoxRow *row, gpointer unused)
+on_row_activated (QuoSlideList *self, GtkListBoxRow *row)
 {
+  self->reveals_selection = TRUE;
   quo_slide_row_reword (QUO_SLIDE_ROW (row));
 }
 
@@ -342,7 +362,8 @@ quo_slide_list_init (QuoSlideList *self)
   gtk_widget_set_hexpand (GTK_WIDGET (self), FALSE);
   gtk_widget_set_overflow (GTK_WIDGET (self), GTK_OVERFLOW_HIDDEN);
   g_signal_connect_swapped (self->box, "row-selected", G_CALLBACK (on_row_selected), self);
-  g_signal_connect (self->box, "row-activated", G_CALLBACK (on_row_activated), NULL);
+  g_signal_connect_swapped (self->box, "row-activated", G_CALLBACK (on_row_activated), self);
+  quo_after_each_frame (GTK_WIDGET (self), reveal_selection);
 }
 
 /**
