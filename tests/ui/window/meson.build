@@ -129,6 +129,7 @@ if gtk_x11_dep.found ()
     'sidebar-frame',
     'sketching',
     'steady-views',
+    'slide-list',
     'slideshow',
     'store-journeys',
     'tabs',

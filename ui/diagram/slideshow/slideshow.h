@@ -31,6 +31,7 @@ guint quo_slideshow_count (QuoSlideshow *self);
 guint quo_slideshow_decisive (QuoSlideshow *self);
 guint quo_slideshow_find_event (QuoSlideshow *self, guint32 event);
 QuoTime quo_slideshow_time (QuoSlideshow *self, guint nth);
+QuoTime quo_slideshow_step_time (QuoSlideshow *self, guint nth, gboolean *ret_is_headline);
 const char *quo_slideshow_sentence (QuoSlideshow *self, guint nth);
 double quo_slideshow_text_size (QuoSlideshow *self);
 char *quo_slideshow_describe_shrinkage (QuoSlideshow *self);
