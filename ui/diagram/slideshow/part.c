@@ -337,6 +337,9 @@ quo_show_part_edge (const QuoShowPart *self, QuoTime time)
 {
   QuoStrip strip;
 
+  /* A part that is recalled later ends with its own rows. */
+  if (self->knots == NULL)
+    time = MIN (time, self->to);
   if (time >= self->source->end || time > self->to)
     return INFINITY;
   if (self->knots == NULL)
