@@ -8,6 +8,7 @@
 #include "json/scan.h"
 #include "overrides.h"
 #include "part-0.2.0.h"
+#include "scenario/captions.h"
 #include "scenario/program.h"
 #include "warnings.h"
 
@@ -51,16 +52,19 @@ quo_part_parse (const char *text,
   return FALSE;
 }
 
-/* Version 0.1.0 hashed the whole scenario, and its --set left "saved-with" as the file had it. */
+/* Version 0.1.0 hashed the whole scenario, and its --set left "saved-with" as the file had it.
+ * Its captions had no digests. */
 static char *
 unversioned_digest (QuoScenario *scenario,
                     const char  *options)
 {
   g_autofree char *record = quo_scenario_value_json (quo_cli_original (), "saved-with");
+  g_autoptr (GArray) captions = quo_scenario_list_captions (scenario);
+  g_autoptr (QuoScenario) undated = quo_scenario_with_captions_kept (scenario, captions);
   g_autoptr (QuoScenario) restored =
-    record != NULL ? quo_scenario_with_value_json (scenario, "saved-with", record, NULL)
-                   : quo_scenario_without_value (scenario, "saved-with", NULL);
-  g_autofree char *json = quo_scenario_to_tidy_json (restored != NULL ? restored : scenario);
+    record != NULL ? quo_scenario_with_value_json (undated, "saved-with", record, NULL)
+                   : quo_scenario_without_value (undated, "saved-with", NULL);
+  g_autofree char *json = quo_scenario_to_tidy_json (restored != NULL ? restored : undated);
   QuoDigest digest;
 
   quo_digest_init (&digest);

@@ -91,21 +91,18 @@ outdate_captions (QuoScenario *scenario)
   return quo_scenario_with_root (scenario, root, NULL);
 }
 
+/* The key “told-of” stays until the next save, and is ignored once there are digests. */
 static QuoScenario *
 migrate_told (QuoScenario *scenario, const QuoJson *record)
 {
   g_autoptr (QuoScenario) original = read_told (scenario, quo_json_get (record, "told-of"));
-  g_autoptr (QuoScenario) plain = quo_scenario_with_root (
-    scenario, quo_json_with (scenario->root, "saved-with", quo_json_without (record, "told-of")),
-    NULL);
 
-  g_assert (plain != NULL);
   if (original == NULL)
-    return outdate_captions (plain);
+    return outdate_captions (scenario);
 
   g_autoptr (QuoScenario) dated = quo_record_date_captions (original, NULL);
 
-  return quo_record_copy_digests (plain, dated);
+  return quo_record_copy_digests (scenario, dated);
 }
 
 /* Whether the file has texts, and none of them has a digest. */

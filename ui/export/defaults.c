@@ -12,6 +12,7 @@
 #include "diagram/picture/view-choice.h"
 #include "diagram/registry.h"
 #include "diagram/shared/roles.h"
+#include "record/lost-captions.h"
 #include "run/steps.h"
 #include "run/touch-ups.h"
 #include "scenario/focus.h"
@@ -454,8 +455,16 @@ quo_export_request_set_figure (QuoExportRequest *self, const QuoFigureSpec *figu
     picture->subtitle = picture->captions[0];
 }
 
-/* A scenario's figure named “default” answers a request that does not say what to draw. That of
- * a bundled scenario was chosen for its own run. */
+/* Whether the default figure was chosen for another run, as its bundled or outdated texts show. */
+static gboolean
+has_outdated_default (QuoRun *run)
+{
+  g_autoptr (GArray) outdated = quo_run_outdated_captions (run);
+
+  return outdated->len > 0 || quo_scenario_is_edited_example (quo_run_scenario (run));
+}
+
+/* A scenario's figure named “default” answers a request that does not say what to draw. */
 void
 quo_export_take_stored_default (QuoExportRequest *request)
 {
@@ -465,8 +474,9 @@ quo_export_take_stored_default (QuoExportRequest *request)
   QuoPicture *picture = &request->picture;
   QuoFigureSpec figure;
 
-  if (scenario == NULL || !is_open (&asked) || quo_scenario_is_edited_example (scenario)
-      || !quo_scenario_find_figure (scenario, "default", &figure, NULL))
+  if (scenario == NULL || !is_open (&asked)
+      || !quo_scenario_find_figure (scenario, "default", &figure, NULL)
+      || has_outdated_default (asked.run))
     return;
   quo_export_request_set_figure (request, &figure);
   if (asked.options.theme != NULL || asked.options.follows_viewer)

@@ -150,7 +150,7 @@ draw_list (const QuoExportRequest *request, QuoScene *page)
   return list;
 }
 
-/* A lesson's figure is one of its steps, a bundled story was written to fit its figure, and a filter
+/* A lesson's figure is one of its steps, an unedited bundled story fits its figure, and a filter
  * selects another subject. */
 static gboolean
 wants_all_captions (const QuoExportRequest *request)
@@ -161,7 +161,7 @@ wants_all_captions (const QuoExportRequest *request)
   if (!quo_run_has_any_step (request->run) || (picture->hidden & QUO_FIGURE_NARRATION) != 0)
     return FALSE;
   if (quo_scenario_is_lesson (scenario) || quo_scenario_task (scenario) != NULL
-      || quo_scenario_has_bundled_story (scenario))
+      || (quo_scenario_has_bundled_story (scenario) && !quo_scenario_is_edited_example (scenario)))
     return FALSE;
   return picture->is_whole && picture->n_panels < 2 && picture->only == NULL && !request->is_paged;
 }

@@ -70,7 +70,7 @@ def changed_run_loses_its_title_and_summary():
     changed = ('raft-stale-read', '--set', 'options.reads=read-index', '-o', '-')
     for command, *words in (('export', '--view=history'), ('export', '--view=logs', '--at=1s,2s'),
                             ('export', '--view=network', '--animate', '--duration=1s'),
-                            ('export', '--steps', '--format=html', '--to=100ms'),
+                            ('export', '--steps', '--format=html', '--to=600ms'),
                             ('convert', '--format=mermaid')):
         out = cli(command, *changed, *words).out
         contains(out, 'Raft')

@@ -155,8 +155,7 @@ def a_copy_is_like_any_other_file():
     contains(words(draw(path)), TEXTS[2], bundled['title'])
     changed = words(draw(path, '--set=network.latency=33ms'))
     contains(changed, bundled['title'])
-    for text in (step['text'] for step in bundled['story']):
-        assert text not in changed, text
+    assert bundled['story'][-1]['text'] not in changed and bundled['conclusion'] not in changed
     assert bundled['title'] not in words(draw('quorum-overlap', '--set=network.latency=33ms'))
 
 

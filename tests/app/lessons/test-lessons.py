@@ -222,10 +222,11 @@ def a_default_outcome_shows_a_passing_run_to_its_end(starter):
     tap.same({each['hold'] for each in settings if 'mark' not in each}, {700_000_000})
 
 
-def an_anchored_story_follows_an_edit():
+def a_kept_story_follows_its_anchors():
     path = narrated(story=[{'at': {'after': 'kind:read'}, 'text': 'Outdated.'}], lesson={})
-    assert 'Outdated.' in drawn(path, '--set=network.client-latency=90ms', '--from=1480ms')
-    assert 'Outdated.' in drawn(path, '--set=network.latency=10ms')
+    slower = '--set=network.client-latency=90ms', '--from=1480ms'
+    assert 'Outdated.' not in drawn(path, *slower)
+    assert 'Outdated.' in drawn(path, *slower, '--keep-captions')
 
 
 def messages_show_ballots_transactions_and_timestamps():
@@ -259,7 +260,7 @@ if __name__ == '__main__':
           for claim in (an_anchor_finds_the_message_that_the_events_list,
                         a_default_outcome_shows_a_passing_run_to_its_end)),
         an_anchor_that_goes_back_is_located,
-        an_anchored_story_follows_an_edit,
+        a_kept_story_follows_its_anchors,
         messages_show_ballots_transactions_and_timestamps,
         the_bundled_course_is_valid,
         *((every_setting_has_an_outcome_and_every_outcome_a_setting, name)

@@ -5,7 +5,7 @@
 #include "apart.h"
 
 #include "diagram/registry.h"
-#include "record/record.h"
+#include "json/members.h"
 #include "scene/scene-private.h"
 #include "sim/describe.h"
 
@@ -232,12 +232,19 @@ count_red_texts (const Figure *self, const char *words)
   return n;
 }
 
+/* Draws a bundled scenario with another seed, and without the texts about its own run. */
 Figure
 draw_reseeded (const char *name, guint seed)
 {
+  static const char *const texts[] = { "story", "lesson", "conclusion" };
   g_autoptr (QuoScenario) bundled = scenario_shipped (name);
   g_autoptr (QuoScenario) reseeded = quo_scenario_with_seed (bundled, seed);
-  g_autoptr (QuoScenario) scenario = quo_record_edit (reseeded, bundled, NULL);
+  g_autoptr (QuoJson) root = quo_json_ref (quo_scenario_json (reseeded));
+
+  for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
+    quo_json_replace (&root, texts[i], NULL);
+
+  g_autoptr (QuoScenario) scenario = quo_scenario_with_json (reseeded, root, NULL);
 
   return draw (scenario_run (scenario), (QuoPicture){ 0 });
 }

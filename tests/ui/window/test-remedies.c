@@ -4,6 +4,7 @@
 
 #include "canvas/gestures/gesture.h"
 #include "document/preview.h"
+#include "document/step-edits.h"
 #include "widget/checker.h"
 
 #include "lesson.h"
@@ -256,7 +257,7 @@ links_lead_on (Fixture *fixture, gconstpointer data)
 }
 
 static void
-anchors_follow_an_edit_of_the_latency (Fixture *fixture, gconstpointer data)
+kept_anchors_follow_the_latency (Fixture *fixture, gconstpointer data)
 {
   open_changed (fixture, (const char *[]){
                            "story", "[{'at': {'after': 'kind:read'}, 'text': 'Stale.'}]", NULL });
@@ -264,15 +265,14 @@ anchors_follow_an_edit_of_the_latency (Fixture *fixture, gconstpointer data)
   QuoScenario *lesson = quo_document_scenario (fixture->document);
   g_autoptr (QuoScenario) slower
     = quo_scenario_with_value (lesson, "network.client-latency", "90ms", NULL);
-  g_autoptr (QuoScenario) fresh = quo_scenario_with_value (lesson, "network.latency", "10ms", NULL);
 
   quo_document_edit (fixture->document, slower, "slower", TRUE);
   quo_document_wait (fixture->document);
-  g_assert_cmpint (state->time, ==, 1480 * MS);
-  g_assert_true (quo_document_is_told (fixture->document));
-  quo_document_edit (fixture->document, fresh, "fresh", TRUE);
+  g_assert_false (quo_document_is_told (fixture->document));
+  quo_document_keep_all_captions (fixture->document);
   quo_document_wait (fixture->document);
-  g_assert_cmpint (state->time, ==, 1420 * MS);
+  g_assert_true (quo_document_is_told (fixture->document));
+  g_assert_cmpint (quo_document_story_time (fixture->document, 0), ==, 1480 * MS);
 }
 
 int
@@ -287,7 +287,7 @@ main (int argc, char **argv)
     { "an-arrowhead-solves-an-exercise", an_arrowhead_solves_an_exercise },
     { "an-operation-solves-an-exercise", an_operation_solves_an_exercise },
     { "links-lead-on", links_lead_on },
-    { "anchors-follow-an-edit-of-the-latency", anchors_follow_an_edit_of_the_latency },
+    { "kept-anchors-follow-the-latency", kept_anchors_follow_the_latency },
   };
 
   if (!has_xdotool ())
