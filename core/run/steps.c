@@ -126,18 +126,6 @@ quo_run_anchor_moment (QuoRun *self, const QuoJson *anchor)
   return is_end && event != QUO_NO_EVENT ? find_last (quo_run_trace (self), event) : event;
 }
 
-/* Whether “hidden-steps” names @event, which may be QUO_NO_EVENT. */
-gboolean
-quo_run_hides_event (QuoRun *self, guint32 event)
-{
-  const QuoJson *hidden = quo_scenario_hidden_steps (self->scenario);
-
-  for (guint i = 0; event != QUO_NO_EVENT && i < quo_json_length (hidden); i++)
-    if (quo_run_anchor_moment (self, quo_json_nth (hidden, i)) == event)
-      return TRUE;
-  return FALSE;
-}
-
 /* Returns the time of @anchor, at most the end of the run; QUO_TIME_NEVER if nothing matches. */
 QuoTime
 quo_run_anchor_time (QuoRun *self, const QuoJson *anchor)
@@ -163,15 +151,22 @@ quo_run_find_time (QuoRun *self, const QuoJson *object, const char *key, QuoTime
   return time != QUO_TIME_NEVER ? time : otherwise;
 }
 
+/* Whether “hidden-steps” repeats @at, or names the same event. */
 static gboolean
 is_hidden (QuoRun *self, const QuoJson *at)
 {
   const QuoJson *hidden = quo_scenario_hidden_steps (self->scenario);
+  guint32 event = hidden != NULL ? quo_run_anchor_moment (self, at) : QUO_NO_EVENT;
 
   for (guint i = 0; i < quo_json_length (hidden); i++)
-    if (quo_json_equal (quo_json_nth (hidden, i), at))
-      return TRUE;
-  return hidden != NULL && quo_run_hides_event (self, quo_run_anchor_moment (self, at));
+    {
+      const QuoJson *anchor = quo_json_nth (hidden, i);
+
+      if (quo_json_equal (anchor, at)
+          || (event != QUO_NO_EVENT && quo_run_anchor_moment (self, anchor) == event))
+        return TRUE;
+    }
+  return FALSE;
 }
 
 /* Whether the text @id was written for other events than this run has up to @horizon. The texts of a

@@ -12,7 +12,6 @@ G_BEGIN_DECLS
 
 guint32 quo_run_anchor_event (QuoRun *self, const QuoJson *anchor);
 guint32 quo_run_anchor_moment (QuoRun *self, const QuoJson *anchor);
-gboolean quo_run_hides_event (QuoRun *self, guint32 event);
 QuoTime quo_run_anchor_time (QuoRun *self, const QuoJson *anchor);
 QuoTime quo_run_find_time (QuoRun *self, const QuoJson *object, const char *key, QuoTime otherwise);
 gboolean quo_anchor_counts (QuoFind *filter, QuoTrace *trace, guint32 event);

@@ -48,6 +48,51 @@ quo_run_step_can_hide (const QuoRunStep *step)
   return step->text != NULL && (step->event != QUO_NO_EVENT || !step->is_headline);
 }
 
+/* Whether @moment tells what a node did in the same step of the simulation as @event. */
+static gboolean
+shares_step (QuoTrace *trace, const QuoRunMoment *moment, guint32 event)
+{
+  if (moment->time != quo_trace_time (trace, event))
+    return FALSE;
+  quo_each (const guint32, told, moment->events)
+    if (quo_trace_step (trace, *told) == quo_trace_step (trace, event))
+      return TRUE;
+  return FALSE;
+}
+
+/* Returns the event of the moment that @anchor names. Without such a moment, it returns the result of
+ * quo_run_anchor_moment(). An author need not know which event of a node's step is the moment's. */
+guint32
+quo_narrative_find_anchored (QuoNarrative *self, QuoRun *run, const QuoJson *anchor)
+{
+  guint32 event = quo_run_anchor_moment (run, anchor), found = event;
+
+  if (event == QUO_NO_EVENT)
+    return event;
+  quo_each_pointer (const QuoRunMoment, moment, self->moments)
+    {
+      if (moment->event == event)
+        return event;
+      if (found == event && shares_step (quo_run_trace (run), moment, event))
+        found = moment->event;
+    }
+  return found;
+}
+
+static void
+hide_moments (GArray *steps, QuoRun *run, QuoNarrative *narrative)
+{
+  const QuoJson *hidden = quo_scenario_hidden_steps (quo_run_scenario (run));
+
+  for (guint i = 0; i < quo_json_length (hidden); i++)
+    {
+      guint32 event = quo_narrative_find_anchored (narrative, run, quo_json_nth (hidden, i));
+
+      quo_each (QuoRunStep, step, steps)
+        step->is_hidden |= step->moment != NULL && step->event == event;
+    }
+}
+
 /* Whether captions appear among generated steps. Those of an exercise or a workload pose a task. */
 static gboolean
 merges_captions (QuoScenario *scenario)
@@ -112,7 +157,6 @@ add_generated (GArray *steps, QuoRun *run, const QuoStepsRequest *request)
 
       if (each->moment->time <= told || is_restated)
         continue;
-      step.is_hidden = !request->is_bare && quo_run_hides_event (run, step.event);
       if (each->moment->is_violation && needs_headline)
         make_headline (&step, run, request);
       else
@@ -203,7 +247,8 @@ merge_caption (GArray *steps, QuoRun *run, guint nth, const QuoStepsRequest *req
   QuoScenario *scenario = quo_run_scenario (run);
   const QuoJson *anchor = quo_json_get (quo_scenario_step_json (scenario, nth), "at");
   gboolean is_outdated = quo_run_is_outdated (run, QUO_STEP_CAPTION (nth));
-  int reworded = find_reworded (steps, quo_run_anchor_moment (run, anchor), is_outdated);
+  guint32 event = quo_narrative_find_anchored (request->narrative, run, anchor);
+  int reworded = find_reworded (steps, event, is_outdated);
   QuoTime place = quo_run_step_place (run, nth);
 
   if (reworded >= 0)
@@ -295,6 +340,7 @@ quo_run_list_steps (QuoRun *run, const QuoStepsRequest *request)
   else
     {
       add_generated (steps, run, request);
+      hide_moments (steps, run, request->narrative);
       for (guint i = 0; merges_captions (scenario) && i < quo_scenario_n_story (scenario); i++)
         if (has_place (run, i))
           merge_caption (steps, run, i, request);

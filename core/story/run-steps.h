@@ -37,6 +37,7 @@ typedef struct
 } QuoStepsRequest;
 
 GArray *quo_run_list_steps (QuoRun *run, const QuoStepsRequest *request);
+guint32 quo_narrative_find_anchored (QuoNarrative *self, QuoRun *run, const QuoJson *anchor);
 gboolean quo_run_is_told_by_story (QuoRun *run);
 gboolean quo_run_step_is_shown (const QuoRunStep *step);
 gboolean quo_run_step_can_hide (const QuoRunStep *step);

@@ -60,6 +60,12 @@ insert_item (QuoJson **root, const char *key, guint place, QuoJson *item)
                     quo_json_with_inserted (list, MIN (place, quo_json_length (list)), item));
 }
 
+static guint32
+find_anchored (QuoRun *run, const QuoJson *anchor)
+{
+  return quo_narrative_find_anchored (quo_run_narrate (run, NULL), run, anchor);
+}
+
 static gboolean
 is_told (QuoRun *run, GArray *steps, guint32 event)
 {
@@ -70,7 +76,7 @@ is_told (QuoRun *run, GArray *steps, guint32 event)
       return TRUE;
   for (guint i = 0; i < quo_scenario_n_story (scenario); i++)
     if (quo_run_has_step (run, i)
-        && quo_run_anchor_moment (run, quo_json_get (quo_scenario_step_json (scenario, i), "at"))
+        && find_anchored (run, quo_json_get (quo_scenario_step_json (scenario, i), "at"))
              == event)
       return TRUE;
   return FALSE;
@@ -211,14 +217,14 @@ static QuoJson *
 without_anchors (QuoRun *run, const QuoJson *place)
 {
   const QuoJson *hidden = quo_scenario_hidden_steps (quo_run_scenario (run));
-  guint32 event = quo_run_anchor_moment (run, place);
+  guint32 event = find_anchored (run, place);
   g_autoptr (QuoJson) others = quo_json_new_array ();
 
   for (guint i = 0; i < quo_json_length (hidden); i++)
     {
       const QuoJson *anchor = quo_json_nth (hidden, i);
       gboolean has_same_event
-        = event != QUO_NO_EVENT && quo_run_anchor_moment (run, anchor) == event;
+        = event != QUO_NO_EVENT && find_anchored (run, anchor) == event;
 
       if (!has_same_event && !quo_json_equal (anchor, place))
         quo_json_append (others, quo_json_ref (anchor));

@@ -6,6 +6,7 @@
 #include "base/each.h"
 #include "base/sentences.h"
 #include "canvas/excerpt.h"
+#include "document/caption.h"
 #include "document/chain.h"
 #include "document/fit.h"
 #include "document/investigation.h"
@@ -100,14 +101,32 @@ seek_luck (QuoVerdictState *self)
 
 /* Sentences */
 
+/* A story that is shown elsewhere replaces all sentences, or only those that it rewords or adds. */
+static gboolean
+is_left_to_story (QuoVerdictState *self, const char *sentence)
+{
+  if (!self->around.has_captions)
+    return FALSE;
+  if (!quo_document_has_generated_steps (self->document))
+    return TRUE;
+
+  int step = quo_document_story_step (self->document);
+
+  return step >= 0
+         && g_str_has_suffix (sentence, quo_document_story (self->document, (guint) step)->text);
+}
+
 static char *
 tell_moment (QuoVerdictState *self, gsize *ret_reason_length)
 {
   char *caption = quo_edit_review_caption (self->review, ret_reason_length);
 
-  if (caption != NULL || self->around.has_captions)
+  if (caption != NULL)
     return caption;
-  return g_strdup (quo_player_sentence (self->player, ret_reason_length));
+
+  const char *sentence = quo_player_sentence (self->player, ret_reason_length);
+
+  return sentence != NULL && !is_left_to_story (self, sentence) ? g_strdup (sentence) : NULL;
 }
 
 static gboolean

@@ -543,6 +543,21 @@ generated_steps_follow_the_last_valid_caption (void)
 }
 
 static void
+any_event_of_a_nodes_step_names_its_moment (void)
+{
+  g_autoptr (QuoDocument) document
+    = open_commit (", 'generated-steps': true, 'hidden-steps': [{'after': 'kind:commit at:P1'}],"
+                   " 'story': [{'at': {'after': 'kind:commit at:C'}, 'text': 'Decided.'}]");
+  g_autoptr (GArray) steps = list_steps (document);
+
+  g_assert_true (says (document, "Decided."));
+  g_assert_false (says (document, "C commits"));
+  g_assert_false (says (document, "P1 commits"));
+  hide (document, find_step (steps, "P1 commits"), FALSE);
+  g_assert_true (says (document, "P1 commits"));
+}
+
+static void
 an_introduction_is_about_the_settings (void)
 {
   g_autoptr (QuoDocument) document = open_commit (", 'story': [{'at': '0s', 'text': 'Fast.'}]");
@@ -591,6 +606,7 @@ main (int argc, char **argv)
   ADD ("outdated-is-kept-rewritten-or-removed", an_outdated_caption_is_kept_rewritten_or_removed);
   ADD ("renaming", renaming_outdates_only_the_captions_with_the_name);
   ADD ("generated-steps-follow-the-last-valid", generated_steps_follow_the_last_valid_caption);
+  ADD ("any-event-of-a-step-names-it", any_event_of_a_nodes_step_names_its_moment);
   ADD ("an-introduction-is-about-the-settings", an_introduction_is_about_the_settings);
   ADD ("a-dragged-run-has-no-outdated-caption", a_dragged_run_has_no_outdated_caption);
   ADD ("no-digest-from-a-lagging-run", a_digest_is_not_taken_from_a_lagging_run);

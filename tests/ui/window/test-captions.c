@@ -147,6 +147,23 @@ a_long_partition_keeps_its_captions (Fixture *fixture, gconstpointer data)
 }
 
 static void
+playback_tells_the_steps_around_a_caption (Fixture *fixture, gconstpointer data)
+{
+  static const char text[]
+    = "{'quorate': 1, 'protocol': 'raft', 'until': '200ms', 'nodes': ['A', 'B', 'C'],"
+      " 'script': [{'at': '10ms', 'do': 'fire', 'node': 'A', 'timer': 'election'}],"
+      " 'generated-steps': true, 'story': [{'at': '5ms', 'text': '" FIRST "'}]}";
+  g_autofree char *json = g_strdelimit (g_strdup (text), "'", '"');
+
+  open_text (fixture, json);
+  quo_document_request_narrative (fixture->document);
+  wait_until (quo_document_known_narrative (fixture->document) != NULL);
+  quo_player_play (quo_window_player (fixture->window));
+  wait_until (shows (quo_run_page_story (page_of (fixture)), FIRST));
+  wait_until (shows (fixture->window, "10 ms · A starts"));
+}
+
+static void
 a_caption_without_its_anchor_is_marked (Fixture *fixture, gconstpointer data)
 {
   static const char warning[] = "The caption “" FIRST "” is not shown";
@@ -354,6 +371,7 @@ main (int argc, char **argv)
     { "a-caption-without-its-anchor-is-marked", a_caption_without_its_anchor_is_marked },
     { "a-caption-does-not-revive-bundled-narration", a_caption_does_not_revive_bundled_narration },
     { "a-starters-summary-goes-with-the-first-edit", a_starters_summary_goes_with_the_first_edit },
+    { "playback-tells-the-steps-around-a-caption", playback_tells_the_steps_around_a_caption },
     { "a-file-reopens-in-its-views", a_file_reopens_in_its_views },
     { "investigate-opens-the-lessons-run", investigate_opens_the_lessons_run },
     { "an-edited-variant-does-not-replace-its-lesson",

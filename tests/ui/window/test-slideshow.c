@@ -125,7 +125,7 @@ a_click_crashes_a_node_on_the_slide (Fixture *fixture, gconstpointer data)
 }
 
 static void
-only_the_users_captions_outlast_a_crash (Fixture *fixture, gconstpointer data)
+a_caption_outlasts_a_crash_on_its_slide (Fixture *fixture, gconstpointer data)
 {
   g_autoptr (GFile) file = g_file_new_build_filename (g_getenv ("QUORATE_DATA_DIR"), "scenarios",
                                                       "two-phase-commit.quorate.json", NULL);
@@ -275,7 +275,7 @@ main (int argc, char **argv)
   static const Claim claims[] = {
     { "present-reveals-the-active-view", present_reveals_the_active_view, AS_USER },
     { "a-click-crashes-a-node-on-the-slide", a_click_crashes_a_node_on_the_slide, AS_USER },
-    { "only-the-users-captions-outlast-a-crash", only_the_users_captions_outlast_a_crash, AS_USER },
+    { "a-caption-outlasts-a-crash-on-its-slide", a_caption_outlasts_a_crash_on_its_slide, AS_USER },
     { "the-menu-exports-the-active-view", the_menu_exports_the_active_view, AS_USER },
     { "present-stops-at-a-fault", present_stops_at_a_fault, AS_USER },
     { "the-pointer-brings-the-controls", the_pointer_brings_the_controls, AS_USER },

@@ -4,6 +4,7 @@
 
 #include "diagram/registry.h"
 #include "document/addition.h"
+#include "run/steps.h"
 #include "widget/parts.h"
 #include "widget/primary-key.h"
 #include "widget/wrap-layout.h"
@@ -114,13 +115,17 @@ shows_slides (QuoPresentation *self)
   return gtk_widget_get_visible (self->overlay) && quo_slide_player_has_slides (self->slides);
 }
 
-/* An action precedes the other events of its instant, and could undo what the slide has told. */
+/* An action precedes the other events of its instant, and could undo what the slide has told. It
+ * would also outdate a caption of that instant. */
 static QuoTime
-find_time_after_shown (QuoTrace *trace, QuoTime shown)
+find_time_after_shown (QuoRun *run, QuoTime shown)
 {
-  gboolean has_events = quo_trace_find (trace, shown) > quo_trace_find (trace, shown - 1);
+  QuoTrace *trace = quo_run_trace (run);
+  gboolean is_taken = quo_trace_find (trace, shown) > quo_trace_find (trace, shown - 1);
 
-  return has_events ? (shown / QUO_MICROSECOND + 1) * QUO_MICROSECOND : shown;
+  for (guint i = 0; i < quo_scenario_n_story (quo_run_scenario (run)); i++)
+    is_taken |= quo_run_story (run, i)->at == shown;
+  return is_taken ? (shown / QUO_MICROSECOND + 1) * QUO_MICROSECOND : shown;
 }
 
 /* A click crashes or revives a node, and the slide that says so comes next. */
@@ -143,7 +148,7 @@ on_clicked (QuoPresentation *self, guint64 thing)
   QuoTime time = quo_document_time (self->document);
 
   if (shows_slides (self))
-    time = find_time_after_shown (quo_run_trace (run), time);
+    time = find_time_after_shown (run, time);
 
   g_autofree char *at = quo_time_format (time);
 
