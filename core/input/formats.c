@@ -9,8 +9,8 @@
 #include "history/classroom.h"
 #include "history/invisible.h"
 #include "input/outline-private.h"
-#include "json/scan.h"
 #include "record/record.h"
+#include "json/scan.h"
 
 #include <string.h>
 

@@ -47,7 +47,8 @@ static QuoScenario *
 with_digests (QuoScenario *scenario, QuoJson *root)
 {
   g_autoptr (QuoJson) own = root;
-  QuoScenario *dated = root != scenario->root ? quo_scenario_with_json (scenario, root, NULL) : NULL;
+  QuoScenario *dated
+    = root != scenario->root ? quo_scenario_with_json (scenario, root, NULL) : NULL;
 
   return dated != NULL ? dated : quo_scenario_ref (scenario);
 }

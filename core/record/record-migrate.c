@@ -19,8 +19,7 @@
 
 /* Returns @root without the part at @pointer, or NULL if that decides the run or is missing. */
 static QuoJson *
-without_part (const QuoJson *root,
-              const char    *pointer)
+without_part (const QuoJson *root, const char *pointer)
 {
   g_auto (GStrv) path = g_strsplit (pointer, "/", 5);
   guint depth = g_strv_length (path);
@@ -48,8 +47,7 @@ without_part (const QuoJson *root,
 /* Leaves out what names a participant that was renamed or added since. Returns NULL if the record
  * was edited by hand and is no longer valid. */
 static QuoScenario *
-read_original (QuoScenario   *scenario,
-               const QuoJson *whole)
+read_original (QuoScenario *scenario, const QuoJson *whole)
 {
   for (QuoJson *next = quo_json_ref (whole); next != NULL;)
     {

@@ -4,8 +4,8 @@
 
 #include "scenario/digest.h"
 #include "scenario/scenario-private.h"
-#include "json/members.h"
 #include "sim/describe.h"
+#include "json/members.h"
 
 #include <string.h>
 

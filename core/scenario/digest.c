@@ -10,17 +10,16 @@
 #include <string.h>
 
 /* These change nothing in a run. */
-static const char * const root_left_out[] = {
-  "$schema", "title", "summary", "tags", "story", "expect", "saved-with", "lifelines", "preset",
-  "experiment", "ignore-warnings", "lesson", "figures", "touch-ups", "conclusion", "pinned",
-  "automatic-until", "generated-steps", "hidden-steps", "written-for", NULL
+static const char *const root_left_out[] = {
+  "$schema",      "title",       "summary",    "tags",       "story",           "expect",
+  "saved-with",   "lifelines",   "preset",     "experiment", "ignore-warnings", "lesson",
+  "figures",      "touch-ups",   "conclusion", "pinned",     "automatic-until", "generated-steps",
+  "hidden-steps", "written-for", NULL
 };
-static const char * const nodes_left_out[] = { "at", NULL };
+static const char *const nodes_left_out[] = { "at", NULL };
 
 static int
-compare_keys (gconstpointer a,
-              gconstpointer b,
-              gpointer      object)
+compare_keys (gconstpointer a, gconstpointer b, gpointer object)
 {
   return strcmp (quo_json_key (object, *(const guint *) a),
                  quo_json_key (object, *(const guint *) b));
@@ -28,10 +27,7 @@ compare_keys (gconstpointer a,
 
 /* Neither the order of keys nor the layout counts. */
 static void
-add_value (QuoDigest           *digest,
-           const QuoJson       *value,
-           const char * const  *left_out,
-           gboolean             is_root)
+add_value (QuoDigest *digest, const QuoJson *value, const char *const *left_out, gboolean is_root)
 {
   guint n = quo_json_length (value);
   guint n_added = 0;
@@ -46,8 +42,7 @@ add_value (QuoDigest           *digest,
   for (guint i = 0; i < n; i++)
     order[i] = i;
   if (is_object)
-    g_qsort_with_data (order, (int) n, sizeof (guint), compare_keys,
-                       (gpointer) value);
+    g_qsort_with_data (order, (int) n, sizeof (guint), compare_keys, (gpointer) value);
   for (guint i = 0; i < n; i++)
     {
       const QuoJson *child = quo_json_nth (value, order[i]);
@@ -61,9 +56,7 @@ add_value (QuoDigest           *digest,
         quo_digest_add_string (digest, key);
       /* The key "at" is left out of each listed node, and of a rule for nodes. */
       add_value (digest, child,
-                 is_nodes || (!is_object && left_out != NULL) ? nodes_left_out
-                                                              : NULL,
-                 FALSE);
+                 is_nodes || (!is_object && left_out != NULL) ? nodes_left_out : NULL, FALSE);
     }
   quo_digest_add_u64 (digest, n_added);
 }
@@ -82,8 +75,7 @@ quo_scenario_tree_digest (const QuoJson *root)
 
 /* Whether two trees differ only in what does not affect a run. */
 gboolean
-quo_scenario_trees_run_alike (const QuoJson *one,
-                              const QuoJson *other)
+quo_scenario_trees_run_alike (const QuoJson *one, const QuoJson *other)
 {
   if (one == other)
     return TRUE;

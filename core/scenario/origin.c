@@ -88,8 +88,9 @@ quo_scenario_has_bundled_story (QuoScenario *self)
 const char *
 quo_scenario_current_summary (QuoScenario *self)
 {
-  return has_bundled_text (self, "summary") && quo_scenario_is_edited_example (self) ? ""
-                                                                                     : self->summary;
+  return has_bundled_text (self, "summary") && quo_scenario_is_edited_example (self)
+           ? ""
+           : self->summary;
 }
 
 static QuoScenario *

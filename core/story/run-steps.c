@@ -153,7 +153,8 @@ add_generated (GArray *steps, QuoRun *run, const QuoStepsRequest *request)
       QuoRunStep step = { each->time, each->moment, each->moment->event };
       /* The headline would repeat it on the next slide. */
       gboolean is_restated = each->moment->is_outcome && !each->moment->is_violation && is_whole
-                             && needs_headline && each == &g_array_index (moments, QuoMomentStep, moments->len - 1);
+                             && needs_headline
+                             && each == &g_array_index (moments, QuoMomentStep, moments->len - 1);
 
       if (each->moment->time <= told || is_restated)
         continue;

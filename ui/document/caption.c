@@ -197,8 +197,9 @@ anchor_step (QuoJson **step,
                       || (lasts && event->peer == QUO_NO_EVENT);
   guint32 n_past = quo_trace_find (trace, MAX (at, event->time));
   gboolean is_unique = FALSE;
-  g_autoptr (QuoJson) anchor = new_anchor (document->run, event, is_open ? "during" : "after",
-                                           is_timed ? n_past : quo_trace_length (trace), &is_unique);
+  g_autoptr (QuoJson) anchor
+    = new_anchor (document->run, event, is_open ? "during" : "after",
+                  is_timed ? n_past : quo_trace_length (trace), &is_unique);
 
   if (anchor == NULL)
     return;

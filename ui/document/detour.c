@@ -56,7 +56,8 @@ find_narrated (QuoDocument *self, QuoControls *controls, QuoControlSetting setti
 static QuoScenario *
 make_variant (QuoScenario *applied, gboolean is_narrated, const char *title, GError **error)
 {
-  static const char *const left_out[] = { "summary", "conclusion", "figures", "task", QUO_WRITTEN_FOR };
+  static const char *const left_out[]
+    = { "summary", "conclusion", "figures", "task", QUO_WRITTEN_FOR };
   QuoJson *root = quo_lesson_without_controls (quo_scenario_json (applied));
 
   for (guint i = 0; i < G_N_ELEMENTS (left_out); i++)

@@ -76,8 +76,7 @@ is_told (QuoRun *run, GArray *steps, guint32 event)
       return TRUE;
   for (guint i = 0; i < quo_scenario_n_story (scenario); i++)
     if (quo_run_has_step (run, i)
-        && find_anchored (run, quo_json_get (quo_scenario_step_json (scenario, i), "at"))
-             == event)
+        && find_anchored (run, quo_json_get (quo_scenario_step_json (scenario, i), "at")) == event)
       return TRUE;
   return FALSE;
 }
@@ -223,8 +222,7 @@ without_anchors (QuoRun *run, const QuoJson *place)
   for (guint i = 0; i < quo_json_length (hidden); i++)
     {
       const QuoJson *anchor = quo_json_nth (hidden, i);
-      gboolean has_same_event
-        = event != QUO_NO_EVENT && find_anchored (run, anchor) == event;
+      gboolean has_same_event = event != QUO_NO_EVENT && find_anchored (run, anchor) == event;
 
       if (!has_same_event && !quo_json_equal (anchor, place))
         quo_json_append (others, quo_json_ref (anchor));

@@ -101,8 +101,8 @@ static void
 add_narration (QuoTimetable *self, const QuoPicture *picture)
 {
   QuoScenario *scenario = quo_run_scenario (self->run);
-  gboolean is_merged = quo_scenario_has_generated_steps (scenario)
-                       || quo_run_departs_from_story (self->run);
+  gboolean is_merged
+    = quo_scenario_has_generated_steps (scenario) || quo_run_departs_from_story (self->run);
 
   if (is_merged && may_explain (self->run, picture))
     return;

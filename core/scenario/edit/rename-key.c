@@ -359,8 +359,8 @@ rename_anywhere (const Renaming *self, const char *name, const QuoJson *value, g
 static QuoJson *
 rename_in_section (const Renaming *self, const char *name, const QuoJson *value, gconstpointer data)
 {
-  static const char *const sections[]
-    = { "script", "expect", "task", "story", "hidden-steps", "lesson", "figures", "touch-ups", NULL };
+  static const char *const sections[] = { "script", "expect",  "task",      "story", "hidden-steps",
+                                          "lesson", "figures", "touch-ups", NULL };
 
   g_assert (name != NULL);
   if (g_str_equal (name, "initial"))

@@ -5,9 +5,9 @@
 #include "apart.h"
 
 #include "diagram/registry.h"
-#include "json/members.h"
 #include "scene/scene-private.h"
 #include "sim/describe.h"
+#include "json/members.h"
 
 #include <math.h>
 #include <string.h>

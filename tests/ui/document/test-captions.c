@@ -23,9 +23,9 @@
 #define MS         QUO_MILLISECOND
 #define N_CAPTIONS 3
 
-#define COMMIT                                                                                 \
+#define COMMIT                                                                                   \
   "{'quorate': 1, 'protocol': 'two-phase-commit', 'until': '400ms', 'nodes': ['C', 'P1', 'P2']," \
-  " 'network': {'latency': '10ms'}, 'clients': [{'id': 'alice', 'at': 'C'}],"                  \
+  " 'network': {'latency': '10ms'}, 'clients': [{'id': 'alice', 'at': 'C'}],"                    \
   " 'script': [{'at': '20ms', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': 1}] %s}"
 
 #define STEP(steps, i) (&g_array_index ((steps), QuoRunStep, (i)))
@@ -522,8 +522,8 @@ renaming_outdates_only_the_captions_with_the_name (void)
 static void
 generated_steps_follow_the_last_valid_caption (void)
 {
-  g_autoptr (QuoDocument) document
-    = open_commit (", 'story': [{'at': '22ms', 'text': 'Early.'}, {'at': '99ms', 'text': 'Late.'}]");
+  g_autoptr (QuoDocument) document = open_commit (
+    ", 'story': [{'at': '22ms', 'text': 'Early.'}, {'at': '99ms', 'text': 'Late.'}]");
 
   assert_deck (document, "Early.\nLate.");
   crash_participant (document, "25ms");
@@ -594,7 +594,7 @@ a_digest_is_not_taken_from_a_lagging_run (void)
   g_assert_true (says (document, "Late."));
 }
 
-#define ADD(name, test) g_test_add_func ("/ui/document/captions/" name, test)
+#define ADD(name, test)           g_test_add_func ("/ui/document/captions/" name, test)
 #define ADD_PROPERTY(name, holds) generated_add_cases ("/ui/document/captions/" name, 4, 100, holds)
 
 int

@@ -238,7 +238,8 @@ a_starters_summary_goes_with_the_first_edit (Fixture *fixture, gconstpointer dat
   quo_document_show (fixture->document, dragged, preview, "Drag");
   g_assert_false (figure_has (fixture, "All vote yes"));
 
-  g_autofree char *saved = QUO_DRAFT_GET_CLASS (fixture->document)->write (QUO_DRAFT (fixture->document));
+  g_autofree char *saved
+    = QUO_DRAFT_GET_CLASS (fixture->document)->write (QUO_DRAFT (fixture->document));
 
   g_assert_null (strstr (saved, "All vote yes"));
   do_action (fixture, "win.undo");

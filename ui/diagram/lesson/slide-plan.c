@@ -197,8 +197,7 @@ add_task (QuoSlides *self, GError **error)
   if (solved == NULL || solved == lesson)
     return solved != NULL;
 
-  gboolean shows_last_step = quo_scenario_task_view (lesson) != NULL
-                             && self->lesson->lesson != NULL
+  gboolean shows_last_step = quo_scenario_task_view (lesson) != NULL && self->lesson->lesson != NULL
                              && *quo_scenario_task_because (lesson) != '\0';
   g_autoptr (GArray) captions = quo_scenario_list_captions (solved);
   /* Of the last step, only the picture is used. */

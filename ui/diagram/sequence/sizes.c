@@ -49,8 +49,8 @@ quo_sequence_is_short (QuoSequence *self)
 gboolean
 quo_sequence_is_narrated (QuoSequence *self, const QuoView *view)
 {
-  return quo_run_has_any_step (self->run) && !view->content.is_bare
-         && !view->content.hides_future && quo_view_shows (view, QUO_FIGURE_NARRATION);
+  return quo_run_has_any_step (self->run) && !view->content.is_bare && !view->content.hides_future
+         && quo_view_shows (view, QUO_FIGURE_NARRATION);
 }
 
 /* Whether @view draws the statements of a Mermaid diagram, and not their events. */

@@ -225,7 +225,8 @@ lay_out (QuoSlideshow *self, GCancellable *cancellable)
 
   request.told = self->tellings = quo_show_tellings_new (self->told, &request.view, self->times);
   if (request.is_revealed)
-    request.view.content.focus = self->levels = quo_diagram_copy_levels (self->diagram, &request.view);
+    request.view.content.focus = self->levels
+      = quo_diagram_copy_levels (self->diagram, &request.view);
   quo_each (const guint32, event, request.is_revealed ? events : NULL)
     quo_relevance_raise (self->levels, *event, QUO_LEVEL_SUBJECT);
   if (self->concluding + 1 < self->times->len)
