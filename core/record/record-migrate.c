@@ -19,8 +19,7 @@
 
 /* Returns @root without the part at @pointer, or NULL if that decides the run or is missing. */
 static QuoJson *
-without_part (const QuoJson *root,
-              const char    *pointer)
+without_part (const QuoJson *root, const char *pointer)
 {
   g_auto (GStrv) path = g_strsplit (pointer, "/", 5);
   guint depth = g_strv_length (path);
@@ -48,8 +47,7 @@ without_part (const QuoJson *root,
 /* Leaves out what names a participant that was renamed or added since. Returns NULL if the record
  * was edited by hand and is no longer valid. */
 static QuoScenario *
-read_original (QuoScenario   *scenario,
-               const QuoJson *whole)
+read_original (QuoScenario *scenario, const QuoJson *whole)
 {
   for (QuoJson *next = quo_json_ref (whole); next != NULL;)
     {
@@ -91,21 +89,18 @@ outdate_captions (QuoScenario *scenario)
   return quo_scenario_with_root (scenario, root, NULL);
 }
 
+/* The key “told-of” stays until the next save, and is ignored once there are digests. */
 static QuoScenario *
 migrate_told (QuoScenario *scenario, const QuoJson *record)
 {
   g_autoptr (QuoScenario) original = read_told (scenario, quo_json_get (record, "told-of"));
-  g_autoptr (QuoScenario) plain = quo_scenario_with_root (
-    scenario, quo_json_with (scenario->root, "saved-with", quo_json_without (record, "told-of")),
-    NULL);
 
-  g_assert (plain != NULL);
   if (original == NULL)
-    return outdate_captions (plain);
+    return outdate_captions (scenario);
 
   g_autoptr (QuoScenario) dated = quo_record_date_captions (original, NULL);
 
-  return quo_record_copy_digests (plain, dated);
+  return quo_record_copy_digests (scenario, dated);
 }
 
 /* Whether the file has texts, and none of them has a digest. */

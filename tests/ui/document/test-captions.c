@@ -23,9 +23,9 @@
 #define MS         QUO_MILLISECOND
 #define N_CAPTIONS 3
 
-#define COMMIT                                                                                 \
+#define COMMIT                                                                                   \
   "{'quorate': 1, 'protocol': 'two-phase-commit', 'until': '400ms', 'nodes': ['C', 'P1', 'P2']," \
-  " 'network': {'latency': '10ms'}, 'clients': [{'id': 'alice', 'at': 'C'}],"                  \
+  " 'network': {'latency': '10ms'}, 'clients': [{'id': 'alice', 'at': 'C'}],"                    \
   " 'script': [{'at': '20ms', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': 1}] %s}"
 
 #define STEP(steps, i) (&g_array_index ((steps), QuoRunStep, (i)))
@@ -522,8 +522,8 @@ renaming_outdates_only_the_captions_with_the_name (void)
 static void
 generated_steps_follow_the_last_valid_caption (void)
 {
-  g_autoptr (QuoDocument) document
-    = open_commit (", 'story': [{'at': '22ms', 'text': 'Early.'}, {'at': '99ms', 'text': 'Late.'}]");
+  g_autoptr (QuoDocument) document = open_commit (
+    ", 'story': [{'at': '22ms', 'text': 'Early.'}, {'at': '99ms', 'text': 'Late.'}]");
 
   assert_deck (document, "Early.\nLate.");
   crash_participant (document, "25ms");
@@ -540,6 +540,21 @@ generated_steps_follow_the_last_valid_caption (void)
   g_string_replace (expected, find_step (steps, "P2 crashes")->text, "Gone.", 1);
   reword_words (document, "P2 crashes", "Gone.");
   assert_deck (document, expected->str);
+}
+
+static void
+any_event_of_a_nodes_step_names_its_moment (void)
+{
+  g_autoptr (QuoDocument) document
+    = open_commit (", 'generated-steps': true, 'hidden-steps': [{'after': 'kind:commit at:P1'}],"
+                   " 'story': [{'at': {'after': 'kind:commit at:C'}, 'text': 'Decided.'}]");
+  g_autoptr (GArray) steps = list_steps (document);
+
+  g_assert_true (says (document, "Decided."));
+  g_assert_false (says (document, "C commits"));
+  g_assert_false (says (document, "P1 commits"));
+  hide (document, find_step (steps, "P1 commits"), FALSE);
+  g_assert_true (says (document, "P1 commits"));
 }
 
 static void
@@ -579,7 +594,7 @@ a_digest_is_not_taken_from_a_lagging_run (void)
   g_assert_true (says (document, "Late."));
 }
 
-#define ADD(name, test) g_test_add_func ("/ui/document/captions/" name, test)
+#define ADD(name, test)           g_test_add_func ("/ui/document/captions/" name, test)
 #define ADD_PROPERTY(name, holds) generated_add_cases ("/ui/document/captions/" name, 4, 100, holds)
 
 int
@@ -591,6 +606,7 @@ main (int argc, char **argv)
   ADD ("outdated-is-kept-rewritten-or-removed", an_outdated_caption_is_kept_rewritten_or_removed);
   ADD ("renaming", renaming_outdates_only_the_captions_with_the_name);
   ADD ("generated-steps-follow-the-last-valid", generated_steps_follow_the_last_valid_caption);
+  ADD ("any-event-of-a-step-names-it", any_event_of_a_nodes_step_names_its_moment);
   ADD ("an-introduction-is-about-the-settings", an_introduction_is_about_the_settings);
   ADD ("a-dragged-run-has-no-outdated-caption", a_dragged_run_has_no_outdated_caption);
   ADD ("no-digest-from-a-lagging-run", a_digest_is_not_taken_from_a_lagging_run);
