@@ -24,7 +24,8 @@ BUILT = Path(os.environ['QUORATE_HELP_DIR'])
 PAGES = sorted(path.stem.replace('README', 'index') for path in DATA.glob('help/**/*.md'))
 FOUR_DIAGRAMS = ['view-sequence', 'view-states', 'view-space-time', 'view-spread']
 KEYS_THAT_QUORATE_WRITES = ('scenario.saved-with.', 'anchor.cause', 'anchor.unchecked', 'cause.',
-                            'origin.')
+                            'origin.', 'scenario.written-for', 'figure.written-for',
+                            'step.written-for')
 TERMS = {'stale read': 'raft-stale-read', 'split brain': 'primary-backup-two-primaries',
          'Merkle tree': 'gossip-hash-tree', 'joint consensus': 'raft-joint-consensus',
          'write skew': 'two-phase-commit-write-skew'}
@@ -168,8 +169,10 @@ def pictures_stay_small():
 
 def every_view_has_a_page():
     views = re.findall(r'^\S+', tap.call(PROGRAM, '--complete', 'export', '--view', ''), re.M)
+    pairs = [view for view in views if '+' in view]
     tap.same({page for page in PAGES if page.startswith('view-')},
-             {'view-' + view for view in views if view not in ('stores', 'models')})
+             {'view-' + view for view in views if view not in ('stores', 'models', *pairs)})
+    tap.same([pair for pair in pairs if f'--view {pair}' not in read('views')], [])
     assert 'id="stores-view"' in read('view-logs') and 'id="models-view"' in read('view-history')
 
 

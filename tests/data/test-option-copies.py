@@ -65,7 +65,7 @@ def the_keys_of_a_stored_figure_are_options():
     keys = set(schema['$defs']['figure']['properties'])
     assert 'to-scale' in keys, keys
     tap.same({key for key in keys if f'--{key}' not in help_entries('export')},
-             {'name', 'captions'})
+             {'name', 'captions', 'written-for'})
 
 
 sys.exit(tap.run('/data/option-copies', [

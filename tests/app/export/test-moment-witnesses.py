@@ -124,8 +124,9 @@ def moments_have_witnesses():
             same(doubt_moments(report), [])
         return japanese['moments'] != report['moments']
 
-    has_catalogs = 'Usage' not in cli('--help', env=environment).out
     # Some C libraries translate nothing in the locale C.UTF-8.
+    has_catalogs = cli('run', 'start/raft', '-fjson', env=environment).json['answer'] \
+        != cli('run', 'start/raft', '-fjson').json['answer']
     same(any(generator.check(lambda case: audit(case.path))), has_catalogs)
     for path in sorted([*DATA.glob('scenarios/raft-*.quorate.json'),
                         *Path(__file__).resolve().parent.glob('moments/*.quorate.json')]):

@@ -16,8 +16,8 @@ from tap import same
 
 SMALL = '--scale', '0.1'
 LONG_DECK = 'raft-leader-crash', '--steps', *SMALL
-SHORT_DECK = 'start/two-phase-commit', '--steps', *SMALL
-ONE_SLIDE = *SHORT_DECK, '--from', '85ms'
+SHORT_DECK = 'start/two-phase-commit', '--steps', '--from', '30ms', *SMALL
+ONE_SLIDE = 'start/two-phase-commit', '--steps', '--from', '85ms', *SMALL
 
 
 def frames(n_frames):
