@@ -9,7 +9,6 @@
 #include "scenario/program.h"
 #include "search.h"
 #include "totals.h"
-#include "json/print.h"
 
 /* Opens the JSON report with the members that both kinds of search have. */
 static JsonBuilder *
@@ -43,7 +42,7 @@ static void
 add_counterexample (JsonBuilder *json, QuoScenario *found, const char *finding)
 {
   g_autoptr (QuoScenario) stamped = quo_record_add (found, NULL);
-  g_autofree char *text = quo_json_to_line (quo_scenario_json (stamped));
+  g_autofree char *text = quo_scenario_to_json (stamped);
 
   quo_cli_json_text (json, "finding", finding);
   json_builder_set_member_name (json, "scenario");

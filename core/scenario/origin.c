@@ -29,16 +29,6 @@ quo_scenario_find_origin (QuoScenario *self)
     self->bundled = quo_json_ref (self->root);
 }
 
-/* @self is an edit of @original that is not shared yet. */
-void
-quo_scenario_inherit_origin (QuoScenario *self, QuoScenario *original)
-{
-  g_assert (self->bundled == NULL);
-
-  self->bundled = original->bundled != NULL ? quo_json_ref (original->bundled) : NULL;
-  self->is_starter = original->is_starter;
-}
-
 static gboolean
 has_bundled_text (QuoScenario *self, const char *key)
 {

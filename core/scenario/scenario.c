@@ -242,6 +242,16 @@ source_unref (QuoSource *self)
   g_free (self);
 }
 
+/* @self is an edit of @original that is not shared yet. */
+void
+quo_scenario_inherit_origin (QuoScenario *self, QuoScenario *original)
+{
+  g_assert (self->bundled == NULL);
+
+  self->bundled = original->bundled != NULL ? quo_json_ref (original->bundled) : NULL;
+  self->is_starter = original->is_starter;
+}
+
 static QuoScenario *
 read_edit (QuoScenario  *self,
            QuoJson      *root,

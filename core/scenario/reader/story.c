@@ -327,7 +327,7 @@ static void
 read_hidden_steps (QuoReader *reader,
                    QuoTrace **trace)
 {
-  const QuoJson *anchors = quo_scenario_hidden_steps (reader->scenario);
+  const QuoJson *anchors = quo_json_get (reader->scenario->root, QUO_HIDDEN_STEPS);
   QuoReader lenient = *reader;
 
   lenient.error = NULL;
