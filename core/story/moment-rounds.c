@@ -146,9 +146,11 @@ tell_round (const SpreadUpdate *self, guint nth, guint stall)
     {
       g_clear_pointer (&draft->reason, g_free);
       quo_moment_draft_reword (draft, text, gist);
+      draft->moment.written = ARRIVAL (self, 0);
       return;
     }
   draft = quo_narrator_add (self->narrator, arrival, QUO_MOMENT_CONSEQUENCE, text, gist);
+  draft->moment.written = ARRIVAL (self, 0);
   if (!is_last)
     draft->moment.until = quo_trace_time (self->narrator->trace, ARRIVAL (self, round->n_reached));
   draft->moment.rank = is_last ? QUO_RANK_DECISION : QUO_RANK_PROGRESS;

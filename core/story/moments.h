@@ -32,6 +32,7 @@ typedef struct
   QuoGist gist;
   gsize reason_length;   /* the bytes at the end of @text that are the protocol's reason */
   QuoTime until;         /* when a count in the text ceases to hold, or QUO_TIME_NEVER */
+  guint32 written;       /* the write whose spread it counts, or 0 */
   gboolean is_action;    /* of the script */
   gboolean is_decisive;  /* the default figure is about it */
   gboolean is_outcome;   /* it states the finding that the headline is about */

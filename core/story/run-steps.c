@@ -2,6 +2,7 @@
 
 #include "story/run-steps.h"
 
+#include "answer/answer.h"
 #include "base/each.h"
 #include "record/lost-captions.h"
 #include "scenario/program.h"
@@ -137,7 +138,19 @@ make_headline (QuoRunStep *step, QuoRun *run, const QuoStepsRequest *request)
   step->caption_id = QUO_CONCLUSION;
 }
 
-/* The headline is a step of its own: in the place of a violation, or else at the end of the run. */
+/* Whether @moment states a violation, or other harm that is complete at an instant. */
+static gboolean
+states_damage (QuoRun *run, const QuoRunMoment *moment)
+{
+  if (moment->is_violation || !moment->is_outcome)
+    return moment->is_violation;
+
+  const QuoFinding *outcome = quo_run_answer (run)->subject.outcome;
+
+  return quo_finding_is_bad (outcome) && outcome->kind->rank != QUO_CLASS_LIVENESS;
+}
+
+/* The headline is a step of its own: in the place of such harm, or else at the end of the run. */
 static void
 add_generated (GArray *steps, QuoRun *run, const QuoStepsRequest *request)
 {
@@ -158,7 +171,7 @@ add_generated (GArray *steps, QuoRun *run, const QuoStepsRequest *request)
 
       if (each->moment->time <= told || is_restated)
         continue;
-      if (each->moment->is_violation && needs_headline)
+      if (needs_headline && states_damage (run, each->moment))
         make_headline (&step, run, request);
       else
         {

@@ -55,7 +55,8 @@ quo_view_content_equal (const QuoViewContent *a, const QuoViewContent *b)
 {
   gboolean has_same_events = a->from == b->from && a->to == b->to && a->find == b->find
                              && a->focus == b->focus && a->lowest == b->lowest
-                             && a->expanded == b->expanded && a->split == b->split;
+                             && a->expanded == b->expanded && a->split == b->split
+                             && a->update == b->update;
   gboolean has_same_verdict = a->model == b->model && a->verdicts == b->verdicts
                               && a->never_checks == b->never_checks && a->problems == b->problems;
   gboolean has_same_parts = a->hidden == b->hidden && a->has_all_lifelines == b->has_all_lifelines

@@ -39,6 +39,7 @@ typedef struct
   QuoTime from, to;            /* the time range of a picture; both 0: the whole run */
   QuoFind *find;               /* highlights, or see quo_view_is_filtered(); or NULL */
   QuoRelevance *focus;         /* the levels of events; NULL: the run's own */
+  guint64 update;              /* selects the update of an epidemic, without a mark; or 0 */
   QuoLevel lowest;             /* messages below this level are counted, not drawn */
   GArray *expanded;            /* of guint32: the counts that are expanded; or NULL */
   QuoTime split;               /* no count has messages from both sides; 0: none */
@@ -111,6 +112,13 @@ static inline gboolean
 quo_view_shows (const QuoView *view, QuoFigurePart part)
 {
   return (view->content.hidden & part) == 0;
+}
+
+/* Returns the thing that selects the update of an epidemic, or 0. */
+static inline guint64
+quo_view_update (const QuoView *view)
+{
+  return view->content.update != 0 ? view->content.update : view->interaction.selected;
 }
 
 /* Whether only the matches of the search are drawn. They are the subject then. */

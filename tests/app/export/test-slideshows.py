@@ -3,6 +3,7 @@
 """The files and options of --steps for a run without narration, and the view of its animation."""
 
 import html
+import json
 import re
 import struct
 import sys
@@ -60,6 +61,76 @@ def options_change_the_slides():
         assert pages(COMMIT, option)[-1] != plain[-1], option
 
 
+def with_script(source, *actions):
+    script = [dict(zip(('at', 'do', 'node'), action), **action[3]) for action in actions]
+    return pages(source, '--set=script=' + json.dumps(script))
+
+
+def heading(page):
+    """Returns the first line of the sentence, which follows the title and the count."""
+    return texts(page)[2]
+
+
+def the_last_sequence_of_the_commit_starter_is_whole_and_legible():
+    last = pages(COMMIT, '--view=sequence')[-1]
+    words = ' '.join(texts(last))
+    contains(words, 'write x = 1', 'PREPARE', 'vote YES', 'COMMIT')
+    scale = 1280 / float(re.search(r'viewBox="0 0 ([\d.]+)', last)[1])
+    sizes = [scale * float(size) for size in re.findall(r'font(?:-size)?:[^;}]*?([\d.]+)px', last)]
+    assert min(sizes) >= 15.99, sorted(sizes)
+
+
+def a_slide_has_the_vector_that_it_quotes():
+    deck = with_script(CLOCKS, ('10ms', 'update', 'A', {'value': 'milk'}),
+                       ('30ms', 'send', 'A', {'to': 'B'}))
+    sent, = [texts(page) for page in deck if heading(page) == 'A sends [2,0,0] to B.']
+    contains(' '.join(sent), '2 0 0', 'version {A:1}')
+
+
+def a_long_deck_ends_with_both_concurrent_events():
+    sends = [(f'{20 + 5 * i}ms', 'send', 'ABC'[i % 3], {'to': 'BCA'[i % 3]}) for i in range(22)]
+    *_, before, last = with_script(CLOCKS, ('5ms', 'local', 'A', {'name': 'tea'}),
+                                   ('8ms', 'local', 'B', {'name': 'jam'}), *sends)
+    contains(heading(last), '“tea” and “jam” are concurrent')
+    assert {'tea', 'jam'} <= set(texts(last)) and 'tea' not in texts(before)
+
+
+def a_gossip_slide_draws_the_update_that_it_counts():
+    script = [{'at': at, 'do': 'update', 'node': node, 'key': value, 'value': value}
+              for at, node, value in (('20ms', 'A', 'tea'), ('250ms', 'L', 'jam'))]
+    for view in 'network', 'network+spread':
+        counted = []
+        for page in pages('start/gossip', '--view', view, '--set=script=' + json.dumps(script)):
+            for value in re.findall(r'^In round \d+, “(\w+)”', heading(page)):
+                tap.same(set(re.findall(r'(\w+) = \1', ' '.join(texts(page)))), {value})
+                counted.append(value)
+        assert 'tea' in counted[counted.index('jam'):], counted
+
+
+def a_vote_is_drawn_even_if_it_will_be_lost():
+    script = [{'at': '20ms', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': 1},
+              {'at': '55ms', 'do': 'crash', 'node': 'C'}]
+    deck = pages(COMMIT, '--set=script=' + json.dumps(script))
+    voting, = [page for page in deck if 'votes' in heading(page) and heading(page).startswith('P')]
+    assert 'vote YES' in texts(voting), texts(voting)
+
+
+def slides_have_the_lamport_timestamps_that_were_switched_on():
+    scenario = json.loads(cli('new', 'vector-clocks').out)
+    counts = []
+    for views in {}, {'lamport': True}:
+        scenario['saved-with'] = {'version': '0.8.0', 'views': views}
+        Path('clocks.json').write_text(json.dumps(scenario), encoding='utf-8')
+        counts.append(len(re.findall(r'\bL ?\d', ' '.join(texts(pages('clocks.json')[-1])))))
+    # Two messages have two events each, and one event is local.
+    tap.same(counts, [0, 5])
+
+
+def gossip_slides_have_the_key_of_their_colours():
+    for page in pages('start/gossip'):
+        contains(' '.join(texts(page)), 'round', 'origin')
+
+
 def a_web_page_refuses_those_options():
     for option in '--view=sequence', '--hide=title', '--text-size=16', '--transparent':
         contains(cli('export', COMMIT, '--steps', option, '-o', 's.html', status=2).err,
@@ -95,6 +166,13 @@ sys.exit(run_claims('/app/slideshows', [
     gif_is_as_large_as_the_loop,
     last_slide_has_the_messages_of_the_figure,
     options_change_the_slides,
+    the_last_sequence_of_the_commit_starter_is_whole_and_legible,
+    a_slide_has_the_vector_that_it_quotes,
+    a_long_deck_ends_with_both_concurrent_events,
+    a_gossip_slide_draws_the_update_that_it_counts,
+    a_vote_is_drawn_even_if_it_will_be_lost,
+    slides_have_the_lamport_timestamps_that_were_switched_on,
+    gossip_slides_have_the_key_of_their_colours,
     a_web_page_refuses_those_options,
     a_lesson_has_its_captions_in_a_chosen_view,
     an_animation_ends_as_the_default_figure,

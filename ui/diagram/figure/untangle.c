@@ -113,7 +113,9 @@ band_spot (const QuoFigureRow *row, QuoFigureBand *band)
 {
   quo_figure_slide_text (row, band);
 
-  Spot spot = { (quo_figure_is_state (band) ? NAME_WEIGHT : 1) * band->cost, band->text_box, { band->start, band->end } };
+  Spot spot = { (quo_figure_is_state (band) ? NAME_WEIGHT : 1) * band->cost,
+                band->text_box,
+                { band->start, band->end } };
   QuoBox emblem = { band->box.x + 5, band->box.y + 3, 8, band->box.height - 6 };
 
   if (band->texts[0] != NULL && band->mark.text != band->texts[0])

@@ -15,6 +15,7 @@
 #define SHARE_MIN    0.3  /* of its way that a picture draws of a message in flight */
 #define SHARE_MAX    0.9
 #define CLEARANCE    0.3 /* lanes between its head and a lane that it passes */
+#define MIDWAY       0.5
 #define SLOPE_MIN    8.0 /* px */
 #define N_PIECES     6   /* of a curve, for the labeler */
 
@@ -90,7 +91,10 @@ freeze (const QuoTrack *self, QuoArrow *arrow, int n_lanes)
                   : 0;
   double way = (SHARE_MIN + (SHARE_MAX - SHARE_MIN) * MIN (done, 1)) * n_lanes, lane = round (way);
 
-  if (lane > 0 && lane < n_lanes && fabs (way - lane) < CLEARANCE)
+  /* Vectors stand beside the lanes of an excerpt, so only the middle between two is free. */
+  if (self->notation.is_sideways && !self->view->content.hides_future && way > MIDWAY)
+    way = MIDWAY;
+  else if (lane > 0 && lane < n_lanes && fabs (way - lane) < CLEARANCE)
     way = lane + copysign (CLEARANCE, way - lane);
   if (n_lanes > 0)
     arrow->mark.to = between (arrow->mark.from, arrow->goal, way / n_lanes);

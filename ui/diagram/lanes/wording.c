@@ -216,7 +216,8 @@ quo_note_find_carrier (QuoTrace *trace, guint32 note)
   for (guint32 i = step; i < end; i++)
     if (quo_event_moment (trace, i) == step && quo_message_has_name (trace, i, decoded.value))
       return i;
-  return is_delivery && quo_message_has_name (trace, trigger, decoded.value) ? trigger : QUO_NO_EVENT;
+  return is_delivery && quo_message_has_name (trace, trigger, decoded.value) ? trigger
+                                                                             : QUO_NO_EVENT;
 }
 
 static gboolean

@@ -68,6 +68,7 @@ typedef struct
   QuoTime start; /* of its motion */
   guint8 *is_absent;
   GArray *events;      /* of guint32: what a derived step is about; or NULL */
+  guint32 written;     /* see QuoRunMoment */
   gboolean is_outcome; /* a derived step that states the finding, as the conclusion does */
   gboolean concludes;
 

@@ -303,8 +303,8 @@ find_subject (QuoNetworkView *self,
                      view->interaction.selected == 0 && !self->rumor->holdings->has_one_key;
   const QuoFinding *finding = is_free ? quo_rounds_find_named (self->run) : NULL;
 
-  return finding != NULL ? quo_rounds_find_origin (self->rounds, finding)
-                         : view->interaction.selected;
+  return finding != NULL ? quo_rounds_find_origin (self->rounds->trace, finding)
+                         : quo_view_update (view);
 }
 
 /* Brings the replay and what is read from it to the time shown. */

@@ -151,7 +151,8 @@ quo_sequence_fixed_height (QuoSequence *self, const QuoView *view)
   double top = view->viewport.y + self->head + kept_height (self);
 
   return self->head
-         + (view->viewport.has_part_before ? quo_sequence_kept_heading_height (self, view, top) : 0);
+         + (view->viewport.has_part_before ? quo_sequence_kept_heading_height (self, view, top)
+                                           : 0);
 }
 
 /* Repeats the last heading that has scrolled out of sight, between the names and the rows. */

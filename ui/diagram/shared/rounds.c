@@ -178,12 +178,12 @@ quo_rounds_find_named (QuoRun *run)
 
 /* Returns the thing by which quo_rounds_choose() chooses the update of @finding. */
 guint64
-quo_rounds_find_origin (const QuoRounds *self, const QuoFinding *finding)
+quo_rounds_find_origin (QuoTrace *trace, const QuoFinding *finding)
 {
   guint32 first
     = finding->evidence->len > 0 ? g_array_index (finding->evidence, guint32, 0) : finding->event;
 
-  return quo_thing_id (QUO_THING_EVENT, quo_trace_step (self->trace, first));
+  return quo_thing_id (QUO_THING_EVENT, quo_trace_step (trace, first));
 }
 
 /* Whether @node is up and has the update at the position of @replay. A node loses it in a crash,

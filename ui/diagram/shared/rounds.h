@@ -39,7 +39,7 @@ void quo_rounds_free (QuoRounds *self);
 void quo_rounds_extend (QuoRounds *self);
 gboolean quo_rounds_choose (QuoRounds *self, QuoTime time, guint64 selected);
 const QuoFinding *quo_rounds_find_named (QuoRun *run);
-guint64 quo_rounds_find_origin (const QuoRounds *self, const QuoFinding *finding);
+guint64 quo_rounds_find_origin (QuoTrace *trace, const QuoFinding *finding);
 gboolean quo_rounds_is_carried (const QuoRounds *self, const QuoEvent *message);
 gboolean quo_rounds_has (const QuoRounds *self, QuoReplay *replay, guint node);
 guint quo_rounds_count (const QuoRounds *self, QuoReplay *replay);

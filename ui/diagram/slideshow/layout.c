@@ -218,7 +218,7 @@ plan_new (const QuoShowSource *source, QuoShowType type, guint n_parts_max, guin
   g_ptr_array_add (self->parts, quo_show_part_new (source, type, 0, source->end));
   quo_each (const QuoShowStep, step, self->steps)
     quo_show_rating_add (&self->rating, self->parts->pdata[0], step->time,
- source->request.told != NULL ? step->told : QUO_SHOW_NO_STEP);
+                         source->request.told != NULL ? step->told : QUO_SHOW_NO_STEP);
   return g_steal_pointer (&self);
 }
 

@@ -27,6 +27,7 @@ typedef struct
   guint32 n_events;    /* that it shows; the next step may show more of the same instant */
   GArray *messages;    /* of guint32: the sends that it draws whole, even if they end later */
   GArray *recalled;    /* of guint32: earlier events that it needs, the main one first; or NULL */
+  guint64 update;      /* the thing that selects the update of an epidemic; or 0 */
   QuoRelevance *levels; /* of a view that is not revealed; or NULL */
 } QuoShowTelling;
 

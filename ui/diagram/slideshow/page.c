@@ -148,7 +148,7 @@ draw_foot (const QuoSlidePage *self, QuoScene *scene, gboolean is_last)
   draw_lines (self, scene, &pen, self->bug_lines, top);
   if (is_last)
     draw_lines (self, scene, &pen, self->ending_lines,
-                top + g_strv_length (self->bug_lines) * pen.size * LINE_SPACING);
+                top + LINE_SPACING * pen.size * g_strv_length (self->bug_lines));
 }
 
 /* Returns the slide. It moves @diagram, and takes over its scale, so that dashes and arrowheads grow

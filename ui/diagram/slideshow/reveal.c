@@ -393,8 +393,13 @@ draw_state (const QuoShowPart *self, const QuoShowCue *cue)
   view.content.to = view.content.from > 0 ? MAX (view.content.to, time) : view.content.to;
   view.interaction.time = time;
   if (cue->told != QUO_SHOW_NO_STEP)
-    view.content.focus
-      = g_array_index (self->source->request.told, QuoShowTelling, cue->told).levels;
+    {
+      const QuoShowTelling *told
+        = &g_array_index (self->source->request.told, QuoShowTelling, cue->told);
+
+      view.content.focus = told->levels;
+      view.content.update = told->update;
+    }
   view.content.hidden |= cue->shows_findings ? 0 : QUO_FIGURE_VERDICT;
   if (quo_diagram_follow (diagram, &view))
     quo_scene_push_clip (scene, 0, 0, self->room.x, self->room.y);

@@ -4,11 +4,12 @@
 
 #include "base/each.h"
 #include "diagram/lesson/beats-private.h"
+#include "diagram/shared/rounds.h"
 #include "diagram/shared/subject.h"
 #include "run/index.h"
 #include "sim/meaning.h"
-#include "sim/scan.h"
 #include "sim/moment.h"
+#include "sim/scan.h"
 #include "sim/step-bounds.h"
 
 /* Returns @time, or the latest up to @limit at which something that @beat tells of happens. With
@@ -69,8 +70,8 @@ find_end (const QuoBeatState *beat, QuoTime time)
   return end;
 }
 
-/* Adds the message that @event is, or else those that its step sends and that arrive. A loss is told
- * only by a sentence about that message. */
+/* Adds the message that @event is, or else those that its step sends. Their loss is the news of a later
+ * slide, so lost ones are added only if no other shows what the step did. */
 static void
 add_messages (GArray *messages, QuoRun *run, guint32 event)
 {
@@ -78,15 +79,18 @@ add_messages (GArray *messages, QuoRun *run, guint32 event)
   gboolean is_message = quo_trace_kind (trace, event) == QUO_EVENT_SEND;
   guint32 first = is_message ? event : quo_sim_step_first (quo_run_sim (run), event);
   guint32 last = is_message ? event : quo_sim_step_last (quo_run_sim (run), event);
+  g_autoptr (GArray) lost = g_array_new (FALSE, FALSE, sizeof (guint32));
+  guint n_before = messages->len;
 
   for (guint32 i = first; i <= last; i++)
     {
       guint32 end = quo_trace_peer (trace, i);
 
-      if (quo_trace_kind (trace, i) == QUO_EVENT_SEND && end != QUO_NO_EVENT
-          && (is_message || quo_trace_kind (trace, end) == QUO_EVENT_DELIVER))
-        g_array_append_val (messages, i);
+      if (quo_trace_kind (trace, i) == QUO_EVENT_SEND && end != QUO_NO_EVENT)
+        g_array_append_val (quo_trace_kind (trace, end) == QUO_EVENT_DELIVER ? messages : lost, i);
     }
+  if (messages->len == n_before)
+    g_array_append_vals (messages, lost->data, lost->len);
 }
 
 /* A broadcast is drawn whole, even if only one of its messages was needed. */
@@ -160,14 +164,38 @@ find_levels (QuoBeatState *beat, const QuoShowTelling *telling)
   return levels;
 }
 
+/* Returns the thing that selects the update that @beat tells of, or 0 for the latest one. */
+static guint64
+find_update (const QuoBeatState *beat)
+{
+  QuoTrace *trace = beat->all->trace;
+
+  if (!quo_declaration_is_about (quo_trace_declaration (trace), QUO_ABOUT_SPREAD))
+    return 0;
+  if (beat->concludes || beat->is_outcome)
+    {
+      const QuoFinding *named = quo_rounds_find_named (beat->all->run);
+
+      return named != NULL ? quo_rounds_find_origin (trace, named) : 0;
+    }
+  if (beat->written == 0)
+    return 0;
+  return quo_thing_id (QUO_THING_EVENT, quo_trace_step (trace, beat->written));
+}
+
 /* Returns the events without which no picture shows the finding of @run. */
 static GArray *
 list_anchored (QuoRun *run, const QuoView *view)
 {
   QuoAnchor anchor = quo_subject_find_anchor (run, view);
+  GArray *events = g_array_new (FALSE, FALSE, sizeof (guint32));
+  const QuoFinding *outcome = quo_run_answer (run)->subject.outcome;
 
-  return g_array_append_vals (g_array_new (FALSE, FALSE, sizeof (guint32)), anchor.events,
-                              anchor.n_events);
+  g_array_append_vals (events, anchor.events, anchor.n_events);
+  /* The sentence of an outcome names its evidence, such as the other of two concurrent events. */
+  if (anchor.has_outcome && outcome != NULL && outcome->event == anchor.events[0])
+    g_array_insert_vals (events, 1, outcome->evidence->data, outcome->evidence->len);
+  return events;
 }
 
 static void
@@ -249,6 +277,7 @@ quo_show_tellings_new (GPtrArray *beats, const QuoView *view, GArray *times)
       QuoShowTelling *telling = &g_array_index (tellings, QuoShowTelling, i);
 
       telling->levels = find_levels (beats->pdata[i], telling);
+      telling->update = find_update (beats->pdata[i]);
     }
   return tellings;
 }

@@ -38,7 +38,7 @@ G_BEGIN_DECLS
 #define QUO_SPACE_CELL 20.0
 #define QUO_SPACE_DISC 13.0
 /* Lanes that are so far apart have room for two rows of cells between them, px. */
-#define QUO_SPACE_TWO_ROWS (2 * (QUO_SPACE_DISC + QUO_SPACE_CELL) + 4)
+#define QUO_SPACE_TWO_ROWS (2 * (QUO_SPACE_DISC + QUO_SPACE_CELL) + 1.5)
 /* Among more arrows, none repeats the vector of its sender. */
 #define QUO_SPACE_PILLS_MAX 4
 /* Two vectors or labels side by side must not look like one, px. */

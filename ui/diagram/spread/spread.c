@@ -238,8 +238,8 @@ static void
 choose_update (QuoSpread *self, const QuoView *view)
 {
   const QuoFinding *finding = find_named_update (self, view);
-  guint64 subject
-    = finding != NULL ? quo_rounds_find_origin (self->rounds, finding) : view->interaction.selected;
+  guint64 subject = finding != NULL ? quo_rounds_find_origin (self->rounds->trace, finding)
+                                    : quo_view_update (view);
 
   if (!quo_rounds_choose (self->rounds, time_shown (self, view), subject))
     return;
