@@ -2,6 +2,7 @@
 
 #include "answer/anchor.h"
 
+#include "answer/concurrency.h"
 #include "answer/problems.h"
 #include "base/each.h"
 
@@ -17,10 +18,14 @@ add_event (QuoAnchor *self, QuoTrace *trace, guint32 event, QuoTime from, QuoTim
   return TRUE;
 }
 
-/* Returns the event in which a client gets the result that @finding is about, or QUO_NO_EVENT. */
+/* Returns the other of two concurrent events, or the event in which a client gets the result that
+ * @finding is about, or QUO_NO_EVENT. */
 static guint32
-find_result (const QuoFinding *finding, QuoRun *run)
+find_counterpart (const QuoFinding *finding, QuoRun *run)
 {
+  if (finding->kind == &quo_kind_concurrent && finding->evidence->len > 0)
+    return g_array_index (finding->evidence, guint32, 0);
+
   g_autoptr (QuoProblems) problems = quo_problems_new_for_model (run, NULL, -1);
   QuoTrace *trace = quo_run_trace (run);
   guint32 call
@@ -33,7 +38,8 @@ find_result (const QuoFinding *finding, QuoRun *run)
 }
 
 /* Returns the outcome and then the rest of the subject, the latest first, from @from to @to or, if that
- * is 0, to the end. An outcome without an event gives way to the worst harm that has one. */
+ * is 0, to the end. An outcome without an event gives way to the worst harm that has one.
+ * Without any, the headline's supplement is the outcome. */
 QuoAnchor
 quo_answer_find_anchor (const QuoAnswer *self, QuoRun *run, QuoTime from, QuoTime to)
 {
@@ -47,9 +53,11 @@ quo_answer_find_anchor (const QuoAnswer *self, QuoRun *run, QuoTime from, QuoTim
     if ((outcome == NULL || outcome->event == QUO_NO_EVENT) && self->asked == NULL
         && quo_finding_is_bad (other))
       outcome = other;
+  if (outcome == NULL && quo_answer_has_clause (self, QUO_CLAUSE_SUPPLEMENT))
+    outcome = self->subject.supplement;
   anchor.has_outcome = outcome != NULL && add_event (&anchor, trace, outcome->event, from, to);
   if (anchor.has_outcome)
-    add_event (&anchor, trace, find_result (outcome, run), from, to);
+    add_event (&anchor, trace, find_counterpart (outcome, run), from, to);
   /* A wait begins with its event. */
   anchor.is_beginning = !anchor.has_outcome || outcome->kind->rank == QUO_CLASS_LIVENESS;
   for (guint i = subject->len; i-- > 0;)

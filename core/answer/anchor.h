@@ -8,7 +8,7 @@
 
 G_BEGIN_DECLS
 
-/* An outcome and its result, and then a subject's cost, outcome, reaction, message and trigger. */
+/* An outcome and its counterpart, and then a subject's cost, outcome, reaction, message and trigger. */
 #define QUO_ANCHOR_MAX (6 + QUO_TRIGGER_MAX)
 
 typedef struct

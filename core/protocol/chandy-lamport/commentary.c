@@ -9,7 +9,7 @@ static const QuoBriefSpec briefs[] = {
     .says = N_ ("{node} counts {amount} as in transit, regardless of the channel's marker"),
     .has_conclusion = TRUE },
   { QUO_BRIEF_OBSTACLE, .note = "caught",
-    .says = N_ ("{amount} arrives before the channel's marker, so it was in transit"),
+    .says = N_ ("{node} handles {amount} before the channel's marker, so it was in transit"),
     .has_conclusion = TRUE },
   { QUO_BRIEF_OBSTACLE, .note = "finished", .bug = "one-marker-ends",
     .says = N_ ("{node} ends its snapshot at the first marker that arrives"),

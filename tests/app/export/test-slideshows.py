@@ -61,9 +61,13 @@ def options_change_the_slides():
         assert pages(COMMIT, option)[-1] != plain[-1], option
 
 
-def with_script(source, *actions):
+def set_script(actions):
     script = [dict(zip(('at', 'do', 'node'), action), **action[3]) for action in actions]
-    return pages(source, '--set=script=' + json.dumps(script))
+    return '--set=script=' + json.dumps(script)
+
+
+def with_script(source, *actions):
+    return pages(source, set_script(actions))
 
 
 def heading(page):
@@ -93,6 +97,26 @@ def a_long_deck_ends_with_both_concurrent_events():
                                    ('8ms', 'local', 'B', {'name': 'jam'}), *sends)
     contains(heading(last), '“tea” and “jam” are concurrent')
     assert {'tea', 'jam'} <= set(texts(last)) and 'tea' not in texts(before)
+
+
+def faults_do_not_push_the_concurrent_events_out_of_the_picture():
+    sends = [(f'{20 + 5 * i}ms', 'send', 'ABC'[i % 3], {'to': 'BCA'[i % 3]}) for i in range(22)]
+    script = [('5ms', 'local', 'A', {'name': 'tea'}), ('8ms', 'local', 'B', {'name': 'jam'}), *sends,
+              *[('160ms', 'pause', node, {'lasts': '5ms'}) for node in 'ABC']]
+    figure = cli('export', CLOCKS, set_script(script), '-f', 'svg', '-o', '-').out
+    for picture in figure, with_script(CLOCKS, *script)[-1]:
+        contains(' '.join(texts(picture)), '“tea” and “jam” are concurrent')
+        assert {'tea', 'jam'} <= set(texts(picture))
+
+
+def a_reason_is_about_the_value_that_is_dropped():
+    writes = [(f'{10 + i}ms', 'update', node, {'value': f'from {node}'})
+              for i, node in enumerate('ABC')]
+    deck = with_script(CLOCKS, *writes, ('20ms', 'send', 'A', {'to': 'C'}),
+                       ('22ms', 'send', 'B', {'to': 'C'}), ('60ms', 'send', 'C', {'to': 'B'}),
+                       ('100ms', 'update', 'B', {'value': 'all'}), ('120ms', 'send', 'B', {'to': 'C'}))
+    dropping, = [heading(page) for page in deck if heading(page).startswith('C drops')]
+    tap.same(len(set(re.findall('“(.*?)”', dropping))), 1)
 
 
 def a_gossip_slide_draws_the_update_that_it_counts():
@@ -169,6 +193,8 @@ sys.exit(run_claims('/app/slideshows', [
     the_last_sequence_of_the_commit_starter_is_whole_and_legible,
     a_slide_has_the_vector_that_it_quotes,
     a_long_deck_ends_with_both_concurrent_events,
+    faults_do_not_push_the_concurrent_events_out_of_the_picture,
+    a_reason_is_about_the_value_that_is_dropped,
     a_gossip_slide_draws_the_update_that_it_counts,
     a_vote_is_drawn_even_if_it_will_be_lost,
     slides_have_the_lamport_timestamps_that_were_switched_on,

@@ -143,8 +143,16 @@ marks_finding (QuoScene *slide, const PictureMark *mark)
              || strstr (mark->text, "stale") != NULL || strstr (mark->text, "violated") != NULL);
 }
 
+static gboolean
+arrives (QuoTrace *trace, guint32 event)
+{
+  return quo_trace_kind (trace, event) == QUO_EVENT_SEND
+         && quo_trace_peer (trace, event) != QUO_NO_EVENT
+         && quo_trace_kind (trace, quo_trace_peer (trace, event)) == QUO_EVENT_DELIVER;
+}
+
 /* Whether a slide up to @nth tells of the message @send, or of the step that sends it. That slide
- * draws the message whole. */
+ * draws the message whole, but a lost one only if none of the step arrives. */
 static gboolean
 is_announced (const Case *self, guint32 send, guint nth)
 {
@@ -153,16 +161,19 @@ is_announced (const Case *self, guint32 send, guint nth)
   if (quo_trace_kind (self->trace, send) != QUO_EVENT_SEND)
     return FALSE;
 
-  gboolean arrives
-    = quo_trace_peer (self->trace, send) != QUO_NO_EVENT
-      && quo_trace_kind (self->trace, quo_trace_peer (self->trace, send)) == QUO_EVENT_DELIVER;
+  gboolean has_arrival = FALSE;
+
+  for (guint32 i = quo_sim_step_first (sim, send); i <= quo_sim_step_last (sim, send); i++)
+    has_arrival |= arrives (self->trace, i);
+
+  gboolean shows_step = arrives (self->trace, send) || !has_arrival;
 
   quo_each_pointer (const QuoRunMoment, moment, quo_run_narrate (self->run, NULL)->moments)
     quo_each (const guint32, event, moment->events)
       {
         gboolean is_named
           = *event == send
-            || (arrives && quo_sim_step_first (sim, *event) == quo_sim_step_first (sim, send));
+            || (shows_step && quo_sim_step_first (sim, *event) == quo_sim_step_first (sim, send));
 
         if (is_named && find_telling (self, moment->text, 0) <= nth)
           return quo_trace_time (self->trace, send) <= find_next_step (self, nth);

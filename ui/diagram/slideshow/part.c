@@ -57,8 +57,12 @@ make_told_figure (const QuoShowSource *self)
   if (request->events == NULL || (still->story->is_short && has_messages (still, request->events)))
     return g_steal_pointer (&still);
 
-  g_autoptr (GArray) kept = g_array_copy (request->events);
+  g_autoptr (GArray) kept = g_array_new (FALSE, FALSE, sizeof (guint32));
 
+  /* The bands and chips of a whole figure already state what its notes would. */
+  quo_each (const guint32, event, request->events)
+    if (!still->story->is_short || quo_trace_kind (self->trace, *event) == QUO_EVENT_SEND)
+      g_array_append_vals (kept, event, 1);
   quo_each (const QuoStoryEvent, told, still->story->events)
     g_array_append_val (kept, told->event);
   view.content.to = self->end;

@@ -179,6 +179,20 @@ make_view (QuoSlideshow *self)
   return view;
 }
 
+/* A timer's step may have no other mark than its messages, as when it repeats a decision. */
+static void
+add_timed_sends (GArray *events, QuoRun *run, guint32 event)
+{
+  QuoTrace *trace = quo_run_trace (run);
+  guint32 step = quo_trace_step (trace, event);
+
+  if (step >= quo_trace_length (trace) || quo_trace_kind (trace, step) != QUO_EVENT_TIMEOUT)
+    return;
+  for (guint32 i = step; i < quo_trace_length (trace) && quo_trace_step (trace, i) == step; i++)
+    if (quo_trace_kind (trace, i) == QUO_EVENT_SEND)
+      g_array_append_val (events, i);
+}
+
 /* Returns the events that the lanes must draw. Captions leave those of the generated steps, so that
  * they change no mark. */
 static GArray *
@@ -201,6 +215,7 @@ list_told_events (QuoSlideshow *self)
         g_array_append_val (events, *event);
         if (quo_trace_kind (self->beats->trace, *event) == QUO_EVENT_DELIVER)
           g_array_append_val (events, cause);
+        add_timed_sends (events, run, *event);
       }
   return events;
 }

@@ -188,14 +188,9 @@ static GArray *
 list_anchored (QuoRun *run, const QuoView *view)
 {
   QuoAnchor anchor = quo_subject_find_anchor (run, view);
-  GArray *events = g_array_new (FALSE, FALSE, sizeof (guint32));
-  const QuoFinding *outcome = quo_run_answer (run)->subject.outcome;
 
-  g_array_append_vals (events, anchor.events, anchor.n_events);
-  /* The sentence of an outcome names its evidence, such as the other of two concurrent events. */
-  if (anchor.has_outcome && outcome != NULL && outcome->event == anchor.events[0])
-    g_array_insert_vals (events, 1, outcome->evidence->data, outcome->evidence->len);
-  return events;
+  return g_array_append_vals (g_array_new (FALSE, FALSE, sizeof (guint32)), anchor.events,
+                              anchor.n_events);
 }
 
 static void

@@ -360,9 +360,10 @@ static gboolean
 is_in_the_way (const Placing *self, const Item *receipt, const Item *item)
 {
   const guint *lane_of = self->survey->self->lanes.lane_of;
-  gboolean has_arrow
-    = receipt->peer != G_MAXUINT && receipt->node != G_MAXUINT && receipt->peer != receipt->node
-      && quo_trace_kind (self->survey->self->trace, receipt->event) == QUO_EVENT_DELIVER;
+  QuoEventKind kind = quo_trace_kind (self->survey->self->trace, receipt->event);
+  gboolean has_arrow = receipt->peer != G_MAXUINT && receipt->node != G_MAXUINT
+                       && receipt->peer != receipt->node
+                       && (kind == QUO_EVENT_DELIVER || kind == QUO_EVENT_LOSE);
 
   if (item->disc == 0 || !has_arrow)
     return FALSE;
