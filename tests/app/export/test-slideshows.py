@@ -101,8 +101,8 @@ def a_long_deck_ends_with_both_concurrent_events():
 
 def faults_do_not_push_the_concurrent_events_out_of_the_picture():
     sends = [(f'{20 + 5 * i}ms', 'send', 'ABC'[i % 3], {'to': 'BCA'[i % 3]}) for i in range(22)]
-    script = [('5ms', 'local', 'A', {'name': 'tea'}), ('8ms', 'local', 'B', {'name': 'jam'}), *sends,
-              *[('160ms', 'pause', node, {'lasts': '5ms'}) for node in 'ABC']]
+    script = [('5ms', 'local', 'A', {'name': 'tea'}), ('8ms', 'local', 'B', {'name': 'jam'}),
+              *sends, *[('160ms', 'pause', node, {'lasts': '5ms'}) for node in 'ABC']]
     figure = cli('export', CLOCKS, set_script(script), '-f', 'svg', '-o', '-').out
     for picture in figure, with_script(CLOCKS, *script)[-1]:
         contains(' '.join(texts(picture)), '“tea” and “jam” are concurrent')
@@ -114,7 +114,8 @@ def a_reason_is_about_the_value_that_is_dropped():
               for i, node in enumerate('ABC')]
     deck = with_script(CLOCKS, *writes, ('20ms', 'send', 'A', {'to': 'C'}),
                        ('22ms', 'send', 'B', {'to': 'C'}), ('60ms', 'send', 'C', {'to': 'B'}),
-                       ('100ms', 'update', 'B', {'value': 'all'}), ('120ms', 'send', 'B', {'to': 'C'}))
+                       ('100ms', 'update', 'B', {'value': 'all'}),
+                       ('120ms', 'send', 'B', {'to': 'C'}))
     dropping, = [heading(page) for page in deck if heading(page).startswith('C drops')]
     tap.same(len(set(re.findall('“(.*?)”', dropping))), 1)
 
