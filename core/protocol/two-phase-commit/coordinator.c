@@ -151,8 +151,9 @@ ask_for_votes (QuoNode           *node,
   g_assert (transaction->votes.n_marked == 0);
 
   quo_commit_set_phase (node, &state->site, &transaction->base, PHASE_WAITING);
-  if (quo_2pc_n_participants (node) > 0)
-    QUO_DID (node, RULE_ASK_FOR_VOTES, quo_2pc_n_participants (node));
+  QUO_DID (node, RULE_ASK_FOR_VOTES, quo_2pc_n_participants (node));
+  if (quo_2pc_n_participants (node) == 0)
+    QUO_DID (node, RULE_NOBODY_TO_ASK);
   quo_node_send_others (node, MESSAGE_PREPARE, &fields);
   quo_commit_show_votes (node, transaction->id, &transaction->votes, 0, 0);
 

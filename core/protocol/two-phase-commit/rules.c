@@ -141,6 +141,10 @@ const QuoRuleSpec quo_2pc_rules[N_RULES] = {
                 "participant|# participants}"),
     .source = GRAY,
   },
+  [RULE_NOBODY_TO_ASK] = {
+    .parent = RULE_ASK_FOR_VOTES,
+    .says = N_ ("{node} needs no votes on T{id}: it has no participants"),
+  },
   [RULE_LATE_VOTE] = { .id = "late-vote",
     .kind = QUO_RULE_TEST,
     .line = N_ ("*if* I am not waiting for votes on it: stop"),
