@@ -245,8 +245,11 @@ check_independent_of_words (QuoRun *run)
                                "Read repair, renewals, heartbeats, votes and atomicity", NULL);
   g_autoptr (QuoRun) other = scenario_run (scenario);
   QuoTrace *trace = quo_run_trace (other);
+  /* This option lists the voters by their names, which must therefore stay. */
+  g_autofree char *members = quo_scenario_value_text (scenario, "/options/members");
+  guint first = members != NULL ? quo_trace_n_nodes (trace) : 0;
 
-  for (guint i = 0; i < quo_trace_n_nodes (trace) + quo_trace_n_clients (trace); i++)
+  for (guint i = first; i < quo_trace_n_nodes (trace) + quo_trace_n_clients (trace); i++)
     {
       g_autofree char *name = g_strdup_printf ("a-participant-with-a-very-long-name-%u", 99 - i);
 
