@@ -427,7 +427,7 @@ quo_timetable_at (QuoTimetable *self, double share)
 {
   double seconds = share * quo_timetable_duration (self), held = 0;
   const Hold *said = NULL;
-  QuoTime time = self->from;
+  QuoTime time = self->from, next_hold = self->to;
   gboolean is_held = FALSE;
 
   quo_each (const Hold, hold, self->holds)
@@ -438,11 +438,14 @@ quo_timetable_at (QuoTimetable *self, double share)
         held += hold->seconds;
         is_held = seconds < hold->start + hold->seconds;
       }
+    else
+      next_hold = MIN (next_hold, hold->time);
   if (!is_held && share > 0)
     {
       QuoTime moved = quo_pace_time_at (self->motion, MAX (seconds - held, 0));
 
-      time = MAX (time, moved);
+      /* Rounding must not carry the motion past a hold that is still to come. */
+      time = MAX (time, MIN (moved, next_hold));
     }
   if (said != NULL && said->is_pause
       && quo_playback_sentence (self->playback, time, NULL) != said->sentence)

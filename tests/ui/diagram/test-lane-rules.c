@@ -402,6 +402,29 @@ ends_whole (GPtrArray *slides, QuoScene *still)
   return ends_with (slides, still);
 }
 
+/* A later page can repeat nearly all of the first one, but it moves the arrows. */
+static gboolean
+is_one_page (GPtrArray *slides)
+{
+  g_autoptr (GArray) last = picture_list (slides->pdata[slides->len - 1], QUO_LANDMARK_MESSAGE);
+
+  quo_each_pointer (QuoScene, slide, slides)
+    {
+      g_autoptr (GArray) arrows = picture_list (slide, QUO_LANDMARK_MESSAGE);
+
+      quo_each (const PictureMark, arrow, arrows)
+        {
+          const PictureMark *kept = find_arrow (last, arrow->event);
+
+          if (deck_is_complete_arrow (arrow)
+              && (kept == NULL
+                  || hypot (kept->tail.x - arrow->tail.x, kept->tail.y - arrow->tail.y) > 1))
+            return FALSE;
+        }
+    }
+  return TRUE;
+}
+
 static void
 check_wholeness (const Trial *self)
 {
@@ -412,7 +435,7 @@ check_wholeness (const Trial *self)
   g_autoptr (GPtrArray) small = deck_draw (self->run, self->view, 14, &warning);
 
   picture_count ("decks of several pages", 1);
-  CHECK (self, warning != NULL || !ends_whole (small, self->still),
+  CHECK (self, warning != NULL || !ends_whole (small, self->still) || !is_one_page (small),
          "the deck has several pages, but fits at 14 px");
 }
 

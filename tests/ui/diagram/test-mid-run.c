@@ -177,6 +177,20 @@ find_nearest (const Frame *frame, QuoPoint at, gboolean minds_walls)
   return nearest;
 }
 
+/* Whether @text begins with the role of @node. If another server takes a node without a vote for a
+ * voter, either of them may be behind, so it can also be a follower. */
+static gboolean
+names_role (const Frame *frame, guint node, const char *text)
+{
+  const char *role = find_role (frame, node);
+  gboolean has_no_vote = g_str_equal (role, "learner") || g_str_equal (role, "not a member");
+
+  for (guint other = 0; has_no_vote && other < frame->n_nodes; other++)
+    if (has_bit (frame->known[other].voters, node) && g_str_has_prefix (text, "follower"))
+      return TRUE;
+  return g_str_has_prefix (text, role);
+}
+
 static void
 check_roles (const Frame *frame)
 {
@@ -186,9 +200,10 @@ check_roles (const Frame *frame)
   for (guint node = 0; node < frame->n_nodes; node++)
     if (is_up (frame, node))
       {
-        g_autofree char *role = g_strconcat (": ", find_role (frame, node), NULL);
+        const char *label = quo_scene_get_id_label (frame->scene, node_id (node));
 
-        g_assert_nonnull (strstr (quo_scene_get_id_label (frame->scene, node_id (node)), role));
+        if (!names_role (frame, node, strstr (label, ": ") + strlen (": ")))
+          g_error ("node %u is a %s, but is named “%s”", node, find_role (frame, node), label);
       }
   for (guint i = 0; i < quo_scene_get_n_items (frame->scene); i++)
     {
@@ -201,7 +216,7 @@ check_roles (const Frame *frame)
       guint node = id != 0 ? (guint) quo_thing_index (id)
                            : find_nearest (frame, center_of (frame, i), FALSE);
 
-      if (!g_str_has_prefix (text, find_role (frame, node)))
+      if (!names_role (frame, node, text))
         g_error ("node %u is a %s, but is labelled “%s”", node, find_role (frame, node), text);
       count_found (frame, "spare servers", g_str_has_prefix (text, "not a member"));
       count_found (frame, "learners", g_str_has_prefix (text, "learner"));
