@@ -335,6 +335,14 @@ quo_draft_disk_file (QuoDraft *self)
   return PRIVATE (self)->disk;
 }
 
+/* Returns the name of the file that was opened or imported, or NULL. */
+static char *
+find_file_name (QuoDraftPrivate *priv)
+{
+  return priv->disk != NULL ? quo_disk_display_name (quo_disk_file_file (priv->disk))
+                            : g_strdup (priv->source_name);
+}
+
 /**
  * quo_draft_title:
  *
@@ -351,9 +359,41 @@ quo_draft_title (QuoDraft *self)
 
   if (title != NULL && *title != '\0')
     return g_strdup (title);
-  if (priv->disk != NULL)
-    return quo_disk_display_name (quo_disk_file_file (priv->disk));
-  return g_strdup (priv->source_name != NULL ? priv->source_name : _ (priv->kind->untitled));
+
+  char *file_name = find_file_name (priv);
+
+  return file_name != NULL ? file_name : g_strdup (_ (priv->kind->untitled));
+}
+
+static gboolean
+remove_suffix (char *name, const char *suffix)
+{
+  if (suffix == NULL || !g_str_has_suffix (name, suffix) || g_str_equal (name, suffix))
+    return FALSE;
+  name[strlen (name) - strlen (suffix)] = '\0';
+  return TRUE;
+}
+
+/**
+ * quo_draft_stem:
+ *
+ * Returns: (transfer full): what the name of an exported file begins with. This is the title,
+ *   which loses its suffixes if it is the name of the draft's file.
+ */
+char *
+quo_draft_stem (QuoDraft *self)
+{
+  g_return_val_if_fail (QUO_IS_DRAFT (self), NULL);
+
+  g_autofree char *file_name = find_file_name (PRIVATE (self));
+  char *stem = quo_draft_title (self);
+
+  if (g_strcmp0 (stem, file_name) != 0)
+    return stem;
+  remove_suffix (stem, ".gz");
+  if (!remove_suffix (stem, PRIVATE (self)->kind->suffix))
+    remove_suffix (stem, strrchr (stem, '.'));
+  return stem;
 }
 
 /**

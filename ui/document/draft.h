@@ -72,6 +72,7 @@ gpointer              quo_draft_content     (QuoDraft             *self);
 GFile                *quo_draft_file        (QuoDraft             *self);
 QuoDiskFile          *quo_draft_disk_file   (QuoDraft             *self);
 char                 *quo_draft_title       (QuoDraft             *self);
+char                 *quo_draft_stem        (QuoDraft             *self);
 
 void                  quo_draft_import      (QuoDraft             *self,
                                              const QuoContentKind *kind,

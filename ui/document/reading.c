@@ -68,7 +68,7 @@ show_loaded (QuoDocument *self, const QuoLoaded *loaded, GFile *file,
   if (loaded->scenario != NULL)
     quo_draft_import (QUO_DRAFT (self), &quo_scenario_content, loaded->scenario, file);
   else
-    quo_draft_set (QUO_DRAFT (self), &quo_run_content, loaded->run, NULL);
+    quo_draft_import (QUO_DRAFT (self), &quo_run_content, loaded->run, file);
   g_set_object (&self->source, file);
 }
 

@@ -108,10 +108,11 @@ on_file_chosen (GFile *file, gpointer user_data)
 void
 quo_window_export_drawing (QuoWindow *self)
 {
-  g_autofree char *title = quo_window_place (self) == QUO_PLACE_STRATEGY
-                             ? quo_draft_title (quo_window_draft (self))
-                             : g_strdup (gtk_label_get_text (self->title_label));
-  g_autofree char *name = g_strconcat (title, ".svg", NULL);
+  QuoPlace place = quo_window_place (self);
+  g_autofree char *stem = place == QUO_PLACE_STRATEGY || place == QUO_PLACE_HISTORY
+                            ? quo_draft_stem (quo_window_draft (self))
+                            : g_strdup (gtk_label_get_text (self->title_label));
+  g_autofree char *name = g_strconcat (stem, ".svg", NULL);
 
   quo_file_chooser_show (quo_file_chooser_new (GTK_WINDOW (self),
                                                _ ("Export as SVG, PNG or PDF"),

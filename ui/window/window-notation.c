@@ -74,8 +74,8 @@ quo_window_on_export_notation (GSimpleAction *action, GVariant *parameter, gpoin
 {
   QuoWindow *self = user_data;
   QuoNotation notation = find_notation (g_variant_get_string (parameter, NULL));
-  g_autofree char *title = quo_draft_title (QUO_DRAFT (self->document));
-  g_autofree char *name = g_strconcat (title, quo_notation_suffixes[notation], NULL);
+  g_autofree char *stem = quo_draft_stem (QUO_DRAFT (self->document));
+  g_autofree char *name = g_strconcat (stem, quo_notation_suffixes[notation], NULL);
   Request request = { self, quo_notation_ids[notation] };
 
   quo_file_chooser_show (

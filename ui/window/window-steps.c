@@ -288,8 +288,8 @@ quo_window_on_export_steps (GSimpleAction *action, GVariant *parameter, gpointer
 {
   QuoWindow *self = user_data;
   Choice choice = { self, g_str_equal (g_action_get_name (G_ACTION (action)), "export-course") };
-  g_autofree char *title = !choice.is_course ? quo_draft_title (QUO_DRAFT (self->document)) : NULL;
-  g_autofree char *name = title != NULL ? g_strconcat (title, SUFFIX, NULL) : NULL;
+  g_autofree char *stem = !choice.is_course ? quo_draft_stem (QUO_DRAFT (self->document)) : NULL;
+  g_autofree char *name = stem != NULL ? g_strconcat (stem, SUFFIX, NULL) : NULL;
   GtkFileChooserNative *chooser
     = quo_file_chooser_new (GTK_WINDOW (self), _ ("Export"), _ ("_Export"), name);
 

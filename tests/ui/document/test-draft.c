@@ -164,6 +164,36 @@ changes_are_found_again (Fixture *fixture, gconstpointer data)
   quo_journal_end (found);
 }
 
+static void
+the_stem_lacks_the_suffixes_of_a_file (Fixture *fixture, gconstpointer data)
+{
+  static const struct
+  {
+    const char *title, *file, *stem;
+  } cases[] = {
+    { "", "w1.quorate.json", "w1" },     { "", "v1.2.quorate.json", "v1.2" },
+    { "", "w1.json", "w1" },             { "", "w1.quorate.json.gz", "w1" },
+    { "", ".hidden", ".hidden" },        { "", "plain", "plain" },
+    { "run.jsonl", "run.jsonl", "run" }, { "Week 1.2", "w1.quorate.json", "Week 1.2" },
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autofree char *text = g_strdup_printf (
+        "{\"quorate\": 1, \"title\": \"%s\", \"protocol\": \"raft\", \"nodes\": [\"A\"]}",
+        cases[i].title);
+      g_autoptr (QuoScenario) scenario = quo_scenario_new_from_data ("x", text, strlen (text), NULL);
+      g_autoptr (GFile) file = g_file_new_build_filename (fixture->folder, cases[i].file, NULL);
+
+      g_assert_nonnull (scenario);
+      quo_draft_import (fixture->draft, &quo_scenario_content, scenario, file);
+
+      g_autofree char *stem = quo_draft_stem (fixture->draft);
+
+      g_assert_cmpstr (stem, ==, cases[i].stem);
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -177,6 +207,7 @@ main (int argc, char **argv)
     { "wrong-file-leaves-all-as-it-was", wrong_file_leaves_all_as_it_was },
     { "incidental-edits-alone-need-no-saving", incidental_edits_alone_need_no_saving },
     { "changes-are-found-again", changes_are_found_again },
+    { "the-stem-lacks-the-suffixes-of-a-file", the_stem_lacks_the_suffixes_of_a_file },
   };
 
   g_test_init (&argc, &argv, NULL);

@@ -383,6 +383,47 @@ rewording_is_applied_or_abandoned (Fixture *fixture, gconstpointer data)
 }
 
 static void
+typing_on_a_row_rewords_it (Fixture *fixture, gconstpointer data)
+{
+  open_raft (fixture);
+
+  GtkWidget *dialog = open_slides (fixture);
+
+  hands_click (row_of (dialog, VICTORY));
+  hands_press (dialog, "ctrl+b");
+  g_assert_false (gtk_widget_get_mapped (find_widget (row_of (dialog, VICTORY), GTK_TYPE_ENTRY)));
+  type_text (dialog, "Two votes suffice.");
+  hands_press (dialog, "Return");
+  close_dialog (fixture, dialog);
+  g_assert_cmpstr (quo_scenario_story (quo_document_scenario (fixture->document), 0)->text, ==,
+                   "Two votes suffice.");
+}
+
+/* Accepts the name that the file chooser suggests, which must be @expected. */
+static void
+check_suggested_name (Fixture *fixture, const char *expected)
+{
+  hands_click (control (open_slides (fixture), "export_button"));
+
+  g_autofree char *path = prepare_chooser (fixture);
+  g_autofree char *name = g_path_get_basename (path);
+
+  g_assert_cmpstr (name, ==, expected);
+  accept_chooser ();
+  wait_until (find_window (QUO_TYPE_EXPORT_DIALOG) == NULL);
+}
+
+static void
+the_deck_has_the_title_or_the_stem_of_its_file (Fixture *fixture, gconstpointer data)
+{
+  open_raft (fixture);
+  edit_value (fixture, "/title", "\"Lecture 1.2\"");
+  check_suggested_name (fixture, "Lecture 1.2.pdf");
+  edit_value (fixture, "/title", "\"\"");
+  check_suggested_name (fixture, "raft.pdf");
+}
+
+static void
 each_change_is_undone_and_redone (Fixture *fixture, gconstpointer data)
 {
   open_raft (fixture);
@@ -514,6 +555,9 @@ main (int argc, char **argv)
     { "a-time-range-renumbers-the-steps", a_time_range_renumbers_the_steps, AS_USER },
     { "changes-reach-the-file-and-the-export", changes_reach_the_file_and_the_export, AS_USER },
     { "rewording-is-applied-or-abandoned", rewording_is_applied_or_abandoned, AS_USER },
+    { "typing-on-a-row-rewords-it", typing_on_a_row_rewords_it, AS_USER },
+    { "the-deck-has-the-title-or-the-stem-of-its-file",
+      the_deck_has_the_title_or_the_stem_of_its_file, AS_USER },
     { "each-change-is-undone-and-redone", each_change_is_undone_and_redone, AS_USER },
     { "an-outdated-caption-is-kept-or-removed", an_outdated_caption_is_kept_or_removed, AS_USER },
     { "the-first-outdated-caption-is-in-sight", the_first_outdated_caption_is_in_sight, AS_USER },

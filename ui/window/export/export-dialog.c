@@ -295,10 +295,10 @@ needs_folder (QuoExportDialog *self)
 static void
 on_export (QuoExportDialog *self)
 {
-  g_autofree char *title = quo_draft_title (QUO_DRAFT (self->document));
+  g_autofree char *stem = quo_draft_stem (QUO_DRAFT (self->document));
   g_autofree char *name
-    = self->is_in_steps ? g_strconcat (title, ".", quo_export_form_suffix (self), NULL) :
-      g_strdup_printf ("%s – %s.%s", title, quo_export_form_name (self),
+    = self->is_in_steps ? g_strconcat (stem, ".", quo_export_form_suffix (self), NULL) :
+      g_strdup_printf ("%s – %s.%s", stem, quo_export_form_name (self),
                        quo_export_form_suffix (self));
   gboolean is_folder = needs_folder (self);
   GtkFileChooserNative *chooser = quo_file_chooser_new (GTK_WINDOW (self), _ ("Export"),

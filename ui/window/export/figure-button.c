@@ -93,8 +93,8 @@ quo_figure_button_clicked (GtkButton *button)
 {
   QuoFigureButton *self = QUO_FIGURE_BUTTON (button);
   GtkRoot *window = gtk_widget_get_root (GTK_WIDGET (self));
-  g_autofree char *title = quo_draft_title (QUO_DRAFT (self->document));
-  g_autofree char *name = g_strconcat (title, ".svg", NULL);
+  g_autofree char *stem = quo_draft_stem (QUO_DRAFT (self->document));
+  g_autofree char *name = g_strconcat (stem, ".svg", NULL);
 
   quo_file_chooser_show (quo_file_chooser_new (GTK_WINDOW (window), _ ("Export"), _ ("_Export"),
                                                name),

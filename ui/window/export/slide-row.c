@@ -4,6 +4,7 @@
 
 #include "widget/names.h"
 #include "widget/parts.h"
+#include "widget/primary-key.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -89,6 +90,31 @@ on_entry_key (QuoSlideRow *self, guint key, guint code, GdkModifierType state)
   gtk_editable_set_text (GTK_EDITABLE (self->entry), self->editable);
   on_entry_activated (self);
   return TRUE;
+}
+
+/* Space is left out, because it activates the row or its focused control. */
+static gboolean
+begins_text (guint key, GdkModifierType state)
+{
+  gboolean is_shortcut = (state & (quo_primary_mask () | GDK_CONTROL_MASK | GDK_ALT_MASK)) != 0;
+  gboolean is_accent = key >= GDK_KEY_dead_grave && key <= GDK_KEY_dead_greek;
+
+  return !is_shortcut && (is_accent || g_unichar_isgraph (gdk_keyval_to_unicode (key)));
+}
+
+/* Typing on the row replaces its sentence, from the first character on. */
+static gboolean
+on_row_key (GtkEventControllerKey *keys,
+            guint key,
+            guint code,
+            GdkModifierType state,
+            QuoSlideRow *self)
+{
+  if (self->editable == NULL || is_editing (self) || !begins_text (key, state))
+    return FALSE;
+  quo_slide_row_reword (self);
+  return gtk_event_controller_key_forward (keys, GTK_WIDGET (gtk_editable_get_delegate (
+                                                   GTK_EDITABLE (self->entry))));
 }
 
 static void
@@ -177,8 +203,11 @@ static void
 quo_slide_row_init (QuoSlideRow *self)
 {
   GtkWidget *box = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 8);
+  GtkEventController *keys = gtk_event_controller_key_new ();
 
   self->slide = -1;
+  g_signal_connect (keys, "key-pressed", G_CALLBACK (on_row_key), self);
+  gtk_widget_add_controller (GTK_WIDGET (self), keys);
   /* Otherwise Enter would start the export. */
   gtk_widget_set_receives_default (GTK_WIDGET (self), TRUE);
   self->check = quo_box_add (box, g_object_new (GTK_TYPE_CHECK_BUTTON, "valign", GTK_ALIGN_START,
