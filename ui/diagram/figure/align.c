@@ -215,6 +215,18 @@ fix_operations (QuoFigureRow *row, const QuoLaneMap *guide)
     }
 }
 
+/* The operations take precedence over even slopes, so the distances that spacing requires for those
+ * are dropped. Arranging requires them again, if room is left. */
+static void
+space_loosely (QuoFigureRow *row, QuoPoint room)
+{
+  g_autoptr (GArray) needed = g_array_copy (row->pairs);
+
+  quo_figure_space (row, room);
+  g_array_set_size (row->pairs, 0);
+  g_array_append_vals (row->pairs, needed->data, needed->len);
+}
+
 static gboolean
 has_all_labels (const QuoFigureRow *row)
 {
@@ -239,7 +251,7 @@ try_row (QuoFigureContent *figure, const QuoLaneMap *guide, gboolean moves_all)
 
   if (row->size.x > pin->size.x)
     return NULL;
-  quo_figure_space (row, pin->size);
+  space_loosely (row, pin->size);
   fix_operations (row, guide);
   quo_figure_arrange (row, pin->size, EFFORT);
   if (row->size.x > pin->size.x + 1 || row->size.y > pin->size.y + EXCESS_HEIGHT)
