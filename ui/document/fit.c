@@ -30,7 +30,8 @@ is_activity (QuoRun *run, guint32 event)
   return quo_relevance_level (levels, event) == QUO_LEVEL_SUBJECT;
 }
 
-/* Returns the time of the last caption, or event that is more than periodic traffic. */
+/* Returns the time of the last caption, or event that is more than periodic traffic. An outdated
+ * caption counts too, since the user can still go to it. */
 static QuoTime
 find_last_activity (QuoRun *run)
 {
@@ -42,8 +43,8 @@ find_last_activity (QuoRun *run)
   QuoTime last = end > 0 ? quo_trace_time (quo_run_trace (run), end - 1) : 0;
 
   for (guint i = 0; i < quo_scenario_n_story (quo_run_scenario (run)); i++)
-    if (quo_run_story (run, i)->at <= quo_run_end (run))
-      last = MAX (last, quo_run_story (run, i)->at);
+    if (quo_run_step_place (run, i) <= quo_run_end (run))
+      last = MAX (last, quo_run_step_place (run, i));
   return last;
 }
 
