@@ -2,6 +2,8 @@
 
 /* The narration and the selected model decide what the panes label. */
 
+#include "document/step-edits.h"
+
 #include "fixture.h"
 
 #define MS QUO_MILLISECOND
@@ -147,6 +149,14 @@ a_selected_model_replaces_the_step (Fixture *fixture, gconstpointer data)
 }
 
 static void
+keep_captions (Fixture *fixture)
+{
+  quo_document_keep_all_captions (fixture->document);
+  quo_document_wait_for_verdicts (fixture->document);
+}
+
+/* An outdated step directs nothing until it is kept. */
+static void
 the_focus_follows_an_edit (Fixture *fixture, gconstpointer data)
 {
   GtkWidget *window = GTK_WIDGET (fixture->window);
@@ -155,12 +165,15 @@ the_focus_follows_an_edit (Fixture *fixture, gconstpointer data)
   quo_run_page_show_step (quo_window_page (fixture->window), 1);
   gtk_widget_activate_action (window, "win.act", "s", "{\"do\": \"crash\", \"node\": \"B\"}");
   quo_document_wait_for_verdicts (fixture->document);
+  g_assert_null (quo_canvas_view (quo_diagram_view_canvas (view_at (fixture, 1)))->content.focus);
+  keep_captions (fixture);
   g_assert_true (labels_heartbeat (fixture));
 
-  /* Without A, the narrated election never happens, but the user's step still applies. */
+  /* Without A, the narrated election never happens, but a kept step still applies. */
   quo_document_set_time (fixture->document, 0);
   gtk_widget_activate_action (window, "win.act", "s", "{\"do\": \"crash\", \"node\": \"A\"}");
   quo_document_wait_for_verdicts (fixture->document);
+  keep_captions (fixture);
   quo_run_page_show_step (quo_window_page (fixture->window), 1);
   g_assert_nonnull (
     quo_canvas_view (quo_diagram_view_canvas (view_at (fixture, 1)))->content.focus);

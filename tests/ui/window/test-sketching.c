@@ -425,11 +425,27 @@ a_change_of_protocol_lists_what_it_removed (Fixture *fixture, gconstpointer data
   gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.edit-part", "s", "options");
   assert_value (fixture, "title", "Raft");
   g_assert_true (enter (fixture, "/protocol", "quorum-store"));
-  assert_value (fixture, "title", NULL);
+  assert_value (fixture, "title", "Raft");
   wait_until (shows (fixture->window, "“heartbeat-interval”\n• the action “"));
   assert_value (fixture, "script.0.do", "write");
   assert_value (fixture, "script.1.do", "read");
   starter_check_edits (fixture, 1);
+}
+
+/* A copy keeps its title, which may be its author's. That of the starter itself names the protocol. */
+static void
+a_starter_loses_its_title_with_its_protocol (Fixture *fixture, gconstpointer data)
+{
+  g_autofree char *path
+    = g_build_filename (g_getenv ("QUORATE_DATA_DIR"), "start", "raft.quorate.json", NULL);
+  g_autoptr (GFile) file = g_file_new_for_path (path);
+
+  open_paused (fixture, file);
+  go_to_page (fixture, "simulation");
+  gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.edit-part", "s", "options");
+  g_assert_cmpstr (quo_scenario_title (scenario_of (fixture)), !=, "");
+  g_assert_true (enter (fixture, "/protocol", "quorum-store"));
+  assert_value (fixture, "title", NULL);
 }
 
 static void
@@ -495,6 +511,7 @@ main (int argc, char **argv)
     { "an-invalid-value-changes-nothing", an_invalid_value_changes_nothing },
     { "an-edit-without-effect-says-why", an_edit_without_effect_says_why },
     { "a-change-of-protocol-lists-what-it-removed", a_change_of_protocol_lists_what_it_removed },
+    { "a-starter-loses-its-title-with-its-protocol", a_starter_loses_its_title_with_its_protocol },
     { "a-dropped-figure-is-named", a_dropped_figure_is_named, AS_USER },
     { "a-duration-of-the-user-stays", a_duration_of_the_user_stays },
   };
