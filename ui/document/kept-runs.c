@@ -6,7 +6,7 @@
 #include "document/investigation.h"
 #include "document/preview.h"
 #include "document/job.h"
-#include "story/lifelines.h"
+#include "document/same-run.h"
 
 /* More would not be told apart. */
 #define KEPT_RUNS_MAX 50
@@ -75,7 +75,7 @@ find (QuoKeptRuns *self, QuoScenario *scenario)
 {
   for (guint i = 0; i < self->runs->len; i++)
     if (nth_kept (self, i)->scenario == scenario
-        || quo_lifelines_alone_differ (nth_kept (self, i)->scenario, scenario))
+        || quo_only_presentation_differs (nth_kept (self, i)->scenario, scenario))
       return (int) i;
   return -1;
 }
@@ -205,7 +205,7 @@ on_scenario (QuoKeptRuns *self)
   QuoScenario *scenario = quo_document_scenario (self->document);
   QuoKeptRun *kept = self->current >= 0 ? nth_kept (self, (guint) self->current) : NULL;
 
-  if (scenario == NULL || kept == NULL || !quo_lifelines_alone_differ (kept->scenario, scenario))
+  if (scenario == NULL || kept == NULL || !quo_only_presentation_differs (kept->scenario, scenario))
     return;
   quo_scenario_unref (kept->scenario);
   kept->scenario = quo_scenario_ref (scenario);

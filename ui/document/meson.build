@@ -31,6 +31,7 @@ document_sources = files (
   'remedy-preview.c',
   'run-jobs.c',
   'script-defaults.c',
+  'same-run.c',
   'script.c',
   'search-job.c',
   'seeds.c',

@@ -73,6 +73,8 @@ a_failing_seed_becomes_a_figure_in_eight_clicks (Fixture *fixture, gconstpointer
   quo_document_wait_for_verdicts (fixture->document);
   g_assert_cmpuint (quo_scenario_seed (quo_document_scenario (fixture->document)), ==, seed);
   g_assert_cmpint (quo_document_verdict (fixture->document)->kind, ==, QUO_VERDICT_VIOLATED);
+  /* This first edit gives the preset's texts their digests, which must not end the sweep. */
+  g_assert_nonnull (hands_find (fixture->window, "Try 1000 More"));
   click_label (fixture, "Export Figure");
   wait_while (find_chooser () == NULL);
   /* The suggested name stays, in a folder that belongs to the test. */

@@ -5,8 +5,8 @@
 #include "check/explanation.h"
 #include "document/search-job.h"
 #include "document/job.h"
+#include "document/same-run.h"
 #include "explore/orders.h"
-#include "story/lifelines.h"
 #include "sim/display-names.h"
 #include "widget/names.h"
 #include "widget/parts.h"
@@ -210,7 +210,7 @@ on_scenario (QuoSearchPanel *self)
   QuoScenario *scenario = quo_document_scenario (self->document);
   g_autoptr (QuoScenario) old = g_steal_pointer (&self->scenario);
 
-  if (scenario == NULL || old == NULL || !quo_lifelines_alone_differ (old, scenario))
+  if (scenario == NULL || old == NULL || !quo_only_presentation_differs (old, scenario))
     forget (self);
   update (self);
   if (scenario == NULL)

@@ -4,9 +4,9 @@
 
 #include "canvas/menus/thing-menu.h"
 #include "document/answer.h"
+#include "document/same-run.h"
 #include "check/explanation.h"
 #include "diagram/diagram.h"
-#include "story/lifelines.h"
 #include "scenario/automatic-until.h"
 #include "scenario/program.h"
 #include "explore/goals.h"
@@ -617,7 +617,7 @@ on_scenario (QuoSeedsPanel *self)
   g_autoptr (QuoScenario) before = make_comparable (tried, until);
   g_autoptr (QuoScenario) now = make_comparable (scenario, until);
 
-  if (before == NULL || now == NULL || !quo_lifelines_alone_differ (now, before)
+  if (before == NULL || now == NULL || !quo_only_presentation_differs (now, before)
       || !has_same_command (scenario, tried))
     set_seeds (self, NULL);
 }

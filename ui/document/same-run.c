@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "document/same-run.h"
+
+#include "scenario/captions.h"
+#include "json/members.h"
+
+static QuoJson *
+without_presentation (QuoScenario *scenario)
+{
+  static const char *const keys[] = {
+    "lifelines",  "touch-ups",         "figures",        "story",
+    "conclusion", QUO_GENERATED_STEPS, QUO_HIDDEN_STEPS, QUO_WRITTEN_FOR,
+  };
+  QuoJson *root = quo_json_ref (quo_scenario_json (scenario));
+
+  for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
+    quo_json_replace (&root, keys[i], NULL);
+  return root;
+}
+
+/* Whether the two are equal, or differ only in how their run is drawn and narrated. */
+gboolean
+quo_only_presentation_differs (QuoScenario *one, QuoScenario *other)
+{
+  g_autoptr (QuoJson) first = without_presentation (one);
+  g_autoptr (QuoJson) second = without_presentation (other);
+
+  return quo_json_equal (first, second) || quo_scenario_equal (one, other);
+}
