@@ -219,6 +219,9 @@ texts_are_edited_moved_and_saved (Fixture *fixture, gconstpointer data)
   quo_document_wait (fixture->document);
   g_assert_cmpuint (count_drawn ("FETCH", NULL), >, 0);
   g_assert_cmpuint (count_drawn ("Cold", NULL), ==, 0);
+  /* The touch-up of a heading does not apply while its caption is outdated. */
+  wait_until (shows (fixture->window, "2 Not Applied"));
+  hands_click (find_button (GTK_WIDGET (fixture->window), "Keep"));
   click_in_pane (fixture, "1 Not Applied");
   wait_until (shows (fixture->window, "“Cold” is not applied"));
   click_in_pane (fixture, "Remove");
