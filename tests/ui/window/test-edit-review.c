@@ -306,6 +306,8 @@ static void
 present_leaves_the_ending_to_the_window (Fixture *fixture, gconstpointer data)
 {
   open_at_end (fixture, "Quorums");
+  /* The page is still fading out when the edit would begin to play. */
+  gtk_stack_set_transition_duration (fixture->window->stack, 2000);
   do_action (fixture, "win.present");
   set_value (fixture, "/options/read-quorum", "1");
   hands_rest (fixture->window);

@@ -13,6 +13,16 @@ is_in_popover (QuoRunPage *self)
          && GTK_IS_POPOVER (gtk_widget_get_native (focus));
 }
 
+/* A page that a presentation replaces stays mapped until it has faded out. */
+static gboolean
+is_shown (QuoRunPage *self)
+{
+  GtkStack *stack = GTK_STACK (gtk_widget_get_ancestor (GTK_WIDGET (self), GTK_TYPE_STACK));
+
+  return gtk_widget_get_mapped (GTK_WIDGET (self))
+         && gtk_stack_get_visible_child (stack) == GTK_WIDGET (self);
+}
+
 /* Lessons, exercises, playgrounds, comparisons, Algorithm and What If control the time
  * themselves. The answer compares a remedy with the run in its own way, and needs its room. */
 static QuoReviewExtent
@@ -26,7 +36,7 @@ choose_extent (gpointer data)
     return QUO_REVIEW_NOTHING;
 
   /* A presentation hides the page, and goes on only when the presenter says so. */
-  gboolean is_watching = gtk_widget_get_mapped (GTK_WIDGET (self)) && quo_run_page_may_play (self)
+  gboolean is_watching = is_shown (self) && quo_run_page_may_play (self)
                          && !quo_run_page_shows_text (self) && !is_in_popover (self);
 
   return is_watching ? QUO_REVIEW_PLAYBACK : QUO_REVIEW_ENDING;
@@ -43,7 +53,7 @@ controls_playback (QuoRunPage *self, GdkEvent *event)
   if (gdk_event_get_event_type (event) == GDK_KEY_PRESS)
     {
       guint key = gdk_key_event_get_keyval (event);
-      gboolean is_presenting = !gtk_widget_get_mapped (GTK_WIDGET (self));
+      gboolean is_presenting = !is_shown (self);
 
       if (is_presenting ? gdk_keyval_to_lower (key) == GDK_KEY_p : key == GDK_KEY_space)
         return !GTK_IS_EDITABLE (target);
