@@ -4,6 +4,7 @@
 
 #include "choosers.h"
 
+#include "document/kept-runs.h"
 #include "window/export/slide-list.h"
 
 /* Pictures are compared at this size, px. */
@@ -329,6 +330,10 @@ changes_reach_the_file_and_the_export (Fixture *fixture, gconstpointer data)
   reword (dialog, HEADLINE, "Finis");
   hands_click (check_box_of (dialog, WRITE));
   close_dialog (fixture, dialog);
+
+  g_autoptr (QuoKeptRuns) runs = quo_kept_runs_of (fixture->document);
+
+  g_assert_cmpuint (quo_kept_runs_n (runs), ==, 1);
   hands_press (fixture->window, "ctrl+s");
 
   g_autoptr (GFile) file = g_file_new_build_filename (fixture->folder, "raft.quorate.json", NULL);
