@@ -193,23 +193,3 @@ quo_lifelines_with_folded (QuoScenario *scenario,
 
   return with_list (scenario, "folded", folded);
 }
-
-/**
- * quo_lifelines_alone_differ:
- * @scenario: a scenario
- * @other: another one
- *
- * Returns: whether the two are equal, or differ in nothing but their lifelines
- */
-gboolean
-quo_lifelines_alone_differ (QuoScenario *scenario,
-                            QuoScenario *other)
-{
-  g_autoptr (QuoJson) own = quo_json_without (scenario->root, "lifelines");
-  g_autoptr (QuoJson) others = quo_json_without (other->root, "lifelines");
-
-  /* Touch-ups, too, change only how a run is drawn. */
-  quo_json_replace (&own, "touch-ups", NULL);
-  quo_json_replace (&others, "touch-ups", NULL);
-  return quo_json_equal (own, others) || quo_scenario_equal (scenario, other);
-}

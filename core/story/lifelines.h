@@ -17,7 +17,5 @@ QuoScenario *quo_lifelines_with_moved  (QuoScenario *scenario,
 QuoScenario *quo_lifelines_with_folded (QuoScenario *scenario,
                                         guint        participant,
                                         gboolean     is_folded);
-gboolean     quo_lifelines_alone_differ (QuoScenario *scenario,
-                                         QuoScenario *other);
 
 G_END_DECLS

@@ -147,7 +147,8 @@ states_damage (QuoRun *run, const QuoRunMoment *moment)
 
   const QuoFinding *outcome = quo_run_answer (run)->subject.outcome;
 
-  return quo_finding_is_bad (outcome) && outcome->kind->rank != QUO_CLASS_LIVENESS;
+  return outcome != NULL && quo_finding_is_bad (outcome)
+         && outcome->kind->rank != QUO_CLASS_LIVENESS;
 }
 
 /* The headline is a step of its own: in the place of such harm, or else at the end of the run. */

@@ -109,6 +109,20 @@ def faults_do_not_push_the_concurrent_events_out_of_the_picture():
         assert {'tea', 'jam'} <= set(texts(picture))
 
 
+def sends_of_one_instant_appear_on_their_own_slides():
+    sends = [('10ms', 'send', node, {'to': 'B'}) for node in 'AC']
+    deck = with_script(CLOCKS, ('2ms', 'local', 'A', {}), ('4ms', 'local', 'B', {}), *sends)
+    first, second = [page for page in deck if ' sends ' in heading(page)]
+    assert 'c1' not in texts(first) and 'c1' in texts(second), texts(first)
+
+
+def concurrent_events_are_marked_when_they_are_told():
+    deck = with_script(CLOCKS, ('2ms', 'local', 'A', {}), ('4ms', 'local', 'B', {}),
+                       ('10ms', 'crash', 'C', {}))
+    told = [page for page in deck if 'are concurrent' in heading(page)]
+    assert told and all('concurrent' in texts(page) for page in told)
+
+
 def a_reason_is_about_the_value_that_is_dropped():
     writes = [(f'{10 + i}ms', 'update', node, {'value': f'from {node}'})
               for i, node in enumerate('ABC')]
@@ -195,6 +209,8 @@ sys.exit(run_claims('/app/slideshows', [
     a_slide_has_the_vector_that_it_quotes,
     a_long_deck_ends_with_both_concurrent_events,
     faults_do_not_push_the_concurrent_events_out_of_the_picture,
+    sends_of_one_instant_appear_on_their_own_slides,
+    concurrent_events_are_marked_when_they_are_told,
     a_reason_is_about_the_value_that_is_dropped,
     a_gossip_slide_draws_the_update_that_it_counts,
     a_vote_is_drawn_even_if_it_will_be_lost,

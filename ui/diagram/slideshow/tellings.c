@@ -213,9 +213,9 @@ share_instants (GArray *tellings, GPtrArray *beats, const GArray *times)
     {
       const QuoBeatState *beat = beats->pdata[i];
       QuoTime time = g_array_index (times, QuoTime, i);
-      gboolean is_shared = i + 1 < times->len && g_array_index (times, QuoTime, i + 1) == time
-                           && beat->events != NULL && !beat->concludes
-                           && quo_run_sim (beat->all->run) != NULL;
+      const QuoBeatState *next = i + 1 < beats->len ? beats->pdata[i + 1] : NULL;
+      gboolean is_shared = next != NULL && next->beat.staging.to <= time && beat->events != NULL
+                           && !beat->concludes && quo_run_sim (beat->all->run) != NULL;
 
       n_events = MAX (n_events,
                       is_shared ? find_end (beat, time) : quo_trace_find (beat->all->trace, time));
