@@ -10,7 +10,7 @@ from what_if import Json, examine, prose, rows, run, save
 
 MS = 10**6
 OMITTED = re.compile('crashed|down|paused|isolated|cut|dropped|delayed|held|duplicated|degraded'
-                     '|partition|disk|clock|succeeded|served')
+                     '|partition|disk|clock|faults|succeeded|served')
 PERMANENT = 'crash', 'drop', 'isolate'
 RANDOM_FAULTS = 12
 RANDOM_FURTHER_FAULTS = 12
