@@ -7,6 +7,7 @@ the table, its patch and the compiler. A build that was interrupted resumes at t
 
 import configparser
 import hashlib
+import json
 import os
 import re
 import resource
@@ -26,6 +27,12 @@ built = library ('{name}', {sources}, install: true)
 import ('pkgconfig').generate (built, name: '{package}')
 '''
 
+# That of a library whose system is "headers".
+MESON_HEADERS = '''project ('{package}', version: '{version}')
+install_headers ({headers})
+import ('pkgconfig').generate (name: '{package}', description: 'Only the headers')
+'''
+
 
 class Platform(NamedTuple):
     name: str
@@ -34,7 +41,7 @@ class Platform(NamedTuple):
     optimization: str
     configure: list[str]
     cmake: list[str]
-    ninja: list[str]
+    is_static: bool = False  # it needs no program of a library, but only archives and headers
 
     @property
     def cache(self) -> Path:
@@ -89,26 +96,36 @@ def latest_version(package: str) -> str:
 def read_table(platform: Platform) -> list[Library]:
     table = configparser.ConfigParser({'platforms': 'windows', 'options': ''}, interpolation=None)
     table.read(HERE / 'libraries.ini', 'utf-8')
+    rows = [(name.split()[0], row) for name, row in table.items()
+            if name != table.default_section and platform.name in row['platforms'].split()]
     return [Library(platform, package, latest_version(package), row['system'],
                     [*row['options'].split(), *row.get(platform.name, '').split()],
                     row.get('directory', ''), row.get('part', ''))
-            for package, row in table.items()
-            if package != table.default_section and platform.name in row['platforms'].split()]
+            for package, row in rows]
 
 
 def write_meson_build(library: Library, tree: Path) -> None:
     names = sorted(path.name for pattern in library.options for path in tree.glob(pattern))
     version = re.search(r'(?:^|.*really)(\d[\d.]*)', re.sub(r'^\d+:', '', library.version))
     assert version is not None
-    (tree / 'meson.build').write_text(MESON_BUILD.format(
+    template = MESON_HEADERS if library.system == 'headers' else MESON_BUILD
+    (tree / 'meson.build').write_text(template.format(
         package=library.package, name=library.part, version=version[1].rstrip('.'),
         headers=[name for name in names if name.endswith('.h')],
         sources=[name for name in names if name.endswith('.c')]))
 
 
+def list_archives(folder: Path) -> list[str]:
+    """Returns the static libraries that the Meson build in `folder` would install."""
+    targets = json.loads((folder / 'meson-info/intro-targets.json').read_bytes())
+    return [os.path.relpath(target['filename'][0], folder) for target in targets
+            if target['type'] == 'static library' and target['installed']]
+
+
 def build_commands(library: Library, tree: Path) -> Iterator[list[str]]:
     """Yields commands to be run in `tree`, which install the library below $DESTDIR."""
     platform = library.platform
+    ninja = ['ninja', '-C', '_build', f'-j{os.cpu_count()}']
     if library.system == 'autoconf':
         if not (tree / 'configure').exists():
             yield ['autoreconf', '--install']
@@ -127,15 +144,21 @@ def build_commands(library: Library, tree: Path) -> Iterator[list[str]]:
                  for kind in ('LIBRARY', 'INCLUDE', 'PACKAGE')),
                f'-DCMAKE_INSTALL_PREFIX={platform.sysroot}', '-DCMAKE_INSTALL_LIBDIR:PATH=lib',
                *library.options]
+        yield [*ninja, 'install']
+        return
+
+    options = library.options
+    if library.system in ('files', 'headers'):
+        write_meson_build(library, tree)
+        options = []
+    if not any(option.startswith('-Doptimization=') for option in options):
+        options = [*options, f'-Doptimization={platform.optimization}']
+    yield [*platform.meson_setup, f'--prefix={platform.sysroot}', *options, '_build']
+    if platform.is_static:
+        yield [*ninja, *list_archives(tree / '_build')]
+        yield ['meson', 'install', '-C', '_build', '--no-rebuild', '--tags=devel']
     else:
-        options = library.options
-        if library.system == 'files':
-            write_meson_build(library, tree)
-            options = []
-        if not any(option.startswith('-Doptimization=') for option in options):
-            options = [*options, f'-Doptimization={platform.optimization}']
-        yield [*platform.meson_setup, f'--prefix={platform.sysroot}', *options, '_build']
-    yield [*platform.ninja, '-C', '_build', f'-j{os.cpu_count()}', 'install']
+        yield [*ninja, 'install']
 
 
 def cpu_seconds() -> float:

@@ -18,12 +18,10 @@ BUILD = SOURCE / '_build-web'
 # Meson adds -pthread, with which a page would need special headers from its server.
 NO_THREADS = '-no-pthread'
 
-# GLib's own programs name functions that Emscripten lacks. The configuration must not find those.
 WEB = Platform(
     'web', Path(__file__).resolve().parent, compiler='emcc', optimization='s',
     configure=['emconfigure', './configure', '--host=wasm32-unknown-linux', '--disable-shared'],
-    cmake=['emcmake', 'cmake'],
-    ninja=['env', f'EMCC_CFLAGS={NO_THREADS} -sERROR_ON_UNDEFINED_SYMBOLS=0', 'ninja'])
+    cmake=['emcmake', 'cmake'], is_static=True)
 
 
 def run(*command: str | Path) -> None:
@@ -34,7 +32,8 @@ def write_notices(libraries: list[Library]) -> None:
     folder = BUILD / 'notices'
     shutil.rmtree(folder, ignore_errors=True)
     folder.mkdir()
-    add_notices(folder, [(library, ['engine.js']) for library in libraries],
+    add_notices(folder, [(library, ['engine.js']) for library in libraries
+                         if library.system != 'headers'],
                 {Path('/usr/bin/emcc'): 'the C library and the loader in engine.js'})
 
 

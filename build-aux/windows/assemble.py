@@ -25,8 +25,7 @@ WINDOWS = Platform(
     configure=['./configure', f'--host={HOST}', '--disable-static'],
     cmake=['cmake', '-DCMAKE_SYSTEM_NAME=Windows', '-DCMAKE_SYSTEM_PROCESSOR=x86_64',
            f'-DCMAKE_C_COMPILER={HOST}-gcc', f'-DCMAKE_CXX_COMPILER={HOST}-g++',
-           f'-DCMAKE_RC_COMPILER={HOST}-windres'],
-    ninja=['ninja'])
+           f'-DCMAKE_RC_COMPILER={HOST}-windres'])
 SYSROOT = WINDOWS.sysroot
 BUILD = SOURCE / '_build-windows'
 MAX_BYTES = 40_000_000
