@@ -4,6 +4,7 @@
 
 #include "bug-report.h"
 #include "cli.h"
+#include "links.h"
 #include "reading.h"
 
 #include "check/basis.h"
@@ -459,7 +460,7 @@ check_file (const char       *file,
             GError          **error)
 {
   Options options = *(const Options *) data;
-  g_autofree char *name = g_filename_display_basename (file);
+  g_autofree char *name = quo_cli_input_name (file);
   g_autoptr (QuoRun) run = NULL;
   g_autofree char *lines = NULL;
   const char *strongest[] = { NULL, NULL };

@@ -59,6 +59,10 @@ QuoExit      quo_command_list     (int                  argc,
                                    char               **argv);
 QuoExit      quo_command_script   (int                  argc,
                                    char               **argv);
+QuoExit      quo_command_handout  (int                  argc,
+                                   char               **argv);
+QuoExit      quo_command_grade    (int                  argc,
+                                   char               **argv);
 QuoExit      quo_command_search   (int                  argc,
                                    char               **argv);
 QuoExit      quo_command_sweep    (int                  argc,
@@ -107,6 +111,8 @@ gboolean     quo_cli_time         (const char          *option,
 /* scenarios.c */
 QuoScenario *quo_cli_load         (const char          *file,
                                    char               **settings,
+                                   GError             **error);
+QuoScenario *quo_cli_load_exercise (const char         *file,
                                    GError             **error);
 QuoRun      *quo_cli_load_run     (const char          *file,
                                    QuoLoadKind          kinds,

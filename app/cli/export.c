@@ -3,6 +3,7 @@
 /* The command "export": a view as a picture. */
 
 #include "cli.h"
+#include "links.h"
 #include "diagram/pair.h"
 #include "diagram/registry.h"
 #include "export-site.h"
@@ -672,7 +673,7 @@ draw (QuoExportRequest *request,
   g_autoptr (QuoWhatIf) what_if = NULL;
   g_autoptr (QuoExportResult) result = NULL;
   g_autoptr (GError) error = NULL;
-  g_autofree char *source = g_filename_display_basename (file);
+  g_autofree char *source = quo_cli_input_name (file);
   QuoFigureSpec figure = { 0 };
 
   if (!choose_figure (run, options, &figure))

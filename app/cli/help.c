@@ -82,6 +82,17 @@ static const Help pages[] = {
         "exercise is answered instead: it has one line of events for each process, as in “P1: a "
         "s1 r2”, or one line of terms for each Raft server, as in “S1: 1 1 2”."),
     { "check raft-leader-crash", "check quorum-stale-read --model linearizable --explain" } },
+  { "handout",
+    N_ ("Write an exercise without its solution and its explanation, as a file or as a link to "
+        "the web page. It keeps the goal, the allowed actions, the hint and the narration."),
+    { "handout task-stop-the-cluster -o homework.quorate.json",
+      "handout task-stop-the-cluster --link https://example.org/quorate/" } },
+  { "grade",
+    N_ ("Run the exercise with the script of each answer, and say whether that solves it. An "
+        "answer is a saved file, a link, or a list with one link on each line. The text beside a "
+        "link is its label."),
+    { "grade task-stop-the-cluster answers.csv",
+      "grade task-stop-the-cluster answers.csv --format tsv" } },
   { "monitor",
     N_ ("Simulate a scenario and report each replica's lag, the periods in which replicas "
         "diverged, stale reads, split brains and lost writes."),

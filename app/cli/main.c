@@ -42,6 +42,10 @@ static const QuoCommand commands[] = {
     quo_command_test, 0 },
   { "check", "FILE…", N_("Check a history, or answer a typed exercise"),
     quo_command_check, ANY_RUN | QUO_CLI_BOUNDS | QUO_CLI_VERBOSE },
+  { "handout", "FILE", N_("Make a copy of an exercise without its solution"),
+    quo_command_handout, 0 },
+  { "grade", "FILE ANSWER…", N_("Mark students' answers to an exercise"),
+    quo_command_grade, 0 },
   { "monitor", "FILE", N_("Report replication lag and stale reads"),
     quo_command_monitor, QUO_CLI_SCENARIO | QUO_CLI_READING },
   { "advise", "[ANSWER…|STRATEGY]", N_("Recommend a model and database settings"),
@@ -66,7 +70,8 @@ print_help (void)
       quo_cli_entry (call, CALL_WIDTH, _(commands[i].summary));
     }
   g_print ("\n");
-  quo_cli_wrap (_("FILE is a path, “-” for standard input, or a bundled scenario (see “list”). "
+  quo_cli_wrap (_("FILE is a path, “-” for standard input, a link from the web page, or a bundled "
+                  "scenario (see “list”). "
                   "Run “quorate-cli COMMAND --help” for a command's options and examples."), 0);
 }
 

@@ -5,6 +5,7 @@
 #include "base/each.h"
 #include "evidence/traces.h"
 #include "base/error.h"
+#include "links.h"
 #include "overrides.h"
 #include "run/traits.h"
 
@@ -329,6 +330,17 @@ open_input (const char   *file,
             QuoLoadKind   kinds,
             GError      **error)
 {
+  const char *fragment = quo_cli_link_fragment (file);
+
+  if (fragment != NULL)
+    {
+      g_autofree char *text = quo_cli_read_link (fragment, error);
+
+      return text != NULL ? quo_loader_new (C_("web address", "Link"), text, strlen (text),
+                                            &options, error)
+                          : NULL;
+    }
+
   g_autofree char *path = kinds & QUO_INPUT_SCENARIO ? quo_cli_find_input (file, error)
                                                      : quo_shipped_find (file);
 

@@ -72,6 +72,21 @@ quo_cli_load (const char  *file,
   return scenario;
 }
 
+/* As quo_cli_load(), for a scenario that must have a task. */
+QuoScenario *
+quo_cli_load_exercise (const char  *file,
+                       GError     **error)
+{
+  g_autoptr (QuoScenario) scenario = quo_cli_load (file, NULL, error);
+
+  if (scenario == NULL || quo_scenario_task (scenario) != NULL)
+    return g_steal_pointer (&scenario);
+  g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_ARGUMENT,
+               _("%s: the scenario has no “task”, so it is not an exercise"), file);
+
+  return NULL;
+}
+
 /* Returns the run of a scenario, a trace or a history, with the options for verdicts applied,
  * and reports its warnings. */
 QuoRun *

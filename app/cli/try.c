@@ -5,6 +5,7 @@
 #include "base/file.h"
 #include "experiment/session.h"
 #include "interrupt.h"
+#include "links.h"
 #include "overrides.h"
 #include "reading.h"
 #include "scenario/warnings.h"
@@ -28,8 +29,15 @@ typedef struct
 } Options;
 
 static GBytes *
-read_text (const char *path, GError **error)
+read_text (const char *path, const char *fragment, GError **error)
 {
+  if (fragment != NULL)
+    {
+      char *linked = quo_cli_read_link (fragment, error);
+
+      return linked != NULL ? g_bytes_new_take (linked, strlen (linked)) : NULL;
+    }
+
   g_autoptr (QuoDecoder) decoder = quo_decoder_open (path, NULL, error);
   GString *text = decoder != NULL
                     ? quo_decoder_read_all (decoder, QUO_TEXT_VERBATIM, INPUT_BYTES_MAX, error)
@@ -91,7 +99,7 @@ report_bundled (const Options *options, const char *file, QuoScenario *scenario)
                              "experiment from the list of “quorate-cli try”"),
                           file);
   quo_cli_protect (path);
-  recording = read_text (path, &error);
+  recording = read_text (path, NULL, &error);
 
   return recording != NULL ? report (options, path, recording, TRUE) : quo_cli_fail (error);
 }
@@ -197,8 +205,10 @@ static QuoExit
 try_file (const Options *options, const char *file)
 {
   g_autoptr (GError) error = NULL;
-  g_autofree char *path = quo_cli_find_input (file, &error);
-  g_autoptr (GBytes) text = path != NULL ? read_text (path, &error) : NULL;
+  const char *fragment = quo_cli_link_fragment (file);
+  g_autofree char *path
+    = fragment != NULL ? quo_cli_input_name (file) : quo_cli_find_input (file, &error);
+  g_autoptr (GBytes) text = path != NULL ? read_text (path, fragment, &error) : NULL;
   g_autoptr (QuoLoader) loader = NULL;
 
   if (text != NULL)

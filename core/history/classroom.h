@@ -7,6 +7,8 @@
 
 G_BEGIN_DECLS
 
+#define QUO_HISTORY_EXAMPLE "P1: W(x)a\nP2: R(x)a W(x)b\nP3: R(x)b R(x)a\n"
+
 /* An export keeps its assumptions, and so remains an exercise. */
 #define QUO_ASSUME_CLASSROOM    "classroom-notation"
 #define QUO_ASSUME_TRANSACTIONS "lines-are-transactions"

@@ -33,6 +33,7 @@ run_lib = static_library (
   'message-selector.c',
   'narration.c',
   'once.c',
+  'marking.c',
   'outcomes.c',
   'progress.c',
   'run-digest.c',

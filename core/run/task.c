@@ -3,6 +3,7 @@
 /* Whether a viewer has answered a question, or done what the task asks for. */
 
 #include "run/run-private.h"
+#include "scenario/attempt.h"
 
 /**
  * quo_run_n_goals:
@@ -38,7 +39,7 @@ quo_run_goal (QuoRun *self, guint nth)
  * @self: a run
  *
  * Returns: whether it has all that the task asks for, with no more faults than it
- *   allows
+ *   allows, and with no action that breaks its rules
  */
 gboolean
 quo_run_is_solved (QuoRun *self)
@@ -51,7 +52,10 @@ quo_run_is_solved (QuoRun *self)
     if (!quo_run_goal (self, i)->is_met)
       return FALSE;
 
-  return quo_run_n_goals (self) > 0
+  g_autofree char *rejection
+    = quo_run_n_goals (self) > 0 ? quo_scenario_reject_attempt (self->scenario) : NULL;
+
+  return quo_run_n_goals (self) > 0 && rejection == NULL
          && (n_max == 0 || quo_scenario_n_faults (self->scenario) <= n_max);
 }
 

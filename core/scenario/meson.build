@@ -9,6 +9,7 @@
 #   text    scenarios in sentences for people
 #   tools   programs that the build runs
 scenario_sources = files (
+  'attempt.c',
   'captions.c',
   'controls.c',
   'course.c',
@@ -59,6 +60,7 @@ scenario_sources = files (
   'lint/lint.c',
   'lint/report.c',
   'lint/warnings.c',
+  'link-search.c',
   'link.c',
   'load.c',
   'main-options.c',

@@ -146,6 +146,8 @@ const QuoExpectation *quo_scenario_expectation   (QuoScenario  *self,
                                                   guint         nth);
 
 /* origin.c */
+const char           *quo_scenario_name_fault_kind (QuoScenario *self,
+                                                    const char  *id);
 void                  quo_scenario_find_origin   (QuoScenario  *self);
 void                  quo_scenario_inherit_origin (QuoScenario *self,
                                                    QuoScenario *original);

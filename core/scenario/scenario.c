@@ -180,18 +180,20 @@ add_references (GHashTable *references,
 GHashTable *
 quo_scenario_references (QuoScenario *self)
 {
-  QuoJson *solution = quo_json_get (quo_json_get (self->root, "task"), "solution");
+  static const char *const scripts[] = { "solution", "given" };
   GHashTable *references = g_hash_table_new (NULL, NULL);
 
   add_references (references, self->root);
 
-  /* The names in a task's solution are looked up only when it is the script. */
-  if (solution != NULL)
+  /* The names in a task's scripts are looked up only when they are the script. */
+  for (guint i = 0; i < G_N_ELEMENTS (scripts); i++)
     {
-      g_autoptr (QuoJson) solved = quo_json_with (self->root, "script",
-                                                  quo_json_ref (solution));
+      QuoJson *script = quo_json_get (quo_json_get (self->root, "task"), scripts[i]);
+      g_autoptr (QuoJson) root
+        = script != NULL ? quo_json_with (self->root, "script", quo_json_ref (script)) : NULL;
 
-      add_references (references, solved);
+      if (root != NULL)
+        add_references (references, root);
     }
 
   return references;

@@ -7,6 +7,8 @@
 #include "sim/consensus.h"
 #include "sim/meaning.h"
 
+#include <string.h>
+
 static const QuoTabs commit_tabs = { { "sequence", "network", "states" }, NULL };
 static const QuoTabs ring_tabs = { { "states", "network", "sequence" }, "network" };
 static const QuoTabs clock_tabs = { { "space-time", "sequence", "network" }, NULL };
@@ -219,4 +221,22 @@ quo_protocol_tabs (const QuoDeclaration *declaration)
       && !quo_declaration_is_about (declaration, QUO_ABOUT_REPLICAS);
 
   return has_only_roles ? &of_roles : &store_tabs;
+}
+
+/* Returns the path of the starter or the bundled scenario that a link names. It is never one of the
+ * user's files. */
+char *
+quo_bundled_find (const char *name, GError **error)
+{
+  g_assert (strchr (name, '.') == NULL);
+
+  g_autofree char *file = g_strconcat ("scenarios/", name, QUO_SCENARIO_SUFFIX, NULL);
+  gboolean is_starter = quo_starter_find (name) != NULL || quo_is_empty_page (name);
+  g_autofree char *path = is_starter ? quo_starter_path (name) : quo_data_path (file);
+
+  if (g_file_test (path, G_FILE_TEST_IS_REGULAR))
+    return g_steal_pointer (&path);
+  g_set_error (error, G_FILE_ERROR, G_FILE_ERROR_NOENT,
+               _ ("This version of Quorate has no scenario named “%s”."), name);
+  return NULL;
 }

@@ -55,6 +55,7 @@ const QuoStarter *quo_starter_get (guint nth);
 const QuoStarter *quo_starter_find (const char *name);
 gboolean quo_is_empty_page (const char *name);
 char *quo_starter_path (const char *name);
+char *quo_bundled_find (const char *name, GError **error);
 const QuoTabs *quo_protocol_tabs (const QuoDeclaration *declaration);
 
 G_END_DECLS

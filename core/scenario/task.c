@@ -3,6 +3,7 @@
 /* A scenario's task, its solution and the faults that it counts. */
 
 #include "base/gettext.h"
+#include "scenario/attempt.h"
 #include "scenario/faults.h"
 #include "scenario/lesson-private.h"
 #include "scenario/reader/reader-private.h"
@@ -89,6 +90,23 @@ quo_scenario_action_is_off (QuoScenario *self,
   return off != NULL && quo_json_truth (off);
 }
 
+/* Returns the translated name of the actions @id if they are faults, and else NULL. */
+const char *
+quo_scenario_name_fault_kind (QuoScenario *self,
+                              const char  *id)
+{
+  const QuoCommandSpec *commands = self->protocol->declaration.commands;
+
+  for (guint i = 0; i < G_N_ELEMENTS (faults); i++)
+    if (g_str_equal (faults[i].id, id))
+      return g_dpgettext2 (GETTEXT_PACKAGE, "fault", faults[i].name);
+  for (guint i = 0; commands != NULL && commands[i].id != NULL; i++)
+    if (commands[i].is_unsafe && g_str_equal (commands[i].id, id))
+      return quo_declared_name (id);
+
+  return NULL;
+}
+
 /**
  * quo_scenario_fault_name:
  * @self: a scenario
@@ -105,20 +123,13 @@ quo_scenario_fault_name (QuoScenario *self,
   g_return_val_if_fail (self != NULL && nth < self->script->len, NULL);
 
   const QuoJson *action = quo_json_nth (quo_json_get (self->root, "script"), nth);
-  const QuoCommandSpec *commands = self->protocol->declaration.commands;
   const char *id = quo_scenario_action_id (self, nth);
 
   if (quo_scenario_action_is_off (self, nth)
       || (g_str_equal (id, "loss") && quo_reader_number (action, "amount", 0) <= 0))
     return NULL;
-  for (guint i = 0; i < G_N_ELEMENTS (faults); i++)
-    if (g_str_equal (faults[i].id, id))
-      return g_dpgettext2 (GETTEXT_PACKAGE, "fault", faults[i].name);
-  for (guint i = 0; commands != NULL && commands[i].id != NULL; i++)
-    if (commands[i].is_unsafe && g_str_equal (commands[i].id, id))
-      return quo_declared_name (id);
 
-  return NULL;
+  return quo_scenario_name_fault_kind (self, id);
 }
 
 /**
@@ -166,7 +177,7 @@ quo_scenario_n_interventions (QuoScenario *self)
  * @self: a scenario with a task
  * @error: return location, in the domain %QUO_SCENARIO_ERROR
  *
- * Returns: (transfer full) (nullable): @self with the task's solution in its script,
+ * Returns: (transfer full) (nullable): @self with the task's solution in its given script,
  *   or %NULL with @error set
  */
 QuoScenario *
@@ -178,8 +189,14 @@ quo_scenario_with_solution (QuoScenario  *self,
   const QuoJson *solution = quo_json_get (quo_json_get (self->root, "task"),
                                           "solution");
   const QuoJson *moves = quo_json_get (quo_json_get (self->root, "task"), "moves");
-  g_autoptr (QuoScenario) solved = moves != NULL ? quo_scenario_with_values (self, moves, error)
-                                                 : quo_scenario_ref (self);
+  g_autoptr (QuoScenario) given = quo_scenario_as_given (self, error);
+
+  if (given == NULL)
+    return NULL;
+
+  g_autoptr (QuoScenario) solved = quo_json_length (moves) > 0
+                                   ? quo_scenario_with_values (given, moves, error)
+                                   : quo_scenario_ref (given);
 
   for (guint i = 0; solved != NULL && i < quo_json_length (solution); i++)
     {

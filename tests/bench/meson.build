@@ -66,8 +66,9 @@ if desktop_enabled
   )
 endif
 
-foreach name : ['answer', 'experiments', 'figure', 'files', 'memory', 'mscgen', 'scaling', 'site',
-                'traces', 'what-if-bundled'] + (gif_dep.found () ? ['gif', 'slides', 'tasks'] : [])
+foreach name : ['answer', 'experiments', 'figure', 'files', 'grade', 'memory', 'mscgen', 'scaling',
+                'site', 'traces', 'what-if-bundled'] \
+               + (gif_dep.found () ? ['gif', 'slides', 'tasks'] : [])
   benchmark (
     name,
     find_program ('bench-' + name + '.py'),

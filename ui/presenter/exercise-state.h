@@ -8,13 +8,12 @@
 
 #include "canvas/canvas.h"
 #include "exercise/exercise.h"
+#include "history/classroom.h"
 
 G_BEGIN_DECLS
 
 #define QUO_TYPE_EXERCISE_STATE (quo_exercise_state_get_type ())
 G_DECLARE_FINAL_TYPE (QuoExerciseState, quo_exercise_state, QUO, EXERCISE_STATE, GObject)
-
-#define QUO_HISTORY_EXAMPLE "P1: W(x)a\nP2: R(x)a W(x)b\nP3: R(x)b R(x)a\n"
 
 typedef struct
 {

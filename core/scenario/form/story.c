@@ -108,6 +108,10 @@ static const QuoForm moves_form = {
   .kind = QUO_FORM_MAP, .item = &quo_form_time, .n_max = 100,
   .expected = N_("an object with paths and their values"),
 };
+static const QuoForm allows_form = {
+  .kind = QUO_FORM_ARRAY, .item = QUO_FORM_KEYWORD (ACTION),
+  .expected = N_("an array of names of actions, such as “write”"),
+};
 static const QuoKey task_keys[] = {
   { "text", &quo_form_text, REQ, N_("goal of the exercise") },
   { "hint", &quo_form_text, OPT, N_("hint for the exercise") },
@@ -116,7 +120,10 @@ static const QuoKey task_keys[] = {
   { "conditions", &conditions_form, OPT,
     N_("one description for each expectation in “solved”; the description is shown while that "
        "expectation is not met") },
-  { "solution", &quo_form_script, REQ, N_("script actions that solve the exercise") },
+  { "solution", &quo_form_script, OPT, N_("script actions that solve the exercise") },
+  { "allows", &allows_form, OPT,
+    N_("kinds of actions that an answer may add, besides faults, repairs and those of the solution") },
+  { "given", &quo_form_script, OPT, N_("the script before the student's edits, added automatically") },
   { "show", &lanes_form, OPT, N_("view in which the student solves the exercise by dragging") },
   { "moves", &moves_form, OPT,
     N_("the solution's new times of actions, by paths such as “script.1.at”") },
@@ -125,7 +132,7 @@ static const QuoKey task_keys[] = {
 };
 const QuoForm quo_form_task = {
   .kind = QUO_FORM_OBJECT, .id = "task", .keys = task_keys,
-  .expected = N_("an object with “text”, “solved” and “solution”"),
+  .expected = N_("an object with “text” and “solved”"),
 };
 
 /* Story. The views of the window: a picture that a step opens. */

@@ -5,6 +5,7 @@
 #include "base/gettext.h"
 #include "find/find.h"
 #include "scenario/captions.h"
+#include "scenario/form/form-private.h"
 #include "scenario/lesson-private.h"
 #include "scenario/rich-text.h"
 #include "scenario/view.h"
@@ -143,7 +144,9 @@ check_moves (QuoReader     *reader,
              const QuoJson *task)
 {
   const QuoJson *moves = quo_json_get (task, "moves");
-  guint n_actions = quo_json_length (quo_json_get (reader->scenario->root, "script"));
+  const QuoJson *given = quo_json_get (task, "given");
+  guint n_actions
+    = quo_json_length (given != NULL ? given : quo_json_get (reader->scenario->root, "script"));
 
   if (moves != NULL && quo_json_get (task, "show") == NULL)
     return quo_reader_fail (reader, QUO_SCENARIO_ERROR_MISSING, moves,
@@ -156,6 +159,23 @@ check_moves (QuoReader     *reader,
                               quo_json_key (moves, i));
 
   return quo_reader_view (reader, quo_json_get (task, "show"));
+}
+
+static gboolean
+check_allows (QuoReader     *reader,
+              const QuoJson *allows)
+{
+  for (guint i = 0; i < quo_json_length (allows); i++)
+    {
+      const QuoJson *id = quo_json_nth (allows, i);
+
+      if (quo_keyword_find (&reader->protocol->declaration, QUO_KEYWORDS_ACTION,
+                            quo_json_text (id)) == NULL)
+        return quo_reader_fail (reader, QUO_SCENARIO_ERROR_UNKNOWN, id,
+                                _("“%s” is not an action of this protocol"), quo_json_text (id));
+    }
+
+  return TRUE;
 }
 
 /* Appends the task's goals to the expectations, which must have been read. */
@@ -192,7 +212,7 @@ quo_reader_task (QuoReader *reader)
         return FALSE;
     }
 
-  return check_moves (reader, task);
+  return check_allows (reader, quo_json_get (task, "allows")) && check_moves (reader, task);
 }
 
 gboolean

@@ -5,6 +5,7 @@
 #include "canvas/gestures/gesture.h"
 #include "canvas/pointer/pointer.h"
 #include "canvas/viewport/viewport.h"
+#include "scenario/attempt.h"
 #include "scenario/lesson.h"
 
 #include <math.h>
@@ -87,7 +88,7 @@ is_allowed (QuoCanvas *canvas, const QuoGestureClass *klass)
 
   return !quo_canvas_is_playground (canvas) || quo_scenario_task_view (scenario) == NULL
          || klass == &quo_arrival_gesture
-         || (klass == &quo_action_gesture && quo_scenario_n_values (scenario, "/task/moves") > 0);
+         || (klass == &quo_action_gesture && quo_scenario_task_allows_moves (scenario));
 }
 
 /* Resets @gesture for @klass, and returns whether the view offers that class. */

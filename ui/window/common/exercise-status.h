@@ -9,7 +9,6 @@
 
 G_BEGIN_DECLS
 
-char *quo_exercise_status_text (QuoRun *run, gboolean may_reveal);
 char *quo_exercise_solution_text (QuoScenario *scenario);
 
 G_END_DECLS

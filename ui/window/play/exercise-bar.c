@@ -6,7 +6,9 @@
 #include "base/sentences.h"
 #include "document/preview.h"
 #include "presenter/playback-text.h"
+#include "run/marking.h"
 #include "run/steps.h"
+#include "scenario/attempt.h"
 #include "scenario/program.h"
 #include "scenario/rich-text.h"
 #include "story/elections.h"
@@ -208,7 +210,7 @@ text_markup (QuoExerciseBar *self, QuoRun *run, guint step, gboolean is_judged)
                                                    : _ ("✓ Solved. Your run meets the goal."));
   if (is_judged)
     {
-      g_autofree char *status = quo_exercise_status_text (run, FALSE);
+      g_autofree char *status = quo_run_explain_unsolved (run, FALSE);
 
       return g_markup_escape_text (status, -1);
     }
@@ -252,7 +254,8 @@ show_buttons (QuoExerciseBar *self, gboolean is_at_start, gboolean is_solved)
   show_button (self, self->hint,
                task->hint != NULL && *task->hint != '\0' && !self->is_hinting && !is_solved);
   show_button (self, self->solution,
-               !gtk_widget_get_visible (self->hint) && !self->shows_solution && !is_solved);
+               quo_scenario_has_solution (self->original) && !gtk_widget_get_visible (self->hint)
+                 && !self->shows_solution && !is_solved);
   if (is_at_start && gtk_widget_is_focus (self->previous))
     gtk_widget_grab_focus (self->main);
   gtk_widget_set_sensitive (self->previous, !is_at_start);
@@ -270,7 +273,7 @@ gestures_markup (QuoExerciseBar *self)
 {
   if (!is_dragged (self))
     return quo_play_gestures_markup ();
-  return quo_scenario_n_values (self->original, "/task/moves") > 0
+  return quo_scenario_task_allows_moves (self->original)
            ? _ ("<b>Drag</b> an operation or an arrowhead to another time.")
            : _ ("<b>Drag</b> an arrowhead to change when its message arrives.");
 }

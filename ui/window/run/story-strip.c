@@ -2,6 +2,7 @@
 
 #include "window/run/story-strip.h"
 
+#include "run/marking.h"
 #include "document/caption.h"
 #include "document/preview.h"
 #include "document/step-edits.h"
@@ -11,7 +12,6 @@
 #include "widget/label-direction.h"
 #include "widget/names.h"
 #include "widget/parts.h"
-#include "window/common/exercise-status.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -107,7 +107,7 @@ update_task (QuoStoryStrip *self)
   if (task == NULL)
     return;
 
-  g_autofree char *status = quo_exercise_status_text (quo_document_run (self->document), TRUE);
+  g_autofree char *status = quo_run_explain_unsolved (quo_document_run (self->document), TRUE);
   g_autofree char *text = is_solved (self) ? g_strdup_printf (_ ("Solved: %s"), task->text)
                                            : g_strjoin ("\n", task->text, status, NULL);
 
