@@ -12,6 +12,7 @@ presenter_lib = static_library (
   'hint.c',
   'menu-edits.c',
   'playback-text.c',
+  'tab-state.c',
   'verdict-speech.c',
   'verdict-state.c',
   'verdict-text.c',

@@ -40,7 +40,7 @@ hide_parts (QuoRunPage *self, QuoCanvas *canvas)
 
   if (!self->is_narrating && klass != quo_diagram_class_find ("figure"))
     parts |= QUO_FIGURE_NARRATION;
-  if (self->tabbed.shows_what_if && canvas == quo_pane_canvas (self->left))
+  if (self->shows_what_if && canvas == quo_pane_canvas (self->left))
     parts |= QUO_FIGURE_NARRATION | QUO_HIDDEN_SPARE_ROOM;
   if (hides_lamport (self))
     parts |= QUO_FIGURE_LAMPORT;

@@ -112,7 +112,7 @@ quo_run_page_play_starter (QuoRunPage *self, const QuoStarter *starter)
     = quo_scenario_n_actions (scenario) > 0 || *quo_scenario_summary (scenario) != '\0';
 
   quo_verdict_bar_reset (self->verdict, starter, plays);
-  quo_run_page_open_tabs (self, NULL);
+  quo_run_page_open_tabs (self);
   if (plays)
     play_paced (self);
 }

@@ -3,25 +3,12 @@
 
 #include "window/run/run-page.h"
 
+#include "presenter/tab-state.h"
 #include "window/results/answer-canvas.h"
 #include "window/results/verdict-bar.h"
 #include "window/run/runs-strip.h"
 
 G_BEGIN_DECLS
-
-/* The state of run-page-tabs.c, which begins anew with each file. The ids of views are interned. */
-typedef struct
-{
-  const QuoTabs *tabs; /* of the protocol, or of an imported file */
-  const char *main_view;
-  GData *companions;   /* the id of a view, by that of the main view to which it belongs */
-  double companion_share; /* of the width */
-  gboolean shows_algorithm;
-  QuoTime left_time;      /* at which Algorithm was opened in this run, or -1 */
-  guint64 left_selection; /* at that time */
-  const char *view_before_comparison;
-  gboolean shows_what_if;
-} QuoTabState;
 
 struct _QuoRunPage
 {
@@ -35,7 +22,10 @@ struct _QuoRunPage
   GtkPaned *split;
   QuoPane *left;
   QuoPane *right;
-  QuoTabState tabbed;
+  QuoTabState tabbed;     /* it and the next three begin anew with each file */
+  double companion_share; /* of the width */
+  const char *view_before_comparison;
+  gboolean shows_what_if;
   gboolean is_comparing;
   gboolean is_arranging; /* the panes are being made to agree with @tabbed */
   GtkWidget *algorithm_toggle;
@@ -113,10 +103,8 @@ void quo_run_page_clear_review (QuoRunPage *self);
 gboolean quo_run_page_may_play (QuoRunPage *self);
 void quo_run_page_init_speed (QuoRunPage *self);
 void quo_run_page_init_tabs (QuoRunPage *self);
-void quo_run_page_open_tabs (QuoRunPage *self, const char *main_view);
-const char *quo_run_page_companion (QuoRunPage *self, const char *tab);
-const char *quo_run_page_default_companion (QuoRunPage *self, const char *tab);
-void quo_run_page_assign_companion (QuoRunPage *self, const char *tab, const char *view);
+void quo_run_page_reset_tabs (QuoRunPage *self);
+void quo_run_page_open_tabs (QuoRunPage *self);
 void quo_run_page_set_main_view (QuoRunPage *self, const char *view);
 void quo_run_page_arrange_tabs (QuoRunPage *self);
 void quo_run_page_set_companion (QuoRunPage *self, const char *view);

@@ -22,7 +22,7 @@ choose_extent (gpointer data)
   QuoScenario *scenario = quo_document_scenario (self->document);
 
   if (scenario == NULL || quo_scenario_task (scenario) != NULL || !quo_run_page_has_tabs (self)
-      || self->tabbed.shows_algorithm || self->tabbed.shows_what_if || self->is_explaining)
+      || self->tabbed.shows_algorithm || self->shows_what_if || self->is_explaining)
     return QUO_REVIEW_NOTHING;
 
   /* A presentation hides the page, and goes on only when the presenter says so. */

@@ -10,8 +10,6 @@
 #include "diagram/shared/playhead.h"
 #include "document/fit.h"
 #include "document/preview.h"
-#include "presenter/view-choice.h"
-#include "run/traits.h"
 #include "widget/names.h"
 #include "widget/pane-foot.h"
 #include "widget/what-if-panel.h"
@@ -25,10 +23,6 @@
 /* Of the width of both panes. */
 #define COMPANION_SHARE (1.0 / 3)
 
-/* These have no protocol, so their first views come from the settings. */
-static const QuoTabs trace_tabs = { { "sequence", "space-time", "network" }, NULL };
-static const QuoTabs recording_tabs = { { "sequence", "figure", "history" }, "network" };
-
 /* Returns whether the page shows tabs now. */
 gboolean
 quo_run_page_has_tabs (QuoRunPage *self)
@@ -36,37 +30,13 @@ quo_run_page_has_tabs (QuoRunPage *self)
   return self->layout != QUO_LAYOUT_LEARN && !self->is_comparing;
 }
 
-static gboolean
-is_offered (QuoRunPage *self, const char *view)
-{
-  QuoRun *run = quo_document_run (self->document);
-
-  return run == NULL || quo_diagram_class_find (view)->is_offered (run);
-}
-
-/* Returns the view that belongs beside the main view @tab, or NULL. */
-const char *
-quo_run_page_companion (QuoRunPage *self, const char *tab)
-{
-  return g_datalist_get_data (&self->tabbed.companions, tab);
-}
-
 /* Returns the view beside the main diagram, or NULL. */
 static const char *
 choose_side_view (QuoRunPage *self)
 {
-  const QuoTabState *state = &self->tabbed;
-
   if (self->is_comparing)
-    return state->main_view;
-  if (state->shows_algorithm)
-    return "algorithm";
-
-  const char *companion = quo_run_page_companion (self, state->main_view);
-  gboolean is_shown
-    = companion != NULL && is_offered (self, companion) && !quo_run_page_is_narrow (self);
-
-  return is_shown ? companion : NULL;
+    return self->tabbed.main_view;
+  return quo_tab_state_side_view (&self->tabbed, !quo_run_page_is_narrow (self));
 }
 
 static void
@@ -87,16 +57,16 @@ arrange_panes (QuoRunPage *self)
 static void
 arrange_what_if (QuoRunPage *self)
 {
-  QuoTabState *state = &self->tabbed;
   QuoScenario *scenario = quo_document_scenario (self->document);
   gboolean is_exercise = scenario != NULL && quo_scenario_task (scenario) != NULL;
-  gboolean has_toggle = quo_run_page_has_tabs (self) && !is_exercise && is_offered (self, "figure");
+  gboolean has_toggle = quo_run_page_has_tabs (self) && !is_exercise
+                        && quo_tab_state_offers (&self->tabbed, "figure");
   gboolean was_shown = self->what_if_panel != NULL && gtk_widget_get_visible (self->what_if_panel);
 
-  state->shows_what_if &= has_toggle;
+  self->shows_what_if &= has_toggle;
   gtk_widget_set_visible (self->what_if_toggle, has_toggle);
-  gtk_toggle_button_set_active (GTK_TOGGLE_BUTTON (self->what_if_toggle), state->shows_what_if);
-  if (state->shows_what_if == was_shown)
+  gtk_toggle_button_set_active (GTK_TOGGLE_BUTTON (self->what_if_toggle), self->shows_what_if);
+  if (self->shows_what_if == was_shown)
     return;
   if (self->what_if_panel == NULL)
     {
@@ -104,7 +74,7 @@ arrange_what_if (QuoRunPage *self)
         = quo_what_if_panel_new (self->document, quo_pane_diagram_view (self->left));
       quo_pane_set_foot (self->left, self->what_if_panel);
     }
-  gtk_widget_set_visible (self->what_if_panel, state->shows_what_if);
+  gtk_widget_set_visible (self->what_if_panel, self->shows_what_if);
   quo_run_page_show_bars (self);
 }
 
@@ -133,7 +103,8 @@ quo_run_page_arrange_tabs (QuoRunPage *self)
     arrange_panes (self);
   quo_pane_set_tabs (self->left, has_tabs && has_room_for_tabs (self) ? state->tabs->views : NULL);
   gtk_toggle_button_set_active (GTK_TOGGLE_BUTTON (self->algorithm_toggle), state->shows_algorithm);
-  gtk_widget_set_visible (self->algorithm_toggle, has_tabs && is_offered (self, "algorithm"));
+  gtk_widget_set_visible (self->algorithm_toggle,
+                          has_tabs && quo_tab_state_offers (&self->tabbed, "algorithm"));
   gtk_widget_set_visible (self->close_button, has_tabs);
   arrange_what_if (self);
   self->is_arranging = FALSE;
@@ -147,83 +118,29 @@ rearrange (QuoRunPage *self)
   quo_run_page_arrange_tabs (self);
 }
 
-static const QuoTabs *
-find_tabs (QuoRunPage *self)
-{
-  QuoScenario *scenario = quo_document_scenario (self->document);
-  QuoRun *run = quo_document_run (self->document);
-
-  if (scenario != NULL)
-    return quo_protocol_tabs (&quo_scenario_protocol (scenario)->declaration);
-  return run == NULL || quo_run_is_foreign_trace (run) ? &trace_tabs : &recording_tabs;
-}
-
-static const char *
-intern_view (const char *id)
-{
-  return id != NULL && quo_diagram_class_find (id) != NULL ? g_intern_string (id) : NULL;
-}
-
-static gboolean
-can_lead (QuoRunPage *self, const char *view)
-{
-  return intern_view (view) != NULL && !g_str_equal (view, "algorithm") && is_offered (self, view);
-}
-
-static const char *
-recall_main_view (QuoRunPage *self, const char *fallback)
-{
-  g_autofree char *view = quo_settings_get_string (self->settings, "right-view");
-
-  return intern_view (can_lead (self, view) ? view : fallback);
-}
-
-static const char *
-choose_first_view (QuoRunPage *self, const QuoTabs *tabs)
-{
-  QuoScenario *scenario = quo_document_scenario (self->document);
-  const char *first = quo_views_choose_first (tabs, scenario, quo_document_run (self->document));
-
-  return scenario == NULL ? recall_main_view (self, first) : intern_view (first);
-}
-
-/* Returns the companion that @tab has in a new file. Only the first tab may have one. */
-const char *
-quo_run_page_default_companion (QuoRunPage *self, const char *tab)
-{
-  const QuoTabs *tabs = self->tabbed.tabs;
-  gboolean is_first = g_str_equal (tab, choose_first_view (self, tabs));
-
-  return is_first ? quo_views_default_companion (tabs, tab) : NULL;
-}
-
-/* Gives @tab the companion @view, or none if that is NULL. The caller arranges the panes. */
+/* Begins anew with the tabs of the open file, whose first view comes from the settings unless it is
+ * a scenario. The caller arranges the panes. */
 void
-quo_run_page_assign_companion (QuoRunPage *self, const char *tab, const char *view)
+quo_run_page_reset_tabs (QuoRunPage *self)
 {
-  gboolean is_valid = g_strcmp0 (view, tab) != 0 && g_strcmp0 (view, "algorithm") != 0;
+  g_autofree char *recalled = quo_document_scenario (self->document) == NULL
+                                ? quo_settings_get_string (self->settings, "right-view")
+                                : NULL;
 
-  g_datalist_set_data (&self->tabbed.companions, tab,
-                       (gpointer) (is_valid ? intern_view (view) : NULL));
-}
-
-/* Begins anew with the tabs of the open file. NULL for @main_view stands for the first tab. */
-void
-quo_run_page_open_tabs (QuoRunPage *self, const char *main_view)
-{
-  const QuoTabs *tabs = find_tabs (self);
-  const char *first = choose_first_view (self, tabs);
-
-  main_view = can_lead (self, main_view) ? intern_view (main_view) : first;
-  g_datalist_clear (&self->tabbed.companions);
-  self->tabbed = (QuoTabState){ .tabs = tabs,
-                                .main_view = main_view,
-                                .companion_share = COMPANION_SHARE,
-                                .left_time = -1,
-                                .view_before_comparison = main_view };
-  quo_run_page_assign_companion (self, first, quo_run_page_default_companion (self, first));
+  quo_tab_state_reset (&self->tabbed, self->document, recalled);
+  self->companion_share = COMPANION_SHARE;
+  self->view_before_comparison = self->tabbed.main_view;
+  self->shows_what_if = FALSE;
   self->active = self->left;
-  rearrange (self);
+  self->split_length = 0;
+}
+
+/* Shows the views of a new file. */
+void
+quo_run_page_open_tabs (QuoRunPage *self)
+{
+  quo_run_page_reset_tabs (self);
+  quo_run_page_arrange_tabs (self);
 }
 
 /* Algorithm opens beside the main diagram instead, unless two runs are compared. */
@@ -234,8 +151,8 @@ quo_run_page_set_main_view (QuoRunPage *self, const char *view)
 
   if (opens_beside)
     quo_run_page_set_algorithm (self, TRUE);
-  else if (intern_view (view) != NULL && is_offered (self, view))
-    self->tabbed.main_view = intern_view (view);
+  else
+    quo_tab_state_set_main_view (&self->tabbed, view);
   self->active = opens_beside ? self->right : self->left;
   rearrange (self);
 }
@@ -254,33 +171,19 @@ quo_run_page_set_companion (QuoRunPage *self, const char *view)
       quo_run_page_set_main_view (self, view);
       return;
     }
-  quo_run_page_assign_companion (self, state->main_view, view);
+  quo_tab_state_set_companion (state, view);
   rearrange (self);
 }
 
-/* Algorithm takes the place of the companion, and keeps the main diagram. Closing it restores the
- * time and the selection, unless the run has changed. */
+/* See quo_tab_state_set_algorithm(). */
 void
 quo_run_page_set_algorithm (QuoRunPage *self, gboolean is_shown)
 {
-  QuoTabState *state = &self->tabbed;
+  gboolean was_shown = self->tabbed.shows_algorithm;
 
-  if (is_shown == state->shows_algorithm || (is_shown && !is_offered (self, "algorithm")))
-    return;
-  quo_player_pause (self->player);
-  if (is_shown)
-    {
-      quo_edit_review_dismiss (self->review);
-      state->left_time = quo_document_time (self->document);
-      state->left_selection = quo_document_selection (self->document);
-    }
-  else if (state->left_time >= 0)
-    {
-      quo_document_set_time (self->document, state->left_time);
-      quo_document_select (self->document, state->left_selection);
-    }
-  state->shows_algorithm = is_shown;
-  rearrange (self);
+  quo_tab_state_set_algorithm (&self->tabbed, is_shown, self->player, self->review);
+  if (self->tabbed.shows_algorithm != was_shown)
+    rearrange (self);
 }
 
 /* Returns the pane that Export and Copy Image draw. */
@@ -301,7 +204,7 @@ is_user_change (QuoRunPage *self)
 static void
 on_main_view (QuoRunPage *self)
 {
-  const char *view = intern_view (quo_pane_view (self->left));
+  const char *view = g_intern_string (quo_pane_view (self->left));
 
   if (!is_user_change (self) || view == self->tabbed.main_view)
     return;
@@ -314,7 +217,7 @@ static void
 on_side_view (QuoRunPage *self)
 {
   if (is_user_change (self))
-    quo_run_page_set_companion (self, intern_view (quo_pane_view (self->right)));
+    quo_run_page_set_companion (self, g_intern_string (quo_pane_view (self->right)));
 }
 
 /* Moves the playhead to the step that Algorithm explains, so that both panes show one moment. */
@@ -352,8 +255,8 @@ on_what_if_toggled (QuoRunPage *self, GtkToggleButton *toggle)
 {
   if (!is_user_change (self))
     return;
-  self->tabbed.shows_what_if = gtk_toggle_button_get_active (toggle);
-  if (self->tabbed.shows_what_if)
+  self->shows_what_if = gtk_toggle_button_get_active (toggle);
+  if (self->shows_what_if)
     {
       quo_edit_review_dismiss (self->review);
       quo_player_pause (self->player);
@@ -378,17 +281,12 @@ on_show_beside (GSimpleAction *action, GVariant *view, gpointer self)
   quo_run_page_focus_picture (self);
 }
 
-/* Another protocol has other tabs. */
 static void
 on_run (QuoRunPage *self)
 {
-  self->tabbed.left_time = -1;
-  if (quo_document_run (self->document) == NULL)
-    return;
-  self->tabbed.shows_algorithm &= is_offered (self, "algorithm");
-  if (find_tabs (self) != self->tabbed.tabs || !is_offered (self, self->tabbed.main_view))
-    quo_run_page_open_tabs (self, NULL);
-  else
+  if (!quo_tab_state_follow_run (&self->tabbed))
+    quo_run_page_open_tabs (self);
+  else if (quo_document_run (self->document) != NULL)
     quo_run_page_arrange_tabs (self);
 }
 
@@ -396,7 +294,7 @@ static void
 on_comparing (QuoRunPage *self)
 {
   if (!self->is_comparing)
-    self->tabbed.view_before_comparison = self->tabbed.main_view;
+    self->view_before_comparison = self->tabbed.main_view;
   self->is_comparing = TRUE;
   /* Only a time axis can show where the runs part. */
   if (!quo_diagram_class_has_axis (quo_diagram_class_find (self->tabbed.main_view)))
@@ -408,7 +306,7 @@ static void
 on_compared (QuoRunPage *self)
 {
   self->is_comparing = FALSE;
-  quo_run_page_set_main_view (self, self->tabbed.view_before_comparison);
+  quo_run_page_set_main_view (self, self->view_before_comparison);
 }
 
 static GtkWidget *
@@ -454,7 +352,7 @@ quo_run_page_init_tabs (QuoRunPage *self)
   g_autoptr (GSimpleActionGroup) actions = g_simple_action_group_new ();
 
   add_buttons (self);
-  quo_run_page_open_tabs (self, NULL);
+  quo_run_page_open_tabs (self);
   g_action_map_add_action_entries (G_ACTION_MAP (actions), entries, G_N_ELEMENTS (entries), self);
   gtk_widget_insert_action_group (GTK_WIDGET (self->left), "tabs", G_ACTION_GROUP (actions));
   g_signal_connect_swapped (self->left, "notify::view", G_CALLBACK (on_main_view), self);

@@ -37,7 +37,7 @@ on_split (QuoRunPage *self)
   if (!gtk_widget_get_visible (GTK_WIDGET (self->right)))
     return;
   if (has_narrow_companion (self))
-    self->tabbed.companion_share = 1 - share;
+    self->companion_share = 1 - share;
   else
     quo_settings_set_double (self->settings, "split-position", share);
 }
@@ -52,7 +52,7 @@ place_split (GtkWidget *widget)
     return;
 
   double share = has_narrow_companion (self)
-                   ? 1 - self->tabbed.companion_share
+                   ? 1 - self->companion_share
                    : quo_settings_get_double (self->settings, "split-position");
 
   self->is_placing = TRUE;
@@ -196,7 +196,7 @@ quo_run_page_dispose (GObject *object)
   g_clear_handle_id (&self->next_tick, g_source_remove);
   g_clear_handle_id (&self->selection_idle, g_source_remove);
   g_clear_handle_id (&self->opening_timeout, g_source_remove);
-  g_datalist_clear (&self->tabbed.companions);
+  quo_tab_state_clear (&self->tabbed);
   g_clear_object (&self->lesson);
   g_clear_object (&self->document);
   g_clear_object (&self->player);
@@ -409,7 +409,8 @@ quo_run_page_toggle_only (QuoRunPage *self, guint nth)
       quo_runs_strip_end_comparison (self->runs);
       quo_run_page_set_companion (self, NULL);
       quo_run_page_set_main_view (self, nth == 0 ? main_view : side_view);
-      quo_run_page_assign_companion (self, self->tabbed.main_view, NULL);
+      if (!self->tabbed.shows_algorithm)
+        quo_tab_state_set_companion (&self->tabbed, NULL);
       quo_run_page_arrange_tabs (self);
     }
   else if (side_view != main_view)
