@@ -55,6 +55,18 @@ classify_action (const char *name)
   return g_str_has_prefix (name, "time.") ? QUO_WEB_INPUT_TRANSPORT : QUO_WEB_INPUT_PRESS;
 }
 
+/* The tap on a button also applies the field that is being typed in. If that is refused, the reason
+ * must outlast the command that would share or save the run without it. */
+static gboolean
+keeps_notice (QuoWebSession *session, const char *action)
+{
+  static const char *const sharing[]
+    = { "page.menu", "page.save", "page.copy-link", "page.link-copied", "page.link-refused", NULL };
+
+  return g_str_equal (action, "address")
+         || (session->stage.is_problem && g_strv_contains (sharing, action));
+}
+
 /* An item closes its menu before it acts, because it may open another popup. */
 static void
 activate (QuoWebSession *session, const char *id, const char *value)
@@ -70,7 +82,7 @@ activate (QuoWebSession *session, const char *id, const char *value)
       quo_web_popup_activate (stage->popup, name, target, value);
       return;
     }
-  if (!g_str_equal (name, "address"))
+  if (!keeps_notice (session, name))
     quo_web_session_dismiss (session);
   quo_web_popup_close (stage->popup);
   interrupt (session, classify_action (name));
@@ -120,6 +132,10 @@ press_key (QuoWebSession *session, QuoWebPane *pane, const QuoJson *command)
     return;
   if (!is_transport)
     interrupt (session, QUO_WEB_INPUT_PRESS);
+  if (session->klass != NULL && session->klass->press_key != NULL
+      && session->klass->press_key (session->screen, quo_web_command_text (command, "control"),
+                                    keyval, modifiers))
+    return;
   if (pane != NULL && quo_web_pane_is_shown (pane))
     {
       QuoCanvas *canvas = quo_web_pane_canvas (pane);
@@ -164,6 +180,35 @@ perform_in_pane (QuoWebSession *session, QuoWebPane *pane, const QuoJson *comman
 }
 
 static void
+perform_on_ticks (QuoWebSession *session, const QuoJson *command)
+{
+  if (session->klass == NULL || session->klass->point == NULL)
+    return;
+  if (quo_web_command_is (command, "pointerdown"))
+    {
+      quo_web_session_dismiss (session);
+      interrupt (session, QUO_WEB_INPUT_TRANSPORT);
+    }
+  session->klass->point (session->screen, command);
+}
+
+static void
+adapt (QuoWebSession *session, const QuoJson *command)
+{
+  QuoWebStage *stage = &session->stage;
+  const QuoWebStage before = *stage;
+
+  quo_web_stage_set_size (stage, quo_web_command_number (command, "width"),
+                          quo_web_command_number (command, "height"));
+  stage->has_finger = quo_web_command_has (command, "finger");
+
+  gboolean has_changed = stage->layout != before.layout || stage->has_finger != before.has_finger;
+
+  if (has_changed && session->klass != NULL && session->klass->adapt != NULL)
+    session->klass->adapt (session->screen);
+}
+
+static void
 perform (QuoWebSession *session, const QuoJson *command)
 {
   QuoWebPane *pane = find_pane (session, command);
@@ -172,6 +217,10 @@ perform (QuoWebSession *session, const QuoJson *command)
     press_key (session, pane, command);
   else if (pane != NULL)
     perform_in_pane (session, pane, command);
+  else if (quo_web_command_has (command, "ticks"))
+    perform_on_ticks (session, command);
+  else if (quo_web_command_is (command, "device"))
+    adapt (session, command);
   else if (quo_web_command_is (command, "activate"))
     activate (session, quo_web_command_text (command, "id"),
               quo_web_command_text (command, "value"));
@@ -251,6 +300,9 @@ quo_web_engine_turn (QuoWebEngine *self, const char *commands)
 
   gboolean is_moving = advance (session);
 
+  /* A link has the digest of its run, so it is complete only when that has been simulated. */
+  if (find_delay () != 0)
+    quo_web_session_hand_over_link (session);
   quo_web_session_write (session);
   update_link (self);
   quo_web_set_event (update, "moves", quo_json_new_bool (is_moving));

@@ -2,7 +2,9 @@
 
 #include "exercise-screen.h"
 
+#include "base/sentences.h"
 #include "canvas/menus/thing-menu.h"
+#include "diagram/picture/picture.h"
 #include "document/typed-history.h"
 #include "exercise/kinds.h"
 #include "pane.h"
@@ -23,6 +25,7 @@ typedef struct
   char *said;         /* the latest headline that was announced, or NULL */
   char *given;        /* the latest text that the user has not typed */
   guint n_given;      /* such texts */
+  gboolean has_box;   /* the page has been given a text */
   gboolean is_typing; /* the latest undo step */
   gboolean hides_answer;
   gboolean shows_all_models;
@@ -54,7 +57,7 @@ on_checked (ExerciseScreen *self, const GError *error)
 }
 
 gpointer
-quo_web_exercise_screen_new (QuoWebStage *stage, const char *text)
+quo_web_exercise_screen_new (QuoWebStage *stage, const char *text, const QuoLinkState *state)
 {
   ExerciseScreen *self = g_new0 (ExerciseScreen, 1);
   g_autoptr (QuoTypedHistory) typed = quo_typed_history_new (text, NULL);
@@ -65,6 +68,8 @@ quo_web_exercise_screen_new (QuoWebStage *stage, const char *text)
   quo_draft_set (self->draft, &quo_typed_history_content, typed, NULL);
   self->state = quo_exercise_state_new (self->draft, quo_web_pane_canvas (stage->panes[0]));
   g_signal_connect_swapped (self->state, "checked", G_CALLBACK (on_checked), self);
+  quo_exercise_state_restore (self->state, state);
+  self->hides_answer = state->hides_answer;
   quo_web_pane_set_shown (stage->panes[0], TRUE);
   return self;
 }
@@ -94,6 +99,12 @@ on_type (gpointer screen, GVariant *unused, const char *text)
 
   if (g_str_equal (typed->text, get_text (self)))
     return;
+  /* The page has kept this text over a reload. */
+  if (!self->has_box)
+    {
+      quo_draft_edit (self->draft, typed, _ ("Typing"), TRUE);
+      return;
+    }
   g_signal_handlers_block_by_func (self->draft, on_content, self);
   if (self->is_typing)
     quo_draft_continue_edit (self->draft, typed);
@@ -116,14 +127,19 @@ on_example (gpointer screen, GVariant *text, const char *unused)
 static void
 on_model (gpointer screen, GVariant *model, const char *unused)
 {
-  quo_exercise_state_choose_model (((ExerciseScreen *) screen)->state,
-                                   g_variant_get_uint32 (model));
+  ExerciseScreen *self = screen;
+
+  g_clear_pointer (&self->link, g_free);
+  quo_exercise_state_choose_model (self->state, g_variant_get_uint32 (model));
 }
 
 static void
 on_answer (gpointer screen, GVariant *nth, const char *unused)
 {
-  quo_exercise_state_choose_answer (((ExerciseScreen *) screen)->state, g_variant_get_uint32 (nth));
+  ExerciseScreen *self = screen;
+
+  g_clear_pointer (&self->link, g_free);
+  quo_exercise_state_choose_answer (self->state, g_variant_get_uint32 (nth));
 }
 
 static void
@@ -137,6 +153,7 @@ on_hide (gpointer screen, GVariant *unused, const char *truth)
 {
   ExerciseScreen *self = screen;
 
+  g_clear_pointer (&self->link, g_free);
   self->hides_answer = g_str_equal (truth, "true");
   quo_exercise_state_hide_answer (self->state, self->hides_answer);
 }
@@ -198,6 +215,7 @@ write_editor (ExerciseScreen *self)
   QuoJson *box = quo_web_add_control (update, "editor", "area", "exercise.type",
                                       _ ("The text of the exercise"));
 
+  self->has_box = TRUE;
   quo_json_add_text (box, "value", self->given);
   quo_json_add (box, "serial", quo_json_new_int (self->n_given));
   if (self->problem != NULL)
@@ -240,7 +258,7 @@ write_models (ExerciseScreen *self, const QuoExerciseContent *content)
       QuoModel model = quo_model_list_nth (i, &title, &is_leading);
       const QuoModelRow *row = &content->rows[model];
 
-      if (row->applies && (is_leading || self->shows_all_models))
+      if (row->applies && (is_leading || self->shows_all_models || model == content->model))
         write_row (self, (AnswerRow){ "exercise.model", model, title, quo_model_row_result (row),
                                       row->verdict != NULL ? &row->verdict->kind : NULL,
                                       model == content->model });
@@ -314,18 +332,55 @@ get_link (gpointer screen)
 {
   ExerciseScreen *self = screen;
 
-  if (self->link == NULL && g_str_equal (get_text (self), QUO_HISTORY_EXAMPLE))
-    self->link = g_strdup (QUO_LINK_EXAMPLE_EXERCISE);
-  else if (self->link == NULL)
-    self->link = quo_link_encode (QUO_LINK_EXERCISE, get_text (self));
+  if (self->link != NULL || strlen (get_text (self)) > QUO_LINK_TEXT_BYTES_MAX)
+    return self->link;
+
+  g_auto (QuoLinkState) state = { 0 };
+
+  quo_exercise_state_describe (self->state, &state);
+  if (g_str_equal (get_text (self), QUO_HISTORY_EXAMPLE))
+    self->link = quo_link_encode (QUO_LINK_NAME, QUO_LINK_EXAMPLE_EXERCISE, &state);
+  else
+    self->link = quo_link_encode (QUO_LINK_EXERCISE, get_text (self), &state);
   return self->link;
 }
 
+/* Draws the whole diagram under its question and its answer, whatever the size of the screen. */
 static QuoScene *
 draw (gpointer screen)
 {
-  return quo_canvas_capture (quo_web_pane_canvas (((ExerciseScreen *) screen)->stage->panes[0]),
-                             TRUE, 0);
+  ExerciseScreen *self = screen;
+  QuoCanvas *canvas = quo_web_pane_canvas (self->stage->panes[0]);
+  QuoDocument *document = quo_canvas_document (canvas);
+  QuoRun *run = quo_document_run (document);
+
+  if (run == NULL)
+    return NULL;
+
+  const char *answer
+    = self->hides_answer ? NULL : quo_exercise_state_content (self->state)->headline;
+  g_autoptr (GString) words = g_string_new (NULL);
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+  g_autoptr (QuoDiagram) diagram
+    = quo_diagram_new (quo_canvas_diagram_class (canvas), run, metrics);
+
+  quo_sentences_append (words, quo_run_question (run));
+  quo_sentences_append (words, answer);
+
+  const QuoPicture picture = {
+    .time = quo_run_end (run),
+    .is_whole = TRUE,
+    .is_folded = quo_canvas_is_folded (canvas),
+    .is_vector = TRUE,
+    .selected = quo_document_selection (document),
+    .selected_second = quo_canvas_view (canvas)->interaction.selected_second,
+    .model = quo_document_model (document),
+    .verdicts = quo_document_verdicts (document),
+    .subtitle = words->str,
+    .hidden = quo_canvas_view (canvas)->content.hidden,
+  };
+
+  return quo_picture_draw (diagram, &picture, metrics);
 }
 
 const QuoWebScreenClass quo_web_exercise_screen = {

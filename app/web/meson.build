@@ -15,6 +15,7 @@ web_lib = static_library (
   'simulation/edits.c',
   'simulation/options.c',
   'simulation/screen.c',
+  'simulation/ticks.c',
   'simulation/timeline.c',
   'simulation/views.c',
   'session.c',

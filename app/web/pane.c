@@ -138,6 +138,7 @@ host_activate_action (gpointer pane, const char *name, GVariant *parameter)
   QuoWebStage *stage = ((QuoWebPane *) pane)->stage;
 
   stage->active = pane;
+  quo_web_pane_drop_note (pane);
   return stage->activate (stage, name, parameter, "");
 }
 
@@ -201,7 +202,7 @@ quo_web_pane_reset (QuoWebPane *self)
 {
   clear (self);
   self->canvas = quo_canvas_new (&host, self);
-  self->pointer = quo_web_pointer_new (self->canvas);
+  self->pointer = quo_web_pointer_new (self->canvas, self->stage->popup);
   quo_canvas_resize (self->canvas, self->width, self->height, 1, -1);
 }
 
@@ -248,6 +249,12 @@ quo_web_pane_is_shown (QuoWebPane *self)
 }
 
 void
+quo_web_pane_drop_note (QuoWebPane *self)
+{
+  quo_web_pointer_drop_note (self->pointer);
+}
+
+void
 quo_web_pane_focus (QuoWebPane *self)
 {
   quo_web_set_event (self->stage->update, "focus", quo_json_new_int (self->nth));
@@ -259,6 +266,12 @@ quo_web_pane_place_popup (QuoWebPane *self, QuoBox box)
 {
   self->stage->active = self;
   quo_web_popup_place (self->stage->popup, self->nth, (QuoPoint){ box.x, box.y + box.height });
+}
+
+static gboolean
+can_scroll (const ScrollRange *range)
+{
+  return range->extent >= range->page + 1;
 }
 
 /* Performs any command that is addressed to the pane, other than a key. */
@@ -284,7 +297,8 @@ quo_web_pane_perform (QuoWebPane *self, const QuoJson *command)
   else if (quo_web_command_is (command, "modifiers"))
     quo_canvas_set_modifiers (self->canvas, quo_web_command_modifiers (command));
   else if (self->is_shown && quo_canvas_document (self->canvas) != NULL)
-    quo_web_pointer_perform (self->pointer, command);
+    quo_web_pointer_perform (self->pointer, command,
+                             can_scroll (&self->ranges[0]) || can_scroll (&self->ranges[1]));
 }
 
 /* Returns whether the pane needs another frame. */
@@ -317,7 +331,7 @@ add_indicator (QuoWebPane *self, QuoScene *scene, guint axis)
   const QuoPen pen = { .style = QUO_STYLE_TEXT_MUTED, .paint = QUO_PAINT_FILL };
   double side = axis == 0 ? self->width : self->height;
 
-  if (range->extent < range->page + 1)
+  if (!can_scroll (range))
     return;
 
   double length = MAX (side * range->page / range->extent, INDICATOR_LENGTH);
@@ -406,11 +420,16 @@ quo_web_pane_write (QuoWebPane *self)
 
   QuoJson *pane = quo_json_new_object ();
   g_autofree char *tip = quo_web_pointer_tip (self->pointer);
+  QuoPoint at = { 0 };
 
   quo_json_add_text (pane, "label", self->label);
   quo_json_add_text (pane, "description", self->description);
   quo_json_add_text (pane, "cursor", self->cursor);
   quo_json_add_text (pane, "tip", tip);
+  quo_json_add_text (pane, "note", quo_web_pointer_note (self->pointer, &at));
+  quo_web_control_set (pane, "isNoteLow", at.y < self->height / 2.0);
+  if (quo_web_pointer_is_pressed (self->pointer))
+    quo_web_set_event (self->stage->update, "pressed", quo_json_new_bool (TRUE));
   set_part (self, "pane", pane);
   if (self->picture == NULL)
     return;

@@ -13,6 +13,7 @@ void quo_web_pane_reset (QuoWebPane *self);
 QuoCanvas *quo_web_pane_canvas (QuoWebPane *self);
 void quo_web_pane_set_shown (QuoWebPane *self, gboolean is_shown);
 gboolean quo_web_pane_is_shown (QuoWebPane *self);
+void quo_web_pane_drop_note (QuoWebPane *self);
 void quo_web_pane_focus (QuoWebPane *self);
 void quo_web_pane_place_popup (QuoWebPane *self, QuoBox box);
 void quo_web_pane_perform (QuoWebPane *self, const QuoJson *command);

@@ -18,11 +18,13 @@ struct _QuoWebPopup
   int pane;     /* in which it is placed, or -1 */
   QuoPoint at;
 
-  /* At most one of these three is in use. */
+  /* At most one of these four is in use. */
+  QuoWebItemWriter write_items;
   GPtrArray *menus; /* a GMenuModel, and the submenus that were entered */
   QuoPrompt *prompt;
   QuoWebActionForm *form;
 
+  gpointer items_data;          /* for @write_items */
   GPtrArray *submenus;          /* that the shown menu lists */
   char *typed[N_PROMPT_FIELDS]; /* for @prompt, whose own texts stay as they were given */
   char *problem;                /* with the answer to @prompt, or NULL */
@@ -52,7 +54,7 @@ quo_web_popup_free (QuoWebPopup *self)
 gboolean
 quo_web_popup_is_menu (QuoWebPopup *self)
 {
-  return self->menus->len > 0;
+  return self->menus->len > 0 || self->write_items != NULL;
 }
 
 gboolean
@@ -64,6 +66,7 @@ quo_web_popup_is_open (QuoWebPopup *self)
 void
 quo_web_popup_close (QuoWebPopup *self)
 {
+  self->write_items = NULL;
   g_ptr_array_set_size (self->menus, 0);
   g_ptr_array_set_size (self->submenus, 0);
   g_clear_pointer (&self->prompt, quo_prompt_free);
@@ -86,6 +89,15 @@ quo_web_popup_show_menu (QuoWebPopup *self, GMenuModel *menu)
 {
   begin (self);
   g_ptr_array_add (self->menus, g_object_ref (menu));
+}
+
+/* Shows a menu whose items are not all actions, such as one that chooses a file. */
+void
+quo_web_popup_show_items (QuoWebPopup *self, QuoWebItemWriter write_items, gpointer data)
+{
+  begin (self);
+  self->write_items = write_items;
+  self->items_data = data;
 }
 
 /* Takes @prompt. */
@@ -157,7 +169,7 @@ write_item (QuoWebPopup *self, GMenuModel *menu, int nth, const char *label)
                           ? g_strdup_printf ("popup.enter(uint32 %u)", self->submenus->len)
                           : g_action_print_detailed_name (action, target);
   g_autofree char *plain = quo_label_without_mnemonic (label);
-  QuoJson *item = quo_web_add_control (self->update, REGION, "item", id, plain);
+  QuoJson *item = quo_web_add_button (self->update, REGION, id, plain);
 
   if (submenu == NULL)
     return;
@@ -295,7 +307,7 @@ quo_web_popup_write (QuoWebPopup *self)
 {
   guint n_sections = 0;
 
-  if (quo_web_popup_is_menu (self) && !has_items (self, self->menus->pdata[0]))
+  if (self->menus->len > 0 && !has_items (self, self->menus->pdata[0]))
     quo_web_popup_close (self);
   if (!quo_web_popup_is_open (self))
     return;
@@ -304,16 +316,19 @@ quo_web_popup_write (QuoWebPopup *self)
 
   g_ptr_array_set_size (self->submenus, 0);
   if (self->menus->len > 1)
-    quo_json_add_text (quo_web_add_control (self->update, REGION, "item", "popup.back", _ ("Back")),
-                       "look", "back");
+    quo_json_add_text (quo_web_add_button (self->update, REGION, "popup.back", _ ("Back")), "look",
+                       "back");
   if (self->prompt != NULL)
     write_prompt (self);
   else if (self->form != NULL)
     quo_web_action_form_write (self->form, self->update, REGION);
+  else if (self->write_items != NULL)
+    self->write_items (self->items_data, REGION);
   else
     write_menu (self, self->menus->pdata[self->menus->len - 1], &n_sections);
   quo_json_add (place, "serial", quo_json_new_int (self->serial));
-  quo_json_add (place, "depth", quo_json_new_int (self->menus->len));
+  quo_json_add (place, "depth",
+                quo_json_new_int (self->write_items != NULL ? 1 : self->menus->len));
   quo_json_add (place, "pane", quo_json_new_int (self->pane));
   quo_json_add (place, "x", quo_json_new_int ((gint64) self->at.x));
   quo_json_add (place, "y", quo_json_new_int ((gint64) self->at.y));

@@ -13,6 +13,9 @@ typedef struct _QuoWebPopup QuoWebPopup;
 /* Returns whether the page can perform the action @name. A menu leaves out all others. */
 typedef gboolean (*QuoWebActionTest) (const char *name);
 
+/* Adds the controls of a menu to @region. */
+typedef void (*QuoWebItemWriter) (gpointer data, const char *region);
+
 QuoWebPopup *quo_web_popup_new (QuoWebUpdate *update, QuoWebActionTest has_action);
 void quo_web_popup_free (QuoWebPopup *self);
 void quo_web_popup_write (QuoWebPopup *self);
@@ -24,6 +27,7 @@ quo_web_popup_activate (QuoWebPopup *self, const char *name, GVariant *target, c
 
 /* Each replaces what is open. It opens where the user has acted, unless it is then placed. */
 void quo_web_popup_show_menu (QuoWebPopup *self, GMenuModel *menu);
+void quo_web_popup_show_items (QuoWebPopup *self, QuoWebItemWriter write_items, gpointer data);
 void quo_web_popup_show_prompt (QuoWebPopup *self, QuoPrompt *prompt);
 void
 quo_web_popup_show_action (QuoWebPopup *self, QuoDocument *document, JsonObject *action, int nth);

@@ -40,12 +40,12 @@ show (QuoWebSession *self, const QuoWebSource *source, gboolean plays)
   self->has_address = TRUE;
   if (source->scenario != NULL)
     {
-      self->screen = quo_web_run_screen_new (&self->stage, source->scenario, source->name, plays);
+      self->screen = quo_web_run_screen_new (&self->stage, source, plays);
       self->klass = &quo_web_run_screen;
     }
   else if (source->exercise != NULL)
     {
-      self->screen = quo_web_exercise_screen_new (&self->stage, source->exercise);
+      self->screen = quo_web_exercise_screen_new (&self->stage, source->exercise, &source->state);
       self->klass = &quo_web_exercise_screen;
     }
   else
@@ -108,6 +108,7 @@ quo_web_session_open_file (QuoWebSession *self, const QuoJson *command)
   g_auto (QuoWebSource) source = { 0 };
   g_autoptr (GError) error = NULL;
 
+  quo_web_popup_close (self->stage.popup);
   if (!quo_web_source_read_file (&source, name, bytes, &error))
     {
       quo_web_notify (&self->stage, error->message, TRUE);
@@ -206,13 +207,42 @@ on_download_svg (gpointer session, GVariant *unused, const char *value)
 }
 
 static void
-tell_of_link (QuoWebSession *self, const char *address, const char *first)
+on_copy_link (gpointer session, GVariant *unused, const char *value)
 {
-  gboolean is_local = g_str_has_prefix (address, "file:");
-  g_autofree char *text
-    = quo_join_sentences (first, is_local ? _ ("It works only on this computer.") : NULL);
+  ((QuoWebSession *) session)->owes_link = TRUE;
+}
 
-  quo_web_notify (&self->stage, text, FALSE);
+/* Tells the page whether it may copy its address, if it has asked. */
+void
+quo_web_session_hand_over_link (QuoWebSession *self)
+{
+  if (!self->owes_link)
+    return;
+
+  gboolean has_link = quo_web_session_link (self) != NULL;
+
+  self->owes_link = FALSE;
+  quo_web_set_event (self->stage.update, "copies", quo_json_new_bool (has_link));
+  if (has_link)
+    return;
+
+  g_autofree char *text
+    = g_strdup_printf (_ ("The link was not copied, because it can hold at most %u KiB of text."),
+                       QUO_LINK_TEXT_BYTES_MAX >> 10);
+
+  quo_web_notify (&self->stage, text, TRUE);
+}
+
+/* It follows the reason why an edit is not in the link, if there is one. */
+static void
+tell_of_link (QuoWebSession *self, const char *address, const char *news)
+{
+  g_autoptr (GString) text = g_string_new (self->stage.notice);
+
+  quo_sentences_append (text, news);
+  if (g_str_has_prefix (address, "file:"))
+    quo_sentences_append (text, _ ("It works only on this computer."));
+  quo_web_notify (&self->stage, text->str, FALSE);
 }
 
 static void
@@ -230,12 +260,22 @@ on_link_refused (gpointer session, GVariant *unused, const char *address)
   self->shown_address = g_strdup (address);
 }
 
+static void write_commands (gpointer session, const char *region);
+
+static void
+on_menu (gpointer session, GVariant *unused, const char *value)
+{
+  quo_web_popup_show_items (((QuoWebSession *) session)->stage.popup, write_commands, session);
+}
+
 /* These need a document. */
 static const QuoWebAction document_actions[] = {
   { "page.undo", NULL, on_undo },
   { "page.redo", NULL, on_redo },
   { "page.save", NULL, on_save },
   { "page.download-svg", NULL, on_download_svg },
+  { "page.menu", NULL, on_menu },
+  { "page.copy-link", NULL, on_copy_link },
   { "page.link-copied", NULL, on_link_copied },
   { "page.link-refused", NULL, on_link_refused },
   { NULL },
@@ -325,10 +365,12 @@ quo_web_session_clear (QuoWebSession *self)
   quo_web_update_free (self->stage.update);
 }
 
-/* Removes the notice. */
+/* Removes the notice, and the notes of the panes. */
 void
 quo_web_session_dismiss (QuoWebSession *self)
 {
+  for (guint i = 0; i < QUO_WEB_N_PANES; i++)
+    quo_web_pane_drop_note (self->stage.panes[i]);
   quo_web_notify (&self->stage, NULL, FALSE);
   g_clear_pointer (&self->shown_address, g_free);
 }
@@ -343,12 +385,34 @@ quo_web_session_link (QuoWebSession *self)
 }
 
 static void
-write_step (QuoWebUpdate *update, const char *id, const char *label, const char *step)
+describe_step (QuoJson *button, const char *step)
 {
-  QuoJson *button = quo_web_add_button (update, "tools", id, label);
-
   quo_json_add_text (button, "tip", step);
   quo_web_control_set (button, "disabled", step == NULL);
+}
+
+static void
+write_open (QuoWebUpdate *update, const char *region)
+{
+  g_autofree char *label = quo_label_without_mnemonic (_ ("_Open…"));
+
+  quo_json_add (quo_web_add_control (update, region, "file", "open", label), "maximum",
+                quo_json_new_int (QUO_LINK_TEXT_BYTES_MAX));
+}
+
+/* Writes the commands that a small screen has in a menu. */
+static void
+write_commands (gpointer session, const char *region)
+{
+  QuoWebSession *self = session;
+  QuoWebUpdate *update = self->stage.update;
+
+  describe_step (quo_web_add_button (update, region, "page.redo", _ ("Redo")),
+                 quo_draft_redo_name (get_draft (self)));
+  write_open (update, region);
+  quo_web_add_button (update, region, "page.save", _ ("Save"));
+  quo_web_add_button (update, region, "page.download-svg", _ ("Download SVG"));
+  quo_web_add_control (update, region, "copy", "page.copy-link", _ ("Copy Link"));
 }
 
 static void
@@ -356,20 +420,24 @@ write_tools (QuoWebSession *self)
 {
   QuoWebUpdate *update = self->stage.update;
   QuoDraft *draft = get_draft (self);
-  g_autofree char *open = quo_label_without_mnemonic (_ ("_Open…"));
 
-  if (draft != NULL)
-    {
-      write_step (update, "page.undo", _ ("Undo"), quo_draft_undo_name (draft));
-      write_step (update, "page.redo", _ ("Redo"), quo_draft_redo_name (draft));
-    }
-  quo_json_add (quo_web_add_control (update, "tools", "file", "open", open), "maximum",
-                quo_json_new_int (QUO_LINK_TEXT_BYTES_MAX));
   if (draft == NULL)
-    return;
-  quo_web_add_button (update, "tools", "page.save", _ ("Save"));
-  quo_web_add_button (update, "tools", "page.download-svg", _ ("Download SVG"));
-  quo_web_add_control (update, "tools", "copy", "copy", _ ("Copy Link"));
+    {
+      write_open (update, "tools");
+      return;
+    }
+
+  QuoJson *undo = quo_web_add_button (update, "tools", "page.undo", _ ("Undo"));
+
+  describe_step (undo, quo_draft_undo_name (draft));
+  if (quo_web_stage_is_wide (&self->stage))
+    {
+      write_commands (self, "tools");
+      return;
+    }
+  quo_json_add_text (undo, "look", "symbol undo");
+  quo_json_add_text (quo_web_add_button (update, "tools", "page.menu", _ ("Main Menu")), "look",
+                     "symbol menu");
 }
 
 static void
@@ -401,6 +469,7 @@ quo_web_session_write (QuoWebSession *self)
   if (self->klass == NULL)
     return;
   quo_web_set_part (update, "screen", quo_json_new_string (self->klass->id));
+  quo_web_stage_write (&self->stage);
   if (link != NULL)
     quo_web_set_part (update, "link", quo_json_new_string (link));
   self->klass->write (self->screen);

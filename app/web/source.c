@@ -10,7 +10,7 @@
 #include "presenter/exercise-state.h"
 #include "record/record.h"
 #include "scenario/automatic-until.h"
-#include "scenario/link.h"
+#include "scenario/controls.h"
 #include "scenario/starter.h"
 
 #include <glib/gi18n-lib.h>
@@ -21,7 +21,9 @@ quo_web_source_clear (QuoWebSource *self)
 {
   g_clear_pointer (&self->scenario, quo_scenario_unref);
   g_clear_pointer (&self->name, g_free);
+  g_clear_pointer (&self->edited, quo_scenario_unref);
   g_clear_pointer (&self->exercise, g_free);
+  quo_link_state_clear (&self->state);
 }
 
 static gboolean
@@ -54,31 +56,87 @@ read_bundled (QuoWebSource *self, const char *name, GError **error)
   return accept_scenario (self, error);
 }
 
+/* A place in the text would be of no use, because nobody sees that. */
+static gboolean
+read_linked (QuoWebSource *self, const char *text, GError **error)
+{
+  g_autoptr (GError) cause = NULL;
+
+  self->scenario = quo_record_migrate (
+    quo_scenario_new_from_data (C_ ("web address", "Link"), text, strlen (text), &cause));
+  if (cause != NULL)
+    g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, _ ("This link cannot be opened: %s"),
+                 quo_scenario_error_words (cause));
+  return accept_scenario (self, error);
+}
+
+/* Reads "2-0". */
+static gboolean
+read_setting (QuoControls *controls, const char *text, QuoControlSetting *ret_setting)
+{
+  g_auto (GStrv) positions = g_strsplit (text, "-", -1);
+
+  if (g_strv_length (positions) != quo_controls_count (controls))
+    return FALSE;
+  for (guint i = 0; positions[i] != NULL; i++)
+    {
+      guint64 position = 0, last = quo_controls_nth (controls, i)->n_positions - 1;
+
+      if (!g_ascii_string_to_unsigned (positions[i], 10, 0, last, &position, NULL))
+        return FALSE;
+      ret_setting->positions[i] = (guint) position;
+    }
+  return TRUE;
+}
+
+/* The result is no longer the bundled scenario. */
+static gboolean
+apply_controls (QuoWebSource *self, GError **error)
+{
+  g_autoptr (QuoScenario) lesson = g_steal_pointer (&self->scenario);
+  g_autoptr (QuoControls) controls = quo_controls_new (lesson, error);
+  QuoControlSetting setting = { 0 };
+
+  if (controls == NULL)
+    return FALSE;
+  if (!read_setting (controls, self->state.controls, &setting))
+    {
+      g_set_error_literal (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA,
+                           _ ("This link has a setting that its lesson does not offer."));
+      return FALSE;
+    }
+  g_clear_pointer (&self->name, g_free);
+  self->scenario = quo_controls_apply (controls, setting, error);
+  return accept_scenario (self, error);
+}
+
+/* A starter of another version is ignored, which only ends the suggestions. */
+static gboolean
+find_origin (QuoWebSource *self, GError **error)
+{
+  if (self->state.starter == NULL || quo_starter_find (self->state.starter) == NULL)
+    return TRUE;
+  self->edited = g_steal_pointer (&self->scenario);
+  self->edit_name = _ ("Edits in the link");
+  g_clear_pointer (&self->name, g_free);
+  return read_bundled (self, self->state.starter, error);
+}
+
 /* @self must be empty, and be cleared even after a failure. */
 gboolean
 quo_web_source_read_link (QuoWebSource *self, const char *fragment, GError **error)
 {
   QuoLinkKind kind = QUO_LINK_START;
-  g_autofree char *text = quo_link_decode (fragment, &kind, error);
+  g_autofree char *text = quo_link_decode (fragment, &kind, &self->state, error);
 
-  if (text == NULL)
+  if (text == NULL || (kind == QUO_LINK_NAME && !read_bundled (self, text, error))
+      || (kind == QUO_LINK_SCENARIO && !read_linked (self, text, error)))
     return FALSE;
-  switch (kind)
-    {
-    case QUO_LINK_START:
-      return TRUE;
-    case QUO_LINK_NAME:
-      return read_bundled (self, text, error);
-    case QUO_LINK_SCENARIO:
-      self->scenario = quo_record_migrate (
-        quo_scenario_new_from_data (C_ ("web address", "Link"), text, strlen (text), error));
-      return accept_scenario (self, error);
-    case QUO_LINK_EXERCISE:
-      self->exercise = g_steal_pointer (&text);
-      return TRUE;
-    default:
-      g_assert_not_reached ();
-    }
+  if (kind == QUO_LINK_EXERCISE)
+    self->exercise = g_steal_pointer (&text);
+  if (self->scenario == NULL)
+    return TRUE;
+  return self->state.controls != NULL ? apply_controls (self, error) : find_origin (self, error);
 }
 
 /* Undoes compression and the file's encoding, as the desktop application does. */

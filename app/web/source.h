@@ -3,6 +3,7 @@
 
 /* Reads what the page is to open, from a link or a file. Neither is trusted. */
 
+#include "scenario/link.h"
 #include "scenario/scenario.h"
 
 G_BEGIN_DECLS
@@ -12,7 +13,10 @@ typedef struct
 {
   QuoScenario *scenario; /* within the page's limits */
   char *name;            /* of a bundled one, or NULL */
+  QuoScenario *edited;   /* the link's own, if @scenario is the starter that it was made from */
+  const char *edit_name; /* of the undo step that leads to @edited */
   char *exercise;
+  QuoLinkState state;
 } QuoWebSource;
 
 gboolean quo_web_source_read_link (QuoWebSource *self, const char *fragment, GError **error);

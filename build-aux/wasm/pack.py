@@ -17,6 +17,7 @@ from pathlib import Path
 SOURCE = Path(__file__).resolve().parents[2]
 NATIVE = SOURCE / '_build'
 WASM = SOURCE / '_build-web'
+HOME = '<p><a id="web-page" href="../index.html">‹ Quorate</a></p>'
 
 
 def pack(data: bytes) -> str:
@@ -49,7 +50,9 @@ def add_course(site: Path) -> None:
 def add_manual(site: Path) -> None:
     (site / 'manual').mkdir()
     for path in NATIVE.glob('data/help/*.html'):
-        shutil.copy(path, site / 'manual')
+        page = path.read_text('utf-8')
+        assert page.count('<main>') == 1, path
+        (site / 'manual' / path.name).write_text(page.replace('<main>', f'<main>{HOME}'), 'utf-8')
 
 
 def main(output: Path) -> None:

@@ -20,7 +20,23 @@ typedef enum
 
 #define QUO_LINK_EXAMPLE_EXERCISE "exercise"
 
-char *quo_link_encode (QuoLinkKind kind, const char *text);
-char *quo_link_decode (const char *fragment, QuoLinkKind *ret_kind, GError **error);
+/* What a link holds besides its document. Each text is owned, and may be NULL. */
+typedef struct
+{
+  char *starter;  /* the name of the starter from which a scenario was made */
+  char *controls; /* the positions of a lesson's controls, from 0: "2-0" */
+  char *model;    /* the id of the model that was chosen for a history */
+  char *answer;   /* that was chosen in another exercise */
+  gboolean hides_answer;
+} QuoLinkState;
+
+void quo_link_state_clear (QuoLinkState *self);
+char *quo_link_encode (QuoLinkKind kind, const char *text, const QuoLinkState *state);
+char *quo_link_decode (const char *fragment,
+                       QuoLinkKind *ret_kind,
+                       QuoLinkState *ret_state,
+                       GError **error);
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (QuoLinkState, quo_link_state_clear)
 
 G_END_DECLS

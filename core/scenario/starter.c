@@ -17,9 +17,13 @@ static const QuoSuggestion commit_chain[] = {
   { N_ ("Right-click C’s lifeline just before the votes arrive, and choose Crash. Can P1 and P2 "
         "decide?"),
     .actions
-    = { "{\"at\": \"55ms\", \"do\": \"crash\", \"node\": \"C\", \"in-flight\": \"lost\"}" } },
+    = { "{\"at\": \"55ms\", \"do\": \"crash\", \"node\": \"C\", \"in-flight\": \"lost\"}" },
+    .touch_text = N_ ("Touch and hold C’s lifeline just before the votes arrive, and choose Crash. "
+                      "Can P1 and P2 decide?") },
   { N_ ("Right-click C’s lifeline at the ring, and choose Restart. What becomes of T1?"),
-    .actions = { "{\"at\": \"400ms\", \"do\": \"restart\", \"node\": \"C\"}" }, .node = "C" },
+    .actions = { "{\"at\": \"400ms\", \"do\": \"restart\", \"node\": \"C\"}" }, .node = "C",
+    .touch_text
+    = N_ ("Touch and hold C’s lifeline at the ring, and choose Restart. What becomes of T1?") },
   { N_ ("On the timeline, drag the tick of the crash to 75 ms, just after C decides. What becomes "
         "of T1?"),
     .moved = "{\"at\": \"75ms\", \"do\": \"crash\", \"node\": \"C\"}",
@@ -30,25 +34,35 @@ static const QuoSuggestion commit_chain[] = {
 static const QuoSuggestion raft_chain[] = {
   { N_ ("Right-click the leader, A, and choose Crash. Which node takes over?"),
     .actions = { "{\"do\": \"crash\", \"node\": \"A\", \"in-flight\": \"lost\"}" }, .node = "A",
-    .role = "leader" },
+    .role = "leader",
+    .touch_text = N_ ("Touch and hold the leader, A, and choose Crash. Which node takes over?") },
   { N_ ("Right-click A, and choose Restart. Does it lead again?"),
-    .actions = { "{\"do\": \"restart\", \"node\": \"A\"}" }, .node = "A" },
+    .actions = { "{\"do\": \"restart\", \"node\": \"A\"}" }, .node = "A",
+    .touch_text = N_ ("Touch and hold A, and choose Restart. Does it lead again?") },
   { N_ ("Right-click the leader, C, and choose Isolate. How many leaders will there be?"),
-    .actions = { "{\"do\": \"isolate\", \"node\": \"C\"}" }, .node = "C", .role = "leader" },
+    .actions = { "{\"do\": \"isolate\", \"node\": \"C\"}" }, .node = "C", .role = "leader",
+    .touch_text
+    = N_ ("Touch and hold the leader, C, and choose Isolate. How many leaders will there be?") },
   { N_ ("Right-click C, and choose Heal All Links. Which leader gives way?"),
-    .actions = { "{\"do\": \"heal\"}" }, .node = "C", .role = "leader" },
+    .actions = { "{\"do\": \"heal\"}" }, .node = "C", .role = "leader",
+    .touch_text = N_ ("Touch and hold C, and choose Heal All Links. Which leader gives way?") },
   { NULL },
 };
 
 static const QuoSuggestion clock_chain[] = {
   { N_ ("Drag c1 just past c2. Are any events still concurrent?"),
     .moved = "{\"at\": \"115ms\", \"do\": \"local\", \"node\": \"C\"}",
-    .past = 100 * QUO_MILLISECOND },
+    .past = 100 * QUO_MILLISECOND,
+    .touch_text = N_ ("Hold c1, then drag it just past c2. Are any events still concurrent?") },
   { N_ ("Right-click A’s message to B, and choose Drop. Which events are concurrent now?"),
-    .actions = { "{\"at\": \"21ms\", \"do\": \"drop\", \"message\": {\"to\": \"B\"}}" } },
+    .actions = { "{\"at\": \"21ms\", \"do\": \"drop\", \"message\": {\"to\": \"B\"}}" },
+    .touch_text
+    = N_ ("Touch and hold A’s message to B, and choose Drop. Which events are concurrent now?") },
   { N_ ("Drag from the ring on A’s line to B’s line, to send another message. Are the events in "
         "order again?"),
-    .actions = { "{\"at\": \"45ms\", \"do\": \"send\", \"node\": \"A\", \"to\": \"B\"}" } },
+    .actions = { "{\"at\": \"45ms\", \"do\": \"send\", \"node\": \"A\", \"to\": \"B\"}" },
+    .touch_text = N_ ("Hold the ring on A’s line, then drag to B’s line, to send another message. "
+                      "Are the events in order again?") },
   { NULL },
 };
 
@@ -56,10 +70,15 @@ static const QuoSuggestion gossip_chain[] = {
   { N_ ("Drag from the ring along the dotted line, to partition the network at 20 ms. Who still "
         "hears the news?"),
     .actions = { "{\"at\": \"20ms\", \"do\": \"partition\", \"groups\": [[\"A\", \"B\", \"C\", "
-                 "\"D\", \"E\", \"F\", \"G\", \"H\"], [\"I\", \"J\", \"K\", \"L\"]]}" } },
+                 "\"D\", \"E\", \"F\", \"G\", \"H\"], [\"I\", \"J\", \"K\", \"L\"]]}" },
+    .touch_text = N_ ("Hold the ring, then drag along the dotted line, to partition the network at "
+                      "20 ms. Who still hears the news?") },
   { N_ ("Right-click L, choose Update, and set news to “bye”. What does each side believe?"),
-    .actions = { "{\"do\": \"update\", \"node\": \"L\", \"key\": \"news\", \"value\": \"bye\"}" } },
-  { N_ ("Click Heal. Which value wins, and in which round?"), .actions = { "{\"do\": \"heal\"}" } },
+    .actions = { "{\"do\": \"update\", \"node\": \"L\", \"key\": \"news\", \"value\": \"bye\"}" },
+    .touch_text
+    = N_ ("Touch and hold L, choose Update, and set news to “bye”. What does each side believe?") },
+  { N_ ("Click Heal. Which value wins, and in which round?"), .actions = { "{\"do\": \"heal\"}" },
+    .touch_text = N_ ("Tap Heal. Which value wins, and in which round?") },
   { N_ ("Set Fanout to 2 in the sidebar. How many rounds does that save?"),
     .path = "/options/fanout", .value = "2", .name = N_ ("Set Fanout to 2") },
   { NULL },
@@ -68,28 +87,37 @@ static const QuoSuggestion gossip_chain[] = {
 static const QuoSuggestion last_writer_chain[] = {
   { N_ ("Drag alice’s write past bob’s. Which value wins now?"),
     .moved = "{\"at\": \"40ms\", \"do\": \"write\", \"client\": \"alice\"}",
-    .past = 25 * QUO_MILLISECOND },
+    .past = 25 * QUO_MILLISECOND,
+    .touch_text = N_ ("Hold alice’s write, then drag it past bob’s. Which value wins now?") },
   { N_ ("Click A, and set the offset of its clock to 50 ms. Can the earlier write win?"),
     .is_fresh = TRUE, .path = "/nodes/0/clock/offset", .value = "50ms",
-    .name = N_ ("Advance A’s clock by 50 ms") },
+    .name = N_ ("Advance A’s clock by 50 ms"),
+    .touch_text
+    = N_ ("Tap A, and set the offset of its clock to 50 ms. Can the earlier write win?") },
   { NULL },
 };
 
 static const QuoSuggestion multi_value_chain[] = {
   { N_ ("Drag bob’s write to after alice’s value has reached B. Do both values still remain?"),
     .moved = "{\"at\": \"150ms\", \"do\": \"write\", \"client\": \"bob\"}",
-    .past = 120 * QUO_MILLISECOND },
+    .past = 120 * QUO_MILLISECOND,
+    .touch_text = N_ ("Hold bob’s write, then drag it to after alice’s value has reached B. Do "
+                      "both values still remain?") },
   { N_ ("Click the + at the end of alice’s lane, and send a write. What becomes of the two "
         "siblings?"),
     .is_fresh = TRUE,
-    .actions = { "{\"do\": \"write\", \"client\": \"alice\", \"key\": \"x\", \"value\": 3}" } },
+    .actions = { "{\"do\": \"write\", \"client\": \"alice\", \"key\": \"x\", \"value\": 3}" },
+    .touch_text = N_ ("Tap the + at the end of alice’s lane, and send a write. What becomes of the "
+                      "two siblings?") },
   { NULL },
 };
 
 static const QuoSuggestion causal_chain[] = {
   { N_ ("Drag carol’s first read to 120 ms. Does she see the reply that has already arrived?"),
     .moved = "{\"at\": \"120ms\", \"do\": \"read\", \"client\": \"carol\"}",
-    .past = 149 * QUO_MILLISECOND },
+    .past = 149 * QUO_MILLISECOND,
+    .touch_text = N_ ("Hold carol’s first read, then drag it to 120 ms. Does she see the reply "
+                      "that has already arrived?") },
   { N_ ("Set Reads to Wait in the sidebar. What does carol read now?"), .path = "/options/reads",
     .value = "block", .name = N_ ("Make reads wait") },
   { NULL },
@@ -109,7 +137,9 @@ static const QuoSuggestion quorum_chain[] = {
 static const QuoSuggestion backup_chain[] = {
   { N_ ("Drag the head of the arrow to B past bob’s read. What does bob read?"),
     .actions = { "{\"at\": \"76ms\", \"do\": \"delay\", \"by\": \"80ms\", \"message\": {\"kind\": "
-                 "\"REPLICATE\", \"to\": \"B\"}}" } },
+                 "\"REPLICATE\", \"to\": \"B\"}}" },
+    .touch_text
+    = N_ ("Hold the head of the arrow to B, then drag it past bob’s read. What does bob read?") },
   { N_ ("With the + at the end of their lanes, crash A and promote B. Does B take over?"),
     .is_fresh = TRUE,
     .actions = { "{\"at\": \"200ms\", \"do\": \"crash\", \"node\": \"A\", \"in-flight\": \"lost\"}",
@@ -120,7 +150,9 @@ static const QuoSuggestion backup_chain[] = {
 
 static const QuoSuggestion cache_chain[] = {
   { N_ ("Right-click the second update of the cache, and choose Drop. What does bob read?"),
-    .actions = { "{\"at\": \"76ms\", \"do\": \"drop\", \"message\": {\"to\": \"cache\"}}" } },
+    .actions = { "{\"at\": \"76ms\", \"do\": \"drop\", \"message\": {\"to\": \"cache\"}}" },
+    .touch_text
+    = N_ ("Touch and hold the second update of the cache, and choose Drop. What does bob read?") },
   { N_ ("Set Time to live to 50 ms in the sidebar. What does bob read now?"),
     .path = "/options/time-to-live", .value = "50ms", .name = N_ ("Expire entries after 50 ms") },
   { NULL },

@@ -37,6 +37,8 @@ typedef struct
 
   const char *node; /* if set, it is offered only if this node ends the run in @role */
   const char *role; /* NULL: it is down */
+
+  const char *touch_text; /* untranslated: replaces @text for a finger; or NULL */
 } QuoSuggestion;
 
 typedef struct

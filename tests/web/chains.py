@@ -2,7 +2,7 @@
 """Follows the suggestions of the four diagrams by hand. The outcomes are those of the window."""
 
 import tap
-from page import DEVICES, visit, visit_with
+from page import DEVICES, PHONE, visit, visit_with
 
 MARKS = '[...document.getElementById("marks-0").shadowRoot.querySelectorAll("%s.selection")]'
 
@@ -32,14 +32,13 @@ def find_tick(page, label, factor=1):
 
 def drag_tick(page, label, share):
     """Drags a tick on the timeline by a share of its time."""
-    (start, y), (end, _) = find_tick(page, label), find_tick(page, label, 1 + share)
-    # A browser ignores the first pixels of a finger's movement.
-    page.drag((start, y), (end + 60, y), (end, y))
+    page.drag(find_tick(page, label), find_tick(page, label, 1 + share), rest=0)
 
 
 def expect(page, suggestion, act, outcome):
     """With reduced motion, an edit does not play, and the next suggestion waits at the end."""
     assert suggestion in page.text('.suggestion'), page.text('#sentences')
+    assert not (page.touch and 'click' in page.text('.suggestion').lower()), page.text('#sentences')
     act()
     if page.touch:
         timeline = page.box(page.control('Playback position'))
@@ -56,7 +55,8 @@ def two_phase_commit(page):
 
 def raft(page):
     def heal():
-        page.open_menu(page.drawn('C', 'picture-1')[0])
+        has_companion = not page.value('document.getElementById("view-1").hidden')
+        page.open_menu(page.drawn('C', 'picture-1')[0] if has_companion else find_ring(page))
         page.choose('Heal All Links')
 
     expect(page, 'choose Crash', lambda: act_at_ring(page, 'Crash'), 'C replaced A as leader')
@@ -69,7 +69,7 @@ def vector_clocks(page):
     def follow_arrow():
         page.drag(find_ring(page), find_arrow_end(page))
 
-    expect(page, 'Drag c1', follow_arrow, 'none are concurrent')
+    expect(page, 'just past c2', follow_arrow, 'none are concurrent')
     expect(page, 'choose Drop', lambda: act_at_ring(page, 'Drop'), 'one of 4 such pairs')
     expect(page, 'another message', follow_arrow, 'The 8 events form one causal chain')
 
@@ -81,13 +81,16 @@ def gossip(page):
         page.choose('Add')
 
     def double_fanout():
+        tap.same('Open Options' in page.text('.suggestion'), not page.has('Fanout'))
+        page.show_options()
         page.fill('Fanout', '2')
         page.keys('Enter')
 
     expect(page, 'dotted line', lambda: page.drag(find_ring(page), find_arrow_end(page)),
            'never reaches I, J, K and L')
     expect(page, 'choose Update', update, '“bye” reached only 4 of 12 nodes')
-    expect(page, 'Click Heal', lambda: page.tap(page.drawn('Heal', 'marks-0')[0]),
+    expect(page, 'Tap Heal' if page.touch else 'Click Heal',
+           lambda: page.tap(page.drawn('Heal', 'marks-0')[0]),
            '(round 16), and overwrote “hello”')
     expect(page, 'Set Fanout', double_fanout, '(round 12), and overwrote “hello”')
 
@@ -106,6 +109,14 @@ def a_chain_leads_to_its_lesson(name, device):
         CHAINS[name](page)
         page.follow('#offers a')
         assert page.value('document.body.className') == 'lesson'
+
+
+def a_finger_follows_a_chain_on_a_phone(name):
+    with visit(size=PHONE, touch=True) as page:
+        page.load()
+        page.choose(CARDS[name])
+        CHAINS[name](page)
+        assert page.has('Open Lesson')
 
 
 def select_by_keys(page, name):
@@ -149,7 +160,7 @@ def the_keyboard_follows_a_chain():
         page.keys('Control+z')
         tap.same(page.headline(), healed)
         focus_by_keys(page, page.control('heal*'))
-        page.keys('Enter', 'Enter')
+        page.keys('Enter')
         focus_by_keys(page, f'{page.control("Time")}.lastChild')
         page.keys('Control+a', *'9s', 'Enter')
         tap.same(page.value(f'{page.control("heal*")}.ariaValueText'), '9 s')
@@ -170,4 +181,5 @@ def a_starter_plays_and_then_tells_its_ending():
 
 
 CLAIMS = [*((a_chain_leads_to_its_lesson, name, device) for name in CHAINS for device in DEVICES),
+          *((a_finger_follows_a_chain_on_a_phone, name) for name in CHAINS),
           the_keyboard_follows_a_chain, a_starter_plays_and_then_tells_its_ending]

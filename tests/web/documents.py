@@ -8,7 +8,7 @@ from xml.etree import ElementTree
 
 import reference
 import tap
-from page import DEVICES, SITE, local, visit, visit_with
+from page import DEVICES, PHONE, SITE, local, visit, visit_with
 
 STUCK = 'Stuck: P1 and P2 have been in doubt'
 STARTER = json.dumps(reference.starter('two-phase-commit', title='Größe'), indent=2,
@@ -41,15 +41,107 @@ def an_edited_link_opens_in_a_new_profile(device):
         tap.same(page.address(), address)
 
 
+def copy_link(page):
+    """Returns the clipboard's text."""
+    page.ask('Browser.grantPermissions',
+             permissions=['clipboardReadWrite', 'clipboardSanitizedWrite'])
+    page.command('Copy Link')
+    page.until('document.getElementById("notice").textContent.includes("copied")')
+    return page.value('navigator.clipboard.readText()')
+
+
 def copy_link_fills_the_clipboard():
     with visit() as page:
         crash_coordinator(page)
-        page.ask('Browser.grantPermissions',
-                 permissions=['clipboardReadWrite', 'clipboardSanitizedWrite'])
-        page.choose('Copy Link')
-        page.until('document.querySelector("#notice .text") !== null')
+        tap.same(copy_link(page), page.address())
         tap.same(page.notice(), 'The link was copied.')
-        tap.same(page.value('navigator.clipboard.readText()'), page.address())
+
+
+def copy_link_has_the_field_that_is_being_typed(width):
+    with visit(size=(width, PHONE[1]), touch=True) as page:
+        page.load('start/raft')
+        page.show_options()
+        page.fill('Heartbeat', '40 ms')
+        linked = json.loads(reference.decode(copy_link(page)))
+        tap.same(linked['options']['heartbeat-interval'].replace(' ', ''), '40ms')
+        page.fill('Heartbeat', 'soon')
+        copy_link(page)
+        assert page.notice().startswith('Heartbeat: '), page.notice()
+
+
+def an_exercise_beyond_the_limit_is_not_copied():
+    with visit() as page:
+        page.load('exercise')
+        before = copy_link(page)
+        page.tap(page.middle('document.querySelector("textarea")'))
+        page.ask('Input.insertText', text='\n# ' + 'a' * (256 << 10))
+        page.settle()
+        tap.same(copy_link(page), before)
+        assert 'not copied' in page.notice(), page.notice()
+        tap.same(page.address(), before)
+
+
+def a_reload_keeps_the_last_character():
+    """The second character comes before the address may change again."""
+    with visit() as page:
+        page.load('exercise')
+        page.tap(page.middle('document.querySelector("textarea")'))
+        page.keys('Control+a')
+        for text in 'P1: W(x)1', '7':
+            page.ask('Input.insertText', text=text)
+        page.reload()
+        tap.same(page.value('document.querySelector("textarea").value').strip(), 'P1: W(x)17')
+        tap.same(reference.decode(page.address()).strip(), 'P1: W(x)17')
+
+
+def back_keeps_the_field_that_was_being_typed():
+    with visit() as page:
+        page.load('start/gossip')
+        page.fill('Fanout', '3')
+        page.value('location.hash = ""')
+        page.until('document.body.dataset.screen === "start"')
+        page.value('history.back()')
+        page.until('document.body.dataset.screen === "run"')
+        page.settle()
+        tap.same(page.scenario()['options']['fanout'], 3)
+
+
+def a_reload_keeps_the_suggestions():
+    with visit() as page:
+        crash_coordinator(page)
+        page.address()
+        page.reload()
+        assert 'choose Restart' in page.text('.suggestion'), page.text('#sentences')
+        page.choose('Show Me')
+        assert 'T1 aborted' in page.headline(), page.headline()
+
+
+def a_shared_exercise_keeps_its_answer_hidden():
+    with visit() as page:
+        page.load('exercise')
+        page.choose('Clocks', 'Concurrent events')
+        headline = page.headline()
+        page.choose('Hide the Answer')
+        fragment = copy_link(page).partition('#')[2]
+    with visit() as page:
+        page.load(fragment)
+        tap.same(page.headline(), 'The answer is hidden')
+        assert not any('concurrent' in text for text in page.value('probe.spoken'))
+        page.choose('Hide the Answer')
+        tap.same(page.headline(), headline)
+
+
+def an_exercise_is_downloaded_with_its_question():
+    question = 'Is this history sequentially consistent?'
+    text = f'{question}\nP1: W(x)1\nP2: R(x)1 R(x)0\n'
+    with visit() as page:
+        page.load(reference.encode(text, 'exercise1'))
+        headline = page.headline()
+        for is_shown in True, False:
+            words = ' '.join(ElementTree.parse(page.download('Download SVG')).getroot().itertext())
+            assert question in words, words
+            tap.same(headline in words, is_shown)
+            page.choose('Hide the Answer')
 
 
 def a_refused_link_is_shown_selected():
@@ -137,6 +229,10 @@ CLAIMS = [*((claim, device) for device in DEVICES
             for claim in (an_edited_link_opens_in_a_new_profile,
                           a_saved_file_runs_on_the_command_line)),
           copy_link_fills_the_clipboard, a_refused_link_is_shown_selected,
+          *((copy_link_has_the_field_that_is_being_typed, width) for width in (PHONE[0], 1024)),
+          an_exercise_beyond_the_limit_is_not_copied, a_reload_keeps_the_last_character,
+          back_keeps_the_field_that_was_being_typed, a_reload_keeps_the_suggestions,
+          a_shared_exercise_keeps_its_answer_hidden, an_exercise_is_downloaded_with_its_question,
           *((a_file_opens_however_it_was_saved, saving) for saving in SAVINGS),
           an_exercise_is_saved_and_opened, a_file_for_the_desktop_leaves_the_run_open,
           a_mistake_in_a_file_has_its_location, the_diagram_is_downloaded,

@@ -6,31 +6,16 @@ import json
 import socket
 import subprocess
 import tempfile
-import time
 from pathlib import Path
 
-import reference
-import tap
-from chains import MARKS
-from documents import STUCK
-from page import LAPTOP, PATIENCE_S, local, served
+from journey import PLACES, Driven, make_and_link_a_crash, wait_for
+from page import LAPTOP
 
 PREFERENCES = {'marionette.port': 0, 'network.dns.disabled': True, 'network.proxy.type': 0,
                'intl.accept_languages': 'en', 'ui.prefersReducedMotion': 1}
-PLACES = {'server': served, 'file': local}
-RIGHT_BUTTON = 2
-REST_S = 1
 
 
-def wait_for(condition, what):
-    deadline = time.monotonic() + PATIENCE_S
-    while not (value := condition()):
-        assert time.monotonic() < deadline, f'{what} did not come'
-        time.sleep(0.05)
-    return value
-
-
-class Firefox:
+class Firefox(Driven):
     def __init__(self, stream):
         self.stream = stream
         self.read()
@@ -52,28 +37,11 @@ class Firefox:
     def value(self, expression):
         return self.ask('ExecuteScript', script=f'return {expression}', args=[])['value']
 
-    def find_at_rest(self, element):
-        """A diagram is laid out again when the engine learns its size."""
-        expression = f'{element}?.getBoundingClientRect().toJSON()'
-        box = self.value(expression)
-        time.sleep(REST_S)
-        return box if box == self.value(expression) else None
+    def navigate(self, address):
+        self.ask('Navigate', url=address)
 
-    def click(self, element, button=0):
-        box = wait_for(lambda: self.find_at_rest(element), element)
-        move = {'type': 'pointerMove', 'x': round(box['x'] + box['width'] / 2),
-                'y': round(box['y'] + box['height'] / 2)}
-        press = [{'type': kind, 'button': button} for kind in ('pointerDown', 'pointerUp')]
-        self.ask('PerformActions',
-                 actions=[{'type': 'pointer', 'id': 'mouse', 'actions': [move, *press]}])
-
-    def choose(self, label):
-        self.click('[...document.querySelectorAll("a, button")].findLast((each) =>'
-                   f'(each.querySelector(".label") ?? each).textContent === {label!r})')
-
-    def await_sentence(self, words):
-        sentences = 'document.getElementById("sentences").textContent'
-        wait_for(lambda: words in self.value(sentences), words)
+    def perform(self, actions):
+        self.ask('PerformActions', actions=actions)
 
 
 @contextlib.contextmanager
@@ -94,25 +62,7 @@ def start():
 
 def a_crash_is_made_and_linked(place):
     with start() as browser:
-        browser.ask('Navigate', url=PLACES[place]())
-        browser.choose('Sequence diagram')
-        browser.await_sentence('choose Crash')
-        wait_for(lambda: browser.value('document.getElementById("marks-0").shadowRoot !== null'),
-                 'the suggestion’s ring')
-        browser.click(MARKS % 'rect' + '.at(-1)', RIGHT_BUTTON)
-        browser.choose('Crash')
-        browser.await_sentence(STUCK)
-        wait_for(lambda: 'scenario1=' in browser.value('location.hash'), 'the link')
-        address = browser.value('location.href')
-        run = reference.report_on_text(reference.decode(address))
-        browser.choose('Show Me')
-        browser.await_sentence('T1 aborted')
-        browser.choose('Undo')
-        browser.await_sentence(STUCK)
-        browser.ask('Navigate', url='about:blank')
-        browser.ask('Navigate', url=address)
-        browser.await_sentence(reference.headline(run))
-        tap.same(browser.value('document.getElementById("notice").textContent'), '')
+        make_and_link_a_crash(browser, place)
 
 
 CLAIMS = [(a_crash_is_made_and_linked, place) for place in PLACES]

@@ -148,6 +148,7 @@ def link_nodes(page):
 
 def change_option(page):
     open_starter(page, 'gossip')
+    page.show_options()
     page.fill('Fanout', 'many')
     page.keys('Enter')
     assert page.notice().startswith('Fanout: '), page.notice()
@@ -156,7 +157,7 @@ def change_option(page):
     tap.same(page.scenario()['options']['fanout'], 3)
     page.choose('Undo')
     assert page.address().endswith('#start/gossip')
-    page.choose('Redo')
+    page.command('Redo')
     tap.same(page.scenario()['options']['fanout'], 3)
 
 
@@ -229,7 +230,7 @@ def a_playground_takes_faults(device):
         page.choose('Gossip playground')
         (left, top), (right, _) = page.drawn('n2')[0], page.drawn('n3')[0]
         middle = (left + right) / 2
-        page.drag((middle, top - 25), (middle, page.drawn('n14')[0][1] + 25))
+        page.drag((middle, top - 25), (middle, page.drawn('n14')[0][1] + 25), rest=0)
         groups = actions(page, 'partition')[0]['groups']
         tap.same([len(group) for group in groups], [8, 8])
         page.open_menu(page.drawn('n6')[0])

@@ -20,11 +20,11 @@ def link_to(name, **changes):
 REFUSED = {
     'cut-short': (GOOD[:-20], 'damaged'),
     'altered': (GOOD[:40] + GOOD[40:60].swapcase() + GOOD[60:], 'damaged'),
-    'newer': (GOOD.replace('scenario1', 'scenario2'), 'newer version'),
-    'newer-scenario': (link_to('raft', quorate=2), 'newer'),
+    'newer': (GOOD.replace('scenario1', 'scenario3'), 'newer version'),
+    'newer-scenario': (link_to('raft', quorate=2), 'cannot be opened: scenario format 2 needs a'),
     'inflating': (reference.encode(b' ' * (100 << 20)), 'too large'),
     'long': ('scenario1=' + 'A' * (1 << 20), 'too large'),
-    'deep': (reference.encode('[' * 100_000), 'Link:1:'),
+    'deep': (reference.encode('[' * 100_000), 'cannot be opened'),
     'unknown-name': ('no-such-lesson', 'no scenario named'),
     'outside': ('../../etc/passwd', 'damaged'),
     'many-nodes': (reference.encode(json.dumps(

@@ -7,7 +7,7 @@ from urllib.parse import unquote
 
 import tap
 from bundled import NAMED
-from page import DEVICES, SITE, visit, visit_with
+from page import DEVICES, KEY_CODES, SITE, visit, visit_with
 
 # The page's language, and its words for Undo, from po/.
 LANGUAGES = {'de-AT': ('de', 'Rückgängig'), 'ja': ('ja', '元に戻す'), 'sv,fr': ('fr', 'Annuler'),
@@ -33,6 +33,33 @@ def every_lesson_has_change_this_run():
         found = re.findall(r'href="\.\./index\.html#([^"]*)"[^>]*>Change This Run<',
                            path.read_text('utf-8'))
         tap.same(found, [f'course/{path.stem}'])
+
+
+def change_this_run_follows_the_control():
+    with visit() as page:
+        page.open(f'{page.base}course/stale-read.html')
+        page.value('location.hash = document.querySelector(".beat:has(form)").dataset.link')
+        page.until('document.querySelector(".beat.on form") !== null')
+        runs = []
+        for key in 'Home', 'End':
+            page.value('document.querySelector(".beat.on form input").focus()')
+            page.ask('Input.dispatchKeyEvent', type='rawKeyDown', key=key,
+                     windowsVirtualKeyCode=KEY_CODES[key])
+            runs.append((page.value('document.querySelector(".outcome.on .sign").textContent'),
+                         page.value('document.getElementById("change").hash.slice(1)')))
+        tones = {}
+        for sign, fragment in runs:
+            page.load(fragment)
+            tones[sign] = page.value('document.body.dataset.tone')
+        tap.same(tones, {'✓': 'holds', '✗': 'violated'})
+
+
+def an_index_leads_back_to_the_page(part):
+    with visit() as page:
+        page.load()
+        page.follow(f'#tools a[href^={part}]')
+        page.follow('#web-page')
+        page.until('document.body.dataset.screen === "start"')
 
 
 def the_manual_opens(device):
@@ -84,6 +111,8 @@ def the_zip_has_the_site_and_its_notices():
 
 CLAIMS = [*((claim, device) for claim in (a_lesson_opens_its_run, the_manual_opens)
             for device in DEVICES),
+          change_this_run_follows_the_control,
+          *((an_index_leads_back_to_the_page, part) for part in ('course', 'manual')),
           every_lesson_has_change_this_run, no_reference_leaves_a_gap,
           *((the_language_is_the_browsers, accepted) for accepted in LANGUAGES),
           the_style_is_the_browsers, the_zip_has_the_site_and_its_notices]

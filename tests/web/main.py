@@ -6,7 +6,8 @@ import sys
 
 import tap
 
-MODULES = ['chains', 'gestures', 'documents', 'hostile', 'hosting', 'bundled', 'firefox']
+MODULES = ['screens', 'chains', 'gestures', 'devices', 'documents', 'hostile', 'hosting', 'bundled',
+           'firefox', 'webkit']
 
 
 def describe(claim):

@@ -17,10 +17,11 @@ from browser import Browser, find_chromium
 
 SITE = Path(os.environ['QUORATE_SITE'])
 PROBE = Path(__file__).with_name('probe.js').read_text()
-LAPTOP, TABLET = (1366, 768), (820, 1180)
+LAPTOP, TABLET, PHONE = (1366, 768), (820, 1180), (390, 720)
 PATIENCE_S = 30
 DOUBLE_CLICK_S = 0.5
 DRAG_STEPS = 8
+HOLD_S = 0.35
 
 MODIFIERS = {'Alt': 1, 'Control': 2, 'Shift': 8}
 KEY_CODES = {'Tab': 9, 'Enter': 13, 'Escape': 27, ' ': 32, 'End': 35, 'Home': 36, 'ArrowLeft': 37,
@@ -64,6 +65,14 @@ class Page(Browser):
         self.until('document.body.dataset.screen')
         if settles:
             self.settle()
+
+    def reload(self):
+        n_loads = len(self.seen('Page.loadEventFired'))
+        self.ask('Page.reload')
+        while len(self.seen('Page.loadEventFired')) == n_loads:
+            self.read()
+        self.until('document.body.dataset.screen')
+        self.settle()
 
     def until(self, expression):
         deadline = time.monotonic() + PATIENCE_S
@@ -163,14 +172,16 @@ class Page(Browser):
             self.point('down', at)
         else:
             self.tap(at, 'right', settles=False)
-        self.until('document.querySelector("dialog[open] .item") !== null')
+        self.until('document.querySelector("dialog[open] [role=menuitem]") !== null')
         if self.touch:
             self.point('up', at)
             self.settle()
 
-    def drag(self, *path, **more):
+    def drag(self, *path, rest=HOLD_S, **more):
+        """A finger first rests for so many seconds. Without a rest, it swipes."""
         self.hover(path[0])
         self.point('down', path[0], **more)
+        time.sleep(rest if self.touch else 0)
         for start, end in zip(path, path[1:]):
             for i in range(1, DRAG_STEPS + 1):
                 at = [a + (b - a) * i / DRAG_STEPS for a, b in zip(start, end)]
@@ -183,6 +194,14 @@ class Page(Browser):
     def choose(self, *labels, settles=True):
         for label in labels:
             self.tap(self.middle(self.control(label)), settles=settles)
+
+    def command(self, label):
+        """A small screen has the file commands in a menu."""
+        self.choose(*[] if self.has(label) else ['Main Menu'], label)
+
+    def show_options(self):
+        if self.value(f'{self.control("Options")}?.ariaPressed') == 'false':
+            self.choose('Options')
 
     def keys(self, *chords):
         for chord in chords:
@@ -203,7 +222,7 @@ class Page(Browser):
 
     def download(self, label):
         before = set(self.downloads.glob('*'))
-        self.choose(label)
+        self.command(label)
         deadline = time.monotonic() + PATIENCE_S
         while not (new := {path for path in self.downloads.glob('*')
                            if path.suffix != '.crdownload' and path.name[0] != '.'} - before):
@@ -214,7 +233,7 @@ class Page(Browser):
     def upload(self, path):
         self.ask('Page.setInterceptFileChooserDialog', enabled=True)
         n_before, n_turns = len(self.seen('Page.fileChooserOpened')), self.count_turns('open-file')
-        self.choose('Open…')
+        self.command('Open…')
         while len(self.seen('Page.fileChooserOpened')) == n_before:
             self.read()
         self.ask('DOM.setFileInputFiles', files=[str(path)],

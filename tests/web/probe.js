@@ -37,6 +37,29 @@ const probe = {
     }).sort((one, other) => one[1] - other[1]);
   },
 
+  /** Returns the texts that an ancestor or the window cuts off. One may lie below the window only
+   * if the page `scrolls`. */
+  findCutOff(selector, scrolls) {
+    const contains = (outer, box) => box.left >= outer.left - 1 && box.right <= outer.right + 1
+      && box.top >= outer.top - 1 && box.bottom <= outer.bottom + 1;
+    const {clientWidth, clientHeight} = document.documentElement;
+    const sight = new DOMRect(0, 0, clientWidth, scrolls ? Infinity : clientHeight);
+    const isWhole = (element) => {
+      const range = document.createRange();
+      const frames = [sight];
+      range.selectNodeContents(element);
+      for (let each = element; each !== document.body; each = each.parentElement) {
+        if (getComputedStyle(each).overflow !== 'visible') {
+          frames.push(each.getBoundingClientRect());
+        }
+      }
+      const lines = [...range.getClientRects()];
+      return lines.length > 0 && lines.every((box) => frames.every((one) => contains(one, box)));
+    };
+    const all = [...document.querySelectorAll(selector)].filter((each) => each.textContent !== '');
+    return all.filter((each) => !isWhole(each)).map((each) => each.textContent);
+  },
+
   /** Returns the visible control whose label is `label`, or begins with it if it ends in "*". */
   findControl(label) {
     const matches = (text) =>

@@ -19,7 +19,7 @@ def encode(text, key='scenario1'):
 
 
 def decode(address):
-    digits = address.partition('#')[2].partition('=')[2]
+    digits = address.partition('#')[2].rpartition('=')[2]
     return zlib.decompressobj().decompress(base64.urlsafe_b64decode(digits + '==')).decode()
 
 

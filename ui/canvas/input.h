@@ -51,6 +51,7 @@ void quo_canvas_cancel_drag (QuoCanvas *self);
 void quo_canvas_click (QuoCanvas *self, int n_press, double x, double y, guint state);
 void quo_canvas_click_secondary (QuoCanvas *self, double x, double y);
 void quo_canvas_set_modifiers (QuoCanvas *self, guint state);
+void quo_canvas_set_finger (QuoCanvas *self, gboolean is_finger);
 void quo_canvas_lose_focus (QuoCanvas *self);
 gboolean quo_canvas_press_key (QuoCanvas *self, guint keyval, guint state);
 gboolean quo_canvas_zooms_by_wheel (QuoCanvas *self);

@@ -115,7 +115,8 @@ static gboolean
 put_beat (QuoLessonPage *self, QuoLessonBeat *beat, GError **error)
 {
   g_autoptr (QuoBoard) board = quo_lesson_page_new_board (self, beat->run, beat->told->check);
-  const char *remark = board != NULL ? _ ("This step is interactive in Quorate.") : NULL;
+  const char *remark
+    = board != NULL ? _ ("This step is interactive in Quorate’s desktop application.") : NULL;
   gboolean is_answer = beat->kind == QUO_LESSON_BEAT_ANSWER;
   gboolean is_puzzle = board != NULL && !beat->told->has_controls;
 
@@ -217,7 +218,7 @@ put_solution (QuoLessonPage *self, QuoLessonBeat *last, QuoRun *solved, GError *
                       own != NULL && *own != '\0' ? g_dpgettext2 (GETTEXT_PACKAGE, "scenario", own)
                                                   : goal->text);
     }
-  close_beat (self, solved, _ ("This exercise is interactive in Quorate."));
+  close_beat (self, solved, _ ("This exercise is interactive in Quorate’s desktop application."));
   return TRUE;
 }
 
@@ -247,7 +248,8 @@ put_exercise (QuoLessonPage *self, QuoScenario *scenario, GError **error)
     quo_markup_put (self->words,
                     "<details><summary>%s</summary><div dir=\"auto\">%s</div></details>",
                     _ ("Hint"), task->hint);
-  close_beat (self, last->run, _ ("This exercise is interactive in Quorate."));
+  close_beat (self, last->run,
+              _ ("This exercise is interactive in Quorate’s desktop application."));
   return !has_solution || put_solution (self, last, solved, error);
 }
 
@@ -260,7 +262,8 @@ put_header (GString *out, const char *title, const QuoLessonPlace *place)
                   "<small>%s</small>",
                   place->name, _ ("Course"), title, place->where);
   if (place->run != NULL)
-    quo_markup_put (out, "<a id=\"change\" href=\"%s\">%s</a>", place->run, _ ("Change This Run"));
+    quo_markup_put (out, "<a id=\"change\" href=\"%s\" data-pattern=\"%s\">%s</a>", place->run,
+                    place->run_pattern, _ ("Change This Run"));
   g_string_append (out, "</header>\n");
 }
 
@@ -380,9 +383,16 @@ quo_export_lesson_page (const QuoExportRequest *request,
   g_autoptr (GString) targets = g_string_new (NULL);
   g_autoptr (GString) words = g_string_new (NULL);
   g_autoptr (GString) form = g_string_new (NULL);
-  QuoLessonPage self
-    = { &request->options,  beats,          metrics,     omissions, .reel = reel, .fits = fits,
-        .targets = targets, .words = words, .form = form };
+  QuoLessonPage self = { &request->options,
+                         beats,
+                         metrics,
+                         omissions,
+                         .reel = reel,
+                         .fits = fits,
+                         .targets = targets,
+                         .words = words,
+                         .form = form,
+                         .links_run = place != NULL && place->run != NULL };
 
   quo_metrics_assume_standard_font (metrics);
   quo_reel_measure_texts (reel);

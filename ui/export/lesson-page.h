@@ -11,10 +11,11 @@ G_BEGIN_DECLS
 /* The place of a lesson in a site. */
 typedef struct
 {
-  const char *name;  /* of its file, without the suffix */
-  const char *where; /* its chapter and number, in words */
-  const char *run;   /* the address at which its run can be changed, or NULL */
-  gsize link_at;     /* is set to the offset in the page where the link onward belongs */
+  const char *name;        /* of its file, without the suffix */
+  const char *where;       /* its chapter and number, in words */
+  const char *run;         /* the address at which its run can be changed, or NULL */
+  const char *run_pattern; /* the same, in which the last "*" stands for the controls' positions */
+  gsize link_at;           /* is set to the offset in the page where the link onward belongs */
 } QuoLessonPlace;
 
 GString *quo_export_lesson_page (const QuoExportRequest *request,

@@ -27,6 +27,7 @@ typedef struct
   guint n_beats;    /* in @words */
   GString *form;    /* the controls and their outcomes, for steps like that of @formed */
   QuoLessonBeat *formed;
+  gboolean links_run; /* the page has Change This Run */
 } QuoLessonPage;
 
 /* What the picture shows: the beat, or else the board. */
@@ -44,6 +45,7 @@ gboolean quo_lesson_page_is_answer (QuoLessonPage *self, QuoLessonBeat *beat, gu
 
 /* lesson-controls.c */
 gboolean quo_lesson_page_put_controls (QuoLessonPage *self, QuoLessonBeat *beat, GError **error);
+void quo_lesson_page_put_step_positions (QuoLessonPage *self, const QuoLessonBeat *beat);
 
 /* lesson-words.c */
 void quo_lesson_put_text (GString *out, QuoLessonBeat *beat, const QuoRichText *text);

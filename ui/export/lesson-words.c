@@ -121,6 +121,7 @@ quo_lesson_page_open_beat (QuoLessonPage *self,
                   1000 * quo_lesson_reading_time (text->text));
   if (next != NULL)
     quo_markup_put (self->words, " data-next=\"%s\"", next);
+  quo_lesson_page_put_step_positions (self, shot->beat);
   quo_lesson_page_put_clip (self, self->words, shot);
   g_string_append (self->words, ">\n<p class=\"caption\"");
   quo_lesson_put_text (self->words, shot->beat, text);

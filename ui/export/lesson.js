@@ -10,6 +10,7 @@ const [pane, picture, said, play, previous, next] =
   ['pane', 'picture', 'said', 'play', 'previous', 'next'].map(id => document.getElementById(id));
 const all = (selector, root = document) => [...root.querySelectorAll(selector)];
 const beats = all('.beat'), onward = document.getElementById('onward');
+const change = document.getElementById('change'), ownRun = change?.href;
 const narrow = matchMedia('(max-width: 1000px)');
 const forward = document.dir === 'rtl' ? -1 : 1;
 let current = 0;
@@ -102,8 +103,16 @@ function followSubject() {
   }
 }
 
+/* Change This Run opens the setting that is in the picture. */
+function linkRun() {
+  const positions = source.closest('[data-positions]')?.dataset.positions;
+  if (change)
+    change.href = positions ? change.dataset.pattern.replace(/\*(?=[^*]*$)/, positions) : ownRun;
+}
+
 function showPicture(element, isAnimated) {
   source = element;
+  linkRun();
   const { first, last, ms, width, height, least } = clip();
   picture.setAttribute('viewBox', `0 0 ${width} ${height}`);
   pane.style.setProperty('--width', width);

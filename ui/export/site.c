@@ -105,17 +105,17 @@ report_progress (double done, gpointer data)
     options->progress ((self->current + done) / self->n, options->user_data);
 }
 
-/* Returns the address that opens @lesson in the web page, or NULL. */
+/* Returns the address that opens @lesson in the web page, or NULL. @state may be NULL. */
 static char *
-link_run (Site *self, QuoScenario *lesson)
+link_run (Site *self, QuoScenario *lesson, const QuoLinkState *state)
 {
   if (self->request->web_page == NULL || quo_scenario_has_programs (lesson))
     return NULL;
 
   const QuoCourseEntry *entry = quo_course_entry (self->course, self->current);
   g_autofree char *text = quo_scenario_to_json (lesson);
-  g_autofree char *fragment
-    = entry->is_bundled ? g_strdup (entry->id) : quo_link_encode (QUO_LINK_SCENARIO, text);
+  g_autofree char *fragment = entry->is_bundled ? quo_link_encode (QUO_LINK_NAME, entry->id, state)
+                                                : quo_link_encode (QUO_LINK_SCENARIO, text, state);
 
   return g_strconcat (self->request->web_page, "#", fragment, NULL);
 }
@@ -131,8 +131,9 @@ draw_lesson (Site *self, QuoScenario *lesson, GStrvBuilder *omissions, GError **
   g_autofree char *where
     = g_strdup_printf (_ ("Chapter %u: %s · lesson %u of %u"), nth + 1, chapter.title,
                        self->current - chapter.first + 1, chapter.n_entries);
-  g_autofree char *address = link_run (self, lesson);
-  QuoLessonPlace place = { page->name, where, address };
+  g_autofree char *address = link_run (self, lesson, NULL);
+  g_autofree char *pattern = link_run (self, lesson, &(QuoLinkState){ .controls = (char *) "*" });
+  QuoLessonPlace place = { page->name, where, address, pattern };
   g_autoptr (QuoRun) run = quo_export_simulate (lesson, &self->request->options, error);
   g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
   QuoExportRequest request = { .run = run, .options = self->request->options };
@@ -262,8 +263,12 @@ make_index (Site *self, const Page *first)
     n += put_chapter (self, chapters, i);
   quo_markup_put_head (out, quo_course_title (self->course), theme);
   quo_markup_put_lesson_style (out, theme);
+  g_string_append (out, "<body class=\"course\">\n");
+  if (self->request->web_page != NULL)
+    quo_markup_put (out, "<header><a id=\"web-page\" href=\"%s\">‹ Quorate</a></header>\n",
+                    self->request->web_page);
   quo_markup_put (out,
-                  "<body class=\"course\">\n<main>\n<h1 dir=\"auto\">%s</h1>\n"
+                  "<main>\n<h1 dir=\"auto\">%s</h1>\n"
                   "<p dir=\"auto\">%s</p>\n<div id=\"progress\">",
                   quo_course_title (self->course), quo_course_summary (self->course));
   open_link (out, first, "button main");

@@ -37,9 +37,8 @@ struct _QuoExerciseState
   gboolean has_error; /* the documents are those of an earlier text */
   gboolean is_updating;
   gboolean hides_answer;
-  int chosen;            /* the QuoModel that the user has chosen, or -1 */
-  const char *chosen_id; /* static: of the answer that the user has chosen, or NULL */
-  guint chosen_subject;
+  int chosen;          /* the QuoModel that the user has chosen, or -1 */
+  char *chosen_answer; /* see name_answer(); or NULL */
   QuoExerciseContent content;
 };
 
@@ -193,13 +192,23 @@ set_run (QuoExerciseState *self, QuoRun *run)
   quo_draft_set (QUO_DRAFT (self->document), &quo_run_content, run, NULL);
 }
 
-/* The choice stays with its answer while other answers come and go. */
+/* The name stays with its answer while other answers come and go. Links store it. */
+static char *
+name_answer (const QuoExerciseAnswer *answer)
+{
+  return g_strdup_printf ("%s/%u", answer->id, answer->subject);
+}
+
 static const QuoExerciseAnswer *
 find_chosen_answer (QuoExerciseState *self, const QuoTypedExercise *exercise)
 {
   quo_each_pointer (const QuoExerciseAnswer, answer, exercise->answers)
-    if (g_strcmp0 (answer->id, self->chosen_id) == 0 && answer->subject == self->chosen_subject)
-      return answer;
+    {
+      g_autofree char *name = name_answer (answer);
+
+      if (g_strcmp0 (name, self->chosen_answer) == 0)
+        return answer;
+    }
   return exercise->answers->pdata[exercise->main];
 }
 
@@ -414,7 +423,7 @@ quo_exercise_state_clear (QuoExerciseState *self)
   self->transactions = make_document (self);
   self->has_transactions = FALSE;
   self->chosen = -1;
-  self->chosen_id = NULL;
+  g_clear_pointer (&self->chosen_answer, g_free);
   quo_canvas_set_document (self->canvas, self->document);
   g_clear_pointer (&self->content.headline, g_free);
   g_clear_pointer (&self->content.detail, g_free);
@@ -433,6 +442,7 @@ quo_exercise_state_finalize (GObject *object)
   g_free (self->content.headline);
   g_free (self->content.detail);
   g_free (self->content.play);
+  g_free (self->chosen_answer);
   G_OBJECT_CLASS (quo_exercise_state_parent_class)->finalize (object);
 }
 
@@ -506,11 +516,29 @@ quo_exercise_state_choose_answer (QuoExerciseState *self, guint nth)
 
   if (exercise == NULL || nth >= exercise->answers->len)
     return;
+  g_free (self->chosen_answer);
+  self->chosen_answer = name_answer (exercise->answers->pdata[nth]);
+  update (self);
+}
 
-  const QuoExerciseAnswer *answer = exercise->answers->pdata[nth];
+/* Puts the user's choices into @ret_state, which must be empty. */
+void
+quo_exercise_state_describe (QuoExerciseState *self, QuoLinkState *ret_state)
+{
+  ret_state->hides_answer = self->hides_answer;
+  ret_state->answer = g_strdup (self->chosen_answer);
+  if (self->chosen >= 0)
+    ret_state->model = g_strdup (quo_model_spec ((QuoModel) self->chosen)->id);
+}
 
-  self->chosen_id = answer->id;
-  self->chosen_subject = answer->subject;
+/* A model or an answer that the text does not have gives way to the default. */
+void
+quo_exercise_state_restore (QuoExerciseState *self, const QuoLinkState *state)
+{
+  self->hides_answer = state->hides_answer;
+  self->chosen = state->model != NULL ? quo_model_find (state->model) : -1;
+  g_free (self->chosen_answer);
+  self->chosen_answer = g_strdup (state->answer);
   update (self);
 }
 

@@ -8,6 +8,7 @@
 
 #include "canvas/canvas.h"
 #include "exercise/exercise.h"
+#include "scenario/link.h"
 
 G_BEGIN_DECLS
 
@@ -45,6 +46,8 @@ QuoDocument *quo_exercise_state_document (QuoExerciseState *self);
 void quo_exercise_state_hide_answer (QuoExerciseState *self, gboolean is_hidden);
 void quo_exercise_state_choose_model (QuoExerciseState *self, QuoModel model);
 void quo_exercise_state_choose_answer (QuoExerciseState *self, guint nth);
+void quo_exercise_state_describe (QuoExerciseState *self, QuoLinkState *ret_state);
+void quo_exercise_state_restore (QuoExerciseState *self, const QuoLinkState *state);
 QuoScenario *quo_exercise_state_play (QuoExerciseState *self);
 
 /* exercise-words.c */

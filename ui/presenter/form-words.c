@@ -3,9 +3,11 @@
 #include "presenter/form-words.h"
 
 #include "canvas/menus/thing-menu.h"
+#include "sim/option.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
+#include <string.h>
 
 /* Returns a copy of @words with a capital first letter. */
 char *
@@ -52,4 +54,25 @@ quo_option_range_text (const QuoOptionSpec *option)
       return g_strdup_printf ("\u2066%s – %s\u2069", low, high);
     }
   return g_strdup_printf ("\u2066%.10g – %.10g\u2069", option->minimum, option->maximum);
+}
+
+/* The reader of files names @option by its id, and writes its range as a file would. Returns a
+ * sentence for a form instead, or NULL if @error is not about that range. */
+char *
+quo_option_advise (const QuoOptionSpec *option, const char *title, const GError *error)
+{
+  g_autofree char *allowed = quo_option_allowed (option);
+  g_autofree char *range = quo_option_range_text (option);
+
+  if (range == NULL || strstr (quo_scenario_error_words (error), allowed) == NULL)
+    return NULL;
+  if (option->type == QUO_OPTION_RANGE)
+    /* Translators: the title of an option, and a range such as “1 µs – 1 day”. */
+    return g_strdup_printf (_ ("%s: enter a minimum and then a maximum, in the range %s"), title,
+                            range);
+  if (option->type == QUO_OPTION_DURATION)
+    /* Translators: the title of an option, and a range such as “1 µs – 1 day”. */
+    return g_strdup_printf (_ ("%s: enter a duration in the range %s"), title, range);
+  /* Translators: the title of an option, and words such as “an integer from 1 to 8”. */
+  return g_strdup_printf (_ ("%s: enter %s"), title, allowed);
 }

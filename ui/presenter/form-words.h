@@ -10,5 +10,6 @@ G_BEGIN_DECLS
 char *quo_title_of (const char *id);
 char *quo_capitalise (const char *words);
 char *quo_option_range_text (const QuoOptionSpec *option);
+char *quo_option_advise (const QuoOptionSpec *option, const char *title, const GError *error);
 
 G_END_DECLS

@@ -33,7 +33,10 @@ quo_hint_replaces_answer (QuoRun *run, const QuoAnswer *answer)
 /* Returns a translated sentence about a gesture in @view, which may be NULL; or NULL if the user needs
  * none. */
 const char *
-quo_hint_choose (QuoRun *run, const QuoAnswer *answer, const QuoDiagramClass *view)
+quo_hint_choose (QuoRun *run,
+                 const QuoAnswer *answer,
+                 const QuoDiagramClass *view,
+                 gboolean has_finger)
 {
   QuoScenario *scenario = quo_run_scenario (run);
   /* A scenario with a summary may be about what its nodes do by themselves. */
@@ -49,12 +52,18 @@ quo_hint_choose (QuoRun *run, const QuoAnswer *answer, const QuoDiagramClass *vi
   gboolean has_clients = quo_trace_n_clients (trace) > 0;
 
   if (quo_declaration_is_about (declaration, QUO_ABOUT_SPREAD))
-    return _ ("Right-click a node, and choose Update to give it news to spread.");
+    return has_finger ? _ ("Touch and hold a node, and choose Update to give it news to spread.")
+                      : _ ("Right-click a node, and choose Update to give it news to spread.");
   if (has_lanes && has_clients && (declaration->ops & QUO_TAKES (QUO_OP_WRITE)) != 0)
-    return _ ("Click a client’s +, and choose Send a Write.");
+    return has_finger ? _ ("Tap a client’s +, and choose Send a Write.")
+                      : _ ("Click a client’s +, and choose Send a Write.");
   if (has_lanes && quo_lane_send_command (scenario, 0) != NULL)
-    return _ ("Drag a node’s + to where its message should arrive.");
+    return has_finger ? _ ("Hold a node’s +, then drag it to where its message should arrive.")
+                      : _ ("Drag a node’s + to where its message should arrive.");
   if (!quo_run_is_idle (run))
-    return _ ("Play the run. Then right-click a node, and choose what happens to it.");
-  return _ ("Right-click a node or its line, and choose what it does.");
+    return has_finger
+             ? _ ("Play the run. Then touch and hold a node, and choose what happens to it.")
+             : _ ("Play the run. Then right-click a node, and choose what happens to it.");
+  return has_finger ? _ ("Touch and hold a node or its line, and choose what it does.")
+                    : _ ("Right-click a node or its line, and choose what it does.");
 }

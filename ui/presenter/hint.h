@@ -9,6 +9,9 @@
 G_BEGIN_DECLS
 
 gboolean quo_hint_replaces_answer (QuoRun *run, const QuoAnswer *answer);
-const char *quo_hint_choose (QuoRun *run, const QuoAnswer *answer, const QuoDiagramClass *view);
+const char *quo_hint_choose (QuoRun *run,
+                             const QuoAnswer *answer,
+                             const QuoDiagramClass *view,
+                             gboolean has_finger);
 
 G_END_DECLS

@@ -198,12 +198,17 @@ find_position (QuoVerdictState *self)
 static char *
 word_suggestion (QuoVerdictState *self, const QuoChainPosition *position)
 {
-  const char *text = _ (position->next->text);
+  const QuoSuggestion *next = position->next;
+  gboolean is_by_touch = self->around.has_finger && next->touch_text != NULL;
+  const char *text = _ (is_by_touch ? next->touch_text : next->text);
 
   if (position->needs_undo)
     /* Translators: the sentences that suggest the next experiment. */
     return g_strdup_printf (_ ("Undo your edit. %s"), text);
-  if (quo_suggestion_sets_option (position->next) && !self->around.has_options)
+  if (next->path != NULL && !self->around.has_options && self->around.folds_options)
+    /* Translators: the sentences that suggest the next experiment. Options is a button. */
+    return g_strdup_printf (_ ("Open Options. %s"), text);
+  if (quo_suggestion_sets_option (next) && !self->around.has_options)
     /* Translators: the sentences that suggest the next experiment. */
     return g_strdup_printf (_ ("Press F4 to show the options. %s"), text);
   return g_strdup (text);
@@ -219,7 +224,8 @@ find_hint (QuoVerdictState *self)
   if (answer == NULL)
     return NULL;
   return quo_hint_choose (quo_document_run (self->document), answer,
-                          canvas != NULL ? quo_canvas_diagram_class (canvas) : NULL);
+                          canvas != NULL ? quo_canvas_diagram_class (canvas) : NULL,
+                          self->around.has_finger);
 }
 
 static void

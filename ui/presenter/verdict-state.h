@@ -20,10 +20,12 @@ G_DECLARE_FINAL_TYPE (QuoVerdictState, quo_verdict_state, QUO, VERDICT_STATE, GO
 /* What else the page shows. */
 typedef struct
 {
-  gboolean has_answer;   /* Show Why is open */
-  gboolean has_captions; /* of the scenario, which tell the playback */
-  gboolean has_options;  /* of the protocol, in the sidebar */
-  QuoCanvas *canvas;     /* the main one */
+  gboolean has_answer;    /* Show Why is open */
+  gboolean has_captions;  /* of the scenario, which tell the playback */
+  gboolean has_options;   /* of the protocol, in the sidebar */
+  gboolean folds_options; /* the button Options shows them, instead of a key */
+  gboolean has_finger;    /* instead of a mouse */
+  QuoCanvas *canvas;      /* the main one */
 } QuoBarSurroundings;
 
 typedef struct

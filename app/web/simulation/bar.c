@@ -95,8 +95,8 @@ write_remedy (QuoWebRun *self)
     {
       g_autofree char *label = g_strdup_printf (_ ("Try %s"), remedy->label);
 
-      quo_json_add_text (quo_web_add_button (update, "offers", "bar.try-remedy", label), "tip",
-                         remedy->text);
+      quo_web_add_button (update, "offers", "bar.try-remedy", label);
+      quo_web_add_text (update, "sentences", "contrast remedy", remedy->text);
     }
   else if (is_requested && !quo_document_is_investigating (self->document))
     quo_web_add_text (update, "offers", "label", _ ("No remedy was found."));
@@ -126,6 +126,10 @@ write_playground (QuoWebRun *self)
   g_autofree char *outage = quo_playground_describe (self->document, self->player);
   g_autoptr (GString) gestures = g_string_new (quo_play_gestures_markup ());
 
+  if (self->stage->has_finger)
+    g_string_assign (gestures,
+                     _ ("Drag across links to partition. Tap a node for its controls. Tap "
+                        "a message to drop it."));
   g_string_replace (gestures, "<b>", "", 0);
   g_string_replace (gestures, "</b>", "", 0);
   quo_web_add_text (update, "sentences", "headline",

@@ -6,10 +6,12 @@
 
 #include "presenter/field-units.h"
 #include "presenter/form-choices.h"
+#include "presenter/form-words.h"
 #include "scenario/main-options.h"
 #include "scenario/preset.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
 static QuoScenario *
 get_scenario (QuoWebRun *self)
@@ -39,25 +41,33 @@ read_option (QuoWebRun *self, const QuoOptionSpec *option)
   return stored != NULL ? stored : g_strdup (option->initial != NULL ? option->initial : "");
 }
 
-/* Takes @next and @error. After a refusal, the fields show the scenario's values again. */
+/* Takes @next. An empty @value stands for the default. Unless a value is taken as it was typed, the
+ * fields show the scenario's values again. */
 static void
-apply (QuoWebRun *self, QuoScenario *next, GError *error, const char *title, const char *value)
+apply (QuoWebRun *self, QuoScenario *next, const char *title, const char *value)
 {
   g_autoptr (QuoScenario) edited = next;
-  g_autoptr (GError) problem = error;
-  g_autofree char *name = g_strdup_printf (_ ("Change %s to %s"), title, value);
+  gboolean is_changed = edited != NULL && !quo_scenario_equal (edited, get_scenario (self));
+  gboolean is_empty = value[strspn (value, " ")] == '\0';
+  g_autofree char *name = is_empty ? g_strdup_printf (_ ("Reset %s"), title)
+                                   : g_strdup_printf (_ ("Change %s to %s"), title, value);
 
-  if (edited != NULL && !quo_scenario_equal (edited, get_scenario (self)))
+  if (is_changed)
     quo_document_edit (self->document, edited, name, TRUE);
-  else
+  if (!is_changed || is_empty)
     self->n_refusals++;
-  if (problem != NULL)
-    {
-      g_autofree char *text
-        = g_strdup_printf (_ ("%s: %s"), title, quo_scenario_error_words (problem));
+}
 
-      quo_web_notify (self->stage, text, TRUE);
-    }
+/* @error may be NULL. */
+static void
+report (QuoWebRun *self, const char *title, const GError *error)
+{
+  if (error == NULL)
+    return;
+
+  g_autofree char *text = g_strdup_printf (_ ("%s: %s"), title, quo_scenario_error_words (error));
+
+  quo_web_notify (self->stage, text, TRUE);
 }
 
 static void
@@ -74,11 +84,16 @@ on_option (gpointer screen, GVariant *id, const char *typed)
   g_autofree char *text = option->type == QUO_OPTION_RANGE
                             ? quo_time_range_from_text (typed, stored)
                             : quo_quantity_from_text (typed, stored, quo_unit_of_option (option));
-  GError *error = NULL;
+  g_autoptr (GError) error = NULL;
   QuoScenario *next
     = quo_scenario_with_option (get_scenario (self), option->id, g_strstrip (text), &error);
+  g_autofree char *advice = error != NULL ? quo_option_advise (option, title, error) : NULL;
 
-  apply (self, next, error, title, typed);
+  apply (self, next, title, typed);
+  if (advice != NULL)
+    quo_web_notify (self->stage, advice, TRUE);
+  else
+    report (self, title, error);
 }
 
 static void
@@ -86,10 +101,11 @@ on_setting (gpointer screen, GVariant *target, const char *value)
 {
   QuoWebRun *self = screen;
   const char *setting = g_variant_get_string (target, NULL);
-  GError *error = NULL;
+  g_autoptr (GError) error = NULL;
   QuoScenario *next = quo_preset_set (get_scenario (self), setting, value, &error);
 
-  apply (self, next, error, setting, value);
+  apply (self, next, setting, value);
+  report (self, setting, error);
 }
 
 static char *
@@ -104,13 +120,40 @@ on_clock_offset (gpointer screen, GVariant *node, const char *typed)
   QuoWebRun *self = screen;
   g_autofree char *path = find_offset_path (g_variant_get_uint32 (node));
   g_autofree char *text = quo_quantity_from_text (*typed != '\0' ? typed : "0", "", QUO_TIME_UNIT);
-  GError *error = NULL;
+  g_autoptr (GError) error = NULL;
   QuoScenario *next = quo_scenario_with_value (get_scenario (self), path, text, &error);
 
-  apply (self, next, error, _ ("Clock offset"), typed);
+  apply (self, next, _ ("Clock offset"), typed);
+  report (self, _ ("Clock offset"), error);
+}
+
+gboolean
+quo_web_options_are_shown (QuoWebRun *self)
+{
+  return quo_web_stage_is_wide (self->stage) || self->shows_options;
+}
+
+/* The suggestions depend on the sidebar, and on the device. */
+void
+quo_web_options_inform_bar (QuoWebRun *self)
+{
+  const QuoBarSurroundings around = { .has_options = quo_web_options_are_shown (self),
+                                      .folds_options = TRUE,
+                                      .has_finger = self->stage->has_finger,
+                                      .canvas = quo_web_run_canvas (self, 0) };
+
+  quo_verdict_state_set_surroundings (self->verdict, around);
+}
+
+static void
+on_fold (gpointer screen, GVariant *unused, const char *value)
+{
+  ((QuoWebRun *) screen)->shows_options ^= TRUE;
+  quo_web_options_inform_bar (screen);
 }
 
 const QuoWebAction quo_web_option_actions[] = {
+  { "options.fold", NULL, on_fold },
   { "options.set", "s", on_option },
   { "options.set-preset", "s", on_setting },
   { "options.set-clock", "u", on_clock_offset },
@@ -191,10 +234,30 @@ write_selected_clock (QuoWebRun *self)
   mark_if_suggested (self, add_field (self, "entry", id, _ ("Clock offset"), value), path);
 }
 
+/* A playground has no options, but a phone keeps some controls of the timeline there. */
+static void
+write_toggle (QuoWebRun *self)
+{
+  const QuoSuggestion *marked = quo_verdict_state_content (self->verdict)->marked;
+  gboolean is_needed = self->is_playground ? self->stage->layout == QUO_WEB_LAYOUT_PHONE
+                                           : !quo_web_stage_is_wide (self->stage);
+
+  if (!is_needed)
+    return;
+
+  QuoJson *toggle
+    = quo_web_add_button (self->stage->update, "tools", "options.fold", _ ("Options"));
+
+  quo_web_control_set (toggle, "pressed", self->shows_options);
+  if (marked != NULL && marked->path != NULL && !self->shows_options)
+    quo_json_add_text (toggle, "look", "suggested");
+}
+
 void
 quo_web_options_write (QuoWebRun *self)
 {
-  if (self->is_playground)
+  write_toggle (self);
+  if (self->is_playground || !quo_web_options_are_shown (self))
     return;
 
   g_autoptr (GPtrArray) options = quo_scenario_leading_options (get_scenario (self));

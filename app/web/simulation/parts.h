@@ -4,9 +4,21 @@
 /* The state that the parts of the screen share. */
 
 #include "pane.h"
+#include "presenter/tab-state.h"
 #include "presenter/verdict-state.h"
 
 G_BEGIN_DECLS
+
+/* The tick that a pointer has pressed. */
+typedef struct
+{
+  gboolean is_held;
+  gboolean has_moved;
+  guint nth;    /* in the script */
+  double x;     /* where the pointer went down, px */
+  QuoTime time; /* to which it has been dragged */
+  QuoTime end;  /* of the timeline, which keeps its scale meanwhile */
+} QuoWebGrip;
 
 typedef struct
 {
@@ -26,21 +38,20 @@ typedef struct
   gboolean has_begun;
 
   /* views.c */
-  const char *view;
-  const char *first_view;
-  const char *companion; /* of the first view, or NULL */
-  gboolean shows_algorithm;
+  QuoTabState tabs;
   gboolean has_lamport;
 
   /* options.c */
   guint n_refusals;
+  gboolean shows_options; /* on a screen where they fold away */
 
   /* timeline.c */
-  QuoTime flight;    /* of a playground's typical message */
-  QuoTime reach;     /* to which a playground has been watched */
-  QuoTime held_end;  /* of the timeline while a tick is dragged, or 0 */
-  QuoTime held_time; /* of that tick */
-  guint held;
+  QuoTime flight; /* of a playground's typical message */
+  QuoTime reach;  /* to which a playground has been watched */
+
+  /* ticks.c */
+  QuoWebGrip grip;
+  int hovered_tick; /* or -1 */
 } QuoWebRun;
 
 /* bar.c */
@@ -52,12 +63,26 @@ extern const QuoWebAction quo_web_edit_actions[];
 
 /* options.c */
 extern const QuoWebAction quo_web_option_actions[];
+void quo_web_options_inform_bar (QuoWebRun *self);
+gboolean quo_web_options_are_shown (QuoWebRun *self);
 void quo_web_options_write (QuoWebRun *self);
+
+/* ticks.c */
+extern const QuoWebAction quo_web_tick_actions[];
+void quo_web_ticks_point (gpointer screen, const QuoJson *command);
+gboolean
+quo_web_ticks_press_key (gpointer screen, const char *control, guint keyval, guint modifiers);
+void quo_web_ticks_write (QuoWebRun *self);
 
 /* timeline.c */
 extern const QuoWebAction quo_web_timeline_actions[];
 void quo_web_timeline_begin (QuoWebRun *self);
 gboolean quo_web_timeline_advance (gpointer screen, gint64 now_us);
+QuoTime quo_web_timeline_end (QuoWebRun *self);
+QuoTime quo_web_timeline_step (QuoWebRun *self);
+QuoTime quo_web_timeline_read (QuoWebRun *self, const char *value);
+QuoJson *
+quo_web_timeline_add_slider (QuoWebRun *self, const char *id, const char *label, QuoTime time);
 void quo_web_timeline_write (QuoWebRun *self);
 
 /* views.c */

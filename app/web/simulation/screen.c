@@ -17,7 +17,7 @@ choose_extent (gpointer screen)
 {
   QuoWebRun *self = screen;
 
-  if (self->is_playground || self->shows_algorithm)
+  if (self->is_playground || self->tabs.shows_algorithm)
     return QUO_REVIEW_NOTHING;
   return self->stage->animates && !quo_web_popup_is_open (self->stage->popup) ? QUO_REVIEW_PLAYBACK
                                                                               : QUO_REVIEW_ENDING;
@@ -55,7 +55,7 @@ on_scenario (QuoWebRun *self)
 static void
 begin (QuoWebRun *self, QuoRun *run)
 {
-  g_autofree char *warning = quo_record_warning (run);
+  g_autofree char *warning = quo_record_check (run);
 
   self->has_begun = TRUE;
   if (warning != NULL)
@@ -75,6 +75,8 @@ on_run (QuoWebRun *self)
   g_clear_pointer (&self->link, g_free);
   if (!self->has_begun)
     begin (self, run);
+  if (!quo_tab_state_follow_run (&self->tabs))
+    quo_tab_state_reset (&self->tabs, self->document, NULL);
   quo_web_views_arrange (self);
 }
 
@@ -107,15 +109,28 @@ follow_document (QuoWebRun *self)
   g_signal_connect_swapped (self->verdict, "say", G_CALLBACK (on_say), self);
 }
 
-/* @scenario is within the page's limits. @name is NULL unless it is bundled. Unless it @plays, it
- * opens at its end. An empty page waits at its beginning. */
+static void
+adapt (gpointer screen)
+{
+  QuoWebRun *self = screen;
+
+  quo_web_options_inform_bar (self);
+  if (self->has_begun)
+    quo_web_views_arrange (self);
+}
+
+/* @source has a scenario. Unless it @plays, it opens at its end. An empty page waits at its
+ * beginning. The edits of a starter are one undo step, after which its suggestions go on. */
 gpointer
-quo_web_run_screen_new (QuoWebStage *stage, QuoScenario *scenario, const char *name, gboolean plays)
+quo_web_run_screen_new (QuoWebStage *stage, const QuoWebSource *source, gboolean plays)
 {
   QuoWebRun *self = g_new0 (QuoWebRun, 1);
+  QuoScenario *scenario = source->scenario;
+  const char *name = source->name;
   const QuoStarter *starter = name != NULL ? quo_starter_find (name) : NULL;
 
   self->stage = stage;
+  self->hovered_tick = -1;
   self->name = g_strdup (name);
   self->opened = quo_scenario_ref (scenario);
   self->accepted = quo_scenario_ref (scenario);
@@ -133,11 +148,11 @@ quo_web_run_screen_new (QuoWebStage *stage, QuoScenario *scenario, const char *n
                            starter == NULL && !quo_is_empty_page (name) && !self->is_playground);
   quo_draft_set_playing (QUO_DRAFT (self->document), self->is_playground);
   follow_document (self);
-  quo_verdict_state_set_surroundings (self->verdict, (QuoBarSurroundings){
-                                                       .has_options = TRUE,
-                                                       .canvas = quo_web_run_canvas (self, 0) });
+  quo_web_options_inform_bar (self);
   quo_verdict_state_set_shown (self->verdict, !self->is_playground);
   quo_verdict_state_reset (self->verdict, starter, self->plays);
+  if (source->edited != NULL)
+    quo_document_edit (self->document, source->edited, source->edit_name, TRUE);
   quo_web_pane_set_shown (stage->panes[0], TRUE);
   return self;
 }
@@ -148,6 +163,7 @@ free_screen (gpointer screen)
   QuoWebRun *self = screen;
 
   g_signal_handlers_disconnect_by_data (self->document, self);
+  quo_tab_state_clear (&self->tabs);
   g_object_unref (self->verdict);
   g_object_run_dispose (G_OBJECT (self->review));
   g_object_unref (self->review);
@@ -173,6 +189,7 @@ write_screen (gpointer screen)
   quo_web_views_write (self);
   quo_web_options_write (self);
   quo_web_timeline_write (self);
+  quo_web_ticks_write (self);
 }
 
 static QuoDraft *
@@ -214,8 +231,10 @@ get_link (gpointer screen)
   if (self->link == NULL)
     {
       g_autofree char *text = QUO_DRAFT_GET_CLASS (draft)->write (draft);
+      gboolean is_starter = self->name != NULL && quo_starter_find (self->name) != NULL;
+      const QuoLinkState state = { .starter = is_starter ? self->name : NULL };
 
-      self->link = quo_link_encode (QUO_LINK_SCENARIO, text);
+      self->link = quo_link_encode (QUO_LINK_SCENARIO, text, &state);
     }
   return self->link;
 }
@@ -235,11 +254,14 @@ const QuoWebScreenClass quo_web_run_screen = {
   .free = free_screen,
   .write = write_screen,
   .actions = (const QuoWebAction *const[]){ quo_web_bar_actions, quo_web_edit_actions,
-                                            quo_web_option_actions, quo_web_timeline_actions,
-                                            quo_web_view_actions, NULL },
+                                            quo_web_option_actions, quo_web_tick_actions,
+                                            quo_web_timeline_actions, quo_web_view_actions, NULL },
   .draft = get_draft,
   .link = get_link,
   .advance = quo_web_timeline_advance,
   .interrupt = interrupt,
   .draw = quo_web_views_draw,
+  .adapt = adapt,
+  .point = quo_web_ticks_point,
+  .press_key = quo_web_ticks_press_key,
 };

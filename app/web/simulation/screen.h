@@ -3,15 +3,13 @@
 
 /* An open scenario: its sentences, views, options and timeline. */
 
+#include "source.h"
 #include "stage.h"
 
 G_BEGIN_DECLS
 
 extern const QuoWebScreenClass quo_web_run_screen;
 
-gpointer quo_web_run_screen_new (QuoWebStage *stage,
-                                 QuoScenario *scenario,
-                                 const char *name,
-                                 gboolean plays);
+gpointer quo_web_run_screen_new (QuoWebStage *stage, const QuoWebSource *source, gboolean plays);
 
 G_END_DECLS

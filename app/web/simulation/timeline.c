@@ -1,17 +1,14 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Playback, and the timeline with a tick for each action of the script. Its sliders count steps. */
+/* Playback, and the timeline. Its sliders count steps. */
 
 #include "simulation/parts.h"
 
 #include "canvas/clock-text.h"
-#include "canvas/menus/thing-menu.h"
 #include "canvas/steps.h"
 #include "diagram/shared/axis.h"
 #include "diagram/shared/playhead.h"
 #include "document/fit.h"
-#include "document/preview.h"
-#include "document/script.h"
 #include "page-limits.h"
 #include "presenter/playback-text.h"
 #include "run/index.h"
@@ -20,31 +17,29 @@
 
 /* The timeline has at most about so many steps, each of a round time. */
 #define N_STEPS 500
-/* More ticks could not be told apart. */
-#define TICKS_MAX 100
 
 #define NORMAL_TEMPO 1
 
-static QuoTime
-get_end (QuoWebRun *self)
+QuoTime
+quo_web_timeline_end (QuoWebRun *self)
 {
-  if (self->held_end > 0)
-    return self->held_end;
+  if (self->grip.is_held)
+    return self->grip.end;
   return MAX (self->is_playground ? self->reach : quo_document_timeline_end (self->document), 1);
 }
 
-static QuoTime
-get_step (QuoWebRun *self)
+QuoTime
+quo_web_timeline_step (QuoWebRun *self)
 {
-  return MAX (quo_axis_step ((double) get_end (self) / N_STEPS, 1), 1);
+  return MAX (quo_axis_step ((double) quo_web_timeline_end (self) / N_STEPS, 1), 1);
 }
 
-static QuoTime
-read_slider (QuoWebRun *self, const char *value)
+QuoTime
+quo_web_timeline_read (QuoWebRun *self, const char *value)
 {
   gint64 n_steps = CLAMP (g_ascii_strtoll (value, NULL, 10), 0, G_MAXINT16);
 
-  return MIN (n_steps * get_step (self), get_end (self));
+  return MIN (n_steps * quo_web_timeline_step (self), quo_web_timeline_end (self));
 }
 
 /* Playback */
@@ -57,7 +52,17 @@ pace_playground (gpointer screen, double step_ns)
   return step_ns / quo_playground_slowdown (self->document, self->player, self->flight);
 }
 
-/* To be called with the first run. */
+static QuoTime
+find_last_action (QuoScenario *scenario)
+{
+  QuoTime last = 0;
+
+  for (guint i = 0; i < quo_scenario_n_actions (scenario); i++)
+    last = MAX (last, quo_scenario_action_time (scenario, i));
+  return last;
+}
+
+/* To be called with the first run. An edited playground goes on from its last action. */
 void
 quo_web_timeline_begin (QuoWebRun *self)
 {
@@ -67,6 +72,9 @@ quo_web_timeline_begin (QuoWebRun *self)
         = quo_trace_index_typical_flight (quo_run_index (quo_document_run (self->document)));
       quo_player_set_speed (self->player, quo_playground_speed (self->flight));
       quo_player_set_pace (self->player, pace_playground, self);
+      if (self->name == NULL)
+        quo_document_set_time (self->document,
+                               find_last_action (quo_document_scenario (self->document)));
     }
   else
     quo_player_set_tempo (self->player, NORMAL_TEMPO);
@@ -147,7 +155,7 @@ on_seek (gpointer screen, GVariant *time, const char *unused)
 static void
 on_slide (gpointer screen, GVariant *unused, const char *value)
 {
-  seek (screen, read_slider (screen, value));
+  seek (screen, quo_web_timeline_read (screen, value));
 }
 
 static void
@@ -159,72 +167,7 @@ on_start (gpointer screen, GVariant *unused, const char *value)
 static void
 on_end (gpointer screen, GVariant *unused, const char *value)
 {
-  seek (screen, get_end (screen));
-}
-
-/* Ticks */
-
-/* Returns NULL if the action stays where it is. */
-static QuoScenario *
-with_action_at (QuoWebRun *self, guint nth, QuoTime time, GError **error)
-{
-  QuoScenario *scenario = quo_document_scenario (self->document);
-  QuoRun *run
-    = quo_document_is_running (self->document) ? NULL : quo_document_original_run (self->document);
-
-  g_return_val_if_fail (nth < quo_scenario_n_actions (scenario), NULL);
-  return quo_script_with_shift (scenario, run, nth, time - quo_scenario_action_time (scenario, nth),
-                                error);
-}
-
-static void
-on_drag_tick (gpointer screen, GVariant *nth, const char *value)
-{
-  QuoWebRun *self = screen;
-
-  self->held_end = get_end (self);
-  self->held = g_variant_get_uint32 (nth);
-  self->held_time = read_slider (self, value);
-
-  g_autoptr (QuoScenario) next = with_action_at (self, self->held, self->held_time, NULL);
-
-  quo_document_begin_preview (self->document);
-  quo_document_preview (self->document, next);
-  seek (self, self->held_time);
-}
-
-static void
-on_drop_tick (gpointer screen, GVariant *target, const char *value)
-{
-  QuoWebRun *self = screen;
-  guint nth = g_variant_get_uint32 (target);
-  QuoTime time = read_slider (self, value);
-  g_autoptr (GError) error = NULL;
-  g_autoptr (QuoScenario) next = with_action_at (self, nth, time, &error);
-  g_autofree char *name
-    = next != NULL ? quo_script_name_move (quo_document_scenario (self->document), nth, time)
-                   : NULL;
-
-  self->held_end = 0;
-  quo_document_end_preview (self->document, next, name);
-  quo_web_say (self->stage->update, name);
-  if (error != NULL)
-    quo_web_notify (self->stage, quo_scenario_error_words (error), TRUE);
-}
-
-/* A tick that was dragged back to its place is released without a change. */
-static void
-on_tick_menu (gpointer screen, GVariant *target, const char *unused)
-{
-  QuoWebRun *self = screen;
-  g_autoptr (GMenuModel) menu = NULL;
-
-  self->held_end = 0;
-  quo_document_end_preview (self->document, NULL, NULL);
-  quo_player_pause (self->player);
-  menu = quo_thing_menu_new (self->document,
-                             quo_thing_id (QUO_THING_ACTION, g_variant_get_uint32 (target)));
-  quo_web_popup_show_menu (self->stage->popup, menu);
+  seek (screen, quo_web_timeline_end (screen));
 }
 
 const QuoWebAction quo_web_timeline_actions[] = {
@@ -232,9 +175,6 @@ const QuoWebAction quo_web_timeline_actions[] = {
   { "time.speed", NULL, on_speed },
   { "time.step", "i", on_step },
   { "time.slide", NULL, on_slide },
-  { "time.drag-tick", "u", on_drag_tick },
-  { "time.drop-tick", "u", on_drop_tick },
-  { "time.tick-menu", "u", on_tick_menu },
   { "win.pause", NULL, on_pause },
   { "win.seek", "x", on_seek },
   { "win.start-of-time", NULL, on_start },
@@ -244,12 +184,13 @@ const QuoWebAction quo_web_timeline_actions[] = {
 
 /* Controls */
 
-static QuoJson *
-add_slider (QuoWebRun *self, const char *id, const char *label, QuoTime time)
+QuoJson *
+quo_web_timeline_add_slider (QuoWebRun *self, const char *id, const char *label, QuoTime time)
 {
   QuoJson *slider = quo_web_add_control (self->stage->update, "timeline", "slider", id, label);
-  QuoTime step = get_step (self), n_steps = (get_end (self) + step - 1) / step;
-  QuoTime position = time >= get_end (self) ? n_steps : (time + step / 2) / step;
+  QuoTime step = quo_web_timeline_step (self),
+          n_steps = (quo_web_timeline_end (self) + step - 1) / step;
+  QuoTime position = time >= quo_web_timeline_end (self) ? n_steps : (time + step / 2) / step;
   g_autofree char *value = g_strdup_printf ("%" G_GINT64_FORMAT, position);
   g_autofree char *reading = quo_clock_text_in (self->document, time);
 
@@ -260,37 +201,14 @@ add_slider (QuoWebRun *self, const char *id, const char *label, QuoTime time)
 }
 
 static void
-write_tick (QuoWebRun *self, QuoScenario *scenario, guint nth)
-{
-  gboolean is_held = self->held_end > 0 && nth == self->held;
-  QuoTime time = is_held ? self->held_time : quo_scenario_action_time (scenario, nth);
-
-  if (time > get_end (self))
-    return;
-
-  g_autofree char *label = quo_scenario_action_text (scenario, nth);
-  g_autofree char *drag = g_strdup_printf ("time.drag-tick(uint32 %u)", nth);
-  g_autofree char *drop = g_strdup_printf ("time.drop-tick(uint32 %u)", nth);
-  g_autofree char *menu = g_strdup_printf ("time.tick-menu(uint32 %u)", nth);
-  QuoJson *tick = add_slider (self, drag, label, time);
-
-  quo_json_add_text (tick, "look",
-                     quo_scenario_action_is_off (scenario, nth) ? "tick off" : "tick");
-  quo_json_add_text (tick, "tip", label);
-  quo_json_add_text (tick, "drop", drop);
-  quo_json_add_text (tick, "menu", menu);
-}
-
-static void
-write_speed (QuoWebRun *self)
+write_speed (QuoWebRun *self, const char *region)
 {
   QuoJson *choice
-    = quo_web_add_control (self->stage->update, "clock", "choice", "time.speed", _ ("Speed"));
+    = quo_web_add_control (self->stage->update, region, "choice", "time.speed", _ ("Speed"));
   guint current = quo_speed_find (self->player);
   g_autofree char *value = g_strdup_printf ("%u", current);
 
   quo_json_add_text (choice, "value", value);
-  quo_json_add_text (choice, "look", "bare");
   for (guint i = 0; i < QUO_N_TEMPOS; i++)
     {
       g_autofree char *nth = g_strdup_printf ("%u", i);
@@ -314,13 +232,14 @@ add_symbol (QuoWebRun *self, const char *id, const char *look, const char *label
   quo_json_add_text (button, "tip", label);
 }
 
+/* A phone has no room beside the timeline, so two of its controls are among the options. */
 void
 quo_web_timeline_write (QuoWebRun *self)
 {
-  QuoScenario *scenario = quo_document_scenario (self->document);
   QuoTime time = quo_document_time (self->document);
   gboolean is_playing = quo_player_is_playing (self->player);
-  guint n_actions = quo_scenario_n_actions (scenario);
+  gboolean is_phone = self->stage->layout == QUO_WEB_LAYOUT_PHONE;
+  const char *region = is_phone ? "options" : "clock";
   g_autofree char *clock = quo_clock_text_running (quo_document_run (self->document), time, FALSE);
 
   self->reach = MAX (self->reach, time);
@@ -328,10 +247,10 @@ quo_web_timeline_write (QuoWebRun *self)
   add_symbol (self, "time.play", is_playing ? "symbol pause" : "symbol play",
               is_playing ? C_ ("animation", "Pause") : C_ ("animation", "Play"));
   add_symbol (self, "time.step(1)", "symbol next", _ ("Step Forward"));
-  add_slider (self, "time.slide", _ ("Playback position"), time);
-  for (guint i = 0; !self->is_playground && n_actions <= TICKS_MAX && i < n_actions; i++)
-    write_tick (self, scenario, i);
+  quo_web_timeline_add_slider (self, "time.slide", _ ("Playback position"), time);
   quo_web_add_text (self->stage->update, "clock", "reading", clock);
-  write_speed (self);
-  quo_web_add_button (self->stage->update, "clock", "win.ask('{}')", _ ("Add Action"));
+  if (is_phone && !quo_web_options_are_shown (self))
+    return;
+  write_speed (self, region);
+  quo_web_add_button (self->stage->update, region, "win.ask('{}')", _ ("Add Action"));
 }

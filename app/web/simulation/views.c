@@ -21,18 +21,13 @@
 
 #define ZOOM_STEP 1.25
 
-static const QuoTabs *
-get_tabs (QuoWebRun *self)
-{
-  return quo_protocol_tabs (
-    &quo_scenario_protocol (quo_document_scenario (self->document))->declaration);
-}
+/* A playground's graph takes the faults, so it always leads. */
+static const char *const playground_tabs[] = { "network", NULL };
 
 static gboolean
-is_offered (QuoWebRun *self, const char *view)
+has_room (QuoWebRun *self)
 {
-  return view != NULL
-         && quo_diagram_class_find (view)->is_offered (quo_document_run (self->document));
+  return quo_web_stage_is_wide (self->stage);
 }
 
 static gboolean
@@ -41,36 +36,19 @@ is_algorithm (const char *view)
   return g_strcmp0 (view, "algorithm") == 0;
 }
 
-static const char *
-choose_default_view (QuoWebRun *self)
-{
-  return quo_views_choose_first (get_tabs (self), quo_document_scenario (self->document),
-                                 quo_document_run (self->document));
-}
-
 /* To be called with the first run. A file opens in the views that it was saved with. */
 void
 quo_web_views_open (QuoWebRun *self)
 {
   QuoScenario *scenario = quo_document_scenario (self->document);
-  const QuoJson *views = quo_record_views (scenario);
-  const char *front = NULL, *other = NULL;
 
-  quo_views_read (views, &front, &other);
-  self->has_lamport = quo_views_have_lamport (scenario, views);
-  self->view = front;
-  self->companion = is_algorithm (other) ? NULL : other;
+  self->has_lamport = quo_views_have_lamport (scenario, quo_record_views (scenario));
+  quo_tab_state_reset (&self->tabs, self->document,
+                       self->is_playground ? playground_tabs[0] : NULL);
   if (self->is_playground)
-    {
-      self->view = "network";
-      self->companion = quo_views_find_narrated (scenario);
-    }
-  else if (!is_offered (self, front) || is_algorithm (front))
-    {
-      self->view = choose_default_view (self);
-      self->companion = quo_views_default_companion (get_tabs (self), self->view);
-    }
-  self->first_view = self->view;
+    quo_tab_state_set_companion (&self->tabs, quo_views_find_narrated (scenario));
+  else if (quo_tab_state_restore (&self->tabs))
+    quo_tab_state_set_algorithm (&self->tabs, TRUE, self->player, self->review);
   for (guint i = 0; i < QUO_WEB_N_PANES; i++)
     {
       QuoCanvas *canvas = quo_web_run_canvas (self, i);
@@ -83,19 +61,15 @@ quo_web_views_open (QuoWebRun *self)
     }
 }
 
+/* Returns the view in the pane @nth, or NULL. Without room for two, Algorithm covers the main one. */
 static const char *
-find_companion (QuoWebRun *self)
+find_view (QuoWebRun *self, guint nth)
 {
-  gboolean has_own
-    = g_str_equal (self->view, self->first_view) && is_offered (self, self->companion);
+  const char *side = quo_tab_state_side_view (&self->tabs, has_room (self));
 
-  return has_own ? self->companion : NULL;
-}
-
-static const char *
-find_side_view (QuoWebRun *self)
-{
-  return self->shows_algorithm ? "algorithm" : find_companion (self);
+  if (!has_room (self) && side != NULL)
+    return nth == 0 ? side : NULL;
+  return nth == 0 ? self->tabs.main_view : side;
 }
 
 gboolean
@@ -122,13 +96,12 @@ choose_hidden_parts (QuoWebRun *self, const char *view)
 void
 quo_web_views_arrange (QuoWebRun *self)
 {
-  if (!is_offered (self, self->view))
-    self->view = choose_default_view (self);
-  self->shows_algorithm &= is_offered (self, "algorithm");
+  if (self->is_playground && has_room (self))
+    quo_tab_state_set_main_view (&self->tabs, playground_tabs[0]);
 
-  const char *views[QUO_WEB_N_PANES] = { self->view, find_side_view (self) };
+  const char *views[QUO_WEB_N_PANES] = { find_view (self, 0), find_view (self, 1) };
 
-  quo_document_set_stepping (self->document, self->shows_algorithm);
+  quo_document_set_stepping (self->document, self->tabs.shows_algorithm);
   for (guint i = 0; i < QUO_WEB_N_PANES; i++)
     {
       QuoCanvas *canvas = quo_web_run_canvas (self, i);
@@ -138,7 +111,7 @@ quo_web_views_arrange (QuoWebRun *self)
       if (views[i] == NULL)
         continue;
       quo_canvas_set_diagram (canvas, views[i]);
-      quo_canvas_set_stepping (canvas, self->shows_algorithm);
+      quo_canvas_set_stepping (canvas, self->tabs.shows_algorithm);
       quo_canvas_set_beside_graph (canvas, g_strcmp0 (views[1 - i], "network") == 0);
       if (!self->is_playground)
         quo_canvas_hide_parts (canvas, choose_hidden_parts (self, views[i]));
@@ -151,17 +124,9 @@ quo_web_views_describe (QuoWebRun *self)
 {
   const QuoJson *saved = quo_record_views (quo_document_scenario (self->document));
 
-  if (!self->has_begun)
-    return saved != NULL ? quo_json_ref (saved) : NULL;
-
-  QuoJson *views = quo_json_new_object ();
-
-  quo_json_add_text (views, "left", self->view);
-  quo_json_add_text (views, "right", find_companion (self));
-  quo_json_add_text (views, "front", self->view);
-  if (self->has_lamport != quo_views_have_lamport (quo_document_scenario (self->document), NULL))
-    quo_json_add (views, "lamport", quo_json_new_bool (self->has_lamport));
-  return views;
+  if (self->has_begun)
+    return quo_tab_state_describe (&self->tabs, self->has_lamport);
+  return saved != NULL ? quo_json_ref (saved) : NULL;
 }
 
 /* Draws the main view: the whole run along a time axis, and otherwise the moment that is shown. */
@@ -175,7 +140,7 @@ quo_web_views_draw (gpointer screen)
     return NULL;
 
   QUO_IN_RUN_LANGUAGE (run);
-  const QuoDiagramClass *view = quo_diagram_class_find (self->view);
+  const QuoDiagramClass *view = quo_diagram_class_find (self->tabs.main_view);
   const QuoAnswer *answer = quo_document_answer (self->document);
   gboolean is_whole = view->strip != NULL;
   gboolean is_at_end
@@ -192,7 +157,7 @@ quo_web_views_draw (gpointer screen)
     .is_vector = TRUE,
     .title = quo_run_title (run),
     .subtitle = caption,
-    .hidden = choose_hidden_parts (self, self->view),
+    .hidden = choose_hidden_parts (self, self->tabs.main_view),
   };
 
   quo_diagram_arrange (diagram, quo_document_scenario (self->document));
@@ -209,34 +174,29 @@ rearrange (QuoWebRun *self)
 }
 
 static void
+show_algorithm (QuoWebRun *self, gboolean is_shown)
+{
+  quo_tab_state_set_algorithm (&self->tabs, is_shown, self->player, self->review);
+}
+
+static void
 on_view (gpointer screen, GVariant *target, const char *unused)
 {
   QuoWebRun *self = screen;
-  const QuoDiagramClass *view = quo_diagram_class_find (g_variant_get_string (target, NULL));
+  const char *view = g_variant_get_string (target, NULL);
 
-  g_return_if_fail (view != NULL);
-  if (is_algorithm (view->id))
-    {
-      quo_player_pause (self->player);
-      quo_edit_review_dismiss (self->review);
-      self->shows_algorithm = TRUE;
-    }
-  else
-    self->view = view->id;
+  if (is_algorithm (view) || !has_room (self))
+    show_algorithm (self, is_algorithm (view));
+  if (!is_algorithm (view))
+    quo_tab_state_set_main_view (&self->tabs, view);
   rearrange (self);
 }
 
 static void
-on_beside (gpointer screen, GVariant *target, const char *unused)
+on_beside (gpointer screen, GVariant *view, const char *unused)
 {
-  QuoWebRun *self = screen;
-  const QuoDiagramClass *view = quo_diagram_class_find (g_variant_get_string (target, NULL));
-
-  g_return_if_fail (view != NULL);
-  self->first_view = self->view;
-  self->companion = view->id;
-  self->shows_algorithm = FALSE;
-  rearrange (self);
+  quo_tab_state_set_companion (&((QuoWebRun *) screen)->tabs, g_variant_get_string (view, NULL));
+  rearrange (screen);
 }
 
 static void
@@ -244,9 +204,10 @@ on_close (gpointer screen, GVariant *unused, const char *value)
 {
   QuoWebRun *self = screen;
 
-  if (!self->shows_algorithm)
-    self->companion = NULL;
-  self->shows_algorithm = FALSE;
+  if (self->tabs.shows_algorithm)
+    show_algorithm (self, FALSE);
+  else
+    quo_tab_state_set_companion (&self->tabs, NULL);
   rearrange (self);
   quo_web_pane_focus (self->stage->panes[0]);
 }
@@ -259,9 +220,30 @@ on_lamport (gpointer screen, GVariant *unused, const char *truth)
 }
 
 static gboolean
-has_tab (QuoWebRun *self, const char *view)
+has_tab (GPtrArray *tabs, const char *view)
 {
-  return g_strv_contains (get_tabs (self)->views, view);
+  return g_ptr_array_find_with_equal_func (tabs, view, g_str_equal, NULL);
+}
+
+static void
+add_tab (QuoWebRun *self, GPtrArray *tabs, const char *view)
+{
+  if (quo_tab_state_offers (&self->tabs, view) && !has_tab (tabs, view))
+    g_ptr_array_add (tabs, (gpointer) view);
+}
+
+/* Returns the ids of the views with a tab. A companion gets one if it has no room of its own. */
+static GPtrArray *
+list_tabs (QuoWebRun *self)
+{
+  const char *const *own = self->is_playground ? playground_tabs : self->tabs.tabs->views;
+  GPtrArray *tabs = g_ptr_array_new ();
+
+  for (guint i = 0; own[i] != NULL; i++)
+    add_tab (self, tabs, own[i]);
+  for (guint i = 0; own[i] != NULL && !has_room (self); i++)
+    add_tab (self, tabs, quo_tab_state_companion (&self->tabs, own[i]));
+  return tabs;
 }
 
 static void
@@ -271,6 +253,7 @@ on_more (gpointer screen, GVariant *unused, const char *value)
   g_autoptr (GMenu) menu = g_menu_new ();
   g_autoptr (GMenu) beside = g_menu_new ();
   g_autoptr (GMenu) rest = g_menu_new ();
+  g_autoptr (GPtrArray) tabs = list_tabs (self);
 
   for (guint i = 0; quo_diagram_pane_class (i) != NULL; i++)
     {
@@ -278,9 +261,10 @@ on_more (gpointer screen, GVariant *unused, const char *value)
 
       if (!quo_view_is_listed (view, quo_document_run (self->document)))
         continue;
-      if (!has_tab (self, view->id))
+      if (!has_tab (tabs, view->id))
         quo_menu_add_item (menu, _ (view->title), "views.show", g_variant_new_string (view->id));
-      if (!g_str_equal (view->id, self->view) && !is_algorithm (view->id))
+      if (has_room (self) && !g_str_equal (view->id, self->tabs.main_view)
+          && !is_algorithm (view->id))
         quo_menu_add_item (beside, _ (view->title), "views.beside",
                            g_variant_new_string (view->id));
     }
@@ -319,23 +303,26 @@ static void
 write_tabs (QuoWebRun *self)
 {
   QuoWebUpdate *update = self->stage->update;
-  gboolean is_in_menu = !has_tab (self, self->view);
+  g_autoptr (GPtrArray) tabs = list_tabs (self);
+  const char *shown = find_view (self, 0);
+  gboolean is_in_menu = !has_tab (tabs, shown);
 
-  for (const char *const *tab = get_tabs (self)->views; *tab != NULL; tab++)
+  if (self->is_playground && tabs->len == 1)
+    return;
+  for (guint i = 0; i < tabs->len; i++)
     {
-      if (!is_offered (self, *tab))
-        continue;
-
-      const QuoDiagramClass *view = quo_diagram_class_find (*tab);
-      g_autofree char *id = g_strconcat ("views.show::", *tab, NULL);
+      const QuoDiagramClass *view = quo_diagram_class_find (tabs->pdata[i]);
+      g_autofree char *id = g_strconcat ("views.show::", view->id, NULL);
       QuoJson *button = quo_web_add_button (update, "head-0", id, _ (view->title));
 
       quo_json_add_text (button, "tip", _ (view->summary));
-      quo_web_control_set (button, "pressed", g_str_equal (*tab, self->view));
+      quo_web_control_set (button, "pressed", g_str_equal (view->id, shown));
     }
+  if (self->is_playground)
+    return;
 
   QuoJson *more = quo_web_add_button (update, "head-0", "views.more",
-                                      is_in_menu ? _ (quo_diagram_class_find (self->view)->title)
+                                      is_in_menu ? _ (quo_diagram_class_find (shown)->title)
                                                  : C_ ("views", "More"));
 
   quo_json_add_text (more, "look", "submenu");
@@ -346,12 +333,10 @@ void
 quo_web_views_write (QuoWebRun *self)
 {
   QuoWebUpdate *update = self->stage->update;
-  const char *side = find_side_view (self);
+  const char *side = find_view (self, 1);
 
-  if (self->is_playground)
-    return;
   write_tabs (self);
-  if (side == NULL)
+  if (side == NULL || self->is_playground)
     return;
   quo_web_add_text (update, "head-1", "heading", _ (quo_diagram_class_find (side)->title));
 

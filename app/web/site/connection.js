@@ -24,7 +24,7 @@ class Connection {
    * @param {Bundle} bundle
    * @param {string} language
    * @param {object} page
-   * @param {(update: Update) => void} page.show
+   * @param {(update: Update, isCurrent: boolean) => void} page.show - no command is waiting
    * @param {() => Command[]} page.reset - forgets all parts, and returns what an engine must know
    * @param {() => void} page.giveUp
    */
@@ -46,11 +46,14 @@ class Connection {
     return worker;
   }
 
-  /** @param {string} fragment */
-  open(fragment) {
+  /** @param {string} fragment @param {Command[]} edits - are made before it is shown */
+  open(fragment, edits) {
     this.#link = fragment;
     this.#safeLink = this.#attempts = null;
-    this.send({do: 'open-link', fragment});
+    this.#queue.push({do: 'open-link', fragment}, ...edits);
+    if (!this.#isWaiting) {
+      this.#takeTurn();
+    }
   }
 
   /**
@@ -90,7 +93,7 @@ class Connection {
       this.#safeLink = this.#link;
       this.#attempts = null;
     }
-    this.page.show(update);
+    this.page.show(update, this.#queue.length === 0);
     this.#isWaiting = false;
     if (this.#queue.length > 0 || update.delay === 0) {
       this.#takeTurn();

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* global activate, copyLink, openFile */
+/* global activate, commitTyping, copyLink, noteTyping, openFile, send */
 /* exported showControls, showPicture, findElement */
 
 // Turns the engine's lists of controls into elements. Text is only ever set as text.
@@ -78,7 +78,11 @@ function withLabel(input, show) {
 /** @param {Control} first @returns {Widget} */
 function buildEntry({id}) {
   const input = make('input', {type: 'text', dir: 'auto', autocomplete: 'off', spellcheck: false});
-  input.onchange = () => activate(id, input.value);
+  input.oninput = () => noteTyping(id, input.value, false);
+  input.onchange = () => {
+    noteTyping(id, input.value, true);
+    activate(id, input.value);
+  };
   input.setAttribute('autocapitalize', 'off');
   return withLabel(input, (control, isNew) => {
     input.placeholder = control.hint ?? '';
@@ -90,7 +94,10 @@ function buildEntry({id}) {
 function buildArea({id}) {
   const area = make('textarea', {dir: 'ltr', wrap: 'off', spellcheck: false});
   area.setAttribute('autocapitalize', 'off');
-  area.oninput = () => activate(id, area.value, id);
+  area.oninput = () => {
+    noteTyping(id, area.value, true);
+    activate(id, area.value, id);
+  };
   return withLabel(area, (control, isNew) => {
     if (isNew) {
       area.value = control.value ?? '';
@@ -130,55 +137,46 @@ function buildToggles({id, label, choices = []}) {
   }};
 }
 
-/** A pointer that has moved less far along a tick has clicked it, px. */
-const TICK_SLACK = 4;
-
-/** A tick has a drop and a menu. @param {Control} first @returns {Widget} */
-function buildSlider({id, drop, menu}) {
+/** @param {Control} first @returns {Widget} */
+function buildSlider({id}) {
   const slider = make('input', {type: 'range', min: '0'});
-  /** @type {{x: number, value: string} | null} */
-  let press = null;
-  let hasMoved = false;
-  let isStepping = false; // the latest input came from a key or a screen reader
-  // A mere touch already changes the value.
-  slider.oninput = () => {
-    isStepping = press === null;
-    if (isStepping || hasMoved || drop === undefined) {
-      activate(id, slider.value, id);
-    }
+  let isPressed = false;
+  slider.oninput = () => activate(id, slider.value, id);
+  slider.onpointerdown = slider.onpointerup = slider.onpointercancel = ({type}) => {
+    isPressed = type === 'pointerdown';
   };
-  slider.onpointerdown = (event) => {
-    press = event.button === 0 ? {x: event.clientX, value: slider.value} : null;
-    hasMoved = isStepping = false;
-  };
-  slider.onpointermove = (event) => {
-    hasMoved ||= press !== null && Math.abs(event.clientX - press.x) >= TICK_SLACK;
-  };
-  slider.onpointerup = slider.onpointercancel = () => {
-    if (drop !== undefined && press !== null) {
-      slider.value = hasMoved ? slider.value : press.value;
-      activate(hasMoved ? drop : menu ?? '', slider.value);
-    }
-    press = null;
-  };
-  if (drop !== undefined) {
-    /** @param {Event} event */
-    const openMenu = (event) => {
-      event.preventDefault();
-      return press !== null || activate(menu ?? '');
-    };
-    slider.oncontextmenu = openMenu;
-    slider.onkeydown = (event) => event.key !== 'Enter' || openMenu(event);
-    slider.onchange = () => !isStepping || activate(drop, slider.value);
-  }
   return {element: slider, show(control) {
     slider.ariaLabel = control.label;
     slider.ariaValueText = control.detail ?? '';
-    if (press === null) {
+    if (!isPressed) {
       slider.max = String(control.maximum);
       slider.value = control.value ?? '';
     }
+    if (control.focused) {
+      slider.focus({preventScroll: true});
+    }
   }};
+}
+
+/** It covers the ticks, and its padding lies beyond the timeline's ends. @returns {Widget} */
+function buildStrip() {
+  const strip = make('div');
+  /** @param {PointerEvent} event */
+  const report = (event) => {
+    const box = strip.getBoundingClientRect();
+    const inset = parseFloat(getComputedStyle(strip).paddingLeft);
+    if (event.type === 'pointerdown') {
+      strip.setPointerCapture(event.pointerId);
+    }
+    send({do: event.type, ticks: true, x: event.clientX - box.x - inset,
+      width: box.width - 2 * inset, touch: event.pointerType !== 'mouse'},
+    event.type === 'pointermove' ? 'ticks' : undefined);
+  };
+  strip.onpointerdown = strip.onpointermove = strip.onpointerup = strip.onpointercancel = report;
+  strip.oncontextmenu = () => false;
+  // Otherwise a browser keeps the first pixels of a finger's movement to itself.
+  strip.addEventListener('touchstart', (event) => event.preventDefault(), {passive: false});
+  return {element: strip, show() {}};
 }
 
 /** @param {Control} first @returns {Widget} */
@@ -190,28 +188,33 @@ function buildFileButton({maximum = 0}) {
     }
     input.value = '';
   };
-  return withCaption(make('button', {onclick: () => input.click()}));
+  return buildButton(() => input.click());
 }
 
-/** @param {Control} first @param {string | null} role @returns {Widget} */
-function buildButton({id}, role = null) {
-  const button = make('button', {type: 'button', role});
-  button.onclick = () => button.ariaDisabled === 'true' || activate(id);
+/** @param {() => void} act @returns {Widget} */
+function buildButton(act) {
+  const button = make('button', {type: 'button'});
+  button.onclick = () => {
+    if (button.ariaDisabled !== 'true') {
+      commitTyping();
+      act();
+    }
+  };
   return withCaption(button);
 }
 
 /** @type {Record<string, (first: Control) => Widget>} */
 const BUILDERS = {
   area: buildArea,
-  button: (first) => buildButton(first),
+  button: ({id}) => buildButton(() => activate(id)),
   check: buildCheck,
   choice: buildChoice,
-  copy: () => withCaption(make('button', {onclick: copyLink})),
+  copy: () => buildButton(copyLink),
   entry: buildEntry,
   file: buildFileButton,
-  item: (first) => buildButton(first, 'menuitem'),
   link: ({id}) => withCaption(make('a', {href: id})),
   slider: buildSlider,
+  strip: buildStrip,
   text() {
     const element = make('span', {dir: 'auto'});
     return {element, show(control) {

@@ -1,15 +1,14 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* global Connection, describePanes, findElement, focusField, listenToKeys, listenToPanes,
-   listenToPopup, passTab, placePopup, quorateBundle, showControls, showPanePart */
-/* exported activate, copyLink, openFile */
+/* global Connection, describePanes, findElement, focusField, followLink, listenToAddress,
+   listenToKeys, listenToPanes, listenToPopup, passTab, placePopup, quorateBundle, showControls,
+   showPanePart */
+/* exported activate, openFile */
 
-// Starts the engine, and applies its updates to the page and the address.
+// Starts the engine, and applies its updates to the page.
 
 'use strict';
 
-/** Browsers refuse more frequent changes of the address. */
-const ADDRESS_INTERVAL_MS = 350;
 /** A download has begun by then. */
 const DOWNLOAD_MS = 60000;
 
@@ -17,9 +16,7 @@ const REDUCED_MOTION = matchMedia('(prefers-reduced-motion: reduce)');
 
 /** @type {Connection} */
 let connection;
-/** @type {string | null} the fragment that the address should have */
-let link = null;
-let addressTimer = 0;
+let hasFinger = matchMedia('(pointer: coarse)').matches;
 /** The names of the parts that are shown. @type {Set<string>} */
 const shownParts = new Set();
 
@@ -31,31 +28,6 @@ function send(command, motion) {
 /** @param {string} id @param {string} [value] @param {string} [motion] */
 function activate(id, value, motion) {
   send({do: 'activate', id, value}, motion);
-}
-
-function makeAddress() {
-  return location.href.split('#')[0] + (link ? `#${link}` : '');
-}
-
-function updateAddress() {
-  if (addressTimer !== 0 || link === null || location.hash.slice(1) === link) {
-    return;
-  }
-  history.replaceState(null, '', makeAddress());
-  addressTimer = setTimeout(() => {
-    addressTimer = 0;
-    updateAddress();
-  }, ADDRESS_INTERVAL_MS);
-}
-
-async function copyLink() {
-  const address = makeAddress();
-  try {
-    await navigator.clipboard.writeText(address);
-    activate('page.link-copied', address);
-  } catch {
-    activate('page.link-refused', address);
-  }
 }
 
 /**
@@ -82,7 +54,7 @@ function showPart(name, value) {
   shownParts.add(name);
   if (kind !== undefined) {
     showPanePart(kind, Number(pane), value);
-  } else if (name === 'screen' || name === 'tone') {
+  } else if (['screen', 'tone', 'layout', 'pointer'].includes(name)) {
     document.body.dataset[name] = String(value ?? '');
   } else if (name === 'title') {
     findElement('title').textContent = String(value ?? '');
@@ -92,10 +64,24 @@ function showPart(name, value) {
   }
 }
 
-/** @param {Update} update */
-function show(update) {
+/**
+ * The bar grows with its sentences. So that the diagram does not jump, it shrinks only at rest, and
+ * keeps its height while the diagram is pressed.
+ * @param {Update} update
+ */
+function steadyBar({moves, delay, pressed}) {
+  const bar = findElement('bar');
+  const isAtRest = !moves && delay !== 0 && !pressed;
+  const height = isAtRest ? '' : `${bar.getBoundingClientRect().height}px`;
+  bar.style.setProperty('--reached', height);
+  bar.style.maxHeight = pressed ? height : '';
+}
+
+/** @param {Update} update @param {boolean} isCurrent */
+function show(update, isCurrent) {
   const {parts} = update;
   const hadFocus = document.activeElement !== document.body;
+  steadyBar(update);
   // Another popup must not inherit the fields of this one.
   if (parts.place !== undefined && parts.popup !== undefined) {
     showControls(findElement('popup'), []);
@@ -106,14 +92,7 @@ function show(update) {
   if (parts.place !== undefined) {
     placePopup(parts.place);
   }
-  link = parts.link === undefined ? link : parts.link;
-  if (update.navigates) {
-    history.pushState(null, '', makeAddress());
-  }
-  // Otherwise the address may have changed already, and its event be on its way.
-  if (parts.link !== undefined) {
-    updateAddress();
-  }
+  followLink(update, isCurrent);
   // A button that has gone passes the focus on.
   const hasLostFocus = hadFocus && document.activeElement === document.body;
   if (update.focus !== undefined || hasLostFocus) {
@@ -137,19 +116,30 @@ function describeMotion() {
   return {do: 'motion', reduced: REDUCED_MOTION.matches};
 }
 
+function describeDevice() {
+  const {clientWidth: width, clientHeight: height} = document.documentElement;
+  return {do: 'device', width, height, finger: hasFinger};
+}
+
+function listenToDevice() {
+  REDUCED_MOTION.onchange = () => send(describeMotion());
+  addEventListener('resize', () => send(describeDevice(), 'device'));
+  addEventListener('pointerup', ({pointerType}) => {
+    if (hasFinger !== (pointerType !== 'mouse')) {
+      hasFinger = !hasFinger;
+      send(describeDevice());
+    }
+  });
+}
+
 function reset() {
   shownParts.forEach((name) => showPart(name, null));
   placePopup(null);
-  return [describeMotion(), ...describePanes()];
+  return [describeMotion(), describeDevice(), ...describePanes()];
 }
 
 function giveUp() {
   document.body.dataset.screen = 'failed';
-}
-
-function openAddress() {
-  link = null;
-  connection.open(location.hash.slice(1));
 }
 
 /** Returns the first of the user's languages that the page has. */
@@ -184,9 +174,8 @@ async function start() {
   listenToPanes();
   listenToKeys();
   listenToPopup();
-  addEventListener('hashchange', openAddress);
-  REDUCED_MOTION.onchange = () => send(describeMotion());
-  openAddress();
+  listenToDevice();
+  listenToAddress();
 }
 
 start().catch((error) => {

@@ -15,6 +15,16 @@ const LINE_PX = 16;
 /** With Control or Command, all other keys are the browser's. */
 const PRIMARY_KEYS = /^([kszy[\]]|Arrow.*)$/i;
 const FUNCTION_KEYS = /^F(?!2$|10$)\d+$/;
+/** Its plain arrow keys are those of any slider. */
+const TICK_KEYS = /^(o|Enter|Delete|Backspace|F2|F10|ContextMenu)$/i;
+
+/** A pinch on a touchpad arrives as a wheel with Control, but without that key. */
+let isControlHeld = false;
+
+/** A key of a layout without Latin letters has that of its place. @param {KeyboardEvent} event */
+function readKey({key, code}) {
+  return /\P{ASCII}/u.test(key) && /^Key[A-Z]$/.test(code) ? code[3].toLowerCase() : key;
+}
 
 /** @param {MouseEvent | KeyboardEvent} event */
 function readModifiers(event) {
@@ -67,7 +77,8 @@ function listenToPanes() {
     element.addEventListener('wheel', (event) => {
       const unit = event.deltaMode === WheelEvent.DOM_DELTA_PIXEL ? 1 : LINE_PX;
       event.preventDefault();
-      send({...describePointer(pane, event), dx: event.deltaX * unit, dy: event.deltaY * unit});
+      send({...describePointer(pane, event), dx: event.deltaX * unit, dy: event.deltaY * unit,
+        pinch: event.ctrlKey && !isControlHeld && unit === 1});
     }, {passive: false});
     element.onfocus = () => send({do: 'focus', pane, visible: element.matches(':focus-visible')});
     element.onblur = () => send({do: 'blur', pane});
@@ -88,7 +99,10 @@ function isEngineKey(event, isInPane) {
     return false;
   }
   if (event.ctrlKey || event.metaKey) {
-    return PRIMARY_KEYS.test(event.key);
+    return PRIMARY_KEYS.test(readKey(event));
+  }
+  if (event.key === 'Escape' || (target.matches('.tick') && TICK_KEYS.test(readKey(event)))) {
+    return true;
   }
   const isPlayback = target === document.body && document.body.dataset.screen === 'run'
     && /^( |ArrowLeft|ArrowRight)$/.test(event.key);
@@ -96,13 +110,18 @@ function isEngineKey(event, isInPane) {
 }
 
 function listenToKeys() {
+  document.onkeyup = window.onblur = (/** @type {Event} */ event) => {
+    isControlHeld = event instanceof KeyboardEvent && event.ctrlKey;
+  };
   document.onkeydown = (event) => {
+    const control = /** @type {HTMLElement} */ (event.target).dataset.id;
+    isControlHeld = event.ctrlKey;
     const pane = PANES.findIndex((element) => element === event.target);
     if (pane >= 0 && event.key === 'Shift') {
       send({do: 'modifiers', pane, ...readModifiers(event)});
     } else if (isEngineKey(event, pane >= 0)) {
       event.preventDefault();
-      send({do: 'key', pane, key: event.key, ...readModifiers(event)});
+      send({do: 'key', pane, control, key: readKey(event), ...readModifiers(event)});
     }
   };
 }
@@ -133,4 +152,6 @@ function showPanePart(kind, pane, value) {
   element.setAttribute('aria-description', state?.description ?? '');
   element.style.cursor = state?.cursor ?? '';
   element.title = state?.tip ?? '';
+  element.dataset.note = state?.note ?? '';
+  element.classList.toggle('low-note', state?.isNoteLow === true);
 }

@@ -50,6 +50,9 @@ function placePopup(place) {
     anchor = {x: box.x + place.x, y: box.y + place.y};
   }
   findElement('popup').role = place.depth > 0 ? 'menu' : 'group';
+  for (const button of POPUP.querySelectorAll('button')) {
+    button.role = place.depth > 0 ? 'menuitem' : null;
+  }
   if (!POPUP.open) {
     POPUP.showModal();
   }
@@ -89,15 +92,17 @@ function onFormKey(event) {
 }
 
 /** @param {Event} event */
-function noteAnchor({target}) {
-  const control = target instanceof Element ? target.closest('button, input') : null;
+function noteAnchor(event) {
+  const {target} = event;
+  const control = target instanceof Element ? target.closest('button, input, .strip') : null;
   if (control === null || POPUP.open) {
     return;
   }
   const box = control.getBoundingClientRect();
   const isSlider = control instanceof HTMLInputElement && control.type === 'range';
   const share = isSlider ? Number(control.value) / Number(control.max) : 0;
-  anchor = {x: box.left + share * box.width, y: box.bottom};
+  const isOnStrip = event instanceof PointerEvent && control.matches('.strip');
+  anchor = {x: isOnStrip ? event.clientX : box.left + share * box.width, y: box.bottom};
 }
 
 function listenToPopup() {

@@ -4,7 +4,8 @@
 
 /**
  * What the user has done. `do` is the type of a DOM event, or one of activate, key, modifiers,
- * resize, motion, open-link and open-file. A command with a `pane` is addressed to that diagram.
+ * resize, motion, device, open-link and open-file. A command with a `pane` is addressed to that
+ * diagram, and one with `ticks` to the timeline's strip.
  * @typedef {{do: string, pane?: number, [member: string]: unknown}} Command
  */
 
@@ -23,14 +24,16 @@
  * @property {string} [hint] - what an empty entry stands for
  * @property {string} [tip]
  * @property {number} [maximum] - of a slider, or the bytes of a file
- * @property {string} [drop] - the action of a slider that is released
- * @property {string} [menu] - the action of a slider that is pressed without being moved
  * @property {boolean} [pressed]
  * @property {boolean} [disabled]
  * @property {boolean} [focused] - it takes the focus when it appears
  */
 
-/** @typedef {{label?: string, description?: string, cursor?: string, tip?: string}} PaneState */
+/**
+ * A finger gets a `note` in place of the `tip`, at the edge of the pane that is farther from it.
+ * @typedef {{label?: string, description?: string, cursor?: string, tip?: string, note?: string,
+ *   isNoteLow: boolean}} PaneState
+ */
 
 /**
  * Where the popup is. `serial` counts popups, and `depth` the open menus; that is 0 for a form.
@@ -43,6 +46,8 @@
  * the element that has its name as an id, or belongs to a pane: pane-N, picture-N and marks-N.
  * @typedef {object} Parts
  * @property {string | null} [screen]
+ * @property {string | null} [layout] - wide, tablet, phone or low
+ * @property {string | null} [pointer] - mouse or finger
  * @property {string | null} [title]
  * @property {string | null} [tone]
  * @property {string | null} [link] - the fragment of the address
@@ -57,6 +62,8 @@
  * @property {string} [say] - for screen readers
  * @property {number} [focus] - the pane that takes the focus
  * @property {number} [tab] - the direction of a Tab key that the engine has not used
+ * @property {boolean} [pressed] - a pointer holds something in a diagram
+ * @property {boolean} [copies] - answers page.copy-link: whether the link holds the document
  * @property {boolean} [navigates] - the link is that of another document
  * @property {{name: string, type: string, text: string}} [download]
  */

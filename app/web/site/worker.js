@@ -18,7 +18,9 @@ function runWorker(createEngine) {
     for (let i = 0; i < digits.length; i++) {
       bytes[i] = digits.charCodeAt(i);
     }
-    return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip')));
+    // Under file://, WebKit cannot read a blob in a worker.
+    const packed = /** @type {ReadableStream} */ (new Response(bytes).body);
+    return new Response(packed.pipeThrough(new DecompressionStream('gzip')));
   }
 
   const ruler = /** @type {OffscreenCanvasRenderingContext2D} */ (
@@ -62,7 +64,7 @@ function runWorker(createEngine) {
       engine._free(commands);
       self.postMessage({update});
     } catch (error) {
-      self.postMessage({error: error instanceof Error ? error.stack : String(error)});
+      self.postMessage({error: `${error}\n${error instanceof Error ? error.stack : ''}`});
     }
   };
 }

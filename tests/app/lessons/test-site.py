@@ -104,7 +104,7 @@ def an_invalid_lesson_is_located_and_left_out():
 
 
 def change_links(path):
-    return re.findall(r'<a id="change" href="([^"]*)">Change This Run</a>',
+    return re.findall(r'<a id="change" href="([^"]*)"[^>]*>Change This Run</a>',
                       Path(path).read_text('utf-8'))
 
 

@@ -38,7 +38,8 @@ an_edit_is_undone (void)
   assert_listed (browser, "sentences", "T1 committed at C, P1 and P2");
   browser_activate (browser, "bar.show-me", "");
   assert_listed (browser, "sentences", "P1 and P2 have been in doubt");
-  g_assert_true (g_str_has_prefix (browser_part (browser, "link"), "scenario1="));
+  g_assert_true (g_str_has_prefix (browser_part (browser, "link"),
+                                   "link2=scenario&starter=start/two-phase-commit&data="));
   browser_activate (browser, "page.undo", "");
   g_assert_cmpstr (browser_part (browser, "link"), ==, "start/two-phase-commit");
 }
@@ -102,7 +103,7 @@ a_prompt_renames_a_node (void)
   browser_activate (browser, "popup.apply", "");
 
   QuoLinkKind kind = QUO_LINK_START;
-  g_autofree char *text = quo_link_decode (browser_part (browser, "link"), &kind, NULL);
+  g_autofree char *text = quo_link_decode (browser_part (browser, "link"), &kind, NULL, NULL);
 
   g_assert_nonnull (strstr (text, "\"oslo\""));
   g_assert_null (strstr (text, "\"A\""));
@@ -115,7 +116,8 @@ a_refused_edit_is_not_run (void)
     QUO_LINK_SCENARIO,
     "{\"quorate\": 1, \"protocol\": \"gossip\", \"nodes\": 12, \"until\": \"60s\","
     " \"options\": {\"interval\": \"100ms\", \"stop\": \"never\"}, \"script\":"
-    " [{\"at\": \"0s\", \"do\": \"update\", \"node\": \"n1\", \"key\": \"k\", \"value\": 1}]}");
+    " [{\"at\": \"0s\", \"do\": \"update\", \"node\": \"n1\", \"key\": \"k\", \"value\": 1}]}",
+    NULL);
   g_autoptr (Browser) browser = browser_new (fragment);
   g_autofree char *before = browser_read (browser, "sentences");
 
@@ -147,7 +149,7 @@ static QuoScenario *
 read_scenario (Browser *browser)
 {
   QuoLinkKind kind = QUO_LINK_START;
-  g_autofree char *text = quo_link_decode (browser_part (browser, "link"), &kind, NULL);
+  g_autofree char *text = quo_link_decode (browser_part (browser, "link"), &kind, NULL, NULL);
 
   return quo_scenario_new_from_data ("link", text, strlen (text), NULL);
 }
@@ -159,7 +161,8 @@ a_write_gets_a_client_beside_its_node (void)
     QUO_LINK_SCENARIO,
     "{\"quorate\": 1, \"protocol\": \"raft\", \"nodes\": [\"A\", \"B\", \"C\"], \"until\": \"1s\","
     " \"clients\": [{\"id\": \"alice\", \"at\": \"B\"}],"
-    " \"script\": [{\"at\": \"0s\", \"do\": \"isolate\", \"node\": \"A\"}]}");
+    " \"script\": [{\"at\": \"0s\", \"do\": \"isolate\", \"node\": \"A\"}]}",
+    NULL);
   g_autoptr (Browser) browser = browser_new (fragment);
 
   press (browser, "l");
@@ -173,6 +176,150 @@ a_write_gets_a_client_beside_its_node (void)
 
   g_assert_cmpstr (sender, ==, "\"bob\"");
   g_assert_cmpstr (home, ==, "\"A\"");
+}
+
+static Browser *
+reopen (Browser *browser)
+{
+  g_autofree char *link = g_strdup (browser_part (browser, "link"));
+
+  browser_free (browser);
+  return browser_new (link);
+}
+
+static void
+suggestions_name_the_device (void)
+{
+  for (guint i = 0; i < QUO_N_STARTERS; i++)
+    {
+      g_autoptr (Browser) browser = browser_new (quo_starter_get (i)->name);
+
+      browser_send (browser, "{`do`: `device`, `width`: 390, `height`: 720, `finger`: true}");
+      for (const QuoSuggestion *each = quo_starter_get (i)->suggestions; each->text != NULL; each++)
+        {
+          g_autofree char *sentences = browser_read (browser, "sentences");
+
+          assert_listed (browser, "sentences", "Try this:");
+          g_assert_false (g_regex_match_simple ("(?i:click|hover)|F4|Drag", sentences, 0, 0));
+          browser_activate (browser, "bar.show-me", "");
+          browser_activate (browser, "win.end-of-time", "");
+        }
+    }
+}
+
+static void
+a_link_keeps_the_suggestions (void)
+{
+  g_autoptr (Browser) browser = browser_new ("start/quorum-store");
+
+  browser_activate (browser, "bar.show-me", "");
+  browser = reopen (browser);
+  assert_listed (browser, "sentences", "Undo your edit. Crash both B and C");
+  browser_activate (browser, "page.undo", "");
+  g_assert_cmpstr (browser_part (browser, "link"), ==, "start/quorum-store");
+}
+
+static void
+a_link_keeps_the_chosen_model (void)
+{
+  g_autoptr (Browser) browser = browser_new ("link2=name&model=pram&data=exercise");
+
+  assert_listed (browser, "sentences", "PRAM");
+  browser_activate (browser, "exercise.hide", "true");
+  g_assert_cmpstr (browser_part (browser, "link"), ==,
+                   "link2=name&model=pram&hide=1&data=exercise");
+  browser = reopen (browser);
+  assert_listed (browser, "sentences", "The answer is hidden");
+}
+
+static void
+an_edited_playground_reopens_at_its_edit (void)
+{
+  g_autoptr (Browser) browser = browser_new ("raft-playground");
+
+  browser_activate (browser, "win.seek(int64 3000000000)", "");
+  press (browser, "l");
+  press (browser, "c");
+  browser = reopen (browser);
+  assert_listed (browser, "clock", "3.00");
+  assert_listed (browser, "timeline", "crash S1");
+}
+
+static void
+another_run_than_the_saved_one_gets_a_notice (void)
+{
+  g_autoptr (Browser) browser = browser_new ("start/two-phase-commit");
+
+  browser_activate (browser, "bar.show-me", "");
+
+  g_autoptr (QuoScenario) scenario = read_scenario (browser);
+  g_autofree char *digest = quo_scenario_value_text (scenario, "/saved-with/run");
+  g_autofree char *json = quo_scenario_to_json (scenario);
+  char *recorded = strstr (json, digest);
+
+  *recorded = *recorded == '0' ? '1' : '0';
+  open_file (browser, "old.quorate.json", json);
+  assert_listed (browser, "notice", "ran differently when it was saved");
+}
+
+static const char *
+read_field (Browser *browser, guint nth, const char *member)
+{
+  return json_object_get_string_member (json_array_get_object_element (browser_controls (browser,
+                                                                                         "options"),
+                                                                       nth),
+                                        member);
+}
+
+static void
+a_field_speaks_the_words_of_the_form (void)
+{
+  static const struct
+  {
+    const char *starter, *field, *value, *notice;
+  } mistakes[] = {
+    { "start/quorum-store", "options.set::read-quorum", "0",
+      "R: enter an integer from 1 to 1000." },
+    { "start/raft", "options.set::heartbeat-interval", "0", "1 µs" },
+    { "start/raft", "options.set::heartbeat-interval", "soon", "Heartbeat: " },
+    { "start/raft", "options.set::election-timeout", "300-150", "a minimum and then a maximum" },
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (mistakes); i++)
+    {
+      g_autoptr (Browser) browser = browser_new (mistakes[i].starter);
+
+      browser_activate (browser, mistakes[i].field, mistakes[i].value);
+
+      g_autofree char *notice = browser_read (browser, "notice");
+
+      assert_listed (browser, "notice", mistakes[i].notice);
+      g_assert_false (g_regex_match_simple ("[a-z]-[a-z]|1us|1d\\b", notice, 0, 0));
+    }
+}
+
+static void
+an_emptied_field_shows_its_default (void)
+{
+  g_autoptr (Browser) browser = browser_new ("start/raft");
+
+  g_assert_cmpstr (read_field (browser, 2, "value"), ==, "100 ms");
+  browser_activate (browser, read_field (browser, 2, "id"), "");
+  g_assert_cmpstr (read_field (browser, 2, "value"), ==, "50 ms");
+  g_assert_cmpstr (json_object_get_string_member (
+                     json_array_get_object_element (browser_controls (browser, "tools"), 0), "tip"),
+                   ==, "Reset Heartbeat");
+}
+
+static void
+a_remedy_states_its_price (void)
+{
+  g_autoptr (Browser) browser = browser_new ("start/primary-backup");
+
+  browser_activate (browser, "bar.show-me", "");
+  browser_activate (browser, "bar.find-remedy", "");
+  assert_listed (browser, "offers", "Try ");
+  assert_listed (browser, "sentences", "grows from");
 }
 
 static gboolean
@@ -283,7 +430,7 @@ read_link (Browser *browser)
 {
   QuoLinkKind kind = QUO_LINK_START;
 
-  return quo_link_decode (browser_part (browser, "link"), &kind, NULL);
+  return quo_link_decode (browser_part (browser, "link"), &kind, NULL, NULL);
 }
 
 static void
@@ -323,6 +470,18 @@ main (int argc, char **argv)
                    an_edit_during_playback_is_made_at_the_clock);
   g_test_add_func ("/app/web/engine/a-refused-exercise-opens-in-the-editor",
                    a_refused_exercise_opens_in_the_editor);
+  g_test_add_func ("/app/web/engine/suggestions-name-the-device", suggestions_name_the_device);
+  g_test_add_func ("/app/web/engine/a-link-keeps-the-suggestions", a_link_keeps_the_suggestions);
+  g_test_add_func ("/app/web/engine/a-link-keeps-the-chosen-model", a_link_keeps_the_chosen_model);
+  g_test_add_func ("/app/web/engine/an-edited-playground-reopens-at-its-edit",
+                   an_edited_playground_reopens_at_its_edit);
+  g_test_add_func ("/app/web/engine/another-run-than-the-saved-one-gets-a-notice",
+                   another_run_than_the_saved_one_gets_a_notice);
+  g_test_add_func ("/app/web/engine/a-field-speaks-the-words-of-the-form",
+                   a_field_speaks_the_words_of_the_form);
+  g_test_add_func ("/app/web/engine/an-emptied-field-shows-its-default",
+                   an_emptied_field_shows_its_default);
+  g_test_add_func ("/app/web/engine/a-remedy-states-its-price", a_remedy_states_its_price);
   for (guint i = 0; i < QUO_N_STARTERS; i++)
     {
       const char *name = quo_starter_get (i)->name;

@@ -207,7 +207,7 @@ send_request (QuoGesture *self)
     self->label = g_strdup_printf (_ ("This client cannot reach %s"), to);
   else if (writes)
     self->label = g_strdup_printf (_ ("Write to %s"), to);
-  else if (has_choice && !self->is_keyboard)
+  else if (has_choice && !self->is_keyboard && !quo_canvas_pointer (self->canvas)->is_finger)
     self->label = g_strdup_printf (_ ("Read from %s; hold Shift to write"), to);
   else
     self->label = g_strdup_printf (_ ("Read from %s"), to);
@@ -225,7 +225,10 @@ move (QuoGesture *self)
   self->target = spot.participant;
   self->target_time = spot.time;
   if (command == NULL && !is_client (self))
-    quo_gesture_fail (self, _ ("Only the protocol sends from this lane; click + to add an action"));
+    quo_gesture_fail (self,
+                      quo_canvas_pointer (self->canvas)->is_finger
+                        ? _ ("Only the protocol sends from this lane; tap + to add an action")
+                        : _ ("Only the protocol sends from this lane; click + to add an action"));
   else if (spot.participant >= quo_scenario_n_nodes (self->scenario))
     quo_gesture_fail (self, _ ("Only a node can receive this message"));
   else if (is_client (self))

@@ -625,8 +625,8 @@ quo_canvas_fault_scene (QuoCanvas *self)
   if (get_faults (self)->stroke->len > 0 || get_faults (self)->side->len > 0)
     draw_partition (self, scene);
   else if (quo_canvas_is_playground (self) && get_faults (self)->has_pointer && !is_on_button
-           && !quo_pointer_is_editing (self) && !quo_canvas_has_menu (self)
-           && find_message (self, pointer.x, pointer.y) != 0)
+           && !quo_canvas_pointer (self)->is_finger && !quo_pointer_is_editing (self)
+           && !quo_canvas_has_menu (self) && find_message (self, pointer.x, pointer.y) != 0)
     draw_tip (scene, pointer, _ ("Click to drop"), NULL);
   return scene;
 }

@@ -349,6 +349,13 @@ quo_canvas_set_modifiers (QuoCanvas *self, guint state)
     quo_gestures_drag (quo_canvas_gestures (self), pointer->x, pointer->y);
 }
 
+/* The labels of gestures then name neither a click nor a key. */
+void
+quo_canvas_set_finger (QuoCanvas *self, gboolean is_finger)
+{
+  quo_canvas_pointer (self)->is_finger = is_finger;
+}
+
 /* @n_press is 2 for the second click of a double click. */
 void
 quo_canvas_click (QuoCanvas *self, int n_press, double x, double y, guint state)

@@ -32,8 +32,9 @@ typedef enum
 typedef struct
 {
   QuoPointerState state;
-  double x, y;         /* view px */
-  guint modifiers;     /* of QuoModifier */
+  double x, y;     /* view px */
+  guint modifiers; /* of QuoModifier */
+  gboolean is_finger;
   gboolean is_at_drop; /* it has stayed where a drag has led it */
 } QuoPointer;
 
