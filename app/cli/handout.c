@@ -60,7 +60,7 @@ print_link (QuoScenario *handout, const char *address)
       return FALSE;
     }
 
-  g_autofree char *fragment = quo_link_encode (QUO_LINK_SCENARIO, text);
+  g_autofree char *fragment = quo_link_encode (QUO_LINK_SCENARIO, text, NULL);
 
   quo_cli_line ("%.*s#%s", (int) strcspn (address, "#"), address, fragment);
   return TRUE;

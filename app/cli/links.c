@@ -37,7 +37,7 @@ char *
 quo_cli_read_link (const char *fragment, GError **error)
 {
   QuoLinkKind kind = QUO_LINK_START;
-  g_autofree char *text = quo_link_decode (fragment, &kind, error);
+  g_autofree char *text = quo_link_decode (fragment, &kind, NULL, error);
 
   if (text == NULL)
     return NULL;
