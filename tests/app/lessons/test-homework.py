@@ -260,7 +260,7 @@ def commands_read_links():
             of_link = cli(*command, address).out.replace(f'"path" : "{address}"', '')
             same(of_link.replace(address, 'Link'), of_file)
     cli('validate', link(scenario), SITE + '#start/raft')
-    contains(cli('check', link('P1: a b\nP2: c\n', 'exercise')).out, '[2,0]')
+    contains(cli('check', link('P1: a b\nP2: c\nb -> c\n', 'exercise')).out, '[2,0]')
     contains(cli('run', link(scenario)[:-30], status=1).err, 'damaged')
     # A link names only bundled scenarios.
     save(scenario, 'mine')
