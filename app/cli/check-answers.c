@@ -26,6 +26,8 @@ write_answer (const QuoExerciseAnswer *answer, JsonBuilder *json)
   quo_cli_json_text (json, "answer", answer->id);
   if (answer->has_verdict)
     quo_cli_json_text (json, "verdict", quo_verdict_ids[answer->verdict]);
+  if (answer->is_hypothetical)
+    json_builder_add_boolean_value (json_builder_set_member_name (json, "hypothetical"), TRUE);
   quo_cli_json_text (json, "headline", answer->headline);
   quo_cli_json_begin_array (json, "sentences");
   quo_each (const QuoExerciseSentence, sentence, answer->sentences)

@@ -6,6 +6,7 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
+#include "base/sentences.h"
 
 /* Returns: (transfer full): a text such as "[2,2,0]" */
 char *
@@ -74,22 +75,93 @@ quo_typed_events_compare (const QuoTypedEvents *self, guint one, guint other)
                           b->name, name_process (self, other));
 }
 
-static void
-explain_receipt (const QuoTypedEvents *self, guint index, QuoExerciseAnswer *answer)
+/* Returns a clause on what the event @index does. */
+static char *
+describe_event (const QuoTypedEvents *self, guint index)
 {
-  const QuoTypedEvent *event = &self->events[index], *send = &self->events[event->send];
-  QuoEventCounts previous = quo_events_previous (self, index, FALSE);
-  guint clock = quo_typed_events_position (self, index) > 1 ? event[-1].lamport : 0;
-  g_autofree char *before = quo_typed_events_vector_text (self, &previous);
-  g_autofree char *carried = quo_typed_events_vector_text (self, &send->vector);
-  g_autofree char *after = quo_typed_events_vector_text (self, &event->vector);
+  const QuoTypedEvent *event = &self->events[index];
 
-  quo_exercise_answer_say (answer, FALSE,
-                           /* Translators: two events, two vectors, a process and a vector. */
-                           _ ("%s receives from %s: max(%s, %s), plus 1 for %s, is %s. Its Lamport "
-                              "timestamp is max(%u, %u) + 1 = %u."),
-                           event->name, send->name, before, carried, name_process (self, index),
-                           after, clock, send->lamport, event->lamport);
+  if (event->send >= 0)
+    /* Translators: two events. */
+    return g_strdup_printf (_ ("%s receives from %s"), event->name, self->events[event->send].name);
+  quo_each (const QuoTypedMessage, message, self->messages)
+    if (message->send == index)
+      return g_strdup_printf (_ ("%s sends a message"), event->name);
+  return g_strdup_printf (_ ("%s is a local event"), event->name);
+}
+
+static void
+explain_vector (const QuoTypedEvents *self, guint index, const char *clause, GString *text)
+{
+  const QuoTypedEvent *event = &self->events[index];
+  QuoEventCounts previous = quo_events_previous (self, index, FALSE);
+  g_autofree char *before = quo_typed_events_vector_text (self, &previous);
+  g_autofree char *after = quo_typed_events_vector_text (self, &event->vector);
+  g_autofree char *carried
+    = event->send >= 0 ? quo_typed_events_vector_text (self, &self->events[event->send].vector)
+                       : NULL;
+
+  if (carried != NULL)
+    /* Translators: “f receives from b”, two vectors, a process and a vector. */
+    quo_sentences_append_printf (text, _ ("%s: max(%s, %s), plus 1 for %s, is %s."), clause, before,
+                                 carried, name_process (self, index), after);
+  else
+    /* Translators: “a is a local event”, a vector, a process and a vector. */
+    quo_sentences_append_printf (text, _ ("%s: %s, plus 1 for %s, is %s."), clause, before,
+                                 name_process (self, index), after);
+}
+
+static void
+explain_lamport (const QuoTypedEvents *self, guint index, GString *text)
+{
+  const QuoTypedEvent *event = &self->events[index];
+  guint clock = quo_typed_events_position (self, index) > 1 ? event[-1].lamport : 0;
+
+  if (event->send >= 0)
+    quo_sentences_append_printf (text, _ ("Its Lamport timestamp is max(%u, %u) + 1 = %u."), clock,
+                                 self->events[event->send].lamport, event->lamport);
+  else
+    quo_sentences_append_printf (text, _ ("Its Lamport timestamp is %u + 1 = %u."), clock,
+                                 event->lamport);
+}
+
+/**
+ * quo_typed_events_explain:
+ * @index: an event of an exercise that is stamped
+ * @clocks: any of %QUO_EVENTS_PART_CLOCKS
+ *
+ * Returns: (transfer full): sentences on what the event does, and how it gets its @clocks
+ */
+char *
+quo_typed_events_explain (const QuoTypedEvents *self, guint index, guint clocks)
+{
+  g_return_val_if_fail (self->is_stamped, NULL);
+
+  g_autofree char *clause = describe_event (self, index);
+  GString *text = g_string_new (NULL);
+
+  if ((clocks & QUO_EVENTS_PART_VECTORS) != 0)
+    explain_vector (self, index, clause, text);
+  else
+    quo_sentences_append (text, clause);
+  if ((clocks & QUO_EVENTS_PART_LAMPORT) != 0)
+    explain_lamport (self, index, text);
+  quo_sentences_end (text);
+  return g_string_free (text, FALSE);
+}
+
+/* Returns a text such as "f [2,2,0] L3". */
+static char *
+format_stamp (const QuoTypedEvents *self, guint event, guint clocks)
+{
+  g_autofree char *vector = quo_typed_events_vector_text (self, &self->events[event].vector);
+  GString *text = g_string_new (self->events[event].name);
+
+  if ((clocks & QUO_EVENTS_PART_VECTORS) != 0)
+    g_string_append_printf (text, " %s", vector);
+  if ((clocks & QUO_EVENTS_PART_LAMPORT) != 0)
+    g_string_append_printf (text, " L%u", self->events[event].lamport);
+  return g_string_free (text, FALSE);
 }
 
 static void
@@ -97,25 +169,37 @@ add_timestamps (const QuoTypedEvents *self, QuoTypedExercise *exercise)
 {
   QuoExerciseAnswer *answer
     = quo_typed_exercise_add_answer (exercise, "timestamps", _ ("Timestamps"));
+  const char *headline = _ ("Vector and Lamport timestamps");
+  const char *rule = _ ("A local event or a send adds 1 to its process’s own entry, and to its "
+                        "Lamport clock (L).");
+  guint clocks = QUO_EVENTS_PART_CLOCKS;
 
+  if (!quo_typed_exercise_asks (exercise, QUO_EVENTS_PART_LAMPORT))
+    {
+      headline = _ ("Vector timestamps");
+      rule = _ ("A local event or a send adds 1 to its process’s own entry.");
+      clocks = QUO_EVENTS_PART_VECTORS;
+    }
+  else if (!quo_typed_exercise_asks (exercise, QUO_EVENTS_PART_VECTORS))
+    {
+      headline = _ ("Lamport timestamps");
+      rule = _ ("A local event or a send adds 1 to its process’s Lamport clock (L).");
+      clocks = QUO_EVENTS_PART_LAMPORT;
+    }
   answer->summary
     = g_strdup_printf (ngettext ("%u event", "%u events", self->n_events), self->n_events);
-  answer->headline = g_strdup (_ ("Vector and Lamport timestamps"));
+  answer->headline = g_strdup (headline);
   answer->draws_entries = TRUE;
   for (guint i = 0; i < self->n_events; i++)
-    {
-      g_autofree char *vector = quo_typed_events_vector_text (self, &self->events[i].vector);
-
-      g_ptr_array_add (answer->entries, g_strdup_printf ("%s %s L%u", self->events[i].name, vector,
-                                                         self->events[i].lamport));
-    }
-  quo_exercise_answer_say (
-    answer, FALSE, "%s",
-    _ ("A local event or a send adds 1 to its process’s own entry, and to its "
-       "Lamport clock (L)."));
+    g_ptr_array_add (answer->entries, format_stamp (self, i, clocks));
+  quo_exercise_answer_say (answer, FALSE, "%s", rule);
   for (guint i = 0; i < self->n_events; i++)
     if (self->events[self->order[i]].send >= 0)
-      explain_receipt (self, self->order[i], answer);
+      {
+        g_autofree char *reason = quo_typed_events_explain (self, self->order[i], clocks);
+
+        quo_exercise_answer_say (answer, FALSE, "%s", reason);
+      }
 }
 
 static void
@@ -206,6 +290,41 @@ add_concurrency (const QuoTypedEvents *self, QuoTypedExercise *exercise)
        "in every entry."));
   /* Translators: a sentence that begins with the name of an event. */
   quo_exercise_answer_say (answer, FALSE, _ ("For example, %s"), comparison);
+}
+
+static void
+add_relations (const QuoTypedEvents *self, guint event, QuoTypedExercise *exercise)
+{
+  const char *name = self->events[event].name;
+  QuoExerciseAnswer *answer
+    = quo_typed_exercise_add_answer (exercise, QUO_EVENTS_RELATION, _ ("Past and future"));
+  g_autofree char *relations = quo_typed_events_describe_relations (self, event);
+
+  answer->summary = g_strdup (name);
+  /* Translators: %s is the name of an event. */
+  answer->headline = g_strdup_printf (_ ("The past and future of %s"), name);
+  quo_exercise_answer_say (answer, FALSE, "%s", relations);
+}
+
+static void
+add_pair (const QuoTypedEvents *self, const guint pair[2], QuoTypedExercise *exercise)
+{
+  QuoEventRelation relation = quo_typed_events_relate (self, pair[0], pair[1]);
+  guint earlier = relation == QUO_EVENT_IS_AFTER ? 1 : 0;
+  const char *first = self->events[pair[earlier]].name;
+  const char *second = self->events[pair[1 - earlier]].name;
+  g_autofree char *title
+    = g_strdup_printf (_ ("%s and %s"), self->events[pair[0]].name, self->events[pair[1]].name);
+  g_autofree char *reason = quo_typed_events_compare (self, pair[0], pair[1]);
+  QuoExerciseAnswer *answer = quo_typed_exercise_add_answer (exercise, QUO_EVENTS_RELATION, title);
+  gboolean are_concurrent = relation == QUO_EVENT_IS_CONCURRENT;
+
+  answer->summary = g_strdup_printf ("%s %s %s", first, are_concurrent ? "∥" : "→", second);
+  /* Translators: two events. */
+  answer->headline = g_strdup_printf (are_concurrent ? _ ("%s and %s are concurrent")
+                                                     : _ ("%s happened before %s"),
+                                      first, second);
+  quo_exercise_answer_say (answer, FALSE, "%s", reason);
 }
 
 static void
@@ -349,20 +468,33 @@ add_possibility (const QuoTypedEvents *self, QuoTypedExercise *exercise)
 }
 
 /* The picture has the timestamps in any case, so the concurrent events are shown first, unless the
- * exercise gives vectors. */
+ * exercise gives vectors or states its question. */
 void
-quo_events_answer (const QuoTypedEvents *self, QuoTypedExercise *exercise)
+quo_events_answer (QuoTypedExercise *exercise)
 {
+  const QuoTypedEvents *self = exercise->data;
+
   exercise->basis
     = g_strdup (_ ("Clocks start at 0, and every event adds 1. Spacing carries no time."));
-  if (self->has_given)
+  if (self->impossible >= 0)
+    exercise->ask.parts |= QUO_EVENTS_PART_POSSIBLE;
+  if (self->has_given && quo_typed_exercise_asks (exercise, QUO_EVENTS_PART_POSSIBLE))
     add_possibility (self, exercise);
   if (!self->is_stamped)
     return;
-  add_timestamps (self, exercise);
-  add_total_order (self, exercise);
-  exercise->main = self->has_given ? 0 : exercise->answers->len;
-  add_concurrency (self, exercise);
-  for (guint i = 0; i < self->n_cuts; i++)
+  if (quo_typed_exercise_asks (exercise, QUO_EVENTS_PART_CLOCKS))
+    add_timestamps (self, exercise);
+  if (quo_typed_exercise_asks (exercise, QUO_EVENTS_PART_ORDER))
+    add_total_order (self, exercise);
+  if (!self->has_given && !exercise->ask.is_stated)
+    exercise->main = exercise->answers->len;
+  if (quo_typed_exercise_asks (exercise, QUO_EVENTS_PART_CONCURRENT))
+    add_concurrency (self, exercise);
+  if (exercise->ask.n_items == 1)
+    add_relations (self, exercise->ask.items[0], exercise);
+  else if (exercise->ask.n_items == 2)
+    add_pair (self, exercise->ask.items, exercise);
+  for (guint i = 0; quo_typed_exercise_asks (exercise, QUO_EVENTS_PART_CUTS) && i < self->n_cuts;
+       i++)
     add_cut (self, i, exercise);
 }

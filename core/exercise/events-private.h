@@ -38,14 +38,6 @@ typedef struct
   quo_exercise_fail ((reader)->text, (reader)->written[event].line, (reader)->written[event].at, \
                      (reader)->error, __VA_ARGS__)
 
-/* How a message stands to a cut. */
-typedef enum
-{
-  QUO_CROSSING_NONE,
-  QUO_CROSSING_ORPHAN, /* the cut contains the receipt, but not the send */
-  QUO_CROSSING_IN_TRANSIT
-} QuoCutCrossing;
-
 /* events-reader.c */
 guint quo_events_count_lines (const QuoExerciseText *text);
 gboolean quo_events_find_label (const QuoExerciseLine *line, QuoExerciseLabel *ret_label);
@@ -67,12 +59,9 @@ gboolean quo_events_stamp (QuoTypedEvents *self);
 void quo_events_deduce_messages (QuoTypedEvents *self);
 void quo_events_check_given (QuoTypedEvents *self);
 gboolean quo_events_find_silent_message (const QuoTypedEvents *self, QuoTypedMessage *ret_message);
-QuoCutCrossing quo_events_find_crossing (const QuoTypedEvents *self,
-                                         const QuoTypedCut *cut,
-                                         const QuoTypedMessage *message);
 gboolean quo_events_is_consistent (const QuoTypedEvents *self, const QuoTypedCut *cut);
 
 /* events-answers.c */
-void quo_events_answer (const QuoTypedEvents *self, QuoTypedExercise *exercise);
+void quo_events_answer (QuoTypedExercise *exercise);
 
 G_END_DECLS

@@ -59,8 +59,25 @@ solve (const QuoExerciseText *text, QuoTypedExercise *exercise, GError **error)
     return quo_events_refuse_cycle (&reader);
   if (self->has_given && self->is_stamped)
     quo_events_check_given (self);
-  quo_events_answer (self, exercise);
   return TRUE;
+}
+
+static const char *
+name_item (const QuoTypedExercise *exercise, guint item)
+{
+  const QuoTypedEvents *self = exercise->data;
+
+  return item < self->n_events ? self->events[item].name : NULL;
+}
+
+static const char *
+object_to_parts (const QuoTypedExercise *exercise, guint parts)
+{
+  const QuoTypedEvents *self = exercise->data;
+
+  if ((parts & QUO_EVENTS_PART_CUTS) != 0 && self->n_cuts == 0)
+    return _ ("there is no cut; add a line such as “cut: a f”");
+  return NULL;
 }
 
 static void
@@ -95,20 +112,46 @@ write_related (const QuoTypedEvents *self,
 }
 
 static void
-write_event (const QuoTypedEvents *self, guint index, JsonBuilder *json)
+write_event (const QuoTypedExercise *exercise, guint index, JsonBuilder *json)
 {
+  const QuoTypedEvents *self = exercise->data;
   const QuoTypedEvent *event = &self->events[index];
+  gboolean is_asked_alone = exercise->ask.n_items == 1 && exercise->ask.items[0] == index;
 
   json_builder_begin_object (json);
   write_text (json, "name", event->name);
   write_text (json, "process", self->processes[event->process].name);
-  json_builder_add_int_value (json_builder_set_member_name (json, "lamport"), event->lamport);
-  begin_array (json, "vector");
-  for (guint i = 0; i < self->n_processes; i++)
-    json_builder_add_int_value (json, event->vector.at[i]);
+  if (quo_typed_exercise_asks (exercise, QUO_EVENTS_PART_LAMPORT))
+    json_builder_add_int_value (json_builder_set_member_name (json, "lamport"), event->lamport);
+  if (quo_typed_exercise_asks (exercise, QUO_EVENTS_PART_VECTORS))
+    {
+      begin_array (json, "vector");
+      for (guint i = 0; i < self->n_processes; i++)
+        json_builder_add_int_value (json, event->vector.at[i]);
+      json_builder_end_array (json);
+    }
+  if (quo_typed_exercise_asks (exercise, QUO_EVENTS_PART_CONCURRENT) || is_asked_alone)
+    {
+      write_related (self, index, QUO_EVENT_IS_CONCURRENT, json);
+      write_related (self, index, QUO_EVENT_IS_BEFORE, json);
+    }
+  json_builder_end_object (json);
+}
+
+static void
+write_pair (const QuoTypedEvents *self, const guint pair[2], JsonBuilder *json)
+{
+  static const char *const ids[] = { [QUO_EVENT_IS_BEFORE] = "before",
+                                     [QUO_EVENT_IS_AFTER] = "after",
+                                     [QUO_EVENT_IS_CONCURRENT] = "concurrent" };
+
+  g_assert (pair[0] != pair[1]);
+  json_builder_begin_object (json_builder_set_member_name (json, "pair"));
+  begin_array (json, "events");
+  json_builder_add_string_value (json, self->events[pair[0]].name);
+  json_builder_add_string_value (json, self->events[pair[1]].name);
   json_builder_end_array (json);
-  write_related (self, index, QUO_EVENT_IS_CONCURRENT, json);
-  write_related (self, index, QUO_EVENT_IS_BEFORE, json);
+  write_text (json, "relation", ids[quo_typed_events_relate (self, pair[0], pair[1])]);
   json_builder_end_object (json);
 }
 
@@ -170,27 +213,46 @@ write_json (const QuoTypedExercise *exercise, JsonBuilder *json)
   for (guint i = 0; i < self->n_processes; i++)
     json_builder_add_string_value (json, self->processes[i].name);
   json_builder_end_array (json);
-  if (self->has_given)
+  if (self->has_given && quo_typed_exercise_asks (exercise, QUO_EVENTS_PART_POSSIBLE))
     write_possibility (self, json);
   if (!self->is_stamped)
     return;
   begin_array (json, "events");
   for (guint i = 0; i < self->n_events; i++)
-    write_event (self, i, json);
+    write_event (exercise, i, json);
   json_builder_end_array (json);
   begin_array (json, "messages");
   quo_each (const QuoTypedMessage, message, self->messages)
     write_message (self, message, json);
   json_builder_end_array (json);
-  begin_array (json, "total-order");
-  for (guint i = 0; i < self->n_events; i++)
-    json_builder_add_string_value (json, self->events[self->order[i]].name);
-  json_builder_end_array (json);
-  begin_array (json, "cuts");
-  for (guint i = 0; i < self->n_cuts; i++)
-    write_cut (self, &self->cuts[i], json);
-  json_builder_end_array (json);
+  if (quo_typed_exercise_asks (exercise, QUO_EVENTS_PART_ORDER))
+    {
+      begin_array (json, "total-order");
+      for (guint i = 0; i < self->n_events; i++)
+        json_builder_add_string_value (json, self->events[self->order[i]].name);
+      json_builder_end_array (json);
+    }
+  if (exercise->ask.n_items == 2)
+    write_pair (self, exercise->ask.items, json);
+  if (quo_typed_exercise_asks (exercise, QUO_EVENTS_PART_CUTS))
+    {
+      begin_array (json, "cuts");
+      for (guint i = 0; i < self->n_cuts; i++)
+        write_cut (self, &self->cuts[i], json);
+      json_builder_end_array (json);
+    }
 }
+
+/* A question about given vectors is whether they are possible. */
+static const QuoExercisePartName part_names[] = {
+  { "vectors?( clocks| timestamps)?", QUO_EVENTS_PART_VECTORS | QUO_EVENTS_PART_POSSIBLE },
+  { "lamport( clocks| timestamps)?", QUO_EVENTS_PART_LAMPORT },
+  { "timestamps", QUO_EVENTS_PART_CLOCKS | QUO_EVENTS_PART_POSSIBLE },
+  { "(total[- ])?order", QUO_EVENTS_PART_ORDER },
+  { "concurrent( pairs| events)?", QUO_EVENTS_PART_CONCURRENT },
+  { "cuts?", QUO_EVENTS_PART_CUTS },
+  { NULL },
+};
 
 const QuoExerciseKind quo_events_kind = {
   .id = "events",
@@ -204,5 +266,11 @@ const QuoExerciseKind quo_events_kind = {
   .find_label = quo_events_find_label,
   .solve = solve,
   .free_data = free_events,
+  .part_names = part_names,
+  /* Translators: the quoted words are typed in English. */
+  .ask_advice = N_ ("“vectors”, “lamport”, “order”, “concurrent”, “cuts” or the name of an event"),
+  .name_item = name_item,
+  .object_to_parts = object_to_parts,
+  .answer = quo_events_answer,
   .write_json = write_json,
 };

@@ -15,6 +15,20 @@ G_BEGIN_DECLS
 /* The ids of the answers whose pictures differ. */
 #define QUO_EVENTS_POSSIBLE "possible"
 #define QUO_EVENTS_CUT      "cut"
+#define QUO_EVENTS_RELATION "relation"
+
+/* What can be asked for, beside the relation of events. */
+typedef enum
+{
+  QUO_EVENTS_PART_POSSIBLE = 1 << 0,
+  QUO_EVENTS_PART_VECTORS = 1 << 1,
+  QUO_EVENTS_PART_LAMPORT = 1 << 2,
+  QUO_EVENTS_PART_ORDER = 1 << 3,
+  QUO_EVENTS_PART_CONCURRENT = 1 << 4,
+  QUO_EVENTS_PART_CUTS = 1 << 5
+} QuoEventsPart;
+
+#define QUO_EVENTS_PART_CLOCKS (QUO_EVENTS_PART_VECTORS | QUO_EVENTS_PART_LAMPORT)
 
 typedef struct
 {
@@ -78,12 +92,24 @@ typedef enum
   QUO_EVENT_IS_CONCURRENT
 } QuoEventRelation;
 
+/* How a message stands to a cut. */
+typedef enum
+{
+  QUO_CROSSING_NONE,
+  QUO_CROSSING_ORPHAN, /* the cut contains the receipt, but not the send */
+  QUO_CROSSING_IN_TRANSIT
+} QuoCutCrossing;
+
 extern const QuoExerciseKind quo_events_kind;
 
 /* events-clocks.c */
 QuoEventRelation quo_typed_events_relate (const QuoTypedEvents *self, guint event, guint other);
+QuoCutCrossing quo_events_find_crossing (const QuoTypedEvents *self,
+                                         const QuoTypedCut *cut,
+                                         const QuoTypedMessage *message);
 
 /* events-answers.c */
+char *quo_typed_events_explain (const QuoTypedEvents *self, guint index, guint clocks);
 char *quo_typed_events_vector_text (const QuoTypedEvents *self, const QuoEventCounts *vector);
 char *quo_typed_events_describe_relations (const QuoTypedEvents *self, guint event);
 char *quo_typed_events_compare (const QuoTypedEvents *self, guint one, guint other);

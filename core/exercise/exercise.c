@@ -4,6 +4,7 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
+#include "exercise/ask.h"
 #include "exercise/headings.h"
 #include "history/classroom.h"
 #include "run/derived.h"
@@ -38,7 +39,8 @@ clear_exercise (gpointer data)
   g_ptr_array_unref (self->answers);
 }
 
-/* Returns: (transfer full) (nullable): the exercise in which every line of @text counts */
+/* Returns: (transfer full) (nullable): the exercise in which every line of @text counts, without
+ * its answers */
 static QuoTypedExercise *
 solve (const QuoExerciseKind *kind, const QuoExerciseText *text, GError **error)
 {
@@ -46,10 +48,7 @@ solve (const QuoExerciseKind *kind, const QuoExerciseText *text, GError **error)
 
   self->kind = kind;
   self->answers = g_ptr_array_new_with_free_func (free_answer);
-  if (!kind->solve (text, self, error))
-    return NULL;
-  g_assert (self->basis != NULL && self->main < self->answers->len);
-  return g_steal_pointer (&self);
+  return kind->solve (text, self, error) ? g_steal_pointer (&self) : NULL;
 }
 
 static gboolean
@@ -60,13 +59,46 @@ can_solve (const QuoExerciseKind *kind, const QuoExerciseText *text)
   return exercise != NULL;
 }
 
+static QuoTypedExercise *
+solve_unless_doubtful (const QuoExerciseKind *kind, const QuoExerciseText *text, GError **error)
+{
+  return quo_exercise_check_headings (kind, text, can_solve, error) ? solve (kind, text, error)
+                                                                    : NULL;
+}
+
+/* A line “ask:” that is no question about the other lines is a process or a server. If it cannot be
+ * that either, the error is the one that it has as a question. */
+static QuoTypedExercise *
+solve_with_ask (const QuoExerciseKind *kind, const QuoExerciseText *text, GError **error)
+{
+  g_auto (QuoExerciseText) rest = quo_exercise_text_without_ask (text);
+
+  if (rest.lines->len == text->lines->len || rest.lines->len == 0)
+    return solve_unless_doubtful (kind, text, error);
+
+  g_autoptr (GError) cause = NULL;
+  g_autoptr (QuoTypedExercise) asked = solve_unless_doubtful (kind, &rest, &cause);
+  QuoAskReading reading
+    = asked != NULL ? quo_exercise_read_ask (asked, text, &cause) : QUO_ASK_UNKNOWN;
+
+  if (reading == QUO_ASK_ACCEPTED)
+    return g_steal_pointer (&asked);
+
+  QuoTypedExercise *whole
+    = reading == QUO_ASK_UNKNOWN ? solve_unless_doubtful (kind, text, NULL) : NULL;
+
+  if (whole == NULL)
+    g_propagate_error (error, g_steal_pointer (&cause));
+  return whole;
+}
+
 /**
  * quo_typed_exercise_read:
  * @name: of the file, for messages
  * @text: its content in UTF-8, with LF line endings; more than %QUO_CLASSROOM_BYTES_MAX are refused
  * @error: has the line and column of malformed or doubtful text
  *
- * Returns: (transfer full) (nullable): the exercise, with all its answers
+ * Returns: (transfer full) (nullable): the exercise, with the answers that it asks for
  */
 QuoTypedExercise *
 quo_typed_exercise_read (const QuoExerciseKind *kind,
@@ -82,14 +114,13 @@ quo_typed_exercise_read (const QuoExerciseKind *kind,
     }
 
   g_auto (QuoExerciseText) scanned = quo_exercise_text_scan (name, text->str, text->len);
+  QuoTypedExercise *self = solve_with_ask (kind, &scanned, error);
 
-  if (!quo_exercise_check_headings (kind, &scanned, can_solve, error))
+  if (self == NULL)
     return NULL;
-
-  QuoTypedExercise *self = solve (kind, &scanned, error);
-
-  if (self != NULL)
-    self->question = quo_exercise_find_question (text->str, text->len);
+  self->question = quo_exercise_find_question (text->str, text->len);
+  kind->answer (self);
+  g_assert (self->basis != NULL && self->main < self->answers->len);
   return self;
 }
 

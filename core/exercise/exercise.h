@@ -22,18 +22,34 @@ typedef struct
 /* It owns its texts, except for @id. */
 typedef struct
 {
-  const char *id;         /* "total-order"; several answers may share it */
-  char *title;            /* "Concurrent events" */
-  char *summary;          /* "22 pairs" */
-  char *headline;         /* "22 pairs of events are concurrent" */
-  gboolean is_hint;       /* it only says what to type, so only the window lists it */
-  gboolean draws_entries; /* the picture shows what the entries say */
+  const char *id;           /* "total-order"; several answers may share it */
+  char *title;              /* "Concurrent events" */
+  char *summary;            /* "22 pairs" */
+  char *headline;           /* "22 pairs of events are concurrent" */
+  gboolean is_hint;         /* it only says what to type, so only the window lists it */
+  gboolean draws_entries;   /* the picture shows what the entries say */
+  gboolean is_hypothetical; /* what the exercise gives cannot occur */
   gboolean has_verdict;
   QuoVerdictKind verdict;
   guint subject;      /* for the kind's own use, such as the number of a cut */
   GPtrArray *entries; /* short texts that are set in columns, such as "a ∥ e h i" */
   GArray *sentences;  /* of QuoExerciseSentence */
 } QuoExerciseAnswer;
+
+/* What an exercise asks for. Each kind has its own bits for the parts of its answer. */
+typedef struct
+{
+  gboolean is_stated; /* by a line “ask:”; otherwise it asks for every part */
+  guint parts;
+  guint n_items;
+  guint items[2];
+} QuoExerciseAsk;
+
+typedef struct
+{
+  const char *pattern; /* a regular expression, which ignores case */
+  guint parts;
+} QuoExercisePartName;
 
 /* A notation. An item is what its picture lets the user select, such as an event; -1 is none. */
 typedef struct
@@ -49,10 +65,19 @@ typedef struct
   guint (*count_lines) (const QuoExerciseText *text);
   /* Returns whether @line has the form of a process or a server. */
   gboolean (*find_label) (const QuoExerciseLine *line, QuoExerciseLabel *ret_label);
-  /* Sets the data, basis, answers and main answer of @exercise. */
+  /* Sets the data of @exercise. */
   gboolean (*solve) (const QuoExerciseText *text, QuoTypedExercise *exercise, GError **error);
   GDestroyNotify free_data;
-  /* Adds members to the object “exercise”. */
+  const QuoExercisePartName *part_names; /* ends with one without a pattern */
+  const char *ask_advice;                /* untranslated; it lists what can be asked */
+  /* Returns NULL after the last item. It is NULL itself if no item can be asked for. */
+  const char *(*name_item) (const QuoTypedExercise *exercise, guint item);
+  /* Returns what the exercise lacks to be asked for @parts, or NULL. */
+  const char *(*object_to_parts) (const QuoTypedExercise *exercise, guint parts);
+  /* Sets the basis, the answers that are asked for, and the main one. If what is given cannot occur,
+   * it adds the part that says so to those that are asked for. */
+  void (*answer) (QuoTypedExercise *exercise);
+  /* Adds members to the object “exercise”, for the parts that are asked for. */
   void (*write_json) (const QuoTypedExercise *exercise, JsonBuilder *json);
   /* Returns the label of the button that calls play(), or NULL for no button. Both may be NULL. */
   char *(*describe_play) (const QuoTypedExercise *exercise, int selected);
@@ -63,8 +88,9 @@ typedef struct
 struct _QuoTypedExercise
 {
   const QuoExerciseKind *kind;
-  gpointer data;      /* of the kind */
-  char *question;     /* or NULL */
+  gpointer data;  /* of the kind */
+  char *question; /* or NULL */
+  QuoExerciseAsk ask;
   char *basis;        /* how the text was read, which gives no answer away */
   GPtrArray *answers; /* of QuoExerciseAnswer; at least one */
   guint main;         /* the answer that is shown first */
@@ -87,6 +113,13 @@ QuoRun *quo_run_new_from_typed_exercise (QuoTypedExercise *exercise,
                                          const char *title);
 QuoTypedExercise *quo_run_typed_exercise (QuoRun *run);
 const QuoExerciseAnswer *quo_run_exercise_answer (QuoRun *run);
+
+/* Returns whether any of @parts is asked for. */
+static inline gboolean
+quo_typed_exercise_asks (const QuoTypedExercise *self, guint parts)
+{
+  return !self->ask.is_stated || (self->ask.parts & parts) != 0;
+}
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoTypedExercise, quo_typed_exercise_unref)
 

@@ -4,6 +4,8 @@
 
 #include "exercise/logs-past.h"
 
+#include "base/each.h"
+
 /* Returns the number of entries before the first one of @term or a later term. */
 static guint
 count_before (QuoLogPrefix log, guint term)
@@ -50,11 +52,13 @@ find_conflict (QuoLogPrefix log, QuoLogPrefix other, QuoLogFlaw *flaw)
   return FALSE;
 }
 
-/* Each log is compared with the flawless ones before it, beginning with the leader's. */
-static void
+/* Each log is compared with the flawless ones before it, beginning with the leader's. Returns
+ * those. */
+static QuoServerSet
 find_flaws (const QuoGivenLogs *logs, GArray *flaws)
 {
   g_autoptr (GArray) flawless = g_array_new (FALSE, FALSE, sizeof (guint));
+  QuoServerSet servers = 0;
 
   for (guint i = 0; i < logs->n_servers; i++)
     {
@@ -72,6 +76,9 @@ find_flaws (const QuoGivenLogs *logs, GArray *flaws)
       else
         g_array_append_val (flawless, flaw.server);
     }
+  quo_each (const guint, server, flawless)
+    servers |= quo_server_bit (*server);
+  return servers;
 }
 
 static void
@@ -131,6 +138,12 @@ count_refusals (const QuoGivenLogs *logs, const GArray *known, guint nth)
     {
       earlier[i] = quo_given_log (logs, i);
       earlier[i].length = count_before (earlier[i], term->term);
+
+      gboolean has_entry
+        = count_before (quo_given_log (logs, i), term->term + 1) > earlier[i].length;
+
+      if (has_entry || ((int) i == logs->leader && term->term == logs->leader_term))
+        lost.holders |= quo_server_bit (i);
     }
   for (guint i = 0; i < logs->n_servers; i++)
     {
@@ -146,6 +159,24 @@ count_refusals (const QuoGivenLogs *logs, const GArray *known, guint nth)
   return lost;
 }
 
+/* An empty log refuses no vote, so it stands in the way of no other log. */
+static gboolean
+can_reach_alone (const QuoGivenLogs *logs, QuoServerSet servers)
+{
+  g_autofree QuoGivenLogs *rest = g_memdup2 (logs, sizeof *logs); /* it borrows the names */
+
+  for (guint i = 0; i < logs->n_servers; i++)
+    if (!quo_server_set_has (servers, i))
+      rest->servers[i].length = 0;
+  if (logs->leader >= 0 && !quo_server_set_has (servers, (guint) logs->leader))
+    rest->leader = -1;
+
+  g_autoptr (GArray) known = list_known_terms (rest);
+  g_autoptr (GArray) terms = g_array_new (FALSE, FALSE, sizeof (QuoLogsTerm));
+
+  return quo_logs_search_terms (rest, known, terms);
+}
+
 /* The result refers to @logs. */
 QuoLogsPast
 quo_logs_past_find (const QuoGivenLogs *logs)
@@ -153,9 +184,12 @@ quo_logs_past_find (const QuoGivenLogs *logs)
   QuoLogsPast self = { QUO_VERDICT_VIOLATED, g_array_new (FALSE, FALSE, sizeof (QuoLogFlaw)),
                        .terms = g_array_new (FALSE, FALSE, sizeof (QuoLogsTerm)) };
 
-  find_flaws (logs, self.flaws);
+  self.flawless = find_flaws (logs, self.flaws);
   if (self.flaws->len > 0)
-    return self;
+    {
+      self.reaches_flawless = can_reach_alone (logs, self.flawless);
+      return self;
+    }
 
   g_autoptr (GArray) known = list_known_terms (logs);
 

@@ -26,15 +26,19 @@ typedef struct
 /* An election that no server can have won. */
 typedef struct
 {
-  guint term;         /* 0: there is none */
-  QuoLogPrefix log;   /* that its winner had */
-  QuoServerSet newer; /* for each of their logs, another server must have refused */
+  guint term;           /* 0: there is none */
+  QuoLogPrefix log;     /* that its winner had */
+  QuoServerSet holders; /* of its entries, or its marked leader */
+  QuoServerSet newer;   /* for each of their logs, another server must have refused */
 } QuoLostTerm;
 
 typedef struct
 {
   QuoVerdictKind verdict;
-  GArray *flaws; /* of QuoLogFlaw; at most one for each server */
+  GArray *flaws;         /* of QuoLogFlaw; at most one for each server */
+  QuoServerSet flawless; /* the other servers */
+  gboolean
+    reaches_flawless; /* there are flaws, but Raft reaches the logs if those with one are empty */
   QuoLostTerm lost;
   GArray *terms; /* of QuoLogsTerm, in order; they produce the logs if the verdict holds */
 } QuoLogsPast;

@@ -9,13 +9,13 @@
 
 G_BEGIN_DECLS
 
-/* The subjects of the answers, in their order. */
+/* The subjects of the answers, which are also the parts that can be asked for. */
 typedef enum
 {
-  QUO_LOGS_POSSIBLE,
-  QUO_LOGS_ELECTIONS,
-  QUO_LOGS_SAFE_ENTRIES,
-  QUO_LOGS_REPAIRS
+  QUO_LOGS_POSSIBLE = 1 << 0,
+  QUO_LOGS_ELECTIONS = 1 << 1,
+  QUO_LOGS_SAFE_ENTRIES = 1 << 2,
+  QUO_LOGS_REPAIRS = 1 << 3
 } QuoLogsSubject;
 
 typedef struct
@@ -29,6 +29,6 @@ typedef struct
   gboolean has_repairs;
 } QuoLogsSolution;
 
-void quo_logs_solution_word (const QuoLogsSolution *self, QuoTypedExercise *exercise);
+void quo_logs_answer (QuoTypedExercise *exercise);
 
 G_END_DECLS

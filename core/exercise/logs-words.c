@@ -10,6 +10,7 @@
 
 typedef struct
 {
+  QuoTypedExercise *exercise;
   const QuoLogsSolution *solution;
   const QuoGivenLogs *logs;
   QuoExerciseAnswer *answer; /* that is being worded */
@@ -41,6 +42,9 @@ static void
 conclude (LogsWords *self, const char *summary, const char *headline)
 {
   self->answer->summary = g_strdup (summary);
+  if (self->answer->is_hypothetical)
+    /* Translators: %s is a headline, such as “S2 can win the next election”. */
+    headline = format (self, _ ("%s (hypothetical)"), headline);
   self->answer->headline = g_strdup (headline);
 }
 
@@ -126,6 +130,39 @@ word_flaw (LogsWords *self, const QuoLogFlaw *flaw)
                  term, index, own, other_index, other);
 }
 
+/* Names the logs that cannot occur, and then those that can. */
+static void
+word_conflicts (LogsWords *self, const QuoLogsPast *past)
+{
+  g_autoptr (GString) line = g_string_new (NULL);
+
+  quo_each (const QuoLogFlaw, flaw, past->flaws)
+    if (flaw->kind == QUO_LOG_FLAW_DECREASE)
+      quo_sentences_append_printf (line, _ ("The log of %s can never occur."),
+                                   name (self, flaw->server));
+    else
+      quo_sentences_append_printf (line, _ ("The log of %s conflicts with that of %s."),
+                                   name (self, flaw->server), name (self, flaw->other));
+  if (past->lost.term > 0)
+    quo_sentences_append_printf (line, _ ("The logs of %s conflict over term %u."),
+                                 names (self, past->lost.holders | past->lost.newer),
+                                 past->lost.term);
+
+  guint n = past->flaws->len > 0 ? quo_server_set_size (past->flawless) : 0;
+
+  if (n > 0 && past->reaches_flawless)
+    quo_sentences_append_printf (line,
+                                 ngettext ("The log of %s can occur.",
+                                           "The logs of %s can occur together.", n),
+                                 names (self, past->flawless));
+  else if (n > 1)
+    quo_sentences_append_printf (line,
+                                 _ ("No two of the logs of %s conflict, but no sequence of leaders "
+                                    "was found that produces them all."),
+                                 names (self, past->flawless));
+  quo_exercise_answer_say (self->answer, TRUE, "%s", line->str);
+}
+
 static void
 word_lost_term (LogsWords *self, const QuoLostTerm *lost)
 {
@@ -205,6 +242,8 @@ word_past (LogsWords *self)
 
   self->answer->has_verdict = TRUE;
   self->answer->verdict = past->verdict;
+  if (past->verdict == QUO_VERDICT_VIOLATED)
+    word_conflicts (self, past);
   quo_each (const QuoLogFlaw, flaw, past->flaws)
     say (self, word_flaw (self, flaw));
   if (past->lost.term > 0)
@@ -523,19 +562,59 @@ word_repairs (LogsWords *self)
       word_repair (self, i);
 }
 
+/* A part that is asked for by name says in every report why it has no answer. */
 static void
 decline (LogsWords *self, const char *summary, const char *headline, const char *reason)
 {
-  self->answer->is_hint = TRUE;
+  self->answer->is_hint = !self->exercise->ask.is_stated;
   conclude (self, summary, headline);
   say (self, reason);
 }
 
-static void
-begin (LogsWords *self, QuoTypedExercise *exercise, const char *id, const char *title)
+/* Begins the answer on @subject, and returns TRUE, if it is asked for. */
+static gboolean
+begin (LogsWords *self, QuoLogsSubject subject, const char *id, const char *title)
 {
-  self->answer = quo_typed_exercise_add_answer (exercise, id, title);
-  self->answer->subject = exercise->answers->len - 1;
+  if (!quo_typed_exercise_asks (self->exercise, subject))
+    return FALSE;
+  self->answer = quo_typed_exercise_add_answer (self->exercise, id, title);
+  self->answer->subject = subject;
+  return TRUE;
+}
+
+/* Words an answer that supposes that the logs exist. */
+static void
+suppose (LogsWords *self, void (*word) (LogsWords *self))
+{
+  self->answer->is_hypothetical = self->solution->past.verdict == QUO_VERDICT_VIOLATED;
+  if (self->answer->is_hypothetical)
+    say (self,
+         _ ("This supposes that the servers had these logs, although Raft cannot reach them."));
+  word (self);
+}
+
+static void
+word_fates_or_decline (LogsWords *self)
+{
+  if (self->solution->leaders != 0)
+    suppose (self, word_fates);
+  else
+    decline (self, C_ ("exercise", "no answer"), _ ("These entries have no defined fate"),
+             _ ("Raft's guarantees hold only for logs that it can reach."));
+}
+
+static void
+word_repairs_or_decline (LogsWords *self)
+{
+  if (self->solution->has_repairs)
+    suppose (self, word_repairs);
+  else if (self->logs->leader >= 0)
+    decline (self, C_ ("exercise", "no answer"), _ ("These logs have no defined repair"),
+             _ ("Raft's guarantees hold only for logs that it can reach."));
+  else
+    decline (self, _ ("mark a leader"), _ ("No leader is marked"),
+             _ ("To see what a leader commits and repairs, mark a server as (leader) or (leader, "
+                "term 4)."));
 }
 
 static char *
@@ -554,33 +633,30 @@ word_basis (const QuoGivenLogs *logs)
   return g_string_free (basis, FALSE);
 }
 
-/* Adds an answer for each QuoLogsSubject, and the basis. */
+/* Adds the basis, and an answer for each QuoLogsSubject that is asked for. */
 void
-quo_logs_solution_word (const QuoLogsSolution *self, QuoTypedExercise *exercise)
+quo_logs_answer (QuoTypedExercise *exercise)
 {
+  const QuoLogsSolution *self = exercise->data;
   g_autoptr (GStringChunk) texts = g_string_chunk_new (1024);
-  LogsWords words = { self, &self->logs, NULL, texts };
-  const char *unreachable = _ ("Raft's guarantees hold only for logs that it can reach.");
+  LogsWords words = { exercise, self, &self->logs, NULL, texts };
+  QuoLogsSubject first = self->has_repairs ? QUO_LOGS_REPAIRS : QUO_LOGS_ELECTIONS;
 
+  if (self->past.verdict == QUO_VERDICT_VIOLATED)
+    {
+      exercise->ask.parts |= QUO_LOGS_POSSIBLE;
+      first = QUO_LOGS_POSSIBLE;
+    }
   exercise->basis = word_basis (&self->logs);
-  begin (&words, exercise, "possible", _ ("Raft can reach these logs"));
-  word_past (&words);
-  begin (&words, exercise, "elections", _ ("Who can win"));
-  word_elections (&words);
-  begin (&words, exercise, "entries", _ ("Safe entries"));
-  if (self->leaders != 0)
-    word_fates (&words);
-  else
-    decline (&words, C_ ("exercise", "no answer"), _ ("These entries have no defined fate"),
-             unreachable);
-  begin (&words, exercise, "repairs", _ ("Commit and repair"));
-  if (self->has_repairs)
-    word_repairs (&words);
-  else if (self->logs.leader >= 0)
-    decline (&words, C_ ("exercise", "no answer"), _ ("These logs have no defined repair"),
-             unreachable);
-  else
-    decline (&words, _ ("mark a leader"), _ ("No leader is marked"),
-             _ ("To see what a leader commits and repairs, mark a server as (leader) or (leader, "
-                "term 4)."));
+  if (begin (&words, QUO_LOGS_POSSIBLE, "possible", _ ("Raft can reach these logs")))
+    word_past (&words);
+  if (begin (&words, QUO_LOGS_ELECTIONS, "elections", _ ("Who can win")))
+    suppose (&words, word_elections);
+  if (begin (&words, QUO_LOGS_SAFE_ENTRIES, "entries", _ ("Safe entries")))
+    word_fates_or_decline (&words);
+  if (begin (&words, QUO_LOGS_REPAIRS, "repairs", _ ("Commit and repair")))
+    word_repairs_or_decline (&words);
+  for (guint i = 0; i < exercise->answers->len; i++)
+    if (((const QuoExerciseAnswer *) exercise->answers->pdata[i])->subject == first)
+      exercise->main = i;
 }

@@ -48,12 +48,17 @@ solve (const QuoExerciseText *text, QuoTypedExercise *exercise, GError **error)
   self->has_repairs = self->past.flaws->len == 0 && self->logs.leader >= 0;
   if (self->past.flaws->len == 0)
     find_fates (self);
-  quo_logs_solution_word (self, exercise);
-  if (self->past.verdict == QUO_VERDICT_VIOLATED)
-    exercise->main = QUO_LOGS_POSSIBLE;
-  else
-    exercise->main = self->has_repairs ? QUO_LOGS_REPAIRS : QUO_LOGS_ELECTIONS;
   return TRUE;
+}
+
+static const char *
+object_to_parts (const QuoTypedExercise *exercise, guint parts)
+{
+  const QuoLogsSolution *self = exercise->data;
+
+  if ((parts & QUO_LOGS_REPAIRS) != 0 && self->logs.leader < 0)
+    return _ ("only a leader commits and repairs; mark one, as in “S1 (leader): 1 1 2”");
+  return NULL;
 }
 
 static void
@@ -94,10 +99,33 @@ add_servers (JsonBuilder *json, const char *key, const QuoGivenLogs *logs, QuoSe
 }
 
 static void
+write_conflict (const QuoGivenLogs *logs, QuoServerSet own, QuoServerSet others, JsonBuilder *json)
+{
+  json_builder_begin_object (json);
+  add_servers (json, "logs", logs, own);
+  add_servers (json, "with", logs, others);
+  json_builder_end_object (json);
+}
+
+static void
+write_conflicts (const QuoLogsSolution *self, JsonBuilder *json)
+{
+  begin_array (json, "conflicts");
+  quo_each (const QuoLogFlaw, flaw, self->past.flaws)
+    write_conflict (&self->logs, quo_server_bit (flaw->server),
+                    flaw->kind == QUO_LOG_FLAW_DECREASE ? 0 : quo_server_bit (flaw->other), json);
+  if (self->past.lost.term > 0)
+    write_conflict (&self->logs, self->past.lost.holders, self->past.lost.newer, json);
+  json_builder_end_array (json);
+}
+
+static void
 write_past (const QuoLogsSolution *self, JsonBuilder *json)
 {
   json_builder_begin_object (json_builder_set_member_name (json, "possible"));
   add_text (json, "verdict", quo_verdict_ids[self->past.verdict]);
+  if (self->past.verdict == QUO_VERDICT_VIOLATED)
+    write_conflicts (self, json);
   begin_array (json, "terms");
   quo_each (const QuoLogsTerm, term, self->past.terms)
     {
@@ -175,26 +203,38 @@ write_repair (const QuoGivenLogs *logs, guint follower, JsonBuilder *json)
 }
 
 static void
-write_json (const QuoTypedExercise *exercise, JsonBuilder *json)
+write_repairs (const QuoLogsSolution *self, JsonBuilder *json)
 {
-  const QuoLogsSolution *self = exercise->data;
   const QuoGivenLogs *logs = &self->logs;
   guint n_committable = self->has_repairs ? quo_given_logs_count_committable (logs) : 0;
 
-  write_past (self, json);
-  write_elections (logs, json);
-  write_fates (self, json);
-  if (logs->leader >= 0)
-    {
-      add_text (json, "leader", logs->servers[logs->leader].name);
-      add_int (json, "term", logs->leader_term);
-    }
   add_index (json, "commit-index", logs, n_committable, n_committable > 0);
   begin_array (json, "repairs");
   for (guint i = 0; self->has_repairs && i < logs->n_servers; i++)
     if ((int) i != logs->leader)
       write_repair (logs, i, json);
   json_builder_end_array (json);
+}
+
+static void
+write_json (const QuoTypedExercise *exercise, JsonBuilder *json)
+{
+  const QuoLogsSolution *self = exercise->data;
+  const QuoGivenLogs *logs = &self->logs;
+
+  if (quo_typed_exercise_asks (exercise, QUO_LOGS_POSSIBLE))
+    write_past (self, json);
+  if (quo_typed_exercise_asks (exercise, QUO_LOGS_ELECTIONS))
+    write_elections (logs, json);
+  if (quo_typed_exercise_asks (exercise, QUO_LOGS_SAFE_ENTRIES))
+    write_fates (self, json);
+  if (logs->leader >= 0)
+    {
+      add_text (json, "leader", logs->servers[logs->leader].name);
+      add_int (json, "term", logs->leader_term);
+    }
+  if (quo_typed_exercise_asks (exercise, QUO_LOGS_REPAIRS))
+    write_repairs (self, json);
 }
 
 /**
@@ -307,18 +347,28 @@ play (const QuoTypedExercise *exercise, int selected)
   return quo_scenario_new_from_tree (title, root, NULL);
 }
 
-/* There is no button if every server is down, or if a scenario cannot have these servers. */
+/* There is no button if the election is not asked for, if every server is down, or if a scenario
+ * cannot have these servers. */
 static char *
 describe_play (const QuoTypedExercise *exercise, int selected)
 {
   const QuoLogsSolution *self = exercise->data;
   int candidate = quo_logs_solution_candidate (self, selected);
-  g_autoptr (QuoScenario) scenario = candidate >= 0 ? play (exercise, selected) : NULL;
+  gboolean is_offered = candidate >= 0 && quo_typed_exercise_asks (exercise, QUO_LOGS_ELECTIONS);
+  g_autoptr (QuoScenario) scenario = is_offered ? play (exercise, selected) : NULL;
 
   return scenario != NULL
            ? g_strdup_printf (_ ("Play %s's Election"), self->logs.servers[candidate].name)
            : NULL;
 }
+
+static const QuoExercisePartName part_names[] = {
+  { "reachability|reachable", QUO_LOGS_POSSIBLE },
+  { "elections?", QUO_LOGS_ELECTIONS },
+  { "safe( entries)?", QUO_LOGS_SAFE_ENTRIES },
+  { "commit|repairs?", QUO_LOGS_REPAIRS },
+  { NULL },
+};
 
 const QuoExerciseKind quo_logs_exercise_kind = {
   .id = "logs",
@@ -332,6 +382,11 @@ const QuoExerciseKind quo_logs_exercise_kind = {
   .find_label = quo_given_logs_find_label,
   .solve = solve,
   .free_data = free_solution,
+  .part_names = part_names,
+  /* Translators: the quoted words are typed in English. */
+  .ask_advice = N_ ("“reachability”, “election”, “safe entries” or “commit and repair”"),
+  .object_to_parts = object_to_parts,
+  .answer = quo_logs_answer,
   .write_json = write_json,
   .describe_play = describe_play,
   .play = play,

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 exercise_lib = static_library (
   'quo-exercise',
+  'ask.c',
   'events-answers.c',
   'events-clocks.c',
   'events-doubts.c',

@@ -268,7 +268,46 @@ def the_largest_exercise_is_answered():
     same(len(answer(text, status=(0, 3, 4))['elections']), 25)
 
 
+def conflicting_logs_are_named():
+    followers = 'L (leader, term 8): 1 2 2 4\nA: 1 3 2\nB: 1 1 2\nC: 1 6 6\nD: 1 1 1\n'
+    for text, conflicts, sentence in (
+            (followers, [('A', ''), ('B', 'L')],
+             'The log of A can never occur. The log of B conflicts with that of L. '
+             'The logs of L, C and D can occur together.'),
+            (FLAWS['two-leaders'][0], [('B', 'A')],
+             'The log of B conflicts with that of A. The logs of A and C can occur together.'),
+            (FLAWS['conflicting-entries'][0], [('C', 'AB')],
+             'The logs of A, B and C conflict over term 4.'),
+            (FLAWS['marked-leader'][0], [('A', 'BC')],
+             'The logs of A, B and C conflict over term 2.'),
+            ('A (leader): 2 1\nB: 3 2', [('A', ''), ('B', '')],
+             'The log of A can never occur. The log of B can never occur.'),
+            ('A (leader): 1\nB: 1 1\nC: 1 1\nD: 2 1', [('D', '')],
+             'The log of D can never occur. No two of the logs of A, B and C conflict, but no '
+             'sequence of leaders was found that produces them all.')):
+        report = answer(text, 3)
+        same([(''.join(each['logs']), ''.join(each['with']))
+              for each in report['possible']['conflicts']], conflicts)
+        same(sentences(report, 'possible')[0], sentence)
+
+
+def other_answers_on_unreachable_logs_are_hypothetical():
+    def hypothetical(text, status):
+        answers = answer(text, status)['answers']
+        for each in answers:
+            same(each['headline'].endswith('(hypothetical)'), each.get('hypothetical', False))
+        return [each['answer'] for each in answers if each.get('hypothetical')]
+
+    same(hypothetical(FLAWS['log-matching'][0], 3), ['elections'])
+    same(hypothetical('A: 1 2\nB: 1 3\nC (leader): 1 4', 3), ['elections', 'entries', 'repairs'])
+    same(hypothetical(FIGURE_7 % 'leader', 0), [])
+    contains(cli('export', write(FLAWS['decrease'][0]), '-f', 'svg', '-o', '-').out,
+             'Hypothetically, would this server vote', 'although Raft cannot reach them')
+
+
 sys.exit(run_claims('/app/raft-logs', [
+    conflicting_logs_are_named,
+    other_answers_on_unreachable_logs_are_hypothetical,
     the_example_is_answered_in_sentences,
     figure_7_is_repaired_as_in_the_paper,
     figure_8_commits_as_in_the_paper,

@@ -45,7 +45,10 @@ shows (const LogsPicture *self, QuoLogsSubject subject)
 {
   const QuoExerciseAnswer *answer = self->view->answer;
 
-  return !self->view->hides_answer && (answer == NULL || answer->subject == subject);
+  if (self->view->hides_answer)
+    return FALSE;
+  return answer != NULL ? answer->subject == subject
+                        : quo_typed_exercise_asks (self->view->exercise, subject);
 }
 
 static gboolean
@@ -205,7 +208,8 @@ find_loss (const LogsPicture *self, guint server, guint nth)
   if (shows (self, QUO_LOGS_SAFE_ENTRIES) && solution->leaders != 0
       && quo_given_logs_fate (self->logs, solution->leaders, entry) == QUO_ENTRY_LOST)
     return _ ("No possible leader has this entry");
-  if (self->view->answer == NULL || !shows (self, QUO_LOGS_REPAIRS) || !solution->has_repairs)
+  if (shows (self, QUO_LOGS_SAFE_ENTRIES) || !shows (self, QUO_LOGS_REPAIRS)
+      || !solution->has_repairs)
     return NULL;
 
   QuoLogRepair repair = quo_given_logs_repair (self->logs, server);
@@ -368,7 +372,9 @@ draw_table (const LogsPicture *self, QuoPoint logs_size)
   double width
     = quo_glyph_text (self->scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL),
                       left + PAD / 2, top - 1.5 * LINE,
-                      _ ("Would this server vote for the candidate?"));
+                      self->solution->past.verdict == QUO_VERDICT_VIOLATED
+                        ? _ ("Hypothetically, would this server vote for the candidate?")
+                        : _ ("Would this server vote for the candidate?"));
 
   for (guint i = 0; i < n; i++)
     {
