@@ -6,6 +6,7 @@
 
 #include "base/gettext.h"
 #include "diagram/exercise/exercise.h"
+#include "diagram/exercise/slides.h"
 #include "diagram/picture/sheet.h"
 #include "export/defaults-private.h"
 #include "scene/finish.h"
@@ -69,6 +70,32 @@ fill_in_texts (QuoExportRequest *request, GString *subtitle)
                                             .source = request->source };
 }
 
+static gboolean
+has_times (const QuoPicture *picture)
+{
+  return picture->n_panels > 1 || (!picture->is_whole && picture->time > 0) || picture->from > 0
+         || picture->to > 0;
+}
+
+/* Returns FALSE with @error set if the typed exercise of @request cannot be exported in that way. */
+gboolean
+quo_export_check_exercise (const QuoExportRequest *request, GError **error)
+{
+  gboolean is_animated = request->animation.kind != QUO_ANIMATION_NONE && !request->is_in_steps;
+  const char *objection = NULL;
+
+  if (is_animated || has_times (&request->picture))
+    objection = _ ("An exercise on clocks or logs has no time, so it can be exported only as one "
+                   "still picture, or its events with --steps");
+  else if (request->animation.kind == QUO_ANIMATION_PAGE)
+    objection = _ ("A typed exercise has no lesson page; export its steps as PDF, PNG, SVG or GIF");
+  else if (request->is_in_steps)
+    objection = quo_exercise_object_to_slides (request->run, &request->picture);
+  if (objection != NULL)
+    g_set_error_literal (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_DRAW, objection);
+  return objection == NULL;
+}
+
 /**
  * quo_export_draw_exercise:
  * @request: (inout): of a run that carries a typed exercise; it gets its title and info
@@ -76,27 +103,17 @@ fill_in_texts (QuoExportRequest *request, GString *subtitle)
  *
  * The page grows as the exercise needs. If its size was chosen, the exercise shrinks instead.
  *
- * Returns: (transfer full) (nullable): the page; %NULL with @error set for an animation
+ * Returns: (transfer full): the page
  */
 QuoScene *
-quo_export_draw_exercise (QuoExportRequest *request, GString *subtitle, GError **error)
+quo_export_draw_exercise (QuoExportRequest *request, GString *subtitle)
 {
   const QuoPicture *picture = &request->picture;
   gboolean has_size = picture->width > 0 && picture->height > 0 && !picture->may_grow;
   double scale
     = has_size || picture->text_size > 0 ? quo_picture_natural_scale (picture) : QUO_READABLE_SCALE;
   g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
-  gboolean has_times = picture->n_panels > 1 || (!picture->is_whole && picture->time > 0)
-                       || picture->from > 0 || picture->to > 0;
 
-  if (request->animation.kind != QUO_ANIMATION_NONE || request->is_in_steps || has_times)
-    {
-      g_set_error_literal (
-        error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_DRAW,
-        _ ("An exercise on clocks or logs has no time, so it can be exported only "
-           "as one still picture"));
-      return NULL;
-    }
   if (request->options.format == QUO_EXPORT_SVG)
     quo_metrics_assume_standard_font (metrics);
   fill_in_texts (request, subtitle);

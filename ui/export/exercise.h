@@ -5,6 +5,7 @@
 
 G_BEGIN_DECLS
 
-QuoScene *quo_export_draw_exercise (QuoExportRequest *request, GString *subtitle, GError **error);
+gboolean quo_export_check_exercise (const QuoExportRequest *request, GError **error);
+QuoScene *quo_export_draw_exercise (QuoExportRequest *request, GString *subtitle);
 
 G_END_DECLS

@@ -262,14 +262,19 @@ choose_instant (QuoExportRequest *self, GError **error)
 static QuoExportResult *
 write_exercise (QuoExportRequest self, GError **error)
 {
+  if (!quo_export_check_exercise (&self, error))
+    return NULL;
+  self.view = &quo_exercise_diagram;
+  if (self.is_in_steps)
+    return write_request (self, FALSE, error);
+
   g_autoptr (GString) subtitle = g_string_new (NULL);
-  g_autoptr (QuoScene) page = quo_export_draw_exercise (&self, subtitle, error);
+  g_autoptr (QuoScene) page = quo_export_draw_exercise (&self, subtitle);
 
   self.scene = page;
-  self.view = &quo_exercise_diagram;
   self.is_paged = FALSE;
 
-  QuoExportResult *result = page != NULL ? write_request (self, FALSE, error) : NULL;
+  QuoExportResult *result = write_request (self, FALSE, error);
 
   if (result != NULL && self.picture.text_size <= 0)
     result->scale = find_shrinkage (&self.picture, page);

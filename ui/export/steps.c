@@ -6,8 +6,10 @@
 
 #include "base/each.h"
 #include "base/sentences.h"
+#include "diagram/exercise/slides.h"
 #include "diagram/lesson/slide.h"
 #include "diagram/slideshow/slideshow.h"
+#include "exercise/exercise.h"
 #include "export/defaults-private.h"
 #include "export/export-private.h"
 #include "export/gif.h"
@@ -35,7 +37,8 @@
 #define HOLD_MIN  1.6
 #define LAST_HOLD 2.0 /* more, before the loop starts again */
 
-/* The slides of an export, which are of one of two kinds. */
+/* The slides of an export, which are those of a lesson or of a slideshow. Those of a typed exercise
+ * are only stills. */
 typedef struct
 {
   QuoSlides *lesson;
@@ -74,7 +77,18 @@ draw (const SlideSet *self, guint nth, double seconds)
 {
   if (self->lesson != NULL)
     return quo_slides_draw (self->lesson, nth, seconds);
-  return quo_slideshow_draw (self->show, nth, quo_slideshow_time_at (self->show, nth, seconds));
+  if (self->show != NULL)
+    return quo_slideshow_draw (self->show, nth, quo_slideshow_time_at (self->show, nth, seconds));
+  return quo_scene_ref (self->stills->pdata[nth]);
+}
+
+/* Returns the seconds for which the picture of slide @nth moves. */
+static double
+find_duration (const SlideSet *self, guint nth)
+{
+  if (self->lesson != NULL)
+    return quo_slides_duration (self->lesson, nth);
+  return self->show != NULL ? quo_slideshow_duration (self->show, nth) : 0;
 }
 
 static void
@@ -90,8 +104,7 @@ play_slide (const SlideSet *self, guint nth, double interval, double *time)
 {
   GArray *frames = g_array_new (FALSE, FALSE, sizeof (SlideFrame));
   QuoScene *still = self->stills->pdata[nth];
-  double duration = self->lesson != NULL ? quo_slides_duration (self->lesson, nth)
-                                         : quo_slideshow_duration (self->show, nth);
+  double duration = find_duration (self, nth);
   double reading = self->lesson != NULL ? quo_slides_reading_time (self->lesson, nth)
                                         : quo_lesson_reading_time (quo_scene_get_title (still));
   double lead = duration > 0 && self->lesson != NULL ? LEAD : 0;
@@ -193,8 +206,9 @@ choose_poster (const QuoExportRequest *request, const SlideSet *slides)
 {
   if (request->slide > 0)
     return MIN (request->slide, slides->stills->len) - 1;
-  return slides->lesson != NULL ? quo_slides_decisive (slides->lesson)
-                                : quo_slideshow_decisive (slides->show);
+  if (slides->lesson != NULL)
+    return quo_slides_decisive (slides->lesson);
+  return slides->show != NULL ? quo_slideshow_decisive (slides->show) : slides->stills->len - 1;
 }
 
 /* Writes the loop or the GIF. In memory, anything but a loop is its poster. */
@@ -273,7 +287,7 @@ quo_export_choose_slide_size (QuoExportRequest *request)
 
 /* Returns @request with the size and the other things that it leaves open. */
 static QuoExportRequest
-fill_in (QuoExportRequest request, QuoLessonBeats *beats)
+fill_in (QuoExportRequest request, const char *title)
 {
   QuoPicture *page = &request.picture;
   QuoExportOptions *options = &request.options;
@@ -283,12 +297,10 @@ fill_in (QuoExportRequest request, QuoLessonBeats *beats)
   page->is_transparent &= !is_gif (&request);
   if (page->is_transparent && options->theme == NULL && !options->follows_viewer)
     options->theme = quo_theme_get (QUO_THEME_LIGHT);
-  options->info.title = page->title != NULL ? page->title : quo_lesson_beats_title (beats);
+  options->info.title = page->title != NULL ? page->title : title;
   options->info.time = NULL;
   options->series = QUO_SERIES_SLIDES;
   options->numbers_single_page = FALSE;
-  if (!quo_lesson_beats_are_narrated (beats))
-    options->info.caption = NULL;
   return request;
 }
 
@@ -369,16 +381,30 @@ list_slides (const SlideSet *slides)
 }
 
 static gboolean
+write_set (const QuoExportRequest *request,
+           const SlideSet *slides,
+           QuoExportResult *result,
+           GError **error)
+{
+  result->n_slides = slides->stills->len;
+  result->slides = request->path == NULL ? list_slides (slides) : NULL;
+  return is_moving (request) || request->path == NULL
+           ? write_moving (request, slides, result, error)
+           : quo_export_write_scenes (request, slides->stills, result, error);
+}
+
+static gboolean
 write_slides (const QuoExportRequest *request,
               QuoLessonBeats *beats,
               QuoExportResult *result,
               GError **error)
 {
-  QuoExportRequest self = fill_in (*request, beats);
+  QuoExportRequest self = fill_in (*request, quo_lesson_beats_title (beats));
   g_auto (SlideSet) slides = { 0 };
 
-  if ((is_gif (&self) && !quo_gif_check_support (error))
-      || !make_slides (&self, beats, wants_slideshow (request), &slides, error))
+  if (!quo_lesson_beats_are_narrated (beats))
+    self.options.info.caption = NULL;
+  if (!make_slides (&self, beats, wants_slideshow (request), &slides, error))
     return FALSE;
 
   result->view = slides.show != NULL ? self.view : result->view;
@@ -386,11 +412,29 @@ write_slides (const QuoExportRequest *request,
   if (slides.show != NULL)
     prepend_warning (result, quo_slideshow_describe_shrinkage (slides.show));
   prepend_warning (result, quo_lesson_beats_describe_omission (beats));
-  result->n_slides = slides.stills->len;
-  result->slides = self.path == NULL ? list_slides (&slides) : NULL;
-  return is_moving (&self) || self.path == NULL
-           ? write_moving (&self, &slides, result, error)
-           : quo_export_write_scenes (&self, slides.stills, result, error);
+  return write_set (&self, &slides, result, error);
+}
+
+static gboolean
+write_exercise_slides (const QuoExportRequest *request,
+                       QuoMetrics *metrics,
+                       QuoExportResult *result,
+                       GError **error)
+{
+  const char *question = quo_run_typed_exercise (request->run)->question;
+  QuoExportRequest self
+    = fill_in (*request, question != NULL ? question : quo_run_title (request->run));
+
+  self.picture.title = self.options.info.title;
+  self.options.info.source = self.source;
+
+  g_auto (SlideSet) slides
+    = { .stills = quo_exercise_draw_slides (self.run, &self.picture, metrics) };
+
+  quo_export_list_omissions (slides.stills, QUO_COVERAGE_PART, result);
+  prepend_warning (result,
+                   quo_exercise_describe_shrinkage (slides.stills->pdata[0], &self.picture));
+  return write_set (&self, &slides, result, error);
 }
 
 gboolean
@@ -401,6 +445,10 @@ quo_export_steps (const QuoExportRequest *request, QuoExportResult *result, GErr
 
   if (is_page || request->options.format == QUO_EXPORT_SVG)
     quo_metrics_assume_standard_font (metrics);
+  if (is_gif (request) && !quo_gif_check_support (error))
+    return FALSE;
+  if (quo_run_typed_exercise (request->run) != NULL)
+    return write_exercise_slides (request, metrics, result, error);
 
   g_autoptr (QuoLessonBeats) beats = quo_export_beats_new (request, metrics, error);
 

@@ -366,6 +366,12 @@ def words_of(svg):
             for text in (node.text or '', node.get('aria-label', '')) if text.strip()]
 
 
+def find_discs(root):
+    return [(float(each.get('cx')), float(each.get('cy'))) for each in root.iter()
+            if each.tag in (SVG + 'ellipse', SVG + 'circle')
+            and 'selection' not in each.get('class', '').split()]
+
+
 def crossing_cuts_can_be_told_apart():
     text = 'A: a s1 b\nB: c r1 d\ncut: a d\ncut: b c\ncut: s1 r1\n'
     svg = export(text, '--hide', 'verdict')
@@ -376,6 +382,137 @@ def crossing_cuts_can_be_told_apart():
     levels = sorted((curve[1] + curve[-1]) / 2 for curve in curves)
     same(len(levels), 3)
     assert min(lower - upper for upper, lower in zip(levels, levels[1:])) > 8, levels
+
+
+def find_cut_lines(root, name):
+    """Returns the straight parts of a cut, one for each lane."""
+    return [path for path in root.iter(f'{SVG}path')
+            if path.findtext(f'{SVG}title') == f'Cut {name}' and 'C' not in path.get('d')]
+
+
+def find_x(line):
+    return float(re.match(r'M([\d.]+)', line.get('d'))[1])
+
+
+def each_cut_has_its_own_look_and_numbers():
+    cuts = ('b g h', 'c g h', 'c e i')
+    text = 'P1: a b c d\nP2: e f g\nP3: h i j\na -> e, h -> f, g -> c, d -> j\n'
+    svg = export(text + ''.join(f'cut: {cut}\n' for cut in cuts), '--hide', 'verdict')
+    root = ElementTree.fromstring(svg)
+    colours, dashes = set(), set()
+    for number, cut in enumerate(cuts, 1):
+        lines = find_cut_lines(root, cut)
+        rule = re.search(lines[0].get('class').split()[-1] + '{(.*)}', svg)[1]
+        style = dict(re.findall(r'([\w-]+):([^;]*)', rule))
+        colours.add(style['stroke'])
+        dashes.add(style.get('stroke-dasharray'))
+        labels = [each for each in root.iter(f'{SVG}text') if each.text == str(number)]
+        for label, end in zip(labels, (lines[0], lines[-1]), strict=True):
+            assert abs(float(label.get('x')) - find_x(end)) < 1, cut
+    same((len(colours), len(dashes)), (3, 3))
+
+
+def cuts_pass_between_the_right_events_and_keep_apart():
+    for seed in range(tap.sample_size(6, 60)):
+        text, graph, names, _, cuts = make_case(seed)
+        root = ElementTree.fromstring(export(text + 'ask: cuts\n'))
+        centres = dict(zip(graph.events, find_discs(root)))
+        crossings = []
+        for cut in sorted(set(map(tuple, cuts))):
+            name = ' '.join(names[p, n - 1] for p, n in enumerate(cut) if n > 0)
+            xs = [find_x(each) for each in find_cut_lines(root, name)]
+            crossings.append(xs[:len(cut)])
+            same({event for event, (x, _) in centres.items() if x < xs[event[0]]},
+                 {event for event in graph.events if event[1] < cut[event[0]]})
+        for one, other in itertools.combinations(crossings, 2):
+            assert min(abs(a - b) for a, b in zip(one, other)) > 18, text
+
+
+def an_inconsistent_cut_marks_its_message():
+    def marked(text, *options):
+        svg = export(text, *options)
+        return ([each.findtext(f'{SVG}title') for each in ElementTree.fromstring(svg).iter()
+                 if 'bad' in each.get('class', '').split() and each.findtext(f'{SVG}title')],
+                [each for each in words_of(svg) if 'breaks' in each])
+
+    several = EXAMPLE + 'cut: c f i\ncut: a g j\n'
+    same(marked(EXAMPLE), (['b → f'], ['breaks the cut']))
+    same(marked(several), (['b → f'], ['breaks cuts 1, 3']))
+    same(marked('A: a, send m\nB: receive m\ncut: a B.1'), (['A.2 → B.1'], ['m: breaks the cut']))
+    same(marked(several, '--hide', 'verdict'), ([], []))
+    same(marked(EXAMPLE.replace('a f i', 'c f i')), ([], []))
+
+
+def export_slides(text, *options):
+    result = cli('export', write(text), '--steps', '--pages', '-o', 'slide.svg', *options)
+    return [ElementTree.parse(name).getroot() for name in result.out.split()], result.err
+
+
+def sentence_of(slide):
+    lines = [each.text for each in slide.iter(f'{SVG}text')
+             if 'text-strong' in each.get('class', '').split()]
+    return ' '.join(' '.join(lines).split())
+
+
+def stamps_of(slide):
+    return {each.text for each in slide.iter(f'{SVG}title') if re.match(r'\w+: ', each.text)}
+
+
+def slides_reveal_one_event_at_a_time():
+    for seed in range(tap.sample_size(3, 30)):
+        graph, sent = generate(random.Random(seed))
+        text, names = spell(graph, sent, 'words')
+        slides, chains, shown = export_slides(text)[0], graph.longest_chains(), set()
+        order = sorted(graph.events, key=lambda each: (chains[each], each[0]))
+        places = dict(zip(graph.events, find_discs(slides[-1])))
+        width, height = map(float, slides[-1].get('viewBox').split()[2:])
+        assert all(x < width and y < height for x, y in places.values()), text
+        for event, slide in zip(order, slides, strict=True):
+            vector = str(graph.vector(event)).replace(' ', '')
+            shown.add(f'P{event[0]}: {names[event]} {vector} L{chains[event]}')
+            same(stamps_of(slide), shown)
+            same(set(find_discs(slide)), {places[each] for each in order[:len(shown)]})
+            pattern = rf'{names[event]} .* is {re.escape(vector)}\. .* = {chains[event]}\.'
+            assert re.fullmatch(pattern, sentence_of(slide)), sentence_of(slide)
+
+
+def slides_compute_the_clocks_that_are_asked_for():
+    def told(text, *options):
+        slides, warnings = export_slides(text, *options)
+        same(warnings, '')
+        return [sentence_of(slide) for slide in slides]
+
+    whole = told(EXAMPLE)
+    same([whole[0], whole[3], whole[6], *whole[10:]],
+         ['a is a local event: [0,0,0], plus 1 for P1, is [1,0,0]. '
+          'Its Lamport timestamp is 0 + 1 = 1.',
+          'b sends a message: [1,0,0], plus 1 for P1, is [2,0,0]. '
+          'Its Lamport timestamp is 1 + 1 = 2.',
+          'f receives from b: max([0,1,0], [2,0,0]), plus 1 for P2, is [2,2,0]. '
+          'Its Lamport timestamp is max(1, 2) + 1 = 3.',
+          'The cut a f i is inconsistent. It contains the receipt f, but not its send b.'])
+    lamport = told(EXAMPLE + 'ask: lamport')
+    same(lamport[6], 'f receives from b. Its Lamport timestamp is max(1, 2) + 1 = 3.')
+    same(lamport, told(EXAMPLE, '--hide', 'vectors')[:10])
+    same(told(EXAMPLE + 'ask: b, f')[9:],
+         ['j receives from g: max([0,0,2], [2,3,0]), plus 1 for P3, is [2,3,3].',
+          'b happened before f: [2,0,0] is at most [2,2,0] in every entry.'])
+    contains(told(GIVEN)[-1], 'c receives from f: max([2,0], [2,3]), plus 1 for A, is [3,3].')
+
+
+def slides_have_every_format_or_a_reason():
+    cli('export', write(EXAMPLE), '--steps', '-o', 'deck.pdf')
+    assert Path('deck.pdf').read_bytes().startswith(b'%PDF')
+    contains(export(EXAMPLE, '--steps'), '<set ', 'j receives from g')
+    long = 'A: s1 ' + ' '.join(f'a{i}' for i in range(14)) + '\nB: r1\n'
+    contains(export_slides(long)[1], 'the diagram fits only with text of')
+    for text, options, reason in (
+            ('S1: 1\nS2: 1', ('-o', 'e.pdf'), 'An exercise on logs has no events'),
+            ('A: a[2,0]\nB: b[0,1]', ('-o', 'e.pdf'), 'The given vectors are impossible'),
+            (EXAMPLE, ('--hide', 'verdict', '-o', 'e.pdf'), 'they cannot hide it'),
+            (EXAMPLE, ('--to', '1s', '-o', 'e.pdf'), 'has no time'),
+            (EXAMPLE, ('-o', 'e.html'), 'has no lesson page')):
+        contains(cli('export', write(text), '--steps', *options, status=1).err, reason)
 
 
 def a_hidden_answer_is_absent_from_the_file():
@@ -401,8 +538,7 @@ def no_arrow_passes_through_an_event():
     for seed in range(tap.sample_size(6, 60)):
         text, graph, *_ = make_case(seed)
         root = ElementTree.fromstring(export(text))
-        discs = [(float(e.get('cx')), float(e.get('cy'))) for e in root.iter()
-                 if e.tag in (SVG + 'ellipse', SVG + 'circle')]
+        discs = find_discs(root)
         same(len(discs), len(graph.events))
         centres = dict(zip(graph.events, discs))
         for receipt, send in graph.sends.items():
@@ -438,6 +574,12 @@ CLAIMS = (
     *((a_mistake_gets_its_place, name) for name in REFUSALS),
     histories_keep_their_meaning,
     crossing_cuts_can_be_told_apart,
+    each_cut_has_its_own_look_and_numbers,
+    cuts_pass_between_the_right_events_and_keep_apart,
+    an_inconsistent_cut_marks_its_message,
+    slides_reveal_one_event_at_a_time,
+    slides_compute_the_clocks_that_are_asked_for,
+    slides_have_every_format_or_a_reason,
     a_hidden_answer_is_absent_from_the_file,
     no_arrow_passes_through_an_event,
     an_export_has_the_requested_size,

@@ -7,7 +7,7 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
-#include "diagram/exercise/events-layout.h"
+#include "diagram/exercise/events-cuts.h"
 #include "diagram/shared/clock-cell.h"
 #include "diagram/shared/glyphs.h"
 #include "diagram/shared/origin.h"
@@ -19,7 +19,6 @@
 #define PILL_INSET  3.0
 #define STUB_WIDTH  22.0 /* of the arrow of a message that is never received */
 #define STUB_HEIGHT 36.0
-#define CUT_LABEL   36.0
 #define HALO        5.0
 
 typedef struct
@@ -29,6 +28,8 @@ typedef struct
   QuoScene *scene;
   QuoEventsLayout layout;
   GArray *taken; /* of QuoBox: where pills and the curves of cuts are */
+  int ringed[2]; /* events, or -1 */
+  gboolean is_revealed[QUO_TYPED_EVENTS_MAX];
 } EventsPainting;
 
 static QuoPoint
@@ -77,8 +78,10 @@ find_tip (const EventsPainting *self, const QuoTypedMessage *message)
   return quo_glyph_point (start.x + STUB_WIDTH, start.y + (goes_down ? STUB_HEIGHT : -STUB_HEIGHT));
 }
 
+/* @mark names the cuts that the message breaks, or is NULL. On a slide, a message is dashed until
+ * it is received. */
 static void
-draw_arrow (const EventsPainting *self, const QuoTypedMessage *message)
+draw_arrow (const EventsPainting *self, const QuoTypedMessage *message, const char *mark)
 {
   const QuoTypedEvent *events = self->events->events;
   QuoPoint from = locate (self, message->send), to = find_tip (self, message);
@@ -97,6 +100,12 @@ draw_arrow (const EventsPainting *self, const QuoTypedMessage *message)
                  .head = QUO_HEAD_FILLED,
                  .dash = message->receipt >= 0 ? QUO_DASH_SOLID : QUO_DASH_DOTTED,
                  .title = title };
+
+  if (message->receipt >= 0 && !self->is_revealed[message->receipt])
+    pen.dash = QUO_DASH_DASHED;
+  if (mark != NULL)
+    pen = (QuoPen){ .style = QUO_STYLE_BAD, .width = 3, .head = pen.head, .title = title };
+
   guint line = quo_scene_add_line (self->scene, &pen, from.x, from.y, from.x + share * dx,
                                    from.y + share * dy);
 
@@ -136,7 +145,7 @@ place_pill (const EventsPainting *self, const QuoTypedMessage *message, QuoBox *
   guint n_gaps = (guint) MAX (lround (fabsf (to.y - from.y) / self->layout.spacing), 1);
   double way = copysign (self->layout.spacing, to.y - from.y);
   double leeway
-    = fmin ((self->layout.spacing - box->height) / 2 - self->layout.top, PILL_HEIGHT + 1);
+    = fmin ((self->layout.spacing - box->height) / 2 - self->layout.margin, PILL_HEIGHT + 1);
 
   for (guint i = 0; i < n_gaps * G_N_ELEMENTS (shifts); i++)
     {
@@ -155,7 +164,7 @@ place_pill (const EventsPainting *self, const QuoTypedMessage *message, QuoBox *
 }
 
 /* A pill has the name and the vector of a message. The send has that vector too, so a pill with it
- * is drawn only where there is room. */
+ * is drawn only where there is room. It takes its place even before a slide reveals it. */
 static gboolean
 draw_pill (EventsPainting *self, const QuoTypedMessage *message, gboolean has_vector)
 {
@@ -168,6 +177,8 @@ draw_pill (EventsPainting *self, const QuoTypedMessage *message, gboolean has_ve
   if (text + cells == 0 || (!place_pill (self, message, &box) && has_vector))
     return FALSE;
   g_array_append_val (self->taken, box);
+  if (!self->is_revealed[message->send])
+    return TRUE;
   quo_glyph_rectangle (self->scene,
                        QUO_PEN (.style = QUO_STYLE_MESSAGE, .width = 1,
                                 .tint = quo_process_tint (send->process)),
@@ -180,6 +191,22 @@ draw_pill (EventsPainting *self, const QuoTypedMessage *message, gboolean has_ve
                                PILL_HEIGHT - 2 * PILL_INSET),
                 &send->vector, NULL, 0);
   return TRUE;
+}
+
+/* Labels a message with the cuts that it breaks, in the place of its pill. */
+static void
+draw_mark (EventsPainting *self, const QuoTypedMessage *message, const char *mark)
+{
+  g_autofree char *text
+    = message->name != NULL ? g_strdup_printf ("%s: %s", message->name, mark) : g_strdup (mark);
+  double width = quo_glyph_width (self->scene, QUO_FONT_SMALL_STRONG, text) + 4 * PILL_INSET;
+  QuoBox box = quo_glyph_box (0, 0, width, PILL_HEIGHT);
+
+  place_pill (self, message, &box);
+  g_array_append_val (self->taken, box);
+  quo_glyph_rectangle (self->scene, QUO_PEN (.style = QUO_STYLE_BAD, .width = 1.5F), box, 7);
+  quo_glyph_text (self->scene, QUO_PEN (.style = QUO_STYLE_BAD, .font = QUO_FONT_SMALL_STRONG),
+                  box.x + 2 * PILL_INSET, box.y + PILL_HEIGHT / 2, text);
 }
 
 /* A stamp stands opposite the event's arrows, or else on the outer side of its lane. */
@@ -202,7 +229,17 @@ goes_above (const EventsPainting *self, guint event)
   return 2 * self->events->events[event].process + 1 < self->events->n_processes;
 }
 
-/* Returns the vector that stands at @event, or NULL. */
+static gboolean
+has_cells (const EventsPainting *self, guint event)
+{
+  const guint *pair = self->view->exercise->ask.items;
+
+  if (self->layout.stamps_only_pair)
+    return event == pair[0] || event == pair[1];
+  return self->layout.vectors != QUO_STAMPED_NONE;
+}
+
+/* Returns the vector for the cells of @event, or NULL. */
 static const QuoEventCounts *
 find_vector (const EventsPainting *self, guint event)
 {
@@ -219,7 +256,7 @@ draw_stamp (const EventsPainting *self, guint index, const char *lamport)
   QuoPoint at = locate (self, index);
   double away = QUO_TYPED_DISC + QUO_TYPED_STAMP_GAP + QUO_TYPED_CELL / 2;
   double y = at.y + (goes_above (self, index) ? -away : away);
-  double cells = quo_events_layout_cells_width (layout);
+  double cells = has_cells (self, index) ? quo_events_layout_cells_width (layout) : 0;
   double text = *lamport != '\0' ? quo_glyph_width (self->scene, QUO_FONT_SMALL, lamport) + 3 : 0;
   QuoBox box
     = quo_glyph_box (at.x - (cells + text) / 2, y - QUO_TYPED_CELL / 2, cells, QUO_TYPED_CELL);
@@ -235,7 +272,8 @@ draw_stamp (const EventsPainting *self, guint index, const char *lamport)
     draw_cells (self, box, find_vector (self, index), self->view->hides_answer ? NULL : before,
                 self->events->events[index].process);
   quo_glyph_text (self->scene,
-                  QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL, .plate = TRUE),
+                  QUO_PEN (.style = cells > 0 ? QUO_STYLE_TEXT_MUTED : QUO_STYLE_TEXT,
+                           .font = QUO_FONT_SMALL, .plate = TRUE),
                   box.x + cells + 3, y, lamport);
 }
 
@@ -246,10 +284,11 @@ draw_event (const EventsPainting *self, guint index)
   const QuoTypedEvent *event = &self->events->events[index];
   QuoPoint at = locate (self, index);
   QuoPen pen = process_pen (event->process, QUO_FONT_SMALL_STRONG);
-  g_autofree char *lamport
-    = self->layout.has_lamport ? g_strdup_printf ("L%u", event->lamport) : g_strdup ("");
+  g_autofree char *lamport = self->layout.has_lamport
+                               ? g_strdup_printf ("L%u", event->lamport)
+                               : g_strdup (self->layout.has_lamport_blank ? "L___" : "");
   g_autofree char *vector
-    = find_vector (self, index) != NULL
+    = has_cells (self, index) && find_vector (self, index) != NULL
         ? quo_typed_events_vector_text (self->events, find_vector (self, index))
         : g_strdup ("");
   g_autofree char *title
@@ -264,120 +303,54 @@ draw_event (const EventsPainting *self, guint index)
   quo_scene_end_group (self->scene);
 }
 
-/* A cut runs straight past the stamps of each lane, and curves between the lanes. @level, from 0 to
- * 1, says how far down the gap it turns. */
-static void
-draw_cut (const EventsPainting *self, guint nth, double level)
-{
-  const QuoEventsLayout *layout = &self->layout;
-  const QuoTypedCut *cut = &self->events->cuts[nth];
-  g_autofree char *title = g_strdup_printf (_ ("Cut %s"), cut->name);
-  QuoPen pen = { .style = QUO_STYLE_TEXT,
-                 .paint = QUO_PAINT_STROKE,
-                 .dash = QUO_DASH_DASHED,
-                 .width = 1.5F,
-                 .title = title };
-  double x = quo_events_layout_cut_x (layout, cut, 0), y = 0;
-
-  for (guint process = 1; process < self->events->n_processes; process++)
-    {
-      double next = quo_events_layout_cut_x (layout, cut, process);
-      double from = quo_events_layout_lane (layout, process - 1) + layout->top;
-      double to = quo_events_layout_lane (layout, process) - layout->top;
-      double turn = from + level * (to - from), half = fmin (turn - from, to - turn);
-      QuoBox middle
-        = quo_glyph_box (fmin (x, next) - 1, turn - HALO, fabs (next - x) + 2, 2 * HALO);
-
-      from = turn - half;
-      to = turn + half;
-      quo_scene_add_line (self->scene, &pen, x, y, x, from);
-      quo_scene_add_curve (self->scene, &pen,
-                           (QuoPoint[]){ quo_glyph_point (x, from), quo_glyph_point (x, to),
-                                         quo_glyph_point (next, from),
-                                         quo_glyph_point (next, to) });
-      g_array_append_val (self->taken, middle);
-      x = next;
-      y = to;
-    }
-  quo_scene_add_line (self->scene, &pen, x, y, x,
-                      quo_events_layout_lane (layout, self->events->n_processes - 1) + layout->top);
-}
-
-/* Several cuts are numbered, and those that end too near each other share a label. */
-static void
-label_cut (const EventsPainting *self, guint nth, guint32 shown)
-{
-  const QuoTypedCut *cuts = self->events->cuts;
-  guint last = self->events->n_processes - 1;
-  double x = quo_events_layout_cut_x (&self->layout, &cuts[nth], last);
-  g_autoptr (GString) numbers = g_string_new (NULL);
-
-  for (guint i = 0; i < self->events->n_cuts; i++)
-    if ((shown & 1U << i) != 0
-        && fabs (quo_events_layout_cut_x (&self->layout, &cuts[i], last) - x) < CUT_LABEL)
-      {
-        if (i < nth)
-          return;
-        g_string_append_printf (numbers, "%s%u", numbers->len > 0 ? ", " : "", i + 1);
-      }
-
-  g_autofree char *label = shown == 1U << nth ? g_strdup (C_ ("diagram", "cut"))
-                                              : g_strdup_printf (_ ("cut %s"), numbers->str);
-  double half = quo_glyph_width (self->scene, QUO_FONT_SMALL_STRONG, label) / 2 + 1;
-
-  quo_glyph_text (self->scene,
-                  QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL_STRONG,
-                           .align = QUO_ALIGN_MIDDLE),
-                  CLAMP (x, half, self->layout.width - half), self->layout.height - 7, label);
-}
-
-static guint32
-all_cuts (const QuoTypedEvents *events)
-{
-  return (1U << events->n_cuts) - 1;
-}
-
-/* The answer on one cut shows no other. */
+/* The answer on one cut shows no other, and a slide shows no cut before its answer. */
 static guint32
 find_shown_cuts (const QuoExerciseView *view)
 {
+  const QuoTypedEvents *events = view->exercise->data;
   const QuoExerciseAnswer *answer = view->hides_answer ? NULL : view->answer;
 
-  return answer != NULL && g_str_equal (answer->id, QUO_EVENTS_CUT)
-           ? 1U << answer->subject
-           : all_cuts (view->exercise->data);
+  if (answer != NULL && g_str_equal (answer->id, QUO_EVENTS_CUT))
+    return 1U << answer->subject;
+  if (view->n_revealed > 0 || !quo_typed_exercise_asks (view->exercise, QUO_EVENTS_PART_CUTS))
+    return 0;
+  return (1U << events->n_cuts) - 1;
 }
 
-/* Several cuts turn at different levels, or they would merge where they cross. */
+/* The events that stand out are the selected ones, the newest on a slide, or those of the question. */
 static void
-draw_cuts (const EventsPainting *self)
+choose_ringed (EventsPainting *self)
 {
-  guint32 shown = find_shown_cuts (self->view);
+  const QuoExerciseView *view = self->view;
+  const QuoExerciseAsk *ask = &view->exercise->ask;
+  gboolean shows_relation = view->answer == NULL || view->hides_answer
+                            || g_str_equal (view->answer->id, QUO_EVENTS_RELATION);
 
-  for (guint i = 0; i < self->events->n_cuts; i++)
-    if ((shown & 1U << i) != 0)
-      {
-        draw_cut (self, i, shown == 1U << i ? 0.5 : (i + 0.5) / self->events->n_cuts);
-        label_cut (self, i, shown);
-      }
+  self->ringed[0] = view->selected;
+  self->ringed[1] = view->second;
+  if (view->selected >= 0)
+    return;
+  if (view->n_revealed > 0 && view->answer == NULL)
+    self->ringed[0] = self->ringed[1] = (int) self->events->order[view->n_revealed - 1];
+  else if (shows_relation)
+    for (guint i = 0; i < ask->n_items; i++)
+      self->ringed[i] = (int) ask->items[i];
 }
 
-/* Rings the selected events. One selected event also shades its causal past and future. */
+/* An event that is ringed without a second also shades its causal past and future. */
 static void
 draw_halo (const EventsPainting *self, guint event)
 {
-  const QuoExerciseView *view = self->view;
+  const int *ringed = self->ringed;
   QuoPoint at = locate (self, event);
   QuoPen pen = { .style = QUO_STYLE_SELECTION, .width = 4 };
 
-  if ((int) event != view->selected && (int) event != view->second)
+  if ((int) event != ringed[0] && (int) event != ringed[1])
     {
-      if (view->selected < 0 || view->second >= 0 || view->hides_answer
-          || !self->events->is_stamped)
+      if (ringed[0] < 0 || ringed[1] >= 0 || self->view->hides_answer || !self->events->is_stamped)
         return;
 
-      QuoEventRelation relation
-        = quo_typed_events_relate (self->events, event, (guint) view->selected);
+      QuoEventRelation relation = quo_typed_events_relate (self->events, event, (guint) ringed[0]);
 
       if (relation == QUO_EVENT_IS_CONCURRENT)
         return;
@@ -388,6 +361,35 @@ draw_halo (const EventsPainting *self, guint event)
                          QUO_TYPED_DISC + HALO);
 }
 
+/* The marks of broken cuts take their places first. */
+static void
+draw_messages (EventsPainting *self)
+{
+  const GArray *messages = self->events->messages;
+  g_autoptr (GPtrArray) marks = g_ptr_array_new_with_free_func (g_free);
+  guint32 judged = self->view->hides_answer ? 0 : find_shown_cuts (self->view);
+
+  quo_each (const QuoTypedMessage, message, messages)
+    {
+      char *mark = quo_events_name_broken_cuts (self->events, judged, message);
+
+      g_ptr_array_add (marks, mark);
+      if (self->is_revealed[message->send])
+        draw_arrow (self, message, mark);
+    }
+  for (guint i = 0; i < messages->len; i++)
+    if (marks->pdata[i] != NULL)
+      draw_mark (self, &g_array_index (messages, QuoTypedMessage, i), marks->pdata[i]);
+  for (guint i = 0; i < messages->len; i++)
+    {
+      const QuoTypedMessage *message = &g_array_index (messages, QuoTypedMessage, i);
+      gboolean has_vector = self->layout.has_pills && message->receipt >= 0;
+
+      if (marks->pdata[i] == NULL && !(has_vector && draw_pill (self, message, TRUE)))
+        draw_pill (self, message, FALSE);
+    }
+}
+
 QuoPoint
 quo_events_paint (const QuoExerciseView *view, QuoScene *scene)
 {
@@ -395,22 +397,23 @@ quo_events_paint (const QuoExerciseView *view, QuoScene *scene)
   EventsPainting self = { view, view->exercise->data, scene, .taken = taken };
 
   g_assert (MAX (view->selected, view->second) < (int) self.events->n_events);
+  g_assert (view->n_revealed <= (self.events->is_stamped ? self.events->n_events : 0));
   quo_events_layout_init (&self.layout, view, scene);
-
-  const GArray *messages = self.layout.has_messages ? self.events->messages : NULL;
-
+  choose_ringed (&self);
+  for (guint i = 0; i < self.events->n_events; i++)
+    self.is_revealed[i] = view->n_revealed == 0;
+  for (guint i = 0; i < view->n_revealed; i++)
+    self.is_revealed[self.events->order[i]] = TRUE;
   for (guint i = 0; i < self.events->n_events; i++)
     draw_halo (&self, i);
   for (guint i = 0; i < self.events->n_processes; i++)
     draw_lane (&self, i);
-  draw_cuts (&self);
-  quo_each (const QuoTypedMessage, message, messages)
-    draw_arrow (&self, message);
-  quo_each (const QuoTypedMessage, message, messages)
-    if (!(self.layout.has_pills && message->receipt >= 0 && draw_pill (&self, message, TRUE)))
-      draw_pill (&self, message, FALSE);
+  quo_events_draw_cuts (&self.layout, find_shown_cuts (view), scene, taken);
+  if (self.layout.has_messages)
+    draw_messages (&self);
   for (guint i = 0; i < self.events->n_events; i++)
-    draw_event (&self, i);
+    if (self.is_revealed[i])
+      draw_event (&self, i);
   return quo_glyph_point (self.layout.width, self.layout.height);
 }
 
@@ -419,8 +422,9 @@ char *
 quo_events_describe_given (const QuoExerciseView *view)
 {
   const QuoTypedEvents *events = view->exercise->data;
+  gboolean shows_several = __builtin_popcount (find_shown_cuts (view)) > 1;
 
-  if (events->n_cuts < 2 || view->is_interactive || find_shown_cuts (view) != all_cuts (events))
+  if (!shows_several || view->is_interactive)
     return NULL;
 
   GString *text = g_string_new (NULL);

@@ -1,8 +1,10 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 diagram_sources += files (
   'diagram.c',
+  'events-cuts.c',
   'events-layout.c',
   'events.c',
   'exercise.c',
   'logs.c',
+  'slides.c',
 )

@@ -18,6 +18,7 @@ typedef struct
   guint hidden;                    /* of QuoFigurePart */
   gboolean is_interactive;         /* items can be selected */
   int selected, second;            /* items, or -1 */
+  guint n_revealed; /* on a slide: so many events of the total order are drawn; otherwise 0 */
 } QuoExerciseView;
 
 /* Draws from (0, 0), and returns the size of what it drew. */
