@@ -56,7 +56,7 @@ def two_phase_commit(page):
 def raft(page):
     def heal():
         has_companion = not page.value('document.getElementById("view-1").hidden')
-        page.open_menu(page.drawn('C', 'picture-1')[0] if has_companion else find_ring(page))
+        page.open_menu(page.drawn('C', 'picture-1' if has_companion else 'picture-0')[0])
         page.choose('Heal All Links')
 
     expect(page, 'choose Crash', lambda: act_at_ring(page, 'Crash'), 'C replaced A as leader')

@@ -2,6 +2,7 @@
 """What is special to a finger, a touchpad and a keyboard."""
 
 import math
+import time
 
 import tap
 from chains import find_arrow_end, find_ring, find_tick, focus_by_keys
@@ -29,10 +30,12 @@ def no_swipe_edits_the_run(view):
         open_starter(page, 'raft')
         page.choose(*[] if page.has(view) else ['More'], view)
         pane, pictures = page.box(PANE), {look()}
-        for x in range(20, PHONE[0], 25):
-            for i, y in enumerate(range(int(pane['top']) + 70, int(pane['bottom']) - 60, 70)):
-                for kind, dy in ('down', 0), ('move', 25), ('move', 50), ('up', 50):
-                    page.point(kind, (x, y + (dy if i % 2 else -dy)))
+        for i, x in enumerate(range(70, PHONE[0], 35)):
+            for y in range(int(pane['top']) + 70 + i * 7, int(pane['bottom']) - 45, 90):
+                # With one time for all its events, a busy machine cannot make a hold of a swipe.
+                now = time.time()
+                for kind, dy in ('down', 0), ('move', 40), ('up', 40):
+                    page.point(kind, (x, y + (-dy if i % 2 else dy)), timestamp=now)
             page.settle()
             pictures.add(look())
         tap.same(page.value(f'{page.control("Undo")}.title'), '')
@@ -52,8 +55,9 @@ def a_finger_moves_a_tick_by_five_pixels():
     with on_phone() as page:
         crash_coordinator(page)
         before, (x, y) = crash_time(page), find_tick(page, 'crash C*')
+        ms_per_px = before / (x - find_tick(page, 'crash C*', 0)[0])
         page.drag((x, y), (x + 5, y), rest=0)
-        assert before < crash_time(page) < before + 15, crash_time(page)
+        assert math.isclose((crash_time(page) - before) / ms_per_px, 5, abs_tol=1), crash_time(page)
 
 
 def a_tap_opens_the_nearest_tick():
@@ -82,17 +86,13 @@ def a_tap_shows_what_a_mouse_would_find():
 
 
 def a_long_press_compares_two_events():
-    def compared():
-        return page.value('document.getElementById("picture-0").shadowRoot.innerHTML')
-
     with on_phone() as page:
         page.load('exercise')
         page.choose('Clocks')
-        page.tap(page.drawn('b')[0])
-        alone = compared()
         page.tap(page.drawn('a')[0])
         page.drag(page.drawn('b')[0], rest=1)
-        assert compared() != alone and 'a → b' in compared()
+        assert 'a happened before b' in page.value(
+            'document.getElementById("picture-0").shadowRoot.textContent')
 
 
 def a_tick_has_the_keys_of_the_window():

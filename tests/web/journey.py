@@ -56,7 +56,10 @@ class Driven(abc.ABC):
 
     def await_sentence(self, words):
         sentences = 'document.getElementById("sentences").textContent'
-        wait_for(lambda: words in self.value(sentences), words)
+        try:
+            wait_for(lambda: words in self.value(sentences), words)
+        except AssertionError as error:
+            raise AssertionError(f'{error}: {self.value(sentences)}') from None
 
 
 def make_and_link_a_crash(browser, place):

@@ -144,7 +144,7 @@ class Page(Browser):
         if self.touch:
             self.ask('Input.dispatchTouchEvent',
                      type={'down': 'touchStart', 'move': 'touchMove', 'up': 'touchEnd'}[kind],
-                     touchPoints=[] if kind == 'up' else [{'x': at[0], 'y': at[1]}])
+                     touchPoints=[] if kind == 'up' else [{'x': at[0], 'y': at[1]}], **more)
         else:
             event = {'down': 'mousePressed', 'move': 'mouseMoved', 'up': 'mouseReleased'}[kind]
             self.ask('Input.dispatchMouseEvent', type=event, x=at[0], y=at[1], button=button,

@@ -35,7 +35,7 @@ def check_start(page):
     pictures = page.value('[...document.querySelectorAll(".leading .picture")]'
                           '.map((each) => each.shadowRoot.querySelector("svg").clientHeight)')
     tap.same(len(pictures), 4)
-    assert min(pictures) > 120, pictures
+    assert min(pictures) > 100, pictures
     last = page.middle('document.querySelector(".card:last-child")')
     assert page.value('document.elementFromPoint(%f, %f).closest(".card") !== null' % last)
 

@@ -9,6 +9,7 @@ import signal
 import socket
 import subprocess
 import tempfile
+from pathlib import Path
 
 from journey import PLACES, Driven, make_and_link_a_crash, wait_for
 from page import LAPTOP, PATIENCE_S
@@ -58,6 +59,10 @@ def start():
                'WebKitWebDriver', f'--host={HOST}', f'--port={port}']
     with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as home:
         environment = {'PATH': os.environ['PATH'], 'HOME': home, 'TMPDIR': home, 'LANG': 'C.UTF-8'}
+        # WebKit takes its preference for reduced motion from GTK.
+        settings = Path(home, '.config/gtk-3.0/settings.ini')
+        settings.parent.mkdir(parents=True)
+        settings.write_text('[Settings]\ngtk-enable-animations=false\n')
         with subprocess.Popen(command, env=environment, start_new_session=True,
                               stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as process:
             try:

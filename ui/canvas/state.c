@@ -3,6 +3,8 @@
 /* What every part may read of the canvas, and the scene that is drawn from it. */
 
 #include "canvas/canvas-private.h"
+#include "canvas/overlays/overlays.h"
+#include "canvas/pointer/pointer.h"
 #include "diagram/algorithm/algorithm.h"
 #include "diagram/shared/edit-controls.h"
 
@@ -156,8 +158,11 @@ quo_canvas_scene (QuoCanvas *self)
 guint64
 quo_canvas_hit (QuoCanvas *self, double x, double y)
 {
-  guint64 thing = 0;
+  /* On a small screen, labels and events crowd a suggestion's ring, and a finger cannot avoid them. */
+  guint64 thing = quo_canvas_pointer (self)->is_finger ? quo_suggestion_mark_hit (self, x, y) : 0;
 
+  if (thing != 0)
+    return thing;
   return quo_scene_hit (quo_canvas_ensure_scene (self), x, y, TOLERANCE, &thing) ? thing : 0;
 }
 

@@ -36,6 +36,8 @@ typedef struct
   char *link;            /* NULL until it is needed */
   gboolean plays;        /* the first run */
   gboolean has_begun;
+  const QuoSuggestion *marked; /* or NULL */
+  gboolean follows_ring;       /* of that, until the user's next input */
 
   /* views.c */
   QuoTabState tabs;

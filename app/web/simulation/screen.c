@@ -34,8 +34,11 @@ on_review (QuoWebRun *self)
 static void
 on_verdict (QuoWebRun *self)
 {
-  quo_canvas_set_suggestion (quo_web_run_canvas (self, 0),
-                             quo_verdict_state_content (self->verdict)->marked);
+  const QuoSuggestion *marked = quo_verdict_state_content (self->verdict)->marked;
+
+  self->follows_ring |= marked != self->marked;
+  self->marked = marked;
+  quo_canvas_set_suggestion (quo_web_run_canvas (self, 0), marked);
 }
 
 static void
@@ -185,6 +188,9 @@ write_screen (gpointer screen)
   quo_web_set_part (self->stage->update, "title", quo_json_new_string (title));
   if (!self->has_begun)
     return;
+  /* A small screen shows only a part of the diagram. */
+  if (self->follows_ring && !quo_canvas_is_laying_out (quo_web_run_canvas (self, 0)))
+    quo_canvas_reveal_suggestion (quo_web_run_canvas (self, 0));
   quo_web_bar_write (self);
   quo_web_views_write (self);
   quo_web_options_write (self);
@@ -244,6 +250,7 @@ interrupt (gpointer screen, QuoWebInput input)
 {
   QuoWebRun *self = screen;
 
+  self->follows_ring = FALSE;
   quo_edit_review_interrupt (self->review, input != QUO_WEB_INPUT_TRANSPORT);
   if (input == QUO_WEB_INPUT_PRESS)
     quo_verdict_state_reveal (self->verdict);

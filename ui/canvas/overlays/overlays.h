@@ -23,9 +23,12 @@ typedef struct
   QuoPoint from; /* where the button goes down */
   QuoPoint to;   /* where a drag ends */
   gboolean is_drag;
-  QuoBox node; /* has a width if the target is a whole node */
+  QuoBox node;  /* has a width if the target is a whole node */
+  guint64 lane; /* the participant, if the target is a point of its lane; or 0 */
 } QuoSuggestionMark;
 
+guint64 quo_suggestion_mark_hit (QuoCanvas *canvas, double x, double y);
+void quo_canvas_reveal_suggestion (QuoCanvas *self);
 void quo_canvas_set_suggestion (QuoCanvas *self, const QuoSuggestion *suggestion);
 gboolean quo_suggestion_mark_find (QuoCanvas *canvas, QuoSuggestionMark *ret_mark);
 

@@ -84,7 +84,10 @@ static gboolean
 mark_node (QuoCanvas *canvas, const char *name, QuoTime time, QuoSuggestionMark *mark)
 {
   if (quo_canvas_diagram_class (canvas)->map_lanes != NULL)
-    return quo_gesture_lane_point (canvas, find_participant (canvas, name), time, &mark->from);
+    {
+      mark->lane = quo_thing_id (QUO_THING_PARTICIPANT, find_participant (canvas, name));
+      return quo_gesture_lane_point (canvas, find_participant (canvas, name), time, &mark->from);
+    }
   if (time != quo_canvas_view (canvas)->interaction.time
       || !measure_node (canvas, name, &mark->node))
     return FALSE;
@@ -167,21 +170,64 @@ mark_moved_action (QuoCanvas *canvas, QuoSuggestionMark *mark)
          && quo_gesture_lane_at (canvas, mark->to, &spot) && (spot.time > past) == (time > past);
 }
 
-/* Returns FALSE if nothing is suggested, or if @canvas does not show the target. */
-gboolean
-quo_suggestion_mark_find (QuoCanvas *canvas, QuoSuggestionMark *ret_mark)
+/* The mark may be out of sight. */
+static gboolean
+locate (QuoCanvas *canvas, QuoSuggestionMark *ret_mark)
 {
   if (*get_suggestion (canvas) == NULL || !quo_gesture_can_edit (canvas))
     return FALSE;
   quo_canvas_ensure_scene (canvas);
   *ret_mark = (QuoSuggestionMark){ 0 };
+  return (*get_suggestion (canvas))->actions[0] != NULL ? mark_new_action (canvas, ret_mark)
+                                                        : mark_moved_action (canvas, ret_mark);
+}
 
-  gboolean is_found = (*get_suggestion (canvas))->actions[0] != NULL
-                        ? mark_new_action (canvas, ret_mark)
-                        : mark_moved_action (canvas, ret_mark);
+static gboolean
+is_among_lanes (QuoCanvas *canvas, QuoPoint point)
+{
   QuoLaneSpot spot;
 
-  return is_found && (!quo_gesture_lane_at (canvas, ret_mark->from, &spot) || spot.is_inside);
+  return !quo_gesture_lane_at (canvas, point, &spot) || spot.is_inside;
+}
+
+/* Returns FALSE if nothing is suggested, or if @canvas does not show the target. */
+gboolean
+quo_suggestion_mark_find (QuoCanvas *canvas, QuoSuggestionMark *ret_mark)
+{
+  return locate (canvas, ret_mark) && is_among_lanes (canvas, ret_mark->from);
+}
+
+/* Returns the participant on whose lane the ring lies, if (@x, @y) is in that ring; or else 0. */
+guint64
+quo_suggestion_mark_hit (QuoCanvas *canvas, double x, double y)
+{
+  QuoSuggestionMark mark;
+  gboolean is_in_ring
+    = quo_suggestion_mark_find (canvas, &mark) && hypot (x - mark.from.x, y - mark.from.y) <= RADIUS;
+
+  return is_in_ring ? mark.lane : 0;
+}
+
+/* Scrolls the suggestion's ring to the middle, unless all of it is in sight. */
+void
+quo_canvas_reveal_suggestion (QuoCanvas *self)
+{
+  const QuoViewport *viewport = &quo_canvas_view (self)->viewport;
+  QuoBox sight = { 0, 0, (float) viewport->width, (float) viewport->height };
+  QuoSuggestionMark mark;
+
+  if (!locate (self, &mark))
+    return;
+  quo_gesture_lanes_box (self, &sight);
+
+  QuoBox inner = quo_box_grow (sight, -RADIUS);
+  QuoPoint middle = quo_box_center (sight);
+  gboolean fits_x = mark.from.x >= inner.x && mark.from.x <= inner.x + inner.width;
+  gboolean fits_y = mark.from.y >= inner.y && mark.from.y <= inner.y + inner.height;
+
+  if (!fits_x || !fits_y)
+    quo_canvas_scroll_by (self, fits_x ? 0 : mark.from.x - middle.x,
+                          fits_y ? 0 : mark.from.y - middle.y);
 }
 
 /* Without lanes, an action happens at the playhead. So a press on the ring at (@x, @y) first moves
