@@ -359,12 +359,13 @@ draw (gpointer screen)
 
   const char *answer
     = self->hides_answer ? NULL : quo_exercise_state_content (self->state)->headline;
+  const QuoTypedExercise *exercise = quo_run_typed_exercise (run);
   g_autoptr (GString) words = g_string_new (NULL);
   g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
   g_autoptr (QuoDiagram) diagram
     = quo_diagram_new (quo_canvas_diagram_class (canvas), run, metrics);
 
-  quo_sentences_append (words, quo_run_question (run));
+  quo_sentences_append (words, exercise != NULL ? exercise->question : quo_run_question (run));
   quo_sentences_append (words, answer);
 
   const QuoPicture picture = {

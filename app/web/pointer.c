@@ -283,6 +283,17 @@ turn_wheel (QuoWebPointer *self, QuoPoint at, const QuoJson *command)
     quo_canvas_scroll_by (self->canvas, dx, dy);
 }
 
+/* A finger leaves after every touch. In a graph, the handle that its tap has revealed stays. */
+static void
+leave (QuoWebPointer *self)
+{
+  gboolean has_tapped = !self->is_hovering && self->is_touch && self->n_clicks > 0;
+
+  self->is_hovering = FALSE;
+  if (!has_tapped || !quo_canvas_is_map (self->canvas))
+    quo_canvas_leave (self->canvas);
+}
+
 /* @can_scroll is whether the diagram is larger than its pane. */
 void
 quo_web_pointer_perform (QuoWebPointer *self, const QuoJson *command, gboolean can_scroll)
@@ -302,10 +313,7 @@ quo_web_pointer_perform (QuoWebPointer *self, const QuoJson *command, gboolean c
   else if (quo_web_command_is (command, "wheel"))
     turn_wheel (self, at, command);
   else if (quo_web_command_is (command, "pointerleave"))
-    {
-      self->is_hovering = FALSE;
-      quo_canvas_leave (self->canvas);
-    }
+    leave (self);
   else if (quo_web_command_is (command, "contextmenu") && !(self->is_touch && self->first.is_down))
     {
       self->first.is_down = FALSE;

@@ -133,12 +133,14 @@ def a_shared_exercise_keeps_its_answer_hidden():
 
 def an_exercise_is_downloaded_with_its_question():
     question = 'Is this history sequentially consistent?'
-    text = f'{question}\nP1: W(x)1\nP2: R(x)1 R(x)0\n'
+    text = f'# {question}\nP1: W(x)1\nP2: R(x)1 R(x)0\n'
     with visit() as page:
         page.load(reference.encode(text, 'exercise1'))
         headline = page.headline()
         for is_shown in True, False:
-            words = ' '.join(ElementTree.parse(page.download('Download SVG')).getroot().itertext())
+            path = page.download('Download SVG')
+            words = ' '.join(ElementTree.parse(path).getroot().itertext())
+            path.unlink()
             assert question in words, words
             tap.same(headline in words, is_shown)
             page.choose('Hide the Answer')

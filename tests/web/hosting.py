@@ -51,7 +51,7 @@ def change_this_run_follows_the_control():
         for sign, fragment in runs:
             page.load(fragment)
             tones[sign] = page.value('document.body.dataset.tone')
-        tap.same(tones, {'✓': 'holds', '✗': 'violated'})
+        tap.same(tones, {'✓': 'holds', '✕': 'violated'})
 
 
 def an_index_leads_back_to_the_page(part):

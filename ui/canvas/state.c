@@ -158,7 +158,7 @@ quo_canvas_scene (QuoCanvas *self)
 guint64
 quo_canvas_hit (QuoCanvas *self, double x, double y)
 {
-  /* On a small screen, labels and events crowd a suggestion's ring, and a finger cannot avoid them. */
+  /* On a small screen, labels and events crowd a suggestion's ring. A finger cannot avoid them. */
   guint64 thing = quo_canvas_pointer (self)->is_finger ? quo_suggestion_mark_hit (self, x, y) : 0;
 
   if (thing != 0)

@@ -19,6 +19,11 @@ take_turn (Browser *self, const char *commands)
   json_object_iter_init (&parts, json_object_get_object_member (update, "parts"));
   while (json_object_iter_next (&parts, &name, &value))
     json_object_set_member (self->parts, name, json_node_copy (value));
+  if (json_object_has_member (update, "download"))
+    json_object_set_member (self->parts, "download",
+                            json_object_dup_member (json_object_get_object_member (update,
+                                                                                   "download"),
+                                                    "text"));
   return json_object_get_int_member (update, "delay") == 0;
 }
 

@@ -322,6 +322,29 @@ a_remedy_states_its_price (void)
   assert_listed (browser, "sentences", "grows from");
 }
 
+static void
+an_exercise_is_drawn_under_its_question (void)
+{
+  static const char *const cases[][2] = {
+    { "# Is it so?\nP1: W(x)1\nP2: R(x)1 R(x)0\n", "is violated" },
+    { "# Is it so?\nP1: a b\nP2: c d\nb -> d\n", "concurrent" },
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autofree char *fragment = quo_link_encode (QUO_LINK_EXERCISE, cases[i][0], NULL);
+      g_autoptr (Browser) browser = browser_new (fragment);
+
+      browser_activate (browser, "page.download-svg", "");
+      g_assert_nonnull (strstr (browser_part (browser, "download"), "Is it so?"));
+      g_assert_nonnull (strstr (browser_part (browser, "download"), cases[i][1]));
+      browser_activate (browser, "exercise.hide", "true");
+      browser_activate (browser, "page.download-svg", "");
+      g_assert_nonnull (strstr (browser_part (browser, "download"), "Is it so?"));
+      g_assert_null (strstr (browser_part (browser, "download"), cases[i][1]));
+    }
+}
+
 static gboolean
 is_playing (Browser *browser)
 {
@@ -462,6 +485,8 @@ main (int argc, char **argv)
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/app/web/engine/an-edit-is-undone", an_edit_is_undone);
   g_test_add_func ("/app/web/engine/an-empty-page-has-a-hint", an_empty_page_has_a_hint);
+  g_test_add_func ("/app/web/engine/an-exercise-is-drawn-under-its-question",
+                   an_exercise_is_drawn_under_its_question);
   g_test_add_func ("/app/web/engine/a-prompt-renames-a-node", a_prompt_renames_a_node);
   g_test_add_func ("/app/web/engine/a-refused-edit-is-not-run", a_refused_edit_is_not_run);
   g_test_add_func ("/app/web/engine/a-write-gets-a-client-beside-its-node",

@@ -202,8 +202,8 @@ guint64
 quo_suggestion_mark_hit (QuoCanvas *canvas, double x, double y)
 {
   QuoSuggestionMark mark;
-  gboolean is_in_ring
-    = quo_suggestion_mark_find (canvas, &mark) && hypot (x - mark.from.x, y - mark.from.y) <= RADIUS;
+  gboolean is_in_ring = quo_suggestion_mark_find (canvas, &mark)
+                        && hypot (x - mark.from.x, y - mark.from.y) <= RADIUS;
 
   return is_in_ring ? mark.lane : 0;
 }
