@@ -19,6 +19,8 @@ SITE = Path(os.environ['QUORATE_SITE'])
 PROBE = Path(__file__).with_name('probe.js').read_text()
 LAPTOP, TABLET, PHONE = (1366, 768), (820, 1180), (390, 720)
 PATIENCE_S = 30
+# Playback pauses at each moment that it tells, and a run may have a dozen.
+PLAYBACK_S = 120
 DOUBLE_CLICK_S = 0.5
 DRAG_STEPS = 8
 HOLD_S = 0.35
@@ -74,8 +76,8 @@ class Page(Browser):
         self.until('document.body.dataset.screen')
         self.settle()
 
-    def until(self, expression):
-        deadline = time.monotonic() + PATIENCE_S
+    def until(self, expression, patience=PATIENCE_S):
+        deadline = time.monotonic() + patience
         while not (value := self.value(expression)):
             assert time.monotonic() < deadline, f'{expression} stayed false; {self.problems()}'
             time.sleep(0.01)
@@ -85,7 +87,7 @@ class Page(Browser):
         """A new size reaches the engine only after a frame."""
         for _ in range(2):
             self.paint()
-            self.until('probe.isIdle()')
+            self.until('probe.isIdle()', PLAYBACK_S)
 
     def problems(self):
         """Lists what the page has logged, and its requests to other places."""
