@@ -22,7 +22,8 @@ def crash_time(page):
 
 
 def no_swipe_edits_the_run(view):
-    """The swipes begin all over the diagram, and so also on its arrows, notes and lanes."""
+    """The swipes begin all over the diagram, and so also on its arrows, notes and lanes. They
+    are diagonal, because time runs down in some views and sideways in others."""
     def look():
         return page.value('document.getElementById("picture-0").shadowRoot.innerHTML')
 
@@ -34,8 +35,9 @@ def no_swipe_edits_the_run(view):
             for y in range(int(pane['top']) + 70 + i * 7, int(pane['bottom']) - 45, 90):
                 # With one time for all its events, a busy machine cannot make a hold of a swipe.
                 now = time.time()
-                for kind, dy in ('down', 0), ('move', 40), ('up', 40):
-                    page.point(kind, (x, y + (-dy if i % 2 else dy)), timestamp=now)
+                way = -40 if i % 2 else 40
+                for kind, shift in ('down', 0), ('move', way), ('up', way):
+                    page.point(kind, (x + shift, y + shift), timestamp=now)
             page.settle()
             pictures.add(look())
         tap.same(page.value(f'{page.control("Undo")}.title'), '')
