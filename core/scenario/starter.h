@@ -37,6 +37,8 @@ typedef struct
 
   const char *node; /* if set, it is offered only if this node ends the run in @role */
   const char *role; /* NULL: it is down */
+
+  const char *touch_text; /* untranslated: replaces @text for a finger; or NULL */
 } QuoSuggestion;
 
 typedef struct
@@ -55,6 +57,7 @@ const QuoStarter *quo_starter_get (guint nth);
 const QuoStarter *quo_starter_find (const char *name);
 gboolean quo_is_empty_page (const char *name);
 char *quo_starter_path (const char *name);
+char *quo_bundled_find (const char *name, GError **error);
 const QuoTabs *quo_protocol_tabs (const QuoDeclaration *declaration);
 
 G_END_DECLS

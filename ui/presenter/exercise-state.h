@@ -8,13 +8,13 @@
 
 #include "canvas/canvas.h"
 #include "exercise/exercise.h"
+#include "history/classroom.h"
+#include "scenario/link.h"
 
 G_BEGIN_DECLS
 
 #define QUO_TYPE_EXERCISE_STATE (quo_exercise_state_get_type ())
 G_DECLARE_FINAL_TYPE (QuoExerciseState, quo_exercise_state, QUO, EXERCISE_STATE, GObject)
-
-#define QUO_HISTORY_EXAMPLE "P1: W(x)a\nP2: R(x)a W(x)b\nP3: R(x)b R(x)a\n"
 
 typedef struct
 {
@@ -45,6 +45,8 @@ QuoDocument *quo_exercise_state_document (QuoExerciseState *self);
 void quo_exercise_state_hide_answer (QuoExerciseState *self, gboolean is_hidden);
 void quo_exercise_state_choose_model (QuoExerciseState *self, QuoModel model);
 void quo_exercise_state_choose_answer (QuoExerciseState *self, guint nth);
+void quo_exercise_state_describe (QuoExerciseState *self, QuoLinkState *ret_state);
+void quo_exercise_state_restore (QuoExerciseState *self, const QuoLinkState *state);
 QuoScenario *quo_exercise_state_play (QuoExerciseState *self);
 
 /* exercise-words.c */
