@@ -86,8 +86,8 @@ def a_verdict_that_depends_on_skew_is_undecided():
                                       result=result))
         same((start, check('s.json'), check('s.json', '--skew', 'off')),
              (start, verdict, as_recorded))
-    contains(run('s.json'), 'clock is behind; moved 490 ms later', '−500 ms ± 10 ms')
-    assert 'behind' not in run('s.json', '--skew', 'off')
+    contains(run('s.json', status=3), 'clock is behind; moved 490 ms later', '−500 ms ± 10 ms')
+    assert 'behind' not in run('s.json', '--skew', 'off', status=3)
 
 
 def a_server_may_end_slightly_after_its_client():

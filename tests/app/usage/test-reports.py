@@ -45,8 +45,10 @@ def batch_contains_the_single_reports(command):
     text = cli(command, *files, status=1).out
     reports = cli(command, *files, '-fjson', status=1).json['files']
     contains(reports[1]['error'], 'missing')
-    contains(text, '2 of 3', 'missing: error', 'bound.json: failed')
-    for index, status in ((0, 0), (2, 3)):
+    # A run whose faults all miss is inconclusive.
+    count, missed = ('3 of 3', 4) if command == 'run' else ('2 of 3', 0)
+    contains(text, count, 'missing: error', 'bound.json: failed')
+    for index, status in ((0, missed), (2, 3)):
         contains(text, f'==> {files[index]} <==\n' + cli(command, files[index], status=status).out)
         same(reports[index], cli(command, files[index], '-fjson', status=status).json)
 
@@ -75,7 +77,7 @@ def junit_reports_invariants_and_limits():
     bully = ['run', 'bully-election', '--set', 'expect=[]', '--set']
     contains(list(junit(*bully, 'fault=skip-halt', status=3)['bully-election'].values()), 'failure')
     same(junit(*bully, 'limits.events=5', status=4)['bully-election']['cut-short'], 'error')
-    cases = junit('run', 'quorum-stale-read', '--set', 'expect=[]')['quorum-stale-read']
+    cases = junit('run', 'quorum-stale-read', '--set', 'expect=[]', status=3)['quorum-stale-read']
     same(cases['invariant quorum-overlap'], 'skipped')
 
 
@@ -136,7 +138,7 @@ def every_command_warns():
     for line in ('run -fjson', 'check -fjson', 'monitor -fjson', 'spectrum --seeds 1 -fjson',
                  'sweep --seeds 1..2 --failed -fjson', 'search --runs 2 -fjson', 'views',
                  'convert', 'script', 'export --view history -o-'):
-        result = cli(*line.split(), 'changed.json')
+        result = cli(*line.split(), 'changed.json', status=4 if '--failed' in line else None)
         same((line, result.err.count('ran differently'), result.err.count('/script/0')),
              (line, 1, 1))
         if 'json' in line:

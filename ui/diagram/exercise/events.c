@@ -451,6 +451,7 @@ quo_events_describe_selection (const QuoExerciseView *view)
   if (view->selected >= 0)
     return quo_typed_events_describe_relations (events, (guint) view->selected);
   return view->is_interactive
-           ? g_strdup (_ ("Click one event, then Shift-click another, to compare the two."))
+           ? g_strdup (_ ("To compare two events, select one, and then Shift-click or long-press the "
+                          "other."))
            : NULL;
 }
