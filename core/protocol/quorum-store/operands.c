@@ -46,8 +46,8 @@ quo_quorum_stamped_operand (QuoNode *node, gint64 key, const QuoQuorumRecord *re
                                : g_strdup (quo_node_text (node, record->value));
   g_autofree char *stamp = quo_time_format_short (record->stamp, 6);
 
-  /* Translators: a value and its timestamp, as in “Sunday, stamped 10 ms”. */
-  return quo_operand_take (node, g_strdup_printf (_ ("%s, stamped %s"), version, stamp));
+  /* Translators: a value and its timestamp, as in “Sunday at 10 ms”. */
+  return quo_operand_take (node, g_strdup_printf (_ ("%s at %s"), version, stamp));
 }
 
 static char *

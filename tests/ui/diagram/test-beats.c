@@ -638,7 +638,7 @@ timestamps_of_values_are_drawn (void)
           if (!g_regex_match_simple ("(its|the|a) timestamp", quo_scene_get_title (slide), 0, 0))
             continue;
           g_test_message ("%s", quo_scene_get_title (slide));
-          g_assert_cmpuint (fixture_count (text, "^ *text .*(\"|stamped )[0-9.]+.m?s\\b"), >, 0);
+          g_assert_cmpuint (fixture_count (text, "^ *text .*(\"|at )[0-9.]+.m?s\\b"), >, 0);
           n_checked++;
         }
     }
