@@ -11,6 +11,7 @@ web_lib = static_library (
   'pane.c',
   'pointer.c',
   'popup.c',
+  'simulation/attempt.c',
   'simulation/bar.c',
   'simulation/edits.c',
   'simulation/options.c',

@@ -125,6 +125,20 @@ match_given (const QuoJson *given, const QuoJson *script, gboolean may_move)
   return places;
 }
 
+/* Whether the action @nth is one of “task.given”. None is unless @self is an attempt. */
+gboolean
+quo_scenario_action_is_given (QuoScenario *self, guint nth)
+{
+  const QuoJson *given = get_task_member (self, "given");
+  g_autofree guint *places = match_given (given, quo_json_get (self->root, "script"),
+                                          quo_scenario_task_allows_moves (self));
+
+  for (guint i = 0; i < quo_json_length (given); i++)
+    if (places[i] == nth)
+      return TRUE;
+  return FALSE;
+}
+
 static char *
 name_action (QuoScenario *self, const QuoJson *action)
 {

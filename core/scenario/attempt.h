@@ -12,6 +12,7 @@ gboolean quo_scenario_has_solution (QuoScenario *self);
 gboolean quo_scenario_is_attempt (QuoScenario *self);
 gboolean quo_scenario_task_allows (QuoScenario *self, const char *action_id);
 gboolean quo_scenario_task_allows_moves (QuoScenario *self);
+gboolean quo_scenario_action_is_given (QuoScenario *self, guint nth);
 char *quo_scenario_reject_attempt (QuoScenario *self);
 
 QuoScenario *quo_scenario_as_given (QuoScenario *self, GError **error);

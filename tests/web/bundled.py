@@ -30,7 +30,7 @@ def open_bundled(page, name):
 
 def compare(page, name):
     """Returns what differs. A diagram's note may take the place of a sentence, so the headline is
-    read beside the view Network, which has no notes."""
+    read beside the view Network, which has no notes. An exercise has its goal there."""
     scenario = json.loads(FILES[name].read_text('utf-8'))
     linux = None if scenario.get('protocol') == 'program' else reference.report(FILES[name])
     open_bundled(page, name)
@@ -41,12 +41,13 @@ def compare(page, name):
     if 'until' not in scenario:
         # A playground has no headline, and its run grows while it is watched.
         return [] if page.has('Play') else [f'{name} has no controls']
-    if page.headline() != reference.headline(linux):
+    headline = scenario['task']['text'] if 'task' in scenario else reference.headline(linux)
+    if page.headline() != headline:
         page.value('activate("views.show::network")')
         page.settle()
     saved = json.loads(page.value('probe.takeDownload("page.save")'))
     found = saved['saved-with']['run'], page.headline()
-    expected = linux['digest'], reference.headline(linux)
+    expected = linux['digest'], headline
     return [] if found == expected else [f'{name}: {found} is not {expected}']
 
 

@@ -29,6 +29,7 @@ canvas_lib = static_library (
   'gestures/range.c',
   'keyboard.c',
   'layout.c',
+  'menus/allowed-items.c',
   'menus/fault-time.c',
   'menus/group-menu.c',
   'menus/menu.c',

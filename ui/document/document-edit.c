@@ -8,6 +8,7 @@
 #include "document/detour.h"
 #include "document/script.h"
 #include "document/selector.h"
+#include "document/solving.h"
 #include "record/record.h"
 #include "run/index.h"
 #include "scenario/automatic-until.h"
@@ -70,7 +71,7 @@ has_same_member (QuoScenario *one, QuoScenario *other, const char *key)
 }
 
 /* Returns @edited with the digests of the texts that it takes over. A lesson and its variant each
- * have their own. */
+ * have their own. The edit of an exercise that is being solved becomes an attempt. */
 QuoScenario *
 quo_document_date_edit (QuoDocument *self, QuoScenario *edited)
 {
@@ -78,7 +79,11 @@ quo_document_date_edit (QuoDocument *self, QuoScenario *edited)
 
   if (quo_is_lesson_variant (before) != quo_is_lesson_variant (edited))
     return quo_scenario_ref (edited);
-  return quo_record_edit (edited, before, quo_document_original_run (self));
+
+  g_autoptr (QuoScenario) attempt = quo_document_as_attempt (self, edited, NULL);
+
+  return quo_record_edit (attempt != NULL ? attempt : edited, before,
+                          quo_document_original_run (self));
 }
 
 /* Returns @edited as the undo step should have it. An edit of the texts keeps the duration. */
@@ -91,7 +96,7 @@ quo_document_amend (QuoDocument *self, QuoScenario *edited)
   g_autoptr (QuoScenario) titled
     = keeps_title ? quo_scenario_ref (dated) : quo_scenario_without_starter_title (dated);
   g_autoptr (QuoScenario) next = quo_scenario_without_starter_summary (titled);
-  gboolean keeps_duration = self->is_restoring
+  gboolean keeps_duration = self->is_restoring || quo_document_is_solving (self)
                             || (quo_scenario_equal_but_for_until (before, edited)
                                 && has_same_member (before, edited, "expect")
                                 && has_same_member (before, edited, QUO_AUTOMATIC_UNTIL));
@@ -119,6 +124,8 @@ quo_document_apply (QuoDocument *self, QuoScenario *edited, QuoRun *run, const c
 {
   QuoTime until = quo_scenario_until (edited);
 
+  if (quo_document_refuse (self, edited))
+    return;
   g_object_freeze_notify (G_OBJECT (self));
   quo_document_edit (self, edited, name, TRUE);
   self->is_restoring = FALSE;
@@ -217,7 +224,7 @@ quo_document_act (QuoDocument *self, JsonObject *action, GError **error)
   g_autoptr (QuoScenario) bound = quo_selectors_bind (quo_document_scenario (self), self->run);
   g_autoptr (QuoScenario) next = quo_script_with_action (bound, action, &nth, error);
 
-  if (next == NULL)
+  if (next == NULL || !quo_document_check_attempt (self, next, error))
     return FALSE;
 
   g_autofree char *name = quo_scenario_action_text (next, nth);

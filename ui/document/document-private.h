@@ -99,6 +99,7 @@ struct _QuoDocument
   QuoTime last_in_sight; /* views do not follow the time beyond it; 0: they do */
   QuoEditEffect effect;
   gboolean is_restoring; /* the current step puts back a scenario, and is not a new edit */
+  gboolean is_solving;   /* see solving.h */
   char *find_words;      /* what a person looks for; or NULL */
   QuoFind *find;         /* the same for @run; NULL where it makes no sense */
   GArray *found;         /* of guint32: events, or operations of a recorded history */
@@ -223,6 +224,11 @@ gboolean quo_document_needs_outcomes   (QuoDocument *self);
 void     quo_document_extend_soon      (QuoDocument *self);
 void     quo_document_play_on          (QuoDocument *self,
                                         QuoTime      step);
+
+/* solving.c */
+QuoScenario *quo_document_as_attempt (QuoDocument *self, QuoScenario *edited, GError **error);
+gboolean quo_document_check_attempt (QuoDocument *self, QuoScenario *edited, GError **error);
+gboolean quo_document_refuse (QuoDocument *self, QuoScenario *edited);
 
 /* document-moments.c */
 void quo_document_forget_narrative (QuoDocument *self);

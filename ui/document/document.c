@@ -550,6 +550,7 @@ on_amend (QuoDocument *self, gpointer edited)
 static void
 quo_document_init (QuoDocument *self)
 {
+  g_signal_connect (self, "refuse", G_CALLBACK (quo_document_refuse), NULL);
   g_signal_connect (self, "amend", G_CALLBACK (on_amend), NULL);
   g_signal_connect (self, "notify::content", G_CALLBACK (on_content), NULL);
   self->ahead = QUO_AHEAD;

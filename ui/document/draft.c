@@ -43,6 +43,7 @@ enum
 
 static GParamSpec *props[N_PROPS];
 static guint saving_signal;
+static guint refuse_signal;
 static guint amend_signal;
 
 G_DEFINE_TYPE_WITH_PRIVATE (QuoDraft, quo_draft, G_TYPE_OBJECT)
@@ -257,6 +258,9 @@ quo_draft_class_init (QuoDraftClass *klass)
   props[PROP_UNAPPLIED_TEXT] = g_param_spec_string ("unapplied-text", NULL, NULL, NULL, read);
   g_object_class_install_properties (object_class, N_PROPS, props);
 
+  /* Its handler gets the content of an edit that matters. It returns TRUE to prevent the edit. */
+  refuse_signal = g_signal_new ("refuse", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL,
+                                quo_marshal_BOOLEAN__POINTER, G_TYPE_BOOLEAN, 1, G_TYPE_POINTER);
   /* Its handler gets the content of an edit that matters. It returns a new reference to the content
    * that the step should have instead, or NULL. */
   amend_signal = g_signal_new ("amend", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL,
@@ -656,7 +660,12 @@ quo_draft_edit (QuoDraft *self,
   g_return_if_fail (priv->content != NULL);
 
   gpointer amended = NULL;
+  gboolean is_refused = FALSE;
 
+  if (matters)
+    g_signal_emit (self, refuse_signal, 0, content, &is_refused);
+  if (is_refused)
+    return;
   if (matters && content != priv->saved)
     g_signal_emit (self, amend_signal, 0, content, &amended);
   push_step (self, priv->undo, name);

@@ -38,6 +38,7 @@ document_sources = files (
   'selected-action.c',
   'selector.c',
   'sender.c',
+  'solving.c',
   'step-edits.c',
   'stepping.c',
   'storyline.c',

@@ -28,3 +28,19 @@ quo_only_presentation_differs (QuoScenario *one, QuoScenario *other)
 
   return quo_json_equal (first, second) || quo_scenario_equal (one, other);
 }
+
+/* As above, but their scripts may also differ, and what an edit of a script changes with it. */
+gboolean
+quo_only_script_differs (QuoScenario *one, QuoScenario *other)
+{
+  static const char *const keys[] = { "script", "until", "task", "saved-with" };
+  g_autoptr (QuoJson) first = without_presentation (one);
+  g_autoptr (QuoJson) second = without_presentation (other);
+
+  for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
+    {
+      quo_json_replace (&first, keys[i], NULL);
+      quo_json_replace (&second, keys[i], NULL);
+    }
+  return quo_json_equal (first, second);
+}

@@ -7,6 +7,7 @@
 
 G_BEGIN_DECLS
 
+gboolean quo_only_script_differs (QuoScenario *one, QuoScenario *other);
 gboolean quo_only_presentation_differs (QuoScenario *one, QuoScenario *other);
 
 G_END_DECLS

@@ -3,8 +3,10 @@
 #include "document/script.h"
 
 #include "base/gettext.h"
+#include "document/document-private.h"
 #include "document/selector.h"
 #include "json/members.h"
+#include "scenario/attempt.h"
 #include "scenario/graph.h"
 #include "scenario/json-glib.h"
 #include "scenario/message-origin.h"
@@ -198,9 +200,10 @@ replace (QuoDocument *self, guint nth, JsonObject *action, const char *name, GEr
   g_autoptr (QuoScenario) next
     = with_action_at (quo_document_scenario (self), current_run (self), nth, action, error);
 
-  if (next != NULL)
-    quo_document_edit (self, next, name, TRUE);
-  return next != NULL;
+  if (next == NULL || !quo_document_check_attempt (self, next, error))
+    return FALSE;
+  quo_document_edit (self, next, name, TRUE);
+  return TRUE;
 }
 
 static QuoScenario *
@@ -243,7 +246,7 @@ follows_from (QuoTrace *trace, guint32 event, guint nth, QuoTime time)
 }
 
 /* Returns @scenario without the actions that decide when @send arrives. Changes @arrival to match,
- * or to QUO_TIME_NEVER if the trace does not tell. */
+ * or to QUO_TIME_NEVER if the trace does not tell. The given actions of an attempt stay. */
 static QuoScenario *
 without_timing (QuoScenario *scenario, QuoRun *run, guint32 send, QuoTime *arrival)
 {
@@ -253,7 +256,7 @@ without_timing (QuoScenario *scenario, QuoRun *run, guint32 send, QuoTime *arriv
   for (guint i = quo_scenario_n_actions (scenario); i-- > 0;)
     {
       if (!g_strv_contains (timing, quo_scenario_action_id (scenario, i))
-          || quo_scenario_action_is_off (scenario, i)
+          || quo_scenario_action_is_off (scenario, i) || quo_scenario_action_is_given (scenario, i)
           || quo_selector_find (run, action_at (scenario, i)) != send)
         continue;
 
@@ -299,14 +302,15 @@ find_sender (QuoTrace *trace, guint32 event)
 }
 
 /* A drawn message has its latency in its command. Returns @scenario in which it is @latency, or NULL
- * if @send was not drawn. */
+ * if @send was not drawn, or if an attempt was given its command. */
 static QuoScenario *
 with_drawn_latency (QuoScenario *scenario, QuoRun *run, guint32 send, QuoTime latency)
 {
   int nth = find_sender (quo_run_trace (run), send);
   const QuoJson *command = nth >= 0 ? action_at (scenario, (guint) nth) : NULL;
 
-  if (quo_json_get (command, "latency") == NULL || quo_json_get (command, "every") != NULL)
+  if (quo_json_get (command, "latency") == NULL || quo_json_get (command, "every") != NULL
+      || quo_scenario_action_is_given (scenario, (guint) nth))
     return NULL;
 
   g_autofree char *path = g_strdup_printf ("/script/%d/latency", nth), *text = quo_time_format (latency);

@@ -65,7 +65,7 @@ put_positions (GString *out, QuoControls *controls, QuoControlSetting setting)
 void
 quo_lesson_page_put_step_positions (QuoLessonPage *self, const QuoLessonBeat *beat)
 {
-  if (!self->links_run || beat->setting == NULL)
+  if (self->run_link == NULL || beat->setting == NULL)
     return;
 
   QuoControls *controls = quo_run_controls (quo_lesson_beats_run (self->beats), NULL);
@@ -153,7 +153,7 @@ write_form (QuoLessonPage *self, QuoLessonBeat *step, QuoControls *controls, GEr
         return FALSE;
       g_string_append (self->form, "<div class=\"outcome\" data-setting=\"");
       put_setting (self->form, controls, offered, setting);
-      if (self->links_run)
+      if (self->run_link != NULL)
         put_positions (self->form, controls, setting);
       put_outcome (self, step, run, quo_lesson_outcome_new (run, controls, setting),
                    quo_control_setting_equal (setting, initial));

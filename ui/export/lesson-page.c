@@ -36,6 +36,18 @@ close_beat (QuoLessonPage *self, QuoRun *run, const char *remark)
   g_string_append (self->words, "</div>\n</div>\n");
 }
 
+/* Says where the exercise can be solved. */
+static void
+close_exercise (QuoLessonPage *self, QuoRun *run)
+{
+  const char *remark = _ ("This exercise is interactive in Quorate’s desktop application.");
+
+  if (self->run_link != NULL)
+    quo_markup_put (self->words, "<a class=\"button solve\" href=\"%s\">%s</a>", self->run_link,
+                    _ ("Solve This Exercise"));
+  close_beat (self, run, self->run_link == NULL ? remark : NULL);
+}
+
 /* Before the answer, each choice is a button. After it, only the right ones are named. */
 static void
 put_choice (QuoLessonPage *self,
@@ -218,7 +230,7 @@ put_solution (QuoLessonPage *self, QuoLessonBeat *last, QuoRun *solved, GError *
                       own != NULL && *own != '\0' ? g_dpgettext2 (GETTEXT_PACKAGE, "scenario", own)
                                                   : goal->text);
     }
-  close_beat (self, solved, _ ("This exercise is interactive in Quorate’s desktop application."));
+  close_exercise (self, solved);
   return TRUE;
 }
 
@@ -248,8 +260,7 @@ put_exercise (QuoLessonPage *self, QuoScenario *scenario, GError **error)
     quo_markup_put (self->words,
                     "<details><summary>%s</summary><div dir=\"auto\">%s</div></details>",
                     _ ("Hint"), task->hint);
-  close_beat (self, last->run,
-              _ ("This exercise is interactive in Quorate’s desktop application."));
+  close_exercise (self, last->run);
   return !has_solution || put_solution (self, last, solved, error);
 }
 
@@ -392,7 +403,7 @@ quo_export_lesson_page (const QuoExportRequest *request,
                          .targets = targets,
                          .words = words,
                          .form = form,
-                         .links_run = place != NULL && place->run != NULL };
+                         .run_link = place != NULL ? place->run : NULL };
 
   quo_metrics_assume_standard_font (metrics);
   quo_reel_measure_texts (reel);

@@ -27,7 +27,7 @@ typedef struct
   guint n_beats;    /* in @words */
   GString *form;    /* the controls and their outcomes, for steps like that of @formed */
   QuoLessonBeat *formed;
-  gboolean links_run; /* the page has Change This Run */
+  const char *run_link; /* the address of Change This Run, or NULL */
 } QuoLessonPage;
 
 /* What the picture shows: the beat, or else the board. */

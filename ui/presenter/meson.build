@@ -3,6 +3,8 @@ presenter_lib = static_library (
   'quorate-presenter',
   'action-keys.c',
   'action-value.c',
+  'attempt-state.c',
+  'attempt-text.c',
   'basis-text.c',
   'exercise-state.c',
   'exercise-words.c',

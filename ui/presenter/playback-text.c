@@ -51,8 +51,30 @@ quo_playground_describe (QuoDocument *document, QuoPlayer *player)
 
 /* Returns the sentences that explain the gestures. */
 const char *
-quo_play_gestures_markup (void)
+quo_play_gestures_markup (gboolean has_finger)
 {
+  if (has_finger)
+    return _ ("Drag across links to partition. Tap a node for its controls. Tap "
+              "a message to drop it.");
   return _ ("<b>Drag</b> across links to partition. <b>Hover</b> over a node for its controls. "
             "<b>Click</b> a message to drop it.");
+}
+
+static void
+on_text (GMarkupParseContext *context, const char *text, gsize length, gpointer all, GError **error)
+{
+  g_string_append_len (all, text, (gssize) length);
+}
+
+/* Returns the characters of @markup, without its elements. */
+char *
+quo_markup_to_text (const char *markup)
+{
+  static const GMarkupParser parser = { .text = on_text };
+  GString *text = g_string_new (NULL);
+  g_autoptr (GMarkupParseContext) context = g_markup_parse_context_new (&parser, 0, text, NULL);
+  g_autofree char *element = g_strconcat ("<p>", markup, "</p>", NULL);
+
+  g_markup_parse_context_parse (context, element, -1, NULL);
+  return g_string_free (text, FALSE);
 }

@@ -10,6 +10,7 @@ G_BEGIN_DECLS
 const char *quo_tempo_title (guint nth);
 char *quo_speed_ratio_text (guint nth);
 char *quo_playground_describe (QuoDocument *document, QuoPlayer *player);
-const char *quo_play_gestures_markup (void);
+const char *quo_play_gestures_markup (gboolean has_finger);
+char *quo_markup_to_text (const char *markup);
 
 G_END_DECLS

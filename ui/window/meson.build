@@ -36,7 +36,6 @@ window_lib = static_library (
   'application.c',
   'common/alert.c',
   'common/appearance.c',
-  'common/exercise-status.c',
   'common/file-chooser.c',
   'common/help.c',
   'common/menu-names.c',

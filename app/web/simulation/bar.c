@@ -124,17 +124,12 @@ write_playground (QuoWebRun *self)
 {
   QuoWebUpdate *update = self->stage->update;
   g_autofree char *outage = quo_playground_describe (self->document, self->player);
-  g_autoptr (GString) gestures = g_string_new (quo_play_gestures_markup ());
+  g_autofree char *gestures
+    = quo_markup_to_text (quo_play_gestures_markup (self->stage->has_finger));
 
-  if (self->stage->has_finger)
-    g_string_assign (gestures,
-                     _ ("Drag across links to partition. Tap a node for its controls. Tap "
-                        "a message to drop it."));
-  g_string_replace (gestures, "<b>", "", 0);
-  g_string_replace (gestures, "</b>", "", 0);
   quo_web_add_text (update, "sentences", "headline",
                     quo_scenario_question (quo_document_scenario (self->document)));
-  quo_web_add_text (update, "sentences", "contrast", gestures->str);
+  quo_web_add_text (update, "sentences", "contrast", gestures);
   quo_web_add_text (update, "sentences", "moment", outage);
 }
 
@@ -144,9 +139,9 @@ quo_web_bar_write (QuoWebRun *self)
   QuoWebUpdate *update = self->stage->update;
   const QuoBarContent *content = quo_verdict_state_content (self->verdict);
 
-  if (self->is_playground)
+  if (self->is_play)
     {
-      write_playground (self);
+      (self->is_playground ? write_playground : quo_web_attempt_write) (self);
       return;
     }
   if (content->tone != NULL)

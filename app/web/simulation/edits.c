@@ -33,7 +33,7 @@ place_at_playhead (QuoWebRun *self, JsonObject *action)
   gboolean has_time
     = json_object_has_member (action, "at") || json_object_has_member (action, "message");
 
-  if (!has_time && !self->is_playground)
+  if (!has_time && !self->is_play)
     quo_action_place_at_playhead (self->document, action);
 }
 

@@ -234,13 +234,13 @@ write_selected_clock (QuoWebRun *self)
   mark_if_suggested (self, add_field (self, "entry", id, _ ("Clock offset"), value), path);
 }
 
-/* A playground has no options, but a phone keeps some controls of the timeline there. */
+/* A playground or an exercise has no options, but a phone keeps some controls of the timeline there. */
 static void
 write_toggle (QuoWebRun *self)
 {
   const QuoSuggestion *marked = quo_verdict_state_content (self->verdict)->marked;
-  gboolean is_needed = self->is_playground ? self->stage->layout == QUO_WEB_LAYOUT_PHONE
-                                           : !quo_web_stage_is_wide (self->stage);
+  gboolean is_needed = self->is_play ? self->stage->layout == QUO_WEB_LAYOUT_PHONE
+                                     : !quo_web_stage_is_wide (self->stage);
 
   if (!is_needed)
     return;
@@ -257,7 +257,7 @@ void
 quo_web_options_write (QuoWebRun *self)
 {
   write_toggle (self);
-  if (self->is_playground || !quo_web_options_are_shown (self))
+  if (self->is_play || !quo_web_options_are_shown (self))
     return;
 
   g_autoptr (GPtrArray) options = quo_scenario_leading_options (get_scenario (self));

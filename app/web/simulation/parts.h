@@ -4,6 +4,7 @@
 /* The state that the parts of the screen share. */
 
 #include "pane.h"
+#include "presenter/attempt-state.h"
 #include "presenter/tab-state.h"
 #include "presenter/verdict-state.h"
 
@@ -27,7 +28,9 @@ typedef struct
   QuoPlayer *player;
   QuoEditReview *review;
   QuoVerdictState *verdict;
+  QuoAttemptState *attempt; /* NULL unless the scenario has a task */
   gboolean is_playground;
+  gboolean is_play; /* a playground or an exercise, which has no verdict and no options */
 
   /* screen.c */
   char *name; /* of the bundled scenario, or NULL */
@@ -41,6 +44,7 @@ typedef struct
 
   /* views.c */
   QuoTabState tabs;
+  const char *play_tabs[2]; /* the view that takes the faults, and NULL */
   gboolean has_lamport;
 
   /* options.c */
@@ -55,6 +59,11 @@ typedef struct
   QuoWebGrip grip;
   int hovered_tick; /* or -1 */
 } QuoWebRun;
+
+/* attempt.c */
+extern const QuoWebAction quo_web_attempt_actions[];
+void quo_web_attempt_open (QuoWebRun *self);
+void quo_web_attempt_write (QuoWebRun *self);
 
 /* bar.c */
 extern const QuoWebAction quo_web_bar_actions[];

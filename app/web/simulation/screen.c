@@ -11,13 +11,13 @@
 #include "scenario/link.h"
 #include "simulation/parts.h"
 
-/* A playground and Algorithm control the time themselves. */
+/* A playground, an exercise and Algorithm control the time themselves. */
 static QuoReviewExtent
 choose_extent (gpointer screen)
 {
   QuoWebRun *self = screen;
 
-  if (self->is_playground || self->tabs.shows_algorithm)
+  if (self->is_play || self->tabs.shows_algorithm)
     return QUO_REVIEW_NOTHING;
   return self->stage->animates && !quo_web_popup_is_open (self->stage->popup) ? QUO_REVIEW_PLAYBACK
                                                                               : QUO_REVIEW_ENDING;
@@ -44,7 +44,7 @@ on_verdict (QuoWebRun *self)
 static void
 on_say (QuoWebRun *self, const char *news)
 {
-  if (!self->is_playground)
+  if (!self->is_play)
     quo_web_say (self->stage->update, news);
 }
 
@@ -131,14 +131,16 @@ quo_web_run_screen_new (QuoWebStage *stage, const QuoWebSource *source, gboolean
   QuoScenario *scenario = source->scenario;
   const char *name = source->name;
   const QuoStarter *starter = name != NULL ? quo_starter_find (name) : NULL;
+  gboolean has_task = quo_scenario_task (scenario) != NULL;
 
   self->stage = stage;
   self->hovered_tick = -1;
   self->name = g_strdup (name);
   self->opened = quo_scenario_ref (scenario);
   self->accepted = quo_scenario_ref (scenario);
-  self->plays = plays && !quo_is_empty_page (name);
-  self->is_playground = quo_document_is_endless (scenario) && quo_scenario_task (scenario) == NULL;
+  self->plays = plays && !quo_is_empty_page (name) && !has_task;
+  self->is_playground = quo_document_is_endless (scenario) && !has_task;
+  self->is_play = self->is_playground || has_task;
   self->document = quo_document_new ();
   self->player = quo_player_new (self->document);
   self->review = quo_edit_review_new (self->document, self->player, choose_extent, self);
@@ -148,11 +150,13 @@ quo_web_run_screen_new (QuoWebStage *stage, const QuoWebSource *source, gboolean
   quo_document_defer_remedies (self->document);
   quo_document_set_scenario (self->document, scenario, NULL);
   quo_document_set_fitted (self->document,
-                           starter == NULL && !quo_is_empty_page (name) && !self->is_playground);
-  quo_draft_set_playing (QUO_DRAFT (self->document), self->is_playground);
+                           starter == NULL && !quo_is_empty_page (name) && !self->is_play);
+  quo_draft_set_playing (QUO_DRAFT (self->document), self->is_play);
   follow_document (self);
+  if (has_task)
+    quo_web_attempt_open (self);
   quo_web_options_inform_bar (self);
-  quo_verdict_state_set_shown (self->verdict, !self->is_playground);
+  quo_verdict_state_set_shown (self->verdict, !self->is_play);
   quo_verdict_state_reset (self->verdict, starter, self->plays);
   if (source->edited != NULL)
     quo_document_edit (self->document, source->edited, source->edit_name, TRUE);
@@ -167,6 +171,7 @@ free_screen (gpointer screen)
 
   g_signal_handlers_disconnect_by_data (self->document, self);
   quo_tab_state_clear (&self->tabs);
+  g_clear_object (&self->attempt);
   g_object_unref (self->verdict);
   g_object_run_dispose (G_OBJECT (self->review));
   g_object_unref (self->review);
@@ -260,9 +265,10 @@ const QuoWebScreenClass quo_web_run_screen = {
   .id = "run",
   .free = free_screen,
   .write = write_screen,
-  .actions = (const QuoWebAction *const[]){ quo_web_bar_actions, quo_web_edit_actions,
-                                            quo_web_option_actions, quo_web_tick_actions,
-                                            quo_web_timeline_actions, quo_web_view_actions, NULL },
+  .actions = (const QuoWebAction *const[]){ quo_web_attempt_actions, quo_web_bar_actions,
+                                            quo_web_edit_actions, quo_web_option_actions,
+                                            quo_web_tick_actions, quo_web_timeline_actions,
+                                            quo_web_view_actions, NULL },
   .draft = get_draft,
   .link = get_link,
   .advance = quo_web_timeline_advance,

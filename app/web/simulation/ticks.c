@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The timeline's tick for each action of the script. Each is a slider for the keyboard and for screen
+/* The timeline's tick for each action that may be moved. Each is a slider for the keyboard and for screen
  * readers. A pointer acts on their common strip instead, and gets the nearest tick. */
 
 #include "simulation/parts.h"
@@ -11,6 +11,7 @@
 #include "diagram/shared/axis.h"
 #include "document/preview.h"
 #include "document/script.h"
+#include "document/solving.h"
 
 #include <math.h>
 
@@ -46,6 +47,12 @@ static QuoTime
 get_time (QuoWebRun *self, guint nth)
 {
   return quo_scenario_action_time (get_scenario (self), nth);
+}
+
+static gboolean
+has_tick (QuoWebRun *self, guint nth, QuoTime time)
+{
+  return time <= quo_web_timeline_end (self) && quo_document_may_move (self->document, nth);
 }
 
 /* Returns the id of a tick's slider. */
@@ -135,7 +142,7 @@ find_tick (QuoWebRun *self, const QuoJson *command)
     {
       double distance = fabs ((double) get_time (self, i) / measure_px (self, command) - x);
 
-      if (distance > nearest || get_time (self, i) > quo_web_timeline_end (self))
+      if (distance > nearest || !has_tick (self, i, get_time (self, i)))
         continue;
       nearest = distance;
       found = (int) i;
@@ -286,7 +293,7 @@ write_tick (QuoWebRun *self, guint nth)
   gboolean is_held = self->grip.is_held && nth == self->grip.nth;
   QuoTime time = is_held ? self->grip.time : get_time (self, nth);
 
-  if (time > quo_web_timeline_end (self))
+  if (!has_tick (self, nth, time))
     return;
 
   g_autofree char *label = quo_scenario_action_text (get_scenario (self), nth);

@@ -80,7 +80,7 @@ quo_web_timeline_begin (QuoWebRun *self)
     quo_player_set_tempo (self->player, NORMAL_TEMPO);
   if (self->plays)
     quo_player_play (self->player);
-  else if (!self->is_playground && !quo_is_empty_page (self->name))
+  else if (!self->is_play && !quo_is_empty_page (self->name))
     quo_document_set_time (self->document, quo_document_timeline_end (self->document));
 }
 

@@ -15,14 +15,12 @@
 #include "presenter/view-choice.h"
 #include "record/record.h"
 #include "run/language.h"
+#include "scenario/lesson.h"
 #include "sim/meaning.h"
 
 #include <glib/gi18n-lib.h>
 
 #define ZOOM_STEP 1.25
-
-/* A playground's graph takes the faults, so it always leads. */
-static const char *const playground_tabs[] = { "network", NULL };
 
 static gboolean
 has_room (QuoWebRun *self)
@@ -36,17 +34,20 @@ is_algorithm (const char *view)
   return g_strcmp0 (view, "algorithm") == 0;
 }
 
-/* To be called with the first run. A file opens in the views that it was saved with. */
+/* To be called with the first run. A file opens in the views that it was saved with. In a
+ * playground or an exercise, the view that takes the faults always leads. */
 void
 quo_web_views_open (QuoWebRun *self)
 {
   QuoScenario *scenario = quo_document_scenario (self->document);
+  const char *dragged = quo_scenario_task_view (scenario);
 
+  self->play_tabs[0] = dragged != NULL ? g_intern_string (dragged) : "network";
   self->has_lamport = quo_views_have_lamport (scenario, quo_record_views (scenario));
-  quo_tab_state_reset (&self->tabs, self->document,
-                       self->is_playground ? playground_tabs[0] : NULL);
-  if (self->is_playground)
-    quo_tab_state_set_companion (&self->tabs, quo_views_find_narrated (scenario));
+  quo_tab_state_reset (&self->tabs, self->document, self->is_play ? self->play_tabs[0] : NULL);
+  if (self->is_play)
+    quo_tab_state_set_companion (&self->tabs,
+                                 dragged == NULL ? quo_views_find_narrated (scenario) : NULL);
   else if (quo_tab_state_restore (&self->tabs))
     quo_tab_state_set_algorithm (&self->tabs, TRUE, self->player, self->review);
   for (guint i = 0; i < QUO_WEB_N_PANES; i++)
@@ -55,9 +56,9 @@ quo_web_views_open (QuoWebRun *self)
 
       quo_canvas_set_to_scale (canvas, quo_run_opens_to_scale (quo_document_run (self->document)));
       quo_canvas_show_lane_legend (canvas, FALSE);
-      quo_canvas_set_folded (canvas, !self->is_playground);
-      quo_canvas_set_presented (canvas, self->is_playground);
-      quo_canvas_set_fault_input (canvas, self->is_playground);
+      quo_canvas_set_folded (canvas, !self->is_play || dragged != NULL);
+      quo_canvas_set_presented (canvas, self->is_play);
+      quo_canvas_set_fault_input (canvas, self->is_play);
     }
 }
 
@@ -96,8 +97,8 @@ choose_hidden_parts (QuoWebRun *self, const char *view)
 void
 quo_web_views_arrange (QuoWebRun *self)
 {
-  if (self->is_playground && has_room (self))
-    quo_tab_state_set_main_view (&self->tabs, playground_tabs[0]);
+  if (self->is_play && has_room (self))
+    quo_tab_state_set_main_view (&self->tabs, self->play_tabs[0]);
 
   const char *views[QUO_WEB_N_PANES] = { find_view (self, 0), find_view (self, 1) };
 
@@ -113,7 +114,7 @@ quo_web_views_arrange (QuoWebRun *self)
       quo_canvas_set_diagram (canvas, views[i]);
       quo_canvas_set_stepping (canvas, self->tabs.shows_algorithm);
       quo_canvas_set_beside_graph (canvas, g_strcmp0 (views[1 - i], "network") == 0);
-      if (!self->is_playground)
+      if (!self->is_play)
         quo_canvas_hide_parts (canvas, choose_hidden_parts (self, views[i]));
     }
 }
@@ -236,7 +237,7 @@ add_tab (QuoWebRun *self, GPtrArray *tabs, const char *view)
 static GPtrArray *
 list_tabs (QuoWebRun *self)
 {
-  const char *const *own = self->is_playground ? playground_tabs : self->tabs.tabs->views;
+  const char *const *own = self->is_play ? self->play_tabs : self->tabs.tabs->views;
   GPtrArray *tabs = g_ptr_array_new ();
 
   for (guint i = 0; own[i] != NULL; i++)
@@ -307,7 +308,7 @@ write_tabs (QuoWebRun *self)
   const char *shown = find_view (self, 0);
   gboolean is_in_menu = !has_tab (tabs, shown);
 
-  if (self->is_playground && tabs->len == 1)
+  if (self->is_play && tabs->len == 1)
     return;
   for (guint i = 0; i < tabs->len; i++)
     {
@@ -318,7 +319,7 @@ write_tabs (QuoWebRun *self)
       quo_json_add_text (button, "tip", _ (view->summary));
       quo_web_control_set (button, "pressed", g_str_equal (view->id, shown));
     }
-  if (self->is_playground)
+  if (self->is_play)
     return;
 
   QuoJson *more = quo_web_add_button (update, "head-0", "views.more",
@@ -336,7 +337,7 @@ quo_web_views_write (QuoWebRun *self)
   const char *side = find_view (self, 1);
 
   write_tabs (self);
-  if (side == NULL || self->is_playground)
+  if (side == NULL || self->is_play)
     return;
   quo_web_add_text (update, "head-1", "heading", _ (quo_diagram_class_find (side)->title));
 

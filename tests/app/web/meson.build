@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-foreach name : ['engine', 'links']
+foreach name : ['attempts', 'engine', 'links']
   test (
     name,
     executable ('test-web-' + name, 'test-' + name + '.c', 'browser.c', dependencies: web_dep),

@@ -489,5 +489,9 @@ main (int argc, char **argv)
 
       g_test_add_data_func (path, name, random_input_leaves_a_link_that_opens);
     }
+  g_test_add_data_func ("/app/web/engine/random-input/exercise-with-faults", "course/lose-a-write",
+                        random_input_leaves_a_link_that_opens);
+  g_test_add_data_func ("/app/web/engine/random-input/exercise-with-drags", "course/make-siblings",
+                        random_input_leaves_a_link_that_opens);
   return g_test_run ();
 }

@@ -3,6 +3,7 @@
 /* Playgrounds and exercises, with real pointer and key events. */
 
 #include "run/index.h"
+#include "scenario/attempt.h"
 #include "scenario/settings.h"
 #include "sim/scan.h"
 #include "window/run/run-page-private.h"
@@ -572,6 +573,60 @@ a_shown_solution_is_neither_progress_nor_worth_saving (Fixture *fixture, gconstp
 }
 
 static void
+try_again_works_after_reopening (Fixture *fixture, gconstpointer data)
+{
+  g_autoptr (GFile) file = write_file (fixture, "answer.quorate.json", "");
+
+  open_bundled (fixture, "course/leave-one-behind");
+  hands_press (fixture->window, "End");
+  use (fixture, "A", "Crash");
+  g_assert_cmpint (quo_scenario_until (scenario_of (fixture)), ==, 2 * QUO_SECOND);
+  g_assert_true (quo_document_save (fixture->document, file, NULL));
+  open_bundled (fixture, "course/make-siblings");
+  g_assert_true (quo_window_open (fixture->window, file));
+  g_assert_true (says (fixture, "Still to achieve"));
+  click_label (fixture, "Try Again");
+  g_assert_cmpuint (quo_scenario_n_actions (scenario_of (fixture)), ==, 1);
+  g_assert_false (quo_scenario_is_attempt (scenario_of (fixture)));
+}
+
+static void
+only_an_author_adds_operations (Fixture *fixture, gconstpointer data)
+{
+  open_bundled (fixture, "course/leave-one-behind");
+
+  QuoPoint client = middle_of (box_of (fixture, "Alice"));
+
+  hands_click_at (graph (fixture), GDK_BUTTON_PRIMARY, client.x, client.y);
+  hands_rest (fixture->window);
+  g_assert_false (offers (fixture, "Write", NULL));
+  hands_press (fixture->window, "w");
+  g_assert_cmpuint (quo_scenario_n_actions (scenario_of (fixture)), ==, 1);
+
+  quo_run_page_set_layout (fixture->window->page, QUO_LAYOUT_SCENARIO);
+  g_action_group_activate_action (G_ACTION_GROUP (fixture->window), "act",
+                                  g_variant_new_string ("{\"do\": \"read\", \"client\": \"Alice\","
+                                                        " \"key\": \"seat\"}"));
+  g_assert_cmpuint (quo_scenario_n_actions (scenario_of (fixture)), ==, 2);
+  g_assert_false (quo_scenario_is_attempt (scenario_of (fixture)));
+}
+
+static void
+a_handout_offers_no_solution (Fixture *fixture, gconstpointer data)
+{
+  open_bundled (fixture, "course/leave-one-behind");
+
+  g_autoptr (QuoScenario) handout = quo_scenario_as_handout (scenario_of (fixture), NULL);
+  g_autofree char *text = quo_scenario_to_json (handout);
+  g_autoptr (GFile) file = write_file (fixture, "handout.quorate.json", text);
+
+  g_assert_true (quo_window_open (fixture->window, file));
+  click_label (fixture, "Hint");
+  g_assert_true (says (fixture, quo_scenario_task (handout)->hint));
+  g_assert_false (says (fixture, "Solution"));
+}
+
+static void
 an_exercise_step_keeps_its_subject (Fixture *fixture, gconstpointer data)
 {
   guint n_votes = 0;
@@ -627,6 +682,9 @@ main (int argc, char **argv)
     { "a-stroke-counts-only-voters", a_stroke_counts_only_voters },
     { "the-playground-responds", the_playground_responds },
     { "an-exercise-step-keeps-its-subject", an_exercise_step_keeps_its_subject },
+    { "try-again-works-after-reopening", try_again_works_after_reopening },
+    { "only-an-author-adds-operations", only_an_author_adds_operations },
+    { "a-handout-offers-no-solution", a_handout_offers_no_solution },
     { "the-keys-reach-every-message", the_keys_reach_every_message },
     { "backspace-drops-a-message", backspace_drops_a_message },
     { "keys-do-the-same", keys_do_the_same, FULL_ONLY },

@@ -6,6 +6,7 @@
 #include "diagram/network/pin.h"
 #include "diagram/registry.h"
 #include "diagram/shared/graph-layout.h"
+#include "document/solving.h"
 #include "scenario/graph.h"
 
 #include <glib/gi18n-lib.h>
@@ -25,9 +26,7 @@
 gboolean
 quo_graph_edit_is_allowed (QuoCanvas *canvas)
 {
-  return quo_gesture_can_edit (canvas)
-         && !(quo_canvas_is_playground (canvas)
-              && quo_scenario_task (quo_canvas_scenario (canvas)) != NULL);
+  return quo_gesture_can_edit (canvas) && !quo_document_is_solving (quo_canvas_document (canvas));
 }
 
 static gboolean

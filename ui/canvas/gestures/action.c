@@ -6,6 +6,7 @@
 #include "canvas/gestures/gesture.h"
 #include "document/script.h"
 #include "document/selector.h"
+#include "document/solving.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -34,7 +35,7 @@ get_step (QuoTrace *trace, guint32 event)
            : step;
 }
 
-/* Returns whether the gesture's thing stands for an action. */
+/* Returns whether the gesture's thing stands for an action that may be moved. */
 static gboolean
 get_mark (const QuoGesture *self, Mark *ret_mark)
 {
@@ -45,7 +46,8 @@ get_mark (const QuoGesture *self, Mark *ret_mark)
 
   if (quo_canvas_diagram_class (self->canvas)->map_lanes == NULL
       || nth >= quo_scenario_n_actions (self->scenario)
-      || (!is_event && quo_thing_kind (self->thing) != QUO_THING_ACTION))
+      || (!is_event && quo_thing_kind (self->thing) != QUO_THING_ACTION)
+      || !quo_document_may_move (quo_canvas_document (self->canvas), nth))
     return FALSE;
   *ret_mark = (Mark){ nth, G_MAXUINT, quo_scenario_action_time (self->scenario, nth), 0 };
   if (!is_event)

@@ -5,6 +5,7 @@
 
 #include "canvas/gestures/gesture.h"
 #include "document/script.h"
+#include "document/solving.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -89,10 +90,12 @@ move_to (QuoGesture *self, const QuoFlight *flight, QuoTime time)
   const QuoDeclaration *declaration = quo_trace_declaration (quo_run_trace (self->run));
   g_autofree char *when = quo_time_format_short (time, 4);
   g_autofree char *shift = quo_time_format_short (ABS (time - flight->ended), 3);
+  g_autoptr (QuoScenario) scenario
+    = quo_document_with_given (quo_canvas_document (self->canvas), self->scenario);
 
   self->target_time = time;
-  self->edited = quo_script_with_arrival (self->scenario, self->run, flight->send, time,
-                                          self->trial, &self->error);
+  self->edited
+    = quo_script_with_arrival (scenario, self->run, flight->send, time, self->trial, &self->error);
   /* Translators: a kind of message, and a time. */
   self->name = g_strdup_printf (_ ("%s arrives at %s"),
                                 quo_declaration_message (declaration, flight->message)->id, when);

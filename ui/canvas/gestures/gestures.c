@@ -5,6 +5,7 @@
 #include "canvas/gestures/gesture.h"
 #include "canvas/pointer/pointer.h"
 #include "canvas/viewport/viewport.h"
+#include "document/solving.h"
 #include "scenario/attempt.h"
 #include "scenario/lesson.h"
 
@@ -80,14 +81,18 @@ conclude (QuoGesture *self)
   return TRUE;
 }
 
-/* An exercise that is solved by dragging offers only the gestures that it asks for. */
+/* An exercise that is solved by dragging offers only the gestures that it asks for. No exercise has
+ * the “+” of a lane, which adds the work of a node or a client. */
 static gboolean
 is_allowed (QuoCanvas *canvas, const QuoGestureClass *klass)
 {
   QuoScenario *scenario = quo_canvas_scenario (canvas);
 
-  return !quo_canvas_is_playground (canvas) || quo_scenario_task_view (scenario) == NULL
-         || klass == &quo_arrival_gesture
+  if (!quo_document_is_solving (quo_canvas_document (canvas)))
+    return TRUE;
+  if (quo_scenario_task_view (scenario) == NULL)
+    return klass != &quo_add_gesture && klass != &quo_append_gesture;
+  return klass == &quo_arrival_gesture
          || (klass == &quo_action_gesture && quo_scenario_task_allows_moves (scenario));
 }
 

@@ -2,6 +2,7 @@
 
 #include "canvas/menus/thing-menu.h"
 
+#include "canvas/menus/allowed-items.h"
 #include "document/addition.h"
 #include "document/causality.h"
 #include "document/veto.h"
@@ -282,7 +283,7 @@ quo_add_action_menu_new (QuoDocument *document)
   add_commands (commands, declaration, NULL, NULL);
   add_section (menu, NULL, rest);
   add_section (menu, NULL, commands);
-  return G_MENU_MODEL (menu);
+  return quo_menu_keep_allowed (menu, document);
 }
 
 /* Where a protocol takes writes, the operations other than reads and writes go to @rare. */
@@ -567,7 +568,7 @@ quo_message_menu_new (QuoDocument *document, guint32 send)
   if (operation >= 0)
     quo_menu_add_item (menu, _ ("Edit Operation"), "win.edit-action",
                        g_variant_new_uint32 (operation));
-  return G_MENU_MODEL (menu);
+  return quo_menu_keep_allowed (menu, document);
 }
 
 static void
@@ -687,7 +688,7 @@ quo_thing_menu_new (QuoDocument *document, guint64 thing)
       add_ground (menu, scenario, replay);
       break;
     }
-  return G_MENU_MODEL (menu);
+  return quo_menu_keep_allowed (menu, document);
 }
 
 /* Like quo_thing_menu_new() for a participant, but at @moment, whose time heads the menu. */
@@ -705,5 +706,5 @@ quo_lane_menu_new (QuoDocument *document, guint participant, QuoLaneMoment momen
   quo_replay_seek_time (replay, time);
   add_participant (section, document, replay, participant, at, moment.after);
   add_section (menu, title, section);
-  return G_MENU_MODEL (menu);
+  return quo_menu_keep_allowed (menu, document);
 }

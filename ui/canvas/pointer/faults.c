@@ -12,6 +12,7 @@
 #include "canvas/pointer/pointer.h"
 #include "diagram/network/pin.h"
 #include "document/addition.h"
+#include "document/solving.h"
 #include "run/index.h"
 #include "scene/words.h"
 #include "sim/consensus.h"
@@ -178,11 +179,14 @@ static guint
 list_operations (QuoCanvas *self, guint64 client, Button *ret_buttons)
 {
   guint ops = quo_trace_declaration (quo_canvas_trace (self))->ops, n = 0;
+  QuoDocument *document = quo_canvas_document (self);
 
-  if ((ops & QUO_TAKES (QUO_OP_WRITE)) != 0)
+  if ((ops & QUO_TAKES (QUO_OP_WRITE)) != 0 && quo_document_may_add (document, "write"))
     ret_buttons[n++] = (Button){ "write", C_ ("verb", "Write"), "W", client };
-  if ((ops & QUO_TAKES (QUO_OP_READ)) != 0)
+  if ((ops & QUO_TAKES (QUO_OP_READ)) != 0 && quo_document_may_add (document, "read"))
     ret_buttons[n++] = (Button){ "read", C_ ("verb", "Read"), "R", client };
+  if (n == 0 && quo_document_is_solving (document))
+    return 0;
   ret_buttons[n] = (Button){ NULL, "···", "", client };
   return n + 1;
 }

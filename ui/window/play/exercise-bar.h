@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The bar of an exercise. It plays the narration step by step, and then the consequences of the
- * user's faults. It gives its verdict only at the end of the run. */
+/* The bar of an exercise. It shows the state of presenter/attempt-state.h. */
 
 #include "document/player.h"
 

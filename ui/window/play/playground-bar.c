@@ -130,7 +130,7 @@ quo_playground_bar_init (QuoPlaygroundBar *self)
   gtk_widget_add_css_class (self->outage, "play-time");
   g_object_set (self->outage, "xalign", 0.0F, "text-overflow",
                 GTK_INSCRIPTION_OVERFLOW_ELLIPSIZE_END, NULL);
-  gtk_label_set_markup (GTK_LABEL (quo_box_add (texts, help)), quo_play_gestures_markup ());
+  gtk_label_set_markup (GTK_LABEL (quo_box_add (texts, help)), quo_play_gestures_markup (FALSE));
   gtk_widget_set_valign (readings, GTK_ALIGN_CENTER);
   self->time = quo_box_add (readings, make_reading ("play-time"));
   self->slow = quo_box_add (readings, make_reading ("play-slow"));
