@@ -66,13 +66,25 @@ const QuoWebAction quo_web_attempt_actions[] = {
   { NULL },
 };
 
+/* Each bold span becomes a text of its own, which its look identifies. With @breaks, the first begins
+ * a line. */
 static void
-add_sentences (QuoWebUpdate *update, const char *look, const char *markup)
+add_sentences (QuoWebUpdate *update, const char *look, gboolean breaks, const char *markup)
 {
-  g_autofree char *text = quo_markup_to_text (markup);
+  g_auto (GStrv) spans = g_regex_split_simple ("</?b>", markup, 0, 0);
+  const char *start = breaks ? " moment" : " remarks";
 
-  if (*text != '\0')
-    quo_web_add_text (update, "sentences", look, text);
+  for (guint i = 0; spans[i] != NULL; i++)
+    {
+      g_autofree char *text = quo_markup_to_text (spans[i]);
+      g_autofree char *looks
+        = g_strdup_printf ("%s%s%s nth-%u", look, start, i % 2 == 1 ? " strong" : "", i);
+
+      if (*text == '\0')
+        continue;
+      quo_web_add_text (update, "sentences", looks, text);
+      start = "";
+    }
 }
 
 /* @label has a mnemonic. */
@@ -126,12 +138,13 @@ quo_web_attempt_write (QuoWebRun *self)
                       quo_json_new_string (content->is_solved ? "holds" : "undecided"));
   quo_web_add_text (update, "sentences", "headline", quo_scenario_task (content->exercise)->text);
   if (*text.faults != '\0')
-    quo_web_add_text (update, "sentences", "remarks faults", text.faults);
-  add_sentences (update, content->is_solved ? "moment status solved" : "moment status",
+    quo_web_add_text (update, "sentences", "remarks count faults", text.faults);
+  add_sentences (update, "count", TRUE, text.position);
+  add_sentences (update, content->is_solved ? "status solved" : "status", *text.position == '\0',
                  text.status);
-  add_sentences (update, "remarks", text.because);
+  add_sentences (update, "because", FALSE, text.because);
   /* The verdict takes the room of the gestures. */
   if (text.is_help_requested || !content->is_judged)
-    add_sentences (update, text.is_help_requested ? "moment help" : "contrast help", text.help);
+    add_sentences (update, text.is_help_requested ? "help" : "gestures", TRUE, text.help);
   write_buttons (update, content);
 }

@@ -95,6 +95,21 @@ is_marked_solved (QuoScenario *exercise, Browser *browser)
   return mark.is_solved;
 }
 
+/* The page would keep an old text whose id another has too. */
+static void
+assert_distinct_ids (Browser *browser)
+{
+  JsonArray *texts = browser_controls (browser, "sentences");
+  g_autoptr (GHashTable) ids = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < json_array_get_length (texts); i++)
+    {
+      JsonObject *text = json_array_get_object_element (texts, i);
+
+      g_assert_true (g_hash_table_add (ids, (char *) json_object_get_string_member (text, "id")));
+    }
+}
+
 static void
 check_exercise (const char *name, QuoScenario *exercise)
 {
@@ -114,6 +129,7 @@ check_exercise (const char *name, QuoScenario *exercise)
   browser_activate (browser, "attempt.press::solution", "");
   g_assert_true (lists (browser, "sentences", "This run meets the goal."));
   g_assert_cmpstr (browser_part (browser, "tone"), ==, "holds");
+  assert_distinct_ids (browser);
   g_assert_true (is_marked_solved (exercise, browser));
 }
 
@@ -148,7 +164,7 @@ try_again_works_after_a_reload (void)
   g_autoptr (QuoScenario) exercise = read_bundled ("course/leave-one-behind");
   g_autoptr (Browser) first = browser_new ("course/leave-one-behind");
 
-  g_assert_true (lists (first, "sentences", "Faults: 0 of 1"));
+  g_assert_true (lists (first, "sentences", "Faults: 0 of 1|Step 1 of 4"));
   act (first, "`at`: `1990ms`, `do`: `crash`, `node`: `A`");
 
   g_autoptr (QuoScenario) attempt = read_link (first);
