@@ -20,7 +20,8 @@ LANGUAGES = ['en', 'de']
 DEVICES = {'finger': True, 'mouse': False}
 
 PANE = 'document.getElementById("pane-0")'
-TEXTS = '#title, #sentences *, #offers .label, #head-0 .label, #tools :not(.symbol) > .label'
+TEXTS = ('#title, #sentences *, #offers .label:not(.symbol > *), #head-0 .label,'
+         '#tools :not(.symbol) > .label')
 SHOW_ME = 'document.querySelector("[data-id=\'bar.show-me\']")'
 
 
