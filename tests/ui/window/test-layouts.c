@@ -329,7 +329,7 @@ presentation_and_export_follow_a_dragged_node (Fixture *fixture, gconstpointer d
 }
 
 static void
-an_export_keeps_the_users_captions (Fixture *fixture, gconstpointer data)
+an_export_omits_an_outdated_caption (Fixture *fixture, gconstpointer data)
 {
   g_autofree char *told = export_whole (fixture, 1, "told.svg");
 
@@ -342,8 +342,11 @@ an_export_keeps_the_users_captions (Fixture *fixture, gconstpointer data)
   rest (fixture);
 
   g_autofree char *changed = export_whole (fixture, 1, "changed.svg");
+  g_autofree char *saved = quo_scenario_to_json (quo_document_scenario (fixture->document));
 
-  g_assert_nonnull (strstr (changed, "Alice writes."));
+  /* The caption was written for a run without the crashes. */
+  g_assert_null (strstr (changed, "Alice writes."));
+  g_assert_nonnull (strstr (saved, "Alice writes."));
 }
 
 static void
@@ -560,7 +563,7 @@ main (int argc, char **argv)
     { "presentation-and-export-follow-a-dragged-node",
       presentation_and_export_follow_a_dragged_node, FULL_ONLY },
     { "an-export-ends-while-a-list-is-open", an_export_ends_while_a_list_is_open },
-    { "an-export-keeps-the-users-captions", an_export_keeps_the_users_captions, FULL_ONLY },
+    { "an-export-omits-an-outdated-caption", an_export_omits_an_outdated_caption, FULL_ONLY },
     { "the-form-has-fields-for-a-distribution", the_form_has_fields_for_a_distribution, FULL_ONLY },
     { "details-do-not-reveal-the-future", details_do_not_reveal_the_future },
     { "the-window-closes-with-the-pointer-on-a-popover",
