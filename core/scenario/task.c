@@ -3,7 +3,6 @@
 /* A scenario's task, its solution and the faults that it counts. */
 
 #include "base/gettext.h"
-#include "scenario/attempt.h"
 #include "scenario/faults.h"
 #include "scenario/lesson-private.h"
 #include "scenario/reader/reader-private.h"
@@ -170,48 +169,6 @@ quo_scenario_n_interventions (QuoScenario *self)
          && !quo_scenario_action_is_off (self, i);
 
   return n;
-}
-
-/**
- * quo_scenario_with_solution:
- * @self: a scenario with a task
- * @error: return location, in the domain %QUO_SCENARIO_ERROR
- *
- * Returns: (transfer full) (nullable): @self with the task's solution in its given script,
- *   or %NULL with @error set
- */
-QuoScenario *
-quo_scenario_with_solution (QuoScenario  *self,
-                            GError      **error)
-{
-  g_return_val_if_fail (self != NULL && self->task.text != NULL, NULL);
-
-  const QuoJson *solution = quo_json_get (quo_json_get (self->root, "task"),
-                                          "solution");
-  const QuoJson *moves = quo_json_get (quo_json_get (self->root, "task"), "moves");
-  g_autoptr (QuoScenario) given = quo_scenario_as_given (self, error);
-
-  if (given == NULL)
-    return NULL;
-
-  g_autoptr (QuoScenario) solved = quo_json_length (moves) > 0
-                                   ? quo_scenario_with_values (given, moves, error)
-                                   : quo_scenario_ref (given);
-
-  for (guint i = 0; solved != NULL && i < quo_json_length (solution); i++)
-    {
-      g_autoptr (JsonNode) node = quo_json_to_glib (quo_json_nth (solution, i));
-      QuoScenario *next = quo_scenario_with_action (solved,
-                                                    json_node_get_object (node),
-                                                    error);
-
-      if (next == NULL)
-        return NULL;
-      quo_scenario_unref (solved);
-      solved = next;
-    }
-
-  return g_steal_pointer (&solved);
 }
 
 /* Returns the indices, as guint, of the actions that @original lacks or has in another form. */

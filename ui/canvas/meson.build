@@ -16,6 +16,7 @@ canvas_lib = static_library (
   'edits/touch-up-edit.c',
   'edits/touch-up-input.c',
   'excerpt.c',
+  'hit.c',
   'focus.c',
   'gestures/action.c',
   'gestures/add.c',

@@ -3,13 +3,12 @@
 /* What every part may read of the canvas, and the scene that is drawn from it. */
 
 #include "canvas/canvas-private.h"
-#include "canvas/overlays/overlays.h"
 #include "canvas/pointer/pointer.h"
 #include "diagram/algorithm/algorithm.h"
 #include "diagram/shared/edit-controls.h"
 
-/* How far beside a thing a pointer may be, px. */
-#define TOLERANCE 6.0
+/* A larger cluster is not drawn node by node, so it takes no faults. */
+#define FAULT_NODES_MAX 1000
 
 #define DEFINE_GETTER(Type, name, value) \
   Type name (QuoCanvas *self)            \
@@ -155,17 +154,6 @@ quo_canvas_scene (QuoCanvas *self)
   return quo_canvas_ensure_scene (self);
 }
 
-guint64
-quo_canvas_hit (QuoCanvas *self, double x, double y)
-{
-  /* On a small screen, labels and events crowd a suggestion's ring. A finger cannot avoid them. */
-  guint64 thing = quo_canvas_pointer (self)->is_finger ? quo_suggestion_mark_hit (self, x, y) : 0;
-
-  if (thing != 0)
-    return thing;
-  return quo_scene_hit (quo_canvas_ensure_scene (self), x, y, TOLERANCE, &thing) ? thing : 0;
-}
-
 /* Returns the bounds of @thing, or the centre of the view if it is not drawn. */
 QuoBox
 quo_canvas_locate (QuoCanvas *self, guint64 thing)
@@ -177,4 +165,13 @@ quo_canvas_locate (QuoCanvas *self, guint64 thing)
   if (thing != 0)
     quo_scene_get_id_bounds (self->scene, thing, &box);
   return box;
+}
+
+gboolean
+quo_canvas_takes_faults (QuoCanvas *self)
+{
+  return quo_canvas_peek_diagram (self) != NULL && !quo_canvas_is_laying_out (self)
+         && !quo_canvas_is_fixed (self) && quo_canvas_diagram_class (self)->drag != NULL
+         && quo_canvas_scenario (self) != NULL && quo_canvas_trace (self) != NULL
+         && quo_trace_n_nodes (quo_canvas_trace (self)) <= FAULT_NODES_MAX;
 }

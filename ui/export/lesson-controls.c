@@ -48,32 +48,6 @@ put_setting (GString *out,
   g_string_append_c (out, '"');
 }
 
-/* Appends the attribute from which Change This Run takes its setting. It is empty for the lesson's
- * own. */
-static void
-put_positions (GString *out, QuoControls *controls, QuoControlSetting setting)
-{
-  gboolean is_own = quo_control_setting_equal (setting, quo_controls_initial (controls));
-
-  g_string_append (out, " data-positions=\"");
-  for (guint i = 0; !is_own && i < quo_controls_count (controls); i++)
-    g_string_append_printf (out, "%s%u", i > 0 ? "-" : "", setting.positions[i]);
-  g_string_append_c (out, '"');
-}
-
-/* Appends that attribute to the start tag of @beat, if its step sets the controls. */
-void
-quo_lesson_page_put_step_positions (QuoLessonPage *self, const QuoLessonBeat *beat)
-{
-  if (self->run_link == NULL || beat->setting == NULL)
-    return;
-
-  QuoControls *controls = quo_run_controls (quo_lesson_beats_run (self->beats), NULL);
-
-  g_assert (controls != NULL);
-  put_positions (self->words, controls, quo_controls_of_step (controls, beat->step));
-}
-
 /* Returns whether an earlier step has posed the puzzle of the step's own run. */
 static gboolean
 is_solved_before (QuoLessonPage *self, const QuoLessonBeat *step)
@@ -154,7 +128,7 @@ write_form (QuoLessonPage *self, QuoLessonBeat *step, QuoControls *controls, GEr
       g_string_append (self->form, "<div class=\"outcome\" data-setting=\"");
       put_setting (self->form, controls, offered, setting);
       if (self->run_link != NULL)
-        put_positions (self->form, controls, setting);
+        quo_lesson_put_positions (self->form, controls, setting);
       put_outcome (self, step, run, quo_lesson_outcome_new (run, controls, setting),
                    quo_control_setting_equal (setting, initial));
     }

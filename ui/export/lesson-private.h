@@ -45,11 +45,11 @@ gboolean quo_lesson_page_is_answer (QuoLessonPage *self, QuoLessonBeat *beat, gu
 
 /* lesson-controls.c */
 gboolean quo_lesson_page_put_controls (QuoLessonPage *self, QuoLessonBeat *beat, GError **error);
-void quo_lesson_page_put_step_positions (QuoLessonPage *self, const QuoLessonBeat *beat);
 
 /* lesson-words.c */
 void quo_lesson_put_text (GString *out, QuoLessonBeat *beat, const QuoRichText *text);
 guint quo_lesson_page_step_id (QuoLessonPage *self, guint number);
+void quo_lesson_put_positions (GString *out, QuoControls *controls, QuoControlSetting setting);
 void quo_lesson_put_bugs (GString *out, QuoRun *run);
 void quo_lesson_put_sign (GString *out, QuoLessonMark mark);
 void quo_lesson_page_open_beat (QuoLessonPage *self,

@@ -95,6 +95,32 @@ quo_lesson_page_step_id (QuoLessonPage *self, guint number)
   return id;
 }
 
+/* Appends the attribute from which Change This Run takes its setting. It is empty for the lesson's
+ * own. */
+void
+quo_lesson_put_positions (GString *out, QuoControls *controls, QuoControlSetting setting)
+{
+  gboolean is_own = quo_control_setting_equal (setting, quo_controls_initial (controls));
+
+  g_string_append (out, " data-positions=\"");
+  for (guint i = 0; !is_own && i < quo_controls_count (controls); i++)
+    g_string_append_printf (out, "%s%u", i > 0 ? "-" : "", setting.positions[i]);
+  g_string_append_c (out, '"');
+}
+
+/* Appends that attribute to the start tag of @beat, if its step sets the controls. */
+static void
+put_step_positions (QuoLessonPage *self, const QuoLessonBeat *beat)
+{
+  if (self->run_link == NULL || beat->setting == NULL)
+    return;
+
+  QuoControls *controls = quo_run_controls (quo_lesson_beats_run (self->beats), NULL);
+
+  g_assert (controls != NULL);
+  quo_lesson_put_positions (self->words, controls, quo_controls_of_step (controls, beat->step));
+}
+
 /**
  * quo_lesson_page_open_beat:
  * @number: of its step, from 0
@@ -121,7 +147,7 @@ quo_lesson_page_open_beat (QuoLessonPage *self,
                   1000 * quo_lesson_reading_time (text->text));
   if (next != NULL)
     quo_markup_put (self->words, " data-next=\"%s\"", next);
-  quo_lesson_page_put_step_positions (self, shot->beat);
+  put_step_positions (self, shot->beat);
   quo_lesson_page_put_clip (self, self->words, shot);
   g_string_append (self->words, ">\n<p class=\"caption\"");
   quo_lesson_put_text (self->words, shot->beat, text);

@@ -623,7 +623,7 @@ notes_claim_no_rule_that_a_bug_breaks (void)
   } cases[] = {
     { "swim-ping-req", "ack-without-ping", "answers through", "without a ping" },
     { "../starters/chandy-lamport", "one-marker-ends", "from every channel", "the first marker" },
-    { "../starters/chandy-lamport", "record-past-marker", "arrives before", "regardless of" },
+    { "../starters/chandy-lamport", "record-past-marker", "before the channel", "regardless of" },
     { "../starters/paxos", "count-old-votes", "a quorum has accepted", "votes of old ballots" },
     { "{'quorate': 1, 'protocol': 'multi-paxos', 'nodes': ['A', 'B', 'C'], 'until': '300ms',"
       " 'network': {'latency': '10ms'}, 'clients': [{'id': 'a', 'at': 'A'}, {'id': 'b', 'at': "

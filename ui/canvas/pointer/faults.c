@@ -32,8 +32,6 @@
 
 #define NAMES_MAX   6
 #define BUTTONS_MAX 5
-/* A larger cluster is not drawn node by node. */
-#define NODES_MAX 1000
 
 typedef struct
 {
@@ -70,15 +68,6 @@ clear (gpointer part)
 }
 
 QUO_DEFINE_PRIVATE_PART (FaultInput, get_faults, init, clear)
-
-gboolean
-quo_canvas_takes_faults (QuoCanvas *self)
-{
-  return quo_canvas_peek_diagram (self) != NULL && !quo_canvas_is_laying_out (self)
-         && !quo_canvas_is_fixed (self) && quo_canvas_diagram_class (self)->drag != NULL
-         && quo_canvas_scenario (self) != NULL && quo_canvas_trace (self) != NULL
-         && quo_trace_n_nodes (quo_canvas_trace (self)) <= NODES_MAX;
-}
 
 /* Whether a tooltip would cover a button or a preview. */
 gboolean

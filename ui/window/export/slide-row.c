@@ -96,7 +96,7 @@ on_entry_key (QuoSlideRow *self, guint key, guint code, GdkModifierType state)
 static gboolean
 begins_text (guint key, GdkModifierType state)
 {
-  gboolean is_shortcut = (state & (quo_primary_mask () | GDK_CONTROL_MASK | GDK_ALT_MASK)) != 0;
+  gboolean is_shortcut = (state & (quo_primary_mask () | GDK_ALT_MASK)) != 0;
   gboolean is_accent = key >= GDK_KEY_dead_grave && key <= GDK_KEY_dead_greek;
 
   return !is_shortcut && (is_accent || g_unichar_isgraph (gdk_keyval_to_unicode (key)));
