@@ -25,7 +25,7 @@ PAGES = sorted(path.stem.replace('README', 'index') for path in DATA.glob('help/
 FOUR_DIAGRAMS = ['view-sequence', 'view-states', 'view-space-time', 'view-spread']
 KEYS_THAT_QUORATE_WRITES = ('scenario.saved-with.', 'anchor.cause', 'anchor.unchecked', 'cause.',
                             'origin.', 'scenario.written-for', 'figure.written-for',
-                            'step.written-for')
+                            'step.written-for', 'task.given')
 TERMS = {'stale read': 'raft-stale-read', 'split brain': 'primary-backup-two-primaries',
          'Merkle tree': 'gossip-hash-tree', 'joint consensus': 'raft-joint-consensus',
          'write skew': 'two-phase-commit-write-skew'}

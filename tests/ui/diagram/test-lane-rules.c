@@ -418,7 +418,7 @@ is_one_page (GPtrArray *slides)
 
           if (deck_is_complete_arrow (arrow)
               && (kept == NULL
-                  || hypot (kept->tail.x - arrow->tail.x, kept->tail.y - arrow->tail.y) > 1))
+                  || hypotf (kept->tail.x - arrow->tail.x, kept->tail.y - arrow->tail.y) > 1))
             return FALSE;
         }
     }

@@ -450,8 +450,8 @@ quo_events_describe_selection (const QuoExerciseView *view)
     return quo_typed_events_compare (events, (guint) view->selected, (guint) view->second);
   if (view->selected >= 0)
     return quo_typed_events_describe_relations (events, (guint) view->selected);
-  return view->is_interactive
-           ? g_strdup (_ ("To compare two events, select one, and then Shift-click or long-press the "
-                          "other."))
-           : NULL;
+  return view->is_interactive ? g_strdup (
+           _ ("To compare two events, select one, and then Shift-click or long-press the "
+              "other."))
+                              : NULL;
 }
