@@ -2,8 +2,8 @@
 
 /* Finds the thing at a point of the canvas. */
 
-#include "canvas/canvas-private.h"
 #include "canvas/overlays/overlays.h"
+#include "canvas/parts.h"
 #include "canvas/pointer/pointer.h"
 
 /* How far beside a thing a pointer may be, px. */

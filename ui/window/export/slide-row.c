@@ -54,6 +54,20 @@ show_editor (QuoSlideRow *self, gboolean is_shown)
   gtk_widget_set_visible (self->origin, !is_shown && self->has_caption);
 }
 
+static void
+finish_editing (QuoSlideRow *self)
+{
+  if (!is_editing (self))
+    return;
+
+  g_autofree char *text
+    = g_strstrip (g_strdup (gtk_editable_get_text (GTK_EDITABLE (self->entry))));
+
+  show_editor (self, FALSE);
+  if (g_strcmp0 (text, self->editable) != 0)
+    request (self, QUO_SLIDE_REWORD, text);
+}
+
 /* The entry has lost the focus, by Enter or otherwise, so that no typed text is lost. */
 static void
 on_entry_left (QuoSlideRow *self)
@@ -63,16 +77,8 @@ on_entry_left (QuoSlideRow *self)
   GtkWidget *focus = root != NULL ? gtk_root_get_focus (root) : NULL;
 
   /* Switching to another window interrupts nothing. */
-  if (!is_editing (self)
-      || (is_away && focus != NULL && gtk_widget_is_ancestor (focus, self->entry)))
-    return;
-
-  g_autofree char *text
-    = g_strstrip (g_strdup (gtk_editable_get_text (GTK_EDITABLE (self->entry))));
-
-  show_editor (self, FALSE);
-  if (g_strcmp0 (text, self->editable) != 0)
-    request (self, QUO_SLIDE_REWORD, text);
+  if (!is_away || focus == NULL || !gtk_widget_is_ancestor (focus, self->entry))
+    finish_editing (self);
 }
 
 static void
@@ -206,6 +212,8 @@ quo_slide_row_init (QuoSlideRow *self)
   GtkEventController *keys = gtk_event_controller_key_new ();
 
   self->slide = -1;
+  /* When a window closes, newer versions of GTK do not tell its entry that the focus has left. */
+  g_signal_connect (self, "unmap", G_CALLBACK (finish_editing), NULL);
   g_signal_connect (keys, "key-pressed", G_CALLBACK (on_row_key), self);
   gtk_widget_add_controller (GTK_WIDGET (self), keys);
   /* Otherwise Enter would start the export. */
