@@ -89,7 +89,7 @@ quo_tab_state_clear (QuoTabState *self)
   g_datalist_clear (&self->companions);
 }
 
-/* Begins anew with the tabs of @document. @first, if it can, replaces the view in which a new file
+/* Resets to the tabs of @document. @first, if it can, replaces the view in which a new file
  * opens; it may be NULL. Only that view has a companion. @self is zeroed or was reset before. */
 void
 quo_tab_state_reset (QuoTabState *self, QuoDocument *document, const char *first)

@@ -118,7 +118,7 @@ rearrange (QuoRunPage *self)
   quo_run_page_arrange_tabs (self);
 }
 
-/* Begins anew with the tabs of the open file, whose first view comes from the settings unless it is
+/* Resets to the tabs of the open file, whose first view comes from the settings unless it is
  * a scenario. The caller arranges the panes. */
 void
 quo_run_page_reset_tabs (QuoRunPage *self)
