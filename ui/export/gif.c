@@ -19,6 +19,9 @@
 /* So many equal pixels in a row belong to an area, and not to an edge. */
 #define FLAT_LENGTH 6
 
+/* So many pixels are compared at once. */
+#define BLOCK_LENGTH 32
+
 /* The length of a GByteArray has 32 bits, and it grows by doubling. */
 #define BYTES_MAX (1U << 30)
 
@@ -112,10 +115,23 @@ get_row (cairo_surface_t *surface, int y)
                             + (gsize) y * (gsize) cairo_image_surface_get_stride (surface));
 }
 
-static gboolean
+static inline gboolean
 is_changed (const guint32 *row, const guint32 *before, int x)
 {
   return before == NULL || ((row[x] ^ before[x]) & RGB_MASK) != 0;
+}
+
+/* Returns the first changed pixel from @x on, or else @end. Most pixels of a patch are unchanged. */
+static inline int
+find_change (const guint32 *row, const guint32 *before, int x, int end)
+{
+  if (x >= end || is_changed (row, before, x))
+    return x;
+  while (x + BLOCK_LENGTH <= end && memcmp (row + x, before + x, BLOCK_LENGTH * sizeof *row) == 0)
+    x += BLOCK_LENGTH;
+  while (x < end && !is_changed (row, before, x))
+    x++;
+  return x;
 }
 
 /* A frame needs at least one pixel, even if none has changed. */
@@ -129,12 +145,13 @@ find_patch (cairo_surface_t *frame, cairo_surface_t *before)
   for (int y = 0; y < height && frame != before; y++)
     {
       const guint32 *row = get_row (frame, y), *old = get_row (before, y);
-      int left = 0, right = width;
+      int right = width;
 
       if (old != NULL && memcmp (row, old, (gsize) width * sizeof *row) == 0)
         continue;
-      while (left < patch.left && !is_changed (row, old, left))
-        left++;
+
+      int left = find_change (row, old, 0, patch.left);
+
       while (right > patch.right && !is_changed (row, old, right - 1))
         right--;
       patch = (Patch){ frame, before, left, MIN (patch.top, y), right, y + 1 };
@@ -153,14 +170,16 @@ count_colors (const Patch *patch, QuoGifPalette *palette)
     {
       const guint32 *row = get_row (patch->frame, y), *old = get_row (patch->before, y);
 
-      for (int x = first, end; x < last; x = end)
+      for (int x = first, end; (x = find_change (row, old, x, last)) < last; x = end)
         {
           guint n_changed = 0;
+          int start = x;
 
+          while (start > MAX (first, x - FLAT_LENGTH) && row[start - 1] == row[x])
+            start--;
           for (end = x; end < last && row[end] == row[x]; end++)
             n_changed += (guint) is_changed (row, old, end);
-          if (n_changed > 0)
-            quo_gif_palette_count (palette, row[x] & RGB_MASK, n_changed, end - x >= FLAT_LENGTH);
+          quo_gif_palette_count (palette, row[x] & RGB_MASK, n_changed, end - start >= FLAT_LENGTH);
         }
     }
 }
@@ -210,16 +229,15 @@ put_patch (GifFileType *file, const Patch *patch, guint delay_cs)
     {
       const guint32 *row = get_row (patch->frame, y), *old = get_row (patch->before, y);
 
-      for (int x = patch->left; x < patch->right; x++)
+      memset (line, (int) n_colors, (gsize) (patch->right - patch->left));
+      for (int x = patch->left; (x = find_change (row, old, x, patch->right)) < patch->right; x++)
         {
-          gboolean is_new = is_changed (row, old, x);
-
-          if (is_new && color != (row[x] & RGB_MASK))
+          if (color != (row[x] & RGB_MASK))
             {
               color = row[x] & RGB_MASK;
               index = quo_gif_palette_index (palette, color);
             }
-          line[x - patch->left] = is_new ? index : (GifPixelType) n_colors;
+          line[x - patch->left] = index;
         }
       if (!EGifPutLine (file, line, patch->right - patch->left))
         return FALSE;
