@@ -80,7 +80,8 @@ struct _QuoCards
 
   GHashTable *stamps; /* "key\xffvalue" to its timestamp, for the first @n_stamped events */
   guint32 n_stamped;
-  GHashTable *merges; /* a cache: "delivery key" to a QuoMerge or NULL */
+  GHashTable *merges;  /* a cache: "delivery key" to a QuoMerge or NULL */
+  QuoMap lock_holders; /* a cache by node and number of events: whether it holds a lock */
 };
 
 /* cards.c */

@@ -140,6 +140,7 @@ quo_cards_free (QuoCards *self)
   quo_map_clear (&self->first_polls);
   g_hash_table_unref (self->stamps);
   g_hash_table_unref (self->merges);
+  quo_map_clear (&self->lock_holders);
   g_free (self);
 }
 

@@ -139,9 +139,15 @@ quo_cards_holds_lock (QuoCards *self, guint node, guint32 n_events)
   if (self->fields.locks < 0)
     return FALSE;
 
-  const QuoTable *locks
-    = quo_replay_table (quo_cards_probe (self, quo_cards_settle (self, n_events)), node,
-                        (guint) self->fields.locks);
+  guint32 settled = quo_cards_settle (self, n_events);
+  gint64 key = quo_map_pair (node, settled);
 
-  return locks != NULL && quo_table_n_rows (locks) > 0;
+  if (!quo_map_contains (&self->lock_holders, key))
+    {
+      const QuoTable *locks
+        = quo_replay_table (quo_cards_probe (self, settled), node, (guint) self->fields.locks);
+
+      quo_map_set (&self->lock_holders, key, locks != NULL && quo_table_n_rows (locks) > 0);
+    }
+  return quo_map_get (&self->lock_holders, key) != 0;
 }

@@ -19,7 +19,11 @@
 #include <string.h>
 
 #define BLOCK_NODES      64
+/* The events between two keyframes are a share of those before them, within these bounds. So a seek
+ * in a short trace does not replay most of it. */
+#define KEYFRAME_EVENTS_MIN 256
 #define KEYFRAME_EVENTS  (1u << 14)
+#define KEYFRAME_GROWTH  16
 /* Trace bytes an event, roughly, for weighing a keyframe against the trace. */
 #define EVENT_BYTES      32
 /* Keyframes may cost a quarter of the trace. */
@@ -504,7 +508,8 @@ forward (QuoReplay *self,
       frame_copy (self, &self->now, &frame);
       g_array_append_val (self->frames, frame);
       self->frame_bytes += self->copied + self->n_blocks * sizeof (Block *);
-      self->next_frame += MAX (KEYFRAME_EVENTS,
+      self->next_frame += MAX (CLAMP (self->now.position / KEYFRAME_GROWTH,
+                                      KEYFRAME_EVENTS_MIN, KEYFRAME_EVENTS),
                                (self->copied + self->n_blocks * sizeof (Block *))
                                / (EVENT_BYTES / KEYFRAME_SHARE));
       self->copied = 0;
@@ -560,7 +565,7 @@ quo_replay_seek (QuoReplay *self,
 
       frame_copy (self, &self->now, &frame);
       g_array_append_val (self->frames, frame);
-      self->next_frame = KEYFRAME_EVENTS;
+      self->next_frame = KEYFRAME_EVENTS_MIN;
       high = 1;
     }
 
