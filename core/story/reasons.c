@@ -500,18 +500,19 @@ clear_reason (gpointer reason)
 
 /* An imported trace has no decisions, and a reason could reveal a hidden verdict. */
 GArray *
-quo_story_find_reasons (const QuoStory *story)
+quo_story_read_reasons (const QuoStory *story, QuoBriefReader **reader)
 {
   GArray *reasons = g_array_new (FALSE, FALSE, sizeof (QuoStoryReason));
 
   g_array_set_clear_func (reasons, clear_reason);
   if (quo_run_scenario (story->run) == NULL || story->hides_verdict)
     return reasons;
+  if (*reader == NULL)
+    *reader = quo_brief_reader_new (story->run);
 
-  g_autoptr (QuoBriefReader) reader = quo_brief_reader_new (story->run);
   g_autoptr (GArray) briefs = g_array_new (FALSE, FALSE, sizeof (QuoBrief));
   g_autoptr (GPtrArray) used = g_ptr_array_new ();
-  ReasonSearch self = { story, quo_run_trace (story->run), reader, { 0 }, briefs, used, reasons };
+  ReasonSearch self = { story, quo_run_trace (story->run), *reader, { 0 }, briefs, used, reasons };
   QuoHarm harm = quo_story_harm (story);
 
   mark_steps (&self);
@@ -539,4 +540,12 @@ quo_story_find_reasons (const QuoStory *story)
   g_array_sort (reasons, compare_reasons);
   g_assert (reasons->len <= QUO_REASONS_MAX);
   return reasons;
+}
+
+GArray *
+quo_story_find_reasons (const QuoStory *story)
+{
+  g_autoptr (QuoBriefReader) reader = NULL;
+
+  return quo_story_read_reasons (story, &reader);
 }

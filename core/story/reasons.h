@@ -3,7 +3,7 @@
 
 /* The notes of a picture that say why something happened. */
 
-#include "run/algorithm/gist.h"
+#include "run/algorithm/brief.h"
 #include "story/story.h"
 
 G_BEGIN_DECLS
@@ -35,5 +35,9 @@ typedef struct
 /* Returns at most QUO_REASONS_MAX of QuoStoryReason in the order of their events. The array owns the
  * texts. This repeats the simulation up to the end of the period, so keep the result. */
 GArray *quo_story_find_reasons (const QuoStory *story);
+
+/* Likewise, but stories of one run that share @reader repeat the simulation only once. It is created
+ * if it is NULL and needed. */
+GArray *quo_story_read_reasons (const QuoStory *story, QuoBriefReader **reader);
 
 G_END_DECLS

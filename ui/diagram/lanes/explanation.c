@@ -106,12 +106,18 @@ find_headings (QuoLaneExplanation *self)
     }
 }
 
-/* The result is valid until @run grows. */
+/* The result is valid until @run grows. It takes over what @previous has simulated, which is NULL or
+ * about the same run. */
 QuoLaneExplanation *
-quo_lane_explanation_new (QuoRun *run, const QuoView *view, gboolean is_narrated)
+quo_lane_explanation_new (QuoRun *run,
+                          const QuoView *view,
+                          gboolean is_narrated,
+                          QuoLaneExplanation *previous)
 {
   QuoLaneExplanation *self = g_new0 (QuoLaneExplanation, 1);
 
+  if (previous != NULL)
+    self->reader = g_steal_pointer (&previous->reader);
   self->request = make_request (view, is_narrated);
   if (self->request.verdicts != NULL)
     quo_verdicts_ref (self->request.verdicts);
@@ -121,7 +127,7 @@ quo_lane_explanation_new (QuoRun *run, const QuoView *view, gboolean is_narrated
   find_headings (self);
   if (view->interaction.frozen == NULL || view->interaction.thaw > 0)
     {
-      self->reasons = quo_story_find_reasons (self->story);
+      self->reasons = quo_story_read_reasons (self->story, &self->reader);
       self->emphasis = quo_emphasis_new (self->story, self->reasons);
     }
   return self;
@@ -163,6 +169,7 @@ quo_lane_explanation_free (QuoLaneExplanation *self)
   g_array_unref (self->headings);
   g_clear_pointer (&self->emphasis, quo_emphasis_free);
   g_clear_pointer (&self->reasons, g_array_unref);
+  g_clear_pointer (&self->reader, quo_brief_reader_free);
   quo_story_free (self->story);
   g_clear_pointer (&self->request.verdicts, quo_verdicts_unref);
   g_free (self);

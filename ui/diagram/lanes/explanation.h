@@ -21,15 +21,18 @@ typedef struct
   QuoStoryRequest request;
   QuoAnswerDepth depth;
   QuoStory *story;
-  GArray *reasons;       /* of QuoStoryReason; NULL while the run is only the preview of a drag */
-  QuoEmphasis *emphasis; /* likewise */
-  GArray *headings;      /* of QuoLaneHeading */
-  gboolean has_captions; /* the headings are the whole narration */
+  QuoBriefReader *reader; /* of the reasons; or NULL */
+  GArray *reasons;        /* of QuoStoryReason; NULL while the run is only the preview of a drag */
+  QuoEmphasis *emphasis;  /* likewise */
+  GArray *headings;       /* of QuoLaneHeading */
+  gboolean has_captions;  /* the headings are the whole narration */
 } QuoLaneExplanation;
 
 gboolean quo_lane_explanation_is_offered (QuoRun *run, const QuoView *view, gboolean is_needed);
-QuoLaneExplanation *
-quo_lane_explanation_new (QuoRun *run, const QuoView *view, gboolean is_narrated);
+QuoLaneExplanation *quo_lane_explanation_new (QuoRun *run,
+                                              const QuoView *view,
+                                              gboolean is_narrated,
+                                              QuoLaneExplanation *previous);
 gboolean quo_lane_explanation_is_current (const QuoLaneExplanation *self,
                                           const QuoView *view,
                                           gboolean is_narrated);

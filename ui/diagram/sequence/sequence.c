@@ -232,7 +232,8 @@ update_explanation (QuoSequence   *self,
     set_explanation (self, NULL);
   else if (self->explanation == NULL ||
            !quo_lane_explanation_is_current (self->explanation, view, is_narrated))
-    set_explanation (self, quo_lane_explanation_new (self->run, view, is_narrated));
+    set_explanation (self,
+                     quo_lane_explanation_new (self->run, view, is_narrated, self->explanation));
   if (self->explanation != NULL && self->explanation->story->is_short)
     {
       outline.story = self->explanation->story;

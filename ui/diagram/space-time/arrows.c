@@ -104,8 +104,7 @@ quo_space_route_arrow (const QuoSpaceFrame *frame, QuoArrow *arrow)
 gboolean
 quo_space_is_in_the_way (const QuoSpaceCrossing *crossing, double air)
 {
-  if (crossing->lane <= MIN (crossing->from, crossing->to)
-      || crossing->lane >= MAX (crossing->from, crossing->to))
+  if (!quo_space_crosses_lane (crossing))
     return FALSE;
 
   double n_lanes = (double) crossing->to - crossing->from;

@@ -34,9 +34,11 @@ quo_space_update_emphasis (QuoSpaceTime *self, const QuoView *view)
 
   if (is_wanted ? is_current : self->explanation == NULL)
     return;
-  g_clear_pointer (&self->explanation, quo_lane_explanation_free);
+
+  g_autoptr (QuoLaneExplanation) previous = g_steal_pointer (&self->explanation);
+
   if (is_wanted)
-    self->explanation = quo_lane_explanation_new (self->run, view, FALSE);
+    self->explanation = quo_lane_explanation_new (self->run, view, FALSE, previous);
   self->chips->is_strong = is_strong_value;
   self->chips->strong_data = self;
   /* Strong chips are wider. */

@@ -280,6 +280,12 @@ typedef struct
   double stamp; /* half the width of its vector */
 } QuoSpaceCrossing;
 
+static inline gboolean
+quo_space_crosses_lane (const QuoSpaceCrossing *self)
+{
+  return MIN (self->from, self->to) < self->lane && self->lane < MAX (self->from, self->to);
+}
+
 /* arrows.c */
 gboolean quo_space_is_in_the_way (const QuoSpaceCrossing *crossing, double air);
 void quo_space_route_arrow (const QuoSpaceFrame *frame, QuoArrow *arrow);

@@ -112,49 +112,77 @@ placed_x (QuoSpaceTime  *self,
   return self->offsets_row * (row < self->offsets->len ? g_array_index (self->offsets, double, row) : x);
 }
 
-/* Whether the arrow to @receipt passes through the disc of @event. */
+/* The arrow to a drawn receipt, or the disc of a drawn event. An event can be both. */
+typedef struct
+{
+  guint32  event;
+  gboolean is_receipt;
+  gboolean has_disc;
+  guint    lane;
+  guint    sender_lane;
+} Stop;
+
+/* Appends @event to @stops if it is drawn as a receipt or a disc. */
+static void
+add_stop (QuoSpaceTime  *self,
+          const QuoRows *rows,
+          guint32        event,
+          GArray        *stops)
+{
+  QuoEventKind kind = quo_trace_kind (self->trace, event);
+  guint node = quo_trace_node (self->trace, event);
+  Stop stop = { event, kind == QUO_EVENT_DELIVER, node < self->n_cells && quo_stamps_is_visible (kind) };
+
+  if (!(stop.is_receipt || stop.has_disc) || !quo_rows_shows (rows, event))
+    return;
+  stop.lane = self->lanes.lane_of[node];
+  if (stop.is_receipt)
+    {
+      guint sender = quo_trace_node (self->trace, quo_trace_cause (self->trace, event));
+
+      stop.sender_lane = self->lanes.lane_of[sender];
+      stop.is_receipt = stop.lane != G_MAXUINT && stop.sender_lane != G_MAXUINT;
+    }
+  g_array_append_val (stops, stop);
+}
+
+/* Whether the arrow to @receipt passes through the disc of @other. */
 static gboolean
 is_in_the_way (QuoSpaceTime  *self,
                const QuoRows *rows,
-               guint32        receipt,
-               guint32        event,
+               const Stop    *receipt,
+               const Stop    *other,
                double         x)
 {
-  QuoTrace *trace = self->trace;
-  guint32 send = quo_trace_cause (trace, receipt);
+  QuoSpaceCrossing crossing = { .from = receipt->sender_lane, .to = receipt->lane,
+                                .lane = other->lane, .disc = WIDEST_DISC };
 
-  if (quo_trace_kind (trace, receipt) != QUO_EVENT_DELIVER || quo_trace_node (trace, event) >= self->n_cells
-      || !quo_stamps_is_visible (quo_trace_kind (trace, event))
-      || !quo_rows_shows (rows, receipt) || !quo_rows_shows (rows, event))
+  if (!receipt->is_receipt || !other->has_disc || !quo_space_crosses_lane (&crossing))
     return FALSE;
-
-  const guint *lane_of = self->lanes.lane_of;
-  QuoSpaceCrossing crossing = { .from = lane_of[quo_trace_node (trace, send)],
-                                .to = lane_of[quo_trace_node (trace, receipt)],
-                                .lane = lane_of[quo_trace_node (trace, event)],
-                                .sent = placed_x (self, rows, send, x),
-                                .received = placed_x (self, rows, receipt, x),
-                                .x = placed_x (self, rows, event, x),
-                                .disc = WIDEST_DISC };
-
+  crossing.sent = placed_x (self, rows, quo_trace_cause (self->trace, receipt->event), x);
+  crossing.received = placed_x (self, rows, receipt->event, x);
+  crossing.x = placed_x (self, rows, other->event, x);
   /* Measuring a disc is slow. */
-  if (crossing.from == G_MAXUINT || crossing.to == G_MAXUINT || !quo_space_is_in_the_way (&crossing, 0))
+  if (!quo_space_is_in_the_way (&crossing, 0))
     return FALSE;
-  crossing.disc = quo_space_disc_width (self, event) / 2;
+  crossing.disc = quo_space_disc_width (self, other->event) / 2;
   return crossing.disc > 0 && quo_space_is_in_the_way (&crossing, 0);
 }
 
-/* Whether an event from @from to @to, or its arrow, meets an earlier arrow or event if it stands at @x. */
+/* Whether one of the @stops from @first on, or its arrow, meets an earlier one if it stands at @x. */
 static gboolean
 collides (QuoSpaceTime  *self,
           const QuoRows *rows,
-          guint32        from,
-          guint32        to,
+          const GArray  *stops,
+          guint          first,
           double         x)
 {
-  for (guint32 i = from; i < to; i++)
-    for (guint32 other = i - MIN (i, LOOK_BACK); other < i; other++)
-      if (is_in_the_way (self, rows, i, other, x) || is_in_the_way (self, rows, other, i, x))
+  const Stop *all = (const Stop *) stops->data;
+
+  for (guint i = first; i < stops->len; i++)
+    for (guint k = i; k-- > 0 && all[i].event - all[k].event <= LOOK_BACK;)
+      if (is_in_the_way (self, rows, &all[i], &all[k], x)
+          || is_in_the_way (self, rows, &all[k], &all[i], x))
         return TRUE;
   return FALSE;
 }
@@ -216,6 +244,8 @@ quo_space_place_rows (QuoSpaceTime  *self,
       /* A few events with cells have room for all of their times. */
       double x = 0, near = self->n_cells > 0 && n <= FEW_ROWS ? 2 * NEAR_ROW : NEAR_ROW;
       gboolean avoids_discs = self->n_cells > 2 && length <= NUDGED_MAX;
+      g_autoptr(GArray) stops = g_array_new (FALSE, FALSE, sizeof (Stop));
+      guint32 n_listed = 0;
 
       for (guint i = 0; i < n_all; i++)
         last[i] = (Last) { -1, 0 };
@@ -230,8 +260,15 @@ quo_space_place_rows (QuoSpaceTime  *self,
             x += is_quiet || was_quiet ? QUIET_ROW : is_at_edge (rows, row) ? EDGE_ROW : near;
           if (!is_quiet)
             {
+              for (; avoids_discs && n_listed < from; n_listed++)
+                add_stop (self, rows, n_listed, stops);
+
+              guint first = stops->len;
+
+              for (; avoids_discs && n_listed < to; n_listed++)
+                add_stop (self, rows, n_listed, stops);
               x = find_place (self, rows, from, to, last, x);
-              while (avoids_discs && collides (self, rows, from, to, x))
+              while (collides (self, rows, stops, first, x))
                 x += NUDGE / row_width;
               note_places (self, from, to, x, last);
             }
