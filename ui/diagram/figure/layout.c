@@ -67,9 +67,9 @@ finish (QuoFigureRow *row, double effort)
 }
 
 /* Returns the row in the roomiest form that fits @room together with the foot, or else in the one that
- * exceeds it least. */
-static QuoFigureRow *
-choose_form (QuoFigureContent *figure, guint32 first, guint32 end, QuoPoint room)
+ * exceeds it least. It has its final size, but cannot be drawn before quo_figure_finish_row(). */
+QuoFigureRow *
+quo_figure_choose_form (QuoFigureContent *figure, guint32 first, guint32 end, QuoPoint room)
 {
   QuoFigureRow *best = quo_figure_row_new (figure, first, end, long_form);
   g_autoptr (GPtrArray) rows
@@ -115,11 +115,17 @@ choose_form (QuoFigureContent *figure, guint32 first, guint32 end, QuoPoint room
   return g_ptr_array_steal_index (rows, chosen);
 }
 
+void
+quo_figure_finish_row (QuoFigureRow *self)
+{
+  finish (self, 1);
+}
+
 /* Returns the finished row with the events from @first to before @end. */
 QuoFigureRow *
 quo_figure_fit_row (QuoFigureContent *figure, guint32 first, guint32 end, QuoPoint room)
 {
-  return finish (choose_form (figure, first, end, room), 1);
+  return finish (quo_figure_choose_form (figure, first, end, room), 1);
 }
 
 /* Returns about the size of the figure in one row. */
@@ -200,7 +206,8 @@ quo_figure_fit_rows (QuoFigureContent *figure, QuoPoint room)
 
   if (size.x <= 2.2 * room.x)
     {
-      QuoFigureRow *row = choose_form (figure, figure->story->first, figure->story->end, room);
+      QuoFigureRow *row
+        = quo_figure_choose_form (figure, figure->story->first, figure->story->end, room);
 
       if (row->size.x / room.x <= CLAMP (2 * height / room.y, GROWTH_MIN, GROWTH_MAX))
         {

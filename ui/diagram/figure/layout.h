@@ -363,6 +363,9 @@ void quo_figure_arrange (QuoFigureRow *self, QuoPoint room, double effort);
 /* layout.c */
 GArray *quo_figure_divide (QuoFigureContent *figure, double width);
 QuoFigureRow *
+quo_figure_choose_form (QuoFigureContent *figure, guint32 first, guint32 end, QuoPoint room);
+void quo_figure_finish_row (QuoFigureRow *self);
+QuoFigureRow *
 quo_figure_fit_row (QuoFigureContent *figure, guint32 first, guint32 end, QuoPoint room);
 GPtrArray *quo_figure_fit_rows (QuoFigureContent *figure, QuoPoint room);
 

@@ -41,6 +41,8 @@ typedef struct
   GArray *boxes; /* of QuoBox, which no label may cover */
   GArray *near_boxes;
   GPtrArray *near_arrows;
+  const QuoBox
+    *obstacle; /* the near box that was last in the way, and probably still is; or NULL */
 
   guint index;
   QuoFigureLabel *label;
@@ -66,6 +68,7 @@ look_around (Placer *self, QuoBox box)
   box = quo_figure_grow (box, (float) self->width + 3 * FAR, (float) self->height + AIR);
   g_array_set_size (self->near_boxes, self->boxes->len);
   g_ptr_array_set_size (self->near_arrows, 0);
+  self->obstacle = NULL;
 
   guint n = 0;
 
@@ -92,8 +95,9 @@ is_own (const Placer *self, const QuoFigureArrow *arrow)
   return arrow->label == self->index && arrow->to == named->to;
 }
 
+/* Returns the cost of the arrows at @box, or at least @limit. */
 static double
-arrow_cost (const Placer *self, QuoBox box)
+arrow_cost (const Placer *self, QuoBox box, double limit)
 {
   QuoBox tight = quo_figure_grow (box, 2, 0.5F), wide = quo_figure_grow (box, FAR, 3);
   double cost = 0;
@@ -112,6 +116,8 @@ arrow_cost (const Placer *self, QuoBox box)
                   : 0;
       else
         cost += depth > 0 ? QUO_FIGURE_CROSSING + 2 * depth : FOREIGN_COST;
+      if (cost > limit)
+        break;
     }
   self->row->n_tests += 3 * (guint64) self->near_arrows->len;
   return cost;
@@ -178,14 +184,19 @@ try_at (Placer *self, double x, double y, double cost)
   float air = AIR;
 
   self->row->n_tests += self->near_boxes->len + 8;
+  if (self->obstacle != NULL && quo_boxes_overlap (&padded, self->obstacle))
+    return FALSE;
   quo_each (const QuoBox, other, self->near_boxes)
     if (quo_boxes_overlap (&airy, other))
       {
         if (quo_boxes_overlap (&padded, other))
-          return FALSE;
+          {
+            self->obstacle = other;
+            return FALSE;
+          }
         air = fminf (air, MAX (other->y - box.y - box.height, box.y - other->y - other->height));
       }
-  cost += arrow_cost (self, box) + FOREIGN_COST * (1 - MAX (air, 0) / AIR);
+  cost += arrow_cost (self, box, self->cost) + FOREIGN_COST * (1 - MAX (air, 0) / AIR);
   if (self->label->anchor == QUO_ANCHOR_LANE && leaves_phase (self, x + self->width / 2))
     cost += QUO_FIGURE_FLAW;
   if (cost >= self->cost)

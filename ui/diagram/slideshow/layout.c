@@ -60,7 +60,7 @@ plan_free (Plan *self)
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (Plan, plan_free)
 
 static guint
-count_faults (const QuoShowPart *part)
+count_faults (QuoShowPart *part)
 {
   g_auto (QuoShowRating) rating = { 0 };
 
@@ -139,7 +139,7 @@ fill_part (Plan *self, QuoTime from, guint nth)
     return part;
   if (!try_period (self, from, STEP (self->steps, nth)->time, G_MAXUINT, &part))
     return divide_step (self, from, nth);
-  if (self->source->scrolls)
+  if (self->source->scrolls || low + 1 == high)
     return part;
   for (guint n_faults = count_faults (part), stride = 2; low + 1 < high; stride *= 2)
     {
@@ -365,7 +365,10 @@ recall (Plan *self, const GArray *events, const QuoShowPart *own, QuoTime limit)
   if (part == NULL)
     return NULL;
   find_longest (self, from, limit + 1, &part);
-  return part->to >= to ? g_steal_pointer (&part) : NULL;
+  if (part->to < to)
+    return NULL;
+  quo_show_part_finish (part);
+  return g_steal_pointer (&part);
 }
 
 /* A step about a finding turns back to its events if those are on an earlier page. */

@@ -83,6 +83,7 @@ quo_show_source_init (QuoShowSource *self, const QuoShowRequest *request)
   if (request->is_revealed
       && quo_diagram_class (request->diagram) == quo_diagram_class_find ("figure"))
     self->figure = make_told_figure (self);
+  self->tight_sizes = g_new0 (QuoMap, 1);
   self->request.events = NULL;
   self->scrolls = request->is_revealed
                   && quo_diagram_class (request->diagram) == quo_diagram_class_find ("sequence");
@@ -92,6 +93,8 @@ void
 quo_show_source_clear (QuoShowSource *self)
 {
   g_clear_pointer (&self->figure, quo_figure_free);
+  quo_map_clear_full (self->tight_sizes, g_free);
+  g_clear_pointer (&self->tight_sizes, g_free);
   g_clear_pointer (&self->request.times, g_array_unref);
 }
 
@@ -120,6 +123,21 @@ assign_labels (QuoFigureRow *row)
     }
 }
 
+/* The size of a row in the tightest form does not depend on the size of the text, so it is measured once. */
+static QuoPoint
+measure_tight_row (const QuoShowSource *source, guint32 first, guint32 end)
+{
+  gint64 period = quo_map_pair (first, end);
+
+  if (!quo_map_contains (source->tight_sizes, period))
+    {
+      g_autoptr (QuoFigureRow) row = quo_figure_row_new (source->figure, first, end, TIGHT_FORM);
+
+      quo_map_insert (source->tight_sizes, period, g_memdup2 (&row->size, sizeof row->size));
+    }
+  return *(const QuoPoint *) quo_map_lookup (source->tight_sizes, period);
+}
+
 static void
 lay_out_figure (QuoShowPart *self)
 {
@@ -127,15 +145,23 @@ lay_out_figure (QuoShowPart *self)
   const QuoStory *story = figure->story;
   guint32 end = CLAMP (quo_trace_find (figure->trace, self->to), story->first, story->end);
   guint32 first = CLAMP (quo_trace_find (figure->trace, self->from - 1), story->first, end);
-  g_autoptr (QuoFigureRow) tight = quo_figure_row_new (figure, first, end, TIGHT_FORM);
+  QuoPoint tight = measure_tight_row (self->source, first, end);
 
-  if (tight->size.x > TIGHT_SLACK * self->room.x || tight->size.y > TIGHT_SLACK * self->room.y)
+  if (tight.x > TIGHT_SLACK * self->room.x || tight.y > TIGHT_SLACK * self->room.y)
     return;
 
-  QuoFigureRow *row = self->row = quo_figure_fit_row (figure, first, end, self->room);
+  QuoFigureRow *row = self->row = quo_figure_choose_form (figure, first, end, self->room);
   double foot = quo_figure_draw_foot (figure, NULL, quo_figure_legend_keys (row), row->size);
 
   self->is_inside = row->size.x <= self->room.x + 1 && row->size.y + foot <= self->room.y + 1;
+}
+
+static void
+finish_figure (QuoShowPart *self)
+{
+  QuoFigureRow *row = self->row;
+
+  quo_figure_finish_row (row);
   self->knots = g_array_new (FALSE, FALSE, sizeof (QuoKnot));
   g_array_append_val (self->knots, ((QuoKnot){ self->from - 1, row->area.x }));
   quo_each (const QuoFigureMoment, moment, row->moments)
@@ -162,10 +188,8 @@ marks_instant (const QuoShowPart *self, guint item)
 }
 
 static void
-find_knots (QuoShowPart *self, double start)
+find_knots (QuoShowPart *self)
 {
-  self->knots = g_array_new (FALSE, FALSE, sizeof (QuoKnot));
-  g_array_append_val (self->knots, ((QuoKnot){ self->from - 1, start }));
   for (guint i = 0; i < quo_scene_get_n_items (self->scene); i++)
     {
       guint64 id = quo_scene_get_id (self->scene, i);
@@ -264,14 +288,12 @@ quo_show_part_scroll (QuoShowPart *self, QuoTime top)
 
 /* All parts of Sequence have one layout, which moves up below its names only as far as it must. */
 static void
-scroll_rows (QuoShowPart *self)
+lay_out_rows (QuoShowPart *self)
 {
   double width = 0, height = 0;
 
   quo_diagram_extent (self->source->request.diagram, &self->view, &width, &height);
   self->is_inside = width <= self->room.x + 1 && has_room_for (self, self->from, self->to);
-  if (self->is_inside)
-    quo_show_part_scroll (self, find_top (self, find_reach (self)));
 }
 
 /* Space-time spreads the events of a period over the page. */
@@ -293,11 +315,12 @@ spread_events (QuoShowPart *self)
   if (!self->is_inside)
     return;
   quo_picture_crop (diagram, &(QuoPicture){ 0 }, &strip, view);
-  draw_finished (self);
-  find_knots (self, strip.head);
+  self->knots = g_array_new (FALSE, FALSE, sizeof (QuoKnot));
+  g_array_append_val (self->knots, ((QuoKnot){ self->from - 1, strip.head }));
 }
 
-/* The period includes @from and @to. */
+/* The period includes @from and @to. The part knows whether it fits, but cannot be drawn before
+ * quo_show_part_finish(). */
 QuoShowPart *
 quo_show_part_new (const QuoShowSource *source, QuoShowType type, QuoTime from, QuoTime to)
 {
@@ -320,10 +343,29 @@ quo_show_part_new (const QuoShowSource *source, QuoShowType type, QuoTime from, 
   if (source->figure != NULL)
     lay_out_figure (self);
   else if (source->scrolls)
-    scroll_rows (self);
+    lay_out_rows (self);
   else if (source->request.is_revealed)
     spread_events (self);
   return self;
+}
+
+/* Does the work that most candidates do not need, because they are only asked whether they fit. */
+void
+quo_show_part_finish (QuoShowPart *self)
+{
+  g_assert (self->is_inside);
+  if (self->is_finished)
+    return;
+  self->is_finished = TRUE;
+  if (self->source->figure != NULL)
+    finish_figure (self);
+  else if (self->source->scrolls)
+    quo_show_part_scroll (self, find_top (self, find_reach (self)));
+  else if (self->source->request.is_revealed)
+    {
+      draw_finished (self);
+      find_knots (self);
+    }
 }
 
 void

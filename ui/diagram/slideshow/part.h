@@ -3,6 +3,7 @@
 
 /* A period of a view, laid out for one page with text of one size. */
 
+#include "base/map.h"
 #include "diagram/figure/layout.h"
 #include "diagram/slideshow/layout.h"
 
@@ -17,6 +18,7 @@ typedef struct
   QuoTime end;              /* of the time range */
   gboolean scrolls;         /* all parts have one layout, of which each shows some rows */
   QuoFigureContent *figure; /* NULL unless the view is Figure */
+  QuoMap *tight_sizes;      /* of Figure: a QuoPoint for each period that has been measured */
 } QuoShowSource;
 
 /* How the texts of a part are set. */
@@ -34,7 +36,8 @@ typedef struct
   QuoTime top; /* the first time that is drawn; rows fill their page from before @from */
   QuoPoint room;
   gboolean is_inside; /* otherwise it cannot be drawn */
-  double start;       /* of the rows of Sequence, below its names */
+  gboolean is_finished;
+  double start; /* of the rows of Sequence, below its names */
   QuoView view;
   QuoFigureRow *row; /* of Figure */
   QuoScene *scene;   /* of another view with lanes */
@@ -55,6 +58,7 @@ void quo_show_source_init (QuoShowSource *self, const QuoShowRequest *request);
 void quo_show_source_clear (QuoShowSource *self);
 QuoShowPart *
 quo_show_part_new (const QuoShowSource *source, QuoShowType type, QuoTime from, QuoTime to);
+void quo_show_part_finish (QuoShowPart *self);
 void quo_show_part_free (QuoShowPart *self);
 void quo_show_part_scroll (QuoShowPart *self, QuoTime top);
 double quo_show_part_edge (const QuoShowPart *self, QuoTime time);
@@ -63,7 +67,7 @@ double quo_show_part_edge (const QuoShowPart *self, QuoTime time);
 QuoScene *quo_show_part_draw (const QuoShowPart *self, const QuoShowCue *cue);
 
 /* rating.c */
-void quo_show_rating_add (QuoShowRating *self, const QuoShowPart *part, QuoTime time, guint told);
+void quo_show_rating_add (QuoShowRating *self, QuoShowPart *part, QuoTime time, guint told);
 gboolean quo_show_rating_keeps (const QuoShowRating *self, const QuoShowRating *smaller);
 void quo_show_rating_clear (QuoShowRating *self);
 

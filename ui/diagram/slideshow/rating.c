@@ -117,10 +117,12 @@ add_letters (QuoShowRating *self, const QuoShowPart *part, QuoScene *scene, QuoT
     }
 }
 
-/* Adds what @part shows at @time. For @told, see QuoShowCue. */
+/* Finishes @part, and adds what it shows at @time. For @told, see QuoShowCue. */
 void
-quo_show_rating_add (QuoShowRating *self, const QuoShowPart *part, QuoTime time, guint told)
+quo_show_rating_add (QuoShowRating *self, QuoShowPart *part, QuoTime time, guint told)
 {
+  quo_show_part_finish (part);
+
   const QuoShowRequest *request = &part->source->request;
   const QuoShowCue cue = { time, told, .shows_findings = TRUE };
   g_autoptr (QuoScene) scene = quo_show_part_draw (part, &cue);

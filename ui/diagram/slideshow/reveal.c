@@ -411,7 +411,7 @@ draw_state (const QuoShowPart *self, const QuoShowCue *cue)
 QuoScene *
 quo_show_part_draw (const QuoShowPart *self, const QuoShowCue *cue)
 {
-  g_assert (self->is_inside);
+  g_assert (self->is_finished);
 
   QuoScene *scene = (self->source->request.is_revealed ? draw_lanes : draw_state) (self, cue);
 
