@@ -573,6 +573,30 @@ test_growing_logs (void)
   check_written (&(Subject){ "logs", NULL, "network" }, PARTITION ("primary-backup"));
 }
 
+/* The deck tells only 50 of these steps. */
+static void
+test_untold_time (void)
+{
+  g_autoptr (GString) json = g_string_new ("{'quorate':1,'protocol':'vector-clocks','until':'7s',"
+                                           "'nodes':['A','B','C'],'script':[");
+
+  for (guint i = 0; i < 200; i++)
+    g_string_append_printf (json, "%s{'at':'%ums','do':'send','node':'%c','to':'%c'}",
+                            i > 0 ? "," : "", 20 + 30 * i, "ABC"[i % 3], "BCA"[i % 3]);
+  g_strdelimit (g_string_append (json, "]}")->str, "'", '"');
+
+  g_autoptr (QuoRun) run = fixture_run (json->str);
+  const char *const views[] = { "space-time", "figure" };
+
+  for (guint i = 0; i < G_N_ELEMENTS (views); i++)
+    {
+      g_autofree char *warning = NULL;
+      g_autoptr (GPtrArray) slides = deck_draw (run, views[i], 0, &warning);
+
+      g_assert_cmpfloat (measure_text (&(Case){ .slides = slides }), >=, 17.99);
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -600,5 +624,6 @@ main (int argc, char **argv)
   g_test_add_func ("/ui/diagram/slideshow/written/no-piece-precedes-its-arrow", test_crossed_bands);
   g_test_add_func ("/ui/diagram/slideshow/written/a-partition-waits-for-its-step", test_partition);
   g_test_add_func ("/ui/diagram/slideshow/written/cards-keep-their-size", test_growing_logs);
+  g_test_add_func ("/ui/diagram/slideshow/written/untold-time-shrinks-no-text", test_untold_time);
   return picture_run_tests ();
 }

@@ -99,8 +99,34 @@ find_longest (const Plan *self, QuoTime from, QuoTime limit, QuoShowPart **best)
     }
 }
 
+/* Returns the longest part that begins after @from and ends with @step, or NULL if none has all that
+ * the step tells of. A step that recalls its events has another page for those. */
+static QuoShowPart *
+skip_to_step (const Plan *self, QuoTime from, const QuoShowStep *step, const QuoShowTelling *told)
+{
+  QuoTrace *trace = self->source->trace;
+  QuoTime latest
+    = told != NULL && told->recalled == NULL ? CLAMP (told->first, from, step->time) : step->time;
+  guint32 low = quo_trace_find (trace, from), high = quo_trace_find (trace, latest - 1);
+  QuoShowPart *part = NULL;
+
+  if (!try_period (self, latest, step->time, G_MAXUINT, &part))
+    return NULL;
+  while (low < high)
+    {
+      QuoTime time = quo_trace_time (trace, low + (high - low) / 2);
+
+      if (try_period (self, time, step->time, G_MAXUINT, &part))
+        high = quo_trace_find (trace, time - 1);
+      else
+        low = quo_trace_find (trace, time);
+    }
+  return part;
+}
+
 /* Returns a part from @from that ends before step @nth, or NULL. The step ends there too if it has
- * told all by then. Otherwise it gets a step before it, which leaves it what it tells of. */
+ * told all by then. Otherwise it gets a step before it, which leaves it what it tells of. Once no
+ * more can be added, a deck skips the time that it does not tell of, instead of shrinking for it. */
 static QuoShowPart *
 divide_step (Plan *self, QuoTime from, guint nth)
 {
@@ -117,6 +143,11 @@ divide_step (Plan *self, QuoTime from, guint nth)
     {
       step->time = part->to;
       return part;
+    }
+  if (all != NULL && self->steps->len >= all->len + self->source->request.n_added_max)
+    {
+      quo_show_part_free (part);
+      return skip_to_step (self, from, step, told);
     }
   if (told != NULL && told->first <= part->to)
     find_longest (self, from, told->first, &part);
@@ -475,5 +506,11 @@ quo_show_layout_draw (QuoShowLayout *self, const QuoShowCue *cue)
 
   if (recalled != NULL && cue->time == quo_show_layout_time (self, cue->told))
     return quo_show_part_draw (recalled, cue);
-  return quo_show_part_draw (find_part (self->plan, cue->time), cue);
+
+  const QuoShowPart *part = find_part (self->plan, cue->time);
+  QuoShowCue own = *cue;
+
+  /* Motion waits at the start of a page for the time that is skipped. */
+  own.time = MAX (cue->time, part->from);
+  return quo_show_part_draw (part, &own);
 }

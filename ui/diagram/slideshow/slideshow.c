@@ -26,6 +26,9 @@
 #define TEXT_SIZE_WHOLE  14.0  /* of lanes that would otherwise need several pages */
 #define TEXT_SIZE_WARNED 15.99 /* smaller text gets a warning */
 
+/* The pages of sideways lanes that only the motion between two slides shows. */
+#define ADDED_PAGES_MAX 2
+
 /* In sizes of the smallest text. */
 #define ARROW_WIDTH 0.15
 
@@ -237,7 +240,7 @@ lay_out (QuoSlideshow *self, GCancellable *cancellable)
     .times = self->times,
     .events = events,
     .n_added_max
-    = klass == quo_diagram_class_find ("sequence") ? QUO_PICTURE_PAGES_MAX : 2 + self->times->len,
+    = klass == quo_diagram_class_find ("sequence") ? QUO_PICTURE_PAGES_MAX : ADDED_PAGES_MAX,
     .cancellable = cancellable,
   };
 
