@@ -50,6 +50,13 @@ if desktop_enabled
       benchmark ('starters', program, args: '--starters', env: test_env, timeout: bench_timeout)
     endif
   endforeach
+  benchmark (
+    'window-waits',
+    executable ('bench-window-waits', 'bench-window-waits.c', dependencies: [window_test_dep]),
+    args: files ('gossip100.quorate.json', 'raft9.quorate.json'),
+    env: test_env,
+    timeout: bench_timeout,
+  )
   bench_start = executable (
     'bench-start',
     'bench-start.c',
@@ -68,7 +75,7 @@ endif
 
 foreach name : ['answer', 'experiments', 'figure', 'files', 'grade', 'memory', 'mscgen', 'scaling',
                 'site', 'traces', 'what-if-bundled'] \
-               + (gif_dep.found () ? ['gif', 'slides', 'tasks'] : [])
+               + (gif_dep.found () ? ['gif', 'slides', 'tasks', 'waits'] : [])
   benchmark (
     name,
     find_program ('bench-' + name + '.py'),
