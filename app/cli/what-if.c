@@ -112,23 +112,12 @@ write_mark (JsonBuilder *json, QuoTrace *trace, const QuoWhatIfMark *mark)
 }
 
 static void
-write_counts (JsonBuilder *json, const char *key, const guint *counts, gboolean are_further)
+write_counts (JsonBuilder *json, const char *key, const guint *counts)
 {
   quo_cli_json_begin_object (json, key);
   for (QuoWhatIfFault fault = 0; fault < QUO_N_WHAT_IF_FAULTS; fault++)
-    if (quo_what_if_is_further (fault) == are_further)
-      quo_cli_json_int (json, quo_what_if_fault_ids[fault], counts[fault]);
+    quo_cli_json_int (json, quo_what_if_fault_ids[fault], counts[fault]);
   json_builder_end_object (json);
-}
-
-static void
-write_marks (JsonBuilder *json, QuoTrace *trace, const QuoWhatIf *result, gboolean are_further)
-{
-  quo_cli_json_begin_array (json, are_further ? "further-marks" : "marks");
-  quo_each (const QuoWhatIfMark, mark, result->marks)
-    if (quo_what_if_is_further (mark->lead->fault) == are_further)
-      write_mark (json, trace, mark);
-  json_builder_end_array (json);
 }
 
 static void
@@ -148,16 +137,17 @@ write_result (JsonBuilder *json, QuoTrace *trace, const QuoWhatIf *result)
   quo_cli_json_int (json, "from", result->from);
   quo_cli_json_int (json, "to", result->to);
   quo_cli_json_bool (json, "harmful", result->is_harmful);
-  write_counts (json, "tried", result->n_tried, FALSE);
-  write_counts (json, "possible", result->n_possible, FALSE);
-  quo_cli_json_int (json, "undecided", quo_what_if_add_up (result->n_undecided, FALSE));
+  write_counts (json, "tried", result->n_tried);
+  write_counts (json, "possible", result->n_possible);
+  quo_cli_json_int (json, "undecided",
+                    quo_what_if_add_up (result->n_undecided, FALSE)
+                      + quo_what_if_add_up (result->n_undecided, TRUE));
   write_nodes (json, "needed", trace, result->needed);
   write_nodes (json, "disruptive", trace, result->disruptive);
-  write_marks (json, trace, result, FALSE);
-  write_counts (json, "further-tried", result->n_tried, TRUE);
-  write_counts (json, "further-possible", result->n_possible, TRUE);
-  quo_cli_json_int (json, "further-undecided", quo_what_if_add_up (result->n_undecided, TRUE));
-  write_marks (json, trace, result, TRUE);
+  quo_cli_json_begin_array (json, "marks");
+  quo_each (const QuoWhatIfMark, mark, result->marks)
+    write_mark (json, trace, mark);
+  json_builder_end_array (json);
 }
 
 /* A refusal has no "marks", so that a script cannot mistake it for a run without any. */

@@ -26,7 +26,7 @@ def is_named(fact, name):
 
 def corrected(row, facts):
     for each, old, new in CORRECTIONS:
-        if each == row:
+        if is_named(row, each):
             facts = [new if is_named(fact, old) else fact for fact in facts]
     return [fact for fact in facts if fact != WITHDRAWN]
 
@@ -43,7 +43,8 @@ def keeps_its_outcome(name):
 
 def corrections_name_recorded_facts():
     for row, old, new in CORRECTIONS:
-        facts = (COMMANDS | OUTCOMES)[row]
+        facts = [fact for each, recorded in (COMMANDS | OUTCOMES).items() if is_named(each, row)
+                 for fact in recorded]
         assert old != new and any(is_named(fact, old) for fact in facts), (row, old)
 
 

@@ -13,8 +13,8 @@ import generator
 from answer_cases import load
 from command import cli, contains, run_claims
 from tap import same
-from what_if import (Json, after_repaired_fault, case, events, examine, prose, rows, run, save,
-                     starter, stretches)
+from what_if import (FURTHER_FAULTS, Json, after_repaired_fault, case, events, examine, prose,
+                     rows, run, save, starter, stretches)
 from what_if_oracle import MS, check_lead, check_scenario, conclude, with_fault
 
 CAVEAT = 'This goes beyond crashes and network faults.'
@@ -51,28 +51,28 @@ def a_wrong_clock_loses_a_deletion() -> None:
     """The deletion loses if the write has a later timestamp. Clients stamp them at 0.1 and 1 s."""
     scenario = case('healthy-delete')
     result = examine(scenario)['what-if']
-    same([result['marks'], list(result['tried']), list(result['possible'])],
-         [[], BASIC_FAULTS, BASIC_FAULTS])
-    same(stretches(result, 'further-marks'), [('skew', 's1', 0, 100 * MS, 'lost-write'),
-                                              ('skew', 's2', 0, 1000 * MS, 'lost-write')])
-    same([mark['action']['by'] for mark in result['further-marks']], ['3s', '-3s'])
-    for mark in result['further-marks']:
+    same([list(result['tried']), list(result['possible'])], 2 * [BASIC_FAULTS + FURTHER_FAULTS])
+    same([key for key in result if key.startswith('further')], [])
+    same(stretches(result), [('skew', 's1', 0, 100 * MS, 'lost-write'),
+                             ('skew', 's2', 0, 1000 * MS, 'lost-write')])
+    same([mark['action']['by'] for mark in result['marks']], ['3s', '-3s'])
+    for mark in result['marks']:
         check_lead(scenario, mark, False)
     text = prose('run', save(scenario), '--what-if')
     contains(text, 'If the clock of s1 jumped 3 s ahead at', 'If the clock of s2 jumped 3 s back',
              'No single crash or lost message would')
     same([text.count(CAVEAT), 'None of the faults' in text], [2, False])
     ranged = examine(scenario, '--from=50ms', '--to=500ms')['what-if']
-    same([(mark['from'], mark['to']) for mark in ranged['further-marks']],
+    same([(mark['from'], mark['to']) for mark in ranged['marks']],
          [(50 * MS, 100 * MS), (50 * MS, 500 * MS)])
 
 
 def a_lost_disk_makes_a_reused_replica_id_miscount() -> None:
     scenario, limits = case('healthy-counter'), ('--from=1.21s', '--to=1.3s')
     result = examine(scenario, *limits)['what-if']
-    (mark, *_), = rows(result, 'further-marks')
+    mark, = (row[0] for row in rows(result) if row[0]['fault'] in FURTHER_FAULTS)
     same([mark['fault'], mark['node'], mark['finding'], mark['row']],
-         ['lose-disk', 'pod1', 'wrong-value', len(rows(result)) + 1])
+         ['lose-disk', 'pod1', 'wrong-value', len(rows(result))])
     check_lead(scenario, mark, False)
     text = prose('run', save(scenario), '--what-if', *limits)
     assert re.search(r'If pod1 lost its disk at \S+ s, and restarted 1 s later, the run would go '
@@ -81,7 +81,7 @@ def a_lost_disk_makes_a_reused_replica_id_miscount() -> None:
     # Here a restart of the same node does the same harm, but in another row.
     result = examine(scenario, '--from=1210600us', '--to=1210900us')['what-if']
     same([(mark['row'], mark['fault'], mark['node'], mark['finding'])
-          for mark in result['marks'] + result['further-marks']],
+          for mark in result['marks']],
          [(1, 'restart', 'pod1', 'wrong-value'), (2, 'lose-disk', 'pod1', 'wrong-value')])
 
 
@@ -89,8 +89,8 @@ def only_what_a_protocol_uses_is_tried() -> None:
     for name, tried in [('bully', []), ('paxos', ['lose-disk']), ('vector-clocks', ['skew']),
                         ('causal-store', ['lose-disk', 'skew']),
                         ('quorum-store', ['lose-disk', 'skew'])]:
-        counts = examine(starter(name), '--to=1ms')['what-if']['further-tried']
-        same((name, [fault for fault, n in counts.items() if n]), (name, tried))
+        counts = examine(starter(name), '--to=1ms')['what-if']['tried']
+        same((name, [fault for fault in FURTHER_FAULTS if counts[fault]]), (name, tried))
 
 
 def an_export_says_which_rows_go_beyond() -> None:
@@ -193,8 +193,7 @@ def a_server_that_rejoins_deposes_the_leader_without_pre_vote() -> None:
 def rows_that_differ_only_by_node_are_joined() -> None:
     scenario, limits = {**case('direct-mail'), 'nodes': 9}, ('--from=1s', '--to=1.1s')
     result = examine(scenario, *limits)['what-if']
-    same([[(mark['fault'], mark['node']) for mark in row]
-          for row in rows(result) + rows(result, 'further-marks')],
+    same([[(mark['fault'], mark['node']) for mark in row] for row in rows(result)],
          [[('restart', f'n{i}') for i in range(2, 10)],
           [('lose-disk', f'n{i}') for i in range(1, 10)]])
     short, long = (prose('run', save(scenario), '--what-if', *limits, *more)
@@ -209,7 +208,7 @@ def rows_that_differ_only_by_node_are_joined() -> None:
 
 
 def a_title_begins_with_the_name_of_its_invariant() -> None:
-    same({mark['title'] for mark in examine(starter('lease-lock'))['what-if']['further-marks']
+    same({mark['title'] for mark in examine(starter('lease-lock'))['what-if']['marks']
           if mark.get('finding') == 'invariant'}, {'“increasing tokens” is violated'})
 
 

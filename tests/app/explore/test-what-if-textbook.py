@@ -8,8 +8,8 @@ from collections.abc import Callable
 
 from command import contains, run_claims
 from tap import full_only, same
-from what_if import (Json, after_repaired_fault, case, events, examine, load, prose, rows, run,
-                     save, starter, stretches)
+from what_if import (Json, after_repaired_fault, basic, case, events, examine, load, prose, rows,
+                     run, save, starter, stretches)
 
 Beginning = Callable[[Json], Json]
 
@@ -51,8 +51,9 @@ def a_crash_mark_hides_no_isolation(begin: Beginning) -> None:
 
 
 def a_pause_harms_only_the_lock_without_fencing(begin: Beginning) -> None:
-    same(rows(examine(begin(case('fenced')))['what-if']), [])
-    marks = [mark for row in rows(examine(begin(case('unfenced')))['what-if']) for mark in row]
+    same(rows(basic(examine(begin(case('fenced')))['what-if'])), [])
+    result = basic(examine(begin(case('unfenced')))['what-if'])
+    marks = [mark for row in rows(result) for mark in row]
     same({(mark['fault'], mark['node']) for mark in marks}, {('pause', 'w1')})
     assert any('no-lost-update' in mark['title'] for mark in marks), marks
     # Without the server or the storage, the workers just wait, which needs no mark.
@@ -62,7 +63,7 @@ def a_pause_harms_only_the_lock_without_fencing(begin: Beginning) -> None:
 
 
 def a_stale_cache_loses_no_write(begin: Beginning) -> None:
-    same({row[0]['title'] for row in rows(examine(begin(case('cache')))['what-if'])},
+    same({row[0]['title'] for row in rows(basic(examine(begin(case('cache')))['what-if']))},
          {'Stale read'})
 
 
@@ -82,7 +83,7 @@ def only_quorums_that_need_not_overlap_go_wrong(begin: Beginning) -> None:
     for reads, writes in itertools.product((1, 2, 3), repeat=2):
         scenario = begin(starter('quorum-store', read_quorum=reads, write_quorum=writes))
         del scenario['network']['links']
-        marks = examine(scenario)['what-if']['marks']
+        marks = basic(examine(scenario)['what-if'])['marks']
         same((reads, writes, any(mark['outcome'] == 'wrong' for mark in marks)),
              (reads, writes, reads + writes <= 3))
         # With W = 1, a crash can strand the only copy of a write, whatever R is.
@@ -101,7 +102,7 @@ def raft_has_no_marks_and_is_not_called_safe(begin: Beginning) -> None:
 
 def correct_paxos_has_no_marks(begin: Beginning) -> None:
     for name in 'paxos', 'multi-paxos':
-        same((name, rows(examine(begin(starter(name)))['what-if'])), (name, []))
+        same((name, rows(basic(examine(begin(starter(name)))['what-if']))), (name, []))
 
 
 def a_long_run_gets_a_partial_map_that_says_so(begin: Beginning) -> None:

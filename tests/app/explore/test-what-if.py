@@ -65,7 +65,7 @@ def a_printed_action_can_be_pasted() -> None:
     text = cli('run', save(scenario), '--what-if').out
     printed = re.findall(r'to the script(?:, and set “until” to (\S+))?:\n +(.*)', text)
     result = examine(scenario)['what-if']
-    leads = [row[0] for row in rows(result) + rows(result, 'further-marks')]
+    leads = [row[0] for row in rows(result)]
     same(len(printed), len(leads))
     assert len(leads) > 1, text
     for (until, action), lead in zip(printed, leads):

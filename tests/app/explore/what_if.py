@@ -9,6 +9,7 @@ from command import DATA, cli
 
 Json = dict[str, Any]
 CASES = Path(__file__).resolve().parent.parent / 'cases'
+FURTHER_FAULTS = ['lose-disk', 'skew']
 
 
 def load(path: str) -> Json:
@@ -43,19 +44,25 @@ def events(scenario: Json, kind: str, message: str) -> list[Json]:
             if event['kind'] == kind]
 
 
-def stretches(result: Json, group: str = 'marks') -> list[tuple[Any, ...]]:
+def basic(result: Json) -> Json:
+    """Returns the result with only the marks of crashes, pauses and network faults."""
+    return {**result,
+            'marks': [mark for mark in result['marks'] if mark['fault'] not in FURTHER_FAULTS]}
+
+
+def stretches(result: Json) -> list[tuple[Any, ...]]:
     return [tuple(mark.get(key) for key in ('fault', 'node', 'from', 'to', 'finding'))
-            for mark in result[group]]
+            for mark in result['marks']]
 
 
 def case(name: str) -> Json:
     return json.loads((CASES / f'{name}.quorate.json').read_bytes())
 
 
-def rows(result: Json, group: str = 'marks') -> list[list[Json]]:
+def rows(result: Json) -> list[list[Json]]:
     """Returns the marks of each row of the list. The first one leads its row."""
-    numbers = sorted({mark['row'] for mark in result[group] if 'row' in mark})
-    return [[mark for mark in result[group] if mark.get('row') == n] for n in numbers]
+    numbers = sorted({mark['row'] for mark in result['marks'] if 'row' in mark})
+    return [[mark for mark in result['marks'] if mark.get('row') == n] for n in numbers]
 
 
 def after_repaired_fault(scenario: Json) -> Json:

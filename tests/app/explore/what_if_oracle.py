@@ -6,7 +6,7 @@ import re
 from collections import Counter
 from typing import Any
 
-from what_if import Json, examine, prose, rows, run, save
+from what_if import FURTHER_FAULTS, Json, examine, prose, rows, run, save
 
 MS = 10**6
 OMITTED = re.compile('crashed|down|paused|isolated|cut|dropped|delayed|held|duplicated|degraded'
@@ -87,7 +87,7 @@ def check_ends(scenario: Json, mark: Json, until: int, tally: Counter[str]) -> N
 
 def try_random_instants(scenario: Json, result: Json, dice: random.Random,
                         tally: Counter[str]) -> None:
-    marks = [mark for mark in result['marks'] + result['further-marks'] if 'node' in mark]
+    marks = [mark for mark in result['marks'] if 'node' in mark]
     own = set()
     if result['harmful'] and marks:
         own = bad_findings(run({**scenario, 'until': f'{marks[0]["until"]}ns'}))
@@ -164,8 +164,8 @@ def seek_further_harm(scenario: Json, report: Json, nodes: list[str], dice: rand
     for _ in range(RANDOM_FURTHER_FAULTS):
         fault = dice.choice(faults)
         # Without a disk, losing it is a restart.
-        is_restart = fault['do'] == 'lose-disk' and not result['further-possible']['lose-disk']
-        marks = [mark for mark in result['further-marks'] if mark['fault'] == fault['do']
+        is_restart = fault['do'] == 'lose-disk' and not result['possible']['lose-disk']
+        marks = [mark for mark in result['marks'] if mark['fault'] == fault['do']
                  and mark['action'].get('by', '').startswith('-')
                  == fault.get('by', '').startswith('-')]
         instant = draw_unmarked_instant(report, nodes, marks, dice)
@@ -184,8 +184,8 @@ def check_scenario(scenario: Json, tally: Counter[str]) -> None:
     assert 'refused' not in result, result
     tally.update(scenarios=1, rows=len(rows(result)), marks=len(result['marks']),
                  undecided=result['undecided'], workloads=not is_finite(scenario))
-    tally['further rows'] += len(rows(result, 'further-marks'))
-    for row in rows(result) + rows(result, 'further-marks'):
+    tally['further rows'] += sum(row[0]['fault'] in FURTHER_FAULTS for row in rows(result))
+    for row in rows(result):
         check_lead(scenario, row[0], result['harmful'])
         if row[-1].get('node') != row[0].get('node'):
             last = next(mark for mark in row if mark['node'] == row[-1]['node'])
@@ -193,7 +193,8 @@ def check_scenario(scenario: Json, tally: Counter[str]) -> None:
             check_lead(scenario, last, result['harmful'])
     try_random_instants(scenario, result, dice, tally)
     # The other claims are about a map that has tried everything, and has left out no harm.
-    if result['harmful'] or result['tried'] != result['possible'] or not is_finite(scenario):
+    untried = {fault for fault, n in result['possible'].items() if result['tried'][fault] != n}
+    if result['harmful'] or untried.difference(FURTHER_FAULTS) or not is_finite(scenario):
         return
     tally['complete'] += 1
     for mark in result['marks']:
@@ -214,7 +215,7 @@ def check_scenario(scenario: Json, tally: Counter[str]) -> None:
             found -= harms(early) - {'wrong'}
         assert not found, (action, found)
         tally['faults outside marks'] += 1
-    if result['further-tried'] == result['further-possible']:
+    if not untried:
         seek_further_harm(scenario, report, nodes, dice, tally)
 
 
