@@ -37,9 +37,8 @@ write_answer (const QuoExerciseAnswer *answer, JsonBuilder *json)
 }
 
 static void
-write_json (const QuoTypedExercise *exercise, const char *name, JsonBuilder *json)
+write_json (const QuoTypedExercise *exercise, JsonBuilder *json)
 {
-  quo_cli_json_text (json, "file", name);
   quo_cli_json_begin_object (json, "exercise");
   quo_cli_json_text (json, "kind", exercise->kind->id);
   if (exercise->question != NULL)
@@ -82,7 +81,7 @@ quo_cli_report_answers (const QuoTypedExercise *exercise, const char *name, cons
                                       [QUO_VERDICT_UNDECIDED] = QUO_EXIT_CUT_SHORT };
 
   if (report->json != NULL)
-    write_json (exercise, name, report->json);
+    write_json (exercise, report->json);
   else if (report->junit != NULL)
     {
       quo_each_pointer (const QuoExerciseAnswer, answer, exercise->answers)

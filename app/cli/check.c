@@ -167,11 +167,9 @@ print_text (QuoRun                   *run,
 static void
 write_json (JsonBuilder *builder,
             QuoRun      *run,
-            const char  *name,
             GPtrArray   *verdicts,
             const Options *options)
 {
-  quo_cli_json_text (builder, "file", name);
   quo_cli_json_int (builder, "n-operations", quo_history_operations (quo_run_history (run))->n);
   quo_cli_json_begin_array (builder, "models");
   for (guint i = 0; i < verdicts->len; i++)
@@ -330,7 +328,7 @@ check_run (QuoRun          *run,
   if (workload != NULL)
     quo_cli_report_workload (report, workload, workload_decides);
   if (report->json != NULL)
-    write_json (report->json, run, name, verdicts, options);
+    write_json (report->json, run, verdicts, options);
   else if (report->junit != NULL)
     for (guint i = 0; i < n_deciding; i++)
       add_case (report->junit, verdict_of (verdicts, i), options->run);
@@ -394,10 +392,7 @@ check_runs (QuoRun          *first,
   guint n_runs = quo_cli_n_runs (first), n_violated = 0, n_undecided = 0;
 
   if (report->json != NULL)
-    {
-      quo_cli_json_text (report->json, "file", name);
-      quo_cli_json_begin_array (report->json, "runs");
-    }
+    quo_cli_json_begin_array (report->json, "runs");
   for (options->run = 1; options->run <= n_runs; options->run++)
     {
       g_autoptr (QuoRun) run = quo_cli_read_run (first, options->run, error);
@@ -411,7 +406,7 @@ check_runs (QuoRun          *first,
           json_builder_begin_object (report->json);
           quo_cli_json_int (report->json, "run", options->run);
         }
-      status = check_whole_run (run, report->json != NULL ? name : label, report, options);
+      status = check_whole_run (run, label, report, options);
       n_violated += status == QUO_EXIT_UNEXPECTED;
       n_undecided += status == QUO_EXIT_CUT_SHORT;
       if (report->json != NULL)

@@ -452,7 +452,7 @@ run_says_which_limit_it_reached (void)
   g_assert_nonnull (strstr (memory.err, "the limit of 4MiB of memory"));
   call (&json, "run", path, "--set=/limits={\"events\": 20}", "--format=json", NULL);
   g_assert_cmpint (json.status, ==, 4);
-  g_assert_nonnull (strstr (json.out, "\"cut-short\" : true"));
+  g_assert_nonnull (strstr (json.out, "\"status-id\" : \"event-limit\""));
   call (&failed, "run", path, "--set=/limits={\"events\": 20}",
         "--set=/expect=[{\"node\": \"A\", \"field\": \"term\", \"is\": 99, \"at\": \"1ms\"}]",
         NULL);

@@ -203,11 +203,11 @@ def compare(kind, model):
     assert len(reports) == len(expected) and set(expected.values()) >= {'holds', 'violated'}
     for report in reports:
         # A bank history that keeps its total is never refuted.
-        allowed = [expected[report['file']]]
+        allowed = [expected[report['path']]]
         if kind == 'bank' and allowed == ['violated']:
             allowed.append('undecided')
         assert report['models'][0]['verdict'] in allowed, \
-            f'seed {SEED}, {kind}, {model}: {report}\n{Path(report["file"]).read_text()}'
+            f'seed {SEED}, {kind}, {model}: {report}\n{Path(report["path"]).read_text()}'
 
 
 def operations_are_linearizable_as_defined():

@@ -272,7 +272,7 @@ def compare_with_definition(checker, generate, judge):
                   status=(3, 4)).json['files']
     assert {'holds', 'violated'} <= {report['workload-check']['verdict'] for report in reports}
     for report in reports:
-        events = histories[report['file']]
+        events = histories[report['path']]
         for key, expected in judge(list(paired(events))).items():
             same((events, key, report['workload-check'][key]), (events, key, expected))
 

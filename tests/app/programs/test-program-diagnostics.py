@@ -300,7 +300,7 @@ def flooding_25_nodes_is_no_storm():
     # The run ends before the duplicates arrive, which saves time.
     report = json.loads(call(CLI, 'run', scenario('broadcast', 25, 400, '290ms', '150ms'), '-f',
                              'json', '--program', *PYTHON, NODE, 'none'))
-    assert report['counts']['send'] > 25_000 and not report['cut-short'], report
+    assert report['counts']['send'] > 25_000 and report['status-id'] == 'end', report
 
 
 def unavailable():

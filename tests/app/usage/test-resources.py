@@ -53,7 +53,7 @@ def results_count_towards_the_limit(command):
 
 
 def higher_limit_admits_the_results():
-    same(cli('run', many_replicas('256MiB'), '-fjson').json['cut-short'], False)
+    same(cli('run', many_replicas('256MiB'), '-fjson').json['status-id'], 'end')
 
 
 def each_file_has_its_own_limit():
