@@ -125,11 +125,14 @@ def monitor_accepts_the_violations_that_run_accepts():
     generator.check(holds, 21)
 
 
-def staleness_is_reported_with_every_read():
+def only_measures_with_samples_are_reported():
     def holds(case):
         measures = cli('run', case.path, '-fjson', status=ANY).json['measures']
-        assert 'read-latency' not in measures or 'read-staleness' in measures
+        assert all(each['count'] > 0 for each in measures.values()), measures
     generator.check(holds, 21)
+    # The reads of siblings have no known age.
+    measures = cli('run', 'start/multi-value-register', '-fjson').json['measures']
+    same(['read-latency' in measures, 'read-staleness' in measures], [True, False])
     for name in ('swim-crash', 'phi-accrual'):
         measures = cli('run', name, '-fjson').json['measures']
         same((measures['read-staleness']['count'], measures['read-staleness']['max']),
@@ -256,7 +259,7 @@ sys.exit(run_claims('/app/outcomes', [
     expected_violation_is_listed_without_failing,
     expected_violation_hides_no_other,
     monitor_accepts_the_violations_that_run_accepts,
-    staleness_is_reported_with_every_read,
+    only_measures_with_samples_are_reported,
     slow_clock_loses_its_write_only_if_raw,
     *((wall_clocks_follow_their_definitions, seed) for seed in generator.seeds(9, 90)),
     lost_write_is_drawn_although_the_model_holds,
