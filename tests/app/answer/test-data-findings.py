@@ -244,13 +244,14 @@ def confirm_clocks(run):
             latest[node] = {event['event'], *latest.get(node, ()), *received}
             pasts[event['event']] = latest[node]
     pairs = {(a, b) for a, b in itertools.combinations(pasts, 2) if a not in pasts[b]}
-    finding = run.findings.get('concurrent', {'count': 0})
-    tap.same(finding['count'], len(pairs))
+    finding = run.findings.get('concurrent', {'count': 0, 'evidence': []})
     writes = {event['event'] for event in run.select('note', 'writes ')}
+    has_only_siblings = 'siblings' in run.findings and not finding['evidence']
+    tap.same(finding['count'], 0 if has_only_siblings else len(pairs))
     if pairs and not finding['evidence']:
         # In a run with writes, the only examples are two writes or two local events.
         assert writes and not any(set(pair) <= writes for pair in pairs)
-        tap.same(finding['text'] == 'No two writes are concurrent', 'siblings' not in run.findings)
+        tap.same(finding.get('text'), None if has_only_siblings else 'No two writes are concurrent')
     elif pairs:
         assert (*finding['evidence'], finding['event']) in pairs
         of_writes = {*finding['evidence'], finding['event']} <= writes

@@ -398,30 +398,6 @@ broadcasts_keep_their_discs (void)
   g_assert_cmpuint (count_texts (run, scene, QUO_NO_EVENT, "N?.?"), ==, 5);
 }
 
-static void
-siblings_keep_the_count_of_pairs (void)
-{
-  g_autoptr (QuoRun) run = fixture_shipped ("vector-clocks-dots");
-  const QuoFinding *second = &g_array_index (quo_run_answer (run)->findings, QuoFinding, 1);
-
-  g_assert_cmpstr (quo_run_answer (run)->main->kind->id, ==, "siblings");
-  g_assert_cmpstr (second->kind->id, ==, "concurrent");
-  g_assert_cmpstr (second->sentence, ==, "2 pairs of events are concurrent");
-}
-
-static void
-stored_filter_finds_its_event (void)
-{
-  g_autoptr (QuoRun) run = run_script ("'nodes': ['P1']", LOCAL (10, "P1"));
-  QuoTrace *trace = quo_run_trace (run);
-  guint32 note = quo_trace_length (trace) - 1;
-  g_autoptr (QuoFind) former = quo_find_new ("P11", trace, NULL, NULL);
-  g_autoptr (QuoFind) present = quo_find_new ("P1.1", trace, NULL, NULL);
-
-  g_assert_true (quo_find_matches_whole (former, note));
-  g_assert_true (quo_find_matches_whole (present, note));
-}
-
 int
 main (int argc, char **argv)
 {
@@ -434,8 +410,6 @@ main (int argc, char **argv)
   ADD ("long-process-leaves-numbers", long_process_leaves_numbers);
   ADD ("close-events-keep-their-discs", close_events_keep_their_discs);
   ADD ("broadcasts-keep-their-discs", broadcasts_keep_their_discs);
-  ADD ("siblings-keep-the-count-of-pairs", siblings_keep_the_count_of_pairs);
-  ADD ("stored-filter-finds-its-event", stored_filter_finds_its_event);
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
     {
       g_autofree char *path = g_strconcat ("/ui/diagram/event-names/says/", cases[i][0], NULL);

@@ -250,19 +250,6 @@ add_pair (QuoSurvey *self, EventPair pair)
                           finding->sentence, (double) n);
 }
 
-/* Blind writes conflict even if one happened before the other. Their siblings then lead the answer. */
-static void
-add_count (QuoSurvey *self, guint32 event)
-{
-  static const QuoFindingKind detail = { "concurrent", QUO_CLASS_DETAIL };
-  QuoFinding *finding = add_finding (self, &detail, event);
-
-  quo_finding_describe (finding, _ ("Concurrent events"),
-                        ngettext ("%.0f pair of events is concurrent",
-                                  "%.0f pairs of events are concurrent", (gulong) finding->count),
-                        (double) finding->count);
-}
-
 /* In a run with writes, messages carry versions, and those of two concurrent sends or receipts may
  * well be ordered. Only two writes, or two local events, can therefore be the example. */
 static void
@@ -273,9 +260,8 @@ add_concurrency_of_writes (QuoSurvey *self, guint32 first_write, gboolean has_si
   if (find_concurrent_notes (self, QUO_MEANS_WRITTEN, &pair)
       || find_concurrent_notes (self, QUO_MEANS_LOCAL_EVENT, &pair))
     add_pair (self, pair);
-  else if (has_siblings)
-    add_count (self, first_write);
-  else
+  /* Blind writes conflict, and leave siblings, even if one happened before the other. */
+  else if (!has_siblings)
     quo_finding_describe (add_finding (self, &quo_kind_concurrent, first_write),
                           _ ("No concurrent writes"), "%s", _ ("No two writes are concurrent"));
 }
