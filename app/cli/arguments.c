@@ -49,8 +49,7 @@ add_word (GPtrArray *words, GStringChunk *strings, const GOptionEntry *entries, 
   const char *letter = word[0] == '-' ? skip_flags (entries, word + 1) : "";
   gboolean takes_value = *letter != '\0' && find_short (entries, *letter) != NULL;
 
-  /* GOption reads "-me MODEL" as "-e -m MODEL", and scripts may rely on that. */
-  if (takes_value && *skip_flags (entries, letter + 1) != '\0')
+  if (takes_value && letter[1] != '\0')
     {
       gssize length = letter + 1 - word;
 

@@ -209,9 +209,9 @@ def scenario_options_are_refused_for_other_input():
 
 def short_options_take_attached_values():
     expected = cli('check', 'bound.json', '-e', '-m', 'causal', '-f', 'json').out
-    for words in (['-e', '-mcausal', '-fjson'], ['-emcausal', '--format=json'],
-                  ['-me', 'causal', '-fjson']):
+    for words in (['-e', '-mcausal', '-fjson'], ['-emcausal', '--format=json']):
         same(cli('check', 'bound.json', *words).out, expected)
+    contains(cli('check', 'bound.json', '-me', status=2).err, '“e”')
     sweep = ['sweep', 'plain.json', *READERS['sweep']]
     same(cli(*sweep, '-j1').out, cli(*sweep, '-j', '1').out)
     cli(*sweep, '-j0', status=2)
