@@ -165,31 +165,6 @@ quo_site_write_page (const char *path, const GString *html, GError **error)
   return FALSE;
 }
 
-/* Removes the temporary files of an interrupted export by 0.3.0, which end in six random letters
- * and digits. One without a seal could be the user's, and is only reported. */
-void
-quo_site_tidy (const char *folder, GStrvBuilder *warnings)
-{
-  g_autoptr (GDir) dir = g_dir_open (folder, 0, NULL);
-
-  for (const char *file; dir != NULL && (file = g_dir_read_name (dir)) != NULL;)
-    {
-      if (!g_regex_match_simple ("\\.html\\.(?=.*[A-Z])(?=.*[0-9])[A-Z0-9]{6}\\z", file,
-                                 G_REGEX_RAW, 0))
-        continue;
-
-      g_autofree char *path = g_build_filename (folder, file, NULL);
-      g_autofree char *name = g_strndup (file, strlen (file) - strlen (".html.XXXXXX"));
-      g_autofree char *html = quo_site_read_page (path, name);
-      g_autofree char *shown = g_filename_display_name (path);
-      g_autofree char *warning
-        = g_strdup_printf (_ ("“%s” may be left from an interrupted export"), shown);
-
-      if (html == NULL || g_unlink (path) != 0)
-        g_strv_builder_add (warnings, warning);
-    }
-}
-
 /* Returns @stem, with a number if that is in @taken, and adds it there. */
 static char *
 take_name (GHashTable *taken, const char *stem)

@@ -11,6 +11,5 @@ char **quo_site_name_pages (QuoCourse *course, const char *folder);
 void quo_site_seal (GString *html, const char *name, const QuoCourseEntry *lesson);
 char *quo_site_read_page (const char *path, const char *name);
 gboolean quo_site_write_page (const char *path, const GString *html, GError **error);
-void quo_site_tidy (const char *folder, GStrvBuilder *warnings);
 
 G_END_DECLS

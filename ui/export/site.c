@@ -295,7 +295,6 @@ write_pages (Site *self, GError **error)
       fail_to_write (self->request->path, g_strerror (errno), error);
       return NULL;
     }
-  quo_site_tidy (self->request->path, self->omissions);
   for (guint i = 0; i <= self->n; i++)
     {
       const Page *page = &self->pages[i];

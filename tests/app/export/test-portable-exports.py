@@ -230,14 +230,14 @@ def a_checked_out_site_is_replaced_with_its_permissions():
     tap.same({page.stat().st_mode & 0o777 for page in before}, {0o640})
 
 
-def only_temporary_pages_are_removed():
+def copies_of_pages_are_kept():
     export_site('left', write('one.json'))
     for suffix in 'K7QZD2', 'BACKUP', '240101':
         shutil.copy('left/one.html', f'left/one.html.{suffix}')
     Path('left/one.html.DRAFT1').write_text('mine')
-    contains(export_site('left', 'one.json').err, 'DRAFT1')
+    tap.same(export_site('left', 'one.json').err, '')
     tap.same({path.suffix for path in Path('left').iterdir()},
-             {'.html', '.BACKUP', '.240101', '.DRAFT1'})
+             {'.html', '.K7QZD2', '.BACKUP', '.240101', '.DRAFT1'})
 
 
 def a_course_is_recognized_as_by_validate():
@@ -263,6 +263,6 @@ sys.exit(run_claims('/app/portable-exports', [
     a_lesson_keeps_its_address,
     pages_without_a_mark_keep_their_addresses,
     a_checked_out_site_is_replaced_with_its_permissions,
-    only_temporary_pages_are_removed,
+    copies_of_pages_are_kept,
     a_course_is_recognized_as_by_validate,
 ]))
