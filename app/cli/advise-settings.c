@@ -124,17 +124,17 @@ kind_json (JsonBuilder        *builder,
   json_builder_end_object (builder);
 }
 
-/* Prints the kind of data @name, or all for NULL. @rehearsals may be NULL. */
+/* Prints the kind of data with the index @only, or all for -1. @rehearsals may be NULL. */
 QuoExit
 quo_advise_strategy (QuoStrategy         *strategy,
                      const QuoDatabases  *databases,
-                     const char          *name,
+                     int                  only,
                      const QuoRehearsals *rehearsals,
                      gboolean             is_json)
 {
   g_autoptr (JsonBuilder) builder = json_builder_new ();
   g_autoptr (GHashTable) printed = g_hash_table_new (NULL, NULL);
-  guint n = name != NULL ? 1 : quo_strategy_n_kinds (strategy);
+  guint n = only >= 0 ? 1 : quo_strategy_n_kinds (strategy);
   g_autofree QuoAdviseEntry *entries = g_new0 (QuoAdviseEntry, n);
   g_autoptr (GError) error = NULL;
 
@@ -158,13 +158,9 @@ quo_advise_strategy (QuoStrategy         *strategy,
       const QuoRehearsal *rehearsal = NULL;
       const QuoDatabase *database;
       QuoAdvice advice = { 0 };
-      QuoDataKind kind;
+      QuoDataKind kind = *quo_strategy_kind (strategy, only >= 0 ? (guint) only : i);
       QuoNeed need;
 
-      if (name != NULL)
-        quo_strategy_look_up (strategy, name, &kind);
-      else
-        kind = *quo_strategy_kind (strategy, i);
       database = quo_strategy_find_database (strategy, &kind, databases, &error);
       if (error != NULL)
         return quo_cli_fail (error);

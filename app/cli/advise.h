@@ -28,7 +28,7 @@ void    quo_advise_browse        (const QuoDatabases  *databases,
                                   gboolean             is_json);
 QuoExit quo_advise_strategy      (QuoStrategy         *strategy,
                                   const QuoDatabases  *databases,
-                                  const char          *kind,
+                                  int                  only,
                                   const QuoRehearsals *rehearsals,
                                   gboolean             is_json);
 void    quo_advise_summary       (const QuoAdviseEntry *entries,

@@ -497,10 +497,19 @@ are_alike (const char *name,
   return folded[0] != '\0' && g_str_equal (folded, other_folded);
 }
 
-/* An exact name wins. Any other spelling must fit exactly one kind. */
-static int
-find_kind (QuoStrategy *self,
-           const char  *name)
+/**
+ * quo_strategy_look_up:
+ * @self: a strategy
+ * @name: a name or an alias
+ *
+ * An exact name wins. Any other spelling must fit exactly one kind, regardless of case and
+ * separators.
+ *
+ * Returns: the index of the kind, or -1 if it is unknown
+ */
+int
+quo_strategy_look_up (QuoStrategy *self,
+                      const char  *name)
 {
   int found = -1, n_found = 0;
 
@@ -522,39 +531,6 @@ find_kind (QuoStrategy *self,
     }
 
   return n_found == 1 ? found : -1;
-}
-
-/**
- * quo_strategy_look_up:
- * @self: a strategy
- * @name: a kind of data, perhaps unknown; as long-lived as @ret_kind
- * @ret_kind: (out): what is known of it; an unknown kind gets the strongest model and
- *   is not decided
- *
- * Names and aliases match regardless of case and separators.
- *
- * Returns: the index of the kind, or -1 if it is unknown
- */
-int
-quo_strategy_look_up (QuoStrategy *self,
-                      const char  *name,
-                      QuoDataKind *ret_kind)
-{
-  int nth;
-
-  g_return_val_if_fail (self != NULL && name != NULL && ret_kind != NULL, -1);
-
-  nth = find_kind (self, name);
-  if (nth >= 0)
-    {
-      *ret_kind = *quo_strategy_kind (self, (guint) nth);
-      return nth;
-    }
-  *ret_kind = (QuoDataKind) { .name = name };
-  quo_answers_init (&ret_kind->answers);
-  decide (ret_kind);
-
-  return -1;
 }
 
 static QuoStrategy *

@@ -48,8 +48,7 @@ guint              quo_strategy_n_kinds       (QuoStrategy        *self);
 const QuoDataKind *quo_strategy_kind          (QuoStrategy        *self,
                                                guint               nth);
 int                quo_strategy_look_up       (QuoStrategy        *self,
-                                               const char         *name,
-                                               QuoDataKind        *ret_kind);
+                                               const char         *name);
 const QuoDatabase *quo_strategy_find_database (QuoStrategy        *self,
                                                const QuoDataKind  *kind,
                                                const QuoDatabases *databases,

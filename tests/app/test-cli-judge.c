@@ -192,14 +192,14 @@ advice_does_not_simulate_a_substitute (void)
 }
 
 static void
-advice_on_unknown_data_is_the_strongest_and_says_so (void)
+advice_refuses_unknown_data (void)
 {
   g_auto (Result) r = { 0 };
 
   call (&r, "advise", "e-commerce", "--data", "Coupons", NULL);
-  g_assert_cmpint (r.status, ==, 0);
-  g_assert_nonnull (strstr (r.out, "Coupons: Strict serializable"));
-  g_assert_nonnull (strstr (r.out, "No requirements are specified"));
+  g_assert_cmpint (r.status, ==, 2);
+  g_assert_nonnull (strstr (r.err, "unknown data set “Coupons”"));
+  g_assert_cmpstr (r.out, ==, "");
 }
 
 static void
@@ -250,8 +250,7 @@ main (int    argc,
     { "monitor-accepts-what-has-no-replicas", monitor_accepts_what_has_no_replicas },
     { "check-writes-what-it-reads", check_writes_what_it_reads },
     { "advise/says-what-a-database-cannot-do", advice_says_what_a_database_cannot_do },
-    { "advise/unknown-data-gets-the-strongest-model",
-      advice_on_unknown_data_is_the_strongest_and_says_so },
+    { "advise/unknown-data-is-refused", advice_refuses_unknown_data },
     { "advise/reaches-every-setting", advice_reaches_every_setting },
     { "advise/does-not-simulate-a-substitute", advice_does_not_simulate_a_substitute },
     { "advise/unknown-answers-are-refused", advice_refuses_unknown_answers },

@@ -155,7 +155,8 @@ def unknown_or_ambiguous_data_lists_the_known_names():
         same(cli('advise', 's.strategy.json', '--data', name, '-fjson').json['data'][0]['model'],
              model)
     for name in 'LOGIN', 'log', '_':
-        contains(cli('advise', 's.strategy.json', '--data', name).err, 'Größe, log-in, login')
+        contains(cli('advise', 's.strategy.json', '--data', name, status=2).err,
+                 'Größe, log-in, login')
 
 
 if __name__ == '__main__':

@@ -343,11 +343,12 @@ def advise_takes_seed_and_set():
     contains(cli('advise', 'bank', '--seed=1', status=2).err, 'requires --run')
 
 
-def advise_warns_of_a_replaced_answer():
+def advise_refuses_a_second_answer():
     rest = ('one-by-one', 'any-order', 'may-stop', 'no-limit', '--database=postgresql')
     for form in ('-ftext', '-fjson'):
-        run = cli('advise', 'fresh', 'may-be-old', *rest, form)
-        contains(run.err, '“fresh” is ignored', '“stale-ok”')
+        refused = cli('advise', 'fresh', 'may-be-old', *rest, form, status=2)
+        contains(refused.err, '“fresh” and “stale-ok” answer the same question')
+        run = cli('advise', 'may-be-old', *rest, form)
         repeated = cli('advise', 'may-be-old', 'may-be-old', *rest, form)
         same((repeated.out, repeated.err), (run.out, ''))
 
@@ -453,7 +454,7 @@ def advise_fails_unless_it_is_lenient():
     cli(*words, '--database=dynamodb', '--fail-on-violation', status=4)
     data, = cli(*words, '--database=etcd', '--fail-on-violation', '-fjson').json['data']
     same((data['name'], data['run']['kept']), ('Card locks', 1))
-    contains(cli('advise', 'bank', '--run', '--data=New', '--seed=1').out, 'held in 1 run')
+    contains(cli('advise', 'bank', '--run', '--data=New', status=2).err, 'unknown data set')
     contains(cli('advise', 'bank', '--fail-on-violation', status=2).err, 'requires --run')
 
 
@@ -471,7 +472,7 @@ if __name__ == '__main__':
         advise_states_the_staleness_bound, advise_names_unchecked_requirements,
         recovered_write_is_not_lost, mongodb_split_brain_needs_local_reads,
         spectrum_explains_sharding, quorum_table_explains_itself,
-        advise_fails_unless_it_is_lenient, advise_warns_of_a_replaced_answer,
+        advise_fails_unless_it_is_lenient, advise_refuses_a_second_answer,
         replicas_reject_writes,
         presets_repeat_the_recorded_histories, redis_loses_an_element_for_good,
         presets_run_by_name_and_list_their_settings, equivalents_name_real_options,

@@ -46,18 +46,15 @@ shipped_ones_are_written_as_they_are_read (void)
 }
 
 static void
-unknown_data_gets_the_strongest_model_and_says_so (void)
+data_is_looked_up_by_name (void)
 {
   g_autoptr (QuoStrategy) self = load ("e-commerce");
-  QuoDataKind kind;
+  int nth = quo_strategy_look_up (self, "Activity feed");
 
-  quo_strategy_look_up (self, "Coupons", &kind);
-  g_assert_false (kind.is_decided);
-  g_assert_cmpint (kind.end, ==, QUO_END_STRICT_SERIALIZABLE);
-
-  quo_strategy_look_up (self, "Activity feed", &kind);
-  g_assert_true (kind.is_decided);
-  g_assert_cmpint (kind.end, ==, QUO_END_EVENTUAL);
+  g_assert_cmpint (quo_strategy_look_up (self, "Coupons"), ==, -1);
+  g_assert_cmpint (nth, >=, 0);
+  g_assert_true (quo_strategy_kind (self, (guint) nth)->is_decided);
+  g_assert_cmpint (quo_strategy_kind (self, (guint) nth)->end, ==, QUO_END_EVENTUAL);
 }
 
 static void
@@ -154,8 +151,7 @@ main (int   argc,
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/core/advise/strategy/shipped-ones-are-written-as-they-are-read",
                    shipped_ones_are_written_as_they_are_read);
-  g_test_add_func ("/core/advise/strategy/unknown-data-gets-the-strongest-model",
-                   unknown_data_gets_the_strongest_model_and_says_so);
+  g_test_add_func ("/core/advise/strategy/data-is-looked-up-by-name", data_is_looked_up_by_name);
   g_test_add_func ("/core/advise/strategy/mistakes-are-told-with-their-place",
                    mistakes_are_told_with_their_place);
   g_test_add_func ("/core/advise/strategy/an-edit-leaves-the-old-one-as-it-was",

@@ -281,7 +281,7 @@ test_strategy (void)
 
   g_assert_cmpstr (quo_strategy_title (strategy), ==, "‹A bank›");
   g_assert_true (g_str_has_prefix (quo_strategy_summary (strategy), "‹"));
-  quo_strategy_look_up (strategy, "‹Audit log›", &kind);
+  kind = *quo_strategy_kind (strategy, (guint) quo_strategy_look_up (strategy, "‹Audit log›"));
   g_assert_cmpstr (quo_strategy_translate (kind.why), ==,
                    "‹All auditors must see the entries in the same order.›");
   g_assert_null (strstr (saved, "‹"));
