@@ -14,7 +14,6 @@
 #include "scenario/origin.h"
 #include "scenario/program.h"
 #include "record/record-private.h"
-#include "run/run-private.h"
 #include "scenario/scenario-private.h"
 #include "sim/faults.h"
 
@@ -49,25 +48,11 @@ run_digest (QuoRun *run)
   return quo_trace_digest (quo_run_trace (run));
 }
 
-/* Version 0.1.0 hashed the English messages of violations, so its digest of a run with a
- * violation cannot be reproduced. Its digests of all other runs are still valid. */
+/* Before 0.3.0, a digest could also cover messages of violations, or names of the history. */
 static gboolean
-is_digest_comparable (QuoRun *run)
+has_comparable_digest (QuoScenario *scenario)
 {
-  return g_strcmp0 (recorded (quo_run_scenario (run), "version"), "0.1.0") != 0
-         || quo_sim_n_violations (quo_run_sim (run)) == 0;
-}
-
-/* Before 0.3.0, building the history could add names to the trace, and the window always did that
- * before it saved the digest. */
-static gboolean
-matches_digest_after_history (QuoRun *run)
-{
-  quo_run_history (run);
-
-  g_autofree char *digest = quo_trace_digest_with (quo_run_trace (run), run->late_names);
-
-  return strcmp (digest, recorded (quo_run_scenario (run), "run")) == 0;
+  return !quo_scenario_is_saved_before (scenario, 3);
 }
 
 /* Returns the nodes of @run, which may be NULL, if they are programs. */
@@ -189,7 +174,9 @@ add_record (QuoScenario *scenario,
   if (stored.lines == NULL && is_recorded (scenario, "told-of", NULL)
       && is_recorded (scenario, "facts", facts)
       && g_strcmp0 (recorded (scenario, "scenario"), meaning) == 0
-      && (digest == NULL || g_strcmp0 (recorded (scenario, "run"), digest) == 0))
+      && (digest == NULL
+          || (has_comparable_digest (scenario)
+              && g_strcmp0 (recorded (scenario, "run"), digest) == 0)))
     return quo_scenario_ref (scenario);
 
   record = quo_json_new_object ();
@@ -292,9 +279,8 @@ quo_record_check (QuoRun *run)
   if (scenario == NULL || recorded (scenario, "run") == NULL || scenario->command != NULL)
     return NULL;
 
-  digest = is_digest_comparable (run) ? run_digest (run) : NULL;
-  if (digest == NULL || strcmp (digest, recorded (scenario, "run")) == 0
-      || matches_digest_after_history (run))
+  digest = has_comparable_digest (scenario) ? run_digest (run) : NULL;
+  if (digest == NULL || strcmp (digest, recorded (scenario, "run")) == 0)
     return NULL;
 
   meaning = quo_scenario_tree_digest (scenario->root);

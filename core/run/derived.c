@@ -79,7 +79,6 @@ quo_run_clear_derived (QuoRun *self)
     if (self->classes[i] != NULL)
       forget (&self->derived[i], self->classes[i]->destroy);
   forget_summaries (self);
-  g_clear_pointer (&self->late_names, quo_names_unref);
   forget (&self->monitor, (GDestroyNotify) quo_monitor_free);
   forget (&self->keyframes, (GDestroyNotify) quo_replay_free);
   forget (&self->steps, g_free);

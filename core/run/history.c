@@ -24,7 +24,7 @@ typedef struct
   QuoSim     *sim;
   QuoTrace   *trace;
   QuoHistory *history;
-  QuoNames   *late_names; /* see intern_part(); or NULL */
+  gboolean    adds_names; /* see intern_part() */
   guint       n_nodes;
   QuoValueDecoder  decoder;
   guint       n_opaque; /* transactions that were left out */
@@ -93,16 +93,13 @@ take_parts (Reader         *self,
 }
 
 /* While expectations are evaluated, the keys and values of transactions also go into the name
- * table of the trace, because stored digests cover them. Afterwards the trace must not change, so
- * the names that it lacks are listed in @late_names. */
+ * table of the trace, because stored digests cover them. Afterwards the trace must not change. */
 static QuoValue
 intern_part (Reader     *self,
              const char *text)
 {
-  QuoNames *names = quo_trace_names (self->trace);
-
-  if (quo_names_lookup (names, text) == 0)
-    quo_names_intern (self->late_names != NULL ? self->late_names : names, text);
+  if (self->adds_names)
+    quo_names_intern (quo_trace_names (self->trace), text);
 
   return quo_history_intern (self->history, text);
 }
@@ -459,7 +456,7 @@ read_history (Reader             *self,
 static QuoHistory *
 build_history (QuoSim             *sim,
                const QuoOpSemantics *semantics,
-               QuoNames           *late_names)
+               gboolean            adds_names)
 {
   QuoTrace *trace = quo_sim_trace (sim);
   const QuoDeclaration *declaration = quo_trace_declaration (trace);
@@ -471,7 +468,7 @@ build_history (QuoSim             *sim,
     .trace = trace,
     .n_nodes = quo_trace_n_nodes (trace),
     .history = quo_history_new (quo_trace_names (trace)),
-    .late_names = late_names,
+    .adds_names = adds_names,
     .open = open,
     .due = due,
     .has_lists = declaration->has_programs || declaration->has_free_text,
@@ -520,7 +517,7 @@ quo_sim_history (QuoSim *sim)
 
   quo_semantics_init (&semantics, sim, NULL);
 
-  return build_history (sim, &semantics, NULL);
+  return build_history (sim, &semantics, TRUE);
 }
 
 const char * const quo_other_bounds_ids[QUO_N_MODELS] = {
@@ -731,9 +728,7 @@ quo_run_history (QuoRun *self)
   QuoHistory *history;
 
   quo_semantics_init (&semantics, self->sim, self->evidence);
-  g_clear_pointer (&self->late_names, quo_names_unref);
-  self->late_names = self->is_evaluating ? NULL : quo_names_new ();
-  history = build_history (self->sim, &semantics, self->late_names);
+  history = build_history (self->sim, &semantics, self->is_evaluating);
   if (self->evidence != NULL)
     quo_evidence_set_initial (self->evidence, history);
   if (self->scenario != NULL)

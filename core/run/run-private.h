@@ -32,7 +32,6 @@ struct _QuoRun
   gboolean            is_evaluating;
   gboolean            has_old_outcomes; /* it has grown since they were judged */
   QuoJudgeLimits      judge_limits;
-  QuoNames           *late_names; /* of the history, which the trace lacks; or NULL */
   QuoSimStatus        status;
   QuoTime             horizon;  /* how far it was asked to go */
   GArray             *outcomes; /* QuoOutcome */

@@ -664,20 +664,6 @@ digest_segment (const QuoSegment *segment,
 char *
 quo_trace_digest (QuoTrace *self)
 {
-  return quo_trace_digest_with (self, NULL);
-}
-
-/**
- * quo_trace_digest_with:
- * @self: a trace
- * @more: (nullable): names that it lacks
- *
- * Returns: (transfer full): the digest that it would have with @more after its own names
- */
-char *
-quo_trace_digest_with (QuoTrace *self,
-                       QuoNames *more)
-{
   guint32 left = self->length;
   QuoDigest digest;
 
@@ -693,8 +679,6 @@ quo_trace_digest_with (QuoTrace *self,
     }
   for (guint32 i = 0; i < quo_names_get_n (self->names); i++)
     quo_digest_add_string (&digest, quo_names_get (self->names, i));
-  for (guint32 i = 1; more != NULL && i < quo_names_get_n (more); i++)
-    quo_digest_add_string (&digest, quo_names_get (more, i));
 
   return quo_digest_finish_hex (&digest);
 }

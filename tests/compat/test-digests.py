@@ -44,9 +44,13 @@ def old_digest_with_messages_gives_no_warning(name):
     assert not warns(name)
 
 
-def old_digest_without_messages_is_compared(name):
-    assert not warns(name)
-    assert warns(with_wrong_digest(name))
+def only_later_digests_are_compared(version):
+    """The file is from 0.1.0, and its run has not changed since."""
+    scenario = read('saved.quorate.json')
+    scenario['saved-with']['version'] = version
+    (workspace.directory / 'later.quorate.json').write_text(json.dumps(scenario))
+    assert not warns('later.quorate.json')
+    tap.same(warns(with_wrong_digest('later.quorate.json')), version == '0.3.0')
 
 
 def saving_again_restores_the_comparison(name):
@@ -94,9 +98,9 @@ with tempfile.TemporaryDirectory() as directory:
          if key not in ('title', 'summary', 'conclusion', 'story', 'figures')}))
     tap.run('/compat/digests', [
         *((old_digest_with_messages_gives_no_warning, name) for name in VIOLATING),
-        *((saving_again_restores_the_comparison, name) for name in VIOLATING),
-        *((old_digest_without_messages_is_compared, name)
-          for name in ('saved.quorate.json', 'recording.quorate.json')),
+        *((saving_again_restores_the_comparison, name)
+          for name in (*VIOLATING, 'saved.quorate.json')),
+        *((only_later_digests_are_compared, version) for version in ('0.2.0', '0.3.0')),
         *((digest_is_the_same_in_another_language, name)
           for name in (*VIOLATING, 'tlc.json', 'tombstone.json')),
     ])
