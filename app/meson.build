@@ -86,7 +86,6 @@ quorate_cli = executable (
   'cli/outcomes.c',
   'cli/output.c',
   'cli/overrides.c',
-  'cli/part-0.2.0.c',
   'cli/grade.c',
   'cli/handout.c',
   'cli/links.c',

@@ -23,7 +23,6 @@ static struct
   char *within_text;
   char *versions_text;
   QuoOverrides bounds;
-  QuoScenario *original;
   gboolean keeps_captions;
 } given;
 
@@ -210,13 +209,6 @@ warn_of_dropped_figures (QuoScenario *scenario, QuoScenario *original)
   quo_cli_file_warning ("dropped-figure", NULL, message);
 }
 
-/* Returns the scenario that was overridden last, as its file has it. */
-QuoScenario *
-quo_cli_original (void)
-{
-  return given.original;
-}
-
 /* Makes the texts of all scenarios that are read from now on count as written for their run. */
 void
 quo_cli_keep_captions (void)
@@ -231,8 +223,6 @@ quo_cli_override (QuoScenario *scenario, char **settings, GError **error)
 {
   g_autoptr (QuoScenario) result = quo_scenario_ref (scenario);
 
-  g_clear_pointer (&given.original, quo_scenario_unref);
-  given.original = quo_scenario_ref (scenario);
   for (char **each = settings != NULL ? settings : given.settings; each != NULL && *each != NULL;
        each++)
     {

@@ -17,7 +17,6 @@ gboolean quo_cli_has_settings (void);
 void quo_cli_warn_of_database_settings (char **settings);
 void quo_cli_keep_captions (void);
 QuoScenario *quo_cli_override (QuoScenario *scenario, char **settings, GError **error);
-QuoScenario *quo_cli_original (void);
 const QuoOverrides *quo_cli_bounds (void);
 char *quo_cli_repeat_input (const char *file, gboolean is_same_run);
 

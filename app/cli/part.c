@@ -6,9 +6,6 @@
 #include "base/digest.h"
 #include "json/members.h"
 #include "json/scan.h"
-#include "overrides.h"
-#include "part-0.2.0.h"
-#include "scenario/captions.h"
 #include "scenario/program.h"
 #include "warnings.h"
 
@@ -50,28 +47,6 @@ quo_part_parse (const char *text,
                    "TOTAL and TOTAL at most %u, not “%s”"), (guint) PARTS_MAX, text);
 
   return FALSE;
-}
-
-/* Version 0.1.0 hashed the whole scenario, and its --set left "saved-with" as the file had it.
- * Its captions had no digests. */
-static char *
-unversioned_digest (QuoScenario *scenario,
-                    const char  *options)
-{
-  g_autofree char *record = quo_scenario_value_json (quo_cli_original (), "saved-with");
-  g_autoptr (GArray) captions = quo_scenario_list_captions (scenario);
-  g_autoptr (QuoScenario) undated = quo_scenario_with_captions_kept (scenario, captions);
-  g_autoptr (QuoScenario) restored =
-    record != NULL ? quo_scenario_with_value_json (undated, "saved-with", record, NULL)
-                   : quo_scenario_without_value (undated, "saved-with", NULL);
-  g_autofree char *json = quo_scenario_to_tidy_json (restored != NULL ? restored : undated);
-  QuoDigest digest;
-
-  quo_digest_init (&digest);
-  quo_digest_add_string (&digest, json);
-  quo_digest_add_string (&digest, options);
-
-  return quo_digest_finish_hex (&digest);
 }
 
 static void
@@ -184,7 +159,6 @@ quo_part_key_init (QuoPartKey   *self,
       return FALSE;
   self->program = command != NULL ? quo_digest_finish_hex (&digest) : NULL;
   self->work = work_digest (scenario, options);
-  self->unversioned = unversioned_digest (scenario, options);
   self->request = request_digest (file, settings, options);
 
   return TRUE;
@@ -194,7 +168,6 @@ void
 quo_part_key_clear (QuoPartKey *self)
 {
   g_free (self->work);
-  g_free (self->unversioned);
   g_free (self->program);
   g_free (self->request);
 }
@@ -271,13 +244,6 @@ fail (GError     **error,
   return FALSE;
 }
 
-/* Whether it is unknown which version or which scenario produced @file. */
-gboolean
-quo_part_is_unverified (const QuoPartFile *file)
-{
-  return !file->is_versioned || !file->matches_key;
-}
-
 /* Sets @error and returns FALSE. */
 gboolean
 quo_part_malformed (const QuoPartFile  *file,
@@ -308,18 +274,12 @@ static gboolean
 may_have_changed (const QuoPartFile *file,
                   const QuoPartKey  *key)
 {
-  g_autofree char *work = NULL;
-
-  if (key->request == NULL || g_strcmp0 (version_of (file), QUORATE_VERSION) == 0)
+  if (key->request == NULL || g_str_equal (version_of (file), QUORATE_VERSION))
     return FALSE;
-  /* Its digest covers the narration and other texts. */
-  if (!file->is_versioned)
-    return TRUE;
-  if (!g_str_equal (version_of (file), "0.2.0"))
-    return g_strcmp0 (quo_json_get_text (file->root, "request"), key->request) == 0;
-  work = work_digest (quo_cli_original (), QUO_PART_0_2_0_OPTIONS);
 
-  return !quo_part_was_bundled_with_0_2_0 (work);
+  /* The parts of 0.2.0 do not record their request. */
+  return g_str_equal (version_of (file), "0.2.0")
+         || g_strcmp0 (quo_json_get_text (file->root, "request"), key->request) == 0;
 }
 
 /* The format is checked first, since a newer one may have other members. */
@@ -359,7 +319,8 @@ read_header (QuoPartFile       *file,
       || !quo_part_count (quo_json_get (root, "part"), file->place.n_parts, &file->place.part)
       || file->place.part == 0)
     return quo_part_malformed (file, error);
-  file->matches_key = g_str_equal (work, file->is_versioned ? key->work : key->unversioned);
+  /* The digest of an unversioned part covers the texts of its scenario, and is not reproduced. */
+  file->matches_key = file->is_versioned && g_str_equal (work, key->work);
   if (file->is_versioned && !file->matches_key && !may_have_changed (file, key))
     return quo_part_mismatch (file, error);
   if (file->is_versioned && g_strcmp0 (quo_json_get_text (root, "program"), key->program) != 0)
@@ -476,9 +437,8 @@ warn_of_origin (const QuoPartFile *first,
     }
   if (!first->matches_key)
     quo_cli_file_warning ("unverified-scenario", scenario,
-                          _("bundled scenarios change between versions, so Quorate cannot verify "
-                            "that these part files were produced with the same scenario, options "
-                            "and expectations"));
+                          _("Quorate cannot verify that these part files were produced with the "
+                            "same scenario, options and expectations"));
 }
 
 /* @files are the scenario and its parts. Returns a QuoPartFile for each part, in their order.
@@ -504,11 +464,6 @@ quo_part_read (char             **files,
         return NULL;
       index = file->place.part - 1;
       parts->pdata[index] = g_steal_pointer (&file);
-    }
-  if (!first->matches_key && !may_have_changed (first, key))
-    {
-      quo_part_mismatch (first, error);
-      return NULL;
     }
   if (!check_complete (parts, error))
     return NULL;

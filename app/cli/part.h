@@ -20,7 +20,6 @@ typedef struct
 typedef struct _QuoPartKey
 {
   char *work;        /* digest of the options, and of what the scenario runs and tests */
-  char *unversioned; /* digest of the options and the whole scenario */
   char *program;     /* digest of the program, or NULL */
   char *request;     /* digest of the options and a bundled scenario's name, or NULL */
   const struct _QuoPartKey *lenient; /* (nullable): parts with this key are accepted too */
@@ -31,7 +30,7 @@ typedef struct
   const char    *name;
   QuoJobPart     place;
   gboolean       is_versioned;
-  gboolean       matches_key; /* FALSE only if a bundled scenario may have changed since */
+  gboolean       matches_key; /* FALSE if it is unversioned, or its bundled scenario has changed */
   gboolean       is_lenient;  /* it has the key's lenient alternative */
   gboolean       is_partial;
   QuoJson       *root;
@@ -62,7 +61,6 @@ gboolean     quo_part_holds     (const QuoJson      *value,
 gboolean     quo_part_count     (const QuoJson      *value,
                                  guint               max,
                                  guint              *ret_count);
-gboolean     quo_part_is_unverified (const QuoPartFile *file);
 gboolean     quo_part_malformed (const QuoPartFile  *file,
                                  GError            **error);
 gboolean     quo_part_mismatch  (const QuoPartFile  *file,

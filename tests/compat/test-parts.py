@@ -16,6 +16,8 @@ from release import HERE, Workspace
 SWEEP = 'sweep raft.quorate.json --seeds 1..6 --set nodes.count=3,5 --measure sent'
 BUNDLED = 'sweep raft-leader-crash --seeds 1..1 --measure sent'
 SEARCH = 'search raft-election --set until=400ms --faults crash --runs 1'
+FIRST = HERE / '2ebdc53' / 'files'
+LATER = HERE / '6ac0d90a' / 'files'
 
 
 def call(command, status=0, data='.'):
@@ -59,20 +61,27 @@ def results_are_attributed_to_their_release():
 def releases_cannot_be_mixed():
     own = write('own.json', json.loads(call(f'{SWEEP} --part 2/2').stdout))
     refuses(SWEEP, f'sweep-1.json {own}', 'Quorate 0.2.0')
-    refuses(SWEEP, f'sweep-1.json {HERE}/2ebdc53/files/sweep-2.json', 'different versions')
+    refuses(SWEEP, f'sweep-1.json {FIRST}/sweep-2.json', 'different versions')
 
 
 def other_options_are_refused():
     refuses(SWEEP.replace('sent', 'lost'), 'sweep-1.json sweep-2.json', 'different options')
-    refuses(BUNDLED.replace('sent', 'lost'), 'sweep-bundled.json', 'different options')
-    refuses(SEARCH.replace('400ms', '500ms'), 'search-bundled.json', 'different options')
+    refuses(BUNDLED.replace('sent', 'lost'), LATER / 'sweep-bundled.json', 'different options')
+    refuses(SEARCH.replace('400ms', '500ms'), LATER / 'search-bundled.json', 'different options')
+
+
+def parts_without_a_request_are_unverified():
+    tap.same(join(SEARCH.replace('400ms', '500ms'), 'search-bundled.json'),
+             (['parts-of-other-version', 'unverified-scenario'], True))
+    tap.same(join(SWEEP, f'{FIRST}/sweep-1.json {FIRST}/sweep-2.json'),
+             (['unversioned-parts', 'unverified-scenario'], True))
 
 
 def other_scenarios_are_refused():
     for path in sorted(workspace.directory.glob('scenarios/*.json'))[::16]:
         name = path.name.removesuffix('.quorate.json')
         if name != 'raft-leader-crash' and not name.startswith('program-'):
-            refuses(BUNDLED.replace('raft-leader-crash', name), 'sweep-bundled.json',
+            refuses(BUNDLED.replace('raft-leader-crash', name), LATER / 'sweep-bundled.json',
                     'different scenario')
 
 
@@ -102,5 +111,6 @@ with tempfile.TemporaryDirectory() as directory:
     tap.run('/compat/parts', [
         results_are_attributed_to_their_release, releases_cannot_be_mixed,
         other_options_are_refused, other_scenarios_are_refused,
+        parts_without_a_request_are_unverified,
         changed_bundled_scenario_gives_a_warning, parts_of_this_build_will_outlast_a_change,
     ])

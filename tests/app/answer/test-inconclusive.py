@@ -153,19 +153,18 @@ def sweep_names_undecided_seeds():
     cli('sweep', file, f'--seed={seeds[0]}', '--measure=sent', status=4)
 
 
-def unversioned_parts_of_bundled_scenarios_join():
+def unversioned_parts_join_as_unverified():
     def part(index, key):
         return write(f'{index}{key}.json', {'part': index, 'parts': 2, 'of': key * 32,
                                             'content': [[0, index, False, None, [546.0]]]})
 
     options = ('--seeds=1..2', '--measure=sent', '--join', part(1, 'a'), part(2, 'a'))
     path = DATA / 'scenarios' / 'raft-election.quorate.json'
-    for name in ('raft-election', path):
+    for name in ('raft-election', path, shutil.copyfile(path, 'own.json')):
         report = cli('sweep', name, *options, '-fjson').json
         same((report['measures'][0]['mean'], report['tested']['invariants']), (546, []))
         contains([warning['id'] for warning in report['warnings']], 'unverified-scenario')
-    for words in ((shutil.copyfile(path, 'own.json'), *options),
-                  (path, *options[:-1], part(2, 'b')), (path, *options, '--measure=lost'),
+    for words in ((path, *options[:-1], part(2, 'b')), (path, *options, '--measure=lost'),
                   *((path, *options, f'--seeds={seeds}') for seeds in ('1..1', '2..3', '1..3'))):
         contains(cli('sweep', *words, status=1).err, 'different scenario')
     old = write('old.json', {'part': 1, 'parts': 1, 'of': 'a' * 32, 'content': {'runs': 800}})
@@ -270,7 +269,7 @@ sys.exit(run_claims('/app/inconclusive', [
     only_final_results_survive_a_limit, empty_interval_is_undecided, quoted_reads_are_literal,
     interleavings_list_untested_models, facts_depend_on_effective_values,
     random_action_depends_on_its_spelling, scripting_keeps_facts, sweep_counts_missed_faults,
-    sweep_names_undecided_seeds, unversioned_parts_of_bundled_scenarios_join,
+    sweep_names_undecided_seeds, unversioned_parts_join_as_unverified,
     parts_do_not_depend_on_prose, untested_invariant_is_named, pass_without_a_read_is_reported,
     initial_command_of_another_form_warns, decided_expectation_has_a_verdict,
     disabled_invariant_is_undecided, undecided_invariant_is_not_said_to_hold,
