@@ -95,12 +95,6 @@ quo_run_explain_untested (QuoRun *self, const char *invariant)
   if (!quo_scenario_has_programs (scenario) || g_strv_contains (general, invariant))
     return NULL;
 
-  QuoExtern *programs = quo_sim_get_config (quo_run_sim (self))->programs;
-
-  /* A recording in format 1 keeps the verdicts of the release that saved it. */
-  if (programs != NULL && quo_extern_format (programs) == 1)
-    return NULL;
-
   Coverage coverage = measure_coverage (self);
   const char *gap = find_gap (&coverage, invariant, quo_scenario_workload (scenario));
 

@@ -252,7 +252,7 @@ quo_cluster_ghost (QuoCluster *self)
  * @self: a cluster
  *
  * Returns: whether the run replays a recording in format 1. Such a run must reproduce that
- *   format's messages and violations exactly
+ *   format's messages exactly
  */
 gboolean
 quo_cluster_is_format_1 (const QuoCluster *self)

@@ -83,6 +83,7 @@ hear_result (Hearing *self)
   const char *text = quo_cluster_text (self->cluster, self->answer->body);
   g_autofree char *ok = g_strconcat (quo_body_text (self->request, "type"), "_ok", NULL);
   gboolean has_type = g_str_equal (quo_body_text (self->body, "type"), ok);
+  /* A rejected response changes what the client asks next, which would end a replay. */
   g_autofree char *mistake = has_type && !quo_cluster_is_format_1 (self->cluster)
                              ? quo_schema_check (self->workload, ok, self->body) : NULL;
 

@@ -119,7 +119,7 @@ quo_results_finish (QuoCluster *cluster, Clients *clients)
 {
   if (clients->n_invoked > 0)
     measure (cluster, clients);
-  for (guint i = 0; i < TALLIES_MAX && !quo_cluster_is_format_1 (cluster); i++)
+  for (guint i = 0; i < TALLIES_MAX; i++)
     check_tally (cluster, &clients->tallies[i]);
   if (clients->n_ended > 0 && clients->n_ok == 0)
     {

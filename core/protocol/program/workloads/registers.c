@@ -229,7 +229,7 @@ finish_transactions (QuoCluster *cluster,
                      Clients    *clients)
 {
   if (clients->workload == WORKLOAD_RW_REGISTER && clients->has_missed_own_write
-      && !clients->has_read_a_write && !quo_cluster_is_format_1 (cluster))
+      && !clients->has_read_a_write)
     quo_cluster_violate (cluster, INVARIANT_NOTHING_LOST, "%s",
                          _("every read returned null, even when a transaction read a key after "
                            "writing to it"));

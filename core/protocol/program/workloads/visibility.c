@@ -14,7 +14,6 @@ quo_visibility_add_read (Hearing *hearing, const QuoMap *present)
 {
   const QuoResult *read = hearing->answer;
   GArray *additions = hearing->clients->additions;
-  gboolean is_judged = read->is_final && !quo_cluster_is_format_1 (hearing->cluster);
 
   for (guint i = 0; i < additions->len; i++)
     {
@@ -31,7 +30,7 @@ quo_visibility_add_read (Hearing *hearing, const QuoMap *present)
           addition->last_absent = read->call;
           addition->absent_at = read->began;
         }
-      if (is_judged && addition->observed < read->began)
+      if (read->is_final && addition->observed < read->began)
         quo_hearing_reject (hearing, INVARIANT_NOTHING_LOST,
                             _ ("the value %s is missing, although an earlier read returned it"),
                             quo_cluster_text (hearing->cluster, addition->value));
