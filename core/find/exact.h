@@ -4,5 +4,5 @@
 #include "find/find.h"
 
 /* A filter for picking one event, or NULL. It tells apart kinds that differ only in case, such as
- * the message “Promise” and the disk write “promise”, and ignores the labels of older versions. */
+ * the message “Promise” and the disk write “promise”. */
 QuoFind *quo_find_new_exact (const char *words, QuoTrace *trace);

@@ -8,7 +8,6 @@
 #include "base/language.h"
 #include "find/names.h"
 #include "sim/describe.h"
-#include "sim/former-labels.h"
 
 #include <string.h>
 
@@ -302,15 +301,9 @@ shows (const QuoFind     *self,
   if (event->node != G_MAXUINT)
     g_string_append_printf (text, "%s: ",
                             quo_trace_label (self->trace, event->node, buffer));
-
-  gsize start = text->len;
-
   quo_describe_event (self->trace, event, text);
 
-  return has_text (text->str, term->value)
-         || (!self->is_exact
-             && quo_describe_former (self->trace, event, g_string_truncate (text, start))
-             && has_text (text->str, term->value));
+  return has_text (text->str, term->value);
 }
 
 /* English words match in every language, because scenarios store filters. */

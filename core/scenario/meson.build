@@ -66,6 +66,7 @@ scenario_sources = files (
   'main-options.c',
   'measures.c',
   'message-origin.c',
+  'migrate-filters.c',
   'migrate.c',
   'named-rule.c',
   'origin.c',

@@ -4,6 +4,7 @@
 
 #include "scenario/migrate.h"
 
+#include "scenario/migrate-filters.h"
 #include "scenario/scenario-private.h"
 
 /**
@@ -55,6 +56,21 @@ migrate_script (QuoJson *value, const char *const *path)
                         : quo_json_ref (value);
 }
 
+static QuoJson *
+migrate_scripts (QuoScenario *self)
+{
+  static const char *const own[] = { "script", NULL };
+  static const char *const narrated[] = { "saved-with", "told-of", "with", "script", NULL };
+
+  if (!quo_scenario_is_saved_before (self, 3)
+      || quo_declaration_find_command (&self->protocol->declaration, "evict") < 0)
+    return quo_json_ref (self->root);
+
+  g_autoptr (QuoJson) partly = migrate_script (self->root, own);
+
+  return migrate_script (partly, narrated);
+}
+
 /**
  * quo_scenario_migrate:
  * @self: a scenario as its file has it
@@ -65,16 +81,10 @@ migrate_script (QuoJson *value, const char *const *path)
 QuoScenario *
 quo_scenario_migrate (QuoScenario *self, GError **error)
 {
-  static const char *const own[] = { "script", NULL };
-  static const char *const narrated[] = { "saved-with", "told-of", "with", "script", NULL };
+  g_autoptr (QuoJson) partly = migrate_scripts (self);
+  g_autoptr (QuoJson) root = quo_scenario_migrate_filters (self, partly);
 
-  if (!quo_scenario_is_saved_before (self, 3)
-      || quo_declaration_find_command (&self->protocol->declaration, "evict") < 0)
+  if (root == self->root || quo_json_equal (root, self->root))
     return quo_scenario_ref (self);
-
-  g_autoptr (QuoJson) partly = migrate_script (self->root, own);
-  g_autoptr (QuoJson) root = migrate_script (partly, narrated);
-
-  return quo_json_equal (root, self->root) ? quo_scenario_ref (self)
-                                           : quo_scenario_new_from_tree (self->name, root, error);
+  return quo_scenario_new_from_tree (self->name, root, error);
 }

@@ -478,7 +478,7 @@ quo_describe_event (QuoTrace       *trace,
                               quo_trace_violation_text (trace, event));
       break;
     case QUO_EVENT_SKEW:
-      quo_label_skew (event, TRUE, out);
+      quo_label_skew (event, out);
       break;
     case QUO_EVENT_DISK_LOST:
       g_string_append (out, quo_trace_follows_disk_crash (trace, event->index)

@@ -8,7 +8,6 @@
 #include "sim/difference.h"
 
 #include "sim/describe.h"
-#include "sim/former-labels.h"
 
 #include <string.h>
 
@@ -29,6 +28,43 @@ have_same_names (QuoTrace *one,
   return TRUE;
 }
 
+/* Returns the declared fields of a protocol's own message or note, and NULL for any other event. */
+static const QuoColumn *
+find_fields (QuoTrace       *trace,
+             const QuoEvent *event)
+{
+  const QuoDeclaration *declaration = quo_trace_declaration (trace);
+  gboolean is_message = event->kind == QUO_EVENT_SEND || event->kind == QUO_EVENT_DELIVER;
+
+  if (is_message && event->what != QUO_MESSAGE_REQUEST && event->what != QUO_MESSAGE_REPLY)
+    return declaration->messages[event->what].fields;
+
+  return event->kind == QUO_EVENT_NOTE ? declaration->notes[event->what].fields : NULL;
+}
+
+/* Labels leave out fields such as terms and indices. The events are of the same kind. */
+static gboolean
+have_same_fields (QuoTrace       *one,
+                  const QuoEvent *first,
+                  QuoTrace       *other,
+                  const QuoEvent *second)
+{
+  const QuoColumn *fields = find_fields (one, first);
+
+  for (guint i = 0; fields != NULL && i < first->n_values; i++)
+    {
+      gint64 here = first->values[i], there = second->values[i];
+      gboolean are_names = fields[i].type == QUO_TYPE_NAME && here >= 0 && there >= 0;
+
+      if (are_names ? !g_str_equal (quo_names_get (quo_trace_names (one), (guint32) here),
+                                    quo_names_get (quo_trace_names (other), (guint32) there))
+                    : here != there)
+        return FALSE;
+    }
+
+  return TRUE;
+}
+
 static gboolean
 say_the_same (QuoTrace       *one,
               const QuoEvent *first,
@@ -40,9 +76,6 @@ say_the_same (QuoTrace       *one,
 
   quo_describe_event (one, first, here);
   quo_describe_event (other, second, there);
-  /* The former texts have the terms and indices that labels leave out. */
-  quo_describe_former (one, first, here);
-  quo_describe_former (other, second, there);
 
   return g_string_equal (here, there);
 }
@@ -70,7 +103,8 @@ is_same_event (QuoTrace *one,
   if (first.kind != QUO_EVENT_LINKS && first.n_rows != second.n_rows)
     return FALSE;
   if (!has_same_names)
-    return say_the_same (one, &first, other, &second);
+    return have_same_fields (one, &first, other, &second)
+           && say_the_same (one, &first, other, &second);
 
   return memcmp (first.values, second.values, first.n_values * sizeof (gint64)) == 0;
 }

@@ -470,9 +470,9 @@ is_left_out (QuoTrace *trace, const QuoColumn *field, gint64 value)
          && *quo_names_get (quo_trace_names (trace), (guint32) value) == '\0';
 }
 
-/* Writes the id and the fields of a command, whether it has a label or not. */
-void
-quo_label_plain_command (QuoTrace *trace, const QuoEvent *event, GString *out)
+/* Writes the id and the fields of a command that has no label. */
+static void
+describe_plain_command (QuoTrace *trace, const QuoEvent *event, GString *out)
 {
   const QuoCommandSpec *spec = &quo_trace_declaration (trace)->commands[event->what];
   g_autoptr (GString) rest = g_string_new (NULL);
@@ -508,16 +508,16 @@ quo_label_command (QuoTrace *trace, const QuoEvent *command, GString *out)
   if (label != NULL)
     quo_label_fill (_ (label), &fields, NULL, UNLIMITED, out);
   else
-    quo_label_plain_command (trace, command, out);
+    describe_plain_command (trace, command, out);
 }
 
-/* With @may_use_percent, a drift of 1 % or more is not given in ppm. */
+/* A drift of 1 % or more is not given in ppm. */
 void
-quo_label_skew (const QuoEvent *event, gboolean may_use_percent, GString *out)
+quo_label_skew (const QuoEvent *event, GString *out)
 {
   g_autofree char *jump = quo_time_format_short (event->values[0], 4);
   double ppm = (double) event->values[1] / 1000;
-  g_autofree char *drift = may_use_percent && ABS (ppm) >= PPM_PER_PERCENT
+  g_autofree char *drift = ABS (ppm) >= PPM_PER_PERCENT
                              ? g_strdup_printf ("%+g %%", ppm / PPM_PER_PERCENT)
                              : g_strdup_printf ("%+g ppm", ppm);
 

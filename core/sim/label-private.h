@@ -34,8 +34,7 @@ gboolean quo_label_body_is_refusal (const char *line);
 
 /* label-message.c */
 void quo_label_operation (QuoTrace *trace, const QuoEvent *invoke, GString *out);
-void quo_label_skew (const QuoEvent *event, gboolean may_use_percent, GString *out);
+void quo_label_skew (const QuoEvent *event, GString *out);
 void quo_label_command (QuoTrace *trace, const QuoEvent *command, GString *out);
-void quo_label_plain_command (QuoTrace *trace, const QuoEvent *event, GString *out);
 
 G_END_DECLS

@@ -55,7 +55,6 @@ sim_sources = files (
   'faults-split.c',
   'faults.c',
   'flights.c',
-  'former-labels.c',
   'initial-disk.c',
   'initial.c',
   'label-body.c',

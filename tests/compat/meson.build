@@ -12,7 +12,7 @@ foreach part : ['commands', 'scenarios']
   )
 endforeach
 
-foreach name : ['digests', 'parts', 'recordings', 'stored']
+foreach name : ['digests', 'filters', 'parts', 'recordings', 'stored']
   test (
     name,
     find_program ('test-' + name + '.py'),

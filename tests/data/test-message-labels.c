@@ -6,7 +6,6 @@
 #include "common/scenario-fixture.h"
 #include "protocol/protocol.h"
 #include "sim/describe.h"
-#include "sim/former-labels.h"
 #include "sim/label.h"
 #include "sim/machines.h"
 
@@ -177,7 +176,7 @@ bundled_runs_use_words (void)
 }
 
 static gboolean
-has_event (QuoTrace *trace, const char *pattern, gboolean is_former)
+has_event (QuoTrace *trace, const char *pattern)
 {
   g_autoptr (GString) text = g_string_new (NULL);
 
@@ -186,10 +185,7 @@ has_event (QuoTrace *trace, const char *pattern, gboolean is_former)
       QuoEvent event;
 
       quo_trace_read (trace, i, &event);
-      if (is_former)
-        quo_describe_former (trace, &event, g_string_truncate (text, 0));
-      else
-        quo_describe_event (trace, &event, g_string_truncate (text, 0));
+      quo_describe_event (trace, &event, g_string_truncate (text, 0));
       if (g_pattern_match_simple (pattern, text->str))
         return TRUE;
     }
@@ -202,30 +198,27 @@ labels_say_what_is_carried (void)
 {
   static const struct
   {
-    const char *scenario, *text, *former;
+    const char *scenario, *text;
   } cases[] = {
-    { "raft-stale-read", "AppendEntries (x = 2) to S4", "AppendEntries t=2 prev=3/2 +1 to S4" },
-    { "raft-stale-read", "AppendEntries (no-op) to S2", "heartbeat t=1 to S2" },
-    { "raft-stale-read", "commits x = 1", "commits 2: x = 1" },
-    { "raft-stale-read", "write x = 2 to *", "write x 2 to *" },
-    { "raft-stale-read", "response “ok (value 1)” to alice", "response “ok 1” to alice" },
-    { "raft-stale-read", "* to S1: blocked by partition", "* to S1: dropped, link down" },
-    { "raft-split-vote", "vote refused (term 1) to *", "vote refused t=1 to *" },
-    { "replicated-last-by-lamport", "state (x = * at time 1) to *", "state x=* to *" },
-    { "causal-broadcast-total", "order (A:1 is number *) to *", "order from #1 to *" },
-    { "replicated-same-tick", "state (x = final at 1 s + 1 ns) to *", "state x=final to *" },
-    { "swim-lost-disk", "ack to *", "ack for * to *" },
-    { "swim-lost-disk", "members (C alive (generation 2) and 4 more) to C", "members* to C" },
-    { "incident-probes-blocked", "* (A failed) to A", "* +2 to A" },
-    { "causal-broadcast-lost", "holds back B:1, waits for A:1", "holds back B:1, *" },
-    { "causal-broadcast-merge-at-receipt", "merges the timestamp of B:1 too early",
-      "holds back *" },
-    { "experiments/mongodb-secondary-read-prevented", "response “ok (empty)” to alice",
-      "*too old*“ok” to alice" },
+    { "raft-stale-read", "AppendEntries (x = 2) to S4" },
+    { "raft-stale-read", "AppendEntries (no-op) to S2" },
+    { "raft-stale-read", "commits x = 1" },
+    { "raft-stale-read", "write x = 2 to *" },
+    { "raft-stale-read", "response “ok (value 1)” to alice" },
+    { "raft-stale-read", "* to S1: blocked by partition" },
+    { "raft-split-vote", "vote refused (term 1) to *" },
+    { "replicated-last-by-lamport", "state (x = * at time 1) to *" },
+    { "causal-broadcast-total", "order (A:1 is number *) to *" },
+    { "replicated-same-tick", "state (x = final at 1 s + 1 ns) to *" },
+    { "swim-lost-disk", "ack to *" },
+    { "swim-lost-disk", "members (C alive (generation 2) and 4 more) to C" },
+    { "incident-probes-blocked", "* (A failed) to A" },
+    { "causal-broadcast-lost", "holds back B:1, waits for A:1" },
+    { "causal-broadcast-merge-at-receipt", "merges the timestamp of B:1 too early" },
+    { "experiments/mongodb-secondary-read-prevented", "response “ok (empty)” to alice" },
     { "experiments/mongodb-secondary-read-prevented",
-      "response “ok (empty)” from C, rejected by client", "*too old*“ok” from C" },
-    { "experiments/mongodb-secondary-read-prevented", "response “ok (value 1)” from C",
-      "*“ok 1” from C" },
+      "response “ok (empty)” from C, rejected by client" },
+    { "experiments/mongodb-secondary-read-prevented", "response “ok (value 1)” from C" },
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
@@ -234,8 +227,7 @@ labels_say_what_is_carried (void)
       g_autoptr (QuoRun) run = scenario_run (scenario);
 
       g_test_message ("%s", cases[i].text);
-      g_assert_true (has_event (quo_run_trace (run), cases[i].text, FALSE));
-      g_assert_true (has_event (quo_run_trace (run), cases[i].former, TRUE));
+      g_assert_true (has_event (quo_run_trace (run), cases[i].text));
     }
 }
 
@@ -248,8 +240,8 @@ counter_is_no_time (void)
     "{\"at\": \"0s\", \"do\": \"write\", \"client\": \"c\", \"value\": \"1\"},"
     "{\"at\": \"500ms\", \"do\": \"write\", \"client\": \"c\", \"value\": \"2\"}]}");
 
-  g_assert_true (has_event (quo_run_trace (run), "Write (x = 1, timestamp 1) to *", FALSE));
-  g_assert_true (has_event (quo_run_trace (run), "Write (x = 2 at 500 ms) to *", FALSE));
+  g_assert_true (has_event (quo_run_trace (run), "Write (x = 1, timestamp 1) to *"));
+  g_assert_true (has_event (quo_run_trace (run), "Write (x = 2 at 500 ms) to *"));
 }
 
 static void
@@ -266,7 +258,7 @@ bad_news_comes_first_and_once (void)
       g_autoptr (QuoRun) run = scenario_run (scenario);
 
       for (guint j = 0; j < G_N_ELEMENTS (wrong); j++)
-        g_assert_false (has_event (quo_run_trace (run), wrong[j], FALSE));
+        g_assert_false (has_event (quo_run_trace (run), wrong[j]));
     }
 }
 

@@ -11,7 +11,6 @@
 #include "run/algorithm/first-change.h"
 #include "sim/conditions.h"
 #include "sim/describe.h"
-#include "sim/former-labels.h"
 
 #define N_EVENTS 2500 /* of a generated run */
 #define N_BUGS   3    /* tried on each */
@@ -55,6 +54,19 @@ add_field (GPtrArray *lines, QuoReplay *replay, guint node, guint field)
   g_ptr_array_add (lines, g_string_free (line, FALSE));
 }
 
+/* The label of a message leaves out some of its fields. */
+static void
+add_event (QuoTrace *trace, const QuoEvent *event, GString *line)
+{
+  gboolean is_message = event->kind == QUO_EVENT_SEND || event->kind == QUO_EVENT_DELIVER;
+  const QuoDeclaration *declaration = quo_trace_declaration (trace);
+
+  quo_describe_event (trace, event, line);
+  for (guint i = 0; is_message && i < event->n_values; i++)
+    quo_describe_value (trace, &quo_declaration_message (declaration, event->what)->fields[i],
+                        event->values[i], g_string_append_c (line, ' '));
+}
+
 /* The oracle uses neither steps nor decisions: it has the timed text of each event before @end,
  * and the replayed state after them. */
 static GPtrArray *
@@ -73,7 +85,7 @@ transcribe (QuoRun *run, guint32 end)
         quo_trace_read (trace, i, &event);
         g_string_printf (line, "%016" G_GINT64_FORMAT " %u %u ", event.time, event.node,
                          event.kind);
-        quo_describe_former (trace, &event, line);
+        add_event (trace, &event, line);
         g_ptr_array_add (lines, g_string_free (line, FALSE));
       }
   quo_replay_seek (replay, end);

@@ -8,7 +8,6 @@
 #include "common/generated.h"
 #include "common/scenario-fixture.h"
 #include "sim/describe.h"
-#include "sim/former-labels.h"
 
 #include <glib/gstdio.h>
 #include <locale.h>
@@ -31,7 +30,6 @@ describe_events (QuoTrace *trace, const char *locale, gboolean is_english)
 
       quo_trace_read (trace, i, &event);
       quo_describe_event (trace, &event, text);
-      quo_describe_former (trace, &event, text);
       texts[i] = g_string_free (text, FALSE);
     }
   return texts;

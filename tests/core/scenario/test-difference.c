@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "common/scenario-fixture.h"
 #include "run/run.h"
+#include "sim/describe.h"
 #include "sim/difference.h"
 
 /* The third action is what the cases change. */
@@ -113,6 +114,42 @@ test_twins (void)
   g_assert_cmpuint (n_lost, >, 0);
 }
 
+static QuoRun *
+run_from_term (int term)
+{
+  g_autofree char *initial = g_strdup_printf (
+    "{\"A\": {\"term\": %d}, \"B\": {\"term\": %d}, \"C\": {\"term\": %d}}", term, term, term);
+  g_autoptr (QuoScenario) scenario = read_scenario ();
+  g_autoptr (QuoScenario) later = quo_scenario_with_value_json (scenario, "initial", initial, NULL);
+
+  return scenario_run (later);
+}
+
+/* The label of an AppendEntries with an entry leaves out its term. */
+static void
+test_unlabelled_field (void)
+{
+  g_autoptr (QuoRun) one = run_from_term (1);
+  g_autoptr (QuoRun) other = run_from_term (5);
+  QuoTrace *traces[2] = { quo_run_trace (one), quo_run_trace (other) };
+  guint n_alike = 0;
+
+  for (guint32 i = 0; i < quo_trace_length (traces[0]); i++)
+    {
+      g_autoptr (GString) here = g_string_new (NULL);
+      g_autoptr (GString) there = g_string_new (NULL);
+
+      quo_describe_with_node (traces[0], i, here);
+      quo_describe_with_node (traces[1], i, there);
+      if (strstr (here->str, "AppendEntries (x = 1) to") == NULL)
+        continue;
+      g_assert_cmpstr (here->str, ==, there->str);
+      g_assert_cmpuint (quo_trace_find_twin (traces[0], i, traces[1]), ==, QUO_NO_EVENT);
+      n_alike++;
+    }
+  g_assert_cmpuint (n_alike, >, 0);
+}
+
 /* The runs differ only when the message arrives, but it is drawn differently from its send on. */
 static void
 test_departure (void)
@@ -143,6 +180,7 @@ main (int    argc,
   g_test_add_func ("/core/sim/difference/names-count-and-not-their-numbers", test_names);
   g_test_add_func ("/core/sim/difference/a-slower-message-differs-from-its-send", test_departure);
   g_test_add_func ("/core/sim/difference/twins-are-found-by-content", test_twins);
+  g_test_add_func ("/core/sim/difference/a-field-counts-without-a-label", test_unlabelled_field);
 
   return g_test_run ();
 }
