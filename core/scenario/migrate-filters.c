@@ -67,10 +67,12 @@ migrate_term (const GMatchInfo *match, GString *out, gpointer user_data)
 
   g_autofree char *replaced = replace_words (user_data, words->str);
 
-  if (replaced != NULL)
+  if (replaced == NULL)
+    g_string_append (out, term);
+  else if (strpbrk (term, "\" ") != NULL)
     g_string_append_printf (out, "%s\"%s\"", is_not ? "-" : "", replaced);
   else
-    g_string_append (out, term);
+    g_string_append_printf (out, "%s%s", is_not ? "-" : "", replaced);
   return FALSE;
 }
 
