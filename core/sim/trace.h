@@ -213,8 +213,6 @@ guint32               quo_trace_step          (QuoTrace             *self,
 gboolean              quo_trace_is_notable    (QuoTrace             *self,
                                                guint32               event);
 char                 *quo_trace_digest        (QuoTrace             *self);
-char                 *quo_trace_digest_with   (QuoTrace             *self,
-                                               QuoNames             *more);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoTrace, quo_trace_unref)
 
