@@ -41,6 +41,7 @@ header stdio.h              libc6-dev           glibc-devel            glibc
 command pkg-config/pkgconf  pkg-config          pkgconf-pkg-config     pkgconf
 pc gtk4                     libgtk-4-dev        gtk4-devel             gtk4
 pc json-glib-1.0            libjson-glib-dev    json-glib-devel        json-glib
+pc libpng                   libpng-dev          libpng-devel           libpng
 command python3             python3             python3                python
 command meson               meson               meson                  meson
 command ninja/ninja-build   ninja-build         ninja-build            ninja

@@ -14,7 +14,7 @@ conda_packages ()
   case $1 in
     conda)
       echo cmark-gfm expat gcc gettext giflib glib gtk4 gtksourceview json-glib \
-        liblzma-devel libxml2-devel meson ninja patchelf pkg-config zlib
+        liblzma-devel libpng libxml2-devel meson ninja patchelf pkg-config zlib
       ;;
     # The DejaVu package of conda-forge lacks the bold and monospace faces.
     conda-fonts) echo matplotlib-base ;;

@@ -80,7 +80,7 @@ require_manual_packages ()
     prefix=${MINGW_PACKAGE_PREFIX:-mingw-w64-ucrt-x86_64}-
     install="pacman -S --needed ${prefix}cc ${prefix}gettext-tools"
   fi
-  for package in giflib gtk4 gtksourceview5 json-glib meson ninja pkgconf python; do
+  for package in giflib gtk4 gtksourceview5 json-glib libpng meson ninja pkgconf python; do
     install="$install $prefix$package"
   done
   die "${problems:-these are missing: ${missing% }.} Run this, then try again:

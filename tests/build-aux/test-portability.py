@@ -20,7 +20,7 @@ CODE = {str(path.relative_to(SOURCE)): path.read_text('utf-8')
 PORTABLE_HEADER = re.compile(
     r'(ctype|errno|float|inttypes|limits|math|std(arg|atomic|bool|def|int|io|lib)|string'
     r'|cairo(-pdf|-svg)?|glib(-object|/gi18n|/gi18n-lib|/gstdio)?|gio/gio|json-glib/json-glib'
-    r'|gif_lib|gmodule|pango/pango(cairo)?|gdk/gdk|gtk/gtk|gtksourceview/gtksource)\.h')
+    r'|gif_lib|gmodule|pango/pango(cairo)?|png|gdk/gdk|gtk/gtk|gtksourceview/gtksource)\.h')
 SYSTEM_MACRO = re.compile(r'\b(?:G_OS_\w+|G_PLATFORM_\w+|GDK_WINDOWING_\w+|_WIN\d\d|_\w+_SOURCE'
                           r'|__(?:APPLE|GLIBC|MINGW\d\d|linux|unix)__|GDK_CONTROL_MASK)\b')
 MISTAKES = {

@@ -17,7 +17,7 @@ groups = [
     'drawing',
     'glib',
     ['scene', 'diagram', 'export', 'document', 'canvas', 'presenter'],
-    [cairo_pdf_dep, gif_dep, text_dep],
+    [cairo_pdf_dep, gif_dep, png_dep, text_dep],
   ],
 ]
 if desktop_enabled

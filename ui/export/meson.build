@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 cairo_pdf_dep = dependency ('cairo-pdf')
+png_dep = dependency ('libpng')
 
 player_resources = import ('gnome').compile_resources (
   'player-resources',
@@ -37,7 +38,7 @@ export_lib = static_library (
   gif_dep.found () ? 'gif.c' : 'gif-missing.c',
   player_resources,
   c_args: include_args['export'] + ['-I' + meson.current_build_dir ()],
-  dependencies: [base_dep, diagram_dep, cairo_pdf_dep, gif_dep, pch['glib']],
+  dependencies: [base_dep, diagram_dep, cairo_pdf_dep, gif_dep, png_dep, pch['glib']],
   implicit_include_directories: false,
 )
 

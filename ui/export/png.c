@@ -4,13 +4,11 @@
  * Writes PNG files. Cairo can do that too, but tries every filter on every row, which
  * pays for photographs. Lines and text on an even ground are smaller without filters: a
  * picture of 35 million pixels takes 0.6 s instead of 2.4, and is a tenth smaller.
- *
- * Source: PNG specification, third edition
  */
 
 #include "export/png-private.h"
 
-#include <gio/gio.h>
+#include <png.h>
 #include <string.h>
 
 /* Levels of zlib. A large picture takes less than half the time for an eighth more. */
@@ -18,119 +16,62 @@
 #define LARGE_COMPRESSION 2
 #define LARGE_PIXELS      10000000.0
 
-/* Bytes of the picture that are compressed at a time. */
-#define BLOCK_SIZE (1 << 20)
-
-/* Annex D */
-static guint32
-crc_of (const guint8 *bytes,
-        gsize         length)
-{
-  guint32 table[256];
-  guint32 crc = 0xffffffffu;
-
-  for (guint32 i = 0; i < 256; i++)
-    {
-      table[i] = i;
-      for (guint bit = 0; bit < 8; bit++)
-        table[i] = (table[i] & 1) != 0 ? table[i] >> 1 ^ 0xedb88320u : table[i] >> 1;
-    }
-  for (gsize i = 0; i < length; i++)
-    crc = table[(crc ^ bytes[i]) & 0xff] ^ crc >> 8;
-  return ~crc;
-}
+#define BITS_PER_SAMPLE 8
+#define CHUNK_SIZE      (1 << 20)
 
 static void
-append_number (GByteArray *array,
-               guint32     number)
+append_bytes (png_structp png, png_bytep bytes, size_t length)
 {
-  guint32 big_endian = GUINT32_TO_BE (number);
-  g_byte_array_append (array, (const guint8 *) &big_endian, sizeof big_endian);
+  g_byte_array_append (png_get_io_ptr (png), bytes, (guint) length);
 }
 
+/* Without this, libpng would take the array for a FILE. */
 static void
-append_chunk (GByteArray   *png,
-              const char   *type,
-              const guint8 *data,
-              guint         length)
+flush_nothing (png_structp png)
 {
-  append_number (png, length);
-  guint start = png->len;
-  g_byte_array_append (png, (const guint8 *) type, 4);
-  if (length > 0)
-    g_byte_array_append (png, data, length);
-  append_number (png, crc_of (png->data + start, length + 4));
 }
 
-/* tEXt for plain ASCII, which every reader knows, else iTXt, the only one that can hold
- * other scripts. */
-static void
-append_text (GByteArray *png,
-             const char *keyword,
-             const char *text)
+static png_structp
+create_writer (GByteArray *file)
 {
-  g_autoptr (GByteArray) body = g_byte_array_new ();
-  gboolean is_plain = g_str_is_ascii (text);
+  png_structp png = png_create_write_struct (PNG_LIBPNG_VER_STRING, NULL, NULL, NULL);
 
-  g_byte_array_append (body, (const guint8 *) keyword,
-                       (guint) strlen (keyword) + 1);
-  if (!is_plain)
-    /* Not compressed, no language, keyword not translated */
-    g_byte_array_append (body, (const guint8 *) "\0\0\0\0", 4);
-  g_byte_array_append (body, (const guint8 *) text, (guint) strlen (text));
-  append_chunk (png, is_plain ? "tEXt" : "iTXt", body->data, body->len);
+  png_set_write_fn (png, file, append_bytes, flush_nothing);
+  return png;
 }
 
+/* Every reader knows tEXt, but only iTXt can hold other scripts. */
 static void
-append_header (GByteArray *png,
-               int         width,
-               int         height,
-               gboolean    has_alpha)
+add_text (png_structp png, png_infop header, const char *keyword, const char *text)
 {
-  g_autoptr (GByteArray) header = g_byte_array_new ();
+  if (text == NULL || *text == '\0')
+    return;
 
-  g_byte_array_append (png, (const guint8 *) "\x89PNG\r\n\x1a\n", 8);
-  append_number (header, (guint32) width);
-  append_number (header, (guint32) height);
-  /* 8 bits a sample, red, green, blue and perhaps alpha, the one compression, the one set of
-   * filters, not interlaced */
-  g_byte_array_append (header, (const guint8 *) (has_alpha ? "\x08\x06\0\0\0" : "\x08\x02\0\0\0"),
-                       5);
-  append_chunk (png, "IHDR", header->data, header->len);
+  png_text chunk = {
+    .compression = g_str_is_ascii (text) ? PNG_TEXT_COMPRESSION_NONE : PNG_ITXT_COMPRESSION_NONE,
+    .key = (char *) keyword,
+    .text = (char *) text,
+  };
+
+  png_set_text (png, header, &chunk, 1);
 }
 
-/* Each row begins with its filter: none. */
+/* One store is faster than three, so this also writes the byte after each pixel. */
 static void
-append_row (GByteArray    *rows,
-            const guint32 *pixels,
-            int            width)
+convert_row (guint8 *to, const guint32 *pixels, int width)
 {
-  guint start = rows->len;
-  guint8 *to;
-
-  g_byte_array_set_size (rows, start + 1 + 3 * (guint) width);
-  to = rows->data + start;
-  *to++ = 0;
   for (int x = 0; x < width; x++)
     {
-      *to++ = (guint8) (pixels[x] >> 16);
-      *to++ = (guint8) (pixels[x] >> 8);
-      *to++ = (guint8) pixels[x];
+      guint32 rgb = GUINT32_TO_BE (pixels[x] << 8);
+
+      memcpy (to + 3 * x, &rgb, sizeof rgb);
     }
 }
 
 /* Cairo multiplies colours by their alpha, and PNG does not. */
 static void
-append_row_with_alpha (GByteArray    *rows,
-                       const guint32 *pixels,
-                       int            width)
+convert_row_with_alpha (guint8 *to, const guint32 *pixels, int width)
 {
-  guint start = rows->len;
-  guint8 *to;
-
-  g_byte_array_set_size (rows, start + 1 + 4 * (guint) width);
-  to = rows->data + start;
-  *to++ = 0;
   for (int x = 0; x < width; x++)
     {
       guint32 alpha = pixels[x] >> 24;
@@ -147,62 +88,34 @@ has_alpha (cairo_surface_t *surface)
   return cairo_image_surface_get_format (surface) == CAIRO_FORMAT_ARGB32;
 }
 
-static gboolean
-append_compressed (GByteArray     *png,
-                   GConverter     *compressor,
-                   GByteArray     *rows,
-                   gboolean        is_end)
+/* @row has room for four bytes a pixel. */
+static void
+write_image (png_structp png, png_infop header, cairo_surface_t *surface, guint8 *row)
 {
-  g_autofree guint8 *out = g_malloc (BLOCK_SIZE);
-  gsize used = 0;
-  GConverterResult result = G_CONVERTER_CONVERTED;
-
-  while (used < rows->len || (is_end && result != G_CONVERTER_FINISHED))
-    {
-      gsize n_read = 0, n_written = 0;
-
-      result = g_converter_convert (compressor, rows->data + used, rows->len - used,
-                                    out, BLOCK_SIZE,
-                                    is_end ? G_CONVERTER_INPUT_AT_END
-                                           : G_CONVERTER_NO_FLAGS,
-                                    &n_read, &n_written, NULL);
-      if (result == G_CONVERTER_ERROR)
-        return FALSE;
-      used += n_read;
-      if (n_written > 0)
-        append_chunk (png, "IDAT", out, (guint) n_written);
-    }
-  g_byte_array_set_size (rows, 0);
-  return TRUE;
-}
-
-static gboolean
-append_pixels (GByteArray      *png,
-               cairo_surface_t *surface)
-{
-  g_autoptr (GByteArray) rows = g_byte_array_new ();
   const guint8 *data = cairo_image_surface_get_data (surface);
   int width = cairo_image_surface_get_width (surface);
   int height = cairo_image_surface_get_height (surface);
   int stride = cairo_image_surface_get_stride (surface);
   gboolean is_large = (double) width * height > LARGE_PIXELS;
-  g_autoptr (GConverter) compressor = G_CONVERTER (
-    g_zlib_compressor_new (G_ZLIB_COMPRESSOR_FORMAT_ZLIB,
-                           is_large ? LARGE_COMPRESSION : SMALL_COMPRESSION));
 
+  png_set_IHDR (png, header, (guint) width, (guint) height, BITS_PER_SAMPLE,
+                has_alpha (surface) ? PNG_COLOR_TYPE_RGB_ALPHA : PNG_COLOR_TYPE_RGB,
+                PNG_INTERLACE_NONE, PNG_COMPRESSION_TYPE_DEFAULT, PNG_FILTER_TYPE_DEFAULT);
+  png_set_filter (png, PNG_FILTER_TYPE_DEFAULT, PNG_FILTER_NONE);
+  png_set_compression_level (png, is_large ? LARGE_COMPRESSION : SMALL_COMPRESSION);
+  png_set_compression_buffer_size (png, CHUNK_SIZE);
+  png_write_info (png, header);
   for (int y = 0; y < height; y++)
     {
       const guint32 *pixels = (const guint32 *) (data + (gsize) y * (gsize) stride);
 
       if (has_alpha (surface))
-        append_row_with_alpha (rows, pixels, width);
+        convert_row_with_alpha (row, pixels, width);
       else
-        append_row (rows, pixels, width);
-      if ((rows->len >= BLOCK_SIZE || y == height - 1)
-          && !append_compressed (png, compressor, rows, y == height - 1))
-        return FALSE;
+        convert_row (row, pixels, width);
+      png_write_row (png, row);
     }
-  return TRUE;
+  png_write_end (png, NULL);
 }
 
 /*< private >
@@ -211,47 +124,57 @@ append_pixels (GByteArray      *png,
  * @title: what the picture shows
  *
  * Returns: (transfer full) (nullable): the surface as a PNG file with @info in it, or
- *   %NULL when there is no image
+ *   %NULL when libpng runs out of memory
  */
 GByteArray *
 quo_png_encode (cairo_surface_t      *surface,
                 const QuoPictureInfo *info,
                 const char           *title)
 {
-  const struct { const char *keyword; const char *text;
-  } texts[] = {
-    { "Title", info->title != NULL ? info->title : title },
-    { "Description", info->caption },
-    { "Source", info->source },
-    { "Seed", info->seed },
-    { "Simulated time", info->time },
-    { "Software", "Quorate" },
-  };
-  g_autoptr (GByteArray) png = g_byte_array_new ();
-
   g_return_val_if_fail (cairo_image_surface_get_format (surface)
                           == CAIRO_FORMAT_RGB24 || has_alpha (surface), NULL);
 
+  g_autoptr (GByteArray) file = g_byte_array_new ();
+  g_autofree guint8 *row = g_malloc ((gsize) cairo_image_surface_get_stride (surface));
+  png_structp png = create_writer (file);
+  png_infop header = png_create_info_struct (png);
+
+  if (header == NULL)
+    {
+      png_destroy_write_struct (&png, NULL);
+      return NULL;
+    }
+  if (setjmp (png_jmpbuf (png)) != 0)
+    {
+      png_destroy_write_struct (&png, &header);
+      return NULL;
+    }
+  add_text (png, header, "Title", info->title != NULL ? info->title : title);
+  add_text (png, header, "Description", info->caption);
+  add_text (png, header, "Source", info->source);
+  add_text (png, header, "Seed", info->seed);
+  add_text (png, header, "Simulated time", info->time);
+  add_text (png, header, "Software", "Quorate");
   cairo_surface_flush (surface);
-  append_header (png, cairo_image_surface_get_width (surface),
-                 cairo_image_surface_get_height (surface), has_alpha (surface));
-  for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
-    if (texts[i].text != NULL && *texts[i].text != '\0')
-      append_text (png, texts[i].keyword, texts[i].text);
-  if (!append_pixels (png, surface))
-    return NULL;
-  append_chunk (png, "IEND", NULL, 0);
-  return g_steal_pointer (&png);
+  write_image (png, header, surface, row);
+  png_destroy_write_struct (&png, &header);
+  return g_byte_array_ref (file);
 }
 
-/* Returns a text chunk and IEND, which can replace the last chunk of a file. */
+/* Returns a tEXt chunk and IEND, which can replace the last chunk of a file. */
 GBytes *
 quo_png_make_ending (const char *keyword,
                      const char *text)
 {
   GByteArray *ending = g_byte_array_new ();
+  png_structp png = create_writer (ending);
+  g_autoptr (GString) body = g_string_new (keyword);
 
-  append_text (ending, keyword, text);
-  append_chunk (ending, "IEND", NULL, 0);
+  g_assert (png != NULL && g_str_is_ascii (text));
+  g_string_append_c (body, '\0');
+  g_string_append (body, text);
+  png_write_chunk (png, (png_const_bytep) "tEXt", (png_const_bytep) body->str, body->len);
+  png_write_chunk (png, (png_const_bytep) "IEND", NULL, 0);
+  png_destroy_write_struct (&png, NULL);
   return g_byte_array_free_to_bytes (ending);
 }

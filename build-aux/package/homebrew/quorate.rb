@@ -19,6 +19,7 @@ class Quorate < Formula
   depends_on "gtk4"
   depends_on "gtksourceview5"
   depends_on "json-glib"
+  depends_on "libpng"
   depends_on "pango"
 
   uses_from_macos "python" => :build

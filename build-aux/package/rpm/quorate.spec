@@ -22,6 +22,7 @@ BuildRequires:  pkgconfig(glib-2.0) >= 2.72
 BuildRequires:  pkgconfig(gtk4) >= 4.8
 BuildRequires:  pkgconfig(gtksourceview-5)
 BuildRequires:  pkgconfig(json-glib-1.0) >= 1.6
+BuildRequires:  pkgconfig(libpng)
 BuildRequires:  python3
 # The client libraries for experiments on real databases.
 %bcond_without databases
