@@ -101,8 +101,15 @@ def update_keeps_what_is_required_or_translated():
     _, output, catalog = run('msgid "Usage"\nmsgstr "Uso"\nmsgid "A crowd"\nmsgstr ""\n'
                              'msgid "An election!"\nmsgstr "Una elección"\n', '--update', 'es')
     assert output == 'es: 4 texts, 3 missing, 1 fuzzy\n'
-    assert '#: app/cli/run.c\nmsgid "Usage"\nmsgstr "Uso"' in catalog
+    assert 'msgid "Usage"\nmsgstr "Uso"' in catalog and '#:' not in catalog
     assert '"nodes"' in catalog and 'A crowd' not in catalog
+
+
+def real_catalogs_have_no_locations():
+    paths = list(Path(sys.argv[1], 'po').glob('*.po'))
+    assert paths
+    for path in paths:
+        assert b'\n#:' not in path.read_bytes(), f'run po/coverage --update {path.stem}'
 
 
 def broken_catalog_is_refused_and_left_alone():
@@ -133,7 +140,7 @@ def main():
     cases = (only_german_needs_every_text, file_decides_whether_a_text_is_required,
              fuzzy_text_is_refused, context_and_plural_must_match,
              update_keeps_what_is_required_or_translated, broken_catalog_is_refused_and_left_alone,
-             mnemonics_clash_only_where_labels_meet)
+             real_catalogs_have_no_locations, mnemonics_clash_only_where_labels_meet)
     print(f'1..{len(cases)}')
     for number, case in enumerate(cases, 1):
         verdict = 'ok'

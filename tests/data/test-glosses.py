@@ -41,7 +41,7 @@ def read_translations(language):
     """Reads only the scenarios' texts, which is much faster than msgcat."""
     catalog = (catalogs.SOURCE / f'po/{language}.po').read_text(encoding='utf-8')
     entries = [dict(catalogs.COVERAGE['FIELD'].findall(entry)) for entry in catalog.split('\n\n')
-               if '\nmsgctxt "scenario"' in entry and '#, fuzzy' not in entry]
+               if 'msgctxt "scenario"' in entry and '#, fuzzy' not in entry]
     return {join_strings(entry['msgid']): join_strings(entry['msgstr']) for entry in entries}
 
 

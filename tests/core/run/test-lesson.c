@@ -168,7 +168,7 @@ count_changed_marks (const char *catalog)
 
   for (guint i = 0; entries[i] != NULL; i++)
     {
-      const char *id = strstr (g_strchomp (entries[i]), "\nmsgctxt \"scenario\"\nmsgid \"");
+      const char *id = strstr (g_strchomp (entries[i]), "msgctxt \"scenario\"\nmsgid \"");
 
       if (id == NULL || strstr (entries[i], "#, fuzzy") != NULL)
         continue;
@@ -197,7 +197,7 @@ test_translations (void)
   const char *name;
 
   g_assert_cmpuint (count_changed_marks (
-                      "#\nmsgctxt \"scenario\"\nmsgid \"[East] **x**\"\nmsgstr \"[Ost] **x**\"\n"),
+                      "msgctxt \"scenario\"\nmsgid \"[East] **x**\"\nmsgstr \"[Ost] **x**\"\n"),
                     ==, 1);
   while ((name = g_dir_read_name (dir)) != NULL)
     {
