@@ -140,6 +140,7 @@ if desktop_enabled
     'main.c',
     'shipped.c',
     app_resources,
+    compiled_settings_schema,
     icons,
     c_args: app_args,
     dependencies: [window_dep, pch['gtk']],

@@ -127,7 +127,7 @@ use_build_directory (const char *folder)
   set_default ("QUORATE_LOCALE_DIR", build, "po");
   set_default ("QUORATE_HOST", build, "app/host/quorate-host");
   set_default ("QUORATE_LAB", build, "app/experiment/quorate-lab");
-  set_default ("GSETTINGS_SCHEMA_DIR", build, "data");
+  add_schemas (build, "data");
 }
 
 /* On Windows, the libraries have several backends, and only these are tested. Without a session

@@ -432,7 +432,7 @@ main (int argc, char **argv)
   g_signal_connect (quo_window_document (window), "notify::time", on_time, NULL);
   g_signal_connect (gtk_widget_get_frame_clock (GTK_WIDGET (window)), "after-paint", on_painted,
                     NULL);
-  quo_settings_set_string (quo_settings_get_default (), "motion", "full");
+  g_settings_set_string (quo_settings_get_default (), "motion", "full");
   if (has_graphs || g_strcmp0 (argv[1], "--starters") == 0)
     {
       gboolean is_met = !has_graphs || time_graphs (window);

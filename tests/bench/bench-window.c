@@ -271,7 +271,7 @@ main (int   argc,
 
   steps = g_array_new (FALSE, FALSE, sizeof (double));
   g_application_register (G_APPLICATION (application), NULL, NULL);
-  quo_settings_set_string (quo_settings_get_default (), "motion", "reduced");
+  g_settings_set_string (quo_settings_get_default (), "motion", "reduced");
   window = quo_application_new_window (application);
   quo_window_open (window, first);
   gtk_drawing_area_set_draw_func (GTK_DRAWING_AREA (last), on_last_drawn, NULL, NULL);

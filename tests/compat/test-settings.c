@@ -8,7 +8,10 @@
 
 #include <glib/gstdio.h>
 
-#define GROUP "quorate"
+#define GROUP   "quorate"
+#define SIDEBAR "side-panel-visible"
+
+#define HIDDEN(version) "[quorate]\nsettings-version=" #version "\n" SIDEBAR "=false\n"
 
 typedef struct
 {
@@ -19,7 +22,7 @@ typedef struct
 } Case;
 
 static const Case cases[] = {
-  { "first-start-records-the-version", "", "settings-version", "1" },
+  { "first-start-records-the-version", "", "settings-version", "2" },
   { "defaults-are-not-stored", "[org/example/Quorate]\nspeed=2.0\n", "theme", NULL },
   { "later-release-wins",
     "[io/github/quorate/Quorate]\ntheme='dark'\n[org/example/Quorate]\ntheme='light'\n", "theme",
@@ -32,7 +35,21 @@ static const Case cases[] = {
   { "migration-runs-once", "[quorate]\nsettings-version=1\n[org/example/Quorate]\ntheme='dark'\n",
     "theme", NULL },
   { "invalid-value-is-skipped", "[org/example/Quorate]\ntheme='green'\n", "theme", NULL },
-  { "newer-version-is-kept", "[quorate]\nsettings-version=2\n", "settings-version", "2" },
+  { "newer-version-is-kept", "[quorate]\nsettings-version=3\n", "settings-version", "3" },
+  { "version-1-is-raised", "[quorate]\nsettings-version=1\n", "settings-version", "2" },
+  { "inspector-shows-the-sidebar", HIDDEN (1) "inspector-visible=true\n", SIDEBAR, "true" },
+  { "hidden-sidebar-stays-hidden", HIDDEN (1) "inspector-visible=false\n", SIDEBAR, "false" },
+  { "hidden-inspector-hides-nothing", "[quorate]\nsettings-version=1\ninspector-visible=false\n",
+    SIDEBAR, NULL },
+  { "inspector-is-folded-once", HIDDEN (2) "inspector-visible=true\n", SIDEBAR, "false" },
+  { "unversioned-inspector-shows-the-sidebar",
+    "[org/example/Quorate]\nside-panel-visible=false\ninspector-visible=true\n", SIDEBAR, "true" },
+  { "later-inspector-wins",
+    "[io/github/quorate/Quorate]\ninspector-visible=true\n"
+    "[org/example/Quorate]\nside-panel-visible=false\ninspector-visible=false\n",
+    SIDEBAR, "false" },
+  { "version-1-ignores-an-unversioned-inspector",
+    HIDDEN (1) "[org/example/Quorate]\ninspector-visible=true\n", SIDEBAR, "false" },
 };
 
 /* GSettings chooses its backend once per process, so each test needs its own. */
@@ -62,6 +79,13 @@ start_with (const char *stored)
   return result;
 }
 
+/* Nothing reads the first, and the second is folded into SIDEBAR. */
+static gboolean
+is_retired (const char *key)
+{
+  return g_str_equal (key, "left-view") || g_str_equal (key, "inspector-visible");
+}
+
 static void
 test_release (gconstpointer release)
 {
@@ -76,7 +100,7 @@ test_release (gconstpointer release)
   g_autoptr (GKeyFile) result = start_with (stored);
   g_autofree char *old_group = g_key_file_get_start_group (result);
   g_auto (GStrv) keys = g_key_file_get_keys (result, old_group, NULL, NULL);
-  g_autofree char *theme = quo_settings_get_string (quo_settings_get_default (), "theme");
+  g_autofree char *theme = g_settings_get_string (quo_settings_get_default (), "theme");
 
   g_assert_cmpstr (theme, ==, "dark");
   g_assert_cmpstr (old_group, !=, GROUP);
@@ -86,7 +110,7 @@ test_release (gconstpointer release)
       g_autofree char *before = g_key_file_get_value (result, old_group, keys[i], NULL);
       g_autofree char *after = g_key_file_get_value (result, GROUP, keys[i], NULL);
 
-      g_assert_cmpstr (after, ==, before);
+      g_assert_cmpstr (after, ==, is_retired (keys[i]) ? NULL : before);
     }
 }
 
@@ -111,6 +135,9 @@ test_versioned_release (gconstpointer release)
   g_assert_cmpuint (g_strv_length (keys), >=, 21);
   for (guint i = 0; keys[i] != NULL; i++)
     {
+      if (is_retired (keys[i]))
+        continue;
+
       g_autofree char *expected = g_key_file_get_value (before, GROUP, keys[i], NULL);
       g_autoptr (GVariant) value = g_settings_get_value (settings, keys[i]);
       g_autofree char *found = g_variant_print (value, FALSE);

@@ -16,7 +16,7 @@ struct _QuoPreferences
   GtkDropDown *violation;
   GtkWidget *fleeting;
 
-  QuoSettings *settings;
+  GSettings *settings;
 };
 
 G_DEFINE_FINAL_TYPE (QuoPreferences, quo_preferences, GTK_TYPE_WINDOW)
@@ -26,11 +26,11 @@ static const char *const motions[] = { "system", "full", "reduced", NULL };
 
 static void
 show (GtkDropDown *choice,
-      QuoSettings *settings,
+      GSettings *settings,
       const char *key,
       const char *const *values)
 {
-  g_autofree char *value = quo_settings_get_string (settings, key);
+  g_autofree char *value = g_settings_get_string (settings, key);
 
   for (guint i = 0; values[i] != NULL; i++)
     if (g_str_equal (values[i], value))
@@ -41,15 +41,15 @@ static void
 on_theme (QuoPreferences *self)
 {
   if (self->settings != NULL)
-    quo_settings_set_string (self->settings, "theme",
-                             themes[gtk_drop_down_get_selected (self->theme)]);
+    g_settings_set_string (self->settings, "theme",
+                           themes[gtk_drop_down_get_selected (self->theme)]);
 }
 
 static void
 on_motion (QuoPreferences *self)
 {
   if (self->settings != NULL)
-    quo_settings_set_string (
+    g_settings_set_string (
       self->settings, "motion",
       motions[gtk_drop_down_get_selected (self->motion)]);
 }
@@ -58,8 +58,8 @@ static void
 on_violation (QuoPreferences *self)
 {
   if (self->settings != NULL)
-    quo_settings_set_boolean (self->settings, "stop-at-violation",
-                              gtk_drop_down_get_selected (self->violation) == 0);
+    g_settings_set_boolean (self->settings, "stop-at-violation",
+                            gtk_drop_down_get_selected (self->violation) == 0);
 }
 
 static void
@@ -104,7 +104,7 @@ quo_preferences_init (QuoPreferences *self)
  * Returns: (transfer none): the dialog, not yet shown
  */
 GtkWidget *
-quo_preferences_new (GtkWindow *parent, QuoSettings *settings)
+quo_preferences_new (GtkWindow *parent, GSettings *settings)
 {
   QuoPreferences *self
     = g_object_new (QUO_TYPE_PREFERENCES, "transient-for", parent, NULL);
@@ -113,7 +113,7 @@ quo_preferences_new (GtkWindow *parent, QuoSettings *settings)
   show (self->motion, settings, "motion", motions);
   gtk_drop_down_set_selected (
     self->violation,
-    quo_settings_get_boolean (settings, "stop-at-violation") ? 0 : 1);
+    g_settings_get_boolean (settings, "stop-at-violation") ? 0 : 1);
   gtk_widget_set_visible (self->fleeting, !quo_settings_is_lasting (settings));
   self->settings = g_object_ref (settings);
   return GTK_WIDGET (self);

@@ -11,6 +11,6 @@ G_BEGIN_DECLS
 G_DECLARE_FINAL_TYPE (QuoPreferences, quo_preferences, QUO, PREFERENCES, GtkWindow)
 
 GtkWidget *quo_preferences_new (GtkWindow   *parent,
-                                QuoSettings *settings);
+                                GSettings *settings);
 
 G_END_DECLS

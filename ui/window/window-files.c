@@ -451,7 +451,7 @@ quo_window_remember_folder (QuoWindow *self, GFile *file)
   g_autofree char *uri = folder != NULL ? g_file_get_uri (folder) : NULL;
 
   if (uri != NULL)
-    quo_settings_set_string (self->settings, "recent-folder", uri);
+    g_settings_set_string (self->settings, "recent-folder", uri);
 }
 
 GtkFileChooserNative *
@@ -465,7 +465,7 @@ quo_window_make_chooser (QuoWindow *self,
   g_autoptr (GtkFileFilter) own = gtk_file_filter_new ();
   g_autoptr (GtkFileFilter) all = gtk_file_filter_new ();
   g_autofree char *uri
-    = quo_settings_get_string (self->settings, "recent-folder");
+    = g_settings_get_string (self->settings, "recent-folder");
 
   gtk_file_filter_set_name (own, _ ("Scenarios and strategies"));
   gtk_file_filter_add_pattern (own, "*" QUO_SCENARIO_SUFFIX);

@@ -71,7 +71,7 @@ struct _QuoWindow
   GMenuModel *drawing_menu;
   GMenuModel *experiment_menu;
 
-  QuoSettings *settings;
+  GSettings *settings;
   QuoAppearance *appearance;
   QuoDocument *document;
   char *history_path; /* of the file that was asked for last, if it is a history */

@@ -196,7 +196,7 @@ static void
 on_violation_setting (QuoWindow *self)
 {
   quo_player_set_stops_at_violation (
-    self->player, quo_settings_get_boolean (self->settings, "stop-at-violation"));
+    self->player, g_settings_get_boolean (self->settings, "stop-at-violation"));
 }
 
 static gboolean
@@ -225,12 +225,12 @@ quo_window_close_request (GtkWindow *window)
     return TRUE;
 
   gtk_window_get_default_size (window, &width, &height);
-  quo_settings_set_boolean (self->settings, "window-maximized",
-                            gtk_window_is_maximized (window));
+  g_settings_set_boolean (self->settings, "window-maximized",
+                          gtk_window_is_maximized (window));
   if (!gtk_window_is_maximized (window) && width > 0 && height > 0)
     {
-      quo_settings_set_int (self->settings, "window-width", width);
-      quo_settings_set_int (self->settings, "window-height", height);
+      quo_settings_update (self->settings, "window-width", g_variant_new_int32 (width));
+      quo_settings_update (self->settings, "window-height", g_variant_new_int32 (height));
     }
   quo_start_page_stop (self->start_page);
   /* A remaining reference can delay disposal, and a busy experiment keeps the application alive. */
@@ -416,7 +416,7 @@ connect_all (QuoWindow *self)
  */
 GtkWidget *
 quo_window_new (GtkApplication *application,
-                QuoSettings *settings,
+                GSettings *settings,
                 QuoAppearance *appearance)
 {
   QuoWindow *self
@@ -432,10 +432,10 @@ quo_window_new (GtkApplication *application,
   self->player = quo_player_new (self->document);
   on_violation_setting (self);
   gtk_window_set_default_size (GTK_WINDOW (self),
-                               quo_settings_get_int (settings, "window-width"),
-                               quo_settings_get_int (settings,
-                                                     "window-height"));
-  if (quo_settings_get_boolean (settings, "window-maximized"))
+                               g_settings_get_int (settings, "window-width"),
+                               g_settings_get_int (settings,
+                                                   "window-height"));
+  if (g_settings_get_boolean (settings, "window-maximized"))
     gtk_window_maximize (GTK_WINDOW (self));
   quo_windows_fit_window (GTK_WINDOW (self));
 

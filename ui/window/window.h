@@ -15,7 +15,7 @@ G_BEGIN_DECLS
 G_DECLARE_FINAL_TYPE (QuoWindow, quo_window, QUO, WINDOW, GtkApplicationWindow)
 
 GtkWidget    *quo_window_new         (GtkApplication *application,
-                                      QuoSettings    *settings,
+                                      GSettings      *settings,
                                       QuoAppearance  *appearance);
 QuoWindow    *quo_window_find        (GtkApplication *application,
                                       GFile          *file);

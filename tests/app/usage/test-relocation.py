@@ -84,7 +84,7 @@ def finds_auxiliary_program(name):
 
 
 def window_finds_its_schema():
-    """Without a schema, the window would keep its settings in memory."""
+    """Without a schema, the window would not start."""
     program = window()
     if not os.environ.get('DISPLAY'):
         raise tap.Skip('there is no display')

@@ -49,11 +49,11 @@ make_two_changes (Fixture *fixture, const char *node)
 static inline void
 export_png_and_gif (Fixture *fixture)
 {
-  QuoSettings *settings = quo_settings_get_default ();
-  double scale = quo_settings_get_double (settings, "export-scale");
+  GSettings *settings = quo_settings_get_default ();
+  double scale = g_settings_get_double (settings, "export-scale");
 
-  quo_settings_set_string (settings, "export-format", "svg");
-  quo_settings_set_double (settings, "export-scale", 0.25);
+  g_settings_set_string (settings, "export-format", "svg");
+  g_settings_set_double (settings, "export-scale", 0.25);
 
   GtkWidget *dialog = open_dialog (fixture, "Image (PNG");
 
@@ -66,7 +66,7 @@ export_png_and_gif (Fixture *fixture)
       hands_click (control (open_dialog (fixture, "Animation (GIF"), "export_button"));
       write_suggested_file (fixture, ".gif");
     }
-  quo_settings_set_double (settings, "export-scale", scale);
+  g_settings_set_double (settings, "export-scale", scale);
 }
 
 /* @n_max is what the same journey took in version 0.7.0. */

@@ -91,9 +91,8 @@ show_views (QuoWindow *window, const char *first, const char *companion)
 static inline void
 set_up (Fixture *fixture, gconstpointer data)
 {
-  quo_settings_set_boolean (quo_settings_get_default (), "inspector-visible", FALSE);
-  quo_settings_set_boolean (quo_settings_get_default (), "side-panel-visible", TRUE);
-  quo_settings_set_double (quo_settings_get_default (), "tempo", 1);
+  g_settings_set_boolean (quo_settings_get_default (), "side-panel-visible", TRUE);
+  g_settings_set_double (quo_settings_get_default (), "tempo", 1);
   fixture->folder = g_dir_make_tmp ("quorate-window-XXXXXX", NULL);
   fixture->file = write_file (fixture, "three.quorate.json", SCENARIO);
   fixture->window = quo_application_new_window (application);
@@ -158,7 +157,7 @@ static inline void
 tear_down_as_user (Fixture *fixture, gconstpointer data)
 {
   tear_down (fixture, data);
-  quo_settings_set_string (quo_settings_get_default (), "motion", "reduced");
+  g_settings_set_string (quo_settings_get_default (), "motion", "reduced");
 }
 
 /* Opens @file, and pauses at the end of its timeline. */
@@ -262,7 +261,7 @@ answer_alert (GtkWindow *parent, guint nth)
 static inline void
 dock_details (Fixture *fixture)
 {
-  quo_settings_set_boolean (quo_settings_get_default (), "inspector-visible", TRUE);
+  g_settings_set_boolean (quo_settings_get_default (), "side-panel-visible", TRUE);
   wait_until_idle (fixture->window);
 }
 
@@ -427,7 +426,7 @@ run_claims (int argc, char **argv, const char *folder, const Claim *claims,
   application = quo_application_new (FALSE);
   g_assert_true (
     g_application_register (G_APPLICATION (application), NULL, NULL));
-  quo_settings_set_string (quo_settings_get_default (), "motion", "reduced");
+  g_settings_set_string (quo_settings_get_default (), "motion", "reduced");
   for (guint i = 0; i < n_claims; i++)
     {
       g_autofree char *path = g_strconcat (folder, claims[i].claim, NULL);

@@ -50,9 +50,9 @@ start_afresh (Fixture *fixture)
 {
   const char *const none[] = { NULL };
 
-  quo_settings_set_strv (quo_settings_get_default (), "completed-lessons", none);
-  quo_settings_set_strv (quo_settings_get_default (), "earlier-lessons", none);
-  quo_settings_set_string (quo_settings_get_default (), "current-lesson", "");
+  g_settings_set_strv (quo_settings_get_default (), "completed-lessons", none);
+  g_settings_set_strv (quo_settings_get_default (), "earlier-lessons", none);
+  g_settings_set_string (quo_settings_get_default (), "current-lesson", "");
   click_action (fixture, "win.back");
 }
 

@@ -67,7 +67,7 @@ caption (Fixture *fixture)
 static inline void
 set_motion (const char *motion)
 {
-  quo_settings_set_string (quo_settings_get_default (), "motion", motion);
+  g_settings_set_string (quo_settings_get_default (), "motion", motion);
 }
 
 static inline void

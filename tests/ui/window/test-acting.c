@@ -245,7 +245,7 @@ static void
 a_drafted_write_reaches_its_node (Fixture *fixture, gconstpointer data)
 {
   open_text (fixture, STALE_LEADER, "network");
-  quo_settings_set_boolean (quo_settings_get_default (), "side-panel-visible", FALSE);
+  g_settings_set_boolean (quo_settings_get_default (), "side-panel-visible", FALSE);
   hands_rest (fixture->window);
 
   QuoTime clock = quo_document_time (fixture->document);

@@ -279,7 +279,7 @@ a_playground_leaves_the_stored_speed (Fixture *fixture, gconstpointer data)
   open_file (fixture, quo_bundled_file ("raft-playground"));
   g_assert_cmpfloat (quo_player_tempo (player), ==, 0);
   g_assert_cmpfloat (quo_player_speed (player), ==, 0.005);
-  g_assert_cmpfloat (quo_settings_get_double (quo_settings_get_default (), "speed"), ==, 0.005);
+  g_assert_cmpfloat (g_settings_get_double (quo_settings_get_default (), "speed"), ==, 0.005);
 }
 
 /* Asserts that Pango draws @parts from left to right. */

@@ -146,7 +146,7 @@ edits_are_calm (guint seed, const char *json)
   Fixture fixture = { NULL };
 
   set_up_as_user (&fixture, NULL);
-  quo_settings_set_string (quo_settings_get_default (), "motion", "reduced");
+  g_settings_set_string (quo_settings_get_default (), "motion", "reduced");
 
   g_autoptr (GFile) file = write_file (&fixture, "generated.quorate.json", json);
 

@@ -420,11 +420,11 @@ lesson_and_presentation_are_captured (gconstpointer data)
 static void
 open_windows (void)
 {
-  QuoSettings *settings = quo_settings_get_default ();
+  GSettings *settings = quo_settings_get_default ();
 
-  quo_settings_set_string (settings, "motion", "reduced");
-  quo_settings_set_string (settings, "theme", "dark");
-  quo_settings_set_double (settings, "export-scale", 1);
+  g_settings_set_string (settings, "motion", "reduced");
+  g_settings_set_string (settings, "theme", "dark");
+  g_settings_set_double (settings, "export-scale", 1);
   n_fonts
     = pango_font_map_get_family (pango_cairo_font_map_get_default (), fonts[CANTARELL]) != NULL
         ? N_FONTS

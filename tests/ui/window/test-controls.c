@@ -14,8 +14,8 @@ folded_pane_comes_back_as_wide (Fixture *fixture, gconstpointer data)
   QuoRunPage *page = quo_window_page (fixture->window);
   GtkWidget *left = GTK_WIDGET (quo_run_page_pane (page, 0));
   GtkWidget *right = GTK_WIDGET (quo_run_page_pane (page, 1));
-  QuoSettings *settings = quo_settings_get_default ();
-  double split = quo_settings_get_double (settings, "split-position");
+  GSettings *settings = quo_settings_get_default ();
+  double split = g_settings_get_double (settings, "split-position");
   int left_width = 0, right_width = 0;
 
   wait_until_idle (fixture->window);
@@ -44,7 +44,7 @@ folded_pane_comes_back_as_wide (Fixture *fixture, gconstpointer data)
       g_assert_cmpint (gtk_widget_get_width (left), ==, left_width);
       g_assert_cmpint (gtk_widget_get_width (right), ==, right_width);
     }
-  g_assert_cmpfloat (quo_settings_get_double (settings, "split-position"), ==,
+  g_assert_cmpfloat (g_settings_get_double (settings, "split-position"), ==,
                      split);
 }
 

@@ -81,7 +81,7 @@ progress_is_saved_and_resumed (Fixture *fixture, gconstpointer data)
 static void
 the_progress_of_a_release_stays_in_the_gallery (Fixture *fixture, gconstpointer data)
 {
-  QuoSettings *settings = quo_settings_get_default ();
+  GSettings *settings = quo_settings_get_default ();
   g_autoptr (GKeyFile) file = g_key_file_new ();
 
   start_afresh (fixture);
@@ -97,10 +97,10 @@ the_progress_of_a_release_stays_in_the_gallery (Fixture *fixture, gconstpointer 
   g_autoptr (GVariant) current = g_variant_parse (NULL, name, NULL, NULL, NULL);
   g_autofree const char **names = g_variant_get_strv (completed, NULL);
 
-  quo_settings_set_strv (settings, "completed-lessons", names);
-  quo_settings_set_string (settings, "current-lesson", g_variant_get_string (current, NULL));
-  quo_settings_set_int (settings, "current-lesson-step",
-                        g_key_file_get_integer (file, group, "current-lesson-step", NULL));
+  g_settings_set_strv (settings, "completed-lessons", names);
+  g_settings_set_string (settings, "current-lesson", g_variant_get_string (current, NULL));
+  g_settings_set_int (settings, "current-lesson-step",
+                      g_key_file_get_integer (file, group, "current-lesson-step", NULL));
 
   /* A lesson of the course does not displace the saved step. */
   click_label (fixture, "Start the Course");

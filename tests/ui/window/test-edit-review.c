@@ -220,7 +220,7 @@ playback_does_not_change_what_an_author_builds (Fixture *fixture, gconstpointer 
 
   /* However often the user interrupts, each edit plays. */
   wait_until (n_played == 10);
-  quo_settings_set_string (quo_settings_get_default (), "motion", "reduced");
+  g_settings_set_string (quo_settings_get_default (), "motion", "reduced");
   while (quo_document_undo_name (fixture->document) != NULL)
     do_action (fixture, "win.undo");
   pause_at_end (fixture);

@@ -260,13 +260,13 @@ exported_picture_replaces_nothing_unasked (Fixture *fixture,
 {
   QuoDiagramView *view = quo_pane_diagram_view (
     quo_run_page_pane (quo_window_page (fixture->window), 0));
-  QuoSettings *settings = quo_settings_get_default ();
+  GSettings *settings = quo_settings_get_default ();
   g_autoptr (GFile) there = write_file (fixture, "a.svg", "precious");
   g_autofree char *typed = g_build_filename (fixture->folder, "a", NULL);
   QuoExportDialog *dialog = NULL;
   g_autofree char *picture = NULL;
 
-  quo_settings_set_string (settings, "export-format", "svg");
+  g_settings_set_string (settings, "export-format", "svg");
   dialog = quo_export_dialog_present (GTK_WINDOW (fixture->window),
                                       fixture->document, view, settings);
   quo_export_dialog_save (dialog, typed);

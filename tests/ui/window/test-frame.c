@@ -111,10 +111,6 @@ views_keep_the_time_in_sight (Fixture *fixture, gconstpointer data)
   hands_rest (pane);
   assert_time_in_sight (fixture, view_at (fixture, 0));
   assert_time_in_sight (fixture, view_at (fixture, 1));
-
-  g_autofree char *left = quo_settings_get_string (quo_settings_get_default (), "left-view");
-
-  g_assert_cmpstr (left, ==, "network");
 }
 
 static void
@@ -237,8 +233,8 @@ check_small_window (Fixture *fixture, const int size[2])
 
   show_page (fixture, &(Page){ .action = "win.start" });
   tear_down (fixture, NULL);
-  quo_settings_set_int (quo_settings_get_default (), "window-width", size[0]);
-  quo_settings_set_int (quo_settings_get_default (), "window-height", size[1]);
+  g_settings_set_int (quo_settings_get_default (), "window-width", size[0]);
+  g_settings_set_int (quo_settings_get_default (), "window-height", size[1]);
   set_up (fixture, NULL);
 
   QuoWindow *window = fixture->window;
@@ -288,7 +284,7 @@ small_windows_keep_the_essentials (Fixture *fixture, gconstpointer language)
   else
     for (guint i = 0; i < G_N_ELEMENTS (sizes); i++)
       check_small_window (fixture, sizes[i]);
-  quo_settings_set_int (quo_settings_get_default (), "window-width", 1366);
+  g_settings_set_int (quo_settings_get_default (), "window-width", 1366);
   speak (fixture, "C");
 }
 

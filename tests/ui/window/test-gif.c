@@ -107,7 +107,7 @@ an_item_keeps_the_last_format_of_its_kind (Fixture *fixture, gconstpointer data)
   open_paused (fixture, fixture->file);
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
     {
-      quo_settings_set_string (quo_settings_get_default (), "export-format", cases[i][0]);
+      g_settings_set_string (quo_settings_get_default (), "export-format", cases[i][0]);
 
       GtkWidget *dialog = open_dialog (fixture, cases[i][1]);
 

@@ -86,7 +86,7 @@ a_crossfade_is_awaited (Fixture *fixture, gconstpointer data)
   GtkStack *pages = fixture->window->stack;
   GtkWidget *start_page = gtk_stack_get_visible_child (pages);
 
-  quo_settings_set_string (quo_settings_get_default (), "motion", "full");
+  g_settings_set_string (quo_settings_get_default (), "motion", "full");
   gtk_stack_set_transition_duration (pages, FADE_MS);
   do_action (fixture, "win.guide");
   g_assert_true (gtk_widget_get_mapped (start_page));

@@ -148,28 +148,28 @@ every_view_can_be_shown (Fixture *fixture, gconstpointer data)
 static void
 theme_changes_at_once (Fixture *fixture, gconstpointer data)
 {
-  QuoSettings *settings = quo_settings_get_default ();
+  GSettings *settings = quo_settings_get_default ();
   gboolean is_dark = FALSE;
 
-  quo_settings_set_string (settings, "theme", "dark");
+  g_settings_set_string (settings, "theme", "dark");
   settle ();
   g_object_get (gtk_settings_get_default (),
                 "gtk-application-prefer-dark-theme", &is_dark, NULL);
   g_assert_true (is_dark);
-  quo_settings_set_string (settings, "theme", "light");
+  g_settings_set_string (settings, "theme", "light");
   settle ();
   g_object_get (gtk_settings_get_default (),
                 "gtk-application-prefer-dark-theme", &is_dark, NULL);
   g_assert_false (is_dark);
 
   g_setenv ("GTK_THEME", "Adwaita:dark", TRUE);
-  quo_settings_set_string (settings, "theme", "system");
+  g_settings_set_string (settings, "theme", "system");
   settle ();
   g_object_get (gtk_settings_get_default (),
                 "gtk-application-prefer-dark-theme", &is_dark, NULL);
   g_assert_true (is_dark);
   g_unsetenv ("GTK_THEME");
-  quo_settings_set_string (settings, "theme", "light");
+  g_settings_set_string (settings, "theme", "light");
 }
 
 /* A view that was chosen with another protocol has nothing to show of this run. */

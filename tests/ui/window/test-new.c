@@ -84,7 +84,7 @@ check_starter (Fixture *fixture, const char *name)
   g_assert_cmpstr (text, ==, starter_source);
   g_assert_null (quo_document_undo_name (fixture->document));
   g_assert_cmpstr (view_of (fixture, 0), ==, expected_view (name));
-  g_assert_cmpfloat (quo_settings_get_double (quo_settings_get_default (), "tempo"), ==, 0);
+  g_assert_cmpfloat (g_settings_get_double (quo_settings_get_default (), "tempo"), ==, 0);
 
   g_autoptr (GPtrArray) warnings = quo_run_warnings (quo_document_run (fixture->document));
   double seconds = measure_playback (fixture);

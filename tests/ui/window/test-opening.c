@@ -69,10 +69,10 @@ a_file_plays_on_a_fitted_timeline (Fixture *fixture, gconstpointer data)
 
   for (guint i = 0; i < G_N_ELEMENTS (files); i++)
     {
-      quo_settings_set_string (quo_settings_get_default (), "motion", "reduced");
+      g_settings_set_string (quo_settings_get_default (), "motion", "reduced");
       open_members (fixture, files[i]);
       g_assert_false (quo_player_is_playing (player));
-      quo_settings_set_string (quo_settings_get_default (), "motion", "system");
+      g_settings_set_string (quo_settings_get_default (), "motion", "system");
       open_members (fixture, files[i]);
       g_assert_true (quo_player_is_playing (player));
       quo_player_pause (player);

@@ -508,7 +508,7 @@ the_consequence_plays_before_the_verdict (Fixture *fixture, gconstpointer data)
 
   open_bundled (fixture, name);
   go_to_step (fixture, 3);
-  quo_settings_set_string (quo_settings_get_default (), "motion", "full");
+  g_settings_set_string (quo_settings_get_default (), "motion", "full");
   use (fixture, "C", "Pause");
   g_assert_true (quo_run_is_solved (quo_document_run (fixture->document)));
   g_assert_true (quo_player_is_playing (fixture->window->player));
@@ -519,7 +519,7 @@ the_consequence_plays_before_the_verdict (Fixture *fixture, gconstpointer data)
       g_assert_cmpint (us, <, 10 * G_TIME_SPAN_SECOND);
       quo_player_frame (fixture->window->player, us);
     }
-  quo_settings_set_string (quo_settings_get_default (), "motion", "reduced");
+  g_settings_set_string (quo_settings_get_default (), "motion", "reduced");
   g_assert_true (says (fixture, "✓ Solved"));
   g_assert_true (quo_lesson_is_completed (quo_settings_get_default (), name));
   click_label (fixture, "Next Lesson");

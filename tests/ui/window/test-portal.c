@@ -120,19 +120,19 @@ animates (void)
 static void
 reduced_motion_applies_at_once (Fixture *fixture, gconstpointer data)
 {
-  QuoSettings *settings = quo_settings_get_default ();
+  GSettings *settings = quo_settings_get_default ();
 
-  quo_settings_set_string (settings, "motion", "full");
+  g_settings_set_string (settings, "motion", "full");
   wait_until (animates ());
-  quo_settings_set_string (settings, "motion", "system");
+  g_settings_set_string (settings, "motion", "system");
   wait_while (animates ());
   change ("reduced-motion", 0);
   wait_until (animates ());
   change ("reduced-motion", 1);
   wait_while (animates ());
-  quo_settings_set_string (settings, "motion", "full");
+  g_settings_set_string (settings, "motion", "full");
   wait_until (animates ());
-  quo_settings_set_string (settings, "motion", "reduced");
+  g_settings_set_string (settings, "motion", "reduced");
 }
 
 static void

@@ -110,17 +110,17 @@ a_changed_control_plays_from_the_first_difference (Fixture *fixture, gconstpoint
 static void
 progress_survives_an_inserted_step (Fixture *fixture, gconstpointer data)
 {
-  QuoSettings *settings = quo_settings_get_default ();
+  GSettings *settings = quo_settings_get_default ();
 
   open_lesson (fixture);
-  quo_settings_set_strv (settings, "completed-lessons", (const char *[]){ NULL });
-  quo_settings_set_string (settings, "current-lesson", "course/cap");
-  quo_settings_set_int (settings, "current-lesson-step", 7);
+  g_settings_set_strv (settings, "completed-lessons", (const char *[]){ NULL });
+  g_settings_set_string (settings, "current-lesson", "course/cap");
+  g_settings_set_int (settings, "current-lesson-step", 7);
   gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.open-lesson", "s", "course/cap");
   quo_document_wait (fixture->document);
   g_assert_cmpstr (state->beat->view->id, ==, "ladder");
   g_assert_cmpuint (state->beat->step + 1, >, 7);
-  g_assert_cmpint (quo_settings_get_int (settings, "current-lesson-step"), ==, 7);
+  g_assert_cmpint (g_settings_get_int (settings, "current-lesson-step"), ==, 7);
 }
 
 /* Returns the head of the first arrow between two participants. @ret_send is where the time of its
@@ -209,7 +209,7 @@ an_arrowhead_solves_an_exercise (Fixture *fixture, gconstpointer data)
   wait_until (shows (fixture->window, "Solved."));
   g_assert_true (shows (fixture->window, "The first read is stale"));
 
-  g_auto (GStrv) done = quo_settings_get_strv (quo_settings_get_default (), "completed-lessons");
+  g_auto (GStrv) done = g_settings_get_strv (quo_settings_get_default (), "completed-lessons");
 
   g_assert_true (g_strv_contains ((const char *const *) done, "course/stale-but-ordered"));
   click_link (fixture, "Build Your Own");

@@ -237,25 +237,25 @@ it_leaves_room_for_the_canvas_and_for_tiling (Fixture *fixture, gconstpointer da
                       NULL, NULL, NULL);
   g_assert_cmpint (least, <=, 683);
   g_assert_cmpint (drag_divider (fixture, -1000), <, 1000);
-  quo_settings_set_int (quo_settings_get_default (), "inspector-width", 300);
+  g_settings_set_int (quo_settings_get_default (), "inspector-width", 300);
 }
 
 static void
 released_actions_and_settings_lead_to_it (Fixture *fixture, gconstpointer data)
 {
   static const char *const toggles[] = { "win.sidebar", "win.inspector", "win.panels" };
-  QuoSettings *settings = quo_settings_get_default ();
+  GSettings *settings = quo_settings_get_default ();
 
   resize_window (fixture, 1366, 768);
   for (guint i = 0; i < 2 * G_N_ELEMENTS (toggles); i++)
     {
       do_action (fixture, toggles[i / 2]);
       g_assert_cmpint (gtk_widget_get_visible (get_sidebar (fixture)), ==, i % 2);
-      g_assert_cmpint (quo_settings_get_boolean (settings, "side-panel-visible"), ==, i % 2);
+      g_assert_cmpint (g_settings_get_boolean (settings, "side-panel-visible"), ==, i % 2);
     }
   do_action (fixture, "win.panels");
-  quo_settings_set_int (settings, "sidebar-width", 340);
-  quo_settings_set_boolean (settings, "inspector-visible", TRUE);
+  g_settings_set_int (settings, "sidebar-width", 340);
+  g_settings_set_boolean (settings, "side-panel-visible", TRUE);
   open_sentinel_recording (fixture->window);
   hands_rest (fixture->window);
   assert_panel (fixture, QUO_SIDEBAR_IMPORT);

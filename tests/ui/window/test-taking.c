@@ -182,17 +182,17 @@ dialog_writes_animations (Fixture *fixture, gconstpointer data)
     { "page", "run.html", "<li><button dir=\"auto\">Alice writes." },
     { "frames", "run-31.png", "PNG" },
   };
-  QuoSettings *settings = quo_settings_get_default ();
+  GSettings *settings = quo_settings_get_default ();
   g_autofree char *path = g_build_filename (fixture->folder, "run", NULL);
 
-  quo_settings_set_double (settings, "export-scale", 0.2);
+  g_settings_set_double (settings, "export-scale", 0.2);
   for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
     {
       g_autoptr (QuoExportDialog) dialog = NULL;
       g_autofree char *text = NULL;
       GObject *duration;
 
-      quo_settings_set_string (settings, "export-format", kinds[i][0]);
+      g_settings_set_string (settings, "export-format", kinds[i][0]);
       dialog = g_object_ref (
         quo_export_dialog_present (GTK_WINDOW (fixture->window), fixture->document,
                                    quo_pane_diagram_view (active_pane (fixture)), settings));
@@ -272,7 +272,7 @@ copying_does_not_cancel_an_export (Fixture *fixture, gconstpointer data)
   g_autofree char *path = g_build_filename (fixture->folder, "view.svg", NULL);
   g_autoptr (QuoExportDialog) dialog = NULL;
 
-  quo_settings_set_string (quo_settings_get_default (), "export-format", "svg");
+  g_settings_set_string (quo_settings_get_default (), "export-format", "svg");
   dialog = g_object_ref (quo_export_dialog_present (
     GTK_WINDOW (fixture->window), fixture->document,
     quo_pane_diagram_view (active_pane (fixture)), quo_settings_get_default ()));

@@ -526,7 +526,7 @@ a_pass_has_a_sign_only_for_an_expectation_or_for_luck (Fixture *fixture, gconstp
     = quo_scenario_with_value (quo_document_scenario (fixture->document), "/options/stop", "coin",
                                NULL);
 
-  quo_settings_set_string (quo_settings_get_default (), "motion", "reduced");
+  g_settings_set_string (quo_settings_get_default (), "motion", "reduced");
   quo_document_edit (fixture->document, lucky, "Stop at random", TRUE);
   finish (fixture);
   g_assert_true (shows (bar, "reached all 12 nodes") && shows (bar, "!"));

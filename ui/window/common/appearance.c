@@ -18,7 +18,7 @@ struct _QuoAppearance
   GObject parent_instance;
 
   GdkDisplay *display;
-  QuoSettings *settings;
+  GSettings *settings;
   GtkSettings *gtk;
   GtkCssProvider *colors; /* of the theme */
   GtkCssProvider *rules;  /* of both */
@@ -65,7 +65,7 @@ has_dark_override (void)
 static void
 update_motion (QuoAppearance *self)
 {
-  g_autofree char *motion = quo_settings_get_string (self->settings, "motion");
+  g_autofree char *motion = g_settings_get_string (self->settings, "motion");
 
   /* GTK stops following the desktop for as long as the application sets a value. */
   if (g_str_equal (motion, "full"))
@@ -85,7 +85,7 @@ update (QuoAppearance *self)
     [QUO_THEME_HIGH_CONTRAST] = "style-high-contrast.css",
     [QUO_THEME_HIGH_CONTRAST_DARK] = "style-high-contrast-dark.css",
   };
-  g_autofree char *wanted = quo_settings_get_string (self->settings, "theme");
+  g_autofree char *wanted = g_settings_get_string (self->settings, "theme");
   gboolean is_dark = g_str_equal (wanted, "dark")
                      || (!g_str_equal (wanted, "light")
                          && (self->prefers_dark || has_dark_override ()));
@@ -352,7 +352,7 @@ quo_appearance_init (QuoAppearance *self)
  * Returns: (transfer full): the appearance, in force until it is freed
  */
 QuoAppearance *
-quo_appearance_new (GdkDisplay *display, QuoSettings *settings)
+quo_appearance_new (GdkDisplay *display, GSettings *settings)
 {
   g_return_val_if_fail (GDK_IS_DISPLAY (display), NULL);
 

@@ -17,7 +17,7 @@ G_DECLARE_FINAL_TYPE (QuoAppearance, quo_appearance, QUO, APPEARANCE, GObject)
 /* Property, with notify: "theme" (a QuoThemeKind, as int). */
 
 QuoAppearance *quo_appearance_new   (GdkDisplay    *display,
-                                     QuoSettings   *settings);
+                                     GSettings     *settings);
 QuoThemeKind   quo_appearance_theme (QuoAppearance *self);
 
 G_END_DECLS

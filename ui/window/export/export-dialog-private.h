@@ -58,7 +58,7 @@ struct _QuoExportDialog
   QuoDocument *document;
   GPtrArray *views;     /* of QuoDiagramView: those on screen; the first is the default */
   QuoDiagramView *view; /* the one for the chosen picture */
-  QuoSettings *settings;
+  GSettings *settings;
   QuoScenario *scenario; /* owns the texts of @figures; or NULL */
   GArray *figures;       /* of QuoFigureSpec, by row of @source; NULL until the form is filled */
   guint n_figures;       /* the rows that precede the views */

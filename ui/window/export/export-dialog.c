@@ -457,7 +457,7 @@ QuoExportDialog *
 quo_export_dialog_present (GtkWindow *parent,
                            QuoDocument *document,
                            QuoDiagramView *view,
-                           QuoSettings *settings)
+                           GSettings *settings)
 {
   QuoExportDialog *self
     = g_object_new (QUO_TYPE_EXPORT_DIALOG, "transient-for", parent, NULL);

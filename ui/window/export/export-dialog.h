@@ -14,7 +14,7 @@ G_DECLARE_FINAL_TYPE (QuoExportDialog, quo_export_dialog, QUO, EXPORT_DIALOG, Gt
 QuoExportDialog *quo_export_dialog_present (GtkWindow       *parent,
                                             QuoDocument     *document,
                                             QuoDiagramView  *view,
-                                            QuoSettings     *settings);
+                                            GSettings       *settings);
 
 void             quo_export_dialog_select_figure (QuoExportDialog *self,
                                                   gboolean         is_animation);

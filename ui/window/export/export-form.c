@@ -537,7 +537,7 @@ adopt_range (QuoExportDialog *self)
 void
 quo_export_form_fill (QuoExportDialog *self)
 {
-  g_autofree char *format = quo_settings_get_string (self->settings, "export-format");
+  g_autofree char *format = g_settings_get_string (self->settings, "export-format");
   g_autoptr (GtkStringList) titles = gtk_string_list_new (NULL);
   GArray *figures = g_array_new (FALSE, TRUE, sizeof (QuoFigureSpec));
   guint row = list_sources (self, figures, titles);
@@ -548,7 +548,7 @@ quo_export_form_fill (QuoExportDialog *self)
   for (guint i = 0; i < N_PICTURE_FORMATS; i++)
     if (g_str_equal (format, formats[i].setting))
       gtk_drop_down_set_selected (self->format, i);
-  gtk_spin_button_set_value (self->scale, quo_settings_get_double (self->settings, "export-scale"));
+  gtk_spin_button_set_value (self->scale, g_settings_get_double (self->settings, "export-scale"));
   adopt_range (self);
   self->figures = figures;
 }
@@ -657,6 +657,6 @@ quo_export_form_remember (QuoExportDialog *self)
 {
   if (self->is_in_steps)
     return;
-  quo_settings_set_string (self->settings, "export-format", formats[get_format (self)].setting);
-  quo_settings_set_double (self->settings, "export-scale", gtk_spin_button_get_value (self->scale));
+  g_settings_set_string (self->settings, "export-format", formats[get_format (self)].setting);
+  quo_settings_update (self->settings, "export-scale", g_variant_new_double (gtk_spin_button_get_value (self->scale)));
 }

@@ -56,7 +56,7 @@ write_figure (gboolean is_agreed, const char *path, gpointer user_data)
     .is_whole = TRUE,
     .format = QUO_EXPORT_SVG,
     .theme = QUO_THEME_LIGHT,
-    .scale = quo_settings_get_double (quo_settings_get_default (), "export-scale"),
+    .scale = g_settings_get_double (quo_settings_get_default (), "export-scale"),
   };
 
   if (!is_agreed || self->document == NULL)

@@ -98,7 +98,7 @@ on_run (QuoProgramDialog *self)
       show_error (self, error->message);
       return;
     }
-  quo_settings_set_string (quo_settings_get_default (), "recent-program", text);
+  g_settings_set_string (quo_settings_get_default (), "recent-program", text);
   next = quo_scenario_with_command (quo_document_scenario (self->document),
                                     (const char **) command);
   quo_document_edit (self->document, next, _("Choose Program"), TRUE);
@@ -136,8 +136,8 @@ quo_program_dialog_class_init (QuoProgramDialogClass *klass)
 static void
 quo_program_dialog_init (QuoProgramDialog *self)
 {
-  g_autofree char *recent = quo_settings_get_string (quo_settings_get_default (),
-                                                     "recent-program");
+  g_autofree char *recent = g_settings_get_string (quo_settings_get_default (),
+                                                   "recent-program");
 
   gtk_widget_init_template (GTK_WIDGET (self));
   quo_help_add_key (GTK_WINDOW (self), "programs");

@@ -50,15 +50,15 @@ store_speed (QuoRunPage *self)
 {
   if (self->is_play)
     return;
-  quo_settings_set_double (self->settings, "speed", quo_player_speed (self->player));
-  quo_settings_set_double (self->settings, "tempo", quo_player_tempo (self->player));
+  quo_settings_update (self->settings, "speed", g_variant_new_double (quo_player_speed (self->player)));
+  quo_settings_update (self->settings, "tempo", g_variant_new_double (quo_player_tempo (self->player)));
 }
 
 static void
 restore_speed (QuoRunPage *self)
 {
-  quo_player_set_speed (self->player, quo_settings_get_double (self->settings, "speed"));
-  quo_player_set_tempo (self->player, quo_settings_get_double (self->settings, "tempo"));
+  quo_player_set_speed (self->player, g_settings_get_double (self->settings, "speed"));
+  quo_player_set_tempo (self->player, g_settings_get_double (self->settings, "tempo"));
 }
 
 /* At a proportional speed, a short run could be over within a few frames. The stored preferences

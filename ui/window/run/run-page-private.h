@@ -60,7 +60,7 @@ struct _QuoRunPage
   QuoDocument *document;
   QuoPlayer *player;
   QuoEditReview *review;
-  QuoSettings *settings;
+  GSettings *settings;
   QuoThemeKind theme;
   QuoLayout layout;
   int followed_step; /* of the narration, whose view was shown last */

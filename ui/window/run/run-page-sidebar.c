@@ -121,14 +121,6 @@ on_toggle_text (QuoRunPage *self)
     quo_run_page_show_text (self);
 }
 
-/* Either of the settings that earlier versions had for their two panels shows the sidebar. */
-static gboolean
-is_preferred (QuoRunPage *self)
-{
-  return quo_settings_get_boolean (self->settings, "side-panel-visible")
-         || quo_settings_get_boolean (self->settings, "inspector-visible");
-}
-
 /* Before its first frame, the page has no width of its own. */
 static int
 measure_page (QuoRunPage *self)
@@ -176,8 +168,11 @@ store_width (QuoRunPage *self)
   if (!is_settled || !gtk_widget_get_visible (GTK_WIDGET (self->sidebar)))
     return;
   move_divider (self, gtk_paned_get_position (self->sides));
-  quo_settings_set_int (self->settings, choose_width_key (self),
-                        (int) ((width - gtk_paned_get_position (self->sides)) / self->text_scale));
+
+  int sidebar_width = (int) ((width - gtk_paned_get_position (self->sides)) / self->text_scale);
+
+  quo_settings_update (self->settings, choose_width_key (self),
+                       g_variant_new_int32 (sidebar_width));
 }
 
 /* On a narrow page, the timeline continues below the sidebar. */
@@ -203,7 +198,8 @@ quo_run_page_fit_sidebar (QuoRunPage *self)
   int least = has_imported_text (self) ? TEXT_WIDTH_MIN : SIDEBAR_WIDTH_MIN;
   gboolean has_room
     = (is_wide (self) || has_imported_text (self)) && !quo_document_is_stepping (self->document);
-  gboolean is_wanted = self->is_sidebar_asked || (has_room && is_preferred (self));
+  gboolean is_preferred = g_settings_get_boolean (self->settings, "side-panel-visible");
+  gboolean is_wanted = self->is_sidebar_asked || (has_room && is_preferred);
   gboolean is_visible = is_wanted && self->layout != QUO_LAYOUT_LEARN;
 
   if (is_visible != gtk_widget_get_visible (sidebar))
@@ -238,7 +234,7 @@ quo_run_page_place_sidebar (QuoRunPage *self)
     self->is_sidebar_asked = FALSE;
   quo_run_page_show_panels (self);
 
-  int least = 0, stored = quo_settings_get_int (self->settings, choose_width_key (self));
+  int least = 0, stored = g_settings_get_int (self->settings, choose_width_key (self));
 
   gtk_widget_get_size_request (GTK_WIDGET (self->sidebar), &least, NULL);
   move_divider (self, width - MAX (least + 1, (int) (stored * self->text_scale)));
@@ -290,7 +286,8 @@ void
 quo_run_page_show_clicked (QuoRunPage *self, guint64 thing)
 {
   gboolean is_visible = gtk_widget_get_visible (GTK_WIDGET (self->sidebar));
-  gboolean may_open = is_preferred (self) && !quo_document_is_stepping (self->document);
+  gboolean may_open = g_settings_get_boolean (self->settings, "side-panel-visible")
+                      && !quo_document_is_stepping (self->document);
   gboolean needs_second_click = is_visible ? has_imported_text (self) : !may_open;
   int delay_ms = 0;
 
@@ -360,8 +357,7 @@ quo_run_page_set_sidebar_visible (QuoRunPage *self, gboolean is_visible)
   if (is_visible)
     quo_run_page_investigate (self);
   self->is_sidebar_asked = is_visible;
-  quo_settings_set_boolean (self->settings, "side-panel-visible", is_visible);
-  quo_settings_set_boolean (self->settings, "inspector-visible", is_visible);
+  g_settings_set_boolean (self->settings, "side-panel-visible", is_visible);
   quo_run_page_show_panels (self);
 }
 
@@ -401,7 +397,5 @@ quo_run_page_init_sidebar (QuoRunPage *self)
                             self);
   g_signal_connect_swapped (self->document, "notify::run", G_CALLBACK (queue_selection), self);
   g_signal_connect_object (self->settings, "changed::side-panel-visible",
-                           G_CALLBACK (quo_run_page_show_panels), self, G_CONNECT_SWAPPED);
-  g_signal_connect_object (self->settings, "changed::inspector-visible",
                            G_CALLBACK (quo_run_page_show_panels), self, G_CONNECT_SWAPPED);
 }

@@ -124,7 +124,7 @@ void
 quo_run_page_reset_tabs (QuoRunPage *self)
 {
   g_autofree char *recalled = quo_document_scenario (self->document) == NULL
-                                ? quo_settings_get_string (self->settings, "right-view")
+                                ? g_settings_get_string (self->settings, "right-view")
                                 : NULL;
 
   quo_tab_state_reset (&self->tabbed, self->document, recalled);
@@ -210,7 +210,7 @@ on_main_view (QuoRunPage *self)
     return;
   quo_run_page_set_main_view (self, view);
   if (quo_document_scenario (self->document) == NULL)
-    quo_settings_set_string (self->settings, "right-view", self->tabbed.main_view);
+    g_settings_set_string (self->settings, "right-view", self->tabbed.main_view);
 }
 
 static void

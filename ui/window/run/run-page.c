@@ -39,7 +39,7 @@ on_split (QuoRunPage *self)
   if (has_narrow_companion (self))
     self->companion_share = 1 - share;
   else
-    quo_settings_set_double (self->settings, "split-position", share);
+    quo_settings_update (self->settings, "split-position", g_variant_new_double (share));
 }
 
 static void
@@ -53,7 +53,7 @@ place_split (GtkWidget *widget)
 
   double share = has_narrow_companion (self)
                    ? 1 - self->companion_share
-                   : quo_settings_get_double (self->settings, "split-position");
+                   : g_settings_get_double (self->settings, "split-position");
 
   self->is_placing = TRUE;
   gtk_paned_set_position (self->split, (int) (share * length));
@@ -301,7 +301,7 @@ void
 quo_run_page_set_document (QuoRunPage *self,
                            QuoDocument *document,
                            QuoPlayer *player,
-                           QuoSettings *settings)
+                           GSettings *settings)
 {
   g_return_if_fail (QUO_IS_RUN_PAGE (self));
   g_return_if_fail (self->document == NULL);

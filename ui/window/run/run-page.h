@@ -26,7 +26,7 @@ G_DECLARE_FINAL_TYPE (QuoRunPage, quo_run_page, QUO, RUN_PAGE, GtkWidget)
 void            quo_run_page_set_document (QuoRunPage   *self,
                                            QuoDocument  *document,
                                            QuoPlayer    *player,
-                                           QuoSettings  *settings);
+                                           GSettings    *settings);
 void            quo_run_page_set_theme    (QuoRunPage   *self,
                                            QuoThemeKind  theme);
 QuoPane        *quo_run_page_pane         (QuoRunPage   *self,

@@ -138,37 +138,37 @@ quo_bundled_chapter (const char *name, guint *ret_number)
 }
 
 gboolean
-quo_lesson_is_completed (QuoSettings *settings, const char *key)
+quo_lesson_is_completed (GSettings *settings, const char *key)
 {
-  g_auto (GStrv) keys = quo_settings_get_strv (settings, "completed-lessons");
+  g_auto (GStrv) keys = g_settings_get_strv (settings, "completed-lessons");
 
   return g_strv_contains ((const char *const *) keys, key);
 }
 
 void
-quo_lesson_complete (QuoSettings *settings, const char *key)
+quo_lesson_complete (GSettings *settings, const char *key)
 {
   if (quo_lesson_is_completed (settings, key))
     return;
 
-  g_auto (GStrv) before = quo_settings_get_strv (settings, "completed-lessons");
+  g_auto (GStrv) before = g_settings_get_strv (settings, "completed-lessons");
   g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
   g_auto (GStrv) after = NULL;
 
   g_strv_builder_addv (builder, (const char **) before);
   g_strv_builder_add (builder, key);
   after = g_strv_builder_end (builder);
-  quo_settings_set_strv (settings, "completed-lessons", (const char *const *) after);
+  g_settings_set_strv (settings, "completed-lessons", (const char *const *) after);
 }
 
 /* Returns “STEP KEY” for each lesson that was viewed, the latest first. */
 static GStrv
-list_visits (QuoSettings *settings)
+list_visits (GSettings *settings)
 {
-  g_autofree char *current = quo_settings_get_string (settings, "current-lesson");
+  g_autofree char *current = g_settings_get_string (settings, "current-lesson");
   g_autofree char *latest
-    = g_strdup_printf ("%d %s", quo_settings_get_int (settings, "current-lesson-step"), current);
-  g_auto (GStrv) earlier = quo_settings_get_strv (settings, "earlier-lessons");
+    = g_strdup_printf ("%d %s", g_settings_get_int (settings, "current-lesson-step"), current);
+  g_auto (GStrv) earlier = g_settings_get_strv (settings, "earlier-lessons");
   g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
 
   if (*current != '\0')
@@ -192,7 +192,7 @@ key_of (const char *visit)
  *   0 if the whole course is completed
  */
 guint
-quo_open_course_up_next (const QuoOpenCourse *self, QuoSettings *settings)
+quo_open_course_up_next (const QuoOpenCourse *self, GSettings *settings)
 {
   g_auto (GStrv) visits = list_visits (settings);
   guint n = quo_course_n_entries (self->course);
@@ -213,7 +213,7 @@ quo_open_course_up_next (const QuoOpenCourse *self, QuoSettings *settings)
 
 /* Returns the id of the step at which to resume the lesson; 0 to start it afresh. */
 guint
-quo_lesson_saved_step (QuoSettings *settings, const char *key)
+quo_lesson_saved_step (GSettings *settings, const char *key)
 {
   g_auto (GStrv) visits = list_visits (settings);
 
@@ -227,7 +227,7 @@ quo_lesson_saved_step (QuoSettings *settings, const char *key)
 
 /* Returns the position of that step in the lesson at @path, from 1; or 0. */
 guint
-quo_lesson_saved_position (QuoSettings *settings, const char *key, const char *path)
+quo_lesson_saved_position (GSettings *settings, const char *key, const char *path)
 {
   guint id = quo_lesson_saved_step (settings, key);
   g_autoptr (QuoScenario) lesson
@@ -238,7 +238,7 @@ quo_lesson_saved_position (QuoSettings *settings, const char *key, const char *p
 
 /* @step is the id of the step being shown. */
 void
-quo_lesson_save_step (QuoSettings *settings, const char *key, guint step)
+quo_lesson_save_step (GSettings *settings, const char *key, guint step)
 {
   g_auto (GStrv) visits = list_visits (settings);
   g_autoptr (GPtrArray) earlier = g_ptr_array_new ();
@@ -247,7 +247,8 @@ quo_lesson_save_step (QuoSettings *settings, const char *key, guint step)
     if (!g_str_equal (key_of (visits[i]), key))
       g_ptr_array_add (earlier, visits[i]);
   g_ptr_array_add (earlier, NULL);
-  quo_settings_set_strv (settings, "earlier-lessons", (const char *const *) earlier->pdata);
-  quo_settings_set_string (settings, "current-lesson", key);
-  quo_settings_set_int (settings, "current-lesson-step", (int) step);
+  quo_settings_update (settings, "earlier-lessons",
+                       g_variant_new_strv ((const char *const *) earlier->pdata, -1));
+  quo_settings_update (settings, "current-lesson", g_variant_new_string (key));
+  quo_settings_update (settings, "current-lesson-step", g_variant_new_int32 ((int) step));
 }

@@ -21,15 +21,15 @@ QuoOpenCourse *quo_open_course_ref (QuoOpenCourse *self);
 void quo_open_course_unref (QuoOpenCourse *self);
 char *quo_open_course_key (const QuoOpenCourse *self, guint lesson);
 int quo_open_course_find (const QuoOpenCourse *self, const char *key);
-guint quo_open_course_up_next (const QuoOpenCourse *self, QuoSettings *settings);
+guint quo_open_course_up_next (const QuoOpenCourse *self, GSettings *settings);
 const QuoCourseChapter *quo_bundled_chapter (const char *name, guint *ret_number);
 
 /* Progress is stored by key: the name of a bundled scenario, or quo_open_course_key(). */
-gboolean quo_lesson_is_completed (QuoSettings *settings, const char *key);
-void quo_lesson_complete (QuoSettings *settings, const char *key);
-guint quo_lesson_saved_position (QuoSettings *settings, const char *key, const char *path);
-guint quo_lesson_saved_step (QuoSettings *settings, const char *key);
-void quo_lesson_save_step (QuoSettings *settings, const char *key, guint step);
+gboolean quo_lesson_is_completed (GSettings *settings, const char *key);
+void quo_lesson_complete (GSettings *settings, const char *key);
+guint quo_lesson_saved_position (GSettings *settings, const char *key, const char *path);
+guint quo_lesson_saved_step (GSettings *settings, const char *key);
+void quo_lesson_save_step (GSettings *settings, const char *key, guint step);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoOpenCourse, quo_open_course_unref)
 
