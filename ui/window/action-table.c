@@ -4,7 +4,6 @@
 
 #include <glib/gi18n-lib.h>
 
-/* The names are released interfaces. */
 static const QuoWindowAction actions[] = {
   /* Playback */
   { "win.play", quo_window_on_play, QUO_NEEDS_TRACE, "space", QUO_KEYS_TIME, N_ ("Play or pause") },
@@ -57,7 +56,6 @@ static const QuoWindowAction actions[] = {
     N_ ("Describe the diagram to a screen reader") },
   { "win.select", quo_window_on_select, .parameter_type = "t" },
   { "win.why", quo_window_on_why, .parameter_type = "u" },
-  { "win.explain-model", quo_window_on_explain_model, QUO_NEEDS_RUN, .parameter_type = "u" },
   { "win.show-message", quo_window_on_show_message, .parameter_type = "u" },
   { "win.fold-lifeline", quo_window_on_fold_lifeline, .parameter_type = "(sb)" },
   { "win.show-decision", quo_window_on_show_decision, QUO_NEEDS_TRACE, .parameter_type = "u" },
@@ -70,7 +68,7 @@ static const QuoWindowAction actions[] = {
     N_ ("Start the presentation (Esc exits)") },
   { "win.page('cluster')", quo_window_on_page, .keys = "<Alt>1 F4", QUO_KEYS_WINDOW,
     N_ ("Go to the scenario in the sidebar"), "F4", .parameter_type = "s", .state = "''" },
-  { "win.inspector", quo_window_on_panel, .keys = "F9", QUO_KEYS_WINDOW,
+  { "win.sidebar", quo_window_on_panel, .keys = "F9", QUO_KEYS_WINDOW,
     N_ ("Show or hide the sidebar"), .state = "true" },
   { "win.switch-layout", quo_window_on_switch_layout, .keys = "F6", QUO_KEYS_WINDOW,
     N_ ("Switch between Learn and Investigate") },
@@ -78,11 +76,7 @@ static const QuoWindowAction actions[] = {
     N_ ("Go to the scenario, the canvas or the answer"), "<Alt>1...3" },
   { "win.page('results')", .keys = "<Alt>3" },
   { "win.layout", quo_window_on_layout, .parameter_type = "s", .state = "''" },
-  { "win.sidebar", quo_window_on_panel, .state = "true" },
-  { "win.panels", quo_window_on_panels },
-  { "win.only", quo_window_on_only, .parameter_type = "s" },
   { "win.edit-part", quo_window_on_edit_part, QUO_NEEDS_SCENARIO, .parameter_type = "s" },
-  { "win.watch", quo_window_on_watch, QUO_NEEDS_SCENARIO },
   { "win.start", quo_window_on_start },
   { "win.back", quo_window_on_back },
 
@@ -111,8 +105,6 @@ static const QuoWindowAction actions[] = {
     QUO_KEYS_SCENARIO, N_ ("Copy the image") },
   { "win.copy-text", quo_window_on_copy_text, QUO_NEEDS_PICTURE, "<Shift><Primary>t",
     QUO_KEYS_SCENARIO, N_ ("Copy the view as text") },
-  { "win.export-pane", quo_window_on_export, .parameter_type = "s" },
-  { "win.export-current-step", quo_window_on_export },
   { "win.export-notation", quo_window_on_export_notation, QUO_NEEDS_TRACE, .parameter_type = "s" },
   { "win.export-slides", quo_window_on_export, QUO_NEEDS_TRACE },
   { "win.export-steps", quo_window_on_export_steps, QUO_NEEDS_TRACE },

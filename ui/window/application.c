@@ -78,19 +78,8 @@ on_about (GSimpleAction *action, GVariant *parameter, gpointer user_data)
     "translator-credits", _ ("translator-credits"), NULL);
 }
 
-/* Opens all unsaved work that is offered at the start. Scripts use this action too. */
-static void
-on_recover (GSimpleAction *action, GVariant *parameter, gpointer user_data)
-{
-  QuoApplication *self = user_data;
-
-  if (self->recovery != NULL)
-    quo_recovery_dialog_open (self->recovery);
-}
-
 static const GActionEntry entries[] = {
   { "quit", on_quit },
-  { "recover", on_recover },
   { "new-window", on_new_window },
   { "preferences", on_preferences },
   { "about", on_about },

@@ -137,23 +137,6 @@ quo_window_on_select (GSimpleAction *action, GVariant *parameter, gpointer user_
     quo_run_page_show_details (self->page);
 }
 
-/* Opens the history at the verdict on a model. */
-void
-quo_window_on_explain_model (GSimpleAction *action, GVariant *parameter, gpointer user_data)
-{
-  QuoWindow *self = user_data;
-  guint model = g_variant_get_uint32 (parameter);
-
-  if (model >= QUO_N_MODELS)
-    return;
-  if (get_lesson (self) != NULL || quo_run_page_layout (self->page) != QUO_LAYOUT_LEARN)
-    quo_run_page_show_sidebar (self->page, QUO_SIDEBAR_ANSWER);
-  else
-    quo_run_page_show_view (self->page, "history");
-  quo_document_set_model (self->document, model + 1);
-  quo_document_explain (self->document);
-}
-
 /* Shows a message, or any other event, in the sequence diagram. */
 void
 quo_window_on_show_message (GSimpleAction *action, GVariant *parameter, gpointer user_data)
@@ -344,12 +327,6 @@ quo_window_on_edit_part (GSimpleAction *action, GVariant *parameter, gpointer us
 }
 
 void
-quo_window_on_watch (GSimpleAction *action, GVariant *parameter, gpointer user_data)
-{
-  quo_run_page_hide_text (QUO_WINDOW (user_data)->page);
-}
-
-void
 quo_window_on_script_chaos (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
   QuoWindow *self = user_data;
@@ -398,23 +375,6 @@ void
 quo_window_on_panel (GSimpleAction *action, GVariant *state, gpointer user_data)
 {
   quo_run_page_set_sidebar_visible (QUO_WINDOW (user_data)->page, g_variant_get_boolean (state));
-}
-
-void
-quo_window_on_panels (GSimpleAction *action, GVariant *parameter, gpointer user_data)
-{
-  g_action_group_activate_action (user_data, "sidebar", NULL);
-}
-
-void
-quo_window_on_only (GSimpleAction *action, GVariant *parameter, gpointer user_data)
-{
-  QuoWindow *self = user_data;
-
-  quo_run_page_toggle_only (self->page,
-                            g_str_equal (g_variant_get_string (parameter, NULL), "left")
-                              ? 0
-                              : 1);
 }
 
 void
@@ -492,7 +452,7 @@ quo_window_on_export_warning (GSimpleAction *action, GVariant *parameter, gpoint
   quo_window_warn_of_export (user_data, g_variant_get_string (parameter, NULL));
 }
 
-/* The actions are active only while the sidebar is visible. A narrow window may hide it. */
+/* The action is active only while the sidebar is visible. A narrow window may hide it. */
 static void
 tick_panel (GtkWidget *panel, GParamSpec *pspec, GSimpleAction *action)
 {
@@ -502,26 +462,11 @@ tick_panel (GtkWidget *panel, GParamSpec *pspec, GSimpleAction *action)
 void
 quo_window_watch_panels (QuoWindow *self)
 {
-  for (guint side = 0; side < 2; side++)
-    {
-      GtkWidget *panel = GTK_WIDGET (quo_run_page_sidebar (self->page));
-      GAction *action = g_action_map_lookup_action (G_ACTION_MAP (self),
-                                                    side == 0 ? "sidebar" : "inspector");
+  GtkWidget *panel = GTK_WIDGET (quo_run_page_sidebar (self->page));
+  GAction *action = g_action_map_lookup_action (G_ACTION_MAP (self), "sidebar");
 
-      g_signal_connect_object (panel, "notify::visible", G_CALLBACK (tick_panel), action, 0);
-      tick_panel (panel, NULL, G_SIMPLE_ACTION (action));
-    }
-}
-
-/* A lesson has one picture instead of two panes. */
-void
-quo_window_enable_exports (QuoWindow *self)
-{
-  gboolean can_export = g_action_group_get_action_enabled (G_ACTION_GROUP (self), "export");
-  gboolean has_step = quo_run_page_shown_lesson (self->page) != NULL;
-
-  quo_window_enable (self, "export-pane", can_export && !has_step);
-  quo_window_enable (self, "export-current-step", can_export && has_step);
+  g_signal_connect_object (panel, "notify::visible", G_CALLBACK (tick_panel), action, 0);
+  tick_panel (panel, NULL, G_SIMPLE_ACTION (action));
 }
 
 /* GTK builds the popover anew even for the same menu, which takes milliseconds. */
@@ -541,7 +486,6 @@ quo_window_update_actions (QuoWindow *self)
   gboolean has_drawing = !is_page && place != QUO_PLACE_START && place != QUO_PLACE_EXPERIMENT;
 
   quo_window_enable_by_needs (self);
-  quo_window_enable_exports (self);
   quo_window_update_experiment (self);
   quo_window_update_header (self);
   set_export_menu (self, has_drawing ? self->drawing_menu : self->export_menu);

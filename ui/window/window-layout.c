@@ -54,17 +54,14 @@ quo_window_on_page (GSimpleAction *action, GVariant *state, gpointer user_data)
   QuoWindow *self = user_data;
   const char *name = g_variant_get_string (state, NULL);
 
-  /* These are the names of the pages of earlier releases. */
   if (g_str_equal (name, "cluster"))
     quo_run_page_show_form (self->page, NULL);
-  else if (g_str_equal (name, "learn"))
-    quo_run_page_set_layout (self->page, QUO_LAYOUT_LEARN);
-  else if (g_strv_contains ((const char *[]){ "results", "verdicts", "runs", NULL }, name))
+  else if (g_str_equal (name, "results"))
     {
       quo_run_page_show_sidebar (self->page, QUO_SIDEBAR_ANSWER);
       quo_sidebar_focus (quo_run_page_sidebar (self->page));
     }
-  else if (g_strv_contains ((const char *[]){ "simulation", "scenario", NULL }, name))
+  else if (g_str_equal (name, "simulation"))
     {
       quo_run_page_set_layout (self->page, QUO_LAYOUT_SCENARIO);
       quo_run_page_hide_text (self->page);

@@ -204,6 +204,5 @@ gboolean quo_window_load_history (QuoWindow *self,
 
 const QuoDiagramClass *quo_window_shown_pair (QuoWindow *self);
 QuoScene *quo_window_draw_in_use (QuoWindow *self);
-void quo_window_enable_exports (QuoWindow *self);
 
 G_END_DECLS

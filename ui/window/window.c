@@ -460,8 +460,6 @@ quo_window_new (GtkApplication *application,
   connect_all (self);
   quo_window_keep_journal (self);
   quo_run_page_set_document (self->page, self->document, self->player, settings);
-  g_signal_connect_object (quo_run_page_lesson (self->page), "changed",
-                           G_CALLBACK (quo_window_enable_exports), self, G_CONNECT_SWAPPED);
   on_theme (self);
   on_history (self);
   quo_window_fill_recent (self);

@@ -73,12 +73,12 @@ show_views (QuoWindow *window, const char *first, const char *companion)
   GtkWidget *split = gtk_widget_get_parent (pane);
 
   if (gtk_widget_get_visible (gtk_paned_get_end_child (GTK_PANED (split))))
-    g_assert_true (gtk_widget_activate_action (pane, "win.only", "s", "left"));
+    quo_run_page_toggle_only (quo_window_page (window), 0);
   g_assert_true (gtk_widget_activate_action (pane, "pane.view", "s", first));
   /* The tab may have a companion of its own, whereas Algorithm opens in that place. */
   if (gtk_widget_get_visible (gtk_paned_get_end_child (GTK_PANED (split)))
       && !g_str_equal (first, "algorithm"))
-    g_assert_true (gtk_widget_activate_action (pane, "win.only", "s", "left"));
+    quo_run_page_toggle_only (quo_window_page (window), 0);
   if (companion != NULL)
     {
       g_assert_true (gtk_widget_activate_action (pane, "tabs.show-beside", "s", companion));

@@ -12,5 +12,6 @@ QuoRunPage *quo_window_page (QuoWindow *self);
 QuoStartPage *quo_window_start_page (QuoWindow *self);
 QuoStoryStrip *quo_run_page_story (QuoRunPage *self);
 QuoClusterText *quo_run_page_text (QuoRunPage *self);
+void quo_run_page_toggle_only (QuoRunPage *self, guint nth);
 guint quo_scrubber_n_marks (QuoScrubber *self);
 const char *quo_scrubber_mark (QuoScrubber *self, guint nth, QuoTime *ret_time, QuoTone *ret_tone);

@@ -291,7 +291,7 @@ typed_text_is_never_lost (Fixture *fixture, gconstpointer data)
   g_assert_false (quo_cluster_text_apply (text));
   /* Neither another edit nor a closing window takes it away. */
   do_action (fixture, "win.reseed");
-  do_action (fixture, "win.watch");
+  quo_run_page_hide_text (quo_window_page (fixture->window));
   gtk_window_close (GTK_WINDOW (fixture->window));
   settle ();
   g_assert_true (gtk_widget_get_mapped (GTK_WIDGET (text)));

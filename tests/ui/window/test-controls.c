@@ -31,9 +31,9 @@ folded_pane_comes_back_as_wide (Fixture *fixture, gconstpointer data)
       g_assert_cmpint (gtk_widget_get_width (left), >=,
                        left_width + right_width);
       /* The side panels may come and go meanwhile, or the window change. */
-      do_action (fixture, "win.panels");
+      do_action (fixture, "win.sidebar");
       wait_until_idle (fixture->window);
-      do_action (fixture, "win.panels");
+      do_action (fixture, "win.sidebar");
       wait_until_idle (fixture->window);
       quo_run_page_toggle_only (page, i % 2);
       g_assert_true (gtk_widget_get_visible (right));

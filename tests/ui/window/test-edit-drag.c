@@ -279,7 +279,7 @@ open_figure (Fixture *fixture, const char *text)
   starter_open_text (fixture, "figure", text);
   hands_focus (fixture->window);
   starter_view (fixture, "figure");
-  gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.only", "s", "right");
+  quo_run_page_toggle_only (quo_window_page (fixture->window), 1);
   wait_while (quo_document_is_investigating (fixture->document));
   return starter_view (fixture, "figure");
 }

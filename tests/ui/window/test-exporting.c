@@ -156,7 +156,7 @@ open_file (Fixture *fixture, GFile *file, const char *model)
 {
   g_assert_true (quo_window_open (fixture->window, file));
   quo_document_wait_for_verdicts (fixture->document);
-  gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.page", "s", "scenario");
+  gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.page", "s", "simulation");
   if (model != NULL)
     quo_document_set_model (fixture->document, (guint) quo_model_find (model) + 1);
   quo_document_wait_for_verdicts (fixture->document);
@@ -551,7 +551,8 @@ open_lesson (Fixture *fixture)
 {
   GFile *file = open_bundled (fixture, "course/stale-read");
 
-  go_to_page (fixture, "learn");
+  quo_run_page_set_layout (quo_window_page (fixture->window), QUO_LAYOUT_LEARN);
+  settle ();
   wait_until_idle (fixture->window);
   return file;
 }

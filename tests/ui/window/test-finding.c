@@ -62,7 +62,7 @@ why_shows_the_reasons_beside_the_views (Fixture *fixture, gconstpointer data)
 
   while (quo_trace_kind (trace, end) != QUO_EVENT_RETURN)
     end++;
-  g_action_group_change_action_state (G_ACTION_GROUP (fixture->window), "inspector",
+  g_action_group_change_action_state (G_ACTION_GROUP (fixture->window), "sidebar",
                                       g_variant_new_boolean (FALSE));
   g_assert_true (gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.why", "u",
                                              end));

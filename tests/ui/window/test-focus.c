@@ -203,10 +203,10 @@ the_violation_stays_in_sight (Fixture *fixture, gconstpointer data)
 
   gtk_window_set_default_size (GTK_WINDOW (window), 1366, 768);
   open_text (fixture, LOCAL_READS, "investigate");
-  gtk_widget_activate_action (window, "win.page", "s", "verdicts");
+  gtk_widget_activate_action (window, "win.page", "s", "results");
   quo_document_explain (fixture->document);
   wait_until_idle (fixture->window);
-  gtk_widget_activate_action (window, "win.page", "s", "scenario");
+  gtk_widget_activate_action (window, "win.page", "s", "simulation");
   wait_until_idle (fixture->window);
   g_assert_true (has_label (fixture, 4330 * MS, 4332 * MS));
 }

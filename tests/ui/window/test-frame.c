@@ -314,49 +314,13 @@ the_shortcuts_fit_a_small_screen (Fixture *fixture, gconstpointer data)
   gtk_window_close (GTK_WINDOW (overlay));
 }
 
-/* The actions of 0.2.0 (0a43d3d0). A colon introduces the type of a parameter. */
-static void
-released_actions_remain (Fixture *fixture, gconstpointer data)
-{
-  g_auto (GStrv) actions = g_strsplit (
-    "about act-on-message:(su) act:s add-client add-to-strategy ask:s back cancel cancel-trial "
-    "choose-program close compare compare-recording copy-picture copy-text delete-action:u "
-    "edit-action:u edit-part:s end-of-time explain-model:u export-notation:s export:s "
-    "exported:aay faster find find-next find-previous fit fold-lifeline:(sb) guide help "
-    "inspector layout:s new new-strategy new-window next-lesson notable-back notable-forward "
-    "only:s open open-found:(su) open-lesson:s open-recorded-run:u open-trial-scenario "
-    "open-uri:s page:s panels play preferences present previous-lesson quit recover redo reload "
-    "reseed run-program save save-as save-recording script-chaos seek:x select:t "
-    "show-example:(uu) show-message:u show-trial sidebar slower spectrum start start-of-time "
-    "step-back step-forward story-back story-next story-return story-step:u switch-action:u "
-    "switch-layout try try-bundled:s undo view-recorded watch why:u zoom-in zoom-out",
-    " ", -1);
-
-  for (guint i = 0; actions[i] != NULL; i++)
-    {
-      g_auto (GStrv) parts = g_strsplit (actions[i], ":", 2);
-      GAction *action = g_action_map_lookup_action (G_ACTION_MAP (fixture->window), parts[0]);
-
-      if (action == NULL)
-        action = g_action_map_lookup_action (G_ACTION_MAP (application), parts[0]);
-      if (action == NULL)
-        g_error ("The action %s is missing", parts[0]);
-
-      const GVariantType *type = g_action_get_parameter_type (action);
-      g_autofree char *text = type != NULL ? g_variant_type_dup_string (type) : NULL;
-
-      g_assert_cmpstr (text, ==, parts[1]);
-    }
-}
-
 static void
 every_page_has_the_verdict (Fixture *fixture, gconstpointer data)
 {
-  /* What is asked for, including the names of earlier releases, and what is shown. */
+  /* What is asked for, and what is shown. */
   static const char *const visits[][2] = {
     { "cluster", "simulation" }, { "results", "results" },    { "simulation", "simulation" },
-    { "verdicts", "results" },   { "cluster", "simulation" }, { "scenario", "simulation" },
-    { "runs", "results" },
+    { "results", "results" },    { "cluster", "simulation" },
   };
   GtkWidget *window = GTK_WIDGET (fixture->window);
 
@@ -384,7 +348,6 @@ main (int argc, char **argv)
     { "views-keep-the-time-in-sight", views_keep_the_time_in_sight },
     { "the-pane-menu-zooms-and-unfolds", the_pane_menu_zooms_and_unfolds },
     { "the-shortcuts-fit-a-small-screen", the_shortcuts_fit_a_small_screen },
-    { "released-actions-remain", released_actions_remain },
     { "german-fits-small-windows", german_fits_small_windows },
     { "arabic-fits-small-windows", arabic_fits_small_windows },
   };

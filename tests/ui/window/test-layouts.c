@@ -498,8 +498,8 @@ the_cards_describe_the_selected_model (Fixture *fixture, gconstpointer data)
   g_assert_cmpstr (quo_document_model_to_test (fixture->document), ==, "serializable");
   click_label (fixture, "Try 1");
   g_assert_nonnull (quo_seed_map_seeds (map));
-  gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.explain-model", "u",
-                              QUO_MODEL_READ_ATOMIC);
+  quo_document_set_model (fixture->document, QUO_MODEL_READ_ATOMIC + 1);
+  quo_document_explain (fixture->document);
   rest (fixture);
   g_assert_null (quo_seed_map_seeds (map));
 }

@@ -309,9 +309,7 @@ export_takes_the_step_with_its_setting (Fixture *fixture, gconstpointer data)
   hands_press (fixture->window, "End");
   gtk_range_set_value (find (fixture, GTK_TYPE_SCALE), 0);
   wait_for_caption (fixture, "Try it. Fresh");
-  g_assert_false (
-    g_action_group_get_action_enabled (G_ACTION_GROUP (fixture->window), "export-pane"));
-  do_action (fixture, "win.export-current-step");
+  gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.export", "s", "figure");
   for (guint i = 0; i < g_list_model_get_n_items (windows); i++)
     {
       g_autoptr (GObject) window = g_list_model_get_item (windows, i);

@@ -201,7 +201,7 @@ every_view_survives_the_pointer (Fixture *fixture, gconstpointer data)
   resize_window (fixture, 1366, 768);
   for (guint i = 0; i < G_N_ELEMENTS (scenarios); i++)
     {
-      show_page (fixture, &(Page){ .bundled = scenarios[i], .action = "win.page::scenario" });
+      show_page (fixture, &(Page){ .bundled = scenarios[i], .action = "win.page::simulation" });
       quo_document_set_time (fixture->document, quo_document_end (fixture->document) / 2);
       for (const QuoDiagramClass *const *klass = quo_diagram_classes (); *klass != NULL; klass++)
         if ((*klass)->is_offered (quo_document_run (fixture->document))

@@ -119,6 +119,43 @@ start (Drive *drive, char **paths, guint n_paths)
     }
 }
 
+/* Returns the words that xdotool prints. */
+static GStrv
+run_xdotool (const char *arguments)
+{
+  g_autofree char *command = g_strconcat ("xdotool ", arguments, NULL);
+  g_autofree char *output = NULL;
+  int status = 0;
+
+  g_assert_true (g_spawn_command_line_sync (command, &output, NULL, &status, NULL));
+  g_assert_cmpint (status, ==, 0);
+  return g_strsplit (g_strchomp (output), "\n", -1);
+}
+
+/* Presses Open in the dialog that offers unsaved work, if one stands above the only window. */
+static void
+accept_recovery (Drive *drive)
+{
+  g_autofree char *search = g_strconcat ("search --sync --all --onlyvisible --name . --pid ",
+                                         g_subprocess_get_identifier (drive->process), NULL);
+  g_auto (GStrv) windows = run_xdotool (search);
+
+  if (g_strv_length (windows) == 1)
+    return;
+  g_assert_cmpuint (g_strv_length (windows), ==, 2);
+
+  g_autofree char *dialog = g_strdup (windows[1]);
+  g_autofree char *press = g_strdup_printf ("windowfocus --sync %s key alt+o", dialog);
+
+  g_strfreev (run_xdotool (press));
+  while (g_strv_contains ((const char *const *) windows, dialog))
+    {
+      g_usleep (10000);
+      g_strfreev (windows);
+      windows = run_xdotool (search);
+    }
+}
+
 static void
 kill_program (Drive *drive)
 {
@@ -280,7 +317,7 @@ come_back (Drive *drive)
 
   assert_stands_alone (drive, FALSE);
   start (drive, NULL, 0);
-  activate (drive, PATH, "recover");
+  accept_recovery (drive);
   if (!is_enabled (drive, "save"))
     {
       g_autofree char *uri = g_filename_to_uri (drive->path, NULL, NULL);
@@ -430,7 +467,7 @@ every_window_comes_back (gconstpointer program)
   kill_program (&drive);
 
   start (&drive, paths + 1, 1);
-  activate (&drive, PATH, "recover");
+  accept_recovery (&drive);
   for (guint i = 0; i < G_N_ELEMENTS (windows); i++)
     activate (&drive, windows[i], "save");
   for (guint i = 0; i < G_N_ELEMENTS (windows); i++)

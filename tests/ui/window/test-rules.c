@@ -460,7 +460,7 @@ every_pane_shows_the_step (Fixture *fixture, gconstpointer data)
   hands_send (fixture->window, "key Escape");
 
   /* All votes arrive at 30 ms, and the second one elects A. */
-  do_action (fixture, "win.inspector");
+  do_action (fixture, "win.sidebar");
   hands_press (fixture->window, "Right");
   wait_until (shows (details, "A after this step"));
   g_assert_nonnull (hands_find (details, "candidate"));

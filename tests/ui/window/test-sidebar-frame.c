@@ -241,19 +241,18 @@ it_leaves_room_for_the_canvas_and_for_tiling (Fixture *fixture, gconstpointer da
 }
 
 static void
-released_actions_and_settings_lead_to_it (Fixture *fixture, gconstpointer data)
+action_and_settings_lead_to_it (Fixture *fixture, gconstpointer data)
 {
-  static const char *const toggles[] = { "win.sidebar", "win.inspector", "win.panels" };
   GSettings *settings = quo_settings_get_default ();
 
   resize_window (fixture, 1366, 768);
-  for (guint i = 0; i < 2 * G_N_ELEMENTS (toggles); i++)
+  for (guint i = 0; i < 2; i++)
     {
-      do_action (fixture, toggles[i / 2]);
+      do_action (fixture, "win.sidebar");
       g_assert_cmpint (gtk_widget_get_visible (get_sidebar (fixture)), ==, i % 2);
       g_assert_cmpint (g_settings_get_boolean (settings, "side-panel-visible"), ==, i % 2);
     }
-  do_action (fixture, "win.panels");
+  do_action (fixture, "win.sidebar");
   g_settings_set_int (settings, "sidebar-width", 340);
   g_settings_set_boolean (settings, "side-panel-visible", TRUE);
   open_sentinel_recording (fixture->window);
@@ -280,7 +279,7 @@ main (int argc, char **argv)
     { "its-width-is-kept-and-has-a-minimum", its_width_is_kept_and_has_a_minimum },
     { "it-leaves-room-for-the-canvas-and-for-tiling",
       it_leaves_room_for_the_canvas_and_for_tiling },
-    { "released-actions-and-settings-lead-to-it", released_actions_and_settings_lead_to_it },
+    { "action-and-settings-lead-to-it", action_and_settings_lead_to_it },
   };
 
   if (!has_xdotool ())

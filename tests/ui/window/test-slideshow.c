@@ -134,7 +134,7 @@ a_caption_outlasts_a_crash_on_its_slide (Fixture *fixture, gconstpointer data)
                "network");
   check_crash (fixture, "B", "Mine.");
   open_paused (fixture, file);
-  go_to_page (fixture, "scenario");
+  go_to_page (fixture, "simulation");
   show_views (fixture->window, "network", NULL);
   check_crash (fixture, "P3", "P3 crashes");
 }

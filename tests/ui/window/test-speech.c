@@ -170,10 +170,10 @@ large_text_fits_800_by_600 (Fixture *fixture, gconstpointer data)
   g_object_set (gtk_settings_get_default (), "gtk-xft-dpi", 2 * 96 * 1024, NULL);
   wait_while (gtk_widget_get_visible (GTK_WIDGET (quo_run_page_sidebar (page))));
   /* The menu says that the panel has folded away, and one click brings it. */
-  g_assert_false (is_ticked (fixture, "inspector"));
-  do_action (fixture, "win.inspector");
+  g_assert_false (is_ticked (fixture, "sidebar"));
+  do_action (fixture, "win.sidebar");
   g_assert_true (gtk_widget_get_visible (GTK_WIDGET (quo_run_page_sidebar (page))));
-  g_assert_true (is_ticked (fixture, "inspector"));
+  g_assert_true (is_ticked (fixture, "sidebar"));
   for (guint i = 0; i < G_N_ELEMENTS (places); i++)
     {
       do_action (fixture, places[i]);

@@ -27,7 +27,7 @@ open_election (Fixture *fixture, const char *until)
 
   g_assert_true (quo_window_open (fixture->window, file));
   quo_document_wait (fixture->document);
-  go_to_page (fixture, "scenario");
+  go_to_page (fixture, "simulation");
   quo_pane_set_view (get_pane (fixture, 0), "network");
   quo_pane_set_view (get_pane (fixture, 1), "algorithm");
   quo_document_set_time (fixture->document, 0);

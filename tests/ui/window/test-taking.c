@@ -251,7 +251,7 @@ manual_opens_at_what_is_in_use (Fixture *fixture, gconstpointer data)
   quo_pane_set_view (active_pane (fixture), "models");
   do_action (fixture, actions[0]);
   g_free (wait_for_file (fixture, "view-history.html"));
-  gtk_widget_activate_action (GTK_WIDGET (window), "win.page", "s", "runs");
+  gtk_widget_activate_action (GTK_WIDGET (window), "win.page", "s", "results");
   gtk_window_set_focus (window, find_button (GTK_WIDGET (window), "Find a Counterexa"));
   do_action (fixture, actions[0]);
   g_free (wait_for_file (fixture, "testing.html"));

@@ -80,7 +80,8 @@ an_exercise_asks_its_questions_first (Fixture *fixture, gconstpointer data)
   guint32 timeout = 0;
 
   open_asking (fixture);
-  go_to_page (fixture, "learn");
+  quo_run_page_set_layout (quo_window_page (fixture->window), QUO_LAYOUT_LEARN);
+  settle ();
   while (quo_trace_kind (quo_run_trace (state->run), timeout) != QUO_EVENT_TIMEOUT)
     timeout++;
   for (guint is_right = 0; is_right < 2; is_right++)
@@ -109,7 +110,8 @@ an_exercise_needs_no_end (Fixture *fixture, gconstpointer data)
 
   g_assert_true (quo_window_open (fixture->window, file));
   quo_document_wait (fixture->document);
-  go_to_page (fixture, "learn");
+  quo_run_page_set_layout (quo_window_page (fixture->window), QUO_LAYOUT_LEARN);
+  settle ();
   solve_exercise (fixture);
 }
 

@@ -68,7 +68,7 @@ open_figure (Fixture *fixture)
 
   show_views (fixture->window, "figure", "network");
   figure = quo_pane_diagram_view (quo_run_page_pane (page, 0));
-  gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.only", "s", "left");
+  quo_run_page_toggle_only (quo_window_page (fixture->window), 0);
   quo_document_wait_for_verdicts (fixture->document);
   wait_while (quo_document_is_investigating (fixture->document));
   wait_until_idle (fixture->window);
@@ -171,7 +171,7 @@ a_reappearing_value_has_no_hide_item (Fixture *fixture, gconstpointer data)
   open_paused (fixture, file);
   show_views (fixture->window, "figure", "network");
   figure = quo_pane_diagram_view (quo_run_page_pane (quo_window_page (fixture->window), 0));
-  gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.only", "s", "left");
+  quo_run_page_toggle_only (quo_window_page (fixture->window), 0);
   wait_until_idle (fixture->window);
 
   QuoPoint at = find_drawn ("x = bob.1");

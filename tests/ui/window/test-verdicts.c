@@ -114,7 +114,8 @@ violations_are_stepped_through (Fixture *fixture, gconstpointer data)
 
   open_text (fixture, stale_json);
   /* In Investigate, the bar and Results take the place of the card. */
-  go_to_page (fixture, "learn");
+  quo_run_page_set_layout (quo_window_page (fixture->window), QUO_LAYOUT_LEARN);
+  settle ();
   quo_pane_set_view (quo_run_page_pane (page, 0), "history");
   quo_document_explain (document);
   quo_document_wait_for_verdicts (document);
@@ -210,7 +211,7 @@ a_transaction_counts_as_a_whole (Fixture *fixture, gconstpointer data)
 
   g_assert_true (quo_window_open (fixture->window, file));
   quo_document_wait_for_verdicts (fixture->document);
-  gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.page", "s", "verdicts");
+  gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.page", "s", "results");
   wait_until_idle (fixture->window);
   g_assert_true (was_checked (fixture, "1 transaction by 1 client"));
 }

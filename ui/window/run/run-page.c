@@ -388,38 +388,6 @@ quo_run_page_active_pane (QuoRunPage *self)
 }
 
 /**
- * quo_run_page_toggle_only:
- * @nth: 0 for the left pane, 1 for the right one
- *
- * Gives the view of that pane all the room, or opens a companion if there is none.
- */
-void
-quo_run_page_toggle_only (QuoRunPage *self, guint nth)
-{
-  g_return_if_fail (QUO_IS_RUN_PAGE (self));
-
-  GtkWidget *other = GTK_WIDGET (nth == 0 ? self->right : self->left);
-  const char *main_view = self->tabbed.main_view;
-  const char *side_view = g_intern_string (quo_pane_view (self->right));
-
-  if (self->is_free)
-    quo_run_page_set_pane_visible (self, QUO_PANE (other), !gtk_widget_get_visible (other));
-  else if (gtk_widget_get_visible (GTK_WIDGET (self->right)))
-    {
-      quo_runs_strip_end_comparison (self->runs);
-      quo_run_page_set_companion (self, NULL);
-      quo_run_page_set_main_view (self, nth == 0 ? main_view : side_view);
-      if (!self->tabbed.shows_algorithm)
-        quo_tab_state_set_companion (&self->tabbed, NULL);
-      quo_run_page_arrange_tabs (self);
-    }
-  else if (side_view != main_view)
-    quo_run_page_set_companion (self, side_view);
-  else
-    quo_run_page_set_companion (self, g_str_equal (main_view, "network") ? "sequence" : "network");
-}
-
-/**
  * quo_run_page_transport:
  *
  * Returns: (transfer none): the bar under the panes

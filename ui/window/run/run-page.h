@@ -34,8 +34,6 @@ QuoPane        *quo_run_page_pane         (QuoRunPage   *self,
 QuoPane        *quo_run_page_active_pane  (QuoRunPage   *self);
 QuoDiagramView *quo_run_page_shown_view   (QuoRunPage   *self,
                                            QuoPane      *pane);
-void            quo_run_page_toggle_only  (QuoRunPage   *self,
-                                           guint         nth);
 QuoTimelineBar   *quo_run_page_transport    (QuoRunPage   *self);
 QuoFindBar     *quo_run_page_find_bar     (QuoRunPage   *self);
 void            quo_run_page_show_view    (QuoRunPage   *self,

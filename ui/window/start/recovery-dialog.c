@@ -21,7 +21,6 @@ struct _QuoRecoveryDialog
   GPtrArray *checks; /* of GtkCheckButton, one each, while they are offered */
   char *problems;    /* unreadable journals not yet reported, or NULL */
   GtkWindow *parent;
-  GtkWidget *question; /* NULL: none is asked */
 };
 
 enum
@@ -41,7 +40,6 @@ quo_recovery_dialog_dispose (GObject *object)
   QuoRecoveryDialog *self = QUO_RECOVERY_DIALOG (object);
 
   g_clear_weak_pointer (&self->parent);
-  g_clear_weak_pointer (&self->question);
   g_clear_pointer (&self->checks, g_ptr_array_unref);
   g_clear_pointer (&self->left, g_ptr_array_unref);
   g_clear_pointer (&self->problems, g_free);
@@ -91,29 +89,6 @@ quo_recovery_dialog_n_left (QuoRecoveryDialog *self)
 {
   g_return_val_if_fail (QUO_IS_RECOVERY_DIALOG (self), 0);
   return self->left->len;
-}
-
-/**
- * quo_recovery_dialog_open:
- *
- * Opens all that is left, without any further question.
- */
-void
-quo_recovery_dialog_open (QuoRecoveryDialog *self)
-{
-  g_return_if_fail (QUO_IS_RECOVERY_DIALOG (self));
-
-  if (self->question != NULL)
-    gtk_window_destroy (GTK_WINDOW (self->question));
-
-  while (self->left->len > 0)
-    {
-      g_autoptr (QuoJournal) journal
-        = g_object_ref (g_ptr_array_index (self->left, 0));
-
-      g_ptr_array_remove_index (self->left, 0);
-      g_signal_emit (self, opened_signal, 0, journal);
-    }
 }
 
 /* "three.quorate.json, changed on 12 May at 14:03" */
@@ -251,7 +226,6 @@ ask_to_discard (QuoRecoveryDialog *self)
                      _ ("The saved files will not be modified."), answers,
                      G_N_ELEMENTS (answers));
 
-  g_set_weak_pointer (&self->question, question);
   quo_alert_present (question, on_discard_answer, g_object_ref (self), g_object_unref);
 }
 
@@ -293,7 +267,6 @@ report_problems (QuoRecoveryDialog *self)
   GtkWidget *report = quo_alert_new (
     self->parent, _ ("Some unsaved changes could not be recovered"), detail, &answer, 1);
 
-  g_set_weak_pointer (&self->question, report);
   quo_alert_present (report, on_report_closed, g_object_ref (self), g_object_unref);
 }
 
@@ -328,7 +301,6 @@ quo_recovery_dialog_offer (QuoRecoveryDialog *self, GtkWindow *parent)
   question = quo_alert_new (parent, _ ("Recover unsaved changes?"),
                             _ ("Quorate exited before these changes were saved."), answers,
                             G_N_ELEMENTS (answers));
-  g_set_weak_pointer (&self->question, question);
   add_rows (self, question);
   /* Otherwise Enter would clear the first check box. */
   gtk_widget_grab_focus (gtk_dialog_get_widget_for_response (GTK_DIALOG (question), ANSWER_OPEN));

@@ -15,6 +15,5 @@ G_DECLARE_FINAL_TYPE (QuoRecoveryDialog, quo_recovery_dialog, QUO, RECOVERY_DIAL
 QuoRecoveryDialog *quo_recovery_dialog_new (const char *folder);
 guint quo_recovery_dialog_n_left (QuoRecoveryDialog *self);
 void quo_recovery_dialog_offer (QuoRecoveryDialog *self, GtkWindow *parent);
-void quo_recovery_dialog_open (QuoRecoveryDialog *self);
 
 G_END_DECLS
