@@ -501,26 +501,9 @@ read_root (QuoDatabases     *self,
   return TRUE;
 }
 
-static QuoDatabases *
-databases_new (const char  *name,
-               QuoJson     *root,
-               GError     **error)
-{
-  g_autoptr (QuoDatabases) self = g_new0 (QuoDatabases, 1);
-
-  self->root = root;
-  self->databases = g_array_new (FALSE, FALSE, sizeof (QuoDatabase));
-  if (!read_root (self, &(QuoReading) { name, root, error }))
-    return NULL;
-
-  return g_steal_pointer (&self);
-}
-
 /**
- * quo_databases_new_from_data:
- * @name: of the file, for messages
- * @data: JSON
- * @length: bytes
+ * quo_databases_new_from_file:
+ * @path: a file
  * @error: return location
  *
  * Returns: (transfer full) (nullable): the table, or %NULL when something in it is
@@ -528,30 +511,22 @@ databases_new (const char  *name,
  *   database would refuse
  */
 QuoDatabases *
-quo_databases_new_from_data (const char  *name,
-                             const char  *data,
-                             gsize        length,
-                             GError     **error)
-{
-  QuoJson *root = quo_json_scan (name, data, length, error);
-
-  return root != NULL ? databases_new (name, root, error) : NULL;
-}
-
-/**
- * quo_databases_new_from_file:
- * @path: a file
- * @error: return location
- *
- * Returns: (transfer full) (nullable): see quo_databases_new_from_data()
- */
-QuoDatabases *
 quo_databases_new_from_file (const char  *path,
                              GError     **error)
 {
   QuoJson *root = quo_json_scan_file (path, error);
 
-  return root != NULL ? databases_new (path, root, error) : NULL;
+  if (root == NULL)
+    return NULL;
+
+  g_autoptr (QuoDatabases) self = g_new0 (QuoDatabases, 1);
+
+  self->root = root;
+  self->databases = g_array_new (FALSE, FALSE, sizeof (QuoDatabase));
+  if (!read_root (self, &(QuoReading) { path, root, error }))
+    return NULL;
+
+  return g_steal_pointer (&self);
 }
 
 void

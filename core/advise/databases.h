@@ -143,10 +143,6 @@ typedef struct
 typedef struct _QuoDatabases QuoDatabases;
 
 QuoModelSet        quo_model_set_implied       (QuoModel             model);
-QuoDatabases      *quo_databases_new_from_data (const char          *name,
-                                                const char          *data,
-                                                gsize                length,
-                                                GError             **error);
 QuoDatabases      *quo_databases_new_from_file (const char          *path,
                                                 GError             **error);
 void               quo_databases_free          (QuoDatabases        *self);

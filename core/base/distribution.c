@@ -295,21 +295,6 @@ quo_distribution_get_kind (const QuoDistribution *self)
   return self->kind;
 }
 
-/**
- * quo_distribution_get_depth:
- * @self: the distribution
- *
- * Returns: 1 when it has no parts, otherwise one more than its deepest part:
- *   a reader checks this before it builds one that would be too deep
- */
-guint
-quo_distribution_get_depth (const QuoDistribution *self)
-{
-  g_return_val_if_fail (self != NULL, 0);
-
-  return self->depth;
-}
-
 static QuoTime
 empirical_quantile (const QuoDistribution *self,
                     double                 p)
@@ -474,40 +459,4 @@ quo_distribution_quantile (const QuoDistribution *self,
     }
 
   return low;
-}
-
-/**
- * quo_distribution_equal:
- * @a: a distribution
- * @b: another
- *
- * Returns: whether they are of the same kind with the same parameters, and so
- *   give the same time for the same draw
- */
-gboolean
-quo_distribution_equal (const QuoDistribution *a,
-                        const QuoDistribution *b)
-{
-  g_return_val_if_fail (a != NULL && b != NULL, FALSE);
-
-  if (a == b)
-    return TRUE;
-  if (a->kind != b->kind || a->n != b->n || a->a != b->a || a->b != b->b ||
-      a->shape != b->shape)
-    return FALSE;
-
-  if (a->kind == QUO_DISTRIBUTION_EMPIRICAL)
-    {
-      for (guint i = 0; i < a->n; i++)
-        if (a->points[i].quantile != b->points[i].quantile ||
-            a->points[i].time != b->points[i].time)
-          return FALSE;
-      return TRUE;
-    }
-
-  for (guint i = 0; i < a->n; i++)
-    if (a->weights[i] != b->weights[i] ||
-        !quo_distribution_equal (a->parts[i], b->parts[i]))
-      return FALSE;
-  return TRUE;
 }

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+/* g_file_replace_contents() leaves half of the new text when the disk is full, and
+ * g_file_set_contents() separates hard links. Both leave a file behind after a kill. */
+
 /* For files without a name. */
 #define _GNU_SOURCE
 

@@ -6,10 +6,6 @@
 
 #include <string.h>
 
-const char * const quo_availability_ids[] = {
-  "unavailable", "sticky", "total", NULL
-};
-
 #define OPERATIONS   QUO_SCOPE_OPERATIONS
 #define TRANSACTIONS QUO_SCOPE_TRANSACTIONS
 #define NONE         QUO_AVAILABILITY_NONE

@@ -27,24 +27,6 @@ quo_counter_new (void)
 }
 
 /**
- * quo_counter_copy:
- * @self: a counter
- *
- * Returns: (transfer full): the same
- */
-QuoCounter *
-quo_counter_copy (const QuoCounter *self)
-{
-  g_return_val_if_fail (self != NULL, NULL);
-
-  QuoCounter *copy = g_new0 (QuoCounter, 1);
-
-  copy->counts = g_array_copy (self->counts);
-
-  return copy;
-}
-
-/**
  * quo_counter_free:
  * @self: (transfer full): a counter
  */
@@ -235,34 +217,6 @@ quo_counter_value (const QuoCounter *self)
     }
 
   return (gint64) CLAMP (value, G_MININT64, G_MAXINT64);
-}
-
-/**
- * quo_counter_equal:
- * @a: a counter
- * @b: another
- *
- * Returns: whether both know the same counts
- */
-gboolean
-quo_counter_equal (const QuoCounter *a,
-                   const QuoCounter *b)
-{
-  g_return_val_if_fail (a != NULL && b != NULL, FALSE);
-
-  if (a->counts->len != b->counts->len)
-    return FALSE;
-
-  for (guint i = 0; i < a->counts->len; i++)
-    {
-      const QuoCount *x = &g_array_index (a->counts, QuoCount, i);
-      const QuoCount *y = &g_array_index (b->counts, QuoCount, i);
-
-      if (x->replica != y->replica || x->up != y->up || x->down != y->down)
-        return FALSE;
-    }
-
-  return TRUE;
 }
 
 /**

@@ -28,25 +28,6 @@ quo_dot_store_new (void)
 }
 
 /**
- * quo_dot_store_copy:
- * @self: a store
- *
- * Returns: (transfer full): the same
- */
-QuoDotStore *
-quo_dot_store_copy (const QuoDotStore *self)
-{
-  g_return_val_if_fail (self != NULL, NULL);
-
-  QuoDotStore *copy = g_new0 (QuoDotStore, 1);
-
-  copy->context = quo_dot_context_copy (self->context);
-  copy->entries = g_array_copy (self->entries);
-
-  return copy;
-}
-
-/**
  * quo_dot_store_free:
  * @self: (transfer full): a store
  */

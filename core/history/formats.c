@@ -282,25 +282,3 @@ quo_history_read_stream (QuoDecoder *decoder, const QuoReadingOptions *options, 
 
   return history;
 }
-
-/**
- * quo_history_read:
- * @name: of the file, for messages
- * @text: its content
- * @length: in bytes
- *
- * Like quo_history_read_stream(), for content in memory.
- *
- * Returns: (transfer full) (nullable): the history
- */
-QuoHistory *
-quo_history_read (const char *name,
-                  const char *text,
-                  gsize length,
-                  const QuoReadingOptions *options,
-                  GError **error)
-{
-  g_autoptr (QuoDecoder) decoder = quo_decoder_new (name, text, length);
-
-  return quo_history_read_stream (decoder, options, error);
-}

@@ -67,28 +67,3 @@ quo_protocol_find (const char *id)
 
   return NULL;
 }
-
-/**
- * quo_protocol_add:
- * @protocol: (transfer none): lives as long as the process
- *
- * Makes a protocol known that is not built in. To be called before any other
- * thread looks at the registry; at most %QUO_PROTOCOLS_MAX are kept. One of a name
- * that is there already is left out, and one whose declaration is wrong.
- */
-void
-quo_protocol_add (const QuoProtocol *protocol)
-{
-  guint n = 0;
-
-  g_return_if_fail (protocol != NULL);
-
-  if (!is_sound (protocol) || quo_protocol_find (protocol->declaration.id) != NULL)
-    return;
-
-  while (quo_registry[n] != NULL)
-    n++;
-  g_return_if_fail (n < QUO_PROTOCOLS_MAX);
-
-  quo_registry[n] = protocol;
-}

@@ -324,21 +324,3 @@ quo_run_status_text (QuoRun *self)
 
   return quo_sim_status_text (self->status);
 }
-
-/**
- * quo_run_is_as_expected:
- * @self: a run
- *
- * Returns: whether every expectation is met
- */
-gboolean
-quo_run_is_as_expected (QuoRun *self)
-{
-  g_return_val_if_fail (self != NULL, FALSE);
-
-  for (guint i = 0; i < quo_run_n_outcomes (self); i++)
-    if (!quo_run_outcome (self, i)->is_met)
-      return FALSE;
-
-  return self->scenario == NULL || self->outcomes->len == self->scenario->expect->len;
-}

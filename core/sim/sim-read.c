@@ -4,12 +4,6 @@
 
 #include "sim/sim-private.h"
 
-const char * const quo_figure_ids[] = {
-  "sent", "delivered", "lost", "forced-writes", "operations-ok",
-  "operations-failed", "operations-unknown", "operations-unanswered",
-  "longest-silence", NULL
-};
-
 /**
  * quo_sim_now:
  * @self: a simulation

@@ -3,6 +3,7 @@
 /* Registers the protocol of data/help/development/writing-a-protocol.md, as a line in
  * protocol_names would. */
 
+#include "common/registry.h"
 #include "protocol/protocol.h"
 
 extern const QuoProtocol quo_mirror;
@@ -10,5 +11,5 @@ extern const QuoProtocol quo_mirror;
 __attribute__ ((constructor)) static void
 add_protocol (void)
 {
-  quo_protocol_add (&quo_mirror);
+  protocol_add (&quo_mirror);
 }

@@ -4,6 +4,7 @@
  * million operations have gone over, and for a scenario as it ships. */
 
 #include "bench.h"
+#include "common/history.h"
 
 #include "check/check.h"
 #include "history/reader.h"
@@ -127,7 +128,7 @@ judge_logs (void)
       g_autofree char *text = NULL;
       gsize length;
       QuoHistory *history = g_file_get_contents (path, &text, &length, NULL)
-                            ? quo_history_read (name, text, length, NULL, NULL) : NULL;
+                            ? history_read (name, text, length, NULL, NULL) : NULL;
 
       if (history != NULL)
         g_ptr_array_add (histories, history);

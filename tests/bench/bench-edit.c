@@ -4,6 +4,7 @@
  * of a starter without one has its captions and its ending. */
 
 #include "base/data-path.h"
+#include "common/document.h"
 #include "document/edit-review.h"
 #include "scenario/automatic-until.h"
 

@@ -10,6 +10,7 @@
 
 #include "../ui/window/inside.h"
 #include "bench.h"
+#include "common/document.h"
 
 #include "scenario/starter.h"
 #include "window/application.h"

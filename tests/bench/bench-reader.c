@@ -6,6 +6,7 @@
  */
 
 #include "bench.h"
+#include "common/history.h"
 
 #include "history/reader.h"
 
@@ -75,7 +76,7 @@ time_reading (Notation notation, guint n_operations)
 {
   g_autoptr (GString) text = generate (notation, n_operations);
   double start = bench_thread ();
-  g_autoptr (QuoHistory) history = quo_history_read ("bench", text->str, text->len, NULL, NULL);
+  g_autoptr (QuoHistory) history = history_read ("bench", text->str, text->len, NULL, NULL);
 
   g_assert (history != NULL && quo_history_operations (history)->n == n_operations);
 

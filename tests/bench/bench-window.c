@@ -9,6 +9,7 @@
 
 #include "../ui/window/inside.h"
 #include "bench.h"
+#include "common/document.h"
 
 #include "diagram/registry.h"
 #include "run/algorithm/stepper.h"

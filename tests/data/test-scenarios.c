@@ -7,6 +7,7 @@
  * too large for the last of these.
  */
 
+#include "common/expected.h"
 #include "common/scenario-fixture.h"
 #include "run/run.h"
 #include "run/steps.h"
@@ -146,7 +147,7 @@ test_task (gconstpointer path)
   after = run (solution);
   g_assert_false (quo_run_is_solved (before));
   g_assert_true (quo_run_is_solved (after));
-  g_assert_true (quo_run_is_as_expected (after));
+  g_assert_true (run_is_as_expected (after));
 }
 
 /* What happened and what prevents it, each with the tag that groups them. */

@@ -8,6 +8,7 @@
 #include "target.h"
 
 #include "check/sensitivity.h"
+#include "common/history.h"
 #include "history/classroom.h"
 #include "history/reader.h"
 
@@ -38,7 +39,7 @@ check_export (QuoHistory *history)
 {
   g_autofree char *text = quo_history_write (history);
   g_autoptr (GError) error = NULL;
-  g_autoptr (QuoHistory) again = quo_history_read ("export", text, strlen (text), NULL, &error);
+  g_autoptr (QuoHistory) again = history_read ("export", text, strlen (text), NULL, &error);
   guint32 n = quo_history_operations (history)->n;
   QuoVerdictKind before;
   QuoVerdictKind after;
@@ -89,7 +90,7 @@ quo_fuzz_target (const char *data, gsize length)
     options.conventions.choice[convention]
       = (guint8) (1
                   + length / 16 % (convention == QUO_CONVENTION_WORKLOAD ? QUO_WORKLOAD_KAFKA : 2));
-  history = quo_history_read ("input", data, length, &options, &error);
+  history = history_read ("input", data, length, &options, &error);
   check_reading (history, error);
   if (g_utf8_validate_len (data, length, NULL))
     read_as_exercise (data, length);

@@ -17,6 +17,7 @@
  */
 
 #include "../common/sample.h"
+#include "common/expected.h"
 #include "papers.h"
 
 #include <math.h>
@@ -222,7 +223,7 @@ test_expectations (void)
       for (guint k = 0; k < quo_run_n_outcomes (run); k++)
         g_test_message ("%s: %s (%s)", names[i], quo_run_outcome (run, k)->text,
                         quo_run_outcome (run, k)->finding);
-      g_assert_true (quo_run_is_as_expected (run));
+      g_assert_true (run_is_as_expected (run));
     }
 }
 

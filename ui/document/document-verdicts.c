@@ -208,23 +208,6 @@ quo_document_judging_progress (QuoDocument *self)
 }
 
 /**
- * quo_document_wait_for_verdicts:
- *
- * Iterates the thread's main context until no run is being made, judged or investigated.
- */
-void
-quo_document_wait_for_verdicts (QuoDocument *self)
-{
-  g_return_if_fail (QUO_IS_DOCUMENT (self));
-
-  g_autoptr (GMainContext) context = g_main_context_ref_thread_default ();
-
-  quo_document_wait (self);
-  while (self->judge != NULL || self->answering != NULL || quo_document_is_investigating (self))
-    g_main_context_iteration (context, TRUE);
-}
-
-/**
  * quo_document_model:
  *
  * Returns: the #QuoModel, + 1, whose verdict a person asked about, or 0

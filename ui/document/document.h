@@ -36,9 +36,6 @@ GType        quo_document_scenario_get_type (void);
 GType        quo_document_run_get_type      (void);
 
 QuoDocument *quo_document_new               (void);
-gboolean     quo_document_open              (QuoDocument   *self,
-                                             GFile         *file,
-                                             GError       **error);
 const QuoEvidenceInfo *quo_document_evidence (QuoDocument  *self);
 gboolean     quo_document_edit_text         (QuoDocument   *self,
                                              const char    *text,
@@ -65,7 +62,6 @@ void     quo_document_wait       (QuoDocument *self);
 
 /* What became of the consistency models: judged in the background as the run grows,
  * and kept by the run. */
-void         quo_document_wait_for_verdicts (QuoDocument *self);
 guint        quo_document_model             (QuoDocument   *self);
 void         quo_document_set_model         (QuoDocument   *self,
                                              guint          model);
@@ -158,58 +154,16 @@ quo_document_is_empty (QuoDocument *self)
   return quo_draft_content (QUO_DRAFT (self)) == NULL;
 }
 
-static inline gboolean
-quo_document_reload (QuoDocument *self, GError **error)
-{
-  return quo_draft_reload (QUO_DRAFT (self), error);
-}
-
-static inline gboolean
-quo_document_save (QuoDocument *self, GFile *file, GError **error)
-{
-  return quo_draft_save (QUO_DRAFT (self), file, error);
-}
-
 static inline GFile *
 quo_document_file (QuoDocument *self)
 {
   return quo_draft_file (QUO_DRAFT (self));
 }
 
-static inline QuoDiskFile *
-quo_document_disk_file (QuoDocument *self)
-{
-  return quo_draft_disk_file (QUO_DRAFT (self));
-}
-
-static inline void
-quo_document_undo (QuoDocument *self)
-{
-  quo_draft_undo (QUO_DRAFT (self));
-}
-
-static inline void
-quo_document_redo (QuoDocument *self)
-{
-  quo_draft_redo (QUO_DRAFT (self));
-}
-
 static inline const char *
 quo_document_undo_name (QuoDocument *self)
 {
   return quo_draft_undo_name (QUO_DRAFT (self));
-}
-
-static inline const char *
-quo_document_redo_name (QuoDocument *self)
-{
-  return quo_draft_redo_name (QUO_DRAFT (self));
-}
-
-static inline gboolean
-quo_document_is_modified (QuoDocument *self)
-{
-  return quo_draft_is_modified (QUO_DRAFT (self));
 }
 
 QuoReplay   *quo_document_replay               (QuoDocument *self);

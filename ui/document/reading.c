@@ -170,27 +170,11 @@ quo_document_load (QuoDocument *self, GFile *file, QuoLoader *loader, GError **e
 }
 
 /**
- * quo_document_open:
- *
- * Combines quo_document_probe() and quo_document_load().
- */
-gboolean
-quo_document_open (QuoDocument *self, GFile *file, GError **error)
-{
-  g_return_val_if_fail (QUO_IS_DOCUMENT (self), FALSE);
-  g_return_val_if_fail (G_IS_FILE (file), FALSE);
-
-  QuoLoader *loader = NULL;
-
-  return quo_document_probe (file, &loader, error) && quo_document_load (self, file, loader, error);
-}
-
-/**
  * quo_document_read_record:
  * @path: (nullable): a trace; %NULL for one that came from a pipe
  * @options: what the file does not say
  *
- * Like quo_document_open(), with options for the reader.
+ * Like quo_document_load(), with options for the reader.
  */
 gboolean
 quo_document_read_record (QuoDocument *self,
@@ -226,7 +210,7 @@ quo_document_conventions (QuoDocument *self)
  * quo_document_set_conventions:
  * @conventions: overrides for the open history
  *
- * Reads the file again. Fails like quo_document_open(), and then keeps the previous overrides.
+ * Reads the file again. Fails like quo_document_load(), and then keeps the previous overrides.
  */
 gboolean
 quo_document_set_conventions (QuoDocument *self, const QuoConventions *conventions, GError **error)

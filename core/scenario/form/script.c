@@ -10,7 +10,6 @@
 
 #define OPT QUO_KEY_OPTIONAL
 #define REQ QUO_KEY_REQUIRED
-#define ONE QUO_KEY_ONE_OF
 #define MAY QUO_KEY_AT_MOST_ONE
 
 static const QuoForm selector_form = {

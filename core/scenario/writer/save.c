@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* A whole scenario as text, and as a file. */
+/* A whole scenario as text. */
 
-#include "base/file.h"
-#include "base/gettext.h"
 #include "scenario/focus.h"
 #include "scenario/writer/writer-private.h"
 
@@ -102,34 +100,4 @@ quo_scenario_equal_but_for_narration (QuoScenario *self, QuoScenario *other)
   g_autoptr (QuoJson) others = without_narration (other);
 
   return quo_json_equal (own, others) && quo_scenario_until (self) == quo_scenario_until (other);
-}
-
-/**
- * quo_scenario_save:
- * @self: a scenario
- * @path: a file's name
- * @error: return location
- *
- * Replaces the file atomically, so the old one survives any failure. A link stays a
- * link.
- *
- * Returns: whether it was written
- */
-gboolean
-quo_scenario_save (QuoScenario  *self,
-                   const char   *path,
-                   GError      **error)
-{
-  g_return_val_if_fail (self != NULL && path != NULL, FALSE);
-
-  g_autofree char *text = quo_scenario_to_json (self);
-  g_autofree char *name = g_filename_display_name (path);
-  g_autoptr (GError) file_error = NULL;
-
-  if (quo_file_replace (path, text, strlen (text), &file_error))
-    return TRUE;
-  g_set_error (error, QUO_SCENARIO_ERROR, QUO_SCENARIO_ERROR_FILE,
-               _("%s: cannot be written: %s"), name, file_error->message);
-
-  return FALSE;
 }

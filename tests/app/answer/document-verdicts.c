@@ -2,6 +2,7 @@
 
 /* Opens each argument as the window does, and prints a line of "model=verdict" words for it. */
 
+#include "common/document.h"
 #include "document/document.h"
 
 static void

@@ -8,6 +8,22 @@
 
 #include <string.h>
 
+static char *
+table_path (void)
+{
+  return g_build_filename (g_get_user_cache_dir (), "table", NULL);
+}
+
+static QuoDatabases *
+load_text (const char *text, GError **error)
+{
+  g_autofree char *path = table_path ();
+
+  g_assert_no_errno (g_mkdir_with_parents (g_get_user_cache_dir (), 0700));
+  g_assert_true (g_file_set_contents (path, text, -1, NULL));
+  return quo_databases_new_from_file (path, error);
+}
+
 static QuoDatabases *
 load (void)
 {
@@ -121,15 +137,15 @@ wrong_values_are_refused_with_their_place (void)
       g_auto (GStrv) parts = g_strsplit (text, cases[i].right, 2);
       g_autofree char *changed = g_strjoinv (cases[i].wrong, parts);
       g_autoptr (GError) error = NULL;
+      g_autofree char *table = table_path ();
       g_autofree char *place = NULL;
       guint line = 1;
 
       g_assert_cmpuint (g_strv_length (parts), ==, 2);
       for (const char *p = parts[0]; *p != 0; p++)
         line += *p == '\n';
-      place = g_strdup_printf ("table:%u:", line);
-      g_assert_null (quo_databases_new_from_data ("table", changed, strlen (changed),
-                                                  &error));
+      place = g_strdup_printf ("%s:%u:", table, line);
+      g_assert_null (load_text (changed, &error));
       g_assert_error (error, QUO_ADVISE_ERROR, QUO_ADVISE_ERROR_INPUT);
       g_assert_true (g_str_has_prefix (error->message, place));
       g_assert_nonnull (strstr (error->message, cases[i].place));
@@ -179,7 +195,7 @@ load_marked (const char * const  *ids,
       g_assert_cmpstr (text, !=, before);
     }
 
-  return quo_databases_new_from_data ("table", text, strlen (text), error);
+  return load_text (text, error);
 }
 
 static void
@@ -220,7 +236,7 @@ int
 main (int   argc,
       char *argv[])
 {
-  g_test_init (&argc, &argv, NULL);
+  g_test_init (&argc, &argv, G_TEST_OPTION_ISOLATE_DIRS, NULL);
   g_test_add_func ("/core/advise/databases/the-table-keeps-its-schema",
                    the_table_keeps_its_schema);
   g_test_add_func ("/core/advise/databases/every-row-has-its-source",

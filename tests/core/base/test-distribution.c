@@ -329,8 +329,6 @@ test_nested_mixture (void)
   for (guint i = 1; i <= 3; i++)
     g_assert_cmpfloat (fabs (counts[i] / (double) N_SAMPLES - 1 / 3.), <, 0.005);
 
-  g_assert_cmpuint (quo_distribution_get_depth (one), ==, 1);
-  g_assert_cmpuint (quo_distribution_get_depth (outer), ==, 3);
   g_assert_cmpint (quo_distribution_quantile (outer, 0.3), ==, 1);
   g_assert_cmpint (quo_distribution_quantile (outer, 0.6), ==, 2);
   g_assert_cmpint (quo_distribution_quantile (outer, 0.9), ==, 3);
@@ -366,29 +364,6 @@ test_describe (void)
       g_assert_cmpstr (text, ==, cases[i].text);
       quo_distribution_unref (cases[i].distribution);
     }
-}
-
-static void
-test_equal (void)
-{
-  QuoDistribution *list[] = {
-    quo_distribution_new_constant (10 * MS), quo_distribution_new_constant (11 * MS),
-    quo_distribution_new_uniform (10 * MS, 11 * MS), quo_distribution_new_uniform (10 * MS, 12 * MS),
-    quo_distribution_new_normal (10 * MS, 11 * MS), quo_distribution_new_log_normal (10 * MS, 1),
-    quo_distribution_new_log_normal (10 * MS, 2), quo_distribution_new_exponential (10 * MS),
-    quo_distribution_new_pareto (10 * MS, 1), new_ssd (), new_wan (), new_empirical (),
-  };
-  g_autoptr (QuoDistribution) ssd = new_ssd ();
-  g_autoptr (QuoDistribution) wan = new_wan ();
-  g_autoptr (QuoDistribution) empirical = new_empirical ();
-
-  for (guint i = 0; i < G_N_ELEMENTS (list); i++)
-    for (guint j = 0; j < G_N_ELEMENTS (list); j++)
-      g_assert_cmpint (quo_distribution_equal (list[i], list[j]), ==, i == j);
-  g_assert_true (quo_distribution_equal (ssd, list[9]));
-  g_assert_true (quo_distribution_equal (wan, list[10]));
-  g_assert_true (quo_distribution_equal (empirical, list[11]));
-  free_list (list, G_N_ELEMENTS (list));
 }
 
 static void
@@ -509,7 +484,6 @@ main (int    argc,
   g_test_add_func ("/core/base/distribution/extremes-stay-times", test_extremes);
   g_test_add_func ("/core/base/distribution/nested-mixture-chooses-anew", test_nested_mixture);
   g_test_add_func ("/core/base/distribution/description-is-short", test_describe);
-  g_test_add_func ("/core/base/distribution/equal-means-same-parameters", test_equal);
   g_test_add_func ("/core/base/distribution/log-normal-has-the-mean-it-was-given", test_given_mean);
   g_test_add_func ("/core/base/distribution/limits-can-be-reached", test_limits);
 

@@ -211,12 +211,11 @@ test_rate (void)
   {
     const char *text;
     double      per_second;
-    const char *back;
   } cases[] = {
-    { "20/s", 20, "20/s" }, { "5/m", 5. / 60, "5/m" }, { "0.1/ms", 100, "100/s" },
-    { "3.7/h", 3.7 / 3600, "3.7/h" }, { "1/d", 1. / 86400, "1/d" },
-    { "0/s", 0, "0/s" }, { "-1/s", -1, "-1/s" }, { "20 / s", 20, "20/s" },
-    { "1000/ns", 1e12, "1000000000000/s" }, { "0.3/s", 0.3, "0.3/s" },
+    { "20/s", 20 }, { "5/m", 5. / 60 }, { "0.1/ms", 100 },
+    { "3.7/h", 3.7 / 3600 }, { "1/d", 1. / 86400 },
+    { "0/s", 0 }, { "-1/s", -1 }, { "20 / s", 20 },
+    { "1000/ns", 1e12 }, { "0.3/s", 0.3 },
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
@@ -228,10 +227,6 @@ test_rate (void)
       g_assert_no_error (error);
       g_assert_cmpfloat_with_epsilon (rate, cases[i].per_second,
                                       1e-15 * fabs (cases[i].per_second) + 1e-300);
-
-      g_autofree char *back = quo_rate_format (rate);
-
-      g_assert_cmpstr (back, ==, cases[i].back);
     }
 }
 
@@ -280,14 +275,6 @@ test_rate_is_nearest (void)
         continue;
       g_assert_true (quo_rate_parse (text, &rate, NULL));
       g_assert_cmpfloat (rate, ==, expected);
-
-      g_autofree char *back_text = quo_rate_format (rate);
-      double back = 42;
-
-      if (expected < 1e-3)
-        continue;
-      g_assert_true (quo_rate_parse (back_text, &back, NULL));
-      g_assert_cmpfloat (back, ==, rate);
     }
 }
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "common/history.h"
 #include "shorthand.h"
 
 #include "history/reader.h"
@@ -39,7 +40,7 @@ history_from_shorthand (const char *text,
       for (guint j = 0; operations[j] != NULL; j++, time += 10 * QUO_SECOND)
         append_operation (edn, operations[j], i, time);
     }
-  history = quo_history_read ("shorthand", edn->str, edn->len, &options, &error);
+  history = history_read ("shorthand", edn->str, edn->len, &options, &error);
   g_assert_no_error (error);
 
   return history;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 #include "check/sensitivity.h"
+#include "common/history.h"
 #include "corpus.h"
 #include "history/reader.h"
 
@@ -37,7 +38,7 @@ judge_file (char **fields)
   if (strstr (fields[2], "init 0") != NULL || strstr (fields[2], "x=0") != NULL)
     options.initial = "0";
   g_assert_true (g_file_get_contents (path, &text, &length, NULL));
-  history = quo_history_read (fields[0], text, length, &options, &error);
+  history = history_read (fields[0], text, length, &options, &error);
   g_assert_no_error (error);
   verdict = check_all_readings (history);
   if (strcmp (fields[3], "ok") == 0)

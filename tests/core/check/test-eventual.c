@@ -4,6 +4,7 @@
  * consist of. Histories are written in Knossos' form. */
 
 #include "check/check.h"
+#include "common/history.h"
 #include "history/reader.h"
 
 #include <string.h>
@@ -17,8 +18,8 @@ judge (const char *text,
 {
   const QuoReadingOptions options = { .initial = initial };
   g_autoptr (GError) error = NULL;
-  g_autoptr (QuoHistory) history = quo_history_read ("test", text, strlen (text),
-                                                     &options, &error);
+  g_autoptr (QuoHistory) history = history_read ("test", text, strlen (text),
+                                                 &options, &error);
 
   g_assert_no_error (error);
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "common/history.h"
 #include "history/classroom.h"
 #include "history/reader.h"
 #include "registers.h"
@@ -145,7 +146,7 @@ a_renumbered_process_does_not_follow_its_predecessor (void)
       "{:process 2 :type :invoke :f :write :value 2}{:process 2 :type :ok :f :write :value 2}"
       "{:process 1 :type :invoke :f :read :value nil}{:process 1 :type :ok :f :read :value 1}";
   g_autoptr (QuoHistory) history
-    = quo_history_read ("test", edn, strlen (edn), &(QuoReadingOptions){ 0 }, NULL);
+    = history_read ("test", edn, strlen (edn), &(QuoReadingOptions){ 0 }, NULL);
   g_autoptr (QuoPuzzle) puzzle = quo_puzzle_new (history, QUO_MODEL_LINEARIZABLE, NULL);
   QuoOrder order = quo_puzzle_first_order (puzzle);
   QuoJudgement judgement;

@@ -3,6 +3,7 @@
 /* Histories whose staleness can be read off: the times are in the events. */
 
 #include "check/check.h"
+#include "common/history.h"
 #include "history/reader.h"
 
 #include <string.h>
@@ -24,7 +25,7 @@ read_after (const char *change,
                           "{:process 1 :type :invoke :f :read :time 100000000}"
                           "{:process 1 :type :ok :f :read :value %s :time 110000000}",
                           value);
-  history = quo_history_read ("test", text->str, text->len, NULL, &error);
+  history = history_read ("test", text->str, text->len, NULL, &error);
   g_assert_no_error (error);
 
   return history;

@@ -4,6 +4,7 @@
  * levels. */
 
 #include "check/transactions.h"
+#include "common/history.h"
 #include "corpus.h"
 #include "history/reader.h"
 
@@ -29,7 +30,7 @@ read_text (const char *name,
            gsize       length)
 {
   g_autoptr (GError) error = NULL;
-  QuoHistory *history = quo_history_read (name, text, length, NULL, &error);
+  QuoHistory *history = history_read (name, text, length, NULL, &error);
 
   g_assert_no_error (error);
 

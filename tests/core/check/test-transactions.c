@@ -6,6 +6,7 @@
  */
 
 #include "check/transactions.h"
+#include "common/history.h"
 
 #include "definitions.h"
 #include "history/reader.h"
@@ -415,7 +416,7 @@ test_several_anomalies (void)
       g_string_append_printf (
         text, "{:process %u :type %s :f :txn :value [[:r %u %s] [:w %u %u]]}\n", i,
         k == 0 ? ":invoke" : ":ok", i / 2, i == 3 && k == 1 ? "3" : "nil", i / 2, i + 1);
-  history = quo_history_read ("lost", text->str, text->len, NULL, NULL);
+  history = history_read ("lost", text->str, text->len, NULL, NULL);
   first = quo_check (history, QUO_MODEL_SNAPSHOT_ISOLATION, NULL);
   more = quo_check_for_more (history, first, NULL, 10);
   g_assert_cmpuint (more->len, ==, 2);

@@ -3,6 +3,7 @@
 /* All types under the same laws, and against a model that knows nothing of merging:
  * what a replica shows is worked out from the set of past updates that it knows. */
 
+#include "copies.h"
 #include "crdt/counter.h"
 #include "crdt/register.h"
 #include "crdt/set.h"
@@ -84,8 +85,8 @@ state_copy (State       *state,
             const State *other)
 {
   *state = *other;
-  state->counter = quo_counter_copy (other->counter);
-  state->store = quo_dot_store_copy (other->store);
+  state->counter = counter_copy (other->counter);
+  state->store = dot_store_copy (other->store);
 }
 
 static void
@@ -102,7 +103,7 @@ state_equal (const State *a,
              const State *b)
 {
   return quo_lww_register_equal (&a->lww, &b->lww)
-         && quo_counter_equal (a->counter, b->counter)
+         && counter_equal (a->counter, b->counter)
          && quo_dot_store_equal (a->store, b->store);
 }
 

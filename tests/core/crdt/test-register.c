@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "copies.h"
 #include "crdt/register.h"
 
 static void
@@ -82,7 +83,7 @@ test_equal_values_are_two (void)
   quo_mv_register_write (a, 0, NULL, 7, NULL);
   quo_mv_register_write (b, 1, NULL, 7, NULL);
 
-  g_autoptr (QuoDotStore) late = quo_dot_store_copy (b);
+  g_autoptr (QuoDotStore) late = dot_store_copy (b);
 
   quo_dot_store_merge (a, b, NULL);
   g_assert_cmpuint (quo_dot_store_n (a), ==, 2);
@@ -103,7 +104,7 @@ test_same_old_context_makes_siblings (void)
 
   g_autoptr (QuoDotContext) read = quo_dot_context_copy (quo_dot_store_seen (a));
   g_autoptr (QuoDotStore) delta = quo_dot_store_new ();
-  g_autoptr (QuoDotStore) b = quo_dot_store_copy (a);
+  g_autoptr (QuoDotStore) b = dot_store_copy (a);
 
   quo_mv_register_write (a, 0, read, 2, delta);
   quo_mv_register_write (a, 0, read, 3, delta);

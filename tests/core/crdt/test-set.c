@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "copies.h"
 #include "crdt/set.h"
 
 enum
@@ -21,7 +22,7 @@ assert_concurrent (QuoSetKind kind,
   g_assert_false (quo_set_contains (a, APPLE));
   quo_set_add (b, 1, APPLE, NULL);
 
-  g_autoptr (QuoDotStore) old = quo_dot_store_copy (a);
+  g_autoptr (QuoDotStore) old = dot_store_copy (a);
 
   quo_dot_store_merge (a, b, NULL);
   quo_dot_store_merge (b, old, NULL);
@@ -52,7 +53,7 @@ test_added_again_after_removal (void)
       g_autoptr (QuoDotStore) old = NULL;
 
       quo_set_add (a, 0, APPLE, NULL);
-      old = quo_dot_store_copy (a);
+      old = dot_store_copy (a);
       quo_set_remove (a, (QuoSetKind) kind, 0, APPLE, NULL);
       quo_dot_store_merge (b, a, NULL);
       quo_dot_store_merge (b, old, NULL);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "common/expected.h"
 #include "explore/explore.h"
 
 #include "common/scenario-fixture.h"
@@ -40,7 +41,7 @@ write_runs (QuoScenario *scenario)
 
       g_assert_true (quo_run_measure (run, "sent", &samples, &unit));
       g_string_append_printf (all, "0 %" G_GUINT64_FORMAT " %s %.0f\n", seed,
-                              quo_run_is_as_expected (run) ? "fine" : "failed",
+                              run_is_as_expected (run) ? "fine" : "failed",
                               quo_samples_get_sum (samples));
     }
 

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "common/empty-scenario.h"
+#include "common/registry.h"
 #include "common/scenario-fixture.h"
 #include "explore/faults.h"
 
@@ -88,9 +90,9 @@ test_without_timers (void)
   bare = *quo_protocol_find ("bully");
   bare.declaration.id = "bare";
   bare.declaration.timers = NULL;
-  quo_protocol_add (&bare);
+  protocol_add (&bare);
 
-  g_autoptr (QuoScenario) scenario = quo_scenario_new_empty (&bare, 3);
+  g_autoptr (QuoScenario) scenario = scenario_new_empty (&bare, 3);
   g_autoptr (QuoFaults) faults =
     quo_faults_new (scenario,
                     (QuoTolerance) { .failures = QUO_FAILURE_DELAY, .until = QUO_SECOND }, FALSE);

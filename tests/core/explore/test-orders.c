@@ -2,6 +2,7 @@
 
 /* The number of orders is what one counts by hand. */
 
+#include "common/expected.h"
 #include "explore/orders.h"
 
 #include "common/sample.h"
@@ -100,7 +101,7 @@ shortest_order_that_breaks_something_is_found (void)
   g_assert_cmpuint (found.n_steps, ==, 2);
   run = scenario_run (found.scenario);
   g_assert_cmpuint (quo_run_n_outcomes (run), ==, 1);
-  g_assert_true (quo_run_is_as_expected (run));
+  g_assert_true (run_is_as_expected (run));
 
   g_assert_true (try_orders (mended, sample_size (4, 6), 0, &none));
   g_assert_null (none.scenario);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "common/expected.h"
 #include "explore/search.h"
 
 #include "common/sample.h"
@@ -41,7 +42,7 @@ goes_as_expected (QuoScenario *scenario)
 {
   g_autoptr (QuoRun) run = scenario_run (scenario);
 
-  return quo_run_is_as_expected (run);
+  return run_is_as_expected (run);
 }
 
 static void

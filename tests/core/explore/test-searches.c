@@ -8,6 +8,7 @@
  * are left, seconds of all processors together, and what is violated.
  */
 
+#include "common/expected.h"
 #include "explore/search.h"
 
 #include "answer/experiment/investigate.h"
@@ -93,7 +94,7 @@ static gboolean
 goes_wrong (QuoRun *run)
 {
   if (quo_run_n_outcomes (run) > 0)
-    return quo_run_is_as_expected (run);
+    return run_is_as_expected (run);
   return quo_recovery_has_failed (
     quo_run_investigate (run, QUO_DEPTH_RECOVERY, QUO_EFFORT_DEFAULT, NULL)->recovery);
 }

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "common/history.h"
 #include "find/find.h"
 
 #include "history/reader.h"
@@ -253,7 +254,7 @@ recorded_histories_are_searched_too (void)
       "{:process 1, :type :ok, :f :read, :value 2}\n";
   g_autoptr (GError) error = NULL;
   g_autoptr (QuoHistory) history
-    = quo_history_read ("h.edn", edn, strlen (edn), NULL, &error);
+    = history_read ("h.edn", edn, strlen (edn), NULL, &error);
   g_autoptr (QuoFind) reads = NULL;
   g_autoptr (QuoFind) one = NULL;
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "common/history.h"
 #include "history/reader.h"
 
 #include <string.h>
@@ -8,7 +9,7 @@ static QuoHistory *
 read_text (const char *text)
 {
   g_autoptr (GError) error = NULL;
-  QuoHistory *history = quo_history_read ("test", text, strlen (text), NULL, &error);
+  QuoHistory *history = history_read ("test", text, strlen (text), NULL, &error);
 
   g_assert_no_error (error);
 
@@ -134,7 +135,7 @@ test_mistakes_have_a_place (void)
   for (guint i = 0; i < G_N_ELEMENTS (mistakes); i++)
     {
       g_autoptr (GError) error = NULL;
-      g_autoptr (QuoHistory) history = quo_history_read (
+      g_autoptr (QuoHistory) history = history_read (
         "test", mistakes[i][0], strlen (mistakes[i][0]), NULL, &error);
 
       g_assert_null (history);
@@ -150,8 +151,8 @@ test_nesting_has_a_limit (void)
 {
   g_autofree char *deep = g_strnfill (100000, '[');
   g_autoptr (GError) error = NULL;
-  g_autoptr (QuoHistory) history = quo_history_read ("test", deep, 100000, NULL,
-                                                     &error);
+  g_autoptr (QuoHistory) history = history_read ("test", deep, 100000, NULL,
+                                                 &error);
 
   g_assert_null (history);
   g_assert_error (error, QUO_HISTORY_ERROR, QUO_HISTORY_ERROR_SYNTAX);

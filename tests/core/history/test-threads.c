@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "common/history.h"
 #include "history/reader.h"
 #include "history/threads.h"
 
@@ -15,7 +16,7 @@ static QuoHistory *
 read_text (const char *text)
 {
   g_autoptr (GError) error = NULL;
-  QuoHistory *history = quo_history_read ("f.edn", text, strlen (text), NULL, &error);
+  QuoHistory *history = history_read ("f.edn", text, strlen (text), NULL, &error);
 
   g_assert_no_error (error);
   return history;

@@ -9,6 +9,7 @@
  * "breaks" says which invariants each deliberate fault must violate with some seed.
  */
 
+#include "common/empty-scenario.h"
 #include "common/schedules.h"
 
 #include "run/run.h"
@@ -141,7 +142,7 @@ abuse (guint64        seed,
        gconstpointer  data)
 {
   const QuoDeclaration *d = &protocol->declaration;
-  g_autoptr (QuoScenario) empty = quo_scenario_new_empty (protocol, 1 + seed % 5);
+  g_autoptr (QuoScenario) empty = scenario_new_empty (protocol, 1 + seed % 5);
   g_autoptr (QuoScenario) scenario = quo_scenario_with_clients (empty);
   g_autoptr (QuoSimConfig) config = quo_scenario_config (scenario);
   g_autoptr (QuoSim) sim = NULL;

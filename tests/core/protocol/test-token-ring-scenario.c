@@ -2,6 +2,8 @@
 
 /* A scenario of a protocol that the reader has never heard of. */
 
+#include "common/expected.h"
+#include "common/registry.h"
 #include "run/run.h"
 #include "token-ring.h"
 
@@ -120,7 +122,7 @@ test_fault (void)
 
   g_assert_no_error (error);
   run = quo_run_new (scenario, quo_scenario_until (scenario), NULL, NULL, NULL);
-  g_assert_true (quo_run_is_as_expected (run));
+  g_assert_true (run_is_as_expected (run));
   g_assert_cmpint (quo_run_outcome (run, 0)->verdict, ==, QUO_VERDICT_VIOLATED);
 }
 
@@ -129,7 +131,7 @@ main (int    argc,
       char **argv)
 {
   g_test_init (&argc, &argv, NULL);
-  quo_protocol_add (&token_ring);
+  protocol_add (&token_ring);
 
   g_test_add_func ("/core/protocol/token-ring/scenario/every-kind-of-value-rules",
                    test_runs);

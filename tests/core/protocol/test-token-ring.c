@@ -3,6 +3,7 @@
 /* The engine, the trace, the replay and the words serve a protocol they have never
  * heard of. */
 
+#include "common/registry.h"
 #include "common/sim-fixture.h"
 #include "sim/describe.h"
 #include "sim/option.h"
@@ -50,7 +51,7 @@ test_registry (void)
       n++;
   g_assert_cmpuint (n, ==, 1);
 
-  quo_protocol_add (&token_ring);
+  protocol_add (&token_ring);
   g_assert_true (quo_protocol_find ("token-ring") == &token_ring);
   g_assert_null (quo_protocol_find ("token-rung"));
 }
@@ -375,7 +376,7 @@ main (int    argc,
       char **argv)
 {
   g_test_init (&argc, &argv, NULL);
-  quo_protocol_add (&token_ring);
+  protocol_add (&token_ring);
 
   g_test_add_func ("/core/protocol/token-ring/is-found-once-added",
                    test_registry);

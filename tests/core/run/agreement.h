@@ -3,6 +3,7 @@
 
 /* Builds runs from text, and compares the routes to their verdicts. */
 
+#include "common/history.h"
 #include "history/reader.h"
 #include "run/verdicts.h"
 
@@ -26,7 +27,7 @@ static inline QuoRun *
 run_of_history (const char *text)
 {
   g_autoptr (GError) error = NULL;
-  g_autoptr (QuoHistory) history = quo_history_read ("test", text, strlen (text), NULL, &error);
+  g_autoptr (QuoHistory) history = history_read ("test", text, strlen (text), NULL, &error);
 
   g_assert_no_error (error);
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "common/expected.h"
 #include "common/scenario-fixture.h"
 #include "run/run.h"
 #include "toy.h"
@@ -116,7 +117,7 @@ test_expectations (void)
       g_test_message ("%s: %s (%s)", cases[i].expectation, outcome->text,
                       outcome->finding);
       g_assert_cmpint (outcome->is_met, ==, cases[i].is_met);
-      g_assert_cmpint (quo_run_is_as_expected (run), ==, cases[i].is_met);
+      g_assert_cmpint (run_is_as_expected (run), ==, cases[i].is_met);
     }
 }
 
@@ -185,7 +186,7 @@ test_fallback (void)
 
       g_test_message ("%s: %s", quo_run_outcome (run, 0)->text,
                       quo_run_outcome (run, 0)->finding);
-      g_assert_cmpint (quo_run_is_as_expected (run), ==, fallback_cases[i].is_met);
+      g_assert_cmpint (run_is_as_expected (run), ==, fallback_cases[i].is_met);
     }
 }
 
@@ -363,8 +364,15 @@ test_cancelled (void)
   g_assert_cmpint (quo_run_status (run), ==, QUO_SIM_CANCELLED);
   g_assert_cmpint (quo_run_end (run), <, 4000 * QUO_SECOND);
   g_assert_cmpuint (watch.n_calls, <=, 3);
-  g_assert_false (quo_run_is_as_expected (run) && quo_run_n_outcomes (run) > 0);
+  g_assert_false (run_is_as_expected (run) && quo_run_n_outcomes (run) > 0);
 }
+
+/* In the order of QuoFigure. */
+static const char * const figure_ids[] = {
+  "sent", "delivered", "lost", "forced-writes", "operations-ok",
+  "operations-failed", "operations-unknown", "operations-unanswered",
+  "longest-silence", NULL
+};
 
 static void
 test_measures (void)
@@ -377,11 +385,11 @@ test_measures (void)
   g_assert_cmpstr (ids[0], ==, "round-time");
   for (guint i = 0; ids[i] != NULL; i++)
     g_assert_true (quo_run_measure (run, ids[i], &samples, &unit));
-  for (guint i = 0; quo_figure_ids[i] != NULL; i++)
+  for (guint i = 0; figure_ids[i] != NULL; i++)
     {
       g_assert_true (g_strv_contains ((const char * const *) ids,
-                                      quo_figure_ids[i]));
-      g_assert_true (quo_run_measure (run, quo_figure_ids[i], &samples, &unit));
+                                      figure_ids[i]));
+      g_assert_true (quo_run_measure (run, figure_ids[i], &samples, &unit));
       g_assert_cmpfloat (quo_samples_get_mean (samples), ==,
                          (double) quo_sim_figure (quo_run_sim (run),
                                                   (QuoFigure) i));
@@ -422,7 +430,7 @@ test_count_requests (void)
   g_autoptr (QuoScenario) scenario = scenario_parse (text);
   g_autoptr (QuoRun) run = scenario_run (scenario);
 
-  g_assert_true (quo_run_is_as_expected (run));
+  g_assert_true (run_is_as_expected (run));
 }
 
 int

@@ -4,6 +4,7 @@
 
 #include "answer/experiment/no-effect.h"
 #include "base/each.h"
+#include "common/expected.h"
 #include "common/sample.h"
 #include "common/scenario-fixture.h"
 #include "scenario/keys.h"
@@ -166,7 +167,7 @@ check_bundled_renaming (const char *path, QuoScenario *before, QuoScenario *afte
   if (depends_on_names (before))
     return;
   g_assert_cmpuint (quo_run_n_events (new), ==, quo_run_n_events (old));
-  g_assert_true (quo_run_is_as_expected (new));
+  g_assert_true (run_is_as_expected (new));
 }
 
 static void

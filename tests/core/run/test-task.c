@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "common/empty-scenario.h"
+#include "common/expected.h"
 #include "common/scenario-fixture.h"
 #include "run/run.h"
 
@@ -48,7 +50,7 @@ is_solved (QuoScenario *scenario)
 
   /* What the task asks for is nothing that is expected of every run. */
   g_assert_cmpuint (quo_run_n_outcomes (run), ==, 0);
-  g_assert_true (quo_run_is_as_expected (run));
+  g_assert_true (run_is_as_expected (run));
   g_assert_cmpuint (quo_run_n_goals (run), ==, 1);
 
   return quo_run_is_solved (run);
@@ -121,7 +123,7 @@ test_new_one_plays (void)
   for (guint i = 0; quo_protocols ()[i] != NULL; i++)
     {
       const QuoProtocol *protocol = quo_protocols ()[i];
-      g_autoptr (QuoScenario) empty = quo_scenario_new_empty (protocol, 3);
+      g_autoptr (QuoScenario) empty = scenario_new_empty (protocol, 3);
       g_autoptr (QuoScenario) busy = quo_scenario_with_clients (empty);
       g_autoptr (QuoRun) run = quo_run_new (busy, 4 * QUO_SECOND, NULL, NULL, NULL);
       QuoTrace *trace = quo_run_trace (run);

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 #include "agreement.h"
+#include "common/expected.h"
+#include "common/history.h"
 
 #include "evidence/evidence.h"
 
@@ -64,7 +66,7 @@ compare_values (const char *const *use, const char *stored, const char *seen, gb
   /* Unless the data type is given, a read of another shape than the write's is refused. */
   if (use == uses[0] || use == uses[4])
     options.conventions.choice[QUO_CONVENTION_WORKLOAD] = QUO_WORKLOAD_REGISTER;
-  history = quo_history_read ("test", text->str, text->len, &options, &error);
+  history = history_read ("test", text->str, text->len, &options, &error);
   g_assert_no_error (error);
   run = quo_run_new_from_history (history, "test");
   lines = quo_history_write (quo_run_history (run));
@@ -207,7 +209,7 @@ test_initial (void)
         i == 0 ? "@all" : "n1");
       g_autoptr (QuoRun) run = run_of_scenario (json);
 
-      g_assert_true (quo_run_is_as_expected (run));
+      g_assert_true (run_is_as_expected (run));
       assert_export_agrees (run);
       assert_traces_agree (run);
     }

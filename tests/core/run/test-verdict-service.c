@@ -2,6 +2,7 @@
 
 #include "../../common/sample.h"
 #include "agreement.h"
+#include "common/expected.h"
 #include "history/data-type.h"
 
 #define PATH "/core/run/verdict-service/"
@@ -82,7 +83,7 @@ test_captions (void)
       g_autoptr (QuoRun) run = stale_run (cases[i][0]);
       g_autofree char *finding = quo_run_finding (run, NULL);
 
-      g_assert_false (quo_run_is_as_expected (run));
+      g_assert_false (run_is_as_expected (run));
       if (!g_pattern_match_simple (cases[i][1], finding))
         g_test_fail_printf ("%s: %s", cases[i][0], finding);
     }
@@ -95,9 +96,9 @@ test_facts (void)
   g_autoptr (QuoScenario) edited = quo_scenario_with_seed (quo_run_scenario (run), 99);
   g_autoptr (QuoRun) other = quo_run_new (edited, QUO_TIME_NEVER, NULL, NULL, NULL);
 
-  g_assert_false (quo_run_is_as_expected (run));
+  g_assert_false (run_is_as_expected (run));
   g_assert_true (quo_run_outcome (other, 0)->is_skipped);
-  g_assert_true (quo_run_is_as_expected (other));
+  g_assert_true (run_is_as_expected (other));
 }
 
 static void

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "common/history.h"
 #include "run/verdicts.h"
 
 #include "common/scenario-fixture.h"
@@ -147,8 +148,8 @@ every_wrong_answer_is_found_by_itself (void)
       "1 :invoke :read nil\n1 :ok :read 2\n";
   static const guint32 wrong[] = { 2, 4, 5 };
   g_autoptr (GError) error = NULL;
-  g_autoptr (QuoHistory) history = quo_history_read ("log", log, strlen (log), NULL,
-                                                     &error);
+  g_autoptr (QuoHistory) history = history_read ("log", log, strlen (log), NULL,
+                                                 &error);
   g_autoptr (QuoRun) run = NULL;
   g_autoptr (QuoVerdicts) first = NULL;
   g_autoptr (QuoVerdicts) all = NULL;
@@ -176,7 +177,7 @@ assert_culprits (const char    *log,
                  const guint32 *culprits,
                  guint          n)
 {
-  g_autoptr (QuoHistory) history = quo_history_read ("log", log, strlen (log), NULL, NULL);
+  g_autoptr (QuoHistory) history = history_read ("log", log, strlen (log), NULL, NULL);
   g_autoptr (QuoRun) run = quo_run_new_from_history (history, "log");
   g_autoptr (QuoVerdicts) first = quo_verdicts_new (run, 0, NULL);
   g_autoptr (QuoVerdicts) all

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "common/empty-scenario.h"
 #include "common/scenario-fixture.h"
 #include "answer/why.h"
 
@@ -119,7 +120,7 @@ every_chain_goes_back_to_an_origin (void)
 {
   for (guint i = 0; quo_protocols ()[i] != NULL; i++)
     {
-      g_autoptr (QuoScenario) empty = quo_scenario_new_empty (quo_protocols ()[i], 5);
+      g_autoptr (QuoScenario) empty = scenario_new_empty (quo_protocols ()[i], 5);
       g_autoptr (QuoScenario) scenario = quo_scenario_with_clients (empty);
       g_autoptr (QuoRun) run = quo_run_new (scenario, 3 * QUO_SECOND, NULL, NULL, NULL);
       guint32 n = quo_trace_length (quo_run_trace (run));

@@ -155,7 +155,9 @@ test_network (void)
   g_assert_cmpuint (network->region_of[0], ==, 0);
   g_assert_cmpuint (network->region_of[2], ==, 1);
   there = network->region_latency[2 * 1 + 0];
-  g_assert_true (quo_distribution_equal (there, network->region_latency[1]));
+  for (guint tenths = 0; tenths < 10; tenths++)
+    g_assert_cmpint (quo_distribution_quantile (there, tenths / 10.), ==,
+                     quo_distribution_quantile (network->region_latency[1], tenths / 10.));
   g_assert_cmpint (quo_distribution_quantile (there, 0), ==,
                    40 * QUO_MILLISECOND);
 }

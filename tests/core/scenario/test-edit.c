@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "common/empty-scenario.h"
 #include "scenario/scenario.h"
 #include "toy.h"
 
@@ -136,7 +137,7 @@ test_position (void)
 static void
 test_position_by_rule (void)
 {
-  g_autoptr (QuoScenario) scenario = quo_scenario_new_empty (&toy_protocol, 100);
+  g_autoptr (QuoScenario) scenario = scenario_new_empty (&toy_protocol, 100);
   g_autoptr (QuoScenario) moved =
     quo_scenario_with_position (scenario, 41, 0.25, 0.75);
   g_autofree char *text = quo_scenario_to_json (moved);
@@ -212,7 +213,7 @@ test_values (void)
 static void
 test_empty (void)
 {
-  g_autoptr (QuoScenario) scenario = quo_scenario_new_empty (&toy_protocol, 3);
+  g_autoptr (QuoScenario) scenario = scenario_new_empty (&toy_protocol, 3);
   g_autofree char *last = quo_scenario_participant (scenario, 2);
 
   g_assert_cmpuint (quo_scenario_n_nodes (scenario), ==, 3);
@@ -225,7 +226,7 @@ test_empty (void)
 static void
 test_too_many (void)
 {
-  g_autoptr (QuoScenario) scenario = quo_scenario_new_empty (&toy_protocol, 300001);
+  g_autoptr (QuoScenario) scenario = scenario_new_empty (&toy_protocol, 300001);
 
   g_assert_cmpuint (quo_scenario_n_nodes (scenario), ==, 300000);
 }

@@ -2,6 +2,7 @@
 
 /* Scenarios as people type them. In the texts below, ' stands for ". */
 
+#include "common/expected.h"
 #include "common/scenario-fixture.h"
 #include "record/record.h"
 
@@ -126,7 +127,7 @@ test_field_values (void)
             "{'node': 'n1', 'field': 'log', 'key': 1, 'column': 'Term', 'is': 1}]");
   g_autoptr (QuoRun) run = scenario_run_text (text);
 
-  g_assert_true (quo_run_is_as_expected (run));
+  g_assert_true (run_is_as_expected (run));
 }
 
 static void
@@ -166,8 +167,8 @@ test_recording (void)
   g_assert_null (quo_scenario_value_json (old, "saved-with.recording-format"));
   g_assert_cmpstr (format, ==, "1");
   g_assert_null (quo_record_check (old_run));
-  g_assert_true (quo_run_is_as_expected (old_run));
-  g_assert_true (quo_run_is_as_expected (run));
+  g_assert_true (run_is_as_expected (old_run));
+  g_assert_true (run_is_as_expected (run));
 }
 
 static void

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "common/expected.h"
 #include "common/scenario-fixture.h"
 #include "run/run.h"
 
@@ -100,7 +101,7 @@ test_floor_and_cache (void)
     "    { 'client': 'eva', 'nth': 3, 'value': 'new', 'fallback': 'cache' } ] }";
   g_autoptr (QuoRun) run = scenario_run_text (g_strdelimit (json, "'", '"'));
 
-  g_assert_true (quo_run_is_as_expected (run));
+  g_assert_true (run_is_as_expected (run));
 }
 
 int

@@ -4,9 +4,7 @@
 #include "scenario/scenario.h"
 #include "toy.h"
 
-#include <glib/gstdio.h>
 #include <string.h>
-#include <unistd.h>
 
 static QuoScenario *
 read_whole (void)
@@ -93,64 +91,6 @@ test_difference (void)
   g_assert_false (quo_scenario_equal (scenario, other));
 }
 
-static void
-test_saved (void)
-{
-  g_autofree char *folder = g_dir_make_tmp ("quorate-XXXXXX", NULL);
-  g_autofree char *path = g_build_filename (folder, "s.quorate.json", NULL);
-  g_autofree char *link = g_build_filename (folder, "link", NULL);
-  g_autoptr (QuoScenario) scenario = read_whole ();
-  g_autoptr (QuoScenario) again = NULL;
-  g_autofree char *text = quo_scenario_to_json (scenario);
-  g_autofree char *found = NULL;
-  g_autoptr (GError) error = NULL;
-
-  g_assert_true (quo_scenario_save (scenario, path, &error));
-  g_assert_no_error (error);
-  g_assert_true (g_file_get_contents (path, &found, NULL, NULL));
-  g_assert_cmpstr (found, ==, text);
-
-#ifdef G_OS_UNIX
-  GStatBuf status;
-
-  /* A link stays one, and who may read the file does not change. */
-  g_assert_cmpint (g_chmod (path, 0640), ==, 0);
-  g_assert_cmpint (symlink ("s.quorate.json", link), ==, 0);
-  g_assert_true (quo_scenario_save (scenario, link, &error));
-  g_assert_true (g_file_test (link, G_FILE_TEST_IS_SYMLINK));
-  g_assert_cmpint (g_stat (path, &status), ==, 0);
-  g_assert_cmpint (status.st_mode & 0777, ==, 0640);
-  again = quo_scenario_new_from_file (link, &error);
-  g_assert_no_error (error);
-  g_assert_true (quo_scenario_equal (scenario, again));
-#endif
-
-  g_unlink (link);
-  g_unlink (path);
-  g_rmdir (folder);
-}
-
-static void
-test_not_saved (void)
-{
-  g_autoptr (QuoScenario) scenario = scenario_parse (untidy);
-  g_autofree char *folder = g_dir_make_tmp ("quorate-XXXXXX", NULL);
-  g_autofree char *path = g_build_filename (folder, "no", "s.json", NULL);
-  g_autofree char *message = g_strconcat (path, ": cannot be written: ", NULL);
-  g_autoptr (GError) error = NULL;
-
-  g_assert_false (quo_scenario_save (scenario, path, &error));
-  g_assert_error (error, QUO_SCENARIO_ERROR, QUO_SCENARIO_ERROR_FILE);
-  g_assert_true (g_str_has_prefix (error->message, message));
-  g_clear_error (&error);
-
-  /* What is there and cannot be replaced is left as it is. */
-  g_assert_false (quo_scenario_save (scenario, folder, &error));
-  g_assert_error (error, QUO_SCENARIO_ERROR, QUO_SCENARIO_ERROR_FILE);
-  g_assert_true (g_file_test (folder, G_FILE_TEST_IS_DIR));
-  g_rmdir (folder);
-}
-
 int
 main (int    argc,
       char **argv)
@@ -164,9 +104,6 @@ main (int    argc,
   g_test_add_func ("/core/scenario/writer/lines-fit-100-columns", test_width);
   g_test_add_func ("/core/scenario/writer/another-seed-is-another-scenario",
                    test_difference);
-  g_test_add_func ("/core/scenario/writer/save-keeps-link-and-mode", test_saved);
-  g_test_add_func ("/core/scenario/writer/failed-save-changes-nothing",
-                   test_not_saved);
 
   return g_test_run ();
 }

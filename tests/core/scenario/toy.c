@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "common/registry.h"
 #include "toy.h"
 
 #include "sim/exercise.h"
@@ -266,5 +267,5 @@ const QuoProtocol toy_protocol = {
 void
 toy_register (void)
 {
-  quo_protocol_add (&toy_protocol);
+  protocol_add (&toy_protocol);
 }

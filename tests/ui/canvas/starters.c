@@ -2,6 +2,7 @@
 
 /* Tests a gesture on the starters. QUORATE_STARTERS=GLOB selects some. */
 
+#include "common/document.h"
 #include "fixture.h"
 
 /* As in a pane, a run of at most this many events begins with even spacing. */

@@ -2,6 +2,7 @@
 
 /* Adds actions and messages on the lanes, and selects ranges. */
 
+#include "common/document.h"
 #include "fixture.h"
 
 #include "base/each.h"

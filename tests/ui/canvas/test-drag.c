@@ -2,6 +2,7 @@
 
 /* Drags arrowheads, operations and faults. */
 
+#include "common/document.h"
 #include "fixture.h"
 
 #include "diagram/network/pin.h"

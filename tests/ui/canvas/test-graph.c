@@ -2,6 +2,7 @@
 
 /* Edits nodes, links and clients on the graph. */
 
+#include "common/document.h"
 #include "fixture.h"
 
 #include "scenario/graph.h"

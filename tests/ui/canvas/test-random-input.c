@@ -3,6 +3,7 @@
 /* After random pointer and key events in any view, the scenario is valid, and undoing everything
  * restores it. Each scenario has a fixed sequence of random numbers. */
 
+#include "common/document.h"
 #include "fixture.h"
 
 #include "common/generated.h"

@@ -2,6 +2,7 @@
 
 /* Adds the requests of clients to a new sketch. */
 
+#include "common/document.h"
 #include "fixture.h"
 
 #include "document/selected-action.h"

@@ -2,6 +2,7 @@
 
 /* Drags across the graph: a stroke, a lasso and panning. */
 
+#include "common/document.h"
 #include "fixture.h"
 
 #include "diagram/network/boxes.h"

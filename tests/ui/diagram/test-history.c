@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "apart.h"
+#include "common/history.h"
 #include "fixture.h"
 #include "history/reader.h"
 
@@ -548,7 +549,7 @@ record_ring (guint n)
                             i % n, i < n ? ":invoke" : ":ok",
                             i % n == 1 ? "[:r 90 nil] [:r 91 nil] [:r 92 nil] [:r 93 nil] " : "",
                             (i + 1) % n, i % n);
-  g_autoptr(QuoHistory) history = quo_history_read ("ring", text->str, text->len, NULL, NULL);
+  g_autoptr(QuoHistory) history = history_read ("ring", text->str, text->len, NULL, NULL);
   QuoRun *run = quo_run_new_from_history (history, "ring");
   return run;
 }
@@ -594,7 +595,7 @@ a_tooltip_has_the_unit_of_the_axis (void)
 {
   static const char text[] = "{:process 0 :type :invoke :f :write :value 1 :time 99250000000}\n"
                              "{:process 0 :type :ok :f :write :value 1 :time 99500000000}\n";
-  g_autoptr(QuoHistory) history = quo_history_read ("late", text, strlen (text), NULL, NULL);
+  g_autoptr(QuoHistory) history = history_read ("late", text, strlen (text), NULL, NULL);
   g_autoptr(QuoRun) run = quo_run_new_from_history (history, "late");
   g_autoptr(QuoScene) scene = fixture_picture ("history", run);
   const char *tip = quo_scene_get_id_label (scene, quo_thing_id (QUO_THING_OPERATION, 0));
@@ -613,7 +614,7 @@ the_verdict_of_a_workload_is_marked (void)
         "{:process 1 :type :invoke :f :read} {:process 1 :type :ok :f :read :value 0}\n"
         "{:process 0 :type :invoke :f :read :final? true}\n"
         "{:process 0 :type :ok :f :read :value %u :final? true}\n", total);
-      g_autoptr(QuoHistory) history = quo_history_read ("counter", text, strlen (text), NULL, NULL);
+      g_autoptr(QuoHistory) history = history_read ("counter", text, strlen (text), NULL, NULL);
       g_autoptr(QuoRun) run = quo_run_new_from_history (history, "counter");
       g_autoptr(QuoDiagram) diagram = fixture_diagram ("history", run);
       g_autofree char *scene = fixture_draw_text (diagram, &view);
@@ -735,7 +736,7 @@ results_name_lanes_by_their_processes (void)
                             i == 20 ? "0 :invoke :cas [7 8]\n0 :info :cas [7 8]\n" : "");
   g_string_append (log, "2 :invoke :read nil\n2 :ok :read 58\n");
 
-  g_autoptr(QuoHistory) history = quo_history_read ("log", log->str, log->len, NULL, NULL);
+  g_autoptr(QuoHistory) history = history_read ("log", log->str, log->len, NULL, NULL);
   g_autoptr(QuoRun) run = quo_run_new_from_history (history, "log");
   g_autoptr(QuoDiagram) diagram = fixture_diagram ("history", run);
   QuoView all = results_view (QUO_LEVEL_ROUTINE);

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "common/registry.h"
 #include "common/replay.h"
 #include "diagram/shared/census.h"
 
@@ -228,7 +229,7 @@ hide_the_election (void)
 static void
 what_is_not_declared_is_a_warning (void)
 {
-  quo_protocol_add (hide_the_election ());
+  protocol_add (hide_the_election ());
   g_autoptr(QuoRun) run = fixture_run (
     "{ \"quorate\": 1, \"until\": \"1s\", \"protocol\": \"secret-raft\","
     "  \"nodes\": { \"count\": 3, \"prefix\": \"n\" } }");

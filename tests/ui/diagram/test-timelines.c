@@ -3,6 +3,7 @@
 /* The history, space-time and models views as figures. */
 
 #include "apart.h"
+#include "common/history.h"
 #include "evidence/evidence.h"
 #include "fixture.h"
 #include "history/reader.h"
@@ -54,7 +55,7 @@ static QuoRun *
 read_history (const GString *text)
 {
   g_autoptr (GError) error = NULL;
-  g_autoptr (QuoHistory) history = quo_history_read ("test", text->str, text->len, NULL, &error);
+  g_autoptr (QuoHistory) history = history_read ("test", text->str, text->len, NULL, &error);
 
   g_assert_no_error (error);
   return quo_run_new_from_history (history, "test");

@@ -2,6 +2,7 @@
 
 /* Every view and the exporter show a protocol that they have never heard of. */
 
+#include "common/registry.h"
 #include "common/scenario-fixture.h"
 #include "diagram/picture/picture.h"
 #include "export/export.h"
@@ -162,7 +163,7 @@ main (int    argc,
       char **argv)
 {
   g_test_init (&argc, &argv, NULL);
-  quo_protocol_add (&token_ring);
+  protocol_add (&token_ring);
 
   g_test_add_func ("/core/protocol/token-ring/views/every-view-draws-it",
                    test_every_view);

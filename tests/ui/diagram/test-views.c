@@ -2,6 +2,7 @@
 
 /* Rules that hold for several views. */
 
+#include "common/registry.h"
 #include "diagram/picture/picture.h"
 #include "fixture.h"
 
@@ -96,7 +97,7 @@ chinese_names_are_broken_into_lines (void)
     roles[i] = protocol.declaration.roles[i];
   protocol.declaration.id = "chinese-gossip";
   protocol.declaration.roles = roles;
-  quo_protocol_add (&protocol);
+  protocol_add (&protocol);
 
   g_autoptr(QuoRun) run = fixture_run (
     "{'quorate': 1, 'protocol': 'chinese-gossip', 'until': '3s',"

@@ -4,6 +4,7 @@
  * Whether a run has changed is decided here by the descriptions of its events, and by no digest. */
 
 #include "base/each.h"
+#include "common/document.h"
 #include "common/generated.h"
 #include "diagram/lesson/beats.h"
 #include "diagram/lesson/step-list.h"

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "common/document.h"
 #include "fixture.h"
 
 /* What another program writes. */

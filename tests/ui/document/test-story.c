@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "common/document.h"
 #include "fixture.h"
 
 #include <glib/gstdio.h>

@@ -4,6 +4,7 @@
 /* A window for each claim. With AS_USER, it is that of a first launch. Otherwise it has a small
  * scenario open in two panes, with reduced motion. */
 
+#include "common/document.h"
 #include "document/fit.h"
 #include "window/application.h"
 

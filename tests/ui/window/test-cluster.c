@@ -2,6 +2,7 @@
 
 /* The open scenario as a form and as a text. */
 
+#include "common/empty-scenario.h"
 #include "window/editor/cluster-private.h"
 #include "window/editor/form-group.h"
 #include "window/common/sidebar-parts.h"
@@ -362,7 +363,7 @@ file_opened_from_the_form_begins_at_its_start (Fixture *fixture, gconstpointer d
 static void
 removed_node_takes_its_selected_link_along (Fixture *fixture, gconstpointer data)
 {
-  g_autoptr (QuoScenario) fewer = quo_scenario_new_empty (quo_protocol_find ("raft"), 2);
+  g_autoptr (QuoScenario) fewer = scenario_new_empty (quo_protocol_find ("raft"), 2);
 
   go_to_page (fixture, "cluster");
   quo_document_select (fixture->document, quo_thing_id (QUO_THING_LINK, 1 << 28 | 2));
@@ -422,7 +423,7 @@ every_protocol_has_its_options_and_fits (Fixture *fixture, gconstpointer data)
   g_assert_cmpuint (count_fields (scenario_panel_of (fixture)), <=, 1 + 4);
   for (guint i = 0; quo_protocols ()[i] != NULL; i += sample_size (6, 1))
     {
-      g_autoptr (QuoScenario) empty = quo_scenario_new_empty (quo_protocols ()[i], 3);
+      g_autoptr (QuoScenario) empty = scenario_new_empty (quo_protocols ()[i], 3);
       g_autoptr (QuoScenario) brief = quo_scenario_with_value (empty, "/until", "1ms", NULL);
       GtkWidget *panel = scenario_panel_of (fixture);
       int width = 0;

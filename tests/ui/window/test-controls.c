@@ -3,6 +3,7 @@
 /* What the window's controls do to each other. */
 
 #include "canvas/menus/thing-menu.h"
+#include "common/empty-scenario.h"
 
 #include <string.h>
 
@@ -225,7 +226,7 @@ static void
 node_offers_only_operations_of_its_protocol (Fixture *fixture, gconstpointer data)
 {
   g_autoptr (QuoScenario) election
-    = quo_scenario_new_empty (quo_protocol_find ("bully"), 3);
+    = scenario_new_empty (quo_protocol_find ("bully"), 3);
 
   quo_document_select (fixture->document, quo_thing_id (QUO_THING_PARTICIPANT, 0));
   wait_until (shows (fixture->window, "Send a Write"));

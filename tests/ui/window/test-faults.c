@@ -4,6 +4,7 @@
 
 #include "canvas/menus/thing-menu.h"
 #include "check/explanation.h"
+#include "common/empty-scenario.h"
 #include "document/script.h"
 #include "window/faults/action-popover.h"
 
@@ -417,7 +418,7 @@ every_action_starts_with_valid_values (Fixture *fixture, gconstpointer data)
         continue;
 
       g_autoptr (QuoDocument) document = quo_document_new ();
-      g_autoptr (QuoScenario) empty = quo_scenario_new_empty (quo_protocols ()[i], 3);
+      g_autoptr (QuoScenario) empty = scenario_new_empty (quo_protocols ()[i], 3);
       g_autoptr (QuoScenario) scenario = quo_scenario_with_value (empty, "/until", "10ms", NULL);
 
       quo_document_set_scenario (document, scenario, NULL);

@@ -2,6 +2,7 @@
 
 /* Journeys through the Learn and Investigate layouts, with real pointer and key events. */
 
+#include "common/expected.h"
 #include "document/kept-runs.h"
 #include "widget/seed-map.h"
 #include "window/common/shipped.h"
@@ -165,7 +166,7 @@ playgrounds_have_no_end (Fixture *fixture, gconstpointer data)
       quo_player_set_speed (quo_window_player (fixture->window), QUO_SPEED_MAX);
       wait_until (quo_document_time (fixture->document) > 30 * QUO_SECOND);
       g_assert_true (quo_player_is_playing (quo_window_player (fixture->window)));
-      g_assert_true (quo_run_is_as_expected (quo_document_run (fixture->document)));
+      g_assert_true (run_is_as_expected (quo_document_run (fixture->document)));
     }
 }
 

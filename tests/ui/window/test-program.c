@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "common/expected.h"
 #include "fixture.h"
 #include "new.h"
 
@@ -55,10 +56,10 @@ program_runs_only_when_chosen (Fixture       *fixture,
   settle ();
 
   choose (fixture);
-  g_assert_true (quo_run_is_as_expected (wait_for_run (fixture)));
+  g_assert_true (run_is_as_expected (wait_for_run (fixture)));
   g_assert_true (quo_document_act (fixture->document, json_node_get_object (crash), NULL));
   g_assert_false (quo_run_is_cut_short (wait_for_run (fixture)));
-  g_assert_false (quo_run_is_as_expected (wait_for_run (fixture)));
+  g_assert_false (run_is_as_expected (wait_for_run (fixture)));
   do_action (fixture, "win.undo");
   live = quo_trace_digest (quo_run_trace (wait_for_run (fixture)));
 

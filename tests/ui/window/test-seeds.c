@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "common/expected.h"
 #include "diagram/diagram.h"
 #include "run/run.h"
 #include "widget/seed-map.h"
@@ -66,7 +67,7 @@ is_as_expected (QuoScenario *scenario, guint64 seed)
   g_autoptr (QuoScenario) seeded = quo_scenario_with_seed (scenario, seed);
   g_autoptr (QuoRun) run = quo_run_new (seeded, QUO_TIME_NEVER, NULL, NULL, NULL);
 
-  return quo_run_is_as_expected (run);
+  return run_is_as_expected (run);
 }
 
 static void
@@ -85,7 +86,7 @@ a_failing_seed_opens_where_it_fails (Fixture *fixture, gconstpointer data)
 
   g_assert_cmpuint (quo_scenario_seed (quo_document_scenario (fixture->document)), ==,
                     expected);
-  g_assert_false (quo_run_is_as_expected (quo_document_run (fixture->document)));
+  g_assert_false (run_is_as_expected (quo_document_run (fixture->document)));
   g_assert_cmpstr (quo_document_undo_name (fixture->document), !=, NULL);
   quo_document_undo (fixture->document);
   g_assert_cmpuint (quo_scenario_seed (quo_document_scenario (fixture->document)), ==,

@@ -123,10 +123,10 @@ static void
 pattern_opens_with_its_definition (Fixture *fixture, gconstpointer data)
 {
   QuoSpectrumPage *page = open_spectrum (fixture);
-  QuoPatternCard *card = QUO_PATTERN_CARD (quo_spectrum_page_head (page, 0));
-  GtkWidget *words = quo_pattern_card_words (card);
+  gpointer button = find_widget (quo_spectrum_page_head (page, 0), GTK_TYPE_MENU_BUTTON);
+  GtkWidget *words = gtk_popover_get_child (gtk_menu_button_get_popover (button));
 
-  quo_pattern_card_open (card);
+  gtk_menu_button_popup (button);
   settle ();
   g_assert_true (gtk_widget_get_mapped (words));
   g_assert_true (has_text (words, "no client can observe the lag"));

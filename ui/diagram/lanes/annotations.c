@@ -15,8 +15,6 @@
 #define POINTER    0.42 /* half of its base */
 #define TICK       0.36 /* half of its length */
 
-#define LABEL_PAD 2.0F /* px */
-
 /* Returns the size of the box around the wrapped @text, which is set in QUO_FONT_BODY. */
 QuoPoint
 quo_mark_note_size (const QuoNotation *lanes, const char *text)

@@ -306,18 +306,6 @@ quo_guide_page_questionnaire (QuoGuidePage *self)
 }
 
 /**
- * quo_guide_page_panel:
- *
- * Returns: (transfer none): the advice; hidden until the answers lead to a model
- */
-QuoAdvicePanel *
-quo_guide_page_panel (QuoGuidePage *self)
-{
-  g_return_val_if_fail (QUO_IS_GUIDE_PAGE (self), NULL);
-  return self->panel;
-}
-
-/**
  * quo_guide_page_draw:
  *
  * Returns: (transfer full): the way and its end, for a design document

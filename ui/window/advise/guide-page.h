@@ -18,7 +18,6 @@ void              quo_guide_page_set_theme     (QuoGuidePage *self,
 void              quo_guide_page_begin_again   (QuoGuidePage *self);
 const char       *quo_guide_page_name          (QuoGuidePage *self);
 QuoQuestionnaire *quo_guide_page_questionnaire (QuoGuidePage *self);
-QuoAdvicePanel   *quo_guide_page_panel         (QuoGuidePage *self);
 QuoScene         *quo_guide_page_draw          (QuoGuidePage *self);
 
 G_END_DECLS

@@ -231,27 +231,3 @@ quo_pattern_card_show (QuoPatternCard *self,
       quo_box_add (self->textbook, quo_paragraph_new (text, NULL));
     }
 }
-
-/**
- * quo_pattern_card_open:
- *
- * Shows the definition, as a click does.
- */
-void
-quo_pattern_card_open (QuoPatternCard *self)
-{
-  g_return_if_fail (QUO_IS_PATTERN_CARD (self));
-  gtk_menu_button_popup (GTK_MENU_BUTTON (self->button));
-}
-
-/**
- * quo_pattern_card_words:
- *
- * Returns: (transfer none): what is shown then
- */
-GtkWidget *
-quo_pattern_card_words (QuoPatternCard *self)
-{
-  g_return_val_if_fail (QUO_IS_PATTERN_CARD (self), NULL);
-  return self->words;
-}

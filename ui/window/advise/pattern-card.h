@@ -33,7 +33,5 @@ void       quo_pattern_card_show  (QuoPatternCard        *self,
                                    const QuoPatternFacts *facts,
                                    QuoScenario           *scenario,
                                    const char            *problem);
-void       quo_pattern_card_open  (QuoPatternCard        *self);
-GtkWidget *quo_pattern_card_words (QuoPatternCard        *self);
 
 G_END_DECLS

@@ -319,28 +319,3 @@ quo_quorum_tuner_old (QuoQuorumTuner *self)
 
   return tuned != NULL ? tuned->old : NAN;
 }
-
-/**
- * quo_quorum_tuner_text:
- *
- * Returns: (transfer none): what stands beside the controls
- */
-const char *
-quo_quorum_tuner_text (QuoQuorumTuner *self)
-{
-  g_return_val_if_fail (QUO_IS_QUORUM_TUNER (self), NULL);
-  return gtk_label_get_text (GTK_LABEL (self->text));
-}
-
-/**
- * quo_quorum_tuner_spin:
- * @nth: 0 for N, 1 for R, 2 for W
- *
- * Returns: (transfer none): what moves the number
- */
-GtkWidget *
-quo_quorum_tuner_spin (QuoQuorumTuner *self, guint nth)
-{
-  g_return_val_if_fail (QUO_IS_QUORUM_TUNER (self) && nth < N_NUMBERS, NULL);
-  return self->spins[nth];
-}

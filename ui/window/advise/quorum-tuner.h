@@ -18,8 +18,5 @@ void        quo_quorum_tuner_set  (QuoQuorumTuner *self,
                                    guint           reads,
                                    guint           writes);
 double      quo_quorum_tuner_old  (QuoQuorumTuner *self);
-const char *quo_quorum_tuner_text (QuoQuorumTuner *self);
-GtkWidget  *quo_quorum_tuner_spin (QuoQuorumTuner *self,
-                                   guint           nth);
 
 G_END_DECLS

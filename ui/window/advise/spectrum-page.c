@@ -591,19 +591,6 @@ quo_spectrum_page_scale (QuoSpectrumPage *self, const char *name)
 }
 
 /**
- * quo_spectrum_page_head:
- * @pattern: from strong to weak
- *
- * Returns: (transfer none): what opens with the pattern's definition
- */
-GtkWidget *
-quo_spectrum_page_head (QuoSpectrumPage *self, guint pattern)
-{
-  g_return_val_if_fail (QUO_IS_SPECTRUM_PAGE (self) && pattern < QUO_N_PATTERNS, NULL);
-  return GTK_WIDGET (self->cards[pattern]);
-}
-
-/**
  * quo_spectrum_page_n_seeds:
  *
  * Returns: how many runs of each pattern the figures shown come from

@@ -26,8 +26,6 @@ void        quo_spectrum_page_use_scenario (QuoSpectrumPage *self,
                                             gboolean         is_used);
 GtkWidget  *quo_spectrum_page_scale        (QuoSpectrumPage *self,
                                             const char      *name);
-GtkWidget  *quo_spectrum_page_head         (QuoSpectrumPage *self,
-                                            guint            pattern);
 guint       quo_spectrum_page_n_seeds      (QuoSpectrumPage *self);
 gboolean    quo_spectrum_page_is_measuring (QuoSpectrumPage *self);
 QuoScene   *quo_spectrum_page_draw         (QuoSpectrumPage *self);

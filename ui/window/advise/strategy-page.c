@@ -545,20 +545,6 @@ quo_strategy_page_draw (QuoStrategyPage *self)
   return scene;
 }
 
-/**
- * quo_strategy_page_select:
- * @nth: a kind of data
- */
-void
-quo_strategy_page_select (QuoStrategyPage *self, guint nth)
-{
-  g_return_if_fail (QUO_IS_STRATEGY_PAGE (self));
-
-  GtkListBox *list = GTK_LIST_BOX (self->list);
-
-  gtk_list_box_select_row (list, gtk_list_box_get_row_at_index (list, (int) nth));
-}
-
 static gboolean
 has_name (QuoStrategy *strategy, const char *name, guint but)
 {
@@ -684,42 +670,4 @@ quo_strategy_page_open_run (QuoStrategyPage *self)
 
   if (scenario != NULL)
     g_signal_emit (self, open_run_signal, 0, scenario);
-}
-
-/**
- * quo_strategy_page_questionnaire:
- *
- * Returns: (transfer none): the questions about the data that is selected
- */
-QuoQuestionnaire *
-quo_strategy_page_questionnaire (QuoStrategyPage *self)
-{
-  g_return_val_if_fail (QUO_IS_STRATEGY_PAGE (self), NULL);
-  return self->questionnaire;
-}
-
-/**
- * quo_strategy_page_panel:
- *
- * Returns: (transfer none): the model and the settings for that data
- */
-QuoAdvicePanel *
-quo_strategy_page_panel (QuoStrategyPage *self)
-{
-  g_return_val_if_fail (QUO_IS_STRATEGY_PAGE (self), NULL);
-  return self->panel;
-}
-
-/**
- * quo_strategy_page_outcome:
- *
- * Returns: (transfer none): what came of running that data; empty before it was run
- */
-const char *
-quo_strategy_page_outcome (QuoStrategyPage *self)
-{
-  g_return_val_if_fail (QUO_IS_STRATEGY_PAGE (self), NULL);
-  return gtk_widget_get_visible (self->outcome_box)
-           ? gtk_label_get_text (GTK_LABEL (self->outcome))
-           : "";
 }

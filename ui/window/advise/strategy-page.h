@@ -22,8 +22,6 @@ void         quo_strategy_page_set_theme (QuoStrategyPage  *self,
 QuoScene    *quo_strategy_page_draw      (QuoStrategyPage  *self);
 
 /* What a person does. */
-void              quo_strategy_page_select        (QuoStrategyPage  *self,
-                                                   guint             nth);
 void              quo_strategy_page_add           (QuoStrategyPage  *self,
                                                    const char       *name,
                                                    const QuoAnswers *answers);
@@ -32,8 +30,5 @@ gboolean          quo_strategy_page_rename        (QuoStrategyPage  *self,
                                                    const char       *name);
 void              quo_strategy_page_run           (QuoStrategyPage  *self);
 void              quo_strategy_page_open_run      (QuoStrategyPage  *self);
-QuoQuestionnaire *quo_strategy_page_questionnaire (QuoStrategyPage  *self);
-QuoAdvicePanel   *quo_strategy_page_panel         (QuoStrategyPage  *self);
-const char       *quo_strategy_page_outcome       (QuoStrategyPage  *self);
 
 G_END_DECLS

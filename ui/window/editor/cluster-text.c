@@ -276,13 +276,6 @@ quo_cluster_text_discard (QuoClusterText *self)
   load (self);
 }
 
-GtkTextBuffer *
-quo_cluster_text_buffer (QuoClusterText *self)
-{
-  g_return_val_if_fail (QUO_IS_CLUSTER_TEXT (self), NULL);
-  return self->buffer;
-}
-
 /**
  * quo_cluster_text_is_changed:
  *

@@ -14,7 +14,6 @@ G_BEGIN_DECLS
 G_DECLARE_FINAL_TYPE (QuoClusterText, quo_cluster_text, QUO, CLUSTER_TEXT, GtkWidget)
 
 GtkWidget     *quo_cluster_text_new        (QuoDocument    *document);
-GtkTextBuffer *quo_cluster_text_buffer     (QuoClusterText *self);
 gboolean       quo_cluster_text_apply      (QuoClusterText *self);
 void           quo_cluster_text_discard    (QuoClusterText *self);
 gboolean       quo_cluster_text_is_changed (QuoClusterText *self);

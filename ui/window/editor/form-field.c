@@ -802,17 +802,3 @@ quo_form_field_path (QuoFormField *self)
   g_return_val_if_fail (QUO_IS_FORM_FIELD (self), NULL);
   return self->path;
 }
-
-/**
- * quo_form_field_error:
- *
- * Returns: (nullable): what is wrong with what was typed, as it is shown
- */
-const char *
-quo_form_field_error (QuoFormField *self)
-{
-  g_return_val_if_fail (QUO_IS_FORM_FIELD (self), NULL);
-  return gtk_widget_get_visible (self->error_label)
-           ? gtk_label_get_text (GTK_LABEL (self->error_label))
-           : NULL;
-}

@@ -53,7 +53,6 @@ typedef struct
 GtkWidget  *quo_form_field_new   (QuoDocument        *document,
                                   const QuoEntrySpec *spec);
 const char *quo_form_field_path  (QuoFormField       *self);
-const char *quo_form_field_error (QuoFormField       *self);
 gboolean    quo_form_field_enter (QuoFormField       *self,
                                   const char         *text);
 

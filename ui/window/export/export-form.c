@@ -658,5 +658,6 @@ quo_export_form_remember (QuoExportDialog *self)
   if (self->is_in_steps)
     return;
   g_settings_set_string (self->settings, "export-format", formats[get_format (self)].setting);
-  quo_settings_update (self->settings, "export-scale", g_variant_new_double (gtk_spin_button_get_value (self->scale)));
+  quo_settings_update (self->settings, "export-scale",
+                       g_variant_new_double (gtk_spin_button_get_value (self->scale)));
 }

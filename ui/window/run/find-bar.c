@@ -268,34 +268,3 @@ quo_find_bar_close (QuoFindBar *self)
   g_return_if_fail (QUO_IS_FIND_BAR (self));
   gtk_search_bar_set_search_mode (self->bar, FALSE);
 }
-
-gboolean
-quo_find_bar_is_open (QuoFindBar *self)
-{
-  g_return_val_if_fail (QUO_IS_FIND_BAR (self), FALSE);
-  return gtk_search_bar_get_search_mode (self->bar);
-}
-
-/**
- * quo_find_bar_note:
- *
- * Returns: (transfer none): how many were found, or what is wrong with the words
- */
-const char *
-quo_find_bar_note (QuoFindBar *self)
-{
-  g_return_val_if_fail (QUO_IS_FIND_BAR (self), NULL);
-  return gtk_label_get_text (self->note);
-}
-
-/**
- * quo_find_bar_entry:
- *
- * Returns: (transfer none): where the words are written
- */
-GtkEditable *
-quo_find_bar_entry (QuoFindBar *self)
-{
-  g_return_val_if_fail (QUO_IS_FIND_BAR (self), NULL);
-  return GTK_EDITABLE (self->entry);
-}

@@ -15,8 +15,5 @@ G_DECLARE_FINAL_TYPE (QuoFindBar, quo_find_bar, QUO, FIND_BAR, GtkWidget)
 GtkWidget  *quo_find_bar_new   (QuoDocument *document);
 void        quo_find_bar_open  (QuoFindBar  *self);
 void        quo_find_bar_close (QuoFindBar  *self);
-gboolean    quo_find_bar_is_open (QuoFindBar *self);
-GtkEditable *quo_find_bar_entry (QuoFindBar  *self);
-const char *quo_find_bar_note  (QuoFindBar  *self);
 
 G_END_DECLS

@@ -487,16 +487,3 @@ quo_presentation_stage (QuoPresentation *self)
   g_return_val_if_fail (QUO_IS_PRESENTATION (self), NULL);
   return self->stage;
 }
-
-/**
- * quo_presentation_press:
- * @keyval: a key
- *
- * Does what the key does.
- */
-void
-quo_presentation_press (QuoPresentation *self, guint keyval)
-{
-  g_return_if_fail (QUO_IS_PRESENTATION (self));
-  handle_key (self, keyval);
-}

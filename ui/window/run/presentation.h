@@ -17,7 +17,5 @@ GtkWidget *quo_presentation_new (QuoLessonPlayer *lesson, QuoPlayer *player, Quo
 void quo_presentation_set_theme (QuoPresentation *self, QuoThemeKind theme);
 QuoScene *quo_presentation_draw (QuoPresentation *self);
 QuoStage      *quo_presentation_stage (QuoPresentation *self);
-void           quo_presentation_press (QuoPresentation *self,
-                                       guint            keyval);
 
 G_END_DECLS

@@ -50,8 +50,10 @@ store_speed (QuoRunPage *self)
 {
   if (self->is_play)
     return;
-  quo_settings_update (self->settings, "speed", g_variant_new_double (quo_player_speed (self->player)));
-  quo_settings_update (self->settings, "tempo", g_variant_new_double (quo_player_tempo (self->player)));
+  quo_settings_update (self->settings, "speed",
+                       g_variant_new_double (quo_player_speed (self->player)));
+  quo_settings_update (self->settings, "tempo",
+                       g_variant_new_double (quo_player_tempo (self->player)));
 }
 
 static void

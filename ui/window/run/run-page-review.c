@@ -134,10 +134,3 @@ quo_run_page_clear_review (QuoRunPage *self)
     g_object_run_dispose (G_OBJECT (self->review));
   g_clear_object (&self->review);
 }
-
-QuoEditReview *
-quo_run_page_review (QuoRunPage *self)
-{
-  g_return_val_if_fail (QUO_IS_RUN_PAGE (self), NULL);
-  return self->review;
-}

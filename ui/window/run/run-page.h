@@ -66,7 +66,6 @@ QuoLearnPage *quo_run_page_shown_lesson (QuoRunPage *self);
 void quo_run_page_adopt_lesson_view (QuoRunPage *self);
 gboolean quo_run_page_has_shown_solution (QuoRunPage *self);
 void quo_run_page_play_starter (QuoRunPage *self, const QuoStarter *starter);
-QuoEditReview *quo_run_page_review (QuoRunPage *self);
 void quo_run_page_play_file (QuoRunPage *self);
 gboolean quo_run_page_has_tabs (QuoRunPage *self);
 QuoPane *quo_run_page_main_pane (QuoRunPage *self);

@@ -377,18 +377,6 @@ quo_story_strip_show (QuoStoryStrip *self)
   on_run (self);
 }
 
-/**
- * quo_story_strip_text:
- *
- * Returns: (transfer none): the sentence that is shown
- */
-const char *
-quo_story_strip_text (QuoStoryStrip *self)
-{
-  g_return_val_if_fail (QUO_IS_STORY_STRIP (self), NULL);
-  return gtk_label_get_text (self->text);
-}
-
 /* Whether the strip says that a caption is not shown. */
 gboolean
 quo_story_strip_has_notice (QuoStoryStrip *self)

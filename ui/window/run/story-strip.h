@@ -18,7 +18,6 @@ void        quo_story_strip_set_document  (QuoStoryStrip *self,
 void        quo_story_strip_set_presented (QuoStoryStrip *self,
                                            gboolean       is_presented);
 void        quo_story_strip_show          (QuoStoryStrip *self);
-const char *quo_story_strip_text          (QuoStoryStrip *self);
 gboolean quo_story_strip_has_notice (QuoStoryStrip *self);
 gboolean quo_story_strip_has_own_story (QuoScenario *scenario);
 

@@ -2,6 +2,7 @@
 
 /* Faults on real programs, and what a file keeps of them. */
 
+#include "common/expected.h"
 #include "fixture.h"
 
 #include "common/scenario-fixture.h"
@@ -81,7 +82,7 @@ test_shown (void)
        " {'node': 'n0', 'field': 'term', 'is': 3},"
        " {'node': 'n0', 'field': 'state', 'key': 'votes', 'is': '[1]'}]");
   run = scenario_run (scenario);
-  g_assert_true (quo_run_is_as_expected (run));
+  g_assert_true (run_is_as_expected (run));
   sends = list_events (run, QUO_EVENT_SEND, QUO_TIME_NEVER, QUO_SECOND);
   assert_has (sends, "echo (echo = Please echo ");
 }
@@ -175,7 +176,7 @@ test_search (void)
   g_autoptr (QuoScenario) opened = send_away (found.scenario, NULL);
   g_autoptr (QuoRun) run = scenario_run (opened);
 
-  g_assert_true (quo_run_is_as_expected (run));
+  g_assert_true (run_is_as_expected (run));
   assert_has (quo_run_outcome (run, 0)->finding, "acknowledged values");
 }
 
