@@ -119,41 +119,54 @@ start (Drive *drive, char **paths, guint n_paths)
     }
 }
 
-/* Returns the words that xdotool prints. */
+/* Returns the lines that xdotool prints about @subject, or NULL if it fails. It does when it meets a
+ * window that is gone. */
 static GStrv
-run_xdotool (const char *arguments)
+run_xdotool (const char *arguments, const char *subject)
 {
-  g_autofree char *command = g_strconcat ("xdotool ", arguments, NULL);
+  g_autofree char *command = g_strjoin (" ", "xdotool", arguments, subject, NULL);
   g_autofree char *output = NULL;
+  g_autofree char *errors = NULL;
   int status = 0;
 
-  g_assert_true (g_spawn_command_line_sync (command, &output, NULL, &status, NULL));
-  g_assert_cmpint (status, ==, 0);
-  return g_strsplit (g_strchomp (output), "\n", -1);
+  g_assert_true (g_spawn_command_line_sync (command, &output, &errors, &status, NULL));
+  return status == 0 ? g_strsplit (g_strchomp (output), "\n", -1) : NULL;
 }
 
-/* Presses Open in the dialog that offers unsaved work, if one stands above the only window. */
+static guint
+count_journals (Drive *drive)
+{
+  g_autoptr (GDir) dir = g_dir_open (drive->recovery, 0, NULL);
+  const char *name = NULL;
+  guint n = 0;
+
+  while (dir != NULL && (name = g_dir_read_name (dir)) != NULL)
+    if (name[0] != '.' && g_str_has_suffix (name, ".journal"))
+      n++;
+  return n;
+}
+
+/* A program that has started has removed the outdated journals, and offers the others in a dialog
+ * above its only window. This presses Open there. */
 static void
 accept_recovery (Drive *drive)
 {
-  g_autofree char *search = g_strconcat ("search --sync --all --onlyvisible --name . --pid ",
-                                         g_subprocess_get_identifier (drive->process), NULL);
-  g_auto (GStrv) windows = run_xdotool (search);
-
-  if (g_strv_length (windows) == 1)
+  if (count_journals (drive) == 0)
     return;
-  g_assert_cmpuint (g_strv_length (windows), ==, 2);
 
-  g_autofree char *dialog = g_strdup (windows[1]);
-  g_autofree char *press = g_strdup_printf ("windowfocus --sync %s key alt+o", dialog);
+  const char *process = g_subprocess_get_identifier (drive->process);
+  g_auto (GStrv) windows = NULL;
+  GStrv reply = NULL;
 
-  g_strfreev (run_xdotool (press));
-  while (g_strv_contains ((const char *const *) windows, dialog))
+  while (windows == NULL || g_strv_length (windows) < 2)
     {
-      g_usleep (10000);
       g_strfreev (windows);
-      windows = run_xdotool (search);
+      windows = run_xdotool ("search --onlyvisible --pid", process);
     }
+  g_strfreev (run_xdotool ("windowfocus --sync", windows[1]));
+  g_strfreev (run_xdotool ("key", "alt+o"));
+  while ((reply = run_xdotool ("getwindowpid", windows[1])) != NULL)
+    g_strfreev (reply);
 }
 
 static void
@@ -425,19 +438,6 @@ killed_program_loses_nothing (gconstpointer program)
   if (g_test_perf ())
     g_assert_cmpint (drive.worst, <, G_USEC_PER_SEC);
   tear_down (&drive);
-}
-
-static guint
-count_journals (Drive *drive)
-{
-  g_autoptr (GDir) dir = g_dir_open (drive->recovery, 0, NULL);
-  const char *name = NULL;
-  guint n = 0;
-
-  while (dir != NULL && (name = g_dir_read_name (dir)) != NULL)
-    if (name[0] != '.' && g_str_has_suffix (name, ".journal"))
-      n++;
-  return n;
 }
 
 /* The program is started again with one of the files: that window takes its changes,
