@@ -53,7 +53,6 @@ QuoDistribution     *quo_distribution_new_shifted              (QuoTime         
 QuoDistribution     *quo_distribution_ref                      (QuoDistribution         *self);
 void                 quo_distribution_unref                    (QuoDistribution         *self);
 QuoDistributionKind  quo_distribution_get_kind                 (const QuoDistribution   *self);
-guint                quo_distribution_get_depth                (const QuoDistribution   *self);
 QuoTime              quo_distribution_sample                   (const QuoDistribution   *self,
                                                                 guint64                  bits);
 QuoTime              quo_distribution_mean                     (const QuoDistribution   *self);
@@ -62,8 +61,6 @@ QuoTime              quo_distribution_quantile                 (const QuoDistrib
 double               quo_distribution_cumulative               (const QuoDistribution   *self,
                                                                 QuoTime                  time);
 char                *quo_distribution_describe                 (const QuoDistribution   *self);
-gboolean             quo_distribution_equal                    (const QuoDistribution   *a,
-                                                                const QuoDistribution   *b);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoDistribution, quo_distribution_unref)
 

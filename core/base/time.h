@@ -32,6 +32,5 @@ char     *quo_time_format_short (QuoTime      time,
 gboolean  quo_rate_parse        (const char  *text,
                                  double      *ret_per_second,
                                  GError     **error);
-char     *quo_rate_format       (double       per_second);
 
 G_END_DECLS

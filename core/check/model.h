@@ -72,6 +72,4 @@ char               *quo_model_explain_refusal (const char *id);
 gboolean            quo_model_implies (QuoModel    model,
                                        QuoModel    other);
 
-extern const char * const quo_availability_ids[];
-
 G_END_DECLS

@@ -24,7 +24,6 @@ typedef void (*QuoCountObserver) (const QuoCount *own,
                                   gpointer        data);
 
 QuoCounter     *quo_counter_new      (void);
-QuoCounter     *quo_counter_copy     (const QuoCounter *self);
 void            quo_counter_free     (QuoCounter       *self);
 void            quo_counter_reset    (QuoCounter       *self);
 gboolean        quo_counter_add      (QuoCounter       *self,
@@ -40,8 +39,6 @@ gboolean        quo_counter_merge    (QuoCounter       *self,
 void            quo_counter_set      (QuoCounter       *self,
                                       const QuoCount   *count);
 gint64          quo_counter_value    (const QuoCounter *self);
-gboolean        quo_counter_equal    (const QuoCounter *a,
-                                      const QuoCounter *b);
 guint           quo_counter_n        (const QuoCounter *self);
 const QuoCount *quo_counter_nth      (const QuoCounter *self,
                                       guint             index);

@@ -34,7 +34,6 @@ typedef void (*QuoDotObserver) (const QuoDotted *entry,
 typedef struct _QuoDotStore QuoDotStore;
 
 QuoDotStore         *quo_dot_store_new     (void);
-QuoDotStore         *quo_dot_store_copy    (const QuoDotStore   *self);
 void                 quo_dot_store_free    (QuoDotStore         *self);
 void                 quo_dot_store_reset   (QuoDotStore         *self);
 gboolean             quo_dot_store_put     (QuoDotStore         *self,

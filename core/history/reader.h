@@ -37,11 +37,6 @@ typedef struct
 } QuoReadingOptions;
 
 GQuark      quo_history_error_quark (void);
-QuoHistory *quo_history_read        (const char              *name,
-                                     const char              *text,
-                                     gsize                    length,
-                                     const QuoReadingOptions *options,
-                                     GError                 **error);
 QuoHistory *quo_history_read_stream (QuoDecoder              *decoder,
                                      const QuoReadingOptions *options,
                                      GError                 **error);
@@ -52,7 +47,7 @@ gboolean    quo_reading_goes_on     (const QuoReadingOptions *options,
 gboolean    quo_operation_names_check (const char            *text,
                                        GError               **error);
 
-/* One event a line; quo_history_read() gives the same history again. */
+/* One event a line; reading it gives the same history again. */
 char       *quo_history_write       (QuoHistory              *self);
 
 G_END_DECLS

@@ -16,6 +16,5 @@ typedef struct
 
 const QuoProtocol * const *quo_protocols      (void);
 const QuoProtocol         *quo_protocol_find  (const char        *id);
-void                       quo_protocol_add   (const QuoProtocol *protocol);
 
 G_END_DECLS

@@ -84,7 +84,6 @@ QuoTime           quo_run_end          (QuoRun              *self);
 guint             quo_run_n_outcomes   (QuoRun              *self);
 const QuoOutcome *quo_run_outcome      (QuoRun              *self,
                                         guint                nth);
-gboolean          quo_run_is_as_expected (QuoRun            *self);
 /* What the scenario's task asks for: judged, but not expected. */
 guint             quo_run_n_goals      (QuoRun              *self);
 const QuoOutcome *quo_run_goal         (QuoRun              *self,

@@ -84,15 +84,10 @@ QuoScenario        *quo_scenario_new_from_file   (const char         *path,
 QuoScenario        *quo_scenario_new_from_tree   (const char         *name,
                                                   QuoJson            *root,
                                                   GError            **error);
-QuoScenario        *quo_scenario_new_empty       (const QuoProtocol  *protocol,
-                                                  guint               n_nodes);
 QuoScenario        *quo_scenario_ref             (QuoScenario        *self);
 void                quo_scenario_unref           (QuoScenario        *self);
 char               *quo_scenario_to_json         (QuoScenario        *self);
 char               *quo_scenario_to_tidy_json    (QuoScenario        *self);
-gboolean            quo_scenario_save            (QuoScenario        *self,
-                                                  const char         *path,
-                                                  GError            **error);
 gboolean            quo_scenario_equal           (QuoScenario        *self,
                                                   QuoScenario        *other);
 

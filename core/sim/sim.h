@@ -102,7 +102,6 @@ QuoTime           quo_sim_deadline    (QuoSim         *self,
                                        guint           node,
                                        guint           timer);
 
-extern const char * const quo_figure_ids[];
 const char       *quo_sim_status_text (QuoSimStatus    status);
 gboolean          quo_sim_status_is_limit (QuoSimStatus status);
 gsize             quo_sim_bytes       (QuoSim         *self);
