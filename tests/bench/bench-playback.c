@@ -10,6 +10,7 @@
 
 #include "../ui/window/inside.h"
 #include "bench.h"
+#include "common/document.h"
 
 #include "scenario/starter.h"
 #include "window/application.h"
@@ -432,7 +433,7 @@ main (int argc, char **argv)
   g_signal_connect (quo_window_document (window), "notify::time", on_time, NULL);
   g_signal_connect (gtk_widget_get_frame_clock (GTK_WIDGET (window)), "after-paint", on_painted,
                     NULL);
-  quo_settings_set_string (quo_settings_get_default (), "motion", "full");
+  g_settings_set_string (quo_settings_get_default (), "motion", "full");
   if (has_graphs || g_strcmp0 (argv[1], "--starters") == 0)
     {
       gboolean is_met = !has_graphs || time_graphs (window);

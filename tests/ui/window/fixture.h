@@ -4,6 +4,7 @@
 /* A window for each claim. With AS_USER, it is that of a first launch. Otherwise it has a small
  * scenario open in two panes, with reduced motion. */
 
+#include "common/document.h"
 #include "document/fit.h"
 #include "window/application.h"
 
@@ -73,12 +74,12 @@ show_views (QuoWindow *window, const char *first, const char *companion)
   GtkWidget *split = gtk_widget_get_parent (pane);
 
   if (gtk_widget_get_visible (gtk_paned_get_end_child (GTK_PANED (split))))
-    g_assert_true (gtk_widget_activate_action (pane, "win.only", "s", "left"));
+    quo_run_page_toggle_only (quo_window_page (window), 0);
   g_assert_true (gtk_widget_activate_action (pane, "pane.view", "s", first));
   /* The tab may have a companion of its own, whereas Algorithm opens in that place. */
   if (gtk_widget_get_visible (gtk_paned_get_end_child (GTK_PANED (split)))
       && !g_str_equal (first, "algorithm"))
-    g_assert_true (gtk_widget_activate_action (pane, "win.only", "s", "left"));
+    quo_run_page_toggle_only (quo_window_page (window), 0);
   if (companion != NULL)
     {
       g_assert_true (gtk_widget_activate_action (pane, "tabs.show-beside", "s", companion));
@@ -91,9 +92,8 @@ show_views (QuoWindow *window, const char *first, const char *companion)
 static inline void
 set_up (Fixture *fixture, gconstpointer data)
 {
-  quo_settings_set_boolean (quo_settings_get_default (), "inspector-visible", FALSE);
-  quo_settings_set_boolean (quo_settings_get_default (), "side-panel-visible", TRUE);
-  quo_settings_set_double (quo_settings_get_default (), "tempo", 1);
+  g_settings_set_boolean (quo_settings_get_default (), "side-panel-visible", TRUE);
+  g_settings_set_double (quo_settings_get_default (), "tempo", 1);
   fixture->folder = g_dir_make_tmp ("quorate-window-XXXXXX", NULL);
   fixture->file = write_file (fixture, "three.quorate.json", SCENARIO);
   fixture->window = quo_application_new_window (application);
@@ -158,7 +158,7 @@ static inline void
 tear_down_as_user (Fixture *fixture, gconstpointer data)
 {
   tear_down (fixture, data);
-  quo_settings_set_string (quo_settings_get_default (), "motion", "reduced");
+  g_settings_set_string (quo_settings_get_default (), "motion", "reduced");
 }
 
 /* Opens @file, and pauses at the end of its timeline. */
@@ -262,7 +262,7 @@ answer_alert (GtkWindow *parent, guint nth)
 static inline void
 dock_details (Fixture *fixture)
 {
-  quo_settings_set_boolean (quo_settings_get_default (), "inspector-visible", TRUE);
+  g_settings_set_boolean (quo_settings_get_default (), "side-panel-visible", TRUE);
   wait_until_idle (fixture->window);
 }
 
@@ -427,7 +427,7 @@ run_claims (int argc, char **argv, const char *folder, const Claim *claims,
   application = quo_application_new (FALSE);
   g_assert_true (
     g_application_register (G_APPLICATION (application), NULL, NULL));
-  quo_settings_set_string (quo_settings_get_default (), "motion", "reduced");
+  g_settings_set_string (quo_settings_get_default (), "motion", "reduced");
   for (guint i = 0; i < n_claims; i++)
     {
       g_autofree char *path = g_strconcat (folder, claims[i].claim, NULL);

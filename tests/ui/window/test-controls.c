@@ -3,6 +3,7 @@
 /* What the window's controls do to each other. */
 
 #include "canvas/menus/thing-menu.h"
+#include "common/empty-scenario.h"
 
 #include <string.h>
 
@@ -14,8 +15,8 @@ folded_pane_comes_back_as_wide (Fixture *fixture, gconstpointer data)
   QuoRunPage *page = quo_window_page (fixture->window);
   GtkWidget *left = GTK_WIDGET (quo_run_page_pane (page, 0));
   GtkWidget *right = GTK_WIDGET (quo_run_page_pane (page, 1));
-  QuoSettings *settings = quo_settings_get_default ();
-  double split = quo_settings_get_double (settings, "split-position");
+  GSettings *settings = quo_settings_get_default ();
+  double split = g_settings_get_double (settings, "split-position");
   int left_width = 0, right_width = 0;
 
   wait_until_idle (fixture->window);
@@ -31,9 +32,9 @@ folded_pane_comes_back_as_wide (Fixture *fixture, gconstpointer data)
       g_assert_cmpint (gtk_widget_get_width (left), >=,
                        left_width + right_width);
       /* The side panels may come and go meanwhile, or the window change. */
-      do_action (fixture, "win.panels");
+      do_action (fixture, "win.sidebar");
       wait_until_idle (fixture->window);
-      do_action (fixture, "win.panels");
+      do_action (fixture, "win.sidebar");
       wait_until_idle (fixture->window);
       quo_run_page_toggle_only (page, i % 2);
       g_assert_true (gtk_widget_get_visible (right));
@@ -44,7 +45,7 @@ folded_pane_comes_back_as_wide (Fixture *fixture, gconstpointer data)
       g_assert_cmpint (gtk_widget_get_width (left), ==, left_width);
       g_assert_cmpint (gtk_widget_get_width (right), ==, right_width);
     }
-  g_assert_cmpfloat (quo_settings_get_double (settings, "split-position"), ==,
+  g_assert_cmpfloat (g_settings_get_double (settings, "split-position"), ==,
                      split);
 }
 
@@ -225,7 +226,7 @@ static void
 node_offers_only_operations_of_its_protocol (Fixture *fixture, gconstpointer data)
 {
   g_autoptr (QuoScenario) election
-    = quo_scenario_new_empty (quo_protocol_find ("bully"), 3);
+    = scenario_new_empty (quo_protocol_find ("bully"), 3);
 
   quo_document_select (fixture->document, quo_thing_id (QUO_THING_PARTICIPANT, 0));
   wait_until (shows (fixture->window, "Send a Write"));

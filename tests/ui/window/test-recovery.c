@@ -119,6 +119,56 @@ start (Drive *drive, char **paths, guint n_paths)
     }
 }
 
+/* Returns the lines that xdotool prints about @subject, or NULL if it fails. It does when it meets a
+ * window that is gone. */
+static GStrv
+run_xdotool (const char *arguments, const char *subject)
+{
+  g_autofree char *command = g_strjoin (" ", "xdotool", arguments, subject, NULL);
+  g_autofree char *output = NULL;
+  g_autofree char *errors = NULL;
+  int status = 0;
+
+  g_assert_true (g_spawn_command_line_sync (command, &output, &errors, &status, NULL));
+  return status == 0 ? g_strsplit (g_strchomp (output), "\n", -1) : NULL;
+}
+
+static guint
+count_journals (Drive *drive)
+{
+  g_autoptr (GDir) dir = g_dir_open (drive->recovery, 0, NULL);
+  const char *name = NULL;
+  guint n = 0;
+
+  while (dir != NULL && (name = g_dir_read_name (dir)) != NULL)
+    if (name[0] != '.' && g_str_has_suffix (name, ".journal"))
+      n++;
+  return n;
+}
+
+/* A program that has started has removed the outdated journals, and offers the others in a dialog
+ * above its only window. This presses Open there. */
+static void
+accept_recovery (Drive *drive)
+{
+  if (count_journals (drive) == 0)
+    return;
+
+  const char *process = g_subprocess_get_identifier (drive->process);
+  g_auto (GStrv) windows = NULL;
+  GStrv reply = NULL;
+
+  while (windows == NULL || g_strv_length (windows) < 2)
+    {
+      g_strfreev (windows);
+      windows = run_xdotool ("search --onlyvisible --pid", process);
+    }
+  g_strfreev (run_xdotool ("windowfocus --sync", windows[1]));
+  g_strfreev (run_xdotool ("key", "alt+o"));
+  while ((reply = run_xdotool ("getwindowpid", windows[1])) != NULL)
+    g_strfreev (reply);
+}
+
 static void
 kill_program (Drive *drive)
 {
@@ -280,7 +330,7 @@ come_back (Drive *drive)
 
   assert_stands_alone (drive, FALSE);
   start (drive, NULL, 0);
-  activate (drive, PATH, "recover");
+  accept_recovery (drive);
   if (!is_enabled (drive, "save"))
     {
       g_autofree char *uri = g_filename_to_uri (drive->path, NULL, NULL);
@@ -390,19 +440,6 @@ killed_program_loses_nothing (gconstpointer program)
   tear_down (&drive);
 }
 
-static guint
-count_journals (Drive *drive)
-{
-  g_autoptr (GDir) dir = g_dir_open (drive->recovery, 0, NULL);
-  const char *name = NULL;
-  guint n = 0;
-
-  while (dir != NULL && (name = g_dir_read_name (dir)) != NULL)
-    if (name[0] != '.' && g_str_has_suffix (name, ".journal"))
-      n++;
-  return n;
-}
-
 /* The program is started again with one of the files: that window takes its changes,
  * and the others get windows of their own. */
 static void
@@ -430,7 +467,7 @@ every_window_comes_back (gconstpointer program)
   kill_program (&drive);
 
   start (&drive, paths + 1, 1);
-  activate (&drive, PATH, "recover");
+  accept_recovery (&drive);
   for (guint i = 0; i < G_N_ELEMENTS (windows); i++)
     activate (&drive, windows[i], "save");
   for (guint i = 0; i < G_N_ELEMENTS (windows); i++)

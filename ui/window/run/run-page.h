@@ -26,7 +26,7 @@ G_DECLARE_FINAL_TYPE (QuoRunPage, quo_run_page, QUO, RUN_PAGE, GtkWidget)
 void            quo_run_page_set_document (QuoRunPage   *self,
                                            QuoDocument  *document,
                                            QuoPlayer    *player,
-                                           QuoSettings  *settings);
+                                           GSettings    *settings);
 void            quo_run_page_set_theme    (QuoRunPage   *self,
                                            QuoThemeKind  theme);
 QuoPane        *quo_run_page_pane         (QuoRunPage   *self,
@@ -34,8 +34,6 @@ QuoPane        *quo_run_page_pane         (QuoRunPage   *self,
 QuoPane        *quo_run_page_active_pane  (QuoRunPage   *self);
 QuoDiagramView *quo_run_page_shown_view   (QuoRunPage   *self,
                                            QuoPane      *pane);
-void            quo_run_page_toggle_only  (QuoRunPage   *self,
-                                           guint         nth);
 QuoTimelineBar   *quo_run_page_transport    (QuoRunPage   *self);
 QuoFindBar     *quo_run_page_find_bar     (QuoRunPage   *self);
 void            quo_run_page_show_view    (QuoRunPage   *self,
@@ -68,7 +66,6 @@ QuoLearnPage *quo_run_page_shown_lesson (QuoRunPage *self);
 void quo_run_page_adopt_lesson_view (QuoRunPage *self);
 gboolean quo_run_page_has_shown_solution (QuoRunPage *self);
 void quo_run_page_play_starter (QuoRunPage *self, const QuoStarter *starter);
-QuoEditReview *quo_run_page_review (QuoRunPage *self);
 void quo_run_page_play_file (QuoRunPage *self);
 gboolean quo_run_page_has_tabs (QuoRunPage *self);
 QuoPane *quo_run_page_main_pane (QuoRunPage *self);
