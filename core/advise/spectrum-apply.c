@@ -8,6 +8,7 @@
 #include "json/members.h"
 #include "json/scan.h"
 #include "scenario/main-options.h"
+#include "scenario/presentation.h"
 #include "scenario/warnings.h"
 #include "sim/misses.h"
 
@@ -62,9 +63,8 @@ static void
 forget_protocol (QuoJson **scenario)
 {
   static const char * const keys[] = {
-    "options", "fault", "expect", "story", "task", "lifelines", "initial", "saved-with",
-    "lesson", "figures", "touch-ups", "conclusion", "pinned", "automatic-until",
-    "generated-steps", "hidden-steps", "written-for"
+    QUO_PRESENTATION_KEYS, "options", "fault", "expect", "task", "initial", "saved-with",
+    "lesson", "pinned", "automatic-until"
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (keys); i++)

@@ -3,6 +3,7 @@
 #include "explore/variant.h"
 
 #include "json/members.h"
+#include "scenario/presentation.h"
 #include "scenario/program.h"
 
 /* Returns the scenario's document with @goals as its only expectations. It has no
@@ -12,9 +13,8 @@ quo_variant_base (QuoScenario    *scenario,
                   const QuoGoals *goals)
 {
   static const char * const left_out[] = {
-    "chaos", "story", "task", "saved-with", "summary", "tags", "lifelines", "preset",
-    "experiment", "lesson", "figures", "touch-ups", "conclusion", "automatic-until",
-    "generated-steps", "hidden-steps", "written-for"
+    QUO_PRESENTATION_KEYS, "chaos", "task", "saved-with", "summary", "tags", "preset",
+    "experiment", "lesson", "automatic-until"
   };
   QuoJson *root = quo_goals_put (goals, quo_scenario_json (scenario));
 

@@ -6,6 +6,7 @@
 #include "scenario/attempt.h"
 #include "scenario/automatic-until.h"
 #include "scenario/language.h"
+#include "scenario/presentation.h"
 #include "scenario/program.h"
 #include "json/members.h"
 
@@ -89,9 +90,8 @@ quo_run_explain_unsolved (QuoRun *run, gboolean may_reveal)
 QuoScenario *
 quo_marking_prepare (QuoScenario *exercise, GError **error)
 {
-  static const char *const unneeded[] = {
-    "story", "lesson", "figures", "conclusion", "expect", "touch-ups", QUO_AUTOMATIC_UNTIL,
-  };
+  static const char *const unneeded[]
+    = { QUO_PRESENTATION_KEYS, "lesson", "expect", QUO_AUTOMATIC_UNTIL };
 
   g_assert (quo_scenario_task (exercise) != NULL && !quo_scenario_has_programs (exercise));
 

@@ -5,17 +5,16 @@
 #include "scenario/digest.h"
 
 #include "base/digest.h"
+#include "scenario/presentation.h"
 #include "scenario/scenario-private.h"
 
 #include <string.h>
 
 /* These change nothing in a run. */
-static const char *const root_left_out[] = {
-  "$schema",      "title",       "summary",    "tags",       "story",           "expect",
-  "saved-with",   "lifelines",   "preset",     "experiment", "ignore-warnings", "lesson",
-  "figures",      "touch-ups",   "conclusion", "pinned",     "automatic-until", "generated-steps",
-  "hidden-steps", "written-for", NULL
-};
+static const char *const root_left_out[]
+  = { QUO_PRESENTATION_KEYS, "$schema", "title",      "summary",         "tags",   "expect",
+      "saved-with",          "preset",  "experiment", "ignore-warnings", "lesson", "pinned",
+      "automatic-until",     NULL };
 static const char *const nodes_left_out[] = { "at", NULL };
 
 static int

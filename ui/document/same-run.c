@@ -2,16 +2,13 @@
 
 #include "document/same-run.h"
 
-#include "scenario/captions.h"
+#include "scenario/presentation.h"
 #include "json/members.h"
 
 static QuoJson *
 without_presentation (QuoScenario *scenario)
 {
-  static const char *const keys[] = {
-    "lifelines",  "touch-ups",         "figures",        "story",
-    "conclusion", QUO_GENERATED_STEPS, QUO_HIDDEN_STEPS, QUO_WRITTEN_FOR,
-  };
+  static const char *const keys[] = { QUO_PRESENTATION_KEYS };
   QuoJson *root = quo_json_ref (quo_scenario_json (scenario));
 
   for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
