@@ -33,7 +33,7 @@ list_unmet (QuoRun *run, gboolean may_reveal)
 {
   QuoScenario *scenario = quo_run_scenario (run);
   g_autoptr (GPtrArray) unmet = g_ptr_array_new_with_free_func (g_free);
-  guint n_faults = quo_scenario_n_faults (scenario);
+  guint n_faults = quo_run_n_used_faults (run);
   guint n_max = quo_scenario_task (scenario)->n_faults_max;
 
   for (guint i = 0; i < quo_run_n_goals (run); i++)
@@ -138,7 +138,7 @@ quo_marking_judge (QuoScenario *prepared, const char *name, const QuoJson *answe
 
   mark.reason = quo_run_explain_unsolved (run, TRUE);
   mark.is_solved = mark.reason == NULL;
-  mark.n_faults = (int) quo_scenario_n_faults (attempt);
+  mark.n_faults = (int) quo_run_n_used_faults (run);
   return mark;
 }
 

@@ -10,7 +10,7 @@ G_BEGIN_DECLS
 typedef struct
 {
   gboolean is_solved;
-  int n_faults; /* in the script, or -1 if the answer was not run */
+  int n_faults; /* that count against the limit, or -1 if the answer was not run */
   char *reason; /* why it is not solved, or NULL */
 } QuoAnswerMark;
 

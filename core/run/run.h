@@ -89,6 +89,7 @@ gboolean          quo_run_is_as_expected (QuoRun            *self);
 guint             quo_run_n_goals      (QuoRun              *self);
 const QuoOutcome *quo_run_goal         (QuoRun              *self,
                                         guint                nth);
+guint             quo_run_n_used_faults (QuoRun             *self);
 gboolean          quo_run_is_solved    (QuoRun              *self);
 /* Whether clicking the event answers the question of a step of the story. */
 gboolean          quo_run_is_answer    (QuoRun              *self,

@@ -4,6 +4,7 @@
 
 #include "run/run-private.h"
 #include "scenario/attempt.h"
+#include "sim/bindings.h"
 
 /**
  * quo_run_n_goals:
@@ -35,6 +36,30 @@ quo_run_goal (QuoRun *self, guint nth)
 }
 
 /**
+ * quo_run_n_used_faults:
+ * @self: the run of a scenario
+ *
+ * A message waits for a “deliver” that is bound to it, so an attempt could delay it without a fault.
+ *
+ * Returns: what counts against the task's limit: the faults of the script, and each added “deliver”
+ *   that delays its message
+ */
+guint
+quo_run_n_used_faults (QuoRun *self)
+{
+  g_return_val_if_fail (self != NULL && self->scenario != NULL, 0);
+
+  QuoScenario *scenario = self->scenario;
+  guint n = quo_scenario_n_faults (scenario);
+
+  if (!quo_scenario_is_attempt (scenario))
+    return n;
+  for (guint i = 0; i < quo_scenario_n_actions (scenario); i++)
+    n += quo_sim_delivers_late (self->sim, i) && !quo_scenario_action_is_given (scenario, i);
+  return n;
+}
+
+/**
  * quo_run_is_solved:
  * @self: a run
  *
@@ -56,7 +81,7 @@ quo_run_is_solved (QuoRun *self)
     = quo_run_n_goals (self) > 0 ? quo_scenario_reject_attempt (self->scenario) : NULL;
 
   return quo_run_n_goals (self) > 0 && rejection == NULL
-         && (n_max == 0 || quo_scenario_n_faults (self->scenario) <= n_max);
+         && (n_max == 0 || quo_run_n_used_faults (self) <= n_max);
 }
 
 /**

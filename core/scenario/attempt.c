@@ -13,6 +13,7 @@
 
 /* These only end a fault, so every task allows them. */
 static const char *const repairs[] = { "restart", "resume", "restore", "heal", "deliver", NULL };
+static const char *const crashes[] = { "crash", "lose-disk", NULL };
 
 static const QuoJson *
 get_task_member (QuoScenario *self, const char *key)
@@ -208,7 +209,7 @@ reject_addition (QuoScenario *self, guint nth)
     return g_strdup_printf (_ ("The exercise does not allow the added action %s."), name);
   if (quo_json_get (action, "every") != NULL)
     return g_strdup_printf (_ ("The added action %s must not repeat."), name);
-  if (g_str_equal (id, "crash") && !names_one_node (action))
+  if (g_strv_contains (crashes, id) && !names_one_node (action))
     return g_strdup_printf (_ ("The added action %s must name one node."), name);
   return NULL;
 }

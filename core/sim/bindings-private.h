@@ -9,11 +9,12 @@ G_BEGIN_DECLS
 
 typedef struct
 {
-  guint action;     /* index in the configuration */
-  guint n_awaited;  /* matching messages up to and including its own */
-  guint32 send;     /* QUO_NO_EVENT until then */
-  QuoTime delay;    /* of a "delay": what it adds to the link's latency */
-  gboolean is_done; /* the action has been carried out */
+  guint action;        /* index in the configuration */
+  guint n_awaited;     /* matching messages up to and including its own */
+  guint32 send;        /* QUO_NO_EVENT until then */
+  QuoTime delay;       /* of a "delay": what it adds to the link's latency */
+  gboolean is_done;    /* the action has been carried out */
+  gboolean has_waited; /* of a "deliver": the message would have arrived before it */
 } QuoMessageBinding;
 
 static inline gboolean
@@ -28,6 +29,6 @@ void quo_bindings_init (QuoSim *self);
 QuoMessageBinding *quo_bindings_find (QuoSim *self, guint action);
 gboolean quo_bindings_have (QuoSim *self, guint32 send);
 QuoTime quo_bindings_offer (QuoSim *self, guint32 send, guint kind, guint to, QuoTime arrival);
-gboolean quo_bindings_deliver_later (QuoSim *self, guint32 send);
+gboolean quo_bindings_keep_waiting (QuoSim *self, guint32 send);
 
 G_END_DECLS

@@ -6,6 +6,7 @@
 
 #include "base/each.h"
 #include "sim/origin.h"
+#include "sim/trace-annotations.h"
 #include "sim/trigger.h"
 
 static const QuoAction *
@@ -103,15 +104,28 @@ quo_bindings_offer (QuoSim *self, guint32 send, guint kind, guint to, QuoTime ar
   return latest;
 }
 
-/* Whether a "deliver" of @send is still to come. */
+/* Returns whether @send, which would arrive now, waits for a "deliver" that is still to come. */
 gboolean
-quo_bindings_deliver_later (QuoSim *self, guint32 send)
+quo_bindings_keep_waiting (QuoSim *self, guint32 send)
 {
-  quo_each (const QuoMessageBinding, binding, self->bindings)
+  quo_each (QuoMessageBinding, binding, self->bindings)
     if (binding->send == send && !binding->is_done
         && action_at (self, binding->action)->kind == QUO_ACTION_DELIVER)
-      return TRUE;
+      {
+        binding->has_waited = TRUE;
+        return TRUE;
+      }
   return FALSE;
+}
+
+/* Whether @action is a "deliver" that has made its message late, without a "hold" or a "delay". */
+gboolean
+quo_sim_delivers_late (QuoSim *self, guint action)
+{
+  const QuoMessageBinding *binding = quo_bindings_find (self, action);
+
+  return binding != NULL && binding->has_waited
+         && !quo_trace_is_delayed (self->trace, binding->send);
 }
 
 /* Returns the index of the "deliver" that is bound to @send, or -1. */

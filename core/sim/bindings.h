@@ -8,5 +8,6 @@
 G_BEGIN_DECLS
 
 int quo_sim_find_release (QuoSim *self, guint32 send);
+gboolean quo_sim_delivers_late (QuoSim *self, guint action);
 
 G_END_DECLS

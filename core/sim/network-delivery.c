@@ -95,7 +95,7 @@ quo_network_deliver (QuoSim             *self,
   if (is_lost (self, item))
     return;
   if (G_UNLIKELY (self->bindings != NULL) && !is_released (item)
-      && quo_bindings_deliver_later (self, send))
+      && quo_bindings_keep_waiting (self, send))
     return;
   if (self->tampered != NULL && is_tampered (self, item))
     return;

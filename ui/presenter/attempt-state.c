@@ -287,16 +287,17 @@ on_run (QuoAttemptState *self)
     return;
 
   QuoScenario *scenario = quo_document_scenario (self->document);
+  QuoRun *run = quo_document_original_run (self->document);
 
-  self->n_faults = quo_scenario_n_faults (scenario);
+  self->n_faults = run != NULL ? quo_run_n_used_faults (run) : 0;
   self->first_action = quo_scenario_is_attempt (scenario)
                          ? find_first_action (self->given, scenario)
                          : QUO_TIME_NEVER;
-  if (!has_acted (self) && quo_document_original_run (self->document) != NULL)
+  if (!has_acted (self) && run != NULL)
     {
       g_autoptr (QuoRun) old = self->told;
 
-      self->told = quo_run_ref (quo_document_original_run (self->document));
+      self->told = quo_run_ref (run);
     }
   self->shows_solution &= has_acted (self);
   if (get_run (self) != NULL && self->is_started

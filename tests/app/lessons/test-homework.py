@@ -130,6 +130,7 @@ def additions_follow_the_rules():
     crash = {'at': '1s', 'do': 'crash', 'node': 'S3'}
     for action, words in (({**crash, 'node': '@all'}, 'must name one node'),
                           ({**crash, 'node': ['S3', 'S4', 'S5']}, 'must name one node'),
+                          ({**crash, 'do': 'lose-disk', 'node': '@all'}, 'must name one node'),
                           ({**crash, 'every': '1ms'}, 'must not repeat'),
                           ({'do': 'read', 'client': 'alice', 'key': 'x'}, 'does not allow'),
                           ({**crash, 'node': 'S9'}, 'answer.json:1:')):
@@ -138,6 +139,27 @@ def additions_follow_the_rules():
              'at most 3 faults (in this run: 4)')
     repaired = with_actions(solve(exercise), {'at': '10ms', 'do': 'heal'})
     assert grade(CLUSTER, save(repaired))[0]['solved']
+
+
+def a_late_delivery_is_a_fault():
+    """A's messages leave at 100 ms and 190 ms, and take 80 ms."""
+    def act(do, at, to):
+        origin = {'at': {'C': '100ms', 'B': '190ms'}[to], 'node': 'A'}
+        return {'at': at, 'do': do, 'message': {'to': to, 'origin': origin}}
+
+    exercise = load('course/make-siblings')
+    late = act('deliver', '400ms', 'B')
+    cases = (([late], True, 1), ([act('deliver', '9s', 'B')], True, 1),
+             ([act('hold', '190ms', 'B'), late], True, 1),
+             ([late, act('deliver', '150ms', 'C')], True, 1),
+             ([late, act('deliver', '180ms', 'C')], True, 1),
+             ([late, act('deliver', '181ms', 'C')], False, 2))
+    marks = grade_all('course/make-siblings', [with_actions(exercise, *case[0]) for case in cases])
+    same([(mark['solved'], mark['faults']) for mark in marks], [case[1:] for case in cases])
+
+    given = with_actions(exercise, act('deliver', '181ms', 'C'))
+    mark, = grade_all(save(given, 'own.json'), [with_actions(given, late)])
+    same((mark['solved'], mark['faults']), (True, 1))
 
 
 def a_task_can_allow_more():
@@ -273,6 +295,7 @@ sys.exit(run_claims('/app/homework', [
     a_changed_given_action_is_rejected,
     spelling_and_order_of_other_times_do_not_matter,
     additions_follow_the_rules,
+    a_late_delivery_is_a_fault,
     a_task_can_allow_more,
     an_answer_cannot_prolong_an_exercise_without_an_end,
     a_handout_has_no_solution,

@@ -270,6 +270,16 @@ a_handout_offers_no_solution (void)
   g_assert_true (is_marked_solved (exercise, browser));
 }
 
+static void
+a_late_delivery_is_a_fault (void)
+{
+  g_autoptr (Browser) browser = browser_new ("course/make-siblings");
+
+  act (browser, "`at`: `400ms`, `do`: `deliver`, "
+                "`message`: {`origin`: {`at`: `190ms`, `node`: `A`}}");
+  g_assert_true (lists (browser, "sentences", "Faults: 1 of 1|✓ Solved."));
+}
+
 int
 main (int argc, char **argv)
 {
@@ -286,5 +296,6 @@ main (int argc, char **argv)
   g_test_add_func ("/app/web/attempts/a-changed-assignment-is-named-and-restored",
                    a_changed_assignment_is_named_and_restored);
   g_test_add_func ("/app/web/attempts/a-handout-offers-no-solution", a_handout_offers_no_solution);
+  g_test_add_func ("/app/web/attempts/a-late-delivery-is-a-fault", a_late_delivery_is_a_fault);
   return g_test_run ();
 }
