@@ -19,6 +19,8 @@
 #define PROGRESS_EVERY 100000
 #define WRAP_WIDTH     78
 #define LINE_WIDTH     80
+/* A wider cell of a table shifts the rest of its own row, instead of every row. */
+#define ALIGNED_CELL_WIDTH_MAX 100
 
 /* The errno of the first failed write to standard output, or 0. */
 static int output_errno;
@@ -345,12 +347,12 @@ quo_cli_table (char  **cells,
       cells[i] = g_strdup (plain);
     }
   for (guint i = 0; cells[i] != NULL; i++)
-    widths[i % n_columns] = MAX (widths[i % n_columns],
-                                 width_of (cells[i]));
+    if (width_of (cells[i]) <= ALIGNED_CELL_WIDTH_MAX)
+      widths[i % n_columns] = MAX (widths[i % n_columns], width_of (cells[i]));
   for (guint i = 0; cells[i] != NULL; i++)
     {
       guint column = i % n_columns;
-      glong padding = widths[column] - width_of (cells[i]);
+      glong padding = MAX (widths[column] - width_of (cells[i]), 0);
 
       g_string_append_printf (line, "%*s", column == 0 ? (int) indent : 2, "");
       if (column >= n_left)

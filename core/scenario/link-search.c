@@ -9,10 +9,14 @@
 #define OPENING      "[<(\\[]?"
 #define CLOSING      "[>)\\].]*"
 
-/* A link that has a document ends with its last base64url digit. HTML escapes its ampersands. */
-#define DOCUMENT_LINK                                                                      \
-  OPENING "(?:(?:" ADDRESS ")?#|(?<![\\w-]))(" DOCUMENT_KEY "(?:[A-Za-z0-9_-]++|(?:&amp;|" \
-          "[&=/%])(?=[A-Za-z0-9_-]))*+)" CLOSING
+/* Base64url digits, of which “-” and “_” may be escaped. */
+#define DIGITS "(?:[A-Za-z0-9_-]++|%2[Dd]|%5[Ff])*+"
+/* The pairs before the data. HTML escapes their ampersands. */
+#define STATE_AND_DATA "link\\d+=(?:[A-Za-z0-9=/%-]++&(?:amp;)?)+?data=" DIGITS "(?:/[a-z0-9-]++)*+"
+
+/* A link that has a document ends with its last digit, whatever follows it. */
+#define DOCUMENT_LINK \
+  OPENING "(?:(?:" ADDRESS ")?#|(?<![\\w-]))(" STATE_AND_DATA "|" DOCUMENT_KEY DIGITS ")" CLOSING
 #define NAME_LINK OPENING ADDRESS "#([a-z0-9][a-z0-9/-]*+)" CLOSING
 
 /* Between the cells of a row, and around their texts. */

@@ -256,6 +256,29 @@ def a_table_needs_no_conversion():
     contains(cli('grade', CLUSTER, 't.csv').out, 'Solved: 5 of 13')
 
 
+def a_link_ends_with_its_last_digit():
+    plain = link(solve(load(CLUSTER)))
+    digits = plain.split('=')[1]
+    with_state = f'{SITE}#link2=scenario&starter=start/raft&data={digits}'
+    forms = (plain, with_state, with_state.replace('&', '&amp;'),
+             f"{SITE}#scenario1={digits.replace('-', '%2D').replace('_', '%5f')}")
+    endings = '&nbsp;</p>', '&gt;', '&quot;', '&utm_source=mail', '&data=05', '%20', '%0A', '=', '/'
+    lines = [f'Al,{form}{ending}' for form in forms for ending in endings]
+    by_name = f'{SITE}#link2=name&hide=1&data=course/lose-a-write'
+    Path('t.csv').write_text('\n'.join([*lines, by_name]), encoding='utf-8')
+    *marks, named = grade(CLUSTER, 't.csv')
+    same([mark.get('reason') for mark in marks], [None] * len(lines))
+    contains(named['reason'], 'was changed or removed')
+
+
+def a_long_label_does_not_widen_the_other_rows():
+    essay = 'word ' * 1000 + 'end'
+    Path('t.csv').write_text(f'Al,{link(solve(load(CLUSTER)))}\n{essay}', encoding='utf-8')
+    rows = cli('grade', CLUSTER, 't.csv').out.splitlines()
+    same([row.rstrip() for row in rows[1:3]],
+         ['Al      solved      3', f'{essay}  not solved          no link'])
+
+
 def a_bad_answer_does_not_stop_the_others():
     right = solve(load(CLUSTER))
     Path('cut.json').write_text(json.dumps(right)[:300], encoding='utf-8')
@@ -302,6 +325,8 @@ sys.exit(run_claims('/app/homework', [
     a_handout_warns_of_a_wrong_exercise,
     run_judges_by_the_given_script_of_the_file,
     a_table_needs_no_conversion,
+    a_link_ends_with_its_last_digit,
+    a_long_label_does_not_widen_the_other_rows,
     a_bad_answer_does_not_stop_the_others,
     commands_read_links,
 ]))
