@@ -9,7 +9,7 @@
 
 #include <string.h>
 
-#define LABEL      "ask\\s*+:"
+#define LABEL      QUO_ASK_LABEL "\\s*+:"
 #define SEPARATORS "(?:[\\s,;]|and\\b|[.?]$)*+"
 #define NAME_END   "(?=[\\s,;]|[.?]?$)"
 

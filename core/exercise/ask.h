@@ -5,6 +5,8 @@
 
 G_BEGIN_DECLS
 
+#define QUO_ASK_LABEL "ask"
+
 typedef enum
 {
   QUO_ASK_ACCEPTED,

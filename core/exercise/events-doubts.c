@@ -7,6 +7,7 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
+#include "exercise/ask.h"
 
 #include <string.h>
 
@@ -156,6 +157,15 @@ find_communicating (const QuoTypedEvents *events)
   return processes;
 }
 
+static gboolean
+refuse_words (QuoEventsReader *self, guint process)
+{
+  return quo_events_fail_at (self, self->events->processes[process].first, "%s",
+                             _ ("these words may be a question or a note. If they are, begin the "
+                                "line with “#”. If they are events, give them short names, as in "
+                                "“P1: a b c”"));
+}
+
 /* Words on a line without messages may be a sentence, unless the other lines have words too. */
 static gboolean
 check_sentences (QuoEventsReader *self)
@@ -178,10 +188,35 @@ check_sentences (QuoEventsReader *self)
     }
   for (guint process = 0; process < events->n_processes; process++)
     if (n_words.at[process] >= (has_short_name ? 1 : SENTENCE_WORDS_MIN))
-      return quo_events_fail_at (self, events->processes[process].first, "%s",
-                                 _ ("these words may be a question or a note. If they are, begin "
-                                    "the line with “#”. If they are events, give them short names, "
-                                    "as in “P1: a b c”"));
+      return refuse_words (self, process);
+  return TRUE;
+}
+
+static gboolean
+is_in_a_cut (const QuoTypedEvents *events, guint process)
+{
+  for (guint i = 0; i < events->n_cuts; i++)
+    if (events->cuts[i].counts.at[process] > 0)
+      return TRUE;
+  return FALSE;
+}
+
+/* A word after “ask:” may be a misspelt question, unless a message or a cut needs its line. */
+static gboolean
+check_question (QuoEventsReader *self)
+{
+  const QuoTypedEvents *events = self->events;
+  guint32 communicating = find_communicating (events);
+
+  for (guint i = 0; i < events->n_events; i++)
+    {
+      guint process = events->events[i].process;
+      gboolean is_needed = (communicating & 1U << process) != 0 || is_in_a_cut (events, process);
+
+      if (!is_needed && is_word (self, i)
+          && g_ascii_strcasecmp (events->processes[process].name, QUO_ASK_LABEL) == 0)
+        return refuse_words (self, process);
+    }
   return TRUE;
 }
 
@@ -194,5 +229,5 @@ quo_events_check_meaning (QuoEventsReader *self)
   quo_each (const QuoTypedMessage, message, self->events->messages)
     if (message->receipt < 0 && !check_lost_message (self, message))
       return FALSE;
-  return check_sentences (self);
+  return check_question (self) && check_sentences (self);
 }

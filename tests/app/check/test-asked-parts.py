@@ -14,6 +14,7 @@ from tap import same
 EVENTS = 'P1: a b c d\nP2: e f g\nP3: h i j\nb -> f, g -> j, i -> d\ncut: a f i\n'
 LOGS = 'S1 (leader): 1 1 2 4\nS2: 1 1 2\nS3: 1 1 3\n'
 GIVEN = 'A: a[1,0] b[2,0] c[3,3]\nB: d[0,1] e[2,2] f[2,3]\n'
+WORDS = 'Alice: post mail\nBob: read reply\nmail -> read\n'
 ALWAYS = {'kind', 'answers', 'processes', 'events', 'messages', 'leader', 'term', 'name', 'process'}
 
 # The exercise, the ids of its answers, its keys in JSON, and the marks of its picture.
@@ -34,6 +35,8 @@ MARKS = {'vector': r'^P1: a \[1,0,0]', 'lamport': r'^P1: a .*L1$', 'cut': '^Cut 
          'votes': 'would vote for', 'safe': '^safe', 'deleted': 'The repair deletes'}
 REFUSALS = {
     'misspelt': (EVENTS + 'ask: order, vectros', '6:13: after “ask:”, expected “vectors”'),
+    'misspelt-among-words': (WORDS + 'Ask: vectros', '4:6: after “ask:”, expected “vectors”'),
+    'misspelt-second-item': (WORDS + 'ask: order, lamprot', '4:13: after “ask:”'),
     'words': ('ask: who wins?\n' + LOGS, 'but found “who”; a question in words begins with “#”'),
     'other-kind': (LOGS + 'ask: vectors', '4:6: after “ask:”, expected “reachability”'),
     'unknown-event': (EVENTS + 'ask: b, z', '6:9: after “ask:”'),
@@ -153,6 +156,7 @@ def spelling_changes_nothing() -> None:
 def any_other_line_is_a_process_or_a_server() -> None:
     for text in ('ask: x s1\nbid: r1', 'ask: x y\nbid: s1\nsell: r1', 'ask:\nbid: s1\nsell: r1',
                  'ask: order\nbid: a\nsell: b\na -> b, order -> a', 'ask: r1\nbid: s1',
+                 WORDS + 'ask: quote\nreply -> quote', WORDS + 'ask: quote\ncut: post quote',
                  'ask: 1 1 2\nbid: 1 1\nsell: 1', 'ask:\nbid: 1 1\nsell: 1'):
         renamed = str(answer(text.replace('ask', 'buy'), 0))
         same(str(answer(text, 0)), renamed.replace('buy', 'ask'))
