@@ -11,6 +11,7 @@ import sys
 from pathlib import Path
 from xml.etree import ElementTree
 
+import generator
 import tap
 from command import cli, contains, run_claims
 from tap import same
@@ -234,7 +235,7 @@ def confirm(report, graph, names, messages, cuts):
 
 
 def a_search_of_the_graph_confirms_every_answer():
-    cases = [make_case(seed) for seed in range(tap.sample_size(100, 1000))]
+    cases = [make_case(seed) for seed in generator.seeds(100, 1000)]
     reports = answer_all(case[0] for case in cases)
     same(len(reports), len(cases))
     for report, (text, *case) in zip(reports, cases):
@@ -255,7 +256,7 @@ def name_messages(sends):
 
 
 def given_vectors_come_back():
-    graphs = [generate(random.Random(seed))[0] for seed in range(tap.sample_size(50, 1000))]
+    graphs = [generate(random.Random(seed))[0] for seed in generator.seeds(50, 1000)]
     texts = [spell_vectors(g.lengths, map(g.vector, g.events)) for g in graphs]
     for graph, report in zip(graphs, answer_all(texts), strict=True):
         exercise = report['exercise']
@@ -413,7 +414,7 @@ def each_cut_has_its_own_look_and_numbers():
 
 
 def cuts_pass_between_the_right_events_and_keep_apart():
-    for seed in range(tap.sample_size(6, 60)):
+    for seed in generator.seeds(6, 60):
         text, graph, names, _, cuts = make_case(seed)
         root = ElementTree.fromstring(export(text + 'ask: cuts\n'))
         centres = dict(zip(graph.events, find_discs(root)))
@@ -459,7 +460,7 @@ def stamps_of(slide):
 
 
 def slides_reveal_one_event_at_a_time():
-    for seed in range(tap.sample_size(3, 30)):
+    for seed in generator.seeds(3, 30):
         graph, sent = generate(random.Random(seed))
         text, names = spell(graph, sent, 'words')
         slides, chains, shown = export_slides(text)[0], graph.longest_chains(), set()
@@ -535,7 +536,7 @@ def a_hidden_answer_is_absent_from_the_file():
 
 def no_arrow_passes_through_an_event():
     n_arrows = 0
-    for seed in range(tap.sample_size(6, 60)):
+    for seed in generator.seeds(6, 60):
         text, graph, *_ = make_case(seed)
         root = ElementTree.fromstring(export(text))
         discs = find_discs(root)

@@ -8,6 +8,7 @@ import re
 import sys
 from pathlib import Path
 
+import generator
 import tap
 from command import cli, contains, run_claims
 from tap import same
@@ -251,7 +252,7 @@ def a_search_confirms_the_fates_on_four_and_five_servers():
 
 def the_listed_terms_produce_the_logs():
     n_replayed = 0
-    for seed in range(tap.sample_size(60, 1500)):
+    for seed in generator.seeds(60, 1500):
         logs = generate(seed)
         if not any(logs):
             continue

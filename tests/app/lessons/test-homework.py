@@ -10,6 +10,7 @@ import sys
 import zlib
 from pathlib import Path
 
+import generator
 import tap
 from command import cli, contains, run_claims
 from tap import same
@@ -92,6 +93,29 @@ def only_the_script_decides():
             for _ in range(tap.sample_size(2, 12))]
         forged = [{**answer, **dict(rng.sample(changes, 3))} for answer in answers]
         same(grade_all(name, forged), grade_all(name, answers))
+
+
+def any_scenario_can_be_homework():
+    """The goal is to lose one more message, and the events of a run say whether an answer does."""
+    def count_lost(scenario):
+        report = cli('run', save(scenario), '-fjson', '--events=all', status=(0, 3, 4)).json
+        return sum(event['kind'] == 'lose' for event in report['events'])
+
+    def holds(case):
+        rng, n_given = random.Random(case.seed), count_lost(case.scenario)
+        goal = {'count': {'event': 'lost'}, 'at-least': n_given + 1}
+        own = save({**case.scenario, 'task': {'text': 'Lose more.', 'solved': [goal]}}, 'own.json')
+        handout = {'script': [], **unlink(cli('handout', own, '--link', SITE).out.strip())}
+        nodes = [node if isinstance(node, str) else node['id'] for node in handout['nodes']]
+        answer = with_actions(handout, {'at': f'{rng.randrange(100)}ms', 'node': rng.choice(nodes),
+                                        'do': rng.choice(['crash', 'isolate'])})
+        is_right = count_lost(answer) > n_given
+        marks = grade_all(own, [handout, answer, {**answer, 'seed': 99, 'until': '1ms'}])
+        same([mark['solved'] for mark in marks], [False, is_right, is_right])
+        same(marks[1]['faults'], marks[0]['faults'] + 1)
+        return is_right
+
+    assert any(generator.check(holds, 6, 63))
 
 
 def a_changed_given_action_is_rejected():
@@ -315,6 +339,7 @@ def commands_read_links():
 sys.exit(run_claims('/app/homework', [
     each_bundled_solution_is_accepted_and_needed,
     only_the_script_decides,
+    any_scenario_can_be_homework,
     a_changed_given_action_is_rejected,
     spelling_and_order_of_other_times_do_not_matter,
     additions_follow_the_rules,
