@@ -612,18 +612,46 @@ only_an_author_adds_operations (Fixture *fixture, gconstpointer data)
 }
 
 static void
+open_copy (Fixture *fixture, const char *name, QuoScenario *scenario)
+{
+  g_autofree char *text = quo_scenario_to_json (scenario);
+  g_autoptr (GFile) file = write_file (fixture, name, text);
+
+  g_assert_true (quo_window_open (fixture->window, file));
+  quo_document_wait (fixture->document);
+}
+
+static void
 a_handout_offers_no_solution (Fixture *fixture, gconstpointer data)
 {
   open_bundled (fixture, "course/leave-one-behind");
 
   g_autoptr (QuoScenario) handout = quo_scenario_as_handout (scenario_of (fixture), NULL);
-  g_autofree char *text = quo_scenario_to_json (handout);
-  g_autoptr (GFile) file = write_file (fixture, "handout.quorate.json", text);
 
-  g_assert_true (quo_window_open (fixture->window, file));
+  open_copy (fixture, "handout.quorate.json", handout);
   click_label (fixture, "Hint");
   g_assert_true (says (fixture, quo_scenario_task (handout)->hint));
   g_assert_false (says (fixture, "Solution"));
+}
+
+/* Unlike those of the course, this exercise is no lesson. */
+static void
+homework_opens_with_its_goal (Fixture *fixture, gconstpointer data)
+{
+  open_bundled (fixture, "task-block-a-commit");
+
+  g_autoptr (QuoScenario) exercise = quo_scenario_ref (scenario_of (fixture));
+  g_autoptr (QuoScenario) handout = quo_scenario_as_handout (exercise, NULL);
+  g_autoptr (QuoScenario) solved = quo_scenario_with_solution (exercise, NULL);
+  g_autoptr (QuoScenario) answer = quo_scenario_as_attempt (solved, exercise, NULL);
+
+  open_copy (fixture, "handout.quorate.json", handout);
+  g_assert_true (says (fixture, "Faults: 0 of 1"));
+  g_assert_nonnull (hands_find (fixture->window, quo_scenario_task (exercise)->text));
+  open_copy (fixture, "own.quorate.json", exercise);
+  g_assert_cmpint (quo_run_page_layout (fixture->window->page), ==, QUO_LAYOUT_SCENARIO);
+  open_copy (fixture, "answer.quorate.json", answer);
+  g_assert_true (says (fixture, "✓ Solved."));
 }
 
 static void
@@ -685,6 +713,7 @@ main (int argc, char **argv)
     { "try-again-works-after-reopening", try_again_works_after_reopening },
     { "only-an-author-adds-operations", only_an_author_adds_operations },
     { "a-handout-offers-no-solution", a_handout_offers_no_solution },
+    { "homework-opens-with-its-goal", homework_opens_with_its_goal },
     { "the-keys-reach-every-message", the_keys_reach_every_message },
     { "backspace-drops-a-message", backspace_drops_a_message },
     { "keys-do-the-same", keys_do_the_same, FULL_ONLY },

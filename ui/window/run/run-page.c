@@ -3,6 +3,7 @@
 #include "document/reading.h"
 #include "window/run/run-page-private.h"
 
+#include "scenario/attempt.h"
 #include "scenario/lesson.h"
 #include "widget/names.h"
 #include "widget/parts.h"
@@ -127,6 +128,14 @@ on_progress (QuoRunPage *self)
   gtk_progress_bar_set_fraction (self->progress_bar, progress);
 }
 
+/* A hand-out or an answer is opened to be solved. The author's file has a solution. */
+static gboolean
+is_homework (QuoScenario *scenario)
+{
+  return quo_scenario_task (scenario) != NULL
+         && (!quo_scenario_has_solution (scenario) || quo_scenario_is_attempt (scenario));
+}
+
 static gboolean
 is_lesson (QuoDocument *document)
 {
@@ -134,7 +143,7 @@ is_lesson (QuoDocument *document)
   GFile *file = quo_document_file (document);
 
   if (scenario != NULL
-      && (quo_scenario_is_lesson (scenario)
+      && (quo_scenario_is_lesson (scenario) || is_homework (scenario)
           || (quo_document_is_endless (scenario)
               && g_strv_contains (quo_scenario_tags (scenario), "playground"))))
     return TRUE;
