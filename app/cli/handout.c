@@ -44,6 +44,22 @@ warn_of_marks (QuoScenario *exercise, QuoScenario *handout, const char *name)
     }
 }
 
+/* An author who has tried the exercise may have changed its script since. */
+static void
+warn_of_lost_edit (QuoScenario *exercise)
+{
+  g_autofree char *reason = quo_scenario_reject_attempt (exercise);
+
+  if (reason == NULL)
+    return;
+
+  g_autofree char *warning = g_strdup_printf (
+    _ ("the hand-out has the script in “task.given”; remove that key to hand out “script”. %s"),
+    reason);
+
+  quo_cli_warn (warning);
+}
+
 static gboolean
 print_link (QuoScenario *handout, const char *address)
 {
@@ -94,6 +110,7 @@ quo_command_handout (int argc, char **argv)
 
   if (handout == NULL)
     return quo_cli_fail (error);
+  warn_of_lost_edit (exercise);
   warn_of_marks (exercise, handout, argv[1]);
   if (!(address != NULL ? print_link (handout, address) : quo_cli_write (handout, output)))
     return QUO_EXIT_INPUT;

@@ -74,7 +74,7 @@ def each_bundled_solution_is_accepted_and_needed():
     for name in names:
         exercise = load(name)
         handout = cli('handout', name, '-o', 'handout.json')
-        assert 'warning' not in handout.err, handout.err
+        assert len(handout.err.splitlines()) == 1, handout.err
         for assignment in name, 'handout.json':
             marks = grade_all(assignment, [exercise, solve(exercise)])
             same((name, [mark['solved'] for mark in marks]), (name, [False, True]))
@@ -243,6 +243,9 @@ def a_handout_warns_of_a_wrong_exercise():
     contains(cli('handout', save(solve(exercise))).err, 'already solves')
     exercise['task']['solution'] = [{'at': '1s', 'do': 'crash', 'node': '@all'}]
     contains(cli('handout', save(exercise)).err, 'not accepted', 'must name one node')
+    exercise = load(CLUSTER)
+    exercise['task']['given'] = exercise['script'][:1]
+    contains(cli('handout', save(exercise)).err, '“task.given”', 'alice writes x = 2')
 
 
 def run_judges_by_the_given_script_of_the_file():
