@@ -10,6 +10,7 @@ import sys
 import zlib
 from pathlib import Path
 
+import generator
 import tap
 from command import cli, contains, run_claims
 from tap import same
@@ -73,7 +74,7 @@ def each_bundled_solution_is_accepted_and_needed():
     for name in names:
         exercise = load(name)
         handout = cli('handout', name, '-o', 'handout.json')
-        assert 'warning' not in handout.err, handout.err
+        assert len(handout.err.splitlines()) == 1, handout.err
         for assignment in name, 'handout.json':
             marks = grade_all(assignment, [exercise, solve(exercise)])
             same((name, [mark['solved'] for mark in marks]), (name, [False, True]))
@@ -92,6 +93,29 @@ def only_the_script_decides():
             for _ in range(tap.sample_size(2, 12))]
         forged = [{**answer, **dict(rng.sample(changes, 3))} for answer in answers]
         same(grade_all(name, forged), grade_all(name, answers))
+
+
+def any_scenario_can_be_homework():
+    """The goal is to lose one more message, and the events of a run say whether an answer does."""
+    def count_lost(scenario):
+        report = cli('run', save(scenario), '-fjson', '--events=all', status=(0, 3, 4)).json
+        return sum(event['kind'] == 'lose' for event in report['events'])
+
+    def holds(case):
+        rng, n_given = random.Random(case.seed), count_lost(case.scenario)
+        goal = {'count': {'event': 'lost'}, 'at-least': n_given + 1}
+        own = save({**case.scenario, 'task': {'text': 'Lose more.', 'solved': [goal]}}, 'own.json')
+        handout = {'script': [], **unlink(cli('handout', own, '--link', SITE).out.strip())}
+        nodes = [node if isinstance(node, str) else node['id'] for node in handout['nodes']]
+        answer = with_actions(handout, {'at': f'{rng.randrange(100)}ms', 'node': rng.choice(nodes),
+                                        'do': rng.choice(['crash', 'isolate'])})
+        is_right = count_lost(answer) > n_given
+        marks = grade_all(own, [handout, answer, {**answer, 'seed': 99, 'until': '1ms'}])
+        same([mark['solved'] for mark in marks], [False, is_right, is_right])
+        same(marks[1]['faults'], marks[0]['faults'] + 1)
+        return is_right
+
+    assert any(generator.check(holds, 6, 63))
 
 
 def a_changed_given_action_is_rejected():
@@ -130,6 +154,7 @@ def additions_follow_the_rules():
     crash = {'at': '1s', 'do': 'crash', 'node': 'S3'}
     for action, words in (({**crash, 'node': '@all'}, 'must name one node'),
                           ({**crash, 'node': ['S3', 'S4', 'S5']}, 'must name one node'),
+                          ({**crash, 'do': 'lose-disk', 'node': '@all'}, 'must name one node'),
                           ({**crash, 'every': '1ms'}, 'must not repeat'),
                           ({'do': 'read', 'client': 'alice', 'key': 'x'}, 'does not allow'),
                           ({**crash, 'node': 'S9'}, 'answer.json:1:')):
@@ -138,6 +163,27 @@ def additions_follow_the_rules():
              'at most 3 faults (in this run: 4)')
     repaired = with_actions(solve(exercise), {'at': '10ms', 'do': 'heal'})
     assert grade(CLUSTER, save(repaired))[0]['solved']
+
+
+def a_late_delivery_is_a_fault():
+    """A's messages leave at 100 ms and 190 ms, and take 80 ms."""
+    def act(do, at, to):
+        origin = {'at': {'C': '100ms', 'B': '190ms'}[to], 'node': 'A'}
+        return {'at': at, 'do': do, 'message': {'to': to, 'origin': origin}}
+
+    exercise = load('course/make-siblings')
+    late = act('deliver', '400ms', 'B')
+    cases = (([late], True, 1), ([act('deliver', '9s', 'B')], True, 1),
+             ([act('hold', '190ms', 'B'), late], True, 1),
+             ([late, act('deliver', '150ms', 'C')], True, 1),
+             ([late, act('deliver', '180ms', 'C')], True, 1),
+             ([late, act('deliver', '181ms', 'C')], False, 2))
+    marks = grade_all('course/make-siblings', [with_actions(exercise, *case[0]) for case in cases])
+    same([(mark['solved'], mark['faults']) for mark in marks], [case[1:] for case in cases])
+
+    given = with_actions(exercise, act('deliver', '181ms', 'C'))
+    mark, = grade_all(save(given, 'own.json'), [with_actions(given, late)])
+    same((mark['solved'], mark['faults']), (True, 1))
 
 
 def a_task_can_allow_more():
@@ -197,6 +243,9 @@ def a_handout_warns_of_a_wrong_exercise():
     contains(cli('handout', save(solve(exercise))).err, 'already solves')
     exercise['task']['solution'] = [{'at': '1s', 'do': 'crash', 'node': '@all'}]
     contains(cli('handout', save(exercise)).err, 'not accepted', 'must name one node')
+    exercise = load(CLUSTER)
+    exercise['task']['given'] = exercise['script'][:1]
+    contains(cli('handout', save(exercise)).err, '“task.given”', 'alice writes x = 2')
 
 
 def run_judges_by_the_given_script_of_the_file():
@@ -232,6 +281,29 @@ def a_table_needs_no_conversion():
     same(rows[0], ['label', 'solved', 'faults', 'reason'])
     same((rows[2], rows[8][0]), (['Müller, Zoë', 'true', '3', ''], "'=cmd()"))
     contains(cli('grade', CLUSTER, 't.csv').out, 'Solved: 5 of 13')
+
+
+def a_link_ends_with_its_last_digit():
+    plain = link(solve(load(CLUSTER)))
+    digits = plain.split('=')[1]
+    with_state = f'{SITE}#link2=scenario&starter=start/raft&data={digits}'
+    forms = (plain, with_state, with_state.replace('&', '&amp;'),
+             f"{SITE}#scenario1={digits.replace('-', '%2D').replace('_', '%5f')}")
+    endings = '&nbsp;</p>', '&gt;', '&quot;', '&utm_source=mail', '&data=05', '%20', '%0A', '=', '/'
+    lines = [f'Al,{form}{ending}' for form in forms for ending in endings]
+    by_name = f'{SITE}#link2=name&hide=1&data=course/lose-a-write'
+    Path('t.csv').write_text('\n'.join([*lines, by_name]), encoding='utf-8')
+    *marks, named = grade(CLUSTER, 't.csv')
+    same([mark.get('reason') for mark in marks], [None] * len(lines))
+    contains(named['reason'], 'was changed or removed')
+
+
+def a_long_label_does_not_widen_the_other_rows():
+    essay = 'word ' * 1000 + 'end'
+    Path('t.csv').write_text(f'Al,{link(solve(load(CLUSTER)))}\n{essay}', encoding='utf-8')
+    rows = cli('grade', CLUSTER, 't.csv').out.splitlines()
+    same([row.rstrip() for row in rows[1:3]],
+         ['Al      solved      3', f'{essay}  not solved          no link'])
 
 
 def a_bad_answer_does_not_stop_the_others():
@@ -270,15 +342,19 @@ def commands_read_links():
 sys.exit(run_claims('/app/homework', [
     each_bundled_solution_is_accepted_and_needed,
     only_the_script_decides,
+    any_scenario_can_be_homework,
     a_changed_given_action_is_rejected,
     spelling_and_order_of_other_times_do_not_matter,
     additions_follow_the_rules,
+    a_late_delivery_is_a_fault,
     a_task_can_allow_more,
     an_answer_cannot_prolong_an_exercise_without_an_end,
     a_handout_has_no_solution,
     a_handout_warns_of_a_wrong_exercise,
     run_judges_by_the_given_script_of_the_file,
     a_table_needs_no_conversion,
+    a_link_ends_with_its_last_digit,
+    a_long_label_does_not_widen_the_other_rows,
     a_bad_answer_does_not_stop_the_others,
     commands_read_links,
 ]))
