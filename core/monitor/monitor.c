@@ -4,6 +4,8 @@
 
 #include "monitor/monitor-private.h"
 
+#include "sim/scan.h"
+
 /* The time at which a cached row expires. */
 typedef struct
 {
@@ -739,6 +741,10 @@ quo_monitor_extend (QuoMonitor *self)
       if (self->until >= 0)
         expire_rows (self, self->position - 1, quo_trace_time (self->trace, self->position));
       read_event (self, self->position++);
+      /* Unless rows expire, messages and timers matter only through their changes. */
+      if (self->until < 0)
+        self->position
+          = quo_trace_next_change_or (self->trace, G_MAXUINT << QUO_EVENT_CRASH, self->position);
     }
   expire_rows (self, length - 1, quo_trace_end (self->trace));
 }

@@ -42,6 +42,7 @@ guint32 quo_trace_index_next_record (QuoTraceIndex *self, guint32 from);
 guint32 quo_change_reader_skip (QuoChangeReader *self, guint32 fields);
 guint32 quo_trace_next (QuoTrace *self, QuoEventKind kind, guint32 from);
 guint32 quo_trace_next_of (QuoTrace *self, guint kinds, guint32 from);
+guint32 quo_trace_next_change_or (QuoTrace *self, guint kinds, guint32 from);
 guint32 quo_trace_next_note (QuoTrace *self, QuoMeaning meaning, guint32 from, QuoNote *ret_note);
 gboolean quo_trace_seek (QuoTrace *self, QuoEventKind kind, guint32 end, QuoEvent *event);
 gboolean quo_trace_read_call (QuoTrace *trace, guint32 event, QuoTraceCall *ret_call);

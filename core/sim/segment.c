@@ -8,6 +8,20 @@
 
 #define COLUMNS (QUO_SEGMENT_EVENTS * QUO_SEGMENT_COLUMN_BYTES)
 
+/* The columns of a first segment that the thread has freed. If the system got them back, each of
+ * thousands of short runs would wait for the same pages again. */
+static GPrivate spare_columns = G_PRIVATE_INIT (g_aligned_free);
+
+static guint8 *
+take_columns (void)
+{
+  guint8 *spare = g_private_get (&spare_columns);
+
+  g_private_set (&spare_columns, NULL);
+
+  return spare != NULL ? spare : quo_memory_new (COLUMNS, 0);
+}
+
 /* Room for the columns and for a payload as long as one before, and a quarter more.
  * What is not written to takes no memory, but for the first huge page. */
 static gsize
@@ -32,8 +46,9 @@ quo_segment_new (const QuoSegment *before)
    * for it in vain. Later ones are filled to the end. */
   gboolean is_large = before != NULL;
   gsize size = is_large ? block_size (before) : COLUMNS;
-  guint8 *block = quo_memory_new (size, is_large ? QUO_HUGE_PAGE : 0);
+  guint8 *block = is_large ? quo_memory_new (size, QUO_HUGE_PAGE) : take_columns ();
 
+  self->is_first = !is_large;
   self->times = (QuoTime *) block;
   self->nodes = (guint32 *) (self->times + QUO_SEGMENT_EVENTS);
   self->causes = self->nodes + QUO_SEGMENT_EVENTS;
@@ -66,7 +81,10 @@ quo_segment_free (QuoSegment *self)
 {
   if (!self->is_payload_inside)
     g_free (self->payload);
-  g_aligned_free (self->times);
+  if (self->is_first)
+    g_private_replace (&spare_columns, self->times);
+  else
+    g_aligned_free (self->times);
   g_free (self);
 }
 

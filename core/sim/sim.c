@@ -363,6 +363,14 @@ dispatch (QuoSim             *self,
     }
 }
 
+/* Whether the limits are due after @count items. A division for each item would be slow. */
+static inline gboolean
+is_look_due (const QuoSim *self,
+             guint64       count)
+{
+  return self->look_every == 1 || count % LOOK_EVERY == 0;
+}
+
 /* One step can send a whole state, or a message to each of a million nodes. */
 static inline gboolean
 has_trace_jumped (const QuoSim *self)
@@ -394,7 +402,7 @@ start (QuoSim              *self,
     {
       quo_life_start (self, self->n_started++);
       quo_sim_count_state (self);
-      if (self->n_started % self->look_every == 0 || has_trace_jumped (self)
+      if (is_look_due (self, self->n_started) || has_trace_jumped (self)
           || self->state_bytes >= self->config->max_bytes)
         status = quo_sim_status_at_limit (self, is_cancelled);
       if (status != QUO_SIM_MORE)
@@ -442,7 +450,7 @@ quo_sim_run (QuoSim              *self,
       if (status != QUO_SIM_MORE)
         return status;
     }
-  else if ((self->n_items % self->look_every == 0 || self->is_out_of_memory)
+  else if ((is_look_due (self, self->n_items) || self->is_out_of_memory)
            && quo_sim_status_at_limit (self, is_cancelled) != QUO_SIM_MORE)
     return quo_sim_status_at_limit (self, is_cancelled);
 
@@ -453,7 +461,7 @@ quo_sim_run (QuoSim              *self,
       if (G_UNLIKELY (self->waiting_actions != NULL))
         quo_actions_follow_messages (self);
       /* Counted from the start: where calls end must not move the limits. */
-      if (++self->n_items % self->look_every != 0)
+      if (!is_look_due (self, ++self->n_items))
         {
           if (has_trace_jumped (self) && quo_sim_exceeds_memory (self))
             return QUO_SIM_BYTES;

@@ -32,7 +32,7 @@ struct _QuoTraceIndex
   GArray *blocks;                   /* of QuoBlock */
   GArray *marks[QUO_N_EVENT_KINDS]; /* of guint32; only rare kinds */
   GArray *flights;                  /* of QuoTime: the first flights */
-  QuoTime typical;                  /* their median; 0: not computed */
+  _Atomic QuoTime typical;          /* their median, or 0 until a reader has asked for it */
   guint32 n_indexed;
   guint32 n_rows;
   QuoTime last_row;
@@ -91,7 +91,6 @@ index_arrival (QuoTraceIndex *self, guint32 event, guint32 send, QuoTime time)
     {
       QuoTime flight = time - quo_trace_time (self->trace, send);
       g_array_append_val (self->flights, flight);
-      self->typical = 0;
     }
 }
 
@@ -127,7 +126,7 @@ index_event (QuoTraceIndex *self, guint32 event)
       self->last_row = time;
     }
   if (kind == QUO_EVENT_DELIVER || kind == QUO_EVENT_LOSE)
-    index_arrival (self, event, quo_trace_cause (self->trace, event), time);
+    index_arrival (self, event, segment->causes[event & QUO_SEGMENT_MASK], time);
   else if (is_marked (kind)
            && (kind == QUO_EVENT_COMMAND || !quo_trace_is_void (self->trace, event)))
     {
@@ -137,10 +136,16 @@ index_event (QuoTraceIndex *self, guint32 event)
     }
   if (kind == QUO_EVENT_INVOKE)
     index_call (self, event);
-  /* Only an announcement makes a message part of a fault. */
-  if (self->trace->announced != NULL || (kind != QUO_EVENT_SEND && kind != QUO_EVENT_DELIVER))
+
+  gboolean is_traffic
+    = kind == QUO_EVENT_SEND || kind == QUO_EVENT_DELIVER || kind == QUO_EVENT_TIMEOUT;
+
+  /* Only an announcement makes traffic part of a fault. */
+  if (self->trace->announced != NULL || !is_traffic)
     quo_fault_log_add (&self->faults, event, kind);
-  span_event (self, event, kind);
+  if (!is_traffic || quo_segment_has_changes (segment, event & QUO_SEGMENT_MASK)
+      || self->transactions != NULL)
+    span_event (self, event, kind);
 }
 
 static guint32
@@ -268,11 +273,12 @@ quo_trace_index_extend (QuoTraceIndex *self)
   g_return_if_fail (self != NULL);
 
   guint32 length = quo_trace_length (self->trace);
+  guint n_flights = self->flights->len;
   while (self->n_indexed < length)
     index_event (self, self->n_indexed++);
   quo_epoch_classes_assign (self->epoch_classes);
-  if (self->typical == 0 && self->flights->len > 0)
-    self->typical = MAX (quo_median_time (self->flights), 1);
+  if (self->flights->len > n_flights)
+    self->typical = 0;
 }
 
 /**
@@ -403,6 +409,13 @@ quo_trace_index_typical_flight (QuoTraceIndex *self)
     return MAX (quo_trace_end (self->trace) / RECORDED_FLIGHTS, 1);
   if (self->flights->len == 0)
     return QUO_MILLISECOND;
+  /* Threads that ask at once store the same value. */
+  if (self->typical == 0)
+    {
+      QuoTime median = quo_median_time (self->flights);
+
+      self->typical = MAX (median, 1);
+    }
   return self->typical;
 }
 

@@ -165,6 +165,22 @@ quo_trace_next_of (QuoTrace *self, guint kinds, guint32 from)
   return QUO_NO_EVENT;
 }
 
+/* As quo_trace_next_of(), but it also finds any event with changes. It fails with the length. */
+guint32
+quo_trace_next_change_or (QuoTrace *self, guint kinds, guint32 from)
+{
+  for (; from < self->length; from++)
+    {
+      const QuoSegment *segment = quo_trace_segment (self, from);
+      guint32 at = from & QUO_SEGMENT_MASK;
+
+      if (quo_segment_has_changes (segment, at) || (kinds >> segment->kinds[at] & 1))
+        break;
+    }
+
+  return from;
+}
+
 /* Advances to the next change of one of @fields. Returns those that it passes, also as a bit mask. */
 guint32
 quo_change_reader_skip (QuoChangeReader *self, guint32 fields)

@@ -28,6 +28,8 @@ typedef struct
   gsize    payload_length;
   gsize    payload_capacity;
   gboolean is_payload_inside;
+  gboolean is_first;
+  guint8   changed[QUO_SEGMENT_EVENTS / CHAR_BIT]; /* a bit for each event that has changes */
 } QuoSegment;
 
 /* How a field's changes are written. */
@@ -149,6 +151,14 @@ quo_skip_varints (const guint8 **next,
   while (n > 0)
     n -= (*p++ & 0x80) == 0;
   *next = p;
+}
+
+/* Most events have no changes, and only decoding their values would otherwise tell. */
+static inline gboolean
+quo_segment_has_changes (const QuoSegment *segment,
+                         guint32           at)
+{
+  return (segment->changed[at / CHAR_BIT] >> at % CHAR_BIT & 1) != 0;
 }
 
 /* The end of an event's payload: where the next event's begins. */

@@ -308,12 +308,14 @@ quo_trace_changes (QuoTrace        *self,
   const QuoSegment *segment = quo_trace_segment (self, event);
   guint32 at = event & QUO_SEGMENT_MASK;
 
-  ret_reader->next = segment->payload + segment->offsets[at];
-  ret_reader->end = quo_segment_end (self, segment, event);
+  ret_reader->next = ret_reader->end = segment->payload;
   ret_reader->layout = self->fields;
   ret_reader->time = segment->times[at];
-  if (ret_reader->next < ret_reader->end)
-    skip_payload (self, segment->kinds[at], &ret_reader->next);
+  if (!quo_segment_has_changes (segment, at))
+    return;
+  ret_reader->next += segment->offsets[at];
+  ret_reader->end = quo_segment_end (self, segment, event);
+  skip_payload (self, segment->kinds[at], &ret_reader->next);
 }
 
 static inline gint64

@@ -403,7 +403,9 @@ quo_trace_put_change (QuoTrace        *self,
   const QuoTime time = self->end;
   QuoSegment *segment = self->last;
   guint8 *next = make_room (segment, 2 + QUO_MAX_COLUMNS);
+  guint32 at = (self->length - 1) & QUO_SEGMENT_MASK;
 
+  segment->changed[at / CHAR_BIT] |= (guint8) (1u << at % CHAR_BIT);
   *next++ = (guint8) (change->field << 3 | change->kind);
   switch (change->kind)
     {
