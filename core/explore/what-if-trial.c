@@ -22,15 +22,6 @@
 #include "sim/dependence.h"
 #include "sim/display-names.h"
 
-/* Returns NULL if the scenario cannot have @action. */
-static QuoScenario *
-add_action (QuoScenario *scenario, const QuoJson *action)
-{
-  g_autoptr (JsonNode) node = quo_json_to_glib (action);
-
-  return quo_scenario_with_action (scenario, json_node_get_object (node), NULL);
-}
-
 /**
  * quo_what_if_apply:
  * @scenario: that of the run, or an edit of it with the same events
@@ -40,7 +31,9 @@ add_action (QuoScenario *scenario, const QuoJson *action)
 QuoScenario *
 quo_what_if_apply (const QuoWhatIfVariant *variant, QuoScenario *scenario)
 {
-  g_autoptr (QuoScenario) faulty = add_action (scenario, variant->action);
+  g_autoptr (JsonNode) action = quo_json_to_glib (variant->action);
+  g_autoptr (QuoScenario) faulty
+    = quo_scenario_with_action (scenario, json_node_get_object (action), NULL);
 
   return faulty != NULL ? quo_scenario_with_computed_until (faulty, variant->until) : NULL;
 }
@@ -322,7 +315,8 @@ quo_what_if_judge (QuoWhatIfTrial *trial,
   quo_what_if_make_action (variant, baseline);
   trial->outcome = QUO_WHAT_IF_UNDECIDED;
 
-  g_autoptr (QuoScenario) faulty = add_action (baseline->run->scenario, variant->action);
+  g_autoptr (QuoScenario) faulty
+    = quo_scenario_new_trial (baseline->run->scenario, variant->action);
   QuoSettling settling = { QUO_RECOVERY_UNKNOWN };
 
   if (faulty == NULL)

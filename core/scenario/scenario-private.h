@@ -78,6 +78,23 @@ typedef struct
   QuoJson         *root; /* with the places in the text */
 } QuoSource;
 
+/* What the engine gets of a script. It is immutable, so runs on any thread may share it. */
+typedef struct
+{
+  GArray   *actions;    /* QuoAction; NULL if the script is compiled anew for each run */
+  QuoNames *names;      /* the script has added those from @first_name to before @end_name */
+  guint32   first_name;
+  guint32   end_name;
+} QuoCompiledScript;
+
+/* What is known about an edited tree. Only the first kind needs a check of its form. */
+typedef enum
+{
+  QUO_EDIT_ANY,
+  QUO_EDIT_SEED_OR_END, /* nothing else has changed, and the new value is valid */
+  QUO_EDIT_TRIAL        /* it is canonical and valid, and its compiled script is to be kept */
+} QuoEditScope;
+
 struct _QuoScenario
 {
   gatomicrefcount    ref_count;
@@ -104,6 +121,7 @@ struct _QuoScenario
   gboolean           has_operator;
   GHashTable        *regions;  /* id to index + 1, or NULL */
   GArray            *script;   /* QuoScriptEntry */
+  QuoCompiledScript  compiled; /* only of a trial, since an undo history has many scenarios */
   GArray            *story;    /* QuoStoryStep */
   GArray            *expect;   /* QuoExpectation; those of the task come last */
   guint64            inputs_hash; /* of what determines the run; 0 if there is no fact */
@@ -130,6 +148,10 @@ QuoScenario          *quo_scenario_alloc         (const char   *name,
 QuoScenario          *quo_scenario_new_from_edit (QuoScenario  *self,
                                                   QuoJson      *root,
                                                   GError      **error);
+QuoScenario          *quo_scenario_read_edit     (QuoScenario  *self,
+                                                  QuoJson      *root,
+                                                  QuoEditScope  scope,
+                                                  GError      **error);
 QuoScenario          *quo_scenario_with_root   (QuoScenario  *self,
                                                 QuoJson      *root,
                                                 GError      **error);
@@ -144,6 +166,10 @@ void                  quo_scenario_set_error   (GError      **error,
                                                 const char   *words);
 const QuoExpectation *quo_scenario_expectation   (QuoScenario  *self,
                                                   guint         nth);
+
+/* edit/edit.c */
+QuoScenario          *quo_scenario_new_trial     (QuoScenario   *self,
+                                                  const QuoJson *action);
 
 /* origin.c */
 const char           *quo_scenario_name_fault_kind (QuoScenario *self,

@@ -121,6 +121,48 @@ list_script (QuoReader *reader)
     }
 }
 
+static void
+share_script (QuoCompiledScript       *self,
+              const QuoCompiledScript *other)
+{
+  *self = *other;
+  g_array_ref (self->actions);
+  quo_names_ref (self->names);
+}
+
+static gboolean
+compile_script (QuoReader *reader)
+{
+  QuoCompiledScript script = { reader->config->actions, reader->names,
+                               quo_names_get_n (reader->names) };
+
+  if (!quo_reader_script (reader))
+    return FALSE;
+  script.end_name = quo_names_get_n (reader->names);
+  if (reader->keeps_script)
+    share_script (&reader->scenario->compiled, &script);
+
+  return TRUE;
+}
+
+/* Gives the configuration its actions, and the names to which they refer. */
+static gboolean
+read_script (QuoReader *reader)
+{
+  const QuoCompiledScript *script = &reader->scenario->compiled;
+
+  if (script->actions == NULL)
+    return compile_script (reader);
+
+  g_assert (quo_names_get_n (reader->names) == script->first_name);
+  for (guint32 i = script->first_name; i < script->end_name; i++)
+    quo_names_intern (reader->names, quo_names_get (script->names, i));
+  g_array_unref (reader->config->actions);
+  reader->config->actions = g_array_ref (script->actions);
+
+  return TRUE;
+}
+
 /* Makes the engine's configuration. A topology may be large, so it is generated only
  * for a run. */
 static gboolean
@@ -140,7 +182,7 @@ read_config (QuoReader *reader,
   gboolean is_valid = quo_reader_options (reader) && quo_reader_nodes (reader)
                       && quo_reader_clients (reader) && quo_reader_network (reader)
                       && quo_reader_topology (reader, is_for_run)
-                      && quo_reader_initial (reader) && quo_reader_script (reader)
+                      && quo_reader_initial (reader) && read_script (reader)
                       && quo_reader_chaos (reader);
 
   reader->n_input_names = quo_names_get_n (config->names);
@@ -199,16 +241,24 @@ quo_scenario_references (QuoScenario *self)
   return references;
 }
 
+/* @original is NULL unless @root is an edit. */
 static QuoScenario *
-read_tree (const char  *name,
-           QuoJson     *root,
-           gboolean     has_valid_form,
-           GError     **error)
+read_tree (const char   *name,
+           QuoJson      *root,
+           QuoScenario  *original,
+           QuoEditScope  scope,
+           GError      **error)
 {
+  gboolean has_valid_form = scope != QUO_EDIT_ANY;
   g_autoptr (QuoJson) canonical = has_valid_form ? quo_json_ref (root)
                                                  : quo_canonical_scenario (root);
   g_autoptr (QuoScenario) self = quo_scenario_alloc (name, canonical);
-  QuoReader reader = { .scenario = self, .has_valid_form = has_valid_form, .error = error };
+  QuoReader reader = { .scenario = self, .has_valid_form = has_valid_form,
+                       .keeps_script = scope == QUO_EDIT_TRIAL, .error = error };
+
+  if (scope == QUO_EDIT_SEED_OR_END && original->compiled.actions != NULL)
+    share_script (&self->compiled, &original->compiled);
+
   gboolean is_right = (canonical == root || quo_reader_check_duplicates (&reader, canonical))
                       && quo_reader_read_all (&reader);
 
@@ -230,7 +280,7 @@ quo_scenario_new_from_tree (const char  *name,
 {
   g_return_val_if_fail (name != NULL && root != NULL, NULL);
 
-  return read_tree (name, root, FALSE, error);
+  return read_tree (name, root, NULL, QUO_EDIT_ANY, error);
 }
 
 static void
@@ -254,11 +304,12 @@ quo_scenario_inherit_origin (QuoScenario *self, QuoScenario *original)
   self->is_starter = original->is_starter;
 }
 
-static QuoScenario *
-read_edit (QuoScenario  *self,
-           QuoJson      *root,
-           gboolean      has_valid_form,
-           GError      **error)
+/* Reads @root as it is. The result keeps the source text and the command of @self. */
+QuoScenario *
+quo_scenario_read_edit (QuoScenario  *self,
+                        QuoJson      *root,
+                        QuoEditScope  scope,
+                        GError      **error)
 {
   QuoScenario *scenario = NULL;
 
@@ -266,11 +317,11 @@ read_edit (QuoScenario  *self,
     {
       QUO_LANGUAGE_SCOPE (TRUE);
 
-      scenario = read_tree (self->name, root, has_valid_form, NULL);
+      scenario = read_tree (self->name, root, self, scope, NULL);
     }
   /* An error is reported in the caller's language. */
   if (scenario == NULL)
-    scenario = read_tree (self->name, root, has_valid_form, error);
+    scenario = read_tree (self->name, root, self, scope, error);
   if (scenario == NULL)
     return NULL;
   scenario->command = g_strdupv (self->command);
@@ -285,8 +336,8 @@ read_edit (QuoScenario  *self,
   return scenario;
 }
 
-/* Reads the edited tree @root. The result keeps the source text and the command of
- * @self. A focus only affects pictures, so it gives way to an edit that invalidates it. */
+/* Reads any edited tree @root. A focus only affects pictures, so it gives way to an edit that
+ * invalidates it. */
 QuoScenario *
 quo_scenario_new_from_edit (QuoScenario  *self,
                             QuoJson      *root,
@@ -299,7 +350,7 @@ quo_scenario_new_from_edit (QuoScenario  *self,
   for (;;)
     {
       g_autoptr (GError) refusal = NULL;
-      QuoScenario *scenario = read_edit (self, edited, FALSE, &refusal);
+      QuoScenario *scenario = quo_scenario_read_edit (self, edited, QUO_EDIT_ANY, &refusal);
 
       if (scenario != NULL)
         return scenario;
@@ -336,7 +387,7 @@ quo_scenario_with_seed (QuoScenario *self,
   g_autoptr (QuoJson) root = quo_json_with (self->root, "seed", quo_json_new_number (spelling));
 
   /* A sweep calls this for every run. No seed can invalidate the form, or cause a warning. */
-  QuoScenario *scenario = read_edit (self, root, TRUE, NULL);
+  QuoScenario *scenario = quo_scenario_read_edit (self, root, QUO_EDIT_SEED_OR_END, NULL);
 
   if (scenario != NULL)
     scenario->has_no_warnings = g_atomic_int_get (&self->has_no_warnings);
@@ -429,6 +480,8 @@ quo_scenario_unref (QuoScenario *self)
   g_array_unref (self->conditions);
   g_ptr_array_unref (self->owned);
   g_array_unref (self->script);
+  g_clear_pointer (&self->compiled.actions, g_array_unref);
+  g_clear_pointer (&self->compiled.names, quo_names_unref);
   g_clear_pointer (&self->regions, g_hash_table_unref);
   g_ptr_array_unref (self->clients);
   g_hash_table_unref (self->by_id);

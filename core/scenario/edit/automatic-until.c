@@ -2,7 +2,7 @@
 
 #include "scenario/automatic-until.h"
 
-#include "scenario/scenario-private.h"
+#include "scenario/reader/reader-private.h"
 
 gboolean
 quo_scenario_has_automatic_until (QuoScenario *self)
@@ -43,9 +43,11 @@ quo_scenario_with_computed_until (QuoScenario *self, QuoTime until)
   if (until == self->until)
     return quo_scenario_ref (self);
 
-  QuoScenario *next
-    = quo_scenario_with_root (self, quo_json_with (self->root, "until", quo_json_new_time (until)),
-                              NULL);
+  QuoJson *value = quo_json_new_time (until);
+  g_autoptr (QuoJson) root = quo_json_with (self->root, "until", value);
+  QuoScenario *next = quo_scenario_fits (self, &quo_form_duration, value)
+                        ? quo_scenario_read_edit (self, root, QUO_EDIT_SEED_OR_END, NULL)
+                        : NULL;
 
   return next != NULL ? next : quo_scenario_ref (self);
 }

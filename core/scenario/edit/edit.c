@@ -87,6 +87,32 @@ quo_scenario_with_action (QuoScenario  *self,
 }
 
 /**
+ * quo_scenario_new_trial:
+ * @action: a fault in canonical form
+ *
+ * Adds @action as quo_scenario_with_action() does, for a scenario that is simulated several times and
+ * then dropped. The rest of the form is not checked again. Its runs share one compiled script, also
+ * after a change of the seed or the computed duration.
+ *
+ * Returns: (transfer full) (nullable): the new scenario, or %NULL if it cannot have @action
+ */
+QuoScenario *
+quo_scenario_new_trial (QuoScenario   *self,
+                        const QuoJson *action)
+{
+  if (self->script->len >= quo_form_script.n_max
+      || !quo_scenario_fits (self, quo_form_script.item, action))
+    return NULL;
+
+  QuoJson *script = quo_json_with_inserted (quo_json_get (self->root, "script"),
+                                            place_of (self, action), quo_json_ref (action));
+  g_autoptr (QuoJson) added = quo_json_with (self->root, "script", script);
+  g_autoptr (QuoJson) root = quo_lesson_follow_script (self->root, added);
+
+  return quo_scenario_read_edit (self, root, QUO_EDIT_TRIAL, NULL);
+}
+
+/**
  * quo_scenario_json:
  * @self: a scenario
  *

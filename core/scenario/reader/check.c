@@ -616,8 +616,8 @@ static gboolean
 is_range (const QuoJson *value)
 {
   return quo_json_kind (value) == QUO_JSON_STRING
-         && g_regex_match_simple ("\\d[a-zµ ]*(-|–|\\.\\.|…|~|to) *\\d", quo_json_text (value), 0, 0)
-         && !quo_time_parse (quo_json_text (value), &(QuoTime) { 0 }, NULL);
+         && !quo_time_parse (quo_json_text (value), &(QuoTime) { 0 }, NULL)
+         && g_regex_match_simple ("\\d[a-zµ ]*(-|–|\\.\\.|…|~|to) *\\d", quo_json_text (value), 0, 0);
 }
 
 static gboolean
@@ -748,4 +748,15 @@ quo_reader_check (QuoReader     *reader,
              && (quo_json_text (value) == NULL
                  || check_text_length (reader, form, value));
     }
+}
+
+/* Whether @value, which an edit adds to @self, has @form. */
+gboolean
+quo_scenario_fits (QuoScenario   *self,
+                   const QuoForm *form,
+                   const QuoJson *value)
+{
+  QuoReader reader = { .scenario = self, .protocol = self->protocol };
+
+  return quo_reader_check (&reader, form, value);
 }

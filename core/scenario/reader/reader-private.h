@@ -16,6 +16,7 @@ typedef struct
   QuoSimConfig      *config;   /* while that is made */
   QuoNames          *names;
   gboolean           has_valid_form; /* the tree is canonical, and its form was checked */
+  gboolean           keeps_script;   /* the scenario gets the compiled script */
   gboolean           is_closed; /* names are looked up, not added */
   GHashTable        *references; /* collects the names of nodes and clients, or NULL */
   GPtrArray         *warnings; /* collects QuoWarning, or NULL */
@@ -141,6 +142,9 @@ gboolean    quo_reader_column      (QuoReader           *reader,
   quo_reader_table_ids ((table), (table) != NULL ? sizeof *(table) : 0)
 
 /* check.c */
+gboolean quo_scenario_fits (QuoScenario   *self,
+                            const QuoForm *form,
+                            const QuoJson *value);
 gboolean quo_reader_check_duplicates (QuoReader     *reader,
                                       const QuoJson *value);
 gboolean quo_reader_check (QuoReader     *reader,

@@ -3,7 +3,10 @@
 #include "explore/what-if.h"
 
 #include "base/each.h"
+#include "explore/variant.h"
 #include "scenario/automatic-until.h"
+#include "scenario/faults.h"
+#include "scenario/scenario-private.h"
 #include "sim/cost.h"
 
 #include <string.h>
@@ -156,6 +159,43 @@ nodes_and_rows_are_charged (void)
   g_assert_cmpuint (find_surcharge ("multi-value-register"), >, of_three_nodes);
 }
 
+static char *
+digest_run (QuoScenario *scenario)
+{
+  g_autoptr (QuoScenario) longer = quo_scenario_with_computed_until (scenario, 3 * QUO_SECOND);
+  g_autoptr (QuoRun) run = quo_run_new (longer, QUO_TIME_NEVER, NULL, NULL, NULL);
+
+  g_assert_cmpint (quo_scenario_until (longer), ==, 3 * QUO_SECOND);
+  return quo_trace_digest (quo_run_trace (run));
+}
+
+/* The digest covers the names of keys and values, which a shared script must bring along. */
+static void
+a_trial_runs_like_its_saved_file (void)
+{
+  static const char *const starters[] = { "gossip", "quorum-store", "raft", "saga" };
+
+  for (guint i = 0; i < G_N_ELEMENTS (starters); i++)
+    {
+      g_autoptr (QuoRun) run = run_starter (starters[i]);
+      g_autoptr (QuoJson) crash = quo_variant_action (30 * QUO_MILLISECOND, "crash");
+
+      g_assert_null (quo_scenario_new_trial (quo_run_scenario (run), crash));
+      quo_json_add (crash, "node", quo_variant_name (quo_run_scenario (run), 1));
+
+      g_autoptr (QuoScenario) trial = quo_scenario_new_trial (quo_run_scenario (run), crash);
+      g_autoptr (QuoScenario) saved = quo_scenario_new_from_tree ("saved", trial->root, NULL);
+      g_autofree char *expected = digest_run (saved);
+      g_autofree char *first = digest_run (trial);
+      g_autofree char *second = digest_run (trial);
+
+      g_assert_cmpuint (quo_scenario_n_faults (saved), ==,
+                        quo_scenario_n_faults (quo_run_scenario (run)) + 1);
+      g_assert_cmpstr (first, ==, expected);
+      g_assert_cmpstr (second, ==, expected);
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -169,5 +209,7 @@ main (int argc, char **argv)
   g_test_add_func ("/core/explore/what-if/cancelled-work-has-no-result",
                    cancelled_work_has_no_result);
   g_test_add_func ("/core/explore/what-if/nodes-and-rows-are-charged", nodes_and_rows_are_charged);
+  g_test_add_func ("/core/explore/what-if/a-trial-runs-like-its-saved-file",
+                   a_trial_runs_like_its_saved_file);
   return g_test_run ();
 }
