@@ -94,6 +94,7 @@ quorate_cli = executable (
   'cli/picture.c',
   'cli/program-stderr.c',
   'cli/program.c',
+  'cli/progress-line.c',
   'cli/reading.c',
   'cli/run-summary.c',
   'cli/run-why.c',

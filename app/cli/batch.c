@@ -59,6 +59,7 @@ process_file (const char *file,
 
   QuoExit status = process (file, report, options, &error);
 
+  quo_cli_progress_end ();
   if (error != NULL)
     {
       QuoExit failure

@@ -107,7 +107,6 @@ flush_verdicts (Progress *self)
 {
   if (self->pending->len == 0)
     return;
-  quo_cli_progress_end ();
   g_printerr ("%s", self->pending->str);
   g_string_truncate (self->pending, 0);
 }

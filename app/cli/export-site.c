@@ -5,6 +5,8 @@
 #include "export-site.h"
 
 #include "export/request.h"
+#include "interrupt.h"
+#include "picture.h"
 #include "reading.h"
 
 static gboolean
@@ -39,7 +41,10 @@ quo_cli_names_course (const char *file, const char *output)
 static void
 show_progress (double done, gpointer user_data)
 {
-  quo_cli_progress (_ ("Drawing"), done);
+  quo_cli_export_progress (done, user_data);
+  /* The pages follow, and link to each other. */
+  if (done >= 1)
+    quo_cli_catch_interrupts ();
 }
 
 static gboolean
@@ -77,10 +82,10 @@ quo_cli_export_site (const char *file, const char *output, const char *theme, co
   request.course = loaded->course;
   if (theme != NULL)
     quo_export_set_theme (&request.options, theme);
+  show_progress (0, NULL);
 
   g_autoptr (QuoExportResult) result = quo_export (&request, &error);
 
-  quo_cli_progress_end ();
   if (result == NULL)
     return quo_cli_fail (error);
   for (guint i = 0; result->omissions[i] != NULL; i++)

@@ -100,6 +100,7 @@ quo_cli_export_worksheet (QuoExportRequest *request,
     return status;
   request->run = g_array_index (items, QuoWorksheetItem, 0).run;
   quo_export_request_set_figure (request, figure);
+  request->options.progress (0, NULL);
 
   g_autoptr (QuoExportResult) result = quo_export_worksheet (request, items, &error);
 

@@ -645,13 +645,6 @@ warn_of_late_times (QuoRun          *run,
                   'a' + (int) i, end);
 }
 
-static void
-show_progress (double   done,
-               gpointer user_data)
-{
-  quo_cli_progress (_("Drawing"), done);
-}
-
 /* Scripts take each line as a page, so the numbered copy of a single page is not listed. */
 static void
 print_paths (char          **paths,
@@ -697,11 +690,9 @@ draw (QuoExportRequest *request,
     = options->is_paged && (g_file_test (options->output, G_FILE_TEST_IS_REGULAR)
                             || !g_file_test (options->output, G_FILE_TEST_EXISTS));
   request->options.omits_strips = quo_cli_is_stdout (options->output);
-  if (options->animation.kind != QUO_ANIMATION_NONE || options->is_in_steps)
-    request->options.progress = show_progress;
 
+  quo_cli_export_progress (0, NULL);
   result = quo_export (request, &error);
-  quo_cli_progress_end ();
   if (result == NULL)
     return quo_cli_fail (error);
   say_what_is_left_out (request, result);
@@ -860,14 +851,15 @@ read_arguments (Options   *options,
   return quo_cli_parse ("export FILE -o OUT", entries, argc, argv, ret_status);
 }
 
-QuoExit
-quo_command_export (int    argc,
-                    char **argv)
+static QuoExit
+export_files (int    argc,
+              char **argv)
 {
   g_auto (Options) options = { .scale = 1 };
   g_autoptr (QuoRun) run = NULL;
   g_autoptr (GError) error = NULL;
-  QuoExportRequest request = { .options.sink = &quo_cli_sink };
+  QuoExportRequest request = { .options.sink = &quo_cli_sink,
+                               .options.progress = quo_cli_export_progress };
   QuoExit status;
 
   if (!read_arguments (&options, &argc, &argv, &status))
@@ -910,4 +902,11 @@ quo_command_export (int    argc,
     return draw_worksheet (&request, &options, NULL, 0);
 
   return draw (&request, argv[1], &options);
+}
+
+QuoExit
+quo_command_export (int    argc,
+                    char **argv)
+{
+  return quo_cli_end_export (export_files (argc, argv));
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Lets a long command print its partial result after SIGINT or SIGTERM. */
+/* Lets a long command print its partial result, or finish its files, after SIGINT or SIGTERM. */
 
 #include "cli.h"
 

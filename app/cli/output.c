@@ -5,6 +5,7 @@
 
 #include "cli.h"
 #include "columns.h"
+#include "progress-line.h"
 
 #include "base/system.h"
 #include "scene/direction.h"
@@ -14,11 +15,8 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Progress is shown when work has taken this long, and this often, µs. */
-#define PROGRESS_AFTER 500000
-#define PROGRESS_EVERY 100000
-#define WRAP_WIDTH     78
-#define LINE_WIDTH     80
+#define WRAP_WIDTH 78
+#define LINE_WIDTH 80
 
 /* The errno of the first failed write to standard output, or 0. */
 static int output_errno;
@@ -99,15 +97,28 @@ to_locale (const char *text)
   return g_convert_with_fallback (marked->str, -1, charset, "UTF-8", "?", NULL, NULL, NULL);
 }
 
+static void
+write_bytes (FILE       *stream,
+             const void *data,
+             gsize       length)
+{
+  if (length == 0)
+    return;
+  quo_progress_line_hold (stream);
+  if (fwrite (data, 1, length, stream) != length && stream == stdout && output_errno == 0)
+    output_errno = errno;
+  quo_progress_line_release (stream);
+}
+
 /* Consumes @text. */
 static void
 write_text (FILE *stream,
             char *text)
 {
   g_autofree char *local = to_locale (text);
+  const char *encoded = local != NULL ? local : text;
 
-  if (fputs (local != NULL ? local : text, stream) == EOF && stream == stdout && output_errno == 0)
-    output_errno = errno;
+  write_bytes (stream, encoded, strlen (encoded));
   g_free (text);
 }
 
@@ -135,12 +146,14 @@ quo_cli_open (void)
   quo_console_use_utf8 ();
   g_set_print_handler (print);
   g_set_printerr_handler (print_error);
+  quo_progress_line_open ();
 }
 
 /* Returns @status, unless standard output could not be written, as on a full disk. */
 QuoExit
 quo_cli_close (QuoExit status)
 {
+  quo_cli_progress_end ();
   if (fflush (stdout) == EOF && output_errno == 0)
     output_errno = errno;
   if (output_errno == 0)
@@ -217,10 +230,7 @@ quo_cli_escape_json (const char *text)
 void
 quo_cli_document (const char *text)
 {
-  if (is_stdout_reserved)
-    fputs (text, stderr);
-  else
-    quo_cli_bytes (text, strlen (text));
+  write_bytes (is_stdout_reserved ? stderr : stdout, text, strlen (text));
 }
 
 /* As quo_cli_output(), with control characters escaped. */
@@ -308,8 +318,7 @@ void
 quo_cli_bytes (const void *data,
                gsize       length)
 {
-  if (length > 0 && fwrite (data, 1, length, stdout) != length && output_errno == 0)
-    output_errno = errno;
+  write_bytes (stdout, data, length);
 }
 
 /* Counts the columns of a terminal. Chinese and Japanese characters take two. */
@@ -454,37 +463,20 @@ quo_cli_item (const char *lead,
   print_wrapped (lead, plain, LINE_WIDTH);
 }
 
-static gint64 progress_since;
-static gint64 progress_last;
-static int progress_width;
-
-/* @done is from 0 to 1. Only one thread may call this. */
+/* Names the current work, until other work is named or quo_cli_progress_end() is called. @done is
+ * from 0 to 1, and stays 0 if it is not known. Any thread may call this. */
 void
 quo_cli_progress (const char *what,
                   double      done)
 {
-  gint64 now = g_get_monotonic_time ();
-  char *line;
+  g_autofree char *local = to_locale (what);
 
-  if (progress_since == 0)
-    progress_since = now;
-  if (now - progress_since < PROGRESS_AFTER || now - progress_last < PROGRESS_EVERY
-      || !quo_stream_is_terminal (stderr))
-    return;
-  progress_last = now;
-  progress_width = MAX (progress_width, (int) width_of (what));
-  line = g_strdup_printf ("\r%s %3.0f %%%*s", what, 100 * CLAMP (done, 0, 1),
-                          progress_width - (int) width_of (what), "");
-  write_text (stderr, line);
+  quo_progress_line_set (local != NULL ? local : what, (int) width_of (what), done);
 }
 
 /* Erases the line of progress. */
 void
 quo_cli_progress_end (void)
 {
-  if (progress_last != 0)
-    write_text (stderr, g_strdup_printf ("\r%*s\r", progress_width + 6, ""));
-  progress_width = 0;
-  progress_since = 0;
-  progress_last = 0;
+  quo_progress_line_end ();
 }

@@ -5,8 +5,10 @@
 #include "picture.h"
 
 #include "base/system.h"
+#include "interrupt.h"
 #include "memory-guard.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 static gboolean
@@ -23,6 +25,14 @@ accept_file (const char  *requested,
   return FALSE;
 }
 
+/* A write to a pipe or a device may block, so a signal must still end it. */
+static gboolean
+is_stored (const char *path)
+{
+  return !quo_cli_is_stdout (path)
+         && (g_file_test (path, G_FILE_TEST_IS_REGULAR) || !g_file_test (path, G_FILE_TEST_EXISTS));
+}
+
 static gboolean
 write_file (const char  *path,
             const void  *data,
@@ -32,6 +42,8 @@ write_file (const char  *path,
   g_autofree char *markup
     = length > 0 && *(const char *) data == '<' ? quo_cli_escape_markup (data, length) : NULL;
 
+  if (is_stored (path))
+    quo_cli_catch_interrupts ();
   if (markup == NULL)
     return quo_cli_output (path, data, length, error);
 
@@ -41,6 +53,30 @@ write_file (const char  *path,
 const QuoExportSink quo_cli_sink = {
   accept_file, write_file, quo_cli_escape_markup, quo_cli_allow_memory
 };
+
+/* Returns @status, unless a signal has been put off. */
+QuoExit
+quo_cli_end_export (QuoExit status)
+{
+  return quo_cli_exit_interrupted (status,
+                                   _("interrupted; each file that was written is complete"));
+}
+
+/**
+ * quo_cli_export_progress:
+ *
+ * Serves as the progress function of an export. A signal ends the drawing at once, before anything is
+ * written. Once writing begins, a signal is put off until the export next reports its progress, which it
+ * does between frames, or until quo_cli_end_export().
+ */
+void
+quo_cli_export_progress (double   done,
+                         gpointer user_data)
+{
+  if (quo_cli_was_interrupted ())
+    exit ((int) quo_cli_end_export (QUO_EXIT_CUT_SHORT));
+  quo_cli_progress (_("Drawing"), done);
+}
 
 /* Chooses the format by @name, or else by the suffix of @path. Standard output defaults to SVG.
  * Returns FALSE after it has reported an error. */
@@ -104,5 +140,7 @@ quo_cli_draw (QuoScene        *scene,
   if (paths != NULL && warning != NULL)
     g_printerr (_("quorate-cli: warning: %s\n"), warning);
 
-  return paths != NULL ? QUO_EXIT_OK : quo_cli_fail (error);
+  quo_cli_release_interrupts ();
+
+  return quo_cli_end_export (paths != NULL ? QUO_EXIT_OK : quo_cli_fail (error));
 }

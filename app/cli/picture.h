@@ -19,5 +19,7 @@ gboolean quo_cli_report_format  (const char      *name,
 QuoExit  quo_cli_draw           (QuoScene        *scene,
                                  QuoExportFormat  format,
                                  const char      *path);
+void     quo_cli_export_progress (double done, gpointer user_data);
+QuoExit  quo_cli_end_export      (QuoExit status);
 
 G_END_DECLS

@@ -20,8 +20,7 @@ show_progress (QuoTime  done,
                QuoTime  total,
                gpointer user_data)
 {
-  if (total > 0)
-    quo_cli_progress (_("Simulating"), (double) done / (double) total);
+  quo_cli_progress (_("Simulating"), (double) done / (double) MAX (total, 1));
 }
 
 /* Runs the scenario, shows the progress, and warns if the run differs from the saved one. */
@@ -29,6 +28,8 @@ QuoRun *
 quo_cli_simulate (QuoScenario *scenario,
                   const char  *file)
 {
+  show_progress (0, 0, NULL);
+
   QuoRun *run = quo_run_new (scenario, QUO_TIME_NEVER, NULL, show_progress, NULL);
   g_autofree char *unrepeatable = quo_run_program_warning (run);
   g_autofree char *changed = quo_record_check (run);
@@ -102,6 +103,7 @@ quo_cli_load_run (const char    *file,
     return NULL;
   run = loaded->run != NULL ? g_steal_pointer (&loaded->run)
                             : quo_cli_simulate (loaded->scenario, file);
+  quo_cli_progress (_("Examining the run"), 0);
   warnings = quo_run_warnings (run);
   quo_run_add_focus_warnings (run, warnings);
   quo_cli_warnings (warnings);

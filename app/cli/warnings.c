@@ -51,7 +51,6 @@ report (const QuoWarning *warning, const char *text)
   json_object_set_string_member (object, "message", warning->message);
   json_array_add_object_element (kept.objects, object);
   g_string_append_printf (kept.lines, "%s\n", line);
-  quo_cli_progress_end ();
   g_printerr ("quorate-cli: %s\n", line);
 }
 

@@ -20,11 +20,8 @@ show_progress (double fraction, gpointer user_data)
 QuoWhatIf *
 quo_cli_what_if (QuoRun *run, QuoTime from, QuoTime to)
 {
-  QuoWhatIf *result
-    = quo_what_if_new (run, &(QuoWhatIfRequest){ from, to, .progress = show_progress });
-
-  quo_cli_progress_end ();
-  return result;
+  show_progress (0, NULL);
+  return quo_what_if_new (run, &(QuoWhatIfRequest){ from, to, .progress = show_progress });
 }
 
 /* The action stays on one line, so that it can be pasted. */

@@ -6,6 +6,7 @@ foreach name : [
   'generated',
   'guesses',
   'guidance',
+  'progress',
   'reports',
   'resources',
   'starters',
