@@ -20,6 +20,7 @@ widget_lib = static_library (
   'parts.c',
   'pending-tick.c',
   'primary-key.c',
+  'progress-strip.c',
   'prompt.c',
   'reveal.c',
   'rule-bar.c',

@@ -11,6 +11,9 @@
 
 #include <math.h>
 
+/* A layout counts as slow after this time, and then reports that it goes on at the same interval. */
+#define PATIENCE_MS 400
+
 /* Motion that starts within a slide finds its place in such steps, s. */
 #define SEEK_S 0.02
 
@@ -56,7 +59,7 @@ struct _QuoSlidePlayer
   QuoTime reached; /* the time that the motion has set */
 };
 
-static guint changed_signal;
+static guint changed_signal, waiting_signal;
 
 G_DEFINE_FINAL_TYPE (QuoSlidePlayer, quo_slide_player, G_TYPE_OBJECT)
 
@@ -213,11 +216,24 @@ choose_slide (QuoSlidePlayer *self)
 }
 
 static void
+stop_job (QuoSlidePlayer *self)
+{
+  g_clear_pointer (&self->job, quo_job_stop);
+  g_signal_emit (self, waiting_signal, 0, FALSE);
+}
+
+static void
+on_slow_layout (const QuoProgress *progress, gpointer self)
+{
+  g_signal_emit (self, waiting_signal, 0, TRUE);
+}
+
+static void
 on_laid_out (gpointer deck, const GError *error, gpointer user_data)
 {
   QuoSlidePlayer *self = user_data;
 
-  g_clear_pointer (&self->job, quo_job_stop);
+  stop_job (self);
   stop_motion (self);
   g_clear_pointer (&self->deck, deck_free);
   self->deck = deck;
@@ -258,6 +274,7 @@ start (QuoSlidePlayer *self, const QuoSlideFormat *format)
   self->is_stale = FALSE;
   g_clear_pointer (&self->job, quo_job_stop);
   self->job = quo_job_start (work, deck, deck_free, deck_free, on_laid_out, self);
+  quo_job_watch (self->job, PATIENCE_MS, on_slow_layout);
 }
 
 static void
@@ -266,7 +283,7 @@ forget_deck (QuoSlidePlayer *self)
   self->is_stale = TRUE;
   self->nth = 0;
   stop_motion (self);
-  g_clear_pointer (&self->job, quo_job_stop);
+  stop_job (self);
   g_clear_pointer (&self->deck, deck_free);
   g_signal_emit (self, changed_signal, 0);
 }
@@ -298,6 +315,9 @@ quo_slide_player_class_init (QuoSlidePlayerClass *klass)
   G_OBJECT_CLASS (klass)->dispose = quo_slide_player_dispose;
   changed_signal = g_signal_new ("changed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL,
                                  NULL, NULL, G_TYPE_NONE, 0);
+  /* It is emitted with TRUE again and again during a slow layout, and with FALSE after any. */
+  waiting_signal = g_signal_new ("waiting", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL,
+                                 NULL, NULL, G_TYPE_NONE, 1, G_TYPE_BOOLEAN);
 }
 
 static void

@@ -4,6 +4,9 @@
 
 #include "choosers.h"
 
+#include "sim/budget.h"
+#include "widget/progress-strip.h"
+
 #define COMMIT                                                                                     \
   "{ 'quorate': 1, 'protocol': 'two-phase-commit', 'nodes': ['C', 'A', 'B'], 'clients': [{ 'id': " \
   "'app', 'at': 'C' }],"                                                                           \
@@ -269,6 +272,89 @@ both_panes_are_exported_and_presented (Fixture *fixture, gconstpointer data)
   check_picture (fixture, "Slides", "Network");
 }
 
+/* Returns the Cancel button of the presentation's progress, or NULL while that is not shown. */
+static GtkWidget *
+find_cancel (Fixture *fixture)
+{
+  GtkWidget *strip
+    = find_widget (GTK_WIDGET (fixture->window->presentation), QUO_TYPE_PROGRESS_STRIP);
+  GtkRevealer *revealer = GTK_REVEALER (find_widget (strip, GTK_TYPE_REVEALER));
+
+  return gtk_revealer_get_child_revealed (revealer) ? find_button (strip, "_Cancel") : NULL;
+}
+
+/* While the test holds this lock, no job can begin a simulation. */
+static GRecMutex simulation_gate;
+
+static void
+wait_at_gate (guint64 max_bytes, gboolean is_starting)
+{
+  g_rec_mutex_lock (&simulation_gate);
+  g_rec_mutex_unlock (&simulation_gate);
+}
+
+static void
+close_gate (void)
+{
+  quo_budget_set_observer (wait_at_gate);
+  g_rec_mutex_lock (&simulation_gate);
+  idle_set_skips_jobs (TRUE);
+}
+
+static void
+open_gate (Fixture *fixture)
+{
+  g_rec_mutex_unlock (&simulation_gate);
+  idle_set_skips_jobs (FALSE);
+  wait_until_idle (fixture->window);
+}
+
+/* Presents a run without an end, whose slides need a simulation of their own. */
+static void
+present_behind_gate (Fixture *fixture)
+{
+  g_autoptr (GFile) file
+    = write_file (fixture, "endless.quorate.json",
+                  "{ \"quorate\": 1, \"protocol\": \"raft\", \"nodes\": [\"A\", \"B\", \"C\"] }");
+
+  open_paused (fixture, file);
+  show_views (fixture->window, "network", NULL);
+  wait_until_idle (fixture->window);
+  close_gate ();
+  hands_press (fixture->window, "F11");
+  wait_until (fixture->window->presentation != NULL && find_cancel (fixture) != NULL);
+  g_assert_true (shows (fixture->window->presentation, "Preparing the slides…"));
+}
+
+static void
+slow_slides_can_be_cancelled (Fixture *fixture, gconstpointer data)
+{
+  present_behind_gate (fixture);
+  hands_click (find_cancel (fixture));
+  wait_until (fixture->window->presentation == NULL);
+  open_gate (fixture);
+}
+
+static void
+present_shows_each_wait_until_it_ends (Fixture *fixture, gconstpointer data)
+{
+  QuoPoint at;
+
+  present_behind_gate (fixture);
+  open_gate (fixture);
+  wait_until (slide_has (fixture, "1/") && find_cancel (fixture) == NULL);
+
+  g_assert_true (find_text (fixture, "B", &at));
+  close_gate ();
+  hands_click_at (get_stage (fixture), GDK_BUTTON_PRIMARY, at.x, at.y);
+  wait_until (find_cancel (fixture) != NULL);
+  g_assert_true (shows (fixture->window->presentation, "Simulating…"));
+  hands_click (find_cancel (fixture));
+  open_gate (fixture);
+  wait_until (slide_has (fixture, "1/") && find_cancel (fixture) == NULL);
+  g_assert_cmpuint (quo_scenario_n_faults (quo_document_scenario (fixture->document)), ==, 0);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -279,6 +365,8 @@ main (int argc, char **argv)
     { "the-menu-exports-the-active-view", the_menu_exports_the_active_view, AS_USER },
     { "present-stops-at-a-fault", present_stops_at_a_fault, AS_USER },
     { "the-pointer-brings-the-controls", the_pointer_brings_the_controls, AS_USER },
+    { "slow-slides-can-be-cancelled", slow_slides_can_be_cancelled, AS_USER },
+    { "present-shows-each-wait-until-it-ends", present_shows_each_wait_until_it_ends, AS_USER },
     { "both-panes-are-exported-and-presented", both_panes_are_exported_and_presented, AS_USER },
   };
 

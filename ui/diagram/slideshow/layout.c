@@ -72,6 +72,9 @@ count_faults (const QuoShowPart *part)
 static gboolean
 try_period (const Plan *self, QuoTime from, QuoTime to, guint n_faults, QuoShowPart **best)
 {
+  if (g_cancellable_is_cancelled (self->source->request.cancellable))
+    return FALSE;
+
   g_autoptr (QuoShowPart) part = quo_show_part_new (self->source, self->type, from, to);
 
   if (!part->is_inside || (n_faults < G_MAXUINT && count_faults (part) > n_faults))

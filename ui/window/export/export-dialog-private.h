@@ -102,6 +102,8 @@ void quo_export_slides_show (QuoExportDialog *self, const QuoExportResult *resul
 
 void quo_export_dialog_changed (QuoExportDialog *self);
 void quo_export_dialog_say (QuoExportDialog *self, const char *text, gboolean is_error);
+void quo_export_dialog_show_progress (const QuoProgress *progress, gpointer user_data);
+void quo_export_dialog_end_job (QuoExportDialog *self, QuoJob **slot);
 void quo_export_dialog_queue_preview (QuoExportDialog *self);
 void quo_export_dialog_stop_preview (QuoExportDialog *self);
 char *quo_export_dialog_list_warnings (QuoExportDialog *self,

@@ -17,6 +17,8 @@
 #define FORM_WIDTH  450
 #define FORM_HEIGHT 270
 
+#define PROGRESS_MS 200
+
 G_DEFINE_FINAL_TYPE (QuoExportDialog, quo_export_dialog, GTK_TYPE_WINDOW)
 
 /* The id of a property is its QuoExportControl + 1. */
@@ -110,6 +112,8 @@ start (QuoExportDialog *self,
     *slot = quo_export_start (self->document, self->view, choice, path, done, self, &error);
   if (*slot == NULL)
     done (NULL, error, self);
+  else
+    quo_job_watch (*slot, PROGRESS_MS, quo_export_dialog_show_progress);
 }
 
 static void
@@ -119,7 +123,7 @@ on_copied (gpointer data, const GError *error, gpointer user_data)
   g_autoptr (QuoExportResult) result = data;
   g_autoptr (GdkContentProvider) provider = NULL;
 
-  g_clear_pointer (&self->copying, quo_job_stop);
+  quo_export_dialog_end_job (self, &self->copying);
   if (result == NULL)
     {
       quo_export_dialog_say (self, error->message, TRUE);
@@ -145,26 +149,13 @@ on_copy (QuoExportDialog *self)
 }
 
 static void
-on_progress (const QuoProgress *progress, gpointer user_data)
-{
-  QuoExportDialog *self = user_data;
-
-  gtk_widget_set_visible (GTK_WIDGET (self->progress), TRUE);
-  if (progress->fraction > 0)
-    gtk_progress_bar_set_fraction (self->progress, progress->fraction);
-  else
-    gtk_progress_bar_pulse (self->progress);
-}
-
-static void
 on_written (gpointer data, const GError *error, gpointer user_data)
 {
   g_autoptr (QuoExportDialog) self = g_object_ref (user_data);
   g_autoptr (QuoExportResult) result = data;
 
-  g_clear_pointer (&self->exporting, quo_job_stop);
+  quo_export_dialog_end_job (self, &self->exporting);
   gtk_widget_set_sensitive (self->export_button, TRUE);
-  gtk_widget_set_visible (GTK_WIDGET (self->progress), FALSE);
   if (result == NULL)
     {
       quo_export_dialog_say (self, error->message, TRUE);
@@ -215,10 +206,8 @@ write_picture (QuoExportDialog *self, const char *path)
   if (!follow_suffix (&choice, path))
     choice = get_choice (self);
   start (self, &self->exporting, &choice, path, on_written);
-  if (self->exporting == NULL)
-    return;
-  gtk_widget_set_sensitive (self->export_button, FALSE);
-  quo_job_watch (self->exporting, 200, on_progress);
+  if (self->exporting != NULL)
+    gtk_widget_set_sensitive (self->export_button, FALSE);
 }
 
 static void on_export (QuoExportDialog *self);

@@ -21,6 +21,28 @@ quo_export_dialog_say (QuoExportDialog *self, const char *text, gboolean is_erro
   quo_set_css_class (GTK_WIDGET (self->note), "tone-bad", is_error);
 }
 
+/* Watches a job of the dialog @user_data. */
+void
+quo_export_dialog_show_progress (const QuoProgress *progress, gpointer user_data)
+{
+  QuoExportDialog *self = user_data;
+
+  gtk_widget_set_visible (GTK_WIDGET (self->progress), TRUE);
+  if (progress->fraction > 0)
+    gtk_progress_bar_set_fraction (self->progress, progress->fraction);
+  else
+    gtk_progress_bar_pulse (self->progress);
+}
+
+/* Stops the job in @slot, if any. Another job that is still slow shows the bar again. */
+void
+quo_export_dialog_end_job (QuoExportDialog *self, QuoJob **slot)
+{
+  if (*slot != NULL)
+    gtk_widget_set_visible (GTK_WIDGET (self->progress), FALSE);
+  g_clear_pointer (slot, quo_job_stop);
+}
+
 /* Rounds up as the export does, which ignores the rounding errors of a scaled layout. */
 static double
 round_up (double size)
@@ -125,7 +147,7 @@ on_preview (gpointer data, const GError *error, gpointer user_data)
   g_autoptr (QuoExportResult) result = data;
   QuoPictureChoice choice;
 
-  g_clear_pointer (&self->previewing, quo_job_stop);
+  quo_export_dialog_end_job (self, &self->previewing);
   if (self->slide_list != NULL)
     quo_export_slides_show (self, result);
   if (result == NULL)
@@ -154,7 +176,11 @@ on_preview (gpointer data, const GError *error, gpointer user_data)
 static void
 on_slow_preview (const QuoProgress *progress, gpointer user_data)
 {
-  quo_export_dialog_say (user_data, _ ("Drawing…"), FALSE);
+  QuoExportDialog *self = user_data;
+
+  quo_export_dialog_say (self, _ ("Drawing…"), FALSE);
+  if (self->exporting == NULL)
+    quo_export_dialog_show_progress (progress, self);
 }
 
 static gboolean
@@ -188,7 +214,7 @@ void
 quo_export_dialog_stop_preview (QuoExportDialog *self)
 {
   g_clear_handle_id (&self->preview_source, g_source_remove);
-  g_clear_pointer (&self->previewing, quo_job_stop);
+  quo_export_dialog_end_job (self, &self->previewing);
   g_clear_pointer (&self->probing, quo_job_stop);
 }
 

@@ -7,6 +7,7 @@
 #include "run/steps.h"
 #include "widget/parts.h"
 #include "widget/primary-key.h"
+#include "widget/progress-strip.h"
 #include "widget/wrap-layout.h"
 
 #include <glib/gi18n-lib.h>
@@ -415,6 +416,27 @@ add_controls (QuoPresentation *self)
   gtk_overlay_add_overlay (GTK_OVERLAY (self->overlay), self->controls);
 }
 
+static void
+on_waiting (QuoProgressStrip *progress, gboolean is_waiting)
+{
+  if (is_waiting)
+    quo_progress_strip_pulse (progress, _ ("Preparing the slides…"), "win.present");
+  else
+    quo_progress_strip_end_pulse (progress);
+}
+
+/* It lies over the stage, because a change of that size would start another layout. */
+static void
+add_progress (QuoPresentation *self)
+{
+  GtkWidget *progress = quo_progress_strip_new (self->document);
+
+  gtk_widget_set_valign (progress, GTK_ALIGN_END);
+  gtk_overlay_add_overlay (GTK_OVERLAY (self->overlay), progress);
+  g_signal_connect_object (self->slides, "waiting", G_CALLBACK (on_waiting), progress,
+                           G_CONNECT_SWAPPED);
+}
+
 /* The stage begins with the network view. */
 static void
 add_stage (QuoPresentation *self, QuoDiagramView *view)
@@ -445,6 +467,7 @@ quo_presentation_new (QuoLessonPlayer *lesson, QuoPlayer *player, QuoDiagramView
   add_stage (self, view);
   add_controls (self);
   self->slides = quo_stage_add_slides (self->stage, player);
+  add_progress (self);
   g_signal_connect_object (self->slides, "changed", G_CALLBACK (update_strip), self,
                            G_CONNECT_SWAPPED);
   update_strip (self);

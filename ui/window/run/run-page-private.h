@@ -47,9 +47,6 @@ struct _QuoRunPage
   QuoLessonPlayer *lesson;
   gboolean is_free;
   gboolean is_play; /* a playground or an exercise */
-  GtkRevealer *progress_revealer;
-  GtkProgressBar *progress_bar;
-  GtkLabel *progress_label;
   QuoStoryStrip *story;
   QuoFindBar *find_bar;
   QuoClusterText *text; /* NULL until it is asked for */

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "document/reading.h"
 #include "window/run/run-page-private.h"
 
 #include "scenario/lesson.h"
 #include "widget/names.h"
 #include "widget/parts.h"
+#include "widget/progress-strip.h"
 #include "widget/wrap-layout.h"
 #include "window/common/shipped.h"
 
@@ -108,23 +108,6 @@ on_playing (QuoRunPage *self)
     }
   self->tick
     = gtk_widget_add_tick_callback (GTK_WIDGET (self), on_tick, self, NULL);
-}
-
-static void
-on_progress (QuoRunPage *self)
-{
-  double progress = quo_document_progress (self->document);
-  int model = quo_document_checked_model (self->document);
-  /* Translators: a consistency model. */
-  g_autofree char *checking
-    = model >= 0 ? g_strdup_printf (_ ("Checking %s…"), quo_model_spec ((QuoModel) model)->id) : NULL;
-
-  gtk_label_set_text (self->progress_label, checking != NULL ? checking
-                                            : quo_document_is_reading (self->document)
-                                              ? _ ("Reading…")
-                                              : _ ("Simulating…"));
-  gtk_revealer_set_reveal_child (self->progress_revealer, progress > 0);
-  gtk_progress_bar_set_fraction (self->progress_bar, progress);
 }
 
 static gboolean
@@ -235,9 +218,6 @@ quo_run_page_class_init (QuoRunPageClass *klass)
   gtk_widget_class_bind_template_child (widget_class, QuoRunPage, right);
   gtk_widget_class_bind_template_child (widget_class, QuoRunPage, transport);
   gtk_widget_class_bind_template_child (widget_class, QuoRunPage, runs);
-  gtk_widget_class_bind_template_child (widget_class, QuoRunPage, progress_revealer);
-  gtk_widget_class_bind_template_child (widget_class, QuoRunPage, progress_bar);
-  gtk_widget_class_bind_template_child (widget_class, QuoRunPage, progress_label);
   gtk_widget_class_bind_template_child (widget_class, QuoRunPage, story);
   gtk_widget_class_bind_template_child (widget_class, QuoRunPage, play_head);
   gtk_widget_class_bind_template_child (widget_class, QuoRunPage, play_foot);
@@ -310,6 +290,7 @@ quo_run_page_set_document (QuoRunPage *self,
   self->player = g_object_ref (player);
   self->settings = g_object_ref (settings);
   quo_run_page_init_sidebar (self);
+  gtk_box_prepend (GTK_BOX (self->bars), quo_progress_strip_new (document));
   quo_story_strip_set_document (self->story, document);
   quo_timeline_bar_set_document (self->transport, document, player);
   quo_run_page_init_review (self);
@@ -324,8 +305,6 @@ quo_run_page_set_document (QuoRunPage *self,
 
   g_signal_connect_swapped (player, "notify::is-playing",
                             G_CALLBACK (on_playing), self);
-  g_signal_connect_swapped (document, "notify::progress",
-                            G_CALLBACK (on_progress), self);
   g_signal_connect_swapped (document, "notify::run", G_CALLBACK (on_run), self);
   g_signal_connect_swapped (document, "notify::file", G_CALLBACK (on_file),
                             self);
