@@ -93,6 +93,7 @@ quorate_cli = executable (
   'cli/picture.c',
   'cli/program-stderr.c',
   'cli/program.c',
+  'cli/progress-line.c',
   'cli/reading.c',
   'cli/run-summary.c',
   'cli/run-why.c',
