@@ -195,9 +195,13 @@ reveal_selection (GtkWidget *widget)
       || !gtk_widget_compute_bounds (row, GTK_WIDGET (self->box), &box))
     return;
   self->reveals_selection = FALSE;
-  gtk_adjustment_clamp_page (gtk_scrolled_window_get_vadjustment (
-                               GTK_SCROLLED_WINDOW (self->scroller)),
-                             box.origin.y, box.origin.y + box.size.height);
+
+  GtkAdjustment *down = gtk_scrolled_window_get_vadjustment (GTK_SCROLLED_WINDOW (self->scroller));
+  double least = box.origin.y + box.size.height - gtk_adjustment_get_page_size (down);
+
+  /* Unlike gtk_adjustment_clamp_page(), this ends the animation that the focus has started, which
+   * aims at where the row was before its layout. */
+  gtk_adjustment_set_value (down, MIN (MAX (gtk_adjustment_get_value (down), least), box.origin.y));
 }
 
 /* Returns the row of @slide from @first on, or -1. A time range may omit steps, and several steps
