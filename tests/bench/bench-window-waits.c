@@ -94,7 +94,7 @@ main (int argc, char *argv[])
   g_autoptr (QuoApplication) application = quo_application_new (FALSE);
 
   g_application_register (G_APPLICATION (application), NULL, NULL);
-  quo_settings_set_string (quo_settings_get_default (), "motion", "reduced");
+  g_settings_set_string (quo_settings_get_default (), "motion", "reduced");
   g_main_context_set_poll_func (NULL, poll_and_time);
   for (int i = 1; i < argc; i++)
     use_file (application, argv[i]);
