@@ -15,7 +15,9 @@
 #define OLD_WIDTH   1.0F /* of an arrow that recedes */
 #define LANE_WIDTH  1.4F
 #define TEXT_MARGIN 5.0  /* px of a band after its text */
-#define PALE_LENGTH 48.0 /* px of a pale line that show where it goes; at most half of it */
+#define STUB_LENGTH 48.0 /* px of an unfinished arrow that show where it goes; at most half of it */
+#define WORD_GAP    3.0  /* px between a lane and a word on it */
+#define LEADER_GAP  6.0F /* px between a leader line and the text of its label, at most */
 #define HIDDEN_END  8.0  /* px of an arrow under the names */
 
 /* It begins the text of a wrong result. */
@@ -160,8 +162,19 @@ stand_out (QuoItem *item)
 }
 
 static void
+make_pale (QuoItem *item)
+{
+  item->style = QUO_STYLE_MESSAGE;
+  item->tint = 0;
+  item->width = 1;
+  item->opacity *= PALE;
+}
+
+static void
 recolour (const Pass *self, const QuoMarkTreatment *how, QuoItem *item)
 {
+  if (how->is_pale)
+    make_pale (item);
   if (how->is_plain)
     make_plain (self, item);
   if (how->age == QUO_MARK_OLD)
@@ -170,25 +183,33 @@ recolour (const Pass *self, const QuoMarkTreatment *how, QuoItem *item)
     stand_out (item);
 }
 
-/* A curve or a loop becomes straight. Returns the least limit of the line. */
-static double
-make_pale (const Pass *self, QuoItem *item)
+/* Returns the point that shows where the line from @from to @to goes. */
+static QuoPoint
+find_stub_end (QuoPoint from, QuoPoint to)
 {
-  QuoPoint *at = quo_scene_points (self->scene, item);
+  double share = fmin (STUB_LENGTH / fmax (hypotf (to.x - from.x, to.y - from.y), 1), 0.5);
 
-  at[1] = at[item->n_points - 1];
+  return (QuoPoint){ (float) (from.x + share * (to.x - from.x)),
+                     (float) (from.y + share * (to.y - from.y)) };
+}
+
+/* An arrow loses its head. Among rows, its last stretch becomes a stub. With a @limit, it becomes
+ * straight. Returns its new limit. */
+static double
+make_unfinished (const Pass *self, QuoItem *item, double limit)
+{
+  QuoPoint *at = quo_scene_points (self->scene, item), *end = at + item->n_points - 1;
+
+  item->head = QUO_HEAD_NONE;
+  item->title = 0;
+  if (!self->reveal->is_sideways)
+    *end = find_stub_end (end[-1], *end);
+  if (limit <= 0)
+    return 0;
+  at[1] = *end;
   item->n_points = 2;
   item->primitive = QUO_PRIMITIVE_LINE;
-  item->style = QUO_STYLE_MESSAGE;
-  item->head = QUO_HEAD_NONE;
-  item->tint = 0;
-  item->title = 0;
-  item->width = 1;
-  item->opacity *= PALE;
-
-  double share = fmin (PALE_LENGTH / fmax (hypotf (at[1].x - at[0].x, at[1].y - at[0].y), 1), 0.5);
-
-  return *along (self, at) + share * (*along (self, at + 1) - *along (self, at));
+  return fmax (limit, find_stub_end (at[0], at[1]).x);
 }
 
 /* Returns where the text or the emblem in the band of the items from @first to @end ends, or 0. */
@@ -256,11 +277,9 @@ treat_mark (const Pass *self, guint first, guint end)
 
       *place = fmaxf (*place, (float) (self->reveal->start - HIDDEN_END));
     }
-  if (how.is_pale)
+  if (how.is_unfinished)
     {
-      double least = make_pale (self, items);
-
-      how.limit = how.limit > 0 ? fmax (how.limit, least) : 0;
+      how.limit = make_unfinished (self, items, how.limit);
       end = first + 1;
     }
   for (guint i = 0; i < end - first; i++)
@@ -285,14 +304,75 @@ treat_mark (const Pass *self, guint first, guint end)
   return end - first;
 }
 
+static gboolean
+leads_to_label (QuoScene *scene, const QuoItem *line)
+{
+  QuoPoint end = quo_scene_points (scene, line)[line->n_points - 1];
+  QuoBox near = { end.x - LEADER_GAP, end.y - LEADER_GAP, 2 * LEADER_GAP, 2 * LEADER_GAP };
+
+  for (guint i = 0; i < scene->items->len; i++)
+    {
+      QuoLandmark landmark = quo_scene_get_landmark (scene, i);
+      QuoBox box = quo_scene_get_bounds (scene, i);
+
+      if ((landmark == QUO_LANDMARK_LABEL || landmark == QUO_LANDMARK_MESSAGE_LABEL)
+          && quo_boxes_overlap (&box, &near))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* A leader line names no event, so it comes and goes with its label. */
+static void
+remove_idle_leaders (QuoScene *scene)
+{
+  for (guint i = scene->items->len; i-- > 0;)
+    if (quo_scene_get_landmark (scene, i) == QUO_LANDMARK_LEADER_LINE
+        && !leads_to_label (scene, quo_scene_item (scene, i)))
+      g_array_remove_index (scene->items, i);
+}
+
+/* Returns the first text that stands on a sideways @lane and ends after @from, or NULL. */
+static const QuoItem *
+find_text_on (const Pass *self, const Remainder *lane, double from)
+{
+  const QuoItem *first = NULL;
+
+  quo_each (QuoItem, item, self->scene->items)
+    {
+      if (item->primitive != QUO_PRIMITIVE_TEXT)
+        continue;
+      quo_scene_measure (self->scene, item);
+      if (fabs ((item->top + item->bottom) / 2 - lane->across) < (item->bottom - item->top) / 4
+          && item->right + WORD_GAP > from && (first == NULL || item->left < first->left))
+        first = item;
+    }
+  return first;
+}
+
+/* The line leaves out the words on it, which it would strike through. */
+static void
+draw_sideways (const Pass *self, const Remainder *lane, const QuoPen *pen, QuoScene *scene)
+{
+  for (double from = lane->from; from < lane->to;)
+    {
+      const QuoItem *text = find_text_on (self, lane, from);
+      double to = text != NULL ? fmin (text->left - WORD_GAP, lane->to) : lane->to;
+
+      if (from < to)
+        quo_scene_add_line (scene, pen, from, lane->across, to, lane->across);
+      from = text != NULL ? text->right + WORD_GAP : lane->to;
+    }
+}
+
 static void
 draw_remainders (const Pass *self, QuoScene *scene)
 {
   const QuoPen *pen = QUO_PEN (.style = QUO_STYLE_LIFELINE, .width = LANE_WIDTH, .opacity = PALE);
 
   quo_each (const Remainder, lane, self->remainders)
-    if (lane->from < lane->to && self->reveal->is_sideways)
-      quo_scene_add_line (scene, pen, lane->from, lane->across, lane->to, lane->across);
+    if (self->reveal->is_sideways)
+      draw_sideways (self, lane, pen, scene);
     else if (lane->from < lane->to)
       quo_scene_add_line (scene, pen, lane->across, lane->from, lane->across, lane->to);
 }
@@ -320,6 +400,7 @@ quo_scene_reveal (QuoScene *finished, const QuoSceneReveal *reveal)
       n_kept += n;
     }
   g_array_set_size (copy->items, n_kept);
+  remove_idle_leaders (copy);
   draw_remainders (&pass, scene);
   quo_scene_append (scene, copy, 0, 0);
   return scene;

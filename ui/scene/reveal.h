@@ -31,8 +31,9 @@ typedef struct
   gboolean is_hidden;
   gboolean is_plain; /* it has no colour that tells a value or a verdict */
   QuoMarkAge age;
-  gboolean is_pale; /* of an arrow, only a pale line remains */
-  double limit;     /* it ends here, or else after its text; 0: nowhere */
+  gboolean is_pale;       /* an unfinished arrow that no step has told of */
+  gboolean is_unfinished; /* of an arrow, only the line remains */
+  double limit;           /* it ends here, or else after its text; 0: nowhere */
 } QuoMarkTreatment;
 
 typedef struct

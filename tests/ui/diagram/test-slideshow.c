@@ -151,8 +151,7 @@ arrives (QuoTrace *trace, guint32 event)
          && quo_trace_kind (trace, quo_trace_peer (trace, event)) == QUO_EVENT_DELIVER;
 }
 
-/* Whether a slide up to @nth tells of the message @send, or of the step that sends it. That slide
- * draws the message whole, but a lost one only if none of the step arrives. */
+/* Whether a slide up to @nth tells of the message @send, or of the step that sends it. */
 static gboolean
 is_announced (const Case *self, guint32 send, guint nth)
 {
@@ -161,24 +160,26 @@ is_announced (const Case *self, guint32 send, guint nth)
   if (quo_trace_kind (self->trace, send) != QUO_EVENT_SEND)
     return FALSE;
 
-  gboolean has_arrival = FALSE;
-
-  for (guint32 i = quo_sim_step_first (sim, send); i <= quo_sim_step_last (sim, send); i++)
-    has_arrival |= arrives (self->trace, i);
-
-  gboolean shows_step = arrives (self->trace, send) || !has_arrival;
-
   quo_each_pointer (const QuoRunMoment, moment, quo_run_narrate (self->run, NULL)->moments)
     quo_each (const guint32, event, moment->events)
       {
-        gboolean is_named
-          = *event == send
-            || (shows_step && quo_sim_step_first (sim, *event) == quo_sim_step_first (sim, send));
+        gboolean is_named = quo_sim_step_first (sim, *event) == quo_sim_step_first (sim, send);
 
         if (is_named && find_telling (self, moment->text, 0) <= nth)
           return quo_trace_time (self->trace, send) <= find_next_step (self, nth);
       }
   return FALSE;
+}
+
+/* An announced message is drawn whole if it arrives. Of a lost one, only Figure's label may be early,
+ * because it leaves the loss to the cross. */
+static gboolean
+may_be_early (const Case *self, const PictureMark *mark, guint nth)
+{
+  gboolean is_name
+    = mark->kind == QUO_LANDMARK_MESSAGE_LABEL && g_str_equal (self->subject->view, "figure");
+
+  return (arrives (self->trace, mark->event) || is_name) && is_announced (self, mark->event, nth);
 }
 
 /* Returns the first slide that states the finding. */
@@ -213,7 +214,7 @@ check_nothing_is_early (const Case *self)
                  "slide %u marks the finding: “%s”", i + 1, mark->text);
           CHECK (self,
                  mark->event == QUO_NO_EVENT || find_due_time (self, mark) < next
-                   || is_announced (self, mark->event, i),
+                   || may_be_early (self, mark, i),
                  "slide %u shows “%s” of event %u before its step", i + 1, mark->text, mark->event);
         }
     }
@@ -330,11 +331,21 @@ check_places (const Case *self, GPtrArray *last_slides)
   g_ptr_array_add (last_slides, self->slides->pdata[self->slides->len - 1]);
 }
 
+/* A moment about harm that lasts has no slide, since the headline states it. */
+static guint32
+find_last_told (const Case *self)
+{
+  guint32 last = 0;
+
+  quo_each_pointer (const QuoRunMoment, moment, quo_run_narrate (self->run, NULL)->moments)
+    last = moment->is_ending ? last : moment->event;
+  return last;
+}
+
 static void
 check_messages (const Case *self, GPtrArray *last_slides)
 {
-  GPtrArray *moments = quo_run_narrate (self->run, NULL)->moments;
-  const QuoRunMoment *last = moments->pdata[moments->len - 1];
+  guint32 last = find_last_told (self);
   g_autoptr (GHashTable) shown = g_hash_table_new (NULL, NULL);
   g_autoptr (QuoScene) picture = deck_draw_still (self->run, self->subject->view);
   g_autoptr (GArray) still = picture_list (picture, QUO_LANDMARK_MESSAGE);
@@ -350,7 +361,7 @@ check_messages (const Case *self, GPtrArray *last_slides)
   /* A deck of several pages has none for what follows its last moment. */
   quo_each (const PictureMark, mark, still)
     CHECK (self,
-           (last_slides->len > 1 && quo_trace_peer (self->trace, mark->event) > last->event)
+           (last_slides->len > 1 && quo_trace_peer (self->trace, mark->event) > last)
              || g_hash_table_contains (shown, GUINT_TO_POINTER (mark->event)),
            "the last slides lack “%s” of event %u", mark->title, mark->event);
 }
@@ -464,6 +475,57 @@ measure_text (const Case *self)
   return least;
 }
 
+/* The word “crashed” stands on its lane, and has no plate. */
+static void
+check_crashes_are_legible (const Case *self, QuoScene *slide)
+{
+  for (guint i = 0; self->is_sideways && i < quo_scene_get_n_items (slide); i++)
+    {
+      QuoBox word = quo_scene_get_bounds (slide, i);
+
+      if (!g_str_equal (quo_scene_get_text (slide, i), "crashed"))
+        continue;
+      picture_count ("crashes", 1);
+      for (guint k = 0; k < quo_scene_get_n_items (slide); k++)
+        {
+          QuoBox line = quo_scene_get_bounds (slide, k);
+
+          CHECK (self,
+                 quo_scene_get_style (slide, k) != QUO_STYLE_LIFELINE
+                   || !quo_boxes_overlap (&line, &word),
+                 "in “%s”, a lane of %.1f px from %.1f strikes through “crashed” at %.1f",
+                 quo_scene_get_title (slide), line.width, line.x, word.x);
+        }
+    }
+}
+
+static gboolean
+has_text_at (QuoScene *slide, QuoBox place)
+{
+  for (guint i = 0; i < quo_scene_get_n_items (slide); i++)
+    {
+      QuoBox box = quo_scene_get_bounds (slide, i);
+
+      if (*quo_scene_get_text (slide, i) != '\0' && quo_boxes_overlap (&box, &place))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* A plate in the colour of the page interrupts arrows, and so needs its text. */
+static void
+check_plates (const Case *self, QuoScene *slide)
+{
+  for (guint i = 0; i < quo_scene_get_n_items (slide); i++)
+    {
+      if (quo_scene_get_landmark (slide, i) != QUO_LANDMARK_PLATE)
+        continue;
+      picture_count ("plates", 1);
+      CHECK (self, has_text_at (slide, quo_scene_get_bounds (slide, i)), "“%s” has an empty plate",
+             quo_scene_get_title (slide));
+    }
+}
+
 static void
 check_lane_slides (const Case *self)
 {
@@ -475,6 +537,11 @@ check_lane_slides (const Case *self)
   check_messages (self, last_slides);
   quo_each_pointer (QuoScene, slide, last_slides)
     check_lanes (self, slide);
+  quo_each_pointer (QuoScene, slide, self->slides)
+    {
+      check_crashes_are_legible (self, slide);
+      check_plates (self, slide);
+    }
 }
 
 static void
@@ -545,6 +612,18 @@ test_generated (gconstpointer data)
   "'20ms','do':'write','client':'ann','key':'balance','value':100},{'at':'100ms','do':'isolate'," \
   "'node':'C'},{'at':'120ms','do':'write','client':'ann','key':'balance','value':40}]}"
 
+/* Each receiver crashes while a message is on its way. */
+#define CLOCKS_CRASH                                                                               \
+  "{'quorate':1,'protocol':'vector-clocks','until':'200ms','nodes':['A','B'],'script':[{'at':"     \
+  "'20ms','do':'send','node':'A','to':'B','latency':'60ms'},{'at':'50ms','do':'crash','node':'B'}" \
+  "]}"
+#define COMMIT_CRASH                                                                               \
+  "{'quorate':1,'protocol':'two-phase-commit','until':'200ms','nodes':['C','P'],'network':{"       \
+  "'latency':'20ms','client-latency':'5ms'},'options':{'vote-timeout':'80ms'},'clients':[{'id':"   \
+  "'ann','at':'C'}],'script':[{'at':'20ms','do':'write','client':'ann','key':'x','value':1},{'at'" \
+  ":"                                                                                              \
+  "'35ms','do':'crash','node':'P'}]}"
+
 static void
 check_written (const Subject *subject, const char *text)
 {
@@ -565,6 +644,49 @@ static void
 test_partition (void)
 {
   check_written (&(Subject){ "partition", NULL, "space-time", TRUE }, PARTITION ("quorum-store"));
+}
+
+static void
+test_loss (void)
+{
+  check_written (&(Subject){ "clocks", NULL, "space-time", TRUE }, CLOCKS_CRASH);
+  check_written (&(Subject){ "commit", NULL, "figure", TRUE }, COMMIT_CRASH);
+  check_written (&(Subject){ "commit", NULL, "sequence", TRUE }, COMMIT_CRASH);
+}
+
+/* The label of the broadcast stands on its slow arrow. */
+static void
+test_slow_label (void)
+{
+  check_written (
+    &(Subject){ "quorums", NULL, "figure", TRUE },
+    "{'quorate':1,'protocol':'quorum-store','until':'300ms','nodes':['A','B','C'],'options':{"
+    "'replicas':3,'read-quorum':1,'write-quorum':2,'read-repair':'off'},'network':{'latency':"
+    "'20ms','client-latency':'5ms','links':[{'from':'A','to':'C','one-way':true,'extra':'110ms'}]},"
+    "'clients':[{'id':'alice','at':'A'},{'id':'bob','at':'C'}],'script':[{'at':'20ms','do':'write',"
+    "'client':'alice','key':'x','value':1},{'at':'70ms','do':'read','client':'bob','key':'x'},"
+    "{'at':'200ms','do':'read','client':'bob','key':'x'}]}");
+}
+
+/* Between two vectors, the word “concurrent” has no room, and needs a leader line. */
+static void
+test_leader_line (void)
+{
+  g_autoptr (QuoRun) run = fixture_run (
+    "{'quorate':1,'protocol':'vector-clocks','until':'260ms','nodes':['web','cart','stock','pay',"
+    "'mail'],'network':{'latency':'20ms'},'script':[{'at':'10ms','do':'send','node':'web','to':"
+    "'cart'},{'at':'40ms','do':'send','node':'cart','to':'stock'},{'at':'50ms','do':'send','node':"
+    "'cart','to':'pay','latency':'40ms'},{'at':'110ms','do':'send','node':'pay','to':'mail'},"
+    "{'at':'120ms','do':'send','node':'stock','to':'web','latency':'50ms'}]}");
+  g_autoptr (GPtrArray) slides = deck_draw (run, "space-time", 0, NULL);
+  gboolean is_told = FALSE;
+
+  quo_each_pointer (QuoScene, slide, slides)
+    {
+      is_told |= tells (quo_scene_get_title (slide), "are concurrent");
+      g_assert_cmpuint (quo_scene_count_landmarks (slide, QUO_LANDMARK_LEADER_LINE), ==, is_told);
+    }
+  g_assert_true (is_told);
 }
 
 static void
@@ -599,6 +721,10 @@ main (int argc, char **argv)
     }
   g_test_add_func ("/ui/diagram/slideshow/written/no-piece-precedes-its-arrow", test_crossed_bands);
   g_test_add_func ("/ui/diagram/slideshow/written/a-partition-waits-for-its-step", test_partition);
+  g_test_add_func ("/ui/diagram/slideshow/written/a-loss-waits-for-its-crash", test_loss);
+  g_test_add_func ("/ui/diagram/slideshow/written/a-plate-waits-for-its-label", test_slow_label);
+  g_test_add_func ("/ui/diagram/slideshow/written/a-leader-line-waits-for-its-label",
+                   test_leader_line);
   g_test_add_func ("/ui/diagram/slideshow/written/cards-keep-their-size", test_growing_logs);
   return picture_run_tests ();
 }

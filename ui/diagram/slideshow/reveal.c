@@ -25,7 +25,7 @@ typedef struct
   double wall_edge; /* the line of a partition reaches its label */
   gboolean shows_findings;
   const QuoShowCue *cue;
-  GHashTable *announced; /* maps each send that is drawn whole to the first step that tells of it */
+  GHashTable *announced; /* maps each send that a step has told of to the first such step */
 } Moment;
 
 static guint32
@@ -40,6 +40,14 @@ is_announced (const Moment *self, guint32 event)
   return g_hash_table_contains (self->announced, GUINT_TO_POINTER (event));
 }
 
+static gboolean
+is_lost (const Moment *self, guint32 send)
+{
+  guint32 end = quo_trace_peer (self->trace, send);
+
+  return end != QUO_NO_EVENT && quo_trace_kind (self->trace, end) == QUO_EVENT_LOSE;
+}
+
 /* At the end of the time range, what has not ended is shown as the still picture has it. */
 static gboolean
 has_ended (const Moment *self, guint32 event)
@@ -48,6 +56,12 @@ has_ended (const Moment *self, guint32 event)
 
   return (kind != QUO_EVENT_SEND && kind != QUO_EVENT_INVOKE) || isinf (self->edge)
          || quo_trace_peer (self->trace, event) < self->n_past;
+}
+
+static gboolean
+is_due (const Moment *self, guint32 send)
+{
+  return has_ended (self, send) || is_announced (self, send);
 }
 
 static gboolean
@@ -69,17 +83,30 @@ is_of_message (const QuoSceneMark *mark)
          || mark->style == QUO_STYLE_MESSAGE || mark->group_style == QUO_STYLE_MESSAGE;
 }
 
+/* A loss is the news of a later slide than that of the send. Only the labels of Figure never tell it. */
+static QuoMarkTreatment
+withhold_loss (const Moment *self, const QuoSceneMark *mark)
+{
+  gboolean is_name = mark->landmark == QUO_LANDMARK_MESSAGE_LABEL && self->part->row != NULL;
+
+  if (mark->landmark != QUO_LANDMARK_MESSAGE && !is_name)
+    return HIDDEN;
+  return (QuoMarkTreatment){ .is_unfinished = !is_name, .is_plain = has_verdict_colour (mark) };
+}
+
 /* A duplicate has the id of its original, so only its place tells when it ends. */
 static QuoMarkTreatment
 treat_message (const Moment *self, const QuoSceneMark *mark, guint32 event)
 {
   gboolean is_late = mark->landmark == QUO_LANDMARK_DUPLICATE && mark->end > self->edge;
 
-  if ((has_ended (self, event) || is_announced (self, event)) && !is_late)
-    return (QuoMarkTreatment){ .is_plain = !self->shows_findings && has_verdict_colour (mark) };
+  if (is_due (self, event) && !is_late)
+    return !has_ended (self, event) && is_lost (self, event)
+             ? withhold_loss (self, mark)
+             : (QuoMarkTreatment){ .is_plain = !self->shows_findings && has_verdict_colour (mark) };
   if (!is_arrow (mark) || self->part->knots == NULL)
     return HIDDEN;
-  return (QuoMarkTreatment){ .is_pale = TRUE, .limit = self->edge };
+  return (QuoMarkTreatment){ .is_unfinished = TRUE, .is_pale = TRUE, .limit = self->edge };
 }
 
 /* Figure has already replaced the bar of an operation in progress. */
@@ -214,9 +241,10 @@ is_label_due (const Moment *self, const QuoFigureRow *row, const QuoFigureLabel 
     return FALSE;
   if (isinf (self->edge))
     return TRUE;
+  /* The label of several arrows has the id of the one on which it stands. */
   if (label->anchor == QUO_ANCHOR_ARROWS)
-    return QUO_FIGURE_ARROW (row, label->arrow)->flight.end < self->n_past
-           || is_announced (self, QUO_FIGURE_ARROW (row, label->arrow)->flight.send);
+    return is_due (self, QUO_FIGURE_ARROW (row, label->arrow)->flight.send)
+           && (event == QUO_NO_EVENT || is_due (self, event));
   if (event != QUO_NO_EVENT && !has_ended (self, event))
     return FALSE;
   return quo_figure_is_past (row,
@@ -299,7 +327,7 @@ add_omissions (const QuoShowPart *self, QuoScene *scene)
         quo_scene_add_omission (scene, _ ("some labels do not fit"));
 }
 
-/* Returns the messages that are drawn whole at @cue, each with the first step that tells of it. */
+/* Returns the messages that have been told of by @cue, each with the first step that tells of it. */
 static GHashTable *
 list_announced (const QuoShowSource *source, const QuoShowCue *cue)
 {

@@ -70,8 +70,7 @@ find_end (const QuoBeatState *beat, QuoTime time)
   return end;
 }
 
-/* Adds the message that @event is, or else those that its step sends. Their loss is the news of a later
- * slide, so lost ones are added only if no other shows what the step did. */
+/* Adds the message that @event is, or else those that its step sends, if they end within the run. */
 static void
 add_messages (GArray *messages, QuoRun *run, guint32 event)
 {
@@ -79,18 +78,10 @@ add_messages (GArray *messages, QuoRun *run, guint32 event)
   gboolean is_message = quo_trace_kind (trace, event) == QUO_EVENT_SEND;
   guint32 first = is_message ? event : quo_sim_step_first (quo_run_sim (run), event);
   guint32 last = is_message ? event : quo_sim_step_last (quo_run_sim (run), event);
-  g_autoptr (GArray) lost = g_array_new (FALSE, FALSE, sizeof (guint32));
-  guint n_before = messages->len;
 
   for (guint32 i = first; i <= last; i++)
-    {
-      guint32 end = quo_trace_peer (trace, i);
-
-      if (quo_trace_kind (trace, i) == QUO_EVENT_SEND && end != QUO_NO_EVENT)
-        g_array_append_val (quo_trace_kind (trace, end) == QUO_EVENT_DELIVER ? messages : lost, i);
-    }
-  if (messages->len == n_before)
-    g_array_append_vals (messages, lost->data, lost->len);
+    if (quo_trace_kind (trace, i) == QUO_EVENT_SEND && quo_trace_peer (trace, i) != QUO_NO_EVENT)
+      g_array_append_val (messages, i);
 }
 
 /* A broadcast is drawn whole, even if only one of its messages was needed. */
