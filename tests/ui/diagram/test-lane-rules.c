@@ -175,6 +175,30 @@ check_arrows (const Trial *self, QuoScene *scene, const char *where)
     }
 }
 
+/* The dotted line between two concurrent events is a polyline if it bends. */
+static void
+check_pair (const Trial *self, QuoScene *scene, const char *where)
+{
+  g_autoptr (GArray) discs = list_discs (scene);
+
+  quo_each (const QuoItem, item, scene->items)
+    {
+      if (item->style != QUO_STYLE_TEXT_STRONG || item->dash != QUO_DASH_DOTTED)
+        continue;
+      picture_count ("pairs", 1);
+      for (guint i = 0; i + 1 < item->n_points; i++)
+        {
+          QuoItem piece = *item;
+
+          piece.first_point += i;
+          piece.n_points = 2;
+          quo_each (const Disc, disc, discs)
+            CHECK (self, disc->radii.y <= 10 || !enters (scene, &piece, disc),
+                   "in %s, the dotted line enters the disc of event %u", where, disc->event);
+        }
+    }
+}
+
 /* A vector on an arrow is in the group of its message. */
 static void
 check_pills (const Trial *self, QuoScene *scene)
@@ -207,6 +231,7 @@ check_space_time (const Trial *self, QuoScene *still)
 
   check_vectors (self, still, "the picture");
   check_arrows (self, still, "the picture");
+  check_pair (self, still, "the picture");
   check_pills (self, still);
   check_vectors (self, pane, "the pane");
   check_arrows (self, pane, "the pane");
@@ -214,6 +239,7 @@ check_space_time (const Trial *self, QuoScene *still)
     {
       check_vectors (self, slide, quo_scene_get_title (slide));
       check_arrows (self, slide, quo_scene_get_title (slide));
+      check_pair (self, slide, quo_scene_get_title (slide));
     }
 }
 
@@ -514,6 +540,22 @@ test_generated (gconstpointer data)
   g_assert_cmpuint (n_distorted, <=, MAX ((last - first + 1) / 5, 1));
 }
 
+/* On the slides, Ben's receipt stands between the two concurrent events. */
+static void
+test_pair (void)
+{
+  g_autofree char *json = g_strdup (
+    "{'quorate':1,'protocol':'vector-clocks','until':'260ms','nodes':['Ann','Ben','Cy'],"
+    "'network':{'latency':'20ms'},'script':["
+    "{'at':'10ms','do':'send','node':'Ann','to':'Cy','latency':'150ms','name':'slow'},"
+    "{'at':'30ms','do':'send','node':'Ann','to':'Ben','name':'fast'},"
+    "{'at':'40ms','do':'local','node':'Cy'},"
+    "{'at':'80ms','do':'send','node':'Ben','to':'Cy','name':'relay'},"
+    "{'at':'190ms','do':'send','node':'Cy','to':'Ann','name':'reply'}]}");
+
+  check_run ("space-time", g_strdelimit (json, "'", '"'));
+}
+
 int
 main (int argc, char **argv)
 {
@@ -531,5 +573,6 @@ main (int argc, char **argv)
 
       g_test_add_data_func (path, &views[i], test_generated);
     }
+  g_test_add_func ("/ui/diagram/lane-rules/space-time/a-dotted-line-avoids-events", test_pair);
   return picture_run_tests ();
 }

@@ -66,17 +66,16 @@ measure_contact (const QuoSpaceFrame *frame, const QuoArrow *arrow)
   return contact;
 }
 
-/* Gives the arrow the least bend that clears all events, or else the one that touches least. */
+/* Gives the arrow the least bend up to @most px that clears all events, or else the one that touches
+ * least. */
 void
-quo_space_route_arrow (const QuoSpaceFrame *frame, QuoArrow *arrow)
+quo_space_bend_arrow (const QuoSpaceFrame *frame, QuoArrow *arrow, double most)
 {
   double height = fabsf (arrow->goal.y - arrow->mark.from.y);
 
   if (height < 1 || height > LANES_MAX * frame->spacing || frame->spacing < 4 * QUO_SPACE_DOT)
     return;
 
-  /* A stronger bend would make the arrow run back in time. */
-  double most = MAX ((arrow->goal.x - arrow->mark.from.x) / 4, 2 * BEND_STEP + 1);
   double least = measure_contact (frame, arrow), start = arrow->mark.bend;
   QuoArrow other = *arrow;
 
@@ -97,6 +96,14 @@ quo_space_route_arrow (const QuoSpaceFrame *frame, QuoArrow *arrow)
           arrow->mark.bend = other.mark.bend;
         }
     }
+}
+
+/* Bends a message around the events in its way, but not so far that it would run back in time. */
+void
+quo_space_route_arrow (const QuoSpaceFrame *frame, QuoArrow *arrow)
+{
+  quo_space_bend_arrow (frame, arrow,
+                        MAX ((arrow->goal.x - arrow->mark.from.x) / 4, 2 * BEND_STEP + 1));
 }
 
 /* Whether a straight arrow would pass through the disc of an event between its ends. With much @air,

@@ -15,7 +15,9 @@
 
 #define SEARCHED_MAX 1000 /* events */
 #define RING_GAP     4.0
-#define N_PLACES     9 /* for the label, along the line */
+#define BEND_MAX     120.0 /* px */
+#define N_PIECES     48    /* of a bent line */
+#define N_PLACES     9     /* for the label, along the line */
 
 /* Returns the events by their names, such as "a2". */
 static GHashTable *
@@ -103,7 +105,7 @@ quo_space_shows_pair (QuoSpaceTime *self, const QuoView *view)
 }
 
 static void
-label_pair (QuoSpaceFrame *frame, QuoPoint from, QuoPoint to)
+label_pair (QuoSpaceFrame *frame, const QuoArrow *course)
 {
   QuoSpaceTime *self = frame->self;
   QuoLabels *labels = self->labels;
@@ -122,13 +124,14 @@ label_pair (QuoSpaceFrame *frame, QuoPoint from, QuoPoint to)
     {
       guint place = i % N_PLACES, n_steps = (place + 1) / 2;
       double share = 0.5 + (place % 2 == 0 ? 0.09 : -0.09) * n_steps;
+      QuoPoint at = quo_track_arrow_point (&frame->track, course, share);
 
-      spots[i] = (QuoLabelSpot){ (float) (from.x + share * (to.x - from.x) - lefts[i / N_PLACES]),
-                                 (float) (from.y + share * (to.y - from.y) - height / 2) };
+      spots[i]
+        = (QuoLabelSpot){ (float) (at.x - lefts[i / N_PLACES]), (float) (at.y - height / 2) };
     }
   quo_labels_add (labels, QUO_PRIORITY_VIOLATION, &label, spots, G_N_ELEMENTS (spots), 0);
   quo_labeler_insist (frame->self->labeler);
-  quo_labels_tie (labels, quo_glyph_point ((from.x + to.x) / 2, (from.y + to.y) / 2));
+  quo_labels_tie (labels, quo_track_arrow_point (&frame->track, course, 0.5));
 }
 
 static QuoPoint
@@ -140,7 +143,24 @@ find_ring_radii (const QuoSpaceFrame *frame, guint32 event)
   return quo_glyph_point (inner.x + RING_GAP, inner.y + RING_GAP);
 }
 
-/* Rings both events, and joins them with a dotted line, which has no direction. */
+/* Draws @course from the share @from of its length to the share @to. */
+static void
+draw_line (QuoSpaceFrame *frame, const QuoArrow *course, double from, double to)
+{
+  QuoPen pen = { .style = QUO_STYLE_TEXT_STRONG, .dash = QUO_DASH_DOTTED, .width = 1.6F };
+  guint n = course->mark.bend != 0 ? N_PIECES : 1;
+  QuoPoint points[N_PIECES + 1];
+
+  for (guint i = 0; i <= n; i++)
+    points[i] = quo_track_arrow_point (&frame->track, course, from + (to - from) * i / n);
+  if (n > 1)
+    quo_scene_add_polyline (frame->scene, &pen, points, n + 1);
+  else
+    quo_scene_add_line (frame->scene, &pen, points[0].x, points[0].y, points[1].x, points[1].y);
+}
+
+/* Rings both events, and joins them with a dotted line, which has no direction. It bends around other
+ * events, which would otherwise seem to be its ends. */
 void
 quo_space_draw_pair (QuoSpaceFrame *frame)
 {
@@ -175,9 +195,9 @@ quo_space_draw_pair (QuoSpaceFrame *frame)
   double dx = ends[1].x - ends[0].x, dy = ends[1].y - ends[0].y;
   double from = 1 / fmax (hypot (dx / radii[0].x, dy / radii[0].y), 2);
   double to = 1 / fmax (hypot (dx / radii[1].x, dy / radii[1].y), 2);
+  QuoArrow course = { .mark = { .from = ends[0], .to = ends[1] }, .goal = ends[1] };
 
-  pen = (QuoPen){ .style = pen.style, .dash = QUO_DASH_DOTTED, .width = 1.6F };
-  quo_scene_add_line (frame->scene, &pen, ends[0].x + from * dx, ends[0].y + from * dy,
-                      ends[1].x - to * dx, ends[1].y - to * dy);
-  label_pair (frame, ends[0], ends[1]);
+  quo_space_bend_arrow (frame, &course, BEND_MAX);
+  draw_line (frame, &course, from, 1 - to);
+  label_pair (frame, &course);
 }

@@ -282,6 +282,7 @@ typedef struct
 
 /* arrows.c */
 gboolean quo_space_is_in_the_way (const QuoSpaceCrossing *crossing, double air);
+void quo_space_bend_arrow (const QuoSpaceFrame *frame, QuoArrow *arrow, double most);
 void quo_space_route_arrow (const QuoSpaceFrame *frame, QuoArrow *arrow);
 gboolean quo_space_covers_arrow (const QuoSpaceFrame *frame, QuoBox box, const QuoArrow *own);
 
