@@ -156,6 +156,7 @@ typedef struct
 {
   gint64 value; /* 0: nothing */
   gint64 before;
+  gint64 lost; /* what it has lost, if it holds nothing. The next two are then about that */
   guint informer;
   QuoTime since;
 } Truth;
@@ -190,15 +191,21 @@ read_truth (QuoRun *run, QuoTime time, Truth *ret_nodes)
       if (node >= quo_trace_n_nodes (trace) || read_value (replay, node) == ret_nodes[node].value)
         continue;
 
-      Truth now = { read_value (replay, node), stored[node], NOBODY, quo_trace_time (trace, i) };
+      Truth now = { read_value (replay, node), stored[node], 0, NOBODY, quo_trace_time (trace, i) };
 
+      if (now.value == 0)
+        {
+          ret_nodes[node].lost = ret_nodes[node].value;
+          ret_nodes[node].value = 0;
+          continue;
+        }
       quo_trace_read (trace, quo_trace_step (trace, i), &event);
       if (event.kind == QUO_EVENT_DELIVER)
         {
           quo_trace_read (trace, event.cause, &cause);
           now.informer = cause.node;
         }
-      stored[node] = now.value != 0 ? now.value : stored[node];
+      stored[node] = now.value;
       ret_nodes[node] = now;
     }
 }
@@ -209,6 +216,7 @@ typedef struct
   double radius;
   const QuoItem *fill;
   const QuoItem *dot; /* of the value that it held before, or NULL */
+  const QuoItem *rim; /* of the value that it has lost, or NULL */
   gboolean has_ring;
 } Disc;
 
@@ -229,6 +237,8 @@ read_discs (QuoScene *scene, Disc *ret_discs)
 
       if (disc->fill == NULL)
         *disc = (Disc){ points[0], points[1].x, item };
+      else if (item->paint == QUO_PAINT_STROKE && item->style != QUO_STYLE_TEXT)
+        disc->rim = item;
       else if (item->style == QUO_STYLE_VALUE)
         disc->dot = item;
       else if (item->style == QUO_STYLE_TEXT)
@@ -301,15 +311,20 @@ check_colours (QuoScene *scene, QuoRun *run, const Truth *truth, const Disc *dis
     {
       const Disc *disc = &discs[node];
       gint64 value = truth[node].value, before = truth[node].before;
+      gint64 latest = value != 0 ? value : truth[node].lost;
+      const QuoItem *colour = value != 0 ? disc->fill : disc->rim;
 
       g_assert_nonnull (disc->fill);
       g_assert_cmpint (disc->fill->style == QUO_STYLE_ROUND || disc->fill->style == QUO_STYLE_VALUE,
                        ==, value != 0);
-      g_assert_cmpint (disc->has_ring, ==, value != 0 && truth[node].informer == NOBODY);
-      if (value != 0 && has_rivals)
-        assert_value_colour (scene, trace, disc->fill, value);
-      else if (value != 0)
-        assert_round_colour (scene, run, disc->fill, truth[node].since);
+      g_assert_cmpint (disc->rim != NULL, ==, truth[node].lost != 0);
+      g_assert_true (disc->rim == NULL || fixture_says (scene, "reached, then lost"));
+      picture_count ("lost updates", disc->rim != NULL ? 1 : 0);
+      g_assert_cmpint (disc->has_ring, ==, latest != 0 && truth[node].informer == NOBODY);
+      if (latest != 0 && has_rivals)
+        assert_value_colour (scene, trace, colour, latest);
+      else if (latest != 0)
+        assert_round_colour (scene, run, colour, truth[node].since);
       if (value != 0 && before != 0 && before != value)
         assert_value_colour (scene, trace, disc->dot, before);
       else
@@ -341,6 +356,12 @@ list_arrows (QuoScene *scene)
   return marks;
 }
 
+static gboolean
+is_reached (const Truth *truth)
+{
+  return truth->value != 0 || truth->lost != 0;
+}
+
 /* With @are_all, only discs that nearly touch may lack their arrow. */
 static void
 check_arrows (QuoScene *scene, guint n, const Truth *truth, const Disc *discs, gboolean are_all)
@@ -354,7 +375,7 @@ check_arrows (QuoScene *scene, guint n, const Truth *truth, const Disc *discs, g
       guint node = (guint) g_ascii_strtoull (words[2] + 1, NULL, 10) - 1;
       guint informer = truth[node].informer;
 
-      g_assert_cmpint (truth[node].value, !=, 0);
+      g_assert_true (is_reached (&truth[node]));
       g_assert_cmpuint (informer, ==, g_ascii_strtoull (words[0] + 1, NULL, 10) - 1);
       g_assert_cmpfloat (distance (arrow->tail, discs[informer].at), <, discs[node].radius + 7);
       g_assert_cmpfloat (distance (arrow->head, discs[node].at), <, discs[node].radius + 7);
@@ -363,7 +384,7 @@ check_arrows (QuoScene *scene, guint n, const Truth *truth, const Disc *discs, g
       g_assert_cmpuint (counts[node]++, ==, 0);
     }
   for (guint node = 0; are_all && node < n; node++)
-    if (truth[node].value != 0 && truth[node].informer != NOBODY && counts[node] == 0)
+    if (is_reached (&truth[node]) && truth[node].informer != NOBODY && counts[node] == 0)
       g_assert_cmpfloat (distance (discs[node].at, discs[truth[node].informer].at), <,
                          2 * discs[node].radius + 6);
 }
@@ -394,10 +415,9 @@ make_view (QuoMedium medium, QuoTime time)
 
 /* One diagram draws all frames, backwards and forwards in time. */
 static void
-agrees_with_replay (gconstpointer seed)
+check_frames (QuoRun *run)
 {
   static const guint times_ms[] = { 1500, 330, 700, 10 };
-  g_autoptr (QuoRun) run = generate (GPOINTER_TO_UINT (seed));
   g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
   guint n = quo_trace_n_nodes (quo_run_trace (run));
 
@@ -416,6 +436,29 @@ agrees_with_replay (gconstpointer seed)
       check_arrows (scene, n, truth, discs, !fixture_says (scene, "Only the latest round"));
       check_distances (n, discs);
     }
+}
+
+static void
+agrees_with_replay (gconstpointer seed)
+{
+  g_autoptr (QuoRun) run = generate (GPOINTER_TO_UINT (seed));
+
+  check_frames (run);
+}
+
+/* n2 has the update from round 1 on. It is down at 700 ms, and up without the update at the end. */
+static void
+a_lost_update_leaves_a_rim (void)
+{
+  g_autoptr (QuoRun) run = fixture_run (
+    "{'quorate': 1, 'protocol': 'gossip', 'until': '1500ms', 'nodes': 3, 'options': {'interval':"
+    " '100ms', 'cycle': 'synchronous', 'stop': 'never'}, 'network': {'latency': '20ms', 'topology':"
+    " {'links': [['n1', 'n2'], ['n2', 'n3']]}}, 'script': ["
+    "{'at': '20ms', 'do': 'update', 'node': 'n1', 'key': 'news', 'value': 'v0'},"
+    "{'at': '450ms', 'do': 'crash', 'node': 'n2'}, {'at': '460ms', 'do': 'crash', 'node': 'n1'},"
+    "{'at': '1490ms', 'do': 'restart', 'node': 'n2'}]}");
+
+  check_frames (run);
 }
 
 static void
@@ -745,5 +788,6 @@ main (int argc, char **argv)
   g_test_add_func ("/rumor-graph/the-default-figure-shows-a-topology",
                    the_default_figure_shows_a_topology);
   g_test_add_func ("/rumor-graph/nodes-grow-with-the-window", nodes_grow_with_the_window);
+  g_test_add_func ("/rumor-graph/a-lost-update-leaves-a-rim", a_lost_update_leaves_a_rim);
   return picture_run_tests ();
 }

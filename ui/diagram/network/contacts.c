@@ -63,16 +63,16 @@ find_round_start (const QuoHoldings *holdings)
   return first;
 }
 
-/* The chain ends at an origin, or at a node that has lost or replaced what it passed on. */
+/* The chain ends at an origin, or at a node whose value has arrived after the one that it passed on. */
 static void
 draw_chain (QuoNetworkFrame *frame, guint node, gboolean is_above)
 {
   const QuoHoldings *holdings = frame->self->rumor->holdings;
   guint32 before = QUO_NO_EVENT;
 
-  for (const QuoHolding *holding = quo_holdings_get (holdings, node);
+  for (const QuoHolding *holding = quo_holdings_latest (holdings, node);
        holding != NULL && holding->send != QUO_NO_EVENT && holding->event <= before;
-       holding = quo_holdings_get (holdings, holding->informer))
+       holding = quo_holdings_latest (holdings, holding->informer))
     {
       draw_arrow (frame, holding, (QuoPen){ .style = QUO_STYLE_TEXT, .width = 2.8F }, is_above);
       before = holding->send;
@@ -99,7 +99,7 @@ quo_rumor_draw_arrows (QuoNetworkFrame *frame, gboolean are_above)
     quo_scene_set_layer (frame->scene, QUO_LAYER_STILL);
   for (guint node = 0; node < self->n_nodes; node++)
     {
-      const QuoHolding *holding = quo_holdings_get (holdings, node);
+      const QuoHolding *holding = quo_holdings_latest (holdings, node);
 
       if (holding == NULL || holding->send == QUO_NO_EVENT || holdings->latest[node] < first)
         continue;

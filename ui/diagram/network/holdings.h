@@ -56,11 +56,18 @@ quo_holdings_nth (const QuoHoldings *self, guint index)
   return index < self->all->len ? &g_array_index (self->all, QuoHolding, index) : NULL;
 }
 
+/* Returns what has last reached @node, even if it has lost that since; or NULL. */
+static inline const QuoHolding *
+quo_holdings_latest (const QuoHoldings *self, guint node)
+{
+  return quo_holdings_nth (self, self->latest[node]);
+}
+
 /* Returns what @node holds now, or NULL. */
 static inline const QuoHolding *
 quo_holdings_get (const QuoHoldings *self, guint node)
 {
-  return self->is_held[node] ? quo_holdings_nth (self, self->latest[node]) : NULL;
+  return self->is_held[node] ? quo_holdings_latest (self, node) : NULL;
 }
 
 static inline gboolean

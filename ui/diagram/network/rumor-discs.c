@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* The disc of a node that spreads updates. Its colour is the round in which it was informed or, if
- * there are rival versions, the one that it holds. */
+ * there are rival versions, the one that it holds. If it has lost the update, only its rim has that
+ * colour. */
 
 #include "diagram/network/rumor.h"
 
@@ -13,7 +14,8 @@
 /* In px. */
 #define VALUE_RADIUS 24.0 /* from which a disc states its value among rivals */
 #define SMALL_TEXT   11.0
-#define RIM          2.5 /* between a remark and the edge of its disc */
+#define OUTLINE      1.2F /* of a disc without a colour */
+#define RIM          2.5  /* between a remark and the edge of its disc */
 
 static guint
 find_version_tint (const QuoNetworkView *network, const QuoHolding *holding)
@@ -66,17 +68,30 @@ is_origin (const QuoHolding *holding)
 double
 quo_rumor_outer_radius (const QuoNetworkFrame *frame, guint node)
 {
-  return is_origin (quo_holdings_get (frame->self->rumor->holdings, node))
+  return is_origin (quo_holdings_latest (frame->self->rumor->holdings, node))
            ? ring_radius (frame->radius)
            : frame->radius;
 }
 
+static void
+draw_lost (QuoNetworkFrame *frame, const QuoHolding *lost, QuoPoint at)
+{
+  QuoPen pen = quo_rumor_fill (frame->self, lost);
+  double width = fmax (frame->radius / 8, RIM), r = frame->radius + OUTLINE / 2 - width / 2;
+
+  pen.paint = QUO_PAINT_STROKE;
+  pen.width = (float) width;
+  quo_scene_add_ellipse (frame->scene, &pen, at.x, at.y, r, r);
+}
+
 /* Returns the pen of the texts on the disc. */
 static QuoPen
-draw_shape (QuoNetworkFrame *frame, const QuoNodeState *state, QuoPoint at)
+draw_shape (QuoNetworkFrame *frame, guint node, const QuoNodeState *state, QuoPoint at)
 {
   const QuoHolding *holding = state->holding;
-  QuoPen pen = { .style = QUO_STYLE_NODE, .width = 1.2F }, text = { .style = QUO_STYLE_TEXT_MUTED };
+  const QuoHolding *latest = quo_holdings_latest (frame->self->rumor->holdings, node);
+  QuoPen pen = { .style = QUO_STYLE_NODE, .width = OUTLINE },
+         text = { .style = QUO_STYLE_TEXT_MUTED };
   double r = frame->radius;
 
   if (holding != NULL)
@@ -92,7 +107,9 @@ draw_shape (QuoNetworkFrame *frame, const QuoNodeState *state, QuoPoint at)
     quo_scene_add_ellipse (frame->scene, QUO_PEN (pen.style, pen.tint, pen.paint, .opacity = 0.3F),
                            at.x, at.y, 1.22 * r + 2, 1.22 * r + 2);
   quo_scene_add_ellipse (frame->scene, &pen, at.x, at.y, r, r);
-  if (is_origin (holding))
+  if (latest != holding)
+    draw_lost (frame, latest, at);
+  if (is_origin (latest))
     quo_rumor_mark_origin (frame->scene, at, r);
   return text;
 }
@@ -239,7 +256,7 @@ quo_rumor_draw_disc (QuoNetworkFrame *frame, guint node, const QuoNodeState *sta
   const QuoHolding *replaced
     = state->holding != NULL ? quo_holdings_replaced (frame->self->rumor->holdings, state->holding)
                              : NULL;
-  QuoPen text = draw_shape (frame, state, at);
+  QuoPen text = draw_shape (frame, node, state, at);
 
   if (replaced != NULL)
     draw_replaced (frame, replaced, at);

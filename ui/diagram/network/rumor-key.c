@@ -106,6 +106,15 @@ may_show (const QuoNetworkFrame *frame, gboolean is_shown)
          || view->viewport.n_panels > 1;
 }
 
+static gboolean
+has_crash (const QuoNetworkView *network)
+{
+  guint n = 0;
+
+  quo_trace_index_marks (network->index, QUO_EVENT_CRASH, &n);
+  return n > 0;
+}
+
 void
 quo_rumor_collect_signs (const QuoNetworkFrame *frame, QuoSigns *key)
 {
@@ -113,13 +122,15 @@ quo_rumor_collect_signs (const QuoNetworkFrame *frame, QuoSigns *key)
   const QuoHoldings *holdings = network->rumor->holdings;
   gboolean has_rivals = quo_holdings_have_rivals (holdings);
   gboolean are_dots = !quo_network_has_rumor_layout (network);
-  gboolean has_blank = FALSE, has_replaced = FALSE, has_spreading = FALSE;
+  gboolean has_blank = FALSE, has_replaced = FALSE, has_spreading = FALSE, has_lost = FALSE;
 
   for (guint node = 0; !may_show (frame, FALSE) && node < network->n_nodes; node++)
     {
       const QuoHolding *holding = quo_holdings_get (holdings, node);
 
-      has_blank |= holding == NULL && quo_replay_life (frame->replay, node) != QUO_LIFE_DOWN;
+      has_blank |= quo_holdings_latest (holdings, node) == NULL
+                   && quo_replay_life (frame->replay, node) != QUO_LIFE_DOWN;
+      has_lost |= holding != quo_holdings_latest (holdings, node);
       has_replaced |= holding != NULL && quo_holdings_replaced (holdings, holding) != NULL;
       has_spreading |= !are_dots && quo_network_state (frame, node).is_spreading;
     }
@@ -141,6 +152,12 @@ quo_rumor_collect_signs (const QuoNetworkFrame *frame, QuoSigns *key)
                             .paint = are_dots ? QUO_PAINT_FILL : QUO_PAINT_AUTO,
                             .opacity = are_dots ? QUO_NETWORK_PALE : 1),
                    _ ("not informed"));
+  if (!are_dots && (has_lost || (may_show (frame, FALSE) && has_crash (network))))
+    quo_signs_add (key, QUO_SIGN_DOT,
+                   QUO_PEN (.style = has_rivals ? QUO_STYLE_LINK : QUO_STYLE_ROUND,
+                            .tint = has_rivals ? 0 : QUO_N_SHADES / 4, .paint = QUO_PAINT_STROKE,
+                            .width = 3),
+                   _ ("reached, then lost"));
   if (!are_dots && network->shows_roles && network->rounds->updates->all->len <= 1
       && may_show (frame, has_spreading))
     quo_signs_add (key, QUO_SIGN_HALO,
