@@ -42,17 +42,22 @@ typedef struct
 #define ROUND(self, i)   (&g_array_index ((self)->rounds, SpreadRound, (i)))
 #define ARRIVAL(self, i) (g_array_index ((self)->arrivals, guint32, (i)))
 
+static guint
+round_of (const SpreadUpdate *self, guint32 event)
+{
+  QuoTrace *trace = self->narrator->trace;
+
+  return quo_count_rounds (quo_sim_get_config (quo_run_sim (self->narrator->run)),
+                           quo_trace_time (trace, ARRIVAL (self, 0)),
+                           quo_trace_time (trace, event));
+}
+
 static void
 find_rounds (SpreadUpdate *self)
 {
-  QuoTrace *trace = self->narrator->trace;
-  const QuoSimConfig *config = quo_sim_get_config (quo_run_sim (self->narrator->run));
-
   for (guint i = 1; i < self->arrivals->len; i++)
     {
-      SpreadRound round = { quo_count_rounds (config, quo_trace_time (trace, ARRIVAL (self, 0)),
-                                              quo_trace_time (trace, ARRIVAL (self, i))),
-                            i + 1 };
+      SpreadRound round = { round_of (self, ARRIVAL (self, i)), i + 1 };
       guint n = self->rounds->len;
 
       if (n > 0 && round.number > 0 && ROUND (self, n - 1)->number == round.number)
@@ -160,8 +165,105 @@ tell_round (const SpreadUpdate *self, guint nth, guint stall)
     explain_send (self->narrator, draft);
 }
 
+/* Whether @event ends a message from one of the first @n_reached nodes. */
+static gboolean
+ends_attempt (const SpreadUpdate *self, guint32 event, guint n_reached)
+{
+  QuoTrace *trace = self->narrator->trace;
+  QuoEventKind kind = quo_trace_kind (trace, event);
+
+  for (guint i = 0; (kind == QUO_EVENT_DELIVER || kind == QUO_EVENT_LOSE) && i < n_reached; i++)
+    if (quo_trace_node (trace, ARRIVAL (self, i))
+        == quo_trace_node (trace, quo_trace_cause (trace, event)))
+      return TRUE;
+  return FALSE;
+}
+
+/* Returns the end of the last attempt of the idle round @number, or else its last event. An event
+ * with a moment of its own does not count. Returns QUO_NO_EVENT if nothing else happens. */
+static guint32
+find_idle_event (const SpreadUpdate *self, guint number, guint n_reached)
+{
+  guint32 last = QUO_NO_EVENT;
+
+  for (guint32 i = ARRIVAL (self, n_reached); i > ARRIVAL (self, n_reached - 1); i--)
+    {
+      if (round_of (self, i) != number || quo_narrator_find (self->narrator, i) != NULL)
+        continue;
+      if (ends_attempt (self, i, n_reached))
+        return i;
+      last = last != QUO_NO_EVENT ? last : i;
+    }
+  return last;
+}
+
+/* Tells the rounds directly before the @nth in which the update reaches no node. */
 static void
-tell_update (QuoNarrator *narrator, guint32 written, const QuoNote *note)
+tell_idle_rounds (const SpreadUpdate *self, guint nth)
+{
+  SpreadRound before = nth > 0 ? *ROUND (self, nth - 1) : (SpreadRound){ 0, 1 };
+
+  for (guint number = before.number + 1; number < ROUND (self, nth)->number; number++)
+    {
+      guint32 event = find_idle_event (self, number, before.n_reached);
+      QuoGist gist = { 0 };
+
+      if (event == QUO_NO_EVENT)
+        continue;
+      quo_gist_add_id (&gist, self->value);
+      quo_gist_add_number (&gist, quo_map_pair (number, before.n_reached));
+
+      /* Translators: %s is the value of an update. */
+      char *text
+        = g_strdup_printf (_ ("In round %u, “%s” reaches no new node."), number, self->value);
+      QuoMomentDraft *draft
+        = quo_narrator_add (self->narrator, event, QUO_MOMENT_CONSEQUENCE, text, gist);
+
+      if (ends_attempt (self, event, before.n_reached))
+        quo_moment_draft_cover (draft, quo_trace_cause (self->narrator->trace, event));
+      draft->moment.written = ARRIVAL (self, 0);
+      draft->moment.until
+        = quo_trace_time (self->narrator->trace, ARRIVAL (self, before.n_reached));
+      draft->moment.rank = QUO_RANK_PROGRESS;
+    }
+}
+
+/* Whether the update reaches its last node so soon that even its idle rounds are told. */
+static gboolean
+is_short (const SpreadUpdate *self)
+{
+  return self->rounds->len == 0 || ROUND (self, self->rounds->len - 1)->number <= TOLD_ROUNDS_MAX;
+}
+
+static void
+tell_progress (const SpreadUpdate *self)
+{
+  guint n = self->rounds->len, n_nodes = quo_trace_n_nodes (self->narrator->trace);
+  guint stall = is_short (self) ? G_MAXUINT : find_stall (self);
+
+  for (guint i = 0; i < n; i++)
+    {
+      gboolean is_end = i == 0 || i + 1 == n;
+      gboolean is_half = i > 0 && 2 * ROUND (self, i - 1)->n_reached < n_nodes
+                         && 2 * ROUND (self, i)->n_reached >= n_nodes;
+      gboolean is_at_stall = i == stall || i - 1 == stall;
+
+      if (n <= TOLD_ROUNDS_MAX || is_end || is_half || is_at_stall)
+        tell_round (self, i, stall);
+    }
+}
+
+static void
+tell_idleness (const SpreadUpdate *self)
+{
+  for (guint i = 0; is_short (self) && i < self->rounds->len; i++)
+    tell_idle_rounds (self, i);
+}
+
+typedef void (*SpreadTeller) (const SpreadUpdate *self);
+
+static void
+tell_update (QuoNarrator *narrator, guint32 written, const QuoNote *note, SpreadTeller tell)
 {
   g_autoptr (GArray) arrivals = quo_trace_find_arrivals (narrator->trace, written, note);
   g_autoptr (GArray) rounds = g_array_new (FALSE, FALSE, sizeof (SpreadRound));
@@ -170,27 +272,14 @@ tell_update (QuoNarrator *narrator, guint32 written, const QuoNote *note)
   quo_describe_name (narrator->trace, note->value, value);
 
   SpreadUpdate self = { narrator, value->str, arrivals, rounds };
-  guint n_nodes = quo_trace_n_nodes (narrator->trace);
 
   find_rounds (&self);
-
-  guint stall = find_stall (&self);
-
-  for (guint i = 0; i < rounds->len; i++)
-    {
-      gboolean is_end = i == 0 || i + 1 == rounds->len;
-      gboolean is_half = i > 0 && 2 * ROUND (&self, i - 1)->n_reached < n_nodes
-                         && 2 * ROUND (&self, i)->n_reached >= n_nodes;
-      gboolean is_at_stall = i == stall || i - 1 == stall;
-
-      if (rounds->len <= TOLD_ROUNDS_MAX || is_end || is_half || is_at_stall)
-        tell_round (&self, i, stall);
-    }
+  tell (&self);
 }
 
 /* A deletion has no value by which to name it. */
-void
-quo_narrator_add_rounds (QuoNarrator *self)
+static void
+tell_updates (QuoNarrator *self, SpreadTeller tell)
 {
   guint n_updates = 0;
   QuoNote note;
@@ -203,5 +292,18 @@ quo_narrator_add_rounds (QuoNarrator *self)
     return;
   quo_each_note (written, self->trace, QUO_MEANS_WRITTEN, 0, &note)
     if (note.value != 0)
-      tell_update (self, written, &note);
+      tell_update (self, written, &note, tell);
+}
+
+void
+quo_narrator_add_rounds (QuoNarrator *self)
+{
+  tell_updates (self, tell_progress);
+}
+
+/* These come after the subject, whose events have more to say. */
+void
+quo_narrator_add_idle_rounds (QuoNarrator *self)
+{
+  tell_updates (self, tell_idleness);
 }
