@@ -4,7 +4,9 @@
 
 #include "answer/answer.h"
 #include "base/each.h"
+#include "base/gettext.h"
 #include "record/lost-captions.h"
+#include "scenario/lesson-private.h"
 #include "scenario/program.h"
 #include "story/moment-steps.h"
 #include "story/story.h"
@@ -80,6 +82,65 @@ quo_narrative_find_anchored (QuoNarrative *self, QuoRun *run, const QuoJson *anc
   return found;
 }
 
+static gboolean
+is_place_of_caption (QuoScenario *scenario, const QuoJson *place)
+{
+  for (guint i = 0; i < quo_scenario_n_story (scenario); i++)
+    if (quo_json_equal (place, quo_json_get (quo_scenario_step_json (scenario, i), "at")))
+      return TRUE;
+  return FALSE;
+}
+
+/* Returns the time that an @entry of “hidden-steps” gives. It is QUO_TIME_NEVER for an anchor, and
+ * for the time of a caption, which hides only that caption. */
+static QuoTime
+read_hidden_time (QuoRun *run, const QuoJson *entry)
+{
+  QuoTime time = QUO_TIME_NEVER;
+
+  if (quo_anchor_filter (entry) == NULL && !is_place_of_caption (quo_run_scenario (run), entry))
+    quo_time_parse (quo_json_text (entry), &time, NULL);
+  return time;
+}
+
+/* Whether an @entry of “hidden-steps” is the time at which @moment begins or ends. */
+gboolean
+quo_run_moment_is_hidden_by_time (const QuoRunMoment *moment, QuoRun *run, const QuoJson *entry)
+{
+  QuoTime time = read_hidden_time (run, entry);
+
+  return time == moment->time
+         || time
+              == quo_trace_time (quo_run_trace (run), g_array_index (moment->events, guint32, 0));
+}
+
+/* Returns: (transfer full): a warning for each time in “hidden-steps” at which there is no step */
+char **
+quo_run_describe_idle_hidden_times (QuoRun *run)
+{
+  const QuoJson *hidden = quo_scenario_hidden_steps (quo_run_scenario (run));
+  g_autoptr (GStrvBuilder) warnings = g_strv_builder_new ();
+
+  for (guint i = 0; i < quo_json_length (hidden); i++)
+    {
+      const QuoJson *entry = quo_json_nth (hidden, i);
+      gboolean is_idle = read_hidden_time (run, entry) != QUO_TIME_NEVER;
+
+      quo_each_pointer (const QuoRunMoment, moment, quo_run_narrate (run, NULL)->moments)
+        is_idle &= !quo_run_moment_is_hidden_by_time (moment, run, entry);
+      if (!is_idle)
+        continue;
+
+      g_autofree char *warning
+        = g_strdup_printf (_ ("/hidden-steps/%u hides nothing, because no step is at exactly %s. "
+                              "Use an anchor instead."),
+                           i, quo_json_text (entry));
+
+      g_strv_builder_add (warnings, warning);
+    }
+  return g_strv_builder_end (warnings);
+}
+
 static void
 hide_moments (GArray *steps, QuoRun *run, QuoNarrative *narrative)
 {
@@ -87,10 +148,13 @@ hide_moments (GArray *steps, QuoRun *run, QuoNarrative *narrative)
 
   for (guint i = 0; i < quo_json_length (hidden); i++)
     {
-      guint32 event = quo_narrative_find_anchored (narrative, run, quo_json_nth (hidden, i));
+      const QuoJson *entry = quo_json_nth (hidden, i);
+      guint32 event = quo_narrative_find_anchored (narrative, run, entry);
 
       quo_each (QuoRunStep, step, steps)
-        step->is_hidden |= step->moment != NULL && step->event == event;
+        if (step->moment != NULL)
+          step->is_hidden
+            |= step->event == event || quo_run_moment_is_hidden_by_time (step->moment, run, entry);
     }
 }
 

@@ -37,6 +37,9 @@ typedef struct
 } QuoStepsRequest;
 
 GArray *quo_run_list_steps (QuoRun *run, const QuoStepsRequest *request);
+gboolean
+quo_run_moment_is_hidden_by_time (const QuoRunMoment *moment, QuoRun *run, const QuoJson *entry);
+char **quo_run_describe_idle_hidden_times (QuoRun *run);
 guint32 quo_narrative_find_anchored (QuoNarrative *self, QuoRun *run, const QuoJson *anchor);
 gboolean quo_run_is_told_by_story (QuoRun *run);
 gboolean quo_run_step_is_shown (const QuoRunStep *step);

@@ -211,9 +211,9 @@ quo_document_reword_step (QuoDocument *self,
   return apply (self, with_new_caption (self, step, text, error), name);
 }
 
-/* Returns “hidden-steps” without the anchors that hide the step at @place, or NULL if none is left. */
+/* Returns “hidden-steps” without the entries that hide @step at @place, or NULL if none is left. */
 static QuoJson *
-without_anchors (QuoRun *run, const QuoJson *place)
+without_anchors (QuoRun *run, const QuoRunStep *step, const QuoJson *place)
 {
   const QuoJson *hidden = quo_scenario_hidden_steps (quo_run_scenario (run));
   guint32 event = find_anchored (run, place);
@@ -223,8 +223,10 @@ without_anchors (QuoRun *run, const QuoJson *place)
     {
       const QuoJson *anchor = quo_json_nth (hidden, i);
       gboolean has_same_event = event != QUO_NO_EVENT && find_anchored (run, anchor) == event;
+      gboolean has_same_time
+        = step->moment != NULL && quo_run_moment_is_hidden_by_time (step->moment, run, anchor);
 
-      if (!has_same_event && !quo_json_equal (anchor, place))
+      if (!has_same_event && !has_same_time && !quo_json_equal (anchor, place))
         quo_json_append (others, quo_json_ref (anchor));
     }
   return quo_json_length (others) > 0 ? g_steal_pointer (&others) : NULL;
@@ -250,7 +252,7 @@ quo_document_hide_step (QuoDocument *self,
   if (is_hidden)
     insert_item (&root, QUO_HIDDEN_STEPS, G_MAXUINT, quo_json_ref (place));
   else
-    quo_json_replace (&root, QUO_HIDDEN_STEPS, without_anchors (self->run, place));
+    quo_json_replace (&root, QUO_HIDDEN_STEPS, without_anchors (self->run, step, place));
   return apply (self, quo_scenario_with_json (self->shown, root, error),
                 is_hidden ? _ ("Hide a step") : _ ("Show a step"));
 }

@@ -13,6 +13,7 @@
 #include "scenario/touch-ups.h"
 #include "scene/finish.h"
 #include "story/phases.h"
+#include "story/run-steps.h"
 #include "json/members.h"
 
 #include <math.h>
@@ -247,7 +248,7 @@ quo_export_draw_captioned (QuoDiagram *diagram,
   return g_steal_pointer (&scenes);
 }
 
-/* Adds the captions that have no moment in the run to the omissions of @result. */
+/* Adds the captions and the hidden times that have no moment in the run to the omissions of @result. */
 void
 quo_export_warn_of_lost_captions (const QuoExportRequest *request, QuoExportResult *result)
 {
@@ -255,9 +256,13 @@ quo_export_warn_of_lost_captions (const QuoExportRequest *request, QuoExportResu
     return;
 
   g_autoptr (GArray) lost = quo_run_lost_captions (request->run);
+  g_auto (GStrv) idle
+    = request->is_in_steps ? quo_run_describe_idle_hidden_times (request->run) : g_new0 (char *, 1);
   guint n = g_strv_length (result->omissions);
 
-  result->omissions = g_renew (char *, result->omissions, n + lost->len + 1);
+  result->omissions = g_renew (char *, result->omissions, n + lost->len + g_strv_length (idle) + 1);
+  for (guint i = 0; idle[i] != NULL; i++)
+    result->omissions[n++] = g_strdup (idle[i]);
   for (guint i = 0; i < lost->len; i++)
     result->omissions[n++]
       = quo_run_describe_lost_caption (request->run, g_array_index (lost, guint, i));

@@ -65,6 +65,28 @@ def gossip_is_told_by_its_rounds():
         'In round 17, “v2” has reached all 12 nodes.'])
 
 
+def idle_rounds_of_gossip_are_told():
+    """Two nodes can only choose each other, and B is cut off for the first two rounds."""
+    Path('idle.quorate.json').write_text(json.dumps({
+        'quorate': 1, 'protocol': 'gossip', 'until': '600ms', 'nodes': ['A', 'B'],
+        'options': {'interval': '100ms', 'stop': 'never'}, 'network': {'latency': '20ms'},
+        'script': [{'at': '10ms', 'do': 'isolate', 'node': 'B'},
+                   {'at': '20ms', 'do': 'update', 'node': 'A', 'key': 'x', 'value': 'v'},
+                   {'at': '250ms', 'do': 'heal'}]}))
+    tap.same([text for text in texts('idle.quorate.json') if text.startswith('In round')], [
+        'In round 1, “v” reaches no new node.',
+        'In round 2, “v” reaches no new node.',
+        'In round 3, “v” has reached A and B.'])
+
+
+def hidden_time_without_a_step_is_reported():
+    result = cli('export', 'start/two-phase-commit', '--set', 'hidden-steps=["25ms", "26ms"]',
+                 '--steps', '-f', 'svg', '-o', '-')
+    assert 'asks for votes' not in result.out and 'C commits' in result.out
+    tap.same(re.findall(r'/hidden-steps/\d+ hides nothing', result.err),
+             ['/hidden-steps/1 hides nothing'])
+
+
 def lasting_harm_is_told_only_at_the_end():
     *captions, headline = animation(case('fanout'))
     assert all(len(text.split()) <= 20 and 'never' not in text for text in captions), captions
@@ -293,6 +315,8 @@ def exports_take_their_sentences_from_the_moments():
 sys.exit(run_claims('/app/moments', [
     split_vote_is_told,
     gossip_is_told_by_its_rounds,
+    idle_rounds_of_gossip_are_told,
+    hidden_time_without_a_step_is_reported,
     lasting_harm_is_told_only_at_the_end,
     reopened_chain_names_its_faults,
     routine_fills_a_short_list,

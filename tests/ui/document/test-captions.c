@@ -558,6 +558,30 @@ any_event_of_a_nodes_step_names_its_moment (void)
 }
 
 static void
+a_time_hides_the_step_of_that_time (void)
+{
+  g_autoptr (QuoDocument) document = open_commit (", 'hidden-steps': ['20.5ms']");
+  g_autoptr (GArray) steps = list_steps (document);
+
+  g_assert_false (says (document, "C asks for votes"));
+  g_assert_true (says (document, "C commits"));
+  hide (document, find_step (steps, "C asks for votes"), FALSE);
+  g_assert_true (says (document, "C asks for votes"));
+}
+
+static void
+the_time_of_a_caption_hides_only_the_caption (void)
+{
+  g_autoptr (QuoDocument) document
+    = open_commit (", 'generated-steps': true, 'story': [{'at': '20.5ms', 'text': 'Look.'}]");
+  g_autoptr (GArray) steps = list_steps (document);
+
+  hide (document, find_step (steps, "Look."), TRUE);
+  g_assert_false (says (document, "Look."));
+  g_assert_true (says (document, "C asks for votes"));
+}
+
+static void
 an_introduction_is_about_the_settings (void)
 {
   g_autoptr (QuoDocument) document = open_commit (", 'story': [{'at': '0s', 'text': 'Fast.'}]");
@@ -607,6 +631,8 @@ main (int argc, char **argv)
   ADD ("renaming", renaming_outdates_only_the_captions_with_the_name);
   ADD ("generated-steps-follow-the-last-valid", generated_steps_follow_the_last_valid_caption);
   ADD ("any-event-of-a-step-names-it", any_event_of_a_nodes_step_names_its_moment);
+  ADD ("a-time-hides-the-step-of-that-time", a_time_hides_the_step_of_that_time);
+  ADD ("the-time-of-a-caption-hides-only-it", the_time_of_a_caption_hides_only_the_caption);
   ADD ("an-introduction-is-about-the-settings", an_introduction_is_about_the_settings);
   ADD ("a-dragged-run-has-no-outdated-caption", a_dragged_run_has_no_outdated_caption);
   ADD ("no-digest-from-a-lagging-run", a_digest_is_not_taken_from_a_lagging_run);
