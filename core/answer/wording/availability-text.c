@@ -41,11 +41,20 @@ quo_describe_unserved (QuoRun *run, guint n, guint total)
                           n, total);
 }
 
+/* Counts the served operations, and among them those that only the continuation has seen end.
+ * @observed is what clients had got when the run ended. */
 char *
-quo_describe_all_served (QuoRun *run, const QuoServiceCount *service)
+quo_describe_served (QuoRun *run, const QuoServiceCount *service, const QuoServiceCount *observed)
 {
-  return describe_served (service->n_declined > 0 || serves_refusals (run), service->n_operations,
-                          service->n_operations);
+  g_autofree char *served = describe_served (service->n_declined > 0 || serves_refusals (run),
+                                             service->n_served, service->n_operations);
+  GString *text = g_string_new (served);
+
+  if (service->n_served > observed->n_served)
+    /* Translators: this follows “3 of 4 operations succeeded”. */
+    g_string_append_printf (g_string_append (text, " "), _ ("(%u after the end)"),
+                            service->n_served - observed->n_served);
+  return g_string_free (text, FALSE);
 }
 
 static gboolean
@@ -90,8 +99,7 @@ quo_answer_word_availability (QuoAnswer *self, QuoRun *run, const QuoServiceCoun
     return;
 
   gboolean has_refusals = service->n_declined > 0 || serves_refusals (run);
-  g_autofree char *served
-    = describe_served (has_refusals, service->n_served, service->n_operations);
+  g_autofree char *served = quo_describe_served (run, service, observed);
   g_autofree char *time = quo_time_format_short (service->longest_wait, 4);
   g_autofree char *wait = g_strdup_printf (service->longest_wait > observed->longest_wait
                                              ? _ ("longest wait %s, ending after the run")
@@ -101,10 +109,6 @@ quo_answer_word_availability (QuoAnswer *self, QuoRun *run, const QuoServiceCoun
   gboolean is_only_slow = fact->grade != QUO_GRADE_GOOD
                           && service->n_served == service->n_operations && has_durations (run);
 
-  if (service->n_served > observed->n_served)
-    /* Translators: this follows “3 of 4 operations succeeded”. */
-    g_string_append_printf (g_string_append (text, " "), _ ("(%u after the end)"),
-                            service->n_served - observed->n_served);
   if (service->n_declined > 0)
     /* Translators: this follows “4 of 4 requests served”. */
     g_string_append_printf (text, _ (", %u with a refusal"), service->n_declined);

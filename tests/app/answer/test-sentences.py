@@ -216,6 +216,10 @@ def results_after_the_end_are_marked():
                       settings=[f'until={until}'])['answer']
         for phrase in '(1 after the end)', 'ending after the run':
             same(phrase in answer['availability']['text'], is_marked)
+    # The read of the Raft starter begins at 200 ms.
+    for until, ending in ('210ms', 'succeeded (1 after the end)'), ('600ms', 'succeeded'):
+        text = vary('raft', act(180, 'crash', 'C'), settings=[f'until={until}'])['answer']['text']
+        assert text.endswith(f'2 of 2 operations {ending}'), text
 
 
 def a_short_wait_is_not_blamed_for_later_harm():
