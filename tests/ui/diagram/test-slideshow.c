@@ -695,6 +695,20 @@ test_growing_logs (void)
   check_written (&(Subject){ "logs", NULL, "network" }, PARTITION ("primary-backup"));
 }
 
+/* The replication of the first write and all of the second do not fit on one page. */
+static void
+test_rows_between_steps (void)
+{
+  check_written (
+    &(Subject){ "rows", NULL, "sequence", TRUE },
+    "{'quorate':1,'seed':6,'protocol':'primary-backup','nodes':['paris','tokyo','lima','oslo',"
+    "'nairobi'],'network':{'latency':{'uniform':['10ms','14ms']}},'options':{'replication':"
+    "'asynchronous','reads':'local'},'clients':[{'id':'ann','at':'paris'},{'id':'bob','at':"
+    "'nairobi'}],'script':[{'at':'10ms','do':'write','client':'ann','key':'x','value':1},{'at':"
+    "'141ms','do':'write','client':'bob','key':'x','value':2},{'at':'272ms','do':'isolate','node':"
+    "'lima'},{'at':'510ms','do':'heal'}],'until':'760ms'}");
+}
+
 /* The deck tells only 50 of these steps. */
 static void
 test_untold_time (void)
@@ -751,5 +765,6 @@ main (int argc, char **argv)
                    test_leader_line);
   g_test_add_func ("/ui/diagram/slideshow/written/cards-keep-their-size", test_growing_logs);
   g_test_add_func ("/ui/diagram/slideshow/written/untold-time-shrinks-no-text", test_untold_time);
+  g_test_add_func ("/ui/diagram/slideshow/written/no-row-is-left-out", test_rows_between_steps);
   return picture_run_tests ();
 }

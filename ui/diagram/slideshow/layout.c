@@ -188,6 +188,28 @@ fill_part (Plan *self, QuoTime from, guint nth)
   return part;
 }
 
+/* The rows of an added step are on no slide. If step @nth is one, and precedes all that the next one
+ * tells of, the slide before takes its rows if it has room. Returns whether it has. */
+static gboolean
+absorb_added_step (Plan *self, guint nth)
+{
+  const GArray *told = self->source->request.told;
+
+  if (!self->source->scrolls || told == NULL || nth == 0 || nth + 1 == self->steps->len)
+    return FALSE;
+
+  QuoShowStep *before = STEP (self->steps, nth - 1), *added = before + 1, *after = before + 2;
+  QuoShowPart **page = (QuoShowPart **) &self->parts->pdata[before->part];
+  gboolean is_between_slides = added->is_added && !before->is_added && !after->is_added;
+
+  if (!is_between_slides || added->time >= g_array_index (told, QuoShowTelling, after->told).first
+      || !try_period (self, (*page)->from, added->time, count_faults (*page), page))
+    return FALSE;
+  before->time = added->time;
+  g_array_remove_index (self->steps, nth);
+  return TRUE;
+}
+
 /* Returns FALSE if the lanes need more than @n_parts_max or @n_steps_max. */
 static gboolean
 divide_lanes (Plan *self, guint n_parts_max, guint n_steps_max)
@@ -212,11 +234,16 @@ divide_lanes (Plan *self, guint n_parts_max, guint n_steps_max)
         part = fill_part (self, from, nth);
       if (part == NULL)
         return FALSE;
+      from = part->to + 1;
+      if (absorb_added_step (self, nth))
+        {
+          quo_show_part_free (part);
+          continue;
+        }
       for (; nth < self->steps->len && STEP (self->steps, nth)->time <= part->to; nth++)
         STEP (self->steps, nth)->part = self->parts->len;
       g_ptr_array_add (self->parts, part);
       quo_show_rating_add (&self->rating, part, part->to, QUO_SHOW_NO_STEP);
-      from = part->to + 1;
     }
 
   QuoShowStep *last = STEP (self->steps, self->steps->len - 1);
