@@ -159,6 +159,14 @@ def every_picture_of_a_history_has_its_question():
             same((words, text.count(question)), (words, 1))
 
 
+def a_narrow_history_has_the_whole_texts_of_its_axis_and_legend():
+    Path('narrow.txt').write_text('P1: W(x)1 R(y)0\nP2: R(x)1 R(z)0\n', encoding='utf-8')
+    for width in 320, 390, 500:
+        page, = export('narrow.txt', '--size', f'{width}x600', '--hide', 'cards')
+        contains(words_of(page), 'in the order of each process; spacing carries no time',
+                 'Initial values: y = 0, z = 0.', 'position in an order that explains all results')
+
+
 def other_uses_of_several_files_are_refused():
     files = write_all()[:2]
     Path('wrong.txt').write_text('S1: 1 0\nS2: 1\n', encoding='utf-8')
@@ -181,5 +189,6 @@ sys.exit(run_claims('/app/worksheets', [
     a_wide_picture_shrinks_without_its_text,
     one_exercise_on_paper_is_a_worksheet,
     every_picture_of_a_history_has_its_question,
+    a_narrow_history_has_the_whole_texts_of_its_axis_and_legend,
     other_uses_of_several_files_are_refused,
 ]))

@@ -8,9 +8,14 @@
 #include "base/gettext.h"
 #include "base/sentences.h"
 #include "diagram/shared/glyphs.h"
+#include "diagram/shared/wrap.h"
 #include "history/classroom.h"
 
-#define LEGEND_HEIGHT 22.0
+#define LEGEND_HEIGHT 22.0 /* with one line */
+#define LINE_HEIGHT   14.0
+#define LINES_MAX     3 /* of an entry */
+#define SIGN_ROOM     11.0
+#define ENTRY_GAP     25.0
 
 static gboolean
 has_outcome (const QuoHistoryFrame *frame, QuoOperationOutcome outcome)
@@ -26,6 +31,82 @@ has_outcome (const QuoHistoryFrame *frame, QuoOperationOutcome outcome)
          && quo_outcome_index_count (&frame->self->by_call, outcome, 0, frame->o->n) > 0;
 }
 
+typedef enum
+{
+  ENTRY_ORDER,
+  ENTRY_FAILED,
+  ENTRY_UNKNOWN,
+  N_ENTRIES
+} LegendEntry;
+
+/* Returns NULL if the legend does not need @entry. */
+static const char *
+describe_entry (const QuoHistoryFrame *frame, LegendEntry entry)
+{
+  if (entry == ENTRY_ORDER && quo_history_shows_order (frame))
+    return quo_history_order_is_in_real_time (frame)
+             ? _ ("linearization point")
+             : _ ("position in an order that explains all results");
+  if (entry == ENTRY_FAILED && has_outcome (frame, QUO_OUTCOME_REFUSED))
+    return _ ("failed");
+  if (entry == ENTRY_UNKNOWN && has_outcome (frame, QUO_OUTCOME_UNKNOWN))
+    return _ ("no response; may have taken effect");
+  return NULL;
+}
+
+static void
+draw_sign (QuoScene *scene, LegendEntry entry, double x, double y)
+{
+  if (entry == ENTRY_ORDER)
+    quo_scene_add_mark (scene, QUO_PEN (.style = QUO_STYLE_GOOD, .paint = QUO_PAINT_FILL),
+                        QUO_MARK_DOT, x, y, 9, 0);
+  else if (entry == ENTRY_FAILED)
+    quo_scene_add_mark (scene, QUO_PEN (.style = QUO_STYLE_TEXT, .width = 1.8F), QUO_MARK_CROSS, x,
+                        y, 8, 0);
+  else
+    quo_glyph_text (scene,
+                    QUO_PEN (.style = QUO_STYLE_WARN, .font = QUO_FONT_SMALL_STRONG,
+                             .align = QUO_ALIGN_MIDDLE),
+                    x, y, "?");
+}
+
+/* Places the entries in rows, and draws them if there is a @scene. Returns the legend's height. */
+static double
+place_legend (const QuoHistoryFrame *frame, QuoScene *scene)
+{
+  QuoMetrics *metrics = frame->self->metrics;
+  double left = frame->gutter + QUO_HISTORY_MARGIN + 4, right = frame->width - 3;
+  double top = frame->lanes_end + LEGEND_HEIGHT / 2 + 3 - frame->view->viewport.y;
+  double x = left, drop = 0;
+
+  for (LegendEntry entry = 0; entry < N_ENTRIES; entry++)
+    {
+      const char *text = describe_entry (frame, entry);
+
+      if (text == NULL)
+        continue;
+
+      double width = SIGN_ROOM + quo_metrics_get_width (metrics, QUO_FONT_SMALL, 0, text);
+      guint n_lines = 0;
+      g_auto (GStrv) lines = quo_wrap_text (metrics, QUO_FONT_SMALL, text,
+                                            MAX (right - left - SIGN_ROOM, 0), LINES_MAX, &n_lines);
+
+      if (x > left && x + width > right)
+        {
+          x = left;
+          drop += LINE_HEIGHT;
+        }
+      if (scene != NULL)
+        draw_sign (scene, entry, x, top + drop);
+      for (guint i = 0; scene != NULL && i < n_lines; i++)
+        quo_glyph_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL),
+                        x + SIGN_ROOM, top + drop + i * LINE_HEIGHT, lines[i]);
+      x += width + ENTRY_GAP;
+      drop += (n_lines - 1) * LINE_HEIGHT;
+    }
+  return x > left ? LEGEND_HEIGHT + drop : 0;
+}
+
 double
 quo_history_legend_height (const QuoHistoryFrame *frame)
 {
@@ -34,53 +115,14 @@ quo_history_legend_height (const QuoHistoryFrame *frame)
 
   if (!needs_legend || !quo_view_shows (frame->view, QUO_FIGURE_LEGEND))
     return 0;
-  return quo_history_shows_order (frame) || has_outcome (frame, QUO_OUTCOME_REFUSED)
-             || has_outcome (frame, QUO_OUTCOME_UNKNOWN)
-           ? LEGEND_HEIGHT
-           : 0;
-}
-
-/* Returns the x of the next entry. */
-static double
-add_entry (QuoHistoryFrame *frame, double x, double y, const char *text)
-{
-  return x + 36
-         + quo_glyph_fit (frame->scene,
-                          QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL), x + 11,
-                          y, text, frame->view->viewport.width - x - 14);
+  return place_legend (frame, NULL);
 }
 
 void
 quo_history_draw_legend (QuoHistoryFrame *frame)
 {
-  double x = frame->gutter + QUO_HISTORY_MARGIN + 4;
-  double y = frame->lanes_end + LEGEND_HEIGHT / 2 + 3 - frame->view->viewport.y;
-
-  if (frame->legend_height == 0)
-    return;
-  if (quo_history_shows_order (frame))
-    {
-      quo_scene_add_mark (frame->scene, QUO_PEN (.style = QUO_STYLE_GOOD, .paint = QUO_PAINT_FILL),
-                          QUO_MARK_DOT, x, y, 9, 0);
-      x = add_entry (frame, x, y,
-                     quo_history_order_is_in_real_time (frame)
-                       ? _ ("linearization point")
-                       : _ ("position in an order that explains all results"));
-    }
-  if (has_outcome (frame, QUO_OUTCOME_REFUSED))
-    {
-      quo_scene_add_mark (frame->scene, QUO_PEN (.style = QUO_STYLE_TEXT, .width = 1.8F),
-                          QUO_MARK_CROSS, x, y, 8, 0);
-      x = add_entry (frame, x, y, _ ("failed"));
-    }
-  if (has_outcome (frame, QUO_OUTCOME_UNKNOWN))
-    {
-      quo_glyph_text (frame->scene,
-                      QUO_PEN (.style = QUO_STYLE_WARN, .font = QUO_FONT_SMALL_STRONG,
-                               .align = QUO_ALIGN_MIDDLE),
-                      x, y, "?");
-      add_entry (frame, x, y, _ ("no response; may have taken effect"));
-    }
+  if (frame->legend_height > 0)
+    place_legend (frame, frame->scene);
 }
 
 /* A counter's wrong total can be checked only with the updates that are not drawn. */

@@ -322,6 +322,7 @@ char *quo_history_long_text (const QuoHistoryFrame *frame, guint32 operation);
 /* time-axis.c */
 void quo_history_find_idle (QuoHistoryAxis *axis, const QuoOperations *o, const guint32 *operations,
                             guint32 n);
+double quo_history_axis_height (const QuoHistoryFrame *frame);
 void quo_history_draw_axis (QuoHistoryFrame *frame);
 
 /* violation.c */

@@ -280,7 +280,7 @@ measure_parts (QuoHistoryFrame *frame)
   const QuoView *view = frame->view;
   QuoModelMap map = quo_history_map (frame);
 
-  frame->axis_height = quo_view_shows (view, QUO_FIGURE_AXIS) ? QUO_HISTORY_AXIS : 0;
+  frame->axis_height = quo_history_axis_height (frame);
   frame->map_height = wants_map (frame) ? quo_model_map_height (&map) : 0;
   frame->legend_height = quo_history_legend_height (frame);
   frame->argument_height = quo_history_argument_height (frame);
@@ -435,6 +435,8 @@ quo_history_frame_init (QuoHistoryFrame *frame, QuoHistoryDiagram *self, const Q
   frame->has_verbs = frame->is_zoomed || is_excerpt || (view->content.staging != NULL && is_short);
   if (is_excerpt)
     fit_excerpt (frame);
+  /* The card and the names, which are final now, decide how the texts of the axis wrap. */
+  frame->axis_height = quo_history_axis_height (frame);
   scale_axis (frame);
   stack_parts (frame, needed);
 }

@@ -8,12 +8,15 @@
 #include "base/gettext.h"
 #include "diagram/shared/axis.h"
 #include "diagram/shared/glyphs.h"
+#include "diagram/shared/wrap.h"
 #include "history/classroom.h"
 
 #define TICK_ROOM           86.0
 #define KNOT_ROOM           70.0
 #define LEAP_FACTOR         4.0
 #define IDLE_OPERATIONS_MAX 500
+#define NOTE_LINE           14.0
+#define NOTE_LINES_MAX      6
 
 /* Finds the longest pause between operations. If it dominates, the axis shortens it. */
 void
@@ -195,33 +198,98 @@ draw_knots (QuoHistoryFrame *frame)
     }
 }
 
+/* A text in place of the times, wrapped to its column. */
+typedef struct
+{
+  GStrv lines;
+  guint n_lines;
+  double x;
+  double end; /* of its widest line */
+} AxisNote;
+
+static void
+axis_note_clear (AxisNote *self)
+{
+  g_clear_pointer (&self->lines, g_strfreev);
+}
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (AxisNote, axis_note_clear)
+
+static AxisNote
+wrap_note (const QuoHistoryFrame *frame, const char *text, double x, double room)
+{
+  QuoMetrics *metrics = frame->self->metrics;
+  AxisNote note = { .x = x, .end = x };
+
+  note.lines
+    = quo_wrap_text (metrics, QUO_FONT_SMALL, text, MAX (room, 0), NOTE_LINES_MAX, &note.n_lines);
+  for (guint i = 0; i < note.n_lines; i++)
+    note.end
+      = MAX (note.end, x + quo_metrics_get_width (metrics, QUO_FONT_SMALL, 0, note.lines[i]));
+  return note;
+}
+
+/* A worksheet has no card, and cannot be solved without the initial values. */
+static AxisNote
+find_initial_note (const QuoHistoryFrame *frame)
+{
+  double x = frame->gutter + QUO_HISTORY_MARGIN;
+  gboolean is_worksheet = quo_history_is_classroom (frame->self->history)
+                          && frame->view->content.is_picture && frame->card_height == 0;
+  g_autofree char *text = is_worksheet ? quo_history_initial_text (frame->self->history) : NULL;
+
+  return wrap_note (frame, text != NULL ? text : "", x,
+                    (frame->width - QUO_HISTORY_MARGIN - x) / 2);
+}
+
 /* A history without timestamps has only an order. */
+static AxisNote
+find_order_note (const QuoHistoryFrame *frame, const AxisNote *initial)
+{
+  double x = initial->end + (initial->n_lines > 0 ? 2 * QUO_HISTORY_MARGIN : 0);
+  const char *text = _ ("in event order; the file has no timestamps");
+
+  if (quo_history_is_untimed (frame->self->history))
+    text = _ ("in the order of each process; spacing carries no time");
+  else if (quo_history_assumes (frame->self->history, QUO_ASSUME_CLASSROOM))
+    text = _ ("real time, in the order of the bars’ columns");
+  return wrap_note (frame, text, x, frame->width - QUO_HISTORY_MARGIN - x);
+}
+
+double
+quo_history_axis_height (const QuoHistoryFrame *frame)
+{
+  if (!quo_view_shows (frame->view, QUO_FIGURE_AXIS))
+    return 0;
+  if (frame->self->has_times)
+    return QUO_HISTORY_AXIS;
+
+  g_auto (AxisNote) initial = find_initial_note (frame);
+  g_auto (AxisNote) order = find_order_note (frame, &initial);
+
+  return MAX (QUO_HISTORY_AXIS, MAX (initial.n_lines, order.n_lines) * NOTE_LINE);
+}
+
+static void
+draw_note (QuoHistoryFrame *frame, const AxisNote *note, QuoStyle style, double middle)
+{
+  double first = middle - (note->n_lines - 1.0) * NOTE_LINE / 2;
+
+  for (guint i = 0; i < note->n_lines; i++)
+    quo_glyph_text (frame->scene, QUO_PEN (.style = style, .font = QUO_FONT_SMALL), note->x,
+                    first + i * NOTE_LINE, note->lines[i]);
+}
+
 static void
 draw_direction (QuoHistoryFrame *frame)
 {
-  double x = frame->gutter + QUO_HISTORY_MARGIN, y = frame->axis_y + 14 - frame->view->viewport.y;
-  double right = frame->view->viewport.width - QUO_HISTORY_MARGIN;
-  const char *text = quo_history_is_untimed (frame->self->history)
-                       ? _ ("in the order of each process; spacing carries no time")
-                       : _ ("in event order; the file has no timestamps");
+  g_auto (AxisNote) initial = find_initial_note (frame);
+  g_auto (AxisNote) order = find_order_note (frame, &initial);
+  double x = order.end + 8, right = frame->width - QUO_HISTORY_MARGIN;
+  double y = frame->axis_y + frame->axis_height / 2 - frame->view->viewport.y;
 
-  if (quo_history_assumes (frame->self->history, QUO_ASSUME_CLASSROOM)
-      && !quo_history_is_untimed (frame->self->history))
-    text = _ ("real time, in the order of the bars’ columns");
-
-  /* A worksheet has no card, and cannot be solved without the initial values. */
-  gboolean is_worksheet = quo_history_is_classroom (frame->self->history)
-                          && frame->view->content.is_picture && frame->card_height == 0;
-  g_autofree char *initial = is_worksheet ? quo_history_initial_text (frame->self->history) : NULL;
-
-  if (initial != NULL)
-    x += 2 * QUO_HISTORY_MARGIN
-         + quo_glyph_fit (frame->scene, QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL),
-                          x, y, initial, (right - x) / 2);
-  x += 8
-       + quo_glyph_fit (frame->scene,
-                        QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL), x, y, text,
-                        right - x);
+  draw_note (frame, &initial, QUO_STYLE_TEXT, y);
+  draw_note (frame, &order, QUO_STYLE_TEXT_MUTED, y);
   if (right - x > 2 * QUO_HISTORY_MARGIN)
     quo_scene_add_line (frame->scene, QUO_PEN (.style = QUO_STYLE_LINK, .head = QUO_HEAD_FILLED), x,
                         y, right, y);
