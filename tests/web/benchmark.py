@@ -2,12 +2,14 @@
 """Measures the page on the four main starters, and fails if it misses a target.
 
 A turn lasts from the page's request until the engine's answer has been laid out in the document.
+If files follow the option --benchmark, waits.py times them instead.
 """
 
 import gzip
 import math
 import sys
 
+import waits
 from chains import CHAINS, find_arrow_end, find_ring
 from hostile import REFUSED
 from page import SITE, served, visit
@@ -92,4 +94,5 @@ def main():
 
 
 if __name__ == '__main__':
-    sys.exit(main())
+    _option, *files = sys.argv[1:]
+    sys.exit(waits.main(files) if files else main())
