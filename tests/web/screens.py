@@ -7,6 +7,7 @@ QUORATE_SCREENSHOTS may name a folder, which gets a picture of each state that i
 import os
 from pathlib import Path
 
+import reference
 import tap
 from chains import CHAINS
 from page import PHONE, visit
@@ -105,6 +106,20 @@ def a_companion_becomes_a_tab():
         tap.same((shown(), page.text('#head-1 .heading')), ([0, 1], 'Figure'))
 
 
+def a_long_exercise_keeps_the_size_of_its_text():
+    events = 'web: a b c d\napi: e f g h\ndb: i j k\nmail: l m\na -> e\nf -> i\nj -> g\nd -> l\n'
+    height = ('[...document.getElementById("picture-0").shadowRoot.querySelectorAll("text")]'
+              '.at(-1).getBoundingClientRect().height')
+    with visit(size=SCREENS['768x950'][0]) as page:
+        page.load(reference.encode('P1: a b\nP2: c\na -> c\n', 'exercise1'))
+        natural = page.value(height)
+        for screen in '390x720', '844x390':
+            page.resize(*SCREENS[screen][0])
+            page.load(reference.encode(events, 'exercise1'))
+            keep_picture(page, screen, 'long-exercise')
+            assert abs(page.value(height) - natural) < 1, (screen, page.value(height), natural)
+
+
 def an_empty_page_is_filled_on_a_phone():
     with visit(size=PHONE, touch=True) as page:
         page.load()
@@ -117,4 +132,5 @@ def an_empty_page_is_filled_on_a_phone():
 
 CLAIMS = [*((every_screen_fits, screen, language, device)
             for screen in SCREENS for language in LANGUAGES for device in DEVICES),
-          a_companion_becomes_a_tab, an_empty_page_is_filled_on_a_phone]
+          a_companion_becomes_a_tab, a_long_exercise_keeps_the_size_of_its_text,
+          an_empty_page_is_filled_on_a_phone]

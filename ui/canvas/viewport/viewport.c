@@ -4,6 +4,7 @@
 
 #include "canvas/viewport/viewport.h"
 #include "canvas/pointer/pointer.h"
+#include "diagram/exercise/exercise.h"
 
 #include <math.h>
 
@@ -111,6 +112,13 @@ quo_viewport_keep_fitted (QuoCanvas *self)
   get_state (self)->is_fitted = TRUE;
 }
 
+/* Such a diagram fills the pane by itself, and scrolls rather than shrinking its text. */
+static gboolean
+adapts_to_pane (const QuoDiagramClass *klass)
+{
+  return klass->fills || quo_diagram_class_tells_story (klass) || klass == &quo_exercise_diagram;
+}
+
 static void
 fit (QuoCanvas *self)
 {
@@ -122,9 +130,7 @@ fit (QuoCanvas *self)
       || view->viewport.width <= 0 || view->viewport.height <= 0)
     return;
 
-  /* The figure fills the pane by itself, and scrolls rather than shrinking its text. */
-  if (quo_canvas_diagram_class (self)->fills
-      || quo_diagram_class_tells_story (quo_canvas_diagram_class (self)))
+  if (adapts_to_pane (quo_canvas_diagram_class (self)))
     {
       set_zoom (self, 1);
       quo_canvas_scroll_by (self, 0, 0);
