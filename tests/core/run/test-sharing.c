@@ -184,7 +184,7 @@ cancelled_check_is_not_kept (void)
 }
 
 /* No node hears of this transaction, so only its history names its key and value. The digests are
- * those of release 0.2.0, before and after it built the history. */
+ * those of release 0.2.0, before and after it built the history. Later ones never save the second. */
 static void
 reading_does_not_change_the_digest (void)
 {
@@ -199,10 +199,12 @@ reading_does_not_change_the_digest (void)
   g_assert_cmpstr (digest, ==, "0669acabe6eb7792c04b2e7ec0c85344");
   for (guint i = 0; i < 2; i++)
     {
-      const char *stored
-        = i == 0 ? "\"7b628bcaba50e6a8e024b0ffad0a22a7\"" : "\"0123456789abcdef0123456789abcdef\"";
+      g_autoptr (QuoScenario) changed
+        = quo_scenario_with_value (saved, "/saved-with/run", "\"7b628bcaba50e6a8e024b0ffad0a22a7\"",
+                                   NULL);
       g_autoptr (QuoScenario) old
-        = quo_scenario_with_value (saved, "/saved-with/run", stored, NULL);
+        = quo_scenario_with_value (changed, "/saved-with/version",
+                                   i == 0 ? "\"0.2.0\"" : "\"0.3.0\"", NULL);
       g_autoptr (QuoRun) again = scenario_run (old);
       g_autofree char *warning = quo_record_check (again);
 
