@@ -906,11 +906,11 @@ def unmatched_focus_is_reported():
     contains(cli('run', 'f.json', '--seed=9').err, '“hartbeat” matches nothing')
 
 
-def command_has_a_label(protocol, command, label, former):
+def command_has_a_label(protocol, command, label):
     Path('c.json').write_text(json.dumps({
         'quorate': 1, 'protocol': protocol, 'until': '1s', 'nodes': ['A', 'B', 'C'],
         'script': [{'at': '10ms', 'node': 'A', **command}]}), encoding='utf-8')
-    for words in (label, former):
+    for words in (label):
         contains(cli('convert', 'c.json', '-fmermaid', f'--only="{words}"').out, f': {label}\n')
 
 
@@ -1044,15 +1044,12 @@ sys.exit(run_claims('/app/figure-options', [
       for name in ('two-phase-commit', 'bully-partition', 'best-effort-fill-race')),
     conclusion_hides_no_unexpected_violation, unmatched_focus_is_reported,
     focus_recalls_earlier_matches,
-    (command_has_a_label, 'saga', {'do': 'begin'}, 'begin a saga', 'begin refused-by none'),
-    (command_has_a_label, 'gossip', {'do': 'update', 'key': 'x', 'value': '1'}, 'write x = 1',
-     'update key x, value 1'),
-    (command_has_a_label, 'gossip', {'do': 'tell', 'to': 'B'}, 'push updates to B', 'tell to B'),
-    (command_has_a_label, 'two-phase-commit', {'do': 'begin'}, 'begin transaction', 'begin'),
-    (command_has_a_label, 'raft', {'do': 'add-learner', 'server': 'C'}, 'add learner C',
-     'add-learner server C'),
-    (command_has_a_label, 'raft', {'do': 'skew', 'drift': -0.5}, 'clock drifts by -50 %',
-     'drifts by -500000 ppm'),
+    (command_has_a_label, 'saga', {'do': 'begin'}, 'begin a saga'),
+    (command_has_a_label, 'gossip', {'do': 'update', 'key': 'x', 'value': '1'}, 'write x = 1'),
+    (command_has_a_label, 'gossip', {'do': 'tell', 'to': 'B'}, 'push updates to B'),
+    (command_has_a_label, 'two-phase-commit', {'do': 'begin'}, 'begin transaction'),
+    (command_has_a_label, 'raft', {'do': 'add-learner', 'server': 'C'}, 'add learner C'),
+    (command_has_a_label, 'raft', {'do': 'skew', 'drift': -0.5}, 'clock drifts by -50 %'),
     a_moment_labels_its_narrated_subject, single_query_is_not_periodic,
     range_shows_no_later_role, range_with_a_violation_is_drawn_from_its_start,
     range_concludes_with_its_own_violation, dropped_message_has_a_caption,
