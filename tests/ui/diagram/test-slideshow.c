@@ -709,6 +709,21 @@ test_rows_between_steps (void)
     "'lima'},{'at':'510ms','do':'heal'}],'until':'760ms'}");
 }
 
+/* No node acts in this run, and there are too many for a page with labels. */
+static void
+test_only_links (void)
+{
+  g_autoptr (QuoRun) run = fixture_run (
+    "{'quorate':1,'protocol':'two-phase-commit','until':'100ms','nodes':30,'script':[{'at':'10ms',"
+    "'do':'isolate','node':'n1'},{'at':'20ms','do':'isolate','node':'n2'},{'at':'30ms','do':"
+    "'heal'}]}");
+  g_autofree char *warning = NULL;
+  g_autoptr (GPtrArray) slides = deck_draw (run, "space-time", 0, &warning);
+
+  quo_each_pointer (QuoScene, slide, slides)
+    g_assert_cmpfloat (find_text (slide, quo_thing_id (QUO_THING_PARTICIPANT, 0)).width, >, 0);
+}
+
 /* The deck tells only 50 of these steps. */
 static void
 test_untold_time (void)
@@ -766,5 +781,6 @@ main (int argc, char **argv)
   g_test_add_func ("/ui/diagram/slideshow/written/cards-keep-their-size", test_growing_logs);
   g_test_add_func ("/ui/diagram/slideshow/written/untold-time-shrinks-no-text", test_untold_time);
   g_test_add_func ("/ui/diagram/slideshow/written/no-row-is-left-out", test_rows_between_steps);
+  g_test_add_func ("/ui/diagram/slideshow/written/partitions-alone-have-lanes", test_only_links);
   return picture_run_tests ();
 }

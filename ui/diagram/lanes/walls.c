@@ -33,7 +33,7 @@ compute_walls (const QuoTrack *self, guint32 event)
   guint last = self->n_lanes - 1;
   guint32 walls = 0;
 
-  g_assert (self->n_lanes <= WALLED_MAX);
+  g_assert (self->n_lanes > 0 && self->n_lanes <= WALLED_MAX);
   for (guint first = 0; first <= last; first++)
     {
       guint lane = first, reach = first;

@@ -768,7 +768,8 @@ quo_space_excerpt_new (QuoSpaceTime *self,
     }
   else if (survey.n_columns == 0 || !grow (&survey, &anchor, lanes_max, columns_max, excerpt))
     return NULL;
-  return g_steal_pointer (&excerpt);
+  /* Changes of the links alone belong to no lane. */
+  return excerpt->lanes.n > 0 ? g_steal_pointer (&excerpt) : NULL;
 }
 
 void
