@@ -59,6 +59,7 @@ class Bench:
         self.inputs = {each.name: each for each in inputs}
         self.n_events = {}
         self.waits = {}
+        self.n_crashes = 0
 
     def list_words(self, task):
         path = self.inputs[task.name].path
@@ -70,7 +71,9 @@ class Bench:
         with tempfile.TemporaryDirectory() as folder:
             used, = usage.lowest([[self.cli, *self.list_words(task)]], n_runs, cwd=folder,
                                  stderr=subprocess.DEVNULL)
-            assert used.status >= 0, f'{task} ended with signal {-used.status}'
+            if used.status < 0:
+                print(f'{task} ended with signal {-used.status}', flush=True)
+                self.n_crashes += 1
             files = list(Path(folder).iterdir())
             n_pages = count_pages(files[0]) if files and task.feature == 'slides' else 1
             self.waits[task] = Wait(used.seconds, sum(file.stat().st_size for file in files),
@@ -189,7 +192,9 @@ def main():
             n_missed += bench.compare_what_if(options.before.resolve())
         if options.slowest:
             bench.copy_slowest(options.slowest)
-    return f'Missed targets: {n_missed}' if n_missed else 0
+    if n_missed or bench.n_crashes:
+        return f'Missed targets: {n_missed}; crashes: {bench.n_crashes}'
+    return 0
 
 
 if __name__ == '__main__':
