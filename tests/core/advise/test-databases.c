@@ -11,7 +11,7 @@
 static char *
 table_path (void)
 {
-  return g_build_filename (g_get_user_cache_dir (), "table", NULL);
+  return g_test_build_filename (G_TEST_BUILT, "changed-databases.json", NULL);
 }
 
 static QuoDatabases *
@@ -19,7 +19,6 @@ load_text (const char *text, GError **error)
 {
   g_autofree char *path = table_path ();
 
-  g_assert_no_errno (g_mkdir_with_parents (g_get_user_cache_dir (), 0700));
   g_assert_true (g_file_set_contents (path, text, -1, NULL));
   return quo_databases_new_from_file (path, error);
 }
@@ -236,7 +235,7 @@ int
 main (int   argc,
       char *argv[])
 {
-  g_test_init (&argc, &argv, G_TEST_OPTION_ISOLATE_DIRS, NULL);
+  g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/core/advise/databases/the-table-keeps-its-schema",
                    the_table_keeps_its_schema);
   g_test_add_func ("/core/advise/databases/every-row-has-its-source",
