@@ -184,8 +184,14 @@ may_be_early (const Case *self, const PictureMark *mark, guint nth)
 
 /* Returns the first slide that states the finding. */
 static guint
-find_finding (const Case *self, guint concluding)
+find_finding (const Case *self)
 {
+  QuoStoryRequest request = { .has_all_beats = TRUE };
+  g_autofree char *conclusion = quo_caption_conclusion (self->run, &request, FALSE);
+  guint concluding = conclusion != NULL ? find_telling (self, conclusion, 0) : 0;
+
+  if (concluding == self->slides->len)
+    g_test_fail_printf ("no slide has the conclusion “%s”: %s", conclusion, self->json);
   quo_each_pointer (const QuoRunMoment, moment, quo_run_narrate (self->run, NULL)->moments)
     if (moment->is_outcome)
       return MIN (concluding, find_telling (self, moment->text, 0));
@@ -195,11 +201,8 @@ find_finding (const Case *self, guint concluding)
 static void
 check_nothing_is_early (const Case *self)
 {
-  QuoStoryRequest request = { .has_all_beats = TRUE };
-  g_autofree char *conclusion = quo_caption_conclusion (self->run, &request, FALSE);
-  guint concluding = conclusion != NULL ? find_telling (self, conclusion, 0) : 0;
+  guint finding = find_finding (self);
 
-  CHECK (self, concluding < self->slides->len, "no slide has the conclusion “%s”", conclusion);
   for (guint i = 0; i < self->slides->len; i++)
     {
       g_autoptr (GArray) marks = picture_list (self->slides->pdata[i], QUO_LANDMARK_NONE);
@@ -210,8 +213,8 @@ check_nothing_is_early (const Case *self)
           gboolean is_finding = marks_finding (self->slides->pdata[i], mark);
 
           picture_count ("findings", is_finding ? 1 : 0);
-          CHECK (self, !is_finding || i >= find_finding (self, concluding),
-                 "slide %u marks the finding: “%s”", i + 1, mark->text);
+          CHECK (self, !is_finding || i >= finding, "slide %u marks the finding: “%s”", i + 1,
+                 mark->text);
           CHECK (self,
                  mark->event == QUO_NO_EVENT || find_due_time (self, mark) < next
                    || may_be_early (self, mark, i),
@@ -292,33 +295,37 @@ has_mark (GArray *marks, const PictureMark *mark, gboolean is_anywhere)
   return FALSE;
 }
 
-/* Whether all that two slides of Sequence share has moved up by one distance. */
-static gboolean
-has_scrolled (const Case *self, GArray *marks, GArray *next)
+/* Returns the one distance by which all that two slides of Sequence share has moved up, or 0. */
+static float
+measure_scroll (const Case *self, GArray *marks, GArray *next)
 {
-  float shift = 0;
+  float shift = NAN;
 
   quo_each (const PictureMark, mark, self->is_sideways ? NULL : marks)
     quo_each (const PictureMark, other, next)
       if (deck_is_complete_arrow (mark) && other->kind == mark->kind && other->event == mark->event)
         {
-          if (shift > 0 && fabsf (mark->head.y - other->head.y - shift) > 0.5)
-            return FALSE;
+          if (fabsf (mark->head.y - other->head.y - shift) > 0.5)
+            return 0;
           shift = mark->head.y - other->head.y;
         }
-  return shift > 0.5;
+  return isnan (shift) ? 0 : shift;
 }
 
-/* A diagram continues on a slide that no longer has all that was before. Returns the slides after
- * which it does, and the last. */
+/* A diagram continues on a slide that no longer has all that was before. Only a slide that states the
+ * finding may turn back. Returns the slides after which the diagram does either, and the last. */
 static void
 check_places (const Case *self, GPtrArray *last_slides)
 {
+  guint finding = find_finding (self);
+
   for (guint i = 0; i + 1 < self->slides->len; i++)
     {
       g_autoptr (GArray) marks = picture_list (self->slides->pdata[i], QUO_LANDMARK_NONE);
       g_autoptr (GArray) next = picture_list (self->slides->pdata[i + 1], QUO_LANDMARK_NONE);
-      gboolean continues = has_scrolled (self, marks, next);
+      float shift = measure_scroll (self, marks, next);
+      gboolean turns_back = shift < -0.5 && i + 1 >= finding;
+      gboolean continues = shift > 0.5 || turns_back;
 
       quo_each (const PictureMark, mark, marks)
         continues |= is_lasting (mark) && !has_mark (next, mark, TRUE);
@@ -709,6 +716,19 @@ test_rows_between_steps (void)
     "'lima'},{'at':'510ms','do':'heal'}],'until':'760ms'}");
 }
 
+/* The first PREPARE has left the page when the isolation ends, and the headline needs it. */
+static void
+test_turning_back (void)
+{
+  check_written (
+    &(Subject){ "doubt", NULL, "sequence", TRUE },
+    "{'quorate':1,'seed':94026,'protocol':'two-phase-commit','nodes':['A','B','C','D'],'network':{"
+    "'latency':{'uniform':['10ms','26ms']}},'clients':[{'id':'ann','at':'A'},{'id':'bob','at':'D'}]"
+    ","
+    "'script':[{'at':'10ms','do':'write','client':'bob','key':'x','value':1},{'at':'74ms','do':"
+    "'isolate','node':'A'},{'at':'254ms','do':'heal'}],'until':'504ms'}");
+}
+
 /* No node acts in this run, and there are too many for a page with labels. */
 static void
 test_only_links (void)
@@ -782,5 +802,6 @@ main (int argc, char **argv)
   g_test_add_func ("/ui/diagram/slideshow/written/untold-time-shrinks-no-text", test_untold_time);
   g_test_add_func ("/ui/diagram/slideshow/written/no-row-is-left-out", test_rows_between_steps);
   g_test_add_func ("/ui/diagram/slideshow/written/partitions-alone-have-lanes", test_only_links);
+  g_test_add_func ("/ui/diagram/slideshow/written/the-headline-turns-back", test_turning_back);
   return picture_run_tests ();
 }
