@@ -107,6 +107,8 @@ foreach name, path : {
   'json': 'core/json',
   'crdt': 'core/crdt',
   'extern': 'core/extern',
+  'contract': 'core/contract',
+  'trace': 'core/trace',
   'sim': 'core/sim',
   'find': 'core/find',
   'protocol': 'core/protocol',

@@ -81,7 +81,7 @@ QuoExit      quo_command_spectrum (int                  argc,
 QuoExit      quo_command_try      (int                  argc,
                                    char               **argv);
 
-/* options.c */
+/* options/options.c */
 QuoExit      quo_cli_execute      (const QuoCommand    *command,
                                    int                  argc,
                                    char               **argv);

@@ -2,12 +2,12 @@
 
 /* quorate-cli: everything that needs no display. */
 
-#include "cli.h"
+#include "cli/cli.h"
 
 #include "base/error.h"
-#include "columns.h"
-#include "complete.h"
-#include "memory-guard.h"
+#include "cli/commands/describe/complete.h"
+#include "cli/output/columns.h"
+#include "cli/output/memory-guard.h"
 #include "places.h"
 
 #include <string.h>

@@ -4,7 +4,7 @@
 
 #include "base/sentences.h"
 #include "canvas/menus/thing-menu.h"
-#include "diagram/picture/picture.h"
+#include "diagram/pages/picture/picture.h"
 #include "document/typed-history.h"
 #include "exercise/kinds.h"
 #include "pane.h"

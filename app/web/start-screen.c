@@ -3,8 +3,8 @@
 #include "start-screen.h"
 
 #include "base/data-path.h"
-#include "diagram/picture/picture.h"
-#include "diagram/registry.h"
+#include "diagram/pages/picture/picture.h"
+#include "diagram/pages/registry.h"
 #include "scenario/lesson.h"
 #include "scenario/link.h"
 #include "scenario/starter.h"

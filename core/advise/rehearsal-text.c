@@ -6,7 +6,7 @@
 
 #include "base/gettext.h"
 #include "base/sentences.h"
-#include "sim/meaning.h"
+#include "contract/meaning.h"
 #include "json/members.h"
 
 #include <math.h>

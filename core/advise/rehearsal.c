@@ -6,10 +6,10 @@
 #include "advise/showing.h"
 #include "advise/spectrum-private.h"
 #include "base/gettext.h"
+#include "contract/meaning.h"
 #include "json/members.h"
 #include "run/verdicts.h"
-#include "sim/caps.h"
-#include "sim/meaning.h"
+#include "sim/node/caps.h"
 
 #include <json-glib/json-glib.h>
 #include <math.h>

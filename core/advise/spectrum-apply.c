@@ -10,7 +10,7 @@
 #include "scenario/main-options.h"
 #include "scenario/presentation.h"
 #include "scenario/warnings.h"
-#include "sim/misses.h"
+#include "sim/results/misses.h"
 
 #include <string.h>
 

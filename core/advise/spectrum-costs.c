@@ -4,7 +4,7 @@
 
 #include "advise/spectrum-private.h"
 #include "run/verdicts.h"
-#include "sim/links.h"
+#include "trace/links.h"
 
 #include <math.h>
 

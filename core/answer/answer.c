@@ -15,12 +15,12 @@
 #include "answer/wording/headline.h"
 #include "base/each.h"
 #include "base/gettext.h"
+#include "contract/meaning.h"
 #include "run/derived.h"
 #include "run/explanations.h"
 #include "run/run-private.h"
 #include "run/strongest.h"
 #include "scenario/program.h"
-#include "sim/meaning.h"
 #include "json/members.h"
 
 /* These bound a check that nobody asked for. */

@@ -7,7 +7,7 @@
 #include "base/gettext.h"
 #include "base/sentences.h"
 #include "run/index.h"
-#include "sim/fault-spans.h"
+#include "trace/fault-spans.h"
 
 /* A picture has room for this many faults. */
 #define EVIDENCE_MAX 3

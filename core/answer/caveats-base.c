@@ -4,7 +4,7 @@
 
 #include "answer/caveats.h"
 #include "run/run-private.h"
-#include "sim/scan.h"
+#include "trace/scan.h"
 
 static void
 caveat_clear (gpointer data)

@@ -5,11 +5,11 @@
 #include "answer/caveats.h"
 #include "base/each.h"
 #include "base/gettext.h"
+#include "contract/conditions.h"
+#include "contract/meaning.h"
 #include "run/run-private.h"
-#include "sim/conditions.h"
-#include "sim/dependence.h"
-#include "sim/meaning.h"
-#include "sim/scan.h"
+#include "sim/results/dependence.h"
+#include "trace/scan.h"
 
 /* Bounds on the work that no expectation asked for. */
 #define RERUN_EVENTS_MAX 20000

@@ -13,7 +13,7 @@
 #include "run/index.h"
 #include "run/message-selector.h"
 #include "scenario/settings.h"
-#include "sim/scan.h"
+#include "trace/scan.h"
 #include "json/members.h"
 
 #define CLOSE_CALLS_MAX 3

@@ -4,8 +4,8 @@
 
 #include "answer/caveats.h"
 #include "base/gettext.h"
-#include "sim/increment.h"
-#include "sim/scan.h"
+#include "sim/client/increment.h"
+#include "trace/scan.h"
 
 /* Bounds the search for separate reads and writes, which is quadratic. */
 #define SCRIPTED_OPERATIONS_MAX 200

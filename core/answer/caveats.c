@@ -8,13 +8,13 @@
 #include "answer/warnings.h"
 #include "base/each.h"
 #include "base/gettext.h"
+#include "contract/late-writes.h"
+#include "contract/meaning.h"
 #include "run/run-private.h"
 #include "run/service.h"
 #include "run/verdicts.h"
 #include "scenario/program.h"
-#include "sim/late-writes.h"
-#include "sim/meaning.h"
-#include "sim/scan.h"
+#include "trace/scan.h"
 
 static void
 add_unexercised (GArray *caveats, QuoRun *run)

@@ -5,7 +5,7 @@
 
 #include "answer/concurrency.h"
 
-#include "sim/event-names.h"
+#include "trace/event-names.h"
 
 /* Nobody reads a longer list. */
 #define LISTED_MAX  60

@@ -4,8 +4,8 @@
 
 #include "base/gettext.h"
 #include "run/index.h"
-#include "sim/fault-spans.h"
-#include "sim/misses.h"
+#include "sim/results/misses.h"
+#include "trace/fault-spans.h"
 #include "json/members.h"
 
 const QuoFindingKind quo_kind_no_fault = { "no-fault", QUO_CLASS_DETAIL };

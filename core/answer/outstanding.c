@@ -3,8 +3,8 @@
 #include "answer/outstanding.h"
 
 #include "run/index.h"
-#include "sim/flights.h"
-#include "sim/scan.h"
+#include "trace/flights.h"
+#include "trace/scan.h"
 
 #define LISTED_MAX   4
 #define SEARCHED_MAX 1000000

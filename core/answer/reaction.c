@@ -5,11 +5,11 @@
 #include "base/sentences.h"
 #include "run/algorithm/brief.h"
 #include "run/index.h"
-#include "sim/describe.h"
-#include "sim/fault-spans.h"
-#include "sim/flights.h"
-#include "sim/step-bounds.h"
-#include "sim/trace-annotations.h"
+#include "sim/results/step-bounds.h"
+#include "trace/annotations.h"
+#include "trace/fault-spans.h"
+#include "trace/flights.h"
+#include "trace/text/describe.h"
 
 /* Reading decisions repeats the simulation, so a longer run has only its notes. */
 #define BRIEF_EVENTS_MAX 20000

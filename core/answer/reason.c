@@ -8,10 +8,10 @@
 #include "run/algorithm/brief.h"
 #include "run/algorithm/stepper.h"
 #include "run/index.h"
-#include "sim/describe.h"
-#include "sim/flights.h"
-#include "sim/scan.h"
-#include "sim/trace-annotations.h"
+#include "trace/annotations.h"
+#include "trace/flights.h"
+#include "trace/scan.h"
+#include "trace/text/describe.h"
 
 typedef struct
 {

@@ -10,7 +10,7 @@
 #include "run/first-violation.h"
 #include "run/verdicts.h"
 #include "scenario/reader/reader-private.h"
-#include "sim/describe.h"
+#include "trace/text/describe.h"
 
 static void
 clear_alert (gpointer data)

@@ -4,6 +4,7 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
+#include "contract/meaning.h"
 #include "run/algorithm/ruling.h"
 #include "run/exercised.h"
 #include "run/index.h"
@@ -13,10 +14,9 @@
 #include "scenario/focus.h"
 #include "scenario/lesson-private.h"
 #include "scenario/lesson.h"
-#include "sim/caps.h"
-#include "sim/meaning.h"
-#include "sim/misses.h"
-#include "sim/scan.h"
+#include "sim/node/caps.h"
+#include "sim/results/misses.h"
+#include "trace/scan.h"
 
 #include <float.h>
 #include <string.h>

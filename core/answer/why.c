@@ -8,10 +8,10 @@
 #include "base/gettext.h"
 #include "run/algorithm/stepper.h"
 #include "run/index.h"
-#include "sim/describe.h"
-#include "sim/scan.h"
-#include "sim/step-bounds.h"
-#include "sim/trace-annotations.h"
+#include "sim/results/step-bounds.h"
+#include "trace/annotations.h"
+#include "trace/scan.h"
+#include "trace/text/describe.h"
 
 /* A longer chain explains nothing to anybody. */
 #define REASONS_MAX 40

@@ -5,9 +5,9 @@
 #include "cards/cards-private.h"
 
 #include "base/gettext.h"
-#include "sim/describe.h"
-#include "sim/parts.h"
-#include "sim/row-effects.h"
+#include "contract/parts.h"
+#include "trace/text/describe.h"
+#include "trace/text/row-effects.h"
 
 #include <string.h>
 

@@ -8,12 +8,12 @@
 #include "base/gettext.h"
 #include "cards/clocks.h"
 #include "cards/vote.h"
+#include "contract/display-names.h"
 #include "run/index.h"
-#include "sim/consensus.h"
-#include "sim/deadline.h"
-#include "sim/describe.h"
-#include "sim/display-names.h"
-#include "sim/transaction-roles.h"
+#include "trace/consensus.h"
+#include "trace/deadline.h"
+#include "trace/text/describe.h"
+#include "trace/transaction-roles.h"
 
 #include <string.h>
 

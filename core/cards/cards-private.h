@@ -2,8 +2,8 @@
 #pragma once
 
 #include "cards/cards.h"
+#include "contract/card-spec.h"
 #include "run/index.h"
-#include "sim/card-spec.h"
 
 G_BEGIN_DECLS
 

@@ -6,7 +6,7 @@
 
 #include "base/error.h"
 #include "base/gettext.h"
-#include "sim/describe.h"
+#include "trace/text/describe.h"
 
 #include <string.h>
 

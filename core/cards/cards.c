@@ -5,10 +5,10 @@
 #include "cards/cards-private.h"
 
 #include "base/gettext.h"
+#include "contract/machines.h"
 #include "protocol/placement.h"
-#include "sim/describe.h"
-#include "sim/lookup.h"
-#include "sim/machines.h"
+#include "trace/lookup.h"
+#include "trace/text/describe.h"
 
 #include <string.h>
 

@@ -3,14 +3,14 @@
 
 /*
  * The data that nodes hold and messages carry, for drawing. It is derived from the trace and the
- * protocol's declaration (sim/card-spec.h), and never affects a run.
+ * protocol's declaration (contract/card-spec.h), and never affects a run.
  *
  * Results are plain values. Their strings belong to the QuoCards and last as long as it does. A
  * string that is NULL does not apply or is unknown. One thread uses a QuoCards at a time.
  */
 
+#include "contract/card-part.h"
 #include "run/run.h"
-#include "sim/card-part.h"
 
 G_BEGIN_DECLS
 

@@ -3,7 +3,7 @@
 #include "cards/key-name.h"
 
 #include "cards/cards-private.h"
-#include "sim/describe.h"
+#include "trace/text/describe.h"
 
 /* Returns @key as it is shown. Only the key that cards give to a single value is translated. */
 const char *

@@ -5,9 +5,9 @@
 #include "base/each.h"
 #include "cards/cards-private.h"
 #include "cards/values.h"
-#include "sim/flights.h"
-#include "sim/meaning.h"
-#include "sim/scan.h"
+#include "contract/meaning.h"
+#include "trace/flights.h"
+#include "trace/scan.h"
 
 /* Strings are kept by the cards, so equal ones are the same pointer. */
 typedef struct

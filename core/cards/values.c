@@ -6,7 +6,7 @@
 
 #include "cards/cards-private.h"
 #include "cards/writers.h"
-#include "sim/meaning.h"
+#include "contract/meaning.h"
 
 /* This many unapplied entries, or held updates, are searched for a key. */
 #define PENDING_MAX 256

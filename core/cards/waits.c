@@ -4,9 +4,9 @@
 
 #include "cards/cards-private.h"
 #include "run/index.h"
-#include "sim/flights.h"
-#include "sim/lookup.h"
-#include "sim/moment.h"
+#include "trace/flights.h"
+#include "trace/lookup.h"
+#include "trace/moment.h"
 
 static gboolean
 contains (const QuoItems *items, const char *value)

@@ -2,12 +2,12 @@
 
 #include "cards/writers.h"
 
+#include "contract/parts.h"
 #include "evidence/evidence.h"
 #include "evidence/semantics.h"
 #include "history/data-type.h"
 #include "run/derived.h"
 #include "run/index.h"
-#include "sim/parts.h"
 
 #include <string.h>
 

@@ -7,7 +7,7 @@
 #include "check/explanation.h"
 #include "check/initial-zero.h"
 #include "check/sensitivity.h"
-#include "history/classroom.h"
+#include "history/classroom/classroom.h"
 #include "history/origin.h"
 
 #include <string.h>

@@ -2,12 +2,12 @@
 
 #include "base/gettext.h"
 #include "base/sentences.h"
-#include "check/bank.h"
-#include "check/explanation-private.h"
+#include "check/explain/explanation-private.h"
 #include "check/readings.h"
-#include "check/sources.h"
-#include "check/transactions.h"
-#include "history/classroom.h"
+#include "check/search/sources.h"
+#include "check/transactions/transactions.h"
+#include "check/workloads/bank.h"
+#include "history/classroom/classroom.h"
 #include "history/origin.h"
 
 #include <inttypes.h>

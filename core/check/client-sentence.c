@@ -3,7 +3,7 @@
 #include "check/client-sentence.h"
 
 #include "base/gettext.h"
-#include "check/explanation-private.h"
+#include "check/explain/explanation-private.h"
 #include "history/origin.h"
 
 /* A write may be in progress during two reads, of which only the first sees it. Returns that read

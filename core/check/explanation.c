@@ -3,9 +3,9 @@
 #include "base/each.h"
 #include "base/gettext.h"
 #include "check/abridge.h"
-#include "check/bank.h"
-#include "check/explanation-private.h"
-#include "history/classroom.h"
+#include "check/explain/explanation-private.h"
+#include "check/workloads/bank.h"
+#include "history/classroom/classroom.h"
 #include "history/origin.h"
 
 #include <string.h>

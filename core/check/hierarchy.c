@@ -8,7 +8,7 @@
 
 #include "base/gettext.h"
 #include "check/abridge.h"
-#include "check/explanation-private.h"
+#include "check/explain/explanation-private.h"
 #include "history/origin.h"
 
 /* With QuoCheckOptions.persists, each pass has this many times the steps of the one before. */

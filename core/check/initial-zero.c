@@ -7,7 +7,7 @@
 
 #include "base/gettext.h"
 #include "check/sensitivity.h"
-#include "history/classroom.h"
+#include "history/classroom/classroom.h"
 
 /**
  * quo_describe_initial_zero:

@@ -7,9 +7,9 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
-#include "check/forced-order.h"
-#include "check/sources.h"
-#include "history/classroom.h"
+#include "check/search/forced-order.h"
+#include "check/search/sources.h"
+#include "history/classroom/classroom.h"
 
 /* Nobody would read longer orders. */
 #define N_OPERATIONS_MAX 40

@@ -4,7 +4,7 @@
 
 #include "base/gettext.h"
 #include "check/check-private.h"
-#include "history/classroom.h"
+#include "history/classroom/classroom.h"
 
 #define CYCLE_MAX 6
 

@@ -6,7 +6,7 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
-#include "history/classroom.h"
+#include "history/classroom/classroom.h"
 
 typedef struct
 {

@@ -5,8 +5,8 @@
 #include "check/refutation.h"
 
 #include "base/each.h"
-#include "check/forced-order.h"
-#include "history/classroom.h"
+#include "check/search/forced-order.h"
+#include "history/classroom/classroom.h"
 
 /* A fraction of a second. */
 #define N_STEPS_MAX 100000000

@@ -7,10 +7,10 @@
 
 #include "base/gettext.h"
 #include "check/abridge.h"
-#include "check/bank.h"
-#include "check/explanation-private.h"
-#include "history/classroom.h"
-#include "history/initial.h"
+#include "check/explain/explanation-private.h"
+#include "check/workloads/bank.h"
+#include "history/classroom/classroom.h"
+#include "history/formats/initial.h"
 
 #include <string.h>
 

@@ -2,10 +2,10 @@
 
 /* Finds and describes the reads and writes within operations. */
 
-#include "check/explanation-private.h"
+#include "check/explain/explanation-private.h"
 
 #include "base/gettext.h"
-#include "history/classroom.h"
+#include "history/classroom/classroom.h"
 #include "history/origin.h"
 
 #include <string.h>

@@ -9,7 +9,7 @@
 
 #include "base/error.h"
 #include "base/gettext.h"
-#include "history/invisible.h"
+#include "history/formats/invisible.h"
 
 #include <string.h>
 

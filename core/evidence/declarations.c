@@ -3,8 +3,8 @@
 /* What views need to know of each format. They read it as they read a protocol's. */
 
 #include "base/gettext.h"
-#include "evidence/recording-private.h"
-#include "sim/parts.h"
+#include "contract/parts.h"
+#include "evidence/recording/recording-private.h"
 
 #define WORDS { { "text", QUO_TYPE_NAME }, { "details", QUO_TYPE_NAME } }
 

@@ -11,7 +11,7 @@
  */
 
 #include "base/decoder.h"
-#include "history/reader.h"
+#include "history/formats/reader.h"
 #include "protocol/protocol.h"
 #include "sim/sim.h"
 

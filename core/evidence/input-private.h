@@ -4,7 +4,7 @@
 /* A file of any size, seen through a window that moves forward. */
 
 #include "base/decoder.h"
-#include "history/reader.h"
+#include "history/formats/reader.h"
 
 #include <stdio.h>
 

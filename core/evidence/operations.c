@@ -13,8 +13,8 @@
 #include "base/each.h"
 #include "base/error.h"
 #include "base/gettext.h"
+#include "contract/parts.h"
 #include "evidence/semantics.h"
-#include "sim/parts.h"
 
 #include <string.h>
 

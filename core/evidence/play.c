@@ -2,12 +2,12 @@
 
 /* From evidence to a trace. */
 
-#include "evidence/recording-private.h"
+#include "evidence/recording/recording-private.h"
 
 #include "base/gettext.h"
 #include "history/origin.h"
 #include "sim/adopt.h"
-#include "sim/trace-annotations.h"
+#include "trace/annotations.h"
 
 typedef struct
 {

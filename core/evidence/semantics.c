@@ -2,10 +2,10 @@
 
 #include "evidence/semantics.h"
 
+#include "contract/data-meaning.h"
+#include "contract/parts.h"
 #include "evidence/evidence-private.h"
-#include "sim/data-meaning.h"
-#include "sim/parts.h"
-#include "sim/scan.h"
+#include "trace/scan.h"
 #include "json/members.h"
 #include "json/print.h"
 

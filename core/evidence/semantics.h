@@ -3,9 +3,9 @@
 
 /* What is needed besides a trace to derive its history. Exported traces carry it as JSON. */
 
+#include "contract/result.h"
 #include "evidence/evidence.h"
-#include "sim/initial.h"
-#include "sim/result.h"
+#include "sim/results/initial.h"
 
 G_BEGIN_DECLS
 

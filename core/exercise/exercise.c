@@ -6,7 +6,7 @@
 #include "base/gettext.h"
 #include "exercise/ask.h"
 #include "exercise/headings.h"
-#include "history/classroom.h"
+#include "history/classroom/classroom.h"
 #include "run/derived.h"
 
 static void

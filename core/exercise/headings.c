@@ -8,7 +8,7 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
-#include "history/name-patterns.h"
+#include "history/classroom/name-patterns.h"
 
 /* A text with more is beyond the limits of every kind. */
 #define NAMED_LINES_MAX 32

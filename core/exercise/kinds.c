@@ -6,7 +6,7 @@
 #include "base/gettext.h"
 #include "exercise/events.h"
 #include "exercise/logs.h"
-#include "history/classroom.h"
+#include "history/classroom/classroom.h"
 
 #include <string.h>
 

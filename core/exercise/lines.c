@@ -4,8 +4,8 @@
 
 #include "base/each.h"
 #include "base/error.h"
-#include "history/classroom-syntax.h"
-#include "history/reader.h"
+#include "history/classroom/syntax.h"
+#include "history/formats/reader.h"
 
 #include <string.h>
 

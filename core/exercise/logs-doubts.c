@@ -5,7 +5,7 @@
 #include "exercise/logs-doubts.h"
 
 #include "base/gettext.h"
-#include "history/name-patterns.h"
+#include "history/classroom/name-patterns.h"
 
 #include <string.h>
 

@@ -8,9 +8,9 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
+#include "contract/meaning.h"
 #include "experiment/plan-private.h"
-#include "sim/meaning.h"
-#include "sim/misses.h"
+#include "sim/results/misses.h"
 
 /* @verb is the "do" of the action, or NULL for a failover that no action started. */
 static gboolean

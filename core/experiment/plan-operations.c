@@ -4,10 +4,10 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
+#include "contract/meaning.h"
+#include "contract/parts.h"
 #include "evidence/semantics.h"
 #include "experiment/plan-private.h"
-#include "sim/meaning.h"
-#include "sim/parts.h"
 
 #include <string.h>
 

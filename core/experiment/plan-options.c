@@ -6,10 +6,10 @@
  * unable to read the data directory, makes the same plan.
  */
 
+#include "contract/meaning.h"
+#include "contract/option.h"
 #include "experiment/plan-private.h"
 #include "preset-resources.h"
-#include "sim/meaning.h"
-#include "sim/option.h"
 #include "json/scan.h"
 
 static QuoJson *

@@ -8,10 +8,10 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
+#include "contract/meaning.h"
 #include "experiment/plan-private.h"
 #include "experiment/summary.h"
-#include "sim/meaning.h"
-#include "sim/misses.h"
+#include "sim/results/misses.h"
 
 #define MISSES_SHOWN 10
 

@@ -4,8 +4,8 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
+#include "contract/meaning.h"
 #include "experiment/plan-private.h"
-#include "sim/meaning.h"
 
 static gboolean
 refuse_name (QuoPlanner *self, const QuoJson *value, const char *name)

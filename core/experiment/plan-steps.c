@@ -4,7 +4,7 @@
 
 #include "base/each.h"
 #include "experiment/plan-private.h"
-#include "sim/links.h"
+#include "trace/links.h"
 
 #include <string.h>
 

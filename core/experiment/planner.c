@@ -3,9 +3,9 @@
 /* The settings of a plan, and the queries and reports that all stages of planning use. */
 
 #include "base/each.h"
+#include "contract/option.h"
 #include "experiment/plan-private.h"
 #include "scenario/experiment.h"
-#include "sim/option.h"
 
 /* Equal texts give the same pointer, which is valid for the life of the plan. */
 const char *

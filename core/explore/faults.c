@@ -3,9 +3,9 @@
 #include "explore/faults.h"
 
 #include "base/exact.h"
+#include "contract/conditions.h"
 #include "explore/variant.h"
 #include "json/members.h"
-#include "sim/conditions.h"
 
 #include <string.h>
 

@@ -4,17 +4,17 @@
 
 #include "base/gettext.h"
 #include "check/explanation.h"
+#include "contract/conditions.h"
+#include "contract/display-names.h"
+#include "contract/exercise.h"
 #include "explore/harm-goal.h"
 #include "explore/tolerance.h"
 #include "json/members.h"
 #include "run/exercised.h"
 #include "run/history.h"
 #include "scenario/program.h"
-#include "sim/caps.h"
-#include "sim/conditions.h"
-#include "sim/describe.h"
-#include "sim/display-names.h"
-#include "sim/exercise.h"
+#include "sim/node/caps.h"
+#include "trace/text/describe.h"
 
 #include <string.h>
 

@@ -4,7 +4,7 @@
 /* Novelty is the search's measure of coverage: it tells whether a run did something
  * new. Moments are the events of a run at which a fault can be aimed. */
 
-#include "sim/trace.h"
+#include "trace/trace.h"
 
 G_BEGIN_DECLS
 

@@ -3,7 +3,7 @@
 
 /* Whether the runs of one scenario under several seeds have the same events. */
 
-#include "sim/trace.h"
+#include "trace/trace.h"
 
 G_BEGIN_DECLS
 

@@ -7,8 +7,8 @@
 
 #include "base/each.h"
 #include "run/message-selector.h"
-#include "sim/dependence.h"
-#include "sim/scan.h"
+#include "sim/results/dependence.h"
+#include "trace/scan.h"
 #include "json/members.h"
 
 /* A temporary fault is tried this often within its own length, up to a limit for each interval. */

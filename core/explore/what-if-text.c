@@ -10,9 +10,9 @@
 #include "base/gettext.h"
 #include "base/sentences.h"
 #include "run/index.h"
-#include "sim/describe.h"
-#include "sim/fault-spans.h"
-#include "sim/scan.h"
+#include "trace/fault-spans.h"
+#include "trace/scan.h"
+#include "trace/text/describe.h"
 
 #define DIGITS     3
 #define DIGITS_MAX 12

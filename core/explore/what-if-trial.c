@@ -14,13 +14,13 @@
 #include "answer/wording/outcome-text.h"
 #include "base/each.h"
 #include "base/gettext.h"
+#include "contract/display-names.h"
 #include "run/language.h"
 #include "run/run-private.h"
 #include "scenario/automatic-until.h"
 #include "scenario/json-glib.h"
-#include "sim/cost.h"
-#include "sim/dependence.h"
-#include "sim/display-names.h"
+#include "sim/results/cost.h"
+#include "sim/results/dependence.h"
 
 /**
  * quo_what_if_apply:

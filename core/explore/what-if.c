@@ -11,7 +11,7 @@
 #include "explore/parallel.h"
 #include "run/language.h"
 #include "scenario/program.h"
-#include "sim/cost.h"
+#include "sim/results/cost.h"
 
 /* The round that reaches this cost is the last. */
 #define BUDGET (5 * (guint64) QUO_COST_BUDGET)

@@ -19,7 +19,7 @@
  */
 
 #include "history/history.h"
-#include "sim/trace.h"
+#include "trace/trace.h"
 
 G_BEGIN_DECLS
 

@@ -5,7 +5,7 @@
 
 #include "find/find-private.h"
 
-#include "sim/describe.h"
+#include "trace/text/describe.h"
 
 static void
 add (GPtrArray  *names,

@@ -7,7 +7,7 @@
 #include "base/gettext.h"
 #include "base/language.h"
 #include "find/names.h"
-#include "sim/describe.h"
+#include "trace/text/describe.h"
 
 #include <string.h>
 

@@ -4,8 +4,8 @@
 
 #include "base/gettext.h"
 #include "base/language.h"
-#include "sim/describe.h"
-#include "sim/label.h"
+#include "contract/label.h"
+#include "trace/text/describe.h"
 
 #include <string.h>
 

@@ -3,7 +3,7 @@
 
 /* The names by which filters and selectors know an event. */
 
-#include "sim/trace.h"
+#include "trace/trace.h"
 
 G_BEGIN_DECLS
 

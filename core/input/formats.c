@@ -6,8 +6,8 @@
 
 #include "base/gettext.h"
 #include "exercise/kinds.h"
-#include "history/classroom.h"
-#include "history/invisible.h"
+#include "history/classroom/classroom.h"
+#include "history/formats/invisible.h"
 #include "input/outline-private.h"
 #include "record/record.h"
 #include "json/scan.h"

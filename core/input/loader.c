@@ -3,7 +3,7 @@
 #include "input/loader.h"
 
 #include "base/gettext.h"
-#include "evidence/folder.h"
+#include "evidence/shiviz/folder.h"
 #include "input/formats-private.h"
 
 #include <glib/gstdio.h>

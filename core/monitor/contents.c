@@ -11,7 +11,7 @@
 #include "monitor/contents-private.h"
 
 #include "base/each.h"
-#include "sim/flights.h"
+#include "trace/flights.h"
 
 static void
 free_key (gpointer data)

@@ -5,7 +5,7 @@
 #include "monitor/monitor-private.h"
 
 #include "base/each.h"
-#include "sim/scan.h"
+#include "trace/scan.h"
 
 static QuoLeaderOverlap *
 overlap_at (const QuoLogs *logs, guint index)

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/map.h"
-#include "sim/table.h"
+#include "contract/table.h"
 
 G_BEGIN_DECLS
 

@@ -12,7 +12,7 @@
 #include "monitor/monitor-private.h"
 
 #include "base/each.h"
-#include "sim/scan.h"
+#include "trace/scan.h"
 
 #define KEPT G_MAXUINT32
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "contract/table.h"
 #include "monitor/leaders.h"
 #include "monitor/ledger-private.h"
-#include "sim/table.h"
 
 G_BEGIN_DECLS
 

@@ -8,7 +8,7 @@
 #include "monitor/monitor-private.h"
 
 #include "base/each.h"
-#include "sim/scan.h"
+#include "trace/scan.h"
 
 /* Lists the writes that may have taken effect, and adds the keys that are not registers to
  * @excluded. Returns the number of acknowledged updates that are not writes. */

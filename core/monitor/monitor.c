@@ -4,7 +4,7 @@
 
 #include "monitor/monitor-private.h"
 
-#include "sim/scan.h"
+#include "trace/scan.h"
 
 /* The time at which a cached row expires. */
 typedef struct

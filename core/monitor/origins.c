@@ -10,8 +10,8 @@
 #include "monitor/monitor-private.h"
 
 #include "base/random.h"
-#include "sim/meaning.h"
-#include "sim/result.h"
+#include "contract/meaning.h"
+#include "contract/result.h"
 
 #define NONE G_MAXUINT
 

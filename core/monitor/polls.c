@@ -5,7 +5,7 @@
 #include "monitor/polls-private.h"
 
 #include "base/each.h"
-#include "sim/parts.h"
+#include "contract/parts.h"
 
 #include <string.h>
 

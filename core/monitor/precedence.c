@@ -10,8 +10,8 @@
 #include "monitor/precedence.h"
 
 #include "base/each.h"
-#include "sim/meaning.h"
-#include "sim/scan.h"
+#include "contract/meaning.h"
+#include "trace/scan.h"
 
 typedef struct
 {

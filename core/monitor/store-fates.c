@@ -15,8 +15,8 @@
 #include "monitor/monitor-private.h"
 
 #include "base/each.h"
+#include "contract/meaning.h"
 #include "monitor/precedence.h"
-#include "sim/meaning.h"
 
 /* The mark of a value is the event that acknowledged it, plus 2 to make room for these. */
 #define MARK_NONE    0

@@ -3,11 +3,11 @@
 #include "monitor/stores.h"
 
 #include "base/each.h"
+#include "contract/machines.h"
+#include "contract/meaning.h"
 #include "monitor/monitor-private.h"
-#include "sim/flights.h"
-#include "sim/machines.h"
-#include "sim/meaning.h"
 #include "sim/outlook.h"
+#include "trace/flights.h"
 
 /**
  * quo_monitor_is_divergent:

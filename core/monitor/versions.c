@@ -11,7 +11,7 @@
 
 #include "monitor/monitor-private.h"
 
-#include "sim/consensus.h"
+#include "trace/consensus.h"
 
 #include <string.h>
 

@@ -3,7 +3,7 @@
 #include "protocol/commentary.h"
 
 #include "base/gettext.h"
-#include "sim/client-fallback-rules.h"
+#include "contract/client-fallback-rules.h"
 
 /* Clients fall back in the same way with every protocol. */
 static const QuoBriefSpec of_clients[] = {

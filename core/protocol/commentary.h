@@ -4,9 +4,9 @@
 /* What a protocol says in a picture: brief reasons for its decisions, and the names of its phases.
  * Nothing here affects a run. */
 
+#include "contract/algorithm.h"
 #include "protocol/elections.h"
-#include "sim/algorithm.h"
-#include "sim/trace.h"
+#include "trace/trace.h"
 
 G_BEGIN_DECLS
 
@@ -34,7 +34,7 @@ typedef struct
 {
   QuoBriefKind kind;
   guint rule;
-  const char *says;  /* a template as in sim/algorithm.h, of about ten words; NULL ends a table */
+  const char *says;  /* a template of about ten words (contract/algorithm.h); NULL ends a table */
   gboolean after_no; /* the rule's test must answer no instead of yes */
   guint with;        /* a rule that the handler must also apply, or 0 */
   guint without;     /* one that it must not apply, or 0 */

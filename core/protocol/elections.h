@@ -4,14 +4,14 @@
 /* What a protocol records about its elections, so that an answer can say why one was lost. Nothing
  * here affects a run. */
 
-#include "sim/config.h"
+#include "contract/config.h"
 
 G_BEGIN_DECLS
 
 typedef struct
 {
   /* A clause about the candidate, which completes “A and B refused, because …”; NULL ends a table.
-   * With @rule, it is a template as in sim/algorithm.h. */
+   * With @rule, it is a template as in contract/algorithm.h. */
   const char *because;
   gint64 reason;     /* the last field of the note */
   guint rule;        /* that the voter must have applied, or 0 */

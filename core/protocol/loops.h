@@ -5,7 +5,7 @@
  * once and only declares variables, so break and continue work as in any loop. */
 
 #include "base/each.h"
-#include "sim/behaviour.h"
+#include "contract/behaviour.h"
 
 /* Visits the facts of the step that is being checked, in order. */
 #define quo_each_fact(Type, fact, cluster) \

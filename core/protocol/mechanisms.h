@@ -3,7 +3,7 @@
 
 /* Which of a protocol's rules explain which findings. Nothing here affects a run. */
 
-#include "sim/algorithm.h"
+#include "contract/algorithm.h"
 
 G_BEGIN_DECLS
 
@@ -27,7 +27,7 @@ typedef struct
 {
   QuoExplains explains;
   guint rule;
-  const char *says;  /* a template as in sim/algorithm.h; NULL ends a table */
+  const char *says;  /* a template as in contract/algorithm.h; NULL ends a table */
   gboolean after_no; /* the rule's test must answer no instead of yes */
   guint unless;      /* a rule that voids it, if the node applies it before the wait ends; or 0 */
   const char *loser; /* a template that must give the lost value in quotation marks, or NULL */

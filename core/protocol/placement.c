@@ -2,9 +2,9 @@
 
 #include "protocol/placement.h"
 
-#include "sim/card-spec.h"
-#include "sim/machines.h"
-#include "sim/meaning.h"
+#include "contract/card-spec.h"
+#include "contract/machines.h"
+#include "contract/meaning.h"
 
 /**
  * quo_placement_excludes:

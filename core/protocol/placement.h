@@ -3,7 +3,7 @@
 
 /* Which nodes are meant to store a key. */
 
-#include "sim/config.h"
+#include "contract/config.h"
 
 G_BEGIN_DECLS
 

@@ -3,8 +3,8 @@
 
 /* A protocol: what it declares and what it does, and the list of all of them. */
 
-#include "sim/behaviour.h"
-#include "sim/declaration.h"
+#include "contract/behaviour.h"
+#include "contract/declaration.h"
 
 G_BEGIN_DECLS
 

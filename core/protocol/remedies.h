@@ -3,7 +3,7 @@
 
 /* The remedies of each protocol that has any, the preferred one first. */
 
-#include "sim/remedy-spec.h"
+#include "contract/remedy-spec.h"
 
 G_BEGIN_DECLS
 

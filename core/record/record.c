@@ -15,7 +15,7 @@
 #include "scenario/program.h"
 #include "record/record-private.h"
 #include "scenario/scenario-private.h"
-#include "sim/faults.h"
+#include "sim/script/faults.h"
 
 #include <string.h>
 

@@ -8,7 +8,7 @@
 #include "base/each.h"
 #include "base/gettext.h"
 #include "base/map.h"
-#include "sim/late-writes.h"
+#include "contract/late-writes.h"
 
 #include <float.h>
 

@@ -13,11 +13,11 @@
 
 #include "base/gettext.h"
 #include "base/sentences.h"
+#include "contract/conditions.h"
+#include "contract/meaning.h"
 #include "run/blame-timestamp.h"
-#include "sim/conditions.h"
-#include "sim/describe.h"
-#include "sim/meaning.h"
-#include "sim/scan.h"
+#include "trace/scan.h"
+#include "trace/text/describe.h"
 
 typedef struct
 {

@@ -5,7 +5,7 @@
 #include "base/gettext.h"
 #include "find/names.h"
 #include "scenario/message-origin.h"
-#include "sim/describe.h"
+#include "trace/text/describe.h"
 #include "json/members.h"
 
 enum

@@ -5,7 +5,7 @@
  * again after an edit of the scenario. All runs here must have a scenario. */
 
 #include "run/run.h"
-#include "sim/origin.h"
+#include "trace/origin.h"
 
 G_BEGIN_DECLS
 

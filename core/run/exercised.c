@@ -5,12 +5,12 @@
 #include "base/each.h"
 #include "base/gettext.h"
 #include "base/map.h"
+#include "contract/exercise.h"
+#include "contract/meaning.h"
 #include "history/data-type.h"
 #include "run/run-private.h"
 #include "run/service.h"
-#include "sim/exercise.h"
-#include "sim/meaning.h"
-#include "sim/scan.h"
+#include "trace/scan.h"
 
 /* What the clients did. A pair is two operations of one client, in that order. */
 typedef enum

@@ -4,8 +4,8 @@
 
 #include "run/run-private.h"
 
-#include "sim/parts.h"
-#include "sim/result.h"
+#include "contract/parts.h"
+#include "contract/result.h"
 
 #include <stdlib.h>
 #include <string.h>

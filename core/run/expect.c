@@ -8,10 +8,10 @@
 #include "run/workload-coverage.h"
 
 #include "base/gettext.h"
-#include "sim/caps.h"
-#include "sim/conditions.h"
-#include "sim/describe.h"
-#include "sim/result-words.h"
+#include "contract/conditions.h"
+#include "sim/node/caps.h"
+#include "trace/text/describe.h"
+#include "trace/text/result-words.h"
 
 #include <math.h>
 #include <string.h>

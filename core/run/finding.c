@@ -7,8 +7,8 @@
 #include "base/gettext.h"
 #include "run/run-private.h"
 
-#include "sim/describe.h"
-#include "sim/trace-annotations.h"
+#include "trace/annotations.h"
+#include "trace/text/describe.h"
 
 /* Whether an expectation names the invariant. That expectation then decides, since it
  * may expect a violation. */

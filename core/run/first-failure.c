@@ -5,9 +5,9 @@
 #include "run/first-failure.h"
 
 #include "base/gettext.h"
-#include "sim/describe.h"
-#include "sim/scan.h"
-#include "sim/trace-annotations.h"
+#include "trace/annotations.h"
+#include "trace/scan.h"
+#include "trace/text/describe.h"
 
 #include <inttypes.h>
 

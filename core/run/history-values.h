@@ -3,10 +3,10 @@
 
 /* Decodes the texts in a trace into the typed values of its history. */
 
+#include "contract/parts.h"
+#include "contract/result.h"
 #include "history/history.h"
-#include "sim/initial.h"
-#include "sim/parts.h"
-#include "sim/result.h"
+#include "sim/results/initial.h"
 
 G_BEGIN_DECLS
 

@@ -14,8 +14,8 @@
 #include "evidence/semantics.h"
 #include "run/history-values.h"
 #include "run/history.h"
-#include "sim/increment.h"
-#include "sim/scan.h"
+#include "sim/client/increment.h"
+#include "trace/scan.h"
 
 #include <string.h>
 

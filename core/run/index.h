@@ -2,7 +2,7 @@
 #pragma once
 
 #include "run/run.h"
-#include "sim/flights.h"
+#include "trace/flights.h"
 
 G_BEGIN_DECLS
 

@@ -5,7 +5,7 @@
 #include "run/run-private.h"
 
 #include "base/gettext.h"
-#include "check/stale-reads.h"
+#include "check/search/stale-reads.h"
 #include "json/members.h"
 #include "json/print.h"
 #include "run/traits.h"

@@ -3,7 +3,7 @@
 #include "run/message-selector.h"
 
 #include "run/event-selector.h"
-#include "sim/trigger.h"
+#include "trace/trigger.h"
 #include "json/members.h"
 
 /* A selector, decoded for one trace. */

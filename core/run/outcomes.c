@@ -8,7 +8,7 @@
 #include "base/gettext.h"
 #include "run/exercised.h"
 #include "scenario/reader/reader-private.h"
-#include "sim/describe.h"
+#include "trace/text/describe.h"
 
 #include <math.h>
 

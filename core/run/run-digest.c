@@ -4,7 +4,7 @@
 
 #include "scenario/digest.h"
 #include "scenario/scenario-private.h"
-#include "sim/describe.h"
+#include "trace/text/describe.h"
 #include "json/members.h"
 
 #include <string.h>

@@ -15,8 +15,8 @@
 #include "evidence/evidence.h"
 #include "monitor/monitor.h"
 #include "scenario/scenario.h"
-#include "sim/replay.h"
 #include "sim/sim.h"
+#include "trace/replay.h"
 
 G_BEGIN_DECLS
 

@@ -2,9 +2,9 @@
 
 #include "run/service.h"
 
+#include "contract/meaning.h"
 #include "run/index.h"
-#include "sim/meaning.h"
-#include "sim/scan.h"
+#include "trace/scan.h"
 
 /* What happened between the invocation of an operation and its return, or the end of the run. */
 typedef struct

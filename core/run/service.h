@@ -4,7 +4,7 @@
 /* Whether the cluster served an operation. Findings and evidence share this classification. */
 
 #include "run/run.h"
-#include "sim/flights.h"
+#include "trace/flights.h"
 
 G_BEGIN_DECLS
 

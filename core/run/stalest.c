@@ -2,7 +2,7 @@
 
 #include "run/stalest.h"
 
-#include "check/stale-reads.h"
+#include "check/search/stale-reads.h"
 #include "run/run-private.h"
 
 /* Whether an author's captions or expected results may refer to the checker's own choice. */

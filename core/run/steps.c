@@ -9,7 +9,7 @@
 #include "scenario/lesson-private.h"
 #include "scenario/message-origin.h"
 #include "scenario/program.h"
-#include "sim/origin.h"
+#include "trace/origin.h"
 
 #include <string.h>
 

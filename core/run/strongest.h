@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "history/classroom.h"
+#include "history/classroom/classroom.h"
 #include "run/run.h"
 
 G_BEGIN_DECLS

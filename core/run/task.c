@@ -4,7 +4,7 @@
 
 #include "run/run-private.h"
 #include "scenario/attempt.h"
-#include "sim/bindings.h"
+#include "sim/network/bindings.h"
 
 /**
  * quo_run_n_goals:

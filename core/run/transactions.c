@@ -2,7 +2,7 @@
 
 #include "run/transactions.h"
 
-#include "history/classroom.h"
+#include "history/classroom/classroom.h"
 #include "run/derived.h"
 
 static gpointer

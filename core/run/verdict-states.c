@@ -12,11 +12,11 @@
 #include "base/each.h"
 #include "base/gettext.h"
 #include "base/map.h"
+#include "contract/meaning.h"
 #include "monitor/stores.h"
 #include "run/history-values.h"
 #include "run/history.h"
 #include "run/run-private.h"
-#include "sim/meaning.h"
 #include "sim/outlook.h"
 
 typedef struct

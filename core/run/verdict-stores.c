@@ -7,9 +7,9 @@
 #include "base/each.h"
 #include "base/gettext.h"
 #include "base/map.h"
-#include "check/anomaly.h"
+#include "check/explain/anomaly.h"
 #include "monitor/stores.h"
-#include "sim/scan.h"
+#include "trace/scan.h"
 
 /* Returns a replica whose value of @key no read after @from returned or was served with. */
 static guint

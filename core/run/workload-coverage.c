@@ -5,11 +5,11 @@
 #include "run/workload-coverage.h"
 
 #include "base/gettext.h"
+#include "contract/config.h"
+#include "contract/parts.h"
 #include "run/first-failure.h"
 #include "scenario/program.h"
-#include "sim/config.h"
-#include "sim/parts.h"
-#include "sim/scan.h"
+#include "trace/scan.h"
 
 /* All counts except the first include only successful operations. */
 typedef struct

@@ -6,7 +6,7 @@
 #include "scenario/captions.h"
 #include "scenario/language.h"
 #include "scenario/lesson-private.h"
-#include "sim/describe.h"
+#include "trace/text/describe.h"
 #include "json/print.h"
 
 #include <math.h>

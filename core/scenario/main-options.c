@@ -3,8 +3,8 @@
 #include "scenario/main-options.h"
 
 #include "base/gettext.h"
-#include "sim/conditions.h"
-#include "sim/meaning.h"
+#include "contract/conditions.h"
+#include "contract/meaning.h"
 #include "json/members.h"
 
 /* A protocol with a long guide, or without one, leads with this many options. */

@@ -3,7 +3,7 @@
 #include "scenario/message-origin.h"
 
 #include "scenario/reader/operation.h"
-#include "sim/origin.h"
+#include "trace/origin.h"
 #include "json/members.h"
 
 /* Returns the time of @action, or -1 if that is random. */

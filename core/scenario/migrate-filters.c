@@ -4,9 +4,9 @@
 
 #include "scenario/migrate-filters.h"
 
+#include "contract/meaning.h"
 #include "scenario/program.h"
 #include "scenario/scenario-private.h"
-#include "sim/meaning.h"
 #include "json/members.h"
 #include "json/print.h"
 

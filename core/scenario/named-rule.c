@@ -3,8 +3,8 @@
 #include "scenario/named-rule.h"
 
 #include "base/gettext.h"
+#include "contract/client-fallback-rules.h"
 #include "scenario/lesson-private.h"
-#include "sim/client-fallback-rules.h"
 
 /* @value is the id itself, or an object that has it. */
 static const QuoJson *

@@ -3,8 +3,8 @@
 
 /* The key “rule” of a narration step, an answer or an outcome. It does not affect the run. */
 
+#include "contract/algorithm.h"
 #include "scenario/scenario.h"
-#include "sim/algorithm.h"
 
 G_BEGIN_DECLS
 

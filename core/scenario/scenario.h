@@ -6,11 +6,11 @@
  * a new one that shares what did not change.
  */
 
+#include "contract/config.h"
 #include "json/json.h"
 #include "protocol/protocol.h"
 #include "scenario/form.h"
-#include "sim/config.h"
-#include "sim/trace.h"
+#include "trace/trace.h"
 
 #include <json-glib/json-glib.h>
 

@@ -9,7 +9,7 @@
 #include "scenario/slow-settings.h"
 
 #include "base/gettext.h"
-#include "sim/meaning.h"
+#include "contract/meaning.h"
 #include "json/members.h"
 
 #define SLOW_QUANTILE 0.99

@@ -4,8 +4,8 @@
 
 #include "base/data-path.h"
 #include "base/gettext.h"
-#include "sim/consensus.h"
-#include "sim/meaning.h"
+#include "contract/meaning.h"
+#include "trace/consensus.h"
 
 #include <string.h>
 

@@ -7,7 +7,7 @@
 #include "scenario/lesson-private.h"
 #include "scenario/reader/reader-private.h"
 #include "scenario/scenario-private.h"
-#include "sim/describe.h"
+#include "trace/text/describe.h"
 
 /* Actions that break nothing: they mend, or ask for what clients ask for anyway. */
 static const char * const harmless[] = {

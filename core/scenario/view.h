@@ -6,7 +6,7 @@
  * stories both use this list.
  */
 
-#include "sim/declaration.h"
+#include "contract/declaration.h"
 
 G_BEGIN_DECLS
 

@@ -5,7 +5,7 @@
 #include "sim/adopt.h"
 
 #include "sim/sim-private.h"
-#include "sim/trace-annotations.h"
+#include "trace/annotations.h"
 
 static void
 count_operation (QuoSim  *self,

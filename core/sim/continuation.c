@@ -3,11 +3,11 @@
 #include "sim/continuation.h"
 
 #include "base/each.h"
+#include "contract/work-meaning.h"
 #include "sim/bindings-private.h"
 #include "sim/budget.h"
-#include "sim/cost.h"
-#include "sim/link-rules.h"
-#include "sim/work-meaning.h"
+#include "sim/network/link-rules.h"
+#include "sim/results/cost.h"
 
 /* The budget is checked after about this many events. */
 #define SLICE_EVENTS 1024

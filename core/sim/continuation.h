@@ -7,8 +7,8 @@
  * a private copy.
  */
 
-#include "sim/fault-spans.h"
 #include "sim/sim.h"
+#include "trace/fault-spans.h"
 
 G_BEGIN_DECLS
 

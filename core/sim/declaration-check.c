@@ -7,14 +7,14 @@
  * without looking. So the tables are looked at once, when the protocol is registered.
  */
 
+#include "contract/card-spec.h"
+#include "contract/machines.h"
+#include "contract/meaning.h"
+#include "contract/option.h"
+#include "contract/parts.h"
 #include "sim/caps-private.h"
-#include "sim/card-spec.h"
-#include "sim/label-private.h"
-#include "sim/machines.h"
-#include "sim/meaning.h"
-#include "sim/option.h"
-#include "sim/parts.h"
-#include "sim/trace.h"
+#include "trace/text/label-private.h"
+#include "trace/trace.h"
 
 #include <string.h>
 

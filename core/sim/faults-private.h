@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "sim/misses.h"
+#include "sim/results/misses.h"
 
 G_BEGIN_DECLS
 
@@ -42,7 +42,7 @@ typedef struct
   gboolean departs; /* from the run that the former rules would give */
 } QuoFaultSet;
 
-/* faults.c */
+/* script/faults.c */
 void quo_fault_set_init (QuoSim *self);
 void quo_fault_set_clear (QuoSim *self);
 QuoMissReason quo_fault_begin (QuoSim *self, QuoFault fault);
@@ -59,7 +59,7 @@ QuoMissReason quo_split_isolate (QuoSim *self, QuoFault *fault);
 QuoMissReason quo_fault_heal (QuoSim *self, guint32 cause);
 QuoExpiry quo_split_expire (QuoSim *self, QuoFault *fault);
 
-/* network.c */
+/* network/network.c */
 void quo_network_change_link (QuoSim *self, guint from, guint to, const QuoAction *action);
 
 /* faults-former.c */

@@ -2,7 +2,7 @@
 
 #include "sim/outlook.h"
 
-#include "sim/data-meaning.h"
+#include "contract/data-meaning.h"
 #include "sim/sim-private.h"
 
 typedef struct

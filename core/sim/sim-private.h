@@ -6,10 +6,10 @@
 #include "sim/faults-private.h"
 #include "sim/misses-private.h"
 #include "sim/queue.h"
-#include "sim/replay.h"
 #include "sim/sim.h"
 #include "sim/streams-private.h"
-#include "sim/trace-private.h"
+#include "trace/replay.h"
+#include "trace/trace-private.h"
 
 G_BEGIN_DECLS
 
@@ -270,17 +270,17 @@ typedef struct
   QuoClientTask task;      /* the open operation, as it was queued */
 } QuoClient;
 
-/* client-queue.c */
+/* client/queue.c */
 gboolean quo_client_has_backlog   (QuoSim *self,
                                    guint   client);
 void     quo_client_abandon_queue (QuoSim *self,
                                    guint   client);
 
-/* network.c */
+/* network/network.c */
 void quo_network_lose_unsent (QuoSim *self,
                               guint   sender);
 
-/* client-increment.c */
+/* client/increment.c */
 void quo_increment_continue (QuoSim    *self,
                              guint      client,
                              QuoStatus  status,
@@ -315,7 +315,7 @@ typedef struct
 
 struct _QuoSim
 {
-  struct _QuoDecisionLog *decisions; /* or NULL; first, for sim/decide.h */
+  struct _QuoDecisionLog *decisions; /* or NULL; first, for contract/decide.h */
   QuoCluster            cluster;
   QuoSimConfig         *config;
   const QuoDeclaration *declaration;
@@ -541,7 +541,7 @@ gboolean     quo_sim_overshoots      (QuoSim              *self);
 QuoSimStatus quo_sim_status_at_limit (QuoSim              *self,
                                       const volatile gint *is_cancelled);
 
-/* progress.c */
+/* results/progress.c */
 void    quo_progress_asked   (QuoSim       *self);
 void    quo_progress_ended   (QuoSim       *self,
                               QuoStatus     status,
@@ -567,7 +567,7 @@ void      quo_node_forget_rows (QuoNode          *self,
 QuoTable *quo_node_kept_table  (QuoNode          *self,
                                 guint             field);
 
-/* client-floor.c */
+/* node/session-floor.c */
 void   quo_floor_init       (QuoSim  *self);
 void   quo_floor_clear      (QuoSim  *self);
 void   quo_floor_note_reply (QuoSim  *self,
@@ -577,7 +577,7 @@ void   quo_floor_end_step   (QuoSim  *self,
 gint64 quo_floor_position   (QuoSim  *self,
                              guint32  send);
 
-/* network.c */
+/* network/network.c */
 void     quo_network_set_link  (QuoSim              *self,
                                 guint                from,
                                 guint                to,
@@ -615,7 +615,7 @@ void     quo_network_lose      (QuoSim              *self,
 void     quo_client_doubt      (QuoSim              *self,
                                 guint                participant);
 
-/* node.c */
+/* node/node.c */
 const char *quo_sim_label       (const QuoSim  *self,
                                  guint          participant);
 QuoTime     quo_node_peek_clock (const QuoNode *self);
@@ -623,7 +623,7 @@ double      quo_node_drift      (const QuoNode *self);
 QuoTime     quo_node_true_delay (const QuoNode *self,
                                  QuoTime        delay);
 
-/* step.c */
+/* node/step.c */
 void     quo_sim_end_step (QuoSim             *self,
                            guint               node);
 gboolean quo_sim_defer    (QuoSim             *self,
@@ -632,7 +632,7 @@ gboolean quo_sim_defer    (QuoSim             *self,
 void     quo_sim_check    (QuoSim             *self,
                            guint               node);
 
-/* client-service.c */
+/* client/service.c */
 void     quo_services_init        (QuoSim       *self);
 void     quo_services_clear       (QuoSim       *self);
 gboolean quo_service_enter        (QuoSim       *self,
@@ -655,7 +655,7 @@ void     quo_service_failed       (QuoSim       *self,
                                    guint         client,
                                    guint32       cause);
 
-/* client-retry.c */
+/* client/retry.c */
 void quo_retry_plan   (QuoSim  *self,
                        guint    client,
                        guint32  cause);
@@ -664,7 +664,7 @@ void quo_retry_refuse (QuoSim  *self,
 void quo_retry_hedge  (QuoSim  *self,
                        guint    client);
 
-/* client-workload.c */
+/* client/workload.c */
 guint64       quo_client_draw     (QuoSim          *self,
                                    guint            client,
                                    guint64          round,
@@ -683,7 +683,7 @@ void          quo_workload_ended  (QuoSim          *self,
                                    gint64           value);
 QuoTime       quo_sim_gap_mean    (double           rate);
 
-/* client-attempt.c */
+/* client/attempt.c */
 int   quo_sim_find_role       (QuoSim       *self,
                                guint         role);
 int   quo_route_first         (QuoSim       *self,
@@ -707,7 +707,7 @@ void  quo_client_try          (QuoSim       *self,
 void  quo_client_ask_also     (QuoSim       *self,
                                guint         client);
 
-/* client-fallback-plan.c */
+/* client/fallback-plan.c */
 const QuoSeen *quo_fallback_seen        (const QuoClient *client);
 gboolean       quo_fallback_has_cached  (const QuoClient *client);
 gboolean       quo_fallback_is_possible (const QuoSim    *self,
@@ -718,7 +718,7 @@ void           quo_fallback_plan        (QuoSim          *self,
 void           quo_fallback_begin       (QuoSim          *self,
                                          guint            client);
 
-/* client-operation.c */
+/* client/operation.c */
 void quo_client_finish       (QuoSim              *self,
                               guint                client,
                               QuoStatus            status,
@@ -733,7 +733,7 @@ void quo_client_tick         (QuoSim              *self,
                               guint                client,
                               guint                detail);
 
-/* client-fallback.c */
+/* client/fallback.c */
 guint32  quo_fallback_mark_hedge (QuoSim         *self,
                                   guint           client,
                                   gint64          value);
@@ -754,7 +754,7 @@ gboolean quo_fallback_receive    (QuoSim         *self,
                                   guint           client,
                                   const QuoEvent *reply);
 
-/* client.c */
+/* client/client.c */
 void quo_clients_init    (QuoSim         *self);
 void quo_clients_clear   (QuoSim         *self);
 void quo_client_give_up  (QuoSim         *self,
@@ -770,7 +770,7 @@ void quo_client_plan_due (QuoSim         *self,
                           guint           client,
                           guint           detail);
 
-/* network-arrival.c */
+/* delivery/arrival.c */
 void    quo_network_hand_over (QuoSim             *self,
                                const QuoEvent     *message);
 void    quo_network_lose_copy (QuoSim             *self,
@@ -790,7 +790,7 @@ void     quo_line_due    (QuoSim             *self,
 void     quo_line_crash  (QuoSim             *self,
                           guint               node);
 
-/* network-delivery.c */
+/* delivery/delivery.c */
 void quo_network_deliver (QuoSim             *self,
                           const QuoQueueItem *item);
 
@@ -834,7 +834,7 @@ void quo_ending_init (QuoSim *self);
 void quo_ending_due  (QuoSim *self,
                       guint   step);
 
-/* action.c */
+/* script/action.c */
 void quo_actions_init   (QuoSim          *self);
 void quo_actions_preset (QuoSim          *self);
 void quo_action_do      (QuoSim          *self,

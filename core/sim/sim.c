@@ -5,8 +5,8 @@
 #include "sim/sim-private.h"
 
 #include "base/memory.h"
+#include "contract/outside.h"
 #include "sim/budget.h"
-#include "sim/outside.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -4,8 +4,8 @@
 /* The engine: a scenario's run, step by step. */
 
 #include "base/quantile.h"
-#include "sim/config.h"
-#include "sim/trace.h"
+#include "contract/config.h"
+#include "trace/trace.h"
 
 G_BEGIN_DECLS
 
@@ -43,7 +43,7 @@ typedef enum
   QUO_N_FIGURES
 } QuoFigure;
 
-/* A time without progress: see progress.c. */
+/* A time without progress: see results/progress.c. */
 typedef struct
 {
   QuoTime from; /* the last answer, or the first operation that got none */

@@ -7,7 +7,7 @@
 #include "common/history.h"
 
 #include "check/check.h"
-#include "history/reader.h"
+#include "history/formats/reader.h"
 #include "run/run.h"
 
 #include <string.h>

@@ -7,8 +7,8 @@
 #include "bench.h"
 
 #include "base/random.h"
-#include "diagram/picture/picture.h"
-#include "diagram/registry.h"
+#include "diagram/pages/picture/picture.h"
+#include "diagram/pages/registry.h"
 #include "scene/painter.h"
 #include "scene/svg.h"
 

@@ -9,8 +9,8 @@
 
 #include "base/random.h"
 #include "common/sim-fixture.h"
+#include "contract/option.h"
 #include "protocol/protocol.h"
-#include "sim/option.h"
 #include "sim/sim.h"
 
 #define LATENCY (10 * QUO_MILLISECOND)

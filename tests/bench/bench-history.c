@@ -5,7 +5,7 @@
 
 #include "bench.h"
 
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
 #include "scene/painter.h"
 
 #include <cairo.h>

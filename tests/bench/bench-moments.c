@@ -7,7 +7,7 @@
 
 #include "answer/experiment/investigate.h"
 #include "scenario/starter.h"
-#include "story/moments.h"
+#include "story/moments/moments.h"
 
 #define N_REPEATS 3
 

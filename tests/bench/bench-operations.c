@@ -10,8 +10,8 @@
 #include "bench.h"
 
 #include "scenario/scenario.h"
-#include "sim/replay.h"
 #include "sim/sim.h"
+#include "trace/replay.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -8,8 +8,8 @@
 #include "bench.h"
 
 #include "common/sim-fixture.h"
+#include "contract/option.h"
 #include "protocol/protocol.h"
-#include "sim/option.h"
 #include "sim/sim.h"
 
 #include <time.h>

@@ -7,8 +7,8 @@
 
 #include "base/random.h"
 #include "protocol/protocol.h"
-#include "sim/replay.h"
 #include "sim/sim.h"
+#include "trace/replay.h"
 
 #define ROUNDS    5
 /* Each waits for its answer, so one alone could not ask 100 times a second. */

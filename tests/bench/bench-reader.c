@@ -8,7 +8,7 @@
 #include "bench.h"
 #include "common/history.h"
 
-#include "history/reader.h"
+#include "history/formats/reader.h"
 
 #define N_PROCESSES  10
 #define N_OPERATIONS 100000

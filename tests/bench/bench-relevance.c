@@ -7,7 +7,7 @@
 
 #include "run/index.h"
 #include "run/verdicts.h"
-#include "story/relevance.h"
+#include "story/relevance/relevance.h"
 
 #define N_EVENTS  1000000
 #define N_REPEATS 7

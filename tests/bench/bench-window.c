@@ -11,7 +11,7 @@
 #include "bench.h"
 #include "common/document.h"
 
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
 #include "run/algorithm/stepper.h"
 #include "window/application.h"
 

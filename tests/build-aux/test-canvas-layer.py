@@ -22,7 +22,7 @@ def the_canvas_names_no_toolkit():
 
 
 def five_files_see_a_private_struct():
-    for header in ('canvas/canvas-private.h', 'widget/diagram-view-private.h'):
+    for header in ('canvas/canvas-private.h', 'widget/view/diagram-view-private.h'):
         users = [name for name, code in CODE.items() if f'#include "{header}"' in code]
         assert 0 < len(users) <= 5, users
         tap.same([name for name in users if not name.endswith('.c')], [])

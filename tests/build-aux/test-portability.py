@@ -104,10 +104,10 @@ def read_as_program(line):
 
 def suggested_commands_survive_cmd():
     Path('quote.c').write_text(
-        '#include <glib.h>\n#define G_OS_WIN32\n#include "shell.c"\n'
+        '#include <glib.h>\n#define G_OS_WIN32\n#include "cli/output/shell.c"\n'
         'int main (int n, char **lines)\n'
         '{ while (*++lines) g_print ("%s\\n", quo_cli_shell_words (*lines)); return 0; }\n')
-    tap.call('cc', '-o', 'quote', 'quote.c', f'-I{SOURCE}/app/cli',
+    tap.call('cc', '-o', 'quote', 'quote.c', f'-I{SOURCE}/app',
              *tap.call('pkg-config', '--cflags', '--libs', 'glib-2.0').split())
     chance = random.Random(1)
     commands = [['--set', 'script.0.value="tea & cake"'], ['--set', 'nodes=["A","B"]'],

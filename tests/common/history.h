@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "history/reader.h"
+#include "history/formats/reader.h"
 
 /* Reads a history from memory, as quo_history_read_stream() does from a decoder. */
 static inline QuoHistory *

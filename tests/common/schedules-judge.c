@@ -4,7 +4,7 @@
 
 #include "schedules.h"
 
-#include "sim/replay.h"
+#include "trace/replay.h"
 
 /**
  * schedules_violation:

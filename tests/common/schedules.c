@@ -2,10 +2,10 @@
 
 #include "schedules.h"
 
+#include "contract/option.h"
 #include "protocol/protocol.h"
 #include "sample.h"
 #include "sim-fixture.h"
-#include "sim/option.h"
 
 #include <signal.h>
 #include <stdio.h>

@@ -4,10 +4,10 @@
 /* Sets up, runs and inspects any protocol without a scenario. Options, messages and
  * fields go by their names, and an unknown name fails the test. Clients count from 0. */
 
+#include "contract/option.h"
 #include "protocol/protocol.h"
-#include "sim/option.h"
-#include "sim/replay.h"
 #include "sim/sim.h"
+#include "trace/replay.h"
 
 QuoSimConfig    *sim_config        (const char    *protocol,
                                     guint          n_nodes);

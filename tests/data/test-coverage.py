@@ -14,16 +14,16 @@ msgstr "Content-Type: text/plain; charset=UTF-8\n"
 "Plural-Forms: nplurals=2; plural=(n != 1);\n"
 '''
 TEMPLATE = '''
-#: app/cli/run.c:10
+#: app/cli/commands/run/run.c:10
 msgid "Usage"
 msgstr ""
-#: app/cli/run.c:11 ui/window/window.c:12
+#: app/cli/commands/run/run.c:11 ui/window/window.c:12
 msgid "leader"
 msgstr ""
 msgctxt "name"
 msgid "leader"
 msgstr ""
-#: core/sim/describe.c:13
+#: core/trace/text/describe.c:13
 msgid "node"
 msgid_plural "nodes"
 msgstr[0] ""
@@ -77,9 +77,9 @@ def file_decides_whether_a_text_is_required():
     required = ('data/scenarios/course/rumor.quorate.json', 'data/starters/raft.quorate.json',
                 'data/scenarios/course.quorate-course.json', 'core/protocol/raft/rules.c',
                 'core/answer/wording/headline.c', 'core/history/describe.c',
-                'core/json/scan.c ui/diagram/figure/draw.c')
+                'core/json/scan.c ui/diagram/views/figure/draw.c')
     optional = ('data/scenarios/raft-election.quorate.json', 'core/scenario/reader/script.c',
-                'core/history/edn.c', 'app/experiment/etcd.c app/cli/run.c')
+                'core/history/formats/edn.c', 'app/experiment/etcd.c app/cli/commands/run/run.c')
     for files in required + optional:
         n = int(files in required)
         assert (run('', template=f'#: {files}\nmsgid "Text"\nmsgstr ""\n')[1]

@@ -3,7 +3,7 @@
 /* What is written for people about the protocols and views that exist is the whole
  * list, and nothing but it. */
 
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
 #include "protocol/protocol.h"
 
 #include <string.h>

@@ -4,10 +4,10 @@
 
 #include "base/each.h"
 #include "common/scenario-fixture.h"
+#include "contract/label.h"
+#include "contract/machines.h"
 #include "protocol/protocol.h"
-#include "sim/describe.h"
-#include "sim/label.h"
-#include "sim/machines.h"
+#include "trace/text/describe.h"
 
 #include <string.h>
 

@@ -15,7 +15,7 @@ LIMIT = re.compile(r'(?:at most|more than(?: the)?|up to|limited to|(?:1|%u) to|
 LITERAL_JOIN = re.compile(r'g_str(?:join|joinv|concat|dup_printf|ing_append\w*) \([^;]*?'
                           r'(?<!_\()(?<!_ \()"(?:%s)?\. (?:%s)?"')
 # This file numbers the messages of a Mermaid diagram: "1. ".
-NUMBERS_A_LIST = 'core/evidence/mermaid-statements.c'
+NUMBERS_A_LIST = 'core/evidence/mermaid/statements.c'
 
 
 def counts_have_plural_forms():

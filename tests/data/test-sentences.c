@@ -11,7 +11,7 @@
 
 #include "common/scenario-fixture.h"
 #include "run/run.h"
-#include "sim/describe.h"
+#include "trace/text/describe.h"
 
 #include <string.h>
 

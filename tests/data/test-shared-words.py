@@ -38,7 +38,7 @@ def a_speed_is_not_a_distribution():
 
 def an_axis_is_not_an_instant():
     messages = catalogs.template()
-    axis = 'ui/diagram/lanes/axis.c'
+    axis = 'ui/diagram/shared/lanes/axis.c'
     tap.same(messages['axis', 'time', None].files, [axis])
     assert axis not in messages[None, 'time', None].files
 

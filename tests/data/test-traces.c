@@ -9,9 +9,9 @@
 #include "common/sample.h"
 #include "common/scenario-fixture.h"
 #include "scenario/scenario.h"
-#include "sim/describe.h"
-#include "sim/replay.h"
 #include "sim/sim.h"
+#include "trace/replay.h"
+#include "trace/text/describe.h"
 
 #include <string.h>
 

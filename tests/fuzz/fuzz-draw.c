@@ -7,10 +7,10 @@
  */
 
 #include "small-run.h"
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
 #include "target.h"
 
-#include "diagram/picture/picture.h"
+#include "diagram/pages/picture/picture.h"
 #include "export/export.h"
 
 #include <string.h>

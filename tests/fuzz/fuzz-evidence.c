@@ -7,8 +7,8 @@
 
 #include "target.h"
 
-#include "diagram/picture/picture.h"
-#include "diagram/registry.h"
+#include "diagram/pages/picture/picture.h"
+#include "diagram/pages/registry.h"
 #include "export/notation.h"
 #include "input/loader.h"
 

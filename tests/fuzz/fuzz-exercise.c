@@ -6,7 +6,7 @@
 #include "target.h"
 
 #include "base/each.h"
-#include "diagram/exercise/exercise.h"
+#include "diagram/views/exercise/exercise.h"
 #include "exercise/kinds.h"
 
 static void

@@ -9,8 +9,8 @@
 
 #include "check/sensitivity.h"
 #include "common/history.h"
-#include "history/classroom.h"
-#include "history/reader.h"
+#include "history/classroom/classroom.h"
+#include "history/formats/reader.h"
 
 #include <string.h>
 

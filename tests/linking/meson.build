@@ -32,7 +32,7 @@ shared_layers = []
 system_deps = []
 # A test sees the headers of all earlier layers. partial_dependency () would select them exactly, but
 # it copies a layer once for each path that leads to it, which makes Meson slow.
-headers = []
+headers = [include_args['contract'], include_args['trace']]
 foreach group : groups
   objects = []
   foreach layer : group[2]

@@ -5,11 +5,11 @@
 
 #include "promises.h"
 
-#include "check/stale-reads.h"
+#include "check/search/stale-reads.h"
 #include "common/sample.h"
 #include "common/scenario-fixture.h"
 #include "common/schedules.h"
-#include "sim/exercise.h"
+#include "contract/exercise.h"
 
 #define N_SCHEDULES sample_size (2, 30)
 

@@ -7,7 +7,7 @@
 #include "canvas/excerpt.h"
 #include "canvas/pointer/pointer.h"
 #include "canvas/viewport/viewport.h"
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
 #include "document/stepping.h"
 
 extern const QuoOverlay quo_previous_overlay, quo_comparison_overlay, quo_changes_overlay,

@@ -2,8 +2,8 @@
 
 #include "canvas/clock-text.h"
 
-#include "diagram/lanes/marks.h"
-#include "diagram/shared/moment.h"
+#include "diagram/shared/axis/moment.h"
+#include "diagram/shared/lanes/marks.h"
 #include "scenario/action-sentence.h"
 
 #include <glib/gi18n-lib.h>

@@ -7,7 +7,7 @@
 #include "canvas/pointer/pointer.h"
 #include "canvas/steps.h"
 #include "canvas/viewport/viewport.h"
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
 #include "diagram/shared/edit-controls.h"
 
 static void

@@ -205,7 +205,7 @@ add_period (QuoUnfolding *self, const QuoStory *story, guint32 first, guint32 en
   retell (self);
 }
 
-/* Unfolds the break or the count whose thing has the index @event; see diagram/figure/live.h. */
+/* Unfolds the break or the count whose thing has the index @event; see diagram/views/figure/live.h. */
 void
 quo_unfolding_open (QuoUnfolding *self, guint32 event)
 {

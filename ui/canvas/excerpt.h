@@ -4,7 +4,7 @@
 /* The periods of a long run that a view draws. The canvas emits "excerpt-changed" for all of these. */
 
 #include "canvas/canvas.h"
-#include "diagram/figure/align.h"
+#include "diagram/views/figure/align.h"
 
 G_BEGIN_DECLS
 

@@ -5,8 +5,8 @@
 #include "canvas/canvas-private.h"
 #include "canvas/excerpt.h"
 #include "canvas/viewport/viewport.h"
+#include "diagram/shared/axis/playhead.h"
 #include "diagram/shared/edit-controls.h"
-#include "diagram/shared/playhead.h"
 
 /**
  * quo_canvas_toggle_quiet:

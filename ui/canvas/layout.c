@@ -6,10 +6,10 @@
 
 #include "canvas/canvas-private.h"
 #include "canvas/viewport/viewport.h"
-#include "diagram/algorithm/algorithm.h"
-#include "diagram/exercise/exercise.h"
-#include "diagram/network/pin.h"
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
+#include "diagram/views/algorithm/algorithm.h"
+#include "diagram/views/exercise/exercise.h"
+#include "diagram/views/network/pin.h"
 
 /* So many events are laid out in about 4 ms. */
 #define EVENTS_AT_ONCE 20000

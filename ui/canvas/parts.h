@@ -4,12 +4,12 @@
 /* What the files of this library share. */
 
 #include "canvas/input.h"
-#include "diagram/figure/live.h"
+#include "diagram/shared/axis/lane-map.h"
 #include "diagram/shared/glyphs.h"
-#include "diagram/shared/lane-map.h"
+#include "diagram/views/figure/live.h"
 #include "document/preview.h"
 #include "run/index.h"
-#include "sim/flights.h"
+#include "trace/flights.h"
 
 G_BEGIN_DECLS
 

@@ -3,14 +3,14 @@
 /* What a screen reader is told of a diagram. */
 
 #include "canvas/parts.h"
-#include "diagram/algorithm/algorithm.h"
+#include "diagram/shared/axis/moment.h"
 #include "diagram/shared/edit-controls.h"
-#include "diagram/shared/moment.h"
+#include "diagram/views/algorithm/algorithm.h"
 #include "document/causality.h"
 #include "document/storyline.h"
 #include "scene/scene-groups.h"
-#include "sim/describe.h"
-#include "sim/trace-annotations.h"
+#include "trace/annotations.h"
+#include "trace/text/describe.h"
 
 #include <glib/gi18n-lib.h>
 

@@ -4,8 +4,8 @@
 
 #include "canvas/canvas-private.h"
 #include "canvas/pointer/pointer.h"
-#include "diagram/algorithm/algorithm.h"
 #include "diagram/shared/edit-controls.h"
+#include "diagram/views/algorithm/algorithm.h"
 
 /* A larger cluster is not drawn node by node, so it takes no faults. */
 #define FAULT_NODES_MAX 1000

@@ -2,9 +2,9 @@
 
 #include "canvas/steps.h"
 #include "canvas/parts.h"
-#include "diagram/states/moves.h"
+#include "diagram/views/states/moves.h"
 #include "document/stepping.h"
-#include "sim/step-bounds.h"
+#include "sim/results/step-bounds.h"
 
 /* @is_stepping is whether the Algorithm view is open, in this pane or another. */
 void

@@ -4,8 +4,8 @@
 /* What a diagram view does for the Algorithm view, and beside it. */
 
 #include "canvas/canvas.h"
-#include "diagram/algorithm/algorithm.h"
-#include "diagram/shared/playhead.h"
+#include "diagram/shared/axis/playhead.h"
+#include "diagram/views/algorithm/algorithm.h"
 
 G_BEGIN_DECLS
 

@@ -2,14 +2,14 @@
 #include "diagram/diagram-problems.h"
 #include "diagram/classes-private.h"
 
-#include "diagram/shared/rows.h"
+#include "diagram/shared/axis/rows.h"
 #include "diagram/shared/run-names.h"
 #include "diagram/shared/subject.h"
 #include "run/language.h"
 #include "run/steps.h"
 #include "scenario/touch-ups.h"
-#include "story/play-pace.h"
-#include "story/relevance-live.h"
+#include "story/playback/play-pace.h"
+#include "story/relevance/live.h"
 #include "scenario/focus.h"
 #include "scenario/view.h"
 

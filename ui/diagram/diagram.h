@@ -12,7 +12,7 @@
 #include "diagram/view.h"
 #include "scene/metrics.h"
 #include "scene/scene.h"
-#include "sim/thing.h"
+#include "trace/thing.h"
 
 G_BEGIN_DECLS
 

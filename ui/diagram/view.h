@@ -3,12 +3,12 @@
 
 /* What a caller asks of a diagram: its content, the viewport, and the state of the interaction. */
 
-#include "diagram/shared/problem-style.h"
+#include "diagram/shared/style/problem-style.h"
 #include "find/find.h"
 #include "run/run.h"
 #include "run/verdicts.h"
 #include "scenario/figure-parts.h"
-#include "story/relevance.h"
+#include "story/relevance/relevance.h"
 
 G_BEGIN_DECLS
 

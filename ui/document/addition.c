@@ -6,9 +6,9 @@
 #include "document/document-private.h"
 #include "document/selector.h"
 #include "run/index.h"
-#include "sim/flights.h"
-#include "sim/misses.h"
-#include "sim/scan.h"
+#include "sim/results/misses.h"
+#include "trace/flights.h"
+#include "trace/scan.h"
 #include "json/members.h"
 
 static gboolean

@@ -11,9 +11,9 @@
 #include "run/steps.h"
 #include "scenario/message-origin.h"
 #include "scenario/view.h"
-#include "sim/describe.h"
-#include "sim/flights.h"
-#include "sim/origin.h"
+#include "trace/flights.h"
+#include "trace/origin.h"
+#include "trace/text/describe.h"
 #include "json/members.h"
 #include "json/print.h"
 

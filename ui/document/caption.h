@@ -4,7 +4,7 @@
 /* Narration steps that are written on the diagram. */
 
 #include "document/document.h"
-#include "story/moments.h"
+#include "story/moments/moments.h"
 
 G_BEGIN_DECLS
 

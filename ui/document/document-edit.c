@@ -14,7 +14,7 @@
 #include "scenario/automatic-until.h"
 #include "scenario/captions.h"
 #include "scenario/origin.h"
-#include "sim/flights.h"
+#include "trace/flights.h"
 #include "json/members.h"
 #include "json/scan.h"
 

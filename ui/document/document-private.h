@@ -8,8 +8,8 @@
 #include "document/job.h"
 #include "document/preview.h"
 #include "document/storyline.h"
-#include "history/reader.h"
-#include "story/moments.h"
+#include "history/formats/reader.h"
+#include "story/moments/moments.h"
 
 G_BEGIN_DECLS
 

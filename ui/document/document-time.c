@@ -9,7 +9,7 @@
 #include "document/pending.h"
 #include "document/stepping.h"
 #include "run/growth.h"
-#include "sim/step-bounds.h"
+#include "sim/results/step-bounds.h"
 
 /* One slice of simulating ahead: well below a frame at a million events a second. */
 #define SLICE_EVENTS 4000

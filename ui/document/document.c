@@ -8,7 +8,7 @@
 #include "document/fit.h"
 #include "document/reading.h"
 #include "document/selected-action.h"
-#include "history/reader.h"
+#include "history/formats/reader.h"
 #include "marshallers.h"
 #include "record/record.h"
 #include "scenario/captions.h"

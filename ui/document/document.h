@@ -9,10 +9,10 @@
 #include "document/draft.h"
 #include "find/find.h"
 #include "input/loader.h"
-#include "story/relevance.h"
+#include "story/relevance/relevance.h"
 #include "run/run.h"
 #include "run/verdicts.h"
-#include "sim/thing.h"
+#include "trace/thing.h"
 
 #include <gio/gio.h>
 

@@ -5,7 +5,7 @@
  * difference, with captions. Its ending then compares the outcome with the previous one. */
 
 #include "document/player.h"
-#include "story/change.h"
+#include "story/change/change.h"
 
 G_BEGIN_DECLS
 

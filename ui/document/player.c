@@ -5,9 +5,9 @@
 #include "document/caption.h"
 #include "document/document-private.h"
 #include "document/fit.h"
-#include "story/elections.h"
-#include "story/pace.h"
-#include "story/play-pace.h"
+#include "story/playback/elections.h"
+#include "story/playback/pace.h"
+#include "story/playback/play-pace.h"
 
 #include <math.h>
 
@@ -308,7 +308,7 @@ quo_player_set_pace (QuoPlayer *self, QuoPaceFunc pace, gpointer user_data)
 
 /**
  * quo_player_set_passage:
- * @pace: (nullable): of a part of the run; see story/pace.h
+ * @pace: (nullable): of a part of the run; see story/playback/pace.h
  *
  * Playback follows @pace at the player's tempo, and passes violations. The caller unsets it once the
  * time has left that part.

@@ -10,8 +10,8 @@
 #include "scenario/graph.h"
 #include "scenario/json-glib.h"
 #include "scenario/message-origin.h"
-#include "sim/flights.h"
-#include "sim/trigger.h"
+#include "trace/flights.h"
+#include "trace/trigger.h"
 #include "run/index.h"
 
 /* Returns -1 if @key is missing, or is not a fixed time. */

@@ -4,7 +4,7 @@
 
 #include "run/index.h"
 #include "scenario/message-origin.h"
-#include "sim/flights.h"
+#include "trace/flights.h"
 #include "json/members.h"
 
 static const QuoJson *

@@ -6,7 +6,7 @@
 #include "document/selected-action.h"
 #include "run/index.h"
 #include "scenario/graph.h"
-#include "sim/flights.h"
+#include "trace/flights.h"
 #include "json/members.h"
 
 /* Each of these qualities of a client outweighs all the lesser ones. */

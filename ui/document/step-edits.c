@@ -7,7 +7,7 @@
 #include "document/caption.h"
 #include "document/document-private.h"
 #include "scenario/program.h"
-#include "story/moment-steps.h"
+#include "story/moments/steps.h"
 #include "json/members.h"
 
 /* A lesson and an exercise have their own steps, and those of a workload describe no particular run. */

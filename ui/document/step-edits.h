@@ -7,7 +7,7 @@
  */
 
 #include "document/document.h"
-#include "story/run-steps.h"
+#include "story/moments/run-steps.h"
 
 G_BEGIN_DECLS
 

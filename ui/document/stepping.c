@@ -5,7 +5,7 @@
 #include "base/each.h"
 #include "document/job.h"
 #include "document/preview.h"
-#include "sim/step-bounds.h"
+#include "sim/results/step-bounds.h"
 
 #define STEPPING_KEY "quo-stepping"
 

@@ -5,8 +5,8 @@
 #include "base/gettext.h"
 #include "run/index.h"
 #include "run/language.h"
-#include "sim/describe.h"
-#include "sim/result-words.h"
+#include "trace/text/describe.h"
+#include "trace/text/result-words.h"
 
 /* Only this many notable events of a run are kept. */
 #define BEATS_MAX 20000

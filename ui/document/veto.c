@@ -2,9 +2,9 @@
 
 #include "document/veto.h"
 
-#include "sim/flights.h"
-#include "sim/meaning.h"
-#include "sim/scan.h"
+#include "contract/meaning.h"
+#include "trace/flights.h"
+#include "trace/scan.h"
 
 /* A command makes a node vote to abort if it has the id of the note that reports such a vote. */
 static const char *

@@ -2,8 +2,8 @@
 #include "export/animation.h"
 
 #include "base/gettext.h"
-#include "diagram/registry.h"
-#include "diagram/shared/moment.h"
+#include "diagram/pages/registry.h"
+#include "diagram/shared/axis/moment.h"
 #include "export/export-private.h"
 #include "export/gif.h"
 #include "export/markup.h"

@@ -3,7 +3,7 @@
 
 /* A run, or a stretch of it, as pictures that move. */
 
-#include "diagram/slideshow/frames.h"
+#include "diagram/pages/slideshow/frames.h"
 #include "export/export.h"
 
 G_BEGIN_DECLS

@@ -4,8 +4,8 @@
 
 #include "export/export.h"
 
-#include "diagram/picture/figure-pages.h"
-#include "diagram/registry.h"
+#include "diagram/pages/picture/figure-pages.h"
+#include "diagram/pages/registry.h"
 #include "run/traits.h"
 #include "scene/finish.h"
 #include "scene/words.h"

@@ -5,9 +5,9 @@
 #include "export/exercise.h"
 
 #include "base/gettext.h"
-#include "diagram/exercise/exercise.h"
-#include "diagram/exercise/slides.h"
-#include "diagram/picture/sheet.h"
+#include "diagram/pages/picture/sheet.h"
+#include "diagram/pages/slideshow/exercise-slides.h"
+#include "diagram/views/exercise/exercise.h"
 #include "export/defaults-private.h"
 #include "scene/finish.h"
 #include "scene/metrics-standard.h"

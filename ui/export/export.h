@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "diagram/picture/picture.h"
+#include "diagram/pages/picture/picture.h"
 #include "scene/scene.h"
 #include "scene/svg.h"
 #include "scene/theme.h"

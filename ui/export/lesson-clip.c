@@ -6,7 +6,7 @@
 #include "export/lesson-private.h"
 #include "scene/finish.h"
 #include "scene/words.h"
-#include "sim/thing.h"
+#include "trace/thing.h"
 
 #include <math.h>
 

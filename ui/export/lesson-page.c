@@ -4,14 +4,14 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
-#include "diagram/shared/moment.h"
+#include "diagram/shared/axis/moment.h"
 #include "export/defaults-private.h"
 #include "export/export-private.h"
 #include "export/lesson-private.h"
 #include "export/settings.h"
 #include "run/narration.h"
 #include "scene/metrics-standard.h"
-#include "sim/thing.h"
+#include "trace/thing.h"
 
 #include <string.h>
 

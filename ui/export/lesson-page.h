@@ -3,7 +3,7 @@
 
 /* A lesson as one HTML page, which plays scenes that were drawn at the export. */
 
-#include "diagram/lesson/beats.h"
+#include "diagram/pages/lesson/beats.h"
 #include "export/request.h"
 
 G_BEGIN_DECLS

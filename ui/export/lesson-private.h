@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "diagram/checker/board.h"
+#include "diagram/views/checker/board.h"
 #include "export/lesson-page.h"
 #include "export/markup.h"
 #include "scene/reel.h"

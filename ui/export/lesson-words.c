@@ -2,7 +2,7 @@
 
 /* The sentences of a lesson page, in which names look like their objects. */
 
-#include "diagram/lesson/caption.h"
+#include "diagram/pages/lesson/caption.h"
 #include "export/lesson-private.h"
 #include "run/algorithm/bugs.h"
 #include "scene/direction.h"

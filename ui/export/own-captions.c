@@ -3,17 +3,17 @@
 #include "export/own-captions.h"
 
 #include "base/gettext.h"
-#include "diagram/picture/sheet.h"
-#include "diagram/registry.h"
-#include "diagram/shared/moment.h"
+#include "diagram/pages/picture/sheet.h"
+#include "diagram/pages/registry.h"
+#include "diagram/shared/axis/moment.h"
 #include "diagram/shared/wrap.h"
 #include "record/lost-captions.h"
 #include "run/steps.h"
 #include "scenario/origin.h"
 #include "scenario/touch-ups.h"
 #include "scene/finish.h"
-#include "story/phases.h"
-#include "story/run-steps.h"
+#include "story/figure/phases.h"
+#include "story/moments/run-steps.h"
 #include "json/members.h"
 
 #include <math.h>

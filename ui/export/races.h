@@ -8,7 +8,7 @@
  * sends, and each participant's events, are read back in their order.
  */
 
-#include "sim/trace.h"
+#include "trace/trace.h"
 
 G_BEGIN_DECLS
 

@@ -2,11 +2,11 @@
 
 #include "export/request.h"
 
-#include "diagram/exercise/exercise.h"
-#include "diagram/picture/instant.h"
-#include "diagram/registry.h"
-#include "diagram/shared/moment.h"
+#include "diagram/pages/picture/instant.h"
+#include "diagram/pages/registry.h"
+#include "diagram/shared/axis/moment.h"
 #include "diagram/shared/run-names.h"
+#include "diagram/views/exercise/exercise.h"
 #include "export/defaults-private.h"
 #include "export/exercise.h"
 #include "export/export-private.h"

@@ -4,7 +4,7 @@
 /* The settings of a lesson's controls that an exported page offers. */
 
 #include "export/export.h"
-#include "story/lesson-outcome.h"
+#include "story/change/lesson-outcome.h"
 
 G_BEGIN_DECLS
 

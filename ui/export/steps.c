@@ -6,9 +6,9 @@
 
 #include "base/each.h"
 #include "base/sentences.h"
-#include "diagram/exercise/slides.h"
-#include "diagram/lesson/slide.h"
-#include "diagram/slideshow/slideshow.h"
+#include "diagram/pages/lesson/slide.h"
+#include "diagram/pages/slideshow/exercise-slides.h"
+#include "diagram/pages/slideshow/slideshow.h"
 #include "exercise/exercise.h"
 #include "export/defaults-private.h"
 #include "export/export-private.h"

@@ -3,7 +3,7 @@
 
 /* The exports of a run step by step. quo_export() calls these; others make a QuoExportRequest. */
 
-#include "diagram/lesson/beats.h"
+#include "diagram/pages/lesson/beats.h"
 #include "export/request.h"
 #include "scene/finish.h"
 

@@ -11,14 +11,14 @@
 #include "answer/answer.h"
 #include "answer/problems.h"
 #include "base/each.h"
-#include "diagram/lesson/beats.h"
-#include "diagram/picture/step.h"
+#include "diagram/pages/lesson/beats.h"
+#include "diagram/pages/picture/step.h"
 #include "run/steps.h"
-#include "story/elections.h"
-#include "story/pace.h"
-#include "story/play-pace.h"
-#include "story/relevance-live.h"
-#include "story/run-steps.h"
+#include "story/moments/run-steps.h"
+#include "story/playback/elections.h"
+#include "story/playback/pace.h"
+#include "story/playback/play-pace.h"
+#include "story/relevance/live.h"
 
 #include <math.h>
 

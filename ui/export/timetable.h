@@ -3,7 +3,7 @@
 
 /* When an animation shows which time and which sentence. It knows no page or format. */
 
-#include "diagram/picture/picture.h"
+#include "diagram/pages/picture/picture.h"
 
 G_BEGIN_DECLS
 

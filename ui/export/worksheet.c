@@ -4,11 +4,11 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
-#include "diagram/exercise/exercise.h"
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
 #include "diagram/shared/glyphs.h"
 #include "diagram/shared/run-names.h"
 #include "diagram/shared/wrap.h"
+#include "diagram/views/exercise/exercise.h"
 #include "export/steps.h"
 #include "scene/finish.h"
 #include "scene/magnify.h"

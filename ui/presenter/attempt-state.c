@@ -9,7 +9,7 @@
 #include "scenario/attempt.h"
 #include "scenario/lesson.h"
 #include "scenario/program.h"
-#include "story/elections.h"
+#include "story/playback/elections.h"
 
 #include <glib/gi18n-lib.h>
 

@@ -8,7 +8,7 @@
 
 #include "canvas/canvas.h"
 #include "exercise/exercise.h"
-#include "history/classroom.h"
+#include "history/classroom/classroom.h"
 #include "scenario/link.h"
 
 G_BEGIN_DECLS

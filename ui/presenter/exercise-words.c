@@ -5,7 +5,7 @@
 #include "presenter/exercise-state.h"
 
 #include "check/explanation.h"
-#include "history/classroom.h"
+#include "history/classroom/classroom.h"
 
 #include <glib/gi18n-lib.h>
 

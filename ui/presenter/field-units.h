@@ -4,8 +4,8 @@
 /* Converts between a stored quantity and the text of its field. A field's default unit is NULL if
  * it holds no quantity, and "" if only its value can show that it does. */
 
+#include "contract/declaration.h"
 #include "scenario/form.h"
-#include "sim/declaration.h"
 
 G_BEGIN_DECLS
 

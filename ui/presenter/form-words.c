@@ -3,7 +3,7 @@
 #include "presenter/form-words.h"
 
 #include "canvas/menus/thing-menu.h"
-#include "sim/option.h"
+#include "contract/option.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>

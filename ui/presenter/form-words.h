@@ -3,7 +3,7 @@
 
 /* The titles and ranges that a form shows for declared values. */
 
-#include "sim/declaration.h"
+#include "contract/declaration.h"
 
 G_BEGIN_DECLS
 

@@ -2,10 +2,10 @@
 
 #include "presenter/hint.h"
 
+#include "contract/meaning.h"
 #include "document/addition.h"
 #include "scenario/program.h"
-#include "sim/meaning.h"
-#include "sim/scan.h"
+#include "trace/scan.h"
 
 #include <glib/gi18n-lib.h>
 

@@ -3,7 +3,7 @@
 #include "presenter/menu-edits.h"
 
 #include "document/script.h"
-#include "story/lifelines.h"
+#include "story/figure/lifelines.h"
 
 #include <glib/gi18n-lib.h>
 

@@ -2,7 +2,7 @@
 
 #include "presenter/tab-state.h"
 
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
 #include "presenter/view-choice.h"
 #include "record/record.h"
 #include "run/traits.h"

@@ -6,7 +6,7 @@
 #include "base/each.h"
 #include "base/sentences.h"
 #include "check/explanation.h"
-#include "diagram/lanes/marks.h"
+#include "diagram/shared/lanes/marks.h"
 #include "document/investigation.h"
 #include "document/language.h"
 #include "document/preview.h"

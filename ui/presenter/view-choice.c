@@ -2,7 +2,7 @@
 
 #include "presenter/view-choice.h"
 
-#include "diagram/states/trivial.h"
+#include "diagram/views/states/trivial.h"
 #include "json/members.h"
 
 #define FEW_EVENTS 400

@@ -2,9 +2,9 @@
 
 #include "widget/cells.h"
 
-#include "widget/label-direction.h"
-#include "widget/snapshot.h"
-#include "widget/tone.h"
+#include "widget/common/label-direction.h"
+#include "widget/common/snapshot.h"
+#include "widget/common/tone.h"
 
 #include <math.h>
 

@@ -4,9 +4,9 @@
 
 #include "base/sentences.h"
 #include "scene/painter.h"
-#include "widget/names.h"
-#include "widget/primary-key.h"
-#include "widget/text-size.h"
+#include "widget/common/names.h"
+#include "widget/common/primary-key.h"
+#include "widget/common/text-size.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>

@@ -3,7 +3,7 @@
 
 /* "Be the checker": a board whose points are moved by pointer and keyboard. */
 
-#include "diagram/checker/board.h"
+#include "diagram/views/checker/board.h"
 #include "scene/theme.h"
 
 #include <gtk/gtk.h>

@@ -3,7 +3,7 @@
 #include "widget/progress-strip.h"
 
 #include "document/reading.h"
-#include "widget/parts.h"
+#include "widget/common/parts.h"
 
 #include <glib/gi18n-lib.h>
 

@@ -3,8 +3,8 @@
 #include "widget/seed-map.h"
 
 #include "run/run.h"
-#include "widget/snapshot.h"
-#include "widget/tone.h"
+#include "widget/common/snapshot.h"
+#include "widget/common/tone.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>

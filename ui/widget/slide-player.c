@@ -2,12 +2,12 @@
 
 #include "widget/slide-player.h"
 
-#include "diagram/slideshow/slideshow.h"
+#include "diagram/pages/slideshow/slideshow.h"
 #include "document/job.h"
 #include "scenario/program.h"
-#include "story/moments.h"
-#include "widget/names.h"
-#include "widget/text-size.h"
+#include "story/moments/moments.h"
+#include "widget/common/names.h"
+#include "widget/common/text-size.h"
 
 #include <math.h>
 

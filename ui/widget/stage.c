@@ -2,11 +2,11 @@
 
 #include "widget/stage.h"
 
-#include "diagram/pair.h"
-#include "diagram/registry.h"
-#include "widget/mosaic.h"
+#include "diagram/pages/pair.h"
+#include "diagram/pages/registry.h"
+#include "widget/common/mosaic.h"
+#include "widget/common/text-size.h"
 #include "widget/step-loader.h"
-#include "widget/text-size.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>

@@ -3,8 +3,8 @@
 
 /* A diagram for the back row: as large as the room allows, texts included. */
 
-#include "widget/diagram-view.h"
 #include "widget/slide-player.h"
+#include "widget/view/diagram-view.h"
 
 #include <gtk/gtk.h>
 

@@ -2,7 +2,7 @@
 
 #include "widget/step-loader.h"
 
-#include "diagram/algorithm/algorithm.h"
+#include "diagram/views/algorithm/algorithm.h"
 #include "document/job.h"
 
 #include <glib/gi18n-lib.h>

@@ -3,7 +3,7 @@
 #include "window/action-map.h"
 
 #include "scenario/program.h"
-#include "widget/primary-key.h"
+#include "widget/common/primary-key.h"
 #include "window/action-table.h"
 #include "window/window-private.h"
 

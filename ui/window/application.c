@@ -6,7 +6,7 @@
 
 #include "identity.h"
 #include "resources.h"
-#include "widget/primary-key.h"
+#include "widget/common/primary-key.h"
 #include "window/action-map.h"
 #include "window/common/menu-names.h"
 #include "window/preferences.h"

@@ -2,7 +2,7 @@
 
 #include "window/disk-banner.h"
 
-#include "widget/names.h"
+#include "widget/common/names.h"
 #include "window/common/shipped.h"
 
 #include <glib/gi18n-lib.h>

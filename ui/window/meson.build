@@ -3,7 +3,7 @@ window_resources = import ('gnome').compile_resources (
   'resources',
   'resources.gresource.xml',
   c_name: 'quo_resources',
-  source_dir: ['.', '../widget', '../../data/style'],
+  source_dir: ['.', '../widget/pane', '../../data/style'],
 )
 
 configure_file (input: 'identity.h.in', output: 'identity.h', configuration: identity)

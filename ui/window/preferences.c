@@ -4,7 +4,7 @@
 
 #include "window/preferences.h"
 
-#include "widget/names.h"
+#include "widget/common/names.h"
 #include "window/common/help.h"
 
 struct _QuoPreferences

@@ -13,7 +13,7 @@
 #include "answer/why.h"
 #include "base/sentences.h"
 #include "presenter/menu-edits.h"
-#include "widget/names.h"
+#include "widget/common/names.h"
 
 #include <glib/gi18n-lib.h>
 

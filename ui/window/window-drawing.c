@@ -6,10 +6,10 @@
 #include "window/window-private.h"
 
 #include "base/file.h"
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
 #include "document/reading.h"
 #include "scene/words.h"
-#include "widget/names.h"
+#include "widget/common/names.h"
 #include "window/common/alert.h"
 #include "window/common/file-chooser.h"
 #include "window/export/export-dialog.h"

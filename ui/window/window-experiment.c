@@ -6,9 +6,9 @@
 #include "window/window-handlers.h"
 #include "window/window-private.h"
 
-#include "story/lifelines.h"
+#include "story/figure/lifelines.h"
 #include "presenter/menu-edits.h"
-#include "widget/names.h"
+#include "widget/common/names.h"
 
 #include <glib/gi18n-lib.h>
 

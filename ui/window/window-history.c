@@ -6,7 +6,7 @@
 #include "window/window-private.h"
 
 #include "exercise/kinds.h"
-#include "history/classroom.h"
+#include "history/classroom/classroom.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>

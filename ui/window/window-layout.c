@@ -2,9 +2,9 @@
 
 /* The actions that choose a layout, and the buttons of the header bar that depend on it. */
 
-#include "widget/names.h"
-#include "widget/parts.h"
-#include "widget/text-size.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
+#include "widget/common/text-size.h"
 #include "window/window-handlers.h"
 #include "window/window-private.h"
 

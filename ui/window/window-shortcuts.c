@@ -2,7 +2,7 @@
 
 /* The list of keyboard shortcuts. It is made when it is first shown, because that takes long. */
 
-#include "widget/primary-key.h"
+#include "widget/common/primary-key.h"
 #include "window/action-table.h"
 
 #include <glib/gi18n-lib.h>

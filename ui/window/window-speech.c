@@ -6,9 +6,9 @@
 
 #include "document/storyline.h"
 #include "scene/words.h"
-#include "widget/announce.h"
+#include "widget/common/announce.h"
 #include "canvas/clock-text.h"
-#include "widget/names.h"
+#include "widget/common/names.h"
 #include "window/window-handlers.h"
 
 /* A screen reader has found a new window after this time. */

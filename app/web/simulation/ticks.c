@@ -8,7 +8,7 @@
 #include "canvas/input.h"
 #include "canvas/menus/thing-menu.h"
 #include "command.h"
-#include "diagram/shared/axis.h"
+#include "diagram/shared/axis/axis.h"
 #include "document/preview.h"
 #include "document/script.h"
 #include "document/solving.h"

@@ -6,8 +6,8 @@
 
 #include "canvas/clock-text.h"
 #include "canvas/steps.h"
-#include "diagram/shared/axis.h"
-#include "diagram/shared/playhead.h"
+#include "diagram/shared/axis/axis.h"
+#include "diagram/shared/axis/playhead.h"
 #include "document/fit.h"
 #include "page-limits.h"
 #include "presenter/playback-text.h"

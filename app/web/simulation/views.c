@@ -6,9 +6,10 @@
 
 #include "canvas/menus/thing-menu.h"
 #include "canvas/steps.h"
-#include "diagram/captions/captions.h"
-#include "diagram/picture/picture.h"
-#include "diagram/registry.h"
+#include "contract/meaning.h"
+#include "diagram/pages/picture/picture.h"
+#include "diagram/pages/registry.h"
+#include "diagram/shared/captions/captions.h"
 #include "document/answer.h"
 #include "document/fit.h"
 #include "document/stepping.h"
@@ -16,7 +17,6 @@
 #include "record/record.h"
 #include "run/language.h"
 #include "scenario/lesson.h"
-#include "sim/meaning.h"
 
 #include <glib/gi18n-lib.h>
 

@@ -8,9 +8,9 @@
 #include "answer/wording/cause-text.h"
 #include "base/sentences.h"
 #include "run/index.h"
-#include "sim/flights.h"
-#include "sim/scan.h"
-#include "sim/trace-annotations.h"
+#include "trace/annotations.h"
+#include "trace/flights.h"
+#include "trace/scan.h"
 #include "json/members.h"
 
 #define N_OTHER_SEEDS 10

@@ -5,8 +5,8 @@
 #include "base/each.h"
 #include "base/gettext.h"
 #include "run/algorithm/wording.h"
-#include "sim/flights.h"
-#include "sim/step-bounds.h"
+#include "sim/results/step-bounds.h"
+#include "trace/flights.h"
 
 typedef struct
 {

@@ -12,8 +12,8 @@
 #include "base/sentences.h"
 #include "run/index.h"
 #include "run/service.h"
-#include "sim/scan.h"
-#include "sim/step-bounds.h"
+#include "sim/results/step-bounds.h"
+#include "trace/scan.h"
 
 typedef struct
 {

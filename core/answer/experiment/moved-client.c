@@ -4,9 +4,9 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
+#include "contract/meaning.h"
 #include "run/index.h"
-#include "sim/meaning.h"
-#include "sim/scan.h"
+#include "trace/scan.h"
 
 static guint
 site_of (QuoRun *run, const QuoTraceCall *call)

@@ -4,11 +4,11 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
+#include "contract/conditions.h"
 #include "run/index.h"
 #include "scenario/program.h"
-#include "sim/conditions.h"
-#include "sim/flights.h"
-#include "sim/misses.h"
+#include "sim/results/misses.h"
+#include "trace/flights.h"
 #include "json/members.h"
 
 /* An editor waits for the result, so only small runs and scripts are compared. */

@@ -7,7 +7,7 @@
 #include "run/service.h"
 #include "sim/continuation-clients.h"
 #include "sim/outlook.h"
-#include "sim/scan.h"
+#include "trace/scan.h"
 
 /* A probe can fail by chance, or because of where its key is stored. Probing ends after this many
  * rounds that serve no further client. The higher number applies under random message loss. */

@@ -11,8 +11,8 @@
 #include "run/run-private.h"
 #include "run/scripted-delivery.h"
 #include "scenario/program.h"
-#include "sim/cost.h"
-#include "sim/fault-spans.h"
+#include "sim/results/cost.h"
+#include "trace/fault-spans.h"
 
 /* Each stopped node costs one more trial, so only a small run is searched for needless repairs. */
 #define SPARING_FAULTS_MAX 6

@@ -8,11 +8,11 @@
 #include "answer/observe/open-work.h"
 #include "answer/observe/settled.h"
 #include "base/each.h"
+#include "contract/work-meaning.h"
 #include "run/index.h"
 #include "run/run-private.h"
 #include "sim/continuation-clients.h"
-#include "sim/scan.h"
-#include "sim/work-meaning.h"
+#include "trace/scan.h"
 
 /* A trial may add this many events, and one more for every BUDGET_SHARE events of the run. */
 #define BUDGET_EVENTS 300000

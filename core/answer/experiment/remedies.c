@@ -11,7 +11,7 @@
 #include "answer/wording/remedy-text.h"
 #include "base/each.h"
 #include "scenario/settings.h"
-#include "sim/scan.h"
+#include "trace/scan.h"
 
 #define N_OTHER_SEEDS (QUO_REMEDY_N_SEEDS - 1)
 #define REMEDIES_MAX  2

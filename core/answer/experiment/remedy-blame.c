@@ -6,8 +6,8 @@
 #include "answer/wording/setting-text.h"
 #include "base/each.h"
 #include "base/gettext.h"
+#include "contract/conditions.h"
 #include "scenario/settings.h"
-#include "sim/conditions.h"
 
 /* The settings that change one key, or the options that are one mechanism. */
 typedef struct

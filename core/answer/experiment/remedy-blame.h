@@ -4,7 +4,7 @@
 /* Finds which of a remedy's settings took part in the finding that it removes. */
 
 #include "answer/experiment/rerun.h"
-#include "sim/remedy-spec.h"
+#include "contract/remedy-spec.h"
 
 G_BEGIN_DECLS
 

@@ -5,9 +5,9 @@
 #include "answer/experiment/rerun.h"
 #include "answer/observe/kinds.h"
 #include "base/each.h"
+#include "contract/remedy-spec.h"
 #include "run/exercised.h"
-#include "sim/remedy-spec.h"
-#include "sim/scan.h"
+#include "trace/scan.h"
 
 #define CHECK_STEPS_MAX 200000
 

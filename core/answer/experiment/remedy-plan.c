@@ -4,15 +4,15 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
+#include "contract/conditions.h"
+#include "contract/meaning.h"
+#include "contract/option.h"
 #include "run/index.h"
 #include "scenario/preset.h"
 #include "scenario/settings.h"
 #include "scenario/slow-settings.h"
-#include "sim/conditions.h"
-#include "sim/flights.h"
-#include "sim/meaning.h"
-#include "sim/option.h"
-#include "sim/scan.h"
+#include "trace/flights.h"
+#include "trace/scan.h"
 #include "json/members.h"
 
 #include <string.h>

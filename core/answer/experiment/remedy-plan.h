@@ -3,8 +3,8 @@
 
 /* Turns a declared remedy into the settings that apply it to one scenario. */
 
+#include "contract/remedy-spec.h"
 #include "run/run.h"
-#include "sim/remedy-spec.h"
 
 G_BEGIN_DECLS
 

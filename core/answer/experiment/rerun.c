@@ -6,7 +6,7 @@
 #include "answer/experiment/recovery-test.h"
 #include "run/run-private.h"
 #include "scenario/program.h"
-#include "sim/cost.h"
+#include "sim/results/cost.h"
 
 /* All in events, which is the unit of quo_sim_cost(). */
 #define UNASKED_RUN_MAX 20000

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Runs edited copies of a run's scenario. They share a budget (see sim/cost.h), so an experiment ends at
+/* Runs edited copies of a run's scenario. They share a budget (see sim/results/cost.h), so an experiment ends at
  * the same point on every machine. */
 
 #include "answer/experiment/investigate.h"

@@ -4,7 +4,7 @@
 /* Counts what clients got. run/service.h defines whether one operation was served. */
 
 #include "answer/recovery.h"
-#include "sim/flights.h"
+#include "trace/flights.h"
 
 G_BEGIN_DECLS
 

@@ -4,7 +4,7 @@
 /* The findings on expectations, invariants, models and workloads. */
 
 #include "answer/finding.h"
-#include "check/workload.h"
+#include "check/workloads/workload.h"
 #include "run/blame.h"
 
 G_BEGIN_DECLS

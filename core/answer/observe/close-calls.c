@@ -3,7 +3,7 @@
 #include "answer/observe/close-calls.h"
 
 #include "run/index.h"
-#include "sim/scan.h"
+#include "trace/scan.h"
 
 /* Returns whether @event brings a row to a log or a store, because of the message @ret_flight. */
 static gboolean

@@ -4,7 +4,7 @@
 /* Messages that brought a write to a replica just before a read or a fault depended on it. */
 
 #include "run/run.h"
-#include "sim/flights.h"
+#include "trace/flights.h"
 
 G_BEGIN_DECLS
 

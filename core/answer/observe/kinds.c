@@ -2,7 +2,7 @@
 
 #include "answer/observe/kinds.h"
 
-#include "sim/meaning.h"
+#include "contract/meaning.h"
 
 #define SUBJECTS(...) ((const char *const[]){ __VA_ARGS__, NULL })
 

@@ -5,9 +5,9 @@
 #include "answer/observe/waits.h"
 #include "answer/recovery-private.h"
 #include "protocol/commentary.h"
-#include "sim/client-queue.h"
+#include "sim/client/queue.h"
 #include "sim/continuation.h"
-#include "sim/scan.h"
+#include "trace/scan.h"
 
 #define PERIOD_MIN (15 * QUO_SECOND)
 

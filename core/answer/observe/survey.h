@@ -8,12 +8,12 @@
 #include "base/each.h"
 #include "base/gettext.h"
 #include "base/map.h"
+#include "contract/data-meaning.h"
 #include "monitor/stores.h"
 #include "run/index.h"
 #include "run/service.h"
-#include "sim/data-meaning.h"
 #include "sim/outlook.h"
-#include "sim/scan.h"
+#include "trace/scan.h"
 
 G_BEGIN_DECLS
 

@@ -6,9 +6,9 @@
 #include "run/index.h"
 #include "scenario/faults.h"
 #include "scenario/slow-settings.h"
-#include "sim/bindings.h"
-#include "sim/link-rules.h"
-#include "sim/scan.h"
+#include "sim/network/bindings.h"
+#include "sim/network/link-rules.h"
+#include "trace/scan.h"
 #include "json/members.h"
 
 static void

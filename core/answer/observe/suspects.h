@@ -4,7 +4,7 @@
 /* The faults of a scenario, each of which a rerun can leave out. */
 
 #include "run/run.h"
-#include "sim/fault-spans.h"
+#include "trace/fault-spans.h"
 
 G_BEGIN_DECLS
 

@@ -2,7 +2,7 @@
 
 #include "answer/observe/waits.h"
 
-#include "sim/client-queue.h"
+#include "sim/client/queue.h"
 
 static gboolean
 is_open (const QuoClientWait *wait)

@@ -3,9 +3,9 @@
 #include "answer/wording/availability-text.h"
 
 #include "base/gettext.h"
-#include "sim/client-queue.h"
-#include "sim/meaning.h"
-#include "sim/trace-annotations.h"
+#include "contract/meaning.h"
+#include "sim/client/queue.h"
+#include "trace/annotations.h"
 
 /* A transaction that a NO vote aborts, or a saga that a failing step undoes, is served although it
  * does not succeed. */

@@ -6,9 +6,9 @@
 #include "base/gettext.h"
 #include "check/client-sentence.h"
 #include "check/explanation.h"
+#include "contract/conditions.h"
 #include "monitor/stores.h"
 #include "run/run-private.h"
-#include "sim/conditions.h"
 
 /* Returns what the invariant requires: "At most one leader in a term". */
 const char *

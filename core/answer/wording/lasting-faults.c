@@ -6,7 +6,7 @@
 #include "base/each.h"
 #include "base/gettext.h"
 #include "run/index.h"
-#include "sim/fault-spans.h"
+#include "trace/fault-spans.h"
 
 /* Returns "A, B and C". */
 char *

@@ -7,8 +7,8 @@
 #include "answer/wording/check-text.h"
 #include "base/each.h"
 #include "base/gettext.h"
-#include "sim/describe.h"
-#include "sim/scan.h"
+#include "trace/scan.h"
+#include "trace/text/describe.h"
 
 /* Whether the sentence of @outcome is extended by @wait. Either may be NULL. */
 static gboolean

@@ -13,9 +13,9 @@
 #include "run/scripted-delivery.h"
 #include "run/service.h"
 #include "scenario/program.h"
-#include "sim/fault-spans.h"
 #include "sim/outlook.h"
-#include "sim/scan.h"
+#include "trace/fault-spans.h"
+#include "trace/scan.h"
 
 static const char *const open_work[] = {
   [QUO_WORK_TRANSACTION] = N_ ("A transaction stays undecided"),

@@ -7,8 +7,8 @@
 #include "base/gettext.h"
 #include "check/explanation.h"
 #include "run/index.h"
-#include "sim/flights.h"
-#include "sim/scan.h"
+#include "trace/flights.h"
+#include "trace/scan.h"
 
 /* A smaller growth is within the variation between seeds. */
 #define NOTABLE_GROWTH  1.1

@@ -4,7 +4,7 @@
 /* The effect and the price of a remedy. */
 
 #include "answer/answer.h"
-#include "sim/remedy-spec.h"
+#include "contract/remedy-spec.h"
 
 G_BEGIN_DECLS
 

@@ -3,10 +3,10 @@
 #include "answer/wording/setting-text.h"
 
 #include "base/gettext.h"
+#include "contract/display-names.h"
+#include "contract/option.h"
 #include "scenario/main-options.h"
 #include "scenario/preset.h"
-#include "sim/display-names.h"
-#include "sim/option.h"
 
 #include <string.h>
 

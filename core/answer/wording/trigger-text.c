@@ -6,11 +6,11 @@
 #include "answer/wording/lasting-faults.h"
 #include "base/each.h"
 #include "base/gettext.h"
+#include "contract/meaning.h"
 #include "run/index.h"
-#include "sim/consensus.h"
-#include "sim/meaning.h"
-#include "sim/scan.h"
-#include "sim/step-bounds.h"
+#include "sim/results/step-bounds.h"
+#include "trace/consensus.h"
+#include "trace/scan.h"
 
 #include <string.h>
 

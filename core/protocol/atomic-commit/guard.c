@@ -4,7 +4,7 @@
 
 #include "protocol/atomic-commit/rules.h"
 #include "protocol/atomic-commit/site.h"
-#include "sim/misses.h"
+#include "sim/results/misses.h"
 
 typedef struct { gint64 key, value; } Intent;
 

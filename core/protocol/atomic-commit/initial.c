@@ -4,8 +4,8 @@
 
 #include "protocol/atomic-commit/site.h"
 
-#include "sim/initial-disk.h"
-#include "sim/parts.h"
+#include "contract/initial-disk.h"
+#include "contract/parts.h"
 
 /* With transactions of several parts, an intent lists its keys and its values. */
 static void

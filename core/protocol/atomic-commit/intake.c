@@ -4,7 +4,7 @@
 
 #include "protocol/atomic-commit/rules.h"
 #include "protocol/atomic-commit/site.h"
-#include "sim/misses.h"
+#include "sim/results/misses.h"
 
 /* Numbers are reserved in blocks. A block is on disk before its first number is used,
  * so that a restarted coordinator never gives a number out twice. */

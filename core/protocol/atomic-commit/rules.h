@@ -3,7 +3,7 @@
 
 /* What a site reports. A protocol that has listings declares these first. */
 
-#include "sim/decide.h"
+#include "contract/decide.h"
 
 enum
 {

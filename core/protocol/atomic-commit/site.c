@@ -4,7 +4,7 @@
 
 #include "protocol/atomic-commit/site.h"
 
-#include "sim/card-spec.h"
+#include "contract/card-spec.h"
 
 /* Only this many of the latest transactions are shown. */
 #define SHOWN_MAX 16

@@ -3,14 +3,14 @@
 /* This file declares best effort and hands each event to its rule. */
 
 #include "base/gettext.h"
+#include "contract/card-spec.h"
+#include "contract/data-meaning.h"
+#include "contract/initial-disk.h"
+#include "contract/label.h"
 #include "protocol/best-effort/cache-private.h"
 #include "protocol/registry-private.h"
 #include "protocol/remedies.h"
-#include "sim/card-spec.h"
-#include "sim/data-meaning.h"
-#include "sim/initial-disk.h"
-#include "sim/label.h"
-#include "sim/misses.h"
+#include "sim/results/misses.h"
 
 static const char * const sources[] = {
   "R. Fielding, M. Nottingham, J. Reschke, HTTP Caching, RFC 9111, 2022",

@@ -5,7 +5,7 @@
 #include "protocol/best-effort/cache-private.h"
 
 #include "base/gettext.h"
-#include "sim/exercise.h"
+#include "contract/exercise.h"
 
 #include <inttypes.h>
 

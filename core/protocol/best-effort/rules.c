@@ -5,7 +5,7 @@
 #include "protocol/best-effort/cache-private.h"
 
 #include "base/gettext.h"
-#include "sim/conditions.h"
+#include "contract/conditions.h"
 
 static gboolean
 revalidates (const QuoSimConfig *config)

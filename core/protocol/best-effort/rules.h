@@ -3,7 +3,7 @@
 
 /* The rules and listings of best effort. */
 
-#include "sim/decide.h"
+#include "contract/decide.h"
 
 enum
 {

@@ -4,11 +4,11 @@
  * crash, but a node that is up must answer within the timeout (Garcia-Molina 1982). */
 
 #include "base/gettext.h"
+#include "contract/card-spec.h"
+#include "contract/exercise.h"
+#include "contract/meaning.h"
 #include "protocol/protocol.h"
 #include "protocol/remedies.h"
-#include "sim/card-spec.h"
-#include "sim/exercise.h"
-#include "sim/meaning.h"
 
 enum { ROLE_CANDIDATE, ROLE_WAITING, ROLE_HALTING, ROLE_LEADER, ROLE_FOLLOWER };
 enum { FIELD_ROLE, FIELD_LEADER, FIELD_HALTED_BY };

@@ -27,7 +27,7 @@
 #include "protocol/causal-broadcast/rules.h"
 #include "clock/vector.h"
 #include "protocol/protocol.h"
-#include "sim/row-cache.h"
+#include "contract/row-cache.h"
 
 G_BEGIN_DECLS
 

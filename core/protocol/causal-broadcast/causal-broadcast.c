@@ -7,11 +7,11 @@
 
 #include "base/exact.h"
 #include "base/gettext.h"
+#include "contract/card-spec.h"
+#include "contract/data-meaning.h"
+#include "contract/label.h"
+#include "contract/work-meaning.h"
 #include "protocol/remedies.h"
-#include "sim/card-spec.h"
-#include "sim/data-meaning.h"
-#include "sim/label.h"
-#include "sim/work-meaning.h"
 
 static const char * const sources[] = {
   "K. Birman, A. Schiper, P. Stephenson, Lightweight Causal and Atomic Group "

@@ -9,9 +9,9 @@
  */
 
 #include "base/gettext.h"
+#include "contract/label-list.h"
+#include "contract/void-note.h"
 #include "protocol/causal-broadcast/broadcast-private.h"
-#include "sim/label-list.h"
-#include "sim/void-note.h"
 
 #include <string.h>
 

@@ -5,7 +5,7 @@
 
 #include "protocol/causal-broadcast/broadcast-private.h"
 
-#include "sim/initial-disk.h"
+#include "contract/initial-disk.h"
 
 /* Returns the process whose next message the row is, or QUO_NO_NODE. */
 static int

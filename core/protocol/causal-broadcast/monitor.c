@@ -11,7 +11,7 @@
 #include "protocol/causal-broadcast/broadcast-private.h"
 
 #include "base/gettext.h"
-#include "sim/exercise.h"
+#include "contract/exercise.h"
 
 #include <inttypes.h>
 

@@ -3,13 +3,13 @@
 /* This file declares the causal store. */
 
 #include "base/gettext.h"
+#include "contract/card-spec.h"
+#include "contract/label.h"
+#include "contract/meaning.h"
+#include "contract/work-meaning.h"
 #include "protocol/causal-store/ghost-private.h"
 #include "protocol/registry-private.h"
 #include "protocol/remedies.h"
-#include "sim/card-spec.h"
-#include "sim/label.h"
-#include "sim/meaning.h"
-#include "sim/work-meaning.h"
 
 static const char * const sources[] = {
   "W. Lloyd, M. Freedman, M. Kaminsky, D. Andersen, Don't Settle for Eventual: "

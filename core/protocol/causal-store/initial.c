@@ -4,7 +4,7 @@
 
 #include "protocol/causal-store/causal-private.h"
 
-#include "sim/initial-disk.h"
+#include "contract/initial-disk.h"
 
 #define NO_VERSION _ ("the row does not specify a valid version")
 

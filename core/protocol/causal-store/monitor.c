@@ -7,7 +7,7 @@
 
 #include "base/gettext.h"
 #include "base/random.h"
-#include "sim/exercise.h"
+#include "contract/exercise.h"
 
 static void
 write_free (gpointer write)

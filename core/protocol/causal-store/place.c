@@ -6,7 +6,7 @@
 #include "protocol/causal-store/causal-private.h"
 
 #include "base/random.h"
-#include "sim/config.h"
+#include "contract/config.h"
 
 /* A version is kept for as long as a transaction may take (section 5.1), and a tenth
  * more for clocks that do not run alike. */

@@ -4,7 +4,7 @@
 
 #include "protocol/causal-store/causal-private.h"
 
-#include "sim/parts.h"
+#include "contract/parts.h"
 
 /* Answers the client and frees its request. A client asks again after
  * QUO_STATUS_BUSY. */

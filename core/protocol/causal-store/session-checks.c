@@ -6,7 +6,7 @@
 #include "protocol/causal-store/ghost-private.h"
 
 #include "base/gettext.h"
-#include "sim/exercise.h"
+#include "contract/exercise.h"
 
 void
 quo_causal_watched_free (gpointer watched)

@@ -3,11 +3,11 @@
 /* This file declares chain replication and hands each event to its rule. */
 
 #include "base/gettext.h"
+#include "contract/card-spec.h"
+#include "contract/label.h"
+#include "contract/meaning.h"
 #include "protocol/chain-replication/chain-private.h"
 #include "protocol/remedies.h"
-#include "sim/card-spec.h"
-#include "sim/label.h"
-#include "sim/meaning.h"
 
 static const char * const sources[] = {
   "R. van Renesse, F. Schneider, Chain Replication for Supporting High Throughput "

@@ -4,7 +4,7 @@
 
 #include "protocol/chain-replication/chain-private.h"
 
-#include "sim/initial-disk.h"
+#include "contract/initial-disk.h"
 
 static void
 check_chain (QuoInitialDisk *disk)

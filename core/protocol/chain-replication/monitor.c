@@ -3,7 +3,7 @@
 #include "protocol/chain-replication/chain-private.h"
 
 #include "base/gettext.h"
-#include "sim/exercise.h"
+#include "contract/exercise.h"
 
 #include <inttypes.h>
 

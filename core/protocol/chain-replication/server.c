@@ -2,8 +2,8 @@
 
 /* Updates travel towards the tail, and acknowledgements towards the head. */
 
+#include "contract/void-note.h"
 #include "protocol/chain-replication/chain-private.h"
-#include "sim/void-note.h"
 
 static void
 send_ack (QuoNode  *node,

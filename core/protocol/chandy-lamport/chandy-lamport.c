@@ -3,11 +3,11 @@
 /* This file declares the snapshot and hands each event to its rule. */
 
 #include "base/gettext.h"
+#include "contract/card-spec.h"
+#include "contract/data-meaning.h"
+#include "contract/work-meaning.h"
 #include "protocol/chandy-lamport/snapshot-private.h"
 #include "protocol/remedies.h"
-#include "sim/card-spec.h"
-#include "sim/data-meaning.h"
-#include "sim/work-meaning.h"
 
 enum { PURPOSE_WAIT, PURPOSE_PEER, PURPOSE_AMOUNT };
 

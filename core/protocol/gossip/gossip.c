@@ -3,12 +3,12 @@
 /* This file declares gossip, starts a site and carries out a script's commands. */
 
 #include "base/gettext.h"
+#include "contract/card-spec.h"
+#include "contract/data-meaning.h"
+#include "contract/initial-disk.h"
+#include "contract/label.h"
 #include "protocol/gossip/gossip-private.h"
 #include "protocol/remedies.h"
-#include "sim/card-spec.h"
-#include "sim/data-meaning.h"
-#include "sim/initial-disk.h"
-#include "sim/label.h"
 
 static const char * const sources[] = {
   "Demers et al.: Epidemic Algorithms for Replicated Database Maintenance, "

@@ -6,7 +6,7 @@
 
 #include "base/gettext.h"
 #include "base/keys.h"
-#include "sim/exercise.h"
+#include "contract/exercise.h"
 
 /* This is a site's latest version of a key. The counter is 0 if there is none. */
 typedef struct

@@ -5,7 +5,7 @@
 #include "protocol/gossip/gossip-private.h"
 
 #include "base/gettext.h"
-#include "sim/label-list.h"
+#include "contract/label-list.h"
 
 gint64
 quo_gossip_update_text (QuoNode *node, gint64 key, gint64 value)

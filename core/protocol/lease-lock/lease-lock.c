@@ -3,12 +3,12 @@
 /* This file declares the lock service and hands each event to its rule. */
 
 #include "base/gettext.h"
+#include "contract/card-spec.h"
+#include "contract/initial-disk.h"
+#include "contract/meaning.h"
+#include "contract/work-meaning.h"
 #include "protocol/lease-lock/lease-lock-private.h"
 #include "protocol/remedies.h"
-#include "sim/card-spec.h"
-#include "sim/initial-disk.h"
-#include "sim/meaning.h"
-#include "sim/work-meaning.h"
 
 static const char * const sources[] = {
   "C. Gray, D. Cheriton, Leases: An Efficient Fault-Tolerant Mechanism for Distributed "

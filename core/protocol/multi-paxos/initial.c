@@ -4,7 +4,7 @@
 
 #include "protocol/multi-paxos/multi-paxos-private.h"
 
-#include "sim/initial-disk.h"
+#include "contract/initial-disk.h"
 
 static void
 replay (QuoInitialDisk *disk, const QuoInitial *row, gboolean is_tentative)

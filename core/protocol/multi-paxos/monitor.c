@@ -3,7 +3,7 @@
 #include "protocol/multi-paxos/multi-paxos-private.h"
 
 #include "base/gettext.h"
-#include "sim/exercise.h"
+#include "contract/exercise.h"
 
 #include <inttypes.h>
 

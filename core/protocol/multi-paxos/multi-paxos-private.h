@@ -4,9 +4,9 @@
 /* Multi-Paxos decides each slot of a log by Paxos. A leader runs phase 1 once for all
  * slots. Sections are those of Paxos Made Simple. */
 
+#include "contract/row-cache.h"
 #include "protocol/paxos/ballot.h"
 #include "protocol/paxos/tally.h"
-#include "sim/row-cache.h"
 
 enum { INVARIANT_APPLIED_ONCE = QUO_TALLY_N_INVARIANTS };
 enum { FACT_APPLIED = QUO_TALLY_N_KINDS, FACT_ELECTED };

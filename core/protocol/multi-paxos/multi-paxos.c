@@ -3,10 +3,10 @@
 /* This file declares Multi-Paxos and hands each event to its rule. */
 
 #include "base/gettext.h"
+#include "contract/data-meaning.h"
+#include "contract/label.h"
 #include "protocol/multi-paxos/multi-paxos-private.h"
 #include "protocol/remedies.h"
-#include "sim/data-meaning.h"
-#include "sim/label.h"
 
 #define OPS (QUO_TAKES (QUO_OP_READ) | QUO_TAKES (QUO_OP_WRITE) | QUO_TAKES (QUO_OP_CAS))
 

@@ -5,7 +5,7 @@
 #include "protocol/paxos-commit/paxos-commit-private.h"
 
 #include "base/gettext.h"
-#include "sim/exercise.h"
+#include "contract/exercise.h"
 
 #include <inttypes.h>
 

@@ -5,11 +5,11 @@
 #include "base/gettext.h"
 #include "protocol/paxos-commit/paxos-commit-private.h"
 #include "protocol/remedies.h"
-#include "sim/card-spec.h"
-#include "sim/initial-disk.h"
-#include "sim/label.h"
-#include "sim/data-meaning.h"
-#include "sim/work-meaning.h"
+#include "contract/card-spec.h"
+#include "contract/initial-disk.h"
+#include "contract/label.h"
+#include "contract/data-meaning.h"
+#include "contract/work-meaning.h"
 
 static const char * const sources[] = {
   "J. Gray, L. Lamport, Consensus on Transaction Commit, TODS 2006",

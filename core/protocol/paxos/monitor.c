@@ -3,7 +3,7 @@
 #include "protocol/paxos/synod-private.h"
 
 #include "base/gettext.h"
-#include "sim/exercise.h"
+#include "contract/exercise.h"
 
 void
 quo_synod_check (QuoCluster *cluster,

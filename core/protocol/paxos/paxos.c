@@ -3,12 +3,12 @@
 /* This file declares Paxos and hands each event to its rule. */
 
 #include "base/gettext.h"
+#include "contract/card-spec.h"
+#include "contract/initial-disk.h"
+#include "contract/label.h"
+#include "contract/meaning.h"
 #include "protocol/paxos/synod-private.h"
 #include "protocol/remedies.h"
-#include "sim/card-spec.h"
-#include "sim/initial-disk.h"
-#include "sim/label.h"
-#include "sim/meaning.h"
 
 static const char * const sources[] = {
   "L. Lamport, The Part-Time Parliament, ACM TOCS 1998",

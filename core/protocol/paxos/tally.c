@@ -3,7 +3,7 @@
 #include "protocol/paxos/tally.h"
 
 #include "base/gettext.h"
-#include "sim/exercise.h"
+#include "contract/exercise.h"
 
 #include <inttypes.h>
 

@@ -6,7 +6,7 @@
 #include "protocol/phi-accrual/phi-private.h"
 
 #include "base/gettext.h"
-#include "sim/exercise.h"
+#include "contract/exercise.h"
 
 #include <math.h>
 

@@ -3,11 +3,11 @@
 /* This file declares the phi accrual detector and hands each event to its rule. */
 
 #include "base/gettext.h"
+#include "contract/card-spec.h"
+#include "contract/initial-disk.h"
+#include "contract/meaning.h"
 #include "protocol/phi-accrual/phi-private.h"
 #include "protocol/remedies.h"
-#include "sim/card-spec.h"
-#include "sim/initial-disk.h"
-#include "sim/meaning.h"
 
 static const char * const sources[] = {
   "N. Hayashibara, X. Défago, R. Yared, T. Katayama, The φ Accrual Failure Detector, "

@@ -2,9 +2,9 @@
 
 #include "protocol/commentary.h"
 #include "base/gettext.h"
+#include "contract/meaning.h"
 #include "protocol/primary-backup/rules.h"
-#include "sim/meaning.h"
-#include "sim/scan.h"
+#include "trace/scan.h"
 
 /* Whether another node has begun a later epoch than any that the node of @step has begun. */
 static gboolean

@@ -4,7 +4,7 @@
 
 #include "protocol/primary-backup/backup-private.h"
 
-#include "sim/initial-disk.h"
+#include "contract/initial-disk.h"
 
 void
 quo_backup_read_initial (QuoInitialDisk *disk)

@@ -3,7 +3,7 @@
 /* A node's state is its role, its epoch, its log and its store. */
 
 #include "protocol/primary-backup/backup-private.h"
-#include "sim/misses.h"
+#include "sim/results/misses.h"
 
 #include "base/random.h"
 

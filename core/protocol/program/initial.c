@@ -4,7 +4,7 @@
 
 #include "protocol/program/program-private.h"
 
-#include "sim/initial-disk.h"
+#include "contract/initial-disk.h"
 
 /* Services keep JSON. Any other text stands for a string. Returns the plain text. */
 static char *

@@ -7,10 +7,10 @@
  * that programs may use, and client.c asks and judges as one of the workloads.
  */
 
+#include "contract/outside.h"
 #include "json/members.h"
 #include "json/print.h"
 #include "protocol/protocol.h"
-#include "sim/outside.h"
 
 G_BEGIN_DECLS
 

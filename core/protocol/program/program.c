@@ -5,9 +5,9 @@
 #include "protocol/program/program-private.h"
 
 #include "base/gettext.h"
-#include "sim/config.h"
-#include "sim/meaning.h"
-#include "sim/parts.h"
+#include "contract/config.h"
+#include "contract/meaning.h"
+#include "contract/parts.h"
 
 static const char * const sources[] = {
   "Kingsbury: Maelstrom, its protocol, workloads and services",

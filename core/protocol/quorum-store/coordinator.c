@@ -3,8 +3,8 @@
 /* A coordinator gathers a quorum for a client's operation, answers the client, and
  * repairs stale replicas (DeCandia et al. 2007, sections 4.5 and 5). */
 
+#include "contract/card-spec.h"
 #include "protocol/quorum-store/quorum-private.h"
-#include "sim/card-spec.h"
 
 void
 quo_quorum_request_free (gpointer request)

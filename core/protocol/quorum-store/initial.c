@@ -4,7 +4,7 @@
 
 #include "protocol/quorum-store/quorum-private.h"
 
-#include "sim/initial-disk.h"
+#include "contract/initial-disk.h"
 
 #include <string.h>
 

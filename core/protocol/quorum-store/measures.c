@@ -6,7 +6,7 @@
 #include "protocol/quorum-store/quorum-private.h"
 
 #include "base/gettext.h"
-#include "sim/exercise.h"
+#include "contract/exercise.h"
 
 /* Walks @commits backwards from @position over those acknowledged by @time. Returns
  * NULL at the end. */

@@ -5,7 +5,7 @@
 #include "protocol/quorum-store/quorum-private.h"
 
 #include "base/gettext.h"
-#include "sim/label-list.h"
+#include "contract/label-list.h"
 
 static char *
 describe_version (QuoNode *node, gint64 key, const QuoQuorumRecord *record)

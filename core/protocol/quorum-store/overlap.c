@@ -6,7 +6,7 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
-#include "sim/config.h"
+#include "contract/config.h"
 
 /* Whether a client or an action can use other quorums than those of the initial options. */
 gboolean

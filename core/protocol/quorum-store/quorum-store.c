@@ -3,13 +3,13 @@
 /* This file declares the quorum store and hands each event to its rule. */
 
 #include "base/gettext.h"
+#include "contract/card-spec.h"
+#include "contract/data-meaning.h"
+#include "contract/label.h"
+#include "contract/work-meaning.h"
 #include "protocol/quorum-store/quorum-private.h"
 #include "protocol/registry-private.h"
 #include "protocol/remedies.h"
-#include "sim/card-spec.h"
-#include "sim/data-meaning.h"
-#include "sim/label.h"
-#include "sim/work-meaning.h"
 
 static const char * const sources[] = {
   "G. DeCandia et al., Dynamo: Amazon's Highly Available Key-value Store, "

@@ -6,8 +6,8 @@
 
 #include "base/error.h"
 #include "base/gettext.h"
+#include "contract/log-words.h"
 #include "protocol/raft/voters.h"
-#include "sim/log-words.h"
 
 /* Returns the operand that names an entry. An entry of an initial log may have no command, and the
  * command of a read, "x?", would turn the sentence into a question. */

@@ -4,10 +4,10 @@
  * Elections follow figure 2 (RequestVote, candidates). Pre-votes follow section 9.6.
  */
 
+#include "contract/card-spec.h"
 #include "protocol/raft/log-order.h"
 #include "protocol/raft/raft-private.h"
 #include "protocol/raft/voters.h"
-#include "sim/card-spec.h"
 
 /* A server has one vote in each term (figure 2, RequestVote, 2). */
 static gboolean

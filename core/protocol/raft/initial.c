@@ -4,7 +4,7 @@
 
 #include "protocol/raft/raft-private.h"
 
-#include "sim/initial-disk.h"
+#include "contract/initial-disk.h"
 
 /* Returns the last index that the snapshot covers, or 0 without a snapshot. */
 static gint64

@@ -12,7 +12,7 @@
 #include "protocol/raft/ghost-private.h"
 
 #include "base/gettext.h"
-#include "sim/exercise.h"
+#include "contract/exercise.h"
 
 #include <inttypes.h>
 

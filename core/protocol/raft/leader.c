@@ -3,7 +3,7 @@
 /* A leader sends entries, heartbeats and snapshots (figure 2, leaders). */
 
 #include "protocol/raft/raft-private.h"
-#include "sim/misses.h"
+#include "sim/results/misses.h"
 
 /* An unanswered snapshot is sent again after this many heartbeats. */
 #define PATIENCE 4

@@ -3,12 +3,12 @@
 /* This file declares Raft. */
 
 #include "base/gettext.h"
+#include "contract/card-spec.h"
+#include "contract/data-meaning.h"
+#include "contract/label.h"
+#include "contract/work-meaning.h"
 #include "protocol/raft/ghost-private.h"
 #include "protocol/remedies.h"
-#include "sim/card-spec.h"
-#include "sim/data-meaning.h"
-#include "sim/label.h"
-#include "sim/work-meaning.h"
 
 static const char * const sources[] = {
   "Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm, 2014",

@@ -3,7 +3,7 @@
 /* All rules build on these changes of a server's state. */
 
 #include "protocol/raft/raft-private.h"
-#include "sim/misses.h"
+#include "sim/results/misses.h"
 
 #include "base/random.h"
 

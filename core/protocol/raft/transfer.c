@@ -3,7 +3,7 @@
 /* A leader can hand its leadership over (section 3.10). */
 
 #include "protocol/raft/raft-private.h"
-#include "sim/misses.h"
+#include "sim/results/misses.h"
 
 /* TimeoutNow may arrive long after this leader has given up, and its receiver is
  * elected despite any lease. So this term has no more leases (section 6.4.1). */

@@ -3,7 +3,7 @@
 #include "protocol/raft/voters.h"
 
 #include "base/error.h"
-#include "sim/label-list.h"
+#include "contract/label-list.h"
 
 /* One of the at most two sets of voting members. */
 typedef struct

@@ -3,7 +3,7 @@
 #include "protocol/commentary.h"
 #include "base/gettext.h"
 #include "protocol/replicated-register/rules.h"
-#include "sim/scan.h"
+#include "trace/scan.h"
 
 /* Whether @node has sent a message since @first that another node has received before @end. */
 static gboolean

@@ -10,8 +10,8 @@
  */
 
 #include "base/map.h"
+#include "contract/declaration.h"
 #include "crdt/register.h"
-#include "sim/declaration.h"
 
 G_BEGIN_DECLS
 

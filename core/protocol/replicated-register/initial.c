@@ -5,7 +5,7 @@
 
 #include "protocol/replicated-register/replicated-private.h"
 
-#include "sim/initial-disk.h"
+#include "contract/initial-disk.h"
 
 /* Replica ids are made of the node and its life, and must fit into 31 bits. */
 #define LIFE_MAX 999

@@ -8,7 +8,7 @@
 
 #include "base/gettext.h"
 #include "base/keys.h"
-#include "sim/exercise.h"
+#include "contract/exercise.h"
 
 #include <inttypes.h>
 

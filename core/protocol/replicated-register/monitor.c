@@ -8,7 +8,7 @@
 
 #include "base/gettext.h"
 #include "base/keys.h"
-#include "sim/exercise.h"
+#include "contract/exercise.h"
 
 /* A node knew of these updates when it began to write a change to disk. */
 typedef struct

@@ -5,9 +5,9 @@
 #include "base/gettext.h"
 #include "protocol/replicated-register/replicated-private.h"
 #include "protocol/remedies.h"
-#include "sim/card-spec.h"
-#include "sim/label.h"
-#include "sim/meaning.h"
+#include "contract/card-spec.h"
+#include "contract/label.h"
+#include "contract/meaning.h"
 
 static const char * const sources[] = {
   "Shapiro, Preguiça, Baquero, Zawirski: A Comprehensive Study of Convergent and "

@@ -3,7 +3,7 @@
 #include "protocol/replicated-register/replicated-private.h"
 
 #include "base/gettext.h"
-#include "sim/label-list.h"
+#include "contract/label-list.h"
 
 #define STAMP_DIGITS 4
 

@@ -2,8 +2,8 @@
 
 /* Last-writer-wins by the raw wall clock, and the writes that it loses or would lose. */
 
+#include "contract/late-writes.h"
 #include "protocol/replicated-register/replicated-private.h"
-#include "sim/late-writes.h"
 
 /* Returns the clock's reading as a stamp. Its counter orders equal readings by node ID: it is -1
  * for the greatest ID, -2 for the next, and so on. No other clock has negative counters. */

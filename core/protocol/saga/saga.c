@@ -5,11 +5,11 @@
 #include "base/gettext.h"
 #include "protocol/saga/saga-private.h"
 #include "protocol/remedies.h"
-#include "sim/card-spec.h"
-#include "sim/initial-disk.h"
-#include "sim/label.h"
-#include "sim/meaning.h"
-#include "sim/work-meaning.h"
+#include "contract/card-spec.h"
+#include "contract/initial-disk.h"
+#include "contract/label.h"
+#include "contract/meaning.h"
+#include "contract/work-meaning.h"
 
 static const char * const sources[] = {
   "H. Garcia-Molina, K. Salem, Sagas, SIGMOD 1987",

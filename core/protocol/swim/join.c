@@ -3,7 +3,7 @@
 /* A member starts, joins the group and leaves it. */
 
 #include "protocol/swim/swim-private.h"
-#include "sim/misses.h"
+#include "sim/results/misses.h"
 
 #include <string.h>
 

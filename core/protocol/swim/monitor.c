@@ -6,7 +6,7 @@
 #include "protocol/swim/swim-private.h"
 
 #include "base/gettext.h"
-#include "sim/exercise.h"
+#include "contract/exercise.h"
 
 #include <inttypes.h>
 

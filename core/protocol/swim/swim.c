@@ -6,11 +6,11 @@
 #include "protocol/registry-private.h"
 #include "protocol/swim/swim-private.h"
 #include "protocol/remedies.h"
-#include "sim/card-spec.h"
-#include "sim/initial-disk.h"
-#include "sim/label.h"
-#include "sim/meaning.h"
-#include "sim/work-meaning.h"
+#include "contract/card-spec.h"
+#include "contract/initial-disk.h"
+#include "contract/label.h"
+#include "contract/meaning.h"
+#include "contract/work-meaning.h"
 
 #define SWIM "Das et al. 2002, section "
 

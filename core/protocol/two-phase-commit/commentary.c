@@ -3,7 +3,7 @@
 #include "protocol/commentary.h"
 #include "base/gettext.h"
 #include "protocol/two-phase-commit/rules.h"
-#include "sim/moment.h"
+#include "trace/moment.h"
 
 static const QuoBriefSpec briefs[] = {
   { QUO_BRIEF_OBSTACLE, RULE_VOTES_OVERDUE,

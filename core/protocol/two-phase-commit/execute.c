@@ -10,9 +10,9 @@
  * table 2 and section 4.2.
  */
 
+#include "contract/label-list.h"
 #include "protocol/two-phase-commit/two-phase-private.h"
-#include "sim/increment.h"
-#include "sim/label-list.h"
+#include "sim/client/increment.h"
 
 #include <string.h>
 

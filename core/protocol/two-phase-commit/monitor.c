@@ -5,7 +5,7 @@
 #include "protocol/two-phase-commit/two-phase-private.h"
 
 #include "base/gettext.h"
-#include "sim/exercise.h"
+#include "contract/exercise.h"
 
 #include <inttypes.h>
 

@@ -6,9 +6,9 @@
  * participant.c the two sides, and monitor.c the invariants. two-phase-commit.c
  * declares it. */
 
+#include "contract/parts.h"
 #include "protocol/atomic-commit/site.h"
 #include "protocol/two-phase-commit/rules.h"
-#include "sim/parts.h"
 
 G_BEGIN_DECLS
 

@@ -9,7 +9,7 @@
 #include "clock/hybrid.h"
 #include "clock/vector.h"
 #include "clock/version.h"
-#include "sim/behaviour.h"
+#include "contract/behaviour.h"
 
 G_BEGIN_DECLS
 

@@ -5,7 +5,7 @@
 #include "protocol/vector-clocks/clocks-private.h"
 
 #include "base/gettext.h"
-#include "sim/conditions.h"
+#include "contract/conditions.h"
 
 /* Without skew, a hybrid timestamp only repeats the time. */
 static gboolean

@@ -3,7 +3,7 @@
 
 /* Positions in the tables of rules.c and listings.c. */
 
-#include "sim/decide.h"
+#include "contract/decide.h"
 
 enum
 {

@@ -13,7 +13,7 @@
 #include "protocol/vector-clocks/clocks-private.h"
 
 #include "clock/version-observer.h"
-#include "sim/label-list.h"
+#include "contract/label-list.h"
 
 /* Returns the value under a dot, or 0 if it does not stand. */
 static gint64

@@ -3,12 +3,12 @@
 /* This file declares Lamport, vector and hybrid clocks, and version vectors. */
 
 #include "base/gettext.h"
+#include "contract/card-spec.h"
+#include "contract/data-meaning.h"
+#include "contract/label.h"
+#include "contract/work-meaning.h"
 #include "protocol/registry-private.h"
 #include "protocol/vector-clocks/clocks-private.h"
-#include "sim/card-spec.h"
-#include "sim/data-meaning.h"
-#include "sim/label.h"
-#include "sim/work-meaning.h"
 
 static const char * const sources[] = {
   "L. Lamport, Time, Clocks, and the Ordering of Events in a Distributed System, "

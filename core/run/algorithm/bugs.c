@@ -4,11 +4,11 @@
 
 #include "base/data-path.h"
 #include "base/gettext.h"
+#include "contract/algorithm.h"
 #include "protocol/commentary.h"
 #include "run/run-private.h"
 #include "scenario/lesson.h"
-#include "sim/algorithm.h"
-#include "sim/describe.h"
+#include "trace/text/describe.h"
 
 #define SEARCH_SYNC "5ms"
 

@@ -11,8 +11,8 @@
 #include "base/each.h"
 #include "base/random.h"
 #include "run/algorithm/stepper.h"
-#include "sim/decision-log.h"
-#include "sim/step-bounds.h"
+#include "sim/results/decision-log.h"
+#include "sim/results/step-bounds.h"
 
 #include <string.h>
 

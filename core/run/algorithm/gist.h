@@ -9,8 +9,8 @@
  * Zeroed memory is the gist of no sentence.
  */
 
-#include "sim/fault-spans.h"
-#include "sim/flights.h"
+#include "trace/fault-spans.h"
+#include "trace/flights.h"
 
 G_BEGIN_DECLS
 

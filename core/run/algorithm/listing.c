@@ -6,7 +6,7 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
-#include "sim/conditions.h"
+#include "contract/conditions.h"
 
 #include <string.h>
 

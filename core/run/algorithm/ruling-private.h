@@ -2,7 +2,7 @@
 #pragma once
 
 #include "run/algorithm/ruling.h"
-#include "sim/decision-log.h"
+#include "sim/results/decision-log.h"
 
 G_BEGIN_DECLS
 

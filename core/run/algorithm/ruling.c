@@ -3,7 +3,7 @@
 #include "run/algorithm/ruling-private.h"
 
 #include "run/algorithm/step-private.h"
-#include "sim/step-bounds.h"
+#include "sim/results/step-bounds.h"
 
 /* Each outweighs all those before it. */
 enum

@@ -5,9 +5,9 @@
 #include "run/algorithm/step-private.h"
 
 #include "base/gettext.h"
-#include "sim/describe.h"
-#include "sim/display-names.h"
-#include "sim/meaning.h"
+#include "contract/display-names.h"
+#include "contract/meaning.h"
+#include "trace/text/describe.h"
 
 #include <string.h>
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "run/algorithm/wording.h"
-#include "sim/replay.h"
 #include "sim/sim.h"
+#include "trace/replay.h"
 
 G_BEGIN_DECLS
 

@@ -7,11 +7,11 @@
 #include "base/each.h"
 #include "base/gettext.h"
 #include "base/sentences.h"
-#include "sim/describe.h"
-#include "sim/display-names.h"
-#include "sim/label-list.h"
-#include "sim/step-bounds.h"
-#include "sim/trace-annotations.h"
+#include "contract/display-names.h"
+#include "contract/label-list.h"
+#include "sim/results/step-bounds.h"
+#include "trace/annotations.h"
+#include "trace/text/describe.h"
 
 /* @index is a send or a delivery. */
 static QuoStepMessage

@@ -8,9 +8,9 @@
  * from run/algorithm/stepper.h, and stay valid without it.
  */
 
+#include "contract/algorithm.h"
 #include "run/algorithm/gist.h"
-#include "sim/algorithm.h"
-#include "sim/trace.h"
+#include "trace/trace.h"
 
 G_BEGIN_DECLS
 

@@ -4,7 +4,7 @@
 
 #include "run/algorithm/step-private.h"
 #include "run/language.h"
-#include "sim/step-bounds.h"
+#include "sim/results/step-bounds.h"
 
 /* In events: the records kept before a step, and what can be simulated within a frame. */
 #define WINDOW 32768
@@ -122,7 +122,7 @@ record (QuoStepper *self, guint32 step, const volatile gint *is_cancelled)
 /**
  * quo_stepper_executions:
  *
- * Like quo_stepper_read(), but gives the raw records of sim/decision-log.h.
+ * Like quo_stepper_read(), but gives the raw records of sim/results/decision-log.h.
  *
  * Returns: (transfer full) (nullable): each QuoExecution of the step; %NULL if cancelled
  */

@@ -6,7 +6,7 @@
  * records of a window of events. Moving forward continues that simulation, and moving back beyond
  * the window restarts it.
  *
- * One thread at a time may use a stepper. sim/step-bounds.h finds steps without one.
+ * One thread at a time may use a stepper. sim/results/step-bounds.h finds steps without one.
  */
 
 #include "run/algorithm/step.h"

@@ -6,7 +6,7 @@
 #include "base/gettext.h"
 #include "base/sentences.h"
 #include "base/shorten.h"
-#include "sim/describe.h"
+#include "trace/text/describe.h"
 
 #include <string.h>
 

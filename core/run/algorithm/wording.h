@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Fills the templates of sim/algorithm.h with recorded values. */
+/* Fills the templates of contract/algorithm.h with recorded values. */
 
 #include "run/algorithm/step.h"
-#include "sim/decision-log.h"
+#include "sim/results/decision-log.h"
 
 G_BEGIN_DECLS
 

@@ -4,7 +4,7 @@
 
 #include "scenario/captions.h"
 #include "scenario/touch-ups.h"
-#include "sim/origin.h"
+#include "trace/origin.h"
 #include "json/members.h"
 
 static void

@@ -5,8 +5,8 @@
 #include "scenario/main-options.h"
 
 #include "base/gettext.h"
+#include "contract/conditions.h"
 #include "scenario/graph.h"
-#include "sim/conditions.h"
 #include "json/members.h"
 
 /* Each new node makes the scenario anew, and a form tries the edit at every key. */

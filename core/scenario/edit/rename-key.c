@@ -5,12 +5,12 @@
 #include "scenario/keys.h"
 
 #include "base/gettext.h"
+#include "contract/parts.h"
+#include "contract/result.h"
 #include "scenario/focus.h"
 #include "scenario/lesson-private.h"
 #include "scenario/reader/key-names.h"
 #include "scenario/reader/operation.h"
-#include "sim/parts.h"
-#include "sim/result.h"
 
 #include <string.h>
 

@@ -3,7 +3,7 @@
 /* What chaos did, as actions that can be read, moved and deleted one by one. */
 
 #include "scenario/scenario-private.h"
-#include "sim/trace-annotations.h"
+#include "trace/annotations.h"
 
 static QuoJson *
 participant (QuoTrace *trace,

@@ -3,11 +3,11 @@
 /* What clients asked for, as operations that can be read, moved and deleted one by
  * one. */
 
+#include "contract/meaning.h"
+#include "contract/parts.h"
 #include "scenario/reader/operation.h"
 #include "scenario/scenario-private.h"
-#include "sim/increment.h"
-#include "sim/meaning.h"
-#include "sim/parts.h"
+#include "sim/client/increment.h"
 
 #include <string.h>
 

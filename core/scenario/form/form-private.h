@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "contract/declaration.h"
 #include "json/json.h"
 #include "scenario/form.h"
-#include "sim/declaration.h"
 
 #include <json-glib/json-glib.h>
 

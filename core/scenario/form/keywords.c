@@ -3,11 +3,11 @@
 /* Finds the declared spelling of a keyword that was typed in any letter case. */
 
 #include "check/model.h"
+#include "contract/parts.h"
 #include "protocol/protocol.h"
 #include "scenario/form/canonical.h"
 #include "scenario/form/form-private.h"
 #include "scenario/scenario-private.h"
-#include "sim/parts.h"
 
 /* Each row of a table has @width bytes and begins with its id. The last id is NULL. */
 static const char *

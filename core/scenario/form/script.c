@@ -4,9 +4,9 @@
 
 #include "base/gettext.h"
 #include "base/time.h"
+#include "contract/declaration.h"
 #include "scenario/form/form-private.h"
 #include "scenario/touch-ups.h"
-#include "sim/declaration.h"
 
 #define OPT QUO_KEY_OPTIONAL
 #define REQ QUO_KEY_REQUIRED

@@ -4,8 +4,8 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
+#include "contract/meaning.h"
 #include "scenario/lint/lint-private.h"
-#include "sim/meaning.h"
 
 static void
 lint_workload (QuoReader *reader, const QuoClientConfig *client, const QuoJson *json)

@@ -4,11 +4,11 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
+#include "contract/conditions.h"
+#include "contract/meaning.h"
 #include "monitor/monitor.h"
 #include "scenario/lint/lint-private.h"
 #include "scenario/main-options.h"
-#include "sim/conditions.h"
-#include "sim/meaning.h"
 
 static void
 lint_options (QuoReader *reader)

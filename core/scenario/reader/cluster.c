@@ -7,8 +7,8 @@
 #include "scenario/reader/reader-private.h"
 
 #include "base/gettext.h"
-#include "sim/conditions.h"
-#include "sim/option.h"
+#include "contract/conditions.h"
+#include "contract/option.h"
 
 #include <string.h>
 

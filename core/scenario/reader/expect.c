@@ -5,9 +5,9 @@
 #include "scenario/reader/reader-private.h"
 
 #include "base/gettext.h"
-#include "sim/conditions.h"
+#include "contract/conditions.h"
 #include "sim/sim.h"
-#include "sim/trace.h"
+#include "trace/trace.h"
 
 #include <math.h>
 #include <string.h>

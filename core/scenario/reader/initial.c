@@ -5,9 +5,9 @@
 #include "scenario/reader/reader-private.h"
 
 #include "base/gettext.h"
+#include "contract/conditions.h"
+#include "contract/initial-disk.h"
 #include "scenario/program.h"
-#include "sim/conditions.h"
-#include "sim/initial-disk.h"
 
 #include <string.h>
 

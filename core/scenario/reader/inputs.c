@@ -13,7 +13,7 @@
 #include "base/distribution-private.h"
 #include "base/each.h"
 #include "base/random.h"
-#include "sim/option.h"
+#include "contract/option.h"
 
 #include <string.h>
 

@@ -5,9 +5,9 @@
 #include "scenario/reader/operation.h"
 
 #include "base/gettext.h"
-#include "sim/increment.h"
-#include "sim/machines.h"
-#include "sim/parts.h"
+#include "contract/machines.h"
+#include "contract/parts.h"
+#include "sim/client/increment.h"
 
 /* Whether @id names an action of a client. */
 gboolean

@@ -3,7 +3,7 @@
 
 /* Hints for a key that is valid, but not where it stands. Each is the end of an error message. */
 
-#include "sim/declaration.h"
+#include "contract/declaration.h"
 #include "json/json.h"
 
 G_BEGIN_DECLS

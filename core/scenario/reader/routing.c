@@ -3,8 +3,8 @@
 /* Reads the routes and consistency levels of clients and scripted operations. */
 
 #include "base/gettext.h"
+#include "contract/option.h"
 #include "scenario/reader/reader-private.h"
-#include "sim/option.h"
 
 /* The levels are the values of the protocol's option "read-level" or "write-level". Its first
  * value names no level, so 0 stands for the default. @value may be NULL. */

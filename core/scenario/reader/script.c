@@ -5,13 +5,13 @@
 #include "scenario/message-origin.h"
 #include "scenario/reader/operation.h"
 #include "scenario/reader/reader-private.h"
-#include "sim/origin.h"
-#include "sim/trigger.h"
+#include "trace/origin.h"
+#include "trace/trigger.h"
 
 #include "base/gettext.h"
 #include "base/random.h"
-#include "sim/option.h"
-#include "sim/parts.h"
+#include "contract/option.h"
+#include "contract/parts.h"
 
 #include <string.h>
 

@@ -5,8 +5,8 @@
 #include "scenario/reader/reader-private.h"
 
 #include "base/gettext.h"
-#include "sim/describe.h"
-#include "sim/display-names.h"
+#include "contract/display-names.h"
+#include "trace/text/describe.h"
 
 #include <string.h>
 

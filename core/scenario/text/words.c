@@ -9,8 +9,8 @@
 
 #include "base/gettext.h"
 #include "check/explanation.h"
-#include "sim/describe.h"
-#include "sim/label.h"
+#include "contract/label.h"
+#include "trace/text/describe.h"
 
 #include <math.h>
 #include <string.h>

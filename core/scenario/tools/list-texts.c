@@ -10,10 +10,10 @@
 #include "scenario/rich-text.h"
 #include "scenario/scenario-private.h"
 
+#include "contract/card-spec.h"
+#include "contract/label.h"
 #include "protocol/protocol.h"
-#include "sim/card-spec.h"
-#include "sim/describe.h"
-#include "sim/label.h"
+#include "trace/text/describe.h"
 
 #include <json-glib/json-glib.h>
 #include <stdlib.h>

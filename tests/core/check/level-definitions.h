@@ -3,7 +3,7 @@
 
 /* Random small histories of transactions, and the isolation levels by their definitions. */
 
-#include "check/transactions.h"
+#include "check/transactions/transactions.h"
 
 #define N_KEYS 3
 

@@ -3,7 +3,7 @@
 #include "common/history.h"
 #include "shorthand.h"
 
-#include "history/reader.h"
+#include "history/formats/reader.h"
 
 static void
 append_operation (GString    *edn,

@@ -3,7 +3,7 @@
 #include "check/sensitivity.h"
 #include "common/history.h"
 #include "corpus.h"
-#include "history/reader.h"
+#include "history/formats/reader.h"
 
 #include <string.h>
 

@@ -5,7 +5,7 @@
 
 #include "check/check.h"
 #include "common/history.h"
-#include "history/reader.h"
+#include "history/formats/reader.h"
 
 #include <string.h>
 

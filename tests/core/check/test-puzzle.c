@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 #include "common/history.h"
-#include "history/classroom.h"
-#include "history/reader.h"
+#include "history/classroom/classroom.h"
+#include "history/formats/reader.h"
 #include "registers.h"
 #include "shorthand.h"
 

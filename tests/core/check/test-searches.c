@@ -2,7 +2,7 @@
 
 /* Each search for a linearization on its own, against the definition and against the others. */
 
-#include "check/linearizable.h"
+#include "check/search/linearizable.h"
 
 #include "definitions.h"
 

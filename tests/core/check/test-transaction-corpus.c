@@ -3,10 +3,10 @@
 /* Transactions of recorded and made-up histories, each with a certain verdict for ten
  * levels. */
 
-#include "check/transactions.h"
+#include "check/transactions/transactions.h"
 #include "common/history.h"
 #include "corpus.h"
-#include "history/reader.h"
+#include "history/formats/reader.h"
 
 #include <string.h>
 

@@ -5,11 +5,11 @@
  * order of the transactions is tried. "--histories N" sets how many.
  */
 
-#include "check/transactions.h"
+#include "check/transactions/transactions.h"
 #include "common/history.h"
 
 #include "definitions.h"
-#include "history/reader.h"
+#include "history/formats/reader.h"
 #include "level-definitions.h"
 
 #include <stdlib.h>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "input/loader.h"
-#include "sim/describe.h"
+#include "trace/text/describe.h"
 
 #include <glib/gstdio.h>
 #include <string.h>

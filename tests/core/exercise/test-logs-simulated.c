@@ -5,7 +5,7 @@
 #include "common/sample.h"
 #include "common/scenario-fixture.h"
 #include "logs-fixture.h"
-#include "sim/scan.h"
+#include "trace/scan.h"
 
 #define SERVERS_MAX 7
 #define LENGTH_MAX  32

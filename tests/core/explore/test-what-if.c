@@ -7,7 +7,7 @@
 #include "scenario/automatic-until.h"
 #include "scenario/faults.h"
 #include "scenario/scenario-private.h"
-#include "sim/cost.h"
+#include "sim/results/cost.h"
 
 #include <string.h>
 

@@ -7,7 +7,7 @@
 #include "base/language.h"
 #include "common/generated.h"
 #include "common/scenario-fixture.h"
-#include "sim/describe.h"
+#include "trace/text/describe.h"
 
 #include <glib/gstdio.h>
 #include <locale.h>

@@ -3,7 +3,7 @@
 #include "common/history.h"
 #include "find/find.h"
 
-#include "history/reader.h"
+#include "history/formats/reader.h"
 #include "run/run.h"
 
 #include <string.h>

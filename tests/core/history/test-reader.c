@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 #include "common/history.h"
-#include "history/reader.h"
+#include "history/formats/reader.h"
 
 #include <string.h>
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 #include "common/history.h"
-#include "history/reader.h"
-#include "history/threads.h"
+#include "history/formats/reader.h"
+#include "history/formats/threads.h"
 
 #include <string.h>
 

@@ -7,9 +7,9 @@
 #include "common/replay.h"
 #include "common/sample.h"
 #include "common/scenario-fixture.h"
+#include "contract/meaning.h"
 #include "protocol/protocol.h"
-#include "sim/meaning.h"
-#include "sim/scan.h"
+#include "trace/scan.h"
 
 #define N_SEEDS  (g_test_slow () ? 3000 : sample_size (25, 70))
 #define N_NODES  4

@@ -2,7 +2,7 @@
 
 #include "sketch.h"
 
-#include "sim/conditions.h"
+#include "contract/conditions.h"
 
 /* Returns a JSON value to try, or NULL after the last one. */
 static char *

@@ -4,8 +4,8 @@
 
 #include "base/each.h"
 #include "scenario/warnings.h"
-#include "sim/describe.h"
-#include "sim/initial.h"
+#include "sim/results/initial.h"
+#include "trace/text/describe.h"
 
 #define NODES "'nodes': {'count': 3, 'prefix': 'n'}, 'until': '4s', "
 

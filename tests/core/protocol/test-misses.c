@@ -3,7 +3,7 @@
 #include "sketch.h"
 
 #include "base/each.h"
-#include "sim/misses.h"
+#include "sim/results/misses.h"
 
 /* Members of a Raft scenario of 2 s, and the index and reason of what misses. */
 static const char *const cases[][2] = {

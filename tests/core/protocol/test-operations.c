@@ -2,8 +2,8 @@
 
 /* Nodes do the operations that their protocol declares, and no others. */
 
+#include "contract/option.h"
 #include "protocol/protocol.h"
-#include "sim/option.h"
 #include "sim/sim.h"
 
 /* Long enough for a leader to be elected first. */

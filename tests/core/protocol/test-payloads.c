@@ -3,8 +3,8 @@
 /* The order of a payload's members does not affect what a trace says about a message. */
 
 #include "protocol/protocol.h"
-#include "sim/describe.h"
 #include "sim/sim.h"
+#include "trace/text/describe.h"
 
 typedef struct QUO_PAYLOAD
 {

@@ -5,11 +5,11 @@
 
 #include "common/registry.h"
 #include "common/sim-fixture.h"
-#include "sim/describe.h"
-#include "sim/option.h"
-#include "sim/replay.h"
+#include "contract/option.h"
 #include "sim/sim.h"
 #include "token-ring.h"
+#include "trace/replay.h"
+#include "trace/text/describe.h"
 
 #include <string.h>
 

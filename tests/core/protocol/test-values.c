@@ -2,7 +2,7 @@
 
 #include "sketch.h"
 
-#include "sim/parts.h"
+#include "contract/parts.h"
 
 static const char *const awkward[]
   = { "{\"qty\":1}", "{",     "[1 2]", "a, b", "a,b",  "a b",   " a ", "k=v",

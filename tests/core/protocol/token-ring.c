@@ -7,7 +7,7 @@
 
 #include "token-ring.h"
 
-#include "sim/exercise.h"
+#include "contract/exercise.h"
 
 typedef struct
 {

@@ -4,7 +4,7 @@
 /* Builds runs from text, and compares the routes to their verdicts. */
 
 #include "common/history.h"
-#include "history/reader.h"
+#include "history/formats/reader.h"
 #include "run/verdicts.h"
 
 #include <string.h>

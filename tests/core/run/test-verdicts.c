@@ -4,7 +4,7 @@
 #include "run/verdicts.h"
 
 #include "common/scenario-fixture.h"
-#include "history/reader.h"
+#include "history/formats/reader.h"
 
 #include <string.h>
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "common/scenario-fixture.h"
 #include "run/run.h"
-#include "sim/describe.h"
-#include "sim/difference.h"
+#include "trace/text/describe.h"
+#include "trace/text/difference.h"
 
 /* The third action is what the cases change. */
 #define SCENARIO                                                              \

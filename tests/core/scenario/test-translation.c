@@ -7,8 +7,8 @@
 
 #include "advise/strategy.h"
 #include "common/scenario-fixture.h"
-#include "sim/describe.h"
-#include "sim/display-names.h"
+#include "contract/display-names.h"
+#include "trace/text/describe.h"
 
 #include <glib/gstdio.h>
 #include <libintl.h>

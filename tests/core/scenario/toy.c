@@ -3,7 +3,7 @@
 #include "common/registry.h"
 #include "toy.h"
 
-#include "sim/exercise.h"
+#include "contract/exercise.h"
 
 #include <stddef.h>
 

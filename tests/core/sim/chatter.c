@@ -2,8 +2,8 @@
 
 #include "chatter.h"
 
-#include "sim/exercise.h"
-#include "sim/label.h"
+#include "contract/exercise.h"
+#include "contract/label.h"
 
 static const char * const role_names[] = { "quiet", "loud", NULL };
 

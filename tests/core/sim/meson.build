@@ -14,13 +14,11 @@ foreach name : [
   'limits',
   'network',
   'node',
-  'parts',
   'progress',
   'queue',
   'replay',
   'service',
   'sim',
-  'table',
   'workload',
 ]
   test (

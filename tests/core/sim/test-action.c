@@ -2,7 +2,7 @@
 
 #include "chatter.h"
 
-#include "sim/replay.h"
+#include "trace/replay.h"
 
 /* A client that a partition set apart from its node stays there when another node
  * is isolated, and when its own is. */

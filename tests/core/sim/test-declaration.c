@@ -2,8 +2,8 @@
 
 /* One declaration that is right, and what is said when one thing in it is not. */
 
-#include "sim/option.h"
-#include "sim/meaning.h"
+#include "contract/option.h"
+#include "contract/meaning.h"
 
 #include <string.h>
 

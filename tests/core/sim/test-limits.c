@@ -2,7 +2,7 @@
 
 #include "chatter.h"
 
-#include "sim/replay.h"
+#include "trace/replay.h"
 
 /* Between two looks at the limits 256 items come due, and an item of this protocol
  * has no more than so many events and bytes. */

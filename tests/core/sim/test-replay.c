@@ -3,7 +3,7 @@
 #include "chatter.h"
 
 #include "base/random.h"
-#include "sim/replay.h"
+#include "trace/replay.h"
 
 /* The state after a prefix, from the first event on and in the plainest way. */
 static QuoReplay *

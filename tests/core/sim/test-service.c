@@ -7,8 +7,8 @@
  * millisecond away; the other nodes are 10 ms away.
  */
 
-#include "sim/describe.h"
 #include "sim/sim.h"
+#include "trace/text/describe.h"
 
 #include "base/random.h"
 

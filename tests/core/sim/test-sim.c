@@ -2,8 +2,8 @@
 
 #include "chatter.h"
 
-#include "sim/describe.h"
-#include "sim/replay.h"
+#include "trace/replay.h"
+#include "trace/text/describe.h"
 
 static QuoSim *
 run (QuoSimConfig *config)

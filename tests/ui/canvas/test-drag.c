@@ -5,8 +5,8 @@
 #include "common/document.h"
 #include "fixture.h"
 
-#include "diagram/network/pin.h"
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
+#include "diagram/views/network/pin.h"
 #include "document/investigation.h"
 
 #include "drag-queries.h"

@@ -7,7 +7,7 @@
 #include "fixture.h"
 
 #include "common/generated.h"
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
 
 #define N_EVENTS sample_size (40, 200)
 

@@ -6,7 +6,7 @@
 #include "fixture.h"
 
 #include "document/selected-action.h"
-#include "sim/scan.h"
+#include "trace/scan.h"
 
 /* The participants of the starter "last-writer-wins". */
 enum

@@ -5,7 +5,7 @@
 #include "common/document.h"
 #include "fixture.h"
 
-#include "diagram/network/boxes.h"
+#include "diagram/views/network/graph/boxes.h"
 
 /* A leads, and bob stands beside E. */
 #define FIVE_NODES                                                                \

@@ -2,7 +2,7 @@
 
 #include "deck.h"
 
-#include "diagram/slideshow/slideshow.h"
+#include "diagram/pages/slideshow/slideshow.h"
 #include "export/request.h"
 #include "fixture.h"
 

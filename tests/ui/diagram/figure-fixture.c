@@ -4,9 +4,9 @@
 
 #include "apart.h"
 
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
 #include "scene/scene-private.h"
-#include "sim/describe.h"
+#include "trace/text/describe.h"
 #include "json/members.h"
 
 #include <math.h>

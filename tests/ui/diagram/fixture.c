@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "fixture.h"
 
-#include "diagram/picture/picture.h"
-#include "diagram/registry.h"
+#include "diagram/pages/picture/picture.h"
+#include "diagram/pages/registry.h"
 
 #include <string.h>
 

@@ -4,7 +4,7 @@
 /* Runs to draw, and what a scene says about itself. */
 
 #include "common/scenario-fixture.h"
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
 
 G_BEGIN_DECLS
 

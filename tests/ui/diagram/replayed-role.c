@@ -2,9 +2,9 @@
 
 #include "replayed-role.h"
 
-#include "sim/lookup.h"
-#include "sim/meaning.h"
-#include "sim/work-meaning.h"
+#include "contract/meaning.h"
+#include "contract/work-meaning.h"
+#include "trace/lookup.h"
 
 /* The role field describes only the latest transaction. The others are in the table of phases. */
 gint64

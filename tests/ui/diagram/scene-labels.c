@@ -4,9 +4,9 @@
 
 #include "scene-check.h"
 
-#include "diagram/history/workload-check.h"
-#include "diagram/picture/picture.h"
-#include "sim/describe.h"
+#include "diagram/pages/picture/picture.h"
+#include "diagram/views/history/workload-check.h"
+#include "trace/text/describe.h"
 
 #include <string.h>
 

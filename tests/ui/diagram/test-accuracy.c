@@ -4,9 +4,9 @@
 
 #include "fixture.h"
 
-#include "diagram/picture/picture.h"
-#include "diagram/shared/fold.h"
-#include "sim/describe.h"
+#include "diagram/pages/picture/picture.h"
+#include "diagram/shared/axis/fold.h"
+#include "trace/text/describe.h"
 
 #include <string.h>
 

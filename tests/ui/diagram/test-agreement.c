@@ -9,9 +9,9 @@
 #include "common/generated.h"
 #include "export/defaults-private.h"
 #include "run/index.h"
-#include "sim/flights.h"
-#include "sim/increment.h"
-#include "story/story.h"
+#include "sim/client/increment.h"
+#include "story/figure/story.h"
+#include "trace/flights.h"
 
 #include <math.h>
 #include <string.h>

@@ -7,9 +7,9 @@
 
 #include "base/each.h"
 #include "common/generated.h"
-#include "diagram/algorithm/algorithm.h"
-#include "diagram/lesson/beats.h"
-#include "sim/step-bounds.h"
+#include "diagram/pages/lesson/beats.h"
+#include "diagram/views/algorithm/algorithm.h"
+#include "sim/results/step-bounds.h"
 
 /* All votes are requested at 20 ms. Only the log of B is longer than that of A. */
 #define ELECTION(more)                                                            \

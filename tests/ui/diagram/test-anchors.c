@@ -7,13 +7,13 @@
 
 #include "answer/experiment/investigate.h"
 #include "common/generated.h"
-#include "diagram/picture/picture.h"
+#include "diagram/pages/picture/picture.h"
 #include "export/defaults-private.h"
 #include "export/own-captions.h"
 #include "scene/metrics-standard.h"
 #include "scene/words.h"
-#include "sim/moment.h"
-#include "sim/scan.h"
+#include "trace/moment.h"
+#include "trace/scan.h"
 
 /* A footnote gives a time with three digits. */
 #define ROUNDING 0.005

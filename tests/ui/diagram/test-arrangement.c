@@ -8,8 +8,8 @@
 
 #include "base/each.h"
 #include "common/generated.h"
-#include "diagram/network/boxes.h"
-#include "diagram/shared/lane-map.h"
+#include "diagram/shared/axis/lane-map.h"
+#include "diagram/views/network/graph/boxes.h"
 
 #include <string.h>
 

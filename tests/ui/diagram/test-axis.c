@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "diagram/shared/axis.h"
+#include "diagram/shared/axis/axis.h"
 
 static void
 step_is_one_two_or_five (void)

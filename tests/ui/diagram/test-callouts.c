@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "../../common/sample.h"
-#include "diagram/picture/picture.h"
-#include "diagram/shared/problem-style.h"
+#include "diagram/pages/picture/picture.h"
+#include "diagram/shared/style/problem-style.h"
 
 #include "fixture.h"
 

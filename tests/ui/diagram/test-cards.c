@@ -5,9 +5,9 @@
 #include "card-fixture.h"
 #include "fixture.h"
 
-#include "diagram/network/pin.h"
+#include "diagram/views/network/pin.h"
 #include "scene/scene-private.h"
-#include "sim/describe.h"
+#include "trace/text/describe.h"
 
 #include <string.h>
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 #include "../../core/check/registers.h"
-#include "diagram/checker/board.h"
+#include "diagram/views/checker/board.h"
 #include "fixture.h"
-#include "history/classroom.h"
+#include "history/classroom/classroom.h"
 
 #include <math.h>
 #include <string.h>

@@ -10,14 +10,14 @@
 
 #include "answer/experiment/investigate.h"
 #include "common/generated.h"
+#include "contract/meaning.h"
 #include "export/defaults-private.h"
 #include "run/index.h"
 #include "scene/finish.h"
 #include "scene/scene-private.h"
-#include "sim/describe.h"
-#include "sim/lookup.h"
-#include "sim/meaning.h"
-#include "story/story.h"
+#include "story/figure/story.h"
+#include "trace/lookup.h"
+#include "trace/text/describe.h"
 
 #include <math.h>
 #include <string.h>

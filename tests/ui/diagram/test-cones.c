@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "diagram/space-time/cones.h"
+#include "diagram/views/space-time/cones.h"
 
-#include "diagram/space-time/stamps.h"
+#include "diagram/views/space-time/stamps.h"
 #include "fixture.h"
 
 /* Happened before, by a walk along every edge: a participant's events in order, and

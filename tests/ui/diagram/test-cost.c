@@ -4,7 +4,7 @@
 
 #include "apart.h"
 
-#include "diagram/cost/cost.h"
+#include "diagram/views/cost/cost.h"
 
 static QuoScene *
 draw (double        width,

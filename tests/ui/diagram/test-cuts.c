@@ -7,8 +7,8 @@
 #include "regression.h"
 
 #include "common/generated.h"
-#include "diagram/picture/picture.h"
-#include "story/story.h"
+#include "diagram/pages/picture/picture.h"
+#include "story/figure/story.h"
 
 #include <math.h>
 #include <string.h>

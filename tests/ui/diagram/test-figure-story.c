@@ -4,7 +4,7 @@
 
 #include "figure-fixture.h"
 
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
 #include "record/record.h"
 
 #include <string.h>

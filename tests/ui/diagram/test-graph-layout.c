@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "diagram/shared/graph-layout.h"
+#include "diagram/shared/graph/layout.h"
 
 #include <math.h>
 #include <string.h>

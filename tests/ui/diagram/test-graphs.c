@@ -6,13 +6,13 @@
 #include "fixture.h"
 
 #include "common/generated.h"
+#include "contract/card-part.h"
+#include "contract/meaning.h"
 #include "diagram/shared/staging.h"
 #include "export/export.h"
 #include "scene/finish.h"
 #include "scene/scene-private.h"
-#include "sim/card-part.h"
-#include "sim/describe.h"
-#include "sim/meaning.h"
+#include "trace/text/describe.h"
 
 #include <string.h>
 

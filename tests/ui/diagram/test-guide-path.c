@@ -4,7 +4,7 @@
 
 #include "apart.h"
 
-#include "diagram/advice/guide-path.h"
+#include "diagram/views/advice/guide-path.h"
 
 static QuoScene *
 draw (QuoEnd end)

@@ -6,7 +6,7 @@
 #include "../../common/sample.h"
 #include "fixture.h"
 
-#include "diagram/picture/picture.h"
+#include "diagram/pages/picture/picture.h"
 
 #include <string.h>
 

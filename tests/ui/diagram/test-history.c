@@ -2,7 +2,7 @@
 #include "apart.h"
 #include "common/history.h"
 #include "fixture.h"
-#include "history/reader.h"
+#include "history/formats/reader.h"
 
 #include <math.h>
 #include <string.h>

@@ -12,7 +12,7 @@
 #include "run/index.h"
 #include "scene/scene-private.h"
 #include "scene/words.h"
-#include "story/story.h"
+#include "story/figure/story.h"
 
 #include <math.h>
 

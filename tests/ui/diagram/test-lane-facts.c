@@ -7,9 +7,9 @@
 #include "replayed-role.h"
 
 #include "common/sample.h"
+#include "contract/work-meaning.h"
 #include "run/index.h"
-#include "sim/scan.h"
-#include "sim/work-meaning.h"
+#include "trace/scan.h"
 
 #include <string.h>
 

@@ -9,9 +9,9 @@
 #include "deck.h"
 #include "fixture.h"
 #include "scene/theme.h"
-#include "sim/describe.h"
-#include "sim/step-bounds.h"
-#include "story/moments.h"
+#include "sim/results/step-bounds.h"
+#include "story/moments/moments.h"
+#include "trace/text/describe.h"
 
 #include <math.h>
 #include <string.h>

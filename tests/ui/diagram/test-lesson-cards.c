@@ -5,7 +5,7 @@
 #include "card-fixture.h"
 #include "fixture.h"
 
-#include "diagram/lesson/beats.h"
+#include "diagram/pages/lesson/beats.h"
 #include "scene/scene-private.h"
 
 #include <string.h>

@@ -6,7 +6,7 @@
 #include "fixture.h"
 
 #include "base/each.h"
-#include "diagram/picture/picture.h"
+#include "diagram/pages/picture/picture.h"
 #include "scene/scene-private.h"
 
 #include <math.h>

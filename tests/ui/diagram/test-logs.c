@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "fixture.h"
 
-#include "sim/describe.h"
+#include "trace/text/describe.h"
 
 #include <string.h>
 

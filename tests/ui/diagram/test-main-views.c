@@ -3,7 +3,7 @@
 /* States, Space-time and Figure as the main diagram of a window of 1366 × 768. */
 
 #include "apart.h"
-#include "diagram/states/trivial.h"
+#include "diagram/views/states/trivial.h"
 #include "fixture.h"
 
 #define MS QUO_MILLISECOND

@@ -4,7 +4,7 @@
 
 #include "fixture.h"
 
-#include "diagram/network/boxes.h"
+#include "diagram/views/network/graph/boxes.h"
 
 #include <math.h>
 #include <string.h>

@@ -6,8 +6,8 @@
 #include "picture.h"
 
 #include "common/generated.h"
-#include "sim/contents.h"
-#include "sim/describe.h"
+#include "trace/text/contents.h"
+#include "trace/text/describe.h"
 
 #include <string.h>
 

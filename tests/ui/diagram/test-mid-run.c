@@ -8,10 +8,10 @@
 #include "regression.h"
 
 #include "common/sample.h"
-#include "diagram/network/boxes.h"
+#include "contract/card-part.h"
 #include "diagram/shared/staging.h"
-#include "sim/card-part.h"
-#include "sim/flights.h"
+#include "diagram/views/network/graph/boxes.h"
+#include "trace/flights.h"
 
 #include <string.h>
 

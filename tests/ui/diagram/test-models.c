@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "diagram/history/models.h"
+#include "diagram/views/history/models.h"
 
 #include "fixture.h"
 

@@ -9,15 +9,15 @@
 #include "scene-check.h"
 
 #include "common/generated.h"
-#include "diagram/picture/picture.h"
-#include "diagram/shared/palette.h"
+#include "diagram/pages/picture/picture.h"
+#include "diagram/shared/style/palette.h"
 #include "evidence/evidence.h"
 #include "run/index.h"
 #include "scene/finish.h"
-#include "sim/flights.h"
-#include "sim/moment.h"
-#include "sim/transaction-roles.h"
-#include "story/story.h"
+#include "story/figure/story.h"
+#include "trace/flights.h"
+#include "trace/moment.h"
+#include "trace/transaction-roles.h"
 
 #include <math.h>
 #include <string.h>

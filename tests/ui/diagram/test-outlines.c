@@ -9,11 +9,11 @@
 
 #include "base/each.h"
 #include "common/sample.h"
-#include "diagram/captions/captions.h"
-#include "diagram/lesson/beats.h"
+#include "diagram/pages/lesson/beats.h"
+#include "diagram/shared/captions/captions.h"
 #include "export/defaults-private.h"
 #include "export/settings.h"
-#include "story/reasons.h"
+#include "story/figure/reasons.h"
 
 #include <string.h>
 

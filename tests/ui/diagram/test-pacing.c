@@ -3,7 +3,7 @@
 /* Paced playback, frame by frame, against the times in the trace. */
 
 #include "answer/problems.h"
-#include "story/play-pace.h"
+#include "story/playback/play-pace.h"
 
 #include "../../common/generated.h"
 

@@ -7,8 +7,8 @@
 
 #include "common/generated.h"
 #include "run/index.h"
-#include "sim/flights.h"
-#include "story/story.h"
+#include "story/figure/story.h"
+#include "trace/flights.h"
 
 #include <string.h>
 

@@ -4,7 +4,7 @@
 
 #include "fixture.h"
 
-#include "diagram/picture/picture.h"
+#include "diagram/pages/picture/picture.h"
 
 static QuoRun *
 run_partition (const char *looked_at)

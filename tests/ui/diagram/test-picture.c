@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "diagram/picture/picture.h"
+#include "diagram/pages/picture/picture.h"
 
 #include "fixture.h"
 #include "scene/words.h"

@@ -4,7 +4,7 @@
 
 #include "common/scenario-fixture.h"
 #include "diagram/diagram.h"
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
 #include "scene/raster.h"
 
 #define WIDTH    650

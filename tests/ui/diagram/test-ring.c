@@ -7,10 +7,10 @@
 
 #include "base/each.h"
 #include "common/generated.h"
-#include "diagram/network/pin.h"
+#include "diagram/views/network/pin.h"
 #include "scene/scene-private.h"
-#include "sim/describe.h"
-#include "sim/flights.h"
+#include "trace/flights.h"
+#include "trace/text/describe.h"
 
 #include <math.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "diagram/shared/rows.h"
+#include "diagram/shared/axis/rows.h"
 
 #include "fixture.h"
 

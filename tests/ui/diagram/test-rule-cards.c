@@ -5,7 +5,7 @@
 #include "fixture.h"
 
 #include "base/each.h"
-#include "diagram/lesson/beats-private.h"
+#include "diagram/pages/lesson/beats-private.h"
 
 /* px */
 #define TEXT_MIN           14.0

@@ -8,10 +8,10 @@
 #include "picture.h"
 
 #include "common/sample.h"
-#include "diagram/network/pin.h"
-#include "diagram/picture/view-choice.h"
-#include "sim/flights.h"
-#include "sim/meaning.h"
+#include "contract/meaning.h"
+#include "diagram/pages/picture/view-choice.h"
+#include "diagram/views/network/pin.h"
+#include "trace/flights.h"
 #include "json/members.h"
 
 #include <math.h>

@@ -12,7 +12,7 @@
 
 #include "common/sample.h"
 #include "common/scenario-fixture.h"
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
 #include "export/export.h"
 
 #include <string.h>

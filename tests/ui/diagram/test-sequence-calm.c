@@ -9,8 +9,8 @@
 
 #include "answer/experiment/investigate.h"
 #include "common/generated.h"
-#include "diagram/picture/picture.h"
-#include "story/story.h"
+#include "diagram/pages/picture/picture.h"
+#include "story/figure/story.h"
 
 #include <math.h>
 #include <string.h>

@@ -9,10 +9,10 @@
 
 #include "common/generated.h"
 #include "common/sample.h"
-#include "diagram/picture/picture.h"
+#include "diagram/pages/picture/picture.h"
 #include "run/index.h"
-#include "sim/scan.h"
-#include "story/story.h"
+#include "story/figure/story.h"
+#include "trace/scan.h"
 
 #include <math.h>
 #include <string.h>

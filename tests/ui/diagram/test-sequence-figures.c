@@ -5,8 +5,8 @@
 #include "apart.h"
 #include "fixture.h"
 
-#include "diagram/picture/picture.h"
-#include "sim/describe.h"
+#include "diagram/pages/picture/picture.h"
+#include "trace/text/describe.h"
 
 #include <math.h>
 #include <string.h>

@@ -5,7 +5,7 @@
 #include "figure-fixture.h"
 
 #include "common/sample.h"
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
 #include "run/steps.h"
 
 #include <math.h>

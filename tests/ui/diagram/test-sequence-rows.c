@@ -7,10 +7,10 @@
 #include "scene-check.h"
 
 #include "common/generated.h"
-#include "diagram/shared/lane-map.h"
-#include "sim/contents.h"
-#include "sim/describe.h"
-#include "sim/moment.h"
+#include "diagram/shared/axis/lane-map.h"
+#include "trace/moment.h"
+#include "trace/text/contents.h"
+#include "trace/text/describe.h"
 
 #include <math.h>
 #include <string.h>

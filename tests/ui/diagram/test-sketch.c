@@ -2,9 +2,9 @@
 
 /* Mermaid diagrams in the sequence view. */
 
-#include "diagram/lesson/beats.h"
-#include "diagram/picture/picture.h"
-#include "diagram/registry.h"
+#include "diagram/pages/lesson/beats.h"
+#include "diagram/pages/picture/picture.h"
+#include "diagram/pages/registry.h"
 
 #include <string.h>
 

@@ -4,9 +4,9 @@
 
 #include "common/generated.h"
 #include "deck.h"
-#include "diagram/lesson/beats.h"
+#include "diagram/pages/lesson/beats.h"
 #include "fixture.h"
-#include "story/moments.h"
+#include "story/moments/moments.h"
 
 #define SENTENCES_MAX 3
 #define WORDS_MAX     32

@@ -8,16 +8,16 @@
 #include "answer/answer.h"
 #include "common/sample.h"
 #include "deck.h"
-#include "diagram/captions/captions.h"
-#include "diagram/registry.h"
-#include "diagram/shared/palette.h"
+#include "diagram/pages/registry.h"
+#include "diagram/shared/captions/captions.h"
+#include "diagram/shared/style/palette.h"
 #include "fixture.h"
 #include "picture.h"
 #include "run/index.h"
 #include "scene/finish.h"
-#include "sim/step-bounds.h"
-#include "story/moments.h"
-#include "story/story.h"
+#include "sim/results/step-bounds.h"
+#include "story/figure/story.h"
+#include "story/moments/moments.h"
 
 #include <math.h>
 #include <string.h>

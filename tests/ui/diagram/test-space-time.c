@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "diagram/space-time/stamps.h"
+#include "diagram/views/space-time/stamps.h"
 
 #include "apart.h"
 #include "fixture.h"

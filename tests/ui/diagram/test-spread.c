@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "common/replay.h"
-#include "diagram/spread/mean-field.h"
-#include "diagram/spread/spread-private.h"
+#include "diagram/views/spread/mean-field.h"
+#include "diagram/views/spread/spread-private.h"
 
-#include "sim/describe.h"
+#include "trace/text/describe.h"
 
 #include "apart.h"
 #include "fixture.h"

@@ -3,12 +3,12 @@
 /* The views as a lesson shows them. */
 
 #include "advise/spectrum.h"
-#include "diagram/lesson/beats.h"
-#include "diagram/shared/fold.h"
+#include "contract/card-part.h"
+#include "diagram/pages/lesson/beats.h"
+#include "diagram/shared/axis/fold.h"
 #include "diagram/shared/staging.h"
 #include "fixture.h"
 #include "run/narration.h"
-#include "sim/card-part.h"
 
 #include <math.h>
 #include <string.h>

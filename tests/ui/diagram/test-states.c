@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "common/registry.h"
 #include "common/replay.h"
-#include "diagram/shared/census.h"
+#include "diagram/shared/updates/census.h"
 
 #include "apart.h"
-#include "diagram/shared/palette.h"
+#include "diagram/shared/style/palette.h"
 #include "fixture.h"
 #include "run/index.h"
 

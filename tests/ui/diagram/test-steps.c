@@ -9,7 +9,7 @@
 #include "run/steps.h"
 #include "scene/finish.h"
 #include "scene/scene-private.h"
-#include "sim/describe.h"
+#include "trace/text/describe.h"
 
 #include <math.h>
 #include <string.h>

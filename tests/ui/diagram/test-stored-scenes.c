@@ -7,7 +7,7 @@
 
 #include "fixture.h"
 
-#include "diagram/picture/instant.h"
+#include "diagram/pages/picture/instant.h"
 #include "diagram/shared/run-names.h"
 #include "export/defaults-private.h"
 #include "export/settings.h"

@@ -5,8 +5,8 @@
 #include "apart.h"
 #include "input/loader.h"
 
-#include "diagram/advice/model-sketch.h"
-#include "diagram/advice/strategy-map.h"
+#include "diagram/views/advice/model-sketch.h"
+#include "diagram/views/advice/strategy-map.h"
 
 #include <string.h>
 

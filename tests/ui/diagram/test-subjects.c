@@ -6,12 +6,12 @@
 
 #include "answer/answer.h"
 #include "common/generated.h"
+#include "contract/meaning.h"
 #include "diagram/shared/staging.h"
-#include "diagram/space-time/cones.h"
+#include "diagram/views/space-time/cones.h"
 #include "export/request.h"
 #include "scene/scene-private.h"
-#include "sim/meaning.h"
-#include "sim/scan.h"
+#include "trace/scan.h"
 
 #include <math.h>
 #include <string.h>

@@ -4,8 +4,8 @@
 
 #include "fixture.h"
 
-#include "diagram/shared/fold.h"
-#include "sim/describe.h"
+#include "diagram/shared/axis/fold.h"
+#include "trace/text/describe.h"
 
 #include <string.h>
 

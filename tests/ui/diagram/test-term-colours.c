@@ -7,10 +7,10 @@
 #include "base/map.h"
 #include "common/generated.h"
 #include "common/sample.h"
-#include "diagram/exercise/exercise.h"
+#include "diagram/views/exercise/exercise.h"
 #include "exercise/logs.h"
 #include "scene/scene-private.h"
-#include "sim/describe.h"
+#include "trace/text/describe.h"
 
 #define N_SERVERS 7
 

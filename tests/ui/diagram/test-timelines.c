@@ -6,7 +6,7 @@
 #include "common/history.h"
 #include "evidence/evidence.h"
 #include "fixture.h"
-#include "history/reader.h"
+#include "history/formats/reader.h"
 
 #include <math.h>
 #include <string.h>

@@ -4,11 +4,11 @@
 
 #include "common/registry.h"
 #include "common/scenario-fixture.h"
-#include "diagram/picture/picture.h"
+#include "diagram/pages/picture/picture.h"
 #include "export/export.h"
 #include "scenario/view.h"
 #include "token-ring.h"
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
 
 #include <string.h>
 

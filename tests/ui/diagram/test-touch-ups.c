@@ -4,8 +4,8 @@
  * event or is reported. */
 
 #include "base/each.h"
-#include "diagram/figure/spots.h"
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
+#include "diagram/views/figure/spots.h"
 #include "document/script.h"
 #include "export/request.h"
 #include "run/event-selector.h"

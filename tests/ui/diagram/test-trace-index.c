@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "common/replay.h"
 
-#include "diagram/shared/palette.h"
+#include "diagram/shared/style/palette.h"
 #include "fixture.h"
 #include "run/index.h"
 

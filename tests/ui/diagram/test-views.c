@@ -3,7 +3,7 @@
 /* Rules that hold for several views. */
 
 #include "common/registry.h"
-#include "diagram/picture/picture.h"
+#include "diagram/pages/picture/picture.h"
 #include "fixture.h"
 
 #include "protocol/protocol.h"

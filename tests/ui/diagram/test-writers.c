@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "fixture.h"
 
-#include "diagram/shared/writers.h"
+#include "diagram/shared/style/writers.h"
 #include "evidence/evidence.h"
 
 #include <string.h>

@@ -8,8 +8,8 @@
 #include "document/script.h"
 #include "run/index.h"
 #include "run/steps.h"
-#include "sim/flights.h"
-#include "sim/misses.h"
+#include "sim/results/misses.h"
+#include "trace/flights.h"
 #include "json/members.h"
 
 #include "fixture.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 #include "document/script.h"
-#include "story/lifelines.h"
+#include "story/figure/lifelines.h"
 
 #include "fixture.h"
 

@@ -5,7 +5,7 @@
 #include "common/generated.h"
 #include "document/script.h"
 #include "document/selected-action.h"
-#include "sim/scan.h"
+#include "trace/scan.h"
 
 #include "fixture.h"
 

@@ -3,7 +3,7 @@
 #include "../../core/evidence/fixture.h"
 
 #include "export/notation.h"
-#include "sim/describe.h"
+#include "trace/text/describe.h"
 
 static void
 unfolded_mermaid_has_every_message (void)

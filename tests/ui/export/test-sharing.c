@@ -5,7 +5,7 @@
 #include "common/sample.h"
 #include "common/scenario-fixture.h"
 #include "common/threads.h"
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
 #include "export/request.h"
 #include "input/loader.h"
 

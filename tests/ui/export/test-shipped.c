@@ -9,7 +9,7 @@
 
 #include "common/sample.h"
 #include "common/scenario-fixture.h"
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
 
 #include <string.h>
 

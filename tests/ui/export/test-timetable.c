@@ -7,8 +7,8 @@
 #include "common/generated.h"
 #include "common/scenario-fixture.h"
 #include "export/timetable.h"
-#include "sim/scan.h"
-#include "story/play-pace.h"
+#include "story/playback/play-pace.h"
+#include "trace/scan.h"
 
 #include <string.h>
 

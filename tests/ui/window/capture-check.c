@@ -4,7 +4,7 @@
 
 #include "scene/scene-private.h"
 #include "scene/words.h"
-#include "widget/diagram-view.h"
+#include "widget/view/diagram-view.h"
 
 #include <math.h>
 

@@ -8,8 +8,8 @@
 #include "canvas/overlays/overlays.h"
 #include "document/script.h"
 #include "run/index.h"
-#include "sim/flights.h"
-#include "widget/scrubber.h"
+#include "trace/flights.h"
+#include "widget/timeline/scrubber.h"
 
 #include "form.h"
 #include "selection.h"

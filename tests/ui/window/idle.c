@@ -4,7 +4,7 @@
 
 #include "document/job.h"
 #include "document/pending.h"
-#include "widget/pending-tick.h"
+#include "widget/common/pending-tick.h"
 #include "window/window.h"
 
 #include "inside.h"

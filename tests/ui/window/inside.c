@@ -2,7 +2,7 @@
 
 #include "inside.h"
 
-#include "widget/scrubber-private.h"
+#include "widget/timeline/scrubber-private.h"
 #include "window/advise/pattern-card.h"
 #include "window/run/run-page-private.h"
 #include "window/window-private.h"

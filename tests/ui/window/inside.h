@@ -4,7 +4,7 @@
 /* The parts of a window that only tests and benchmarks ask for. Each result is borrowed. */
 
 #include "document/edit-review.h"
-#include "widget/scrubber.h"
+#include "widget/timeline/scrubber.h"
 #include "window/advise/advice-panel.h"
 #include "window/advise/guide-page.h"
 #include "window/advise/questionnaire.h"

@@ -2,7 +2,7 @@
 
 /* An action happens when and where the window shows it. */
 
-#include "sim/scan.h"
+#include "trace/scan.h"
 
 #include "experiment-steps.h"
 

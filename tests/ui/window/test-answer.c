@@ -3,7 +3,7 @@
 /* The window gives the answer of quorate-cli, and shows the messages of a new scenario. */
 
 #include "document/answer.h"
-#include "story/moments.h"
+#include "story/moments/moments.h"
 #include "window/common/shipped.h"
 #include "window/results/sentence-bar.h"
 #include "window/results/verdict-bar.h"

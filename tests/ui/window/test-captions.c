@@ -5,7 +5,7 @@
 #include "document/caption.h"
 #include "document/detour.h"
 #include "run/steps.h"
-#include "sim/difference.h"
+#include "trace/text/difference.h"
 #include "window/window-private.h"
 
 #include "export.h"

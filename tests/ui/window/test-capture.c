@@ -5,7 +5,7 @@
 #include "canvas/excerpt.h"
 #include "canvas/parts.h"
 #include "common/generated.h"
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
 #include "document/kept-runs.h"
 #include "run/algorithm/bugs.h"
 #include "window/learn/lesson-pane.h"

@@ -2,7 +2,7 @@
 
 /* The shortcuts of macOS, where GDK reports Command as Meta. */
 
-#include "widget/primary-key.h"
+#include "widget/common/primary-key.h"
 
 #include "fixture.h"
 

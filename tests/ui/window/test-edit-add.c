@@ -4,11 +4,11 @@
 
 #include "base/each.h"
 #include "canvas/gestures/gesture.h"
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
 #include "document/caption.h"
 #include "run/narration.h"
 #include "scenario/focus.h"
-#include "story/moment-steps.h"
+#include "story/moments/steps.h"
 #include "window/export/export-dialog-private.h"
 #include "json/members.h"
 

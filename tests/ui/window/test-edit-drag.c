@@ -4,13 +4,13 @@
  * from a move to the frame with its result instead. */
 
 #include "canvas/gestures/gesture.h"
-#include "diagram/network/pin.h"
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
+#include "diagram/views/network/pin.h"
 #include "document/answer.h"
 #include "document/investigation.h"
 #include "document/kept-runs.h"
 #include "document/preview.h"
-#include "widget/scrubber.h"
+#include "widget/timeline/scrubber.h"
 
 #include "../../bench/bench.h"
 #include "starters.h"

@@ -2,7 +2,7 @@
 
 /* Check an Exercise: typing, pasting, saving and hiding the answer. */
 
-#include "diagram/exercise/view.h"
+#include "diagram/views/exercise/view.h"
 #include "document/journal.h"
 
 #include "export.h"

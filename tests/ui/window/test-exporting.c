@@ -5,7 +5,7 @@
 #include "fixture.h"
 #include "speak.h"
 
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
 #include "window/common/file-chooser.h"
 #include "window/export/export-dialog.h"
 #include "window/window-private.h"

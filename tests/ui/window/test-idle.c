@@ -5,7 +5,7 @@
 #include "document/answer.h"
 #include "document/job.h"
 #include "document/pending.h"
-#include "widget/pending-tick.h"
+#include "widget/common/pending-tick.h"
 #include "window/window-private.h"
 
 #include "fixture.h"

@@ -4,8 +4,8 @@
 
 #include "document/investigation.h"
 #include "document/selected-action.h"
-#include "widget/label-direction.h"
-#include "widget/time-marks.h"
+#include "widget/common/label-direction.h"
+#include "widget/timeline/time-marks.h"
 #include "window/results/cause-block.h"
 #include "window/results/fact-section.h"
 #include "window/results/remedy-block.h"

@@ -4,7 +4,7 @@
 
 #include "widget/checker.h"
 
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
 #include "lesson.h"
 #include "scene/scene-private.h"
 

@@ -5,12 +5,12 @@
 
 #include "canvas/excerpt.h"
 #include "canvas/gestures/gesture.h"
-#include "diagram/shared/lane-map.h"
+#include "contract/meaning.h"
+#include "diagram/shared/axis/lane-map.h"
 #include "document/investigation.h"
 #include "document/script.h"
-#include "sim/meaning.h"
-#include "sim/scan.h"
-#include "widget/scrubber-private.h"
+#include "trace/scan.h"
+#include "widget/timeline/scrubber-private.h"
 #include "window/export/export-dialog-private.h"
 
 #include "new.h"

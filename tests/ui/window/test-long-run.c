@@ -4,7 +4,7 @@
 
 #include "fixture.h"
 
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
 
 static QuoRun *
 lengthen (Fixture *fixture)

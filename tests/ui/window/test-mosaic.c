@@ -2,7 +2,7 @@
 
 /* A mosaic shows every change of its scene, and makes GTK redraw little else. */
 
-#include "widget/mosaic.h"
+#include "widget/common/mosaic.h"
 
 #define WIDTH    600
 #define HEIGHT   200

@@ -5,7 +5,7 @@
 
 #include "common/sample.h"
 
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
 #include "pages.h"
 #include "selection.h"
 

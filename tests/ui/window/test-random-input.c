@@ -4,7 +4,7 @@
  * test. The seeds are fixed; QUORATE_INPUT_SEED=N chooses another first one. */
 
 #include "common/sample.h"
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
 #include "document/preview.h"
 
 #include "starters.h"

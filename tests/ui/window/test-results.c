@@ -4,7 +4,7 @@
 
 #include "answer/answer.h"
 #include "run/explanations.h"
-#include "widget/time-marks.h"
+#include "widget/timeline/time-marks.h"
 #include "window/common/shipped.h"
 #include "window/results/sentence-bar.h"
 #include "window/results/verdict-bar.h"

@@ -4,7 +4,7 @@
 
 #include "starters.h"
 
-#include "diagram/network/boxes.h"
+#include "diagram/views/network/graph/boxes.h"
 #include "widget/stage.h"
 
 #include <math.h>

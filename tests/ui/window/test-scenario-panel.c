@@ -4,10 +4,10 @@
 
 #include "answer/warnings.h"
 #include "base/quantile.h"
+#include "contract/option.h"
 #include "document/selected-action.h"
 #include "scenario/starter.h"
-#include "sim/option.h"
-#include "widget/names.h"
+#include "widget/common/names.h"
 #include "window/common/sidebar-parts.h"
 #include "window/panels/inspector.h"
 

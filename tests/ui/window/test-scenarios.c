@@ -3,9 +3,9 @@
 /* Every shipped scenario is opened, drawn in every view that it has at five moments,
  * and everything in it is selected, inspected and described. */
 
-#include "sim/describe.h"
+#include "trace/text/describe.h"
 
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
 #include "fixture.h"
 
 #include <stdlib.h>

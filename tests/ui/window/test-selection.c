@@ -4,7 +4,7 @@
  * reproduce the saved run, and undo must restore the file. */
 
 #include "document/stepping.h"
-#include "sim/scan.h"
+#include "trace/scan.h"
 #include "window/faults/action-field.h"
 
 #include "selection.h"

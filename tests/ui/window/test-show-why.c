@@ -2,7 +2,7 @@
 
 /* Show Why, the preview of a remedy and the tools of the answer, with the real pointer and keyboard. */
 
-#include "diagram/shared/lane-map.h"
+#include "diagram/shared/axis/lane-map.h"
 #include "document/investigation.h"
 #include "document/preview.h"
 #include "window/results/answer-canvas.h"

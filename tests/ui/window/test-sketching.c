@@ -5,7 +5,7 @@
 #include "canvas/gestures/gesture.h"
 #include "document/preview.h"
 #include "scenario/automatic-until.h"
-#include "sim/scan.h"
+#include "trace/scan.h"
 #include "window/editor/form-field.h"
 
 #include "new.h"

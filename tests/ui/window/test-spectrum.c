@@ -2,8 +2,8 @@
 
 /* What consistency costs, measured while a person moves the workload. */
 
-#include "diagram/cost/cost.h"
-#include "widget/drawing.h"
+#include "diagram/views/cost/cost.h"
+#include "widget/common/drawing.h"
 #include "window/advise/pattern-card.h"
 #include "window/window-private.h"
 

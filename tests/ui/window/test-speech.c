@@ -2,8 +2,8 @@
 
 /* What a screen reader is told while time moves and while a person walks by keyboard. */
 
-#include "diagram/registry.h"
-#include "widget/drawing.h"
+#include "diagram/pages/registry.h"
+#include "widget/common/drawing.h"
 
 #include <string.h>
 

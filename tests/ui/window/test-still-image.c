@@ -2,7 +2,7 @@
 
 /* The sidebar looks the same as an image, and that image does not hide a change. */
 
-#include "widget/still-image.h"
+#include "widget/common/still-image.h"
 
 #include "form.h"
 

@@ -2,7 +2,7 @@
 
 /* An application's strategy is opened, edited, saved and run in the window. */
 
-#include "widget/beside.h"
+#include "widget/common/beside.h"
 #include "window/common/alert.h"
 #include "window/window-private.h"
 

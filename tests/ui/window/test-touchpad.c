@@ -5,8 +5,8 @@
 #include "fixture.h"
 
 #include "canvas/gestures/gesture.h"
-#include "diagram/registry.h"
-#include "widget/scrubber.h"
+#include "diagram/pages/registry.h"
+#include "widget/timeline/scrubber.h"
 
 #include <math.h>
 

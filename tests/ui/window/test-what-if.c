@@ -7,7 +7,7 @@
 #include "canvas/overlays/overlays.h"
 #include "document/answer.h"
 #include "document/preview.h"
-#include "widget/what-if-panel.h"
+#include "widget/pane/what-if-panel.h"
 
 #include "journey.h"
 

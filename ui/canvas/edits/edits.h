@@ -4,8 +4,8 @@
 /* The edits that are no drag of a handle. Boxes and points are in view px. */
 
 #include "canvas/parts.h"
-#include "diagram/figure/spots.h"
 #include "diagram/shared/edit-controls.h"
+#include "diagram/views/figure/spots.h"
 
 G_BEGIN_DECLS
 

@@ -3,9 +3,9 @@
 #include "canvas/edits/edits.h"
 #include "canvas/gestures/gesture.h"
 #include "canvas/pointer/pointer.h"
-#include "diagram/network/pin.h"
-#include "diagram/registry.h"
-#include "diagram/shared/graph-layout.h"
+#include "diagram/pages/registry.h"
+#include "diagram/shared/graph/layout.h"
+#include "diagram/views/network/pin.h"
 #include "document/solving.h"
 #include "scenario/graph.h"
 

@@ -5,7 +5,7 @@
 #include "base/each.h"
 #include "canvas/edits/edits.h"
 #include "canvas/gestures/gesture.h"
-#include "diagram/algorithm/algorithm.h"
+#include "diagram/views/algorithm/algorithm.h"
 #include "document/stepping.h"
 #include "run/algorithm/bugs.h"
 #include "json/members.h"

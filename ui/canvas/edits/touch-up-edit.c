@@ -3,7 +3,7 @@
 /* Stores touch-ups in the document, and edits their texts in place. */
 
 #include "canvas/edits/edits.h"
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
 
 #include <glib/gi18n-lib.h>
 

@@ -10,7 +10,7 @@
 #include "document/addition.h"
 #include "document/selected-action.h"
 #include "run/index.h"
-#include "sim/flights.h"
+#include "trace/flights.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>

@@ -4,8 +4,8 @@
 
 #include "canvas/gestures/gesture.h"
 #include "canvas/pointer/pointer.h"
+#include "diagram/shared/axis/playhead.h"
 #include "diagram/shared/edit-controls.h"
-#include "diagram/shared/playhead.h"
 #include "document/selector.h"
 
 #define REFUSAL_SECONDS 5

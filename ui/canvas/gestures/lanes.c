@@ -3,7 +3,7 @@
 /* Converts between points of a view, and participants and times. */
 
 #include "canvas/gestures/gesture.h"
-#include "diagram/shared/axis.h"
+#include "diagram/shared/axis/axis.h"
 
 #include <math.h>
 

@@ -3,7 +3,7 @@
 /* Reorders the lifelines of a sequence diagram or a figure, and collapses those of the former. */
 
 #include "canvas/gestures/gesture.h"
-#include "story/lifelines.h"
+#include "story/figure/lifelines.h"
 
 #include <glib/gi18n-lib.h>
 

@@ -5,7 +5,7 @@
 
 #include "canvas/clock-text.h"
 #include "canvas/gestures/gesture.h"
-#include "diagram/shared/moment.h"
+#include "diagram/shared/axis/moment.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>

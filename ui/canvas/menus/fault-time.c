@@ -4,7 +4,7 @@
 
 #include "canvas/menus/thing-menu.h"
 #include "document/script.h"
-#include "story/elections.h"
+#include "story/playback/elections.h"
 
 /* Playback pauses at the instant of a decision, and an action of that instant would precede it. */
 static QuoTime

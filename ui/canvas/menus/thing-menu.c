@@ -7,9 +7,9 @@
 #include "document/causality.h"
 #include "document/veto.h"
 #include "run/index.h"
-#include "sim/conditions.h"
-#include "sim/display-names.h"
-#include "sim/meaning.h"
+#include "contract/conditions.h"
+#include "contract/display-names.h"
+#include "contract/meaning.h"
 #include "canvas/clock-text.h"
 
 #include <glib/gi18n-lib.h>

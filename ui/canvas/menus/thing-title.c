@@ -4,10 +4,10 @@
 
 #include "canvas/menus/thing-menu.h"
 
-#include "diagram/shared/palette.h"
+#include "contract/display-names.h"
+#include "diagram/shared/style/palette.h"
 #include "document/language.h"
 #include "run/index.h"
-#include "sim/display-names.h"
 
 static char *
 participant_title (QuoTrace *trace, guint64 index)

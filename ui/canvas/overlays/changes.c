@@ -7,7 +7,7 @@
 #include "canvas/steps.h"
 #include "diagram/shared/chip.h"
 #include "document/stepping.h"
-#include "sim/step-bounds.h"
+#include "sim/results/step-bounds.h"
 
 #include <math.h>
 

@@ -4,7 +4,7 @@
 
 #include "canvas/parts.h"
 #include "diagram/diagram-problems.h"
-#include "sim/difference.h"
+#include "trace/text/difference.h"
 
 #include <glib/gi18n-lib.h>
 

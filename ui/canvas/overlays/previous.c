@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "diagram/spread/previous.h"
+#include "diagram/views/spread/previous.h"
 #include "canvas/parts.h"
-#include "diagram/registry.h"
-#include "story/change.h"
+#include "diagram/pages/registry.h"
+#include "story/change/change.h"
 
 static void
 clear (gpointer part)

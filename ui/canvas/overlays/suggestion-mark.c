@@ -3,7 +3,7 @@
 #include "canvas/gestures/gesture.h"
 #include "canvas/overlays/overlays.h"
 #include "canvas/pointer/pointer.h"
-#include "diagram/network/boxes.h"
+#include "diagram/views/network/graph/boxes.h"
 #include "document/chain.h"
 #include "document/selector.h"
 #include "json/members.h"

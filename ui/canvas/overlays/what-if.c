@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "diagram/figure/what-if.h"
+#include "diagram/views/figure/what-if.h"
 #include "canvas/gestures/gesture.h"
 #include "canvas/overlays/overlays.h"
 #include "canvas/viewport/viewport.h"
-#include "diagram/figure/spots.h"
+#include "diagram/views/figure/spots.h"
 
 #include <glib/gi18n-lib.h>
 

@@ -10,12 +10,12 @@
 
 #include "canvas/gestures/gesture.h"
 #include "canvas/pointer/pointer.h"
-#include "diagram/network/pin.h"
+#include "diagram/views/network/pin.h"
 #include "document/addition.h"
 #include "document/solving.h"
 #include "run/index.h"
 #include "scene/words.h"
-#include "sim/consensus.h"
+#include "trace/consensus.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>

@@ -5,7 +5,7 @@
 #include "canvas/pointer/pointer.h"
 #include "canvas/edits/edits.h"
 #include "canvas/gestures/gesture.h"
-#include "diagram/network/pin.h"
+#include "diagram/views/network/pin.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 #include "canvas/pointer/pointer.h"
-#include "diagram/network/boxes.h"
+#include "diagram/views/network/graph/boxes.h"
 
 /* How much of each end of a stroke gives its direction, px. */
 #define TANGENT 40.0

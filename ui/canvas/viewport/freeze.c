@@ -3,7 +3,7 @@
 /* Lanes and cards keep their layout during a preview, and then move to that of the new run. */
 
 #include "canvas/viewport/viewport.h"
-#include "diagram/network/pin.h"
+#include "diagram/views/network/pin.h"
 
 #define THAW_US 200000.0
 /* Any value above 0 releases the order of the lanes. */

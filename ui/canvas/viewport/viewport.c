@@ -4,7 +4,7 @@
 
 #include "canvas/viewport/viewport.h"
 #include "canvas/pointer/pointer.h"
-#include "diagram/exercise/exercise.h"
+#include "diagram/views/exercise/exercise.h"
 
 #include <math.h>
 

@@ -3,7 +3,7 @@
 #include "diagram/shared/clock-cell.h"
 
 #include "diagram/shared/glyphs.h"
-#include "diagram/shared/origin.h"
+#include "diagram/shared/style/origin.h"
 
 #define CORNER 4.0 /* px */
 

@@ -2,11 +2,11 @@
 #include "diagram/shared/held-value.h"
 
 #include "base/gettext.h"
-#include "diagram/shared/playhead.h"
+#include "contract/machines.h"
+#include "contract/meaning.h"
+#include "diagram/shared/axis/playhead.h"
 #include "protocol/placement.h"
-#include "sim/describe.h"
-#include "sim/machines.h"
-#include "sim/meaning.h"
+#include "trace/text/describe.h"
 
 /* Operations that are looked through for the key that was used last. */
 #define LOOK_BACK 64

@@ -5,7 +5,7 @@
  * that one sees replicas disagree and agree again. */
 
 #include "diagram/diagram.h"
-#include "diagram/shared/writers.h"
+#include "diagram/shared/style/writers.h"
 
 G_BEGIN_DECLS
 

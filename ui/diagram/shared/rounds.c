@@ -5,11 +5,11 @@
 #include "answer/answer.h"
 #include "base/each.h"
 #include "base/gettext.h"
-#include "diagram/shared/broadcasts.h"
+#include "diagram/shared/updates/broadcasts.h"
 #include "scenario/program.h"
-#include "sim/describe.h"
-#include "sim/lookup.h"
-#include "sim/thing.h"
+#include "trace/lookup.h"
+#include "trace/text/describe.h"
+#include "trace/thing.h"
 
 #define ROUND_MAX  1000000000
 #define SHADES_MIN 4 /* fewer rounds use only the beginning of the ramp */

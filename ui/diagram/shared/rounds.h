@@ -6,7 +6,7 @@
 
 #include "answer/finding.h"
 #include "diagram/shared/held-value.h"
-#include "diagram/shared/updates.h"
+#include "diagram/shared/updates/updates.h"
 #include "run/run.h"
 #include "scene/style.h"
 

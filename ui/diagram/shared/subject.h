@@ -4,10 +4,10 @@
 /* What a narrated interval is about. Beats and pictures of a moment both decide that here. */
 
 #include "answer/anchor.h"
-#include "diagram/shared/palette.h"
+#include "diagram/shared/style/palette.h"
 #include "diagram/view.h"
 #include "run/narration.h"
-#include "story/relevance.h"
+#include "story/relevance/relevance.h"
 
 G_BEGIN_DECLS
 

@@ -2,12 +2,12 @@
 
 #include "window/advise/advice-panel.h"
 
-#include "diagram/advice/model-sketch.h"
-#include "widget/drawing.h"
-#include "widget/names.h"
-#include "widget/parts.h"
-#include "widget/primary-key.h"
-#include "widget/text-size.h"
+#include "diagram/views/advice/model-sketch.h"
+#include "widget/common/drawing.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
+#include "widget/common/primary-key.h"
+#include "widget/common/text-size.h"
 #include "window/advise/quorum-tuner.h"
 #include "window/advise/recipe-view.h"
 #include "window/common/shipped.h"

@@ -2,11 +2,11 @@
 
 #include "window/advise/guide-page.h"
 
-#include "diagram/advice/guide-path.h"
-#include "widget/names.h"
-#include "widget/parts.h"
-#include "widget/pending-tick.h"
-#include "widget/primary-key.h"
+#include "diagram/views/advice/guide-path.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
+#include "widget/common/pending-tick.h"
+#include "widget/common/primary-key.h"
 
 #include <glib/gi18n-lib.h>
 

@@ -2,9 +2,9 @@
 
 #include "window/advise/questionnaire.h"
 
-#include "widget/names.h"
-#include "widget/parts.h"
-#include "widget/tone.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
+#include "widget/common/tone.h"
 
 #include <glib/gi18n-lib.h>
 

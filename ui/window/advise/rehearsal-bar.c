@@ -4,8 +4,8 @@
 
 #include "base/sentences.h"
 #include "document/job.h"
-#include "widget/names.h"
-#include "widget/parts.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
 #include "window/common/shipped.h"
 
 #include <glib/gi18n-lib.h>

@@ -2,10 +2,10 @@
 
 #include "window/advise/strategy-page.h"
 
-#include "diagram/advice/strategy-map.h"
-#include "widget/beside.h"
-#include "widget/names.h"
-#include "widget/parts.h"
+#include "diagram/views/advice/strategy-map.h"
+#include "widget/common/beside.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
 #include "window/advise/rehearsal-bar.h"
 #include "window/common/shipped.h"
 

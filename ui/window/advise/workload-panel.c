@@ -2,8 +2,8 @@
 
 #include "window/advise/workload-panel.h"
 
-#include "widget/names.h"
-#include "widget/parts.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>

@@ -7,7 +7,7 @@
 
 #include "window/common/menu-names.h"
 
-#include "widget/names.h"
+#include "widget/common/names.h"
 
 static void
 name_item (GtkWidget *item)

@@ -2,7 +2,7 @@
 
 #include "window/common/play-button.h"
 
-#include "widget/names.h"
+#include "widget/common/names.h"
 
 #include <glib/gi18n-lib.h>
 

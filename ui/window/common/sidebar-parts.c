@@ -2,8 +2,8 @@
 
 #include "window/common/sidebar-parts.h"
 
-#include "widget/names.h"
-#include "widget/parts.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
 
 #define SPACING 6
 

@@ -9,7 +9,7 @@
 #include "document/preview.h"
 #include "check/explanation.h"
 #include "json/members.h"
-#include "widget/parts.h"
+#include "widget/common/parts.h"
 #include "window/editor/form-group.h"
 
 #include <glib/gi18n-lib.h>

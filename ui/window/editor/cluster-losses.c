@@ -5,12 +5,12 @@
 
 #include "canvas/menus/thing-menu.h"
 #include "check/explanation.h"
+#include "contract/conditions.h"
 #include "document/preview.h"
 #include "scenario/preset.h"
 #include "scenario/program.h"
 #include "scenario/removed.h"
-#include "sim/conditions.h"
-#include "widget/parts.h"
+#include "widget/common/parts.h"
 #include "window/editor/cluster-private.h"
 
 #include <glib/gi18n-lib.h>

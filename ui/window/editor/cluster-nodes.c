@@ -8,9 +8,9 @@
 #include "scenario/automatic-until.h"
 #include "scenario/graph.h"
 #include "canvas/edits/edits.h"
-#include "widget/diagram-view.h"
-#include "widget/names.h"
-#include "widget/parts.h"
+#include "widget/view/diagram-view.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
 
 #include <glib/gi18n-lib.h>
 

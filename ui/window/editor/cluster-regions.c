@@ -4,7 +4,7 @@
 
 #include "window/editor/cluster-private.h"
 
-#include "widget/parts.h"
+#include "widget/common/parts.h"
 #include "presenter/field-units.h"
 #include "window/editor/form-group.h"
 

@@ -6,7 +6,7 @@
 
 #include "document/preview.h"
 #include "scenario/action-sentence.h"
-#include "widget/parts.h"
+#include "widget/common/parts.h"
 #include "window/common/sidebar-parts.h"
 #include "json/members.h"
 

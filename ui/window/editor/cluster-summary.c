@@ -10,7 +10,7 @@
 #include "explore/meaning.h"
 #include "json/members.h"
 #include "scenario/program.h"
-#include "widget/parts.h"
+#include "widget/common/parts.h"
 #include "window/editor/form-group.h"
 #include "window/editor/form-section.h"
 

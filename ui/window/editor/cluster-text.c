@@ -3,10 +3,10 @@
 #include "window/editor/cluster-text.h"
 
 #include "scenario/errors.h"
-#include "widget/names.h"
-#include "widget/parts.h"
-#include "widget/pending-tick.h"
-#include "widget/primary-key.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
+#include "widget/common/pending-tick.h"
+#include "widget/common/primary-key.h"
 #include "window/editor/source-view.h"
 
 #include <glib/gi18n-lib.h>

@@ -2,7 +2,7 @@
 
 #include "window/editor/distribution-field.h"
 
-#include "widget/parts.h"
+#include "widget/common/parts.h"
 
 #include <glib/gi18n-lib.h>
 

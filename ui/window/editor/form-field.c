@@ -4,8 +4,8 @@
 
 #include "canvas/menus/thing-menu.h"
 #include "document/selector.h"
-#include "widget/names.h"
-#include "widget/parts.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
 #include "presenter/action-value.h"
 #include "presenter/field-units.h"
 #include "window/editor/form-section.h"

@@ -2,7 +2,7 @@
 
 #include "window/editor/form-group.h"
 
-#include "widget/parts.h"
+#include "widget/common/parts.h"
 #include "window/common/sidebar-parts.h"
 
 struct _QuoFormGroup

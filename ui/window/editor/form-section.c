@@ -4,8 +4,8 @@
 
 #include "document/preview.h"
 #include "document/selector.h"
-#include "widget/names.h"
-#include "widget/parts.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
 #include "window/editor/distribution-field.h"
 #include "window/editor/form-group.h"
 

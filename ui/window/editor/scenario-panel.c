@@ -3,9 +3,9 @@
 #include "window/editor/scenario-panel.h"
 
 #include "canvas/menus/thing-menu.h"
-#include "widget/names.h"
-#include "widget/parts.h"
-#include "widget/pending-tick.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
+#include "widget/common/pending-tick.h"
 #include "window/common/sidebar-parts.h"
 #include "window/editor/cluster-private.h"
 #include "window/editor/form-group.h"

@@ -3,8 +3,8 @@
 #include "window/editor/scenario-warnings.h"
 
 #include "answer/warnings.h"
+#include "contract/conditions.h"
 #include "scenario/preset.h"
-#include "sim/conditions.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>

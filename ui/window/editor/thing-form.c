@@ -3,7 +3,7 @@
 #include "window/editor/thing-form.h"
 
 #include "scenario/graph.h"
-#include "widget/parts.h"
+#include "widget/common/parts.h"
 #include "window/editor/cluster-private.h"
 #include "json/members.h"
 

@@ -3,8 +3,8 @@
 #include "window/experiment/experiment-bar.h"
 
 #include "experiment/session.h"
-#include "widget/names.h"
-#include "widget/parts.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
 
 #include <glib/gi18n-lib.h>
 

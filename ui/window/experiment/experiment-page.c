@@ -3,8 +3,8 @@
 #include "window/experiment/experiment-page.h"
 
 #include "experiment/session.h"
-#include "widget/names.h"
-#include "widget/parts.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
 #include "window/common/shipped.h"
 #include "window/experiment/run-pair.h"
 

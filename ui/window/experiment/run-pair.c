@@ -2,10 +2,10 @@
 
 #include "window/experiment/run-pair.h"
 
-#include "diagram/registry.h"
-#include "widget/diagram-view.h"
-#include "widget/names.h"
-#include "widget/parts.h"
+#include "diagram/pages/registry.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
+#include "widget/view/diagram-view.h"
 
 #include <glib/gi18n-lib.h>
 

@@ -3,7 +3,7 @@
 
 #include "window/export/export-dialog.h"
 
-#include "widget/thumbnail.h"
+#include "widget/common/thumbnail.h"
 #include "window/export/slide-list.h"
 
 G_BEGIN_DECLS

@@ -4,9 +4,9 @@
 
 #include "base/file.h"
 #include "scene/capture.h"
-#include "widget/names.h"
-#include "widget/reveal.h"
-#include "widget/text-size.h"
+#include "widget/common/names.h"
+#include "widget/common/reveal.h"
+#include "widget/common/text-size.h"
 #include "window/common/alert.h"
 #include "window/common/file-chooser.h"
 #include "window/common/help.h"

@@ -4,11 +4,11 @@
 
 #include "window/export/export-dialog-private.h"
 
-#include "diagram/figure/live.h"
-#include "diagram/pair.h"
-#include "diagram/registry.h"
+#include "diagram/pages/pair.h"
+#include "diagram/pages/registry.h"
+#include "diagram/views/figure/live.h"
 #include "exercise/exercise.h"
-#include "history/classroom.h"
+#include "history/classroom/classroom.h"
 
 #include <glib/gi18n-lib.h>
 

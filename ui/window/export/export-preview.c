@@ -6,7 +6,7 @@
 
 #include "document/pending.h"
 #include "record/lost-captions.h"
-#include "widget/parts.h"
+#include "widget/common/parts.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>

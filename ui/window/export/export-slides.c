@@ -5,9 +5,9 @@
 #include "window/export/export-dialog-private.h"
 
 #include "document/step-edits.h"
-#include "widget/names.h"
-#include "widget/primary-key.h"
-#include "widget/text-size.h"
+#include "widget/common/names.h"
+#include "widget/common/primary-key.h"
+#include "widget/common/text-size.h"
 
 #include <glib/gi18n-lib.h>
 

@@ -5,8 +5,8 @@
 
 #include "window/export/export-task.h"
 
-#include "diagram/pair.h"
-#include "diagram/registry.h"
+#include "diagram/pages/pair.h"
+#include "diagram/pages/registry.h"
 #include "document/reading.h"
 #include "export/steps.h"
 #include "input/english.h"

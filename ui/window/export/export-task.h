@@ -5,7 +5,7 @@
 
 #include "document/job.h"
 #include "export/request.h"
-#include "widget/diagram-view.h"
+#include "widget/view/diagram-view.h"
 
 G_BEGIN_DECLS
 

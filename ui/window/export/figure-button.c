@@ -3,7 +3,7 @@
 #include "window/export/figure-button.h"
 
 #include "base/file.h"
-#include "widget/names.h"
+#include "widget/common/names.h"
 #include "window/common/alert.h"
 #include "window/common/file-chooser.h"
 #include "window/common/settings.h"

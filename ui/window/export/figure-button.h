@@ -3,7 +3,7 @@
 
 /* Exports the figure of the selected verdict, and asks only for a file name. */
 
-#include "widget/diagram-view.h"
+#include "widget/view/diagram-view.h"
 
 G_BEGIN_DECLS
 

@@ -2,12 +2,12 @@
 
 #include "window/export/slide-list.h"
 
-#include "diagram/lesson/step-list.h"
+#include "diagram/pages/lesson/step-list.h"
 #include "document/caption.h"
 #include "document/step-edits.h"
 #include "export/request.h"
-#include "widget/names.h"
-#include "widget/parts.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
 #include "window/export/slide-row.h"
 
 #include <glib/gi18n-lib.h>

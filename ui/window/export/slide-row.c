@@ -2,9 +2,9 @@
 
 #include "window/export/slide-row.h"
 
-#include "widget/names.h"
-#include "widget/parts.h"
-#include "widget/primary-key.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
+#include "widget/common/primary-key.h"
 
 #include <glib/gi18n-lib.h>
 

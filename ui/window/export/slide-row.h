@@ -3,7 +3,7 @@
 
 /* One step in the slide list. It changes nothing itself, but asks for changes. */
 
-#include "story/run-steps.h"
+#include "story/moments/run-steps.h"
 
 #include <gtk/gtk.h>
 

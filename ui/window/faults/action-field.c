@@ -6,8 +6,8 @@
 #include "canvas/menus/thing-menu.h"
 #include "presenter/field-units.h"
 #include "scenario/scenario.h"
-#include "widget/names.h"
-#include "widget/parts.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>

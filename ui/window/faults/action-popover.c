@@ -3,8 +3,8 @@
 #include "window/faults/action-popover.h"
 
 #include "canvas/menus/thing-menu.h"
-#include "widget/names.h"
-#include "widget/parts.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
 #include "window/faults/action-form.h"
 
 #include <glib/gi18n-lib.h>

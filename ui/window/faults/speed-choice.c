@@ -3,7 +3,7 @@
 #include "window/faults/speed-choice.h"
 
 #include "presenter/playback-text.h"
-#include "widget/names.h"
+#include "widget/common/names.h"
 
 #include <glib/gi18n-lib.h>
 

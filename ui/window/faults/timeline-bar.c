@@ -4,8 +4,8 @@
 
 #include "canvas/clock-text.h"
 #include "canvas/menus/thing-menu.h"
-#include "widget/names.h"
-#include "widget/parts.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
 #include "window/common/play-button.h"
 #include "window/faults/action-popover.h"
 #include "window/faults/script-popover.h"

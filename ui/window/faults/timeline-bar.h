@@ -5,8 +5,8 @@
  * Learn the Add Action and Script buttons. It adapts to its own width. */
 
 #include "document/player.h"
-#include "widget/diagram-view.h"
-#include "widget/scrubber.h"
+#include "widget/timeline/scrubber.h"
+#include "widget/view/diagram-view.h"
 
 G_BEGIN_DECLS
 

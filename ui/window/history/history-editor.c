@@ -4,8 +4,8 @@
 
 #include "document/typed-history.h"
 #include "presenter/exercise-state.h"
-#include "widget/names.h"
-#include "widget/parts.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
 #include "window/editor/source-view.h"
 
 #include <glib/gi18n-lib.h>

@@ -4,9 +4,9 @@
 
 #include "document/typed-history.h"
 #include "exercise/kinds.h"
-#include "widget/names.h"
-#include "widget/parts.h"
-#include "widget/wrap-layout.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
+#include "widget/common/wrap-layout.h"
 #include "window/history/answer-list.h"
 #include "window/history/history-editor.h"
 #include "window/history/model-list.h"

@@ -6,7 +6,7 @@
  * Signals: "changed", after each text that was read; "play" (QuoScenario). */
 
 #include "presenter/exercise-state.h"
-#include "widget/diagram-view.h"
+#include "widget/view/diagram-view.h"
 
 G_BEGIN_DECLS
 

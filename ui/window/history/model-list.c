@@ -2,8 +2,8 @@
 
 #include "window/history/model-list.h"
 
-#include "widget/names.h"
-#include "widget/parts.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
 #include "window/history/verdict-row.h"
 
 #include <glib/gi18n-lib.h>

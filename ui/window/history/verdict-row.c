@@ -3,8 +3,8 @@
 #include "window/history/verdict-row.h"
 
 #include "presenter/exercise-state.h"
-#include "widget/names.h"
-#include "widget/parts.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
 
 #define RESULT_CHARS_MAX 26
 

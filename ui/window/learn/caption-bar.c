@@ -3,12 +3,12 @@
 #include "window/learn/caption-bar.h"
 
 #include "base/sentences.h"
-#include "diagram/lesson/caption.h"
+#include "diagram/pages/lesson/caption.h"
 #include "diagram/shared/chip.h"
 #include "run/language.h"
 #include "scene/finish.h"
 #include "scene/painter.h"
-#include "widget/names.h"
+#include "widget/common/names.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>

@@ -4,9 +4,9 @@
 
 #include "base/sentences.h"
 #include "widget/checker.h"
-#include "widget/names.h"
-#include "widget/parts.h"
-#include "widget/text-size.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
+#include "widget/common/text-size.h"
 #include "window/common/play-button.h"
 #include "window/learn/caption-bar.h"
 #include "window/learn/inputs.h"

@@ -3,14 +3,14 @@
 #include "window/learn/lesson-pane.h"
 
 #include "canvas/viewport/enlargement.h"
-#include "diagram/network/pin.h"
 #include "diagram/shared/edit-controls.h"
+#include "diagram/views/network/pin.h"
 #include "scene/capture.h"
-#include "widget/mosaic.h"
-#include "widget/names.h"
-#include "widget/primary-key.h"
+#include "widget/common/mosaic.h"
+#include "widget/common/names.h"
+#include "widget/common/primary-key.h"
+#include "widget/common/text-size.h"
 #include "widget/step-loader.h"
-#include "widget/text-size.h"
 #include "window/learn/sight.h"
 
 #include <glib/gi18n-lib.h>

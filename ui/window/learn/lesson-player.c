@@ -6,7 +6,7 @@
 #include "document/detour.h"
 #include "document/job.h"
 #include "scenario/program.h"
-#include "widget/text-size.h"
+#include "widget/common/text-size.h"
 
 #include <glib/gi18n-lib.h>
 

@@ -9,7 +9,7 @@
  * The runs of the controls belong to the player, until it hands one over to the document.
  */
 
-#include "diagram/lesson/beats.h"
+#include "diagram/pages/lesson/beats.h"
 #include "document/document.h"
 #include "scenario/lesson.h"
 

@@ -9,7 +9,7 @@
 #include "presenter/basis-text.h"
 #include "scenario/faults.h"
 #include "scenario/program.h"
-#include "widget/parts.h"
+#include "widget/common/parts.h"
 
 /* Takes @value. A row without one is left out. */
 static void

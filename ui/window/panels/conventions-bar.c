@@ -3,10 +3,10 @@
 #include "window/panels/conventions-bar.h"
 
 #include "document/reading.h"
-#include "history/classroom.h"
+#include "history/classroom/classroom.h"
 #include "history/origin.h"
-#include "widget/names.h"
-#include "widget/parts.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
 #include "window/common/help.h"
 
 #include <glib/gi18n-lib.h>

@@ -3,10 +3,10 @@
 #include "window/panels/evidence-panel.h"
 
 #include "base/error.h"
-#include "evidence/traces.h"
+#include "evidence/spans/traces.h"
 #include "run/traits.h"
-#include "widget/names.h"
-#include "widget/parts.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
 #include "window/editor/cluster-text.h"
 #include "window/panels/log-form.h"
 

@@ -2,8 +2,8 @@
 
 #include "window/panels/log-form.h"
 
-#include "widget/names.h"
-#include "widget/parts.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
 #include "window/common/help.h"
 
 #include <glib/gi18n-lib.h>

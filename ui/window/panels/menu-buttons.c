@@ -3,8 +3,8 @@
 #include "window/panels/menu-buttons.h"
 
 #include "canvas/menus/thing-menu.h"
-#include "widget/names.h"
-#include "widget/parts.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
 
 /* Three labels of this length fit into one row. */
 #define SHORT_CHARS 9

@@ -7,9 +7,9 @@
 #include "document/job.h"
 #include "document/same-run.h"
 #include "explore/orders.h"
-#include "sim/display-names.h"
-#include "widget/names.h"
-#include "widget/parts.h"
+#include "contract/display-names.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
 
 #include <glib/gi18n-lib.h>
 

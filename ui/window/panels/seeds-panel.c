@@ -10,8 +10,8 @@
 #include "scenario/automatic-until.h"
 #include "scenario/program.h"
 #include "explore/goals.h"
-#include "widget/names.h"
-#include "widget/parts.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
 #include "widget/seed-map.h"
 
 #include <glib/gi18n-lib.h>

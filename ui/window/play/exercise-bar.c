@@ -4,10 +4,10 @@
 
 #include "document/preview.h"
 #include "presenter/attempt-text.h"
-#include "widget/names.h"
-#include "widget/parts.h"
-#include "widget/scrubber.h"
-#include "widget/text-size.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
+#include "widget/common/text-size.h"
+#include "widget/timeline/scrubber.h"
 #include "window/learn/inputs.h"
 
 #include <glib/gi18n-lib.h>

@@ -5,8 +5,8 @@
 #include "canvas/clock-text.h"
 #include "presenter/playback-text.h"
 #include "run/index.h"
-#include "widget/parts.h"
-#include "widget/scrubber.h"
+#include "widget/common/parts.h"
+#include "widget/timeline/scrubber.h"
 #include "window/common/play-button.h"
 #include "window/faults/speed-choice.h"
 

@@ -4,7 +4,7 @@
 /* The diagram that explains an answer, above the preview of its remedy. The sidebar directs it with
  * the actions "answer.show-answer", "show-model", "show-event" (uint32) and "show-preview". */
 
-#include "widget/pane.h"
+#include "widget/pane/pane.h"
 
 G_BEGIN_DECLS
 

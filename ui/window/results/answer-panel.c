@@ -5,7 +5,7 @@
 #include "answer/concurrency.h"
 #include "document/preview.h"
 #include "experiment/session.h"
-#include "widget/names.h"
+#include "widget/common/names.h"
 #include "window/common/sidebar-parts.h"
 #include "window/editor/cluster-summary.h"
 #include "window/experiment/experiment-bar.h"

@@ -3,8 +3,8 @@
 #include "window/results/answer-parts.h"
 
 #include "document/preview.h"
-#include "widget/label-direction.h"
-#include "widget/names.h"
+#include "widget/common/label-direction.h"
+#include "widget/common/names.h"
 
 #define FOLLOWER "quo-answer-follower"
 

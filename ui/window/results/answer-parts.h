@@ -4,7 +4,7 @@
 /* What the blocks of the answer's panel share. */
 
 #include "document/document.h"
-#include "widget/parts.h"
+#include "widget/common/parts.h"
 
 G_BEGIN_DECLS
 

@@ -6,15 +6,15 @@
 #include "answer/wording/outcome-text.h"
 #include "base/each.h"
 #include "check/explanation.h"
+#include "contract/display-names.h"
 #include "document/answer.h"
 #include "document/language.h"
 #include "document/preview.h"
-#include "history/classroom.h"
+#include "history/classroom/classroom.h"
 #include "history/data-type.h"
 #include "run/exercised.h"
-#include "sim/display-names.h"
-#include "widget/names.h"
-#include "widget/parts.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
 
 /* A group has the last of its members' marks. */
 typedef enum

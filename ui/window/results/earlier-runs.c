@@ -3,7 +3,7 @@
 #include "window/results/earlier-runs.h"
 
 #include "document/kept-runs.h"
-#include "widget/names.h"
+#include "widget/common/names.h"
 #include "window/results/answer-parts.h"
 
 #include <glib/gi18n-lib.h>

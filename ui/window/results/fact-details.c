@@ -5,7 +5,7 @@
 #include "document/language.h"
 #include "document/preview.h"
 #include "presenter/verdict-text.h"
-#include "widget/names.h"
+#include "widget/common/names.h"
 #include "window/common/sidebar-parts.h"
 #include "window/panels/basis-panel.h"
 #include "window/panels/conventions-bar.h"

@@ -5,8 +5,8 @@
 #include "document/investigation.h"
 #include "document/language.h"
 #include "scenario/program.h"
-#include "widget/label-direction.h"
-#include "widget/parts.h"
+#include "widget/common/label-direction.h"
+#include "widget/common/parts.h"
 
 QuoShownFact
 quo_shown_fact (QuoDocument *document, QuoAnswerAspect aspect)

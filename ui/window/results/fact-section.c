@@ -4,9 +4,9 @@
 
 #include "document/language.h"
 #include "presenter/verdict-text.h"
-#include "widget/label-direction.h"
-#include "widget/names.h"
-#include "widget/parts.h"
+#include "widget/common/label-direction.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
 #include "window/results/answer-parts.h"
 #include "window/results/caveat-label.h"
 #include "window/results/fact-details.h"

@@ -4,8 +4,8 @@
 
 #include "canvas/excerpt.h"
 #include "document/language.h"
-#include "widget/names.h"
-#include "widget/parts.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
 
 #define DIM_OPACITY 0.2
 

@@ -4,7 +4,7 @@
 /* The figure of the run with a remedy, aligned with that of the present run. It cannot be edited.
  * Its close button activates "answer.close-preview". */
 
-#include "widget/diagram-view.h"
+#include "widget/view/diagram-view.h"
 
 G_BEGIN_DECLS
 

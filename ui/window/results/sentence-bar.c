@@ -6,8 +6,8 @@
 #include "window/results/sentence-bar.h"
 
 #include "scene/direction.h"
-#include "widget/parts.h"
-#include "widget/text-size.h"
+#include "widget/common/parts.h"
+#include "widget/common/text-size.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>

@@ -3,7 +3,7 @@
 #include "window/run/comparison.h"
 
 #include "canvas/menus/thing-menu.h"
-#include "story/sentences.h"
+#include "story/moments/sentences.h"
 #include "canvas/clock-text.h"
 #include "answer/observe/checks.h"
 #include "window/results/fact-label.h"

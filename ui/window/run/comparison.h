@@ -4,8 +4,8 @@
 /* Another run in a pane beside the document's own, on the same clock. */
 
 #include "document/kept-runs.h"
-#include "sim/difference.h"
-#include "widget/pane.h"
+#include "trace/text/difference.h"
+#include "widget/pane/pane.h"
 
 G_BEGIN_DECLS
 

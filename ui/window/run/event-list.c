@@ -3,9 +3,9 @@
 #include "window/run/event-list.h"
 
 #include "diagram/diagram.h"
-#include "sim/describe.h"
+#include "trace/text/describe.h"
 #include "canvas/clock-text.h"
-#include "widget/names.h"
+#include "widget/common/names.h"
 
 #include <glib/gi18n-lib.h>
 

@@ -2,8 +2,8 @@
 
 #include "window/run/find-bar.h"
 
-#include "widget/names.h"
-#include "widget/parts.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
 #include "window/run/event-list.h"
 
 #include <glib/gi18n-lib.h>

@@ -2,13 +2,13 @@
 
 #include "window/run/presentation.h"
 
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
 #include "document/addition.h"
 #include "run/steps.h"
-#include "widget/parts.h"
-#include "widget/primary-key.h"
+#include "widget/common/parts.h"
+#include "widget/common/primary-key.h"
+#include "widget/common/wrap-layout.h"
 #include "widget/progress-strip.h"
-#include "widget/wrap-layout.h"
 
 #include <glib/gi18n-lib.h>
 

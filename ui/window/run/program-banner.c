@@ -4,7 +4,7 @@
 
 #include "scenario/program.h"
 #include "record/record.h"
-#include "widget/names.h"
+#include "widget/common/names.h"
 
 #include <glib/gi18n-lib.h>
 

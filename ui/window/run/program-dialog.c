@@ -3,7 +3,7 @@
 #include "window/run/program-dialog.h"
 
 #include "scenario/program.h"
-#include "widget/names.h"
+#include "widget/common/names.h"
 #include "window/common/file-chooser.h"
 #include "window/common/help.h"
 #include "window/common/settings.h"

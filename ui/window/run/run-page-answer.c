@@ -6,7 +6,7 @@
 #include "window/run/run-page-private.h"
 
 #include "document/remedy-preview.h"
-#include "widget/parts.h"
+#include "widget/common/parts.h"
 
 static gboolean
 on_activated (QuoRunPage *self, guint64 thing)

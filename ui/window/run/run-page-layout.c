@@ -5,8 +5,8 @@
 
 #include "window/run/run-page-private.h"
 
-#include "diagram/figure/align.h"
-#include "diagram/registry.h"
+#include "diagram/pages/registry.h"
+#include "diagram/views/figure/align.h"
 #include "document/detour.h"
 #include "document/fit.h"
 #include "document/investigation.h"

@@ -4,8 +4,8 @@
 
 #include "window/run/run-page-private.h"
 
-#include "diagram/registry.h"
-#include "widget/parts.h"
+#include "diagram/pages/registry.h"
+#include "widget/common/parts.h"
 
 /* A slow first run shows its progress instead of an empty lesson. */
 static gboolean

@@ -7,8 +7,8 @@
 #include "document/stepping.h"
 #include "canvas/excerpt.h"
 #include "canvas/steps.h"
-#include "widget/parts.h"
-#include "widget/wrap-layout.h"
+#include "widget/common/parts.h"
+#include "widget/common/wrap-layout.h"
 
 /* A narrower page has no room for two views side by side, px at the usual size of text. */
 #define TWO_VIEWS_ROOM 1000

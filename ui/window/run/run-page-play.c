@@ -8,7 +8,7 @@
 #include "presenter/view-choice.h"
 #include "scenario/lesson.h"
 #include "scenario/program.h"
-#include "widget/parts.h"
+#include "widget/common/parts.h"
 #include "window/common/shipped.h"
 #include "window/play/exercise-bar.h"
 #include "window/play/playground-bar.h"

@@ -6,8 +6,8 @@
 
 #include "document/pending.h"
 #include "document/stepping.h"
-#include "widget/parts.h"
-#include "widget/text-size.h"
+#include "widget/common/parts.h"
+#include "widget/common/text-size.h"
 #include "window/editor/scenario-panel.h"
 
 /* These widths are in pixels at the default text size. A narrower page than the first shows the

@@ -6,13 +6,13 @@
 #include "window/run/run-page-private.h"
 
 #include "canvas/steps.h"
-#include "diagram/registry.h"
-#include "diagram/shared/playhead.h"
+#include "diagram/pages/registry.h"
+#include "diagram/shared/axis/playhead.h"
 #include "document/fit.h"
 #include "document/preview.h"
-#include "widget/names.h"
-#include "widget/pane-foot.h"
-#include "widget/what-if-panel.h"
+#include "widget/common/names.h"
+#include "widget/pane/foot.h"
+#include "widget/pane/what-if-panel.h"
 
 #include <glib/gi18n-lib.h>
 

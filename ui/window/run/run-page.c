@@ -4,10 +4,10 @@
 
 #include "scenario/attempt.h"
 #include "scenario/lesson.h"
-#include "widget/names.h"
-#include "widget/parts.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
+#include "widget/common/wrap-layout.h"
 #include "widget/progress-strip.h"
-#include "widget/wrap-layout.h"
 #include "window/common/shipped.h"
 
 #include <glib/gi18n-lib.h>

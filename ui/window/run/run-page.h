@@ -5,7 +5,7 @@
 
 #include "document/edit-review.h"
 #include "scenario/starter.h"
-#include "widget/pane.h"
+#include "widget/pane/pane.h"
 #include "window/common/layout.h"
 #include "window/common/settings.h"
 #include "window/editor/cluster-text.h"

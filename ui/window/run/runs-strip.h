@@ -3,7 +3,7 @@
 
 /* Stands above the panes while they compare two runs. Their #QuoKeptRuns start a comparison. */
 
-#include "widget/pane.h"
+#include "widget/pane/pane.h"
 
 G_BEGIN_DECLS
 

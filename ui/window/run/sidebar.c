@@ -2,10 +2,10 @@
 
 #include "window/run/sidebar.h"
 
-#include "widget/names.h"
-#include "widget/parts.h"
-#include "widget/still-image.h"
-#include "widget/wrap-layout.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
+#include "widget/common/still-image.h"
+#include "widget/common/wrap-layout.h"
 #include "window/common/sidebar-parts.h"
 #include "window/editor/scenario-panel.h"
 #include "window/panels/evidence-panel.h"

@@ -9,9 +9,9 @@
 #include "document/storyline.h"
 #include "record/lost-captions.h"
 #include "scenario/origin.h"
-#include "widget/label-direction.h"
-#include "widget/names.h"
-#include "widget/parts.h"
+#include "widget/common/label-direction.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
 
 #include <glib/gi18n-lib.h>
 

@@ -10,10 +10,10 @@
 #include "document/language.h"
 #include "document/selected-action.h"
 #include "run/index.h"
-#include "sim/describe.h"
-#include "sim/flights.h"
-#include "sim/misses.h"
-#include "widget/parts.h"
+#include "sim/results/misses.h"
+#include "trace/flights.h"
+#include "trace/text/describe.h"
+#include "widget/common/parts.h"
 #include "window/common/sidebar-parts.h"
 
 /* A run of at most this many events is simulated again within a frame. */

@@ -2,9 +2,9 @@
 
 #include "window/start/card-list.h"
 
-#include "widget/names.h"
-#include "widget/parts.h"
-#include "widget/thumbnail.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
+#include "widget/common/thumbnail.h"
 #include "window/start/course.h"
 #include "window/start/preview.h"
 #include "window/start/start-widgets.h"

@@ -2,8 +2,8 @@
 
 #include "window/start/course-page.h"
 
-#include "widget/names.h"
-#include "widget/parts.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
 #include "window/common/shipped.h"
 #include "window/start/pictogram.h"
 #include "window/start/start-widgets.h"

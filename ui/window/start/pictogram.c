@@ -3,7 +3,7 @@
 #include "window/start/pictogram.h"
 
 #include "scenario/starter.h"
-#include "widget/label-direction.h"
+#include "widget/common/label-direction.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>

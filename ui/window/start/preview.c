@@ -2,18 +2,18 @@
 
 #include "window/start/preview.h"
 
-#include "diagram/advice/strategy-map.h"
-#include "diagram/picture/picture.h"
-#include "diagram/registry.h"
+#include "diagram/pages/picture/picture.h"
+#include "diagram/pages/registry.h"
+#include "diagram/views/advice/strategy-map.h"
 #include "export/export.h"
 #include "input/loader.h"
 #include "run/steps.h"
 #include "scenario/lesson.h"
 #include "scenario/starter.h"
 #include "scene/painter.h"
-#include "widget/snapshot.h"
-#include "widget/text-size.h"
-#include "widget/thumbnail.h"
+#include "widget/common/snapshot.h"
+#include "widget/common/text-size.h"
+#include "widget/common/thumbnail.h"
 #include "window/learn/lesson-player.h"
 
 /* A diagram is laid out larger than it is shown, so that its labels stay in proportion. */

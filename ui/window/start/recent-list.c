@@ -2,7 +2,7 @@
 
 #include "window/start/recent-list.h"
 
-#include "widget/parts.h"
+#include "widget/common/parts.h"
 #include "window/start/recent-files.h"
 #include "window/start/start-widgets.h"
 

@@ -4,7 +4,7 @@
 
 #include "base/sentences.h"
 #include "document/journal.h"
-#include "widget/parts.h"
+#include "widget/common/parts.h"
 #include "window/common/alert.h"
 
 #include <glib/gi18n-lib.h>

@@ -3,8 +3,8 @@
 #include "window/start/start-page.h"
 
 #include "scenario/search.h"
-#include "widget/names.h"
-#include "widget/parts.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
 #include "window/common/shipped.h"
 #include "window/start/card-list.h"
 #include "window/start/course-page.h"

@@ -2,8 +2,8 @@
 
 #include "window/start/start-widgets.h"
 
-#include "widget/names.h"
-#include "widget/parts.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
 
 GtkWidget *
 quo_start_box_new (GtkOrientation orientation, int spacing, const char *css_class)

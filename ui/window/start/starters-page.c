@@ -3,9 +3,9 @@
 #include "window/start/starters-page.h"
 
 #include "scenario/starter.h"
-#include "widget/names.h"
-#include "widget/parts.h"
-#include "widget/text-size.h"
+#include "widget/common/names.h"
+#include "widget/common/parts.h"
+#include "widget/common/text-size.h"
 #include "window/start/course.h"
 #include "window/start/pictogram.h"
 #include "window/start/start-widgets.h"

@@ -6,10 +6,10 @@
 
 #include "answer/observe/waits.h"
 #include "answer/observe/work.h"
-#include "sim/card-spec.h"
-#include "sim/describe.h"
-#include "sim/lookup.h"
-#include "sim/step-bounds.h"
+#include "contract/card-spec.h"
+#include "sim/results/step-bounds.h"
+#include "trace/lookup.h"
+#include "trace/text/describe.h"
 
 /* Up to this many transactions get a finding each. */
 #define LISTED_MAX 4

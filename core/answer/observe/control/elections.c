@@ -12,8 +12,8 @@
 #include "protocol/commentary.h"
 #include "run/algorithm/stepper.h"
 #include "run/algorithm/wording.h"
-#include "sim/consensus.h"
-#include "sim/step-bounds.h"
+#include "sim/results/step-bounds.h"
+#include "trace/consensus.h"
 
 #define SEARCHED_MAX    20000 /* events; decisions are read only among the first of a run */
 #define CANDIDACIES_MAX 64    /* of the latest, which are examined */

@@ -6,7 +6,7 @@
 
 #include "answer/observe/control/control-private.h"
 
-#include "sim/work-meaning.h"
+#include "contract/work-meaning.h"
 
 /* Up to this many failures get a finding each. */
 #define LISTED_MAX 3

@@ -12,8 +12,8 @@
 #include "answer/observe/work.h"
 #include "answer/vacancies.h"
 #include "monitor/monitor.h"
-#include "sim/consensus.h"
-#include "sim/fault-log.h"
+#include "trace/consensus.h"
+#include "trace/fault-log.h"
 
 #define ROUND_TRIPS_MAX 20000 /* events that are searched for a slow one */
 

@@ -5,7 +5,7 @@
 #include "answer/observe/control/control-private.h"
 
 #include "answer/observe/work.h"
-#include "sim/conditions.h"
+#include "contract/conditions.h"
 
 static const QuoFindingKind kind_granted = { "lock-granted", QUO_CLASS_PURPOSE };
 static const QuoFindingKind kind_uncontended = { "lock-contention", QUO_CLASS_DETAIL };

@@ -4,9 +4,9 @@
 
 #include "answer/observe/control/control-private.h"
 
-#include "sim/consensus.h"
-#include "sim/describe.h"
-#include "sim/moment.h"
+#include "trace/consensus.h"
+#include "trace/moment.h"
+#include "trace/text/describe.h"
 
 static const QuoFindingKind members_changed
   = { "members-changed", QUO_CLASS_DETAIL, .is_command = TRUE };

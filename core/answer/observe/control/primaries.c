@@ -4,7 +4,7 @@
 
 #include "answer/observe/control/control-private.h"
 
-#include "sim/fault-log.h"
+#include "trace/fault-log.h"
 
 /* Sets @ret_follows for @leader and the nodes that would accept its entries when the run ends.
  * Returns whether it also reaches a node in a later epoch. */

@@ -3,7 +3,7 @@
 
 /* Where and in which round the update of an epidemic arrives. */
 
-#include "sim/meaning.h"
+#include "contract/meaning.h"
 
 G_BEGIN_DECLS
 

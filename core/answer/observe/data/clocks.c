@@ -10,7 +10,7 @@
 #include "answer/concurrency.h"
 #include "base/each.h"
 #include "cards/values.h"
-#include "sim/event-names.h"
+#include "trace/event-names.h"
 
 /* An example among so many events is good enough. */
 #define SEARCHED_MAX 1000

@@ -6,7 +6,7 @@
 #include "answer/observe/data/data-private.h"
 
 #include "base/map.h"
-#include "sim/increment.h"
+#include "sim/client/increment.h"
 
 typedef struct
 {

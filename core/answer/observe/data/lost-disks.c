@@ -6,7 +6,7 @@
 #include "answer/observe/data/data-private.h"
 
 #include "cards/values.h"
-#include "sim/card-spec.h"
+#include "contract/card-spec.h"
 
 /* One value of a key, for as long as some node has it. */
 typedef struct

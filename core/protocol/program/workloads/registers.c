@@ -6,7 +6,7 @@
 #include "protocol/program/program-private.h"
 
 #include "base/gettext.h"
-#include "sim/parts.h"
+#include "contract/parts.h"
 
 #include <string.h>
 
@@ -177,7 +177,7 @@ ask_transaction (Asking *self)
   quo_json_add (self->body, "txn", txn);
 }
 
-/* Returns what a read found, as sim/parts.h writes it. NULL: it has the wrong type. */
+/* Returns what a read found, as contract/parts.h writes it. NULL: it has the wrong type. */
 static char *
 result_text (Hearing       *self,
              const QuoJson *result)

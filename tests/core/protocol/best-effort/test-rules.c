@@ -6,7 +6,7 @@
 
 #include "common/sim-fixture.h"
 
-#include "sim/table.h"
+#include "contract/table.h"
 
 #define MS QUO_MILLISECOND
 #define PATH "/core/protocol/best-effort/"

@@ -2,7 +2,7 @@
 
 #include "fixture.h"
 
-#include "sim/option.h"
+#include "contract/option.h"
 
 QuoSimConfig *
 gossip_config (guint   n_nodes,

@@ -4,7 +4,7 @@
 
 #include "answer/problems.h"
 #include "fixture.h"
-#include "story/relevance.h"
+#include "story/relevance/relevance.h"
 
 #define READ             "read -r line; "
 #define SEND(dest, body) "echo '{\"src\":\"n0\",\"dest\":\"" dest "\",\"body\":{" body "}}'; "

@@ -8,7 +8,7 @@
 #include "common/scenario-fixture.h"
 #include "explore/search.h"
 #include "record/record.h"
-#include "sim/describe.h"
+#include "trace/text/describe.h"
 
 static QuoScenario *
 load_node (const char *workload,

@@ -7,10 +7,10 @@
  */
 
 #include "common/sim-fixture.h"
+#include "contract/option.h"
 #include "protocol/protocol.h"
-#include "sim/option.h"
-#include "sim/replay.h"
 #include "sim/sim.h"
+#include "trace/replay.h"
 
 G_BEGIN_DECLS
 

@@ -2,7 +2,7 @@
 
 #include "fixture.h"
 
-#include "sim/option.h"
+#include "contract/option.h"
 
 QuoSimConfig *
 replicated_config (const char *type,

@@ -8,11 +8,11 @@
 #include "clock/version.h"
 #include "common/schedules.h"
 #include "common/sim-fixture.h"
+#include "contract/option.h"
 #include "protocol/protocol.h"
-#include "sim/describe.h"
-#include "sim/option.h"
-#include "sim/replay.h"
 #include "sim/sim.h"
+#include "trace/replay.h"
+#include "trace/text/describe.h"
 
 #include <string.h>
 

@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "check/explanation.h"
+#include "check/transactions/transactions.h"
+
+G_BEGIN_DECLS
+
+/* A read or write of a transaction. A single operation is its own only step. */
+typedef struct
+{
+  QuoOperationKind kind;
+  QuoValue key;
+  QuoValue value; /* the result of a read, or else the argument */
+} QuoTransactionStep;
+
+/* Whether an operation of this kind adds an element to a collection. */
+static inline gboolean
+quo_is_insertion (QuoOperationKind kind)
+{
+  return quo_operation_is (kind, QUO_INSERTS);
+}
+
+/* steps.c */
+QuoTransactionStep quo_step_at (QuoHistory *history, guint32 operation, guint32 nth);
+guint32 quo_find_write (QuoHistory *history, guint32 transaction, QuoValue key, QuoValue value);
+guint32 quo_find_read_of (QuoHistory *history, guint32 reader, guint32 writer, QuoValue key);
+guint32 quo_find_read_without (QuoHistory *history, guint32 reader, guint32 writer, QuoValue key);
+guint32 quo_find_common_read (QuoHistory *history, guint32 a, guint32 b, QuoValue key);
+const QuoValue *quo_elements_of (QuoHistory *history, const QuoValue *value, guint32 *ret_n);
+guint32 quo_find_element (QuoHistory *history, QuoValue result, QuoValue element);
+char *quo_brief_value (QuoHistory *history, QuoValue value);
+char *quo_name_value (QuoHistory *history, QuoValue value);
+
+/* anomaly.c */
+typedef struct
+{
+  const char *title; /* "Stale read" */
+  const char *name;  /* "stale read" */
+} QuoAnomalyName;
+
+QuoAnomalyName quo_name_anomaly (const QuoVerdict *verdict);
+gboolean quo_has_dependencies (QuoHistory *history, const QuoVerdict *verdict);
+char *quo_name_read (QuoHistory *history, guint32 read);
+char *quo_describe_cycle_by_clients (QuoHistory *history, const QuoVerdict *verdict);
+char *quo_label_anomaly (const char *name, const char *id);
+char *quo_classify_cycle (QuoHistory *history, const QuoVerdict *verdict);
+QuoHistory *quo_copy_as_transactions (QuoHistory *history);
+void quo_count_anomalies (QuoHistory *history,
+                          const QuoVerdict *verdict,
+                          QuoBudget *budget,
+                          GArray *counts);
+
+/* transaction-evidence.c */
+void quo_add_evidence (QuoHistory *history, QuoIsolation level, QuoBudget *budget, GArray *cycle);
+
+/* transaction-sentence.c */
+void quo_explain_dependencies (QuoHistory *history,
+                               const QuoVerdict *verdict,
+                               QuoExplanation *explanation);
+
+/* misread-sentence.c */
+char *quo_describe_misread (QuoHistory *history, const QuoVerdict *verdict);
+char *quo_describe_other_writes (QuoHistory *history, const QuoVerdict *verdict);
+
+/* sentence.c */
+GArray *
+quo_find_lagging (QuoHistory *history, const QuoCheckOptions *options, const QuoVerdict *verdict);
+guint32 quo_find_first_writer (QuoHistory *history, guint32 read);
+
+/* ambiguity.c */
+char *quo_describe_ambiguity (QuoHistory *history);
+
+/* missed.c */
+gboolean quo_is_impossible_count (QuoHistory *history,
+                                  guint32 read,
+                                  gboolean is_real_time,
+                                  QuoBudget *budget);
+
+/* precedence.c */
+typedef struct
+{
+  QuoHistory *history;
+  const QuoVerdict *verdict;
+  gboolean is_real_time; /* otherwise, the order is causal */
+  gboolean *is_unique;   /* by position in the verdict: a read of its value identifies it */
+  GPtrArray *paths;
+} QuoPrecedence;
+
+gboolean quo_has_element (QuoHistory *history, guint32 read, QuoValue element);
+void quo_precedence_init (QuoPrecedence *self, QuoHistory *history, const QuoVerdict *verdict);
+void quo_precedence_clear (QuoPrecedence *self);
+gboolean quo_precedes (QuoPrecedence *self, guint32 a, guint32 b);
+void quo_precedence_add_path (QuoPrecedence *self, guint32 a, guint32 b, GArray *path);
+
+/* result-sentence.c */
+char *quo_describe_wrong_element (QuoHistory *history, guint32 operation, const char **ret_anomaly);
+char *quo_describe_wrong_state (QuoHistory *history, guint32 operation);
+char *quo_describe_impossible_read (QuoPrecedence *order, const QuoCheckOptions *options);
+
+/* omission.c */
+guint32 quo_find_omission (QuoPrecedence *order);
+guint32
+quo_find_incomparable_read (QuoHistory *history, const QuoVerdict *verdict, QuoValue ret_extra[2]);
+guint32 quo_find_vanished (QuoHistory *history, const QuoVerdict *verdict, QuoValue *ret_element);
+gboolean quo_find_counter_bound (QuoHistory *history, guint32 read, int sign, gint64 *ret_bound);
+char *quo_list_lost_elements (QuoHistory *history, guint32 operation, guint *ret_n);
+
+/* impasse.c */
+guint32 quo_explain_first_failure (QuoHistory *history,
+                                   const QuoCheckOptions *options,
+                                   QuoFinding *finding);
+void quo_impasse_init (QuoImpasse *self, QuoHistory *history, guint32 culprit, QuoBudget *budget);
+void quo_impasse_clear (QuoImpasse *self);
+char *quo_impasse_values_text (const QuoImpasse *self, QuoHistory *history);
+void quo_find_failing_keys (QuoHistory *history,
+                            QuoValue known,
+                            QuoBudget *budget,
+                            QuoExplanation *explanation);
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (QuoPrecedence, quo_precedence_clear)
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (QuoImpasse, quo_impasse_clear)
+
+static inline gboolean
+quo_check_is_cancelled (const QuoCheckOptions *options)
+{
+  return options->is_cancelled != NULL && g_atomic_int_get (options->is_cancelled) != 0;
+}
+
+G_END_DECLS

@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* Whether a run gave an invariant anything to check. */
+
+#include "contract/behaviour.h"
+#include "sim/sim.h"
+
+G_BEGIN_DECLS
+
+void quo_cluster_exercise (QuoCluster *self, guint invariant);
+gboolean quo_sim_is_exercised (QuoSim *self, guint invariant);
+
+G_END_DECLS

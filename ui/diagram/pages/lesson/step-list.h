@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* The steps of a deck, with the headline as slides word it. */
+
+#include "story/moments/run-steps.h"
+
+G_BEGIN_DECLS
+
+GArray *quo_list_slide_steps (QuoRun *run, QuoNarrative *narrative);
+GArray *quo_list_slide_steps_in (QuoRun *run, QuoStepsRequest request);
+
+G_END_DECLS

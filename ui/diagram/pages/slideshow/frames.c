@@ -1,0 +1,307 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "diagram/pages/slideshow/frames.h"
+
+#include "base/each.h"
+#include "diagram/pages/picture/picture-private.h"
+#include "diagram/pages/picture/sheet.h"
+#include "diagram/pages/registry.h"
+#include "diagram/pages/slideshow/layout.h"
+#include "diagram/shared/axis/moment.h"
+#include "diagram/shared/hidden-boxes.h"
+#include "scene/finish.h"
+#include "scene/words.h"
+#include "story/figure/story.h"
+#include "story/moments/moments.h"
+
+#include <math.h>
+
+/* The text is as large as the view allows at so many times. */
+#define N_SAMPLES 6
+
+/* Lanes continue on at most so many further pages. */
+#define CONTINUATIONS_MAX 60
+
+struct _QuoFrames
+{
+  QuoDiagram *diagram;
+  QuoMetrics *metrics;
+  QuoPicture picture;
+  QuoView view;         /* stays where the last frame left it */
+  QuoShowLayout *lanes; /* NULL unless the lanes of the still picture are revealed */
+  QuoScene *legend;     /* of @lanes, or NULL */
+  QuoTime finding_time; /* from which @lanes mark the findings */
+  double sheet_scale;   /* px of a frame for each px of its sheet */
+  double scale;         /* likewise, of the diagram */
+  QuoBox room;          /* for the diagram, px of a frame */
+  int n_decimals;
+};
+
+/* The sheet keeps its size when the diagram shrinks. It borrows @page, which it sets. */
+static void
+lay_out_sheet (QuoFrames *self, const char *sentence, QuoPicture *page, QuoSheet *sheet)
+{
+  gboolean has_caption = self->picture.subtitle != NULL && *self->picture.subtitle != '\0';
+
+  *page = self->picture;
+  page->subtitle = has_caption ? page->subtitle : sentence;
+  quo_sheet_init (sheet, quo_diagram_run (self->diagram), page, self->metrics,
+                  page->width / self->scale, page->height / self->scale,
+                  self->sheet_scale / self->scale);
+  if (has_caption)
+    quo_sheet_add_sentence (sheet, sentence);
+}
+
+/* Leaves room for the longest of @sentences, so that the diagram stays in its place. */
+static void
+find_room (QuoFrames *self, const char *const *sentences)
+{
+  QuoPicture page = self->picture;
+  double head = 0, foot = 0, margin = 0;
+
+  for (guint i = 0; i == 0 || sentences[i - 1] != NULL; i++)
+    {
+      g_auto (QuoSheet) sheet = { 0 };
+
+      lay_out_sheet (self, sentences[i], &page, &sheet);
+      head = fmax (head, sheet.head);
+      foot = quo_sheet_foot (&sheet, "0", self->legend);
+      margin = sheet.margin;
+    }
+  self->room = (QuoBox){ (float) (self->scale * margin), (float) ceil (self->scale * head),
+                         (float) fmax (page.width - 2 * self->scale * margin, 1),
+                         (float) fmax (page.height - self->scale * (head + foot), 1) };
+}
+
+/* Space-time scrolls through anything but the still picture of a short run. */
+static gboolean
+reveals_lanes (QuoFrames *self)
+{
+  const QuoDiagramClass *klass = quo_diagram_class (self->diagram);
+  const QuoPicture *picture = &self->picture;
+  QuoRun *run = quo_diagram_run (self->diagram);
+
+  if (klass != quo_diagram_class_find ("space-time"))
+    return klass == quo_diagram_class_find ("figure");
+  return picture->is_folded && picture->only == NULL && picture->selected == 0
+         && quo_run_scenario (run) != NULL && quo_run_is_short (run);
+}
+
+static QuoTime
+find_finding_time (QuoRun *run)
+{
+  if (quo_run_scenario (run) != NULL)
+    quo_each_pointer (const QuoRunMoment, moment, quo_run_narrate (run, NULL)->moments)
+      if (moment->is_violation)
+        return moment->time;
+  return quo_run_end (run);
+}
+
+static QuoShowLayout *
+lay_out (QuoFrames *self, const QuoView *view, gboolean is_revealed)
+{
+  g_autoptr (GArray) times = g_array_new (FALSE, FALSE, sizeof (QuoTime));
+  QuoTime from = self->picture.from, to = self->picture.to;
+  double size = self->scale * QUO_PICTURE_SMALL_TEXT;
+
+  for (guint i = is_revealed ? N_SAMPLES : 1; i <= N_SAMPLES; i++)
+    g_array_append_val (times, ((QuoTime){ to - (to - from) / N_SAMPLES * (N_SAMPLES - i) }));
+  return quo_show_layout_new (&(QuoShowRequest){ self->diagram,
+                                                 *view,
+                                                 is_revealed,
+                                                 { self->room.width, self->room.height },
+                                                 size,
+                                                 size,
+                                                 .times = times,
+                                                 .n_added_max = CONTINUATIONS_MAX });
+}
+
+/* The sentences replace the headings and the notes, which would tell the future. */
+static void
+lay_out_lanes (QuoFrames *self, const char *const *sentences)
+{
+  QuoRun *run = quo_diagram_run (self->diagram);
+  QuoPicture still = self->picture;
+
+  still.is_whole = TRUE;
+  still.to = still.to < quo_run_end (run) ? still.to : 0;
+  still.hidden |= QUO_FIGURE_NARRATION | QUO_FIGURE_CARDS | QUO_HIDDEN_BOXES;
+
+  QuoView view = quo_picture_view (self->diagram, &still);
+
+  quo_picture_cede_legend (self->diagram, &view);
+  view.viewport.width = self->room.width / self->scale;
+  view.viewport.height = self->room.height / self->scale;
+  self->legend = quo_picture_draw_legend (self->diagram, &still, &view);
+  find_room (self, sentences);
+  self->finding_time = find_finding_time (run);
+  self->lanes = lay_out (self, &view, TRUE);
+  if (self->lanes != NULL)
+    self->scale = quo_show_layout_text_size (self->lanes) / QUO_PICTURE_SMALL_TEXT;
+}
+
+/* A view without a time axis drops what has no room, so its text may have to be smaller. */
+static void
+fit_state (QuoFrames *self)
+{
+  double least = quo_picture_natural_scale (&self->picture);
+
+  if (least >= self->scale || quo_diagram_class (self->diagram)->strip != NULL)
+    return;
+
+  g_autoptr (QuoShowLayout) layout = lay_out (self, &self->view, FALSE);
+
+  self->scale = fmax (quo_show_layout_text_size (layout) / QUO_PICTURE_SMALL_TEXT, least);
+}
+
+/**
+ * quo_frames_new:
+ * @diagram: has to outlive the frames, as have @metrics and what @picture and @content point to
+ * @picture: the size, the title, the caption and the period, which has an end
+ *
+ * Returns: (transfer full): frames that are still to be drawn
+ */
+QuoFrames *
+quo_frames_new (QuoDiagram *diagram,
+                const QuoPicture *picture,
+                QuoMetrics *metrics,
+                const QuoFramesContent *content)
+{
+  g_return_val_if_fail (content->resolution > 0 && picture->to > picture->from, NULL);
+
+  QuoFrames *self = g_new (QuoFrames, 1);
+
+  *self = (QuoFrames){
+    .diagram = diagram,
+    .metrics = metrics,
+    .picture = *picture,
+    .view = quo_picture_view (diagram, picture),
+    .sheet_scale = quo_picture_natural_scale (picture),
+    .scale = quo_picture_natural_scale (picture),
+    .n_decimals = (int) CLAMP (ceil (-log10 ((double) content->resolution / QUO_SECOND)), 3, 9),
+  };
+  self->picture.width = picture->width > 0 ? picture->width : QUO_FRAME_WIDTH;
+  self->picture.height = picture->height > 0 ? picture->height : QUO_FRAME_HEIGHT;
+  self->view.interaction.is_moving = TRUE;
+  quo_view_set_medium (&self->view, QUO_MEDIUM_PICTURE);
+  self->view.content.is_bare = TRUE;
+  self->view.content.focus = content->levels;
+  find_room (self, content->sentences);
+  if (reveals_lanes (self))
+    lay_out_lanes (self, content->sentences);
+  else
+    fit_state (self);
+  self->view.viewport.width = self->room.width / self->scale;
+  self->view.viewport.height = self->room.height / self->scale;
+  return self;
+}
+
+/**
+ * quo_frames_free:
+ * @self: (transfer full): frames
+ */
+void
+quo_frames_free (QuoFrames *self)
+{
+  g_clear_pointer (&self->lanes, quo_show_layout_free);
+  g_clear_pointer (&self->legend, quo_scene_unref);
+  g_free (self);
+}
+
+/* Scrolls by half a page at a time, because moving labels are hard to read. */
+static void
+follow (QuoFrames *self)
+{
+  QuoView *view = &self->view;
+  double x = view->viewport.x, y = view->viewport.y;
+
+  quo_diagram_follow (self->diagram, view);
+  if (view->viewport.x > x)
+    view->viewport.x = floor (view->viewport.x + view->viewport.width / 2);
+  if (view->viewport.y > y)
+    view->viewport.y = floor (view->viewport.y + view->viewport.height / 2);
+  quo_diagram_follow (self->diagram, view);
+}
+
+static QuoScene *
+draw_view (QuoFrames *self, QuoTime time)
+{
+  QuoScene *scene = quo_scene_new (self->metrics);
+
+  self->view.interaction.time = time;
+  /* A verdict must not appear before the operations that it is about. */
+  self->view.content.hides_future = quo_diagram_class (self->diagram)->shows_verdicts != NULL
+                                    && time < quo_run_end (quo_diagram_run (self->diagram));
+  follow (self);
+  quo_scene_push_clip (scene, 0, 0, self->view.viewport.width, self->view.viewport.height);
+  quo_diagram_draw (self->diagram, &self->view, scene);
+  quo_scene_pop_clip (scene);
+  return scene;
+}
+
+/* The sheet moves the legend that it draws. */
+static QuoScene *
+copy_legend (QuoFrames *self)
+{
+  if (self->legend == NULL)
+    return NULL;
+
+  QuoScene *copy = quo_scene_new (self->metrics);
+
+  quo_scene_append (copy, self->legend, 0, 0);
+  quo_scene_set_size (copy, quo_scene_get_width (self->legend),
+                      quo_scene_get_height (self->legend));
+  return copy;
+}
+
+/* The player of an animation takes the last text for the time. */
+static void
+draw_clock (QuoFrames *self, const QuoSheet *sheet, QuoTime time, QuoScene *scene)
+{
+  QuoRun *run = quo_diagram_run (self->diagram);
+  g_autofree char *clock = quo_moment_is_step (run) ? quo_moment_text (run, time, 0)
+                                                    : g_strdup_printf ("%.*f s", self->n_decimals,
+                                                                       (double) time / QUO_SECOND);
+  double size = sheet->unit * QUO_PICTURE_SMALL_TEXT;
+
+  quo_scene_set_layer (scene, QUO_LAYER_OVERLAY);
+  quo_scene_set_landmark (scene,
+                          quo_scene_add_text (scene,
+                                              QUO_PEN (.style = QUO_STYLE_TEXT_MUTED,
+                                                       .font = QUO_FONT_SMALL,
+                                                       .size = (float) size),
+                                              sheet->margin,
+                                              self->picture.height / self->scale - sheet->gap * 0.6
+                                                - size / 3,
+                                              clock),
+                          QUO_LANDMARK_FRAME);
+}
+
+/**
+ * quo_frames_draw:
+ * @sentence: (nullable): one of those that the frames were made for
+ *
+ * A view that scrolls goes on from the frame that was drawn last.
+ *
+ * Returns: (transfer full): the frame
+ */
+QuoScene *
+quo_frames_draw (QuoFrames *self, QuoTime time, const char *sentence)
+{
+  g_return_val_if_fail (self != NULL, NULL);
+
+  const QuoShowCue cue = { time, QUO_SHOW_NO_STEP, .shows_findings = time >= self->finding_time };
+  QuoScene *scene
+    = self->lanes != NULL ? quo_show_layout_draw (self->lanes, &cue) : draw_view (self, time);
+  g_autoptr (QuoScene) legend = copy_legend (self);
+  g_auto (QuoSheet) sheet = { 0 };
+  QuoPicture page;
+
+  lay_out_sheet (self, sentence, &page, &sheet);
+  quo_scene_shift (scene, self->room.x / self->scale, self->room.y / self->scale);
+  quo_sheet_draw (&sheet, scene, page.height / self->scale, NULL, legend);
+  draw_clock (self, &sheet, time, scene);
+  quo_scene_set_scale (scene, self->scale);
+  quo_picture_set_background (&page, scene);
+  return scene;
+}
