@@ -109,7 +109,8 @@ foreach name, path : {
   'extern': 'core/extern',
   'contract': 'core/contract',
   'trace': 'core/trace',
-  'sim': 'core/sim',
+  'engine': 'core/sim',
+  'results': 'core/sim/results',
   'find': 'core/find',
   'protocol': 'core/protocol',
   'evidence': 'core/evidence',
@@ -134,9 +135,10 @@ foreach name, path : {
   'widget': 'ui/widget',
   'window': 'ui/window',
 }
-  root = meson.project_build_root () / 'include' / name
-  run_command ('mkdir', '-p', root, check: true)
-  run_command (link_headers, meson.project_source_root () / path, root / name, check: true)
+  spelling = path.replace ('core/', '').replace ('ui/', '')
+  link = meson.project_build_root () / 'include' / name / spelling
+  run_command ('mkdir', '-p', fs.parent (link), check: true)
+  run_command (link_headers, meson.project_source_root () / path, link, check: true)
   include_args += {name: ['-Iinclude' / name]}
 endforeach
 

@@ -123,7 +123,7 @@ quorate_cli = executable (
   'cli/report/what-if.c',
   'shipped.c',
   app_resources,
-  c_args: app_args,
+  c_args: [app_args, include_args['engine']],
   dependencies: [advise_dep, experiment_dep, export_dep, gio_dep, input_dep, pch['glib']],
   link_with: places_lib,
   install: true,

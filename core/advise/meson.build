@@ -29,7 +29,7 @@ advise_lib = static_library (
   'spectrum.c',
   'strategy.c',
   'tuning.c',
-  c_args: include_args['advise'],
+  c_args: [include_args['advise'], include_args['engine']],
   dependencies: [explore_dep, pch['glib']],
   implicit_include_directories: false,
 )

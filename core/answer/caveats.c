@@ -14,6 +14,7 @@
 #include "run/service.h"
 #include "run/verdicts.h"
 #include "scenario/program.h"
+#include "trace/annotations.h"
 #include "trace/scan.h"
 
 static void

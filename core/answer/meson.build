@@ -31,7 +31,7 @@ answer_lib = static_library (
   observe_sources,
   wording_sources,
   answer_experiment_sources,
-  c_args: include_args['answer'],
+  c_args: [include_args['answer'], include_args['engine']],
   dependencies: [cards_dep, record_dep, pch['glib']],
   implicit_include_directories: false,
 )

@@ -4,6 +4,7 @@
 
 #include "cards/cards-private.h"
 #include "cards/commit.h"
+#include "trace/annotations.h"
 
 #include "base/gettext.h"
 #include "cards/clocks.h"

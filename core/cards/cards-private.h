@@ -4,6 +4,7 @@
 #include "cards/cards.h"
 #include "contract/card-spec.h"
 #include "run/index.h"
+#include "trace/text/card-row.h"
 
 G_BEGIN_DECLS
 

@@ -7,6 +7,7 @@
 #include "base/gettext.h"
 #include "contract/machines.h"
 #include "protocol/placement.h"
+#include "trace/annotations.h"
 #include "trace/lookup.h"
 #include "trace/text/describe.h"
 

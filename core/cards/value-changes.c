@@ -7,6 +7,7 @@
 #include "cards/values.h"
 #include "contract/meaning.h"
 #include "trace/flights.h"
+#include "trace/notes.h"
 #include "trace/scan.h"
 
 /* Strings are kept by the cards, so equal ones are the same pointer. */

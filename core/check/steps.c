@@ -2,8 +2,7 @@
 
 /* Finds and describes the reads and writes within operations. */
 
-#include "check/explain/explanation-private.h"
-
+#include "check/steps.h"
 #include "base/gettext.h"
 #include "history/classroom/classroom.h"
 #include "history/origin.h"

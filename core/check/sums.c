@@ -2,8 +2,8 @@
 
 /* The values that a counter can have when each of some amounts counts once or not at all. */
 
+#include "check/sums.h"
 #include "base/each.h"
-#include "check/workloads/workload-private.h"
 
 /* After this many ranges have been merged, the gaps between the sums are given up. */
 #define N_MERGED_MAX (1 << 24)

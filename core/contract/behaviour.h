@@ -224,6 +224,11 @@ void            quo_node_send_others_counted (QuoNode *self,
                                         guint          message,
                                         gconstpointer  fields,
                                         gsize          n_fields);
+/* What a transaction with sums has read, even if its client is never told. */
+void            quo_node_record_reads  (QuoNode       *self,
+                                        guint          client,
+                                        gint64         serial,
+                                        gint64         answer);
 void            quo_node_reply         (QuoNode       *self,
                                         guint          client,
                                         gint64         serial,

@@ -96,20 +96,7 @@ quo_poll_bit (guint node)
 }
 
 void quo_node_show_poll (QuoNode *self, const QuoPoll *poll);
-const QuoPoll *quo_trace_polls (QuoTrace *self, guint *ret_n);
 
-/* The values of a message's fields or of any row, with their columns. */
-typedef struct
-{
-  guint n;
-  QuoColumn columns[QUO_MAX_MESSAGE_FIELDS];
-  gint64 values[QUO_MAX_MESSAGE_FIELDS];
-} QuoCardRow;
-
-const QuoLabelCase *quo_card_row_match (const QuoCardRow *self,
-                                        QuoTrace *trace,
-                                        const QuoLabelCase *cases,
-                                        GString *label);
 const char *quo_card_spec_find_unknown_field (const QuoDeclaration *declaration);
 const char *quo_merge_rule_of_siblings (QuoMergeKind kind);
 const char *quo_merge_rule_of_timestamps (QuoMergeKind kind);

@@ -181,3 +181,13 @@ quo_invariant_name (const char *id)
 
   return name != NULL ? name->label : g_intern_string (words);
 }
+
+/* Returns the translated name for an id that a protocol declares, such as a role, a field or a
+ * timer. Without a translation, the name is the id. Files and commands accept only the id. */
+const char *
+quo_declared_name (const char *id)
+{
+  g_return_val_if_fail (id != NULL, NULL);
+
+  return g_dpgettext2 (GETTEXT_PACKAGE, "name", id);
+}

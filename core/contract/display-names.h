@@ -14,6 +14,7 @@ typedef struct
 } QuoDisplayName;
 
 const QuoDisplayName *quo_display_names (gsize *ret_n);
+const char *quo_declared_name (const char *id);
 const char *quo_display_name (const char *id);
 const char *quo_invariant_name (const char *id);
 

@@ -4,11 +4,9 @@
 /* Whether a run gave an invariant anything to check. */
 
 #include "contract/behaviour.h"
-#include "sim/sim.h"
 
 G_BEGIN_DECLS
 
 void quo_cluster_exercise (QuoCluster *self, guint invariant);
-gboolean quo_sim_is_exercised (QuoSim *self, guint invariant);
 
 G_END_DECLS

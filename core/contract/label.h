@@ -16,7 +16,7 @@
  *   {[]}           the rows as a vector clock
  */
 
-#include "trace/trace.h"
+#include "contract/declaration.h"
 
 G_BEGIN_DECLS
 

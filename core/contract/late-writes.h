@@ -5,7 +5,6 @@
  * event holds such a reading. The list counts towards neither the digest nor the limits. */
 
 #include "contract/behaviour.h"
-#include "trace/trace.h"
 
 G_BEGIN_DECLS
 
@@ -21,6 +20,5 @@ typedef struct
 } QuoLateWrite;
 
 void quo_cluster_add_late_write (QuoCluster *self, QuoLateWrite write);
-const GArray *quo_trace_late_writes (QuoTrace *self);
 
 G_END_DECLS

@@ -4,7 +4,6 @@
 
 #include "base/each.h"
 #include "contract/conditions.h"
-#include "trace/annotations.h"
 
 /**
  * quo_semantics_of:
@@ -64,8 +63,8 @@ quo_declaration_has_note (const QuoDeclaration *self, QuoMeaning meaning)
 }
 
 /* Goes backwards, so that the first field of each type remains. */
-static void
-decode_note (const QuoNoteSpec *spec, const gint64 *values, QuoNote *note)
+void
+quo_note_decode (const QuoNoteSpec *spec, const gint64 *values, QuoNote *note)
 {
   const struct
   {
@@ -92,50 +91,6 @@ decode_note (const QuoNoteSpec *spec, const gint64 *values, QuoNote *note)
         if (*spec->fields[i].id == *names[k].id && g_str_equal (spec->fields[i].id, names[k].id))
           *names[k].member = values[i];
     }
-}
-
-/**
- * quo_trace_note:
- * @event: an event of any kind
- * @ret_note: (out) (optional): its subject
- *
- * Returns: its meaning; %QUO_MEANS_NOTHING unless it is a note that its step has not withdrawn
- */
-QuoMeaning
-quo_trace_note (QuoTrace *self, guint32 event, QuoNote *ret_note)
-{
-  QuoEvent read;
-
-  if (ret_note != NULL)
-    *ret_note = (QuoNote){ .node = quo_trace_node (self, event), .peer = QUO_NO_NODE };
-  if (quo_trace_kind (self, event) != QUO_EVENT_NOTE || quo_trace_is_void (self, event))
-    return QUO_MEANS_NOTHING;
-  quo_trace_read (self, event, &read);
-
-  const QuoNoteSpec *spec = &quo_trace_declaration (self)->notes[read.what];
-
-  if (ret_note != NULL)
-    decode_note (spec, read.values, ret_note);
-
-  return spec->meaning;
-}
-
-/**
- * quo_trace_transaction:
- *
- * Returns: the transaction or saga that a message between nodes is about, or -1
- */
-gint64
-quo_trace_transaction (QuoTrace *self, guint32 send)
-{
-  QuoEvent event;
-
-  quo_trace_read (self, send, &event);
-
-  return quo_semantics_of (quo_trace_declaration (self))->records != NULL
-             && event.what < QUO_MESSAGE_REQUEST && event.n_values > 0
-           ? event.values[0]
-           : -1;
 }
 
 static const QuoOptionSpec *
@@ -192,7 +147,7 @@ has_subject (const QuoNoteSpec *spec)
   static const gint64 ones[QUO_MAX_COLUMNS] = { 1, 1, 1, 1, 1, 1 };
   QuoNote note = { 0 };
 
-  decode_note (spec, ones, &note);
+  quo_note_decode (spec, ones, &note);
   if (note.meaning >= QUO_MEANS_SUSPECTED && note.meaning <= QUO_MEANS_TRUSTED)
     return note.peer != 0;
   if ((note.meaning >= QUO_MEANS_BEGUN && note.meaning <= QUO_MEANS_COMPENSATED)

@@ -9,7 +9,6 @@
  */
 
 #include "contract/config.h"
-#include "trace/trace.h"
 
 G_BEGIN_DECLS
 
@@ -224,8 +223,7 @@ const QuoSemantics *quo_semantics_of (const QuoDeclaration *declaration);
 gboolean quo_declaration_is_about (const QuoDeclaration *self, guint about);
 guint32 quo_declaration_roles_meaning (const QuoDeclaration *self, QuoMeaning meaning);
 gboolean quo_declaration_has_note (const QuoDeclaration *self, QuoMeaning meaning);
-QuoMeaning quo_trace_note (QuoTrace *self, guint32 event, QuoNote *ret_note);
-gint64 quo_trace_transaction (QuoTrace *self, guint32 send);
+void quo_note_decode (const QuoNoteSpec *spec, const gint64 *values, QuoNote *note);
 QuoTime quo_semantics_timeout (const QuoSimConfig *config);
 gboolean quo_invariant_applies (const QuoSimConfig *config, guint invariant);
 char *quo_semantics_mistake (const QuoDeclaration *declaration);

@@ -13,7 +13,7 @@
 #include "base/decoder.h"
 #include "history/formats/reader.h"
 #include "protocol/protocol.h"
-#include "sim/sim.h"
+#include "sim/results/results.h"
 
 G_BEGIN_DECLS
 

@@ -51,13 +51,13 @@ evidence_lib = static_library (
   'tlc/tlc.c',
   'tlc/values.c',
   'variants.c',
-  c_args: include_args['evidence'],
-  dependencies: [history_dep, protocol_dep, json_glib_dep, pch['glib']],
+  c_args: [include_args['evidence'], include_args['engine']],
+  dependencies: [history_dep, protocol_dep, sim_dep, json_glib_dep, pch['glib']],
   implicit_include_directories: false,
 )
 
 evidence_dep = declare_dependency (
   link_with: evidence_lib,
   compile_args: include_args['evidence'],
-  dependencies: [history_dep, protocol_dep, json_glib_dep],
+  dependencies: [history_dep, protocol_dep, sim_dep, json_glib_dep],
 )

@@ -29,6 +29,7 @@ experiment_lib = static_library (
   preset_resources,
   c_args: [
     include_args['experiment'],
+    include_args['engine'],
     '-I' + meson.current_build_dir (),
     '-DQUO_EXPERIMENT_PATH="@0@"'.format (host_dir / 'quorate-lab'),
   ],

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "experiment/plan.h"
-#include "sim/sim.h"
+#include "sim/results/results.h"
 #include "json/members.h"
 
 G_BEGIN_DECLS

@@ -10,6 +10,7 @@
 #include "experiment/plan-private.h"
 #include "run/run.h"
 #include "scenario/experiment.h"
+#include "sim/sim.h"
 
 /* Five servers with the default timers need about 50000 events for the longest script. */
 #define EVENTS_MAX 1000000

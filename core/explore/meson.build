@@ -40,7 +40,7 @@ explore_lib = static_library (
   'what-if-text.c',
   'what-if-trial.c',
   'what-if.c',
-  c_args: include_args['explore'],
+  c_args: [include_args['explore'], include_args['engine']],
   dependencies: [story_dep, pch['glib']],
   implicit_include_directories: false,
 )

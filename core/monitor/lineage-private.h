@@ -2,7 +2,7 @@
 #pragma once
 
 #include "base/map.h"
-#include "sim/sim.h"
+#include "sim/results/results.h"
 
 G_BEGIN_DECLS
 

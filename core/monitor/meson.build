@@ -22,7 +22,7 @@ monitor_lib = static_library (
   'store-fates.c',
   'stores.c',
   'versions.c',
-  c_args: include_args['monitor'],
+  c_args: [include_args['monitor'], include_args['engine']],
   dependencies: [history_dep, sim_dep, pch['glib']],
   implicit_include_directories: false,
 )

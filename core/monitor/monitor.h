@@ -15,7 +15,7 @@
 
 #include "base/quantile.h"
 #include "history/history.h"
-#include "sim/sim.h"
+#include "sim/results/results.h"
 
 G_BEGIN_DECLS
 

@@ -6,9 +6,10 @@
 
 #include "contract/algorithm.h"
 #include "protocol/elections.h"
-#include "trace/trace.h"
 
 G_BEGIN_DECLS
+
+typedef struct _QuoTrace QuoTrace;
 
 typedef enum
 {

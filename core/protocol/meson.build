@@ -29,6 +29,9 @@ protocol_names = [
 ]
 
 protocol_sources = files ('commentary.c', 'mechanisms.c', 'placement.c', 'registry.c')
+
+# Commentaries whose conditions search the trace. No other file of a protocol can see it.
+trace_reading_sources = []
 subdir ('atomic-commit')
 
 symbols = []
@@ -46,16 +49,25 @@ protocol_sources += configure_file (
   },
 )
 
+trace_reading_lib = static_library (
+  'quo-commentaries',
+  trace_reading_sources,
+  c_args: include_args['protocol'],
+  dependencies: [crdt_dep, trace_dep, pch['glib']],
+  implicit_include_directories: false,
+)
+
 protocol_lib = static_library (
   'quo-protocol',
   protocol_sources,
+  objects: trace_reading_lib.extract_all_objects (recursive: false),
   c_args: include_args['protocol'],
-  dependencies: [crdt_dep, sim_dep, pch['glib']],
+  dependencies: [contract_dep, crdt_dep, pch['glib']],
   implicit_include_directories: false,
 )
 
 protocol_dep = declare_dependency (
   link_with: protocol_lib,
   compile_args: include_args['protocol'],
-  dependencies: [crdt_dep, sim_dep],
+  dependencies: [contract_dep, crdt_dep],
 )

@@ -6,7 +6,11 @@ record_lib = static_library (
   'record-migrate.c',
   'record-program.c',
   'record.c',
-  c_args: [include_args['record'], '-DQUO_VERSION="@0@"'.format (meson.project_version ())],
+  c_args: [
+    include_args['record'],
+    include_args['engine'],
+    '-DQUO_VERSION="@0@"'.format (meson.project_version ()),
+  ],
   dependencies: [run_dep, pch['glib']],
   implicit_include_directories: false,
 )

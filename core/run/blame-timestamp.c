@@ -9,6 +9,7 @@
 #include "base/gettext.h"
 #include "base/map.h"
 #include "contract/late-writes.h"
+#include "trace/annotations.h"
 
 #include <float.h>
 

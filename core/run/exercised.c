@@ -10,6 +10,7 @@
 #include "history/data-type.h"
 #include "run/run-private.h"
 #include "run/service.h"
+#include "sim/node/caps.h"
 #include "trace/scan.h"
 
 /* What the clients did. A pair is two operations of one client, in that order. */

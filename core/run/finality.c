@@ -4,6 +4,8 @@
 
 #include "run/run-private.h"
 
+#include "sim/sim.h"
+
 #include <math.h>
 
 /* How a value can change as a run continues. */

@@ -4,6 +4,7 @@
 
 #include "run/run-private.h"
 #include "run/traits.h"
+#include "sim/sim.h"
 
 /**
  * quo_run_new_from_evidence:

@@ -54,7 +54,7 @@ run_lib = static_library (
   'verdict-variants.c',
   'verdicts.c',
   'workload-coverage.c',
-  c_args: include_args['run'],
+  c_args: [include_args['run'], include_args['engine']],
   dependencies: [evidence_dep, find_dep, scenario_dep, pch['glib']],
   implicit_include_directories: false,
 )

@@ -6,6 +6,7 @@
 #include "run/growth.h"
 #include "scenario/program.h"
 #include "run/run-private.h"
+#include "sim/sim.h"
 
 /* How many events are simulated before progress is told: some milliseconds. */
 #define SLICE_EVENTS 50000

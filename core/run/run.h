@@ -15,7 +15,7 @@
 #include "evidence/evidence.h"
 #include "monitor/monitor.h"
 #include "scenario/scenario.h"
-#include "sim/sim.h"
+#include "sim/results/results.h"
 #include "trace/replay.h"
 
 G_BEGIN_DECLS

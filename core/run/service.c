@@ -4,6 +4,7 @@
 
 #include "contract/meaning.h"
 #include "run/index.h"
+#include "trace/notes.h"
 #include "trace/scan.h"
 
 /* What happened between the invocation of an operation and its return, or the end of the run. */

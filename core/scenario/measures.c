@@ -5,7 +5,7 @@
 #include "scenario/scenario-private.h"
 
 #include "base/gettext.h"
-#include "sim/sim.h"
+#include "sim/results/results.h"
 
 /* In the order of QuoFigure, then the latencies and what the monitor measures. A test
  * holds the first ones against the engine's list. */

@@ -119,6 +119,7 @@ scenario_lib = static_library (
   scenario_sources,
   c_args: [
     include_args['scenario'],
+    include_args['engine'],
     '-DQUO_VERSION="@0@"'.format (meson.project_version ()),
   ],
   dependencies: [

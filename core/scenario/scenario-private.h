@@ -4,6 +4,7 @@
 #include "json/json.h"
 #include "scenario/json-glib.h"
 #include "scenario/scenario.h"
+#include "sim/results/results.h"
 
 #include "check/check.h"
 #include "json/members.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "sim/sim.h"
+#include "sim/results/results.h"
 
 G_BEGIN_DECLS
 

@@ -7,7 +7,7 @@
  * a private copy.
  */
 
-#include "sim/sim.h"
+#include "sim/results/results.h"
 #include "trace/fault-spans.h"
 
 G_BEGIN_DECLS

@@ -1,53 +1,9 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-sim_sources = files (
-  '../contract/algorithm.c',
-  '../contract/card-spec.c',
-  '../contract/client-fallback-rules.c',
-  '../contract/conditions.c',
-  '../contract/config.c',
-  '../contract/declaration.c',
-  '../contract/display-names.c',
-  '../contract/initial-disk.c',
-  '../contract/label-list.c',
-  '../contract/log-words.c',
-  '../contract/machines.c',
-  '../contract/meaning.c',
-  '../contract/option.c',
-  '../contract/parts.c',
-  '../contract/remedy-spec.c',
-  '../contract/result.c',
-  '../contract/table.c',
-  '../trace/annotations.c',
-  '../trace/consensus.c',
-  '../trace/deadline.c',
-  '../trace/epoch-classes.c',
-  '../trace/event-names.c',
-  '../trace/fault-log.c',
-  '../trace/fault-spans.c',
-  '../trace/flights.c',
-  '../trace/index.c',
-  '../trace/links.c',
-  '../trace/lookup.c',
-  '../trace/moment.c',
-  '../trace/origin.c',
-  '../trace/outline.c',
-  '../trace/read.c',
-  '../trace/replay.c',
-  '../trace/segment.c',
-  '../trace/text/contents.c',
-  '../trace/text/describe-labels.c',
-  '../trace/text/describe.c',
-  '../trace/text/difference.c',
-  '../trace/text/label-body.c',
-  '../trace/text/label-condition.c',
-  '../trace/text/label-message.c',
-  '../trace/text/label-template.c',
-  '../trace/text/result-words.c',
-  '../trace/text/row-effects.c',
-  '../trace/trace.c',
-  '../trace/transaction-roles.c',
-  '../trace/votes.c',
-  '../trace/waits.c',
+threads_dep = dependency ('threads')
+
+# Only the results are exported. A layer that runs simulations asks for include_args['engine'].
+sim_lib = static_library (
+  'quo-sim',
   'adopt.c',
   'budget.c',
   'client/attempt.c',
@@ -104,20 +60,13 @@ sim_sources = files (
   'script/faults.c',
   'script/life.c',
   'sim.c',
-)
-
-threads_dep = dependency ('threads')
-
-sim_lib = static_library (
-  'quo-sim',
-  sim_sources,
-  c_args: [include_args['contract'], include_args['trace'], include_args['sim']],
-  dependencies: [base_dep, clock_dep, extern_dep, json_dep, threads_dep, pch['glib']],
+  c_args: include_args['engine'],
+  dependencies: [trace_dep, threads_dep, pch['glib']],
   implicit_include_directories: false,
 )
 
 sim_dep = declare_dependency (
   link_with: sim_lib,
-  compile_args: [include_args['contract'], include_args['trace'], include_args['sim']],
-  dependencies: [base_dep, clock_dep, extern_dep, json_dep, threads_dep],
+  compile_args: include_args['results'],
+  dependencies: [trace_dep, threads_dep],
 )

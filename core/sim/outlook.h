@@ -3,7 +3,7 @@
 
 /* What could still happen after the end of a simulation's trace. */
 
-#include "sim/sim.h"
+#include "sim/results/results.h"
 
 G_BEGIN_DECLS
 

@@ -190,3 +190,26 @@ quo_trace_time_text (QuoTrace *self, QuoTime time, int n_digits)
                     quo_digits ((guint) (time / self->step), digits), 1);
   return g_string_free (text, FALSE);
 }
+
+/**
+ * quo_trace_polls:
+ *
+ * Returns: (transfer none): the recorded polls in order, valid until the trace grows
+ */
+const QuoPoll *
+quo_trace_polls (QuoTrace *self, guint *ret_n)
+{
+  *ret_n = self->polls != NULL ? self->polls->len : 0;
+  return *ret_n > 0 ? &g_array_index (self->polls, QuoPoll, 0) : NULL;
+}
+
+/**
+ * quo_trace_late_writes:
+ *
+ * Returns: (transfer none) (nullable) (element-type QuoLateWrite): the writes, ordered by step
+ */
+const GArray *
+quo_trace_late_writes (QuoTrace *self)
+{
+  return self->late_writes;
+}

@@ -4,6 +4,8 @@
 /* Data that a trace keeps for display only. It counts towards neither the digest nor the limits
  * of a run, so it may depend on the user's language. */
 
+#include "contract/card-spec.h"
+#include "contract/late-writes.h"
 #include "trace/trace.h"
 
 G_BEGIN_DECLS
@@ -31,5 +33,7 @@ const QuoStrike *quo_trace_strike (QuoTrace *self, guint32 index);
 void quo_trace_set_step_length (QuoTrace *self, QuoTime step);
 QuoTime quo_trace_step_length (QuoTrace *self);
 char *quo_trace_time_text (QuoTrace *self, QuoTime time, int n_digits);
+const QuoPoll *quo_trace_polls (QuoTrace *self, guint *ret_n);
+const GArray *quo_trace_late_writes (QuoTrace *self);
 
 G_END_DECLS

@@ -5,6 +5,7 @@
 #include "base/gettext.h"
 #include "contract/data-meaning.h"
 #include "trace/annotations.h"
+#include "trace/notes.h"
 #include "trace/scan.h"
 
 #include <string.h>

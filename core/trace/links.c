@@ -5,7 +5,6 @@
 #include "contract/label-list.h"
 #include "trace/annotations.h"
 #include "trace/lookup.h"
-#include "trace/text/describe.h"
 #include "trace/trace-private.h"
 
 /* A partition names all its nodes up to this many characters. Stored filters match those names. */

@@ -4,6 +4,7 @@
 
 #include "trace/outline.h"
 
+#include "trace/notes.h"
 #include "trace/scan.h"
 #include "trace/trace-private.h"
 

@@ -4,6 +4,7 @@
  * as long. */
 
 #include "bench.h"
+#include "sim/sim.h"
 
 #include "monitor/monitor.h"
 #include "run/run.h"

@@ -7,9 +7,9 @@ groups = [
     'core',
     'glib',
     [
-      'base', 'json', 'history', 'check', 'clock', 'crdt', 'extern', 'sim', 'find', 'monitor',
-      'protocol', 'evidence', 'scenario', 'run', 'exercise', 'record', 'cards', 'answer',
-      'story', 'experiment', 'explore', 'advise', 'input',
+      'base', 'json', 'history', 'check', 'clock', 'crdt', 'extern', 'contract', 'trace', 'sim',
+      'find', 'monitor', 'protocol', 'evidence', 'scenario', 'run', 'exercise', 'record', 'cards',
+      'answer', 'story', 'experiment', 'explore', 'advise', 'input',
     ],
     [gio_dep, json_glib_dep, math_dep, threads_dep],
   ],
@@ -32,11 +32,11 @@ shared_layers = []
 system_deps = []
 # A test sees the headers of all earlier layers. partial_dependency () would select them exactly, but
 # it copies a layer once for each path that leads to it, which makes Meson slow.
-headers = [include_args['contract'], include_args['trace']]
+headers = []
 foreach group : groups
   objects = []
   foreach layer : group[2]
-    objects += get_variable (layer + '_lib').extract_all_objects (recursive: layer == 'window')
+    objects += get_variable (layer + '_lib').extract_all_objects (recursive: true)
   endforeach
   system_deps += group[3]
   shared_layers += shared_library (
@@ -47,7 +47,7 @@ foreach group : groups
     dependencies: system_deps,
   )
   foreach layer : group[2]
-    headers += include_args[layer]
+    headers += include_args[layer == 'sim' ? 'engine' : layer]
     set_variable (
       layer + '_dep',
       declare_dependency (

@@ -4,6 +4,7 @@
  * promises. An invariant is exercised in some busy run, and not in an idle one. */
 
 #include "promises.h"
+#include "sim/node/caps.h"
 
 #include "check/search/stale-reads.h"
 #include "common/sample.h"

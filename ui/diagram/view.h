@@ -3,7 +3,7 @@
 
 /* What a caller asks of a diagram: its content, the viewport, and the state of the interaction. */
 
-#include "diagram/shared/style/problem-style.h"
+#include "answer/problems.h"
 #include "find/find.h"
 #include "run/run.h"
 #include "run/verdicts.h"

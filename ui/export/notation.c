@@ -23,6 +23,7 @@
 #include "trace/annotations.h"
 #include "trace/fault-spans.h"
 #include "trace/moment.h"
+#include "trace/notes.h"
 #include "trace/text/describe.h"
 
 #include <string.h>

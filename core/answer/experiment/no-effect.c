@@ -8,6 +8,7 @@
 #include "run/index.h"
 #include "scenario/program.h"
 #include "sim/results/misses.h"
+#include "sim/sim.h"
 #include "trace/flights.h"
 #include "json/members.h"
 

@@ -12,6 +12,7 @@
 #include "run/scripted-delivery.h"
 #include "scenario/program.h"
 #include "sim/results/cost.h"
+#include "sim/sim.h"
 #include "trace/fault-spans.h"
 
 /* Each stopped node costs one more trial, so only a small run is searched for needless repairs. */

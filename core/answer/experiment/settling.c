@@ -17,7 +17,9 @@
 #include "run/steps.h"
 #include "scenario/automatic-until.h"
 #include "scenario/program.h"
+#include "sim/outlook.h"
 #include "sim/results/cost.h"
+#include "sim/sim.h"
 
 /* An editor waits for the result, so it gets a small part of the budget. */
 #define COST_MAX     (QUO_COST_BUDGET / 16)

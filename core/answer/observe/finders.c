@@ -5,6 +5,7 @@
 #include "answer/observe/control/control-private.h"
 #include "answer/observe/data/data-private.h"
 #include "answer/observe/forecasts.h"
+#include "sim/outlook.h"
 
 /* Runs the finders that detect work. */
 void

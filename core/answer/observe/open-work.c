@@ -4,6 +4,7 @@
 
 #include "answer/observe/control/control-private.h"
 #include "answer/observe/finders.h"
+#include "sim/outlook.h"
 
 /* @findings receives what the finders of work report. */
 GArray *

@@ -12,7 +12,6 @@
 #include "monitor/stores.h"
 #include "run/index.h"
 #include "run/service.h"
-#include "sim/outlook.h"
 #include "trace/scan.h"
 
 G_BEGIN_DECLS

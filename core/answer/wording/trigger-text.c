@@ -10,6 +10,7 @@
 #include "run/index.h"
 #include "sim/results/step-bounds.h"
 #include "trace/consensus.h"
+#include "trace/notes.h"
 #include "trace/scan.h"
 
 #include <string.h>

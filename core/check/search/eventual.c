@@ -7,7 +7,7 @@
  * is read in the end.
  */
 
-#include "check/workloads/workload-private.h"
+#include "check/sums.h"
 #include "history/origin.h"
 
 #include <stdlib.h>

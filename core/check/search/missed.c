@@ -4,8 +4,8 @@
  * is made of many changes, so it has no single version whose age could be told. A result
  * that no subset of the changes produces is impossible, whatever the bound. */
 
-#include "check/explain/explanation-private.h"
 #include "check/search/stale-reads.h"
+#include "check/steps.h"
 
 static gboolean
 is_update_of (const QuoOperations *o,

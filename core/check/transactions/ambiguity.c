@@ -3,7 +3,7 @@
 /* Matches reads to writes where a register repeats a value, or says why that is not possible. */
 
 #include "base/gettext.h"
-#include "check/explain/explanation-private.h"
+#include "check/steps.h"
 #include "check/transactions/transactions.h"
 
 /* A guess looks at no more than this many writes. */

@@ -8,7 +8,8 @@
  * instead of following the graph's arcs through time.
  */
 
-#include "check/explain/explanation-private.h"
+#include "check/steps.h"
+#include "check/transactions/transactions.h"
 
 /* Among cycles of equal length, the one that violates the weakest level is the cheapest. */
 #define COST_EDGE    ((guint64) 1 << 40)

@@ -11,6 +11,7 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
+#include "check/sums.h"
 #include "check/workloads/workload-private.h"
 #include "history/origin.h"
 

@@ -57,18 +57,4 @@ void quo_check_unique_ids (const GArray *keys, QuoWorkloadVerdict *verdict);
 void quo_check_totals (QuoHistory *history, QuoWorkloadVerdict *verdict);
 void quo_check_kafka (QuoHistory *history, QuoWorkloadVerdict *verdict);
 
-/* sums.c: the sums of the subsets of some amounts, as ascending closed ranges. */
-typedef struct
-{
-  gint64 low;
-  gint64 high;
-} QuoSumRange;
-
-GArray *quo_subset_sums (gint64 base, GArray *amounts, gboolean *ret_is_exact);
-GArray *quo_counter_sums (QuoHistory *history,
-                          const guint32 *operations,
-                          guint32 n,
-                          gboolean *ret_is_exact);
-gboolean quo_sums_contain (const GArray *sums, gint64 value);
-
 G_END_DECLS

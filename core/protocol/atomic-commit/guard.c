@@ -2,9 +2,9 @@
 
 /* A participant locks its data for the transactions that may yet write it. */
 
+#include "contract/commands.h"
 #include "protocol/atomic-commit/rules.h"
 #include "protocol/atomic-commit/site.h"
-#include "sim/results/misses.h"
 
 typedef struct { gint64 key, value; } Intent;
 

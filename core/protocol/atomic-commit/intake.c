@@ -2,9 +2,9 @@
 
 /* Each operation begins one transaction, under a number that is never used again. */
 
+#include "contract/commands.h"
 #include "protocol/atomic-commit/rules.h"
 #include "protocol/atomic-commit/site.h"
-#include "sim/results/misses.h"
 
 /* Numbers are reserved in blocks. A block is on disk before its first number is used,
  * so that a restarted coordinator never gives a number out twice. */

@@ -4,13 +4,13 @@
 
 #include "base/gettext.h"
 #include "contract/card-spec.h"
+#include "contract/commands.h"
 #include "contract/data-meaning.h"
 #include "contract/initial-disk.h"
 #include "contract/label.h"
 #include "protocol/best-effort/cache-private.h"
 #include "protocol/registry-private.h"
 #include "protocol/remedies.h"
-#include "sim/results/misses.h"
 
 static const char * const sources[] = {
   "R. Fielding, M. Nottingham, J. Reschke, HTTP Caching, RFC 9111, 2022",

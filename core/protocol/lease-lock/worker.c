@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "contract/commands.h"
 #include "protocol/lease-lock/lease-lock-private.h"
-#include "sim/results/misses.h"
 
 static gboolean
 is_holding (QuoNode *node)

@@ -4,6 +4,7 @@
 #include "base/gettext.h"
 #include "contract/meaning.h"
 #include "protocol/primary-backup/rules.h"
+#include "trace/notes.h"
 #include "trace/scan.h"
 
 /* Whether another node has begun a later epoch than any that the node of @step has begun. */

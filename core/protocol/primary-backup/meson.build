@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 protocol_sources += files (
   'backup.c',
-  'commentary.c',
   'flush.c',
   'in-sync.c',
   'initial.c',
@@ -16,3 +15,4 @@ protocol_sources += files (
   'state.c',
   'take-over.c',
 )
+trace_reading_sources += files ('commentary.c')

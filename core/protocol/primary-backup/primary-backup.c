@@ -3,13 +3,13 @@
 /* This file declares primary-backup replication and hands each event to its rule. */
 
 #include "base/gettext.h"
+#include "contract/commands.h"
 #include "contract/data-meaning.h"
 #include "protocol/primary-backup/backup-private.h"
 #include "protocol/remedies.h"
 #include "contract/card-spec.h"
 #include "contract/label.h"
 #include "contract/meaning.h"
-#include "sim/results/misses.h"
 
 static const char * const sources[] = {
   "P. Alsberg, J. Day, A Principle for Resilient Sharing of Distributed Resources, "

@@ -2,8 +2,8 @@
 
 /* A node's state is its role, its epoch, its log and its store. */
 
+#include "contract/commands.h"
 #include "protocol/primary-backup/backup-private.h"
-#include "sim/results/misses.h"
 
 #include "base/random.h"
 

@@ -5,9 +5,9 @@
  * takes over makes the others promise to refuse older epochs.
  */
 
+#include "contract/commands.h"
 #include "contract/incarnation.h"
 #include "protocol/primary-backup/backup-private.h"
-#include "sim/results/misses.h"
 
 /* Even a failover that accepts loss needs this many answers. */
 static guint

@@ -2,8 +2,8 @@
 
 /* A leader sends entries, heartbeats and snapshots (figure 2, leaders). */
 
+#include "contract/commands.h"
 #include "protocol/raft/raft-private.h"
-#include "sim/results/misses.h"
 
 /* An unanswered snapshot is sent again after this many heartbeats. */
 #define PATIENCE 4

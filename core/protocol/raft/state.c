@@ -2,8 +2,8 @@
 
 /* All rules build on these changes of a server's state. */
 
+#include "contract/commands.h"
 #include "protocol/raft/raft-private.h"
-#include "sim/results/misses.h"
 
 #include "base/random.h"
 

@@ -2,8 +2,8 @@
 
 /* A leader can hand its leadership over (section 3.10). */
 
+#include "contract/commands.h"
 #include "protocol/raft/raft-private.h"
-#include "sim/results/misses.h"
 
 /* TimeoutNow may arrive long after this leader has given up, and its receiver is
  * elected despite any lease. So this term has no more leases (section 6.4.1). */

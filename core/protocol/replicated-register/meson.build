@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 protocol_sources += files (
   'cell.c',
-  'commentary.c',
   'history.c',
   'initial.c',
   'listings.c',
@@ -20,3 +19,4 @@ protocol_sources += files (
   'timestamps.c',
   'update.c',
 )
+trace_reading_sources += files ('commentary.c')

@@ -2,8 +2,8 @@
 
 /* A member starts, joins the group and leaves it. */
 
+#include "contract/commands.h"
 #include "protocol/swim/swim-private.h"
-#include "sim/results/misses.h"
 
 #include <string.h>
 

@@ -12,7 +12,6 @@
 
 #include "contract/label-list.h"
 #include "protocol/two-phase-commit/two-phase-private.h"
-#include "sim/client/increment.h"
 
 #include <string.h>
 

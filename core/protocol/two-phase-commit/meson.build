@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 protocol_sources += files (
-  'commentary.c',
   'coordinator.c',
   'execute.c',
   'listings.c',
@@ -12,3 +11,4 @@ protocol_sources += files (
   'state.c',
   'two-phase-commit.c',
 )
+trace_reading_sources += files ('commentary.c')

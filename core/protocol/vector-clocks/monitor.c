@@ -5,9 +5,9 @@
  * against that. */
 
 #include "base/gettext.h"
+#include "contract/display-names.h"
 #include "contract/exercise.h"
 #include "protocol/vector-clocks/clocks-private.h"
-#include "trace/text/describe.h"
 
 #include <inttypes.h>
 

@@ -14,6 +14,7 @@
 #include "trace/annotations.h"
 #include "trace/flights.h"
 #include "trace/moment.h"
+#include "trace/notes.h"
 #include "trace/scan.h"
 #include "trace/text/describe.h"
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "run/algorithm/wording.h"
-#include "sim/sim.h"
+#include "sim/results/results.h"
 #include "trace/replay.h"
 
 G_BEGIN_DECLS

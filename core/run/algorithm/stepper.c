@@ -5,6 +5,7 @@
 #include "run/algorithm/step-private.h"
 #include "run/language.h"
 #include "sim/results/step-bounds.h"
+#include "sim/sim.h"
 
 /* In events: the records kept before a step, and what can be simulated within a frame. */
 #define WINDOW 32768

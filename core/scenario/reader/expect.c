@@ -6,7 +6,7 @@
 
 #include "base/gettext.h"
 #include "contract/conditions.h"
-#include "sim/sim.h"
+#include "sim/results/results.h"
 #include "trace/trace.h"
 
 #include <math.h>

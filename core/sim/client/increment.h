@@ -7,7 +7,7 @@
  * QUO_INCREMENT_ID as its expected value, and the write is invoked as soon as the read returns.
  */
 
-#include "sim/sim.h"
+#include "sim/results/results.h"
 
 G_BEGIN_DECLS
 
@@ -16,8 +16,7 @@ G_BEGIN_DECLS
 char *quo_increment_base (const char *result);
 guint32 quo_increment_find_write (QuoTrace *trace, const QuoEvent *read);
 
-/* What a transaction with sums has read, even if its client is never told. */
-void quo_node_record_reads (QuoNode *self, guint client, gint64 serial, gint64 answer);
+/* See quo_node_record_reads (). */
 gint64 quo_sim_recorded_reads (QuoSim *self, guint client, gint64 serial);
 
 G_END_DECLS

@@ -3,7 +3,7 @@
 
 /* Operations that wait behind an earlier one of their client, and so are not in the trace yet. */
 
-#include "sim/sim.h"
+#include "sim/results/results.h"
 
 G_BEGIN_DECLS
 

@@ -3,7 +3,7 @@
 
 /* The actions that an "origin" has bound to messages. */
 
-#include "sim/sim.h"
+#include "sim/results/results.h"
 
 G_BEGIN_DECLS
 

@@ -3,7 +3,7 @@
 
 /* Compares a link with its state at the start of the run. */
 
-#include "sim/sim.h"
+#include "sim/results/results.h"
 
 G_BEGIN_DECLS
 

@@ -3,8 +3,10 @@
 /* What invariants and measures see: everything, to look at. */
 
 #include "base/gettext.h"
+#include "contract/card-spec.h"
 #include "sim/sim-private.h"
 #include "trace/annotations.h"
+#include "trace/trace-private.h"
 
 #include <stdarg.h>
 
@@ -297,4 +299,25 @@ quo_cluster_violate (QuoCluster *self,
   quo_trace_put (sim->trace, invariant);
   quo_trace_put_violation_text (sim->trace, violation.text);
   g_array_append_val (sim->violations, violation);
+}
+
+/**
+ * quo_node_show_poll:
+ *
+ * Records @poll for display. It counts towards neither the digest nor the limits of the run.
+ */
+void
+quo_node_show_poll (QuoNode *self, const QuoPoll *poll)
+{
+  QuoTrace *trace = self->sim->trace;
+  QuoPoll record = *poll;
+
+  if (quo_node_n_nodes (self) > QUO_POLL_NODES_MAX)
+    return;
+  if (trace->polls == NULL)
+    trace->polls = g_array_new (FALSE, FALSE, sizeof (QuoPoll));
+  record.event = self->sim->step;
+  record.node = quo_node_index (self);
+  if (trace->polls->len < QUO_POLLS_MAX)
+    g_array_append_val (trace->polls, record);
 }

@@ -19,14 +19,3 @@ quo_cluster_add_late_write (QuoCluster *self, QuoLateWrite write)
   write.step = self->sim->step;
   g_array_append_val (trace->late_writes, write);
 }
-
-/**
- * quo_trace_late_writes:
- *
- * Returns: (transfer none) (nullable) (element-type QuoLateWrite): the writes, ordered by step
- */
-const GArray *
-quo_trace_late_writes (QuoTrace *self)
-{
-  return self->late_writes;
-}

@@ -3,7 +3,7 @@
 
 /* The measure in which settling, recovery and reruns are budgeted. It is the same on every machine. */
 
-#include "sim/sim.h"
+#include "sim/results/results.h"
 
 G_BEGIN_DECLS
 

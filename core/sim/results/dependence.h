@@ -3,7 +3,7 @@
 
 /* Whether a lost disk or a wrong clock can make a difference to a protocol. */
 
-#include "sim/sim.h"
+#include "sim/results/results.h"
 
 G_BEGIN_DECLS
 

@@ -3,7 +3,7 @@
 
 /* The scenario's initial state as clients can observe it. */
 
-#include "sim/sim.h"
+#include "sim/results/results.h"
 
 G_BEGIN_DECLS
 

@@ -8,7 +8,7 @@
  * passes over other steps, such as a start, a crash or a loss.
  */
 
-#include "sim/sim.h"
+#include "sim/results/results.h"
 
 G_BEGIN_DECLS
 

@@ -5,6 +5,7 @@
 #include "story/figure/story-private.h"
 
 #include "base/each.h"
+#include "trace/notes.h"
 
 /* A lane has room for so many bands, and in a short run for three times as many. */
 #define ROLES_MAX 12

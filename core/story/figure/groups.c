@@ -4,6 +4,8 @@
 
 #include "story/figure/story-private.h"
 
+#include "trace/notes.h"
+
 /* A larger fan-out is not completed. */
 #define FAN_OUT_MAX 8
 

@@ -6,6 +6,7 @@
 #include "story/figure/story-private.h"
 
 #include "base/each.h"
+#include "trace/notes.h"
 
 /* Whether a note states something that no arrow or operation shows. */
 static gboolean

@@ -6,6 +6,7 @@
 #include "base/gettext.h"
 #include "protocol/commentary.h"
 #include "run/index.h"
+#include "trace/notes.h"
 #include "trace/scan.h"
 
 /* More phases would be repetition instead of structure. */

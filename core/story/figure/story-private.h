@@ -17,12 +17,6 @@ G_BEGIN_DECLS
 #define QUO_PAGE_EVENTS  72
 #define QUO_ANY_EVENTS   G_MAXUINT
 
-/* A short run has at most this many changes of stored values. */
-#define QUO_CHANGES_MAX 60
-
-/* A short run has at most so many nodes, and in any story so many all have a lane. */
-#define QUO_SHORT_NODES 9
-
 /* Related events are looked for at most this far apart. */
 #define QUO_SEARCH_MAX 20000
 
@@ -93,6 +87,7 @@ void quo_teller_find_evidence (QuoTeller *self, gboolean has_shape);
 void quo_teller_complete_evidence (QuoTeller *self);
 
 /* turns.c */
+GArray *quo_run_list_leader_claims (QuoRun *run);
 guint32 quo_teller_find_initial_election (const QuoTeller *self);
 QuoTurn *quo_teller_add_turn (QuoTeller *self, QuoClaim claim, guint32 end);
 void quo_teller_find_turns (QuoTeller *self);

@@ -5,8 +5,8 @@
 #include "story/figure/story-private.h"
 
 #include "base/each.h"
-#include "story/moments/moments-private.h"
 #include "trace/annotations.h"
+#include "trace/notes.h"
 
 #define MEANS(name) (G_GUINT64_CONSTANT (1) << QUO_MEANS_##name)
 

@@ -15,6 +15,7 @@
 #include "story/figure/story-private.h"
 #include "story/moments/claims.h"
 #include "trace/annotations.h"
+#include "trace/notes.h"
 #include "trace/scan.h"
 #include "trace/votes.h"
 

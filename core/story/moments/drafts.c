@@ -12,6 +12,7 @@
 #include "story/moments/sentences.h"
 #include "trace/annotations.h"
 #include "trace/event-names.h"
+#include "trace/notes.h"
 
 /* The length of a statement that has no template. */
 #define STATEMENT_WORDS 8

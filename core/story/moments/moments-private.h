@@ -72,10 +72,7 @@ void quo_narrator_add_consequences (QuoNarrator *narrator);
 void quo_narrator_add_rounds (QuoNarrator *self);
 void quo_narrator_add_idle_rounds (QuoNarrator *self);
 
-/* change/ending.c */
+/* moments.c */
 QuoGist quo_finding_gist (const QuoFinding *finding, QuoRun *run);
-
-/* turns.c */
-GArray *quo_run_list_leader_claims (QuoRun *run);
 
 G_END_DECLS

@@ -90,6 +90,30 @@ tell_reaction (QuoNarrator *self, const QuoSubject *subject)
       g_clear_pointer (&draft->reason, g_free);
 }
 
+/* It has what @finding is about, but not its times. */
+QuoGist
+quo_finding_gist (const QuoFinding *finding, QuoRun *run)
+{
+  QuoTrace *trace = quo_run_trace (run);
+  gboolean is_about_leader
+    = finding->kind->rank == QUO_CLASS_PURPOSE
+      && quo_declaration_is_about (quo_trace_declaration (trace), QUO_ABOUT_LEADER);
+  QuoGist gist = { 0 };
+
+  if (quo_finding_is_about_service (finding))
+    return gist;
+  quo_gist_add_id (&gist, finding->kind->id);
+  quo_gist_add_id (&gist, finding->subject);
+  quo_gist_add_id (&gist, finding->key);
+  quo_gist_add_number (&gist, finding->standing);
+  quo_gist_add_number (&gist, finding->kind->is_fate ? finding->count : 0);
+  quo_each (const QuoFindingValue, value, finding->values)
+    quo_gist_add_id (&gist, value->text);
+  quo_each (const guint, node, is_about_leader ? finding->nodes : NULL)
+    quo_gist_add_participant (&gist, trace, *node);
+  return gist;
+}
+
 /* Rewords @draft, or else adds a moment at @event. */
 static QuoMomentDraft *
 state_finding (QuoNarrator *self, const QuoFinding *finding, QuoMomentDraft *draft, guint32 event)

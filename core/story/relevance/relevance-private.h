@@ -6,6 +6,12 @@
 
 G_BEGIN_DECLS
 
+/* A short run has at most this many changes of stored values. */
+#define QUO_CHANGES_MAX 60
+
+/* A short run has at most so many nodes, and in any story so many all have a lane. */
+#define QUO_SHORT_NODES 9
+
 /* The bits of an event's mark. The lowest two are its QuoLevel. */
 enum
 {

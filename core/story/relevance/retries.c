@@ -3,7 +3,9 @@
 #include "story/relevance/retries.h"
 
 #include "base/random.h"
-#include "story/figure/story-private.h"
+#include "run/random-load.h"
+#include "story/relevance/relevance-private.h"
+#include "trace/notes.h"
 #include "trace/scan.h"
 
 struct _QuoRetries

@@ -13,16 +13,6 @@
 /* Characters of a label in an imported trace. */
 #define SHOWN_FREE_TEXT 1000
 
-/* Returns the translated name for an id that a protocol declares, such as a role, a field or a
- * timer. Without a translation, the name is the id. Files and commands accept only the id. */
-const char *
-quo_declared_name (const char *id)
-{
-  g_return_val_if_fail (id != NULL, NULL);
-
-  return g_dpgettext2 (GETTEXT_PACKAGE, "name", id);
-}
-
 void
 quo_describe_participant (QuoTrace *trace, gint64 participant, GString *out)
 {

@@ -3,11 +3,11 @@
 
 /* Events and values in words, from the declarations alone. */
 
+#include "contract/display-names.h"
 #include "trace/trace.h"
 
 G_BEGIN_DECLS
 
-const char *quo_declared_name      (const char      *id);
 void quo_describe_participant (QuoTrace *trace, gint64 participant, GString *out);
 void quo_describe_name (QuoTrace *trace, gint64 name, GString *out);
 void

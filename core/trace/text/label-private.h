@@ -3,6 +3,7 @@
 
 #include "contract/label-list.h"
 #include "contract/label.h"
+#include "trace/trace.h"
 
 G_BEGIN_DECLS
 

@@ -5,6 +5,7 @@
 #include "trace/text/label-private.h"
 
 #include "base/gettext.h"
+#include "trace/text/card-row.h"
 #include "trace/text/describe.h"
 #include "trace/text/result-words.h"
 
@@ -144,4 +145,31 @@ quo_label_fill (const char *label,
   while (out->len > start && out->str[out->len - 1] == ' ')
     g_string_truncate (out, out->len - 1);
   return is_whole;
+}
+
+/**
+ * quo_card_row_match:
+ * @cases: (nullable): as in QuoCardSpec
+ * @label: (nullable): where the label of the result is added
+ *
+ * Returns: (nullable): the first case that applies to the row
+ */
+const QuoLabelCase *
+quo_card_row_match (const QuoCardRow *self,
+                    QuoTrace *trace,
+                    const QuoLabelCase *cases,
+                    GString *label)
+{
+  static const QuoEvent no_event;
+  QuoLabelValues values = { trace, &no_event, self->columns, self->values, self->n };
+
+  for (; cases != NULL && cases->when != NULL; cases++)
+    if (quo_label_condition_holds (cases->when, &values))
+      {
+        if (label != NULL)
+          quo_label_fill (g_dpgettext2 (GETTEXT_PACKAGE, "message", cases->label), &values, NULL,
+                          G_MAXINT32, label);
+        return cases;
+      }
+  return NULL;
 }

@@ -4,6 +4,7 @@
 
 #include "apart.h"
 #include "fixture.h"
+#include "trace/notes.h"
 
 #include "common/generated.h"
 #include "contract/card-part.h"

@@ -6,6 +6,7 @@
 #include "fixture.h"
 #include "picture.h"
 #include "scene-check.h"
+#include "trace/notes.h"
 
 #include "common/generated.h"
 #include "common/sample.h"

@@ -3,6 +3,7 @@
 /* Network, Spread and the timeline of vector clocks show what their run is about. */
 
 #include "fixture.h"
+#include "trace/notes.h"
 
 #include "answer/answer.h"
 #include "common/generated.h"

@@ -2,6 +2,7 @@
 
 #include "contract/meaning.h"
 #include "document/veto.h"
+#include "trace/notes.h"
 #include "trace/scan.h"
 
 #include "fixture.h"

@@ -13,6 +13,7 @@
 #include "document/stepping.h"
 #include "document/storyline.h"
 #include "run/algorithm/bugs.h"
+#include "trace/notes.h"
 #include "trace/text/contents.h"
 #include "trace/text/describe.h"
 #include "trace/event-names.h"

@@ -7,8 +7,10 @@
 #include "answer/observe/waits.h"
 #include "answer/observe/work.h"
 #include "contract/card-spec.h"
+#include "sim/outlook.h"
 #include "sim/results/step-bounds.h"
 #include "trace/lookup.h"
+#include "trace/notes.h"
 #include "trace/text/describe.h"
 
 /* Up to this many transactions get a finding each. */

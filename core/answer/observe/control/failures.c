@@ -7,6 +7,8 @@
 #include "answer/observe/control/control-private.h"
 
 #include "contract/work-meaning.h"
+#include "sim/outlook.h"
+#include "trace/notes.h"
 
 /* Up to this many failures get a finding each. */
 #define LISTED_MAX 3

@@ -12,6 +12,7 @@
 #include "answer/observe/work.h"
 #include "answer/vacancies.h"
 #include "monitor/monitor.h"
+#include "sim/outlook.h"
 #include "trace/consensus.h"
 #include "trace/fault-log.h"
 

@@ -6,6 +6,7 @@
 
 #include "answer/observe/work.h"
 #include "contract/conditions.h"
+#include "sim/outlook.h"
 
 static const QuoFindingKind kind_granted = { "lock-granted", QUO_CLASS_PURPOSE };
 static const QuoFindingKind kind_uncontended = { "lock-contention", QUO_CLASS_DETAIL };

@@ -6,6 +6,7 @@
 
 #include "trace/consensus.h"
 #include "trace/moment.h"
+#include "trace/notes.h"
 #include "trace/text/describe.h"
 
 static const QuoFindingKind members_changed

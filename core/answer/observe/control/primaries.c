@@ -4,6 +4,7 @@
 
 #include "answer/observe/control/control-private.h"
 
+#include "sim/outlook.h"
 #include "trace/fault-log.h"
 
 /* Sets @ret_follows for @leader and the nodes that would accept its entries when the run ends.

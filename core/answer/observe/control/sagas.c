@@ -4,6 +4,8 @@
 
 #include "answer/observe/control/control-private.h"
 
+#include "trace/notes.h"
+
 static const QuoFindingKind kind_sagas
   = { "sagas", QUO_CLASS_PURPOSE, .is_fate = TRUE, .is_tally = TRUE };
 

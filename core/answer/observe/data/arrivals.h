@@ -4,6 +4,7 @@
 /* Where and in which round the update of an epidemic arrives. */
 
 #include "contract/meaning.h"
+#include "trace/trace.h"
 
 G_BEGIN_DECLS
 

@@ -6,6 +6,8 @@
 #include "answer/observe/data/data-private.h"
 
 #include "base/map.h"
+#include "sim/outlook.h"
+#include "trace/notes.h"
 
 #define HOLDS_MAX 32
 

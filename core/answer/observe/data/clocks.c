@@ -11,6 +11,7 @@
 #include "base/each.h"
 #include "cards/values.h"
 #include "trace/event-names.h"
+#include "trace/notes.h"
 
 /* An example among so many events is good enough. */
 #define SEARCHED_MAX 1000

@@ -10,6 +10,8 @@
 #include "base/map.h"
 #include "cards/values.h"
 #include "run/blame-timestamp.h"
+#include "sim/outlook.h"
+#include "trace/notes.h"
 
 /* At most this many changes of a key are searched for a copy of a write. */
 #define COPIES_MAX 1000

@@ -7,6 +7,7 @@
 
 #include "base/each.h"
 #include "cards/values.h"
+#include "sim/outlook.h"
 
 /* So many of the removals that precede a crash are examined. */
 #define REMOVALS_MAX 64

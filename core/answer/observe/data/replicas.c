@@ -6,6 +6,7 @@
 
 #include "answer/observe/checks.h"
 #include "run/verdict-stores.h"
+#include "sim/outlook.h"
 
 /* Bounds on the values in a sentence and the copies in a finding. */
 #define LISTED_MAX 3

@@ -5,6 +5,9 @@
 
 #include "answer/observe/data/data-private.h"
 
+#include "sim/outlook.h"
+#include "trace/notes.h"
+
 #include <inttypes.h>
 
 static const QuoFindingKind kind_snapshot = { "snapshot", QUO_CLASS_PURPOSE };

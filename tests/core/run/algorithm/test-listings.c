@@ -8,6 +8,7 @@
 #include "common/scenario-fixture.h"
 #include "scenario/controls.h"
 #include "sim/results/step-bounds.h"
+#include "sim/sim.h"
 
 #include <locale.h>
 

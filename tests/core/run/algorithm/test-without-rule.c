@@ -10,6 +10,7 @@
 #include "contract/conditions.h"
 #include "run/algorithm/bugs.h"
 #include "run/algorithm/first-change.h"
+#include "sim/sim.h"
 #include "trace/text/describe.h"
 
 #define N_EVENTS 2500 /* of a generated run */

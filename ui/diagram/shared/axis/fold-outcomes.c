@@ -7,6 +7,7 @@
 #include "contract/meaning.h"
 #include "diagram/shared/style/roles.h"
 #include "trace/lookup.h"
+#include "trace/notes.h"
 
 /* Makes those notes the subject. A transaction is drawn if its beginning or one of its messages
  * is. */

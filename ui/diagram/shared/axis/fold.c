@@ -8,6 +8,7 @@
 #include "contract/meaning.h"
 #include "story/figure/reasons.h"
 #include "trace/lookup.h"
+#include "trace/notes.h"
 
 #include <string.h>
 

@@ -3,6 +3,7 @@
 /* What lasts on a lane: roles, locks, outages and operations. */
 
 #include "diagram/shared/lanes/track.h"
+#include "diagram/shared/style/problem-style.h"
 
 #include "base/gettext.h"
 #include "diagram/shared/lanes/wording.h"

@@ -9,6 +9,7 @@
 #include "diagram/shared/style/roles.h"
 #include "story/figure/story.h"
 #include "trace/lookup.h"
+#include "trace/notes.h"
 #include "trace/text/contents.h"
 #include "trace/text/describe.h"
 

@@ -4,6 +4,7 @@
  * messages are left out. */
 
 #include "diagram/views/figure/values.h"
+#include "trace/notes.h"
 
 #include "base/each.h"
 #include "base/gettext.h"

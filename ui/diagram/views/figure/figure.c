@@ -3,6 +3,7 @@
 /* Reads what all rows of a figure share: the story, its lanes, its values and its captions. */
 
 #include "diagram/views/figure/layout.h"
+#include "trace/notes.h"
 
 #include "base/each.h"
 #include "contract/meaning.h"

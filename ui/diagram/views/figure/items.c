@@ -3,6 +3,7 @@
 /* Turns the events of a story into the arrows, bars and dots of a row, with their labels. */
 
 #include "diagram/views/figure/layout.h"
+#include "trace/notes.h"
 
 #include "base/each.h"
 #include "base/gettext.h"

@@ -12,6 +12,7 @@
 #include "diagram/views/figure/touch-ups.h"
 #include "trace/event-names.h"
 #include "trace/lookup.h"
+#include "trace/notes.h"
 #include "trace/scan.h"
 
 /* The chips of one moment stand above each other up to this height. */

@@ -11,6 +11,7 @@
 
 #include "base/each.h"
 #include "base/gettext.h"
+#include "diagram/shared/style/problem-style.h"
 #include "diagram/shared/wrap.h"
 #include "run/steps.h"
 #include "scene/words.h"

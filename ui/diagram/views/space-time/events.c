@@ -12,6 +12,7 @@
 #include "diagram/shared/lanes/wording.h"
 #include "diagram/shared/wrap.h"
 #include "run/traits.h"
+#include "trace/notes.h"
 
 #include <math.h>
 #include <string.h>

@@ -8,6 +8,7 @@
 #include "base/each.h"
 #include "contract/work-meaning.h"
 #include "diagram/shared/style/roles.h"
+#include "trace/notes.h"
 
 /* If there are several transactions, makes @frame show that of the subject's last message, or
  * else of its last note. */

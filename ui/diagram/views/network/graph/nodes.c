@@ -2,6 +2,7 @@
 
 /* The nodes and clients of the network view. */
 
+#include "diagram/shared/style/problem-style.h"
 #include "diagram/views/network/graph/rumor.h"
 
 #include "base/gettext.h"
